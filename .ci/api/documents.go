@@ -10,9 +10,9 @@ import (
 )
 
 // documents lists the routes of the server, and all members and values of what programs send and get. Names begin with
-// the file that defines them: server is openapi.json, the others are those of examples/schema.
+// the file that defines them: server is openapi.json, the others are the JSON Schemas.
 func documents(root string) ([]string, error) {
-	paths, err := filepath.Glob(filepath.Join(root, "examples/schema/*.schema.json"))
+	paths, err := filepath.Glob(filepath.Join(root, npmPackage, "*.schema.json"))
 	if err != nil {
 		return nil, err
 	}

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"io/fs"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -28,26 +27,15 @@ func flags(root string) ([]string, error) {
 		return nil, err
 	}
 	defer os.RemoveAll(bin)
-	var list lines
-	err = filepath.WalkDir(root, func(path string, entry fs.DirEntry, err error) error {
-		if err != nil {
-			return err
-		}
-		if hidden := strings.HasPrefix(entry.Name(), ".") && path != root; entry.IsDir() && (hidden || entry.Name() == "node_modules") {
-			return filepath.SkipDir
-		}
-		if entry.Name() != "go.mod" {
-			return nil
-		}
-		packages, err := goList(filepath.Dir(path), "./...")
+	return eachModule(root, func(dir string) (list lines, err error) {
+		packages, err := goList(dir, "./...")
 		for _, p := range packages {
 			if err == nil && p.Name == "main" && slices.Contains(p.Imports, "flag") {
 				err = list.program(root, p.Dir, filepath.Join(bin, "program.exe"))
 			}
 		}
-		return err
+		return list, err
 	})
-	return list, err
 }
 
 // program adds the flags of the program in a folder, and those of its commands.

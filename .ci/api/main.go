@@ -1,19 +1,16 @@
-// Command api holds the project to what it has released: whatever a program could use then must be there now.
+// Command api checks that the project is compatible with its releases.
 //
-//	go run ./.ci/api                    # checks; fails and names what is missing
-//	go run ./.ci/api go documents       # some of the kinds only: go, documents, flags
-//	go run ./.ci/api -release v1.1      # writes what is new, when a version is released
+//	go run ./.ci/api                    # check everything
+//	go run ./.ci/api go documents       # check some of: go, documents, flags, javascript, python, c
+//	go run ./.ci/api -release v1.2      # record the additions since the last release
 //
-// What was released stands beside this program in sorted lines, a file for each version and kind, as in the folder api
-// of Go itself. A line has a name, a colon and a fact about it. Two rules decide:
+// The released API is recorded next to this program, in one sorted file per release and kind, as in Go's own api
+// directory. Each line is a name, a colon and a fact about that name. There are two rules:
 //
-//   - A line that was released must hold for ever. New lines break nobody.
-//   - A list in braces is what others must bring or be ready for: "needs {…}" has the methods of an interface that
-//     anybody can implement, and what must be in a request; "gives {…}" has the kinds of values that a member of an
-//     answer can be, nothing among them if it can be left out. Such a list may get shorter, never longer.
-//
-// The kinds are exported names of the root module (names.go), routes and members of JSON documents (documents.go), and
-// flags of programs (flags.go).
+//   - A released line must stay true. New lines are always allowed.
+//   - A list in braces may shrink but never grow. "needs {…}" lists what callers must supply: the methods of an
+//     interface, required parameters, required fields of a request. "gives {…}" lists the JSON types that callers must
+//     expect in a response field, including "nothing" if the field is optional.
 package main
 
 import (
@@ -27,14 +24,18 @@ import (
 	"strings"
 )
 
-// kinds are the kinds of lines, with what reads them from the sources of a project.
-var kinds = []struct {
+// kind is a part of the API, with the function that lists its facts from the sources.
+type kind struct {
 	name string
 	read func(root string) ([]string, error)
-}{{"go", names}, {"documents", documents}, {"flags", flags}}
+}
+
+var kinds = []kind{
+	{"go", names}, {"documents", documents}, {"flags", flags}, {"javascript", javascript}, {"python", python}, {"c", header},
+}
 
 func main() {
-	release := flag.String("release", "", "write what is new since the last release, as that of this `version`")
+	release := flag.String("release", "", "record the additions since the last release as `version`")
 	flag.Parse()
 	if err := run(".", *release, flag.Args(), os.Stdout); err != nil {
 		fmt.Fprintln(os.Stderr, "api:", err)
@@ -42,17 +43,16 @@ func main() {
 	}
 }
 
-// advice follows on the lines that do not hold.
-const advice = `A line with a minus was released and does not hold now; a plus is what has come under that name.
-Programs of other people use it, so bring it back. What is better stands beside it under a name of its own, and the old
-name gets a "Deprecated:" line. Where a list in braces has grown, others do not have what is new there: ask for it in
-another interface, or let it be left out. .ci/README.md says more.`
+// advice is printed after the incompatible changes.
+const advice = `Lines marked - were released and are no longer true; lines marked + are the current facts about the same name.
+Restore the released API. Add a replacement under a new name and mark the old one "Deprecated:". If a list in braces
+has grown, make the new item optional or move it to a new interface. See .ci/README.md.`
 
-// run checks some kinds of lines, all without any. With a version it also writes what is new.
+// run checks the named kinds, or all if only is empty. If version is set, it also records the additions.
 func run(root, version string, only []string, out io.Writer) error {
 	for _, name := range only {
-		if name != "go" && name != "documents" && name != "flags" {
-			return fmt.Errorf("%q is neither go nor documents nor flags", name)
+		if !slices.ContainsFunc(kinds, func(k kind) bool { return k.name == name }) {
+			return fmt.Errorf("unknown kind %q: want go, documents, flags, javascript, python or c", name)
 		}
 	}
 	broken, fresh := false, map[string][]string{}
@@ -65,7 +65,7 @@ func run(root, version string, only []string, out io.Writer) error {
 			return err
 		}
 		if len(released) == 0 && version == "" {
-			return fmt.Errorf("there is no released line to hold %s to", kind.name)
+			return fmt.Errorf("no released lines of kind %s", kind.name)
 		}
 		now, err := kind.read(root)
 		if err != nil {
@@ -84,7 +84,7 @@ func run(root, version string, only []string, out io.Writer) error {
 		}
 	}
 	if broken {
-		return fmt.Errorf("what was released does not hold any more\n%s", advice)
+		return fmt.Errorf("incompatible API change\n%s", advice)
 	}
 	for kind, list := range fresh {
 		if version != "" && len(list) > 0 {
@@ -110,7 +110,7 @@ func read(root, kind string) ([]string, error) {
 	return list, err
 }
 
-// write writes the lines of a version, which must be a new one: what was released is never written anew.
+// write records the lines of a new version. It never overwrites a release.
 func write(root, version, kind string, list []string) error {
 	name := filepath.Join(root, ".ci/api", version+"."+kind+".txt")
 	file, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o644)

@@ -50,7 +50,16 @@ func main() {
 	flag.Parse()
 }
 `,
-	"examples/schema/duel.schema.json": `{
+	"examples/nested/go.mod":                      "module example.com/small/examples/nested\n\ngo 1.26\n",
+	"examples/nested/log/log.go":                  "package log\n\nfunc Append() {}\n",
+	"examples/embed/c/cardverse.h":                "typedef struct row { int8_t *seats; } row;\nchar *call(const char *request, int32_t n);\n",
+	"examples/embed/python/cardverse/shapes.json": "{}",
+	"examples/embed/python/cardverse/__init__.py": "class Match:\n def view(self, seat, at=None): self.number = 1\n",
+	npmPackage + "/package.json":                  `{"name": "small", "exports": {".": {"import": "a.js", "require": "a.cjs"}}}`,
+	npmPackage + "/index.d.ts": `export function start(options: Options): Engine;
+export interface Options { worker?: boolean }
+export interface Engine { close(): void }`,
+	npmPackage + "/duel.schema.json": `{
 	"anyOf": [{"$ref": "#/$defs/Rules"}, {"$ref": "#/$defs/View"}],
 	"$defs": {
 		"Rules": {"properties": {"seats": {"type": "integer"}, "first": {"$ref": "#/$defs/Color"}},
@@ -98,6 +107,13 @@ func TestRun_Broken(t *testing.T) {
 	root := released(t)
 	plant(t, root,
 		"func Deal(seat, count int) []int { return nil }", "",
+		"func Append() {}", "",
+		"*seats;", "*seats; float *rewards;",
+		"int32_t n", "int64_t n",
+		"at=None): self.number", "at): self._number",
+		`, "require": "a.cjs"`, "",
+		"worker?:", "worker:",
+		"close(): void", "close(): number",
 		"Ace = 14", "Ace = 1",
 		"Deck []int", "Deck []string",
 		"{ Play(hand []int) int }", "{ Play(hand []int) int; Pass() }",
@@ -129,6 +145,7 @@ func TestRun_Broken(t *testing.T) {
 - card.Hand: comparable
 - card.Player: needs {Play}
 + card.Player: needs {Pass, Play}
+- examples/nested/log.Append: func()
 - GET /tables 200: is server.Table
 - GET /tables: answers 200 with application/json
 - GET /tables: needs {}
@@ -148,6 +165,19 @@ func TestRun_Broken(t *testing.T) {
 + play -open: value
 - play -players: value, default 4
 + play -players: value, default 3
+- index.Engine.close(): is void
++ index.Engine.close(): is number
+- index.Options: needs {}
++ index.Options: needs {worker}
+- small .: entry point for require
+- cardverse.Match.number: attribute
+- cardverse.Match.view(at): default None
+- cardverse.Match.view: needs {seat}
++ cardverse.Match.view: needs {at, seat}
+- call: char *(const char *, int32_t)
++ call: char *(const char *, int64_t)
+- row: struct int8_t *seats;
++ row: struct int8_t *seats; float *rewards;
 `), strings.TrimSpace(out.String()))
 	files, err := filepath.Glob(filepath.Join(root, ".ci/api/v2*"))
 	require.NoError(t, err)
@@ -163,6 +193,9 @@ func TestRun_Free(t *testing.T) {
 		"type Table[S any] struct{ State S }", "type Table[State any] struct{ State State }",
 		"{ event() }", "{ event(); Seat() int }",
 		"struct{ Cards [7]int }", "struct{ Cards [7]int; Seat int }",
+		"*request", "*text",
+		"at=None", "at=None, *, full=False",
+		"worker?: boolean", "worker?: boolean | URL",
 		"how many play", "a `number` of players, 3 to 6",
 		"show all cards", "as the name says",
 		"flag.Parse()", `flag.Duration("wait", 0, ""); flag.Parse()`,
@@ -193,6 +226,9 @@ play -wait: value
 card.Cut: func()
 card.Event.Seat: method() int
 card.Hand.Seat: field int
+index.Options.worker: takes URL
+cardverse.Match.view(full): default False
+cardverse.Match.view(full): keyword
 `, fresh.String())
 	require.NoError(t, run(root, "", nil, t.Output()))
 }

@@ -12,15 +12,41 @@ import (
 	"io"
 	"os"
 	"os/exec"
+	"path"
+	"path/filepath"
 	"slices"
 	"strings"
 )
 
-// names lists all exported names of the root module that another module can use: functions, types with their fields
-// and methods, constants with their values, variables. Names of parameters are left out, and those of type parameters
-// are numbers: they may change.
+// eachModule concatenates the lines that read returns for each Go module under root.
+func eachModule(root string, read func(dir string) (lines, error)) ([]string, error) {
+	nested, err := filepath.Glob(filepath.Join(root, "examples/*/go.mod"))
+	if err != nil {
+		return nil, err
+	}
+	var all []string
+	for _, mod := range append(nested, filepath.Join(root, "go.mod")) {
+		list, err := read(filepath.Dir(mod))
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, list...)
+	}
+	return all, nil
+}
+
+// names lists the importable names of all modules: functions, types with their fields and methods, constants with their
+// values, and variables. Parameter names are omitted and type parameters are numbered, because both may be renamed.
 func names(root string) ([]string, error) {
-	listed, err := goList(root, "-deps", "-export", "./...")
+	return eachModule(root, func(dir string) (lines, error) { return moduleNames(root, dir) })
+}
+
+func moduleNames(root, dir string) (lines, error) {
+	prefix, err := filepath.Rel(root, dir)
+	if err != nil {
+		return nil, err
+	}
+	listed, err := goList(dir, "-deps", "-export", "./...")
 	if err != nil {
 		return nil, err
 	}
@@ -43,7 +69,7 @@ func names(root string) ([]string, error) {
 		}
 		for _, name := range pkg.Scope().Names() {
 			if object := pkg.Scope().Lookup(name); object.Exported() {
-				list.object(strings.TrimPrefix(p.ImportPath, p.Module.Path+"/")+"."+name, object)
+				list.object(path.Join(filepath.ToSlash(prefix), strings.TrimPrefix(p.ImportPath, p.Module.Path))+"."+name, object)
 			}
 		}
 	}
