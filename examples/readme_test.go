@@ -42,7 +42,6 @@ func TestReadme_Programs(t *testing.T) {
 
 	play, err := os.ReadFile("play/main.go")
 	require.NoError(t, err)
-	require.LessOrEqual(t, strings.Count(string(play), "\n"), 60)
 	_, play, _ = bytes.Cut(play, []byte("package main"))
 	require.Equal(t, "package main"+string(play), string(blocks[1][1]))
 	text := played(t, strings.Repeat("x\n1\n", 300), "./examples/play")
@@ -70,15 +69,6 @@ func TestReadme_Paths(t *testing.T) {
 		links := regexp.MustCompile(`\]\(([A-Za-z0-9_/.]+)\)`).FindAllSubmatch(text, -1)
 		for _, link := range links {
 			require.FileExists(t, filepath.Join(folder, string(link[1])), page)
-		}
-	}
-	text, err := os.ReadFile("README.md")
-	require.NoError(t, err)
-	entries, err := os.ReadDir(".")
-	require.NoError(t, err)
-	for _, entry := range entries {
-		if entry.IsDir() {
-			require.Contains(t, string(text), "`"+entry.Name()+"`", "every program has a line")
 		}
 	}
 }

@@ -10,7 +10,7 @@ import (
 
 // A document is held to the definition of its name.
 func Example() {
-	file, err := os.Open("president.schema.json")
+	file, err := os.Open("../embed/js/package/president.schema.json")
 	if err != nil {
 		log.Fatal(err)
 	}

@@ -1,15 +1,21 @@
-// Command schema writes the wire form of both games as JSON Schema and as TypeScript, from one description in Go.
-// See the README beside it.
+// Command schema generates the JSON Schemas and TypeScript declarations of all JSON documents from one description in Go.
+// Run it in this directory:
 //
-//	go run .
+//	go generate
 package main
+
+//go:generate go run .
 
 import (
 	"fmt"
 	"os"
 )
 
-// File is a file that is written, with its path from this folder.
+// outputDir is the source directory of the npm package. The files must be there, because the package is built from the
+// embed module alone.
+const outputDir = "../embed/js/package/"
+
+// File is a generated file. Path is relative to this directory.
 type File struct {
 	Path string
 	Data []byte
@@ -23,10 +29,7 @@ func Files() ([]File, error) {
 		if err != nil {
 			return nil, err
 		}
-		declarations := g.TypeScript()
-		for _, dir := range []string{"", "../embed/js/package/"} { // a module has only what lies in its own folder
-			list = append(list, File{dir + g.Name + ".schema.json", schema}, File{dir + g.Name + ".d.ts", declarations})
-		}
+		list = append(list, File{outputDir + g.Name + ".schema.json", schema}, File{outputDir + g.Name + ".d.ts", g.TypeScript()})
 	}
 	declared, err := Declared(All())
 	return append(list, File{"client/documents.ts", declared}), err

@@ -20,7 +20,7 @@ func TestReadme(t *testing.T) {
 	require.NoError(t, err)
 	blocks := regexp.MustCompile("(?s)```(ts|go)\n(.*?)```").FindAllStringSubmatch(string(readme), -1)
 	require.Len(t, blocks, 2)
-	require.Equal(t, string(script), strings.Replace(blocks[0][2], `"./president.js"`, `"../president.js"`, 1))
+	require.Equal(t, string(script), strings.Replace(blocks[0][2], `"./president.js"`, `"../`+outputDir+`president.js"`, 1))
 	require.Contains(t, string(example), "\t"+strings.ReplaceAll(strings.TrimSpace(blocks[1][2]), "\n", "\n\t"))
 }
 

@@ -71,7 +71,7 @@ func Declared(games []Game) ([]byte, error) {
 		"declarations, in which no member may be missing and none may be unknown.")
 	out.WriteByte('\n')
 	for _, g := range games {
-		fmt.Fprintf(&out, "import type * as %s from \"../%s.js\";\n", g.Name, g.Name)
+		fmt.Fprintf(&out, "import type * as %s from \"../%s.js\";\n", g.Name, outputDir+g.Name)
 	}
 	for _, g := range games {
 		samples, err := g.Samples()

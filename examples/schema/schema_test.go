@@ -15,11 +15,11 @@ import (
 func TestFiles(t *testing.T) {
 	files, err := Files()
 	require.NoError(t, err)
-	require.Len(t, files, 13)
+	require.Len(t, files, 7)
 	for _, f := range files {
 		there, err := os.ReadFile(f.Path)
 		require.NoError(t, err)
-		require.True(t, bytes.Equal(f.Data, there), "%s is not what it would be written as: go run .", f.Path)
+		require.True(t, bytes.Equal(f.Data, there), "%s is out of date: run go generate", f.Path)
 	}
 }
 
@@ -33,7 +33,7 @@ type validator struct {
 func newValidator(t testing.TB, g Game) *validator {
 	compiler := jsonschema.NewCompiler()
 	for _, g := range append(g.Imports, g) {
-		data, err := os.ReadFile(g.Name + ".schema.json")
+		data, err := os.ReadFile(outputDir + g.Name + ".schema.json")
 		require.NoError(t, err)
 		schema, err := jsonschema.UnmarshalJSON(bytes.NewReader(data))
 		require.NoError(t, err)

@@ -1,7 +1,7 @@
 /* The card games CORE7 and President, with bots that play them.
  *
  * A request goes in as a JSON document in UTF-8, and an answer comes out as one. The documents are described in
- * border.d.ts and border.schema.json of github.com/cardverse/rules/examples/schema. Whatever is sent, there is an answer.
+ * border.d.ts and border.schema.json of github.com/cardverse/rules/examples/embed/js/package. Every request gets a response.
  *
  * Any thread may call at any time. Matches do not see each other; their numbers count from 1. After a fork, only the
  * parent may call: a process that forks loads the library in its children.

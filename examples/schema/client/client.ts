@@ -1,7 +1,7 @@
 // A client of both games: it reads what a server sends, shows it, and answers. How it is sent is another matter.
 
-import type * as core7Wire from "../core7.js";
-import type * as presidentWire from "../president.js";
+import type * as core7Wire from "../../embed/js/package/core7.js";
+import type * as presidentWire from "../../embed/js/package/president.js";
 import * as core7 from "./core7.js";
 import * as president from "./president.js";
 

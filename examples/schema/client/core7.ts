@@ -1,6 +1,6 @@
 // CORE7 on the side of a client: what it shows, and what it sends.
 
-import type { Action, Color, Fault, Observation, Reason, Refusal, Round, Seat, View } from "../core7.js";
+import type { Action, Color, Fault, Observation, Reason, Refusal, Round, Seat, View } from "../../embed/js/package/core7.js";
 
 /** Draws what a seat may know, as text. */
 export function render(view: View): string {

@@ -1,6 +1,6 @@
 // President on the side of a client: what it shows, and what it sends.
 
-import type { Action, Card, Fault, Observation, Reason, Refusal, Role, Seat, View } from "../president.js";
+import type { Action, Card, Fault, Observation, Reason, Refusal, Role, Seat, View } from "../../embed/js/package/president.js";
 
 /** Draws what a seat may know, as text. */
 export function render(view: View): string {

@@ -1,4 +1,4 @@
-import type { Action, View } from "../president.js";
+import type { Action, View } from "../../embed/js/package/president.js";
 
 export function first(view: View): Action | undefined {
   if (view.phase === "playing" && view.turn === view.seat) {

@@ -1,7 +1,7 @@
 // What must not compile. Each line under a comment that expects an error is one; without the error, the comment is.
 
-import type * as core7 from "../core7.js";
-import type * as president from "../president.js";
+import type * as core7 from "../../embed/js/package/core7.js";
+import type * as president from "../../embed/js/package/president.js";
 
 // Actions: kinds, members, and their types.
 export const actions: readonly (core7.Action | president.Action)[] = [
