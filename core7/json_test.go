@@ -29,7 +29,7 @@ func TestActionsAreReadBack(t *testing.T) {
 }
 
 func TestRecordsAreReadBack(t *testing.T) { rapid.Check(t, recordsAreReadBack) }
-func FuzzRecordsAreReadBack(f *testing.F) { f.Fuzz(rapid.MakeFuzz(recordsAreReadBack)) }
+func FuzzRecordsAreReadBack(f *testing.F) { fuzzProperty(f, recordsAreReadBack) }
 
 // recordsAreReadBack: of a match cut anywhere.
 func recordsAreReadBack(t *rapid.T) {

@@ -16,9 +16,9 @@ import (
 // the fuzzer makes of its bytes.
 
 func TestEventsTellWhatChanged(t *testing.T) { rapid.Check(t, eventsTellWhatChanged) }
-func FuzzEventsTellWhatChanged(f *testing.F) { f.Fuzz(rapid.MakeFuzz(eventsTellWhatChanged)) }
+func FuzzEventsTellWhatChanged(f *testing.F) { fuzzProperty(f, eventsTellWhatChanged) }
 func TestViewsTellWhatIsPublic(t *testing.T) { rapid.Check(t, viewsTellWhatIsPublic) }
-func FuzzViewsTellWhatIsPublic(f *testing.F) { f.Fuzz(rapid.MakeFuzz(viewsTellWhatIsPublic)) }
+func FuzzViewsTellWhatIsPublic(f *testing.F) { fuzzProperty(f, viewsTellWhatIsPublic) }
 func TestAppendLegalAppends(t *testing.T)    { rapid.Check(t, appendLegalAppends) }
 
 // drawing is a source of choices that rapid can shrink.
@@ -58,21 +58,6 @@ func requireState(t require.TestingT, want, got core7.State, about ...any) {
 	if want != got {
 		require.Equal(t, want.Notation(), got.Notation(), about...)
 		require.Fail(t, "states of the same notation are not equal", want.Notation())
-	}
-}
-
-// upTo tries a property that takes long on the first n draws only, and on all others once it has failed, so that
-// rapid can find a smaller failure.
-func upTo(n int, property func(*rapid.T)) func(*rapid.T) {
-	failed := false
-	return func(t *rapid.T) {
-		if n--; n < 0 && !failed {
-			return
-		}
-		passed := false
-		defer func() { failed = failed || !passed }()
-		property(t)
-		passed = true
 	}
 }
 

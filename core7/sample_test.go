@@ -15,7 +15,7 @@ import (
 )
 
 func TestSamplesLookTheSame(t *testing.T) { rapid.Check(t, samplesLookTheSame) }
-func FuzzSamplesLookTheSame(f *testing.F) { f.Fuzz(rapid.MakeFuzz(samplesLookTheSame)) }
+func FuzzSamplesLookTheSame(f *testing.F) { fuzzProperty(f, samplesLookTheSame) }
 
 // samplesLookTheSame: at every state of a match, every viewer's sample is a state that a match can reach and that the
 // viewer cannot tell from the real one. It can be played on, and prints as the real one does.

@@ -37,8 +37,8 @@ var tries = func() (list []core7.Action) {
 	return list
 }()
 
-func TestSuite(t *testing.T) { rapid.Check(t, upTo(20, suite)) }
-func FuzzSuite(f *testing.F) { f.Fuzz(rapid.MakeFuzz(suite)) }
+func TestSuite(t *testing.T) { checkSlow(t, 20, suite) }
+func FuzzSuite(f *testing.F) { fuzzProperty(f, suite) }
 
 // suite: a match keeps the promises of every game, and ends as the model says.
 func suite(t *rapid.T) {

@@ -125,7 +125,7 @@ func (y symmetry) state(t require.TestingT, s core7.State) core7.State {
 	return twin
 }
 
-func FuzzSymmetries(f *testing.F) { f.Fuzz(rapid.MakeFuzz(symmetryOfMatches)) }
+func FuzzSymmetries(f *testing.F) { fuzzProperty(f, symmetryOfMatches) }
 
 // symmetryOfMatches: the twin of a match, under all twelve symmetries, goes the same way.
 func symmetryOfMatches(t *rapid.T) {

@@ -8,7 +8,6 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
-	"pgregory.net/rapid"
 
 	"github.com/cardverse/rules/ai/gametest"
 	"github.com/cardverse/rules/cards"
@@ -99,5 +98,5 @@ func TestCopiesAreEqual(t *testing.T) {
 
 // At no moment a seat gets a card that it cannot know, in anything that it can read.
 func TestNoCardThatASeatCannotKnow(t *testing.T) {
-	rapid.Check(t, upTo(20, readOutsHoldNoForeignCard))
+	checkSlow(t, 20, readOutsHoldNoForeignCard)
 }

@@ -31,8 +31,8 @@ func TestActionsAreReadBack(t *testing.T) {
 	}
 }
 
-func TestRecordsAreReadBack(t *testing.T) { rapid.Check(t, upTo(40, recordsAreReadBack)) }
-func FuzzRecordsAreReadBack(f *testing.F) { f.Fuzz(rapid.MakeFuzz(recordsAreReadBack)) }
+func TestRecordsAreReadBack(t *testing.T) { checkSlow(t, 40, recordsAreReadBack) }
+func FuzzRecordsAreReadBack(f *testing.F) { fuzzProperty(f, recordsAreReadBack) }
 
 // recordsAreReadBack: of a match cut anywhere.
 func recordsAreReadBack(t *rapid.T) {

@@ -19,9 +19,9 @@ import (
 // on whatever the fuzzer makes of its bytes.
 
 func TestEveryActionIsJudged(t *testing.T)    { rapid.Check(t, everyActionIsJudged) }
-func FuzzEveryActionIsJudged(f *testing.F)    { f.Fuzz(rapid.MakeFuzz(everyActionIsJudged)) }
+func FuzzEveryActionIsJudged(f *testing.F)    { fuzzProperty(f, everyActionIsJudged) }
 func TestEventsTellWhatHappened(t *testing.T) { rapid.Check(t, eventsTellWhatHappened) }
-func FuzzEventsTellWhatHappened(f *testing.F) { f.Fuzz(rapid.MakeFuzz(eventsTellWhatHappened)) }
+func FuzzEventsTellWhatHappened(f *testing.F) { fuzzProperty(f, eventsTellWhatHappened) }
 
 // drawing is a source of choices that rapid can shrink.
 func drawing(t *rapid.T) func(n int) int {
@@ -34,21 +34,6 @@ func drawMatch(t *rapid.T) president.Record {
 }
 
 func drawRules(t *rapid.T) president.Rules { return presidenttest.Rules(drawing(t)) }
-
-// upTo tries a property that takes long on the first n draws only, and on all others once it has failed, so that
-// rapid can find a smaller failure.
-func upTo(n int, property func(*rapid.T)) func(*rapid.T) {
-	failed := false
-	return func(t *rapid.T) {
-		if n--; n < 0 && !failed {
-			return
-		}
-		passed := false
-		defer func() { failed = failed || !passed }()
-		property(t)
-		passed = true
-	}
-}
 
 // start is a match of which nothing is dealt.
 func start(t require.TestingT, r president.Rules) president.State {

@@ -16,8 +16,8 @@ import (
 	"github.com/cardverse/rules/president/presidenttest"
 )
 
-func TestSamplesLookTheSame(t *testing.T) { rapid.Check(t, upTo(50, samplesLookTheSame)) }
-func FuzzSamplesLookTheSame(f *testing.F) { f.Fuzz(rapid.MakeFuzz(samplesLookTheSame)) }
+func TestSamplesLookTheSame(t *testing.T) { checkSlow(t, 50, samplesLookTheSame) }
+func FuzzSamplesLookTheSame(f *testing.F) { fuzzProperty(f, samplesLookTheSame) }
 
 // samplesLookTheSame: at every state of a match, every viewer's sample is a state that a match can reach and that the
 // viewer cannot tell from the real one, and prints as the real one does.

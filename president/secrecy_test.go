@@ -21,10 +21,10 @@ import (
 // viewer the same answer to every question. The two matches are records of the same public part. In the second one,
 // others were dealt other hands, in every round, and exchanged other cards.
 
-func TestNonInterference(t *testing.T) { rapid.Check(t, upTo(25, nonInterference)) }
-func FuzzNonInterference(f *testing.F) { f.Fuzz(rapid.MakeFuzz(nonInterference)) }
+func TestNonInterference(t *testing.T) { checkSlow(t, 25, nonInterference) }
+func FuzzNonInterference(f *testing.F) { fuzzProperty(f, nonInterference) }
 func FuzzReadOutsHoldNoForeignCard(f *testing.F) {
-	f.Fuzz(rapid.MakeFuzz(readOutsHoldNoForeignCard))
+	fuzzProperty(f, readOutsHoldNoForeignCard)
 }
 
 // strangers are numbers that are nobody's seat: they get what a spectator gets.

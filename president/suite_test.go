@@ -38,8 +38,8 @@ var tries = func() (list []president.Action) {
 	return list
 }()
 
-func TestSuite(t *testing.T) { rapid.Check(t, upTo(10, suite)) }
-func FuzzSuite(f *testing.F) { f.Fuzz(rapid.MakeFuzz(suite)) }
+func TestSuite(t *testing.T) { checkSlow(t, 10, suite) }
+func FuzzSuite(f *testing.F) { fuzzProperty(f, suite) }
 
 // suite: a match keeps the promises of every game, and its short lists are those of the model.
 func suite(t *rapid.T) {

@@ -80,11 +80,11 @@ func TestLegalEverywhere(t *testing.T) {
 func equalMoves(t *rapid.T) {
 	pick := func(n int) int { return rapid.IntRange(0, n-1).Draw(t, "pick") }
 	record := core7test.Match(both[pick(2)], pick)
-	cut := pick(len(record.Actions) + 1)
+	cut := pick(len(record.Actions))
 	state, err := core7.New(record.Rules)
 	require.NoError(t, err)
 	var past []core7.Observation
-	seat := cards.Seat(pick(core7.NumSeats))
+	seat := record.Actions[cut].Seat()
 	for _, a := range record.Actions[:cut] {
 		next, events, err := state.Apply(a)
 		require.NoError(t, err)
@@ -92,9 +92,6 @@ func equalMoves(t *rapid.T) {
 			past = append(past, e.For(seat))
 		}
 		state = next
-	}
-	if !state.Pending().Has(seat) {
-		return
 	}
 	view, answer := state.View(seat), pick(1<<16)
 	for _, level := range ai.Levels() {
@@ -112,7 +109,7 @@ func equalMoves(t *rapid.T) {
 
 func TestEqualMoves(t *testing.T) { rapid.Check(t, equalMoves) }
 
-func FuzzEqualMoves(f *testing.F) { f.Fuzz(rapid.MakeFuzz(equalMoves)) }
+func FuzzEqualMoves(f *testing.F) { fuzzProperty(f, equalMoves) }
 
 // Whether the other has locked changes nothing: the calculations of package exploit rely on it.
 func TestTheOthersLockChangesNothing(t *testing.T) {

@@ -176,7 +176,7 @@ func (m match[S, V, A, E, O]) countsFrom(t *rapid.T) {
 		require.Equal(t, want, got)
 	}
 	if late == nil {
-		return
+		t.Skip("the match ended before the second host started") // rapid draws another case and does not count this one
 	}
 	require.Equal(t, h.State(), late.State())
 	require.Equal(t, h.Observed(), late.Observed())

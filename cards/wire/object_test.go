@@ -170,7 +170,7 @@ func TestLinear(t *testing.T) {
 // it, any character of names and strings escaped or not. It is always read as the same sheet.
 func TestAnyOrderAnySpace(t *testing.T) { rapid.Check(t, checkAnyOrderAnySpace) }
 
-func FuzzAnyOrderAnySpace(f *testing.F) { f.Fuzz(rapid.MakeFuzz(checkAnyOrderAnySpace)) }
+func FuzzAnyOrderAnySpace(f *testing.F) { wire.RunFuzzProperty(f, checkAnyOrderAnySpace) }
 
 func checkAnyOrderAnySpace(t *rapid.T) {
 	text := rapid.String()

@@ -74,7 +74,7 @@ func TestScanShort(t *testing.T) {
 // TestScanChanged changes good documents: a scrap put in, bytes left out, the end cut off.
 func TestScanChanged(t *testing.T) { rapid.Check(t, checkScanChanged) }
 
-func FuzzScanChanged(f *testing.F) { f.Fuzz(rapid.MakeFuzz(checkScanChanged)) }
+func FuzzScanChanged(f *testing.F) { fuzzProperty(f, checkScanChanged) }
 
 func checkScanChanged(t *rapid.T) {
 	text := drawValue(t, rapid.IntRange(0, 4).Draw(t, "depth"))

@@ -230,7 +230,7 @@ func toldCards(t require.TestingT, sentence string) cards.Set {
 // TestPresidentIsToldWithoutSecrets plays whole matches and listens for every seat and the spectator.
 func TestPresidentIsToldWithoutSecrets(t *testing.T) { rapid.Check(t, tellPresident) }
 
-func FuzzPresidentIsToldWithoutSecrets(f *testing.F) { f.Fuzz(rapid.MakeFuzz(tellPresident)) }
+func FuzzPresidentIsToldWithoutSecrets(f *testing.F) { fuzzProperty(f, tellPresident) }
 
 func tellPresident(t *rapid.T) {
 	pick := func(n int) int { return rapid.IntRange(0, n-1).Draw(t, "pick") }
@@ -297,7 +297,7 @@ func tellEvent(t *rapid.T, l narrate.Language, e president.Event, viewer cards.S
 // TestAnythingIsSaidOfPresident draws values that no engine makes.
 func TestAnythingIsSaidOfPresident(t *testing.T) { rapid.Check(t, sayAnythingOfPresident) }
 
-func FuzzAnythingIsSaidOfPresident(f *testing.F) { f.Fuzz(rapid.MakeFuzz(sayAnythingOfPresident)) }
+func FuzzAnythingIsSaidOfPresident(f *testing.F) { fuzzProperty(f, sayAnythingOfPresident) }
 
 func sayAnythingOfPresident(t *rapid.T) {
 	small := func(label string) uint8 { return uint8(rapid.IntRange(0, 255).Draw(t, label)) }

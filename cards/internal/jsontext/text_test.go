@@ -17,7 +17,7 @@ func TestText(t *testing.T) {
 	rapid.Check(t, checkText)
 }
 
-func FuzzText(f *testing.F) { f.Fuzz(rapid.MakeFuzz(checkText)) }
+func FuzzText(f *testing.F) { fuzzProperty(f, checkText) }
 
 func checkText(t *rapid.T) {
 	scrap := rapid.OneOf(rapid.String(), rapid.SampledFrom([]string{
