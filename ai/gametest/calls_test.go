@@ -73,7 +73,7 @@ var packages = map[string]struct {
 	}, left: []string{"Writer"}},
 	"core7/core7test": {values: []any{
 		core7test.Late, core7test.Random, core7test.Ending, core7test.Match, core7test.NewModel, core7test.Model{},
-	}, left: []string{"Perft"}},
+	}, left: []string{"Perft", "Walk"}},
 	"president/presidenttest": {values: []any{
 		presidenttest.Late, presidenttest.Rules, presidenttest.Random, presidenttest.Match, presidenttest.NewModel, presidenttest.Situations, presidenttest.Situated,
 		presidenttest.Situation(0), presidenttest.Situation(200), presidenttest.Model{}, presidenttest.Position{},
@@ -82,7 +82,7 @@ var packages = map[string]struct {
 			Rules: president.Rules{Players: 3, Rounds: 9}, Hands: []cards.Set{1 << 5, 1 << 8, 1 << 12}, Top: 1 << 20, Owner: 1, Passed: make([]cards.Seat, 9),
 			Before: make([]cards.Seat, 3), Round: 9, Points: []int{math.MinInt, -1, math.MaxInt},
 		},
-	}, left: []string{"Perft", "PerftPlays"}},
+	}, left: []string{"Perft", "PerftPlays", "Walk"}},
 	"ai": {values: []any{
 		ai.Levels, ai.ParseLevel, ai.NewRace, ai.Race{}, ai.BotError{}, ai.Level(0), ai.Level(200), ai.Move[state, action, goofspiel.Event]{},
 		ai.Func[view, seen, action](nil), search{}, searching(nil), table{}, table{Bots: []player{nil, searching(nil)}},
@@ -96,9 +96,10 @@ var packages = map[string]struct {
 	"ai/core7bot/exploit": {values: []any{exploit.Best, exploit.From, exploit.Choices, exploit.Meet, exploit.Outcome{}, exploit.Answer{}}},
 	"ai/gametest": {values: []any{
 		gametest.Holds, gametest.Options[core7.Rules], gametest.Text[cards.Card], gametest.Match[state, action]{}, gametest.Match[state, action]{Players: math.MaxInt},
-		gametest.Match[state, action]{Players: math.MinInt},
+		gametest.Match[state, action]{Players: math.MinInt}, gametest.WalkError[action]{},
 	}, left: []string{ // they want a test, and let it fail
 		"Calls", "Clauses", "Conformance", "Constants", "Document", "Frozen", "Game", "Golden", "Names", "Readers", "Records", "Released", "RoundTrip", "Uncalled", "Undocumented",
+		"Walk", // called through core7test and presidenttest below
 	}},
 	"ai/presidentbot": {values: []any{presidentbot.New, presidentbot.NewWith, presidentbot.DefaultBudget, presidentbot.Bot{}}},
 	"examples/goofspiel": {values: []any{
@@ -228,4 +229,8 @@ func TestNothingPanics(t *testing.T) {
 		presidenttest.Perft(president.State{}, depth)
 		presidenttest.PerftPlays(president.State{}, depth)
 	}
+	_, err = core7test.Walk(core7.State{}, nil)
+	require.NoError(t, err)
+	_, err = presidenttest.Walk(president.State{}, nil)
+	require.NoError(t, err)
 }

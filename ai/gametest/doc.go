@@ -15,7 +15,8 @@
 // and [Records] what the record of a match promises. The other functions need no game: [RoundTrip] and [Names] test
 // writing and reading, [Calls] that nothing panics, where [Uncalled] finds what was forgotten, and [Clauses] the table
 // that leads from each rule to its code and its test. [Golden] and [Frozen] compare text with a file, such as the list
-// that [Constants] returns. [Released] reads what released versions have stored.
+// that [Constants] returns. [Released] reads what released versions have stored. [Walk] checks an invariant at
+// every node of a game tree.
 //
 // The example is a whole game: its rules, its types and its texts. [Options] helps to find every place that must know a
 // new option of the rules.

@@ -1,0 +1,19 @@
+package core7test
+
+import (
+	"github.com/cardverse/rules/ai/gametest"
+	"github.com/cardverse/rules/core7"
+)
+
+// Walk calls visit for start and for the state after every sequence of legal actions from it, and returns the number
+// of these nodes. A nil visit only counts them.
+//
+// When both seats may act, only the lower one does, as in [Perft]. From the start of a match there are 843,185,689
+// nodes, of which 239,500,096 are complete matches.
+//
+// Walk calls visit from several goroutines at once. The path contains the actions from start to s; visit must not
+// modify it or keep it after returning. If visit returns [gametest.ErrSkipSubtree], Walk skips the node's descendants.
+// Any other error stops the walk and is returned in a *[gametest.WalkError] with the path. See [gametest.Walk].
+func Walk(start core7.State, visit func(s core7.State, path []core7.Action) error) (nodes uint64, err error) {
+	return gametest.Walk(start, visit)
+}
