@@ -10,6 +10,7 @@
 //   - [Random] is a match of random legal actions
 //   - [Ending] is a match decided by a clause of your choice, such as Final Gray (C14)
 //   - [Late] builds a late position from the cards left and the winners of the rounds so far
+//   - [Walk] checks your invariant in every match, or in every continuation of a position
 //
 // To test another engine, in Go or not:
 //
@@ -20,6 +21,15 @@
 //   - testdata/conformance of package core7 has cases of every clause, and whole matches, as JSON
 //
 // Everything follows the Rules that it is given, so options can be tested, too.
+//
+// # Exhaustive verification
+//
+//	go test ./core7/core7test -run '^TestExhaustive$' -exhaustive
+//
+// walks all 843,185,689 nodes and 239,500,096 matches of the default cycle, with the lower seat acting first. It checks
+// card conservation at every node, the result of every match against an independent statement of C10 to C16, and the
+// number of matches that each clause decides against a combinatorial count. With or without the flag, it checks the
+// 991,552 matches of each cycle that open with two rounds of gray against gray.
 //
 // # Choices
 //

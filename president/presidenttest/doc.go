@@ -13,6 +13,7 @@
 //     the best cards
 //   - [Late] builds a late position from the hands that are left, and [Position] one with a set on the table, passes, a
 //     reversed order, places, points, or in a later round
+//   - [Walk] checks your invariant in every continuation of a position
 //
 // To test another engine, in Go or not:
 //
@@ -23,6 +24,20 @@
 //   - testdata/conformance of package president has cases of every clause, and whole matches, as JSON
 //
 // Everything follows the Rules that it is given, so options can be tested, too.
+//
+// # Exhaustive verification
+//
+//	go test ./president/presidenttest -run '^TestExhaustive$' -exhaustive
+//
+// compares the positions and legal actions of the engine with those of the [Model] throughout 19,800 endgames:
+//
+//   - Hands: every deal, ignoring suits, of at most four cards in total of the ranks 3, 8 and 2 to three or four
+//     players, with no hand empty; and five fixed deals with pairs, sets of four, and five or six players. Seat 0 leads.
+//   - Rules: all 36 combinations of H2, H3, H5 and H4 (no rank, 8 or 2), with revolution on, in both rank orders.
+//
+// H1 and H6 do not affect endgames. For each of their settings and each number of players, the test checks all
+// sequences of two actions after both deals of one seeded match. Without the flag, the bounds are three cards and one
+// action, and the fixed deals are left out.
 //
 // # Choices
 //

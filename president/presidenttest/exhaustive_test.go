@@ -1,0 +1,160 @@
+package presidenttest_test
+
+import (
+	"errors"
+	"flag"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"sync"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/cardverse/rules/ai/gametest"
+	"github.com/cardverse/rules/cards"
+	"github.com/cardverse/rules/president"
+	"github.com/cardverse/rules/president/presidenttest"
+)
+
+var exhaustive = flag.Bool("exhaustive", false, "walk the larger set of endgames in TestExhaustive")
+
+// TestExhaustive compares the engine with the Model. Keep the bounds in step with the package documentation.
+func TestExhaustive(t *testing.T) {
+	type bound struct{ players, cards, deals int }
+	bounds := []bound{{3, 3, 27}}
+	if *exhaustive {
+		bounds = append(bounds, bound{3, 4, 162}, bound{4, 4, 81})
+	}
+	for _, b := range bounds {
+		t.Run(fmt.Sprintf("%d players, %d cards", b.players, b.cards), func(t *testing.T) {
+			deals := smallDeals(b.players, b.cards)
+			require.Len(t, deals, b.deals)
+			compareEndgames(t, deals)
+		})
+	}
+	if *exhaustive {
+		t.Run("larger sets and tables", func(t *testing.T) {
+			compareEndgames(t, [][]cards.Set{
+				row(t, "8c8d/8h8s/2c2d"), row(t, "8c8d8h8s/3c/2c"), row(t, "2c2d2h2s/3c3d3h3s/-"),
+				row(t, "3c/3d/8c/2c/2d"), row(t, "3c/3d/8c/8d/2c/2d"),
+			})
+		})
+	}
+
+	// H1 and H6 apply at the start of a round, which no endgame reaches.
+	t.Run("openings", func(t *testing.T) {
+		depth, nodes := 1, uint64(0)
+		if *exhaustive {
+			depth = 2
+		}
+		pick := rand.New(rand.NewPCG(1, 2)).IntN
+		for players := president.MinPlayers; players <= president.MaxPlayers; players++ {
+			for _, house := range []string{"", ",opener=3c,exchange=one", ",opener=3c,exchange=none"} {
+				rules, err := president.ParseRules(fmt.Sprintf("%dx2+last%s", players, house))
+				require.NoError(t, err)
+				s, err := president.New(rules)
+				require.NoError(t, err)
+				m, err := presidenttest.NewModel(rules)
+				require.NoError(t, err)
+				for _, a := range presidenttest.Random(rules, pick).Actions {
+					s = play(t, s, m, []president.Action{a})
+					if a.Kind() == president.KindDeal && s.Phase() != president.Dealing {
+						nodes += compareTree(t, s, m, depth)
+					}
+				}
+			}
+		}
+		require.NotZero(t, nodes)
+		t.Logf("%d nodes", nodes)
+	})
+}
+
+// smallDeals returns every way, ignoring suits, to deal total cards of the ranks 3, 8 and 2 so that no hand is empty.
+func smallDeals(players, total int) (deals [][]cards.Set) {
+	ranks := []cards.Rank{cards.Three, cards.Eight, cards.Two}
+	var deal func(hands []cards.Set, dealt cards.Set, from int)
+	deal = func(hands []cards.Set, dealt cards.Set, from int) {
+		if dealt.Len() == total {
+			if !slices.Contains(hands, 0) {
+				deals = append(deals, hands)
+			}
+			return
+		}
+		for i := from; i < players*len(ranks); i++ {
+			if free := (cards.Deck &^ dealt).OfRank(ranks[i%len(ranks)]); free != 0 {
+				next := slices.Clone(hands)
+				next[i/len(ranks)] |= cards.SetOf(free.Lowest())
+				deal(next, dealt.With(free.Lowest()), i)
+			}
+		}
+	}
+	deal(make([]cards.Set, players), 0, 0)
+	return deals
+}
+
+// trickRules returns every combination of H2, H3 and H5 with three choices for H4.
+func trickRules(players int) (list []president.Rules) {
+	r := president.Default(players)
+	for _, r.Reenter = range []bool{false, true} {
+		for _, r.Equal = range []president.Equal{president.EqualNever, president.EqualAnswers, president.EqualSkips} {
+			for _, r.Enders = range []cards.Ranks{0, cards.RanksOf(cards.Eight), cards.RanksOf(cards.Two)} {
+				for _, r.Penalty = range []bool{false, true} {
+					list = append(list, r)
+				}
+			}
+		}
+	}
+	return list
+}
+
+// compareEndgames plays out each deal with seat 0 leading, under all trickRules and in both rank orders.
+func compareEndgames(t *testing.T, deals [][]cards.Set) {
+	var endgames, nodes uint64
+	for _, hands := range deals {
+		for _, rules := range trickRules(len(hands)) {
+			for _, reversed := range []bool{false, true} {
+				s, m := late(t, presidenttest.Position{Rules: rules, Hands: hands, Reversed: reversed})
+				nodes += compareTree(t, s, m, -1)
+				endgames++
+			}
+		}
+	}
+	require.Greater(t, nodes, endgames)
+	t.Logf("%d endgames, %d nodes", endgames, nodes)
+}
+
+// compareTree applies every legal action in every position reachable from start to both the engine and the model, and
+// compares the resulting positions and legal actions. A position that several paths reach is expanded once. A negative
+// depth means no limit.
+func compareTree(t *testing.T, start president.State, model *presidenttest.Model, depth int) uint64 {
+	var models sync.Map // president.State to *presidenttest.Model
+	nodes, err := presidenttest.Walk(start, func(s president.State, path []president.Action) error {
+		m := model
+		if last := len(path) - 1; last >= 0 {
+			parent := start
+			for _, a := range path[:last] {
+				parent, _ = parent.Next(a) // Walk has already applied these
+			}
+			stored, _ := models.Load(parent)
+			if m = stored.(*presidenttest.Model).Clone(); !m.Apply(path[last]) {
+				return errors.New("the model rejects the last action")
+			}
+		}
+		if got, want := s.Notation(), m.Notation(); got != want {
+			return fmt.Errorf("got position %s, want %s", got, want)
+		}
+		for seat := range cards.Seat(s.Rules().Players) {
+			got, want := s.AppendLegal(nil, seat), m.Legal(seat)
+			if !slices.Equal(got, want) || s.Pending().Has(seat) != (len(want) > 0) {
+				return fmt.Errorf("seat %v: got actions %v with seats %v pending, want %v", seat, got, s.Pending(), want)
+			}
+		}
+		if _, seen := models.LoadOrStore(s, m); seen || len(path) == depth {
+			return gametest.ErrSkipSubtree
+		}
+		return nil
+	})
+	require.NoError(t, err, "from %s", start.Notation())
+	return nodes
+}
