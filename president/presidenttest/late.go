@@ -89,7 +89,11 @@ func (p Position) model() (*Model, error) {
 	if err := p.show(m); err != nil {
 		return nil, err
 	}
-	if n := len(p.Before); n > 0 {
+	switch n := len(p.Before); {
+	case n == 0 || p.Rules.Exchange == president.ExchangeNone: // H6
+	case p.Rules.Exchange == president.ExchangeOne: // H6
+		p.exchange(m, p.Before[n-1], p.Before[0], 1)
+	default:
 		p.exchange(m, p.Before[n-1], p.Before[0], 2)
 		if n >= 4 {
 			p.exchange(m, p.Before[n-2], p.Before[1], 1)

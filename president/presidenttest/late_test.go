@@ -255,6 +255,15 @@ func TestPositionIsComplete(t *testing.T) {
 	require.Greater(t, tried, 2000)
 }
 
+// A position in a later round has the exchange that its rules prescribe (H6).
+func TestPositionFollowsTheExchangeRule(t *testing.T) {
+	r := president.Rules{Players: 4, Rounds: 2}
+	for _, r.Exchange = range []president.Exchange{president.ExchangeTwo, president.ExchangeOne, president.ExchangeNone} {
+		s, m := late(t, presidenttest.Position{Rules: r, Hands: row(t, "3c/8c/8d/2c"), Before: []cards.Seat{0, 1, 2, 3}})
+		compareTree(t, s, m, -1)
+	}
+}
+
 // placesOf lists the seats by their places.
 func placesOf(s president.State) []cards.Seat {
 	list := []cards.Seat{}
