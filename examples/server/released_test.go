@@ -33,23 +33,40 @@ func TestReleased(t *testing.T) {
 		t.Run(filepath.Base(release), func(t *testing.T) {
 			dir := t.TempDir()
 			unpack(t, filepath.Join(release, "data.tar.gz"), dir)
-			ctx, stop := context.WithCancel(t.Context())
-			defer stop()
-			addr, ended := make(chan string, 1), make(chan error, 1)
-			go func() {
-				ended <- serve(ctx, options{addr: "127.0.0.1:0", data: filepath.Join(dir, "data"), page: "none", most: -1}, func(a string) { addr <- a })
-			}()
-			select {
-			case a := <-addr:
-				s := &nodes{T: t, addrs: []string{a}, http: http.Client{Timeout: 8 * time.Second}}
-				s.resume(filepath.Join(release, "answers.json"))
-			case err := <-ended:
-				require.NoError(t, err)
-			}
-			stop()
-			require.NoError(t, <-ended)
+			serveReleased(t, filepath.Join(dir, "data"), release)
 		})
 	}
+	backups, err := filepath.Glob("testdata/released/*/backup")
+	require.NoError(t, err)
+	require.NotEmpty(t, backups)
+	for _, file := range backups {
+		release := filepath.Dir(file)
+		t.Run(filepath.Base(release)+" backup", func(t *testing.T) {
+			data := filepath.Join(t.TempDir(), "data")
+			require.NoError(t, run(t.Context(), []string{"restore", "-data", data, file}))
+			serveReleased(t, data, release)
+		})
+	}
+}
+
+// serveReleased starts a server on a data directory and checks it against the responses recorded for a release.
+func serveReleased(t *testing.T, data, release string) {
+	ctx, stop := context.WithCancel(t.Context())
+	defer stop()
+	addr, ended := make(chan string, 1), make(chan error, 1)
+	go func() {
+		ended <- serve(ctx, options{addr: "127.0.0.1:0", data: data, page: "none", most: -1}, func(a string) { addr <- a })
+	}()
+	select {
+	case a := <-addr:
+		s := &nodes{T: t, addrs: []string{a}, http: http.Client{Timeout: 8 * time.Second}}
+		s.wait(0)
+		s.resume(filepath.Join(release, "answers.json"))
+	case err := <-ended:
+		t.Fatalf("the server stopped before listening: %v", err)
+	}
+	stop()
+	require.NoError(t, <-ended)
 }
 
 // resume compares what a server answers with what is in a file, and lets everybody play on.

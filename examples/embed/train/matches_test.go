@@ -349,7 +349,9 @@ func TestStep_Allocations(t *testing.T) {
 	actions := make([]int64, 64)
 	perStep := testing.AllocsPerRun(2000, func() {
 		m.Sample(actions)
-		m.Step(context.Background(), actions, a)
+		if err := m.Step(context.Background(), actions, a); err != nil {
+			t.Fatal(err)
+		}
 	})
 	require.LessOrEqual(t, perStep, 2.0, "64 matches deal less than once in a step")
 }
