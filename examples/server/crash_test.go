@@ -1,3 +1,5 @@
+//go:build unix
+
 package main
 
 import (
@@ -161,9 +163,9 @@ func TestCrash(t *testing.T) {
 		s.wait(i)
 		time.Sleep(time.Second)
 	}
-	s.signal(1, syscall.SIGSTOP) // it goes on with what it knew
+	require.NoError(t, s.cmds[1].Process.Signal(syscall.SIGSTOP)) // it goes on with what it knew
 	time.Sleep(3 * time.Second)
-	s.signal(1, syscall.SIGCONT)
+	require.NoError(t, s.cmds[1].Process.Signal(syscall.SIGCONT))
 	time.Sleep(time.Second)
 	close(quiet)
 	playing.Wait()

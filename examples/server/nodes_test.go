@@ -12,9 +12,9 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"sync"
-	"syscall"
 	"testing"
 	"time"
 
@@ -26,22 +26,20 @@ type object = map[string]any
 // nodes are servers with a replicated log, each a program of its own.
 type nodes struct {
 	*testing.T
-	program string
-	dir     string
-	addrs   []string
-	peers   []string
-	http    http.Client
-	old     struct{ Table, Token string } // from the time before there was more than one
+	dir   string
+	addrs []string
+	peers []string
+	http  http.Client
+	old   struct{ Table, Token string } // from the time before there was more than one
 
 	mutex sync.Mutex
 	cmds  []*exec.Cmd
 }
 
+var crashed = regexp.MustCompile(`(?m)^(WARNING: DATA RACE|panic: |fatal error: )`)
+
 func startNodes(t *testing.T, n int) *nodes {
 	s := &nodes{T: t, dir: t.TempDir(), cmds: make([]*exec.Cmd, n), http: http.Client{Timeout: 8 * time.Second}}
-	s.program = filepath.Join(s.dir, "server")
-	text, err := exec.Command("go", "build", "-o", s.program, ".").CombinedOutput()
-	require.NoError(t, err, "%s", text)
 	for range n {
 		for _, list := range []*[]string{&s.addrs, &s.peers} {
 			addr, err := freeAddr()
@@ -52,6 +50,11 @@ func startNodes(t *testing.T, n int) *nodes {
 	t.Cleanup(func() {
 		for i := range n {
 			s.kill(i)
+		}
+		for i := range n { // a killed process cannot report a race by its exit status
+			log, err := os.ReadFile(filepath.Join(s.dir, fmt.Sprint("node", i, ".log")))
+			require.NoError(t, err)
+			require.False(t, crashed.Match(log), "node %d:\n%s", i, log)
 		}
 	})
 	// They go on with the log of a single server, of which each has a copy.
@@ -79,7 +82,7 @@ func startNodes(t *testing.T, n int) *nodes {
 // start starts a node, where it had stopped.
 func (s *nodes) start(i int) {
 	name := fmt.Sprint("node", i)
-	cmd := exec.Command(s.program, "-name", name, "-data", filepath.Join(s.dir, name), "-addr", s.addrs[i], "-page", "none",
+	cmd := command(s.T, "-name", name, "-data", filepath.Join(s.dir, name), "-addr", s.addrs[i], "-page", "none",
 		"-peers", strings.Join(append(append([]string{}, s.peers[i:]...), s.peers[:i]...), ","))
 	log, err := os.OpenFile(filepath.Join(s.dir, name+".log"), os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
 	require.NoError(s, err)
@@ -114,10 +117,6 @@ func (s *nodes) kill(i int) {
 		_ = cmd.Process.Kill()
 		_ = cmd.Wait()
 	}
-}
-
-func (s *nodes) signal(i int, what syscall.Signal) {
-	require.NoError(s, s.cmds[i].Process.Signal(what))
 }
 
 // ask sends a request to a node. An error means that nobody knows what came of it.

@@ -2,7 +2,6 @@ package main
 
 import (
 	"os"
-	"os/exec"
 	"path/filepath"
 	"testing"
 
@@ -11,12 +10,9 @@ import (
 
 // What a file or its name says does nothing to a terminal.
 func TestVerify_Printable(t *testing.T) {
-	dir := t.TempDir()
-	program, file := filepath.Join(dir, "server"), filepath.Join(dir, "\x1b[2J.json")
-	text, err := exec.Command("go", "build", "-o", program, ".").CombinedOutput()
-	require.NoError(t, err, "%s", text)
+	file := filepath.Join(t.TempDir(), "\x1b[2J.json")
 	require.NoError(t, os.WriteFile(file, []byte(`{"v":1,"record":{"v":1,"game":"\u001b[2J"},"deals":[]}`), 0o600))
-	text, err = exec.Command(program, "verify", file).CombinedOutput()
+	text, err := command(t, "verify", file).CombinedOutput()
 	require.Error(t, err)
 	require.Regexp(t, `^server: [[:print:]]*\[2J\.json: [[:print:]]+\n$`, string(text))
 }

@@ -28,35 +28,25 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// program builds the program once.
-var program = sync.OnceValues(func() (string, error) {
-	dir, err := os.MkdirTemp("", "terminal")
-	if err != nil {
-		return "", err
-	}
-	path := filepath.Join(dir, "terminal")
-	out, err := exec.Command("go", "build", "-o", path, ".").CombinedOutput()
-	if err != nil {
-		return "", errors.New(string(out))
-	}
-	return path, nil
-})
+// runMain is the environment variable that makes the test binary act as the program, so that -race covers subprocesses.
+const runMain = "CARDVERSE_TEST_MAIN"
 
 func TestMain(m *testing.M) {
-	code := m.Run()
-	if path, err := program(); err == nil {
-		os.RemoveAll(filepath.Dir(path))
+	if os.Getenv(runMain) != "" {
+		main()
+		return
 	}
-	os.Exit(code)
+	m.Run()
 }
 
 // command makes a command that runs the program without a terminal, with its own directory of configuration.
 func newCommand(t *testing.T, config string, args ...string) *exec.Cmd {
 	t.Helper()
-	path, err := program()
+	path, err := os.Executable()
 	require.NoError(t, err)
 	cmd := exec.CommandContext(t.Context(), path, args...)
-	cmd.Env = append(os.Environ(), "XDG_CONFIG_HOME="+config, "HOME="+config, "LANG=C", "LC_ALL=", "LC_MESSAGES=", "TERM=xterm-256color")
+	cmd.Env = append(os.Environ(), "XDG_CONFIG_HOME="+config, "HOME="+config, "LANG=C", "LC_ALL=", "LC_MESSAGES=", "TERM=xterm-256color",
+		runMain+"=1", "GORACE=halt_on_error=1 atexit_sleep_ms=0")
 	return cmd
 }
 

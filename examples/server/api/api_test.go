@@ -4,7 +4,6 @@ import (
 	"bufio"
 	"bytes"
 	"encoding/json"
-	"fmt"
 	"io"
 	"log/slog"
 	"math/rand/v2"
@@ -31,6 +30,7 @@ type door struct {
 	*testing.T
 	url     string
 	log     *journal.Journal
+	house   *house.House
 	schemas *jsonschema.Compiler
 	used    map[string]bool // operations, by operationId
 }
@@ -45,11 +45,12 @@ func newDoor(t *testing.T) *door {
 	h, err := house.Open(t.Context(), j, log)
 	require.NoError(t, err)
 	t.Cleanup(h.Close)
+	require.Eventually(t, func() bool { return h.Healthy(t.Context()) == nil }, time.Minute, 5*time.Millisecond)
 	server := httptest.NewUnstartedServer(api.New(t.Context(), h, log))
 	server.Config.ReadHeaderTimeout, server.Config.ReadTimeout = time.Second, 2*time.Second
 	server.Start()
 	t.Cleanup(server.CloseClientConnections)
-	d := &door{t, server.URL, j, jsonschema.NewCompiler(), map[string]bool{}}
+	d := &door{t, server.URL, j, h, jsonschema.NewCompiler(), map[string]bool{}}
 	description, err := jsonschema.UnmarshalJSON(bytes.NewReader(api.Description))
 	require.NoError(t, err)
 	require.NoError(t, d.schemas.AddResource("openapi.json", description))
@@ -343,21 +344,23 @@ func TestAttack(t *testing.T) {
 	require.Equal(t, 403, response.StatusCode, "another site")
 	good, err := json.Marshal(act(1, 1, lock))
 	require.NoError(t, err)
-	for n := range 10_000 {
-		bad := append([]byte{}, good...)
-		for range 1 + n%5 {
-			bad[rand.IntN(len(bad))] = byte(rand.IntN(256))
+	// The token is valid, so that corrupted bodies reach the parser and the rules.
+	random, statuses := rand.New(rand.NewPCG(1, 1)), map[int]int{}
+	for range 100 {
+		handler := api.New(t.Context(), d.house, slog.New(slog.DiscardHandler)) // resets the rate limit
+		for n := range 100 {
+			bad := bytes.Clone(good)
+			for range 1 + n%5 {
+				bad[random.IntN(len(bad))] = byte(random.IntN(256))
+			}
+			r, response := httptest.NewRequest("POST", table+"/actions", bytes.NewReader(bad)), httptest.NewRecorder()
+			r.Header.Set("Authorization", "Bearer "+mine)
+			handler.ServeHTTP(response, r)
+			require.Contains(t, []int{400, 409}, response.Code, "%q", bad)
+			statuses[response.Code]++
 		}
-		r, err := http.NewRequest("POST", d.url+table+"/actions", bytes.NewReader(bad))
-		require.NoError(t, err)
-		r.Header.Set("Authorization", "Bearer "+fmt.Sprintf("%032x", n)) // each with a token of its own, or the limit would answer
-		response, err := http.DefaultClient.Do(r)
-		require.NoError(t, err)
-		_, _ = io.Copy(io.Discard, response.Body)
-		response.Body.Close()
-		require.Less(t, response.StatusCode, 500, "%q", bad)
-		require.GreaterOrEqual(t, response.StatusCode, 400, "%q", bad)
 	}
+	require.Len(t, statuses, 2)
 	_, after := d.ask("GET", table, mine, nil)
 	require.Equal(t, before, after)
 }

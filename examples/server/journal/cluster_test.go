@@ -145,13 +145,21 @@ func TestCluster(t *testing.T) {
 	}
 	c.add()
 	c.start(3)
-	begun := time.Now()
+	// A new server reads many tables at once, so a read must not create a consumer, which takes a round of consensus.
+	conn := c.nodes[3].js.Conn()
+	consumerRequests, err := conn.SubscribeSync("$JS.API.CONSUMER.>")
+	require.NoError(t, err)
+	sent := conn.Stats().OutMsgs
 	for _, table := range tables {
 		n := 0
 		require.NoError(t, c.nodes[3].Read(t.Context(), table, 0, func(Entry) { n++ }))
 		require.Equal(t, 1, n)
 	}
-	require.Less(t, time.Since(begun), 10*time.Second, "a server that has started takes long to learn its tables")
+	require.Less(t, int(conn.Stats().OutMsgs-sent), 3*len(tables), "a read takes two requests: a batch, and a check with the leader")
+	require.NoError(t, conn.Flush())
+	created, _, err := consumerRequests.Pending()
+	require.NoError(t, errors.Join(err, consumerRequests.Unsubscribe()))
+	require.Zero(t, created)
 
 	// The new ones have everything: with them, one more can stop.
 	table := c.nodes[0].NewTable()
