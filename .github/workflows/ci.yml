@@ -1,0 +1,32 @@
+name: CI
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+
+permissions:
+  contents: read
+
+jobs:
+  check:
+    runs-on: ubuntu-latest
+    container:
+      image: node:20-bookworm
+      options: --init --privileged # TestDiskFull mounts a small tmpfs
+    timeout-minutes: 45
+    strategy:
+      fail-fast: false
+      matrix:
+        stages: [lint api platforms, test exhaustive race fuzz, modules, fresh published]
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          fetch-depth: 0 # the nested modules require earlier commits
+      - uses: actions/setup-go@v5
+        with:
+          go-version-file: examples/go.work
+          cache-dependency-path: "**/go.sum"
+      - uses: mamba-org/setup-micromamba@v2
+      - run: git config --global --add safe.directory '*'
+      - run: .ci/run install ${{ matrix.stages }}
