@@ -75,12 +75,12 @@ export function drawEnd(sight: Sight, leaving: Leaving): Child {
       leaving.again && h("button", { type: "button", class: "main", onclick: () => leaving.again!(view.rules) }, words.newMatch),
       leaving.replay && h("button", { type: "button", onclick: () => leaving.replay!() }, words.lookAgain),
       leaving.share && h("button", { type: "button", onclick: () => leaving.share!() }, words.share)),
-    leaving.turn && drawTurn(sight, leaving, leaving.turn()),
     leaving.more?.(view.rules),
+    leaving.turn && drawTurn(sight, leaving, leaving.turn()),
   ];
 }
 
-/** Says which choice cost most. It has its room from the start, so that nothing moves when it is found. */
+/** Says which choice cost most. It is drawn last, so that no button moves when it is found. */
 function drawTurn({ words, view }: Sight, { replay }: Leaving, turn: Turn): Child {
   const say = (action: Decision["action"]) => boardOf(view.game).label(words, action);
   return h("div", { class: "turning", role: "status" },
