@@ -290,10 +290,12 @@ func TestTimeOfEndings(t *testing.T) {
 			if v.Phase() != president.Playing || v.Places().Len() != v.Rules().Players-2 || len(v.AppendDistinct(nil)) == 1 {
 				return
 			}
-			if list, err := quick.Assess(background, v, m.past); err != nil || list[0].Exact {
+			list, err := quick.Assess(background, v, m.past)
+			require.NoError(t, err)
+			if list[0].Exact {
 				return
 			}
-			list, err := b.Assess(slow{background}, v, m.past)
+			list, err = b.Assess(slow{background}, v, m.past)
 			require.NoError(t, err)
 			require.False(t, list[0].Exact)
 			require.InDelta(t, 10, list[0].Worlds, 1)

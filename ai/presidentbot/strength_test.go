@@ -31,10 +31,17 @@ var (
 	sees       = flag.Bool("sees", false, "the player that is measured sees all cards, and plays as Expert would")
 )
 
-// TestStrength measures a player against others, if asked to: see the package documentation.
+// TestStrength checks on seeded deals that Normal beats Easy and Hard beats Normal. With -deals it measures one player
+// against others instead: see the package documentation.
 func TestStrength(t *testing.T) {
 	if *deals == 0 {
-		t.Skip("a measurement: see -deals")
+		const fairShare = 2.5 // the mean of 1 to 4 points
+		for _, pair := range [][2]string{{"normal", "easy"}, {"hard", "normal"}} {
+			m := measure(t, president.Default(4), pair[0], pair[1], 100)
+			t.Logf("%s against %s: %.3f ±%.3f", pair[0], pair[1], m.mean, m.half)
+			require.Greater(t, m.mean-m.half, fairShare)
+		}
+		return
 	}
 	start := time.Now()
 	rules := president.Default(*seats)
@@ -44,7 +51,7 @@ func TestStrength(t *testing.T) {
 		rules, err = president.ParseRules(rules.String() + "," + *house)
 		require.NoError(t, err)
 	}
-	m := measure(t, rules, *deals)
+	m := measure(t, rules, *one, *rest, *deals)
 	t.Logf("%s against %s, %d seats, %d rounds, %d deals: %.3f ±%.3f; %v, %d decisions of %v, longest %v, %.1f%% not as Hard",
 		*one, *rest, *seats, *rounds, *deals, m.mean, m.half, time.Since(start).Round(time.Second), m.decisions,
 		(m.spent / time.Duration(max(m.decisions, 1))).Round(100*time.Nanosecond), m.longest.Round(time.Millisecond),
@@ -90,7 +97,7 @@ func player(t testing.TB, name string, deal int, pick func(int) int) Player {
 
 // measure plays each of n deals once with the one player on every seat, against the other on all others: its mean
 // points with half the width of the 95% interval, by deals.
-func measure(t testing.TB, rules president.Rules, n int) (m measured) {
+func measure(t testing.TB, rules president.Rules, one, rest string, n int) (m measured) {
 	hard, err := New(ai.Hard, nil)
 	require.NoError(t, err)
 	var sum, squares float64
@@ -101,9 +108,9 @@ func measure(t testing.TB, rules president.Rules, n int) (m measured) {
 			pick := rand.New(rand.NewPCG(*first+1, uint64(deal))).IntN
 			var bots [president.MaxPlayers]Player
 			for i := range bots {
-				bots[i] = player(t, *rest, deal, pick)
+				bots[i] = player(t, rest, deal, pick)
 			}
-			bots[seat] = player(t, *one, deal, pick)
+			bots[seat] = player(t, one, deal, pick)
 			match, err := president.NewHost(rules)
 			require.NoError(t, err)
 			for match.Pending() != 0 {

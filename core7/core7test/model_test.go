@@ -25,6 +25,7 @@ func requireAgree(t require.TestingT, m *core7test.Model, s core7.State) {
 	want, ended := m.Result()
 	if got, over := s.Result(); got != want || over != ended {
 		require.Equal(t, want, got, s.Notation())
+		require.Equal(t, ended, over, s.Notation())
 	}
 }
 

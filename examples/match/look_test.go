@@ -1,6 +1,7 @@
 package match_test
 
 import (
+	"math/rand/v2"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -29,10 +30,12 @@ func TestLook_Check(t *testing.T) {
 func TestLook_Acted(t *testing.T) {
 	m, err := match.NewCore7(core7.Default())
 	require.NoError(t, err)
+	random := rand.New(rand.NewPCG(1, 2)).IntN
+	bots := match.Bots{Levels: []ai.Level{ai.Easy, ai.Easy}, Pick: func(cards.Seat) func(int) int { return random }}
 	for m.Pending() != 0 {
 		before := m.Look(1)
 		require.Len(t, m.Actions(), before.Acted())
-		acted, err := m.Step(t.Context(), match.Bots{Levels: []ai.Level{ai.Easy, ai.Easy}})
+		acted, err := m.Step(t.Context(), bots)
 		require.True(t, acted)
 		require.NoError(t, err)
 		require.Equal(t, before.View(), m.At(before.Acted()).Look(1).View())

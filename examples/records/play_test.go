@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"context"
 	"fmt"
+	"math/rand/v2"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -31,6 +32,12 @@ func TestMain(m *testing.M) {
 	os.Exit(m.Run())
 }
 
+// seeded returns a reproducible source for match.Bots.Pick.
+func seeded() func(cards.Seat) func(int) int {
+	random := rand.New(rand.NewPCG(1, 2)).IntN
+	return func(cards.Seat) func(int) int { return random }
+}
+
 func playIn(path string) error {
 	p, err := records.OpenFree(path)
 	if err != nil {
@@ -40,7 +47,7 @@ func playIn(path string) error {
 	if err != nil {
 		return err
 	}
-	bots := match.Bots{Levels: []ai.Level{ai.Easy, ai.Easy, ai.Easy, ai.Easy}}
+	bots := match.Bots{Levels: []ai.Level{ai.Easy, ai.Easy, ai.Easy, ai.Easy}, Pick: seeded()}
 	bots.Watch = func(cards.Seat) {
 		if err = p.Save(m.Record()); err == nil {
 			fmt.Println(p.Path(), len(m.Actions()))
@@ -184,7 +191,7 @@ func TestWrite(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "match.json")
 	for n := range 3 {
 		require.NoError(t, records.Write(path, m.Record()))
-		_, err = m.Step(t.Context(), match.Bots{Levels: []ai.Level{ai.Easy, ai.Easy, ai.Easy}})
+		_, err = m.Step(t.Context(), match.Bots{Levels: []ai.Level{ai.Easy, ai.Easy, ai.Easy}, Pick: seeded()})
 		require.NoError(t, err)
 		if n == 0 {
 			require.NoFileExists(t, path+"~")

@@ -28,6 +28,6 @@ func TestRules(t *testing.T) {
 			seen[option]++
 		}
 	}
-	require.InDelta(t, 5000, sheet, 400)
+	require.InDelta(t, 5000+2500/64, sheet, 200, "four standard deviations")
 	require.Len(t, seen, 4+3+2+3+7+3)
 }
