@@ -4,29 +4,29 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"sync"
 	"testing"
 
-	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/require"
 )
 
-// npm installs what the tests need, and returns the folder that it is in.
-func npm(t *testing.T) string {
-	if _, err := exec.LookPath("npm"); err != nil {
-		if os.Getenv("CI") != "" {
-			t.Fatal("npm is missing")
-		}
-		t.Skip("left out: npm is missing")
-	}
-	cmd := exec.Command("npm", "ci", "--no-audit", "--no-fund")
+var npmInstall = sync.OnceValues(func() ([]byte, error) {
+	cmd := exec.Command("npm", "ci", "--prefer-offline", "--no-audit", "--no-fund")
 	cmd.Dir = "test"
-	text, err := cmd.CombinedOutput()
+	return cmd.CombinedOutput()
+})
+
+// npm installs the tests' packages once and returns their directory.
+func npm(t *testing.T) string {
+	need(t, "npm")
+	text, err := npmInstall()
 	require.NoError(t, err, "%s", text)
 	return "test/node_modules"
 }
 
 // TestTypes checks the sources with the compiler of TypeScript.
 func TestTypes(t *testing.T) {
+	t.Parallel()
 	text, err := exec.Command("node", filepath.Join(npm(t), "typescript/bin/tsc"), "-p", "page").CombinedOutput()
 	require.NoError(t, err, "%s", text)
 }
@@ -34,6 +34,7 @@ func TestTypes(t *testing.T) {
 // TestAccess lets axe look for what people who hear the page, or see little of it, would stumble over. No part of the page
 // is too wide for them, either.
 func TestAccess(t *testing.T) {
+	t.Parallel()
 	axe, err := os.ReadFile(filepath.Join(npm(t), "axe-core/axe.min.js"))
 	require.NoError(t, err)
 	for _, l := range []look{phone, {1280, 800, "th", "dark", true, 1}} {
@@ -66,16 +67,14 @@ func TestAccess(t *testing.T) {
 		b.click(".start")
 		b.until(`document.querySelector(".me .turn")`)
 		check("table")
-		for range 2 { // pick a card up, and play it
-			b.click(ask[string](b, next))
-		}
-		b.until(next + ` !== "wait"`)
-		b.do(chromedp.KeyEvent("h"))
-		b.until(`document.querySelector(".hints, .result")`)
+		b.act()
+		b.key("h")
+		b.until(`document.querySelector(".hints:not(.guide)")`)
 		check("hint")
-		b.do(chromedp.KeyEvent("b"))
+		b.key("b")
+		b.until(`document.querySelector(".looking")`)
 		check("looking back")
-		b.do(chromedp.KeyEvent("b"))
+		b.key("b")
 		b.finish()
 		check("result")
 		b.click(".result button:not(.main)")
@@ -95,17 +94,5 @@ func TestAccess(t *testing.T) {
 		check("choice of a hand")
 		b.finish()
 		check("duel")
-	}
-}
-
-// finish plays a match to its end.
-func (b *browser) finish() {
-	b.Helper()
-	for what := ask[string](b, next); what != "over"; what = ask[string](b, next) {
-		if what == "wait" {
-			b.until(next + ` !== "wait"`)
-			continue
-		}
-		b.click(what)
 	}
 }

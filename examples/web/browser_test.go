@@ -4,17 +4,20 @@ import (
 	"context"
 	"flag"
 	"fmt"
+	"net/http"
 	"net/http/httptest"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
 	"github.com/chromedp/cdproto/cdp"
 	"github.com/chromedp/cdproto/emulation"
+	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/cdproto/log"
 	"github.com/chromedp/cdproto/network"
 	"github.com/chromedp/cdproto/page"
@@ -27,22 +30,36 @@ import (
 
 var screenshots = flag.String("screenshots", "", "the folder to write screenshots of all screens to")
 
-// built is the folder with the files of the page, made once.
+// Resources shared by all tests are created on first use and released by TestMain.
+var removeBuild, stopChromium = func() {}, func() {}
+
+// built returns the directory of the built client. Tests must not modify it.
 var built = sync.OnceValues(func() (string, error) {
 	dir, err := os.MkdirTemp("", "cardverse-web-test-")
-	if err == nil {
-		err = site.Build(dir, "")
+	if err != nil {
+		return "", err
 	}
-	return dir, err
+	removeBuild = func() { os.RemoveAll(dir) }
+	return dir, site.Build(dir, "")
+})
+
+var chromiumNames = []string{"chromium", "chromium-browser", "google-chrome", "chrome"}
+
+// chromium returns the context of the shared browser process.
+var chromium = sync.OnceValues(func() (context.Context, error) {
+	options := append(chromedp.DefaultExecAllocatorOptions[:], chromedp.ExecPath(lookPath(chromiumNames)), chromedp.NoSandbox, chromedp.DisableGPU,
+		// Even when headless, each window would start an extra renderer for its toolbar and address bar.
+		chromedp.Flag("disable-features", "Translate,InitialWebUI,PreloadTopChromeWebUI,WebUIOmniboxPopup,WebUIOmniboxAimPopup,WebUIReloadButton"))
+	alloc, stop := chromedp.NewExecAllocator(context.Background(), options...)
+	ctx, cancel := chromedp.NewContext(alloc)
+	stopChromium = func() { cancel(); stop() }
+	return ctx, chromedp.Do(ctx)
 })
 
 func TestMain(m *testing.M) {
-	flag.Parse()
-	code := m.Run()
-	if dir, _ := built(); dir != "" {
-		os.RemoveAll(dir)
-	}
-	os.Exit(code)
+	m.Run()
+	stopChromium()
+	removeBuild()
 }
 
 // look is how a browser shows the page.
@@ -59,64 +76,125 @@ var (
 	desktop = look{1280, 800, "en", "light", true, 1}
 )
 
-// browser is a window that has the page open.
-type browser struct {
+// A profile is an isolated browser profile with its own server. Its tabs share their storage.
+type profile struct {
 	*testing.T
 	look   look
-	ctx    context.Context
+	seed   uint64
+	shift  time.Duration // from the real time to the browser's
 	server *httptest.Server
-
-	mutex    sync.Mutex
-	troubles []string // errors in the console, and requests to anywhere else
+	routes atomic.Pointer[map[string]http.HandlerFunc] // replacements for the client's files, by path
+	tabs   []*browser
 }
 
-// chromium returns the browser to test with.
-func chromium(t *testing.T) string {
-	for _, name := range []string{"chromium", "chromium-browser", "google-chrome", "chrome"} {
+// A browser is one tab. Its test fails if the tab logs to the console or contacts another host.
+type browser struct {
+	*profile
+	ctx       context.Context
+	loads     chan struct{} // load events
+	lastInput input.TimeSinceEpoch
+
+	mutex    sync.Mutex
+	troubles []string // console messages and requests to other hosts
+}
+
+// lookPath returns the path of the first of the programs that is installed, or "".
+func lookPath(names []string) string {
+	for _, name := range names {
 		if path, err := exec.LookPath(name); err == nil {
 			return path
 		}
 	}
-	if os.Getenv("CI") != "" {
-		t.Fatal("there is no Chromium")
-	}
-	t.Skip("left out: there is no Chromium")
 	return ""
 }
 
-// open opens the page in a new browser with a fresh profile. Scripts run before those of the page.
-func open(t *testing.T, l look, scripts ...string) *browser {
-	path := chromium(t)
-	dir, err := built()
-	require.NoError(t, err)
-	server := httptest.NewServer(site.Handler(dir))
-	t.Cleanup(server.Close)
-	options := append(chromedp.DefaultExecAllocatorOptions[:], chromedp.ExecPath(path), chromedp.NoSandbox,
-		chromedp.Flag("disable-background-networking", true), chromedp.Flag("lang", l.language))
-	alloc, stop := chromedp.NewExecAllocator(context.Background(), options...)
-	t.Cleanup(stop)
-	return (&browser{T: t, look: l, ctx: alloc, server: server}).tab("/", scripts...)
+// need skips the test if none of the programs is installed. In CI it fails instead.
+func need(t *testing.T, names ...string) {
+	t.Helper()
+	if lookPath(names) != "" {
+		return
+	}
+	if os.Getenv("CI") != "" {
+		t.Fatalf("%s is not installed", names[0])
+	}
+	t.Skipf("%s is not installed", names[0])
 }
 
-// tab opens an address of the server in another tab.
-func (old *browser) tab(address string, scripts ...string) *browser {
-	b := &browser{T: old.T, look: old.look, server: old.server}
-	ctx, cancel := chromedp.NewContext(old.ctx)
-	b.Cleanup(cancel)
-	b.ctx = ctx
+// open opens the client in a new profile. The scripts run before the client's own.
+func open(t *testing.T, l look, scripts ...string) *browser {
+	return newProfile(t, l, *seed).tab("/", scripts...)
+}
+
+func newProfile(t *testing.T, l look, profileSeed uint64) *profile {
+	need(t, chromiumNames...)
+	dir, err := built()
+	require.NoError(t, err)
+	worker, err := os.ReadFile(filepath.Join(dir, "worker.js"))
+	require.NoError(t, err)
+	p := &profile{T: t, look: l, seed: profileSeed, shift: time.Until(today)}
+	p.override(nil)
+	files := site.Handler(dir)
+	p.server = httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		switch handler := (*p.routes.Load())[r.URL.Path]; {
+		case handler != nil:
+			handler(w, r)
+		case r.URL.Path == "/favicon.ico": // requested by tabs that open icon.svg
+			w.WriteHeader(http.StatusNoContent)
+		case r.URL.Path == "/worker.js":
+			w.Header().Set("Content-Type", "text/javascript")
+			_, _ = w.Write(append([]byte(seedWorker), worker...))
+		default:
+			files.ServeHTTP(w, r)
+		}
+	}))
+	t.Cleanup(func() {
+		p.server.Close()
+		if t.Failed() {
+			t.Logf("to reproduce: go test . -run '^%s$' -args -seed %d", t.Name(), *seed)
+		}
+	})
+	return p
+}
+
+// override replaces the server's responses for the given paths.
+func (p *profile) override(routes map[string]http.HandlerFunc) { p.routes.Store(&routes) }
+
+// tab opens an address of the server in a new tab.
+func (p *profile) tab(address string, scripts ...string) *browser {
+	parent, err := chromium()
+	require.NoError(p, err)
+	options := []chromedp.ContextOption{chromedp.WithNewBrowserContext()}
+	if len(p.tabs) > 0 {
+		parent, options = p.tabs[0].ctx, nil
+	}
+	ctx, cancel := chromedp.NewContext(parent, options...)
+	b := &browser{profile: p, ctx: ctx, loads: make(chan struct{}, 1)}
+	p.tabs = append(p.tabs, b)
+	b.Cleanup(func() {
+		defer cancel()
+		if b.Failed() {
+			b.screenshot("failed-" + strings.ReplaceAll(b.Name(), "/", "-"))
+		}
+		b.mutex.Lock()
+		defer b.mutex.Unlock()
+		for _, trouble := range b.troubles {
+			b.Errorf("browser: %s", trouble)
+		}
+	})
 	require.NoError(b, chromedp.Listen(ctx, b.watch))
 	l, motion := b.look, "no-preference"
 	if l.still {
 		motion = "reduce"
 	}
-	call(b, log.Enable, cdp.Empty{})
-	call(b, network.Enable, network.EnableParams{})
+	call(b, emulation.SetTimezoneOverride, emulation.SetTimezoneOverrideParams{TimezoneID: "UTC"})
+	call(b, emulation.SetFocusEmulationEnabled, emulation.SetFocusEmulationEnabledParams{Enabled: true})
 	b.resize(l.width)
 	call(b, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Features: []*emulation.MediaFeature{
 		{Name: "prefers-color-scheme", Value: l.theme}, {Name: "prefers-reduced-motion", Value: motion},
 	}})
-	settings := fmt.Sprintf(`localStorage.setItem("cardverse settings", '{"language":"%s","pace":"instant","rounds":%d}')`, l.language, l.rounds)
-	for _, script := range append([]string{settings}, scripts...) {
+	settings := fmt.Sprintf(`localStorage["cardverse settings"] ??= '{"language":"%s","pace":"instant","rounds":%d}'`, l.language, l.rounds)
+	seeded := fmt.Sprintf(`%s({ seed: "%d/%d", shift: %d })`, seedPage, p.seed, len(p.tabs), p.shift.Milliseconds())
+	for _, script := range append([]string{seeded, probe, settings}, scripts...) {
 		call(b, page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{Source: script})
 	}
 	b.do(chromedp.Navigate(b.server.URL + address))
@@ -135,6 +213,11 @@ func call[P, R any](b *browser, command cdp.Command[P, R], params P) R {
 func (b *browser) watch(event any) {
 	trouble := ""
 	switch e := event.(type) {
+	case *page.EventLoadEventFired:
+		select {
+		case b.loads <- struct{}{}:
+		default:
+		}
 	case *log.EventEntryAdded:
 		trouble = fmt.Sprintf("%s: %s %s", e.Entry.Level, e.Entry.Text, e.Entry.URL)
 	case *runtime.EventConsoleAPICalled:
@@ -147,7 +230,7 @@ func (b *browser) watch(event any) {
 			trouble += e.ExceptionDetails.Exception.Description
 		}
 	case *network.EventRequestWillBeSent:
-		if url := e.Request.URL; !strings.HasPrefix(url, b.server.URL) && !strings.HasPrefix(url, "blob:") && !strings.HasPrefix(url, "data:") {
+		if url := e.Request.URL; !strings.HasPrefix(url, b.server.URL+"/") && !strings.HasPrefix(url, "blob:") && !strings.HasPrefix(url, "data:") {
 			trouble = "a request to " + url
 		}
 	}
@@ -158,65 +241,78 @@ func (b *browser) watch(event any) {
 	}
 }
 
-// quiet checks that nothing went wrong so far.
-func (b *browser) quiet() {
-	b.Helper()
-	b.mutex.Lock()
-	defer b.mutex.Unlock()
-	require.Empty(b, b.troubles)
-}
+// timeout limits one operation in the browser.
+const timeout = 30 * time.Second
 
-// do carries out steps. Each has half a minute.
+// do runs the steps in order.
 func (b *browser) do(steps ...chromedp.Action[chromedp.Void]) {
 	b.Helper()
-	for _, step := range steps {
-		get(b, step)
-	}
+	ctx, cancel := context.WithTimeout(b.ctx, timeout)
+	defer cancel()
+	require.NoError(b, chromedp.Do(ctx, steps...))
 }
 
-func get[T any](b *browser, action chromedp.Action[T]) T {
+// reload reloads the page. Unlike chromedp.Reload, it does not mistake a history.replaceState of the old document for
+// the end of the navigation.
+func (b *browser) reload() {
 	b.Helper()
-	ctx, cancel := context.WithTimeout(b.ctx, 30*time.Second)
-	defer cancel()
-	value, err := chromedp.Run(ctx, action)
-	for err != nil && strings.Contains(err.Error(), "Cannot find context") && ctx.Err() == nil {
-		value, err = chromedp.Run(ctx, action) // the page was being loaded again, and nothing was done yet
+	select {
+	case <-b.loads:
+	default:
 	}
-	if err != nil {
-		b.shoot("failed")
-		b.mutex.Lock()
-		defer b.mutex.Unlock()
-		require.NoError(b, err, "%v", b.troubles)
+	call(b, page.Reload, page.ReloadParams{})
+	select {
+	case <-b.loads:
+	case <-time.After(timeout):
+		b.Fatal("the page did not reload")
 	}
-	return value
 }
 
 // ask evaluates an expression in the page.
 func ask[T any](b *browser, expression string) T {
 	b.Helper()
-	return get(b, chromedp.Evaluate[T](expression, chromedp.EvalAwaitPromise))
+	ctx, cancel := context.WithTimeout(b.ctx, timeout)
+	defer cancel()
+	value, err := chromedp.Run(ctx, chromedp.Evaluate[T](expression, chromedp.EvalAwaitPromise))
+	require.NoError(b, err, "%.400s", expression)
+	return value
 }
 
 // until waits until an expression is true in the page.
 func (b *browser) until(expression string) {
 	b.Helper()
-	get(b, chromedp.Poll[any](expression))
+	ask[bool](b, `probe.until(() => (`+expression+`)).then(Boolean)`)
 }
 
-// shoot checks that the page fits, and writes a screenshot of all of it, if that is asked for.
+// text waits for an element and returns its text.
+func (b *browser) text(selector string) string {
+	b.Helper()
+	return ask[string](b, fmt.Sprintf(`probe.until(() => document.querySelector(%q)).then((element) => element.textContent)`, selector))
+}
+
+// texts returns the text of each matching element.
+func (b *browser) texts(selector string) []string {
+	b.Helper()
+	return ask[[]string](b, fmt.Sprintf(`[...document.querySelectorAll(%q)].map((element) => element.textContent)`, selector))
+}
+
+// shoot checks that the page fits every screen width, and takes a screenshot.
 func (b *browser) shoot(name string) {
 	b.Helper()
-	if name != "failed" {
-		b.fits(name)
-	}
+	b.fits(name)
+	b.screenshot(name)
+}
+
+// screenshot writes an image of the whole page if -screenshots is set.
+func (b *browser) screenshot(name string) {
+	b.Helper()
 	if *screenshots == "" {
 		return
 	}
-	png, err := chromedp.Run(b.ctx, chromedp.FullScreenshot(100))
-	if err != nil {
-		b.Log(err)
-		return
-	}
+	ctx, cancel := context.WithTimeout(b.ctx, timeout)
+	defer cancel()
+	png, err := chromedp.Run(ctx, chromedp.FullScreenshot(100))
+	require.NoError(b, err)
 	require.NoError(b, os.MkdirAll(*screenshots, 0o755))
 	require.NoError(b, os.WriteFile(filepath.Join(*screenshots, name+".png"), png, 0o644))
 }
@@ -224,5 +320,5 @@ func (b *browser) shoot(name string) {
 // loaded waits until the engine is there.
 func (b *browser) loaded() {
 	b.Helper()
-	b.until(`document.querySelector("#loading").textContent === ""`)
+	b.until(`document.querySelector("#bar h1") && document.querySelector("#loading").textContent === ""`)
 }

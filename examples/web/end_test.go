@@ -8,18 +8,32 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/cardverse/rules/president"
+	"github.com/cardverse/rules/examples/match"
 )
 
-// end looks at the end of a match of President. No button moves when the choice that cost most is found, and the link to
-// share has the whole match.
-func (b *browser) end() {
+// checkEnd checks the end of a match whose analysis is delayed by probe.hold. No button may move when the analysis
+// arrives, however many lines it takes, and the share link must contain the whole match.
+func (b *browser) checkEnd() {
 	b.Helper()
 	ask[any](b, `void (globalThis.shared = new Promise((done) => (navigator.share = async ({ url }) => done(url))))`)
-	const places = `JSON.stringify([...document.querySelectorAll(".result .buttons button")].map((button) => button.getBoundingClientRect().top))`
-	before := ask[string](b, places)
-	b.until(`!document.querySelector(".turning").textContent.endsWith("…")`)
-	require.Equal(b, before, ask[string](b, places))
+	positions := func() map[int64][]float64 {
+		tops := map[int64][]float64{}
+		for _, width := range []int64{320, 1280, b.look.width} {
+			b.resize(width)
+			tops[width] = ask[[]float64](b, `[...document.querySelectorAll(".result button:not(.turning *)")].map((button) => button.getBoundingClientRect().top + scrollY)`)
+			require.Len(b, tops[width], 3)
+		}
+		return tops
+	}
+	const analyzing = `document.querySelector(".turning").textContent.endsWith("…")`
+	b.until(`probe.awaits("hint") && ` + analyzing)
+	before := positions()
+	ask[any](b, `probe.release()`)
+	b.until("!" + analyzing)
+	require.Equal(b, before, positions(), "the analysis moved the buttons")
+	ask[any](b, `document.querySelector(".turning").append(" more text".repeat(30))`)
+	require.Equal(b, before, positions(), "a longer analysis would move the buttons")
+	ask[any](b, `document.querySelector(".turning").lastChild.remove()`)
 	b.shoot("end")
 	b.click(".result .buttons button:nth-child(3)")
 	_, text, found := strings.Cut(ask[string](b, `shared`), "/#record=1.")
@@ -28,7 +42,8 @@ func (b *browser) end() {
 	require.NoError(b, err)
 	notation, err := io.ReadAll(flate.NewReader(strings.NewReader(string(packed))))
 	require.NoError(b, err)
-	record, err := president.ParseRecord(string(notation))
+	require.Equal(b, ask[[]storedMatch](b, stored("results"))[0].Record, string(notation))
+	replayed, err := match.Read(notation, match.Core7(), match.President())
 	require.NoError(b, err)
-	require.True(b, record.Tags.Finished)
+	require.Zero(b, replayed.Pending(), "the shared match is not finished")
 }

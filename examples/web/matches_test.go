@@ -3,7 +3,6 @@ package main
 import (
 	"fmt"
 	"os"
-	"strconv"
 	"strings"
 	"testing"
 
@@ -13,14 +12,14 @@ import (
 
 // TestWaiting leaves matches to begin others. All wait, and each goes on in one tab at a time.
 func TestWaiting(t *testing.T) {
+	t.Parallel()
 	b := open(t, phone)
 	const list = `[...document.querySelectorAll(".kept li b")].map((game) => game.textContent)`
 	for _, game := range []string{"president", "core7"} {
 		b.until(`document.querySelector(".start")`)
 		b.click("input[value=" + game + "]")
 		b.click(".start")
-		b.until(next + ` !== "wait"`)
-		b.click(ask[string](b, next))
+		b.step((*browser).click)
 		b.do(chromedp.NavigateBack())
 	}
 	b.until(`document.querySelectorAll(".kept li").length === 2`)
@@ -33,34 +32,24 @@ func TestWaiting(t *testing.T) {
 
 	// Another tab takes the match over, and it comes back.
 	b.click(".kept li:last-child button")
-	b.until(next + ` !== "wait"`)
+	b.next()
 	hand := ask[int](b, `document.querySelectorAll(".hand .card").length`)
 	other := b.tab("/")
 	other.until(`document.querySelector(".kept small")?.textContent === "open in another tab"`) // the one that was played last
 	other.click(".kept button")
-	other.until(next + ` !== "wait"`)
+	other.next()
 	b.until(`document.querySelector("#notice").textContent.includes("in another tab") && document.querySelector(".start") !== null`)
 	other.playCard()
-	other.do(chromedp.Reload())
-	other.until(next + ` !== "wait"`)
+	other.saved()
+	other.reload()
+	other.next()
 	require.Less(t, ask[int](other, `document.querySelectorAll(".hand .card").length`), hand)
-	b.quiet()
-	other.quiet()
-}
-
-// playCard goes on until a card of the hand is played.
-func (b *browser) playCard() {
-	b.Helper()
-	const hand = `document.querySelectorAll(".hand .card").length`
-	for before := ask[int](b, hand); ask[int](b, hand) >= before; {
-		b.until(next + ` !== "wait"`)
-		b.click(ask[string](b, next))
-	}
 }
 
 // TestOldTab has the page of the first release open in another tab, which plays a match. It keeps one in a database that it
 // never lets go of, so nobody can change the form of that.
 func TestOldTab(t *testing.T) {
+	t.Parallel()
 	text, err := os.ReadFile("testdata/released/v1/president.json")
 	require.NoError(t, err)
 	b := open(t, phone)
@@ -75,20 +64,20 @@ func TestOldTab(t *testing.T) {
 		};
 	})`
 	ask[any](old, write)
-	b.do(chromedp.Reload())
+	b.reload()
 	b.until(`document.querySelector(".kept")`)
 	b.click(".kept .main")
 	b.until(`document.querySelector(".me .turn")`)
 	ask[any](old, write) // the old one plays on
 	b.do(chromedp.NavigateBack())
 	b.until(`document.querySelectorAll(".kept li").length === 2`)
-	b.quiet()
 }
 
 // TestResults plays, gives up, and takes what was reached from one browser to another.
 func TestResults(t *testing.T) {
-	b := open(t, phone, `URL.createObjectURL = (saved) => (globalThis.saved = saved, "data:,")`)
-	const scores = `document.querySelector(".scores").textContent`
+	t.Parallel()
+	b := open(t, phone, captureDownloads)
+	const scores = `document.querySelector(".scores")?.textContent`
 	home := func(matches string) {
 		t.Helper()
 		b.do(chromedp.NavigateBack())
@@ -97,11 +86,11 @@ func TestResults(t *testing.T) {
 	play := func(game string) {
 		b.click("input[value=" + game + "]")
 		b.click(".start")
-		b.until(next + ` !== "wait"`)
+		b.next()
 	}
 	play("core7")
 	b.finish()
-	b.do(chromedp.Reload()) // leads to the match, also when it is over
+	b.reload() // leads to the match, also when it is over
 	b.until(`document.querySelector(".result.over")`)
 	home("1 match,")
 	play("president")
@@ -117,16 +106,6 @@ func TestResults(t *testing.T) {
 	b.click(".kept button:last-child")
 	b.until(scores + `.includes("2 matches, ")`)
 
-	add := func(text string, then ...string) {
-		t.Helper()
-		ask[any](b, fmt.Sprintf(`(() => {
-			const files = new DataTransfer(), input = document.querySelector(".scores input");
-			files.items.add(new File([%q], "cardverse.json"));
-			input.files = files.files;
-			input.dispatchEvent(new Event("change"));
-			%s
-		})()`, text, strings.Join(then, "")))
-	}
 	const puzzles = `localStorage.getItem("cardverse puzzles")`
 	ask[any](b, `void localStorage.setItem("cardverse puzzles", '{"3":[3,1]}')`)
 	b.click(".scores summary")
@@ -136,30 +115,71 @@ func TestResults(t *testing.T) {
 	ask[any](b, `new Promise((done) => (indexedDB.deleteDatabase("cardverse matches").onsuccess = () => done()))`)
 	app := b.tab("/", `globalThis.matchMedia = (query) => ({ matches: query.includes("standalone"), addEventListener() {} })`)
 	app.until(`document.querySelector(".scores[open]")?.textContent.includes("Have you played in a browser before?")`)
-	b.do(chromedp.Reload())
+	b.reload()
 	b.until(scores + `.includes("Nothing yet")`)
-	for range 2 {
-		add(file)
-		b.until(scores + ` === ` + strconv.Quote(all))
+	for i := range 2 { // the second import adds nothing
+		b.importResults(file)
+		b.until(fmt.Sprintf(`probe.sent["add results"] === %d && probe.idle()`, i+1))
+		require.Equal(t, all, ask[string](b, scores))
 	}
 	require.Equal(t, `{"3":[3,1]}`, ask[string](b, puzzles))
-	add(file[:len(file)/2])
+	b.importResults(file[:len(file)/2])
 	b.until(`document.querySelector("#notice").textContent.includes("Nothing has changed")`)
 	require.Equal(t, all, ask[string](b, scores))
 
 	won := func(id string, more string) string {
 		return `{"id":"` + id + `","game":"president","seats":["person","easy","easy","easy"],"names":[],"changed":3e12,"won":true,"clear":true,"points":4` + more + `}`
 	}
-	add(`{"v":1,"type":"cardverse results","results":[` + won("a", "") + `,` + won("b", `,"undone":true`) + `]}`)
+	b.importResults(`{"v":1,"type":"cardverse results","results":[` + won("a", "") + `,` + won("b", `,"undone":true`) + `]}`)
 	b.until(scores + `.includes("Won in a row: 1. Your best: 1.")`)
 	require.False(t, ask[bool](b, `document.querySelector(".next") !== null`))
-	add(`{"v":1,"type":"cardverse results","results":[` + won("c", "") + `,` + won("d", "") + `]}`)
+	b.importResults(`{"v":1,"type":"cardverse results","results":[` + won("c", "") + `,` + won("d", "") + `]}`)
 	b.click("input[value=president]")
 	b.until(`document.querySelector(".next")`)
 	b.shoot("phone-en-light-z-scores")
 	b.click(".next")
 	require.True(t, ask[bool](b, `document.querySelector("input[value=normal]").checked`))
-	add(file, `document.querySelector(".start").click();`) // somebody in a hurry
+	b.importResults(file, `document.querySelector(".start").click();`) // somebody in a hurry
 	b.until(`document.querySelector(".me .turn")`)
-	b.quiet()
+}
+
+// captureDownloads stores the last downloaded Blob in the global variable saved.
+const captureDownloads = `URL.createObjectURL = (saved) => (globalThis.saved = saved, "data:,")`
+
+// importResults selects a file of exported results, and then runs the statements without waiting for the import.
+func (b *browser) importResults(text string, statements ...string) {
+	b.Helper()
+	ask[any](b, fmt.Sprintf(`(() => {
+		const files = new DataTransfer(), input = document.querySelector(".scores input");
+		files.items.add(new File([%q], "cardverse.json"));
+		input.files = files.files;
+		input.dispatchEvent(new Event("change"));
+		%s
+	})()`, text, strings.Join(statements, "")))
+}
+
+// A storedMatch is a row of the object store "playing" or "results".
+type storedMatch struct {
+	ID      string   `json:"id"`
+	Seats   []string `json:"seats"`
+	Seed    string   `json:"seed"`
+	Record  string   `json:"record"`
+	Changed int64    `json:"changed"`
+	Undone  bool     `json:"undone"`
+}
+
+// stored returns an expression for the rows of an object store.
+func stored(store string) string {
+	return fmt.Sprintf(`new Promise((done) => {
+		indexedDB.open("cardverse matches").onsuccess = ({ target: { result } }) => {
+			result.transaction(%[1]q).objectStore(%[1]q).getAll().onsuccess = ({ target }) => { result.close(); done(target.result); };
+		};
+	})`, store)
+}
+
+// saved waits for the player's turn and returns the current match from the database.
+func (b *browser) saved() storedMatch {
+	b.Helper()
+	b.next()
+	return ask[storedMatch](b, stored("playing")+`.then((all) => all.find(({ id }) => location.hash === "#match=" + id))`)
 }

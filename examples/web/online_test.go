@@ -8,7 +8,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/require"
 
 	"github.com/cardverse/rules/ai"
@@ -137,10 +136,11 @@ const asks = `asked.map(({ what }) => what.split("?")[0])`
 // TestOnline plays at the table of a server that answers late or never, while bots take over and other people play on. Servers
 // of the first release tell less.
 func TestOnline(t *testing.T) {
+	t.Parallel()
 	b := open(t, phone, server)
 	for _, released := range []bool{false, true} {
 		s := &stage{browser: b, released: released}
-		s.until(`document.querySelector("#loading")?.textContent === ""`)
+		s.loaded()
 		s.deal(1)
 		s.act("play")
 		s.acted++
@@ -205,6 +205,7 @@ func TestOnline(t *testing.T) {
 		require.Empty(t, ask[[]string](b, picked))
 		b.shoot(fmt.Sprintf("phone-en-light-o-away-%v", released))
 		ask[any](b, `asked.findLast(({ what }) => what === "POST actions").answer({ type: "acted" })`)
+		b.settle()
 		require.Empty(t, ask[[]string](b, picked))
 		require.Equal(t, []string{"GET events", "POST actions"}, ask[[]string](b, asks))
 
@@ -233,11 +234,12 @@ func TestOnline(t *testing.T) {
 		require.True(t, ask[bool](b, `asked.at(-1).what.includes("watch=true") && asked.at(-1).headers["Last-Event-ID"] === "1.`+fmt.Sprint(s.told)+`"`))
 
 		// The end of a match stays until she has seen it, though others begin the next one.
+		random := rand.New(rand.NewPCG(*seed, 0))
 		for s.match.Pending() != 0 {
 			if s.match.Pending().Has(0) {
 				s.acted++
 			}
-			a, err := s.match.Look(s.match.Pending().First()).Choose(t.Context(), ai.Easy, rand.IntN)
+			a, err := s.match.Look(s.match.Pending().First()).Choose(t.Context(), ai.Easy, random.IntN)
 			require.NoError(t, err)
 			require.NoError(t, s.match.Apply(a))
 		}
@@ -250,8 +252,7 @@ func TestOnline(t *testing.T) {
 		b.click(".result .main")
 		s.until(`document.querySelectorAll(".hand .can").length > 10 && !document.querySelector(".result")`)
 		require.NotContains(t, ask[[]string](b, asks), "POST matches")
-		b.quiet()
 		ask[any](b, `void history.replaceState(null, "", "/")`)
-		b.do(chromedp.Reload())
+		b.reload()
 	}
 }

@@ -32,6 +32,7 @@ const clock = `
 // TestPuzzle opens a puzzle before midnight and solves it after: it counts for its own day. A tab that stays open offers
 // the new one, and judges nothing by it.
 func TestPuzzle(t *testing.T) {
+	t.Parallel()
 	lines, err := os.ReadFile("page/src/puzzles.txt")
 	require.NoError(t, err)
 	choices := strings.Fields(strings.Split(string(lines), "\n")[14])[1:]
@@ -75,7 +76,7 @@ func TestPuzzle(t *testing.T) {
 		ask[any](b, fmt.Sprintf(`void (location.hash = %q)`, address))
 		b.until(until)
 	}
-	visit("puzzle=3", `document.querySelector(".puzzle header").textContent.includes("December 2")`)
+	visit("puzzle=3", `document.querySelector(".puzzle header")?.textContent.includes("December 2")`)
 	record := find(t, 3, func(s president.State) bool { return s.Phase() == president.Playing && s.Round() == 2 })
 	record.Tags.Players = []string{"<img src=x onerror=alert(1)>", "Ann", "Ben"}
 	var packed bytes.Buffer
@@ -85,19 +86,16 @@ func TestPuzzle(t *testing.T) {
 	require.NoError(t, errors.Join(err, zip.Close()))
 	link := "record=1." + base64.RawURLEncoding.EncodeToString(packed.Bytes())
 	visit(link, `document.querySelector(".controls")`)
-	b.do(chromedp.Reload())
+	b.reload()
 	b.until(`document.querySelector(".controls")`)
 	require.True(t, ask[bool](b, `document.querySelector("img") === null && document.querySelector("option").textContent.startsWith("<img")`))
 	visit(link[:len(link)/2], `document.querySelector("#notice").textContent.includes("not complete")`)
 	visit("record=2.x", `document.querySelector("#notice").textContent.includes("newer version")`)
-	b.quiet()
 }
 
 // daily runs a script on the days of the page in a place with other clocks, and returns what it prints.
 func daily(t *testing.T, script string) string {
-	if _, err := exec.LookPath("node"); err != nil {
-		t.Skip("left out: Node.js is missing")
-	}
+	need(t, "node")
 	result := api.Build(api.BuildOptions{
 		Stdin:  &api.StdinOptions{Contents: `import { dayOf, numberOf, puzzleOf, solve, streak } from "./daily.ts"; import { cardsOf, recordOf } from "./ending.ts";` + script, ResolveDir: "page/src"},
 		Bundle: true, Format: api.FormatESModule, Target: api.ES2022,
@@ -113,6 +111,7 @@ func daily(t *testing.T, script string) string {
 
 // TestStreak solves puzzles where clocks change, and on a journey.
 func TestStreak(t *testing.T) {
+	t.Parallel()
 	require.Equal(t, "5 29 7 7\n", daily(t, `
 		const at = (zone, time) => { process.env.TZ = zone; globalThis.clock = time; return numberOf(new Date()); };
 		const said = [];
@@ -132,6 +131,7 @@ var update = flag.Bool("update", false, "add the puzzles of later days to testda
 
 // TestSamePuzzle compares the puzzle of each day with what it has always been, in every version of the page.
 func TestSamePuzzle(t *testing.T) {
+	t.Parallel()
 	var now strings.Builder
 	for line := range strings.Lines(daily(t, `
 		for (let number = 1, puzzle; (puzzle = puzzleOf(number)); number++) {
@@ -151,10 +151,12 @@ func TestSamePuzzle(t *testing.T) {
 	require.NoError(t, err)
 	require.Greater(t, strings.Count(string(was), "\n"), 500)
 	require.True(t, strings.HasPrefix(now.String(), string(was)), "a puzzle has changed")
+	require.Equal(t, len(was), now.Len(), "new puzzles are not recorded: run with -args -update")
 }
 
 // TestEnding replays the matches that lead to the puzzles, as somebody does who plays one on.
 func TestEnding(t *testing.T) {
+	t.Parallel()
 	type ending struct {
 		Cards  struct{ Mine, Anns, Top cards.Set }
 		Record string

@@ -5,24 +5,21 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/require"
 )
-
-// waiting is what the browser keeps of matches that can go on.
-const waiting = `new Promise((done) => {
-	indexedDB.open("cardverse matches").onsuccess = ({ target: { result } }) => {
-		result.transaction("playing").objectStore("playing").getAll().onsuccess = ({ target }) => { result.close(); done(target.result); };
-	};
-})`
 
 // TestReleased opens the page in browsers that the page of a released version was left in. The settings are those of the
 // player, and the match goes on where it stood.
 func TestReleased(t *testing.T) {
-	files, err := filepath.Glob("testdata/released/*/*.json")
+	t.Parallel()
+	files, err := filepath.Glob("testdata/released/v1/*.json")
 	require.NoError(t, err)
 	require.NotEmpty(t, files)
 	for _, file := range files {
@@ -43,7 +40,7 @@ func TestReleased(t *testing.T) {
 					change.oncomplete = () => { result.close(); done(); };
 				};
 			})`, text))
-			b.do(chromedp.Reload())
+			b.reload()
 			b.loaded()
 			require.Equal(t, was.Names[len(was.Names)-1], ask[string](b, `document.querySelector("[autocomplete=nickname]").value`))
 			b.until(`document.querySelector(".kept")`)
@@ -51,14 +48,156 @@ func TestReleased(t *testing.T) {
 			b.until(`document.querySelector(".me .turn")`)
 			require.Equal(t, was.Names, ask[[]string](b, `[...document.querySelectorAll(".name")].map((name) => name.textContent)`))
 			require.Equal(t, was.Hand, ask[[]string](b, `[...document.querySelectorAll(".hand [data-card]")].map((card) => card.dataset.card)`))
-			record := was.Match.Record
-			for record == was.Match.Record {
-				b.until(next + ` !== "wait"`)
-				b.click(ask[string](b, next))
-				record = ask[string](b, waiting+`.then(([{ record }]) => record)`)
-			}
+			b.act()
+			record := b.saved().Record
+			require.Greater(t, len(record), len(was.Match.Record))
 			require.True(t, strings.HasPrefix(record, was.Match.Record), record)
-			b.quiet()
 		})
+	}
+}
+
+// sample returns a file written by release v1.1.
+func sample(t *testing.T, name string) string {
+	text, err := os.ReadFile(filepath.Join("testdata/released/v1.1", name))
+	require.NoError(t, err)
+	return string(text)
+}
+
+// A release describes what the client of v1.1 stored and displayed.
+type release struct {
+	Databases map[string]struct {
+		Stores map[string]struct{ Rows []storedMatch }
+	}
+	Matches map[string]struct {
+		ID                    string
+		Names, Hand, Headline []string
+	}
+	Scores []string
+}
+
+func readRelease(t *testing.T) (r release) {
+	require.NoError(t, json.Unmarshal([]byte(sample(t, "browser.json")), &r))
+	require.NoError(t, json.Unmarshal([]byte(sample(t, "shown.json")), &r))
+	require.Len(t, r.Matches, 6)
+	return r
+}
+
+// row returns the named match from an object store.
+func (r release) row(t *testing.T, store, name string) storedMatch {
+	rows := r.Databases["cardverse matches"].Stores[store].Rows
+	i := slices.IndexFunc(rows, func(row storedMatch) bool { return row.ID == r.Matches[name].ID })
+	require.NotEqual(t, -1, i, name)
+	return rows[i]
+}
+
+var releasedGames = []string{"president", "core7", "house rules"}
+
+// checkResults checks that the home page shows the release's results and puzzles, and exports all of them.
+func (r release) checkResults(b *browser) {
+	b.Helper()
+	b.until(`document.querySelector(".scores section")`)
+	require.Equal(b, r.Scores, b.texts(".scores summary, .scores section p, .scores li"))
+	require.Contains(b, b.text(".offer"), "2 days in a row")
+	b.click(".scores summary")
+	b.click(".scores .buttons button")
+	require.JSONEq(b, sample(b.T, "results.json"), ask[string](b, `saved.text()`))
+}
+
+// checkMatch opens the named match and compares it with what the release displayed.
+func (r release) checkMatch(b *browser, name string) {
+	b.Helper()
+	want := r.Matches[name]
+	b.visit("#match=" + want.ID)
+	b.next()
+	require.Equal(b, want.Names, b.texts(".name"), name)
+	require.Equal(b, want.Hand, b.hand(), name)
+	require.Equal(b, want.Headline, b.texts(".headline h2"), name)
+}
+
+// visit navigates to a URL fragment and waits until the previous screen is gone.
+func (b *browser) visit(fragment string) {
+	b.Helper()
+	ask[any](b, fmt.Sprintf(`new Promise((done) => {
+		addEventListener("popstate", () => done(), { once: true });
+		location.hash = %q;
+	})`, fragment))
+}
+
+// TestReleasedStorage restores the storage of v1.1, including its schema, before the current client first runs.
+func TestReleasedStorage(t *testing.T) {
+	t.Parallel()
+	r := readRelease(t)
+	b := newProfile(t, phone, *seed).tab("/icon.svg", captureDownloads)
+	ask[any](b, `(async (sample) => {
+		Object.assign(localStorage, sample.localStorage);
+		for (const [name, { version, stores }] of Object.entries(sample.databases)) {
+			const request = indexedDB.open(name, version);
+			request.onupgradeneeded = () => {
+				for (const [name, { keyPath, rows }] of Object.entries(stores)) {
+					const store = request.result.createObjectStore(name, { keyPath });
+					rows.forEach((row) => store.add(row));
+				}
+			};
+			await new Promise((onsuccess, onerror) => Object.assign(request, { onsuccess, onerror }));
+			request.result.close();
+		}
+	})(`+sample(t, "browser.json")+`)`)
+	b.do(chromedp.Navigate(b.server.URL))
+	r.checkResults(b)
+	require.Equal(t, []string{"President", "CORE7", "President"}, b.texts(".kept li b"))
+
+	b.click("#bar button:last-child")
+	require.Equal(t, "en dark fast play VDR none", ask[string](b, `[...document.querySelectorAll("dialog select")].map(({ value }) => value).join(" ")`))
+	b.click("dialog header button")
+
+	for _, game := range releasedGames {
+		r.checkMatch(b, game+" finished")
+		r.checkMatch(b, game+" unfinished")
+		require.Empty(t, b.texts(".guide"), "a tip is shown again")
+		b.act()
+		before, after := r.row(t, "playing", game+" unfinished"), b.saved()
+		require.Greater(t, len(after.Record), len(before.Record))
+		after.Record, after.Changed = after.Record[:len(before.Record)], before.Changed
+		require.Equal(t, before, after)
+	}
+
+	// A new match uses the stored name, opponents and house rules.
+	b.click("#bar button")
+	b.click(".start")
+	got := b.saved()
+	want := r.row(t, "playing", "house rules unfinished")
+	require.Equal(t, want.Seats, got.Seats)
+	tags := regexp.MustCompile(`\[(Rules|Seat\d) .*`)
+	require.Equal(t, tags.FindAllString(want.Record, -1), tags.FindAllString(got.Record, -1))
+}
+
+// TestReleasedResults imports the results file of v1.1 into an empty profile.
+func TestReleasedResults(t *testing.T) {
+	t.Parallel()
+	r := readRelease(t)
+	b := open(t, phone, captureDownloads)
+	b.importResults(sample(t, "results.json"))
+	r.checkResults(b)
+	for _, game := range releasedGames {
+		r.checkMatch(b, game+" finished")
+	}
+}
+
+// TestReleasedLinks opens the share links of v1.1 in an empty profile.
+func TestReleasedLinks(t *testing.T) {
+	t.Parallel()
+	r := readRelease(t)
+	var links map[string]string
+	require.NoError(t, json.Unmarshal([]byte(sample(t, "links.json")), &links))
+	b := newProfile(t, phone, *seed).tab("/"+links["puzzle"], captureDownloads)
+	require.Contains(t, b.text(".puzzle header"), "December 14")
+	for _, game := range releasedGames {
+		name := game + " finished"
+		b.visit(links[name])
+		b.click(".controls label + button") // saves the record
+		require.Equal(t, r.row(t, "results", name).Record, ask[string](b, `saved.text()`))
+		b.key(kb.End)
+		b.until(`document.querySelector(".result")`)
+		require.Equal(t, r.Matches[name].Names, b.texts(".name"))
 	}
 }

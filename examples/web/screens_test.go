@@ -13,27 +13,9 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// turn waits until the player can do something, and does the first thing there is: a button that leads on, else a card,
-// else a pass.
-const turn = `(async () => {
-	for (let i = 0; i < 1200; i++) {
-		const next = document.querySelector(".result button.main, .mine .buttons button.main:enabled") ??
-			(document.querySelector(".me .turn") && (document.querySelector(".hand .can:not([aria-disabled=true])") ?? document.querySelector(".at-pass[aria-disabled=false]")));
-		if (next) {
-			next.click();
-			await new Promise((done) => setTimeout(done, 30));
-			return document.querySelector(".result") !== null;
-		}
-		await new Promise((done) => setTimeout(done, 50));
-	}
-	throw new Error("nothing to do for a minute");
-})()`
-
-// TestScreens writes all screens of the page, for people to look at.
+// TestScreens checks that every screen fits, in both languages and themes. With -screenshots it also writes them.
 func TestScreens(t *testing.T) {
-	if *screenshots == "" {
-		t.Skip("left out: no folder for screenshots (-args -screenshots DIR)")
-	}
+	t.Parallel()
 	for name, l := range map[string]look{
 		"phone-en-light": {390, 844, "en", "light", true, 1}, "phone-th-dark": {360, 740, "th", "dark", true, 1},
 		"desktop-en-dark": {1280, 800, "en", "dark", true, 1}, "desktop-th-light": {1280, 800, "th", "light", true, 1},
@@ -45,73 +27,72 @@ func TestScreens(t *testing.T) {
 			shoot := func(what string) { b.shoot(name + "-" + string(n) + "-" + what); n++ }
 			b.loaded()
 			shoot("home")
-			b.do(chromedp.Click("[aria-keyshortcuts='?']"))
+			b.click("[aria-keyshortcuts='?']")
 			shoot("rules")
-			b.do(chromedp.Click("dialog header button"), chromedp.Click("#bar button:last-child"))
+			b.click("dialog header button")
+			b.click("#bar button:last-child")
 			shoot("settings")
-			b.do(chromedp.Click("dialog header button"), chromedp.Click(".open summary"), chromedp.SendKeys("textarea", "1. e4 e5"), chromedp.Click(".open [type=submit]"))
+			b.click("dialog header button")
+			b.click(".open summary")
+			b.do(chromedp.SendKeys("textarea", "1. e4 e5"))
+			b.click(".open [type=submit]")
 			b.until(`document.querySelector("#notice button")`)
 			shoot("open")
-			b.do(chromedp.Click("#notice button"), chromedp.Click(".open summary"), chromedp.Click("summary"))
+			b.click("#notice button")
+			b.click(".open summary")
+			b.click("summary")
 			shoot("options")
-			b.do(chromedp.Click(".start"))
+			b.click(".start")
 			b.until(`document.querySelector(".me .turn")`)
 			shoot("lead")
-			for !ask[bool](b, `document.querySelector("[aria-keyshortcuts=B][aria-disabled=false]") !== null`) {
-				ask[bool](b, turn)
-			}
-			b.until(`document.querySelector(".me .turn")`)
+			b.playUntil(`document.querySelector(".pile .set") && document.querySelector(".hand .cannot")`)
 			shoot("follow")
-			if ask[bool](b, `document.querySelector(".hand .cannot") !== null`) {
-				b.click(".hand .cannot")
-				shoot("why")
-			}
-			b.do(chromedp.Click("[aria-keyshortcuts=H]"))
-			b.until(`document.querySelector(".hints")`)
+			b.click(".hand .cannot")
+			b.until(`document.querySelector(".prompt.why")`)
+			shoot("why")
+			b.click("[aria-keyshortcuts=H]")
+			b.until(`document.querySelector(".hints:not(.guide)")`)
 			shoot("hint")
-			b.do(chromedp.Click("[aria-keyshortcuts=B]"))
+			b.click("[aria-keyshortcuts=B]")
 			shoot("back")
-			b.do(chromedp.Click("[aria-keyshortcuts=B]"))
-			for !ask[bool](b, turn) {
-			}
+			b.click("[aria-keyshortcuts=B]")
+			b.finish()
 			shoot("result")
-			b.do(chromedp.Click(".result button:not(.main)"))
+			b.click(".result button:not(.main)")
 			b.until(`document.querySelector(".controls")`)
 			ask[any](b, `(document.querySelector(".controls input").value = 12, document.querySelector(".controls input").dispatchEvent(new Event("input")))`)
-			b.do(chromedp.Click(".analysis button"))
+			b.click(".analysis button")
 			b.until(`document.querySelectorAll(".decision").length > 3`)
 			shoot("replay")
-			b.do(chromedp.Click("#bar button"), chromedp.Click("input[value=core7]"), chromedp.Click(".start"))
-			b.until(`document.querySelector(".stock")`)
+			b.click("#bar button")
+			b.click("input[value=core7]")
+			b.click(".start")
+			b.next()
 			for _, color := range []string{"red", "red", "green", "blue"} {
-				b.do(chromedp.Click("[data-card=" + color + "]"))
+				b.click("[data-card=" + color + "]")
 			}
 			shoot("choose")
-			b.do(chromedp.Click("[aria-keyshortcuts=H]"))
-			b.until(`document.querySelector(".hints")`)
+			b.click("[aria-keyshortcuts=H]")
+			b.until(`document.querySelector(".hints:not(.guide)")`)
 			shoot("advice")
 			for range 3 {
-				b.do(chromedp.Click("[data-card=gray]"))
+				b.click("[data-card=gray]")
 			}
-			ask[bool](b, turn)
+			b.act()
 			b.until(`document.querySelector(".hand.locking .can")`)
 			shoot("lock")
-			for range 3 {
-				ask[bool](b, turn)
-			}
+			b.playUntil(`document.querySelector(".rounds")`)
 			b.until(`document.querySelector(".me .turn")`)
-			b.do(chromedp.Click("[aria-keyshortcuts=H]"))
-			b.until(`document.querySelector(".hints")`)
+			b.click("[aria-keyshortcuts=H]")
+			b.until(`document.querySelector(".hints:not(.guide)")`)
 			shoot("duel")
-			for !ask[bool](b, turn) {
-			}
+			b.finish()
 			shoot("won")
-			b.do(chromedp.Click(".result button:not(.main)"))
+			b.click(".result button:not(.main)")
 			b.until(`document.querySelector(".controls")`)
-			b.do(chromedp.Click(".analysis button"))
+			b.click(".analysis button")
 			b.until(`document.querySelector(".decision")`)
 			shoot("studied")
-			b.quiet()
 		})
 	}
 }
@@ -119,6 +100,7 @@ func TestScreens(t *testing.T) {
 // TestRare shows what seldom comes up in President: the exchange with the most cards there are, and a revolution among six
 // players with long names.
 func TestRare(t *testing.T) {
+	t.Parallel()
 	for name, l := range map[string]look{
 		"phone-en-light": {320, 568, "en", "light", true, 1}, "desktop-th-dark": {1280, 800, "th", "dark", true, 1},
 	} {
@@ -135,20 +117,16 @@ func TestRare(t *testing.T) {
 			require.Equal(t, 2, ask[int](b, `document.querySelectorAll(".hand [aria-pressed=true]").length`))
 			b.shoot(name + "-x-give")
 			b.click(".mine .buttons .main")
-			b.until(`document.querySelector(".me .turn, .pile .set")`)
+			b.next()
+			require.Len(t, b.hand(), 18)
 			b.shoot(name + "-x-given")
-			for what := ask[string](b, next); what != ".result .main"; what = ask[string](b, next) {
-				if what == "wait" {
-					b.until(next + ` !== "wait"`)
-					continue
-				}
-				b.click(what)
-			}
+			b.playUntil(`document.querySelector(".result")`)
 			b.shoot(name + "-x-round")
+			b.saved()
 			require.Greater(t, ask[int](b, `document.querySelector(".standing .me").clientHeight`), 9, "the player is not in the table")
-			b.do(chromedp.Reload())
+			b.reload()
 			b.until(`document.querySelector(".result")`)
-			ask[any](b, `new Promise((done) => setTimeout(done, 500))`)
+			b.settle()
 			require.True(t, ask[bool](b, `document.querySelector(".result .main") !== null`), "the next round does not wait")
 			var first cards.Seat
 			b.sit(find(t, 4, func(s president.State) bool {
@@ -173,12 +151,16 @@ func TestRare(t *testing.T) {
 
 // TestTogether picks up a card for the exchange while somebody else still thinks about theirs. It stays picked up.
 func TestTogether(t *testing.T) {
+	t.Parallel()
 	b := open(t, phone, `localStorage.setItem("cardverse settings", '{"language":"en","pace":"slow"}')`)
 	b.loaded()
+	ask[any](b, `probe.hold("run")`)
 	b.sit(find(t, 4, func(s president.State) bool {
 		return s.Phase() == president.Returning && s.Pending().Has(0) && s.Pending().Len() == 2
 	}))
 	b.click(".hand .card")
+	require.NotContains(t, b.text(".story"), " returns ")
+	ask[any](b, `probe.release()`)
 	b.until(`document.querySelector(".story").textContent.includes(" returns ")`)
 	require.True(t, ask[bool](b, `document.querySelector(".hand .card").ariaPressed === "true"`))
 
@@ -222,7 +204,7 @@ func (b *browser) sit(record president.Record) {
 	levels := []string{"person", "normal", "normal", "normal", "normal", "normal"}[:record.Rules.Players]
 	record.Tags.Players = names
 	ask[any](b, fmt.Sprintf(`new Promise((done) => {
-		const id = "sat" + performance.timeOrigin + history.length;
+		const id = "sat" + history.length;
 		indexedDB.open("cardverse matches").onsuccess = ({ target: { result } }) => {
 			const change = result.transaction("playing", "readwrite");
 			change.objectStore("playing").put({ id, game: "president", seats: %s, names: %s, seed: "1", record: %q, changed: 1 });

@@ -28,6 +28,7 @@ const listen = `
 // TestSecrecy looks for cards wherever the page has something: in what it shows, in what it keeps, and in what it gets
 // from the worker. There are none but those that the player knows, until the match is over.
 func TestSecrecy(t *testing.T) {
+	t.Parallel()
 	b := open(t, phone, listen)
 	b.loaded()
 	b.click(".start")
@@ -40,15 +41,11 @@ func TestSecrecy(t *testing.T) {
 		Actions             int
 	}
 	var looks []look
-	for what := "wait"; what != "over"; what = ask[string](b, next) {
-		if what == "wait" {
-			b.until(next + ` !== "wait"`)
-			continue
-		}
+	for b.next() != "over" {
 		looks = append(looks, ask[look](b, `({
 			Page: document.documentElement.outerHTML.replaceAll(/ d="[^"]*"/g, ""), Kept: JSON.stringify([{ ...localStorage }, { ...sessionStorage }, document.cookie]),
 			Crossed: JSON.stringify(crossed), Actions: crossed.flatMap(({ answer }) => answer?.actions && answer.view ? [answer.actions] : []).at(-1) })`))
-		b.click(what)
+		b.step((*browser).click)
 	}
 	require.Greater(t, len(looks), 5)
 	require.NotContains(t, looks[len(looks)-1].Crossed, "seed", "from which all cards follow")
@@ -66,11 +63,13 @@ func TestSecrecy(t *testing.T) {
 		require.NoError(t, err)
 		text, err := json.Marshal(known)
 		require.NoError(t, err)
-		allowed := map[string]bool{"9h": true, "Rs": true, "2d": true} // on the first page, as a picture
+		allowed := map[string]bool{}
 		for _, c := range card.FindAllString(string(text), -1) {
 			allowed[c] = true
 		}
 		require.Less(t, len(allowed), 52)
+		require.Regexp(t, card, l.Page, "the search must find the player's own cards")
+		require.Regexp(t, card, l.Crossed)
 		for place, found := range map[string]string{"page": l.Page, "storage": l.Kept, "worker": l.Crossed} {
 			for _, c := range card.FindAllString(strings.ReplaceAll(found, "As many cards", ""), -1) { // words, and no ace
 				require.True(t, allowed[c], "%s in the %s after %d actions", c, place, l.Actions)

@@ -7,6 +7,7 @@ import (
 	"net/http/httptest"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/chromedp/cdproto/emulation"
@@ -21,16 +22,17 @@ var speed = flag.Bool("speed", false, "say how soon one can play on a slow phone
 
 // TestSize adds up what a browser loads.
 func TestSize(t *testing.T) {
+	t.Parallel()
 	dir, err := built()
 	require.NoError(t, err)
 	files, err := os.ReadDir(dir)
 	require.NoError(t, err)
 	sum := 0
 	for _, file := range files {
-		if filepath.Ext(file.Name()) == ".map" || file.Name() == "index.html" {
+		if filepath.Ext(file.Name()) == ".map" {
 			continue
 		}
-		request := httptest.NewRequest(http.MethodGet, "/"+file.Name(), nil)
+		request := httptest.NewRequest(http.MethodGet, "/"+strings.TrimSuffix(file.Name(), "index.html"), nil)
 		request.Header.Set("Accept-Encoding", "gzip")
 		answer := httptest.NewRecorder()
 		site.Handler(dir).ServeHTTP(answer, request)
@@ -46,19 +48,18 @@ func TestSize(t *testing.T) {
 // runs in a worker, which is quicker than the line and the processor would allow. Add the time that its file takes.
 func TestSpeed(t *testing.T) {
 	if !*speed {
-		t.Skip("left out: it needs a machine that does nothing else (-args -speed)")
+		t.Skip("a measurement that needs an idle machine (-args -speed)")
 	}
+	b := newProfile(t, phone, *seed).tab("/icon.svg")
 	dir, err := built()
 	require.NoError(t, err)
-	b := open(t, phone)
-	fresh := httptest.NewServer(site.Handler(dir)) // of which the browser has nothing yet
-	defer fresh.Close()
+	b.override(map[string]http.HandlerFunc{"/worker.js": site.Handler(dir).ServeHTTP}) // compressed and cached
 	call(b, emulation.SetCPUThrottlingRate, emulation.SetCPUThrottlingRateParams{Rate: 6})
 	call(b, network.EmulateNetworkConditionsByRule, network.EmulateNetworkConditionsByRuleParams{
 		MatchedNetworkConditions: []*network.Conditions{{Latency: 150, DownloadThroughput: 200_000, UploadThroughput: 100_000}},
 	})
 	for _, visit := range []string{"first", "second", "third"} {
-		b.do(chromedp.Navigate(fresh.URL))
+		b.do(chromedp.Navigate(b.server.URL))
 		times := ask[[2]int](b, `(async () => {
 			const until = async (selector) => {
 				while (!document.querySelector(selector)) await new Promise((done) => setTimeout(done, 20));

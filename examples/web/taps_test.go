@@ -4,11 +4,9 @@ import (
 	"encoding/json"
 	"fmt"
 	"testing"
-	"time"
 
 	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/cdproto/input"
-	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/require"
 
 	"github.com/cardverse/rules/president"
@@ -17,13 +15,18 @@ import (
 // touch moves a finger on the screen, or lifts it.
 func (b *browser) touch(kind input.DispatchTouchEventType, at ...*input.TouchPoint) {
 	b.Helper()
-	b.touchWhen(0, kind, at...)
+	when := b.lastInput + 0.05
+	if kind == "touchStart" {
+		when = b.timestamp()
+	}
+	b.touchWhen(when, kind, at...)
 }
 
-// touchWhen does it at a time, in seconds since 1970; now if that is 0.
-func (b *browser) touchWhen(when float64, kind input.DispatchTouchEventType, at ...*input.TouchPoint) {
+// touchWhen is like touch with an explicit timestamp.
+func (b *browser) touchWhen(when input.TimeSinceEpoch, kind input.DispatchTouchEventType, at ...*input.TouchPoint) {
 	b.Helper()
-	call(b, input.DispatchTouchEvent, input.DispatchTouchEventParams{Type: kind, TouchPoints: append([]*input.TouchPoint{}, at...), Timestamp: input.TimeSinceEpoch(when)})
+	call(b, input.DispatchTouchEvent, input.DispatchTouchEventParams{Type: kind, TouchPoints: append([]*input.TouchPoint{}, at...), Timestamp: when})
+	b.lastInput = when
 }
 
 // middle returns the middle of an element.
@@ -49,13 +52,14 @@ const (
 		return [button.dataset.card ?? button.className.split(" ")[0], x, y, width, height];
 	}))`
 	picked = `[...document.querySelectorAll(".hand [aria-pressed=true]")].map(({ dataset }) => dataset.card)`
-	// acts is how often the player has acted; it needs the script listen.
-	acts = `crossed.filter(({ request, answer }) => request?.type === "act" && !answer).length`
+	// acts is the number of actions the player has made.
+	acts = `probe.sent.act`
 )
 
 // TestTaps plays with a finger on the smallest phone.
 func TestTaps(t *testing.T) {
-	b := open(t, look{320, 568, "en", "light", true, 1}, listen)
+	t.Parallel()
+	b := open(t, look{320, 568, "en", "light", true, 1})
 	b.loaded()
 	follows := find(t, 4, func(s president.State) bool {
 		top, _ := s.Top()
@@ -101,38 +105,41 @@ func TestTaps(t *testing.T) {
 	b.tap(".at-hint")
 	b.tap(".at-hint")
 	b.tap(".at-hint")
-	b.until(`document.querySelector(".hints")`)
+	b.until(`document.querySelector(".hints:not(.guide)")`)
 	ask[any](b, fmt.Sprintf(`%s.forEach((card) => document.querySelector("[data-card='" + card + "']").ariaPressed = "false")`, picked))
 	require.Equal(t, before, ask[string](b, places), "with a hint")
 	b.tap(".at-hint")
 	b.tap(".order")
+	b.until(`!document.querySelector(".hints:not(.guide)") && ` + picked + `.length === 0`)
 	require.Equal(t, before, ask[string](b, places), "without it")
 	require.Zero(t, ask[int](b, acts))
 
 	// While a finger is on the button, the player passes with a key, and is to act again: that is another decision.
 	b.touch("touchStart", b.middle(".at-pass"))
-	b.do(chromedp.KeyEvent("p"))
+	b.key("p")
 	b.until(acts + ` === 1 && document.querySelector(".at-pass[aria-disabled=false]")`)
-	ask[any](b, `new Promise((done) => setTimeout(done, 400))`) // or it would be a double tap
 	b.touch("touchEnd")
+	b.settle()
 	require.Equal(t, 1, ask[int](b, acts))
 
 	// The second tap of a double one does nothing, however quick the others are. The times are those of the finger.
-	now := float64(time.Now().UnixMilli()) / 1000
+	now := b.timestamp()
 	for _, c := range []struct {
-		after float64
+		after input.TimeSinceEpoch
 		acts  int
 	}{{0, 2}, {0.3, 2}, {0.9, 3}} {
 		pass := b.middle(".at-pass")
 		b.touchWhen(now+c.after, "touchStart", pass)
 		b.touchWhen(now+c.after+0.05, "touchEnd")
-		b.until(fmt.Sprintf(`%s === %d && (%d === 3 || document.querySelector(".at-pass[aria-disabled=false]"))`, acts, c.acts, c.acts))
+		b.until(fmt.Sprintf(`%s >= %d`, acts, c.acts))
+		b.settle()
+		require.Equal(t, c.acts, ask[int](b, acts), "after %v s", c.after)
 	}
-	b.quiet()
 }
 
 // TestUndo undoes a decision against bots: they choose anew, and in CORE7 nobody undoes what was revealed.
 func TestUndo(t *testing.T) {
+	t.Parallel()
 	b := open(t, phone)
 	b.loaded()
 	b.sit(find(t, 4, func(s president.State) bool {
@@ -145,11 +152,11 @@ func TestUndo(t *testing.T) {
 		b.click(".hand .can")
 		b.click(".at-play")
 		b.until(hand + ` !== "` + before + `" && document.querySelector(".at-undo[aria-disabled=false]")`)
-		b.do(chromedp.KeyEvent("u"))
+		b.key("u")
 		b.until(hand + ` === "` + before + `" && document.querySelector(".me .turn")`)
 		require.Equal(t, story, ask[string](b, `document.querySelector(".story").textContent`))
 	}
-	require.True(t, ask[bool](b, waiting+`.then(([{ undone }]) => undone)`))
+	require.True(t, b.saved().Undone)
 
 	// The worker is asked directly: no page could make it tell.
 	require.Equal(t, "50 rounds, 0 undone", ask[string](b, `(async () => {
@@ -187,12 +194,12 @@ func TestUndo(t *testing.T) {
 		worker.terminate();
 		return rounds + " rounds, " + undone + " undone";
 	})()`))
-	b.quiet()
 }
 
 // TestHeard listens to a match: each move is told once and in order, and the focus stays. There is no sound before somebody
 // wants it, and then it comes from one tab only.
 func TestHeard(t *testing.T) {
+	t.Parallel()
 	b := open(t, look{390, 844, "en", "light", false, 1}, `
 		delete Navigator.prototype.vibrate;
 		globalThis.contexts = 0;
@@ -209,21 +216,13 @@ func TestHeard(t *testing.T) {
 		document.querySelector(".hand .card:last-child").focus();
 	})()`)
 	card := ask[string](b, `document.activeElement.dataset.card`)
-	b.do(chromedp.KeyEvent("p"))
+	b.key("p")
 	b.until(`told.length > 3 && document.querySelector(".me .turn")`)
 	require.Equal(t, ask[[]string](b, `[...document.querySelectorAll(".story p")].slice(-told.length).map((p) => p.textContent)`), ask[[]string](b, `told`), "each once, and in order")
 	require.Equal(t, card, ask[string](b, `document.activeElement.dataset.card`))
 	require.NotContains(t, ask[string](b, `document.querySelector(".order").textContent`), "V", "who reads English knows J, Q and K")
 
-	turn := func() {
-		b.until(next + ` !== "wait"`)
-		for hand := ask[int](b, `document.querySelectorAll(".hand .card").length`); ask[int](b, `document.querySelectorAll(".hand .card").length`) == hand; {
-			b.until(next + ` !== "wait"`)
-			b.click(ask[string](b, next))
-		}
-		b.until(next + ` !== "wait"`)
-	}
-	turn()
+	b.playCard()
 	require.Zero(t, ask[int](b, `contexts`), "sound is off")
 	b.click("#bar button:last-child")
 	ask[any](b, `(() => {
@@ -234,17 +233,17 @@ func TestHeard(t *testing.T) {
 	b.click("dialog header button")
 	other := b.tab("/icon.svg")
 	ask[any](other, `new Promise((done) => navigator.locks.request("cardverse sound", () => new Promise((end) => { globalThis.end = end; done(); })))`)
-	turn()
+	b.playCard()
 	require.Zero(t, ask[int](b, `contexts`), "another tab gives the sound")
 	ask[any](other, `end()`)
-	turn()
+	b.playCard()
 	b.until(`contexts === 1`)
-	b.quiet()
 }
 
 // TestUnsent plays at the table of a server that cannot be reached. What was not sent can be taken back, and a press that began
 // before the table moved on does not count.
 func TestUnsent(t *testing.T) {
+	t.Parallel()
 	record := find(t, 4, func(s president.State) bool {
 		top, _ := s.Top()
 		return s.Turn() == 0 && top.Len() == 1 && s.Hand(0).Len() == 13 && len(s.AppendDistinct(nil, 0)) > 4
@@ -291,9 +290,9 @@ func TestUnsent(t *testing.T) {
 	b.until(picked + `.length === 0`)
 	ask[any](b, `document.querySelector(".hand .can:last-child").click()`) // something to play is there, too
 	b.touch("touchEnd")
+	b.settle()
 	require.Equal(t, 1, ask[int](b, picked+`.length`))
 	require.Zero(t, ask[int](b, `sent.length`))
 	b.click(".at-play")
 	b.until(`sent.length === 1`)
-	b.quiet()
 }

@@ -1,8 +1,7 @@
 package main
 
 import (
-	"os"
-	"path/filepath"
+	"net/http"
 	"strings"
 	"testing"
 
@@ -14,6 +13,7 @@ import (
 
 // TestEntered changes an option after another. What was entered first stays, although the page is drawn again.
 func TestEntered(t *testing.T) {
+	t.Parallel()
 	b := open(t, phone)
 	b.loaded()
 	b.click("summary")
@@ -34,6 +34,7 @@ func TestEntered(t *testing.T) {
 
 // TestLeft leaves a record that is being shown step by step. What comes next stays on the page.
 func TestLeft(t *testing.T) {
+	t.Parallel()
 	b := open(t, phone)
 	b.loaded()
 	b.click("input[value=core7]")
@@ -42,12 +43,12 @@ func TestLeft(t *testing.T) {
 	b.finish()
 	b.click(".result button:not(.main)")
 	b.until(`document.querySelector(".controls")`)
-	b.click(".controls .main")
+	b.click(".steps .main")
+	b.until(`document.querySelector(".controls input").value > 0`)
 	b.do(chromedp.NavigateBack())
 	b.until(`document.querySelector(".start")`)
-	ask[any](b, `new Promise((done) => setTimeout(done, 1000))`)
+	b.settle()
 	require.True(t, ask[bool](b, `document.querySelector(".start") !== null`))
-	b.quiet()
 }
 
 // tops has where the button to play was in each frame.
@@ -59,24 +60,23 @@ const tops = `const tops = new Set(); (function see() {
 
 // TestNoEngine loads the page without its engine. It says so, and does not go blank, and nothing moves under a finger.
 func TestNoEngine(t *testing.T) {
-	dir, err := built()
-	require.NoError(t, err)
-	engine := filepath.Join(dir, "engine.bin")
-	require.NoError(t, os.Rename(engine, engine+".away"))
-	defer os.Rename(engine+".away", engine)
-	b := open(t, phone, tops)
+	t.Parallel()
+	p := newProfile(t, phone, *seed)
+	p.override(map[string]http.HandlerFunc{"/engine.bin": http.NotFound})
+	b := p.tab("/", tops)
 	b.until(`document.body.textContent.includes("could not be loaded")`)
 	ask[any](b, `document.querySelector("#loading").replaceChildren()`)
 	ask[any](b, `new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))`)
 	require.Len(t, ask[[]float64](b, `[...tops]`), 1, "what comes and goes above has moved the page")
 	ask[any](b, `history.pushState(null, "")`)
 	b.do(chromedp.NavigateBack())
-	ask[any](b, `new Promise((done) => setTimeout(done, 300))`)
+	b.settle()
 	require.True(t, ask[bool](b, `document.querySelector(".start") !== null`))
 }
 
 // TestPasted opens a record whose last line feed was not copied, and steps through it: the buttons stay under the finger.
 func TestPasted(t *testing.T) {
+	t.Parallel()
 	b := open(t, phone)
 	b.loaded()
 	b.click(".open summary")
@@ -85,21 +85,33 @@ func TestPasted(t *testing.T) {
 	b.click(".open [type=submit]")
 	b.until(`document.querySelector(".controls, #notice button")`)
 	require.Empty(t, ask[string](b, `document.querySelector("#notice").textContent`))
-	require.Len(t, ask[[]float64](b, `(async () => {
-		const tops = new Set(), bar = document.querySelector(".controls input");
-		for (const at of [0.1, 0.3, 0.5, 0.7, 0.9]) {
-			bar.value = Math.round(at * bar.max);
-			const step = document.querySelector(".controls > p").textContent;
-			bar.dispatchEvent(new Event("input"));
-			while (document.querySelector(".controls > p").textContent === step) await new Promise(requestAnimationFrame);
-			tops.add(document.querySelector(".controls .buttons").getBoundingClientRect().top + scrollY);
-		}
-		return [...tops];
-	})()`), 1, "the buttons move")
+	// A letter spacing of 0.12em is wider than any font.
+	for _, c := range []struct {
+		width   int64
+		spacing string
+	}{{320, "0.12em"}, {390, "normal"}, {1280, "0.12em"}} {
+		b.resize(c.width)
+		tops := ask[map[string]string](b, `(async () => {
+			document.body.style.letterSpacing = "`+c.spacing+`";
+			const tops = {}, bar = document.querySelector(".controls input");
+			for (let at = 0; at <= bar.max; at++) {
+				bar.value = at;
+				bar.dispatchEvent(new Event("input"));
+				await probe.until(probe.idle);
+				const step = document.querySelector(".controls > p").textContent;
+				if (!step.includes(at + " of")) throw new Error("want step " + at + ", got " + step);
+				tops[document.querySelector(".steps").getBoundingClientRect().top] ??=
+					step + ": " + [".seats", ".middle", ".story", ".mine"].map((part) => part + " " + document.querySelector(part).offsetHeight);
+			}
+			return tops;
+		})()`)
+		require.Len(t, tops, 1, "the buttons move: %+v", c)
+	}
 }
 
 // TestLanguage changes the language during a match. What has happened is told in it, too.
 func TestLanguage(t *testing.T) {
+	t.Parallel()
 	b := open(t, phone)
 	b.loaded()
 	b.click(".start")
@@ -114,5 +126,4 @@ func TestLanguage(t *testing.T) {
 	require.False(t, ask[bool](b, `document.querySelector(".story").textContent.includes("begins")`))
 	b.do(chromedp.NavigateBack())
 	b.until(`document.querySelector(".start") && !document.querySelector("dialog").open`)
-	b.quiet()
 }

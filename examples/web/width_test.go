@@ -72,6 +72,7 @@ const table = `(() => {
 
 // TestTables looks at what only the page of a server has: tables that wait for people, and such a table.
 func TestTables(t *testing.T) {
+	t.Parallel()
 	b := open(t, phone, table)
 	b.loaded()
 	b.until(`document.querySelector(".tables")`)

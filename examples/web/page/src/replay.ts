@@ -143,20 +143,24 @@ export class Replay {
       view.seat >= 0 && h("section", { class: "mine looked-at", "aria-label": words.hand }, drawHand(sight)),
       this.controls(words),
       this.analysis(words),
-      this.row(words));
+      h("div", { key: "dock", class: "dock" }, this.row(words), this.steps(words)));
+  }
+
+  private steps(words: Words): Child {
+    const last = this.actions.length;
+    const button = (to: number, sign: string, label: string) =>
+      h("button", { type: "button", disabled: to < 0 || to > last || to === this.at, "aria-label": label, onclick: () => void this.go(to) }, sign);
+    return h("div", { class: "steps" },
+      button(0, "|◂", words.first), button(this.at - 1, "◂", words.back),
+      h("button", { type: "button", class: "main", onclick: () => void this.run() }, this.playing ? words.stop : words.run),
+      button(this.at + 1, "▸", words.on), button(last, "▸|", words.last));
   }
 
   private controls(words: Words): Child {
     const last = this.actions.length;
-    const button = (to: number, sign: string, label: string) =>
-      h("button", { type: "button", disabled: to < 0 || to > last || to === this.at, "aria-label": label, onclick: () => void this.go(to) }, sign);
     return h("div", { class: "controls", role: "group", "aria-label": words.look },
       h("input", { type: "range", min: 0, max: last, value: this.at, "aria-label": words.step(this.at, last),
         oninput: (event) => void this.go(Number((event.target as HTMLInputElement).value)) }),
-      h("div", { class: "buttons" },
-        button(0, "|◂", words.first), button(this.at - 1, "◂", words.back),
-        h("button", { type: "button", class: "main", onclick: () => void this.run() }, this.playing ? words.stop : words.run),
-        button(this.at + 1, "▸", words.on), button(last, "▸|", words.last)),
       h("p", null, words.step(this.at, last)),
       h("div", { class: "buttons" }, h("label", null, words.eyes, " ",
         h("select", { onchange: (event) => void this.see(Number((event.target as HTMLSelectElement).value)) },

@@ -1,0 +1,165 @@
+package main
+
+import (
+	"fmt"
+	"time"
+
+	"github.com/chromedp/cdproto/input"
+	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
+	"github.com/stretchr/testify/require"
+)
+
+// probe tracks the page's timeouts and worker requests, so that tests can wait until it is idle instead of sleeping.
+// probe.hold(type) delays the requests of one type until probe.release() is called.
+const probe = `(() => {
+	const set = setTimeout, clear = clearTimeout, timers = new Set(), pending = new Map(), held = [];
+	let holding;
+	globalThis.probe = {
+		sent: { act: 0 },
+		idle: () => timers.size === 0 && pending.size === 0,
+		awaits: (...types) => [...pending.values()].some((type) => types.includes(type)),
+		hold(type) { holding = type; },
+		release() { holding = undefined; held.splice(0).forEach((send) => send()); },
+		async until(condition) {
+			for (;;) {
+				const value = await condition();
+				if (value) return value;
+				await new Promise((done) => set(done, 10));
+			}
+		},
+	};
+	globalThis.setTimeout = (run, delay, ...args) => {
+		const id = set(() => { timers.delete(id); run(...args); }, delay);
+		timers.add(id);
+		return id;
+	};
+	globalThis.clearTimeout = (id) => { timers.delete(id); clear(id); };
+	globalThis.Worker = class extends Worker {
+		constructor(...args) {
+			super(...args);
+			this.addEventListener("message", ({ data }) => pending.delete(data.number));
+		}
+		postMessage(data) {
+			const { type } = data.request;
+			pending.set(data.number, type);
+			probe.sent[type] = (probe.sent[type] ?? 0) + 1;
+			if (type === holding) held.push(() => super.postMessage(data));
+			else super.postMessage(data);
+		}
+	};
+})()`
+
+// settle waits until the page has handled all input and has no timeouts or worker requests left.
+func (b *browser) settle() {
+	b.Helper()
+	ask[any](b, `new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))`)
+	b.until(`probe.idle()`)
+}
+
+// next waits for the player's turn and returns the selector of the first available control, or "over" at the end of
+// the match. Bots act first in simultaneous phases, so that the order of actions does not depend on timing.
+func (b *browser) next() string {
+	b.Helper()
+	return ask[string](b, `probe.until(() => {
+		if (document.querySelector(".result.over")) return "over";
+		if (!probe.idle()) return;
+		const button = [".result .main", ".mine .buttons .main"].find((selector) => document.querySelector(selector));
+		if (button || !document.querySelector(".me .turn")) return button;
+		const card = document.querySelector(".hand .can:not([aria-disabled=true], [aria-pressed=true])");
+		if (card) return "[data-card='" + card.dataset.card + "']";
+		return document.querySelector(".at-pass[aria-disabled=false]") && ".at-pass";
+	})`)
+}
+
+// step activates the next control with use, and fails if the page ignores it.
+func (b *browser) step(use func(*browser, string)) {
+	b.Helper()
+	const state = `probe.sent.act + document.querySelector(".hand").innerHTML + !document.querySelector(".result")`
+	selector := b.next()
+	require.NotEqual(b, "over", selector, "the match ended too early")
+	ask[any](b, `void (probe.before = `+state+`)`)
+	use(b, selector)
+	require.True(b, ask[bool](b, `probe.before !== `+state), "%s had no effect", selector)
+}
+
+// playUntil plays until the expression is true on the player's turn or at the end of the match.
+func (b *browser) playUntil(expression string) {
+	b.Helper()
+	for b.next(); !ask[bool](b, "Boolean("+expression+")"); b.next() {
+		b.step((*browser).click)
+	}
+}
+
+// act plays until the player has made one more action.
+func (b *browser) act() {
+	b.Helper()
+	b.playUntil(fmt.Sprintf(`probe.sent.act > %d`, ask[int](b, `probe.sent.act`)))
+}
+
+// playCard plays until a card has left the player's hand.
+func (b *browser) playCard() {
+	b.Helper()
+	b.next()
+	b.playUntil(fmt.Sprintf(`document.querySelectorAll(".hand [data-card]").length < %d`, len(b.hand())))
+}
+
+// finish plays the match to its end.
+func (b *browser) finish() {
+	b.Helper()
+	b.playUntil(`document.querySelector(".result.over")`)
+}
+
+// hand returns the player's cards.
+func (b *browser) hand() []string {
+	b.Helper()
+	return ask[[]string](b, `[...document.querySelectorAll(".hand [data-card]")].map(({ dataset }) => dataset.card)`)
+}
+
+// timestamp returns the time of the next input event, at least a second after the previous one. The client ignores an
+// action within 500 ms of the last as a double tap; with explicit timestamps, tests do not have to wait that long.
+func (b *browser) timestamp() input.TimeSinceEpoch {
+	b.lastInput = max(b.lastInput+1, input.TimeSinceEpoch(time.Now().UnixMilli())/1000)
+	return b.lastInput
+}
+
+// click waits for an element and clicks it with the mouse. It fails if the element is covered.
+func (b *browser) click(selector string) {
+	b.Helper()
+	at := ask[[2]float64](b, fmt.Sprintf(`(async () => {
+		// The home page is complete when the stored matches and results have arrived.
+		const found = await probe.until(() => !probe.awaits("rest", "results") && document.querySelector(%q));
+		const element = found.closest("label") ?? found;
+		element.scrollIntoView({ block: "center" });
+		const { x, y, width, height } = element.getBoundingClientRect();
+		const at = [x + Math.min(width / 2, 12), y + height / 2], top = document.elementFromPoint(...at);
+		if (!element.contains(top)) throw new Error("covered by " + top?.outerHTML.slice(0, 200));
+		return at;
+	})()`, selector))
+	when := b.timestamp()
+	b.do(chromedp.MouseClickXY(at[0], at[1], func(p *input.DispatchMouseEventParams) { p.Timestamp = when }))
+}
+
+// key presses and releases a key.
+func (b *browser) key(key string) {
+	b.Helper()
+	when := b.timestamp()
+	b.do(chromedp.KeyEvent(key, func(p *input.DispatchKeyEventParams) { p.Timestamp = when }))
+}
+
+// press moves the focus to an element and activates it, using only the keyboard.
+func (b *browser) press(selector string) {
+	b.Helper()
+	focused := fmt.Sprintf(`document.activeElement.matches(%q)`, selector)
+	for presses := 0; !ask[bool](b, focused); presses++ {
+		require.Less(b, presses, 100, "cannot reach %s", selector)
+		key := kb.Tab
+		if ask[bool](b, `document.activeElement.matches(".hand button, [type=radio]")`) && selector[0] != '.' {
+			key = kb.ArrowRight
+		}
+		b.key(key)
+	}
+	if selector != "input[value=core7]" { // the arrow key has already selected it
+		b.key(kb.Enter)
+	}
+}
