@@ -4,10 +4,12 @@ import (
 	"context"
 	"os"
 	"os/exec"
+	"sync"
 	"testing"
 	"time"
 
 	"github.com/chromedp/cdproto/page"
+	"github.com/chromedp/cdproto/runtime"
 	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/require"
 
@@ -55,15 +57,61 @@ func (p person) wait(expression string) {
 	}
 }
 
-// visitor opens a browser.
-func visitor(t *testing.T, path string) person {
+// pageClock starts the page's clock on a fixed day, because the home page depends on the date.
+const pageClock = `{
+	const shift = new Date(2026, 11, 14, 12) - Date.now();
+	globalThis.Date = class extends Date {
+		static now() { return super.now() + shift; }
+		constructor(...args) { super(...(args.length > 0 ? args : [Date.now()])); }
+	};
+}`
+
+// startChromium starts the browser process that all visitors share.
+func startChromium(t *testing.T, path string) context.Context {
 	alloc, stop := chromedp.NewExecAllocator(context.Background(), append(chromedp.DefaultExecAllocatorOptions[:],
-		chromedp.ExecPath(path), chromedp.NoSandbox, chromedp.Flag("disable-background-networking", true))...)
+		chromedp.ExecPath(path), chromedp.NoSandbox, chromedp.DisableGPU,
+		// Even when headless, each window would start an extra renderer for its toolbar and address bar.
+		chromedp.Flag("disable-features", "Translate,InitialWebUI,PreloadTopChromeWebUI,WebUIOmniboxPopup,WebUIOmniboxAimPopup,WebUIReloadButton"))...)
 	t.Cleanup(stop)
-	tab, cancel := chromedp.NewContext(alloc)
+	ctx, cancel := chromedp.NewContext(alloc)
 	t.Cleanup(cancel)
-	require.NoError(t, chromedp.Do(tab))
-	return person{t, tab}
+	require.NoError(t, chromedp.Do(ctx))
+	return ctx
+}
+
+// visitor opens a tab in a new profile.
+func visitor(t *testing.T, browser context.Context) person {
+	return openTab(t, browser, chromedp.WithNewBrowserContext())
+}
+
+// openTab opens a tab in which an uncaught exception fails the test. The client makes no random choices at an online
+// table, but the server's deals cannot be seeded, so a failed test logs the tab's hand and text.
+func openTab(t *testing.T, parent context.Context, opts ...chromedp.ContextOption) person {
+	tab, cancel := chromedp.NewContext(parent, opts...)
+	p := person{t, tab}
+	var mu sync.Mutex
+	var exceptions []error
+	t.Cleanup(func() {
+		defer cancel()
+		mu.Lock()
+		for _, err := range exceptions {
+			t.Error(err)
+		}
+		mu.Unlock()
+		if t.Failed() {
+			t.Log(p.ask(`[...document.querySelectorAll(".hand [data-card]")].map(({ dataset }) => dataset.card) + " " + document.body.textContent`))
+		}
+	})
+	require.NoError(t, chromedp.Listen(tab, func(event any) {
+		if e, ok := event.(*runtime.EventExceptionThrown); ok {
+			mu.Lock()
+			defer mu.Unlock()
+			exceptions = append(exceptions, &chromedp.ExceptionError{ExceptionDetails: e.ExceptionDetails})
+		}
+	}))
+	_, err := chromedp.Call(tab, page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{Source: pageClock})
+	require.NoError(t, err)
+	return p
 }
 
 // strangeTable writes a table into a log on which Ann plays, until another version has done something there.
@@ -103,14 +151,22 @@ func TestPage(t *testing.T) {
 	go func() {
 		ended <- serve(ctx, options{addr: "127.0.0.1:0", data: data, name: "one", most: -1}, func(a string) { addr <- a })
 	}()
+	var url string
+	select {
+	case a := <-addr:
+		url = "http://" + a + "/"
+	case err := <-ended:
+		stop()
+		t.Fatalf("the server did not start: %v", err)
+	}
 	defer func() {
 		stop()
 		require.NoError(t, <-ended)
 	}()
-	url := "http://" + <-addr + "/"
+	browser := startChromium(t, path)
 	for _, game := range []string{"president", "core7"} {
 		t.Run(game, func(t *testing.T) {
-			ann, ben := visitor(t, path), visitor(t, path)
+			ann, ben := visitor(t, browser), visitor(t, browser)
 			ann.do(chromedp.Navigate(url), chromedp.WaitVisible(".start"))
 			ann.ask(`document.querySelector("input[value=` + game + `]").click(), ""`)
 			ann.do(chromedp.Click(".invite"), chromedp.WaitVisible(".waiting .main"))
@@ -122,8 +178,8 @@ func TestPage(t *testing.T) {
 			ben.do(chromedp.Click(".waiting li button"), chromedp.WaitVisible(".waiting .main"))
 			ann.do(chromedp.Click(".waiting .main"), chromedp.WaitVisible(".hand"))
 			ben.do(chromedp.WaitVisible(".hand"))
-			played := 0
-			for end := time.Now().Add(2 * time.Minute); ; time.Sleep(20 * time.Millisecond) {
+			played, shown := 0, ""
+			for end := time.Now().Add(time.Minute); ; time.Sleep(20 * time.Millisecond) {
 				one, two := ann.ask(next), ben.ask(next)
 				if one == "over" && two == "over" {
 					break
@@ -149,7 +205,10 @@ func TestPage(t *testing.T) {
 						ben.wait(`!document.querySelector(".return")`)
 					}
 				}
-				require.True(t, time.Now().Before(end), "%s, %s", one, two)
+				if story := ann.ask(`document.querySelector(".story").textContent`); story != shown {
+					shown, end = story, time.Now().Add(time.Minute)
+				}
+				require.True(t, time.Now().Before(end), "no progress for a minute: %s, %s", one, two)
 			}
 			require.Greater(t, played, 3)
 			if game == "president" {
@@ -159,7 +218,7 @@ func TestPage(t *testing.T) {
 		})
 	}
 	t.Run("frozen", func(t *testing.T) {
-		ann := visitor(t, path)
+		ann := visitor(t, browser)
 		ann.do(chromedp.Navigate(url), chromedp.WaitVisible(".start"))
 		ann.ask(`localStorage.setItem("cardverse seat ` + frozen + `", "` + token + `"), ""`)
 		ann.do(chromedp.Navigate(url+"#"+frozen), chromedp.WaitVisible(".stock"))
@@ -170,22 +229,20 @@ func TestPage(t *testing.T) {
 		}
 	})
 	t.Run("seven tabs", func(t *testing.T) { // more than a browser has connections to a server without HTTP/2
-		eve := visitor(t, path)
+		eve := visitor(t, browser)
 		for range 7 {
-			tab, cancel := chromedp.NewContext(eve.ctx)
-			defer cancel()
-			eve = person{t, tab}
-			_, err := chromedp.Call(tab, page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{
+			eve = openTab(t, eve.ctx)
+			_, err := chromedp.Call(eve.ctx, page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{
 				Source: `globalThis.Worker = class extends EventTarget { postMessage() {} }`, // nobody needs an engine here
 			})
 			require.NoError(t, err)
 			eve.do(chromedp.Navigate(url), chromedp.Click(".invite"), chromedp.WaitVisible(".waiting .main"))
 		}
 		eve.do(chromedp.Click(".waiting .main"), chromedp.WaitVisible(".hand .can"))
-		eve.wait(`document.querySelectorAll(".hand .card").length < 13 || ` + next + ` === "over"`)
+		eve.wait(next + ` && [9, 10, 11, 12].includes(document.querySelectorAll(".hand .card").length)`) // the server accepted a play
 	})
 	t.Run("storage forbidden", func(t *testing.T) {
-		eve := visitor(t, path)
+		eve := visitor(t, browser)
 		_, err := chromedp.Call(eve.ctx, page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{
 			Source: `Object.defineProperty(globalThis, "localStorage", { get() { throw new Error("forbidden"); } })`,
 		})
