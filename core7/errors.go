@@ -39,20 +39,20 @@ var reasons = [numReasons]struct {
 	sentence string
 }{
 	0:             {"none", 0, "no reason"},
-	ErrCycle:      {"unknown_cycle", C2, "the rules name an unknown color cycle"},
-	ErrNotYours:   {"not_your_seat", C18, "a view answers for its own seat only"},
-	ErrInvalid:    {"invalid_state", 0, "the state is the zero value and no match"},
+	ErrCycle:      {"unknown_cycle", C2, "the cycle option must be red-green-blue or red-blue-green"},
+	ErrNotYours:   {"not_your_seat", C18, "the action belongs to another seat"},
+	ErrInvalid:    {"invalid_state", 0, "the state is uninitialized; start a match with New"},
 	ErrOver:       {"match_over", C10, "the match is over"},
 	ErrSeat:       {"no_such_seat", C1, "no player has that seat"},
-	ErrKind:       {"no_such_action", 0, "there is no action of that kind"},
-	ErrChosen:     {"already_chosen", C3, "the hand is chosen already"},
+	ErrKind:       {"no_such_action", 0, "unknown action type"},
+	ErrChosen:     {"already_chosen", C3, "that seat has already chosen its hand"},
 	ErrNotChosen:  {"not_all_chosen", C3, "both players must choose a hand first"},
 	ErrDiscardDue: {"discard_due", C8, "the loser of the round must discard first"},
-	ErrLocked:     {"already_locked", C4, "a card is locked already"},
+	ErrLocked:     {"already_locked", C4, "that seat has already locked a card"},
 	ErrNoDiscard:  {"no_discard_due", C8, "no discard is due"},
 	ErrWinner:     {"winner_keeps", C7, "the winner of the round does not discard"},
-	ErrHandSize:   {"hand_size", C3, "a hand has seven cards"},
-	ErrColor:      {"unknown_color", C1, "there is no such color"},
+	ErrHandSize:   {"hand_size", C3, "a chosen hand must have exactly seven cards"},
+	ErrColor:      {"unknown_color", C1, "the color must be red, green, blue or gray"},
 	ErrNotHeld:    {"not_held", C4, "the hand holds no card of that color"},
 }
 
@@ -89,7 +89,7 @@ func ParseReason(code string) (Reason, error) {
 			return r, nil
 		}
 	}
-	return 0, notation.Locate(fault(0, cards.CodeUnknown, "not the code of a reason"), code)
+	return 0, notation.Locate(fault(0, cards.CodeUnknown, "unknown reason code"), code)
 }
 
 // MarshalText returns the code, so that JSON has the stable name and not a number.

@@ -73,7 +73,7 @@ func ExampleState_Apply() {
 	// Output:
 	// [0:locked] <nil>
 	// true [] true
-	// core7: a card is locked already (0:lock=X), C4; to act: 1
+	// core7: that seat has already locked a card (0:lock=X), C4; to act: 1
 	// [1:locked revealed=RG] <nil>
 	// discarding by seat 1
 }
@@ -175,7 +175,7 @@ func ExampleParseState() {
 	// Output:
 	// R against GB after 5 rounds
 	// core7/1 RGB R/GB -/- XX,XX,XX,XX,GR:B
-	// line 1, column 13: with the pile, each hand must be a choice of seven cards (impossible_state)
+	// line 1, column 13: each hand and its cards in the pile must add up to seven (impossible_state)
 }
 
 // A series is a loop around matches: each is a new State, and before each the players choose their hands anew (C3).

@@ -23,9 +23,9 @@ import (
 const jsonVersion = 1
 
 var (
-	errSecret  = errors.New("core7: hidden cards are not written; write a View, an Observation, or a Record if you are the authority")
-	errOutward = errors.New("core7: this is not read from JSON by itself; read a Record if you are the authority, else a View")
-	errOther   = errors.New("core7: an error that JSON does not have")
+	errSecret  = errors.New("core7: cannot marshal hidden cards; marshal a View, an Observation or, in trusted code, a Record")
+	errOutward = errors.New("core7: cannot unmarshal a State or an Event; unmarshal a View or, in trusted code, a Record")
+	errOther   = errors.New("core7: the cause of the error was not preserved in JSON")
 )
 
 // Format prints the spectator's view, for all verbs and flags, so that no log shows what is hidden. No type can prevent
@@ -230,7 +230,7 @@ func (r Round) MarshalJSON() ([]byte, error) { return wire.Marshal(r, Round.writ
 
 // MarshalXML returns an error: encoding/xml would panic on an array of colors.
 func (r Round) MarshalXML(*xml.Encoder, xml.StartElement) error {
-	return errors.New("core7: rounds are not written as XML; write JSON")
+	return errors.New("core7: cannot marshal a Round as XML; use JSON")
 }
 
 // UnmarshalJSON reads a round as a View has it, whoever won it. On an error, a *[ParseError], r is unchanged.
@@ -274,7 +274,7 @@ func readResult(o *wire.Object) (Result, error) {
 		r.Wins[seat] = n
 	}
 	if !r.possible() {
-		o.Fail("by", cards.CodeState, "no match ends like this")
+		o.Fail("by", cards.CodeState, "impossible match result")
 	}
 	o.Agree(wire.Marshal(r, Result.write), "winner")
 	return r, o.Err()
@@ -313,7 +313,7 @@ func (e *IllegalError) UnmarshalJSON(data []byte) error {
 
 func readRefusal(o *wire.Object) (IllegalError, error) {
 	if o.Version(jsonVersion); o.String("type") != "refused" {
-		o.Fail("type", cards.CodeUnknown, "not a refusal")
+		o.Fail("type", cards.CodeUnknown, "expected the type refused")
 	}
 	e := IllegalError{Pending: o.Seats("pending", players)}
 	if o.Has("action") {
@@ -328,7 +328,7 @@ func readReason(o *wire.Object, name string) Reason {
 	code := o.String(name)
 	reason, _ := ParseReason(code)
 	if reason.Code() != code {
-		o.Fail(name, cards.CodeUnknown, "not a reason")
+		o.Fail(name, cards.CodeUnknown, "unknown reason code")
 	}
 	return reason
 }
@@ -336,7 +336,7 @@ func readReason(o *wire.Object, name string) Reason {
 // UnmarshalJSON reads what encoding/json writes of the error: its Index, and as Err a [Reason], an *[IllegalError] or nil.
 // Of any other Err, JSON has nothing. On an error, a *[ParseError], e is unchanged.
 func (e *ReplayError) UnmarshalJSON(data []byte) error {
-	return wire.Form[ReplayError]{Name: "an error of a replay", Read: readReplayError}.Unmarshal(e, data)
+	return wire.Form[ReplayError]{Name: "a replay error", Read: readReplayError}.Unmarshal(e, data)
 }
 
 func readReplayError(o *wire.Object) (ReplayError, error) {
@@ -424,14 +424,14 @@ func readPlayed(o *wire.Object) (played [NumSeats]Color) {
 	n := 0
 	for v := range o.List("played") {
 		if n == NumSeats {
-			o.FailAt(v, cards.CodeUnknown, "two colors are expected")
+			o.FailAt(v, cards.CodeUnknown, "expected two colors")
 			break
 		}
 		played[n] = wire.NameAt(o, v, Red, Gray)
 		n++
 	}
 	if n < NumSeats {
-		o.Fail("played", cards.CodeRange, "two colors are expected")
+		o.Fail("played", cards.CodeRange, "expected two colors")
 	}
 	return played
 }
@@ -484,7 +484,7 @@ func (v *View) UnmarshalJSON(data []byte) error {
 // make a View that no State has.
 func readView(o *wire.Object) (View, error) {
 	if o.String("game") != gameName {
-		o.Fail("game", cards.CodeVersion, "this is of another game than "+gameName)
+		o.Fail("game", cards.CodeVersion, "wrong game: expected "+gameName)
 	}
 	v := View{seat: cards.Seat(o.Int("seat", int(cards.Spectator), NumSeats-1))}
 	if v.phase = wire.Name(o, "phase", 0, Over); v.phase == 0 { // of the zero State
@@ -506,7 +506,7 @@ func readView(o *wire.Object) (View, error) {
 	}
 	for item := range o.List("rounds") {
 		if v.pile.count() == HandSize {
-			o.FailAt(item, cards.CodeRange, "more rounds than a hand has cards")
+			o.FailAt(item, cards.CodeRange, "a match has at most seven rounds")
 		}
 		r, err := readRound(item.Object())
 		if o.Join(err); o.Err() == nil {
@@ -551,12 +551,12 @@ func readTranscript(o *wire.Object) (Transcript, error) {
 		Tags: o.Tags(NumSeats), Rules: wire.Member(o, "rules", readRules), View: wire.Member(o, "view", readView),
 	}
 	if t.Rules != t.View.Rules() {
-		o.Fail("rules", cards.CodeState, "other rules than those of the view")
+		o.Fail("rules", cards.CodeState, "the rules differ from the view's rules")
 	}
 	result, _ := t.View.Result()
 	for v := range o.List("observations") {
 		if len(t.Observations) == maxEvents*t.Rules.MaxActions() {
-			o.FailAt(v, cards.CodeRange, "more observations than a match under these rules has")
+			o.FailAt(v, cards.CodeRange, "too many observations for these rules")
 			break
 		}
 		seen, err := readObservation(v.Object())
@@ -564,10 +564,10 @@ func readTranscript(o *wire.Object) (Transcript, error) {
 		hidden := seen.Hand != (Hand{}) || seen.Kind == Locked && seen.Color != 0
 		switch {
 		case hidden && seen.Seat != t.View.seat:
-			o.FailAt(v, cards.CodeState, "what this seat cannot know")
+			o.FailAt(v, cards.CodeState, "the observation contains information hidden from this seat")
 		case seen.Kind == Revealed && seen.Round.Winner != t.Rules.winner(seen.Round.Played),
 			seen.Kind == Ended && seen.Result != result:
-			o.FailAt(v, cards.CodeState, "what does not happen in this match")
+			o.FailAt(v, cards.CodeState, "the observation is impossible in this match")
 		}
 		t.Observations = append(t.Observations, seen)
 	}

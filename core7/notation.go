@@ -45,14 +45,14 @@ func parseHand(text string) (Hand, error) {
 		return Hand{}, nil
 	}
 	if text == "" {
-		return Hand{}, fault(0, cards.CodeEnd, "a hand is expected")
+		return Hand{}, fault(0, cards.CodeEnd, "expected a hand")
 	}
 	var h Hand
 	for i := 0; i < len(text); i = notation.Skip(text, i+1) {
 		c := colorOf(text[i])
 		switch {
 		case c == 0:
-			return Hand{}, fault(i, cards.CodeUnknown, "not the letter of a color: R, G, B or X for gray is expected")
+			return Hand{}, fault(i, cards.CodeUnknown, "unknown color letter: expected R, G, B or X (gray)")
 		case h.Count(c) == maxCount:
 			return Hand{}, fault(i, cards.CodeRange, "too many cards of a color")
 		}
@@ -117,14 +117,14 @@ func parseAction(text string) (Action, error) {
 // parseLetter reads a color from its letter.
 func parseLetter(text string) (Color, error) {
 	if text == "" {
-		return 0, fault(0, cards.CodeEnd, "the letter of a color is expected")
+		return 0, fault(0, cards.CodeEnd, "expected a color letter")
 	}
 	c := colorOf(text[0])
 	if c == 0 {
-		return 0, fault(0, cards.CodeUnknown, "not the letter of a color: R, G, B or X for gray is expected")
+		return 0, fault(0, cards.CodeUnknown, "unknown color letter: expected R, G, B or X (gray)")
 	}
 	if rest := notation.Skip(text, 1); rest < len(text) {
-		return 0, fault(rest, cards.CodeTrailing, "one color is expected")
+		return 0, fault(rest, cards.CodeTrailing, "expected a single color")
 	}
 	return c, nil
 }
@@ -194,7 +194,7 @@ func (v View) MarshalText() ([]byte, error) { return []byte(v.String()), nil }
 
 // UnmarshalText returns an error: see [View.UnmarshalJSON].
 func (v *View) UnmarshalText([]byte) error {
-	return fault(0, cards.CodeType, "a view is read from JSON")
+	return fault(0, cards.CodeType, "a view can only be parsed from JSON")
 }
 
 func (b board) appendHead(dst []byte) []byte {
@@ -270,14 +270,14 @@ func stateOf(r Rules, hands [NumSeats]Hand, locks [NumSeats]Color, p pile) (s St
 	var h holding
 	for seat := range cards.Seat(NumSeats) {
 		if hands[seat].Len() > HandSize {
-			return s, handsField, fault(0, cards.CodeState, "a hand of more than seven cards")
+			return s, handsField, fault(0, cards.CodeState, "a hand has more than seven cards")
 		}
 		h = h.withHand(seat, hands[seat]).withLock(seat, locks[seat])
 	}
 	s, at, why := rebuild(r, h, p)
 	switch {
 	case why != 0 && at < 0:
-		return s, handsField, fault(0, cards.CodeState, "with the pile, each hand must be a choice of seven cards")
+		return s, handsField, fault(0, cards.CodeState, "each hand and its cards in the pile must add up to seven")
 	case why != 0 && at == p.count():
 		return s, locksField, fault(0, cards.CodeState, "impossible lock: "+why.sentence())
 	case why != 0:
@@ -320,14 +320,14 @@ func parseRules(text string) (Rules, error) {
 			return Rules{c}, nil
 		}
 	}
-	return Rules{}, fault(0, cards.CodeUnknown, "one of RGB, RBG is expected")
+	return Rules{}, fault(0, cards.CodeUnknown, "expected one of RGB, RBG")
 }
 
 // parsePair reads one value for each seat.
 func parsePair[T any](text string, parse func(string) (T, error)) (pair [NumSeats]T, err error) {
 	first, second, ok := strings.Cut(text, "/")
 	if !ok {
-		return pair, fault(len(text), cards.CodeSyntax, "a value for each of two seats is expected")
+		return pair, fault(len(text), cards.CodeSyntax, "expected two values separated by a slash")
 	}
 	if pair[0], err = parse(first); err != nil {
 		return pair, err
@@ -364,17 +364,17 @@ func parsePile(text string) (pile, error) {
 				break
 			}
 			if place == 3 && word[2] != ':' {
-				return 0, fault(at+2, cards.CodeSyntax, "a discard stands behind a colon")
+				return 0, fault(at+2, cards.CodeSyntax, "expected a colon before the discard")
 			}
 			if place >= len(word) {
-				return 0, fault(at+len(word), cards.CodeEnd, "the letter of a color is expected")
+				return 0, fault(at+len(word), cards.CodeEnd, "expected a color letter")
 			}
 			if letters[i] = colorOf(word[place]); letters[i] == 0 {
-				return 0, fault(at+place, cards.CodeUnknown, "not the letter of a color: R, G, B or X for gray is expected")
+				return 0, fault(at+place, cards.CodeUnknown, "unknown color letter: expected R, G, B or X (gray)")
 			}
 		}
 		if len(word) > 4 {
-			return 0, fault(at+4, cards.CodeSyntax, "rounds are separated by commas")
+			return 0, fault(at+4, cards.CodeSyntax, "expected a comma between rounds")
 		}
 		p = p.with(letters[0], letters[1]).withDiscard(letters[2])
 	}

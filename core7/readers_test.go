@@ -100,7 +100,7 @@ func TestBadNotation(t *testing.T) {
 // An error says what is expected, and does not name the package.
 func TestMessagesOfFaults(t *testing.T) {
 	for text, says := range map[string]string{
-		"core7/1 unknown -/- -/- -":         "line 1, column 9: one of RGB, RBG is expected (unknown_value)",
+		"core7/1 unknown -/- -/- -":         "line 1, column 9: expected one of RGB, RBG (unknown_value)",
 		"core7/1 RGB RRGGBBB/RRGGBBX X/- -": "impossible lock: the hand holds no card of that color (impossible_state)",
 		"core7/1 RGB RRRRR/GGGGG -/- RG,RG": "impossible round: the loser of the round must discard first (impossible_state)",
 	} {

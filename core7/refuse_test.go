@@ -176,5 +176,5 @@ func TestRefuse_TheTextOfAnIllegalError(t *testing.T) {
 	_, _, err = position(t, matchIsOver).Apply(core7.Action{})
 	require.EqualError(t, err, "core7: the match is over (0:none), C10; to act: -")
 	_, _, err = core7.State{}.Apply(core7.Lock(9, 0))
-	require.EqualError(t, err, "core7: the state is the zero value and no match (9:lock=?); to act: -")
+	require.EqualError(t, err, "core7: the state is uninitialized; start a match with New (9:lock=?); to act: -")
 }

@@ -25,17 +25,17 @@ func (s State) Validate() error {
 		hand, lock := s.holding.hand(seat), s.holding.lock(seat)
 		switch {
 		case hand.Len() > HandSize:
-			return &InvalidError{C3, "a hand of more than seven cards"}
+			return &InvalidError{C3, "a hand has more than seven cards"}
 		case lock != 0 && (s.phase != Locking || !hand.Has(lock) || s.holding.lock(other(seat)) != 0):
-			return &InvalidError{C4, "a locked card that cannot be locked"}
+			return &InvalidError{C4, "a locked card is impossible in this position"}
 		}
 	}
 	for i := range min(s.pile.count(), HandSize) {
 		switch played, discarded := s.pile.round(i); {
 		case !played[0].Valid() || !played[1].Valid():
-			return &InvalidError{C6, "a round without two colors"}
+			return &InvalidError{C6, "a round does not have two valid colors"}
 		case discarded > Gray:
-			return &InvalidError{C8, "a discard without a color"}
+			return &InvalidError{C8, "a discard has an unknown color"}
 		}
 	}
 	again, _, why := rebuild(s.rules, s.holding, s.pile)
@@ -43,13 +43,13 @@ func (s State) Validate() error {
 	case why != 0:
 		return &InvalidError{why.Clause(), why.sentence()}
 	case again.pile != s.pile:
-		return &InvalidError{C6, "a pile that is not the rounds played"}
+		return &InvalidError{C6, "the pile does not match the rounds played"}
 	case again.holding != s.holding:
-		return &InvalidError{C4, "locked cards that are not due"}
+		return &InvalidError{C4, "the hands and locks do not match the rounds played"}
 	case again.wins != s.wins:
-		return &InvalidError{C7, "Round Wins that are not the rounds won"}
+		return &InvalidError{C7, "Round Wins do not match the rounds played"}
 	case again.phase != s.phase:
-		return &InvalidError{again.due(), "a phase that is not due"}
+		return &InvalidError{again.due(), "the phase does not match the position"}
 	}
 	return nil
 }

@@ -62,41 +62,41 @@ var reasons = [numReasons]struct {
 	sentence string
 }{
 	0:              {"none", 0, "no reason"},
-	ErrPlayers:     {"player_count", P1, "the game is for 3 to 6 players"},
-	ErrRounds:      {"round_count", P21, "a match has 1 to 1000 rounds"},
-	ErrLeader:      {"unknown_leader", P5, "the rules name an unknown leader"},
-	ErrNotYours:    {"not_your_seat", P27, "a view answers for its own seat only"},
-	ErrInvalid:     {"invalid_state", 0, "the state is the zero value and no match"},
+	ErrPlayers:     {"player_count", P1, "the number of players must be 3 to 6"},
+	ErrRounds:      {"round_count", P21, "the number of rounds must be 1 to 1000"},
+	ErrLeader:      {"unknown_leader", P5, "the leader option must be last, president or seat0"},
+	ErrNotYours:    {"not_your_seat", P27, "the action belongs to another seat"},
+	ErrInvalid:     {"invalid_state", 0, "the state is uninitialized; start a match with New"},
 	ErrOver:        {"match_over", P21, "the match is over"},
 	ErrSeat:        {"no_such_seat", P1, "no player has that seat"},
-	ErrKind:        {"no_such_action", 0, "there is no action of that kind"},
-	ErrDealing:     {"still_dealing", P3, "the hands are still to be dealt"},
-	ErrReturning:   {"still_returning", P24, "cards are still to be returned in the exchange"},
+	ErrKind:        {"no_such_action", 0, "unknown action type"},
+	ErrDealing:     {"still_dealing", P3, "the chance seat must deal all hands first"},
+	ErrReturning:   {"still_returning", P24, "the card exchange must be completed first"},
 	ErrNoDeal:      {"no_deal_due", P3, "no deal is due"},
-	ErrNoReturn:    {"no_return_due", P24, "no exchange is going on"},
-	ErrReturned:    {"already_returned", P24, "the cards are returned already"},
+	ErrNoReturn:    {"no_return_due", P24, "no card exchange is in progress"},
+	ErrReturned:    {"already_returned", P24, "that seat has already completed its exchange"},
 	ErrNotReturner: {"not_returner", P24, "that seat has no cards to return"},
-	ErrDealOrder:   {"deal_order", P3, "hands are dealt seat by seat"},
+	ErrDealOrder:   {"deal_order", P3, "hands must be dealt in seat order, starting with seat 0"},
 	ErrOut:         {"gone_out", P17, "that seat has gone out"},
 	ErrPassed:      {"already_passed", P9, "that seat has passed in this trick"},
 	ErrTurn:        {"not_your_turn", P8, "it is another seat's turn"},
-	ErrNotCards:    {"not_cards", P2, "that is not a set of cards of the deck"},
-	ErrNoCards:     {"no_cards", P7, "a play is of one to four cards"},
+	ErrNotCards:    {"not_cards", P2, "cards must come from the 52-card deck, and a pass takes none"},
+	ErrNoCards:     {"no_cards", P7, "a play must contain at least one card"},
 	ErrLeadPass:    {"leader_passes", P7, "the leader of a trick cannot pass"},
-	ErrDealSize:    {"hand_size", P3, "the hand has the wrong size"},
-	ErrReturnSize:  {"return_size", P24, "the president returns two cards, the vice-president one"},
-	ErrMixed:       {"mixed_ranks", P7, "a set has cards of one rank only"},
-	ErrCount:       {"wrong_count", P8, "as many cards as in the last set are needed"},
-	ErrDealt:       {"already_dealt", P3, "a card is dealt already"},
-	ErrNotHeld:     {"not_held", P7, "the hand does not hold those cards"},
-	ErrEqual:       {"equal_rank", P8, "an equal rank does not beat"},
-	ErrTooLow:      {"too_low", P8, "the rank is too low in the order in force"},
-	ErrOpener:      {"unknown_opener", H1, "the rules name an unknown opener"},
-	ErrEquals:      {"unknown_equal", H3, "the rules name an unknown effect of equal sets"},
-	ErrEnders:      {"unknown_enders", H4, "the rules name an unknown rank that ends the trick"},
-	ErrExchange:    {"unknown_exchange", H6, "the rules name an unknown exchange"},
-	ErrOpening:     {"opening_set", H1, "the first set of the match contains the 3 of clubs"},
-	ErrReturnOne:   {"return_one", H6, "the president returns one card"},
+	ErrDealSize:    {"hand_size", P3, "wrong hand size; deal evenly, with extra cards to the lowest seats"},
+	ErrReturnSize:  {"return_size", P24, "a seat must return as many cards as it received"},
+	ErrMixed:       {"mixed_ranks", P7, "all cards in a set must have the same rank"},
+	ErrCount:       {"wrong_count", P8, "the play must have as many cards as the last set"},
+	ErrDealt:       {"already_dealt", P3, "a card has already been dealt"},
+	ErrNotHeld:     {"not_held", P7, "not all of those cards are in the hand"},
+	ErrEqual:       {"equal_rank", P8, "this match does not allow following with an equal rank"},
+	ErrTooLow:      {"too_low", P8, "the play is weaker than the last set in the current rank order"},
+	ErrOpener:      {"unknown_opener", H1, "the opener option must be seat0 or 3c"},
+	ErrEquals:      {"unknown_equal", H3, "the equal option must be never, answers or skips"},
+	ErrEnders:      {"unknown_enders", H4, "the enders option contains an unknown rank"},
+	ErrExchange:    {"unknown_exchange", H6, "the exchange option must be two, one or none"},
+	ErrOpening:     {"opening_set", H1, "the first set of this match must contain the 3 of clubs"},
+	ErrReturnOne:   {"return_one", H6, "the president must return exactly one card in this match"},
 }
 
 func (r Reason) known() Reason {
@@ -132,7 +132,7 @@ func ParseReason(code string) (Reason, error) {
 			return r, nil
 		}
 	}
-	return 0, notation.Locate(fault(0, cards.CodeUnknown, "not the code of a reason"), code)
+	return 0, notation.Locate(fault(0, cards.CodeUnknown, "unknown reason code"), code)
 }
 
 // MarshalText returns the code, so that JSON has the stable name and not a number.

@@ -216,7 +216,7 @@ func ExampleParseState() {
 	fmt.Println(err)
 	// Output:
 	// 4c 9c Rc - 10d Ad - 6h 7h - seat 0 leads
-	// line 1, column 1: invalid state: a seat with another number of cards than it was dealt (P3) (impossible_state)
+	// line 1, column 1: invalid state: a seat's held and played cards do not add up to its deal (P3) (impossible_state)
 }
 
 // From the second round on, the best cards of those who were last go to those who were first, and others come back.
@@ -291,7 +291,7 @@ func ExampleReason() {
 	}
 	fmt.Println(errors.Is(err, president.ErrDealing))
 	// Output:
-	// president: the hands are still to be dealt
+	// president: the chance seat must deal all hands first
 	// still_dealing P3
 	// true
 }

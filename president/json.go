@@ -24,9 +24,9 @@ import (
 const jsonVersion = 1
 
 var (
-	errSecret  = errors.New("president: hidden cards are not written; write a View, an Observation, or a Record if you are the authority")
-	errOutward = errors.New("president: this is not read from JSON by itself; read a Record if you are the authority, else a View")
-	errOther   = errors.New("president: an error that JSON does not have")
+	errSecret  = errors.New("president: cannot marshal hidden cards; marshal a View, an Observation or, in trusted code, a Record")
+	errOutward = errors.New("president: cannot unmarshal a State or an Event; unmarshal a View or, in trusted code, a Record")
+	errOther   = errors.New("president: the cause of the error was not preserved in JSON")
 )
 
 // Format prints the spectator's view, for all verbs and flags, so that no log shows what is hidden. No type can prevent
@@ -145,7 +145,7 @@ func (o *option) member(doc *wire.Object) (h house) {
 		for item := range doc.List(o.name) {
 			rank := house(cards.RanksOf(wire.NameAt(doc, item, cards.Three, cards.Two)))
 			if h.has(rank) {
-				doc.FailAt(item, cards.CodeTwice, "the rank stands twice")
+				doc.FailAt(item, cards.CodeTwice, "duplicate rank")
 			}
 			h |= rank
 		}
@@ -278,7 +278,7 @@ func readPlaces(o *wire.Object, name string, players int) (p Places) {
 		}
 	}
 	if p.Len() != taken {
-		o.Fail(name, cards.CodeSeat, "the seat stands twice")
+		o.Fail(name, cards.CodeSeat, "duplicate seat")
 	}
 	return p
 }
@@ -296,7 +296,7 @@ func readResult(o *wire.Object) (Result, error) {
 	points := o.Ints("points", MaxPlayers, 0, MaxPlayers*MaxRounds)
 	r := Result{By: wire.Name(o, "by", P21, P21), Players: len(points), Places: readPlaces(o, "places", len(points))}
 	if copy(r.Points[:], points); !r.possible() {
-		o.Fail("points", cards.CodeState, "no match ends like this")
+		o.Fail("points", cards.CodeState, "impossible match result")
 	}
 	o.Agree(wire.Marshal(r, Result.write))
 	return r, o.Err()
@@ -335,7 +335,7 @@ func (e *IllegalError) UnmarshalJSON(data []byte) error {
 
 func readRefusal(o *wire.Object) (IllegalError, error) {
 	if o.Version(jsonVersion); o.String("type") != "refused" {
-		o.Fail("type", cards.CodeUnknown, "not a refusal")
+		o.Fail("type", cards.CodeUnknown, "expected the type refused")
 	}
 	e := IllegalError{Pending: o.Seats("pending", cards.Seats(1<<MaxPlayers-1).With(cards.Chance))}
 	if o.Has("action") {
@@ -350,7 +350,7 @@ func readReason(o *wire.Object, name string) Reason {
 	code := o.String(name)
 	reason, _ := ParseReason(code)
 	if reason.Code() != code {
-		o.Fail(name, cards.CodeUnknown, "not a reason")
+		o.Fail(name, cards.CodeUnknown, "unknown reason code")
 	}
 	return reason
 }
@@ -358,7 +358,7 @@ func readReason(o *wire.Object, name string) Reason {
 // UnmarshalJSON reads what encoding/json writes of the error: its Index, and as Err a [Reason], an *[IllegalError] or nil.
 // Of any other Err, JSON has nothing. On an error, a *[ParseError], e is unchanged.
 func (e *ReplayError) UnmarshalJSON(data []byte) error {
-	return wire.Form[ReplayError]{Name: "an error of a replay", Read: readReplayError}.Unmarshal(e, data)
+	return wire.Form[ReplayError]{Name: "a replay error", Read: readReplayError}.Unmarshal(e, data)
 }
 
 func readReplayError(o *wire.Object) (ReplayError, error) {
@@ -433,7 +433,7 @@ func readObservation(doc *wire.Object) (Observation, error) {
 		o.readCards(doc, deckSize/MaxPlayers, deckSize/MinPlayers+1) // P3
 	case Gave, Returned:
 		if o.readCards(doc, 1, 2); o.Seat == o.To { // P22
-			doc.Fail("to", cards.CodeState, "nobody gives to itself")
+			doc.Fail("to", cards.CodeState, "a seat cannot give cards to itself")
 		}
 	case Played:
 		if o.readCards(doc, 1, 4); o.Cards == 0 || o.Cards&^laneOf(o.Cards) != 0 { // P7
@@ -454,7 +454,7 @@ func readObservation(doc *wire.Object) (Observation, error) {
 	case RoundEnded:
 		o.Number, o.Places = doc.Int("round", 1, MaxRounds), readPlaces(doc, "places", MaxPlayers)
 		if n := o.Places.Len(); n < MinPlayers || !o.Places.permutation(n) {
-			doc.Fail("places", cards.CodeState, "not the places of a round")
+			doc.Fail("places", cards.CodeState, "expected the places of a completed round")
 		}
 	case Ended:
 		o.Result = wire.Member(doc, "result", readResult)
@@ -470,7 +470,7 @@ func (o *Observation) readCards(doc *wire.Object, fewest, most int) {
 		return
 	}
 	if o.Cards = doc.Cards("cards"); o.Cards.Len() != o.Count {
-		doc.Fail("cards", cards.CodeRange, "another number of cards than it says")
+		doc.Fail("cards", cards.CodeRange, "the number of cards does not match the count")
 	}
 }
 
@@ -550,7 +550,7 @@ func (v *View) UnmarshalJSON(data []byte) error {
 // make a View that no State has.
 func readView(o *wire.Object) (View, error) {
 	if o.String("game") != gameName {
-		o.Fail("game", cards.CodeVersion, "this is of another game than "+gameName)
+		o.Fail("game", cards.CodeVersion, "wrong game: expected "+gameName)
 	}
 	phase := wire.Name(o, "phase", 0, Over)
 	if phase == 0 { // of the zero State
@@ -576,7 +576,7 @@ func readView(o *wire.Object) (View, error) {
 	if o.Has("worst") { // H5
 		for i, seat := range o.Ints("worst", r.Players, 0, r.Players-1) {
 			if v.places.Of(cards.Seat(seat)) != 0 {
-				o.Fail("worst", cards.CodeSeat, "the seat stands twice")
+				o.Fail("worst", cards.CodeSeat, "duplicate seat")
 				break
 			}
 			v.places = v.places.with(cards.Seat(seat), r.Players-i)
@@ -629,9 +629,9 @@ func (v *View) readShown(o *wire.Object) {
 		set := o.CardsAt(item)
 		switch {
 		case !v.player(seat):
-			o.FailAt(item, cards.CodeRange, "cards of a seat that does not play")
+			o.FailAt(item, cards.CodeRange, "cards belong to a seat that is not in the match")
 		case set&(v.open.played|v.hand) != 0:
-			o.FailAt(item, cards.CodeTwice, "a card stands twice")
+			o.FailAt(item, cards.CodeTwice, "duplicate card")
 		}
 		v.open.move(set, seat)
 		v.open.played |= set
@@ -662,13 +662,13 @@ func readTranscript(o *wire.Object) (Transcript, error) {
 	o.Head(jsonVersion, gameName, revisions)
 	t := Transcript{Rules: wire.Member(o, "rules", readRules), View: wire.Member(o, "view", readView)}
 	if t.Rules != t.View.Rules() {
-		o.Fail("rules", cards.CodeState, "other rules than those of the view")
+		o.Fail("rules", cards.CodeState, "the rules differ from the view's rules")
 	}
 	t.Tags = o.Tags(t.Rules.Players)
 	result, _ := t.View.Result()
 	for v := range o.List("observations") {
 		if len(t.Observations) == maxEvents*t.Rules.MaxActions() {
-			o.FailAt(v, cards.CodeRange, "more observations than a match under these rules has")
+			o.FailAt(v, cards.CodeRange, "too many observations for these rules")
 			break
 		}
 		seen, err := readObservation(v.Object())
@@ -676,9 +676,9 @@ func readTranscript(o *wire.Object) (Transcript, error) {
 		hidden := seen.Cards != 0 && seen.Kind != Played && seen.Kind != TrickEnded
 		switch {
 		case hidden && seen.Seat != t.View.seat && seen.To != t.View.seat:
-			o.FailAt(v, cards.CodeState, "what this seat cannot know")
+			o.FailAt(v, cards.CodeState, "the observation contains information hidden from this seat")
 		case !t.Rules.allow(seen) || seen.Kind == Ended && seen.Result != result:
-			o.FailAt(v, cards.CodeState, "what does not happen in this match")
+			o.FailAt(v, cards.CodeState, "the observation is impossible in this match")
 		}
 		t.Observations = append(t.Observations, seen)
 	}

@@ -18,7 +18,7 @@ func appendSet(dst []byte, set cards.Set) []byte { return set.Append(dst, "") }
 // parseSet reads cards in any order.
 func parseSet(text string) (cards.Set, error) {
 	if text == "" {
-		return 0, fault(0, cards.CodeEnd, "cards are expected, or - for none")
+		return 0, fault(0, cards.CodeEnd, "expected cards, or - for none")
 	}
 	return cards.ParseSet(text, "")
 }
@@ -154,7 +154,7 @@ func (v View) MarshalText() ([]byte, error) { return []byte(v.String()), nil }
 
 // UnmarshalText returns an error: see [View.UnmarshalJSON].
 func (v *View) UnmarshalText([]byte) error {
-	return fault(0, cards.CodeType, "a view is read from JSON")
+	return fault(0, cards.CodeType, "a view can only be parsed from JSON")
 }
 
 // slash separates the values of the seats.
@@ -354,7 +354,7 @@ func ParseRules(text string) (Rules, error) { return notation.Read(text, "rules"
 func parseRules(text string) (Rules, error) {
 	cross := strings.IndexAny(text, "xX")
 	if cross < 0 || !strings.ContainsAny(text[cross:], "+-") {
-		return Rules{}, fault(0, cards.CodeSyntax, "rules are written as 4x3+last")
+		return Rules{}, fault(0, cards.CodeSyntax, "expected rules such as 4x3+last")
 	}
 	players, rest := text[:cross], text[cross+1:]
 	at := strings.IndexAny(rest, "+-")
@@ -403,7 +403,7 @@ func (o *option) value(h house) string {
 }
 
 // expected says which values an option has.
-func (o *option) expected() string { return "one of " + strings.Join(o.names, ", ") + " is expected" }
+func (o *option) expected() string { return "expected one of " + strings.Join(o.names, ", ") }
 
 // parseHouse reads house rules with commas between them.
 func parseHouse(text string) (h house, err error) {
@@ -415,7 +415,7 @@ func parseHouse(text string) (h house, err error) {
 		start += notation.Skip(word, 0)
 		o, value, err := parseOption(strings.TrimSpace(word))
 		if err == nil && seen.has(o.bits) {
-			err = fault(0, cards.CodeRepeated, "a house rule stands twice")
+			err = fault(0, cards.CodeRepeated, "duplicate house rule")
 		}
 		if err != nil {
 			return 0, notation.ShiftOffset(err, start)
@@ -441,7 +441,7 @@ func parseOption(text string) (o *option, h house, err error) {
 			known += "="
 		}
 	}
-	return nil, 0, fault(0, cards.CodeUnknown, "one of "+known[2:]+" is expected")
+	return nil, 0, fault(0, cards.CodeUnknown, "expected one of "+known[2:])
 }
 
 // parse reads the value of an option in any letter case.
@@ -464,7 +464,7 @@ func (o *option) parse(value string) (house, error) {
 func parseRound(s *State, text string) error {
 	round, phase, ok := strings.Cut(text, ":")
 	if !ok {
-		return fault(len(text), cards.CodeSyntax, "a round is written as 2:playing")
+		return fault(len(text), cards.CodeSyntax, "expected a round and phase such as 2:playing")
 	}
 	n, err := notation.ParseNumber(round, 0, MaxRounds)
 	if err != nil {
@@ -481,7 +481,7 @@ func eachSeat(s *State, text string, parse func(seat cards.Seat, word string) er
 	for seat := range cards.Seat(s.players) {
 		at := len(text) - len(rest)
 		if !more {
-			return fault(len(text), cards.CodeEnd, "a value for each seat is expected")
+			return fault(len(text), cards.CodeEnd, "expected one value for each seat")
 		}
 		var word string
 		word, rest, more = strings.Cut(rest, "/")
@@ -490,7 +490,7 @@ func eachSeat(s *State, text string, parse func(seat cards.Seat, word string) er
 		}
 	}
 	if more {
-		return fault(len(text)-len(rest)-1, cards.CodeTrailing, "a value for each seat is expected")
+		return fault(len(text)-len(rest)-1, cards.CodeTrailing, "expected one value for each seat")
 	}
 	return nil
 }
@@ -502,7 +502,7 @@ func (s *State) parseCards(seat cards.Seat, word string) (cards.Set, error) {
 		return 0, err
 	}
 	if set&^s.table.undealt() != 0 {
-		return 0, fault(0, cards.CodeTwice, "a card stands twice")
+		return 0, fault(0, cards.CodeTwice, "duplicate card")
 	}
 	s.table.move(set, seat)
 	return set, nil
@@ -538,7 +538,7 @@ func parseTop(s *State, text string) error {
 	}
 	owner, set, ok := strings.Cut(text, "=")
 	if !ok {
-		return fault(len(text), cards.CodeSyntax, "a set on the table is written as 1=5c5d")
+		return fault(len(text), cards.CodeSyntax, "expected a seat and its set such as 1=5c5d")
 	}
 	var err error
 	if s.owner, err = s.parsePlayer(owner); err != nil {
@@ -548,7 +548,7 @@ func parseTop(s *State, text string) error {
 		return notation.ShiftOffset(err, len(owner)+1)
 	}
 	if s.top == 0 {
-		return fault(len(owner)+1, cards.CodeState, "a set on the table has cards")
+		return fault(len(owner)+1, cards.CodeState, "the set on the table cannot be empty")
 	}
 	return nil
 }
@@ -558,7 +558,7 @@ func parseTurn(s *State, text string) (err error) {
 		s.turn, err = s.parsePlayer(text)
 	}
 	if err == nil && (text == "-") == (s.phase == Playing) {
-		err = fault(0, cards.CodeState, "a seat has the turn while the phase is playing, and only then")
+		err = fault(0, cards.CodeState, "the turn must be a seat in the playing phase and - otherwise")
 	}
 	return err
 }
@@ -569,7 +569,7 @@ func (s *State) seatList(text string, dots bool) (list []cards.Seat, err error) 
 		return nil, nil
 	}
 	if text == "" {
-		return nil, fault(0, cards.CodeEnd, "seats or - are expected")
+		return nil, fault(0, cards.CodeEnd, "expected seats, or - for none")
 	}
 	var seen seatBits
 	for i := range len(text) {
@@ -582,7 +582,7 @@ func (s *State) seatList(text string, dots bool) (list []cards.Seat, err error) 
 			return nil, notation.ShiftOffset(err, i)
 		}
 		if seen&bit(seat) != 0 {
-			return nil, fault(i, cards.CodeSeat, "a seat stands twice")
+			return nil, fault(i, cards.CodeSeat, "duplicate seat")
 		}
 		seen |= bit(seat)
 		list = append(list, seat)
@@ -611,7 +611,7 @@ func parsePassed(s *State, text string) error {
 func parseOrder(s *State, text string) error {
 	s.reversed = strings.EqualFold(text, "r")
 	if !s.reversed && !strings.EqualFold(text, "n") {
-		return fault(0, cards.CodeUnknown, "the order is n or r")
+		return fault(0, cards.CodeUnknown, "expected the rank order n (normal) or r (reversed)")
 	}
 	return nil
 }
@@ -652,12 +652,12 @@ func parseExchange(s *State, text string) error {
 		at := len(text) - len(rest)
 		list := s.pairs()
 		if i == len(list) || list[i].giver == cards.Nobody {
-			return fault(at, cards.CodeState, "an exchange of nobody")
+			return fault(at, cards.CodeState, "no pair of seats makes this exchange")
 		}
 		word, after, more := strings.Cut(rest, ",")
 		gift, back, ok := strings.Cut(word, ">")
 		if !ok {
-			return fault(at+len(word), cards.CodeSyntax, "an exchange is written as 2s2h>3d4c")
+			return fault(at+len(word), cards.CodeSyntax, "expected an exchange such as 2s2h>3d4c")
 		}
 		given, err := parseSet(gift)
 		if err != nil {
@@ -668,7 +668,7 @@ func parseExchange(s *State, text string) error {
 			return notation.ShiftOffset(err, at+len(gift)+1)
 		}
 		if given.Len() != list[i].size || returned != 0 && returned.Len() != list[i].size {
-			return fault(at, cards.CodeState, "an exchange of another number of cards")
+			return fault(at, cards.CodeState, "the exchange has the wrong number of cards")
 		}
 		keep(&s.exchange.gifts, list[i], given)
 		keep(&s.exchange.backs, list[i], returned)

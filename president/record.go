@@ -21,8 +21,8 @@ type Record struct {
 }
 
 var (
-	errGoesOn = errors.New("president: the match goes on, but its tags say that it is finished")
-	errEnded  = errors.New("president: the match is over, but its tags do not say that it is finished")
+	errGoesOn = errors.New("president: the record is tagged finished, but the match is not over")
+	errEnded  = errors.New("president: the match is over, but the record is not tagged finished")
 )
 
 // Step is one action of a record, carried out. It holds hidden cards, as the record does, but prints only what a

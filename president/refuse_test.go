@@ -224,15 +224,15 @@ func TestRefuse_EveryReason(t *testing.T) {
 func TestRefuse_TheTextOfAnIllegalError(t *testing.T) {
 	m := momentsOf4(t)
 	_, _, err := m.trick.Apply(action(t, "0:play=9d9h"))
-	require.EqualError(t, err, "president: an equal rank does not beat (0:play=9d9h), P8; to act: 0")
+	require.EqualError(t, err, "president: this match does not allow following with an equal rank (0:play=9d9h), P8; to act: 0")
 	_, _, err = m.returning.Apply(action(t, "3:play=3s"))
-	require.EqualError(t, err, "president: cards are still to be returned in the exchange (3:play=3s), P24; to act: 0 2")
+	require.EqualError(t, err, "president: the card exchange must be completed first (3:play=3s), P24; to act: 0 2")
 	_, _, err = m.start.Apply(action(t, "1:pass"))
-	require.EqualError(t, err, "president: the hands are still to be dealt (1:pass), P3; to act: chance")
+	require.EqualError(t, err, "president: the chance seat must deal all hands first (1:pass), P3; to act: chance")
 	_, _, err = m.over.Apply(president.Action{})
 	require.EqualError(t, err, "president: the match is over (0:none), P21; to act: -")
 	_, _, err = president.State{}.Apply(president.Play(9, 1<<63))
-	require.EqualError(t, err, "president: the state is the zero value and no match (9:play=?); to act: -")
+	require.EqualError(t, err, "president: the state is uninitialized; start a match with New (9:play=?); to act: -")
 }
 
 // A number that is no player's seat has no cards, points or role.

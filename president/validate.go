@@ -52,19 +52,19 @@ func (s *State) between() bool { return s.phase == Over || s.phase == Dealing &&
 func checkRound(s *State) (Clause, string) {
 	switch {
 	case s.phase-1 >= Over:
-		return P21, "a phase that there is not"
+		return P21, "unknown phase"
 	case s.house != houseOf(s.Rules()):
-		return H3, "house rules that there are not"
+		return H3, "unknown house rules"
 	case s.round > s.rounds:
-		return P21, "more rounds than the match has"
+		return P21, "the round number exceeds the number of rounds"
 	case s.phase == Over && s.round != s.rounds || s.phase == Dealing && s.dealt == 0 && s.round == s.rounds:
-		return P21, "a match that is over before or after its last round"
+		return P21, "the match must end exactly after its last round"
 	case s.round == 0 && (s.phase != Dealing || s.dealt != 0):
-		return P21, "play in no round"
+		return P21, "the match has started but the round number is 0"
 	case s.dealt != 0 && (s.phase != Dealing || s.dealt >= s.players):
-		return P3, "hands dealt beyond the deal"
+		return P3, "the number of hands dealt does not match the phase"
 	case s.round < 2 && s.phase == Returning:
-		return P22, "an exchange in the first round"
+		return P22, "the first round cannot have an exchange"
 	}
 	return 0, ""
 }
@@ -73,7 +73,7 @@ func checkCards(s *State) (Clause, string) {
 	t := &s.table
 	all := t.planes[0] | t.planes[1] | t.planes[2] | t.played
 	if !all.Valid() || t.played&t.undealt() != 0 {
-		return P2, "a card outside the deck or the table"
+		return P2, "a card is not in the deck or was played without being dealt"
 	}
 	fresh := s.round == 0
 	var dealt cards.Set
@@ -87,15 +87,15 @@ func checkCards(s *State) (Clause, string) {
 		}
 		has := t.dealtTo(seat)
 		if has.Len() != size {
-			return P3, "a seat with another number of cards than it was dealt"
+			return P3, "a seat's held and played cards do not add up to its deal"
 		}
 		dealt |= has
 	}
 	if dealt != cards.Deck&^t.undealt() {
-		return P2, "cards of a seat that does not play"
+		return P2, "cards belong to a seat that is not in the match"
 	}
 	if (s.dealt > 0 || s.phase == Returning) && t.played != 0 {
-		return P3, "cards played before the first trick"
+		return P3, "cards were played before the first trick"
 	}
 	return 0, ""
 }
@@ -125,15 +125,15 @@ func checkPlaces(s *State) (Clause, string) {
 	n := int(s.players)
 	if s.round > 1 {
 		if !s.previous.permutation(n) {
-			return P19, "no places of the round before"
+			return P19, "the previous round's places are incomplete"
 		}
 	} else if s.previous != (Places{}) {
-		return P19, "places of a round before the first"
+		return P19, "previous places are set before the second round"
 	}
 	switch left, last := 0, false; {
 	case s.between() && s.round > 0:
 		if !s.places.permutation(n) {
-			return P18, "a round that ended without all places"
+			return P18, "the round ended with places unassigned"
 		}
 		for seat := range cards.Seat(n) {
 			if s.table.hand(seat) != 0 {
@@ -142,7 +142,7 @@ func checkPlaces(s *State) (Clause, string) {
 			}
 		}
 		if left != 1 || !last {
-			return P18, "cards left with another seat than the last"
+			return P18, "exactly one seat, the last to get a place, must have cards left"
 		}
 	case s.phase == Playing:
 		var in seatBits
@@ -156,22 +156,22 @@ func checkPlaces(s *State) (Clause, string) {
 		out := n - bits.OnesCount8(uint8(in))
 		switch {
 		case s.active != in:
-			return P17, "seats in the round that are not those with cards"
+			return P17, "the active seats differ from the seats with cards"
 		case s.places.Len() != out || !s.inOrder(seen&^1, out) || s.places.n>>(4*n) != 0:
-			return P17, "places that are not taken in order"
+			return P17, "places were not assigned in order"
 		case out > n-2:
-			return P18, "a round that should have ended"
+			return P18, "the round continues with fewer than two seats"
 		}
 		for seat := range cards.Seat(n) {
 			if s.places.Of(seat) != 0 != (in&bit(seat) == 0) {
-				return P17, "a place of a seat with cards"
+				return P17, "a seat must have a place exactly when its hand is empty"
 			}
 		}
 	case s.places != (Places{}):
-		return P18, "places in a round that has not begun"
+		return P18, "places are assigned before play has begun"
 	}
 	if s.phase != Playing && s.active != 0 {
-		return P17, "seats in a round that is not played"
+		return P17, "seats are active outside the playing phase"
 	}
 	return 0, ""
 }
@@ -199,7 +199,7 @@ func checkPoints(s *State) (Clause, string) {
 		for seat := range cards.Seat(n) {
 			points := uint16(PointsOf(p.Of(seat), n))
 			if left[seat] < points {
-				return P20, "fewer points than the last places give"
+				return P20, "a seat has fewer points than its recorded places score"
 			}
 			left[seat] -= points
 		}
@@ -208,7 +208,7 @@ func checkPoints(s *State) (Clause, string) {
 	// order of the seats. The best k seats have at most what the best k places give, all seats exactly that.
 	for _, points := range left[n:] {
 		if points != 0 {
-			return P20, "points of a seat that does not play"
+			return P20, "points belong to a seat that is not in the match"
 		}
 	}
 	slices.Sort(left[:n])
@@ -218,11 +218,11 @@ func checkPoints(s *State) (Clause, string) {
 		sum += int(points)
 		most += rounds * PointsOf(i+1, n)
 		if sum > most || rounds == 1 && int(points) != PointsOf(i+1, n) {
-			return P20, "points that no such rounds give"
+			return P20, "the completed rounds cannot produce these points"
 		}
 	}
 	if sum != most {
-		return P20, "points that are not those of the rounds"
+		return P20, "the total points do not match the completed rounds"
 	}
 	return 0, ""
 }
@@ -231,9 +231,9 @@ func checkTrick(s *State) (Clause, string) {
 	if s.phase != Playing {
 		switch {
 		case s.top != 0 || s.owner != 0 || s.passed != 0 || s.skipped != 0 || s.turn != 0:
-			return P18, "a trick outside the play"
+			return P18, "a trick is in progress outside the playing phase"
 		case s.reversed:
-			return P15, "a reversed order outside the play"
+			return P15, "the rank order is reversed outside the playing phase"
 		}
 		return 0, ""
 	}
@@ -243,21 +243,21 @@ func checkTrick(s *State) (Clause, string) {
 	}
 	switch {
 	case !s.player(s.turn) || left&bit(s.turn) == 0:
-		return P8, "the turn of a seat that is not left in the trick"
+		return P8, "the seat to act is not in the trick"
 	case s.passed&^s.active != 0:
-		return P9, "a pass of a seat without cards"
+		return P9, "a seat without cards is marked as passed"
 	case s.top != 0 && s.table.played == 0:
-		return P7, "a trick without cards"
+		return P7, "a set is on the table but no cards were played"
 	case s.top == 0 && (s.owner != 0 || s.passed != 0 || s.skipped != 0):
-		return P10, "a trick that was not cleared"
+		return P10, "the previous trick was not cleared"
 	case s.top != 0 && (!s.player(s.owner) || s.passed&bit(s.owner) != 0):
-		return P9, "a set of a seat that has passed"
+		return P9, "the owner of the last set has passed or is not in the match"
 	case s.top != 0 && (s.top&laneOf(s.top) != s.top || s.top&^s.table.shown(s.owner) != 0):
-		return P7, "a set that its owner did not play"
+		return P7, "the last set has mixed ranks or was not played by its owner"
 	case s.top != 0 && s.active&bit(s.owner) == 0 && !s.wentOutLast():
-		return P17, "a seat that went out after the last set"
+		return P17, "the seat that went out on the last set has the wrong place"
 	case s.ends(s.top):
-		return H4, "a set on the table that ended the trick"
+		return H4, "the last set should have ended the trick"
 	}
 	if clause, broken := checkSkip(s); clause != 0 {
 		return clause, broken
@@ -273,7 +273,7 @@ func checkTrick(s *State) (Clause, string) {
 			}
 		}
 		if !s.revolution || !whole {
-			return P13, "a reversed order without a set of four"
+			return P13, "the rank order is reversed without a revolution"
 		}
 	}
 	return 0, ""
@@ -298,9 +298,9 @@ func checkSkip(s *State) (Clause, string) { // H3
 	}
 	switch {
 	case s.skipped&(s.skipped-1) != 0 || s.skipped&between == 0 || between.next(s.owner) != s.Skipped():
-		return H3, "a skip of another seat than the next"
+		return H3, "the skipped seat is not the next one in the trick"
 	case !s.skips(equal):
-		return H3, "a skip by a set that equals no other"
+		return H3, "a seat is skipped but the last set causes no skip"
 	}
 	return 0, ""
 }
@@ -317,13 +317,13 @@ func checkTurn(s *State) (Clause, string) {
 		case seat == s.turn:
 			between = false
 		case between && s.active&^s.passed&^s.skipped&bit(seat) != 0:
-			return P8, "a turn that has left out a seat"
+			return P8, "the turn has bypassed a seat that may still follow"
 		case !between && s.passed&bit(seat) != 0 && (s.table.played == s.top || s.house.has(houseReenter)): // H2
-			return P8, "a pass of a seat that was not asked"
+			return P8, "a seat passed before its turn"
 		}
 	}
 	if s.table.played == s.top && s.reverses(s.top) && !s.reversed {
-		return P13, "a set of four that has not reversed the order"
+		return P13, "a set of four did not reverse the rank order"
 	}
 	return 0, ""
 }
@@ -335,15 +335,15 @@ func checkStart(s *State) (Clause, string) {
 		return 0, ""
 	case s.table.played != 0:
 		if s.round == 1 && s.house.has(houseOpener) && s.table.played&threeOfClubs == 0 {
-			return H1, "a match that was not opened with the 3 of clubs"
+			return H1, "the match was not opened with the 3 of clubs"
 		}
 		return 0, ""
 	case s.round == 1 && s.house.has(houseOpener) && s.table.hand(s.turn)&threeOfClubs == 0:
-		return H1, "a first leader without the 3 of clubs"
+		return H1, "the first leader does not hold the 3 of clubs"
 	case s.round == 1 && !s.house.has(houseOpener) && s.turn != 0:
-		return P4, "a first leader other than seat 0"
+		return P4, "the first leader is not seat 0"
 	case s.round > 1 && s.turn != s.firstLeader():
-		return P5, "a first leader other than the rules say"
+		return P5, "the round's first leader does not match the leader option"
 	}
 	return 0, ""
 }
@@ -352,9 +352,9 @@ func checkExchange(s *State) (Clause, string) {
 	if s.previous.Len() == 0 || s.dealt > 0 {
 		switch {
 		case s.exchange != exchange{}:
-			return P22, "gifts in a round without exchange"
+			return P22, "cards were given in a round without an exchange"
 		case s.owes != 0:
-			return P24, "returns due in a round without exchange"
+			return P24, "a return is due in a round without an exchange"
 		}
 		return 0, ""
 	}
@@ -373,18 +373,18 @@ func checkExchange(s *State) (Clause, string) {
 		given, taken := s.table.dealtTo(p.giver), s.table.dealtTo(p.taker)
 		switch {
 		case gift.Len() != p.size || back != 0 && back.Len() != p.size:
-			return P22, "an exchange of another number of cards"
+			return P22, "the exchange has the wrong number of cards"
 		case back&^given != 0 || gift&^(taken|back) != 0:
-			return P24, "gifts or returns that are not where they went"
+			return P24, "exchanged cards are not with their receiver"
 		case gift.Lowest() < (given &^ back).Highest():
-			return P23, "a gift that was not the best"
+			return P23, "a seat did not give its best cards"
 		}
 	}
 	switch {
 	case s.exchange != again:
-		return P22, "gifts of nobody, or out of order"
+		return P22, "exchanged cards have no giver or are out of order"
 	case s.owes != owes || (owes != 0) != (s.phase == Returning):
-		return P24, "returns due that are made, or the other way round"
+		return P24, "the pending returns do not match the exchange"
 	}
 	return 0, ""
 }
@@ -396,7 +396,7 @@ func checkBeats(s *State) (Clause, string) {
 		beats = s.answers(s.table.played)
 	}
 	if s.beats != beats {
-		return P8, "other cards than those that beat the set on the table"
+		return P8, "the cached playable cards do not match the last set"
 	}
 	return 0, ""
 }

@@ -197,7 +197,7 @@ func TestValidate_NamesTheInvariant(t *testing.T) {
 			s.places = Places{}.with(s.places.At(1), 2).with(s.places.At(2), 1)
 		}, P17},
 
-		{"a round that should have ended", lead, func(s *State) {
+		{"the round continues with fewer than two seats", lead, func(s *State) {
 			s.table.played = cards.Deck &^ s.table.hand(0)
 			s.active, s.places = 1, Places{}.with(1, 1).with(2, 2).with(3, 3)
 		}, P18},
@@ -220,7 +220,7 @@ func TestValidate_NamesTheInvariant(t *testing.T) {
 		{"places in the deal", dealing, func(s *State) { s.places = Places{}.with(0, 1) }, P18},
 		{"places in the exchange", returning, func(s *State) { s.places = Places{}.with(3, 1) }, P18},
 
-		{"no places of the round before", lead2, func(s *State) { s.previous = Places{} }, P19},
+		{"the previous round's places are incomplete", lead2, func(s *State) { s.previous = Places{} }, P19},
 		{"two last places before", dealing2, func(s *State) { s.previous.n |= 15 }, P19},
 		{"places before the first round", lead, func(s *State) { s.previous = Places{}.with(0, 1) }, P19},
 		{"places of an unknown seat before", dealing2, func(s *State) { s.previous = s.previous.with(6, 5) }, P19},
@@ -236,7 +236,7 @@ func TestValidate_NamesTheInvariant(t *testing.T) {
 		}, P20},
 
 		{"a round too many", over, func(s *State) { s.round++ }, P21},
-		{"more rounds than the match has", trick, func(s *State) { s.rounds = 1 }, P21},
+		{"the round number exceeds the number of rounds", trick, func(s *State) { s.rounds = 1 }, P21},
 		{"over before the last round", between, func(s *State) { s.phase = Over }, P21},
 		{"dealing after the last round", over, func(s *State) { s.phase = Dealing }, P21},
 		{"over before the first round", fresh, func(s *State) { s.phase = Over }, P21},
@@ -245,7 +245,7 @@ func TestValidate_NamesTheInvariant(t *testing.T) {
 		{"an unknown phase", lead, func(s *State) { s.phase = 5 }, P21},
 		{"another unknown phase", lead, func(s *State) { s.phase = 255 }, P21},
 
-		{"an exchange in the first round", dealing, func(s *State) { s.phase, s.dealt = Returning, 0 }, P22},
+		{"the first round cannot have an exchange", dealing, func(s *State) { s.phase, s.dealt = Returning, 0 }, P22},
 		{"gifts in the first round", lead, func(s *State) { s.exchange.gifts[0] = 10 }, P22},
 		{"gifts before the deal is done", dealing2, func(s *State) { s.exchange.gifts[0] = 10 }, P22},
 		{"one gift instead of two", lead2, func(s *State) { s.exchange.gifts[0] = 0 }, P22},

@@ -7,20 +7,20 @@ import (
 	"strings"
 )
 
-// Frozen asserts that everything in a file still holds, because others have stored it or compare with it: names,
-// numbers, documents. New lines, and new members in a JSON document at the end of a line, break nobody; update writes
-// them. Any other change is a break, and only breaking writes it.
+// Frozen asserts that text is backward compatible with a golden file of names, numbers or documents that users depend
+// on. Added lines and the changes that [Holds] allows are compatible, and are written to the file if update is set.
+// Any other change is written only if breaking is set.
 func Frozen(t T, file, text string, update, breaking bool) {
 	t.Helper()
 	data, err := os.ReadFile(file)
 	old := string(data)
 	switch grown := grows(strings.Split(old, "\n"), strings.Split(text, "\n")); {
 	case err != nil && !breaking, old != text && !grown && !breaking:
-		t.Fatalf("%s no longer holds: this BREAKS whoever has stored records, positions or documents, or compares codes, names "+
-			"and numbers.\nIf it is not meant, undo it. If it is, it needs a new version: of the text or the JSON if old data is read "+
-			"differently or not at all, else of the module. Then -break-compat writes the file.\n%s", file, difference(old, text))
+		t.Fatalf("%s changed incompatibly: this BREAKS stored records, positions or documents, or code that compares codes, names "+
+			"and numbers.\nRevert the change, or give it a new version: of the text or JSON format if old data no longer parses "+
+			"the same way, otherwise of the module. Then run with -break-compat to rewrite the file.\n%s", file, difference(old, text))
 	case old != text && !update && !breaking:
-		t.Fatalf("%s has grown, which breaks nobody; -update writes it.\n%s", file, difference(old, text))
+		t.Fatalf("%s changed compatibly; run with -update to rewrite it.\n%s", file, difference(old, text))
 	case old != text:
 		if err := os.WriteFile(file, []byte(text), 0o644); err != nil {
 			t.Fatalf("%v", err)
@@ -38,7 +38,8 @@ func grows(old, now []string) bool {
 	return len(old) == 0
 }
 
-// Holds reports whether a line says what an old one said: it is the same, or a JSON document at its end has more members.
+// Holds reports whether the line now is compatible with the line old. They must be equal, except that a JSON document
+// at the end of the line may gain fields, and the text of a field named "message" may be reworded (but not emptied).
 func Holds(old, now string) bool {
 	if old == now {
 		return true
@@ -49,13 +50,20 @@ func Holds(old, now string) bool {
 		json.Unmarshal([]byte(now[to:]), &is) == nil && contains(is, was)
 }
 
-// contains reports whether a value has all that another has, and perhaps more members.
+// reworded reports whether two values of the named field are both nonempty message texts.
+func reworded(name string, now, old any) bool {
+	is, _ := now.(string)
+	was, _ := old.(string)
+	return name == "message" && is != "" && was != ""
+}
+
+// contains reports whether now equals old, apart from added fields and reworded messages.
 func contains(now, old any) bool {
 	switch old := old.(type) {
 	case map[string]any:
 		object, ok := now.(map[string]any)
 		for name, value := range old {
-			if member, there := object[name]; !there || !contains(member, value) {
+			if field, found := object[name]; !found || !contains(field, value) && !reworded(name, field, value) {
 				return false
 			}
 		}

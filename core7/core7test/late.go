@@ -12,10 +12,10 @@ import (
 
 // The errors of [Late]. For invalid rules it returns that of their Validate.
 var (
-	ErrSeats  = errors.New("core7test: the winners of rounds are seats 0 and 1, and nobody for a tie")
+	ErrSeats  = errors.New("core7test: a round winner must be seat 0, seat 1, or cards.Nobody for a tie")
 	ErrRounds = errors.New("core7test: these hands leave too few cards for the rounds played")
-	ErrSizes  = errors.New("core7test: the sizes of the hands do not fit the rounds won and lost")
-	ErrEarly  = errors.New("core7test: the match would have ended before all of this was played")
+	ErrSizes  = errors.New("core7test: the hand sizes do not fit the rounds won and lost")
+	ErrEarly  = errors.New("core7test: the match would have ended before this position")
 )
 
 // Late builds a late position from the hands that are left and the winners of the decisive rounds so far, oldest first.

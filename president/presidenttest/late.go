@@ -11,8 +11,8 @@ import (
 // The errors of [Late] and [Position.State], besides those of Rules.Validate and, for a position that no match can
 // reach, president.ParseState.
 var (
-	ErrSeats    = errors.New("presidenttest: each seat needs a hand of cards, and only seats that play can be named")
-	ErrReversed = errors.New("presidenttest: the order needs revolution, or another set of four that a seat can have shown")
+	ErrSeats    = errors.New("presidenttest: need one valid hand per player, and only seats that are in the match")
+	ErrReversed = errors.New("presidenttest: this rank order needs Rules.Revolution and a set of four that one seat could have played")
 )
 
 // Late returns a late position in the first round of a match: hands are left, one for each seat, and lead is to lead a

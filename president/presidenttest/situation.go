@@ -55,9 +55,9 @@ func Situations() []Situation {
 // The errors of [Situated].
 var (
 	ErrSituation  = errors.New("presidenttest: unknown situation")
-	ErrRevolution = errors.New("presidenttest: the situation needs revolution")
-	ErrOneRound   = errors.New("presidenttest: the situation needs an exchange, so more than one round")
-	ErrHouse      = errors.New("presidenttest: the situation does not come up by these house rules")
+	ErrRevolution = errors.New("presidenttest: the situation requires Rules.Revolution")
+	ErrOneRound   = errors.New("presidenttest: the situation requires an exchange; set Rules.Rounds to 2 or more")
+	ErrHouse      = errors.New("presidenttest: could not produce the situation under these house rules")
 )
 
 // Situated plays a legal match in which the situation comes up in at least one round. The error is [ErrSituation] for
