@@ -90,6 +90,9 @@ type Definition[S game.State[S, V, A, E], V view[A], A action, E game.Event[O], 
 	Score func(V) []arena.Score
 	// Assess says what each choice is worth: see Look.Hint. Nil if nobody knows.
 	Assess func(ctx context.Context, v V, past []O, q Question) (Hint, error)
+
+	// rules returns the rule text for the options in a view. Only the built-in games set it.
+	rules func(v V, lang narrate.Language) []narrate.RuleText
 }
 
 // Positions is the text of positions. It is an interface so that programs without them do not link their parser.

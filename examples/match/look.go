@@ -84,6 +84,15 @@ func (l *look[S, V, A, E, O]) Hand(lang narrate.Language) string {
 	return l.kind.Hand(l.view, lang)
 }
 
+// RuleTexts returns the rules in force, or nil if the game has no rule text. Package border calls it through an
+// interface, so that a program links the text of its own games only.
+func (l *look[S, V, A, E, O]) RuleTexts(lang narrate.Language) []narrate.RuleText {
+	if l.kind.rules == nil {
+		return nil
+	}
+	return l.kind.rules(l.view, lang)
+}
+
 // since returns the observations from a number on.
 func (l *look[S, V, A, E, O]) since(from int) []O {
 	return l.past[min(max(from-l.observed+len(l.past), 0), len(l.past)):]

@@ -63,6 +63,9 @@ var presidentGame = kind[president.State, president.View, president.Action, pres
 	},
 	Hand: func(v president.View, lang narrate.Language) string { return lang.PresidentCards(v.Hand()) },
 	Tell: narrate.Language.President,
+	rules: func(v president.View, lang narrate.Language) []narrate.RuleText {
+		return lang.PresidentRules(v.Rules())
+	},
 	Why: func(err error, lang narrate.Language) (Refusal, bool) {
 		var reason president.Reason
 		if !errors.As(err, &reason) {

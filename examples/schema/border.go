@@ -135,12 +135,17 @@ func (p borderParts) requests() *Definition {
 		must("game", p.games, "The game."), seats, may("rules", rules, "The options of the match: those that are not as usual are enough."),
 		may("names", List{Of: Text{Max: border.MaxName}, Max: president.MaxPlayers}, "The names of the players by seat, for sentences and the record."),
 		seed)
+	describe := p.request("Rules", "rules", "Get the rules of a game as text for players. No match is needed.",
+		must("game", p.games, "The game."),
+		may("rules", rules, "The options to describe. Omitted options take their defaults; President defaults to four players."))
 	for i, options := range p.options {
-		request := open.Type.(*Object)
-		request.Where = append(request.Where, Where{"game", p.games[i].Text, "rules", options})
+		for _, request := range []*Object{open.Type.(*Object), describe.Type.(*Object)} {
+			request.Where = append(request.Where, Where{"game", p.games[i].Text, "rules", options})
+		}
 	}
 	return define("Request", "What a program asks of the engine.", oneOf("type",
 		p.request("About", "about", "Ask what the engine offers."),
+		describe,
 		open,
 		p.request("Resume", "resume", "Go on with a match from its record.", record, seats, seed),
 		p.request("Replay", "replay", "Open a record to look at it through any eyes. Nobody acts there.", record),
@@ -180,6 +185,11 @@ func (p borderParts) answers() *Definition {
 		worth("high", "The upper bound."),
 		worth("chance", "CORE7: how often Expert takes the action, from 0 to 1."),
 	))
+	ruleText := define("RuleText", "One rule, worded for players and for the options in force.", open(
+		must("topic", Text{}, "A stable key, such as follow. The Go package narrate lists the topics; later releases may add more."),
+		must("clause", Text{}, "The clauses that state the rule in full, separated by spaces, such as P8 H3."),
+		must("text", Text{}, "One or two short sentences, for a help screen or a tip."),
+	))
 	var failures Enum
 	for _, f := range border.Failures() {
 		failures = append(failures, Value{string(f), strings.ToUpper(f.Error()[:1]) + f.Error()[1:] + "."})
@@ -197,6 +207,8 @@ func (p borderParts) answers() *Definition {
 			must("languages", List{Of: p.language, Max: -1}, "The languages of sentences."),
 			must("max_request", count, "The length of the longest request, in bytes of UTF-8."),
 			must("max_matches", count, "How many matches can be open at the same time.")),
+		answer("RuleTexts", "rules", "The rules of a game as text for players.",
+			must("rules", List{Of: ruleText, Max: -1}, "The rules in reading order. Topics that do not apply are absent.")),
 		answer("Opened", "opened", "A match is open.", match),
 		answer("Seen", "view", "How a match stands.",
 			must("view", p.of("View"), "All that the seat may know."),

@@ -62,10 +62,11 @@ func borderMatch(pick func(n int) int) iter.Seq[Document] {
 	for range players - 1 {
 		seats, names = append(seats, []string{"person", "random", "easy", "hard"}[pick(4)]), append(names, "")
 	}
-	open["seats"] = seats
 	if pick(4) == 0 {
 		delete(open, "rules")
 	}
+	t.ask("rules", open)
+	open["seats"] = seats
 	if pick(2) == 0 {
 		open["names"], open["seed"] = names, "any text"
 	}

@@ -63,6 +63,7 @@ type kind struct {
 
 var kinds = [...]kind{
 	{name: "about", border: (*Border).about},
+	{name: "rules", border: (*Border).rules},
 	{name: "open", border: (*Border).open},
 	{name: "resume", border: (*Border).resume},
 	{name: "replay", border: (*Border).replay},

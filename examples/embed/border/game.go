@@ -35,19 +35,22 @@ func (b *Border) game(r *request, v wire.Value, name string) Game {
 	return nil
 }
 
-// start reads the game, its rules and the names of its players, and starts a match.
-func (b *Border) start(r *request) match.Match {
-	g, players := b.game(r, r.Value("game"), r.String("game")), len(slices.Collect(r.List("seats")))
-	var m match.Match
+// newMatch creates a match of g with the options in the request's rules field, if any.
+func (r *request) newMatch(g Game, players int) match.Match {
 	switch {
 	case r.Err() != nil:
+		return nil
 	case r.Has("rules"):
-		m = read(r, "rules", func(rules []byte) (match.Match, error) { return g.New(players, rules) })
-	default:
-		var err error
-		m, err = g.New(players, nil)
-		r.Join(err)
+		return read(r, "rules", func(rules []byte) (match.Match, error) { return g.New(players, rules) })
 	}
+	m, err := g.New(players, nil)
+	r.Join(err)
+	return m
+}
+
+// start reads the game, its rules and the names of its players, and starts a match.
+func (b *Border) start(r *request) match.Match {
+	m := r.newMatch(b.game(r, r.Value("game"), r.String("game")), len(slices.Collect(r.List("seats"))))
 	if r.Err() != nil || !r.Has("names") {
 		return m
 	}

@@ -8,13 +8,13 @@ import type * as president from "./president.js";
 
 /** What a program asks of the engine. */
 export type Request =
-  | AboutRequest | OpenRequest | ResumeRequest | ReplayRequest | ViewRequest | ObservationsRequest | ActRequest
-  | RunRequest | HintRequest | CheckRequest | RecordRequest | CloseRequest | StopRequest;
+  | AboutRequest | RulesRequest | OpenRequest | ResumeRequest | ReplayRequest | ViewRequest | ObservationsRequest
+  | ActRequest | RunRequest | HintRequest | CheckRequest | RecordRequest | CloseRequest | StopRequest;
 
 /** What the engine answers. */
 export type Answer =
-  | About | Opened | Seen | Observed | Acted | Ran | Hint | Legal | Written | Closed | Stopped | Refused
-  | Unreadable | Failed;
+  | About | RuleTexts | Opened | Seen | Observed | Acted | Ran | Hint | Legal | Written | Closed | Stopped
+  | Refused | Unreadable | Failed;
 
 /** Ask what the engine offers. */
 export interface AboutRequest {
@@ -22,6 +22,20 @@ export interface AboutRequest {
   readonly v: 1;
   /** What is asked for. */
   readonly type: "about";
+  /** The language of sentences in the answer; English if it is left out. */
+  readonly language?: Language;
+}
+
+/** Get the rules of a game as text for players. No match is needed. */
+export interface RulesRequest {
+  /** The version of the form. */
+  readonly v: 1;
+  /** What is asked for. */
+  readonly type: "rules";
+  /** The game. */
+  readonly game: "core7" | "president";
+  /** The options to describe. Omitted options take their defaults; President defaults to four players. */
+  readonly rules?: core7.Rules | president.Rules | Core7Options | PresidentOptions;
   /** The language of sentences in the answer; English if it is left out. */
   readonly language?: Language;
 }
@@ -234,6 +248,16 @@ export interface About {
   readonly max_matches: number;
 }
 
+/** The rules of a game as text for players. */
+export interface RuleTexts {
+  /** The version of the form. */
+  readonly v: 1;
+  /** What it answers. */
+  readonly type: "rules";
+  /** The rules in reading order. Topics that do not apply are absent. */
+  readonly rules: readonly RuleText[];
+}
+
 /** A match is open. */
 export interface Opened {
   /** The version of the form. */
@@ -404,14 +428,14 @@ export interface Failed {
 /** A language of sentences. */
 export type Language = "en" | "th";
 
-/** How well a bot plays. */
-export type Level = "random" | "easy" | "normal" | "hard" | "expert";
-
 /** Rules of CORE7 for a match to start. What is left out is as usual. */
 export type Core7Options = Partial<core7.Rules>;
 
 /** Rules of President for a match to start. What is left out is as usual. */
 export type PresidentOptions = Partial<president.Rules>;
+
+/** How well a bot plays. */
+export type Level = "random" | "easy" | "normal" | "hard" | "expert";
 
 /** A game that can be played. */
 export interface Offer {
@@ -419,6 +443,16 @@ export interface Offer {
   readonly name: "core7" | "president";
   /** The revision of its rules. */
   readonly revision: string;
+}
+
+/** One rule, worded for players and for the options in force. */
+export interface RuleText {
+  /** A stable key, such as follow. The Go package narrate lists the topics; later releases may add more. */
+  readonly topic: string;
+  /** The clauses that state the rule in full, separated by spaces, such as P8 H3. */
+  readonly clause: string;
+  /** One or two short sentences, for a help screen or a tip. */
+  readonly text: string;
 }
 
 /** An action and what it is worth. */

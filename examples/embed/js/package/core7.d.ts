@@ -111,36 +111,36 @@ export interface Fault {
 
 /** Why rules were refused, for programs. Where more than one would fit, the first of them here is given. */
 export type RulesReason =
-  /** The rules name an unknown color cycle (C2). */
+  /** The cycle option must be red-green-blue or red-blue-green (C2). */
   | "unknown_cycle";
 
 /** Why an action was refused, for programs. Where more than one would fit, the first of them here is given. */
 export type Reason =
-  /** A view answers for its own seat only (C18). */
+  /** The action belongs to another seat (C18). */
   | "not_your_seat"
-  /** The state is the zero value and no match. */
+  /** The state is uninitialized; start a match with New. */
   | "invalid_state"
   /** The match is over (C10). */
   | "match_over"
   /** No player has that seat (C1). */
   | "no_such_seat"
-  /** There is no action of that kind. */
+  /** Unknown action type. */
   | "no_such_action"
-  /** The hand is chosen already (C3). */
+  /** That seat has already chosen its hand (C3). */
   | "already_chosen"
   /** Both players must choose a hand first (C3). */
   | "not_all_chosen"
   /** The loser of the round must discard first (C8). */
   | "discard_due"
-  /** A card is locked already (C4). */
+  /** That seat has already locked a card (C4). */
   | "already_locked"
   /** No discard is due (C8). */
   | "no_discard_due"
   /** The winner of the round does not discard (C7). */
   | "winner_keeps"
-  /** A hand has seven cards (C3). */
+  /** A chosen hand must have exactly seven cards (C3). */
   | "hand_size"
-  /** There is no such color (C1). */
+  /** The color must be red, green, blue or gray (C1). */
   | "unknown_color"
   /** The hand holds no card of that color (C4). */
   | "not_held";

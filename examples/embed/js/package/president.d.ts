@@ -140,46 +140,46 @@ export interface Fault {
 
 /** Why rules were refused, for programs. Where more than one would fit, the first of them here is given. */
 export type RulesReason =
-  /** The game is for 3 to 6 players (P1). */
+  /** The number of players must be 3 to 6 (P1). */
   | "player_count"
-  /** A match has 1 to 1000 rounds (P21). */
+  /** The number of rounds must be 1 to 1000 (P21). */
   | "round_count"
-  /** The rules name an unknown leader (P5). */
+  /** The leader option must be last, president or seat0 (P5). */
   | "unknown_leader"
-  /** The rules name an unknown opener (H1). */
+  /** The opener option must be seat0 or 3c (H1). */
   | "unknown_opener"
-  /** The rules name an unknown effect of equal sets (H3). */
+  /** The equal option must be never, answers or skips (H3). */
   | "unknown_equal"
-  /** The rules name an unknown rank that ends the trick (H4). */
+  /** The enders option contains an unknown rank (H4). */
   | "unknown_enders"
-  /** The rules name an unknown exchange (H6). */
+  /** The exchange option must be two, one or none (H6). */
   | "unknown_exchange";
 
 /** Why an action was refused, for programs. Where more than one would fit, the first of them here is given. */
 export type Reason =
-  /** A view answers for its own seat only (P27). */
+  /** The action belongs to another seat (P27). */
   | "not_your_seat"
-  /** The state is the zero value and no match. */
+  /** The state is uninitialized; start a match with New. */
   | "invalid_state"
   /** The match is over (P21). */
   | "match_over"
   /** No player has that seat (P1). */
   | "no_such_seat"
-  /** There is no action of that kind. */
+  /** Unknown action type. */
   | "no_such_action"
-  /** The hands are still to be dealt (P3). */
+  /** The chance seat must deal all hands first (P3). */
   | "still_dealing"
-  /** Cards are still to be returned in the exchange (P24). */
+  /** The card exchange must be completed first (P24). */
   | "still_returning"
   /** No deal is due (P3). */
   | "no_deal_due"
-  /** No exchange is going on (P24). */
+  /** No card exchange is in progress (P24). */
   | "no_return_due"
-  /** The cards are returned already (P24). */
+  /** That seat has already completed its exchange (P24). */
   | "already_returned"
   /** That seat has no cards to return (P24). */
   | "not_returner"
-  /** Hands are dealt seat by seat (P3). */
+  /** Hands must be dealt in seat order, starting with seat 0 (P3). */
   | "deal_order"
   /** That seat has gone out (P17). */
   | "gone_out"
@@ -187,31 +187,31 @@ export type Reason =
   | "already_passed"
   /** It is another seat's turn (P8). */
   | "not_your_turn"
-  /** That is not a set of cards of the deck (P2). */
+  /** Cards must come from the 52-card deck, and a pass takes none (P2). */
   | "not_cards"
-  /** A play is of one to four cards (P7). */
+  /** A play must contain at least one card (P7). */
   | "no_cards"
   /** The leader of a trick cannot pass (P7). */
   | "leader_passes"
-  /** The hand has the wrong size (P3). */
+  /** Wrong hand size; deal evenly, with extra cards to the lowest seats (P3). */
   | "hand_size"
-  /** The president returns two cards, the vice-president one (P24). */
+  /** A seat must return as many cards as it received (P24). */
   | "return_size"
-  /** A set has cards of one rank only (P7). */
+  /** All cards in a set must have the same rank (P7). */
   | "mixed_ranks"
-  /** As many cards as in the last set are needed (P8). */
+  /** The play must have as many cards as the last set (P8). */
   | "wrong_count"
-  /** A card is dealt already (P3). */
+  /** A card has already been dealt (P3). */
   | "already_dealt"
-  /** The hand does not hold those cards (P7). */
+  /** Not all of those cards are in the hand (P7). */
   | "not_held"
-  /** An equal rank does not beat (P8). */
+  /** This match does not allow following with an equal rank (P8). */
   | "equal_rank"
-  /** The rank is too low in the order in force (P8). */
+  /** The play is weaker than the last set in the current rank order (P8). */
   | "too_low"
-  /** The first set of the match contains the 3 of clubs (H1). */
+  /** The first set of this match must contain the 3 of clubs (H1). */
   | "opening_set"
-  /** The president returns one card (H6). */
+  /** The president must return exactly one card in this match (H6). */
   | "return_one";
 
 /** Why a text or a document was not read, for programs. */
