@@ -3,7 +3,7 @@ package cards
 import "github.com/cardverse/rules/cards/internal/plain"
 
 // Card is a playing card. Its value is 4*rank + suit, so cards compare by rank and then by suit, and the cards of one
-// rank are four neighbouring bits of a [Set]. Values outside 4 to 55, such as the zero Card, are not cards.
+// rank are four adjacent bits of a [Set]. Values outside 4 to 55, such as the zero Card, are not cards.
 type Card uint8
 
 const (
@@ -33,7 +33,8 @@ func (c Card) Rank() Rank {
 // Suit returns the suit of the card. It means nothing if c is not a card.
 func (c Card) Suit() Suit { return Suit(c & 3) }
 
-// String returns the text of the card, as in 3c or 10h. Anything but a card is "?".
+// String returns the card's notation, such as 3c or 10h, or "?" if c is
+// invalid.
 func (c Card) String() string { return string(c.Append(nil)) }
 
 // Append appends the text of the card to dst.
@@ -45,7 +46,7 @@ func (c Card) Append(dst []byte) []byte {
 	return append(dst, suitText[c&3])
 }
 
-// AppendText is Append for a card. Anything but a card is an error.
+// AppendText is like [Card.Append] but returns an error if c is invalid.
 func (c Card) AppendText(dst []byte) ([]byte, error) {
 	if !c.Valid() {
 		return dst, &ParseError{Code: CodeUnknown, Msg: "not a card"}
@@ -53,7 +54,7 @@ func (c Card) AppendText(dst []byte) ([]byte, error) {
 	return c.Append(dst), nil
 }
 
-// MarshalText returns the text of the card. Anything but a card is an error.
+// MarshalText returns the card's notation, or an error if c is invalid.
 func (c Card) MarshalText() ([]byte, error) { return c.AppendText(nil) }
 
 // UnmarshalText is [ParseCard]. On an error, c is unchanged.
@@ -65,8 +66,9 @@ func (c *Card) UnmarshalText(text []byte) error {
 	return err
 }
 
-// ParseCard reads the text of exactly one card, in any letter case and with J, Q, K and T as well for V, D, R and 10. The
-// error is a *[ParseError].
+// ParseCard parses exactly one card, ignoring case. It accepts J, Q, K and T
+// for V, D, R and 10, and the symbols ♣♦♥♠ for suits. The error is a
+// *[ParseError].
 func ParseCard(text string) (Card, error) {
 	at := plain.Skip(text, 0)
 	c, end, p := cutCard(text, at)
@@ -79,7 +81,7 @@ func ParseCard(text string) (Card, error) {
 	return c, nil
 }
 
-// cutCard reads the card that starts at a place in text, and returns where it ends.
+// cutCard reads the card that starts at an offset in text, and returns where it ends.
 func cutCard(text string, at int) (c Card, end int, p *ParseError) {
 	if at == len(text) {
 		return 0, 0, &ParseError{Offset: at, Code: CodeEnd, Msg: "a card is expected"}

@@ -1,17 +1,25 @@
-// Package cards is the vocabulary of a card table: ranks, suits, cards and sets of them, seats, a specified
-// shuffle, and the error that every parser of this module returns.
+// Package cards defines the types that all games share: ranks, suits, cards,
+// seats, sets of these, and parse errors. It also provides a reproducible
+// shuffle.
 //
-// Everything here is a small comparable value. A [Card] is one byte, a [Set] of cards one machine word with one bit for
-// each card, [Seats] a set of seats. Methods accept any bit pattern, and ignore bits that stand for no card or seat.
-// Nothing here panics.
+// A [Card] is one byte, a [Set] is a 64-bit set of cards, and [Seats] is a set
+// of seats. They are comparable values and safe for concurrent use; only their
+// Unmarshal methods modify the receiver. Methods accept any bit pattern without
+// panicking and ignore bits that represent no card or seat.
 //
-// The order of ranks and suits is that of President (clauses P2, P6 and P23 of its rules): three is the lowest
-// rank and two the highest; between equal ranks clubs are lowest and spades highest. So the numeric order of
-// cards is their order in play.
+// Cards sort in President's order of play (clauses P2, P6 and P23 in
+// president/README.md): three is the lowest rank and two the highest. Within a
+// rank, clubs are lowest and spades highest.
 //
-// Text is the same everywhere: a rank (3 4 5 6 7 8 9 10 V D R A 2) and a suit letter (c d h s), as in 3c or 10h. It is read
-// in any letter case, and with the ranks J, Q, K and T as well.
+// # Notation
 //
-// Randomness enters only through functions of the form pick(n int) int, which return a number from 0 to n-1;
-// math/rand/v2's IntN, a draw of a property-testing library and the bytes of a fuzzer all fit. See [Pick].
+// A card is written as a rank (3 4 5 6 7 8 9 10 V D R A 2) followed by a suit
+// (c d h s), as in 3c or 10h. V, D and R are the jack, queen and king (French
+// valet, dame, roi). Text parsers ignore case and also accept J, Q, K and T.
+//
+// # Randomness
+//
+// The caller supplies all randomness as a function pick(n int) int that returns
+// a number in [0, n). It can be IntN from math/rand/v2, a draw from a
+// property-testing library, or a reader of fuzz input. See [Pick].
 package cards

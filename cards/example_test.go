@@ -7,7 +7,7 @@ import (
 	"github.com/cardverse/rules/cards"
 )
 
-// A set of cards is a value: operators make new ones of it.
+// A Set is a value; bitwise operators return new sets.
 func ExampleSet() {
 	hand, err := cards.ParseSet("3c 10h Vs Dd Rh Ac 2d", " ")
 	if err != nil {
@@ -29,19 +29,19 @@ func ExampleSet() {
 	// 2d is high
 }
 
-// Errors of parsers say where and why.
+// A parse error contains a position, a message and a stable code.
 func ExampleParseSet() {
 	_, err := cards.ParseSet("3c 10h 3c", " ")
 	fmt.Println(err)
 	_, err = cards.ParseSet("3c 11h", " ")
 	fmt.Println(err)
 	// Output:
-	// line 1, column 8: the card stands twice (card_twice)
+	// line 1, column 8: duplicate card (card_twice)
 	// line 1, column 4: not a rank: 3 to 10, J, Q, K, A or 2 is expected (unknown_value)
 }
 
-// Equal answers of pick give equal orders, for ever. A pick that always answers the highest number leaves all
-// cards where they are.
+// The same sequence of picks always produces the same order. Always picking n-1
+// leaves the deck unchanged.
 func ExampleShuffle() {
 	sorted := []cards.Card{}
 	for card := range cards.SetOf(4, 5, 6, 7, 8).All() {
@@ -62,7 +62,7 @@ func ExampleShuffle() {
 	// [3d 4c 3h 3c 3s]
 }
 
-// Sets of seats hold players, and chance.
+// A set of seats can contain players and the chance seat.
 func ExampleSeats() {
 	pending := cards.SeatsOf(2, 0, cards.Chance)
 	fmt.Println(pending, "- first", pending.First(), "- has 1:", pending.Has(1))

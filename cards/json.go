@@ -7,7 +7,7 @@ import (
 	"github.com/cardverse/rules/cards/internal/jsontext"
 )
 
-// MarshalJSON returns the text of the card as a JSON string. Anything but a card is an error.
+// MarshalJSON returns the text of the card as a JSON string. An invalid card is an error.
 func (c Card) MarshalJSON() ([]byte, error) {
 	if !c.Valid() {
 		return nil, &ParseError{Code: CodeUnknown, Msg: "not a card"}
@@ -15,27 +15,27 @@ func (c Card) MarshalJSON() ([]byte, error) {
 	return append(c.Append([]byte{'"'}), '"'), nil
 }
 
-// UnmarshalJSON reads a card from a JSON string, which is the text of the card exactly as it is written. On an error,
-// null included, c is unchanged.
+// UnmarshalJSON decodes a card from a JSON string in the canonical form that
+// [Card.String] returns. On error, including null, c is unchanged.
 func (c *Card) UnmarshalJSON(data []byte) error { return unmarshal(c, data, readCard) }
 
 func readCard(value []byte) (Card, error) {
 	if jsontext.Kind(value) != '"' {
-		return 0, &ParseError{Code: CodeType, Msg: "a card is a string"}
+		return 0, &ParseError{Code: CodeType, Msg: "a card must be a string"}
 	}
 	text, _ := jsontext.Text(value)
 	c, err := ParseCard(text)
 	var p *ParseError
 	switch {
-	case errors.As(err, &p): // The place is that of the string: within it, escapes may have moved everything.
+	case errors.As(err, &p): // The offset is that of the string: within it, escapes may have moved everything.
 		return 0, &ParseError{Code: p.Code, Msg: p.Msg}
 	case c.String() != text:
-		return 0, &ParseError{Code: CodeUnknown, Msg: "the card is written " + c.String()}
+		return 0, &ParseError{Code: CodeUnknown, Msg: "the card must be spelled " + c.String()}
 	}
 	return c, nil
 }
 
-// unmarshal reads a JSON value into v. On an error, a *ParseError with the place in all data, v is unchanged. The place
+// unmarshal reads a JSON value into v. On an error, a *ParseError with the offset in all data, v is unchanged. The offset
 // in an error of read counts from the start of the value.
 func unmarshal[T any](v *T, data []byte, read func(value []byte) (T, error)) error {
 	s := jsontext.Scanner{Data: data, At: jsontext.Mark(data)}
@@ -55,14 +55,14 @@ func unmarshal[T any](v *T, data []byte, read func(value []byte) (T, error)) err
 	return nil
 }
 
-// locate returns an error of what starts at a place in data with its place in all of it.
+// locate converts an error relative to start into one relative to all of data.
 func locate(err error, start int, data []byte) error {
 	p := moved(err, start)
 	p.Member = jsontext.Path(data, p.Offset, "")
 	return p.In(string(data))
 }
 
-// moved returns a *ParseError with its place moved by n bytes.
+// moved returns a *ParseError with its offset moved by n bytes.
 func moved(err error, n int) *ParseError {
 	var p *ParseError
 	if !errors.As(err, &p) {
@@ -80,7 +80,7 @@ func (s Set) MarshalJSON() ([]byte, error) {
 }
 
 // UnmarshalJSON reads a set from a JSON array of strings, in any order, or from a string that [Set.UnmarshalText] reads,
-// as the keys of a map are written. A card that appears twice is an error. On an error, null included, s is unchanged. An
+// as the keys of a map are written. A card that appears twice is an error. On error, including null, s is unchanged. An
 // error in a card has the offset of its string in data.
 func (s *Set) UnmarshalJSON(data []byte) error { return unmarshal(s, data, readSet) }
 
@@ -93,10 +93,10 @@ func readSet(value []byte) (set Set, err error) {
 		}
 		return set, nil
 	}
-	err = eachItem(value, "a set of cards is an array of strings", func(item []byte) error {
+	err = eachItem(value, "a set of cards must be an array of strings", func(item []byte) error {
 		c, err := readCard(item)
 		if err == nil && set.Has(c) {
-			err = &ParseError{Code: CodeTwice, Msg: "the card stands twice"}
+			err = &ParseError{Code: CodeTwice, Msg: "duplicate card"}
 		}
 		set = set.With(c)
 		return err
@@ -104,7 +104,7 @@ func readSet(value []byte) (set Set, err error) {
 	return set, err
 }
 
-// eachItem reads the items of a JSON array. An error of read, a *ParseError, is moved to the place of the item.
+// eachItem reads the items of a JSON array. An error of read, a *ParseError, is moved to the offset of the item.
 func eachItem(list []byte, expected string, read func(item []byte) error) error {
 	if jsontext.Kind(list) != '[' {
 		return &ParseError{Code: CodeType, Msg: expected}
@@ -131,13 +131,13 @@ func (s Seats) MarshalJSON() ([]byte, error) {
 }
 
 // UnmarshalJSON reads seats from a JSON array of numbers, in any order. A seat that appears twice, or that a set cannot
-// hold, is an error. On an error, null included, s is unchanged.
+// hold, is an error. On error, including null, s is unchanged.
 func (s *Seats) UnmarshalJSON(data []byte) error { return unmarshal(s, data, readSeats) }
 
 func readSeats(value []byte) (seats Seats, err error) {
-	err = eachItem(value, "a set of seats is an array of numbers", func(item []byte) error {
+	err = eachItem(value, "a set of seats must be an array of numbers", func(item []byte) error {
 		if jsontext.Kind(item) != '0' {
-			return &ParseError{Code: CodeType, Msg: "a seat is a number"}
+			return &ParseError{Code: CodeType, Msg: "a seat must be a number"}
 		}
 		n, whole := jsontext.Int(item)
 		if !whole {
@@ -150,7 +150,7 @@ func readSeats(value []byte) (seats Seats, err error) {
 		case seat == Spectator:
 			return &ParseError{Code: CodeRange, Msg: "a spectator has no seat"}
 		case seats.Has(seat):
-			return &ParseError{Code: CodeSeat, Msg: "the seat stands twice"}
+			return &ParseError{Code: CodeSeat, Msg: "duplicate seat"}
 		}
 		seats = seats.With(seat)
 		return nil
@@ -159,7 +159,7 @@ func readSeats(value []byte) (seats Seats, err error) {
 }
 
 // MarshalJSON returns the ranks as a JSON array of strings from the lowest to the highest, [] for the empty set. A set
-// with a bit that stands for no rank is an error.
+// with a bit that represents no rank is an error.
 func (s Ranks) MarshalJSON() ([]byte, error) {
 	if !s.Valid() {
 		return nil, errRanks
@@ -175,7 +175,7 @@ func (s Ranks) MarshalJSON() ([]byte, error) {
 }
 
 // UnmarshalJSON reads ranks from a JSON array of strings, in any order, or from a string that [ParseRanks] reads. A rank
-// that appears twice is an error. On an error, null included, s is unchanged.
+// that appears twice is an error. On error, including null, s is unchanged.
 func (s *Ranks) UnmarshalJSON(data []byte) error { return unmarshal(s, data, readRanks) }
 
 func readRanks(value []byte) (ranks Ranks, err error) {
@@ -187,9 +187,9 @@ func readRanks(value []byte) (ranks Ranks, err error) {
 		}
 		return ranks, nil
 	}
-	err = eachItem(value, "a set of ranks is an array of strings", func(item []byte) error {
+	err = eachItem(value, "a set of ranks must be an array of strings", func(item []byte) error {
 		if jsontext.Kind(item) != '"' {
-			return &ParseError{Code: CodeType, Msg: "a rank is a string"}
+			return &ParseError{Code: CodeType, Msg: "a rank must be a string"}
 		}
 		text, _ := jsontext.Text(item)
 		var r Rank
@@ -197,7 +197,7 @@ func readRanks(value []byte) (ranks Ranks, err error) {
 			return err
 		}
 		if ranks.Has(r) {
-			return &ParseError{Code: CodeTwice, Msg: "the rank stands twice"}
+			return &ParseError{Code: CodeTwice, Msg: "duplicate rank"}
 		}
 		ranks |= RanksOf(r)
 		return nil
@@ -205,10 +205,10 @@ func readRanks(value []byte) (ranks Ranks, err error) {
 	return ranks, err
 }
 
-// MarshalText returns the text of the rank, as in 10. Anything but a rank is an error.
+// MarshalText returns the text of the rank, as in 10. An invalid rank is an error.
 func (r Rank) MarshalText() ([]byte, error) {
 	if !r.Valid() {
-		return nil, &ParseError{Code: CodeUnknown, Msg: "no value that has a name"}
+		return nil, &ParseError{Code: CodeUnknown, Msg: "cannot marshal an out-of-range value"}
 	}
 	return []byte(r.String()), nil
 }
@@ -224,10 +224,10 @@ func (r *Rank) UnmarshalText(text []byte) error {
 	return &ParseError{Code: CodeUnknown, Msg: "one of 3, 4, 5, 6, 7, 8, 9, 10, V, D, R, A, 2 is expected"}
 }
 
-// MarshalText returns the letter of the suit. Anything but a suit is an error.
+// MarshalText returns the letter of the suit. An invalid suit is an error.
 func (s Suit) MarshalText() ([]byte, error) {
 	if !s.Valid() {
-		return nil, &ParseError{Code: CodeUnknown, Msg: "no value that has a name"}
+		return nil, &ParseError{Code: CodeUnknown, Msg: "cannot marshal an out-of-range value"}
 	}
 	return []byte(s.String()), nil
 }
@@ -243,8 +243,8 @@ func (s *Suit) UnmarshalText(text []byte) error {
 	return &ParseError{Code: CodeUnknown, Msg: "one of c, d, h, s is expected"}
 }
 
-// MarshalJSON writes the fault for the sender of what could not be read. Member, line and column are left out if they are
-// not known:
+// MarshalJSON encodes the error for a client. The fields "member", "line" and
+// "column" are omitted if unknown:
 //
 //	{"v":1,"type":"unreadable","code":"wrong_type","offset":12,"message":"...","member":"seat","line":1,"column":13}
 func (e ParseError) MarshalJSON() ([]byte, error) {
@@ -263,7 +263,7 @@ func (e ParseError) MarshalJSON() ([]byte, error) {
 	return append(text, '}'), nil
 }
 
-// UnmarshalJSON reads what MarshalJSON writes. Unknown members are skipped. On an error, e is unchanged.
+// UnmarshalJSON reads what MarshalJSON writes. Unknown fields are skipped. On an error, e is unchanged.
 func (e *ParseError) UnmarshalJSON(data []byte) error { return unmarshal(e, data, readFault) }
 
 func readFault(value []byte) (e ParseError, err error) {
@@ -290,7 +290,7 @@ func readFault(value []byte) (e ParseError, err error) {
 		e.Column = number("column")
 	}
 	if number("v") != 1 || text("type") != "unreadable" || !good {
-		return ParseError{}, &ParseError{Code: CodeType, Msg: "not a fault that was written as JSON"}
+		return ParseError{}, &ParseError{Code: CodeType, Msg: "not a JSON-encoded parse error"}
 	}
 	return e, nil
 }

@@ -8,43 +8,45 @@ import (
 	"github.com/cardverse/rules/cards/internal/plain"
 )
 
-// Code is the kind of fault that a parser found. Codes are stable: programs may compare and translate them.
+// Code classifies a [ParseError]. Codes are stable across releases, so programs
+// may compare and translate them.
 type Code string
 
 // The codes of all parsers of this module, for text and JSON.
 const (
-	CodeSyntax   Code = "syntax"           // not well-formed, or not what the grammar wants here
+	CodeSyntax   Code = "syntax"           // malformed input
 	CodeEnd      Code = "unexpected_end"   // the input ends too early
-	CodeTrailing Code = "trailing_data"    // something stands after the end
+	CodeTrailing Code = "trailing_data"    // extra data after the value
 	CodeType     Code = "wrong_type"       // a JSON value of another type, null included
-	CodeMissing  Code = "missing_member"   // a JSON member or a header that must be there is not
-	CodeMember   Code = "unknown_member"   // a JSON member that does not belong there, other letter case included
-	CodeRepeated Code = "repeated_member"  // a JSON member or a header that stands twice
+	CodeMissing  Code = "missing_member"   // a required JSON field or header tag is missing
+	CodeMember   Code = "unknown_member"   // an unexpected or wrongly capitalized JSON field
+	CodeRepeated Code = "repeated_member"  // a duplicate JSON field or header tag
 	CodeUnknown  Code = "unknown_value"    // no such card, color, kind, option
 	CodeRange    Code = "out_of_range"     // a number or length outside its bounds
-	CodeTwice    Code = "card_twice"       // a card stands twice
-	CodeSeat     Code = "seat_twice"       // a seat stands twice
-	CodeOrder    Code = "not_canonical"    // right in content, but not in the one form that is written
+	CodeTwice    Code = "card_twice"       // a duplicate card
+	CodeSeat     Code = "seat_twice"       // a duplicate seat
+	CodeOrder    Code = "not_canonical"    // valid, but not in canonical form
 	CodeVersion  Code = "wrong_version"    // another game, or a version that this module does not read
 	CodeState    Code = "impossible_state" // a position that no match can be in
-	CodeEmpty    Code = "empty"            // nothing but blanks
-	CodeUTF8     Code = "not_utf8"         // a byte that is no UTF-8, as in Latin-1
+	CodeEmpty    Code = "empty"            // empty or whitespace-only input
+	CodeUTF8     Code = "not_utf8"         // invalid UTF-8, such as Latin-1
 	CodeUTF16    Code = "utf16"            // UTF-16, which Windows calls Unicode
-	CodeSecond   Code = "second_record"    // another record begins behind the first
-	CodeForm     Code = "another_form"     // readable, but something else: an action for a position, a record for an action
+	CodeSecond   Code = "second_record"    // a second record follows the first
+	CodeForm     Code = "another_form"     // the wrong kind of input, such as an action instead of a position
 )
 
-// ParseError is the error of every parser of this module.
+// ParseError is the error returned by every text and JSON parser in this
+// module. Code is stable; Msg is for people and may change between releases.
 type ParseError struct {
-	Offset int    // where: a number of bytes from the start of the input
-	Code   Code   // what, for programs
-	Msg    string // what, in English
-	Member string // in JSON, the member at fault, as in rules.rounds or actions[3].seat; empty if it is none
+	Offset int    // byte offset from the start of the input
+	Code   Code   // stable classification
+	Msg    string // English description
+	Member string // path of the offending JSON field, such as actions[3].seat, if any
 	Line   int    // the line of Offset, from 1, and 0 if it is not known: see In
 	Column int    // the column of Offset in characters, from 1
 }
 
-// Error returns the place, the message and the code in one line.
+// Error returns the position, message and code on one line.
 func (e *ParseError) Error() string {
 	if e == nil {
 		return "<nil>"
@@ -59,9 +61,10 @@ func (e *ParseError) Error() string {
 	return place + ": " + e.Msg + " (" + string(e.Code) + ")"
 }
 
-// In returns the error with the line and the column of its offset in the whole input. Lines end as they do on any
-// system, and a byte order mark has no column. Parsers return their errors so. For a part of a file, add its place to
-// Offset and call In with the file.
+// In returns a copy of e with Line and Column computed from Offset in input. It
+// recognizes LF, CRLF and CR and ignores a leading byte order mark. Parsers
+// already call it. If you parsed part of a file, add that part's offset to
+// Offset and call In with the whole file.
 func (e ParseError) In(input string) *ParseError {
 	before := strings.TrimPrefix(input[:min(max(e.Offset, 0), len(input))], "\ufeff")
 	e.Line = 1 + strings.Count(before, "\n") + strings.Count(before, "\r") - strings.Count(before, "\r\n")
@@ -70,7 +73,7 @@ func (e ParseError) In(input string) *ParseError {
 	return &e
 }
 
-// cause returns the error with its line and column, as In does, or what is behind it if the input is no text at all.
+// cause is like In, but reports empty or non-UTF-8 input in preference to e.
 func (e *ParseError) cause(input string) *ParseError {
 	if at, code, msg := plain.Fault(input); code != "" {
 		e = &ParseError{Offset: at, Code: Code(code), Msg: msg}

@@ -38,8 +38,8 @@ func TestCodes(t *testing.T) {
 }
 
 func TestParseError(t *testing.T) {
-	err := &cards.ParseError{Offset: 12, Code: cards.CodeTwice, Msg: "the card stands twice"}
-	require.EqualError(t, err, "offset 12: the card stands twice (card_twice)")
+	err := &cards.ParseError{Offset: 12, Code: cards.CodeTwice, Msg: "duplicate card"}
+	require.EqualError(t, err, "offset 12: duplicate card (card_twice)")
 	err = &cards.ParseError{Offset: 12, Code: cards.CodeRange, Msg: "a whole number is expected", Member: "rules.rounds"}
 	require.EqualError(t, err.In("{\n"), "line 2, column 1, rules.rounds: a whole number is expected (out_of_range)")
 }

@@ -31,7 +31,7 @@ var rankText = [...]string{"?", "3", "4", "5", "6", "7", "8", "9", "10", "V", "D
 // Valid reports whether r is one of the thirteen ranks.
 func (r Rank) Valid() bool { return r-1 < NumRanks }
 
-// String returns the text of the rank: 3 to 10, V, D, R, A or 2. Anything but a rank is "?".
+// String returns the text of the rank: 3 to 10, V, D, R, A or 2. An invalid rank is "?".
 func (r Rank) String() string {
 	if !r.Valid() {
 		return rankText[0]
@@ -39,15 +39,15 @@ func (r Rank) String() string {
 	return rankText[r]
 }
 
-// rankOfLetter finds the rank of a digit, or of a letter in any case. D is the queen: it stands in front, and that of the
-// diamonds behind.
+// rankOfLetter maps a digit or letter to a rank. D means queen in the rank
+// position and diamonds in the suit position.
 var rankOfLetter = [128]Rank{
 	'3': Three, '4': Four, '5': Five, '6': Six, '7': Seven, '8': Eight, '9': Nine, 'T': Ten, 't': Ten,
 	'V': Jack, 'v': Jack, 'J': Jack, 'j': Jack, 'D': Queen, 'd': Queen, 'Q': Queen, 'q': Queen,
 	'R': King, 'r': King, 'K': King, 'k': King, 'A': Ace, 'a': Ace, '2': Two,
 }
 
-// cutRank reads the rank at the front of text, which is not empty, and returns its length, 0 if there is none.
+// cutRank reads the rank at the start of text, which is not empty, and returns its length, 0 if there is none.
 func cutRank(text string) (r Rank, size int) {
 	if strings.HasPrefix(text, "10") {
 		return Ten, 2

@@ -23,10 +23,10 @@ func RanksOf(list ...Rank) Ranks {
 	return s
 }
 
-// Valid reports whether every bit of the set stands for a rank.
+// Valid reports whether every bit of the set represents a rank.
 func (s Ranks) Valid() bool { return s&^allRanks == 0 }
 
-// Has reports whether the set holds the rank.
+// Has reports whether the set contains the rank.
 func (s Ranks) Has(r Rank) bool { return s&RanksOf(r) != 0 }
 
 // Len counts the ranks of the set.
@@ -55,8 +55,9 @@ func (s Ranks) String() string {
 	return text
 }
 
-// ParseRanks reads ranks in any order, each as [ParseCard] reads it, with a comma or blanks between them or nothing; "-" is
-// the empty set. A rank that appears twice is an error. The error is a *[ParseError].
+// ParseRanks parses ranks in any order, spelled as for [ParseCard] and
+// optionally separated by commas or whitespace; "-" is the empty set.
+// Duplicates are rejected. The error is a *[ParseError].
 func ParseRanks(text string) (Ranks, error) {
 	s, p := parseRanks(text)
 	if p != nil {
@@ -79,7 +80,7 @@ func parseRanks(text string) (s Ranks, p *ParseError) {
 		case size == 0:
 			return 0, &ParseError{Offset: at, Code: CodeUnknown, Msg: "not a rank: 3 to 10, J, Q, K, A or 2 is expected"}
 		case s.Has(r):
-			return 0, &ParseError{Offset: at, Code: CodeTwice, Msg: "the rank stands twice"}
+			return 0, &ParseError{Offset: at, Code: CodeTwice, Msg: "duplicate rank"}
 		}
 		s |= RanksOf(r)
 		if at = plain.Skip(text, at+size); at == len(text) {
@@ -91,7 +92,7 @@ func parseRanks(text string) (s Ranks, p *ParseError) {
 	}
 }
 
-// MarshalText returns the text of String. A set with a bit that stands for no rank is an error.
+// MarshalText returns the text of String. A set with a bit that represents no rank is an error.
 func (s Ranks) MarshalText() ([]byte, error) {
 	if !s.Valid() {
 		return nil, errRanks

@@ -2,15 +2,18 @@ package cards
 
 import "strconv"
 
-// Seat is a place at the table. Players sit on seats 0, 1, 2 and so on; negative values are not players.
+// Seat identifies a participant. Players are numbered from 0; negative values
+// are not players.
 type Seat int8
 
 const (
 	// Spectator watches and holds no cards. An unknown seat gets the View of a spectator.
 	Spectator Seat = -1
-	// Chance acts where no player decides: it deals.
+	// Chance is the chance seat, which performs random actions such as the deal.
+	// When it is pending, the caller must supply those actions.
 	Chance Seat = -2
-	// Nobody stands for no seat at all: the winner of a tie, the seat to act after the end.
+	// Nobody means no seat, such as the winner of a tie or the seat to act in a
+	// finished match.
 	Nobody Seat = -3
 )
 

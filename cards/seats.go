@@ -31,7 +31,7 @@ func (s Seat) bit() Seats {
 	return 1 << s
 }
 
-// Has reports whether the set holds the seat. It accepts any seat.
+// Has reports whether the set contains the seat. It accepts any seat.
 func (s Seats) Has(seat Seat) bool { return s&seat.bit() != 0 }
 
 // With returns the set with the seat added. It ignores a seat that a set cannot hold.

@@ -9,7 +9,7 @@ import (
 )
 
 // Set is a set of cards, bit c for [Card] c. Union, intersection and difference are the operators |, & and &^. Any bit
-// pattern is safe: all methods but [Set.Valid] ignore bits that stand for no card.
+// pattern is safe: all methods but [Set.Valid] ignore bits that represent no card.
 type Set uint64
 
 // Deck is the set of all 52 cards (P2).
@@ -24,10 +24,10 @@ func SetOf(list ...Card) Set {
 	return s
 }
 
-// Valid reports whether every bit of the set stands for a card.
+// Valid reports whether every bit of the set represents a card.
 func (s Set) Valid() bool { return s&^Deck == 0 }
 
-// Has reports whether the set holds the card.
+// Has reports whether the set contains the card.
 func (s Set) Has(c Card) bool { return s&Deck>>c&1 != 0 }
 
 // Len counts the cards of the set.
@@ -95,7 +95,7 @@ func (s Set) Append(dst []byte, sep string) []byte {
 	return dst
 }
 
-// AppendText appends the text of String to dst. A set with bits that are no cards is an error.
+// AppendText appends the text of String to dst. A set with bits that are not cards is an error.
 func (s Set) AppendText(dst []byte) ([]byte, error) {
 	if !s.Valid() {
 		return dst, &ParseError{Code: CodeUnknown, Msg: "not a set of cards"}
@@ -103,7 +103,7 @@ func (s Set) AppendText(dst []byte) ([]byte, error) {
 	return s.Append(dst, " "), nil
 }
 
-// MarshalText returns the text of String. A set with bits that are no cards is an error.
+// MarshalText returns the text of String. A set with bits that are not cards is an error.
 func (s Set) MarshalText() ([]byte, error) { return s.AppendText(nil) }
 
 // UnmarshalText reads cards as [ParseSet] does. On an error, s is unchanged.
@@ -115,9 +115,9 @@ func (s *Set) UnmarshalText(text []byte) error {
 	return err
 }
 
-// ParseSet reads a set from the texts of its cards, each as [ParseCard] reads it, in any order; "-" is the empty set.
-// Between two cards stands sep, or nothing, with blanks or without. A repeated card is an error with [CodeTwice]. The
-// error is a *[ParseError].
+// ParseSet parses cards in any order, spelled as for [ParseCard] and optionally
+// separated by sep or whitespace; "-" is the empty set. The error is a
+// *[ParseError], with [CodeTwice] for a duplicate card.
 func ParseSet(text, sep string) (Set, error) {
 	set, p := parseSet(text, sep, false)
 	if p != nil {
@@ -126,8 +126,9 @@ func ParseSet(text, sep string) (Set, error) {
 	return set, nil
 }
 
-// ParseSorted reads a set from the one text that [Set.Append] writes. Any other is an error: with [CodeOrder] if ParseSet
-// reads it, at the first card below the one before it, or where it is not as it would be written.
+// ParseSorted is like [ParseSet] but accepts only the canonical form that
+// [Set.Append] writes. Other spellings fail with [CodeOrder] at the first card
+// out of order or the first byte that differs.
 func ParseSorted(text, sep string) (Set, error) {
 	set, p := parseSet(text, sep, true)
 	if p == nil {
@@ -139,7 +140,7 @@ func ParseSorted(text, sep string) (Set, error) {
 		for at < min(len(written), len(text)) && written[at] == text[at] {
 			at++
 		}
-		p = &ParseError{Offset: at, Code: CodeOrder, Msg: "not as it would be written"}
+		p = &ParseError{Offset: at, Code: CodeOrder, Msg: "not in canonical form"}
 	}
 	return 0, p.cause(text)
 }
@@ -157,9 +158,9 @@ func parseSet(text, sep string, sorted bool) (Set, *ParseError) {
 		case p != nil:
 			return 0, p
 		case set.Has(c):
-			return 0, &ParseError{Offset: at, Code: CodeTwice, Msg: "the card stands twice"}
+			return 0, &ParseError{Offset: at, Code: CodeTwice, Msg: "duplicate card"}
 		case sorted && c < set.Highest():
-			return 0, &ParseError{Offset: at, Code: CodeOrder, Msg: "cards stand in ascending order"}
+			return 0, &ParseError{Offset: at, Code: CodeOrder, Msg: "cards must be in ascending order"}
 		}
 		set = set.With(c)
 		if at = plain.Skip(text, end); at == len(text) {

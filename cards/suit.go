@@ -22,7 +22,7 @@ const suitText = "cdhs"
 // Valid reports whether s is one of the four suits.
 func (s Suit) Valid() bool { return s < NumSuits }
 
-// String returns the letter of the suit: c, d, h or s. Anything but a suit is "?".
+// String returns the letter of the suit: c, d, h or s. An invalid suit is "?".
 func (s Suit) String() string {
 	if !s.Valid() {
 		return "?"
@@ -30,7 +30,7 @@ func (s Suit) String() string {
 	return suitText[s : s+1]
 }
 
-// cutSuit reads the suit at the front of text, which is not empty: a letter in any case, or the sign that screens show.
+// cutSuit reads the suit at the start of text, which is not empty: a letter in any case, or the sign that screens show.
 // It returns its length, 0 if there is none.
 func cutSuit(text string) (s Suit, size int) {
 	if at := strings.IndexByte(suitText, text[0]|0x20); at >= 0 {

@@ -6,27 +6,30 @@ import (
 	"unicode/utf8"
 )
 
-// Tag is a named value in the head of a record.
+// Tag is a name-value pair in a record header.
 type Tag struct{ Name, Value string }
 
-// Tags says whose match a record holds. The rules ignore them. Every seat gets them as they are, so put no secrets in
-// them.
+// Tags is a match's metadata. It has no effect on play. Every seat can read it,
+// so it must not contain secrets. Copies share their slices; use [Tags.Clone]
+// before modifying one concurrently.
 type Tags struct {
 	Players  []string // names by seat: none, or one for each seat
-	Date     string   // when, as the table writes it; 2026-11-30 is a good form
-	Event    string   // where or what for
+	Date     string   // free text; YYYY-MM-DD is recommended
+	Event    string   // the tournament or occasion
 	Finished bool     // the match was played to its end
-	Extra    []Tag    // anything else, in order; each name once, see ValidName
+	Extra    []Tag    // custom tags in order, with unique names; see ValidName
 }
 
-// reserved are the names of the tags that a record has anyway.
+// reserved lists the standard tag names.
 var reserved = []string{"Game", "Revision", "Rules", "Date", "Event", "Status"}
 
-// ValidName reports whether a name can be that of a tag in [Tags.Extra]: a letter and then letters, digits or
-// underscores, all ASCII, at most 64 bytes, not starting with Seat, and none of Game, Revision, Rules, Date,
-// Event, Status.
+// ValidName reports whether name is allowed in [Tags.Extra]: an ASCII letter
+// followed by letters, digits or underscores, at most 64 bytes in all. Game,
+// Revision, Rules, Date, Event, Status and names starting with Seat are
+// reserved.
 //
-// Choose none that differs from these in letter case only: a reader of text takes date for Date if there is no other.
+// Avoid names that differ from these only in case: the text parser treats
+// "date" as Date if the record has no Date tag.
 func ValidName(name string) bool {
 	if name == "" || len(name) > 64 || slices.Contains(reserved, name) || strings.HasPrefix(name, "Seat") {
 		return false
@@ -52,7 +55,7 @@ func (t Tags) Clone() Tags {
 // valid UTF-8, extra names valid and different. The error is a *[ParseError] without a meaningful offset.
 func (t Tags) Validate(seats int) error {
 	if n := len(t.Players); n != 0 && n != seats {
-		return &ParseError{Code: CodeRange, Msg: "as many names of players as seats are expected, or none"}
+		return &ParseError{Code: CodeRange, Msg: "expected one player name per seat, or none"}
 	}
 	for _, text := range append([]string{t.Date, t.Event}, t.Players...) {
 		if !utf8.ValidString(text) {
@@ -63,11 +66,11 @@ func (t Tags) Validate(seats int) error {
 	for _, tag := range t.Extra {
 		switch {
 		case !ValidName(tag.Name):
-			return &ParseError{Code: CodeUnknown, Msg: "a tag is named with a letter, then letters, digits or underscores, 64 at the most, and no reserved name"}
+			return &ParseError{Code: CodeUnknown, Msg: "a tag name must be a letter followed by up to 63 letters, digits or underscores, and must not be reserved"}
 		case !utf8.ValidString(tag.Value):
 			return &ParseError{Code: CodeSyntax, Msg: "a tag is not valid UTF-8"}
 		case seen[tag.Name]:
-			return &ParseError{Code: CodeRepeated, Msg: "a tag stands twice"}
+			return &ParseError{Code: CodeRepeated, Msg: "duplicate tag"}
 		}
 		seen[tag.Name] = true
 	}

@@ -1,23 +1,27 @@
-// Package game has what all games share: the interfaces that a game implements, and the [Host], which runs one match
-// for a server, a program at a terminal or a test.
+// Package game defines the interfaces that every game implements, and [Host],
+// which runs one match and keeps its history.
 //
 // # Running a match
 //
-// The games of this module have a Host of their own, with the types filled in, and functions to start and to resume it:
+// Each game instantiates Host with its own types and provides functions to
+// start and resume a match. Random events are actions too: when the chance
+// seat, cards.Chance, is pending, the caller must apply a deal.
 //
-//	match, err := president.NewHost(president.Default(4))    // or core7.NewHost
-//	match.Pending()                                          // who may act now
-//	match.Apply(match.State().Shuffled(pick)...)             // chance deals
-//	match.Apply(action)                                      // a bot acts
-//	match.Submit(seat, made, action)                         // a player acts; safe to send twice
-//	match.View(seat), match.Observations(seat, from)         // what to send to a player
-//	president.RecordOf(match)                                // what to store; its Host method resumes the match
+//	match, err := president.NewHost(president.Default(4)) // or core7.NewHost
+//	match.Pending()                                  // the seats that may act
+//	match.Apply(match.State().Shuffled(pick)...)     // deal
+//	match.Apply(action)                              // a trusted action, such as a bot's
+//	match.Submit(seat, made, action)                 // a client's action; safe to retry
+//	match.View(seat), match.Observations(seat, from) // send these to a player
+//	president.RecordOf(match)                        // store this; Record.Host resumes it
 //
-// The examples named Table in both games are small servers. Package ai has a Table that lets bots play on a Host.
+// The Table examples in both games are small servers. To run bots on a Host,
+// use ai.Table.
 //
 // # Writing a game
 //
-// A game is its State, View, Action, Event and Observation. [State], [View], [Action] and [Event] list the methods that
-// they need; nothing is registered. The Host, the bots of package ai, its arena and its test suite work with any game
-// that has them.
+// A game consists of types that implement [State], [View], [Action] and
+// [Event], plus an observation type: the part of an event that one seat sees.
+// There is no registration step. Host and the packages ai, ai/arena and
+// ai/gametest work with any such game.
 package game

@@ -1,20 +1,22 @@
 package game
 
-// Refusal is why a [Host] refuses a submission without asking the rules. It is an error, and its value is the code that
-// JSON has.
+// Refusal is the error that [Host.Submit] returns for a wrong seat or sequence
+// number, before it consults the rules. Its value is a stable code, encoded as
+// "reason" in JSON. The message is for people and may change.
 type Refusal string
 
+// Errors returned by [Host.Submit] and [Host.Check].
 const (
-	ErrSeat  Refusal = "not_your_seat" // the action is another seat's, or nobody plays on that seat
-	ErrStale Refusal = "stale"         // the seat has made another action since the player decided
-	ErrAhead Refusal = "ahead"         // the player counts more actions than the seat has made
+	ErrSeat  Refusal = "not_your_seat" // the action is another seat's, or the seat is not a player's
+	ErrStale Refusal = "stale"         // the sequence number was already used
+	ErrAhead Refusal = "ahead"         // the sequence number is too high
 )
 
 var sentences = map[Refusal]string{
 	ErrSeat:  "you do not play on that seat",
 	ErrStale: "the seat has acted since",
-	ErrAhead: "the seat has made fewer actions",
+	ErrAhead: "the sequence number is too high",
 }
 
-// Error returns the refusal as an English sentence.
+// Error returns an English description of the refusal.
 func (r Refusal) Error() string { return "game: " + sentences[r] }

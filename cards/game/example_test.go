@@ -8,8 +8,8 @@ import (
 	"github.com/cardverse/rules/core7"
 )
 
-// What players send, each with the number of actions that it knew its seat had made. Whatever comes twice is applied
-// once, and whatever is wrong changes nothing.
+// Clients send each action with their seat's sequence number. A retried action
+// is applied only once, and a rejected action changes nothing.
 func ExampleHost() {
 	match, err := core7.NewHost(core7.Default())
 	if err != nil {
@@ -27,7 +27,7 @@ func ExampleHost() {
 		action core7.Action
 	}{
 		{0, 0, core7.Choose(0, hand)},
-		{0, 0, core7.Choose(0, hand)}, // again, since the answer was lost
+		{0, 0, core7.Choose(0, hand)}, // a retry after a lost response
 		{1, 0, core7.Choose(0, hand)}, // for the other seat
 		{0, 1, core7.Lock(0, core7.Red)},
 		{1, 0, core7.Choose(1, hand)},
@@ -47,8 +47,8 @@ func ExampleHost() {
 	// seat 1 has seen [0:chosen 1:chosen=RRGGBBX 0:locked]
 }
 
-// A server that keeps a position, not the whole match, also keeps the numbers that its players know. Then they can go on
-// as if nothing had happened.
+// A server that stores a snapshot instead of the full record also stores the
+// counters, so that clients can continue with their sequence numbers.
 func ExampleHost_CountFrom() {
 	match, err := core7.ParseState("core7/1 RGB RRGGBX/RRGGBX -/- BB")
 	if err != nil {
@@ -63,7 +63,7 @@ func ExampleHost_CountFrom() {
 	// Output: 3 6 [1:locked] <nil>
 }
 
-// The names of the players go into the record with the match, and come back with it.
+// Player names are saved in the record and restored with the match.
 func ExampleHost_SetTags() {
 	match, err := core7.NewHost(core7.Default())
 	if err != nil {

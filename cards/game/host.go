@@ -6,15 +6,20 @@ import (
 	"github.com/cardverse/rules/cards"
 )
 
-// Host runs one match of any game. It remembers what a State does not: the actions so far, and what each seat has
-// observed. It never waits and has no goroutine, lock or clock: the caller asks who may act, with [Host.Pending], and
-// passes in the actions of chance, bots and people.
+// Host runs one match of any game. It keeps the current [State], the actions
+// applied so far and each seat's observations. It never blocks and has no
+// goroutines, locks or timers: the caller checks [Host.Pending] and supplies
+// the actions of players, bots and the chance seat.
 //
-// A Host holds every hidden card, so it belongs to the authority. It prints as a spectator's View and refuses to be
-// written as JSON or XML. Send players their [Host.View] and their [Host.Observations].
+// A Host contains every hidden card, so keep it on the server and send players
+// their [Host.View] and [Host.Observations]. To prevent leaks, it prints as the
+// spectator's view, and marshaling it as JSON or XML fails.
 //
-// [NewHost] and [Resume] make a Host; the zero Host, or none, has no match. Any number of goroutines may read a Host at
-// the same time, but nobody else may use it during a call of Apply, Submit, CountFrom or SetTags.
+// A Host is not safe for concurrent use without a lock: Apply, Submit,
+// CountFrom and SetTags need exclusive access. The other methods only read and
+// may run concurrently with each other.
+//
+// Create a Host with [NewHost] or [Resume]. A zero or nil Host has no match.
 type Host[S State[S, V, A, E], V View[A], A Action, E Event[O], O any] struct {
 	m **match[S, V, A, E, O] // fmt follows one pointer for verbs that do not fit, but never two
 }
@@ -26,13 +31,13 @@ type match[S State[S, V, A, E], V View[A], A Action, E Event[O], O any] struct {
 	made    [][]int // for each seat, which actions are its own
 	past    [][]O   // for each seat, then for spectators, what it has observed
 	tags    cards.Tags
-	before  struct { // what CountFrom has told
+	before  struct { // set by CountFrom
 		observed int
 		made     []int // by each seat
 	}
 }
 
-// match returns what the Host remembers: nothing for the zero Host.
+// match returns the Host's data, which is empty for a zero or nil Host.
 func (h *Host[S, V, A, E, O]) match() *match[S, V, A, E, O] {
 	if h == nil || h.m == nil {
 		return new(match[S, V, A, E, O])
@@ -40,8 +45,9 @@ func (h *Host[S, V, A, E, O]) match() *match[S, V, A, E, O] {
 	return *h.m
 }
 
-// NewHost returns a Host for a match that starts at a state, with players on the seats from 0 on. It knows nothing of
-// what happened before that state: see [Host.CountFrom].
+// NewHost returns a Host for a match that begins at start, with seats 0 to
+// players-1. Its history is empty. To restore a snapshot of a match in
+// progress, also call [Host.CountFrom].
 func NewHost[S State[S, V, A, E], V View[A], A Action, E Event[O], O any](start S, players int) *Host[S, V, A, E, O] {
 	players = min(max(players, 0), int(cards.MaxSeat)+1)
 	m := &match[S, V, A, E, O]{state: start, made: make([][]int, players), past: make([][]O, players+1)}
@@ -52,11 +58,13 @@ func NewHost[S State[S, V, A, E], V View[A], A Action, E Event[O], O any](start 
 	return &Host[S, V, A, E, O]{&m}
 }
 
-// CountFrom tells a Host of a match that starts in the middle what there had been before: so many observations, and so
-// many actions of each seat. They are what [Host.Observed] and [Host.Made] returned then. The Host counts on from
-// there, so players who come back go on with the numbers they know.
+// CountFrom restores the counters of a Host created from a snapshot, so that
+// reconnecting clients can keep their sequence numbers. Pass the values that
+// [Host.Observed] and, for each seat, [Host.Made] returned when the snapshot
+// was taken.
 //
-// It still has only what happened since. An action from before is refused with [ErrStale], even if it had been applied.
+// The earlier history is not restored, so retrying an action from before the
+// snapshot returns [ErrStale] even if that action was applied.
 func (h *Host[S, V, A, E, O]) CountFrom(observed int, made []int) {
 	before := &h.match().before
 	before.observed = max(observed, 0)
@@ -66,18 +74,20 @@ func (h *Host[S, V, A, E, O]) CountFrom(observed int, made []int) {
 	}
 }
 
-// SetTags says whose match it is. The Host only keeps it for the record: RecordOf of the game writes it there, and
-// Record.Host reads it back. Finished is left out, since RecordOf knows.
+// SetTags sets the match's metadata, such as player names. The game's RecordOf
+// function saves the tags and Record.Host restores them. Finished is ignored,
+// because RecordOf derives it from the state.
 func (h *Host[S, V, A, E, O]) SetTags(t cards.Tags) {
 	t.Finished = false
 	h.match().tags = t.Clone()
 }
 
-// Tags returns what [Host.SetTags] was given. The slices are the caller's.
+// Tags returns a copy of the tags set by [Host.SetTags].
 func (h *Host[S, V, A, E, O]) Tags() cards.Tags { return h.match().tags.Clone() }
 
-// Resume returns a Host for a match that starts at a state and has come as far as the actions. If one of them is not
-// legal, the match stands before it, and the error is that of [Host.Apply].
+// Resume creates a Host at start and replays actions. If one is illegal, it
+// returns the Host as it was before that action and the error from
+// [Host.Apply].
 func Resume[S State[S, V, A, E], V View[A], A Action, E Event[O], O any](start S, players int, actions []A) (*Host[S, V, A, E, O], error) {
 	h := NewHost(start, players)
 	for _, a := range actions {
@@ -88,9 +98,12 @@ func Resume[S State[S, V, A, E], V View[A], A Action, E Event[O], O any](start S
 	return h, nil
 }
 
-// Apply carries out actions in order, without asking who sent them: those of chance and bots, or of people whose seat
-// the caller has checked. It returns what happened; the slice is the caller's. It stops at the first action that is not
-// legal and returns the error of the State; the actions before it stay applied.
+// Apply applies trusted actions in order, such as deals and bot moves, and
+// returns their events in a slice that the caller owns. It stops at the first
+// illegal action and returns the game's error; earlier actions stay applied.
+//
+// Apply does not check the sender and is not idempotent. Use [Host.Submit] for
+// actions from clients.
 func (h *Host[S, V, A, E, O]) Apply(actions ...A) ([]E, error) {
 	if h == nil {
 		h = new(Host[S, V, A, E, O])
@@ -151,20 +164,29 @@ func (m *match[S, V, A, E, O]) sits(seat cards.Seat) bool {
 	return seat >= 0 && int(seat) < len(m.made)
 }
 
-// Receipt is the answer to an accepted submission.
+// Receipt describes an accepted submission.
 type Receipt struct {
-	Action   int  // the number of the action in [Host.Actions], from 0
+	Action   int  // the action's index in [Host.Actions]
 	Seen     int  // the number of observations before it, for [Host.Observations]
-	Repeated bool // it had been applied before; nothing has happened now
+	Repeated bool // this was a retry, and changed nothing
 }
 
-// Submit carries out an action that a player sent for its seat. The player also sends made, the number of actions that
-// the seat had made when the player decided: see [Host.Made]. So a player who got no answer can send the same again.
-// The action is applied only once, and the Receipt says so. Actions of other seats do not count, so when two players
-// choose at the same time, both are accepted in any order.
+// Submit applies an action sent by the player at seat, whom the caller must
+// have authenticated. It is idempotent and safe to retry: after a successful
+// call, another with the same seat, made and action changes nothing and returns
+// the original [Receipt] with Repeated set, even if the match has moved on.
+// (See [Host.CountFrom] for retries across a snapshot.)
 //
-// An error changes nothing, and can be sent to the player as JSON. It is [ErrSeat], [ErrStale] or [ErrAhead], each a
-// [Refusal], or the error of the rules: in the games of this module an *IllegalError.
+// The argument made is a per-seat sequence number: the value of [Host.Made]
+// when the player chose the action. Other seats' actions do not advance it, so
+// simultaneous moves are accepted in either order.
+//
+// On error the match is unchanged. The error is safe to send to the player as
+// JSON, and is one of:
+//   - [ErrSeat] if seat is not a player's seat or the action is another seat's
+//   - [ErrStale] if made was already used for a different action
+//   - [ErrAhead] if made is greater than the seat's next sequence number
+//   - the game's error for an illegal action (*IllegalError in this module)
 func (h *Host[S, V, A, E, O]) Submit(seat cards.Seat, made int, a A) (Receipt, error) {
 	r, err := h.Check(seat, made, a)
 	if err == nil && !r.Repeated {
@@ -173,8 +195,9 @@ func (h *Host[S, V, A, E, O]) Submit(seat cards.Seat, made int, a A) (Receipt, e
 	return r, err
 }
 
-// Check returns what [Host.Submit] would, but carries out nothing. It is for a server that writes an action to a log
-// first, and applies what the log has.
+// Check is a dry run of [Host.Submit]: it returns the same result without
+// applying the action. Use it to validate an action before appending it to a
+// write-ahead log.
 func (h *Host[S, V, A, E, O]) Check(seat cards.Seat, made int, a A) (Receipt, error) {
 	m := h.match()
 	if !m.sits(seat) || a.By() != seat {
@@ -190,7 +213,7 @@ func (h *Host[S, V, A, E, O]) Check(seat cards.Seat, made int, a A) (Receipt, er
 		return Receipt{}, ErrAhead
 	}
 	if _, err := m.state.Next(a); err != nil {
-		_, _, err = m.state.Apply(a) // which says more
+		_, _, err = m.state.Apply(a) // Apply's error has more detail
 		return Receipt{}, err
 	}
 	return Receipt{Action: len(m.actions), Seen: h.Observed()}, nil
@@ -199,13 +222,16 @@ func (h *Host[S, V, A, E, O]) Check(seat cards.Seat, made int, a A) (Receipt, er
 // Players returns the number of players.
 func (h *Host[S, V, A, E, O]) Players() int { return len(h.match().made) }
 
-// State returns the position with every hidden card, for the authority only.
+// State returns the current position, including hidden cards. Never send it to
+// a player.
 func (h *Host[S, V, A, E, O]) State() S { return h.match().state }
 
-// Pending returns who may act now: seats, or cards.Chance. It is empty when the match is over.
+// Pending returns the seats that may act now; cards.Chance means that a deal is
+// due. The set is empty when the match is over.
 func (h *Host[S, V, A, E, O]) Pending() cards.Seats { return h.match().state.Pending() }
 
-// View returns the position as a seat may know it. An unknown seat is a spectator.
+// View returns the position as seen from seat. An unknown seat gets the
+// spectator's view.
 func (h *Host[S, V, A, E, O]) View(seat cards.Seat) V { return h.match().state.View(seat) }
 
 // Observed returns the number of observations so far. It is the same for all seats, since each observes something of
@@ -215,9 +241,12 @@ func (h *Host[S, V, A, E, O]) Observed() int {
 	return m.before.observed + m.observed()
 }
 
-// Observations returns what a seat has observed, oldest first, without the first from of them. An unknown seat is a
-// spectator. After [Host.CountFrom], those from before are counted and missing. The slice is shared: it never changes,
-// and must not be written to. It does not allocate.
+// Observations returns seat's observations, oldest first, starting at index
+// from. An unknown seat is treated as a spectator. After [Host.CountFrom],
+// indexes include the earlier observations, which are not available.
+//
+// It does not allocate. The slice stays valid after later actions and must not
+// be modified.
 func (h *Host[S, V, A, E, O]) Observations(seat cards.Seat, from int) []O {
 	m := h.match()
 	if len(m.past) == 0 {
@@ -231,7 +260,8 @@ func (h *Host[S, V, A, E, O]) Observations(seat cards.Seat, from int) []O {
 	return slices.Clip(past[min(max(from, 0), len(past)):])
 }
 
-// Made returns the number of actions that a seat has made, for its next [Host.Submit]. It is 0 for an unknown seat.
+// Made returns the sequence number for seat's next [Host.Submit]: the number of
+// actions that the seat has made. It returns 0 for an unknown seat.
 func (h *Host[S, V, A, E, O]) Made(seat cards.Seat) int {
 	m := h.match()
 	if !m.sits(seat) {
@@ -240,6 +270,9 @@ func (h *Host[S, V, A, E, O]) Made(seat cards.Seat) int {
 	return m.before.made[seat] + len(m.made[seat])
 }
 
-// Actions returns all actions so far. Together with the rules they are the record of the match, for the authority only.
-// The slice is shared: it never changes, and must not be written to. It does not allocate.
+// Actions returns all actions so far. With the rules they form the match
+// record, which reveals hidden cards.
+//
+// It does not allocate. The slice stays valid after later actions and must not
+// be modified.
 func (h *Host[S, V, A, E, O]) Actions() []A { return slices.Clip(h.match().actions) }

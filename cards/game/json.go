@@ -1,6 +1,6 @@
 package game
 
-// This file is everything of the package that needs fmt.
+// This is the only file in the package that imports fmt.
 
 import (
 	"encoding/xml"
@@ -11,7 +11,7 @@ import (
 	"github.com/cardverse/rules/cards/wire"
 )
 
-var errSecret = errors.New("game: a Host is not written or read; use its View, its Observations or its record")
+var errSecret = errors.New("game: cannot marshal or unmarshal a Host; use its View, its Observations or its record")
 
 // Format prints a spectator's View, for all verbs and flags.
 func (h Host[S, V, A, E, O]) Format(f fmt.State, _ rune) { fmt.Fprint(f, h.View(cards.Spectator)) }
@@ -39,7 +39,8 @@ func (r Refusal) write(w *wire.Writer) {
 	w.Close()
 }
 
-// UnmarshalJSON reads a refusal, whatever its message says. On an error, a *[cards.ParseError], r is unchanged.
+// UnmarshalJSON decodes a refusal, ignoring its message. On error it returns a
+// *[cards.ParseError] and leaves r unchanged.
 func (r *Refusal) UnmarshalJSON(data []byte) error {
 	return wire.Form[Refusal]{Name: "a refusal", Read: readRefusal, Write: Refusal.write}.Unmarshal(r, data)
 }
@@ -51,7 +52,7 @@ func readRefusal(o *wire.Object) (Refusal, error) {
 	o.String("message") // its words may change
 	r := Refusal(o.String("reason"))
 	if sentences[r] == "" {
-		o.Fail("reason", cards.CodeUnknown, "not a reason of a Host")
+		o.Fail("reason", cards.CodeUnknown, "unknown refusal reason")
 	}
 	return r, o.Err()
 }

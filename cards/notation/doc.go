@@ -1,13 +1,13 @@
-// Package notation has what the text forms of all games share: the head and the actions of a record, the fields of a
-// position, names and numbers.
+// Package notation provides building blocks for the games' text formats: record
+// headers, actions, positions, names and numbers. It is for game authors. Other
+// programs need at most [GameOf], to choose a game's parser.
 //
-// Each value is written in one text. What is read may have any form that leaves no doubt, as PGN tells its export format
-// from its import format: ends of lines of any system, blanks and empty lines between words, a byte order mark, another
-// letter case, another order of tags and of what is a set. Whatever could mean two things is an error, a
-// *[cards.ParseError] that names the cause. [Read] and the other functions named Read do this for a game:
+// As in chess PGN, output is canonical and input is lenient. Parsers accept any
+// line ending, extra whitespace, a byte order mark, either letter case, and
+// tags or set elements in any order. Ambiguous input is rejected with a
+// *[cards.ParseError].
 //
-//   - [Read] is around each exported parser.
-//   - [ReadHead] and [ReadActions] read a record, [ReadAction] an action, [ReadFields] a position.
-//
-// They are for authors of games. Programs that use a game need [GameOf] at the most, which tells whose parser to call.
+// Wrap each exported parser in [Read]. Inside it, use [ReadHead] and
+// [ReadActions] for a record, [ReadAction] for an action and [ReadFields] for a
+// position. All functions are safe for concurrent use.
 package notation

@@ -10,8 +10,9 @@ import (
 	"github.com/cardverse/rules/cards/internal/plain"
 )
 
-// AppendHead appends the head of a record to dst: a line each for the game (with the version of its notation), the
-// revision of its rules text and the options in force, then the tags, then an empty line.
+// AppendHead appends a record header to dst: one line each for the game and
+// notation version, the rules revision and the options, then the tags and an
+// empty line.
 func AppendHead(dst []byte, game, revision, rules string, tags cards.Tags) []byte {
 	dst = AppendTag(dst, cards.Tag{Name: tagGame, Value: game})
 	dst = AppendTag(dst, cards.Tag{Name: tagRevision, Value: revision})
@@ -19,11 +20,14 @@ func AppendHead(dst []byte, game, revision, rules string, tags cards.Tags) []byt
 	return append(appendTags(dst, tags), '\n')
 }
 
-// ReadHead reads the head of a record of a game from the front of text, and returns its tags and what follows it. It
-// reads what [AppendHead] writes and whatever else leaves no doubt: tags in any order, with blanks and empty lines around
-// them, names of standard tags in another letter case. A standard tag that is empty is none. The revisions are those of
-// the rules text whose records can be read. ReadHead hands the options to parse, which returns the number of seats; an
-// error of parse is moved to its place. The error is a *[cards.ParseError].
+// ReadHead parses the record header at the start of text and returns its tags
+// and the remaining text. Besides the output of [AppendHead], it accepts tags
+// in any order, extra whitespace and standard tag names in any case. An empty
+// Date, Event or Status tag is treated as absent.
+//
+// The header must name game and one of the supported rules revisions. ReadHead
+// passes the Rules tag to parse, which returns the number of seats. The error
+// is a *[cards.ParseError] with an offset relative to text.
 func ReadHead(
 	text, game string, revisions []string, parse func(rules string) (seats int, err error),
 ) (tags cards.Tags, rest string, err error) {
@@ -36,7 +40,7 @@ func ReadHead(
 		err = fault(revision.at, cards.CodeVersion, "revision "+quote(revision.Value)+" of the rules "+unknown)
 	case err != nil:
 	case named == nil:
-		err = fault(h.end, cards.CodeMissing, "the tag "+tagGame+" is missing, with which a record starts")
+		err = fault(h.end, cards.CodeMissing, "the tag "+tagGame+" is missing from the record header")
 	case revision == nil:
 		err = fault(h.end, cards.CodeMissing, "the tag "+tagRevision+" is missing")
 	case rules == nil:
@@ -57,8 +61,8 @@ func ReadHead(
 	return tags, text[nextLine(text, h.end):], nil
 }
 
-// GameOf returns the name of the game that a text is of, as in core7, and nothing if it names none. The text is a record
-// or a position, perhaps with faults further on.
+// GameOf returns the game named by a record or position, such as "core7", or ""
+// if there is none. It does not validate the rest of the text.
 func GameOf(text string) string {
 	version := ""
 	h, _ := cutHead(text)
@@ -71,13 +75,13 @@ func GameOf(text string) string {
 	return strings.ToLower(name)
 }
 
-// head is the tags at the front of a record as they stand there.
+// head contains a record's header tags in input order.
 type head struct {
 	tags []placed
-	end  int // the place behind them, on the next line if there is one
+	end  int // the offset after them, on the next line if there is one
 }
 
-// cutHead reads all tags up to the first thing that is none. With an error it returns those before the fault.
+// cutHead parses the leading tags. On error it returns those parsed so far.
 func cutHead(text string) (h head, err error) {
 	h.tags = make([]placed, 0, 8)
 	for at := plain.Skip(text, 0); err == nil && at < len(text) && text[at] == '['; at = plain.Skip(text, h.end) {
@@ -90,8 +94,8 @@ func cutHead(text string) (h head, err error) {
 	return h, err
 }
 
-// take returns the tag of that name, which is then done with, or nil if there is none. One in another letter case is taken
-// in its place if its value fits, and no other's does.
+// take consumes and returns the named tag, or nil. Without an exact match it
+// accepts a unique case-insensitive match whose value satisfies fits.
 func (h *head) take(name string, fits func(value string) bool) (found *placed) {
 	similar := 0
 	for i := range h.tags {
@@ -130,7 +134,7 @@ func (h *head) others(seats int) (tags cards.Tags, err error) {
 	}
 	if status := h.take(tagStatus, finished); status != nil {
 		if tags.Finished = finished(status.Value); !tags.Finished {
-			return tags, fault(status.at, cards.CodeUnknown, tagStatus+" is \""+tagFinished+"\", or there is no such tag")
+			return tags, fault(status.at, cards.CodeUnknown, tagStatus+" is \""+tagFinished+"\" or must be omitted")
 		}
 	}
 	var seen map[string]bool // the names of extra tags
@@ -142,7 +146,7 @@ func (h *head) others(seats int) (tags cards.Tags, err error) {
 		case !cards.ValidName(t.Name):
 			return tags, h.misplaced(t)
 		case seen[t.Name]:
-			return tags, fault(t.at, cards.CodeRepeated, "a tag stands twice")
+			return tags, fault(t.at, cards.CodeRepeated, "duplicate tag")
 		default:
 			if seen == nil {
 				seen = map[string]bool{}
@@ -176,11 +180,11 @@ func (h *head) misplaced(t placed) error {
 	_, err := cards.ParseSeat(seat)
 	switch {
 	case slices.ContainsFunc(h.tags, func(other placed) bool { return other.taken && other.Name == t.Name }):
-		return fault(t.at, cards.CodeRepeated, "a tag stands twice")
+		return fault(t.at, cards.CodeRepeated, "duplicate tag")
 	case player && err == nil:
-		return fault(t.at, cards.CodeRange, "as many names of players as seats are expected, or none")
+		return fault(t.at, cards.CodeRange, "expected one player name per seat, or none")
 	case player:
-		return fault(t.at, cards.CodeUnknown, "the names of players have tags of the seats, "+tagSeat+"0, "+tagSeat+"1 and so on")
+		return fault(t.at, cards.CodeUnknown, "player tags must be named "+tagSeat+"0, "+tagSeat+"1 and so on")
 	}
-	return fault(t.at, cards.CodeUnknown, "a tag is named with a letter, then letters, digits or underscores, 64 at the most")
+	return fault(t.at, cards.CodeUnknown, "a tag name must be a letter followed by up to 63 letters, digits or underscores")
 }

@@ -213,13 +213,13 @@ func TestHeadMessages(t *testing.T) {
 	for _, c := range []struct{ old, new, says string }{
 		{"finished", "done", `Status is "finished"`},
 		{"[Table", "[Seating", "Seat0, Seat1 and so on"},
-		{"[Table", "[Seat9", "as many names of players as seats"},
-		{"[Table", "[Rules", "a tag stands twice"},
+		{"[Table", "[Seat9", "one player name per seat"},
+		{"[Table", "[Rules", "duplicate tag"},
 		{"[Table", "[7", "letters, digits or underscores"},
-		{"poker/1", "poker/2", `version "poker/2" is not known to this program: a newer version of it is needed`},
-		{"poker/1", "bridge/1", `another game, "bridge", not of poker`},
-		{"poker/1", "x\\x1b[2J/1", `another game, "x\x1b[2J", not of poker`},
-		{"2.0", "3.5", `revision "3.5" of the rules is not known to this program: a newer version of it is needed`},
+		{"poker/1", "poker/2", `version "poker/2" is not supported: a newer version of this program is needed`},
+		{"poker/1", "bridge/1", `wrong game "bridge": expected poker`},
+		{"poker/1", "x\\x1b[2J/1", `wrong game "x\x1b[2J": expected poker`},
+		{"2.0", "3.5", `revision "3.5" of the rules is not supported: a newer version of this program is needed`},
 		{"[Revision", "[Version", "the tag Revision is missing"},
 	} {
 		_, _, err := readHead(strings.Replace(goodHead, c.old, c.new, 1))

@@ -6,14 +6,14 @@ import (
 	"github.com/cardverse/rules/cards"
 )
 
-// Named is a type of a few numbers that have names.
+// Named is an enumeration whose values have names.
 type Named interface {
 	~uint8
 	String() string
 }
 
-// ParseName reads the name of a value from first to last exactly as it is written, which is what JSON wants. The error is
-// a *[cards.ParseError] with [cards.CodeUnknown].
+// ParseName returns the value in [first, last] whose name is exactly text, as
+// JSON requires. The error is a *[cards.ParseError] with [cards.CodeUnknown].
 func ParseName[T Named](text string, first, last T) (T, error) {
 	for n := int(first); n <= int(last); n++ {
 		if T(n).String() == text {
@@ -27,7 +27,7 @@ func ParseName[T Named](text string, first, last T) (T, error) {
 	return 0, fault(0, cards.CodeUnknown, "one of "+names+" is expected")
 }
 
-// ReadName is ParseName in any letter case.
+// ReadName is like [ParseName] but ignores case.
 func ReadName[T Named](text string, first, last T) (T, error) {
 	for n := int(first); n <= int(last); n++ {
 		if name := T(n).String(); name == text || len(name) == len(text) && strings.EqualFold(name, text) {
@@ -40,7 +40,7 @@ func ReadName[T Named](text string, first, last T) (T, error) {
 // MarshalName returns the name of a value from first to last as text. Any other value is an error.
 func MarshalName[T Named](v, first, last T) ([]byte, error) {
 	if v < first || v > last {
-		return nil, fault(0, cards.CodeUnknown, "this value has no name")
+		return nil, fault(0, cards.CodeUnknown, "cannot marshal an out-of-range value")
 	}
 	return []byte(v.String()), nil
 }

@@ -13,8 +13,9 @@ func fault(offset int, code cards.Code, msg string) error {
 	return &cards.ParseError{Offset: offset, Code: code, Msg: msg}
 }
 
-// ShiftOffset returns err with its offset moved by n bytes, for parsers that hand a part of their input to
-// another one. Line and column are no longer known: see [Locate]. What is no *[cards.ParseError] is returned as it is.
+// ShiftOffset returns a copy of a *[cards.ParseError] with n added to its
+// offset, for parsers that delegate part of their input. It clears the line and
+// column; see [Locate]. Other errors are returned unchanged.
 func ShiftOffset(err error, n int) error {
 	if err == nil {
 		return nil
@@ -28,8 +29,9 @@ func ShiftOffset(err error, n int) error {
 	return &moved
 }
 
-// Locate returns err with the line and the column of its offset in the whole input, as every exported parser does last.
-// What is no *[cards.ParseError] is returned as it is.
+// Locate returns a copy of a *[cards.ParseError] with the line and column of
+// its offset in input. Exported parsers call it last. Other errors are returned
+// unchanged.
 func Locate(err error, input string) error {
 	if err == nil {
 		return nil
@@ -41,8 +43,8 @@ func Locate(err error, input string) error {
 	return p.In(input)
 }
 
-// ParseNumber reads a whole number from low to high, written plainly: no sign but a minus, no zeros in front. The
-// error is a *[cards.ParseError] with [cards.CodeRange].
+// ParseNumber parses a decimal integer in [low, high] with no plus sign or
+// leading zeros. The error is a *[cards.ParseError] with [cards.CodeRange].
 func ParseNumber(text string, low, high int) (int, error) {
 	n, err := strconv.Atoi(text)
 	if err != nil || strconv.Itoa(n) != text || n < low || n > high {
@@ -52,12 +54,13 @@ func ParseNumber(text string, low, high int) (int, error) {
 	return n, nil
 }
 
-// Skip returns the first place in a text, from at on, where there is no blank. Blanks are spaces and ends of lines of any
-// kind, and a byte order mark.
+// Skip returns the offset of the first non-whitespace character at or after at.
+// Whitespace includes Unicode spaces, line breaks and the byte order mark.
 func Skip(text string, at int) int { return plain.Skip(text, max(at, 0)) }
 
-// ReadFields cuts a position of n fields with blanks between them, of which the first names the game and its version, and
-// says where each starts. The error is a *[cards.ParseError].
+// ReadFields splits a position into n whitespace-separated fields and returns
+// them with their offsets. The first must match version, such as "core7/1". The
+// error is a *[cards.ParseError].
 func ReadFields(text, version string, n int) (fields []string, offsets []int, err error) {
 	room := min(max(n, 0), len(text))
 	fields, offsets = make([]string, 0, room), make([]int, 0, room)

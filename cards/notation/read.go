@@ -9,7 +9,7 @@ import (
 	"github.com/cardverse/rules/cards/internal/plain"
 )
 
-// Form is what a text is, as in "a hand".
+// Form names a kind of input for error messages, such as "a hand".
 type Form string
 
 // The forms that [Read] tells apart.
@@ -19,9 +19,9 @@ const (
 	Record   Form = "a record"
 )
 
-// Read is what an exported parser does: it reads a text with or without blanks around it. The error of parse, a
-// *[cards.ParseError], gets its line and column. If something else is behind it, such as a text in another form or
-// encoding, the error says that.
+// Read trims whitespace from text, calls parse, and adds the line and column to
+// a resulting *[cards.ParseError]. If the failure has a more basic cause, such
+// as the wrong encoding or kind of input, Read reports that instead.
 func Read[T any](text string, form Form, parse func(string) (T, error)) (T, error) {
 	at := plain.Skip(text, 0)
 	value, err := parse(plain.TrimEnd(text[at:]))
@@ -32,12 +32,12 @@ func Read[T any](text string, form Form, parse func(string) (T, error)) (T, erro
 	return value, nil
 }
 
-// cause returns what is behind the error of a parser, or the error itself.
+// cause returns the root cause of a parse error, or err if it finds none.
 func cause(err error, text string, form Form) error {
 	switch at, code, msg := plain.Fault(text); cards.Code(code) {
 	case "":
 	case cards.CodeEmpty:
-		return fault(at, cards.CodeEmpty, string(form)+" is expected, and there is nothing, or nothing but blanks")
+		return fault(at, cards.CodeEmpty, string(form)+" is expected, but the input is empty")
 	default:
 		return fault(at, cards.Code(code), msg)
 	}
@@ -58,7 +58,7 @@ func cause(err error, text string, form Form) error {
 	tag, _, _ := cutTag(rest, 0)
 	switch {
 	case word && (strings.IndexByte(comments, rest[0]) >= 0 || strings.HasPrefix(rest, "//")):
-		return fault(p.Offset, cards.CodeSyntax, "comments are not read; a tag can hold one, as in [Note \"first lock\"]")
+		return fault(p.Offset, cards.CodeSyntax, "comments are not supported; use a tag, as in [Note \"first lock\"]")
 	case form == Record && p.Offset > start && p.Code != cards.CodeVersion && strings.EqualFold(tag.Name, tagGame):
 		return fault(p.Offset, cards.CodeSecond, "another record begins here")
 	}
@@ -68,7 +68,7 @@ func cause(err error, text string, form Form) error {
 // comments are the bytes with which comments begin in other formats, and no word in these.
 const comments = "#;%{"
 
-// formOf tells the form of a text by its front; nothing if that could be anything.
+// formOf guesses the form of text from its prefix. It returns "" if unsure.
 func formOf(text string) Form {
 	if text == "" {
 		return ""
@@ -92,7 +92,7 @@ func formOf(text string) Form {
 
 func number(text string) bool { return text != "" && strings.Trim(text, "0123456789") == "" }
 
-// strange says what is wrong with a game and its version where others are wanted.
+// strange returns the message for a game or version mismatch.
 func strange(have, want string) string {
 	game, _, versioned := strings.Cut(have, "/")
 	wanted, _, _ := strings.Cut(want, "/")
@@ -102,10 +102,10 @@ func strange(have, want string) string {
 	case strings.EqualFold(game, wanted):
 		return "version " + quote(have) + " " + unknown
 	}
-	return "this is of another game, " + quote(game) + ", not of " + wanted
+	return "wrong game " + quote(game) + ": expected " + wanted
 }
 
-const unknown = "is not known to this program: a newer version of it is needed"
+const unknown = "is not supported: a newer version of this program is needed"
 
-// quote returns the front of a text from anybody as it can be shown in a message.
+// quote truncates and quotes untrusted text for an error message.
 func quote(text string) string { return strconv.Quote(text[:min(len(text), 20)]) }

@@ -50,10 +50,10 @@ func TestReadCauses(t *testing.T) {
 		code   cards.Code
 		says   string
 	}{
-		{"@", cards.CodeEmpty, "a record is expected, and there is nothing"},
-		{"\ufeff \r\n@", cards.CodeEmpty, "a record is expected, and there is nothing"},
-		{strings.Replace(start, "Anna", "Zo@\xeb", 1), cards.CodeUTF8, "not UTF-8, but perhaps Latin-1"},
-		{"@\xff\xfe[\x00G\x00", cards.CodeUTF16, "UTF-16, which Windows calls Unicode"},
+		{"@", cards.CodeEmpty, "a record is expected, but the input is empty"},
+		{"\ufeff \r\n@", cards.CodeEmpty, "a record is expected, but the input is empty"},
+		{strings.Replace(start, "Anna", "Zo@\xeb", 1), cards.CodeUTF8, "the input is not UTF-8 (possibly Latin-1)"},
+		{"@\xff\xfe[\x00G\x00", cards.CodeUTF16, "UTF-16 (called Unicode on Windows)"},
 		{"@\xfe\xff\x00[\x00G", cards.CodeUTF16, "UTF-16"},
 		{"@[\x00G\x00a\x00", cards.CodeUTF16, "UTF-16"},
 		{"@\x00[\x00G\x00a", cards.CodeUTF16, "UTF-16"},
@@ -61,13 +61,13 @@ func TestReadCauses(t *testing.T) {
 		{"@[{}]", cards.CodeForm, "this is JSON"},
 		{"@0:3=1\n1:3=1", cards.CodeForm, "this is an action, not a record"},
 		{"@poker/1 xx -", cards.CodeForm, "this is a position, not a record"},
-		{start + "\n@# first bid\n1:3=1", cards.CodeSyntax, `comments are not read; a tag can hold one, as in [Note "first lock"]`},
-		{start + "@; first bid\n", cards.CodeSyntax, "comments are not read"},
-		{start + "@// 12:30\n", cards.CodeSyntax, "comments are not read"},
-		{"@# first bid\n" + start, cards.CodeSyntax, "comments are not read"},
+		{start + "\n@# first bid\n1:3=1", cards.CodeSyntax, `comments are not supported; use a tag, as in [Note "first lock"]`},
+		{start + "@; first bid\n", cards.CodeSyntax, "comments are not supported"},
+		{start + "@// 12:30\n", cards.CodeSyntax, "comments are not supported"},
+		{"@# first bid\n" + start, cards.CodeSyntax, "comments are not supported"},
 		{start + "\n\n@" + start, cards.CodeSecond, "another record begins here"},
 		{goodHead + "@" + start, cards.CodeSecond, "another record begins here"},
-		{start + "\n@[Date \"x\"]", cards.CodeSyntax, "tags stand in front of the actions"},
+		{start + "\n@[Date \"x\"]", cards.CodeSyntax, "tags must come before the actions"},
 		{"@hello", cards.CodeMissing, "the tag Game is missing"},
 	} {
 		before, after, _ := strings.Cut(c.marked, "@")

@@ -10,15 +10,16 @@ import (
 	"github.com/cardverse/rules/cards/internal/plain"
 )
 
-// ReadActions reads the actions of a record with blanks between them. An action is a word with a colon, and the words
-// without one that follow it. A record of more than most actions is an error. The error is a *[cards.ParseError].
+// ReadActions parses a record's whitespace-separated actions; most is the
+// maximum number allowed. An action is a word containing a colon plus any
+// following words without one. The error is a *[cards.ParseError].
 func ReadActions[A any](text string, most int, parse func(string) (A, error)) (list []A, err error) {
 	most = max(most, 0)
 	list = slices.Grow(list, min(most, strings.Count(text, ":")))
 	for at, action := range actionsIn(text) {
 		switch {
 		case action[0] == '[':
-			return nil, fault(at, cards.CodeSyntax, "tags stand in front of the actions")
+			return nil, fault(at, cards.CodeSyntax, "tags must come before the actions")
 		case len(list) == most:
 			return nil, TooMany(at, most)
 		}
@@ -31,8 +32,9 @@ func ReadActions[A any](text string, most int, parse func(string) (A, error)) (l
 	return list, nil
 }
 
-// PlaceOf returns where an action stands in a record, by its number from 1, and the place of the end if there are not so
-// many. It looks for it as [ReadActions] does.
+// PlaceOf returns the byte offset of an action in record, counting actions from
+// 1, or len(record) if there are fewer. It splits actions as [ReadActions]
+// does.
 func PlaceOf(record string, action int) int {
 	h, _ := cutHead(record)
 	for at := range actionsIn(record[h.end:]) {
@@ -43,7 +45,7 @@ func PlaceOf(record string, action int) int {
 	return len(record)
 }
 
-// actionsIn yields the actions of a text, each with its place.
+// actionsIn yields the actions of a text, each with its offset.
 func actionsIn(text string) iter.Seq2[int, string] {
 	return func(yield func(int, string) bool) {
 		at := plain.Skip(text, 0)
@@ -67,8 +69,9 @@ func goesOn(word string) bool {
 	return word != "" && strings.IndexByte("[/"+comments, word[0]) < 0 && strings.IndexByte(word, ':') < 0
 }
 
-// ReadAction reads an action that is written as seat:kind=what, or seat:kind, with or without blanks beside the signs, and
-// returns what there is to read behind the last sign. The kind is one from first to last. The error is a
+// ReadAction parses seat:kind=what or seat:kind, where kind names a value in
+// [first, last], and returns the argument what unparsed. Whitespace is allowed
+// after the colon and around the equals sign. The error is a
 // *[cards.ParseError].
 func ReadAction[K Named](text string, first, last K) (seat cards.Seat, kind K, what string, err error) {
 	const form = "an action is written as seat:kind=what"
@@ -99,7 +102,8 @@ func ReadAction[K Named](text string, first, last K) (seat cards.Seat, kind K, w
 	return seat, kind, text[plain.Skip(text, end+1):], nil
 }
 
-// TooMany returns the fault of a record with more actions than a match under its rules can have.
+// TooMany returns the error for a record with more actions than its rules
+// allow; most is the maximum.
 func TooMany(offset, most int) error {
 	return fault(offset, cards.CodeRange, "a match under these rules has at most "+strconv.Itoa(most)+" actions")
 }

@@ -46,9 +46,9 @@ func appendTags(dst []byte, t cards.Tags) []byte {
 	return dst
 }
 
-// AppendTag appends a tag as a line of its own, [Name "value"], to dst. The value is quoted as in Go, but with the same
-// escapes in every version of Go: of quotation marks, backslashes, control characters of ASCII, and bytes that are not
-// UTF-8.
+// AppendTag appends the line [Name "value"] to dst. The value uses Go string
+// syntax with a fixed set of escapes, independent of the Go version: quotation
+// marks, backslashes, ASCII control characters and invalid UTF-8.
 func AppendTag(dst []byte, t cards.Tag) []byte {
 	dst = append(dst, '[')
 	dst = append(dst, t.Name...)
@@ -77,7 +77,7 @@ func appendQuoted(dst []byte, text string) []byte {
 	return append(dst, '"')
 }
 
-// CutTag reads the tag at the front of text, in any form that [ReadHead] reads, and returns what follows it: the next
+// CutTag reads the tag at the start of text, in any form that [ReadHead] reads, and returns what follows it: the next
 // line, or the rest of its own. The error is a *[cards.ParseError].
 func CutTag(text string) (tag cards.Tag, rest string, err error) {
 	t, end, err := cutTag(text, plain.Skip(text, 0))
@@ -87,15 +87,15 @@ func CutTag(text string) (tag cards.Tag, rest string, err error) {
 	return t.Tag, text[nextLine(text, end):], nil
 }
 
-// placed is a tag and where it stands in a text.
+// placed is a tag with its offsets in the input.
 type placed struct {
 	cards.Tag
 	at    int // its bracket
-	value int // what stands behind its first quotation mark
+	value int // what follows its first quotation mark
 	taken bool
 }
 
-// shift moves an error in the value of the tag to its place in the text. Within escapes that is where the value starts.
+// shift moves an error in the value of the tag to its offset in the text. Within escapes that is where the value starts.
 func (t *placed) shift(text string, err error) error {
 	var p *cards.ParseError
 	if errors.As(err, &p) && !strings.HasPrefix(text[t.value:], t.Value) {
@@ -104,7 +104,7 @@ func (t *placed) shift(text string, err error) error {
 	return ShiftOffset(err, t.value)
 }
 
-// cutTag reads the tag at a place, and returns where it ends.
+// cutTag reads the tag at an offset, and returns where it ends.
 func cutTag(text string, at int) (t placed, end int, err error) {
 	if at == len(text) {
 		return t, 0, fault(at, cards.CodeEnd, "a tag is expected")
@@ -124,7 +124,7 @@ func cutTag(text string, at int) (t placed, end int, err error) {
 
 const tagForm = "a tag is written as [Name \"value\"], with \\\" for a quotation mark in the value"
 
-// quotation returns the length of the quotation mark at a place: the plain one, or what word processors and mail
+// quotation returns the length of the quotation mark at an offset: the plain one, or what word processors and mail
 // programs make of it. It is 0 if there is none.
 func quotation(text string, at int) int {
 	if at < len(text) && text[at] == '"' {
@@ -138,19 +138,19 @@ func quotation(text string, at int) int {
 	return 0
 }
 
-// cutValue reads the value of a tag from its first quotation mark on, and returns where the tag ends: behind the next
+// cutValue reads the value of a tag from its first quotation mark on, and returns where the tag ends: after the next
 // such mark, of the same kind, and a bracket.
 func cutValue(text string, first int) (value string, end int, err error) {
 	kind := quotation(text, first)
 	at := first + kind
-	var said []byte // the value up to the place done
+	var said []byte // the value up to the offset done
 	for done := at; at < len(text); {
 		size := 1
 		switch c := text[at]; {
 		case c == '\\':
 			var char string
 			if char, size = unescape(text[at:]); size == 0 {
-				return "", 0, fault(at, cards.CodeSyntax, "there is no such escape; a backslash is written as \\\\")
+				return "", 0, fault(at, cards.CodeSyntax, "invalid escape; write a backslash as \\\\")
 			}
 			said = append(append(said, text[done:at]...), char...)
 			done = at + size
@@ -168,7 +168,7 @@ func cutValue(text string, first int) (value string, end int, err error) {
 			size = kind
 			switch next := plain.Skip(text, at+size); {
 			case next == len(text):
-				return "", 0, fault(next, cards.CodeEnd, "the bracket that ends a tag is expected")
+				return "", 0, fault(next, cards.CodeEnd, "missing ] at the end of the tag")
 			case text[next] == ']' && said == nil:
 				return text[done:at], next + 1, nil
 			case text[next] == ']':
@@ -179,11 +179,11 @@ func cutValue(text string, first int) (value string, end int, err error) {
 		}
 		at += size
 	}
-	return "", 0, fault(len(text), cards.CodeEnd, "the quotation mark that ends the value of a tag is expected")
+	return "", 0, fault(len(text), cards.CodeEnd, "missing closing quotation mark in the tag")
 }
 
-// unwrap returns where the value of a tag goes on behind the end of a line. Only a program that wraps long lines puts one
-// there, in the place of a space. It returns at if the value is not ended: the next line is empty or another tag.
+// unwrap returns the offset at which a line-wrapped tag value continues. It
+// returns at if the value is unterminated: the next line is empty or a tag.
 func unwrap(text string, at int) int {
 	line, next := nextLine(text, at), plain.Skip(text, at)
 	if next == len(text) || text[next] == '[' || nextLine(text, line) != line {
@@ -192,7 +192,8 @@ func unwrap(text string, at int) int {
 	return next
 }
 
-// nextLine returns the place behind the next end of a line, or at if anything but blanks stands before it.
+// nextLine returns the offset after the next line break, or at if
+// non-whitespace comes first.
 func nextLine(text string, at int) int {
 	line := strings.IndexAny(text[at:plain.Skip(text, at)], "\r\n")
 	if line < 0 {
@@ -204,8 +205,8 @@ func nextLine(text string, at int) int {
 	return at + 1
 }
 
-// unescape returns the character of the escape at the front of text, of Go or of JSON, and the length of the escape, 0 if
-// there is no such one. JSON has \/, and writes some characters as two halves.
+// unescape decodes the Go or JSON escape at the start of text, including \/ and
+// surrogate pairs. size is 0 if the escape is invalid.
 func unescape(text string) (char string, size int) {
 	if strings.HasPrefix(text, `\/`) {
 		return "/", 2

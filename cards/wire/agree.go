@@ -8,23 +8,24 @@ import (
 	"github.com/cardverse/rules/cards/internal/jsontext"
 )
 
-// Agree compares the object with what would be written for the value that was read from it. A member that both have
-// must be the same. One that only the object has is newer than this reader, and one that only the reader writes is
-// newer than the object: both are skipped. But the optional members, at any depth, must be there exactly when they are
-// written.
+// Agree checks the object for consistency with written, the re-encoding of the
+// value decoded from it, and records an error if a shared field differs. For
+// compatibility between releases, fields present on only one side are ignored,
+// except that those named in optional, at any depth, must be in both or
+// neither.
 func (o *Object) Agree(written []byte, optional ...string) {
 	if o.err == nil && !bytes.Equal(o.raw, written) {
 		o.agree(Value{raw: written}.Object(), kinds{names: optional})
 	}
 }
 
-// is reports whether the object says exactly what is written, in whatever form.
+// is reports whether the object equals written, ignoring formatting.
 func (o *Object) is(written []byte) bool {
 	o.agree(Value{raw: written}.Object(), kinds{all: true})
 	return o.err == nil
 }
 
-// kinds are the members by which documents of the same type differ: some, or all.
+// kinds lists the fields whose presence must match.
 type kinds struct {
 	names []string
 	all   bool
@@ -36,22 +37,22 @@ func (o *Object) agree(want *Object, optional kinds) {
 	for _, m := range want.members {
 		switch must := optional.has(m.name); {
 		case must && !o.Has(m.name):
-			o.Fail(m.name, cards.CodeMissing, "the member "+m.name+" is missing")
+			o.Fail(m.name, cards.CodeMissing, "the field "+m.name+" is missing")
 		case o.find(m.name) != nil:
 			o.same(o.find(m.name).value, m.value, optional)
 		}
 	}
 	for _, m := range o.members {
 		if optional.has(m.name) && o.Has(m.name) && !want.Has(m.name) {
-			o.Join(fault(m.at, cards.CodeMember, "the member does not belong here"))
+			o.Join(fault(m.at, cards.CodeMember, "unexpected field"))
 		}
 	}
 }
 
-// same compares two values. A difference is a fault at the innermost place where there is one.
+// same compares two values. A difference is an error at the innermost place where there is one.
 func (o *Object) same(have, want Value, optional kinds) {
 	if jsontext.Kind(have.raw) != jsontext.Kind(want.raw) {
-		o.FailAt(have, cards.CodeType, "a value of another type")
+		o.FailAt(have, cards.CodeType, "wrong JSON type for this field")
 		return
 	}
 	equal := bytes.Equal(have.raw, want.raw)
@@ -84,6 +85,6 @@ func (o *Object) same(have, want Value, optional kinds) {
 		equal = whole && n == wanted
 	}
 	if !equal {
-		o.FailAt(have, cards.CodeState, "this contradicts the rest")
+		o.FailAt(have, cards.CodeState, "the value is inconsistent with the other fields")
 	}
 }

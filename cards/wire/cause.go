@@ -8,9 +8,10 @@ import (
 	"github.com/cardverse/rules/cards/internal/jsontext"
 )
 
-// Locate returns err with the line, the column and the member of its offset in a document, as UnmarshalJSON does last.
-// For a document within another one, move the offset with notation.ShiftOffset, and call Locate with the whole. What is
-// no *[cards.ParseError] is returned as it is.
+// Locate returns a copy of a *[cards.ParseError] with the line, column and
+// field path of its offset in document. Other errors are returned unchanged.
+// For a nested document, first adjust the offset with notation.ShiftOffset,
+// then pass the outer document.
 func Locate(err error, document []byte) error {
 	var p *cards.ParseError
 	if !errors.As(err, &p) {
@@ -19,15 +20,15 @@ func Locate(err error, document []byte) error {
 	located, missing := *p, ""
 	switch p.Code {
 	case cards.CodeSyntax, cards.CodeEnd, cards.CodeTrailing:
-	default: // the name of a member that is not there, only the error knows
+	default: // the name of a field that is not there, only the error knows
 		missing = p.Member[strings.LastIndexByte(p.Member, '.')+1:]
 	}
 	located.Member = jsontext.Path(document, p.Offset, missing)
 	return located.In(string(document[:min(max(p.Offset, 0), len(document))]))
 }
 
-// cause returns the error of a reader, or the one behind it if data is something else altogether. The name is that of a
-// [Form].
+// cause returns a more helpful error than err if data is a different kind of
+// document from the named [Form].
 func cause(err error, data []byte, name string) error {
 	var p *cards.ParseError
 	if !errors.As(err, &p) {
@@ -38,7 +39,7 @@ func cause(err error, data []byte, name string) error {
 	o := Document(data)
 	switch form, text := o.form(), notationOf(string(data[s.At:])); {
 	case p.Code == cards.CodeTrailing && form == "a record" && (Value{raw: data[p.Offset:]}).Object().form() == form:
-		return fault(p.Offset, cards.CodeSecond, "another record begins behind the first")
+		return fault(p.Offset, cards.CodeSecond, "another record begins after the first")
 	case o.err != nil && text != "":
 		return fault(s.At, cards.CodeForm, text+" in notation, not in JSON")
 	case o.err == nil && name != "" && form != "" && form != name:
@@ -47,7 +48,7 @@ func cause(err error, data []byte, name string) error {
 	return err
 }
 
-// form returns the name of the [Form] of a document of any game, as far as its members tell; else nothing.
+// form guesses the document's [Form] name from its fields, or returns "".
 func (o *Object) form() string {
 	switch {
 	case o.Has("type") && o.Has("seat") && !o.Has("v"):
@@ -66,7 +67,7 @@ func (o *Object) form() string {
 	return ""
 }
 
-// notationOf returns the name of the [Form] whose text form a text is, as far as its first word tells; else nothing.
+// notationOf guesses the [Form] name of text notation, or returns "".
 func notationOf(text string) string {
 	word, rest, _ := strings.Cut(text, " ")
 	seat, _, acts := strings.Cut(word, ":")

@@ -22,7 +22,7 @@ func ExampleMarshal() {
 	// {"players":["Ann","Bo \u0026 Cy"],"top":"10h"}
 }
 
-// Members are asked for by name, in any order, and Close says whether all was as it should be.
+// Read fields by name in any order; Close returns the first error.
 func ExampleDocument() {
 	for _, text := range []string{
 		`{"seat":2,"cards":["5d","5c"]}`,
@@ -42,7 +42,7 @@ func ExampleDocument() {
 	// Output:
 	// seat 2 has 5c 5d
 	// offset 8: a whole number from 0 to 5 is expected (out_of_range)
-	// offset 24: the card stands twice (card_twice)
-	// offset 21: the member stands twice (repeated_member)
-	// offset 21: the member does not belong here (unknown_member)
+	// offset 24: duplicate card (card_twice)
+	// offset 21: duplicate field (repeated_member)
+	// offset 21: unexpected field (unknown_member)
 }

@@ -7,24 +7,28 @@ import (
 	"github.com/cardverse/rules/cards/internal/jsontext"
 )
 
-// Form is how a type is read from JSON. Only Read is needed.
+// Form describes how to decode a type from JSON. Only Read is required.
 type Form[T any] struct {
-	// Name is what a document of the type is, as in "an action". If it is something else, the error says what.
+	// Name describes the type in error messages, such as "an action".
 	Name string
-	// Read reads a document. For one that players send, it ends with Close, which refuses unknown members. For one that
-	// the engine makes, which may get new members, it ends with Err.
+	// Read decodes a document. For client input it should end with [Object.Close],
+	// which rejects unknown fields. For engine output, which may gain fields in
+	// later releases, it should end with [Object.Err].
 	Read func(*Object) (T, error)
-	// List is set for a type that is no object in JSON. Read then gets an object in which the document is the member "".
+	// List indicates that the JSON value is not an object. Read then receives a
+	// wrapper object with the value in the field "".
 	List bool
-	// Write writes one. With it, the document of the zero value is read as well, even if Read refuses it.
+	// Write encodes a value. If set, the encoding of the zero value is accepted
+	// even when Read rejects it.
 	Write func(T, *Writer)
-	// Text is the method UnmarshalText. With it, a string that holds the text form is read as well: package encoding/json
-	// writes the keys of a map as text, and hands them to UnmarshalJSON.
+	// Text is the type's UnmarshalText method. If set, a JSON string in text
+	// notation is also accepted. This supports map keys, which encoding/json writes
+	// as text but passes to UnmarshalJSON.
 	Text func(*T, []byte) error
 }
 
-// Unmarshal reads a document into v. On an error, v is unchanged. The error is a *[cards.ParseError] if that of Read is
-// one, and located as by [Locate].
+// Unmarshal decodes data into v. On error v is unchanged, and a
+// *[cards.ParseError] is given its position by [Locate].
 func (f Form[T]) Unmarshal(v *T, data []byte) error {
 	value, err := f.Read(f.document(data))
 	if err != nil {
@@ -49,7 +53,7 @@ func (f Form[T]) document(data []byte) *Object {
 	return &Object{members: []member{{value: v}}, err: err}
 }
 
-// other reads what Read refuses and the type is written as nevertheless, or says why it cannot.
+// other tries the zero-value and text encodings after Read has failed.
 func (f Form[T]) other(data []byte, err error) (value T, _ error) {
 	v, broken := whole(data)
 	switch kind := jsontext.Kind(v.raw); {
@@ -64,7 +68,7 @@ func (f Form[T]) other(data []byte, err error) (value T, _ error) {
 	return value, Locate(cause(err, data, f.Name), data)
 }
 
-// text reads a string that holds the text form. The place of an error is that of the string: within it, escapes may have
+// text reads a string that holds the text form. The offset of an error is that of the string: within it, escapes may have
 // moved everything.
 func (f Form[T]) text(value *T, v Value) error {
 	text, err := v.Text()

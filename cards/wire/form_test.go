@@ -48,15 +48,15 @@ func TestCauses(t *testing.T) {
 		{action, someAction + someAction, cards.CodeTrailing, "after the end"},
 
 		// What is of the right form has another fault, or none that is known.
-		{action, strings.Replace(someAction, `"seat":0`, `"seat":0,"actions":[]`, 1), cards.CodeMember, "does not belong"},
+		{action, strings.Replace(someAction, `"seat":0`, `"seat":0,"actions":[]`, 1), cards.CodeMember, "unexpected field"},
 		{record, `{}`, cards.CodeMissing, "v is missing"},
 		{record, `[true]`, cards.CodeType, "an object"},
 		{record, `["x"`, cards.CodeEnd, "too early"},
 		{record, `12:`, cards.CodeForm, "an action"},
 		{record, `12`, cards.CodeType, "an object"},
 		{record, `x`, cards.CodeSyntax, "not well-formed"},
-		{record, "{\"v\":1,\n}", cards.CodeSyntax, "nothing follows the comma"},
-		{record, "// a record\n" + someRecord, cards.CodeSyntax, "no comments"},
+		{record, "{\"v\":1,\n}", cards.CodeSyntax, "trailing comma"},
+		{record, "// a record\n" + someRecord, cards.CodeSyntax, "comments are not allowed"},
 		{record, `{'v':1}`, cards.CodeSyntax, "double quotation marks"},
 		{record, `2026/12/24 x`, cards.CodeType, "an object"},
 	} {

@@ -1,12 +1,13 @@
-// Package wire reads and writes the JSON form of the games: [Object] reads, [Writer] writes. It uses no reflection, so
-// that programs which call the methods MarshalJSON and UnmarshalJSON themselves stay small.
+// Package wire encodes and decodes the games' JSON without reflection, which
+// keeps binaries small when they call MarshalJSON and UnmarshalJSON directly.
+// [Object] decodes and [Writer] encodes. It is for game authors; other programs
+// use json.Marshal and json.Unmarshal.
 //
-// It writes one form, and reads whatever leaves no doubt: members in any order, 1.0 and 1e0 for 1, null for a member that
-// is left out, a byte order mark at the front. What two readers could take for two things is an error: a member that is
-// missing, unknown, repeated or in another letter case, half of a character, and anything after the end. Each is a
-// *[cards.ParseError] that names the member and its place in the whole document.
-//
-// Programs that use a game do not need it: they call json.Marshal and json.Unmarshal.
+// Output is canonical. Input may have fields in any order, 1.0 or 1e0 for 1,
+// null for an omitted field and a leading byte order mark. Input that parsers
+// could interpret differently is rejected: missing, unknown, duplicate or
+// wrongly capitalized fields, unpaired surrogates and trailing data. The error
+// is a *[cards.ParseError] with the field's path and position.
 package wire
 
 import (
@@ -21,27 +22,28 @@ import (
 	"github.com/cardverse/rules/cards/notation"
 )
 
-// Object is a JSON object being read. Read its members by name, in any order, then call Close. After the first fault
-// all methods return zero values, and Close returns that fault.
+// Object decodes a JSON object. Read its fields by name in any order, then call
+// [Object.Close]. Errors are sticky: after the first, reads return zero values
+// and Close returns that error. An Object is not safe for concurrent use.
 type Object struct {
 	raw     []byte // what it was read from
 	members []member
-	start   int // the place of its first byte
-	end     int // the place behind its last byte
+	start   int // the offset of its first byte
+	end     int // the offset after its last byte
 	err     error
 }
 
 type member struct {
 	name  string
-	at    int // the place of the name
+	at    int // the offset of the name
 	value Value
 	asked bool
 }
 
-// maxMembers is more than any document has in one object. What has more is not read on.
+// maxMembers limits the fields in one object. No valid document reaches it.
 const maxMembers = 64
 
-// Document reads a document that is one object, up to the first fault.
+// Document starts decoding data, which must be exactly one JSON object.
 func Document(data []byte) *Object {
 	o := Value{raw: data}.Object()
 	o.Join(trailing(data, o.end))
@@ -55,7 +57,7 @@ func whole(data []byte) (Value, error) {
 	return Value{start, data[start:end]}, cmp.Or(flaw(&s), trailing(data, end))
 }
 
-// trailing returns the fault of a document that goes on behind its end.
+// trailing returns an error if anything but whitespace follows end.
 func trailing(data []byte, end int) error {
 	s := jsontext.Scanner{Data: data, At: end}
 	if s.Space(); s.At < len(data) {
@@ -64,7 +66,7 @@ func trailing(data []byte, end int) error {
 	return nil
 }
 
-// read reads the members of the object at the front of v. Their values may be anything.
+// read reads the fields of the object at the start of v. Their values may be anything.
 func (o *Object) read(v Value) {
 	s := jsontext.Scanner{Data: v.raw, At: jsontext.Mark(v.raw)}
 	s.Space()
@@ -80,10 +82,10 @@ func (o *Object) read(v Value) {
 		m := member{name: name, at: v.offset + s.NameAt}
 		switch {
 		case o.find(m.name) != nil:
-			o.Join(fault(m.at, cards.CodeRepeated, "the member stands twice"))
+			o.Join(fault(m.at, cards.CodeRepeated, "duplicate field"))
 			return
 		case len(o.members) == maxMembers:
-			o.Join(fault(m.at, cards.CodeMember, "more members than any document has"))
+			o.Join(fault(m.at, cards.CodeMember, "too many fields in one object (limit 64)"))
 			return
 		}
 		start, end := s.Whole()
@@ -95,7 +97,7 @@ func (o *Object) read(v Value) {
 	o.Join(flaw(&s))
 }
 
-// flaw returns the fault that a scanner stands at, nil if there is none.
+// flaw returns the scanner's error, if any.
 func flaw(s *jsontext.Scanner) error {
 	if at, code, msg := s.Fault(); code != "" {
 		return fault(at, cards.Code(code), msg)
@@ -107,7 +109,7 @@ func fault(offset int, code cards.Code, msg string) error {
 	return &cards.ParseError{Offset: offset, Code: code, Msg: msg}
 }
 
-// Fail records a fault at the named member, unless there is one already.
+// Fail records an error at the named field, unless there is one already.
 func (o *Object) Fail(name string, code cards.Code, msg string) {
 	if m := o.find(name); m != nil {
 		o.FailAt(m.value, code, msg)
@@ -125,8 +127,8 @@ func (o *Object) find(name string) *member {
 	return nil
 }
 
-// Has reports whether the object has the member, and so whether an optional member can be read. One that is null is left
-// out: so C#, Java and Kotlin write it.
+// Has reports whether the field is present and not null. Null counts as absent
+// because C#, Java and Kotlin serializers write it for unset fields.
 func (o *Object) Has(name string) bool {
 	m := o.find(name)
 	if m == nil || jsontext.Kind(m.value.raw) != 'n' {
@@ -136,14 +138,15 @@ func (o *Object) Has(name string) bool {
 	return false
 }
 
-// Without says that a document of this kind does not have the members, which others have. They may be null.
+// Without declares fields that must be absent or null in this kind of document.
+// [Object.Close] rejects any other value.
 func (o *Object) Without(names ...string) {
 	for _, name := range names {
 		o.Has(name) // and if so, Close refuses it
 	}
 }
 
-// Value returns the value of a member. A missing member is a fault.
+// Value returns the value of a field. A missing field is an error.
 func (o *Object) Value(name string) Value {
 	m := o.find(name)
 	if o.err != nil {
@@ -151,30 +154,30 @@ func (o *Object) Value(name string) Value {
 	}
 	if m == nil {
 		o.misspelled(name)
-		o.Fail(name, cards.CodeMissing, "the member "+name+" is missing")
+		o.Fail(name, cards.CodeMissing, "the field "+name+" is missing")
 		return Value{}
 	}
 	m.asked = true
 	return m.value
 }
 
-// misspelled records a fault if the object has the member in other letter case.
+// misspelled records an error if the object has the field in other letter case.
 func (o *Object) misspelled(name string) {
 	for _, other := range o.members {
 		if other.name != name && strings.EqualFold(other.name, name) {
-			o.Join(fault(other.at, cards.CodeMember, "the member is written "+name))
+			o.Join(fault(other.at, cards.CodeMember, "the field must be spelled "+name))
 		}
 	}
 }
 
-// Err returns the first fault so far.
+// Err returns the first error so far.
 func (o *Object) Err() error { return o.err }
 
-// Close returns the first fault. A member that has not been read is one.
+// Close returns the first error. A field that was never read is an error.
 func (o *Object) Close() error {
 	for _, m := range o.members {
 		if !m.asked {
-			o.Join(fault(m.at, cards.CodeMember, "the member does not belong here"))
+			o.Join(fault(m.at, cards.CodeMember, "unexpected field"))
 		}
 	}
 	return o.err
@@ -186,7 +189,7 @@ func (o *Object) String(name string) string {
 	return settle(o, text, err)
 }
 
-// Int reads a whole number from low to high, however it is written: 1.0 and 1e0 are 1.
+// Int reads an integer from low to high, however it is written: 1.0 and 1e0 are 1.
 func (o *Object) Int(name string, low, high int) int { return o.number(o.Value(name), low, high) }
 
 func (o *Object) number(v Value, low, high int) int {
@@ -204,12 +207,12 @@ func (o *Object) number(v Value, low, high int) int {
 	return n
 }
 
-// Ints reads an array of whole numbers from low to high, as many as most.
+// Ints reads an array of integers in [low, high]; most is its maximum length.
 func (o *Object) Ints(name string, most, low, high int) (list []int) {
 	for v := range o.List(name) {
 		n := o.number(v, low, high)
 		if len(list) == most {
-			o.FailAt(v, cards.CodeRange, "the list is too long")
+			o.FailAt(v, cards.CodeRange, "the list is too long (limit "+strconv.Itoa(most)+")")
 		}
 		list = append(list, n)
 	}
@@ -229,7 +232,7 @@ func NameAt[T notation.Named](o *Object, v Value, first, last T) T {
 	}
 	named, err := notation.ParseName(text, first, last)
 	if err == nil && named.String() != text {
-		err = fault(0, cards.CodeUnknown, "the name is written "+named.String())
+		err = fault(0, cards.CodeUnknown, "the name must be spelled "+named.String())
 	}
 	return settle(o, named, notation.ShiftOffset(err, v.offset))
 }
@@ -247,7 +250,8 @@ func (o *Object) Bool(name string) bool {
 	return false
 }
 
-// Object reads an object within the object. It has faults of its own: call Close on it, and pass the result to Join.
+// Object returns a nested object, which tracks its errors separately: call its
+// Close method and pass the result to [Object.Join].
 func (o *Object) Object(name string) *Object {
 	v := o.Value(name)
 	if o.err != nil {
@@ -256,21 +260,21 @@ func (o *Object) Object(name string) *Object {
 	return v.Object()
 }
 
-// Member reads an object within the object with read, and joins its fault.
+// Member decodes a nested object with read and records any error in o.
 func Member[T any](o *Object, name string, read func(*Object) (T, error)) T {
 	value, err := read(o.Object(name))
 	o.Join(err)
 	return value
 }
 
-// Join records err, unless it is nil or there is a fault already.
+// Join records err, unless it is nil or there is an error already.
 func (o *Object) Join(err error) {
 	if o.err == nil {
 		o.err = err
 	}
 }
 
-// List reads an array, value by value, and stops at the first fault of the object.
+// List reads an array, value by value, and stops at the first error of the object.
 func (o *Object) List(name string) iter.Seq[Value] { return o.items(o.Value(name)) }
 
 func (o *Object) items(v Value) iter.Seq[Value] {
@@ -304,7 +308,7 @@ func (o *Object) Objects(name string) iter.Seq[*Object] {
 	}
 }
 
-// Actions reads the member actions of a record. A record of more than most actions is a fault.
+// Actions reads a record's "actions" field; most is its maximum length.
 func Actions[A any](o *Object, most int, read func(*Object) (A, error)) (list []A) {
 	for item := range o.Objects("actions") {
 		if len(list) == most {
@@ -336,7 +340,8 @@ func (o *Object) texts(v Value) iter.Seq2[Value, string] {
 	}
 }
 
-// Strings reads an array of strings, but no more than most of them. It returns nil for an empty array.
+// Strings reads an array of strings, stopping without error when the count
+// reaches most. It returns nil for an empty array.
 func (o *Object) Strings(name string, most int) (list []string) {
 	for _, text := range o.Texts(name) {
 		if list = append(list, text); len(list) == most {
@@ -346,10 +351,10 @@ func (o *Object) Strings(name string, most int) (list []string) {
 	return settle(o, list, nil)
 }
 
-// FailAt records a fault at a value, unless there is one already.
+// FailAt records an error at a value, unless there is one already.
 func (o *Object) FailAt(v Value, code cards.Code, msg string) { o.Join(fault(v.offset, code, msg)) }
 
-// settle returns an answer if there is no fault, else the zero value.
+// settle returns an answer if there is no error, else the zero value.
 func settle[T any](o *Object, answer T, err error) T {
 	if o.Join(err); o.err != nil {
 		var zero T
@@ -358,32 +363,32 @@ func settle[T any](o *Object, answer T, err error) T {
 	return answer
 }
 
-// Version reads the member v of a document.
+// Version reads the field v of a document.
 func (o *Object) Version(v int) {
 	if o.Int("v", 0, 1<<30) != v {
-		o.Fail("v", cards.CodeVersion, "another version of the format")
+		o.Fail("v", cards.CodeVersion, "unsupported format version: expected "+strconv.Itoa(v))
 	}
 }
 
-// Head reads the members v, game and revision, which start every document of a game. The revisions are all that the
-// program knows.
+// Head checks the fields "v", "game" and "revision" against the format version,
+// the game's name and the supported rules revisions.
 func (o *Object) Head(v int, game string, revisions []string) {
 	o.Version(v)
 	if o.String("game") != game {
-		o.Fail("game", cards.CodeVersion, "this is of another game than "+game)
+		o.Fail("game", cards.CodeVersion, "wrong game: expected "+game)
 	}
 	if revision := o.String("revision"); !slices.Contains(revisions, revision) {
-		o.Fail("revision", cards.CodeVersion, "this program does not know revision "+strconv.Quote(revision[:min(len(revision), 20)])+
-			" of the rules: a newer version of it is needed")
+		o.Fail("revision", cards.CodeVersion, "unsupported revision "+strconv.Quote(revision[:min(len(revision), 20)])+
+			" of the rules: a newer version of this program is needed")
 	}
 }
 
-// Head reads the members v, game and revision of a document whose game has had one revision only.
+// Head reads the fields v, game and revision of a document whose game has had one revision only.
 //
 // Deprecated: use [Object.Head], which reads documents of older revisions as well.
 func Head(o *Object, v int, game, revision string) { o.Head(v, game, []string{revision}) }
 
-// Cards reads an array of cards, in any order, none of them twice.
+// Cards reads an array of cards, in any order, without duplicates.
 func (o *Object) Cards(name string) cards.Set { return o.CardsAt(o.Value(name)) }
 
 // CardsAt is Cards for a value within the object.
@@ -396,7 +401,7 @@ func (o *Object) CardsAt(v Value) cards.Set {
 			o.FailAt(v, cards.CodeUnknown, "not a card")
 			return 0
 		case set.Has(c):
-			o.FailAt(v, cards.CodeTwice, "the card stands twice")
+			o.FailAt(v, cards.CodeTwice, "duplicate card")
 			return 0
 		}
 		set = set.With(c)
@@ -411,14 +416,15 @@ func cardOf(text string) (cards.Card, bool) {
 	return c, err == nil && string(c.Append(room[:0])) == text
 }
 
-// Seats reads an array of seats, in any order, none of them twice. They must be among those that can be there.
+// Seats reads an array of distinct seats in any order. They must be a subset of
+// among.
 func (o *Object) Seats(name string, among cards.Seats) (seats cards.Seats) {
 	v := o.Value(name)
 	if o.err != nil {
 		return 0
 	}
 	if o.Join(notation.ShiftOffset(seats.UnmarshalJSON(v.raw), v.offset)); seats&^among != 0 {
-		o.FailAt(v, cards.CodeRange, "a seat that cannot be there")
+		o.FailAt(v, cards.CodeRange, "the list contains a seat that is not allowed here")
 	}
 	return seats & among
 }

@@ -5,7 +5,7 @@ import (
 	"github.com/cardverse/rules/cards/notation"
 )
 
-// Tags reads the member tags, an object with the members that [Writer.Tags] writes, for a match with the given number of
+// Tags reads the field tags, an object with the fields that [Writer.Tags] writes, for a match with the given number of
 // seats. What is left out is empty, the whole object as well.
 func (o *Object) Tags(seats int) cards.Tags {
 	if !o.Has("tags") {

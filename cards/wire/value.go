@@ -7,21 +7,21 @@ import (
 	"github.com/cardverse/rules/cards/internal/jsontext"
 )
 
-// Value is a JSON value with its place in the document, of which it is a part. It is well-formed.
+// Value is a well-formed JSON value and its offset in the enclosing document.
 type Value struct {
 	offset int
 	raw    []byte
 }
 
-// Text reads the value as a string. An escape like \ud800 that is half of a character is refused: readers do not
-// agree on what it stands for.
+// Text decodes the value as a string. It rejects unpaired surrogates such as
+// \ud800, on which JSON parsers disagree.
 func (v Value) Text() (string, error) {
 	if jsontext.Kind(v.raw) != '"' {
 		return "", fault(v.offset, cards.CodeType, "a string is expected")
 	}
 	text, half := jsontext.Text(v.raw)
 	if half >= 0 {
-		return "", fault(v.offset+half, cards.CodeSyntax, "half of a character")
+		return "", fault(v.offset+half, cards.CodeSyntax, "unpaired UTF-16 surrogate in a string escape")
 	}
 	return text, nil
 }
@@ -36,7 +36,7 @@ func (v Value) Object() *Object {
 // Offset returns where the value starts in the document.
 func (v Value) Offset() int { return v.offset }
 
-// Raw returns the bytes of the value, in the memory of the document.
+// Raw returns the value's bytes. The slice aliases the document.
 func (v Value) Raw() []byte { return v.raw }
 
 // parts yields the values in a list that is well-formed.

@@ -7,8 +7,8 @@ import (
 	"github.com/cardverse/rules/cards/internal/jsontext"
 )
 
-// Writer writes a JSON document, value by value in the order of the calls, with the commas that it needs. The zero
-// Writer is ready.
+// Writer builds a JSON document in call order, inserting commas as needed. The
+// zero value is ready to use. A Writer is not safe for concurrent use.
 //
 //	w.Open()
 //	w.Name("game").String("core7")
@@ -16,14 +16,14 @@ import (
 //	w.Close()
 type Writer struct{ data []byte }
 
-// Marshal returns the document that write makes of x.
+// Marshal encodes x by calling write with a new [Writer].
 func Marshal[T any](x T, write func(T, *Writer)) []byte {
 	var w Writer
 	write(x, &w)
 	return w.data
 }
 
-// Grow makes room for n more bytes, 64 MB at the most, so that a long document is allocated once.
+// Grow makes room for n more bytes, 64 MB at most, so that a long document is allocated once.
 func (w *Writer) Grow(n int) {
 	if n = min(n, 64<<20); cap(w.data)-len(w.data) < n {
 		w.data = append(make([]byte, 0, len(w.data)+n), w.data...)
@@ -43,7 +43,7 @@ func (w *Writer) next() {
 	}
 }
 
-// Name writes the name of a member, in which nothing needs an escape. Its value comes next.
+// Name writes a field name, which must not need escaping. Write its value next.
 func (w *Writer) Name(name string) *Writer {
 	w.next()
 	w.data = append(w.data, '"')
@@ -116,21 +116,22 @@ func (w *Writer) Seats(seats cards.Seats) {
 	w.data = append(w.data, ']')
 }
 
-// Somebody writes a member for a seat, but none for Nobody.
+// Somebody writes a seat field, omitting it if seat is [cards.Nobody].
 func (w *Writer) Somebody(name string, seat cards.Seat) {
 	if seat != cards.Nobody {
 		w.Name(name).Int(int(seat))
 	}
 }
 
-// Version writes the member v if this is the front of the document: an object within another one has none.
+// Version writes the field "v" at the start of the top-level object. In a
+// nested object it does nothing.
 func (w *Writer) Version(v int) {
 	if len(w.data) == 1 {
 		w.Name("v").Int(v)
 	}
 }
 
-// Head writes the members that start every document of a game: v, game, revision and tags.
+// Head writes the fields that start every document of a game: v, game, revision and tags.
 func (w *Writer) Head(v int, game, revision string, t cards.Tags) {
 	w.Version(v)
 	w.Name("game").String(game)
@@ -138,7 +139,7 @@ func (w *Writer) Head(v int, game, revision string, t cards.Tags) {
 	w.Tags(t)
 }
 
-// Tags writes the member tags.
+// Tags writes the field tags.
 func (w *Writer) Tags(t cards.Tags) {
 	w.Name("tags").Open()
 	w.Name("players").List(len(t.Players), func(seat int) { w.String(t.Players[seat]) })

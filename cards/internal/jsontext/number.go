@@ -6,8 +6,9 @@ import (
 	"strings"
 )
 
-// Int returns what a JSON number says if that is a whole number, however it is written: 1.0, 1e0 and 10e-1 are 1, and -0
-// is 0. It is exact. ok is false for any other number, and for one that no int holds.
+// Int returns the exact value of a JSON number that is an integer in any
+// spelling: 1.0, 1e0 and 10e-1 are 1, and -0 is 0. ok is false for fractions
+// and on overflow.
 func Int(number []byte) (n int, ok bool) {
 	n, err := strconv.Atoi(string(number))
 	if err == nil {

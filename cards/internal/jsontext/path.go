@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// Mark returns the length of the byte order mark at the front of data, which some editors put there; 0 if there is none.
+// Mark returns the length of the byte order mark at the start of data, which some editors put there; 0 if there is none.
 func Mark(data []byte) int {
 	const mark = "\ufeff"
 	if bytes.HasPrefix(data, []byte(mark)) {
@@ -15,21 +15,21 @@ func Mark(data []byte) int {
 	return 0
 }
 
-// step leads from a value to one that is in it: the name of a member, as it is written, or the number of an item.
+// step is one element of a path: a raw field name or an array index.
 type step struct {
 	name []byte
 	item int
 }
 
-// Path returns which value of a document stands at an offset, as in actions[3].seat; nothing for the document itself. If
-// a member is missing in an object, the offset is that of its end, and the path leads to the member. The document may be
-// broken from the offset on.
+// Path returns the path of the value at an offset, such as actions[3].seat, or
+// "" for the root. For a missing field, pass its name and the offset of the
+// object's end. The document may be malformed after the offset.
 func Path(data []byte, at int, missing string) string {
 	s := Scanner{Data: data, At: Mark(data)}
 	var path []step
 	for due := true; due || len(path) > 0; {
 		if s.Space(); at <= s.At {
-			if !due { // between two members or items
+			if !due { // between two fields or items
 				path = path[:len(path)-1]
 			}
 			return pathText(path, "")
@@ -46,7 +46,7 @@ func Path(data []byte, at int, missing string) string {
 		switch last := len(path) - 1; {
 		case s.Bad && within: // a value
 			return pathText(path, "")
-		case s.Bad: // the name of a member, or what stands between two
+		case s.Bad: // the name of a field, or what stands between two
 			return pathText(path[:last], "")
 		case due && s.open[last] == '}':
 			path[last].name = s.Name
@@ -65,7 +65,7 @@ func Path(data []byte, at int, missing string) string {
 	return ""
 }
 
-// mostPath is about how long a path can get. What is deeper is left out.
+// mostPath is the approximate length at which paths are truncated.
 const mostPath = 200
 
 func pathText(path []step, missing string) string {
@@ -87,8 +87,8 @@ func pathText(path []step, missing string) string {
 	return string(text)
 }
 
-// appendName appends the name of a member to a path. A name that is no word is quoted, so that nothing in it can be taken
-// for the rest of the path, or move the cursor of a terminal.
+// appendName appends a field name to a path. Unusual names are quoted so that
+// they cannot inject path syntax or terminal escapes.
 func appendName(dst []byte, name string) []byte {
 	if len(dst) > 0 {
 		dst = append(dst, '.')

@@ -8,19 +8,20 @@ import (
 // MaxDepth is how deep arrays and objects may be nested, as in encoding/json.
 const MaxDepth = 10000
 
-// Scanner reads the grammar of JSON (RFC 8259) byte by byte, in one pass. It finds faults itself, without the decoder
-// of the standard library, so that their offsets are the same in every version of Go: that of the first byte that no
-// document can continue with, or the end.
+// Scanner is a single-pass JSON (RFC 8259) scanner. It does not use
+// encoding/json, so that error offsets are the same in every Go version: the
+// first byte that cannot continue a valid document, or the end of input.
 type Scanner struct {
 	Data   []byte
 	At     int
-	Bad    bool   // the byte at At is a fault
-	Name   []byte // the name of the last member, a string
-	NameAt int    // its place
+	Bad    bool   // the byte at At is an error
+	Name   []byte // the name of the last field, a string
+	NameAt int    // its offset
 	open   []byte // the closing bracket of each array and object that is open
 }
 
-// Value returns the value that data is, without the space around it; nil if data is anything else.
+// Value returns data without surrounding whitespace, or nil if data is not
+// exactly one JSON value.
 func Value(data []byte) []byte {
 	s := Scanner{Data: data}
 	start, end := s.Whole()
@@ -45,7 +46,7 @@ func Kind(value []byte) byte {
 	return '0'
 }
 
-// Members returns the members of a document that is an object. Of several with the same name, the last one counts.
+// Members returns the fields of a document that is an object. Of several with the same name, the last one counts.
 func Members(data []byte) map[string][]byte {
 	s := Scanner{Data: Value(data)}
 	if Kind(s.Data) != '{' {
@@ -98,7 +99,7 @@ func (s *Scanner) Peek() byte {
 	return s.Data[s.At]
 }
 
-// take goes on if the next byte is c.
+// take consumes the next byte if it is c.
 func (s *Scanner) take(c byte) bool {
 	taken := !s.Bad && s.Peek() == c
 	if taken {
@@ -107,7 +108,7 @@ func (s *Scanner) take(c byte) bool {
 	return taken
 }
 
-// want goes on with c, which must be next.
+// want consumes c or records an error.
 func (s *Scanner) want(c byte) { s.Bad = !s.take(c) }
 
 // Space skips white space.
@@ -150,7 +151,7 @@ func (s *Scanner) Value() (due bool) {
 	return false
 }
 
-// Next reads what stands behind a value in a list or an object: its end, or a comma, and then another value is due.
+// Next reads what follows a value in a list or an object: its end, or a comma, and then another value is due.
 func (s *Scanner) Next() (due bool) {
 	last := len(s.open) - 1
 	if s.take(s.open[last]) {
@@ -163,7 +164,7 @@ func (s *Scanner) Next() (due bool) {
 	return true
 }
 
-// name reads the name of a member, if it is an object that is open.
+// name reads the name of a field, if it is an object that is open.
 func (s *Scanner) name() {
 	if s.Bad || s.open[len(s.open)-1] != '}' {
 		return
@@ -200,7 +201,7 @@ func (s *Scanner) text() {
 	}
 }
 
-// escaped reads what stands behind a backslash.
+// escaped reads what follows a backslash.
 func (s *Scanner) escaped() {
 	switch s.Peek() {
 	case '"', '\\', '/', 'b', 'f', 'n', 'r', 't':

@@ -1,4 +1,5 @@
-// Package jsontext has the syntax of JSON: where a value ends, and what a string says. It needs no reflection.
+// Package jsontext scans JSON and encodes and decodes strings without
+// reflection.
 package jsontext
 
 import (
@@ -34,8 +35,9 @@ func AppendText(dst []byte, text string) []byte {
 	return append(append(dst, text[done:]...), '"')
 }
 
-// Text returns what a value says that is a string, nothing for any other. Half of a character, as in \ud800, becomes
-// U+FFFD; half is the place of the first one, -1 if there is none.
+// Text decodes a JSON string; it returns "" for other values. An unpaired
+// surrogate such as \ud800 becomes U+FFFD; half is the offset of the first, or
+// -1.
 func Text(raw []byte) (text string, half int) {
 	half = -1
 	if Kind(raw) != '"' {
@@ -73,7 +75,7 @@ func Text(raw []byte) (text string, half int) {
 	return b.String(), half
 }
 
-// unit returns the number of the \u escape at the front of raw, 0 if there is none.
+// unit returns the number of the \u escape at the start of raw, 0 if there is none.
 func unit(raw []byte) rune {
 	if len(raw) < 6 || raw[0] != '\\' || raw[1] != 'u' {
 		return 0

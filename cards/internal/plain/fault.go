@@ -5,16 +5,17 @@ import (
 	"unicode/utf8"
 )
 
-// Fault returns where and why an input is no text at all, with a code of package cards; no code if it is one. UTF-16
-// shows at the front: a mark, or characters of ASCII with a zero each.
+// Fault returns an offset, cards.Code and message if input is empty or not
+// UTF-8, and an empty code otherwise. UTF-16 is detected by a byte order mark
+// or alternating zero bytes.
 func Fault(input string) (at int, code, msg string) {
 	zero := func(at int) bool { return input[at] == 0 }
 	switch {
 	case strings.HasPrefix(input, "\xff\xfe"), strings.HasPrefix(input, "\xfe\xff"),
 		len(input) >= 4 && zero(0) != zero(1) && zero(0) == zero(2) && zero(1) == zero(3):
-		return 0, "utf16", "UTF-16, which Windows calls Unicode: save it as UTF-8"
+		return 0, "utf16", "the input is UTF-16 (called Unicode on Windows): save it as UTF-8"
 	case Skip(input, 0) == len(input):
-		return len(input), "empty", "there is no text, nothing but blanks at most"
+		return len(input), "empty", "the input is empty"
 	case utf8.ValidString(input):
 		return 0, "", ""
 	}
@@ -25,5 +26,5 @@ func Fault(input string) (at int, code, msg string) {
 		}
 		at += size
 	}
-	return at, "not_utf8", "not UTF-8, but perhaps Latin-1: save it as UTF-8"
+	return at, "not_utf8", "the input is not UTF-8 (possibly Latin-1): save it as UTF-8"
 }

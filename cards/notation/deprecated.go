@@ -15,10 +15,11 @@ func CutHead(text, game, revision string, parse func(rules string) (seats int, e
 	return ReadHead(text, game, []string{revision}, parse)
 }
 
-// CutFields cuts a line of n fields with a space between them, of which the first names the version, and says where
-// each starts. The error is a *[cards.ParseError].
+// CutFields splits text into n fields separated by single spaces and returns
+// them with their offsets. The first must be version. The error is a
+// *[cards.ParseError].
 //
-// Deprecated: use [ReadFields], which takes any blanks.
+// Deprecated: use [ReadFields], which accepts any whitespace.
 func CutFields(text, version string, n int) (fields []string, offsets []int, err error) {
 	for rest := text; len(fields) < n; {
 		at := len(text) - len(rest)
@@ -36,10 +37,10 @@ func CutFields(text, version string, n int) (fields []string, offsets []int, err
 	return fields, offsets, nil
 }
 
-// ParseActions reads the actions of a record, each on a line of its own. A record of more than most actions is an
-// error. The error is a *[cards.ParseError].
+// ParseActions parses a record's actions, one per line; most is the maximum
+// number allowed. The error is a *[cards.ParseError].
 //
-// Deprecated: use [ReadActions], which takes any blanks.
+// Deprecated: use [ReadActions], which accepts any whitespace.
 func ParseActions[A any](text string, most int, parse func(string) (A, error)) (list []A, err error) {
 	most = max(most, 0)
 	list = slices.Grow(list, min(most, strings.Count(text, "\n")))
@@ -50,7 +51,7 @@ func ParseActions[A any](text string, most int, parse func(string) (A, error)) (
 		}
 		line, after, ok := strings.Cut(rest, "\n")
 		if !ok {
-			return nil, fault(len(text), cards.CodeEnd, "a line of an action ends with a line feed")
+			return nil, fault(len(text), cards.CodeEnd, "missing newline after the action")
 		}
 		a, err := parse(line)
 		if err != nil {
