@@ -65,7 +65,7 @@ func Example() {
 	// Ben locks a card.
 	// Ann locks a red card.
 	// Round 7: Ann plays red, Ben plays gray; gray makes it a tie.
-	// Ann wins the match by Final Gray: on the last card of both, gray loses to every other color (C14).
+	// Ann wins the match by Final Gray: when both are on their last card, gray loses to any other color.
 }
 
 // Read resumes a match from its record, as far as that is good, and says what is wrong and where.
@@ -83,6 +83,6 @@ func ExampleRead() {
 	fmt.Println(err)
 	fmt.Println(len(m.Actions()), "actions, to act:", m.Pending())
 	// Output:
-	// line 8, column 1, action 4, 1:lock=R: There is no card of that color in the hand. (C4)
+	// line 8, column 1, action 4, 1:lock=R: You have no card of that color. (C4)
 	// 3 actions, to act: 1
 }

@@ -148,9 +148,9 @@ func (k *kind[S, V, A, E, O]) from(start S, err error) (Match, error) {
 }
 
 // resume returns a match that has come from a state as far as the actions are legal, and why it went no further.
-func (k *kind[S, V, A, E, O]) resume(start S, actions []A) (Match, error) {
+func (k *kind[S, V, A, E, O]) resume(start S, actions []A) (*match[S, V, A, E, O], error) {
 	host, err := game.Resume(start, k.Players(start), actions)
-	return &match[S, V, A, E, O]{k, host, start}, err
+	return &match[S, V, A, E, O]{k, host, start, nil}, err
 }
 
 func (k *kind[S, V, A, E, O]) read(record []byte) (Match, error) {
@@ -202,7 +202,7 @@ func (k *kind[S, V, A, E, O]) Restore(position string, observed int, made ...int
 	}
 	host := game.NewHost(start, k.Players(start))
 	host.CountFrom(observed, made)
-	return &match[S, V, A, E, O]{k, host, start}, nil
+	return &match[S, V, A, E, O]{k, host, start, preludeOf[O](start.View(cards.Spectator))}, nil
 }
 
 func (k *kind[S, V, A, E, O]) Action(document []byte) (Action, error) {

@@ -60,6 +60,7 @@ type View interface {
 type look[S game.State[S, V, A, E], V view[A], A action, E game.Event[O], O Document] struct {
 	kind     *kind[S, V, A, E, O]
 	view     V
+	prelude  []O // see preludeOf
 	past     []O // the newest ones
 	observed int // how many there are in all
 	made     int
@@ -113,8 +114,8 @@ func (l *look[S, V, A, E, O]) Sentences(from int, lang narrate.Language, names .
 		past = nil
 	}
 	list := make([]string, len(past))
-	for i, o := range past {
-		list[i] = l.kind.Tell(lang, o, names...)
+	for i := range past {
+		list[i] = l.kind.Tell(lang, markPenalty(l.prelude, l.past, len(l.past)-len(past)+i), names...)
 	}
 	return list
 }

@@ -80,9 +80,10 @@ type Record interface {
 
 // match is a match of one game. It does not embed its kind, whose methods would be linked once more.
 type match[S game.State[S, V, A, E], V view[A], A action, E game.Event[O], O Document] struct {
-	kind  *kind[S, V, A, E, O]
-	host  *game.Host[S, V, A, E, O]
-	start S // what the actions of the host began with
+	kind    *kind[S, V, A, E, O]
+	host    *game.Host[S, V, A, E, O]
+	start   S   // what the actions of the host began with
+	prelude []O // set by Restore; see preludeOf
 }
 
 // action is an Action that the packages of a game can work with.
@@ -96,7 +97,7 @@ func (m *match[S, V, A, E, O]) Players() int         { return m.host.Players() }
 func (m *match[S, V, A, E, O]) Pending() cards.Seats { return m.host.Pending() }
 
 func (m *match[S, V, A, E, O]) Look(seat cards.Seat) Look {
-	return &look[S, V, A, E, O]{m.kind, m.host.View(seat), m.host.Observations(seat, 0), m.host.Observed(), m.host.Made(seat), len(m.host.Actions())}
+	return &look[S, V, A, E, O]{m.kind, m.host.View(seat), m.prelude, m.host.Observations(seat, 0), m.host.Observed(), m.host.Made(seat), len(m.host.Actions())}
 }
 
 func (m *match[S, V, A, E, O]) Submit(seat cards.Seat, made int, a Action) (game.Receipt, error) {
@@ -177,6 +178,7 @@ func general[A action](actions []A) []Action {
 func (m *match[S, V, A, E, O]) At(n int) Match {
 	all := m.host.Actions()
 	then, _ := m.kind.resume(m.start, all[:min(max(n, 0), len(all))]) // they have been carried out before
+	then.prelude = m.prelude
 	then.SetTags(m.Tags())
 	return then
 }

@@ -60,26 +60,26 @@ func TestCore7Sentences(t *testing.T) {
 			"Round 3: Ann plays blue, Ben plays gray; gray makes it a tie.",
 			"รอบที่ 3: Ann ลงสีน้ำเงิน ส่วน Ben ลงสีเทา — มีสีเทา จึงเสมอ"},
 		{"a discard", core7.Observation{Kind: core7.Discarded, Seat: 1, Color: core7.Green},
-			"Ben discards one more card, a green one.",
+			"Ben also discards a green card.",
 			"Ben ทิ้งการ์ดสีเขียวเพิ่มอีก 1 ใบ"},
 		{"three wins", ended(1, core7.C10),
-			"Ben wins the match with three Round Wins (C10).",
-			"Ben ชนะ Match เพราะชนะครบ 3 รอบ (C10)"},
+			"Ben wins the match with three Round Wins.",
+			"Ben ชนะ Match เพราะชนะครบ 3 รอบ"},
 		{"no cards left", ended(1, core7.C11),
-			"Ben wins the match: Ann has no cards left, and Ben still has some (C11).",
-			"Ben ชนะ Match เพราะ Ann ไม่มีการ์ดเหลือ ส่วน Ben ยังมี (C11)"},
+			"Ben wins the match: Ann has no cards left, and Ben still has some.",
+			"Ben ชนะ Match เพราะ Ann ไม่มีการ์ดเหลือ ส่วน Ben ยังมี"},
 		{"the final round", ended(0, core7.C13),
-			"Ann wins the match: both hands are empty, and Ann won the final round (C13).",
-			"Ann ชนะ Match เพราะหมดมือพร้อมกัน และ Ann ชนะรอบสุดท้ายตามวงสี (C13)"},
+			"Ann wins the match: both hands are empty, and Ann won the final round.",
+			"Ann ชนะ Match เพราะหมดมือพร้อมกัน และ Ann ชนะรอบสุดท้ายตามวงสี"},
 		{"Final Gray", ended(0, core7.C14),
-			"Ann wins the match by Final Gray: on the last card of both, gray loses to every other color (C14).",
-			"Ann ชนะ Match ด้วยกฎ Final Gray: เมื่อเป็นใบสุดท้ายของทั้งคู่ สีเทาแพ้ทุกสีที่ไม่ใช่เทา (C14)"},
+			"Ann wins the match by Final Gray: when both are on their last card, gray loses to any other color.",
+			"Ann ชนะ Match ด้วยกฎ Final Gray: เมื่อเป็นใบสุดท้ายของทั้งคู่ สีเทาแพ้ทุกสีที่ไม่ใช่เทา"},
 		{"looking back", ended(1, core7.C15),
-			"Ben wins the match: both hands are empty after a final round of one color, and Ben won the latest round that was not a tie (C15).",
-			"Ben ชนะ Match เพราะหมดมือพร้อมกันโดยรอบสุดท้ายเป็นสีเดียวกัน และเมื่อย้อนดูประวัติ Ben ชนะรอบล่าสุดที่ไม่เสมอ (C15)"},
+			"Ben wins the match: both last cards were the same color, and Ben won the latest round that was not a tie.",
+			"Ben ชนะ Match เพราะหมดมือพร้อมกันโดยรอบสุดท้ายเป็นสีเดียวกัน และเมื่อย้อนดูประวัติ Ben ชนะรอบล่าสุดที่ไม่เสมอ"},
 		{"a draw", ended(cards.Nobody, core7.C16),
-			"The match is a draw: every round was a tie (C16).",
-			"Match นี้จบลงด้วยผลเสมอ เพราะเสมอกันทุกรอบ (C16)"},
+			"The match is a draw: every round was a tie.",
+			"Match นี้จบลงด้วยผลเสมอ เพราะเสมอกันทุกรอบ"},
 
 		{"no event", core7.Observation{Seat: 0, Color: core7.Red},
 			"Something happens at the table.", "มีบางอย่างเกิดขึ้นในเกม"},
@@ -176,7 +176,7 @@ func tellMatch(t *rapid.T) {
 						require.Contains(t, sentence, l.Color(e.Color()))
 					case core7.Ended:
 						require.Equal(t, l.Core7Result(e.Result(), names...), sentence)
-						require.Contains(t, sentence, "("+e.Result().By.String()+")")
+						require.NotContains(t, sentence, e.Result().By.String(), "players see no clause numbers")
 					}
 				}
 			}

@@ -44,6 +44,6 @@ func ExampleLanguage_Core7Reason() {
 		fmt.Println(language.Core7Reason(core7.ErrLocked))
 	}
 	// Output:
-	// A card is locked already; a lock stands.
+	// You have already locked a card and cannot change it.
 	// ล็อกการ์ดไปแล้ว เปลี่ยนไม่ได้
 }

@@ -41,5 +41,5 @@ func TestHouseRulesAreSaid(t *testing.T) {
 	r, err := president.ParseRules("4x1+last,opener=3c,reenter,equal=skips,enders=82,penalty,exchange=none")
 	require.NoError(t, err)
 	require.Len(t, houseRules(narrate.Thai, r), 6)
-	require.Equal(t, "These ranks end the trick at once: 8 2.", narrate.English.HouseRule(r, president.H4))
+	require.Equal(t, "Playing any 8 or 2 ends the trick at once, and you win it.", narrate.English.HouseRule(r, president.H4))
 }

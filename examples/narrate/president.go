@@ -38,6 +38,7 @@ type presidentTable struct {
 	restored         string
 	wentOut          string // for what is no place
 	wentOutPlace     string
+	wentOutPenalty   string // see MarkPenalty
 	trickEnded       string // for a trick after which nobody leads
 	trickEndedLeads  string // the winner leads
 	trickEndedOut    string // the winner has no cards left
@@ -81,54 +82,55 @@ var presidentTables = [numLanguages]presidentTable{
 		restored:         "{player}'s four of a kind reverses the order again: 3 is now lowest, 2 highest.",
 		wentOut:          "{player} has no cards left.",
 		wentOutPlace:     "{player} has no cards left and takes {place}.",
+		wentOutPenalty:   "{player} goes out on {cards} and drops to {place} as a penalty.",
 		trickEnded:       "{player} wins the trick.",
 		trickEndedLeads:  "{player} wins the trick and leads.",
 		trickEndedOut:    "{player} wins the trick but has no cards left, so {other} leads.",
 		endedWith:        "{player} ends the trick with {cards} and leads.",
 		endedWithOut:     "{player} ends the trick with {cards} but has no cards left, so {other} leads.",
-		skipped:          "{player} is skipped, since the ranks are equal.",
+		skipped:          "{player} is skipped because the ranks are equal.",
 		roundEnded:       "Round {number} ends.",
 		roundEndedPlaces: "Round {number} ends: {places}.",
 		placed:           "{player} is {role}",
 
 		result: "The match has ended.",
-		won:    "{player} has the most points after the last round, {number} (P21).",
-		shared: "{players} share the first place after the last round, with {number} points each (P21).",
+		won:    "{player} wins the match with {number} points.",
+		shared: "{players} tie for first place with {number} points each.",
 		reason: "That cannot be done.",
 		reasons: []string{
 			president.ErrPlayers:     "The game is for 3 to 6 players.",
 			president.ErrRounds:      "A match has 1 to 1000 rounds.",
-			president.ErrLeader:      "The rules name a way to choose who leads that does not exist.",
-			president.ErrNotYours:    "Nobody can act for another seat.",
+			president.ErrLeader:      "The option for who leads later rounds is invalid.",
+			president.ErrNotYours:    "You cannot act for another seat.",
 			president.ErrInvalid:     "There is no match here yet.",
 			president.ErrOver:        "The match is over.",
 			president.ErrSeat:        "No player has that seat.",
 			president.ErrKind:        "There is no such action in this game.",
 			president.ErrDealing:     "All hands must be dealt first.",
-			president.ErrReturning:   "The exchange must be finished first: cards are still to be returned.",
-			president.ErrNoDeal:      "No hand is to be dealt now.",
+			president.ErrReturning:   "The card exchange must finish first.",
+			president.ErrNoDeal:      "It is not time to deal.",
 			president.ErrNoReturn:    "No cards are being exchanged now.",
-			president.ErrReturned:    "The cards are returned already; that choice stands.",
-			president.ErrNotReturner: "That seat has no cards to return.",
+			president.ErrReturned:    "You have already returned your cards.",
+			president.ErrNotReturner: "You have no cards to return.",
 			president.ErrDealOrder:   "Hands are dealt seat by seat, and it is another seat's turn to get one.",
-			president.ErrOut:         "That seat has no cards left and is out of the round.",
-			president.ErrPassed:      "That seat has passed; a pass stands until the trick is over.",
-			president.ErrTurn:        "It is another seat's turn.",
+			president.ErrOut:         "You have no cards left in this round.",
+			president.ErrPassed:      "You have passed and must wait for the next trick.",
+			president.ErrTurn:        "It is not your turn.",
 			president.ErrNotCards:    "That is not a set of cards of this deck.",
 			president.ErrNoCards:     "A play is one to four cards.",
-			president.ErrLeadPass:    "Who leads a trick cannot pass.",
+			president.ErrLeadPass:    "You cannot pass when you lead.",
 			president.ErrDealSize:    "That is not the number of cards that this seat is dealt.",
-			president.ErrReturnSize:  "The President returns two cards, the Vice-President one.",
+			president.ErrReturnSize:  "Return as many cards as you received.",
 			president.ErrMixed:       "All cards of a set must have the same rank.",
-			president.ErrCount:       "As many cards as in the last set are needed.",
-			president.ErrDealt:       "A card of that hand is dealt already.",
-			president.ErrNotHeld:     "Those cards are not all in the hand.",
-			president.ErrEqual:       "An equal rank does not beat: only a higher one does.",
-			president.ErrTooLow:      "The rank is too low in the order now in force.",
-			president.ErrOpener:      "The rules name a way to choose who opens the match that does not exist.",
-			president.ErrEquals:      "The rules name an effect of equal ranks that does not exist.",
-			president.ErrEnders:      "The rules name a rank that ends the trick and does not exist.",
-			president.ErrExchange:    "The rules name an exchange that does not exist.",
+			president.ErrCount:       "Play the same number of cards as the last set.",
+			president.ErrDealt:       "A card of that hand has already been dealt.",
+			president.ErrNotHeld:     "You do not hold all of those cards.",
+			president.ErrEqual:       "An equal rank is not enough.",
+			president.ErrTooLow:      "That rank is too weak.",
+			president.ErrOpener:      "The option for who opens the match is invalid.",
+			president.ErrEquals:      "The option for equal ranks is invalid.",
+			president.ErrEnders:      "The option for ranks that end the trick is invalid.",
+			president.ErrExchange:    "The option for the card exchange is invalid.",
 			president.ErrOpening:     "The first set of the match must contain the 3♣.",
 			president.ErrReturnOne:   "The President returns one card.",
 		},
@@ -156,8 +158,9 @@ var presidentTables = [numLanguages]presidentTable{
 		passed:           "{player} ผ่าน",
 		reversed:         "โฟร์การ์ดของ {player} คือการปฏิวัติ: จากนี้ 2 ต่ำสุดและ 3 สูงสุด",
 		restored:         "โฟร์การ์ดของ {player} กลับลำดับอีกครั้ง: จากนี้ 3 ต่ำสุดและ 2 สูงสุด",
-		wentOut:          "{player} หมดไพ่แล้ว",
-		wentOutPlace:     "{player} หมดไพ่ ได้{place}",
+		wentOut:          "{player} ไพ่หมดมือแล้ว",
+		wentOutPlace:     "{player} ไพ่หมดมือ ได้{place}",
+		wentOutPenalty:   "{player} หมดมือด้วย {cards} จึงถูกลงโทษให้ตกไปอยู่{place}",
 		trickEnded:       "{player} ชนะตานี้",
 		trickEndedLeads:  "{player} ชนะตานี้และเปิดตาใหม่",
 		trickEndedOut:    "{player} ชนะตานี้แต่ไพ่หมดแล้ว {other} จึงเปิดตาใหม่",
@@ -169,8 +172,8 @@ var presidentTables = [numLanguages]presidentTable{
 		placed:           "{player} เป็น{role}",
 
 		result: "เกมจบแล้ว",
-		won:    "จบรอบสุดท้ายแล้ว {player} มีคะแนนสะสมสูงสุด {number} คะแนน (P21)",
-		shared: "จบรอบสุดท้ายแล้ว {players} มีคะแนนสะสมสูงสุดเท่ากัน คนละ {number} คะแนน (P21)",
+		won:    "จบรอบสุดท้ายแล้ว {player} มีคะแนนสะสมสูงสุด {number} คะแนน",
+		shared: "จบรอบสุดท้ายแล้ว {players} มีคะแนนสะสมสูงสุดเท่ากัน คนละ {number} คะแนน",
 		reason: "ทำแบบนั้นไม่ได้",
 		reasons: []string{
 			president.ErrPlayers:     "เกมนี้เล่นได้ 3 ถึง 6 คน",
@@ -189,19 +192,19 @@ var presidentTables = [numLanguages]presidentTable{
 			president.ErrNotReturner: "ที่นั่งนี้ไม่ต้องคืนไพ่",
 			president.ErrDealOrder:   "ต้องแจกไพ่ตามลำดับที่นั่ง ยังไม่ถึงที่นั่งนี้",
 			president.ErrOut:         "ที่นั่งนี้ไพ่หมดและออกจากรอบแล้ว",
-			president.ErrPassed:      "ที่นั่งนี้ผ่านไปแล้ว การผ่านเป็นที่สิ้นสุดจนกว่าจะรีเซ็ตตาไพ่",
+			president.ErrPassed:      "ที่นั่งนี้ผ่านไปแล้ว ต้องรอตาใหม่",
 			president.ErrTurn:        "ยังไม่ถึงคิวของที่นั่งนี้",
 			president.ErrNotCards:    "นั่นไม่ใช่ชุดไพ่จากสำรับนี้",
 			president.ErrNoCards:     "ต้องลงไพ่ 1 ถึง 4 ใบ",
 			president.ErrLeadPass:    "ผู้เปิดตาผ่านไม่ได้",
 			president.ErrDealSize:    "จำนวนไพ่ที่แจกให้ที่นั่งนี้ไม่ถูกต้อง",
-			president.ErrReturnSize:  "ประธานคืนไพ่สองใบ รองประธานคืนหนึ่งใบ",
+			president.ErrReturnSize:  "ต้องคืนไพ่เท่ากับจำนวนที่ได้รับมา",
 			president.ErrMixed:       "ไพ่ในชุดต้องมีอันดับเดียวกัน",
 			president.ErrCount:       "จำนวนไพ่ต้องเท่ากับชุดที่ลงล่าสุด",
 			president.ErrDealt:       "มีไพ่ที่แจกไปแล้วอยู่ในมือนี้",
 			president.ErrNotHeld:     "ในมือไม่มีไพ่ครบตามนี้",
-			president.ErrEqual:       "อันดับเท่ากันไม่ได้ ต้องสูงกว่าเท่านั้น",
-			president.ErrTooLow:      "อันดับต่ำเกินไปตามลำดับที่ใช้อยู่ตอนนี้",
+			president.ErrEqual:       "อันดับเท่ากันลงไม่ได้ ต้องใหญ่กว่า",
+			president.ErrTooLow:      "ไพ่ที่เลือกเล็กกว่าไพ่บนโต๊ะ",
 			president.ErrOpener:      "ไม่มีวิธีเลือกผู้เปิดเกมแบบที่กติกานี้ระบุไว้",
 			president.ErrEquals:      "ไม่มีผลของอันดับที่เท่ากันแบบที่กติกานี้ระบุไว้",
 			president.ErrEnders:      "กติกานี้ระบุอันดับที่จบตาซึ่งไม่มีอยู่จริง",
@@ -238,7 +241,7 @@ func (l Language) President(o president.Observation, names ...string) string {
 	case president.WentOut:
 		sentence = t.wentOut
 		if t.place(o.Number) != "" {
-			sentence = t.wentOutPlace
+			sentence = told(o, t.wentOutPlace, t.wentOutPenalty)
 		}
 	case president.TrickEnded:
 		switch {
@@ -308,7 +311,7 @@ func (l Language) places(p president.Places, names []string) string {
 		list = append(list, fill(t.placed,
 			"{player}", l.Player(p.At(place), names...), "{role}", l.Role(president.RoleOf(place, p.Len()))))
 	}
-	return strings.Join(list, t.comma)
+	return strings.Join(list, either(l == Thai, " · ", t.comma)) // Thai has no comma, and these items contain spaces
 }
 
 // PresidentResult says in a sentence who has the most points after a match of President, with the clause in brackets.
@@ -325,12 +328,7 @@ func (l Language) PresidentResult(r president.Result, names ...string) string {
 			first, points = append(first, l.Player(seat, names...)), r.Points[seat]
 		}
 	}
-	sentence, last := t.won, len(first)-1
-	players := first[last]
-	if last > 0 {
-		sentence = t.shared
-		players = strings.Join(first[:last], t.comma) + t.and + players
-	}
+	sentence, players := either(len(first) > 1, t.shared, t.won), l.series(first, t.and)
 	return fill(sentence, "{player}", players, "{players}", players, "{number}", strconv.Itoa(points))
 }
 

@@ -101,10 +101,13 @@ func TestPresidentSentences(t *testing.T) {
 			"โฟร์การ์ดของ Ben กลับลำดับอีกครั้ง: จากนี้ 3 ต่ำสุดและ 2 สูงสุด"},
 		{"out first", did(president.WentOut, 2, 1),
 			"Cid has no cards left and takes first place.",
-			"Cid หมดไพ่ ได้อันดับที่ 1"},
+			"Cid ไพ่หมดมือ ได้อันดับที่ 1"},
+		{"out with a penalty", president.Observation{Kind: president.WentOut, Seat: 2, Number: 4, Cards: cards.Deck.OfRank(cards.Two)},
+			"Cid goes out on 2♣ 2♦ 2♥ 2♠ and drops to fourth place as a penalty.",
+			"Cid หมดมือด้วย 2♣ 2♦ 2♥ 2♠ จึงถูกลงโทษให้ตกไปอยู่อันดับที่ 4"},
 		{"out fifth", did(president.WentOut, 2, 5),
 			"Cid has no cards left and takes fifth place.",
-			"Cid หมดไพ่ ได้อันดับที่ 5"},
+			"Cid ไพ่หมดมือ ได้อันดับที่ 5"},
 		{"a trick whose winner leads", president.Observation{Kind: president.TrickEnded, Seat: 3, To: 3},
 			"Dee wins the trick and leads.",
 			"Dee ชนะตานี้และเปิดตาใหม่"},
@@ -118,27 +121,27 @@ func TestPresidentSentences(t *testing.T) {
 			"Ben ends the trick with 2♠ but has no cards left, so Dee leads.",
 			"Ben จบตานี้ด้วย 2♠ แต่ไพ่หมดแล้ว Dee จึงเปิดตาใหม่"},
 		{"an equal set skips a seat", did(president.Skipped, 0, 0),
-			"Ann is skipped, since the ranks are equal.",
+			"Ann is skipped because the ranks are equal.",
 			"Ann ถูกข้าม เพราะอันดับเท่ากัน"},
 		{"a round of five ends", president.Observation{
 			Kind: president.RoundEnded, Seat: none, To: none, Number: 1, Places: placed(t, 3, 1, 0, 4, 2)},
 			"Round 1 ends: Dee is President, Ben is Vice-President, Ann is Neutral, Eve is Vice-Ass, Cid is Ass.",
-			"จบรอบที่ 1: Dee เป็นประธาน Ben เป็นรองประธาน Ann เป็นคนธรรมดา Eve เป็นรองตูด Cid เป็นตูด"},
+			"จบรอบที่ 1: Dee เป็นประธาน · Ben เป็นรองประธาน · Ann เป็นคนธรรมดา · Eve เป็นรองตูด · Cid เป็นตูด"},
 		{"a round of three ends", president.Observation{
 			Kind: president.RoundEnded, Seat: none, To: none, Number: 12, Places: placed(t, 1, 2, 0)},
 			"Round 12 ends: Ben is President, Cid is Vice-President, Ann is Ass.",
-			"จบรอบที่ 12: Ben เป็นประธาน Cid เป็นรองประธาน Ann เป็นตูด"},
+			"จบรอบที่ 12: Ben เป็นประธาน · Cid เป็นรองประธาน · Ann เป็นตูด"},
 		{"the match ends", president.Observation{Kind: president.Ended, Seat: none, To: none, Result: scored(3, 7, 2)},
-			"Ben has the most points after the last round, 7 (P21).",
-			"จบรอบสุดท้ายแล้ว Ben มีคะแนนสะสมสูงสุด 7 คะแนน (P21)"},
+			"Ben wins the match with 7 points.",
+			"จบรอบสุดท้ายแล้ว Ben มีคะแนนสะสมสูงสุด 7 คะแนน"},
 		{"the match ends with two first", president.Observation{
 			Kind: president.Ended, Seat: none, To: none, Result: scored(7, 2, 7, 4)},
-			"Ann and Cid share the first place after the last round, with 7 points each (P21).",
-			"จบรอบสุดท้ายแล้ว Ann และ Cid มีคะแนนสะสมสูงสุดเท่ากัน คนละ 7 คะแนน (P21)"},
+			"Ann and Cid tie for first place with 7 points each.",
+			"จบรอบสุดท้ายแล้ว Ann และ Cid มีคะแนนสะสมสูงสุดเท่ากัน คนละ 7 คะแนน"},
 		{"the match ends with six first", president.Observation{
 			Kind: president.Ended, Seat: none, To: none, Result: scored(21, 21, 21, 21, 21, 21)},
-			"Ann, Ben, Cid, Dee, Eve and Fay share the first place after the last round, with 21 points each (P21).",
-			"จบรอบสุดท้ายแล้ว Ann Ben Cid Dee Eve และ Fay มีคะแนนสะสมสูงสุดเท่ากัน คนละ 21 คะแนน (P21)"},
+			"Ann, Ben, Cid, Dee, Eve and Fay tie for first place with 21 points each.",
+			"จบรอบสุดท้ายแล้ว Ann Ben Cid Dee Eve และ Fay มีคะแนนสะสมสูงสุดเท่ากัน คนละ 21 คะแนน"},
 
 		{"no event", president.Observation{Cards: cards.Deck},
 			"Something happens at the table.", "มีบางอย่างเกิดขึ้นที่โต๊ะ"},
@@ -151,9 +154,9 @@ func TestPresidentSentences(t *testing.T) {
 		{"a play of no cards of the deck", president.Observation{Kind: president.Played, Cards: ^cards.Deck},
 			"Ann plays.", "Ann ลงไพ่"},
 		{"nobody passes", did(president.Passed, none, 0), "Somebody passes.", "ใครคนหนึ่ง ผ่าน"},
-		{"out at no place", did(president.WentOut, 2, 0), "Cid has no cards left.", "Cid หมดไพ่แล้ว"},
-		{"out at a place too many", did(president.WentOut, 2, 7), "Cid has no cards left.", "Cid หมดไพ่แล้ว"},
-		{"out at a place below", did(president.WentOut, 2, -1), "Cid has no cards left.", "Cid หมดไพ่แล้ว"},
+		{"out at no place", did(president.WentOut, 2, 0), "Cid has no cards left.", "Cid ไพ่หมดมือแล้ว"},
+		{"out at a place too many", did(president.WentOut, 2, 7), "Cid has no cards left.", "Cid ไพ่หมดมือแล้ว"},
+		{"out at a place below", did(president.WentOut, 2, -1), "Cid has no cards left.", "Cid ไพ่หมดมือแล้ว"},
 		{"a trick after which nobody leads", did(president.TrickEnded, 1, 0), "Ben wins the trick.", "Ben ชนะตานี้"},
 		{"a round of nobody", did(president.RoundEnded, none, 3), "Round 3 ends.", "จบรอบที่ 3"},
 		{"a result by no clause", president.Observation{Kind: president.Ended, Result: president.Result{Players: 4}},
@@ -283,7 +286,7 @@ func tellEvent(t *rapid.T, l narrate.Language, e president.Event, viewer cards.S
 		}
 	case president.Ended:
 		require.Equal(t, l.PresidentResult(e.Result(), six...), sentence)
-		require.Contains(t, sentence, "("+e.Result().By.String()+")")
+		require.NotContains(t, sentence, e.Result().By.String(), "players see no clause numbers")
 		for seat := range cards.Seat(e.Result().Players) {
 			require.Equal(t, e.Result().Standing(seat) == 1, strings.Contains(sentence, six[seat]), sentence)
 		}

@@ -25,6 +25,7 @@ type presidentRuleTable struct {
 	penaltyReversed          string // appended if a revolution changes the penalized ranks
 	roles                    string
 	points, pointsRounds     string
+	exchangeNone             string // for HouseRule only
 	exchangeOne, exchangeTwo string
 	exchangeVice             string   // appended for four or more players
 	leader                   []string // by Leader
@@ -60,6 +61,7 @@ var presidentRuleTables = [numLanguages]presidentRuleTable{
 		roles:           "From first place to last, the roles are {roles}.",
 		points:          "From first place to last, players score {points} points. The match is a single round.",
 		pointsRounds:    "From first place to last, players score {points} points. The highest total after {number} rounds wins.",
+		exchangeNone:    "No cards are exchanged.",
 		exchangeOne:     "From round 2 on, the Ass gives their best card to the President, who returns any one card.",
 		exchangeTwo:     "From round 2 on, the Ass gives their two best cards to the President, who returns any two.",
 		exchangeVice:    " The Vice-Ass and Vice-President do the same with one card.",
@@ -98,6 +100,7 @@ var presidentRuleTables = [numLanguages]presidentRuleTable{
 		roles:           "ตำแหน่งจากอันดับแรกถึงอันดับสุดท้ายคือ {roles}",
 		points:          "อันดับแรกถึงอันดับสุดท้ายได้ {points} คะแนนตามลำดับ เกมนี้เล่นรอบเดียว",
 		pointsRounds:    "อันดับแรกถึงอันดับสุดท้ายได้ {points} คะแนนตามลำดับ เมื่อครบ {number} รอบ ใครคะแนนรวมมากที่สุดชนะ",
+		exchangeNone:    "ไม่มีการแลกไพ่",
 		exchangeOne:     "ตั้งแต่รอบที่ 2 ตูดให้ไพ่ที่ดีที่สุด 1 ใบแก่ประธาน แล้วประธานคืนใบใดก็ได้ 1 ใบ",
 		exchangeTwo:     "ตั้งแต่รอบที่ 2 ตูดให้ไพ่ที่ดีที่สุด 2 ใบแก่ประธาน แล้วประธานคืนใบใดก็ได้ 2 ใบ",
 		exchangeVice:    " รองตูดกับรองประธานแลกแบบเดียวกัน 1 ใบ",

@@ -13,15 +13,15 @@ type refusalTable struct {
 var refusalTables = [numLanguages]refusalTable{
 	English: {
 		refusal: "That cannot be done.",
-		seat:    "You do not play on that seat.",
-		stale:   "The match has moved on since: that seat has already acted.",
-		ahead:   "The match has not come that far yet.",
+		seat:    "That is not your seat.",
+		stale:   "The match has moved on: that seat has already acted.",
+		ahead:   "The match has not reached that point yet.",
 	},
 	Thai: {
 		refusal: "ทำแบบนั้นไม่ได้",
 		seat:    "คุณไม่ได้เล่นในที่นั่งนี้",
 		stale:   "เกมเดินต่อไปแล้ว ที่นั่งนี้เล่นไปแล้ว",
-		ahead:   "เกมยังไม่ถึงตานั้น",
+		ahead:   "เกมยังไม่ถึงจังหวะนั้น",
 	},
 }
 

@@ -1,0 +1,40 @@
+package match
+
+import (
+	"slices"
+
+	"github.com/cardverse/rules/cards"
+	"github.com/cardverse/rules/examples/narrate"
+	"github.com/cardverse/rules/president"
+)
+
+// markPenalty returns past[i], prepared by [narrate.MarkPenalty] if it is an observation of President. It goes by type, so
+// games that wrap President explain the penalty too. The prelude precedes past.
+func markPenalty[O any](prelude, past []O, i int) O {
+	o := past[i]
+	if out, ok := any(&o).(*president.Observation); ok && out.Kind == president.WentOut {
+		before := past[:i]
+		if prelude != nil {
+			before = slices.Concat(prelude, before)
+		}
+		*out = narrate.MarkPenalty(any(before).([]president.Observation), *out)
+	}
+	return o
+}
+
+// preludeOf stands in for the observations that a restored match of President lacks, as far as markPenalty needs them: the
+// start of the round and the places taken. It returns nil for any other view.
+func preludeOf[O any](start View) []O {
+	v, ok := start.(president.View)
+	if !ok {
+		return nil
+	}
+	list := []president.Observation{{Kind: president.Began}}
+	for seat := range cards.Seat(president.MaxPlayers) {
+		if place := v.Places().Of(seat); place != 0 {
+			list = append(list, president.Observation{Kind: president.WentOut, Seat: seat, Number: place})
+		}
+	}
+	prelude, _ := any(list).([]O)
+	return prelude
+}
