@@ -1,12 +1,17 @@
-// Package ai has what the computer players of all games share: the [Bot] interface, the [Level] of play, and the
-// [Table], which lets bots play a match and has a fallback for one that fails or panics. [Search] is a Bot for any
-// game: it tries its actions in worlds that its seat cannot tell from the real one. [Race] compares choices in such
-// worlds.
+// Package ai defines the [Bot] interface and runs bots in any game that
+// implements the interfaces of package [game].
 //
-// A Bot gets a View and what its seat has observed so far, never a State. So it cannot peek (P28 of President's rules,
-// C19 of CORE7's). The bots of this module decide from these and from their pick alone: equal input leads to equal
-// moves on any machine, and any process can take over a seat at any time.
+// A [Table] plays a match with bots and handles timeouts, panics and illegal
+// moves. [Search] is a generic bot that uses Monte Carlo search over
+// determinizations: complete states sampled to be consistent with a seat's
+// view, called worlds in this API. [Race] compares actions across such samples.
+// Packages core7bot and presidentbot provide a bot for each [Level], and
+// non-generic aliases named Player, Func and Table.
 //
-// It works with any game that has the methods listed in package cards/game; nothing is registered. For the two games of
-// this module, core7bot and presidentbot define Player, Func and Table with the types of the game filled in.
+// A bot receives only its seat's view and observations, so it cannot see hidden
+// cards (clauses P28 and C19). The bots in this module are stateless. Unless a
+// search is cut short, the same input and random numbers produce the same move
+// on every machine, so any process can resume a seat at any time.
+//
+// See ai/README.md for how each level plays and how strong it is.
 package ai

@@ -27,8 +27,8 @@ func (miser) Choose(_ context.Context, view president.View, _ []president.Observ
 	return choices[0], nil
 }
 
-// A bot in a few lines, and a table at which four of them play a match. It needs a deal, since the engine has no
-// random numbers, and somebody who acts for a bot that fails.
+// Four custom bots play a match. The table needs a Deal function, because the
+// engine has no random source. Fallback moves for a bot that fails.
 func ExampleTable() {
 	random := rand.New(rand.NewPCG(1, 2))
 	failures, last := 0, error(nil)
@@ -40,7 +40,7 @@ func ExampleTable() {
 	for range 3 {
 		table.Bots = append(table.Bots, miser{})
 	}
-	// The fourth has a fault: it plays the three of clubs, whatever it holds.
+	// The fourth bot has a bug: it always plays the three of clubs.
 	three := cards.SetOf(cards.CardOf(cards.Three, cards.Clubs))
 	table.Bots = append(table.Bots, ai.Func[president.View, president.Observation, president.Action](
 		func(_ context.Context, view president.View, _ []president.Observation) (president.Action, error) {
@@ -61,5 +61,5 @@ func ExampleTable() {
 	fmt.Println(failures, "failures, the last one:", last)
 	// Output:
 	// 83 actions, the places: 1302
-	// 21 failures, the last one: ai: the bot on seat 3: president: the hand does not hold those cards
+	// 21 failures, the last one: ai: the bot on seat 3: president: not all of those cards are in the hand
 }

@@ -54,7 +54,7 @@ func (s offer) Check(m move) error          { _, err := s.Next(m); return err }
 func (s offer) Sample(func(int) int) offer  { return s }
 func (s offer) AppendLegal(l []move) []move { return append(l, move{0, 1}, move{0, 0}) }
 
-// turn is what chance does: it turns over a card.
+// turn returns the chance seat's action, which turns over a card.
 func (s offer) turn(pick func(n int) int) []move {
 	return []move{{cards.Chance, 1 + cards.Pick(pick, 10)}}
 }
@@ -68,8 +68,8 @@ func patient(pick func(n int) int) ai.Bot[offer, move, move] {
 	}
 }
 
-// In a game that deals during the match, a search is told how, and plays on through the deals to come. Two cards are
-// worth 11 on average; this search gets more, since it waits for good ones.
+// With Deal set, rollouts continue through future deals. Two random cards
+// average 11 points; the search scores more by waiting for high ones.
 func ExampleSearch_deal() {
 	matches := arena.Arena[offer, offer, move, move, move]{
 		Deal: offer.turn, Deals: 500,

@@ -10,8 +10,8 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// A person on seat 0 plays with two bots. The table deals and lets the bots act, until only the person is to act or the
-// match is over. What the person does goes through the Host. More people are more seats without a bot.
+// A human on seat 0, marked by a nil bot, plays against two bots. Step deals
+// and moves for the bots; the human's actions go through Host.Submit.
 func ExampleTable_Step() {
 	random := rand.New(rand.NewPCG(1, 2))
 	hard, err := presidentbot.New(ai.Hard, random.IntN)
@@ -37,7 +37,8 @@ func ExampleTable_Step() {
 		if moved {
 			continue
 		}
-		// A server waits here for what the person sends. This one always does the first thing on the list.
+		// A server would wait for the client here. This example takes the first legal
+		// action.
 		choices := match.View(0).AppendDistinct(nil)
 		if _, err := match.Submit(0, match.Made(0), choices[0]); err != nil {
 			fmt.Println(err)

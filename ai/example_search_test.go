@@ -11,9 +11,9 @@ import (
 	"github.com/cardverse/rules/president/presidenttest"
 )
 
-// A bot that knows nothing of its game but what an end is worth. It tries its actions in worlds that its seat cannot
-// tell from the real one, where all play on with the first action of the short list. Seat 0 leads its nines and the
-// five, and goes out with the 2, which nothing beats.
+// Search needs only a rollout policy, here the first distinct action, and a
+// value for final states. Seat 0 leads its nines, then the five, and goes out
+// with the unbeatable 2.
 func ExampleSearch() {
 	search := ai.Search[president.State, president.View, president.Action, president.Event, president.Observation]{
 		Pick:    rand.New(rand.NewPCG(1, 2)).IntN,

@@ -6,8 +6,8 @@ import (
 	"github.com/cardverse/rules/cards"
 )
 
-// BotError is the failure of a bot: an error, a panic, an illegal action, or no answer in time. Seat is cards.Chance if
-// the Deal of a [Table] panicked.
+// BotError reports that a bot returned an error, panicked, chose an illegal
+// action or timed out. Seat is cards.Chance if [Table.Deal] panicked.
 type BotError struct {
 	Seat cards.Seat
 	Err  error
@@ -34,9 +34,9 @@ func (e *BotError) Unwrap() error {
 }
 
 var (
-	// ErrStalled is the failure of a bot that does not return when its context has ended.
-	ErrStalled = errors.New("no answer in time")
-	// ErrPanic is the failure of a bot that panics; what the panic says follows.
+	// ErrStalled means that a bot did not return within twice [Table.Limit].
+	ErrStalled = errors.New("timed out")
+	// ErrPanic is wrapped by the error for a recovered panic.
 	ErrPanic = errors.New("panic")
 )
 
@@ -47,11 +47,11 @@ func (e panicError) Error() string { return ErrPanic.Error() + ": " + e.text }
 
 func (e panicError) Unwrap() error { return ErrPanic }
 
-// panicked returns the error for the value of a panic. It does without fmt, which programs for browsers would have to
-// load.
+// panicked converts a panic value to an error. It avoids fmt to keep
+// WebAssembly builds small.
 func panicked(value any) (err error) {
 	defer func() {
-		if recover() != nil { // it panics again when it is asked
+		if recover() != nil { // its Error or String method panicked
 			err = panicError{"no text"}
 		}
 	}()

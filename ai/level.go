@@ -2,8 +2,8 @@ package ai
 
 import "github.com/cardverse/rules/cards/notation"
 
-// Level is how well a computer player plays. The documentation of the packages that play says what each level does and
-// how strong it is. The zero Level means none.
+// Level is a bot's difficulty; ai/README.md describes each one. The zero Level
+// means none.
 type Level uint8
 
 // The levels, weakest first. Random takes any legal action; it is there to compare the others with.

@@ -6,13 +6,13 @@ import (
 	"github.com/cardverse/rules/cards"
 )
 
-// Move is an action that was applied at a Table, with everything that is hidden, so it is for the authority only. It
-// prints as its events and the state after them do, which is what a spectator may know.
+// Move describes an action applied by a [Table]. It contains hidden cards, so
+// only trusted code should see it. Printing it shows only public information.
 type Move[S, A, E any] struct {
 	Before S          // the state before it
 	By     cards.Seat // who acted, cards.Chance for a deal
 	Action A
-	Events []E // what happened; the slice is the receiver's to keep
+	Events []E // the resulting events; may be retained
 	State  S   // the state after it
 }
 

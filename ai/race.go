@@ -5,9 +5,10 @@ import (
 	"math"
 )
 
-// Race finds the best of several choices by trying them all in the same worlds, so that all have the same luck (common
-// random numbers). Worlds come in growing batches; after each batch, choices that are clearly worse than the best one
-// are given up. A Race knows no game: a world is a function that says what each choice scores.
+// Race finds the best of several choices by successive elimination. It scores
+// all choices on the same random samples, called worlds (common random
+// numbers), in growing batches, and eliminates clearly worse choices after each
+// batch. It is independent of any game. A Race is not safe for concurrent use.
 type Race struct {
 	lanes []lane
 }
@@ -19,7 +20,7 @@ type lane struct {
 	out    bool // given up
 }
 
-// Estimate is what a choice is worth.
+// Estimate is the estimated value of a choice.
 type Estimate struct {
 	// Mean is the average over the worlds tried, 0 if there are none.
 	Mean float64
@@ -29,11 +30,11 @@ type Estimate struct {
 	Worlds int
 }
 
-// NewRace starts a race of n choices, numbered from 0, but of no more than 1<<20: the others are left out. No race at
-// all is like one without choices.
+// NewRace returns a race of n choices, numbered from 0; n is capped at 1<<20. A
+// nil *Race behaves like one with no choices.
 func NewRace(n int) *Race { return &Race{make([]lane, min(max(n, 0), 1<<20))} }
 
-// GiveUp takes a choice out of the race. Giving up the last one has no effect.
+// GiveUp eliminates a choice, unless it is the only one left.
 func (r *Race) GiveUp(choice int) {
 	if r == nil {
 		return
@@ -54,9 +55,10 @@ const (
 	sameWorlds = 64 // after so many, a choice is given up that was equal to the best one in all of them
 )
 
-// Run tries the choices in up to that many more worlds, fewer if only one choice is left or ctx ends. It calls world
-// once for each world, and the function that world returns once for each choice, in order: it returns what the choice
-// scores there. If world is nil, nothing is tried; if it returns nil, every choice scores 0.
+// Run draws up to worlds more samples, stopping early if one choice remains or
+// ctx is canceled. For each sample it calls world, then calls the returned
+// function to score each remaining choice in order. If world is nil, Run does
+// nothing; if it returns nil, every choice scores 0.
 func (r *Race) Run(ctx context.Context, worlds int, world func() func(choice int) int) {
 	if ctx == nil {
 		ctx = context.Background()
@@ -103,8 +105,8 @@ func (r *Race) giveUp() bool {
 	return left > 0
 }
 
-// Best returns the choice with the best average among those that are not given up, the first of equal ones. It is 0 if
-// there are no choices.
+// Best returns the remaining choice with the highest mean, the first in a tie,
+// or 0 if there are no choices.
 func (r *Race) Best() int {
 	if r == nil {
 		return 0

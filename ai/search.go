@@ -10,37 +10,37 @@ import (
 	"github.com/cardverse/rules/cards/game"
 )
 
-// Hidden is a View that a [Search] can use: Sample returns a State that the seat cannot tell from the real one.
+// Hidden is a view that supports determinization, as [Search] requires: Sample
+// returns a random complete state consistent with the view.
 type Hidden[S, A any] interface {
 	game.View[A]
 	Sample(pick func(n int) int) S
 }
 
-// Search is a Bot for any game, by determinized Monte Carlo search. It deals out what its seat cannot see
-// ([president.View.Sample], [core7.View.Sample]), plays every choice out to the end in the same worlds, and takes the
-// one with the best average. All it needs to know of a game is how to play on and what an end is worth. As a rule it is
-// stronger than the player it plays on with. It does not bluff, and it takes all worlds to be equally likely, so a bot
-// written for the game should be stronger.
+// Search is a [Bot] for any game that uses determinized Monte Carlo search. It
+// samples the hidden cards (see [Hidden]), rolls out every action in the same
+// samples, and chooses the best mean. It needs only a rollout policy and a
+// value function, and is usually stronger than that policy. It neither bluffs
+// nor infers hands from play, so a specialized bot should beat it.
 //
-// A Search has no memory. Goroutines may share it if they may share its functions.
-//
-// [president.View.Sample]: https://pkg.go.dev/github.com/cardverse/rules/president#View.Sample
-// [core7.View.Sample]: https://pkg.go.dev/github.com/cardverse/rules/core7#View.Sample
+// A Search is stateless. It is safe for concurrent use if its functions are.
 type Search[S game.State[S, V, A, E], V Hidden[S, A], A, E, O any] struct {
 	// Pick returns a random number from 0 to n-1; nil is the same as always 0.
 	Pick func(n int) int
-	// Worlds is the most worlds to try for one decision, at least 1.
+	// Worlds is the maximum number of determinizations per decision, at least 1.
 	Worlds int
 	// Choices returns the legal actions worth trying, such as [president.View.AppendDistinct]; nil for all legal ones.
 	Choices func(V) []A
-	// Play is how every seat plays on; it may be random. If it returns an illegal action, the first legal one is taken.
+	// Play is the rollout policy for all seats; it may be random. An illegal action
+	// is replaced by the first legal one.
 	Play func(V) A
-	// Value returns what a state is worth to a seat when no seat is to act: the match is over, or chance is to act and
-	// Deal does not say how. Any whole numbers will do, such as points, or 1, 0 and -1.
+	// Value scores the last state of a rollout for a seat; higher is better. Any
+	// scale works, such as points or 1, 0 and -1.
 	Value func(S, cards.Seat) int
-	// Deal returns what chance does next, such as [president.State.Shuffled], for a game that deals during the match.
-	// With it a search plays on until the match is over or Deal returns nothing, and all choices get the same deals.
-	// Without it, a search plays on to the next deal, and knows nothing of what comes after it.
+	// Deal returns the chance seat's next actions, like [president.State.Shuffled].
+	// If it is set, rollouts continue until the match ends or Deal returns nothing,
+	// and all choices get the same deals. If it is nil, rollouts stop at the next
+	// deal.
 	Deal func(s S, pick func(n int) int) []A
 }
 
@@ -48,11 +48,12 @@ var (
 	// ErrNothing is returned by a [Search] for a seat that has no legal action.
 	ErrNothing = errors.New("ai: the seat has no legal action")
 	// ErrSearch is returned by a [Search] without Worlds, Play or Value.
-	ErrSearch = errors.New("ai: a search needs worlds, a way to play on and the value of an end")
+	ErrSearch = errors.New("ai: Search requires Worlds >= 1, Play and Value")
 )
 
-// Choose returns the best of the choices; if ctx ends, the best one by then. The errors are [ErrNothing] and
-// [ErrSearch]. It costs a whole match played on for each world and action, without Deal only the rest of a round.
+// Choose returns the best action, or the best so far if ctx is canceled. It
+// costs at most one rollout per determinization and action. The errors are
+// [ErrNothing] and [ErrSearch].
 func (b Search[S, V, A, E, O]) Choose(ctx context.Context, view V, _ []O) (A, error) {
 	var choices []A
 	if b.Choices != nil {
@@ -81,8 +82,8 @@ func (b Search[S, V, A, E, O]) Choose(ctx context.Context, view V, _ []O) (A, er
 	return choices[race.Best()], nil
 }
 
-// playout plays an action of a seat, plays on to the end, and returns what that is worth to the seat. Equal luck leads
-// to equal deals.
+// playout applies a, rolls out the match and returns its value for seat. luck
+// seeds the deals.
 func (b Search[S, V, A, E, O]) playout(state S, a A, seat cards.Seat, luck int) int {
 	var pick func(n int) int
 	if b.Deal != nil {
@@ -108,7 +109,7 @@ func (b Search[S, V, A, E, O]) playout(state S, a A, seat cards.Seat, luck int) 
 	}
 }
 
-// deal lets chance act while it is to, as far as Deal says how.
+// deal applies Deal's actions while the chance seat is pending.
 func (b Search[S, V, A, E, O]) deal(state S, pick func(n int) int) S {
 	for b.Deal != nil && state.Pending().Has(cards.Chance) {
 		list := b.Deal(state, pick)

@@ -9,40 +9,45 @@ import (
 	"github.com/cardverse/rules/cards/game"
 )
 
-// Table lets bots and chance act in matches of any game, each kept by a [game.Host]. Its methods do not change it, so
-// one Table can serve many matches at once if its bots and functions can.
+// Table runs the bots and deals of a match kept in a [game.Host]. Its methods
+// do not modify it, so it is safe for concurrent use on different Hosts if its
+// bots and functions are.
 type Table[S game.State[S, V, A, E], V game.View[A], A game.Action, E game.Event[O], O any] struct {
-	// Bots has a bot for each seat, nil for a seat whose player acts through the Host.
+	// Bots contains a bot for each seat. A nil entry is a seat, such as a human's,
+	// whose actions the caller submits to the Host.
 	Bots []Bot[V, O, A]
-	// Deal returns what chance does when cards.Chance is pending: the next actions, in order. A game without chance
-	// needs none.
+	// Deal returns the next actions of the chance seat when cards.Chance is
+	// pending. It may be nil for a game without random events.
 	Deal func(S) []A
-	// Fallback makes the decision of a bot that failed. Without one, the failure ends Play.
+	// Fallback chooses the action when a bot fails. If it is nil, the failure is
+	// returned.
 	Fallback Bot[V, O, A]
-	// Limit is how long a bot may take for a decision; 0 for no limit. Then its context ends, and it has as long again
-	// to return before it counts as stalled.
+	// Limit is the timeout for one decision; 0 means none. The bot's context is
+	// canceled after Limit, and it fails with [ErrStalled] after 2*Limit.
 	Limit time.Duration
 	// Watch, if set, is called after each action.
 	Watch func(Move[S, A, E])
-	// Failed, if set, is called when one of Bots fails, also if the Fallback takes over.
+	// Failed, if set, is called when one of Bots fails, even if Fallback succeeds.
 	Failed func(*BotError)
 }
 
 var (
-	// ErrSeats is returned by a Table that has no bot for a seat that is to act, or no Deal where chance is to act.
-	ErrSeats = errors.New("ai: nobody acts for a seat that is to act")
-	// ErrMatch is returned by a Table that is given no match.
-	ErrMatch = errors.New("ai: a table needs a match")
+	// ErrSeats means that a pending seat has no bot, or that the chance seat is
+	// pending and Deal is nil or returns no actions.
+	ErrSeats = errors.New("ai: no bot or deal for the pending seat; set Table.Bots or Table.Deal")
+	// ErrMatch is returned by a Table that is given a nil Host.
+	ErrMatch = errors.New("ai: the match is nil")
 )
 
-// Play plays a match to its end. It stops early with
+// Play plays a match to its end. It stops early with:
+//   - a *[BotError] if Deal panics, or a bot fails and Fallback is nil or also
+//     fails
+//   - [ErrSeats] if no pending seat has a bot, or a needed Deal is missing
+//   - the game's error if Deal returns an illegal action
+//   - ctx.Err() if ctx is canceled
+//   - [ErrMatch] if match is nil
 //
-//   - a *[BotError] if a bot fails and there is no Fallback, or that fails too, or if Deal panics
-//   - [ErrSeats] if only seats without a bot are to act, or chance without a Deal
-//   - the error of the game if Deal returns an illegal action
-//   - the error of ctx when that ends
-//
-// The match then stands where it stopped, and can be played on from there. Without a match the error is [ErrMatch].
+// After an error the match remains valid and can be resumed.
 func (t *Table[S, V, A, E, O]) Play(ctx context.Context, match *game.Host[S, V, A, E, O]) error {
 	for {
 		switch moved, err := t.Step(ctx, match); {
@@ -56,11 +61,13 @@ func (t *Table[S, V, A, E, O]) Play(ctx context.Context, match *game.Host[S, V, 
 	}
 }
 
-// Step lets chance act, or else the lowest seat that is to act and has a bot, and reports whether anybody acted. False
-// without an error means that the match is over, or that only seats without a bot are to act. The errors are those of
-// [Table.Play].
+// Step deals if the chance seat is pending, and otherwise moves for the lowest
+// pending seat that has a bot. It reports whether it applied anything. False
+// with a nil error means that the match is over or is waiting for seats without
+// a bot. Other errors are as for [Table.Play].
 //
-// When several seats may act at once, none sees what the others have done unless the rules show it.
+// Simultaneous moves are applied one at a time but stay hidden until the rules
+// reveal them.
 func (t *Table[S, V, A, E, O]) Step(ctx context.Context, match *game.Host[S, V, A, E, O]) (bool, error) {
 	if match == nil {
 		return false, ErrMatch
@@ -108,7 +115,7 @@ func (t *Table[S, V, A, E, O]) deal(match *game.Host[S, V, A, E, O]) error {
 	return nil
 }
 
-// dealt asks Deal, and contains it if it panics.
+// dealt calls Deal and recovers from a panic.
 func (t *Table[S, V, A, E, O]) dealt(state S) (list []A, err error) {
 	defer func() {
 		if p := recover(); p != nil {
@@ -156,8 +163,8 @@ func (t *Table[S, V, A, E, O]) choose(ctx context.Context, view V, past []O) (A,
 	return a, nil
 }
 
-// ask asks a bot. One with a time limit runs in its own goroutine, so that a bot that never returns holds up nobody;
-// that goroutine is then lost.
+// ask calls a bot. With a timeout it uses a goroutine, which leaks if the bot
+// never returns.
 func (t *Table[S, V, A, E, O]) ask(ctx context.Context, bot Bot[V, O, A], view V, past []O) (A, error) {
 	if t.Limit <= 0 {
 		return answer(ctx, bot, view, past)
@@ -173,12 +180,12 @@ func (t *Table[S, V, A, E, O]) ask(ctx context.Context, bot Bot[V, O, A], view V
 		a, err := answer(limited, bot, view, past)
 		replies <- reply{a, err}
 	}()
-	patience := time.NewTimer(2 * t.Limit)
-	defer patience.Stop()
+	timeout := time.NewTimer(2 * t.Limit)
+	defer timeout.Stop()
 	select {
 	case r := <-replies:
 		return r.action, r.err
-	case <-patience.C:
+	case <-timeout.C:
 		var none A
 		return none, ErrStalled
 	}

@@ -336,7 +336,7 @@ func TestPlay_ContainsItsCaller(t *testing.T) {
 // What a panic says is in the error. A value without a text, or one that panics again, is no more than a panic.
 func TestPlay_SaysWhatPanicked(t *testing.T) {
 	for value, text := range map[any]string{
-		"no cards": "no cards", ai.ErrStalled: "no answer in time", ai.Hard: "hard", 7: "no text", (*fs.PathError)(nil): "no text",
+		"no cards": "no cards", ai.ErrStalled: "timed out", ai.Hard: "hard", 7: "no text", (*fs.PathError)(nil): "no text",
 	} {
 		table, start := newRound(t, 1)
 		table.Deal = func(president.State) []president.Action { panic(value) }

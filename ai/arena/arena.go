@@ -15,8 +15,9 @@ import (
 	"github.com/cardverse/rules/cards/game"
 )
 
-// Entrant is a kind of bot with a name. New returns a bot for one seat of one match; several goroutines call it at
-// once. The bot must take its random numbers from pick alone.
+// Entrant is a named bot factory. New returns a bot for one seat of one match
+// and must be safe for concurrent use. The bot must take all its randomness
+// from pick.
 type Entrant[V, O, A any] struct {
 	Name string
 	New  func(pick func(n int) int) ai.Bot[V, O, A]
@@ -28,17 +29,19 @@ type Score struct {
 	Place  int // 1 for the best; equal seats share a place; 0 if the game has no places
 }
 
-// Arena says which matches to play. Several goroutines call its functions at once.
+// Arena configures a tournament. Its Deal and Score functions must be safe for
+// concurrent use.
 type Arena[S game.State[S, V, A, E], V game.View[A], A game.Action, E game.Event[O], O any] struct {
 	// Start is the state from which every match is played.
 	Start S
-	// Deal returns what chance does next, see ai.Table; nil for a game without chance.
+	// Deal returns the chance seat's next actions, as in [ai.Table]. It is nil for
+	// a game without random events.
 	Deal func(s S, pick func(n int) int) []A
 	// Score returns a score for each seat at the end of a match.
 	Score func(S) []Score
 	// Seats has an entrant for each seat. Entrants with the same name are counted together.
 	Seats []Entrant[V, O, A]
-	// BotRevision is what the report has as its BotRevision.
+	// BotRevision is copied to the report.
 	BotRevision int
 	// First is the number of the first deal, and Deals is how many are played. The last number must fit an int, too.
 	First, Deals int
@@ -51,16 +54,18 @@ type Arena[S game.State[S, V, A, E], V game.View[A], A game.Action, E game.Event
 }
 
 var (
-	// ErrArena is returned by an Arena without seats, deals or a Score, with an entrant without New, or with deals that
-	// no int can number.
-	ErrArena = errors.New("arena: seats with bots, deals with numbers and a score are needed")
-	// ErrScore is returned if Score does not return one for each seat, or one with a place beyond the last.
-	ErrScore = errors.New("arena: a score for each seat is needed")
+	// ErrArena is returned if Seats, Deals, Score or an entrant's New is unset, or
+	// if the last deal number overflows an int.
+	ErrArena = errors.New("arena: Run requires Seats with New set, Score, Deals >= 1 and deal numbers that fit an int")
+	// ErrScore is returned if Score does not return one score per seat, or returns
+	// a place greater than the number of seats.
+	ErrScore = errors.New("arena: Score must return one score per seat, with Place at most the number of seats")
 )
 
-// Run plays all matches. If ctx ends before that, a bot fails or a function of the Arena panics, it returns the error
-// with the report of the first deals, up to one that was not finished. It is what a run of so many deals reports, and
-// another run can go on from there.
+// Run plays all matches. If ctx is canceled, a bot fails or a callback panics,
+// it returns the error and a valid report of the deals before the first
+// unfinished one. To resume, add [Report.Deals] to First, run the remaining
+// deals and [Merge] the reports.
 func (a *Arena[S, V, A, E, O]) Run(ctx context.Context) (Report, error) {
 	none := func(e Entrant[V, O, A]) bool { return e.New == nil }
 	if a == nil || len(a.Seats) == 0 || a.Deals < 1 || a.Score == nil || slices.ContainsFunc(a.Seats, none) ||
@@ -130,7 +135,8 @@ func (a *Arena[S, V, A, E, O]) names() []string {
 	return names
 }
 
-// contain turns a panic into an error: in a goroutine it would end the program.
+// contain converts a panic to an error, so that a worker cannot crash the
+// program.
 func contain(err *error) {
 	if p := recover(); p != nil {
 		*err = fmt.Errorf("arena: %w: %v", ai.ErrPanic, p)
@@ -190,7 +196,7 @@ func (a *Arena[S, V, A, E, O]) stream(deal, purpose int) func(n int) int {
 	return rand.New(rand.NewPCG(mix(a.Seed^mix(uint64(deal))), mix(uint64(purpose)+a.Seed))).IntN
 }
 
-// mix spreads near numbers over all 64 bits, so that streams of neighbouring deals share nothing. It is the finalizer
+// mix spreads near numbers over all 64 bits, so that streams of neighboring deals share nothing. It is the finalizer
 // of SplitMix64 (Steele, Lea, Flood 2014).
 func mix(x uint64) uint64 {
 	x += 0x9e3779b97f4a7c15

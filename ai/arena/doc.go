@@ -1,10 +1,11 @@
-// Package arena lets bots play many matches and measures how strong they are.
+// Package arena measures the strength of bots in duplicate tournaments.
 //
-// It removes as much luck as it can: every deal is played once in each rotation of the bots over the seats (duplicate
-// play), and confidence intervals are over deals. Results do not depend on how many matches run at the same time: each
-// match has its own random streams, derived from the seed, the deal and the seat, and all sums are of whole numbers.
-// Reports of different deals can be merged, so a run can be split over several machines, or go on after it was ended.
+// To reduce variance, each deal is played once for every rotation of the bots
+// around the seats. [Report.Mean] returns a bot's mean score and
+// [Report.Difference] the paired difference between two bots, both with
+// confidence intervals over deals.
 //
-// [Report.Mean] says how strong a bot is, and [Report.Difference] how sure it is that one is stronger than another. They
-// have played the same deals, so the difference is taken deal by deal.
+// Results do not depend on the number of workers: random streams are derived
+// from the seed, deal and seat, and all sums are integers. [Merge] combines
+// reports, so a run can be split across machines or resumed.
 package arena

@@ -9,29 +9,31 @@ import (
 	"time"
 )
 
-// Report is what an Arena measured. Its numbers are whole, so the order in which matches were played makes no
-// difference; only Took differs from run to run. It can be written as JSON and read back.
+// Report contains the results of [Arena.Run]. Everything except [Line.Took] is
+// deterministic. A Report round-trips through JSON and is safe for concurrent
+// reads.
 type Report struct {
 	Deals   int    `json:"deals"`   // each played in all rotations
-	Matches int    `json:"matches"` // in all
+	Matches int    `json:"matches"` // total
 	Lines   []Line `json:"lines"`   // one for each name, in the order of their first seats
-	// BotRevision counts how often bots of these names have changed what they decide. Reports of two revisions are not
-	// merged.
+	// BotRevision is the version of the bots' behavior. [Merge] rejects reports
+	// with different revisions.
 	BotRevision int `json:"bot_revision"`
 }
 
-// Line is the part of a Report about the bots of one name.
+// Line contains the totals of all entrants with one name.
 type Line struct {
 	Name      string        `json:"name"`
 	Seats     int           `json:"seats"`     // matches times seats
-	Points    int           `json:"points"`    // in all
+	Points    int           `json:"points"`    // total
 	Places    []int         `json:"places"`    // how often it took each place, the best first
-	Beaten    []int         `json:"beaten"`    // how often it came before a seat of each line's name
+	Beaten    []int         `json:"beaten"`    // how often it finished ahead of a seat of each line's name
 	Met       []int         `json:"met"`       // how often it met a seat of each line's name
-	Decisions int           `json:"decisions"` // in all
-	Took      time.Duration `json:"took"`      // for them, in nanoseconds
-	// Products has a sum over deals for each line: the points of all the name's seats in all rotations, times those of
-	// the line's name. In its own line these are the squares.
+	Decisions int           `json:"decisions"` // total
+	Took      time.Duration `json:"took"`      // total decision time in nanoseconds
+	// Products[i] is the sum over deals of this line's points times line i's
+	// points, each totaled over seats and rotations. Variances and covariances are
+	// computed from it.
 	Products []int `json:"products"`
 }
 
@@ -114,10 +116,11 @@ func at(list []int, i int) int {
 }
 
 // ErrMerge is returned for reports of different bots.
-var ErrMerge = errors.New("arena: the reports are of different bots")
+var ErrMerge = errors.New("arena: cannot merge reports of different bots, seat counts or revisions")
 
-// Merge returns the report of the deals of both. Both must have the same names in the same order, each with as many
-// seats, and the same BotRevision, or the error is [ErrMerge]. That their deals are different ones cannot be checked.
+// Merge combines two reports. It returns [ErrMerge] unless they have the same
+// BotRevision and the same names, in the same order and with the same number of
+// seats. The caller must ensure that their deals do not overlap.
 func Merge(a, b Report) (Report, error) {
 	if len(a.Lines) != len(b.Lines) || a.BotRevision != b.BotRevision {
 		return Report{}, ErrMerge
@@ -136,8 +139,9 @@ func Merge(a, b Report) (Report, error) {
 	return merged, nil
 }
 
-// Mean returns the mean points of a seat of a line in a match, and half the width of its 95% confidence interval, taken
-// over deals (normal approximation). The width is infinite for fewer than two deals, and for an unknown line.
+// Mean returns the mean points per seat and match for Lines[line], and the
+// half-width of its 95% confidence interval over deals (normal approximation).
+// The width is infinite for an unknown line or fewer than two deals.
 func (r Report) Mean(line int) (mean, width float64) {
 	seats := r.seats(line)
 	if seats == 0 {
@@ -148,9 +152,10 @@ func (r Report) Mean(line int) (mean, width float64) {
 	return mean / seats, width / seats
 }
 
-// Difference returns by how much the mean points of line a are above those of line b, and half the width of the 95%
-// confidence interval of this difference. Both have played the same deals, so it is mostly narrower than the intervals
-// of [Report.Mean] suggest. The width is infinite as there.
+// Difference returns the mean points of line a minus those of line b, and the
+// half-width of its 95% confidence interval, paired by deal. Use it instead of
+// comparing the intervals from [Report.Mean]. The width is infinite for an
+// unknown line or fewer than two deals.
 func (r Report) Difference(a, b int) (mean, width float64) {
 	m, n := r.seats(a), r.seats(b)
 	if m == 0 || n == 0 {
@@ -196,7 +201,7 @@ func (l Line) PerSecond() float64 {
 // meetings.
 func (r Report) WriteCSV(w io.Writer) error {
 	if w == nil {
-		return errors.New("arena: nothing to write to")
+		return errors.New("arena: WriteCSV: nil writer")
 	}
 	places := 0
 	header := []string{"name", "seats", "mean", "interval", "decisions_per_second"}

@@ -12,23 +12,27 @@ import (
 	"github.com/cardverse/rules/core7"
 )
 
-// Assessment is what an action is worth.
+// Assessment is the expected value of an action.
 type Assessment struct {
 	Action core7.Action
-	// Gain is what the seat gains in the match on average: a win counts 1, a draw 0, a loss -1.
+	// Gain is the expected match result: 1 for a win, 0 for a draw, -1 for a loss.
 	Gain float64
-	// Chance is how often Expert takes the action, from 0 to 1.
+	// Chance is the probability that Expert takes the action.
 	Chance float64
 }
 
-// Assess returns what every legal action of the view's seat gains if the opponent plays like a level and the seat goes
-// on with the best response, the best first. Nothing is estimated: [exploit.Choices] returns the same as fractions.
+// Assess returns the expected value of each legal action, best first, assuming
+// that the opponent plays at the given level and the viewer continues with the
+// best response. Nothing is sampled; [exploit.Choices] returns the same values
+// as fractions.
 //
-// The errors are [ErrLevel], [ErrNothing], [exploit.ErrView] if the opponent has done what that level never does, and
-// that of ctx if it ends first. Random and Easy do anything legal.
+// The error is [ErrLevel], [ErrNothing], ctx.Err(), or [exploit.ErrView] if the
+// opponent has made a move that its level never makes. Random and Easy can make
+// any legal move.
 //
-// It takes milliseconds, but some tenths of a second for the hand against Normal, Hard and Expert, and for what follows
-// the first round against Random and Easy.
+// Most calls take milliseconds. Choosing a hand against Normal, Hard or Expert,
+// and the position after the first round against Random or Easy, take a few
+// tenths of a second.
 func Assess(ctx context.Context, against ai.Level, view core7.View) ([]Assessment, error) {
 	policy, err := Policy(against)
 	if err != nil {
@@ -61,8 +65,8 @@ func Assess(ctx context.Context, against ai.Level, view core7.View) ([]Assessmen
 	return list, nil
 }
 
-// nearest returns the float64 nearest to r, for numbers of usual size. So does r.Float64, with which a program links package
-// fmt, a twentieth of the engine for browsers.
+// nearest returns the float64 nearest to r, for ordinary magnitudes. r.Float64
+// would link fmt, about 5% of the WebAssembly engine's size.
 func nearest(r *big.Rat) float64 {
 	shift := 62 + r.Denom().BitLen() - r.Num().BitLen()
 	above, below := new(big.Int).Abs(r.Num()), new(big.Int).Set(r.Denom())

@@ -12,20 +12,21 @@ import (
 
 var (
 	// ErrLevel is returned for a level that is not one of ai.Levels.
-	ErrLevel = errors.New("core7bot: not a level")
+	ErrLevel = errors.New("core7bot: invalid level; use random, easy, normal, hard or expert")
 	// ErrNothing is returned for a view whose seat has no legal action.
 	ErrNothing = errors.New("core7bot: the seat has no legal action")
 )
 
-// Revision counts how often the bots have changed what they decide since the first release. Reports of leagues name it,
-// since the figures of two revisions do not add up.
+// Revision is the version of the bots' behavior. It increases whenever their
+// decisions change. Results from different revisions cannot be merged.
 const Revision = 1
 
-// Bot is a computer player of CORE7. [New] returns one. It implements ai.Bot.
+// Bot is a CORE7 player that implements [ai.Bot]. Create one with [New]; the
+// zero Bot returns [ErrLevel].
 //
-// A Bot is a value without memory: it can play any number of seats and matches, and take over a seat at any time. It
-// decides from the view and its pick alone, so the same view and the same numbers lead to the same action. Goroutines
-// may share a Bot if they may share its pick. The zero Bot has no level, and returns [ErrLevel].
+// A Bot is stateless, so it can play any number of seats and matches and join a
+// match in progress. The same view and random numbers produce the same action.
+// It is safe for concurrent use if its pick function is.
 type Bot struct {
 	level  ai.Level
 	policy exploit.Policy
@@ -47,8 +48,9 @@ func New(level ai.Level, pick func(n int) int) (Bot, error) {
 // Level returns the level of the bot.
 func (b Bot) Level() ai.Level { return b.level }
 
-// Choose returns a legal action of the view's seat, or [ErrNothing] if there is none. A bot from New returns no other
-// error. It takes microseconds, and ignores ctx and past: all that counts lies in the face-up pile.
+// Choose returns a legal action for the view's seat, or [ErrNothing] if there
+// is none. A bot from [New] returns no other error. It takes microseconds and
+// ignores the context and observations, because the view has all it needs.
 func (b Bot) Choose(_ context.Context, view core7.View, _ []core7.Observation) (core7.Action, error) {
 	if b.policy.Moves == nil {
 		return core7.Action{}, ErrLevel
@@ -67,8 +69,9 @@ func (b Bot) Choose(_ context.Context, view core7.View, _ []core7.Observation) (
 	return core7.Action{}, ErrNothing
 }
 
-// Policy returns what a level does, with the exact chance of each action, for the calculations of package exploit. A
-// [Bot] of that level draws its actions from it. Goroutines may share it. The error is [ErrLevel].
+// Policy returns the exact action probabilities that a [Bot] of this level
+// samples from, for analysis with package exploit. The policy is safe for
+// concurrent use. The error is [ErrLevel].
 func Policy(level ai.Level) (exploit.Policy, error) {
 	switch level {
 	case ai.Random, ai.Easy:

@@ -46,5 +46,5 @@ func TestDecisions(t *testing.T) {
 	}
 	require.Len(t, decisions, core7bot.Revision+1)
 	require.Equal(t, decisions[core7bot.Revision], strings.Join(sums, " "),
-		"The bots decide otherwise. If that is meant, raise Revision and add a line; doc.go has their strength.")
+		"The bots' decisions changed. If intended, increment Revision, add a line and update ai/README.md.")
 }

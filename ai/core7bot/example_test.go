@@ -58,7 +58,7 @@ func ExampleAssess() {
 	// 0:lock=B gains +0.342, chance of Expert 0.17
 }
 
-// Nobody gains anything against Hard, and it gains from Easy.
+// Hard is unexploitable and beats Easy on average.
 func ExamplePolicy() {
 	hard, _ := core7bot.Policy(ai.Hard)
 	easy, _ := core7bot.Policy(ai.Easy)

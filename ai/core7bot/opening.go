@@ -7,9 +7,10 @@ import (
 	"github.com/cardverse/rules/core7"
 )
 
-// easyOpening is what each first card of each hand gains from Random and Easy, in parts of easyUnit: the hands in the
-// order of core7.Hands, the colors of each from red to gray, if red beats green. To calculate it takes seconds; the tests
-// of package exploit do.
+// easyOpening is the expected value against Random and Easy of each opening
+// card of each hand, in units of 1/easyUnit. Hands are in core7.Hands order and
+// colors run from red to gray, under the default cycle. It is precomputed
+// because that takes seconds; the tests of package exploit verify it.
 var easyOpening = [...]int64{
 	810152, 2418082, 809912, 2443972, 942536, 1549310, 1064784, 3019190, 2654292, 4035058, 2573620, 2734180, 3422693,
 	1583124, 2659870, 3080676, 2535018, 3198420, 1704844, 2941544, 2146938, 1872136, 3307656, 3235772, 4900059,
@@ -68,8 +69,8 @@ func againstEasy(v core7.View) []exploit.Choice {
 	return list
 }
 
-// paint returns the color that does by the usual cycle what c does by the rules: if the cycle is reversed, green and blue
-// change names.
+// paint maps c between the default cycle and that of r: a reversed cycle swaps
+// green and blue.
 func paint(r core7.Rules, c core7.Color) core7.Color {
 	if r.Cycle == core7.RedBlueGreen && (c == core7.Green || c == core7.Blue) {
 		return core7.Green + core7.Blue - c

@@ -5,17 +5,17 @@ import (
 	"github.com/cardverse/rules/core7"
 )
 
-// style is all in which Normal, Hard and Expert differ.
+// style contains the parameters that distinguish Normal, Hard and Expert.
 type style struct {
-	// rainbow is to hold three grays, a card of each color and one more.
+	// rainbow chooses three grays, one card of each color and one more.
 	rainbow bool
-	// blind is to hold so many colored cards, each of a color drawn at random. The weights are those of a way to color
-	// them one by one: two cards have 9 ways, three 27, four 81.
+	// blind maps a number of randomly colored cards to the weight of each ordered
+	// coloring. Three cards have 27 colorings and four have 81.
 	blind map[int]int64
-	// saves is to keep a gray for the last round but one, until a round has a winner.
+	// saves keeps a gray for the next-to-last round until a round has a winner.
 	saves bool
-	// waits is to open with gray or a color, equally likely, and to play gray in two of three rounds after that, until one has a
-	// winner.
+	// waits opens with gray half the time, then plays gray with probability 2/3
+	// until a round has a winner.
 	waits bool
 }
 

@@ -5,12 +5,12 @@ import (
 	"github.com/cardverse/rules/core7"
 )
 
-// The types of package ai with those of CORE7 filled in.
+// The generic types of package ai, instantiated for CORE7.
 type (
-	// Player is whatever can play: a [Bot], a [Func], or a type of your own.
+	// Player is the interface implemented by [Bot], [Func] and custom bots.
 	Player = ai.Bot[core7.View, core7.Observation, core7.Action]
-	// Func is a function that plays.
+	// Func adapts a function to the [Player] interface.
 	Func = ai.Func[core7.View, core7.Observation, core7.Action]
-	// Table is where two players play a match.
+	// Table runs a match between two players.
 	Table = ai.Table[core7.State, core7.View, core7.Action, core7.Event, core7.Observation]
 )

@@ -43,16 +43,18 @@ func listOddities() (list []any) {
 		(*xml.Encoder)(nil), xml.StartElement{})
 }
 
-// mostCalls is how often Calls calls one function. If there are more lists of arguments, they are drawn.
+// mostCalls limits the calls per function. Beyond it, arguments are sampled.
 const mostCalls = 20_000
 
-// Calls calls every exported method of each value, and each value that is a function, with every argument of its type,
-// the odd ones of the game among them, and asserts that nothing panics. Iterators are read to their end, and left after
-// the first element. Odd needs a value for every type of parameter that only the game has, such as its actions: without
-// one, Calls fails and names the function. A nil among the odd ones is for interfaces.
+// Calls asserts that no input causes a panic. It calls each function in values,
+// and every exported method of each value, with combinations of built-in edge
+// cases and the arguments in odd (at most 20,000 per function). Returned
+// iterators are both drained and stopped early.
 //
-// A value can be a nil pointer. Then its own methods are called, but not those of what it should point to, nor those
-// that read a text into it. [Uncalled] lists what is not among the values.
+// The odd list must contain a value for each game-specific parameter type, or
+// Calls fails and names the function. A nil entry is used for interface
+// parameters. For a nil pointer in values, only pointer-receiver methods other
+// than Unmarshal methods are called. Use [Uncalled] to find omissions.
 func Calls(t T, odd []any, values ...any) {
 	t.Helper()
 	odd = slices.Concat(odd, oddities)
@@ -99,7 +101,7 @@ func try(t T, odd []any, name string, function func() reflect.Value) {
 			}
 		}
 		if len(choices[i]) == 0 {
-			t.Fatalf("no arguments for %s: it wants a %v", name, kind.In(i))
+			t.Fatalf("no arguments for %s: add a %v to odd", name, kind.In(i))
 			return
 		}
 		total = min(total*len(choices[i]), mostCalls+1)
@@ -151,7 +153,7 @@ func call(function reflect.Value, args []reflect.Value) (fault any) {
 				}
 			}
 			if n == 1000 {
-				panic(fmt.Sprint("no end of ", out.Type()))
+				panic(fmt.Sprint("iterator did not stop within 1000 elements: ", out.Type()))
 			}
 		}
 	}

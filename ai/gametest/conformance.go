@@ -15,41 +15,46 @@ import (
 	"github.com/cardverse/rules/cards/game"
 )
 
-// Conformance writes vectors for ports to other languages: cases and whole matches as JSON, with everything that the
-// engine answers. They depend only on the rules, the actions and the engine, and the Model of the Game must agree with
-// them. The format is described in core7/testdata/conformance/README.md.
+// Conformance generates conformance vectors for ports to other languages: JSON
+// test cases and complete matches with the engine's results. The output is
+// deterministic and is checked against [Game.Model]. The format is described in
+// core7/testdata/conformance/README.md.
 type Conformance[S game.State[S, V, A, E], V game.View[A], A game.Action, E game.Event[O], O any] struct {
 	Game Game[S, V, A, E, O] // with a Model
 	Name string              // of the game, in the files
-	// Start reads rules and starts a match. Rules with a value that no document can hold are unreadable; refused is
-	// what the engine says if it is handed them.
+	// Start parses rules and starts a match. It returns the parse error as
+	// unreadable and the engine's error for the same rules as refused.
 	Start func(rules json.RawMessage) (start S, players int, unreadable, refused error)
-	// Action reads an action. If it is unreadable, a has a value of the same kind that the engine refuses.
+	// Action parses an action. On a parse error, a must be a similar action that
+	// the engine rejects.
 	Action func(json.RawMessage) (a A, unreadable error)
 	// Reason returns the code of a refusal and the rule that it enforces.
 	Reason func(error) (code, clause string)
 	// Result is the result of a match that is over, else nil.
 	Result func(S) any
-	// Distinct lists the legal actions but for those that differ in what never matters; nil if all differ.
+	// Distinct lists the legal actions without equivalent duplicates. It is nil if
+	// no actions are equivalent.
 	Distinct func(V) []A
-	// Record reads the record of a match, which has the members rules and actions. It returns its text, and what a seat
-	// is told of it up to a number of actions.
+	// Record parses a JSON record with the fields "rules" and "actions". It returns
+	// the text notation and a function that gives a seat's transcript after a
+	// number of actions.
 	Record func(record json.RawMessage) (text string, told func(actions int, seat cards.Seat) any)
-	// Long is the length of a list of legal actions that is left out, unless a case wants it; 0 for none.
+	// Long is the length from which legal-action lists are omitted, unless
+	// [Case.Whole] is set. 0 means no limit.
 	Long int
 }
 
 // Case is a situation, an action that is tried in it, and the expected result.
 type Case[A any] struct {
-	Name    string // its first clause is put in front
-	Clauses string // what it is about, separated by spaces; it counts for the first
+	Name    string // prefixed with the first clause in the output
+	Clauses string // space-separated; the case counts toward the first
 	Why     string // what it shows
 	Rules   any    // written as JSON
 	Setup   []A    // from the start of the match
-	Action  any    // written as JSON; nil if the rules are the point, which are then refused
+	Action  any    // written as JSON; nil for a case that tests invalid rules
 	Asked   string // the number of the seat whose View is asked, if it is not the State
 	Code    string // why it is refused; empty if it is legal
-	Whole   bool   // long lists are wanted
+	Whole   bool   // include long legal-action lists
 }
 
 // CaseFile is a list of cases with the name of their file.
@@ -92,10 +97,11 @@ type (
 	}
 )
 
-// Cases writes a document for each file, by its name. Each case is computed twice, from the list and from its JSON
-// alone, so the document is complete. It asserts that each of the reasons is the outcome of a case, and that each
-// clause from 1 to last has three cases at least, one of them a refusal if the clause can refuse. The report counts
-// them.
+// Cases returns a JSON document for each file, keyed by name, and a report of
+// cases per clause. It recomputes each case from its JSON to verify that the
+// document is self-contained. It asserts that every reason with a clause
+// occurs, and that clauses 1 to last each have at least three cases, including
+// a rejection where one is possible.
 func (c *Conformance[S, V, A, E, O]) Cases(
 	t T, files []CaseFile[A], reasons []Refusal, prefix string, last int,
 ) (documents map[string]string, report string) {
@@ -111,7 +117,7 @@ func (c *Conformance[S, V, A, E, O]) Cases(
 				codes[made.Refused.Code] = true
 			}
 			if code := codeOf(made.Refused); names[made.Name] || code != from.Code {
-				t.Fatalf("%s: there are two, or it is refused with %q and not %q", made.Name, code, from.Code)
+				t.Fatalf("%s: duplicate case name or wrong code: got %q, want %q", made.Name, code, from.Code)
 			}
 			names[made.Name] = true
 			count[made.Clauses[0]]++
@@ -119,7 +125,7 @@ func (c *Conformance[S, V, A, E, O]) Cases(
 			var alone caseJSON
 			strict(t, raw, &alone)
 			if again := compact(t, c.work(t, alone, alone.Before.long(c.Long))); string(again) != string(raw) {
-				t.Fatalf("%s: its JSON alone leads to\n%s\nand not to\n%s", made.Name, again, raw)
+				t.Fatalf("%s: recomputed from its JSON, got\n%s\nwant\n%s", made.Name, again, raw)
 			}
 			list = append(list, raw)
 		}
@@ -137,7 +143,7 @@ func (c *Conformance[S, V, A, E, O]) Cases(
 		clause := prefix + strconv.Itoa(n)
 		fmt.Fprintf(&out, "%-4s %3d cases, %3d of them refusals\n", clause, count[clause], refused[clause])
 		if count[clause] < 3 || can[clause] && refused[clause] == 0 {
-			t.Fatalf("%s has %d cases, %d of them refusals", clause, count[clause], refused[clause])
+			t.Fatalf("%s has %d cases, %d of them refusals; want at least 3, with a refusal if the clause has one", clause, count[clause], refused[clause])
 		}
 	}
 	return documents, out.String()
@@ -174,7 +180,7 @@ func (c *Conformance[S, V, A, E, O]) work(t T, of caseJSON, whole bool) caseJSON
 	for _, raw := range of.Setup {
 		a, _ := c.Action(raw)
 		if s, err = s.Next(a); err != nil || !model.Apply(a) {
-			t.Fatalf("%s: %s is refused: by the State %v", of.Name, raw, err)
+			t.Fatalf("%s: %s is refused by the State or the model (State error: %v)", of.Name, raw, err)
 		}
 	}
 	a, unreadable := c.Action(of.Action)
@@ -220,7 +226,7 @@ func (c *Conformance[S, V, A, E, O]) position(t T, s S, players int, model Model
 		v := s.View(viewer)
 		legal := v.AppendLegal(nil)
 		if !reflect.DeepEqual(append([]A{}, legal...), append([]A{}, model.Legal(viewer)...)) {
-			t.Fatalf("at %s seat %v may do %v, by the model %v", p.Notation, viewer, legal, model.Legal(viewer))
+			t.Fatalf("at %s seat %v has legal actions %v, but the model has %v", p.Notation, viewer, legal, model.Legal(viewer))
 		}
 		if c.Long > 0 && len(legal) >= c.Long && !whole {
 			continue
@@ -279,8 +285,8 @@ func faultOf(err error) *faultJSON {
 // keyOf is a seat as the name of a member.
 func keyOf(seat cards.Seat) string { return strconv.Itoa(int(seat)) }
 
-// Document writes a file: a list of items under a name, with the members of objects on lines of their own down to some
-// depth.
+// Document returns a vector file with items in the field named list, indented
+// down to depth.
 func (c *Conformance[S, V, A, E, O]) Document(t T, list string, items any, depth int) string {
 	t.Helper()
 	head := fmt.Sprintf(`{"v":1,"game":%q,%q:`, c.Name, list)
@@ -288,7 +294,8 @@ func (c *Conformance[S, V, A, E, O]) Document(t T, list string, items any, depth
 	return strings.ReplaceAll(text, "\ufeff", `\ufeff`) // nobody sees a byte order mark
 }
 
-// Readme asserts that the description of the vectors in a folder has every reason, every file, and some other words.
+// Readme asserts that README.md in folder mentions every reason, every file in
+// the folder and each of words. The folder must end in a slash.
 func (c *Conformance[S, V, A, E, O]) Readme(t T, folder string, reasons []Refusal, words ...string) {
 	t.Helper()
 	readme, err := os.ReadFile(folder + "README.md")
@@ -304,7 +311,7 @@ func (c *Conformance[S, V, A, E, O]) Readme(t T, folder string, reasons []Refusa
 	}
 	for _, word := range words {
 		if !strings.Contains(string(readme), "`"+word) {
-			t.Fatalf("%sREADME.md has no `%s", folder, word)
+			t.Fatalf("%sREADME.md does not mention `%s", folder, word)
 		}
 	}
 }

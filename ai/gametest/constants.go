@@ -11,8 +11,9 @@ import (
 	"strings"
 )
 
-// Constants lists the exported constants of the package in a folder with their types and values, a line each: what
-// others have stored or compare with, for a [Golden] file.
+// Constants lists the exported constants of the package in folder, one per line
+// with type and value. Compare the result with a [Golden] file to detect
+// incompatible changes.
 func Constants(t T, folder string) string {
 	t.Helper()
 	set := token.NewFileSet()

@@ -1,23 +1,31 @@
-// Package gametest is the test suite that every game passes: the two games of this module, and yours if it has the
-// methods of package cards/game. It needs no testing library and no random numbers of its own: you pass in matches,
-// generated with rapid, a fuzzer or math/rand.
+// Package gametest is a reusable test suite for any game that implements the
+// interfaces of package [game]. It depends on no test framework: the caller
+// generates matches with rapid, a fuzzer or math/rand. The package example uses
+// a third game, Goofspiel.
 //
-// A game describes itself once, as a [Game], and gets from it
+// # Rules and hidden information
 //
-//   - [Game.Play]: the state machine keeps its promises along a match, and a second implementation of the rules, if
-//     there is one, agrees with it at every step
-//   - [Game.Alike]: a seat cannot tell two matches apart that differ only in what it may not know
-//   - [Game.Discreet]: no way of printing a value shows what is hidden
-//   - [Game.Playthrough]: a match with every answer, for a golden file that a person can read
-//   - [Conformance]: cases and whole matches as JSON, for ports to other languages
+// Describe the game with a [Game] value. Then:
+//   - [Game.Play] checks state machine invariants and compares with an optional
+//     reference model.
+//   - [Game.Alike] checks non-interference: hidden cards do not affect what a
+//     seat sees.
+//   - [Game.Discreet] checks that printing and logging leak no hidden cards.
+//   - [Game.Playthrough] renders a match for a readable golden file.
+//   - [Conformance] generates JSON vectors for ports to other languages.
 //
-// [Readers] tests the parsers of text and JSON with inputs that are nearly right, wrong in a known place, or very long,
-// and [Records] what the record of a match promises. The other functions need no game: [RoundTrip] and [Names] test
-// writing and reading, [Calls] that nothing panics, where [Uncalled] finds what was forgotten, and [Clauses] the table
-// that leads from each rule to its code and its test. [Golden] and [Frozen] compare text with a file, such as the list
-// that [Constants] returns. [Released] reads what released versions have stored. [Walk] checks an invariant at
-// every node of a game tree.
+// [Walk] checks an invariant at every node of a game tree.
 //
-// The example is a whole game: its rules, its types and its texts. [Options] helps to find every place that must know a
-// new option of the rules.
+// # Serialization
+//
+// [Readers] tests parsers with mutated, malformed and very long input.
+// [Records] tests replay, [RoundTrip] and [Names] test encoding, and [Released]
+// checks data written by earlier releases.
+//
+// # API and documentation
+//
+// [Calls] checks that nothing panics, and [Uncalled] lists the API that it
+// missed. [Golden] and [Frozen] compare text, such as the output of
+// [Constants], with a file. [Clauses] checks the index from rules to code and
+// tests. [Options] helps find code that does not handle a new rule option.
 package gametest

@@ -38,8 +38,8 @@ func searching(pick func(n int) int) player {
 	}
 }
 
-// A game that has the methods of package cards/game is played, measured and tested by what is there for all games: here
-// Goofspiel, in package examples/goofspiel.
+// The generic host, bots and arena work with any game that implements the
+// cards/game interfaces. This example uses examples/goofspiel.
 func Example() {
 	// A match between a person, who bids the highest card each time, and a computer player.
 	host := game.NewHost(goofspiel.New(), 2)
@@ -100,7 +100,7 @@ func draw(pick func(n int) int) gametest.Match[state, action] {
 	return m
 }
 
-// The suite, for a game of one's own: all promises of the state machine, and that nobody learns of a bid too early.
+// TestGoofspiel checks the state machine invariants and that bids stay hidden.
 func TestGoofspiel(t *testing.T) {
 	all := suite{
 		Notation: positionText,

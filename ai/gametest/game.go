@@ -14,16 +14,18 @@ type T interface {
 	Fatalf(format string, args ...any)
 }
 
-// Match is a match from its start: legal actions, to the end or not.
+// Match is a starting state and a sequence of legal actions. It may be
+// unfinished.
 type Match[S, A any] struct {
 	Start   S
 	Players int // on seats from 0
 	Actions []A
 }
 
-// Model is a second implementation of a game, as plain as it can be, for comparison.
+// Model is a simple reference implementation of a game, for differential
+// testing.
 type Model[A any] interface {
-	// Apply carries out an action and reports true, or changes nothing and reports false if it is not legal.
+	// Apply applies an action and reports true, or changes nothing and reports false if it is not legal.
 	Apply(A) bool
 	// Legal lists the legal actions of a seat, in the order of the View.
 	Legal(cards.Seat) []A
@@ -37,12 +39,12 @@ type Game[S game.State[S, V, A, E], V game.View[A], A game.Action, E game.Event[
 	Notation func(S) string
 	// Parse reads that text.
 	Parse func(string) (S, error)
-	// Model starts the second implementation of a match that starts with a state.
+	// Model returns a reference model positioned at start.
 	Model func(start S) Model[A]
 	// Tries lists actions to try in a position, most of them illegal: wrong seats, kinds and cards.
 	Tries func(S) []A
-	// Told returns what a server sends to a seat that joins now, all that it may know of the match, as a value for
-	// JSON.
+	// Told returns a seat's transcript, as a server would send it on joining, as a
+	// value that can be marshaled to JSON.
 	Told func(Match[S, A], cards.Seat) any
 }
 
@@ -55,17 +57,18 @@ func (m Match[S, A]) Viewers() []cards.Seat {
 	return append(list, cards.Spectator)
 }
 
-// strangers are numbers that are nobody's seat.
+// strangers are seat numbers that no player can have.
 var strangers = [...]cards.Seat{cards.Chance, cards.Nobody, cards.MaxSeat + 1, 127, -128}
 
-// Play replays a match and asserts what every game promises, at every position:
-//
-//   - Apply and Next agree, repeat themselves, and leave the state as it was
-//   - exactly the seats that are pending have legal actions, each listed once; all of them are accepted, and so are no
-//     others among the tries; an illegal action returns the state unchanged and no events
-//   - a View lists and checks the same as the State, for its own seat; other seats' actions are refused
-//   - the Model, if there is one, has the same position and the same legal actions
-//   - the text of the position, if it can be parsed, is read as that position
+// Play replays a match and asserts at every position that:
+//   - Apply and Next agree
+//   - exactly the pending seats have legal actions, each listed once
+//   - every listed action is accepted and produces an event
+//   - any other player action from Tries is rejected, with no events or state
+//     change
+//   - each View agrees with the State and rejects other seats' actions
+//   - Model, if set, has the same position and legal actions
+//   - the notation round-trips through Parse, if set
 func (g Game[S, V, A, E, O]) Play(t T, m Match[S, A]) {
 	t.Helper()
 	var model Model[A]
@@ -84,7 +87,7 @@ func (g Game[S, V, A, E, O]) Play(t T, m Match[S, A]) {
 		a := m.Actions[i]
 		next, _, err := s.Apply(a)
 		if err != nil || model != nil && !model.Apply(a) {
-			t.Fatalf("at %s: %v is refused: by the State %v", g.Notation(s), a, err)
+			t.Fatalf("at %s: %v is refused by the State or the model (State error: %v)", g.Notation(s), a, err)
 			return
 		}
 		s = next
@@ -98,7 +101,7 @@ func (g Game[S, V, A, E, O]) position(s S, players int, model Model[A]) string {
 	}
 	if g.Parse != nil {
 		if read, err := g.Parse(g.Notation(s)); err != nil || !reflect.DeepEqual(read, s) {
-			return fmt.Sprintf("its text is read as %s, %v", g.Notation(read), err)
+			return fmt.Sprintf("notation does not round-trip: got %s, error %v", g.Notation(read), err)
 		}
 	}
 	legal := map[A]bool{}
@@ -107,11 +110,11 @@ func (g Game[S, V, A, E, O]) position(s S, players int, model Model[A]) string {
 		list := view.AppendLegal(nil)
 		switch {
 		case view.Seat() != seat:
-			return fmt.Sprintf("the view of seat %v is that of %v", seat, view.Seat())
+			return fmt.Sprintf("View(%v).Seat() = %v", seat, view.Seat())
 		case s.Pending().Has(seat) != (len(list) > 0):
 			return fmt.Sprintf("seat %v has %d legal actions; pending: %v", seat, len(list), s.Pending())
 		case model != nil && !reflect.DeepEqual(append([]A{}, model.Legal(seat)...), append([]A{}, list...)):
-			return fmt.Sprintf("seat %v may do %v, by the model %v", seat, list, model.Legal(seat))
+			return fmt.Sprintf("seat %v has legal actions %v, but the model has %v", seat, list, model.Legal(seat))
 		}
 		for _, a := range list {
 			if legal[a] || a.By() != seat {
@@ -125,7 +128,7 @@ func (g Game[S, V, A, E, O]) position(s S, players int, model Model[A]) string {
 	}
 	for _, seat := range strangers {
 		if view := s.View(seat); view.Seat() != cards.Spectator || len(view.AppendLegal(nil)) > 0 {
-			return fmt.Sprintf("%d is not a spectator", seat)
+			return fmt.Sprintf("View(%d) must be the spectator's view", seat)
 		}
 	}
 	if g.Tries != nil {
@@ -147,17 +150,17 @@ func (g Game[S, V, A, E, O]) try(s S, a A, players int, legal bool) string {
 	same, bare := s.Next(a)
 	switch {
 	case (err == nil) != legal || (bare == nil) != legal:
-		return fmt.Sprintf("%v: legal %v, Apply says %v, Next %v", a, legal, err, bare)
+		return fmt.Sprintf("%v: listed as legal: %v, but Apply returned %v and Next returned %v", a, legal, err, bare)
 	case !reflect.DeepEqual(next, same):
 		return fmt.Sprintf("%v: Apply and Next lead to different states", a)
 	case !legal && (len(events) > 0 || !reflect.DeepEqual(next, s)):
-		return fmt.Sprintf("%v is refused and changes something", a)
+		return fmt.Sprintf("%v is refused but changes the state or produces events", a)
 	case legal && len(events) == 0:
-		return fmt.Sprintf("%v happens without an event", a)
+		return fmt.Sprintf("%v is legal but produces no event", a)
 	}
 	for seat := cards.Spectator; seat < cards.Seat(players); seat++ {
 		if ok := s.View(seat).Check(a) == nil; ok != (legal && a.By() == seat) {
-			return fmt.Sprintf("%v: the view of %v says %v", a, seat, s.View(seat).Check(a))
+			return fmt.Sprintf("%v: View(%v).Check returned %v, which disagrees with the State", a, seat, s.View(seat).Check(a))
 		}
 	}
 	return ""

@@ -15,7 +15,7 @@ func Golden(t T, file, text string, update bool) {
 	case update:
 		err = os.WriteFile(file, []byte(text), 0o644)
 	case err == nil && string(data) != text:
-		err = fmt.Errorf("%s has changed; if it is meant, -update writes it.\n%s", file, difference(string(data), text))
+		err = fmt.Errorf("%s has changed; if intended, rerun with -update.\n%s", file, difference(string(data), text))
 	}
 	if err != nil {
 		t.Fatalf("%v", err)

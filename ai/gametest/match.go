@@ -36,7 +36,8 @@ type (
 	}
 )
 
-// Matches writes the document of whole matches, step by step. A record may end in an action that is refused.
+// Matches returns the vector file of complete matches, step by step. A record
+// may end in an illegal action.
 func (c *Conformance[S, V, A, E, O]) Matches(t T, list []Recorded) string {
 	t.Helper()
 	var items []json.RawMessage

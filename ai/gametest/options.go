@@ -8,9 +8,9 @@ import (
 	"strings"
 )
 
-// Options yields the name of each field of a game's rules, with rules that differ from the usual ones in that field
-// alone: a number is 1 higher, a bool is the other one. A test that tries each of them finds every place that does not
-// know a new option. Fields of other types and unexported ones are left out.
+// Options yields the name of each exported integer or bool field of a rules
+// struct, and a copy of usual with that field incremented or negated. Tests can
+// range over it to cover new options automatically.
 func Options[R any](usual R) iter.Seq2[string, R] {
 	return func(yield func(string, R) bool) {
 		for i := range reflect.TypeFor[R]().NumField() {

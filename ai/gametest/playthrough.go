@@ -8,9 +8,9 @@ import (
 	"github.com/cardverse/rules/cards"
 )
 
-// Playthrough writes a match for a file that a person can review, [Golden] or [Frozen]: every position, what each seat
-// may do, and what is seen of each action. What a seat sees that a spectator sees as well is written once, and views
-// are left out where a single seat is to act.
+// Playthrough renders a match as readable text for [Golden] or [Frozen]: every
+// position, the legal actions and the observations. Public observations appear
+// once, and views are omitted when only one player is to act.
 func (g Game[S, V, A, E, O]) Playthrough(t T, m Match[S, A]) string {
 	t.Helper()
 	var out strings.Builder

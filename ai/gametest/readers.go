@@ -14,8 +14,9 @@ import (
 	"github.com/cardverse/rules/cards"
 )
 
-// Readers are the parsers of a game. Each reads an input and returns how the value is written. Its name is the form and
-// what is read, as in "json action" and "text state".
+// Readers maps names to a game's parsers. Each function parses its input and
+// returns the value re-encoded. A name is the format followed by the type, such
+// as "json action" or "text state".
 type Readers map[string]func(input string) (written string, err error)
 
 // Text returns a reader for [Readers] from a parser of text.
@@ -38,34 +39,34 @@ func Document[X any, P interface {
 	return encode(x)
 }
 
-// nothingBeside returns another error than err if there is a value beside it.
+// nothingBeside wraps err if a parser returned a non-zero value with it.
 func nothingBeside(err error, x any) error {
 	if err != nil && !reflect.ValueOf(x).IsZero() {
-		return fmt.Errorf("%v beside the error %w", x, err)
+		return fmt.Errorf("parser returned non-zero value %v with error %w", x, err)
 	}
 	return err
 }
 
-// Try asserts what a reader promises of any input, and reports whether it accepts this one. What is accepted, in whatever
-// form, is read again once it is written, and written the same. What is refused has a *cards.ParseError that says where
-// and why, but does not repeat the input.
+// Try reports whether the named parser accepts input. It asserts that accepted
+// input round-trips, and that rejected input produces a *cards.ParseError with
+// a code, a valid offset and a message of at most 150 bytes.
 func (r Readers) Try(t T, name, input string) bool {
 	t.Helper()
 	written, err := r[name](input)
 	if err != nil {
 		fault, ok := err.(*cards.ParseError)
 		if !ok || fault.Code == "" || fault.Msg == "" || len(fault.Msg) > 150 || fault.Offset < 0 || fault.Offset > len(input) {
-			t.Fatalf("%s %.300q: %#v", name, input, err)
+			t.Fatalf("%s %.300q: got %#v, want a *cards.ParseError with a code, a valid offset and a message of 1 to 150 bytes", name, input, err)
 		}
 		return false
 	}
 	if again, err := r[name](written); err != nil || again != written {
-		t.Fatalf("%s %.300q is written as %.300q, and that as %.300q, %v", name, input, written, again, err)
+		t.Fatalf("%s %.300q is written as %.300q, which does not round-trip: got %.300q, error %v", name, input, written, again, err)
 	}
 	return true
 }
 
-// Same asserts that all inputs are read, and as the same thing: they are written as the first one is.
+// Same asserts that all inputs parse and have the same canonical encoding.
 func (r Readers) Same(t T, name string, inputs ...string) {
 	t.Helper()
 	want, _ := r[name](inputs[0])
@@ -76,8 +77,8 @@ func (r Readers) Same(t T, name string, inputs ...string) {
 	}
 }
 
-// Untidy asserts that a text is read as the same thing after what editors, mail programs and word processors do to it:
-// other ends of lines, other blanks, more of them or none at the end, a byte order mark.
+// Untidy asserts that good parses to the same value with different line
+// endings, different whitespace or a byte order mark.
 func (r Readers) Untidy(t T, name, good string) {
 	t.Helper()
 	trimmed := strings.TrimSpace(good)
@@ -93,8 +94,8 @@ func (r Readers) Untidy(t T, name, good string) {
 	r.Same(t, name, list...)
 }
 
-// Refused asserts that an input is refused with a code. A ^ stands at the place that the error must name, and is not
-// part of the input.
+// Refused asserts that an input is rejected with code. A ^ marks the expected
+// error offset and is removed before parsing.
 func (r Readers) Refused(t T, name, marked string, code cards.Code) {
 	t.Helper()
 	before, after, ok := strings.Cut(marked, "^")
@@ -105,8 +106,9 @@ func (r Readers) Refused(t T, name, marked string, code cards.Code) {
 	r.Try(t, name, before+after)
 }
 
-// Flaws are changes that turn a good input into a bad one, by the code of the error. The first text of a pair, which
-// stands in the input once, becomes the second, with a ^ as for [Readers.Refused].
+// Flaws maps error codes to edits that should cause them. Each pair is a
+// substring that occurs exactly once in the input, and its replacement, marked
+// with ^ as for [Readers.Refused].
 type Flaws map[cards.Code][][2]string
 
 // Flaws asserts that an input is accepted, and refused with any of the flaws.
@@ -118,15 +120,16 @@ func (r Readers) Flaws(t T, name, good string, flaws Flaws) {
 	for code, list := range flaws {
 		for _, change := range list {
 			if strings.Count(good, change[0]) != 1 {
-				t.Fatalf("%s does not stand once in %s", change[0], good)
+				t.Fatalf("%s must occur exactly once in %s", change[0], good)
 			}
 			r.Refused(t, name, strings.Replace(good, change[0], change[1], 1), code)
 		}
 	}
 }
 
-// BadTexts reads a file of inputs to refuse. A line is the name of a reader of text, the code of the error, and the
-// input, quoted as in Go, with a ^ as for [Readers.Refused]. In the input, words are replaced first.
+// BadTexts asserts that every input in file is rejected. Each line contains a
+// text parser's name, an error code and a Go-quoted input marked as for
+// [Readers.Refused]. The words replacer is applied to the input first.
 func (r Readers) BadTexts(t T, file string, words *strings.Replacer) {
 	t.Helper()
 	data, err := os.ReadFile(file)
@@ -146,8 +149,8 @@ func (r Readers) BadTexts(t T, file string, words *strings.Replacer) {
 	}
 }
 
-// Stored asserts that all documents of a file are read. A line is the name of a reader of JSON and a document; what has
-// no reader is left out.
+// Stored asserts that every document in file parses. Each line contains a JSON
+// parser's name and a document. Lines with unknown names are skipped.
 func (r Readers) Stored(t T, file string) {
 	t.Helper()
 	data, err := os.ReadFile(file)
@@ -162,9 +165,9 @@ func (r Readers) Stored(t T, file string) {
 	}
 }
 
-// NearMisses tries everything that is one byte away from a good input: cut off, left out, doubled, in the place of the
-// next, and any that the input has, or an odd one, put in or instead. Documents are read strictly: see
-// [Readers.Strict].
+// NearMisses calls [Readers.Try] on every truncation of each valid input, and
+// on single-byte insertions, replacements, deletions and transpositions. For
+// JSON parsers it also calls [Readers.Strict].
 func (r Readers) NearMisses(t T, name string, inputs ...string) {
 	t.Helper()
 	for _, good := range inputs {
@@ -193,8 +196,9 @@ func (r Readers) NearMisses(t T, name string, inputs ...string) {
 	}
 }
 
-// Linear asserts that inputs of any length are read, or refused, with memory in proportion to it. The part of an input
-// between two ^ is repeated; a # in it counts.
+// Linear asserts that the parser's allocations grow linearly with input size.
+// The part of each input between two ^ marks is repeated, with # replaced by a
+// counter.
 func (r Readers) Linear(t T, name string, inputs ...string) {
 	t.Helper()
 	for _, marked := range inputs {

@@ -7,7 +7,7 @@ import (
 	"github.com/cardverse/rules/cards"
 )
 
-// Reading is an input for a reader.
+// Reading is a parser test case for [Conformance.Readings].
 type Reading struct {
 	Name, Clauses, Why string // as in a [Case]; clauses may be empty
 	Read               string // what is read, as action or record
@@ -26,7 +26,8 @@ type readingJSON struct {
 	Written *string    `json:"written,omitempty"`
 }
 
-// Readings writes the document of inputs, good ones and bad ones. Each of the codes has to be the outcome of an input.
+// Readings returns the vector file of valid and invalid parser inputs. It
+// asserts that each of codes occurs.
 func (c *Conformance[S, V, A, E, O]) Readings(t T, list []Reading, readers Readers, codes []cards.Code) string {
 	t.Helper()
 	var items []json.RawMessage
@@ -42,7 +43,7 @@ func (c *Conformance[S, V, A, E, O]) Readings(t T, list []Reading, readers Reade
 			r.Written = &written
 		}
 		if names[r.Name] || err != nil && r.Fault == nil {
-			t.Fatalf("%s: there are two, or the error is no ParseError: %v", r.Name, err)
+			t.Fatalf("%s: duplicate name, or the error is not a ParseError: %v", r.Name, err)
 		}
 		names[r.Name] = true
 		items = append(items, compact(t, r))

@@ -35,16 +35,17 @@ type (
 	}
 )
 
-// Records asserts what the record of a match promises, as those of core7 and president do. It takes the record of a
-// whole match, an action that is refused at every position, rules that no match can have, and the function that makes a
-// record of a Host.
-//
-//   - cut off anywhere, Replay, State, For and Host lead to the positions of the match, each action once and in order
-//   - an action that is refused ends all of them with its index and the reason, For with what the seat may know of it
-//   - so do wrong rules, with the index -1
-//   - it is valid if it goes as far as its tags say, with legal actions only, and then it can be written
-//   - it prints what a spectator may know, in logs, too
-//   - what it hands out belongs to the receiver, who may do anything to it
+// Records tests a record type like those of core7 and president. It takes the
+// record of a finished match, an action that is always illegal, invalid rules
+// and the game's RecordOf function. It asserts that:
+//   - for every prefix, Replay, State, For and Host reproduce the match
+//   - an illegal action stops each with its index and reason, and For reveals
+//     only what the seat may know
+//   - invalid rules do the same with index -1
+//   - a record is valid and can be marshaled if its actions are legal and its
+//     Finished tag is accurate
+//   - printing or logging it shows only public information
+//   - modifying returned slices does not affect the record
 func Records[R interface {
 	~struct {
 		Tags    cards.Tags
@@ -90,12 +91,12 @@ func Records[R interface {
 	host, unhosted := bad.Host()
 	for _, err := range []error{err, untold, unhosted, bad.Validate()} {
 		if why == nil || !broken(err, -1, why) || host != nil {
-			t.Fatalf("wrong rules lead to %v", err)
+			t.Fatalf("invalid rules: want a replay error at index -1, got %v", err)
 		}
 	}
 	for p, err := range bad.Replay() {
 		if !broken(err, -1, why) || !reflect.DeepEqual(stepOf[S, A, E](p), stepOf[S, A, E]{Index: -1}) {
-			t.Fatalf("wrong rules lead to %v, %v", p, err)
+			t.Fatalf("invalid rules: want a replay error at index -1, got %v, %v", p, err)
 		}
 	}
 	for range whole.Replay() { // a reader may stop early
@@ -142,13 +143,13 @@ func Records[R interface {
 				}
 				if !broken(err, n, hint) || !reflect.DeepEqual(told.View, s.View(seat)) ||
 					!reflect.DeepEqual(append([]O{}, told.Observations...), append([]O{}, host.Observations(seat, 0)...)) {
-					t.Fatalf("after %d actions seat %v is told %v, %v", n, seat, x, err)
+					t.Fatalf("after %d actions seat %v has the wrong transcript %v, error %v", n, seat, x, err)
 				}
 				legal := told.View.AppendLegal(nil)
 				again := slices.Clone(legal)
 				scribble(legal)
 				if !slices.Equal(again, told.View.AppendLegal(nil)) {
-					t.Fatalf("after %d actions, the legal ones of seat %v are not its own", n, seat)
+					t.Fatalf("after %d actions, AppendLegal for seat %v returns shared memory", n, seat)
 				}
 				scribble(told.Observations)
 				scribble(told.Tags.Players)
@@ -164,7 +165,7 @@ func Records[R interface {
 			scribble(copied.Tags.Extra)
 		}
 		if err := part(n != len(all), n).Validate(); err == nil || !broken(err, n, errors.Unwrap(err)) {
-			t.Fatalf("after %d actions, the tags do not fit: %v", n, err)
+			t.Fatalf("after %d actions, Validate must reject a wrong Finished tag, got %v", n, err)
 		}
 		if whole.Notation() != text {
 			t.Fatalf("the record has changed to %s", whole.Notation())
@@ -190,7 +191,7 @@ func broken(err error, index int, why error) bool {
 	return at.IsValid() && at.Int() == int64(index) && reflect.DeepEqual(errors.Unwrap(err), why)
 }
 
-// scribble reverses and clears a list, its room behind the end included.
+// scribble overwrites a slice up to its capacity, to expose aliasing.
 func scribble[X any](list []X) {
 	list = list[:cap(list)]
 	slices.Reverse(list)
@@ -210,6 +211,6 @@ func prints[X any](t T, x X, text string) {
 		slog.New(handler).Info("", "value", x)
 	}
 	if held := fmt.Sprint(struct{ List []X }{[]X{x}}); held != "{["+text+"]}" || strings.Count(log.String(), `"`+text+`"`) != 2 {
-		t.Fatalf("held by others %s prints as %s, and in logs as %s", text, held, log.String())
+		t.Fatalf("when nested, %s prints as %s, and in logs as %s", text, held, log.String())
 	}
 }

@@ -16,14 +16,14 @@ import (
 	"github.com/cardverse/rules/cards"
 )
 
-// Alike asserts that a seat cannot tell in which of two matches it sits: at every position its views are equal, it has
-// the same actions, and the same is refused in the same words; it observes the same and is told the same. This is the
-// property of non-interference. The two matches are for the caller to make: they have the same public part, and differ
-// in what is hidden from the seat.
+// Alike asserts non-interference: that seat cannot distinguish matches a and b.
+// Its views, legal actions, error messages, observations and transcript must be
+// identical throughout. The caller supplies matches that differ only in
+// information hidden from seat.
 func (g Game[S, V, A, E, O]) Alike(t T, seat cards.Seat, a, b Match[S, A]) {
 	t.Helper()
 	if len(a.Actions) != len(b.Actions) {
-		t.Fatalf("%d actions and %d", len(a.Actions), len(b.Actions))
+		t.Fatalf("the matches must have equal length, got %d and %d actions", len(a.Actions), len(b.Actions))
 		return
 	}
 	s, u := a.Start, b.Start
@@ -43,14 +43,14 @@ func (g Game[S, V, A, E, O]) Alike(t T, seat cards.Seat, a, b Match[S, A]) {
 		}
 		seen, unseen := observed(events, seat), observed(others, seat)
 		if !reflect.DeepEqual(seen, unseen) || written(seen) != written(unseen) {
-			t.Fatalf("seat %v observes %v or %v", seat, seen, unseen)
+			t.Fatalf("information leak: seat %v observes %v in one match and %v in the other", seat, seen, unseen)
 			return
 		}
 		s, u = next, other
 	}
 	if g.Told != nil {
 		if told, other := written(g.Told(a, seat)), written(g.Told(b, seat)); told != other {
-			t.Fatalf("seat %v is told %s or %s", seat, told, other)
+			t.Fatalf("information leak: the transcripts of seat %v differ: %s and %s", seat, told, other)
 		}
 	}
 }
@@ -66,7 +66,7 @@ func (g Game[S, V, A, E, O]) differs(s, u S, seat cards.Seat) string {
 	case written(v) != written(w):
 		return "the views are written differently"
 	case !reflect.DeepEqual(v.AppendLegal(nil), w.AppendLegal(nil)):
-		return "other actions are legal"
+		return "the legal actions differ"
 	case g.Tries == nil:
 		return ""
 	}
@@ -99,14 +99,15 @@ func written(x any) string {
 	return fmt.Sprintf("%v %+v %#v %s %d %s %v", x, x, x, x, x, data, err)
 }
 
-// Discreet asserts that two matches that a spectator cannot tell apart, as for [Game.Alike], end in states that print
-// as its View, after events that print as what it observed, and alike in every way in which a program may come to print
-// them: all verbs of fmt, logs, templates, XML and gob, by themselves and within other values. As JSON they are not
-// written. What no type can prevent is left out: a value in an unexported field, %p and %w.
+// Discreet asserts that printing leaks no hidden information. Matches a and b
+// must look the same to a spectator, as for [Game.Alike]. Their final states
+// and events must print as the spectator's view and observations, and
+// identically under fmt, log, slog, templates, XML and gob, alone or nested.
+// Marshaling them as JSON must fail. Leaks that no type can prevent are not
+// tested: unexported fields, %p and %w.
 //
-// The View must print without the State's Format. If it holds a State in an exported field, as that of the example does,
-// fmt would call that Format, which prints the View, and so on for ever. Then give the View a String method that does
-// not print the State.
+// If the View has a State in an exported field, give the View a String method
+// that does not print it. Otherwise State.Format recurses forever.
 func (g Game[S, V, A, E, O]) Discreet(t T, a, b Match[S, A]) {
 	t.Helper()
 	s, u := a.Start, b.Start
@@ -129,13 +130,13 @@ func discreet[X any](t T, x, y X, spectator string) {
 		}
 	}
 	if data, err := json.Marshal(x); err == nil {
-		t.Fatalf("%s is written as JSON", data)
+		t.Fatalf("json.Marshal must fail for a value with hidden information, got %s", data)
 	}
 	xs, ys := wrapped(x), wrapped(y)
 	for i := range xs {
 		for _, print := range printers {
 			if one, other := print(xs[i]), print(ys[i]); one != other {
-				t.Fatalf("%T prints as %s and as %s", xs[i], one, other)
+				t.Fatalf("information leak: %T prints as %s and as %s", xs[i], one, other)
 				return
 			}
 		}

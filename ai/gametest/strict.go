@@ -8,8 +8,8 @@ import (
 	"github.com/cardverse/rules/cards"
 )
 
-// value is a value in a JSON document: the places where it starts and ends, where its name starts if it is a member,
-// else -1, and where the object or list ends in which it stands.
+// value locates a JSON value: the offsets of its field name (or -1), its start,
+// its end and its container's end.
 type value struct{ name, start, end, around int }
 
 // valuesIn lists the next value of a document and all that are in it.
@@ -50,9 +50,11 @@ func (v value) leftOut(text string) string {
 	return strings.TrimSuffix(before, ",") + after
 }
 
-// Strict makes each fault at each place of a good document that comes in, and asserts that it is refused there, with
-// the code of that fault: what [Readers.Sent] refuses, and fractions, and members that are unknown, missing, or in
-// another letter case. What leaves no doubt may be refused or read: 1.0 for 1, null for a member that is left out.
+// Strict tests a parser of client input. It injects errors throughout a valid
+// document and asserts each error's code and offset. It covers the errors of
+// [Readers.Sent], fractions, and unknown, missing or wrongly capitalized
+// fields. The parser may accept or reject 1.0 for 1 and null for an omitted
+// field.
 func (r Readers) Strict(t T, name, good string) {
 	t.Helper()
 	for _, v := range r.broken(t, name, good) {
@@ -90,9 +92,10 @@ func (r Readers) same(t T, name, marked string, code cards.Code, other string) {
 	}
 }
 
-// Sent makes faults at each place of a good document that the engine has sent, and asserts that it is refused there:
-// cut off or with more after the end, a value of another type, half of a character, a member twice. It may have members
-// that nobody knows, and null for one that is left out. The flaws are those of [Readers.Flaws].
+// Sent tests a parser of engine output. It injects truncation, trailing data,
+// wrong types, unpaired surrogates, duplicate fields and the given flaws into a
+// valid document, and asserts each error's code and offset. Unknown fields must
+// be accepted; null for an omitted field may be.
 func (r Readers) Sent(t T, name, good string, flaws Flaws) {
 	t.Helper()
 	r.broken(t, name, good)
@@ -105,7 +108,7 @@ func (r Readers) broken(t T, name, good string) []value {
 	t.Helper()
 	r.Flaws(t, name, good, nil)
 	if r.Try(t, name, "") {
-		t.Fatalf("%s: nothing is read as a document", name)
+		t.Fatalf("%s: empty input was accepted", name)
 	}
 	for i := range good {
 		if i > 0 {

@@ -10,8 +10,8 @@ import (
 	"github.com/cardverse/rules/cards/notation"
 )
 
-// RoundTrip asserts that a value is read back from its text and from its JSON. A value that is not fit to be read back
-// must be written in neither form.
+// RoundTrip asserts that x round-trips through both text and JSON. If fit is
+// false, it asserts instead that both encodings fail.
 func RoundTrip[X encoding.TextAppender, P interface {
 	*X
 	encoding.TextUnmarshaler
@@ -22,19 +22,19 @@ func RoundTrip[X encoding.TextAppender, P interface {
 	data, wrong := json.Marshal(x)
 	if !fit {
 		if err == nil || wrong == nil || string(text) != "> " {
-			t.Fatalf("%v is written as %s, %s", x, text, data)
+			t.Fatalf("invalid value %v must not be encoded, got text %s and JSON %s", x, text, data)
 		}
 		return
 	}
 	var fromText, fromJSON X
 	if err != nil || wrong != nil || P(&fromText).UnmarshalText(text[2:]) != nil || P(&fromJSON).UnmarshalJSON(data) != nil ||
 		!reflect.DeepEqual(x, fromText) || !reflect.DeepEqual(x, fromJSON) {
-		t.Fatalf("%v is written as %s, %v, and read as %v; and as %s, %v, and %v", x, text, err, fromText, data, wrong, fromJSON)
+		t.Fatalf("%v does not round-trip: text %s (error %v) parses as %v; JSON %s (error %v) parses as %v", x, text, err, fromText, data, wrong, fromJSON)
 	}
 }
 
-// Names asserts that the numbers up to last, and no others, are written by their names, also as keys, and that only
-// names are read.
+// Names asserts that the enumeration values 0 to last round-trip by name,
+// including as JSON map keys, and that other values and names are rejected.
 func Names[N notation.Named, P interface {
 	*N
 	encoding.TextUnmarshaler

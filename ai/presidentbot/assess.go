@@ -6,26 +6,27 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// Assessment is what an action is worth.
+// Assessment is the estimated value of an action.
 type Assessment struct {
 	Action president.Action
-	// Points is what the seat gets for this round (P20), on average over the worlds tried.
+	// Points is the seat's mean score for this round (P20) over the rollouts.
 	Points float64
 	// Low and High are the bounds of its 95% interval, if the others play as expected.
 	Low, High float64
-	// Worlds is the number of deals of the hidden cards in which the action was tried. It is smaller for an action that
-	// was given up early, and 0 for one that was not tried.
+	// Worlds is the number of determinizations in which the action was tried. It is
+	// lower for an action eliminated early, and 0 for one never tried.
 	Worlds int
-	// Exact is set if nothing is hidden or estimated: two seats are left, and the ending is solved.
+	// Exact reports that Points comes from a solved two-player endgame.
 	Exact bool
 }
 
-// Assess returns how Expert values every action of the short list ([president.View.AppendDistinct]), the best first. A
-// Bot of any level can do it. As for [Bot.Choose], the only errors are [ErrLevel] and [ErrNothing]; if ctx or
-// Budget.Time ends, Assess returns what is known so far.
+// Assess returns Expert's evaluation of each action in
+// [president.View.AppendDistinct], best first, regardless of b's level. The
+// only errors are [ErrLevel] and [ErrNothing]: if ctx is canceled or
+// [Budget.Time] expires, it returns the estimates so far.
 //
-// In the exchange, it only tries the returns that leave the best hands by Hard's weights. What a role is worth in later
-// rounds does not count.
+// In the exchange it tries only the eight returns that Hard rates highest. It
+// ignores the value of a role in later rounds.
 func (b Bot) Assess(ctx context.Context, view president.View, past []president.Observation) ([]Assessment, error) {
 	if b.budget.Worlds == 0 {
 		return nil, ErrLevel

@@ -12,21 +12,25 @@ import (
 
 var (
 	// ErrLevel is returned for a level that is not one of ai.Levels.
-	ErrLevel = errors.New("presidentbot: not a level")
+	ErrLevel = errors.New("presidentbot: invalid level; use random, easy, normal, hard or expert")
 	// ErrNothing is returned for a view whose seat has no legal action.
 	ErrNothing = errors.New("presidentbot: the seat has no legal action")
 )
 
-// Revision counts how often the bots have changed what they decide since the first release. Reports of leagues name it,
-// since the figures of two revisions do not add up.
+// Revision is the version of the bots' behavior. It increases whenever their
+// decisions change. Results from different revisions cannot be merged.
 const Revision = 0
 
-// Bot is a computer player of President. [New] returns one. It implements ai.Bot.
+// Bot is a President player that implements [ai.Bot]. Create one with [New];
+// the zero Bot returns [ErrLevel].
 //
-// A Bot is a value without memory: it can play any number of seats and matches, and take over a seat at any time. The
-// same view, past and random numbers lead to the same action, unless Budget.Time runs out. Bots of the levels Easy,
-// Normal and Hard never call pick, so goroutines may share them; they may share a Random or Expert bot if they may share
-// its pick. The zero Bot has no level, and returns [ErrLevel].
+// A Bot is stateless, so it can play any number of seats and matches and join a
+// match in progress. The same view, observations and random numbers produce the
+// same action, unless the search is canceled or times out.
+//
+// It is safe for concurrent use if its pick function is. At Easy, Normal and
+// Hard, Choose never calls pick and is always safe; Assess calls it at every
+// level.
 type Bot struct {
 	level  ai.Level
 	pick   func(n int) int
@@ -57,12 +61,13 @@ func NewWith(level ai.Level, pick func(n int) int, budget Budget) (Bot, error) {
 // Level returns the level of the bot.
 func (b Bot) Level() ai.Level { return b.level }
 
-// Choose returns a legal action of the view's seat, or [ErrNothing] if there is none. A bot from New returns no other
-// error: if ctx or Budget.Time ends before or during the search of Expert, it returns the best action found so far, at
-// worst that of Hard. The other levels ignore both.
+// Choose returns a legal action for the view's seat, or [ErrNothing] if there
+// is none. A bot from [New] returns no other error. If ctx is canceled or
+// [Budget.Time] expires, Expert returns its best action so far, initially
+// Hard's choice. The other levels ignore both.
 //
-// Only Expert uses past: what the others have played and passed in this round. If past lacks a part of the round or
-// contradicts the view, Expert ignores it.
+// Only Expert uses past, to infer hands from this round's plays and passes. It
+// ignores a history that is incomplete or contradicts the view.
 func (b Bot) Choose(ctx context.Context, view president.View, past []president.Observation) (president.Action, error) {
 	if b.budget.Worlds == 0 {
 		return president.Action{}, ErrLevel

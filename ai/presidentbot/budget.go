@@ -6,18 +6,20 @@ import (
 	"time"
 )
 
-// Budget limits the search of the level Expert. Worlds and Nodes count what is tried, so that decisions are the same on
-// every machine. Time is for those who would rather have an answer in time, such as servers.
+// Budget limits Expert's search. Worlds and Nodes limit work, which keeps
+// decisions reproducible on every machine. Time limits latency.
 type Budget struct {
-	// Worlds is the most deals of the hidden cards to try for one decision, 1 to MaxWorlds. The search ends earlier
-	// when one action is clearly the best.
+	// Worlds is the maximum number of determinizations (sampled deals of the hidden
+	// cards) per decision, from 1 to MaxWorlds. The search stops early when one
+	// action is clearly best.
 	Worlds int
-	// Nodes is the most positions to look at when solving an ending of two seats, 0 to MaxNodes. An ending that needs
-	// more is estimated like any other position. At some 32 bytes each, Nodes also bounds memory.
+	// Nodes is the maximum number of positions for the two-player endgame solver,
+	// from 0 to MaxNodes. Larger endgames are estimated by sampling. Each node
+	// takes about 32 bytes.
 	Nodes int
-	// Time is about how long a decision may take by the clock; 0 means no limit. The search ends when it has passed, or
-	// earlier by Worlds. What is found by then depends on the machine and its load, so a decision with a Time that runs
-	// out cannot be reproduced. At most half of it goes into solving an ending.
+	// Time is the approximate timeout for one decision; 0 means none. A decision
+	// that times out depends on machine speed and is not reproducible. The endgame
+	// solver uses at most half of it.
 	Time time.Duration
 }
 
@@ -32,7 +34,7 @@ const (
 func DefaultBudget() Budget { return Budget{Worlds: 800, Nodes: 200_000} }
 
 // ErrBudget is returned for a budget out of its bounds.
-var ErrBudget = errors.New("presidentbot: a budget out of its bounds")
+var ErrBudget = errors.New("presidentbot: budget out of range; want Worlds 1 to 1000000, Nodes 0 to 10000000 and Time >= 0")
 
 func (b Budget) valid() bool {
 	return b.Worlds >= 1 && b.Worlds <= MaxWorlds && b.Nodes >= 0 && b.Nodes <= MaxNodes && b.Time >= 0
@@ -47,8 +49,8 @@ func (b Budget) start(ctx context.Context) (half, all context.Context) {
 	return clock{ctx, now.Add(b.Time / 2)}, clock{ctx, now.Add(b.Time)}
 }
 
-// clock is a context that has also ended after a time. It looks at the clock when it is asked: the timer of a usual
-// context is late on a busy machine, and never rings during a search in WebAssembly, which has one thread.
+// clock is a context whose Err method polls a deadline. A timer would fire late
+// on a busy machine, and never during a search in single-threaded WebAssembly.
 type clock struct {
 	context.Context
 	end time.Time

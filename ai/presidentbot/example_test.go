@@ -39,7 +39,8 @@ func ExampleNew() {
 	// Output: true points: [3 10 6 11] <nil>
 }
 
-// A hint for a person: what each action brings in this round, on average. With two seats left, the values are exact.
+// Assess gives hints: the expected points of each action in this round. With
+// two players left, the values are exact.
 func ExampleBot_Assess() {
 	var hands []cards.Set
 	for _, text := range []string{"4c7dRs", "6c9h", "-"} {

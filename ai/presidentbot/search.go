@@ -12,29 +12,7 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// What was tried for Expert, to spare others the time. Points are those of one seat at a table of four, mostly with 320
-// worlds and 100 deals, so that intervals are ±0.07 where none is given. These made the bots stronger:
-//
-//   - The network. Hard once added up the weights of its features; today's has 2.701 ±0.022 against three of that kind.
-//     Expert reads and plays on with it, too: it has 2.77 against today's Hard, and 2.42 with the old weights.
-//   - Reading moves sharply. If a move that Hard values 0.02 points less counts half, Expert had 2.95, with 0.06 points
-//     2.86, with 0.15 points 2.82. Today it is 0.006 points.
-//   - Taking each seat to play in one of three ways, not always like Hard: 3.49 instead of 3.24 against Easy, and no
-//     measurable loss against Hard.
-//   - Learning how its own seat plays on. In the worlds that Expert tries, the seat gets 0.054 ±0.017 points more than if
-//     it played on like Hard, for a fifth more time.
-//
-// These brought nothing that could be measured, and are not in use:
-//
-//   - More time: twice the worlds and chains twice as long.
-//   - Letting Hard's opinion of a move count as much as 300 worlds.
-//   - Playing on from both of the moves that Hard likes best at the next own decision, and counting the better result
-//     in each world: +0.007 ±0.081 points.
-//   - Reading moves with other doubts than 0.006 points, or with a mixture of them.
-//   - Playing on with noise in what the others think of their moves, or even in the strangers' own way.
-//   - A third move to try when the own seat learns, or sharing between hands what it has learned.
-//   - Valuing what a place is worth in the next round: the move with the most points in a round is mostly the best one
-//     for the match, too. In four rounds that gained 0.007 ±0.021 points with 4 seats, and -0.013 ±0.026 with 6.
+// The design experiments behind this search are listed in ai/README.md.
 
 // search is one decision of Expert.
 type search struct {
@@ -75,8 +53,8 @@ func (b Bot) newSearch(view president.View, legal []president.Action) *search {
 	return s
 }
 
-// solve solves an ending of two seats: what remains to be won is the better of two places. Among equal moves it prefers
-// what Hard would play: a lost ending may still be won against somebody who errs.
+// solve solves a two-player endgame. It breaks ties by Hard's preference,
+// because an opponent's mistake can still save a lost position.
 func (s *search) solve(ctx context.Context, nodes int) ([]Assessment, bool) {
 	r, me := s.round, uint8(s.view.Seat())
 	for seat := range r.Players {
@@ -104,7 +82,8 @@ func (s *search) solve(ctx context.Context, nodes int) ([]Assessment, bool) {
 // maxReturns is how many returns are tried in the exchange.
 const maxReturns = 8
 
-// try plays on from each candidate in the same worlds until one is the best beyond doubt.
+// try rolls out all candidates in the same determinizations until one is
+// clearly best or the budget is spent.
 func (s *search) try(ctx context.Context, past []president.Observation, worlds int) {
 	s.race = ai.NewRace(len(s.tried))
 	if s.view.Phase() == president.Returning {
@@ -128,7 +107,8 @@ func (s *search) try(ctx context.Context, past []president.Observation, worlds i
 	})
 }
 
-// tryReturn tries a return in one world. Whoever else is to return cards does so as Hard would, and all play like it.
+// tryReturn rolls out a return in one determinization, with all seats playing
+// as Hard.
 func (s *search) tryReturn(world president.State, a president.Action) int {
 	state, err := world.Next(a)
 	for err == nil && state.Phase() == president.Returning {

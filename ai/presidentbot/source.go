@@ -5,8 +5,8 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// source has the worlds of a search. They come from several chains in turn, because a single chain tends to stay among
-// similar worlds. A chain starts when it is first used.
+// source samples determinizations from several Markov chains in rotation,
+// because a single chain mixes slowly. Chains start on first use.
 type source struct {
 	search  *search
 	history sim.History
@@ -15,9 +15,9 @@ type source struct {
 	turn    int
 }
 
-// How many chains there are, of how many random worlds each starts from the likeliest one, how many exchanges of cards
-// it takes to forget where it started, and how many come between two worlds. Without a history nothing is more likely
-// than anything else, and every chain starts random.
+// Sampler parameters: the number of chains, the random candidates for each
+// chain's start, and the burn-in and thinning, in card swaps. Without a history
+// the distribution is uniform and needs no burn-in.
 const (
 	chains = 32
 	starts = 16

@@ -20,14 +20,14 @@ import (
 
 var (
 	deals      = flag.Int("deals", 0, "deals to measure the strength of the levels by, each played once by every seat")
-	one        = flag.String("one", "hard", "the player that is measured: a level, the name of a stranger, or returner")
+	one        = flag.String("one", "hard", "the player that is measured: a level, the name of a held-out opponent, or returner")
 	rest       = flag.String("rest", "normal", "all others: the same, or all strangers or peers by turns")
 	seats      = flag.Int("seats", 4, "players")
 	rounds     = flag.Int("rounds", 1, "rounds of a match")
 	revolution = flag.Bool("revolution", true, "whether four of a kind reverse the order")
 	house      = flag.String("house", "", "house rules, as in reenter,enders=82")
-	worlds     = flag.Int("worlds", DefaultBudget().Worlds, "the budget of Expert")
-	first      = flag.Uint64("seed", 1, "where the deals start")
+	worlds     = flag.Int("worlds", DefaultBudget().Worlds, "maximum determinizations per Expert decision")
+	first      = flag.Uint64("seed", 1, "random seed for the deals")
 	sees       = flag.Bool("sees", false, "the player that is measured sees all cards, and plays as Expert would")
 )
 

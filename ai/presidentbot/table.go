@@ -5,13 +5,13 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// The types of package ai with those of President filled in.
+// The generic types of package ai, instantiated for President.
 type (
-	// Player is whatever can play: a [Bot], a [Func], or a type of your own.
+	// Player is the interface implemented by [Bot], [Func] and custom bots.
 	Player = ai.Bot[president.View, president.Observation, president.Action]
 	// Func is a function that plays.
 	Func = ai.Func[president.View, president.Observation, president.Action]
-	// Table is where three to six players play a match. It needs a Deal, such as one that returns
-	// State.Shuffled(random.IntN).
+	// Table runs a match between three to six players. Its Deal function is
+	// required and typically returns State.Shuffled(random.IntN).
 	Table = ai.Table[president.State, president.View, president.Action, president.Event, president.Observation]
 )

@@ -1,11 +1,13 @@
-// Learn finds the weights by which the level Hard of President values its moves, and writes them as a Go file:
+// Learn trains the neural network of President's Hard bot by reinforcement
+// learning and writes the weights as Go source:
 //
 //	go run ./ai/presidentbot/learn -out ai/presidentbot/internal/sim/weights.go
 //
-// It lets players play rounds. At some decisions it plays on from each move, from the true hands, and so learns by how
-// many points the moves of one decision differ: the luck of the deal is in all of them and falls out. A neural network
-// learns to tell these differences. With the weights found, all of it is done again, a few times, each time with twice
-// as many rounds. From the same seed it finds the same weights.
+// At sampled decisions in simulated rounds, it rolls out each move using the
+// true hands. The network is fitted to the score differences between the moves
+// of one decision, which cancels the luck of the deal. Each pass uses the
+// previous weights and twice as many rounds. The same seed produces the same
+// weights.
 package main
 
 import (
@@ -15,10 +17,10 @@ import (
 )
 
 func main() {
-	seed := flag.Uint64("seed", 1, "where the random numbers start")
-	passes := flag.Int("passes", 4, "how often the weights are improved")
-	rounds := flag.Int("rounds", 40_000, "rounds played for the first improvement")
-	out := flag.String("out", "", "the file to write; standard output without one")
+	seed := flag.Uint64("seed", 1, "random seed")
+	passes := flag.Int("passes", 4, "number of training passes")
+	rounds := flag.Int("rounds", 40_000, "rounds to simulate in the first pass; doubles with each pass")
+	out := flag.String("out", "", "write the weights as Go source to `file` (default standard output)")
 	flag.Parse()
 	if err := run(*seed, *passes, *rounds, *out); err != nil {
 		fmt.Fprintln(os.Stderr, "learn:", err)
@@ -36,7 +38,7 @@ func run(seed uint64, passes, rounds int, out string) error {
 			}
 		}
 		told := l.train()
-		fmt.Fprintf(os.Stderr, "pass %d: %d decisions, %.2f%% of the differences told\n", pass+1, len(l.samples), 100*told)
+		fmt.Fprintf(os.Stderr, "pass %d: %d decisions, %.2f%% of the differences explained\n", pass+1, len(l.samples), 100*told)
 		l.weights = l.brain.net()
 	}
 	text, err := source(l.weights)
