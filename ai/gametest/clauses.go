@@ -13,14 +13,20 @@ import (
 	"strings"
 )
 
-// Clauses asserts that the table in the documentation of the package in a folder leads from every numbered rule to its
-// code and its test. The rules are numbered from 1 to last behind a prefix, as in P8. A row of the table has
+// Clauses asserts that the clause index of the package in folder maps every rule to its implementation and a test.
+// Clauses are named by prefix and a number from 1 to last, as in P8, and must appear in order. A clause may have
+// several rows.
 //
-//	clause  what  function  test
+// The index is either an indented table in the package comment, with columns separated by two or more spaces:
 //
-// separated by two spaces or more. The function names the clause in its code or comments; the name of the test starts
-// with it, as in TestP8_EqualNeverBeats. A row may have - for the function if the clause is one of bare, and then for
-// the test, too.
+//	P8  equal never beats  board.checkPlay  TestP8_EqualNeverBeats
+//
+// or, if the package comment has no such rows, a four-column table in README.md, where backticks are optional:
+//
+//	| P8 | equal never beats | `board.checkPlay` | `TestP8_EqualNeverBeats` |
+//
+// The function must mention the clause in its code or comments, and the test's name must start with it as shown.
+// Clauses listed in bare may have - for the function and the test.
 func Clauses(t T, folder, prefix string, last int, bare ...string) {
 	t.Helper()
 	files, err := parse(token.NewFileSet(), folder)
@@ -44,15 +50,19 @@ func Clauses(t T, folder, prefix string, last int, bare ...string) {
 			table += file.Doc.Text()
 		}
 	}
-	columns, row := regexp.MustCompile(`\s{2,}`), regexp.MustCompile(`^\t`+prefix+`\d+ `)
-	next := 1
-	for line := range strings.Lines(table) {
-		if !row.MatchString(line) {
-			continue
+	rows := commentRows(table, prefix)
+	if len(rows) == 0 {
+		readme, err := fs.ReadFile(os.DirFS(folder), "README.md")
+		if err != nil && last > 0 {
+			t.Fatalf("no clause index in the package comment or README of %s: %v", folder, err)
+			return
 		}
-		cells := columns.Split(strings.TrimSpace(line), -1)
+		rows = markdownRows(string(readme), prefix)
+	}
+	next := 1
+	for _, cells := range rows {
 		if len(cells) != 4 {
-			t.Fatalf("%q has not four columns", line)
+			t.Fatalf("clause index row %q must have four columns", cells)
 			return
 		}
 		clause, function, test := cells[0], cells[2], cells[3]
@@ -63,18 +73,36 @@ func Clauses(t T, folder, prefix string, last int, bare ...string) {
 		text, known := functions[function]
 		switch {
 		case clause != fmt.Sprint(prefix, next-1):
-			t.Fatalf("%s stands before %s%d", clause, prefix, next)
+			t.Fatalf("%s is out of order: expected %s%d", clause, prefix, next)
 		case function == "-" && !free:
 			t.Fatalf("%s has no function", clause)
 		case function != "-" && (!known || !regexp.MustCompile(`\b`+clause+`\b`).MatchString(text)):
-			t.Fatalf("there is no function %s that names %s", function, clause)
+			t.Fatalf("function %s does not exist or does not mention %s", function, clause)
 		case (test != "-" || !free) && (!tests[test] || !strings.HasPrefix(test, "Test"+clause+"_")):
-			t.Fatalf("%s is no test of %s", test, clause)
+			t.Fatalf("test %s does not exist or is not named after %s", test, clause)
 		}
 	}
 	if next != last+1 {
 		t.Fatalf("the table ends before %s%d", prefix, next)
 	}
+}
+
+// commentRows returns the cells of the indented lines of a doc comment that start with a clause.
+func commentRows(text, prefix string) (rows [][]string) {
+	separator := regexp.MustCompile(`\s{2,}`)
+	for _, line := range regexp.MustCompile(`(?m)^\t`+prefix+`\d+ .*`).FindAllString(text, -1) {
+		rows = append(rows, separator.Split(strings.TrimSpace(line), -1))
+	}
+	return rows
+}
+
+// markdownRows returns the cells of the four-column table rows that start with a clause. It ignores other tables.
+func markdownRows(text, prefix string) (rows [][]string) {
+	row := regexp.MustCompile(`(?m)^\| *(` + prefix + `\d+) *\|` + strings.Repeat(` *([^|\n]*?) *\|`, 3) + `\s*$`)
+	for _, match := range row.FindAllStringSubmatch(strings.ReplaceAll(text, "`", ""), -1) {
+		rows = append(rows, match[1:])
+	}
+	return rows
 }
 
 // parse reads all files of a package.

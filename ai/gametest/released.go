@@ -11,11 +11,12 @@ import (
 	"github.com/cardverse/rules/cards/game"
 )
 
-// Released asserts that the matches which released versions have stored are read, and are what they were. The pattern
-// names files such as testdata/released/v1/draw.told, each with what a version said of a match: its position as text,
-// then the transcript of seat 0 and the views of a spectator and of each seat as JSON, a line each. Records of the match
-// lie beside it, with the same name and other endings, as text or as JSON. Each of them must say the same now, and the
-// match must go on if it is not over. No flag writes these files: what is stored does not change.
+// Released asserts that matches stored by earlier releases still load and replay to the same result.
+//
+// The glob pattern selects snapshots such as testdata/released/v1/draw.told. A snapshot has one line each for the
+// position in text notation and, as JSON, seat 0's transcript, the spectator's view and every seat's view. Files with
+// the same name and another extension are records of that match, in text or JSON. Each record must reproduce the
+// snapshot, and an unfinished match must be resumable. No flag regenerates these files.
 func Released[R interface {
 	Host() (*game.Host[S, V, A, E, O], error)
 	For(cards.Seat) (X, error)
@@ -28,12 +29,12 @@ func Released[R interface {
 		data, err := os.ReadFile(told)
 		records, _ := filepath.Glob(strings.TrimSuffix(told, filepath.Ext(told)) + ".*")
 		if err != nil || len(records) < 2 {
-			t.Fatalf("%s has no record beside it, %v", told, err)
+			t.Fatalf("%s is unreadable or has no matching record: %v", told, err)
 		}
 		position, documents, _ := strings.Cut(strings.TrimSuffix(string(data), "\n"), "\n")
 		state, err := parseState(position)
 		if err != nil {
-			t.Fatalf("%s: the position is not read: %v", told, err)
+			t.Fatalf("%s: cannot parse the position: %v", told, err)
 		}
 		for _, file := range records {
 			if file == told {
@@ -41,11 +42,11 @@ func Released[R interface {
 			}
 			record, err := stored(file, parseRecord)
 			if err != nil {
-				t.Fatalf("%s is not read: %v", file, err)
+				t.Fatalf("cannot load %s: %v", file, err)
 			}
 			host, err := record.Host()
 			if err != nil || !reflect.DeepEqual(host.State(), state) {
-				t.Fatalf("%s does not lead to %s, %v", file, position, err)
+				t.Fatalf("%s does not replay to %s, %v", file, position, err)
 			}
 			transcript, _ := record.For(0) // which has no error if there is a Host
 			now := []any{transcript}
@@ -57,11 +58,11 @@ func Released[R interface {
 		}
 	}
 	if len(files) == 0 {
-		t.Fatalf("there is no %s", pattern)
+		t.Fatalf("no files match %s", pattern)
 	}
 }
 
-// stored reads a file in either form.
+// stored loads a record from a text or JSON file.
 func stored[R any](file string, parse func(string) (R, error)) (record R, err error) {
 	data, err := os.ReadFile(file)
 	switch {
@@ -74,11 +75,11 @@ func stored[R any](file string, parse func(string) (R, error)) (record R, err er
 	return record, err
 }
 
-// same asserts that documents are read as values.
+// same asserts that each JSON document decodes to the corresponding value.
 func same(t T, file string, documents []string, values []any) {
 	t.Helper()
 	if len(documents) != len(values) {
-		t.Fatalf("%s has %d documents beside it, not %d", file, len(documents), len(values))
+		t.Fatalf("the snapshot of %s has %d documents, want %d", file, len(documents), len(values))
 	}
 	for i, document := range documents {
 		read := reflect.New(reflect.TypeOf(values[i]))
@@ -90,7 +91,7 @@ func same(t T, file string, documents []string, values []any) {
 	}
 }
 
-// goOn asserts that each seat that is to act can do what its view lists first. Chance acts in too many ways for a list.
+// goOn asserts that each pending seat can submit its first legal action. The chance seat lists none and is skipped.
 func goOn[S game.State[S, V, A, E], V game.View[A], A game.Action, E game.Event[O], O any](
 	t T, file string, host *game.Host[S, V, A, E, O],
 ) {
@@ -100,7 +101,7 @@ func goOn[S game.State[S, V, A, E], V game.View[A], A game.Action, E game.Event[
 			continue
 		}
 		if _, err := host.Submit(seat, host.Made(seat), host.View(seat).AppendLegal(nil)[0]); err != nil {
-			t.Fatalf("%s does not go on: %v", file, err)
+			t.Fatalf("cannot resume %s: %v", file, err)
 		}
 	}
 }
