@@ -1,12 +1,12 @@
-// Package core7test generates matches and positions of CORE7, for tests of bots, servers and screens, and of other
-// engines. It works with any testing library and imports none.
+// Package core7test generates matches and positions of CORE7, for tests of bots, servers and user interfaces, and of
+// other engines. It works with any testing library and imports none.
 //
 // # What to use
 //
-// To test code that is given matches, such as a screen, a server or a bot, generate them and range over
+// To test code that is given matches, such as a user interface, a server or a bot, generate them and range over
 // core7.Record.Replay:
 //
-//   - [Match] is for properties: rare endings are as common as the others
+//   - [Match] is for property tests: rare endings are as common as the others
 //   - [Random] is a match of random legal actions
 //   - [Ending] is a match decided by a clause of your choice, such as Final Gray (C14)
 //   - [Late] builds a late position from the cards left and the winners of the rounds so far
@@ -14,13 +14,13 @@
 //
 // To test another engine, in Go or not:
 //
-//   - [Model] is a second engine, so plain that you can check it against the rules by eye: apply the same actions to it
+//   - [Model] is a simple reference implementation for differential testing: apply the same actions to it
 //     and to yours
 //   - [Perft] counts action sequences, the fingerprint of an implementation. testdata/perft.txt has tables of it. Where
 //     your numbers differ, the example Port finds the position in which the two engines disagree
 //   - testdata/conformance of package core7 has cases of every clause, and whole matches, as JSON
 //
-// Everything follows the Rules that it is given, so options can be tested, too.
+// All generators respect the Rules passed to them.
 //
 // # Exhaustive verification
 //
@@ -43,8 +43,8 @@
 //
 // See the examples Shrinking and Fuzzing. Numbers out of range are clamped, see cards.Pick.
 //
-// # Secrets
+// # Hidden information
 //
-// States, records and models hold every hidden card, so they are for the authority only. The package keeps no state:
-// any number of goroutines can call its functions if they can call their picks.
+// States, records and models hold every hidden card, so they are for trusted code only. The package keeps no state: its
+// functions are safe for concurrent use if the pick functions are.
 package core7test

@@ -37,8 +37,8 @@ func (p port) perft(depth int) uint64 {
 	return sum
 }
 
-// Another engine against this one: count the ways to go on, and where the numbers differ follow the first action
-// behind which they do. What is left is the position in which the two disagree.
+// Debug a port by comparing perft counts. Repeatedly follow the first action whose counts differ to find the position
+// where the engines disagree.
 func Example_port() {
 	hand := core7.HandOf(core7.Red, core7.Red, core7.Green, core7.Green, core7.Blue, core7.Blue, core7.Gray)
 	state, _ := core7.New(core7.Default())

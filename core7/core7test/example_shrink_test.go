@@ -52,13 +52,12 @@ func sameWinner(t *rapid.T) {
 	}
 }
 
-// With the library rapid, a match that breaks a property shrinks to a short and simple one. In a test of yours the
-// function is
+// The rapid library shrinks a failing match to a short, simple one. In your own test, write
 //
 //	func TestSameWinner(t *testing.T) { rapid.Check(t, sameWinner) }
 //
-// and the failure that it reports is what is printed here: both choose the first hand that there is, but for one
-// gray, and that gray is played at once.
+// The reported failure is printed below: both hands are the first in order, except for one gray card, which is played
+// immediately.
 func Example_shrinking() {
 	fmt.Println(shrunk(1, sameWinner)) // calls rapid.Check with this seed
 	// Output:

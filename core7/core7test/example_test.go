@@ -24,7 +24,7 @@ func ExampleMatch() {
 	// Output: finished: true
 }
 
-// With the standard library alone.
+// Generate a match using only the standard library.
 func ExampleRandom() {
 	random := rand.New(rand.NewPCG(1, 2))
 	record := core7test.Random(core7.Default(), random.IntN)
@@ -33,7 +33,7 @@ func ExampleRandom() {
 	// Output: over <nil>
 }
 
-// A match that ends by Final Gray, which hardly ever comes up by itself.
+// A match that ends by Final Gray, which is rare in random play.
 func ExampleEnding() {
 	random := rand.New(rand.NewPCG(1, 2))
 	record, err := core7test.Ending(core7.Default(), core7.C14, random.IntN)
@@ -86,7 +86,7 @@ func ExampleLate() {
 	// 1 C11
 }
 
-// Another engine against the plain model: here the one of this module, as if it were yours.
+// Compare an engine with the reference model. This module's engine stands in for yours.
 func ExampleModel() {
 	record := core7test.Match(core7.Default(), rand.New(rand.NewPCG(1, 2)).IntN)
 	model, _ := core7test.NewModel(record.Rules)

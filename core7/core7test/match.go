@@ -45,8 +45,8 @@ func Ending(r core7.Rules, by core7.Clause, pick func(n int) int) (core7.Record,
 	return core7.Record{Rules: r}, ErrClause
 }
 
-// Match plays a match for properties: a [Random] one, or one with an [Ending] of each kind, all seven equally often, so
-// that rare endings are common. For invalid rules it returns what Random does.
+// Match generates a match for property-based tests, biased toward rare endings. It chooses uniformly among a [Random]
+// match and the six kinds of [Ending]. For invalid rules the record has no actions.
 func Match(r core7.Rules, pick func(n int) int) core7.Record {
 	if k := cards.Pick(pick, 1+len(endings)); k > 0 {
 		if record, err := Ending(r, endings[k-1], pick); err == nil {

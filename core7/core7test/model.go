@@ -8,16 +8,14 @@ import (
 	"github.com/cardverse/rules/core7"
 )
 
-// Model is CORE7 written a second time, from the numbered clauses of the rules and from nothing else: lists of
-// colors, loops and a log of rounds, so plain that it can be checked against the clauses by eye. It shares no code
-// with the engine, only its vocabulary: names of colors and seats, rules, and actions. It is slow and keeps no
-// secrets.
+// Model is an independent reference implementation for differential testing. It is written directly from the numbered
+// clauses and shares only basic types with the engine. It favors readability over speed and does not hide any cards.
 //
 // To compare an engine with it, apply the same actions to both. They agree if [Model.Notation], [Model.Result] and the
 // lists of [Model.Legal] are the same after each.
 //
-// A Model changes when it is used: copy it with [Model.Clone]. [NewModel] makes one; the zero Model is a match
-// under the default rules.
+// A Model is mutable: copy it with [Model.Clone]. [NewModel] makes one; the zero Model is a match under the default
+// rules.
 type Model struct {
 	rules  core7.Rules
 	chosen [2]bool          // who has chosen a hand (C3)
@@ -25,7 +23,7 @@ type Model struct {
 	locked [2][]core7.Color // the card locked for the coming round, if any (C4)
 	log    []modelRound     // all rounds, oldest first (C6)
 	owes   [2]bool          // who must discard before anything else happens (C8)
-	result core7.Result     // how the match ended; no By while it goes on (C10, C11, C12)
+	result core7.Result     // how the match ended; no By if it is not over (C10, C11, C12)
 }
 
 // modelRound is a round as everybody saw it.
@@ -63,7 +61,7 @@ func (m *Model) Clone() *Model {
 // Over reports whether the match has ended.
 func (m *Model) Over() bool { return m == nil || m.result.By != 0 }
 
-// Result returns how the match ended, and false while it goes on.
+// Result returns how the match ended, and false if it is not over.
 func (m *Model) Result() (core7.Result, bool) {
 	if m == nil {
 		return core7.Result{}, false
@@ -165,7 +163,7 @@ func handsFrom(start []core7.Color) [][]core7.Color {
 	return list
 }
 
-// Apply carries out an action and reports true. If the action is not legal, it changes nothing and reports false.
+// Apply applies an action and reports whether it was legal. An illegal action changes nothing.
 func (m *Model) Apply(a core7.Action) bool {
 	seat := a.Seat()
 	if !slices.Contains(m.Legal(seat), a) {

@@ -6,7 +6,7 @@ import "github.com/cardverse/rules/core7"
 // implementation, as in chess. It is 1 for depth 0, and 0 for a depth below 0. Matches that end earlier do not count.
 //
 // Where both seats may act, only the lower one does: who chooses or locks first changes nothing (C3, C4). Every
-// sequence is played, some ten million a second. From the start of a match the first two levels have 120 actions each.
+// sequence is played out. From the start of a match the first two levels have 120 actions each.
 func Perft(s core7.State, depth int) uint64 {
 	switch {
 	case depth < 0:

@@ -13,7 +13,13 @@ import (
 //
 // Walk calls visit from several goroutines at once. The path contains the actions from start to s; visit must not
 // modify it or keep it after returning. If visit returns [gametest.ErrSkipSubtree], Walk skips the node's descendants.
-// Any other error stops the walk and is returned in a *[gametest.WalkError] with the path. See [gametest.Walk].
+// Any other error stops the walk and is returned in a *[gametest.WalkError] with the path.
+// Both are declared in package [github.com/cardverse/rules/ai/gametest]; see [gametest.Walk] for details.
+//
+// If start is invalid, such as the zero State, Walk returns 0 and the error from start.Validate without calling visit.
 func Walk(start core7.State, visit func(s core7.State, path []core7.Action) error) (nodes uint64, err error) {
+	if err := start.Validate(); err != nil {
+		return 0, err
+	}
 	return gametest.Walk(start, visit)
 }

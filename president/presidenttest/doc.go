@@ -1,14 +1,14 @@
-// Package presidenttest generates matches and positions of President, for tests of bots, servers and screens, and of
-// other engines. It works with any testing library and imports none.
+// Package presidenttest generates matches and positions of President, for tests of bots, servers and user interfaces,
+// and of other engines. It works with any testing library and imports none.
 //
 // # What to use
 //
-// To test code that is given matches, such as a screen, a server or a bot, generate them and range over
+// To test code that is given matches, such as a user interface, a server or a bot, generate them and range over
 // president.Record.Replay:
 //
-//   - [Match] is for properties: rare events are as common as the others
+//   - [Match] is for property tests: rare events are as common as the others
 //   - [Random] is a match of random legal actions
-//   - [Rules] are rules for any of these, house rules included
+//   - [Rules] generates rules for any of these, house rules included
 //   - [Situated] is a match in which a [Situation] of your choice comes up, such as a counter-revolution or ties among
 //     the best cards
 //   - [Late] builds a late position from the hands that are left, and [Position] one with a set on the table, passes, a
@@ -17,13 +17,13 @@
 //
 // To test another engine, in Go or not:
 //
-//   - [Model] is a second engine, so plain that you can check it against the rules by eye: apply the same actions to it
+//   - [Model] is a simple reference implementation for differential testing: apply the same actions to it
 //     and to yours
 //   - [Perft] and [PerftPlays] count action sequences, the fingerprint of an implementation. testdata/perft.txt has
 //     tables of them. Where your numbers differ, the example Port finds the position in which the two engines disagree
 //   - testdata/conformance of package president has cases of every clause, and whole matches, as JSON
 //
-// Everything follows the Rules that it is given, so options can be tested, too.
+// All generators respect the Rules passed to them.
 //
 // # Exhaustive verification
 //
@@ -51,8 +51,8 @@
 //
 // See the examples Shrinking and Fuzzing. Numbers out of range are clamped, see cards.Pick.
 //
-// # Secrets
+// # Hidden information
 //
-// States, records and models hold every hidden card, so they are for the authority only. The package keeps no state:
-// any number of goroutines can call its functions if they can call their picks.
+// States, records and models hold every hidden card, so they are for trusted code only. The package keeps no state: its
+// functions are safe for concurrent use if the pick functions are.
 package presidenttest

@@ -21,7 +21,7 @@ func picks(data []byte) func(n int) int {
 	}
 }
 
-// The bytes of go test -fuzz as a match, with the standard library alone. The fuzz target is
+// Turn fuzzer input into a match using only the standard library. The fuzz target is
 //
 //	func FuzzMine(f *testing.F) {
 //		f.Fuzz(func(t *testing.T, data []byte) {
@@ -30,7 +30,7 @@ func picks(data []byte) func(n int) int {
 //		})
 //	}
 //
-// and a property of the library rapid is one by f.Fuzz(rapid.MakeFuzz(property)).
+// To fuzz a rapid property, use f.Fuzz(rapid.MakeFuzz(property)).
 func Example_fuzzing() {
 	record := presidenttest.Random(president.Default(3), picks([]byte("any bytes are a match")))
 	fmt.Println("dealt:", record.Actions[0], "and so on,", len(record.Actions), "actions")

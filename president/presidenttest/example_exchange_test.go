@@ -52,8 +52,8 @@ func sameGift(t *rapid.T) {
 	}
 }
 
-// There is no exchange before the second round. A match that starts late has the first one behind it, so a fault shrinks
-// in a moment, and not in many seconds.
+// The first exchange happens in round 2. Starting from a late position skips most of round 1, so failures shrink much
+// faster.
 func Example_exchange() {
 	fmt.Println(shrunk(1, sameGift)) // calls rapid.Check with this seed
 	// Output:

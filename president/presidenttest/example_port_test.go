@@ -38,8 +38,8 @@ func (p port) perft(depth int) uint64 {
 	return sum
 }
 
-// Another engine against this one: count the ways to go on, and where the numbers differ follow the first action
-// behind which they do. What is left is the position in which the two disagree.
+// Debug a port by comparing perft counts. Repeatedly follow the first action whose counts differ to find the position
+// where the engines disagree.
 func Example_port() {
 	hands := []cards.Set{}
 	for _, text := range []string{"4cRc", "5h5sVd", "6c6h"} {

@@ -42,14 +42,12 @@ func sameOrder(t *rapid.T) {
 	}
 }
 
-// With the library rapid, a match that breaks a property shrinks to a short and simple one. In a test of yours the
-// function is
+// The rapid library shrinks a failing match to a short, simple one. In your own test, write
 //
 //	func TestSameOrder(t *testing.T) { rapid.Check(t, sameOrder) }
 //
-// and the failure that it reports is what is printed here: a deal in which no card was moved without need, and one
-// play. Not every match gets that far: what shrinks are the choices, so it may keep simple tricks before the one
-// that counts.
+// The reported failure is printed below: a minimally shuffled deal and one play. Shrinking operates on the choices, so
+// some failures keep a few simple tricks before the relevant one.
 func Example_shrinking() {
 	fmt.Println(shrunk(94, sameOrder)) // calls rapid.Check with this seed
 	// Output:

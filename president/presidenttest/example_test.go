@@ -24,7 +24,7 @@ func ExampleMatch() {
 	// Output: finished: true
 }
 
-// With the standard library alone.
+// Generate a match using only the standard library.
 func ExampleRandom() {
 	random := rand.New(rand.NewPCG(1, 2))
 	record := presidenttest.Random(president.Default(5), random.IntN)
@@ -33,7 +33,7 @@ func ExampleRandom() {
 	// Output: over <nil>
 }
 
-// A match in which a four is answered by a four, which hardly ever comes up by itself.
+// A match in which a four is answered by a four, which is rare in random play.
 func ExampleSituated() {
 	random := rand.New(rand.NewPCG(1, 2))
 	record, err := presidenttest.Situated(president.Default(4), presidenttest.CounterRevolution, random.IntN)
@@ -55,7 +55,7 @@ func ExampleSituated() {
 	// Output: answered: true
 }
 
-// How many ways there are to go on from a late position, by the number of actions: compare it with your own engine's.
+// Count the action sequences of each length from an endgame, for comparison with another engine.
 func ExamplePerft() {
 	hands := []cards.Set{}
 	for _, text := range []string{"4c8hRc", "3cRh9s", "3dDc10h", "6h6s"} {
@@ -74,8 +74,8 @@ func ExamplePerft() {
 	// Output: 1 3 7 15 17 34 54 98
 }
 
-// Seat 3 goes out on a six, and seat 0 beats it with its last card but one: nobody is left to answer, since the others
-// have passed. So the trick ends on a play, and seat 0 leads (P10).
+// Seat 3 goes out on a six, and seat 0 beats it with its last card but one: nobody is eligible to follow, since the
+// others have passed. So the trick ends on a play, and seat 0 leads (P10).
 func ExampleLate() {
 	hands := []cards.Set{}
 	for _, text := range []string{"4c8h9h", "3cRc", "3dDc", "6h"} {
@@ -126,7 +126,7 @@ func ExamplePosition() {
 	// Output: [0:play=3c3d 0:pass]
 }
 
-// Another engine against the plain model: here the one of this module, as if it were yours.
+// Compare an engine with the reference model. This module's engine stands in for yours.
 func ExampleModel() {
 	record := presidenttest.Match(president.Default(4), rand.New(rand.NewPCG(1, 2)).IntN)
 	model, _ := presidenttest.NewModel(record.Rules)

@@ -15,15 +15,15 @@ var (
 	ErrReversed = errors.New("presidenttest: this rank order needs Rules.Revolution and a set of four that one seat could have played")
 )
 
-// Late returns a late position in the first round of a match: hands are left, one for each seat, and lead is to lead a
-// trick in the normal order. Seats with an empty hand are out, in the order of their numbers. All other cards have been
-// played. For other positions see [Position].
+// Late builds an endgame in the first round from each seat's remaining hand. The seat lead is about to lead a trick in
+// the normal order. Seats with empty hands went out in seat order, and all other cards have been played. Use [Position]
+// for more control.
 func Late(r president.Rules, hands []cards.Set, lead cards.Seat) (president.State, error) {
 	return Position{Rules: r, Hands: hands, Turn: lead}.State()
 }
 
 // Position describes a moment of play. Only Rules, Hands and Turn are required: by default a trick is to be led, in the
-// normal order, in the first round. Nobody is skipped (H3), and whoever is out took the best place (H5).
+// normal order, in the first round. Nobody is skipped (H3), and each seat that is out took the best place (H5).
 type Position struct {
 	Rules    president.Rules
 	Hands    []cards.Set  // what each seat holds; seats without cards are out
@@ -33,17 +33,17 @@ type Position struct {
 	Passed   []cards.Seat // who has passed in the trick
 	Reversed bool         // whether the order is reversed
 	Out      []cards.Seat // the seats without cards, first to last; if nil, by number, but Owner as the last
-	Before   []cards.Seat // in later rounds, all seats by their places in the round before, first to last
+	Before   []cards.Seat // in later rounds, all seats by their places in the previous round, first to last
 	Round    int          // the number of the round; if 0, the first one, or the second if there is Before
 	Points   []int        // of each seat for the rounds before; if nil, those of as many rounds like Before
 }
 
 // State returns the position, or an error if no match can reach it.
 //
-// Cards in no hand have been played, by each seat as many as are missing from its hand (P3, P25). If the order in force
-// needs another set of four besides Top (P13, P14), it is the lowest rank of which no hand has a card, played by the
-// lowest seat with room for it. The rest is given out in ascending order, from seat 0 on. In later rounds, every giver
-// got its own cards back in the exchange (P23, P24).
+// Cards in no hand have been played, by each seat as many as are missing from its hand (P3, P25). If the current rank
+// order needs another set of four besides Top (P13, P14), it is the lowest rank of which no hand has a card, played by
+// the lowest seat with room for it. The rest is given out in ascending order, from seat 0 on. In later rounds, every
+// giver got its own cards back in the exchange (P23, P24).
 func (p Position) State() (president.State, error) {
 	m, err := p.model()
 	if err != nil {
@@ -52,7 +52,7 @@ func (p Position) State() (president.State, error) {
 	return president.ParseState(m.Notation())
 }
 
-// Model returns the plain model in the same position, to compare an engine with from there on.
+// Model returns the reference model in the same position, to compare an engine with from there on.
 func (p Position) Model() (*Model, error) {
 	if _, err := p.State(); err != nil {
 		return nil, err

@@ -25,10 +25,10 @@ func Random(r president.Rules, pick func(n int) int) president.Record {
 	return g.record()
 }
 
-// Match plays a match for properties, in which rare events are common: equally often a [Random] match, one with each
-// [Situation] that the rules allow, and a lively one. In a lively match sets of a rank, or ties among the best cards,
-// are often dealt together, and in each round every player has a habit, such as to pass whenever it may, to play large
-// sets first, or to return the cards that it was given. Invalid rules return a record without actions.
+// Match generates a match for property-based tests, biased toward rare events. It chooses uniformly among a [Random]
+// match, a match for each [Situation] that the rules allow, and a biased match. A biased match often deals cards of one
+// rank together or creates ties among the best cards, and gives each player a strategy for each round, such as always
+// passing, playing large sets first or returning the cards received. For invalid rules the record has no actions.
 func Match(r president.Rules, pick func(n int) int) president.Record {
 	k := cards.Pick(pick, 2+len(Situations()))
 	if k == 0 {
@@ -74,7 +74,7 @@ func (g *game) record() president.Record {
 	return president.Record{Tags: president.Tags{Finished: true}, Rules: g.rules, Actions: g.actions}
 }
 
-// do carries out an action.
+// do applies an action.
 func (g *game) do(a president.Action) {
 	next, err := g.state.Next(a)
 	if err != nil {
@@ -94,7 +94,7 @@ func (g *game) act(list []president.Action) {
 	g.do(a)
 }
 
-// deal carries out the deals of a round.
+// deal applies the deals of a round.
 func (g *game) deal(list []president.Action) {
 	for _, a := range list {
 		g.do(a)

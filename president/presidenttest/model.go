@@ -9,16 +9,13 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// Model is President written a second time, from the numbered clauses of the rules and from nothing else: lists of
-// cards, loops and a log of what was played, so plain that it can be checked against the clauses by eye. It shares no
-// code with the engine, only its vocabulary: names of cards and seats, rules, and actions. It is slow and keeps no
-// secrets.
+// Model is an independent reference implementation for differential testing. It is written directly from the numbered
+// clauses and shares only basic types with the engine. It favors readability over speed and does not hide any cards.
 //
 // To compare an engine with it, apply the same actions to both. They agree if [Model.Notation] and the lists of
 // [Model.Legal] are the same after each.
 //
-// A Model changes when it is used: copy it with [Model.Clone]. The zero Model is not a match; make one with
-// [NewModel].
+// A Model is mutable: copy it with [Model.Clone]. The zero Model is not a match; make one with [NewModel].
 type Model struct {
 	rules president.Rules
 
@@ -51,7 +48,7 @@ type modelDeed struct {
 	set  []cards.Card
 }
 
-// NewModel starts a match: the hands of the first round are to be dealt. The error is that of r.Validate.
+// NewModel starts a match: the hands of the first round are to be dealt. It returns any error from r.Validate.
 func NewModel(r president.Rules) (*Model, error) {
 	if err := r.Validate(); err != nil {
 		return nil, err
@@ -89,7 +86,7 @@ func cloneLists[T any](lists [][]T) [][]T {
 	return c
 }
 
-// Over reports whether the match has ended: as many rounds have as it has (P21).
+// Over reports whether all rounds have been played (P21).
 func (m *Model) Over() bool { return m == nil || len(m.ended) == m.rules.Rounds }
 
 // seats lists the players' seats.
@@ -213,8 +210,7 @@ func (m *Model) Legal(seat cards.Seat) []president.Action {
 	return list
 }
 
-// Plays lists the short list of a seat: of legal actions that differ only in suits, which never matter (P2), the one
-// with the lowest suits, in the order of Legal.
+// Plays is like Legal, but among actions that differ only in suits (P2) it keeps the one with the lowest suits.
 func (m *Model) Plays(seat cards.Seat) []president.Action {
 	var list []president.Action
 	for _, a := range m.Legal(seat) {
@@ -277,7 +273,7 @@ func (m *Model) beats(set []cards.Card) bool {
 		return m.rules.Equal != president.EqualNever // H3
 	}
 	order := m.order()
-	return slices.Index(order, set[0].Rank()) > slices.Index(order, top[0].Rank()) // P8: higher in the order in force
+	return slices.Index(order, set[0].Rank()) > slices.Index(order, top[0].Rank()) // P8: higher in the current rank order
 }
 
 var threeOfClubs = cards.CardOf(cards.Three, cards.Clubs)
@@ -292,7 +288,7 @@ func (m *Model) due(seat cards.Seat) int {
 	return 0
 }
 
-// Apply carries out an action and reports true. If the action is not legal, it changes nothing and reports false.
+// Apply applies an action and reports whether it was legal. An illegal action changes nothing.
 func (m *Model) Apply(a president.Action) bool {
 	seat := a.Seat()
 	if a.Kind() == president.KindDeal {
@@ -350,7 +346,7 @@ func (m *Model) mayDeal(seat cards.Seat, set cards.Set) bool {
 	return true
 }
 
-// deal hands a seat its cards. The first hand of a round ends what was left of the round before (P18).
+// deal hands a seat its cards. The first hand of a round ends what was left of the previous round (P18).
 func (m *Model) deal(seat cards.Seat, hand []cards.Card) {
 	if len(m.toDeal) == m.rules.Players {
 		m.round++ // P21
@@ -371,7 +367,7 @@ func (m *Model) deal(seat cards.Seat, hand []cards.Card) {
 		}
 		return
 	}
-	last := m.ended[len(m.ended)-1] // P22: roles are those of the round before
+	last := m.ended[len(m.ended)-1] // P22: roles are those of the previous round
 	n := len(last)
 	switch m.rules.Exchange {
 	case president.ExchangeNone: // H6
@@ -471,7 +467,7 @@ func (m *Model) play(seat cards.Seat, set []cards.Card) {
 	m.follow(seat)
 }
 
-// left lists who is left to answer the last set, going round from a seat.
+// left lists who is eligible to follow the last set, going round from a seat.
 func (m *Model) left(seat cards.Seat) []cards.Seat {
 	var list []cards.Seat
 	for _, next := range m.after(seat) {
@@ -488,7 +484,7 @@ func (m *Model) follow(seat cards.Seat) {
 		m.turn = left[0]
 		return
 	}
-	m.endTrick() // P10: nobody is left to answer
+	m.endTrick() // P10: nobody is eligible to follow
 }
 
 // endTrick ends the trick: it is won by the last to play, and all passes are cleared (P10).

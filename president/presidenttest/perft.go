@@ -7,10 +7,10 @@ import "github.com/cardverse/rules/president"
 // see [PerftPlays].
 //
 // While both returns of the exchange are due, only the lowest seat acts, since their order changes nothing (P24). Deals
-// are not counted, so sequences end with the round. It plays some ten million sequences a second.
+// are not counted, so sequences end with the round.
 func Perft(s president.State, depth int) uint64 { return perft(s, depth, false, room(depth)) }
 
-// PerftPlays is [Perft] for the short list, which has one play for each rank and size.
+// PerftPlays is like [Perft] but counts one play per rank and size, as listed by State.AppendDistinct.
 func PerftPlays(s president.State, depth int) uint64 { return perft(s, depth, true, room(depth)) }
 
 // room makes room for the lists of all steps of a sequence, one behind the other.

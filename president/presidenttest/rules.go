@@ -5,8 +5,8 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// Rules returns rules that a table may agree on, with one to three rounds. In half of them there are house rules (H1 to
-// H6): one of them as often as any number together.
+// Rules generates valid rules with one to three rounds. Half of the results have house rules (H1 to H6), split evenly
+// between a single rule and an arbitrary combination.
 func Rules(pick func(n int) int) president.Rules {
 	r := president.Rules{
 		Players: president.MinPlayers + cards.Pick(pick, president.MaxPlayers-president.MinPlayers+1),

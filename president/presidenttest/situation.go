@@ -60,12 +60,12 @@ var (
 	ErrHouse      = errors.New("presidenttest: could not produce the situation under these house rules")
 )
 
-// Situated plays a legal match in which the situation comes up in at least one round. The error is [ErrSituation] for
-// an unknown situation, [ErrRevolution] or [ErrOneRound] if the rules do not allow it, or the error of r.Validate. By the
-// rules of the sheet it succeeds with every pick. By house rules (H1 to H6) it may not: then the error is [ErrHouse].
+// Situated generates a legal match in which the situation occurs at least once. It returns [ErrSituation] for an
+// unknown situation, [ErrRevolution] or [ErrOneRound] if the rules exclude it, or the error from r.Validate. Otherwise
+// it always succeeds under the official rules; with house rules (H1 to H6) it may return [ErrHouse].
 //
-// The round is picked, and replayed as a lively one (see [Match]) until the situation comes up. If that takes too many
-// tries, the round is dealt and steered so that it must. All other rounds are lively. It takes less than a millisecond.
+// It picks a round and retries it with biased play (see [Match]) until the situation occurs, falling back to a
+// constructed deal and forced play. The other rounds also use biased play. A call takes less than a millisecond.
 func Situated(r president.Rules, what Situation, pick func(n int) int) (president.Record, error) {
 	g, err := newGame(r, pick)
 	exchange := what == ReversedExchange || what == TiesAmongBest || what == GiftsComeBack
@@ -85,7 +85,7 @@ func Situated(r president.Rules, what Situation, pick func(n int) int) (presiden
 	}
 	first, last := 1, r.Rounds
 	switch what {
-	case ReversedExchange: // in the round before the exchange
+	case ReversedExchange: // in the previous round the exchange
 		last--
 	case TiesAmongBest, GiftsComeBack:
 		first++
