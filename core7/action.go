@@ -2,11 +2,10 @@ package core7
 
 import "github.com/cardverse/rules/cards"
 
-// Action is something that a player does: choose a hand, lock a card, discard a card. It is a small comparable value,
-// made by [Choose], [Lock] and [Discard]; [State.Check] and [View.Check] report whether it is legal. The zero Action is
-// never legal.
+// Action is a move by a player. It is a small comparable value created by [Choose], [Lock] or [Discard]; [State.Check]
+// and [View.Check] test its legality. The zero Action is never legal.
 //
-// An Action may hold a secret of its seat, so show it to nobody else. Others get Observations.
+// An Action may contain hidden cards. Send the opponent an [Observation] instead.
 type Action struct {
 	kind  Kind
 	seat  cards.Seat
@@ -38,7 +37,8 @@ func Choose(seat cards.Seat, hand Hand) Action {
 	return Action{kind: KindChoose, seat: seat, hand: hand}
 }
 
-// Lock locks a card of the hand for the round (C4). It stands, and stays secret until both have locked.
+// Lock returns the action of committing to a card for this round (C4). A lock is final, and stays hidden until both
+// players have locked.
 func Lock(seat cards.Seat, color Color) Action {
 	return Action{kind: KindLock, seat: seat, color: color}
 }
@@ -54,8 +54,8 @@ func (a Action) Kind() Kind { return a.kind }
 // Seat returns the seat that acts.
 func (a Action) Seat() cards.Seat { return a.seat }
 
-// By returns the seat that acts, which in CORE7 is always Seat. A server for several games compares By, not Seat, with
-// the seat of the sender: in President, chance deals.
+// By returns the acting seat, which in CORE7 always equals Seat. A multi-game server should authorize actions with By,
+// because in President the chance seat deals.
 func (a Action) By() cards.Seat { return a.seat }
 
 // Color returns the color that is locked or discarded; a choice of a hand has none.

@@ -2,10 +2,10 @@ package core7
 
 import "github.com/cardverse/rules/cards"
 
-// Apply carries out an action. It returns the new state and what happened, in order. If the action is not legal, it
+// Apply applies an action and returns the new state and the resulting events, in order. If the action is illegal, it
 // returns s unchanged, no events and an *[IllegalError]. It never panics.
 //
-// It allocates once, for the events. [State.Next] does without them.
+// Apply allocates once, for the events. Use [State.Next] if you do not need them.
 func (s State) Apply(a Action) (State, []Event, error) {
 	next, why := s.step(a)
 	if why != 0 {
@@ -20,7 +20,7 @@ func (s State) Next(a Action) (State, error) {
 	return next, why.err()
 }
 
-// step carries out an action if it is legal, else says why not and changes nothing.
+// step applies an action if it is legal, else says why not and changes nothing.
 func (s State) step(a Action) (State, Reason) {
 	if why := s.check(a); why != 0 {
 		return s, why

@@ -2,7 +2,7 @@ package core7
 
 import "github.com/cardverse/rules/cards/notation"
 
-// Color is all that a card of CORE7 carries (C1): one of three cycle colors, or gray. The zero Color means none.
+// Color is a card's only attribute (C1): one of three cycle colors, or gray. The zero Color means none.
 type Color uint8
 
 // The colors, in the order in which they are listed everywhere.

@@ -1,32 +1,77 @@
 package core7_test
 
 import (
+	"errors"
+	"fmt"
 	"os"
+	"regexp"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"github.com/cardverse/rules/ai/gametest"
+	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/core7"
 )
 
-// The clause table names every clause, in order, with a function that names the clause in turn and a test of it.
+// The clause index in the README lists every clause in order, with a function that cites it and a test.
 func TestDoc_TheClauseTable(t *testing.T) {
 	gametest.Clauses(t, ".", "C", int(core7.C19), "C17", "C19")
 	require.Equal(t, "-", (core7.C19 + 1).String(), "there is no other clause")
 }
 
-// Every reading that the documentation lists is one of a clause, and the option that it names exists.
-func TestDoc_TheReadings(t *testing.T) {
-	text, err := os.ReadFile("doc.go")
+func readREADME(t *testing.T) string {
+	t.Helper()
+	text, err := os.ReadFile("README.md")
 	require.NoError(t, err)
-	_, readings, found := strings.Cut(string(text), "# What the sheets leave open\n")
-	require.True(t, found)
-	for _, c := range []core7.Clause{
-		core7.C2, core7.C3, core7.C8, core7.C10, core7.C11, core7.C14, core7.C18, core7.C19,
-	} {
-		require.Equal(t, 1, strings.Count(readings, "//   - "+c.String()+": "), "%v", c)
+	return string(text)
+}
+
+// The README states every clause and marks the interpretations.
+func TestDoc_Clauses(t *testing.T) {
+	readme := readREADME(t)
+	var interpreted []string
+	for c := core7.Clause(1); c <= core7.C19; c++ {
+		_, text, found := strings.Cut(readme, "**"+c.String()+"**")
+		require.True(t, found, "%v", c)
+		if text, _, _ = strings.Cut(text, "**"); strings.Contains(text, "Interpretation:") {
+			interpreted = append(interpreted, c.String())
+		}
 	}
-	require.Contains(t, readings, "Rules.Cycle")
+	require.Equal(t, "C2 C3 C4 C8 C10 C11 C14 C18 C19", strings.Join(interpreted, " "))
+}
+
+// The worked example in the README produces the output and the position shown.
+func TestDoc_WorkedExample(t *testing.T) {
+	readme := readREADME(t)
+	state, err := core7.New(core7.Default())
+	require.NoError(t, err)
+	var want, got []string
+	for _, line := range regexp.MustCompile(`(?m)^(\S+) +-> (.*)$`).FindAllStringSubmatch(readme, -1) {
+		action, err := core7.ParseAction(line[1])
+		require.NoError(t, err)
+		next, events, err := state.Apply(action)
+		var output []string
+		var reason core7.Reason
+		if errors.As(err, &reason) {
+			output = append(output, fmt.Sprintf("illegal: %s (%v)", reason.Code(), reason.Clause()))
+		}
+		for _, event := range events {
+			output = append(output, event.For(cards.Spectator).String())
+		}
+		state, want, got = next, append(want, line[2]), append(got, strings.Join(output, " "))
+	}
+	require.Equal(t, want, got)
+	require.True(t, strings.Contains(readme, state.Notation()+"\n"), "README.md lacks %s", state.Notation())
+}
+
+// The record in the README is valid and in canonical form.
+func TestDoc_Record(t *testing.T) {
+	_, text, _ := strings.Cut(readREADME(t), "```record\n")
+	text, _, _ = strings.Cut(text, "```")
+	record, err := core7.ParseRecord(text)
+	require.NoError(t, err)
+	require.NoError(t, record.Validate())
+	require.Equal(t, text, record.Notation())
 }

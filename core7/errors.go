@@ -7,11 +7,13 @@ import (
 	"github.com/cardverse/rules/cards/notation"
 )
 
-// Reason says why something is refused. It is an error; errors.Is(err, core7.ErrNotHeld) finds it in what Apply
-// returns. If several apply, it is the one declared first. The zero Reason means none.
+// Reason identifies why an action or a set of rules was rejected. It implements error: test for one with errors.Is(err,
+// [ErrNotHeld]). If several reasons apply, the first one declared is reported. The zero Reason means none.
+//
+// [Reason.Code] is stable across releases. The message text is for people and may change.
 type Reason uint8
 
-// The reasons, in the order in which they are decided: the match, the seat, the phase, the shape of the action,
+// The reasons, in the order in which they are checked: the match, the seat, the phase, the shape of the action,
 // possession.
 const (
 	ErrCycle      Reason = 1 + iota // the rules name an unknown cycle
@@ -19,14 +21,14 @@ const (
 	ErrInvalid                      // the state is the zero State
 	ErrOver                         // the match is over
 	ErrSeat                         // no player has that seat
-	ErrKind                         // the action is of no kind, as the zero Action
+	ErrKind                         // the action has an unknown kind, like the zero Action
 	ErrChosen                       // the hand is chosen already
 	ErrNotChosen                    // a lock before both hands are chosen
 	ErrDiscardDue                   // a lock before the loser of the round has discarded
 	ErrLocked                       // a second lock
 	ErrNoDiscard                    // a discard when none is due
 	ErrWinner                       // a discard by the winner of the round
-	ErrHandSize                     // a chosen hand of another size than seven
+	ErrHandSize                     // a chosen hand that does not have seven cards
 	ErrColor                        // an unknown color
 	ErrNotHeld                      // a color that is not in the hand
 
@@ -109,8 +111,9 @@ func Reasons() []Reason {
 	return list
 }
 
-// IllegalError is the error of Apply. It holds only what the sender sent and what everybody may know. Send it to the
-// sender, not to other players. If you call [View.Check] instead, you can make one with the Reason that it returns.
+// IllegalError is returned by Apply for an illegal action. It contains only public information and the action itself,
+// which may reveal cards, so send it only to the player who acted. Callers of [View.Check] can construct one from the
+// returned Reason.
 type IllegalError struct {
 	Action  Action
 	Reason  Reason
@@ -137,7 +140,7 @@ func (e *IllegalError) Unwrap() error {
 	return e.Reason
 }
 
-// InvalidError is the error of Validate: an invariant that a state breaks, and the clause behind it.
+// InvalidError is returned by [State.Validate]. It names the violated invariant and its clause.
 type InvalidError struct {
 	Clause    Clause
 	Invariant string
@@ -151,8 +154,8 @@ func (e *InvalidError) Error() string {
 	return "core7: invalid state: " + e.Invariant + " (" + e.Clause.String() + ")"
 }
 
-// ReplayError is the error of a record that cannot be replayed. Index is the action that is not legal, from 0, or -1 if
-// the rules are not valid. [Record.Validate] also has the number of actions, for a wrong end.
+// ReplayError reports why a record cannot be replayed. Index is the zero-based index of the illegal action, or -1 for
+// invalid rules. [Record.Validate] sets it to the number of actions if the Finished tag is wrong.
 type ReplayError struct {
 	Index int
 	Err   error
@@ -178,7 +181,7 @@ func (e *ReplayError) Unwrap() error {
 	return e.Err
 }
 
-// ParseError is the error of all parsers, for text and JSON. Its codes are stable.
+// ParseError is returned by all text and JSON parsers. Its codes are stable; its message text may change.
 type ParseError = cards.ParseError
 
 func fault(offset int, code cards.Code, msg string) error {

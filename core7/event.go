@@ -27,9 +27,9 @@ func (k EventKind) String() string {
 	return eventName[k]
 }
 
-// Event is something that happened, with every hidden card, so it is for the authority only. [Event.For] returns what a
-// seat may know of it. It prints as a spectator sees it, and refuses to be written as JSON or XML. As with a [State],
-// this does not work in an unexported field of another struct.
+// Event describes one effect of an action. It includes hidden cards, so keep it in trusted code and send players
+// [Event.For]. An Event prints only public information and cannot be marshaled as JSON or XML. As with [State], fmt
+// bypasses this protection in an unexported struct field.
 type Event struct {
 	kind   EventKind
 	seat   cards.Seat
@@ -55,11 +55,11 @@ func (e Event) Hand() Hand { return e.hand }
 // Round returns the round that was revealed and its number, from 1, or an empty round and 0.
 func (e Event) Round() (number int, r Round) { return int(e.number), e.round }
 
-// Result returns how the match ended, or the zero Result, which has no By.
+// Result returns the result of an Ended event, or the zero Result for other kinds.
 func (e Event) Result() Result { return e.result }
 
-// Observation is what one seat learned of an [Event]. Which fields mean something depends on the kind; the others are
-// zero, and Seat is cards.Nobody. It is comparable.
+// Observation is an [Event] redacted for one seat. Fields that do not apply to its Kind are zero, or cards.Nobody for
+// its seat fields. It is comparable.
 type Observation struct {
 	Kind   EventKind
 	Seat   cards.Seat // Chosen, Locked, Discarded: who
@@ -67,13 +67,13 @@ type Observation struct {
 	Color  Color      // Locked: the card, for its owner only; Discarded: the card
 	Number int        // Revealed: the number of the round, from 1
 	Round  Round      // Revealed: what was played and who won; else its Winner means nothing
-	Result Result     // Ended: how; else it has no By
+	Result Result     // Ended: the result; otherwise zero
 }
 
-// For returns what a seat may know of the event (C18): everything but the other's hand and lock. An unknown seat is a
+// For redacts the event for a seat (C18), removing the opponent's hand and lock. An unknown seat is treated as a
 // spectator.
 //
-// This is the only place where events are redacted: a field that is not named here stays hidden.
+// This is the only place where events are redacted: any field that it does not copy stays hidden.
 func (e Event) For(seat cards.Seat) Observation {
 	o := Observation{Kind: e.kind, Seat: e.seat}
 	switch own := player(seat) && seat == e.seat; e.kind {

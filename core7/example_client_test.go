@@ -11,7 +11,7 @@ import (
 	"github.com/cardverse/rules/core7"
 )
 
-// answer is a player in another process than the match: it gets the JSON of its View and returns that of its action.
+// answer is a remote player: it receives the JSON of its View and returns its action as JSON.
 func answer(message []byte) ([]byte, error) {
 	var view core7.View
 	if err := json.Unmarshal(message, &view); err != nil {
@@ -28,8 +28,8 @@ func answer(message []byte) ([]byte, error) {
 	return json.Marshal(action)
 }
 
-// A client in Go: what the server sends goes in, an action comes out. [core7.Observation], [core7.Transcript] and the
-// refusals of the server, [core7.IllegalError], are read in the same way.
+// A Go client decodes the server's JSON and responds with an action. Views, observations, transcripts and IllegalError
+// values are all decoded the same way.
 func Example_client() {
 	action, err := answer([]byte(`{"v":1,"game":"core7","rules":{"cycle":"red-green-blue"},"seat":0,"phase":"locking",
 		"hand":["red","red","green","blue","gray","gray"],"counts":[6,5],"chosen":[true,true],"locked":[false,true],
@@ -40,8 +40,8 @@ func Example_client() {
 	// Output: {"type":"lock","seat":0,"color":"red"} <nil>
 }
 
-// What is sent beside a View goes into fields beside a named one. If the View were embedded, the struct would have its
-// MarshalJSON, and Table would not be written.
+// To send a View with other data, put it in a named field. Embedding it would promote its MarshalJSON method and drop
+// the Table field.
 func ExampleView_MarshalJSON() {
 	match, err := core7.New(core7.Default())
 	if err != nil {

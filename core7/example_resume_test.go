@@ -6,7 +6,7 @@ import (
 	"github.com/cardverse/rules/core7"
 )
 
-// A match as text: what a file or a database holds. It is played again to its end.
+// Parse a stored record and replay it.
 func ExampleParseRecord() {
 	const text = `[Game "core7/1"]
 [Revision "1.0.0"]
@@ -45,8 +45,8 @@ func ExampleParseRecord() {
 	// the same text: true
 }
 
-// A match goes on where it was left, from a line of text. It is the authority's line: hidden cards are in it. What
-// the seats have seen up to there is not; keep the Record if they are to have that, too.
+// Save and resume a match with one line of text. The line includes hidden cards but not the seats' observations; store
+// the Record if you need those.
 func ExampleState_Notation() {
 	match, err := core7.New(core7.Default())
 	if err != nil {

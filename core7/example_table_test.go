@@ -8,11 +8,11 @@ import (
 	"github.com/cardverse/rules/core7"
 )
 
-// server is what a server keeps of a match.
+// server holds the server-side state of a match.
 type server struct{ match *core7.Host }
 
-// submit takes a message of the player on a seat. The server knows who sits there, and does not ask the message. With
-// it comes how many actions the player knew that it had made, so a message that comes twice is applied once.
+// submit handles a player's message. The seat comes from the server's authentication, not from the message. The
+// per-seat sequence number makes retries idempotent.
 func (s server) submit(seat cards.Seat, made int, message string) error {
 	var action core7.Action
 	if err := json.Unmarshal([]byte(message), &action); err != nil {
@@ -22,7 +22,7 @@ func (s server) submit(seat cards.Seat, made int, message string) error {
 	return err
 }
 
-// news is what a player gets who has seen so many observations: 0 to join, or to come back with nothing.
+// news returns the update for a player who already has the given number of observations (0 when joining).
 func (s server) news(seat cards.Seat, seen int) ([]byte, error) {
 	return json.Marshal(map[string]any{
 		"made":         s.match.Made(seat), // goes with the next action
@@ -31,7 +31,7 @@ func (s server) news(seat cards.Seat, seen int) ([]byte, error) {
 	})
 }
 
-// A server for a match: players join, send actions, and come back after they have lost their connection.
+// A minimal server: players join, submit actions and reconnect.
 func Example_table() {
 	match, err := core7.NewHost(core7.Default())
 	if err != nil {

@@ -10,7 +10,7 @@ import (
 	"github.com/cardverse/rules/core7"
 )
 
-// A match from start to end. Both players take the action in the middle of what they may do.
+// Play a whole match. Each player picks the middle entry of its legal actions.
 func Example() {
 	match, err := core7.New(core7.Default())
 	if err != nil {
@@ -62,7 +62,7 @@ func ExampleState_Apply() {
 	match, events, err := match.Apply(core7.Lock(0, core7.Red))
 	fmt.Println(events, err)
 
-	// A lock stands: the second one is refused, and the state is the one before.
+	// A lock is final: the second one is refused, and the state is unchanged.
 	same, events, err := match.Apply(core7.Lock(0, core7.Gray))
 	fmt.Println(same == match, events, errors.Is(err, core7.ErrLocked))
 	fmt.Println(err)
@@ -102,8 +102,7 @@ func ExampleState_View() {
 	// core7/1 RGB 6/5 */- RG:X
 }
 
-// Whoever sees a match can play it on in many possible worlds: here, how often each lock of seat 1 would win
-// against what seat 0 may have locked.
+// Sample determinizations of a view to estimate how often each of seat 1's cards beats seat 0's hidden lock.
 func ExampleView_Sample() {
 	match, _ := core7.ParseState("core7/1 RGB RRGBXX/GBBXX R/- RG:X")
 	view := match.View(1)
@@ -128,7 +127,7 @@ func ExampleView_Sample() {
 	// 1:lock=X wins in 0% of the worlds
 }
 
-// The actions of a match are all that has to be kept.
+// The rules and the actions are enough to reconstruct a match.
 func ExampleRecord_Replay() {
 	record := core7.Record{
 		Tags:  core7.Tags{Players: []string{"Ann", "Bo"}},
@@ -149,7 +148,7 @@ func ExampleRecord_Replay() {
 		fmt.Println(step.Index, step.Action, "->", step.State.Notation())
 	}
 
-	// What seat 1 may have of it.
+	// The record, redacted for seat 1.
 	transcript, _ := record.For(1)
 	fmt.Println(transcript.Observations)
 	// Output:
@@ -178,7 +177,7 @@ func ExampleParseState() {
 	// line 1, column 13: each hand and its cards in the pile must add up to seven (impossible_state)
 }
 
-// A series is a loop around matches: each is a new State, and before each the players choose their hands anew (C3).
+// To play a series, create a new State for each match. Players choose new hands every time (C3).
 func Example_series() {
 	hands := [][2]string{{"RRRRXXX", "GGGGXXX"}, {"RRRRXXX", "BBBBXXX"}, {"RGBXXXX", "RGBXXXX"}}
 	won := map[cards.Seat]int{}

@@ -6,22 +6,22 @@ import (
 	"github.com/cardverse/rules/cards/game"
 )
 
-// Host runs one match for a server or a program at a terminal. It remembers the actions and what each seat has
-// observed. [NewHost] starts a match, [Record.Host] resumes one, and [RecordOf] returns its record. The methods are
-// those of [game.Host]:
+// Host runs one match, recording its actions and each seat's observations. [NewHost] starts a match, [Record.Host]
+// resumes one, and [RecordOf] returns its record. See [game.Host] for the methods, chiefly:
 //
-//	Pending()                       who may act now; nobody when the match is over
-//	Submit(seat, made, action)      what a player sends: applied once, however often it comes
-//	Apply(action)                   what a bot decides
-//	View(seat)                      how the match stands, as the seat may know it
-//	Observations(seat, from)        what the seat has observed, from a number on
-//	SetTags(tags)                   whose match it is, for the record
+//	Pending()                   the seats that may act; empty when the match is over
+//	Submit(seat, made, action)  applies a player's action; idempotent, so it is safe to retry
+//	Apply(action)               applies an action from trusted code, such as a bot
+//	View(seat)                  the current position, redacted for the seat
+//	Observations(seat, from)    the seat's observations, starting at an index
+//	SetTags(tags)               sets the record's metadata
 //
-// A Host holds every hidden card, so it belongs to the authority. Send players their View and their Observations. The
-// example Table is a small server.
+// The argument made is a per-seat sequence number; a retry must repeat the same number and action.
+//
+// A Host contains every hidden card. Send players only their View and Observations, as the Table example does.
 type Host = game.Host[State, View, Action, Event, Observation]
 
-// NewHost starts a match. The error is that of [New].
+// NewHost starts a match. It returns the same errors as [New].
 func NewHost(r Rules) (*Host, error) {
 	start, err := New(r)
 	if err != nil {
@@ -30,8 +30,8 @@ func NewHost(r Rules) (*Host, error) {
 	return game.NewHost(start, NumSeats), nil
 }
 
-// Host resumes the match of a record after its last action, with the tags of the record. If an action is not legal, the
-// error is a *[ReplayError], and the match stands before that action. For invalid rules the Host is nil.
+// Host resumes the recorded match after its last action, keeping the tags. If an action is illegal, it returns a Host
+// positioned before that action and a *[ReplayError]. If the rules are invalid, the Host is nil.
 func (r Record) Host() (*Host, error) {
 	start, err := New(r.Rules)
 	if err != nil {
@@ -45,8 +45,8 @@ func (r Record) Host() (*Host, error) {
 	return h, nil
 }
 
-// RecordOf returns the record of a Host's match so far, with the tags of the Host; Finished is set if the match is over.
-// It is for the authority only, and shares no memory with the Host.
+// RecordOf returns a copy of the Host's match so far, with its tags; Finished is set if the match is over. The record
+// contains hidden cards.
 func RecordOf(h *Host) Record {
 	state := h.State()
 	r := Record{Tags: h.Tags(), Rules: state.Rules(), Actions: slices.Clone(h.Actions())}

@@ -18,8 +18,8 @@ import (
 	"github.com/cardverse/rules/cards/wire"
 )
 
-// jsonVersion is the member v of every document. New members may come at any time and do not raise it: readers skip
-// what they do not know. It rises when a member changes its meaning or goes.
+// jsonVersion is the field v of every document. New fields may come at any time and do not raise it: readers skip what
+// they do not know. It rises when a field changes its meaning or goes.
 const jsonVersion = 1
 
 var (
@@ -54,12 +54,10 @@ func (e Event) MarshalXML(*xml.Encoder, xml.StartElement) error { return errSecr
 // UnmarshalJSON returns an error: only Apply makes events.
 func (e *Event) UnmarshalJSON([]byte) error { return errOutward }
 
-// Format prints what a spectator may see of the step, for all verbs and flags: its index, what happened, and how the
-// match stands, but not the action.
+// Format prints the step's index, public events and spectator's view, for all verbs and flags. It omits the action.
 func (s Step) Format(f fmt.State, _ rune) { fmt.Fprint(f, s.Index, s.Events, s.State) }
 
-// Format prints what a spectator may see of the record, for all verbs and flags: how many actions it has, and how the match
-// stands after them.
+// Format prints the number of actions and the spectator's view after them, for all verbs and flags.
 func (r Record) Format(f fmt.State, _ rune) {
 	state, _ := r.State()
 	fmt.Fprint(f, len(r.Actions), state)
@@ -79,7 +77,7 @@ func (r Rules) MarshalJSON() ([]byte, error) {
 	return wire.Marshal(r, Rules.write), nil
 }
 
-// UnmarshalJSON reads rules, or a string with their text. On an error, a *[ParseError], r is unchanged.
+// UnmarshalJSON reads rules, or a string with their text. On failure it returns a *[ParseError] and leaves r unchanged.
 func (r *Rules) UnmarshalJSON(data []byte) error {
 	return wire.Form[Rules]{Name: "rules", Read: readRules, Text: (*Rules).UnmarshalText}.Unmarshal(r, data)
 }
@@ -88,8 +86,8 @@ func readRules(o *wire.Object) (Rules, error) {
 	return Rules{Cycle: wire.Name(o, "cycle", RedGreenBlue, numCycles-1)}, o.Close()
 }
 
-// With returns the rules with what a JSON object says, of which every member may be left out: Default().With reads the rules
-// of people who name only what is not as usual. The error is a *[ParseError].
+// With returns a copy of the rules, overridden by the fields present in a JSON object. Use Default().With to parse a
+// partial configuration. The error is a *[ParseError].
 func (r Rules) With(options []byte) (Rules, error) {
 	read := func(o *wire.Object) (Rules, error) {
 		if !o.Has("cycle") {
@@ -119,7 +117,7 @@ func (a Action) write(w *wire.Writer) {
 //	{"type":"lock","seat":0,"color":"red"}
 //	{"type":"discard","seat":1,"color":"gray"}
 //
-// An action that could not be read back (no kind, an unknown color, a seat that no table has) is an error.
+// An action that could not be read back (no kind, an unknown color, a seat out of range) is an error.
 func (a Action) MarshalJSON() ([]byte, error) {
 	if _, err := a.AppendText(nil); err != nil {
 		return nil, err
@@ -127,8 +125,8 @@ func (a Action) MarshalJSON() ([]byte, error) {
 	return wire.Marshal(a, Action.write), nil
 }
 
-// UnmarshalJSON reads an action, or a string with its text; the colors of a hand may come in any order. It does not check
-// whether the action is legal. On an error, a *[ParseError], a is unchanged.
+// UnmarshalJSON reads an action, or a string with its text; the colors of a hand may come in any order. It does not
+// check whether the action is legal. On failure it returns a *[ParseError] and leaves a unchanged.
 //
 // For a document that is not well-formed, json.Unmarshal(data, &a) returns a *json.SyntaxError of its own and does not
 // call this method.
@@ -162,7 +160,7 @@ func readHand(o *wire.Object, name string) (h Hand) {
 
 const gameName = "core7"
 
-// MarshalJSON writes the record with every hidden card, for the authority only. [Record.For] returns what a seat may
+// MarshalJSON writes the record with every hidden card, for trusted code only. [Record.For] returns what a seat may
 // know.
 func (r Record) MarshalJSON() ([]byte, error) {
 	if err := r.writable(); err != nil {
@@ -180,7 +178,7 @@ func (r Record) write(w *wire.Writer) {
 }
 
 // UnmarshalJSON reads a record, or a string with its text. It does not check whether the actions are legal: see
-// [Record.Replay]. On an error, a *[ParseError], r is unchanged.
+// [Record.Replay]. On failure it returns a *[ParseError] and leaves r unchanged.
 func (r *Record) UnmarshalJSON(data []byte) error {
 	return wire.Form[Record]{Name: "a record", Read: readRecord, Text: (*Record).UnmarshalText}.Unmarshal(r, data)
 }
@@ -203,8 +201,8 @@ func (h Hand) write(w *wire.Writer) {
 	})
 }
 
-// UnmarshalJSON reads a list of colors, in any order, or a string with the text of a hand. On an error, a *[ParseError], h
-// is unchanged.
+// UnmarshalJSON reads a list of colors, in any order, or a string with the text of a hand. On failure it returns a
+// *[ParseError] and leaves h unchanged.
 func (h *Hand) UnmarshalJSON(data []byte) error {
 	read := func(o *wire.Object) (Hand, error) { return readHand(o, ""), o.Err() }
 	return wire.Form[Hand]{Name: "a hand", List: true, Read: read, Text: (*Hand).UnmarshalText}.Unmarshal(h, data)
@@ -233,7 +231,8 @@ func (r Round) MarshalXML(*xml.Encoder, xml.StartElement) error {
 	return errors.New("core7: cannot marshal a Round as XML; use JSON")
 }
 
-// UnmarshalJSON reads a round as a View has it, whoever won it. On an error, a *[ParseError], r is unchanged.
+// UnmarshalJSON decodes a round without checking its winner against a cycle. On failure it returns a *[ParseError] and
+// leaves r unchanged.
 func (r *Round) UnmarshalJSON(data []byte) error {
 	return wire.Form[Round]{Name: "a round", Read: readRound, Write: Round.write}.Unmarshal(r, data)
 }
@@ -260,7 +259,8 @@ func (r Result) write(w *wire.Writer) {
 // MarshalJSON writes the result, as in {"winner":0,"by":"C10","wins":[3,1]}; a draw has no winner.
 func (r Result) MarshalJSON() ([]byte, error) { return wire.Marshal(r, Result.write), nil }
 
-// UnmarshalJSON reads a result that a match can have. On an error, a *[ParseError], r is unchanged.
+// UnmarshalJSON decodes a result and rejects impossible ones. On failure it returns a *[ParseError] and leaves r
+// unchanged.
 func (r *Result) UnmarshalJSON(data []byte) error {
 	return wire.Form[Result]{Name: "a result", Read: readResult, Write: Result.write}.Unmarshal(r, data)
 }
@@ -280,11 +280,11 @@ func readResult(o *wire.Object) (Result, error) {
 	return r, o.Err()
 }
 
-// MarshalJSON writes the refusal for the sender of the action:
+// MarshalJSON encodes the error for the sender of the action:
 //
 //	{"v":1,"type":"refused","action":{"type":"lock","seat":0,"color":"red"},"reason":"already_locked","clause":"C4","message":"...","pending":[1]}
 //
-// An action that could not have come as JSON is left out, and so is the clause of a reason without one.
+// The action is omitted if it has no JSON form, and the clause if the reason has none.
 func (e IllegalError) MarshalJSON() ([]byte, error) {
 	return wire.Marshal(e.Reason.sentence(), e.write), nil
 }
@@ -306,7 +306,8 @@ func (e IllegalError) write(message string, w *wire.Writer) {
 	w.Close()
 }
 
-// UnmarshalJSON reads a refusal, whatever its message says. On an error, a *[ParseError], e is unchanged.
+// UnmarshalJSON decodes the error, ignoring the wording of its message. On failure it returns a *[ParseError] and
+// leaves e unchanged.
 func (e *IllegalError) UnmarshalJSON(data []byte) error {
 	return wire.Form[IllegalError]{Name: "a refusal", Read: readRefusal}.Unmarshal(e, data)
 }
@@ -333,8 +334,8 @@ func readReason(o *wire.Object, name string) Reason {
 	return reason
 }
 
-// UnmarshalJSON reads what encoding/json writes of the error: its Index, and as Err a [Reason], an *[IllegalError] or nil.
-// Of any other Err, JSON has nothing. On an error, a *[ParseError], e is unchanged.
+// UnmarshalJSON decodes the error as encoding/json writes it. It restores Index, and Err if that was a [Reason], an
+// *[IllegalError] or nil; other causes are not preserved. On failure it returns a *[ParseError] and leaves e unchanged.
 func (e *ReplayError) UnmarshalJSON(data []byte) error {
 	return wire.Form[ReplayError]{Name: "a replay error", Read: readReplayError}.Unmarshal(e, data)
 }
@@ -381,7 +382,7 @@ func (o Observation) write(w *wire.Writer) {
 // out.
 func (o Observation) MarshalJSON() ([]byte, error) { return wire.Marshal(o, Observation.write), nil }
 
-// UnmarshalJSON reads an observation. On an error, a *[ParseError], o is unchanged.
+// UnmarshalJSON reads an observation. On failure it returns a *[ParseError] and leaves o unchanged.
 func (o *Observation) UnmarshalJSON(data []byte) error {
 	read := func(doc *wire.Object) (Observation, error) {
 		doc.Version(jsonVersion)
@@ -463,15 +464,15 @@ func (v View) write(w *wire.Writer) {
 	w.Close()
 }
 
-// MarshalJSON writes the view as an object with the viewer's legal actions; seat -1 is a spectator's. Its members, as
-// those of all documents, are described in examples/schema.
+// MarshalJSON encodes the view, including the viewer's legal actions. Seat -1 is a spectator. See examples/schema for
+// all fields.
 //
-// A struct with an embedded View is written as that View alone. Give the View a field with a name.
+// Do not embed a View, Record or Result in a struct that is marshaled: the promoted MarshalJSON method would drop the
+// other fields. Use a named field.
 func (v View) MarshalJSON() ([]byte, error) { return wire.Marshal(v, View.write), nil }
 
-// UnmarshalJSON reads a view, which then equals the one that was written and answers as it does. A view that no match
-// can have is an error, and so is a member that contradicts another one. Unknown members are skipped. On an error, a
-// *[ParseError], v is unchanged.
+// UnmarshalJSON decodes a view, which equals the one that was encoded. It rejects impossible views and contradictory
+// fields, and ignores unknown fields. On failure it returns a *[ParseError] and leaves v unchanged.
 func (v *View) UnmarshalJSON(data []byte) error {
 	read := func(o *wire.Object) (View, error) {
 		o.Version(jsonVersion)
@@ -538,9 +539,9 @@ func (t Transcript) write(w *wire.Writer) {
 // MarshalJSON writes the transcript as an object.
 func (t Transcript) MarshalJSON() ([]byte, error) { return wire.Marshal(t, Transcript.write), nil }
 
-// UnmarshalJSON reads a transcript. Each observation must be possible by itself under the rules, and show nothing that
-// the seat of the view cannot know. Whether the observations lead to the view is not checked, but for the result. On an
-// error, a *[ParseError], t is unchanged.
+// UnmarshalJSON decodes a transcript. Each observation must be possible under the rules and visible to the view's seat.
+// Apart from the result, it does not verify that the observations lead to the view. On failure it returns a
+// *[ParseError] and leaves t unchanged.
 func (t *Transcript) UnmarshalJSON(data []byte) error {
 	return wire.Form[Transcript]{Name: "a transcript", Read: readTranscript, Write: Transcript.write}.Unmarshal(t, data)
 }
@@ -587,13 +588,13 @@ func readPlayer(o *wire.Object, name string) cards.Seat {
 // MarshalText returns the name, as in red; none for the zero Color.
 func (c Color) MarshalText() ([]byte, error) { return notation.MarshalName(c, 0, Gray) }
 
-// UnmarshalText reads what MarshalText returns. The error is a *[ParseError].
+// UnmarshalText parses the output of MarshalText. The error is a *[ParseError].
 func (c *Color) UnmarshalText(text []byte) error { return notation.UnmarshalName(c, text, 0, Gray) }
 
 // MarshalText returns the name, as in red-green-blue.
 func (c Cycle) MarshalText() ([]byte, error) { return notation.MarshalName(c, 0, numCycles-1) }
 
-// UnmarshalText reads what MarshalText returns. The error is a *[ParseError].
+// UnmarshalText parses the output of MarshalText. The error is a *[ParseError].
 func (c *Cycle) UnmarshalText(text []byte) error {
 	return notation.UnmarshalName(c, text, 0, numCycles-1)
 }
@@ -601,13 +602,13 @@ func (c *Cycle) UnmarshalText(text []byte) error {
 // MarshalText returns the name, as in choosing.
 func (p Phase) MarshalText() ([]byte, error) { return notation.MarshalName(p, 0, Over) }
 
-// UnmarshalText reads what MarshalText returns. The error is a *[ParseError].
+// UnmarshalText parses the output of MarshalText. The error is a *[ParseError].
 func (p *Phase) UnmarshalText(text []byte) error { return notation.UnmarshalName(p, text, 0, Over) }
 
 // MarshalText returns the name, as in lock.
 func (k Kind) MarshalText() ([]byte, error) { return notation.MarshalName(k, 0, KindDiscard) }
 
-// UnmarshalText reads what MarshalText returns. The error is a *[ParseError].
+// UnmarshalText parses the output of MarshalText. The error is a *[ParseError].
 func (k *Kind) UnmarshalText(text []byte) error {
 	return notation.UnmarshalName(k, text, 0, KindDiscard)
 }
@@ -615,7 +616,7 @@ func (k *Kind) UnmarshalText(text []byte) error {
 // MarshalText returns the name, as in revealed.
 func (k EventKind) MarshalText() ([]byte, error) { return notation.MarshalName(k, 0, Ended) }
 
-// UnmarshalText reads what MarshalText returns. The error is a *[ParseError].
+// UnmarshalText parses the output of MarshalText. The error is a *[ParseError].
 func (k *EventKind) UnmarshalText(text []byte) error {
 	return notation.UnmarshalName(k, text, 0, Ended)
 }
@@ -623,5 +624,5 @@ func (k *EventKind) UnmarshalText(text []byte) error {
 // MarshalText returns the name, as in C7; - for none.
 func (c Clause) MarshalText() ([]byte, error) { return notation.MarshalName(c, 0, C19) }
 
-// UnmarshalText reads what MarshalText returns. The error is a *[ParseError].
+// UnmarshalText parses the output of MarshalText. The error is a *[ParseError].
 func (c *Clause) UnmarshalText(text []byte) error { return notation.UnmarshalName(c, text, 0, C19) }

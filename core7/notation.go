@@ -27,7 +27,7 @@ func (h Hand) Append(dst []byte) []byte {
 	return dst
 }
 
-// AppendText is Append for a hand that can be read back, which every hand can.
+// AppendText implements encoding.TextAppender. It never fails.
 func (h Hand) AppendText(dst []byte) ([]byte, error) { return h.Append(dst), nil }
 
 // MarshalText returns the hand in notation.
@@ -36,8 +36,8 @@ func (h Hand) MarshalText() ([]byte, error) { return h.AppendText(nil) }
 // UnmarshalText is [ParseHand].
 func (h *Hand) UnmarshalText(text []byte) error { return notation.UnmarshalText(h, text, ParseHand) }
 
-// ParseHand reads a hand in notation: a letter for each card, in any order and letter case, or - for an empty hand. A hand
-// of another size than seven can be read; it cannot be chosen. The error is a *[ParseError].
+// ParseHand reads a hand in notation: a letter for each card, in any order and letter case, or - for an empty hand. It
+// accepts sizes other than seven, although they cannot be chosen. The error is a *[ParseError].
 func ParseHand(text string) (Hand, error) { return notation.Read(text, "a hand", parseHand) }
 
 func parseHand(text string) (Hand, error) {
@@ -79,7 +79,7 @@ func (a Action) Append(dst []byte) []byte {
 	return dst
 }
 
-// AppendText is Append for an action that can be read back. Any other is an error.
+// AppendText is like Append but returns an error if the result could not be parsed back.
 func (a Action) AppendText(dst []byte) ([]byte, error) {
 	return notation.AppendText(dst, a.String(), ParseAction)
 }
@@ -160,8 +160,7 @@ func (s State) String() string { return s.View(cards.Spectator).String() }
 // GoString is String, so that %#v does not show what is hidden.
 func (s State) GoString() string { return s.String() }
 
-// String returns the view in the notation of a state, with less for what the viewer does not know: the number of cards
-// for a hand, * for a lock.
+// String returns the view in position notation, with a hidden hand replaced by its size and a hidden lock by *.
 func (v View) String() string {
 	dst := v.appendHead(nil)
 	for seat := range cards.Seat(NumSeats) {
@@ -408,7 +407,7 @@ func (e Event) String() string { return e.For(cards.Spectator).String() }
 func (e Event) GoString() string { return e.String() }
 
 // Notation returns the record as text: lines of tags, an empty line, then a line for each action. It holds every hidden
-// card, so it is for the authority only. [ParseRecord] reads it back, unless MarshalText returns an error.
+// card, so it is for trusted code only. [ParseRecord] reads it back, unless MarshalText returns an error.
 func (r Record) Notation() string { return string(r.AppendNotation(nil)) }
 
 // AppendNotation appends the notation of the record to dst.
@@ -420,7 +419,7 @@ func (r Record) AppendNotation(dst []byte) []byte {
 	return dst
 }
 
-// AppendText is AppendNotation for a record that can be read back. Any other is an error.
+// AppendText is like AppendNotation but returns an error if the result could not be parsed back.
 func (r Record) AppendText(dst []byte) ([]byte, error) {
 	if err := r.writable(); err != nil {
 		return dst, err
@@ -452,8 +451,8 @@ func (r *Record) UnmarshalText(text []byte) error {
 	return notation.UnmarshalText(r, text, ParseRecord)
 }
 
-// ParseRecord reads a record in notation: its tags in any order, then its actions with blanks between them. It stops at the
-// first fault, and at more actions than [Rules.MaxActions]. It does not check whether the actions are legal: see
+// ParseRecord reads a record in notation: its tags in any order, then its actions separated by whitespace. It stops at
+// the first error, and at more actions than [Rules.MaxActions]. It does not check whether the actions are legal: see
 // [Record.Replay]. The error is a *[ParseError].
 func ParseRecord(text string) (Record, error) {
 	return notation.Read(text, notation.Record, parseRecord)

@@ -13,7 +13,7 @@ import (
 	"github.com/cardverse/rules/core7/core7test"
 )
 
-// TestOptions names whatever does not know an option of the rules: "Working on it" in the README says why it should.
+// TestOptions reports the code, documentation and vectors that do not cover a field of Rules.
 func TestOptions(t *testing.T) {
 	drawn := map[core7.Rules]bool{}
 	for seed := range 1000 {

@@ -8,12 +8,13 @@ import (
 	"github.com/cardverse/rules/cards"
 )
 
-// Tags says whose match a record holds. Every seat gets them as they are, so put no secrets in them.
+// Tags is a record's metadata, such as player names and the date. Tags are never redacted, so do not store secrets in
+// them.
 type Tags = cards.Tags
 
-// Record is a match from its start: the same rules and actions always lead to the same States. It holds every hidden
-// card, also in its text and its JSON, so it is for the authority only. [Record.For] returns what a seat may know of
-// it. Printed with package fmt or log/slog, it shows what a spectator may know.
+// Record contains the rules and actions needed to replay a match deterministically. Its text and JSON forms include
+// every hidden card, so keep it in trusted code and send players [Record.For]. Packages fmt and log/slog print only
+// public information.
 type Record struct {
 	Tags    Tags
 	Rules   Rules
@@ -25,8 +26,7 @@ var (
 	errEnded  = errors.New("core7: the match is over, but the record is not tagged finished")
 )
 
-// Step is one action of a record, carried out. It holds hidden cards, as the record does, but prints only what a
-// spectator may know.
+// Step is one replayed action and its outcome. It contains hidden cards but prints only public information.
 type Step struct {
 	Index  int     // which action of the record, from 0
 	State  State   // the state after the action; if it was refused, the last good one
@@ -36,7 +36,7 @@ type Step struct {
 
 // Replay yields a step for each action, in order. If an action is not legal, the last step has its index and the state
 // before it, and the error is a *[ReplayError]. For invalid rules there is one step, with index -1. A record that stops
-// early is no error here: [Record.Validate] says whether it is whole.
+// early is not an error here: [Record.Validate] checks that it is complete.
 func (r Record) Replay() iter.Seq2[Step, error] {
 	return func(yield func(Step, error) bool) {
 		state, err := New(r.Rules)
@@ -69,11 +69,10 @@ func (r Record) State() (State, error) {
 	return state, nil
 }
 
-// Validate reports whether the record is whole and right: every action is legal, the match is over exactly if the tags
-// say Finished, and the tags can be written. It costs as much as playing the match.
+// Validate checks that every action is legal, that Tags.Finished is set exactly when the match is over, and that the
+// tags can be encoded. It replays the whole match.
 //
-// The error is a *[ReplayError] with the index of the action that is not legal, -1 for invalid rules, or the number of
-// actions for an end that does not fit the tags. For other tags it is a *[ParseError].
+// Invalid tags produce a *[ParseError]. Other failures, including a wrong Finished tag, produce a *[ReplayError].
 func (r Record) Validate() error {
 	state, err := r.State()
 	if err != nil {
@@ -93,14 +92,14 @@ type Transcript struct {
 	Tags         Tags
 	Rules        Rules
 	Observations []Observation // everything that happened, in order
-	View         View          // how it stands after that
+	View         View          // the resulting position
 }
 
-// For returns what a seat may know of the record. An unknown seat is a spectator. The tags go to every seat as they
-// are, so put nothing in them that a player must not know. If an action is not legal, the transcript ends before it,
-// and the error is a *[ReplayError]. It gives the reason only to the seat that acted; the others get [ErrNotYours].
+// For returns the record redacted for a seat. An unknown seat is treated as a spectator. Tags are not redacted. If an
+// action is illegal, the transcript ends before it and the error is a *[ReplayError]. Only the acting seat gets the
+// actual reason; other seats get [ErrNotYours].
 //
-// This is the only place where records are redacted: a field that is not named here stays hidden.
+// This is the only place where records are redacted: any field that it does not copy stays hidden.
 func (r Record) For(seat cards.Seat) (Transcript, error) {
 	state, err := New(r.Rules)
 	if err != nil {

@@ -2,9 +2,8 @@ package core7
 
 import "github.com/cardverse/rules/cards"
 
-// Result is how a match ended. The package examples/narrate says it in words.
-//
-// Look at By first. It is 0 while the match goes on, and then Winner means nothing.
+// Result is the outcome of a match. If By is 0, the match is not over and Winner is meaningless. Package
+// examples/narrate describes a Result in words.
 type Result struct {
 	Winner cards.Seat // who won the match, cards.Nobody for a draw (C16)
 	By     Clause     // the clause that decided: C10, C11, C13, C14, C15 or C16; 0 while nothing is decided
@@ -26,7 +25,7 @@ func (r Result) Standing(seat cards.Seat) int {
 }
 
 // result returns how a match that is over was decided, given which hands are empty. The clauses apply in the order of
-// the sheet.
+// the official rules.
 func (b board) result(empty0, empty1 bool) (Result, bool) {
 	if b.phase != Over {
 		return Result{}, false

@@ -7,8 +7,8 @@ import (
 	"github.com/cardverse/rules/cards/notation"
 )
 
-// Revision is the revision of the rules text that this package follows. The rule sheet of CORE7 carries no
-// version of its own; this project counts it as 1.0.0.
+// Revision is the version of the official rules that this package implements. They are unnumbered, so this project
+// calls them 1.0.0.
 const Revision = "1.0.0"
 
 // revisions lists all released revisions of the rules text, oldest first. Records of every one stay readable, and each
@@ -16,8 +16,8 @@ const Revision = "1.0.0"
 // it was.
 var revisions = []string{Revision}
 
-// Revisions returns all released revisions of the rules text, oldest first. Whoever stores matches can tell by them
-// whether this package knows the rules of one. It allocates.
+// Revisions returns a new slice of all supported revisions of the official rules, oldest first. Use it to check whether
+// a stored match can be replayed.
 func Revisions() []string { return slices.Clone(revisions) }
 
 // NumSeats is the number of players: seats 0 and 1 (C1).
@@ -34,8 +34,8 @@ type Rules struct {
 	Cycle Cycle // which cycle color beats which
 }
 
-// Cycle is the direction in which the cycle colors beat each other (C2). The sheets leave it unnamed. It can be a
-// command-line flag: see flag.TextVar.
+// Cycle is the direction in which the cycle colors beat each other (C2). The official rules do not specify it. It works
+// with flag.TextVar.
 type Cycle uint8
 
 const (

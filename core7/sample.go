@@ -2,10 +2,9 @@ package core7
 
 import "github.com/cardverse/rules/cards"
 
-// Sample returns a world: a State that the viewer cannot tell from the real one. w.View(v.Seat()) == v for every
-// sample w, and all such states are equally likely if pick is uniform: any hand of the right size that fits a
-// locked card is possible, whatever was played before. The zero View has the zero State as its only sample.
-// It does not allocate.
+// Sample returns a determinization: a random State w for which w.View(v.Seat()) == v. With a uniform pick, all such
+// states are equally likely; earlier plays do not constrain the remaining colors. The zero View yields the zero State.
+// Sample does not allocate.
 func (v View) Sample(pick func(n int) int) State {
 	s := State{board: v.board}
 	for seat := range cards.Seat(NumSeats) {

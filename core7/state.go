@@ -6,17 +6,16 @@ import (
 	"github.com/cardverse/rules/cards"
 )
 
-// State is a match of CORE7 at one moment. It holds everything that is hidden, so it is for the authority only: players
-// get a [View]. It is a value: assigning copies it, == compares positions, it can be a map key and is safe to share
-// between goroutines. Two states are equal when rules, hands, locks and the whole face-up pile are. [New] returns the
-// first one and [State.Apply] all others. The zero State is invalid.
+// State is a position in a match of CORE7. It contains all hidden cards, so keep it in trusted code and send players a
+// [View]. [New] returns the initial state and [State.Apply] its successors. A State is a value: it can be copied, used
+// as a map key and shared between goroutines. The zero State rejects every action.
 //
-// Its text form is [State.Notation]. To keep hidden cards hidden, a State prints as a spectator sees it, and refuses to
-// be written as JSON or XML.
+// Two states are == if they have the same rules, hands, locks and face-up pile. The order in which the players chose or
+// locked does not matter.
 //
-// This does not work for a State in an unexported field of another struct: there, package fmt prints its bits. Keep it
-// in an exported field or behind a pointer, or give the struct a String method. Diffs by testify and go-cmp show hidden
-// cards wherever the State is.
+// A State prints only public information and cannot be marshaled as JSON or XML; use [State.Notation] to save it.
+// Package fmt bypasses this protection for a State in an unexported struct field, so use an exported field or a
+// pointer, or give the struct a String method. Diffs from testify and go-cmp always show hidden cards.
 type State struct {
 	board
 	holding holding
@@ -39,7 +38,7 @@ func (w wins) of(seat cards.Seat) int { return int(w >> (uint(seat) & 1 * 4) & 1
 // plus returns the counts with one more win of a player.
 func (w wins) plus(seat cards.Seat) wins { return w + 1<<(uint(seat)&1*4) }
 
-// Phase says what a match waits for. The zero Phase is that of the zero State.
+// Phase identifies the kind of action that a match is waiting for. Only the zero State has the zero Phase.
 type Phase uint8
 
 const (
@@ -59,7 +58,8 @@ func (p Phase) String() string {
 	return phaseName[p]
 }
 
-// New starts a match: nobody has chosen a hand yet. The error is a [Reason], that of r.Validate.
+// New returns the initial state of a match, in which both players must choose a hand. For invalid rules it returns the
+// [Reason] from [Rules.Validate].
 func New(r Rules) (State, error) {
 	if err := r.Validate(); err != nil {
 		return State{}, err
@@ -73,7 +73,7 @@ func player(seat cards.Seat) bool { return uint8(seat) < NumSeats }
 // Rules returns the rules of the match.
 func (b board) Rules() Rules { return b.rules }
 
-// Phase says what the match waits for.
+// Phase returns the current phase.
 func (b board) Phase() Phase { return b.phase }
 
 // Wins returns the number of Round Wins of a seat, 0 to 3 (C7); an unknown seat has none.

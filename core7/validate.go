@@ -2,8 +2,8 @@ package core7
 
 import "github.com/cardverse/rules/cards"
 
-// Validate checks that the state is one that a match can reach, and nothing else. It returns nil, [ErrInvalid] for
-// the zero State, the reason for impossible rules, or an *[InvalidError] for the first of these that is broken:
+// Validate returns nil exactly when the state is reachable. It returns [ErrInvalid] for the zero State, a [Reason] for
+// invalid rules, or an *[InvalidError] for the first violated invariant:
 //
 //   - C3: each hand together with its played and discarded cards is a choice of seven cards, or nobody has
 //     played and it is empty

@@ -23,7 +23,7 @@ type View struct {
 
 // View returns what a seat may know. An unknown seat is a spectator. It does not allocate.
 //
-// This is the only place where states are redacted: a field that is not named here stays hidden.
+// This is the only place where states are redacted: any field that it does not copy stays hidden.
 func (s State) View(seat cards.Seat) View { // C18
 	v := View{
 		board: board{pile: s.pile, rules: s.rules, phase: s.phase, wins: s.wins},

@@ -2,11 +2,10 @@ package president
 
 import "github.com/cardverse/rules/cards"
 
-// Action is something that a player does or that chance does: deal a hand, play a set of cards, pass, return cards in
-// the exchange. It is a small comparable value, made by [Deal], [Play], [Pass] and [Return]; [State.Check] and
-// [View.Check] report whether it is legal. The zero Action is never legal.
+// Action is a move by a player or by the chance seat. It is a small comparable value created by [Deal], [Play], [Pass]
+// or [Return]; [State.Check] and [View.Check] test its legality. The zero Action is never legal.
 //
-// A Deal and a Return are secret. Players other than the one concerned get Observations of them only.
+// Deals and returns contain hidden cards. Send other players an [Observation] instead.
 type Action struct {
 	kind  Kind
 	seat  cards.Seat
@@ -17,7 +16,7 @@ type Action struct {
 type Kind uint8
 
 const (
-	KindDeal   Kind = 1 + iota // chance deals a hand to a seat (P3)
+	KindDeal   Kind = 1 + iota // the chance seat deals a hand to a seat (P3)
 	KindPlay                   // play a set of cards (P7, P8)
 	KindPass                   // pass (P8)
 	KindReturn                 // return cards in the exchange (P24)
@@ -33,25 +32,24 @@ func (k Kind) String() string {
 	return kindName[k]
 }
 
-// Deal deals a hand to a seat (P3). Chance acts, once for each seat in the order of their numbers. See
-// [State.Shuffled] for a fair deal.
+// Deal returns the action that deals a whole hand to a seat (P3). The chance seat, [cards.Chance], takes one such
+// action per player, in seat order. [State.Shuffled] generates a random deal.
 func Deal(to cards.Seat, hand cards.Set) Action { return Action{KindDeal, to, hand} }
 
-// Play plays cards of one rank: any number of them to lead a trick (P7), as many as the last set and higher to
-// follow (P8).
+// Play returns the action of playing cards of one rank, either to lead a trick (P7) or to follow the last set (P8).
 func Play(seat cards.Seat, set cards.Set) Action { return Action{KindPlay, seat, set} }
 
-// Pass leaves the trick (P8, P9).
+// Pass returns the action of passing (P8). A pass lasts until the trick ends (P9) or, with Rules.Reenter, until the
+// next set is played (H2).
 func Pass(seat cards.Seat) Action { return Action{KindPass, seat, 0} }
 
-// Return returns cards in the exchange: two by the president, one by the vice-president (P24).
+// Return returns the action of giving cards back in the exchange. A seat gives back as many as it received (P24, H6).
 func Return(seat cards.Seat, set cards.Set) Action { return Action{KindReturn, seat, set} }
 
 // Kind returns the kind of the action.
 func (a Action) Kind() Kind { return a.kind }
 
-// Seat returns the seat that plays, passes or returns; of a deal the seat that is dealt to. For who acts, see
-// [Action.By].
+// Seat returns the seat that plays, passes or returns cards, or that receives a deal. See also [Action.By].
 func (a Action) Seat() cards.Seat { return a.seat }
 
 // By returns the seat that acts: cards.Chance for a deal, else Seat.

@@ -6,10 +6,10 @@ import (
 	"github.com/cardverse/rules/cards"
 )
 
-// Apply carries out an action. It returns the new state and what happened, in order. If the action is not legal, it
+// Apply applies an action and returns the new state and the resulting events, in order. If the action is illegal, it
 // returns s unchanged, no events and an *[IllegalError]. It never panics.
 //
-// It allocates once, for the events. [State.Next] does without them.
+// Apply allocates once, for the events. Use [State.Next] if you do not need them.
 func (s State) Apply(a Action) (State, []Event, error) {
 	next := s
 	did, why := next.step(a)
@@ -25,8 +25,9 @@ func (s State) Next(a Action) (State, error) {
 	return s, why.err()
 }
 
-// Finish ends the match after a round as if it had been the last one, and returns what happened. At any other moment it
-// changes nothing. It is for a game around this one that ends early (see examples/house): a [Record] does not tell it.
+// Finish ends the match between rounds, as if the round just completed were the last, and returns the new state and
+// events. At any other time it has no effect. It is for wrappers that end a match early (see examples/house); a
+// [Record] does not capture it.
 func (s State) Finish() (State, []Event) {
 	if s.phase != Dealing || s.dealt != 0 || s.round == 0 {
 		return s, nil
@@ -43,7 +44,7 @@ type outcome struct {
 	winner     cards.Seat // who won it
 }
 
-// step carries out an action if it is legal, else says why not and changes nothing.
+// step applies an action if it is legal, else says why not and changes nothing.
 func (s *State) step(a Action) (did outcome, why Reason) {
 	if s.phase == Playing && s.turn == a.seat { // most actions, by the shortest way through check
 		switch a.kind {
@@ -100,7 +101,7 @@ func (s *State) play(seat cards.Seat, set cards.Set, last bool) (did outcome) {
 		s.beats = s.answers(s.table.played)
 		s.lift()
 		if s.ends(set) {
-			s.passed = s.active // nobody is left to answer
+			s.passed = s.active // nobody is eligible to follow
 		}
 		did.skipped = s.skip(answered)
 	}
@@ -128,7 +129,7 @@ func (b *board) answers(played cards.Set) cards.Set { // H1, H3
 	return b.higher()
 }
 
-// higher returns the cards of all ranks that beat the set on the table in the order in force, all if there is none.
+// higher returns the cards of all ranks that beat the set on the table in the current rank order, all if there is none.
 func (b *board) higher() cards.Set { // P6, P7, P8, P13
 	if b.top == 0 {
 		return cards.Deck
@@ -146,7 +147,7 @@ func (b *board) reverses(set cards.Set) bool { // P13, P14, P16
 }
 
 // follow finds who is to act after a seat has played or passed: the next one left in the trick, or, when nobody is
-// left to answer the last set, its winner, who has won the trick then.
+// eligible to follow the last set, its winner, who has won the trick then.
 func (s *State) follow(seat cards.Seat) (winner cards.Seat, won bool) {
 	if left := s.active &^ s.passed &^ s.skipped &^ bit(s.owner); left != 0 { // P8, P9, P12
 		s.turn = left.next(seat)
@@ -183,7 +184,7 @@ func (s *State) endRound() {
 	}
 }
 
-// deal hands a seat its cards (P3). The first hand of a round clears what was left of the round before; the last one
+// deal hands a seat its cards (P3). The first hand of a round clears what was left of the previous round; the last one
 // starts the exchange or the play.
 func (s *State) deal(to cards.Seat, hand cards.Set) {
 	if s.dealt == 0 {

@@ -2,9 +2,11 @@ package president
 
 import "github.com/cardverse/rules/cards"
 
-// Shuffled returns a fair deal of the coming round, ready to apply: the whole deck in random order, cut into hands from
-// seat 0 on (P3). If some hands of the round are dealt already, it deals the rest of the deck to the others. It is
-// empty when no deal is due. Randomness is that of [cards.Shuffle], over the undealt cards in ascending order.
+// Shuffled returns the chance seat's [Deal] actions for the next round, to be applied in order (P3). If the round is
+// partly dealt, it deals the remaining cards to the remaining seats. It returns no actions when no deal is due.
+//
+// The undealt cards are put in ascending order, shuffled by [cards.Shuffle] and cut into hands. pick(n) should return a
+// uniform integer from 0 to n-1, as rand.IntN does.
 func (s State) Shuffled(pick func(n int) int) []Action {
 	if s.phase != Dealing {
 		return nil

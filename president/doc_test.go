@@ -1,38 +1,79 @@
 package president_test
 
 import (
+	"errors"
+	"fmt"
 	"os"
+	"regexp"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"github.com/cardverse/rules/ai/gametest"
+	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/president"
 )
 
-// The clause table names every clause, in order, with a function that names the clause in turn and a test of it.
+// The clause index in the README lists every clause in order, with a function that cites it and a test.
 func TestDoc_TheClauseTable(t *testing.T) {
 	gametest.Clauses(t, ".", "P", int(president.P31), "P28", "P29", "P30", "P31")
 	gametest.Clauses(t, ".", "H", int(president.H6-president.P31))
 	require.Equal(t, "-", (president.H6 + 1).String(), "there is no other clause")
 }
 
-// Every reading that the documentation lists is one of a clause.
-func TestDoc_TheReadings(t *testing.T) {
-	text, err := os.ReadFile("doc.go")
+func readREADME(t *testing.T) string {
+	t.Helper()
+	text, err := os.ReadFile("README.md")
 	require.NoError(t, err)
-	_, readings, found := strings.Cut(string(text), "# What the sheet leaves open\n")
-	require.True(t, found)
-	for _, c := range []president.Clause{
-		president.P3, president.P5, president.P7, president.P10, president.P11, president.P12, president.P15,
-		president.P17, president.P18, president.P19, president.P21, president.P22, president.P23, president.P24,
-		president.P26,
-	} {
-		require.Equal(t, 1, strings.Count(readings, "//   - "+c.String()+": "), "%v", c)
+	return string(text)
+}
+
+// The README states every clause and marks the interpretations.
+func TestDoc_Clauses(t *testing.T) {
+	readme := readREADME(t)
+	var interpreted []string
+	for c := president.Clause(1); c <= president.H6; c++ {
+		_, text, found := strings.Cut(readme, "**"+c.String()+"**")
+		require.True(t, found, "%v", c)
+		if text, _, _ = strings.Cut(text, "**"); strings.Contains(text, "Interpretation:") {
+			interpreted = append(interpreted, c.String())
+		}
 	}
-	require.Equal(t, 1, strings.Count(readings, "//   - P29, P30: "))
-	require.Equal(t, 16, strings.Count(readings, "//   - P"))
-	require.Contains(t, readings, "1 to 1000 rounds")
-	require.Equal(t, 1000, president.MaxRounds)
+	require.Equal(t, "P3 P5 P7 P10 P11 P12 P15 P17 P18 P19 P21 P22 P23 P24 P26 P29 P30", strings.Join(interpreted, " "))
+	require.Contains(t, strings.Join(strings.Fields(readme), " "), fmt.Sprintf("1 to %d rounds", president.MaxRounds))
+}
+
+// The worked example in the README produces the output and the position shown.
+func TestDoc_WorkedExample(t *testing.T) {
+	readme := readREADME(t)
+	state, err := president.New(president.Default(3))
+	require.NoError(t, err)
+	var want, got []string
+	for _, line := range regexp.MustCompile(`(?m)^(\S+) +-> (.*)$`).FindAllStringSubmatch(readme, -1) {
+		action, err := president.ParseAction(line[1])
+		require.NoError(t, err)
+		next, events, err := state.Apply(action)
+		var output []string
+		var reason president.Reason
+		if errors.As(err, &reason) {
+			output = append(output, fmt.Sprintf("illegal: %s (%v)", reason.Code(), reason.Clause()))
+		}
+		for _, event := range events {
+			output = append(output, event.For(cards.Spectator).String())
+		}
+		state, want, got = next, append(want, line[2]), append(got, strings.Join(output, " "))
+	}
+	require.Equal(t, want, got)
+	require.True(t, strings.Contains(readme, state.Notation()+"\n"), "README.md lacks %s", state.Notation())
+}
+
+// The record in the README is valid and in canonical form.
+func TestDoc_Record(t *testing.T) {
+	_, text, _ := strings.Cut(readREADME(t), "```record\n")
+	text, _, _ = strings.Cut(text, "```")
+	record, err := president.ParseRecord(text)
+	require.NoError(t, err)
+	require.NoError(t, record.Validate())
+	require.Equal(t, text, record.Notation())
 }

@@ -7,51 +7,53 @@ import (
 	"github.com/cardverse/rules/cards/notation"
 )
 
-// Reason says why something is refused. It is an error; errors.Is(err, president.ErrTooLow) finds it in what Apply
-// returns. If several apply, it is the one declared first. The zero Reason means none.
+// Reason identifies why an action or a set of rules was rejected. It implements error: test for one with errors.Is(err,
+// [ErrNotHeld]). If several reasons apply, the first one declared is reported. The zero Reason means none.
+//
+// [Reason.Code] is stable across releases. The message text is for people and may change.
 type Reason uint8
 
-// The reasons, in the order in which they are decided: the match, the seat, the phase, the turn, the shape of the
+// The reasons, in the order in which they are checked: the match, the seat, the phase, the turn, the shape of the
 // action, possession, rank.
 const (
 	ErrPlayers     Reason = 1 + iota // the rules name a number of players other than 3 to 6
-	ErrRounds                        // the rules name no number of rounds from 1 to 1000
+	ErrRounds                        // Rules.Rounds is not between 1 and 1000
 	ErrLeader                        // the rules name an unknown leader
 	ErrNotYours                      // View.Check: the action is another seat's
 	ErrInvalid                       // the state is the zero State
 	ErrOver                          // the match is over
 	ErrSeat                          // no player has that seat
-	ErrKind                          // the action is of no kind, as the zero Action
+	ErrKind                          // the action has an unknown kind, like the zero Action
 	ErrDealing                       // the hands are still to be dealt
 	ErrReturning                     // a play or pass before the exchange is done
 	ErrNoDeal                        // a deal when none is due
-	ErrNoReturn                      // a return when no exchange is going on
+	ErrNoReturn                      // a return when no exchange is in progress
 	ErrReturned                      // a second return
 	ErrNotReturner                   // a return by a seat that has nothing to return
-	ErrDealOrder                     // a deal to another seat than the next one
+	ErrDealOrder                     // a deal to a seat other than the next one
 	ErrOut                           // the seat has no cards left
 	ErrPassed                        // the seat has passed in this trick
 	ErrTurn                          // another seat is to play
-	ErrNotCards                      // the set has bits that stand for no card, or a pass has cards
+	ErrNotCards                      // the set has invalid card bits, or a pass has cards
 	ErrNoCards                       // a play of no cards
 	ErrLeadPass                      // a pass by the leader of a trick
 	ErrDealSize                      // a hand of the wrong size
 	ErrReturnSize                    // a return of the wrong number of cards
 	ErrMixed                         // a play of cards of more than one rank
-	ErrCount                         // a play of another number of cards than the last set
+	ErrCount                         // a play of a different size from the last set
 	ErrDealt                         // a card that is dealt already
 	ErrNotHeld                       // a card that is not in the hand
 	ErrEqual                         // a play of the rank of the last set
-	ErrTooLow                        // a play of a rank below that of the last set, in the order in force
+	ErrTooLow                        // a play of a rank below that of the last set, in the current rank order
 
-	// Those of house rules. None of them applies together with another reason.
+	// Reasons specific to house rules. None of them applies together with another reason.
 
 	ErrOpener    // the rules name an unknown opener
 	ErrEquals    // the rules name an unknown effect of equal sets
-	ErrEnders    // the rules name something that is no rank among those that end the trick
+	ErrEnders    // Rules.Enders contains an invalid rank
 	ErrExchange  // the rules name an unknown exchange
 	ErrOpening   // the first set of the match does not contain the 3 of clubs
-	ErrReturnOne // a return of another number of cards than one, where only one is exchanged
+	ErrReturnOne // a return of more or fewer cards than one, where only one is exchanged
 
 	numReasons
 )
@@ -152,8 +154,9 @@ func Reasons() []Reason {
 	return list
 }
 
-// IllegalError is the error of Apply. It holds only what the sender sent and what everybody may know. Send it to the
-// sender, not to other players. If you call [View.Check] instead, you can make one with the Reason that it returns.
+// IllegalError is returned by Apply for an illegal action. It contains only public information and the action itself,
+// which may reveal cards, so send it only to the player who acted. Callers of [View.Check] can construct one from the
+// returned Reason.
 type IllegalError struct {
 	Action  Action
 	Reason  Reason
@@ -180,7 +183,7 @@ func (e *IllegalError) Unwrap() error {
 	return e.Reason
 }
 
-// InvalidError is the error of Validate: an invariant that a state breaks, and the clause behind it.
+// InvalidError is returned by [State.Validate]. It names the violated invariant and its clause.
 type InvalidError struct {
 	Clause    Clause
 	Invariant string
@@ -194,8 +197,8 @@ func (e *InvalidError) Error() string {
 	return "president: invalid state: " + e.Invariant + " (" + e.Clause.String() + ")"
 }
 
-// ReplayError is the error of a record that cannot be replayed. Index is the action that is not legal, from 0, or -1 if
-// the rules are not valid. [Record.Validate] also has the number of actions, for a wrong end.
+// ReplayError reports why a record cannot be replayed. Index is the zero-based index of the illegal action, or -1 for
+// invalid rules. [Record.Validate] sets it to the number of actions if the Finished tag is wrong.
 type ReplayError struct {
 	Index int
 	Err   error
@@ -221,7 +224,7 @@ func (e *ReplayError) Unwrap() error {
 	return e.Err
 }
 
-// ParseError is the error of all parsers, for text and JSON. Its codes are stable.
+// ParseError is returned by all text and JSON parsers. Its codes are stable; its message text may change.
 type ParseError = cards.ParseError
 
 func fault(offset int, code cards.Code, msg string) error {

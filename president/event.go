@@ -18,10 +18,10 @@ const (
 	Passed                          // a seat has passed (P8)
 	Revolution                      // a set of four has reversed the order (P13, P14)
 	WentOut                         // a seat has played its last card (P17)
-	TrickEnded                      // nobody is left to answer the last set (P10), or its rank ends the trick (H4)
+	TrickEnded                      // nobody is eligible to follow the last set (P10), or its rank ends the trick (H4)
 	RoundEnded                      // all seats but one are out (P18)
 	Ended                           // the match is over (P21)
-	Skipped                         // a seat cannot answer the set, which equals the one before (H3)
+	Skipped                         // a seat may not follow the set, which equals the one before (H3)
 
 	numEvents
 )
@@ -37,9 +37,9 @@ func (k EventKind) String() string {
 	return eventName[k]
 }
 
-// Event is something that happened, with every hidden card, so it is for the authority only. [Event.For] returns what a
-// seat may know of it. It prints as a spectator sees it, and refuses to be written as JSON or XML. As with a [State],
-// this does not work in an unexported field of another struct.
+// Event describes one effect of an action. It includes hidden cards, so keep it in trusted code and send players
+// [Event.For]. An Event prints only public information and cannot be marshaled as JSON or XML. As with [State], fmt
+// bypasses this protection in an unexported struct field.
 type Event struct {
 	kind     EventKind
 	seat     cards.Seat
@@ -71,10 +71,10 @@ func (e Event) Number() int { return int(e.number) }
 // Reversed reports whether the order is reversed after a revolution.
 func (e Event) Reversed() bool { return e.reversed }
 
-// Places returns the places of the round that ended, also when the match ended with it. Otherwise there are none.
+// Places returns the places of the completed round for RoundEnded and Ended events, or the zero Places otherwise.
 func (e Event) Places() Places { return e.places }
 
-// Result returns how the match ended, or the zero Result, which has no By.
+// Result returns the result of an Ended event, or the zero Result for other kinds.
 func (e Event) Result() Result {
 	if e.kind != Ended {
 		return Result{}
@@ -82,24 +82,24 @@ func (e Event) Result() Result {
 	return resultOf(int(e.players), e.places, e.points)
 }
 
-// Observation is what one seat learned of an [Event]. Which fields mean something depends on the kind; the others are
-// zero, and seats are cards.Nobody. It is comparable.
+// Observation is an [Event] redacted for one seat. Fields that do not apply to its Kind are zero, or cards.Nobody for
+// its seat fields. It is comparable.
 type Observation struct {
 	Kind     EventKind
 	Seat     cards.Seat // who: see Event.Seat
 	To       cards.Seat // Gave, Returned: to whom; TrickEnded: who leads next
-	Cards    cards.Set  // Dealt: for the seat only; Gave, Returned: for giver and receiver only; Played; TrickEnded: the set whose rank did it, if one did (H4)
+	Cards    cards.Set  // Dealt: for the seat only; Gave, Returned: for giver and receiver only; Played; TrickEnded: the trick-ending set, if any (H4)
 	Count    int        // how many cards, also where Cards does not show them
 	Number   int        // Began, RoundEnded: the number of the round, from 1; WentOut: the place
 	Reversed bool       // Revolution: the order is now reversed
 	Places   Places     // RoundEnded
-	Result   Result     // Ended: how; else it has no By
+	Result   Result     // Ended: the result; otherwise zero
 }
 
-// For returns what a seat may know of the event (P26, P27): everything but the cards dealt to others and those of an
-// exchange between others. An unknown seat is a spectator.
+// For redacts the event for a seat (P26, P27), removing cards dealt to or exchanged between other seats. An unknown
+// seat is treated as a spectator.
 //
-// This is the only place where events are redacted: a field that is not named here stays hidden.
+// This is the only place where events are redacted: any field that it does not copy stays hidden.
 func (e Event) For(seat cards.Seat) Observation {
 	o := Observation{Kind: e.kind, Seat: e.seat, To: e.to}
 	own := seat >= 0 && seat == e.seat

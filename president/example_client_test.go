@@ -11,8 +11,8 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// answer is a player in another process than the match: it gets the JSON of what its seat has seen so far and how the
-// match stands, and returns that of its action.
+// answer is a remote player: it receives the JSON of what its seat has seen so far and the current position, and
+// returns its action as JSON.
 func answer(message []byte) ([]byte, error) {
 	var told president.Transcript
 	if err := json.Unmarshal(message, &told); err != nil {
@@ -30,8 +30,8 @@ func answer(message []byte) ([]byte, error) {
 	return json.Marshal(action)
 }
 
-// A client in Go: what the server sends goes in, an action comes out. [president.View], [president.Observation] and the
-// refusals of the server, [president.IllegalError], are read in the same way.
+// A Go client decodes the server's JSON and responds with an action. Views, observations, transcripts and IllegalError
+// values are all decoded the same way.
 func Example_client() {
 	action, err := answer([]byte(`{"v":1,"game":"president","revision":"1.1.0",
 		"tags":{"players":["Ann","Bo","Cy"],"date":"","event":"","finished":false,"extra":[]},
@@ -51,8 +51,8 @@ func Example_client() {
 	// Output: {"type":"play","seat":1,"cards":["6c","6d"]} <nil>
 }
 
-// What is sent beside a View goes into fields beside a named one. If the View were embedded, the struct would have its
-// MarshalJSON, and Table would not be written.
+// To send a View with other data, put it in a named field. Embedding it would promote its MarshalJSON method and drop
+// the Table field.
 func ExampleView_MarshalJSON() {
 	match, err := president.New(president.Default(3))
 	if err != nil {

@@ -9,14 +9,14 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// server is what a server keeps of a match.
+// server holds the server-side state of a match.
 type server struct {
 	match *president.Host
 	pick  func(n int) int // for the deals: secret, and fair
 }
 
-// submit takes a message of the player on a seat. The server knows who sits there, and does not ask the message. With
-// it comes how many actions the player knew that it had made, so a message that comes twice is applied once.
+// submit handles a player's message. The seat comes from the server's authentication, not from the message. The
+// per-seat sequence number makes retries idempotent.
 func (s server) submit(seat cards.Seat, made int, message string) error {
 	var action president.Action
 	if err := json.Unmarshal([]byte(message), &action); err != nil {
@@ -34,7 +34,7 @@ func (s server) deal() error {
 	return err
 }
 
-// news is what a player gets who has seen so many observations: 0 to join, or to come back with nothing.
+// news returns the update for a player who already has the given number of observations (0 when joining).
 func (s server) news(seat cards.Seat, seen int) ([]byte, error) {
 	return json.Marshal(map[string]any{
 		"made":         s.match.Made(seat), // goes with the next action
@@ -43,7 +43,7 @@ func (s server) news(seat cards.Seat, seen int) ([]byte, error) {
 	})
 }
 
-// A server for a match: players join, send actions, and come back after they have lost their connection.
+// A minimal server: players join, submit actions and reconnect.
 func Example_table() {
 	match, err := president.NewHost(president.Default(3))
 	if err != nil {

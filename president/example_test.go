@@ -20,7 +20,7 @@ func Example() {
 	for match.Phase() != president.Over {
 		choices := match.Shuffled(random.IntN) // the hands, while they are to be dealt
 		if seat := match.Pending().First(); seat != cards.Chance {
-			choices = match.View(seat).AppendDistinct(nil) // from all that the player may know, all that it may do
+			choices = match.View(seat).AppendDistinct(nil) // a View is enough to list the legal actions
 		}
 		next, events, err := match.Apply(choices[0])
 		if err != nil {
@@ -73,7 +73,7 @@ func ExampleState_Apply() {
 	match, events, err := match.Apply(president.Play(0, lead))
 	fmt.Println(events, err)
 
-	// It is not the turn of seat 2: the action is refused, and the state is the one before.
+	// It is not the turn of seat 2: the action is refused, and the state is unchanged.
 	same, events, err := match.Apply(president.Pass(2))
 	fmt.Println(same == match, events, errors.Is(err, president.ErrTurn))
 	fmt.Println(err)
@@ -138,7 +138,7 @@ func ExampleState_Shuffled() {
 	// playing by seat 0
 }
 
-// Whoever sees a match can play it on in many possible worlds: here, how often seat 2 could beat each lead of seat 0.
+// Sample determinizations of a view to estimate how often seat 2 can beat each of seat 0's leads.
 func ExampleView_Sample() {
 	match, err := president.ParseState("president/1 3x1+last 1:playing 4c9cRc/10dAd/6h7h " +
 		"3c3d3h3s4d4h4s5c5d5h5s6c6d6s7c/7d7s8c8d8h8s9d9h9s10c10h10sVcVdVh/VsDcDdDhDsRdRhRsAcAhAs2c2d2h2s - 0 - n - - 0/0/0 -")
@@ -169,7 +169,7 @@ func ExampleView_Sample() {
 	// 0:play=Rc is beaten by seat 2 in 50% of the worlds
 }
 
-// The actions of a match, its deals among them, are all that has to be kept.
+// The rules and the actions are enough to reconstruct a match.
 func ExampleRecord_Replay() {
 	record := president.Record{
 		Tags:  president.Tags{Players: []string{"Ann", "Bo", "Cy"}},
@@ -190,7 +190,7 @@ func ExampleRecord_Replay() {
 		fmt.Println(step.Index, step.Events)
 	}
 
-	// What seat 1 may have of it.
+	// The record, redacted for seat 1.
 	transcript, _ := record.For(1)
 	fmt.Println(transcript.Observations)
 	// Output:
@@ -219,7 +219,8 @@ func ExampleParseState() {
 	// line 1, column 1: invalid state: a seat's held and played cards do not add up to its deal (P3) (impossible_state)
 }
 
-// From the second round on, the best cards of those who were last go to those who were first, and others come back.
+// From the second round on, the lowest-placed seats give their best cards to the highest-placed, who return cards of
+// their choice.
 func Example_rounds() {
 	rules := president.Default(4)
 	rules.Rounds = 3

@@ -12,7 +12,7 @@ type exchange struct {
 
 // pair is two seats that exchange cards.
 type pair struct {
-	giver, taker cards.Seat // by the places of the round before, cards.Nobody if there is no such pair
+	giver, taker cards.Seat // by the places of the previous round, cards.Nobody if there is no such pair
 	first, size  int        // which cards of the exchange are theirs
 }
 

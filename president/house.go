@@ -6,17 +6,17 @@ import (
 	"github.com/cardverse/rules/cards"
 )
 
-// house are the house rules of a match (H1 to H6) in one number. It is 0 for the rules of the sheet, so that one question
+// house are the house rules of a match (H1 to H6) in one number. It is 0 for the official rules, so that one question
 // passes by all that only the others need.
 type house uint32
 
-// Each house rule has bits of its own, which are 0 for the rule of the sheet. Values with names leave one free, for what has
-// none.
+// Each house rule has bits of its own, which are 0 for the rule of the official rules. Values with names leave one
+// free, for what has none.
 const (
 	houseEnders       house = 1<<16 - 1
 	houseOpener       house = 3 << 16
 	houseReenter      house = 1 << 18
-	houseEqual        house = 3 << 19 // a set of equal rank answers
+	houseEqual        house = 3 << 19 // a set of equal rank may follow
 	houseSkip         house = 2 << 19 // and skips a seat
 	housePenalty      house = 1 << 21
 	houseExchange     house = 3 << 22
@@ -86,7 +86,7 @@ func (b *board) skips(answered cards.Set) bool { // H3
 	return b.house.has(houseSkip) && answered&laneOf(b.top) != 0
 }
 
-// skip skips the next seat left to answer, if the set on the table does that, and returns it.
+// skip skips the next seat eligible to follow, if the set on the table does that, and returns it.
 func (b *board) skip(answered cards.Set) seatBits { // H3
 	left := b.active &^ b.passed &^ bit(b.owner)
 	if left == 0 || !b.skips(answered) {

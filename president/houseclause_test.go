@@ -204,8 +204,8 @@ func TestHouse_Positions(t *testing.T) {
 		{"opener=3c", "", "opener=3c", "opener=seat0", ""},
 		{"", "", "+last", "+last,opener=3c", ""},
 		{"", "0:play=4c", "+last", "+last,opener=3c", "not opened with the 3 of clubs (H1)"},
-		{"opener=3c", "", "1:playing 3c", "1:playing 2c3c", "stands twice"},
-		{"equal=skips", "0:play=4c 1:play=5d", " 2 - ", " 3 x2 ", "equals no other (H3)"},
+		{"opener=3c", "", "1:playing 3c", "1:playing 2c3c", "duplicate card"},
+		{"equal=skips", "0:play=4c 1:play=5d", " 2 - ", " 3 x2 ", "causes no skip (H3)"},
 		{"enders=2", "0:play=4c", "enders=2", "enders=4", "ended the trick (H4)"},
 	} {
 		s := dealt(t, fresh(t, strings.TrimSuffix("4x1+last,"+c.rules, ",")), deal)

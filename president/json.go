@@ -19,8 +19,8 @@ import (
 	"github.com/cardverse/rules/cards/wire"
 )
 
-// jsonVersion is the member v of every document. New members may come at any time and do not raise it: readers skip
-// what they do not know. It rises when a member changes its meaning or goes.
+// jsonVersion is the field v of every document. New fields may come at any time and do not raise it: readers skip what
+// they do not know. It rises when a field changes its meaning or goes.
 const jsonVersion = 1
 
 var (
@@ -55,12 +55,10 @@ func (e Event) MarshalXML(*xml.Encoder, xml.StartElement) error { return errSecr
 // UnmarshalJSON returns an error: only Apply makes events.
 func (e *Event) UnmarshalJSON([]byte) error { return errOutward }
 
-// Format prints what a spectator may see of the step, for all verbs and flags: its index, what happened, and how the
-// match stands, but not the action.
+// Format prints the step's index, public events and spectator's view, for all verbs and flags. It omits the action.
 func (s Step) Format(f fmt.State, _ rune) { fmt.Fprint(f, s.Index, s.Events, s.State) }
 
-// Format prints what a spectator may see of the record, for all verbs and flags: how many actions it has, and how the match
-// stands after them.
+// Format prints the number of actions and the spectator's view after them, for all verbs and flags.
 func (r Record) Format(f fmt.State, _ rune) {
 	state, _ := r.State()
 	fmt.Fprint(f, len(r.Actions), state)
@@ -88,9 +86,9 @@ func (r Rules) write(w *wire.Writer) {
 	w.Close()
 }
 
-// MarshalJSON writes {"players":4,"rounds":1,"revolution":true,"leader":"last"}. House rules follow, those that differ from
-// the sheet: {...,"opener":"3c","reenter":true,"equal":"skips","enders":["8","2"],"penalty":true,"exchange":"none"}. Rules
-// that Validate refuses are an error.
+// MarshalJSON writes {"players":4,"rounds":1,"revolution":true,"leader":"last"}. Any house rules in effect follow:
+// {...,"opener":"3c","reenter":true,"equal":"skips","enders":["8","2"],"penalty":true,"exchange":"none"}. Rules that
+// Validate refuses are an error.
 func (r Rules) MarshalJSON() ([]byte, error) {
 	if err := r.Validate(); err != nil {
 		return nil, err
@@ -98,15 +96,15 @@ func (r Rules) MarshalJSON() ([]byte, error) {
 	return wire.Marshal(r, Rules.write), nil
 }
 
-// UnmarshalJSON reads rules, or a string with their text. On an error, a *[ParseError], r is unchanged.
+// UnmarshalJSON reads rules, or a string with their text. On failure it returns a *[ParseError] and leaves r unchanged.
 func (r *Rules) UnmarshalJSON(data []byte) error {
 	return wire.Form[Rules]{Name: "rules", Read: readRules, Text: (*Rules).UnmarshalText}.Unmarshal(r, data)
 }
 
 func readRules(o *wire.Object) (Rules, error) { return Rules{}.read(o, true) }
 
-// With returns the rules with what a JSON object says, of which every member may be left out: {"rounds":3} changes the number
-// of rounds alone. So Default(4).With reads the rules of people who name only what is not as usual. The error is a
+// With returns a copy of the rules, overridden by the fields present in a JSON object. For example, {"rounds":3}
+// changes only the number of rounds. Use Default(4).With to parse a partial configuration. The error is a
 // *[ParseError].
 func (r Rules) With(options []byte) (Rules, error) {
 	read := func(o *wire.Object) (Rules, error) { return r.read(o, false) }
@@ -138,7 +136,7 @@ func (r Rules) read(o *wire.Object, full bool) (Rules, error) {
 	return r, o.Close()
 }
 
-// member reads an option from the member of its name.
+// field reads an option from the field of its name.
 func (o *option) member(doc *wire.Object) (h house) {
 	switch {
 	case o.bits == houseEnders:
@@ -178,7 +176,7 @@ func (a Action) write(w *wire.Writer) {
 //	{"type":"pass","seat":1}
 //	{"type":"return","seat":0,"cards":["3c","4d"]}
 //
-// An action that could not be read back (no kind, bits that are no cards, a seat that no table has) is an error.
+// An action that could not be read back (no kind, invalid card bits, a seat out of range) is an error.
 func (a Action) MarshalJSON() ([]byte, error) {
 	if _, err := a.AppendText(nil); err != nil {
 		return nil, err
@@ -187,7 +185,7 @@ func (a Action) MarshalJSON() ([]byte, error) {
 }
 
 // UnmarshalJSON reads an action, or a string with its text; cards may come in any order. It does not check whether the
-// action is legal. On an error, a *[ParseError], a is unchanged.
+// action is legal. On failure it returns a *[ParseError] and leaves a unchanged.
 //
 // For a document that is not well-formed, json.Unmarshal(data, &a) returns a *json.SyntaxError of its own and does not
 // call this method.
@@ -208,7 +206,7 @@ func readAction(o *wire.Object) (Action, error) {
 
 const gameName = "president"
 
-// MarshalJSON writes the record with every hidden card, for the authority only. [Record.For] returns what a seat may
+// MarshalJSON writes the record with every hidden card, for trusted code only. [Record.For] returns what a seat may
 // know.
 func (r Record) MarshalJSON() ([]byte, error) {
 	if err := r.writable(); err != nil {
@@ -226,7 +224,7 @@ func (r Record) write(w *wire.Writer) {
 }
 
 // UnmarshalJSON reads a record, or a string with its text. It does not check whether the actions are legal: see
-// [Record.Replay]. On an error, a *[ParseError], r is unchanged.
+// [Record.Replay]. On failure it returns a *[ParseError] and leaves r unchanged.
 func (r *Record) UnmarshalJSON(data []byte) error {
 	return wire.Form[Record]{Name: "a record", Read: readRecord, Text: (*Record).UnmarshalText}.Unmarshal(r, data)
 }
@@ -260,7 +258,8 @@ const free = -1
 // one is taken.
 func (p Places) MarshalJSON() ([]byte, error) { return wire.Marshal(p, Places.write), nil }
 
-// UnmarshalJSON reads a list of seats, or a string with the text of places. On an error, a *[ParseError], p is unchanged.
+// UnmarshalJSON reads a list of seats, or a string with the text of places. On failure it returns a *[ParseError] and
+// leaves p unchanged.
 func (p *Places) UnmarshalJSON(data []byte) error {
 	read := func(o *wire.Object) (Places, error) { return readPlaces(o, "", MaxPlayers), o.Err() }
 	return wire.Form[Places]{Name: "places", List: true, Read: read, Text: (*Places).UnmarshalText}.Unmarshal(p, data)
@@ -287,7 +286,8 @@ func readPlaces(o *wire.Object, name string, players int) (p Places) {
 // standings by seat.
 func (r Result) MarshalJSON() ([]byte, error) { return wire.Marshal(r, Result.write), nil }
 
-// UnmarshalJSON reads a result that a match can have. On an error, a *[ParseError], r is unchanged.
+// UnmarshalJSON decodes a result and rejects impossible ones. On failure it returns a *[ParseError] and leaves r
+// unchanged.
 func (r *Result) UnmarshalJSON(data []byte) error {
 	return wire.Form[Result]{Name: "a result", Read: readResult, Write: Result.write}.Unmarshal(r, data)
 }
@@ -302,11 +302,11 @@ func readResult(o *wire.Object) (Result, error) {
 	return r, o.Err()
 }
 
-// MarshalJSON writes the refusal for the sender of the action:
+// MarshalJSON encodes the error for the sender of the action:
 //
 //	{"v":1,"type":"refused","action":{"type":"pass","seat":1},"reason":"leader_passes","clause":"P7","message":"...","pending":[1]}
 //
-// An action that could not have come as JSON is left out, and so is the clause of a reason without one.
+// The action is omitted if it has no JSON form, and the clause if the reason has none.
 func (e IllegalError) MarshalJSON() ([]byte, error) {
 	return wire.Marshal(e.Reason.sentence(), e.write), nil
 }
@@ -328,7 +328,8 @@ func (e IllegalError) write(message string, w *wire.Writer) {
 	w.Close()
 }
 
-// UnmarshalJSON reads a refusal, whatever its message says. On an error, a *[ParseError], e is unchanged.
+// UnmarshalJSON decodes the error, ignoring the wording of its message. On failure it returns a *[ParseError] and
+// leaves e unchanged.
 func (e *IllegalError) UnmarshalJSON(data []byte) error {
 	return wire.Form[IllegalError]{Name: "a refusal", Read: readRefusal}.Unmarshal(e, data)
 }
@@ -355,8 +356,8 @@ func readReason(o *wire.Object, name string) Reason {
 	return reason
 }
 
-// UnmarshalJSON reads what encoding/json writes of the error: its Index, and as Err a [Reason], an *[IllegalError] or nil.
-// Of any other Err, JSON has nothing. On an error, a *[ParseError], e is unchanged.
+// UnmarshalJSON decodes the error as encoding/json writes it. It restores Index, and Err if that was a [Reason], an
+// *[IllegalError] or nil; other causes are not preserved. On failure it returns a *[ParseError] and leaves e unchanged.
 func (e *ReplayError) UnmarshalJSON(data []byte) error {
 	return wire.Form[ReplayError]{Name: "a replay error", Read: readReplayError}.Unmarshal(e, data)
 }
@@ -410,7 +411,7 @@ func (o Observation) write(w *wire.Writer) {
 // left out.
 func (o Observation) MarshalJSON() ([]byte, error) { return wire.Marshal(o, Observation.write), nil }
 
-// UnmarshalJSON reads an observation. On an error, a *[ParseError], o is unchanged.
+// UnmarshalJSON reads an observation. On failure it returns a *[ParseError] and leaves o unchanged.
 func (o *Observation) UnmarshalJSON(data []byte) error {
 	read := func(doc *wire.Object) (Observation, error) {
 		doc.Version(jsonVersion)
@@ -522,22 +523,22 @@ func (v View) writeLegal(legal []Action, w *wire.Writer) {
 	w.Close()
 }
 
-// MarshalJSON writes the view as an object with the viewer's short list of legal actions ([View.AppendDistinct]: others
-// that differ in suits only are legal, too); seat -1 is a spectator's, -2 in pending is Chance. Its members, as those
-// of all documents, are described in examples/schema.
+// MarshalJSON encodes the view, including the legal actions from [View.AppendDistinct]; actions that differ from these
+// only in suits may also be legal. Seat -1 is a spectator and -2 is the chance seat. See examples/schema for all
+// fields.
 //
-// A struct with an embedded View is written as that View alone. Give the View a field with a name.
+// Do not embed a View, Record or Result in a struct that is marshaled: the promoted MarshalJSON method would drop the
+// other fields. Use a named field.
 func (v View) MarshalJSON() ([]byte, error) { return wire.Marshal(v, View.write), nil }
 
-// MarshalLegal is MarshalJSON with another list of legal actions, for a game around this one that allows less: see
+// MarshalLegal is like MarshalJSON but writes the given legal actions. It is for wrappers that restrict the game; see
 // examples/house.
 func (v View) MarshalLegal(legal []Action) ([]byte, error) {
 	return wire.Marshal(v, func(v View, w *wire.Writer) { v.writeLegal(legal, w) }), nil
 }
 
-// UnmarshalJSON reads a view, which then equals the one that was written and answers as it does. A view that no match
-// can have is an error, and so is a member that contradicts another one. Unknown members are skipped. On an error, a
-// *[ParseError], v is unchanged.
+// UnmarshalJSON decodes a view, which equals the one that was encoded. It rejects impossible views and contradictory
+// fields, and ignores unknown fields. On failure it returns a *[ParseError] and leaves v unchanged.
 func (v *View) UnmarshalJSON(data []byte) error {
 	read := func(o *wire.Object) (View, error) {
 		o.Version(jsonVersion)
@@ -651,9 +652,9 @@ func (t Transcript) write(w *wire.Writer) {
 // MarshalJSON writes the transcript as an object.
 func (t Transcript) MarshalJSON() ([]byte, error) { return wire.Marshal(t, Transcript.write), nil }
 
-// UnmarshalJSON reads a transcript. Each observation must be possible by itself under the rules, and show nothing that
-// the seat of the view cannot know. Whether the observations lead to the view is not checked, but for the result. On an
-// error, a *[ParseError], t is unchanged.
+// UnmarshalJSON decodes a transcript. Each observation must be possible under the rules and visible to the view's seat.
+// Apart from the result, it does not verify that the observations lead to the view. On failure it returns a
+// *[ParseError] and leaves t unchanged.
 func (t *Transcript) UnmarshalJSON(data []byte) error {
 	return wire.Form[Transcript]{Name: "a transcript", Read: readTranscript, Write: Transcript.write}.Unmarshal(t, data)
 }
@@ -721,7 +722,7 @@ func readPlayer(o *wire.Object, name string, players int) cards.Seat {
 // MarshalText returns the name, as in last.
 func (l Leader) MarshalText() ([]byte, error) { return notation.MarshalName(l, 0, numLeaders-1) }
 
-// UnmarshalText reads what MarshalText returns. The error is a *[ParseError].
+// UnmarshalText parses the output of MarshalText. The error is a *[ParseError].
 func (l *Leader) UnmarshalText(text []byte) error {
 	return notation.UnmarshalName(l, text, 0, numLeaders-1)
 }
@@ -729,7 +730,7 @@ func (l *Leader) UnmarshalText(text []byte) error {
 // MarshalText returns the name, as in 3c.
 func (o Opener) MarshalText() ([]byte, error) { return notation.MarshalName(o, 0, numOpeners-1) }
 
-// UnmarshalText reads what MarshalText returns. The error is a *[ParseError].
+// UnmarshalText parses the output of MarshalText. The error is a *[ParseError].
 func (o *Opener) UnmarshalText(text []byte) error {
 	return notation.UnmarshalName(o, text, 0, numOpeners-1)
 }
@@ -737,7 +738,7 @@ func (o *Opener) UnmarshalText(text []byte) error {
 // MarshalText returns the name, as in skips.
 func (e Equal) MarshalText() ([]byte, error) { return notation.MarshalName(e, 0, numEquals-1) }
 
-// UnmarshalText reads what MarshalText returns. The error is a *[ParseError].
+// UnmarshalText parses the output of MarshalText. The error is a *[ParseError].
 func (e *Equal) UnmarshalText(text []byte) error {
 	return notation.UnmarshalName(e, text, 0, numEquals-1)
 }
@@ -745,7 +746,7 @@ func (e *Equal) UnmarshalText(text []byte) error {
 // MarshalText returns the name, as in none.
 func (e Exchange) MarshalText() ([]byte, error) { return notation.MarshalName(e, 0, numExchanges-1) }
 
-// UnmarshalText reads what MarshalText returns. The error is a *[ParseError].
+// UnmarshalText parses the output of MarshalText. The error is a *[ParseError].
 func (e *Exchange) UnmarshalText(text []byte) error {
 	return notation.UnmarshalName(e, text, 0, numExchanges-1)
 }
@@ -753,19 +754,19 @@ func (e *Exchange) UnmarshalText(text []byte) error {
 // MarshalText returns the name, as in vice-president; none for the zero Role.
 func (r Role) MarshalText() ([]byte, error) { return notation.MarshalName(r, 0, Ass) }
 
-// UnmarshalText reads what MarshalText returns. The error is a *[ParseError].
+// UnmarshalText parses the output of MarshalText. The error is a *[ParseError].
 func (r *Role) UnmarshalText(text []byte) error { return notation.UnmarshalName(r, text, 0, Ass) }
 
 // MarshalText returns the name, as in playing.
 func (p Phase) MarshalText() ([]byte, error) { return notation.MarshalName(p, 0, Over) }
 
-// UnmarshalText reads what MarshalText returns. The error is a *[ParseError].
+// UnmarshalText parses the output of MarshalText. The error is a *[ParseError].
 func (p *Phase) UnmarshalText(text []byte) error { return notation.UnmarshalName(p, text, 0, Over) }
 
 // MarshalText returns the name, as in play.
 func (k Kind) MarshalText() ([]byte, error) { return notation.MarshalName(k, 0, KindReturn) }
 
-// UnmarshalText reads what MarshalText returns. The error is a *[ParseError].
+// UnmarshalText parses the output of MarshalText. The error is a *[ParseError].
 func (k *Kind) UnmarshalText(text []byte) error {
 	return notation.UnmarshalName(k, text, 0, KindReturn)
 }
@@ -773,7 +774,7 @@ func (k *Kind) UnmarshalText(text []byte) error {
 // MarshalText returns the name, as in trick_ended.
 func (k EventKind) MarshalText() ([]byte, error) { return notation.MarshalName(k, 0, numEvents-1) }
 
-// UnmarshalText reads what MarshalText returns. The error is a *[ParseError].
+// UnmarshalText parses the output of MarshalText. The error is a *[ParseError].
 func (k *EventKind) UnmarshalText(text []byte) error {
 	return notation.UnmarshalName(k, text, 0, numEvents-1)
 }
@@ -781,7 +782,7 @@ func (k *EventKind) UnmarshalText(text []byte) error {
 // MarshalText returns the name, as in P7; - for none.
 func (c Clause) MarshalText() ([]byte, error) { return notation.MarshalName(c, 0, numClauses-1) }
 
-// UnmarshalText reads what MarshalText returns. The error is a *[ParseError].
+// UnmarshalText parses the output of MarshalText. The error is a *[ParseError].
 func (c *Clause) UnmarshalText(text []byte) error {
 	return notation.UnmarshalName(c, text, 0, numClauses-1)
 }

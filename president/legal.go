@@ -144,10 +144,12 @@ func (s State) Legal(seat cards.Seat) iter.Seq[Action] {
 	}
 }
 
-// AppendLegal appends every legal action of a seat to dst: sets by size, then by rank from 3 to 2, then by suits (of
-// two cards cd ch dh cs ds hs, of three cdh cds chs dhs), and a pass as the last; in the exchange every choice of
-// cards, lowest first. There are at most 200; none for a seat that may not act, and none for Chance, since there are
-// too many (Check knows them). It does not allocate if dst has room.
+// AppendLegal appends a seat's legal actions to dst. Sets are ordered by size, then by rank from 3 to 2, then by suits
+// (pairs cd ch dh cs ds hs, triples cdh cds chs dhs); a pass comes last. Returns are ordered lowest cards first. There
+// are at most 200 actions. It does not allocate if dst has capacity.
+//
+// It appends nothing for a seat that may not act, or for the chance seat, which has too many possible deals to list.
+// Use [State.Shuffled] to deal.
 func (s State) AppendLegal(dst []Action, seat cards.Seat) []Action {
 	if s.phase != Playing || s.turn != seat {
 		return s.appendReturns(dst, seat, false)
@@ -167,9 +169,9 @@ func (s State) AppendLegal(dst []Action, seat cards.Seat) []Action {
 	return append(appendSets(dst, seat, hand&s.beats, s.top.Len()), Action{KindPass, seat, 0}) // P8
 }
 
-// AppendDistinct appends the short list: of legal actions that differ only in suits, which never matter to play (P2),
-// the one with the lowest suits. So there is one action for each rank and size, each choice of ranks to return, and
-// pass. The order is that of AppendLegal. It does not allocate if dst has room.
+// AppendDistinct is like AppendLegal, but among actions that differ only in suits (P2) it keeps the one with the lowest
+// suits. This leaves one play per rank and size, one return per choice of ranks, and the pass. It does not allocate if
+// dst has capacity.
 func (s State) AppendDistinct(dst []Action, seat cards.Seat) []Action {
 	if s.phase != Playing || s.turn != seat {
 		return s.appendReturns(dst, seat, true)

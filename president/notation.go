@@ -41,7 +41,7 @@ func (a Action) Append(dst []byte) []byte {
 	return appendSet(append(dst, '='), a.cards)
 }
 
-// AppendText is Append for an action that can be read back. Any other is an error.
+// AppendText is like Append but returns an error if the result could not be parsed back.
 func (a Action) AppendText(dst []byte) ([]byte, error) {
 	return notation.AppendText(dst, a.String(), ParseAction)
 }
@@ -82,8 +82,8 @@ func parseAction(text string) (Action, error) {
 //
 //	president/1 3x2+last 2:playing 3c/4d5d/Ac - 1=9c 2 0 n 0 201 6/3/3 2s2h>3d4c
 //
-// It has thirteen fields separated by spaces. Cards stand in ascending order with nothing between them, and so do the
-// numbers of seats that have passed; - is no cards and no seats; what each seat has is separated by slashes.
+// It has thirteen fields separated by spaces. Cards and passed seats are written in ascending order without separators,
+// - means none, and slashes separate per-seat values.
 //
 //	version   president/1
 //	rules     players x rounds, + with revolution or - without, the leader option, then house rules: see [Rules.String]
@@ -95,7 +95,7 @@ func parseAction(text string) (Action, error) {
 //	passed    who has passed in the trick; after an x, who is skipped (H3)
 //	order     n normal, r reversed
 //	places    the seats that have taken a place in this round, first to last, and a dot for one still free before them (H5)
-//	before    those of the round before
+//	before    those of the previous round
 //	points    of each seat
 //	exchange  what the last place gave, > and what came back, - if it is to come; after a comma the same for the
 //	          vice-ass; - for no exchange
@@ -130,8 +130,8 @@ func (s State) String() string { return s.View(cards.Spectator).String() }
 // GoString is String, so that %#v does not show what is hidden.
 func (s State) GoString() string { return s.String() }
 
-// String returns the view in the notation of a state, with less for what the viewer does not know: the number of cards
-// for a hand, only the viewer's own exchange.
+// String returns the view in position notation, with hidden hands replaced by their sizes and only the viewer's own
+// exchange.
 func (v View) String() string {
 	dst := v.appendHead(nil)
 	for seat := range cards.Seat(v.players) {
@@ -232,7 +232,7 @@ func (p Places) String() string { return string(p.append(nil)) }
 // MarshalText returns the text of String.
 func (p Places) MarshalText() ([]byte, error) { return p.append(nil), nil }
 
-// UnmarshalText reads what MarshalText returns. The error is a *[ParseError].
+// UnmarshalText parses the output of MarshalText. The error is a *[ParseError].
 func (p *Places) UnmarshalText(text []byte) error {
 	anybody := State{board: board{players: MaxPlayers}}
 	return notation.UnmarshalText(p, text, anybody.placeList)
@@ -314,8 +314,8 @@ func parseOptions(s *State, text string) error {
 	return nil
 }
 
-// String returns the rules in notation, as in 4x3+last: players, rounds, + with revolution or - without, the leader. House
-// rules follow, those that differ from the sheet:
+// String returns the rules in notation, as in 4x3+last: players, rounds, + with revolution or - without, the leader.
+// Any house rules in effect follow:
 //
 //	4x3+last,opener=3c,reenter,equal=skips,enders=82,penalty,exchange=none
 func (r Rules) String() string { return string(r.append(nil)) }
@@ -709,7 +709,7 @@ func (e Event) String() string { return e.For(cards.Spectator).String() }
 func (e Event) GoString() string { return e.String() }
 
 // Notation returns the record as text: lines of tags, an empty line, then a line for each action. It holds every hidden
-// card, so it is for the authority only. [ParseRecord] reads it back, unless MarshalText returns an error.
+// card, so it is for trusted code only. [ParseRecord] reads it back, unless MarshalText returns an error.
 func (r Record) Notation() string { return string(r.AppendNotation(nil)) }
 
 // AppendNotation appends the notation of the record to dst.
@@ -721,7 +721,7 @@ func (r Record) AppendNotation(dst []byte) []byte {
 	return dst
 }
 
-// AppendText is AppendNotation for a record that can be read back. Any other is an error.
+// AppendText is like AppendNotation but returns an error if the result could not be parsed back.
 func (r Record) AppendText(dst []byte) ([]byte, error) {
 	if err := r.writable(); err != nil {
 		return dst, err
@@ -753,8 +753,8 @@ func (r *Record) UnmarshalText(text []byte) error {
 	return notation.UnmarshalText(r, text, ParseRecord)
 }
 
-// ParseRecord reads a record in notation: its tags in any order, then its actions with blanks between them. It stops at the
-// first fault, and at more actions than [Rules.MaxActions]. It does not check whether the actions are legal: see
+// ParseRecord reads a record in notation: its tags in any order, then its actions separated by whitespace. It stops at
+// the first error, and at more actions than [Rules.MaxActions]. It does not check whether the actions are legal: see
 // [Record.Replay]. The error is a *[ParseError].
 func ParseRecord(text string) (Record, error) {
 	return notation.Read(text, notation.Record, parseRecord)

@@ -15,7 +15,7 @@ import (
 	"github.com/cardverse/rules/president/presidenttest"
 )
 
-// TestOptions names whatever does not know an option of the rules: "Working on it" in the README says why it should.
+// TestOptions reports the code, documentation and vectors that do not cover a field of Rules.
 func TestOptions(t *testing.T) {
 	type value struct{ option, is any }
 	valueOf := func(r president.Rules, name string) value {

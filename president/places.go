@@ -6,7 +6,7 @@ import (
 	"github.com/cardverse/rules/cards"
 )
 
-// Places says which place each seat took in a round, 1 for the first (P17, P18). It is comparable; the zero Places
+// Places records which place each seat took in a round, 1 for the first (P17, P18). It is comparable; the zero Places
 // are those of a round in which nobody has gone out. With Rules.Penalty a place can be free while a worse one is taken.
 type Places struct {
 	n uint32 // 4 bits for each seat, seat 0 lowest; 0 while the seat is in the round
@@ -59,7 +59,7 @@ func (p Places) last() int {
 // with returns the places with one more, for a seat that has none.
 func (p Places) with(seat cards.Seat, place int) Places { return Places{p.n | uint32(place)<<(4*seat)} }
 
-// Role is what a place of a round makes of a seat, until the next round ends (P19). The zero Role means none.
+// Role is the title that a seat earns by its place and keeps until the next round ends (P19). The zero Role means none.
 type Role uint8
 
 const (

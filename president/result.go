@@ -2,10 +2,8 @@ package president
 
 import "github.com/cardverse/rules/cards"
 
-// Result is how a match ended: the places of its last round and the points of all of them (P21). The package
-// examples/narrate says it in words.
-//
-// Look at By first. It is 0 while the match goes on.
+// Result is the outcome of a match: the places in the last round and the cumulative points (P21). By is 0 if the match
+// is not over. Package examples/narrate describes a Result in words.
 type Result struct {
 	By      Clause // the clause that ended it: P21; 0 while nothing is decided
 	Players int

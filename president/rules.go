@@ -7,7 +7,7 @@ import (
 	"github.com/cardverse/rules/cards/notation"
 )
 
-// Revision is the revision of the rules text that this package follows, as the rule sheet states it.
+// Revision is the version of the official rules that this package implements.
 const Revision = "1.1.0"
 
 // revisions lists all released revisions of the rules text, oldest first. Records of every one stay readable, and each
@@ -15,8 +15,8 @@ const Revision = "1.1.0"
 // it was.
 var revisions = []string{Revision}
 
-// Revisions returns all released revisions of the rules text, oldest first. Whoever stores matches can tell by them
-// whether this package knows the rules of one. It allocates.
+// Revisions returns a new slice of all supported revisions of the official rules, oldest first. Use it to check whether
+// a stored match can be replayed.
 func Revisions() []string { return slices.Clone(revisions) }
 
 const (
@@ -28,8 +28,8 @@ const (
 	MaxRounds = 1000
 )
 
-// Rules are the options of a match. The zero Rules are not valid; see [Default]. From Opener on they are house rules:
-// zero is the rule of the sheet, and every combination is valid.
+// Rules contains the options of a match. The zero value is invalid; start from [Default]. Opener and the fields after
+// it are house rules: their zero values select the official rules, and every combination is valid.
 type Rules struct {
 	Players    int         // 3 to 6, on seats 0 to Players-1 (P1)
 	Rounds     int         // 1 to MaxRounds (P21)
@@ -37,20 +37,19 @@ type Rules struct {
 	Leader     Leader      // who leads from the second round on (P5)
 	Opener     Opener      // who opens the first round, and with what (H1)
 	Reenter    bool        // a pass holds until the next set is played, not until the trick ends (H2)
-	Equal      Equal       // whether a set of equal rank answers, and what it does (H3)
+	Equal      Equal       // whether a set of equal rank may follow, and what it does (H3)
 	Enders     cards.Ranks // ranks that end the trick at once, as in cards.RanksOf(cards.Eight, cards.Two) (H4)
-	Penalty    bool        // whoever goes out with the highest rank, or one of Enders, takes the worst place (H5)
+	Penalty    bool        // a seat that goes out with the highest rank, or one of Enders, takes the worst place (H5)
 	Exchange   Exchange    // how many cards are exchanged (H6)
 }
 
-// Leader says who leads the first trick of a round, from the second round on (P5). The sheet is silent. It can be a
-// command-line flag: see flag.TextVar.
+// Leader selects who leads the first trick of each round after the first (P5). It works with flag.TextVar.
 type Leader uint8
 
 const (
-	// LeaderLast, the default: the last place of the round before.
+	// LeaderLast, the default: the last place of the previous round.
 	LeaderLast Leader = iota
-	// LeaderPresident: the first place of the round before.
+	// LeaderPresident: the first place of the previous round.
 	LeaderPresident
 	// LeaderSeat0: seat 0, as in the first round.
 	LeaderSeat0
@@ -74,7 +73,7 @@ func ParseLeader(name string) (Leader, error) {
 	return l, notation.Locate(err, name)
 }
 
-// Opener says who leads the first trick of a match (H1). It can be a command-line flag: see flag.TextVar.
+// Opener selects who leads the first trick of a match (H1). It works with flag.TextVar.
 type Opener uint8
 
 const (
@@ -96,15 +95,15 @@ func (o Opener) String() string {
 	return openerName[o]
 }
 
-// Equal says what a set of the same rank as the last one does (H3). It can be a command-line flag: see flag.TextVar.
+// Equal selects what a set of the same rank as the last one does (H3). It works with flag.TextVar.
 type Equal uint8
 
 const (
 	// EqualNever, the default: it cannot be played.
 	EqualNever Equal = iota
-	// EqualAnswers: it answers the last set as a higher one does.
+	// EqualAnswers: it may follow the last set, like a higher rank.
 	EqualAnswers
-	// EqualSkips: it does so, and the next seat left to answer is skipped.
+	// EqualSkips: it may follow, and the next seat eligible to follow is skipped.
 	EqualSkips
 
 	numEquals
@@ -120,8 +119,7 @@ func (e Equal) String() string {
 	return equalName[e]
 }
 
-// Exchange says how many cards are exchanged before a later round (H6). It can be a command-line flag: see
-// flag.TextVar.
+// Exchange selects how many cards are exchanged before a later round (H6). It works with flag.TextVar.
 type Exchange uint8
 
 const (
@@ -149,7 +147,7 @@ func (e Exchange) String() string {
 func Default(players int) Rules { return Rules{Players: players, Rounds: 1, Revolution: true} }
 
 // Validate reports [ErrPlayers], [ErrRounds], [ErrLeader], [ErrOpener], [ErrEquals], [ErrEnders] or [ErrExchange] for
-// rules that no match can have.
+// invalid rules.
 func (r Rules) Validate() error {
 	switch {
 	case r.Players < MinPlayers || r.Players > MaxPlayers: // P1
@@ -185,12 +183,12 @@ func (r Rules) HandSize(seat cards.Seat) int { // P3
 
 const deckSize = 52
 
-// MaxActions returns the largest number of actions that a match can have, 0 for rules that are not valid. With house rules
-// no match has more, but maybe none has as many.
+// MaxActions returns the maximum number of actions in a match, or 0 for invalid rules. With house rules it is an upper
+// bound that may not be reachable.
 //
-// A round is longest if every card is led alone and passed by everybody else, and the last place keeps one. But all
-// seats except one must first win the lead, each by a play that beats another and saves a round of passes. Who can come
-// back after a pass (H2) wins the lead without that.
+// In the longest round, every card is led as a single, all others pass, and the last seat keeps one card. However, all
+// seats but one must first win the lead by beating a set, which saves a round of passes. Re-entry (H2) removes that
+// saving.
 func (r Rules) MaxActions() int {
 	if r.Validate() != nil {
 		return 0

@@ -6,15 +6,13 @@ import (
 	"github.com/cardverse/rules/cards"
 )
 
-// Sample returns a world: a State that the viewer cannot tell from the real one. w.Validate() == nil and
-// w.View(v.Seat()) == v for every sample w. Cards that the viewer knows to be somewhere are there, and the giver of an
-// exchange held nothing better than its gifts (P22). The zero View has the zero State as its only sample. It does
-// not allocate.
+// Sample returns a determinization: a random valid State w for which w.View(v.Seat()) == v. Cards known to the viewer
+// stay in place, and a seat that gave its best cards held none better (P22). The zero View yields the zero State.
+// Sample does not allocate.
 //
-// How likely a world is, if pick is uniform: in a round without exchange, and as long as every exchange between others
-// waits for its return, all worlds are equally likely. After an exchange between others, all hands are equally likely,
-// and given the hands all gifts and returns that can have led to them. What players chose to play, pass or return has
-// no influence.
+// With a uniform pick, all consistent states are equally likely in a round without an exchange, or while every exchange
+// between other seats awaits its return. After such an exchange, all consistent hands are equally likely and, given the
+// hands, so are all exchanges that could have produced them. Sample infers nothing from the players' decisions.
 func (v View) Sample(pick func(n int) int) State {
 	s := State{board: v.board, table: v.open}
 	unseen := v.Unseen()

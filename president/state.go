@@ -6,18 +6,17 @@ import (
 	"github.com/cardverse/rules/cards"
 )
 
-// State is a match of President at one moment. It holds everything that is hidden, so it is for the authority only:
-// players get a [View]. It is a value: assigning copies it, == compares positions, it can be a map key and is safe to
-// share between goroutines. Two states are equal when rules, round, phase, hands, the cards each seat has shown in this
-// round, the trick, the order in force, places (of this round and the one before), points and the exchange are. [New]
-// returns the first one and [State.Apply] all others. The zero State is invalid.
+// State is a position in a match of President. It contains all hidden cards, so keep it in trusted code and send
+// players a [View]. [New] returns the initial state and [State.Apply] its successors. A State is a value: it can be
+// copied, used as a map key and shared between goroutines. The zero State rejects every action.
 //
-// Its text form is [State.Notation]. To keep hidden cards hidden, a State prints as a spectator sees it, and refuses to
-// be written as JSON or XML.
+// Two states are == if they have the same rules, round, phase, hands, cards played by each seat in this round, current
+// trick, rank order, places in this and the previous round, points and exchange. A State does not record the order of
+// returns, how played cards were grouped, or who won earlier rounds.
 //
-// This does not work for a State in an unexported field of another struct: there, package fmt prints its bits. Keep it
-// in an exported field or behind a pointer, or give the struct a String method. Diffs by testify and go-cmp show hidden
-// cards wherever the State is.
+// A State prints only public information and cannot be marshaled as JSON or XML; use [State.Notation] to save it.
+// Package fmt bypasses this protection for a State in an unexported struct field, so use an exported field or a
+// pointer, or give the struct a String method. Diffs from testify and go-cmp always show hidden cards.
 type State struct {
 	board
 	table    table
@@ -30,8 +29,8 @@ type board struct {
 	trick
 	points     [MaxPlayers]uint16 // over the rounds that have ended
 	places     Places             // of this round; once complete, until the next deal
-	previous   Places             // of the round before, none in the first
-	house      house              // the house rules, 0 for those of the sheet
+	previous   Places             // of the previous round, none in the first
+	house      house              // the house rules, 0 for those of the official rules
 	rounds     uint16             // Rules.Rounds
 	round      uint16             // rounds dealt, the one being dealt included
 	players    uint8              // Rules.Players
@@ -81,11 +80,11 @@ func (b seatBits) next(seat cards.Seat) cards.Seat {
 	return cards.Seat((after + uint8(bits.TrailingZeros16(twice>>after))) & 7)
 }
 
-// Phase says what a match waits for. The zero Phase is that of the zero State.
+// Phase identifies the kind of action that a match is waiting for. Only the zero State has the zero Phase.
 type Phase uint8
 
 const (
-	Dealing   Phase = 1 + iota // chance deals the hands of a round (P3)
+	Dealing   Phase = 1 + iota // the chance seat deals the hands of a round (P3)
 	Returning                  // president and vice-president choose what to return (P24)
 	Playing                    // players play sets of cards or pass (P7 to P12)
 	Over                       // the match has ended (P21)
@@ -101,7 +100,8 @@ func (p Phase) String() string {
 	return phaseName[p]
 }
 
-// New starts a match: the hands of the first round are to be dealt. The error is a [Reason], that of r.Validate.
+// New returns the initial state of a match, in which the chance seat must deal before any player can act; see
+// [State.Shuffled]. For invalid rules it returns the [Reason] from [Rules.Validate].
 func New(r Rules) (State, error) {
 	if err := r.Validate(); err != nil {
 		return State{}, err
@@ -130,11 +130,10 @@ func (b board) Rules() Rules {
 	return r
 }
 
-// Phase says what the match waits for.
+// Phase returns the current phase.
 func (t toAct) Phase() Phase { return t.phase }
 
-// Round returns the number of the round (P21): it goes up with the first hand that is dealt, so it is 0 before the
-// first Deal of a match and that of the round that has ended before the first Deal of the next.
+// Round returns the round number (P21). It starts at 0 and increases with the first Deal of each round.
 func (b board) Round() int { return int(b.round) }
 
 // Reversed reports whether the order of ranks is reversed (P13 to P15).
@@ -148,8 +147,8 @@ func (b board) Top() (cards.Set, cards.Seat) {
 	return b.top, b.owner
 }
 
-// Beats returns all cards of the ranks that can be played now, whoever holds them: all when a trick is to be led, none in
-// phases other than Playing. Where the 3 of clubs is to be played (H1), it is that card.
+// Beats returns all cards of the currently playable ranks, regardless of who holds them. This is the whole deck on a
+// lead, only the 3 of clubs when it must open the match (H1), and empty outside the Playing phase.
 func (t trick) Beats() cards.Set { return t.beats }
 
 // Turn returns the seat that is to play, or cards.Nobody in phases other than Playing.
@@ -163,7 +162,7 @@ func (t toAct) Turn() cards.Seat {
 // Passed returns the seats that have passed in the trick (P9); with Rules.Reenter, since the last set was played (H2).
 func (a around) Passed() cards.Seats { return cards.Seats(a.passed) }
 
-// Skipped returns the seat that cannot answer the set on the table, since that equals the one before (H3), or
+// Skipped returns the seat that may not follow the set on the table, since that equals the one before (H3), or
 // cards.Nobody.
 func (a around) Skipped() cards.Seat {
 	if a.skipped == 0 {
@@ -197,8 +196,8 @@ func (b board) Points(seat cards.Seat) int {
 	return int(b.points[seat])
 }
 
-// Pending returns the seats that may act now: Chance while hands are dealt, those who are to return cards (in either
-// order), the seat whose turn it is. It is empty when the match is over.
+// Pending returns the seats that may act: the chance seat during the deal (see [State.Shuffled]), the seats that must
+// return cards during the exchange (P24), or the seat whose turn it is. It is empty when the match is over.
 func (t toAct) Pending() cards.Seats {
 	switch t.phase {
 	case Dealing: // P3

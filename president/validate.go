@@ -7,17 +7,15 @@ import (
 	"github.com/cardverse/rules/cards"
 )
 
-// Validate checks that the state keeps the invariants listed here. Every state that a match reaches does; whether a
-// match leads to a given position cannot always be told from the position, so some that none reaches pass too. It
-// returns nil, [ErrInvalid] for the zero State, the reason for impossible rules, or an *[InvalidError] for one of
-// these that is broken:
+// Validate checks the invariants below. Every reachable state passes, but so do some unreachable ones. It returns
+// [ErrInvalid] for the zero State, a [Reason] for invalid rules, or an *[InvalidError] for a violated invariant:
 //
 //   - P2: every card is in one place, and no place is outside the table
 //   - P3, P25: every seat has, in hand and played, as many cards as it was dealt (while cards are returned: but for
 //     the gifts); while hands are dealt, the seats before the next one have theirs and nothing is played
 //   - P4, P5: while nothing has been played in a round, the seat that is to lead has the turn
 //   - P7: the set on the table is of one rank and was played by its owner
-//   - P8 to P11: somebody is left to answer a set on the table; the turn is that of the first seat after its owner that
+//   - P8 to P11: somebody is eligible to follow a set on the table; the turn is that of the first seat after its owner that
 //     is left in the trick; only seats with cards have passed, not the owner, and nobody who cannot have been asked
 //     yet; what beats the set follows from it and the order
 //   - P13, P15, P16: the order is reversed only during play, with revolution on, after a seat has shown a whole rank,

@@ -6,7 +6,7 @@ import (
 	"github.com/cardverse/rules/cards"
 )
 
-// View is what one seat may know of a match (P26, P27): the rules, the round, the order in force, hand sizes, every
+// View is what one seat may know of a match (P26, P27): the rules, the round, the current rank order, hand sizes, every
 // card played and by whom, passes, places, roles, points, whose turn it is, and the seat's own hand and its part of the
 // exchange. It holds nothing else, so clients and bots can have it. It is a comparable value. [State.View] makes one,
 // and a client reads the same one from JSON; the zero View belongs to no match.
@@ -24,7 +24,7 @@ type View struct {
 
 // View returns what a seat may know. An unknown seat is a spectator. It does not allocate.
 //
-// This is the only place where states are redacted: a field that is not named here stays hidden.
+// This is the only place where states are redacted: any field that it does not copy stays hidden.
 func (s State) View(seat cards.Seat) View { // P26, P27
 	v := View{
 		board: board{
@@ -69,8 +69,8 @@ func (v View) Shown(seat cards.Seat) cards.Set {
 	return v.open.shown(seat)
 }
 
-// Unseen returns the cards whose place the viewer does not know: not in its hand, not played, not [View.Known] of
-// anybody. They are in the other hands or, during the deal, still to be dealt.
+// Unseen returns the cards that the viewer cannot locate: those not in its hand, not played and not [View.Known]. They
+// are in other hands or not yet dealt.
 func (v View) Unseen() cards.Set {
 	unseen := cards.Deck &^ v.hand &^ v.open.played
 	for seat := range cards.Seat(v.players) {
@@ -80,8 +80,8 @@ func (v View) Unseen() cards.Set {
 }
 
 // Known returns the cards that the viewer knows to be in a seat's hand: all of its own, those that it gave its partner
-// in the exchange and that have neither come back nor been played (P27), and the 3 of clubs of whoever has to open with
-// it (H1).
+// in the exchange and that have neither come back nor been played (P27), and the 3 of clubs of the seat that must open
+// with it (H1).
 func (v View) Known(seat cards.Seat) cards.Set {
 	switch {
 	case seat == v.seat:
@@ -143,7 +143,7 @@ func (v View) Legal() iter.Seq[Action] {
 // AppendLegal appends the legal actions of the viewer to dst, like [State.AppendLegal].
 func (v View) AppendLegal(dst []Action) []Action { return v.own().AppendLegal(dst, v.seat) }
 
-// AppendDistinct appends the short list of the viewer's legal actions to dst, like [State.AppendDistinct].
+// AppendDistinct appends the viewer's legal actions to dst, omitting suit variants like [State.AppendDistinct].
 func (v View) AppendDistinct(dst []Action) []Action { return v.own().AppendDistinct(dst, v.seat) }
 
 // own returns a State in which only the viewer holds cards. It allows the viewer what the real one does, and no answer
