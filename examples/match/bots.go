@@ -8,12 +8,12 @@ import (
 	"github.com/cardverse/rules/cards"
 )
 
-// Bots says who plays where, for [Match].Step. The zero Bots deal, and leave all seats to people.
+// Bots assigns bots to seats for [Match.Step]. With the zero value, Step only deals.
 type Bots struct {
-	// Levels has the level of the bot on each seat, 0 for a person. Seats behind its end are people's.
+	// Levels holds each seat's bot level. A zero or missing entry means a human player.
 	Levels []ai.Level
-	// Pick returns the random numbers with which chance (cards.Chance) or a bot decides next, as functions that return a
-	// number from 0 to n-1. Nil is for numbers that nobody can foresee.
+	// Pick returns the random source for the next decision of a bot or of cards.Chance: a function that returns a number
+	// in [0, n). If Pick is nil, the global generator of math/rand/v2 is used.
 	Pick func(by cards.Seat) func(n int) int
 	// Watch, if set, is called after each action. A deal is several actions.
 	Watch func(by cards.Seat)
@@ -44,7 +44,7 @@ func (m *match[S, V, A, E, O]) Step(ctx context.Context, b Bots) (acted bool, er
 	return t.Step(ctx, m.host)
 }
 
-// choose returns what a bot does. What it has found when ctx ends is not its decision.
+// choose returns a bot's action. If ctx is canceled, it returns an error even if the bot has a partial result.
 func (k *kind[S, V, A, E, O]) choose(ctx context.Context, v V, past []O, level ai.Level, pick func(n int) int) (a A, err error) {
 	bot, err := k.bot(level, pick)
 	if err != nil {
@@ -56,7 +56,7 @@ func (k *kind[S, V, A, E, O]) choose(ctx context.Context, v V, past []O, level a
 	return a, err
 }
 
-// bot returns a bot of a level. In a game without bots it takes any of its choices.
+// bot returns a bot of the given level, or a random player if the game defines no bots.
 func (k *kind[S, V, A, E, O]) bot(level ai.Level, pick func(n int) int) (ai.Bot[V, O, A], error) {
 	if k.Bot != nil {
 		return k.Bot(level, pick)

@@ -20,7 +20,7 @@ func NewCore7(r core7.Rules) (Match, error) { return core7Game.from(core7.New(r)
 // Core7 returns CORE7 as a Game.
 func Core7() Game { return &core7Game }
 
-// Nothing in it is called before the program runs, so that a program links only the games that it names.
+// The initializer calls no functions, so the linker can drop the game from programs that do not use it.
 var core7Game = kind[core7.State, core7.View, core7.Action, core7.Event, core7.Observation]{Definition[core7.State, core7.View, core7.Action, core7.Event, core7.Observation]{
 	Name: "core7", Revisions: core7.Revisions,
 	Start: func(_ int, rules []byte) (core7.State, error) {
@@ -64,7 +64,7 @@ var core7Game = kind[core7.State, core7.View, core7.Action, core7.Event, core7.O
 		if !errors.As(err, &reason) {
 			return Refusal{}, false
 		}
-		illegal := &core7.IllegalError{Reason: reason} // of rules, which have no action
+		illegal := &core7.IllegalError{Reason: reason} // invalid rules have no action
 		errors.As(err, &illegal)
 		return Refusal{illegal, lang.Core7Reason(reason), reason.Clause().String()}, true
 	},
@@ -86,7 +86,7 @@ var core7Game = kind[core7.State, core7.View, core7.Action, core7.Event, core7.O
 		}
 		return scores
 	},
-	// What an action is worth is exact. If the other has not played like the level it is taken for, it is taken for Easy.
+	// Expected values are exact. If the opponent's play contradicts the assumed level, Easy is assumed instead.
 	Assess: func(ctx context.Context, v core7.View, _ []core7.Observation, q Question) (Hint, error) {
 		h := Hint{Against: cmp.Or(q.Against, ai.Easy)}
 		found, err := core7bot.Assess(ctx, h.Against, v)

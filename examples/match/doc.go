@@ -1,21 +1,24 @@
-// Package match is a match of any game behind one face, for whoever writes a program around it: a front end, a server, a
-// bot arena. It puts together what the packages of a game, its bots and its sentences have, once.
+// Package match provides one non-generic API over every game, its bots and its narration. Use it to write a front end, a
+// server or a bot arena.
 //
-//	m, err := match.NewPresident(president.Default(4))         // or NewCore7, or Read for a record
-//	acted, err := m.Step(ctx, match.Bots{Levels: levels})      // chance deals, or a bot plays
-//	me := m.Look(0)                                            // all that seat 0 may know
-//	me.Sentences(0, narrate.English)                           // what has happened, in words
-//	me.Choices()                                               // what it may do
-//	m.Submit(0, me.Made(), choice)                             // its player does it
+//	m, err := match.NewPresident(president.Default(4))    // or NewCore7, or Read for a record
+//	acted, err := m.Step(ctx, match.Bots{Levels: levels}) // deal, or let one bot act
+//	me := m.Look(0)                                       // what seat 0 may know
+//	me.Sentences(0, narrate.English)                      // the narration so far
+//	me.Choices()                                          // its legal actions
+//	m.Submit(0, me.Made(), choice)                        // apply one; safe to retry
 //
-// A [Match] holds every hidden card and stays with the authority: the server, or the part of a program that deals. A
-// [Look] holds what one seat may know and nothing else. It is all that a screen, a bot or a hint needs.
+// A [Match] contains every hidden card, so keep it on the server or in other trusted code. A [Look] is an immutable
+// snapshot of what one seat may know, which is all that a screen, a bot or a hint needs.
 //
-// What a Match and a Look return keeps the type of its game, for the places that draw: me.View().(president.View).
+// Views, actions and observations keep their concrete types. Game-specific code, such as a renderer, uses a type
+// assertion: me.View().(president.View).
 //
-// # Another game
+// Test errors with errors.Is and errors.As. Error codes are stable; message text is for people and may change.
 //
-// [Core7] and [President] are each a [Game]: one value with all that a program needs of a game, for programs that offer
-// several or read documents of any. A game of your own becomes one with [Define]; package examples/goofspiel is one, and
-// package examples/house puts a rule of your own around President.
+// # Adding a game
+//
+// [Core7] and [President] each return a [Game], which creates matches and parses that game's documents. [Define] builds
+// a Game from your own types. Package examples/goofspiel defines a new game, and examples/house adds a custom rule to
+// President.
 package match

@@ -12,96 +12,96 @@ import (
 	"github.com/cardverse/rules/examples/narrate"
 )
 
-// Game is a game as programs need it that offer several, or that read documents. [Core7] and [President] return one,
-// and so does [Define] for a game of your own. A program links the games that it names and no others.
+// Game creates matches of one game and parses its documents. [Core7], [President] and [Define] return one. A program
+// links only the games that it uses.
 type Game interface {
-	// Name returns the name that records and documents have, as in core7.
+	// Name returns the game's name in records and documents, as in core7.
 	Name() string
-	// Revision names the text of the rules.
+	// Revision returns the current revision of the rules.
 	Revision() string
-	// Revisions returns all texts by which a match can have begun, the oldest first and that of Revision last.
+	// Revisions returns all supported revisions of the rules, oldest first. The last is the current one.
 	Revisions() []string
-	// BotRevision counts how often the bots have changed what they decide. Reports of leagues have it.
+	// BotRevision returns a number that increases when bot decisions change. League reports include it.
 	BotRevision() int
-	// New starts a match by rules in JSON. What they leave out is as usual for so many players, and so is all without
-	// rules. A game for a fixed number does not look at players.
+	// New starts a match with rules given as JSON. Omitted options, or all if rules is nil, take their defaults for the
+	// number of players. A game with a fixed number of seats ignores players.
 	New(players int, rules []byte) (Match, error)
-	// Restore goes on with a match from a position in text, after so many observations and actions of each seat: those that
-	// Observed and Made of its Looks returned then.
+	// Restore resumes a match from a snapshot taken with [Match.Position]. Observed and made (by seat) are the values of
+	// [Look.Observed] and [Look.Made] at that time. Earlier actions and observations are not restored.
 	Restore(position string, observed int, made ...int) (Match, error)
-	// Action reads an action, from JSON or in notation. The error is a *[cards.ParseError].
+	// Action parses an action from JSON or notation. A parse error is a *[cards.ParseError].
 	Action(document []byte) (Action, error)
-	// Look reads a View from JSON: how a match stands for a client that has nothing else.
+	// Look parses a JSON view, for a client without access to the Match. The Look has no observations.
 	Look(view []byte) (Look, error)
-	// Explain says why the rules refuse something. It reports false for an error of any other kind.
+	// Explain describes a rule violation. It returns false for any other error.
 	Explain(err error, lang narrate.Language) (Refusal, bool)
 
-	// read reads a record. The match stands after the last action that is legal.
+	// read parses a record and returns the match after its last legal action.
 	read(record []byte) (Match, error)
 }
 
-// Refusal is why the rules refuse something.
+// Refusal describes a rule violation.
 type Refusal struct {
-	Document Document // for whoever sent it
+	Document Document // the JSON response for the sender
 	Sentence string
-	Clause   string // of the rules, "" for none
+	Clause   string // the violated clause, if any
 }
 
-// ErrGame is returned for an action of another game, and for a document of one that the program does not offer.
-var ErrGame = errors.New("match: another game")
+// ErrGame is returned for an action or document of the wrong game, and for an operation that a game does not support.
+var ErrGame = errors.New("match: wrong or unsupported game")
 
-// Definition is all that a game brings to become a [Game]. Fields that may be nil say so. Its functions must not change
-// anything, since matches share them.
+// Definition holds the functions from which [Define] builds a [Game]. Start and Players are required; the other
+// functions may be nil. Matches share the functions, so they must have no side effects.
 //
-// The types are those of package cards/game, which lists their methods. Besides, actions have a text (String), and what
-// seats get is written as JSON (MarshalJSON): View, Action and Observation. Who reads documents needs their
-// UnmarshalJSON.
+// The type parameters are the state, view, action, event and observation types described in package cards/game. In
+// addition, V, A and O need MarshalJSON, and A needs String. [Game.Look] and [Game.Action] also need UnmarshalJSON.
 type Definition[S game.State[S, V, A, E], V view[A], A action, E game.Event[O], O Document] struct {
 	Name      string          // as in Game
 	Revisions func() []string // as in Game
 
-	// Start returns a match before its first action: see Game.New. Without it and Players there is no match.
+	// Start returns the initial state; see Game.New.
 	Start func(players int, rules []byte) (S, error)
 	// Players returns the number of seats.
 	Players func(S) int
-	// Read reads a record, in any of its forms: how its match began, and what happened. Nil if there are no records.
+	// Read parses a record in any of its formats. Nil if the game has no records.
 	Read func(record []byte) (start S, tags cards.Tags, actions []A, err error)
-	// Write returns the record of a match that began with a state. Nil if there are no records.
+	// Write builds a record. Nil if the game has no records.
 	Write func(start S, tags cards.Tags, actions []A) Record
-	// Positions reads and writes positions as text. Nil if there is no such text.
+	// Positions converts states to and from text. If nil, Game.Restore is unsupported.
 	Positions Positions[S]
-	// Deal returns what chance does next. Nil for a game without chance.
+	// Deal returns the next actions of the chance seat. Nil for a game without randomness.
 	Deal func(s S, pick func(n int) int) []A
-	// Bot returns a bot of a level. Nil if all take any of their choices.
+	// Bot returns a bot of the given level. If nil, every level plays a random legal action.
 	Bot func(level ai.Level, pick func(n int) int) (ai.Bot[V, O, A], error)
 	// BotRevision is as in Game.
 	BotRevision int
-	// Distinct lists what a seat may do, without what differs in no way that matters. Nil for all that is legal.
+	// Distinct lists the legal actions, keeping one of each group of equivalent ones. If nil, all are listed.
 	Distinct func(V) []A
-	// Check says why a seat may not do something, as Apply of the game does. Nil if Check of its View says enough.
+	// Check returns the error that the state's Apply would return. If nil, the view's Check is used.
 	Check func(V, A) error
-	// Hand says in words which cards the seat of a View holds. Nil if there is nothing to say.
+	// Hand describes the viewer's cards. If nil, the description is empty.
 	Hand func(v V, lang narrate.Language) string
-	// Tell tells an observation in a sentence. Nil if there are no sentences.
+	// Tell narrates an observation in one sentence. If nil, there is no narration. Look.Sentences passes an observation of
+	// President through narrate.MarkPenalty first.
 	Tell func(lang narrate.Language, o O, names ...string) string
-	// Why says why the rules refuse something: see Game.Explain. Nil if the errors say it.
+	// Why implements Game.Explain. If nil, Explain returns false.
 	Why func(err error, lang narrate.Language) (Refusal, bool)
-	// Score returns the points and the place of each seat, nil before the match is over. Nil if nobody counts.
+	// Score returns each seat's points and place, or nil until the match is over. Nil if the game has no scores.
 	Score func(V) []arena.Score
-	// Assess says what each choice is worth: see Look.Hint. Nil if nobody knows.
+	// Assess implements Look.Hint. If nil, Hint returns ErrUnknown.
 	Assess func(ctx context.Context, v V, past []O, q Question) (Hint, error)
 
 	// rules returns the rule text for the options in a view. Only the built-in games set it.
 	rules func(v V, lang narrate.Language) []narrate.RuleText
 }
 
-// Positions is the text of positions. It is an interface so that programs without them do not link their parser.
+// Positions converts states to and from text. It is an interface so that the linker can drop an unused parser.
 type Positions[S any] interface {
 	Parse(text string) (S, error)
 	Notation(S) string
 }
 
-// Define makes a game of its definition.
+// Define returns the Game that d describes. If d lacks Start or Players, creating a match fails with [ErrGame].
 func Define[S game.State[S, V, A, E], V view[A], A action, E game.Event[O], O Document](d Definition[S, V, A, E, O]) Game {
 	if d.Start == nil || d.Players == nil {
 		d.Start = func(int, []byte) (start S, err error) { return start, ErrGame }
@@ -139,7 +139,7 @@ func (k *kind[S, V, A, E, O]) New(players int, rules []byte) (Match, error) {
 	return k.from(k.Start(players, rules))
 }
 
-// from returns the match that starts with a state, and no match beside an error.
+// from returns a match that begins at start, or nil and err if err is not nil.
 func (k *kind[S, V, A, E, O]) from(start S, err error) (Match, error) {
 	if err != nil {
 		return nil, err
@@ -147,7 +147,7 @@ func (k *kind[S, V, A, E, O]) from(start S, err error) (Match, error) {
 	return k.resume(start, nil)
 }
 
-// resume returns a match that has come from a state as far as the actions are legal, and why it went no further.
+// resume applies actions to start up to the first illegal one, and returns the match with that action's error.
 func (k *kind[S, V, A, E, O]) resume(start S, actions []A) (*match[S, V, A, E, O], error) {
 	host, err := game.Resume(start, k.Players(start), actions)
 	return &match[S, V, A, E, O]{k, host, start, nil}, err
@@ -173,8 +173,7 @@ func (k *kind[S, V, A, E, O]) read(record []byte) (Match, error) {
 	return m, nil
 }
 
-// readable returns the match of a record up to the action that cannot be read, and nothing but the error if there is no
-// such match.
+// readable recovers the part of a record before an unparsable action. If it cannot, it returns nil and err.
 func (k *kind[S, V, A, E, O]) readable(record []byte, err error) (Match, error) {
 	unread := newUnreadable(k, record, err)
 	if unread == nil {
@@ -227,11 +226,11 @@ func (k *kind[S, V, A, E, O]) Look(document []byte) (Look, error) {
 	return &look[S, V, A, E, O]{kind: k, view: v}, nil
 }
 
-// read reads a document as the game does. A game that uses encoding/json has errors of its own.
+// read calls T's UnmarshalJSON and converts other errors, such as those of encoding/json, to a ParseError.
 func read[T any](document []byte) (value T, err error) {
 	reader, ok := any(&value).(interface{ UnmarshalJSON([]byte) error })
 	if !ok {
-		return value, &strangeGame{"this game reads no such document"}
+		return value, &strangeGame{"this game cannot parse this type of document"}
 	}
 	var fault *cards.ParseError
 	if err = reader.UnmarshalJSON(document); err != nil && !errors.As(err, &fault) {

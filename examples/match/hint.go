@@ -6,32 +6,32 @@ import (
 	"github.com/cardverse/rules/ai"
 )
 
-// Question is what a [Look] is asked with Hint. Its zero value will do.
+// Question holds the options for [Look.Hint]. The zero value is valid.
 type Question struct {
-	// Against is the level that the others are taken for, where that matters; 0 for Easy.
+	// Against is the opponent's assumed level, in CORE7; 0 means Easy.
 	Against ai.Level
-	// Worlds is the most deals of the hidden cards to try, where something is estimated; 0 for the usual number.
+	// Worlds is the maximum number of determinizations (random deals of the unseen cards); 0 means the default.
 	Worlds int
-	// Pick returns a random number from 0 to n-1, where something is estimated; nil is the same as always 0.
+	// Pick returns a random number in [0, n) for sampling. Nil acts as a function that always returns 0.
 	Pick func(n int) int
 }
 
-// Hint is what the choices of a seat are worth, the best first.
+// Hint lists a seat's choices with their expected values, best first.
 type Hint struct {
 	Choices []Choice
-	Against ai.Level // what the others were taken for; 0 where that does not matter
+	Against ai.Level // the opponent level actually assumed; 0 if the game assumes none
 }
 
-// Choice is an action and what it is worth: in President points of the round, in CORE7 parts of a match, where a win
-// counts 1 and a loss -1.
+// Choice is an action with its expected value, Worth. In President, that is points in the current round. In CORE7, it
+// is the match outcome, where a win is 1, a draw 0 and a loss -1.
 type Choice struct {
 	Action    Action
-	Known     bool // it was looked at: there is a worth
+	Known     bool // the action was evaluated, so Worth is valid
 	Worth     float64
-	Exact     bool    // nothing about the worth is estimated
-	Low, High float64 // bounds of about 95%; equal to Worth if it is exact
-	Chance    float64 // how often Expert takes it, in CORE7
+	Exact     bool    // Worth is exact rather than estimated
+	Low, High float64 // approximate 95% confidence interval; both equal Worth if Exact
+	Chance    float64 // the probability that Expert takes this action, in CORE7
 }
 
-// ErrUnknown is returned by Hint for a game of which nobody knows what its actions are worth.
-var ErrUnknown = errors.New("match: nobody knows what an action is worth")
+// ErrUnknown is returned by [Look.Hint] for a game without hints.
+var ErrUnknown = errors.New("match: this game does not support hints")

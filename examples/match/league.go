@@ -8,7 +8,7 @@ import (
 	"github.com/cardverse/rules/cards"
 )
 
-// League is many matches between bots: see [arena.Arena], which has the same fields.
+// League configures a series of matches between bots. Fields other than Levels are as in [arena.Arena].
 type League struct {
 	Levels       []ai.Level // of each seat
 	First, Deals int
@@ -17,7 +17,7 @@ type League struct {
 	Progress     func(done int)
 }
 
-// Play lets bots play matches by the rules of a match, from its start. The errors are those of [arena.Arena.Run].
+// Play runs the league from the initial state of m, which it does not modify. For errors, see [arena.Arena.Run].
 func (l League) Play(ctx context.Context, m Match) (arena.Report, error) {
 	if m == nil {
 		return arena.Report{}, ErrGame

@@ -10,53 +10,55 @@ import (
 	"github.com/cardverse/rules/examples/narrate"
 )
 
-// Look is how a match stands for one seat, and all that it has seen. It holds nothing that the seat may not know, and
-// stays as it is while the match goes on, so screens, bots and hints can have it.
+// Look is an immutable snapshot of one seat's view and observations. It contains nothing hidden from that seat, so it
+// is safe to pass to a screen or a bot while the match continues.
 type Look interface {
-	// View returns how the match stands: a core7.View, a president.View.
+	// View returns the seat's view, such as a core7.View or a president.View.
 	View() View
-	// Acted returns how many actions there had been, for [Match.At]. After [Game].Restore, it counts from 0.
+	// Acted returns the number of actions by all seats, for [Match.At]. It restarts at 0 after [Game.Restore].
 	Acted() int
-	// Hand says which cards the seat holds, in words.
+	// Hand describes the seat's cards.
 	Hand(lang narrate.Language) string
-	// Observed returns how much the seat has observed. It is the same for all seats.
+	// Observed returns the number of observations so far, which is the same for every seat.
 	Observed() int
-	// Observations returns what the seat has observed, oldest first, without the first from of them: each a
-	// core7.Observation, a president.Observation.
+	// Observations returns the seat's observations starting at index from, oldest first. Each has its game's type, such as
+	// core7.Observation.
 	Observations(from int) []Document
-	// Sentences tells the same in words. Names are those of the players, by seat; the sentences are in the third person.
+	// Sentences narrates the same observations in the third person, one sentence each. Names are indexed by seat.
 	Sentences(from int, lang narrate.Language, names ...string) []string
 
-	// Choices lists what the seat may do, without what differs in no way that matters, such as suits in President.
+	// Choices lists the seat's legal actions. Equivalent ones, such as President plays that differ only in suit, appear
+	// once.
 	Choices() []Action
-	// Made returns how many actions the seat has made, for [Match.Submit].
+	// Made returns the per-seat sequence number for [Match.Submit]: the number of actions that the seat has made.
 	Made() int
-	// Check returns why the seat may not do something, nil if it may.
+	// Check returns nil if a is legal for the seat, and otherwise the reason.
 	Check(a Action) error
-	// Say tells in words what an action of the seat would be, as in "Ann plays 4♦."
+	// Say narrates an action without applying it, as in "Ann plays 4♦." It falls back to notation, as for an illegal
+	// action.
 	Say(a Action, lang narrate.Language, names ...string) string
 
-	// Choose returns what a bot of a level does for the seat. It takes its random numbers from pick.
+	// Choose returns the action that a bot of the given level would take. Pick returns a random number in [0, n).
 	Choose(ctx context.Context, level ai.Level, pick func(n int) int) (Action, error)
-	// Hint returns what each choice of the seat is worth.
+	// Hint returns the expected value of each choice, or [ErrUnknown] if the game has no hints.
 	Hint(ctx context.Context, q Question) (Hint, error)
-	// Scores returns the points and the place of each seat, nil before the match is over.
+	// Scores returns each seat's points and place, or nil until the match is over.
 	Scores() []arena.Score
 }
 
-// Document is something that the engine writes as JSON.
+// Document is a value that can be encoded as JSON.
 type Document interface {
 	MarshalJSON() ([]byte, error)
 }
 
-// View is a View of some game.
+// View is one seat's view of a match of any game.
 type View interface {
 	Document
-	// Seat returns whose view it is, cards.Spectator for one from outside.
+	// Seat returns the viewer's seat, or cards.Spectator.
 	Seat() cards.Seat
 }
 
-// look is a Look at one game. It does not embed its kind, as match does not.
+// look implements Look. Like match, it does not embed kind.
 type look[S game.State[S, V, A, E], V view[A], A action, E game.Event[O], O Document] struct {
 	kind     *kind[S, V, A, E, O]
 	view     V
@@ -138,7 +140,7 @@ func (l *look[S, V, A, E, O]) Check(a Action) error {
 	return l.view.Check(own)
 }
 
-// Say asks the rules what the seat would see of its action, in a match that the seat cannot tell from the real one.
+// Say applies the action to a determinization of the view and narrates the first event.
 func (l *look[S, V, A, E, O]) Say(a Action, lang narrate.Language, names ...string) string {
 	if a == nil {
 		return ""

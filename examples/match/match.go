@@ -9,58 +9,59 @@ import (
 	"github.com/cardverse/rules/cards/game"
 )
 
-// Match is a match of some game, with every hidden card, for the authority only. It is made by [NewCore7],
-// [NewPresident], [Read] or a [Game].
+// Match is a match of any game. It contains every hidden card, so only trusted code should hold it. Create one with
+// [NewCore7], [NewPresident], [Read] or a [Game].
 //
-// Any number of goroutines may ask it at the same time, but nobody else may use it while it moves on by Step, Submit or
-// Apply. A Look that was taken before stays as it was, and can be used meanwhile.
+// Concurrent reads are safe, but Step, Submit, Apply and SetTags need exclusive access. A [Look] taken earlier is
+// unaffected and needs no locking.
 type Match interface {
-	// Game returns which game it is.
+	// Game returns the game being played.
 	Game() Game
 	// Players returns the number of seats.
 	Players() int
-	// Pending returns who may act now: seats, or cards.Chance. It is empty when the match is over.
+	// Pending returns the seats that may act now, or the chance seat, cards.Chance. It is empty once the match is over.
 	Pending() cards.Seats
 	// Look returns what a seat may know now. An unknown seat is a spectator.
 	Look(seat cards.Seat) Look
 
-	// Step lets chance act, or else the lowest seat that has a bot, and reports whether anybody acted. False without an
-	// error means that the match is over or waits for a person. When ctx ends, nobody acts, and the error is that of ctx.
+	// Step deals if a deal is due, or else lets the lowest pending bot seat act. It reports whether it applied an action;
+	// false with a nil error means that the match is over or waiting for a human. If ctx is canceled, Step applies nothing
+	// and returns the context's error.
 	Step(ctx context.Context, bots Bots) (acted bool, err error)
-	// Submit carries out what the player of a seat sends, once, even if it comes twice. Made is that of the Look from
-	// which the player chose. The errors are those of [game.Host.Submit]; they change nothing.
+	// Submit applies a player's action. It is idempotent, so it is safe to retry. Made is the per-seat sequence number,
+	// [Look.Made], of the Look on which the player decided. An error leaves the match unchanged; see [game.Host.Submit].
 	Submit(seat cards.Seat, made int, a Action) (game.Receipt, error)
-	// Apply carries out actions whose sender is known, as from a log: all of them or, on an error, none.
+	// Apply applies actions from a trusted source, such as an event log. It is atomic: on error, none is applied.
 	Apply(actions ...Action) error
 
-	// Actions returns all actions since the start of the match.
+	// Actions returns all actions since the match was started or restored.
 	Actions() []Action
-	// At returns the match after its first n actions: a match of its own, to look at or to play on in another way.
+	// At returns an independent copy of the match after its first n actions, to inspect or to continue differently.
 	At(n int) Match
-	// Tags returns whose match it is, as its record tells, and SetTags sets it. Every seat may see the tags, so no seed
-	// belongs there.
+	// Tags returns the record's metadata, such as player names, and SetTags replaces it. Every seat may see the tags, so
+	// never store a seed in them.
 	Tags() cards.Tags
 	SetTags(t cards.Tags)
-	// Record returns the match so far, to store, with its tags; Finished is set by itself. A game without records returns
-	// nil.
+	// Record returns the record so far, with the Finished tag set automatically, or nil if the game has no records.
 	Record() Record
 
-	// The rest is for servers that write to a log first.
+	// The remaining methods are for servers with a write-ahead log.
 
-	// Check returns what Submit would, and carries out nothing.
+	// Check returns what Submit would return, without applying the action.
 	Check(seat cards.Seat, made int, a Action) (game.Receipt, error)
-	// After returns the Position that Apply would lead to, and carries out nothing. Its error is only the reason, without
-	// the action, which others may not know.
+	// After returns the Position that Apply would produce, without applying the actions. Its error gives only the reason,
+	// because the action may contain hidden cards.
 	After(actions ...Action) (position string, err error)
-	// Deal returns what chance does next, nothing if it is not its turn. It takes its random numbers from pick.
+	// Deal returns the chance seat's next actions without applying them, or nil if no deal is due. Pick returns a random
+	// number in [0, n).
 	Deal(pick func(n int) int) []Action
-	// Position returns the position as text, with every hidden card, for [Game].Restore; "" if the game has no such text.
+	// Position returns the state as text for [Game.Restore], including every hidden card, or "" if unsupported.
 	Position() string
 
 	league(ctx context.Context, l League) (arena.Report, error)
 }
 
-// Action is an action of some game. Two of them can be compared with ==.
+// Action is an action of any game. Actions are comparable with ==.
 type Action interface {
 	// By returns who acts: a seat, or cards.Chance.
 	By() cards.Seat
@@ -69,10 +70,10 @@ type Action interface {
 	MarshalJSON() ([]byte, error)
 }
 
-// Record is a record of some game. It holds every hidden card.
+// Record is the complete history of a match of any game, including every hidden card.
 type Record interface {
-	// Notation returns the record as text. MarshalText does, too, but returns an error if that could not be read back,
-	// for instance since there are more names than players.
+	// Notation returns the record as text. MarshalText does the same, but fails if the text could not be parsed back, for
+	// example because there are more names than players.
 	Notation() string
 	MarshalText() ([]byte, error)
 	MarshalJSON() ([]byte, error)
@@ -82,7 +83,7 @@ type Record interface {
 type match[S game.State[S, V, A, E], V view[A], A action, E game.Event[O], O Document] struct {
 	kind    *kind[S, V, A, E, O]
 	host    *game.Host[S, V, A, E, O]
-	start   S   // what the actions of the host began with
+	start   S   // the state before the host's first action
 	prelude []O // set by Restore; see preludeOf
 }
 
@@ -121,7 +122,7 @@ func (m *match[S, V, A, E, O]) Apply(actions ...Action) error {
 	if err == nil {
 		_, err = m.host.Apply(list...)
 	} else if len(list) > 0 {
-		_, _, err = state.Apply(list[len(list)-1]) // which says more
+		_, _, err = state.Apply(list[len(list)-1]) // for its more detailed error
 	}
 	return err
 }
@@ -134,7 +135,7 @@ func (m *match[S, V, A, E, O]) After(actions ...Action) (position string, err er
 	return m.kind.Positions.Notation(state), nil
 }
 
-// try returns actions as the game has them, up to the first that is not legal, and the state before that one or after all.
+// try converts actions to A, up to and including the first illegal one, and returns the last state reached.
 func (m *match[S, V, A, E, O]) try(actions []Action) (list []A, state S, err error) {
 	state = m.host.State()
 	for _, a := range actions {
@@ -166,7 +167,7 @@ func (m *match[S, V, A, E, O]) Position() string {
 
 func (m *match[S, V, A, E, O]) Actions() []Action { return general(m.host.Actions()) }
 
-// general returns actions of one game as those of any.
+// general converts a []A to a []Action.
 func general[A action](actions []A) []Action {
 	list := make([]Action, len(actions))
 	for i, a := range actions {
@@ -177,7 +178,7 @@ func general[A action](actions []A) []Action {
 
 func (m *match[S, V, A, E, O]) At(n int) Match {
 	all := m.host.Actions()
-	then, _ := m.kind.resume(m.start, all[:min(max(n, 0), len(all))]) // they have been carried out before
+	then, _ := m.kind.resume(m.start, all[:min(max(n, 0), len(all))]) // already known to be legal
 	then.prelude = m.prelude
 	then.SetTags(m.Tags())
 	return then
@@ -195,10 +196,10 @@ func (m *match[S, V, A, E, O]) Record() Record {
 	return m.kind.Write(m.start, tags, slices.Clone(m.host.Actions()))
 }
 
-// foreign says why an action is none of this game.
+// foreign returns the error for a nil action or an action of another game.
 func foreign(a Action) error {
 	if a == nil {
-		return &strangeGame{"match: there is no action"}
+		return &strangeGame{"match: nil action"}
 	}
 	return ErrGame
 }

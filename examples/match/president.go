@@ -18,12 +18,12 @@ func NewPresident(r president.Rules) (Match, error) { return presidentGame.from(
 // President returns President as a Game.
 func President() Game { return &presidentGame }
 
-// PresidentDefinition returns what President is made of, for a game around it: see package examples/house.
+// PresidentDefinition returns the definition of President as a base for variants. See package examples/house.
 func PresidentDefinition() Definition[president.State, president.View, president.Action, president.Event, president.Observation] {
 	return presidentGame.Definition
 }
 
-// Nothing in it is called before the program runs, so that a program links only the games that it names.
+// The initializer calls no functions, so the linker can drop the game from programs that do not use it.
 var presidentGame = kind[president.State, president.View, president.Action, president.Event, president.Observation]{Definition[president.State, president.View, president.Action, president.Event, president.Observation]{
 	Name: "president", Revisions: president.Revisions,
 	Start: func(players int, rules []byte) (president.State, error) {
@@ -71,7 +71,7 @@ var presidentGame = kind[president.State, president.View, president.Action, pres
 		if !errors.As(err, &reason) {
 			return Refusal{}, false
 		}
-		illegal := &president.IllegalError{Reason: reason} // of rules, which have no action
+		illegal := &president.IllegalError{Reason: reason} // invalid rules have no action
 		errors.As(err, &illegal)
 		return Refusal{illegal, lang.PresidentReason(reason), reason.Clause().String()}, true
 	},
@@ -86,7 +86,7 @@ var presidentGame = kind[president.State, president.View, president.Action, pres
 		}
 		return scores
 	},
-	// What an action is worth is what Expert expects, over many deals of the cards that the seat does not see.
+	// Expected values are Expert's estimates over many determinizations (random deals of the unseen cards).
 	Assess: func(ctx context.Context, v president.View, past []president.Observation, q Question) (Hint, error) {
 		budget := presidentbot.DefaultBudget()
 		if q.Worlds > 0 {

@@ -13,14 +13,14 @@ import (
 	"github.com/cardverse/rules/examples/narrate"
 )
 
-// Read reads the record of a match of one of the games, text or JSON, and resumes the match after its last action.
+// Read parses a record of one of the given games, in notation or JSON, and returns the match after its last action.
 //
-// A record can be good only to some point: an action cannot be read or is not legal, or the match is said to be finished
-// and is not. The error is then a *[Fault], and the match stands at that point. For any other error there is no match: a
-// *[cards.ParseError], or [ErrGame].
+// A record may be valid only in part: an action is unparsable or illegal, or the record is marked finished but ends
+// early. Read then returns the match up to that point together with a *[Fault]. With any other error, a
+// *[cards.ParseError] or [ErrGame], the match is nil.
 func Read(record []byte, games ...Game) (Match, error) {
 	if len(games) == 0 {
-		return nil, &strangeGame{"match: Read needs the games that it may find, such as match.Core7()"}
+		return nil, &strangeGame{"match: Read needs at least one game, such as match.Core7()"}
 	}
 	name, offered := NameOf(record), ""
 	for i, g := range games {
@@ -38,13 +38,13 @@ func Read(record []byte, games ...Game) (Match, error) {
 	return nil, &strangeGame{"a record of " + strconv.Quote(name) + ", but " + offered + " is expected"}
 }
 
-// strangeGame is an ErrGame that says more.
+// strangeGame wraps ErrGame with a specific message.
 type strangeGame struct{ text string }
 
 func (e *strangeGame) Error() string { return e.text }
 func (e *strangeGame) Unwrap() error { return ErrGame }
 
-// NameOf returns the name of the game of a record or of a View in JSON, "" if it does not say.
+// NameOf returns the game named in a record or a JSON view, or "" if there is none.
 func NameOf(document []byte) string {
 	if isJSON(document) {
 		return wire.Document(document).String("game")
@@ -56,7 +56,7 @@ func isJSON(document []byte) bool {
 	return bytes.HasPrefix(bytes.TrimLeft(document, " \t\r\n\ufeff"), []byte("{"))
 }
 
-// isNotation tells the text of an action, which begins with the number of its seat, from JSON.
+// isNotation reports whether an action is in notation, which begins with a seat number, rather than JSON.
 func isNotation(action []byte) bool {
 	action = bytes.TrimLeft(action, " \t\r\n\ufeff")
 	return len(action) > 0 && '0' <= action[0] && action[0] <= '9'
@@ -75,21 +75,21 @@ func parse[R any, P interface {
 	return r, notation.Locate(err, string(record))
 }
 
-// Fault is why a match cannot be followed to the end of its record.
+// Fault is the error for a record that can be replayed only in part.
 type Fault struct {
-	Action       int    // which action, from 1: the one at fault, or the last one of a record that stops early
+	Action       int    // 1-based index of the bad action, or of the last action of a truncated record
 	Refused      Action // nil if no action is illegal
-	Offset       int    // where it stands in the record, in bytes
-	Line, Column int    // the same, from 1
-	Err          error  // why: that of the rules, a *cards.ParseError, or ErrCut
+	Offset       int    // byte offset of the action in the record
+	Line, Column int    // 1-based position of the action
+	Err          error  // a rule violation, a *cards.ParseError, or ErrCut
 
 	game Game
 }
 
-// ErrCut is the reason of a [Fault] where a record says that the match was finished, and stops before.
+// ErrCut is the cause of a [Fault] for a truncated record: it is marked finished, but the match is not over.
 var ErrCut = errors.New("the record says that the match was finished, but it stops before the end")
 
-// Error returns the place and the reason in one line.
+// Error returns the position and the cause on one line.
 func (f *Fault) Error() string { return f.Say(narrate.English) }
 
 // Unwrap returns the reason.
@@ -100,7 +100,7 @@ func (f *Fault) Unwrap() error {
 	return f.Err
 }
 
-// Say is Error with the sentence of the rules in some language.
+// Say is like Error, but explains a rule violation in the given language.
 func (f *Fault) Say(lang narrate.Language) string {
 	if f == nil || f.Err == nil {
 		return "<nil>"
@@ -121,7 +121,7 @@ func newFault(g Game, record []byte, number int, refused Action, err error) *Fau
 	return &Fault{number, refused, place.Offset, place.Line, place.Column, err, g}
 }
 
-// newUnreadable returns the fault of a record in notation of which an action cannot be read; nil if the fault is another.
+// newUnreadable returns the Fault for an unparsable action in notation, or nil for any other error.
 func newUnreadable(g Game, record []byte, err error) *Fault {
 	var unread *cards.ParseError
 	if isJSON(record) || !errors.As(err, &unread) || unread.Offset < placeOf(record, 1) {
@@ -131,7 +131,7 @@ func newUnreadable(g Game, record []byte, err error) *Fault {
 	return newFault(g, record, max(number, 1), nil, err)
 }
 
-// placeOf returns where an action of a record stands, by its number from 1.
+// placeOf returns the byte offset of the action with the given 1-based index.
 func placeOf(record []byte, number int) int {
 	if isJSON(record) {
 		list := slices.Collect(wire.Document(record).List("actions"))

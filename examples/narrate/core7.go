@@ -8,32 +8,32 @@ import (
 	"github.com/cardverse/rules/core7"
 )
 
-// core7Table holds everything that is said about CORE7 in one language. The words are those of the rule sheets.
+// core7Table holds the narration of CORE7 in one language, in the terms of the official rules.
 //
-// Places: {player} who acts or wins, {other} the opponent, {first} and {second} the players of seats 0 and 1,
-// {color} a color, {firstColor} and {secondColor} what seats 0 and 1 played, {winColor} and {loseColor} the same by
-// who won, {hand} a hand, {number} a number.
+// Placeholders: {player} is the actor or winner and {other} the opponent; {first} and {second} are seats 0 and 1, and
+// {firstColor} and {secondColor} their cards; {winColor} and {loseColor} are the same cards by outcome. The rest are
+// {color}, {hand} and {number}.
 type core7Table struct {
-	colors  []string // by Color; 0 for what is no color
+	colors  []string // by Color; 0 for an invalid color
 	card    string   // some cards of one color
 	comma   string   // between those
 	noCards string
 
-	event         string // for what is no event of CORE7
-	chosen        string // the observer does not know what
+	event         string // for an invalid event
+	chosen        string // hidden from the observer
 	chosenHand    string
-	locked        string // the observer does not know what
+	locked        string // hidden from the observer
 	lockedColor   string
-	revealed      string // for what is no round of CORE7
+	revealed      string // for an invalid round
 	revealedWin   string
 	revealedSame  string // a tie of one color
 	revealedGray  string // a tie by gray
-	discarded     string // for what is no color
+	discarded     string // for an invalid color
 	discardedCard string
 
-	result  string   // for what is no result of CORE7
+	result  string   // for an invalid result
 	results []string // by Clause
-	reason  string   // for what is no reason of CORE7
+	reason  string   // for an invalid reason
 	reasons []string // by Reason
 }
 
@@ -132,8 +132,8 @@ var core7Tables = [numLanguages]core7Table{
 	},
 }
 
-// Core7 describes an observation of CORE7 in a sentence. It names a card only if the observer knows it. names are those
-// of the players by seat; see [Language.Player] for players without one.
+// Core7 describes an observation of CORE7 in one sentence. It names a card only if the observer can see it. Names are
+// indexed by seat; see [Language.Player] for the default.
 func (l Language) Core7(o core7.Observation, names ...string) string {
 	t := &core7Tables[l.known()]
 	sentence, who, color := t.event, o.Seat, o.Color
@@ -158,7 +158,7 @@ func (l Language) Core7(o core7.Observation, names ...string) string {
 	case core7.Ended:
 		return l.Core7Result(o.Result, names...)
 	}
-	winner := o.Round.Winner & 1 // Any seat is safe; only that of a player is spoken of.
+	winner := o.Round.Winner & 1 // keeps the index in range; unused without a winner
 	return fill(sentence,
 		"{player}", l.Player(who, names...),
 		"{first}", l.Player(0, names...),
@@ -189,7 +189,8 @@ func (t *core7Table) round(r core7.Round) string {
 	return t.revealed
 }
 
-// Core7Result says in a sentence who won a match of CORE7 and what decided it, with the clause in brackets.
+// Core7Result returns a sentence that says who won a match of CORE7 and why. It does not cite the clause, which is
+// r.By.
 func (l Language) Core7Result(r core7.Result, names ...string) string {
 	t := &core7Tables[l.known()]
 	sentence := entry(t.results, r.By, "")
@@ -199,7 +200,8 @@ func (l Language) Core7Result(r core7.Result, names ...string) string {
 	return fill(sentence, "{player}", l.Player(r.Winner, names...), "{other}", l.Player(1-r.Winner, names...))
 }
 
-// Core7Reason says in a sentence why something is refused in CORE7. The clause behind it is r.Clause().
+// Core7Reason returns a sentence that explains a refusal to the player. It does not cite the clause, which is
+// r.Clause().
 func (l Language) Core7Reason(r core7.Reason) string {
 	t := &core7Tables[l.known()]
 	return entry(t.reasons, r, t.reason)

@@ -1,9 +1,10 @@
-// Package narrate describes matches in English and Thai. It has a sentence for each Observation, Result and Reason of a
-// game, and the names of cards, colors and roles. It is example code: copy it, or use it as it is.
+// Package narrate provides the text that players read, in English and Thai: a sentence for each observation, result and
+// refusal, a summary of the rules in force ([Language.PresidentRules], [Language.Core7Rules]), and the names of cards,
+// colors and roles. It is example code that you can import or copy.
 //
-// It works on Observations only, so it cannot reveal a secret: if an observer does not know a card, the sentence does
-// not name it. It never panics; for a value that no engine makes, the text is neutral.
+// Narration uses observations only, so it never names a card that the observer cannot see. Invalid values produce a
+// neutral sentence instead of a panic. The wording may change between releases, so programs should not parse it. The Thai
+// text is model-written and has not been reviewed by a native speaker.
 //
-// There is one file for each game, and in it one table with all its sentences in all languages. Another language is
-// another entry in [Languages] and in each table.
+// All text is in tables indexed by [Language]. To add a language, add a constant and an entry in each table.
 package narrate

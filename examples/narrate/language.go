@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// Language is a language to speak. The zero Language is [English], and so is every unknown one.
+// Language selects the language of the text. The zero value and unknown values mean [English].
 type Language uint8
 
 // The languages.
@@ -31,7 +31,7 @@ func Languages() []Language {
 	return list
 }
 
-// ParseLanguage finds a language by its code: en or th.
+// ParseLanguage returns the language with the given code: en or th.
 func ParseLanguage(code string) (Language, error) {
 	for l := range numLanguages {
 		if code == languageText[l].code {
@@ -47,10 +47,10 @@ func (l Language) String() string { return languageText[l.known()].code }
 // Name returns the name of the language in that language, as in ไทย.
 func (l Language) Name() string { return languageText[l.known()].name }
 
-// MarshalText returns the code, so that a Language can be a flag (flag.TextVar) or a member of a JSON document.
+// MarshalText returns the language code, so that a Language can be a flag (flag.TextVar) or a JSON field.
 func (l Language) MarshalText() ([]byte, error) { return []byte(l.String()), nil }
 
-// UnmarshalText reads the code. On an error l stays as it was.
+// UnmarshalText parses a language code. On error, l is unchanged.
 func (l *Language) UnmarshalText(text []byte) error {
 	parsed, err := ParseLanguage(string(text))
 	if err != nil {
@@ -67,8 +67,8 @@ func (l Language) known() Language {
 	return l
 }
 
-// fill puts values into the places of a sentence: pairs of a place, as in {player}, and its value. What stands in a
-// value is never taken for a place.
+// fill replaces the placeholders in a sentence. Pairs alternate between a placeholder, such as {player}, and its
+// value. Values are not expanded further.
 func fill(sentence string, pairs ...string) string {
 	var text strings.Builder
 	for sentence != "" {
@@ -77,7 +77,7 @@ func fill(sentence string, pairs ...string) string {
 		if !ok {
 			break
 		}
-		value, after := "{", rest // what is no place stays as it is
+		value, after := "{", rest // keep an unknown placeholder
 		for i := 0; i+1 < len(pairs); i += 2 {
 			if behind, ok := strings.CutPrefix(rest, pairs[i][1:]); ok {
 				value, after = pairs[i+1], behind

@@ -6,7 +6,7 @@ import (
 	"github.com/cardverse/rules/cards"
 )
 
-// playerTable is how people at a table are called.
+// playerTable holds the default player names in one language.
 type playerTable struct {
 	player   string // a player without a name
 	somebody string // a seat where nobody plays
@@ -23,10 +23,8 @@ var playerTables = [numLanguages]playerTable{
 	},
 }
 
-// Player returns the name of the player on a seat: names[seat] if there is one that is not empty, else "Player 0" for
-// seat 0, and so on. The number is the seat's, as in notation, JSON and error texts, so that what people read about
-// a match and what its record says agree. If your people count from one, give names. A name is shown as [Printable] has
-// it, since it may come from anybody.
+// Player returns names[seat], sanitized by [Printable]. If that is missing or empty, it returns "Player 0" for seat 0,
+// and so on. Seats count from 0 to agree with notation, JSON and error messages; supply names to count from 1.
 func (l Language) Player(seat cards.Seat, names ...string) string {
 	table := &playerTables[l.known()]
 	if seat < 0 {

@@ -8,14 +8,13 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// presidentTable holds everything that is said about President in one language. The words are those of the rule
-// sheets.
+// presidentTable holds the narration of President in one language, in the terms of the official rules.
 //
-// Places: {player} who acts or wins, {other} who gets cards or leads next, {players} those who share the first place,
-// {cards} cards by name, {count} how many of them, {place} a place of a round, {places} all of them, {role} a role,
-// {number} a number.
+// Placeholders: {player} is the actor or winner; {other} receives cards or leads next; {players} are tied for first;
+// {cards} names cards and {count} counts them; {place} is one place in a round and {places} all of them. The rest are
+// {role} and {number}.
 type presidentTable struct {
-	roles   []string // by Role; 0 for what is no role
+	roles   []string // by Role; 0 for an invalid role
 	places  []string // by place
 	counts  []string // by number of cards
 	count   string   // any other number of them
@@ -23,12 +22,12 @@ type presidentTable struct {
 	comma   string // between players or places
 	and     string // before the last of the players
 
-	event            string // for what is no event of President
-	dealt            string // the observer does not know what
+	event            string // for an invalid event
+	dealt            string // hidden from the observer
 	dealtCards       string
-	gave             string // the observer does not know what
+	gave             string // hidden from the observer
 	gaveCards        string
-	returned         string // the observer does not know what
+	returned         string // hidden from the observer
 	returnedCards    string
 	began            string
 	played           string // for no cards
@@ -36,7 +35,7 @@ type presidentTable struct {
 	passed           string
 	reversed         string
 	restored         string
-	wentOut          string // for what is no place
+	wentOut          string // for an invalid place
 	wentOutPlace     string
 	wentOutPenalty   string // see MarkPenalty
 	trickEnded       string // for a trick after which nobody leads
@@ -45,14 +44,14 @@ type presidentTable struct {
 	endedWith        string // the rank of the cards ended the trick, and the winner leads
 	endedWithOut     string // the winner has no cards left
 	skipped          string
-	roundEnded       string // for what is no round of President
+	roundEnded       string // for an invalid round
 	roundEndedPlaces string
 	placed           string // between commas in {places}
 
-	result  string // for what is no result of President
+	result  string // for an invalid result
 	won     string
 	shared  string
-	reason  string   // for what is no reason of President
+	reason  string   // for an invalid reason
 	reasons []string // by Reason
 }
 
@@ -215,8 +214,9 @@ var presidentTables = [numLanguages]presidentTable{
 	},
 }
 
-// President describes an observation of President in a sentence. It names a card only if the observer knows it. names
-// are those of the players by seat; see [Language.Player] for players without one.
+// President describes an observation of President in one sentence. It names a card only if the observer can see it.
+// Names are indexed by seat; see [Language.Player] for the default. To explain the penalty of house rule H5, pass o
+// through [MarkPenalty] first.
 func (l Language) President(o president.Observation, names ...string) string {
 	t := &presidentTables[l.known()]
 	sentence := t.event
@@ -295,7 +295,7 @@ func (t *presidentTable) number(n int) string {
 	return fill(t.count, "{number}", strconv.Itoa(n))
 }
 
-// place returns the text for a place of a round, "" for what is none.
+// place returns the name of a place, or "" if n is out of range.
 func (t *presidentTable) place(n int) string {
 	if n < 1 || n >= len(t.places) {
 		return ""
@@ -314,8 +314,8 @@ func (l Language) places(p president.Places, names []string) string {
 	return strings.Join(list, either(l == Thai, " · ", t.comma)) // Thai has no comma, and these items contain spaces
 }
 
-// PresidentResult says in a sentence who has the most points after a match of President, with the clause in brackets.
-// The other standings are r.Standing(seat).
+// PresidentResult returns a sentence that names the winners of a match and their points (P21). For the other
+// standings, use r.Standing.
 func (l Language) PresidentResult(r president.Result, names ...string) string {
 	t := &presidentTables[l.known()]
 	if r.By != president.P21 || r.Players < president.MinPlayers || r.Players > president.MaxPlayers {
@@ -332,7 +332,8 @@ func (l Language) PresidentResult(r president.Result, names ...string) string {
 	return fill(sentence, "{player}", players, "{players}", players, "{number}", strconv.Itoa(points))
 }
 
-// PresidentReason says in a sentence why something is refused in President. The clause behind it is r.Clause().
+// PresidentReason returns a sentence that explains a refusal to the player. It does not cite the clause, which is
+// r.Clause().
 func (l Language) PresidentReason(r president.Reason) string {
 	t := &presidentTables[l.known()]
 	return entry(t.reasons, r, t.reason)
@@ -358,8 +359,8 @@ func (l Language) Role(r president.Role) string {
 
 var suitSigns = [cards.NumSuits]string{cards.Clubs: "♣", cards.Diamonds: "♦", cards.Hearts: "♥", cards.Spades: "♠"}
 
-// Card returns a card as it is printed on cards, the same in all languages: a rank of the rule sheets (V, D and R are
-// jack, queen and king) and the sign of the suit, as in 10♥. What is no card is "?".
+// Card returns the rank and suit symbol of c, as in 10♥, or "?" if c is invalid. V, D and R are jack, queen and king
+// in every language.
 func Card(c cards.Card) string {
 	if !c.Valid() {
 		return c.String()

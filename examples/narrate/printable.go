@@ -6,12 +6,12 @@ import (
 	"unicode"
 )
 
-// joiners are the signs without a width that words of some scripts and many emoji need.
+// joiners are the zero-width characters that some scripts and many emoji need.
 const joiners = "\u200c\u200d"
 
-// Printable returns a text that comes from a file or from another person as it can be shown, on one line: without
-// characters that could move the cursor, color what follows or turn its direction around. Any blank becomes a plain one.
-// What shows nothing is "". [Language.Player] does this to names.
+// Printable sanitizes untrusted text for display on one line. It removes characters that could move the cursor, change
+// colors or reverse the text direction, converts whitespace to spaces, and trims the ends. It returns "" if nothing
+// visible remains.
 func Printable(text string) string {
 	text = strings.TrimSpace(strings.Map(func(r rune) rune {
 		switch {

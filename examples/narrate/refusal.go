@@ -2,9 +2,9 @@ package narrate
 
 import "github.com/cardverse/rules/cards/game"
 
-// refusalTable says why a submission did not count.
+// refusalTable holds the explanations of a [game.Refusal] in one language.
 type refusalTable struct {
-	refusal string // for what is no refusal of a Host
+	refusal string // for an invalid refusal
 	seat    string
 	stale   string
 	ahead   string
@@ -25,7 +25,7 @@ var refusalTables = [numLanguages]refusalTable{
 	},
 }
 
-// Refusal says in a sentence why the Host of a match refuses a submission.
+// Refusal returns a sentence that explains why a [game.Host] refused a submission.
 func (l Language) Refusal(r game.Refusal) string {
 	t := &refusalTables[l.known()]
 	switch r {

@@ -14,23 +14,23 @@ import (
 )
 
 const (
-	// MaxRequest is the length in bytes of the longest request. The record of any match fits.
+	// MaxRequest is the maximum size of a request in bytes. The record of any match fits.
 	MaxRequest = 1 << 24
 	// MaxMatches is the number of matches that can be open at the same time.
 	MaxMatches = 1 << 14
-	// MaxName is the length in characters of the longest name of a player. Every sentence repeats names.
+	// MaxName is the maximum length of a player name in characters. It bounds the size of the narration.
 	MaxName = 100
 
 	version = 1
 )
 
-// Border answers requests. New returns one. Any number of goroutines may use it; requests to one match wait for each
-// other, but for hints.
+// Border serves the JSON API. Create one with [New]. It is safe for concurrent use. Access to each match is
+// serialized, but computing a hint does not block the match.
 type Border struct {
-	// Entropy is where matches get 32 random bytes each, usually crypto/rand.Reader. Without it, each needs a seed.
+	// Entropy supplies 32 random bytes per match, usually from crypto/rand.Reader. If nil, open and resume need a seed.
 	Entropy io.Reader
-	// Pause, if set, is called often while bots think. A host with a single thread can do other things there, such as
-	// receive a stop.
+	// Pause, if set, is called frequently while bots search. A single-threaded host can yield in it, for example to
+	// receive a stop request.
 	Pause func()
 
 	games []Game
@@ -38,10 +38,10 @@ type Border struct {
 	mutex   sync.Mutex
 	last    int // the number of the newest match
 	matches map[int]*table
-	work    map[any]map[*context.CancelFunc]bool // what runs, by the number of its match and by its task
+	work    map[any]map[*context.CancelFunc]bool // running requests, by match ID and by task
 }
 
-// New returns a Border for some games. Programs that need one game only are smaller with one.
+// New returns a Border that serves the given games. Omitting a game makes the program smaller.
 func New(games ...Game) *Border {
 	return &Border{games: games, matches: map[int]*table{}, work: map[any]map[*context.CancelFunc]bool{}}
 }
@@ -53,12 +53,12 @@ type request struct {
 	lang narrate.Language
 }
 
-// kind is what a request of some type does: something with the border, or with the match that it names.
+// kind is a request type with its handler, which operates on either the Border or one match.
 type kind struct {
 	name   string
 	border func(*Border, *request) ([]byte, error)
 	match  func(*table, *request) ([]byte, error)
-	long   bool // it can take long
+	long   bool // slow, and therefore cancelable
 }
 
 var kinds = [...]kind{
@@ -78,14 +78,14 @@ var kinds = [...]kind{
 	{name: "record", match: (*table).record},
 }
 
-// members are those that only some requests have. In others, null stands for them.
+// members lists the fields that only some request types have. The other types accept them if they are null.
 var members = []string{
 	"language", "game", "seats", "rules", "names", "seed", "record", "match", "seat", "at", "from", "made", "action", "most",
 	"task", "against", "view",
 }
 
-// Call answers a request. Whatever it is given, it returns a document and does not panic. The request is not kept. When
-// ctx ends, work on run and hint ends early.
+// Call handles one request. It returns a JSON response for any input, never panics, and does not retain text.
+// Canceling ctx ends a run or hint early.
 func (b *Border) Call(ctx context.Context, text []byte) (answer []byte) {
 	defer func() {
 		if recover() != nil { // the value could name cards
@@ -109,7 +109,7 @@ func (b *Border) answer(r *request, text []byte) ([]byte, error) {
 	name := r.String("type")
 	i := slices.IndexFunc(kinds[:], func(k kind) bool { return k.name == name })
 	if i < 0 {
-		r.Fail("type", cards.CodeUnknown, "there is no such request")
+		r.Fail("type", cards.CodeUnknown, "unknown request type "+quote(name))
 	}
 	if r.Has("language") {
 		r.lang = wire.Name(r.Object, "language", narrate.English, narrate.Thai)
@@ -124,7 +124,7 @@ func (b *Border) answer(r *request, text []byte) ([]byte, error) {
 	return b.pass(r, kinds[i])
 }
 
-// begin makes the work on a request end when a key is stopped. The caller calls end when it is done.
+// begin registers a request for cancellation under key. Call end when the request is done.
 func (b *Border) begin(r *request, key any) (end func()) {
 	ctx, cancel := context.WithCancel(r.ctx)
 	r.ctx = ctx
@@ -144,7 +144,7 @@ func (b *Border) begin(r *request, key any) (end func()) {
 	}
 }
 
-// end stops the work on a key, and returns on how many requests.
+// end cancels the requests registered under key and returns their number.
 func (b *Border) end(key any) int {
 	b.mutex.Lock()
 	defer b.mutex.Unlock()
@@ -154,10 +154,10 @@ func (b *Border) end(key any) int {
 	return len(b.work[key])
 }
 
-// pass passes a request to the match that it names. What takes long ends early when the match is closed or its task is stopped.
+// pass dispatches a request to its match. Closing the match or stopping the task cancels a slow request.
 func (b *Border) pass(r *request, k kind) ([]byte, error) {
 	if k.long {
-		defer b.begin(r, r.Int("match", 0, 1<<30))() // before it is looked for, so that a close ends it or comes first
+		defer b.begin(r, r.Int("match", 0, 1<<30))() // before the lookup, so that a concurrent close is not missed
 		if r.Has("task") {
 			defer b.begin(r, r.String("task"))()
 		}
@@ -187,7 +187,7 @@ func (b *Border) match(r *request) (int, *table, error) {
 	return number, m, nil
 }
 
-// patient is a context that pauses whenever it is asked whether it has ended.
+// patient is a context that calls pause on every call of Err.
 type patient struct {
 	context.Context
 	pause func()
@@ -198,7 +198,7 @@ func (p patient) Err() error {
 	return p.Context.Err()
 }
 
-// answer writes an answer. Those of the engine are written by the engine.
+// answer encodes a response of the given type.
 //
 //go:noinline
 func answer(kind string, members func(w *wire.Writer)) []byte {
@@ -213,11 +213,11 @@ func answer(kind string, members func(w *wire.Writer)) []byte {
 	})
 }
 
-// write writes a document within an answer.
+// write embeds a document in a response.
 func write(w *wire.Writer, d match.Document) {
 	text, err := d.MarshalJSON()
 	if err != nil {
-		panic(err) // which no document of a match is
+		panic(err) // documents of a match always encode
 	}
 	w.Raw(text)
 }
@@ -264,7 +264,7 @@ func (b *Border) replay(r *request) ([]byte, error) {
 func (b *Border) check(r *request) ([]byte, error) {
 	v := r.Value("view")
 	name := match.NameOf(v.Raw())
-	if name == "" && len(b.games) > 0 { // any game can say what that is
+	if name == "" && len(b.games) > 0 { // any game can report the parse error
 		name = b.games[0].Name()
 	}
 	g := b.game(r, v, name)

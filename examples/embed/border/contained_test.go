@@ -42,7 +42,7 @@ func TestCall_Panics(t *testing.T) {
 	}))
 	call := func(request string) string { return string(b.Call(context.Background(), []byte(request))) }
 	call(`{"v":1,"type":"open","game":"goofspiel","seats":["easy","easy"],"seed":"1"}`)
-	failed := `{"v":1,"type":"failed","code":"broken","message":"the engine failed; the match stands as it stood"}`
+	failed := `{"v":1,"type":"failed","code":"broken","message":"internal error in the engine or a bot; the failed action was not applied"}`
 	require.Equal(t, failed, call(`{"v":1,"type":"run","match":1}`))
 	broken = false
 	require.Contains(t, call(`{"v":1,"type":"run","match":1}`), `"waits":"nobody"`)

@@ -1,66 +1,73 @@
-// Package border is the engine, its bots and its hints for programs in any language: a request goes in as a JSON
-// document, an answer comes out as one. It knows no platform. The folders js and c beside it make a package for
-// JavaScript and a C library of it; a socket or a pipe would do as well.
+// Package border is the JSON API behind the language bindings. It exposes the engine, its bots and its hints through one
+// method, [Border.Call], which takes a JSON request and returns a JSON response. It is independent of the transport: the
+// sibling directories js and c wrap it as a JavaScript package and a C library, and a socket or pipe would also work.
 //
 //	b := border.New(border.Core7(), border.President())
-//	b.Entropy = rand.Reader // of crypto/rand
+//	b.Entropy = rand.Reader // crypto/rand
 //	b.Call(ctx, []byte(`{"v":1,"type":"open","game":"president","seats":["person","hard","hard","easy"]}`))
 //	// {"v":1,"type":"opened","match":1}
 //
 // # Requests
 //
-// Every request has "v":1 and a type. Members in brackets may be left out. The folder examples/schema describes
-// requests and answers in full, as JSON Schema and as TypeScript declarations.
+// Every request has "v":1 and a type. Fields in brackets are optional. See examples/schema for the full JSON Schema and
+// TypeScript declarations.
 //
-//	type          members                                      answer
-//	about                                                      about: versions, levels, languages, limits
-//	open          game, seats, [rules], [names], [seed]          opened: the match, a number
-//	resume        record, seats, [seed]                        opened
-//	replay        record                                       opened
-//	view          match, seat, [at]                            view: what the seat may know, all it needs to draw
-//	observations  match, seat, [from]                          observations: what the seat has observed
-//	act           match, seat, made, action                    acted
-//	run           match, [most]                                ran: chance and bots have acted
-//	hint          match, seat, [at], [against]                 hint: what each action is worth
-//	check         view, action                                 legal
-//	record        match                                        record, for the authority only
-//	close         match                                        closed
-//	stop          task                                         stopped
+//	type          fields                                 response
+//	about                                                about: games, bot levels, languages, limits
+//	rules         game, [rules]                          rules: text for players, as topic, clause and text
+//	open          game, seats, [rules], [names], [seed]  opened: the match ID
+//	resume        record, seats, [seed]                  opened
+//	replay        record                                 opened: a read-only match
+//	view          match, seat, [at]                      view: what the seat may know, enough to draw the table
+//	observations  match, seat, [from]                    observations: the events as the seat saw them
+//	act           match, seat, made, action              acted
+//	run           match, [most], [task]                  ran: after dealing and bot actions
+//	hint          match, seat, [at], [against], [task]   hint: the expected value of each action
+//	check         view, action                           legal
+//	record        match                                  record: includes every hidden card
+//	close         match                                  closed
+//	stop          task                                   stopped
 //
-// Observations come with a sentence for each, and refusals with one that says why, in English. Any request can ask for
-// another language ("language":"th"). Run and hint can take long, so they can have a
-// task, any text: a stop with the same text ends them early.
+// Observations and refusals include sentences for players. These and the rule text are in English unless the request sets
+// "language":"th". A rules request needs no match; it describes President for four players unless rules.players is set.
 //
-// A record is a document, or a string with all that a file of a record has, text or JSON.
+// Run and hint can be slow. To cancel one, give it any string as its task, and send stop with the same task.
+//
+// The record field is either a JSON record or a string with the contents of a record file, in notation or JSON.
 //
 // # Playing
 //
-// After open, resume and act, send run: it lets chance deal and bots act until a person is to act. With "most":1 it
-// stops after each action, for pages that show one at a time. Act with the number of actions that the seat had made
-// when its player decided (the member made of its view). Then an action that is sent twice is carried out once.
+// After open, resume or act, send run. It deals and lets bots act until only human players can act or the match ends. With
+// "most":1 it returns after one bot action or one deal, so that a client can animate each.
 //
-// # What is whose
+// In act, made is the per-seat sequence number from the view response on which the player decided. It makes act
+// idempotent: a retried action is applied only once.
 //
-// Whoever calls is the authority of all matches: he can have their records, with every hidden card. But view,
-// observations and hint answer only for seats where a person sits, and for spectators (seat -1), so that a program does
-// not show the cards of a bot by mistake. A replay shows any seat: whoever has the record knows them all. Numbers of
-// matches are not secret; a program that lets several people call must check whose match it is.
+// # Hidden information
 //
-// # Chance
+// The caller is trusted: it can request the record of any match, with every hidden card. To keep a client from showing a
+// bot's cards by mistake, view, observations and hint accept only human seats and the spectator (seat -1). A replay
+// accepts any seat, because its record already reveals them all. Match IDs are sequential, so a program that serves
+// several users must do its own authorization.
 //
-// The seed of a match decides the cards that are dealt and all that its bots do. It follows from the text in seed, or
-// from 32 random bytes. What happens next depends on the seed and the actions so far, and on nothing else: hints,
-// other matches and a break in between change nothing. So a match that is resumed with its seed goes on as it would
-// have. Keep seeds as secret as records.
+// # Randomness
+//
+// A match's seed determines its deals and bot decisions. It is derived from the seed field or, without one, is 32 bytes
+// from Border.Entropy. The next deal or bot action depends only on the seed and the actions so far, not on hints, other
+// matches or interruptions, so a match resumed with its seed continues identically. Keep seeds as secret as records.
 //
 // # Errors
 //
-// What cannot be done has an answer, too, and changes nothing; only a run keeps what was done before. Its type is
+// An unsuccessful request changes nothing, except that run keeps the actions it has already applied. The response has
+// one of these types:
 //
-//	refused       the rules or the match forbid it; its refusal has a reason and the clause behind it
-//	unreadable    the request is not as described; member, line and column say where
-//	failed        anything else; code is a [Failure]
+//	refused     the rules or the match forbid it; refusal gives the reason and any clause
+//	unreadable  parse error; member (the field), line and column locate it
+//	failed      any other error; code is a [Failure]
 //
-// Places count from the start of the request. That of a record in a string is the string, and the message has the line and
-// the column in it. A panic is such an answer as well, and the next request works.
+// Codes and reasons are stable. Messages and sentences are for people and may change.
+//
+// Error positions count from the start of the request. For a record passed as a string, the position is that of the
+// string, and the message gives the line and column within it. A panic is reported as [ErrBroken], and the Border
+// remains usable.
 package border

@@ -1,19 +1,18 @@
 package border
 
-// Failure is why a request was not carried out, if neither the rules nor its form are the reason. Its value is the code
-// in the answer.
+// Failure is the stable code of an error that is neither a rule violation nor a parse error.
 type Failure string
 
 const (
 	ErrNoMatch  Failure = "no_such_match" // no match has this number, or it is closed
 	ErrNoSeat   Failure = "no_such_seat"  // the match has no such seat
-	ErrHidden   Failure = "hidden"        // a bot sits there, and its cards are not shown
+	ErrHidden   Failure = "hidden"        // the seat is a bot's, so its cards are hidden
 	ErrIdle     Failure = "nothing_to_do" // a hint for a seat that has no action
-	ErrNone     Failure = "not_in_game"   // the game has no records, or nobody knows what its actions are worth
+	ErrNone     Failure = "not_in_game"   // the game does not support records, hints or rule text
 	ErrTooLarge Failure = "too_large"     // the request is longer than MaxRequest
 	ErrTooMany  Failure = "too_many"      // MaxMatches are open
-	ErrStopped  Failure = "stopped"       // the work was ended early
-	ErrEntropy  Failure = "no_entropy"    // the host has no random numbers
+	ErrStopped  Failure = "stopped"       // the request was canceled
+	ErrEntropy  Failure = "no_entropy"    // there is no seed, and Border.Entropy is nil or failed
 	ErrBroken   Failure = "broken"        // the engine or a bot panicked
 )
 
@@ -23,14 +22,14 @@ var failures = [...]struct {
 }{
 	{ErrNoMatch, "no such match is open"},
 	{ErrNoSeat, "the match has no such seat"},
-	{ErrHidden, "a bot sits there; only a replay shows its cards"},
-	{ErrIdle, "the seat has nothing to do"},
-	{ErrNone, "this game has no such thing"},
-	{ErrTooLarge, "the request is too long"},
+	{ErrHidden, "a bot's cards are hidden; open a replay to see them"},
+	{ErrIdle, "no hint is available because the seat has no legal action"},
+	{ErrNone, "this game does not support the request"},
+	{ErrTooLarge, "the request exceeds the limit of 16 MiB"},
 	{ErrTooMany, "too many matches are open; close one"},
-	{ErrStopped, "the work was stopped"},
-	{ErrEntropy, "the host has no random numbers; send a seed"},
-	{ErrBroken, "the engine failed; the match stands as it stood"},
+	{ErrStopped, "the request was canceled"},
+	{ErrEntropy, "no source of randomness is available; send a seed"},
+	{ErrBroken, "internal error in the engine or a bot; the failed action was not applied"},
 }
 
 // Failures lists all failures.
@@ -42,7 +41,7 @@ func Failures() []Failure {
 	return list
 }
 
-// Error returns the failure as an English sentence.
+// Error returns an English message, whose wording may change.
 func (f Failure) Error() string {
 	for _, known := range failures {
 		if known.code == f {
@@ -52,7 +51,7 @@ func (f Failure) Error() string {
 	return ""
 }
 
-// MarshalJSON writes the failure as an answer:
+// MarshalJSON encodes the failure as a response:
 //
 //	{"v":1,"type":"failed","code":"no_such_match","message":"no such match is open"}
 func (f Failure) MarshalJSON() ([]byte, error) { return fail(f), nil }

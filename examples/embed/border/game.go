@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"errors"
 	"slices"
+	"strconv"
 	"strings"
 	"unicode/utf8"
 
@@ -16,22 +17,22 @@ import (
 // Game is a game that a [Border] can offer: [Core7], [President], or one of your own.
 type Game = match.Game
 
-// Core7 is CORE7. What its actions are worth is exact: what the seat gains in a match on average (a win counts 1, a
-// draw 0, a loss -1) if the other plays like a level. By default that is the level of the bot that sits there.
+// Core7 returns CORE7. Its hints give the exact expected outcome of the match (win 1, draw 0, loss -1) against a bot
+// level, by default that of the opposing bot, or Easy against a human.
 func Core7() Game { return match.Core7() }
 
-// President is President. What its actions are worth is what Expert expects: points of the round, on average over many
-// deals of the cards that the seat does not see. Actions that differ only in suits count as one.
+// President returns President. Its hints give Expert's estimate of the points for the round, averaged over many deals
+// of the unseen cards. Actions that differ only in suit count as one.
 func President() Game { return match.President() }
 
-// game finds a game by its name, which stands in v.
+// game returns the named game, or records a parse error at v.
 func (b *Border) game(r *request, v wire.Value, name string) Game {
 	for _, g := range b.games {
 		if g.Name() == name {
 			return g
 		}
 	}
-	r.FailAt(v, cards.CodeUnknown, "there is no such game here")
+	r.FailAt(v, cards.CodeUnknown, "unknown game "+quote(name)+"; the about request lists the games")
 	return nil
 }
 
@@ -56,15 +57,15 @@ func (b *Border) start(r *request) match.Match {
 	}
 	tags := cards.Tags{Players: r.Strings("names", m.Players()+1)}
 	if tags.Validate(m.Players()) != nil {
-		r.Fail("names", cards.CodeRange, "a name for each seat is expected")
+		r.Fail("names", cards.CodeRange, "expected one name per seat")
 	}
 	r.limit("names", tags)
 	m.SetTags(tags)
 	return m
 }
 
-// recorded reads the member record, and resumes its match: a document, or a string with what a file of a record has. A
-// fault in a string has the place of the string; its message says where it is in the text.
+// recorded resumes the match in the record field, which is a JSON record or a string. A parse error inside a string is
+// located at the string, and its message gives the position within it.
 func (b *Border) recorded(r *request) match.Match {
 	text, inText := "", !bytes.HasPrefix(r.Value("record").Raw(), []byte("{"))
 	if inText {
@@ -77,7 +78,7 @@ func (b *Border) recorded(r *request) match.Match {
 		m, err := match.Read(record, b.games...)
 		var fault *cards.ParseError
 		switch {
-		case errors.Is(err, match.ErrCut): // it goes on here
+		case errors.Is(err, match.ErrCut): // a truncated record can be resumed
 			return m, nil
 		case inText && errors.As(err, &fault):
 			err = &cards.ParseError{Code: fault.Code, Msg: strings.TrimSuffix(fault.In(text).Error(), " ("+string(fault.Code)+")")}
@@ -90,7 +91,7 @@ func (b *Border) recorded(r *request) match.Match {
 	return m
 }
 
-// read reads a member as the engine reads such a document.
+// read parses a field with document, and makes error offsets relative to the request.
 func read[T any](r *request, member string, document func([]byte) (T, error)) (value T) {
 	v := r.Value(member)
 	if r.Err() != nil {
@@ -104,11 +105,11 @@ func read[T any](r *request, member string, document func([]byte) (T, error)) (v
 	return value
 }
 
-// limit refuses names that are too long. They stand in a member.
+// limit records a parse error at the given field if a player name exceeds MaxName.
 func (r *request) limit(member string, tags cards.Tags) {
 	for _, name := range tags.Players {
 		if utf8.RuneCountInString(name) > MaxName {
-			r.Fail(member, cards.CodeRange, "the name of a player is too long")
+			r.Fail(member, cards.CodeRange, "a player name exceeds "+strconv.Itoa(MaxName)+" characters")
 		}
 	}
 }

@@ -110,9 +110,9 @@ func TestRules(t *testing.T) {
 		{"president", 3, `{}`, `{"players":3,"rounds":1,"revolution":true,"leader":"last"}`},
 		{"president", 6, `{"rounds":2,"equal":"skips"}`, `{"players":6,"rounds":2,"revolution":true,"leader":"last","equal":"skips"}`},
 		{"president", 5, `{"revolution":false}`, `{"players":5,"rounds":1,"revolution":false,"leader":"last"}`},
-		{"president", 4, `{"players":5}`, "seats: somebody for each seat is expected"},
-		{"president", 4, `{"cycle":"red-green-blue"}`, "rules.cycle: the member does not belong here"},
-		{"core7", 2, `{"cycle":"red-green-blue","rounds":1}`, "rules.rounds: the member does not belong here"},
+		{"president", 4, `{"players":5}`, "seats: expected one player per seat"},
+		{"president", 4, `{"cycle":"red-green-blue"}`, "rules.cycle: unexpected field"},
+		{"core7", 2, `{"cycle":"red-green-blue","rounds":1}`, "rules.rounds: unexpected field"},
 	} {
 		seats := slices.Repeat([]string{"person"}, c.seats)
 		opened := ask(t, b, object{"type": "open", "game": c.game, "seats": seats, "rules": json.RawMessage(c.rules)})
@@ -140,7 +140,7 @@ func TestFaults(t *testing.T) {
 	line := strings.Count(text[:strings.Index(text, "0:choose")], "\n") + 1
 	for _, c := range []struct{ request, member, message string }{
 		{`"type":"open","game":"core7","seats":["easy","easy"],"seed":^5`, "seed", "seed: a string is expected"},
-		{`"type":"open","game":"core7","seats":["easy",^"god"],"seed":""`, "seats[1]", "seats[1]: person or a level is expected"},
+		{`"type":"open","game":"core7","seats":["easy",^"god"],"seed":""`, "seats[1]", "seats[1]: expected person, random, easy, normal, hard or expert"},
 		{`"type":"open","game":"core7","seats":["easy","easy"],"rules":{"cycle":^7}`, "rules.cycle", "rules.cycle: a string is expected"},
 		{`"type":"replay","record":` + strings.Replace(string(record), `"lock"`, `^"look"`, 1), "record.actions[2].type", "record.actions[2].type: "},
 		{`"type":"check","action":{},"view":` + strings.Replace(string(view), `"phase":`, `"phase":^{},"more":`, 1), "view.phase", "view.phase: "},

@@ -2,6 +2,7 @@ package border
 
 import (
 	"errors"
+	"strconv"
 
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/cards/game"
@@ -10,7 +11,7 @@ import (
 	"github.com/cardverse/rules/examples/narrate"
 )
 
-// refusal returns the answer to a request that was not carried out.
+// refusal converts an error to a response.
 func (b *Border) refusal(err error, lang narrate.Language) []byte {
 	var fault *cards.ParseError
 	var failure Failure
@@ -37,12 +38,21 @@ func (b *Border) refusal(err error, lang narrate.Language) []byte {
 	return fail(ErrBroken)
 }
 
-// refuse writes a refusal as the engine has it, and says why in the language of the request.
+// refuse wraps the engine's refusal in a response, with a sentence for the player.
 func refuse(refusal match.Document, sentence string) []byte {
 	return answer("refused", func(w *wire.Writer) {
 		write(w.Name("refusal"), refusal)
 		w.Name("sentence").String(sentence)
 	})
+}
+
+// quote quotes a value from a request for an error message, truncating a long one.
+func quote(value string) string {
+	const limit = 40
+	if len(value) > limit {
+		return strconv.Quote(value[:limit]) + "..."
+	}
+	return strconv.Quote(value)
 }
 
 func fail(f Failure) []byte {

@@ -59,7 +59,7 @@ func TestRefusals(t *testing.T) {
 		{act("0", `{"type":"lock","seat":0,"color":"pink"}`), `"code":"unknown_value","offset":89`},
 		{act("0", `{"type":"lock","seat":0,"color":"pink"}`), `"member":"action.color","line":1,"column":90}`},
 		{`{"v":1,"type":"check","view":{"game":"core7"},"action":{}}`, `"type":"unreadable"`},
-		{`{"v":1,"type":"check","view":{"v":1},"action":{}}`, `"code":"missing_member","offset":36,"message":"view.game: the member game`},
+		{`{"v":1,"type":"check","view":{"v":1},"action":{}}`, `"code":"missing_member","offset":36,"message":"view.game: the field game`},
 		{`{"v":1,"type":"replay","record":7}`, `"code":"wrong_type","offset":32`},
 		{`{"v":1,"type":"replay","record":""}`, `"offset":32,"message":"record: line 1, column 1: `},
 		{strings.Replace(open, `"seed"`, `"names":["`+long+`","B"],"seed"`, 1), `"code":"out_of_range","offset":105`},

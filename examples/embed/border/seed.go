@@ -9,7 +9,7 @@ import (
 	"github.com/cardverse/rules/cards"
 )
 
-// seed is where all chance in a match comes from: the key of a ChaCha8 generator.
+// seed is the ChaCha8 key from which all randomness in a match is derived.
 type seed [32]byte
 
 // seed reads the seed of a match from a request, or gets a new one.
@@ -33,8 +33,8 @@ func (b *Border) seed(r *request) (s seed, err error) {
 	return s, nil
 }
 
-// pick returns the random numbers of a decision: that of a seat, or of chance, when there are so many observations. Each
-// has a key of its own, so what was thought before changes nothing.
+// pick returns the random source for one decision, keyed by seat and observation count, so that it does not depend on
+// how many numbers earlier decisions used.
 func (s seed) pick(seat cards.Seat, observed int) func(n int) int {
 	binary.LittleEndian.PutUint64(s[:], binary.LittleEndian.Uint64(s[:])^uint64(seat))
 	binary.LittleEndian.PutUint64(s[8:], binary.LittleEndian.Uint64(s[8:])^uint64(observed))

@@ -16,7 +16,7 @@ import (
 	"github.com/cardverse/rules/examples/match"
 )
 
-// table is an open match and who sits at it. Most of its methods read the rest of a request and answer it.
+// table is an open match with its seating. Most of its methods are request handlers.
 type table struct {
 	seed   seed
 	levels []ai.Level // by seat, 0 for a person; none in a replay
@@ -25,13 +25,13 @@ type table struct {
 	match match.Match
 }
 
-// person is who sits on a seat without a bot.
+// person marks a human player in the seats field.
 const person = "person"
 
 // seatsTag is the tag of a record that says who plays: person or a level for each seat.
 const seatsTag = "Players_Are"
 
-// sit reads who sits where and what the seed is.
+// sit parses the seats and seed fields.
 func (b *Border) sit(r *request, m match.Match) (*table, error) {
 	if r.Err() != nil {
 		return nil, r.Err()
@@ -41,12 +41,12 @@ func (b *Border) sit(r *request, m match.Match) (*table, error) {
 	for v, kind := range r.Texts("seats") {
 		level, err := ai.ParseLevel(kind)
 		if err != nil && kind != person {
-			r.FailAt(v, cards.CodeUnknown, "person or a level is expected")
+			r.FailAt(v, cards.CodeUnknown, "expected person, random, easy, normal, hard or expert")
 		}
 		kinds, t.levels = append(kinds, kind), append(t.levels, level)
 	}
 	if len(kinds) != m.Players() {
-		r.Fail("seats", cards.CodeRange, "somebody for each seat is expected")
+		r.Fail("seats", cards.CodeRange, "expected one player per seat")
 	}
 	seed, err := b.seed(r)
 	if fault := r.Close(); fault != nil {
@@ -60,7 +60,7 @@ func (b *Border) sit(r *request, m match.Match) (*table, error) {
 	return t, err
 }
 
-// look reads the seat through whose eyes to look, and returns how the match stands.
+// look parses the seat field and returns that seat's current Look.
 func (t *table) look(r *request) (match.Look, error) {
 	seat := cards.Seat(r.Int("seat", int(cards.Spectator), int(cards.MaxSeat)))
 	switch {
@@ -74,7 +74,7 @@ func (t *table) look(r *request) (match.Look, error) {
 	return t.match.Look(seat), nil
 }
 
-// moment reads a moment of the match: the member at, by default now.
+// moment returns the Look at the point given by the at field, or now if it is omitted.
 func (t *table) moment(r *request, now match.Look) match.Look {
 	if !r.Has("at") {
 		return now
@@ -138,7 +138,7 @@ func (t *table) act(r *request) ([]byte, error) {
 	}), err
 }
 
-// maxRun is the most actions for one run: more than any match has.
+// maxRun is the maximum number of actions per run. No match is that long.
 const maxRun = 1 << 20
 
 func (t *table) run(r *request) ([]byte, error) {
@@ -151,7 +151,7 @@ func (t *table) run(r *request) ([]byte, error) {
 	for acted := true; acted && err == nil && actions < most; {
 		acted, err = t.step(r.ctx, bots)
 	}
-	if errors.Is(err, r.ctx.Err()) { // what has been done stays
+	if errors.Is(err, r.ctx.Err()) { // keep the actions applied before cancellation
 		err = nil
 	}
 	waits := t.waits()
@@ -190,7 +190,7 @@ func (t *table) waits() string {
 	return person
 }
 
-// over reports whether nobody acts here any more.
+// over reports whether the match is finished or is a replay.
 func (t *table) over() bool { return t.match.Pending() == 0 || t.levels == nil }
 
 func (t *table) hint(r *request) ([]byte, error) {
@@ -222,14 +222,14 @@ func (t *table) hint(r *request) ([]byte, error) {
 	}), err
 }
 
-// number writes a member for a number that is known.
+// number writes a numeric field if known is true.
 func number(w *wire.Writer, name string, x float64, known bool) {
 	if known {
 		w.Name(name).Raw(strconv.AppendFloat(nil, x, 'g', -1, 64))
 	}
 }
 
-// question reads what a hint is about. The match can go on while the answer is found.
+// question parses a hint request. It returns a snapshot, so the hint can be computed without the lock.
 func (t *table) question(r *request) (look match.Look, q match.Question, err error) {
 	t.mutex.Lock()
 	defer t.mutex.Unlock()
