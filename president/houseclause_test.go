@@ -219,7 +219,7 @@ func TestHouse_Positions(t *testing.T) {
 	}
 	leader := dealt(t, fresh(t, "4x1+last"), "4c*/3c*/*/*").Notation()
 	_, err := president.ParseState(strings.Replace(leader, "+last", "+last,opener=3c", 1))
-	require.ErrorContains(t, err, "first leader without the 3 of clubs (H1)")
+	require.ErrorContains(t, err, "first leader does not hold the 3 of clubs (H1)")
 
 	skipped := played(t, late(t, "4x1+last,equal=skips 5cRc/5d4c/6c/7c 0"), "0:play=5c 1:play=5d").Notation()
 	for from, to := range map[string]string{" 3 x2 ": " 3 x0 ", "equal=skips": "equal=answers"} {
