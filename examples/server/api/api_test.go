@@ -188,7 +188,9 @@ func TestFrozen(t *testing.T) {
 	table, token := "/api/tables/"+ann["table"].(string), ann["token"].(string)
 	_, health := d.ask("GET", "/healthz", "", nil)
 	require.Equal(t, object{"status": "ok"}, health)
-	_, err := d.log.Append(t.Context(), ann["table"].(string), 1, []byte(`{"type":"start","revision":"9.0.0"}`))
+	newest, err := d.log.Newest(t.Context(), ann["table"].(string))
+	require.NoError(t, err)
+	_, err = d.log.Append(t.Context(), ann["table"].(string), newest.Seq, []byte(`{"type":"start","revision":"9.0.0"}`))
 	require.NoError(t, err)
 	l := object{}
 	for end := time.Now().Add(10 * time.Second); l["frozen"] == nil; time.Sleep(time.Millisecond) {
