@@ -3,7 +3,6 @@ package main
 import (
 	"context"
 	"errors"
-	"flag"
 	"fmt"
 	"log/slog"
 	"os"
@@ -17,10 +16,13 @@ import (
 
 // backup copies the log of a server that runs into a file, or with restore one from a file to where there is none.
 func backup(ctx context.Context, args []string, restore bool) (err error) {
-	flags := flag.NewFlagSet("backup or restore", flag.ContinueOnError)
+	flags := newFlags("backup [flags] FILE", "Copy the event log of a running server to FILE. The backup contains every hand.")
+	if restore {
+		flags = newFlags("restore [flags] FILE", "Restore the backup in FILE into a new data directory or an external NATS cluster.")
+	}
 	var o options
-	flags.StringVar(&o.data, "data", "data", "the folder of the log; to restore, a new one")
-	flags.StringVar(&o.nats, "nats", "", "the address of a log that runs elsewhere")
+	flags.StringVar(&o.data, "data", "data", "`directory` of the event log; restore needs a new one")
+	flags.StringVar(&o.nats, "nats", "", "`URL` of an external NATS JetStream cluster")
 	path := ""
 	if n := len(args) - 1; n >= 0 && !strings.HasPrefix(args[n], "-") {
 		path, args = args[n], args[:n]
@@ -29,11 +31,11 @@ func backup(ctx context.Context, args []string, restore bool) (err error) {
 		return err
 	}
 	if path == "" {
-		return errors.New("a file is needed, as the last word")
+		return fmt.Errorf("missing file name (usage: %s)", flags.Name())
 	}
 	if restore {
 		if _, err := os.Stat(filepath.Join(o.data, "jetstream")); err == nil && o.nats == "" {
-			return fmt.Errorf("%s has a log: a backup is restored into a new folder", o.data)
+			return fmt.Errorf("restore: %s already contains an event log; choose a new -data directory", o.data)
 		}
 		file, err := os.Open(path)
 		if err != nil {

@@ -3,7 +3,6 @@ package main
 import (
 	"context"
 	"errors"
-	"flag"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -22,27 +21,27 @@ import (
 // tables, and people watch.
 func bench(ctx context.Context, args []string) error {
 	var l load
-	flags := flag.NewFlagSet("bench", flag.ContinueOnError)
-	flags.IntVar(&l.tables, "tables", 2000, "tables of bots")
-	flags.IntVar(&l.watchers, "watch", 200, "people who watch")
-	flags.DurationVar(&l.pause, "pause", 500*time.Millisecond, "how long each bot waits before it acts; 0 for as fast as can be")
-	flags.DurationVar(&l.length, "for", 20*time.Second, "how long to measure each time")
-	flags.Float64Var(&l.share, "share", 0, "the part of a processor that each server may use; 0 for no bound")
-	servers := flags.Int("servers", 1, "measure one server, two, and so on up to this number")
+	flags := newFlags("bench [flags]", "Measure throughput, latency and memory use with bot-only tables on this machine.")
+	flags.IntVar(&l.tables, "tables", 2000, "number of bot-only tables")
+	flags.IntVar(&l.watchers, "watch", 200, "number of spectators")
+	flags.DurationVar(&l.pause, "pause", 500*time.Millisecond, "delay before each bot action; 0 means none")
+	flags.DurationVar(&l.length, "for", 20*time.Second, "duration of each measurement")
+	flags.Float64Var(&l.share, "share", 0, "CPU limit per server, as a fraction of a core; 0 means unlimited")
+	servers := flags.Int("servers", 1, "measure every cluster size from 1 to this number")
 	if err := parse(flags, args); err != nil {
 		return err
 	}
 	if l.tables < 1 || l.pause < 0 || l.pause > 10*time.Second || *servers < 1 || l.share < 0 {
-		return errors.New("a table and a server at least, and a pause of 10s at most are needed")
+		return errors.New("bench: -tables and -servers must be at least 1, -pause from 0 to 10s, and -share at least 0")
 	}
 	dir, err := os.MkdirTemp("", "cardverse-bench-")
 	if err != nil {
 		return err
 	}
 	defer os.RemoveAll(dir)
-	fmt.Printf("%d tables, %d people who watch\n", l.tables, l.watchers)
+	fmt.Printf("%d tables, %d spectators\n", l.tables, l.watchers)
 	out := tabwriter.NewWriter(os.Stdout, 0, 0, 2, ' ', 0)
-	fmt.Fprintln(out, "servers\tentries a second\tthe log alone\tto a reader: 50%\t99%\t99.9%\tKB a table\tbytes an entry")
+	fmt.Fprintln(out, "servers\tentries/s\tlog only\tlatency p50\tp99\tp99.9\tKB/table\tbytes/entry")
 	for n := 1; n <= *servers && ctx.Err() == nil; n++ {
 		m, err := l.measure(ctx, filepath.Join(dir, fmt.Sprint(n)), n)
 		if err != nil {
@@ -50,7 +49,7 @@ func bench(ctx context.Context, args []string) error {
 		}
 		fmt.Fprintf(out, "%d\t%.0f\t%.0f\t%v\t%v\t%v\t%.0f\t%.0f\n", n, m.entries, m.alone, m.delay(0.5), m.delay(0.99), m.delay(0.999), m.memory, m.size)
 		if m.free != nil {
-			defer fmt.Println("No server was held to its share, so this does not show how they add up:", m.free)
+			defer fmt.Println("The -share CPU limit was not applied, so these results do not show scaling:", m.free)
 			l.share = 0
 		}
 	}

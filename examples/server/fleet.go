@@ -51,7 +51,7 @@ func (f *fleet) start(ctx context.Context, name, log string, share float64) erro
 		if time.Now().After(end) {
 			_ = cmd.Process.Kill()
 			_ = cmd.Wait()
-			return fmt.Errorf("%s does not start: %w\n%s", name, err, said)
+			return fmt.Errorf("start %s: %w\n%s", name, err, said)
 		}
 	}
 	f.addrs, f.cmds = append(f.addrs, addr), append(f.cmds, cmd)
@@ -83,7 +83,7 @@ func (f *fleet) hold(pid int, share float64) error {
 		}
 		return err
 	}
-	return errors.New("this system has no control groups for this user")
+	return errors.New("cgroups are not available to this user")
 }
 
 // stop ends all servers.

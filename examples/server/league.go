@@ -5,7 +5,6 @@ import (
 	"crypto/sha256"
 	"encoding/json"
 	"errors"
-	"flag"
 	"fmt"
 	"log/slog"
 	"os"
@@ -62,18 +61,18 @@ func (p part) split(deals int) (parts [][]byte, err error) {
 // league plays a league of President in parts that a queue hands out to any number of workers. A part whose worker dies is
 // handed out again; one that was played twice counts once.
 func league(ctx context.Context, args []string) error {
-	flags := flag.NewFlagSet("league", flag.ContinueOnError)
+	flags := newFlags("league [flags]", "Run a President league between bots. With -nats, workers on other machines share the deals.")
 	var o options
-	flags.StringVar(&o.nats, "nats", "", "the log with the queue; without one, this program plays alone")
-	flags.StringVar(&o.data, "data", "", "the folder of a log of its own")
-	work := flags.Bool("work", false, "only play what others hand out")
-	name := flags.String("run", "league", "the name of the run; the same for all that take part")
-	levels := flags.String("levels", "easy,normal,hard,hard", "who plays")
+	flags.StringVar(&o.nats, "nats", "", "`URL` of the NATS server that holds the work queue; if unset, run locally")
+	flags.StringVar(&o.data, "data", "", "`directory` of the embedded work queue")
+	work := flags.Bool("work", false, "run as a worker for a league started elsewhere; requires -nats")
+	name := flags.String("run", "league", "`name` of the run, shared by the coordinator and its workers")
+	levels := flags.String("levels", "easy,normal,hard,hard", "comma-separated bot `levels`, one per seat")
 	p := part{}
-	deals := flags.Int("deals", 1000, "how many deals")
-	flags.IntVar(&p.Deals, "part", 50, "how many deals are handed out at a time")
-	flags.IntVar(&p.Rounds, "rounds", 1, "rounds of a match")
-	flags.Uint64Var(&p.Seed, "seed", 1, "the seed of all deals")
+	deals := flags.Int("deals", 1000, "number of deals")
+	flags.IntVar(&p.Deals, "part", 50, "deals per batch of work")
+	flags.IntVar(&p.Rounds, "rounds", 1, "rounds per match")
+	flags.Uint64Var(&p.Seed, "seed", 1, "random seed for the deals")
 	if err := o.read(flags, args); err != nil {
 		return err
 	}
@@ -85,10 +84,10 @@ func league(ctx context.Context, args []string) error {
 		p.Levels = append(p.Levels, level)
 	}
 	if *deals < 1 || p.Deals < 1 || *name == "" || strings.ContainsAny(*name, ".*> /\\") {
-		return errors.New("deals, parts and a name of one word are needed")
+		return errors.New("league: -deals and -part must be at least 1, and -run must be a name without spaces or any of .*>/\\")
 	}
 	if *work && o.nats == "" {
-		return errors.New("-work needs the -nats of those who hand out")
+		return errors.New("league: -work requires the coordinator's -nats URL")
 	}
 	m, err := p.match()
 	if err != nil { // nobody is handed what cannot be played

@@ -1,14 +1,15 @@
-// Command server lets people play both games with each other and with bots. It needs nothing beside itself:
+// Command server hosts online matches of CORE7 and President for people and bots. It serves an HTTP API and the web
+// client, and stores tables in an event log on NATS JetStream, which is embedded by default.
 //
 //	go run .                     # one server, with its log in ./data
-//	go run . -nodes 3            # three servers with a replicated log, on this machine, to try it out
-//	go run . -nats nats://...    # on a log that runs elsewhere
-//	go run . verify FILE         # checks the published record of a match
-//	go run . bench               # measures this machine
-//	go run . league              # lets bots play a league, on any number of machines
-//	go run . backup FILE         # copies the log of a server that runs
-//	go run . restore FILE        # makes a log of such a copy
-//	go run . page DIR            # writes the page, for machines without Go
+//	go run . -nodes 3            # three servers with a replicated log, on this machine
+//	go run . -nats nats://...    # use an external NATS cluster
+//	go run . verify FILE         # check the published record of a match
+//	go run . bench               # measure throughput and latency
+//	go run . league              # run a bot league on any number of machines
+//	go run . backup FILE         # back up the log of a running server
+//	go run . restore FILE        # restore a backup
+//	go run . page DIR            # build the web client, for machines without Go
 package main
 
 import (
@@ -20,12 +21,21 @@ import (
 	"os"
 	"os/signal"
 	"runtime/debug"
-	"strings"
 	"syscall"
 
 	"github.com/cardverse/rules/examples/narrate"
 	"github.com/cardverse/rules/examples/server/table"
 )
+
+const overview = `Serve CORE7 and President over HTTP.
+
+Other commands (each accepts -h):
+  server verify FILE     check the published record of a match
+  server bench           measure throughput and latency
+  server league          run a bot league on one or more machines
+  server backup FILE     back up the event log of a running server
+  server restore FILE    restore a backup
+  server page DIR        build the web client`
 
 func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
@@ -46,17 +56,13 @@ func run(ctx context.Context, args []string) error {
 		case "league":
 			return league(ctx, args[1:])
 		case "page":
-			if len(args) != 2 || strings.HasPrefix(args[1], "-") {
-				return errors.New("page takes the folder for the page")
-			}
-			_, err := (&options{page: args[1]}).site()
-			return err
+			return buildPage(args[1:])
 		case "backup", "restore":
 			return backup(ctx, args[1:], args[0] == "restore")
 		}
 	}
 	var o options
-	flags := flag.NewFlagSet("server (there are also server verify, bench, league, backup, restore and page)", flag.ContinueOnError)
+	flags := newFlags("[flags]", overview)
 	o.define(flags)
 	if err := o.read(flags, args); err != nil {
 		return err
@@ -76,7 +82,7 @@ func run(ctx context.Context, args []string) error {
 
 // version returns the version of the program and those of the rules that it knows.
 func version() string {
-	text := "server of an unknown version"
+	text := "server (unknown version)"
 	if info, ok := debug.ReadBuildInfo(); ok {
 		text = "server " + info.Main.Version + " " + info.GoVersion
 	}
@@ -86,37 +92,78 @@ func version() string {
 	return text
 }
 
-// parse reads flags. A mistake is an error and no more: the list of all flags would hide it.
-func parse(flags *flag.FlagSet, args []string) error {
+// newFlags returns a flag set whose help starts with the command's synopsis and description.
+func newFlags(synopsis, description string) *flag.FlagSet {
+	flags := flag.NewFlagSet("server "+synopsis, flag.ContinueOnError)
+	flags.Usage = func() {
+		fmt.Fprintf(flags.Output(), "Usage: %s\n\n%s\n\n", flags.Name(), description)
+		flags.PrintDefaults()
+	}
+	return flags
+}
+
+// parseFlags parses args. It prints the usage only for -h, because the list of flags would bury an error message.
+func parseFlags(flags *flag.FlagSet, args []string) error {
 	flags.SetOutput(io.Discard)
 	err := flags.Parse(args)
 	if errors.Is(err, flag.ErrHelp) {
 		flags.SetOutput(os.Stdout)
 		flags.Usage()
 	}
+	return err
+}
+
+// parse parses the command line of a command without positional arguments.
+func parse(flags *flag.FlagSet, args []string) error {
+	err := parseFlags(flags, args)
 	if err == nil && flags.NArg() > 0 {
-		return fmt.Errorf("%q is neither an option nor verify, bench, league, backup, restore or page", flags.Arg(0))
+		return fmt.Errorf("unexpected argument %q: run server -h for the commands and flags", flags.Arg(0))
 	}
 	return err
 }
 
-func verify(args []string) error {
-	if len(args) != 1 || strings.HasPrefix(args[0], "-") {
-		return fmt.Errorf("verify takes a file: the record that a table has published")
+// parsePath parses the command line of a command that takes one path, and returns the path.
+func parsePath(flags *flag.FlagSet, args []string) (string, error) {
+	if err := parseFlags(flags, args); err != nil {
+		return "", err
 	}
-	text, err := os.ReadFile(args[0])
+	if flags.NArg() != 1 {
+		return "", fmt.Errorf("got %d arguments, want 1 (usage: %s)", flags.NArg(), flags.Name())
+	}
+	return flags.Arg(0), nil
+}
+
+func buildPage(args []string) error {
+	flags := newFlags("page DIR", "Build the web client into DIR, unless DIR already contains index.html.\n"+
+		"Serve it with -page DIR on a machine without Go.")
+	dir, err := parsePath(flags, args)
+	if err != nil {
+		return err
+	}
+	_, err = (&options{page: dir}).site()
+	return err
+}
+
+func verify(args []string) error {
+	flags := newFlags("verify FILE", "Check that a published match follows the rules and that its deals match their hash commitments.\n"+
+		"FILE is the response of GET /api/tables/{table}/matches/{n}.")
+	path, err := parsePath(flags, args)
+	if err != nil {
+		return err
+	}
+	text, err := os.ReadFile(path)
 	if err != nil {
 		return err
 	}
 	commitments, result, err := table.Verify(text)
 	if err != nil {
-		return fmt.Errorf("%s: %w", args[0], err)
+		return fmt.Errorf("%s: %w", path, err)
 	}
 	for round, c := range commitments {
 		fmt.Printf("round %d  %s\n", round+1, c)
 	}
 	if len(commitments) > 0 {
-		fmt.Println("The deals fit these seals. Compare them with those that the table showed before each round.")
+		fmt.Println("The deals match these hash commitments. Compare them with the ones the table showed before each round.")
 	}
 	fmt.Println("The match follows the rules.", result)
 	return nil

@@ -3,6 +3,7 @@ package main
 import (
 	"os"
 	"os/exec"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -17,6 +18,21 @@ func TestMain(m *testing.M) {
 		return
 	}
 	m.Run()
+}
+
+// Every command prints its usage for -h and exits with status 0.
+func TestHelp(t *testing.T) {
+	for _, name := range []string{"", "verify", "bench", "league", "backup", "restore", "page"} {
+		text, err := command(t, strings.Fields(name+" -h")...).Output()
+		require.NoError(t, err, name)
+		require.Contains(t, string(text), "Usage: server "+name)
+	}
+}
+
+func TestMissingPath(t *testing.T) {
+	for _, name := range []string{"verify", "backup", "restore", "page"} {
+		require.ErrorContains(t, run(t.Context(), []string{name}), "usage: server "+name)
+	}
 }
 
 // command returns a command that runs the server. It uses the test binary, so that -race also covers subprocesses.

@@ -33,20 +33,20 @@ type options struct {
 }
 
 func (o *options) define(flags *flag.FlagSet) {
-	flags.StringVar(&o.addr, "addr", "127.0.0.1:8080", "where to serve")
-	flags.StringVar(&o.metrics, "metrics", "", "where to serve /metrics; without it, that is part of -addr")
-	flags.StringVar(&o.data, "data", "data", "the folder of the log")
-	flags.StringVar(&o.nats, "nats", "", "the address of a log that runs elsewhere (NATS with JetStream), or several, with commas; better in $CARDVERSE_NATS, or in a file that $CARDVERSE_NATS_FILE names")
-	flags.StringVar(&o.name, "name", "", "the name of this server in a cluster, of its own and always the same")
-	flags.StringVar(&o.peers, "peers", "", "the logs of a cluster as host:port,..., this one's first; three or more")
-	flags.StringVar(&o.secret, "secret", "", "what the servers of a cluster tell each other, the same for all; better in $CARDVERSE_SECRET, or in a file that $CARDVERSE_SECRET_FILE names")
-	flags.IntVar(&o.replicas, "replicas", 0, "on how many servers each entry is stored; 0 for all, but 3 at the most")
-	flags.IntVar(&o.nodes, "nodes", 1, "starts so many servers on this machine, to try out a cluster")
-	flags.DurationVar(&o.keep, "keep", 30*24*time.Hour, "how long the records of matches can be had; 0 for ever")
-	flags.Int64Var(&o.most, "most", 10<<30, "the greatest size of the log in bytes, records included; 0 for no bound")
-	flags.IntVar(&o.bots, "bots", 1000, "how many actions a second bots do in all at tables where nobody plays")
-	flags.StringVar(&o.page, "page", "", "the folder of the page, built there if it is missing; built anew each time without one; none for no page")
-	flags.BoolVar(&o.version, "version", false, "say which version this is, and end")
+	flags.StringVar(&o.addr, "addr", "127.0.0.1:8080", "HTTP listen `address`")
+	flags.StringVar(&o.metrics, "metrics", "", "serve /metrics on this `address` instead of -addr")
+	flags.StringVar(&o.data, "data", "data", "`directory` of the embedded event log")
+	flags.StringVar(&o.nats, "nats", "", "comma-separated `URLs` of an external NATS JetStream cluster; if they contain credentials, set $CARDVERSE_NATS or $CARDVERSE_NATS_FILE instead")
+	flags.StringVar(&o.name, "name", "", "unique, permanent `name` of this server in a cluster")
+	flags.StringVar(&o.peers, "peers", "", "comma-separated event log `addresses` (host:port) of three or more servers, this server's first")
+	flags.StringVar(&o.secret, "secret", "", "shared `secret` of the cluster; other users can read arguments, so prefer $CARDVERSE_SECRET or $CARDVERSE_SECRET_FILE")
+	flags.IntVar(&o.replicas, "replicas", 0, "number of servers that store each entry; 0 means all, up to 3")
+	flags.IntVar(&o.nodes, "nodes", 1, "number of servers to start on this machine, to try out a cluster")
+	flags.DurationVar(&o.keep, "keep", 30*24*time.Hour, "retention time of published match records; 0 means forever")
+	flags.Int64Var(&o.most, "most", 10<<30, "maximum size of the event log in `bytes`, including records; 0 means unlimited")
+	flags.IntVar(&o.bots, "bots", 1000, "rate limit for bots, in actions per second across all tables where no person is playing")
+	flags.StringVar(&o.page, "page", "", "`directory` of the web client, built if missing; \"none\" disables the client; if unset, it is built at every start")
+	flags.BoolVar(&o.version, "version", false, "print the server version and rule revisions, then exit")
 }
 
 // read reads the arguments, and what does not belong there: everybody on a machine can read them.
@@ -79,23 +79,23 @@ func (o *options) check() error {
 	peers := strings.Split(o.peers, ",")
 	switch host, _, _ := net.SplitHostPort(peers[0]); {
 	case o.nodes < 1 || o.nodes > 1 && (o.nats != "" || o.peers != ""):
-		return errors.New("-nodes starts one server or more, with logs of their own: without -nats and -peers")
+		return fmt.Errorf("invalid -nodes %d: want at least 1, and more than 1 only without -nats and -peers", o.nodes)
 	case o.keep != 0 && o.keep < time.Second:
-		return errors.New("-keep needs a second or more, or 0 for ever")
+		return fmt.Errorf("invalid -keep %v: want at least 1s, or 0 to keep records forever", o.keep)
 	case o.most > 0 && o.most < 1<<20:
-		return errors.New("-most counts bytes, and needs a million or so; 0 for no bound")
+		return fmt.Errorf("invalid -most %d: want at least 1048576 bytes, or 0 for no limit", o.most)
 	case o.bots < 1:
-		return errors.New("-bots needs an action a second or more: somebody may come back to their match")
+		return fmt.Errorf("invalid -bots %d: want at least 1 action per second", o.bots)
 	case o.nats != "" && o.peers != "":
-		return errors.New("-nats or -peers: the log runs elsewhere, or here")
+		return errors.New("-nats and -peers cannot be combined: use either an external or an embedded event log")
 	case o.nats == "" && o.replicas > max(o.nodes, len(peers)):
-		return fmt.Errorf("-replicas %d needs as many servers, each among the -peers", o.replicas)
+		return fmt.Errorf("-replicas %d needs at least that many servers in -peers or -nodes", o.replicas)
 	case o.peers == "":
 		return nil
 	case len(peers) < 2 || o.name == "":
-		return errors.New("a cluster needs the -peers of all its servers, three or more, and for each a -name")
+		return errors.New("a cluster needs a -name for each server and three or more addresses in -peers")
 	case o.secret == "" && !net.ParseIP(host).IsLoopback():
-		return errors.New("a cluster needs a -secret: whoever can join its log sees all cards")
+		return errors.New("a cluster needs a -secret: anyone who joins its event log can read every hand")
 	}
 	return nil
 }
@@ -103,7 +103,7 @@ func (o *options) check() error {
 // warn says what works, but not as somebody may hope.
 func (o *options) warn(log *slog.Logger) {
 	if strings.Count(o.peers, ",") == 1 {
-		log.Warn("two servers are no cluster: if one stops, the other one cannot go on; a third one is needed")
+		log.Warn("a two-server cluster loses its quorum if either server stops; add a third")
 	}
 }
 
@@ -114,11 +114,11 @@ func (o *options) log(log *slog.Logger) (*nats.Conn, func(), error) {
 			nats.PingInterval(2*time.Second), nats.MaxPingsOutstanding(2), // or a server that hangs would be waited for
 			nats.DisconnectErrHandler(func(_ *nats.Conn, err error) {
 				if err != nil {
-					log.Warn("the connection to the log is lost", "error", err)
+					log.Warn("disconnected from NATS", "error", err)
 				}
 			}),
 			nats.ReconnectHandler(func(nc *nats.Conn) {
-				log.Info("there is a connection to the log again", "at", nc.ConnectedUrlRedacted())
+				log.Info("reconnected to NATS", "at", nc.ConnectedUrlRedacted())
 			}))
 		if err != nil {
 			return nil, nil, fmt.Errorf("-nats: %w", err)

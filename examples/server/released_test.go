@@ -105,12 +105,18 @@ func (s *nodes) resume(file string) {
 	}
 }
 
-// kept checks that an answer has all that it had. It may have more members now.
+// kept checks that a response still has every released field and value. It may have new fields, and a message may be
+// reworded, because only error codes are stable.
 func (s *nodes) kept(was, now any, at string) {
 	switch was := was.(type) {
 	case object:
 		now, _ := now.(object)
 		for name, value := range was {
+			if name == "message" {
+				require.IsType(s, value, now[name], at)
+				require.NotEmpty(s, now[name], at)
+				continue
+			}
 			s.kept(value, now[name], at+" "+name)
 		}
 	case []any:

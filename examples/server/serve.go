@@ -78,7 +78,7 @@ func serve(ctx context.Context, o options, ready func(addr string)) error {
 	}
 	ended := make(chan error, 1)
 	go func() { ended <- server.Serve(listener) }()
-	log.Info("the server serves", "addr", listener.Addr(), "version", version())
+	log.Info("listening", "addr", listener.Addr(), "version", version())
 	fmt.Printf("http://%s/\n", listener.Addr())
 	if ready != nil {
 		ready(listener.Addr().String())
@@ -88,7 +88,7 @@ func serve(ctx context.Context, o options, ready func(addr string)) error {
 		return err
 	case <-ctx.Done():
 	}
-	log.Info("the server stops")
+	log.Info("shutting down")
 	last, cancel := context.WithTimeout(context.Background(), 10*time.Second)
 	defer cancel()
 	return server.Shutdown(last)
@@ -105,7 +105,7 @@ func serveMetrics(ctx context.Context, addr string, log *slog.Logger) error {
 	server := &http.Server{Handler: mux, ReadTimeout: 15 * time.Second, WriteTimeout: 30 * time.Second}
 	context.AfterFunc(ctx, func() { _ = server.Close() })
 	go func() { _ = server.Serve(listener) }()
-	log.Info("metrics are served", "addr", listener.Addr())
+	log.Info("serving metrics", "addr", listener.Addr())
 	return nil
 }
 
@@ -126,7 +126,7 @@ func (o *options) site() (remove func(), err error) {
 	}
 	if err := page.Build(o.page, "api/"); err != nil {
 		remove()
-		return nil, fmt.Errorf("the page cannot be built (-page none does without): %w", err)
+		return nil, fmt.Errorf("build web client (use -page none to run without it): %w", err)
 	}
 	return remove, nil
 }
@@ -140,14 +140,14 @@ func openLog(ctx context.Context, nc *nats.Conn, log *slog.Logger, o journal.Opt
 			return j, nil
 		}
 		if nc.ConnectedClusterName() != "" {
-			err = fmt.Errorf("more than half of the servers of the cluster must run, with the same -secret, and each with a -name of its own: %w", err)
+			err = fmt.Errorf("a majority of the cluster must be running, with the same -secret and a unique -name each: %w", err)
 		}
 		if time.Since(told) > 5*time.Second {
-			log.Warn("the log does not open yet", "error", err)
+			log.Warn("waiting for event log", "error", err)
 			told = time.Now()
 		}
 	}
-	return nil, fmt.Errorf("the log does not open: %w", err)
+	return nil, fmt.Errorf("open event log: %w", err)
 }
 
 // cluster starts servers as programs of their own, and ends them when ctx ends.

@@ -32,14 +32,14 @@ func TestServe_Mistakes(t *testing.T) {
 	end()
 	for want, args := range map[string][]string{
 		"address already in use":          {"-page", "none", "-addr", used, "-data", t.TempDir()},
-		"another server uses the folder":  {"-page", "none", "-addr", "127.0.0.1:0", "-data", data},
-		`"verfy" is neither`:              {"-page", "none", "-addr", "127.0.0.1:0", "-data", t.TempDir(), "verfy"},
+		"is in use by another server":     {"-page", "none", "-addr", "127.0.0.1:0", "-data", data},
+		`unexpected argument "verfy"`:     {"-page", "none", "-addr", "127.0.0.1:0", "-data", t.TempDir(), "verfy"},
 		"a cluster needs a -secret":       {"-page", "none", "-addr", "127.0.0.1:0", "-data", t.TempDir(), "-peers", "0.0.0.0:1,192.0.2.1:1", "-name", "a"},
-		"has the log of a single server":  {"-page", "none", "-addr", "127.0.0.1:0", "-data", alone, "-peers", "127.0.0.1:1,127.0.0.1:2", "-name", "a"},
+		"contains a single-server log":    {"-page", "none", "-addr", "127.0.0.1:0", "-data", alone, "-peers", "127.0.0.1:1,127.0.0.1:2", "-name", "a"},
 		"-replicas 3 needs":               {"-replicas", "3"},
 		"without -nats":                   {"-nodes", "2", "-nats", "nats://127.0.0.1:1"},
-		"for each a -name":                {"-peers", "127.0.0.1:1,127.0.0.1:2"},
-		"-keep needs":                     {"-keep", "-1s"},
+		"a -name for each server":         {"-peers", "127.0.0.1:1,127.0.0.1:2"},
+		"invalid -keep -1s":               {"-keep", "-1s"},
 		"flag provided but not defined: ": {"-prot", "80"},
 	} {
 		short, cancel := context.WithTimeout(t.Context(), 10*time.Second)

@@ -1,5 +1,7 @@
-// Package api is the door of the server: HTTP and JSON, described in openapi.json. What a seat gets is made by the View and
-// the Observations of the engine alone.
+// Package api is the server's HTTP layer: JSON requests, Server-Sent Events and rate limits, as specified in
+// openapi.json. During a match, a seat receives game data only from the engine's View and Observations for that seat.
+//
+// Error codes are stable. Message text is for people and may change.
 package api
 
 import (
@@ -82,7 +84,7 @@ func (a *api) answer(handle func(*http.Request) (any, error)) http.Handler {
 		answer, err := handle(r)
 		if err != nil {
 			if status := fail(w, err); status == http.StatusInternalServerError {
-				a.log.Warn("a request failed", "method", r.Method, "route", r.Pattern, "error", err)
+				a.log.Warn("request failed", "method", r.Method, "route", r.Pattern, "error", err)
 			}
 			return
 		}
@@ -93,7 +95,7 @@ func (a *api) answer(handle func(*http.Request) (any, error)) http.Handler {
 func write(w http.ResponseWriter, status int, answer any) {
 	text, err := json.Marshal(answer)
 	if err != nil {
-		status, text = http.StatusInternalServerError, []byte(`{"v":1,"type":"failed","code":"broken","message":"the server failed"}`)
+		status, text = http.StatusInternalServerError, []byte(`{"v":1,"type":"failed","code":"broken","message":"internal server error"}`)
 	}
 	w.Header().Set("Content-Type", "application/json")
 	w.Header().Set("Cache-Control", "no-store")
@@ -135,7 +137,7 @@ func (a *api) open(r *http.Request) (any, error) {
 		o.Level = ai.Normal.String()
 	}
 	if _, err := ai.ParseLevel(o.Level); err != nil {
-		b.fault("level", "random, easy, normal, hard or expert is expected")
+		b.fault("level", "expected random, easy, normal, hard or expert")
 	}
 	name := b.text("name")
 	if name != "" {

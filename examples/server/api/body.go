@@ -32,9 +32,9 @@ func read(r *http.Request) (*body, error) {
 	var long *http.MaxBytesError
 	switch {
 	case errors.As(err, &long):
-		return nil, fmt.Errorf("%w: it is longer than %d bytes", errRequest, long.Limit)
+		return nil, fmt.Errorf("%w: body too large (limit %d bytes)", errRequest, long.Limit)
 	case err != nil:
-		return nil, fmt.Errorf("%w: it breaks off", errRequest)
+		return nil, fmt.Errorf("%w: incomplete body", errRequest)
 	}
 	b := &body{}
 	if err := wire.Document(data).Err(); err != nil {
@@ -55,7 +55,7 @@ func (b *body) value(name string) (value json.RawMessage) {
 			continue
 		}
 		if value != nil {
-			b.fault(name, "the member stands twice")
+			b.fault(name, "duplicate field")
 		}
 		value = b.members[other]
 		delete(b.members, other)
@@ -70,21 +70,21 @@ func (b *body) value(name string) (value json.RawMessage) {
 func (b *body) needed(name string) json.RawMessage {
 	value := b.value(name)
 	if value == nil {
-		b.fault(name, "the member is missing")
+		b.fault(name, "missing field")
 	}
 	return value
 }
 
 func (b *body) text(name string) (text string) {
 	if value := b.value(name); value != nil && json.Unmarshal(value, &text) != nil {
-		b.fault(name, "a text is expected")
+		b.fault(name, "expected a string")
 	}
 	return text
 }
 
 func (b *body) yes(name string) (yes bool) {
 	if value := b.value(name); value != nil && json.Unmarshal(value, &yes) != nil {
-		b.fault(name, "true or false is expected")
+		b.fault(name, "expected true or false")
 	}
 	return yes
 }
@@ -102,9 +102,9 @@ func (b *body) whole(name string, value json.RawMessage, low, high int) int {
 	case err == nil && n == math.Trunc(n) && n >= float64(low) && n <= float64(high):
 		return int(n)
 	case high == most:
-		b.fault(name, "a whole number is expected")
+		b.fault(name, "expected an integer")
 	default:
-		b.fault(name, fmt.Sprintf("a whole number from %d to %d is expected", low, high))
+		b.fault(name, fmt.Sprintf("expected an integer from %d to %d", low, high))
 	}
 	return 0
 }
@@ -115,7 +115,7 @@ func (b *body) name(text string) string {
 	if utf8.RuneCountInString(text) > table.LongestName || table.Alike(text) == "" || strings.ContainsFunc(text, func(c rune) bool {
 		return unicode.IsControl(c) || unicode.Is(unicode.Bidi_Control, c) || c == utf8.RuneError
 	}) {
-		b.fault("name", fmt.Sprintf("1 to %d characters that can be seen are expected", table.LongestName))
+		b.fault("name", fmt.Sprintf("expected 1 to %d visible characters", table.LongestName))
 	}
 	return text
 }
@@ -134,7 +134,7 @@ func named(member string, err error) error {
 // end returns all faults, such as members that nobody has asked for.
 func (b *body) end() error {
 	for _, name := range slices.Sorted(maps.Keys(b.members)) {
-		b.fault(strconv.QuoteToGraphic(name), "the member does not belong here")
+		b.fault(strconv.QuoteToGraphic(name), "unknown field")
 	}
 	if len(b.faults) == 0 {
 		return nil

@@ -84,16 +84,16 @@ func fail(w http.ResponseWriter, err error) int {
 		}
 	}
 	code = "broken"
-	write(w, http.StatusInternalServerError, failure{1, "failed", code, "the server failed"})
+	write(w, http.StatusInternalServerError, failure{1, "failed", code, "internal server error"})
 	return http.StatusInternalServerError
 }
 
 var (
-	errRequest = errors.New("the request is not as described")
-	errPath    = errors.New("there is nothing at this path; /api/openapi.json says what there is")
-	errMethod  = errors.New("the path has other methods; the header Allow names them")
-	errOrigin  = errors.New("another site asks")
-	errBusy    = errors.New("too many requests; wait a moment")
+	errRequest = errors.New("invalid request")
+	errPath    = errors.New("no such path; see /api/openapi.json")
+	errMethod  = errors.New("method not allowed; see the Allow header")
+	errOrigin  = errors.New("cross-origin request refused")
+	errBusy    = errors.New("rate limit exceeded; retry later")
 )
 
 // known answers requests that a mux knows, and fails all others as everything here fails.

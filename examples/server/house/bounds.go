@@ -21,9 +21,9 @@ const (
 
 var (
 	// ErrLong is returned for a match of many rounds that bots would play by themselves.
-	ErrLong = fmt.Errorf("bots play %d rounds by themselves at the most: take a seat by a name, or ask for fewer", ownRounds)
+	ErrLong = fmt.Errorf("bot-only matches are limited to %d rounds: give a name to take a seat, or request fewer rounds", ownRounds)
 	// ErrBots is returned while bots play at too many tables by themselves.
-	ErrBots = fmt.Errorf("bots play at %d tables by themselves, which is all that this server has for them: take a seat by a name, or wait until a match is over", ownTables)
+	ErrBots = fmt.Errorf("limit of %d bot-only tables reached: give a name to take a seat, or wait for a match to end", ownTables)
 )
 
 // Pace sets how many actions a second bots do in all where nobody plays.

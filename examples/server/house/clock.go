@@ -120,7 +120,7 @@ func (c *clocks) look() (sleeps int, woken bool) {
 func (h *House) slept() int {
 	sleeps, woken := h.clocks.look()
 	if woken {
-		h.log.Warn("this server was asleep: it reads each table before it goes on there")
+		h.log.Warn("server was suspended; reloading each table before resuming it")
 		h.presence.forgive()
 		h.servers.forgive()
 	}
@@ -146,4 +146,4 @@ func (h *House) awake(r *room) error {
 	return errWoken
 }
 
-var errWoken = errors.New("this server was asleep")
+var errWoken = errors.New("server was suspended")

@@ -1,5 +1,6 @@
-// Package house is a server without its door: the tables, folded from the log, and what happens there by itself. Any
-// number of them can run on one log, each with the tables that it serves. See lease.go for which one does what.
+// Package house is the server's transport-independent core. It rebuilds tables from the event log and runs deals, bots
+// and turn timers. Any number of servers can share one log, each holding only the tables it serves. Leases decide which
+// server runs a table; see lease.go.
 package house
 
 import (
@@ -66,9 +67,9 @@ type House struct {
 }
 
 var (
-	ErrNoTable = errors.New("there is no such table")
-	ErrFull    = errors.New("there are too many tables")
-	ErrToken   = errors.New("the token opens no seat")
+	ErrNoTable = errors.New("no such table")
+	ErrFull    = errors.New("table limit reached; retry later")
+	ErrToken   = errors.New("token does not match a seat at this table")
 )
 
 const (
@@ -140,6 +141,6 @@ func (h *House) end(r *room) {
 		}
 	}
 	if err != nil {
-		h.warn("an old table is still there", r, err)
+		h.warn("cannot delete expired table", r, err)
 	}
 }

@@ -15,7 +15,7 @@ import (
 // This file is about a server that starts, and one whose log does not answer.
 
 // ErrLoading is returned by Healthy while a server that has started does not know all tables yet. It serves any of them.
-var ErrLoading = errors.New("the server still reads its tables")
+var ErrLoading = errors.New("server is still loading its tables; retry shortly")
 
 // survey looks at all tables of the log that this server does not know. It takes up those whose server has died, so that matches go
 // on where nobody asks for them, and deletes old ones. Where the log does not answer, it looks again soon.
@@ -45,7 +45,7 @@ func (h *House) survey() {
 	case err != nil || missed.Load():
 		time.AfterFunc(500*time.Millisecond, h.call)
 	case h.loaded.CompareAndSwap(false, true):
-		h.log.Info("all tables are known", "tables", len(tables), "after", time.Since(begun).Round(time.Millisecond))
+		h.log.Info("tables loaded", "tables", len(tables), "after", time.Since(begun).Round(time.Millisecond))
 	}
 }
 
@@ -73,7 +73,7 @@ func (h *House) visit(id string, old uint64) error {
 	case errors.Is(err, ErrNoTable): // it was forgotten meanwhile, or is of another version
 		return nil
 	case err != nil:
-		h.log.Warn("a table cannot be read", "table", id, "error", err)
+		h.log.Warn("cannot load table", "table", id, "error", err)
 		return nil
 	}
 	defer r.unlock()

@@ -117,7 +117,7 @@ func (h *House) hold(r *room, since int64) error {
 	return nil
 }
 
-var errHeld = errors.New("the table is another server's")
+var errHeld = errors.New("table is leased to another server")
 
 // inherit takes over a table whose server has died. Where somebody is there, it appends an entry that says only that: the one before
 // may be asleep, and take those for lost whom it no longer hears. Elsewhere, what happens next is as good.
@@ -133,7 +133,7 @@ func (h *House) inherit(r *room) {
 		if s.Person() && !s.Away {
 			// Who is there is there again: servers of the first release know that, too.
 			if err := h.append(h.ctx, r, table.Entry{Type: "back", Seat: seat, Stream: s.Stream}); err != nil && !errors.Is(err, journal.ErrMoved) {
-				h.warn("a table is not taken over", r, err)
+				h.warn("table failover failed", r, err)
 				time.AfterFunc(time.Second, h.call)
 			}
 			return

@@ -49,7 +49,7 @@ func (h *House) Export(ctx context.Context, id string, number int) (json.RawMess
 func recordOf(id string, number int) string { return fmt.Sprintf("record.%s.%d", id, number) }
 
 // ErrNoRecord is returned for a match that is not over, or whose table does not publish records.
-var ErrNoRecord = errors.New("there is no such record")
+var ErrNoRecord = errors.New("no such record")
 
 // keep keeps the record of a match that has ended, and a snapshot of a long one where it is time for it.
 func (h *House) keep(r *room) {
@@ -73,7 +73,7 @@ func (h *House) keep(r *room) {
 			_, err = h.Export(h.ctx, r.id, number) // which reads the whole match
 		}
 		if err != nil {
-			h.warn("a record or a snapshot is not kept", r, err)
+			h.warn("cannot store record or snapshot", r, err)
 		}
 	}()
 }

@@ -175,7 +175,7 @@ func (h *House) catchUp(r *room, seq uint64) {
 	case errors.Is(err, ErrNoTable):
 		h.forget(r)
 	case err != nil:
-		h.warn("the log cannot be read", r, err)
+		h.warn("cannot read event log", r, err)
 		time.AfterFunc(time.Second, func() { h.catchUp(r, seq) })
 	}
 }
@@ -195,9 +195,9 @@ func (h *House) read(ctx context.Context, r *room, id string) (found bool, err e
 func (h *House) add(r *room, logged journal.Entry, late bool) table.Entry {
 	e := table.Read(logged.Text, logged.Late)
 	if err := r.table.Add(logged.Seq, e); err != nil {
-		what := "an entry does not follow"
+		what := "cannot apply log entry"
 		if r.table.Frozen != nil {
-			what = "a table is frozen: its log does not follow from the rules of this version"
+			what = "table frozen: its log cannot be replayed under this version's rules"
 			h.freeze(1)
 		}
 		h.log.Error(what, "table", r.id, "seq", logged.Seq, "type", e.Type, "error", err)

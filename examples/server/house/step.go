@@ -79,7 +79,7 @@ func (h *House) step(r *room, seq uint64) {
 		case thinks:
 			err = h.bot(r, d.seat)
 		case waits:
-			h.log.Info("out of time", "table", r.id, "seat", d.seat)
+			h.log.Info("turn timed out", "table", r.id, "seat", d.seat)
 			err = h.append(h.ctx, r, table.Entry{Type: "away", Seat: int(d.seat)})
 		}
 	}
@@ -88,7 +88,7 @@ func (h *House) step(r *room, seq uint64) {
 	case r.table.Seq != seq:
 		h.plan(r)
 	default:
-		h.warn("nothing happens at a table", r, err)
+		h.warn("cannot advance table", r, err)
 		r.timer = time.AfterFunc(time.Second, func() { h.step(r, seq) }) // the log may be back then
 	}
 }

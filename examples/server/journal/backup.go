@@ -42,7 +42,7 @@ func Backup(ctx context.Context, nc *nats.Conn, to io.Writer) error {
 		n++
 	}
 	if n == 0 {
-		return errors.New("there is no log")
+		return errors.New("no event log found")
 	}
 	return file.Close()
 }
@@ -143,11 +143,11 @@ func Restore(ctx context.Context, nc *nats.Conn, from io.Reader) error {
 			return send(nil)
 		}
 		if err != nil {
-			return fmt.Errorf("this is no backup: %w", err)
+			return fmt.Errorf("not a backup file: %w", err)
 		}
 		text, err := io.ReadAll(file)
 		if err != nil {
-			return fmt.Errorf("this is not the whole backup: %w", err)
+			return fmt.Errorf("incomplete backup: %w", err)
 		}
 		if path.Base(header.Name) != "about.json" {
 			if err := send(text); err != nil {

@@ -38,7 +38,7 @@ func Start(n Node) (nc *nats.Conn, stop func(), err error) {
 	}
 	unlock, err := lock(filepath.Join(n.Dir, "lock"))
 	if err != nil {
-		return nil, nil, fmt.Errorf("another server uses the folder %s: %w", n.Dir, err)
+		return nil, nil, fmt.Errorf("data directory %s is in use by another server: %w", n.Dir, err)
 	}
 	defer func() {
 		if err != nil {
@@ -50,8 +50,8 @@ func Start(n Node) (nc *nats.Conn, stop func(), err error) {
 	if n.Listen == "" {
 		err = os.WriteFile(alone, nil, 0o600)
 	} else if _, none := os.Stat(alone); none == nil {
-		err = fmt.Errorf("%s has the log of a single server: give all servers of the cluster a copy, and delete the file %s in each; "+
-			"or start with an empty folder, if the others have a log of their own", n.Dir, alone)
+		err = fmt.Errorf("%s contains a single-server log: copy it to every server of the cluster and delete the file %s in each copy, "+
+			"or start with an empty directory if the cluster already has a log", n.Dir, alone)
 	}
 	if err != nil {
 		return nil, nil, err
@@ -63,7 +63,7 @@ func Start(n Node) (nc *nats.Conn, stop func(), err error) {
 	if n.Listen != "" { // if it cannot, the log itself tries for half a minute
 		l, err := net.Listen("tcp", n.Listen)
 		if err != nil {
-			return nil, nil, fmt.Errorf("the first address of the cluster is that of this server's own log: %w", err)
+			return nil, nil, fmt.Errorf("the first peer address must be this server's own: %w", err)
 		}
 		l.Close()
 	}
@@ -75,7 +75,7 @@ func Start(n Node) (nc *nats.Conn, stop func(), err error) {
 	ns.Start()
 	if !ns.ReadyForConnections(30 * time.Second) {
 		ns.Shutdown()
-		return nil, nil, errors.New("the log does not start: is its own address in use, or on another machine? " + n.Listen)
+		return nil, nil, errors.New("cannot start the event log; check that its address is free and belongs to this machine: " + n.Listen)
 	}
 	if err = os.WriteFile(filepath.Join(n.Dir, client), []byte("nats://"+o.Authorization+"@"+ns.Addr().String()+"\n"), 0o600); err == nil {
 		nc, err = nats.Connect("", nats.InProcessServer(ns), nats.MaxReconnects(-1), nats.Name(n.Name), nats.Token(o.Authorization))
@@ -112,7 +112,7 @@ const client = "client"
 func Client(dir string) (string, error) {
 	text, err := os.ReadFile(filepath.Join(dir, client))
 	if err != nil {
-		return "", fmt.Errorf("no server runs with the folder %s: %w", dir, err)
+		return "", fmt.Errorf("no server is running with data directory %s: %w", dir, err)
 	}
 	return string(text[:len(text)-1]), nil
 }
@@ -135,7 +135,7 @@ func (n Node) options() (*server.Options, error) {
 	o.Cluster.Username, o.Cluster.Password = "node", n.Secret
 	o.Cluster.PingInterval = 2 * time.Second // a node that hangs is soon left alone
 	if _, err := fmt.Sscan(listen.Port(), &o.Cluster.Port); err != nil {
-		return nil, fmt.Errorf("the port of %s: %w", n.Listen, err)
+		return nil, fmt.Errorf("invalid port in %s: %w", n.Listen, err)
 	}
 	for _, route := range n.Routes {
 		o.Routes = append(o.Routes, &url.URL{Scheme: "nats", Host: route, User: url.UserPassword("node", n.Secret)})
@@ -156,7 +156,7 @@ func (n Node) mend(ns *server.Server, o *server.Options) {
 	if err = ns.ShutdownJetStream(); err == nil {
 		err = ns.ReloadOptions(o.Clone())
 	}
-	n.Log.Warn("the log starts anew: it could not write", "error", err)
+	n.Log.Warn("restarting the event log after a write failure", "error", err)
 }
 
 // natsLog passes on what a server of NATS says of faults: each once a minute, since a full disk is one for every entry.
@@ -175,7 +175,7 @@ func (l natsLog) say(format string, v []any) {
 		return
 	}
 	l.said.Store(same, now)
-	l.Warn("the log says: " + text)
+	l.Warn("nats: " + text)
 }
 
 func (l natsLog) Errorf(format string, v ...any) { l.say(format, v) }

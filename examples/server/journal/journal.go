@@ -1,4 +1,6 @@
-// Package journal is the log of all tables, on NATS JetStream: in this process, or a cluster elsewhere.
+// Package journal stores the event log of all tables in NATS JetStream, either embedded in the process or on an
+// external cluster. Appends use optimistic concurrency control: they fail with [ErrMoved] if the table has a newer
+// entry.
 package journal
 
 import (
@@ -43,11 +45,11 @@ func entry(seq, last uint64, header nats.Header, text []byte) Entry {
 
 var (
 	// ErrMoved is returned by Append if the table has another entry by now.
-	ErrMoved = errors.New("somebody else was faster")
+	ErrMoved = errors.New("write conflict; retry the request")
 	// ErrAway is returned if the log does not answer, or is full. Whether an entry was appended is not known then.
-	ErrAway = errors.New("the log does not answer")
+	ErrAway = errors.New("event log unavailable")
 	// ErrFull comes with ErrAway if the log is full. It compares sequences first, so the one that it was given is right.
-	ErrFull = errors.New("the log is full")
+	ErrFull = errors.New("event log is full")
 )
 
 // patience is how long the log may take for an answer.

@@ -15,14 +15,14 @@ import (
 
 var (
 	appended = promauto.NewHistogram(prometheus.HistogramOpts{
-		Name: "cardverse_append_seconds", Help: "How long the log takes for an entry.",
+		Name: "cardverse_append_seconds", Help: "Event log append latency.",
 		Buckets: []float64{0.0001, 0.0002, 0.0005, 0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2},
 	})
 	size = promauto.NewGaugeVec(prometheus.GaugeOpts{
-		Name: "cardverse_log_bytes", Help: "The size of each stream of the log.",
+		Name: "cardverse_log_bytes", Help: "Size of each event log stream in bytes.",
 	}, []string{"stream"})
 	standing = promauto.NewGaugeVec(prometheus.GaugeOpts{
-		Name: "cardverse_log_standing", Help: "1 for a stream that takes no entries.",
+		Name: "cardverse_log_standing", Help: "1 if the stream is not accepting writes.",
 	}, []string{"stream"})
 )
 
@@ -51,7 +51,7 @@ func (j *Journal) stand(at place, why error) {
 	s := &standstill{time.Now(), 1}
 	j.standing[at.stream] = s
 	standing.WithLabelValues(at.stream).Set(1)
-	j.log.Warn("the log takes no entries", "stream", at.stream, "error", why)
+	j.log.Warn("event log is not accepting writes", "stream", at.stream, "error", why)
 	go func() {
 		for errors.Is(why, ErrAway) && !j.js.Conn().IsClosed() {
 			time.Sleep(500 * time.Millisecond)
@@ -62,7 +62,7 @@ func (j *Journal) stand(at place, why error) {
 		delete(j.standing, at.stream)
 		standing.WithLabelValues(at.stream).Set(0)
 		if !j.js.Conn().IsClosed() {
-			j.log.Info("the log takes entries again", "stream", at.stream, "after", time.Since(s.since).Round(time.Millisecond), "refused", s.refused)
+			j.log.Info("event log is accepting writes again", "stream", at.stream, "after", time.Since(s.since).Round(time.Millisecond), "refused", s.refused)
 		}
 	}()
 }
@@ -74,7 +74,7 @@ func (j *Journal) probe(ctx context.Context, at place) error {
 }
 
 // ErrBehind is returned by Healthy while a server of a cluster still gets what it has missed.
-var ErrBehind = errors.New("this server does not have the whole log yet")
+var ErrBehind = errors.New("this server's log replica is still catching up")
 
 // Healthy returns nil if new tables can be opened and, where this server has a copy of the log, that has everything. Then
 // another server may stop.
@@ -158,7 +158,7 @@ func (j *Journal) lead(ctx context.Context, i int, info *jetstream.StreamInfo) {
 	}
 	var answer struct{}
 	if err := j.once(ctx, "STREAM.LEADER.STEPDOWN."+info.Config.Name, map[string]any{"placement": map[string]string{"preferred": j.name()}}, &answer); err == nil {
-		j.log.Info("this server leads a part of the log", "stream", info.Config.Name)
+		j.log.Info("leading shard", "stream", info.Config.Name)
 	}
 }
 
@@ -175,10 +175,10 @@ func (j *Journal) trySpread(ctx context.Context) {
 		err = j.spread(ctx)
 	}
 	if err != nil {
-		j.log.Warn("new tables do not spread over several streams yet", "error", err)
+		j.log.Warn("cannot enable sharding yet", "error", err)
 		return
 	}
-	j.log.Info("new tables spread over several streams")
+	j.log.Info("sharding enabled for new tables")
 }
 
 // released reports whether a server of the first release uses the log. When such a server is told of a table that it does not

@@ -1,3 +1,3 @@
-// Package table is what a table is: the fold of its entries. It does no I/O, tells no time and draws no random numbers, so
-// all nodes that have read the same entries have the same table.
+// Package table computes the state of a table by applying its event log entries in order. It uses no I/O, clock or
+// randomness, so all servers that have read the same entries hold the same state.
 package table

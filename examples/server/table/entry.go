@@ -84,14 +84,14 @@ type Options struct {
 
 // What an entry cannot be.
 var (
-	ErrGame    = errors.New("there is no such game")
-	ErrStarted = errors.New("the match has started")
+	ErrGame    = errors.New("no such game")
+	ErrStarted = errors.New("the match has already started")
 	ErrWaiting = errors.New("the match has not started")
-	ErrTaken   = errors.New("somebody sits there")
-	ErrNoSeat  = errors.New("there is no such seat")
+	ErrTaken   = errors.New("seat is taken")
+	ErrNoSeat  = errors.New("no such seat")
 	ErrPlaying = errors.New("the match is not over")
-	ErrEntry   = errors.New("an entry that does not follow")
-	ErrRules   = errors.New("rules of a revision that this version does not know")
-	ErrOutcome = errors.New("another position comes of it than when it was appended")
-	ErrRefused = errors.New("the rules of the game refuse it") // with the reason of the game
+	ErrEntry   = errors.New("log entry is invalid in the table's current state")
+	ErrRules   = errors.New("unsupported rules revision")
+	ErrOutcome = errors.New("replayed position differs from the logged position")
+	ErrRefused = errors.New("rejected by the game's rules") // with the reason of the game
 )

@@ -25,7 +25,7 @@ type Export struct {
 // Export returns the match of a table as an [Export] in JSON. It fails if the table has only a part of the match.
 func (t *Table) Export(id string) ([]byte, error) {
 	if t.Recall(0); t.part {
-		return nil, errors.New("a snapshot does not have the whole match")
+		return nil, errors.New("a snapshot does not contain the full match history")
 	}
 	t.Match.SetTags(cards.Tags{Players: t.Names()})
 	record, err := t.Match.Record().MarshalJSON()
@@ -42,9 +42,9 @@ func Verify(text []byte) (commitments []string, result string, err error) {
 	x := wire.Document(text)
 	switch {
 	case match.NameOf(text) != "" && (x.Err() != nil || x.Has("actions")):
-		return nil, "", errors.New("this is a record of a match, not what a table publishes")
+		return nil, "", errors.New("plain match record without commitments: download the export from /api/tables/{table}/matches/{n}")
 	case x.Err() == nil && !x.Has("record"):
-		return nil, "", errors.New("this is not what a table publishes")
+		return nil, "", errors.New("not a table export: download one from /api/tables/{table}/matches/{n}")
 	}
 	x.Version(1)
 	record := x.Value("record")
@@ -64,7 +64,7 @@ func Verify(text []byte) (commitments []string, result string, err error) {
 	rounds := deals(m.Actions())
 	for i := range min(len(rounds), len(salts)) {
 		if dealt, err := EntryOf(rounds[i]...); err != nil || Commit(salts[i], dealt.Actions) != commitments[i] {
-			return nil, "", fmt.Errorf("the hands of round %d are not those of its commitment", i+1)
+			return nil, "", fmt.Errorf("the hands of round %d do not match its commitment", i+1)
 		}
 	}
 	look := m.Look(cards.Spectator)

@@ -38,17 +38,17 @@ func TestVerify(t *testing.T) {
 	end := strings.LastIndex(climb[:strings.Index(climb, `"deals"`)], "{")
 	for _, c := range []struct{ text, at, old, new, want string }{
 		{duel, `"lock"`, `"color": "`, `"color": "x`, ", record.actions[2].color: one of red, green, blue, gray is expected (unknown_value)"},
-		{duel, `"lock"`, `"seat"`, `"seats"`, ", record.actions[2].seat: the member seat is missing (missing_member)"},
+		{duel, `"lock"`, `"seat"`, `"seats"`, ", record.actions[2].seat: the field seat is missing (missing_member)"},
 		{duel, `"record"`, `"game": "core7"`, `"game": "chess"`, `a record of "chess", but core7 or president is expected`},
 		{duel, `"deals"`, `[]`, `[{"commitment": "\u001b", "salt": ""}]`, "0 rounds, but 1 commitments"},
 		{duel, `"deals"`, `[]`, `[{"commitment": 1, "salt": ""}]`, ", deals[0].commitment: a string is expected (wrong_type)"},
-		{duel, `"v"`, `1`, `2`, "line 2, column 7, v: another version of the format (wrong_version)"},
-		{climb, `"salt"`, `"salt": "`, `"salt": "x`, "the hands of round 1 are not those of its commitment"},
+		{duel, `"v"`, `1`, `2`, "line 2, column 7, v: unsupported format version: expected 1 (wrong_version)"},
+		{climb, `"salt"`, `"salt": "`, `"salt": "x`, "the hands of round 1 do not match its commitment"},
 		{climb[:strings.LastIndex(climb[:end], ",")] + climb[strings.Index(climb[end:], "}")+end+1:], "", "", "", match.ErrCut.Error()},
 		{duel[:99], "", "", "", "line "},
-		{string(plain), "", "", "", "this is a record of a match, not what a table publishes"},
-		{record.Notation(), "", "", "", "this is a record of a match, not what a table publishes"},
-		{"{}", "", "", "", "this is not what a table publishes"},
+		{string(plain), "", "", "", "plain match record without commitments"},
+		{record.Notation(), "", "", "", "plain match record without commitments"},
+		{"{}", "", "", "", "not a table export"},
 	} {
 		at := strings.Index(c.text, c.at)
 		text := c.text[:at] + strings.Replace(c.text[at:], c.old, c.new, 1)

@@ -215,7 +215,7 @@ func Restore(text []byte) (*Table, error) {
 		return nil, err
 	}
 	if m.Players() != len(s.Made) || len(s.Made) != len(s.Table.Seats) {
-		return nil, errors.New("not a snapshot of this version")
+		return nil, errors.New("invalid snapshot: inconsistent number of seats")
 	}
 	if s.Table.Match, err = m.Game().Restore(s.Position, s.Observed, s.Made...); err != nil {
 		return nil, err
