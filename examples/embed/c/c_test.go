@@ -13,6 +13,9 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
+// presidentResult matches the last sentence of a President match.
+const presidentResult = `(wins the match|tie for first place) with \d+ points`
+
 // run runs a program in a folder and returns what it prints.
 func run(t *testing.T, dir, input, name string, args ...string) string {
 	t.Helper()
@@ -61,7 +64,7 @@ func TestLibrary(t *testing.T) {
 		source := filepath.Join(dir, "play.c")
 		require.NoError(t, os.WriteFile(source, []byte(programs("../README.md", "c")[0]), 0o644))
 		compile(source)
-		require.Contains(t, run(t, dir, "", "./play"), "most points")
+		require.Regexp(t, presidentResult, run(t, dir, "", "./play"))
 		if exec.Command(cc, "-E", "-include", "cjson/cJSON.h", "-x", "c", os.DevNull).Run() != nil {
 			leaveOut(t, "cJSON is missing: libcjson-dev")
 		}
@@ -79,7 +82,7 @@ func TestLibrary(t *testing.T) {
 			leaveOut(t, python+" is missing")
 		}
 		for _, program := range programs("../README.md", "python") {
-			require.Contains(t, run(t, dir, choices, python, "-c", program), "most points")
+			require.Regexp(t, presidentResult, run(t, dir, choices, python, "-c", program))
 		}
 		require.Contains(t, run(t, dir, "", python, filepath.Join(tests, "threads.py")), "40 matches")
 		for test, needs := range map[string]string{"play": "json", "train": "numpy", "envs": "gymnasium"} {
@@ -104,5 +107,5 @@ func TestBuild_Compiler(t *testing.T) {
 		t.Skip("left out: no shell")
 	}
 	t.Setenv("CC", "no-such-compiler")
-	require.ErrorContains(t, build(t.TempDir()), "there is no C compiler")
+	require.ErrorContains(t, build(t.TempDir()), "no C compiler found")
 }

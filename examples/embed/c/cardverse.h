@@ -1,13 +1,15 @@
-/* The card games CORE7 and President, with bots that play them.
+/* C API for the card games CORE7 and President and their bots.
  *
- * A request goes in as a JSON document in UTF-8, and an answer comes out as one. The documents are described in
- * border.d.ts and border.schema.json of github.com/cardverse/rules/examples/embed/js/package. Every request gets a response.
+ * Requests and responses are JSON documents in NUL-terminated UTF-8, defined by border.d.ts and border.schema.json in
+ * github.com/cardverse/rules/examples/embed/js/package. Every request gets a response, including invalid requests. Error
+ * codes are stable; message text is for people and may change.
  *
- * Any thread may call at any time. Matches do not see each other; their numbers count from 1. After a fork, only the
- * parent may call: a process that forks loads the library in its children.
+ * Threads: all functions are safe for concurrent use. Matches are independent and are numbered from 1.
  *
- * The library has threads of its own, whose stacks are small, and a signal may arrive on any of them. So install handlers, as
- * for SIGINT, with sigaction and the flag SA_ONSTACK, not with signal: without the flag, a signal can crash the program. */
+ * Fork: the library does not survive fork. To use it in child processes, load it only after forking.
+ *
+ * Signals: a signal may arrive on one of the library's threads, which have small stacks. Install handlers with sigaction
+ * and SA_ONSTACK, not with signal. Without that flag, a signal such as SIGINT can crash the program. */
 
 #ifndef CARDVERSE_H
 #define CARDVERSE_H
@@ -20,40 +22,40 @@
 extern "C" {
 #endif
 
-/* Answers a request. Free the answer with cardverse_free. The request stays the caller's. */
+/* Handles a request and returns the response, which the caller must free with cardverse_free. The request is not retained. */
 char *cardverse_call(const char *request);
 
-/* Frees an answer. NULL is none. */
+/* Frees a response returned by any function in this header. Does nothing if answer is NULL. */
 void cardverse_free(char *answer);
 
-/* Training: thousands of matches side by side, in arrays of the caller. What the numbers in them mean, and all requests, stand
- * in package train beside this folder, go doc github.com/cardverse/rules/examples/embed/train.
+/* Handles a request to the reinforcement learning environment, which steps a batch of matches. For the requests, actions
+ * and observations, see go doc -all github.com/cardverse/rules/examples/embed/train.
  *
- * {"v":1,"type":"open","game":"president","rows":1024} to cardverse_train has an answer with a number, "matches". The functions
- * below take it. They return NULL when they are done, otherwise an answer that says why they are not. */
+ * {"v":1,"type":"open","game":"president","rows":1024} creates a batch. The "matches" field of the response is the handle
+ * for the functions below. They return NULL on success, or an error response to be freed with cardverse_free. */
 char *cardverse_train(const char *request);
 
-/* One row for each match, one after the other. An array that is NULL is left out. */
+/* Caller-allocated output arrays in row-major order, with one row per match. NULL arrays are skipped. */
 typedef struct cardverse_arrays {
-	uint8_t *observations; /* what the seat that is to act may know: President 211 numbers with 4 seats, CORE7 117 */
-	uint8_t *masks;        /* 1 for what it may do: President 105 actions, CORE7 128 */
-	int8_t *seats;         /* the seat that is to act */
-	float *rewards;        /* a number for each seat */
-	uint8_t *over;         /* 1 where a match has ended in this step; the next one has begun */
-	uint8_t *final;        /* where it has, its last observation for each seat */
+	uint8_t *observations; /* the acting seat's observation: 211 values in four-player President, 117 in CORE7 */
+	uint8_t *masks;        /* 1 for each legal action: 105 values in President, 128 in CORE7 */
+	int8_t *seats;         /* the acting seat */
+	float *rewards;        /* one value per seat; 0 until the match ends */
+	uint8_t *over;         /* 1 if a match ended in this step; the next one has already started */
+	uint8_t *final;        /* each seat's terminal observation, written only where over is 1 */
 } cardverse_arrays;
 
-/* Fills arrays with how the matches stand. */
+/* Fills the arrays with the current state of the batch without advancing it. */
 char *cardverse_look(int64_t matches, const cardverse_arrays *into);
 
-/* Takes an action in each match, and fills arrays. If one of them is not legal, nothing changes. With NULL for actions it takes
- * those that cardverse_sample would choose. */
+/* Applies one action per match and fills the arrays. If any action is illegal, nothing changes. If actions is NULL, it
+ * uses the actions that cardverse_sample would choose. */
 char *cardverse_step(int64_t matches, const int64_t *actions, const cardverse_arrays *into);
 
-/* Chooses an action for each match, all legal ones equally likely. */
+/* Writes one uniformly random legal action per match. */
 char *cardverse_sample(int64_t matches, int64_t *actions);
 
-/* Writes what any seat of a match may know. */
+/* Writes the observation of the given seat, whether or not it is that seat's turn. */
 char *cardverse_observe(int64_t matches, int32_t row, int32_t seat, uint8_t *observation);
 
 #ifdef __cplusplus

@@ -7,8 +7,8 @@ import (
 	"strings"
 )
 
-// description tells pkg-config how to use the library. It goes by its own place, so the whole can be moved before a program is
-// compiled. That program finds the library where it was then.
+// description is the pkg-config file. Its paths are relative to the file, so the installation can be moved. A compiled
+// program looks for the library where it was at link time.
 const description = `prefix=${pcfiledir}/../..
 libdir=${prefix}/lib
 
@@ -20,7 +20,7 @@ Cflags: -I${prefix}/include
 Libs: -L${libdir} -lcardverse -Wl,-rpath,${libdir}
 `
 
-// install puts the library where programs for C are.
+// install installs the library, header and pkg-config file under prefix.
 func install(prefix string) error {
 	lib, include := filepath.Join(prefix, "lib"), filepath.Join(prefix, "include")
 	if err := compile(lib); err != nil {

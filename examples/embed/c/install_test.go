@@ -38,7 +38,7 @@ func TestInstall(t *testing.T) {
 	program := regexp.MustCompile("(?s)```c\n(.*?)```").FindSubmatch(readme)
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "play.c"), program[1], 0o644))
 	run(t, dir, "", "sh", "-c", string(command[1]))
-	require.Contains(t, run(t, "/", "", filepath.Join(dir, "play")), "most points")
+	require.Regexp(t, presidentResult, run(t, "/", "", filepath.Join(dir, "play")))
 
 	signals, err := filepath.Abs("test/signals.c")
 	require.NoError(t, err)
@@ -48,7 +48,7 @@ func TestInstall(t *testing.T) {
 	moved := filepath.Join(home, "moved")
 	run(t, dir, "", cc, "play.c", "-I", filepath.Join(prefix, "include"), filepath.Join(prefix, "lib/libcardverse.so"), "-Wl,-rpath,"+moved, "-o", "play")
 	require.NoError(t, os.Rename(filepath.Join(prefix, "lib"), moved))
-	require.Contains(t, run(t, "/", "", filepath.Join(dir, "play")), "most points")
+	require.Regexp(t, presidentResult, run(t, "/", "", filepath.Join(dir, "play")))
 	for file, tag := range map[string]elf.DynTag{filepath.Join(moved, "libcardverse.so"): elf.DT_SONAME, filepath.Join(dir, "play"): elf.DT_NEEDED} {
 		read, err := elf.Open(file)
 		require.NoError(t, err)

@@ -11,8 +11,8 @@ import (
 	"github.com/cardverse/rules/examples/embed/internal/source"
 )
 
-// names returns how the file of the library is called when a program is compiled, when it runs, and how the linker is told so.
-// Programs for one major version run with all libraries of that version.
+// names returns the library's link-time and run-time file names, and the linker flag that sets the latter. Libraries
+// with the same major version share a run-time name.
 func names() (compiled, run, flag string) {
 	major, _, _ := strings.Cut(version(), ".")
 	switch runtime.GOOS {
@@ -26,7 +26,7 @@ func names() (compiled, run, flag string) {
 	return "libcardverse.so", run, "-Wl,-soname," + run
 }
 
-// compile builds the library in a folder, which it makes.
+// compile builds the library in dir, creating it if needed.
 func compile(dir string) error {
 	if _, err := compiler(); err != nil {
 		return err
@@ -49,7 +49,7 @@ func compile(dir string) error {
 	if err != nil {
 		return err
 	}
-	if err := os.Remove(strings.TrimSuffix(path, filepath.Ext(path)) + ".h"); err != nil { // cardverse.h says the same to people
+	if err := os.Remove(strings.TrimSuffix(path, filepath.Ext(path)) + ".h"); err != nil { // cardverse.h replaces the generated header
 		return err
 	}
 	if compiled == run {

@@ -1,7 +1,7 @@
-// Command c builds the library for C, and for any language that can call C:
+// Command c builds the shared library for C and for any language with a C foreign function interface:
 //
-//	go run ./c -prefix ~/.local    # lib, include and what pkg-config needs, below that folder
-//	go run ./c -out DIR            # all in one folder, with a package for Python, which pip can install from there
+//	go run ./c -prefix ~/.local    # install the library, header and pkg-config file
+//	go run ./c -out DIR            # write the library, header and a pip-installable Python package
 //
 // It needs Go and a C compiler.
 package main
@@ -24,10 +24,10 @@ import (
 var header []byte
 
 func main() {
-	out := flag.String("out", "", "the folder to write")
-	prefix := flag.String("prefix", "", "where to install, as in ~/.local or /usr/local")
+	out := flag.String("out", "", "write the library, header and Python package to `directory`")
+	prefix := flag.String("prefix", "", "install the library, header and pkg-config file under `directory`, such as ~/.local")
 	flag.Parse()
-	err := errors.New("-prefix or -out is missing: where to install, or the folder to write")
+	err := errors.New("no destination: use -prefix DIR to install, or -out DIR to build into one directory")
 	if *prefix != "" {
 		err = install(*prefix)
 	}
@@ -74,7 +74,7 @@ func compiler() (string, error) {
 	}
 	path, err := exec.LookPath(name)
 	if err != nil {
-		return "", fmt.Errorf("there is no C compiler: install gcc or clang, or name one in CC (%w)", err)
+		return "", fmt.Errorf("no C compiler found: install gcc or clang, or set CC (%w)", err)
 	}
 	return path, nil
 }

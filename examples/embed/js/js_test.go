@@ -22,6 +22,9 @@ import (
 	"github.com/cardverse/rules/examples/embed/js/build"
 )
 
+// presidentResult matches the last sentence of a President match.
+const presidentResult = `(wins the match|tie for first place) with \d+ points`
+
 // run runs a program in a folder and returns what it prints.
 func run(t *testing.T, dir, input, name string, args ...string) string {
 	t.Helper()
@@ -97,7 +100,7 @@ func TestPackage(t *testing.T) {
 	}
 	t.Run("README", func(t *testing.T) {
 		write(t, dir, "play.mjs", programs[0])
-		require.Regexp(t, `has the most points|have the most points`, node("play.mjs"))
+		require.Regexp(t, presidentResult, node("play.mjs"))
 		write(t, dir, "table.mjs", programs[1])
 		table(t, dir)
 		run(t, dir, "1\n", "node", "table.mjs") // somebody who leaves the table
@@ -162,7 +165,7 @@ func table(t *testing.T, dir string) {
 		}
 	}
 	require.NoError(t, cmd.Wait())
-	require.Regexp(t, `has the most points|have the most points`, told[len(told)-1])
+	require.Regexp(t, presidentResult, told[len(told)-1])
 	// Whatever happens stands before the next cards of the person, so nothing but the choices follows on them.
 	for i, line := range told {
 		if strings.HasPrefix(line, "Your cards: ") {
@@ -190,11 +193,11 @@ func experts(t *testing.T) (record string, actions int) {
 
 // TestPackage_OneGame leaves out what a program does not need.
 func TestPackage_OneGame(t *testing.T) {
-	require.ErrorContains(t, build.Package(t.TempDir(), "chess"), "no game")
+	require.ErrorContains(t, build.Package(t.TempDir(), "chess"), "unknown game")
 	for _, name := range []string{"package.json", "README.md"} {
 		mine := filepath.Join(t.TempDir(), name)
 		require.NoError(t, os.WriteFile(mine, []byte(`{"name": "mine", "dependencies": {"cardverse-rules": "file:cardverse"}}`), 0o644))
-		require.ErrorContains(t, build.Package(filepath.Dir(mine), ""), mine+" is not of this package")
+		require.ErrorContains(t, build.Package(filepath.Dir(mine), ""), mine+" belongs to another project")
 	}
 	sizes := map[string]int{}
 	for _, game := range []string{"", "core7", "president"} {

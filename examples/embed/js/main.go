@@ -1,4 +1,4 @@
-// Command js builds the package for JavaScript and TypeScript: a file that npm can install. It needs nothing but Go.
+// Command js builds the npm package for JavaScript and TypeScript. It needs only Go.
 //
 //	go run ./js -out cardverse-rules.tgz
 //	go run ./js -out cardverse-rules.tgz -game president    # one game only, which is smaller
@@ -15,10 +15,10 @@ import (
 )
 
 func main() {
-	out := flag.String("out", "", "the file to write, which ends with .tgz, or a folder")
-	game := flag.String("game", "", "core7 or president, for a package without the other one")
+	out := flag.String("out", "", "output `path`: a .tgz file or a directory")
+	game := flag.String("game", "", "include only this game, `core7|president`, for a smaller package")
 	flag.Parse()
-	err := errors.New("-out is missing: the file to write, as in cardverse-rules.tgz")
+	err := errors.New("missing -out: give an output path such as cardverse-rules.tgz")
 	if *out != "" {
 		err = build.Package(*out, *game)
 	}

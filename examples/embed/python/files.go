@@ -1,9 +1,9 @@
-// Package python has the files of the Python package, for the program that builds the library.
+// Package python embeds the sources of the Python package for the command that builds the shared library.
 package python
 
 import "embed"
 
-// Files are those that a folder needs beside the library, so that pip can install it.
+// Files contains everything that pip needs to install the package, except the shared library.
 //
 //go:embed pyproject.toml backend.py README.md all:cardverse
 var Files embed.FS

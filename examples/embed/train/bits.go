@@ -5,7 +5,7 @@ import (
 	"math/bits"
 )
 
-// Rows are written eight bytes at a time, most of them looked up. What a value has too many is overwritten by the next.
+// Rows are written eight bytes at a time, mostly from lookup tables. Excess bytes are overwritten by the next field.
 
 // set is a set of action numbers, up to 128 of them.
 type set struct{ low, high uint64 }

@@ -6,7 +6,7 @@ import (
 	"math/rand/v2"
 )
 
-// chance is where a row has its random numbers from: those of deals and bots.
+// chance is a row's random source for deals and bots.
 type chance struct {
 	source rand.PCG
 	pick   func(n int) int

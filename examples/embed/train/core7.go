@@ -18,20 +18,20 @@ const (
 	core7Actions = discarding + 4
 )
 
-// roundSize is what an observation has of each round.
+// roundSize is the number of observation values per round.
 const roundSize = 14
 
 var core7Fields = []Field{
-	{"hand", 4, core7.HandSize, "own cards: red, green, blue, gray, as in all that follows"},
-	{"locked", 4, 1, "the own card that is locked, which is still in the hand"},
-	{"phase", 3, 1, "hands are chosen; cards are locked; the loser of a round discards"},
-	{"seats", 8, core7.HandSize, "of the own seat, then of the other: cards in hand, Round Wins, 1 if it has chosen its hand, " +
+	{"hand", 4, core7.HandSize, "own cards per color; colors are always ordered red, green, blue, gray"},
+	{"locked", 4, 1, "one-hot color of the viewer's locked card, which still counts in hand"},
+	{"phase", 3, 1, "one-hot phase: choosing hands, locking cards, discarding"},
+	{"seats", 8, core7.HandSize, "for the viewer, then the opponent: cards in hand, Round Wins, 1 if it has chosen its hand, " +
 		"1 if it has locked a card"},
-	{"rounds", core7.HandSize * roundSize, 1, "for each round, 14 numbers: what the own seat played, what the other did, what " +
-		"was discarded; 1 if the own seat won it; 1 if the other did"},
+	{"rounds", core7.HandSize * roundSize, 1, "14 values per round: one-hot colors of the viewer's card, the opponent's card and " +
+		"the discard; 1 if the viewer won; 1 if the opponent won"},
 }
 
-// NewCore7 starts matches of CORE7 by some rules. Apart from those of [Options], errors are those of core7.New.
+// NewCore7 creates a batch of CORE7 matches. It returns [ErrRows], [ErrSeats] or an error from [core7.New].
 func NewCore7(r core7.Rules, o Options) (*Matches, error) {
 	fresh, err := core7.New(r)
 	if err != nil {
@@ -46,14 +46,14 @@ func NewCore7(r core7.Rules, o Options) (*Matches, error) {
 type core7Table struct {
 	state   core7.State
 	seat    cards.Seat            // who is to act
-	count   uint8                 // rounds that lie open
+	count   uint8                 // revealed rounds
 	wins    [core7.NumSeats]uint8 // in them
 	tail    tail
 	rounds  [core7.NumSeats][core7.HandSize * roundSize]uint8
 	stories stories
 	fresh   *core7.State
 	chance  *chance
-	told    *[]core7.Action // where actions go while a story is told once more
+	told    *[]core7.Action // collects the actions during a replay
 }
 
 func (t *core7Table) keep() (restore func()) {
@@ -68,7 +68,7 @@ func (t *core7Table) begin(skip bool) cards.Seat {
 	return t.look()
 }
 
-// reset forgets the match, but for its story.
+// reset clears the match but keeps its history.
 func (t *core7Table) reset() {
 	*t = core7Table{state: *t.fresh, stories: t.stories, fresh: t.fresh, chance: t.chance, told: t.told}
 }
@@ -87,7 +87,7 @@ func (t *core7Table) act(n int) cards.Seat {
 // hands lists those that can be chosen.
 var hands = slices.Collect(core7.Hands(core7.HandSize))
 
-// apply carries out a legal action, and notes what it has brought to light.
+// apply applies a legal action and records what it reveals.
 func (t *core7Table) apply(a core7.Action) cards.Seat {
 	seat := a.Seat()
 	locked := t.state.Lock(1 - seat)
@@ -114,7 +114,7 @@ func (t *core7Table) apply(a core7.Action) cards.Seat {
 	return t.look()
 }
 
-// open notes a round that lies open, or what is new of the last one.
+// open records a revealed round, or updates the last one.
 func (t *core7Table) open(r core7.Round) {
 	for seat := range t.rounds {
 		row := t.rounds[seat][int(t.count)*roundSize:]
@@ -195,7 +195,7 @@ func (t *core7Table) decide(ctx context.Context, level ai.Level) cards.Seat {
 	}
 	a, err := bot.Choose(ctx, t.state.View(t.seat), nil)
 	if err != nil {
-		panic(err) // it has something to do
+		panic(err) // the seat has a legal action
 	}
 	switch a.Kind() {
 	case core7.KindChoose:
@@ -244,7 +244,7 @@ func (t *core7Table) set(text string) (cards.Seat, error) {
 	return t.resume(text), nil
 }
 
-// resume goes on from a record or a position. The text is right, or there is none.
+// resume loads a record or position. The text must be valid or empty.
 func (t *core7Table) resume(text string) cards.Seat {
 	if isRecord(text) {
 		record, _ := core7.ParseRecord(text)

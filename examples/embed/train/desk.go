@@ -13,20 +13,21 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// Desk keeps matches by number, for programs in other languages, and answers their requests, which are JSON documents:
+// Desk is the JSON API through which other languages create and manage batches of [Matches], each identified by an
+// integer handle. The zero value is ready to use. Fields in brackets are optional:
 //
-//	type      members                                                    answer
-//	open      game, rows, [players], [rules], [seats], [seed], [threads] opened: matches, a number
-//	reset     matches, row                                               done: the next match has begun there
+//	type      fields                                                      response
+//	open      game, rows, [players], [rules], [seats], [seed], [threads] opened: matches, the handle
+//	reset     matches, row                                               done: see Matches.Reset
 //	set       matches, row, text                                         done: see Matches.Set
-//	position  matches, row                                               text
-//	record    matches, row, [last]                                       text
-//	stop      matches                                                    done: a step in which Expert thinks ends early
+//	position  matches, row                                               done: text
+//	record    matches, row, [last]                                       done: text
+//	stop      matches                                                    done: cancels a step with Expert bots
 //	close     matches                                                    done
-//	playout   players, actions                                           done: so many actions by Playout
+//	playout   players, actions                                           done: see Playout
 //
-// Rules are those of a document of the game. Seats have "learner" or a level for each seat; the seed is a number in a string.
-// What cannot be done has an answer of type unreadable or failed, with a message.
+// The rules field is the game's Rules document, seats lists "learner" or a bot level for each seat, and seed is an
+// integer in a string. Error responses have type unreadable or failed; their message is for people and may change.
 type Desk struct {
 	mutex   sync.Mutex
 	last    int
@@ -35,13 +36,13 @@ type Desk struct {
 
 type opened struct {
 	*Matches
-	stop func() // ends the step that goes on
+	stop func() // cancels the step in progress
 }
 
-// ErrNoMatches is returned for a number that no matches have.
-var ErrNoMatches = errors.New("train: no matches have this number, or they are closed")
+// ErrNoMatches is returned for an unknown or closed handle.
+var ErrNoMatches = errors.New("train: unknown or closed matches handle")
 
-// find returns the matches with a number.
+// find looks up a handle.
 func (d *Desk) find(number int) (*opened, error) {
 	d.mutex.Lock()
 	defer d.mutex.Unlock()
@@ -51,7 +52,7 @@ func (d *Desk) find(number int) (*opened, error) {
 	return nil, ErrNoMatches
 }
 
-// Find returns the matches with a number.
+// Find returns the batch with the given handle, or [ErrNoMatches].
 func (d *Desk) Find(number int) (*Matches, error) {
 	m, err := d.find(number)
 	if err != nil {
@@ -60,7 +61,7 @@ func (d *Desk) Find(number int) (*Matches, error) {
 	return m.Matches, nil
 }
 
-// Step is Matches.Step, which the request stop ends early.
+// Step calls [Matches.Step] on a batch, with a context that a stop request cancels.
 func (d *Desk) Step(number int, actions []int64, into Arrays) error {
 	m, err := d.find(number)
 	if err != nil {
@@ -77,7 +78,7 @@ func (d *Desk) Step(number int, actions []int64, into Arrays) error {
 	return m.Step(ctx, actions, into)
 }
 
-// Call answers a request.
+// Call handles a JSON request and returns the response.
 func (d *Desk) Call(request []byte) []byte {
 	o := wire.Document(request)
 	o.Version(1)
@@ -96,7 +97,7 @@ func (d *Desk) Call(request []byte) []byte {
 		row = o.Int("row", 0, MaxRows-1)
 	case "stop", "close":
 	default:
-		o.Fail("type", cards.CodeUnknown, "there is no such request")
+		o.Fail("type", cards.CodeUnknown, "unknown request type")
 	}
 	if kind == "set" {
 		text = o.String("text")
@@ -137,7 +138,7 @@ func (d *Desk) Call(request []byte) []byte {
 	})
 }
 
-// answer writes an answer.
+// answer encodes a response.
 func answer(kind string, members func(w *wire.Writer)) []byte {
 	return wire.Marshal(kind, func(kind string, w *wire.Writer) {
 		w.Open()
@@ -148,7 +149,7 @@ func answer(kind string, members func(w *wire.Writer)) []byte {
 	})
 }
 
-// Failed is the answer to what cannot be done.
+// Failed encodes err as a JSON error response.
 func Failed(err error) []byte {
 	if fault := new(cards.ParseError); errors.As(err, &fault) {
 		if named := *fault; named.Member != "" {
@@ -178,14 +179,14 @@ func (d *Desk) open(o *wire.Object, request []byte) []byte {
 	if o.Has("seed") {
 		seed, err := strconv.ParseUint(o.String("seed"), 10, 64)
 		if options.Seed = seed; err != nil {
-			o.Fail("seed", cards.CodeRange, "a whole number from 0 to 2^64-1 is expected")
+			o.Fail("seed", cards.CodeRange, "expected an integer from 0 to 2^64-1")
 		}
 	}
 	if o.Has("seats") {
 		for v, who := range o.Texts("seats") {
 			level, err := ai.ParseLevel(who)
 			if err != nil && who != "learner" {
-				o.FailAt(v, cards.CodeUnknown, "learner or a level is expected")
+				o.FailAt(v, cards.CodeUnknown, "expected learner or a bot level")
 			}
 			options.Seats = append(options.Seats, level)
 		}
@@ -207,7 +208,7 @@ func (d *Desk) open(o *wire.Object, request []byte) []byte {
 	return answer("opened", func(w *wire.Writer) { w.Name("matches").Int(d.last) })
 }
 
-// start reads game and rules, and starts the matches unless there is a fault.
+// start parses the game and rules, and creates the batch unless there is a parse error.
 func start(o *wire.Object, options Options) (*Matches, error) {
 	game, players := o.String("game"), 4
 	if len(options.Seats) > 0 {
@@ -239,7 +240,7 @@ func start(o *wire.Object, options Options) (*Matches, error) {
 			return NewCore7(r, options)
 		}
 	default:
-		o.Fail("game", cards.CodeUnknown, "there is no such game here: president and core7")
+		o.Fail("game", cards.CodeUnknown, "unknown game: expected president or core7")
 	}
 	return nil, nil
 }

@@ -12,57 +12,57 @@ import (
 	"github.com/cardverse/rules/cards"
 )
 
-// MaxRows is the largest number of matches side by side. With bots up to the level Hard, a step of so many takes some tenths
-// of a second: nobody who wants to stop has to wait for longer.
+// MaxRows is the maximum batch size. With bots up to level Hard, a step of this size takes a few tenths of a second,
+// which bounds the wait for a step that cannot be canceled.
 const MaxRows = 1 << 17
 
 var (
-	// ErrRows is returned for a number of matches that is not from 1 to MaxRows.
-	ErrRows = errors.New("train: the number of matches is not from 1 to 131072")
-	// ErrSeats is returned if there is not a level, or 0 for a learner, for each seat, or no learner gets to act.
-	ErrSeats = errors.New("train: somebody for each seat is expected, a learner who gets to act among them")
-	// ErrArrays is returned for arrays that do not have the lengths of [Arrays].
-	ErrArrays = errors.New("train: an array does not have the length that the shape says")
+	// ErrRows is returned if Options.Rows is not between 1 and MaxRows.
+	ErrRows = errors.New("train: rows must be from 1 to 131072")
+	// ErrSeats is returned if Options.Seats does not have one valid entry per seat, or if no learner ever gets a turn.
+	ErrSeats = errors.New("train: seats must list a learner or bot level for each seat, and at least one learner must get a turn")
+	// ErrArrays is returned if an array's length does not match the [Shape].
+	ErrArrays = errors.New("train: array length does not match the shape")
 	// ErrNoRow is returned for a row or a seat that does not exist.
-	ErrNoRow = errors.New("train: there is no such row or seat")
-	// ErrRules is returned for a position or a record by other rules, and ErrOver for one where nobody is to act.
-	ErrRules = errors.New("train: this match is played by other rules")
+	ErrNoRow = errors.New("train: row or seat out of range")
+	// ErrRules is returned for a position or record whose rules differ from the batch's, and ErrOver for a finished one.
+	ErrRules = errors.New("train: the match's rules differ from the batch's")
 	ErrOver  = errors.New("train: this match is over")
-	// ErrNoRecord is returned where no match has ended yet, and for a match that was set from a position.
-	ErrNoRecord = errors.New("train: there is no record: no match has ended yet, or it was set from a position")
+	// ErrNoRecord is returned if the row has no previous match yet, or if the match was loaded from a position.
+	ErrNoRecord = errors.New("train: no record: no match has ended yet, or the match was loaded from a position")
 )
 
-// IllegalError is an action that its seat cannot take, and that has stopped a whole step.
+// IllegalError reports the illegal action that caused a step to fail.
 type IllegalError struct {
 	Row    int
 	Seat   cards.Seat
 	Action int64
 }
 
-// Error says whose action it is.
+// Error returns a message naming the row, seat and action.
 func (e *IllegalError) Error() string {
-	return fmt.Sprintf("row %d: seat %d cannot take action %d now; no match has moved", e.Row, e.Seat, e.Action)
+	return fmt.Sprintf("row %d: seat %d cannot take action %d now; no match was changed (check the action mask)", e.Row, e.Seat, e.Action)
 }
 
-// Options say how many matches there are, and who plays.
+// Options configures a batch of matches.
 type Options struct {
-	Rows    int        // matches side by side, 1 to MaxRows
-	Seed    uint64     // decides the cards that are dealt and what bots do
-	Seats   []ai.Level // who sits where, 0 for a learner; without any, all seats are learners
+	Rows    int        // batch size, 1 to MaxRows
+	Seed    uint64     // seeds the deals and the bots
+	Seats   []ai.Level // bot level per seat, or 0 for a learner; if empty, all seats are learners
 	Threads int        // how many processors to use; 0 for all
 }
 
-// Arrays are what a step fills. They belong to the caller, and each has a row for each match.
+// Arrays holds the caller-owned output of a step, in row-major order with one row per match. Empty slices are skipped.
 type Arrays struct {
-	Observations []uint8   // Shape.Observation numbers: what the seat that is to act may know
-	Masks        []uint8   // Shape.Actions numbers: 1 for what it may do, at least one
-	Seats        []int8    // the seat that is to act
-	Rewards      []float32 // a number for each seat: what the match that has ended brought it, otherwise 0
-	Over         []uint8   // 1 where a match has ended in this step; the rest of the row shows the next one
-	Final        []uint8   // an observation for each seat: how that match ended. Other rows are left as they are
+	Observations []uint8   // Shape.Observation values: the acting seat's observation
+	Masks        []uint8   // Shape.Actions values: 1 for each legal action
+	Seats        []int8    // the acting seat
+	Rewards      []float32 // one value per seat; 0 unless a match ended in this step
+	Over         []uint8   // 1 if a match ended in this step; Observations, Masks and Seats describe the next one
+	Final        []uint8   // each seat's terminal observation, written only where Over is 1
 }
 
-// Shape is what a row looks like.
+// Shape gives the dimensions of the [Arrays].
 type Shape struct {
 	Rows        int
 	Seats       int
@@ -71,7 +71,7 @@ type Shape struct {
 	Fields      []Field // the parts of an observation, in order
 }
 
-// Field is a part of an observation.
+// Field describes a contiguous part of an observation.
 type Field struct {
 	Name  string
 	Size  int
@@ -79,42 +79,42 @@ type Field struct {
 	About string
 }
 
-// Matches are many matches of one game, by the same rules, side by side. [NewPresident] and [NewCore7] make them. Any
-// goroutine may use them; calls wait for each other.
+// Matches is a batch of matches with the same game and rules, created by [NewPresident] or [NewCore7]. It is safe for
+// concurrent use; calls are serialized.
 type Matches struct {
 	shape   Shape
 	levels  []ai.Level // by seat, 0 for a learner
 	bots    bool       // some seats are bots
 	tables  []table
-	patient bool // one of them thinks so long that a step may be stopped
+	patient bool // an Expert bot plays, so steps are slow and can be canceled
 	team    team
-	// What a team does, as values, which cost nothing to pass on.
+	// Method values for the team, stored once to avoid an allocation per step.
 	stepping, showing, sampling func(from, to int)
 
 	mutex   sync.Mutex
 	due     []due
 	sampled uint64 // calls of Sample
 
-	// Of the step that goes on:
+	// The step in progress:
 	ctx     context.Context
 	actions []int64
 	into    Arrays
-	own     Arrays // for those that a caller leaves out
+	own     Arrays // scratch space for arrays that the caller omits
 }
 
-// due is what a match waits for.
+// due is the pending decision of a match.
 type due struct {
 	legal set
 	seat  cards.Seat // a learner; Nobody if there is none who ever gets to act
 }
 
-// table is one match, and what its game remembers about it.
+// table is one match and its game-specific cached state.
 type table interface {
-	// keep returns a function that makes the match what it is now.
+	// keep takes a snapshot and returns a function that restores it.
 	keep() (restore func())
 	// begin starts the next match and returns who is to act. The record of the one before is kept, unless it is skipped.
 	begin(skip bool) cards.Seat
-	// act carries out a legal action of the seat that is to act. It returns who is next, Nobody after the end.
+	// act applies a legal action for the acting seat. It returns the next seat, or Nobody if the match is over.
 	act(number int) cards.Seat
 	// decide lets a bot act for the seat that is to act.
 	decide(ctx context.Context, level ai.Level) cards.Seat
@@ -122,9 +122,9 @@ type table interface {
 	legal() set
 	// observe writes what a seat may know.
 	observe(seat cards.Seat, row []byte)
-	// rewards writes what the match has brought to each seat.
+	// rewards writes each seat's reward.
 	rewards(row []float32)
-	// set goes on from a position or from the end of a record.
+	// set loads a position or the end of a record.
 	set(text string) (cards.Seat, error)
 	// position returns the position as text.
 	position() string
@@ -170,13 +170,14 @@ func newMatches[T any, P interface {
 	return m, nil
 }
 
-// Shape returns what a row looks like.
+// Shape returns the dimensions of the batch's arrays.
 func (m *Matches) Shape() Shape { return m.shape }
 
-// tries is how many matches may end before a learner gets to act. By rules that end tricks at once, some do.
+// tries limits how many matches in a row may end before a learner gets a turn, which can happen under house rules that
+// end a trick immediately.
 const tries = 1000
 
-// begin starts a match in a row and lets bots act until a learner is to.
+// begin starts a match in a row and plays the bots until it is a learner's turn.
 func (m *Matches) begin(row int) {
 	t, seat := m.tables[row], cards.Nobody
 	for n := 0; n < tries && seat == cards.Nobody; n++ {
@@ -185,7 +186,7 @@ func (m *Matches) begin(row int) {
 	m.due[row] = due{t.legal(), seat}
 }
 
-// reply lets bots act until a learner is to, or the match is over.
+// reply plays the bots until it is a learner's turn or the match is over.
 func (m *Matches) reply(t table, seat cards.Seat) cards.Seat {
 	for seat != cards.Nobody && m.levels[seat] != 0 {
 		seat = t.decide(m.ctx, m.levels[seat])
@@ -193,8 +194,8 @@ func (m *Matches) reply(t table, seat cards.Seat) cards.Seat {
 	return seat
 }
 
-// check takes the arrays of the caller, if they have the right lengths. For those that are left out it has its own, so that
-// a step need not ask.
+// check validates and stores the caller's arrays. It substitutes scratch space for omitted ones, so that the step loop
+// needs no nil checks.
 func (m *Matches) check(a Arrays) error {
 	s, own := m.shape, &m.own
 	ok := take(&a.Observations, &own.Observations, s.Rows*s.Observation) && take(&a.Masks, &own.Masks, s.Rows*s.Actions) &&
@@ -217,7 +218,7 @@ func take[T any](array, own *[]T, length int) bool {
 	return len(*array) == length
 }
 
-// Look fills arrays with how the matches stand. Nothing is over, and there are no rewards.
+// Look fills the arrays with the current state without advancing any match. It zeroes Over and Rewards.
 func (m *Matches) Look(into Arrays) error {
 	m.mutex.Lock()
 	defer m.mutex.Unlock()
@@ -230,12 +231,11 @@ func (m *Matches) Look(into Arrays) error {
 	return nil
 }
 
-// Step carries out an action in each match, that of the seat that was to act, lets bots reply, and fills the arrays.
-// Where a match ends, the next one begins in the same step. Without actions, it takes those of [Matches.Sample].
+// Step applies one action per row, plays the bots and fills the arrays. When a match ends, the next one starts in the
+// same step. If actions is nil, Step uses the actions that [Matches.Sample] would choose.
 //
-// If one of the actions is not legal, the error is an *[IllegalError], and neither a match nor an array has changed. If
-// ctx ends while bots of the level Expert think, the error is that of ctx, and no match has moved, but arrays can have
-// changed.
+// If any action is illegal, Step returns an *[IllegalError] and changes neither matches nor arrays. If ctx is canceled
+// in a batch with Expert bots, Step rolls back every match and returns ctx.Err(); the arrays may have changed.
 func (m *Matches) Step(ctx context.Context, actions []int64, into Arrays) error {
 	m.mutex.Lock()
 	defer m.mutex.Unlock()
@@ -272,7 +272,7 @@ func (m *Matches) Step(ctx context.Context, actions []int64, into Arrays) error 
 	return err
 }
 
-// step is what a step does in some rows.
+// step advances a range of rows.
 func (m *Matches) step(from, to int) {
 	for row := from; row < to; row++ {
 		t := m.tables[row]
@@ -295,7 +295,7 @@ func (m *Matches) step(from, to int) {
 	}
 }
 
-// end tells how the match in a row has ended, and begins the next one.
+// end writes the outcome of a row's match and starts the next one.
 func (m *Matches) end(row int) {
 	t := m.tables[row]
 	m.into.Over[row] = 1
@@ -307,7 +307,7 @@ func (m *Matches) end(row int) {
 	m.begin(row)
 }
 
-// show writes what the seat that is to act may know and do.
+// show writes the acting seat, its mask and its observation.
 func (m *Matches) show(row int) {
 	d := &m.due[row]
 	m.into.Seats[row] = int8(d.seat)
@@ -318,8 +318,8 @@ func (m *Matches) show(row int) {
 // part returns a row of an array.
 func part[T any](array []T, row, size int) []T { return array[row*size:][:size:size] }
 
-// Sample chooses an action for each match, all legal ones equally likely. The same seed, rows and number of calls before
-// lead to the same choices.
+// Sample writes one uniformly random legal action per row. The choice is deterministic: it depends on the row, its
+// legal actions and the number of earlier samples.
 func (m *Matches) Sample(actions []int64) error {
 	m.mutex.Lock()
 	defer m.mutex.Unlock()
@@ -361,7 +361,7 @@ func (m *Matches) at(row int) (table, error) {
 	return m.tables[row], nil
 }
 
-// Observe writes what any seat of a row may know, as in [Arrays].
+// Observe writes the observation of the given seat, whether or not it is that seat's turn.
 func (m *Matches) Observe(row, seat int, into []uint8) error {
 	m.mutex.Lock()
 	defer m.mutex.Unlock()
@@ -376,7 +376,7 @@ func (m *Matches) Observe(row, seat int, into []uint8) error {
 	return nil
 }
 
-// Reset begins the next match in a row. The one that went on there counts as the last one.
+// Reset starts a new match in a row. The abandoned match becomes the previous match for [Matches.Record].
 func (m *Matches) Reset(row int) error {
 	m.mutex.Lock()
 	defer m.mutex.Unlock()
@@ -388,8 +388,8 @@ func (m *Matches) Reset(row int) error {
 	return nil
 }
 
-// Set goes on in a row from a position, or from where a record ends, each as text. If a bot is to act there, it does. On an
-// error, the match stays as it was.
+// Set loads a position or the end of a record, in text notation, into a row, then plays the bots until it is a
+// learner's turn. On error, the row is unchanged.
 func (m *Matches) Set(row int, text string) error {
 	m.mutex.Lock()
 	defer m.mutex.Unlock()
@@ -421,8 +421,8 @@ func (m *Matches) Position(row int) (string, error) {
 	return t.position(), nil
 }
 
-// Record returns the record of the match of a row as text, with all hidden cards: that of the match that goes on, or of
-// the last one that has ended there.
+// Record returns the text record of a row's current match, or of its previous match if last is true. The record
+// includes all hidden cards.
 func (m *Matches) Record(row int, last bool) (string, error) {
 	m.mutex.Lock()
 	defer m.mutex.Unlock()

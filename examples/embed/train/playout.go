@@ -7,8 +7,8 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// Playout plays random matches with the engine alone, one after the other, until so many actions have been taken. It is
-// what a step is measured against.
+// Playout plays random matches directly on the engine until it has applied the given number of actions. It is the
+// baseline for benchmarks of [Matches.Step].
 func Playout(r president.Rules, actions int) {
 	random := rand.NewPCG(1, 2)
 	pick := func(n int) int {

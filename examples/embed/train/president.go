@@ -22,24 +22,23 @@ const (
 func presidentFields(n int) []Field {
 	return []Field{
 		{"hand", 52, 1, "own cards, four numbers for each rank from 3 to 2: at least one card, two, three, four"},
-		{"top", 13, 4, "the set to beat: at its rank, how many cards it has"},
-		{"given", 13, 2, "by rank, cards that the seat knows its partner in the exchange to hold"},
-		{"taken", 13, 2, "by rank, own cards that this partner knows of"},
+		{"top", 13, 4, "size of the set to beat, at the index of its rank"},
+		{"given", 13, 2, "per rank, cards that the viewer knows its exchange partner holds"},
+		{"taken", 13, 2, "per rank, the viewer's cards that its exchange partner knows about"},
 		{"table", 4, 255, "1 in the exchange; 1 in a reversed order; rounds before this one; rounds after it"},
-		{"turn", n, 1, "who is to act, by seat: the own one, the next and so on, as in all that follows"},
+		{"turn", n, 1, "one-hot acting seat; all per-seat fields start with the viewer and follow turn order"},
 		{"owner", n, 1, "who played the set to beat"},
 		{"passed", n, 1, "who has passed"},
 		{"skipped", n, 1, "who is skipped"},
-		{"points", n, 255, "points of the rounds before, 255 for more"},
+		{"points", n, 255, "points from earlier rounds, capped at 255"},
 		{"seats", 16 * n, 18, "16 numbers for each seat: cards in hand; the place taken in this round; the role by the last round " +
 			"that has ended, from 1 for the president to 5 for the ass; 13 for the cards played in this round, by rank"},
-		{"declined", 8 * n, 13, "8 numbers for each seat, what it has passed on in this round: of the sets of one card the lowest, " +
-			"as the number of ranks that are not lower; of two, three, four; the same while the order was reversed"},
+		{"declined", 8 * n, 13, "8 values per seat, for its passes in this round: for set sizes 1 to 4, the weakest set it passed on, " +
+			"encoded as the number of ranks at least as strong; then the same for passes under reversed order"},
 	}
 }
 
-// about is what an observation has of a seat, 8 bits for each number, the first lowest: 16 of the field seats, 8 of the field
-// declined.
+// about packs one seat's observation values, one byte each, little-endian: 16 for the seats field and 8 for declined.
 type about [3]uint64
 
 // The first numbers of a seat. Those of the ranks follow.
@@ -58,8 +57,7 @@ func (a *about) add(at uint8, n int) { a[at>>3] += uint64(n) << (at & 7 * 8) }
 // set changes a number.
 func (a *about) set(at uint8, n int) { a.add(at, n-int(a.number(at))) }
 
-// NewPresident starts matches of President by some rules. Apart from those of [Options], errors are those of
-// president.New.
+// NewPresident creates a batch of President matches. It returns [ErrRows], [ErrSeats] or an error from [president.New].
 func NewPresident(r president.Rules, o Options) (*Matches, error) {
 	fresh, err := president.New(r)
 	if err != nil {
@@ -72,12 +70,12 @@ func NewPresident(r president.Rules, o Options) (*Matches, error) {
 	})
 }
 
-// presidentTable is a match of President, with what an observation is made of, so that little is to be found in a step. What
-// few steps need is behind a pointer: thousands of matches share a small cache.
+// presidentTable is a President match with its observation data, updated incrementally. Rarely used data is behind a
+// pointer, because thousands of matches share the CPU cache.
 type presidentTable struct {
 	state    president.State
-	played   cards.Set  // all cards that lie open
-	chosen   cards.Set  // what the seat that is to act returns, while one more card is due
+	played   cards.Set  // all cards played
+	chosen   cards.Set  // the first card of a two-card return
 	steps    uint64     // its hand as the field hand has it, a bit for each number
 	points   uint64     // the field, from seat 0 on, 8 bits for each
 	rounds   uint32     // the field table, without what changes within a round
@@ -92,7 +90,7 @@ type presidentTable struct {
 	*presidentRest
 	hands [president.MaxPlayers]cards.Set // with what has been played
 	seats [president.MaxPlayers]about
-	tail  tail // of the story that goes on
+	tail  tail // of the current story
 }
 
 type presidentRest struct {
@@ -100,7 +98,7 @@ type presidentRest struct {
 	stories      stories
 	fresh        *president.State
 	chance       *chance
-	// Of a table at which a story is told once more:
+	// Used during a replay:
 	told   *[]president.Action
 	script []cards.Set // the deals to come
 }
@@ -112,7 +110,7 @@ func (t *presidentTable) begin(skip bool) cards.Seat {
 	return t.follow()
 }
 
-// reset forgets the match, but for its story.
+// reset clears the match but keeps its history.
 func (t *presidentTable) reset() {
 	*t = presidentTable{state: *t.fresh, players: t.players, skips: t.skips, presidentRest: t.presidentRest}
 }
@@ -145,7 +143,7 @@ func number(a president.Action) int {
 	return playing + int(a.Cards().Lowest()>>2-1)*4 + a.Cards().Len() - 1
 }
 
-// hand returns the cards of the seat that is to act, but for what it has chosen to return.
+// hand returns the acting seat's cards, excluding a card it has chosen to return.
 func (t *presidentTable) hand() cards.Set {
 	if uint(t.seat) >= uint(len(t.hands)) { // the match is over
 		return 0
@@ -153,7 +151,7 @@ func (t *presidentTable) hand() cards.Set {
 	return t.hands[t.seat] &^ t.played &^ t.chosen
 }
 
-// apply carries out an action. The state may refuse it, and then nothing changes.
+// apply applies an action. An illegal action changes nothing.
 func (t *presidentTable) apply(a president.Action) {
 	var err error
 	if t.state, err = t.state.Next(a); err != nil {
@@ -193,7 +191,7 @@ func (t *presidentTable) decline() {
 	seat.set(at, int(max(seat.number(at), ranks)))
 }
 
-// follow lets chance deal, if it is to, and finds who is to act.
+// follow deals if the chance seat is pending, and returns the acting seat.
 func (t *presidentTable) follow() cards.Seat {
 	if t.state.Phase() == president.Dealing {
 		for _, a := range t.deal() {
@@ -204,7 +202,7 @@ func (t *presidentTable) follow() cards.Seat {
 	return t.seat
 }
 
-// deal returns the deal of the coming round: a new one, or that of the story that is told.
+// deal returns the next round's deal: a random one, or the recorded one during a replay.
 func (t *presidentTable) deal() []president.Action {
 	if t.told == nil {
 		return t.state.Shuffled(t.chance.pick)
@@ -217,7 +215,7 @@ func (t *presidentTable) deal() []president.Action {
 	return list
 }
 
-// look finds who is to act, and what there is to beat.
+// look caches the acting seat and the set to beat.
 func (t *presidentTable) look() {
 	if t.seat = t.state.Turn(); t.seat == cards.Nobody {
 		t.seat = t.state.Pending().First()
@@ -230,7 +228,7 @@ func (t *presidentTable) look() {
 	}
 }
 
-// recall finds in the state what is known of a round, but for what seats have declined.
+// recall rebuilds the round's cached data from the state, except for the pass history.
 func (t *presidentTable) recall() {
 	t.played, t.chosen, t.seats, t.points = 0, 0, [len(t.seats)]about{}, 0
 	for seat := range cards.Seat(t.players) {
@@ -348,14 +346,14 @@ func (t *presidentTable) decide(ctx context.Context, level ai.Level) cards.Seat 
 		panic(err) // levels have been checked
 	}
 	var past []president.Observation
-	if level == ai.Expert { // which thinks longer than this takes
+	if level == ai.Expert { // the replay is cheap compared with Expert's search
 		t.tail.move(&t.stories)
 		told, _ := president.Record{Rules: t.fresh.Rules(), Actions: t.tell(&t.stories.now)}.For(t.seat)
 		past = told.Observations
 	}
 	a, err := bot.Choose(ctx, t.state.View(t.seat), past)
 	if err != nil {
-		panic(err) // it has something to do
+		panic(err) // the seat has a legal action
 	}
 	if a.Kind() != president.KindReturn {
 		return t.act(number(a))
@@ -378,7 +376,7 @@ func (t *presidentTable) record(last bool) (string, error) {
 	return president.Record{Rules: t.fresh.Rules(), Actions: t.tell(s), Tags: cards.Tags{Finished: last}}.Notation(), nil
 }
 
-// tell returns the actions of a story, those that it knows.
+// tell replays a story and returns the actions that it records.
 func (t *presidentTable) tell(s *story) []president.Action {
 	var told []president.Action
 	again := presidentTable{players: t.players, skips: t.skips, presidentRest: &presidentRest{
@@ -392,7 +390,7 @@ func (t *presidentTable) tell(s *story) []president.Action {
 	return told
 }
 
-// resume goes on from a record or a position. The text is right, or there is none.
+// resume loads a record or position. The text must be valid or empty.
 func (t *presidentTable) resume(text string) cards.Seat {
 	if isRecord(text) {
 		record, _ := president.ParseRecord(text)

@@ -6,14 +6,14 @@ import (
 	"github.com/cardverse/rules/cards"
 )
 
-// story is all that the record of a match is made of, in little memory.
+// story is a compact match history, from which the record is rebuilt on demand.
 type story struct {
 	actions []uint8     // by number
 	deals   []cards.Set // the hands that chance has dealt, in order
 	before  string      // the record or the position that the match was set from, "" if it was not
 }
 
-// tail has the latest actions of a story. It lies in the table, where a step has to look anyway.
+// tail buffers the latest actions of a story. It is stored in the table for cache locality.
 type tail struct {
 	length  uint8
 	actions [100]uint8
@@ -27,20 +27,20 @@ func (t *tail) add(n int, s *stories) {
 	}
 }
 
-// move moves the actions to the story that goes on.
+// move flushes the buffer to the current story.
 func (t *tail) move(s *stories) {
 	s.now.actions = append(s.now.actions, t.actions[:t.length]...)
 	t.length = 0
 }
 
-// stories are those of the match that goes on and of the last one that has ended.
+// stories holds the histories of the current and previous matches.
 type stories struct {
 	now, last story
 	ended     bool // there is a last one
-	keep      bool // a step may be taken back, so nothing is written over
+	keep      bool // a step may be rolled back, so buffers are not reused
 }
 
-// begin starts a story. What went on is the last one then, unless it is skipped.
+// begin starts a new story. The current one becomes the previous one unless skip is set.
 func (s *stories) begin(skip, first bool) {
 	if !skip {
 		s.now, s.last = s.last, s.now
@@ -52,7 +52,7 @@ func (s *stories) begin(skip, first bool) {
 	}
 }
 
-// of returns the story of the match that goes on, or of the last one, if its start is known.
+// of returns the current or previous story, if it reaches back to the start of the match.
 func (s *stories) of(last bool) (*story, error) {
 	told := &s.now
 	if last {

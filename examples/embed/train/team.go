@@ -6,8 +6,8 @@ import (
 	"sync/atomic"
 )
 
-// team does the same in every row, on several processors. Rows do not see each other, so it makes no difference which
-// goroutine takes which. It allocates nothing: all that a goroutine needs is here.
+// team runs a task over all rows in parallel without allocating. Rows are independent, so scheduling does not affect
+// the result.
 type team struct {
 	rows, size, chunk int
 	member            func()
@@ -16,11 +16,11 @@ type team struct {
 	busy              sync.WaitGroup
 }
 
-// worthwhile is how many rows a goroutine must have, for the time that a processor takes to wake up, if no bot thinks long and
-// nobody has asked for a number of threads.
+// worthwhile is the minimum number of rows per goroutine that outweighs the cost of waking a thread. It applies unless
+// an Expert bot plays or Options.Threads is set.
 const worthwhile = 1024
 
-// gather prepares a team for a number of rows, at least so many for each. It uses all processors if threads is 0.
+// gather sizes the team, with least as the minimum rows per goroutine. It uses all processors if threads is 0.
 func (t *team) gather(rows, least, threads int) {
 	if threads <= 0 {
 		threads = runtime.GOMAXPROCS(0)

@@ -1,4 +1,5 @@
-// Command library is the border as a C library: see cardverse.h. It is built by the program in the folder above.
+// Command library exports the JSON API and the training environment as a C shared library; see cardverse.h. The command
+// in the parent directory builds it.
 package main
 
 // #include <stdlib.h>

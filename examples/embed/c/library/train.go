@@ -66,7 +66,7 @@ func cardverse_observe(matches C.int64_t, row, seat C.int32_t, observation *C.ui
 	return failure(err)
 }
 
-// failure is nothing, or the answer to what cannot be done.
+// failure returns the error response for err, or nil if err is nil.
 func failure(err error) *C.char {
 	if err == nil {
 		return nil
@@ -74,8 +74,8 @@ func failure(err error) *C.char {
 	return C.CString(string(train.Failed(err)))
 }
 
-// textOf returns the text of a request, without a copy. What is longer than any request is cut, but long enough to be
-// refused for it.
+// textOf returns the text of a request, without a copy. An oversized request is truncated to one byte over the
+// limit, so that it is still rejected.
 func textOf(request *C.char) []byte {
 	if request == nil {
 		return nil
@@ -83,7 +83,7 @@ func textOf(request *C.char) []byte {
 	return unsafe.Slice((*byte)(unsafe.Pointer(request)), min(C.strlen(request), border.MaxRequest+1))
 }
 
-// sliceOf returns an array of the caller, nothing for one that he leaves out.
+// sliceOf wraps a C array in a slice, or returns nil for NULL.
 func sliceOf[T any](array *T, length int) []T {
 	if array == nil {
 		return nil

@@ -34,6 +34,6 @@ int main(void) {
 	assert(strstr(answer, "row 3"));
 	cardverse_free(answer);
 	answer = cardverse_step(2, chosen, NULL);
-	assert(strstr(answer, "no matches have this number"));
+	assert(strstr(answer, "unknown or closed matches handle"));
 	cardverse_free(answer);
 }

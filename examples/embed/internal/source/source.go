@@ -12,10 +12,9 @@ import (
 	"sync"
 )
 
-// Go runs the go command where it finds all that the running program requires, and returns what it prints. A program that
-// was installed as a version of its module has its sources in the module cache, and gets them again if they are gone.
-// Any other one finds them from the current folder: so in a checkout it takes what lies there now. Env is added to the
-// environment.
+// Go runs the go command in the running program's module, with env added to the environment, and returns its output. A
+// program installed at a module version uses its sources in the module cache, downloading them again if needed. Any
+// other program uses the current directory, so a clone builds its working tree.
 func Go(env []string, args ...string) (string, error) {
 	dir, err := installed()
 	if err != nil {
@@ -48,7 +47,7 @@ var installed = sync.OnceValues(func() (string, error) {
 	return module.Dir, err
 })
 
-// output runs a command and returns what it prints. An error has what it says.
+// output runs a command and returns its standard output. An error includes its standard error.
 func output(cmd *exec.Cmd) (string, error) {
 	text, err := cmd.Output()
 	if failed := new(exec.ExitError); errors.As(err, &failed) {

@@ -1,4 +1,5 @@
-// Package build makes the package for JavaScript. Programs that contain it, such as a page, call it as the command js does.
+// Package build builds the npm package. It is used by the js command and by programs that bundle the engine, such as
+// the web client.
 package build
 
 import (
@@ -9,18 +10,20 @@ import (
 	"path/filepath"
 	"strings"
 
-	_ "github.com/cardverse/rules/cards" // so whoever has this package has that module, too, which the engine needs
+	_ "github.com/cardverse/rules/cards" // makes importers depend on the root module, which the engine is built from
 	"github.com/cardverse/rules/examples/embed/internal/source"
 )
 
 const module = "github.com/cardverse/rules/examples/embed"
 
-// Package writes the package to a folder, which it makes, or to a file that ends with .tgz. Game is core7 or president for a
-// package without the other one, or empty. It runs the go command. A program that was not installed as a version of its
-// module must call it in a folder whose module requires this one.
+// Package writes the npm package to out: a tarball if out ends in .tgz, otherwise a directory, which it creates. If
+// game is "core7" or "president", only that game is included; if it is empty, both are.
+//
+// Package runs the go command. Unless the program was installed at a module version, the current directory must be in a
+// module that requires this one.
 func Package(out, game string) error {
 	if game != "" && game != "core7" && game != "president" {
-		return fmt.Errorf("%q is no game: core7 or president is expected", game)
+		return fmt.Errorf("unknown game %q: want core7 or president", game)
 	}
 	if strings.HasSuffix(out, ".tgz") {
 		return pack(out, game)
@@ -58,7 +61,7 @@ func spare(out string) error {
 	for _, name := range []string{"package.json", "README.md"} {
 		path := filepath.Join(out, name)
 		if _, err := os.Stat(path); err == nil {
-			return fmt.Errorf("%s is not of this package: name an empty folder", path)
+			return fmt.Errorf("%s belongs to another project: choose an empty output directory", path)
 		}
 	}
 	return nil

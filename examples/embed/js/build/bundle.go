@@ -8,7 +8,7 @@ import (
 	"github.com/evanw/esbuild/pkg/api"
 )
 
-// bundle turns the TypeScript into modules, and once more into one for require.
+// bundle compiles the TypeScript to ES modules and to a CommonJS module.
 func bundle(src, exec, out string) error {
 	modules := api.BuildOptions{
 		EntryPoints: []string{filepath.Join(src, "index.ts"), filepath.Join(src, "worker.ts")},
@@ -34,8 +34,8 @@ func result(r api.BuildResult) error {
 	return errors.Join(errs...)
 }
 
-// glue makes a function of the script that comes with Go. As it is, it adds to the global object what belongs to Node.js, and
-// other packages take a page for that.
+// glue wraps Go's wasm_exec.js in a function. Unwrapped, it defines Node.js globals, which makes other packages mistake
+// the browser for Node.js.
 func glue(exec string) api.Plugin {
 	return api.Plugin{Name: "glue", Setup: func(b api.PluginBuild) {
 		b.OnResolve(api.OnResolveOptions{Filter: "^wasm_exec$"}, func(api.OnResolveArgs) (api.OnResolveResult, error) {

@@ -5,10 +5,10 @@ import (
 	"encoding/binary"
 )
 
-// dropLines clears the tables that say which line of which file an instruction comes from: a tenth of the engine when it is
-// compressed, and only the trace of a crash would tell it.
+// dropLines clears the file and line tables. They are a tenth of the compressed engine and serve only stack traces.
 //
-// Their form is that of pcHeader, _func and pcvalue in package runtime, by Go 1.20 to 1.26. In any other one they stay.
+// The layout is that of pcHeader, _func and pcvalue in the runtime of Go 1.20 to 1.26. Other layouts are left
+// unchanged.
 func dropLines(memory []byte) {
 	start := bytes.Index(memory, []byte{0xf1, 0xff, 0xff, 0xff, 0, 0, 1, 8})
 	if start < 0 {

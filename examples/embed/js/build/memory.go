@@ -5,10 +5,10 @@ import (
 	"encoding/binary"
 )
 
-// small returns a program for WebAssembly in a form that is smaller once it is compressed.
+// small rewrites a WebAssembly module so that it compresses better.
 //
-// The linker makes a segment wherever the memory has eight zeros. Each has an address, which does not compress, while zeros
-// do. So here there are few long segments.
+// The linker starts a new data segment after each run of eight zeros. Segment addresses compress poorly and zeros
+// compress well, so small merges the segments into a few long ones.
 func small(program []byte) []byte {
 	for at := len("\x00asm\x01\x00\x00\x00"); at < len(program); {
 		kind := program[at]

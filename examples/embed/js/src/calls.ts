@@ -21,7 +21,7 @@ export function calls(send: (request: border.Request, answer: (answer: border.An
       }
     },
     end: (cause) => {
-      ended ??= new Error("the engine has ended", { cause });
+      ended ??= new Error("the engine is closed", { cause });
       for (const fail of waiting) fail(ended);
     },
   };

@@ -9,5 +9,5 @@ export function elsewhere(file: string): string | undefined {
 /** Says what helps if a file is not there, either. */
 export function explained(error: unknown): unknown {
   if (!moved) return error;
-  return new Error('Vite does not find the engine: set optimizeDeps: { exclude: ["cardverse-rules"] } in its configuration', { cause: error });
+  return new Error('Vite cannot find the engine: set optimizeDeps: { exclude: ["cardverse-rules"] } in its configuration', { cause: error });
 }

@@ -47,7 +47,7 @@ async function newWorker(): Promise<Thread> {
     return {
       port: worker,
       close: () => worker.terminate(),
-      failed: (tell) => worker.addEventListener("error", ({ message }) => tell(message ? new Error(message) : explained(new Error("worker.js cannot be loaded")))),
+      failed: (tell) => worker.addEventListener("error", ({ message }) => tell(message ? new Error(message) : explained(new Error("cannot load worker.js: serve it and engine.js next to the bundle")))),
     };
   }
   const threads = await node<typeof import("node:worker_threads")>("worker_threads");
@@ -64,6 +64,6 @@ async function newWorker(): Promise<Thread> {
   return {
     port,
     close: () => void worker.terminate(),
-    failed: (tell) => worker.on("error", tell).on("exit", () => tell(new Error("the worker has ended"))),
+    failed: (tell) => worker.on("error", tell).on("exit", () => tell(new Error("the worker exited"))),
   };
 }

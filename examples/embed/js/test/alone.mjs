@@ -23,7 +23,7 @@ for (const { start } of [await import("cardverse-rules"), createRequire(import.m
 
   const engine = await start({ worker: true });
   const match = await engine.open({ game: "president", rules: { rounds: 1000 }, seats: ["expert", "expert", "expert"] });
-  const thinking = assert.rejects(match.run(), /the engine has ended/);
+  const thinking = assert.rejects(match.run(), /the engine is closed/);
   await thread.terminate(); // as if it had crashed
   await thinking;
 }

@@ -155,7 +155,7 @@ async function ends(engine: Engine): Promise<void> {
   stop.abort(); // too late, and no error
   await listening[2];
   for (const ended of [await running, await engine.call({ v: 1, type: "about" }).catch((error: unknown) => error)]) {
-    must(String(ended).includes("the engine has ended"), String(ended));
+    must(String(ended).includes("the engine is closed"), String(ended));
   }
 }
 

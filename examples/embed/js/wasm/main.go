@@ -1,7 +1,6 @@
 //go:build js
 
-// Command wasm is the border as a module of WebAssembly. It hands two functions to JavaScript, which loads it: see
-// src/load.ts.
+// Command wasm exports the JSON API as a WebAssembly module. It passes two functions to its loader, src/load.ts.
 package main
 
 import (

@@ -54,7 +54,7 @@ class Answer(dict):
 
     def __missing__(self, name):
         said = self.get("sentence") or self.get("message")
-        raise KeyError(f"{name}: the answer is {self.get('type')!r}" + (f", {said}" if said else ""))
+        raise KeyError(f"{name}: no such field in a response of type {self.get('type')!r}" + (f", {said}" if said else ""))
 
 
 class Error(Exception):

@@ -30,9 +30,9 @@ def _load():
     global _loaded, _process
     if _process is not None:
         raise ForkError(
-            "this process was forked from one that has used cardverse, and only that one can go on. Start processes with "
-            'multiprocessing.get_context("spawn") (Gymnasium: AsyncVectorEnv(..., context="spawn")), or let the parent do no '
-            "more than import cardverse"
+            "cardverse cannot run in a process forked after the library was loaded. Start processes with "
+            'multiprocessing.get_context("spawn") (Gymnasium: AsyncVectorEnv(..., context="spawn")), or make no '
+            "cardverse calls before forking"
         )
     with _lock:
         if _process is None:
@@ -52,7 +52,7 @@ def _open():
         return ctypes.CDLL(str(folder / _name))
     except OSError as error:
         if sys.platform == "linux" and platform.libc_ver()[0] != "glibc":
-            error = "it needs glibc, as in Debian, Ubuntu and Fedora; musl, as in Alpine, will not do"
+            error = "glibc is required (Debian, Ubuntu, Fedora); musl (Alpine) is not supported"
         raise ImportError(f"cardverse cannot load its library {folder / _name}: {error}") from None
 
 

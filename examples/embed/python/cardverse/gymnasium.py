@@ -70,7 +70,7 @@ class Env(gymnasium.Env):
 
     def step(self, action: int) -> tuple[np.ndarray, float, bool, bool, dict[str, Any]]:
         if self._fresh or self._matches is None:
-            raise gymnasium.error.ResetNeeded("no match goes on: call reset")
+            raise gymnasium.error.ResetNeeded("no match in progress: call reset() first")
         now = self._matches.step([int(action)])
         reward = float(now.rewards[0, self._seat])
         while now.seats[0] != self._seat and not now.over[0]:
@@ -128,7 +128,7 @@ class VectorEnv(gymnasium.vector.VectorEnv):
 
     def step(self, actions: np.ndarray) -> tuple[np.ndarray, np.ndarray, np.ndarray, np.ndarray, dict[str, Any]]:
         if self._matches is None:
-            raise gymnasium.error.ResetNeeded("no match goes on: call reset")
+            raise gymnasium.error.ResetNeeded("no match in progress: call reset() first")
         now = self._matches.step(actions)
         infos = self._infos(now)
         if now.over.any():  # as SyncVectorEnv has it

@@ -72,12 +72,12 @@ def measure(network: Network, matches: Matches, seat: int, steps: int) -> tuple[
 
 def main() -> None:
     options = argparse.ArgumentParser(prog="python -m cardverse.learn", description=__doc__.split("\n")[0])
-    options.add_argument("--minutes", type=float, default=3, help="how long to learn")
-    options.add_argument("--seed", type=int, default=1, help="decides the first weights, the deals and what is tried")
-    options.add_argument("--against", default="easy", help="the level of the bots")
-    options.add_argument("--players", type=int, default=4)
+    options.add_argument("--minutes", type=float, default=3, help="training time in minutes")
+    options.add_argument("--seed", type=int, default=1, help="random seed for initial weights, deals and exploration")
+    options.add_argument("--against", default="easy", help="level of the opposing bots")
+    options.add_argument("--players", type=int, default=4, help="number of players, 3 to 6")
     options.add_argument("--hidden", type=int, default=256, help="the size of the hidden layer")
-    options.add_argument("--picture", type=pathlib.Path, default="learn.svg", help="the file for the curve")
+    options.add_argument("--picture", type=pathlib.Path, default="learn.svg", help="output SVG file for the learning curve")
     chosen = options.parse_args()
 
     random = np.random.default_rng(chosen.seed)
@@ -117,7 +117,7 @@ def main() -> None:
         for some in np.array_split(order, max(1, len(order) // 512)):
             network.learn(observations[some], done[some], result[of[some] - oldest] - fair, rate)
     chosen.picture.write_text(drawn(curve, fair, chosen), encoding="utf-8")
-    print("the curve:", chosen.picture)
+    print("learning curve written to", chosen.picture)
 
 
 def drawn(curve: list[tuple[float, float, float]], fair: float, chosen: argparse.Namespace) -> str:
@@ -143,7 +143,7 @@ def drawn(curve: list[tuple[float, float, float]], fair: float, chosen: argparse
     parts += [text(x(end * n / 4), 362, f"{end * n / 4:.1f}") for n in range(5)]
     parts += [line([(0, fair), (end, fair)], stroke="#b55", stroke_dasharray="6 4"), text(616, y(fair) - 6, "as good as the bots", "end")]
     parts += [line(band, fill="#bcd7ee"), line([(a, b) for a, b, _ in curve], fill="none", stroke="#16639c", stroke_width=2)]
-    parts += [text(340, 386, "minutes of learning"), text(340, 22, f"points of a match against {chosen.against}, seed {chosen.seed}")]
+    parts += [text(340, 386, "training time (minutes)"), text(340, 22, f"points per match against {chosen.against}, seed {chosen.seed}")]
     return (
         '<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 640 400" font-family="sans-serif" font-size="13">'
         '<rect width="640" height="400" fill="white"/>' + "".join(parts) + "</svg>\n"

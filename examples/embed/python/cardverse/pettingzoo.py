@@ -70,7 +70,7 @@ class Env(AECEnv):
 
     def _playing(self) -> Matches:
         if self._matches is None:
-            raise gymnasium.error.ResetNeeded("no match goes on: call reset")
+            raise gymnasium.error.ResetNeeded("no match in progress: call reset() first")
         return self._matches
 
     def _look(self) -> None:

@@ -53,11 +53,11 @@ class Shape:
     def __init__(self, game: str, players: int | None = None):
         games = json.loads(pathlib.Path(__file__).with_name("shapes.json").read_text(encoding="utf-8"))
         if game not in games:
-            raise ValueError(f"game: there is no {game!r}, but {' and '.join(sorted(games))}")
+            raise ValueError(f"unknown game {game!r}: expected {' or '.join(sorted(games))}")
         of = {shape["seats"]: shape for shape in games[game]}
         players = players or (4 if game == "president" else 2)
         if players not in of:
-            raise ValueError(f"players: {game} is for {' or '.join(map(str, of))}, not {players}")
+            raise ValueError(f"players: {game} needs {' or '.join(map(str, of))}, got {players}")
         self.seats: int = players
         self.actions: int = of[players]["actions"]
         self.fields: dict[str, Field] = {}
@@ -103,7 +103,7 @@ class Arrays:
             for name, (shape, kind) in shapes.items():
                 array = getattr(self, name)
                 if array.shape != shape or array.dtype != kind or not array.flags.c_contiguous or not array.flags.writeable:
-                    raise ValueError(f"{name}: a writeable, contiguous array of {np.dtype(kind)} with shape {shape} is expected")
+                    raise ValueError(f"{name}: expected a writeable, C-contiguous {np.dtype(kind)} array of shape {shape}")
                 pointers.append(array.ctypes.data)
             self._pointers = _library.Arrays(*pointers)
             object.__setattr__(self, "_fits", shapes)
@@ -176,7 +176,7 @@ class Matches:
             if actions.dtype != np.int64 or not actions.flags.c_contiguous:
                 actions = np.ascontiguousarray(actions.astype(np.int64, casting="safe"))
             if actions.shape != (self.rows,):
-                raise ValueError(f"actions: the shape {(self.rows,)} is expected, not {actions.shape}")
+                raise ValueError(f"actions: expected shape {(self.rows,)}, got {actions.shape}")
         into = into or self._own
         number, library = self._open(), _library.library()
         arguments = number, None if actions is None else actions.ctypes.data, into._for(self._shapes)
@@ -194,7 +194,7 @@ class Matches:
         if into is None:
             into = np.empty(self.rows, np.int64)
         elif into.shape != (self.rows,) or into.dtype != np.int64 or not into.flags.c_contiguous or not into.flags.writeable:
-            raise ValueError(f"a writeable, contiguous array of int64 with the shape {(self.rows,)} is expected")
+            raise ValueError(f"into: expected a writeable, C-contiguous int64 array of shape {(self.rows,)}")
         _check(_library.library().cardverse_sample(self._open(), into.ctypes.data))
         return into
 
@@ -271,7 +271,7 @@ def _measure(rows: int = 16_384, players: int = 4, seconds: float = 3.0) -> None
         return best
 
     alone = rate(lambda: _train(type="playout", players=players, actions=20_000), 20_000)
-    print(f"the engine alone, on one core: {alone / 1e6:.1f} million random actions a second")
+    print(f"the engine alone, on one core: {alone / 1e6:.1f} million random actions per second")
     for threads, name, clock in (1, "one core", time.process_time), (0, "all cores", time.perf_counter):
         with Matches("president", rows, players=players, threads=threads) as matches:
 
@@ -280,11 +280,11 @@ def _measure(rows: int = 16_384, players: int = 4, seconds: float = 3.0) -> None
                     matches.step()
 
             speed = rate(work, 20 * rows, clock)
-        print(f"{rows} matches, on {name}: {speed / 1e6:.1f} million random steps a second, {speed / alone:.2f} of that")
+        print(f"{rows} matches, on {name}: {speed / 1e6:.1f} million random steps per second, {speed / alone:.2f}x the engine alone")
     try:
         import rlcard
     except ImportError:
-        print("RLCard is not installed, so there is nothing to compare with")
+        print("RLCard is not installed; skipping the comparison")
         return
     for game in "doudizhu", "leduc-holdem":  # the one most like President, and its fastest
         env = rlcard.make(game)

@@ -61,7 +61,7 @@ class Play(unittest.TestCase):
             match.act(0, {"type": "lock", "seat": 0, "color": "red"})
         self.assertEqual(raised.exception.code, "not_all_chosen")
         self.assertEqual(cardverse.ask(type="view", match=-1, seat=0)["type"], "unreadable")
-        with self.assertRaisesRegex(KeyError, "there is no such game"):
+        with self.assertRaisesRegex(KeyError, "unknown game"):
             cardverse.ask(type="open", game="presidnt", seats=["person", "easy"])["match"]
 
     @unittest.skipUnless(hasattr(os, "fork"), "no fork")
@@ -76,7 +76,7 @@ class Play(unittest.TestCase):
                 with multiprocessing.get_context("fork").Pool(2) as pool:
                     print(*pool.map(played, range(4)))
             """
-            self.assertEqual(program(text).count(word if word == "points" else 'multiprocessing.get_context("spawn")'), 4)
+            self.assertEqual(program(text).count("points." if word == "points" else 'multiprocessing.get_context("spawn")'), 4)
 
     @unittest.skipIf(sys.platform == "win32", "no such signals")
     def test_interrupt(self):
