@@ -12,8 +12,7 @@ import (
 	"github.com/cardverse/rules/examples/narrate"
 )
 
-// Game is Goofspiel for programs that stand on package match. It has no records and no bots of its own, so bots take any
-// card that they have.
+// Game returns Goofspiel as a [match.Game]. It defines no record format or strategy, so its bots bid at random.
 func Game() match.Game {
 	return match.Define(match.Definition[State, View, Action, Event, Observation]{
 		Name: "goofspiel", Revisions: func() []string { return []string{"1"} },
@@ -30,7 +29,7 @@ func Game() match.Game {
 			return who + " bids a card."
 		},
 		Why: func(err error, _ narrate.Language) (match.Refusal, bool) {
-			return match.Refusal{Document: refusal{}, Sentence: "One bid a round, of a card that you have."}, errors.Is(err, ErrBid)
+			return match.Refusal{Document: refusal{}, Sentence: "You may bid once per round, with a card from your hand."}, errors.Is(err, ErrBid)
 		},
 		Score: func(v View) []arena.Score {
 			if v.open.round() <= rounds {

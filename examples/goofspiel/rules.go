@@ -1,10 +1,9 @@
-// Package goofspiel is a whole game, as small as one can be: the example for whoever writes a game of his own. This file
-// has its rules and its types, as package cards/game wants them; the bots, the arena and the test suite of the module then
-// work with it. The file match.go has its documents and its sentences, and with them it is a game for every program that
-// stands on package examples/match.
+// Package goofspiel is a minimal complete game, intended as a template for your own. The file rules.go implements the
+// interfaces of package cards/game, which is enough for the generic bots, the arena and the test suite. The file
+// match.go adds JSON encoding and narration, for programs built on package examples/match.
 //
-// Goofspiel for two, with four cards: each seat has the cards 1 to 4. In round n both bid a card in secret, and the
-// higher bid wins n points; equal bids win nothing. The cards bid are gone.
+// Two players each hold the cards 1 to 4. In round n, both secretly bid a card. The higher bid wins n points, a tie
+// scores nothing, and both cards are discarded.
 package goofspiel
 
 import (
@@ -18,7 +17,7 @@ const (
 	rounds = 4
 )
 
-// State is a match with everything in it.
+// State is the full state of a match, including hidden bids.
 type State struct {
 	hands  [seats]hand
 	bids   [seats]int // in this round; 0 for none yet
@@ -30,7 +29,7 @@ type hand [rounds]bool
 
 func (h hand) has(card int) bool { return card >= 1 && card <= len(h) && h[card-1] }
 
-// New returns the start of a match.
+// New returns the initial state.
 func New() State {
 	return State{hands: [seats]hand{{true, true, true, true}, {true, true, true, true}}}
 }
@@ -63,13 +62,13 @@ type Action struct {
 // Bid returns the action of a seat that bids a card, 1 to 4.
 func Bid(seat cards.Seat, card int) Action { return Action{seat, card} }
 
-// By returns who bids.
+// By returns the bidding seat.
 func (a Action) By() cards.Seat { return a.seat }
 
-// ErrBid is the only reason why an action is refused.
-var ErrBid = errors.New("goofspiel: one bid a round, of a card that is left")
+// ErrBid is the error for every illegal action.
+var ErrBid = errors.New("goofspiel: illegal bid: bid once per round, with a card still in hand")
 
-// Pending returns who has not bid yet.
+// Pending returns the seats that have yet to bid in this round.
 func (s State) Pending() (pending cards.Seats) {
 	for seat, bid := range s.bids {
 		if bid == 0 && s.round() <= rounds {
@@ -99,7 +98,7 @@ func (s State) Next(a Action) (State, error) {
 	return s, nil
 }
 
-// Apply is Next, and what happened.
+// Apply is like Next but also returns the resulting events.
 func (s State) Apply(a Action) (State, []Event, error) {
 	next, err := s.Next(a)
 	if err != nil {
@@ -110,7 +109,7 @@ func (s State) Apply(a Action) (State, []Event, error) {
 	return next, []Event{{a.seat, bids}}, nil
 }
 
-// Event is that a seat has bid. What others see of it is the bids of the round when both are made.
+// Event records a bid. The card is hidden from other seats until both players have bid.
 type Event struct {
 	seat cards.Seat
 	bids [seats]int
@@ -130,7 +129,7 @@ func (e Event) For(seat cards.Seat) Observation {
 	return Observation{e.seat, known(e.bids, seat)}
 }
 
-// known leaves the bid of one seat.
+// known hides every bid except the given seat's.
 func known(bids [seats]int, seat cards.Seat) (own [seats]int) {
 	if seat == 0 || seat == 1 {
 		own[seat] = bids[seat]
@@ -138,14 +137,14 @@ func known(bids [seats]int, seat cards.Seat) (own [seats]int) {
 	return own
 }
 
-// View is what a seat may know: all but the other's bid, and that there is one.
+// View is the information visible to one seat. It shows whether the opponent has bid, but not which card.
 type View struct {
 	seat    cards.Seat
 	open    State // with the viewer's bid only
 	pending cards.Seats
 }
 
-// View returns what a seat may know.
+// View returns the information visible to a seat.
 func (s State) View(seat cards.Seat) View {
 	if seat != 0 && seat != 1 {
 		seat = cards.Spectator
@@ -155,10 +154,10 @@ func (s State) View(seat cards.Seat) View {
 	return v
 }
 
-// Seat returns whose view it is.
+// Seat returns the viewer's seat.
 func (v View) Seat() cards.Seat { return v.seat }
 
-// Check returns [ErrBid] if the seat cannot make a bid.
+// Check returns [ErrBid] if the action is illegal for the viewer.
 func (v View) Check(a Action) error {
 	if a.seat != v.seat {
 		return ErrBid
@@ -177,7 +176,7 @@ func (v View) AppendLegal(dst []Action) []Action {
 	return dst
 }
 
-// Sample returns a state that the viewer cannot tell from the real one.
+// Sample returns a determinization: a random state consistent with the view.
 func (v View) Sample(pick func(n int) int) State {
 	s := v.open
 	for seat := range s.bids {

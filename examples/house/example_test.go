@@ -11,10 +11,10 @@ import (
 	"github.com/cardverse/rules/president/presidenttest"
 )
 
-// noLastTwo is a rule of some tables: nobody goes out with a 2, and the match ends when somebody has ten points.
+// noLastTwo is a custom rule: a player may not go out with a 2, and the match ends when a player reaches ten points.
 type noLastTwo struct{ house.Sheet }
 
-// Forbid forbids a 2 as the last cards.
+// Forbid rejects a play of 2s that would empty the hand.
 func (noLastTwo) Forbid(v president.View, a president.Action) *house.Reason {
 	if a.Kind() == president.KindPlay && a.Cards() == v.Hand() && a.Cards().OfRank(cards.Two) != 0 {
 		return &house.Reason{Code: "last_two", Clause: "T1", Sentence: "Nobody goes out with a 2."}

@@ -14,7 +14,7 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// New starts a match of President with a rule around it. The error is that of [president.New].
+// New starts a President match with the custom rule R. It returns an error if r is invalid.
 func New[R Rule](r president.Rules) (match.Match, error) {
 	rules, err := r.MarshalJSON()
 	if err != nil {
@@ -23,8 +23,8 @@ func New[R Rule](r president.Rules) (match.Match, error) {
 	return Game[R]().New(r.Players, rules)
 }
 
-// Game returns President with a rule around it, for every program that stands on package match. Its records and documents
-// are those of President and have that name, so a program offers one of the two.
+// Game returns President with the custom rule R as a [match.Game]. It shares President's name and formats, so a program
+// can offer this variant or the standard game, but not both.
 func Game[R Rule]() match.Game {
 	engine := match.PresidentDefinition()
 	return match.Define(match.Definition[State[R], View[R], president.Action, president.Event, president.Observation]{
@@ -92,8 +92,8 @@ func (positions[R]) Notation(s State[R]) string {
 	return match.PresidentDefinition().Positions.Notation(s.Engine)
 }
 
-// bot returns a bot that respects the rule, but does not plan for it: where it would do what is forbidden, it does the best
-// of what is left, by what Expert finds in a few worlds.
+// bot returns a bot that obeys the rule without planning for it. If its first choice is forbidden, it takes the best
+// allowed action according to an Expert search over a few determinizations.
 func bot[R Rule](level ai.Level, pick func(n int) int) (ai.Bot[View[R], president.Observation, president.Action], error) {
 	engine, err := presidentbot.NewWith(level, pick, presidentbot.DefaultBudget())
 	if err != nil {

@@ -1,7 +1,6 @@
-// Package house puts a rule of your own around President, for a table that plays what [president.Rules] does not have.
-// The rule can forbid what the engine allows, end a match early and count in another way. It becomes a [match.Game], with
-// bots, records and documents, for every program that takes one. The README beside this package says what a rule around
-// the engine cannot do, and how to put one into the engine.
+// Package house wraps President with a custom rule that [president.Rules] does not offer. A [Rule] can forbid legal
+// actions, end a match early and change the scoring. [Game] turns it into a [match.Game] with bots, records and JSON
+// encoding. The README lists the limits of a wrapper and explains how to add a rule to the engine itself.
 package house
 
 import (
@@ -13,19 +12,19 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// Rule is a rule of your own. The type is the rule: its zero value is asked, at any time and in any order, so it has no
-// fields and remembers nothing. Embed [Sheet] for the methods that change nothing.
+// Rule is a custom rule. Its methods are called on the type's zero value, at any time and in any order, so it must be
+// stateless. Embed [Sheet] for the default methods.
 type Rule interface {
-	// Forbid says why a seat may not do what the engine allows, nil if it may. It gets what the seat knows and no more.
-	// When it forbids all that the seat can do, it forbids nothing: somebody has to act.
+	// Forbid returns the reason to reject an action that the engine allows, or nil to accept it. It receives the acting
+	// seat's view. If it forbids every legal action, it is ignored for that decision, so that the match can continue.
 	Forbid(v president.View, a president.Action) *Reason
-	// Ends reports whether the match ends with the round that has ended. It gets what everybody sees.
+	// Ends reports whether the match should end after the round just finished. It receives the spectator's view.
 	Ends(v president.View) bool
 	// Score returns the points and the place of each seat when the match is over.
 	Score(v president.View) []arena.Score
 }
 
-// Sheet forbids nothing, ends no match early, and counts as the rule sheet does.
+// Sheet is the [Rule] that leaves the official rules unchanged. Embed it and override the methods you need.
 type Sheet struct{}
 
 // Forbid returns nil.
@@ -37,11 +36,11 @@ func (Sheet) Ends(president.View) bool { return false }
 // Score returns the points and places of the engine (P20, P21).
 func (Sheet) Score(v president.View) []arena.Score { return match.PresidentDefinition().Score(v) }
 
-// Reason is why a rule forbids something. It is an error.
+// Reason is an error that explains why a [Rule] forbids an action.
 type Reason struct {
-	Code     string // for programs, as in last_two; it never changes
-	Clause   string // of your rules, "" for none
-	Sentence string // for players
+	Code     string // stable identifier for programs, such as last_two
+	Clause   string // optional clause number in your rules
+	Sentence string // text for players; may change
 }
 
 // Error returns the sentence.
@@ -52,7 +51,8 @@ func (r *Reason) Error() string {
 	return r.Sentence
 }
 
-// Refusal is the error of an action that a rule forbids. As a [president.IllegalError], it is for its sender only.
+// Refusal is the error for an action that a [Rule] forbids. Like a [president.IllegalError], it may name cards in the
+// player's hand, so send it only to that player.
 type Refusal struct {
 	Action  president.Action
 	Reason  *Reason
@@ -75,7 +75,7 @@ func (r *Refusal) Unwrap() error {
 	return r.Reason
 }
 
-// MarshalJSON writes the refusal with the members that one of the engine has.
+// MarshalJSON encodes the refusal with the same fields as a [president.IllegalError].
 func (r *Refusal) MarshalJSON() ([]byte, error) {
 	if r == nil || r.Reason == nil {
 		return []byte("null"), nil

@@ -8,11 +8,12 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// State is a match of President with a rule around it. The engine's state has a name and is not embedded: its own lists of
-// legal actions would be there as well.
+// State is the state of a President match with the custom rule R. Engine is a named field because embedding it would
+// promote methods that ignore the rule.
 type State[R Rule] struct{ Engine president.State }
 
-// Apply carries out an action that engine and rule allow. The error is a *[Refusal] or that of the engine.
+// Apply applies an action that both the engine and the rule allow. Otherwise it returns the engine's error or a
+// *[Refusal].
 func (s State[R]) Apply(a president.Action) (State[R], []president.Event, error) {
 	if why := s.View(a.By()).forbids(a); why != nil {
 		return s, nil, &Refusal{a, why, s.Pending()}
@@ -25,7 +26,7 @@ func (s State[R]) Apply(a president.Action) (State[R], []president.Event, error)
 	return State[R]{next}, append(events, last...), nil
 }
 
-// Next is Apply without events. The error is the bare reason.
+// Next is like Apply but returns no events. For a forbidden action, the error is a *[Reason].
 func (s State[R]) Next(a president.Action) (State[R], error) {
 	if why := s.View(a.By()).forbids(a); why != nil {
 		return s, why
@@ -48,19 +49,19 @@ func finished[R Rule](s president.State) (president.State, []president.Event) {
 	return s, nil
 }
 
-// Pending returns who may act.
+// Pending returns the seats that may act.
 func (s State[R]) Pending() cards.Seats { return s.Engine.Pending() }
 
-// View returns what a seat may know.
+// View returns the information visible to a seat.
 func (s State[R]) View(seat cards.Seat) View[R] { return View[R]{s.Engine.View(seat)} }
 
-// View is what a seat may know of a match with a rule around it.
+// View is the part of a [State] that is visible to one seat.
 type View[R Rule] struct{ Engine president.View }
 
-// Seat returns whose view it is.
+// Seat returns the viewer's seat.
 func (v View[R]) Seat() cards.Seat { return v.Engine.Seat() }
 
-// Check returns why the seat may not take the action: a *[Reason], or that of the engine.
+// Check returns nil if the action is legal, and otherwise a *[Reason] or the engine's error.
 func (v View[R]) Check(a president.Action) error {
 	if why := v.forbids(a); why != nil {
 		return why
@@ -78,7 +79,7 @@ func (v View[R]) forbids(a president.Action) *Reason {
 	if why == nil || !slices.Contains(v.AppendLegal(nil), a) {
 		return why
 	}
-	return nil // all is forbidden, so nothing is
+	return nil // the rule forbids every action, so it is ignored
 }
 
 // AppendLegal appends the actions that engine and rule allow, in the order of the engine.
@@ -92,7 +93,7 @@ func (v View[R]) AppendLegal(dst []president.Action) []president.Action {
 	return append(dst, allowed...)
 }
 
-// AppendDistinct appends the short list: of the actions that are allowed and differ in suits alone, the first.
+// AppendDistinct is like AppendLegal, but keeps only the first of any actions that differ only in suits.
 func (v View[R]) AppendDistinct(dst []president.Action) []president.Action {
 	type ranks [cards.NumRanks]int
 	seen := map[ranks]bool{}
@@ -109,10 +110,10 @@ func (v View[R]) AppendDistinct(dst []president.Action) []president.Action {
 	return dst
 }
 
-// Sample returns a state that the seat cannot tell from the real one.
+// Sample returns a determinization: a random state consistent with the view.
 func (v View[R]) Sample(pick func(n int) int) State[R] { return State[R]{v.Engine.Sample(pick)} }
 
-// MarshalJSON writes the view of the engine, with the actions that are allowed.
+// MarshalJSON encodes the engine's view, listing only the actions that the rule allows.
 func (v View[R]) MarshalJSON() ([]byte, error) { return v.Engine.MarshalLegal(v.AppendDistinct(nil)) }
 
 // UnmarshalJSON reads what MarshalJSON writes.
@@ -121,7 +122,7 @@ func (v *View[R]) UnmarshalJSON(data []byte) error {
 	if err := json.Unmarshal(data, &members); err != nil {
 		return err
 	}
-	delete(members, "legal") // the engine would find fault with it
+	delete(members, "legal") // the engine would reject the shortened list
 	data, err := json.Marshal(members)
 	if err != nil {
 		return err

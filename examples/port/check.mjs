@@ -83,7 +83,7 @@ function checkCase(game, c) {
   const within = (list, a) => list.some((b) => isDeepStrictEqual(b, a));
   if (c.asked === undefined && game.asker(c.action) >= 0 && within(legal, c.action) !== (code === ''))
     fail(where, 'the legal list differs');
-  if (!short.every((a) => within(legal, a))) fail(where, 'the short list is no part of the full one');
+  if (!short.every((a) => within(legal, a))) fail(where, 'the distinct actions are not a subset of the legal actions');
   if (!c.after) return;
   const { state, events } = game.apply(s, c.action);
   for (const [seat, seen] of Object.entries(c.seen)) {
@@ -238,10 +238,10 @@ for (const game of [core7, president]) {
       `  ${clause.padEnd(4)} ${String(count[clause] ?? 0).padStart(3)} cases, ${String(refused[clause] ?? 0).padStart(3)} of them refusals`,
     );
     if (!(count[clause] >= 3)) fail(clause, 'fewer than three cases');
-    if (Object.values(reasons).includes(clause) && !refused[clause]) fail(clause, 'can refuse, and no case does');
+    if (Object.values(reasons).includes(clause) && !refused[clause]) fail(clause, 'no case covers a refusal under this clause');
   }
   for (const code of Object.keys(reasons)) {
-    if (code !== 'invalid_state' && !reached.has(code)) fail(code, 'no case is refused so');
+    if (code !== 'invalid_state' && !reached.has(code)) fail(code, 'no case covers this error code');
   }
 }
 
@@ -249,4 +249,4 @@ if (failures > 0) {
   console.error(`${failures} failures`);
   process.exit(1);
 }
-console.log('all hold');
+console.log('all conformance checks passed');

@@ -276,27 +276,27 @@ function typesOf(game) {
 // faults yields what is wrong with a value.
 function* faults(where, x, type) {
   if (typeof type === 'function') {
-    if (!type(x)) yield `${where} is ${JSON.stringify(x)}`;
+    if (!type(x)) yield `${where} has the invalid value ${JSON.stringify(x)}`;
   } else if (Array.isArray(type)) {
-    if (!Array.isArray(x)) yield `${where} is no list`;
+    if (!Array.isArray(x)) yield `${where} is not an array`;
     else for (const [i, item] of x.entries()) yield* faults(`${where}[${i}]`, item, type[0]);
   } else if (typeof x !== 'object' || x === null || Array.isArray(x)) {
-    yield `${where} is no object`;
+    yield `${where} is not an object`;
   } else if (type.bySeat) {
     for (const [key, value] of Object.entries(x)) {
-      if (!/^(-1|[0-5])$/.test(key)) yield `${where} has the key ${key}`;
+      if (!/^(-1|[0-5])$/.test(key)) yield `${where} has the invalid seat key ${key}`;
       yield* faults(`${where}.${key}`, value, type.bySeat);
     }
   } else if (type.byType) {
     if (type.byType[x.type]) yield* faults(where, x, type.byType[x.type]);
-    else yield `${where} is of type ${x.type}`;
+    else yield `${where} has the unknown type ${x.type}`;
   } else {
     for (const name of Object.keys(x))
-      if (!(name in type) && !(name + '?' in type)) yield `${where} has the member ${name}`;
+      if (!(name in type) && !(name + '?' in type)) yield `${where} has the unknown field ${name}`;
     for (const [key, inner] of Object.entries(type)) {
       const name = key.replace(/\?$/, '');
       if (name in x) yield* faults(`${where}.${name}`, x[name], inner);
-      else if (name === key) yield `${where} lacks the member ${name}`;
+      else if (name === key) yield `${where} is missing the field ${name}`;
     }
   }
 }
@@ -306,15 +306,15 @@ export function* format(game, file) {
   const [list, ...more] = Object.keys(file).filter((name) => name !== 'v' && name !== 'game');
   const type = typesOf(game)[list];
   if (file.v !== 1 || file.game !== game || more.length > 0 || !type) {
-    yield 'the file has another head';
+    yield 'expected v: 1, the game name and exactly one known list';
     return;
   }
   const names = new Set();
   for (const item of file[list]) {
-    if (names.has(item.name)) yield `two are named ${item.name}`;
+    if (names.has(item.name)) yield `duplicate name ${item.name}`;
     names.add(item.name);
     yield* faults(item.name, item, type(item));
     if (list === 'cases' && !item.name.startsWith(item.clauses[0] + '/'))
-      yield `${item.name} is about ${item.clauses[0]}`;
+      yield `${item.name} must start with its first clause, ${item.clauses[0]}`;
   }
 }
