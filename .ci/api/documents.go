@@ -9,8 +9,8 @@ import (
 	"strings"
 )
 
-// documents lists the routes of the server, and all members and values of what programs send and get. Names begin with
-// the file that defines them: server is openapi.json, the others are the JSON Schemas.
+// documents lists the server's routes and the fields and values of all JSON documents. Each name starts with its
+// source: "server" for openapi.json, or the name of a JSON Schema.
 func documents(root string) ([]string, error) {
 	paths, err := filepath.Glob(filepath.Join(root, npmPackage, "*.schema.json"))
 	if err != nil {
@@ -47,11 +47,11 @@ func documents(root string) ([]string, error) {
 	return d.lines, nil
 }
 
-// sent has the documents that programs send: the first three are those of each game, the last is that of the border.
-// The others they get. What both hold is of both kinds.
+// sent lists the input documents: three for each game, and the request of the JSON API. All others are outputs. A
+// definition reachable from both is checked as both.
 var sent = map[string]bool{"#/$defs/Action": true, "#/$defs/Rules": true, "#/$defs/Record": true, "#/$defs/Request": true}
 
-// file is a description. AnyOf has its documents, Paths the routes of a server.
+// file is a JSON Schema, with its documents in AnyOf, or an OpenAPI description, with its routes in Paths.
 type file struct {
 	AnyOf       []*schema
 	Definitions map[string]*schema `json:"$defs"`
@@ -76,7 +76,7 @@ type operation struct {
 // content has a schema for each media type.
 type content map[string]struct{ Schema *schema }
 
-// schema is a JSON Schema, as far as it says what there is. Bounds of numbers and lengths are left out.
+// schema is the structural part of a JSON Schema. Numeric and length bounds are ignored.
 type schema struct {
 	Ref                 string `json:"$ref"`
 	Type                string
@@ -87,8 +87,8 @@ type schema struct {
 	Required            []string
 	Others              *schema `json:"additionalProperties"`
 	AllOf, AnyOf, OneOf []*schema
-	Default             any  // what is meant if it is left out; the engine always writes it
-	never               bool // it is the schema false, which nothing fits
+	Default             any  // the value if omitted on input; the engine always writes the field
+	never               bool // the schema false, which matches nothing
 }
 
 func (s *schema) UnmarshalJSON(data []byte) error {
@@ -99,7 +99,7 @@ func (s *schema) UnmarshalJSON(data []byte) error {
 	return json.Unmarshal(data, (*members)(s))
 }
 
-// values are those that a schema names itself.
+// values returns the literal values that a schema lists.
 func (s *schema) values() []any {
 	if s.Const != nil {
 		return []any{s.Const}
@@ -107,19 +107,19 @@ func (s *schema) values() []any {
 	return s.Enum
 }
 
-// parts are the schemas that a schema is made of.
+// parts returns the subschemas.
 func (s *schema) parts() []*schema {
 	return append(append(append([]*schema(nil), s.AllOf...), s.AnyOf...), s.OneOf...)
 }
 
-// description has all files, and the lines of the definitions that were seen.
+// description holds all files and the facts of the definitions visited so far.
 type description struct {
 	lines
 	files map[string]file
 	seen  map[string]bool
 }
 
-// find returns what a reference in a file means, and its name.
+// find resolves a reference in a file.
 func (d *description) find(in, ref string) (file, name string, s *schema) {
 	if other, ok := strings.CutPrefix(ref, "urn:cardverse:rules:"); ok {
 		in, _, _ = strings.Cut(other, ":")
@@ -128,7 +128,7 @@ func (d *description) find(in, ref string) (file, name string, s *schema) {
 	return in, in + "." + name, d.files[in].Definitions[name]
 }
 
-// define adds the definition behind a reference, as something that is sent or as something that programs get.
+// define adds the facts of a referenced definition, as an input if sent is true and as an output otherwise.
 func (d *description) define(in, ref string, sent bool) (name string) {
 	in, name, s := d.find(in, ref)
 	if key := fmt.Sprint(name, sent); !d.seen[key] {
@@ -154,7 +154,7 @@ func (d *description) schema(in, name string, s *schema, sent bool) {
 	if s.Properties == nil {
 		return
 	}
-	if sent = sent && s.Others != nil && s.Others.never; sent { // else it is what programs got, sent back
+	if sent = sent && s.Others != nil && s.Others.never; sent { // otherwise it is an output that clients send back
 		d.add(name, "needs %s", braces(s.Required))
 	}
 	for member, m := range s.Properties {
@@ -179,7 +179,7 @@ func (d *description) schema(in, name string, s *schema, sent bool) {
 	}
 }
 
-// kinds returns the JSON types of what fits a schema, as in string and [integer].
+// kinds returns the JSON types that a schema accepts, such as string and [integer].
 func (d *description) kinds(in string, s *schema) (list []string) {
 	switch {
 	case s.Ref != "":
@@ -203,7 +203,7 @@ func (d *description) kinds(in string, s *schema) (list []string) {
 	return slices.Compact(list)
 }
 
-// route adds an operation of a server. A token is needed if there is no way without one.
+// route adds a server operation. A token is required unless the operation allows anonymous access.
 func (d *description) route(in, name string, o *operation) {
 	var needs []string
 	for _, p := range o.Parameters {

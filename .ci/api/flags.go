@@ -9,14 +9,14 @@ import (
 	"strings"
 )
 
-// commands are those that a program has beside itself, with flags of their own.
+// commands lists the subcommands of each program.
 var commands = map[string][]string{
 	"examples/server":   {"verify", "bench", "league", "backup", "restore", "page"},
 	"examples/terminal": {"play", "watch", "replay", "league", "analyse"},
 }
 
-// flags builds every program of all modules that reads flags, and lists what each command prints for -h: the name of
-// each flag, whether it takes a value, and its default. What it says in words may change.
+// flags builds every program that imports package flag and parses the -h output of each command. It lists each flag's
+// name, whether it takes a value, and its default. Descriptions are free to change.
 func flags(root string) ([]string, error) {
 	root, err := filepath.Abs(root)
 	if err != nil {
@@ -38,7 +38,7 @@ func flags(root string) ([]string, error) {
 	})
 }
 
-// program adds the flags of the program in a folder, and those of its commands.
+// program adds the flags of the program in dir and of its subcommands.
 func (l *lines) program(root, dir, file string) error {
 	build := exec.Command("go", "build", "-ldflags=-s -w", "-o", file, ".")
 	build.Dir = dir
@@ -66,8 +66,8 @@ var (
 	plainValue  = regexp.MustCompile(`^("|-?\d|true$|false$)`)
 )
 
-// help adds the flags of a command from its help, as package flag writes it. A default that is a word, as in
-// (default last), is a fact of its own: people write it into the help, and may do so later.
+// help adds the flags found in a command's help, which must be in the format of package flag. An unquoted word default,
+// such as (default last), is a separate fact: it is part of the description and may be added in a later release.
 func (l *lines) help(command, text string) {
 	l.add(command, "command")
 	for _, found := range flagHelp.FindAllStringSubmatch(text, -1) {

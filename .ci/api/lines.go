@@ -6,14 +6,14 @@ import (
 	"strings"
 )
 
-// lines are facts, each a name, a colon and what is so.
+// lines is a list of API facts, each of the form "name: fact".
 type lines []string
 
 func (l *lines) add(name, format string, values ...any) {
 	*l = append(*l, name+": "+fmt.Sprintf(format, values...))
 }
 
-// braces writes what others must bring or be ready for.
+// braces formats a list of items that callers must supply or handle.
 func braces(list []string) string {
 	slices.Sort(list)
 	return "{" + strings.Join(slices.Compact(list), ", ") + "}"
@@ -28,8 +28,8 @@ func split(line string) (fact string, list []string, ok bool) {
 	return fact, strings.FieldsFunc(rest, func(r rune) bool { return strings.ContainsRune(", }", r) }), true
 }
 
-// missing returns the released lines that do not hold any more, each behind a minus. What is new under the same name
-// follows behind a plus.
+// missing returns the released lines that no longer hold, prefixed with "-", followed by any new lines for the same
+// name, prefixed with "+".
 func missing(released, now []string) []string {
 	stands := map[string]bool{}
 	lists := map[string][]string{}

@@ -130,7 +130,7 @@ func (l *lines) object(name string, object types.Object) {
 	}
 }
 
-// named adds what a type is and has. That it can be compared is a fact of its own.
+// named adds the facts of a named type. Comparability is a separate fact.
 func (l *lines) named(name string, t *types.Named) {
 	free := t.TypeParams()
 	kind := "struct"
@@ -166,7 +166,8 @@ func (l *lines) named(name string, t *types.Named) {
 	}
 }
 
-// methods adds the methods of an interface. Unless some are not exported, anybody can implement it, and must have all.
+// methods adds the methods of an interface. If all are exported, other packages can implement it, so the set must not
+// grow.
 func (l *lines) methods(name string, i *types.Interface, free *types.TypeParamList) {
 	var needs []string
 	open := true
