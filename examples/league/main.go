@@ -1,17 +1,17 @@
-// Command league lets computer players play many matches and prints how strong they were.
+// Command league measures the strength of the bot levels over many matches.
 //
 //	go run ./examples/league -deals 200 -levels random,easy,normal,hard
 //	go run ./examples/league -deals 20 -levels easy,normal,hard,expert -json report.json
 //	go run ./examples/league -game core7 -levels hard,easy
 //
-// Every deal is played once in each rotation of the players over the seats, so that nobody is lucky. Progress goes to
-// stderr; an interrupt prints what was measured by then. Expert thinks for some tens of milliseconds, so a deal with it
+// Each deal is played once in every seat rotation, which cancels out the luck of the deal. Progress goes to standard
+// error, and an interrupt prints the results so far. Expert takes tens of milliseconds per decision, so a deal with it
 // takes seconds.
 //
-// With -sure the run ends as soon as there is no doubt which level is stronger than which.
+// With -sure the run stops early once adjacent levels in the ranking differ by at least three standard errors.
 //
-// With -json the counts are written to a file, too: an [arena.Report], and what was played. A long run can be split
-// over several machines, or go on after an interrupt. Its parts add up exactly, if their bots are of one revision:
+// With -json an [arena.Report] and the run's settings are also written to a file. Use it to split a long run across
+// machines or to continue after an interrupt. Reports with the same bot revision merge exactly:
 //
 //	go run ./examples/league -deals 500 -json a.json
 //	go run ./examples/league -from 500 -deals 500 -json b.json
@@ -92,12 +92,12 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 		return 1
 	}
 	if report.Deals < o.Deals {
-		fmt.Fprintf(stderr, "the order is sure after %d of %d deals\n", report.Deals, o.Deals)
+		fmt.Fprintf(stderr, "ranking is significant after %d of %d deals\n", report.Deals, o.Deals)
 	}
 	return 0
 }
 
-// oneLine keeps what an argument or the name of a file says on one line.
+// oneLine escapes line breaks in arguments and file names.
 var oneLine = strings.NewReplacer("\n", `\n`, "\r", `\r`)
 
 // terminal reports whether w is a terminal, or another device.
@@ -110,8 +110,8 @@ func terminal(w io.Writer) bool {
 	return err == nil && info.Mode()&os.ModeCharDevice != 0
 }
 
-// tryFile finds out before the matches whether a file can be written, if there is to be one: a long run should not
-// be lost to a wrong name. It changes nothing in it, and leaves none behind where there was none.
+// tryFile checks that path, if set, is writable, so that a typo cannot waste a long run. It leaves the file system
+// unchanged.
 func tryFile(path string) error {
 	if path == "" {
 		return nil

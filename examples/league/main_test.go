@@ -199,8 +199,8 @@ func TestMerge(t *testing.T) {
 	}
 	for name, want := range map[string]string{
 		"a": "deal 0 of seed 1 is in", "b": fmt.Sprintf("deal %d of seed 1 is in", done), "all": "of seed 1 is in",
-		"rounds": "other matches", "order": "other matches", "core7": "other matches",
-		"text": "invalid character", "nothing": "no such game", "short": "lines[0].products is missing", "more": "no whole report",
+		"rounds": "levels differ", "order": "levels differ", "core7": "levels differ",
+		"text": "invalid character", "nothing": "unknown game", "short": "lines[0].products is missing", "more": "incomplete or inconsistent",
 		"none": "no such file",
 	} {
 		code, out, text := league(t, "-merge", "-json", file("bad"), file("all"), file(name))
@@ -251,7 +251,7 @@ func TestSure(t *testing.T) {
 		code, out, said := league(t, append(args, "-sure", "-json", path)...)
 		require.Zero(t, code, said)
 		r := readReport(t, path)
-		require.Equal(t, r.Deals < 3000, strings.Contains(said, fmt.Sprintf("sure after %d of 3000 deals", r.Deals)), said)
+		require.Equal(t, r.Deals < 3000, strings.Contains(said, fmt.Sprintf("significant after %d of 3000 deals", r.Deals)), said)
 		require.Equal(t, r.Deals < 3000, sure(r))
 		require.Contains(t, out, "%\n\nThe numbers are the difference")
 		return r.Deals
@@ -299,7 +299,7 @@ func TestReportExplainsItself(t *testing.T) {
 		{[]string{"-deals", "20", "-game", "core7", "-levels", "hard,easy"}, []string{
 			"20 deals, 40 matches of CORE7\n", "2 for a win, 1 for a draw", "A fair share is 1:", "1st to 2nd: "}},
 		{[]string{"-deals", "1", "-levels", "easy,easy,hard"}, []string{
-			"1 deal, 3 matches of ", " ±     ?", "One deal is too few to say."}},
+			"1 deal, 3 matches of ", " ±     ?", "An interval needs at least two deals."}},
 	} {
 		code, out, said := league(t, c.args...)
 		require.Zero(t, code, said)

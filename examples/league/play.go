@@ -44,10 +44,10 @@ func (o options) run(ctx context.Context, progress func(done int)) (all arena.Re
 }
 
 const (
-	// firstBatch is how many deals are played before an order can be sure.
+	// firstBatch is the number of deals played before the first significance test.
 	firstBatch = 24
-	// enough is how many standard errors a difference must be above 0. As it is looked at after every batch, two are too
-	// few. With three, of two equal levels one is taken for the stronger in 1 of 20 runs of a million deals.
+	// enough is the significance threshold in standard errors. The test is repeated after every batch, so two would be too
+	// low. With three, equal levels give a false positive in 1 of 20 runs of a million deals.
 	enough = 3
 )
 
@@ -65,7 +65,7 @@ func ranking(r arena.Report) []int {
 	return lines
 }
 
-// sure reports whether there is no doubt about the order of any two levels that are next to each other.
+// sure reports whether all adjacent levels in the ranking differ significantly.
 func sure(r arena.Report) bool {
 	lines := ranking(r)
 	for i := range lines[1:] {

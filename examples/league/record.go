@@ -14,14 +14,14 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// record is what a file of -json has: a report, and what it is about, so that only what belongs together is merged.
+// record is the content of a -json file: a report and the settings that must match for merging.
 type record struct {
 	contest
 	Parts []part `json:"parts"`
 	arena.Report
 }
 
-// contest is what is played.
+// contest identifies the game, rules and bot levels.
 type contest struct {
 	Game   string          `json:"game"`
 	Levels []ai.Level      `json:"levels"`         // of each seat
@@ -38,13 +38,13 @@ type part struct {
 func (c contest) check() error {
 	switch n := len(c.Levels); {
 	case c.Game != "president" && c.Game != "core7":
-		return fmt.Errorf("no such game: %q", c.Game)
+		return fmt.Errorf("unknown game %q: want president or core7", c.Game)
 	case c.Game == "core7" && n != 2:
-		return fmt.Errorf("%d levels are given: core7 is for 2 players", n)
+		return fmt.Errorf("got %d levels: core7 is for 2 players", n)
 	case c.Game == "president" && (n < 3 || n > 6):
-		return fmt.Errorf("%d levels are given: president is for 3 to 6 players", n)
+		return fmt.Errorf("got %d levels: president is for 3 to 6 players", n)
 	case c.Game == "president" && (c.Rules.Players != n || c.Rules.Validate() != nil):
-		return fmt.Errorf("%d rounds: 1 to 1000 are expected", c.Rules.Rounds)
+		return fmt.Errorf("%d rounds: want 1 to 1000", c.Rules.Rounds)
 	}
 	return nil
 }
@@ -96,12 +96,13 @@ func read(path string) (r record, err error) {
 			len(l.Beaten) == n && len(l.Met) == n && len(l.Products) == n
 	}
 	if !whole {
-		return r, errors.New("this is no whole report of -json")
+		return r, errors.New("incomplete or inconsistent -json report")
 	}
 	return r, nil
 }
 
-// missing returns the first member that a file lacks, as in lines[0].points, by what would be written for its record.
+// missing returns the first required field absent from data, such as lines[0].points, by comparing data with r's
+// encoding.
 func missing(r record, data []byte) string {
 	if r.Game == "president" && r.Rules == (president.Rules{}) {
 		return "rules"
@@ -117,18 +118,18 @@ func missing(r record, data []byte) string {
 	return ""
 }
 
-// and returns the record of the deals of both.
+// and merges two records.
 func (r record) and(o record) (record, error) {
 	if r.Game != o.Game || r.Rules != o.Rules || !slices.Equal(r.Levels, o.Levels) {
-		return r, errors.New("other matches than in the files before it")
+		return r, errors.New("cannot merge: game, rules or levels differ from the earlier files")
 	}
 	if r.BotRevision != o.BotRevision {
-		return r, fmt.Errorf("the bots are of revision %d, those of the files before it of revision %d", o.BotRevision, r.BotRevision)
+		return r, fmt.Errorf("cannot merge: bot revision is %d, but the earlier files have revision %d", o.BotRevision, r.BotRevision)
 	}
 	for _, a := range r.Parts {
 		for _, b := range o.Parts {
 			if a.Seed == b.Seed && a.From-b.From < b.Deals && b.From-a.From < a.Deals {
-				return r, fmt.Errorf("deal %d of seed %d is in the files before it, too", max(a.From, b.From), a.Seed)
+				return r, fmt.Errorf("cannot merge: deal %d of seed %d is in an earlier file too", max(a.From, b.From), a.Seed)
 			}
 		}
 	}

@@ -45,7 +45,7 @@ func TestReleased(t *testing.T) {
 			require.Zero(t, code, fault)
 		} else {
 			require.Equal(t, 1, code, "these bots decide otherwise")
-			require.Contains(t, fault, "those of the files before it of revision 0")
+			require.Contains(t, fault, "the earlier files have revision 0")
 		}
 	}
 }

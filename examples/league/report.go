@@ -14,12 +14,12 @@ func show(w io.Writer, c contest, r arena.Report) {
 	if r.Deals == 1 {
 		deals = "1 deal"
 	}
-	fmt.Fprintf(w, "%s, %d matches of %s\nbots of revision %d\n\n", deals, r.Matches, c, r.BotRevision)
+	fmt.Fprintf(w, "%s, %d matches of %s\nbot revision %d\n\n", deals, r.Matches, c, r.BotRevision)
 	places, points, seats := 0, 0, 0
 	for _, l := range r.Lines {
 		places, points, seats = max(places, len(l.Places)), points+l.Points, seats+l.Seats
 	}
-	fmt.Fprintf(w, "%-8s %15s", "", "points a match")
+	fmt.Fprintf(w, "%-7s %16s", "", "points per match")
 	for place := range places {
 		fmt.Fprintf(w, "  %4s", ordinal[place])
 	}
@@ -32,16 +32,16 @@ func show(w io.Writer, c contest, r arena.Report) {
 		}
 		fmt.Fprintf(w, "  %12.0f\n", l.PerSecond())
 	}
-	fmt.Fprintf(w, "\npoints a match: the average; %s.\n", c.points())
-	fmt.Fprintf(w, "  A fair share is %g: what each would have if all were equally strong.\n", float64(points)/float64(seats))
-	fmt.Fprintln(w, "±: 95% confidence interval: about 19 of 20 such runs are that near to the truth.")
+	fmt.Fprintf(w, "\npoints per match: the average; %s.\n", c.points())
+	fmt.Fprintf(w, "  A fair share is %g: the average if all levels were equally strong.\n", float64(points)/float64(seats))
+	fmt.Fprintln(w, "±: 95% confidence interval; it contains the true mean in about 19 of 20 runs.")
 	if r.Deals == 1 {
-		fmt.Fprintln(w, "  One deal is too few to say.")
+		fmt.Fprintln(w, "  An interval needs at least two deals.")
 	}
-	fmt.Fprintf(w, "1st to %s: how often that level took the place; those who end equal share one.\n", ordinal[places-1])
-	fmt.Fprintln(w, "decisions/s: how many a bot of that level made in a second of its own time.")
+	fmt.Fprintf(w, "1st to %s: how often that level took the place; tied players share a place.\n", ordinal[places-1])
+	fmt.Fprintln(w, "decisions/s: decisions per second of that level's own thinking time.")
 
-	fmt.Fprint(w, "\nHow often the level at the left came before the level at the top:\n\n")
+	fmt.Fprint(w, "\nHow often the row's level finished ahead of the column's:\n\n")
 	fmt.Fprintf(w, "%-8s", "")
 	for _, l := range r.Lines {
 		fmt.Fprintf(w, " %7s", l.Name)
@@ -61,7 +61,7 @@ func show(w io.Writer, c contest, r arena.Report) {
 
 // showOrder prints how sure the order of the levels is.
 func showOrder(w io.Writer, r arena.Report) {
-	fmt.Fprint(w, "\nHow sure it is which level is stronger:\n\n")
+	fmt.Fprint(w, "\nConfidence in the ranking:\n\n")
 	lines := ranking(r)
 	for i, a := range lines[:len(lines)-1] {
 		b := lines[i+1]
@@ -73,8 +73,8 @@ func showOrder(w io.Writer, r arena.Report) {
 		fmt.Fprintf(w, "%-6s over %-6s  %6.3f", r.Lines[a].Name, r.Lines[b].Name, mean)
 		fmt.Fprintf(w, " ±%6s  %6s\n", interval(width), right)
 	}
-	fmt.Fprintln(w, "\nThe numbers are the difference in points a match, taken deal by deal, and how")
-	fmt.Fprintf(w, "likely the order is right (50%%: no idea; ?: fewer than %d deals).\n", firstBatch)
+	fmt.Fprintln(w, "\nThe numbers are the difference in points per match, paired by deal, and how")
+	fmt.Fprintf(w, "likely the order is right (50%%: no evidence; ?: fewer than %d deals).\n", firstBatch)
 }
 
 // chance returns how likely a level is the stronger one whose points are so many standard errors above the other's.

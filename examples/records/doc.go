@@ -1,6 +1,7 @@
-// Package records keeps matches in files, for programs that people run themselves: [Load] reads a record whatever
-// editor has had it, [Write] writes one so that nothing is lost, and [Play] keeps a match that is being played, so that
-// no crash costs more than the action that was under way.
+// Package records stores match records in local files. [Load] reads a record, including one saved by a text editor.
+// [Write] writes one atomically and keeps a backup. [Play] locks and saves a match in progress, so that a crash loses
+// at most the current action.
 //
-// Records hold every hidden card. Files are written for their owner alone.
+// Records contain every hidden card, so files are created with mode 0600. Error text is for people and may change;
+// test errors with errors.Is and errors.As.
 package records

@@ -2,5 +2,5 @@
 
 package records
 
-// lock does nothing: here, nobody tells two programs apart.
+// lock is a no-op on platforms without supported file locking.
 func lock(string) (unlock func(), err error) { return func() {}, nil }

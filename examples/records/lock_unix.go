@@ -8,7 +8,7 @@ import (
 	"syscall"
 )
 
-// lock takes a name for this process. The system gives it back when the process ends.
+// lock acquires an exclusive lock file. The operating system releases the lock when the process exits.
 func lock(path string) (unlock func(), err error) {
 	for {
 		file, err := os.OpenFile(path, os.O_CREATE|os.O_RDWR, 0o600)

@@ -10,17 +10,17 @@ import (
 	"github.com/cardverse/rules/examples/match"
 )
 
-// Play is the file of a match that is being played. It belongs to this program until Close, or until the program ends in
-// whatever way.
+// Play is the save file of a match in progress. It holds an advisory lock until Close is called or the process exits.
+// Locking works on Windows and on Unix systems other than Solaris, illumos and AIX.
 type Play struct {
 	path   string
 	unlock func()
 }
 
-// ErrTaken is returned by [Open] for a file in which another program plays.
-var ErrTaken = errors.New("another program plays in this file")
+// ErrTaken is returned by [Open] if another [Play], in any process, has locked the file.
+var ErrTaken = errors.New("match file is already in use")
 
-// Open takes a file for a match. Nothing is written yet. The error is [ErrTaken], or that of the file system.
+// Open locks path without creating or changing the file. It returns [ErrTaken] or a file system error.
 func Open(path string) (*Play, error) {
 	unlock, err := lock(filepath.Join(filepath.Dir(path), "."+filepath.Base(path)+".lock"))
 	if err != nil {
@@ -29,8 +29,8 @@ func Open(path string) (*Play, error) {
 	return &Play{path, unlock}, nil
 }
 
-// OpenFree takes a file in which nobody plays and nothing is kept: path, or the first free name beside it, as in
-// match-1.txt. For a name that is taken, Path tells another one.
+// OpenFree is like [Open], but selects a file that is unlocked and does not exist yet: path itself, or the first free
+// numbered name, such as match-1.txt. [Play.Path] returns the name selected.
 func OpenFree(path string) (*Play, error) {
 	ext := filepath.Ext(path)
 	for n := 0; ; n++ {
@@ -55,8 +55,8 @@ func OpenFree(path string) (*Play, error) {
 // Path returns the name of the file.
 func (p *Play) Path() string { return p.path }
 
-// Save writes the match as it stands, after each action. It returns when the record is on the disk: that takes some
-// milliseconds.
+// Save atomically replaces the file with r, in the same format as [Write] but without a backup. Call it after each
+// action. It syncs the data to disk, which takes some milliseconds.
 func (p *Play) Save(r match.Record) error {
 	data, err := encode(p.path, r)
 	if err != nil {
@@ -65,5 +65,5 @@ func (p *Play) Save(r match.Record) error {
 	return replace(p.path, data)
 }
 
-// Close leaves the file to others.
+// Close releases the lock.
 func (p *Play) Close() { p.unlock() }

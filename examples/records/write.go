@@ -10,19 +10,19 @@ import (
 	"github.com/cardverse/rules/examples/match"
 )
 
-// Writable reports why a record cannot be written to a file, without touching it. Writing replaces the file by another
-// one: a device cannot be replaced, and if it is what the program prints to, the output would be lost with the old file.
+// Writable returns an error if a record cannot be written to path. It does not change the file. Because writing
+// replaces the file, Writable rejects directories, devices and the process's standard streams.
 func Writable(path string) error {
 	if info, err := os.Stat(path); err == nil {
 		switch {
 		case info.IsDir():
 			return &fs.PathError{Op: "write", Path: path, Err: errors.New("is a directory")}
 		case !info.Mode().IsRegular():
-			return &fs.PathError{Op: "write", Path: path, Err: errors.New("is no regular file")}
+			return &fs.PathError{Op: "write", Path: path, Err: errors.New("not a regular file")}
 		}
 		for _, stream := range []*os.File{os.Stdin, os.Stdout, os.Stderr} {
 			if used, err := stream.Stat(); err == nil && os.SameFile(info, used) {
-				return &fs.PathError{Op: "write", Path: path, Err: errors.New("is the input or an output of this program")}
+				return &fs.PathError{Op: "write", Path: path, Err: errors.New("is this program's standard input, output or error")}
 			}
 		}
 	}
@@ -34,9 +34,8 @@ func Writable(path string) error {
 	return os.Remove(file.Name())
 }
 
-// Write writes a record to a file: as JSON if its name ends in .json, else in notation. What was there stays beside it,
-// under the same name with a ~ behind. At any moment the file is whole, the old one or the new. A symbolic link is
-// replaced, not followed.
+// Write atomically writes a record: as JSON if path ends in .json, otherwise in text notation. An existing file is
+// kept as path + "~". A symbolic link is replaced, not followed.
 func Write(path string, r match.Record) error {
 	data, err := encode(path, r)
 	if err != nil {
@@ -48,10 +47,10 @@ func Write(path string, r match.Record) error {
 	return replace(path, data)
 }
 
-// encode returns a record in the form that a file wants by its name.
+// encode marshals r in the format selected by the file extension.
 func encode(path string, r match.Record) ([]byte, error) {
 	if r == nil {
-		return nil, errors.New("this game has no records")
+		return nil, errors.New("cannot save the match: its game has no record format")
 	}
 	if filepath.Ext(path) != ".json" {
 		return r.MarshalText()
@@ -60,7 +59,7 @@ func encode(path string, r match.Record) ([]byte, error) {
 	return append(data, '\n'), err
 }
 
-// keep gives what is in a file a second name.
+// keep backs up an existing file as path + "~".
 func keep(path string) error {
 	old := path + "~"
 	if _, err := os.Lstat(path); errors.Is(err, fs.ErrNotExist) {
@@ -85,10 +84,10 @@ func keep(path string) error {
 	return errors.Join(err, to.Close())
 }
 
-// pattern names files that are not yet whole.
+// pattern is the name pattern of temporary files.
 const pattern = ".record-*"
 
-// replace puts a new file in the place of another. If it fails, the old one stays as it was.
+// replace atomically replaces a file. On failure the old file is unchanged.
 func replace(path string, data []byte) error {
 	file, err := os.CreateTemp(filepath.Dir(path), pattern) // for its owner alone
 	if err != nil {
