@@ -14,7 +14,7 @@ func parseLevels(text string) ([]ai.Level, error) {
 	for name := range strings.SplitSeq(text, ",") {
 		level, err := ai.ParseLevel(name)
 		if err != nil {
-			return nil, fmt.Errorf("%q is no level: random, easy, normal, hard or expert is expected", name)
+			return nil, fmt.Errorf("%q is not a bot level: want random, easy, normal, hard or expert", name)
 		}
 		levels = append(levels, level)
 	}

@@ -24,7 +24,7 @@ func TestBotsAreTold(t *testing.T) {
 		}
 		return text
 	}
-	const twoBots, moreBots = "Two bots play. Each knows what its seat may know, and no more:\n", "\nBots play. Each knows what its seat may know, and no more:\n"
+	const twoBots, moreBots = "Two bots play. Each sees only what its seat may see:\n", "\nBots play. Each sees only what its seat may see:\n"
 	for _, c := range []struct {
 		args []string
 		want []string
@@ -49,7 +49,7 @@ func TestBotsAreTold(t *testing.T) {
 		require.NotContains(t, text, core7WordsIn[narrate.Thai].players)
 		require.NotContains(t, text, presidentWordsIn[narrate.Thai].players)
 	}
-	require.NotContains(t, must(t, "-seed", "7"), "bot", "without bots nobody speaks of them")
+	require.NotRegexp(t, `(?i)\bbots?\b`, must(t, "-seed", "7"), "without bots nobody speaks of them")
 }
 
 // TestLevelsDoNotChangeTheDeal: a seed deals the same cards to everybody, with bots or without.
@@ -112,11 +112,11 @@ func TestResultsNameTheBots(t *testing.T) {
 	tables := 0
 	for line := range strings.Lines(text) {
 		fields := strings.Fields(line)
-		if len(fields) != 5 || !strings.Contains("1 2 3", fields[0]) {
+		if len(fields) != 6 || !strings.Contains("1 2 3", fields[0]) {
 			continue
 		}
 		tables++
-		require.Equal(t, map[string]string{"Ann": "hard", "Ben": "random", "Cid": "easy"}[fields[2]], fields[4], line)
+		require.Equal(t, map[string]string{"Ann": "hard", "Ben": "random", "Cid": "easy"}[fields[2]], fields[5], line)
 	}
 	require.Equal(t, 2*2*3, tables, "two matches of two rounds, three players")
 	require.Contains(t, text, "Ann [hard] won ")

@@ -8,7 +8,7 @@ import (
 	"github.com/cardverse/rules/examples/match"
 )
 
-// newCore7Story is for matches under some rules. A series is a loop: the hands are chosen anew for every match (C3).
+// newCore7Story is for matches under some rules. A series is a loop: the hands are chosen again for every match (C3).
 func newCore7Story(s *screen, rules core7.Rules) story {
 	t := story{
 		game: core7Game, title: "CORE7", words: &core7WordsIn[s.lang].words,
@@ -34,13 +34,13 @@ func (w *core7Watcher) introduce() {
 		who = fmt.Sprintf(w.words.seat, w.name(w.seat), w.seat)
 	}
 	w.paragraph("", "", phrase{text: who})
-	color := func(c core7.Color) string { return w.paint.chips([]chip{core7Chip(c)}) + " " + w.lang.Color(c) }
-	second, third := core7.Green, core7.Blue
-	if w.view.Rules().Beats(core7.Red, core7.Blue) {
-		second, third = core7.Blue, core7.Green
+	color := func(c core7.Color) string { return w.paint.chips([]chip{core7Chip(c)}) + " = " + w.lang.Color(c) }
+	w.say("%s, %s, %s, %s", color(core7.Red), color(core7.Green), color(core7.Blue), color(core7.Gray))
+	for _, rule := range w.lang.Core7Rules(w.view.Rules()) {
+		if rule.Topic == "cycle" || rule.Topic == "gray" {
+			w.hang("- ", "  ", "", phrase{text: rule.Text})
+		}
 	}
-	w.say(w.words.cycle, color(core7.Red), color(second), color(third))
-	w.say(w.words.ties, color(core7.Gray))
 }
 
 // update shows the board when a round begins and when the match is over.
@@ -50,7 +50,7 @@ func (w *core7Watcher) update(me match.Look, from int) bool {
 		o := seen.(core7.Observation)
 		if o.Kind == core7.Ended {
 			w.board()
-			w.paragraph("", "", phrase{fmt.Sprintf(w.words.result, w.lang.Core7Result(o.Result, w.names...)), bold})
+			w.paragraph("", "", phrase{fmt.Sprintf(w.words.result, w.lang.Core7Result(o.Result, w.names...), o.Result.By), bold})
 			w.say(w.words.wins, w.name(0), o.Result.Wins[0], w.name(1), o.Result.Wins[1])
 			continue
 		}

@@ -1,23 +1,21 @@
-// Quickstart plays matches with the real engine and tells them in sentences, as one seat may see them. It is example
-// code to copy from, and reads downwards: play.go and replay.go have the matches, story.go what tells them, the screens of
-// both games draw them, and their words stand last. The match, with every hidden card, stays in the first two; who watches
-// gets a Look of its seat.
+// Quickstart plays matches between bots and narrates them from one seat's viewpoint. To read the code, start with
+// play.go and replay.go, which own the match and its hidden cards. story.go passes one seat's match.Look to the game's
+// screen (*screen.go), whose text is in *words.go.
 //
 //	go run ./examples/quickstart                                      a match of each game, with a seed that it prints
-//	go run ./examples/quickstart -seed 7 -lang th                     the same matches every time, told in Thai
-//	go run ./examples/quickstart -seat 1                              through the eyes of seat 1
+//	go run ./examples/quickstart -seed 7 -lang th                     the same matches every time, in Thai
+//	go run ./examples/quickstart -seat 1                              from the viewpoint of seat 1
 //	go run ./examples/quickstart -game core7 -seat spectator -matches 5
-//	                                                                  five matches, from outside
+//	                                                                  five matches, as a spectator
 //	go run ./examples/quickstart -game president -players 6 -rounds 3 -revolution=false -leader president
-//	                                                                  President by other rules
-//	go run ./examples/quickstart -game core7 -cycle red-blue-green    CORE7 by other rules
-//	go run ./examples/quickstart -bots hard,expert,easy,normal        bots of these levels choose
+//	                                                                  President with other rules
+//	go run ./examples/quickstart -game core7 -cycle red-blue-green    CORE7 with other rules
+//	go run ./examples/quickstart -bots hard,expert,easy,normal        with a bot level for each seat
 //	go run ./examples/quickstart -game president -record r.txt        writes the record, r.json in JSON
-//	go run ./examples/quickstart -replay r.txt                        checks a record of either game and tells it
+//	go run ./examples/quickstart -replay r.txt                        validates and narrates a record
 //
-// The exit code is 0 if all went well, 1 if a file cannot be read or written or holds no record of a match, or if
-// the output cannot be written, and 2 if the command line is not understood or does not fit the game. In the last two
-// cases one line on the standard error says what is wrong, in English whatever the language of the match.
+// The exit code is 0 on success, 1 for an I/O error or an invalid record, and 2 for an invalid command line. An error
+// is one line on standard error, always in English. Exit codes are stable; message text is for people and may change.
 //
 // Output is colored if it goes to a terminal, the variable NO_COLOR is not set, and TERM is not dumb.
 package main
@@ -69,14 +67,13 @@ func run(args []string, stdout, stderr io.Writer) int {
 	switch {
 	case errors.As(err, &misuse):
 		return exitUsage
-	case errors.Is(err, match.ErrCut): // a warning: what there is has been told
+	case errors.Is(err, match.ErrCut): // only a warning: the truncated record was shown
 		return exitOK
 	}
 	return exitFile
 }
 
-// oneLine shows what cannot be printed as Go writes it in a string: it could come from an argument or the name of a
-// file, and end the line or move the cursor.
+// oneLine escapes unprintable characters, so that an argument or file name cannot break the line or move the cursor.
 func oneLine(text string) string {
 	var line strings.Builder
 	for _, r := range text {

@@ -31,7 +31,7 @@ type options struct {
 	seed    seed
 	matches int
 	lang    narrate.Language
-	seat    cards.Seat      // whose eyes
+	seat    cards.Seat      // viewpoint
 	core7   core7.Rules     // of CORE7
 	rules   president.Rules // of President
 	bots    []ai.Level      // by seat, over and over; none to choose at random
@@ -55,7 +55,7 @@ func (o options) levels(seats int) []ai.Level {
 	return levels
 }
 
-// usageError is a command line that cannot be followed.
+// usageError reports an invalid command line.
 type usageError struct{ error }
 
 func misuse(format string, values ...any) error { return &usageError{fmt.Errorf(format, values...)} }
@@ -72,58 +72,58 @@ func parseOptions(args []string, help io.Writer) (options, error) {
 	flags := flag.NewFlagSet("quickstart", flag.ContinueOnError)
 	flags.SetOutput(io.Discard) // errors are for run to print, in one line
 	flags.Usage = func() {}
-	flags.StringVar(&o.game, "game", bothGames, "the `game` to play: core7, president or both")
-	flags.Func("seed", "the `number` that all choices follow from, -2^63 to 2^64-1 (default: a random one)", func(text string) (err error) {
+	flags.StringVar(&o.game, "game", bothGames, "game to play: `core7|president|both`")
+	flags.Func("seed", "random seed `N` for deals and bots, -2^63 to 2^64-1 (default: a random one)", func(text string) (err error) {
 		o.seed, err = parseSeed(text)
 		return err
 	})
 	flags.IntVar(&o.matches, "matches", 1, "play `N` matches of each game")
-	flags.TextVar(&o.lang, "lang", narrate.English, "the `language` to speak: en or th")
+	flags.TextVar(&o.lang, "lang", narrate.English, "language: `en|th`")
 	flags.Func("seat", "the `seat` to watch from: 0 to 5, or spectator (default 0)", func(text string) (err error) {
 		o.seat, err = parseViewer(text)
 		return err
 	})
-	flags.Func("bots", "the `levels` of the bots that play, by seat, as in hard,expert,easy,normal (or random); a list shorter than there are seats starts again, CORE7 takes the first two (default: no bots, all choices are random)", func(text string) (err error) {
+	flags.Func("bots", "comma-separated bot `levels` in seat order (random, easy, normal, hard, expert); a short list repeats, and CORE7 uses the first two (default: no bots, all choices are random)", func(text string) (err error) {
 		o.bots, err = parseLevels(text)
 		return err
 	})
 	flags.StringVar(&o.record, "record", "", "write the record of the match to `file`, as JSON if its name ends in .json; it holds every hidden card (needs -game core7 or -game president)")
-	flags.StringVar(&o.replay, "replay", "", "read a record of either game from `file`, check it and tell it, instead of playing")
+	flags.StringVar(&o.replay, "replay", "", "validate and narrate the record in `file` instead of playing")
 	flags.IntVar(&o.rules.Players, "players", o.rules.Players, "President: play with `N` players, 3 to 6")
 	flags.IntVar(&o.rules.Rounds, "rounds", o.rules.Rounds, "President: play `N` rounds, 1 to 1000")
 	flags.BoolVar(&o.rules.Revolution, "revolution", o.rules.Revolution, "President: four of a kind reverses the order; -revolution=false turns it off")
-	flags.Func("leader", "President: `who` leads from the second round on: last, president or seat0 (default last)", func(text string) (err error) {
+	flags.Func("leader", "President: who leads from the second round on: `last|president|seat0` (default last)", func(text string) (err error) {
 		o.rules.Leader, err = named(text, president.LeaderLast, president.LeaderPresident, president.LeaderSeat0)
 		return err
 	})
-	flags.Func("opener", "President: `who` opens the match: seat0, or 3c for the holder of the 3 of clubs (default seat0)", func(text string) (err error) {
+	flags.Func("opener", "President: who opens the match: `seat0|3c`; 3c is the holder of the 3 of clubs (default seat0)", func(text string) (err error) {
 		o.rules.Opener, err = named(text, president.OpenerSeat0, president.OpenerThree)
 		return err
 	})
-	flags.BoolVar(&o.rules.Reenter, "reenter", false, "President: who has passed may play again after the next set")
-	flags.Func("equal", "President: `what` a set of equal rank does: never (it cannot be played), answers, or skips (it answers and skips the next player) (default never)", func(text string) (err error) {
+	flags.BoolVar(&o.rules.Reenter, "reenter", false, "President: a player who passed may play again after the next set")
+	flags.Func("equal", "President: following with an equal rank: `never|answers|skips`; answers allows it, skips also skips the next player (default never)", func(text string) (err error) {
 		o.rules.Equal, err = named(text, president.EqualNever, president.EqualAnswers, president.EqualSkips)
 		return err
 	})
-	flags.Func("enders", "President: the `ranks` that end the trick at once, as in 8,2 (default: none)", func(text string) (err error) {
+	flags.Func("enders", "President: comma-separated `ranks` that end the trick at once, such as 8,2; V, D, R are jack, queen, king (default: none)", func(text string) (err error) {
 		if o.rules.Enders, err = cards.ParseRanks(text); err != nil {
-			return errors.New("ranks are expected, as in 8,2")
+			return errors.New("want comma-separated ranks, such as 8,2")
 		}
 		return nil
 	})
-	flags.BoolVar(&o.rules.Penalty, "penalty", false, "President: who goes out with the highest rank, or one that ends the trick, takes the worst place")
-	flags.Func("exchange", "President: how `many` cards first and last place exchange: two, one or none (default two)", func(text string) (err error) {
+	flags.BoolVar(&o.rules.Penalty, "penalty", false, "President: going out on the highest rank, or on one of -enders, takes the worst free place")
+	flags.Func("exchange", "President: cards exchanged between first and last place: `two|one|none` (default two)", func(text string) (err error) {
 		o.rules.Exchange, err = named(text, president.ExchangeTwo, president.ExchangeOne, president.ExchangeNone)
 		return err
 	})
-	flags.Func("cycle", "CORE7: which `colors` beat the next: red-green-blue or red-blue-green (default red-green-blue)", func(text string) (err error) {
+	flags.Func("cycle", "CORE7: the color cycle, in which each color beats the next: `red-green-blue|red-blue-green` (default red-green-blue)", func(text string) (err error) {
 		o.core7.Cycle, err = named(text, core7.RedGreenBlue, core7.RedBlueGreen)
 		return err
 	})
 
 	if err := flags.Parse(args); err != nil {
 		if errors.Is(err, flag.ErrHelp) {
-			fmt.Fprintln(help, "Quickstart plays matches, with random choices or with bots, and tells them as one seat sees them.")
+			fmt.Fprintln(help, "Quickstart plays matches, with random choices or with bots, and narrates them from one seat's viewpoint.")
 			flags.SetOutput(help)
 			flags.PrintDefaults()
 			return o, err
@@ -135,8 +135,7 @@ func parseOptions(args []string, help io.Writer) (options, error) {
 	return o, o.check(flags.Args(), given)
 }
 
-// check says what is wrong with a command line: what stands behind the flags, and flags that do not go with each
-// other or with the game.
+// check rejects positional arguments and flags that conflict with each other or with the game.
 func (o options) check(rest []string, given map[string]bool) error {
 	switch {
 	case len(rest) > 0 && given["revolution"] && isBool(rest[0]):
@@ -144,37 +143,37 @@ func (o options) check(rest []string, given map[string]bool) error {
 	case len(rest) > 0:
 		return misuse("unexpected argument %q", rest[0])
 	case !o.plays(core7Game) && !o.plays(presidentGame):
-		return misuse("unknown game %q: core7, president or both is expected", o.game)
+		return misuse("unknown game %q: want core7, president or both", o.game)
 	case o.matches < 1:
-		return misuse("-matches %d: at least one match is expected", o.matches)
+		return misuse("-matches %d: want at least one match", o.matches)
 	case given["record"] && given["replay"]:
-		return misuse("-record and -replay do not go together: a replay records nothing new")
+		return misuse("-record and -replay cannot be combined: a replay records nothing new")
 	case given["record"] && o.record == "":
-		return misuse("-record: the name of a file is expected")
+		return misuse("-record: missing file name")
 	case given["replay"] && o.replay == "":
-		return misuse("-replay: the name of a file is expected")
+		return misuse("-replay: missing file name")
 	case given["replay"]:
 		return o.checkReplay(given)
 	case given["record"] && o.matches > 1:
-		return misuse("-record and -matches do not go together: a record holds one match")
+		return misuse("-record and -matches cannot be combined: a record holds one match")
 	case given["record"] && o.game == bothGames:
-		return misuse("-record holds one match: say of which game, -game core7 or -game president")
+		return misuse("-record holds one match: add -game core7 or -game president")
 	}
 	if given["cycle"] && !o.plays(core7Game) {
-		return misuse("-cycle is a rule of CORE7: it does not go with -game %s", o.game)
+		return misuse("-cycle is a rule of CORE7 and cannot be used with -game %s", o.game)
 	}
 	if !o.plays(presidentGame) {
 		for _, name := range presidentFlags {
 			if given[name] {
-				return misuse("-%s is a rule of President: it does not go with -game %s", name, o.game)
+				return misuse("-%s is a rule of President and cannot be used with -game %s", name, o.game)
 			}
 		}
 	}
 	switch err := o.rules.Validate(); {
 	case errors.Is(err, president.ErrPlayers):
-		return misuse("-players %d: 3 to 6 players are expected", o.rules.Players)
+		return misuse("-players %d: want 3 to 6 players", o.rules.Players)
 	case errors.Is(err, president.ErrRounds):
-		return misuse("-rounds %d: 1 to 1000 rounds are expected", o.rules.Rounds)
+		return misuse("-rounds %d: want 1 to 1000 rounds", o.rules.Rounds)
 	case err != nil:
 		return &usageError{err}
 	}
@@ -192,32 +191,32 @@ func (o options) check(rest []string, given map[string]bool) error {
 	return nil
 }
 
-// checkReplay says which flags do not go with a replay.
+// checkReplay rejects flags that conflict with -replay.
 func (o options) checkReplay(given map[string]bool) error {
 	switch {
 	case given["seed"]:
-		return misuse("-replay and -seed do not go together: nothing is random in a replay")
+		return misuse("-replay and -seed cannot be combined: nothing is random in a replay")
 	case given["matches"]:
-		return misuse("-replay and -matches do not go together: a record holds one match")
+		return misuse("-replay and -matches cannot be combined: a record holds one match")
 	case given["bots"]:
-		return misuse("-replay and -bots do not go together: nobody plays in a replay")
+		return misuse("-replay and -bots cannot be combined: nobody plays in a replay")
 	case given["game"]:
-		return misuse("-replay and -game do not go together: the record says which game it is")
+		return misuse("-replay and -game cannot be combined: the record says which game it is")
 	}
 	for _, name := range append([]string{"cycle"}, presidentFlags...) {
 		if given[name] {
-			return misuse("-replay and -%s do not go together: the record holds the rules", name)
+			return misuse("-replay and -%s cannot be combined: the record holds the rules", name)
 		}
 	}
 	return nil
 }
 
-// checkSeat says whether there is nobody at a match with whose eyes to watch.
+// checkSeat checks that the -seat viewpoint exists in the match.
 func (o options) checkSeat(game string, players int) error {
 	if int(o.seat) < players {
 		return nil
 	}
-	return misuse("-seat %s: %s with %d players has the seats 0 to %d", o.seat, game, players, players-1)
+	return misuse("-seat %s: %s with %d players has seats 0 to %d", o.seat, game, players, players-1)
 }
 
 func isBool(text string) bool {
@@ -225,14 +224,14 @@ func isBool(text string) bool {
 	return err == nil
 }
 
-// parseViewer reads whose eyes to watch through.
+// parseViewer parses the value of -seat.
 func parseViewer(text string) (cards.Seat, error) {
 	for seat := cards.Spectator; seat < president.MaxPlayers; seat++ {
 		if text == seat.String() {
 			return seat, nil
 		}
 	}
-	return 0, errors.New("0 to 5 or spectator is expected")
+	return 0, errors.New("want 0 to 5 or spectator")
 }
 
 // named finds the value that a text names.
@@ -245,5 +244,5 @@ func named[T fmt.Stringer](text string, values ...T) (none T, err error) {
 		names = append(names, v.String())
 	}
 	last := len(names) - 1
-	return none, fmt.Errorf("%s or %s is expected", strings.Join(names[:last], ", "), names[last])
+	return none, fmt.Errorf("want %s or %s", strings.Join(names[:last], ", "), names[last])
 }

@@ -107,7 +107,7 @@ func TestEveryEndingIsTold(t *testing.T) {
 			text := told(t, r, lang, 0)
 			require.Contains(t, text, strings.Join(strings.Fields(lang.PresidentResult(result, playerNames...)), " "))
 			for seat, name := range playerNames[:3] {
-				row := []string{strconv.Itoa(result.Standing(cards.Seat(seat))), strconv.Itoa(result.Points[seat]), name, lang.Role(result.Role(cards.Seat(seat)))}
+				row := []string{strconv.Itoa(result.Standing(cards.Seat(seat))), strconv.Itoa(result.Points[seat]), name, strconv.Itoa(result.Places.Of(cards.Seat(seat))), lang.Role(result.Role(cards.Seat(seat)))}
 				require.Contains(t, text, strings.Join(row, " "))
 			}
 		}
@@ -123,7 +123,7 @@ func TestSeriesCountMatches(t *testing.T) {
 	require.Contains(t, text, "\nMatch 200 of 200\n")
 
 	text = must(t, "-game", "president", "-seed", "11", "-matches", "40", "-players", "3", "-seat", "spectator")
-	want := "\n\n40 matches. How often each player had the most points, alone or with others:\n"
+	want := "\n\n40 matches. How often each player had the most points, including ties:\n"
 	for _, name := range playerNames[:3] {
 		want += fmt.Sprintf("  %s %d\n", name, len(regexp.MustCompile("(?m)^    1 +3 +"+name+" ").FindAllString(text, -1)))
 	}
@@ -139,4 +139,33 @@ func TestAnotherGame(t *testing.T) {
 	require.Contains(t, out.String(), "goofspiel, seed 7\n")
 	require.Equal(t, 2*8, strings.Count(out.String(), " bids"), "two matches of four rounds, each with two bids")
 	require.Regexp(t, `(?s)Match 2 of 2.*Ben bids: \d against \d\.\n\n  Ann \d\n  Ben \d\n$`, out.String())
+}
+
+// TestHouseRulesAreExplained checks the introduction, and the narration of the penalty (H5).
+func TestHouseRulesAreExplained(t *testing.T) {
+	rules := president.Rules{Players: 4, Rounds: 4, Opener: president.OpenerThree, Reenter: true, Equal: president.EqualSkips,
+		Enders: cards.RanksOf(cards.Four, cards.Eight), Penalty: true, Exchange: president.ExchangeNone}
+	r := presidenttest.Random(rules, rand.New(rand.NewPCG(1, 2)).IntN)
+	for _, lang := range narrate.Languages() {
+		text := told(t, r, lang, 0)
+		for _, rule := range lang.PresidentRules(rules) {
+			if rule.Topic == "ranks" || strings.Contains(rule.Clause, "H") {
+				require.Contains(t, text, rule.Text)
+			}
+		}
+		require.Contains(t, text, lang.HouseRule(rules, president.H6))
+		penalties := 0
+		for step := range r.Replay() {
+			for _, e := range step.Events {
+				if o := e.For(0); o.Kind == president.WentOut {
+					if rank := step.Action.Cards().Lowest().Rank(); rank == cards.Two || rules.Enders.Has(rank) {
+						o.Cards = step.Action.Cards()
+						penalties++
+					}
+					require.Contains(t, text, lang.President(o, playerNames...))
+				}
+			}
+		}
+		require.Positive(t, penalties)
+	}
 }

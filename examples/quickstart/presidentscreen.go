@@ -68,24 +68,16 @@ func (w *presidentWatcher) introduce() {
 		w.say(w.words.seat, w.name(w.seat), w.seat)
 	}
 	rules := w.view.Rules()
-	list := []phrase{{text: fmt.Sprintf(w.words.rules, rules.Players, rules.Rounds)}, {text: w.words.noRevolution}}
-	if rules.Revolution {
-		list[1].text = w.words.revolution
-	}
-	if rules.Rounds > 1 {
-		list = append(list, phrase{text: w.words.leader[rules.Leader]})
-	}
-	for clause := president.H1; clause <= president.H6; clause++ {
-		if rule := w.lang.HouseRule(rules, clause); rule != "" {
-			list = append(list, phrase{text: rule})
+	w.say(w.words.rules, rules.Players, rules.Rounds)
+	for _, rule := range w.lang.PresidentRules(rules) {
+		house := strings.Contains(rule.Clause, "H")
+		if house || slices.Contains([]string{"ranks", "follow", "revolution", "exchange", "leader"}, rule.Topic) {
+			w.hang("- ", "  ", "", phrase{text: rule.Text})
 		}
 	}
-	w.paragraph("", " ", list...)
-	var ranks []string
-	for r := cards.Three; r <= cards.Two; r++ {
-		ranks = append(ranks, r.String())
+	if rules.Exchange == president.ExchangeNone { // PresidentRules omits the topic
+		w.hang("- ", "  ", "", phrase{text: w.lang.HouseRule(rules, president.H6)})
 	}
-	w.say(w.words.ranks, strings.Join(ranks, " "))
 }
 
 func (w *presidentWatcher) update(me match.Look, from int) bool {
@@ -94,32 +86,33 @@ func (w *presidentWatcher) update(me match.Look, from int) bool {
 	for _, o := range me.Observations(from) {
 		seen = append(seen, o.(president.Observation))
 	}
+	sentences := me.Sentences(from, w.lang, w.names...) // unlike a single observation, these can explain a penalty (H5)
 	for i, o := range seen {
 		switch o.Kind {
 		case president.Dealt:
 			if o.Seat == 0 && w.view.Round() > 1 { // another round begins
 				w.say("")
 			}
-			w.tell(o, "")
+			w.tell(sentences[i], "")
 		case president.Gave:
 			if i == 0 || seen[i-1].Kind != president.Gave { // the exchange begins
 				w.end()
 			}
-			w.tell(o, "")
+			w.tell(sentences[i], "")
 		case president.Began:
 			w.end()
-			w.tell(o, bold)
+			w.tell(sentences[i], bold)
 			w.end()
 		case president.Passed:
-			w.tell(o, dim)
+			w.tell(sentences[i], dim)
 		case president.Revolution, president.WentOut:
-			w.tell(o, bold)
+			w.tell(sentences[i], bold)
 		case president.TrickEnded:
-			w.tell(o, "")
+			w.tell(sentences[i], "")
 			w.end()
 		case president.RoundEnded:
 			w.end()
-			w.tell(o, bold)
+			w.tell(sentences[i], bold)
 			w.end()
 			if _, over := w.view.Result(); !over {
 				w.say("")
@@ -127,11 +120,11 @@ func (w *presidentWatcher) update(me match.Look, from int) bool {
 			}
 		case president.Ended:
 			w.say("")
-			w.paragraph("", "", phrase{fmt.Sprintf(w.words.result, w.lang.PresidentResult(o.Result, w.names...)), bold})
+			w.paragraph("", "", phrase{fmt.Sprintf(w.words.result, w.lang.PresidentResult(o.Result, w.names...), o.Result.By), bold})
 			w.say("")
 			w.standings(o.Result)
 		default:
-			w.tell(o, "")
+			w.tell(sentences[i], "")
 		}
 	}
 	due := w.due(seen)
@@ -142,8 +135,8 @@ func (w *presidentWatcher) update(me match.Look, from int) bool {
 }
 
 // tell adds a sentence to the paragraph.
-func (w *presidentWatcher) tell(o president.Observation, style string) {
-	w.told = append(w.told, phrase{w.lang.President(o, w.names...), style})
+func (w *presidentWatcher) tell(sentence, style string) {
+	w.told = append(w.told, phrase{sentence, style})
 }
 
 // end prints the paragraph.
@@ -152,8 +145,8 @@ func (w *presidentWatcher) end() {
 	w.told = w.told[:0]
 }
 
-// due reports whether it is time to show how it stands: the seat is to play and can do more than pass, it has just
-// learned that it is to return cards, or, to a spectator, a trick is to be led.
+// due reports whether to show the board: when the seat can do more than pass or has just been asked to return cards,
+// and for a spectator at the start of a trick.
 func (w *presidentWatcher) due(seen []president.Observation) bool {
 	kind := func(k president.EventKind) bool {
 		return slices.ContainsFunc(seen, func(o president.Observation) bool { return o.Kind == k })
@@ -242,9 +235,9 @@ func presidentSoFar(v president.View) president.Result {
 	return r
 }
 
-// standings prints a table of who has how many points and which role, by points, and which bot it is if bots play.
+// standings prints the cumulative points beside the last round's places and roles (P21), and any bot levels.
 func (w *presidentWatcher) standings(r president.Result) {
-	head := []string{w.words.standing, w.words.points, w.words.player, w.words.role}
+	head := []string{w.words.standing, w.words.points, w.words.player, w.words.place, w.words.role}
 	if len(w.levels) > 0 {
 		head = append(head, w.words.level)
 	}
@@ -252,7 +245,8 @@ func (w *presidentWatcher) standings(r president.Result) {
 	for standing := 1; standing <= r.Players; standing++ {
 		for seat := range cards.Seat(r.Players) {
 			if r.Standing(seat) == standing {
-				row := []string{strconv.Itoa(standing), strconv.Itoa(r.Points[seat]), w.name(seat), w.lang.Role(r.Role(seat))}
+				row := []string{strconv.Itoa(standing), strconv.Itoa(r.Points[seat]), w.name(seat),
+					strconv.Itoa(r.Places.Of(seat)), w.lang.Role(r.Role(seat))}
 				if len(w.levels) > 0 {
 					row = append(row, w.level(w.levels[seat]))
 				}

@@ -1,18 +1,11 @@
 package main
 
-import (
-	"github.com/cardverse/rules/examples/narrate"
-	"github.com/cardverse/rules/president"
-)
+import "github.com/cardverse/rules/examples/narrate"
 
 // presidentWords are the texts of this program for President.
 type presidentWords struct {
 	words
-	rules        string // players, rounds
-	revolution   string // revolution is on
-	noRevolution string // revolution is off
-	leader       [3]string
-	ranks        string // the ranks, low to high
+	rules string // players, rounds
 
 	view          string // viewer, round
 	spectatorView string // round
@@ -31,6 +24,7 @@ type presidentWords struct {
 	standing string // the heads of a table
 	points   string
 	player   string
+	place    string
 	role     string
 	level    string
 
@@ -43,28 +37,20 @@ var presidentWordsIn = [...]presidentWords{
 		words: words{
 			title:     "President, seed %s",
 			again:     "Play it again with %s",
-			players:   "The players choose at random among the actions that the engine says are legal.",
-			bots:      "Bots play. Each knows what its seat may know, and no more:",
+			players:   "The players choose at random among the legal actions.",
+			bots:      "Bots play. Each sees only what its seat may see:",
 			bot:       "  %s (seat %s): %s",
-			seat:      "You see what %s (seat %s) sees whenever it has a choice.",
-			spectator: "You see what a spectator sees whenever a trick begins: no hand at all.",
+			seat:      "You see what %s (seat %s) sees at each of that player's decisions.",
+			spectator: "You see what a spectator sees at the start of each trick; all hands are hidden.",
 			match:     "Match %d of %d",
-			result:    "Result: %s",
+			result:    "Result: %s (%s)",
 			recorded: "The record is in %[1]s (see it again with -replay %[1]s).\n" +
-				"It holds every hidden card: it is the authority's. Keep it with the server,\nnever send it to a player.",
+				"It contains every hidden card. Keep it on the server; never send it to a player.",
 			replay:     "President, replay of %s",
 			checked:    "Checked: all %d actions are legal, and every position is valid.",
 			unfinished: "The record stops here; the match is not over.",
 		},
-		rules:        "Players: %d. Rounds: %d.",
-		revolution:   "Four of a kind reverses the order of ranks.",
-		noRevolution: "Four of a kind reverses nothing.",
-		leader: [...]string{
-			president.LeaderLast:      "The last place leads the next round.",
-			president.LeaderPresident: "The President leads the next round.",
-			president.LeaderSeat0:     "Seat 0 leads every round.",
-		},
-		ranks: "Ranks, low to high: %s (V, D, R: jack, queen, king).",
+		rules: "Players: %d. Rounds: %d.",
 
 		view:          "%s's view, round %d",
 		spectatorView: "A spectator's view, round %d",
@@ -81,12 +67,13 @@ var presidentWordsIn = [...]presidentWords{
 		out:           "%s out #%d",
 
 		standing: "standing",
-		points:   "points",
+		points:   "total points",
 		player:   "player",
+		place:    "last-round place",
 		role:     "role",
 		level:    "bot",
 
-		series: "%d matches. How often each player had the most points, alone or with others:",
+		series: "%d matches. How often each player had the most points, including ties:",
 		first:  "  %s %d",
 	},
 	narrate.Thai: {
@@ -99,22 +86,14 @@ var presidentWordsIn = [...]presidentWords{
 			seat:      "คุณเห็นเท่าที่ %s (ที่นั่ง %s) เห็นทุกครั้งที่มีทางเลือก",
 			spectator: "คุณเห็นเท่าที่ผู้ชมเห็นทุกครั้งที่เปิดตาใหม่ โดยไม่เห็นไพ่ในมือใครเลย",
 			match:     "เกมที่ %d จาก %d",
-			result:    "ผลการแข่งขัน: %s",
+			result:    "ผลการแข่งขัน: %s (%s)",
 			recorded: "บันทึกเกมไว้ที่ %[1]s แล้ว (ดูอีกครั้งด้วย -replay %[1]s)\n" +
 				"ไฟล์นี้มีไพ่ลับครบทุกใบ จึงเป็นของผู้ดูแลเกมเท่านั้น ให้เก็บไว้ที่เซิร์ฟเวอร์ ห้ามส่งให้ผู้เล่น",
 			replay:     "ประธาน ดูย้อนหลังจากบันทึก %s",
 			checked:    "ตรวจสอบแล้ว: การกระทำทั้ง %d ครั้งถูกกติกา และสถานะของเกมถูกต้องทุกขั้น",
 			unfinished: "บันทึกสิ้นสุดตรงนี้ เกมยังไม่จบ",
 		},
-		rules:        "ผู้เล่น %d คน เล่น %d รอบ",
-		revolution:   "โฟร์การ์ดกลับลำดับไพ่ (ปฏิวัติ)",
-		noRevolution: "ปิดกฎปฏิวัติ โฟร์การ์ดไม่กลับลำดับไพ่",
-		leader: [...]string{
-			president.LeaderLast:      "ตูดเปิดตาแรกของรอบถัดไป",
-			president.LeaderPresident: "ประธานเปิดตาแรกของรอบถัดไป",
-			president.LeaderSeat0:     "ที่นั่ง 0 เปิดตาแรกทุกรอบ",
-		},
-		ranks: "อันดับจากต่ำไปสูง: %s (V D R คือ แจ็ก แหม่ม คิง)",
+		rules: "ผู้เล่น %d คน เล่น %d รอบ",
 
 		view:          "มุมมองของ %s รอบที่ %d",
 		spectatorView: "มุมมองของผู้ชม รอบที่ %d",
@@ -131,8 +110,9 @@ var presidentWordsIn = [...]presidentWords{
 		out:           "%s หมด #%d",
 
 		standing: "อันดับรวม",
-		points:   "คะแนน",
+		points:   "คะแนนรวม",
 		player:   "ผู้เล่น",
+		place:    "อันดับรอบล่าสุด",
 		role:     "ตำแหน่ง",
 		level:    "ระดับบอต",
 

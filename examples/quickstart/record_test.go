@@ -90,8 +90,8 @@ func TestBadRecords(t *testing.T) {
 		{"an unknown kind", duel, "1:discard=B", "1:dismiss=B", "line 15, column 3: "},
 		{"an action after the end", duel + "0:lock=G\n", "", "", fmt.Sprintf("line %d, column 1, action 11, 0:lock=G: The match is over. (C10)", last)},
 		{"a card that is not held", duel, "1:lock=R\n1:discard=B", "1:lock=R\n1:discard=X",
-			"line 15, column 1, action 8, 1:discard=X: There is no card of that color in the hand. (C4)"},
-		{"a pass on a lead", climb, "0:play=Vd\n1:pass\n2:pass\n", "0:pass\n1:pass\n2:pass\n", "line 12, column 1, action 4, 0:pass: Who leads a trick cannot pass. (P7)"},
+			"line 15, column 1, action 8, 1:discard=X: You have no card of that color. (C4)"},
+		{"a pass on a lead", climb, "0:play=Vd\n1:pass\n2:pass\n", "0:pass\n1:pass\n2:pass\n", "line 12, column 1, action 4, 0:pass: You cannot pass when you lead. (P7)"},
 		{"JSON cut short", string(object[:100]), "", "", "line 1, column 101, tags: "},
 		{"JSON on two lines", string(object), `"type":"discard","seat":1,"color":"blue"`, "\n" + `"type":"discard","seat":99,"color":"blue"`,
 			"line 2, column 25, actions[7].seat: "},
@@ -129,7 +129,7 @@ func TestFilesThatCannotBeUsed(t *testing.T) {
 	long := filepath.Join(dir, "long")
 	require.NoError(t, os.WriteFile(long, []byte(strings.Repeat("\n", 1<<25+1)), 0o600))
 	_, _, stderr := call("-replay", long)
-	require.Equal(t, "quickstart: "+long+": longer than 33554432 bytes, no record of a match is\n", stderr)
+	require.Equal(t, "quickstart: "+long+": file too large for a match record (limit 33554432 bytes)\n", stderr)
 	for _, args := range [][]string{
 		{"-replay", filepath.Join(dir, "missing")},
 		{"-replay", dir},
@@ -165,8 +165,8 @@ func TestRecordsReplaceRegularFilesOnly(t *testing.T) {
 	stdout := os.Stdout
 	os.Stdout = out
 	defer func() { os.Stdout = stdout }()
-	require.EqualError(t, records.Writable(os.DevNull), "write "+os.DevNull+": is no regular file")
-	const used = "is the input or an output of this program"
+	require.EqualError(t, records.Writable(os.DevNull), "write "+os.DevNull+": not a regular file")
+	const used = "is this program's standard input, output or error"
 	for path, why := range map[string]string{t.TempDir(): "is a directory", out.Name(): used, link: used} {
 		code, told, stderr := call("-game", "core7", "-record", path)
 		require.Equal(t, exitFile, code)
@@ -245,7 +245,7 @@ func TestNamesOfARecordCannotPaintTheTerminal(t *testing.T) {
 // TestTheOtherCycle is explained, played, recorded and replayed.
 func TestTheOtherCycle(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "r.txt")
-	const cycle = "\nR red beats B blue, B blue beats G green, G green beats R red.\n"
+	const cycle = "Red beats blue, blue beats green, and green beats red."
 	usual := must(t, "-game", "core7", "-seed", "7", "-cycle", "red-green-blue")
 	require.Equal(t, usual, must(t, "-game", "core7", "-seed", "7"))
 	played := must(t, "-game", "core7", "-seed", "7", "-cycle", "red-blue-green", "-record", path)

@@ -8,7 +8,7 @@ import (
 	"github.com/cardverse/rules/examples/narrate"
 )
 
-// screen is where people read.
+// screen holds the output stream and its display settings.
 type screen struct {
 	out   *bufio.Writer // keeps the first error; run asks for it
 	paint palette

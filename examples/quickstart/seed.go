@@ -26,7 +26,7 @@ func parseSeed(text string) (seed, error) {
 	}
 	n, err := strconv.ParseInt(text, 10, 64)
 	if err != nil {
-		return seed{}, errors.New("a whole number from -2^63 to 2^64-1 is expected")
+		return seed{}, errors.New("want an integer from -2^63 to 2^64-1")
 	}
 	return seed{high: uint64(n >> 63), low: uint64(n)}, nil
 }
@@ -52,8 +52,8 @@ func (s seed) player(seat int) *rand.Rand {
 	return rand.New(rand.NewChaCha8(key))
 }
 
-// bots says who plays: the bots of the levels, or players that take any of their choices. The cards of a match are the
-// same for all bots, but not for players without a level, who share the numbers of source with chance.
+// bots returns bots of the given levels, or random players if there are none. With levels, the deals depend only on
+// the seed. Random players share the dealer's generator, so their choices affect later deals.
 func (s seed) bots(levels []ai.Level, players int) match.Bots {
 	source := s.source().IntN
 	if len(levels) == 0 {

@@ -7,7 +7,7 @@ import (
 	"github.com/cardverse/rules/examples/match"
 )
 
-// story is how this program tells the matches of one game.
+// story describes how to start and narrate the matches of one game.
 type story struct {
 	game  string   // the name for -game
 	title string   // the name for people
@@ -38,7 +38,7 @@ func follow(m match.Match, seat cards.Seat, w watcher) func() (shown bool) {
 	return update
 }
 
-// newStory is for a game that has no screen here: it is told in its own sentences, and nothing else is needed to play it.
+// newStory returns a generic story for a game without a dedicated screen. It uses the game's own narration.
 func newStory(s *screen, g match.Game) story {
 	words := presidentWordsIn[s.lang].words
 	words.title = strings.Replace(words.title, "President", g.Name(), 1)
@@ -49,7 +49,7 @@ func newStory(s *screen, g match.Game) story {
 	}
 }
 
-// teller tells sentences.
+// teller is a watcher that prints only narration.
 type teller struct{ viewer }
 
 func (teller) introduce() {}

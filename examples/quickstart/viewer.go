@@ -6,7 +6,7 @@ import (
 	"github.com/cardverse/rules/examples/narrate"
 )
 
-// viewer is somebody who watches a match, from a seat or as a spectator.
+// viewer is the viewpoint from which a match is shown: a seat or a spectator.
 type viewer struct {
 	*screen
 	common *words

@@ -1,7 +1,6 @@
 package main
 
-// words are the texts of this program itself that both games need, each in its own words, as formats; what happens in
-// a match is told by narrate.
+// words holds the format strings that both games need. Narration and rule text come from package narrate.
 type words struct {
 	title      string // seed
 	again      string // flags
@@ -11,7 +10,7 @@ type words struct {
 	seat       string // name, seat
 	spectator  string
 	match      string // number, how many
-	result     string // sentence
+	result     string // sentence, clause
 	recorded   string // file
 	replay     string // file
 	checked    string // actions
