@@ -20,7 +20,7 @@ import (
 	"github.com/cardverse/rules/examples/terminal/paint"
 )
 
-// analyseOptions are what the command line of analyse asks for.
+// analyseOptions holds the flags of the analyse command.
 type analyseOptions struct {
 	options
 	json    bool
@@ -31,19 +31,19 @@ type analyseOptions struct {
 func runAnalyse(ctx context.Context, c *console, args []string) error {
 	o := analyseOptions{against: ai.Easy}
 	flags := o.flagSet(c, "analyse")
-	flags.IntVar(&o.worlds, "worlds", 200, "President: the largest `number` of deals of the hidden cards in which Expert tries a decision, 1 to 1000000")
-	flags.Func("against", "CORE7: the `level` that the other is taken for: easy (any legal card, the default), normal, hard or expert", func(text string) (err error) {
+	flags.IntVar(&o.worlds, "worlds", 200, "President: maximum `number` of determinizations (samples of the hidden cards) per decision, 1 to 1000000")
+	flags.Func("against", "CORE7: assumed opponent: `easy|normal|hard|expert`; easy plays any legal card (default easy)", func(text string) (err error) {
 		o.against, err = named(text, ai.Easy, ai.Normal, ai.Hard, ai.Expert)
 		return err
 	})
-	flags.Uint64Var(&o.seed, "seed", 1, "the `number` that the chances of Expert follow from")
+	flags.Uint64Var(&o.seed, "seed", 1, "random seed `N` for Expert's search")
 	flags.BoolVar(&o.json, "json", false, "print JSON")
 	files, err := o.parse(c, flags, args, 1)
 	if err != nil {
 		return err
 	}
 	if o.worlds < 1 || o.worlds > presidentbot.MaxWorlds {
-		return usageErrorf("-worlds %d: 1 to %d are expected", o.worlds, presidentbot.MaxWorlds)
+		return usageErrorf("-worlds %d: want 1 to %d", o.worlds, presidentbot.MaxWorlds)
 	}
 	m, cut := load(files[0], o.lang)
 	if cut != nil && !errors.Is(cut, match.ErrCut) {
@@ -133,7 +133,8 @@ func (o *analyseOptions) analyse(ctx context.Context, c *console, m match.Match)
 	return ctx.Err()
 }
 
-// expertChoice returns what Expert takes: of choices with chances the likeliest, else the best; nil if nobody knows.
+// expertChoice returns Expert's most likely choice, or the best one if there are no probabilities. It returns nil if
+// choices is empty.
 func expertChoice(choices []match.Choice) match.Action {
 	if len(choices) == 0 {
 		return nil
@@ -166,7 +167,7 @@ func judge(action match.Action, choices []match.Choice) decision {
 			cost := max(choices[0].Worth-c.Worth, 0)
 			d.Worth, d.Best, d.Cost = &c.Worth, &choices[0].Worth, &cost
 		}
-		// What Expert does now and then is as good as what it mostly does.
+		// Any action in Expert's mixed strategy counts as agreement.
 		d.Same = d.Same || same(c.Action, action) && c.Chance > 0
 	}
 	return d

@@ -11,7 +11,7 @@ import (
 	"github.com/cardverse/rules/examples/terminal/paint"
 )
 
-// console is where the program runs: its streams, and whether a person sits there.
+// console holds the program's streams and environment.
 type console struct {
 	in          io.Reader
 	out, err    io.Writer
@@ -19,7 +19,7 @@ type console struct {
 	errTerminal bool
 	env         func(string) string
 
-	lines chan string // of in, once somebody reads them; see line
+	lines chan string // input lines; created by the first call of line
 }
 
 // line reads a line of the input; false at its end, and when ctx ends.
@@ -49,7 +49,7 @@ func (c *console) print(pen paint.Pen, lines ...string) {
 	}
 }
 
-// output is where lines go that may be lost: it keeps the first error.
+// output is a writer that remembers its first error.
 type output struct {
 	to  io.Writer
 	err error
@@ -63,12 +63,12 @@ func (o *output) Write(data []byte) (int, error) {
 	return n, err
 }
 
-// usageError is a command line that cannot be followed.
+// usageError reports an invalid command line.
 type usageError struct{ error }
 
 func usageErrorf(format string, values ...any) error {
 	return &usageError{fmt.Errorf(format, values...)}
 }
 
-// errToldAlready ends the program as a failure where the reason has been printed.
+// errToldAlready signals a failure whose cause has already been printed.
 var errToldAlready = errors.New("already told")

@@ -15,7 +15,7 @@ import (
 	"github.com/cardverse/rules/examples/match"
 )
 
-// leagueOptions are what the command line of league asks for, beside the match.
+// leagueOptions holds the flags of the league command.
 type leagueOptions struct {
 	options
 	deals, workers int
@@ -28,11 +28,11 @@ func runLeague(ctx context.Context, c *console, args []string) error {
 	var o leagueOptions
 	flags := o.flagSet(c, "league")
 	o.matchFlags(flags, "")
-	flags.IntVar(&o.deals, "deals", 200, "`number` of deals, each played in every rotation of the players over the seats")
-	flags.IntVar(&o.workers, "workers", 0, "`number` of matches played at the same time, 0 for one a processor")
+	flags.IntVar(&o.deals, "deals", 200, "`number` of deals, each played in every seat rotation")
+	flags.IntVar(&o.workers, "workers", 0, "`number` of concurrent matches; 0 means one per CPU")
 	flags.BoolVar(&o.csv, "csv", false, "print comma-separated values")
 	flags.BoolVar(&o.json, "json", false, "print JSON")
-	flags.StringVar(&o.plot, "plot", "", "draw the results into a `file` of type SVG")
+	flags.StringVar(&o.plot, "plot", "", "write an SVG chart of the results to `file`")
 	if _, err := o.parse(c, flags, args, 0); err != nil {
 		return err
 	}
@@ -50,11 +50,11 @@ func runLeague(ctx context.Context, c *console, args []string) error {
 	}
 	switch {
 	case o.deals < 1:
-		return usageErrorf("-deals %d: at least one deal is expected", o.deals)
+		return usageErrorf("-deals %d: want at least one deal", o.deals)
 	case o.csv && o.json:
-		return usageErrorf("-csv and -json do not go together")
+		return usageErrorf("-csv and -json cannot be combined")
 	case o.workers < 0:
-		return usageErrorf("-workers %d: 0 or more are expected", o.workers)
+		return usageErrorf("-workers %d: want 0 or more", o.workers)
 	}
 	bar := o.progress(c)
 	m, err := o.start(cards.Nobody)
@@ -83,8 +83,7 @@ func runLeague(ctx context.Context, c *console, args []string) error {
 	return nil
 }
 
-// progress makes the bar that shows how far a run is, how fast it goes and how long it will take. It is shown where
-// somebody looks: on a terminal.
+// progress returns a progress bar, which is visible only if standard error is a terminal.
 func (o *leagueOptions) progress(c *console) *progressbar.ProgressBar {
 	return progressbar.NewOptions(o.deals,
 		progressbar.OptionSetWriter(c.err), progressbar.OptionSetVisibility(c.errTerminal),
@@ -101,7 +100,7 @@ func (o *options) barTheme() progressbar.Theme {
 	return progressbar.Theme{Saucer: "█", SaucerPadding: "░", BarStart: " ", BarEnd: " "}
 }
 
-// show prints a report in the form asked for, and draws it.
+// show prints the report in the requested format and writes the chart.
 func (o *leagueOptions) show(c *console, r arena.Report) error {
 	var err error
 	switch {
@@ -147,7 +146,7 @@ func writeReport(w io.Writer, r arena.Report, asked int) error {
 	return encoder.Encode(document)
 }
 
-// table sets a report as two tables: how well each did, and against whom.
+// table formats the report as two tables: overall and head-to-head results.
 func (o *leagueOptions) table(r arena.Report) []string {
 	w, pen := o.words(), o.pen(true)
 	const name, mean, place, speed, meeting = 9, 16, 6, 14, 10

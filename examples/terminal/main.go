@@ -1,12 +1,11 @@
-// Command terminal is the engine for people at a terminal: play against computer players, watch them, see a record
-// again, measure them, and ask what a decision was worth. It is example code to copy from; its README says how it is
-// built.
+// Command terminal is a terminal UI for President and CORE7. It plays against bots, replays and analyzes records, and
+// measures bot strength. The README describes its commands and design.
 //
-//	go run . play -game president            play with cards and keys; -lang th in Thai
-//	go run . watch -game core7 -speed fast   computer players among themselves
+//	go run . play -game president            play against bots; add -lang th for Thai
+//	go run . watch -game core7 -speed fast   watch bots play each other
 //	go run . replay match.txt                step through a record
-//	go run . league -deals 200 -plot l.svg   how strong the levels are
-//	go run . analyse match.txt               what each decision cost
+//	go run . league -deals 200 -plot l.svg   measure bot strength
+//	go run . analyse match.txt               evaluate each decision
 package main
 
 import (
@@ -28,8 +27,8 @@ import (
 // Exit codes.
 const (
 	exitOK     = 0
-	exitFailed = 1 // a file or a match that is not what it should be, or an end before the end
-	exitUsage  = 2 // a command line that cannot be followed
+	exitFailed = 1 // invalid file, I/O error or interrupted run
+	exitUsage  = 2 // invalid command line
 )
 
 // command is a subcommand: it reads its flags and runs.
@@ -40,11 +39,11 @@ type command struct {
 
 func commands() []command {
 	return []command{
-		{"play", "play against computer players", runPlay},
-		{"watch", "watch computer players among themselves", runWatch},
+		{"play", "play against bots", runPlay},
+		{"watch", "watch bots play each other", runWatch},
 		{"replay", "step through a record: replay FILE", runReplay},
-		{"league", "let computer players play many matches and measure them", runLeague},
-		{"analyse", "what each decision of a record cost: analyse FILE", runAnalyse},
+		{"league", "measure bot strength over many matches", runLeague},
+		{"analyse", "evaluate each decision in a record: analyse FILE", runAnalyse},
 	}
 }
 
@@ -52,7 +51,7 @@ func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
 	defer stop()
 	context.AfterFunc(ctx, stop)   // a second signal ends the program, whatever it waits for
-	signal.Ignore(syscall.SIGPIPE) // whoever reads may leave: a match is saved all the same
+	signal.Ignore(syscall.SIGPIPE) // save the match even if the output pipe is closed
 	c := &console{
 		in: os.Stdin, out: os.Stdout, err: os.Stderr, env: os.Getenv,
 		interactive: term.IsTerminal(os.Stdin.Fd()) && term.IsTerminal(os.Stdout.Fd()) && os.Getenv("TERM") != "dumb",
@@ -64,7 +63,7 @@ func main() {
 	os.Exit(run(ctx, c, os.Args[1:]))
 }
 
-// run runs a subcommand and returns the exit code. What went wrong is one line on the standard error.
+// run runs a subcommand and returns the exit code. It reports an error as one line on standard error.
 func run(ctx context.Context, c *console, args []string) int {
 	err := dispatch(ctx, c, args)
 	if out, ok := c.out.(*output); ok && err == nil {
@@ -84,7 +83,7 @@ func run(ctx context.Context, c *console, args []string) int {
 		err = errors.New("interrupted")
 	}
 	say(err)
-	if errors.Is(err, match.ErrCut) { // a warning: what there is has been told
+	if errors.Is(err, match.ErrCut) { // only a warning: the truncated record was shown
 		return exitOK
 	}
 	return exitFailed
@@ -93,7 +92,7 @@ func run(ctx context.Context, c *console, args []string) int {
 func dispatch(ctx context.Context, c *console, args []string) error {
 	if len(args) == 0 {
 		usage(c.err)
-		return usageErrorf("a command is needed: play, watch, replay, league or analyse")
+		return usageErrorf("missing command: want play, watch, replay, league or analyse")
 	}
 	switch args[0] {
 	case "help", "-h", "-help", "--help":
@@ -105,11 +104,11 @@ func dispatch(ctx context.Context, c *console, args []string) error {
 			return cmd.run(ctx, c, args[1:])
 		}
 	}
-	return usageErrorf("unknown command %q: play, watch, replay, league or analyse is expected", args[0])
+	return usageErrorf("unknown command %q: want play, watch, replay, league or analyse", args[0])
 }
 
 func usage(w io.Writer) {
-	fmt.Fprintln(w, "Card games at a terminal. Each command has -help.")
+	fmt.Fprintln(w, "Usage: terminal COMMAND [flags]\nRun terminal COMMAND -h for a command's flags.")
 	for _, cmd := range commands() {
 		fmt.Fprintf(w, "  %-8s %s\n", cmd.name, cmd.about)
 	}

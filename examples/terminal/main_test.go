@@ -73,8 +73,8 @@ func TestUsage(t *testing.T) {
 		"play -players 2":                        "3 to 6",
 		"watch -players 7":                       "3 to 6",
 		"league -bots hard,easy":                 "3 to 6",
-		"watch -game core7 -bots easy,easy,easy": "2 computer players are expected",
-		"play -bots hard,easy -players 6":        "5 computer players are expected",
+		"watch -game core7 -bots easy,easy,easy": "needs 2 bots",
+		"play -bots hard,easy -players 6":        "needs 5 bots",
 		"play -game chess":                       `unknown game "chess"`,
 		"play -game core7 -rounds 3":             "-rounds is a rule of President",
 		"play -cycle red-blue-green":             "-cycle is a rule of CORE7",
@@ -88,15 +88,15 @@ func TestUsage(t *testing.T) {
 		"watch -save " + dir + "/no/m.txt":       "cannot be written",
 		"league -plot " + dir + "/no/p.svg":      "cannot be written",
 		"league -deals 0":                        "at least one deal",
-		"league -csv -json":                      "do not go together",
+		"league -csv -json":                      "cannot be combined",
 		"watch -speed warp":                      "slow, normal, fast, max",
-		"replay":                                 "name of a record",
+		"replay":                                 "missing record file name",
 		"replay a b":                             `unexpected argument "b"`,
 		"replay " + core7Record + " -seat 2":     "seats 0 to 1",
 		"analyse -worlds 0 x":                    "-worlds 0",
 		"analyse -against random x":              "easy or normal or hard or expert",
 		"play -leader first":                     "last or president or seat0",
-		"play -name \x1b[31m":                    "characters that can be printed",
+		"play -name \x1b[31m":                    "all printable",
 		"play -name " + strings.Repeat("n", 21):  "up to 20 characters",
 	} {
 		out, errs, code := pipe(t, dir, "", strings.Fields(line)...)
@@ -117,7 +117,7 @@ func TestUsage(t *testing.T) {
 	}
 	_, errs, code = pipe(t, dir, "")
 	require.Equal(t, 2, code)
-	require.Contains(t, errs, "a command is needed")
+	require.Contains(t, errs, "missing command")
 }
 
 // TestPlain_Play plays without a terminal: a match is left and saved, resumed, played to its end and seen again.
@@ -126,9 +126,9 @@ func TestPlain_Play(t *testing.T) {
 	save := filepath.Join(config, "cardverse-rules", "president.txt")
 	out, errs, code := pipe(t, config, "99\nplay=3c\nplay=zz\nh\n?\n1\nq\n", "play", "-seed", "7", "-players", "3")
 	require.Zero(t, code, errs)
-	require.Contains(t, out, "Your turn. You lead")
-	require.Contains(t, out, "Ann plays")
-	require.Contains(t, out, "Expert's view")
+	require.Contains(t, out, "Your turn. To lead")
+	require.Contains(t, out, "Player 0 plays")
+	require.Contains(t, out, "Expert's estimate")
 	require.Contains(t, out, "Four of a kind")
 	require.Contains(t, out, save)
 	require.NotContains(t, out, "\x1b")
@@ -141,14 +141,15 @@ func TestPlain_Play(t *testing.T) {
 
 	_, errs, code = pipe(t, config, "", "play")
 	require.Equal(t, 2, code, "nobody answers")
-	require.Contains(t, errs, "y or n is expected")
+	require.Contains(t, errs, "answer y or n")
 	again, err := os.ReadFile(save)
 	require.NoError(t, err)
 	require.Equal(t, text, again)
 
 	out, errs, code = pipe(t, config, "y\n"+strings.Repeat("1\n", 100), "play")
 	require.Zero(t, code, errs)
-	require.Contains(t, out, "most points after the last round")
+	require.Contains(t, out, "wins the match with 3 points")
+	require.Contains(t, out, "total points")
 	text, err = os.ReadFile(save)
 	require.NoError(t, err)
 	record, err = president.ParseRecord(string(text))
@@ -180,7 +181,7 @@ func TestPlain_Play(t *testing.T) {
 	require.NoError(t, err)
 	_, errs, code = pipe(t, config, "1\n", "play", "-save", watched)
 	require.Equal(t, 2, code)
-	require.Contains(t, errs, "no match that play has saved")
+	require.Contains(t, errs, "not saved by the play command")
 	after, err := os.ReadFile(watched)
 	require.NoError(t, err)
 	require.Equal(t, before, after)
@@ -214,7 +215,7 @@ func TestPlain_Core7(t *testing.T) {
 	out, errs, code := pipe(t, config, "choose=RRR\nchoose=RRGBXXX\nlock=X\nlock=Q\nlock=R\n", "play", "-game", "core7", "-lang", "th", "-save", save, "-seed", "3")
 	require.Zero(t, code, errs)
 	require.Contains(t, out, "ต้องเลือกการ์ดให้ได้ 7 ใบพอดี (C3)")
-	require.Contains(t, out, "not the letter of a color: R, G, B or X for gray is expected (unknown_value)")
+	require.Contains(t, out, "expected R, G, B or X (gray) (unknown_value)")
 	require.Contains(t, out, "รอบที่ 1:")
 	data, err := os.ReadFile(save)
 	require.NoError(t, err)
@@ -270,7 +271,7 @@ func TestPlay_Killed(t *testing.T) {
 	require.Eventually(t, func() bool { return strings.Contains(out.String(), "Round 1:") }, 20*time.Second, 20*time.Millisecond)
 	second, errs, code := pipe(t, dir, "choose=RRRRRRR\nq\n", "play", "-game", "core7", "-seed", "3", "-save", save)
 	require.Zero(t, code, errs)
-	require.Contains(t, second, "Another program plays in "+save+". This match is kept in "+beside)
+	require.Contains(t, second, "Another program is using "+save+". This match is kept in "+beside)
 	require.Contains(t, second, "The match is saved in "+beside)
 	watched, errs, code := pipe(t, dir, "", "watch", "-game", "core7", "-save", save)
 	require.Zero(t, code, errs)
@@ -297,7 +298,7 @@ func TestPlain_Hand(t *testing.T) {
 		save := filepath.Join(t.TempDir(), "m.txt")
 		out, errs, code := pipe(t, t.TempDir(), "7\n0\n"+typed+"\nq\n", "play", "-game", "core7", "-seed", "1", "-save", save)
 		require.Zero(t, code, errs)
-		require.Equal(t, 3, strings.Count(out, "120 choices: type one in notation, as in choose="), "the question is asked again")
+		require.Equal(t, 3, strings.Count(out, "Type seven letters (R red, G green, B blue, X gray), such as RGGGGBX"), "the question is asked again")
 		m, err := load(save, narrate.English)
 		require.NoError(t, err)
 		require.Contains(t, m.Record().Notation(), "\n0:choose="+want+"\n")
@@ -357,7 +358,7 @@ func TestReplay_Corrupt(t *testing.T) {
 	}
 	line := 1 + strings.Count(strings.Split(text, "\n1:pass\n")[0]+"\n", "\n")
 	_, errs, _ := pipe(t, dir, "", "replay", filepath.Join(dir, "illegal"))
-	require.Contains(t, errs, ": line "+itoa(line)+", column 1, action "+itoa(line-5)+", 1:play=2c: As many cards as in the last set are needed. (P8)")
+	require.Contains(t, errs, ": line "+itoa(line)+", column 1, action "+itoa(line-5)+", 1:play=2c: Play the same number of cards as the last set. (P8)")
 }
 
 // TestReplay_Cut: a record that says that it is finished, and stops before, is told as far as it goes, with a warning.
@@ -434,7 +435,7 @@ func TestLeague(t *testing.T) {
 	var root struct{ XMLName xml.Name }
 	require.NoError(t, xml.Unmarshal(picture, &root))
 	require.Equal(t, "svg", root.XMLName.Local)
-	for _, text := range []string{"place 4", "points a match, with 95% intervals", ">hard<"} {
+	for _, text := range []string{"place 4", "points per match, with 95% intervals", ">hard<"} {
 		require.Contains(t, string(picture), text)
 	}
 
@@ -473,7 +474,7 @@ func TestLeague_Interrupt(t *testing.T) {
 	require.NoError(t, cmd.Process.Signal(syscall.SIGINT))
 	require.Error(t, cmd.Wait())
 	require.Equal(t, 1, cmd.ProcessState.ExitCode())
-	require.Contains(t, out.String(), "points a match")
+	require.Contains(t, out.String(), "points per match")
 	require.Regexp(t, `interrupted: \d+ of 1000000 deals`, errs.String())
 }
 

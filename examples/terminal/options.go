@@ -1,7 +1,6 @@
 package main
 
 import (
-	"cmp"
 	"errors"
 	"flag"
 	"fmt"
@@ -32,7 +31,7 @@ const (
 	presidentGame = "president"
 )
 
-// options are what the command lines of all subcommands can ask for.
+// options holds the flags shared by the subcommands.
 type options struct {
 	lang  narrate.Language
 	ascii bool
@@ -53,13 +52,13 @@ type options struct {
 	botNames string
 }
 
-// flagSet starts the flags of a subcommand, with those that all have.
+// flagSet returns a subcommand's flag set, with the common flags defined.
 func (o *options) flagSet(c *console, name string) *flag.FlagSet {
 	flags := flag.NewFlagSet(name, flag.ContinueOnError)
 	flags.SetOutput(io.Discard)
 	o.lang = languageOf(c.env)
-	flags.TextVar(&o.lang, "lang", o.lang, "the `language`: en or th (default: that of LANG)")
-	flags.BoolVar(&o.ascii, "ascii", false, "without Unicode; in English")
+	flags.TextVar(&o.lang, "lang", o.lang, "language: `en|th`; follows LC_ALL, LC_MESSAGES or LANG")
+	flags.BoolVar(&o.ascii, "ascii", false, "use ASCII characters only (implies English)")
 	return flags
 }
 
@@ -76,51 +75,51 @@ func languageOf(env func(string) string) narrate.Language {
 	return narrate.English
 }
 
-// matchFlags adds the flags of what is played.
+// matchFlags defines the flags that select the game, rules and bots.
 func (o *options) matchFlags(flags *flag.FlagSet, bots string) {
 	o.rules = president.Default(4)
-	flags.StringVar(&o.game, "game", presidentGame, "the `game`: core7 or president")
-	flags.StringVar(&o.botNames, "bots", bots, "the `levels` of the computer players by seat, as in easy,hard,expert; one stands for all")
+	flags.StringVar(&o.game, "game", presidentGame, "game to play: `president|core7`")
+	flags.StringVar(&o.botNames, "bots", bots, "comma-separated bot `levels` in seat order (random, easy, normal, hard, expert); a single level applies to every bot")
 	flags.IntVar(&o.players, "players", 4, "President: `number` of players, 3 to 6")
 	flags.IntVar(&o.rules.Rounds, "rounds", 1, "President: `number` of rounds, 1 to 1000")
 	flags.BoolVar(&o.rules.Revolution, "revolution", true, "President: four of a kind reverses the order")
-	flags.Func("leader", "President: `who` leads from the second round on: last, president or seat0", func(text string) (err error) {
+	flags.Func("leader", "President: who leads from the second round on: `last|president|seat0` (default last)", func(text string) (err error) {
 		o.rules.Leader, err = named(text, president.LeaderLast, president.LeaderPresident, president.LeaderSeat0)
 		return err
 	})
-	flags.Func("opener", "President: `who` opens the match: seat0, or 3c for the holder of the 3 of clubs", func(text string) (err error) {
+	flags.Func("opener", "President: who opens the match: `seat0|3c`; 3c is the holder of the 3 of clubs (default seat0)", func(text string) (err error) {
 		o.rules.Opener, err = named(text, president.OpenerSeat0, president.OpenerThree)
 		return err
 	})
-	flags.BoolVar(&o.rules.Reenter, "reenter", false, "President: who has passed may play again after the next set")
-	flags.Func("equal", "President: `what` a set of equal rank does: never (it cannot be played), answers, or skips (it answers and skips the next player)", func(text string) (err error) {
+	flags.BoolVar(&o.rules.Reenter, "reenter", false, "President: a player who passed may play again after the next set")
+	flags.Func("equal", "President: following with an equal rank: `never|answers|skips`; answers allows it, skips also skips the next player (default never)", func(text string) (err error) {
 		o.rules.Equal, err = named(text, president.EqualNever, president.EqualAnswers, president.EqualSkips)
 		return err
 	})
-	flags.Func("enders", "President: the `ranks` that end the trick at once, as in 8,2", func(text string) (err error) {
+	flags.Func("enders", "President: comma-separated `ranks` that end the trick at once, such as 8,2; V, D, R are jack, queen, king (default: none)", func(text string) (err error) {
 		if o.rules.Enders, err = cards.ParseRanks(text); err != nil {
-			return errors.New("ranks are expected, as in 8,2")
+			return errors.New("want comma-separated ranks, such as 8,2")
 		}
 		return nil
 	})
-	flags.BoolVar(&o.rules.Penalty, "penalty", false, "President: who goes out with the highest rank, or one that ends the trick, takes the worst place")
-	flags.Func("exchange", "President: how `many` cards first and last place exchange: two, one or none", func(text string) (err error) {
+	flags.BoolVar(&o.rules.Penalty, "penalty", false, "President: going out on the highest rank, or on one of -enders, takes the worst free place")
+	flags.Func("exchange", "President: cards exchanged between first and last place: `two|one|none` (default two)", func(text string) (err error) {
 		o.rules.Exchange, err = named(text, president.ExchangeTwo, president.ExchangeOne, president.ExchangeNone)
 		return err
 	})
-	flags.Func("cycle", "CORE7: which `colors` beat the next: red-green-blue or red-blue-green", func(text string) (err error) {
+	flags.Func("cycle", "CORE7: the color cycle, in which each color beats the next: `red-green-blue|red-blue-green` (default red-green-blue)", func(text string) (err error) {
 		o.core7.Cycle, err = named(text, core7.RedGreenBlue, core7.RedBlueGreen)
 		return err
 	})
-	flags.Uint64Var(&o.seed, "seed", 0, "the `number` that all chances follow from; 0 for a new one")
+	flags.Uint64Var(&o.seed, "seed", 0, "random seed `N` for deals and bots; 0 picks one")
 }
 
-// paceFlag adds the flag of the speed.
+// paceFlag defines -speed.
 func (o *options) paceFlag(flags *flag.FlagSet, pace time.Duration) {
 	o.pace = pace
-	flags.Func("speed", "time for a step: slow, normal, fast, max, or a `duration` as in 800ms", func(text string) (err error) {
+	flags.Func("speed", "time per step: slow, normal, fast, max, or a `duration` such as 800ms (default: "+pace.String()+")", func(text string) (err error) {
 		if o.pace, err = parsePace(text); err != nil {
-			return errors.New("slow, normal, fast, max or a duration up to 1m is expected")
+			return errors.New("want slow, normal, fast, max or a duration up to 1m")
 		}
 		return nil
 	})
@@ -139,7 +138,7 @@ func parsePace(text string) (time.Duration, error) {
 	return pace, err
 }
 
-// eyesFlag adds the flag of whose eyes to look with.
+// eyesFlag defines -seat, which selects the viewpoint.
 func (o *options) eyesFlag(flags *flag.FlagSet, about string) {
 	o.seat = cards.Spectator
 	flags.Func("seat", about, func(text string) error {
@@ -149,11 +148,11 @@ func (o *options) eyesFlag(flags *flag.FlagSet, about string) {
 				return nil
 			}
 		}
-		return errors.New("0 to 5 or spectator is expected")
+		return errors.New("want 0 to 5 or spectator")
 	})
 }
 
-// parse reads a command line with so many arguments behind the flags. Flags may stand behind them too.
+// parse parses a command line that takes the given number of file arguments. Flags may also follow the files.
 func (o *options) parse(c *console, flags *flag.FlagSet, args []string, files int) ([]string, error) {
 	var rest []string
 	for {
@@ -175,20 +174,21 @@ func (o *options) parse(c *console, flags *flag.FlagSet, args []string, files in
 	flags.Visit(func(f *flag.Flag) { o.given[f.Name] = true })
 	if o.ascii {
 		if o.given["lang"] && o.lang == narrate.Thai {
-			return nil, usageErrorf("-ascii and -lang th do not go together: Thai needs Unicode")
+			return nil, usageErrorf("-ascii and -lang th cannot be combined: Thai needs Unicode")
 		}
 		o.lang = narrate.English
 	}
 	switch {
 	case len(rest) < files:
-		return nil, usageErrorf("%s: the name of a record is expected", flags.Name())
+		return nil, usageErrorf("%s: missing record file name", flags.Name())
 	case len(rest) > files:
 		return nil, usageErrorf("%s: unexpected argument %q", flags.Name(), rest[files])
 	}
 	return rest, nil
 }
 
-// check finds what is wrong with a match, and fills in the levels of all seats. A person takes one of them.
+// check validates the match options and assigns a level to every bot. If person is set, one seat is left for the
+// player.
 func (o *options) check(person bool) error {
 	switch o.game {
 	case core7Game:
@@ -196,21 +196,21 @@ func (o *options) check(person bool) error {
 			"players", "rounds", "revolution", "leader", "opener", "reenter", "equal", "enders", "penalty", "exchange",
 		} {
 			if o.given[name] {
-				return usageErrorf("-%s is a rule of President: it does not go with -game core7", name)
+				return usageErrorf("-%s is a rule of President and cannot be used with -game core7", name)
 			}
 		}
 		o.players = core7.NumSeats
 	case presidentGame:
 		if o.given["cycle"] {
-			return usageErrorf("-cycle is a rule of CORE7: it does not go with -game president")
+			return usageErrorf("-cycle is a rule of CORE7 and cannot be used with -game president")
 		}
 	default:
-		return usageErrorf("unknown game %q: core7 or president is expected", o.game)
+		return usageErrorf("unknown game %q: want core7 or president", o.game)
 	}
 	for name := range strings.SplitSeq(o.botNames, ",") {
 		level, err := ai.ParseLevel(name)
 		if err != nil {
-			return usageErrorf("unknown bot %q: random, easy, normal, hard or expert is expected", name)
+			return usageErrorf("unknown bot %q: want random, easy, normal, hard or expert", name)
 		}
 		o.bots = append(o.bots, level)
 	}
@@ -227,7 +227,7 @@ func (o *options) check(person bool) error {
 	case errors.Is(err, president.ErrPlayers):
 		return usageErrorf("%d players: President is for 3 to 6", o.players)
 	case errors.Is(err, president.ErrRounds):
-		return usageErrorf("-rounds %d: 1 to 1000 rounds are expected", o.rules.Rounds)
+		return usageErrorf("-rounds %d: want 1 to 1000 rounds", o.rules.Rounds)
 	case err != nil:
 		return &usageError{err}
 	}
@@ -237,13 +237,13 @@ func (o *options) check(person bool) error {
 		}
 	}
 	if n := len(o.bots); n != o.players-people {
-		return usageErrorf("-bots names %d levels: with %d players, %d computer players are expected", n, o.players, o.players-people)
+		return usageErrorf("-bots names %d levels: a match of %d players needs %d bots", n, o.players, o.players-people)
 	}
 	if int(o.seat) >= o.players {
-		return usageErrorf("-seat %v: with %d players there are the seats 0 to %d", o.seat, o.players, o.players-1)
+		return usageErrorf("-seat %v: a match of %d players has seats 0 to %d", o.seat, o.players, o.players-1)
 	}
 	if strings.ContainsFunc(o.name, func(r rune) bool { return !unicode.IsPrint(r) }) || utf8.RuneCountInString(o.name) > maxName {
-		return usageErrorf("-name %q: up to %d characters that can be printed are expected", o.name, maxName)
+		return usageErrorf("-name %q: want up to %d characters, all printable", o.name, maxName)
 	}
 	if o.seed == 0 {
 		o.seed = rand.Uint64()
@@ -254,7 +254,7 @@ func (o *options) check(person bool) error {
 // maxName is the length in characters of the longest name of a person.
 const maxName = 20
 
-// checkFiles finds files that could not be written.
+// checkFiles returns a usage error if a non-empty path is not writable.
 func checkFiles(paths ...string) error {
 	for _, path := range paths {
 		if path == "" {
@@ -267,7 +267,7 @@ func checkFiles(paths ...string) error {
 	return nil
 }
 
-// reason takes the name of the file out of an error that has it, since it says another one than was asked for.
+// reason strips the path from an error, because it may name a temporary file.
 func reason(err error) error {
 	var path *os.PathError
 	if errors.As(err, &path) {
@@ -284,7 +284,7 @@ func (o *options) pen(plain bool) paint.Pen { return paint.Pen{ASCII: o.ascii, P
 
 func (o *options) words() *words.Words { return words.In(o.lang) }
 
-// say prints a text of this program with the names of files in it.
+// say prints a message that contains file names.
 func (o *options) say(c *console, format string, files ...string) {
 	var names []any
 	for _, file := range files {
@@ -296,9 +296,8 @@ func (o *options) say(c *console, format string, files ...string) {
 // botNames are the names of computer players by seat.
 var botNames = []string{"Ann", "Ben", "Cleo", "Dan", "Eve", "Finn"}
 
-// start starts the match that is asked for, with a person on a seat, if there is one, and computer players on the others.
-// Its tags say who plays. Nothing secret belongs there, since every player gets them: not the seed, which reveals all
-// hands.
+// start creates the match, with the player on seat who (or cards.Nobody) and bots on the other seats. Every player
+// receives the tags, so they must not contain the seed, which reveals all hands.
 func (o *options) start(who cards.Seat) (m match.Match, err error) {
 	if o.game == core7Game {
 		m, err = match.NewCore7(o.core7)
@@ -313,7 +312,7 @@ func (o *options) start(who cards.Seat) (m match.Match, err error) {
 		kinds = append(kinds, level.String())
 	}
 	if who >= 0 {
-		names[who] = cmp.Or(o.name, names[who])
+		names[who] = o.name // if empty, narrate uses "Player 0" in the reader's language
 		kinds = slices.Insert(kinds, int(who), person)
 	}
 	m.SetTags(cards.Tags{Players: names, Extra: []cards.Tag{{Name: kindsTag, Value: strings.Join(kinds, " ")}}})
@@ -336,5 +335,5 @@ func named[T fmt.Stringer](text string, values ...T) (T, error) {
 		names = append(names, v.String())
 	}
 	var none T
-	return none, fmt.Errorf("%s is expected", strings.Join(names, " or "))
+	return none, fmt.Errorf("want %s", strings.Join(names, " or "))
 }

@@ -13,11 +13,12 @@ import (
 // plainWidth is the width of the lines that are printed where there is no terminal.
 const plainWidth = 100
 
-// plainChoices is how many choices are listed: a choice of hands has 120.
-const plainChoices = 60
+// plainChoices is the maximum number of choices listed. Only CORE7's 120 hands exceed it; a President exchange has at
+// most 91 pairs of ranks.
+const plainChoices = 100
 
-// playPlain plays by lines of text: what happens is told in sentences, the choices are numbered, and a line on the
-// input takes one by its number or its notation. The end of the input leaves the match.
+// playPlain plays in line mode: it narrates events, lists the choices and reads one per line, by number or in
+// notation. It returns at the end of the match or of the input.
 func playPlain(ctx context.Context, c *console, p *player) {
 	pen := p.style.Pen
 	p.width = plainWidth
@@ -29,7 +30,7 @@ func playPlain(ctx context.Context, c *console, p *player) {
 				return
 			}
 			p.sent = true
-			go p.send(a)() // the table may first have to tell of others
+			go p.send(a)() // the table may have other seats' steps to deliver first
 		}
 		news, _ := p.listen().(newsMsg)
 		if !news.ok {
@@ -37,19 +38,23 @@ func playPlain(ctx context.Context, c *console, p *player) {
 		}
 		p.take(news.step)
 		c.print(pen, p.tell(p.tape.At())...)
+		if p.pending() == 0 {
+			c.print(pen, "")
+			c.print(pen, p.game.Draw(p.look(), plainWidth)...)
+		}
 	}
 }
 
-// readChoice shows the choices and reads lines until one is taken; false when somebody leaves.
+// readChoice lists the choices and reads lines until one is legal. It returns false if the player quits.
 func readChoice(ctx context.Context, c *console, p *player) (a match.Action, ok bool) {
 	w, pen, view := p.words(), p.style.Pen, p.me.View()
 	choices, many := p.me.Choices(), ""
 	c.print(pen, "")
 	c.print(pen, p.game.Draw(p.look(), plainWidth)...)
 	c.print(pen, p.game.Hand(view)...)
-	c.print(pen, w.YourTurn+" "+p.picker.Task())
+	c.print(pen, pen.Wrap(w.YourTurn+" "+p.picker.Task(), plainWidth, 0)...)
 	if n := len(choices); n > plainChoices {
-		_, example, _ := strings.Cut(choices[n/2].String(), ":")
+		_, example, _ := strings.Cut(choices[n/2].String(), "=")
 		many, choices = fmt.Sprintf(w.PlainMany, n, example), nil // what is not listed has no number
 		c.print(pen, many)
 	} else {
@@ -66,14 +71,15 @@ func readChoice(ctx context.Context, c *console, p *player) (a match.Action, ok 
 		if !ok {
 			return nil, false
 		}
-		switch text {
+		text = latin(text, p.style.Lang)
+		switch strings.ToLower(text) {
 		case "":
 			continue
 		case "q":
 			return nil, false
 		case "?":
 			for _, r := range p.game.Rules(view) {
-				c.print(pen, pen.Fit(r.Clauses, 26)+r.Text)
+				c.print(pen, pen.Wrap(r.Text+" ("+r.Clauses+")", plainWidth, 2)...)
 			}
 			continue
 		case "h":
@@ -113,7 +119,7 @@ func plainHint(ctx context.Context, c *console, p *player) {
 	}
 }
 
-// watchPlain tells a match in sentences, without waiting between them, and how it stands at the end.
+// watchPlain narrates a match without delays and prints the final position.
 func watchPlain(ctx context.Context, c *console, v *viewer) error {
 	v.width = plainWidth
 	for step := range v.news {
@@ -128,7 +134,7 @@ func watchPlain(ctx context.Context, c *console, v *viewer) error {
 	return nil
 }
 
-// replayPlain tells the match of a record in sentences, how it stands at the end, and by which rule it ended.
+// replayPlain narrates a record, then prints the final position and the rule that ended the match.
 func replayPlain(c *console, v *viewer) {
 	v.width = plainWidth
 	for c.print(v.style.Pen, v.tell(v.tape.At())...); !v.atEnd(); c.print(v.style.Pen, v.tell(v.tape.At())...) {

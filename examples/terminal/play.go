@@ -21,8 +21,8 @@ func runPlay(ctx context.Context, c *console, args []string) error {
 	o.matchFlags(flags, "hard")
 	o.paceFlag(flags, 700*time.Millisecond)
 	o.eyesFlag(flags, "your `seat` (default 0)")
-	flags.StringVar(&o.name, "name", "", "your `name`")
-	flags.StringVar(&o.save, "save", "", "the `file` of the match (default: one for each game in the user's directory of configuration)")
+	flags.StringVar(&o.name, "name", "", "your `name` at the table (default: Player and your seat number)")
+	flags.StringVar(&o.save, "save", "", "save the match in `file` (default: one per game in the user configuration directory)")
 	if _, err := o.parse(c, flags, args, 0); err != nil {
 		return err
 	}
@@ -64,13 +64,13 @@ func runPlay(ctx context.Context, c *console, args []string) error {
 	return o.play(ctx, c, m, file)
 }
 
-// play plays a match on with a person. It is on the disk after each action, and stays there however it ends.
+// play continues m with a human player, saving it after every action.
 func (o *options) play(ctx context.Context, c *console, m match.Match, file *records.Play) error {
 	style := o.style(m, !c.interactive)
 	game, seat := board.New(m.Game(), style), cards.Seat(slices.Index(style.Kinds, person))
 	me, tape := m.Look(seat), table.NewTape(m, game.Round, seat)
 	t := table.Serve(ctx, m, levelsOf(style.Kinds), o.source().IntN, func() {
-		_ = file.Save(m.Record()) // if there is no room, there may be some at the end
+		_ = file.Save(m.Record()) // the final save retries and reports errors
 	})
 	p := newPlayer(style, game, me, tape, t, o.pace)
 	var err error

@@ -14,7 +14,7 @@ import (
 	"github.com/cardverse/rules/examples/terminal/table"
 )
 
-// player is the screen of a person who plays. It knows the match from what its own seat may know.
+// player is the screen of the play command. It receives only what the player's seat may know.
 type player struct {
 	stage
 	acts chan<- match.Action
@@ -33,7 +33,7 @@ type player struct {
 	spin    int
 }
 
-// newPlayer makes the screen of a person at a table, from how the match stands and a tape of it for the person's eyes.
+// newPlayer returns the play screen. Both me and tape must be from the player's viewpoint.
 func newPlayer(style *board.Style, game board.Game, me match.Look, tape *table.Tape, t *table.Table, pace time.Duration) *player {
 	p := &player{
 		stage: stage{ctx: t.Context(), news: t.Steps(), style: style, game: game, tape: tape},
@@ -62,7 +62,7 @@ type (
 	}
 )
 
-// Init waits for the first news. Nothing here blocks keys: whatever waits or thinks is a command of its own.
+// Init waits for the first step. Waiting and searching run as commands, so they never block input.
 func (p *player) Init() tea.Cmd { return p.listen }
 
 // send hands an action to the table.
@@ -196,7 +196,7 @@ func (p *player) ask() tea.Cmd {
 	return tea.Batch(search, p.spinner())
 }
 
-// unask ends the search for a hint.
+// unask cancels the hint search.
 func (p *player) unask() {
 	if p.stop != nil {
 		p.stop()
@@ -227,7 +227,7 @@ func (p *player) page() paint.Page {
 	return page
 }
 
-// hintLines shows a hint in at most so many lines.
+// hintLines formats the hint in at most rows lines.
 func (p *player) hintLines(rows int) []string {
 	pen := p.style.Pen
 	var list []string
@@ -241,34 +241,36 @@ func (p *player) hintLines(rows int) []string {
 	return lines
 }
 
-// bottom shows what the person is to do, the cards, and the keys.
+// bottom returns the prompt, the hand and the key bar.
 func (p *player) bottom() []string {
 	w, pen := p.words(), p.style.Pen
 	var lines []string
 	if p.looking || p.pending() == 0 {
-		head, sub, keys := pen.Ink(paint.Strong, w.Over), "", w.KeysOver
+		head, keys := pen.Ink(paint.Strong, w.Over), w.KeysOver
 		if p.looking {
 			head, keys = pen.Ink(paint.Accent, fmt.Sprintf(w.Back, p.tape.At(), p.tape.End())), w.KeysBack
-		} else if told := p.tell(p.tape.At()); len(told) > 0 {
-			sub = pen.Ink(paint.Good, told[len(told)-1])
 		}
 		if p.explaining {
 			lines = p.explain()
 		}
-		lines = append(lines, " "+head, " "+sub)
+		lines = append(lines, " "+head)
 		lines = append(lines, p.game.Hand(p.view())...)
 		return append(lines, p.keysLine(keys))
 	}
 	task, choice, keys := "", "", w.KeysWait
 	switch {
 	case p.halted:
-		task = pen.Ink(paint.Accent, w.RoundOver)
+		// Without the hand, the log has room for the whole end of the round.
+		return []string{" " + pen.Ink(paint.Accent, w.RoundOver), p.keysLine(keys)}
 	case p.closed:
 		task = pen.Ink(paint.Alert, w.Interrupted)
 	case !p.toAct():
 		task = pen.Ink(paint.Quiet, fmt.Sprintf(w.Wait, p.style.Name(p.pending().First())))
 	default:
-		task = pen.Ink(paint.Accent, w.YourTurn) + " " + p.picker.Task()
+		task = pen.Ink(paint.Accent, w.YourTurn)
+		if p.hint == nil { // a hint needs the room
+			task += " " + p.picker.Task()
+		}
 		choice = p.choice()
 		keys = p.picker.Keys()
 	}
@@ -278,7 +280,9 @@ func (p *player) bottom() []string {
 	case p.said != "":
 		choice = pen.Ink(paint.Alert, p.said)
 	}
-	lines = append(lines, " "+task, " "+choice)
+	for _, line := range append(pen.Wrap(task, p.width-2, 0), pen.Wrap(choice, p.width-2, 0)...) {
+		lines = append(lines, " "+line)
+	}
 	lines = append(lines, p.picker.Draw()...)
 	return append(lines, p.keysLine(keys))
 }

@@ -168,7 +168,7 @@ func TestPlay_Keys(t *testing.T) {
 		require.Contains(t, strings.Join(strings.Fields(rules), " "), r.Text)
 	}
 	d.keys("esc", "u", "left", "left")
-	require.Contains(t, d.text(), "Looking back: step 2 of 4")
+	require.Contains(t, d.text(), "History: step 2 of 4")
 	d.keys("enter")
 	require.False(t, p.sent, "nobody plays while looking back")
 	d.keys("x")
@@ -176,7 +176,7 @@ func TestPlay_Keys(t *testing.T) {
 	d.keys("x", "home")
 	require.Contains(t, d.text(), "step 0")
 	d.keys("u")
-	require.NotContains(t, d.text(), "Looking back")
+	require.NotContains(t, d.text(), "History")
 
 	hand := p.me.View().(president.View).Hand()
 	d.keys("left", "up")
@@ -186,7 +186,7 @@ func TestPlay_Keys(t *testing.T) {
 	all, _ := p.picker.Choice()
 	require.Equal(t, president.Play(0, hand.OfRank(hand.Lowest().Rank())), all, "no card is raised: all of the rank")
 	d.keys("p")
-	require.Contains(t, d.text(), "Who leads a trick cannot pass. (P7)")
+	require.Contains(t, d.text(), "You cannot pass when you lead. (P7)")
 
 	d.resize(60, 10)
 	require.Contains(t, d.text(), "enlarge the terminal to 80 x 24")
@@ -197,9 +197,9 @@ func TestPlay_Keys(t *testing.T) {
 	d.resize(1, 1)
 	d.resize(80, 24)
 	d.keys("ย") // p, on a Thai keyboard
-	require.Contains(t, d.text(), "Who leads a trick cannot pass. (P7)")
+	require.Contains(t, d.text(), "You cannot pass when you lead. (P7)")
 	d.keys("left", "P")
-	require.Contains(t, d.text(), "Who leads a trick cannot pass. (P7)", "capitals are keys, too")
+	require.Contains(t, d.text(), "You cannot pass when you lead. (P7)", "capitals are keys, too")
 	d.resize(79, 24)
 	d.keys("Q")
 	d.until("the end", func() bool { return d.quit })

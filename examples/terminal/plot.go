@@ -45,7 +45,7 @@ func drawReport(all draw.Canvas, game string, r arena.Report) error {
 	if err != nil {
 		return err
 	}
-	means.Title.Text = fmt.Sprintf("%s: %d deals, each in every seating", game, r.Deals)
+	means.Title.Text = fmt.Sprintf("%s: %d deals, each in every seat rotation", game, r.Deals)
 	shares.Title.Text = fmt.Sprintf("%d matches", r.Matches)
 	var names []string
 	for _, l := range r.Lines {
@@ -75,7 +75,7 @@ type meanPoints struct {
 
 func plotMeans(r arena.Report) (*plot.Plot, error) {
 	p := plot.New()
-	p.Y.Label.Text = "points a match, with 95% intervals"
+	p.Y.Label.Text = "points per match, with 95% intervals"
 	points := meanPoints{}
 	labels := plotter.XYLabels{}
 	low, high := math.Inf(1), math.Inf(-1)

@@ -6,7 +6,7 @@ import (
 	"github.com/cardverse/rules/examples/terminal/paint"
 )
 
-// question is a screen with one question, answered by one key.
+// question is a yes/no screen, answered with one key. Enter means yes.
 type question struct {
 	text, choices, answer string
 	pen                   paint.Pen
@@ -21,6 +21,9 @@ func (q *question) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 		q.width, q.height = msg.Width, msg.Height
 	case tea.KeyPressMsg:
 		switch key := keyName(msg); key {
+		case "enter":
+			q.answer = "y"
+			return q, tea.Quit
 		case "y", "n", "q", "esc", "ctrl+c":
 			q.answer = key
 			return q, tea.Quit

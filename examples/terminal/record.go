@@ -13,8 +13,8 @@ import (
 	"github.com/cardverse/rules/examples/terminal/board"
 )
 
-// load reads the match of a record as far as it goes. The error says where and why it goes no further, in the language of
-// the player if the rules refuse an action; it is match.ErrCut if the record just ends too early.
+// load reads a record up to its first error. An illegal action is described in lang; a truncated record returns
+// match.ErrCut.
 func load(path string, lang narrate.Language) (match.Match, error) {
 	m, err := records.Load(path, board.Games()...)
 	var fault *match.Fault
@@ -24,7 +24,7 @@ func load(path string, lang narrate.Language) (match.Match, error) {
 	return m, err
 }
 
-// followed returns the file that a name leads to: behind a symbolic link the file itself is written.
+// followed resolves symbolic links, so that saving replaces the target and not the link.
 func followed(path string) string {
 	if real, err := filepath.EvalSymlinks(path); err == nil {
 		return real
@@ -35,7 +35,7 @@ func followed(path string) string {
 // kindsTag is the tag of a record that says who plays: person or the level of a computer player for each seat.
 const kindsTag = "Players_Are"
 
-// person is the kind of a seat on which somebody sits.
+// person is the kind of a seat with a human player.
 const person = "person"
 
 // kindsOf finds who plays in the tags of a record.

@@ -14,7 +14,7 @@ func runReplay(ctx context.Context, c *console, args []string) error {
 	var o options
 	flags := o.flagSet(c, "replay")
 	o.paceFlag(flags, time.Second)
-	o.eyesFlag(flags, "the `seat` to see the match from: 0 to 5 or spectator (default: all cards open)")
+	o.eyesFlag(flags, "the `seat` to see the match from: 0 to 5 or spectator (default: show all hands)")
 	round := flags.Int("round", 0, "start at the round with this `number`")
 	files, err := o.parse(c, flags, args, 1)
 	if err != nil {
@@ -25,7 +25,7 @@ func runReplay(ctx context.Context, c *console, args []string) error {
 		return bad
 	}
 	if int(o.seat) >= m.Players() {
-		return usageErrorf("-seat %v: with %d players there are the seats 0 to %d", o.seat, m.Players(), m.Players()-1)
+		return usageErrorf("-seat %v: a match of %d players has seats 0 to %d", o.seat, m.Players(), m.Players()-1)
 	}
 	style := o.style(m, !c.interactive)
 	game := board.New(m.Game(), style)

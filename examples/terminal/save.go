@@ -14,10 +14,10 @@ import (
 	"github.com/cardverse/rules/examples/records"
 )
 
-// checkSave finds a seat for the person and a file for the match where none was asked for.
+// checkSave applies the default seat and save file, and checks that the file is writable.
 func (o *options) checkSave() error {
 	if o.seatSet && o.seat < 0 {
-		return usageErrorf("-seat spectator: play is for those who play; see watch")
+		return usageErrorf("-seat spectator: play needs a player's seat; to spectate, see watch")
 	}
 	if !o.seatSet {
 		o.seat = 0
@@ -25,17 +25,17 @@ func (o *options) checkSave() error {
 	if o.save == "" {
 		dir, err := os.UserConfigDir()
 		if err != nil {
-			return usageErrorf("there is no directory to save the match in (%w): give a file with -save", err)
+			return usageErrorf("cannot find a directory for saved matches (%w): choose a file with -save", err)
 		}
 		o.save = filepath.Join(dir, "cardverse-rules", o.game+".txt")
 		if err := os.MkdirAll(filepath.Dir(o.save), 0o700); err != nil {
-			return usageErrorf("%s cannot be made: %w: give a file with -save", filepath.Dir(o.save), reason(err))
+			return usageErrorf("cannot create %s: %w: choose a file with -save", filepath.Dir(o.save), reason(err))
 		}
 	}
 	return checkFiles(o.save)
 }
 
-// openSave takes the file of the match. If another program plays in it, this one takes a name beside it.
+// openSave locks the save file, or a numbered alternative if it is in use.
 func (o *options) openSave(c *console) (*records.Play, error) {
 	file, err := records.Open(followed(o.save))
 	if errors.Is(err, records.ErrTaken) {
@@ -50,22 +50,22 @@ func (o *options) openSave(c *console) (*records.Play, error) {
 	return file, nil
 }
 
-// findSave finds a match that was saved; nil if there is none. A file that is no record of the game, or of a match
-// without a person, is an error: it would be lost.
+// findSave loads the saved match, or returns nil if there is none. Any other content is an error, so that it is never
+// overwritten.
 func (o *options) findSave() (match.Match, error) {
 	m, err := load(o.save, o.lang)
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
 		return nil, nil
 	case err != nil && !errors.Is(err, match.ErrCut):
-		return nil, usageErrorf("the file to save in is there and cannot be read: %w", err)
+		return nil, usageErrorf("cannot read the existing save file (choose another with -save): %w", err)
 	case m.Game().Name() != o.game:
-		return nil, usageErrorf("%s holds a match of %s: give another file with -save, or -game %[2]s", o.save, m.Game().Name())
+		return nil, usageErrorf("%s holds a match of %s: choose another file with -save, or -game %[2]s", o.save, m.Game().Name())
 	}
 	tags := m.Tags()
 	people := strings.Count(strings.Join(kindsOf(tags, m.Players()), " "), person)
 	if people != 1 || len(tags.Players) != m.Players() {
-		return nil, usageErrorf("%s is no match that play has saved: give another file with -save", o.save)
+		return nil, usageErrorf("%s was not saved by the play command: choose another file with -save", o.save)
 	}
 	return m, nil
 }
@@ -82,24 +82,27 @@ func (o *options) setAside(c *console) error {
 	return os.Rename(path, aside.Path())
 }
 
-// errLeft ends the program where somebody leaves before a match.
+// errLeft reports that the player quit before the match started.
 var errLeft = errors.New("left")
 
-// askResume asks whether to go on with a saved match.
+// askResume asks whether to resume the saved match. Enter means yes.
 func askResume(ctx context.Context, c *console, o *options, round int) (bool, error) {
 	text := fmt.Sprintf(o.words().Resume, narrate.Printable(o.save), max(round, 1))
 	if !c.interactive {
 		fmt.Fprintln(c.out, text)
 		fmt.Fprintln(c.out, o.words().YesNo)
 		answer, ok := c.line(ctx)
-		switch answer {
+		if ok && answer == "" {
+			return true, nil
+		}
+		switch strings.ToLower(latin(answer, o.lang)) {
 		case "y":
 			return true, nil
 		case "n":
 			return false, nil
 		}
 		if !ok {
-			return false, usageErrorf("a saved match waits in %s: y or n is expected on the input", o.save)
+			return false, usageErrorf("%s holds an unfinished match: answer y or n on standard input", o.save)
 		}
 		return false, errLeft
 	}

@@ -10,29 +10,31 @@ import (
 
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/examples/match"
+	"github.com/cardverse/rules/examples/narrate"
 	"github.com/cardverse/rules/examples/terminal/board"
 	"github.com/cardverse/rules/examples/terminal/paint"
 	"github.com/cardverse/rules/examples/terminal/table"
 	"github.com/cardverse/rules/examples/terminal/words"
+	"github.com/cardverse/rules/president"
 )
 
-// stage shows a match step by step. Play, watch and replay share it: they differ in where steps come from and in who
-// may look with whose eyes.
+// stage displays a match step by step. Play, watch and replay share it; they differ in the source of the steps and in
+// the viewpoints available.
 type stage struct {
 	ctx   context.Context
 	news  <-chan table.Step // nil for a record
 	style *board.Style
 	game  board.Game
 	tape  *table.Tape
-	eye   int  // which of the eyes looks
-	open  bool // the table lies open: the eyes are a spectator's and all seats'
+	eye   int  // index of the current viewpoint
+	open  bool // show all hands; needs a tape with every viewpoint
 
 	explaining    bool // the rules behind the step are shown
 	width, height int
 	help          int // the page of the help that is open, from 1; 0 if none is
 }
 
-// newsMsg comes when the table has told of a step, or is closed.
+// newsMsg delivers a step, or reports that the table is closed.
 type newsMsg struct {
 	step table.Step
 	ok   bool
@@ -55,7 +57,7 @@ func (s *stage) view() match.View { return s.tape.View(s.eye) }
 
 func (s *stage) atEnd() bool { return s.tape.At() == s.tape.End() }
 
-// look returns how the match is looked at.
+// look returns the views to draw.
 func (s *stage) look() board.Look {
 	l := board.Look{Eye: s.view()}
 	if s.open {
@@ -66,7 +68,7 @@ func (s *stage) look() board.Look {
 	return l
 }
 
-// seen returns what was observed of a step: on an open table by whoever knows most of it.
+// seen returns a step's observations. When all hands are shown, each is taken from the seat it concerns.
 func (s *stage) seen(step int) []match.Document {
 	list := s.tape.Seen(s.eye, step)
 	if s.open {
@@ -76,10 +78,32 @@ func (s *stage) seen(step int) []match.Document {
 			}
 		}
 	}
+	for i, seen := range list {
+		if o, ok := seen.(president.Observation); ok && o.Kind == president.WentOut {
+			list[i] = narrate.MarkPenalty(s.roundBefore(step, i), o)
+		}
+	}
 	return list
 }
 
-// tell says what was observed of a step, in sentences.
+// roundBefore returns the observations of a round of President that precede observation i of a step.
+func (s *stage) roundBefore(step, i int) []president.Observation {
+	var list []president.Observation
+	first := step
+	for first > 0 && !s.tape.Dealing(first-1) {
+		first--
+	}
+	for n := first; n <= step; n++ {
+		for k, o := range s.tape.Seen(s.eye, n) {
+			if n < step || k < i {
+				list = append(list, o.(president.Observation))
+			}
+		}
+	}
+	return list
+}
+
+// tell narrates a step.
 func (s *stage) tell(step int) []string {
 	var told []string
 	for _, o := range s.seen(step) {
@@ -90,7 +114,7 @@ func (s *stage) tell(step int) []string {
 	return told
 }
 
-// log tells what has happened up to the step shown, in at most so many lines, the newest last.
+// log returns the last rows lines of narration up to the current step.
 func (s *stage) log(rows int) []string {
 	var lines []string
 	for step := s.tape.At(); step >= 0 && len(lines) < rows; step-- {
@@ -117,10 +141,13 @@ func (s *stage) explain() []string {
 	for _, o := range s.seen(s.tape.At()) {
 		clause := s.game.Clause(o)
 		rule, ok := words.Find(s.game.Rules(s.tape.View(0)), clause)
-		if !ok || clause == last {
+		if !ok || rule.Text == last {
 			continue
 		}
-		last = clause
+		last = rule.Text
+		if _, house, ok := strings.Cut(rule.Clauses, " H"); ok && clause[0] != 'H' {
+			clause += ", H" + house // the text describes the house rule
+		}
 		lines = append(lines, s.style.Pen.Wrap(fmt.Sprintf(s.words().Clause, clause, rule.Text), s.width-2, 4)...)
 	}
 	for i := range lines {
@@ -169,7 +196,7 @@ func (s *stage) jump(round int) {
 	s.tape.Show(step)
 }
 
-// turnEyes handles the keys that choose whose eyes to look with, and reports whether key was one.
+// turnEyes handles the keys that select a viewpoint, and reports whether key was one.
 func (s *stage) turnEyes(key string) bool {
 	all := s.tape.Eyes()
 	switch {
@@ -187,7 +214,7 @@ func (s *stage) turnEyes(key string) bool {
 	return true
 }
 
-// eyes says whose eyes are used.
+// eyes describes the current viewpoint.
 func (s *stage) eyes() string {
 	w := s.words()
 	switch seat := s.view().Seat(); {
@@ -223,7 +250,7 @@ func (s *stage) keysLine(pairs []string) string {
 	return line.String()
 }
 
-// middle fills the lines between the table and what is below it: with lines across where there is room for them.
+// middle fills the space below the table, between horizontal rules if they fit.
 func (s *stage) middle(room int, fill func(rows int) []string) []string {
 	if room < 6 {
 		return fill(max(room, 0))
@@ -235,16 +262,15 @@ func (s *stage) middle(room int, fill func(rows int) []string) []string {
 	return append(lines, s.rule())
 }
 
-// rule is a line across.
+// rule returns a horizontal rule.
 func (s *stage) rule() string {
 	return s.style.Pen.Ink(paint.Quiet, strings.Repeat("─", s.width))
 }
 
-// hidden reports whether the terminal is too small for the screen, or its size is not known yet. Then no key does what
-// nobody could see.
+// hidden reports whether the terminal is too small or its size is still unknown. Only the quit keys work then.
 func (s *stage) hidden() bool { return s.width < paint.MinWidth || s.height < paint.MinHeight }
 
-// render makes the screen of a page: the help if it is open, a plea if the terminal is too small.
+// render draws the page, the help if it is open, or a notice if the terminal is too small.
 func (s *stage) render(page func() paint.Page) tea.View {
 	pen := s.style.Pen
 	var text string
@@ -282,6 +308,16 @@ func (s *stage) helpKey(key string) bool {
 	return true
 }
 
+// clauseRange abbreviates a long run of consecutive clauses: "P22 P23 P24 P25 H6" becomes "P22–25 H6".
+func clauseRange(clauses string) string {
+	official, _, _ := strings.Cut(clauses, " H")
+	list := strings.Fields(official)
+	if len(list) < 3 {
+		return clauses
+	}
+	return list[0] + "–" + list[len(list)-1][1:] + clauses[len(official):]
+}
+
 // helpPages returns the keys and the rules, on as many pages as the terminal needs for them.
 func (s *stage) helpPages() []paint.Page {
 	w, pen := s.words(), s.style.Pen
@@ -291,10 +327,7 @@ func (s *stage) helpPages() []paint.Page {
 	}
 	titles, pages := []string{w.HelpTitle, w.RulesTitle}, [][]string{keys, nil}
 	for _, r := range s.game.Rules(s.tape.View(0)) {
-		name := r.Clauses
-		if clauses := strings.Fields(name); len(clauses) > 3 || len(name) > 8 {
-			name = clauses[0] + "–" + clauses[len(clauses)-1][1:] // they follow each other
-		}
+		name := clauseRange(r.Clauses)
 		lines := pen.Wrap(r.Text, s.width-13, 0)
 		if last := len(pages) - 1; len(pages[last])+len(lines) > s.height-3 { // two lines above, one below
 			titles, pages = append(titles, w.RulesTitle), append(pages, nil)

@@ -15,8 +15,7 @@ import (
 	"github.com/cardverse/rules/examples/terminal/table"
 )
 
-// viewer is the screen of somebody who watches: a match that is being played, or a record of one. It has the eyes
-// of a spectator and of every seat.
+// viewer is the screen of the watch and replay commands. It can show every viewpoint.
 type viewer struct {
 	stage
 	pace   time.Duration
@@ -24,12 +23,12 @@ type viewer struct {
 	beat   int    // the number of the running clock: a new one makes the old ones stop
 	closed bool   // there is no more news
 	jumpTo string // the number of a round that is being typed; jumping says whether one is
-	fault  string // what is wrong with a record behind its last step
+	fault  string // error that follows the record's last valid step
 
 	jumping bool
 }
 
-// everybody lists a spectator and all seats, in this order: the eyes of a viewer.
+// everybody returns a viewer's viewpoints: the spectator, then each seat.
 func everybody(players int) []cards.Seat {
 	list := []cards.Seat{cards.Spectator}
 	for seat := range cards.Seat(players) {
@@ -40,7 +39,7 @@ func everybody(players int) []cards.Seat {
 
 type beatMsg struct{ beat int }
 
-// newViewer makes the screen of somebody who watches, with the eyes of a seat or from outside.
+// newViewer returns a viewer that starts at the first step, from the viewpoint of seat.
 func newViewer(ctx context.Context, style *board.Style, game board.Game, tape *table.Tape, seat cards.Seat, open bool, pace time.Duration) *viewer {
 	tape.Show(0)
 	return &viewer{stage: stage{ctx: ctx, style: style, game: game, tape: tape, eye: int(max(seat, cards.Spectator)) + 1, open: open}, pace: pace}
@@ -144,6 +143,12 @@ func (v *viewer) key(key string) tea.Cmd {
 
 // typeRound handles the keys while the number of a round is typed.
 func (v *viewer) typeRound(key string) {
+	switch key { // these shortcuts are digits on a Thai layout
+	case "-":
+		key = "3"
+	case "+":
+		key = "9"
+	}
 	switch {
 	case len(key) == 1 && key[0] >= '0' && key[0] <= '9' && len(v.jumpTo) < 4:
 		v.jumpTo += key
@@ -185,7 +190,7 @@ func (v *viewer) page() paint.Page {
 	return page
 }
 
-// status says which step is shown, whose eyes are used, and how fast it goes.
+// status returns the status line: step, viewpoint and speed.
 func (v *viewer) status() string {
 	w, pen := v.words(), v.style.Pen
 	if v.jumping {

@@ -19,7 +19,7 @@ func runWatch(ctx context.Context, c *console, args []string) error {
 	o.matchFlags(flags, "hard")
 	o.paceFlag(flags, time.Second)
 	o.eyesFlag(flags, "the `seat` to see the match from: 0 to 5 or spectator")
-	open := flags.Bool("open", false, "with all cards open")
+	open := flags.Bool("open", false, "show all hands")
 	flags.StringVar(&o.save, "save", "", "write the record to a `file`, as JSON if its name ends in .json")
 	if _, err := o.parse(c, flags, args, 0); err != nil {
 		return err

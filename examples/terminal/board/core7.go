@@ -12,7 +12,7 @@ import (
 	"github.com/cardverse/rules/examples/terminal/words"
 )
 
-// Core7 shows CORE7.
+// Core7 implements [Game] for CORE7.
 type Core7 struct{ *Style }
 
 // Widths of the face-up pile, in columns: the names in front, and a round.
@@ -21,8 +21,8 @@ const (
 	core7Round = 9
 )
 
-// Draw shows the rules of the colors, the other player, the face-up pile round by round, and the viewer. From outside
-// seat 0 has the viewer's place.
+// Draw shows the color cycle, the opponent, the face-up pile by round, and the viewer. A spectator sees seat 0 at the
+// bottom.
 func (b Core7) Draw(l Look, width int) []string {
 	v, w := l.Eye.(core7.View), b.words()
 	near := max(v.Seat(), 0)
@@ -84,7 +84,7 @@ func (b Core7) count(n int) string {
 	return fmt.Sprintf(b.words().CardN, n)
 }
 
-// own returns the View of a seat itself, if whoever looks has it.
+// own returns a seat's own view, and whether the viewer has access to it.
 func (b Core7) own(l Look, seat cards.Seat) (core7.View, bool) {
 	if int(seat) < len(l.Open) {
 		return l.Open[seat].(core7.View), true
@@ -193,7 +193,7 @@ func (b Core7) winners(v core7.View, near cards.Seat) string {
 // Hand shows nothing: the hand is part of the drawing.
 func (b Core7) Hand(match.View) []string { return nil }
 
-// Say tells an observation in a sentence.
+// Say narrates an observation. It returns "" if there is nothing to report.
 func (b Core7) Say(o match.Document) string { return b.Lang.Core7(o.(core7.Observation), b.Names...) }
 
 // Actor returns the seat that did what was observed.
@@ -218,10 +218,13 @@ func (b Core7) Clause(observed match.Document) string {
 	return ""
 }
 
-// Rules lists the rules in short.
-func (b Core7) Rules(match.View) []words.Rule { return b.words().RulesCore7 }
+// Rules returns a summary of the rules in force.
+func (b Core7) Rules(v match.View) []words.Rule {
+	view, _ := v.(core7.View) // nil selects the default rules
+	return summary(b.Lang.Core7Rules(view.Rules()))
+}
 
-// Label says an action in a few words.
+// Label returns a short description of an action.
 func (b Core7) Label(action match.Action) string {
 	w := b.words()
 	switch a := action.(core7.Action); a.Kind() {
@@ -235,7 +238,7 @@ func (b Core7) Label(action match.Action) string {
 	return action.String()
 }
 
-// Cards says a hand as shortly as can be.
+// Cards formats a hand as a count per color.
 func (b Core7) Cards(h core7.Hand) string {
 	var list []string
 	for c := core7.Red; c <= core7.Gray; c++ {
@@ -246,7 +249,8 @@ func (b Core7) Cards(h core7.Hand) string {
 	return strings.Join(list, " ")
 }
 
-// Parse reads an action in notation. A hand may be typed as it is shown, without a word in front, in any order and case.
+// Parse parses an action in notation, without the seat prefix. A hand may also be typed as bare letters, in any order
+// and case.
 func (b Core7) Parse(v match.View, text string) (match.Action, error) {
 	if v.(core7.View).Phase() == core7.Choosing && !strings.ContainsAny(text, "=:") {
 		letters := strings.Split(strings.ToUpper(text), "")

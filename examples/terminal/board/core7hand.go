@@ -18,7 +18,7 @@ type core7Picker struct {
 	cursor int        // the color, or the card
 }
 
-// Picker makes the part of the screen in which a player chooses.
+// Picker returns a new widget for selecting an action.
 func (b Core7) Picker() Picker { return &core7Picker{Core7: b} }
 
 func (p *core7Picker) Look(v match.View) {

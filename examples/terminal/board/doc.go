@@ -1,6 +1,5 @@
-// Package board shows the two games to somebody at a terminal: how a match stands, what has happened in words, and the
-// cards of whoever is to act, with a way to choose among them. All that it is given is Views and Observations, so it
-// can show no secret; it could as well run on the other side of a network.
+// Package board draws President and CORE7 in a terminal and lets a player select an action. It receives only views and
+// observations, so it cannot reveal hidden information and could run in a network client.
 //
 // The files of the two games mirror each other.
 package board

@@ -12,8 +12,7 @@ import (
 	"github.com/cardverse/rules/examples/terminal/words"
 )
 
-// Look is how somebody looks at a match: with the View of a seat or from outside. Where the table lies open there is a
-// View of every seat.
+// Look holds the views to draw. Eye is the viewer's own. To show all hands, set Open to every seat's view.
 type Look struct {
 	Eye  match.View
 	Open []match.View
@@ -21,25 +20,25 @@ type Look struct {
 	Below bool
 }
 
-// Game shows one game. What it is given is of that game.
+// Game draws and narrates one game. The views, observations and actions passed to it must belong to that game.
 type Game interface {
-	// Draw shows how a match stands.
+	// Draw returns the lines that show the position.
 	Draw(l Look, width int) []string
-	// Hand shows the cards of the viewer, when it has nothing to choose.
+	// Hand draws the viewer's cards without a cursor.
 	Hand(v match.View) []string
-	// Picker makes the part of the screen in which a player chooses.
+	// Picker returns a new widget for selecting an action.
 	Picker() Picker
-	// Hint tells a player what each choice is worth.
+	// Hint evaluates each of the player's choices.
 	Hint(ctx context.Context, me match.Look) (Hint, error)
-	// Say tells an observation in a sentence, "" for one that tells nothing.
+	// Say narrates an observation. It returns "" if there is nothing to report.
 	Say(o match.Document) string
 	// Actor returns the seat that did what was observed, or cards.Nobody.
 	Actor(o match.Document) cards.Seat
 	// Clause returns the clause behind an observation, "" where there is none to tell.
 	Clause(o match.Document) string
-	// Rules lists the rules of a match in short.
+	// Rules returns a summary of the rules in force.
 	Rules(v match.View) []words.Rule
-	// Label says an action in a few words.
+	// Label returns a short description of an action.
 	Label(a match.Action) string
 	// Parse reads what the viewer types: an action in notation, without the seat in front, as in pass or lock=R.
 	Parse(v match.View, text string) (match.Action, error)
@@ -47,10 +46,10 @@ type Game interface {
 	Round(v match.View) int
 }
 
-// Games lists the games that there are.
+// Games returns the supported games.
 func Games() []match.Game { return []match.Game{match.Core7(), match.President()} }
 
-// New returns how a game is shown.
+// New returns the renderer for g.
 func New(g match.Game, style *Style) Game {
 	if g.Name() == match.Core7().Name() {
 		return Core7{style}
@@ -58,26 +57,26 @@ func New(g match.Game, style *Style) Game {
 	return President{style}
 }
 
-// Pending returns who may act, as everybody knows.
+// Pending returns the seats that may act, which is public information.
 func Pending(v match.View) cards.Seats { return v.(interface{ Pending() cards.Seats }).Pending() }
 
-// Picker is where a player chooses an action.
+// Picker is the widget in which a player selects an action.
 type Picker interface {
-	// Look hands it the player's latest View.
+	// Look updates the picker with the player's latest view.
 	Look(v match.View)
-	// Key handles a key. It reports an action when the key is to carry one out; that may be illegal.
+	// Key handles a key. If the key submits an action, Key returns it and true. The action may be illegal.
 	Key(key string) (match.Action, bool)
 	// Draw returns the lines of the cards.
 	Draw() []string
-	// Task says what the player is to do.
+	// Task returns the prompt.
 	Task() string
-	// Choice returns the action that enter carries out, false if there is none yet.
+	// Choice returns the action that Enter would submit, or false if there is none.
 	Choice() (match.Action, bool)
-	// Keys lists the keys that do something.
+	// Keys returns the key bar as alternating keys and descriptions.
 	Keys() []string
 }
 
-// Style is what the drawings of both games need.
+// Style holds the display settings shared by both games.
 type Style struct {
 	Pen   paint.Pen
 	Lang  narrate.Language
@@ -98,8 +97,8 @@ func (s *Style) kind(seat cards.Seat) string {
 	return "(" + s.words().Kinds[s.Kinds[seat]] + ")"
 }
 
-// Refusal says in a sentence why an action is refused, and by which clause. Of what is no action at all it says what is
-// wrong with it, without the place: that counts from a seat that nobody has typed.
+// Refusal explains why an action was rejected and names the clause. For a parse error it returns the message and error
+// code without the column, which would count a seat prefix that the player did not type.
 func (s *Style) Refusal(err error) (sentence, clause string) {
 	for _, g := range Games() {
 		if r, ok := g.Explain(err, s.Lang); ok {

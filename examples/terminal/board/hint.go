@@ -13,14 +13,14 @@ import (
 	"github.com/cardverse/rules/examples/terminal/paint"
 )
 
-// Hint is what a player is told about its choices: a line for each, in columns, the best one first.
+// Hint is a table that evaluates a player's choices, one per row, with the recommended choice first.
 type Hint struct {
 	Title  []string // heads of the columns, or one for all
 	Rows   [][]string
 	widths []int
 }
 
-// Line sets cells in the columns of the hint.
+// Line aligns cells in the hint's columns.
 func (h Hint) Line(pen paint.Pen, cells []string) string {
 	if len(cells) == 1 {
 		return cells[0]
@@ -32,8 +32,8 @@ func (h Hint) Line(pen paint.Pen, cells []string) string {
 	return line
 }
 
-// Hint tells what each card or hand is worth against somebody who plays any legal card, and against Hard as long as the
-// other can be Hard.
+// Hint returns each choice's expected value against a random opponent, and against Hard while the opponent's play is
+// consistent with Hard.
 func (b Core7) Hint(ctx context.Context, me match.Look) (Hint, error) {
 	w := b.words()
 	easy, err := me.Hint(ctx, match.Question{Against: ai.Easy})
@@ -66,7 +66,7 @@ func (b Core7) Hint(ctx context.Context, me match.Look) (Hint, error) {
 	return h, nil
 }
 
-// Hint tells what each choice is worth in the eyes of Expert.
+// Hint returns Expert's estimate of the points that each choice earns in this round.
 func (b President) Hint(ctx context.Context, me match.Look) (Hint, error) {
 	found, err := me.Hint(ctx, match.Question{Pick: rand.IntN})
 	if err == nil {

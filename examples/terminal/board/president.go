@@ -11,16 +11,20 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// President shows President.
+// President implements [Game] for President.
 type President struct{ *Style }
 
-// Draw shows the order in force, a line for each player, and what lies on the table.
+// Draw shows the rank order, a line for each player, and the set to beat. After the match it shows the result (P21).
 func (b President) Draw(l Look, width int) []string {
 	v, w := l.Eye.(president.View), b.words()
 	lines := []string{
-		" " + b.Pen.Ink(paint.Strong, "PRESIDENT") + "  " + fmt.Sprintf(w.RoundOf, v.Round(), v.Rules().Rounds),
+		" " + b.Pen.Ink(paint.Strong, "PRESIDENT") + "  " + fmt.Sprintf(w.RoundOf, v.Round(), v.Rules().Rounds) +
+			"    " + b.Pen.Ink(paint.Quiet, b.labels().faces),
 		b.order(v),
 		"",
+	}
+	if result, over := v.Result(); over {
+		return append(lines[:1], b.result(l, result)...)
 	}
 	for seat := range cards.Seat(v.Rules().Players) {
 		lines = append(lines, b.player(l, seat, width))
@@ -43,7 +47,7 @@ func (b President) order(v president.View) string {
 }
 
 // Columns of a player's line: name, kind, cards, a bar of cards, place or passed, role; points follow.
-var presidentColumns = []int{12, 9, 9, 19, 10, 15}
+var presidentColumns = []int{12, 9, 9, 14, 10, 15}
 
 // presidentLabel is the width of what stands before the cards on the table.
 const presidentLabel = 15
@@ -149,7 +153,7 @@ func (b President) Hand(v match.View) []string {
 	return lines
 }
 
-// Say tells an observation in a sentence; "" for a deal to somebody else, which tells nothing.
+// Say narrates an observation. It returns "" if there is nothing to report.
 func (b President) Say(observed match.Document) string {
 	o := observed.(president.Observation)
 	if o.Kind == president.Dealt && o.Cards == 0 {
@@ -167,6 +171,8 @@ func (b President) Clause(observed match.Document) string {
 	switch {
 	case o.Kind == president.Began && o.Number > 1:
 		return president.P5.String()
+	case o.Kind == president.WentOut && o.Cards != 0: // set by narrate.MarkPenalty
+		return president.H5.String()
 	case o.Kind == president.TrickEnded && o.Cards != 0:
 		return president.H4.String()
 	}
@@ -183,18 +189,12 @@ var presidentClauses = [...]president.Clause{
 	president.RoundEnded: president.P18, president.Ended: president.P21, president.Skipped: president.H3,
 }
 
-// Rules lists the rules in short, house rules in front.
+// Rules returns a summary of the rules in force.
 func (b President) Rules(v match.View) []words.Rule {
-	var list []words.Rule
-	for clause := president.H1; clause <= president.H6; clause++ {
-		if text := b.Lang.HouseRule(v.(president.View).Rules(), clause); text != "" {
-			list = append(list, words.Rule{Clauses: clause.String(), Text: text})
-		}
-	}
-	return append(list, b.words().RulesPresident...)
+	return summary(b.Lang.PresidentRules(v.(president.View).Rules()))
 }
 
-// Label says an action in a few words.
+// Label returns a short description of an action.
 func (b President) Label(action match.Action) string {
 	w := b.words()
 	switch a := action.(president.Action); a.Kind() {

@@ -18,7 +18,7 @@ type presidentPicker struct {
 	cursor int
 }
 
-// Picker makes the part of the screen in which a player chooses.
+// Picker returns a new widget for selecting an action.
 func (b President) Picker() Picker {
 	return &presidentPicker{President: b}
 }
@@ -107,12 +107,25 @@ func (p *presidentPicker) Task() string {
 	switch legal := p.view.AppendDistinct(nil); {
 	case p.view.Phase() == president.Returning:
 		return fmt.Sprintf(w.Return, returned(legal), p.Name(p.view.Partner()))
+	case top == 0 && p.view.Round() == 1 && p.view.Rules().Opener == president.OpenerThree &&
+		p.view.Hand().Has(cards.Deck.Lowest()): // H1
+		return p.rule("opening")
 	case top == 0:
-		return w.Lead
+		return p.rule("lead")
 	case len(legal) == 1:
 		return w.MustPass
 	}
-	return w.Follow
+	return p.rule("follow")
+}
+
+// rule returns the text of a topic under the rules in force.
+func (p *presidentPicker) rule(topic string) string {
+	for _, r := range p.Lang.PresidentRules(p.view.Rules()) {
+		if r.Topic == topic {
+			return r.Text
+		}
+	}
+	return ""
 }
 
 // returned returns how many cards are to be returned.

@@ -1,3 +1,3 @@
-// Package paint draws on a terminal: inks, cards, and pages of lines that have their true width in columns, also in
-// Thai, without color and without Unicode. It knows no game.
+// Package paint provides game-independent terminal drawing: text styles, cards and page layout. It measures Thai text
+// correctly and supports terminals without color or Unicode.
 package paint

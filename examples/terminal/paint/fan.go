@@ -6,7 +6,7 @@ import (
 	"charm.land/lipgloss/v2"
 )
 
-// FanCard is a card of a Fan: a face of at most three columns, and a sign to stand below it.
+// FanCard is one card drawn by [Pen.Fan]. Face is at most three columns wide; Sign is a marker below the card.
 type FanCard struct {
 	Face   string
 	Ink    Ink
@@ -56,7 +56,7 @@ func (p Pen) Fan(list []FanCard) []string {
 	return lines
 }
 
-// FanSigns returns the line of the signs below a fan.
+// FanSigns returns the line of markers below a fan.
 func (p Pen) FanSigns(list []FanCard) string {
 	var line strings.Builder
 	for _, c := range list {

@@ -11,7 +11,7 @@ const (
 	MinHeight = 24
 )
 
-// Page is a screen of lines: Top and Bottom are always there, Middle gets what is left, its newest lines.
+// Page is a screen layout. Top and Bottom have priority; the last lines of Middle fill the remaining space.
 type Page struct {
 	Top, Middle, Bottom []string
 }

@@ -6,15 +6,15 @@ import (
 	"charm.land/lipgloss/v2"
 )
 
-// Pen says what a terminal can show.
+// Pen draws and measures text according to a terminal's capabilities.
 type Pen struct {
 	ASCII    bool // no Unicode
 	Clusters bool // the terminal measures text by grapheme clusters (mode 2027), not by code points as most do
 	Plain    bool // no colors and no other attributes: for pipes and files
 }
 
-// Ink is how a piece of text looks. Every ink is readable on dark and on light backgrounds, and nothing is told by
-// color alone: who sees none still has suits, letters and marks.
+// Ink is a text style, readable on both dark and light backgrounds. Color only repeats what suits, letters and markers
+// already show.
 type Ink uint8
 
 // The inks.
@@ -56,7 +56,7 @@ func card(background string) lipgloss.Style {
 	return lipgloss.NewStyle().Foreground(lipgloss.Color("231")).Background(lipgloss.Color(background)).Bold(true)
 }
 
-// Ink writes a text of one line in an ink.
+// Ink applies a style to one line of text.
 func (p Pen) Ink(ink Ink, text string) string {
 	if p.Plain || ink == Text || int(ink) >= len(inks) || text == "" {
 		return text
@@ -64,8 +64,8 @@ func (p Pen) Ink(ink Ink, text string) string {
 	return inks[ink].Render(text)
 }
 
-// Finish makes a text fit for the terminal: without Unicode, each sign that ASCII lacks becomes the nearest one that
-// takes as many columns, ? where there is none.
+// Finish returns text unchanged unless p.ASCII is set. Then it replaces each non-ASCII character with a similar ASCII
+// character, or with "?".
 func (p Pen) Finish(text string) string {
 	if !p.ASCII {
 		return text

@@ -1,4 +1,3 @@
-// Package table plays a match in a goroutine of its own, and keeps it for a screen. Only here is a [match.Match] with
-// every hidden card: a screen gets a [Tape], which shows what the seats that look with it may know and nothing else, and
-// sends actions back. Between the two are channels; a network would do as well.
+// Package table runs a match in its own goroutine and keeps the [match.Match], with its hidden cards, away from the
+// UI. A screen reads a [Tape], which exposes only selected seats' views, and sends actions back over a channel.
 package table

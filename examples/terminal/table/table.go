@@ -18,15 +18,16 @@ type Table struct {
 	err    error // set before steps is closed
 }
 
-// Step is an action that was carried out. What it was is for a [Tape] to know.
+// Step is an action that has been applied. The action may be secret, so it can be observed only through a [Tape].
 type Step struct {
 	By     cards.Seat // who acted, which everybody may know
-	Me     match.Look // how the match stands after it for the person, or from outside if there is none
+	Me     match.Look // the result as the human player sees it, or a spectator if there is none
 	action match.Action
 }
 
-// Serve lets bots play a match on, with at most one person, on a seat whose level is 0. It calls done after each action.
-// Until [Table.Stop] returns, nobody else may use the match.
+// Serve continues m in a new goroutine. Levels gives each seat's bot level; at most one may be 0, for a human player.
+// Serve calls done on that goroutine after each action. Apart from that, m must not be used until [Table.Stop]
+// returns.
 func Serve(ctx context.Context, m match.Match, levels []ai.Level, pick func(n int) int, done func()) *Table {
 	t := &Table{steps: make(chan Step), acts: make(chan match.Action)}
 	t.ctx, t.cancel = context.WithCancel(ctx)
@@ -82,17 +83,19 @@ func (t *Table) next(m match.Match, levels []ai.Level, pick func(n int) int, per
 	}
 }
 
-// Context ends when the table is stopped.
+// Context returns a context that is canceled when the table is stopped.
 func (t *Table) Context() context.Context { return t.ctx }
 
-// Steps delivers each step; it is closed when the match is over or stopped. The table waits until a step is taken, so
-// whoever takes them sets the pace.
+// Steps returns the channel of steps, which is closed when the match ends or is stopped. It is unbuffered, so the
+// receiver sets the pace.
 func (t *Table) Steps() <-chan Step { return t.steps }
 
-// Acts takes what the person does. The table reads it when only the person is left to act, and drops what is not legal.
+// Acts returns the channel for the human player's actions. The table receives from it when no bot can act, and drops
+// illegal actions.
 func (t *Table) Acts() chan<- match.Action { return t.acts }
 
-// Stop ends the match where it is, if it is not over. The error says why it was not played to its end.
+// Stop stops the table and waits for its goroutine. It returns nil if the match was finished, and otherwise the reason
+// it was not.
 func (t *Table) Stop() error {
 	t.cancel()
 	for range t.steps {

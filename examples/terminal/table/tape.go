@@ -5,8 +5,8 @@ import (
 	"github.com/cardverse/rules/examples/match"
 )
 
-// Tape is a match as some seats may see it, for a screen that goes back and forth through its steps. It keeps the actions
-// and now and then a position, and plays from there again, so a match of a thousand rounds takes little room.
+// Tape is a seekable history of a match, seen from a fixed list of viewpoints. It stores the actions and periodic
+// snapshots, so even a thousand rounds need little memory. It is not safe for concurrent use.
 type Tape struct {
 	eyes     []cards.Seat
 	round    func(match.View) int
@@ -17,10 +17,10 @@ type Tape struct {
 	at, from int         // the numbers of both
 }
 
-// apart is how many steps lie between two positions that are kept. No screen has so many lines.
+// apart is the number of steps between snapshots. It exceeds the number of log lines on any screen.
 const apart = 500
 
-// moment is what is to be known of a step without playing up to it.
+// moment holds what is known about a step without replaying it.
 type moment struct {
 	action   match.Action // that led there
 	observed int          // by then
@@ -28,8 +28,8 @@ type moment struct {
 	dealing  bool // chance is next
 }
 
-// NewTape returns a tape of a match as it stands, at its end. Each of eyes can look at it. Round tells the number of the
-// round from a View.
+// NewTape returns a tape of m, positioned at its last step. Eyes lists the viewpoints, at least one; round extracts
+// the round number from a view.
 func NewTape(m match.Match, round func(match.View) int, eyes ...cards.Seat) *Tape {
 	t := &Tape{eyes: eyes, round: round, last: m.At(0)}
 	t.note(nil)
@@ -70,7 +70,7 @@ func (t *Tape) restore(step int) match.Match {
 	return m
 }
 
-// Show goes to a step, or to the nearest one that there is.
+// Show seeks to a step, clamped to the range of the tape.
 func (t *Tape) Show(step int) {
 	step = min(max(step, 0), t.End())
 	if step < t.at || step > t.from+3*apart {
@@ -88,13 +88,14 @@ func (t *Tape) At() int { return t.at }
 // End returns the number of the last step.
 func (t *Tape) End() int { return len(t.steps) - 1 }
 
-// Eyes returns how many can look.
+// Eyes returns the number of viewpoints.
 func (t *Tape) Eyes() int { return len(t.eyes) }
 
-// View returns how the match stands at the step shown for one of the eyes, by its number.
+// View returns the view at the current step for the viewpoint with index eye.
 func (t *Tape) View(eye int) match.View { return t.shown.Look(t.eyes[eye]).View() }
 
-// Seen returns what one of the eyes has observed of a step: the one shown or one of those before it.
+// Seen returns a viewpoint's observations of a step, which must not be later than the current one. It may return nil
+// for a step 500 or more steps back.
 func (t *Tape) Seen(eye, step int) []match.Document {
 	if step <= t.from {
 		return nil
@@ -106,5 +107,5 @@ func (t *Tape) Seen(eye, step int) []match.Document {
 // Round returns the number of the round that a step is in.
 func (t *Tape) Round(step int) int { return t.steps[step].round }
 
-// Dealing reports whether chance is to deal after a step.
+// Dealing reports whether the chance seat acts after a step.
 func (t *Tape) Dealing(step int) bool { return t.steps[step].dealing }

@@ -1,5 +1,5 @@
-// Package words holds what the program says itself, in all its languages. What happens at a table, and why something
-// is refused, is said by narrate.
+// Package words holds the terminal's interface text in English and Thai. Narration, rule text and the reasons for
+// rejecting an action come from package narrate. The wording may change between releases.
 package words
 
 import (
@@ -9,17 +9,18 @@ import (
 	"github.com/cardverse/rules/examples/narrate"
 )
 
-// Rule is a rule of a game in short, and the clauses that say it in full.
+// Rule is a short summary of a rule, with the clauses that state it in full.
 type Rule struct {
 	Clauses string // as in "P8 P9"
 	Text    string
 }
 
-// Words are all texts of one language. Those with a % are formats.
+// Words holds the interface text of one language. A string that contains % is a fmt format; the field's comment lists
+// its arguments.
 type Words struct {
 	Short [core7.NumColors + 1]string // names of colors for narrow places
 	Kinds map[string]string           // what sits on a seat: the levels, and person
-	Sizes string                      // the terminal is too small: columns, lines, columns that it has, lines
+	Sizes string                      // the terminal is too small: required columns and lines, actual columns and lines
 
 	// The table.
 	Round, RoundOf       string // number; number, of how many
@@ -29,7 +30,7 @@ type Words struct {
 	Chosen               string
 	Played, Discarded    string
 	Hand, Empty          string
-	Tie                  string // of the colors
+	Tie                  string // legend of the color cycle
 	Low, High, Reversed  string
 	OnTable, By, NoTrick string
 	Passed, Skipped      string
@@ -40,7 +41,7 @@ type Words struct {
 	YourTurn, Wait, Over  string
 	Choose, Lock, Discard string // what the player of CORE7 is to do
 	ChooseN               string // how many cards of seven
-	Lead, Follow, Return  string // what the player of President is to do
+	Return                string // number of cards, recipient
 	RoundOver             string
 	MustPass              string
 	EnterDoes             string // action in words
@@ -70,11 +71,22 @@ type Words struct {
 	KeysPresident, KeysReturn, KeysCore7, KeysChoose, KeysBack, KeysWatch, KeysReplay, KeysHelp, KeysOver, KeysWait []string
 
 	// Help.
-	HelpTitle      string
-	HelpKeys       [][2]string
-	RulesTitle     string
+	HelpTitle  string
+	HelpKeys   [][2]string
+	RulesTitle string
+
+	// RulesPresident summarizes the official rules for four players and two rounds.
+	//
+	// Deprecated: Use [narrate.Language.PresidentRules], which follows the rules in force.
 	RulesPresident []Rule
-	RulesCore7     []Rule
+	// RulesCore7 summarizes the default rules.
+	//
+	// Deprecated: Use [narrate.Language.Core7Rules], which follows the rules in force.
+	RulesCore7 []Rule
+	// Lead and Follow are President's prompts under the official rules.
+	//
+	// Deprecated: Use the topics "lead" and "follow" of [narrate.Language.PresidentRules].
+	Lead, Follow string
 
 	// Saving.
 	Resume    string // file, round
@@ -85,7 +97,7 @@ type Words struct {
 	YesNo     string
 	PlainHelp string
 	PlainPick string
-	PlainMany string // choices, one of them in notation
+	PlainMany string // number of CORE7 hands, an example
 
 	// League and analyse.
 	Deals      string // deals, matches
@@ -104,7 +116,7 @@ type Words struct {
 	MeansC     string
 }
 
-// In returns the words of a language.
+// In returns the text for a language, or English if it is unknown. The result is shared and must not be modified.
 func In(l narrate.Language) *Words {
 	if l == narrate.Thai {
 		return &thai
@@ -112,7 +124,7 @@ func In(l narrate.Language) *Words {
 	return &english
 }
 
-// Find returns the rule that holds a clause, as in P8.
+// Find returns the first rule that cites a clause, such as "P8", and whether there is one.
 func Find(rules []Rule, clause string) (Rule, bool) {
 	for _, r := range rules {
 		for c := range strings.FieldsSeq(r.Clauses) {

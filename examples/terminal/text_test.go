@@ -1,0 +1,188 @@
+package main
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/cardverse/rules/ai/gametest"
+	"github.com/cardverse/rules/cards"
+	"github.com/cardverse/rules/examples/match"
+	"github.com/cardverse/rules/examples/narrate"
+	"github.com/cardverse/rules/president"
+	"github.com/cardverse/rules/president/presidenttest"
+)
+
+// shown counts the occurrences of text on a screen, ignoring spaces and line breaks.
+func shown(screen, text string) int {
+	return strings.Count(strings.Join(strings.Fields(screen), ""), strings.Join(strings.Fields(text), ""))
+}
+
+// screenAfter returns a seat's 80x24 screen after some actions of President.
+func screenAfter(t *testing.T, lang narrate.Language, rules president.Rules, seat cards.Seat, actions []president.Action) (*player, *driver) {
+	t.Helper()
+	o := settings(t, lang, "-bots", "easy")
+	o.rules, o.players, o.seat = rules, rules.Players, seat
+	var before []match.Action
+	for _, a := range actions {
+		before = append(before, a)
+	}
+	p, _ := sit(t, o, before)
+	p.halted = p.roundEnded(p.tape.End())
+	return p, drive(t, p, p.style.Pen, 80, 24)
+}
+
+func TestPromptsAndHelpFollowRules(t *testing.T) {
+	base := president.Default(5)
+	base.Rounds = 2
+	skips := base
+	skips.Equal = president.EqualSkips
+	variants := []president.Rules{base, skips}
+	for _, rules := range gametest.Options(base) {
+		variants = append(variants, rules)
+	}
+	for _, lang := range narrate.Languages() {
+		for _, rules := range variants {
+			record := presidenttest.Random(rules, rand.New(rand.NewPCG(1, 2)).IntN)
+			text := map[string]string{}
+			for _, r := range lang.PresidentRules(rules) {
+				text[r.Topic] = r.Text
+			}
+			n, checked := 0, map[string]bool{}
+			for step := range record.Replay() {
+				n++
+				v, topic := step.State.View(step.State.Turn()), "lead"
+				if top, _ := v.Top(); top != 0 {
+					topic = "follow"
+				} else if n == rules.Players && rules.Opener == president.OpenerThree {
+					topic = "opening"
+				}
+				if v.Phase() != president.Playing || checked[topic] || topic == "follow" && len(v.AppendDistinct(nil)) == 1 {
+					continue
+				}
+				checked[topic] = true
+				p, d := screenAfter(t, lang, rules, v.Seat(), record.Actions[:n])
+				require.Equal(t, 1, shown(d.text(), text[topic]), d.text())
+				require.Regexp(t, `V = \S+ +D = \S+ +R = \S+`, d.lines[0])
+				d.keys("?")
+				help := ""
+				for range len(p.helpPages()) - 1 {
+					d.keys("right")
+					help += d.text()
+				}
+				for _, rule := range text {
+					require.Equal(t, 1, shown(help, rule), "%s\n%s", rule, help)
+				}
+			}
+			require.True(t, checked["lead"] && checked["follow"])
+			require.Equal(t, rules.Opener == president.OpenerThree, checked["opening"])
+		}
+	}
+	require.Equal(t, "P22–25 H6", clauseRange("P22 P23 P24 P25 H6"))
+}
+
+func TestHelpFollowsCycle(t *testing.T) {
+	out, _, _ := pipe(t, t.TempDir(), "?\n", "play", "-game", "core7", "-cycle", "red-blue-green")
+	require.Contains(t, out, "Red beats blue")
+	require.Contains(t, out, "Final Gray")
+}
+
+// TestPenaltyAndResult checks the screen whenever a player goes out (H5), and at the end of the match (P21).
+func TestPenaltyAndResult(t *testing.T) {
+	rules := president.Rules{Players: 6, Rounds: 6, Penalty: true, Enders: cards.RanksOf(cards.Four, cards.Eight)}
+	record := presidenttest.Random(rules, rand.New(rand.NewPCG(3, 4)).IntN)
+	for _, lang := range narrate.Languages() {
+		n, penalties := 0, 0
+		for step := range record.Replay() {
+			n++
+			for _, e := range step.Events {
+				o := e.For(0)
+				if o.Kind != president.WentOut {
+					continue
+				}
+				set := record.Actions[n-1].Cards()
+				if rank := set.Lowest().Rank(); rank == cards.Two || rules.Enders.Has(rank) {
+					o.Cards = set
+					penalties++
+				}
+				p, d := screenAfter(t, lang, rules, 0, record.Actions[:n])
+				require.Contains(t, p.tell(n), lang.President(o, p.style.Names...))
+				require.Equal(t, o.Cards != 0, strings.Contains(strings.Join(p.explain(), ""), "H5:"))
+				if o.Cards != 0 {
+					require.Positive(t, shown(d.text(), lang.President(o, p.style.Names...)), d.text())
+				}
+			}
+		}
+		require.Positive(t, penalties)
+
+		p, d := screenAfter(t, lang, rules, 0, record.Actions)
+		r, _ := p.view().(president.View).Result()
+		require.Equal(t, 1, shown(d.text(), lang.PresidentResult(r, p.style.Names...)), d.text())
+		require.Regexp(t, `place +role +points +total points +standing|อันดับ +ตำแหน่ง +คะแนน +คะแนนรวม +อันดับรวม`, d.text())
+		for seat := range cards.Seat(rules.Players) {
+			place := r.Places.Of(seat)
+			require.Regexp(t, fmt.Sprintf(`%s +\(\S+\) +%d +%s +%d +%d +%d `,
+				p.style.Name(seat), place, lang.Role(r.Role(seat)), 7-place, r.Points[seat], r.Standing(seat)), d.text())
+		}
+	}
+}
+
+func TestPlayerName(t *testing.T) {
+	for want, args := range map[string][]string{
+		`Player 1 +\(you\)`: {"-seat", "1"}, `ผู้เล่น 0 +\(คุณ\)`: {"-lang", "th"}, `Kim +\(you\)`: {"-name", "Kim"},
+	} {
+		out, _, _ := pipe(t, t.TempDir(), "", append([]string{"play", "-seed", "1"}, args...)...)
+		require.Regexp(t, want, out)
+	}
+}
+
+func TestResume_EnterMeansYes(t *testing.T) {
+	q := &question{}
+	d := drive(t, q, q.pen, 80, 24)
+	d.keys("enter")
+	d.until("an answer", func() bool { return d.quit })
+	require.Equal(t, "y", q.answer)
+
+	for _, name := range []string{"m.txt", "m.json"} {
+		dir := t.TempDir()
+		save := filepath.Join(dir, name)
+		pipe(t, dir, "", "play", "-rounds", "3", "-save", save)
+		for _, answer := range []string{"\n", "Y\n", "ั\n"} {
+			out, errs, code := pipe(t, dir, answer, "play", "-save", save)
+			require.Zero(t, code, errs)
+			require.Contains(t, out, "round 1 of 3")
+		}
+	}
+}
+
+func TestKedmanee(t *testing.T) {
+	v := open(t, presidentRecord, narrate.English)
+	d := drive(t, v, v.style.Pen, 80, 24)
+	for seat, key := range []string{"จ", "ๅ", "/", "๓"} {
+		d.keys(key)
+		require.Equal(t, cards.Seat(seat), v.view().Seat())
+	}
+	for typed, want := range map[string]string{"ๅ/-ภ": "1234", "ถุึค": "5678", "ตจ๙": "909"} {
+		d.keys(strings.Split("เ"+typed, "")...)
+		require.Equal(t, want, v.jumpTo)
+		d.keys("esc")
+	}
+	v.pace = time.Second
+	d.keys("ข", "ข", "๙")
+	require.Equal(t, 2*time.Second, v.pace)
+
+	dir := t.TempDir()
+	transcript := func(input string) string {
+		out, errs, code := pipe(t, dir, input, "play", "-game", "core7", "-lang", "th", "-seed", "1")
+		require.Zero(t, code, errs)
+		return out
+	}
+	want := transcript("rrggbbx\n?\nh\n3\n2\nq\n")
+	require.Contains(t, transcript("ื\nพพเเิิป\nฦ\n้\n-\n/\nๆ\n"), want)
+	require.Equal(t, "-", latin("-", narrate.English), "a typo must not play choice 3")
+}
