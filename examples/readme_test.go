@@ -1,8 +1,8 @@
-// Package examples_test holds the README to its word.
+// Package examples_test checks the documentation against the code.
 package examples_test
 
 import (
-	"bytes"
+	"io/fs"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -17,73 +17,98 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// TestReadme_Programs runs each Go block of the README, which must be a whole program: the first example of a game, whose
-// output is the program's, or the one of a folder here.
-func TestReadme_Programs(t *testing.T) {
-	readme, err := os.ReadFile("../README.md")
-	require.NoError(t, err)
-	blocks := regexp.MustCompile("(?s)```go\n(.*?)```").FindAllSubmatch(readme, -1)
-	require.Len(t, blocks, 2)
-
-	program := string(blocks[0][1])
-	_, body, ok := strings.Cut(program, "func main() {\n")
-	require.True(t, ok, "not a program:\n%s", program)
-	tested, err := os.ReadFile("../core7/example_test.go")
-	require.NoError(t, err)
-	_, example, ok := strings.Cut(string(tested), "func Example() {\n")
-	require.True(t, ok)
-	example, output, ok := strings.Cut(example, "\t// Output:\n")
-	require.True(t, ok)
-	require.Equal(t, example, strings.TrimSuffix(body, "}\n"))
-	path := filepath.Join(t.TempDir(), "main.go")
-	require.NoError(t, os.WriteFile(path, blocks[0][1], 0o600))
-	output, _, _ = strings.Cut(output, "}\n")
-	require.Equal(t, strings.ReplaceAll(output, "\t// ", ""), played(t, "", path))
-
-	play, err := os.ReadFile("play/main.go")
-	require.NoError(t, err)
-	_, play, _ = bytes.Cut(play, []byte("package main"))
-	require.Equal(t, "package main"+string(play), string(blocks[1][1]))
-	text := played(t, strings.Repeat("x\n1\n", 300), "./examples/play")
-	require.Contains(t, text, "Ann plays ")
-	require.Contains(t, text, "A number of the list is expected.\n")
-	require.Regexp(t, `has the most points after the last round, 4 \(P21\)\.\n$`, text)
-	require.Regexp(t, `\(C1\d\)\.\n$`, played(t, strings.Repeat("1\n", 30), "./examples/play", "core7"))
-}
-
-// played returns what a program prints that is told some input.
-func played(t *testing.T, input string, program ...string) string {
-	t.Helper()
-	run := exec.Command("go", append([]string{"run"}, program...)...)
-	run.Dir, run.Stdin = "..", strings.NewReader(input)
-	text, err := run.CombinedOutput()
-	require.NoError(t, err, "%s", text)
-	return string(text)
-}
-
-// TestReadme_Paths finds every file and folder that the pages name.
-func TestReadme_Paths(t *testing.T) {
-	for page, folder := range map[string]string{"../README.md": "..", "README.md": ".", "../.ci/README.md": "../.ci"} {
-		text, err := os.ReadFile(page)
-		require.NoError(t, err)
-		links := regexp.MustCompile(`\]\(([A-Za-z0-9_/.]+)\)`).FindAllSubmatch(text, -1)
-		for _, link := range links {
-			require.FileExists(t, filepath.Join(folder, string(link[1])), page)
+// TestReadme_Snippets runs each Go block of the README and compares its output with the block that follows.
+func TestReadme_Snippets(t *testing.T) {
+	readme := read(t, "../README.md")
+	snippets := regexp.MustCompile("(?s)```go\n(.*?)```\\s+```text\n(.*?)```").FindAllStringSubmatch(readme, -1)
+	require.NotEmpty(t, snippets)
+	require.Len(t, snippets, strings.Count(readme, "```go\n"), "every snippet shows its output")
+	for _, snippet := range snippets {
+		code, output := snippet[1], snippet[2]
+		write := func(name string) string {
+			path := filepath.Join(t.TempDir(), name)
+			require.NoError(t, os.WriteFile(path, []byte(code), 0o600))
+			return path
+		}
+		if strings.HasPrefix(code, "package main\n") {
+			require.Equal(t, output, goCommand(t, "", "run", write("main.go")))
+		} else {
+			require.Contains(t, goCommand(t, "", "test", "-v", write("readme_test.go"), "-rapid.checks=100"), strings.TrimSpace(output))
 		}
 	}
 }
 
-// TestOptions_Documented finds every option of the rules in the documentation of its game.
-func TestOptions_Documented(t *testing.T) {
-	documented := func(game, option string) {
-		doc, err := os.ReadFile("../" + game + "/doc.go")
-		require.NoError(t, err)
-		require.Contains(t, string(doc), "Rules."+option)
+// TestPlay plays both games to the end with the program that the README suggests copying.
+func TestPlay(t *testing.T) {
+	text := goCommand(t, strings.Repeat("x\n1\n", 300), "run", "./examples/play")
+	require.Contains(t, text, "You are Ann. V, D and R are jack, queen and king.")
+	require.Contains(t, text, "Ann plays ")
+	require.Contains(t, text, "Enter a number from the list.\n")
+	require.Regexp(t, `wins the match with 4 points\.\n$`, text)
+	require.Regexp(t, `(wins the match|draw).*\n$`, goCommand(t, strings.Repeat("1\n", 30), "run", "./examples/play", "core7"))
+}
+
+// TestLinks checks that the relative links of all Markdown files lead to existing files and headings.
+func TestLinks(t *testing.T) {
+	code := regexp.MustCompile("(?s)```.*?```|`[^`\n]*`")
+	link := regexp.MustCompile(`(?:\]\(|src=")([^\s:)"#]*)(?:#([^\s)]+))?[)"]`)
+	links := 0
+	require.NoError(t, filepath.WalkDir("..", func(page string, entry fs.DirEntry, err error) error {
+		if err == nil && entry.IsDir() && (entry.Name() == "node_modules" || entry.Name() == ".git") {
+			return filepath.SkipDir
+		}
+		if err != nil || filepath.Ext(page) != ".md" {
+			return err
+		}
+		for _, found := range link.FindAllStringSubmatch(code.ReplaceAllString(read(t, page), ""), -1) {
+			links++
+			target := page
+			if found[1] != "" {
+				target = filepath.Join(filepath.Dir(page), found[1])
+			}
+			if _, err := os.Stat(target); err != nil {
+				t.Errorf("%s: %v", page, err)
+			} else if found[2] != "" && !anchors(read(t, target))[found[2]] {
+				t.Errorf("%s: %s has no heading #%s", page, target, found[2])
+			}
+		}
+		return nil
+	}))
+	require.Positive(t, links)
+}
+
+// anchors returns the fragment identifiers that GitHub gives to the headings of a page.
+func anchors(page string) map[string]bool {
+	found, punctuation := map[string]bool{}, regexp.MustCompile(`[^\pL\pN _-]`)
+	for _, heading := range regexp.MustCompile(`(?m)^#+ (.*)$`).FindAllStringSubmatch(page, -1) {
+		found[strings.ReplaceAll(punctuation.ReplaceAllString(strings.ToLower(heading[1]), ""), " ", "-")] = true
 	}
+	return found
+}
+
+// TestOptions_Documented checks that the rules of each game describe every option.
+func TestOptions_Documented(t *testing.T) {
 	for option := range gametest.Options(president.Default(4)) {
-		documented("president", option)
+		require.Contains(t, read(t, "../president/README.md"), "Rules."+option)
 	}
 	for option := range gametest.Options(core7.Default()) {
-		documented("core7", option)
+		require.Contains(t, read(t, "../core7/README.md"), "Rules."+option)
 	}
+}
+
+func read(t *testing.T, path string) string {
+	t.Helper()
+	text, err := os.ReadFile(path)
+	require.NoError(t, err)
+	return string(text)
+}
+
+// goCommand runs the go command in the root of the repository and returns its output.
+func goCommand(t *testing.T, input string, args ...string) string {
+	t.Helper()
+	cmd := exec.Command("go", args...)
+	cmd.Dir, cmd.Stdin = "..", strings.NewReader(input)
+	text, err := cmd.CombinedOutput()
+	require.NoError(t, err, "%s", text)
+	return string(text)
 }

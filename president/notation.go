@@ -80,9 +80,8 @@ func parseAction(text string) (Action, error) {
 // Notation returns the whole position in one line, like FEN for chess, with every hidden card. [ParseState] reads it
 // back. For a text that anybody may see, use [State.String].
 //
-//	president/1 3x2+last 2:playing 3c/4d5d/Ac - 1=9c 2 0 n 0 201 6/3/3 2s2h>3d4c
-//
-// It has thirteen fields separated by spaces. Cards and passed seats are written in ascending order without separators,
+// The README has an example. A position has thirteen fields separated by spaces.
+// Cards and passed seats are written in ascending order without separators,
 // - means none, and slashes separate per-seat values.
 //
 //	version   president/1
