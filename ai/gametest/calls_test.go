@@ -116,7 +116,7 @@ var packages = map[string]struct {
 		began(match.NewPresident(president.Default(3))), began(match.NewCore7(core7.Default())).Look(0), began(goofspiel.Game().New(2, nil)).Look(5),
 	}},
 	"examples/records": {}, // it writes files
-	"examples/narrate": {values: []any{narrate.Languages, narrate.ParseLanguage, narrate.Card, narrate.Printable, narrate.Language(0), narrate.Language(200)}},
+	"examples/narrate": {values: []any{narrate.Languages, narrate.ParseLanguage, narrate.Card, narrate.Printable, narrate.MarkPenalty, narrate.Language(0), narrate.Language(200)}},
 }
 
 // began returns a match that there is.
@@ -216,7 +216,7 @@ func TestNothingPanics(t *testing.T) {
 					gametest.Calls(t, odd, reflect.Zero(reflect.PointerTo(kind)).Interface())
 				}
 			}
-			require.ElementsMatch(t, p.left, gametest.Uncalled(t, path, p.values...), "%s: what is new belongs into packages, above", name)
+			require.ElementsMatch(t, p.left, gametest.Uncalled(t, path, p.values...), "%s: add new exports to the packages map in this file", name)
 		}
 		return nil
 	})
@@ -230,7 +230,7 @@ func TestNothingPanics(t *testing.T) {
 		presidenttest.PerftPlays(president.State{}, depth)
 	}
 	_, err = core7test.Walk(core7.State{}, nil)
-	require.NoError(t, err)
+	require.ErrorIs(t, err, core7.ErrInvalid)
 	_, err = presidenttest.Walk(president.State{}, nil)
-	require.NoError(t, err)
+	require.ErrorIs(t, err, president.ErrInvalid)
 }

@@ -14,7 +14,7 @@ import (
 var (
 	ErrSeats  = errors.New("core7test: a round winner must be seat 0, seat 1, or cards.Nobody for a tie")
 	ErrRounds = errors.New("core7test: these hands leave too few cards for the rounds played")
-	ErrSizes  = errors.New("core7test: the hand sizes do not fit the rounds won and lost")
+	ErrSizes  = errors.New("core7test: the hand sizes do not fit the winners: a seat spends one card per round and one more per loss")
 	ErrEarly  = errors.New("core7test: the match would have ended before this position")
 )
 
@@ -29,39 +29,11 @@ var (
 // third Round Win (C10), one empty hand (C11), or two, where the last of winners decides by C13, and ties by C15 or
 // C16. For C14 build a position with one card each and lock them.
 //
-// If the position is unreachable, the error matches [ErrSeats], [ErrRounds], [ErrSizes] or [ErrEarly] under errors.Is.
-// For ErrRounds and ErrSizes, the message lists the hand sizes that would fit.
+// If the position is unreachable, the error is [ErrSeats], [ErrRounds], [ErrSizes] or [ErrEarly].
 func Late(r core7.Rules, hands [core7.NumSeats]core7.Hand, winners ...cards.Seat) (core7.State, error) {
 	if err := r.Validate(); err != nil {
 		return core7.State{}, err
 	}
-	s, err := buildLate(r, hands, winners)
-	if errors.Is(err, ErrSizes) || errors.Is(err, ErrRounds) {
-		err = fmt.Errorf("%w: got %d/%d cards (seat 0/seat 1); sizes that fit these winners: %s",
-			err, hands[0].Len(), hands[1].Len(), fittingSizes(r, winners))
-	}
-	return s, err
-}
-
-// fittingSizes lists the pairs of hand sizes that Late accepts for the given winners.
-func fittingSizes(r core7.Rules, winners []cards.Seat) string {
-	hand := func(size int) core7.Hand { return core7.HandOf(slices.Repeat([]core7.Color{core7.Gray}, size)...) }
-	var sizes []string
-	for a := range core7.HandSize + 1 {
-		for b := range core7.HandSize + 1 {
-			if _, err := buildLate(r, [core7.NumSeats]core7.Hand{hand(a), hand(b)}, winners); err == nil {
-				sizes = append(sizes, fmt.Sprintf("%d/%d", a, b))
-			}
-		}
-	}
-	if len(sizes) == 0 {
-		return "none"
-	}
-	return strings.Join(sizes, ", ")
-}
-
-// buildLate implements Late for valid rules, returning unwrapped errors.
-func buildLate(r core7.Rules, hands [core7.NumSeats]core7.Hand, winners []cards.Seat) (core7.State, error) {
 	rounds, err := invent(r, hands, winners)
 	if err != nil {
 		return core7.State{}, err

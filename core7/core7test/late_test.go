@@ -132,12 +132,3 @@ func TestLateIsComplete(t *testing.T) {
 		}
 	}
 }
-
-func TestLate_ErrorListsFittingSizes(t *testing.T) {
-	hands := [core7.NumSeats]core7.Hand{core7.HandOf(core7.Red), core7.HandOf(core7.Green)}
-	_, err := core7test.Late(core7.Default(), hands, 0, 0, 0)
-	require.ErrorIs(t, err, core7test.ErrSizes)
-	require.ErrorContains(t, err, "got 1/1 cards (seat 0/seat 1); sizes that fit these winners: 2/0, 3/1, 4/2")
-	_, err = core7test.Late(core7.Default(), hands, 0, 0, 0, 0)
-	require.ErrorContains(t, err, "sizes that fit these winners: none")
-}
