@@ -34,7 +34,7 @@ func TestServe_Mistakes(t *testing.T) {
 		"address already in use":          {"-page", "none", "-addr", used, "-data", t.TempDir()},
 		"is in use by another server":     {"-page", "none", "-addr", "127.0.0.1:0", "-data", data},
 		`unexpected argument "verfy"`:     {"-page", "none", "-addr", "127.0.0.1:0", "-data", t.TempDir(), "verfy"},
-		"a cluster needs a -secret":       {"-page", "none", "-addr", "127.0.0.1:0", "-data", t.TempDir(), "-peers", "0.0.0.0:1,192.0.2.1:1", "-name", "a"},
+		"a cluster needs a -secret":       {"-page", "none", "-addr", "127.0.0.1:0", "-data", t.TempDir(), "-peers", "0.0.0.0:1,127.0.0.1:2", "-name", "a"},
 		"contains a single-server log":    {"-page", "none", "-addr", "127.0.0.1:0", "-data", alone, "-peers", "127.0.0.1:1,127.0.0.1:2", "-name", "a"},
 		"-replicas 3 needs":               {"-replicas", "3"},
 		"without -nats":                   {"-nodes", "2", "-nats", "nats://127.0.0.1:1"},
