@@ -12,7 +12,7 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// Imported is a definition of a game within the documents of the border.
+// Imported refers to a game's definition from the schema of the JSON API.
 type Imported struct {
 	Game string
 	*Definition
@@ -28,7 +28,7 @@ func (t Imported) walk(at string, v any, _ func(string)) error {
 	return t.Definition.walk(at, v, func(string) {})
 }
 
-// Named is a record of which the border takes only names of players up to a length.
+// Named is a record whose player names are limited to Max characters.
 type Named struct {
 	Imported
 	Max int
@@ -40,7 +40,7 @@ func (t Named) schema() *node {
 	return n
 }
 
-// Options are rules of which only what is not as usual is told.
+// Options is a game's rules with every field optional.
 type Options struct{ Imported }
 
 // object returns the rules with all members optional.
@@ -71,7 +71,7 @@ type borderParts struct {
 	level, language *Definition
 }
 
-// Border describes the requests that package border takes, and its answers. They hold documents of both games.
+// Border describes the requests and responses of package border, which embed documents of both games.
 func Border() Game {
 	p := borderParts{
 		of: func(document string) (list Either) {
@@ -81,23 +81,23 @@ func Border() Game {
 			}
 			return list
 		},
-		level: define("Level", "How well a bot plays.", named(ai.Random, "none")),
+		level: define("Level", "The strength of a bot.", named(ai.Random, "none")),
 	}
 	for _, g := range Games() {
 		p.games = append(p.games, Value{Text: g.Name})
 		rules, _ := g.Definition("Rules")
 		p.options = append(p.options, define(strings.ToUpper(g.Name[:1])+g.Name[1:]+"Options",
-			"Rules of "+g.Title+" for a match to start. What is left out is as usual.", Options{Imported{g.Name, rules}}))
+			"Rules of "+g.Title+" for a new match. Omitted options take their defaults.", Options{Imported{g.Name, rules}}))
 	}
 	var languages Enum
 	for _, l := range narrate.Languages() {
 		languages = append(languages, Value{Text: l.String()})
 	}
-	p.language = define("Language", "A language of sentences.", languages)
+	p.language = define("Language", "The language of text for players.", languages)
 	return Game{
-		Name: "border", Title: "The border",
-		Doc: "The border to programs in other languages: a program sends a Request and gets an Answer. Package border of " +
-			"examples/embed says more.",
+		Name: "border", Title: "JSON API",
+		Doc: "The JSON API behind the language bindings. A client sends a Request and receives a response, Answer. See the" +
+			" Go package examples/embed/border.",
 		Imports:   Games(),
 		Documents: []*Definition{p.requests(), p.answers()},
 		Match:     borderMatch,
@@ -106,33 +106,33 @@ func Border() Game {
 
 // request describes a request.
 func (p borderParts) request(name, kind, doc string, members ...Member) *Definition {
-	list := append([]Member{version(), must("type", Const{kind}, "What is asked for.")}, members...)
+	list := append([]Member{version(), must("type", Const{kind}, "The request type.")}, members...)
 	return define(name+"Request", doc, closed(append(list,
-		may("language", p.language, "The language of sentences in the answer; English if it is left out."))...))
+		may("language", p.language, "The language of text for players in the response. Defaults to English."))...))
 }
 
-// count is a number that nothing in the border exceeds.
+// count is the range of every counter and ID in the JSON API.
 var count = Whole{0, 1 << 30}
 
 func (p borderParts) requests() *Definition {
-	match := must("match", count, "The number of the match.")
-	seat := must("seat", Whole{int(cards.Spectator), int(cards.MaxSeat)}, "Through whose eyes: a seat's, or -1 for a spectator's.")
-	at := may("at", count, "After how many actions; now if it is left out.")
-	task := may("task", Text{}, "A name for the work, by which it can be stopped.")
-	seats := must("seats", List{Of: Either{Const{"person"}, p.level}, Max: president.MaxPlayers}, "Who plays, by seat.")
-	seed := may("seed", Text{}, "Any text: deals and bots follow from it. Without one, they are random.")
+	match := must("match", count, "The match ID.")
+	seat := must("seat", Whole{int(cards.Spectator), int(cards.MaxSeat)}, "The viewpoint: a seat, or -1 for a spectator.")
+	at := may("at", count, "A point in the match, as a number of actions. Defaults to the current state.")
+	task := may("task", Text{}, "A name by which a stop request can cancel this request.")
+	seats := must("seats", List{Of: Either{Const{"person"}, p.level}, Max: president.MaxPlayers}, "The player in each seat: person for a human, or a bot level.")
+	seed := may("seed", Text{}, "Any string. It determines the deals and bot decisions. Defaults to a random seed.")
 	var records Either
 	for _, r := range p.of("Record") {
 		records = append(records, Named{r.(Imported), border.MaxName})
 	}
-	record := must("record", append(records, Text{}), fmt.Sprintf("The record: a document, or the text of a file that has one in either form. No "+
-		"name of a player is longer than %d characters.", border.MaxName))
+	record := must("record", append(records, Text{}), fmt.Sprintf("A JSON record, or a string with the contents of a record file in notation or JSON. Player names are limited "+
+		"to %d characters.", border.MaxName))
 	rules := p.of("Rules")
 	for _, options := range p.options {
 		rules = append(rules, options)
 	}
 	open := p.request("Open", "open", "Start a match.",
-		must("game", p.games, "The game."), seats, may("rules", rules, "The options of the match: those that are not as usual are enough."),
+		must("game", p.games, "The game."), seats, may("rules", rules, "The match options. Omitted options take their defaults."),
 		may("names", List{Of: Text{Max: border.MaxName}, Max: president.MaxPlayers}, "The names of the players by seat, for sentences and the record."),
 		seed)
 	describe := p.request("Rules", "rules", "Get the rules of a game as text for players. No match is needed.",
@@ -143,47 +143,47 @@ func (p borderParts) requests() *Definition {
 			request.Where = append(request.Where, Where{"game", p.games[i].Text, "rules", options})
 		}
 	}
-	return define("Request", "What a program asks of the engine.", oneOf("type",
-		p.request("About", "about", "Ask what the engine offers."),
+	return define("Request", "A request to the engine.", oneOf("type",
+		p.request("About", "about", "List the games, bot levels, languages and limits."),
 		describe,
 		open,
-		p.request("Resume", "resume", "Go on with a match from its record.", record, seats, seed),
-		p.request("Replay", "replay", "Open a record to look at it through any eyes. Nobody acts there.", record),
-		p.request("View", "view", "Ask how a match stands.", match, seat, at),
-		p.request("Observations", "observations", "Ask what a seat has observed.", match, seat,
-			may("from", count, "The number of the first one that is wanted, from 0; all if it is left out.")),
-		p.request("Act", "act", "Carry out an action of a person.", match,
-			must("seat", Whole{0, int(cards.MaxSeat)}, "Whose action it is."),
-			must("made", count, "How many actions the seat had made when the person decided. A view says it."),
+		p.request("Resume", "resume", "Resume a match from its record.", record, seats, seed),
+		p.request("Replay", "replay", "Open a record as a read-only match that can be viewed from any seat.", record),
+		p.request("View", "view", "Get a seat's view of a match.", match, seat, at),
+		p.request("Observations", "observations", "Get a seat's observations.", match, seat,
+			may("from", count, "The index of the first observation to return. Defaults to 0.")),
+		p.request("Act", "act", "Apply a human player's action. The request is idempotent, so it is safe to retry.", match,
+			must("seat", Whole{0, int(cards.MaxSeat)}, "The acting seat."),
+			must("made", count, "The per-seat sequence number, from the view response on which the player decided."),
 			must("action", p.of("Action"), "The action.")),
-		p.request("Run", "run", "Let chance and bots act until a person is to act.", match,
-			may("most", Whole{1, 1 << 20}, "The most decisions; no bound if it is left out."), task),
-		p.request("Hint", "hint", "Ask what each action of a seat is worth.", match, seat, at,
-			may("against", p.level, "For CORE7: how the other plays. Without it, like the bot there, or like easy."), task),
-		p.request("Check", "check", "Ask whether a view allows an action.",
+		p.request("Run", "run", "Deal and let bots act until only human players can act or the match ends.", match,
+			may("most", Whole{1, 1 << 20}, "Stop after this many actions; a deal is always completed. Defaults to no limit."), task),
+		p.request("Hint", "hint", "Get the expected value of each legal action of a seat.", match, seat, at,
+			may("against", p.level, "CORE7: the opponent's assumed level. Defaults to the opposing bot's level, or easy."), task),
+		p.request("Check", "check", "Check whether an action is legal in a view.",
 			must("view", p.of("View"), "The view."), must("action", p.of("Action"), "The action.")),
-		p.request("Record", "record", "Ask for the record of a match, with everything that is hidden.", match),
-		p.request("Close", "close", "Forget a match.", match),
-		p.request("Stop", "stop", "End work early.", must("task", Text{}, "The name of the work.")),
+		p.request("Record", "record", "Get the record of a match, including every hidden card.", match),
+		p.request("Close", "close", "Close a match and free its memory.", match),
+		p.request("Stop", "stop", "Cancel running run and hint requests.", must("task", Text{}, "The task name of the requests to cancel.")),
 	))
 }
 
 func (p borderParts) answers() *Definition {
 	answer := func(name, kind, doc string, members ...Member) *Definition {
-		return define(name, doc, open(append([]Member{version(), must("type", Const{kind}, "What it answers.")}, members...)...))
+		return define(name, doc, open(append([]Member{version(), must("type", Const{kind}, "The response type.")}, members...)...))
 	}
-	match := must("match", count, "The number of the match.")
+	match := must("match", count, "The match ID.")
 	offer := define("Offer", "A game that can be played.", open(
 		must("name", p.games, "The game."), must("revision", Text{}, "The revision of its rules."),
 	))
 	worth := func(name, doc string) Member { return may(name, Real{}, doc) }
-	choice := define("Choice", "An action and what it is worth.", open(
-		must("action", p.of("Action"), "The action. In President it stands for all that differ from it in suits only."),
-		worth("worth", "President: points of the round, as Expert expects. CORE7: what is gained in a match on average, exactly, "+
-			"where a win counts 1 and a loss -1. Left out if the action was not tried."),
-		worth("low", "The lower bound of a 95% interval; left out if the worth is exact."),
+	choice := define("Choice", "An action with its expected value.", open(
+		must("action", p.of("Action"), "The action. In President it represents all actions that differ only in suit."),
+		worth("worth", "The expected value. President: Expert's estimate of the points for the round. CORE7: the exact expected "+
+			"match outcome, where a win is 1 and a loss -1. Omitted if the action was not evaluated."),
+		worth("low", "The lower bound of a 95% confidence interval; omitted if the value is exact."),
 		worth("high", "The upper bound."),
-		worth("chance", "CORE7: how often Expert takes the action, from 0 to 1."),
+		worth("chance", "CORE7: the probability that Expert takes the action."),
 	))
 	ruleText := define("RuleText", "One rule, worded for players and for the options in force.", open(
 		must("topic", Text{}, "A stable key, such as follow. The Go package narrate lists the topics; later releases may add more."),
@@ -194,62 +194,62 @@ func (p borderParts) answers() *Definition {
 	for _, f := range border.Failures() {
 		failures = append(failures, Value{string(f), strings.ToUpper(f.Error()[:1]) + f.Error()[1:] + "."})
 	}
-	rules := define("RulesRefusal", "What rules get that the engine refuses.", open(
-		version(), must("type", Const{"refused"}, "It is a refusal."), must("reason", p.of("RulesReason"), "Why."),
-		must("clause", Text{Pattern: "^[CP][0-9]+$"}, "The clause behind the reason."),
-		must("message", Text{}, "The reason as an English sentence."),
-		must("pending", List{Of: count}, "Nobody: there is no match."),
+	rules := define("RulesRefusal", "The error for invalid rules.", open(
+		version(), must("type", Const{"refused"}, "Identifies a refusal."), must("reason", p.of("RulesReason"), "The stable error code."),
+		must("clause", Text{Pattern: "^[CP][0-9]+$"}, "The violated clause."),
+		must("message", Text{}, "An English message for people. The wording may change."),
+		must("pending", List{Of: count}, "Always empty, because there is no match."),
 	))
-	return define("Answer", "What the engine answers.", oneOf("type",
-		answer("About", "about", "What the engine offers.",
+	return define("Answer", "A response from the engine.", oneOf("type",
+		answer("About", "about", "The engine's games, bot levels, languages and limits.",
 			must("games", List{Of: offer, Max: -1}, "The games."),
 			must("levels", List{Of: p.level, Max: -1}, "The levels of bots, weakest first."),
-			must("languages", List{Of: p.language, Max: -1}, "The languages of sentences."),
-			must("max_request", count, "The length of the longest request, in bytes of UTF-8."),
-			must("max_matches", count, "How many matches can be open at the same time.")),
+			must("languages", List{Of: p.language, Max: -1}, "The supported languages."),
+			must("max_request", count, "The maximum size of a request, in bytes of UTF-8."),
+			must("max_matches", count, "The maximum number of open matches.")),
 		answer("RuleTexts", "rules", "The rules of a game as text for players.",
 			must("rules", List{Of: ruleText, Max: -1}, "The rules in reading order. Topics that do not apply are absent.")),
 		answer("Opened", "opened", "A match is open.", match),
-		answer("Seen", "view", "How a match stands.",
+		answer("Seen", "view", "A seat's view of a match.",
 			must("view", p.of("View"), "All that the seat may know."),
-			must("at", count, "How many actions led to it."),
-			must("actions", count, "How many actions there are by now."),
-			must("observed", count, "How many observations led to it."),
-			must("made", count, "How many actions the seat had made: needed to act.")),
-		answer("Observed", "observations", "What a seat has observed.",
-			must("from", count, "The number of the first one."),
+			must("at", count, "The number of actions before this view."),
+			must("actions", count, "The total number of actions so far."),
+			must("observed", count, "The number of observations before this view."),
+			must("made", count, "The per-seat sequence number to send with act: the number of actions that the seat had made.")),
+		answer("Observed", "observations", "A seat's observations.",
+			must("from", count, "The index of the first observation returned."),
 			must("observations", List{Of: p.of("Observation"), Max: -1}, "The observations, oldest first."),
-			must("sentences", List{Of: Text{}, Max: -1}, "The same in words."),
-			must("over", Flag{}, "Nothing more will happen in the match.")),
-		answer("Acted", "acted", "The action is carried out.",
-			must("at", count, "How many actions there were before it."),
-			must("observed", count, "How many observations there were before it."),
-			must("repeated", Flag{}, "It had been carried out before; nothing has happened now.")),
-		answer("Ran", "ran", "Chance and bots have acted.",
-			must("actions", count, "How many actions there were."),
-			must("waits", Enum{{"person", "A person is to act."}, {"bots", "Chance or a bot is to act: send run again."},
-				{"nobody", "The match is over."}}, "For whom the match waits.")),
-		answer("Hint", "hint", "What each action is worth.",
-			must("choices", List{Of: choice, Max: -1}, "The actions, the best first."),
-			may("against", p.level, "CORE7: how the other is taken to play.")),
-		answer("Legal", "legal", "The view allows the action."),
-		answer("Written", "record", "The record of a match, with everything that is hidden: the authority's.",
-			must("record", p.of("Record"), "The record."), must("text", Text{}, "The same in notation.")),
-		answer("Closed", "closed", "The match is forgotten."),
-		answer("Stopped", "stopped", "The work will end soon.", must("requests", count, "On how many requests.")),
-		answer("Refused", "refused", "The rules or the match forbid it. Nothing has changed.",
-			must("refusal", append(append(p.of("Refusal"), p.of("HostRefusal")...), rules), "Why, for programs."),
-			must("sentence", Text{}, "Why, for people.")),
-		answer("Unreadable", "unreadable", "The request is not as it should be. Nothing has changed.",
-			must("code", parseCode(), "What is wrong."),
-			must("offset", count, "Where: a number of bytes from the start of the request. For a record in a string, it is that of the string, "+
-				"and the message has the line and the column."),
-			must("message", Text{}, "What is wrong, in English."),
-			may("member", Text{}, "The member at fault; left out if it is none."),
-			may("line", count, "The line of the place, from 1; left out if it is not known."),
-			may("column", count, "The column of the place in characters, from 1; left out if it is not known.")),
-		answer("Failed", "failed", "It cannot be done, for another reason. Nothing has changed.",
-			must("code", define("Failure", "Why something failed, for programs.", failures), "Why."),
-			must("message", Text{}, "Why, in English.")),
+			must("sentences", List{Of: Text{}, Max: -1}, "One sentence of narration per observation."),
+			must("over", Flag{}, "The match is over or is a replay.")),
+		answer("Acted", "acted", "The action was applied.",
+			must("at", count, "The number of actions before this one."),
+			must("observed", count, "The number of observations before this action."),
+			must("repeated", Flag{}, "The request was a retry: the action had already been applied, and nothing changed.")),
+		answer("Ran", "ran", "The result of a run request.",
+			must("actions", count, "The number of actions applied."),
+			must("waits", Enum{{"person", "A human player must act."}, {"bots", "A deal or bot action is due; send run again."},
+				{"nobody", "The match is over."}}, "Who must act next.")),
+		answer("Hint", "hint", "The expected value of each action.",
+			must("choices", List{Of: choice, Max: -1}, "The actions, best first."),
+			may("against", p.level, "CORE7: the opponent level that was assumed.")),
+		answer("Legal", "legal", "The action is legal."),
+		answer("Written", "record", "The record of a match. It includes every hidden card, so keep it in trusted code.",
+			must("record", p.of("Record"), "The record."), must("text", Text{}, "The record in text notation.")),
+		answer("Closed", "closed", "The match was closed."),
+		answer("Stopped", "stopped", "Cancellation was requested.", must("requests", count, "The number of requests being canceled.")),
+		answer("Refused", "refused", "The rules or the match forbid the request. Nothing changed.",
+			must("refusal", append(append(p.of("Refusal"), p.of("HostRefusal")...), rules), "The machine-readable refusal."),
+			must("sentence", Text{}, "An explanation for the player, in the requested language.")),
+		answer("Unreadable", "unreadable", "The request could not be parsed. Nothing changed.",
+			must("code", parseCode(), "The stable error code."),
+			must("offset", count, "The byte offset of the error in the request. For a record passed as a string, this is the offset of the "+
+				"string, and the message gives the line and column within it."),
+			must("message", Text{}, "An English message for people. The wording may change."),
+			may("member", Text{}, "The path of the offending field, if any."),
+			may("line", count, "The 1-based line of the error, if known."),
+			may("column", count, "The 1-based column of the error in characters, if known.")),
+		answer("Failed", "failed", "The request failed for another reason. Nothing changed, except for actions that a run had already applied.",
+			must("code", define("Failure", "The stable code of a failed request.", failures), "The stable error code."),
+			must("message", Text{}, "An English message for people. The wording may change.")),
 	))
 }

@@ -75,33 +75,33 @@ func refusals[R interface {
 	reason[C]
 }, C clause](list []R, first R) (ofRules, ofActions *Definition, enforced Enum) {
 	at := slices.Index(list, first)
-	const order = " Where more than one would fit, the first of them here is given."
-	return define("RulesReason", "Why rules were refused, for programs."+order, reasons(list[:at])),
-		define("Reason", "Why an action was refused, for programs."+order, reasons(list[at:])),
+	const order = " If several apply, the first in this list is reported."
+	return define("RulesReason", "The stable error code for invalid rules."+order, reasons(list[:at])),
+		define("Reason", "The stable error code for a refused action."+order, reasons(list[at:])),
 		reasonClauses(list[at:])
 }
 
 // parseCodes says what each code of a parser means.
 var parseCodes = Enum{
-	{string(cards.CodeSyntax), "Not well-formed, or not what the grammar wants here."},
+	{string(cards.CodeSyntax), "A syntax error."},
 	{string(cards.CodeEnd), "The input ends too early."},
-	{string(cards.CodeTrailing), "Something stands after the end."},
-	{string(cards.CodeType), "A value of another type, or null where there must be one."},
-	{string(cards.CodeMissing), "A member that must be there is not."},
-	{string(cards.CodeMember), "A member that does not belong there, other letter case included."},
-	{string(cards.CodeRepeated), "A member or a tag that stands twice."},
+	{string(cards.CodeTrailing), "Unexpected data after the end."},
+	{string(cards.CodeType), "A value of the wrong type, or null where a value is required."},
+	{string(cards.CodeMissing), "A required field is missing."},
+	{string(cards.CodeMember), "An unknown field. Names are case-sensitive."},
+	{string(cards.CodeRepeated), "A duplicate field or tag."},
 	{string(cards.CodeUnknown), "No such card, color, kind or option."},
 	{string(cards.CodeRange), "A number or length outside its bounds."},
-	{string(cards.CodeTwice), "A card that stands twice."},
-	{string(cards.CodeSeat), "A seat that stands twice."},
-	{string(cards.CodeOrder), "Right in content, but not in the one form that is written."},
-	{string(cards.CodeVersion), "Another game, or a version that is not read."},
-	{string(cards.CodeState), "A position that no match has."},
-	{string(cards.CodeEmpty), "Nothing but blanks."},
-	{string(cards.CodeUTF8), "A byte that is no UTF-8, as in Latin-1."},
+	{string(cards.CodeTwice), "A duplicate card."},
+	{string(cards.CodeSeat), "A duplicate seat."},
+	{string(cards.CodeOrder), "Valid content that is not in canonical form."},
+	{string(cards.CodeVersion), "The wrong game or an unsupported version."},
+	{string(cards.CodeState), "An impossible position."},
+	{string(cards.CodeEmpty), "The input is empty or only whitespace."},
+	{string(cards.CodeUTF8), "Invalid UTF-8, such as Latin-1 text."},
 	{string(cards.CodeUTF16), "UTF-16, which Windows calls Unicode."},
-	{string(cards.CodeSecond), "Another record behind the first."},
-	{string(cards.CodeForm), "Readable, but something else, such as an action for a record."},
+	{string(cards.CodeSecond), "A second record follows the first."},
+	{string(cards.CodeForm), "The wrong kind of document, such as an action instead of a record."},
 }
 
 // parseCode describes the codes of a game but those that no reader of it gives.
@@ -109,5 +109,5 @@ func parseCode(but ...cards.Code) *Definition {
 	given := slices.DeleteFunc(slices.Clone(parseCodes), func(v Value) bool {
 		return slices.Contains(but, cards.Code(v.Text))
 	})
-	return define("ParseCode", "Why a text or a document was not read, for programs.", given)
+	return define("ParseCode", "The stable code of a parse error.", given)
 }

@@ -59,8 +59,8 @@ func TestReasons(t *testing.T) {
 		require.Equal(t, codes[i], described)
 	}
 	reason, _ := presidentGame().Definition("Reason")
-	require.Contains(t, reason.Type, Value{"too_low", "The rank is too low in the order in force (P8)."})
-	require.Contains(t, reason.Type, Value{"no_such_action", "There is no action of that kind."})
+	require.Contains(t, reason.Type, Value{"too_low", "The play is weaker than the last set in the current rank order (P8)."})
+	require.Contains(t, reason.Type, Value{"no_such_action", "Unknown action type."})
 }
 
 // TestRulesReasons: they are those that Validate gives, each of them.

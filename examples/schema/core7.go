@@ -17,20 +17,19 @@ func core7Game() Game {
 	p := core7Parts{shared: sharedParts("core7", core7.Revisions(), core7.NumSeats, core7.NumSeats)}
 	p.rulesReason, p.reason, p.clauses = refusals(core7.Reasons(), core7.ErrNotYours)
 	p.parseCode = parseCode(cards.CodeTwice, cards.CodeSeat) // cards are alike, and seats stand in their order
-	p.color = define("Color", "All that a card carries (C1): a color of the cycle, or gray.", named(core7.Red, "none"))
+	p.color = define("Color", "A card's only property (C1): a cycle color or gray.", named(core7.Red, "none"))
 	p.rules = define("Rules", "The options of a match.", closed(
 		must("cycle", named(core7.RedGreenBlue, "unknown"),
-			"Which color beats which: each the next one, the last the first (C2)."),
+			"The color cycle: each color beats the next, and the last beats the first (C2)."),
 	))
 	p.result = p.describeResult()
 	p.describeActions()
 	observed, seen := p.observed(), p.seen()
 	return Game{
 		Name: "core7", Title: "CORE7",
-		Doc: "The documents of CORE7. A player sends an Action; Rules and a Record are read too. What a player gets is " +
-			"an Observation of each event and a View of the match, or a Transcript of all of it; a Result says how a " +
-			"match ended. Whoever sent an action that is not legal gets a Refusal, and a Fault for what cannot be " +
-			"read.",
+		Doc: "The JSON documents of CORE7. The inputs are Action, Rules and Record. A player receives an Observation of " +
+			"each event and a View of the match, or a Transcript with both. A Result describes the outcome. An illegal " +
+			"action produces a Refusal, and a parse error a Fault.",
 		Documents: []*Definition{
 			p.action, p.rules, p.record(closed(p.recordMembers(p.rules, p.action, core7.Default().MaxActions())...)), p.observation(observed),
 			p.view(seen), p.result, p.transcript(open(p.transcriptMembers(p.rules, observed, seen)...)),
@@ -50,11 +49,11 @@ func (p core7Parts) describeResult() *Definition {
 	wins := both(Whole{0, 3})
 	return define("Result", "How a match ended.", oneOf("by",
 		define("Win", "A match that a player has won.", open(
-			must("winner", p.seat, "Who won."),
+			must("winner", p.seat, "The winning seat."),
 			must("by", clauses(core7.C10, core7.C11, core7.C13, core7.C14, core7.C15), "The clause that decided."),
 			must("wins", wins, "Round Wins by seat."),
 		)),
-		define("Draw", "A match that nobody has won: every round was a tie.", open(
+		define("Draw", "A draw: every round was a tie.", open(
 			must("by", Const{core7.C16.String()}, "The clause that decided."),
 			must("wins", wins, "Round Wins by seat."),
 		)),
@@ -64,7 +63,7 @@ func (p core7Parts) describeResult() *Definition {
 func (p *core7Parts) describeActions() {
 	kind := func(name string, k core7.Kind, doc string, more ...Member) *Definition {
 		return define(name+"Action", doc, closed(append([]Member{
-			must("type", Const{k.String()}, "The kind of the action."), must("seat", p.tableSeat, "Who acts."),
+			must("type", Const{k.String()}, "The action type."), must("seat", p.tableSeat, "The acting seat."),
 		}, more...)...))
 	}
 	hand := List{Of: p.color, Max: -1, AtMost: p.color.Type.(Enum), Limit: mostOfColor}
@@ -75,7 +74,7 @@ func (p *core7Parts) describeActions() {
 		must("color", p.color, "The card."))
 	p.discard = kind("Discard", core7.KindDiscard, "Discard one more card, face up, after a lost round (C8).",
 		must("color", p.color, "The card."))
-	p.action = define("Action", "Something that a player does. Whether it is legal is found when it is applied.",
+	p.action = define("Action", "A player's action. Legality is checked when it is applied.",
 		oneOf("type", p.choose, p.lock, p.discard))
 }
 
@@ -86,21 +85,21 @@ const mostOfColor = 15
 func (p core7Parts) observed() *Definition {
 	kind := func(name string, k core7.EventKind, doc string, more ...Member) *Definition {
 		return define(name+"Observation", doc, open(append([]Member{
-			must("type", Const{k.String()}, "The kind of the event."),
+			must("type", Const{k.String()}, "The event type."),
 		}, more...)...))
 	}
 	whole := List{Of: p.color, Min: core7.HandSize, Max: core7.HandSize}
 	return p.observedAs(
 		kind("Chosen", core7.Chosen, "A seat has chosen its hand (C3).",
-			must("seat", p.seat, "Who."), may("hand", whole, "The hand, for its owner only.")),
+			must("seat", p.seat, "The seat concerned."), may("hand", whole, "The hand, for its owner only.")),
 		kind("Locked", core7.Locked, "A seat has locked a card (C4).",
-			must("seat", p.seat, "Who."), may("color", p.color, "The card, for its owner only.")),
+			must("seat", p.seat, "The seat concerned."), may("color", p.color, "The card, for its owner only.")),
 		kind("Revealed", core7.Revealed, "Both cards of a round are turned face up (C4 to C9).",
 			must("round", Whole{1, core7.HandSize}, "The number of the round."),
 			must("played", both(p.color), "The cards by seat."),
-			may("winner", p.seat, "Who won the round; left out for a tie.")),
+			may("winner", p.seat, "Who won the round; omitted for a tie.")),
 		kind("Discarded", core7.Discarded, "The loser of a round has discarded (C8).",
-			must("seat", p.seat, "Who."), must("color", p.color, "The card.")),
+			must("seat", p.seat, "The seat concerned."), must("color", p.color, "The card.")),
 		kind("Ended", core7.Ended, "The match is over (C10 to C16).",
 			must("result", p.result, "How it ended.")),
 	)
@@ -108,11 +107,11 @@ func (p core7Parts) observed() *Definition {
 
 // seen describes views as they stand in a transcript.
 func (p core7Parts) seen() *Definition {
-	discarded := may("discarded", p.color, "What the loser discarded; left out if nothing, or not yet.")
+	discarded := may("discarded", p.color, "The loser's discard, if one has been made.")
 	discarded.Needs = "winner"
 	round := define("Round", "A round in the face-up pile.", open(
 		must("played", both(p.color), "The cards by seat."),
-		may("winner", p.seat, "Who won the round; left out for a tie."),
+		may("winner", p.seat, "Who won the round; omitted for a tie."),
 		discarded,
 	))
 	rounds := func(low, high int) List { return List{Of: round, Min: low, Max: high} }
@@ -145,8 +144,8 @@ func (p core7Parts) phase(name string, phase core7.Phase, doc string, own core7P
 	return define(name+"View", doc, open(append([]Member{
 		must("game", Const{p.game}, "The game."),
 		must("rules", p.rules, "The options of the match."),
-		must("seat", p.viewer, "Whose view it is."),
-		must("phase", Const{phase.String()}, "What the match waits for."),
+		must("seat", p.viewer, "The viewer's seat."),
+		must("phase", Const{phase.String()}, "The current phase."),
 		must("hand", List{Of: p.color, Max: core7.HandSize},
 			"The viewer's cards, a locked one included; none for a spectator and before the choice."),
 		must("counts", both(Whole{0, core7.HandSize}), "How many cards each seat holds, a locked one included."),

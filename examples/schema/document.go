@@ -45,7 +45,7 @@ type match[S, V, A, E, R any] interface {
 
 type event[O any] interface{ For(cards.Seat) O }
 
-// documents asks refuse and misread for what whoever sends wrong things gets, at each state.
+// documents calls refuse and misread at each state to produce error documents.
 func documents[S match[S, V, A, E, R], V, A, R, O json.Marshaler, E event[O]](
 	state S, rules, record json.Marshaler, tell func(cards.Seat) (json.Marshaler, error),
 	refuse func(S) (json.Marshaler, bool), misread func(S, A) (json.Marshaler, bool), actions []A, seats cards.Seat,

@@ -31,7 +31,7 @@ func noted[T any](text string, parse func(text string) (T, error)) source {
 	}}
 }
 
-// core7Fault breaks a text of the match, and gives what its reader says of it, if it minds.
+// core7Fault corrupts a document of the match and returns the parse error, if any.
 func core7Fault(r core7.Record, state core7.State, a core7.Action, pick func(n int) int) (json.Marshaler, bool) {
 	r.Actions = []core7.Action{a}
 	return pickFault(pick,
@@ -67,10 +67,10 @@ func pickFault(pick func(n int) int, list ...source) (json.Marshaler, bool) {
 	return fault, errors.As(s.read(damaged(s.text, pick)), &fault)
 }
 
-// atom finds what stands for something in a text: numbers and words, quoted or not.
+// atom matches a token: a number or a word, quoted or not.
 var atom = regexp.MustCompile(`"[a-z]*"|[0-9]+|[a-z]+`)
 
-// damaged changes one thing in a text. Sometimes it stays good.
+// damaged applies one random mutation to a text. The result may still be valid.
 func damaged(text string, pick func(n int) int) string {
 	at := pick(len(text) + 1)
 	switch pick(7) {

@@ -5,7 +5,7 @@ import (
 	"slices"
 )
 
-// Game is everything that crosses the wire in one game, or at the border to other languages.
+// Game describes all JSON documents of one game, or of the JSON API.
 type Game struct {
 	Name    string
 	Title   string

@@ -28,7 +28,7 @@ func TestReadme(t *testing.T) {
 func TestReadme_Documents(t *testing.T) {
 	readme, err := os.ReadFile("README.md")
 	require.NoError(t, err)
-	row := regexp.MustCompile("(?m)^\\| `([A-Za-z]+)` \\|.*\\| (refused|may come) \\|$")
+	row := regexp.MustCompile("(?m)^\\| `([A-Za-z]+)` \\|.*\\| (rejected|allowed) \\|$")
 	rows := row.FindAllStringSubmatch(string(readme), -1)
 	for _, g := range Games() {
 		v := newValidator(t, g)
@@ -38,7 +38,7 @@ func TestReadme_Documents(t *testing.T) {
 			for _, s := range samplesOf(t, g) {
 				if s.Name == d.Name {
 					more := `{"later":1,` + s.Text[1:]
-					require.Equal(t, rows[i][2] == "may come", v.check(t, d.Name, []byte(more)) == nil, "%s", more)
+					require.Equal(t, rows[i][2] == "allowed", v.check(t, d.Name, []byte(more)) == nil, "%s", more)
 				}
 			}
 		}

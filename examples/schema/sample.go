@@ -16,11 +16,10 @@ type Sample struct {
 	Text string
 }
 
-// mostMatches is how many matches are played at most until they have shown everything.
+// mostMatches is the maximum number of matches played to cover the schema.
 const mostMatches = 200
 
-// Samples gives documents that together use everything that is described, short ones where there is a choice. They
-// are the same every time.
+// Samples returns a deterministic set of documents that covers the schema, preferring short ones.
 func (g Game) Samples() ([]Sample, error) {
 	pick := rand.New(rand.NewPCG(7, 7)).IntN
 	missing := map[string]bool{}
@@ -46,7 +45,7 @@ func (g Game) Samples() ([]Sample, error) {
 	return nil, fmt.Errorf("%s: no match has %q", g.Name, slices.Sorted(maps.Keys(missing)))
 }
 
-// shortest keeps of some documents those that use something that no shorter one does.
+// shortest keeps the documents that cover something that no shorter one does.
 func (g Game) shortest(all []Sample) ([]Sample, error) {
 	slices.SortStableFunc(all, func(a, b Sample) int { return cmp.Compare(len(a.Text), len(b.Text)) })
 	seen := map[string]bool{}

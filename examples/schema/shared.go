@@ -29,15 +29,13 @@ func sharedParts(game string, revisions []string, fewest, most int) shared {
 	}
 	return shared{
 		game: game, revision: revision,
-		seat: define("Seat", "A player, counted from 0.", Numbers{Whole{0, most - 1}}),
-		tableSeat: define("TableSeat", "A seat that an action can name. That a match has no such seat is found when the "+
-			"action is applied.", Whole{0, int(cards.MaxSeat)}),
-		viewer: define("Viewer", "Whose view it is: a player's, or -1, a spectator's.",
+		seat:      define("Seat", "A player, counted from 0.", Numbers{Whole{0, most - 1}}),
+		tableSeat: define("TableSeat", "A seat number in an action. Whether the match has that seat is checked when the action is applied.", Whole{0, int(cards.MaxSeat)}),
+		viewer: define("Viewer", "The viewpoint: a seat, or -1 for a spectator.",
 			Numbers{Whole{int(cards.Spectator), most - 1}}),
 		tags: describeTags(fewest, most),
-		versions: define("Version", "What a document says of its form. New members may come at any time and do not raise "+
-			"the number: a client leaves alone what it does not know. It rises when a member changes its meaning or goes, "+
-			"so another number than 1 is another form.", open(version())),
+		versions: define("Version", "The format version. New fields may be added without changing it, so clients must ignore unknown fields. It "+
+			"increases when a field is removed or changes meaning, so clients should reject any value but 1.", open(version())),
 	}
 }
 
@@ -48,22 +46,22 @@ func describeTags(fewest, most int) *Definition {
 	}
 	name := Text{Pattern: "^[A-Za-z][A-Za-z0-9_]*$", Except: "^(Seat|(Game|Revision|Rules|Date|Event|Status)$)", Max: 64}
 	tag := define("Tag", "A named value.", closed(
-		must("name", name, "A letter and then letters, digits or underscores, none of the names that the text of a record "+
-			"needs. No two tags have the same."),
+		must("name", name, "A letter followed by letters, digits or underscores. It must be unique and not reserved by the record "+
+			"notation."),
 		must("value", Text{}, "Any text."),
 	))
-	return define("Tags", "Whose match it is. The rules do not read them.", closed(
+	return define("Tags", "Match metadata, which does not affect play.", closed(
 		should("players", players, []any{}, "Names by seat: none, or one for each of the "+of+" players."),
-		should("date", Text{}, "", "When, as the table writes it; empty if nobody said."),
-		should("event", Text{}, "", "Where or what for; empty if nobody said."),
+		should("date", Text{}, "", "The date, in any format; may be empty."),
+		should("event", Text{}, "", "The venue or occasion; may be empty."),
 		should("finished", Flag{}, false, "The match was played to its end."),
-		should("extra", List{Of: tag, Max: -1}, []any{}, "Anything else, in order."),
+		should("extra", List{Of: tag, Max: -1}, []any{}, "Additional tags, in order."),
 	))
 }
 
-func version() Member { return must("v", Const{1}, "The version of the form.") }
+func version() Member { return must("v", Const{1}, "The format version.") }
 
-const whose = "Whose match it is."
+const whose = "The match metadata."
 
 // head is what records and transcripts start with.
 func (s shared) head(tags Member, rules *Definition) []Member {
@@ -78,18 +76,17 @@ func (s shared) head(tags Member, rules *Definition) []Member {
 
 func (s shared) recordMembers(rules, action *Definition, longest int) []Member {
 	return append(s.head(should("tags", s.tags, struct{}{}, whose), rules),
-		must("actions", List{Of: action, Max: longest}, "Everything that was done, in order."))
+		must("actions", List{Of: action, Max: longest}, "All actions, in order."))
 }
 
 func (s shared) transcriptMembers(rules, observed, seen *Definition) []Member {
 	return append(s.head(must("tags", s.tags, whose), rules),
-		must("observations", List{Of: observed, Max: -1}, "Everything that the seat learned, in order."),
-		must("view", seen, "How it stands after that."))
+		must("observations", List{Of: observed, Max: -1}, "All of the seat's observations, in order."),
+		must("view", seen, "The view after the last observation."))
 }
 
 func (s shared) record(t Type) *Definition {
-	return define("Record", "A match from its start, with everything that is hidden: the authority's, not to be sent to a "+
-		"player.", t)
+	return define("Record", "The complete history of a match. It includes every hidden card, so do not send it to a player.", t)
 }
 
 func (s shared) transcript(t Type) *Definition {
@@ -97,33 +94,33 @@ func (s shared) transcript(t Type) *Definition {
 }
 
 func (s shared) observedAs(kinds ...*Definition) *Definition {
-	return define("TranscriptObservation", "What a seat learned of something that happened, within a transcript.",
+	return define("TranscriptObservation", "An event as one seat saw it, within a transcript.",
 		oneOf("type", kinds...))
 }
 
 func (s shared) observation(observed *Definition) *Definition {
-	return define("Observation", "What a seat learned of something that happened: what it may not know is left out.",
+	return define("Observation", "An event as one seat saw it, with hidden information omitted.",
 		Versioned{observed, s.versions})
 }
 
 func (s shared) seenAs(phases Type) *Definition {
-	return define("TranscriptView", "A match as a seat may know it, within a transcript.", phases)
+	return define("TranscriptView", "One seat's view of a match, within a transcript.", phases)
 }
 
 func (s shared) view(seen *Definition) *Definition {
-	return define("View", "A match as a seat may know it. It can be drawn from this alone.", Versioned{seen, s.versions})
+	return define("View", "One seat's view of a match. It is sufficient to draw the table.", Versioned{seen, s.versions})
 }
 
 // refusal describes what a seat gets for an action that is not legal.
 func (s shared) refusal(action *Definition, pending Member) *Definition {
-	return define("Refusal", "What whoever sent an action that is not legal gets for it. The match stands as it stood.",
+	return define("Refusal", "The response to an illegal action. The match is unchanged.",
 		open(
 			version(),
-			must("type", Const{"refused"}, "It is a refusal."),
-			may("action", action, "The action that was sent; left out if it is none that a document can hold."),
-			must("reason", s.reason, "Why."),
-			may("clause", s.clauses, "The clause of the rules behind the reason; left out if there is none."),
-			must("message", Text{}, "The reason as an English sentence. Programs go by the reason."),
+			must("type", Const{"refused"}, "Identifies a refusal."),
+			may("action", action, "The submitted action; omitted if it cannot be encoded."),
+			must("reason", s.reason, "The stable error code."),
+			may("clause", s.clauses, "The violated clause, if any."),
+			must("message", Text{}, "An English message for people. The wording may change, so programs should use reason."),
 			pending,
 		))
 }
@@ -140,26 +137,25 @@ func (s shared) hostRefusal() *Definition {
 	}
 	refusal := open(
 		version(),
-		must("type", Const{"refused"}, "It is a refusal."),
-		must("reason", reasons, "Why."),
-		must("message", Text{}, "The reason as an English sentence. Programs go by the reason."),
+		must("type", Const{"refused"}, "Identifies a refusal."),
+		must("reason", reasons, "The stable error code."),
+		must("message", Text{}, "An English message for people. The wording may change, so programs should use reason."),
 	)
 	refusal.Absent = []string{"pending"} // which a Refusal has
-	return define("HostRefusal", "What whoever sent an action gets if it is another seat's, or does not follow on the last "+
-		"one of the seat. The match stands as it stood.", refusal)
+	return define("HostRefusal", "The response to an action for another seat or with the wrong sequence number. The match is unchanged.", refusal)
 }
 
 // fault describes what a seat gets for a document that cannot be read.
 func (s shared) fault() *Definition {
-	return define("Fault", "What whoever sent something that cannot be read gets for it. The match stands as it stood.",
+	return define("Fault", "A parse error. The match is unchanged.",
 		open(
 			version(),
-			must("type", Const{"unreadable"}, "It is a fault."),
-			must("code", s.parseCode, "What is wrong."),
-			must("offset", Whole{0, -1}, "Where: a number of bytes from the start of what was sent."),
-			must("message", Text{}, "What is wrong, in English. Programs go by the code."),
-			may("member", Text{}, "In JSON, the member at fault, as in rules.rounds or actions[3].seat; left out if it is none."),
-			may("line", Whole{1, -1}, "The line of the place, from 1; left out if it is not known."),
-			may("column", Whole{1, -1}, "The column of the place in characters, from 1; left out if it is not known."),
+			must("type", Const{"unreadable"}, "Identifies a parse error."),
+			must("code", s.parseCode, "The stable error code."),
+			must("offset", Whole{0, -1}, "The byte offset of the error in the input."),
+			must("message", Text{}, "An English message for people. The wording may change, so programs should use code."),
+			may("member", Text{}, "The path of the offending JSON field, if any, such as rules.rounds or actions[3].seat."),
+			may("line", Whole{1, -1}, "The 1-based line of the error, if known."),
+			may("column", Whole{1, -1}, "The 1-based column of the error in characters, if known."),
 		))
 }

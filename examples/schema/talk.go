@@ -12,7 +12,7 @@ import (
 	"github.com/cardverse/rules/examples/embed/border"
 )
 
-// talk is what a program and the border say to each other.
+// talk records requests to the JSON API and their responses.
 type talk struct {
 	border *border.Border
 	said   []Document
@@ -46,7 +46,7 @@ func (e entropy) Read(p []byte) (int, error) {
 	return len(p), nil
 }
 
-// borderMatch yields all that is said around one match: it is played, left and taken up again, and looked at.
+// borderMatch yields the requests and responses of one match that is played, closed, resumed and replayed.
 func borderMatch(pick func(n int) int) iter.Seq[Document] {
 	t := &talk{border.New(border.Core7(), border.President()), nil, pick}
 	t.border.Entropy = entropy(pick)
@@ -131,7 +131,7 @@ func (t *talk) turn(match any, seats []string) {
 	}
 }
 
-// troubles adds what no request of a program that works gets.
+// troubles adds the error responses that a correct client never receives.
 func (t *talk) troubles() {
 	for _, f := range border.Failures() {
 		t.said = append(t.said, Document{"Answer", f})

@@ -19,8 +19,8 @@ type Definition struct {
 	Type Type
 }
 
-// Text is a string. Pattern and Except are regular expressions that it matches and does not match, Max is its
-// greatest length; empty and 0 ask for nothing.
+// Text is a string that matches the regular expression Pattern, does not match Except, and has at most Max characters.
+// Zero values impose no constraint.
 type Text struct {
 	Pattern, Except string
 	Max             int
@@ -29,8 +29,7 @@ type Text struct {
 // Whole is a whole number from Min to Max; a Max of -1 sets no bound.
 type Whole struct{ Min, Max int }
 
-// Numbers is a whole number from Min to Max, of which each means something of its own, as with seats: TypeScript
-// lists them.
+// Numbers is an integer from Min to Max, such as a seat, that TypeScript declares as a union of literals.
 type Numbers struct{ Whole }
 
 // Real is any number.
@@ -58,10 +57,10 @@ type List struct {
 	Limit    int
 }
 
-// Object is an object with those members. Those that are Absent belong to other types of the same union.
+// Object is a JSON object. Absent lists the fields of other variants of the same union.
 //
-// A closed object is what people send. It has no other members, and null stands for one that is left out, an absent one
-// as well. An open one is what the engine makes. It has no null and no absent member, but may get new ones at any time.
+// A closed object is input: it rejects unknown fields, and accepts null for an optional or absent one. An open object
+// is output: it has no null or absent fields, but may gain new ones.
 type Object struct {
 	Members []Member
 	Closed  bool
@@ -82,7 +81,7 @@ type Member struct {
 	Type     Type
 	Doc      string
 	Optional bool
-	Empty    any    // if set, it is always written, but whoever sends the object may leave it out, and means this
+	Empty    any    // if set, the field is always written but optional in input, with this default
 	Needs    string // another member that must be there if this one is; may be empty
 }
 
@@ -109,15 +108,15 @@ type Sized struct {
 
 func define(name, doc string, t Type) *Definition { return &Definition{name, doc, t} }
 
-// must is a member that is always there.
+// must returns a required field.
 func must(name string, t Type, doc string) Member { return Member{Name: name, Type: t, Doc: doc} }
 
-// may is a member that can be left out.
+// may returns an optional field.
 func may(name string, t Type, doc string) Member {
 	return Member{Name: name, Type: t, Doc: doc, Optional: true}
 }
 
-// should is a member that is always written; left out by others, it is empty.
+// should returns a field that is always written but optional in input.
 func should(name string, t Type, empty any, doc string) Member {
 	return Member{Name: name, Type: t, Doc: doc, Empty: empty}
 }
