@@ -171,13 +171,18 @@ func TestPage(t *testing.T) {
 			ann.ask(`document.querySelector("input[value=` + game + `]").click(), ""`)
 			ann.do(chromedp.Click(".invite"), chromedp.WaitVisible(".waiting .main"))
 			if game == "president" {
-				ben.do(chromedp.Navigate(ann.ask(`location.href`)))
+				ben.do(chromedp.Navigate(ann.ask(`location.href`) + ").")) // as pasted into a chat
 			} else {
 				ben.do(chromedp.Navigate(url), chromedp.Click(".tables li button"))
 			}
 			ben.do(chromedp.Click(".waiting li button"), chromedp.WaitVisible(".waiting .main"))
 			ann.do(chromedp.Click(".waiting .main"), chromedp.WaitVisible(".hand"))
 			ben.do(chromedp.WaitVisible(".hand"))
+			ann.wait(`document.querySelector("#seat-1 .name").textContent === "Player 2"`)
+			ben.wait(`document.querySelector(".me").textContent.startsWith("Player 2 (you)")`)
+			if game == "president" { // Dao wears glasses, as in local matches, although she has a different seat there
+				require.Equal(t, "Dao", ann.ask(`document.querySelector(".name:has([d^='M17 22'])")?.textContent ?? ""`))
+			}
 			played, shown := 0, ""
 			for end := time.Now().Add(time.Minute); ; time.Sleep(20 * time.Millisecond) {
 				one, two := ann.ask(next), ben.ask(next)
@@ -188,6 +193,7 @@ func TestPage(t *testing.T) {
 					if played++; played == 3 && game == "president" { // a bot plays for Ben, and Ann sees it within seconds
 						ben.do(chromedp.Navigate("about:blank"))
 						ann.wait(`document.querySelector("#seat-1 .absent")`)
+						require.Equal(t, "null", ann.ask(`String(document.querySelector("#seat-1 .portrait"))`), "an absent player has a bot's face")
 						ben.do(chromedp.Navigate(ann.ask(`location.href`)), chromedp.WaitVisible(".hand"))
 						ann.wait(`!document.querySelector("#seat-1 .absent")`)
 					}
@@ -213,7 +219,7 @@ func TestPage(t *testing.T) {
 			require.Greater(t, played, 3)
 			if game == "president" {
 				ann.do(chromedp.Click(".result .buttons button:last-child"))
-				ann.wait(`document.querySelector("#notice").textContent.includes("seals are right")`)
+				ann.wait(`document.querySelector("#notice").textContent.includes("Deal verified")`)
 			}
 		})
 	}
@@ -248,9 +254,9 @@ func TestPage(t *testing.T) {
 		})
 		require.NoError(t, err)
 		eve.do(chromedp.Navigate(url + "#00000000000000000000000000000000"))
-		eve.wait(`document.querySelector("#notice").textContent.includes("no such table")`)
+		eve.wait(`document.querySelector("#notice").textContent.includes("Table not found")`)
 		eve.wait(`document.querySelector("#loading").textContent === ""`)
-		require.Contains(t, eve.ask(`document.querySelector("#notice").textContent`), "no such table")
+		require.Contains(t, eve.ask(`document.querySelector("#notice").textContent`), "Table not found")
 		eve.do(chromedp.Click("#bar button"), chromedp.Click("input[value=core7]"), chromedp.Click(".invite"), chromedp.Click(".waiting .main"), chromedp.WaitVisible(".stock"))
 		eve.ask(`document.querySelector("#bar button:last-child").click(), ""`)
 		eve.ask(`(() => {

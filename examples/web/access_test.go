@@ -56,6 +56,7 @@ func TestAccess(t *testing.T) {
 		b.click("#bar button")
 		b.until(`document.querySelector(".start")`)
 		b.click("[aria-keyshortcuts='?']")
+		b.text("dialog .rules")
 		check("rules")
 		b.click("dialog header button")
 		b.click("#bar button:last-child")

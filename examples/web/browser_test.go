@@ -74,6 +74,8 @@ type look struct {
 var (
 	phone   = look{390, 844, "en", "light", true, 1}
 	desktop = look{1280, 800, "en", "light", true, 1}
+	// shortPhone is phone with the browser's toolbars showing.
+	shortPhone = look{390, 664, "en", "light", true, 1}
 )
 
 // A profile is an isolated browser profile with its own server. Its tabs share their storage.

@@ -131,7 +131,7 @@ func TestResults(t *testing.T) {
 		return `{"id":"` + id + `","game":"president","seats":["person","easy","easy","easy"],"names":[],"changed":3e12,"won":true,"clear":true,"points":4` + more + `}`
 	}
 	b.importResults(`{"v":1,"type":"cardverse results","results":[` + won("a", "") + `,` + won("b", `,"undone":true`) + `]}`)
-	b.until(scores + `.includes("Won in a row: 1. Your best: 1.")`)
+	b.until(scores + `.includes("Win streak: 1. Longest streak: 1. 1 win used Undo")`)
 	require.False(t, ask[bool](b, `document.querySelector(".next") !== null`))
 	b.importResults(`{"v":1,"type":"cardverse results","results":[` + won("c", "") + `,` + won("d", "") + `]}`)
 	b.click("input[value=president]")

@@ -137,7 +137,7 @@ const asks = `asked.map(({ what }) => what.split("?")[0])`
 // of the first release tell less.
 func TestOnline(t *testing.T) {
 	t.Parallel()
-	b := open(t, phone, server)
+	b := open(t, shortPhone, server)
 	for _, released := range []bool{false, true} {
 		s := &stage{browser: b, released: released}
 		s.loaded()
@@ -174,6 +174,7 @@ func TestOnline(t *testing.T) {
 		s.act("play")
 		s.tell(31)
 		s.until(`document.querySelector(".me .turn .clock")`)
+		b.visible(".me .clock", ".prompt", ".story p:last-child", ".seats .seat", ".pile .set:last-of-type", ".mine button")
 		b.shoot(fmt.Sprintf("phone-en-light-o-clock-%v", released))
 		for i, left := range []int{31, 30, 29, 11, 10, 9, 5, 4, 0}[1:] {
 			ask[any](b, fmt.Sprintf(`later(%d)`, []int{31, 30, 29, 11, 10, 9, 5, 4}[i]-left))
@@ -193,14 +194,14 @@ func TestOnline(t *testing.T) {
 		// Her pass has no answer. A bot passes for her, and another trick begins: the pass changes nothing there.
 		b.click(".hand .can")
 		b.click(".at-pass")
-		s.until(`document.querySelector(".prompt").textContent.includes("no answer yet")`)
+		s.until(`document.querySelector(".prompt").textContent.includes("Waiting for the server")`)
 		require.Equal(t, "true", ask[string](b, `document.querySelector(".at-undo").ariaDisabled`), "it was sent")
 		s.here = false
 		s.act("pass")
 		s.act("pass")
 		s.act("play")
 		s.tell(0)
-		s.says("The computer has passed for you.")
+		s.says("The computer passed for you.")
 		s.until(`document.querySelector(".return button")`)
 		require.Empty(t, ask[[]string](b, picked))
 		b.shoot(fmt.Sprintf("phone-en-light-o-away-%v", released))
@@ -228,7 +229,7 @@ func TestOnline(t *testing.T) {
 
 		// A connection that is dead is noticed, and the page goes on where it stood.
 		ask[any](b, `void (reachable = false, later(41))`)
-		s.says("The connection is lost")
+		s.says("Connection lost")
 		ask[any](b, `void (reachable = true)`)
 		s.says("")
 		require.True(t, ask[bool](b, `asked.at(-1).what.includes("watch=true") && asked.at(-1).headers["Last-Event-ID"] === "1.`+fmt.Sprint(s.told)+`"`))

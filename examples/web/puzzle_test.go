@@ -89,7 +89,26 @@ func TestPuzzle(t *testing.T) {
 	b.reload()
 	b.until(`document.querySelector(".controls")`)
 	require.True(t, ask[bool](b, `document.querySelector("img") === null && document.querySelector("option").textContent.startsWith("<img")`))
-	visit(link[:len(link)/2], `document.querySelector("#notice").textContent.includes("not complete")`)
+	// Chat programs append punctuation and parameters, encode characters and wrap lines.
+	for _, suffix := range []string{".", "),", "?utm_source=chat", "นะ"} {
+		visit("puzzle%3D3"+suffix, `document.querySelector(".puzzle header")?.textContent.includes("December 2")`)
+		visit(link[:40]+"%0A"+link[40:]+suffix, `document.querySelector(".controls")`)
+		require.Equal(t, "#"+link, ask[string](b, `location.hash`))
+	}
+	// They also drop a final "_", which this link has for one of every three name lengths.
+	for range 3 {
+		if !strings.HasSuffix(link, "_") {
+			record.Tags.Players[1] += "e"
+			text := record.Notation()
+			// One uncompressed block, then the empty final block, which ends in 0xff.
+			n := uint16(len(text))
+			link = "record=1." + base64.RawURLEncoding.EncodeToString(append([]byte{0, byte(n), byte(n >> 8), byte(^n), byte(^n >> 8)}, text+"\x01\x00\x00\xff\xff"...))
+		}
+	}
+	link, cut := strings.CutSuffix(link, "_")
+	require.True(t, cut)
+	visit(link, `document.querySelector(".controls")?.textContent.includes("Anne")`)
+	visit(link[:len(link)/2], `document.querySelector("#notice").textContent.includes("incomplete")`)
 	visit("record=2.x", `document.querySelector("#notice").textContent.includes("newer version")`)
 }
 

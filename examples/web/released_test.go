@@ -75,9 +75,13 @@ type release struct {
 	Scores []string
 }
 
+// reworded maps the labels of v1.1 to the current ones. Names and numbers must not change.
+var reworded = strings.NewReplacer("share the first place", "tie for first place", "What you have done", "Your results",
+	"Won in a row", "Win streak", "Your best", "Longest streak")
+
 func readRelease(t *testing.T) (r release) {
 	require.NoError(t, json.Unmarshal([]byte(sample(t, "browser.json")), &r))
-	require.NoError(t, json.Unmarshal([]byte(sample(t, "shown.json")), &r))
+	require.NoError(t, json.Unmarshal([]byte(reworded.Replace(sample(t, "shown.json"))), &r))
 	require.Len(t, r.Matches, 6)
 	return r
 }
@@ -89,6 +93,9 @@ func (r release) row(t *testing.T, store, name string) storedMatch {
 	require.NotEqual(t, -1, i, name)
 	return rows[i]
 }
+
+// newTips selects the tips about house rules, which v1.1 did not have.
+const newTips = "[data-topic=equal], [data-topic=skips], [data-topic=reenter], [data-topic=enders], [data-topic=penalty]"
 
 var releasedGames = []string{"president", "core7", "house rules"}
 
@@ -153,7 +160,7 @@ func TestReleasedStorage(t *testing.T) {
 	for _, game := range releasedGames {
 		r.checkMatch(b, game+" finished")
 		r.checkMatch(b, game+" unfinished")
-		require.Empty(t, b.texts(".guide"), "a tip is shown again")
+		require.Empty(t, b.texts(".guide:not("+newTips+")"), "a tip is shown again")
 		b.act()
 		before, after := r.row(t, "playing", game+" unfinished"), b.saved()
 		require.Greater(t, len(after.Record), len(before.Record))

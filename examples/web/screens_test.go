@@ -28,6 +28,7 @@ func TestScreens(t *testing.T) {
 			b.loaded()
 			shoot("home")
 			b.click("[aria-keyshortcuts='?']")
+			b.text("dialog .rules")
 			shoot("rules")
 			b.click("dialog header button")
 			b.click("#bar button:last-child")
@@ -176,6 +177,11 @@ func TestTogether(t *testing.T) {
 func find(t *testing.T, players int, such func(president.State) bool) president.Record {
 	rules := president.Default(players)
 	rules.Rounds = 5
+	return findUnder(t, rules, such)
+}
+
+// findUnder is like find with explicit rules.
+func findUnder(t *testing.T, rules president.Rules, such func(president.State) bool) president.Record {
 	for seed := range uint64(20000) {
 		random := rand.New(rand.NewPCG(seed, 0))
 		match, err := president.NewHost(rules)

@@ -88,6 +88,17 @@ func TestTaps(t *testing.T) {
 	require.Contains(t, ask[[]string](b, picked), all[8])
 	require.NotContains(t, ask[[]string](b, picked), all[0])
 
+	// A slide that ends on the selected card does not play it, even if it started there.
+	for _, from := range []string{".hand .card", ".hand .card:nth-child(9)"} {
+		b.touch("touchStart", b.middle(from))
+		b.touch("touchMove", b.middle(".hand .card:last-child"))
+		b.touch("touchMove", b.middle(".hand .card:nth-child(9)"))
+		b.touch("touchEnd")
+		b.settle()
+		require.Zero(t, ask[int](b, acts))
+		require.Contains(t, ask[[]string](b, picked), all[8])
+	}
+
 	ask[any](b, `void (document.documentElement.style.fontSize = "")`)
 
 	// A larger phone with a text half as large again shows the set to beat.
@@ -135,6 +146,12 @@ func TestTaps(t *testing.T) {
 		b.settle()
 		require.Equal(t, c.acts, ask[int](b, acts), "after %v s", c.after)
 	}
+
+	// Unlike a slide, a second tap plays the card.
+	b.sit(follows)
+	b.tap(".hand .can")
+	b.tap(".hand .can")
+	b.until(acts + ` === 4`)
 }
 
 // TestUndo undoes a decision against bots: they choose anew, and in CORE7 nobody undoes what was revealed.

@@ -20,15 +20,17 @@ func TestEntered(t *testing.T) {
 	b.click(".presets button:nth-child(2)") // the Japanese habits
 	b.click("[name=revolution]")
 	b.do(chromedp.SendKeys("[autocomplete=nickname]", "Ann"))
+	require.NotContains(t, b.text("[name=penalty] + span"), "revolution")
 	b.click("input[value=hard]")
 	require.Equal(t, "Ann", ask[string](b, `document.querySelector("[autocomplete=nickname]").value`))
 	require.False(t, ask[bool](b, `document.querySelector("[name=revolution]").checked`))
 	b.click(".start")
 	b.until(`document.querySelector(".me .turn")`)
 	require.Equal(t, "Ann 2", ask[string](b, `document.querySelector(".seats .name").textContent`), "two players of one name")
-	require.Equal(t, "no revolution · 8 ends the trick · no 2 or 8 as the last card", ask[string](b, `document.querySelector(".middle .quiet").textContent`))
+	require.Equal(t, "no revolution · 8 ends the trick · penalty for going out on 2 or 8", ask[string](b, `document.querySelector(".middle .quiet").textContent`))
 	b.click("[aria-keyshortcuts='?']")
-	require.Contains(t, ask[string](b, `document.querySelector("dialog .rules").textContent`), "An 8 ends the trick at once.")
+	require.Contains(t, b.text("dialog .rules"), "8 ends the trick at once")
+	require.NotContains(t, b.text("dialog .rules"), "revolution")
 	b.shoot("phone-en-light-z-house")
 }
 

@@ -1,6 +1,6 @@
 // What the boards of both games have in common.
 
-import type { Player } from "cardverse-rules";
+import type { Player, border } from "cardverse-rules";
 import type { Child } from "./dom.js";
 import type { Presence } from "./presence.js";
 import type { Action, Moment, View } from "./source.js";
@@ -15,6 +15,8 @@ export interface Sight<V extends View = View> {
   /** Who is there, by seat, where people come and go. */
   readonly people?: readonly Presence[] | undefined;
   readonly view: V;
+  /** The rules in force as text; absent in a replay. */
+  readonly ruleTexts?: readonly border.RuleText[];
   /** Everything that the seat has observed so far. */
   readonly past: readonly Moment[];
   /** What the player can do; nothing when looking back and for spectators. */

@@ -4,8 +4,9 @@ import type { core7 } from "cardverse-rules";
 import type { Board, Sight } from "./board.js";
 import { type Child, h } from "./dom.js";
 import { back, colorCard, shape } from "./face.js";
+import { shown } from "./letters.js";
 import { portrait } from "./opponents.js";
-import { drawAway, drawState, waitFor } from "./presence.js";
+import { drawAway, drawState, drawYou, waitFor } from "./presence.js";
 import type { Words } from "./words.js";
 
 type View = core7.View;
@@ -37,7 +38,8 @@ function seat(s: Sight<View>, n: number): Child {
   const turn = view.pending.includes(n as never);
   const state = turn ? (s.hands && n === view.seat ? words.yours : words.thinks) : view.phase === "choosing" && view.chosen[n] ? words.chosen : view.locked[n] ? words.locked : "";
   return h("li", { key: `seat ${n}`, id: `seat-${n}`, class: `seat${turn ? " turn" : ""}` },
-    h("span", { class: "name" }, portrait(n, s.seats?.[n]), names[n]),
+    h("span", { class: "name" }, portrait(n, s.seats?.[n], names[n]), names[n]),
+    s.seats && n === view.seat && drawYou(words, names[n]),
     h("span", { class: "line" },
       h("span", { class: "count" }, back(), h("span", null, view.counts[n]), h("span", { class: "aside" }, ` ${words.cards(view.counts[n]!)}`)),
       drawState(state, turn ? s.people?.[n] : undefined)),
@@ -89,7 +91,7 @@ export const core7Board: Board<View> = {
   prompt({ view, words, names, people, hands }) {
     if (!hands || view.phase === "over") return "";
     if (view.legal.length === 0) return view.phase === "locking" ? words.waitLock : waitFor(words, names[1 - view.seat]!, people?.[1 - view.seat]);
-    if (view.phase !== "choosing" && core7Board.deed(view, hands.picked)) return words.confirm;
+    if (view.phase !== "choosing" && core7Board.deed(view, hands.picked)) return words.confirm((view.phase === "discarding" ? words.discardCard : words.lockCard)("").trim());
     return { choosing: words.choose, locking: words.lock, discarding: words.discard }[view.phase];
   },
 
@@ -144,8 +146,8 @@ export const core7Board: Board<View> = {
 
   sole: ({ phase }) => phase !== "choosing",
 
-  // The last sentence says why; the number of its rule is for the story.
-  result: ({ past }) => h("p", { class: "verdict" }, past.at(-1)!.sentence.replace(/ \(C\d+\)/, "")),
+  // The last sentence says why.
+  result: ({ past }) => h("p", { class: "verdict" }, shown(past.at(-1)!.sentence)),
 
   label(words, action) {
     const a = action as core7.Action;

@@ -1,9 +1,10 @@
 // What opens over the page: the rules with the keys, and the settings.
 
-import type { Game, Games } from "cardverse-rules";
+import type { Game, Games, border } from "cardverse-rules";
 import { type Child, h, show } from "./dom.js";
+import type { PageEngine } from "./engine.js";
 import { houseRules } from "./house.js";
-import { asRecorded, shown } from "./letters.js";
+import { shownRule } from "./letters.js";
 import type { Settings } from "./settings.js";
 import type { Words } from "./words.js";
 
@@ -17,17 +18,20 @@ function open(words: Words, title: string, ...children: Child[]): void {
 }
 
 /** Shows the rules in short, those of one game first, and before them what holds at this table. */
-export function openRules(words: Words, game: Game, rules: Games[Game]["rules"] | undefined): void {
+export async function openRules(words: Words, engine: PageEngine, game: Game, rules: Games[Game]["rules"] | undefined): Promise<void> {
   const house = rules ? houseRules(words, rules) : [];
-  open(words, words.rules,
-    house.length > 0 && [h("h3", null, words.atTable), h("ul", { class: "rules" }, house.map(([, sentence]) => h("li", null, sentence)))],
-    (game === "core7" ? (["core7", "president"] as const) : (["president", "core7"] as const)).map((name) => [
+  const games = game === "core7" ? (["core7", "president"] as const) : (["president", "core7"] as const);
+  const draw = (texts?: readonly (readonly border.RuleText[])[]) => open(words, words.rules,
+    house.length > 0 && [h("h3", null, words.atTable), h("p", null, house.map(([short]) => short).join(" · "))],
+    texts ? games.map((name, i) => [
       h("h3", null, words.games[name]),
-      name === "president" && asRecorded() && h("p", null, words.legend),
-      h("ol", { class: "rules" }, words.rulesOf[name].map(([clauses, text]) => h("li", null, shown(text), " ", h("small", null, clauses)))),
-    ]),
+      h("ol", { class: "rules" }, texts[i]!.map(({ clause, text }) => h("li", null, shownRule(text), " ", h("small", null, clause)))),
+    ]) : h("p", { class: "pending" }, words.rulesLoading),
     h("h3", null, words.keys),
     h("dl", null, words.keyList.map(([key, what]) => [h("dt", null, h("kbd", null, key)), h("dd", null, what)])));
+  draw();
+  const texts = await Promise.all(games.map((name) => engine.ruleTexts(name, name === game ? rules : undefined)));
+  if (dialog.open && dialog.querySelector(".pending")) draw(texts);
 }
 
 /** Shows the settings. Each takes effect at once. */

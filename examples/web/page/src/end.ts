@@ -58,7 +58,7 @@ function headline(words: Words, names: readonly string[], view: View): string {
 function gain(words: Words, view: View): Child {
   if (view.game === "core7" || view.phase !== "over" || view.seat < 0) return null;
   const last = view.rules.players - (view.places as readonly number[]).indexOf(view.seat);
-  return h("p", { class: "gain" }, view.rules.rounds > 1 ? words.gained(last, view.points[view.seat]!) : words.gainedOnce(last));
+  return h("p", { class: "gain" }, view.rules.rounds > 1 ? words.gained(view.points[view.seat]!) : words.gainedOnce(last));
 }
 
 export function drawEnd(sight: Sight, leaving: Leaving): Child {

@@ -1,6 +1,6 @@
 // The page's end of the engine, which runs in worker.ts.
 
-import { type Engine, EngineError, type Match, type border, connect } from "cardverse-rules";
+import { type Engine, EngineError, type Game, type Match, type border, connect } from "cardverse-rules";
 import { fileOf } from "./files.js";
 import type { Opening } from "./home.js";
 import type { Kept, Waiting } from "./matches.js";
@@ -21,6 +21,8 @@ export interface PageEngine extends Engine {
   undoable(match: Match): Promise<boolean>;
   /** Undoes it. The match goes on as another one. */
   undo(match: Match): Promise<Match | undefined>;
+  /** Returns the rules of a game as text in the current language. */
+  ruleTexts(game: Game, rules: border.RulesRequest["rules"]): Promise<readonly border.RuleText[]>;
   /** How matches ended. */
   results(): Promise<readonly Result[]>;
   /** Adds results of another browser. Those that are there stay. */
@@ -55,6 +57,11 @@ export function startEngine(hear: (news: News) => void): PageEngine {
     },
     undoable: async ({ number }: Match) => (await ask({ type: "undo", match: number, really: false })).type === "undoable",
     undo: async ({ number }: Match) => taken(await ask({ type: "undo", match: number, really: true }))?.match,
+    async ruleTexts(game: Game, rules: border.RulesRequest["rules"]) {
+      const answer = await engine.call({ v: 1, type: "rules", game, ...(rules && { rules }), language: engine.language });
+      if (answer.type !== "rules") throw new Error(`loading the rules of ${game}: ${answer.type}`);
+      return answer.rules;
+    },
     async results() {
       const answer = await ask({ type: "results" });
       return answer.type === "results" ? answer.results : [];

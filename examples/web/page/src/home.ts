@@ -46,7 +46,7 @@ function options(values: readonly (readonly [string | number, string])[], chosen
 }
 
 /** Reads the form as it stands. */
-function opening(form: HTMLFormElement, { game, players, level, rounds, house }: Settings): Opening {
+export function opening(form: HTMLFormElement, { game, players, level, rounds, house }: Settings): Opening {
   const data = new FormData(form);
   if (game === "core7") {
     return { game, rules: { cycle: data.get("cycle") as core7.Rules["cycle"] }, seats: ["person", level] };

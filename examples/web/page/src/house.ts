@@ -2,20 +2,15 @@
 
 import type { core7, president } from "cardverse-rules";
 import { type Child, h } from "./dom.js";
+import { shownRank } from "./letters.js";
+import { presets } from "./settings.js";
 import type { Words } from "./words.js";
 
 /** The options of President, but for how many play how long. */
 export type House = Required<Omit<president.Rules, "players" | "rounds">>;
 
-/** Sets of house rules that people know by a name. */
-export const presets = {
-  sheet: { revolution: true, leader: "last", opener: "seat0", reenter: false, equal: "never", enders: [], penalty: false, exchange: "two" },
-  japan: { revolution: true, leader: "last", opener: "seat0", reenter: false, equal: "never", enders: ["8"], penalty: true, exchange: "two" },
-  america: { revolution: true, leader: "last", opener: "seat0", reenter: true, equal: "skips", enders: ["2"], penalty: false, exchange: "two" },
-} as const satisfies Record<string, House>;
-
 /** What differs from the sheet: in a few words, and in a sentence. */
-export function houseRules(words: Words, rules: Partial<House> | core7.Rules): readonly (readonly [short: string, sentence: string])[] {
+export function houseRules(words: Words, rules: Partial<president.Rules> | core7.Rules, reversed = false): readonly (readonly [short: string, sentence: string])[] {
   if ("cycle" in rules) return [];
   const { house } = words;
   const enders = rules.enders ?? [];
@@ -24,16 +19,17 @@ export function houseRules(words: Words, rules: Partial<House> | core7.Rules): r
     rules.opener === "3c" && house.opener,
     rules.reenter && house.reenter,
     (rules.equal === "answers" || rules.equal === "skips") && house[rules.equal],
-    enders.length > 0 && house.enders(enders),
-    rules.penalty && penalty(words, enders),
-    (rules.exchange === "one" || rules.exchange === "none") && house[rules.exchange],
-    (rules.leader === "president" || rules.leader === "seat0") && house[rules.leader],
+    enders.length > 0 && house.enders(enders.map(shownRank)),
+    rules.penalty && penalty(words, rules, reversed),
+    rules.rounds !== 1 && (rules.exchange === "one" || rules.exchange === "none") && house[rules.exchange],
+    rules.rounds !== 1 && (rules.leader === "president" || rules.leader === "seat0") && house[rules.leader],
   ].filter((rule) => typeof rule === "object");
 }
 
 /** What holds for the last cards: no highest rank, and none that ends the trick. */
-function penalty({ house }: Words, enders: readonly president.Rank[]): readonly [string, string] {
-  return house.penalty([...new Set(["2", ...enders])], [...new Set(["3", ...enders])]);
+function penalty({ house }: Words, { enders = [], revolution }: Partial<House>, reversed = false): readonly [string, string] {
+  const ranks = (strongest: string) => [...new Set([strongest, ...enders])].map(shownRank);
+  return house.penalty(ranks(reversed ? "3" : "2"), reversed || revolution === false ? [] : ranks("3"));
 }
 
 /** The name of a set of house rules. */
@@ -63,7 +59,7 @@ export function drawHouse(words: Words, house: House, rounds: number, set: (hous
       check("revolution", words.revolution),
       check("opener", say.opener[1]),
       check("reenter", say.reenter[1]),
-      check("penalty", penalty(words, house.enders)[1]),
+      check("penalty", penalty(words, house)[1]),
       choose("equal", [["never", sheet.equal[1]], ["answers", say.answers[1]], ["skips", say.skips[1]]]),
       choose("enders", [[[], sheet.enders[1]], ...([["2"], ["8"], ["8", "2"]] as const).map((ranks) => [ranks, say.enders(ranks)[1]] as const)]),
       rounds > 1 && [

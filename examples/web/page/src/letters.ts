@@ -16,7 +16,12 @@ export function shownRank(rank: string): string {
   return asRecorded() ? rank : (english[rank] ?? rank);
 }
 
-/** Returns a text with its ranks as they are shown: those before a suit, as in V♠, and those that stand in a row. */
+/** Returns a rule with its ranks as they are shown. Rules contain no names, so every single V, D or R is a rank. */
+export function shownRule(text: string): string {
+  return text.replace(/\b[VDR]\b/g, shownRank);
+}
+
+/** Returns a text with its ranks as they are shown: those before a suit, as in V♠, and those that stand in a row. Clause numbers are removed. */
 export function shown(text: string): string {
-  return text.replace(/(?<!\p{L})[VDR](?=[♣♦♥♠])|V D R/gu, (ranks) => ranks.replace(/\w/g, shownRank));
+  return text.replace(/ \([CHP]\d+\)(?=\.?$)/, "").replace(/(?<!\p{L})[VDR](?=[♣♦♥♠])|V D R/gu, (ranks) => ranks.replace(/\w/g, shownRank));
 }

@@ -8,18 +8,19 @@ import { download, h, show } from "./dom.js";
 import { type Turn, findTurn } from "./end.js";
 import { type PageEngine, startEngine } from "./engine.js";
 import { fileOf } from "./files.js";
-import { type Opening, drawHome } from "./home.js";
+import { type Opening, drawHome, opening } from "./home.js";
 import { houseRules } from "./house.js";
 import type { Kept, Waiting } from "./matches.js";
 import { Online, openTable, server } from "./online.js";
 import { Play } from "./play.js";
+import { shortcut } from "./press.js";
 import { PuzzlePage, eachDay } from "./puzzle.js";
 import { Replay } from "./replay.js";
 import { type Done, type Result, nextLevel, readDone, writeDone } from "./results.js";
 import { ownTables } from "./seats.js";
 import type { Look } from "./server.js";
 import { type Settings, apply, keep, pause, read } from "./settings.js";
-import { LinkError, addressOfRecord, recordIn, share } from "./share.js";
+import { LinkError, addressOfRecord, cleanFragment, recordIn, share } from "./share.js";
 import { LocalMatch, type View } from "./source.js";
 import { newId } from "./store.js";
 import { type Words, wordsOf } from "./words.js";
@@ -90,7 +91,12 @@ function draw(): void {
   else show(page, drawHome({ words, settings, waiting, scores: { results, save: saveResults, add: addResults, clear: clearResults }, set, start, forget, open, tables, own, visit: goTo, ...(server && { invite }) }));
 }
 
-const showRules = () => openRules(words, part?.game ?? settings.game, part?.rules);
+/** Shows the rules of the current table, or those selected on the home page. */
+function showRules(): void {
+  const form = page.querySelector<HTMLFormElement>(".setup");
+  void openRules(words, engine, part?.game ?? settings.game, form ? opening(form, settings).rules : part?.rules);
+}
+
 const showSettings = () => openSettings(words, settings, set);
 
 /** The address of a match; that of a table on a server has only its name. */
@@ -145,6 +151,8 @@ function enter(make: () => Part): void {
 /** Shows what the address names: a match, a puzzle, a record, a table on a server, or the first page. */
 function go(): void {
   dialog.close();
+  const fragment = cleanFragment(location.hash);
+  if (fragment !== location.hash) history.replaceState(history.state, "", fragment);
   const [, match] = /^#match=(.+)$/.exec(location.hash) ?? [];
   if (match) {
     enter(() => ({ draw() {}, key() {}, leave() {}, title: "" }));
@@ -315,7 +323,7 @@ function playOut(record: string, names: readonly string[], rival: number): void 
     const gone = new AbortController();
     const play = new Play(page, new LocalMatch(engine, engine.resume({ record, seats }), "president", names, seats, () => pause(settings)), () => words, { again: begin, rival });
     void play.follow(gone.signal);
-    return { draw: () => play.draw(), key: (event) => play.key(event), leave: () => gone.abort(), title: words.puzzle, game: "president" };
+    return { draw: () => play.draw(), key: (event) => play.key(event), leave: () => gone.abort(), title: words.puzzle, game: "president", get rules() { return play.rules; } };
   });
   begin();
 }
@@ -333,7 +341,7 @@ async function watch(record: border.Written["record"] | string, at?: number): Pr
 
 /** Opens a table on the server, and waits there for people. */
 async function invite(opening: Opening): Promise<void> {
-  visit(`#${await openTable(opening, settings.name || words.host)}`);
+  visit(`#${await openTable(opening, settings.name || words.guest(0))}`);
   go();
 }
 
@@ -361,7 +369,7 @@ async function look(): Promise<void> {
 document.addEventListener("keydown", (event) => {
   const typing = event.target instanceof Element && event.target.closest("input:not([type=range]), select, textarea");
   if (event.ctrlKey || event.metaKey || event.altKey || dialog.open || typing) return;
-  if (event.key === "?") showRules();
+  if (shortcut(event) === "?") showRules();
   else part?.key(event);
 });
 

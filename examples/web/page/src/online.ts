@@ -5,12 +5,13 @@ import { openQuestion } from "./dialogs.js";
 import { type Child, h, show } from "./dom.js";
 import type { PageEngine } from "./engine.js";
 import type { Opening } from "./home.js";
-import { houseRules, presets } from "./house.js";
+import { houseRules } from "./house.js";
 import { takeLane } from "./lanes.js";
 import { Play } from "./play.js";
 import { clockTime, drawClock, runClocks, secondsTo } from "./presence.js";
 import { type Look, Server, ServerError, genuine } from "./server.js";
 import { keepSeat, tokenOf } from "./seats.js";
+import { presets } from "./settings.js";
 import { Told, rest } from "./told.js";
 import type { Words } from "./words.js";
 
@@ -259,7 +260,7 @@ export class Online {
   }
 
   private async sit(seat: number): Promise<void> {
-    const name = this.page.querySelector<HTMLInputElement>("[autocomplete=nickname]")?.value.trim() || this.name() || this.words().names[seat]!;
+    const name = this.page.querySelector<HTMLInputElement>("[autocomplete=nickname]")?.value.trim() || this.name() || this.words().guest(seat);
     keepSeat(this.table, (await server!.sit(this.table, name, seat)).token);
     this.last = "";
     this.stream.abort(); // the next one has other eyes
@@ -279,7 +280,7 @@ export class Online {
       h("ul", { class: "rules" }, houseRules(words, rules).map(([, sentence]) => h("li", null, sentence)),
         limit > 0 && h("li", null, words.limit(clockTime(limit)))),
       mine < 0 && free > 0 && h("label", { key: "name" }, h("span", null, words.yourName),
-        h("input", { type: "text", maxlength: 20, placeholder: this.name() || words.names[free], autocomplete: "nickname" })),
+        h("input", { type: "text", maxlength: 20, placeholder: this.name() || words.guest(free), autocomplete: "nickname" })),
       h("ol", null, seats.map(({ name, person }, seat) => h("li", null,
         h("b", null, person ? name : words.free), " ",
         seat === mine ? words.you : !person && mine < 0 && h("button", { type: "button", onclick: () => this.ask(() => this.sit(seat)) }, words.sitHere)))),

@@ -23,7 +23,11 @@ const faces: readonly Face[] = [
   { ground: "#d8b4e2", skin: "#8b5a3c", hair: "#1f1512", shirt: "#e0a63a", behind: "M24 6a13 13 0 0 1 13 14q0 8-5 11H16q-5-3-5-11A13 13 0 0 1 24 6z", front: "M14 19q2-8 10-8t10 8q-5-4-10-4t-10 4z" },
   { ground: "#9ec5ee", skin: "#efc08f", hair: "#15171c", shirt: "#7c3f74", behind: "M13 32V20a11 11 0 0 1 22 0v12z", front: "M13.5 24V19q1-9 10.5-9t10.5 9v5l-2-7h-17z", glasses: true },
   { ground: "#f0a58f", skin: "#f7d7bd", hair: "#d9a441", shirt: "#3c6b3f", front: "M14 20q-2-6 2-8 3-4 9-3 8 0 9 11-3-6-8-6-6 2-12 6z" },
+  { ground: "#c5d98a", skin: "#e2ab80", hair: "#a8402a", shirt: "#3d4a8a", behind: "M13 32V20a11 11 0 0 1 22 0v12z", front: "M14 19q2-8 10-8t10 8q-5-4-10-4t-10 4z" },
 ];
+
+/** The bot names that belong to each face. Servers and puzzles seat them in a different order than local matches. */
+const owners = [["Ann", "แอน", "Ada", "Hana"], ["Ben", "เบน", "Gus"], ["Cleo", "คลีโอ"], ["Dao", "ดาว", "Joy"], ["Emil", "เอมิล", "Ivo", "Kim"], ["Fay", "Lou"]];
 
 /** The better they play, the less they show. */
 const mouths: Record<Exclude<Player, "person">, string> = {
@@ -31,8 +35,8 @@ const mouths: Record<Exclude<Player, "person">, string> = {
 };
 
 /** Draws who sits on a seat; nothing for a person. */
-export function portrait(seat: number, player: Player | undefined): Child {
-  const face = faces[seat - 1];
+export function portrait(seat: number, player: Player | undefined, name = ""): Child {
+  const face = faces[owners.findIndex((names) => names.includes(name))] ?? faces.at(seat - 1);
   if (!player || player === "person" || !face) return null;
   const path = (d: string | undefined, fill: string) => d && svg("path", { d, fill });
   const line = (d: string) => svg("path", { d, fill: "none", stroke: "#2b1d17", "stroke-width": 1.4, "stroke-linecap": "round" });

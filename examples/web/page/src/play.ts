@@ -5,10 +5,10 @@ import type { Hands, Sight } from "./board.js";
 import { type Child, type Props, h, show } from "./dom.js";
 import { type Leaving, drawEnd } from "./end.js";
 import { sign } from "./face.js";
-import { type Topic, explain } from "./guide.js";
-import { shown } from "./letters.js";
+import { type Topic, explain, tipText } from "./guide.js";
+import { shownRule } from "./letters.js";
 import { type Presence, drawTime } from "./presence.js";
-import { decide, pressed } from "./press.js";
+import { decide, pressed, shortcut, slid } from "./press.js";
 import { chosen } from "./settings.js";
 import { give } from "./signs.js";
 import type { Action, Moment, Source, Step, View } from "./source.js";
@@ -34,6 +34,9 @@ export class Play implements Hands {
   private unsent: (() => void) | undefined;
   /** When the player acted last. */
   private acted = -Infinity;
+  private ruleTexts: readonly border.RuleText[] = [];
+  /** The language in which the rules were last requested. */
+  private ruleWords: Words | undefined;
   private over = false;
   private gone: AbortSignal | undefined;
 
@@ -107,6 +110,12 @@ export class Play implements Hands {
     if (this.reasons.size > 0) this.draw();
   }
 
+  private async loadRules(view: View, words: Words): Promise<void> {
+    this.ruleWords = words;
+    this.ruleTexts = await this.source.ruleTexts(view).catch(() => []); // an online match is playable without the engine
+    this.draw();
+  }
+
   pick(cards: readonly string[]): void {
     this.picked = cards;
     this.message = "";
@@ -121,6 +130,7 @@ export class Play implements Hands {
   tap(card: string): void {
     const { view } = this.steps.at(-1)!;
     const board = boardOf(view.game);
+    if (slid()) return this.pick(this.picked.includes(card) ? this.picked : board.tapped(view, this.picked, card));
     const deed = this.picked.includes(card) && board.deed(view, this.picked);
     if (deed) return this.act(deed);
     this.pick(board.tapped(view, this.picked, card));
@@ -211,7 +221,7 @@ export class Play implements Hands {
     const step = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
     if (step && this.looking !== undefined) this.look(step);
     else if (event.key === "Escape") this.pick([]);
-    else if (/^[a-z]$/.test(event.key)) this.page.querySelector<HTMLButtonElement>(`[aria-keyshortcuts=${event.key.toUpperCase()}]`)?.click();
+    else if (/^[A-Z]$/.test(shortcut(event))) this.page.querySelector<HTMLButtonElement>(`[aria-keyshortcuts=${shortcut(event)}]`)?.click();
   }
 
   /** Who makes the decisions of the player, where people come and go. */
@@ -223,12 +233,13 @@ export class Play implements Hands {
     const words = this.words();
     const step = this.steps[this.looking ?? this.steps.length - 1];
     if (!step || this.gone?.aborted) return;
+    if (this.ruleWords !== words) void this.loadRules(step.view, words);
     const now = this.looking === undefined;
     const busy = this.awaited !== undefined;
     const { own, source } = this;
     const sight: Sight = {
       words, names: source.names, seats: source.seats, people: now ? source.people : undefined, view: step.view, past: this.past.slice(0, step.observed),
-      hands: now && source.seat >= 0 && !busy && !own?.bot ? this : undefined, sent: now && busy ? this.picked : undefined,
+      hands: now && source.seat >= 0 && !busy && !own?.bot ? this : undefined, sent: now && busy ? this.picked : undefined, ruleTexts: this.ruleTexts,
     };
     const focused = this.page.contains(document.activeElement);
     const roundOver = now && !this.over && !busy && sight.past.at(-1)?.observation.type === "round_ended";
@@ -297,7 +308,8 @@ export class Play implements Hands {
       this.topic = undefined;
       this.draw();
     };
-    return h("div", { key: topic, class: "hints guide", role: "status" }, h("p", null, shown(words.guide[topic])), h("button", { type: "button", onclick: close }, words.understood));
+    const text = tipText(topic, words, this.ruleTexts);
+    return text && h("div", { key: topic, class: "hints guide", role: "status", "data-topic": topic }, h("p", null, shownRule(text)), h("button", { type: "button", onclick: close }, words.understood));
   }
 
   /** Lets somebody play on for whom a computer plays. */

@@ -58,6 +58,11 @@ export function drawState(state: string, presence: Presence | undefined): Child 
   return h("span", { class: "state" }, until ? [h("span", { class: "said" }, state), " ", drawClock(until)] : state);
 }
 
+/** Marks the viewer's own name, unless the name already says so. */
+export function drawYou(words: Words, name: string | undefined): Child {
+  return name !== words.you && h("span", { class: "you" }, ` (${words.you.toLowerCase()})`);
+}
+
 /** Says that a computer plays for a person. */
 export function drawAway(words: Words, presence: Presence | undefined): Child {
   return presence?.away && h("span", { key: "away", class: "absent" }, words.absent);

@@ -6,8 +6,8 @@ import { type Child, h } from "./dom.js";
 import { back, parts, playingCard } from "./face.js";
 import { houseRules } from "./house.js";
 import { portrait } from "./opponents.js";
-import { drawAway, drawState, waitFor } from "./presence.js";
-import { asRecorded, shownRank } from "./letters.js";
+import { drawAway, drawState, drawYou, waitFor } from "./presence.js";
+import { asRecorded, shown, shownRank } from "./letters.js";
 import type { Words } from "./words.js";
 
 type View = president.View;
@@ -42,9 +42,20 @@ function trick(s: Sight<View>): { seat: number; cards: readonly Card[] }[] {
   return sets;
 }
 
-/** The place of a seat, 0 if it has none yet: in the round, and in the whole match when that is over. */
+/** The sentence that announced each last-card penalty (H5) of the current round, by seat. */
+function penalties({ past }: Sight<View>): Map<number, string> {
+  const found = new Map<number, string>();
+  let best = 1;
+  for (const { observation: o, sentence } of past.slice(past.findLastIndex(({ observation }) => observation.type === "dealt") + 1)) {
+    if (o.type !== "went_out") continue;
+    if (o.place === best) best++;
+    else found.set(o.seat, shown(sentence));
+  }
+  return found;
+}
+
+/** The place of a seat in the round, 0 if it has none yet. After the match, that is the last round (P21). */
 function placeOf(view: View, n: number): number {
-  if (view.phase === "over") return view.result.standings[n]!;
   const worst: readonly number[] = (view.phase === "playing" && view.worst) || []; // a place counted from the last one (H5)
   return worst.includes(n) ? view.rules.players - worst.indexOf(n) : (view.places as readonly number[]).indexOf(n) + 1;
 }
@@ -55,10 +66,11 @@ function seat(s: Sight<View>, n: number): Child {
   const place = placeOf(view, n);
   const turn = view.phase === "playing" ? view.turn === n : among(view.pending);
   const role = view.phase === "over" ? roleAt(place, view.rules.players) : place > 0 && view.phase === "playing" ? "none" : view.roles[n]!; // that of the round before
-  const state = turn ? (s.hands && n === view.seat ? words.yours : words.thinks) : place > 0 ? words.out(place) : among(view.passed) ? words.passed
+  const state = turn ? (s.hands && n === view.seat ? words.yours : words.thinks) : place > 0 ? words.out(place) + (penalties(s).has(n) ? ` · ${words.penalized}` : "") : among(view.passed) ? words.passed
     : view.phase === "playing" && view.skipped === n ? words.skipped : "";
   return h("li", { key: `seat ${n}`, id: `seat-${n}`, class: `seat${turn ? " turn" : ""}${state === words.passed ? " passed" : ""}` },
-    h("span", { class: "name" }, portrait(n, s.seats?.[n]), names[n]),
+    h("span", { class: "name" }, portrait(n, s.seats?.[n], names[n]), names[n]),
+    s.seats && n === view.seat && drawYou(words, names[n]),
     h("span", { class: "line" },
       h("span", { class: "count" }, back(), h("span", null, view.counts[n]), h("span", { class: "aside" }, ` ${words.cards(view.counts[n]!)}`)),
       drawState(state, turn ? s.people?.[n] : undefined)),
@@ -88,7 +100,7 @@ export const presidentBoard: Board<View> = {
     const going = view.phase === "playing" || view.phase === "returning";
     return [
       going && view.rules.rounds > 1 && h("p", { class: "quiet" }, words.round(view.round, view.rules.rounds)),
-      going && houseRules(words, view.rules).length > 0 && h("p", { class: "quiet" }, houseRules(words, view.rules).map(([short]) => short).join(" · ")),
+      going && houseRules(words, view.rules).length > 0 && h("p", { class: "quiet" }, houseRules(words, view.rules, view.reversed).map(([short]) => short).join(" · ")),
       going && h("div", { class: `order${view.reversed ? " reversed" : ""}`, role: "img", "aria-label": `${words.order}: ${order.map(shownRank).join(" ")}. ${view.reversed ? words.reversed : ""}` },
         h("span", { class: "end" }, words.low),
         order.map((rank) => h("span", { key: rank, class: top && rankOf(top.cards[0]!) === rank ? "rank now" : "rank" }, shownRank(rank))),
@@ -100,7 +112,7 @@ export const presidentBoard: Board<View> = {
             h("span", { class: "cards", role: "img", "aria-label": cards.map((c) => spoken(words, c)).join(", ") }, cards.map((c) => playingCard(c))),
             h("span", { class: "by" }, words.by(s.names[seat]!)))),
         sets.length === 0 && view.phase === "playing" && h("li", { class: "none" }, words.fresh, asRecorded() && view.shown.every((cards) => cards.length === 0) && h("small", null, words.legend)),
-        view.phase === "returning" && h("li", { class: "none" }, words.exchange, h("small", null, view.rules.exchange === "one" ? words.house.one[1] : words.exchangeHow(view.rules.players > 3)))),
+        view.phase === "returning" && h("li", { class: "none" }, words.exchange, h("small", null, s.ruleTexts?.find(({ topic }) => topic === "exchange")?.text))),
     ];
   },
 
@@ -108,7 +120,7 @@ export const presidentBoard: Board<View> = {
     if (!hands || view.phase === "over") return "";
     if (presidentBoard.deed(view, hands.picked)) {
       const same = view.hand.filter((card) => rankOf(card) === rankOf(hands.picked[0] as Card));
-      return view.phase === "playing" && !view.top && same.length > hands.picked.length ? words.leadMore : words.confirm;
+      return view.phase === "playing" && !view.top && same.length > hands.picked.length ? words.leadMore : words.confirm((view.phase === "returning" ? words.give : words.playSet)("").trim());
     }
     if (view.phase === "returning") {
       const mine = view.legal[0];
@@ -166,18 +178,23 @@ export const presidentBoard: Board<View> = {
 
   sole: (view, card) => view.phase === "playing" && waysOf(view, card as Card).length === 1,
 
-  result({ view, words, names }) {
+  result(s) {
+    const { view, words, names } = s;
     const places: readonly number[] = view.places;
     const { players, rounds } = view.rules;
-    const order = [...places].sort((a, b) => placeOf(view, a) - placeOf(view, b));
-    return h("table", { class: "standing" },
-      h("thead", null, h("tr", null, h("th", { scope: "col" }, h("span", { class: "hidden" }, words.place)), h("th", { scope: "col" }, words.name), h("th", { scope: "col" }, words.total))),
-      h("tbody", null, order.map((n) => {
-        const place = placeOf(view, n);
-        return h("tr", { class: n === view.seat ? "me" : "" }, h("td", null, place),
-          h("th", { scope: "row" }, h("div", null, h("span", null, names[n]), " ", h("small", null, words.roles[roleAt(place, players)]))),
-          h("td", null, view.points[n], rounds > 1 && h("small", null, ` +${players - places.indexOf(n)}`)));
-      })));
+    const columns = rounds === 1 ? [words.name, words.total]
+      : view.phase === "over" ? [words.lastOrder, words.lastRound, words.allRounds] : [words.name, words.thisRound, words.allRounds];
+    return [
+      h("table", { class: "standing" },
+        h("thead", null, h("tr", null, [h("span", { class: "hidden" }, words.place), ...columns].map((label) => h("th", { scope: "col" }, label)))),
+        h("tbody", null, places.map((n, i) =>
+          h("tr", { class: n === view.seat ? "me" : "" }, h("td", null, i + 1),
+            h("th", { scope: "row" }, h("div", null,
+              h("span", null, names[n], s.seats && n === view.seat && drawYou(words, names[n])), " ", h("small", null, words.roles[roleAt(i + 1, players)]))),
+            rounds > 1 && h("td", null, players - i),
+            h("td", { class: view.phase === "over" && view.result.standings[n] === 1 ? "winner" : "" }, view.points[n]))))),
+      [...penalties(s).values()].map((sentence) => h("p", { class: "penalty" }, sentence)),
+    ];
   },
 
   label(words, action) {

@@ -15,6 +15,20 @@ let deciding = "";
 const begun: { finger?: Press | undefined; key?: Press | undefined } = {};
 let handled = -Infinity;
 let lifted = -Infinity;
+/** Where the finger touched the hand. Cleared when it moves farther than a tap does, or to another card. */
+let origin: { readonly x: number; readonly y: number; readonly card: HTMLElement | undefined } | undefined;
+let sliding = false;
+
+/** Reports whether the click being handled ends a slide, which may select a card but never play it. */
+export function slid(): boolean {
+  return sliding;
+}
+
+/** Returns the shortcut for a key: its character, or on a non-Latin layout the character at that position on a US keyboard. */
+export function shortcut({ key, code, shiftKey }: KeyboardEvent): string {
+  if (/^[ -~]+$/.test(key)) return key.toUpperCase();
+  return code === "Slash" && shiftKey ? "?" : code.replace(/^Key/, "");
+}
 
 /** Names what there is to decide now. */
 export function decide(what: string): void {
@@ -54,8 +68,15 @@ function below({ currentTarget, clientX, clientY }: PointerEvent): HTMLElement |
   return nearest && nearest.far < 16 ? nearest.card : undefined;
 }
 
+function track(event: PointerEvent): void {
+  const { type, clientX: x, clientY: y } = event;
+  if (type === "pointerdown") origin = { x, y, card: below(event) };
+  else if (origin && (Math.hypot(x - origin.x, y - origin.y) > 12 || below(event) !== origin.card)) origin = undefined;
+}
+
 function aim(event: PointerEvent): void {
   if (event.pointerType === "mouse" || !event.isPrimary) return;
+  track(event);
   const card = begun.finger?.deciding === deciding && below(event);
   const face = card && card.querySelector(".face");
   if (!card || !face) return lens.remove();
@@ -76,7 +97,10 @@ export const finger = {
     if (event.pointerType === "mouse" || !event.isPrimary) return;
     lifted = event.timeStamp;
     begun.key = begun.finger; // the click below is that of this press
+    track(event);
+    sliding = !origin;
     below(event)?.click();
+    sliding = false;
     begun.key = undefined;
   },
   onpointercancel: () => lens.remove(),

@@ -37,8 +37,9 @@ export function drawScores({ words, results, save, add, clear }: Scores): Child 
     h("summary", null, say.title, !none && `: ${say.sum(results.length, results.filter(({ won }) => won).length)}`),
     (["president", "core7"] as const).filter((game) => results.some((result) => result.game === game)).map((game) => {
       const { now, best } = streaks(results, game);
+      const undone = results.filter((result) => result.game === game && result.won && result.undone).length;
       return h("section", { key: game }, h("h3", null, words.games[game]),
-        row(words, results, game), h("p", null, say.streak(now, best)),
+        row(words, results, game), h("p", null, say.streak(now, best), undone > 0 && ` ${say.undone(undone)}`),
         h("ul", null, sums(results, game).map(({ grade, matches, won, points: p }) =>
           h("li", null, h("span", null, h("b", null, grade === "mixed" ? say.mixed : words.levels[grade]), " ", say.sum(matches, won)),
             p && h("span", null, scale(p), say.points(points(p.mean)), " ", h("small", null, say.expected(points(p.expected))))))));

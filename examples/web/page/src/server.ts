@@ -117,7 +117,7 @@ export class Server {
       answer = JSON.parse(text) as typeof answer;
     } catch {
       // It comes from something between here and the server.
-      if (response.ok) throw new ServerError(502, "", "no answer of the server");
+      if (response.ok) throw new ServerError(502, "", "invalid response from the server");
     }
     if (!response.ok && answer.type !== "refused") throw new ServerError(response.status, answer.code ?? "", answer.message ?? response.statusText);
     return answer as T;

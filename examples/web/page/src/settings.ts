@@ -1,7 +1,7 @@
 // What people set, kept in the browser. It names no cards.
 
 import type { Game, border } from "cardverse-rules";
-import { type House, presets } from "./house.js";
+import type { House } from "./house.js";
 import { recall, remember } from "./store.js";
 
 export interface Settings {
@@ -22,6 +22,13 @@ export interface Settings {
   /** How the page gives signs: each kind has those before it. */
   signs: "none" | "movement" | "vibration" | "sound";
 }
+
+/** Named sets of house rules. */
+export const presets = {
+  sheet: { revolution: true, leader: "last", opener: "seat0", reenter: false, equal: "never", enders: [], penalty: false, exchange: "two" },
+  japan: { revolution: true, leader: "last", opener: "seat0", reenter: false, equal: "never", enders: ["8"], penalty: true, exchange: "two" },
+  america: { revolution: true, leader: "last", opener: "seat0", reenter: true, equal: "skips", enders: ["2"], penalty: false, exchange: "two" },
+} as const satisfies Record<string, House>;
 
 const place = "cardverse settings";
 

@@ -24,13 +24,24 @@ export async function addressOfRecord(record: string): Promise<string> {
   return `#record=${form}.${text.replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "")}`;
 }
 
+/** Undoes what chat programs do to a link's fragment: percent-encoding, line breaks, and trailing punctuation or parameters. */
+export function cleanFragment(fragment: string): string {
+  const text = fragment.replace(/%0[AD]|%C2%AD|%E2%80%8B/gi, "").replace(/%[2-7][\dA-F]/gi, decodeURIComponent);
+  return /^#(record=\d+\.[\w-]*|puzzle=\d+|[\da-z]+(?![\da-z=]))/.exec(text)?.[0] ?? fragment;
+}
+
 /** Returns the record that an address holds, and nothing if it is of another kind. */
 export async function recordIn(address: string): Promise<string | undefined> {
   const [, version, text] = /^#record=([^.]*)\.?(.*)$/.exec(address) ?? [];
   if (version === undefined) return undefined;
   if (version !== form) throw new LinkError(/^\d+$/.test(version));
+  // Chat programs treat a final - or _ as punctuation and leave it out of the link.
+  return unpack(text!).catch(() => unpack(`${text}-`)).catch(() => unpack(`${text}_`));
+}
+
+async function unpack(text: string): Promise<string> {
   try {
-    const bytes = Uint8Array.from(atob(text!.replaceAll("-", "+").replaceAll("_", "/")), (sign) => sign.charCodeAt(0));
+    const bytes = Uint8Array.from(atob(text.replaceAll("-", "+").replaceAll("_", "/")), (sign) => sign.charCodeAt(0));
     const unpacked = new Blob([bytes]).stream().pipeThrough(new DecompressionStream("deflate-raw")).pipeThrough(new TextDecoderStream("utf-8", { fatal: true }));
     const reader = unpacked.getReader(); // not all browsers iterate over streams
     let record = "";

@@ -47,6 +47,8 @@ export interface Source {
   act(action: Action, made: number, waits?: (stop?: () => void) => void): Promise<string | undefined>;
   /** Returns why a view does not allow an action; nothing if it does. */
   why(view: View, action: Action): Promise<string | undefined>;
+  /** Returns the rules in force as text. */
+  ruleTexts(view: View): Promise<readonly border.RuleText[]>;
   /** Returns what each action is worth, where that can be asked. */
   hint?(signal: AbortSignal): Promise<border.Hint>;
   /** Goes on after a round has ended. */
@@ -57,9 +59,9 @@ export interface Source {
   back?(): void;
 }
 
-/** Says why something was refused, with the clause. */
-export function sentenceOf({ refusal, sentence }: border.Refused): string {
-  return shown("clause" in refusal && refusal.clause ? `${sentence} (${refusal.clause})` : sentence);
+/** Says why something was refused. */
+export function sentenceOf({ sentence }: border.Refused): string {
+  return shown(sentence);
 }
 
 /** Returns what a seat has observed from a number on. */
@@ -164,6 +166,10 @@ export class LocalMatch implements Source {
   async why(view: View, action: Action): Promise<string | undefined> {
     const answer = await this.engine.check(view, action);
     return answer.type === "refused" ? sentenceOf(answer) : undefined;
+  }
+
+  ruleTexts({ game, rules }: View): Promise<readonly border.RuleText[]> {
+    return this.engine.ruleTexts(game, rules);
   }
 
   async hint(signal: AbortSignal): Promise<border.Hint> {

@@ -1,6 +1,6 @@
 // A match as the stream of a server tells it.
 
-import type { Game, Player } from "cardverse-rules";
+import type { Game, Player, border } from "cardverse-rules";
 import type { PageEngine } from "./engine.js";
 import type { Presence } from "./presence.js";
 import { type Look, type Server, ServerError } from "./server.js";
@@ -89,7 +89,7 @@ export class Told implements Source {
   /** Learns who is there. */
   private attend({ seats, options, view, left }: Look): void {
     this.names = seats.map(({ name }) => name);
-    this.seats = seats.map(({ person, here }) => (person && here ? "person" : options.level));
+    this.seats = seats.map(({ person }) => (person ? "person" : options.level));
     this.people = seats.map((guest, seat) => {
       const hurry = guest.left ?? (seat === this.seat && view!.legal.length > 0 ? left : 0);
       const before = this.people[seat]?.until ?? Infinity, until = Date.now() + hurry * 1000;
@@ -151,6 +151,10 @@ export class Told implements Source {
   async why(view: View, action: Action): Promise<string | undefined> {
     const answer = await this.around.engine.check(view, action);
     return answer.type === "refused" ? sentenceOf(answer) : undefined;
+  }
+
+  ruleTexts({ game, rules }: View): Promise<readonly border.RuleText[]> {
+    return this.around.engine.ruleTexts(game, rules);
   }
 
   back(): void {

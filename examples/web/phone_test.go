@@ -1,0 +1,126 @@
+package main
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/chromedp/cdproto/emulation"
+	"github.com/chromedp/cdproto/input"
+	"github.com/stretchr/testify/require"
+
+	"github.com/cardverse/rules/cards"
+	"github.com/cardverse/rules/core7"
+	"github.com/cardverse/rules/examples/narrate"
+	"github.com/cardverse/rules/president"
+)
+
+// visible checks that each selector matches, and that every match is on screen and uncovered without scrolling.
+func (b *browser) visible(selectors ...string) {
+	b.Helper()
+	for _, selector := range selectors {
+		require.NotEmpty(b, b.texts(selector), selector)
+		require.Empty(b, ask[[]string](b, fmt.Sprintf(`scrollTo(0, 0), [...document.querySelectorAll(%q)].filter((element) => {
+			const { left, right, top, bottom } = element.getBoundingClientRect();
+			return ![top + 2, bottom - 2].every((y) => element.contains(document.elementFromPoint((left + right) / 2, y)));
+		}).map((element) => element.textContent)`, selector)), "%s is hidden", selector)
+	}
+}
+
+// checkTip checks that the tip states the given rule and hides nothing that the player needs.
+func (b *browser) checkTip(rules []narrate.RuleText, topic, middle string) {
+	b.Helper()
+	b.next()
+	i := slices.IndexFunc(rules, func(r narrate.RuleText) bool { return r.Topic == topic })
+	require.Equal(b, rules[i].Text, b.text(".guide p"))
+	b.visible(".guide", ".seats .seat", middle, ".story p:last-child", ".prompt", ".hand .card", ".mine .buttons button")
+	b.screenshot("short-" + b.look.language + "-tip-" + topic)
+}
+
+// TestShortPhone checks the tips, rules and final screens of both games at 390x664, in both languages.
+func TestShortPhone(t *testing.T) {
+	t.Parallel()
+	rules := president.Default(5)
+	rules.Rounds, rules.Reenter, rules.Equal, rules.Enders, rules.Penalty = 2, true, president.EqualSkips, cards.RanksOf(cards.Eight), true
+	follows := findUnder(t, rules, func(s president.State) bool {
+		top, _ := s.Top()
+		return s.Turn() == 0 && top.Len() == 1 && s.Hand(0).Len() > 8 && !s.Reversed()
+	})
+	// The player ends the match by going out on an 8, and the last round's President does not win it.
+	var end president.State
+	last := findUnder(t, rules, func(s president.State) bool {
+		if s.Turn() != 0 || s.Hand(0).Len() != 1 || s.Hand(0).Lowest().Rank() != cards.Eight {
+			return false
+		}
+		var err error
+		end, err = s.Next(president.Play(0, s.Hand(0)))
+		return err == nil && end.Phase() == president.Over && end.Points(end.Places().At(1)) < end.Points(end.Places().At(2))
+	})
+	for code, language := range map[string]narrate.Language{"en": narrate.English, "th": narrate.Thai} {
+		t.Run(code, func(t *testing.T) {
+			t.Parallel()
+			l := shortPhone
+			l.language = code
+			b := open(t, l)
+			b.loaded()
+			texts := language.PresidentRules(rules)
+			for _, topic := range []string{"follow", "pass", "penalty", "enders"} {
+				b.sit(follows)
+				b.checkTip(texts, topic, ".pile .set:last-of-type, .order")
+			}
+
+			const layout = places + ` + document.querySelector(".mine").offsetHeight`
+			before := ask[string](b, layout)
+			ask[any](b, `void (document.querySelector(".prompt").innerText = "one\ntwo\nthree")`)
+			require.Equal(t, before, ask[string](b, layout), "a three-line prompt moved the hand")
+			for _, size := range [][2]int64{{320, 450}, {568, 260}, {750, 300}, {195, 332}, {390, 664}} {
+				call(b, emulation.SetDeviceMetricsOverride, emulation.SetDeviceMetricsOverrideParams{Width: size[0], Height: size[1], DeviceScaleFactor: 1, Mobile: true})
+				b.visible(".mine .buttons button")
+			}
+
+			// The B and ? keys of a Thai keyboard.
+			call(b, input.DispatchKeyEvent, input.DispatchKeyEventParams{Type: "keyDown", Key: "\u0e34", Code: "KeyB"})
+			b.text(".looking, .prompt.why")
+			call(b, input.DispatchKeyEvent, input.DispatchKeyEventParams{Type: "keyDown", Key: "ฦ", Code: "Slash", Modifiers: 8})
+			dialog := b.text("dialog .rules")
+			for _, rule := range texts {
+				if code == "en" {
+					rule.Text = regexp.MustCompile(`\b[VDR]\b`).ReplaceAllStringFunc(rule.Text, strings.NewReplacer("V", "J", "D", "Q", "R", "K").Replace)
+				}
+				require.Contains(t, dialog, rule.Text)
+			}
+
+			b.sit(last)
+			b.finish()
+			for place := 1; place <= rules.Players; place++ {
+				row := fmt.Sprintf(".standing tr:nth-child(%d) ", place)
+				seat := end.Places().At(place)
+				require.Equal(t, []string{strconv.Itoa(place), strconv.Itoa(rules.Players - place + 1), strconv.Itoa(end.Points(seat))}, b.texts(row+"td"))
+				require.Equal(t, language.Role(end.Role(seat)), b.text(row+"small"))
+			}
+			require.Equal(t, map[string][]string{"en": {"Last round", "Total points"}, "th": {"รอบสุดท้าย", "คะแนนรวม"}}[code], b.texts(".standing thead th")[2:])
+			require.Regexp(t, `^Maximiliana.*(drop|ตก)`, b.text(".penalty:last-of-type"))
+			require.NotContains(t, b.text(".story"), "(P21)")
+			b.visible(".headline", ".standing", ".result .buttons button")
+			b.shoot("short-" + code + "-end-president")
+
+			b.click("#bar button")
+			b.click("input[value=core7]")
+			b.click(".start")
+			texts = language.Core7Rules(core7.Rules{})
+			b.checkTip(texts, "cycle", ".cycle")
+			require.Equal(t, map[string][]string{"en": {"Player", " (you)"}, "th": {"คุณ"}}[code], b.texts(".me .name, .me .you"))
+			b.act()
+			b.checkTip(texts, "gray", ".duel")
+			b.act()
+			b.visible(".duel", ".rounds", ".story p:last-child")
+			b.screenshot("short-" + code + "-duel")
+			b.finish()
+			b.visible(".headline", ".result .buttons button")
+			b.screenshot("short-" + code + "-end-core7")
+		})
+	}
+}
