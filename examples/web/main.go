@@ -1,8 +1,8 @@
-// Command web is a page on which people play both games in their browser. It builds the page, serves it to this machine
-// and prints the address:
+// Command web builds and serves a browser client for playing President and CORE7 against bots, and prints its URL.
+// It needs the go command at run time, to compile the engine to WebAssembly.
 //
 //	go run .
-//	go run . -export DIR    # plain files for any web server
+//	go run . -export DIR    # write static files for any web server
 package main
 
 import (
@@ -21,8 +21,12 @@ import (
 )
 
 func main() {
-	addr := flag.String("addr", "127.0.0.1:8080", "where to serve; a port of 0 is any that is free")
-	export := flag.String("export", "", "write the files to this folder instead")
+	addr := flag.String("addr", "127.0.0.1:8080", "listen on `host:port`; port 0 picks a free port")
+	export := flag.String("export", "", "write the client to `directory` as static files and exit")
+	flag.Usage = func() {
+		fmt.Fprint(flag.CommandLine.Output(), "Usage: web [flags]\n\nBuilds and serves the browser client for President and CORE7. Requires the go command.\n\n")
+		flag.PrintDefaults()
+	}
 	flag.Parse()
 	err := run(*addr, *export)
 	if err != nil {
@@ -44,7 +48,7 @@ func run(addr, export string) error {
 	defer stop()
 	listener, err := net.Listen("tcp", addr)
 	if err != nil {
-		return err
+		return fmt.Errorf("%w (use -addr to choose another address)", err)
 	}
 	defer listener.Close()
 	if err := page.Build(dir, ""); err != nil {

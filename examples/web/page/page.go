@@ -1,4 +1,5 @@
-// Package page is the page itself: it builds its files and serves them. Other servers that have the page use it, too.
+// Package page builds and serves the web client. Call [Build] once to produce its static files, then serve them with
+// [Handler] or any web server.
 package page
 
 import (
@@ -23,9 +24,10 @@ import (
 //go:embed src style static
 var files embed.FS
 
-// Build writes the files of the page to a folder, which it makes. Any web server can serve them, from any path. The page
-// also plays on a server whose API has the address api, if that is not empty. It runs the go command, in a folder whose
-// module requires this one.
+// Build writes the client's static files to dir, creating it if necessary. They can be served under any URL path.
+// If api is not empty, it is the base URL of a game server's API on the same origin, and the client also offers online
+// tables. Build runs the go command to compile the engine to WebAssembly. Unless the program was installed at a module
+// version, the current directory must be in a module that requires this one.
 func Build(dir, api string) error {
 	tmp, err := os.MkdirTemp("", "cardverse-page-")
 	if err != nil {
@@ -34,18 +36,18 @@ func Build(dir, api string) error {
 	defer os.RemoveAll(tmp)
 	engine := filepath.Join(tmp, "engine")
 	if err := errors.Join(os.MkdirAll(dir, 0o755), os.CopyFS(tmp, files), build.Package(engine, "")); err != nil {
-		return err
+		return fmt.Errorf("build the web client in %s: %w", dir, err)
 	}
 	if err := errors.Join(
 		bundle(tmp, filepath.Join(engine, "index.js"), dir),
 		pack(filepath.Join(engine, "engine.wasm"), filepath.Join(dir, "engine.bin")),
 	); err != nil {
-		return err
+		return fmt.Errorf("bundle the web client in %s: %w", dir, err)
 	}
 	return copyStatic(dir, api)
 }
 
-// bundle makes the scripts and the style of the page from their parts.
+// bundle compiles and minifies the scripts and the style sheet with esbuild.
 func bundle(from, engine, dir string) error {
 	result := api.Build(api.BuildOptions{
 		EntryPoints: []string{
@@ -63,7 +65,7 @@ func bundle(from, engine, dir string) error {
 	return errors.Join(errs...)
 }
 
-// pack compresses the engine, which the page unpacks itself: so it is small on any web server.
+// pack gzips the engine. The client decompresses it, so the download is small even from a server without compression.
 func pack(from, to string) error {
 	data, err := os.ReadFile(from)
 	if err != nil {
@@ -80,8 +82,7 @@ func pack(from, to string) error {
 	return errors.Join(err, zip.Close(), file.Close())
 }
 
-// copyStatic writes the files that are as they are, but for the address of the API and the version: a hash of the files that
-// the page loads, which goes into their addresses.
+// copyStatic copies the static files, inserting the API's URL and a content hash for cache busting.
 func copyStatic(dir, api string) error {
 	hash := sha256.New()
 	for _, name := range []string{"main.js", "worker.js", "offline.js", "style.css", "engine.bin"} {
@@ -104,8 +105,8 @@ func copyStatic(dir, api string) error {
 	return err
 }
 
-// Handler serves the files of a folder. The policy of the page stands in the page itself, for servers that set no headers;
-// here are those that only a server can set.
+// Handler serves the files that [Build] wrote to dir, with gzip compression, caching and security headers. Most of the
+// Content Security Policy is in index.html, so that it also applies on servers that set no headers.
 func Handler(dir string) http.Handler {
 	files := http.FileServer(http.Dir(dir))
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -127,7 +128,7 @@ func Handler(dir string) http.Handler {
 	})
 }
 
-// zipped compresses a file on its way.
+// zipped is a ResponseWriter that gzips responses with status 200.
 type zipped struct {
 	http.ResponseWriter
 	zip *gzip.Writer

@@ -11,7 +11,7 @@ import (
 	"github.com/cardverse/rules/president/presidenttest"
 )
 
-// An ending has two of three seats left: the player, on seat 0, and Ann, on seat 1. All other cards have been played, so
+// An ending is an endgame with two of three seats left: the player, on seat 0, and Ann, on seat 1. All other cards have been played, so
 // each can count what the other holds. Suits never matter (P2).
 type ending struct {
 	mine, anns string // ranks from low to high, as in 8TV
@@ -25,7 +25,7 @@ func setOf(text string, taken *cards.Set) (set cards.Set, err error) {
 	for _, sign := range text {
 		free := cards.Deck.OfRank(cards.Three+cards.Rank(max(strings.IndexRune(ranks, sign), 0))) &^ *taken
 		if free == 0 || !strings.ContainsRune(ranks, sign) {
-			return 0, errors.New("no such cards: " + text)
+			return 0, fmt.Errorf("parse cards %q: want ranks from %s, at most four of each per puzzle", text, ranks)
 		}
 		set, *taken = set.With(free.Lowest()), taken.With(free.Lowest())
 	}
@@ -57,7 +57,7 @@ func (e ending) String() string {
 func parse(line string) (e ending, lines []string, err error) {
 	words := strings.Fields(line)
 	if len(words) < 3 {
-		return e, nil, errors.New("no puzzle: " + line)
+		return e, nil, fmt.Errorf("parse puzzle %q: want a position and at least two continuations", line)
 	}
 	hands := append(strings.Split(words[0], "/"), "", "")
 	return ending{hands[0], hands[1], hands[2]}, words[1:], nil
@@ -90,11 +90,11 @@ func sign(a president.Action) string {
 	return text.String()
 }
 
-// worth is how an ending ends if both play as well as can be.
+// worth is the outcome of an endgame under optimal play.
 type worth struct {
 	wins  bool // whether the seat whose turn it is goes out first
 	moves int  // until then: the winner hurries, the loser does not
-	work  int  // how many positions one has to look at to see it
+	work  int  // positions searched to prove the outcome
 }
 
 // better reports whether the seat whose turn it is prefers a.
@@ -108,7 +108,7 @@ func (a worth) better(b worth) bool {
 	return a.moves > b.moves
 }
 
-// solver remembers what it has solved.
+// solver memoizes solved positions.
 type solver map[president.State]worth
 
 func (s solver) value(st president.State) worth {
@@ -117,7 +117,7 @@ func (s solver) value(st president.State) worth {
 	}
 	_, all := s.choices(st)
 	w := all[0]
-	if !w.wins { // every way has to be looked at
+	if !w.wins { // proving a loss requires searching every move
 		w.work = 0
 		for _, other := range all {
 			w.work += other.work
@@ -128,7 +128,7 @@ func (s solver) value(st president.State) worth {
 	return w
 }
 
-// choices lists what the seat whose turn it is can do, and what that is worth, the best first.
+// choices returns the current seat's moves and their outcomes, best first.
 func (s solver) choices(st president.State) ([]president.Action, []worth) {
 	list := st.AppendDistinct(nil, st.Turn())
 	worths := map[president.Action]worth{}
@@ -163,7 +163,7 @@ func (s solver) after(st president.State, a president.Action) worth {
 	return worth{!w.wins, w.moves + 1, w.work}
 }
 
-// line writes how it goes on from an action. Both seats act in turn: whoever wins a trick has acted last but one.
+// line formats the optimal continuation from a. The seats always alternate, because a pass returns the lead.
 func (s solver) line(st president.State, a president.Action) string {
 	text := sign(a)
 	for st, _ = st.Next(a); st.Phase() != president.Over; st, _ = st.Next(a) {
@@ -174,8 +174,8 @@ func (s solver) line(st president.State, a president.Action) string {
 	return text
 }
 
-// solve returns how it goes on after each choice, the best one first, and how much work it is to find that out. There is
-// nothing if the ending is no good puzzle.
+// solve returns the continuation of each move, best first, and the search effort. It returns no lines if the endgame
+// is unsuitable as a puzzle.
 func (e ending) solve() (lines []string, work int) {
 	st, err := e.state()
 	if err != nil || len(st.AppendDistinct(nil, 0)) < 3 {
@@ -205,7 +205,7 @@ func (e ending) solve() (lines []string, work int) {
 	return lines, work
 }
 
-// sole reports whether exactly one choice wins. Most endings fail here, long before all is known about them.
+// sole reports whether exactly one choice wins. It rejects most endgames faster than a full search.
 func sole(st president.State) bool {
 	known := map[president.State]bool{}
 	var wins func(st president.State) bool
@@ -236,7 +236,7 @@ func sole(st president.State) bool {
 	return n == 1
 }
 
-// opposite returns what Ann does in a line.
+// opposite returns the opponent's moves in a line.
 func opposite(line string) (moves string) {
 	for i, move := range strings.Split(line, ".") {
 		if i%2 == 1 {
@@ -246,8 +246,8 @@ func opposite(line string) (moves string) {
 	return moves
 }
 
-// kind says what the right choice is like: whether it leads, how many cards it has, whether it leaves some of their rank,
-// and whether one makes it without thinking, because it is the lowest or the highest.
+// kind classifies the winning move: whether it leads, how many cards it has, whether it leaves some of their rank,
+// and whether it is obvious because it is the lowest or the highest.
 func (e ending) kind(lines []string) (name string, plain bool) {
 	right, _, _ := strings.Cut(lines[0], ".")
 	place := func(line string) int { // by rank, of one rank the most cards first

@@ -1,11 +1,10 @@
-// Command puzzles makes the puzzles of the day: endings of President in which one decision wins and all others lose. It
-// adds weeks to a file, and never changes a line that is there, so that every version of the page has the same puzzle on
-// the same day:
+// Command puzzles generates the daily puzzles: President endgames in which exactly one move wins. It only appends to
+// the file, so every version of the web client shows the same puzzle on a given day:
 //
 //	go run ./puzzles -weeks 52 page/src/puzzles.txt
 //
-// A week goes from easy on Monday to hard on Sunday. A line has the cards of the player, those of Ann, and what she has
-// played if it is to be answered; then how it goes on after each choice if both play as well as can be, the right choice
+// A week goes from easy on Monday to hard on Sunday. Each line starts with the player's hand, the opponent's hand and
+// the set to beat, if any, separated by slashes. The optimal continuation of each move follows, the winning move
 // first. Ranks are written 3456789TVDRA2, and - is a pass:
 //
 //	8TV/7TR T.R.-.7.V.-.8 8.T.V.R.-.7 V.R.-.7.-.T
@@ -21,7 +20,11 @@ import (
 )
 
 func main() {
-	weeks := flag.Int("weeks", 52, "how many weeks to add")
+	weeks := flag.Int("weeks", 52, "`number` of weeks to append")
+	flag.Usage = func() {
+		fmt.Fprint(flag.CommandLine.Output(), "Usage: puzzles [flags] FILE\n\nAppends daily President puzzles to FILE.\n\n")
+		flag.PrintDefaults()
+	}
 	flag.Parse()
 	if flag.NArg() != 1 {
 		flag.Usage()
@@ -62,7 +65,7 @@ func extend(name string, weeks int) error {
 		if len(lines) == 0 || known[e.shape()] || day < 0 || len(days[day]) == weeks {
 			continue
 		}
-		// No kind comes too often, nor do the choices that one makes without thinking.
+		// Limit the share of each kind of solution, and of obvious solutions.
 		kind, plain := e.kind(lines)
 		if kinds[day][kind] > weeks/5 || plain && plains[day] > weeks/4 {
 			continue
@@ -91,10 +94,10 @@ func extend(name string, weeks int) error {
 	return file.Close()
 }
 
-// hardest is how many positions one has to look at, at most, to solve the puzzle of each day from Monday to Sunday.
+// hardest is the maximum search effort, in positions, for each day from Monday to Sunday.
 var hardest = [7]int{58, 70, 82, 100, 124, 156, 260}
 
-// draw returns a random ending of few cards.
+// draw returns a random endgame with few cards.
 func draw(random *rand.Rand) (e ending) {
 	left := slices.Repeat([]int{4}, len(ranks))
 	hand := func(n int) string {
