@@ -13,7 +13,7 @@ type BotError struct {
 	Err  error
 }
 
-// Error returns the seat and what went wrong.
+// Error returns the seat and the cause.
 func (e *BotError) Error() string {
 	if e == nil {
 		return "<nil>"
@@ -25,7 +25,7 @@ func (e *BotError) Error() string {
 	return text
 }
 
-// Unwrap returns what went wrong.
+// Unwrap returns the underlying error.
 func (e *BotError) Unwrap() error {
 	if e == nil {
 		return nil

@@ -6,7 +6,7 @@ import "github.com/cardverse/rules/cards/notation"
 // means none.
 type Level uint8
 
-// The levels, weakest first. Random takes any legal action; it is there to compare the others with.
+// The levels, weakest first. Random plays a random legal action and serves as a baseline.
 const (
 	Random Level = 1 + iota
 	Easy
@@ -31,7 +31,7 @@ func (l Level) String() string {
 // ParseLevel returns the level with the given name. The error is a *[cards.ParseError].
 func ParseLevel(name string) (Level, error) { return notation.ParseName(name, Random, Expert) }
 
-// MarshalText returns the name, none for the zero Level. A number without a name is an error.
+// MarshalText returns the name, or "none" for the zero Level. An unknown level is an error.
 func (l Level) MarshalText() ([]byte, error) { return notation.MarshalName(l, 0, Expert) }
 
 // UnmarshalText reads what MarshalText returns, so that a Level can be a flag: see flag.TextVar. The error is a

@@ -22,11 +22,11 @@ type lane struct {
 
 // Estimate is the estimated value of a choice.
 type Estimate struct {
-	// Mean is the average over the worlds tried, 0 if there are none.
+	// Mean is the average score over the samples, 0 if there are none.
 	Mean float64
-	// Half is half the width of its 95% interval: 1.96 standard errors.
+	// Half is the half-width of the 95% confidence interval of Mean: 1.96 standard errors.
 	Half float64
-	// Worlds is the number of worlds in which the choice was tried.
+	// Worlds is the number of samples in which the choice was scored.
 	Worlds int
 }
 
@@ -120,7 +120,7 @@ func (r *Race) Best() int {
 	return best
 }
 
-// Estimate returns what is known about a choice; an unknown one has the zero Estimate.
+// Estimate returns the estimated value of a choice, or the zero Estimate if choice is out of range.
 func (r *Race) Estimate(choice int) Estimate {
 	if r == nil || choice < 0 || choice >= len(r.lanes) || len(r.lanes[choice].points) == 0 {
 		return Estimate{}

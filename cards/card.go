@@ -30,7 +30,7 @@ func (c Card) Rank() Rank {
 	return Rank(c >> 2)
 }
 
-// Suit returns the suit of the card. It means nothing if c is not a card.
+// Suit returns the suit of the card. The result is unspecified if c is invalid.
 func (c Card) Suit() Suit { return Suit(c & 3) }
 
 // String returns the card's notation, such as 3c or 10h, or "?" if c is

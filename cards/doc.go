@@ -15,7 +15,7 @@
 //
 // A card is written as a rank (3 4 5 6 7 8 9 10 V D R A 2) followed by a suit
 // (c d h s), as in 3c or 10h. V, D and R are the jack, queen and king (French
-// valet, dame, roi). Text parsers ignore case and also accept J, Q, K and T.
+// valet, dame, roi). [ParseCard], [ParseSet] and [ParseRanks] ignore case and also accept J, Q, K and T.
 //
 // # Randomness
 //

@@ -79,8 +79,9 @@ func (s Set) MarshalJSON() ([]byte, error) {
 	return append(s.Append([]byte(`["`), `","`), `"]`...), nil
 }
 
-// UnmarshalJSON reads a set from a JSON array of strings, in any order, or from a string that [Set.UnmarshalText] reads,
-// as the keys of a map are written. A card that appears twice is an error. On error, including null, s is unchanged. An
+// UnmarshalJSON reads a set from a JSON array of strings, in any order, or from a string that [Set.UnmarshalText]
+// accepts (the form used for map keys). A card that appears twice is an error. On error, including null, s is
+// unchanged. An
 // error in a card has the offset of its string in data.
 func (s *Set) UnmarshalJSON(data []byte) error { return unmarshal(s, data, readSet) }
 

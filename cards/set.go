@@ -47,7 +47,7 @@ func (s Set) Lowest() Card {
 	return Card(bits.TrailingZeros64(uint64(s)))
 }
 
-// Highest returns the highest card of the set, the best one by P23, 0 if the set is empty.
+// Highest returns the highest card of the set, with ties broken by suit (P23), or 0 if the set is empty.
 func (s Set) Highest() Card {
 	if s &= Deck; s == 0 {
 		return 0

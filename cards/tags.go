@@ -52,7 +52,7 @@ func (t Tags) Clone() Tags {
 }
 
 // Validate checks the tags of a match with the given number of seats: one name for each seat or none, all text
-// valid UTF-8, extra names valid and different. The error is a *[ParseError] without a meaningful offset.
+// valid UTF-8, extra names valid and unique. The error is a *[ParseError] without a meaningful offset.
 func (t Tags) Validate(seats int) error {
 	if n := len(t.Players); n != 0 && n != seats {
 		return &ParseError{Code: CodeRange, Msg: "expected one player name per seat, or none"}

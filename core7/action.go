@@ -32,7 +32,7 @@ func (k Kind) String() string {
 	return kindName[k]
 }
 
-// Choose chooses a hand of seven cards, in any mix of colors, before the first round (C3).
+// Choose returns the action of choosing a hand of seven cards, in any mix of colors, before the first round (C3).
 func Choose(seat cards.Seat, hand Hand) Action {
 	return Action{kind: KindChoose, seat: seat, hand: hand}
 }
@@ -43,7 +43,7 @@ func Lock(seat cards.Seat, color Color) Action {
 	return Action{kind: KindLock, seat: seat, color: color}
 }
 
-// Discard discards one more card, face up, after a lost round (C8).
+// Discard returns the action of discarding one more card, face up, after a lost round (C8).
 func Discard(seat cards.Seat, color Color) Action {
 	return Action{kind: KindDiscard, seat: seat, color: color}
 }

@@ -5,7 +5,7 @@ import "github.com/cardverse/rules/cards/notation"
 // Color is a card's only attribute (C1): one of three cycle colors, or gray. The zero Color means none.
 type Color uint8
 
-// The colors, in the order in which they are listed everywhere.
+// The colors, in canonical order.
 const (
 	Red Color = 1 + iota
 	Green

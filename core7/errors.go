@@ -111,8 +111,8 @@ func Reasons() []Reason {
 	return list
 }
 
-// IllegalError is returned by Apply for an illegal action. It contains only public information and the action itself,
-// which may reveal cards, so send it only to the player who acted. Callers of [View.Check] can construct one from the
+// IllegalError is returned by Apply for an illegal action. It contains the action, which may reveal hidden cards, so
+// send it only to the player who acted. Callers of [View.Check] can construct one from the
 // returned Reason.
 type IllegalError struct {
 	Action  Action

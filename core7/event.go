@@ -52,7 +52,8 @@ func (e Event) Color() Color { return e.color }
 // Hand returns the hand that was chosen, or an empty one.
 func (e Event) Hand() Hand { return e.hand }
 
-// Round returns the round that was revealed and its number, from 1, or an empty round and 0.
+// Round returns the round that was revealed and its 1-based number. For other kinds of event, the number is 0 and the
+// round is empty.
 func (e Event) Round() (number int, r Round) { return int(e.number), e.round }
 
 // Result returns the result of an Ended event, or the zero Result for other kinds.
@@ -66,7 +67,7 @@ type Observation struct {
 	Hand   Hand       // Chosen: the hand, for its owner only
 	Color  Color      // Locked: the card, for its owner only; Discarded: the card
 	Number int        // Revealed: the number of the round, from 1
-	Round  Round      // Revealed: what was played and who won; else its Winner means nothing
+	Round  Round      // Revealed: the cards and the winner; ignore it for other kinds
 	Result Result     // Ended: the result; otherwise zero
 }
 

@@ -64,7 +64,7 @@ func Example_table() {
 	// 0 1 <nil>
 	// 0 1 game: the seat has acted since
 	// 0 2 core7: that seat has already locked a card (0:lock=X), C4; to act: 1
-	// 0 2 game: you do not play on that seat
+	// 0 2 game: the action is not for your seat
 	// 1 1 <nil>
 	// {"made":2,"observations":[{"v":1,"type":"locked","seat":1,"color":"green"},{"v":1,"type":"revealed","round":1,"played":["red","green"],"winner":0}],"view":{"v":1,"game":"core7","rules":{"cycle":"red-green-blue"},"seat":1,"phase":"discarding","hand":["red","green","blue","blue","blue","gray"],"counts":[6,6],"chosen":[true,true],"locked":[false,false],"wins":[1,0],"rounds":[{"played":["red","green"],"winner":0}],"pending":[1],"legal":[{"type":"discard","seat":1,"color":"red"},{"type":"discard","seat":1,"color":"green"},{"type":"discard","seat":1,"color":"blue"},{"type":"discard","seat":1,"color":"gray"}]}} <nil>
 }

@@ -78,7 +78,7 @@ func (h Hand) All() iter.Seq[Color] {
 	}
 }
 
-// Hands yields every hand of size cards in the order that is used everywhere: by their texts, with R before G, G before
+// Hands yields every hand of size cards sorted by notation, with R before G, G before
 // B and B before X. There are (size+1)(size+2)(size+3)/6 of them, 120 of 7 cards; none for a size below 0 or above
 // [HandSize].
 func Hands(size int) iter.Seq[Hand] {

@@ -130,9 +130,9 @@ func parseLetter(text string) (Color, error) {
 }
 
 // Notation returns the whole position in one line, like FEN for chess, with every hidden card. [ParseState] reads it
-// back. For a text that anybody may see, use [State.String].
+// back. For public information only, use [State.String].
 //
-//	core7/1 RGB RRX/GB R/- RG:B,XX
+//	core7/1 RGB RRGBX/GGBX R/- RG:B,XX
 //
 // It has five fields separated by spaces; everything else follows from them:
 //
@@ -228,8 +228,8 @@ func (b board) appendRounds(dst []byte) []byte {
 	return dst
 }
 
-// ParseState reads a state in notation. It accepts exactly the positions that a match can reach, and reads each as it was
-// written: ParseState(s.Notation()) == s. The error is a *[ParseError].
+// ParseState reads a state in notation. It accepts exactly the positions that a match can reach, and round-trips them:
+// ParseState(s.Notation()) == s. The error is a *[ParseError].
 func ParseState(text string) (State, error) {
 	return notation.Read(text, notation.Position, parseState)
 }
@@ -443,7 +443,7 @@ func (r Record) writable() error {
 	return r.Tags.Validate(NumSeats)
 }
 
-// MarshalText returns the record in notation, for XML, YAML and columns of text.
+// MarshalText returns the record in notation, for XML, YAML and database text columns.
 func (r Record) MarshalText() ([]byte, error) { return r.AppendText(nil) }
 
 // UnmarshalText is [ParseRecord].
@@ -452,7 +452,8 @@ func (r *Record) UnmarshalText(text []byte) error {
 }
 
 // ParseRecord reads a record in notation: its tags in any order, then its actions separated by whitespace. It stops at
-// the first error, and at more actions than [Rules.MaxActions]. It does not check whether the actions are legal: see
+// the first error and rejects more than [Rules.MaxActions] actions. It does not check whether the actions are legal:
+// see
 // [Record.Replay]. The error is a *[ParseError].
 func ParseRecord(text string) (Record, error) {
 	return notation.Read(text, notation.Record, parseRecord)

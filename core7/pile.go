@@ -6,7 +6,7 @@ import (
 	"github.com/cardverse/rules/cards"
 )
 
-// Round is one revealed round, as it lies in the face-up pile (C6).
+// Round is one revealed round, as recorded in the face-up pile (C6).
 type Round struct {
 	Played    [NumSeats]Color // what each seat played
 	Winner    cards.Seat      // who won by color, cards.Nobody for a tie

@@ -126,7 +126,7 @@ func other(seat cards.Seat) cards.Seat { return 1 - seat }
 // Clause names a clause of the rules, as in C7. The zero Clause means none.
 type Clause uint8
 
-// The clauses. See the table in the package documentation.
+// The clauses. README.md in this directory states each one.
 const (
 	C1 Clause = 1 + iota
 	C2

@@ -5,15 +5,13 @@ import "github.com/cardverse/rules/cards"
 // Validate returns nil exactly when the state is reachable. It returns [ErrInvalid] for the zero State, a [Reason] for
 // invalid rules, or an *[InvalidError] for the first violated invariant:
 //
-//   - C3: each hand together with its played and discarded cards is a choice of seven cards, or nobody has
-//     played and it is empty
-//   - C4: only while cards are locked, at most one seat has locked a card, and holds it
-//   - C6: the pile lists the rounds revealed and nothing behind them
+//   - C3: each seat's held, played and discarded cards total seven, unless it has yet to choose
+//   - C4: a lock exists only in the Locking phase, for at most one seat, which holds that card
+//   - C6: the pile lists exactly the revealed rounds
 //   - C7: Round Wins are the rounds won
 //   - C8, C9: losers with cards discarded one card that they held, before the next round; nobody else did
-//   - C10 to C16: the match is over exactly when they say, and nothing was played after that
-//   - the phase says what is due: C3 while hands are chosen, C4 while cards are locked, C8 while a discard is due,
-//     at the end the clause that decided
+//   - C10 to C16: the match is over exactly when one of these clauses applies, and nothing was played after that
+//   - the phase matches the position (reported as C3, C4, C8 or the deciding clause)
 func (s State) Validate() error {
 	if s == (State{}) {
 		return ErrInvalid

@@ -11,7 +11,7 @@ import (
 // is a comparable value. [State.View] makes one, and a client reads the same one from JSON; the zero View belongs to no
 // match.
 //
-// Do not embed it in a struct that becomes JSON: the fields around it would be lost. See [View.MarshalJSON].
+// Do not embed it in a struct that is marshaled as JSON: the other fields would be dropped. See [View.MarshalJSON].
 type View struct {
 	board
 	seat  cards.Seat

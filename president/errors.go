@@ -14,7 +14,7 @@ import (
 type Reason uint8
 
 // The reasons, in the order in which they are checked: the match, the seat, the phase, the turn, the shape of the
-// action, possession, rank.
+// action, possession, rank and house rules.
 const (
 	ErrPlayers     Reason = 1 + iota // the rules name a number of players other than 3 to 6
 	ErrRounds                        // Rules.Rounds is not between 1 and 1000
@@ -49,11 +49,11 @@ const (
 	// Reasons specific to house rules. None of them applies together with another reason.
 
 	ErrOpener    // the rules name an unknown opener
-	ErrEquals    // the rules name an unknown effect of equal sets
+	ErrEquals    // Rules.Equal has an unknown value
 	ErrEnders    // Rules.Enders contains an invalid rank
 	ErrExchange  // the rules name an unknown exchange
 	ErrOpening   // the first set of the match does not contain the 3 of clubs
-	ErrReturnOne // a return of more or fewer cards than one, where only one is exchanged
+	ErrReturnOne // a return that is not exactly one card, with ExchangeOne
 
 	numReasons
 )
@@ -154,8 +154,8 @@ func Reasons() []Reason {
 	return list
 }
 
-// IllegalError is returned by Apply for an illegal action. It contains only public information and the action itself,
-// which may reveal cards, so send it only to the player who acted. Callers of [View.Check] can construct one from the
+// IllegalError is returned by Apply for an illegal action. It contains the action, which may reveal hidden cards, so
+// send it only to the player who acted. Callers of [View.Check] can construct one from the
 // returned Reason.
 type IllegalError struct {
 	Action  Action

@@ -21,7 +21,7 @@ const (
 	TrickEnded                      // nobody is eligible to follow the last set (P10), or its rank ends the trick (H4)
 	RoundEnded                      // all seats but one are out (P18)
 	Ended                           // the match is over (P21)
-	Skipped                         // a seat may not follow the set, which equals the one before (H3)
+	Skipped                         // a seat is skipped after a play of equal rank (H3)
 
 	numEvents
 )
@@ -89,7 +89,7 @@ type Observation struct {
 	Seat     cards.Seat // who: see Event.Seat
 	To       cards.Seat // Gave, Returned: to whom; TrickEnded: who leads next
 	Cards    cards.Set  // Dealt: for the seat only; Gave, Returned: for giver and receiver only; Played; TrickEnded: the trick-ending set, if any (H4)
-	Count    int        // how many cards, also where Cards does not show them
+	Count    int        // the number of cards, even if Cards is redacted
 	Number   int        // Began, RoundEnded: the number of the round, from 1; WentOut: the place
 	Reversed bool       // Revolution: the order is now reversed
 	Places   Places     // RoundEnded

@@ -75,7 +75,7 @@ func Example_table() {
 	// 0 0 <nil>
 	// 0 0 <nil>
 	// 0 0 game: the seat has acted since
-	// 0 1 game: you do not play on that seat
+	// 0 1 game: the action is not for your seat
 	// 2 0 president: it is another seat's turn (2:pass), P8; to act: 1
 	// 1 0 <nil>
 	// {"made":1,"observations":[{"v":1,"type":"played","seat":0,"cards":["Vd","Vh"],"count":2},{"v":1,"type":"passed","seat":1}],"view":{"v":1,"game":"president","rules":{"players":3,"rounds":1,"revolution":true,"leader":"last"},"seat":1,"phase":"playing","round":1,"hand":["3c","3h","4h","5d","5h","6d","6h","7d","7s","8s","9d","10h","Vc","Vs","Dc","Ac","Ad"],"counts":[16,17,17],"shown":[["Vd","Vh"],[],[]],"top":{"seat":0,"cards":["Vd","Vh"]},"turn":2,"passed":[1],"reversed":false,"places":[],"previous":[],"roles":["none","none","none"],"points":[0,0,0],"gave":[],"got":[],"pending":[2],"legal":[]}} <nil>

@@ -29,8 +29,8 @@ var (
 	errOther   = errors.New("president: the cause of the error was not preserved in JSON")
 )
 
-// Format prints the spectator's view, for all verbs and flags, so that no log shows what is hidden. No type can prevent
-// three leaks: a State in an unexported field of another struct (see [State]); the verbs %p and %w, which go vet
+// Format prints the spectator's view, for all verbs and flags, to keep hidden cards out of logs. They can still leak
+// through a State in an unexported field of another struct (see [State]); the verbs %p and %w, which go vet
 // reports; and encoding/binary, which writes the bits of any value of fixed size.
 func (s State) Format(f fmt.State, _ rune) { io.WriteString(f, s.String()) }
 

@@ -78,7 +78,7 @@ func parseAction(text string) (Action, error) {
 }
 
 // Notation returns the whole position in one line, like FEN for chess, with every hidden card. [ParseState] reads it
-// back. For a text that anybody may see, use [State.String].
+// back. For public information only, use [State.String].
 //
 // The README has an example. A position has thirteen fields separated by spaces.
 // Cards and passed seats are written in ascending order without separators,
@@ -88,15 +88,15 @@ func parseAction(text string) (Action, error) {
 //	rules     players x rounds, + with revolution or - without, the leader option, then house rules: see [Rules.String]
 //	round     rounds dealt and the phase
 //	hands     of each seat
-//	shown     what each seat has played in this round, - for nothing by anybody
+//	shown     what each seat has played in this round, - if no card has been played
 //	top       who played the set on the table, and the set; - for an empty table
 //	turn      who is to play, - for nobody
 //	passed    who has passed in the trick; after an x, who is skipped (H3)
 //	order     n normal, r reversed
-//	places    the seats that have taken a place in this round, first to last, and a dot for one still free before them (H5)
+//	places    the seats that have taken a place in this round, first to last, with a dot for an open place above a taken one (H5)
 //	before    those of the previous round
 //	points    of each seat
-//	exchange  what the last place gave, > and what came back, - if it is to come; after a comma the same for the
+//	exchange  the cards given by the Ass, >, the cards returned (- if pending); after a comma the same for the
 //	          vice-ass; - for no exchange
 func (s State) Notation() string { return string(s.AppendNotation(nil)) }
 
@@ -251,8 +251,8 @@ func (p Places) append(dst []byte) []byte {
 	return dst
 }
 
-// ParseState reads a state in notation. It accepts exactly the states that Validate accepts, and reads each as it was
-// written: ParseState(s.Notation()) == s. The error is a *[ParseError].
+// ParseState reads a state in notation. It accepts exactly the states that Validate accepts, and round-trips them:
+// ParseState(s.Notation()) == s. The error is a *[ParseError].
 func ParseState(text string) (State, error) {
 	return notation.Read(text, notation.Position, parseState)
 }
@@ -744,7 +744,7 @@ func (r Record) writable() error {
 	return r.Tags.Validate(r.Rules.Players)
 }
 
-// MarshalText returns the record in notation, for XML, YAML and columns of text.
+// MarshalText returns the record in notation, for XML, YAML and database text columns.
 func (r Record) MarshalText() ([]byte, error) { return r.AppendText(nil) }
 
 // UnmarshalText is [ParseRecord].
@@ -753,7 +753,8 @@ func (r *Record) UnmarshalText(text []byte) error {
 }
 
 // ParseRecord reads a record in notation: its tags in any order, then its actions separated by whitespace. It stops at
-// the first error, and at more actions than [Rules.MaxActions]. It does not check whether the actions are legal: see
+// the first error and rejects more than [Rules.MaxActions] actions. It does not check whether the actions are legal:
+// see
 // [Record.Replay]. The error is a *[ParseError].
 func ParseRecord(text string) (Record, error) {
 	return notation.Read(text, notation.Record, parseRecord)

@@ -80,8 +80,8 @@ func (r Role) String() string {
 	return roleName[r]
 }
 
-// RoleOf returns the role of a place among a number of players, none for a place that does not exist. The order of the
-// cases makes the middle seat of three Vice-President.
+// RoleOf returns the role of a place among a number of players, none for a place that does not exist. With three
+// players, second place is Vice-President.
 func RoleOf(place, players int) Role { // P19
 	switch {
 	case place < 1 || place > players:

@@ -29,7 +29,7 @@ var (
 // Step is one replayed action and its outcome. It contains hidden cards but prints only public information.
 type Step struct {
 	Index  int     // which action of the record, from 0
-	State  State   // the state after the action; if it was refused, the last good one
+	State  State   // the state after the action; if it is illegal, the state before it
 	Action Action  // the action
 	Events []Event // what happened, see [State.Apply]; none if it was refused
 }

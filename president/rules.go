@@ -143,7 +143,7 @@ func (e Exchange) String() string {
 	return exchangeName[e]
 }
 
-// Default returns the default rules for a number of players: one round, with revolution, the last place leads.
+// Default returns the default rules for a number of players: one round, revolution on, [LeaderLast] and no house rules.
 func Default(players int) Rules { return Rules{Players: players, Rounds: 1, Revolution: true} }
 
 // Validate reports [ErrPlayers], [ErrRounds], [ErrLeader], [ErrOpener], [ErrEquals], [ErrEnders] or [ErrExchange] for
@@ -211,7 +211,7 @@ func (r Rules) MaxActions() int {
 // Clause names a clause of the rules, as in P7, or of the house rules, as in H2. The zero Clause means none.
 type Clause uint8
 
-// The clauses. See the table in the package documentation.
+// The clauses. README.md in this directory states each one.
 const (
 	P1 Clause = 1 + iota
 	P2

@@ -162,7 +162,7 @@ func (t toAct) Turn() cards.Seat {
 // Passed returns the seats that have passed in the trick (P9); with Rules.Reenter, since the last set was played (H2).
 func (a around) Passed() cards.Seats { return cards.Seats(a.passed) }
 
-// Skipped returns the seat that may not follow the set on the table, since that equals the one before (H3), or
+// Skipped returns the seat that was skipped after a play of equal rank (H3), or
 // cards.Nobody.
 func (a around) Skipped() cards.Seat {
 	if a.skipped == 0 {
@@ -171,10 +171,10 @@ func (a around) Skipped() cards.Seat {
 	return a.skipped.next(0) // with one seat, next finds it from anywhere
 }
 
-// Places returns the places of this round taken so far, those of the last round until the next deal (P18).
+// Places returns the places taken so far in this round or, between rounds, in the round just ended (P18).
 func (b board) Places() Places { return b.places }
 
-// Role returns the role of a seat: by its place in the last round that has ended (P19). In the first round nobody has
+// Role returns the role that a seat earned in the last completed round (P19). In the first round nobody has
 // one.
 func (b board) Role(seat cards.Seat) Role {
 	return RoleOf(b.ended().Of(seat), int(b.players))
@@ -218,7 +218,7 @@ func (s State) Hand(seat cards.Seat) cards.Set {
 	return s.table.hand(seat)
 }
 
-// Shown returns the cards that a seat has played in this round, those of the last round until the next deal.
+// Shown returns the cards that a seat has played in this round or, between rounds, in the round just ended.
 func (s State) Shown(seat cards.Seat) cards.Set {
 	if !s.player(seat) {
 		return 0

@@ -10,23 +10,23 @@ import (
 // Validate checks the invariants below. Every reachable state passes, but so do some unreachable ones. It returns
 // [ErrInvalid] for the zero State, a [Reason] for invalid rules, or an *[InvalidError] for a violated invariant:
 //
-//   - P2: every card is in one place, and no place is outside the table
-//   - P3, P25: every seat has, in hand and played, as many cards as it was dealt (while cards are returned: but for
-//     the gifts); while hands are dealt, the seats before the next one have theirs and nothing is played
+//   - P2: every card is in exactly one location, and unused seats have no cards
+//   - P3, P25: each seat's held and played cards total its deal, allowing for an unfinished exchange; during the deal,
+//     hands are filled in seat order and no card has been played
 //   - P4, P5: while nothing has been played in a round, the seat that is to lead has the turn
 //   - P7: the set on the table is of one rank and was played by its owner
-//   - P8 to P11: somebody is eligible to follow a set on the table; the turn is that of the first seat after its owner that
-//     is left in the trick; only seats with cards have passed, not the owner, and nobody who cannot have been asked
-//     yet; what beats the set follows from it and the order
-//   - P13, P15, P16: the order is reversed only during play, with revolution on, after a seat has shown a whole rank,
-//     and after a four that is all that was played
-//   - P17, P18: places are taken in order, by the seats without cards; when a round has ended, by all, the last by the
-//     one that has cards left
-//   - P20: points are a sum of as many rounds as have ended, and those of the last rounds are among them
-//   - P21: the match is over exactly after the last round; the phase says what is due
-//   - P22 to P24: gifts and returns are where they went, the giver kept nothing better than it gave, and returns are
-//     due where they are missing
-//   - H1 to H6: what house rules change in these holds as they say; nobody is skipped without them
+//   - P8 to P11: if there is a set to beat, the turn belongs to the first eligible seat after the one that played it;
+//     only other seats that have cards and could have had a turn have passed; the playable ranks match the set and the
+//     rank order
+//   - P13, P15, P16: the order is reversed only during play, with revolution on, after a seat has played all four cards
+//     of a rank; with revolution on, it must be reversed if the only play so far is a set of four
+//   - P17, P18: places are taken in order, by the seats without cards; after a round, every seat has a place and the
+//     seat with cards left is last
+//   - P20: points are consistent with the number of completed rounds and the recorded places
+//   - P21: the match is over exactly after the last round; the phase matches the position
+//   - P22 to P24: exchanged cards are with their recipients, each giver gave its best cards, and outstanding returns
+//     are pending
+//   - H1 to H6: house rules modify these invariants as their clauses specify; a seat is skipped only under H3
 func (s State) Validate() error {
 	if s == (State{}) {
 		return ErrInvalid

@@ -11,7 +11,7 @@ import (
 // exchange. It holds nothing else, so clients and bots can have it. It is a comparable value. [State.View] makes one,
 // and a client reads the same one from JSON; the zero View belongs to no match.
 //
-// Do not embed it in a struct that becomes JSON: the fields around it would be lost. See [View.MarshalJSON].
+// Do not embed it in a struct that is marshaled as JSON: the other fields would be dropped. See [View.MarshalJSON].
 type View struct {
 	board
 	open   table // the cards that lie open, nothing else
@@ -61,7 +61,7 @@ func (v View) Count(seat cards.Seat) int {
 	return int(v.counts[seat])
 }
 
-// Shown returns the cards that a seat has played in this round; until the next deal, those of the last round.
+// Shown returns the cards that a seat has played in this round or, between rounds, in the round just ended.
 func (v View) Shown(seat cards.Seat) cards.Set {
 	if !v.player(seat) {
 		return 0

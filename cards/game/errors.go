@@ -13,8 +13,8 @@ const (
 )
 
 var sentences = map[Refusal]string{
-	ErrSeat:  "you do not play on that seat",
-	ErrStale: "the seat has acted since",
+	ErrSeat:  "the action is not for your seat",
+	ErrStale: "the sequence number was already used",
 	ErrAhead: "the sequence number is too high",
 }
 

@@ -40,7 +40,7 @@ func ExampleHost() {
 	// Output:
 	// seat 0 again: false <nil>
 	// seat 0 again: true <nil>
-	// seat 1 again: false game: you do not play on that seat
+	// seat 1 again: false game: the action is not for your seat
 	// seat 0 again: false core7: both players must choose a hand first (0:lock=R), C3; to act: 1
 	// seat 1 again: false <nil>
 	// seat 0 again: false <nil>

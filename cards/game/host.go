@@ -184,7 +184,7 @@ type Receipt struct {
 // On error the match is unchanged. The error is safe to send to the player as
 // JSON, and is one of:
 //   - [ErrSeat] if seat is not a player's seat or the action is another seat's
-//   - [ErrStale] if made was already used for a different action
+//   - [ErrStale] if made is negative or was already used for a different action
 //   - [ErrAhead] if made is greater than the seat's next sequence number
 //   - the game's error for an illegal action (*IllegalError in this module)
 func (h *Host[S, V, A, E, O]) Submit(seat cards.Seat, made int, a A) (Receipt, error) {
@@ -234,8 +234,7 @@ func (h *Host[S, V, A, E, O]) Pending() cards.Seats { return h.match().state.Pen
 // spectator's view.
 func (h *Host[S, V, A, E, O]) View(seat cards.Seat) V { return h.match().state.View(seat) }
 
-// Observed returns the number of observations so far. It is the same for all seats, since each observes something of
-// every event.
+// Observed returns the number of observations so far. It is the same for all seats, since each gets one observation per event.
 func (h *Host[S, V, A, E, O]) Observed() int {
 	m := h.match()
 	return m.before.observed + m.observed()

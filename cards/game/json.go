@@ -27,7 +27,7 @@ func (h *Host[S, V, A, E, O]) UnmarshalJSON([]byte) error { return errSecret }
 
 // MarshalJSON writes the refusal for the sender of the action:
 //
-//	{"v":1,"type":"refused","reason":"stale","message":"the seat has acted since"}
+//	{"v":1,"type":"refused","reason":"stale","message":"the sequence number was already used"}
 func (r Refusal) MarshalJSON() ([]byte, error) { return wire.Marshal(r, Refusal.write), nil }
 
 func (r Refusal) write(w *wire.Writer) {

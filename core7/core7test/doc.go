@@ -6,7 +6,7 @@
 // To test code that is given matches, such as a user interface, a server or a bot, generate them and range over
 // core7.Record.Replay:
 //
-//   - [Match] is for property tests: rare endings are as common as the others
+//   - [Match] is for property tests: it is biased toward rare endings
 //   - [Random] is a match of random legal actions
 //   - [Ending] is a match decided by a clause of your choice, such as Final Gray (C14)
 //   - [Late] builds a late position from the cards left and the winners of the rounds so far
@@ -16,7 +16,7 @@
 //
 //   - [Model] is a simple reference implementation for differential testing: apply the same actions to it
 //     and to yours
-//   - [Perft] counts action sequences, the fingerprint of an implementation. testdata/perft.txt has tables of it. Where
+//   - [Perft] counts action sequences, for comparing move generators. testdata/perft.txt has tables of it. Where
 //     your numbers differ, the example Port finds the position in which the two engines disagree
 //   - testdata/conformance of package core7 has cases of every clause, and whole matches, as JSON
 //
@@ -36,12 +36,12 @@
 // Every generator takes its choices from a function pick func(n int) int, which returns a number from 0 to n-1. It is
 // called only where there is a choice, so n is 2 or more. All of these work:
 //
-//	rand.New(rand.NewPCG(1, 2)).IntN         math/rand/v2: equal seeds make equal matches
+//	rand.New(rand.NewPCG(1, 2)).IntN         math/rand/v2: the same seed gives the same match
 //	rapid.IntRange(0, n-1).Draw(t, "pick")   a property-testing library: failures shrink
 //	the next byte of a fuzzer, modulo n      go test -fuzz
 //	nil                                      always the first choice: the simplest match
 //
-// See the examples Shrinking and Fuzzing. Numbers out of range are clamped, see cards.Pick.
+// See the examples Shrinking and Fuzzing. Numbers out of range are clamped; see cards.Pick.
 //
 // # Hidden information
 //

@@ -20,12 +20,12 @@ var (
 
 // Late builds a late position from the hands that are left and the winners of the decisive rounds so far, oldest first.
 //
-// The sizes of the hands say how many rounds there were, since a player has played one card in each round and discarded
+// The hand sizes determine the number of rounds, since a player has played one card in each round and discarded
 // one after each lost one (C7 to C9). The rounds that winners leaves out were ties and came first; cards.Nobody among
-// the winners puts a tie in just that place. Ties were gray against gray. Decisive rounds were won by red, against
+// the winners inserts a tie at that position. Ties were gray against gray. Decisive rounds were won by red, against
 // green or blue as the cycle says, and all discards were gray.
 //
-// If the loser of the last round has one card more than that, its discard is due. Ended matches can be built too: a
+// If the loser of the last round has one extra card, its discard is still due. Ended matches can be built too: a
 // third Round Win (C10), one empty hand (C11), or two, where the last of winners decides by C13, and ties by C15 or
 // C16. For C14 build a position with one card each and lock them.
 //

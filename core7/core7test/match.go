@@ -25,11 +25,11 @@ func Random(r core7.Rules, pick func(n int) int) core7.Record {
 }
 
 // Ending plays a match that is decided by the given clause: C10, C11, C13, C14, C15 or C16. The error is [ErrClause]
-// for any other clause, or that of r.Validate. Every pick works.
+// for any other clause, or that of r.Validate. Otherwise it succeeds for any pick function.
 //
 // It picks hands from which the ending can be reached, and then, as [Random] does, among the actions after which it
-// still can. So every match with that ending is possible. If pick is uniform, each seat wins about half of those that
-// are won. It takes less than half a millisecond on average, a few milliseconds for the worst hands.
+// still can. So every match with that ending is possible. If pick is uniform, the seats win about equally often. It
+// takes less than half a millisecond on average, a few milliseconds for the worst hands.
 func Ending(r core7.Rules, by core7.Clause, pick func(n int) int) (core7.Record, error) {
 	start, err := core7.New(r)
 	if err != nil {

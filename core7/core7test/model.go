@@ -118,8 +118,8 @@ func (m *Model) beats(a, b core7.Color) bool {
 	return slices.Contains(pairs, [2]core7.Color{a, b})
 }
 
-// Legal lists every legal action of a seat; none for a seat that may not act. Hands come in the order of their
-// texts, R before G before B before X, cards in the order red, green, blue, gray.
+// Legal lists every legal action of a seat; none for a seat that may not act. Hands come sorted by notation, R before G
+// before B before X, cards in the order red, green, blue, gray.
 func (m *Model) Legal(seat cards.Seat) []core7.Action {
 	var list []core7.Action
 	switch {

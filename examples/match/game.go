@@ -23,10 +23,11 @@ type Game interface {
 	Revisions() []string
 	// BotRevision returns a number that increases when bot decisions change. League reports include it.
 	BotRevision() int
-	// New starts a match with rules given as JSON. Omitted options, or all if rules is nil, take their defaults for the
-	// number of players. A game with a fixed number of seats ignores players.
+	// New starts a match with rules given as JSON. Omitted options take their defaults for the number of players; rules
+	// may be nil. A game with a fixed number of seats ignores players.
 	New(players int, rules []byte) (Match, error)
-	// Restore resumes a match from a snapshot taken with [Match.Position]. Observed and made (by seat) are the values of
+	// Restore resumes a match from a snapshot taken with [Match.Position]. The arguments observed and made (one per seat)
+	// are the values of
 	// [Look.Observed] and [Look.Made] at that time. Earlier actions and observations are not restored.
 	Restore(position string, observed int, made ...int) (Match, error)
 	// Action parses an action from JSON or notation. A parse error is a *[cards.ParseError].

@@ -28,8 +28,9 @@ type Match interface {
 	// false with a nil error means that the match is over or waiting for a human. If ctx is canceled, Step applies nothing
 	// and returns the context's error.
 	Step(ctx context.Context, bots Bots) (acted bool, err error)
-	// Submit applies a player's action. It is idempotent, so it is safe to retry. Made is the per-seat sequence number,
-	// [Look.Made], of the Look on which the player decided. An error leaves the match unchanged; see [game.Host.Submit].
+	// Submit applies a player's action. It is idempotent, so it is safe to retry. The argument made is the per-seat
+	// sequence number: the value of [Look.Made] when the player chose the action. An error leaves the match unchanged; see
+	// [game.Host.Submit].
 	Submit(seat cards.Seat, made int, a Action) (game.Receipt, error)
 	// Apply applies actions from a trusted source, such as an event log. It is atomic: on error, none is applied.
 	Apply(actions ...Action) error

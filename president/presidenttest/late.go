@@ -8,8 +8,8 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// The errors of [Late] and [Position.State], besides those of Rules.Validate and, for a position that no match can
-// reach, president.ParseState.
+// The errors of [Late] and [Position.State], besides those of Rules.Validate and, for an invalid position,
+// president.ParseState.
 var (
 	ErrSeats    = errors.New("presidenttest: need one valid hand per player, and only seats that are in the match")
 	ErrReversed = errors.New("presidenttest: this rank order needs Rules.Revolution and a set of four that one seat could have played")
@@ -32,15 +32,16 @@ type Position struct {
 	Owner    cards.Seat   // who played it
 	Passed   []cards.Seat // who has passed in the trick
 	Reversed bool         // whether the order is reversed
-	Out      []cards.Seat // the seats without cards, first to last; if nil, by number, but Owner as the last
+	Out      []cards.Seat // the seats without cards, first to last; if nil, in seat order with Owner last
 	Before   []cards.Seat // in later rounds, all seats by their places in the previous round, first to last
-	Round    int          // the number of the round; if 0, the first one, or the second if there is Before
-	Points   []int        // of each seat for the rounds before; if nil, those of as many rounds like Before
+	Round    int          // the number of the round; 0 means 1, or 2 if Before is set
+	Points   []int        // by seat; if nil, every earlier round is scored with the places in Before
 }
 
-// State returns the position, or an error if no match can reach it.
+// State returns the position, or an error if it is invalid. As with [president.State.Validate], some unreachable
+// positions are accepted.
 //
-// Cards in no hand have been played, by each seat as many as are missing from its hand (P3, P25). If the current rank
+// Cards in no hand count as played, and are assigned so that each seat's total matches its deal (P3, P25). If the current rank
 // order needs another set of four besides Top (P13, P14), it is the lowest rank of which no hand has a card, played by
 // the lowest seat with room for it. The rest is given out in ascending order, from seat 0 on. In later rounds, every
 // giver got its own cards back in the exchange (P23, P24).
@@ -52,7 +53,7 @@ func (p Position) State() (president.State, error) {
 	return president.ParseState(m.Notation())
 }
 
-// Model returns the reference model in the same position, to compare an engine with from there on.
+// Model returns the reference model in the same position, for differential testing.
 func (p Position) Model() (*Model, error) {
 	if _, err := p.State(); err != nil {
 		return nil, err

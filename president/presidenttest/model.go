@@ -178,7 +178,7 @@ func (m *Model) passed(seat cards.Seat) bool {
 }
 
 // Legal lists every legal action of a seat; none for a seat that may not act, and none for Chance. Plays come by size,
-// then by rank from 3 to 2; of two that differ in suits only, the one whose highest suit that the other lacks is lower.
+// then by rank from 3 to 2; suits are ordered as in [president.State.AppendLegal].
 // A pass comes last. Returns come with the lowest cards first.
 func (m *Model) Legal(seat cards.Seat) []president.Action {
 	var list []president.Action

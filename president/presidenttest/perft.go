@@ -2,8 +2,8 @@ package presidenttest
 
 import "github.com/cardverse/rules/president"
 
-// Perft counts the action sequences of the given length that can follow a state: the fingerprint of an implementation,
-// as in chess. Depth 0 returns 1. Actions come from the full list, so plays that differ only in suits are all counted;
+// Perft counts the action sequences of the given length that can follow a state, like perft in chess. Depth 0 returns
+// 1. Actions come from the full list, so plays that differ only in suits are all counted;
 // see [PerftPlays].
 //
 // While both returns of the exchange are due, only the lowest seat acts, since their order changes nothing (P24). Deals

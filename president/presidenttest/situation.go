@@ -7,25 +7,25 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// Situation is something rare that can happen in a match. [Situated] plays a match in which it does.
+// Situation is a rare event in a match. [Situated] generates a match that contains it.
 type Situation uint8
 
 const (
 	Revolution        Situation = 1 + iota // a set of four reverses the order (P13)
-	CounterRevolution                      // a set of four answers a set of four: the order is normal again (P14)
+	CounterRevolution                      // a set of four beats a set of four: the order is normal again (P14)
 	ReversedExchange                       // an exchange follows a round that ended in the reversed order (P6, P15, P23)
 	OutOnSingle                            // a seat goes out on a single card (P17)
 	OutOnPair                              // a seat goes out on a pair
 	OutOnTriple                            // a seat goes out on three of a kind
 	OutOnFour                              // a seat goes out on four of a kind
 	TrickEndsOnPlay                        // a play ends the trick: everybody else with cards has passed before (P10)
-	// The winner of a trick is out, and the seat after it leads, which is not the one after the last to pass (P11).
+	// The trick's winner is out, so the next seat leads, and that seat does not directly follow the last to pass (P11).
 	LeadAfterWinnerOut
 	TiesAmongBest // suits decide which cards a giver has to give (P23)
-	GiftsComeBack // the president returns just the cards that it was given (P24)
+	GiftsComeBack // the president returns exactly the cards that it received (P24)
 	FourOfAKind   // a set of four is played; without revolution it reverses nothing (P7, P16)
 	OutOnLead     // a seat goes out as it leads a trick (P17)
-	OutOnAnswer   // a seat goes out as it answers the set of another (P17)
+	OutOnAnswer   // a seat goes out by following another seat's set (P17)
 
 	numSituations
 )

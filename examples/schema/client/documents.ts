@@ -79,9 +79,9 @@ export const core7Refusals: readonly core7.Refusal[] = [
 ];
 
 export const core7HostRefusals: readonly core7.HostRefusal[] = [
-  {"v":1,"type":"refused","reason":"stale","message":"the seat has acted since"},
+  {"v":1,"type":"refused","reason":"stale","message":"the sequence number was already used"},
   {"v":1,"type":"refused","reason":"ahead","message":"the sequence number is too high"},
-  {"v":1,"type":"refused","reason":"not_your_seat","message":"you do not play on that seat"},
+  {"v":1,"type":"refused","reason":"not_your_seat","message":"the action is not for your seat"},
 ];
 
 export const core7Faults: readonly core7.Fault[] = [
@@ -260,9 +260,9 @@ export const presidentRefusals: readonly president.Refusal[] = [
 ];
 
 export const presidentHostRefusals: readonly president.HostRefusal[] = [
-  {"v":1,"type":"refused","reason":"stale","message":"the seat has acted since"},
+  {"v":1,"type":"refused","reason":"stale","message":"the sequence number was already used"},
   {"v":1,"type":"refused","reason":"ahead","message":"the sequence number is too high"},
-  {"v":1,"type":"refused","reason":"not_your_seat","message":"you do not play on that seat"},
+  {"v":1,"type":"refused","reason":"not_your_seat","message":"the action is not for your seat"},
 ];
 
 export const presidentFaults: readonly president.Fault[] = [
