@@ -62,7 +62,7 @@ func Example_table() {
 	// 1 0 <nil>
 	// 0 1 <nil>
 	// 0 1 <nil>
-	// 0 1 game: the seat has acted since
+	// 0 1 game: the sequence number was already used
 	// 0 2 core7: that seat has already locked a card (0:lock=X), C4; to act: 1
 	// 0 2 game: the action is not for your seat
 	// 1 1 <nil>

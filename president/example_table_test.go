@@ -74,7 +74,7 @@ func Example_table() {
 	// Output:
 	// 0 0 <nil>
 	// 0 0 <nil>
-	// 0 0 game: the seat has acted since
+	// 0 0 game: the sequence number was already used
 	// 0 1 game: the action is not for your seat
 	// 2 0 president: it is another seat's turn (2:pass), P8; to act: 1
 	// 1 0 <nil>
