@@ -1,6 +1,7 @@
 package cards
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"unicode/utf8"
@@ -18,6 +19,38 @@ type Tags struct {
 	Event    string   // the tournament or occasion
 	Finished bool     // the match was played to its end
 	Extra    []Tag    // custom tags in order, with unique names; see ValidName
+
+	// Termination is set, instead of Finished, if the match was stopped.
+	Termination Termination `json:",omitzero"`
+	// Prior counts what happened before the record's start position, so that
+	// clients keep their sequence numbers when a restored match is reloaded.
+	Prior Counters `json:",omitzero"`
+}
+
+// Counters are the sequence numbers of a match at some point: the values of
+// Host.Observed and Host.Made.
+type Counters struct {
+	Observed int
+	Made     []int // one for each seat; none in the zero Counters
+}
+
+// maxCounter leaves room to keep counting in a 32-bit int.
+const maxCounter = 1 << 30
+
+func (c Counters) validate(seats int) error {
+	invalid := func(n int) bool { return n < 0 || n > maxCounter }
+	if (c.Observed != 0 || len(c.Made) > 0) && (len(c.Made) != seats || invalid(c.Observed) || slices.ContainsFunc(c.Made, invalid)) {
+		return &ParseError{Code: CodeRange, Msg: "expected a count of observations and one of actions per seat, each from 0 to 2^30"}
+	}
+	return nil
+}
+
+// MaxTextBytes limits the total size of a record's tags (values and custom
+// names) and, separately, of its comments.
+const MaxTextBytes = 1 << 20
+
+func tooLarge(what string) error {
+	return &ParseError{Code: CodeRange, Msg: "the " + what + " are too large (limit 1 MiB)"}
 }
 
 // reserved lists the standard tag names.
@@ -48,14 +81,36 @@ func ValidName(name string) bool {
 func (t Tags) Clone() Tags {
 	t.Players = slices.Clone(t.Players)
 	t.Extra = slices.Clone(t.Extra)
+	t.Prior.Made = slices.Clone(t.Prior.Made)
 	return t
 }
 
-// Validate checks the tags of a match with the given number of seats: one name for each seat or none, all text
-// valid UTF-8, extra names valid and unique. The error is a *[ParseError] without a meaningful offset.
+func (t Tags) size() int {
+	size := len(t.Date) + len(t.Event)
+	for _, name := range t.Players {
+		size += len(name)
+	}
+	for _, tag := range t.Extra {
+		size += len(tag.Name) + len(tag.Value)
+	}
+	return size
+}
+
+// Validate checks the tags of a match with the given number of seats. Each
+// field must be as documented, and the text must be valid UTF-8 and at most
+// [MaxTextBytes]. The error is a *[ParseError] without a meaningful offset.
 func (t Tags) Validate(seats int) error {
 	if n := len(t.Players); n != 0 && n != seats {
 		return &ParseError{Code: CodeRange, Msg: "expected one player name per seat, or none"}
+	}
+	if t.size() > MaxTextBytes {
+		return tooLarge("tags")
+	}
+	if t.Finished && t.Termination.Cause != "" {
+		return &ParseError{Code: CodeState, Msg: "a match cannot be both finished and terminated"}
+	}
+	if err := cmp.Or(t.Termination.validate(seats), t.Prior.validate(seats)); err != nil {
+		return err
 	}
 	for _, text := range append([]string{t.Date, t.Event}, t.Players...) {
 		if !utf8.ValidString(text) {

@@ -1,17 +1,32 @@
 package core7
 
-import "github.com/cardverse/rules/cards"
+import (
+	"slices"
+
+	"github.com/cardverse/rules/cards"
+)
 
 // Apply applies an action and returns the new state and the resulting events, in order. If the action is illegal, it
 // returns s unchanged, no events and an *[IllegalError]. It never panics.
 //
-// Apply allocates once, for the events. Use [State.Next] if you do not need them.
+// Apply allocates once, for the events. [State.AppendApply] reuses a slice, and [State.Next] omits them.
 func (s State) Apply(a Action) (State, []Event, error) {
 	next, why := s.step(a)
 	if why != 0 {
 		return s, nil, &IllegalError{a, why, s.Pending()}
 	}
-	return next, s.events(a, next), nil
+	var room [maxEvents]Event
+	return next, slices.Clone(s.appendEvents(room[:0], a, next)), nil
+}
+
+// AppendApply is Apply with the events appended to dst, which it returns unchanged on error. For a legal action it does
+// not allocate if dst has enough capacity, so a loop can reuse one slice.
+func (s State) AppendApply(dst []Event, a Action) (State, []Event, error) {
+	next, why := s.step(a)
+	if why != 0 {
+		return s, dst, &IllegalError{a, why, s.Pending()}
+	}
+	return next, s.appendEvents(dst, a, next), nil
 }
 
 // Next is Apply without events. The error is the bare [Reason]. It does not allocate.

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/cardverse/rules/core7"
+	"github.com/cardverse/rules/core7/core7test"
 )
 
 // Results go here, so that no measured call can be left out.
@@ -68,6 +69,25 @@ func BenchmarkNext(b *testing.B) {
 		m := &list[i%len(list)]
 		sinkState, _ = m.state.Next(m.action)
 		i++
+	}
+}
+
+func BenchmarkAppendApply(b *testing.B) {
+	list, i := moments(b), 0
+	for b.Loop() {
+		m := &list[i%len(list)]
+		sinkState, sinkEvents, _ = m.state.AppendApply(sinkEvents[:0], m.action)
+		i++
+	}
+}
+
+func BenchmarkRecordHost(b *testing.B) {
+	record := core7test.Random(core7.Default(), rand.New(rand.NewPCG(1, 2)).IntN)
+	b.ReportAllocs()
+	for b.Loop() {
+		if _, err := record.Host(); err != nil {
+			b.Fatal(err)
+		}
 	}
 }
 

@@ -1,10 +1,6 @@
 package core7
 
-import (
-	"slices"
-
-	"github.com/cardverse/rules/cards"
-)
+import "github.com/cardverse/rules/cards"
 
 // EventKind is the kind of an [Event] and of an [Observation]. The zero EventKind means none.
 type EventKind uint8
@@ -99,10 +95,8 @@ func (e Event) For(seat cards.Seat) Observation {
 // maxEvents is the most that happens by one action: a lock can end a round, and with it the match.
 const maxEvents = 3
 
-// events returns what happened when a led from s to next.
-func (s State) events(a Action, next State) []Event {
-	var room [maxEvents]Event
-	list := room[:0]
+// appendEvents appends the events of the action a, which led from s to next.
+func (s State) appendEvents(list []Event, a Action, next State) []Event {
 	switch a.kind {
 	case KindChoose:
 		list = append(list, Event{kind: Chosen, seat: a.seat, hand: a.hand})
@@ -117,5 +111,5 @@ func (s State) events(a Action, next State) []Event {
 	if result, over := next.Result(); over {
 		list = append(list, Event{kind: Ended, seat: cards.Nobody, result: result})
 	}
-	return slices.Clone(list)
+	return list
 }

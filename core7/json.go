@@ -173,7 +173,11 @@ func (r Record) write(w *wire.Writer) {
 	w.Open()
 	w.Head(jsonVersion, gameName, Revision, r.Tags)
 	r.Rules.write(w.Name("rules"))
+	if r.Start != (State{}) {
+		w.Name("start").String(r.Start.Notation())
+	}
 	w.Name("actions").List(len(r.Actions), func(i int) { r.Actions[i].write(w) })
+	w.Comments(r.Comments)
 	w.Close()
 }
 
@@ -187,6 +191,12 @@ func readRecord(o *wire.Object) (Record, error) {
 	o.Head(jsonVersion, gameName, revisions)
 	r := Record{Tags: o.Tags(NumSeats), Rules: wire.Member(o, "rules", readRules)}
 	r.Actions = wire.Actions(o, r.Rules.MaxActions(), readAction)
+	if o.Has("start") {
+		if invalid, ok := errors.AsType[*ParseError](r.parseStart(o.String("start"))); ok {
+			o.Fail("start", invalid.Code, invalid.Msg)
+		}
+	}
+	r.Comments = o.Comments(len(r.Actions))
 	return r, o.Close()
 }
 
@@ -531,6 +541,9 @@ func (t Transcript) write(w *wire.Writer) {
 	w.Open()
 	w.Head(jsonVersion, gameName, Revision, t.Tags)
 	t.Rules.write(w.Name("rules"))
+	if t.Start != (View{}) {
+		t.Start.write(w.Name("start"))
+	}
 	w.Name("observations").List(len(t.Observations), func(i int) { t.Observations[i].write(w) })
 	t.View.write(w.Name("view"))
 	w.Close()
@@ -553,6 +566,11 @@ func readTranscript(o *wire.Object) (Transcript, error) {
 	}
 	if t.Rules != t.View.Rules() {
 		o.Fail("rules", cards.CodeState, "the rules differ from the view's rules")
+	}
+	if o.Has("start") {
+		if t.Start = wire.Member(o, "start", readView); t.Start.seat != t.View.seat || t.Start.Rules() != t.Rules {
+			o.Fail("start", cards.CodeState, "the start view has a different seat or different rules")
+		}
 	}
 	result, _ := t.View.Result()
 	for v := range o.List("observations") {

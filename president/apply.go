@@ -2,6 +2,7 @@ package president
 
 import (
 	"math/bits"
+	"slices"
 
 	"github.com/cardverse/rules/cards"
 )
@@ -9,14 +10,26 @@ import (
 // Apply applies an action and returns the new state and the resulting events, in order. If the action is illegal, it
 // returns s unchanged, no events and an *[IllegalError]. It never panics.
 //
-// Apply allocates once, for the events. Use [State.Next] if you do not need them.
+// Apply allocates once, for the events. [State.AppendApply] reuses a slice, and [State.Next] omits them.
 func (s State) Apply(a Action) (State, []Event, error) {
 	next := s
 	did, why := next.step(a)
 	if why != 0 {
 		return s, nil, &IllegalError{a, why, s.Pending()}
 	}
-	return next, s.events(a, did, &next), nil
+	var room [maxEvents]Event
+	return next, slices.Clone(s.appendEvents(room[:0], a, did, &next)), nil
+}
+
+// AppendApply is Apply with the events appended to dst, which it returns unchanged on error. For a legal action it does
+// not allocate if dst has enough capacity, so a loop can reuse one slice.
+func (s State) AppendApply(dst []Event, a Action) (State, []Event, error) {
+	next := s
+	did, why := next.step(a)
+	if why != 0 {
+		return s, dst, &IllegalError{a, why, s.Pending()}
+	}
+	return next, s.appendEvents(dst, a, did, &next), nil
 }
 
 // Next is Apply without events. The error is the bare [Reason]. It does not allocate.
@@ -25,9 +38,8 @@ func (s State) Next(a Action) (State, error) {
 	return s, why.err()
 }
 
-// Finish ends the match between rounds, as if the round just completed were the last, and returns the new state and
-// events. At any other time it has no effect. It is for wrappers that end a match early (see examples/house); a
-// [Record] does not capture it.
+// Finish ends the match between rounds, as if the round just played were the last, and returns the Ended event. At any
+// other time it changes nothing. To record an early end, pass [cards.EndedEarly] to Host.Terminate, which calls Finish.
 func (s State) Finish() (State, []Event) {
 	if s.phase != Dealing || s.dealt != 0 || s.round == 0 {
 		return s, nil

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/cardverse/rules/president"
+	"github.com/cardverse/rules/president/presidenttest"
 )
 
 // Results go here, so that no measured call can be left out.
@@ -120,6 +121,25 @@ func BenchmarkNext(b *testing.B) {
 		m := &list[i%len(list)]
 		sinkState, _ = m.state.Next(m.action)
 		i++
+	}
+}
+
+func BenchmarkAppendApply(b *testing.B) {
+	list, i := moments(b), 0
+	for b.Loop() {
+		m := &list[i%len(list)]
+		sinkState, sinkEvents, _ = m.state.AppendApply(sinkEvents[:0], m.action)
+		i++
+	}
+}
+
+func BenchmarkRecordHost(b *testing.B) {
+	record := presidenttest.Random(president.Default(4), rand.New(rand.NewPCG(1, 2)).IntN)
+	b.ReportAllocs()
+	for b.Loop() {
+		if _, err := record.Host(); err != nil {
+			b.Fatal(err)
+		}
 	}
 }
 

@@ -1,10 +1,6 @@
 package president
 
-import (
-	"slices"
-
-	"github.com/cardverse/rules/cards"
-)
+import "github.com/cardverse/rules/cards"
 
 // EventKind is the kind of an [Event] and of an [Observation]. The zero EventKind means none.
 type EventKind uint8
@@ -138,10 +134,8 @@ func (s *State) over() Event {
 // maxEvents is the most that happens by one action: the last play of a match can be a revolution.
 const maxEvents = 5
 
-// events returns what happened when a led from s to next. What next does not show is in did.
-func (s *State) events(a Action, did outcome, next *State) []Event {
-	var room [maxEvents]Event
-	list := room[:0]
+// appendEvents appends the events of the action a, which led from s to next.
+func (s *State) appendEvents(list []Event, a Action, did outcome, next *State) []Event {
 	switch a.kind {
 	case KindDeal:
 		list = append(list, Event{kind: Dealt, seat: a.seat, to: cards.Nobody, cards: a.cards})
@@ -184,5 +178,5 @@ func (s *State) events(a Action, did outcome, next *State) []Event {
 	case s.phase != Playing && next.phase == Playing:
 		list = append(list, Event{kind: Began, seat: next.turn, to: cards.Nobody, number: next.round})
 	}
-	return slices.Clone(list)
+	return list
 }

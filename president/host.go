@@ -14,6 +14,7 @@ import (
 //	Apply(action)               applies an action from trusted code, such as a bot
 //	View(seat)                  the current position, redacted for the seat
 //	Observations(seat, from)    the seat's observations, starting at an index
+//	Terminate(termination)      stops the match on a resignation, timeout or abandonment
 //	SetTags(tags)               sets the record's metadata
 //
 // The argument made is a per-seat sequence number; a retry must repeat the same number and action. The caller deals
@@ -31,26 +32,28 @@ func NewHost(r Rules) (*Host, error) {
 	return game.NewHost(start, r.Players), nil
 }
 
-// Host resumes the recorded match after its last action, keeping the tags. If an action is illegal, it returns a Host
-// positioned before that action and a *[ReplayError]. If the rules are invalid, the Host is nil.
+// Host resumes the recorded match after its last action, with its tags and comments. A terminated match stays ended. If
+// an action is illegal, it returns a Host positioned before that action and a *[ReplayError]. If the rules or the start
+// position are invalid, the Host is nil.
 func (r Record) Host() (*Host, error) {
-	start, err := New(r.Rules)
+	start, err := r.start()
 	if err != nil {
 		return nil, &ReplayError{-1, err}
 	}
-	h, err := game.Resume(start, r.Rules.Players, r.Actions)
-	h.SetTags(r.Tags)
+	h, err := game.Load(start, r.Rules.Players, r.Actions, r.Tags, r.Comments)
 	if err != nil {
 		return h, &ReplayError{len(h.Actions()), err}
 	}
 	return h, nil
 }
 
-// RecordOf returns a copy of the Host's match so far, with its tags; Finished is set if the match is over. The record
-// contains hidden cards.
+// RecordOf returns a copy of the Host's match so far, including hidden cards. Tags.Finished is set if the match was
+// played to its end, and Start if the Host did not begin with a new match.
 func RecordOf(h *Host) Record {
-	state := h.State()
-	r := Record{Tags: h.Tags(), Rules: state.Rules(), Actions: slices.Clone(h.Actions())}
-	_, r.Tags.Finished = state.Result()
+	r := Record{Tags: h.Tags(), Rules: h.Start().Rules(), Actions: slices.Clone(h.Actions()), Comments: h.Comments()}
+	if initial, _ := New(r.Rules); h.Start() != initial {
+		r.Start = h.Start()
+	}
+	r.Tags.Finished = r.finished(h.State())
 	return r
 }

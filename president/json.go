@@ -219,7 +219,11 @@ func (r Record) write(w *wire.Writer) {
 	w.Open()
 	w.Head(jsonVersion, gameName, Revision, r.Tags)
 	r.Rules.write(w.Name("rules"))
+	if r.Start != (State{}) {
+		w.Name("start").String(r.Start.Notation())
+	}
 	w.Name("actions").List(len(r.Actions), func(i int) { r.Actions[i].write(w) })
+	w.Comments(r.Comments)
 	w.Close()
 }
 
@@ -233,6 +237,12 @@ func readRecord(o *wire.Object) (Record, error) {
 	o.Head(jsonVersion, gameName, revisions)
 	r := Record{Rules: wire.Member(o, "rules", readRules)}
 	r.Tags, r.Actions = o.Tags(r.Rules.Players), wire.Actions(o, r.Rules.MaxActions(), readAction)
+	if o.Has("start") {
+		if invalid, ok := errors.AsType[*ParseError](r.parseStart(o.String("start"))); ok {
+			o.Fail("start", invalid.Code, invalid.Msg)
+		}
+	}
+	r.Comments = o.Comments(len(r.Actions))
 	return r, o.Close()
 }
 
@@ -644,6 +654,9 @@ func (t Transcript) write(w *wire.Writer) {
 	w.Open()
 	w.Head(jsonVersion, gameName, Revision, t.Tags)
 	t.Rules.write(w.Name("rules"))
+	if t.Start != (View{}) {
+		t.Start.write(w.Name("start"))
+	}
 	w.Name("observations").List(len(t.Observations), func(i int) { t.Observations[i].write(w) })
 	t.View.write(w.Name("view"))
 	w.Close()
@@ -662,10 +675,19 @@ func (t *Transcript) UnmarshalJSON(data []byte) error {
 func readTranscript(o *wire.Object) (Transcript, error) {
 	o.Head(jsonVersion, gameName, revisions)
 	t := Transcript{Rules: wire.Member(o, "rules", readRules), View: wire.Member(o, "view", readView)}
-	if t.Rules != t.View.Rules() {
+	t.Tags = o.Tags(t.Rules.Players)
+	played := t.Rules
+	if t.Tags.Termination.Cause == cards.EndedEarly { // State.Finish lowers the number of rounds
+		played.Rounds = min(played.Rounds, t.View.Rules().Rounds)
+	}
+	if played != t.View.Rules() {
 		o.Fail("rules", cards.CodeState, "the rules differ from the view's rules")
 	}
-	t.Tags = o.Tags(t.Rules.Players)
+	if o.Has("start") {
+		if t.Start = wire.Member(o, "start", readView); t.Start.seat != t.View.seat || t.Start.Rules() != t.Rules {
+			o.Fail("start", cards.CodeState, "the start view has a different seat or different rules")
+		}
+	}
 	result, _ := t.View.Result()
 	for v := range o.List("observations") {
 		if len(t.Observations) == maxEvents*t.Rules.MaxActions() {

@@ -713,11 +713,11 @@ func (r Record) Notation() string { return string(r.AppendNotation(nil)) }
 
 // AppendNotation appends the notation of the record to dst.
 func (r Record) AppendNotation(dst []byte) []byte {
-	dst = notation.AppendHead(dst, version, Revision, r.Rules.String(), r.Tags)
-	for _, a := range r.Actions {
-		dst = append(a.Append(dst), '\n')
+	start := ""
+	if r.Start != (State{}) {
+		start = r.Start.Notation()
 	}
-	return dst
+	return notation.AppendRecord(dst, version, Revision, r.Rules.String(), start, r.Tags, r.Actions, r.Comments)
 }
 
 // AppendText is like AppendNotation but returns an error if the result could not be parsed back.
@@ -730,7 +730,7 @@ func (r Record) AppendText(dst []byte) ([]byte, error) {
 
 // writable reports why the record could not be read back from its text or its JSON.
 func (r Record) writable() error {
-	if err := r.Rules.Validate(); err != nil {
+	if _, err := r.start(); err != nil {
 		return err
 	}
 	if most := r.Rules.MaxActions(); len(r.Actions) > most {
@@ -740,6 +740,9 @@ func (r Record) writable() error {
 		if _, err := a.AppendText(nil); err != nil {
 			return err
 		}
+	}
+	if err := r.Comments.Validate(len(r.Actions)); err != nil {
+		return err
 	}
 	return r.Tags.Validate(r.Rules.Players)
 }
@@ -760,19 +763,19 @@ func ParseRecord(text string) (Record, error) {
 	return notation.Read(text, notation.Record, parseRecord)
 }
 
-func parseRecord(text string) (Record, error) {
-	var r Record
-	tags, rest, err := notation.ReadHead(text, version, revisions, func(rules string) (seats int, err error) {
-		r.Rules, err = parseRules(rules)
-		return r.Rules.Players, err
-	})
-	if err != nil {
-		return Record{}, err
+func parseRecord(text string) (r Record, err error) {
+	rules := func(text string) (seats, maxActions int, err error) {
+		r.Rules, err = parseRules(text)
+		return r.Rules.Players, r.Rules.MaxActions(), err
 	}
-	actions, err := notation.ReadActions(rest, r.Rules.MaxActions(), parseAction)
-	if err != nil {
-		return Record{}, notation.ShiftOffset(err, len(text)-len(rest))
+	r.Tags, r.Actions, r.Comments, err = notation.ReadRecord(text, version, revisions, rules, r.parseStart, parseAction)
+	return r, err
+}
+
+// parseStart sets the start position of a record whose rules are known.
+func (r *Record) parseStart(text string) (err error) {
+	if r.Start, err = ParseState(text); err == nil {
+		_, err = r.start()
 	}
-	r.Tags, r.Actions = tags, actions
-	return r, nil
+	return err
 }

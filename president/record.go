@@ -1,11 +1,13 @@
 package president
 
 import (
+	"cmp"
 	"errors"
 	"iter"
 	"slices"
 
 	"github.com/cardverse/rules/cards"
+	"github.com/cardverse/rules/cards/game"
 )
 
 // Tags is a record's metadata, such as player names and the date. Tags are never redacted, so do not store secrets in
@@ -19,12 +21,34 @@ type Record struct {
 	Tags    Tags
 	Rules   Rules
 	Actions []Action
+
+	// Start is the position before the first action, like the FEN tag of a chess game. It must have the same Rules.
+	// The zero State stands for a new match.
+	Start State
+	// Comments annotates the actions.
+	Comments cards.Comments
 }
 
 var (
 	errGoesOn = errors.New("president: the record is tagged finished, but the match is not over")
 	errEnded  = errors.New("president: the match is over, but the record is not tagged finished")
 )
+
+// start returns the position before the first action.
+func (r Record) start() (State, error) {
+	switch {
+	case r.Start == State{}:
+		return New(r.Rules)
+	case r.Start.Rules() != r.Rules:
+		return State{}, fault(0, cards.CodeState, "the rules of the start position differ from the record's rules")
+	}
+	return r.Start, nil
+}
+
+// finished reports whether the match, whose last state is given, was played to its end.
+func (r Record) finished(last State) bool {
+	return last.phase == Over && r.Tags.Termination.Cause == ""
+}
 
 // Step is one replayed action and its outcome. It contains hidden cards but prints only public information.
 type Step struct {
@@ -37,15 +61,21 @@ type Step struct {
 // Replay yields a step for each action, in order. If an action is not legal, the last step has its index and the state
 // before it, and the error is a *[ReplayError]. For invalid rules there is one step, with index -1. A record that stops
 // early is not an error here: [Record.Validate] checks that it is complete.
+// A termination is not an action and has no step.
 func (r Record) Replay() iter.Seq2[Step, error] {
 	return func(yield func(Step, error) bool) {
-		state, err := New(r.Rules)
+		state, err := r.start()
 		if err != nil {
 			yield(Step{Index: -1}, &ReplayError{-1, err})
 			return
 		}
+		var free []Event // the caller may keep a step's events, so they are cut from blocks that are never reused
 		for i, a := range r.Actions {
-			next, events, err := state.Apply(a)
+			if cap(free) < maxEvents {
+				free = make([]Event, 0, 32)
+			}
+			next, events, err := state.AppendApply(free, a)
+			events, free = slices.Clip(events), events[len(events):]
 			if err != nil {
 				yield(Step{i, state, a, nil}, &ReplayError{i, err})
 				return
@@ -57,70 +87,40 @@ func (r Record) Replay() iter.Seq2[Step, error] {
 	}
 }
 
-// State returns the state after all actions. If an action is not legal, it returns the state before it and a
-// *[ReplayError].
+// State returns the state after all actions and any termination. If an action is illegal or the termination is
+// impossible, it returns the state before it and a *[ReplayError].
 func (r Record) State() (State, error) {
-	state, _ := New(r.Rules) // if there is an error, Replay has it
-	for step, err := range r.Replay() {
-		if state = step.State; err != nil {
-			return state, err
-		}
+	start, err := r.start()
+	if err != nil {
+		return State{}, &ReplayError{-1, err}
+	}
+	state, applied, err := game.Replay(start, r.Actions, r.Tags.Termination, nil)
+	if err != nil {
+		return state, &ReplayError{applied, err}
 	}
 	return state, nil
 }
 
-// Validate checks that every action is legal, that Tags.Finished is set exactly when the match is over, and that the
-// tags can be encoded. It replays the whole match.
+// Validate checks that every action is legal, that Tags.Finished is set exactly when the match was played to its end,
+// and that the tags and comments can be encoded. It replays the whole match.
 //
-// Invalid tags produce a *[ParseError]. Other failures, including a wrong Finished tag, produce a *[ReplayError].
+// Invalid tags or comments produce a *[ParseError]. Other failures, including a wrong Finished tag, produce a *[ReplayError].
 func (r Record) Validate() error {
 	state, err := r.State()
 	if err != nil {
 		return err
 	}
-	switch _, over := state.Result(); {
+	switch over := r.finished(state); {
 	case r.Tags.Finished && !over:
 		return &ReplayError{len(r.Actions), errGoesOn}
 	case over && !r.Tags.Finished:
 		return &ReplayError{len(r.Actions), errEnded}
 	}
-	return r.Tags.Validate(r.Rules.Players)
-}
-
-// Transcript is a match as one seat saw it. It holds nothing that the seat may not know.
-type Transcript struct {
-	Tags         Tags
-	Rules        Rules
-	Observations []Observation // everything that happened, in order
-	View         View          // the resulting position
-}
-
-// For returns the record redacted for a seat. An unknown seat is treated as a spectator. Tags are not redacted. If an
-// action is illegal, the transcript ends before it and the error is a *[ReplayError]. Only the acting seat gets the
-// actual reason; other seats get [ErrNotYours].
-//
-// This is the only place where records are redacted: any field that it does not copy stays hidden.
-func (r Record) For(seat cards.Seat) (Transcript, error) {
-	state, err := New(r.Rules)
-	if err != nil {
-		return Transcript{}, &ReplayError{-1, err}
-	}
-	t := Transcript{Tags: r.Tags.Clone(), Rules: r.Rules, View: state.View(seat)}
-	for i, a := range r.Actions {
-		next, events, err := state.Apply(a)
-		if err != nil {
-			return t, &ReplayError{i, t.View.Check(a)} // as the seat may know it
-		}
-		for _, e := range events {
-			t.Observations = append(t.Observations, e.For(seat))
-		}
-		state, t.View = next, next.View(seat)
-	}
-	return t, nil
+	return cmp.Or(r.Tags.Validate(r.Rules.Players), r.Comments.Validate(len(r.Actions)))
 }
 
 // Clone returns a copy that shares no memory with the record.
 func (r Record) Clone() Record {
-	r.Tags, r.Actions = r.Tags.Clone(), slices.Clone(r.Actions)
+	r.Tags, r.Actions, r.Comments = r.Tags.Clone(), slices.Clone(r.Actions), slices.Clone(r.Comments)
 	return r
 }

@@ -2,6 +2,7 @@ package main
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 )
@@ -28,6 +29,9 @@ func split(line string) (fact string, list []string, ok bool) {
 	return fact, strings.FieldsFunc(rest, func(r rune) bool { return strings.ContainsRune(", }", r) }), true
 }
 
+// addedStruct matches a further struct type in a constraint. A generic function with one still accepts the first.
+var addedStruct = regexp.MustCompile(` \| ~struct\{[^{}]*\}`)
+
 // missing returns the released lines that no longer hold, prefixed with "-", followed by any new lines for the same
 // name, prefixed with "+".
 func missing(released, now []string) []string {
@@ -35,6 +39,9 @@ func missing(released, now []string) []string {
 	lists := map[string][]string{}
 	for _, line := range now {
 		stands[line] = true
+		if strings.Contains(line, ": func[") {
+			stands[addedStruct.ReplaceAllString(line, "")] = true
+		}
 		if fact, list, ok := split(line); ok {
 			lists[fact] = list
 		}

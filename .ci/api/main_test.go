@@ -24,6 +24,8 @@ func Deal(seat, count int) []int { return nil }
 
 func Shuffle[T any](list []T, pick func(n int) int) {}
 
+func Score[T interface{ ~struct{ N int } }](x T) {}
+
 type Player interface{ Play(hand []int) int }
 
 type Event interface{ event() }
@@ -193,6 +195,7 @@ func TestRun_Free(t *testing.T) {
 		"type Table[S any] struct{ State S }", "type Table[State any] struct{ State State }",
 		"{ event() }", "{ event(); Seat() int }",
 		"struct{ Cards [7]int }", "struct{ Cards [7]int; Seat int }",
+		"~struct{ N int }", "~struct{ N int } | ~struct{ N, M int }",
 		"*request", "*text",
 		"at=None", "at=None, *, full=False",
 		"worker?: boolean", "worker?: boolean | URL",
@@ -226,6 +229,7 @@ play -wait: value
 card.Cut: func()
 card.Event.Seat: method() int
 card.Hand.Seat: field int
+card.Score: func[$0 interface{~struct{N int} | ~struct{N int; M int}}]($0)
 index.Options.worker: takes URL
 cardverse.Match.view(full): default False
 cardverse.Match.view(full): keyword

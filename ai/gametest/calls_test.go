@@ -52,10 +52,12 @@ var packages = map[string]struct {
 		cards.CardOf, cards.ParseCard, cards.ParseSeat, cards.SeatsOf, cards.SetOf, cards.ParseSet, cards.ParseSorted, cards.Pick, cards.Shuffle,
 		cards.ParseRanks, cards.RanksOf, cards.Ranks(0), ^cards.Ranks(0), cards.ValidName, cards.Card(0), cards.Card(5), cards.Card(255), cards.Set(0), cards.Deck, ^cards.Set(0), cards.Seats(0), ^cards.Seats(0),
 		cards.Rank(0), cards.Ace, cards.Rank(255), cards.Suit(0), cards.Suit(255), cards.Seat(-128), cards.Chance, cards.Seat(127),
+		cards.Termination{}, cards.Termination{Cause: cards.Resigned, Seat: -9}, cards.Comments{{Action: -1}},
 		cards.ParseError{}, cards.ParseError{Offset: math.MinInt, Line: -1}, cards.Tags{}, cards.Tags{Players: []string{"\xff"}, Extra: make([]cards.Tag, 2)},
 	}},
 	"cards/game": {values: []any{
 		game.NewHost[state, view, action, goofspiel.Event, seen], game.Resume[state, view, action, goofspiel.Event, seen], game.ErrAhead, game.Refusal(""),
+		game.Load[state, view, action, goofspiel.Event, seen], game.Replay[state, view, action, goofspiel.Event], game.Views[view, goofspiel.Event, seen],
 		host{}, game.NewHost(goofspiel.New(), 2), game.NewHost(goofspiel.New(), math.MinInt), game.NewHost(state{}, math.MaxInt),
 	}},
 	"cards/notation": {values: []any{
@@ -63,7 +65,7 @@ var packages = map[string]struct {
 		notation.ShiftOffset, notation.Locate, notation.ParseNumber, notation.CutFields, notation.ParseActions[cards.Card], notation.TooMany,
 		notation.AppendTag, notation.CutTag, notation.AppendText[cards.Card], notation.UnmarshalText[cards.Card],
 		notation.GameOf, notation.PlaceOf, notation.Read[cards.Card], notation.ReadAction[cards.Rank], notation.ReadActions[cards.Card], notation.ReadFields,
-		notation.ReadHead, notation.ReadName[cards.Rank], notation.Skip,
+		notation.AppendRecord[core7.Action], notation.ReadRecord[cards.Card], notation.ReadHead, notation.ReadName[cards.Rank], notation.Skip,
 	}},
 	"cards/wire": {values: []any{
 		//lint:ignore SA1019 what is deprecated must not panic either

@@ -35,8 +35,18 @@ type (
 	}
 )
 
+// convert copies the leading fields that two struct types have in common.
+func convert[To any](from any) (to To) {
+	src, dst := reflect.ValueOf(from), reflect.ValueOf(&to).Elem()
+	for i := range min(src.NumField(), dst.NumField()) {
+		dst.Field(i).Set(src.Field(i))
+	}
+	return to
+}
+
 // Records tests a record type like those of core7 and president. It takes the
-// record of a finished match, an action that is always illegal, invalid rules
+// record of a finished match without a start position or comments,
+// an action that is always illegal, invalid rules
 // and the game's RecordOf function. It asserts that:
 //   - for every prefix, Replay, State, For and Host reproduce the match
 //   - an illegal action stops each with its index and reason, and For reveals
@@ -51,6 +61,12 @@ func Records[R interface {
 		Tags    cards.Tags
 		Rules   U
 		Actions []A
+	} | ~struct {
+		Tags     cards.Tags
+		Rules    U
+		Actions  []A
+		Start    S
+		Comments cards.Comments
 	}
 	Replay() iter.Seq2[P, error]
 	State() (S, error)
@@ -73,18 +89,24 @@ func Records[R interface {
 		Rules        U
 		Observations []O
 		View         V
+	} | ~struct {
+		Tags         cards.Tags
+		Rules        U
+		Observations []O
+		View         V
+		Start        V
 	}
 }, U any, S game.State[S, V, A, E], V game.View[A], A game.Action, E game.Event[O], O any](
 	t T, whole R, refused A, wrong U, makeRecord func(*game.Host[S, V, A, E, O]) R,
 ) {
 	t.Helper()
-	text, all := whole.Notation(), recordOf[U, A](whole).Actions
+	text, all := whole.Notation(), convert[recordOf[U, A]](whole).Actions
 	part := func(finished bool, n int, more ...A) R {
-		r := recordOf[U, A](whole.Clone())
+		r := convert[recordOf[U, A]](whole.Clone())
 		r.Tags.Finished, r.Actions = finished, append(r.Actions[:n:n], more...)
-		return R(r)
+		return convert[R](r)
 	}
-	bad := R(recordOf[U, A]{Rules: wrong})
+	bad := convert[R](recordOf[U, A]{Rules: wrong})
 	_, err := bad.State()
 	why := errors.Unwrap(err)
 	_, untold := bad.For(0)
@@ -137,7 +159,7 @@ func Records[R interface {
 			}
 			for seat := cards.Spectator; int(seat) < host.Players(); seat++ {
 				x, err := r.For(seat)
-				told, hint := toldOf[U, O, V](x), why
+				told, hint := convert[toldOf[U, O, V]](x), why
 				if why != nil {
 					hint = s.View(seat).Check(refused)
 				}
@@ -158,8 +180,8 @@ func Records[R interface {
 			if _, unwritten := r.MarshalText(); !broken(r.Validate(), n, why) || why == nil && unwritten != nil {
 				t.Fatalf("after %d actions: %v, %v", n, r.Validate(), unwritten)
 			}
-			prints(t, r, fmt.Sprint(len(recordOf[U, A](r).Actions), s))
-			copied := recordOf[U, A](r.Clone())
+			prints(t, r, fmt.Sprint(len(convert[recordOf[U, A]](r).Actions), s))
+			copied := convert[recordOf[U, A]](r.Clone())
 			scribble(copied.Actions)
 			scribble(copied.Tags.Players)
 			scribble(copied.Tags.Extra)

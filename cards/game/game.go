@@ -5,6 +5,9 @@ import "github.com/cardverse/rules/cards"
 // State is a complete position, including hidden cards, so only trusted code
 // should see it. It is immutable and therefore safe for concurrent use. Its
 // methods must accept any argument without panicking.
+//
+// Two more methods are optional. A Host uses AppendApply(dst []E, a A) (S, []E, error) instead of Apply to avoid
+// allocations, and Finish() (S, []E) to end a match early.
 type State[S, V, A, E any] interface {
 	// Apply returns the state after an action and the events it caused. If the
 	// action is illegal, it returns the unchanged state and an error.

@@ -16,10 +16,10 @@ import (
 // spectator's view, and marshaling it as JSON or XML fails.
 //
 // A Host is not safe for concurrent use without a lock: Apply, Submit,
-// CountFrom and SetTags need exclusive access. The other methods only read and
-// may run concurrently with each other.
+// Terminate, CountFrom, SetTags and SetComment need exclusive access. The other
+// methods only read and may run concurrently with each other.
 //
-// Create a Host with [NewHost] or [Resume]. A zero or nil Host has no match.
+// Create a Host with [NewHost], [Resume] or [Load]. A zero or nil Host has no match.
 type Host[S State[S, V, A, E], V View[A], A Action, E Event[O], O any] struct {
 	m **match[S, V, A, E, O] // fmt follows one pointer for verbs that do not fit, but never two
 }
@@ -30,11 +30,12 @@ type match[S State[S, V, A, E], V View[A], A Action, E Event[O], O any] struct {
 	seen    []int   // for each action, the observations before it
 	made    [][]int // for each seat, which actions are its own
 	past    [][]O   // for each seat, then for spectators, what it has observed
-	tags    cards.Tags
-	before  struct { // set by CountFrom
-		observed int
-		made     []int // by each seat
-	}
+
+	start       S
+	prior       cards.Counters // set by CountFrom
+	tags        cards.Tags
+	comments    cards.Comments
+	termination cards.Termination
 }
 
 // match returns the Host's data, which is empty for a zero or nil Host.
@@ -50,8 +51,8 @@ func (h *Host[S, V, A, E, O]) match() *match[S, V, A, E, O] {
 // progress, also call [Host.CountFrom].
 func NewHost[S State[S, V, A, E], V View[A], A Action, E Event[O], O any](start S, players int) *Host[S, V, A, E, O] {
 	players = min(max(players, 0), int(cards.MaxSeat)+1)
-	m := &match[S, V, A, E, O]{state: start, made: make([][]int, players), past: make([][]O, players+1)}
-	m.before.made = make([]int, players)
+	m := &match[S, V, A, E, O]{state: start, start: start, made: make([][]int, players), past: make([][]O, players+1)}
+	m.prior.Made = make([]int, players)
 	for i := range m.past {
 		m.past[i] = []O{} // not nil, which would be null in JSON
 	}
@@ -66,36 +67,12 @@ func NewHost[S State[S, V, A, E], V View[A], A Action, E Event[O], O any](start 
 // The earlier history is not restored, so retrying an action from before the
 // snapshot returns [ErrStale] even if that action was applied.
 func (h *Host[S, V, A, E, O]) CountFrom(observed int, made []int) {
-	before := &h.match().before
-	before.observed = max(observed, 0)
-	clear(before.made)
-	for seat, n := range made[:min(len(made), len(before.made))] {
-		before.made[seat] = max(n, 0)
+	prior := &h.match().prior
+	prior.Observed = max(observed, 0)
+	clear(prior.Made)
+	for seat, n := range made[:min(len(made), len(prior.Made))] {
+		prior.Made[seat] = max(n, 0)
 	}
-}
-
-// SetTags sets the match's metadata, such as player names. The game's RecordOf
-// function saves the tags and Record.Host restores them. Finished is ignored,
-// because RecordOf derives it from the state.
-func (h *Host[S, V, A, E, O]) SetTags(t cards.Tags) {
-	t.Finished = false
-	h.match().tags = t.Clone()
-}
-
-// Tags returns a copy of the tags set by [Host.SetTags].
-func (h *Host[S, V, A, E, O]) Tags() cards.Tags { return h.match().tags.Clone() }
-
-// Resume creates a Host at start and replays actions. If one is illegal, it
-// returns the Host as it was before that action and the error from
-// [Host.Apply].
-func Resume[S State[S, V, A, E], V View[A], A Action, E Event[O], O any](start S, players int, actions []A) (*Host[S, V, A, E, O], error) {
-	h := NewHost(start, players)
-	for _, a := range actions {
-		if _, err := h.Apply(a); err != nil {
-			return h, err
-		}
-	}
-	return h, nil
 }
 
 // Apply applies trusted actions in order, such as deals and bot moves, and
@@ -111,18 +88,17 @@ func (h *Host[S, V, A, E, O]) Apply(actions ...A) ([]E, error) {
 	m := h.match()
 	var happened []E
 	for _, a := range actions {
-		next, events, err := m.state.Apply(a)
-		if err != nil {
+		if m.terminated() {
+			return nil, ErrEnded
+		}
+		var err error
+		n := len(happened)
+		if happened, err = appendApply(&m.state, happened, a); err != nil {
 			return happened, err
 		}
-		m.remember(a, events)
-		if m.state = next; h.m == nil {
+		m.remember(a, happened[n:])
+		if h.m == nil {
 			h.m = new(m)
-		}
-		if happened == nil {
-			happened = events
-		} else {
-			happened = append(happened, events...)
 		}
 	}
 	return happened, nil
@@ -135,6 +111,11 @@ func (m *match[S, V, A, E, O]) remember(a A, events []E) {
 		m.made[by] = append(m.made[by], len(m.actions))
 	}
 	m.actions = append(m.actions, a)
+	m.observe(events)
+}
+
+// observe appends events to each seat's observations.
+func (m *match[S, V, A, E, O]) observe(events []E) {
 	for i := range m.past {
 		seat := cards.Seat(i)
 		if i == len(m.made) {
@@ -186,6 +167,7 @@ type Receipt struct {
 //   - [ErrSeat] if seat is not a player's seat or the action is another seat's
 //   - [ErrStale] if made is negative or was already used for a different action
 //   - [ErrAhead] if made is greater than the seat's next sequence number
+//   - [ErrEnded] if the match was terminated
 //   - the game's error for an illegal action (*IllegalError in this module)
 func (h *Host[S, V, A, E, O]) Submit(seat cards.Seat, made int, a A) (Receipt, error) {
 	r, err := h.Check(seat, made, a)
@@ -203,12 +185,14 @@ func (h *Host[S, V, A, E, O]) Check(seat cards.Seat, made int, a A) (Receipt, er
 	if !m.sits(seat) || a.By() != seat {
 		return Receipt{}, ErrSeat
 	}
-	own, before := m.made[seat], m.before.made[seat]
+	own, before := m.made[seat], m.prior.Made[seat]
 	switch n := made - before; {
 	case made < before || n < len(own) && m.actions[own[n]] != a:
 		return Receipt{}, ErrStale
 	case n < len(own):
-		return Receipt{own[n], m.before.observed + m.seen[own[n]], true}, nil
+		return Receipt{own[n], m.prior.Observed + m.seen[own[n]], true}, nil
+	case m.terminated():
+		return Receipt{}, ErrEnded
 	case n > len(own):
 		return Receipt{}, ErrAhead
 	}
@@ -227,8 +211,13 @@ func (h *Host[S, V, A, E, O]) Players() int { return len(h.match().made) }
 func (h *Host[S, V, A, E, O]) State() S { return h.match().state }
 
 // Pending returns the seats that may act now; cards.Chance means that a deal is
-// due. The set is empty when the match is over.
-func (h *Host[S, V, A, E, O]) Pending() cards.Seats { return h.match().state.Pending() }
+// due. The set is empty when the match is over or terminated.
+func (h *Host[S, V, A, E, O]) Pending() cards.Seats {
+	if m := h.match(); !m.terminated() {
+		return m.state.Pending()
+	}
+	return 0
+}
 
 // View returns the position as seen from seat. An unknown seat gets the
 // spectator's view.
@@ -237,7 +226,7 @@ func (h *Host[S, V, A, E, O]) View(seat cards.Seat) V { return h.match().state.V
 // Observed returns the number of observations so far. It is the same for all seats, since each gets one observation per event.
 func (h *Host[S, V, A, E, O]) Observed() int {
 	m := h.match()
-	return m.before.observed + m.observed()
+	return m.prior.Observed + m.observed()
 }
 
 // Observations returns seat's observations, oldest first, starting at index
@@ -255,7 +244,7 @@ func (h *Host[S, V, A, E, O]) Observations(seat cards.Seat, from int) []O {
 	if m.sits(seat) {
 		past = m.past[seat]
 	}
-	from = max(from, 0) - m.before.observed
+	from = max(from, 0) - m.prior.Observed
 	return slices.Clip(past[min(max(from, 0), len(past)):])
 }
 
@@ -266,7 +255,7 @@ func (h *Host[S, V, A, E, O]) Made(seat cards.Seat) int {
 	if !m.sits(seat) {
 		return 0
 	}
-	return m.before.made[seat] + len(m.made[seat])
+	return m.prior.Made[seat] + len(m.made[seat])
 }
 
 // Actions returns all actions so far. With the rules they form the match

@@ -14,9 +14,16 @@ import (
 // notation version, the rules revision and the options, then the tags and an
 // empty line.
 func AppendHead(dst []byte, game, revision, rules string, tags cards.Tags) []byte {
+	return appendHead(dst, game, revision, rules, "", tags)
+}
+
+func appendHead(dst []byte, game, revision, rules, start string, tags cards.Tags) []byte {
 	dst = AppendTag(dst, cards.Tag{Name: tagGame, Value: game})
 	dst = AppendTag(dst, cards.Tag{Name: tagRevision, Value: revision})
 	dst = AppendTag(dst, cards.Tag{Name: tagRules, Value: rules})
+	if start != "" {
+		dst = AppendTag(dst, cards.Tag{Name: tagStart, Value: start})
+	}
 	return append(appendTags(dst, tags), '\n')
 }
 
@@ -30,6 +37,13 @@ func AppendHead(dst []byte, game, revision, rules string, tags cards.Tags) []byt
 // is a *[cards.ParseError] with an offset relative to text.
 func ReadHead(
 	text, game string, revisions []string, parse func(rules string) (seats int, err error),
+) (tags cards.Tags, rest string, err error) {
+	return readHead(text, game, revisions, parse, nil)
+}
+
+// readHead is ReadHead with a parser for the start position. Without one, that tag is an error.
+func readHead(
+	text, game string, revisions []string, parse func(string) (int, error), parseStart func(string) error,
 ) (tags cards.Tags, rest string, err error) {
 	h, err := cutHead(text)
 	named, revision, rules := h.take(tagGame, anything), h.take(tagRevision, anything), h.take(tagRules, anything)
@@ -53,6 +67,13 @@ func ReadHead(
 	if parse != nil {
 		if seats, err = parse(rules.Value); err != nil {
 			return cards.Tags{}, "", rules.shift(text, err)
+		}
+	}
+	if parseStart != nil {
+		if start := h.take(tagStart, something); start != nil {
+			if err := parseStart(start.Value); err != nil {
+				return cards.Tags{}, "", start.shift(text, err)
+			}
 		}
 	}
 	if tags, err = h.others(seats); err != nil {
@@ -84,10 +105,14 @@ type head struct {
 // cutHead parses the leading tags. On error it returns those parsed so far.
 func cutHead(text string) (h head, err error) {
 	h.tags = make([]placed, 0, 8)
+	room := cards.MaxTextBytes + 4096 // with an allowance for the standard tags; Tags.Validate applies the exact limit
 	for at := plain.Skip(text, 0); err == nil && at < len(text) && text[at] == '['; at = plain.Skip(text, h.end) {
 		var t placed
 		if t, at, err = cutTag(text, at); err == nil {
 			h.tags, h.end = append(h.tags, t), at
+			if room -= max(len(t.Name), 1) + len(t.Value); room < 0 {
+				err = fault(t.at, cards.CodeRange, tooLarge)
+			}
 		}
 	}
 	h.end = nextLine(text, h.end)
@@ -132,9 +157,15 @@ func (h *head) others(seats int) (tags cards.Tags, err error) {
 	if event := h.take(tagEvent, something); event != nil {
 		tags.Event = event.Value
 	}
+	// In another letter case, any value but "finished" remains a custom tag, as in older records.
 	if status := h.take(tagStatus, finished); status != nil {
-		if tags.Finished = finished(status.Value); !tags.Finished {
-			return tags, fault(status.at, cards.CodeUnknown, tagStatus+" is \""+tagFinished+"\" or must be omitted")
+		if err := readStatus(&tags, status.Value, seats); err != nil {
+			return tags, ShiftOffset(err, status.at)
+		}
+	}
+	if counters := h.take(tagCounters, something); counters != nil {
+		if tags.Prior, err = readCounters(counters.Value, seats); err != nil {
+			return tags, ShiftOffset(err, counters.at)
 		}
 	}
 	var seen map[string]bool // the names of extra tags
@@ -155,7 +186,7 @@ func (h *head) others(seats int) (tags cards.Tags, err error) {
 			seen[t.Name] = true
 		}
 	}
-	return tags, nil
+	return tags, tags.Validate(seats)
 }
 
 // players takes the names of the players: one for each seat, or none.

@@ -58,7 +58,7 @@ func cause(err error, text string, form Form) error {
 	tag, _, _ := cutTag(rest, 0)
 	switch {
 	case word && (strings.IndexByte(comments, rest[0]) >= 0 || strings.HasPrefix(rest, "//")):
-		return fault(p.Offset, cards.CodeSyntax, "comments are not supported; use a tag, as in [Note \"first lock\"]")
+		return fault(p.Offset, cards.CodeSyntax, "comments are not supported in this form; in a record, write [Comment \"text\"] after an action")
 	case form == Record && p.Offset > start && p.Code != cards.CodeVersion && strings.EqualFold(tag.Name, tagGame):
 		return fault(p.Offset, cards.CodeSecond, "another record begins here")
 	}

@@ -10,14 +10,82 @@ import (
 	"github.com/cardverse/rules/cards/internal/plain"
 )
 
+// AppendRecord appends a whole record: the header as [AppendHead] writes it,
+// with a Start-Position tag unless start is empty, and then one line per action.
+// A comment follows its action, as in
+//
+//	1:pass [Comment "saving the twos"]
+func AppendRecord[A interface{ Append([]byte) []byte }](
+	dst []byte, game, revision, rules, start string, tags cards.Tags, actions []A, comments cards.Comments,
+) []byte {
+	dst = appendHead(dst, game, revision, rules, start, tags)
+	for i, a := range actions {
+		if dst = a.Append(dst); len(comments) == 0 || comments[0].Action != i {
+			dst = append(dst, '\n')
+			continue
+		}
+		dst = AppendTag(append(dst, ' '), cards.Tag{Name: tagComment, Value: comments[0].Text})
+		comments = comments[1:]
+	}
+	return dst
+}
+
+// ReadRecord parses what [AppendRecord] writes, as leniently as [ReadHead] and
+// [ReadActions]. It calls rules, then start if there is a start position, then
+// action for each action. The error is a *[cards.ParseError].
+func ReadRecord[A any](
+	text, game string, revisions []string,
+	rules func(string) (seats, maxActions int, err error), start func(string) error, action func(string) (A, error),
+) (tags cards.Tags, actions []A, comments cards.Comments, err error) {
+	maxActions := 0
+	tags, rest, err := readHead(text, game, revisions, func(value string) (seats int, err error) {
+		if rules != nil {
+			seats, maxActions, err = rules(value)
+		}
+		return seats, err
+	}, start)
+	if err != nil {
+		return cards.Tags{}, nil, nil, err
+	}
+	size := 0
+	actions, err = readActions(rest, maxActions, action, func(c cards.Comment) error {
+		if c.Text == "" {
+			return nil
+		}
+		if size += len(c.Text); size > cards.MaxTextBytes {
+			return fault(0, cards.CodeRange, tooLarge)
+		}
+		comments = append(comments, c)
+		return comments[max(len(comments)-2, 0):].Validate(c.Action + 1) // the earlier ones are checked
+	})
+	if err != nil {
+		return cards.Tags{}, nil, nil, ShiftOffset(err, len(text)-len(rest))
+	}
+	return tags, actions, comments, nil
+}
+
 // ReadActions parses a record's whitespace-separated actions; most is the
 // maximum number allowed. An action is a word containing a colon plus any
 // following words without one. The error is a *[cards.ParseError].
 func ReadActions[A any](text string, most int, parse func(string) (A, error)) (list []A, err error) {
+	return readActions(text, most, parse, nil)
+}
+
+// readActions is ReadActions with a receiver for comments. Without one, a comment is an error.
+func readActions[A any](text string, most int, parse func(string) (A, error), comment func(cards.Comment) error) (list []A, err error) {
 	most = max(most, 0)
 	list = slices.Grow(list, min(most, strings.Count(text, ":")))
 	for at, action := range actionsIn(text) {
 		switch {
+		case comment != nil && isComment(text, at):
+			tag, _, err := cutTag(text[at:], 0)
+			if err == nil {
+				err = comment(cards.Comment{Action: len(list) - 1, Text: tag.Value})
+			}
+			if err != nil {
+				return nil, ShiftOffset(err, at)
+			}
+			continue
 		case action[0] == '[':
 			return nil, fault(at, cards.CodeSyntax, "tags must come before the actions")
 		case len(list) == most:
@@ -38,6 +106,9 @@ func ReadActions[A any](text string, most int, parse func(string) (A, error)) (l
 func PlaceOf(record string, action int) int {
 	h, _ := cutHead(record)
 	for at := range actionsIn(record[h.end:]) {
+		if isComment(record, h.end+at) {
+			continue
+		}
 		if action--; action < 1 {
 			return h.end + at
 		}
@@ -45,14 +116,21 @@ func PlaceOf(record string, action int) int {
 	return len(record)
 }
 
-// actionsIn yields the actions of a text, each with its offset.
+// actionsIn yields the actions and comments of a text, each with its offset.
 func actionsIn(text string) iter.Seq2[int, string] {
 	return func(yield func(int, string) bool) {
 		at := plain.Skip(text, 0)
 		for end := plain.Word(text, at); at < len(text); {
+			comment := isComment(text, at)
+			if comment {
+				var err error
+				if _, end, err = cutTag(text, at); err != nil {
+					end = len(text)
+				}
+			}
 			next := plain.Skip(text, end)
 			word := plain.Word(text, next)
-			for goesOn(text[next:word]) {
+			for !comment && goesOn(text[next:word]) {
 				end, next = word, plain.Skip(text, word)
 				word = plain.Word(text, next)
 			}
@@ -62,6 +140,16 @@ func actionsIn(text string) iter.Seq2[int, string] {
 			at, end = next, word
 		}
 	}
+}
+
+// isComment reports whether a Comment tag begins at an offset.
+func isComment(text string, at int) bool {
+	if text[at] != '[' {
+		return false
+	}
+	name := plain.Skip(text, at+1)
+	end := min(name+len(tagComment), len(text))
+	return strings.EqualFold(text[name:end], tagComment) && quotation(text, plain.Skip(text, end)) > 0
 }
 
 // goesOn reports whether a word is part of the action before it: it has no colon, and does not begin a tag or a comment.

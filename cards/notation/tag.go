@@ -11,7 +11,7 @@ import (
 	"github.com/cardverse/rules/cards/internal/plain"
 )
 
-// The tags of a head, in their order. The value of the last one is always the same.
+// The names of the standard tags.
 const (
 	tagGame     = "Game"
 	tagRevision = "Revision"
@@ -20,6 +20,12 @@ const (
 	tagDate     = "Date"
 	tagEvent    = "Event"
 	tagStatus   = "Status"
+
+	// Custom tag names cannot contain a hyphen, so these do not collide with any in older records.
+	tagStart    = "Start-Position"
+	tagCounters = "Start-Counters"
+
+	tagComment = "Comment" // follows an action
 
 	tagFinished = "finished"
 )
@@ -37,6 +43,12 @@ func appendTags(dst []byte, t cards.Tags) []byte {
 	}
 	if t.Finished {
 		dst = AppendTag(dst, cards.Tag{Name: tagStatus, Value: tagFinished})
+	}
+	if t.Termination.Cause != "" {
+		dst = AppendTag(dst, cards.Tag{Name: tagStatus, Value: t.Termination.String()})
+	}
+	if len(t.Prior.Made) > 0 {
+		dst = AppendTag(dst, cards.Tag{Name: tagCounters, Value: formatCounters(t.Prior)})
 	}
 	for _, tag := range t.Extra {
 		if cards.ValidName(tag.Name) { // any other could be read as something else
@@ -122,6 +134,8 @@ func cutTag(text string, at int) (t placed, end int, err error) {
 	return t, end, err
 }
 
+const tooLarge = "the tags or comments are too large (limit 1 MiB each)"
+
 const tagForm = "a tag is written as [Name \"value\"], with \\\" for a quotation mark in the value"
 
 // quotation returns the length of the quotation mark at an offset: the plain one, or what word processors and mail
@@ -147,6 +161,8 @@ func cutValue(text string, first int) (value string, end int, err error) {
 	for done := at; at < len(text); {
 		size := 1
 		switch c := text[at]; {
+		case len(said)+at-done > cards.MaxTextBytes:
+			return "", 0, fault(first, cards.CodeRange, tooLarge)
 		case c == '\\':
 			var char string
 			if char, size = unescape(text[at:]); size == 0 {

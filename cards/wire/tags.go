@@ -1,6 +1,8 @@
 package wire
 
 import (
+	"slices"
+
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/cards/notation"
 )
@@ -26,13 +28,65 @@ func (o *Object) Tags(seats int) cards.Tags {
 		t.Finished = v.Bool("finished")
 	}
 	if v.Has("extra") {
+		size := 0
 		for pair := range v.Objects("extra") {
-			t.Extra = append(t.Extra, cards.Tag{Name: pair.String("name"), Value: pair.String("value")})
+			tag := cards.Tag{Name: pair.String("name"), Value: pair.String("value")}
+			t.Extra = append(t.Extra, tag)
+			if size += max(len(tag.Name), 1) + len(tag.Value); size > cards.MaxTextBytes {
+				break // Validate reports it
+			}
 		}
+	}
+	if v.Has("termination") {
+		t.Termination = Member(v, "termination", readTermination)
+	}
+	if v.Has("prior") {
+		prior := v.Object("prior")
+		t.Prior = cards.Counters{Observed: prior.Int("observed", 0, maxCount), Made: prior.Ints("made", seats, 0, maxCount)}
+		v.Join(prior.Close())
 	}
 	o.Join(v.Close())
 	if err := t.Validate(seats); err != nil && o.err == nil {
 		o.Join(notation.ShiftOffset(err, o.find("tags").value.offset))
 	}
 	return settle(o, t, nil)
+}
+
+// maxCount bounds counters and indexes, so that they fit a 32-bit int.
+const maxCount = 1 << 30
+
+func readTermination(o *Object) (cards.Termination, error) {
+	t := cards.Termination{Cause: cards.Cause(o.String("cause"))}
+	switch t.Cause {
+	case "":
+		o.Fail("cause", cards.CodeUnknown, "a termination needs a cause")
+	case cards.EndedEarly:
+		o.Without("seat")
+	default:
+		t.Seat = cards.Seat(o.Int("seat", 0, int(cards.MaxSeat)))
+	}
+	return t, o.Close()
+}
+
+// Comments reads the optional "comments" field of a record with the given number of actions. It accepts the comments in
+// any order and drops empty ones.
+func (o *Object) Comments(actions int) (list cards.Comments) {
+	if !o.Has("comments") {
+		return nil
+	}
+	size := 0
+	for item := range o.Objects("comments") {
+		c := cards.Comment{Action: item.Int("action", 0, maxCount), Text: item.String("text")}
+		if c.Text != "" {
+			list = append(list, c)
+		}
+		if size += len(c.Text); size > cards.MaxTextBytes || len(list) > actions {
+			break // Validate reports it
+		}
+	}
+	slices.SortFunc(list, func(a, b cards.Comment) int { return a.Action - b.Action })
+	if err := list.Validate(actions); err != nil && o.err == nil {
+		o.Join(notation.ShiftOffset(err, o.find("comments").value.offset))
+	}
+	return settle(o, list, nil)
 }

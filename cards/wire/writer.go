@@ -152,5 +152,32 @@ func (w *Writer) Tags(t cards.Tags) {
 		w.Name("value").String(t.Extra[i].Value)
 		w.Close()
 	})
+	if end := t.Termination; end.Cause != "" {
+		w.Name("termination").Open()
+		w.Name("cause").String(string(end.Cause))
+		if end.Cause != cards.EndedEarly {
+			w.Name("seat").Int(int(end.Seat))
+		}
+		w.Close()
+	}
+	if made := t.Prior.Made; len(made) > 0 {
+		w.Name("prior").Open()
+		w.Name("observed").Int(t.Prior.Observed)
+		w.Name("made").List(len(made), func(seat int) { w.Int(made[seat]) })
+		w.Close()
+	}
 	w.Close()
+}
+
+// Comments writes a record's "comments" field, unless there are none.
+func (w *Writer) Comments(list cards.Comments) {
+	if len(list) == 0 {
+		return
+	}
+	w.Name("comments").List(len(list), func(i int) {
+		w.Open()
+		w.Name("action").Int(list[i].Action)
+		w.Name("text").String(list[i].Text)
+		w.Close()
+	})
 }

@@ -1,0 +1,136 @@
+package game
+
+// This file has the parts of a Host that a record saves and restores.
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+
+	"github.com/cardverse/rules/cards"
+)
+
+// Resume creates a Host at start and replays actions. If one is illegal, it
+// returns the Host as it was before that action and the error from
+// [Host.Apply].
+func Resume[S State[S, V, A, E], V View[A], A Action, E Event[O], O any](start S, players int, actions []A) (*Host[S, V, A, E, O], error) {
+	return Load(start, players, actions, cards.Tags{}, nil)
+}
+
+// Load is [Resume] for a whole record: it also restores the tags, with their
+// counters and termination, and the comments. After an error the Host is not
+// terminated and has only the comments of the actions applied.
+func Load[S State[S, V, A, E], V View[A], A Action, E Event[O], O any](
+	start S, players int, actions []A, tags cards.Tags, comments cards.Comments,
+) (*Host[S, V, A, E, O], error) {
+	h := NewHost(start, players)
+	h.SetTags(tags)
+	h.CountFrom(tags.Prior.Observed, tags.Prior.Made)
+	m := h.match()
+
+	// A dry run to size the history costs far less than growing it.
+	total := 0
+	_, legal, err := Replay(start, actions, tags.Termination, func(E) { total++ })
+	m.actions, m.seen = slices.Grow(m.actions, legal), slices.Grow(m.seen, legal)
+	for i := range m.past {
+		m.past[i] = make([]O, 0, total)
+	}
+	var events []E
+	for _, a := range actions[:legal] {
+		events, _ = appendApply(&m.state, events[:0], a)
+		m.remember(a, events)
+	}
+	if invalid := comments.Validate(len(actions)); invalid != nil {
+		return h, invalid
+	}
+	for _, c := range comments {
+		if c.Action < legal {
+			m.comments = append(m.comments, c)
+		}
+	}
+	if err == nil && tags.Termination != (cards.Termination{}) {
+		err = h.Terminate(tags.Termination)
+	}
+	return h, err
+}
+
+// Start returns the position at which the Host's history begins, including
+// hidden cards.
+func (h *Host[S, V, A, E, O]) Start() S { return h.match().start }
+
+// SetTags sets the match's metadata, such as player names. The game's RecordOf
+// function saves the tags and Record.Host restores them. Finished, Termination
+// and Prior are ignored, because they follow from the match.
+func (h *Host[S, V, A, E, O]) SetTags(t cards.Tags) {
+	t.Finished = false
+	h.match().tags = t.Clone()
+}
+
+// Tags returns a copy of the tags set by [Host.SetTags], with the Termination
+// set by [Host.Terminate] and the Prior counters set by [Host.CountFrom].
+func (h *Host[S, V, A, E, O]) Tags() cards.Tags {
+	m := h.match()
+	t := m.tags
+	t.Termination, t.Prior = m.termination, cards.Counters{}
+	if m.prior.Observed > 0 || slices.ContainsFunc(m.prior.Made, func(n int) bool { return n > 0 }) {
+		t.Prior = m.prior
+	}
+	return t.Clone()
+}
+
+var errCause = errors.New("game: a termination needs a cause")
+
+// Terminate stops the match. Afterward [Host.Pending] is empty and new actions
+// fail with [ErrEnded]. Repeating the same termination succeeds and changes
+// nothing; any other termination of an ended match returns ErrEnded.
+//
+// With [cards.EndedEarly] the game computes its regular result and every seat
+// observes the end; this fails unless the game allows it in this position. The
+// other causes leave the State and the views as they are, so tell clients by
+// sending them the Termination from [Host.Tags].
+func (h *Host[S, V, A, E, O]) Terminate(t cards.Termination) error {
+	m := h.match()
+	switch err := (cards.Tags{Termination: t}).Validate(h.Players()); {
+	case err != nil:
+		return err
+	case t.Cause == "":
+		return errCause
+	case t == m.termination:
+		return nil
+	case m.terminated():
+		return ErrEnded
+	}
+	state, events, err := terminate(m.state, t.Cause)
+	if err != nil {
+		return err
+	}
+	m.state, m.termination = state, t
+	m.observe(events)
+	return nil
+}
+
+func (m *match[S, V, A, E, O]) terminated() bool { return m.termination.Cause != "" }
+
+// SetComment sets the comment on the action with the given index in
+// [Host.Actions]. Empty text removes it. If the result would fail
+// [cards.Comments.Validate], it returns that error and changes nothing.
+func (h *Host[S, V, A, E, O]) SetComment(action int, text string) error {
+	list := h.Comments()
+	i, found := slices.BinarySearchFunc(list, action, func(c cards.Comment, action int) int { return cmp.Compare(c.Action, action) })
+	if found {
+		list = slices.Delete(list, i, i+1)
+	}
+	if text != "" {
+		list = slices.Insert(list, i, cards.Comment{Action: action, Text: text})
+	}
+	if err := list.Validate(len(h.Actions())); err != nil {
+		return err
+	}
+	h.match().comments = list
+	return nil
+}
+
+// Comments returns a copy of the comments, which may name hidden cards.
+func (h *Host[S, V, A, E, O]) Comments() cards.Comments {
+	return append(cards.Comments(nil), h.match().comments...)
+}

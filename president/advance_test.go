@@ -1,0 +1,101 @@
+package president_test
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	"pgregory.net/rapid"
+
+	"github.com/cardverse/rules/cards"
+	cardgame "github.com/cardverse/rules/cards/game"
+	"github.com/cardverse/rules/president"
+)
+
+func observed(events []president.Event, seat cards.Seat) (list []president.Observation) {
+	for _, e := range events {
+		list = append(list, e.For(seat))
+	}
+	return list
+}
+
+// Folding a seat's observations gives State.View after every action. Truncated or repeated observations are rejected.
+func TestAdvance(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		record := drawMatch(t)
+		for seat := cards.Spectator; int(seat) < record.Rules.Players; seat++ {
+			view := start(t, record.Rules).View(seat)
+			for step, err := range record.Replay() {
+				require.NoError(t, err)
+				observations := observed(step.Events, seat)
+				for n := 1; n < len(observations); n++ {
+					if same, err := view.Advance(observations[:n]...); err != cardgame.ErrObservation || same != view {
+						t.Fatalf("%v accepts the first %d of %v", view, n, observations)
+					}
+				}
+				if view, err = view.Advance(observations...); err != nil || view != step.State.View(seat) {
+					t.Fatalf("seat %v, %v: got %v, %v; want the view of %s", seat, observations, view, err, step.State.Notation())
+				}
+				if _, err := view.Advance(observations...); err == nil {
+					t.Fatalf("%v accepts %v twice", view, observations)
+				}
+			}
+		}
+	})
+}
+
+// Whatever Advance accepts leads to a view that a match can have.
+func TestAdvance_Corrupted(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		record, pick := drawMatch(t), drawing(t)
+		seat := cards.Seat(pick(record.Rules.Players+1) - 1)
+		view := start(t, record.Rules).View(seat)
+		for step := range record.Replay() {
+			observations := observed(step.Events, seat)
+			switch o := &observations[pick(len(observations))]; pick(3) {
+			case 0:
+				o.Seat = cards.Seat(pick(12) - 3)
+			case 1:
+				o.Kind = president.EventKind(pick(14))
+			default:
+				o.Cards = o.Cards.Without(o.Cards.Lowest()) | 1<<pick(64)
+			}
+			next, err := view.Advance(observations...)
+			if sample := next.Sample(nil); sample.Validate() != nil || sample.View(seat) != next || (err != nil) != (next == view) {
+				t.Fatalf("%v and %v lead to %v, %v", view, observations, next, err)
+			}
+			view = step.State.View(seat)
+		}
+	})
+}
+
+func TestTranscript_ReplayDetectsGaps(t *testing.T) {
+	transcript, err := whole(t).For(1)
+	require.NoError(t, err)
+	all := transcript.Observations
+	for i := range all {
+		for _, transcript.Observations = range [][]president.Observation{all[:i], slices.Delete(slices.Clone(all), i, i+1)} {
+			for _, err = range transcript.Replay() {
+			}
+			require.Equal(t, cardgame.ErrObservation, err, "without observation %d", i)
+			err = nil
+		}
+	}
+}
+
+func TestAppendApply(t *testing.T) {
+	record := whole(t)
+	state, list := start(t, record.Rules), make([]president.Event, 1, 8)
+	for _, a := range record.Actions {
+		want, events, err := state.Apply(a)
+		require.NoError(t, err)
+		var next president.State
+		require.Zero(t, testing.AllocsPerRun(1, func() { next, list, err = state.AppendApply(list[:1], a) }))
+		require.NoError(t, err)
+		require.True(t, next == want && list[0] == president.Event{} && slices.Equal(list[1:], events))
+		state = next
+	}
+	next, same, err := state.AppendApply(list, record.Actions[0])
+	require.ErrorAs(t, err, new(*president.IllegalError))
+	require.True(t, next == state && slices.Equal(list, same))
+}
