@@ -28,13 +28,18 @@ var coreImports = []string{
 var moreImports = map[string][]string{
 	"json.go": {modulePath + "/cards/wire", "encoding/xml", "fmt", "io"},
 	"log.go":  {"fmt", "log/slog"},
+
+	"encoding.go": {modulePath + "/cards/wire", "database/sql/driver", "encoding/xml", "fmt", "io"},
+	"binary.go":   {modulePath + "/cards/compact"},
+	"archive.go":  {modulePath + "/cards/archive", "io"},
 }
 
 // TestPurity lists, with file and line, whatever the pure state machines of the core have no use for: see impure.
 func TestPurity(t *testing.T) {
 	s := load(t)
 	for _, name := range []string{
-		"cards", "cards/game", "cards/internal/jsontext", "cards/internal/plain", "cards/notation", "cards/wire", "core7", "president",
+		"cards", "cards/game", "cards/internal/jsontext", "cards/internal/plain", "cards/notation", "cards/wire",
+		"cards/compact", "core7", "president",
 	} {
 		require.NotEmpty(t, s.files[modulePath+"/"+name], name)
 		for _, file := range s.files[modulePath+"/"+name] {

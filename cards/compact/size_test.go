@@ -1,0 +1,49 @@
+package compact_test
+
+import (
+	"encoding/base64"
+	"math/rand/v2"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/cardverse/rules/core7"
+	"github.com/cardverse/rules/core7/core7test"
+	"github.com/cardverse/rules/president"
+	"github.com/cardverse/rules/president/presidenttest"
+)
+
+type record interface{ MarshalBinary() ([]byte, error) }
+
+type pointer[R any] interface {
+	*R
+	UnmarshalBinary([]byte) error
+}
+
+// roundTrip returns the binary form of r, after checking that it decodes to r.
+func roundTrip[R record, P pointer[R]](t require.TestingT, r R) []byte {
+	data, err := r.MarshalBinary()
+	require.NoError(t, err)
+	var got R
+	require.NoError(t, P(&got).UnmarshalBinary(data))
+	require.Equal(t, r, got)
+	return data
+}
+
+func TestSize(t *testing.T) {
+	const n = 200
+	pick := rand.New(rand.NewPCG(1, 2)).IntN
+	duel, round, link := 0, 0, 0
+	for range n {
+		duel += len(roundTrip(t, core7test.Random(core7.Default(), pick)))
+		round += len(roundTrip(t, presidenttest.Random(president.Default(4), pick)))
+		r := presidenttest.Random(president.Rules{Players: 6, Rounds: 10, Revolution: true}, pick)
+		r.Tags.Players = []string{"Amelia", "Benjamin", "Charlotte", "Daniel", "Eleanor", "Frederick"}
+		link = max(link, base64.RawURLEncoding.EncodedLen(len(roundTrip(t, r))))
+	}
+	long := roundTrip(t, presidenttest.Random(president.Rules{Players: 6, Rounds: president.MaxRounds}, pick))
+	t.Logf("CORE7: %.1f bytes; four-seat round: %.1f bytes; longest link: %d characters; 1,000 rounds: %d bytes",
+		float64(duel)/n, float64(round)/n, link, len(long))
+	require.LessOrEqual(t, round, 48*n)
+	require.LessOrEqual(t, link, 700)
+}

@@ -1,0 +1,55 @@
+package core7
+
+import (
+	"github.com/cardverse/rules/cards/compact"
+)
+
+// AppendBinary appends the record to dst in the binary form of package [compact]. Like the text, it contains every
+// hidden card. It accepts the same records as [Record.AppendText], including those with illegal actions.
+func (r Record) AppendBinary(dst []byte) ([]byte, error) {
+	if err := r.writable(); err != nil {
+		return dst, err
+	}
+	h := compact.Header{Rules: r.Rules.String(), Tags: r.Tags, Comments: r.Comments}
+	if r.Start != (State{}) {
+		h.Start = r.Start.Notation()
+	}
+	start, _ := r.start() // checked by writable
+	return binaryCodec().Append(dst, h, start, r.Actions), nil
+}
+
+// MarshalBinary returns the record in the binary form, for links and bulk storage. See [Record.AppendBinary].
+func (r Record) MarshalBinary() ([]byte, error) { return r.AppendBinary(nil) }
+
+// UnmarshalBinary reads a record in the binary form or as text. It detects truncated or corrupt binary data, but does
+// not check whether the actions are legal: see [Record.Replay]. On failure it returns a *[ParseError] and leaves r
+// unchanged.
+func (r *Record) UnmarshalBinary(data []byte) error {
+	if compact.GameOf(data) == "" {
+		return r.UnmarshalText(data) // encoders that prefer this method may have stored the text
+	}
+	var parsed Record
+	h, actions, err := binaryCodec().Parse(data, parsed.parseHeader)
+	if err == nil {
+		parsed.Tags, parsed.Actions, parsed.Comments = h.Tags, actions, h.Comments
+		*r = parsed
+	}
+	return err
+}
+
+// parseHeader sets the rules and the start position.
+func (r *Record) parseHeader(h compact.Header) (start State, seats, maxActions int, err error) {
+	if r.Rules, err = ParseRules(h.Rules); err == nil && h.Start != "" {
+		err = r.parseStart(h.Start)
+	}
+	if err == nil {
+		start, err = r.start()
+	}
+	return start, NumSeats, r.Rules.MaxActions(), err
+}
+
+func binaryCodec() compact.Codec[State, Action] {
+	return compact.Codec[State, Action]{
+		Game: gameName, Revisions: revisions, ParseAction: ParseAction,
+	}
+}
