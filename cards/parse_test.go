@@ -101,3 +101,22 @@ func TestParseSorted(t *testing.T) {
 		require.Equal(t, c.offset, p.Offset, "%q", c.text)
 	}
 }
+
+func TestParseCard_KeyboardForms(t *testing.T) {
+	for text, want := range map[string]string{
+		"A♠\ufe0f": "As", "A♠\ufe0e": "As", "３ｃ": "3c", "１０Ｈ": "10h", "Ｑ♢": "Dd", "2♧": "2c", "2♡": "2h", "2♤": "2s",
+		"K❤\ufe0f": "Rh", "7\ufe0f\u20e3♦\ufe0f": "7d", "🔟♣\ufe0f": "10c", "๑๐s": "10s",
+	} {
+		card, err := cards.ParseCard(text)
+		require.NoError(t, err, text)
+		require.Equal(t, want, card.String())
+		set, err := cards.ParseSet(text+"4♥\ufe0f", "")
+		require.NoError(t, err, text)
+		require.Equal(t, cards.SetOf(card, cards.CardOf(cards.Four, cards.Hearts)), set)
+		require.Error(t, card.UnmarshalJSON([]byte(`"`+text+`"`)), "JSON has one spelling")
+	}
+	for text, offset := range map[string]int{"\ufe0fAs": 0, "１ｃ": 0, "１": 0, "３ｘ": 3, "A♠\ufe0f\ufe0f": 7} {
+		_, err := cards.ParseCard(text)
+		require.Equal(t, offset, fault(t, err).Offset, text)
+	}
+}

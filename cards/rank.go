@@ -1,6 +1,6 @@
 package cards
 
-import "strings"
+import "github.com/cardverse/rules/cards/internal/plain"
 
 // Rank is a rank of a card in the normal order of President, from [Three] (lowest, 1) to [Two] (highest, 13).
 // The zero Rank is no rank.
@@ -49,11 +49,15 @@ var rankOfLetter = [128]Rank{
 
 // cutRank reads the rank at the start of text, which is not empty, and returns its length, 0 if there is none.
 func cutRank(text string) (r Rank, size int) {
-	if strings.HasPrefix(text, "10") {
-		return Ten, 2
-	}
-	if c := text[0]; c < 128 && rankOfLetter[c] != 0 {
-		return rankOfLetter[c], 1
+	switch c, size := plain.Char(text); {
+	case c < 128 && rankOfLetter[c] != 0:
+		return rankOfLetter[c], size
+	case c == '🔟':
+		return Ten, size
+	case c == '1':
+		if next, n := plain.Char(text[size:]); next == '0' {
+			return Ten, size + n
+		}
 	}
 	return 0, 0
 }

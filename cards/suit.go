@@ -1,6 +1,6 @@
 package cards
 
-import "strings"
+import "github.com/cardverse/rules/cards/internal/plain"
 
 // Suit is a suit of a card. Suits never matter to play (P2); their order, clubs lowest, only makes choices
 // between equal ranks deterministic (P23).
@@ -33,13 +33,15 @@ func (s Suit) String() string {
 // cutSuit reads the suit at the start of text, which is not empty: a letter in any case, or the sign that screens show.
 // It returns its length, 0 if there is none.
 func cutSuit(text string) (s Suit, size int) {
-	if at := strings.IndexByte(suitText, text[0]|0x20); at >= 0 {
-		return Suit(at), 1
-	}
-	for s, sign := range [...]string{"♣", "♦", "♥", "♠"} {
-		if strings.HasPrefix(text, sign) {
-			return Suit(s), len(sign)
-		}
+	switch c, size := plain.Char(text); c {
+	case 'c', 'C', '♣', '♧':
+		return Clubs, size
+	case 'd', 'D', '♦', '♢':
+		return Diamonds, size
+	case 'h', 'H', '♥', '♡', '❤':
+		return Hearts, size
+	case 's', 'S', '♠', '♤':
+		return Spades, size
 	}
 	return 0, 0
 }

@@ -1,6 +1,10 @@
 package core7
 
-import "github.com/cardverse/rules/cards/notation"
+import (
+	"unicode/utf8"
+
+	"github.com/cardverse/rules/cards/notation"
+)
 
 // Color is a card's only attribute (C1): one of three cycle colors, or gray. The zero Color means none.
 type Color uint8
@@ -43,6 +47,16 @@ func (c Color) Letter() byte {
 func ParseColor(name string) (Color, error) {
 	c, err := notation.ReadName(name, Red, Gray)
 	return c, notation.Locate(err, name)
+}
+
+// cutColor returns the color of the letter that starts text, 0 if there is none, and the length of the letter. It
+// accepts the full-width letters of East Asian input methods.
+func cutColor(text string) (c Color, size int) {
+	letter, size := utf8.DecodeRuneInString(text)
+	if 'Ａ' <= letter && letter <= 'ｚ' {
+		letter += 'A' - 'Ａ'
+	}
+	return colorOf(byte(min(letter, utf8.RuneSelf))), size
 }
 
 // colorOf finds the color of a letter in any case, 0 if there is none.

@@ -48,15 +48,15 @@ func parseHand(text string) (Hand, error) {
 		return Hand{}, fault(0, cards.CodeEnd, "expected a hand")
 	}
 	var h Hand
-	for i := 0; i < len(text); i = notation.Skip(text, i+1) {
-		c := colorOf(text[i])
+	for i := 0; i < len(text); {
+		c, size := cutColor(text[i:])
 		switch {
 		case c == 0:
 			return Hand{}, fault(i, cards.CodeUnknown, "unknown color letter: expected R, G, B or X (gray)")
 		case h.Count(c) == maxCount:
 			return Hand{}, fault(i, cards.CodeRange, "too many cards of a color")
 		}
-		h = h.With(c)
+		h, i = h.With(c), notation.Skip(text, i+size)
 	}
 	return h, nil
 }
@@ -119,11 +119,11 @@ func parseLetter(text string) (Color, error) {
 	if text == "" {
 		return 0, fault(0, cards.CodeEnd, "expected a color letter")
 	}
-	c := colorOf(text[0])
+	c, size := cutColor(text)
 	if c == 0 {
 		return 0, fault(0, cards.CodeUnknown, "unknown color letter: expected R, G, B or X (gray)")
 	}
-	if rest := notation.Skip(text, 1); rest < len(text) {
+	if rest := notation.Skip(text, size); rest < len(text) {
 		return 0, fault(rest, cards.CodeTrailing, "expected a single color")
 	}
 	return c, nil

@@ -410,7 +410,7 @@ func parseHouse(text string) (h house, err error) {
 	for rest, more := text, true; more; {
 		start := len(text) - len(rest)
 		var word string
-		word, rest, more = strings.Cut(rest, ",")
+		word, rest, more = cutOption(rest)
 		start += notation.Skip(word, 0)
 		o, value, err := parseOption(strings.TrimSpace(word))
 		if err == nil && seen.has(o.bits) {
@@ -423,6 +423,24 @@ func parseHouse(text string) (h house, err error) {
 		h |= value
 	}
 	return h, nil
+}
+
+// cutOption cuts text at the comma after its first house rule. A comma before more ranks, as in enders=8,2, is part of
+// the rule.
+func cutOption(text string) (word, rest string, more bool) {
+	word, rest, more = strings.Cut(text, ",")
+	name, _, valued := strings.Cut(word, "=")
+	if !valued || strings.ToLower(strings.TrimSpace(name)) != "enders" {
+		return word, rest, more
+	}
+	for more {
+		next, after, found := strings.Cut(rest, ",")
+		if _, err := cards.ParseRanks(next); err != nil {
+			break
+		}
+		word, rest, more = text[:len(word)+1+len(next)], after, found
+	}
+	return word, rest, more
 }
 
 // parseOption reads a house rule.
