@@ -49,6 +49,12 @@ func finished[R Rule](s president.State) (president.State, []president.Event) {
 	return s, nil
 }
 
+// Finish ends the match between rounds, as [president.State.Finish] does. A Host calls it for [cards.EndedEarly].
+func (s State[R]) Finish() (State[R], []president.Event) {
+	over, events := s.Engine.Finish()
+	return State[R]{over}, events
+}
+
 // Pending returns the seats that may act.
 func (s State[R]) Pending() cards.Seats { return s.Engine.Pending() }
 
@@ -60,6 +66,9 @@ type View[R Rule] struct{ Engine president.View }
 
 // Seat returns the viewer's seat.
 func (v View[R]) Seat() cards.Seat { return v.Engine.Seat() }
+
+// Places returns the places taken in the round. Package match needs them to narrate a restored match.
+func (v View[R]) Places() president.Places { return v.Engine.Places() }
 
 // Check returns nil if the action is legal, and otherwise a *[Reason] or the engine's error.
 func (v View[R]) Check(a president.Action) error {

@@ -21,7 +21,7 @@ func NewCore7(r core7.Rules) (Match, error) { return core7Game.from(core7.New(r)
 func Core7() Game { return &core7Game }
 
 // The initializer calls no functions, so the linker can drop the game from programs that do not use it.
-var core7Game = kind[core7.State, core7.View, core7.Action, core7.Event, core7.Observation]{Definition[core7.State, core7.View, core7.Action, core7.Event, core7.Observation]{
+var core7Game = kind[core7.State, core7.View, core7.Action, core7.Event, core7.Observation]{Definition: Definition[core7.State, core7.View, core7.Action, core7.Event, core7.Observation]{
 	Name: "core7", Revisions: core7.Revisions,
 	Start: func(_ int, rules []byte) (core7.State, error) {
 		r := core7.Default()
@@ -35,14 +35,15 @@ var core7Game = kind[core7.State, core7.View, core7.Action, core7.Event, core7.O
 	},
 	Players: func(core7.State) int { return core7.NumSeats },
 	Read: func(record []byte) (start core7.State, tags cards.Tags, actions []core7.Action, err error) {
-		r, err := parse(record, core7.ParseRecord)
-		if err == nil {
-			start, err = core7.New(r.Rules)
-		}
-		return start, r.Tags, r.Actions, err
+		h, err := readCore7(record)
+		return h.start, h.tags, h.actions, err
 	},
 	Write: func(start core7.State, tags cards.Tags, actions []core7.Action) Record {
-		return core7.Record{Tags: tags, Rules: start.Rules(), Actions: actions}
+		r := core7.Record{Tags: tags, Rules: start.Rules(), Actions: actions}
+		if initial, _ := core7.New(r.Rules); start != initial {
+			r.Start = start
+		}
+		return r
 	},
 	Positions: core7Positions{},
 	Bot: func(level ai.Level, pick func(n int) int) (ai.Bot[core7.View, core7.Observation, core7.Action], error) {
@@ -99,7 +100,21 @@ var core7Game = kind[core7.State, core7.View, core7.Action, core7.Event, core7.O
 		}
 		return h, err
 	},
-}}
+}, readAll: readCore7, annotate: annotateCore7}
+
+func readCore7(record []byte) (history[core7.State, core7.Action], error) {
+	r, err := parse(record, core7.ParseRecord)
+	if err == nil && r.Start == (core7.State{}) {
+		r.Start, err = core7.New(r.Rules)
+	}
+	return history[core7.State, core7.Action]{r.Start, r.Tags, r.Actions, r.Comments}, err
+}
+
+func annotateCore7(record Record, comments cards.Comments) Record {
+	r := record.(core7.Record)
+	r.Comments = comments
+	return r
+}
 
 type core7Positions struct{}
 

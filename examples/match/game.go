@@ -28,7 +28,8 @@ type Game interface {
 	New(players int, rules []byte) (Match, error)
 	// Restore resumes a match from a snapshot taken with [Match.Position]. The arguments observed and made (one per seat)
 	// are the values of
-	// [Look.Observed] and [Look.Made] at that time. Earlier actions and observations are not restored.
+	// [Look.Observed] and [Look.Made] at that time. Earlier actions and observations are not restored, so
+	// the record of the match starts at the position.
 	Restore(position string, observed int, made ...int) (Match, error)
 	// Action parses an action from JSON or notation. A parse error is a *[cards.ParseError].
 	Action(document []byte) (Action, error)
@@ -66,7 +67,8 @@ type Definition[S game.State[S, V, A, E], V view[A], A action, E game.Event[O], 
 	Players func(S) int
 	// Read parses a record in any of its formats. Nil if the game has no records.
 	Read func(record []byte) (start S, tags cards.Tags, actions []A, err error)
-	// Write builds a record. Nil if the game has no records.
+	// Write builds a record. Nil if the game has no records. Match.Record checks that Read returns the same start,
+	// tags.Termination and tags.Prior. Comments are supported if the result is a core7.Record or a president.Record.
 	Write func(start S, tags cards.Tags, actions []A) Record
 	// Positions converts states to and from text. If nil, Game.Restore is unsupported.
 	Positions Positions[S]
@@ -109,12 +111,19 @@ func Define[S game.State[S, V, A, E], V view[A], A action, E game.Event[O], O Do
 		d.Players = func(S) int { return 0 }
 		d.Read, d.Positions = nil, nil
 	}
-	return &kind[S, V, A, E, O]{d}
+	k := &kind[S, V, A, E, O]{Definition: d, annotate: annotateDefined}
+	k.readAll, k.lost = k.readDefined, k.lostDefined
+	return k
 }
 
 // kind is a Game of given types.
 type kind[S game.State[S, V, A, E], V view[A], A action, E game.Event[O], O Document] struct {
 	Definition[S, V, A, E, O]
+
+	// These are fields so that one built-in game does not link the other.
+	readAll  func(record []byte) (history[S, A], error) // Read, with the comments
+	annotate func(Record, cards.Comments) Record        // adds comments to a result of Write; returns nil if it cannot
+	lost     func(Record, history[S, A]) string         // nil if Write is known to store everything
 }
 
 func (k *kind[S, V, A, E, O]) Name() string { return k.Definition.Name }
@@ -145,31 +154,25 @@ func (k *kind[S, V, A, E, O]) from(start S, err error) (Match, error) {
 	if err != nil {
 		return nil, err
 	}
-	return k.resume(start, nil)
-}
-
-// resume applies actions to start up to the first illegal one, and returns the match with that action's error.
-func (k *kind[S, V, A, E, O]) resume(start S, actions []A) (*match[S, V, A, E, O], error) {
-	host, err := game.Resume(start, k.Players(start), actions)
-	return &match[S, V, A, E, O]{k, host, start, nil}, err
+	return k.load(history[S, A]{start: start})
 }
 
 func (k *kind[S, V, A, E, O]) read(record []byte) (Match, error) {
 	if k.Read == nil {
 		return nil, &strangeGame{"this game has no records"}
 	}
-	start, tags, actions, err := k.Read(record)
+	h, err := k.readAll(record)
 	if err != nil {
 		return k.readable(record, err)
 	}
-	m, err := k.resume(start, actions)
-	m.SetTags(tags)
-	switch {
-	case err != nil:
-		n := len(m.Actions())
-		return m, newFault(k, record, n+1, actions[n], err)
-	case tags.Finished && m.Pending() != 0:
-		return m, newFault(k, record, len(actions), nil, ErrCut)
+	m, err := k.load(h)
+	switch n := len(m.loaded().actions); {
+	case n < len(h.actions):
+		return m, newFault(k, record, n+1, h.actions[n], err)
+	case err != nil: // an impossible termination
+		return m, newFault(k, record, n, nil, err)
+	case h.tags.Finished && m.Pending() != 0:
+		return m, newFault(k, record, n, nil, ErrCut)
 	}
 	return m, nil
 }
@@ -180,15 +183,15 @@ func (k *kind[S, V, A, E, O]) readable(record []byte, err error) (Match, error) 
 	if unread == nil {
 		return nil, err
 	}
-	start, tags, actions, fault := k.Read(record[:unread.Offset])
+	h, fault := k.readAll(record[:unread.Offset])
 	if fault != nil {
 		return nil, err
 	}
-	m, fault := k.resume(start, actions)
+	h.tags.Termination = cards.Termination{} // it follows the unreadable part
+	m, fault := k.load(h)
 	if fault != nil {
 		return nil, err
 	}
-	m.SetTags(tags)
 	return m, unread
 }
 
@@ -200,9 +203,7 @@ func (k *kind[S, V, A, E, O]) Restore(position string, observed int, made ...int
 	if err != nil {
 		return nil, err
 	}
-	host := game.NewHost(start, k.Players(start))
-	host.CountFrom(observed, made)
-	return &match[S, V, A, E, O]{k, host, start, preludeOf[O](start.View(cards.Spectator))}, nil
+	return k.load(history[S, A]{start: start, tags: cards.Tags{Prior: cards.Counters{Observed: observed, Made: made}}})
 }
 
 func (k *kind[S, V, A, E, O]) Action(document []byte) (Action, error) {

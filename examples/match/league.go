@@ -27,7 +27,7 @@ func (l League) Play(ctx context.Context, m Match) (arena.Report, error) {
 
 func (m *match[S, V, A, E, O]) league(ctx context.Context, l League) (arena.Report, error) {
 	a := arena.Arena[S, V, A, E, O]{
-		Start: m.start, Deal: m.kind.Definition.Deal, First: l.First, Deals: l.Deals, Seed: l.Seed, Workers: l.Workers, Progress: l.Progress,
+		Start: m.loaded().start, Deal: m.kind.Definition.Deal, First: l.First, Deals: l.Deals, Seed: l.Seed, Workers: l.Workers, Progress: l.Progress,
 		BotRevision: m.kind.BotRevision(),
 		Score:       func(s S) []arena.Score { return m.kind.scores(s.View(cards.Spectator)) },
 	}

@@ -28,7 +28,7 @@ type Look interface {
 	Sentences(from int, lang narrate.Language, names ...string) []string
 
 	// Choices lists the seat's legal actions. Equivalent ones, such as President plays that differ only in suit, appear
-	// once.
+	// once. A terminated match has none.
 	Choices() []Action
 	// Made returns the per-seat sequence number for [Match.Submit]: the number of actions that the seat has made.
 	Made() int
@@ -42,7 +42,8 @@ type Look interface {
 	Choose(ctx context.Context, level ai.Level, pick func(n int) int) (Action, error)
 	// Hint returns the expected value of each choice, or [ErrUnknown] if the game has no hints.
 	Hint(ctx context.Context, q Question) (Hint, error)
-	// Scores returns each seat's points and place, or nil until the match is over.
+	// Scores returns each seat's points and place, or nil until the match is over. A resignation, timeout or
+	// abandonment produces no scores.
 	Scores() []arena.Score
 }
 
@@ -60,13 +61,14 @@ type View interface {
 
 // look implements Look. Like match, it does not embed kind.
 type look[S game.State[S, V, A, E], V view[A], A action, E game.Event[O], O Document] struct {
-	kind     *kind[S, V, A, E, O]
-	view     V
-	prelude  []O // see preludeOf
-	past     []O // the newest ones
-	observed int // how many there are in all
-	made     int
-	acted    int
+	kind       *kind[S, V, A, E, O]
+	view       V
+	prelude    []O // see preludeOf
+	past       []O // the newest ones
+	observed   int // how many there are in all
+	made       int
+	acted      int
+	terminated bool // the view may still list legal actions
 }
 
 // view is a View that the packages of a game can work with.
@@ -123,6 +125,9 @@ func (l *look[S, V, A, E, O]) Sentences(from int, lang narrate.Language, names .
 }
 
 func (l *look[S, V, A, E, O]) Choices() []Action {
+	if l.terminated {
+		return []Action{}
+	}
 	if l.kind.Distinct != nil {
 		return general(l.kind.Distinct(l.view))
 	}
@@ -133,6 +138,9 @@ func (l *look[S, V, A, E, O]) Check(a Action) error {
 	own, ok := a.(A)
 	if !ok {
 		return foreign(a)
+	}
+	if l.terminated {
+		return game.ErrEnded
 	}
 	if l.kind.Definition.Check != nil {
 		return l.kind.Definition.Check(l.view, own)
@@ -155,6 +163,9 @@ func (l *look[S, V, A, E, O]) Say(a Action, lang narrate.Language, names ...stri
 }
 
 func (l *look[S, V, A, E, O]) Choose(ctx context.Context, level ai.Level, pick func(n int) int) (Action, error) {
+	if l.terminated {
+		return nil, ai.ErrNothing
+	}
 	a, err := l.kind.choose(ctx, l.view, l.past, level, pick)
 	if err != nil {
 		return nil, err
@@ -165,6 +176,9 @@ func (l *look[S, V, A, E, O]) Choose(ctx context.Context, level ai.Level, pick f
 func (l *look[S, V, A, E, O]) Hint(ctx context.Context, q Question) (Hint, error) {
 	if l.kind.Assess == nil {
 		return Hint{}, ErrUnknown
+	}
+	if l.terminated {
+		return Hint{}, ai.ErrNothing
 	}
 	return l.kind.Assess(ctx, l.view, l.past, q)
 }

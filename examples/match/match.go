@@ -2,7 +2,6 @@ package match
 
 import (
 	"context"
-	"slices"
 
 	"github.com/cardverse/rules/ai/arena"
 	"github.com/cardverse/rules/cards"
@@ -12,14 +11,15 @@ import (
 // Match is a match of any game. It contains every hidden card, so only trusted code should hold it. Create one with
 // [NewCore7], [NewPresident], [Read] or a [Game].
 //
-// Concurrent reads are safe, but Step, Submit, Apply and SetTags need exclusive access. A [Look] taken earlier is
-// unaffected and needs no locking.
+// Concurrent reads are safe, but Step, Submit, Apply, Terminate, SetTags and SetComment need exclusive access. A [Look]
+// taken earlier is unaffected and needs no locking.
 type Match interface {
 	// Game returns the game being played.
 	Game() Game
 	// Players returns the number of seats.
 	Players() int
-	// Pending returns the seats that may act now, or the chance seat, cards.Chance. It is empty once the match is over.
+	// Pending returns the seats that may act now, or the chance seat, cards.Chance. It is empty once the match is over
+	// or terminated.
 	Pending() cards.Seats
 	// Look returns what a seat may know now. An unknown seat is a spectator.
 	Look(seat cards.Seat) Look
@@ -34,16 +34,26 @@ type Match interface {
 	Submit(seat cards.Seat, made int, a Action) (game.Receipt, error)
 	// Apply applies actions from a trusted source, such as an event log. It is atomic: on error, none is applied.
 	Apply(actions ...Action) error
+	// Terminate stops the match; see [game.Host.Terminate]. Afterward Tags reports the termination, new Looks offer no
+	// choices, Step does nothing and new actions fail with [game.ErrEnded]. Only [cards.EndedEarly] produces scores.
+	Terminate(t cards.Termination) error
 
 	// Actions returns all actions since the match was started or restored.
 	Actions() []Action
 	// At returns an independent copy of the match after its first n actions, to inspect or to continue differently.
+	// It keeps the tags, the counters and the comments of those actions, and the termination if n covers all actions.
 	At(n int) Match
 	// Tags returns the record's metadata, such as player names, and SetTags replaces it. Every seat may see the tags, so
-	// never store a seed in them.
+	// never store a seed in them. SetTags ignores Finished, Termination and Prior.
 	Tags() cards.Tags
 	SetTags(t cards.Tags)
+	// Comments returns a copy of the comments, which may name hidden cards.
+	Comments() cards.Comments
+	// SetComment sets the comment on the action with the given index in Actions; see [game.Host.SetComment]. It returns
+	// [ErrGame] if the game's records cannot store comments.
+	SetComment(action int, text string) error
 	// Record returns the record so far, with the Finished tag set automatically, or nil if the game has no records.
+	// If the game cannot store the start position, counters or termination, marshaling the record fails with [ErrGame].
 	Record() Record
 
 	// The remaining methods are for servers with a write-ahead log.
@@ -57,6 +67,7 @@ type Match interface {
 	// number in [0, n).
 	Deal(pick func(n int) int) []Action
 	// Position returns the state as text for [Game.Restore], including every hidden card, or "" if unsupported.
+	// A termination is not part of the position.
 	Position() string
 
 	league(ctx context.Context, l League) (arena.Report, error)
@@ -80,14 +91,6 @@ type Record interface {
 	MarshalJSON() ([]byte, error)
 }
 
-// match is a match of one game. It does not embed its kind, whose methods would be linked once more.
-type match[S game.State[S, V, A, E], V view[A], A action, E game.Event[O], O Document] struct {
-	kind    *kind[S, V, A, E, O]
-	host    *game.Host[S, V, A, E, O]
-	start   S   // the state before the host's first action
-	prelude []O // set by Restore; see preludeOf
-}
-
 // action is an Action that the packages of a game can work with.
 type action interface {
 	comparable
@@ -95,11 +98,18 @@ type action interface {
 }
 
 func (m *match[S, V, A, E, O]) Game() Game           { return m.kind }
-func (m *match[S, V, A, E, O]) Players() int         { return m.host.Players() }
-func (m *match[S, V, A, E, O]) Pending() cards.Seats { return m.host.Pending() }
+func (m *match[S, V, A, E, O]) Players() int         { return m.current().Players() }
+func (m *match[S, V, A, E, O]) Pending() cards.Seats { return m.current().Pending() }
 
 func (m *match[S, V, A, E, O]) Look(seat cards.Seat) Look {
-	return &look[S, V, A, E, O]{m.kind, m.host.View(seat), m.prelude, m.host.Observations(seat, 0), m.host.Observed(), m.host.Made(seat), len(m.host.Actions())}
+	h := m.host()
+	return &look[S, V, A, E, O]{m.kind, h.View(seat), m.prelude, h.Observations(seat, 0), h.Observed(), h.Made(seat), len(h.Actions()), m.terminated()}
+}
+
+func (m *match[S, V, A, E, O]) Terminate(t cards.Termination) error { return m.host().Terminate(t) }
+
+func (m *match[S, V, A, E, O]) terminated() bool {
+	return m.Pending() == 0 && m.Tags().Termination.Cause != ""
 }
 
 func (m *match[S, V, A, E, O]) Submit(seat cards.Seat, made int, a Action) (game.Receipt, error) {
@@ -107,7 +117,7 @@ func (m *match[S, V, A, E, O]) Submit(seat cards.Seat, made int, a Action) (game
 	if !ok {
 		return game.Receipt{}, foreign(a)
 	}
-	return m.host.Submit(seat, made, own)
+	return m.host().Submit(seat, made, own)
 }
 
 func (m *match[S, V, A, E, O]) Check(seat cards.Seat, made int, a Action) (game.Receipt, error) {
@@ -115,13 +125,13 @@ func (m *match[S, V, A, E, O]) Check(seat cards.Seat, made int, a Action) (game.
 	if !ok {
 		return game.Receipt{}, foreign(a)
 	}
-	return m.host.Check(seat, made, own)
+	return m.host().Check(seat, made, own)
 }
 
 func (m *match[S, V, A, E, O]) Apply(actions ...Action) error {
 	list, state, err := m.try(actions)
 	if err == nil {
-		_, err = m.host.Apply(list...)
+		_, err = m.host().Apply(list...)
 	} else if len(list) > 0 {
 		_, _, err = state.Apply(list[len(list)-1]) // for its more detailed error
 	}
@@ -138,7 +148,10 @@ func (m *match[S, V, A, E, O]) After(actions ...Action) (position string, err er
 
 // try converts actions to A, up to and including the first illegal one, and returns the last state reached.
 func (m *match[S, V, A, E, O]) try(actions []Action) (list []A, state S, err error) {
-	state = m.host.State()
+	state = m.current().State()
+	if len(actions) > 0 && m.terminated() {
+		return nil, state, game.ErrEnded
+	}
 	for _, a := range actions {
 		own, ok := a.(A)
 		if !ok {
@@ -158,7 +171,7 @@ func (m *match[S, V, A, E, O]) Deal(pick func(n int) int) []Action {
 	if m.kind.Definition.Deal == nil || !m.Pending().Has(cards.Chance) {
 		return nil
 	}
-	return general(m.kind.Definition.Deal(m.host.State(), pick))
+	return general(m.kind.Definition.Deal(m.current().State(), pick))
 }
 
 func (m *match[S, V, A, E, O]) Position() string {
@@ -166,7 +179,7 @@ func (m *match[S, V, A, E, O]) Position() string {
 	return position
 }
 
-func (m *match[S, V, A, E, O]) Actions() []Action { return general(m.host.Actions()) }
+func (m *match[S, V, A, E, O]) Actions() []Action { return general(m.history().actions) }
 
 // general converts a []A to a []Action.
 func general[A action](actions []A) []Action {
@@ -178,24 +191,12 @@ func general[A action](actions []A) []Action {
 }
 
 func (m *match[S, V, A, E, O]) At(n int) Match {
-	all := m.host.Actions()
-	then, _ := m.kind.resume(m.start, all[:min(max(n, 0), len(all))]) // already known to be legal
-	then.prelude = m.prelude
-	then.SetTags(m.Tags())
+	then, _ := m.kind.load(m.history().prefix(n)) // already known to be valid
 	return then
 }
 
-func (m *match[S, V, A, E, O]) Tags() cards.Tags     { return m.host.Tags() }
-func (m *match[S, V, A, E, O]) SetTags(t cards.Tags) { m.host.SetTags(t) }
-
-func (m *match[S, V, A, E, O]) Record() Record {
-	if m.kind.Write == nil {
-		return nil
-	}
-	tags := m.Tags()
-	tags.Finished = m.Pending() == 0
-	return m.kind.Write(m.start, tags, slices.Clone(m.host.Actions()))
-}
+func (m *match[S, V, A, E, O]) Tags() cards.Tags     { return m.current().Tags() }
+func (m *match[S, V, A, E, O]) SetTags(t cards.Tags) { m.host().SetTags(t) }
 
 // foreign returns the error for a nil action or an action of another game.
 func foreign(a Action) error {

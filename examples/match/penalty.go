@@ -13,19 +13,19 @@ import (
 func markPenalty[O any](prelude, past []O, i int) O {
 	o := past[i]
 	if out, ok := any(&o).(*president.Observation); ok && out.Kind == president.WentOut {
-		before := past[:i]
-		if prelude != nil {
-			before = slices.Concat(prelude, before)
+		before := any(past[:i]).([]president.Observation)
+		if !slices.ContainsFunc(before, func(o president.Observation) bool { return o.Kind == president.Began }) {
+			before = slices.Concat(any(prelude).([]president.Observation), before)
 		}
-		*out = narrate.MarkPenalty(any(before).([]president.Observation), *out)
+		*out = narrate.MarkPenalty(before, *out)
 	}
 	return o
 }
 
 // preludeOf stands in for the observations that a restored match of President lacks, as far as markPenalty needs them: the
-// start of the round and the places taken. It returns nil for any other view.
+// start of the round and the places taken. It returns nil for a view without places.
 func preludeOf[O any](start View) []O {
-	v, ok := start.(president.View)
+	v, ok := start.(interface{ Places() president.Places })
 	if !ok {
 		return nil
 	}

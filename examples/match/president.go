@@ -24,7 +24,7 @@ func PresidentDefinition() Definition[president.State, president.View, president
 }
 
 // The initializer calls no functions, so the linker can drop the game from programs that do not use it.
-var presidentGame = kind[president.State, president.View, president.Action, president.Event, president.Observation]{Definition[president.State, president.View, president.Action, president.Event, president.Observation]{
+var presidentGame = kind[president.State, president.View, president.Action, president.Event, president.Observation]{Definition: Definition[president.State, president.View, president.Action, president.Event, president.Observation]{
 	Name: "president", Revisions: president.Revisions,
 	Start: func(players int, rules []byte) (president.State, error) {
 		r := president.Default(players)
@@ -38,14 +38,15 @@ var presidentGame = kind[president.State, president.View, president.Action, pres
 	},
 	Players: func(s president.State) int { return s.Rules().Players },
 	Read: func(record []byte) (start president.State, tags cards.Tags, actions []president.Action, err error) {
-		r, err := parse(record, president.ParseRecord)
-		if err == nil {
-			start, err = president.New(r.Rules)
-		}
-		return start, r.Tags, r.Actions, err
+		h, err := readPresident(record)
+		return h.start, h.tags, h.actions, err
 	},
 	Write: func(start president.State, tags cards.Tags, actions []president.Action) Record {
-		return president.Record{Tags: tags, Rules: start.Rules(), Actions: actions}
+		r := president.Record{Tags: tags, Rules: start.Rules(), Actions: actions}
+		if initial, _ := president.New(r.Rules); start != initial {
+			r.Start = start
+		}
+		return r
 	},
 	Positions: presidentPositions{},
 	Deal:      president.State.Shuffled,
@@ -103,7 +104,21 @@ var presidentGame = kind[president.State, president.View, president.Action, pres
 		}
 		return h, err
 	},
-}}
+}, readAll: readPresident, annotate: annotatePresident}
+
+func readPresident(record []byte) (history[president.State, president.Action], error) {
+	r, err := parse(record, president.ParseRecord)
+	if err == nil && r.Start == (president.State{}) {
+		r.Start, err = president.New(r.Rules)
+	}
+	return history[president.State, president.Action]{r.Start, r.Tags, r.Actions, r.Comments}, err
+}
+
+func annotatePresident(record Record, comments cards.Comments) Record {
+	r := record.(president.Record)
+	r.Comments = comments
+	return r
+}
 
 type presidentPositions struct{}
 

@@ -1,0 +1,79 @@
+package match
+
+import (
+	"slices"
+	"sync"
+	"sync/atomic"
+
+	"github.com/cardverse/rules/cards"
+	"github.com/cardverse/rules/cards/game"
+)
+
+// history is the content of a record.
+type history[S, A any] struct {
+	start    S
+	tags     cards.Tags
+	actions  []A
+	comments cards.Comments
+}
+
+// prefix returns the first n actions with their comments. The termination remains only if all actions do.
+func (h history[S, A]) prefix(n int) history[S, A] {
+	if n = max(n, 0); n < len(h.actions) {
+		h.actions, h.tags.Termination = h.actions[:n], cards.Termination{}
+		h.comments = slices.DeleteFunc(slices.Clone(h.comments), func(c cards.Comment) bool { return c.Action >= n })
+	}
+	return h
+}
+
+// match is a match of one game. It does not embed its kind, whose methods would be linked once more.
+//
+// A Host stores every observation for every seat and is many times larger than its record, so it is built on first use.
+type match[S game.State[S, V, A, E], V view[A], A action, E game.Event[O], O Document] struct {
+	kind    *kind[S, V, A, E, O]
+	prelude []O // see preludeOf
+
+	loaded func() history[S, A]      // a function, so that fmt cannot print the hidden cards
+	last   *game.Host[S, V, A, E, O] // the final position and the tags of loaded, without its past
+	once   sync.Once
+	built  atomic.Pointer[game.Host[S, V, A, E, O]] // supersedes loaded and last
+}
+
+// load returns the match after the valid part of h, and the error that ends that part.
+func (k *kind[S, V, A, E, O]) load(h history[S, A]) (*match[S, V, A, E, O], error) {
+	state, legal, err := game.Replay(h.start, h.actions, cards.Termination{}, nil)
+	h = h.prefix(legal)
+	last, impossible := game.Load(state, k.Players(h.start), nil, h.tags, nil)
+	if h.tags = last.Tags(); err == nil {
+		err = impossible
+	}
+	return &match[S, V, A, E, O]{
+		kind: k, prelude: preludeOf[O](h.start.View(cards.Spectator)), loaded: func() history[S, A] { return h }, last: last,
+	}, err
+}
+
+// host returns the Host with the whole history.
+func (m *match[S, V, A, E, O]) host() *game.Host[S, V, A, E, O] {
+	m.once.Do(func() {
+		h := m.loaded()
+		host, _ := game.Load(h.start, m.last.Players(), h.actions, h.tags, h.comments) // checked by load
+		m.built.Store(host)
+	})
+	return m.built.Load()
+}
+
+// current returns a Host for reading the position and the tags only.
+func (m *match[S, V, A, E, O]) current() *game.Host[S, V, A, E, O] {
+	if host := m.built.Load(); host != nil {
+		return host
+	}
+	return m.last
+}
+
+// history returns the match so far. The caller must not modify its slices.
+func (m *match[S, V, A, E, O]) history() history[S, A] {
+	if host := m.built.Load(); host != nil {
+		return history[S, A]{host.Start(), host.Tags(), host.Actions(), host.Comments()}
+	}
+	return m.loaded()
+}
