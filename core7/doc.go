@@ -30,6 +30,13 @@
 // To prevent accidental leaks, a State or Event prints only public information and cannot be marshaled as JSON. A
 // server normally keeps each match in a [Host], which records actions and observations.
 //
+// A client keeps its View current with [View.Advance], and steps through a match with [Transcript.Replay].
+//
+// # Storage
+//
+// [RecordOf] returns a Host's [Record], and [Record.Host] resumes it. A record has text, JSON and compact binary forms,
+// and [ReadRecords] streams an archive of many. See examples/storage for databases and third-party encoders.
+//
 // # Values and errors
 //
 // A State is a small, comparable value that is safe to copy and to share between goroutines. The same rules and actions

@@ -159,6 +159,9 @@ func anything(t *testing.T) []any {
 		[]int{-1, 5}, []int64{1}, []int64{-1, math.MaxInt64}, []string(nil), []string{"a", "\xff"}, cards.CodeEnd, cards.Code(""), &cards.ParseError{Offset: -5},
 		[]cards.Card(nil), []cards.Card{0, 5, 200}, []cards.Seat{-9, 3}, []cards.Rank{cards.Ace, 0, 200}, []cards.Set(nil), []cards.Set{1 << 5, 1 << 8, 1 << 12}, cards.Tag{}, cards.Tag{Name: "x", Value: "\xff"},
 		cards.Tags{}, cards.Tags{Players: []string{"a"}, Extra: make([]cards.Tag, 2)}, notation.Record, notation.Form(""),
+		cards.Comments(nil), cards.Comments{{Action: -1}, {Text: "x"}}, cards.Termination{}, cards.Termination{Cause: cards.EndedEarly},
+		cards.Termination{Cause: cards.Resigned, Seat: -9}, (func(goofspiel.Event))(nil), (func(view, []seen) (view, []goofspiel.Event))(nil),
+		make([]core7.Action, 1), (func(string) (int, int, error))(nil), (func(string) error)(nil),
 
 		core7.State{}, duel, core7.View{}, duel.View(0), chosen.View(1), core7.Action{}, core7.Lock(0, 1), core7.Choose(1, hand), core7.Rules{}, core7.Rules{Cycle: 99},
 		core7.Observation{}, make([]core7.Observation, 1), core7.Result{}, core7.Reason(0), core7.Reason(222), core7.Clause(200), core7.C10, core7.Color(77), core7.Hand{}, hand,

@@ -211,9 +211,13 @@ func TestHost_KeepsTags(t *testing.T) {
 		Players: []string{"Ann", "Bo"}, Date: "2026-11-30", Event: "League", Finished: true,
 		Extra: []cards.Tag{{Name: "Round", Value: "3"}, {Name: "Table", Value: ""}},
 	}
+	stopped := cards.Tags{Termination: cards.Termination{Cause: cards.TimedOut, Seat: 1}, Prior: cards.Counters{Observed: 3, Made: []int{1, 2}}}
 	for i := range reflect.TypeOf(all).NumField() {
-		require.False(t, reflect.ValueOf(all).Field(i).IsZero(), "a tag that is not tried")
+		require.False(t, reflect.ValueOf(all).Field(i).IsZero() && reflect.ValueOf(stopped).Field(i).IsZero(), "an untested tag")
 	}
+	h, err := core7.Record{Tags: stopped}.Host()
+	require.NoError(t, err)
+	require.Equal(t, stopped, core7.RecordOf(h).Tags)
 	t.Run("core7", func(t *testing.T) {
 		record := core7test.Random(core7.Default(), nil)
 		record.Tags = all.Clone()

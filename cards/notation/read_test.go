@@ -61,7 +61,7 @@ func TestReadCauses(t *testing.T) {
 		{"@[{}]", cards.CodeForm, "this is JSON"},
 		{"@0:3=1\n1:3=1", cards.CodeForm, "this is an action, not a record"},
 		{"@poker/1 xx -", cards.CodeForm, "this is a position, not a record"},
-		{start + "\n@# first bid\n1:3=1", cards.CodeSyntax, `comments are not supported; use a tag, as in [Note "first lock"]`},
+		{start + "\n@# first bid\n1:3=1", cards.CodeSyntax, `comments are not supported in this form; in a record, write [Comment`},
 		{start + "@; first bid\n", cards.CodeSyntax, "comments are not supported"},
 		{start + "@// 12:30\n", cards.CodeSyntax, "comments are not supported"},
 		{"@# first bid\n" + start, cards.CodeSyntax, "comments are not supported"},
