@@ -68,7 +68,7 @@ func (c *Card) UnmarshalText(text []byte) error {
 
 // ParseCard parses exactly one card, ignoring case. It accepts J, Q, K and T
 // for V, D, R and 10, the symbols ♣♦♥♠ and ♧♢♡♤ for suits, emoji suits and
-// digits, full-width characters and Thai digits. The error is a *[ParseError].
+// digits, and full-width characters. The error is a *[ParseError].
 func ParseCard(text string) (Card, error) {
 	at := plain.Skip(text, 0)
 	c, end, p := cutCard(text, at)

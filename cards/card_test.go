@@ -3,6 +3,7 @@ package cards_test
 import (
 	"cmp"
 	"errors"
+	"regexp"
 	"strings"
 	"testing"
 	"unicode"
@@ -248,8 +249,25 @@ func FuzzParseCard(f *testing.F) {
 	}
 	for _, text := range []string{
 		"", "3", "1c", "11h", "3x", "3cc", "c3", "10", " 3c", "null", "{}", "\xff", "10hh", "๓c", "\u00a0Jc\r\n", "10♥",
+		"１０♡\ufe0f", "🔟❤", "A♠\ufe0f\ufe0f",
 	} {
 		f.Add(text)
 	}
-	f.Fuzz(func(t *testing.T, text string) { checkParseCard(t, text) })
+	f.Fuzz(func(t *testing.T, text string) {
+		got, err := cards.ParseCard(text)
+		require.Equal(t, checkParseCard(t, plainForm(text)), got)
+		require.Equal(t, got.Valid(), err == nil)
+	})
+}
+
+var modified = regexp.MustCompile(`([0-9A-Za-z♣♦♥♠])[\x{fe0e}\x{fe0f}]?\x{20e3}?`)
+
+// plainForm replaces the forms that keyboards and chat programs produce with those in cardSpelled.
+func plainForm(text string) string {
+	pairs := strings.Fields("♧ ♣ ♢ ♦ ♡ ♥ ❤ ♥ ♤ ♠ 🔟 T")
+	for _, c := range "0123456789VvDdRrAaJjQqKkTtCcHhSs" {
+		pairs = append(pairs, string(c+0xfee0), string(c))
+	}
+	text = modified.ReplaceAllString(strings.NewReplacer(pairs...).Replace(text), "$1")
+	return strings.NewReplacer("\ufe0e", "\ufe00", "\ufe0f", "\ufe00", "\u20e3", "\ufe00").Replace(text) // strays stay invalid
 }

@@ -105,7 +105,7 @@ func TestParseSorted(t *testing.T) {
 func TestParseCard_KeyboardForms(t *testing.T) {
 	for text, want := range map[string]string{
 		"A♠\ufe0f": "As", "A♠\ufe0e": "As", "３ｃ": "3c", "１０Ｈ": "10h", "Ｑ♢": "Dd", "2♧": "2c", "2♡": "2h", "2♤": "2s",
-		"K❤\ufe0f": "Rh", "7\ufe0f\u20e3♦\ufe0f": "7d", "🔟♣\ufe0f": "10c", "๑๐s": "10s",
+		"K❤\ufe0f": "Rh", "7\ufe0f\u20e3♦\ufe0f": "7d", "🔟♣\ufe0f": "10c",
 	} {
 		card, err := cards.ParseCard(text)
 		require.NoError(t, err, text)

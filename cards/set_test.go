@@ -211,9 +211,11 @@ func FuzzParseSet(f *testing.F) {
 	f.Add("3c, 4d", ", ")
 	f.Add("3cc3d", "c")
 	f.Add("3c4d", "")
+	f.Add("A♠\ufe0f３ｃ3♧", "")
 	f.Fuzz(func(t *testing.T, text, sep string) {
 		got, err := cards.ParseSet(text, sep)
 		foreign := utf8.ValidString(sep) && !strings.ContainsAny(sep, "0123456789VvDdRrAaJjQqKkTtCcHhSs-♣♦♥♠") // no part of a card
+		foreign = foreign && plainForm(sep) == sep && !strings.Contains(sep, "\ufe00")
 		if err != nil {
 			p := fault(t, err)
 			require.Zero(t, got)
@@ -223,7 +225,7 @@ func FuzzParseSet(f *testing.F) {
 			if p.Code == cards.CodeTwice && foreign { // the place is that of a card that stands before it as well
 				before, err := cards.ParseSet(strings.TrimSuffix(trim(text[:p.Offset]), trim(sep)), sep)
 				require.NoError(t, err)
-				require.True(t, before.Has(cardSpelled[cardPattern.FindString(text[p.Offset:])]), "%q: %v", text, p)
+				require.True(t, before.Has(cardSpelled[cardPattern.FindString(plainForm(text[p.Offset:]))]), "%q: %v", text, p)
 			}
 		} else {
 			require.True(t, got.Valid())
@@ -232,7 +234,7 @@ func FuzzParseSet(f *testing.F) {
 			require.Equal(t, got, back)
 		}
 		if foreign {
-			want, ok := setOfWords(text, sep)
+			want, ok := setOfWords(plainForm(text), sep)
 			require.Equal(t, ok, err == nil, "%q: %v", text, err)
 			require.Equal(t, want, got)
 		}

@@ -6,16 +6,13 @@ import (
 )
 
 // Char returns the first character of text and its length in bytes, undoing what input methods and chat programs do to
-// it: full-width forms and Thai digits become ASCII, and the length includes a variation selector and an emoji keycap.
+// it: full-width forms become ASCII, and the length includes a variation selector and an emoji keycap.
 func Char(text string) (r rune, size int) {
 	if len(text) > 1 && text[0]|text[1] < utf8.RuneSelf {
 		return rune(text[0]), 1
 	}
-	switch r, size = utf8.DecodeRuneInString(text); {
-	case '！' <= r && r <= '～':
+	if r, size = utf8.DecodeRuneInString(text); '！' <= r && r <= '～' {
 		r += '!' - '！'
-	case '๐' <= r && r <= '๙':
-		r += '0' - '๐'
 	}
 	rest, found := strings.CutPrefix(text[size:], "\ufe0f")
 	if !found {
