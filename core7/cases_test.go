@@ -47,6 +47,7 @@ var odd = func() (list []any) {
 		list = append(list, c)
 	}
 	return append(list, full, core7.Hand{}, core7.Action{}, []core7.Color{1, 4, 200}, (*core7.Host)(nil), new(core7.Host), []core7.Action(nil), make([]core7.Action, 1),
+		core7.State{}, []core7.Event(nil), []core7.Observation(nil), []core7.Observation{{}, {Kind: 99, Seat: -128}},
 		core7.View{}, core7.Event{}, core7.Observation{}, core7.Result{}, core7.Record{}, core7.Transcript{},
 		core7.Observation{Kind: 99, Seat: -128, Hand: full, Color: 99, Number: -1},
 		core7.Result{Winner: 99, By: 99, Wins: [2]int{math.MinInt, math.MaxInt}},

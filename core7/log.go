@@ -11,3 +11,9 @@ import (
 // WebAssembly there is no such method, since it would make small
 // programs a fifth larger.
 func (r Record) LogValue() slog.Value { return slog.StringValue(fmt.Sprint(r)) }
+
+// LogValue makes log/slog print s.String() instead of the error of MarshalText. It is omitted on WebAssembly.
+func (s State) LogValue() slog.Value { return slog.StringValue(s.String()) }
+
+// LogValue makes log/slog print e.String() instead of the error of MarshalText. It is omitted on WebAssembly.
+func (e Event) LogValue() slog.Value { return slog.StringValue(e.String()) }

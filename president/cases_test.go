@@ -27,6 +27,7 @@ var odd = func() (list []any) {
 			president.Reason(n), president.Rules{Players: tall, Rounds: tall * tall, Leader: president.Leader(n), Enders: cards.Ranks(tall * tall)})
 	}
 	return append(list, cards.Set(0), cards.Deck, ^cards.Set(0), (*president.Host)(nil), new(president.Host), president.Action{}, []president.Action(nil), make([]president.Action, 1),
+		president.State{}, []president.Event(nil), []president.Observation(nil), []president.Observation{{}, {Kind: 99, Seat: -128}},
 		president.View{}, president.Event{}, president.Observation{}, president.Places{}, president.Result{}, president.Record{},
 		president.Transcript{}, president.Rules{Players: math.MinInt, Rounds: math.MaxInt, Leader: 77},
 		president.Observation{Kind: 99, Seat: -128, To: 127, Cards: ^cards.Set(0), Count: -1, Number: -1},

@@ -40,7 +40,8 @@ func listOddities() (list []any) {
 		list = append(list, n, int32(n), func(int) int { return n })
 	}
 	return append(list, []byte(nil), func(n int) int { return n }, (func(int) int)(nil), errors.New("another"), &fakeState{},
-		(*xml.Encoder)(nil), xml.StartElement{})
+		(*xml.Encoder)(nil), xml.StartElement{},
+		func(any) error { return nil }, func(any) error { return errors.New("not decoded") }, func([]byte) error { return nil })
 }
 
 // mostCalls limits the calls per function. Beyond it, arguments are sampled.
@@ -57,7 +58,7 @@ const mostCalls = 20_000
 // than Unmarshal methods are called. Use [Uncalled] to find omissions.
 func Calls(t T, odd []any, values ...any) {
 	t.Helper()
-	odd = slices.Concat(odd, oddities)
+	odd = append(slices.Concat(odd, oddities), xml.NewDecoder(strings.NewReader(""))) // a decoder cannot be shared
 	for _, value := range values {
 		v := reflect.ValueOf(value)
 		if v.Kind() == reflect.Func && !v.IsNil() {

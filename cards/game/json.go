@@ -1,7 +1,5 @@
 package game
 
-// This is the only file in the package that imports fmt.
-
 import (
 	"encoding/xml"
 	"errors"

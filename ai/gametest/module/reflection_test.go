@@ -30,7 +30,6 @@ import (
 //	same   it is read back as it was
 //	out    it is written whole, and reading it is an error
 //	error  it is not written
-//	whole  it is written whole, but encoding/xml does not read what stands in an interface
 //
 // Keys that are views are out: their text does not say whose they are. So is an error that may hold any other one. What
 // prints values (text/template, expvar) goes through fmt, text or JSON; log/slog asks a record first.
@@ -70,11 +69,16 @@ func TestReflection(t *testing.T) {
 		{cards.SeatsOf(2, cards.Chance), "same", "same", "same", "same", "same"},
 		{duel.Tags, "same", "same", "error", "error", "same"},
 		{duel.Tags.Extra[0], "same", "same", "error", "error", "same"},
+		{cards.Resigned, "same", "same", "same", "same", "same"},
+		{cards.Termination{Cause: cards.Resigned, Seat: 1}, "same", "same", "error", "error", "same"},
+		{cards.Counters{Observed: 3, Made: []int{1, 2}}, "same", "same", "error", "error", "same"},
+		{cards.Comment{Action: 1, Text: "x"}, "same", "same", "error", "error", "same"},
+		{cards.Comments{{Action: 1, Text: "x"}}, "same", "same", "error", "error", "same"},
 		{cards.CodeEnd, "same", "same", "same", "same", "same"},
 		{cards.ParseError{Offset: 3, Code: cards.CodeEnd, Msg: "early"}, "same", "same", "error", "error", "same"},
 		{ai.Expert, "same", "same", "same", "same", "same"},
 		{ai.Estimate{Mean: 0.5, Half: 0.25, Worlds: 3}, "same", "same", "error", "error", "same"},
-		{ai.BotError{Seat: 2, Err: ai.ErrStalled}, "whole", "error", "error", "error", "out"},
+		{ai.BotError{Seat: 2, Err: ai.ErrStalled}, "out", "error", "error", "error", "out"},
 		{game.ErrStale, "same", "same", "same", "same", "same"},
 		{game.Receipt{Action: 3, Seen: 5, Repeated: true}, "same", "same", "error", "error", "same"},
 
@@ -86,20 +90,20 @@ func TestReflection(t *testing.T) {
 		{core7.C7, "same", "same", "same", "same", "same"},
 		{core7.ErrNotHeld, "same", "same", "same", "same", "same"},
 		{duel.Rules, "same", "same", "error", "same", "same"},
-		{duel.Actions[0].Hand(), "same", "error", "error", "same", "same"},
-		{duel.Actions[0], "same", "error", "error", "same", "same"},
-		{duel, "same", "error", "error", "error", "same"},
+		{duel.Actions[0].Hand(), "same", "same", "error", "same", "same"},
+		{duel.Actions[0], "same", "same", "error", "same", "same"},
+		{duel, "same", "same", "error", "error", "same"},
 		{duelStep, "error", "error", "error", "error", "error"},
 		{duelStep.State, "error", "error", "error", "error", "error"},
 		{duelStep.Events[0], "error", "error", "error", "error", "error"},
-		{duelTold.View, "out", "error", "error", "out", "same"},
-		{duelTold, "error", "error", "error", "error", "same"},
-		{duelTold.Observations[0], "error", "error", "error", "error", "same"},
+		{duelTold.View, "out", "same", "error", "out", "same"},
+		{duelTold, "error", "same", "error", "error", "same"},
+		{duelTold.Observations[0], "error", "same", "error", "error", "same"},
 		{core7.Round{Played: [2]core7.Color{1, 2}}, "error", "same", "error", "error", "same"},
 		{core7.Result{By: core7.C10, Wins: [2]int{3, 1}}, "out", "same", "error", "error", "same"},
-		{core7.IllegalError{Action: duel.Actions[2], Reason: core7.ErrLocked, Pending: 2}, "same", "error", "error", "error", "same"},
+		{core7.IllegalError{Action: duel.Actions[2], Reason: core7.ErrLocked, Pending: 2}, "same", "same", "error", "error", "same"},
 		{core7.InvalidError{Clause: core7.C7, Invariant: "x"}, "same", "same", "error", "error", "same"},
-		{core7.ReplayError{Index: 3, Err: core7.ErrLocked}, "whole", "error", "error", "error", "same"},
+		{core7.ReplayError{Index: 3, Err: core7.ErrLocked}, "out", "error", "error", "error", "same"},
 
 		{president.LeaderSeat0, "same", "same", "same", "same", "same"},
 		{president.OpenerThree, "same", "same", "same", "same", "same"},
@@ -112,19 +116,19 @@ func TestReflection(t *testing.T) {
 		{president.P7, "same", "same", "same", "same", "same"},
 		{president.ErrTooLow, "same", "same", "same", "same", "same"},
 		{round.Rules, "same", "same", "error", "same", "same"},
-		{round.Actions[0], "same", "error", "error", "same", "same"},
-		{places, "same", "error", "error", "same", "same"},
-		{round, "same", "error", "error", "error", "same"},
+		{round.Actions[0], "same", "same", "error", "same", "same"},
+		{places, "same", "same", "error", "same", "same"},
+		{round, "same", "same", "error", "error", "same"},
 		{roundStep, "error", "error", "error", "error", "error"},
 		{roundStep.State, "error", "error", "error", "error", "error"},
 		{roundStep.Events[0], "error", "error", "error", "error", "error"},
-		{roundTold.View, "out", "error", "error", "out", "same"},
-		{roundTold, "out", "error", "error", "error", "same"},
-		{roundTold.Observations[0], "out", "error", "error", "error", "same"},
-		{president.Result{By: president.P21, Players: 3, Places: places, Points: [president.MaxPlayers]int{2, 1, 3}}, "out", "error", "error", "error", "same"},
-		{president.IllegalError{Action: round.Actions[0], Reason: president.ErrNoDeal}, "same", "error", "error", "error", "same"},
+		{roundTold.View, "out", "same", "error", "out", "same"},
+		{roundTold, "out", "same", "error", "error", "same"},
+		{roundTold.Observations[0], "out", "same", "error", "error", "same"},
+		{president.Result{By: president.P21, Players: 3, Places: places, Points: [president.MaxPlayers]int{2, 1, 3}}, "out", "same", "error", "error", "same"},
+		{president.IllegalError{Action: round.Actions[0], Reason: president.ErrNoDeal}, "same", "same", "error", "error", "same"},
 		{president.InvalidError{Clause: president.P7, Invariant: "x"}, "same", "same", "error", "error", "same"},
-		{president.ReplayError{Index: 3, Err: president.ErrTooLow}, "whole", "error", "error", "error", "same"},
+		{president.ReplayError{Index: 3, Err: president.ErrTooLow}, "out", "error", "error", "error", "same"},
 	} {
 		kind := reflect.TypeOf(of.value)
 		delete(missing, kind.String())
@@ -138,7 +142,7 @@ func TestReflection(t *testing.T) {
 				return "out"
 			}
 			if !reflect.DeepEqual(value, back.Elem().Interface()) {
-				return "whole"
+				return "changed"
 			}
 			return "same"
 		}
