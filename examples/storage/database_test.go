@@ -1,0 +1,69 @@
+package storage_test
+
+import (
+	"database/sql"
+	"path/filepath"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+	"go.mongodb.org/mongo-driver/v2/bson"
+
+	"github.com/cardverse/rules/cards/sqljson"
+	"github.com/cardverse/rules/president"
+)
+
+func TestSQLite(t *testing.T) {
+	db := must(sql.Open("sqlite", filepath.Join(t.TempDir(), "matches.db")))
+	defer db.Close()
+	must(db.Exec(`CREATE TABLE data (value TEXT)`))
+
+	d, r := duel(), round()
+	requireStored(t, db, d)
+	requireStored(t, db, d.Actions[0])
+	requireStored(t, db, must(d.For(0)).View)
+	requireStored(t, db, r)
+	requireStored(t, db, r.Rules)
+	requireStored(t, db, r.Actions[0])
+	requireStored(t, db, must(r.For(0)))
+	requireStored(t, db, must(r.For(0)).View)
+	requireStored(t, db, values()["president.Record/restored"].(president.Record))
+
+	for name, v := range secrets() {
+		for _, arg := range []any{v, sqljson.Column[any]{V: v}} {
+			_, err := db.Exec(`INSERT INTO data VALUES (?)`, arg)
+			require.Error(t, err, name)
+		}
+	}
+
+	var nullable sql.Null[sqljson.Column[president.Record]]
+	require.NoError(t, db.QueryRow(`SELECT ?`, nullable).Scan(&nullable))
+	require.False(t, nullable.Valid)
+	for _, query := range []string{`SELECT NULL`, `SELECT 1`, `SELECT '{}'`} {
+		require.Error(t, db.QueryRow(query).Scan(&nullable.V), query)
+	}
+}
+
+func requireStored[T any](t *testing.T, db *sql.DB, v T) {
+	t.Helper()
+	id := must(must(db.Exec(`INSERT INTO data VALUES (?)`, sqljson.Column[T]{V: v})).LastInsertId())
+	var text, blob sqljson.Column[T]
+	require.NoError(t, db.QueryRow(`SELECT value, CAST(value AS BLOB) FROM data WHERE rowid = ?`, id).Scan(&text, &blob))
+	require.Equal(t, v, text.V)
+	require.Equal(t, v, blob.V)
+}
+
+func TestBSONDocuments(t *testing.T) {
+	want := round()
+	var doc bson.M
+	require.NoError(t, bson.Unmarshal(must(bson.Marshal(want)), &doc))
+	doc["_id"] = bson.ObjectID{1}
+	doc["other"] = bson.A{time.Unix(1, 0), 0.5, []byte{1}, int64(-1), nil, bson.Timestamp{}, bson.Decimal128{}}
+	var got president.Record
+	require.NoError(t, bson.Unmarshal(must(bson.Marshal(doc)), &got), "fields added by the database are ignored")
+	require.Equal(t, want, got)
+
+	lossy := bson.M{"rules": want.Rules, "actions": bson.A{bson.M{}, bson.M{}}}
+	require.ErrorContains(t, bson.Unmarshal(must(bson.Marshal(lossy)), &got), "did not preserve actions")
+	require.Error(t, bson.Unmarshal(must(bson.Marshal(bson.M{"seat": 1})), new(president.Action)))
+}
