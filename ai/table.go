@@ -63,8 +63,8 @@ func (t *Table[S, V, A, E, O]) Play(ctx context.Context, match *game.Host[S, V, 
 
 // Step deals if the chance seat is pending, and otherwise moves for the lowest
 // pending seat that has a bot. It reports whether it applied anything. False
-// with a nil error means that the match is over or is waiting for seats without
-// a bot. Other errors are as for [Table.Play].
+// with a nil error means that the match is over, terminated or waiting for
+// seats without a bot. Other errors are as for [Table.Play].
 //
 // Simultaneous moves are applied one at a time but stay hidden until the rules
 // reveal them.

@@ -86,3 +86,17 @@ func ExampleRead() {
 	// line 8, column 1, action 4, 1:lock=R: You have no card of that color. (C4)
 	// 3 actions, to act: 1
 }
+
+func ExampleMatch_terminate() {
+	m, _ := match.NewCore7(core7.Default())
+	_ = m.Apply(m.Look(0).Choices()[0])
+	_ = m.SetComment(0, "a bold hand")
+	_ = m.Terminate(cards.Termination{Cause: cards.Resigned, Seat: 1})
+
+	loaded, _ := match.Read([]byte(m.Record().Notation()), match.Core7())
+	fmt.Println(narrate.English.Termination(loaded.Tags().Termination, "Ann", "Ben"))
+	fmt.Println(len(loaded.Look(1).Choices()), "choices;", loaded.Comments()[0].Text)
+	// Output:
+	// Ben resigns.
+	// 0 choices; a bold hand
+}

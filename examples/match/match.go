@@ -82,7 +82,8 @@ type Action interface {
 	MarshalJSON() ([]byte, error)
 }
 
-// Record is the complete history of a match of any game, including every hidden card.
+// Record is the complete history of a match of any game, including every hidden card. The records of the built-in
+// games also implement encoding.BinaryMarshaler.
 type Record interface {
 	// Notation returns the record as text. MarshalText does the same, but fails if the text could not be parsed back, for
 	// example because there are more names than players.

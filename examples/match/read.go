@@ -8,16 +8,18 @@ import (
 	"strconv"
 
 	"github.com/cardverse/rules/cards"
+	"github.com/cardverse/rules/cards/compact"
 	"github.com/cardverse/rules/cards/notation"
 	"github.com/cardverse/rules/cards/wire"
 	"github.com/cardverse/rules/examples/narrate"
 )
 
-// Read parses a record of one of the given games, in notation or JSON, and returns the match after its last action.
+// Read parses a record of one of the given games, in notation, JSON or the binary form, and returns the match after its
+// last action and any termination.
 //
-// A record may be valid only in part: an action is unparsable or illegal, or the record is marked finished but ends
-// early. Read then returns the match up to that point together with a *[Fault]. With any other error, a
-// *[cards.ParseError] or [ErrGame], the match is nil.
+// A record may be valid only in part: an action is unparsable or illegal, the termination is impossible, or the record
+// is marked finished but ends early. Read then returns the match up to that point together with a *[Fault]. With any
+// other error, a *[cards.ParseError] or [ErrGame], the match is nil.
 func Read(record []byte, games ...Game) (Match, error) {
 	if len(games) == 0 {
 		return nil, &strangeGame{"match: Read needs at least one game, such as match.Core7()"}
@@ -46,11 +48,16 @@ func (e *strangeGame) Unwrap() error { return ErrGame }
 
 // NameOf returns the game named in a record or a JSON view, or "" if there is none.
 func NameOf(document []byte) string {
+	if name := compact.GameOf(document); name != "" {
+		return name
+	}
 	if isJSON(document) {
 		return wire.Document(document).String("game")
 	}
 	return notation.GameOf(string(document))
 }
+
+func isBinary(record []byte) bool { return compact.GameOf(record) != "" }
 
 func isJSON(document []byte) bool {
 	return bytes.HasPrefix(bytes.TrimLeft(document, " \t\r\n\ufeff"), []byte("{"))
@@ -62,13 +69,18 @@ func isNotation(action []byte) bool {
 	return len(action) > 0 && '0' <= action[0] && action[0] <= '9'
 }
 
-// parse reads a record in either of its forms.
+// parse reads a record in any of its forms.
 func parse[R any, P interface {
 	*R
 	UnmarshalJSON([]byte) error
+	UnmarshalBinary([]byte) error
 }](record []byte, text func(string) (R, error)) (r R, err error) {
 	if isJSON(record) {
 		err = P(&r).UnmarshalJSON(record)
+		return r, err
+	}
+	if isBinary(record) {
+		err = P(&r).UnmarshalBinary(record)
 		return r, err
 	}
 	r, err = text(string(record))
@@ -79,9 +91,9 @@ func parse[R any, P interface {
 type Fault struct {
 	Action       int    // 1-based index of the bad action, or of the last action of a truncated record
 	Refused      Action // nil if no action is illegal
-	Offset       int    // byte offset of the action in the record
-	Line, Column int    // 1-based position of the action
-	Err          error  // a rule violation, a *cards.ParseError, or ErrCut
+	Offset       int    // byte offset of the action in the record; 0 in the binary form
+	Line, Column int    // 1-based position of the action; 0 in the binary form
+	Err          error  // a rule violation, an impossible termination, a *cards.ParseError, or ErrCut
 
 	game Game
 }
@@ -112,11 +124,17 @@ func (f *Fault) Say(lang narrate.Language) string {
 	if refusal, ok := f.game.Explain(f.Err, lang); ok {
 		why = refusal.Sentence + " (" + refusal.Clause + ")"
 	}
-	return "line " + strconv.Itoa(f.Line) + ", column " + strconv.Itoa(f.Column) +
-		", action " + strconv.Itoa(f.Action) + ", " + f.Refused.String() + ": " + why
+	why = "action " + strconv.Itoa(f.Action) + ", " + f.Refused.String() + ": " + why
+	if f.Line == 0 {
+		return why
+	}
+	return "line " + strconv.Itoa(f.Line) + ", column " + strconv.Itoa(f.Column) + ", " + why
 }
 
 func newFault(g Game, record []byte, number int, refused Action, err error) *Fault {
+	if isBinary(record) {
+		return &Fault{Action: number, Refused: refused, Err: err, game: g}
+	}
 	place := cards.ParseError{Offset: placeOf(record, number)}.In(string(record))
 	return &Fault{number, refused, place.Offset, place.Line, place.Column, err, g}
 }
@@ -124,7 +142,7 @@ func newFault(g Game, record []byte, number int, refused Action, err error) *Fau
 // newUnreadable returns the Fault for an unparsable action in notation, or nil for any other error.
 func newUnreadable(g Game, record []byte, err error) *Fault {
 	var unread *cards.ParseError
-	if isJSON(record) || !errors.As(err, &unread) || unread.Offset < placeOf(record, 1) {
+	if isJSON(record) || isBinary(record) || !errors.As(err, &unread) || unread.Offset < placeOf(record, 1) {
 		return nil
 	}
 	number := sort.Search(len(record), func(n int) bool { return placeOf(record, n+1) > unread.Offset })

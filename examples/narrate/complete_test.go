@@ -34,10 +34,10 @@ func TestReasonsAreSaid(t *testing.T) {
 func TestRefusalsAreSaid(t *testing.T) {
 	for _, l := range narrate.Languages() {
 		seen := map[string]bool{}
-		for _, r := range []game.Refusal{"", game.ErrSeat, game.ErrStale, game.ErrAhead} {
+		for _, r := range []game.Refusal{"", game.ErrSeat, game.ErrStale, game.ErrAhead, game.ErrEnded} {
 			seen[l.Refusal(r)] = true
 		}
-		require.Len(t, seen, 4)
+		require.Len(t, seen, 5)
 		require.Equal(t, l.Refusal(""), l.Refusal("later"))
 	}
 }

@@ -8,6 +8,7 @@ type refusalTable struct {
 	seat    string
 	stale   string
 	ahead   string
+	ended   string
 }
 
 var refusalTables = [numLanguages]refusalTable{
@@ -16,12 +17,14 @@ var refusalTables = [numLanguages]refusalTable{
 		seat:    "That is not your seat.",
 		stale:   "The match has moved on: that seat has already acted.",
 		ahead:   "The match has not reached that point yet.",
+		ended:   "The match has ended.",
 	},
 	Thai: {
 		refusal: "ทำแบบนั้นไม่ได้",
 		seat:    "คุณไม่ได้เล่นในที่นั่งนี้",
 		stale:   "เกมเดินต่อไปแล้ว ที่นั่งนี้เล่นไปแล้ว",
 		ahead:   "เกมยังไม่ถึงจังหวะนั้น",
+		ended:   "เกมจบแล้ว",
 	},
 }
 
@@ -35,6 +38,8 @@ func (l Language) Refusal(r game.Refusal) string {
 		return t.stale
 	case game.ErrAhead:
 		return t.ahead
+	case game.ErrEnded:
+		return t.ended
 	}
 	return t.refusal
 }

@@ -38,7 +38,7 @@ func texts(table any) []said {
 
 // tables lists the tables of each language, in the same order.
 func tables(l Language) []any {
-	return []any{playerTables[l], refusalTables[l], core7Tables[l], presidentTables[l], core7RuleTables[l], presidentRuleTables[l]}
+	return []any{playerTables[l], refusalTables[l], terminationTables[l], core7Tables[l], presidentTables[l], core7RuleTables[l], presidentRuleTables[l]}
 }
 
 var place = regexp.MustCompile(`\{[^}]*\}`)
