@@ -68,6 +68,8 @@ func (w *core7Watcher) update(me match.Look, from int) bool {
 	return begins
 }
 
+func (w *core7Watcher) end() {}
+
 func (w *core7Watcher) series(matches int, first []int) {
 	who, drawn := w.contestants(), first[0]+first[1]-matches // both are first in a draw
 	w.paragraph("", "", phrase{text: fmt.Sprintf(w.words.series, matches, who[0], first[0]-drawn, who[1], first[1]-drawn, drawn)})

@@ -13,6 +13,7 @@
 //	go run ./examples/quickstart -bots hard,expert,easy,normal        with a bot level for each seat
 //	go run ./examples/quickstart -game president -record r.txt        writes the record, r.json in JSON
 //	go run ./examples/quickstart -replay r.txt                        validates and narrates a record
+//	go run ./examples/quickstart -replay r.txt -comments              with its comments, which may name hidden cards
 //
 // The exit code is 0 on success, 1 for an I/O error or an invalid record, and 2 for an invalid command line. An error
 // is one line on standard error, always in English. Exit codes are stable; message text is for people and may change.

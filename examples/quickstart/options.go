@@ -27,16 +27,17 @@ const defaultPlayers = 4
 
 // options is the command line.
 type options struct {
-	game    string
-	seed    seed
-	matches int
-	lang    narrate.Language
-	seat    cards.Seat      // viewpoint
-	core7   core7.Rules     // of CORE7
-	rules   president.Rules // of President
-	bots    []ai.Level      // by seat, over and over; none to choose at random
-	record  string          // a file to write, or ""
-	replay  string          // a file to read, or ""
+	game     string
+	seed     seed
+	matches  int
+	lang     narrate.Language
+	seat     cards.Seat      // viewpoint
+	comments bool            // show the comments of a replayed record
+	core7    core7.Rules     // of CORE7
+	rules    president.Rules // of President
+	bots     []ai.Level      // by seat, over and over; none to choose at random
+	record   string          // a file to write, or ""
+	replay   string          // a file to read, or ""
 }
 
 // plays reports whether a game is to be played.
@@ -88,7 +89,8 @@ func parseOptions(args []string, help io.Writer) (options, error) {
 		return err
 	})
 	flags.StringVar(&o.record, "record", "", "write the record of the match to `file`, as JSON if its name ends in .json; it holds every hidden card (needs -game core7 or -game president)")
-	flags.StringVar(&o.replay, "replay", "", "validate and narrate the record in `file` instead of playing")
+	flags.StringVar(&o.replay, "replay", "", "validate and narrate the record in `file` (text, JSON or binary) instead of playing")
+	flags.BoolVar(&o.comments, "comments", false, "with -replay: show the record's comments, which may name hidden cards")
 	flags.IntVar(&o.rules.Players, "players", o.rules.Players, "President: play with `N` players, 3 to 6")
 	flags.IntVar(&o.rules.Rounds, "rounds", o.rules.Rounds, "President: play `N` rounds, 1 to 1000")
 	flags.BoolVar(&o.rules.Revolution, "revolution", o.rules.Revolution, "President: four of a kind reverses the order; -revolution=false turns it off")
@@ -154,6 +156,8 @@ func (o options) check(rest []string, given map[string]bool) error {
 		return misuse("-replay: missing file name")
 	case given["replay"]:
 		return o.checkReplay(given)
+	case given["comments"]:
+		return misuse("-comments needs -replay: only a record has comments")
 	case given["record"] && o.matches > 1:
 		return misuse("-record and -matches cannot be combined: a record holds one match")
 	case given["record"] && o.game == bothGames:

@@ -163,6 +163,10 @@ func (w *presidentWatcher) due(seen []president.Observation) bool {
 func (w *presidentWatcher) board() {
 	w.end()
 	w.say("")
+	if result, over := w.view.Result(); over { // a record may start at the end
+		w.standings(result)
+		return
+	}
 	w.header(w.title()...)
 	if w.seat != cards.Spectator {
 		w.paragraph("    │ ", "", phrase{text: w.lang.PresidentCards(w.view.Hand())})

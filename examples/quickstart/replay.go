@@ -2,10 +2,12 @@ package main
 
 import (
 	"errors"
+	"fmt"
 
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/core7"
 	"github.com/cardverse/rules/examples/match"
+	"github.com/cardverse/rules/examples/narrate"
 	"github.com/cardverse/rules/examples/records"
 	"github.com/cardverse/rules/president"
 )
@@ -25,8 +27,9 @@ func replay(s *screen, o options) error {
 
 // show tells the match of a record.
 func show(s *screen, o options, m match.Match) error {
+	start := m.At(0) // a Look at m itself would build the observations of the whole match
 	var t story
-	switch v := m.Look(cards.Spectator).View().(type) {
+	switch v := start.Look(cards.Spectator).View().(type) {
 	case core7.View:
 		t = newCore7Story(s, v.Rules())
 	case president.View:
@@ -38,29 +41,100 @@ func show(s *screen, o options, m match.Match) error {
 		return err
 	}
 	v := viewer{s, t.words, o.seat, shownNames(m.Tags().Players), taggedBots(m.Tags(), m.Players())}
-	w, told := t.watch(v), m.At(0)
-	update := follow(told, o.seat, w)
+	fresh, err := t.start()
+	if err != nil {
+		return err
+	}
+	w := t.watch(v)
+	follow(fresh, o.seat, w) // gives the watcher the rules, and prints nothing
 	s.say(s.paint.style(bold, t.words.replay), o.replay)
 	v.lineup()
 	w.introduce()
 	s.say("")
-	shown := false
-	for _, a := range m.Actions() {
-		if err := told.Apply(a); err != nil {
-			return err
-		}
-		if _, err := told.Game().Restore(told.Position(), 0); err != nil { // which checks it
-			return err
-		}
-		shown = update()
+	r := replayer{viewer: v, watcher: w, window: start, seen: m.Tags().Prior.Observed}
+	if start.Position() != fresh.Position() {
+		r.showStart()
 	}
-	if m.Pending() != 0 {
-		if !shown {
-			w.board()
+	actions, comments := m.Actions(), m.Comments()
+	for i, a := range actions {
+		if err := r.apply(a); err != nil {
+			return err
 		}
-		s.say("%s", t.words.unfinished)
+		if o.comments && len(comments) > 0 && comments[0].Action == i {
+			w.end()
+			s.paragraph("  # ", "", phrase{text: fmt.Sprintf(t.words.comment, narrate.Printable(comments[0].Text))})
+			comments = comments[1:]
+		}
+	}
+	if err := r.showEnd(m.Tags().Termination); err != nil {
+		return err
 	}
 	s.say("")
-	s.say(t.words.checked, len(m.Actions()))
+	if len(comments) > 0 {
+		s.say(t.words.omitted, len(comments))
+	}
+	s.say(t.words.checked, len(actions))
+	return nil
+}
+
+// windowActions is the number of actions after which a replayer drops the observations that it has narrated.
+const windowActions = 256
+
+// replayer narrates a record action by action, in constant memory.
+type replayer struct {
+	viewer
+	watcher watcher
+	window  match.Match // restored from a recent position
+	seen    int         // the number of observations narrated
+	shown   bool        // the board of the current position has been printed
+}
+
+// showStart prints the start position of a record that has one.
+func (r *replayer) showStart() {
+	r.say("%s", r.common.restored)
+	if me := r.window.Look(r.seat); !r.watcher.update(me, me.Observed()) {
+		r.watcher.board()
+	}
+	r.shown = true
+}
+
+// apply narrates an action and validates the resulting position.
+func (r *replayer) apply(a match.Action) error {
+	if err := r.window.Apply(a); err != nil {
+		return err
+	}
+	me := r.window.Look(r.seat)
+	next, err := r.window.Game().Restore(r.window.Position(), me.Observed())
+	if err != nil {
+		return err
+	}
+	r.shown, r.seen = r.watcher.update(me, r.seen), me.Observed()
+	if me.Acted() == windowActions {
+		r.window = next
+	}
+	return nil
+}
+
+// showEnd explains why the record stops, unless the match was played to its end.
+func (r *replayer) showEnd(t cards.Termination) error {
+	sentence := r.lang.Termination(t, r.names...)
+	switch t.Cause {
+	case cards.EndedEarly:
+		if err := r.window.Terminate(t); err != nil {
+			return err
+		}
+		r.say("\n%s", sentence)
+		r.watcher.update(r.window.Look(r.seat), r.seen)
+		return nil
+	case "":
+		if r.window.Pending() == 0 {
+			return nil
+		}
+		sentence = r.common.unfinished
+	}
+	if !r.shown {
+		r.watcher.board()
+	}
+	r.say("%s", sentence)
 	return nil
 }

@@ -22,6 +22,7 @@ type story struct {
 type watcher interface {
 	introduce()                          // says who watches, and the rules
 	update(me match.Look, from int) bool // tells what happened; reports whether it was time to show the board
+	end()                                // prints any buffered narration
 	board()                              // shows how the match stands
 	series(matches int, first []int)     // sums up how often each seat was first, alone or with others
 }
@@ -53,6 +54,7 @@ func newStory(s *screen, g match.Game) story {
 type teller struct{ viewer }
 
 func (teller) introduce() {}
+func (teller) end()       {}
 func (teller) board()     {}
 
 func (w teller) update(me match.Look, from int) bool {

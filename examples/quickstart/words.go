@@ -15,4 +15,7 @@ type words struct {
 	replay     string // file
 	checked    string // actions
 	unfinished string
+	restored   string
+	comment    string // text
+	omitted    string // comments
 }

@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"math"
 	"math/rand/v2"
 	"strings"
 	"time"
@@ -87,6 +88,12 @@ type analysis struct {
 	Complete  bool          `json:"complete"` // false after an interrupt
 	Decisions []decision    `json:"decisions"`
 	Seats     []seatSummary `json:"seats"`
+
+	Start       string    `json:"start,omitempty"`       // the start position in notation, unless it is a new match
+	Termination string    `json:"termination,omitempty"` // as in "resigned 1"
+	Comments    []comment `json:"comments,omitempty"`
+
+	termination string // in words
 }
 
 // analyse judges every decision of a match that had a choice.
@@ -102,6 +109,9 @@ func (o *analyseOptions) analyse(ctx context.Context, c *console, m match.Match)
 	if a.Game == core7Game {
 		a.Means, a.Against, a.Worlds = fmt.Sprintf(o.words().MeansC, o.words().Kinds[o.against.String()]), o.against.String(), 0
 	}
+	end := m.Tags().Termination
+	a.Termination, a.termination = end.String(), o.lang.Termination(end, style.Names...)
+	a.Start, a.Comments = startOf(m), commentsOf(m)
 	for i, action := range actions {
 		if me := told.Look(action.By()); action.By() >= 0 && len(me.Choices()) > 1 {
 			hint, err := me.Hint(ctx, question)
@@ -206,8 +216,18 @@ func (a *analysis) show(c *console, o *analyseOptions, name func(cards.Seat) str
 	}
 	w, pen := o.words(), o.pen(true)
 	c.print(pen, pen.Wrap(a.Means, paint.MinWidth, 2)...)
+	if a.Start != "" {
+		c.print(pen, "", w.Restored)
+	}
+	comments := a.Comments
+	commentsBefore := func(action int) { // deals and forced moves have no row, but may have a comment
+		for ; len(comments) > 0 && comments[0].Action < action; comments = comments[1:] {
+			c.print(pen, pen.Wrap(comments[0].sentence(w), paint.MinWidth, 2)...)
+		}
+	}
 	c.print(pen, "", decisionRow(pen, "#", w.RoundShort, "", w.Played, w.Best, w.Cost))
 	for _, d := range a.Decisions {
+		commentsBefore(d.Action)
 		expert, cost := d.expert, "-"
 		if d.Same {
 			expert = "="
@@ -216,6 +236,10 @@ func (a *analysis) show(c *console, o *analyseOptions, name func(cards.Seat) str
 			cost = fmt.Sprintf("%.3f", *d.Cost)
 		}
 		c.print(pen, decisionRow(pen, fmt.Sprint(d.Action), fmt.Sprint(d.Round), name(d.Seat), d.played, expert, cost))
+	}
+	commentsBefore(math.MaxInt)
+	if a.termination != "" {
+		c.print(pen, a.termination)
 	}
 	c.print(pen, "", summaryRow(pen, "", w.Decisions, w.Agreed, w.Cost, w.PerMove, w.Worst))
 	for _, s := range a.Seats {

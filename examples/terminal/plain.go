@@ -137,7 +137,14 @@ func watchPlain(ctx context.Context, c *console, v *viewer) error {
 // replayPlain narrates a record, then prints the final position and the rule that ended the match.
 func replayPlain(c *console, v *viewer) {
 	v.width = plainWidth
-	for c.print(v.style.Pen, v.tell(v.tape.At())...); !v.atEnd(); c.print(v.style.Pen, v.tell(v.tape.At())...) {
+	c.print(v.style.Pen, v.tell(v.tape.At())...)
+	if v.notes.restored && v.tape.At() == 0 && !v.atEnd() {
+		c.print(v.style.Pen, v.game.Draw(v.look(), plainWidth)...)
+		if !v.open {
+			c.print(v.style.Pen, v.game.Hand(v.view())...)
+		}
+	}
+	for ; !v.atEnd(); c.print(v.style.Pen, v.tell(v.tape.At())...) {
 		v.tape.Show(v.tape.At() + 1)
 	}
 	c.print(v.style.Pen, "")

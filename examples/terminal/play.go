@@ -50,6 +50,9 @@ func runPlay(ctx context.Context, c *console, args []string) error {
 			}
 		}
 		if !again {
+			if tags := m.Tags(); tags.Termination.Cause != "" {
+				o.say(c, "%s", o.lang.Termination(tags.Termination, tags.Players...))
+			}
 			if err := o.setAside(c); err != nil {
 				return err
 			}
@@ -68,11 +71,12 @@ func runPlay(ctx context.Context, c *console, args []string) error {
 func (o *options) play(ctx context.Context, c *console, m match.Match, file *records.Play) error {
 	style := o.style(m, !c.interactive)
 	game, seat := board.New(m.Game(), style), cards.Seat(slices.Index(style.Kinds, person))
-	me, tape := m.Look(seat), table.NewTape(m, game.Round, seat)
+	me, tape, notes := m.Look(seat), table.NewTape(m, game.Round, seat), notesOf(m)
 	t := table.Serve(ctx, m, levelsOf(style.Kinds), o.source().IntN, func() {
 		_ = file.Save(m.Record()) // the final save retries and reports errors
 	})
 	p := newPlayer(style, game, me, tape, t, o.pace)
+	p.notes = notes
 	var err error
 	if c.interactive {
 		_, err = runProgram(ctx, c, p)

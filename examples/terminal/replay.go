@@ -30,7 +30,7 @@ func runReplay(ctx context.Context, c *console, args []string) error {
 	style := o.style(m, !c.interactive)
 	game := board.New(m.Game(), style)
 	v := newViewer(ctx, style, game, table.NewTape(m, game.Round, everybody(m.Players())...), o.seat, !o.seatSet, o.pace)
-	v.paused = true
+	v.paused, v.notes, v.comments = true, notesOf(m), commentsOf(m)
 	if *round > 0 {
 		v.jump(*round)
 	}

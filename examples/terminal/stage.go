@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 
 	"charm.land/bubbletea/v2"
@@ -28,6 +29,9 @@ type stage struct {
 	tape  *table.Tape
 	eye   int  // index of the current viewpoint
 	open  bool // show all hands; needs a tape with every viewpoint
+
+	notes    notes
+	comments []comment // shown only together with all hands
 
 	explaining    bool // the rules behind the step are shown
 	width, height int
@@ -93,6 +97,9 @@ func (s *stage) roundBefore(step, i int) []president.Observation {
 	for first > 0 && !s.tape.Dealing(first-1) {
 		first--
 	}
+	if first == 0 && s.notes.restored {
+		list = s.notes.prelude()
+	}
 	for n := first; n <= step; n++ {
 		for k, o := range s.tape.Seen(s.eye, n) {
 			if n < step || k < i {
@@ -106,13 +113,24 @@ func (s *stage) roundBefore(step, i int) []president.Observation {
 // tell narrates a step.
 func (s *stage) tell(step int) []string {
 	var told []string
+	if step == 0 && s.notes.restored {
+		told = append(told, s.words().Restored)
+	}
 	for _, o := range s.seen(step) {
 		if sentence := s.game.Say(o); sentence != "" {
 			told = append(told, sentence)
 		}
 	}
+	if i, ok := slices.BinarySearchFunc(s.comments, step, func(c comment, step int) int { return c.Action - step }); ok && s.open {
+		told = append(told, s.comments[i].sentence(s.words()))
+	}
+	if step == s.tape.End() && s.terminated() {
+		told = append(told, s.style.Lang.Termination(s.notes.termination, s.style.Names...))
+	}
 	return told
 }
+
+func (s *stage) terminated() bool { return s.notes.termination.Cause != "" }
 
 // log returns the last rows lines of narration up to the current step.
 func (s *stage) log(rows int) []string {

@@ -198,7 +198,7 @@ func (v *viewer) status() string {
 	}
 	parts := []string{fmt.Sprintf(w.Step, v.tape.At(), v.tape.End()), v.eyes()}
 	switch {
-	case v.atEnd() && board.Pending(v.view()) == 0:
+	case v.atEnd() && (board.Pending(v.view()) == 0 || v.terminated()):
 		parts = append(parts, w.Over)
 	case v.paused:
 		parts = append(parts, w.Paused)

@@ -15,6 +15,7 @@ type Tape struct {
 	last     match.Match // at the end
 	shown    match.Match // at the step shown, with what was observed since another
 	at, from int         // the numbers of both
+	early    bool        // the match ended early, as part of the last step
 }
 
 // apart is the number of steps between snapshots. It exceeds the number of log lines on any screen.
@@ -36,6 +37,11 @@ func NewTape(m match.Match, round func(match.View) int, eyes ...cards.Seat) *Tap
 	t.shown = t.restore(0)
 	for _, a := range m.Actions() {
 		t.add(a)
+	}
+	if t.early = m.Tags().Termination.Cause == cards.EndedEarly; t.early {
+		endEarly(t.last)
+		last := &t.steps[t.End()]
+		last.observed, last.dealing = t.last.Look(eyes[0]).Observed(), false
 	}
 	t.Show(t.End())
 	return t
@@ -80,7 +86,13 @@ func (t *Tape) Show(step int) {
 	for ; t.at < step; t.at++ {
 		_ = t.shown.Apply(t.steps[t.at+1].action)
 	}
+	if t.early && step == t.End() {
+		endEarly(t.shown)
+	}
 }
+
+// endEarly repeats a recorded early end, which can fail only if m is over already.
+func endEarly(m match.Match) { _ = m.Terminate(cards.Termination{Cause: cards.EndedEarly}) }
 
 // At returns the number of the step shown.
 func (t *Tape) At() int { return t.at }

@@ -19,6 +19,7 @@ var english = Words{
 	Place: "place %d",
 
 	YourTurn: "Your turn.", Wait: "Waiting for %s.", Over: "The match is over.",
+	Restored: "The record starts from a saved position.", Comment: "Comment on #%d: %s",
 	Choose: "Choose seven cards, any mix of colors.", Lock: "Lock a card in secret.",
 	Discard:  "You lost the round: discard one more card, face up.",
 	ChooseN:  "%d of 7 cards",

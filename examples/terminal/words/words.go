@@ -39,6 +39,8 @@ type Words struct {
 
 	// Playing.
 	YourTurn, Wait, Over  string
+	Restored              string
+	Comment               string // action number, text
 	Choose, Lock, Discard string // what the player of CORE7 is to do
 	ChooseN               string // how many cards of seven
 	Return                string // number of cards, recipient
