@@ -31,7 +31,7 @@ var moreImports = map[string][]string{
 
 	"encoding.go": {modulePath + "/cards/wire", "database/sql/driver", "encoding/xml", "fmt", "io"},
 	"binary.go":   {modulePath + "/cards/compact"},
-	"archive.go":  {modulePath + "/cards/archive", "io"},
+	"archive.go":  {modulePath + "/cards/archive", modulePath + "/cards/wire", "io"},
 }
 
 // TestPurity lists, with file and line, whatever the pure state machines of the core have no use for: see impure.
@@ -39,7 +39,7 @@ func TestPurity(t *testing.T) {
 	s := load(t)
 	for _, name := range []string{
 		"cards", "cards/game", "cards/internal/jsontext", "cards/internal/plain", "cards/notation", "cards/wire",
-		"cards/compact", "core7", "president",
+		"cards/archive", "cards/compact", "core7", "president",
 	} {
 		require.NotEmpty(t, s.files[modulePath+"/"+name], name)
 		for _, file := range s.files[modulePath+"/"+name] {

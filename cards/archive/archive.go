@@ -1,0 +1,118 @@
+// Package archive reads a stream of many records in linear time, holding one record in memory at a time. For a single
+// game, use its ReadRecords function. For an archive of several games, use [Split], [Entry.Game] and [Decode].
+//
+// An archive is UTF-8 and contains text records, JSON records (one per line, concatenated or indented), JSON arrays of
+// records, or any mix of these. To write one, append each record's text or JSON and a newline.
+//
+// A text record ends at the first tag after its actions, other than a comment. A record without actions ends when its
+// Game, Revision or Rules tag repeats, at the preceding empty line if there is one. Text has no end marker, so a
+// truncated record can read as a shorter match; Record.Validate detects this if the record is tagged finished.
+package archive
+
+import (
+	"bytes"
+	"errors"
+	"io"
+	"iter"
+
+	"github.com/cardverse/rules/cards"
+	"github.com/cardverse/rules/cards/notation"
+	"github.com/cardverse/rules/cards/wire"
+)
+
+// MaxRecordBytes limits the size of one record in an archive. A larger one is reported and skipped.
+const MaxRecordBytes = 64 << 20
+
+// Entry is an unparsed record, or other text that was found in place of one.
+type Entry struct {
+	Data []byte // the caller may keep it
+	Line int    // the line of the archive on which Data begins, from 1
+
+	offset int // bytes before Data
+	indent int // characters before Data on its line
+}
+
+// Game returns the game that the entry names, such as "core7", or "" if there is none.
+func (e Entry) Game() string {
+	if e.isJSON() {
+		return wire.Document(e.Data).String("game")
+	}
+	return notation.GameOf(string(e.Data))
+}
+
+func (e Entry) isJSON() bool { return bytes.HasPrefix(e.Data, []byte("{")) }
+
+// locate converts a position in the entry to one in the archive.
+func (e Entry) locate(p cards.ParseError) error {
+	// An unexpected end would otherwise be reported on the first line of the next record.
+	p.Offset = min(p.Offset, len(bytes.TrimSpace(e.Data)))
+	moved := p.In(string(e.Data))
+	if moved.Line == 1 {
+		moved.Column += e.indent
+	}
+	moved.Line += max(e.Line-1, 0)
+	moved.Offset += e.offset
+	return moved
+}
+
+// Unmarshaler is a pointer to a game's Record.
+type Unmarshaler[R any] interface {
+	*R
+	UnmarshalText([]byte) error
+	UnmarshalJSON([]byte) error
+}
+
+// Decode parses an entry as a record of type R. The position of a *[cards.ParseError] refers to the whole archive.
+func Decode[R any, P Unmarshaler[R]](e Entry) (record R, err error) {
+	if e.isJSON() {
+		err = P(&record).UnmarshalJSON(e.Data)
+	} else {
+		err = P(&record).UnmarshalText(e.Data)
+	}
+	if p, ok := errors.AsType[*cards.ParseError](err); ok {
+		err = e.locate(*p)
+	}
+	return record, err
+}
+
+// Read yields the result of [Decode] for each entry of [Split], and the errors of Split.
+func Read[R any, P Unmarshaler[R]](r io.Reader) iter.Seq2[R, error] {
+	return func(yield func(R, error) bool) {
+		for entry, err := range Split(r) {
+			var record R
+			if err == nil {
+				record, err = Decode[R, P](entry)
+			}
+			if !yield(record, err) {
+				return
+			}
+		}
+	}
+}
+
+// Split yields the entries of an archive. It skips only whitespace, commas and the brackets of arrays. An oversized
+// record or an unclosed array is a *[cards.ParseError], and reading continues. An error from r is yielded unchanged, in
+// place of the record that it interrupts, and ends the sequence.
+//
+// The sequence is single-use and reads ahead in r.
+func Split(r io.Reader) iter.Seq2[Entry, error] { return split(r, MaxRecordBytes) }
+
+func split(r io.Reader, limit int) iter.Seq2[Entry, error] {
+	return func(yield func(Entry, error) bool) {
+		if r == nil {
+			yield(Entry{}, errors.New("archive: nil reader"))
+			return
+		}
+		s := scanner{read: r.Read, errStuck: io.ErrNoProgress, limit: limit, start: Entry{Line: 1}}
+		for {
+			entry, err := s.next()
+			if s.exhausted && s.err != io.EOF {
+				yield(Entry{Line: entry.Line}, s.err)
+				return
+			}
+			if entry.Data == nil && err == nil || !yield(entry, err) {
+				return
+			}
+		}
+	}
+}

@@ -1,0 +1,4 @@
+package archive
+
+// SplitLimit is Split with another limit than MaxRecordBytes.
+var SplitLimit = split

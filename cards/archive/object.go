@@ -1,0 +1,62 @@
+package archive
+
+// This file finds the end of a JSON record.
+
+// endOfJSON returns the end of the object at offset 0. A truncated object ends where another record begins.
+func (s *scanner) endOfJSON() int {
+	depth, quoted, escaped := 1, false, false
+	last := int('{')   // the last byte outside strings and whitespace
+	lineStart := false // only whitespace since a line break
+	for at := 1; ; at++ {
+		if at > s.limit {
+			at = s.overflow(at)
+		}
+		c := s.peek(at)
+		switch {
+		case c == eof,
+			c == '{' && s.beginsRecord(at),
+			c == '{' && lineStart && last != ':' && last != ',' && last != '[' && (s.buf[at-1] == '\n' || s.buf[at-1] == '\r'),
+			c == '[' && lineStart && s.beginsTag(at):
+			return at
+		case c == '\n', c == '\r':
+			quoted, escaped, lineStart = false, false, true
+		case escaped:
+			escaped = false
+		case quoted:
+			quoted, escaped = c != '"', c == '\\'
+		case c > ' ':
+			last, quoted, lineStart = c, c == '"', false
+			switch c {
+			case '{':
+				depth++
+			case '}':
+				if depth--; depth == 0 {
+					return at + 1
+				}
+			}
+		}
+	}
+}
+
+// beginsRecord reports whether the brace at an offset is followed by a top-level field of a record. This cannot occur
+// within a valid record: no nested object has such a field, and a string would escape the quotation marks.
+func (s *scanner) beginsRecord(at int) bool {
+	if at = s.skipSpace(at + 1); s.peek(at) != '"' {
+		return false
+	}
+	end := s.skipName(at + 1)
+	switch string(s.buf[at+1 : end]) {
+	case "v", "game", "revision", "rules", "tags", "start", "actions", "comments":
+		return s.peek(end) == '"'
+	}
+	return false
+}
+
+// beginsArray reports whether an array of objects, possibly empty, begins at an offset.
+func (s *scanner) beginsArray(at int) bool {
+	if s.peek(at) != '[' {
+		return false
+	}
+	c := s.peek(s.skipSpace(at + 1))
+	return c == '{' || c == ']'
+}
