@@ -23,6 +23,21 @@ func TestConformanceReading(t *testing.T) {
 	gametest.Golden(t, conformanceDir+"reading.json", conformance.Readings(t, list, readers, codes), *update)
 }
 
+// TestConformanceSpellings checks the spellings that keyboards and chat programs produce.
+func TestConformanceSpellings(t *testing.T) {
+	var list []gametest.Reading
+	for _, r := range []reading{
+		{"full-width hand", "C1", "Full-width letters are colors.", "hand", "text", "ｘＲ\u3000gＢ"},
+		{"full-width lock", "C1", "Full-width letters are colors.", "action", "text", "0:lock=ｒ"},
+		{"unknown full-width letter", "C1", "Offsets count bytes.", "hand", "text", "ＲＹ"},
+		{"two full-width colors", "C4", "A lock has one color.", "action", "text", "0:lock=ＲＧ"},
+		{"full-width JSON", "C1", "JSON has one spelling.", "action", "json", `{"type":"lock","seat":0,"color":"ｒｅｄ"}`},
+	} {
+		list = append(list, gametest.Reading(r))
+	}
+	gametest.Golden(t, conformanceDir+"extended/reading.json", conformance.Readings(t, list, readers, nil), *update)
+}
+
 const (
 	recordHead = `{"v":1,"game":"core7","revision":"1.0.0","tags":{"players":[],"date":"","event":"","finished":false,` +
 		`"extra":[]},"rules":{"cycle":"red-green-blue"},`
@@ -237,7 +252,7 @@ var readings = []reading{
 		"\n" + strings.ReplaceAll(textHead, "\"]\n", "\" ] \r\r") + "\t0:lock=R  1:lock=\n\nG\u00a0"},
 	{"no empty line", "", "The head ends where there is no tag.", "record", "text", textHead + "0:lock=R\n"},
 	{"a tag behind the actions", "", "Tags come first.", "record", "text", textHead + "\n0:lock=R\n[Status \"finished\"]\n"},
-	{"a comment", "", "There are none.", "record", "text", textHead + "\n0:lock=R\n# second lock\n1:lock=R\n"},
+	{"a comment", "", "A # does not start a comment.", "record", "text", textHead + "\n0:lock=R\n# second lock\n1:lock=R\n"},
 	{"two records in text", "", "One record; the offset is that of the second.", "record", "text",
 		textHead + "\n0:lock=R\n\n" + textHead + "\n0:lock=R\n"},
 	{"no record", "", "Nothing but blanks.", "record", "text", " \n"},

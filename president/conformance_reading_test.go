@@ -22,6 +22,29 @@ func TestConformanceReading(t *testing.T) {
 	gametest.Golden(t, conformanceDir+"reading.json", conformance.Readings(t, list, readers, codes), *update)
 }
 
+// TestConformanceSpellings checks the spellings that keyboards and chat programs produce.
+func TestConformanceSpellings(t *testing.T) {
+	var list []gametest.Reading
+	for _, r := range []reading{
+		{"variation selectors", "P2", "U+FE0F or U+FE0E may follow a suit.", "cards", "text", "A♠\ufe0f3♥\ufe0e 4❤\ufe0f"},
+		{"outlined suits", "P2", "They equal the filled ones.", "cards", "text", "3♧4♢5♡6♤"},
+		{"full-width cards", "P2", "Full-width characters equal ASCII.", "action", "text", "0:play=３ｃ\u3000１０ＨｑＳ"},
+		{"emoji ranks", "P2", "Keycaps are ranks.", "cards", "text", "3\ufe0f\u20e3c4\u20e3d🔟s"},
+		{"two spellings of a card", "P2", "It is a duplicate; offsets count bytes.", "cards", "text", "３♣\ufe0f3c"},
+		{"two variation selectors", "P2", "A character has at most one.", "cards", "text", "A♠\ufe0f\ufe0f"},
+		{"emoji rank without a suit", "P2", "The suit is required.", "cards", "text", "🔟\ufe0f"},
+		{"full-width JSON", "P2", "JSON has one spelling.", "action", "json", `{"type":"play","seat":0,"cards":["３ｃ"]}`},
+		{"enders with commas", "H4", "Ranks after a comma continue the list.", "rules", "text", "4x1+last,enders=8,2"},
+		{"house rule after enders", "H4", "R is a rank, but reenter is not.", "rules", "text", "4x1+last,ENDERS=８, 10 ,r,reenter"},
+		{"duplicate ender", "H4", "Each rank is listed once.", "rules", "text", "4x1+last,enders=8,8"},
+		{"comma after enders", "H4", "A rank or a house rule must follow.", "rules", "text", "4x1+last,enders=8,"},
+		{"rank after another house rule", "H4", "Only enders has a list.", "rules", "text", "4x1+last,enders=8,penalty,2"},
+	} {
+		list = append(list, gametest.Reading(r))
+	}
+	gametest.Golden(t, conformanceDir+"extended/reading.json", conformance.Readings(t, list, readers, nil), *update)
+}
+
 const (
 	recordHead = `{"v":1,"game":"president","revision":"1.1.0","tags":{"players":[],"date":"","event":"","finished":false,` +
 		`"extra":[]},"rules":{"players":4,"rounds":1,"revolution":true,"leader":"last"},`
@@ -222,6 +245,9 @@ var readings = []reading{
 		strings.Replace(textHead, "last", "last,penalty,enders=2", 1) + "\n"},
 	{"a state by house rules", "H5", "They are part of the rules.", "state", "text",
 		strings.Replace(freshly, "last", "last,enders=82,penalty", 1)},
+	{"a state with an outdated set", "P17", "Other seats went out after seat 2, so its set cannot be on the table.", "state", "text",
+		"president/1 6x1+last 1:playing 4h6c/-/-/-/-/8c 3h9sVhDdRhAs2c/3d4c5c5d7c8sDcDhRs/4d7d8d8h10hVdVs2d2h/" +
+			"4s6h6s7s10c10sVcAh2s/3s5s6d7h9dDsRcAd/3c5h9c9h10dRdAc 2=2d 0 5 n 2341 - 0/0/0/0/0/0 -"},
 	{"a name too few", "P1", "As many names as players, or none; the offset is that of the first.", "record",
 		"text", textHead + "[Seat0 \"A\"]\n\n"},
 	{"a name too many", "P1", "As many names as players, or none; the offset is that of the tag.", "record", "text",
@@ -240,7 +266,7 @@ var readings = []reading{
 		"\ufeff" + strings.ReplaceAll(textHead+"\n0:deal=3c\n1:pass\n", "\n", "\r\n")},
 	{"actions on one line", "", "An action starts with its seat and a colon.", "record", "text",
 		textHead + "0:deal=3c 4c 5c 1:pass 2:play=3d\n3:pass\n"},
-	{"a comment", "", "There are none.", "record", "text", textHead + "\n0:pass\n# a long wait\n1:pass\n"},
+	{"a comment", "", "A # does not start a comment.", "record", "text", textHead + "\n0:pass\n# a long wait\n1:pass\n"},
 	{"two records in text", "", "One record; the offset is that of the second.", "record", "text",
 		textHead + "\n0:pass\n\n" + textHead + "\n0:pass\n"},
 	{"no record", "", "Nothing but blanks.", "record", "text", "\n"},

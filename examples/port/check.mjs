@@ -9,7 +9,10 @@ import { isDeepStrictEqual } from 'node:util';
 
 import * as core7 from './core7.mjs';
 import * as president from './president.mjs';
+import * as notation from './text.mjs';
+import { decodeRecord, encodeRecord } from './binary.mjs';
 import { format, codes } from './format.mjs';
+import { Host } from './host.mjs';
 import { readDocument, readRecord } from './json.mjs';
 import { parseRecord, readText, recordText } from './text.mjs';
 
@@ -43,6 +46,7 @@ function replay(game, where, rules, actions) {
 
 function checkPosition(game, where, s, want) {
   same(where, 'notation', game.notation(s), want.notation);
+  same(where, 'parsed position', game.parseState(want.notation), s);
   same(where, 'pending', game.pending(s), want.pending);
   for (const [seat, list] of Object.entries(want.legal))
     same(where, `legal of ${seat}`, game.legal(s, Number(seat)), list);
@@ -101,12 +105,14 @@ function checkMatch(game, m) {
   const where = `${game.gameName} match ${m.name}`;
   const { record } = m;
   same(where, 'text', recordText(game, record), m.text);
+  same(where, 'binary round trip', decodeRecord(game, notation, encodeRecord(game, record)), record);
   let s = game.start(record.rules);
   const told = new Map(game.viewers(record.rules).map((seat) => [seat, []]));
   let broken = null;
   for (let i = 0; ; i++) {
     const step = m.steps[i];
     same(where, `notation ${i}`, game.notation(s), step.notation);
+    same(where, `parsed position ${i}`, game.parseState(step.notation), s);
     same(where, `pending ${i}`, game.pending(s), step.pending);
     for (const [seat, counts] of Object.entries(step.legal)) {
       same(where, `legal ${i}`, [game.legal(s, Number(seat)).length, game.plays(s, Number(seat)).length], counts);
@@ -158,7 +164,7 @@ function checkReading(game, r) {
   const documents = { action: game.readAction, rules: game.readRules, record: readRecord(game) };
   const texts = {
     action: [game.parseAction, game.actionText],
-    state: game.parseState && [game.parseState, game.notation],
+    state: [game.parseState, game.notation],
     record: [(text) => parseRecord(game, text), (record) => recordText(game, record)],
     ...game.parseOther,
   };
@@ -181,6 +187,35 @@ function checkReading(game, r) {
   return true;
 }
 
+function checkLoad(game, l) {
+  const where = `${game.gameName} load ${l.name}`;
+  const read = {
+    text: (input) => readText(input, 'record', (text) => parseRecord(game, text)),
+    json: (input) => readDocument(input, 'record', readRecord(game)),
+    binary: (input) => decodeRecord(game, notation, Buffer.from(input, 'hex')),
+  };
+  let record;
+  const found = faultOf(() => {
+    record = read[l.format](l.fill ? l.input.replaceAll('@', 'é'.repeat(l.fill)) : l.input);
+  });
+  same(where, 'fault', found && l.format === 'binary' ? { code: found.code } : found, l.fault);
+  if (!record || !l.record) return;
+  same(where, 'record', record, l.record);
+  same(where, 'text', recordText(game, record), l.text);
+  same(where, 'parsed text', read.text(l.text), l.record);
+  same(where, 'binary', encodeRecord(game, record).toString('hex'), l.binary);
+  same(where, 'decoded binary', read.binary(l.binary), l.record);
+  if (!l.match && l.broken === undefined) return;
+  const host = new Host(game, record);
+  same(where, 'broken', host.broken, l.broken);
+  if (!l.match) return;
+  if (l.rejects) same(where, 'rejection', host.apply(l.rejects), 'ended');
+  const { state, observed, made } = host;
+  same(where, 'match', { notation: game.notation(state), pending: host.pending(), observed, made }, l.match);
+  for (const seat of game.viewers(record.rules))
+    same(where, `transcript of ${seat}`, host.transcript(seat), l.transcripts[seat]);
+}
+
 function checkShuffle(game, m) {
   const where = `${game.gameName} shuffle ${m.name}`;
   const picks = [...m.picks];
@@ -198,8 +233,8 @@ for (const game of [core7, president]) {
   const count = {};
   const refused = {};
   const reached = new Set();
-  const total = { cases: 0, matches: 0, readings: 0, skipped: 0, shuffles: 0 };
-  for (const name of readdirSync(dir)
+  const total = { cases: 0, matches: 0, readings: 0, skipped: 0, shuffles: 0, loads: 0 };
+  for (const name of readdirSync(dir, { recursive: true })
     .filter((file) => file.endsWith('.json'))
     .sort()) {
     const file = JSON.parse(readFileSync(new URL(name, dir), 'utf8'));
@@ -218,6 +253,10 @@ for (const game of [core7, president]) {
       checkMatch(game, m);
     }
     for (const r of file.reads ?? []) total[checkReading(game, r) ? 'readings' : 'skipped']++;
+    for (const l of file.loads ?? []) {
+      total.loads++;
+      checkLoad(game, l);
+    }
     for (const m of file.shuffles ?? []) {
       total.shuffles++;
       checkShuffle(game, m);

@@ -3,7 +3,7 @@
 
 import { fault } from './fault.mjs';
 import { nameOf } from './json.mjs';
-import { cutAction, cutFields, same, skip } from './text.mjs';
+import { cutAction, cutFields, halfWidth, same, skip } from './text.mjs';
 
 export const clauses = { C: 19 };
 
@@ -262,14 +262,14 @@ export function parseHand(text, at = 0) {
   const hand = [];
   let i = 0;
   do {
-    add(hand, letterOf(text.slice(i), at + i), at + i);
+    add(hand, letterOf(halfWidth(text.slice(i, i + 1)), at + i), at + i);
     i = skip(text, i + 1);
   } while (i < text.length);
   return sorted(hand);
 }
 
 function parseLetter(text, at) {
-  const color = letterOf(text, at);
+  const color = letterOf(halfWidth(text), at);
   if (text.length > 1) throw fault('trailing_data', at + skip(text, 1));
   return color;
 }

@@ -93,6 +93,7 @@ const number = (low, high) => (x) => Number.isInteger(x) && x >= low && x <= hig
 const truth = (x) => typeof x === 'boolean';
 const any = () => true;
 const seat = number(0, 14);
+const count = number(0, 2 ** 30);
 const one = number(1, 1);
 const oneOf =
   (...values) =>
@@ -217,7 +218,7 @@ function typesOf(game) {
     'views?': { bySeat: views({ v: one }) },
     'result?': result,
   };
-  const fault = { code: oneOf(...codes.faults), offset: number(0, 1e6) };
+  const fault = { code: oneOf(...codes.faults), offset: number(0, 1e7) };
   const reason = oneOf(...Object.keys(codes[game].reasons));
   const refused = { code: reason, clause: oneOf(...Object.values(codes[game].reasons)) };
   const head = { name: filled, clauses: [clause(letters)], why: (x) => filled(x) && x.endsWith('.') };
@@ -227,14 +228,26 @@ function typesOf(game) {
     event: text,
     finished: truth,
     extra: [{ name: filled, value: text }],
+    'termination?': { cause: oneOf('resigned', 'timeout', 'abandoned', 'early'), 'seat?': seat },
+    'prior?': { observed: count, made: [count] },
   };
-  const record = { v: one, game: oneOf(game), revision: filled, tags, rules, actions: [action] };
+  const record = {
+    v: one,
+    game: oneOf(game),
+    revision: filled,
+    tags,
+    rules,
+    'start?': filled,
+    actions: [action],
+    'comments?': [{ action: count, text: filled }],
+  };
   const transcript = {
     v: one,
     game: oneOf(game),
     revision: filled,
     tags,
     rules,
+    'start?': views({}),
     observations: [seen({})],
     view: views({}),
   };
@@ -269,6 +282,14 @@ function typesOf(game) {
       input: text,
       ...(r.fault ? { fault } : { written: filled }),
     }),
+    loads: (l) => {
+      const input = { ...head, format: oneOf('text', 'json', 'binary'), input: text, 'fill?': count };
+      if (l.fault || l.fill) return { ...input, 'fault?': l.format === 'binary' ? { code: fault.code } : fault };
+      const parsed = { ...input, record, text: filled, binary: filled };
+      if (!l.match) return { ...parsed, 'broken?': count };
+      const match = { notation: filled, pending: position.pending, observed: count, made: [count] };
+      return { ...parsed, match, 'rejects?': action, transcripts: { bySeat: transcript } };
+    },
     shuffles: () => ({ ...head, rules, setup: [action], picks: [number(0, 51)], deals: [action] }),
   };
 }

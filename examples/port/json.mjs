@@ -1,7 +1,7 @@
 // JSON: read in any form that leaves no doubt, exact in meaning (README of the vectors, "Reading JSON").
 
 import { fault, explained } from './fault.mjs';
-import { validName } from './text.mjs';
+import { checkComments, checkTags, maxCounter, parseStart } from './text.mjs';
 
 const digit = '0123456789';
 const words = ['true', 'false', 'null'];
@@ -135,6 +135,13 @@ function whole(raw) {
   return Number.isInteger(n) && exact ? n + 0 : NaN; // + 0 makes 0 of -0
 }
 
+function intOf(node, low, high) {
+  if (node.kind !== '0') throw fault('wrong_type', node.at);
+  const n = whole(node.raw);
+  if (!(n >= low && n <= high)) throw fault('out_of_range', node.at);
+  return n;
+}
+
 // Reader asks an object for its members by name. Each method throws the first fault.
 class Reader {
   constructor(node) {
@@ -191,9 +198,7 @@ class Reader {
   }
 
   int(name, low, high) {
-    const n = whole(this.kind(name, '0').raw);
-    if (!(n >= low && n <= high)) this.fail(name, 'out_of_range');
-    return n;
+    return intOf(this.value(name), low, high);
   }
 
   bool(name) {
@@ -279,8 +284,38 @@ export const readRecord = (game) => (o) => {
     if (i === most) throw fault('out_of_range', node.at);
     return readObject(node, game.readAction);
   });
-  return record;
+  if (o.has('start')) record.start = parseStart(game, record.rules, o.string('start'), () => o.value('start').at);
+  const comments = o.has('comments') ? readComments(o, record.actions.length) : [];
+  return comments.length > 0 ? { ...record, comments } : record;
 };
+
+function readComments(o, actions) {
+  const comments = o
+    .list('comments')
+    .map((node) => readObject(node, (c) => ({ action: c.int('action', 0, maxCounter), text: c.string('text') })))
+    .filter(({ text }) => text !== '')
+    .sort((a, b) => a.action - b.action);
+  checkComments(comments, actions, o.value('comments').at);
+  return comments;
+}
+
+function readTermination(o) {
+  const cause = o.string('cause');
+  if (cause === '') o.fail('cause', 'unknown_value');
+  if (cause !== 'early') return { cause, seat: o.int('seat', 0, 14) };
+  o.without('seat');
+  return { cause };
+}
+
+function readCounters(o, players) {
+  const observed = o.int('observed', 0, maxCounter);
+  const made = o.list('made').map((node, seat) => {
+    const n = intOf(node, 0, maxCounter);
+    if (seat === players) throw fault('out_of_range', node.at);
+    return n;
+  });
+  return observed > 0 || made.length > 0 ? { observed, made } : undefined;
+}
 
 // readTags reads the tags of a match of so many players. What is left out is empty.
 function readTags(o, players) {
@@ -296,13 +331,9 @@ function readTags(o, players) {
     if (t.has('finished')) tags.finished = t.bool('finished');
     const pair = (p) => ({ name: p.string('name'), value: p.string('value') });
     if (t.has('extra')) tags.extra = t.list('extra').map((node) => readObject(node, pair));
+    if (t.has('termination')) tags.termination = t.object('termination', readTermination);
+    if (t.has('prior')) tags.prior = t.object('prior', (p) => readCounters(p, players));
   });
-  if (tags.players.length !== 0 && tags.players.length !== players) o.fail('tags', 'out_of_range');
-  const seen = new Set();
-  for (const { name } of tags.extra) {
-    if (!validName(name)) o.fail('tags', 'unknown_value');
-    if (seen.has(name)) o.fail('tags', 'repeated_member');
-    seen.add(name);
-  }
+  checkTags(tags, players, o.value('tags').at);
   return tags;
 }

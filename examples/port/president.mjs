@@ -3,7 +3,7 @@
 
 import { fault } from './fault.mjs';
 import { nameOf } from './json.mjs';
-import { cutAction, number, same, skip, trimEnd } from './text.mjs';
+import { cutAction, cutFields, halfWidth, number, same, skip, trimEnd } from './text.mjs';
 
 export const clauses = { P: 27, H: 6 };
 
@@ -330,6 +330,13 @@ function endRound(s, events) {
   if (s.phase === 'over') events.push({ type: 'ended', result: result(s) });
 }
 
+// finish ends the match early. It returns null unless the match is between rounds (P21).
+export function finish(s) {
+  if (s.phase !== 'dealing' || s.dealt > 0 || s.round === 0) return null;
+  const state = { ...s, phase: 'over', rules: { ...s.rules, rounds: s.round } };
+  return { state, events: [{ type: 'ended', result: result(state) }] };
+}
+
 function roleOf(place, players) {
   // P19
   if (place === 1) return 'president';
@@ -444,10 +451,17 @@ export function observe(event, seat) {
 // asker gives the seat that acts.
 export const asker = (a) => (a.type === 'deal' ? chance : a.seat);
 
+// nextDeal describes the hand that is due, or returns null.
+export function nextDeal(s) {
+  if (s.phase !== 'dealing') return null;
+  const undealt = deck.filter((card) => s.dealt === 0 || !s.hands.some((hand) => hand.includes(card)));
+  return { seat: s.dealt, size: handSize(s.rules, s.dealt), undealt };
+}
+
 // shuffled deals the coming round; pick gives a number from 0 to n-1.
 export function shuffled(s, pick) {
   if (s.phase !== 'dealing') return [];
-  const rest = s.dealt === 0 ? [...deck] : deck.filter((card) => !s.hands.some((hand) => hand.includes(card)));
+  const rest = nextDeal(s).undealt;
   for (let i = rest.length - 1; i > 0; i--) {
     const j = pick(i + 1);
     [rest[i], rest[j]] = [rest[j], rest[i]];
@@ -552,27 +566,57 @@ function add(list, item, at) {
 }
 
 // Text has ranks of another language, and signs of suits, as well.
-const rankNames = { J: 'V', Q: 'D', K: 'R', T: '10' };
-const suitSigns = { '♣': 'c', '♦': 'd', '♥': 'h', '♠': 's' };
+const rankNames = { J: 'V', Q: 'D', K: 'R', T: '10', '🔟': '10' };
+const suitSigns = { '♣': 'c', '♧': 'c', '♦': 'd', '♢': 'd', '♥': 'h', '♡': 'h', '❤': 'h', '♠': 's', '♤': 's' };
+
+// cutChar returns the character at an index, with full-width forms as ASCII, and the index after any
+// variation selector and emoji keycap.
+function cutChar(word, i) {
+  const [all, char] = /^(.?)[\ufe0e\ufe0f]?\u20e3?/su.exec(word.slice(i, i + 4));
+  return [halfWidth(char), i + all.length];
+}
 
 // cutRank reads the rank at a place of a word, and gives the place behind it as well.
 function cutRank(word, i, at) {
-  const letter = word.startsWith('10', i) ? '10' : word[i].toUpperCase();
+  const [char, end] = cutChar(word, i);
+  const [next, nextEnd] = cutChar(word, end);
+  if (char + next === '10') return ['10', nextEnd];
+  const letter = char.toUpperCase();
   const rank = rankNames[letter] ?? letter;
   if (!ranks.includes(rank)) throw fault('unknown_value', at + i);
-  return [rank, i + letter.length];
+  return [rank, end];
 }
 
 function parseRanks(word, at) {
-  if (word === '-') return [];
-  if (word === '') throw fault('unexpected_end', at);
+  if (trimEnd(word.slice(skip(word, 0))) === '-') return [];
   const list = [];
-  for (let i = 0; i < word.length;) {
+  for (let i = skip(word, 0); i < word.length;) {
     const [rank, place] = cutRank(word, i, at);
     add(list, rank, at + i);
     i = skip(word, place);
+    if (i === word.length) return list;
+    if (word[i] === ',') i = skip(word, i + 1);
   }
-  return list;
+  throw fault('unexpected_end', at + word.length);
+}
+
+function isRanks(word) {
+  try {
+    parseRanks(word, 0);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+// splitOptions splits house rules, each preceded by a comma. Ranks after enders=, as in enders=8,2, are part of it.
+function splitOptions(options) {
+  const parts = [];
+  for (const part of options.split(',').slice(1)) {
+    const continues = /^\s*enders=/i.test(parts.at(-1) ?? '') && isRanks(part);
+    parts.push(continues ? `${parts.pop()},${part}` : part);
+  }
+  return parts;
 }
 
 function parseCards(word, at = 0) {
@@ -582,10 +626,11 @@ function parseCards(word, at = 0) {
   for (let i = 0; i < word.length;) {
     const [rank, place] = cutRank(word, i, at);
     if (place === word.length) throw fault('unexpected_end', at + place);
-    const suit = suitSigns[word[place]] ?? word[place].toLowerCase();
+    const [char, end] = cutChar(word, place);
+    const suit = suitSigns[char] ?? char.toLowerCase();
     if (!suits.includes(suit)) throw fault('unknown_value', at + place);
     add(cards, rank + suit, at + i);
-    i = skip(word, place + 1);
+    i = skip(word, end);
   }
   return sorted(cards);
 }
@@ -610,7 +655,7 @@ export function parseRules(word, at = 0) {
   if (!rules.leader) throw fault('unknown_value', at + players.length + rounds.length + 2);
   const seen = [];
   let end = at + word.length - options.length;
-  for (const option of options.split(',').slice(1)) {
+  for (const option of splitOptions(options)) {
     const start = skip(option, 0);
     const place = end + 1 + start;
     const name = parseOption(rules, trimEnd(option.slice(start)), place);
@@ -635,8 +680,196 @@ function parseOption(rules, option, at) {
   return name;
 }
 
-// Reading positions back is left out: a server stores actions. The vectors of that are skipped.
-export const parseState = null;
+// ---- positions: a field is { text, at }
+
+export function parseState(input) {
+  const fields = cutFields(input, 'president/1', 13);
+  const [, rules, stage, hands, shown, top, turn, passed, order, places, before, points, exchange] = fields;
+  const s = start(parseRules(rules.text, rules.at));
+  const [round, phase] = pairOf(stage, ':');
+  s.round = number(round.text, 0, 1000, round.at);
+  s.phase = keyword(phase, ['dealing', 'returning', 'playing', 'over']);
+  const used = [];
+  const unusedCards = (field) => {
+    const cards = parseCards(field.text, field.at);
+    for (const card of cards) add(used, card, field.at);
+    return cards;
+  };
+  s.hands = parseBySeat(s, hands, unusedCards);
+  if (shown.text !== '-') s.shown = parseBySeat(s, shown, unusedCards);
+  if (top.text !== '-') {
+    const [owner, cards] = pairOf(top, '=');
+    s.top = { seat: parseSeat(s, owner), cards: parseCards(cards.text, cards.at) };
+    if (s.top.cards.length === 0) throw fault('impossible_state', cards.at);
+  }
+  if (turn.text !== '-') s.turn = parseSeat(s, turn);
+  if ((s.turn === null) === (s.phase === 'playing')) throw fault('impossible_state', turn.at);
+  const [passes, skipped] = cut(passed, /x/i);
+  if (skipped) s.skipped = parseSeat(s, skipped);
+  s.passed = parseSeats(s, passes, false).sort();
+  s.reversed = keyword(order, ['n', 'r']) === 'r';
+  s.places = parseSeats(s, places, true);
+  s.before = parseSeats(s, before, true);
+  s.points = parseBySeat(s, points, (field) => number(field.text, 0, 6000, field.at));
+  if (exchange.text !== '-') s.exchange = parseExchange(exchange, s.before.length > 0 ? gifts(s) : []);
+  if (s.phase === 'dealing' && !complete(s, s.places)) s.dealt = active(s).length;
+  const invariants = [validRound, validPlaces, validExchange, validCards, validPoints, validLead, validTrick];
+  if (!invariants.every((valid) => valid(s))) throw fault('impossible_state', 0);
+  return s;
+}
+
+// cut splits a field at the first separator, if there is one.
+function cut({ text, at }, separator) {
+  const i = text.search(separator);
+  return i < 0 ? [{ text, at }] : [{ text: text.slice(0, i), at }, { text: text.slice(i + 1), at: at + i + 1 }];
+}
+
+function pairOf(field, separator) {
+  const parts = cut(field, separator);
+  if (parts.length < 2) throw fault('syntax', field.at + field.text.length);
+  return parts;
+}
+
+function keyword(field, names) {
+  const name = names.find((known) => same(known, field.text));
+  if (!name) throw fault('unknown_value', field.at);
+  return name;
+}
+
+const parseSeat = (s, field) => number(field.text, 0, s.rules.players - 1, field.at);
+
+function parseSeats(s, field, gaps) {
+  const found = [];
+  for (let i = 0; field.text !== '-' && i < field.text.length; i++) {
+    const seat = gaps && field.text[i] === '.' ? free : parseSeat(s, { text: field.text[i], at: field.at + i });
+    if (seat !== free && found.includes(seat)) throw fault('seat_twice', field.at + i);
+    found.push(seat);
+  }
+  while (found.at(-1) === free) found.pop();
+  return found;
+}
+
+function parseBySeat(s, field, parse) {
+  let rest = field;
+  const values = seats(s.rules).map(() => {
+    if (!rest) throw fault('unexpected_end', field.at + field.text.length);
+    const [first, others] = cut(rest, '/');
+    rest = others;
+    return parse(first);
+  });
+  if (rest) throw fault('trailing_data', rest.at - 1);
+  return values;
+}
+
+function parseExchange(field, [due, ...others]) {
+  if (!due) throw fault('impossible_state', field.at);
+  const [giver, taker, size] = due;
+  const [first, rest] = cut(field, ',');
+  const [gift, back] = pairOf(first, '>').map((part) => parseCards(part.text, part.at));
+  if (gift.length !== size || ![0, size].includes(back.length)) throw fault('impossible_state', field.at);
+  return [{ giver, taker, gift, back }, ...(rest ? parseExchange(rest, others) : [])];
+}
+
+// ---- the invariants of a position, as documented for State.Validate
+
+const active = (s) => seats(s.rules).filter((seat) => holds(s, seat));
+const owned = (s, seat) => [...s.hands[seat], ...s.shown[seat]];
+const complete = (s, places) => places.length === s.rules.players && !places.includes(free);
+const betweenRounds = (s) => s.phase === 'over' || (s.phase === 'dealing' && s.dealt === 0);
+const ofRank = (cards, card) => cards.filter((other) => rankOf(other) === rankOf(card));
+
+// P21
+function validRound(s) {
+  if (s.round > s.rules.rounds || s.dealt === s.rules.players) return false;
+  return betweenRounds(s) ? (s.phase === 'over') === (s.round === s.rules.rounds) : s.round > 0;
+}
+
+// P17 to P19, H5
+function validPlaces(s) {
+  const { players, penalty } = s.rules;
+  if (s.round > 1 ? !complete(s, s.before) : s.before.length > 0) return false;
+  if (betweenRounds(s) && s.round > 0)
+    return complete(s, s.places) && active(s).length === 1 && (penalty || holds(s, s.places.at(-1)));
+  if (s.phase !== 'playing') return s.places.length === 0;
+  const taken = range(players).map((i) => ((s.places[i] ?? free) === free ? '-' : 'x'));
+  return (
+    s.places.length <= players &&
+    (penalty ? /^x*--+x*$/ : /^x*--+$/).test(taken.join('')) &&
+    range(players).every((seat) => holds(s, seat) !== s.places.includes(seat))
+  );
+}
+
+// P22 to P24
+function validExchange(s) {
+  if (s.exchange.length !== (s.round > 1 && s.dealt === 0 ? gifts(s).length : 0)) return false;
+  if (s.exchange.some((x) => x.back.length === 0) !== (s.phase === 'returning')) return false;
+  return s.exchange.every(
+    ({ giver, taker, gift, back }) =>
+      back.every((card) => owned(s, giver).includes(card)) &&
+      gift.every((card) => back.includes(card) || owned(s, taker).includes(card)) &&
+      owned(s, giver).every((card) => back.includes(card) || deck.indexOf(card) < deck.indexOf(gift[0])),
+  );
+}
+
+// P3, P25
+function validCards(s) {
+  if ((s.dealt > 0 || s.phase === 'returning') && s.shown.flat().length > 0) return false;
+  return seats(s.rules).every((seat) => {
+    const x = exchangeOf(s, seat);
+    const gained = x ? (x.gift.length - x.back.length) * (seat === x.taker ? 1 : -1) : 0;
+    const waiting = s.round === 0 || (s.dealt > 0 && seat >= s.dealt);
+    return owned(s, seat).length === (waiting ? 0 : handSize(s.rules, seat) + gained);
+  });
+}
+
+// P20: in the rounds whose places are unknown, the best k seats scored at most what the best k places award.
+function validPoints(s) {
+  const { players } = s.rules;
+  const known = [s.places, s.before].filter((places) => complete(s, places));
+  const unknown = s.round - (betweenRounds(s) ? 0 : 1) - known.length;
+  const rest = s.points.map((n, seat) => known.reduce((sum, places) => sum - players + places.indexOf(seat), n));
+  let slack = 0;
+  for (const [place, points] of rest.sort((a, b) => b - a).entries()) {
+    slack += unknown * (players - place) - points;
+    if (slack < 0 || (unknown === 1 && slack > 0)) return false;
+  }
+  return slack === 0;
+}
+
+// P4, P5, H1
+function validLead(s) {
+  if (s.phase !== 'playing') return true;
+  const played = s.shown.flat();
+  if (s.round === 1 && s.rules.opener) return (played.length > 0 ? played : s.hands[s.turn]).includes('3c');
+  return played.length > 0 || s.turn === (s.round === 1 ? 0 : firstLeader(s));
+}
+
+// P7 to P17, H2 to H5
+function validTrick(s) {
+  const cleared = !s.top && s.passed.length === 0 && s.skipped === null;
+  if (s.phase !== 'playing') return cleared && !s.reversed;
+  const four = s.shown.some((cards) => cards.some((card) => ofRank(cards, card).length === 4));
+  if (s.reversed && !(s.rules.revolution && four)) return false;
+  if (!s.top) return cleared && holds(s, s.turn);
+
+  const { seat, cards } = s.top;
+  const played = s.shown.flat();
+  const opening = played.length === cards.length;
+  const reverses = s.rules.revolution && cards.length === 4;
+  if (!cards.every((card) => ofRank(s.shown[seat], cards[0]).includes(card)) || ends(s, cards)) return false;
+  if (s.turn !== left(s, seat)[0] || (opening && reverses && !s.reversed)) return false;
+  const others = after(s, seat);
+  const asked = opening || !lasting(s) ? others.slice(0, others.indexOf(s.turn)) : others;
+  if (!s.passed.every((other) => holds(s, other) && asked.includes(other))) return false;
+  if (s.skipped !== null) {
+    const skips = s.rules.equal === 'skips' && ofRank(played, cards[0]).length >= 2 * cards.length;
+    if (!skips || s.skipped !== left({ ...s, skipped: null }, seat)[0]) return false;
+  }
+  if (holds(s, seat)) return true;
+  if (!s.rules.penalty) return s.places.at(-1) === seat;
+  const places = s.places.map((other) => (other === seat ? free : other));
+  return s.places[placeFor({ ...s, places, reversed: s.reversed !== reverses }, cards)] === seat;
+}
 
 // what reading.json reads as text besides states, actions and records
 export const parseOther = { cards: [parseCards, text], rules: [parseRules, rulesText] };

@@ -25,6 +25,9 @@ export function trimEnd(text) {
 
 export const same = (a, b) => a.toLowerCase() === b.toLowerCase();
 
+// halfWidth converts the full-width characters of East Asian input methods to ASCII.
+export const halfWidth = (text) => text.replace(/[！-～]/g, (char) => char.normalize('NFKC'));
+
 // readText reads a text that is an action, a record, a state or anything else that the parser knows.
 export function readText(text, form, parse) {
   const start = skip(text, 0);
@@ -51,7 +54,7 @@ function causeOf(found, text, form, start) {
   const { code, offset } = found;
   const rest = text.slice(offset);
   const word = offset === start || skip(text, offset - 1) === offset;
-  if (word && /^([#;%{]|\/\/)/.test(rest)) return fault('syntax', offset); // a comment: there are none
+  if (word && /^([#;%{]|\/\/)/.test(rest)) return fault('syntax', offset); // a comment in another format's syntax
   const second =
     form === 'record' && offset > start && code !== 'wrong_version' && /^\[\s*game\s*["“”„‟]/i.test(rest);
   return second ? fault('second_record', offset) : found;
@@ -97,6 +100,58 @@ const reserved = ['Game', 'Revision', 'Rules', 'Date', 'Event', 'Status'];
 export const validName = (name) =>
   /^[A-Za-z][A-Za-z0-9_]{0,63}$/.test(name) && !reserved.includes(name) && !name.startsWith('Seat');
 
+export const maxTextBytes = 2 ** 20; // of a record's tags and, separately, of its comments
+export const maxCounter = 2 ** 30;
+
+const tagBytes = ({ players, date, event, extra }) =>
+  Buffer.byteLength([...players, date, event, ...extra.map((tag) => tag.name + tag.value)].join(''));
+
+// checkTermination throws a fault at the given offset unless the cause is known and the seat is in the match.
+function checkTermination({ cause, seat = 0 }, seats, at) {
+  if (!['resigned', 'timeout', 'abandoned', 'early'].includes(cause)) throw fault('unknown_value', at);
+  if (seat >= seats) throw fault('out_of_range', at);
+}
+
+// checkTags validates the tags of a JSON or binary record, and reports any fault at the given offset.
+export function checkTags(tags, seats, at) {
+  const { players, termination, prior } = tags;
+  if ((players.length !== 0 && players.length !== seats) || tagBytes(tags) > maxTextBytes)
+    throw fault('out_of_range', at);
+  if (termination && tags.finished) throw fault('impossible_state', at);
+  if (termination) checkTermination(termination, seats, at);
+  if (prior && (prior.made.length !== seats || Math.max(prior.observed, ...prior.made) > maxCounter))
+    throw fault('out_of_range', at);
+  const seen = new Set();
+  for (const { name } of tags.extra) {
+    if (!validName(name)) throw fault('unknown_value', at);
+    if (seen.has(name)) throw fault('repeated_member', at);
+    seen.add(name);
+  }
+}
+
+// checkComments does the same for the comments of a record with the given number of actions.
+export function checkComments(comments, actions, at) {
+  let bytes = 0;
+  for (const [i, { action, text }] of comments.entries()) {
+    bytes += Buffer.byteLength(text);
+    if (bytes > maxTextBytes || action >= actions) throw fault('out_of_range', at);
+    if (i > 0 && action <= comments[i - 1].action) throw fault('repeated_member', at);
+    if (text === '') throw fault('syntax', at);
+  }
+}
+
+// parseStart returns the canonical notation of a start position. locate maps an index in text to one in the record.
+export function parseStart(game, rules, text, locate) {
+  try {
+    const state = readText(text, 'state', game.parseState);
+    if (game.rulesText(state.rules) !== game.rulesText(rules)) throw fault('impossible_state', 0);
+    return game.notation(state);
+  } catch (found) {
+    if (found instanceof Error) throw found;
+    throw fault(found.code, locate(Buffer.from(text).toString('utf8', 0, found.offset).length));
+  }
+}
+
 const quoted = (text) =>
   '"' +
   text
@@ -109,17 +164,22 @@ const quoted = (text) =>
 export function recordText(game, record) {
   const line = (name, value) => `[${name} ${quoted(value)}]\n`;
   const { tags } = record;
+  const { termination, prior } = tags;
+  const comments = new Map(record.comments?.map(({ action, text }) => [action, ' ' + line('Comment', text)]));
   return (
     line('Game', game.gameName + '/1') +
     line('Revision', record.revision) +
     line('Rules', game.rulesText(record.rules)) +
+    (record.start ? line('Start-Position', record.start) : '') +
     tags.players.map((name, seat) => line('Seat' + seat, name)).join('') +
     (tags.date ? line('Date', tags.date) : '') +
     (tags.event ? line('Event', tags.event) : '') +
     (tags.finished ? line('Status', 'finished') : '') +
+    (termination ? line('Status', [termination.cause, termination.seat].join(' ').trim()) : '') +
+    (prior ? line('Start-Counters', [prior.observed, ...prior.made].join(' ')) : '') +
     tags.extra.map((tag) => line(tag.name, tag.value)).join('') +
     '\n' +
-    record.actions.map((a) => game.actionText(a) + '\n').join('')
+    record.actions.map((a, i) => game.actionText(a) + (comments.get(i) ?? '\n')).join('')
   );
 }
 
@@ -163,19 +223,28 @@ function cutTag(text, at) {
   }
 }
 
+// One character of a value, and those after it that have no special meaning.
+const literal = /.[^\s\x85\u200b\u2060\\"“”„‟]*/y;
+
 // cutValue reads a value from its quotation mark on, as a part of a URI, up to the next mark with a bracket behind it.
 function cutValue(text, mark, marks) {
   let value = '';
+  let bytes = 0;
+  const append = (part) => {
+    value += part;
+    bytes += Buffer.byteLength(part.replace(/%../g, '%'));
+    if (bytes > maxTextBytes) throw fault('out_of_range', mark);
+  };
   for (let i = mark + 1; i < text.length;) {
     const next = skip(text, i);
     if (next > i) {
       const lines = text.slice(i, next).split(/\r\n|[\r\n]/);
       if (lines.length > 2 || (lines.length === 2 && text[next] === '[')) throw fault('syntax', mark);
-      value += lines.length === 2 ? ' ' : lines[0]; // a program wraps a long line where a space is
+      append(lines.length === 2 ? ' ' : lines[0]); // a program wraps a long line where a space is
       i = next;
     } else if (text[i] === '\\') {
       const [part, size] = unescaped(text, i);
-      value += part;
+      append(part);
       i += size;
     } else {
       if (marks.includes(text[i])) {
@@ -184,8 +253,9 @@ function cutValue(text, mark, marks) {
         if (end === text.length) throw fault('unexpected_end', end);
         if (marks === '"' || text[end] === '[') throw fault('syntax', i);
       }
-      value += text[i].replace('%', '%25');
-      i++;
+      const end = past(literal, text, i);
+      append(text.slice(i, end).replaceAll('%', '%25'));
+      i = end;
     }
   }
   throw fault('unexpected_end', text.length);
@@ -197,10 +267,13 @@ function cutHead(text) {
   const tags = [];
   let end = 0;
   let broken = null;
+  let room = maxTextBytes + 4096; // an allowance for the standard tags; parseRecord applies the exact limit
   try {
     for (let at = 0; text[at] === '['; at = skip(text, end)) {
       tags.push(cutTag(text, at));
       end = tags.at(-1).end;
+      room -= Math.max(tags.at(-1).name.length, 1) + Buffer.byteLength(tags.at(-1).value);
+      if (room < 0) throw fault('out_of_range', at);
     }
   } catch (found) {
     broken = found;
@@ -221,9 +294,36 @@ export function parseRecord(game, text) {
   if (first.includes(undefined)) throw fault('missing_member', end);
   const record = { v: 1, game: game.gameName, revision: game.revision };
   record.rules = game.parseRules(rules.value, rules.place);
-  record.tags = tagsOf(tags, first, game.playersOf(record.rules));
-  record.actions = parseActions(game, text.slice(end), end, game.mostActions(record.rules));
-  return record;
+  const present = tags.filter((tag) => filled(tag.value) || !optional.includes(tag.name));
+  const start = find(present, 'Start-Position', filled);
+  if (start) {
+    const verbatim = text.startsWith(start.value, start.place);
+    record.start = parseStart(game, record.rules, start.value, (i) => start.place + (verbatim ? i : 0));
+  }
+  record.tags = tagsOf(present, [...first, start], game.playersOf(record.rules));
+  if (tagBytes(record.tags) > maxTextBytes) throw fault('out_of_range', 0);
+  return { ...record, ...parseActions(game, text, end, game.mostActions(record.rules)) };
+}
+
+const optional = ['Date', 'Event', 'Status', 'Start-Position', 'Start-Counters']; // absent if empty
+const filled = (value) => value !== '';
+
+function parseStatus({ value, at }, seats) {
+  const status = (value.toLowerCase().match(words) ?? []).join(' ');
+  if (status === 'finished') return { finished: true };
+  if (status === 'early') return { termination: { cause: status } };
+  const [, cause, seat] = /^(?!early )(\w+) (\d|1[0-4])$/.exec(status) ?? [];
+  const termination = { cause, seat: Number(seat) };
+  checkTermination(termination, seats, at);
+  return { termination };
+}
+
+function parseCounters({ value, at }, seats) {
+  const counts = value.match(words) ?? [];
+  if (counts.length !== seats + 1 || counts.some((n) => /\D/.test(n) || Number(n) > maxCounter))
+    throw fault('out_of_range', at);
+  const [observed, ...made] = counts.map(Number);
+  return { prior: { observed, made } };
 }
 
 // find gives the tag of a name. One in another letter case stands for it if its value fits, and no other's does.
@@ -233,18 +333,17 @@ function find(tags, name, fits = () => true) {
   return alike.find((tag) => tag.name === name) ?? (fitting.length === 1 ? fitting[0] : undefined);
 }
 
-// tagsOf reads the tags behind the first three.
-function tagsOf(all, first, seats) {
-  const filled = (value) => value !== '';
+// tagsOf reads the tags other than those in first.
+function tagsOf(tags, first, seats) {
   const finished = (value) => same(value, 'finished');
-  const tags = all.filter((tag) => filled(tag.value) || !['Date', 'Event', 'Status'].includes(tag.name));
   const names = [...Array(seats).keys()].map((seat) => find(tags, 'Seat' + seat));
   const players = names.includes(undefined) ? [] : names;
   const date = find(tags, 'Date', filled);
   const event = find(tags, 'Event', filled);
   const status = find(tags, 'Status', finished);
-  if (status && !finished(status.value)) throw fault('unknown_value', status.at);
-  const standard = [...first, ...players, date, event, status];
+  const counters = find(tags, 'Start-Counters', filled);
+  const progress = { ...(status && parseStatus(status, seats)), ...(counters && parseCounters(counters, seats)) };
+  const standard = [...first, ...players, date, event, status, counters];
   const extra = new Map();
   for (const { name, value, at } of tags.filter((tag) => !standard.includes(tag))) {
     if (!validName(name)) {
@@ -258,20 +357,49 @@ function tagsOf(all, first, seats) {
     players: players.map((tag) => tag.value),
     date: date?.value ?? '',
     event: event?.value ?? '',
-    finished: status !== undefined,
+    finished: false,
+    ...progress,
     extra: [...extra].map(([name, value]) => ({ name, value })),
   };
 }
 
-// parseActions reads actions. Each is a word with a colon and the words behind it that have none, up to one that
-// begins as a tag or a comment.
-function parseActions(game, text, at, most) {
-  const starts = [...text.matchAll(words)]
-    .filter((m, i) => i === 0 || /:|^[[/#;%{]/.test(m[0]))
-    .map((m) => m.index);
-  return starts.map((start, i) => {
-    if (text[start] === '[') throw fault('syntax', at + start); // tags come first
-    if (i === most) throw fault('out_of_range', at + start);
-    return game.parseAction(trimEnd(text.slice(start, starts[i + 1])), at + start);
-  });
+const wordRest = /[^\s\x85\u200b\u2060]*/y;
+
+// actionEnd returns the offset of the next word that contains a colon or begins a tag or a comment.
+function actionEnd(text, at) {
+  do at = skip(text, past(wordRest, text, at));
+  while (at < text.length && !/:|^[[/#;%{]/.test(text.slice(at, past(wordRest, text, at))));
+  return at;
+}
+
+function isComment(text, at) {
+  const start = skip(text, at + 1);
+  const end = start + 'Comment'.length;
+  return same(text.slice(start, end), 'Comment') && '"“”„‟'.includes(text[skip(text, end)]);
+}
+
+// parseActions reads the actions and their comments, from start to the end of the text.
+function parseActions(game, text, start, most) {
+  const actions = [];
+  const comments = [];
+  let bytes = 0;
+  for (let at = skip(text, start); at < text.length;) {
+    if (text[at] !== '[') {
+      if (actions.length === most) throw fault('out_of_range', at);
+      const end = actionEnd(text, at);
+      actions.push(game.parseAction(trimEnd(text.slice(at, end)), at));
+      at = end;
+      continue;
+    }
+    if (!isComment(text, at)) throw fault('syntax', at); // tags come first
+    const { value, end } = cutTag(text, at);
+    if (value !== '') {
+      bytes += Buffer.byteLength(value);
+      if (bytes > maxTextBytes) throw fault('out_of_range', at);
+      if (comments.at(-1)?.action === actions.length - 1) throw fault('repeated_member', at);
+      comments.push({ action: actions.length - 1, text: value });
+    }
+    at = skip(text, end);
+  }
+  return comments.length > 0 ? { actions, comments } : { actions };
 }
