@@ -61,6 +61,13 @@ func Verify(text []byte) (commitments []string, result string, err error) {
 	if m == nil {
 		return nil, "", within(fault, record.Offset(), text)
 	}
+	// A server publishes neither, and both would let an edited export pass with another result.
+	if record.Object().Has("start") {
+		return nil, "", errors.New("the record has a start position, whose hands no commitment covers")
+	}
+	if end := m.Tags().Termination; end.Cause != "" {
+		return nil, "", fmt.Errorf("the match was terminated (%v), but a server publishes only finished matches", end)
+	}
 	rounds := deals(m.Actions())
 	for i := range min(len(rounds), len(salts)) {
 		if dealt, err := EntryOf(rounds[i]...); err != nil || Commit(salts[i], dealt.Actions) != commitments[i] {

@@ -3,6 +3,7 @@ package table
 import (
 	"bytes"
 	"encoding/json"
+	"slices"
 	"strings"
 	"testing"
 
@@ -10,6 +11,7 @@ import (
 
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/examples/match"
+	"github.com/cardverse/rules/president"
 )
 
 // published returns what a table publishes on which bots have played a match, on many lines.
@@ -72,4 +74,34 @@ func TestVerify(t *testing.T) {
 	require.ErrorAs(t, err, &fault)
 	require.Equal(t, strings.LastIndex(text[:second], "{"), fault.Offset)
 	require.Equal(t, 1+strings.Count(text[:fault.Offset], "\n"), fault.Line)
+}
+
+func TestVerify_PartialMatch(t *testing.T) {
+	text, _ := published(t, Options{Game: "president", Rules: json.RawMessage(`{"players":3,"rounds":2,"revolution":true,"leader":"last"}`)})
+	var x Export
+	require.NoError(t, json.Unmarshal([]byte(text), &x))
+	var whole president.Record
+	require.NoError(t, whole.UnmarshalJSON(x.Record))
+	require.Zero(t, whole.Start)
+	require.Zero(t, whole.Tags.Prior)
+	verify := func(r president.Record, deals []Deal) error {
+		require.NoError(t, r.Validate())
+		export, err := json.Marshal(map[string]any{"v": 1, "record": r, "deals": deals})
+		require.NoError(t, err)
+		_, _, err = Verify(export)
+		return err
+	}
+	require.NoError(t, verify(whole, x.Deals))
+
+	dealt, err := president.Record{Rules: whole.Rules, Actions: whole.Actions[:3]}.State()
+	require.NoError(t, err)
+	rest := president.Record{Tags: whole.Tags, Rules: whole.Rules, Start: dealt, Actions: whole.Actions[3:]}
+	require.ErrorContains(t, verify(rest, x.Deals[1:]), "start position")
+
+	second := 3 + slices.IndexFunc(rest.Actions, func(a president.Action) bool { return a.By() == cards.Chance })
+	for _, cause := range []cards.Cause{cards.Resigned, cards.EndedEarly} {
+		first := president.Record{Rules: whole.Rules, Actions: whole.Actions[:second]}
+		first.Tags.Termination.Cause = cause
+		require.ErrorContains(t, verify(first, x.Deals[:1]), "terminated")
+	}
 }
