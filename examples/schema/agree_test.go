@@ -65,6 +65,10 @@ func TestAgreement(t *testing.T) {
 						require.NoError(t, fits, "two tags of one name: %s", document)
 						continue
 					}
+					if fits == nil && d.Name == "Record" && inconsistent(t, g, document) {
+						require.Error(t, err, "%s", document)
+						continue
+					}
 					require.Equal(t, err == nil, fits == nil, "%s\nreader: %v\nschema: %v", document, err, fits)
 				}
 			}
@@ -77,6 +81,36 @@ func TestAgreement(t *testing.T) {
 		require.Equal(t, g.Name == "president", codes[cards.CodeTwice] > 0)
 		require.Equal(t, []string{"Action", "Record", "Rules"}, slices.Sorted(maps.Keys(taken)), "%v", taken)
 	}
+}
+
+// inconsistent reports whether a record that fits the schema has an optional field that contradicts another field.
+// The README lists these cases.
+func inconsistent(t *testing.T, g Game, document []byte) bool {
+	var r struct {
+		Tags     cards.Tags
+		Rules    json.RawMessage
+		Start    *string
+		Actions  []json.RawMessage
+		Comments cards.Comments
+	}
+	require.NoError(t, json.Unmarshal(document, &r))
+	seats, badStart := core7.NumSeats, false
+	if g.Name == "president" {
+		var rules president.Rules
+		require.NoError(t, rules.UnmarshalJSON(r.Rules))
+		if seats = rules.Players; r.Start != nil {
+			start, err := president.ParseState(*r.Start)
+			badStart = err != nil || start.Rules() != rules
+		}
+	} else if r.Start != nil {
+		var rules core7.Rules
+		require.NoError(t, rules.UnmarshalJSON(r.Rules))
+		start, err := core7.ParseState(*r.Start)
+		badStart = err != nil || start.Rules() != rules
+	}
+	end, made := r.Tags.Termination, r.Tags.Prior.Made
+	return badStart || r.Tags.Finished && end.Cause != "" || int(end.Seat) >= seats || made != nil && len(made) != seats ||
+		slices.ContainsFunc(r.Comments, func(c cards.Comment) bool { return c.Action >= len(r.Actions) })
 }
 
 // TestAgreement_Names: the schema and the border refuse the same names of players, wherever they stand.
@@ -211,6 +245,11 @@ func TestBeyond(t *testing.T) {
 		{`"date":""`, `"date":"","date":""`, cards.CodeRepeated},
 		{`"extra":[]`, `"extra":[{"name":"a","value":"1"},{"name":"a","value":"2"}]`, cards.CodeRepeated},
 		{`"date":""`, `"date":"\ud800"`, cards.CodeSyntax},
+		{`"finished":false`, `"finished":true,"termination":{"cause":"early"}`, cards.CodeState},
+		{`"extra":[]`, `"termination":{"cause":"resigned","seat":3}`, cards.CodeRange},
+		{`"extra":[]`, `"prior":{"observed":1,"made":[0,0,0,0]}`, cards.CodeRange},
+		{`"actions":[]`, `"actions":[],"comments":[{"action":0,"text":"x"}]`, cards.CodeRange},
+		{`"actions":[]`, `"actions":[],"start":""`, cards.CodeEmpty},
 	} {
 		document := []byte(replaceOnce(t, record, of.old, of.new))
 		var p *cards.ParseError
@@ -244,7 +283,8 @@ func TestLeftOut(t *testing.T) {
 				text, err := json.Marshal(object)
 				require.NoError(t, err)
 				err = reader().UnmarshalJSON(text)
-				require.Equal(t, err == nil, v.check(t, s.Name, text) == nil, "%s: %s: %v", what, text, err)
+				valid := v.check(t, s.Name, text) == nil && (s.Name != "Record" || !inconsistent(t, g, text))
+				require.Equal(t, err == nil, valid, "%s: %s: %v", what, text, err)
 				taken[what] = taken[what] || err == nil
 			}
 			var try func(in map[string]any)
@@ -269,7 +309,7 @@ func TestLeftOut(t *testing.T) {
 				delete(object, name)
 			}
 		}
-		for _, name := range []string{"tags", "players", "date", "event", "finished", "extra"} {
+		for _, name := range []string{"tags", "players", "date", "event", "finished", "extra", "termination", "prior", "start", "comments"} {
 			require.True(t, taken["without "+name] && taken["null for "+name], "%s %s", g.Name, name)
 		}
 		require.True(t, taken["null beside: hand"] || taken["null beside: cards"], "%v", taken)

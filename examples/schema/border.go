@@ -125,8 +125,8 @@ func (p borderParts) requests() *Definition {
 	for _, r := range p.of("Record") {
 		records = append(records, Named{r.(Imported), border.MaxName})
 	}
-	record := must("record", append(records, Text{}), fmt.Sprintf("A JSON record, or a string with the contents of a record file in notation or JSON. Player names are limited "+
-		"to %d characters.", border.MaxName))
+	record := must("record", append(records, Text{}), fmt.Sprintf("A JSON record, or a string with the contents of a record file in notation or JSON, "+
+		"or with the binary form in base64url. Player names are limited to %d characters.", border.MaxName))
 	rules := p.of("Rules")
 	for _, options := range p.options {
 		rules = append(rules, options)
@@ -162,7 +162,8 @@ func (p borderParts) requests() *Definition {
 			may("against", p.level, "CORE7: the opponent's assumed level. Defaults to the opposing bot's level, or easy."), task),
 		p.request("Check", "check", "Check whether an action is legal in a view.",
 			must("view", p.of("View"), "The view."), must("action", p.of("Action"), "The action.")),
-		p.request("Record", "record", "Get the record of a match, including every hidden card.", match),
+		p.request("Record", "record", "Get the record of a match, including every hidden card.", match,
+			may("binary", Flag{}, "Also return the compact binary form.")),
 		p.request("Close", "close", "Close a match and free its memory.", match),
 		p.request("Stop", "stop", "Cancel running run and hint requests.", must("task", Text{}, "The task name of the requests to cancel.")),
 	))
@@ -217,7 +218,7 @@ func (p borderParts) answers() *Definition {
 			must("observed", count, "The number of observations before this view."),
 			must("made", count, "The per-seat sequence number to send with act: the number of actions that the seat had made.")),
 		answer("Observed", "observations", "A seat's observations.",
-			must("from", count, "The index of the first observation returned."),
+			must("from", count, "The index of the first observation returned. Those before a start position are not available."),
 			must("observations", List{Of: p.of("Observation"), Max: -1}, "The observations, oldest first."),
 			must("sentences", List{Of: Text{}, Max: -1}, "One sentence of narration per observation."),
 			must("over", Flag{}, "The match is over or is a replay.")),
@@ -228,13 +229,14 @@ func (p borderParts) answers() *Definition {
 		answer("Ran", "ran", "The result of a run request.",
 			must("actions", count, "The number of actions applied."),
 			must("waits", Enum{{"person", "A human player must act."}, {"bots", "A deal or bot action is due; send run again."},
-				{"nobody", "The match is over."}}, "Who must act next.")),
+				{"nobody", "The match is over or was terminated."}}, "Who must act next.")),
 		answer("Hint", "hint", "The expected value of each action.",
 			must("choices", List{Of: choice, Max: -1}, "The actions, best first."),
 			may("against", p.level, "CORE7: the opponent level that was assumed.")),
 		answer("Legal", "legal", "The action is legal."),
 		answer("Written", "record", "The record of a match. It includes every hidden card, so keep it in trusted code.",
-			must("record", p.of("Record"), "The record."), must("text", Text{}, "The record in text notation.")),
+			must("record", p.of("Record"), "The record."), must("text", Text{}, "The record in text notation."),
+			may("binary", Text{Pattern: "^[A-Za-z0-9_-]+$"}, "The binary form in base64url without padding, if requested.")),
 		answer("Closed", "closed", "The match was closed."),
 		answer("Stopped", "stopped", "Cancellation was requested.", must("requests", count, "The number of requests being canceled.")),
 		answer("Refused", "refused", "The rules or the match forbid the request. Nothing changed.",

@@ -30,7 +30,7 @@ func pickTags(seats int, pick func(n int) int) cards.Tags {
 func core7Match(pick func(n int) int) iter.Seq[Document] {
 	record := core7test.Match(core7.Rules{Cycle: []core7.Cycle{core7.RedGreenBlue, core7.RedBlueGreen}[pick(2)]}, pick)
 	record.Tags = pickTags(core7.NumSeats, pick)
-	return core7Documents(record, pick)
+	return prepend(core7Excerpts(record), core7Documents(record, pick))
 }
 
 // presidentMatch yields the documents of one match of one to three rounds.
@@ -38,5 +38,5 @@ func presidentMatch(pick func(n int) int) iter.Seq[Document] {
 	r := presidenttest.Rules(pick)
 	record := presidenttest.Match(r, pick)
 	record.Tags = pickTags(r.Players, pick)
-	return presidentDocuments(record, pick)
+	return prepend(presidentExcerpts(record), presidentDocuments(record, pick))
 }

@@ -27,19 +27,20 @@ func sharedParts(game string, revisions []string, fewest, most int) shared {
 		}
 		revision = all
 	}
+	seat := define("Seat", "A player, counted from 0.", Numbers{Whole{0, most - 1}})
 	return shared{
 		game: game, revision: revision,
-		seat:      define("Seat", "A player, counted from 0.", Numbers{Whole{0, most - 1}}),
+		seat:      seat,
 		tableSeat: define("TableSeat", "A seat number in an action. Whether the match has that seat is checked when the action is applied.", Whole{0, int(cards.MaxSeat)}),
 		viewer: define("Viewer", "The viewpoint: a seat, or -1 for a spectator.",
 			Numbers{Whole{int(cards.Spectator), most - 1}}),
-		tags: describeTags(fewest, most),
+		tags: describeTags(seat, fewest, most),
 		versions: define("Version", "The format version. New fields may be added without changing it, so clients must ignore unknown fields. It "+
 			"increases when a field is removed or changes meaning, so clients should reject any value but 1.", open(version())),
 	}
 }
 
-func describeTags(fewest, most int) *Definition {
+func describeTags(seat *Definition, fewest, most int) *Definition {
 	players, of := Type(List{Of: Text{}, Max: most}), fmt.Sprintf("%d to %d", fewest, most)
 	if fewest == most {
 		players, of = Either{List{Of: Text{}}, List{Of: Text{}, Min: most, Max: most}}, fmt.Sprint(most)
@@ -50,12 +51,33 @@ func describeTags(fewest, most int) *Definition {
 			"notation."),
 		must("value", Text{}, "Any text."),
 	))
-	return define("Tags", "Match metadata, which does not affect play.", closed(
+	counters := define("Counters", "The sequence numbers of a match at its start position.", closed(
+		must("observed", count, "The number of earlier observations."),
+		must("made", List{Of: count, Min: fewest, Max: most}, "The number of earlier actions, by seat."),
+	))
+	return define("Tags", "Match metadata, which every seat may see.", closed(
 		should("players", players, []any{}, "Names by seat: none, or one for each of the "+of+" players."),
 		should("date", Text{}, "", "The date, in any format; may be empty."),
 		should("event", Text{}, "", "The venue or occasion; may be empty."),
 		should("finished", Flag{}, false, "The match was played to its end."),
 		should("extra", List{Of: tag, Max: -1}, []any{}, "Additional tags, in order."),
+		may("termination", describeTermination(seat), "Why the match was stopped, if it was; finished is then false."),
+		may("prior", counters, "The counters from which a restored match continues. Omitted if it counts from 0."),
+	))
+}
+
+func describeTermination(seat *Definition) *Definition {
+	causes := Enum{
+		{string(cards.Resigned), "The seat gave up."},
+		{string(cards.TimedOut), "The seat ran out of time."},
+		{string(cards.Abandoned), "The seat left."},
+	}
+	return define("Termination", "Why a match stopped before the rules ended it. The match accepts no more actions.", oneOf("cause",
+		define("SeatTermination", "One seat stopped the match, which has no result.", closed(
+			must("cause", causes, "The cause."), must("seat", seat, "The seat that resigned, timed out or left."),
+		)),
+		define("EarlyTermination", "The match was shortened and has a regular result. Only President allows this, between rounds.",
+			closed(must("cause", Const{string(cards.EndedEarly)}, "The cause."))),
 	))
 }
 
@@ -75,12 +97,19 @@ func (s shared) head(tags Member, rules *Definition) []Member {
 }
 
 func (s shared) recordMembers(rules, action *Definition, longest int) []Member {
+	comment := define("Comment", "A note on one action. It may name hidden cards, so transcripts omit it.", closed(
+		must("action", count, "The index of the action, from 0."),
+		must("text", Text{}, "Any text. An empty comment is ignored."),
+	))
 	return append(s.head(should("tags", s.tags, struct{}{}, whose), rules),
-		must("actions", List{Of: action, Max: longest}, "All actions, in order."))
+		may("start", Text{}, "The position before the first action, in notation and with the same rules. Omitted for a new match."),
+		must("actions", List{Of: action, Max: longest}, "All actions, in order."),
+		may("comments", List{Of: comment, Max: -1}, "At most one comment per action."))
 }
 
 func (s shared) transcriptMembers(rules, observed, seen *Definition) []Member {
 	return append(s.head(must("tags", s.tags, whose), rules),
+		may("start", seen, "The seat's view of the record's start position. Omitted for a new match."),
 		must("observations", List{Of: observed, Max: -1}, "All of the seat's observations, in order."),
 		must("view", seen, "The view after the last observation."))
 }
@@ -126,7 +155,7 @@ func (s shared) refusal(action *Definition, pending Member) *Definition {
 }
 
 // hostRefusals are what a Host refuses without asking the rules.
-var hostRefusals = []game.Refusal{game.ErrSeat, game.ErrStale, game.ErrAhead}
+var hostRefusals = []game.Refusal{game.ErrSeat, game.ErrStale, game.ErrAhead, game.ErrEnded}
 
 // hostRefusal describes what a seat gets for an action that the rules were not asked about.
 func (s shared) hostRefusal() *Definition {
@@ -142,7 +171,8 @@ func (s shared) hostRefusal() *Definition {
 		must("message", Text{}, "An English message for people. The wording may change, so programs should use reason."),
 	)
 	refusal.Absent = []string{"pending"} // which a Refusal has
-	return define("HostRefusal", "The response to an action for another seat or with the wrong sequence number. The match is unchanged.", refusal)
+	return define("HostRefusal", "The response to an action for another seat, with the wrong sequence number or after a "+
+		"termination. The match is unchanged.", refusal)
 }
 
 // fault describes what a seat gets for a document that cannot be read.

@@ -81,8 +81,8 @@ func borderMatch(pick func(n int) int) iter.Seq[Document] {
 		}
 		t.turn(match, seats)
 		if turn == 3 {
-			record := t.ask("record", fields{"match": match})
-			again := fields{"record": record[[]string{"record", "text"}[pick(2)]], "seats": seats}
+			record := t.ask("record", fields{"match": match, "binary": true})
+			again := fields{"record": record[[]string{"record", "text", "binary"}[pick(3)]], "seats": seats}
 			if pick(2) == 0 {
 				again["seed"] = ""
 			}

@@ -81,7 +81,7 @@ var kinds = [...]kind{
 // members lists the fields that only some request types have. The other types accept them if they are null.
 var members = []string{
 	"language", "game", "seats", "rules", "names", "seed", "record", "match", "seat", "at", "from", "made", "action", "most",
-	"task", "against", "view",
+	"task", "against", "view", "binary",
 }
 
 // Call handles one request. It returns a JSON response for any input, never panics, and does not retain text.

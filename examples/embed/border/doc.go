@@ -24,7 +24,7 @@
 //	run           match, [most], [task]                  ran: after dealing and bot actions
 //	hint          match, seat, [at], [against], [task]   hint: the expected value of each action
 //	check         view, action                           legal
-//	record        match                                  record: includes every hidden card
+//	record        match, [binary]                        record: includes every hidden card
 //	close         match                                  closed
 //	stop          task                                   stopped
 //
@@ -33,7 +33,16 @@
 //
 // Run and hint can be slow. To cancel one, give it any string as its task, and send stop with the same task.
 //
-// The record field is either a JSON record or a string with the contents of a record file, in notation or JSON.
+// # Records
+//
+// The record field is either a JSON record or a string: the contents of a record file in notation or JSON, or the compact
+// binary form in base64url. A record request with "binary":true adds that form to its response.
+//
+// A record keeps its start position, counters, comments and termination. Observations from before the start position
+// are not available, so the from field of a response can be greater than that of the request.
+//
+// A terminated match, such as a resigned one, waits for nobody and refuses act with the reason "ended". Unless it ended
+// early with a result, its views still show the last position; the cause is in the record's tags.termination.
 //
 // # Playing
 //

@@ -72,15 +72,23 @@ func (b *Border) recorded(r *request) match.Match {
 		text = r.String("record")
 	}
 	m := read(r, "record", func(record []byte) (match.Match, error) {
-		if inText {
+		binary := false
+		if data, ok := decodeBinary(text); ok {
+			record, binary = data, true
+		} else if inText {
 			record = []byte(text)
 		}
 		m, err := match.Read(record, b.games...)
 		var fault *cards.ParseError
-		switch {
+		var partial *match.Fault
+		switch unreadable := errors.As(err, &fault); {
 		case errors.Is(err, match.ErrCut): // a truncated record can be resumed
 			return m, nil
-		case inText && errors.As(err, &fault):
+		case !unreadable && errors.As(err, &partial) && partial.Refused == nil: // an impossible termination
+			err = &cards.ParseError{Code: cards.CodeState, Msg: err.Error()}
+		case unreadable && binary: // which has no lines
+			err = &cards.ParseError{Code: fault.Code, Msg: fault.Msg}
+		case unreadable && inText:
 			err = &cards.ParseError{Code: fault.Code, Msg: strings.TrimSuffix(fault.In(text).Error(), " ("+string(fault.Code)+")")}
 		}
 		return m, err

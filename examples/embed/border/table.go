@@ -56,6 +56,10 @@ func (b *Border) sit(r *request, m match.Match) (*table, error) {
 	tags := m.Tags()
 	tags.Extra = slices.DeleteFunc(tags.Extra, func(tag cards.Tag) bool { return tag.Name == seatsTag })
 	tags.Extra = append(tags.Extra, cards.Tag{Name: seatsTag, Value: strings.Join(kinds, " ")})
+	if tags.Validate(m.Players()) != nil { // the record could not be written
+		r.Fail("record", cards.CodeRange, "the tags leave no room for "+seatsTag+" (limit 1 MiB)")
+		return nil, r.Err()
+	}
 	m.SetTags(tags)
 	return t, err
 }
@@ -112,7 +116,7 @@ func (t *table) observations(r *request) ([]byte, error) {
 	}
 	seen, sentences := now.Observations(from), now.Sentences(from, r.lang, t.match.Tags().Players...)
 	return answer("observations", func(w *wire.Writer) {
-		w.Name("from").Int(from)
+		w.Name("from").Int(now.Observed() - len(seen)) // later than requested if the record begins later
 		w.Name("observations").List(len(seen), func(i int) { write(w, seen[i]) })
 		w.Name("sentences").List(len(sentences), func(i int) { w.String(sentences[i]) })
 		w.Name("over").Bool(t.over())
@@ -190,7 +194,7 @@ func (t *table) waits() string {
 	return person
 }
 
-// over reports whether the match is finished or is a replay.
+// over reports whether the match is finished, terminated or a replay.
 func (t *table) over() bool { return t.match.Pending() == 0 || t.levels == nil }
 
 func (t *table) hint(r *request) ([]byte, error) {
@@ -256,6 +260,7 @@ func (t *table) question(r *request) (look match.Look, q match.Question, err err
 func (t *table) record(r *request) ([]byte, error) {
 	t.mutex.Lock()
 	defer t.mutex.Unlock()
+	binary := r.Has("binary") && r.Bool("binary")
 	if err := r.Close(); err != nil {
 		return nil, err
 	}
@@ -263,8 +268,16 @@ func (t *table) record(r *request) ([]byte, error) {
 	if record == nil {
 		return nil, ErrNone
 	}
+	var encoded string
+	var err error
+	if binary {
+		encoded, err = encodeBinary(record)
+	}
 	return answer("record", func(w *wire.Writer) {
 		write(w.Name("record"), record)
 		w.Name("text").String(record.Notation())
-	}), nil
+		if binary {
+			w.Name("binary").String(encoded)
+		}
+	}), err
 }

@@ -226,8 +226,8 @@ func (t *core7Table) record(last bool) (string, error) {
 
 func (t *core7Table) set(text string) (cards.Seat, error) {
 	state, err := core7.ParseState(text)
+	var record core7.Record
 	if isRecord(text) {
-		var record core7.Record
 		if record, err = core7.ParseRecord(text); err == nil {
 			state, err = record.State()
 		}
@@ -235,10 +235,14 @@ func (t *core7Table) set(text string) (cards.Seat, error) {
 	switch {
 	case err != nil:
 		return 0, err
+	case record.Tags.Termination.Cause != "":
+		return 0, ErrOver
 	case state.Rules() != t.fresh.Rules():
 		return 0, ErrRules
 	case state.Phase() == core7.Over:
 		return 0, ErrOver
+	case record.Start != core7.State{}: // a story is replayed from a new match, so only the position is usable
+		text = state.Notation()
 	}
 	t.reset()
 	return t.resume(text), nil

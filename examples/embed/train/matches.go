@@ -390,6 +390,9 @@ func (m *Matches) Reset(row int) error {
 
 // Set loads a position or the end of a record, in text notation, into a row, then plays the bots until it is a
 // learner's turn. On error, the row is unchanged.
+//
+// A record with a start position is loaded as its last position, so [Matches.Record] then returns [ErrNoRecord].
+// A terminated record is refused with [ErrOver]. Tags and comments are not kept.
 func (m *Matches) Set(row int, text string) error {
 	m.mutex.Lock()
 	defer m.mutex.Unlock()

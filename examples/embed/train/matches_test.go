@@ -342,6 +342,36 @@ func TestSet(t *testing.T) {
 	require.Equal(t, before, after)
 }
 
+func TestSet_StartAndTermination(t *testing.T) {
+	duel, err := NewCore7(core7.Default(), Options{Rows: 1})
+	require.NoError(t, err)
+	four, _ := fourPlayers(t, Options{Rows: 1})
+	for _, m := range []*Matches{duel, four} {
+		advance := func() (position, record string) {
+			actions := make([]int64, 1)
+			for range 2 {
+				require.NoError(t, m.Sample(actions))
+				require.NoError(t, m.Step(t.Context(), actions, arraysOf(m)))
+			}
+			position, err := m.Position(0)
+			require.NoError(t, err)
+			record, err = m.Record(0, false)
+			require.NoError(t, err)
+			return position, record
+		}
+		start, before := advance()
+		want, after := advance()
+		head, actions, _ := strings.Cut(after, "\n\n")
+		require.ErrorIs(t, m.Set(0, head+"\n[Status \"resigned 1\"]\n\n"+actions), ErrOver)
+		require.NoError(t, m.Set(0, head+"\n[Start-Position \""+start+"\"]\n\n"+after[len(before):]))
+		got, err := m.Position(0)
+		require.NoError(t, err)
+		require.Equal(t, want, got)
+		_, err = m.Record(0, false)
+		require.ErrorIs(t, err, ErrNoRecord)
+	}
+}
+
 // TestStep_Allocations: a step allocates nothing but for deals.
 func TestStep_Allocations(t *testing.T) {
 	m, a := fourPlayers(t, Options{Rows: 64, Threads: 1})

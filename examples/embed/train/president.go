@@ -408,8 +408,8 @@ func (t *presidentTable) resume(text string) cards.Seat {
 
 func (t *presidentTable) set(text string) (cards.Seat, error) {
 	state, err := president.ParseState(text)
+	var record president.Record
 	if isRecord(text) {
-		var record president.Record
 		if record, err = president.ParseRecord(text); err == nil {
 			state, err = record.State()
 		}
@@ -417,10 +417,14 @@ func (t *presidentTable) set(text string) (cards.Seat, error) {
 	switch {
 	case err != nil:
 		return 0, err
+	case record.Tags.Termination.Cause != "":
+		return 0, ErrOver
 	case state.Rules() != t.fresh.Rules():
 		return 0, ErrRules
 	case state.Phase() == president.Over:
 		return 0, ErrOver
+	case record.Start != president.State{}: // a story is replayed from a new match, so only the position is usable
+		text = state.Notation()
 	}
 	t.reset()
 	return t.resume(text), nil

@@ -67,8 +67,8 @@ export interface ResumeRequest {
   /** The request type. */
   readonly type: "resume";
   /**
-   * A JSON record, or a string with the contents of a record file in notation or JSON. Player names are limited to
-   * 100 characters.
+   * A JSON record, or a string with the contents of a record file in notation or JSON, or with the binary form in
+   * base64url. Player names are limited to 100 characters.
    */
   readonly record: core7.Record | president.Record | string;
   /** The player in each seat: person for a human, or a bot level. */
@@ -86,8 +86,8 @@ export interface ReplayRequest {
   /** The request type. */
   readonly type: "replay";
   /**
-   * A JSON record, or a string with the contents of a record file in notation or JSON. Player names are limited to
-   * 100 characters.
+   * A JSON record, or a string with the contents of a record file in notation or JSON, or with the binary form in
+   * base64url. Player names are limited to 100 characters.
    */
   readonly record: core7.Record | president.Record | string;
   /** The language of text for players in the response. Defaults to English. */
@@ -202,6 +202,8 @@ export interface RecordRequest {
   readonly type: "record";
   /** The match ID. */
   readonly match: number;
+  /** Also return the compact binary form. */
+  readonly binary?: boolean;
   /** The language of text for players in the response. Defaults to English. */
   readonly language?: Language;
 }
@@ -292,7 +294,7 @@ export interface Observed {
   readonly v: 1;
   /** The response type. */
   readonly type: "observations";
-  /** The index of the first observation returned. */
+  /** The index of the first observation returned. Those before a start position are not available. */
   readonly from: number;
   /** The observations, oldest first. */
   readonly observations: readonly (core7.Observation | president.Observation)[];
@@ -358,6 +360,8 @@ export interface Written {
   readonly record: core7.Record | president.Record;
   /** The record in text notation. */
   readonly text: string;
+  /** The binary form in base64url without padding, if requested. */
+  readonly binary?: string;
 }
 
 /** The match was closed. */

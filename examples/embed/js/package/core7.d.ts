@@ -25,8 +25,12 @@ export interface Record {
   readonly tags: Tags;
   /** The options of the match. */
   readonly rules: Rules;
+  /** The position before the first action, in notation and with the same rules. Omitted for a new match. */
+  readonly start?: string;
   /** All actions, in order. */
   readonly actions: readonly Action[];
+  /** At most one comment per action. */
+  readonly comments?: readonly Comment[];
 }
 
 /** An event as one seat saw it, with hidden information omitted. */
@@ -50,6 +54,8 @@ export interface Transcript {
   readonly tags: Tags;
   /** The options of the match. */
   readonly rules: Rules;
+  /** The seat's view of the record's start position. Omitted for a new match. */
+  readonly start?: TranscriptView;
   /** All of the seat's observations, in order. */
   readonly observations: readonly TranscriptObservation[];
   /** The view after the last observation. */
@@ -74,14 +80,17 @@ export interface Refusal {
   readonly pending: readonly Seat[];
 }
 
-/** The response to an action for another seat or with the wrong sequence number. The match is unchanged. */
+/**
+ * The response to an action for another seat, with the wrong sequence number or after a termination. The match is
+ * unchanged.
+ */
 export interface HostRefusal {
   /** The format version. */
   readonly v: 1;
   /** Identifies a refusal. */
   readonly type: "refused";
   /** The stable error code. */
-  readonly reason: "not_your_seat" | "stale" | "ahead";
+  readonly reason: "not_your_seat" | "stale" | "ahead" | "ended";
   /** An English message for people. The wording may change, so programs should use reason. */
   readonly message: string;
 }
@@ -209,7 +218,7 @@ export interface DiscardAction {
   readonly color: Color;
 }
 
-/** Match metadata, which does not affect play. */
+/** Match metadata, which every seat may see. */
 export interface Tags {
   /** Names by seat: none, or one for each of the 2 players. */
   readonly players: readonly [] | readonly [string, string];
@@ -221,6 +230,18 @@ export interface Tags {
   readonly finished: boolean;
   /** Additional tags, in order. */
   readonly extra: readonly Tag[];
+  /** Why the match was stopped, if it was; finished is then false. */
+  readonly termination?: Termination;
+  /** The counters from which a restored match continues. Omitted if it counts from 0. */
+  readonly prior?: Counters;
+}
+
+/** A note on one action. It may name hidden cards, so transcripts omit it. */
+export interface Comment {
+  /** The index of the action, from 0. */
+  readonly action: number;
+  /** Any text. An empty comment is ignored. */
+  readonly text: string;
 }
 
 /** An event as one seat saw it, within a transcript. */
@@ -275,6 +296,17 @@ export interface Tag {
   readonly name: string;
   /** Any text. */
   readonly value: string;
+}
+
+/** Why a match stopped before the rules ended it. The match accepts no more actions. */
+export type Termination = SeatTermination | EarlyTermination;
+
+/** The sequence numbers of a match at its start position. */
+export interface Counters {
+  /** The number of earlier observations. */
+  readonly observed: number;
+  /** The number of earlier actions, by seat. */
+  readonly made: readonly [number, number];
 }
 
 /** A seat has chosen its hand (C3). */
@@ -441,6 +473,20 @@ export interface OverView {
   readonly legal: readonly [];
   /** How it ended. */
   readonly result: Result;
+}
+
+/** One seat stopped the match, which has no result. */
+export interface SeatTermination {
+  /** The cause. */
+  readonly cause: "resigned" | "timeout" | "abandoned";
+  /** The seat that resigned, timed out or left. */
+  readonly seat: Seat;
+}
+
+/** The match was shortened and has a regular result. Only President allows this, between rounds. */
+export interface EarlyTermination {
+  /** The cause. */
+  readonly cause: "early";
 }
 
 /** The viewpoint: a seat, or -1 for a spectator. */

@@ -97,8 +97,8 @@ export interface Match<G extends Game = Game> {
    * listens to observations has heard of all of it before.
    */
   run(options?: { readonly most?: number; readonly signal?: Signal }): Promise<border.Ran>;
-  /** The record so far, with everything that is hidden. */
-  record(): Promise<Written<G>>;
+  /** The record so far, with everything that is hidden. The option binary adds the compact form, in base64url. */
+  record(options?: { readonly binary?: boolean }): Promise<Written<G>>;
   /** Forgets the match. */
   close(): Promise<void>;
 }

@@ -48,8 +48,12 @@ export interface Record {
   readonly tags: Tags;
   /** The options of the match. */
   readonly rules: Rules;
+  /** The position before the first action, in notation and with the same rules. Omitted for a new match. */
+  readonly start?: string;
   /** All actions, in order. */
   readonly actions: readonly Action[];
+  /** At most one comment per action. */
+  readonly comments?: readonly Comment[];
 }
 
 /** An event as one seat saw it, with hidden information omitted. */
@@ -84,6 +88,8 @@ export interface Transcript {
   readonly tags: Tags;
   /** The options of the match. */
   readonly rules: Rules;
+  /** The seat's view of the record's start position. Omitted for a new match. */
+  readonly start?: TranscriptView;
   /** All of the seat's observations, in order. */
   readonly observations: readonly TranscriptObservation[];
   /** The view after the last observation. */
@@ -108,14 +114,17 @@ export interface Refusal {
   readonly pending: readonly [-2] | readonly Seat[];
 }
 
-/** The response to an action for another seat or with the wrong sequence number. The match is unchanged. */
+/**
+ * The response to an action for another seat, with the wrong sequence number or after a termination. The match is
+ * unchanged.
+ */
 export interface HostRefusal {
   /** The format version. */
   readonly v: 1;
   /** Identifies a refusal. */
   readonly type: "refused";
   /** The stable error code. */
-  readonly reason: "not_your_seat" | "stale" | "ahead";
+  readonly reason: "not_your_seat" | "stale" | "ahead" | "ended";
   /** An English message for people. The wording may change, so programs should use reason. */
   readonly message: string;
 }
@@ -298,7 +307,7 @@ export interface ReturnAction {
 /** A rank, low to high: 3 to 10, V, D, R, A and 2 (P2, P6). */
 export type Rank = "3" | "4" | "5" | "6" | "7" | "8" | "9" | "10" | "V" | "D" | "R" | "A" | "2";
 
-/** Match metadata, which does not affect play. */
+/** Match metadata, which every seat may see. */
 export interface Tags {
   /** Names by seat: none, or one for each of the 3 to 6 players. */
   readonly players: readonly string[];
@@ -310,6 +319,18 @@ export interface Tags {
   readonly finished: boolean;
   /** Additional tags, in order. */
   readonly extra: readonly Tag[];
+  /** Why the match was stopped, if it was; finished is then false. */
+  readonly termination?: Termination;
+  /** The counters from which a restored match continues. Omitted if it counts from 0. */
+  readonly prior?: Counters;
+}
+
+/** A note on one action. It may name hidden cards, so transcripts omit it. */
+export interface Comment {
+  /** The index of the action, from 0. */
+  readonly action: number;
+  /** Any text. An empty comment is ignored. */
+  readonly text: string;
 }
 
 /** An event as one seat saw it, within a transcript. */
@@ -355,6 +376,17 @@ export interface Tag {
   readonly name: string;
   /** Any text. */
   readonly value: string;
+}
+
+/** Why a match stopped before the rules ended it. The match accepts no more actions. */
+export type Termination = SeatTermination | EarlyTermination;
+
+/** The sequence numbers of a match at its start position. */
+export interface Counters {
+  /** The number of earlier observations. */
+  readonly observed: number;
+  /** The number of earlier actions, by seat. */
+  readonly made: readonly number[];
 }
 
 /** A seat has been dealt its hand (P3). */
@@ -663,6 +695,20 @@ export interface OverView {
   readonly legal: readonly [];
   /** How it ended. */
   readonly result: Result;
+}
+
+/** One seat stopped the match, which has no result. */
+export interface SeatTermination {
+  /** The cause. */
+  readonly cause: "resigned" | "timeout" | "abandoned";
+  /** The seat that resigned, timed out or left. */
+  readonly seat: Seat;
+}
+
+/** The match was shortened and has a regular result. Only President allows this, between rounds. */
+export interface EarlyTermination {
+  /** The cause. */
+  readonly cause: "early";
 }
 
 /** The viewpoint: a seat, or -1 for a spectator. */

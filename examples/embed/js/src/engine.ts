@@ -106,8 +106,8 @@ class RemoteMatch<G extends Game> implements Match<G> {
     }
   }
 
-  async record(): Promise<Written<G>> {
-    return (await this.ask({ type: "record", match: this.number }, "record")) as Written<G>;
+  async record({ binary }: { binary?: boolean } = {}): Promise<Written<G>> {
+    return (await this.ask({ type: "record", match: this.number, ...(binary && { binary }) }, "record")) as Written<G>;
   }
 
   async close(): Promise<void> {
@@ -167,6 +167,7 @@ class RemoteMatch<G extends Game> implements Match<G> {
       const seen = await this.ask(request, "observations").catch((error: unknown) => {
         if (!this.ended) throw error;
       });
+      from = seen?.from ?? from; // a record with a start position can begin later
       const news = (seen?.observations ?? []).map((observation, i) => ({
         number: from + i, observation, sentence: seen!.sentences[i]!,
       }) as Moment<G>);

@@ -182,9 +182,9 @@ class Match:
         """Return what each action of a seat is worth, the best first, against bots of a level."""
         return _done(type="hint", match=self.number, seat=seat, against=against)["choices"]
 
-    def record(self) -> str:
-        """Return the record of the match as text, with all hidden cards."""
-        return _done(type="record", match=self.number)["text"]
+    def record(self, *, binary: bool = False) -> str:
+        """Return the record of the match with all hidden cards: as text, or in the compact binary form as base64url."""
+        return _done(type="record", match=self.number, binary=binary or None)["binary" if binary else "text"]
 
     def close(self) -> None:
         """Forget the match. It can be closed again."""
