@@ -1,9 +1,7 @@
 package main
 
 import (
-	"compress/flate"
 	"encoding/base64"
-	"io"
 	"strings"
 
 	"github.com/stretchr/testify/require"
@@ -36,14 +34,15 @@ func (b *browser) checkEnd() {
 	ask[any](b, `document.querySelector(".turning").lastChild.remove()`)
 	b.shoot("end")
 	b.click(".result .buttons button:nth-child(3)")
-	_, text, found := strings.Cut(ask[string](b, `shared`), "/#record=1.")
+	_, text, found := strings.Cut(ask[string](b, `shared`), "/#record=2.")
 	require.True(b, found)
+	if len(text)%4 == 1 {
+		text = strings.TrimSuffix(text, "A")
+	}
 	packed, err := base64.RawURLEncoding.DecodeString(text)
 	require.NoError(b, err)
-	notation, err := io.ReadAll(flate.NewReader(strings.NewReader(string(packed))))
+	replayed, err := match.Read(packed, match.Core7(), match.President())
 	require.NoError(b, err)
-	require.Equal(b, ask[[]storedMatch](b, stored("results"))[0].Record, string(notation))
-	replayed, err := match.Read(notation, match.Core7(), match.President())
-	require.NoError(b, err)
+	require.Equal(b, ask[[]storedMatch](b, stored("results"))[0].Record, replayed.Record().Notation())
 	require.Zero(b, replayed.Pending(), "the shared match is not finished")
 }

@@ -109,7 +109,7 @@ func TestPuzzle(t *testing.T) {
 	require.True(t, cut)
 	visit(link, `document.querySelector(".controls")?.textContent.includes("Anne")`)
 	visit(link[:len(link)/2], `document.querySelector("#notice").textContent.includes("incomplete")`)
-	visit("record=2.x", `document.querySelector("#notice").textContent.includes("newer version")`)
+	visit("record=3.x", `document.querySelector("#notice").textContent.includes("newer version")`)
 }
 
 // daily runs a script on the days of the page in a place with other clocks, and returns what it prints.

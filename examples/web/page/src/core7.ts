@@ -147,7 +147,7 @@ export const core7Board: Board<View> = {
   sole: ({ phase }) => phase !== "choosing",
 
   // The last sentence says why.
-  result: ({ past }) => h("p", { class: "verdict" }, shown(past.at(-1)!.sentence)),
+  result: ({ past }) => h("p", { class: "verdict" }, shown(past.at(-1)?.sentence ?? "")),
 
   label(words, action) {
     const a = action as core7.Action;

@@ -264,7 +264,7 @@ function sit(kept: Pick<Kept, "id" | "game" | "seats" | "names">, match: Promise
         } }, words.results.next(words.levels[next]));
       },
       replay: async (at) => watch((await (await source.match).record()).text, at),
-      share: async () => shareMatch((await (await source.match).record()).text),
+      share: async () => shareMatch(await source.match),
       turn: () => turn,
     });
     play.follow(gone.signal).then(async () => {
@@ -296,8 +296,9 @@ async function open(source: string | Promise<string>): Promise<void> {
 }
 
 /** Offers a match that is over to others, by its record. */
-async function shareMatch(record: string): Promise<void> {
-  const said = await share(words, words.title, await addressOfRecord(record));
+async function shareMatch(match: Match): Promise<void> {
+  const { binary } = await match.record({ binary: true });
+  const said = await share(words, words.title, addressOfRecord(binary!));
   if (said) say(said);
 }
 
@@ -309,8 +310,11 @@ async function openLink(): Promise<void> {
   const { hash } = location;
   try {
     const record = await recordIn(hash);
-    if (record && location.hash === hash) await open(record);
+    if (record !== undefined && location.hash === hash) await watch(record);
   } catch (error) {
+    if (error instanceof EngineError && error.answer.type !== "failed") {
+      return fail(error.answer.type === "unreadable" && error.answer.code === "wrong_version" ? words.linkNewer : words.linkBroken);
+    }
     fail(error instanceof LinkError ? (error.newer ? words.linkNewer : words.linkBroken) : error);
   }
 }

@@ -39,17 +39,21 @@ function trick(s: Sight<View>): { seat: number; cards: readonly Card[] }[] {
     if (o.type === "played") sets.unshift(o);
     else if (o.type === "trick_ended" || o.type === "began" || o.type === "dealt") break;
   }
-  return sets;
+  // After a start position, the set to beat may have no observation.
+  return sets.length === 0 && s.view.phase === "playing" && s.view.top ? [s.view.top] : sets;
 }
 
 /** The sentence that announced each last-card penalty (H5) of the current round, by seat. */
-function penalties({ past }: Sight<View>): Map<number, string> {
+function penalties({ past, view }: Sight<View>): Map<number, string> {
   const found = new Map<number, string>();
+  const dealt = past.findLastIndex(({ observation }) => observation.type === "dealt");
+  const worst: readonly number[] = (view.phase === "playing" && view.worst) || [];
   let best = 1;
-  for (const { observation: o, sentence } of past.slice(past.findLastIndex(({ observation }) => observation.type === "dealt") + 1)) {
+  for (const { observation: o, sentence } of past.slice(dealt + 1)) {
     if (o.type !== "went_out") continue;
+    // After a start position, earlier places may have no observation, so only the view identifies a penalty.
     if (o.place === best) best++;
-    else found.set(o.seat, shown(sentence));
+    else if (dealt >= 0 || worst.includes(o.seat)) found.set(o.seat, shown(sentence));
   }
   return found;
 }

@@ -26,7 +26,7 @@ export class Replay {
     private readonly written: border.Written,
     private readonly words: () => Words,
     /** Offers a match that is over to others. */
-    private readonly share: (record: string) => void,
+    private readonly share: (match: Match) => void,
     at?: number,
   ) {
     this.at = at ?? Math.max(this.actions.findIndex(({ type }) => type !== "deal"), 0); // when there is something to see
@@ -137,13 +137,29 @@ export class Replay {
     const words = this.words();
     if (this.heard !== words) void this.listen().then(() => this.draw());
     const { view, observed } = this.step;
-    const sight = { words, names: this.names, view, past: this.past.slice(0, observed) };
+    const earlier = this.written.record.tags.prior?.observed ?? 0;
+    const sight = { words, names: this.names, view, past: this.past.slice(0, observed - earlier) };
     show(this.page,
-      drawTable(sight, view.phase === "over" && h("div", { key: "result", class: "result" }, h("h2", null, words.over), boardOf(view.game).result(sight))),
+      drawTable(sight, [
+        this.notes(words),
+        view.phase === "over" && h("div", { key: "result", class: "result" }, h("h2", null, words.over), boardOf(view.game).result(sight)),
+      ]),
       view.seat >= 0 && h("section", { class: "mine looked-at", "aria-label": words.hand }, drawHand(sight)),
       this.controls(words),
       this.analysis(words),
       h("div", { key: "dock", class: "dock" }, this.row(words), this.steps(words)));
+  }
+
+  /** Draws the record's notes on this step: the start position, the comment on the last action, and the termination. */
+  private notes(words: Words): Child {
+    const { start, comments, tags: { termination } } = this.written.record;
+    const end = this.at === this.actions.length ? termination : undefined;
+    const notes = [
+      this.at === 0 && start && words.startPosition,
+      comments?.find(({ action }) => action === this.at - 1)?.text,
+      end && (end.cause === "early" ? words.endedEarly : words.terminated[end.cause](this.names[end.seat]!)),
+    ].filter((note) => typeof note === "string");
+    return notes.length > 0 && h("div", { key: "notes", class: "record-notes", role: "status", tabindex: 0 }, notes.map((note) => h("p", null, note)));
   }
 
   private steps(words: Words): Child {
@@ -158,6 +174,7 @@ export class Replay {
 
   private controls(words: Words): Child {
     const last = this.actions.length;
+    const { finished, termination } = this.written.record.tags;
     return h("div", { class: "controls", role: "group", "aria-label": words.look },
       h("input", { type: "range", min: 0, max: last, value: this.at, "aria-label": words.step(this.at, last),
         oninput: (event) => void this.go(Number((event.target as HTMLInputElement).value)) }),
@@ -167,7 +184,7 @@ export class Replay {
           this.names.map((name, seat) => h("option", { value: seat, selected: seat === this.seat }, name)),
           h("option", { value: -1, selected: this.seat === -1 }, words.outside))),
       h("button", { type: "button", onclick: () => save(this.written) }, words.save),
-      this.written.record.tags.finished && h("button", { type: "button", onclick: () => this.share(this.written.text) }, words.share)));
+      (finished || termination) && h("button", { type: "button", onclick: () => this.share(this.match) }, words.share)));
   }
 
   private analysis(words: Words): Child {

@@ -76,6 +76,7 @@ export interface Published {
 
 /** Reports whether the hands of a match are those to which the server had bound itself before each round. */
 export async function genuine({ record, deals }: Published, commitments: readonly string[]): Promise<boolean> {
+  if (record.start || record.tags.termination) return false; // no commitment covers these, and a server publishes neither
   const hands = record.actions.filter(({ type }) => type === "deal").map((deal) => `${JSON.stringify(deal)}\n`);
   const players = hands.length / deals.length;
   const found = await Promise.all(deals.map(async ({ salt }, round) => {

@@ -4,7 +4,7 @@
 import type { Words } from "./words.js";
 
 /** The form of the links to matches. Pages that know only older ones say so. */
-const form = "1";
+const form = "2";
 
 /** How long a record can be at most. The longest match has some 20,000 characters. */
 const most = 1_000_000;
@@ -16,12 +16,11 @@ export class LinkError extends Error {
   }
 }
 
-/** Returns the address of a match that is over, by the text of its record. */
-export async function addressOfRecord(record: string): Promise<string> {
-  const packed = new Blob([record]).stream().pipeThrough(new CompressionStream("deflate-raw"));
-  const bytes = new Uint8Array(await new Response(packed).arrayBuffer());
-  const text = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""));
-  return `#record=${form}.${text.replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "")}`;
+/** Returns the address of a match that is over, given its binary record in base64url. */
+export function addressOfRecord(binary: string): string {
+  // Chat programs drop a final - or _, so a letter protects it. These end only complete groups of four characters, and
+  // base64 never has a single character left over, so recordIn can tell the letter from data.
+  return `#record=${form}.${binary}${/[-_]$/.test(binary) ? "A" : ""}`;
 }
 
 /** Undoes what chat programs do to a link's fragment: percent-encoding, line breaks, and trailing punctuation or parameters. */
@@ -34,7 +33,9 @@ export function cleanFragment(fragment: string): string {
 export async function recordIn(address: string): Promise<string | undefined> {
   const [, version, text] = /^#record=([^.]*)\.?(.*)$/.exec(address) ?? [];
   if (version === undefined) return undefined;
-  if (version !== form) throw new LinkError(/^\d+$/.test(version));
+  if (version === form && text) return text.length % 4 === 1 ? text.slice(0, -1) : text;
+  // Version 1 contains deflated notation.
+  if (version !== "1") throw new LinkError(version !== form && /^\d+$/.test(version));
   // Chat programs treat a final - or _ as punctuation and leave it out of the link.
   return unpack(text!).catch(() => unpack(`${text}-`)).catch(() => unpack(`${text}_`));
 }

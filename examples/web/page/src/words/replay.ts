@@ -5,6 +5,10 @@ import type { Game } from "cardverse-rules";
 export const english = {
   first: "First move", back: "Previous", on: "Next", last: "Last move", run: "Watch", stop: "Stop", step: (n: number, of: number) => `Step ${n} of ${of}`,
   looking: "You are viewing earlier moves.", now: "Back to the match", eyes: "View as", outside: "Spectator",
+  startPosition: "This record starts from a saved position.", endedEarly: "The match ended early.",
+  terminated: {
+    resigned: (name: string) => `${name} resigned.`, timeout: (name: string) => `${name} ran out of time.`, abandoned: (name: string) => `${name} left the match.`,
+  },
   analysis: "Move analysis", analyse: "Analyze", analysed: (n: number, of: number) => `${n} of ${of}`,
   costs: {
     president: "A Master sees only what the player saw, and estimates how many points each move cost in that round.",
@@ -16,6 +20,8 @@ export const english = {
 export const thai: typeof english = {
   first: "ไปต้นเกม", back: "ย้อน", on: "ถัดไป", last: "ไปท้ายเกม", run: "ดูต่อเนื่อง", stop: "หยุด", step: (n, of) => `ขั้นที่ ${n} จาก ${of}`,
   looking: "คุณกำลังดูย้อนหลัง", now: "กลับไปเล่น", eyes: "มุมมองของ", outside: "ผู้ชม",
+  startPosition: "บันทึกนี้เริ่มจากกลางเกม", endedEarly: "เกมจบก่อนกำหนด",
+  terminated: { resigned: (name) => `${name} ยอมแพ้`, timeout: (name) => `${name} หมดเวลา`, abandoned: (name) => `${name} ออกจากเกม` },
   analysis: "วิเคราะห์การเล่นทีละจังหวะ", analyse: "วิเคราะห์", analysed: (n, of) => `${n} จาก ${of}`,
   costs: {
     president: "ระดับเซียนเห็นไพ่เท่าที่ผู้เล่นเห็น แล้วประเมินว่าแต่ละจังหวะเสียคะแนนของรอบไปเท่าไร",
