@@ -98,6 +98,12 @@ func TestHost_Terminate(t *testing.T) {
 	require.Equal(t, cardgame.ErrEnded, host.Terminate(cards.Termination{Cause: cards.Resigned}))
 	host.SetTags(core7.Tags{Event: "tags do not undo it"})
 
+	damaged := core7.RecordOf(host)
+	damaged.Actions = append(damaged.Actions, first)
+	transcript, err := damaged.For(0)
+	require.Error(t, err)
+	require.Zero(t, transcript.Tags.Termination)
+
 	host, err = core7.RecordOf(host).Host()
 	require.NoError(t, err)
 	_, err = host.Apply(second)

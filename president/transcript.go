@@ -36,6 +36,7 @@ func (r Record) For(seat cards.Seat) (Transcript, error) {
 		err = t.View.Check(r.Actions[applied])
 	}
 	if err != nil {
+		t.Tags.Termination = cards.Termination{} // it was not reached
 		return t, &ReplayError{applied, err}
 	}
 	return t, nil

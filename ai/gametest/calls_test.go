@@ -27,8 +27,11 @@ import (
 	"github.com/cardverse/rules/ai/gametest"
 	"github.com/cardverse/rules/ai/presidentbot"
 	"github.com/cardverse/rules/cards"
+	"github.com/cardverse/rules/cards/archive"
+	"github.com/cardverse/rules/cards/compact"
 	"github.com/cardverse/rules/cards/game"
 	"github.com/cardverse/rules/cards/notation"
+	"github.com/cardverse/rules/cards/sqljson"
 	"github.com/cardverse/rules/cards/wire"
 	"github.com/cardverse/rules/core7"
 	"github.com/cardverse/rules/core7/core7test"
@@ -55,6 +58,9 @@ var packages = map[string]struct {
 		cards.Termination{}, cards.Termination{Cause: cards.Resigned, Seat: -9}, cards.Comments{{Action: -1}},
 		cards.ParseError{}, cards.ParseError{Offset: math.MinInt, Line: -1}, cards.Tags{}, cards.Tags{Players: []string{"\xff"}, Extra: make([]cards.Tag, 2)},
 	}},
+	"cards/archive": {values: []any{archive.Split, archive.Read[core7.Record], archive.Decode[core7.Record], archive.Entry{}}},
+	"cards/compact": {values: []any{compact.GameOf, compact.Codec[core7.State, core7.Action]{}}},
+	"cards/sqljson": {values: []any{sqljson.Column[core7.Record]{}, &sqljson.Column[core7.Record]{}}},
 	"cards/game": {values: []any{
 		game.NewHost[state, view, action, goofspiel.Event, seen], game.Resume[state, view, action, goofspiel.Event, seen], game.ErrAhead, game.Refusal(""),
 		game.Load[state, view, action, goofspiel.Event, seen], game.Replay[state, view, action, goofspiel.Event], game.Views[view, goofspiel.Event, seen],
@@ -70,7 +76,7 @@ var packages = map[string]struct {
 	"cards/wire": {values: []any{
 		//lint:ignore SA1019 what is deprecated must not panic either
 		wire.Document, wire.Unmarshal[int], wire.Name[cards.Rank], wire.NameAt[cards.Rank], wire.Locate, wire.Member[int], wire.Actions[int], wire.Head, wire.Marshal[int],
-		wire.Document(nil), document, wire.Value{}, document.Value("a"), new(writer),
+		wire.MarshalBSON, wire.UnmarshalYAML, wire.Document(nil), document, wire.Value{}, document.Value("a"), new(writer),
 		wire.Form[int]{Read: func(o *wire.Object) (int, error) { return 0, o.Close() }, List: true},
 	}, left: []string{"Writer"}},
 	"core7/core7test": {values: []any{
@@ -161,6 +167,8 @@ func anything(t *testing.T) []any {
 		cards.Tags{}, cards.Tags{Players: []string{"a"}, Extra: make([]cards.Tag, 2)}, notation.Record, notation.Form(""),
 		cards.Comments(nil), cards.Comments{{Action: -1}, {Text: "x"}}, cards.Termination{}, cards.Termination{Cause: cards.EndedEarly},
 		cards.Termination{Cause: cards.Resigned, Seat: -9}, (func(goofspiel.Event))(nil), (func(view, []seen) (view, []goofspiel.Event))(nil),
+		strings.NewReader("[{"), archive.Entry{}, archive.Entry{Data: []byte("{"), Line: -1}, compact.Header{}, president.Event{},
+		(func(compact.Header) (core7.State, int, int, error))(nil),
 		make([]core7.Action, 1), (func(string) (int, int, error))(nil), (func(string) error)(nil),
 
 		core7.State{}, duel, core7.View{}, duel.View(0), chosen.View(1), core7.Action{}, core7.Lock(0, 1), core7.Choose(1, hand), core7.Rules{}, core7.Rules{Cycle: 99},

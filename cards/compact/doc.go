@@ -41,4 +41,8 @@
 // The encoder starts with low = 0 and width = 2^32. For each choice, it sets unit = floor(width/total), adds unit*from
 // to low and sets width = unit*(to-from). Then, while width < 2^24, it multiplies low and width by 256. After m such
 // multiplications in all, the output is ceil(low / 2^24) as m+1 big-endian bytes.
+// The decoder pads them with zeros.
+//
+// A deal is one hand for the next seat, and all cards are undealt again at the start of each round. The limits and error
+// codes of a decoder are in core7/testdata/conformance/extended/README.md.
 package compact

@@ -4,6 +4,7 @@ package sqljson
 import (
 	"database/sql/driver"
 	"encoding/json"
+	"errors"
 	"fmt"
 )
 
@@ -22,6 +23,9 @@ func (c Column[T]) Value() (driver.Value, error) {
 
 // Scan implements [database/sql.Scanner]. It accepts a string or a byte slice. On error, including NULL, c is unchanged.
 func (c *Column[T]) Scan(src any) error {
+	if c == nil {
+		return errors.New("sqljson: Scan into a nil Column")
+	}
 	var data []byte
 	switch src := src.(type) {
 	case string:

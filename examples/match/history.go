@@ -33,10 +33,10 @@ type match[S game.State[S, V, A, E], V view[A], A action, E game.Event[O], O Doc
 	kind    *kind[S, V, A, E, O]
 	prelude []O // see preludeOf
 
-	loaded func() history[S, A]      // a function, so that fmt cannot print the hidden cards
-	last   *game.Host[S, V, A, E, O] // the final position and the tags of loaded, without its past
-	once   sync.Once
-	built  atomic.Pointer[game.Host[S, V, A, E, O]] // supersedes loaded and last
+	loaded func() history[S, A]             // a function, so that fmt cannot print the hidden cards
+	last   *game.Host[S, V, A, E, O]        // the final position and the tags of loaded, without its past
+	host   func() *game.Host[S, V, A, E, O] // returns the Host with the whole history, which the first call builds
+	built  func() *game.Host[S, V, A, E, O] // returns that Host, which supersedes loaded and last, or nil before then
 }
 
 // load returns the match after the valid part of h, and the error that ends that part.
@@ -47,24 +47,21 @@ func (k *kind[S, V, A, E, O]) load(h history[S, A]) (*match[S, V, A, E, O], erro
 	if h.tags = last.Tags(); err == nil {
 		err = impossible
 	}
+	var built atomic.Pointer[game.Host[S, V, A, E, O]]
 	return &match[S, V, A, E, O]{
 		kind: k, prelude: preludeOf[O](h.start.View(cards.Spectator)), loaded: func() history[S, A] { return h }, last: last,
+		built: built.Load,
+		host: sync.OnceValue(func() *game.Host[S, V, A, E, O] {
+			host, _ := game.Load(h.start, last.Players(), h.actions, h.tags, h.comments) // checked above
+			built.Store(host)
+			return host
+		}),
 	}, err
-}
-
-// host returns the Host with the whole history.
-func (m *match[S, V, A, E, O]) host() *game.Host[S, V, A, E, O] {
-	m.once.Do(func() {
-		h := m.loaded()
-		host, _ := game.Load(h.start, m.last.Players(), h.actions, h.tags, h.comments) // checked by load
-		m.built.Store(host)
-	})
-	return m.built.Load()
 }
 
 // current returns a Host for reading the position and the tags only.
 func (m *match[S, V, A, E, O]) current() *game.Host[S, V, A, E, O] {
-	if host := m.built.Load(); host != nil {
+	if host := m.built(); host != nil {
 		return host
 	}
 	return m.last
@@ -72,7 +69,7 @@ func (m *match[S, V, A, E, O]) current() *game.Host[S, V, A, E, O] {
 
 // history returns the match so far. The caller must not modify its slices.
 func (m *match[S, V, A, E, O]) history() history[S, A] {
-	if host := m.built.Load(); host != nil {
+	if host := m.built(); host != nil {
 		return history[S, A]{host.Start(), host.Tags(), host.Actions(), host.Comments()}
 	}
 	return m.loaded()

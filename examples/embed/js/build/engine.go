@@ -17,7 +17,7 @@ func compile(out, game string) error {
 		return err
 	}
 	args := []string{"build", "-tags", game, "-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-o", path}
-	for _, cold := range []string{"cards/wire", "cards/notation", "cards/internal/...", "examples/..."} { // bots think elsewhere
+	for _, cold := range []string{"cards/wire", "cards/notation", "cards/compact", "cards/game", "cards/internal/...", "examples/..."} { // bots think elsewhere
 		args = append(args, "-gcflags="+rules+cold+"=-l")
 	}
 	if _, err := source.Go([]string{"GOOS=js", "GOARCH=wasm"}, append(args, module+"/js/wasm")...); err != nil {
