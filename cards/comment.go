@@ -1,6 +1,9 @@
 package cards
 
-import "unicode/utf8"
+import (
+	"strconv"
+	"unicode/utf8"
+)
 
 // Comment is a note on one action of a record. It may name hidden cards, so transcripts omit it.
 type Comment struct {
@@ -20,7 +23,7 @@ func (c Comments) Validate(actions int) error {
 		case size > MaxTextBytes:
 			return tooLarge("comments")
 		case comment.Action < 0 || comment.Action >= actions:
-			return &ParseError{Code: CodeRange, Msg: "a comment refers to an action that is not in the record"}
+			return &ParseError{Code: CodeRange, Msg: "the record has a comment on action " + strconv.Itoa(comment.Action) + " but no such action"}
 		case comment.Action < next:
 			return &ParseError{Code: CodeRepeated, Msg: "expected at most one comment per action, in the order of the actions"}
 		case comment.Text == "" || !utf8.ValidString(comment.Text):

@@ -10,7 +10,8 @@ import (
 // Tag is a name-value pair in a record header.
 type Tag struct{ Name, Value string }
 
-// Tags is a match's metadata. It has no effect on play. Every seat can read it,
+// Tags is a match's metadata. Replacing a record's Tags also replaces its
+// Termination and Prior, so edit individual fields. Every seat can read Tags,
 // so it must not contain secrets. Copies share their slices; use [Tags.Clone]
 // before modifying one concurrently.
 type Tags struct {

@@ -25,7 +25,7 @@ type Record struct {
 	// Start is the position before the first action, like the FEN tag of a chess game. It must have the same Rules.
 	// The zero State stands for a new match.
 	Start State
-	// Comments annotates the actions.
+	// Comments annotates the actions by index. When truncating Actions, also remove the later comments.
 	Comments cards.Comments
 }
 
@@ -60,7 +60,7 @@ type Step struct {
 
 // Replay yields a step for each action, in order. If an action is not legal, the last step has its index and the state
 // before it, and the error is a *[ReplayError]. For invalid rules there is one step, with index -1. A record that stops
-// early is not an error here: [Record.Validate] checks that it is complete.
+// early is not an error here: [Record.Validate] rejects it if it is tagged finished.
 // A termination is not an action and has no step.
 func (r Record) Replay() iter.Seq2[Step, error] {
 	return func(yield func(Step, error) bool) {

@@ -114,6 +114,14 @@ func TestHost_Terminate(t *testing.T) {
 	require.True(t, err == nil && receipt.Repeated)
 }
 
+func TestRecord_CommentOnMissingAction(t *testing.T) {
+	record := core7test.Random(core7.Default(), nil)
+	record.Actions, record.Comments = record.Actions[:2], cards.Comments{{Action: 1, Text: "kept"}, {Action: 2, Text: "dangling"}}
+	host, err := record.Host()
+	require.ErrorContains(t, err, "comment on action 2")
+	require.Equal(t, record.Comments[:1], host.Comments())
+}
+
 // Older records may use the obvious names as custom tags.
 func TestRecord_CustomTagsStayCustom(t *testing.T) {
 	record := core7.Record{Rules: core7.Default()}

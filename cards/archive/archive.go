@@ -4,7 +4,9 @@
 // An archive is UTF-8 and contains text records, JSON records (one per line, concatenated or indented), JSON arrays of
 // records, or any mix of these. To write one, append each record's text or JSON and a newline.
 //
-// A text record ends at the first tag after its actions, other than a comment. A record without actions ends when its
+// A text record ends where the next header begins. An optional tag between the two belongs to that header only if it
+// follows an empty line or both headers start with it; otherwise it is an error in the first record, unless it is a
+// comment. A record without actions ends when its
 // Game, Revision or Rules tag repeats, at the preceding empty line if there is one. Text has no end marker, so a
 // truncated record can read as a shorter match; Record.Validate detects this if the record is tagged finished.
 package archive

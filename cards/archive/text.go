@@ -44,15 +44,17 @@ func (s *scanner) endOfText() int {
 		}
 		switch c := s.peek(at); {
 		case c == eof, c == '{' && s.beginsRecord(at), r.breaks > 0 && s.beginsArray(at),
-			c == '{' && r.breaks > 0 && r.first == "", // after a stray line among JSON records
+			c == '{' && r.breaks > 0 && r.first == "",                     // after a stray line among JSON records
+			c == 'G' && r.breaks > 0 && r.complete() && s.beginsTag(at-1), // a Game tag that lost its bracket
 			c == ']' && s.inArray && s.peek(s.skipSpace(at+1)) == eof:
 			return at
 		case c == '[' && (at == 0 || r.breaks > 0 || s.beginsTag(at)):
 			name, quote := s.tagName(at)
-			if end := r.boundary(name, at); end > 0 {
-				return end
+			end := s.endOfTag(name, quote)
+			if next := r.boundary(name, at, end > 0); next > 0 {
+				return next
 			}
-			if end := s.endOfTag(name, quote); end > 0 {
+			if end > 0 {
 				at = end
 				break
 			}
@@ -68,14 +70,17 @@ func (s *scanner) endOfText() int {
 }
 
 // boundary notes a tag. If that reveals the beginning of the next record, it returns its offset, and otherwise 0.
-func (r *textRecord) boundary(name string, at int) int {
+func (r *textRecord) boundary(name string, at int, wellFormed bool) int {
 	if r.breaks > 1 || !r.body && r.cut == 0 && name == r.first {
 		r.cut = at
 	}
 	if at == 0 {
 		r.first = name
 	}
-	next := r.body && !strings.EqualFold(name, "Comment")
+	// An optional tag after the actions stays with them, as an error, unless a header follows. Otherwise a misplaced
+	// resignation or a misspelled comment would silently move to the next match.
+	isRequired := slices.ContainsFunc(required[:], func(tag string) bool { return strings.EqualFold(name, tag) })
+	next := r.body && !strings.EqualFold(name, "Comment") && (isRequired || name == r.first || !wellFormed || !r.complete())
 	for i, tag := range required {
 		switch {
 		case !strings.EqualFold(name, tag):

@@ -40,13 +40,12 @@ func Load[S State[S, V, A, E], V View[A], A Action, E Event[O], O any](
 		events, _ = appendApply(&m.state, events[:0], a)
 		m.remember(a, events)
 	}
-	if invalid := comments.Validate(len(actions)); invalid != nil {
-		return h, invalid
+	applied := slices.DeleteFunc(slices.Clone(comments), func(c cards.Comment) bool { return c.Action >= legal })
+	if applied.Validate(legal) == nil {
+		m.comments = applied
 	}
-	for _, c := range comments {
-		if c.Action < legal {
-			m.comments = append(m.comments, c)
-		}
+	if err == nil {
+		err = comments.Validate(legal)
 	}
 	if err == nil && tags.Termination != (cards.Termination{}) {
 		err = h.Terminate(tags.Termination)
