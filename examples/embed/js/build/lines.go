@@ -5,14 +5,8 @@ import (
 	"encoding/binary"
 )
 
-// The PCDATA tables that the engine does not need; see package internal/abi.
-const (
-	unsafePoints  = 0 // for asynchronous preemption, which WebAssembly lacks
-	liveArguments = 3 // for the question marks after arguments in stack traces
-)
-
 // dropLines clears the file and line tables. They are a tenth of the compressed engine and serve only stack traces.
-// It also clears the tables above and the type arguments in function names.
+// It also drops other details of stack traces; see names.go.
 //
 // The layout is that of pcHeader, _func and pcvalue in the runtime of Go 1.20 to 1.26. Other layouts are left
 // unchanged.
@@ -36,22 +30,20 @@ func dropLines(memory []byte) {
 		}
 		spare[file], spare[line], needed[word(f+16)] = fileEnd, lineEnd, true
 		for n := range word(f + 28) {
-			if table := word(f + 44 + 4*n); n == unsafePoints || n == liveArguments {
-				spare[table], _ = follow(tables, table)
-			} else {
-				needed[table] = true
-			}
+			table := word(f + 44 + 4*n)
+			spare[table], _ = follow(tables, table)
 		}
 	}
+	names := memory[head(3):units]
+	dropInlining(names, tables, list, functions)
+	dropTypeArguments(names)
 	for i := range functions {
 		f := word(8*i + 4)
+		for n := range word(f + 28) {
+			needed[word(f+44+4*n)] = true
+		}
 		clear(list[f+20 : f+28]) // 0 stands for no table
 		clear(list[f+32 : f+40]) // where the names of files are, and the first line
-		for _, n := range []int{unsafePoints, liveArguments} {
-			if n < word(f+28) {
-				clear(list[f+44+4*n:][:4])
-			}
-		}
 	}
 	for at, end := range spare {
 		if !needed[at] {
@@ -59,20 +51,6 @@ func dropLines(memory []byte) {
 		}
 	}
 	clear(memory[units:head(6)])
-	dropTypeArguments(memory[head(3):units])
-}
-
-// dropTypeArguments shortens each NUL-terminated function name in place to the form that the runtime prints, F[...].
-func dropTypeArguments(names []byte) {
-	const elided = "[..."
-	for name := range bytes.SplitSeq(names, []byte{0}) {
-		first, last := bytes.IndexByte(name, '['), bytes.LastIndexByte(name, ']')
-		if first >= 0 && last-first > len(elided) {
-			n := first + copy(name[first:], elided)
-			n += copy(name[n:], name[last:])
-			clear(name[n:])
-		}
-	}
 }
 
 // follow returns where a table ends, and how many instructions it covers. It has pairs of numbers: by how much the value

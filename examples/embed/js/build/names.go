@@ -1,0 +1,98 @@
+package build
+
+// This file shrinks the runtime's table of function names. Stack traces still name every function that has a frame.
+
+import (
+	"bytes"
+	"encoding/binary"
+	"slices"
+)
+
+// dropInlining clears the lists of inlined calls, and the names that no function has. Wrappers and the runtime's special
+// functions keep their lists, without names, because recover counts the calls that are inlined into a wrapper.
+//
+// The layout is that of inlinedCall in Go 1.26, where the funcdata follows the list of functions. If any entry does
+// not fit that layout, nothing is changed.
+func dropInlining(names, tables, list []byte, functions int) {
+	const indexTable, treeData, callSize = 2, 3, 16 // PCDATA_InlTreeIndex, FUNCDATA_InlTree
+	const maxPadding = 64
+	word := func(at int) int { return int(int32(binary.LittleEndian.Uint32(list[at:]))) }
+	last := word(8*functions - 4)
+	listEnd := last + 44 + 4*(word(last+28)+int(list[last+43]))
+
+	var calls []int        // offsets in the funcdata
+	var ordinary []int     // functions whose lists can go
+	keep := map[int]bool{} // by call
+	used := map[int]bool{}
+	for i := range functions {
+		f := word(8*i + 4)
+		used[word(f+4)] = true
+		if pcdata := word(f + 28); pcdata > indexTable && list[f+43] > treeData {
+			special := list[f+40] != 0 // the funcID
+			if !special {
+				ordinary = append(ordinary, f)
+			}
+			for n := range maxValue(tables, word(f+44+4*indexTable)) + 1 {
+				call := word(f+44+4*(pcdata+treeData)) + callSize*n
+				calls, keep[call] = append(calls, call), keep[call] || special
+			}
+		}
+	}
+	funcdata := listEnd
+	invalid := func(call int) bool {
+		if call < 0 || funcdata+call+callSize > len(list) {
+			return true
+		}
+		name := word(funcdata + call + 4)
+		return word(funcdata+call)>>8 != 0 || name < 0 || name >= len(names) || name > 0 && names[name-1] != 0
+	}
+	for slices.ContainsFunc(calls, invalid) { // skip the linker's padding
+		if funcdata += 4; funcdata > listEnd+maxPadding {
+			return
+		}
+	}
+	for _, call := range calls {
+		clear(list[funcdata+call+4:][:4]) // 0 stands for no name
+		if !keep[call] {
+			clear(list[funcdata+call:][:callSize])
+		}
+	}
+	for _, f := range ordinary {
+		clear(list[f+44+4*indexTable:][:4])
+		copy(list[f+44+4*(word(f+28)+treeData):], "\xff\xff\xff\xff") // no funcdata
+	}
+	at := 0
+	for name := range bytes.SplitSeq(names, []byte{0}) {
+		if !used[at] {
+			clear(name)
+		}
+		at += len(name) + 1
+	}
+}
+
+// maxValue returns the largest value in a table, or -1 if there is no table. See [follow] for the encoding.
+func maxValue(tables []byte, at int) int {
+	value, largest := -1, -1
+	for end, _ := follow(tables, at); at < end-1; {
+		change, n := binary.Varint(tables[at:])
+		at += max(n, 1)
+		_, n = binary.Uvarint(tables[at:])
+		at += max(n, 1)
+		value += int(change)
+		largest = max(largest, value)
+	}
+	return largest
+}
+
+// dropTypeArguments shortens each NUL-terminated name in place to the form that the runtime prints, F[...].
+func dropTypeArguments(names []byte) {
+	const elided = "[..."
+	for name := range bytes.SplitSeq(names, []byte{0}) {
+		first, last := bytes.IndexByte(name, '['), bytes.LastIndexByte(name, ']')
+		if first >= 0 && last-first > len(elided) {
+			n := first + copy(name[first:], elided)
+			n += copy(name[n:], name[last:])
+			clear(name[n:])
+		}
+	}
+}
