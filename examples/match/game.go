@@ -27,9 +27,8 @@ type Game interface {
 	// may be nil. A game with a fixed number of seats ignores players.
 	New(players int, rules []byte) (Match, error)
 	// Restore resumes a match from a snapshot taken with [Match.Position]. The arguments observed and made (one per seat)
-	// are the values of [Look.Observed] and [Look.Made] at that time.
-	// Earlier actions and observations are not restored, so
-	// the record of the match starts at the position.
+	// are the values of [Look.Observed] and [Look.Made] at that time. Earlier actions and observations are not
+	// restored, so the record of the match starts at the position.
 	Restore(position string, observed int, made ...int) (Match, error)
 	// Action parses an action from JSON or notation. A parse error is a *[cards.ParseError].
 	Action(document []byte) (Action, error)

@@ -43,6 +43,7 @@ class Play(unittest.TestCase):
         self.assertEqual(len(match.hint(0)), len(match.view(0)["view"]["legal"]))
         again = cardverse.resume(match.record(), ["person", "person"])
         self.assertEqual(again.observations(0), match.observations(0))
+        self.assertEqual(cardverse.replay(match.record(binary=True)).record(), match.record())
         self.assertIn("Ben", " ".join(cardverse.replay(match.record()).sentences(1)))
         self.assertEqual(play(5), play("5"))
 
