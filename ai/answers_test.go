@@ -2,6 +2,7 @@ package ai_test
 
 import (
 	"context"
+	"encoding/xml"
 	"fmt"
 	"go/ast"
 	"go/parser"
@@ -43,6 +44,10 @@ var answers = map[string]func(ctx context.Context, pick func(int) int){
 	},
 	"ai.BotError.Error":  func(context.Context, func(int) int) { _ = new(ai.BotError).Error() },
 	"ai.BotError.Unwrap": func(context.Context, func(int) int) { _ = new(ai.BotError).Unwrap() },
+	"ai.BotError.UnmarshalYAML": func(context.Context, func(int) int) {
+		_ = new(ai.BotError).UnmarshalYAML(func(any) error { return nil })
+	},
+	"ai.BotError.UnmarshalXML": func(context.Context, func(int) int) { _ = xml.Unmarshal([]byte("<e/>"), new(ai.BotError)) },
 	"ai.Move.Format": func(context.Context, func(int) int) {
 		_ = fmt.Sprint(ai.Move[president.State, president.Action, president.Event]{}, ai.Move[any, any, error]{Events: []error{nil}})
 	},

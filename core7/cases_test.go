@@ -5,6 +5,7 @@ import (
 	"path"
 	"reflect"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -75,8 +76,8 @@ func TestNothingPanics(t *testing.T) {
 		core7.State{}, core7.Step{}, core7.Round{}, wholeMatches[0].record(t),
 		core7.Choose, core7.Default, core7.Discard, core7.HandOf, core7.Hands, core7.Lock, core7.New, core7.NewHost, core7.ParseAction,
 		core7.ParseColor, core7.ParseCycle, core7.ParseHand, core7.ParseReason, core7.ParseRecord, core7.ParseRules, core7.ParseState,
-		core7.Reasons, core7.RecordOf, core7.Revisions)
-	gametest.Calls(t, odd, values...)
+		core7.Reasons, core7.ReadRecords, core7.RecordOf, core7.Revisions)
+	gametest.Calls(t, append([]any{strings.NewReader("[{")}, odd...), values...)
 	require.Empty(t, gametest.Uncalled(t, ".", values...))
 	for _, size := range []int{math.MinInt, -1, 8, math.MaxInt} {
 		require.Empty(t, slices.Collect(core7.Hands(size)))

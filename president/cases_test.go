@@ -5,6 +5,7 @@ import (
 	"path"
 	"reflect"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -63,8 +64,8 @@ func TestNothingPanics(t *testing.T) {
 		(*president.ReplayError)(nil), president.State{}, president.Step{}, deal,
 		president.Deal, president.Default, president.New, president.NewHost, president.ParseAction, president.ParseLeader, president.ParseReason,
 		president.ParseRecord, president.ParseRules, president.ParseState, president.Pass, president.Play, president.PointsOf,
-		president.Reasons, president.RecordOf, president.Revisions, president.Return, president.RoleOf)
-	gametest.Calls(t, odd, values...)
+		president.Reasons, president.ReadRecords, president.RecordOf, president.Revisions, president.Return, president.RoleOf)
+	gametest.Calls(t, append([]any{strings.NewReader("[{")}, odd...), values...)
 	require.Empty(t, gametest.Uncalled(t, ".", values...))
 }
 
