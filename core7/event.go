@@ -71,8 +71,8 @@ type Observation struct {
 // spectator.
 //
 // This is the only place where events are redacted: any field that it does not copy stays hidden.
-func (e Event) For(seat cards.Seat) Observation {
-	o := Observation{Kind: e.kind, Seat: e.seat}
+func (e Event) For(seat cards.Seat) (o Observation) {
+	o.Kind, o.Seat = e.kind, e.seat
 	switch own := player(seat) && seat == e.seat; e.kind {
 	case Chosen:
 		if own {
@@ -91,6 +91,9 @@ func (e Event) For(seat cards.Seat) Observation {
 	}
 	return o
 }
+
+// Public reports whether every seat observes the event as a spectator does (C18), so one observation can be broadcast.
+func (e Event) Public() bool { return e.kind != Chosen && e.kind != Locked }
 
 // maxEvents is the most that happens by one action: a lock can end a round, and with it the match.
 const maxEvents = 3

@@ -96,8 +96,8 @@ type Observation struct {
 // seat is treated as a spectator.
 //
 // This is the only place where events are redacted: any field that it does not copy stays hidden.
-func (e Event) For(seat cards.Seat) Observation {
-	o := Observation{Kind: e.kind, Seat: e.seat, To: e.to}
+func (e Event) For(seat cards.Seat) (o Observation) {
+	o.Kind, o.Seat, o.To = e.kind, e.seat, e.to
 	own := seat >= 0 && seat == e.seat
 	switch e.kind {
 	case Dealt:
@@ -130,6 +130,9 @@ func (s *State) over() Event {
 		kind: Ended, seat: cards.Nobody, to: cards.Nobody, players: uint16(s.players), places: s.places, points: s.points,
 	}
 }
+
+// Public reports whether every seat observes the event as a spectator does (P26, P27), so one observation can be broadcast.
+func (e Event) Public() bool { return e.kind != Dealt && e.kind != Gave && e.kind != Returned }
 
 // maxEvents is the most that happens by one action: the last play of a match can be a revolution.
 const maxEvents = 5

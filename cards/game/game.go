@@ -42,6 +42,9 @@ type Action interface {
 
 // Event is one consequence of an action. It may contain hidden cards, so only
 // trusted code should see it.
+//
+// If the State has AppendApply, a Host also uses the optional method Public() bool, which reports whether For returns
+// the same for every seat.
 type Event[O any] interface {
 	// For returns a seat's observation of the event, with hidden information
 	// removed. An unknown seat is treated as a spectator.

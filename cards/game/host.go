@@ -96,7 +96,8 @@ func (h *Host[S, V, A, E, O]) Apply(actions ...A) ([]E, error) {
 		if happened, err = appendApply(&m.state, happened, a); err != nil {
 			return happened, err
 		}
-		m.remember(a, happened[n:])
+		m.remember(a, m.observed())
+		m.observe(happened[n:])
 		if h.m == nil {
 			h.m = new(m)
 		}
@@ -104,31 +105,47 @@ func (h *Host[S, V, A, E, O]) Apply(actions ...A) ([]E, error) {
 	return happened, nil
 }
 
-// remember notes an action and what each seat observes of it.
-func (m *match[S, V, A, E, O]) remember(a A, events []E) {
-	m.seen = append(m.seen, m.observed())
+// remember records an action that followed the given number of observations.
+func (m *match[S, V, A, E, O]) remember(a A, seen int) {
+	m.seen = append(m.seen, seen)
 	if by := a.By(); m.sits(by) {
+		if m.made[by] == nil {
+			m.made[by] = make([]int, 0, 16)
+		}
 		m.made[by] = append(m.made[by], len(m.actions))
 	}
 	m.actions = append(m.actions, a)
-	m.observe(events)
 }
 
 // observe appends events to each seat's observations.
 func (m *match[S, V, A, E, O]) observe(events []E) {
-	for i := range m.past {
-		seat := cards.Seat(i)
-		if i == len(m.made) {
-			seat = cards.Spectator
+	if len(m.past) == 0 {
+		return
+	}
+	from := m.observed()
+	for i, past := range m.past {
+		if from+len(events) > cap(past) {
+			past = slices.Grow(past, from+len(events)) // doubled: append would copy a long past more often
 		}
-		past := m.past[i]
-		if len(past)+len(events) > cap(past) {
-			past = slices.Grow(past, len(past)+len(events)) // doubled: append would copy a long past more often
+		m.past[i] = past[:from+len(events)]
+	}
+	// Most events look the same to everyone, and copying the spectator's observations is much cheaper than For.
+	players, spectator := m.past[:len(m.made)], m.past[len(m.made)][from:]
+	for i := range events {
+		spectator[i] = events[i].For(cards.Spectator)
+	}
+	for _, past := range players {
+		copy(past[from:], spectator)
+	}
+	// An event that embeds another inherits its Public method, so Public counts only if the State opts in.
+	_, optedIn := any(&m.state).(appender[S, A, E])
+	for i := range events {
+		if e, ok := any(&events[i]).(interface{ Public() bool }); optedIn && ok && e.Public() {
+			continue
 		}
-		for _, e := range events {
-			past = append(past, e.For(seat))
+		for seat, past := range players {
+			past[from+i] = events[i].For(cards.Seat(seat))
 		}
-		m.past[i] = past
 	}
 }
 

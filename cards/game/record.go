@@ -28,18 +28,23 @@ func Load[S State[S, V, A, E], V View[A], A Action, E Event[O], O any](
 	h.CountFrom(tags.Prior.Observed, tags.Prior.Made)
 	m := h.match()
 
-	// A dry run to size the history costs far less than growing it.
-	total := 0
-	_, legal, err := Replay(start, actions, tags.Termination, func(E) { total++ })
-	m.actions, m.seen = slices.Grow(m.actions, legal), slices.Grow(m.seen, legal)
-	for i := range m.past {
-		m.past[i] = make([]O, 0, total)
+	// Collecting all events first lets observe allocate each seat's observations once.
+	events := make([]E, 0, len(actions)*3/2+1)
+	m.actions, m.seen = slices.Grow(m.actions, len(actions)), slices.Grow(m.seen, len(actions))
+	var err error
+	for _, a := range actions {
+		seen := len(events)
+		if events, err = appendApply(&m.state, events, a); err != nil {
+			break
+		}
+		m.remember(a, seen)
 	}
-	var events []E
-	for _, a := range actions[:legal] {
-		events, _ = appendApply(&m.state, events[:0], a)
-		m.remember(a, events)
+	m.observe(events)
+	if len(m.actions) == 0 {
+		m.actions, m.seen = nil, nil
 	}
+
+	legal := len(m.actions)
 	applied := slices.DeleteFunc(slices.Clone(comments), func(c cards.Comment) bool { return c.Action >= legal })
 	if applied.Validate(legal) == nil {
 		m.comments = applied

@@ -8,11 +8,14 @@ import (
 	"github.com/cardverse/rules/cards"
 )
 
+// appender is a State with the optional method AppendApply.
+type appender[S, A, E any] interface {
+	AppendApply([]E, A) (S, []E, error)
+}
+
 // appendApply applies an action to *s in place and appends its events to dst. On error it changes neither.
 func appendApply[S State[S, V, A, E], V, A, E any](s *S, dst []E, a A) ([]E, error) {
-	if fast, ok := any(s).(interface {
-		AppendApply([]E, A) (S, []E, error)
-	}); ok {
+	if fast, ok := any(s).(appender[S, A, E]); ok {
 		next, events, err := fast.AppendApply(dst, a)
 		if err != nil {
 			return dst, err
