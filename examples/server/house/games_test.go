@@ -12,7 +12,7 @@ import (
 	"github.com/cardverse/rules/examples/server/table"
 )
 
-// A game of somebody else comes to the tables by its one value: Ann plays it against a bot.
+// A third-party game needs only an element of table.Games.
 func TestGames(t *testing.T) {
 	before := table.Games
 	defer func() { table.Games = before }()

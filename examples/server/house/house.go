@@ -1,26 +1,28 @@
 // Package house is the server's transport-independent core. It rebuilds tables from the event log and runs deals, bots
-// and turn timers. Any number of servers can share one log, each holding only the tables it serves. Leases decide which
-// server runs a table; see lease.go.
+// and turn timers. Any number of servers can share one log, each holding only the tables it serves.
+//
+// Methods that change a table are linearizable. An error that matches [journal.ErrAway] or [journal.ErrMoved] means
+// that the outcome is unknown; any other error means that the request was rejected.
 package house
 
 import (
 	"context"
+	"crypto/rand"
+	"encoding/hex"
 	"errors"
+	"fmt"
 	"log/slog"
-	"maps"
-	"runtime"
-	"slices"
-	"sync"
-	"sync/atomic"
 	"time"
 
 	"golang.org/x/time/rate"
 
+	"github.com/cardverse/rules/examples/server/internal/command"
+	"github.com/cardverse/rules/examples/server/internal/node"
+	"github.com/cardverse/rules/examples/server/internal/replica"
 	"github.com/cardverse/rules/examples/server/journal"
-	"github.com/cardverse/rules/examples/server/table"
 )
 
-// Log is what a house stands on: a [journal.Journal].
+// Log is the event log. [journal.Journal] implements it and documents the methods.
 type Log interface {
 	Append(ctx context.Context, table string, last uint64, entry []byte) (uint64, error)
 	Confirm(ctx context.Context, table string, last uint64) error
@@ -39,108 +41,64 @@ type Log interface {
 	Back() uint64
 }
 
-// House has the tables of a log that are in use.
-type House struct {
-	name    string // of its own, for the other servers
-	journal Log
-	log     *slog.Logger
-	stop    func() error
-	ctx     context.Context // ends when the house closes
-	cancel  context.CancelFunc
-	think   chan struct{} // room for so many bots that think at the same time
-	alone   *rate.Limiter // for bots where nobody plays
-	// grace is how much longer this server leaves a table to one that seems to have died, so that not all others act at once.
-	grace time.Duration
-
-	loaded   atomic.Bool  // see survey
-	frozen   atomic.Int64 // see freeze
-	presence presence
-	clocks   clocks
-	ages     ages
-	servers  servers
-	called   chan struct{} // see call
-	lobby    lobby
-
-	mutex sync.Mutex
-	rooms map[string]*room
-	turns map[string]chan struct{} // see turn
-}
-
-var (
-	ErrNoTable = errors.New("no such table")
-	ErrFull    = errors.New("table limit reached; retry later")
-	ErrToken   = errors.New("token does not match a seat at this table")
-)
+// House is one server. It is safe for concurrent use.
+type House struct{ node *node.Node }
 
 const (
-	mostTables = 100_000
-	usualGrace = 400 * time.Millisecond
+	maxTables    = 100_000 // in memory
+	maxBotTables = 20      // a client can start these without taking part
+	maxBotRounds = 20
 )
 
-// Open opens the house on a log, and goes on with the matches that it finds there.
+// Errors of the methods of House.
+var (
+	ErrNoTable  = command.ErrNoTable           // the table never existed or has expired
+	ErrToken    = command.ErrToken             // the token matches no seat
+	ErrFrozen   = command.ErrFrozen            // the table's log needs rules that this server lacks
+	ErrNoRecord = errors.New("no such record") // the match is not over, or its table publishes no records
+	ErrFull     = errors.New("table limit reached; retry later")
+	ErrLoading  = errors.New("server is still loading its tables; retry shortly")
+	ErrLong     = fmt.Errorf("bot-only matches are limited to %d rounds: give a name to take a seat, or request fewer rounds", maxBotRounds)
+	ErrBots     = fmt.Errorf("limit of %d bot-only tables reached: give a name to take a seat, or wait for a match to end", maxBotTables)
+)
+
+// Open starts a server on a log and resumes the matches in it. The server runs until Close, regardless of ctx.
 func Open(ctx context.Context, j Log, log *slog.Logger) (*House, error) {
-	name := NewToken()[:table.LongestHolder]
-	h := &House{
-		name: name, journal: j, log: log, rooms: map[string]*room{}, turns: map[string]chan struct{}{}, think: make(chan struct{}, runtime.GOMAXPROCS(0)), grace: usualGrace,
-		alone:    rate.NewLimiter(usualPace, usualPace),
-		presence: presence{people: map[person]*sign{}},
-		servers:  servers{own: name, lease: lease, begun: time.Now(), until: map[string]time.Time{}},
-		called:   make(chan struct{}, 1),
-		lobby:    lobby{tables: map[string]posted{}},
-		ages:     ages{newest: map[string]uint64{}},
-		clocks:   clocks{mutex: make(gate, 1), steady: time.Now, wall: func() time.Time { return time.Now().Round(0) }},
-	}
-	h.ctx, h.cancel = context.WithCancel(context.Background())
-	deaf, err := j.Hear(h.heard)
+	wall := func() time.Time { return time.Now().Round(0) }
+	n, err := node.Start(node.Config{Env: replica.Env{Log: j, Logger: log, Wall: wall}, Seed: secureSeed, Render: renderListing})
 	if err != nil {
 		return nil, err
 	}
-	unfollow, err := j.Follow(h.told)
-	if err != nil {
-		return nil, err
-	}
-	h.stop = func() error { return errors.Join(deaf(), unfollow()) }
-	go h.watch()
-	go h.tend()
-	return h, nil
+	return &House{n}, nil
 }
 
-// Close ends all that happens by itself. What is in the log goes on elsewhere, or when the house opens again.
-func (h *House) Close() {
-	h.cancel()
-	_ = h.journal.Tell([]byte(h.name + farewell))
-	_ = h.stop()
-	for _, r := range h.all() {
-		r.mutex.Lock()
-		r.timer.Stop()
-		r.mutex.Unlock()
+// Close stops the server. Its matches continue on another one, or after a restart.
+func (h *House) Close() { h.node.Close() }
+
+// Healthy returns nil if the log accepts writes and the server has loaded its tables. It serves requests before that.
+func (h *House) Healthy(ctx context.Context) error {
+	if err := h.node.Log.Healthy(ctx); err != nil || h.node.Loaded.Load() {
+		return err
 	}
+	return ErrLoading
 }
 
-// all returns all rooms. Whoever has locked the house does not wait for a room: those in a room lock the house.
-func (h *House) all() []*room {
-	h.mutex.Lock()
-	defer h.mutex.Unlock()
-	return slices.Collect(maps.Values(h.rooms))
+// Frozen returns the number of frozen tables.
+func (h *House) Frozen() int { return int(h.node.Frozen.Load()) }
+
+// Pace limits the total bot actions per second at tables without players. The default is 1,000.
+func (h *House) Pace(actions int) {
+	h.node.Pace.SetLimit(rate.Limit(actions))
+	h.node.Pace.SetBurst(actions)
 }
 
-// end deletes a table, unless something has happened there that this server has not heard of.
-func (h *House) end(r *room) {
-	err := h.journal.Confirm(h.ctx, r.id, r.table.Seq)
-	if err == nil || errors.Is(err, journal.ErrFull) { // which has room again only then
-		if r.table.Frozen != nil && time.Since(r.since) < patience {
-			return
-		}
-		if err = h.journal.Forget(h.ctx, r.id); err == nil {
-			h.forget(r)
-		}
-	} else if errors.Is(err, journal.ErrMoved) {
-		before := r.table.Seq
-		if _, err = h.read(h.ctx, r, ""); err == nil {
-			_ = h.missed(h.ctx, r, before)
-		}
-	}
-	if err != nil {
-		h.warn("cannot delete expired table", r, err)
-	}
+// NewToken returns 128 random bits in hexadecimal.
+func NewToken() string {
+	seed := secureSeed("")
+	return hex.EncodeToString(seed[:16])
+}
+
+func secureSeed(string) (seed [32]byte) {
+	_, _ = rand.Read(seed[:]) // never fails
+	return seed
 }

@@ -1,80 +1,79 @@
 package house
 
 import (
-	"context"
-	"time"
+	"cmp"
+	"encoding/json"
 
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/examples/match"
 	"github.com/cardverse/rules/examples/narrate"
+	"github.com/cardverse/rules/examples/server/internal/gossip"
+	"github.com/cardverse/rules/examples/server/internal/node"
 	"github.com/cardverse/rules/examples/server/table"
 )
 
-// Look is a table as a seat may know it: the answer to every question about it, and every message of a stream.
+// Look is a table from one seat's viewpoint: the response to a read, and each message of an event stream.
 type Look struct {
 	V       int           `json:"v"`
-	Type    string        `json:"type"` // table
+	Type    string        `json:"type"` // "table"
 	Table   string        `json:"table"`
 	Options table.Options `json:"options"`
 	Seats   []Player      `json:"seats"`
-	Seat    cards.Seat    `json:"seat"`  // whose eyes; -1 for a spectator's
-	State   string        `json:"state"` // waiting, playing or over
-	Match   int           `json:"match"` // which one at this table, from 1
-	At      int64         `json:"at"`    // when the last thing happened, in milliseconds since 1970
-	Left    int           `json:"left"`  // that of the seat or, if it is not to act, the shortest of all
-	// At a frozen table, why nobody can act:
-	Frozen string `json:"frozen,omitempty"`
-	// While a match is played and after it:
-	Made         int              `json:"made"`     // how many actions the seat has made
-	Observed     int              `json:"observed"` // how many observations there are
+	Seat    cards.Seat    `json:"seat"`             // the viewpoint; -1 for a spectator
+	State   string        `json:"state"`            // "waiting", "playing" or "over"
+	Match   int           `json:"match"`            // the match number, from 1
+	At      int64         `json:"at"`               // the time of the newest entry, in Unix milliseconds
+	Left    int           `json:"left"`             // the seat's Player.Left or, if that is 0, the smallest positive one
+	Frozen  string        `json:"frozen,omitempty"` // an explanation for players, if the table is frozen
+
+	Made         int              `json:"made"`     // the per-seat sequence number for the next action
+	Observed     int              `json:"observed"` // the number of observations in the match
 	View         match.View       `json:"view,omitempty"`
 	From         int              `json:"from"`
-	Observations []match.Document `json:"observations"` // from that number on
+	Observations []match.Document `json:"observations"` // starting at index From
 	Sentences    []string         `json:"sentences"`
-	Commitments  []string         `json:"commitments"` // to the hands of each round
+	Commitments  []string         `json:"commitments"` // a hash commitment to the hands of each round
 }
 
-// Player is who sits on a seat.
+// Player describes the occupant of a seat.
 type Player struct {
-	Name      string `json:"name"`
-	Person    bool   `json:"person"`
-	Here      bool   `json:"here"`      // false for a person for whom a bot plays
-	Connected bool   `json:"connected"` // the person has a stream open, or had one a moment ago
-	Bot       bool   `json:"bot"`       // makes the next decision of the seat
-	Left      int    `json:"left"`      // seconds before a bot decides for a person who is to act; 0 where nobody has to hurry
-	Acted     int    `json:"acted"`     // how many actions of the match are the person's own
-
-	Counts table.Count `json:"counts"` // how the match goes into the statistics of the person, as far as it has come
+	Name      string      `json:"name"`
+	Person    bool        `json:"person"`
+	Here      bool        `json:"here"`      // false while a bot stands in for the person
+	Connected bool        `json:"connected"` // the person has an event stream, or had one a moment ago
+	Bot       bool        `json:"bot"`       // a bot makes the seat's next decision
+	Left      int         `json:"left"`      // seconds until the turn times out; 0 if no timer runs
+	Acted     int         `json:"acted"`     // the person's own actions in this match
+	Counts    table.Count `json:"counts"`    // how the match so far counts in the person's statistics
 }
 
-// Place is where somebody looks at a table from.
+// Place is a reader's viewpoint and cursor.
 type Place struct {
 	Token    string
 	Language narrate.Language
-	Match    int // what has been seen: so many observations of that match
+	Match    int // the reader has the first From observations of this match
 	From     int
 }
 
-// look returns a table as it is now.
-func (h *House) look(r *room, p Place) *Look {
-	t := r.table
-	seat := t.Person(p.Token)
+var frozenText = map[narrate.Language]string{
+	narrate.English: "This table is frozen because the match was played under rules that this server does not support. It will resume automatically once the server supports them.",
+	narrate.Thai:    "โต๊ะนี้หยุดไว้ก่อน เพราะสิ่งที่เล่นไปแล้วไม่ตรงกับกติกาที่เซิร์ฟเวอร์นี้รู้จัก เมื่อเซิร์ฟเวอร์รู้จักกติกานั้นแล้ว โต๊ะจะเล่นต่อเอง",
+}
+
+// render returns a table from a viewpoint, without the turn timers.
+func render(n *node.Node, id string, t *table.Table, p Place) *Look {
 	l := &Look{
-		V: 1, Type: "table", Table: r.id, Options: t.Options, Seat: seat, State: "waiting", Match: t.Number, At: t.At,
+		V: 1, Type: "table", Table: id, Options: t.Options, Seat: t.Person(p.Token), State: "waiting", Match: t.Number, At: t.At,
 		Observations: []match.Document{}, Sentences: []string{}, Commitments: []string{},
 	}
-	for i, name := range t.Names() {
-		one, s := Player{Name: name, Bot: t.Level(cards.Seat(i)) != 0, Left: r.left(cards.Seat(i)), Counts: t.Counts(cards.Seat(i))}, t.Seats[i]
-		if one.Person = s.Person(); one.Person {
-			one.Here, one.Connected, one.Acted = !s.Away, h.presence.here(personOf(r.id, s.Key)), s.Acted
+	names := t.Names()
+	for i, s := range t.Seats {
+		player := Player{Name: names[i], Person: s.Person(), Bot: t.Level(cards.Seat(i)) != 0, Counts: t.Counts(cards.Seat(i))}
+		if player.Person {
+			player.Here, player.Acted = !s.Away, s.Acted
+			player.Connected, _ = n.Cluster.Connected(gossip.PlayerOf(id, s.Key))
 		}
-		if one.Left > 0 && (l.Left == 0 || one.Left < l.Left) {
-			l.Left = one.Left
-		}
-		l.Seats = append(l.Seats, one)
-	}
-	if seat >= 0 && l.Seats[seat].Left > 0 {
-		l.Left = l.Seats[seat].Left
+		l.Seats = append(l.Seats, player)
 	}
 	if t.Frozen != nil {
 		l.Frozen = frozenText[p.Language]
@@ -89,38 +88,30 @@ func (h *House) look(r *room, p Place) *Look {
 		p.From = 0
 	}
 	t.Recall(p.From)
-	seen := t.Match.Look(seat)
+	seen := t.Match.Look(l.Seat)
 	l.Made, l.Observed, l.View = seen.Made(), seen.Observed(), seen.View()
-	l.From = min(max(p.From, 0), l.Observed)
-	l.Observations, l.Sentences = seen.Observations(l.From), seen.Sentences(l.From, p.Language, t.Names()...)
-	l.From = l.Observed - len(l.Observations) // later, if a snapshot has left the first ones behind
+	from := min(max(p.From, 0), l.Observed)
+	l.Observations, l.Sentences = seen.Observations(from), seen.Sentences(from, p.Language, names...)
+	l.From = l.Observed - len(l.Observations) // a long match keeps only its recent rounds in memory
 	for _, d := range t.Deals {
 		l.Commitments = append(l.Commitments, d.Commitment)
 	}
 	return l
 }
 
-// Look returns a table, and a channel that is closed when it has changed.
-func (h *House) Look(ctx context.Context, id string, p Place) (*Look, <-chan struct{}, error) {
-	r, err := h.enter(ctx, id)
-	if err != nil {
-		return nil, nil, err
+func (l *Look) setTimers(t *node.Table) {
+	for seat := range l.Seats {
+		if millis, timed := t.Left(cards.Seat(seat)); timed {
+			seconds := int(max(1, (millis+999)/1000))
+			l.Seats[seat].Left, l.Left = seconds, min(seconds, cmp.Or(l.Left, seconds))
+		}
 	}
-	defer r.unlock()
-	return h.look(r, p), r.changed, nil
+	if l.Seat >= 0 {
+		l.Left = cmp.Or(l.Seats[l.Seat].Left, l.Left)
+	}
 }
 
-// Refresh reads what the log has of a table, in case that this server was not told. Whoever waits for a change calls it now
-// and then; one reads for all.
-func (h *House) Refresh(ctx context.Context, id string) error {
-	r, err := h.enter(ctx, id)
-	if err != nil {
-		return err
-	}
-	defer r.unlock()
-	if time.Since(r.refreshed) > 5*time.Second {
-		_, err = h.read(ctx, r, "")
-		r.refreshed = time.Now()
-	}
-	return err
+func renderListing(n *node.Node, t *node.Table) json.RawMessage {
+	text, _ := json.Marshal(render(n, t.ID, t.Table, Place{}))
+	return text
 }

@@ -6,17 +6,18 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/prometheus/client_golang/prometheus"
 	"github.com/stretchr/testify/require"
 
+	"github.com/cardverse/rules/examples/server/internal/gossip"
 	"github.com/cardverse/rules/examples/server/table"
 )
 
-// Whoever closes the page during a match has left within seconds, and everybody sees it, on all servers. Whoever only loads it
-// again has not.
+// A player whose stream closes has left within seconds, on all nodes. A page reload does not count.
 func TestLeave_Closed(t *testing.T) {
-	visit(t, 2, func(w *town) {
+	withCluster(t, 2, func(w *cluster) {
 		one, two := w.houses[0], w.houses[1]
-		people := w.seated(duel, "Ann", "Ben") // Ben asks without a stream, and can take his time
+		people := w.seated(duel, "Ann", "Ben") // Ben never opens a stream, so he cannot disconnect
 		id := people[0].Table
 		leave := w.arrive(one, people[0], false)
 		for _, h := range w.houses {
@@ -27,7 +28,7 @@ func TestLeave_Closed(t *testing.T) {
 		leave()
 		w.after(5 * time.Second)
 		leave = w.arrive(two, people[0], true)
-		w.after(idle / 4)
+		w.after(30 * time.Minute)
 		require.Empty(w, w.types(id, n), "nothing has happened")
 		require.True(w, w.look(one, id).Seats[0].Connected)
 
@@ -39,7 +40,7 @@ func TestLeave_Closed(t *testing.T) {
 		case <-time.After(10 * time.Second):
 			require.Fail(w, "nobody sees it")
 		}
-		w.after(telling)
+		w.after(gossip.Interval)
 		for _, h := range w.houses {
 			require.Equal(w, Player{Name: "Ann", Person: true, Bot: true, Counts: table.AsNothing}, w.look(h, id).Seats[0])
 			require.True(w, w.look(h, id).Seats[1].Here)
@@ -48,10 +49,9 @@ func TestLeave_Closed(t *testing.T) {
 	})
 }
 
-// A seat that was left before the first match is free, for others and for whoever comes back first. A table that everybody has
-// left is in no lobby.
+// Leaving before the first match frees the seat. The lobby omits a table without players.
 func TestLeave_BeforeStart(t *testing.T) {
-	visit(t, 2, func(w *town) {
+	withCluster(t, 2, func(w *cluster) {
 		one, two := w.houses[0], w.houses[1]
 		o := duel
 		o.Public = true
@@ -85,11 +85,10 @@ func TestLeave_BeforeStart(t *testing.T) {
 	})
 }
 
-// A page in a pocket opens its stream again and again, and is no player: the table waits for it once. A page of the first
-// release has no way to say so, and plays again each time.
-func TestArrive_Pocket(t *testing.T) {
+// A background tab reconnects with watch set, and does not reclaim the seat. The v1 client cannot set it.
+func TestArrive_Watch(t *testing.T) {
 	for _, watch := range []bool{true, false} {
-		visit(t, 1, func(w *town) {
+		withCluster(t, 1, func(w *cluster) {
 			h := w.houses[0]
 			o := president(100)
 			o.Limit, o.Pause = 60, 1000
@@ -125,11 +124,10 @@ func TestArrive_Pocket(t *testing.T) {
 	}
 }
 
-// All close the page, and the only server dies. When it starts again, it finishes the match, though nobody asks for the table:
-// for people who had limited time, and for people who had a stream.
-func TestOpen_Nobody(t *testing.T) {
+// After a restart, a match whose players never reconnect is finished without any request.
+func TestOpen_Abandoned(t *testing.T) {
 	for _, limit := range []int{30, 0} {
-		visit(t, 1, func(w *town) {
+		withCluster(t, 1, func(w *cluster) {
 			o := president(1)
 			o.Limit = limit
 			people := w.seated(o, "Ann", "Ben", "Joe")
@@ -151,10 +149,10 @@ func TestOpen_Nobody(t *testing.T) {
 	}
 }
 
-// When a server dies, the others know whose streams it had. Whoever does not come back to one of them has left.
+// When a node dies, its players have left unless they reconnect to another.
 func TestPresence_DeadServer(t *testing.T) {
 	for _, back := range []bool{true, false} {
-		visit(t, 3, func(w *town) {
+		withCluster(t, 3, func(w *cluster) {
 			people := w.seated(duel, "Ann", "Ben")
 			ann, id := people[0], people[0].Table
 			w.arrive(w.houses[1], ann, false)
@@ -170,7 +168,7 @@ func TestPresence_DeadServer(t *testing.T) {
 				require.Equal(w, back, w.look(h, id).Seats[0].Connected)
 				require.Equal(w, back, w.look(h, id).Seats[0].Here)
 			}
-			types := slices.DeleteFunc(w.types(id, n), func(what string) bool { return what == "back" }) // by which the table is taken over
+			types := slices.DeleteFunc(w.types(id, n), func(what string) bool { return what == "back" }) // the takeover
 			if back {
 				require.Empty(w, types)
 			} else {
@@ -180,20 +178,20 @@ func TestPresence_DeadServer(t *testing.T) {
 	}
 }
 
-// Nobody has left because the log was away, for however long.
-func TestPresence_LogAway(t *testing.T) {
+// An outage of any length disconnects nobody.
+func TestPresence_Outage(t *testing.T) {
 	for more := range 12 {
-		visit(t, 2, func(w *town) {
+		withCluster(t, 2, func(w *cluster) {
 			people := w.seated(duel, "Ann", "Ben")
 			id := people[0].Table
 			w.arrive(w.houses[1], people[0], false)
 			n := len(w.types(id, 0))
-			for i := range w.servers {
-				w.servers[i].off.Store(true)
+			for i := range w.conns {
+				w.conns[i].down.Store(true)
 			}
 			w.after(time.Minute + time.Duration(more)*time.Second)
-			for i := range w.servers {
-				w.servers[i].off.Store(false)
+			for i := range w.conns {
+				w.conns[i].down.Store(false)
 			}
 			w.after(time.Minute)
 			require.Empty(w, w.types(id, n))
@@ -201,8 +199,7 @@ func TestPresence_LogAway(t *testing.T) {
 	}
 }
 
-// Whoever leaves a match has lost it, but there was none if somebody has left without having acted once. Nobody loses by what a
-// bot has played from the start.
+// Leaving loses a match. It does not count if a player left before acting, nor for a player who never acted.
 func TestCounts(t *testing.T) {
 	for name, c := range map[string]struct {
 		plays bool
@@ -212,7 +209,7 @@ func TestCounts(t *testing.T) {
 		"after it":              {true, []table.Count{"nothing", "loss", "result", "nothing"}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			visit(t, 1, func(w *town) {
+			withCluster(t, 1, func(w *cluster) {
 				h := w.houses[0]
 				o := president(1)
 				o.Limit = 10
@@ -241,4 +238,26 @@ func TestCounts(t *testing.T) {
 			})
 		})
 	}
+}
+
+func TestPresence_Malformed(t *testing.T) {
+	count := func() float64 {
+		families, err := prometheus.DefaultGatherer.Gather()
+		require.NoError(t, err)
+		for _, f := range families {
+			if f.GetName() == "cardverse_malformed_messages_total" {
+				return f.Metric[0].Counter.GetValue()
+			}
+		}
+		return 0
+	}
+	before, messages := count(), []string{"", " ", "[", "null", "[1]", "{}", "x bye", "\x00\xff"}
+	withCluster(t, 1, func(w *cluster) {
+		for _, message := range append(messages, `[{"table":"x","look":7},null]`) {
+			require.NoError(w, w.conns[0].Tell([]byte(message)))
+		}
+		synctest.Wait()
+		require.Empty(w, w.houses[0].Lobby())
+	})
+	require.EqualValues(t, len(messages), count()-before)
 }

@@ -8,6 +8,7 @@ import (
 	"encoding/hex"
 	"errors"
 	"fmt"
+	"hash/crc32"
 )
 
 // Key is a secret that is the same for all retries of a request. Every node derives the same table ID, token and
@@ -38,4 +39,13 @@ func (k Key) Derive(labels ...string) string {
 		fmt.Fprintf(mac, "%d:%s", len(label), label)
 	}
 	return hex.EncodeToString(mac.Sum(nil)[:16])
+}
+
+// Table returns the ID of the table that the key opens. In a sharded log, an ID starts with its shard, 1 to 3.
+func (k Key) Table(sharded bool) string {
+	id := k.Derive("table")
+	if sharded {
+		return fmt.Sprint(1+crc32.ChecksumIEEE([]byte(id))%3) + id
+	}
+	return id
 }

@@ -1,0 +1,250 @@
+package house
+
+import (
+	"errors"
+	"log/slog"
+	"net"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"runtime"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/nats-io/nats-server/v2/server"
+	"github.com/nats-io/nats.go"
+	"github.com/stretchr/testify/require"
+
+	"github.com/cardverse/rules/examples/server/internal/node"
+	"github.com/cardverse/rules/examples/server/journal"
+)
+
+// During an outage, requests fail and change nothing. Afterward, matches resume.
+func TestOutage(t *testing.T) {
+	o := &server.Options{Host: "127.0.0.1", Port: server.RANDOM_PORT, JetStream: true, StoreDir: t.TempDir(), NoSigs: true, NoLog: true}
+	log := func() *server.Server {
+		ns, err := server.NewServer(o)
+		require.NoError(t, err)
+		ns.Start()
+		require.True(t, ns.ReadyForConnections(20*time.Second))
+		t.Cleanup(ns.Shutdown)
+		return ns
+	}
+	ns := log()
+	nc, err := nats.Connect(ns.ClientURL(), nats.MaxReconnects(-1), nats.ReconnectWait(50*time.Millisecond))
+	require.NoError(t, err)
+	defer nc.Close()
+	j, err := journal.Open(t.Context(), nc, journal.Options{Replicas: 1, Most: -1})
+	require.NoError(t, err)
+	h := newHouse(t, j)
+
+	ann, err := h.Open(t.Context(), duel, "Ann")
+	require.NoError(t, err)
+	slow := president(3)
+	slow.Pause = 10
+	bots, err := h.Open(t.Context(), slow, "")
+	require.NoError(t, err)
+
+	o.Port = ns.Addr().(*net.TCPAddr).Port
+	ns.Shutdown()
+	ns.WaitForShutdown()
+	require.Eventually(t, func() bool { return !nc.IsConnected() }, 5*time.Second, time.Millisecond)
+	for range 100 {
+		require.ErrorIs(t, h.Start(t.Context(), ann.Table, ann.Token), journal.ErrAway)
+		_, err := h.Open(t.Context(), duel, "Ben")
+		require.ErrorIs(t, err, journal.ErrAway)
+	}
+	l, _, err := h.Look(t.Context(), ann.Table, Place{})
+	require.NoError(t, err)
+	require.Equal(t, "waiting", l.State)
+
+	log()
+	awaitEnd(t, h, bots.Table)
+	require.NoError(t, h.Start(t.Context(), ann.Table, ann.Token))
+	for _, id := range []string{ann.Table, bots.Table} {
+		entriesOf(t, j, id)
+	}
+}
+
+// A full disk loses no acknowledged entry, and the log recovers once there is space.
+func TestDiskFull(t *testing.T) {
+	dir := t.TempDir()
+	if out, err := exec.Command("mount", "-t", "tmpfs", "-o", "size=3m", "tmpfs", dir).CombinedOutput(); err != nil {
+		t.Skipf("cannot mount a small disk on %s: %s", runtime.GOOS, out)
+	}
+	t.Cleanup(func() { require.NoError(t, exec.Command("umount", dir).Run()) })
+	nc, stop, err := journal.Start(journal.Node{Name: t.Name(), Dir: dir})
+	require.NoError(t, err)
+	defer stop()
+	j, err := journal.Open(t.Context(), nc, journal.Options{})
+	require.NoError(t, err)
+	acknowledged := map[string]uint64{}
+	add := func() error {
+		id := j.NewTable()
+		seq, err := j.Append(t.Context(), id, 0, make([]byte, 1000))
+		if err == nil {
+			acknowledged[id] = seq
+		}
+		return err
+	}
+	for err == nil {
+		err = add()
+	}
+	require.ErrorIs(t, err, journal.ErrAway)
+	require.Greater(t, len(acknowledged), 100)
+
+	require.NoError(t, exec.Command("mount", "-o", "remount,size=20m", dir).Run())
+	require.Eventually(t, func() bool { return j.Healthy(t.Context()) == nil }, 30*time.Second, 10*time.Millisecond)
+	require.NoError(t, add())
+	for id, want := range acknowledged {
+		found := uint64(0)
+		require.NoError(t, j.Read(t.Context(), id, want-1, func(e journal.Entry) { found = e.Seq }))
+		require.Equal(t, want, found)
+	}
+}
+
+// dialer makes connections that a test can cut.
+type dialer struct {
+	mutex sync.Mutex
+	cut   bool
+	conns []net.Conn
+}
+
+func (w *dialer) Dial(network, address string) (net.Conn, error) {
+	w.mutex.Lock()
+	defer w.mutex.Unlock()
+	if w.cut {
+		return nil, errors.New("disconnected")
+	}
+	conn, err := net.Dial(network, address)
+	w.conns = append(w.conns, conn)
+	return conn, err
+}
+
+func (w *dialer) set(cut bool) {
+	w.mutex.Lock()
+	defer w.mutex.Unlock()
+	if w.cut = cut; cut {
+		for _, conn := range w.conns {
+			conn.Close()
+		}
+		w.conns = nil
+	}
+}
+
+// After a reconnection, readers and watchers see what the node missed.
+func TestReconnect(t *testing.T) {
+	ns, err := server.NewServer(&server.Options{Host: "127.0.0.1", Port: server.RANDOM_PORT, JetStream: true, StoreDir: t.TempDir(), NoSigs: true, NoLog: true})
+	require.NoError(t, err)
+	ns.Start()
+	t.Cleanup(ns.Shutdown)
+	require.True(t, ns.ReadyForConnections(20*time.Second))
+	way := &dialer{}
+	var houses []*House
+	for _, o := range [][]nats.Option{nil, {nats.SetCustomDialer(way), nats.ReconnectWait(10 * time.Millisecond), nats.MaxReconnects(-1)}} {
+		nc, err := nats.Connect(ns.ClientURL(), o...)
+		require.NoError(t, err)
+		t.Cleanup(nc.Close)
+		j, err := journal.Open(t.Context(), nc, journal.Options{})
+		require.NoError(t, err)
+		houses = append(houses, newHouse(t, j))
+	}
+	one, two := houses[0], houses[1]
+	var tables []*Opened
+	for range 2 {
+		ann, err := one.Open(t.Context(), duel, "Ann")
+		require.NoError(t, err)
+		tables = append(tables, ann)
+	}
+	_, changed, err := two.Look(t.Context(), tables[0].Table, Place{})
+	require.NoError(t, err)
+	_, _, err = two.Look(t.Context(), tables[1].Table, Place{})
+	require.NoError(t, err)
+
+	way.set(true)
+	require.Eventually(t, func() bool { return errors.Is(two.Healthy(t.Context()), journal.ErrAway) }, 10*time.Second, time.Millisecond)
+	for _, ann := range tables {
+		_, err := one.Sit(t.Context(), ann.Table, "Ben", 1)
+		require.NoError(t, err)
+	}
+	back := two.node.Log.Back()
+	way.set(false)
+	require.Eventually(t, func() bool { return two.node.Log.Back() > back }, 10*time.Second, time.Millisecond)
+	l, _, err := two.Look(t.Context(), tables[1].Table, Place{})
+	require.NoError(t, err)
+	require.Equal(t, "Ben", l.Seats[1].Name)
+	require.True(t, l.Seats[1].Person)
+	select {
+	case <-changed:
+	case <-time.After(10 * time.Second):
+		require.Fail(t, "watchers were not woken")
+	}
+}
+
+// A full log refuses entries and loses none. Expiring tables make room again.
+func TestFull(t *testing.T) {
+	j := newJournal(t, journal.Options{Most: 40_000})
+	h := newHouse(t, j)
+	acknowledged := map[string]int{}
+	var err error
+	for err == nil {
+		var ann, ben *Opened
+		if ann, err = h.Open(t.Context(), duel, "Ann"); err != nil {
+			break
+		}
+		acknowledged[ann.Table] = 1
+		if ben, err = h.Sit(t.Context(), ann.Table, "Ben", 1); err != nil {
+			break
+		}
+		acknowledged[ann.Table]++
+		if err = h.Start(t.Context(), ann.Table, ben.Token); err == nil {
+			acknowledged[ann.Table]++
+		}
+	}
+	require.ErrorIs(t, err, journal.ErrAway)
+	require.ErrorIs(t, h.Healthy(t.Context()), journal.ErrFull)
+	require.Greater(t, len(acknowledged), 3)
+	for id, n := range acknowledged {
+		_, entries := entriesOf(t, j, id)
+		require.Equal(t, n, entries)
+		require.NoError(t, h.node.Use(t.Context(), id, func(cached *node.Table) error {
+			cached.Received = cached.Received.Add(-expiry)
+			return nil
+		}))
+	}
+	newHouse(t, j).Close() // a failover starts a sweep
+	require.Eventually(t, func() bool { return h.node.Len() == 0 && h.Healthy(t.Context()) == nil }, 2*time.Minute, 10*time.Millisecond)
+	_, err = h.Open(t.Context(), duel, "Ann")
+	require.NoError(t, err)
+}
+
+// A node is healthy once it has loaded its tables. It does not log an outage for each of them.
+func TestHealthy(t *testing.T) {
+	withCluster(t, 0, func(w *cluster) {
+		h, warnings := w.startLogged()
+		require.ErrorIs(w, h.Healthy(w.Context()), ErrLoading)
+		w.after(time.Second)
+		require.NoError(w, h.Healthy(w.Context()))
+		_, err := h.Open(w.Context(), slow(), "")
+		require.NoError(w, err)
+		w.conn(h).down.Store(true)
+		w.after(time.Minute)
+		require.ErrorIs(w, h.Healthy(w.Context()), journal.ErrAway)
+		require.Empty(w, warnings())
+	})
+}
+
+func (w *cluster) startLogged() (h *House, warnings func() string) {
+	file, err := os.Create(filepath.Join(w.TempDir(), "log"))
+	require.NoError(w, err)
+	w.Cleanup(func() { file.Close() })
+	h, err = Open(w.Context(), w.connect(), slog.New(slog.NewTextHandler(file, &slog.HandlerOptions{Level: slog.LevelWarn})))
+	require.NoError(w, err)
+	w.houses = append(w.houses, h)
+	return h, func() string {
+		text, err := os.ReadFile(file.Name())
+		require.NoError(w, err)
+		return string(text)
+	}
+}

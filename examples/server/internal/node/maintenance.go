@@ -1,0 +1,174 @@
+package node
+
+import (
+	"errors"
+	"maps"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/cardverse/rules/examples/server/internal/gossip"
+	"github.com/cardverse/rules/examples/server/internal/replica"
+	"github.com/cardverse/rules/examples/server/journal"
+	"github.com/cardverse/rules/examples/server/table"
+)
+
+const (
+	cacheTTL     = time.Minute         // how long an unused table stays in memory
+	tableTTL     = 2 * time.Hour       // how long a table stays in the log after its newest entry
+	frozenTTL    = 30 * 24 * time.Hour // the same for a table that waits for a server with its rules
+	scanInterval = 10 * time.Minute
+	restartGrace = 20 * time.Second // how long players have to reconnect to a node that has just started
+)
+
+// mark is the highest sequence of each shard at some time. It dates entries without trusting another node's clock.
+type mark struct {
+	at     time.Time
+	newest map[string]uint64
+}
+
+func (n *Node) observe(id string, seq uint64) {
+	n.mutex.Lock()
+	defer n.mutex.Unlock()
+	n.newest[replica.Shard(id)] = max(n.newest[replica.Shard(id)], seq)
+}
+
+// expired adds a mark, and returns for each shard the sequence up to which entries are older than tableTTL.
+func (n *Node) expired() map[string]uint64 {
+	n.mutex.Lock()
+	defer n.mutex.Unlock()
+	n.marks = append(n.marks, mark{time.Now(), maps.Clone(n.newest)})
+	for len(n.marks) > 1 && time.Since(n.marks[1].at) >= tableTTL {
+		n.marks = n.marks[1:]
+	}
+	if time.Since(n.marks[0].at) < tableTTL {
+		return nil
+	}
+	return n.marks[0].newest
+}
+
+// maintain looks after the tables for which no request arrives.
+func (n *Node) maintain() {
+	failover := n.rescan.Swap(false)
+	if failover || time.Since(n.swept) >= cacheTTL {
+		n.swept = time.Now()
+		for _, t := range n.Tables() {
+			n.background("sweep "+t.ID, func() {
+				defer n.throttle("tasks "+replica.Shard(t.ID), maxTasks)()
+				n.visit(t.ID, func(t *Table) { n.sweep(t, time.Since(t.Received) > tableTTL) })
+			})
+		}
+	}
+	if failover || time.Since(n.scanned) >= scanInterval {
+		n.scan()
+	}
+}
+
+// scan finds the tables that are not cached but have expired or lost their node.
+func (n *Node) scan() {
+	start, expired := time.Now(), n.expired()
+	ids, err := n.Log.Tables(n.ctx)
+	n.rand("scan").Shuffle(len(ids), func(i, j int) { ids[i], ids[j] = ids[j], ids[i] }) // spreads them over the nodes
+	var incomplete atomic.Bool
+	var workers sync.WaitGroup
+	for chunk := range slices.Chunk(ids, len(ids)/8+1) {
+		workers.Go(func() {
+			for _, id := range chunk {
+				err := n.adopt(id, expired[replica.Shard(id)])
+				n.warn("cannot load table", id, err)
+				incomplete.CompareAndSwap(false, replica.Unknown(err))
+			}
+		})
+	}
+	if workers.Wait(); err != nil || incomplete.Load() {
+		n.scanned = time.Time{}
+	} else if n.scanned = start; !n.Loaded.Swap(true) {
+		n.Logger.Info("tables loaded", "tables", len(ids), "after", time.Since(start).Round(time.Millisecond))
+	}
+}
+
+// adopt loads and sweeps a table if its node is gone, or if it has no entry after the sequence expired.
+func (n *Node) adopt(id string, expired uint64) error {
+	if n.lookup(id, false) != nil {
+		return nil
+	}
+	e, err := n.Log.Newest(n.ctx, id)
+	if err != nil || e.Seq == 0 {
+		return err
+	}
+	n.observe(id, e.Seq)
+	newest := table.Read(e.Text, false)
+	if table.Between(newest.At, n.Wall().UnixMilli()) > 0 { // it is recent: the log may have been replaced
+		expired = 0
+	}
+	if e.Seq > expired && n.Cluster.Alive(newest.Holder()) {
+		return nil
+	}
+	return n.Use(n.ctx, id, func(t *Table) error {
+		t.used = time.Time{}
+		n.settle(t)
+		n.sweep(t, t.Seq <= expired)
+		return nil
+	})
+}
+
+// sweep deletes an expired table, takes over one whose node is gone, and evicts one that this node does not need.
+func (n *Node) sweep(t *Table, expired bool) {
+	if expired && (t.Frozen == nil || time.Since(t.Received) > frozenTTL) {
+		n.warn("cannot delete expired table", t.ID, n.expire(t))
+		return
+	}
+	if t.Frozen != nil { // it stays cached to be counted
+		return
+	}
+	if t.Holder != n.Name && !n.Cluster.Alive(t.Holder) {
+		n.takeOver(t)
+	}
+	n.settle(t)
+	attended, served := n.attendance(t)
+	needed := served || !n.Cluster.Alive(t.Holder) && (attended || t.timer != nil || t.listing.Load() != nil)
+	if !needed && time.Since(t.used) > cacheTTL {
+		n.evict(t)
+	}
+}
+
+// takeOver resumes a table whose node is gone.
+func (n *Node) takeOver(t *Table) {
+	grace := gossip.Reconnect
+	if !n.Loaded.Load() {
+		grace = restartGrace
+	}
+	for _, s := range t.Seats {
+		if s.Stream && !s.Away {
+			n.Cluster.Connect(gossip.PlayerOf(t.ID, s.Key), 0, grace)
+		}
+	}
+	n.schedule(t, 0)
+	// The old node may only be paused, and would then find its players disconnected. An entry fences it; v1 nodes
+	// understand this one.
+	if attended, _ := n.attendance(t); attended && n.Cluster.LeaseLeft(t.Holder) == 0 {
+		seat := slices.IndexFunc(t.Seats, playing)
+		err := n.propose(t, table.Entry{Type: "back", Seat: seat, Stream: t.Seats[seat].Stream})
+		n.rescan.CompareAndSwap(false, replica.Unknown(err))
+	}
+}
+
+// expire deletes a table once its records are stored, unless it has a newer entry.
+func (n *Node) expire(t *Table) error {
+	seq := t.Seq
+	for match := t.Finished(); match > 0 && t.Options.Publish; match-- {
+		if _, err := n.Publish(n.ctx, t.ID, seq, replica.Document{Match: match}); err != nil {
+			return err
+		}
+	}
+	// A full log checks the sequence first, and only deletions make room in it.
+	if err := t.Barrier(n.ctx); err != nil && !errors.Is(err, journal.ErrFull) || t.Seq != seq {
+		return err
+	}
+	err := n.Log.Forget(n.ctx, t.ID)
+	if err == nil {
+		n.evict(t)
+	}
+	return err
+}

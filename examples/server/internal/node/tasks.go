@@ -1,0 +1,139 @@
+package node
+
+import (
+	"runtime"
+	"slices"
+	"time"
+
+	"github.com/cardverse/rules/ai"
+	"github.com/cardverse/rules/cards"
+	"github.com/cardverse/rules/examples/match"
+	"github.com/cardverse/rules/examples/server/internal/command"
+	"github.com/cardverse/rules/examples/server/internal/gossip"
+	"github.com/cardverse/rules/examples/server/internal/replica"
+	"github.com/cardverse/rules/examples/server/internal/uptime"
+	"github.com/cardverse/rules/examples/server/table"
+)
+
+const (
+	// backoff, plus as much jitter, delays a task at another node's table, so that the nodes do not all act at once.
+	backoff = 400 * time.Millisecond
+	// overdue is how late a task may be before a node ignores the lease.
+	overdue = 3 * gossip.Lease
+	// maxTasks bounds the concurrent tasks, and so the unpacked matches, of each shard. One shard may be unavailable.
+	maxTasks = 32
+)
+
+func playing(s table.Seat) bool { return s.Person() && !s.Away }
+
+// schedule sets the timer for a table's next task, at least wait from now.
+func (n *Node) schedule(t *Table, wait time.Duration) {
+	if t.timer != nil {
+		t.timer.Stop()
+	}
+	task, ok := command.Next(t.Table)
+	t.timer, t.hot = nil, false
+	t.timed.Store(ok && t.Options.Limit > 0)
+	t.BotsOnly.Store(ok && !slices.ContainsFunc(t.Seats, func(s table.Seat) bool { return s.Key != "" }))
+	if !ok || t.evicted || n.ctx.Err() != nil {
+		return
+	}
+	if wait = max(wait, t.Until(task)); t.Holder != n.Name {
+		wait = max(wait, n.Cluster.LeaseLeft(t.Holder)) + backoff + n.jitter(t.ID, backoff)
+	} else if !slices.ContainsFunc(t.Seats, playing) {
+		wait = max(wait, n.Pace.Reserve().Delay())
+	}
+	seq, expert := t.Seq, task.Seat != cards.Chance && t.Level(task.Seat) == ai.Expert
+	t.hot = wait < 100*time.Millisecond
+	t.timer = time.AfterFunc(wait, func() {
+		if !expert { // it waits for a processor instead
+			defer n.throttle("tasks "+replica.Shard(t.ID), maxTasks)()
+		}
+		n.visit(t.ID, func(t *Table) { n.runTask(t, task, seq) })
+	})
+}
+
+// runTask runs a task that was scheduled at a sequence. New entries schedule their own.
+func (n *Node) runTask(t *Table, task command.Task, seq uint64) {
+	err := n.catchUp(n.ctx, t)
+	if t.Seq != seq || n.ctx.Err() != nil {
+		return
+	}
+	switch early := t.Until(task); {
+	case err != nil || early > 0 || n.Cluster.LeaseLeft(t.Holder) > 0 && early > -overdue:
+	case task.Timeout:
+		if err = n.propose(t, table.Entry{Type: "away", Seat: int(task.Seat)}); err == nil {
+			n.Logger.Info("turn timed out", "table", t.ID, "seat", task.Seat)
+		}
+	case task.Seat == cards.Chance:
+		err = n.proposeActions(t, n.Random(t.ID), t.Match.Deal(n.rand(t.ID).IntN)...)
+	default:
+		err = n.runBot(t, task.Seat)
+	}
+	if n.warn("cannot advance table", t.ID, err); t.Seq == t.settled {
+		n.schedule(t, time.Second)
+	}
+}
+
+// runBot lets a bot act. Expert is slow, so it releases the table while it chooses.
+func (n *Node) runBot(t *Table, seat cards.Seat) error {
+	if t.thinking {
+		return nil
+	}
+	level, number, look, pick := t.Level(seat), t.Number, t.Match.Look(seat), n.rand(t.ID).IntN
+	var release func()
+	if t.thinking = level == ai.Expert; t.thinking {
+		n.unlock(t)
+		release = n.throttle("expert", runtime.GOMAXPROCS(0))
+	}
+	action, err := look.Choose(n.ctx, level, pick)
+	if release != nil {
+		release()
+		t.acquire(nil)
+		t.thinking = false
+		t.Wake()
+	}
+	// The choice survives unrelated entries; otherwise a player could starve the bot by leaving and returning.
+	if err != nil || t.evicted || t.Number != number || !t.Match.Pending().Has(seat) || t.Level(seat) == 0 ||
+		t.Match.Look(seat).Made() != look.Made() {
+		return err
+	}
+	return n.proposeActions(t, "", action)
+}
+
+func (n *Node) proposeActions(t *Table, salt string, actions ...match.Action) error {
+	e, err := table.EntryOf(actions...)
+	if e.Salt = salt; err != nil {
+		return err
+	}
+	return n.propose(t, e)
+}
+
+func (n *Node) propose(t *Table, e table.Entry) error {
+	_, err := t.Commit(n.ctx, command.Request{ID: n.Random(t.ID)[:command.IDLength], Command: command.Propose{Seq: t.Seq, Entry: e}})
+	return err
+}
+
+// trackUptime probes each shard in which turn timers run, and shares the results.
+func (n *Node) trackUptime() {
+	shards := map[string]bool{}
+	for _, t := range n.Tables() {
+		if t.timed.Load() {
+			shards[replica.Shard(t.ID)] = true
+		}
+	}
+	for shard := range shards {
+		n.background("probe "+shard, func() {
+			if n.Log.Confirm(n.ctx, shard+n.Name+n.Name, 0) != nil { // no table has this ID
+				return
+			}
+			n.Uptime.Mark(shard, time.Now())
+			n.background("uptime", func() {
+				if text, err := n.Log.Kept(n.ctx, uptime.Document); err == nil {
+					n.Uptime.Merge(text)
+					_ = n.Log.Keep(n.ctx, uptime.Document, n.Uptime.Encode()) // the next probe retries
+				}
+			})
+		})
+	}
+}
