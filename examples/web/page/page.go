@@ -14,6 +14,7 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"strconv"
 	"strings"
 
 	"github.com/evanw/esbuild/pkg/api"
@@ -115,12 +116,18 @@ func Handler(dir string) http.Handler {
 		header.Set("X-Content-Type-Options", "nosniff")
 		header.Set("Referrer-Policy", "no-referrer")
 		header.Set("Cache-Control", "no-cache")
+		// POST is allowed because a login proxy may redirect a form submission here.
+		if r.Method != http.MethodGet && r.Method != http.MethodHead && r.Method != http.MethodPost {
+			header.Set("Allow", "GET, HEAD, POST")
+			http.Error(w, "method not allowed", http.StatusMethodNotAllowed)
+			return
+		}
 		if r.URL.Query().Has("v") {
 			header.Set("Cache-Control", "max-age=31536000, immutable")
 		}
 		header.Set("Vary", "Accept-Encoding")
-		if ext := path.Ext(r.URL.Path); ext != ".bin" && strings.Contains(r.Header.Get("Accept-Encoding"), "gzip") && r.Header.Get("Range") == "" {
-			zipped := &zipped{ResponseWriter: w}
+		if ext := path.Ext(r.URL.Path); ext != ".bin" && prefersGzip(r.Header) && r.Header.Get("Range") == "" {
+			zipped := &zipped{ResponseWriter: w, head: r.Method == http.MethodHead}
 			defer zipped.Close()
 			w = zipped
 		}
@@ -128,17 +135,45 @@ func Handler(dir string) http.Handler {
 	})
 }
 
+// prefersGzip reports whether Accept-Encoding allows gzip and ranks it no lower than identity (RFC 9110, section 12.5.3).
+func prefersGzip(header http.Header) bool {
+	weights := map[string]float64{}
+	for item := range strings.SplitSeq(strings.ToLower(strings.Join(header.Values("Accept-Encoding"), ",")), ",") {
+		coding, parameter, _ := strings.Cut(item, ";")
+		weight := 1.0
+		if q, ok := strings.CutPrefix(strings.TrimSpace(parameter), "q="); ok {
+			weight, _ = strconv.ParseFloat(q, 64) // 0 if malformed
+		}
+		weights[strings.TrimSpace(coding)] = weight
+	}
+	weight := func(codings ...string) float64 {
+		for _, coding := range codings {
+			if q, ok := weights[coding]; ok {
+				return q
+			}
+		}
+		return weights["*"]
+	}
+	q := weight("gzip", "x-gzip")
+	return q > 0 && q >= weight("identity")
+}
+
 // zipped is a ResponseWriter that gzips responses with status 200.
 type zipped struct {
 	http.ResponseWriter
-	zip *gzip.Writer
+	head bool
+	zip  *gzip.Writer
 }
 
 func (z *zipped) WriteHeader(status int) {
 	if status == http.StatusOK {
 		z.Header().Del("Content-Length")
 		z.Header().Set("Content-Encoding", "gzip")
-		z.zip = gzip.NewWriter(z.ResponseWriter)
+		z.Header().Del("Accept-Ranges") // ranges refer to the uncompressed file
+		// For HEAD, net/http would report the size of an empty gzip stream as the Content-Length.
+		if !z.head {
+			z.zip = gzip.NewWriter(z.ResponseWriter)
+		}
 	}
 	z.ResponseWriter.WriteHeader(status)
 }
