@@ -21,12 +21,17 @@ import (
 const server = `(() => {
 	const others = fetch, start = Date.now(), streams = new Set();
 	let skew = 0, newest;
-	const write = (stream, look) => stream.enqueue(new TextEncoder().encode("id: " + look.match + "." + look.observed + "\ndata: " + JSON.stringify(look) + "\n\n"));
+	const write = (stream, ...looks) => stream.enqueue(new TextEncoder().encode(looks.map((look) => "id: " + look.match + "." + look.observed + "\ndata: " + JSON.stringify(look) + "\n\n").join("")));
 	Date.now = () => start + skew * 1000;
 	globalThis.later = (seconds) => void (skew += seconds);
 	globalThis.tell = (look) => {
 		newest = look;
-		streams.forEach((stream) => write(stream, look));
+		if (globalThis.held) held.push(look);
+		else streams.forEach((stream) => write(stream, look));
+	};
+	globalThis.release = () => {
+		streams.forEach((stream) => write(stream, ...(globalThis.held ?? [])));
+		delete globalThis.held;
 	};
 	globalThis.reachable = true;
 	globalThis.asked = [];
@@ -36,8 +41,8 @@ const server = `(() => {
 		if (!reachable) return Promise.reject(new TypeError("no network"));
 		const { method = "GET", signal, headers, body } = request;
 		const ended = new Promise((_, reject) => signal.addEventListener("abort", () => reject(signal.reason)));
-		return Promise.race([ended, new Promise((resolve) => {
-			asked.push({ what: method + " " + url.replace(/.*one\/?/, ""), headers, body: body && JSON.parse(body), answer: (answer, status = 200) => resolve(Response.json(answer, { status })) });
+		return Promise.race([ended, new Promise((resolve, fail) => {
+			asked.push({ fail, what: method + " " + url.replace(/.*one\/?/, ""), headers, body: body && JSON.parse(body), answer: (answer, status = 200) => resolve(Response.json(answer, { status })) });
 			if (!url.includes("/events")) return;
 			resolve(new Response(new ReadableStream({ start(stream) {
 				streams.add(stream);
@@ -244,9 +249,13 @@ func TestOnline(t *testing.T) {
 			require.NoError(t, err)
 			require.NoError(t, s.match.Apply(a))
 		}
+		if !released { // both events arrive at once, as on a resumed stream
+			ask[any](b, `void (globalThis.held = [])`)
+		}
 		s.tell(0)
 		s.deal(2)
 		s.tell(30)
+		ask[any](b, `release()`)
 		s.until(`document.querySelector(".result.over .begun .clock")`)
 		require.Contains(t, ask[string](b, `document.querySelector(".story").textContent`), "Round 1 ends", "the last trick")
 		b.shoot(fmt.Sprintf("phone-en-light-o-begun-%v", released))

@@ -31,7 +31,7 @@ export interface Home {
   forget(match: string): void;
   open(record: string | Promise<string>): void;
   /** Where the page has a server: opens a table for people, and the tables that wait for some. */
-  readonly invite?: ((opening: Opening) => void) | undefined;
+  readonly invite?: ((opening: Opening, listed: boolean) => void) | undefined;
   readonly tables: readonly { readonly id: string; readonly label: string }[];
   /** The tables where the person has a seat. */
   readonly own: readonly Look[];
@@ -101,7 +101,9 @@ export function drawHome(home: Home): Child {
     h("form", { key: "setup", class: "setup", onsubmit: (event) => {
       event.preventDefault();
       const { submitter } = event as SubmitEvent;
-      (submitter?.matches(".invite") ? home.invite! : home.start)(opening(event.target as HTMLFormElement, settings));
+      const form = event.target as HTMLFormElement;
+      if (submitter?.matches(".invite")) home.invite!(opening(form, settings), new FormData(form).has("listed"));
+      else home.start(opening(form, settings));
     } },
       h("fieldset", { class: "games" }, h("legend", { class: "hidden" }, words.play),
         (["president", "core7"] as const).map((name) =>
@@ -132,7 +134,9 @@ export function drawHome(home: Home): Child {
               h("select", { name: "cycle" }, options((["red-green-blue", "red-blue-green"] as const).map((cycle) =>
                 [cycle, cycle.split("-").map((c) => words.colors[c as core7.Color]).join(" ▸ ")]), "red-green-blue")))),),
       h("button", { type: "submit", class: "main start" }, words.play),
-      home.invite && h("button", { type: "submit", class: "invite" }, words.people)),
+      home.invite && h("div", { key: "online", class: "online" },
+        h("button", { type: "submit", class: "invite" }, words.people),
+        h("label", { class: "check" }, h("input", { type: "checkbox", name: "listed" }), h("span", null, words.listTable, " ", h("small", null, words.listHelp))))),
     home.tables.length > 0 && h("section", { key: "tables", class: "tables" }, h("h2", null, words.tables),
       h("ul", null, home.tables.map(({ id, label }) => h("li", { key: id }, h("span", null, label), " ", h("button", { type: "button", onclick: () => home.visit(`#${id}`) }, words.join))))),
     fresh && drawOffer(words, home.visit),

@@ -344,8 +344,10 @@ async function watch(record: border.Written["record"] | string, at?: number): Pr
 }
 
 /** Opens a table on the server, and waits there for people. */
-async function invite(opening: Opening): Promise<void> {
-  visit(`#${await openTable(opening, settings.name || words.guest(0))}`);
+async function invite(opening: Opening, listed: boolean): Promise<void> {
+  const table = await openTable(opening, settings.name || words.guest(0), listed, () => part ?? show(notice, words.reconnecting)).catch(fail);
+  if (!table || part) return; // if the player moved on during the retries, the home page links to the table
+  visit(`#${table}`);
   go();
 }
 

@@ -27,9 +27,9 @@ function brief(rules: Opening["rules"]): Opening["rules"] {
 }
 
 /** Opens a table, on which whoever asks sits. */
-export async function openTable({ game, rules, seats }: Opening, name: string): Promise<string> {
+export async function openTable({ game, rules, seats }: Opening, name: string, listed: boolean, onRetry: () => void): Promise<string> {
   const level = seats[1] as border.Level;
-  const { table, token } = await server!.open({ game, rules: brief(rules), level, pause: 900, limit: 180, public: true, publish: true }, name);
+  const { table, token } = await server!.open({ game, rules: brief(rules), level, pause: 900, limit: 180, public: listed, publish: true }, name, onRetry);
   keepSeat(table, token);
   return table;
 }
@@ -47,6 +47,8 @@ export class Online {
   private again = false;
   /** The person has been asked whether to leave. */
   private asked = false;
+  /** A request for a seat is pending; a tap on another seat would take both. */
+  private joining = false;
 
   private readonly gone = new AbortController();
   private stream = new AbortController();
@@ -166,7 +168,8 @@ export class Online {
     this.tellAway(before);
     if (look.view) {
       if (this.told?.match !== look.match || this.told.seat !== look.seat) {
-        const ending = this.play?.ended && this.told?.seat === look.seat && !this.again;
+        // A resumed stream sends the ending and the next match together, possibly before the ending is drawn.
+        const ending = (before?.state === "over" || this.play?.ended) && this.told?.seat === look.seat && !this.again;
         this.told?.close();
         this.told = new Told(look, { server: server!, table: this.table, token: this.token, engine: this.engine, words: this.words, back: () => this.back(), doubt: () => this.stream.abort() });
         this.told.tell(look);
@@ -246,10 +249,11 @@ export class Online {
   private async start(): Promise<void> {
     this.again = true;
     try {
-      await server!.start(this.table, this.token);
+      await server!.start(this.table, this.token, () => this.notice(this.words().reconnecting));
     } catch (error) {
       if (!(error instanceof ServerError && error.code === "started")) throw error;
     }
+    if (!this.gone.signal.aborted) this.say();
   }
 
   /** Shows a match that is over, and whether its hands are those that were dealt. */
@@ -261,7 +265,10 @@ export class Online {
 
   private async sit(seat: number): Promise<void> {
     const name = this.page.querySelector<HTMLInputElement>("[autocomplete=nickname]")?.value.trim() || this.name() || this.words().guest(seat);
-    keepSeat(this.table, (await server!.sit(this.table, name, seat)).token);
+    if (this.joining) return;
+    this.joining = true;
+    const { token } = await server!.sit(this.table, name, seat, () => this.notice(this.words().reconnecting)).finally(() => (this.joining = false));
+    keepSeat(this.table, token);
     this.last = "";
     this.stream.abort(); // the next one has other eyes
   }
@@ -290,6 +297,7 @@ export class Online {
           await navigator.clipboard.writeText(location.href);
           this.notice(words.copied);
         }) }, words.copy))),
+      h("p", { class: "visibility" }, look.options.public ? words.listed : words.unlisted),
       mine >= 0 && h("button", { type: "button", class: "main", onclick: () => this.ask(() => this.start()) }, words.begin),
       mine >= 0 && free > 0 && h("p", null, words.bots)));
   }

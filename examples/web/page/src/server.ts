@@ -102,14 +102,26 @@ const patience = 10_000;
 /** How long a stream may be silent. A server gives a sign of life every 15 seconds. */
 const silence = 40_000;
 
+/** Milliseconds before each retry. Together they outlast a failover of the server's event log. */
+const backoff = [1000, 2000, 4000, 8000];
+
+/** Returns 128 random bits. Unlike crypto.randomUUID, this also works on plain HTTP. */
+function newKey(): string {
+  return Array.from(crypto.getRandomValues(new Uint8Array(16)), (byte) => byte.toString(16).padStart(2, "0")).join("");
+}
+
 export class Server {
+  /** The idempotency keys of seat requests that have not succeeded or been rejected yet, by path and body. */
+  private readonly keys = new Map<string, string>();
+
   /** Base is the address of the API, as in https://example.org/api/. */
   constructor(readonly base: string) {}
 
-  private async ask<T>(method: string, path: string, token?: string, body?: unknown, signal?: AbortSignal): Promise<T> {
+  private async ask<T>(method: string, path: string, token?: string, body?: unknown, signal?: AbortSignal, key?: string): Promise<T> {
     const late = AbortSignal.timeout(patience);
     const response = await fetch(this.base + path, {
-      method, ...(body !== undefined && { body: JSON.stringify(body) }), headers: token ? { Authorization: `Bearer ${token}` } : {},
+      method, ...(body !== undefined && { body: JSON.stringify(body) }),
+      headers: { ...(token && { Authorization: `Bearer ${token}` }), ...(key && { "Idempotency-Key": `"${key}"` }) },
       signal: signal ? AbortSignal.any([signal, late]) : late, keepalive: method === "DELETE", // also when the page closes
     });
     const text = await response.text();
@@ -124,18 +136,39 @@ export class Server {
     return answer as T;
   }
 
+  /** Posts a request, and retries it with the same idempotency key while its outcome is unknown. */
+  private async post<T>(path: string, token: string | undefined, body: unknown, onRetry?: () => void): Promise<T> {
+    const request = path + JSON.stringify(body);
+    const key = this.keys.get(request) ?? newKey();
+    // Asking for a seat again continues the same request, whereas starting again may mean the next match.
+    if (!token) this.keys.set(request, key);
+    for (let attempt = 0; ; attempt++) {
+      try {
+        const response = await this.ask<T>("POST", path, token, body, undefined, key);
+        this.keys.delete(request);
+        return response;
+      } catch (error) {
+        const rejected = error instanceof ServerError && error.status < 500 && error.status !== 429;
+        if (rejected) this.keys.delete(request);
+        if (rejected || attempt === backoff.length) throw error;
+        onRetry?.();
+        await new Promise((resolve) => setTimeout(resolve, backoff[attempt]));
+      }
+    }
+  }
+
   /** The public tables that wait for people. */
   async lobby(): Promise<readonly Look[]> {
     return (await this.ask<{ tables: readonly Look[] }>("GET", "tables")).tables;
   }
 
   /** Opens a table. Whoever opens it sits on seat 0. */
-  open(options: Options, name: string): Promise<Seated> {
-    return this.ask("POST", "tables", undefined, { ...options, name });
+  open(options: Options, name: string, onRetry?: () => void): Promise<Seated> {
+    return this.post("tables", undefined, { ...options, name }, onRetry);
   }
 
-  sit(table: string, name: string, seat?: number): Promise<Seated> {
-    return this.ask("POST", `tables/${table}/seats`, undefined, { name, seat });
+  sit(table: string, name: string, seat?: number, onRetry?: () => void): Promise<Seated> {
+    return this.post(`tables/${table}/seats`, undefined, { name, seat }, onRetry);
   }
 
   /** A table as it is now. */
@@ -154,8 +187,8 @@ export class Server {
   }
 
   /** Starts a match, or another one when it is over. */
-  start(table: string, token: string): Promise<void> {
-    return this.ask("POST", `tables/${table}/matches`, token);
+  start(table: string, token: string, onRetry?: () => void): Promise<void> {
+    return this.post(`tables/${table}/matches`, token, undefined, onRetry);
   }
 
   /** Acts. What has no answer can be sent again: it counts once. */

@@ -3,6 +3,8 @@
 export const english = {
   people: "Play online", tables: "Open tables", join: "Join", waitPeople: "Waiting for players", free: "Empty seat", sitHere: "Sit here",
   invite: "Send this link to your friends", copy: "Copy", copied: "Copied", begin: "Start", bots: "Computer players fill the empty seats.", noTable: "Table not found. It may have expired.",
+  listTable: "List my online table so anyone can join", listHelp: "Otherwise, only people with your link can join.",
+  listed: "Listed: anyone on this site can join.", unlisted: "Only people with the link can join.",
   limit: (time: string) => `You have ${time} per move. After that, the computer plays for you.`,
   reconnecting: "Connection lost. Reconnecting…", unanswered: "Sent. Waiting for the server…", unsent: "Not sent yet. You can still undo it.",
   absent: "away · computer", away: "The computer is playing for you.", iAmBack: "I'm back", soon: "You take over on your next turn.",
@@ -17,6 +19,8 @@ export const english = {
 export const thai: typeof english = {
   people: "เล่นออนไลน์", tables: "โต๊ะที่รอผู้เล่น", join: "เข้าร่วม", waitPeople: "กำลังรอผู้เล่น", free: "ว่าง", sitHere: "นั่งที่นี่",
   invite: "ส่งลิงก์นี้ให้เพื่อน", copy: "คัดลอก", copied: "คัดลอกแล้ว", begin: "เริ่ม", bots: "คอมพิวเตอร์จะเล่นแทนที่นั่งว่าง", noTable: "ไม่พบโต๊ะนี้ อาจหมดอายุแล้ว",
+  listTable: "แสดงโต๊ะออนไลน์ของฉันให้ทุกคนเข้าร่วมได้", listHelp: "หากไม่เลือก เฉพาะคนที่มีลิงก์เท่านั้นที่เข้าร่วมได้",
+  listed: "โต๊ะสาธารณะ ทุกคนในเว็บนี้เข้าร่วมได้", unlisted: "เฉพาะคนที่มีลิงก์เท่านั้นที่เข้าร่วมได้",
   limit: (time) => `มีเวลา ${time} ต่อการตัดสินใจหนึ่งครั้ง จากนั้นคอมพิวเตอร์จะเล่นแทน`,
   reconnecting: "การเชื่อมต่อขาดหาย กำลังลองใหม่…", unanswered: "ส่งแล้ว กำลังรอเซิร์ฟเวอร์", unsent: "ยังไม่ได้ส่ง ยังยกเลิกได้",
   absent: "ไม่อยู่ · คอมพิวเตอร์", away: "คอมพิวเตอร์กำลังเล่นแทนคุณ", iAmBack: "กลับมาแล้ว", soon: "คุณจะได้เล่นเองเมื่อถึงคิวครั้งถัดไป",

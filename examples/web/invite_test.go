@@ -1,0 +1,89 @@
+package main
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+// waitingTable returns a script that sends a table before its first match, as a seat sees it.
+func waitingTable(seat int, listed bool) string {
+	return fmt.Sprintf(`tell({ type: "table", table: "one", seat: %d, state: "waiting", match: 0, observed: 0,
+		seats: [{ name: "Ann", person: true, here: true }, {}, {}, {}],
+		options: { game: "president", rules: { players: 4, rounds: 1, revolution: true, leader: "last" }, limit: 180, public: %t } })`, seat, listed)
+}
+
+const (
+	posts       = `asked.filter(({ what }) => what.startsWith("POST"))`
+	replySeated = `answer({ type: "seated", table: "one", seat: 0, token: "secret" })`
+)
+
+// A table is listed only if the player asks for it, and the waiting screen shows who can join.
+func TestInvite_Listing(t *testing.T) {
+	t.Parallel()
+	for language, want := range map[string]string{"en": "Only people with the link", "th": "โต๊ะสาธารณะ"} {
+		l, listed := shortPhone, language == "th"
+		l.language = language
+		b := open(t, l, server)
+		b.loaded()
+		if listed {
+			b.click("[name=listed]")
+			ask[any](b, `document.querySelector("[value=hard]").click()`) // the choice survives a redraw
+		}
+		b.shoot("phone-" + language + "-light-o-home")
+		b.click(".invite")
+		b.until(posts + `.length`)
+		require.Equal(t, listed, ask[bool](b, posts+`[0].body.public`))
+		ask[any](b, posts+`[0].`+replySeated)
+		ask[any](b, waitingTable(0, listed))
+		require.Contains(t, b.text(".visibility"), want)
+		b.shoot("phone-" + language + "-light-o-waiting")
+	}
+}
+
+// Open, join and start keep their idempotency key until the outcome is known.
+func TestInvite_Retry(t *testing.T) {
+	t.Parallel()
+	const (
+		plainHTTP = `delete Crypto.prototype.randomUUID; delete Crypto.prototype.subtle`
+		noBackoff = `{ const set = setTimeout; globalThis.setTimeout = (f, ms) => set(f, [1000, 2000, 4000, 8000].includes(ms) && globalThis.failing ? 0 : ms); }`
+		lost      = `fail(new TypeError("no network"))`
+	)
+	b := open(t, shortPhone, server, plainHTTP, noBackoff)
+	b.loaded()
+	sent := 0
+	// press clicks a button, replies to each attempt, and returns the key that they share.
+	press := func(selector string, replies ...string) (key string) {
+		b.text(selector)
+		ask[any](b, fmt.Sprintf(`document.querySelectorAll(%q).forEach((button) => button.click())`, selector))
+		for i, reply := range replies {
+			request := fmt.Sprintf("%s[%d]", posts, sent)
+			b.until(request)
+			got := ask[string](b, request+`.headers["Idempotency-Key"]`)
+			require.Regexp(t, `^"[0-9a-f]{32}"$`, got)
+			if i > 0 {
+				require.Equal(t, key, got)
+				require.Contains(t, b.text("#notice"), "Reconnecting")
+			}
+			key, sent = got, sent+1
+			ask[any](b, fmt.Sprintf(`globalThis.failing = %t, %s.%s`, i < len(replies)-1, request, reply))
+		}
+		return key
+	}
+	opened := press(".invite", lost, `answer({}, 503)`, `answer({}, 429)`, `answer({}, 502)`, `answer({ message: "still down" }, 503)`)
+	b.until(`document.body.textContent.includes("still down")`)
+	require.Equal(t, opened, press(".invite", replySeated), "the first request may have opened a table")
+
+	ask[any](b, waitingTable(-1, false))
+	rejected := press(".waiting li button", `answer({ message: "seat taken" }, 409)`)
+	b.until(`document.body.textContent.includes("seat taken")`)
+	joined := press(".waiting li button", lost, replySeated)
+	b.until(`document.querySelector("#notice").textContent === ""`)
+
+	ask[any](b, waitingTable(0, false))
+	started := press(".waiting .main", `answer({}, 500)`, `answer({ type: "done" })`)
+	b.until(`document.querySelector("#notice").textContent === ""`)
+	require.Len(t, map[string]bool{opened: true, rejected: true, joined: true, started: true}, 4)
+	require.Equal(t, sent, ask[int](b, posts+`.length`), "tapping several seats requests only one")
+}
