@@ -18,8 +18,8 @@ import (
 	"github.com/cardverse/rules/examples/server/table"
 )
 
-// next does the first thing that the player of a page can do now, and says how the match stands.
-const next = `(() => {
+// playStep is a script that clicks the first available control and returns "played", "waits" or "over".
+const playStep = `(() => {
 	if (document.querySelector(".result.over")) return "over";
 	const button = document.querySelector(".mine .buttons .main:enabled");
 	const card = document.querySelector(".me .turn") && (document.querySelector(".hand .can:not([aria-disabled=true], [aria-pressed=true])") ?? document.querySelector(".at-pass[aria-disabled=false]"));
@@ -27,32 +27,32 @@ const next = `(() => {
 	return button || card ? "played" : "waits";
 })()`
 
-// person is somebody at a browser.
-type person struct {
+// browserTab is one player's tab.
+type browserTab struct {
 	*testing.T
 	ctx context.Context
 }
 
-func (p person) do(steps ...chromedp.Action[chromedp.Void]) {
+func (p browserTab) do(steps ...chromedp.Action[chromedp.Void]) {
 	p.Helper()
 	ctx, cancel := context.WithTimeout(p.ctx, 30*time.Second)
 	defer cancel()
 	require.NoError(p, chromedp.Do(ctx, steps...))
 }
 
-func (p person) ask(expression string) string {
+func (p browserTab) eval(expression string) string {
 	p.Helper()
 	ctx, cancel := context.WithTimeout(p.ctx, 30*time.Second)
 	defer cancel()
-	answer, err := chromedp.Run(ctx, chromedp.Evaluate[string](expression))
+	result, err := chromedp.Run(ctx, chromedp.Evaluate[string](expression))
 	require.NoError(p, err)
-	return answer
+	return result
 }
 
 // wait waits until an expression is true.
-func (p person) wait(expression string) {
+func (p browserTab) wait(expression string) {
 	p.Helper()
-	for end := time.Now().Add(30 * time.Second); p.ask("String(Boolean("+expression+"))") != "true"; time.Sleep(20 * time.Millisecond) {
+	for end := time.Now().Add(30 * time.Second); p.eval("String(Boolean("+expression+"))") != "true"; time.Sleep(20 * time.Millisecond) {
 		require.True(p, time.Now().Before(end), expression)
 	}
 }
@@ -66,7 +66,7 @@ const pageClock = `{
 	};
 }`
 
-// startChromium starts the browser process that all visitors share.
+// startChromium starts the browser process that all profiles share.
 func startChromium(t *testing.T, path string) context.Context {
 	alloc, stop := chromedp.NewExecAllocator(context.Background(), append(chromedp.DefaultExecAllocatorOptions[:],
 		chromedp.ExecPath(path), chromedp.NoSandbox, chromedp.DisableGPU,
@@ -79,16 +79,16 @@ func startChromium(t *testing.T, path string) context.Context {
 	return ctx
 }
 
-// visitor opens a tab in a new profile.
-func visitor(t *testing.T, browser context.Context) person {
+// openProfile opens a tab in a new profile.
+func openProfile(t *testing.T, browser context.Context) browserTab {
 	return openTab(t, browser, chromedp.WithNewBrowserContext())
 }
 
 // openTab opens a tab in which an uncaught exception fails the test. The client makes no random choices at an online
 // table, but the server's deals cannot be seeded, so a failed test logs the tab's hand and text.
-func openTab(t *testing.T, parent context.Context, opts ...chromedp.ContextOption) person {
+func openTab(t *testing.T, parent context.Context, opts ...chromedp.ContextOption) browserTab {
 	tab, cancel := chromedp.NewContext(parent, opts...)
-	p := person{t, tab}
+	p := browserTab{t, tab}
 	var mu sync.Mutex
 	var exceptions []error
 	t.Cleanup(func() {
@@ -99,7 +99,7 @@ func openTab(t *testing.T, parent context.Context, opts ...chromedp.ContextOptio
 		}
 		mu.Unlock()
 		if t.Failed() {
-			t.Log(p.ask(`[...document.querySelectorAll(".hand [data-card]")].map(({ dataset }) => dataset.card) + " " + document.body.textContent`))
+			t.Log(p.eval(`[...document.querySelectorAll(".hand [data-card]")].map(({ dataset }) => dataset.card) + " " + document.body.textContent`))
 		}
 	})
 	require.NoError(t, chromedp.Listen(tab, func(event any) {
@@ -114,8 +114,8 @@ func openTab(t *testing.T, parent context.Context, opts ...chromedp.ContextOptio
 	return p
 }
 
-// strangeTable writes a table into a log on which Ann plays, until another version has done something there.
-func strangeTable(t *testing.T, data, token string) (id string) {
+// writeFrozenTable logs a match of Ann's that ends in an entry type unknown to this version.
+func writeFrozenTable(t *testing.T, data, token string) (id string) {
 	nc, stop, err := journal.Start(journal.Node{Name: "one", Dir: data})
 	require.NoError(t, err)
 	defer stop()
@@ -133,19 +133,18 @@ func strangeTable(t *testing.T, data, token string) (id string) {
 	return id
 }
 
-// Two people play a match of each game on the page of the server. One of them closes the page in the middle, and comes
-// back.
+// Two players finish a match of each game in the web client. One of them leaves midway and returns.
 func TestPage(t *testing.T) {
 	t.Parallel() // with TestCrash, which waits most of the time
 	path, err := exec.LookPath("chromium")
 	if err != nil {
 		if os.Getenv("CI") != "" {
-			t.Fatal("there is no Chromium")
+			t.Fatal("chromium is not installed")
 		}
-		t.Skip("left out: there is no Chromium")
+		t.Skip("chromium is not installed")
 	}
 	data, token := t.TempDir(), house.NewToken()
-	frozen := strangeTable(t, data, token)
+	frozen := writeFrozenTable(t, data, token)
 	ctx, stop := context.WithCancel(t.Context())
 	addr, ended := make(chan string, 1), make(chan error, 1)
 	go func() {
@@ -166,12 +165,16 @@ func TestPage(t *testing.T) {
 	browser := startChromium(t, path)
 	for _, game := range []string{"president", "core7"} {
 		t.Run(game, func(t *testing.T) {
-			ann, ben := visitor(t, browser), visitor(t, browser)
+			ann, ben := openProfile(t, browser), openProfile(t, browser)
 			ann.do(chromedp.Navigate(url), chromedp.WaitVisible(".start"))
-			ann.ask(`document.querySelector("input[value=` + game + `]").click(), ""`)
+			ann.eval(`document.querySelector("input[value=` + game + `]").click(), ""`)
+			if game == "core7" {
+				ann.do(chromedp.Click("[name=listed]"))
+			}
 			ann.do(chromedp.Click(".invite"), chromedp.WaitVisible(".waiting .main"))
 			if game == "president" {
-				ben.do(chromedp.Navigate(ann.ask(`location.href`) + ").")) // as pasted into a chat
+				require.Contains(t, ann.eval(`document.querySelector(".visibility").textContent`), "Only people with the link")
+				ben.do(chromedp.Navigate(ann.eval(`location.href`) + ").")) // as pasted into a chat
 			} else {
 				ben.do(chromedp.Navigate(url), chromedp.Click(".tables li button"))
 			}
@@ -181,11 +184,11 @@ func TestPage(t *testing.T) {
 			ann.wait(`document.querySelector("#seat-1 .name").textContent === "Player 2"`)
 			ben.wait(`document.querySelector(".me").textContent.startsWith("Player 2 (you)")`)
 			if game == "president" { // Dao wears glasses, as in local matches, although she has a different seat there
-				require.Equal(t, "Dao", ann.ask(`document.querySelector(".name:has([d^='M17 22'])")?.textContent ?? ""`))
+				require.Equal(t, "Dao", ann.eval(`document.querySelector(".name:has([d^='M17 22'])")?.textContent ?? ""`))
 			}
 			played, shown := 0, ""
 			for end := time.Now().Add(time.Minute); ; time.Sleep(20 * time.Millisecond) {
-				one, two := ann.ask(next), ben.ask(next)
+				one, two := ann.eval(playStep), ben.eval(playStep)
 				if one == "over" && two == "over" {
 					break
 				}
@@ -193,25 +196,25 @@ func TestPage(t *testing.T) {
 					if played++; played == 3 && game == "president" { // a bot plays for Ben, and Ann sees it within seconds
 						ben.do(chromedp.Navigate("about:blank"))
 						ann.wait(`document.querySelector("#seat-1 .absent")`)
-						require.Equal(t, "null", ann.ask(`String(document.querySelector("#seat-1 .portrait"))`), "an absent player has a bot's face")
-						ben.do(chromedp.Navigate(ann.ask(`location.href`)), chromedp.WaitVisible(".hand"))
+						require.Equal(t, "null", ann.eval(`String(document.querySelector("#seat-1 .portrait"))`), "an absent player has a bot's face")
+						ben.do(chromedp.Navigate(ann.eval(`location.href`)), chromedp.WaitVisible(".hand"))
 						ann.wait(`!document.querySelector("#seat-1 .absent")`)
 					}
-					if played == 3 && game == "core7" { // he leaves, is asked once, and finds the way back
-						ben.ask(`history.back(), ""`)
+					if played == 3 && game == "core7" { // Ben navigates back, confirms, and returns from the home page
+						ben.eval(`history.back(), ""`)
 						ben.do(chromedp.Click("dialog .buttons .main"), chromedp.WaitVisible(".kept .main"))
 						ann.wait(`document.querySelector("#seat-1 .absent")`)
 						ben.do(chromedp.Click(".kept .main"), chromedp.WaitVisible(".hand"))
 						ann.wait(`!document.querySelector("#seat-1 .absent")`)
 					}
-					if played == 4 { // and until he says that he is back
-						ben.ask(`fetch("api/tables/" + location.hash.slice(1) + "/seats", { method: "DELETE",
+					if played == 4 { // after an explicit leave, the bot plays until Ben reclaims the seat
+						ben.eval(`fetch("api/tables/" + location.hash.slice(1) + "/seats", { method: "DELETE",
 							headers: { Authorization: "Bearer " + localStorage.getItem("cardverse seat " + location.hash.slice(1)) } }), ""`)
 						ben.do(chromedp.Click(".return button"))
 						ben.wait(`!document.querySelector(".return")`)
 					}
 				}
-				if story := ann.ask(`document.querySelector(".story").textContent`); story != shown {
+				if story := ann.eval(`document.querySelector(".story").textContent`); story != shown {
 					shown, end = story, time.Now().Add(time.Minute)
 				}
 				require.True(t, time.Now().Before(end), "no progress for a minute: %s, %s", one, two)
@@ -224,31 +227,31 @@ func TestPage(t *testing.T) {
 		})
 	}
 	t.Run("frozen", func(t *testing.T) {
-		ann := visitor(t, browser)
+		ann := openProfile(t, browser)
 		ann.do(chromedp.Navigate(url), chromedp.WaitVisible(".start"))
-		ann.ask(`localStorage.setItem("cardverse seat ` + frozen + `", "` + token + `"), ""`)
+		ann.eval(`localStorage.setItem("cardverse seat ` + frozen + `", "` + token + `"), ""`)
 		ann.do(chromedp.Navigate(url+"#"+frozen), chromedp.WaitVisible(".stock"))
 		ann.wait(`document.querySelector("#notice").textContent.includes("is frozen")`)
-		for end := time.Now().Add(30 * time.Second); ann.ask(`String(document.querySelector("main").textContent.includes("is frozen"))`) != "true"; time.Sleep(20 * time.Millisecond) {
-			require.True(t, time.Now().Before(end), "nobody says why she cannot choose")
-			ann.ask(next)
+		for end := time.Now().Add(30 * time.Second); ann.eval(`String(document.querySelector("main").textContent.includes("is frozen"))`) != "true"; time.Sleep(20 * time.Millisecond) {
+			require.True(t, time.Now().Before(end), "the rejected action is not explained")
+			ann.eval(playStep)
 		}
 	})
-	t.Run("seven tabs", func(t *testing.T) { // more than a browser has connections to a server without HTTP/2
-		eve := visitor(t, browser)
+	t.Run("seven tabs", func(t *testing.T) { // exceeds the browser's HTTP/1.1 connection limit per host
+		eve := openProfile(t, browser)
 		for range 7 {
 			eve = openTab(t, eve.ctx)
 			_, err := chromedp.Call(eve.ctx, page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{
-				Source: `globalThis.Worker = class extends EventTarget { postMessage() {} }`, // nobody needs an engine here
+				Source: `globalThis.Worker = class extends EventTarget { postMessage() {} }`, // the engine is not needed
 			})
 			require.NoError(t, err)
 			eve.do(chromedp.Navigate(url), chromedp.Click(".invite"), chromedp.WaitVisible(".waiting .main"))
 		}
 		eve.do(chromedp.Click(".waiting .main"), chromedp.WaitVisible(".hand .can"))
-		eve.wait(next + ` && [9, 10, 11, 12].includes(document.querySelectorAll(".hand .card").length)`) // the server accepted a play
+		eve.wait(playStep + ` && [9, 10, 11, 12].includes(document.querySelectorAll(".hand .card").length)`) // the server accepted a play
 	})
 	t.Run("storage forbidden", func(t *testing.T) {
-		eve := visitor(t, browser)
+		eve := openProfile(t, browser)
 		_, err := chromedp.Call(eve.ctx, page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{
 			Source: `Object.defineProperty(globalThis, "localStorage", { get() { throw new Error("forbidden"); } })`,
 		})
@@ -256,19 +259,19 @@ func TestPage(t *testing.T) {
 		eve.do(chromedp.Navigate(url + "#00000000000000000000000000000000"))
 		eve.wait(`document.querySelector("#notice").textContent.includes("Table not found")`)
 		eve.wait(`document.querySelector("#loading").textContent === ""`)
-		require.Contains(t, eve.ask(`document.querySelector("#notice").textContent`), "Table not found")
+		require.Contains(t, eve.eval(`document.querySelector("#notice").textContent`), "Table not found")
 		eve.do(chromedp.Click("#bar button"), chromedp.Click("input[value=core7]"), chromedp.Click(".invite"), chromedp.Click(".waiting .main"), chromedp.WaitVisible(".stock"))
-		eve.ask(`document.querySelector("#bar button:last-child").click(), ""`)
-		eve.ask(`(() => {
+		eve.eval(`document.querySelector("#bar button:last-child").click(), ""`)
+		eve.eval(`(() => {
 			const language = document.querySelector("dialog select");
 			language.value = "th";
 			language.dispatchEvent(new Event("change"));
 			document.querySelector("dialog button").click();
 			return "";
 		})()`)
-		for end := time.Now().Add(30 * time.Second); eve.ask(`String(/[ก-๙]/.test(document.querySelector(".story").textContent))`) != "true"; time.Sleep(20 * time.Millisecond) {
-			require.True(t, time.Now().Before(end), "the server goes on in English")
-			eve.ask(next)
+		for end := time.Now().Add(30 * time.Second); eve.eval(`String(/[ก-๙]/.test(document.querySelector(".story").textContent))`) != "true"; time.Sleep(20 * time.Millisecond) {
+			require.True(t, time.Now().Before(end), "the narration is still in English")
+			eve.eval(playStep)
 		}
 	})
 }
