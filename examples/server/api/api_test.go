@@ -1,7 +1,6 @@
 package api_test
 
 import (
-	"bufio"
 	"bytes"
 	"encoding/json"
 	"io"
@@ -25,24 +24,25 @@ import (
 
 type object = map[string]any
 
-// door is a server as its visitors see it. It holds every answer to the description.
-type door struct {
+// testServer is a running server with a client that validates every response against the OpenAPI specification.
+type testServer struct {
 	*testing.T
 	url     string
-	log     *journal.Journal
+	log     *faultyLog
 	house   *house.House
 	schemas *jsonschema.Compiler
 	used    map[string]bool // operations, by operationId
 }
 
-func newDoor(t *testing.T) *door {
+func newTestServer(t *testing.T) *testServer {
 	nc, stop, err := journal.Start(journal.Node{Name: t.Name(), Dir: t.TempDir()})
 	require.NoError(t, err)
 	t.Cleanup(stop)
 	j, err := journal.Open(t.Context(), nc, journal.Options{Replicas: 1, Most: -1})
 	require.NoError(t, err)
 	log := slog.New(slog.DiscardHandler)
-	h, err := house.Open(t.Context(), j, log)
+	faulty := &faultyLog{Journal: j}
+	h, err := house.Open(t.Context(), faulty, log)
 	require.NoError(t, err)
 	t.Cleanup(h.Close)
 	require.Eventually(t, func() bool { return h.Healthy(t.Context()) == nil }, time.Minute, 5*time.Millisecond)
@@ -50,14 +50,14 @@ func newDoor(t *testing.T) *door {
 	server.Config.ReadHeaderTimeout, server.Config.ReadTimeout = time.Second, 2*time.Second
 	server.Start()
 	t.Cleanup(server.CloseClientConnections)
-	d := &door{t, server.URL, j, h, jsonschema.NewCompiler(), map[string]bool{}}
+	s := &testServer{t, server.URL, faulty, h, jsonschema.NewCompiler(), map[string]bool{}}
 	description, err := jsonschema.UnmarshalJSON(bytes.NewReader(api.Description))
 	require.NoError(t, err)
-	require.NoError(t, d.schemas.AddResource("openapi.json", description))
-	return d
+	require.NoError(t, s.schemas.AddResource("openapi.json", description))
+	return s
 }
 
-// operation finds what the description says of a request.
+// operation returns the specification of a request, and its JSON pointer.
 func operation(t *testing.T, method, path string) (at string, described object) {
 	var doc struct{ Paths map[string]object }
 	require.NoError(t, json.Unmarshal(api.Description, &doc))
@@ -71,46 +71,47 @@ func operation(t *testing.T, method, path string) (at string, described object) 
 	return "", nil
 }
 
-// ask sends a request, and checks that the answer is as it is described.
-func (d *door) ask(method, path, token string, body any) (int, object) {
-	d.Helper()
+// call sends a request with the given Idempotency-Key fields, and validates the response.
+func (s *testServer) call(method, path, token string, body any, keys ...string) (int, object) {
+	s.Helper()
 	text, isText := body.(string)
 	if !isText && body != nil {
 		data, err := json.Marshal(body)
-		require.NoError(d, err)
+		require.NoError(s, err)
 		text = string(data)
 	}
-	r, err := http.NewRequest(method, d.url+path, strings.NewReader(text))
-	require.NoError(d, err)
+	r, err := http.NewRequest(method, s.url+path, strings.NewReader(text))
+	require.NoError(s, err)
 	r.Header.Set("Authorization", "Bearer "+token)
+	r.Header["Idempotency-Key"] = keys
 	response, err := http.DefaultClient.Do(r)
-	require.NoError(d, err)
-	at, op := operation(d.T, method, path)
+	require.NoError(s, err)
+	at, op := operation(s.T, method, path)
 	if op == nil {
 		response.Body.Close()
 		return response.StatusCode, nil
 	}
-	d.used[op["operationId"].(string)] = true
+	s.used[op["operationId"].(string)] = true
 	status := "200"
 	if response.StatusCode != 200 {
 		status = "default"
 	}
-	return response.StatusCode, d.read(response, at+"/responses/"+status+"/content/application~1json/schema")
+	return response.StatusCode, s.decode(response, at+"/responses/"+status+"/content/application~1json/schema")
 }
 
-// read reads an answer, and holds it to a schema.
-func (d *door) read(response *http.Response, schema string) (answer object) {
-	d.Helper()
+// decode reads a response and validates it against a schema.
+func (s *testServer) decode(response *http.Response, schema string) (reply object) {
+	s.Helper()
 	defer response.Body.Close()
 	data, err := io.ReadAll(response.Body)
-	require.NoError(d, err)
-	described, err := d.schemas.Compile(schema)
-	require.NoError(d, err)
+	require.NoError(s, err)
+	described, err := s.schemas.Compile(schema)
+	require.NoError(s, err)
 	value, err := jsonschema.UnmarshalJSON(bytes.NewReader(data))
-	require.NoError(d, err, "%s", data)
-	require.NoError(d, described.Validate(value), "%s", data)
-	require.NoError(d, json.Unmarshal(data, &answer))
-	return answer
+	require.NoError(s, err, "%s", data)
+	require.NoError(s, described.Validate(value), "%s", data)
+	require.NoError(s, json.Unmarshal(data, &reply))
+	return reply
 }
 
 var duel = object{"game": "core7", "rules": object{"cycle": "red-green-blue"}, "publish": true, "public": true, "level": "hard"}
@@ -125,181 +126,157 @@ func with(o object, name string, value any) object {
 	return next
 }
 
-// play plays a match for those who have tokens, any legal action.
-func (d *door) play(table string, match int, tokens []string) {
+// play finishes a match with random legal actions for the given tokens.
+func (s *testServer) play(table string, match int, tokens []string) {
 	for {
-		_, l := d.ask("GET", "/api/tables/"+table, "", nil)
+		_, l := s.call("GET", "/api/tables/"+table, "", nil)
 		if l["state"] == "over" {
 			return
 		}
 		for _, token := range tokens {
-			_, l := d.ask("GET", "/api/tables/"+table, token, nil)
+			_, l := s.call("GET", "/api/tables/"+table, token, nil)
 			legal := l["view"].(object)["legal"].([]any)
 			if len(legal) == 0 {
 				continue
 			}
-			status, answer := d.ask("POST", "/api/tables/"+table+"/actions", token, object{"match": match, "made": l["made"], "action": legal[rand.IntN(len(legal))]})
-			require.Equal(d, 200, status, "%v", answer)
+			status, reply := s.call("POST", "/api/tables/"+table+"/actions", token, object{"match": match, "made": l["made"], "action": legal[rand.IntN(len(legal))]})
+			require.Equal(s, 200, status, "%v", reply)
 		}
 	}
 }
 
-// The description names all operations, and all that they answer is as it says.
+// Every specified operation exists, and its responses match the specification.
 func TestAPI(t *testing.T) {
-	d := newDoor(t)
-	_, ann := d.ask("POST", "/api/tables", "", with(duel, "name", "Ann"))
+	s := newTestServer(t)
+	_, ann := s.call("POST", "/api/tables", "", with(duel, "name", "Ann"))
 	table := ann["table"].(string)
-	_, lobby := d.ask("GET", "/api/tables", "", nil)
+	_, lobby := s.call("GET", "/api/tables", "", nil)
 	require.Len(t, lobby["tables"], 1)
-	_, ben := d.ask("POST", "/api/tables/"+table+"/seats", "", object{"name": "Ben"})
+	_, ben := s.call("POST", "/api/tables/"+table+"/seats", "", object{"name": "Ben"})
 	tokens := []string{ann["token"].(string), ben["token"].(string)}
-	d.ask("POST", "/api/tables/"+table+"/matches", tokens[1], nil)
-	d.play(table, 1, tokens)
-	status, _ := d.ask("GET", "/api/tables/"+table+"/matches/1", "", nil)
+	s.call("POST", "/api/tables/"+table+"/matches", tokens[1], nil)
+	s.play(table, 1, tokens)
+	status, _ := s.call("GET", "/api/tables/"+table+"/matches/1", "", nil)
 	require.Equal(t, 200, status)
 
 	// Another match at the same table; Ben leaves, and a bot plays for him.
-	d.ask("POST", "/api/tables/"+table+"/matches", tokens[0], nil)
-	status, _ = d.ask("DELETE", "/api/tables/"+table+"/seats", tokens[1], nil)
+	s.call("POST", "/api/tables/"+table+"/matches", tokens[0], nil)
+	status, _ = s.call("DELETE", "/api/tables/"+table+"/seats", tokens[1], nil)
 	require.Equal(t, 200, status)
-	d.play(table, 2, tokens[:1])
-	status, _ = d.ask("PUT", "/api/tables/"+table+"/seats", tokens[1], nil)
+	s.play(table, 2, tokens[:1])
+	status, _ = s.call("PUT", "/api/tables/"+table+"/seats", tokens[1], nil)
 	require.Equal(t, 200, status)
-	_, l := d.ask("GET", "/api/tables/"+table, "", nil)
+	_, l := s.call("GET", "/api/tables/"+table, "", nil)
 	require.Equal(t, true, l["seats"].([]any)[1].(object)["here"])
-	d.ask("GET", "/healthz", "", nil)
+	s.call("GET", "/healthz", "", nil)
 
 	var doc struct{ Paths map[string]map[string]any }
 	require.NoError(t, json.Unmarshal(api.Description, &doc))
 	for path, item := range doc.Paths {
 		for method, op := range item {
 			if o, ok := op.(object); ok && o["operationId"] != "events" {
-				require.True(t, d.used[o["operationId"].(string)], "%s %s", method, path)
+				require.True(t, s.used[o["operationId"].(string)], "%s %s", method, path)
 			}
 		}
 	}
 }
 
-// Whoever comes to a table that another version has played on learns that nobody can act there, and so does whoever runs the
-// server. Nothing else stands still.
+// A table played under unknown rules is reported as frozen to players and to the operator. Other tables are unaffected.
 func TestFrozen(t *testing.T) {
-	d := newDoor(t)
-	_, ann := d.ask("POST", "/api/tables", "", with(duel, "name", "Ann"))
+	s := newTestServer(t)
+	_, ann := s.call("POST", "/api/tables", "", with(duel, "name", "Ann"))
 	table, token := "/api/tables/"+ann["table"].(string), ann["token"].(string)
-	_, health := d.ask("GET", "/healthz", "", nil)
+	_, health := s.call("GET", "/healthz", "", nil)
 	require.Equal(t, object{"status": "ok"}, health)
-	newest, err := d.log.Newest(t.Context(), ann["table"].(string))
+	newest, err := s.log.Newest(t.Context(), ann["table"].(string))
 	require.NoError(t, err)
-	_, err = d.log.Append(t.Context(), ann["table"].(string), newest.Seq, []byte(`{"type":"start","revision":"9.0.0"}`))
+	_, err = s.log.Append(t.Context(), ann["table"].(string), newest.Seq, []byte(`{"type":"start","revision":"9.0.0"}`))
 	require.NoError(t, err)
 	l := object{}
 	for end := time.Now().Add(10 * time.Second); l["frozen"] == nil; time.Sleep(time.Millisecond) {
 		require.True(t, time.Now().Before(end))
-		_, l = d.ask("GET", table+"?language=th", token, nil)
+		_, l = s.call("GET", table+"?language=th", token, nil)
 	}
 	require.Contains(t, l["frozen"], "กติกา")
 	for path, body := range map[string]any{
 		"/matches": nil, "/seats": object{"name": "Ben"}, "/actions": object{"match": 1, "made": 0, "action": object{}},
 	} {
-		status, answer := d.ask("POST", table+path, token, body)
+		status, reply := s.call("POST", table+path, token, body)
 		require.Equal(t, 409, status, path)
-		require.Equal(t, "frozen", answer["code"], path)
+		require.Equal(t, "frozen", reply["code"], path)
 	}
-	_, health = d.ask("GET", "/healthz", "", nil)
+	_, health = s.call("GET", "/healthz", "", nil)
 	require.Equal(t, object{"status": "ok", "frozen": 1.0}, health)
-	response, err := http.Get(d.url + "/metrics")
+	response, err := http.Get(s.url + "/metrics")
 	require.NoError(t, err)
 	defer response.Body.Close()
 	text, err := io.ReadAll(response.Body)
 	require.NoError(t, err)
 	require.Contains(t, string(text), "\ncardverse_frozen_tables 1\n")
-	_, other := d.ask("POST", "/api/tables", "", duel)
-	d.play(other["table"].(string), 1, nil)
+	_, other := s.call("POST", "/api/tables", "", duel)
+	s.play(other["table"].(string), 1, nil)
 }
 
-// Whoever names no rules plays by the usual ones, and the log has them in words.
-func TestOpen_Usual(t *testing.T) {
-	d := newDoor(t)
+// Omitted rules mean the defaults, which the log stores explicitly.
+func TestOpen_DefaultRules(t *testing.T) {
+	s := newTestServer(t)
 	for game, want := range map[string]object{
 		"core7":     {"cycle": "red-green-blue"},
 		"president": {"players": 4.0, "rounds": 1.0, "revolution": true, "leader": "last"},
 	} {
 		for _, body := range []object{{"game": game, "name": "Ann"}, {"game": game, "name": "Ann", "rules": nil}} {
-			status, ann := d.ask("POST", "/api/tables", "", body)
+			status, ann := s.call("POST", "/api/tables", "", body)
 			require.Equal(t, 200, status, "%v", ann)
-			_, l := d.ask("GET", "/api/tables/"+ann["table"].(string), "", nil)
+			_, l := s.call("GET", "/api/tables/"+ann["table"].(string), "", nil)
 			require.Equal(t, want, l["options"].(object)["rules"])
 		}
 	}
 }
 
-// A stream tells what happens, and goes on where another one broke off.
+// A stream delivers changes and resumes from Last-Event-ID.
 func TestEvents(t *testing.T) {
-	d := newDoor(t)
-	_, ann := d.ask("POST", "/api/tables", "", with(duel, "name", "Ann"))
+	s := newTestServer(t)
+	_, ann := s.call("POST", "/api/tables", "", with(duel, "name", "Ann"))
 	table, token := ann["table"].(string), ann["token"].(string)
-	listen := func(last string) (next func() (id string, l object), stop func()) {
-		r, err := http.NewRequest("GET", d.url+"/api/tables/"+table+"/events", nil)
-		require.NoError(t, err)
-		r.Header.Set("Authorization", "Bearer "+token)
-		r.Header.Set("Last-Event-ID", last)
-		response, err := http.DefaultClient.Do(r)
-		require.NoError(t, err)
-		lines := bufio.NewReader(response.Body)
-		return func() (id string, l object) {
-			for {
-				line, err := lines.ReadString('\n')
-				require.NoError(t, err)
-				if text, ok := strings.CutPrefix(line, "id: "); ok {
-					id = strings.TrimSpace(text)
-				}
-				if text, ok := strings.CutPrefix(line, "data: "); ok {
-					require.NoError(t, json.Unmarshal([]byte(text), &l))
-					return id, l
-				}
-			}
-		}, func() { response.Body.Close() }
-	}
-	next, stop := listen("")
+	next, stop := s.listen(table, token, "")
 	_, l := next()
 	require.Equal(t, "waiting", l["state"])
-	d.ask("POST", "/api/tables/"+table+"/matches", token, nil)
+	s.call("POST", "/api/tables/"+table+"/matches", token, nil)
 	for l["state"] != "playing" || len(l["observations"].([]any)) == 0 { // the bot chooses its hand
 		_, l = next()
 	}
 	hand := []string{"red", "red", "red", "gray", "gray", "gray", "gray"}
-	d.ask("POST", "/api/tables/"+table+"/actions", token, object{"match": 1, "made": 0, "action": object{"type": "choose", "seat": 0, "hand": hand}})
+	s.call("POST", "/api/tables/"+table+"/actions", token, object{"match": 1, "made": 0, "action": object{"type": "choose", "seat": 0, "hand": hand}})
 	stop()
-	next, stop = listen("1.1")
+	next, stop = s.listen(table, token, "1.1")
 	defer stop()
 	id, l := next()
 	require.Regexp(t, `^1\.\d+$`, id)
 	require.EqualValues(t, 1, l["from"])
-	_, now := d.ask("GET", "/api/tables/"+table+"?from=1.1", token, nil)
+	_, now := s.call("GET", "/api/tables/"+table+"?from=1.1", token, nil)
 	for now["observed"] != l["observed"] {
 		_, l = next()
 	}
-	require.Equal(t, now["view"], l["view"], "two ways to look, one view")
+	require.Equal(t, now["view"], l["view"], "the stream and GET disagree")
 }
 
-// Whoever tries to act for others, out of turn, twice, in the past or with rubbish gets a refusal, and the match stands as
-// it stood.
-func TestAttack(t *testing.T) {
-	d := newDoor(t)
-	_, ann := d.ask("POST", "/api/tables", "", with(duel, "name", "Ann"))
+// Unauthorized, out-of-turn, stale and malformed requests are rejected and leave the match unchanged.
+func TestInvalidRequests(t *testing.T) {
+	s := newTestServer(t)
+	_, ann := s.call("POST", "/api/tables", "", with(duel, "name", "Ann"))
 	table := "/api/tables/" + ann["table"].(string)
-	_, ben := d.ask("POST", table+"/seats", "", object{"name": "Ben", "seat": 1})
-	_, foreign := d.ask("POST", "/api/tables", "", with(duel, "name", "Eve"))
+	_, ben := s.call("POST", table+"/seats", "", object{"name": "Ben", "seat": 1})
+	_, foreign := s.call("POST", "/api/tables", "", with(duel, "name", "Eve"))
 	mine, others := ann["token"].(string), ben["token"].(string)
-	d.ask("POST", table+"/matches", mine, nil)
+	s.call("POST", table+"/matches", mine, nil)
 	hand := []string{"red", "red", "green", "green", "blue", "blue", "gray"}
 	act := func(match, made int, action any) object {
 		return object{"match": match, "made": made, "action": action}
 	}
 	choose := object{"type": "choose", "seat": 0, "hand": hand}
 	lock := object{"type": "lock", "seat": 0, "color": "red"}
-	d.ask("POST", table+"/actions", mine, act(1, 0, choose))
-	_, before := d.ask("GET", table, mine, nil)
+	s.call("POST", table+"/actions", mine, act(1, 0, choose))
+	_, before := s.call("GET", table, mine, nil)
 	for name, c := range map[string]struct {
 		token  string
 		body   any
@@ -315,41 +292,41 @@ func TestAttack(t *testing.T) {
 		"in the past":       {mine, act(1, 0, lock), 409, "stale"},
 		"another match":     {mine, act(2, 1, lock), 409, "stale"},
 		"chance":            {mine, act(1, 1, object{"type": "deal", "seat": 0, "cards": []string{"3c"}}), 400, ""},
-		"more members":      {mine, with(act(1, 1, lock), "seat", 1), 400, ""},
+		"unknown field":     {mine, with(act(1, 1, lock), "seat", 1), 400, ""},
 		"a huge body":       {mine, `{"match":1,"made":1,"action":"` + strings.Repeat("x", 1<<20) + `"}`, 400, ""},
 		"without made":      {mine, object{"match": 1, "action": lock}, 400, ""},
 		"two bodies in one": {mine, `{"match":1,"made":0,"action":{}} {}`, 400, ""},
 	} {
-		status, answer := d.ask("POST", table+"/actions", c.token, c.body)
-		require.Equal(t, c.status, status, "%s: %v", name, answer)
+		status, reply := s.call("POST", table+"/actions", c.token, c.body)
+		require.Equal(t, c.status, status, "%s: %v", name, reply)
 		if c.reason != "" {
-			require.Equal(t, c.reason, answer["reason"], name)
+			require.Equal(t, c.reason, reply["reason"], name)
 		}
 	}
-	for _, pattern := range []string{"*", "%3E", "%2A", mine} { // the log would find any table by the first ones
+	for _, pattern := range []string{"*", "%3E", "%2A", mine} { // the first three are NATS wildcards, which would match any table
 		for _, route := range []string{"", "/matches/1", "/events"} {
-			status, _ := d.ask("GET", "/api/tables/"+pattern+route, "", nil)
+			status, _ := s.call("GET", "/api/tables/"+pattern+route, "", nil)
 			require.Equal(t, 404, status, pattern+route)
 		}
 	}
 	for _, name := range []string{"", " ", "\u202eBen", "Be\nn", "Be\u0085n", strings.Repeat("n", 21)} {
-		status, _ := d.ask("POST", table+"/seats", "", object{"name": name})
+		status, _ := s.call("POST", table+"/seats", "", object{"name": name})
 		require.Equal(t, 400, status, "%q", name)
 	}
-	r, err := http.NewRequest("DELETE", d.url+table+"/seats", nil)
+	r, err := http.NewRequest("DELETE", s.url+table+"/seats", nil)
 	require.NoError(t, err)
 	r.Header.Set("Authorization", "Bearer "+mine)
 	r.Header.Set("Origin", "https://example.org")
 	response, err := http.DefaultClient.Do(r)
 	require.NoError(t, err)
 	response.Body.Close()
-	require.Equal(t, 403, response.StatusCode, "another site")
+	require.Equal(t, 403, response.StatusCode, "cross-origin request")
 	good, err := json.Marshal(act(1, 1, lock))
 	require.NoError(t, err)
 	// The token is valid, so that corrupted bodies reach the parser and the rules.
 	random, statuses := rand.New(rand.NewPCG(1, 1)), map[int]int{}
 	for range 100 {
-		handler := api.New(t.Context(), d.house, slog.New(slog.DiscardHandler)) // resets the rate limit
+		handler := api.New(t.Context(), s.house, slog.New(slog.DiscardHandler)) // resets the rate limit
 		for n := range 100 {
 			bad := bytes.Clone(good)
 			for range 1 + n%5 {
@@ -363,22 +340,22 @@ func TestAttack(t *testing.T) {
 		}
 	}
 	require.Len(t, statuses, 2)
-	_, after := d.ask("GET", table, mine, nil)
+	_, after := s.call("GET", table, mine, nil)
 	require.Equal(t, before, after)
 }
 
-// No route shows a hand to anybody else, before the match is over.
+// No route reveals a hand to another client before the match is over.
 func TestSecrets(t *testing.T) {
-	d := newDoor(t)
+	s := newTestServer(t)
 	rules := object{"players": 3, "rounds": 1, "revolution": true, "leader": "last"}
-	_, ann := d.ask("POST", "/api/tables", "", object{"game": "president", "rules": rules, "name": "Ann", "publish": true, "public": true})
+	_, ann := s.call("POST", "/api/tables", "", object{"game": "president", "rules": rules, "name": "Ann", "publish": true, "public": true})
 	id := ann["table"].(string)
 	table := "/api/tables/" + id
-	d.ask("POST", table+"/seats", "", object{"name": "Ben"})
-	d.ask("POST", table+"/matches", ann["token"].(string), nil)
+	s.call("POST", table+"/seats", "", object{"name": "Ben"})
+	s.call("POST", table+"/matches", ann["token"].(string), nil)
 	hand := []any{}
 	for len(hand) == 0 {
-		_, l := d.ask("GET", table, ann["token"].(string), nil)
+		_, l := s.call("GET", table, ann["token"].(string), nil)
 		hand = l["view"].(object)["hand"].([]any)
 	}
 	card := regexp.MustCompile(`"(10|[2-9VDRA])[cdhs]"`)
@@ -386,7 +363,7 @@ func TestSecrets(t *testing.T) {
 		table, table + "?from=1.0", table + "/matches/1", table + "/matches/0", "/api/tables", "/metrics", "/healthz", "/api/openapi.json", table + "/actions", "/api/tables/" + id + "0",
 	} {
 		for _, token := range []string{"", id, strings.Repeat("f", 32)} {
-			r, err := http.NewRequest("GET", d.url+path, nil)
+			r, err := http.NewRequest("GET", s.url+path, nil)
 			require.NoError(t, err)
 			r.Header.Set("Authorization", "Bearer "+token)
 			response, err := http.DefaultClient.Do(r)
@@ -399,10 +376,10 @@ func TestSecrets(t *testing.T) {
 	}
 }
 
-// Slow bodies and connections that say nothing are cut off.
-func TestSlow(t *testing.T) {
-	d := newDoor(t)
-	address := strings.TrimPrefix(d.url, "http://")
+// The server closes silent connections and those with incomplete requests.
+func TestSlowClients(t *testing.T) {
+	s := newTestServer(t)
+	address := strings.TrimPrefix(s.url, "http://")
 	for _, start := range []string{"", "GET /api/tables HTTP/1.1\r\nHost: x\r\n", "POST /api/tables HTTP/1.1\r\nHost: x\r\nContent-Length: 100\r\n\r\n{"} {
 		conn, err := net.Dial("tcp", address)
 		require.NoError(t, err)

@@ -20,19 +20,19 @@ import (
 	"github.com/cardverse/rules/examples/server/table"
 )
 
-// body is the JSON object that a request has. Its members are asked for by name; end tells all faults at once.
+// body is a request's JSON object. Its accessors consume fields and collect problems, which err reports together.
 type body struct {
-	members map[string]json.RawMessage
-	faults  []string
+	fields   map[string]json.RawMessage
+	problems []string
 }
 
-// read reads the body of a request.
-func read(r *http.Request) (*body, error) {
+// readBody parses the body of a request.
+func readBody(r *http.Request) (*body, error) {
 	data, err := io.ReadAll(r.Body)
-	var long *http.MaxBytesError
+	var tooLarge *http.MaxBytesError
 	switch {
-	case errors.As(err, &long):
-		return nil, fmt.Errorf("%w: body too large (limit %d bytes)", errRequest, long.Limit)
+	case errors.As(err, &tooLarge):
+		return nil, fmt.Errorf("%w: body too large (limit %d bytes)", errRequest, tooLarge.Limit)
 	case err != nil:
 		return nil, fmt.Errorf("%w: incomplete body", errRequest)
 	}
@@ -40,25 +40,26 @@ func read(r *http.Request) (*body, error) {
 	if err := wire.Document(data).Err(); err != nil {
 		return nil, fmt.Errorf("%w: %v", errRequest, wire.Locate(err, data))
 	}
-	if json.Unmarshal(bytes.TrimPrefix(data, []byte("\ufeff")), &b.members) != nil {
+	if json.Unmarshal(bytes.TrimPrefix(data, []byte("\ufeff")), &b.fields) != nil {
 		return nil, errRequest
 	}
 	return b, nil
 }
 
-func (b *body) fault(name, what string) { b.faults = append(b.faults, name+": "+what) }
+func (b *body) reject(name, problem string) { b.problems = append(b.problems, name+": "+problem) }
 
-// value returns a member, nil if it is left out or null. Programs in Go may write it with a capital.
+// value returns a field, or nil if it is absent or null. Names are case-insensitive, because Go clients without struct
+// tags capitalize them.
 func (b *body) value(name string) (value json.RawMessage) {
-	for _, other := range slices.Sorted(maps.Keys(b.members)) {
+	for _, other := range slices.Sorted(maps.Keys(b.fields)) {
 		if !strings.EqualFold(other, name) {
 			continue
 		}
 		if value != nil {
-			b.fault(name, "duplicate field")
+			b.reject(name, "duplicate field")
 		}
-		value = b.members[other]
-		delete(b.members, other)
+		value = b.fields[other]
+		delete(b.fields, other)
 	}
 	if string(value) == "null" {
 		return nil
@@ -66,34 +67,34 @@ func (b *body) value(name string) (value json.RawMessage) {
 	return value
 }
 
-// needed returns a member that has to be there.
-func (b *body) needed(name string) json.RawMessage {
+// required is like value, but rejects an absent field.
+func (b *body) required(name string) json.RawMessage {
 	value := b.value(name)
 	if value == nil {
-		b.fault(name, "missing field")
+		b.reject(name, "missing field")
 	}
 	return value
 }
 
-func (b *body) text(name string) (text string) {
+func (b *body) string(name string) (text string) {
 	if value := b.value(name); value != nil && json.Unmarshal(value, &text) != nil {
-		b.fault(name, "expected a string")
+		b.reject(name, "expected a string")
 	}
 	return text
 }
 
-func (b *body) yes(name string) (yes bool) {
-	if value := b.value(name); value != nil && json.Unmarshal(value, &yes) != nil {
-		b.fault(name, "expected true or false")
+func (b *body) bool(name string) (set bool) {
+	if value := b.value(name); value != nil && json.Unmarshal(value, &set) != nil {
+		b.reject(name, "expected true or false")
 	}
-	return yes
+	return set
 }
 
-// most is the greatest number that all programs read alike.
-const most = 1 << 53
+// maxInteger bounds the integers that every JSON implementation represents exactly.
+const maxInteger = 1 << 53
 
-// whole reads a whole number, however it is written: 1.0 is 1.
-func (b *body) whole(name string, value json.RawMessage, low, high int) int {
+// integer parses an integer in any JSON notation, such as 1.0 or 6e1.
+func (b *body) integer(name string, value json.RawMessage, low, high int) int {
 	if value == nil {
 		return 0
 	}
@@ -101,43 +102,43 @@ func (b *body) whole(name string, value json.RawMessage, low, high int) int {
 	switch {
 	case err == nil && n == math.Trunc(n) && n >= float64(low) && n <= float64(high):
 		return int(n)
-	case high == most:
-		b.fault(name, "expected an integer")
+	case high == maxInteger:
+		b.reject(name, "expected an integer")
 	default:
-		b.fault(name, fmt.Sprintf("expected an integer from %d to %d", low, high))
+		b.reject(name, fmt.Sprintf("expected an integer from %d to %d", low, high))
 	}
 	return 0
 }
 
-// name checks the name of a player: text of which something shows, and that does not change how the text around it is shown.
+// name validates a player's name. It must be visible and must not affect how the surrounding text is displayed.
 func (b *body) name(text string) string {
 	text = strings.TrimSpace(text)
 	if utf8.RuneCountInString(text) > table.LongestName || table.Alike(text) == "" || strings.ContainsFunc(text, func(c rune) bool {
 		return unicode.IsControl(c) || unicode.Is(unicode.Bidi_Control, c) || c == utf8.RuneError
 	}) {
-		b.fault("name", fmt.Sprintf("expected 1 to %d visible characters", table.LongestName))
+		b.reject("name", fmt.Sprintf("expected 1 to %d visible characters", table.LongestName))
 	}
 	return text
 }
 
-// named returns an error of the engine about a document that is a member. Where nothing within it is at fault, the member is.
-func named(member string, err error) error {
-	var fault *cards.ParseError
-	if !errors.As(err, &fault) || fault.Member != "" {
+// inField attributes an engine parse error to a request field, unless the error already names a nested one.
+func inField(field string, err error) error {
+	var parseErr *cards.ParseError
+	if !errors.As(err, &parseErr) || parseErr.Member != "" {
 		return err
 	}
-	whole := *fault
-	whole.Member = member
-	return &whole
+	located := *parseErr
+	located.Member = field
+	return &located
 }
 
-// end returns all faults, such as members that nobody has asked for.
-func (b *body) end() error {
-	for _, name := range slices.Sorted(maps.Keys(b.members)) {
-		b.fault(strconv.QuoteToGraphic(name), "unknown field")
+// err returns all problems as one error. Fields that were not consumed are reported as unknown.
+func (b *body) err() error {
+	for _, name := range slices.Sorted(maps.Keys(b.fields)) {
+		b.reject(strconv.QuoteToGraphic(name), "unknown field")
 	}
-	if len(b.faults) == 0 {
+	if len(b.problems) == 0 {
 		return nil
 	}
-	return fmt.Errorf("%w: %s", errRequest, strings.Join(b.faults, "; "))
+	return fmt.Errorf("%w: %s", errRequest, strings.Join(b.problems, "; "))
 }

@@ -8,12 +8,12 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// Whoever sends something wrong learns which members are at fault, all at once, and in no words of Go.
-func TestFaults(t *testing.T) {
-	d := newDoor(t)
-	_, ann := d.ask("POST", "/api/tables", "", with(duel, "name", "Ann"))
+// An error names all invalid fields at once, without Go terminology.
+func TestBody_Errors(t *testing.T) {
+	s := newTestServer(t)
+	_, ann := s.call("POST", "/api/tables", "", with(duel, "name", "Ann"))
 	table := "/api/tables/" + ann["table"].(string)
-	d.ask("POST", table+"/matches", ann["token"].(string), nil)
+	s.call("POST", table+"/matches", ann["token"].(string), nil)
 	for _, c := range []struct {
 		path, body string
 		want       []string
@@ -39,51 +39,52 @@ func TestFaults(t *testing.T) {
 		{table + "/seats", `{"name":"Be`, []string{"line 1, column"}},
 		{table + "/seats", ``, []string{"line 1, column 1"}},
 	} {
-		status, answer := d.ask("POST", c.path, ann["token"].(string), c.body)
+		status, reply := s.call("POST", c.path, ann["token"].(string), c.body)
 		require.Equal(t, 400, status, c.body)
-		member, _ := answer["member"].(string) // which the engine names beside its message
+		field, _ := reply["member"].(string) // engine errors name the field separately
 		for _, want := range c.want {
-			require.Contains(t, member+": "+answer["message"].(string), want, c.body)
+			require.Contains(t, field+": "+reply["message"].(string), want, c.body)
 		}
-		require.NotRegexp(t, "json:|struct|Go |int64", answer["message"])
+		require.NotRegexp(t, "json:|struct|Go |int64", reply["message"])
 	}
-	_, l := d.ask("GET", table, "", nil)
+	_, l := s.call("GET", table, "", nil)
 	require.Equal(t, false, l["seats"].([]any)[1].(object)["person"])
 }
 
-// What can mean one thing only is read as that.
-func TestGenerous(t *testing.T) {
-	d := newDoor(t)
-	_, ann := d.ask("POST", "/api/tables", "", `{"Game":"core7","Name":"Ann","limit":6e1,"pause":null}`)
+// Unambiguous variations of a body are accepted.
+func TestBody_Lenient(t *testing.T) {
+	s := newTestServer(t)
+	_, ann := s.call("POST", "/api/tables", "", `{"Game":"core7","Name":"Ann","limit":6e1,"pause":null}`)
 	table, token := "/api/tables/"+ann["table"].(string), ann["token"].(string)
-	status, _ := d.ask("POST", table+"/seats", "", "\ufeff"+`{"name":"Ben","seat":1.0}`)
+	status, _ := s.call("POST", table+"/seats", "", "\ufeff"+`{"name":"Ben","seat":1.0}`)
 	require.Equal(t, 200, status)
-	d.ask("POST", table+"/matches", token, nil)
+	s.call("POST", table+"/matches", token, nil)
 	choose := `{"match":1.0,"made":0.0,"action":{"type":"choose","seat":0.0,"hand":["red","red","green","green","blue","blue","gray"]}}`
 	for _, repeated := range []bool{false, true} {
-		status, answer := d.ask("POST", table+"/actions", token, choose)
-		require.Equal(t, 200, status, "%v", answer)
-		_, l := d.ask("GET", table, token, nil)
-		require.Equal(t, repeated, answer["repeated"])
-		require.Equal(t, l["observed"], answer["observed"], "after it")
+		status, reply := s.call("POST", table+"/actions", token, choose)
+		require.Equal(t, 200, status, "%v", reply)
+		_, l := s.call("GET", table, token, nil)
+		require.Equal(t, repeated, reply["repeated"])
+		require.Equal(t, l["observed"], reply["observed"], "the count includes the action")
 	}
 }
 
-// Where there is nothing, the answer is as everywhere.
-func TestNowhere(t *testing.T) {
-	d := newDoor(t)
+// Unknown paths and methods get JSON errors too.
+func TestUnknownRoutes(t *testing.T) {
+	s := newTestServer(t)
+	allowed := map[string]string{"/api/tables": "GET, HEAD, POST", "/api/openapi.json": "GET, HEAD", "/healthz": "GET, HEAD"}
 	for request, want := range map[string]string{
 		"GET /api/": "no_such_path", "GET /api/chairs": "no_such_path", "POST /api/tables/a/b/c": "no_such_path",
 		"PATCH /api/tables": "no_such_method", "DELETE /api/openapi.json": "no_such_method", "POST /healthz": "no_such_method",
 	} {
 		method, path, _ := strings.Cut(request, " ")
-		r, err := http.NewRequest(method, d.url+path, nil)
+		r, err := http.NewRequest(method, s.url+path, nil)
 		require.NoError(t, err)
 		response, err := http.DefaultClient.Do(r)
 		require.NoError(t, err)
-		answer := d.read(response, "openapi.json#/components/schemas/Failure")
-		require.Equal(t, want, answer["code"], request)
+		reply := s.decode(response, "openapi.json#/components/schemas/Failure")
+		require.Equal(t, want, reply["code"], request)
 		require.Equal(t, "application/json", response.Header.Get("Content-Type"))
-		require.Equal(t, want == "no_such_method", response.Header.Get("Allow") != "", request)
+		require.Equal(t, allowed[path], response.Header.Get("Allow"), request)
 	}
 }

@@ -11,65 +11,65 @@ import (
 	"github.com/cardverse/rules/examples/server/table"
 )
 
-// limits bounds how often somebody asks, an address or whoever has a token, and how many streams are open.
+// limits enforces the request rate per address and per token, and the number of open streams.
 type limits struct {
-	mutex   sync.Mutex
-	known   map[string]*rate.Limiter
-	all     int            // streams
-	streams map[string]int // by address
+	mutex    sync.Mutex
+	limiters map[string]*rate.Limiter
+	total    int            // streams
+	streams  map[string]int // by address
 }
 
 const (
-	perSecond   = 50
-	atOnce      = 200
-	opening     = 20 // requests that a new table counts as: it costs the log and the bots far more
-	mostKnown   = 100_000
-	mostStreams = 10_000
-	ownStreams  = 500 // of one address, which can be that of a school
+	requestsPerSecond    = 50
+	burst                = 200
+	openCost             = 20 // in requests; a new table costs the log and the bots far more than other requests do
+	maxLimiters          = 100_000
+	maxStreams           = 10_000
+	maxStreamsPerAddress = 500 // a whole school may share an address
 )
 
 func newLimits() *limits {
-	return &limits{known: map[string]*rate.Limiter{}, streams: map[string]int{}}
+	return &limits{limiters: map[string]*rate.Limiter{}, streams: map[string]int{}}
 }
 
-// allow reports whether somebody may ask now for what counts as n requests.
-func (l *limits) allow(who string, n int) bool {
+// allow reports whether a client may make a request that costs n.
+func (l *limits) allow(client string, n int) bool {
 	l.mutex.Lock()
 	defer l.mutex.Unlock()
-	known := l.known[who]
-	if known == nil {
-		if len(l.known) >= mostKnown {
-			clear(l.known) // a few more requests for all, rather than none for those who are new
+	limiter := l.limiters[client]
+	if limiter == nil {
+		if len(l.limiters) >= maxLimiters {
+			clear(l.limiters) // granting everyone a new burst is better than locking out new clients
 		}
-		known = rate.NewLimiter(perSecond, atOnce)
-		l.known[who] = known
+		limiter = rate.NewLimiter(requestsPerSecond, burst)
+		l.limiters[client] = limiter
 	}
-	return known.AllowN(time.Now(), n)
+	return limiter.AllowN(time.Now(), n)
 }
 
-// stream reports whether an address may open a stream. If so, end tells that it has ended.
-func (l *limits) stream(who string) (end func(), ok bool) {
+// acquireStream reports whether an address may open a stream. If so, the caller must call release when it ends.
+func (l *limits) acquireStream(client string) (release func(), ok bool) {
 	l.mutex.Lock()
 	defer l.mutex.Unlock()
-	if l.all >= mostStreams || who != "" && l.streams[who] >= ownStreams {
+	if l.total >= maxStreams || client != "" && l.streams[client] >= maxStreamsPerAddress {
 		return nil, false
 	}
-	l.all++
+	l.total++
 	streams.Inc()
-	l.streams[who]++
+	l.streams[client]++
 	return func() {
 		l.mutex.Lock()
 		defer l.mutex.Unlock()
-		l.all--
+		l.total--
 		streams.Dec()
-		if l.streams[who]--; l.streams[who] == 0 {
-			delete(l.streams, who)
+		if l.streams[client]--; l.streams[client] == 0 {
+			delete(l.streams, client)
 		}
 	}, true
 }
 
-// address returns whose address a request comes from: in IPv6, a network is one. It is empty for this machine, where a proxy
-// has limits of its own.
+// address returns the client's IPv4 address or IPv6 /64 network. It returns "" for loopback, where a reverse proxy is
+// expected to enforce its own limits.
 func address(r *http.Request) string {
 	from, err := netip.ParseAddrPort(r.RemoteAddr)
 	if err != nil {
@@ -90,12 +90,11 @@ func (l *limits) limit(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		n := 1
 		if r.Method == http.MethodPost && r.URL.Path == "/api/tables" {
-			n = opening
+			n = openCost
 		}
-		from, who := address(r), token(r)
-		if from != "" && !l.allow(from, n) || who != "" && !l.allow("token "+table.Key(who), 1) {
-			w.Header().Set("Retry-After", "1")
-			fail(w, errBusy)
+		from, bearer := address(r), token(r)
+		if from != "" && !l.allow(from, n) || bearer != "" && !l.allow("token "+table.Key(bearer), 1) {
+			writeError(w, errRateLimit)
 			return
 		}
 		next.ServeHTTP(w, r)
