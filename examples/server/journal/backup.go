@@ -28,7 +28,7 @@ func Backup(ctx context.Context, nc *nats.Conn, to io.Writer) error {
 	n := 0
 	// The snapshots of tables come first: a table without the newest one is read from an older one, but a snapshot without its
 	// table is of no use.
-	for _, at := range append([]place{{stream: kept}}, places("*")...) {
+	for _, at := range append([]location{{stream: documentStream}}, locations("*")...) {
 		pieces, about, err := j.snapshot(ctx, at.stream)
 		if err == nil && pieces == nil {
 			continue
@@ -61,7 +61,7 @@ func (j *Journal) snapshot(ctx context.Context, stream string) (pieces *nats.Sub
 				return nil, nil, err
 			}
 			once, cancel := context.WithTimeout(ctx, wait)
-			err = j.once(once, "STREAM.SNAPSHOT."+stream, map[string]any{"deliver_subject": pieces.Subject, "no_consumers": true}, &about)
+			err = j.requestOnce(once, "STREAM.SNAPSHOT."+stream, map[string]any{"deliver_subject": pieces.Subject, "no_consumers": true}, &about)
 			if cancel(); err == nil {
 				return pieces, about, nil
 			}
@@ -184,6 +184,6 @@ func (j *Journal) restore(ctx context.Context, stream string, text []byte) (to s
 	}
 	ctx, cancel := context.WithTimeout(ctx, time.Minute)
 	defer cancel()
-	err = j.once(ctx, "STREAM.RESTORE."+stream, about, &answer)
+	err = j.requestOnce(ctx, "STREAM.RESTORE."+stream, about, &answer)
 	return answer.To, err
 }

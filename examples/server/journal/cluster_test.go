@@ -91,7 +91,7 @@ func (c *cluster) stop(i int) {
 
 // leaders returns who leads the streams for new tables.
 func (c *cluster) leaders(i int) (names []string) {
-	for _, at := range places("*")[1:] {
+	for _, at := range locations("*")[1:] {
 		info, err := c.nodes[i].stream(c.Context(), at.stream)
 		require.NoError(c, err)
 		names = append(names, info.Cluster.Leader)
@@ -103,8 +103,8 @@ func (c *cluster) leaders(i int) (names []string) {
 func (c *cluster) pause(i int, f func()) time.Duration {
 	ctx, cancel := context.WithCancel(c.Context())
 	var all sync.WaitGroup
-	longest := make([]time.Duration, spread)
-	for n := range spread {
+	longest := make([]time.Duration, shards)
+	for n := range shards {
 		all.Go(func() {
 			table, last, before := fmt.Sprintf("%d%032d", n+1, time.Now().UnixNano()), uint64(0), time.Now()
 			for ctx.Err() == nil {

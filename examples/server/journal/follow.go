@@ -73,7 +73,7 @@ func (w *follower) miss(stream string, after uint64) {
 func (w *follower) look(ctx context.Context) {
 	back := w.js.Conn().StatusChanged(nats.CONNECTED)
 	defer w.js.Conn().RemoveStatusListener(back)
-	now := time.NewTicker(often / 2)
+	now := time.NewTicker(watchInterval / 2)
 	defer now.Stop()
 	for {
 		w.tails(ctx)
@@ -104,7 +104,7 @@ func (w *follower) look(ctx context.Context) {
 // tails looks for entries behind the newest one that was told. They may be on their way, so it believes that they are lost only
 // when it finds the same ones again.
 func (w *follower) tails(ctx context.Context) {
-	for _, at := range places("*") {
+	for _, at := range locations("*") {
 		w.mutex.Lock()
 		seq, known := w.heard[at.stream]
 		if first := w.pending[at.stream]; known && first > seq {
@@ -129,7 +129,7 @@ func (w *follower) tails(ctx context.Context) {
 
 // find tells what was lost.
 func (w *follower) find(ctx context.Context) {
-	for _, at := range places("*") {
+	for _, at := range locations("*") {
 		w.mutex.Lock()
 		after, ok := w.lost[at.stream]
 		delete(w.lost, at.stream)

@@ -15,7 +15,7 @@ func TestFollow_Lost(t *testing.T) {
 		info, err := j.stream(t.Context(), "TABLES-1")
 		require.NoError(t, err)
 		if info.Config.RePublish = nil; yes {
-			info.Config.RePublish = j.tables(placeIn("1", "*"), "told.1.{{wildcard(1)}}").RePublish
+			info.Config.RePublish = j.tables(locateIn("1", "*"), "told.1.{{wildcard(1)}}").RePublish
 		}
 		_, err = j.js.UpdateStream(t.Context(), info.Config)
 		require.NoError(t, err)

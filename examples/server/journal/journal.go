@@ -23,7 +23,7 @@ type Journal struct {
 	js      jetstream.JetStream
 	log     *slog.Logger
 	options Options
-	spreads atomic.Bool // new tables spread over several streams
+	sharded atomic.Bool // new tables spread over several streams
 
 	mutex    sync.Mutex
 	standing map[string]*standstill // streams that take no entries
@@ -53,14 +53,14 @@ var (
 )
 
 // patience is how long the log may take for an answer.
-const patience = 3 * time.Second
+const timeout = 3 * time.Second
 
 // insist tries something until the log answers, or patience ends. Where the leadership of a stream has just changed, what is sent
 // to the one before is lost, so it is sent again soon. It fails at once while there is no connection: nothing is sent later.
-func (j *Journal) insist(ctx context.Context, try func(context.Context) error) error {
-	ctx, cancel := context.WithTimeout(ctx, patience)
+func (j *Journal) retry(ctx context.Context, try func(context.Context) error) error {
+	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
-	for wait := patience / 6; ; wait *= 2 {
+	for wait := timeout / 6; ; wait *= 2 {
 		if !j.js.Conn().IsConnected() {
 			return ErrAway
 		}
@@ -77,7 +77,7 @@ func (j *Journal) insist(ctx context.Context, try func(context.Context) error) e
 // the same time, one gets ErrMoved. So does, rarely, one whose entry is there, because the first answer was lost. Should a cluster
 // ever take both, the second one is told as Late.
 func (j *Journal) Append(ctx context.Context, table string, last uint64, entry []byte) (uint64, error) {
-	at := placeOf(table)
+	at := locate(table)
 	return j.publish(ctx, at, nats.NewMsg(at.subject), entry, jetstream.WithExpectLastSequencePerSubject(last))
 }
 
@@ -85,20 +85,20 @@ func (j *Journal) Append(ctx context.Context, table string, last uint64, entry [
 // Reading alone does not tell: in a cluster, the leader of a moment ago may answer. So this asks for an append, of a message
 // that replaces the one before it.
 func (j *Journal) Confirm(ctx context.Context, table string, last uint64) error {
-	return j.confirm(ctx, placeOf(table), last, nil)
+	return j.confirm(ctx, locate(table), last, nil)
 }
 
-func (j *Journal) confirm(ctx context.Context, at place, last uint64, text []byte) error {
+func (j *Journal) confirm(ctx context.Context, at location, last uint64, text []byte) error {
 	msg := nats.NewMsg(at.confirm)
 	msg.Header.Set(jetstream.MsgRollup, jetstream.MsgRollupSubject)
 	_, err := j.publish(ctx, at, msg, text, jetstream.WithExpectLastSequenceForSubject(last, at.subject))
 	return err
 }
 
-func (j *Journal) publish(ctx context.Context, at place, msg *nats.Msg, text []byte, expect jetstream.PublishOpt) (seq uint64, err error) {
+func (j *Journal) publish(ctx context.Context, at location, msg *nats.Msg, text []byte, expect jetstream.PublishOpt) (seq uint64, err error) {
 	begun := time.Now()
 	msg.Data = text
-	err = j.insist(ctx, func(ctx context.Context) error {
+	err = j.retry(ctx, func(ctx context.Context) error {
 		ack, err := j.js.PublishMsg(ctx, msg, expect)
 		if err == nil {
 			seq = ack.Sequence
@@ -130,7 +130,7 @@ func reason(err error) error {
 // Read calls f for the entries of a table after the one at a sequence, in order; after 0, for all. It misses nothing that was
 // appended before the call.
 func (j *Journal) Read(ctx context.Context, table string, after uint64, f func(Entry)) error {
-	at := placeOf(table)
+	at := locate(table)
 	return j.scan(ctx, at.stream, at.subject, after, func(_ string, seq uint64, header nats.Header, text []byte) {
 		f(entry(seq, after, header, text))
 		after = seq
@@ -144,13 +144,13 @@ func (j *Journal) scan(ctx context.Context, stream, subject string, after uint64
 		f(subject, seq, header, text)
 	}
 	// Any server that has the stream can tell many messages at a time. The newest ones only its leader knows for sure.
-	if after == 0 && stream != old {
+	if after == 0 && stream != legacyStream {
 		if err := j.many(ctx, stream, subject, after, counted); err != nil {
 			return errors.Join(ErrAway, err)
 		}
 	}
 	for n := 1; ; n++ {
-		if n%20 == 0 && stream != old { // there are more than a few
+		if n%20 == 0 && stream != legacyStream { // there are more than a few
 			if err := j.many(ctx, stream, subject, after, counted); err != nil {
 				return errors.Join(ErrAway, err)
 			}
@@ -169,7 +169,7 @@ func (j *Journal) next(ctx context.Context, stream, subject string, after uint64
 
 // Newest returns the newest entry of a table, one with the sequence 0 if there is none. Its Last is not known.
 func (j *Journal) Newest(ctx context.Context, table string) (newest Entry, err error) {
-	at := placeOf(table)
+	at := locate(table)
 	_, err = j.get(ctx, at.stream, map[string]any{"last_by_subj": at.subject}, func(_ string, seq uint64, _ nats.Header, text []byte) {
 		newest = Entry{Seq: seq, Text: text}
 	})
@@ -186,7 +186,7 @@ func (j *Journal) get(ctx context.Context, stream string, which map[string]any, 
 			Data    []byte `json:"data"`
 		} `json:"message"`
 	}
-	err = j.ask(ctx, "STREAM.MSG.GET."+stream, which, &answer)
+	err = j.request(ctx, "STREAM.MSG.GET."+stream, which, &answer)
 	var refused *jetstream.APIError
 	if errors.As(err, &refused) && (refused.ErrorCode == jetstream.JSErrCodeMessageNotFound || refused.ErrorCode == jetstream.JSErrCodeStreamNotFound) {
 		return false, nil
@@ -253,18 +253,18 @@ func (j *Journal) receive(ctx context.Context, from *nats.Subscription) (*nats.M
 	if !j.js.Conn().IsConnected() {
 		return nil, ErrAway
 	}
-	ctx, cancel := context.WithTimeout(ctx, patience)
+	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	return from.NextMsgWithContext(ctx)
 }
 
 // ask asks JetStream for something, again if there is no answer.
-func (j *Journal) ask(ctx context.Context, what string, request, answer any) error {
-	return j.insist(ctx, func(ctx context.Context) error { return j.once(ctx, what, request, answer) })
+func (j *Journal) request(ctx context.Context, what string, request, answer any) error {
+	return j.retry(ctx, func(ctx context.Context) error { return j.requestOnce(ctx, what, request, answer) })
 }
 
 // once asks JetStream for something once.
-func (j *Journal) once(ctx context.Context, what string, request, answer any) error {
+func (j *Journal) requestOnce(ctx context.Context, what string, request, answer any) error {
 	text, err := json.Marshal(request)
 	if err != nil {
 		return err
@@ -286,7 +286,7 @@ func (j *Journal) once(ctx context.Context, what string, request, answer any) er
 // Exists reports whether the log has entries of a table. In a cluster, a leader that is new may not know the newest tables
 // for a moment, so a no is asked for again.
 func (j *Journal) Exists(ctx context.Context, table string) (bool, error) {
-	at := placeOf(table)
+	at := locate(table)
 	for _, wait := range []time.Duration{0, 50 * time.Millisecond, 500 * time.Millisecond} {
 		if j.js.Conn().ConnectedClusterName() != "" {
 			time.Sleep(wait)
@@ -302,7 +302,7 @@ func (j *Journal) Exists(ctx context.Context, table string) (bool, error) {
 // Tables returns the tables that the log has.
 func (j *Journal) Tables(ctx context.Context) ([]string, error) {
 	var tables []string
-	for _, at := range places("*") {
+	for _, at := range locations("*") {
 		info, err := j.stream(ctx, at.stream, jetstream.WithSubjectFilter(at.subject))
 		if err != nil {
 			return nil, errors.Join(ErrAway, err)
@@ -319,11 +319,11 @@ func (j *Journal) Tables(ctx context.Context) ([]string, error) {
 
 // Forget deletes the entries of a table, and its snapshot.
 func (j *Journal) Forget(ctx context.Context, table string) error {
-	at := placeOf(table)
-	return errors.Join(j.purge(ctx, at.stream, at.subject), j.purge(ctx, kept, "snapshot."+table))
+	at := locate(table)
+	return errors.Join(j.purge(ctx, at.stream, at.subject), j.purge(ctx, documentStream, "snapshot."+table))
 }
 
 func (j *Journal) purge(ctx context.Context, stream, subject string) error {
 	var answer struct{}
-	return j.ask(ctx, "STREAM.PURGE."+stream, map[string]string{"filter": subject}, &answer)
+	return j.request(ctx, "STREAM.PURGE."+stream, map[string]string{"filter": subject}, &answer)
 }

@@ -52,6 +52,6 @@ func TestLate(t *testing.T) {
 }
 
 func TestMain(m *testing.M) {
-	often = 200 * time.Millisecond
+	watchInterval = 200 * time.Millisecond
 	os.Exit(m.Run())
 }

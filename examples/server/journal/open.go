@@ -39,25 +39,25 @@ func Open(ctx context.Context, nc *nats.Conn, o Options) (*Journal, error) {
 		o.Most = -1
 	}
 	j := &Journal{js: js, log: o.Log, options: o, standing: map[string]*standstill{}}
-	first, err := j.stream(ctx, old)
+	first, err := j.stream(ctx, legacyStream)
 	if err != nil {
 		return nil, err
 	}
-	newer, err := j.stream(ctx, placeIn("1", "*").stream)
+	newer, err := j.stream(ctx, locateIn("1", "*").stream)
 	if err != nil {
 		return nil, err
 	}
 	if first != nil && newer == nil { // a server of the first release may be running
-		j.spreads.Store(false)
-	} else if err := j.spread(ctx); err != nil {
+		j.sharded.Store(false)
+	} else if err := j.enableSharding(ctx); err != nil {
 		return nil, err
 	}
 	if err := j.ensure(ctx, jetstream.StreamConfig{
-		Name: kept, Subjects: []string{"snapshot.*", "record.*.*"}, MaxMsgsPerSubject: 1, MaxAge: o.Keep,
+		Name: documentStream, Subjects: []string{"snapshot.*", "record.*.*"}, MaxMsgsPerSubject: 1, MaxAge: o.Keep,
 	}); err != nil {
 		return nil, err
 	}
-	if err := j.ensure(ctx, j.tables(places("*")[0], "told.{{wildcard(1)}}")); err != nil {
+	if err := j.ensure(ctx, j.tables(locations("*")[0], "told.{{wildcard(1)}}")); err != nil {
 		return nil, err
 	}
 	go j.watch()
@@ -66,7 +66,7 @@ func Open(ctx context.Context, nc *nats.Conn, o Options) (*Journal, error) {
 
 // stream returns what is known of a stream, nil if there is none.
 func (j *Journal) stream(ctx context.Context, name string, about ...jetstream.StreamInfoOpt) (info *jetstream.StreamInfo, err error) {
-	err = j.insist(ctx, func(ctx context.Context) error {
+	err = j.retry(ctx, func(ctx context.Context) error {
 		s, err := j.js.Stream(ctx, name)
 		if err != nil {
 			return err
@@ -86,9 +86,9 @@ func (j *Journal) stream(ctx context.Context, name string, about ...jetstream.St
 }
 
 // tables returns how a stream for tables is made.
-func (j *Journal) tables(at place, told string) jetstream.StreamConfig {
+func (j *Journal) tables(at location, told string) jetstream.StreamConfig {
 	return jetstream.StreamConfig{
-		Name: at.stream, Subjects: []string{at.subject, at.confirm}, AllowRollup: true, AllowDirect: at.stream != old,
+		Name: at.stream, Subjects: []string{at.subject, at.confirm}, AllowRollup: true, AllowDirect: at.stream != legacyStream,
 		Discard: jetstream.DiscardNew, // a full log refuses entries, and loses none
 		// Entries are told to all servers as soon as they are stored.
 		RePublish: &jetstream.RePublish{Source: at.subject, Destination: told},
@@ -96,14 +96,14 @@ func (j *Journal) tables(at place, told string) jetstream.StreamConfig {
 }
 
 // spread lets new tables spread over several streams.
-func (j *Journal) spread(ctx context.Context) error {
-	for i := range spread {
+func (j *Journal) enableSharding(ctx context.Context) error {
+	for i := range shards {
 		n := strconv.Itoa(i + 1)
-		if err := j.ensure(ctx, j.tables(placeIn(n, "*"), "told."+n+".{{wildcard(1)}}")); err != nil {
+		if err := j.ensure(ctx, j.tables(locateIn(n, "*"), "told."+n+".{{wildcard(1)}}")); err != nil {
 			return err
 		}
 	}
-	j.spreads.Store(true)
+	j.sharded.Store(true)
 	return nil
 }
 
@@ -111,8 +111,8 @@ func (j *Journal) spread(ctx context.Context) error {
 func (j *Journal) ensure(ctx context.Context, c jetstream.StreamConfig) error {
 	o := j.options
 	share := o.Most
-	if j.spreads.Load() || c.AllowDirect {
-		share = max(-1, o.Most/(spread+2)) // all streams together have no more
+	if j.sharded.Load() || c.AllowDirect {
+		share = max(-1, o.Most/(shards+2)) // all streams together have no more
 	}
 	there, err := j.stream(ctx, c.Name)
 	if err != nil {
@@ -133,7 +133,7 @@ func (j *Journal) ensure(ctx context.Context, c jetstream.StreamConfig) error {
 	if o.Change.Replicas {
 		now.Replicas = o.Replicas
 	}
-	if o.Change.Keep && c.Name == kept {
+	if o.Change.Keep && c.Name == documentStream {
 		now.MaxAge = o.Keep
 	}
 	if o.Change.Most {
@@ -152,7 +152,7 @@ func (j *Journal) ensure(ctx context.Context, c jetstream.StreamConfig) error {
 // replicas returns on how many servers a new stream is stored.
 func (j *Journal) replicas(ctx context.Context) (int, error) {
 	if !j.options.Change.Replicas {
-		first, err := j.stream(ctx, old)
+		first, err := j.stream(ctx, legacyStream)
 		if err != nil {
 			return 0, err
 		}

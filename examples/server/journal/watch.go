@@ -41,7 +41,7 @@ func (j *Journal) stands(stream string) bool {
 
 // stand notes that a stream takes no entries, and asks it until it does. There is a line about the beginning and one about the
 // end, whatever the number of tables.
-func (j *Journal) stand(at place, why error) {
+func (j *Journal) stand(at location, why error) {
 	j.mutex.Lock()
 	defer j.mutex.Unlock()
 	if s := j.standing[at.stream]; s != nil {
@@ -68,7 +68,7 @@ func (j *Journal) stand(at place, why error) {
 }
 
 // probe returns nil if a stream takes entries: one of the usual size has room.
-func (j *Journal) probe(ctx context.Context, at place) error {
+func (j *Journal) probe(ctx context.Context, at location) error {
 	at.subject += "-none" // no table
 	return j.confirm(ctx, at, 0, make([]byte, 1000))
 }
@@ -79,8 +79,8 @@ var ErrBehind = errors.New("this server's log replica is still catching up")
 // Healthy returns nil if new tables can be opened and, where this server has a copy of the log, that has everything. Then
 // another server may stop.
 func (j *Journal) Healthy(ctx context.Context) error {
-	all := places("")
-	if j.spreads.Load() {
+	all := locations("")
+	if j.sharded.Load() {
 		all = all[1:]
 	} else {
 		all = all[:1]
@@ -117,17 +117,17 @@ func (j *Journal) Healthy(ctx context.Context) error {
 func (j *Journal) name() string { return j.js.Conn().Opts.Name }
 
 // often is how often a server looks after the log.
-var often = 10 * time.Second
+var watchInterval = 10 * time.Second
 
 // watch does what is due at the log now and then, until the connection is closed.
 func (j *Journal) watch() {
 	closed := j.js.Conn().StatusChanged(nats.CLOSED)
 	for {
-		ctx, cancel := context.WithTimeout(context.Background(), 4*patience)
-		if !j.spreads.Load() {
-			j.trySpread(ctx)
+		ctx, cancel := context.WithTimeout(context.Background(), 4*timeout)
+		if !j.sharded.Load() {
+			j.trySharding(ctx)
 		}
-		for i, at := range append(places("*"), place{stream: kept}) {
+		for i, at := range append(locations("*"), location{stream: documentStream}) {
 			if info, err := j.stream(ctx, at.stream); err == nil && info != nil {
 				size.WithLabelValues(at.stream).Set(float64(info.State.Bytes))
 				j.lead(ctx, i, info)
@@ -137,7 +137,7 @@ func (j *Journal) watch() {
 		select {
 		case <-closed:
 			return
-		case <-time.After(often):
+		case <-time.After(watchInterval):
 		}
 	}
 }
@@ -157,14 +157,14 @@ func (j *Journal) lead(ctx context.Context, i int, info *jetstream.StreamInfo) {
 		return
 	}
 	var answer struct{}
-	if err := j.once(ctx, "STREAM.LEADER.STEPDOWN."+info.Config.Name, map[string]any{"placement": map[string]string{"preferred": j.name()}}, &answer); err == nil {
+	if err := j.requestOnce(ctx, "STREAM.LEADER.STEPDOWN."+info.Config.Name, map[string]any{"placement": map[string]string{"preferred": j.name()}}, &answer); err == nil {
 		j.log.Info("leading shard", "stream", info.Config.Name)
 	}
 }
 
 // trySpread lets new tables spread once all servers know how: where one of the first release is left, people could not find them.
-func (j *Journal) trySpread(ctx context.Context) {
-	newer, err := j.stream(ctx, placeIn("1", "*").stream)
+func (j *Journal) trySharding(ctx context.Context) {
+	newer, err := j.stream(ctx, locateIn("1", "*").stream)
 	if err == nil && newer == nil {
 		released := false
 		if released, err = j.released(ctx); released {
@@ -172,7 +172,7 @@ func (j *Journal) trySpread(ctx context.Context) {
 		}
 	}
 	if err == nil {
-		err = j.spread(ctx)
+		err = j.enableSharding(ctx)
 	}
 	if err != nil {
 		j.log.Warn("cannot enable sharding yet", "error", err)
@@ -185,7 +185,7 @@ func (j *Journal) trySpread(ctx context.Context) {
 // know, it makes a consumer to read it; newer ones never do. So this tells of a table that is not there, and listens.
 func (j *Journal) released(ctx context.Context) (bool, error) {
 	nc, id := j.js.Conn(), nats.NewInbox()[len(nats.InboxPrefix):]
-	made, err := nc.SubscribeSync("$JS.API.CONSUMER.CREATE." + old + ".*.table." + id)
+	made, err := nc.SubscribeSync("$JS.API.CONSUMER.CREATE." + legacyStream + ".*.table." + id)
 	if err != nil {
 		return false, err
 	}
@@ -196,7 +196,7 @@ func (j *Journal) released(ctx context.Context) (bool, error) {
 	if err := nc.PublishMsg(msg); err != nil {
 		return false, err
 	}
-	ctx, cancel := context.WithTimeout(ctx, patience)
+	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	_, err = made.NextMsgWithContext(ctx)
 	if errors.Is(err, context.DeadlineExceeded) {

@@ -26,12 +26,12 @@ func (j *Journal) Keep(ctx context.Context, name string, document []byte) error 
 			return err
 		}
 	}
-	return j.purge(ctx, kept, name) // a shorter one of before
+	return j.purge(ctx, documentStream, name) // a shorter one of before
 }
 
 func (j *Journal) keep(ctx context.Context, msg *nats.Msg, text []byte) error {
 	msg.Data = text
-	if err := j.insist(ctx, func(ctx context.Context) error {
+	if err := j.retry(ctx, func(ctx context.Context) error {
 		_, err := j.js.PublishMsg(ctx, msg)
 		return err
 	}); err != nil {
@@ -60,6 +60,6 @@ func (j *Journal) Kept(ctx context.Context, name string) ([]byte, error) {
 func (j *Journal) part(ctx context.Context, name string) ([]byte, nats.Header, error) {
 	var text []byte
 	var about nats.Header
-	_, err := j.next(ctx, kept, name, 0, func(_ string, _ uint64, header nats.Header, data []byte) { text, about = data, header })
+	_, err := j.next(ctx, documentStream, name, 0, func(_ string, _ uint64, header nats.Header, data []byte) { text, about = data, header })
 	return text, about, err
 }

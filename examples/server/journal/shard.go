@@ -14,38 +14,38 @@ import (
 // IDs begin with the number of the stream. A server of the first release takes no such ID for a table, so it never writes there.
 
 // spread is over how many streams new tables spread.
-const spread = 3
+const shards = 3
 
 // place is where a table lies.
-type place struct {
+type location struct {
 	stream  string
 	subject string // of its entries
 	confirm string // of what [Journal.Confirm] appends
 }
 
 const (
-	old  = "TABLES" // the stream of the first release
-	kept = "KEPT"   // snapshot.ID, the newest, and record.ID.N of each match
+	legacyStream   = "TABLES" // the stream of the first release
+	documentStream = "KEPT"   // snapshot.ID, the newest, and record.ID.N of each match
 )
 
 // placeOf returns the place of a table.
-func placeOf(table string) place {
+func locate(table string) location {
 	if len(table) != 33 {
-		return place{old, "table." + table, "confirm"}
+		return location{legacyStream, "table." + table, "confirm"}
 	}
-	return placeIn(table[:1], table)
+	return locateIn(table[:1], table)
 }
 
 // placeIn returns the place of a table in the stream with a number.
-func placeIn(n, table string) place {
-	return place{old + "-" + n, "table." + n + "." + table, "confirm." + n}
+func locateIn(n, table string) location {
+	return location{legacyStream + "-" + n, "table." + n + "." + table, "confirm." + n}
 }
 
 // places returns the places that a table can have, whatever its ID; with *, those of all tables.
-func places(table string) []place {
-	all := []place{{old, "table." + table, "confirm"}}
-	for n := range spread {
-		all = append(all, placeIn(strconv.Itoa(n+1), table))
+func locations(table string) []location {
+	all := []location{{legacyStream, "table." + table, "confirm"}}
+	for n := range shards {
+		all = append(all, locateIn(strconv.Itoa(n+1), table))
 	}
 	return all
 }
@@ -60,12 +60,12 @@ func (j *Journal) NewTable() string {
 	var b [16]byte
 	_, _ = rand.Read(b[:]) // which never fails
 	id := hex.EncodeToString(b[:])
-	if !j.spreads.Load() {
+	if !j.sharded.Load() {
 		return id
 	}
-	first := mrand.IntN(spread)
-	for i := range spread {
-		if n := strconv.Itoa((first+i)%spread + 1); !j.stands(placeIn(n, id).stream) {
+	first := mrand.IntN(shards)
+	for i := range shards {
+		if n := strconv.Itoa((first+i)%shards + 1); !j.stands(locateIn(n, id).stream) {
 			return n + id
 		}
 	}

@@ -78,7 +78,7 @@ func TestPlace_Upgrade(t *testing.T) {
 		for _, j := range []*Journal{one, two} {
 			require.Len(t, j.NewTable(), 32, "a server of the first release would not find it")
 		}
-		time.Sleep(often)
+		time.Sleep(watchInterval)
 	}
 	ben.Close()
 	for _, j := range []*Journal{one, two} {
@@ -108,7 +108,7 @@ func TestOpen_Settings(t *testing.T) {
 	j, err := Open(t.Context(), nc, Options{Most: 10 << 30, Keep: time.Hour})
 	require.NoError(t, err)
 	settings := func() (most int64, keep time.Duration) {
-		for _, at := range append(places("*"), place{stream: kept}) {
+		for _, at := range append(locations("*"), location{stream: documentStream}) {
 			info, err := j.stream(t.Context(), at.stream)
 			require.NoError(t, err)
 			most, keep = most+info.Config.MaxBytes, info.Config.MaxAge
