@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/nats-io/nats.go"
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
 
@@ -69,7 +70,7 @@ func (c *cluster) start(i int) {
 	c.until(func(ctx context.Context) bool { return c.nodes[i].Healthy(ctx) == nil })
 }
 
-// until asks again and again for what may take a moment.
+// until polls a condition.
 func (c *cluster) until(done func(context.Context) bool) {
 	c.Helper()
 	for end := time.Now().Add(time.Minute); ; time.Sleep(50 * time.Millisecond) {
@@ -89,7 +90,7 @@ func (c *cluster) stop(i int) {
 	c.stops[i] = nil
 }
 
-// leaders returns who leads the streams for new tables.
+// leaders returns the leader of each shard.
 func (c *cluster) leaders(i int) (names []string) {
 	for _, at := range locations("*")[1:] {
 		info, err := c.nodes[i].stream(c.Context(), at.stream)
@@ -99,40 +100,31 @@ func (c *cluster) leaders(i int) (names []string) {
 	return names
 }
 
-// pause appends to a table of each stream while f runs, and returns for how long one of them stood still.
-func (c *cluster) pause(i int, f func()) time.Duration {
-	ctx, cancel := context.WithCancel(c.Context())
-	var all sync.WaitGroup
-	longest := make([]time.Duration, shards)
-	for n := range shards {
-		all.Go(func() {
-			table, last, before := fmt.Sprintf("%d%032d", n+1, time.Now().UnixNano()), uint64(0), time.Now()
-			for ctx.Err() == nil {
-				if seq, err := c.nodes[i].Append(c.Context(), table, last, []byte("entry")); err == nil {
-					last, longest[n], before = seq, max(longest[n], time.Since(before)), time.Now()
-				} else { // it may be there
-					_ = c.nodes[i].Read(c.Context(), table, last, func(e Entry) { last = e.Seq })
-				}
-			}
-			longest[n] = max(longest[n], time.Since(before))
-		})
-	}
-	f()
-	time.Sleep(100 * time.Millisecond)
-	cancel()
-	all.Wait()
-	return slices.Max(longest)
-}
-
-// Servers of a cluster lead a part of the tables each. One can stop, come back with an empty folder, or be added, while people
-// play. All that it has can be copied meanwhile, and is there again elsewhere.
+// Each node leads a shard. Nodes can stop, return with an empty directory or be added, and a backup restores elsewhere.
 func TestCluster(t *testing.T) {
 	c := newCluster(t, 3)
 	balanced := func(context.Context) bool {
 		return len(slices.Compact(slices.Sorted(slices.Values(c.leaders(0))))) == 3
 	}
 	c.until(balanced)
-	require.Less(t, c.pause(0, func() { c.stop(1) }), 2*time.Second)
+	var checks sync.WaitGroup
+	for _, j := range slices.Repeat(c.nodes, 2) {
+		checks.Go(func() {
+			for range 20 {
+				assert.NoError(t, j.Healthy(t.Context()), "simultaneous health checks")
+			}
+		})
+	}
+	checks.Wait()
+	exists, err := c.nodes[0].Exists(t.Context(), fmt.Sprintf("9%032d", 0))
+	require.NoError(t, err)
+	require.False(t, exists, "no such shard")
+
+	// A stopping node hands its shard over, so a write succeeds within its timeout. An election would start later.
+	c.stop(1)
+	for _, at := range locations("")[1:] {
+		require.NoError(t, c.nodes[0].probe(t.Context(), at))
+	}
 	require.NoError(t, os.RemoveAll(filepath.Join(c.dir, "node1")))
 	c.start(1)
 	c.until(balanced)
@@ -161,7 +153,7 @@ func TestCluster(t *testing.T) {
 	require.NoError(t, errors.Join(err, consumerRequests.Unsubscribe()))
 	require.Zero(t, created)
 
-	// The new ones have everything: with them, one more can stop.
+	// The new replicas are complete, so another node can stop.
 	table := c.nodes[0].NewTable()
 	seq, err := c.nodes[0].Append(t.Context(), table, 0, []byte("first"))
 	require.NoError(t, err)

@@ -2,45 +2,48 @@ package journal
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"strconv"
 
 	"github.com/nats-io/nats.go"
 )
 
-// A document that is too long for a message is kept in parts: NAME-1 and so on. NAME itself is where the first release looks.
-// Each part says how many there are, and the first one comes last, so it is there only if all are.
+// A document that exceeds the message size is stored in parts named NAME-1, NAME-2 and so on, each with the number of
+// parts in this header. The first part is written last, so that it implies the others.
 const partsHeader = "Cardverse-Parts"
 
-// Keep keeps a document, such as a snapshot, in the place of the one before it.
-func (j *Journal) Keep(ctx context.Context, name string, document []byte) error {
-	most := int(min(j.js.Conn().MaxPayload(), 1<<20)) - 1<<10 // there are headers, too
-	if len(document) <= most {
+// Keep stores or replaces a document named "snapshot.X" or "record.X.Y". A full store returns [ErrFull] and drops nothing.
+func (j *Journal) Keep(ctx context.Context, name string, document []byte) (err error) {
+	defer func() {
+		if errors.Is(err, ErrFull) {
+			j.refusedSize.Store(int64(len(document)))
+		}
+	}()
+	limit := int(min(j.js.Conn().MaxPayload(), 1<<20)) - 1<<10 // room for headers
+	if len(document) <= limit {
 		return j.keep(ctx, nats.NewMsg(name), document)
 	}
-	n := (len(document) + most - 1) / most
+	n := (len(document) + limit - 1) / limit
 	for i := n; i > 0; i-- {
 		msg := nats.NewMsg(fmt.Sprint(name, "-", i))
 		msg.Header.Set(partsHeader, strconv.Itoa(n))
-		if err := j.keep(ctx, msg, document[(i-1)*most:min(i*most, len(document))]); err != nil {
+		if err := j.keep(ctx, msg, document[(i-1)*limit:min(i*limit, len(document))]); err != nil {
 			return err
 		}
 	}
-	return j.purge(ctx, documentStream, name) // a shorter one of before
+	return j.purge(ctx, documentStream, name) // an earlier version in one part
 }
 
 func (j *Journal) keep(ctx context.Context, msg *nats.Msg, text []byte) error {
 	msg.Data = text
-	if err := j.retry(ctx, func(ctx context.Context) error {
+	return classify(j.retry(ctx, func(ctx context.Context) error {
 		_, err := j.js.PublishMsg(ctx, msg)
 		return err
-	}); err != nil {
-		return reason(err)
-	}
-	return nil
+	}))
 }
 
-// Kept returns a document that Keep has kept, nil if there is none.
+// Kept returns a stored document, or nil.
 func (j *Journal) Kept(ctx context.Context, name string) ([]byte, error) {
 	text, _, err := j.part(ctx, name)
 	if text != nil || err != nil {

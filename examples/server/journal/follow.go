@@ -11,37 +11,37 @@ import (
 	"github.com/nats-io/nats.go/jetstream"
 )
 
-// follower hears of all entries. What gets lost on the way shows by a gap between the sequences of a stream, and is looked up.
+// follower delivers notifications, and detects lost ones by gaps in the sequences.
 type follower struct {
 	*Journal
 	f func(table string, e Entry)
 
 	mutex   sync.Mutex
-	heard   map[string]uint64 // by stream: the newest entry that was told
-	lost    map[string]uint64 // after which one some may be missing
-	pending map[string]uint64 // the first one that was not told yet when somebody looked
+	heard   map[string]uint64 // by stream: the newest entry notified
+	lost    map[string]uint64 // the sequence after which notifications may be missing
+	pending map[string]uint64 // the first unnotified entry at the previous check
 	wake    chan struct{}
 }
 
-// Follow calls f for each entry of any table from now on. An entry that got lost on the way comes late and without its text, and
-// seems to follow upon itself: so whoever hears of it has to read the table.
+// Follow calls f for each later entry of any table, possibly more than once. If a notification was lost, the entry
+// arrives late, without Text and with Last equal to Seq; the caller must then read the table.
 func (j *Journal) Follow(f func(table string, e Entry)) (stop func() error, err error) {
 	w := &follower{Journal: j, f: f, heard: map[string]uint64{}, lost: map[string]uint64{}, pending: map[string]uint64{}, wake: make(chan struct{}, 1)}
-	sub, err := j.js.Conn().Subscribe("told.>", w.told)
+	sub, err := j.js.Conn().Subscribe("told.>", w.receiveEntry)
 	if err != nil {
 		return nil, err
 	}
 	ctx, cancel := context.WithCancel(context.Background())
-	go w.look(ctx)
+	go w.run(ctx)
 	return func() error {
 		cancel()
 		return sub.Unsubscribe()
 	}, sub.SetPendingLimits(1<<18, 1<<28)
 }
 
-func (w *follower) told(msg *nats.Msg) {
+func (w *follower) receiveEntry(msg *nats.Msg) {
 	stream := msg.Header.Get(jetstream.StreamHeader)
-	if stream == "" { // not by the log; see [Journal.released]
+	if stream == "" { // sent by hasV1Server
 		return
 	}
 	seq, _ := strconv.ParseUint(msg.Header.Get(jetstream.SequenceHeader), 10, 64)
@@ -49,14 +49,14 @@ func (w *follower) told(msg *nats.Msg) {
 	w.mutex.Lock()
 	before, known := w.heard[stream]
 	w.heard[stream] = max(before, seq)
-	if known && seq > before+1 { // most often, somebody has confirmed something there
+	if known && seq > before+1 { // usually just a confirmation
 		w.miss(stream, before)
 	}
 	w.mutex.Unlock()
 	w.f(msg.Subject[strings.LastIndexByte(msg.Subject, '.')+1:], entry(seq, last, msg.Header, msg.Data))
 }
 
-// miss notes that entries after one may be lost. The caller holds the lock.
+// miss records a gap. The caller holds the mutex.
 func (w *follower) miss(stream string, after uint64) {
 	if at, ok := w.lost[stream]; ok {
 		after = min(after, at)
@@ -68,22 +68,22 @@ func (w *follower) miss(stream string, after uint64) {
 	}
 }
 
-// look looks up what was lost, until ctx ends. If that was the newest of a stream, no gap shows it; so it looks there now and
-// then, and when the connection was away.
-func (w *follower) look(ctx context.Context) {
+// run fills gaps until ctx ends. No gap reveals the loss of the last notification, so it also checks periodically and
+// after a reconnection.
+func (w *follower) run(ctx context.Context) {
 	back := w.js.Conn().StatusChanged(nats.CONNECTED)
 	defer w.js.Conn().RemoveStatusListener(back)
 	now := time.NewTicker(watchInterval / 2)
 	defer now.Stop()
 	for {
-		w.tails(ctx)
+		w.checkTails(ctx)
 		for again := true; again; {
 			again = false
 			select {
 			case <-ctx.Done():
 				return
 			case <-w.wake:
-				w.find(ctx)
+				w.fillGaps(ctx)
 				again = true
 			case _, open := <-back:
 				if !open {
@@ -101,9 +101,8 @@ func (w *follower) look(ctx context.Context) {
 	}
 }
 
-// tails looks for entries behind the newest one that was told. They may be on their way, so it believes that they are lost only
-// when it finds the same ones again.
-func (w *follower) tails(ctx context.Context) {
+// checkTails looks for unnotified entries. They may be in flight, so they count as lost only at the second check.
+func (w *follower) checkTails(ctx context.Context) {
 	for _, at := range locations("*") {
 		w.mutex.Lock()
 		seq, known := w.heard[at.stream]
@@ -127,8 +126,7 @@ func (w *follower) tails(ctx context.Context) {
 	}
 }
 
-// find tells what was lost.
-func (w *follower) find(ctx context.Context) {
+func (w *follower) fillGaps(ctx context.Context) {
 	for _, at := range locations("*") {
 		w.mutex.Lock()
 		after, ok := w.lost[at.stream]
@@ -154,5 +152,5 @@ func (w *follower) find(ctx context.Context) {
 	}
 }
 
-// Back returns how often the connection was away and came back. What somebody had read before may be old then.
+// Back returns the number of reconnections. Notifications may have been lost before each.
 func (j *Journal) Back() uint64 { return j.js.Conn().Stats().Reconnects }

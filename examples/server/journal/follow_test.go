@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// An entry that was not told is found: by the next one of the stream or, if there is none, after a while.
+// A lost notification is detected by the next one, or else by the periodic check.
 func TestFollow_Lost(t *testing.T) {
 	j, err := Open(t.Context(), connect(t, newNATS(t, 1<<40)), Options{})
 	require.NoError(t, err)
@@ -29,11 +29,11 @@ func TestFollow_Lost(t *testing.T) {
 		require.NoError(t, err)
 	}
 	hear := func(want string) {
-		for got := ""; got != want; { // others may be told again
+		for got := ""; got != want; { // skip duplicates
 			select {
 			case got = <-told:
 			case <-time.After(10 * time.Second):
-				require.Fail(t, "nobody tells", want)
+				require.Fail(t, "no notification", want)
 			}
 		}
 	}

@@ -9,7 +9,6 @@ import (
 	"errors"
 	"log/slog"
 	"strconv"
-	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -18,88 +17,109 @@ import (
 	"github.com/nats-io/nats.go/jetstream"
 )
 
-// Journal is the log. Goroutines may share it.
+// Journal is the event log. It is safe for concurrent use.
 type Journal struct {
-	js      jetstream.JetStream
-	log     *slog.Logger
-	options Options
-	sharded atomic.Bool // new tables spread over several streams
+	js            jetstream.JetStream
+	log           *slog.Logger
+	options       Options
+	sharded       atomic.Bool  // new tables are sharded
+	refusedSize   atomic.Int64 // of the latest document that did not fit
+	documentsFull atomic.Bool
 
-	mutex    sync.Mutex
-	standing map[string]*standstill // streams that take no entries
+	mutex   sync.Mutex
+	outages map[string]*outage // by stream
 }
 
-// Entry is an entry of a table, as the log has it.
+// Entry is a stored entry of a table.
 type Entry struct {
-	Seq  uint64 // its place in the log
-	Last uint64 // that of the entry before it at the same table, 0 for the first one
-	Late bool   // whoever appended it did not know that one; see [Journal.Append]
+	Seq  uint64 // its sequence in its shard
+	Last uint64 // the sequence of the table's previous entry, or 0
+	Late bool   // its writer expected a different previous entry; see [Journal.Append]
 	Text []byte
 }
 
-// entry finds out whether an entry is late. Each carries what Append had expected, since the first release.
+// entry detects a late entry by the expected sequence, which NATS stores in its header.
 func entry(seq, last uint64, header nats.Header, text []byte) Entry {
 	known := header.Get(jetstream.ExpectedLastSubjSeqHeader)
 	return Entry{seq, last, known != "" && known != strconv.FormatUint(last, 10), text}
 }
 
 var (
-	// ErrMoved is returned by Append if the table has another entry by now.
+	// ErrMoved means that the table's newest entry is not the expected one.
 	ErrMoved = errors.New("write conflict; retry the request")
-	// ErrAway is returned if the log does not answer, or is full. Whether an entry was appended is not known then.
+	// ErrAway means that the log is unavailable or full. A write may have been stored, or may still be.
 	ErrAway = errors.New("event log unavailable")
-	// ErrFull comes with ErrAway if the log is full. It compares sequences first, so the one that it was given is right.
+	// ErrFull accompanies ErrAway if the log is full. The log compares sequences first, so the expected one was right.
 	ErrFull = errors.New("event log is full")
 )
 
-// patience is how long the log may take for an answer.
-const timeout = 3 * time.Second
+const (
+	timeout = 3 * time.Second // for one operation, including retries
 
-// insist tries something until the log answers, or patience ends. Where the leadership of a stream has just changed, what is sent
-// to the one before is lost, so it is sent again soon. It fails at once while there is no connection: nothing is sent later.
+	codeStoreFailed jetstream.ErrorCode = 10077
+	// codeInFlight means that another write to the table, possibly an earlier copy of this one, awaits a quorum.
+	codeInFlight = jetstream.JSErrCodeStreamWrongLastSequenceConstant
+)
+
+func errorCode(err error) jetstream.ErrorCode {
+	if e, ok := errors.AsType[*jetstream.APIError](err); ok {
+		return e.ErrorCode
+	}
+	return 0
+}
+
+// retry repeats an operation until it has a definite result or times out. It resends early, because a request to a
+// deposed leader gets no response. Without a connection it fails at once, so that the client buffers nothing.
 func (j *Journal) retry(ctx context.Context, try func(context.Context) error) error {
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
-	for wait := timeout / 6; ; wait *= 2 {
-		if !j.js.Conn().IsConnected() {
-			return ErrAway
-		}
-		once, cancel := context.WithTimeout(ctx, wait)
-		err := try(once)
+	for wait, backoff := timeout/6, time.Millisecond; j.js.Conn().IsConnected(); {
+		attempt, cancel := context.WithTimeout(ctx, wait)
+		err := try(attempt)
 		cancel()
-		if ctx.Err() != nil || !errors.Is(err, context.DeadlineExceeded) && !errors.Is(err, nats.ErrTimeout) {
+		switch {
+		case ctx.Err() != nil:
+			return err
+		case errorCode(err) == codeInFlight:
+			time.Sleep(backoff)
+			backoff = min(2*backoff, 50*time.Millisecond)
+		case errors.Is(err, context.DeadlineExceeded) || errors.Is(err, nats.ErrTimeout):
+			wait *= 2
+		default:
 			return err
 		}
 	}
+	return ErrAway
 }
 
-// Append appends an entry to a table whose newest one has the sequence last, and returns its own. Of two that append at
-// the same time, one gets ErrMoved. So does, rarely, one whose entry is there, because the first answer was lost. Should a cluster
-// ever take both, the second one is told as Late.
+// Append appends an entry if the table's newest one has the sequence last, and returns the new sequence. After
+// [ErrMoved], the newer entry may be the caller's own, if its acknowledgement was lost. Should a cluster ever accept two
+// appends after the same entry, the second is marked Late.
 func (j *Journal) Append(ctx context.Context, table string, last uint64, entry []byte) (uint64, error) {
 	at := locate(table)
 	return j.publish(ctx, at, nats.NewMsg(at.subject), entry, jetstream.WithExpectLastSequencePerSubject(last))
 }
 
-// Confirm returns nil if the newest entry of a table still has the sequence last, and ErrMoved if there is another one.
-// Reading alone does not tell: in a cluster, the leader of a moment ago may answer. So this asks for an append, of a message
-// that replaces the one before it.
+// Confirm returns nil if the table's newest entry has the sequence last, and [ErrMoved] if not. It is a conditional
+// write, because a deposed leader may still respond to reads.
 func (j *Journal) Confirm(ctx context.Context, table string, last uint64) error {
-	return j.confirm(ctx, locate(table), last, nil)
+	at := locate(table)
+	return j.rollup(ctx, at, nil, jetstream.WithExpectLastSequenceForSubject(last, at.subject))
 }
 
-func (j *Journal) confirm(ctx context.Context, at location, last uint64, text []byte) error {
+// rollup writes a message that replaces the previous one of its kind.
+func (j *Journal) rollup(ctx context.Context, at location, text []byte, expect ...jetstream.PublishOpt) error {
 	msg := nats.NewMsg(at.confirm)
 	msg.Header.Set(jetstream.MsgRollup, jetstream.MsgRollupSubject)
-	_, err := j.publish(ctx, at, msg, text, jetstream.WithExpectLastSequenceForSubject(last, at.subject))
+	_, err := j.publish(ctx, at, msg, text, expect...)
 	return err
 }
 
-func (j *Journal) publish(ctx context.Context, at location, msg *nats.Msg, text []byte, expect jetstream.PublishOpt) (seq uint64, err error) {
+func (j *Journal) publish(ctx context.Context, at location, msg *nats.Msg, text []byte, expect ...jetstream.PublishOpt) (seq uint64, err error) {
 	begun := time.Now()
 	msg.Data = text
 	err = j.retry(ctx, func(ctx context.Context) error {
-		ack, err := j.js.PublishMsg(ctx, msg, expect)
+		ack, err := j.js.PublishMsg(ctx, msg, expect...)
 		if err == nil {
 			seq = ack.Sequence
 		}
@@ -109,143 +129,23 @@ func (j *Journal) publish(ctx context.Context, at location, msg *nats.Msg, text 
 		appended.Observe(time.Since(begun).Seconds())
 		return seq, nil
 	}
-	if err = reason(err); !errors.Is(err, ErrMoved) && ctx.Err() == nil {
-		j.stand(at, err)
+	if err = classify(err); !errors.Is(err, ErrMoved) && ctx.Err() == nil {
+		j.recordOutage(at, err)
 	}
 	return 0, err
 }
 
-func reason(err error) error {
-	var refused *jetstream.APIError
-	if errors.As(err, &refused) && (refused.ErrorCode == jetstream.JSErrCodeStreamWrongLastSequence ||
-		refused.ErrorCode == jetstream.JSErrCodeStreamWrongLastSequenceConstant) {
+// classify maps an error from NATS to the errors of this package.
+func classify(err error) error {
+	switch {
+	case err == nil:
+		return nil
+	case errorCode(err) == jetstream.JSErrCodeStreamWrongLastSequence:
 		return ErrMoved
-	}
-	if refused != nil && refused.ErrorCode == 10077 { // maximum bytes exceeded
+	case errorCode(err) == codeStoreFailed:
 		return errors.Join(ErrAway, ErrFull)
 	}
 	return errors.Join(ErrAway, err)
-}
-
-// Read calls f for the entries of a table after the one at a sequence, in order; after 0, for all. It misses nothing that was
-// appended before the call.
-func (j *Journal) Read(ctx context.Context, table string, after uint64, f func(Entry)) error {
-	at := locate(table)
-	return j.scan(ctx, at.stream, at.subject, after, func(_ string, seq uint64, header nats.Header, text []byte) {
-		f(entry(seq, after, header, text))
-		after = seq
-	})
-}
-
-// scan calls f for the messages of a stream after a sequence, in order.
-func (j *Journal) scan(ctx context.Context, stream, subject string, after uint64, f func(subject string, seq uint64, header nats.Header, text []byte)) error {
-	counted := func(subject string, seq uint64, header nats.Header, text []byte) {
-		after = seq
-		f(subject, seq, header, text)
-	}
-	// Any server that has the stream can tell many messages at a time. The newest ones only its leader knows for sure.
-	if after == 0 && stream != legacyStream {
-		if err := j.many(ctx, stream, subject, after, counted); err != nil {
-			return errors.Join(ErrAway, err)
-		}
-	}
-	for n := 1; ; n++ {
-		if n%20 == 0 && stream != legacyStream { // there are more than a few
-			if err := j.many(ctx, stream, subject, after, counted); err != nil {
-				return errors.Join(ErrAway, err)
-			}
-		}
-		there, err := j.next(ctx, stream, subject, after, counted)
-		if !there || err != nil {
-			return err
-		}
-	}
-}
-
-// next calls f for the next message of a stream after a sequence, if there is one. It asks the leader of the stream.
-func (j *Journal) next(ctx context.Context, stream, subject string, after uint64, f func(subject string, seq uint64, header nats.Header, text []byte)) (there bool, err error) {
-	return j.get(ctx, stream, map[string]any{"seq": after + 1, "next_by_subj": subject}, f)
-}
-
-// Newest returns the newest entry of a table, one with the sequence 0 if there is none. Its Last is not known.
-func (j *Journal) Newest(ctx context.Context, table string) (newest Entry, err error) {
-	at := locate(table)
-	_, err = j.get(ctx, at.stream, map[string]any{"last_by_subj": at.subject}, func(_ string, seq uint64, _ nats.Header, text []byte) {
-		newest = Entry{Seq: seq, Text: text}
-	})
-	return newest, err
-}
-
-// get calls f for the message that is asked for, if there is one.
-func (j *Journal) get(ctx context.Context, stream string, which map[string]any, f func(subject string, seq uint64, header nats.Header, text []byte)) (there bool, err error) {
-	var answer struct {
-		Message struct {
-			Subject string `json:"subject"`
-			Seq     uint64 `json:"seq"`
-			Header  []byte `json:"hdrs"`
-			Data    []byte `json:"data"`
-		} `json:"message"`
-	}
-	err = j.request(ctx, "STREAM.MSG.GET."+stream, which, &answer)
-	var refused *jetstream.APIError
-	if errors.As(err, &refused) && (refused.ErrorCode == jetstream.JSErrCodeMessageNotFound || refused.ErrorCode == jetstream.JSErrCodeStreamNotFound) {
-		return false, nil
-	}
-	if err != nil {
-		return false, errors.Join(ErrAway, err)
-	}
-	header := nats.Header{}
-	if len(answer.Message.Header) > 0 {
-		if header, err = nats.DecodeHeadersMsg(answer.Message.Header); err != nil {
-			return false, err
-		}
-	}
-	f(answer.Message.Subject, answer.Message.Seq, header, answer.Message.Data)
-	return true, nil
-}
-
-// many calls f for the messages of a stream after a sequence, without consumers: those take long to make in a cluster. It can
-// miss the newest ones, and all in a log that cannot do this.
-func (j *Journal) many(ctx context.Context, stream, subject string, after uint64, f func(subject string, seq uint64, header nats.Header, text []byte)) error {
-	nc := j.js.Conn()
-	answers, err := nc.SubscribeSync(nc.NewInbox())
-	if err != nil {
-		return err
-	}
-	defer func() { _ = answers.Unsubscribe() }()
-	for {
-		text, err := json.Marshal(map[string]any{"seq": after + 1, "next_by_subj": subject, "batch": 500})
-		if err != nil {
-			return err
-		}
-		if err := nc.PublishRequest("$JS.API.DIRECT.GET."+stream, answers.Subject, text); err != nil {
-			return err
-		}
-		for more := true; more; {
-			msg, err := j.receive(ctx, answers)
-			if errors.Is(err, nats.ErrNoResponders) {
-				return nil
-			}
-			if err != nil {
-				return err
-			}
-			left := msg.Header.Get("Nats-Num-Pending")
-			if msg.Header.Get("Status") != "" { // the end
-				if left == "" || left == "0" {
-					return nil
-				}
-				more = false
-				continue
-			}
-			if after, err = strconv.ParseUint(msg.Header.Get(jetstream.SequenceHeader), 10, 64); err != nil {
-				return err
-			}
-			f(msg.Header.Get(jetstream.SubjectHeader), after, msg.Header, msg.Data)
-			if left == "" { // one at a time
-				return nil
-			}
-		}
-	}
 }
 
 // receive returns the next message of a subscription.
@@ -258,13 +158,12 @@ func (j *Journal) receive(ctx context.Context, from *nats.Subscription) (*nats.M
 	return from.NextMsgWithContext(ctx)
 }
 
-// ask asks JetStream for something, again if there is no answer.
-func (j *Journal) request(ctx context.Context, what string, request, answer any) error {
-	return j.retry(ctx, func(ctx context.Context) error { return j.requestOnce(ctx, what, request, answer) })
+// request calls the JetStream API, with retries.
+func (j *Journal) request(ctx context.Context, what string, request, response any) error {
+	return j.retry(ctx, func(ctx context.Context) error { return j.requestOnce(ctx, what, request, response) })
 }
 
-// once asks JetStream for something once.
-func (j *Journal) requestOnce(ctx context.Context, what string, request, answer any) error {
+func (j *Journal) requestOnce(ctx context.Context, what string, request, response any) error {
 	text, err := json.Marshal(request)
 	if err != nil {
 		return err
@@ -273,57 +172,23 @@ func (j *Journal) requestOnce(ctx context.Context, what string, request, answer 
 	if err != nil {
 		return err
 	}
-	var fault struct{ Error *jetstream.APIError }
-	if err := json.Unmarshal(msg.Data, &fault); err != nil {
+	var failure struct{ Error *jetstream.APIError }
+	if err := json.Unmarshal(msg.Data, &failure); err != nil {
 		return err
 	}
-	if fault.Error != nil {
-		return fault.Error
+	if failure.Error != nil {
+		return failure.Error
 	}
-	return json.Unmarshal(msg.Data, answer)
+	return json.Unmarshal(msg.Data, response)
 }
 
-// Exists reports whether the log has entries of a table. In a cluster, a leader that is new may not know the newest tables
-// for a moment, so a no is asked for again.
-func (j *Journal) Exists(ctx context.Context, table string) (bool, error) {
-	at := locate(table)
-	for _, wait := range []time.Duration{0, 50 * time.Millisecond, 500 * time.Millisecond} {
-		if j.js.Conn().ConnectedClusterName() != "" {
-			time.Sleep(wait)
-		}
-		there, err := j.next(ctx, at.stream, at.subject, 0, func(string, uint64, nats.Header, []byte) {})
-		if there || err != nil {
-			return there, err
-		}
-	}
-	return false, nil
-}
-
-// Tables returns the tables that the log has.
-func (j *Journal) Tables(ctx context.Context) ([]string, error) {
-	var tables []string
-	for _, at := range locations("*") {
-		info, err := j.stream(ctx, at.stream, jetstream.WithSubjectFilter(at.subject))
-		if err != nil {
-			return nil, errors.Join(ErrAway, err)
-		}
-		if info == nil {
-			continue
-		}
-		for subject := range info.State.Subjects {
-			tables = append(tables, subject[strings.LastIndexByte(subject, '.')+1:])
-		}
-	}
-	return tables, nil
-}
-
-// Forget deletes the entries of a table, and its snapshot.
+// Forget deletes a table's entries and snapshot. Its records remain.
 func (j *Journal) Forget(ctx context.Context, table string) error {
 	at := locate(table)
 	return errors.Join(j.purge(ctx, at.stream, at.subject), j.purge(ctx, documentStream, "snapshot."+table))
 }
 
 func (j *Journal) purge(ctx context.Context, stream, subject string) error {
-	var answer struct{}
-	return j.request(ctx, "STREAM.PURGE."+stream, map[string]string{"filter": subject}, &answer)
+	var response struct{}
+	return classify(j.request(ctx, "STREAM.PURGE."+stream, map[string]string{"filter": subject}, &response))
 }

@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// The log remembers what whoever appended an entry knew, and tells it each time.
+// Reads and notifications both mark a late entry.
 func TestLate(t *testing.T) {
 	nc, stop, err := Start(Node{Name: t.Name(), Dir: t.TempDir()})
 	require.NoError(t, err)
@@ -26,7 +26,7 @@ func TestLate(t *testing.T) {
 	require.ErrorIs(t, err, ErrMoved)
 	second, err := j.Append(t.Context(), "a", first, []byte("second"))
 	require.NoError(t, err)
-	// The log takes a late one only by mistake. So it is asked to look at another table.
+	// NATS accepts a late entry only by mistake, so force one by checking another table's sequence.
 	ack, err := j.js.Publish(t.Context(), "table.a", []byte("late"), jetstream.WithExpectLastSequenceForSubject(0, "table.b"))
 	require.NoError(t, err)
 	last, err := j.Append(t.Context(), "a", ack.Sequence, []byte("last"))
@@ -46,7 +46,7 @@ func TestLate(t *testing.T) {
 		case got := <-told:
 			require.Equal(t, e, got)
 		case <-time.After(10 * time.Second):
-			require.Fail(t, "nobody tells", "%s", e.Text)
+			require.Fail(t, "no notification", "%s", e.Text)
 		}
 	}
 }

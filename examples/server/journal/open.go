@@ -3,7 +3,9 @@ package journal
 import (
 	"context"
 	"errors"
+	"fmt"
 	"log/slog"
+	"reflect"
 	"strconv"
 	"time"
 
@@ -11,22 +13,22 @@ import (
 	"github.com/nats-io/nats.go/jetstream"
 )
 
-// Options say how much the log keeps, where a new one is made.
+// Options configure a new log.
 type Options struct {
-	Replicas int           // on how many servers of a cluster; 0 for 3, or 1 without a cluster
-	Keep     time.Duration // how long snapshots and records are kept; 0 for ever
-	Most     int64         // the greatest size of all in bytes; 0 or less for no bound
+	Replicas int           // copies of each entry; 0 means 3 in a cluster, else 1
+	Keep     time.Duration // retention time of snapshots and records; 0 means forever
+	Most     int64         // maximum total size in bytes; 0 or less means unlimited
 
-	// Change has those of them that a log which exists is given, too. It belongs to all servers, so nobody changes it by the way.
+	// Change selects the options that also apply to an existing log. All servers share it, so defaults must not.
 	Change Change
 
-	Log *slog.Logger // nil for none
+	Log *slog.Logger // optional
 }
 
-// Change says which settings a log that exists is given.
+// Change selects fields of [Options].
 type Change struct{ Replicas, Keep, Most bool }
 
-// Open opens the log, and makes it if it is not there.
+// Open opens the log, creating it if necessary.
 func Open(ctx context.Context, nc *nats.Conn, o Options) (*Journal, error) {
 	js, err := jetstream.New(nc)
 	if err != nil {
@@ -35,36 +37,23 @@ func Open(ctx context.Context, nc *nats.Conn, o Options) (*Journal, error) {
 	if o.Log == nil {
 		o.Log = slog.New(slog.DiscardHandler)
 	}
-	if o.Most <= 0 {
-		o.Most = -1
-	}
-	j := &Journal{js: js, log: o.Log, options: o, standing: map[string]*standstill{}}
-	first, err := j.stream(ctx, legacyStream)
+	j := &Journal{js: js, log: o.Log, options: o, outages: map[string]*outage{}}
+	legacy, err := j.stream(ctx, legacyStream)
 	if err != nil {
 		return nil, err
 	}
-	newer, err := j.stream(ctx, locateIn("1", "*").stream)
+	shard, err := j.stream(ctx, locateIn("1", "*").stream)
 	if err != nil {
 		return nil, err
 	}
-	if first != nil && newer == nil { // a server of the first release may be running
-		j.sharded.Store(false)
-	} else if err := j.enableSharding(ctx); err != nil {
-		return nil, err
-	}
-	if err := j.ensure(ctx, jetstream.StreamConfig{
-		Name: documentStream, Subjects: []string{"snapshot.*", "record.*.*"}, MaxMsgsPerSubject: 1, MaxAge: o.Keep,
-	}); err != nil {
-		return nil, err
-	}
-	if err := j.ensure(ctx, j.tables(locations("*")[0], "told.{{wildcard(1)}}")); err != nil {
+	if err := j.configure(ctx, legacy == nil || shard != nil); err != nil { // otherwise a v1 server may be running
 		return nil, err
 	}
 	go j.watch()
 	return j, nil
 }
 
-// stream returns what is known of a stream, nil if there is none.
+// stream returns a stream's configuration and state, or nil if it does not exist.
 func (j *Journal) stream(ctx context.Context, name string, about ...jetstream.StreamInfoOpt) (info *jetstream.StreamInfo, err error) {
 	err = j.retry(ctx, func(ctx context.Context) error {
 		s, err := j.js.Stream(ctx, name)
@@ -85,78 +74,92 @@ func (j *Journal) stream(ctx context.Context, name string, about ...jetstream.St
 	return info, nil
 }
 
-// tables returns how a stream for tables is made.
+// tables returns the configuration of a stream of entries.
 func (j *Journal) tables(at location, told string) jetstream.StreamConfig {
 	return jetstream.StreamConfig{
 		Name: at.stream, Subjects: []string{at.subject, at.confirm}, AllowRollup: true, AllowDirect: at.stream != legacyStream,
-		Discard: jetstream.DiscardNew, // a full log refuses entries, and loses none
-		// Entries are told to all servers as soon as they are stored.
+		// This notifies all servers of each stored entry.
 		RePublish: &jetstream.RePublish{Source: at.subject, Destination: told},
 	}
 }
 
-// spread lets new tables spread over several streams.
-func (j *Journal) enableSharding(ctx context.Context) error {
-	for i := range shards {
-		n := strconv.Itoa(i + 1)
-		if err := j.ensure(ctx, j.tables(locateIn(n, "*"), "told."+n+".{{wildcard(1)}}")); err != nil {
-			return err
+// configure creates or updates all streams. Each gets an equal share of the size limit; the legacy stream also gets the
+// shares of shards that do not exist yet.
+func (j *Journal) configure(ctx context.Context, sharded bool) error {
+	share := max(1, j.options.Most/(shards+2))
+	var configs []jetstream.StreamConfig
+	for i := 1; sharded && i <= shards; i++ {
+		n := strconv.Itoa(i)
+		configs = append(configs, j.tables(locateIn(n, "*"), "told."+n+".{{wildcard(1)}}"))
+	}
+	configs = append(configs, jetstream.StreamConfig{
+		Name: documentStream, Subjects: []string{"snapshot.*", "record.*.*"}, MaxMsgsPerSubject: 1, MaxAge: j.options.Keep,
+	}, j.tables(locations("*")[0], "told.{{wildcard(1)}}"))
+	for _, c := range configs {
+		if c.MaxBytes = share; j.options.Most <= 0 {
+			c.MaxBytes = -1
+		} else if !sharded && c.Name == legacyStream {
+			c.MaxBytes *= shards + 1
+		}
+		c.Discard = jetstream.DiscardNew // a full stream refuses writes and loses nothing
+		if err := j.ensure(ctx, c); err != nil {
+			return fmt.Errorf("configure stream %s: %w", c.Name, err)
 		}
 	}
-	j.sharded.Store(true)
+	j.sharded.Store(sharded)
 	return nil
 }
 
-// ensure makes a stream if there is none. Otherwise only what was asked for changes.
-func (j *Journal) ensure(ctx context.Context, c jetstream.StreamConfig) error {
-	o := j.options
-	share := o.Most
-	if j.sharded.Load() || c.AllowDirect {
-		share = max(-1, o.Most/(shards+2)) // all streams together have no more
+// ensure creates a stream, or applies the selected options to an existing one.
+func (j *Journal) ensure(ctx context.Context, want jetstream.StreamConfig) error {
+	info, err := j.stream(ctx, want.Name)
+	if err == nil {
+		want.Replicas, err = j.replicas(ctx)
 	}
-	there, err := j.stream(ctx, c.Name)
 	if err != nil {
 		return err
 	}
-	if there == nil {
-		c.MaxBytes = share
-		if c.Replicas, err = j.replicas(ctx); err != nil {
-			return err
-		}
-		_, err = j.js.CreateStream(ctx, c)
-		if errors.Is(err, jetstream.ErrStreamNameAlreadyInUse) { // another server was faster
+	if info == nil {
+		if _, err = j.js.CreateStream(ctx, want); errors.Is(err, jetstream.ErrStreamNameAlreadyInUse) { // by another server
 			return nil
 		}
 		return err
 	}
-	now := there.Config
-	if o.Change.Replicas {
-		now.Replicas = o.Replicas
+	c, change := info.Config, j.options.Change
+	c.Discard = want.Discard // earlier releases dropped the oldest records
+	if change.Replicas {
+		c.Replicas = want.Replicas
 	}
-	if o.Change.Keep && c.Name == documentStream {
-		now.MaxAge = o.Keep
+	if change.Keep && c.MaxAge != want.MaxAge {
+		c.MaxAge, c.Duplicates = want.MaxAge, 0 // NATS chooses a deduplication window that fits
 	}
-	if o.Change.Most {
-		now.MaxBytes = share
-		if share > 0 {
-			now.MaxBytes = max(share, 2*int64(there.State.Bytes)) // nothing that is there stops because of it
-		}
+	if change.Most && j.wouldTruncate(info, want.MaxBytes) {
+		j.log.Warn("size limit not lowered: NATS before 2.15 could delete data", "stream", c.Name, "bytes", info.State.Bytes)
+	} else if change.Most {
+		c.MaxBytes = want.MaxBytes
 	}
-	if now.Replicas == there.Config.Replicas && now.MaxAge == there.Config.MaxAge && now.MaxBytes == there.Config.MaxBytes {
-		return nil
+	if !reflect.DeepEqual(c, info.Config) {
+		_, err = j.js.UpdateStream(ctx, c)
 	}
-	_, err = j.js.UpdateStream(ctx, now)
 	return err
 }
 
-// replicas returns on how many servers a new stream is stored.
+// wouldTruncate reports whether an old NATS server might delete messages to meet a lower limit. The margin is for
+// concurrent writes.
+func (j *Journal) wouldTruncate(info *jetstream.StreamInfo, limit int64) bool {
+	var major, minor int
+	_, _ = fmt.Sscanf(j.js.Conn().ConnectedServerVersion(), "%d.%d", &major, &minor)
+	lower := limit > 0 && (info.Config.MaxBytes < 0 || limit < info.Config.MaxBytes)
+	return major <= 2 && minor < 15 && lower && 2*int64(info.State.Bytes) > limit
+}
+
 func (j *Journal) replicas(ctx context.Context) (int, error) {
 	if !j.options.Change.Replicas {
 		first, err := j.stream(ctx, legacyStream)
 		if err != nil {
 			return 0, err
 		}
-		if first != nil { // as what is there
+		if first != nil { // match the existing streams
 			return first.Config.Replicas, nil
 		}
 	}

@@ -2,10 +2,10 @@ package journal
 
 import "github.com/nats-io/nats.go"
 
-// presence is where servers tell each other who is there. No stream keeps it.
+// presence is the subject for broadcasts. No stream stores it.
 const presence = "presence"
 
-// Tell tells all servers on the log something that is not worth an entry. Whoever does not listen misses it.
+// Tell broadcasts a message to all servers, with at-most-once delivery.
 func (j *Journal) Tell(message []byte) error {
 	if !j.js.Conn().IsConnected() {
 		return ErrAway
@@ -13,7 +13,7 @@ func (j *Journal) Tell(message []byte) error {
 	return j.js.Conn().Publish(presence, message)
 }
 
-// Hear calls f for whatever a server tells from now on, this one too.
+// Hear calls f for each later broadcast, including this server's own.
 func (j *Journal) Hear(f func(message []byte)) (stop func() error, err error) {
 	sub, err := j.js.Conn().Subscribe(presence, func(msg *nats.Msg) { f(msg.Data) })
 	if err != nil {

@@ -8,27 +8,23 @@ import (
 	"strconv"
 )
 
-// This file says in which stream a table lies. That follows from its ID alone, so all servers agree, and nobody has to ask.
-//
-// The first release has all tables in the stream TABLES, under IDs of 32 digits. Newer tables spread over several streams: their
-// IDs begin with the number of the stream. A server of the first release takes no such ID for a table, so it never writes there.
+// A table's stream follows from its ID alone. v1 stores all tables in TABLES, under IDs of 32 digits. A sharded ID starts
+// with the shard's number; v1 rejects such an ID, so it never writes there.
 
-// spread is over how many streams new tables spread.
 const shards = 3
 
-// place is where a table lies.
+// location is where a table is stored.
 type location struct {
 	stream  string
 	subject string // of its entries
-	confirm string // of what [Journal.Confirm] appends
+	confirm string // the subject for confirmations and probes
 }
 
 const (
-	legacyStream   = "TABLES" // the stream of the first release
+	legacyStream   = "TABLES" // the only stream of entries in v1
 	documentStream = "KEPT"   // snapshot.ID, the newest, and record.ID.N of each match
 )
 
-// placeOf returns the place of a table.
 func locate(table string) location {
 	if len(table) != 33 {
 		return location{legacyStream, "table." + table, "confirm"}
@@ -36,12 +32,11 @@ func locate(table string) location {
 	return locateIn(table[:1], table)
 }
 
-// placeIn returns the place of a table in the stream with a number.
 func locateIn(n, table string) location {
 	return location{legacyStream + "-" + n, "table." + n + "." + table, "confirm." + n}
 }
 
-// places returns the places that a table can have, whatever its ID; with *, those of all tables.
+// locations returns the location of an ID, or of the wildcard "*", in every stream.
 func locations(table string) []location {
 	all := []location{{legacyStream, "table." + table, "confirm"}}
 	for n := range shards {
@@ -52,20 +47,20 @@ func locations(table string) []location {
 
 var tableID = regexp.MustCompile("^[1-9]?[0-9a-f]{32}$")
 
-// IsTable reports whether a text can be the ID of a table. The log would read others as patterns.
+// IsTable reports whether id is a valid table ID. NATS could interpret other strings as wildcards.
 func IsTable(id string) bool { return tableID.MatchString(id) }
 
-// NewTable returns an ID for a new table, in a stream that takes entries.
+// NewTable returns a random table ID, preferably in a shard that accepts writes.
 func (j *Journal) NewTable() string {
 	var b [16]byte
-	_, _ = rand.Read(b[:]) // which never fails
+	_, _ = rand.Read(b[:]) // never fails
 	id := hex.EncodeToString(b[:])
 	if !j.sharded.Load() {
 		return id
 	}
 	first := mrand.IntN(shards)
 	for i := range shards {
-		if n := strconv.Itoa((first+i)%shards + 1); !j.stands(locateIn(n, id).stream) {
+		if n := strconv.Itoa((first+i)%shards + 1); !j.unavailable(locateIn(n, id).stream) {
 			return n + id
 		}
 	}

@@ -13,7 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// newNATS starts a log that runs elsewhere.
+// newNATS starts an external NATS server.
 func newNATS(t *testing.T, most int64) *server.Server {
 	ns, err := server.NewServer(&server.Options{
 		Host: "127.0.0.1", Port: server.RANDOM_PORT, JetStream: true, StoreDir: t.TempDir(), JetStreamMaxStore: most, NoSigs: true, NoLog: true,
@@ -32,7 +32,7 @@ func connect(t *testing.T, ns *server.Server, o ...nats.Option) *nats.Conn {
 	return nc
 }
 
-// first does to the log what a server of the first release does: when it starts, and when it is told of a table.
+// first imitates a v1 server: it configures the streams, and creates a consumer when notified of a table.
 func first(t *testing.T, nc *nats.Conn) jetstream.Stream {
 	js, err := jetstream.New(nc)
 	require.NoError(t, err)
@@ -58,9 +58,8 @@ func first(t *testing.T, nc *nats.Conn) jetstream.Stream {
 	return tables
 }
 
-// Servers of the first release are replaced one by one. All find all tables, and an old one goes on with its numbers. New tables
-// spread when no old server is left; one that starts again does no harm.
-func TestPlace_Upgrade(t *testing.T) {
+// During a rolling upgrade from v1, sharding waits for the last v1 server. Existing tables keep their sequences.
+func TestSharding_Upgrade(t *testing.T) {
 	ns := newNATS(t, 1<<40)
 	ann, ben := connect(t, ns), connect(t, ns)
 	first(t, ann)
@@ -74,11 +73,9 @@ func TestPlace_Upgrade(t *testing.T) {
 	ann.Close()
 	two, err := Open(t.Context(), connect(t, ns), Options{Most: 1 << 30})
 	require.NoError(t, err)
-	for range 20 { // as often as the servers look
-		for _, j := range []*Journal{one, two} {
-			require.Len(t, j.NewTable(), 32, "a server of the first release would not find it")
-		}
-		time.Sleep(watchInterval)
+	for _, j := range []*Journal{one, two} {
+		j.trySharding(t.Context())
+		require.Len(t, j.NewTable(), 32, "a v1 server would not find it")
 	}
 	ben.Close()
 	for _, j := range []*Journal{one, two} {
@@ -101,7 +98,7 @@ func TestPlace_Upgrade(t *testing.T) {
 	require.Equal(t, next, info.State.LastSeq)
 }
 
-// The greatest size is that of everything together. A server that starts changes only what it was asked to.
+// The size limit covers all streams. Only the selected options change an existing log.
 func TestOpen_Settings(t *testing.T) {
 	ns := newNATS(t, 12<<30)
 	nc := connect(t, ns)
@@ -123,6 +120,8 @@ func TestOpen_Settings(t *testing.T) {
 		{Options{Most: 5 << 30, Keep: time.Minute}, 10 << 30, time.Hour},
 		{Options{Most: 5 << 30, Keep: time.Minute, Change: Change{Most: true}}, 5 << 30, time.Hour},
 		{Options{Change: Change{Keep: true}}, 5 << 30, 0},
+		{Options{Keep: time.Second, Change: Change{Keep: true}}, 5 << 30, time.Second},
+		{Options{Change: Change{Replicas: true, Keep: true, Most: true}}, -5, 0},
 	} {
 		_, err := Open(t.Context(), nc, c.o)
 		require.NoError(t, err)

@@ -1,0 +1,139 @@
+package journal
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/nats-io/nats.go/jetstream"
+	"github.com/prometheus/client_golang/prometheus"
+	"github.com/prometheus/client_golang/prometheus/promauto"
+)
+
+var (
+	appended = promauto.NewHistogram(prometheus.HistogramOpts{
+		Name: "cardverse_append_seconds", Help: "Event log append latency.",
+		Buckets: []float64{0.0001, 0.0002, 0.0005, 0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2},
+	})
+	size = promauto.NewGaugeVec(prometheus.GaugeOpts{
+		Name: "cardverse_log_bytes", Help: "Size of each event log stream in bytes.",
+	}, []string{"stream"})
+	standing = promauto.NewGaugeVec(prometheus.GaugeOpts{
+		Name: "cardverse_log_standing", Help: "1 if the stream is not accepting writes.",
+	}, []string{"stream"})
+)
+
+// outage is a period in which a stream refuses writes.
+type outage struct {
+	since   time.Time
+	refused int
+}
+
+func (j *Journal) unavailable(stream string) bool {
+	j.mutex.Lock()
+	defer j.mutex.Unlock()
+	return j.outages[stream] != nil
+}
+
+// recordOutage probes a failing stream until it recovers. It logs the start and the end once, not per table.
+func (j *Journal) recordOutage(at location, why error) {
+	j.mutex.Lock()
+	defer j.mutex.Unlock()
+	if s := j.outages[at.stream]; s != nil {
+		s.refused++
+		return
+	}
+	s := &outage{time.Now(), 1}
+	j.outages[at.stream] = s
+	standing.WithLabelValues(at.stream).Set(1)
+	j.log.Warn("event log is not accepting writes", "stream", at.stream, "error", why)
+	go func() {
+		for errors.Is(why, ErrAway) && !j.js.Conn().IsClosed() {
+			time.Sleep(500 * time.Millisecond)
+			why = j.probe(context.Background(), at)
+		}
+		j.mutex.Lock()
+		defer j.mutex.Unlock()
+		delete(j.outages, at.stream)
+		standing.WithLabelValues(at.stream).Set(0)
+		if !j.js.Conn().IsClosed() {
+			j.log.Info("event log is accepting writes again", "stream", at.stream, "after", time.Since(s.since).Round(time.Millisecond), "refused", s.refused)
+		}
+	}()
+}
+
+// probe writes a message of typical size. It is unconditional, so the probes of several servers cannot conflict.
+func (j *Journal) probe(ctx context.Context, at location) error {
+	return j.rollup(ctx, at, make([]byte, 1000))
+}
+
+// checkDocuments returns ErrFull if the record store has no room for a typical record, or for the last one refused.
+func (j *Journal) checkDocuments(ctx context.Context) error {
+	if info, _ := j.stream(ctx, documentStream); info != nil {
+		limit := info.Config.MaxBytes
+		full := limit > 0 && int64(info.State.Bytes)+min(16<<10, limit/8)+j.refusedSize.Load() > limit
+		j.mutex.Lock()
+		defer j.mutex.Unlock()
+		switch was := j.documentsFull.Swap(full); {
+		case full && !was:
+			standing.WithLabelValues(documentStream).Set(1)
+			j.log.Warn("record store is full; raise -most or lower -keep", "stream", documentStream, "limit", limit)
+		case was && !full:
+			standing.WithLabelValues(documentStream).Set(0)
+			j.refusedSize.Store(0)
+			j.log.Info("record store has room again", "stream", documentStream)
+		}
+	}
+	if j.documentsFull.Load() {
+		return errors.Join(ErrAway, ErrFull)
+	}
+	return nil
+}
+
+// ErrBehind is returned by Healthy while this server's replica is catching up.
+var ErrBehind = errors.New("this server's log replica is still catching up")
+
+// Healthy returns nil if a shard accepts writes, no store is full or damaged, and this server's replica, if any, is
+// current. It is then safe to stop another server.
+func (j *Journal) Healthy(ctx context.Context) error {
+	all := locations("")
+	if j.sharded.Load() {
+		all = all[1:]
+	} else {
+		all = all[:1]
+	}
+	errs := make([]error, len(all))
+	var wait sync.WaitGroup
+	for i, at := range all {
+		wait.Go(func() {
+			errs[i] = j.probe(ctx, at)
+			if info, err := j.stream(ctx, at.stream); err == nil && info != nil && info.Cluster != nil && slices.ContainsFunc(info.Cluster.Replicas, func(p *jetstream.PeerInfo) bool {
+				return p.Name == j.name() && !p.Current && p.Lag > 100 // a few are always in flight
+			}) {
+				errs[i] = ErrBehind
+			}
+		})
+	}
+	err := j.checkDocuments(ctx)
+	if wait.Wait(); err != nil {
+		return err
+	}
+	away := 0
+	for _, err := range errs {
+		if errors.Is(err, ErrFull) || errors.Is(err, ErrBehind) {
+			return err
+		}
+		if err != nil {
+			away++
+		}
+	}
+	if away < len(all) { // a shard without a leader affects all servers equally
+		return nil
+	}
+	return errs[0]
+}
+
+// name returns the name of this server in its cluster.
+func (j *Journal) name() string { return j.js.Conn().Opts.Name }
