@@ -12,7 +12,6 @@ import (
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/cards/game"
 	"github.com/cardverse/rules/examples/server/internal/command"
-	"github.com/cardverse/rules/examples/server/internal/gossip"
 	"github.com/cardverse/rules/examples/server/internal/idempotency"
 	"github.com/cardverse/rules/examples/server/internal/metrics"
 	"github.com/cardverse/rules/examples/server/internal/node"
@@ -112,9 +111,7 @@ func (h *House) Return(ctx context.Context, id, token string) error {
 // Arrive registers a player's event stream until leave is called, which is required even after an error. It also
 // returns the seat, unless watch is set and a match has started. A player whose last stream closes leaves the table.
 func (h *House) Arrive(ctx context.Context, id, token string, watch bool) (leave func(), err error) {
-	leave = h.node.Connect(gossip.PlayerOf(id, table.Key(token)))
-	_, _, err = h.commit(ctx, id, command.Request{}, command.Return{Token: token, Stream: true, Watch: watch})
-	return leave, err
+	return h.node.Connect(ctx, id, command.Return{Token: token, Stream: true, Watch: watch})
 }
 
 // Start returns the caller's seat, then starts the next match with bots on the empty seats.

@@ -2,19 +2,26 @@ package node
 
 import (
 	"cmp"
+	"context"
 	"slices"
 
+	"github.com/cardverse/rules/examples/server/internal/command"
 	"github.com/cardverse/rules/examples/server/internal/gossip"
 	"github.com/cardverse/rules/examples/server/table"
 )
 
-// Connect registers a player's event stream until disconnect is called.
-func (n *Node) Connect(p gossip.Player) (disconnect func()) {
+// Connect registers a player's event stream until disconnect is called, and commits c.
+func (n *Node) Connect(ctx context.Context, id string, c command.Return) (disconnect func(), err error) {
+	p := gossip.PlayerOf(id, table.Key(c.Token))
 	arrived := n.Cluster.Connect(p, 1, gossip.Reconnect)
-	if n.Cluster.Heartbeat(p); arrived {
-		n.visit(p.Table, n.notify)
-	}
-	return func() { n.Cluster.Connect(p, -1, gossip.Reconnect) }
+	n.Cluster.Heartbeat(p)
+	return func() { n.Cluster.Connect(p, -1, gossip.Reconnect) }, n.Use(ctx, id, func(t *Table) error {
+		if arrived {
+			n.notify(t)
+		}
+		_, err := t.Commit(ctx, command.Request{ID: n.Random(id)[:command.IDLength], Command: c})
+		return err
+	})
 }
 
 // disconnect hands the seat of a player without a stream to a bot.
