@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"crypto/rand"
 	"errors"
 	"fmt"
 	"log/slog"
@@ -14,7 +15,7 @@ import (
 	"github.com/cardverse/rules/examples/server/journal"
 )
 
-// backup copies the log of a server that runs into a file, or with restore one from a file to where there is none.
+// backup runs the backup or restore command.
 func backup(ctx context.Context, args []string, restore bool) (err error) {
 	flags := newFlags("backup [flags] FILE", "Copy the event log of a running server to FILE. The backup contains every hand.")
 	if restore {
@@ -34,23 +35,7 @@ func backup(ctx context.Context, args []string, restore bool) (err error) {
 		return fmt.Errorf("missing file name (usage: %s)", flags.Name())
 	}
 	if restore {
-		if _, err := os.Stat(filepath.Join(o.data, "jetstream")); err == nil && o.nats == "" {
-			return fmt.Errorf("restore: %s already contains an event log; choose a new -data directory", o.data)
-		}
-		file, err := os.Open(path)
-		if err != nil {
-			return err
-		}
-		defer file.Close()
-		nc, stop, err := o.log(slog.New(slog.NewTextHandler(os.Stderr, nil)))
-		if err != nil {
-			return err
-		}
-		err = journal.Restore(ctx, nc, file)
-		if stop(); err != nil && o.nats == "" {
-			err = errors.Join(err, os.RemoveAll(filepath.Join(o.data, "jetstream"))) // a server would play on with half of it
-		}
-		return err
+		return restoreFile(ctx, o, path)
 	}
 	if o.nats == "" {
 		if o.nats, err = journal.Client(o.data); err != nil {
@@ -62,7 +47,7 @@ func backup(ctx context.Context, args []string, restore bool) (err error) {
 		return err
 	}
 	defer nc.Close()
-	part := path + ".part" // whoever finds the file has all of it
+	part := path + ".part" // so that the final name always refers to a complete file
 	file, err := os.OpenFile(part, os.O_CREATE|os.O_TRUNC|os.O_WRONLY, 0o600)
 	if err != nil {
 		return err
@@ -71,4 +56,37 @@ func backup(ctx context.Context, args []string, restore bool) (err error) {
 		return errors.Join(err, os.Remove(part))
 	}
 	return os.Rename(part, path)
+}
+
+// restoreFile restores a backup. An embedded log is staged in a subdirectory, so that no server ever opens a part of it.
+func restoreFile(ctx context.Context, o options, path string) error {
+	file, err := os.Open(path)
+	if err != nil {
+		return err
+	}
+	defer file.Close()
+	target := o.data
+	if o.nats == "" {
+		if _, err := os.Stat(filepath.Join(target, "jetstream")); err == nil {
+			return fmt.Errorf("restore: %s already contains an event log; choose a new -data directory", target)
+		}
+		if _, err := os.Stat(target); err != nil {
+			defer os.Remove(target) // succeeds only if it stays empty
+		}
+		o.data = filepath.Join(target, "restore-"+rand.Text())
+		defer os.RemoveAll(o.data)
+	}
+	nc, stop, err := o.log(slog.New(slog.NewTextHandler(os.Stderr, nil)))
+	if err != nil {
+		return err
+	}
+	err = journal.Restore(ctx, nc, file)
+	if stop(); err != nil || o.nats != "" {
+		return err
+	}
+	staged, err := os.ReadDir(o.data)
+	for _, entry := range staged {
+		err = errors.Join(err, os.Rename(filepath.Join(o.data, entry.Name()), filepath.Join(target, entry.Name())))
+	}
+	return err
 }

@@ -12,7 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// The log of a server that runs is copied into a file. Another server goes on with it.
+// A backup of a running server restores into another. One that is cut between two streams does not.
 func TestBackup(t *testing.T) {
 	dir := t.TempDir()
 	file := filepath.Join(dir, "backup")
@@ -36,6 +36,11 @@ func TestBackup(t *testing.T) {
 	other := filepath.Join(dir, "other")
 	require.NoError(t, os.WriteFile(other, []byte("text"), 0o600))
 	require.ErrorContains(t, backup(t.Context(), []string{"-data", filepath.Join(dir, "new"), other}, true), "not a backup")
+	whole, err := os.ReadFile(file)
+	require.NoError(t, err)
+	require.NoError(t, os.WriteFile(other, whole[:strings.Index(string(whole), "TABLES-3/about.json")], 0o600))
+	require.ErrorContains(t, backup(t.Context(), []string{"-data", filepath.Join(dir, "new"), other}, true), "incomplete backup")
+	require.NoDirExists(t, filepath.Join(dir, "new"))
 	require.NoError(t, backup(t.Context(), []string{"-data", filepath.Join(dir, "new"), file}, true))
 	run(filepath.Join(dir, "new"), func(url string) {
 		r, err := http.NewRequest("GET", url+"/"+ann.Table, nil)

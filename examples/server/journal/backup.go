@@ -2,7 +2,6 @@ package journal
 
 import (
 	"archive/tar"
-	"bytes"
 	"context"
 	"encoding/json"
 	"errors"
@@ -15,9 +14,9 @@ import (
 	"github.com/nats-io/nats.go/jetstream"
 )
 
-// A backup is a tar file. For each stream it has a folder: about.json, and what NATS calls a snapshot, in pieces.
+// A backup is a tar file with a directory per stream: about.json, then the chunks of a NATS stream snapshot.
 
-// Backup writes all that the log has at the moment. The log can be in use.
+// Backup writes a copy of the log, which may be in use. Each stream is consistent in itself.
 func Backup(ctx context.Context, nc *nats.Conn, to io.Writer) error {
 	js, err := jetstream.New(nc)
 	if err != nil {
@@ -26,15 +25,14 @@ func Backup(ctx context.Context, nc *nats.Conn, to io.Writer) error {
 	j := &Journal{js: js}
 	file := tar.NewWriter(to)
 	n := 0
-	// The snapshots of tables come first: a table without the newest one is read from an older one, but a snapshot without its
-	// table is of no use.
+	// Documents come first, so that no table snapshot is newer than the entries in the backup.
 	for _, at := range append([]location{{stream: documentStream}}, locations("*")...) {
-		pieces, about, err := j.snapshot(ctx, at.stream)
-		if err == nil && pieces == nil {
+		chunks, about, err := j.snapshot(ctx, at.stream)
+		if err == nil && chunks == nil {
 			continue
 		}
 		if err == nil {
-			err = j.backup(ctx, at.stream, pieces, about, file)
+			err = j.backup(ctx, at.stream, chunks, about, file)
 		}
 		if err != nil {
 			return fmt.Errorf("%s: %w", at.stream, err)
@@ -47,9 +45,9 @@ func Backup(ctx context.Context, nc *nats.Conn, to io.Writer) error {
 	return file.Close()
 }
 
-// snapshot asks for a copy of a stream, and returns where its pieces arrive; nil if there is no such stream. Where a server has just
-// died, nobody answers until there is a new leader, so it asks again. It gives more time then: all is written to disk first.
-func (j *Journal) snapshot(ctx context.Context, stream string) (pieces *nats.Subscription, about map[string]json.RawMessage, err error) {
+// snapshot requests a stream snapshot and returns the subscription for its chunks, or nil if there is no such stream.
+// It retries with a growing timeout, to outlast an election and the flush that precedes a snapshot.
+func (j *Journal) snapshot(ctx context.Context, stream string) (chunks *nats.Subscription, about map[string]json.RawMessage, err error) {
 	nc := j.js.Conn()
 	for wait := 4 * time.Second; ; wait *= 2 {
 		info, err := j.stream(ctx, stream)
@@ -57,15 +55,15 @@ func (j *Journal) snapshot(ctx context.Context, stream string) (pieces *nats.Sub
 			return nil, nil, nil
 		}
 		if err == nil {
-			if pieces, err = nc.SubscribeSync(nc.NewInbox()); err != nil { // a new one: the copy before may still arrive
+			if chunks, err = nc.SubscribeSync(nc.NewInbox()); err != nil { // a new inbox, because an earlier attempt may still deliver
 				return nil, nil, err
 			}
 			once, cancel := context.WithTimeout(ctx, wait)
-			err = j.requestOnce(once, "STREAM.SNAPSHOT."+stream, map[string]any{"deliver_subject": pieces.Subject, "no_consumers": true}, &about)
+			err = j.requestOnce(once, "STREAM.SNAPSHOT."+stream, map[string]any{"deliver_subject": chunks.Subject, "no_consumers": true}, &about)
 			if cancel(); err == nil {
-				return pieces, about, nil
+				return chunks, about, nil
 			}
-			_ = pieces.Unsubscribe()
+			_ = chunks.Unsubscribe()
 		}
 		if ctx.Err() != nil || wait > time.Minute || !errors.Is(err, context.DeadlineExceeded) {
 			return nil, nil, err
@@ -73,9 +71,9 @@ func (j *Journal) snapshot(ctx context.Context, stream string) (pieces *nats.Sub
 	}
 }
 
-// backup writes the pieces of a stream into a file.
-func (j *Journal) backup(ctx context.Context, stream string, pieces *nats.Subscription, about map[string]json.RawMessage, file *tar.Writer) error {
-	defer func() { _ = pieces.Unsubscribe() }()
+// backup writes a stream's chunks to the file.
+func (j *Journal) backup(ctx context.Context, stream string, chunks *nats.Subscription, about map[string]json.RawMessage, file *tar.Writer) error {
+	defer func() { _ = chunks.Unsubscribe() }()
 	write := func(name string, text []byte) error {
 		if err := file.WriteHeader(&tar.Header{Name: path.Join(stream, name), Mode: 0o600, Size: int64(len(text)), ModTime: time.Now()}); err != nil {
 			return err
@@ -91,99 +89,23 @@ func (j *Journal) backup(ctx context.Context, stream string, pieces *nats.Subscr
 		return err
 	}
 	for i := 1; ; i++ {
-		piece, err := j.receive(ctx, pieces)
+		chunk, err := j.receive(ctx, chunks)
 		if err != nil {
 			return err
 		}
-		if len(piece.Data) == 0 {
-			if status := piece.Header.Get("Status"); status != "" && status != "204" {
-				return errors.New(piece.Header.Get("Description"))
+		if len(chunk.Data) == 0 {
+			if status := chunk.Header.Get("Status"); status != "" && status != "204" {
+				return errors.New(chunk.Header.Get("Description"))
 			}
 			return nil
 		}
-		if err := write(fmt.Sprintf("%06d", i), piece.Data); err != nil {
+		if err := write(fmt.Sprintf("%06d", i), chunk.Data); err != nil {
 			return err
 		}
-		if piece.Reply != "" {
-			if err := piece.Respond(nil); err != nil { // which asks for more
+		if chunk.Reply != "" {
+			if err := chunk.Respond(nil); err != nil { // flow control
 				return err
 			}
 		}
 	}
-}
-
-// Restore makes a log from a backup, where there is none.
-func Restore(ctx context.Context, nc *nats.Conn, from io.Reader) error {
-	js, err := jetstream.New(nc)
-	if err != nil {
-		return err
-	}
-	j := &Journal{js: js}
-	stream, to := "", "" // the one that is being restored, and where its pieces go
-	send := func(piece []byte) error {
-		if stream == "" {
-			return nil
-		}
-		ctx, cancel := context.WithTimeout(ctx, time.Minute)
-		defer cancel()
-		answer, err := nc.RequestWithContext(ctx, to, piece)
-		if err != nil {
-			return fmt.Errorf("%s: %w", stream, err)
-		}
-		var fault struct{ Error *jetstream.APIError }
-		if len(answer.Data) > 0 && json.Unmarshal(answer.Data, &fault) == nil && fault.Error != nil {
-			return fmt.Errorf("%s: %w", stream, fault.Error)
-		}
-		return nil
-	}
-	file := tar.NewReader(from)
-	for {
-		header, err := file.Next()
-		if errors.Is(err, io.EOF) && stream != "" {
-			return send(nil)
-		}
-		if err != nil {
-			return fmt.Errorf("not a backup file: %w", err)
-		}
-		text, err := io.ReadAll(file)
-		if err != nil {
-			return fmt.Errorf("incomplete backup: %w", err)
-		}
-		if path.Base(header.Name) != "about.json" {
-			if err := send(text); err != nil {
-				return err
-			}
-			continue
-		}
-		if err := send(nil); err != nil { // the end of the one before
-			return err
-		}
-		stream = path.Dir(header.Name)
-		if to, err = j.restore(ctx, stream, text); err != nil {
-			return fmt.Errorf("%s: %w", stream, err)
-		}
-	}
-}
-
-// restore begins to restore a stream. It returns where its pieces go.
-func (j *Journal) restore(ctx context.Context, stream string, text []byte) (to string, err error) {
-	var about struct {
-		Config map[string]any  `json:"config"`
-		State  json.RawMessage `json:"state"`
-	}
-	numbers := json.NewDecoder(bytes.NewReader(text))
-	numbers.UseNumber()
-	if err := numbers.Decode(&about); err != nil {
-		return "", err
-	}
-	if j.js.Conn().ConnectedClusterName() == "" {
-		about.Config["num_replicas"] = 1
-	}
-	var answer struct {
-		To string `json:"deliver_subject"`
-	}
-	ctx, cancel := context.WithTimeout(ctx, time.Minute)
-	defer cancel()
-	err = j.requestOnce(ctx, "STREAM.RESTORE."+stream, about, &answer)
-	return answer.To, err
 }
