@@ -4,10 +4,10 @@ package main
 
 import (
 	"encoding/json"
+	"errors"
 	"fmt"
 	"math/rand/v2"
 	"slices"
-	"strings"
 	"sync"
 	"sync/atomic"
 	"syscall"
@@ -17,239 +17,271 @@ import (
 	"github.com/anishathalye/porcupine"
 	"github.com/stretchr/testify/require"
 
-	"github.com/cardverse/rules/cards/game"
+	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/core7"
 	"github.com/cardverse/rules/examples/server/table"
 )
 
-// sent is an action that a player has sent until there was an answer.
-type sent struct {
-	match  int
-	made   int
-	action core7.Action
+// submission is an action that a client retried until it got a response.
+type submission struct {
+	made    int
+	action  core7.Action
+	retried bool
 }
 
-// position is a match of CORE7 as whoever sends something may meet it: the model of a table.
-type position struct {
-	state   core7.State
-	actions []core7.Action
+// verdict is that response. Reason is empty for 200.
+type verdict struct {
+	reason   string
+	observed int
+	repeated bool
 }
 
-// model says what a table answers: an empty string for an action that counts, once, else the reason.
+// model specifies the responses in one match of CORE7. Its state is the list of applied actions.
 var model = porcupine.Model{
-	Init: func() any {
-		state, _ := core7.New(core7.Default())
-		return position{state, nil}
-	},
+	Init: func() any { return []core7.Action{} },
 	Step: func(state, input, output any) (bool, any) {
-		p, s := state.(position), input.(sent)
-		host := game.NewHost(p.state, core7.NumSeats)
-		var own []core7.Action
-		for _, a := range p.actions {
-			if a.Seat() == s.action.Seat() {
-				own = append(own, a)
+		actions, in, got := state.([]core7.Action), input.(submission), output.(verdict)
+		s, _ := core7.New(core7.Default())
+		made, observed := 0, 0
+		for _, a := range actions {
+			next, events, _ := s.Apply(a)
+			if s, observed = next, observed+len(events); a.Seat() != in.action.Seat() {
+				continue
+			}
+			if made++; made-1 == in.made && a == in.action {
+				return got == verdict{"", observed, true}, state
 			}
 		}
-		switch {
-		case output == "stale" && p.state.Phase() == core7.Over:
-			return true, p // the next match may have begun
-		case s.made < len(own) && own[s.made] == s.action:
-			return output == "", p // it had counted before
-		case s.made < len(own):
-			return output == "stale", p
-		case s.made > len(own):
-			return output == "ahead", p
+		_, events, err := s.Apply(in.action)
+		switch illegal, _ := errors.AsType[*core7.IllegalError](err); {
+		case in.made < made:
+			return got.reason == "stale", state
+		case in.made > made:
+			return got.reason == "ahead", state
+		case illegal != nil:
+			return got.reason == illegal.Reason.Code(), state
 		}
-		if _, err := host.Apply(s.action); err != nil {
-			text, _ := json.Marshal(err)
-			var refusal struct{ Reason string }
-			_ = json.Unmarshal(text, &refusal)
-			return output == refusal.Reason, p
-		}
-		// The last action of a match can count and be told stale, as when it was sent again and the next match had begun.
-		last := host.State().Phase() == core7.Over
-		return output == "" || last && output == "stale", position{host.State(), append(slices.Clone(p.actions), s.action)}
+		return got == verdict{"", observed + len(events), got.repeated && in.retried}, append(slices.Clip(actions), in.action)
 	},
-	Equal: func(a, b any) bool {
-		p, q := a.(position), b.(position)
-		return p.state == q.state && slices.Equal(p.actions, q.actions)
-	},
+	Equal: func(a, b any) bool { return slices.Equal(a.([]core7.Action), b.([]core7.Action)) },
 }
 
-// TestCrash kills servers while people play at full speed, pauses one, and starts them again. Every answer was true: the
-// histories are linearizable, each acknowledged action is in the log once, and all servers know the same in the end.
+func TestModel(t *testing.T) {
+	hand, err := core7.ParseHand("RRGGBBX")
+	require.NoError(t, err)
+	accepts := func(retried bool, responses ...verdict) bool {
+		var history []porcupine.Operation
+		for i, v := range responses {
+			history = append(history, porcupine.Operation{Input: submission{0, core7.Choose(0, hand), retried}, Output: v, Call: int64(i), Return: int64(i)})
+		}
+		return porcupine.CheckOperations(model, history)
+	}
+	require.True(t, accepts(false, verdict{"", 1, false}, verdict{"", 1, true}))
+	require.True(t, accepts(true, verdict{"", 1, true}))
+	require.False(t, accepts(false, verdict{"", 1, true}), "repeated without a retry")
+	require.False(t, accepts(true, verdict{"", 1, false}, verdict{"", 1, false}), "applied twice")
+	require.False(t, accepts(true, verdict{reason: "stale"}), "applied, but rejected")
+	require.False(t, accepts(true, verdict{"", 2, false}), "wrong count")
+}
+
+// ok retries a request, which must succeed.
+func (s *nodes) ok(method, path, token string, body any) object {
+	status, response := s.retry(method, path, token, body)
+	require.Equal(s, 200, status, "%s %s: %v", method, path, response)
+	return response
+}
+
+// open opens a table and returns its path and the first token.
+func (s *nodes) open(game string) (path, token string) {
+	opened := s.ok("POST", "/api/tables", "", object{"game": game, "name": "Ann", "publish": true})
+	return "/api/tables/" + opened["table"].(string), opened["token"].(string)
+}
+
+// pause stops nodes for a while, and calls meanwhile once they are stopped.
+func (s *nodes) pause(d time.Duration, meanwhile func(), nodes ...int) {
+	for _, i := range nodes {
+		require.NoError(s, s.cmds[i].Process.Signal(syscall.SIGSTOP))
+		defer func() { require.NoError(s, s.cmds[i].Process.Signal(syscall.SIGCONT)) }()
+	}
+	meanwhile()
+	time.Sleep(d)
+}
+
+// export returns a verified record, on which all nodes agree.
+func (s *nodes) export(path string) table.Export {
+	var first []byte
+	for i := range s.addrs {
+		var export object
+		require.Eventually(s, func() bool {
+			status, response, _ := s.send(i, "GET", path, "", nil)
+			export = response
+			return status == 200
+		}, 2*time.Minute, 50*time.Millisecond, path)
+		if text, _ := json.Marshal(export); first == nil {
+			first = text
+		} else {
+			require.Equal(s, first, text)
+		}
+	}
+	_, _, err := table.Verify(first)
+	require.NoError(s, err)
+	var export table.Export
+	require.NoError(s, json.Unmarshal(first, &export))
+	return export
+}
+
+// playMatch plays one seat of a match, with some premature and some resent actions.
+func (s *nodes) playMatch(path, token string, number int, random *rand.Rand, progress *atomic.Int32) (history []porcupine.Operation) {
+	for {
+		l := s.ok("GET", fmt.Sprint(path, "?from=", number, ".0"), token, nil)
+		if int(l["match"].(float64)) > number || l["state"] == "over" {
+			return history
+		}
+		text, _ := json.Marshal(l["view"])
+		var view core7.View
+		require.NoError(s, view.UnmarshalJSON(text))
+		legal := view.AppendLegal(nil)
+		if len(legal) == 0 {
+			time.Sleep(20 * time.Millisecond)
+			continue
+		}
+		in := submission{made: int(l["made"].(float64)), action: legal[random.IntN(len(legal))]}
+		if in.made < 3 && random.IntN(5) == 0 { // early in the match, so that no rematch can make it stale
+			in.made++
+		}
+		for range 1 + random.IntN(4)/3 {
+			call := time.Since(epoch)
+			status, response := s.retry("POST", path+"/actions", token, object{"match": number, "made": in.made, "action": in.action})
+			reason, _ := response["reason"].(string)
+			observed, _ := response["observed"].(float64)
+			require.Equal(s, status == 200, reason == "", "%v", response)
+			in.retried = response["retried"] == true
+			history = append(history, porcupine.Operation{
+				Input: in, Output: verdict{reason, int(observed), response["repeated"] == true}, Call: int64(call), Return: int64(time.Since(epoch)),
+			})
+			progress.Add(1)
+		}
+	}
+}
+
+var epoch = time.Now()
+
+// TestCrash kills, restarts and pauses nodes while clients play. Every history is linearizable, the log contains exactly
+// the acknowledged actions, every start takes effect once, and all nodes publish the same records.
 func TestCrash(t *testing.T) {
 	t.Parallel()
 	s := startNodes(t, 3)
-	type person struct {
-		table, token string
-		seat         int
-		begun        *atomic.Int32 // how many matches the table has begun, or is about to
-	}
-	var people []person
-	for range 6 {
-		_, ann := s.insist("POST", "/api/tables", "", object{"game": "core7", "rules": object{"cycle": "red-green-blue"}, "name": "Ann", "publish": true})
-		id := ann["table"].(string)
-		_, ben := s.insist("POST", "/api/tables/"+id+"/seats", "", object{"name": "Ben", "seat": 1})
-		require.NotNil(t, ben["token"], "%v", ben)
-		begun := new(atomic.Int32)
-		begun.Store(1)
-		people = append(people, person{id, ann["token"].(string), 0, begun}, person{id, ben["token"].(string), 1, begun})
-		s.insist("POST", "/api/tables/"+id+"/matches", ann["token"].(string), nil)
-	}
-	// Bots play, too, and go on wherever a server is left.
 	var bots []string
 	for range 2 {
-		_, o := s.insist("POST", "/api/tables", "", object{"game": "president", "level": "hard", "publish": true,
+		o := s.ok("POST", "/api/tables", "", object{"game": "president", "level": "hard", "publish": true, "pause": 5,
 			"rules": object{"players": 4, "rounds": 10, "revolution": true, "leader": "last"}})
-		bots = append(bots, o["table"].(string))
+		bots = append(bots, "/api/tables/"+o["table"].(string))
 	}
-
 	var mutex sync.Mutex
-	histories := map[string][]porcupine.Operation{}
-	start, quiet := time.Now(), make(chan bool)
-	note := func(p person, in sent, call time.Time, answer string) {
-		mutex.Lock()
-		defer mutex.Unlock()
-		match := fmt.Sprint(p.table, "/matches/", in.match)
-		histories[match] = append(histories[match], porcupine.Operation{ClientId: p.seat, Input: in, Call: int64(call.Sub(start)), Output: answer, Return: int64(time.Since(start))})
-	}
 	var playing sync.WaitGroup
-	for _, p := range people {
-		playing.Go(func() {
-			path := "/api/tables/" + p.table
-			for {
-				_, l := s.insist("GET", path, p.token, nil)
-				if l["state"] == "over" {
-					if int32(l["match"].(float64)) < p.begun.Load() {
-						continue // this server does not know yet
-					}
-					select {
-					case <-quiet:
-						return
-					default:
-					}
-					if p.seat == 0 {
-						p.begun.Add(1)
-						s.insist("POST", path+"/matches", p.token, nil)
-					}
-					continue
-				}
-				view, _ := json.Marshal(l["view"])
-				var v core7.View
-				require.NoError(t, v.UnmarshalJSON(view))
-				legal := v.AppendLegal(nil)
-				if len(legal) == 0 {
-					time.Sleep(5 * time.Millisecond)
-					continue
-				}
-				in := sent{int(l["match"].(float64)), int(l["made"].(float64)), legal[rand.IntN(len(legal))]}
-				if rand.IntN(10) == 0 {
-					in.made++ // too early, which is to be refused
-				}
-				call := time.Now()
-				status, answer := s.insist("POST", path+"/actions", p.token, object{"match": in.match, "made": in.made, "action": in.action})
-				reason, _ := answer["reason"].(string)
-				require.Equal(t, status == 200, reason == "", "%v", answer)
-				note(p, in, call, reason)
+	var progress atomic.Int32
+	var stop atomic.Bool
+	histories := map[string][]porcupine.Operation{}
+	for i := range uint64(6) {
+		path, ann := s.open("core7")
+		ben := s.ok("POST", path+"/seats", "", object{"name": "Ben"})["token"].(string)
+		play := func(token string, number int, seat uint64) {
+			history := s.playMatch(path, token, number, rand.New(rand.NewPCG(2*i+seat, uint64(number))), &progress)
+			mutex.Lock()
+			defer mutex.Unlock()
+			match := fmt.Sprint(path, "/matches/", number)
+			histories[match] = append(histories[match], history...)
+		}
+		playing.Go(func() { // Ann starts the rematch without waiting for Ben's last response
+			for number := 1; !stop.Load(); number++ {
+				s.ok("POST", path+"/matches", ann, nil)
+				playing.Go(func() { play(ben, number, 1) })
+				play(ann, number, 0)
 			}
 		})
 	}
-	time.Sleep(2 * time.Second)
-	for _, i := range []int{0, 1} {
+	awaitProgress := func() {
+		target := progress.Load() + 150
+		require.Eventually(t, func() bool { return progress.Load() >= target }, 2*time.Minute, 10*time.Millisecond)
+	}
+	awaitProgress()
+	for i := range 2 {
 		s.kill(i)
-		time.Sleep(2 * time.Second)
+		awaitProgress()
 		s.start(i)
 		s.wait(i)
-		time.Sleep(time.Second)
+		awaitProgress()
 	}
-	require.NoError(t, s.cmds[1].Process.Signal(syscall.SIGSTOP)) // it goes on with what it knew
-	time.Sleep(3 * time.Second)
-	require.NoError(t, s.cmds[1].Process.Signal(syscall.SIGCONT))
-	time.Sleep(time.Second)
-	close(quiet)
+	s.pause(3*time.Second, func() {}, 1)
+	awaitProgress()
+	stop.Store(true)
 	playing.Wait()
 
-	for i := range s.addrs {
-		status, _, err := s.ask(i, "GET", "/api/tables/"+s.old.Table, s.old.Token, nil)
-		require.NoError(t, err)
-		require.Equal(t, 200, status)
+	for range s.addrs {
+		s.ok("GET", "/api/tables/"+s.old.Table, s.old.Token, nil)
 	}
 	actions := 0
 	for match, history := range histories {
-		var texts []string
-		for i := range s.addrs {
-			for end := time.Now().Add(20 * time.Second); ; time.Sleep(50 * time.Millisecond) {
-				status, export, err := s.ask(i, "GET", "/api/tables/"+match, "", nil)
-				if err == nil && status == 200 {
-					text, _ := json.Marshal(export)
-					texts = append(texts, string(text))
-					break
-				}
-				require.True(t, time.Now().Before(end), "%s: %v %v", match, export, err)
-			}
-		}
-		require.Equal(t, texts[0], texts[1])
-		require.Equal(t, texts[0], texts[2])
-		_, _, err := table.Verify([]byte(texts[0]))
-		require.NoError(t, err)
-		var export table.Export
-		require.NoError(t, json.Unmarshal([]byte(texts[0]), &export))
+		require.True(t, porcupine.CheckOperations(model, history), "%s: %+v", match, history)
 		var record core7.Record
-		require.NoError(t, record.UnmarshalJSON(export.Record))
-		own := map[int][]core7.Action{}
+		require.NoError(t, record.UnmarshalJSON(s.export(match).Record))
+		logged, acknowledged, made := map[submission]bool{}, map[submission]bool{}, map[cards.Seat]int{}
 		for _, a := range record.Actions {
-			own[int(a.Seat())] = append(own[int(a.Seat())], a)
+			logged[submission{made: made[a.Seat()], action: a}] = true
+			made[a.Seat()]++
 		}
-		acknowledged := map[[2]int]bool{}
 		for _, op := range history {
-			in, actions := op.Input.(sent), own[op.ClientId]
-			if op.Output == "" {
-				require.Greater(t, len(actions), in.made, match)
-				require.Equal(t, in.action, actions[in.made], match)
-			}
-			if in.made < len(actions) && in.action == actions[in.made] { // the last one may be stale when it is sent again
-				acknowledged[[2]int{op.ClientId, in.made}] = true
+			if in := op.Input.(submission); op.Output.(verdict).reason == "" {
+				acknowledged[submission{made: in.made, action: in.action}] = true
 			}
 		}
-		require.Len(t, acknowledged, len(record.Actions), "%s: in the log, but nobody has sent it", match)
-		actions += len(record.Actions)
-		var told []string
-		for _, op := range history {
-			told = append(told, fmt.Sprintf("%v to %v: seat %d %+v %q", time.Duration(op.Call), time.Duration(op.Return), op.ClientId, op.Input, op.Output))
-		}
-		require.True(t, porcupine.CheckOperations(model, history), "%s\n%s", match, strings.Join(told, "\n"))
+		require.Equal(t, logged, acknowledged, match)
+		actions += len(logged)
 	}
 	require.Greater(t, actions, 200)
-	t.Logf("%d matches with %d actions of people", len(histories), actions)
-	for _, id := range bots {
-		for {
-			_, l := s.insist("GET", "/api/tables/"+id, "", nil)
-			if l["state"] == "over" {
-				break
-			}
-			time.Sleep(100 * time.Millisecond)
-		}
-		_, export := s.insist("GET", "/api/tables/"+id+"/matches/1", "", nil)
-		text, _ := json.Marshal(export)
-		_, _, err := table.Verify(text)
-		require.NoError(t, err, "%s", text)
+	t.Logf("%d matches with %d actions", len(histories), actions)
+	for _, path := range bots {
+		s.export(path + "/matches/1")
 	}
 }
 
-// The check finds an action that counted twice.
-func TestModel_FindsDoubles(t *testing.T) {
-	hand, err := core7.ParseHand("RRGGBBX")
-	require.NoError(t, err)
-	now := int64(0)
-	op := func(made int, a core7.Action) porcupine.Operation {
-		now += 2
-		return porcupine.Operation{Input: sent{1, made, a}, Call: now, Output: "", Return: now + 1}
+// TestPausedNodes sends single requests, without keys or retries, while the quorum is paused for longer than the log's
+// resend interval. Each must succeed or report an unknown outcome, and take effect at most once.
+func TestPausedNodes(t *testing.T) {
+	s := startNodes(t, 3)
+	var succeeded, sent atomic.Int32
+	for node := range 3 { // so that every shard's leader is the running node once
+		var requests sync.WaitGroup
+		paused := make(chan bool)
+		for i := range 35 {
+			path, token := s.open([]string{"core7", "president"}[i%2])
+			_, _, _ = s.send(node, "GET", path, "", nil) // caches the table
+			requests.Go(func() {
+				route, body := "/seats", object{"name": "Ben"}
+				if i >= 20 {
+					route, body = "/matches", nil
+				}
+				<-paused
+				sent.Add(1)
+				status, response, unknown := s.send(node, "POST", path+route, token, body)
+				l := s.ok("GET", path+"?from=9.0", "", nil) // a cursor in the future forces a current read
+				effects := int(l["match"].(float64))
+				for _, seat := range l["seats"].([]any)[1:] {
+					if seat.(object)["person"] == true {
+						effects++
+					}
+				}
+				if unknown != nil {
+					require.LessOrEqual(t, effects, 1, route)
+					return
+				}
+				require.Equal(t, []int{200, 1}, []int{status, effects}, "%s: %v", route, response)
+				succeeded.Add(1)
+			})
+		}
+		s.pause(900*time.Millisecond, func() { close(paused) }, (node+1)%3, (node+2)%3)
+		requests.Wait()
 	}
-	history := []porcupine.Operation{
-		op(0, core7.Choose(0, hand)), op(0, core7.Choose(1, hand)), op(0, core7.Choose(1, hand)), op(1, core7.Lock(0, core7.Red)), op(1, core7.Lock(1, core7.Red)),
-	}
-	require.True(t, porcupine.CheckOperations(model, history))
-	// The same lock counted once more, for the next round.
-	require.False(t, porcupine.CheckOperations(model, append(history, op(2, core7.Lock(0, core7.Red)), op(2, core7.Lock(0, core7.Green)))))
+	t.Logf("%d of %d requests succeeded", succeeded.Load(), sent.Load())
+	require.Greater(t, 2*succeeded.Load(), sent.Load(), "too few definite responses")
 }

@@ -3,11 +3,11 @@ package main
 import (
 	"bytes"
 	"context"
+	"crypto/rand"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
-	"math/rand/v2"
 	"net/http"
 	"os"
 	"os/exec"
@@ -15,6 +15,7 @@ import (
 	"regexp"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -23,14 +24,16 @@ import (
 
 type object = map[string]any
 
-// nodes are servers with a replicated log, each a program of its own.
+// nodes is a cluster of server processes.
 type nodes struct {
 	*testing.T
 	dir   string
 	addrs []string
 	peers []string
 	http  http.Client
-	old   struct{ Table, Token string } // from the time before there was more than one
+	old   struct{ Table, Token string } // opened before the cluster existed
+
+	requests atomic.Int32
 
 	mutex sync.Mutex
 	cmds  []*exec.Cmd
@@ -40,6 +43,7 @@ var crashed = regexp.MustCompile(`(?m)^(WARNING: DATA RACE|panic: |fatal error: 
 
 func startNodes(t *testing.T, n int) *nodes {
 	s := &nodes{T: t, dir: t.TempDir(), cmds: make([]*exec.Cmd, n), http: http.Client{Timeout: 8 * time.Second}}
+	s.http.Transport = &http.Transport{DisableKeepAlives: true} // on a reused connection, net/http retries by itself
 	for range n {
 		for _, list := range []*[]string{&s.addrs, &s.peers} {
 			addr, err := freeAddr()
@@ -57,7 +61,7 @@ func startNodes(t *testing.T, n int) *nodes {
 			require.False(t, crashed.Match(log), "node %d:\n%s", i, log)
 		}
 	})
-	// They go on with the log of a single server, of which each has a copy.
+	// Each node starts from a copy of a single server's data.
 	one := filepath.Join(s.dir, "one")
 	ctx, stop := context.WithCancel(t.Context())
 	require.NoError(t, serve(ctx, options{addr: "127.0.0.1:0", data: one, name: "one", page: "none", most: -1}, func(addr string) {
@@ -79,7 +83,7 @@ func startNodes(t *testing.T, n int) *nodes {
 	return s
 }
 
-// start starts a node, where it had stopped.
+// start starts or restarts a node.
 func (s *nodes) start(i int) {
 	name := fmt.Sprint("node", i)
 	cmd := command(s.T, "-name", name, "-data", filepath.Join(s.dir, name), "-addr", s.addrs[i], "-page", "none",
@@ -94,10 +98,10 @@ func (s *nodes) start(i int) {
 	s.cmds[i] = cmd
 }
 
-// wait waits until a node answers.
+// wait waits until a node is healthy.
 func (s *nodes) wait(i int) {
 	for end := time.Now().Add(time.Minute); ; time.Sleep(100 * time.Millisecond) {
-		if status, _, err := s.ask(i, "GET", "/healthz", "", nil); err == nil && status == http.StatusOK {
+		if status, _, err := s.send(i, "GET", "/healthz", "", nil); err == nil && status == http.StatusOK {
 			return
 		}
 		if time.Now().After(end) {
@@ -107,7 +111,7 @@ func (s *nodes) wait(i int) {
 	}
 }
 
-// kill ends a node without a word (kill -9).
+// kill sends SIGKILL.
 func (s *nodes) kill(i int) {
 	s.mutex.Lock()
 	cmd := s.cmds[i]
@@ -119,13 +123,14 @@ func (s *nodes) kill(i int) {
 	}
 }
 
-// ask sends a request to a node. An error means that nobody knows what came of it.
-func (s *nodes) ask(i int, method, path, token string, body any) (int, object, error) {
+// send sends one request to a node. An error means that the outcome is unknown.
+func (s *nodes) send(i int, method, path, token string, body any, key ...string) (int, object, error) {
 	text, err := json.Marshal(body)
 	require.NoError(s, err)
 	r, err := http.NewRequestWithContext(context.Background(), method, "http://"+s.addrs[i]+path, bytes.NewReader(text))
 	require.NoError(s, err)
 	r.Header.Set("Authorization", "Bearer "+token)
+	r.Header["Idempotency-Key"] = key
 	response, err := s.http.Do(r)
 	if err != nil {
 		return 0, nil, err
@@ -135,25 +140,27 @@ func (s *nodes) ask(i int, method, path, token string, body any) (int, object, e
 	if err != nil {
 		return 0, nil, err
 	}
-	var answer object
-	if err := json.Unmarshal(data, &answer); err != nil {
+	var result object
+	if err := json.Unmarshal(data, &result); err != nil {
 		return 0, nil, err
 	}
 	if response.StatusCode >= 500 || response.StatusCode == http.StatusTooManyRequests {
-		return response.StatusCode, answer, errors.New(response.Status)
+		return response.StatusCode, result, errors.New(response.Status)
 	}
-	return response.StatusCode, answer, nil
+	return response.StatusCode, result, nil
 }
 
-// insist asks one node after another until one gives an answer that counts.
-func (s *nodes) insist(method, path, token string, body any) (int, object) {
-	for end := time.Now().Add(time.Minute); ; time.Sleep(20 * time.Millisecond) {
-		status, answer, err := s.ask(rand.IntN(len(s.addrs)), method, path, token, body)
+// retry sends a request to one node after another, with one idempotency key, until its outcome is known. It adds the
+// field "retried" to the response.
+func (s *nodes) retry(method, path, token string, body any) (int, object) {
+	key, first := rand.Text(), int(s.requests.Add(1))
+	for attempt, end := 0, time.Now().Add(2*time.Minute); ; attempt++ {
+		status, result, err := s.send((first+attempt)%len(s.addrs), method, path, token, body, key)
 		if err == nil {
-			return status, answer
+			result["retried"] = attempt > 0
+			return status, result
 		}
-		if time.Now().After(end) {
-			require.NoError(s, err, "%s %s: %v", method, path, answer)
-		}
+		require.True(s, time.Now().Before(end), "%s %s: %v %v", method, path, result, err)
+		time.Sleep(20 * time.Millisecond)
 	}
 }

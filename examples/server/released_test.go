@@ -17,14 +17,13 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// asked is a request for something below /api/tables, and what a released server answered.
+// asked is a request under /api/tables, with the response of a released server.
 type asked struct {
 	Path, Token string
 	Answer      object
 }
 
-// TestReleased starts this server on what released ones have written. Whoever comes back finds the same views, results, seats
-// and names, and plays on.
+// TestReleased opens the data of each release. Players get the same views, results, seats and names, and can finish.
 func TestReleased(t *testing.T) {
 	releases, err := filepath.Glob("testdata/released/*")
 	require.NoError(t, err)
@@ -69,7 +68,7 @@ func serveReleased(t *testing.T, data, release string) {
 	require.NoError(t, <-ended)
 }
 
-// resume compares what a server answers with what is in a file, and lets everybody play on.
+// resume checks the recorded responses, then finishes all matches.
 func (s *nodes) resume(file string) {
 	text, err := os.Open(file)
 	require.NoError(s, err)
@@ -82,7 +81,7 @@ func (s *nodes) resume(file string) {
 			break
 		}
 		require.NoError(s, err)
-		_, answer := s.insist("GET", "/api/tables"+a.Path, a.Token, nil)
+		_, answer := s.retry("GET", "/api/tables"+a.Path, a.Token, nil)
 		s.kept(a.Answer, answer, a.Path)
 		if a.Answer["state"] == "playing" && a.Token != "" {
 			people = append(people, a)
@@ -92,13 +91,13 @@ func (s *nodes) resume(file string) {
 	for end := time.Now().Add(time.Minute); len(people) > 0; {
 		require.True(s, time.Now().Before(end), "a match does not go on")
 		path := "/api/tables" + people[0].Path
-		_, l := s.insist("GET", path, people[0].Token, nil)
+		_, l := s.retry("GET", path, people[0].Token, nil)
 		if l["state"] == "over" {
 			people = people[1:]
 			continue
 		}
 		if legal := l["view"].(object)["legal"].([]any); len(legal) > 0 {
-			status, answer := s.insist("POST", path+"/actions", people[0].Token, object{"match": l["match"], "made": l["made"], "action": legal[0]})
+			status, answer := s.retry("POST", path+"/actions", people[0].Token, object{"match": l["match"], "made": l["made"], "action": legal[0]})
 			require.Equal(s, http.StatusOK, status, "%v", answer)
 		}
 		people = append(people[1:], people[0])
