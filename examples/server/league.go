@@ -20,7 +20,7 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// part is a range of deals for one worker. Whoever plays it finds the same.
+// part is a range of deals for one worker. Its result is deterministic.
 type part struct {
 	Levels []ai.Level `json:"levels"`
 	Rounds int        `json:"rounds"`
@@ -29,7 +29,7 @@ type part struct {
 	Deals  int        `json:"deals"`
 }
 
-// match returns what is played again and again, or why it cannot be played.
+// match returns the match to repeat.
 func (p part) match() (match.Match, error) {
 	rules := president.Default(len(p.Levels))
 	rules.Rounds = p.Rounds
@@ -44,7 +44,7 @@ func (p part) play(ctx context.Context) (arena.Report, error) {
 	return match.League{Levels: p.Levels, First: p.First, Deals: p.Deals, Seed: p.Seed}.Play(ctx, m)
 }
 
-// split returns the parts of a run of so many deals, as they are handed out.
+// split divides a run into parts.
 func (p part) split(deals int) (parts [][]byte, err error) {
 	for first := 0; first < deals; first += p.Deals {
 		next := p
@@ -58,8 +58,7 @@ func (p part) split(deals int) (parts [][]byte, err error) {
 	return parts, nil
 }
 
-// league plays a league of President in parts that a queue hands out to any number of workers. A part whose worker dies is
-// handed out again; one that was played twice counts once.
+// league plays a President league through a work queue. A failed worker's part is redelivered, and counts once.
 func league(ctx context.Context, args []string) error {
 	flags := newFlags("league [flags]", "Run a President league between bots. With -nats, workers on other machines share the deals.")
 	var o options
@@ -90,7 +89,7 @@ func league(ctx context.Context, args []string) error {
 		return errors.New("league: -work requires the coordinator's -nats URL")
 	}
 	m, err := p.match()
-	if err != nil { // nobody is handed what cannot be played
+	if err != nil { // validate before queueing
 		return err
 	}
 	if o.data == "" {
@@ -122,7 +121,7 @@ func league(ctx context.Context, args []string) error {
 	}
 	ctx, end := context.WithCancelCause(ctx)
 	defer end(nil)
-	go func() { end(q.work(ctx)) }() // what cannot be played has no result to wait for
+	go func() { end(q.work(ctx)) }() // a failed part ends the wait for results
 	report, err := q.collect(ctx, parts, func(r arena.Report) { fmt.Fprintf(os.Stderr, "\r%d of %d deals  %s   ", r.Deals, *deals, standing(r)) })
 	fmt.Fprintln(os.Stderr)
 	if err != nil {
@@ -142,8 +141,8 @@ func standing(r arena.Report) string {
 	return strings.Join(texts, "  ")
 }
 
-// queueOf returns the name of the queue of a run. Programs whose bots are of another revision have another one: their
-// results do not add up.
+// queueOf returns the name of a run's queue. It includes the bots' revision, because results of different revisions
+// cannot be merged.
 func queueOf(run string, bots int) string {
 	if bots == 0 {
 		return run
@@ -151,7 +150,7 @@ func queueOf(run string, bots int) string {
 	return fmt.Sprintf("%s-bots-%d", run, bots)
 }
 
-// queue is where the parts of a run wait, and what has been found.
+// queue holds the pending parts and the results of a run.
 type queue struct {
 	js      jetstream.JetStream
 	name    string
@@ -175,7 +174,7 @@ func (q *queue) open(ctx context.Context) (err error) {
 		return err
 	}
 	if q.parts, err = q.js.CreateOrUpdateConsumer(ctx, "LEAGUE-"+q.name, jetstream.ConsumerConfig{
-		Durable: "workers", AckPolicy: jetstream.AckExplicitPolicy, AckWait: 30 * time.Second, // or a short absence of the log ends it
+		Durable: "workers", AckPolicy: jetstream.AckExplicitPolicy, AckWait: 30 * time.Second, // long enough to survive a brief outage
 	}); err != nil {
 		return err
 	}
@@ -185,8 +184,8 @@ func (q *queue) open(ctx context.Context) (err error) {
 	return err
 }
 
-// insist tries something until it works, is refused, or ctx ends: a run goes on when the log was away.
-func insist(ctx context.Context, try func(context.Context) error) error {
+// retry repeats an operation during outages, until it has a definite result or ctx ends.
+func retry(ctx context.Context, try func(context.Context) error) error {
 	for wait := 100 * time.Millisecond; ; wait = min(2*wait, 2*time.Second) {
 		once, cancel := context.WithTimeout(ctx, 5*time.Second)
 		err := try(once)
@@ -202,14 +201,14 @@ func insist(ctx context.Context, try func(context.Context) error) error {
 	}
 }
 
-// subject returns where a part waits, or its result is kept: it is that of any run which has the same part, and of no other.
+// subject returns the subject of a part or its result, which depends on the part's contents.
 func (q *queue) subject(what string, part []byte) string {
 	return fmt.Sprintf("league.%s.%s.%x", q.name, what, sha256.Sum256(part))
 }
 
-// hand hands out all parts that neither wait nor have a result, so that a run can go on after an end.
+// hand queues the parts that are neither pending nor done, so that an interrupted run can resume.
 func (q *queue) hand(ctx context.Context, parts [][]byte) error {
-	return insist(ctx, func(ctx context.Context) error {
+	return retry(ctx, func(ctx context.Context) error {
 		results, err := q.results.Info(ctx, jetstream.WithSubjectFilter(">"))
 		if err != nil {
 			return err
@@ -239,7 +238,7 @@ func (q *queue) hand(ctx context.Context, parts [][]byte) error {
 func (q *queue) work(ctx context.Context) error {
 	for ctx.Err() == nil {
 		var batch jetstream.MessageBatch
-		if err := insist(ctx, func(context.Context) (err error) {
+		if err := retry(ctx, func(context.Context) (err error) {
 			batch, err = q.parts.Fetch(1, jetstream.FetchMaxWait(time.Second))
 			return err
 		}); err != nil {
@@ -247,11 +246,11 @@ func (q *queue) work(ctx context.Context) error {
 		}
 		for msg := range batch.Messages() {
 			if err := q.play(ctx, msg); err != nil {
-				return errors.Join(err, msg.Nak()) // somebody else plays it, at once
+				return errors.Join(err, msg.Nak()) // redeliver it at once
 			}
 		}
-		if batch.Error() != nil { // the log is away
-			if err := insist(ctx, q.open); err != nil {
+		if batch.Error() != nil { // the log is unavailable
+			if err := retry(ctx, q.open); err != nil {
 				return err
 			}
 		}
@@ -266,12 +265,12 @@ func (q *queue) play(ctx context.Context, msg jetstream.Msg) error {
 	}
 	if found, err := q.result(ctx, msg.Data()); err != nil {
 		return err
-	} else if found != nil { // it was handed out before
+	} else if found != nil { // a redelivery
 		return msg.Ack()
 	}
 	done := make(chan bool)
 	defer close(done)
-	go func() { // it is still being played
+	go func() { // extend the acknowledgement deadline
 		for {
 			select {
 			case <-done:
@@ -289,7 +288,7 @@ func (q *queue) play(ctx context.Context, msg jetstream.Msg) error {
 	if err != nil {
 		return err
 	}
-	if err := insist(ctx, func(ctx context.Context) error {
+	if err := retry(ctx, func(ctx context.Context) error {
 		_, err := q.js.Publish(ctx, q.subject("result", msg.Data()), text)
 		return err
 	}); err != nil {
@@ -298,9 +297,9 @@ func (q *queue) play(ctx context.Context, msg jetstream.Msg) error {
 	return msg.Ack()
 }
 
-// result returns what was found in a part, nil if nobody has played it yet.
+// result returns a part's result, or nil.
 func (q *queue) result(ctx context.Context, part []byte) (text []byte, err error) {
-	err = insist(ctx, func(ctx context.Context) error {
+	err = retry(ctx, func(ctx context.Context) error {
 		msg, err := q.results.GetLastMsgForSubject(ctx, q.subject("result", part))
 		if errors.Is(err, jetstream.ErrMsgNotFound) {
 			return nil
@@ -313,7 +312,7 @@ func (q *queue) result(ctx context.Context, part []byte) (text []byte, err error
 	return text, err
 }
 
-// collect adds up the results of all parts, in the order of their deals: so the sum is that of one run, bit for bit.
+// collect merges the results in deal order, so that the sum is bit-identical to that of a single process.
 func (q *queue) collect(ctx context.Context, parts [][]byte, progress func(arena.Report)) (sum arena.Report, err error) {
 	found := make([]arena.Report, len(parts))
 	for {

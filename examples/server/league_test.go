@@ -24,7 +24,7 @@ func TestLeague_Mistakes(t *testing.T) {
 	require.ErrorContains(t, league(ctx, []string{"-work"}), "-nats")
 }
 
-// Runs of the first release go on while the bots are the same; others have a queue of their own.
+// A v1 run resumes only with the same bot revision.
 func TestQueueOf(t *testing.T) {
 	require.Equal(t, "league", queueOf("league", 0))
 	require.Equal(t, "league-bots-2", queueOf("league", 2))
@@ -69,7 +69,7 @@ func TestLeague(t *testing.T) {
 	}
 }
 
-// The log is away for a moment, and then hands out a part twice. The run goes on, and nothing is played twice.
+// A run survives an outage and a redelivery without counting a part twice.
 func TestLeague_Away(t *testing.T) {
 	o := &server.Options{Host: "127.0.0.1", Port: server.RANDOM_PORT, JetStream: true, StoreDir: t.TempDir(), NoSigs: true, NoLog: true}
 	start := func() *server.Server {
@@ -92,7 +92,7 @@ func TestLeague_Away(t *testing.T) {
 	parts, err := whole.split(20)
 	require.NoError(t, err)
 	require.NoError(t, q.hand(t.Context(), parts))
-	require.NoError(t, q.hand(t.Context(), parts)) // by another one who begins the same run
+	require.NoError(t, q.hand(t.Context(), parts)) // as a second coordinator would
 
 	ctx, end := context.WithCancel(t.Context())
 	defer end()

@@ -2,14 +2,13 @@ package table
 
 import "github.com/cardverse/rules/cards"
 
-// This file is the time of a table: milliseconds since it was opened. It goes on with each entry, by as much as whoever has
-// appended it has measured. So no clock has to agree with another one.
+// A table's clock counts milliseconds since it was opened. Each entry advances it by a duration that its writer
+// measured, so server clocks need not agree.
 
-// longest is more milliseconds than any table waits for its next entry.
+// longest is the largest plausible gap between entries, in milliseconds.
 const longest = 2 * 60 * 60 * 1000
 
-// Between returns the milliseconds from one time to a later one, told by clocks that may be of two machines. It is 0 where that
-// cannot be right.
+// Between returns the milliseconds between two wall-clock times, or 0 if the difference is implausible.
 func Between(from, to int64) int64 {
 	if from == 0 || to < from || to-from > longest {
 		return 0
@@ -17,7 +16,7 @@ func Between(from, to int64) int64 {
 	return to - from
 }
 
-// next returns the time of the table at an entry. Servers of the first release tell only what their clocks say.
+// next returns the table's clock at an entry, falling back on wall-clock times.
 func (t *Table) next(e Entry) int64 {
 	if e.After > 0 {
 		return t.Time + e.After
@@ -25,7 +24,7 @@ func (t *Table) next(e Entry) int64 {
 	return t.Time + Between(t.At, e.At)
 }
 
-// moved begins the decisions that come of an entry. Those that others have to make go on: their time is their own.
+// moved starts the turns that an entry causes. Turns already running keep their deadlines.
 func (t *Table) moved(e Entry, before cards.Seats, now int64) {
 	t.Moved = now
 	for i := range t.Seats {
@@ -36,8 +35,8 @@ func (t *Table) moved(e Entry, before cards.Seats, now int64) {
 	}
 }
 
-// Limit returns when the time of a person for a decision is up, by the time of the table, and false if nobody waits for that.
-func (t *Table) Limit(seat cards.Seat) (at int64, hurry bool) {
+// Limit returns a seat's deadline on the table's clock, or false if it has none.
+func (t *Table) Limit(seat cards.Seat) (at int64, timed bool) {
 	if t.Options.Limit == 0 || t.Match == nil || !t.Match.Pending().Has(seat) {
 		return 0, false
 	}
@@ -45,6 +44,6 @@ func (t *Table) Limit(seat cards.Seat) (at int64, hurry bool) {
 }
 
 func (t *Table) late(seat cards.Seat, now int64) bool {
-	at, hurry := t.Limit(seat)
-	return hurry && now >= at
+	at, timed := t.Limit(seat)
+	return timed && now >= at
 }

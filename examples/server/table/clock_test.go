@@ -9,13 +9,12 @@ import (
 	"github.com/cardverse/rules/cards"
 )
 
-// The time of a table is what servers have measured. In a log of the first release, which has only what clocks say, it is the
-// same as far as they agree, and no clock that is wrong takes time away from anybody.
+// A table's clock follows measured durations. In a v1 log it follows wall clocks, but a wrong clock costs no time.
 func TestTime(t *testing.T) {
 	const start = 1_800_000_000_000
 	for name, c := range map[string]struct {
 		back Entry // of Ben, while Ann is to act
-		want int64 // of her time is gone then
+		want int64 // of her time has elapsed
 	}{
 		"measured":        {Entry{At: 1, After: 4000}, 4000},
 		"by clocks":       {Entry{At: start + 4000}, 4000},

@@ -8,41 +8,39 @@ import (
 	"github.com/cardverse/rules/examples/match"
 )
 
-// Entry is one thing that happened at a table, as the log has it. Entries hold hidden cards, so they are for the servers
-// only.
+// Entry is an element of a table's log. It may contain hidden cards, so never send it to a client.
 type Entry struct {
 	Type string `json:"type"` // open, sit, start, deal, act, away or back
-	ID   string `json:"id"`   // its own, so that a node knows its entry after an append without an answer; see Holder
-	At   int64  `json:"at"`   // when, in milliseconds since 1970: told by whoever appended it
+	ID   string `json:"id"`   // the writer's name, then the request's ID
+	At   int64  `json:"at"`   // Unix milliseconds, by the writer's clock
 
 	Options *Options `json:"options,omitempty"` // open
 	Seat    int      `json:"seat,omitempty"`    // sit, act, away, back
-	Name    string   `json:"name,omitempty"`    // sit, open for seat 0, and back for another person on a seat that was left
-	Key     string   `json:"key,omitempty"`     // the same: the hash of the token that opens the seat
+	Name    string   `json:"name,omitempty"`    // sit; open, for seat 0; back, for a new player on a vacated seat
+	Key     string   `json:"key,omitempty"`     // as for Name: the hash of the seat's token
 
 	Actions []json.RawMessage `json:"actions,omitempty"` // act: one; deal: all hands
 	Salt    string            `json:"salt,omitempty"`    // deal: see Commit
 
-	// Entries of the first release have neither of these. See [Table.Complete].
-	Revision string `json:"revision,omitempty"` // start: of the rules text by which the match is played
-	Outcome  string `json:"outcome,omitempty"`  // act, deal: a checksum of the position that comes of it
+	// v1 entries lack the following fields. New features add fields rather than types, because an unknown type
+	// freezes the table on older servers.
+	Revision string `json:"revision,omitempty"` // start: the rules revision
+	Outcome  string `json:"outcome,omitempty"`  // act, deal: a checksum of the resulting position
 
-	// Nor do those of the first release have these. No type of entry is newer than it: servers that do not know a type freeze the
-	// table.
-	After  int64 `json:"after,omitempty"`  // how many milliseconds after the entry before it; left out where no time is limited
-	Stream bool  `json:"stream,omitempty"` // back: the person has a stream open, and has left when there is none any more
+	After  int64 `json:"after,omitempty"`  // table time since the previous entry, in milliseconds; only with a turn limit
+	Stream bool  `json:"stream,omitempty"` // back: the player has an event stream, and leaves by closing it
 
-	Late bool `json:"-"` // the log knows: whoever appended the entry did not know the one before it
+	Late bool `json:"-"` // the writer expected a different previous entry
 }
 
-// Holder returns the name of the server that has appended the entry, with which its ID begins. It holds the table until another one
-// appends something. Those of the first release have no names, and seem to be another one each time.
+// Holder returns the name of the server that appended the entry, and so holds the table's lease. For a v1 server it
+// is random.
 func (e Entry) Holder() string { return e.ID[:min(len(e.ID), LongestHolder)] }
 
-// LongestHolder is how many characters the name of a server has in an ID.
+// LongestHolder is the length of a server's name.
 const LongestHolder = 16
 
-// EntryOf returns the entry of what has been done: all hands that chance has dealt, or an action of a seat.
+// EntryOf returns the entry for a whole deal or for one seat's action.
 func EntryOf(actions ...match.Action) (e Entry, err error) {
 	if e.Type = "act"; len(actions) == 0 {
 		return e, ErrEntry
@@ -62,7 +60,7 @@ func EntryOf(actions ...match.Action) (e Entry, err error) {
 	return e, nil
 }
 
-// Read returns an entry from its text in the log. What cannot be read is an entry that does not follow.
+// Read parses an entry. Malformed text yields an invalid entry.
 func Read(text []byte, late bool) (e Entry) {
 	if json.Unmarshal(text, &e) != nil {
 		e = Entry{}
@@ -71,7 +69,7 @@ func Read(text []byte, late bool) (e Entry) {
 	return e
 }
 
-// Options are what a table is opened with.
+// Options are the settings of a table.
 type Options struct {
 	Game    string          `json:"game"`
 	Rules   json.RawMessage `json:"rules"`
@@ -79,10 +77,10 @@ type Options struct {
 	Limit   int             `json:"limit"`   // seconds that a person has for a decision; 0 for no limit
 	Pause   int             `json:"pause"`   // milliseconds before a bot acts, so that people can follow
 	Public  bool            `json:"public"`  // the lobby lists it
-	Publish bool            `json:"publish"` // its records can be had when a match is over; they show all hands
+	Publish bool            `json:"publish"` // records of finished matches, with all hands, are public
 }
 
-// What an entry cannot be.
+// Reasons for rejecting an entry.
 var (
 	ErrGame    = errors.New("no such game")
 	ErrStarted = errors.New("the match has already started")

@@ -12,8 +12,7 @@ import (
 	"github.com/cardverse/rules/examples/narrate"
 )
 
-// Export is a match that is over, as whoever runs the table publishes it: with all hands, and with what proves that nobody
-// chose them later.
+// Export is a published match: its record, with all hands, and the commitments to them.
 type Export struct {
 	V      int             `json:"v"`
 	Table  string          `json:"table"`
@@ -35,9 +34,8 @@ func (t *Table) Export(id string) ([]byte, error) {
 	return json.Marshal(Export{1, id, t.Number, record, append([]Deal{}, t.Deals...)})
 }
 
-// Verify checks an export by itself: that the record is a match by the rules, and that the hands of each round are those
-// that the server had committed itself to. It returns these commitments, to compare with those seen during the match, and how
-// the match ended. Faults have their place in the whole text.
+// Verify checks that an export contains a legal, finished match whose hands match its commitments. It returns the
+// commitments, to compare with those seen during play, and the result. Error positions refer to text.
 func Verify(text []byte) (commitments []string, result string, err error) {
 	x := wire.Document(text)
 	switch {
@@ -87,7 +85,7 @@ func Verify(text []byte) (commitments []string, result string, err error) {
 	return commitments, last[0], nil
 }
 
-// deals returns what chance has dealt, by rounds.
+// deals returns the deal actions, grouped by round.
 func deals(actions []match.Action) (rounds [][]match.Action) {
 	for i, a := range actions {
 		if a.By() != cards.Chance {
@@ -101,7 +99,7 @@ func deals(actions []match.Action) (rounds [][]match.Action) {
 	return rounds
 }
 
-// within returns the fault of a record with its place in the text that has the record at an offset.
+// within relocates an error in a record that starts at an offset of text.
 func within(err error, offset int, text []byte) error {
 	var fault *match.Fault
 	if !errors.As(err, &fault) {

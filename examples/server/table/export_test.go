@@ -14,7 +14,7 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// published returns what a table publishes on which bots have played a match, on many lines.
+// published returns a bot match's export, indented.
 func published(t *testing.T, o Options) (text string, record match.Record) {
 	log, _ := logged(t, o)
 	played, _ := fold(t, log, nil)
@@ -26,7 +26,7 @@ func published(t *testing.T, o Options) (text string, record match.Record) {
 	return strings.Replace(indented.String(), `"table": "id"`, `"table": "โต๊ะ"`, 1), played.Match.Record()
 }
 
-// A fault in a record has its place in the file, where the record is a part.
+// Errors in the record are located in the enclosing file.
 func TestVerify(t *testing.T) {
 	duel, record := published(t, Options{Game: "core7", Rules: json.RawMessage(`{"cycle":"red-green-blue"}`)})
 	climb, _ := published(t, Options{Game: "president", Rules: json.RawMessage(`{"players":3,"rounds":2,"revolution":true,"leader":"last"}`)})
@@ -65,7 +65,7 @@ func TestVerify(t *testing.T) {
 		}
 	}
 
-	// An action that is not legal has its place, too.
+	// So is an illegal action.
 	second := strings.Index(climb, `"type": "play"`) + 1
 	second += strings.Index(climb[second:], `"type": "play"`)
 	text := climb[:second] + strings.Replace(climb[second:], `"type": "play"`, `"type": "deal"`, 1)

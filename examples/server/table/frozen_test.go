@@ -42,11 +42,11 @@ func logged(t *testing.T, o Options) (log []Entry, was []string) {
 	return log, was
 }
 
-// fold adds a log to a new table, and returns the number of entries that were carried out. No other one changes anything.
+// fold applies a log to a new table, and returns the number of entries applied. The others must change nothing.
 func fold(t *testing.T, log []Entry, was []string) (folded *Table, n int) {
 	folded = new(Table)
 	for i, e := range log {
-		if e.Options != nil { // of its own, as read from the log
+		if e.Options != nil { // a copy, as if parsed
 			options := *e.Options
 			e.Options = &options
 		}
@@ -76,8 +76,7 @@ func (c changed) New(players int, rules []byte) (match.Match, error) {
 	return c.Game.New(players, bytes.Replace(rules, []byte(c.old), []byte(c.new), 1))
 }
 
-// A match goes on by its own rules only. A version that has changed one of them stops before the first entry that shows it,
-// and one with the right rules goes on with the same log, as if nothing had happened.
+// A version with a changed rule stops at the first entry that reveals it. The original version resumes the same log.
 func TestFrozen(t *testing.T) {
 	for _, c := range []struct{ game, rules, old, new string }{
 		{"core7", `{"cycle":"red-green-blue"}`, "red-green-blue", "red-blue-green"},
@@ -85,7 +84,7 @@ func TestFrozen(t *testing.T) {
 		{"president", `{"players":4,"rounds":2,"revolution":true,"leader":"last"}`, "true", "false"},
 	} {
 		log, was := logged(t, Options{Game: c.game, Rules: json.RawMessage(c.rules)})
-		first := slices.Clone(log) // as the first release has written it
+		first := slices.Clone(log) // as v1 wrote it
 		for i := range first {
 			first[i].Revision, first[i].Outcome = "", ""
 		}
@@ -110,7 +109,7 @@ func TestFrozen(t *testing.T) {
 	}
 }
 
-// What another version has written freezes a table, and nothing after it is carried out.
+// An unknown entry freezes the table.
 func TestFrozen_Versions(t *testing.T) {
 	log, was := logged(t, Options{Game: "core7", Rules: json.RawMessage(`{"cycle":"red-green-blue"}`)})
 	for what, c := range map[string]struct {
@@ -128,14 +127,14 @@ func TestFrozen_Versions(t *testing.T) {
 		folded, n := fold(t, other, was)
 		require.Equal(t, c.at, n, what)
 		require.ErrorIs(t, folded.Frozen, c.err, what)
-		other[c.at].Late = true // nobody had to know better
+		other[c.at].Late = true // a late entry may be invalid
 		folded = new(Table)
 		for i, e := range other[:c.at+1] {
 			_ = folded.Add(uint64(i+1), e)
 		}
 		require.NoError(t, folded.Frozen, what)
 	}
-	// Whoever has opened a table for an unknown game still sits there.
+	// The opener of a table for an unknown game keeps the seat.
 	folded, _ := fold(t, []Entry{{Type: "open", Options: &Options{Game: "chess"}, Name: "Ann", Key: Key("token")}}, nil)
 	require.ErrorIs(t, folded.Frozen, ErrGame)
 	require.EqualValues(t, 0, folded.Person("token"))

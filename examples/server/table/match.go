@@ -11,11 +11,11 @@ import (
 	"github.com/cardverse/rules/examples/match"
 )
 
-// Games has the games that tables can have. Whoever adds one does so before the server starts.
+// Games lists the available games. Modify it only before the server starts.
 var Games = []match.Game{match.Core7(), match.President()}
 
-// usualPlayers is for how many a table is that is opened without rules, unless the game tells.
-const usualPlayers = 4
+// defaultPlayers applies to a table without rules, unless the game fixes the number.
+const defaultPlayers = 4
 
 func (o *Options) game() (match.Game, error) {
 	for _, g := range Games {
@@ -26,7 +26,7 @@ func (o *Options) game() (match.Game, error) {
 	return nil, ErrGame
 }
 
-// start starts a match by the rules of a revision. The first release names none; its revisions are known for ever.
+// start creates a match under a rules revision. An empty revision means v1's, which is always supported.
 func start(o *Options, revision string) (match.Match, error) {
 	g, err := o.game()
 	if err != nil {
@@ -37,9 +37,9 @@ func start(o *Options, revision string) (match.Match, error) {
 	}
 	rules := []byte(o.Rules)
 	if len(rules) == 0 || string(rules) == "null" {
-		rules = nil // the usual ones
+		rules = nil // the defaults
 	}
-	m, err := g.New(usualPlayers, rules)
+	m, err := g.New(defaultPlayers, rules)
 	if err != nil {
 		return nil, err
 	}
@@ -48,14 +48,13 @@ func start(o *Options, revision string) (match.Match, error) {
 		o.Publish = false
 		return m, nil
 	}
-	// The rules are written as the engine does it, whatever form they had: older versions and programs of players may not
-	// read another one.
+	// Store the rules canonically, because older servers and clients may not read other forms.
 	text, err := record.MarshalJSON()
 	o.Rules = wire.Document(text).Value("rules").Raw()
 	return m, err
 }
 
-// try reads actions, and returns a checksum of the position that comes of all of them.
+// try parses actions and returns a checksum of the resulting position.
 func (t *Table) try(texts []json.RawMessage) (actions []match.Action, outcome string, err error) {
 	for _, text := range texts {
 		a, err := t.Match.Game().Action(text)
@@ -71,7 +70,7 @@ func (t *Table) try(texts []json.RawMessage) (actions []match.Action, outcome st
 	return actions, fmt.Sprintf("%08x", crc32.ChecksumIEEE([]byte(position))), nil
 }
 
-// apply carries out all actions or, if one of them is illegal or something else comes of them, none.
+// apply applies all actions, or none if one is illegal or the checksum differs.
 func (t *Table) apply(texts []json.RawMessage, outcome string) error {
 	actions, now, err := t.try(texts)
 	if err != nil {

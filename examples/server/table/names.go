@@ -11,10 +11,10 @@ import (
 	"github.com/cardverse/rules/examples/narrate"
 )
 
-// LongestName is how many characters a name has at the most.
+// LongestName is the maximum length of a name in characters.
 const LongestName = 20
 
-// Names returns the names of the players by seat. No bot has that of a person.
+// Names returns the name of each seat. Bots avoid the players' names.
 func (t *Table) Names() []string {
 	names, people := make([]string, len(t.Seats)), map[string]bool{}
 	for seat, s := range t.Seats {
@@ -34,11 +34,11 @@ func (t *Table) Names() []string {
 	return names
 }
 
-// botNames has names for the bot on each seat: the first one that no person has.
+// botNames lists the names for each seat, in order of preference.
 var botNames = [][]string{{"Ada", "Ben", "Cleo", "Dao", "Emil", "Fay"}, {"Gus", "Hana", "Ivo", "Joy", "Kim", "Lou"}, nil}
 
-// Alike returns the same text for names that people take for the same: they see neither letter case nor width, nor how many
-// blanks there are, nor what shows nothing. It is empty for a name of which nothing shows.
+// Alike returns a key that is equal for names that look alike. It ignores case, width, repeated whitespace and
+// invisible characters, and is empty for an invisible name.
 func Alike(name string) string {
 	name = strings.Map(func(c rune) rune {
 		if hidden(c) {
@@ -49,7 +49,7 @@ func Alike(name string) string {
 	return strings.Join(strings.Fields(cases.Fold().String(name)), " ")
 }
 
-// hidden reports whether a character shows nothing by itself, but for blanks.
+// hidden reports whether a character other than a space is invisible.
 func hidden(c rune) bool {
 	switch c {
 	case '\u2800', '\U0001d159': // a Braille cell without dots, a note without a head

@@ -8,27 +8,27 @@ import (
 	"github.com/cardverse/rules/examples/match"
 )
 
-// This file keeps a match small while nobody looks at it. A [match.Match] has what every seat has observed, some 50 KB for a
-// round of President. All of that follows from what was done.
+// An idle match is packed into a position and a list of actions, because a [match.Match] stores the observations of
+// every seat.
 
-// mark is where a part of a match begins: what [match.Game].Restore needs.
+// mark is a point from which a match can be restored.
 type mark struct {
 	position string
 	observed int
 	made     []int
-	at       int // in the actions of the past
+	at       int // an offset in past.actions
 }
 
-// past is what was done in a match, as far back as somebody may ask for it: whoever looks again, or sends an action again.
+// past is the recent history of a match, for resumed streams and retries.
 type past struct {
-	first, before, round mark   // the last two are the beginnings of the newest rounds
+	first, before, round mark   // its start, and those of the previous and the current round
 	actions              []byte // in notation, each on a line
 }
 
-// longestPast is how many bytes of actions are kept, and those of the rounds that are being played: some 450 actions.
+// longestPast is the size in bytes above which all but the last two rounds are dropped.
 const longestPast = 5000
 
-// mark returns where the match stands, and false for a game that does not go on from the text of a position.
+// mark returns the current point, or false if the game cannot restore positions.
 func (t *Table) mark() (m mark, ok bool) {
 	if m.position = t.Match.Position(); m.position == "" {
 		return m, false
@@ -41,7 +41,7 @@ func (t *Table) mark() (m mark, ok bool) {
 	return m, err == nil && same.Position() == m.position
 }
 
-// begin begins the past of a match that is new here. Without one, the match never rests.
+// begin starts the history. A match without one is never packed.
 func (t *Table) begin() {
 	t.past, t.awake = nil, 0
 	if m, ok := t.mark(); ok {
@@ -49,7 +49,7 @@ func (t *Table) begin() {
 	}
 }
 
-// deals begins another round, and forgets the oldest ones of a long match. The match goes on without those before.
+// deals marks a new round and trims the history.
 func (t *Table) deals() {
 	p := t.past
 	if p == nil || len(p.actions) == p.round.at {
@@ -70,14 +70,14 @@ func (t *Table) deals() {
 	t.wake(p.round)
 }
 
-// note adds to the past what was done.
+// note appends actions to the history.
 func (t *Table) note(actions []match.Action) {
 	for _, a := range actions {
 		if t.past == nil {
 			return
 		}
 		text := a.String()
-		if same, err := t.Match.Game().Action([]byte(text)); err != nil || same != a { // a game of somebody else, without notation
+		if same, err := t.Match.Game().Action([]byte(text)); err != nil || same != a { // a third-party game without notation
 			t.past = nil
 			return
 		}
@@ -85,28 +85,28 @@ func (t *Table) note(actions []match.Action) {
 	}
 }
 
-// Rest makes a table small. Its match is nil until somebody calls Wake.
+// Rest packs the table to save memory. Match is nil until Wake is called.
 func (t *Table) Rest() {
 	if t.past != nil {
 		t.Match = nil
 	}
 }
 
-// Wake brings back the match of a table that rests: the round that is being played, which is all that bots need.
+// Wake unpacks the current round, which is all that bots need.
 func (t *Table) Wake() {
 	if t.Match == nil && t.past != nil {
 		t.wake(t.past.round)
 	}
 }
 
-// Recall makes sure that the match has what was observed from a number on, and what was done then, as far as the table knows it.
+// Recall unpacks the history back to an observation, as far as it is retained.
 func (t *Table) Recall(observed int) {
 	if t.Wake(); t.past != nil && t.awake > 0 && observed < t.past.round.observed {
 		t.wake(t.past.first)
 	}
 }
 
-// wake brings back the match from a mark on. It cannot fail: mark and note have tried it.
+// wake replays the match from a mark. It cannot fail, because mark and note have checked the round trip.
 func (t *Table) wake(from mark) {
 	g, _ := t.Options.game()
 	m, _ := g.Restore(from.position, from.observed, from.made...)

@@ -11,8 +11,7 @@ import (
 	"github.com/cardverse/rules/cards"
 )
 
-// A table that rests after each entry is the same as one that never does, and small, however long its match is: bots decide alike,
-// and whoever looks again or sends something again gets the same answer.
+// A table that is packed after each entry stays small, and gives the same bot decisions, views and responses to retries.
 func TestRest(t *testing.T) {
 	for _, o := range []Options{
 		{Game: "core7", Rules: json.RawMessage(`{"cycle":"red-green-blue"}`)},

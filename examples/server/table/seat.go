@@ -7,40 +7,40 @@ import (
 	"github.com/cardverse/rules/cards"
 )
 
-// Seat is who sits on a seat. The zero Seat is a bot's.
+// Seat describes the occupant of a seat. The zero value is a bot.
 type Seat struct {
 	Name string `json:"name"`
-	Key  string `json:"key"` // "" if nobody has sat down there
+	Key  string `json:"key"` // the token's hash; "" if the seat was never taken
 	Away bool   `json:"away"`
 
-	// Servers of the first release know none of these, and leave them out of their snapshots.
+	// v1 snapshots lack the following fields.
 
-	// Free means that the person has left before the first match. Anybody may sit down there, the same person too.
+	// Free means that the player left before the first match, so anyone may take the seat.
 	Free bool `json:"free,omitempty"`
-	// Stream means that the person has opened a stream, and so has left when there is none any more.
+	// Stream means that the player has opened an event stream, and leaves by closing it.
 	Stream bool `json:"stream,omitempty"`
 
-	Turn  int64 `json:"turn,omitempty"`  // when the decision of the seat began, by the time of the table
+	Turn  int64 `json:"turn,omitempty"`  // when the current turn began, on the table's clock
 	Taken int64 `json:"taken,omitempty"` // when a bot took over
-	Late  bool  `json:"late,omitempty"`  // there is no time left for that decision, so a bot makes it
+	Late  bool  `json:"late,omitempty"`  // the turn timed out, so a bot decides
 
 	Acted int  `json:"acted,omitempty"` // how many actions of this match are the person's own
-	Exit  Exit `json:"exit,omitempty"`  // how the person went from this match
+	Exit  Exit `json:"exit,omitempty"`  // how the player left this match
 }
 
-// Exit is how a person went from a match, and has not come back. The zero Exit is that of whoever plays.
+// Exit is how a player left a match. It is empty while the player is present.
 type Exit string
 
-// How people go.
+// The ways to leave.
 const (
 	Left    Exit = "left"
 	TimeOut Exit = "time"
 )
 
-// Person reports whether the seat is somebody's.
+// Person reports whether the seat belongs to a player.
 func (s Seat) Person() bool { return s.Key != "" && !s.Free }
 
-// Person returns the seat that a token opens, [cards.Spectator] if there is none. It takes as long for a wrong token.
+// Person returns a token's seat, or [cards.Spectator]. It compares in constant time.
 func (t *Table) Person(token string) cards.Seat {
 	found, key := cards.Spectator, []byte(Key(token))
 	for seat, s := range t.Seats {
@@ -63,8 +63,7 @@ func (t *Table) Level(seat cards.Seat) ai.Level {
 	return level
 }
 
-// sit lets somebody sit down. Where the log has had somebody else on the seat, servers of the first release take the entry
-// for the return of that person: they know no way to free a seat.
+// sit seats a player. v1 cannot free a seat, so taking a vacated one is logged as "back".
 func (t *Table) sit(e Entry, now int64) error {
 	seat := &t.Seats[e.Seat]
 	if seat.Key != "" && (e.Type == "sit" || !seat.Away) {
@@ -95,7 +94,7 @@ func (t *Table) leave(e Entry, now int64) error {
 	return nil
 }
 
-// come lets a person play again. A decision for which there is no time left stays the bot's.
+// come returns a seat to its player. A turn that has timed out stays with the bot.
 func (t *Table) come(e Entry, now int64) error {
 	seat := &t.Seats[e.Seat]
 	if seat.Key == "" {
@@ -113,23 +112,23 @@ func (t *Table) come(e Entry, now int64) error {
 	return nil
 }
 
-// Count is how a match goes into the statistics of a person.
+// Count is how a match counts in a player's statistics.
 type Count string
 
 // How matches count.
 const (
-	AsResult  Count = "result"  // as it has ended
-	AsLoss    Count = "loss"    // whoever leaves a match loses it
-	AsNothing Count = "nothing" // nobody is judged by what a bot has played
+	AsResult  Count = "result"  // by its result
+	AsLoss    Count = "loss"    // the player left
+	AsNothing Count = "nothing" // a bot played from the start
 )
 
-// Counts returns how the match counts for who sits on a seat, as far as it has come.
+// Counts returns how the match so far counts for a seat's player.
 func (t *Table) Counts(seat cards.Seat) Count {
 	if s := t.Seats[seat]; t.Match == nil || !s.Person() || s.Acted == 0 {
 		return AsNothing
 	}
 	for _, s := range t.Seats {
-		if s.Exit == Left && s.Acted == 0 { // there was no match with that person
+		if s.Exit == Left && s.Acted == 0 { // an opponent left before playing
 			return AsNothing
 		}
 	}

@@ -10,35 +10,35 @@ import (
 	"github.com/cardverse/rules/examples/match"
 )
 
-// Table is a table after some of its entries. The zero Table is one without any.
+// Table is the state after a prefix of a table's log. The zero value is the state of an empty log.
 type Table struct {
 	Options Options
 	Seats   []Seat
 	Match   match.Match // nil before the first one has started
 	Number  int         // of the match, from 1
-	// Revision is that of the rules of the match; empty if a server of the first release has started it.
+	// Revision is the rules revision of the match; empty if a v1 server started it.
 	Revision string `json:",omitempty"`
 	Seq      uint64 // of the newest entry in the log
-	Holder   string `json:",omitempty"` // of the same: see [Entry.Holder]
-	At       int64  // when that happened, by the clock of whoever appended it
-	Time     int64  `json:",omitempty"` // the same by the time of the table
-	Moved    int64  `json:",omitempty"` // when the match has last moved on, by that time
+	Holder   string `json:",omitempty"` // the server that appended it
+	At       int64  // its time, by that server's clock
+	Time     int64  `json:",omitempty"` // its time on the table's clock
+	Moved    int64  `json:",omitempty"` // the time of the latest start, deal or action, on the table's clock
 	Deals    []Deal // of this match
 	Entries  int    // since the last snapshot
-	// Frozen is why the log does not follow from the rules that this version knows, nil if it does. The table stays as it was
-	// before that entry, until a version that knows the rules reads the log.
+	// Frozen, if set, is why an entry cannot be applied under this version's rules. The table keeps its state from
+	// before that entry.
 	Frozen error `json:"-"`
 
 	past  *past // see Rest
-	awake int   // where in the past the match begins that is awake
-	part  bool  // the past does not have the whole match
-	whole bool  // it always has: see Whole
+	awake int   // the offset in past.actions at which Match starts
+	part  bool  // past lacks the start of the match
+	whole bool  // never trim past
 }
 
-// Whole returns a table without any entries that forgets nothing of a match, however long it is.
+// Whole returns an empty table that retains the full history of a match, however long.
 func Whole() *Table { return &Table{whole: true} }
 
-// Deal is what a server commits itself to when it deals a round.
+// Deal is a hash commitment to the hands of a round.
 type Deal struct {
 	Commitment string `json:"commitment"`
 	Salt       string `json:"salt"` // secret until the match is over
@@ -54,9 +54,8 @@ func Commit(salt string, deals []json.RawMessage) string {
 	return hex.EncodeToString(hash.Sum(nil))
 }
 
-// Add appends an entry that the log has at a sequence. An entry that does not follow changes nothing but Seq, on every
-// node alike. If whoever appended it knew the table, it did follow then, so the rules are others now: the table is frozen. From
-// the next entry on, Add returns nil and changes Seq only.
+// Add applies the entry at a sequence. An invalid entry changes only Seq and Holder. Unless it is Late, it was valid
+// for its writer, so the rules must differ, and the table is frozen. A frozen table skips further entries without error.
 func (t *Table) Add(seq uint64, e Entry) error {
 	t.Seq, t.Holder = seq, e.Holder()
 	if t.Frozen != nil {
@@ -68,15 +67,14 @@ func (t *Table) Add(seq uint64, e Entry) error {
 	if err == nil {
 		t.At, t.Time = e.At, now
 		t.Entries++
-	} else if !e.Late && t.Seats != nil { // without seats it is no table, but something of another version
+	} else if !e.Late && t.Seats != nil { // without seats, this is unknown data rather than a table
 		t.Frozen = err
 	}
 	return err
 }
 
-// Complete makes an entry ready for the log: a start gets the revision of its rules, and actions what comes of them, so that a
-// version with other rules notices. Actions that are illegal are an error. They are written as the engine does it: an older
-// version may not read them in another form.
+// Complete prepares an entry for the log. It adds the rules revision or the outcome checksum, by which other versions
+// detect changed rules, and rewrites actions canonically, so that older versions can read them. Illegal actions are an error.
 func (t *Table) Complete(e *Entry) error {
 	t.Wake()
 	switch {
@@ -106,7 +104,7 @@ func (t *Table) add(e Entry, now int64) error {
 			return ErrEntry
 		}
 		first, err := start(e.Options, "")
-		players := 1 // of an unknown game: whoever has opened it can see that it is frozen
+		players := 1 // for an unknown game, so that the opener can see that it is frozen
 		if err == nil {
 			players = first.Players()
 		}
@@ -146,7 +144,7 @@ func (t *Table) add(e Entry, now int64) error {
 		if t.Match == nil {
 			return ErrWaiting
 		}
-		if e.Late { // something else may come of it
+		if e.Late { // the checksum was computed for another position
 			e.Outcome = ""
 		}
 		before, person := t.Match.Pending(), e.Type == "act" && t.Level(cards.Seat(e.Seat)) == 0
@@ -166,7 +164,7 @@ func (t *Table) add(e Entry, now int64) error {
 	return nil
 }
 
-// Key returns the hash by which the log knows a token.
+// Key returns the hash of a token, which the log stores in its place.
 func Key(token string) string {
 	hash := sha256.Sum256([]byte(token))
 	return hex.EncodeToString(hash[:])
@@ -175,7 +173,7 @@ func Key(token string) string {
 // Over reports whether a match has ended at the table.
 func (t *Table) Over() bool { return t.Match != nil && t.Match.Pending() == 0 }
 
-// Snapshot is a table between two rounds of a long match, so that nobody has to fold it from the start.
+// Snapshot is a table between two rounds of a long match. It saves replaying the log from the start.
 type Snapshot struct {
 	Table    Table  `json:"table"`
 	Position string `json:"position"`
@@ -183,13 +181,12 @@ type Snapshot struct {
 	Observed int    `json:"observed"`
 }
 
-// enough is how many entries are worth a snapshot.
-const enough = 300
+// snapshotInterval is the minimum number of entries between snapshots.
+const snapshotInterval = 300
 
-// Snapshot returns a snapshot, if it is time for one: when chance deals the next round, and nothing of the past matters to
-// a bot.
+// Snapshot returns a snapshot if one is due. That is only before a deal, when bots need no history.
 func (t *Table) Snapshot() ([]byte, bool) {
-	if t.Match == nil || t.Entries < enough || !t.Match.Pending().Has(cards.Chance) {
+	if t.Match == nil || t.Entries < snapshotInterval || !t.Match.Pending().Has(cards.Chance) {
 		return nil, false
 	}
 	s := Snapshot{Table: *t, Position: t.Match.Position(), Observed: t.Match.Look(cards.Spectator).Observed()}
@@ -204,7 +201,7 @@ func (t *Table) Snapshot() ([]byte, bool) {
 	return text, err == nil
 }
 
-// Restore returns the table of a snapshot. It knows nothing of what happened before.
+// Restore returns the table in a snapshot, without earlier history.
 func Restore(text []byte) (*Table, error) {
 	var s Snapshot
 	if err := json.Unmarshal(text, &s); err != nil {

@@ -13,8 +13,7 @@ import (
 	"github.com/cardverse/rules/examples/match"
 )
 
-// All nodes fold the same log to the same table, whatever somebody has written into it. An entry that does not follow changes
-// nothing, and neither do those after it, unless whoever appended it did not know the table.
+// Any log yields the same table on every node. An invalid entry changes nothing, and freezes the table unless it is late.
 func TestAdd(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		one, two := new(Table), new(Table)
@@ -69,7 +68,7 @@ func entry(t *rapid.T, on *Table) Entry {
 		require.NoError(t, err)
 		e.Type, e.Seat, e.Actions, e.Salt = done.Type, done.Seat, done.Actions, "salt"
 	}
-	if rapid.IntRange(0, 9).Draw(t, "wrong") == 9 { // only the last action does not follow
+	if rapid.IntRange(0, 9).Draw(t, "wrong") == 9 { // only the last action is invalid
 		e.Actions = append(e.Actions, rapid.SampledFrom([]json.RawMessage{e.Actions[0], []byte("{}"), nil}).Draw(t, "last"))
 	}
 	if whole := e; rapid.Bool().Draw(t, "complete") && on.Complete(&whole) == nil {
@@ -78,7 +77,7 @@ func entry(t *rapid.T, on *Table) Entry {
 	return e
 }
 
-// shown returns everything that a table says of itself.
+// shown returns a table's observable state.
 func shown(t require.TestingT, of *Table) string {
 	all := []any{of.Options, of.Seats, of.Number, of.At, of.Time, of.Moved, of.Deals, of.Entries}
 	if of.Recall(0); of.Match != nil {
