@@ -17,8 +17,7 @@ import (
 	"github.com/cardverse/rules/examples/server/journal"
 )
 
-// bench measures one server, two and more on a log in this process, beside what the log does without them. Bots play at many
-// tables, and people watch.
+// bench measures one or more server processes on a log in this process, with bots playing and spectators watching.
 func bench(ctx context.Context, args []string) error {
 	var l load
 	flags := newFlags("bench [flags]", "Measure throughput, latency and memory use with bot-only tables on this machine.")
@@ -27,6 +26,7 @@ func bench(ctx context.Context, args []string) error {
 	flags.DurationVar(&l.pause, "pause", 500*time.Millisecond, "delay before each bot action; 0 means none")
 	flags.DurationVar(&l.length, "for", 20*time.Second, "duration of each measurement")
 	flags.Float64Var(&l.share, "share", 0, "CPU limit per server, as a fraction of a core; 0 means unlimited")
+	flags.BoolVar(&l.fsync, "fsync", false, "flush each write to disk before acknowledging it")
 	servers := flags.Int("servers", 1, "measure every cluster size from 1 to this number")
 	if err := parse(flags, args); err != nil {
 		return err
@@ -47,9 +47,9 @@ func bench(ctx context.Context, args []string) error {
 		if err != nil {
 			return err
 		}
-		fmt.Fprintf(out, "%d\t%.0f\t%.0f\t%v\t%v\t%v\t%.0f\t%.0f\n", n, m.entries, m.alone, m.delay(0.5), m.delay(0.99), m.delay(0.999), m.memory, m.size)
-		if m.free != nil {
-			defer fmt.Println("The -share CPU limit was not applied, so these results do not show scaling:", m.free)
+		fmt.Fprintf(out, "%d\t%.0f\t%.0f\t%v\t%v\t%v\t%.0f\t%.0f\n", n, m.entries, m.logOnly, m.delay(0.5), m.delay(0.99), m.delay(0.999), m.memory, m.size)
+		if m.unlimited != nil {
+			defer fmt.Println("The -share CPU limit was not applied, so these results do not show scaling:", m.unlimited)
 			l.share = 0
 		}
 	}
@@ -58,7 +58,7 @@ func bench(ctx context.Context, args []string) error {
 
 // measure starts a log and servers on it, and measures them.
 func (l load) measure(ctx context.Context, dir string, servers int) (m measured, err error) {
-	_, stop, err := journal.Start(journal.Node{Name: "log", Dir: dir})
+	_, stop, err := journal.Start(journal.Node{Name: "log", Dir: dir, Sync: l.fsync})
 	if err != nil {
 		return m, err
 	}
@@ -67,7 +67,7 @@ func (l load) measure(ctx context.Context, dir string, servers int) (m measured,
 	if err != nil {
 		return m, err
 	}
-	alone, err := publish(ctx, address)
+	logOnly, err := publish(ctx, address)
 	if err != nil {
 		return m, err
 	}
@@ -79,11 +79,11 @@ func (l load) measure(ctx context.Context, dir string, servers int) (m measured,
 		}
 	}
 	m, err = l.run(ctx, all, dir)
-	m.alone, m.free = alone, all.free
+	m.logOnly, m.unlimited = logOnly, all.unlimited
 	return m, err
 }
 
-// publish returns how many messages a second the log takes from a program that does nothing else.
+// publish measures the raw throughput of the log, in messages per second.
 func publish(ctx context.Context, address string) (float64, error) {
 	nc, err := nats.Connect(address)
 	if err != nil {

@@ -14,15 +14,15 @@ import (
 	"time"
 )
 
-// fleet are servers on one log, each a program of its own.
+// fleet is several server processes on one log.
 type fleet struct {
-	addrs []string
-	cmds  []*exec.Cmd
-	held  []string // folders of the system, which hold each to its share
-	free  error    // why they are not held
+	addrs     []string
+	cmds      []*exec.Cmd
+	cgroups   []string // directories to remove
+	unlimited error    // why the CPU limit was not applied
 }
 
-// start starts a server that may use a share of a processor, and waits until it is well.
+// start starts a server with a CPU limit, and waits until it is healthy.
 func (f *fleet) start(ctx context.Context, name, log string, share float64) error {
 	program, err := os.Executable()
 	if err != nil {
@@ -34,8 +34,8 @@ func (f *fleet) start(ctx context.Context, name, log string, share float64) erro
 	}
 	cmd := exec.CommandContext(ctx, program, "-name", name, "-addr", addr, "-page", "none", "-bots", "1000000")
 	cmd.Env = append(os.Environ(), "CARDVERSE_NATS="+log)
-	said := new(bytes.Buffer)
-	cmd.Stderr = said
+	stderr := new(bytes.Buffer)
+	cmd.Stderr = stderr
 	if err := cmd.Start(); err != nil {
 		return err
 	}
@@ -51,19 +51,19 @@ func (f *fleet) start(ctx context.Context, name, log string, share float64) erro
 		if time.Now().After(end) {
 			_ = cmd.Process.Kill()
 			_ = cmd.Wait()
-			return fmt.Errorf("start %s: %w\n%s", name, err, said)
+			return fmt.Errorf("start %s: %w\n%s", name, err, stderr)
 		}
 	}
 	f.addrs, f.cmds = append(f.addrs, addr), append(f.cmds, cmd)
 	if share > 0 {
-		f.free = errors.Join(f.free, f.hold(cmd.Process.Pid, share))
+		f.unlimited = errors.Join(f.unlimited, f.limitCPU(cmd.Process.Pid, share))
 	}
 	return nil
 }
 
-// hold holds a process to a share of a processor, by the control groups of Linux, of either version.
-func (f *fleet) hold(pid int, share float64) error {
-	const period = 10_000 // microseconds: short, so that nobody waits long for the next one
+// limitCPU limits a process to a share of a core, with cgroups v1 or v2.
+func (f *fleet) limitCPU(pid int, share float64) error {
+	const period = 10_000 // microseconds; short, to keep throttling delays low
 	quota, name := int(share*period), fmt.Sprint("cardverse-", pid)
 	for _, way := range []struct {
 		dir      string
@@ -76,7 +76,7 @@ func (f *fleet) hold(pid int, share float64) error {
 		if os.Mkdir(dir, 0o755) != nil {
 			continue
 		}
-		f.held = append(f.held, dir)
+		f.cgroups = append(f.cgroups, dir)
 		var err error
 		for _, setting := range append(way.settings, [2]string{"cgroup.procs", fmt.Sprint(pid)}) {
 			err = errors.Join(err, os.WriteFile(filepath.Join(dir, setting[0]), []byte(setting[1]), 0o644))
@@ -92,15 +92,15 @@ func (f *fleet) stop() {
 		_ = cmd.Process.Signal(os.Interrupt)
 		_ = cmd.Wait()
 	}
-	for _, dir := range f.held {
+	for _, dir := range f.cgroups {
 		_ = os.Remove(dir)
 	}
 }
 
-// at returns the address of the tables of one of the servers, each in its turn.
+// at returns a server's tables URL, round-robin.
 func (f *fleet) at(i int) string { return "http://" + f.addrs[i%len(f.addrs)] + "/api/tables" }
 
-// entries returns how many entries they have read. Each has those of its own tables.
+// entries returns the total number of entries that the servers have applied.
 func (f *fleet) entries() (n float64) {
 	for _, addr := range f.addrs {
 		r, err := http.Get("http://" + addr + "/metrics")
@@ -119,7 +119,7 @@ func (f *fleet) entries() (n float64) {
 	return n
 }
 
-// memory returns the resident memory of all in kilobytes, where the system tells it.
+// memory returns their total resident memory in kilobytes, or 0 except on Linux.
 func (f *fleet) memory() (sum int) {
 	for _, cmd := range f.cmds {
 		text, _ := os.ReadFile(fmt.Sprintf("/proc/%d/status", cmd.Process.Pid))

@@ -15,23 +15,24 @@ import (
 	"time"
 )
 
-// load is what servers have to do while they are measured.
+// load is the workload of a benchmark.
 type load struct {
 	tables, watchers int
 	pause, length    time.Duration
 	share            float64 // of a processor, for each server
+	fsync            bool
 }
 
-// measured is what came of it.
+// measured is its result.
 type measured struct {
-	entries, alone float64         // a second
-	delays         []time.Duration // from the moment an entry was made to the moment somebody read it, sorted
-	memory         float64         // kilobytes a table, of all servers
-	size           float64         // bytes an entry, on disk
-	free           error           // why no server was held to its share
+	entries, logOnly float64         // per second
+	delays           []time.Duration // from append to delivery, sorted
+	memory           float64         // kilobytes a table, of all servers
+	size             float64         // bytes an entry, on disk
+	unlimited        error           // why the CPU limit was not applied
 }
 
-// delay returns what a part of the readers waited at the most.
+// delay returns a quantile of the delivery latency.
 func (m measured) delay(part float64) time.Duration {
 	if len(m.delays) == 0 {
 		return 0
@@ -43,16 +44,16 @@ func (m measured) delay(part float64) time.Duration {
 func (l load) run(ctx context.Context, servers fleet, dir string) (m measured, err error) {
 	before, ids := servers.memory(), make([]string, l.tables)
 	var opening sync.WaitGroup
-	faults := make([]error, 64) // so many open tables together, or the bots of the first ones would keep the last ones waiting
-	for w := range faults {
+	errs := make([]error, 64) // open tables concurrently, or the first bots would starve the last requests
+	for w := range errs {
 		opening.Go(func() {
-			for i := w; i < len(ids) && faults[w] == nil; i += len(faults) {
-				ids[i], faults[w] = desert(servers.at(i), l.pause)
+			for i := w; i < len(ids) && errs[w] == nil; i += len(errs) {
+				ids[i], errs[w] = openBotTable(servers.at(i), l.pause)
 			}
 		})
 	}
 	opening.Wait()
-	if err := errors.Join(faults...); err != nil {
+	if err := errors.Join(errs...); err != nil {
 		return m, err
 	}
 	ctx, cancel := context.WithTimeout(ctx, l.length)
@@ -65,7 +66,7 @@ func (l load) run(ctx context.Context, servers fleet, dir string) (m measured, e
 			watch(ctx, servers.at(i%len(ids))+"/"+ids[i%len(ids)]+"/events", func(delay time.Duration) {
 				mutex.Lock()
 				defer mutex.Unlock()
-				if !first { // which tells what was there
+				if !first { // the first event is the initial state
 					m.delays = append(m.delays, delay)
 				}
 				first = false
@@ -80,7 +81,7 @@ func (l load) run(ctx context.Context, servers fleet, dir string) (m measured, e
 	slices.Sort(m.delays)
 	m.memory = float64(servers.memory()-before) / float64(l.tables)
 	err = filepath.WalkDir(dir, func(_ string, file fs.DirEntry, err error) error {
-		if info, gone := file.Info(); err == nil && gone == nil { // the log deletes files as it likes
+		if info, gone := file.Info(); err == nil && gone == nil { // NATS may delete a file meanwhile
 			m.size += float64(info.Size()) / max(all, 1)
 		}
 		return nil
@@ -88,7 +89,7 @@ func (l load) run(ctx context.Context, servers fleet, dir string) (m measured, e
 	return m, err
 }
 
-// watch calls f for each message of a stream, with how old it is.
+// watch calls f with the latency of each event of a stream.
 func watch(ctx context.Context, url string, f func(delay time.Duration)) {
 	r, err := http.NewRequestWithContext(ctx, "GET", url, nil)
 	if err != nil {
@@ -111,17 +112,17 @@ func watch(ctx context.Context, url string, f func(delay time.Duration)) {
 	}
 }
 
-// desert opens a table that somebody leaves at once, so that bots play there. By themselves, they play at a few tables only.
-func desert(url string, pause time.Duration) (table string, err error) {
+// openBotTable opens a table and leaves it to the bots, which avoids the limit on bot-only tables.
+func openBotTable(url string, pause time.Duration) (table string, err error) {
 	var ann struct{ Table, Token string }
-	ask := func(method, path, body string, answer any) {
-		r, fault := http.NewRequest(method, url+path, strings.NewReader(body))
-		if err = errors.Join(err, fault); err != nil {
+	ask := func(method, path, body string, result any) {
+		r, failure := http.NewRequest(method, url+path, strings.NewReader(body))
+		if err = errors.Join(err, failure); err != nil {
 			return
 		}
 		r.Header.Set("Authorization", "Bearer "+ann.Token)
-		response, fault := http.DefaultClient.Do(r)
-		if err = fault; err != nil {
+		response, failure := http.DefaultClient.Do(r)
+		if err = failure; err != nil {
 			return
 		}
 		defer response.Body.Close()
@@ -129,7 +130,7 @@ func desert(url string, pause time.Duration) (table string, err error) {
 			err = errors.New(response.Status)
 			return
 		}
-		err = json.NewDecoder(response.Body).Decode(answer)
+		err = json.NewDecoder(response.Body).Decode(result)
 	}
 	ask("POST", "", fmt.Sprintf(
 		`{"game":"president","level":"hard","name":"Ann","pause":%d,"rules":{"players":4,"rounds":100,"revolution":true,"leader":"last"}}`, pause.Milliseconds()), &ann)

@@ -15,7 +15,7 @@ import (
 	"github.com/cardverse/rules/examples/server/journal"
 )
 
-// options are how a server runs.
+// options are the server's flags.
 type options struct {
 	addr, data, nats string
 	metrics          string
@@ -25,9 +25,9 @@ type options struct {
 	replicas, nodes  int
 	keep             time.Duration
 	most             int64
-	bots             int    // 0 for as usual
-	page             string // its folder, none for no page
-	version          bool
+	bots             int    // 0 for the default
+	page             string // the web client's directory, or "none"
+	version, fsync   bool
 
 	given map[string]bool // flags that were given: only those change a log that exists
 }
@@ -44,18 +44,22 @@ func (o *options) define(flags *flag.FlagSet) {
 	flags.IntVar(&o.nodes, "nodes", 1, "number of servers to start on this machine, to try out a cluster")
 	flags.DurationVar(&o.keep, "keep", 30*24*time.Hour, "retention time of published match records; 0 means forever")
 	flags.Int64Var(&o.most, "most", 10<<30, "maximum size of the event log in `bytes`, including records; 0 means unlimited")
+	flags.BoolVar(&o.fsync, "fsync", false, "flush each write to disk before acknowledging it; on for a single server unless -fsync=false")
 	flags.IntVar(&o.bots, "bots", 1000, "rate limit for bots, in actions per second across all tables where no person is playing")
 	flags.StringVar(&o.page, "page", "", "`directory` of the web client, built if missing; \"none\" disables the client; if unset, it is built at every start")
 	flags.BoolVar(&o.version, "version", false, "print the server version and rule revisions, then exit")
 }
 
-// read reads the arguments, and what does not belong there: everybody on a machine can read them.
+// read parses the arguments, and takes secrets from the environment.
 func (o *options) read(flags *flag.FlagSet, args []string) error {
 	if err := parse(flags, args); err != nil {
 		return err
 	}
 	o.given = map[string]bool{}
 	flags.Visit(func(f *flag.Flag) { o.given[f.Name] = true })
+	if flags.Lookup("fsync") != nil && !o.given["fsync"] {
+		o.fsync = o.peers == ""
+	}
 	return errors.Join(secret(&o.nats, "CARDVERSE_NATS"), secret(&o.secret, "CARDVERSE_SECRET"))
 }
 
@@ -74,7 +78,7 @@ func secret(value *string, name string) error {
 	return nil
 }
 
-// check finds options that make no sense, alone or together.
+// check validates the options.
 func (o *options) check() error {
 	peers := strings.Split(o.peers, ",")
 	switch host, _, _ := net.SplitHostPort(peers[0]); {
@@ -88,6 +92,8 @@ func (o *options) check() error {
 		return fmt.Errorf("invalid -bots %d: want at least 1 action per second", o.bots)
 	case o.nats != "" && o.peers != "":
 		return errors.New("-nats and -peers cannot be combined: use either an external or an embedded event log")
+	case o.nats != "" && o.fsync && o.given["fsync"]:
+		return errors.New("-fsync applies to the embedded event log; with -nats, set sync_interval: always in NATS")
 	case o.nats == "" && o.replicas > max(o.nodes, len(peers)):
 		return fmt.Errorf("-replicas %d needs at least that many servers in -peers or -nodes", o.replicas)
 	case o.peers == "":
@@ -100,18 +106,18 @@ func (o *options) check() error {
 	return nil
 }
 
-// warn says what works, but not as somebody may hope.
+// warn logs valid but risky settings.
 func (o *options) warn(log *slog.Logger) {
 	if strings.Count(o.peers, ",") == 1 {
 		log.Warn("a two-server cluster loses its quorum if either server stops; add a third")
 	}
 }
 
-// log connects to the log, which it starts if there is none elsewhere.
+// log connects to the external log, or starts the embedded one.
 func (o *options) log(log *slog.Logger) (*nats.Conn, func(), error) {
 	if o.nats != "" {
 		nc, err := nats.Connect(o.nats, nats.Name(o.name), nats.MaxReconnects(-1), nats.ReconnectWait(250*time.Millisecond),
-			nats.PingInterval(2*time.Second), nats.MaxPingsOutstanding(2), // or a server that hangs would be waited for
+			nats.PingInterval(2*time.Second), nats.MaxPingsOutstanding(2), // detects a hung server
 			nats.DisconnectErrHandler(func(_ *nats.Conn, err error) {
 				if err != nil {
 					log.Warn("disconnected from NATS", "error", err)
@@ -125,7 +131,7 @@ func (o *options) log(log *slog.Logger) (*nats.Conn, func(), error) {
 		}
 		return nc, nc.Close, nil
 	}
-	n := journal.Node{Name: o.name, Dir: o.data, Secret: o.secret, Log: log}
+	n := journal.Node{Name: o.name, Dir: o.data, Secret: o.secret, Sync: o.fsync, Log: log}
 	if o.peers != "" {
 		n.Routes = strings.Split(o.peers, ",")
 		n.Listen, n.Routes = n.Routes[0], n.Routes[1:]
@@ -133,10 +139,9 @@ func (o *options) log(log *slog.Logger) (*nats.Conn, func(), error) {
 	return journal.Start(n)
 }
 
-// settings returns what a new log is made with, and what changes in one that exists.
 func (o *options) settings(log *slog.Logger) journal.Options {
 	s := journal.Options{Replicas: o.replicas, Keep: o.keep, Most: o.most, Log: log}
-	s.Change.Replicas, s.Change.Keep, s.Change.Most = o.replicas > 0 && o.given["replicas"], o.given["keep"], o.given["most"]
+	s.Change.Replicas, s.Change.Keep, s.Change.Most = o.given["replicas"], o.given["keep"], o.given["most"]
 	if o.peers != "" && o.replicas == 0 {
 		s.Replicas = min(strings.Count(o.peers, ",")+1, 3)
 	}

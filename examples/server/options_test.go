@@ -16,7 +16,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// What nobody else on the machine may read is no argument: it comes from the environment, or a file.
+// Secrets come from the environment or a file.
 func TestOptions_Secret(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "secret")
 	require.NoError(t, os.WriteFile(path, []byte("from a file\n"), 0o600))
@@ -32,7 +32,7 @@ func TestOptions_Secret(t *testing.T) {
 	}
 }
 
-// Where one server of the log hangs, another one is asked within seconds.
+// The client fails over from a hung NATS server.
 func TestOptions_Hang(t *testing.T) {
 	t.Parallel()
 	ns, err := server.NewServer(&server.Options{Host: "127.0.0.1", Port: server.RANDOM_PORT, NoSigs: true, NoLog: true})
@@ -40,7 +40,7 @@ func TestOptions_Hang(t *testing.T) {
 	ns.Start()
 	t.Cleanup(ns.Shutdown)
 	require.True(t, ns.ReadyForConnections(20*time.Second))
-	listener, err := net.Listen("tcp", "127.0.0.1:0") // the way to it that hangs
+	listener, err := net.Listen("tcp", "127.0.0.1:0") // a proxy that can hang
 	require.NoError(t, err)
 	defer listener.Close()
 	var hangs atomic.Bool
@@ -76,4 +76,14 @@ func TestOptions_Hang(t *testing.T) {
 	require.NoError(t, nc.SetServerPool([]string{o.nats, ns.ClientURL()}))
 	hangs.Store(true)
 	require.Eventually(t, func() bool { return strings.HasSuffix(nc.ConnectedUrl(), ns.Addr().String()) }, 20*time.Second, 10*time.Millisecond)
+}
+
+func TestOptions_Fsync(t *testing.T) {
+	for args, want := range map[string]bool{"": true, "-fsync=false": false, "-peers a,b,c": false, "-peers a,b,c -fsync": true} {
+		var o options
+		flags := newFlags("", "")
+		o.define(flags)
+		require.NoError(t, o.read(flags, strings.Fields(args)))
+		require.Equal(t, want, o.fsync, args)
+	}
 }

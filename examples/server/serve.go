@@ -28,7 +28,7 @@ func serve(ctx context.Context, o options, ready func(addr string)) error {
 	if o.name != "" {
 		log = log.With("server", o.name)
 	}
-	listener, err := net.Listen("tcp", o.addr) // first of all: it may be in use
+	listener, err := net.Listen("tcp", o.addr) // first, because the address may be in use
 	if err != nil {
 		return fmt.Errorf("-addr: %w", err)
 	}
@@ -55,11 +55,11 @@ func serve(ctx context.Context, o options, ready func(addr string)) error {
 		h.Pace(o.bots)
 	}
 	mux := http.NewServeMux()
-	door := api.New(ctx, h, log)
-	mux.Handle("/api/", door)
-	mux.Handle("/healthz", door)
+	handler := api.New(ctx, h, log)
+	mux.Handle("/api/", handler)
+	mux.Handle("/healthz", handler)
 	if o.metrics == "" {
-		mux.Handle("/metrics", door)
+		mux.Handle("/metrics", handler)
 	} else if err := serveMetrics(ctx, o.metrics, log); err != nil {
 		return err
 	}
@@ -94,7 +94,7 @@ func serve(ctx context.Context, o options, ready func(addr string)) error {
 	return server.Shutdown(last)
 }
 
-// serveMetrics serves what a server counts at an address of its own, until ctx ends.
+// serveMetrics serves /metrics on a separate address until ctx ends.
 func serveMetrics(ctx context.Context, addr string, log *slog.Logger) error {
 	listener, err := net.Listen("tcp", addr)
 	if err != nil {
@@ -109,7 +109,7 @@ func serveMetrics(ctx context.Context, addr string, log *slog.Logger) error {
 	return nil
 }
 
-// site builds the page unless it is there, for which it needs Go and the sources.
+// site builds the web client if it is missing, which needs Go and the sources.
 func (o *options) site() (remove func(), err error) {
 	remove = func() {}
 	if o.page == "none" {
@@ -131,10 +131,10 @@ func (o *options) site() (remove func(), err error) {
 	return remove, nil
 }
 
-// openLog opens the log. A cluster needs a moment until it has a leader, and more than half of its servers.
+// openLog opens the log, retrying while a cluster has no quorum or leader.
 func openLog(ctx context.Context, nc *nats.Conn, log *slog.Logger, o journal.Options) (j *journal.Journal, err error) {
 	for end, told := time.Now().Add(time.Minute), time.Now(); time.Now().Before(end) && ctx.Err() == nil; time.Sleep(300 * time.Millisecond) {
-		try, cancel := context.WithTimeout(ctx, 2*time.Second) // nobody answers before there is a leader
+		try, cancel := context.WithTimeout(ctx, 2*time.Second) // requests get no response without a leader
 		j, err = journal.Open(try, nc, o)
 		if cancel(); err == nil {
 			return j, nil
@@ -150,7 +150,7 @@ func openLog(ctx context.Context, nc *nats.Conn, log *slog.Logger, o journal.Opt
 	return nil, fmt.Errorf("open event log: %w", err)
 }
 
-// cluster starts servers as programs of their own, and ends them when ctx ends.
+// cluster runs several server processes until ctx ends.
 func cluster(ctx context.Context, o options) error {
 	program, err := os.Executable()
 	if err != nil {
@@ -181,9 +181,9 @@ func cluster(ctx context.Context, o options) error {
 		mine := append(append([]string{}, peers[i:]...), peers[:i]...)
 		cmd := exec.CommandContext(ctx, program, "-name", name, "-data", filepath.Join(o.data, name), "-peers", strings.Join(mine, ","),
 			"-addr", net.JoinHostPort(host, fmt.Sprint(first+i)), "-page", o.page)
-		for flag, value := range map[string]any{"replicas": o.replicas, "keep": o.keep, "most": o.most, "bots": o.bots} {
+		for flag, value := range map[string]any{"replicas": o.replicas, "keep": o.keep, "most": o.most, "bots": o.bots, "fsync": o.fsync} {
 			if o.given[flag] {
-				cmd.Args = append(cmd.Args, "-"+flag, fmt.Sprint(value))
+				cmd.Args = append(cmd.Args, fmt.Sprintf("-%s=%v", flag, value))
 			}
 		}
 		cmd.Env = append(os.Environ(), "CARDVERSE_SECRET="+o.secret)
@@ -203,7 +203,7 @@ func cluster(ctx context.Context, o options) error {
 	return err
 }
 
-// freeAddr returns an address of this machine that nobody uses.
+// freeAddr returns an unused loopback address.
 func freeAddr() (string, error) {
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {

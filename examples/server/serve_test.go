@@ -17,7 +17,7 @@ import (
 	"github.com/cardverse/rules/examples/server/journal"
 )
 
-// A server that cannot run as it was asked to says so, and leaves one that runs alone.
+// Invalid options give an error, and do not disturb a running server.
 func TestServe_Mistakes(t *testing.T) {
 	ctx, stop := context.WithCancel(t.Context())
 	addr, ended := make(chan string, 1), make(chan error, 1)
@@ -52,7 +52,7 @@ func TestServe_Mistakes(t *testing.T) {
 	require.NoError(t, serve(ctx, options{addr: "127.0.0.1:0", data: data, name: "one", page: "none", most: -1}, func(string) { stop() }), "the folder is free again")
 }
 
-// Metrics have an address of their own where somebody asks for one, and all that happens shows there.
+// -metrics moves the metrics to a separate address.
 func TestServe_Metrics(t *testing.T) {
 	ctx, stop := context.WithCancel(t.Context())
 	defer stop()
@@ -88,7 +88,7 @@ func TestServe_Metrics(t *testing.T) {
 	require.NoError(t, <-ended)
 }
 
-// The unit for systemd has no mistake that systemd can find by itself.
+// The unit file passes systemd-analyze.
 func TestUnit(t *testing.T) {
 	analyze, err := exec.LookPath("systemd-analyze")
 	if err != nil {

@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// What a file or its name says does nothing to a terminal.
+// Control characters in a file or its name do not reach the terminal.
 func TestVerify_Printable(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "\x1b[2J.json")
 	require.NoError(t, os.WriteFile(file, []byte(`{"v":1,"record":{"v":1,"game":"\u001b[2J"},"deals":[]}`), 0o600))

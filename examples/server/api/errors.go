@@ -48,6 +48,7 @@ var errorCodes = []struct {
 	{house.ErrBots, http.StatusTooManyRequests, "too_many"},
 	{journal.ErrFull, http.StatusServiceUnavailable, "log_full"}, // such an error also matches ErrAway
 	{journal.ErrAway, http.StatusServiceUnavailable, "log_away"},
+	{journal.ErrDamaged, http.StatusServiceUnavailable, "log_damaged"},
 	{journal.ErrBehind, http.StatusServiceUnavailable, "loading"},
 	{house.ErrLoading, http.StatusServiceUnavailable, "loading"},
 	{journal.ErrMoved, http.StatusServiceUnavailable, "busy"},

@@ -10,6 +10,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"strings"
 	"sync"
 	"time"
 
@@ -17,18 +18,19 @@ import (
 	"github.com/nats-io/nats.go"
 )
 
-// Node is how a log runs in this process.
+// Node configures an embedded NATS server.
 type Node struct {
 	Name   string
 	Dir    string
 	Listen string       // host:port for the other nodes; empty for a single one
 	Routes []string     // host:port of other nodes
-	Secret string       // what nodes tell each other
-	Log    *slog.Logger // nil for none
+	Secret string       // the cluster's shared secret
+	Log    *slog.Logger // optional
+	Sync   bool         // fsync each write before acknowledging it, rather than every two minutes
 }
 
-// Start runs a log in this process and connects to it. Stop ends both when everything is on disk. Until then, programs on this
-// machine find its address in the file client; see [Client].
+// Start starts an embedded NATS server and connects to it. Stop closes both after flushing to disk. Meanwhile, local
+// programs can connect through [Client].
 func Start(n Node) (nc *nats.Conn, stop func(), err error) {
 	if n.Log == nil {
 		n.Log = slog.New(slog.DiscardHandler)
@@ -45,7 +47,7 @@ func Start(n Node) (nc *nats.Conn, stop func(), err error) {
 			unlock()
 		}
 	}()
-	// A cluster in which only one server has a log may agree on none, and delete it.
+	// If only one server of a new cluster has data, the empty majority may win and delete it.
 	alone := filepath.Join(n.Dir, "alone")
 	if n.Listen == "" {
 		err = os.WriteFile(alone, nil, 0o600)
@@ -56,11 +58,14 @@ func Start(n Node) (nc *nats.Conn, stop func(), err error) {
 	if err != nil {
 		return nil, nil, err
 	}
+	if err := n.checkFiles(); err != nil {
+		return nil, nil, err
+	}
 	o, err := n.options()
 	if err != nil {
 		return nil, nil, err
 	}
-	if n.Listen != "" { // if it cannot, the log itself tries for half a minute
+	if n.Listen != "" { // fail early; NATS would retry for 30 seconds
 		l, err := net.Listen("tcp", n.Listen)
 		if err != nil {
 			return nil, nil, fmt.Errorf("the first peer address must be this server's own: %w", err)
@@ -84,6 +89,7 @@ func Start(n Node) (nc *nats.Conn, stop func(), err error) {
 		ns.Shutdown()
 		return nil, nil, err
 	}
+	embedded.Store(nc, n)
 	ended := make(chan bool)
 	go func() {
 		for {
@@ -91,37 +97,39 @@ func Start(n Node) (nc *nats.Conn, stop func(), err error) {
 			case <-ended:
 				return
 			case <-time.After(time.Second):
-				n.mend(ns, o)
+				n.recoverStorage(ns, o)
 			}
 		}
 	}()
 	return nc, func() {
-		ended <- true // it does not mend what stops
+		ended <- true // waits for recoverStorage
 		nc.Close()
 		_ = os.Remove(filepath.Join(n.Dir, client))
-		ns.Shutdown() // which lets others lead first
+		ns.Shutdown() // transfers leadership first
 		ns.WaitForShutdown()
+		embedded.Delete(nc)
+		n.writeManifest()
 		unlock()
 	}, nil
 }
 
-// client is the file with the address of the log, for programs on this machine that may read it.
+// client is the file that contains the URL, including its access token.
 const client = "client"
 
-// Client returns the address of the log that runs with a folder.
+// Client returns the URL of the embedded server that is running in a directory.
 func Client(dir string) (string, error) {
 	text, err := os.ReadFile(filepath.Join(dir, client))
 	if err != nil {
 		return "", fmt.Errorf("no server is running with data directory %s: %w", dir, err)
 	}
-	return string(text[:len(text)-1]), nil
+	return strings.TrimSpace(string(text)), nil
 }
 
 func (n Node) options() (*server.Options, error) {
 	o := &server.Options{
 		ServerName: n.Name, JetStream: true, StoreDir: n.Dir, NoSigs: true, NoLog: true, DisableJetStreamBanner: true,
-		JetStreamMaxMemory: 1 << 30, JetStreamMaxStore: 1 << 40,
-		// It listens on this machine only, for programs that know a token. Without that, nodes would not find each other.
+		JetStreamMaxMemory: 1 << 30, JetStreamMaxStore: 1 << 40, SyncAlways: n.Sync,
+		// Routes need a client listener, so there is one, on loopback and with a token.
 		Host: "127.0.0.1", Port: server.RANDOM_PORT, Authorization: rand.Text(),
 	}
 	if n.Listen == "" {
@@ -133,7 +141,7 @@ func (n Node) options() (*server.Options, error) {
 	}
 	o.Cluster.Name, o.Cluster.Host = "cardverse", listen.Hostname()
 	o.Cluster.Username, o.Cluster.Password = "node", n.Secret
-	o.Cluster.PingInterval = 2 * time.Second // a node that hangs is soon left alone
+	o.Cluster.PingInterval = 2 * time.Second // detects a hung node quickly
 	if _, err := fmt.Sscan(listen.Port(), &o.Cluster.Port); err != nil {
 		return nil, fmt.Errorf("invalid port in %s: %w", n.Listen, err)
 	}
@@ -143,8 +151,8 @@ func (n Node) options() (*server.Options, error) {
 	return o, nil
 }
 
-// mend starts the storage anew if a full disk has stopped it and there is room again. What was acknowledged is there.
-func (n Node) mend(ns *server.Server, o *server.Options) {
+// recoverStorage restarts JetStream if a full disk stopped it and there is space again. Acknowledged writes survive.
+func (n Node) recoverStorage(ns *server.Server, o *server.Options) {
 	if ns.JetStreamEnabled() && (n.Listen != "" || ns.Healthz(nil).Error == "") {
 		return
 	}
@@ -159,28 +167,29 @@ func (n Node) mend(ns *server.Server, o *server.Options) {
 	n.Log.Warn("restarting the event log after a write failure", "error", err)
 }
 
-// natsLog passes on what a server of NATS says of faults: each once a minute, since a full disk is one for every entry.
+// natsLog forwards the warnings and errors of NATS, each at most once a minute: a full disk causes one per write.
 type natsLog struct {
 	*slog.Logger
-	said *sync.Map // when, by text
+	logged *sync.Map // when, by text
 }
 
-// counted is what differs each time that the same fault is told: attempts, connections and their ports.
-var counted = regexp.MustCompile(`(:|attempt )\d+`)
+// variable matches the numbers that differ between repetitions of a message.
+var variable = regexp.MustCompile(`(:|attempt |seq |sequence |took |after |long: )[\d.]+`)
 
-func (l natsLog) say(format string, v []any) {
+func (l natsLog) warn(format string, v []any) {
 	text, now := fmt.Sprintf(format, v...), time.Now()
-	same := counted.ReplaceAllString(text, "")
-	if before, _ := l.said.Load(same); before != nil && now.Sub(before.(time.Time)) < time.Minute {
+	same := variable.ReplaceAllString(text, "")
+	if before, _ := l.logged.Load(same); before != nil && now.Sub(before.(time.Time)) < time.Minute {
 		return
 	}
-	l.said.Store(same, now)
+	l.logged.Store(same, now)
+	time.AfterFunc(time.Minute, func() { l.logged.CompareAndDelete(same, now) })
 	l.Warn("nats: " + text)
 }
 
-func (l natsLog) Errorf(format string, v ...any) { l.say(format, v) }
-func (l natsLog) Fatalf(format string, v ...any) { l.say(format, v) }
-func (natsLog) Warnf(string, ...any)             {}
+func (l natsLog) Errorf(format string, v ...any) { l.warn(format, v) }
+func (l natsLog) Fatalf(format string, v ...any) { l.warn(format, v) }
+func (l natsLog) Warnf(format string, v ...any)  { l.warn(format, v) }
 func (natsLog) Noticef(string, ...any)           {}
 func (natsLog) Debugf(string, ...any)            {}
 func (natsLog) Tracef(string, ...any)            {}

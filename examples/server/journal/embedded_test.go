@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// A server that is away is one line, not one for each attempt to reach it.
+// Errors and warnings are logged, but not their repetitions.
 func TestNatsLog(t *testing.T) {
 	t.Parallel()
 	var text bytes.Buffer
@@ -18,7 +18,7 @@ func TestNatsLog(t *testing.T) {
 	for attempt := range 3 {
 		for _, peer := range []string{"10.0.0.1", "10.0.0.2"} {
 			l.Errorf("Error trying to connect to route (attempt %d): dial tcp %s:7000", attempt, peer)
-			l.Errorf("%s:%d - rid:%d - Route Error", peer, 40000+attempt, attempt)
+			l.Warnf("%s:%d - rid:%d - Route Error", peer, 40000+attempt, attempt)
 		}
 	}
 	require.Equal(t, 4, strings.Count(text.String(), "\n"), text.String())

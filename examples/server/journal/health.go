@@ -98,6 +98,9 @@ var ErrBehind = errors.New("this server's log replica is still catching up")
 // Healthy returns nil if a shard accepts writes, no store is full or damaged, and this server's replica, if any, is
 // current. It is then safe to stop another server.
 func (j *Journal) Healthy(ctx context.Context) error {
+	if err := j.checkDamage(); err != nil {
+		return err
+	}
 	all := locations("")
 	if j.sharded.Load() {
 		all = all[1:]

@@ -25,6 +25,7 @@ type Journal struct {
 	sharded       atomic.Bool  // new tables are sharded
 	refusedSize   atomic.Int64 // of the latest document that did not fit
 	documentsFull atomic.Bool
+	damageLogged  atomic.Bool
 
 	mutex   sync.Mutex
 	outages map[string]*outage // by stream

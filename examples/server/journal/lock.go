@@ -7,7 +7,7 @@ import (
 	"syscall"
 )
 
-// lock takes a file for this process until unlock, or its end. Two logs in one folder would destroy each other.
+// lock locks a file until unlock or process exit. Two servers in one directory would corrupt it.
 func lock(path string) (unlock func(), err error) {
 	file, err := os.OpenFile(path, os.O_CREATE|os.O_RDWR, 0o600)
 	if err != nil {

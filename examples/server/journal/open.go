@@ -49,6 +49,7 @@ func Open(ctx context.Context, nc *nats.Conn, o Options) (*Journal, error) {
 	if err := j.configure(ctx, legacy == nil || shard != nil); err != nil { // otherwise a v1 server may be running
 		return nil, err
 	}
+	_ = j.checkDamage() // logs it at once
 	go j.watch()
 	return j, nil
 }

@@ -26,7 +26,7 @@ func (j *Journal) watch() {
 				j.lead(ctx, i, info)
 			}
 		}
-		_ = j.checkDocuments(ctx) // for its metric and log line
+		_, _ = j.checkDocuments(ctx), j.checkDamage() // for their metrics and log lines
 		cancel()
 		select {
 		case <-closed:
@@ -67,6 +67,9 @@ func (j *Journal) trySharding(ctx context.Context) {
 	}
 	if err == nil {
 		err = j.configure(ctx, true)
+	}
+	if j.js.Conn().IsClosed() {
+		return
 	}
 	if err != nil {
 		j.log.Warn("cannot enable sharding yet", "error", err)
