@@ -55,8 +55,7 @@ func (n *Node) maintain() {
 		n.swept = time.Now()
 		for _, t := range n.Tables() {
 			n.background("sweep "+t.ID, func() {
-				defer n.throttle("tasks "+replica.Shard(t.ID), maxTasks)()
-				n.visit(t.ID, func(t *Table) { n.sweep(t, time.Since(t.Received) > tableTTL) })
+				n.enqueue(t.ID, func(t *Table) { n.sweep(t, time.Since(t.Received) > tableTTL) })
 			})
 		}
 	}

@@ -47,6 +47,7 @@ type Node struct {
 	suspensions atomic.Uint64 // how often the process or its machine was suspended
 	jobs        sync.Map      // the keys of running background jobs
 	semaphores  sync.Map      // channels by key
+	queues      sync.Map      // of tasks, by shard
 
 	// Only maintain uses these.
 	swept, scanned time.Time

@@ -46,11 +46,35 @@ func (n *Node) schedule(t *Table, wait time.Duration) {
 	seq, expert := t.Seq, task.Seat != cards.Chance && t.Level(task.Seat) == ai.Expert
 	t.hot = wait < 100*time.Millisecond
 	t.timer = time.AfterFunc(wait, func() {
-		if !expert { // it waits for a processor instead
-			defer n.throttle("tasks "+replica.Shard(t.ID), maxTasks)()
+		run := func(t *Table) { n.runTask(t, task, seq) }
+		if expert { // it waits for a processor instead
+			n.visit(t.ID, run)
+		} else {
+			n.enqueue(t.ID, run)
 		}
-		n.visit(t.ID, func(t *Table) { n.runTask(t, task, seq) })
 	})
+}
+
+// enqueue has one of a shard's workers visit a table. Unlike new goroutines, workers need not grow their stacks.
+func (n *Node) enqueue(id string, f func(*Table)) {
+	value, running := n.queues.LoadOrStore(replica.Shard(id), make(chan func()))
+	queue := value.(chan func())
+	for i := 0; !running && i < maxTasks; i++ {
+		go func() {
+			for {
+				select {
+				case job := <-queue:
+					job()
+				case <-n.ctx.Done():
+					return
+				}
+			}
+		}()
+	}
+	select {
+	case queue <- func() { n.visit(id, f) }:
+	case <-n.ctx.Done():
+	}
 }
 
 // runTask runs a task that was scheduled at a sequence. New entries schedule their own.
