@@ -35,9 +35,18 @@ func backup(ctx context.Context, args []string, restore bool) (err error) {
 		return fmt.Errorf("missing file name (usage: %s)", flags.Name())
 	}
 	if restore {
-		return restoreFile(ctx, o, path)
+		if err := restoreFile(ctx, o, path); err != nil {
+			return fmt.Errorf("restore %s: %w", path, err)
+		}
+		return nil
 	}
 	if o.nats == "" {
+		if _, err := os.Stat(filepath.Join(o.data, "damaged")); err == nil {
+			if _, err := os.Stat(path); err == nil {
+				return fmt.Errorf("backup: the event log is damaged, and %s may be the last good copy; choose another file", path)
+			}
+			fmt.Fprintln(os.Stderr, "server: warning: the event log is damaged, so this backup may lack data")
+		}
 		if o.nats, err = journal.Client(o.data); err != nil {
 			return err
 		}
@@ -68,7 +77,7 @@ func restoreFile(ctx context.Context, o options, path string) error {
 	target := o.data
 	if o.nats == "" {
 		if _, err := os.Stat(filepath.Join(target, "jetstream")); err == nil {
-			return fmt.Errorf("restore: %s already contains an event log; choose a new -data directory", target)
+			return fmt.Errorf("%s already contains an event log; choose a new -data directory", target)
 		}
 		if _, err := os.Stat(target); err != nil {
 			defer os.Remove(target) // succeeds only if it stays empty

@@ -105,7 +105,7 @@ func league(ctx context.Context, args []string) error {
 		return err
 	}
 	defer stop()
-	q, err := openQueue(ctx, nc, queueOf(*name, m.Game().BotRevision()))
+	q, err := openQueue(ctx, nc, queueName(*name, m.Game().BotRevision()))
 	if err != nil {
 		return err
 	}
@@ -116,7 +116,7 @@ func league(ctx context.Context, args []string) error {
 	if err != nil {
 		return err
 	}
-	if err := q.hand(ctx, parts); err != nil {
+	if err := q.enqueue(ctx, parts); err != nil {
 		return err
 	}
 	ctx, end := context.WithCancelCause(ctx)
@@ -141,9 +141,9 @@ func standing(r arena.Report) string {
 	return strings.Join(texts, "  ")
 }
 
-// queueOf returns the name of a run's queue. It includes the bots' revision, because results of different revisions
+// queueName returns the name of a run's queue. It includes the bots' revision, because results of different revisions
 // cannot be merged.
-func queueOf(run string, bots int) string {
+func queueName(run string, bots int) string {
 	if bots == 0 {
 		return run
 	}
@@ -206,8 +206,8 @@ func (q *queue) subject(what string, part []byte) string {
 	return fmt.Sprintf("league.%s.%s.%x", q.name, what, sha256.Sum256(part))
 }
 
-// hand queues the parts that are neither pending nor done, so that an interrupted run can resume.
-func (q *queue) hand(ctx context.Context, parts [][]byte) error {
+// enqueue queues the parts that are neither pending nor done, so that an interrupted run can resume.
+func (q *queue) enqueue(ctx context.Context, parts [][]byte) error {
 	return retry(ctx, func(ctx context.Context) error {
 		results, err := q.results.Info(ctx, jetstream.WithSubjectFilter(">"))
 		if err != nil {

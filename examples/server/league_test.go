@@ -26,8 +26,8 @@ func TestLeague_Mistakes(t *testing.T) {
 
 // A v1 run resumes only with the same bot revision.
 func TestQueueOf(t *testing.T) {
-	require.Equal(t, "league", queueOf("league", 0))
-	require.Equal(t, "league-bots-2", queueOf("league", 2))
+	require.Equal(t, "league", queueName("league", 0))
+	require.Equal(t, "league-bots-2", queueName("league", 2))
 }
 
 // A league in parts, played by two workers of whom one gives up in the middle, is the same as one run.
@@ -52,7 +52,7 @@ func TestLeague(t *testing.T) {
 		small.Deals = 7
 		parts, err := small.split(whole.Deals)
 		require.NoError(t, err)
-		require.NoError(t, q.hand(t.Context(), parts))
+		require.NoError(t, q.enqueue(t.Context(), parts))
 		got, err := q.collect(t.Context(), parts, func(r arena.Report) {
 			if r.Deals > 10 {
 				giveUp()
@@ -70,7 +70,7 @@ func TestLeague(t *testing.T) {
 }
 
 // A run survives an outage and a redelivery without counting a part twice.
-func TestLeague_Away(t *testing.T) {
+func TestLeague_Outage(t *testing.T) {
 	o := &server.Options{Host: "127.0.0.1", Port: server.RANDOM_PORT, JetStream: true, StoreDir: t.TempDir(), NoSigs: true, NoLog: true}
 	start := func() *server.Server {
 		ns, err := server.NewServer(o)
@@ -91,8 +91,8 @@ func TestLeague_Away(t *testing.T) {
 	whole := part{Levels: []ai.Level{ai.Easy, ai.Easy, ai.Easy}, Rounds: 1, Seed: 3, Deals: 1}
 	parts, err := whole.split(20)
 	require.NoError(t, err)
-	require.NoError(t, q.hand(t.Context(), parts))
-	require.NoError(t, q.hand(t.Context(), parts)) // as a second coordinator would
+	require.NoError(t, q.enqueue(t.Context(), parts))
+	require.NoError(t, q.enqueue(t.Context(), parts)) // as a second coordinator would
 
 	ctx, end := context.WithCancel(t.Context())
 	defer end()
@@ -106,7 +106,7 @@ func TestLeague_Away(t *testing.T) {
 	ns.WaitForShutdown()
 	worked := make(chan error, 1)
 	go func() { worked <- q.work(ctx) }()
-	time.Sleep(500 * time.Millisecond) // they notice
+	time.Sleep(500 * time.Millisecond) // the length of the outage
 	start()
 	select {
 	case r := <-sum:
@@ -114,7 +114,7 @@ func TestLeague_Away(t *testing.T) {
 	case err := <-worked:
 		require.NoError(t, err, "a worker gives up")
 	case <-time.After(time.Minute):
-		require.Fail(t, "the run does not go on")
+		require.Fail(t, "the run does not resume")
 	}
 	for _, part := range parts {
 		_, err := q.js.Publish(t.Context(), q.subject("part", part), part)

@@ -43,7 +43,7 @@ func (o *options) define(flags *flag.FlagSet) {
 	flags.IntVar(&o.replicas, "replicas", 0, "number of servers that store each entry; 0 means all, up to 3")
 	flags.IntVar(&o.nodes, "nodes", 1, "number of servers to start on this machine, to try out a cluster")
 	flags.DurationVar(&o.keep, "keep", 30*24*time.Hour, "retention time of published match records; 0 means forever")
-	flags.Int64Var(&o.most, "most", 10<<30, "maximum size of the event log in `bytes`, including records; 0 means unlimited")
+	flags.Int64Var(&o.most, "most", 10<<30, "maximum size of the event log in `bytes`, including records; at least 1048576, and 0 means unlimited")
 	flags.BoolVar(&o.fsync, "fsync", false, "flush each write to disk before acknowledging it; on for a single server unless -fsync=false")
 	flags.IntVar(&o.bots, "bots", 1000, "rate limit for bots, in actions per second across all tables where no person is playing")
 	flags.StringVar(&o.page, "page", "", "`directory` of the web client, built if missing; \"none\" disables the client; if unset, it is built at every start")

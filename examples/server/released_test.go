@@ -17,8 +17,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// asked is a request under /api/tables, with the response of a released server.
-type asked struct {
+// recordedRequest is a request under /api/tables, with the response of a released server.
+type recordedRequest struct {
 	Path, Token string
 	Answer      object
 }
@@ -27,7 +27,7 @@ type asked struct {
 func TestReleased(t *testing.T) {
 	releases, err := filepath.Glob("testdata/released/*")
 	require.NoError(t, err)
-	require.NotEmpty(t, releases)
+	require.GreaterOrEqual(t, len(releases), 2)
 	for _, release := range releases {
 		t.Run(filepath.Base(release), func(t *testing.T) {
 			dir := t.TempDir()
@@ -73,23 +73,23 @@ func (s *nodes) resume(file string) {
 	text, err := os.Open(file)
 	require.NoError(s, err)
 	defer text.Close()
-	var people []asked
+	var people []recordedRequest
 	for lines := json.NewDecoder(text); ; {
-		var a asked
+		var a recordedRequest
 		err := lines.Decode(&a)
 		if errors.Is(err, io.EOF) {
 			break
 		}
 		require.NoError(s, err)
 		_, answer := s.retry("GET", "/api/tables"+a.Path, a.Token, nil)
-		s.kept(a.Answer, answer, a.Path)
+		s.requireCompatible(a.Answer, answer, a.Path)
 		if a.Answer["state"] == "playing" && a.Token != "" {
 			people = append(people, a)
 		}
 	}
 	require.NotEmpty(s, people)
 	for end := time.Now().Add(time.Minute); len(people) > 0; {
-		require.True(s, time.Now().Before(end), "a match does not go on")
+		require.True(s, time.Now().Before(end), "a match does not finish")
 		path := "/api/tables" + people[0].Path
 		_, l := s.retry("GET", path, people[0].Token, nil)
 		if l["state"] == "over" {
@@ -104,9 +104,9 @@ func (s *nodes) resume(file string) {
 	}
 }
 
-// kept checks that a response still has every released field and value. It may have new fields, and a message may be
+// requireCompatible checks that a response still has every released field and value. It may have new fields, and a message may be
 // reworded, because only error codes are stable.
-func (s *nodes) kept(was, now any, at string) {
+func (s *nodes) requireCompatible(was, now any, at string) {
 	switch was := was.(type) {
 	case object:
 		now, _ := now.(object)
@@ -116,13 +116,13 @@ func (s *nodes) kept(was, now any, at string) {
 				require.NotEmpty(s, now[name], at)
 				continue
 			}
-			s.kept(value, now[name], at+" "+name)
+			s.requireCompatible(value, now[name], at+" "+name)
 		}
 	case []any:
 		now, _ := now.([]any)
 		require.Len(s, now, len(was), at)
 		for i, value := range was {
-			s.kept(value, now[i], at)
+			s.requireCompatible(value, now[i], at)
 		}
 	default:
 		require.Equal(s, was, now, at)

@@ -8,6 +8,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/cardverse/rules/examples/server/internal/command"
 	"github.com/cardverse/rules/examples/server/internal/gossip"
 	"github.com/cardverse/rules/examples/server/internal/replica"
 	"github.com/cardverse/rules/examples/server/journal"
@@ -157,7 +158,7 @@ func (n *Node) takeOver(t *Table) {
 func (n *Node) expire(t *Table) error {
 	seq := t.Seq
 	for match := t.Finished(); match > 0 && t.Options.Publish; match-- {
-		if _, err := n.Publish(n.ctx, t.ID, seq, replica.Document{Match: match}); err != nil {
+		if _, err := n.Publish(n.ctx, t.ID, seq, replica.Document{Match: match}); err != nil && err != command.ErrFrozen {
 			return err
 		}
 	}
