@@ -138,12 +138,14 @@ func (p borderParts) requests() *Definition {
 	describe := p.request("Rules", "rules", "Get the rules of a game as text for players. No match is needed.",
 		must("game", p.games, "The game."),
 		may("rules", rules, "The options to describe. Omitted options take their defaults; President defaults to four players."))
+	create := p.request("Create", "create", "Get the initial state of a match.", must("game", p.games, "The game."),
+		may("rules", rules, "The match options. Omitted options take their defaults; President defaults to four players."))
 	for i, options := range p.options {
-		for _, request := range []*Object{open.Type.(*Object), describe.Type.(*Object)} {
+		for _, request := range []*Object{open.Type.(*Object), describe.Type.(*Object), create.Type.(*Object)} {
 			request.Where = append(request.Where, Where{"game", p.games[i].Text, "rules", options})
 		}
 	}
-	return define("Request", "A request to the engine.", oneOf("type",
+	return define("Request", "A request to the engine.", oneOf("type", append([]*Definition{
 		p.request("About", "about", "List the games, bot levels, languages and limits."),
 		describe,
 		open,
@@ -166,13 +168,16 @@ func (p borderParts) requests() *Definition {
 			may("binary", Flag{}, "Also return the compact binary form.")),
 		p.request("Close", "close", "Close a match and free its memory.", match),
 		p.request("Stop", "stop", "Cancel running run and hint requests.", must("task", Text{}, "The task name of the requests to cancel.")),
-	))
+		create,
+	}, p.reducerRequests(seat, record)...)...))
+}
+
+// answer describes a response.
+func answer(name, kind, doc string, members ...Member) *Definition {
+	return define(name, doc, open(append([]Member{version(), must("type", Const{kind}, "The response type.")}, members...)...))
 }
 
 func (p borderParts) answers() *Definition {
-	answer := func(name, kind, doc string, members ...Member) *Definition {
-		return define(name, doc, open(append([]Member{version(), must("type", Const{kind}, "The response type.")}, members...)...))
-	}
 	match := must("match", count, "The match ID.")
 	offer := define("Offer", "A game that can be played.", open(
 		must("name", p.games, "The game."), must("revision", Text{}, "The revision of its rules."),
@@ -201,7 +206,7 @@ func (p borderParts) answers() *Definition {
 		must("message", Text{}, "An English message for people. The wording may change."),
 		must("pending", List{Of: count}, "Always empty, because there is no match."),
 	))
-	return define("Answer", "A response from the engine.", oneOf("type",
+	return define("Answer", "A response from the engine.", oneOf("type", append([]*Definition{
 		answer("About", "about", "The engine's games, bot levels, languages and limits.",
 			must("games", List{Of: offer, Max: -1}, "The games."),
 			must("levels", List{Of: p.level, Max: -1}, "The levels of bots, weakest first."),
@@ -253,5 +258,5 @@ func (p borderParts) answers() *Definition {
 		answer("Failed", "failed", "The request failed for another reason. Nothing changed, except for actions that a run had already applied.",
 			must("code", define("Failure", "The stable code of a failed request.", failures), "The stable error code."),
 			must("message", Text{}, "An English message for people. The wording may change.")),
-	))
+	}, p.reducerAnswers()...)...))
 }

@@ -98,6 +98,7 @@ func borderMatch(pick func(n int) int) iter.Seq[Document] {
 	replay := t.ask("replay", fields{"record": record})["match"]
 	t.ask("view", fields{"match": replay, "seat": pick(players), "at": pick(5)})
 	t.ask("stop", fields{"task": "look"})
+	t.reduce(open["game"], open["rules"], record)
 	t.troubles()
 	return slices.Values(t.said)
 }

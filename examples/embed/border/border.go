@@ -70,6 +70,16 @@ var kinds = [...]kind{
 	{name: "check", border: (*Border).check},
 	{name: "stop", border: (*Border).stop},
 	{name: "close", border: (*Border).close},
+	{name: "create", border: (*Border).create},
+	{name: "load", border: (*Border).load},
+	{name: "deal", border: (*Border).deal},
+	{name: "apply", border: (*Border).apply},
+	{name: "status", border: (*Border).status},
+	{name: "actions", border: (*Border).actions},
+	{name: "look", border: (*Border).look},
+	{name: "advance", border: (*Border).advance},
+	{name: "sample", border: (*Border).sample},
+	{name: "choose", border: (*Border).choose},
 	{name: "view", match: (*table).view},
 	{name: "observations", match: (*table).observations},
 	{name: "act", match: (*table).act},
@@ -81,7 +91,7 @@ var kinds = [...]kind{
 // members lists the fields that only some request types have. The other types accept them if they are null.
 var members = []string{
 	"language", "game", "seats", "rules", "names", "seed", "record", "match", "seat", "at", "from", "made", "action", "most",
-	"task", "against", "view", "binary",
+	"task", "against", "view", "binary", "state", "distinct", "observations", "level",
 }
 
 // Call handles one request. It returns a JSON response for any input, never panics, and does not retain text.

@@ -33,6 +33,23 @@
 //
 // Run and hint can be slow. To cancel one, give it any string as its task, and send stop with the same task.
 //
+// # Stateless requests
+//
+// These expose the pure reducer. A state is a string in position notation, with every hidden card. Nothing is stored,
+// and the same request always gets the same response.
+//
+//	type     fields                         response
+//	create   game, [rules]                  state
+//	load     record, [game]                 state: at the end of the record
+//	deal     game, state, seed              applied: state and events; unchanged if no deal is due
+//	apply    game, state, action            applied
+//	status   game, state                    status: the pending seats, or the result
+//	actions  game, state, seat, [distinct]  actions: the legal ones
+//	look     game, state, seat              look: the seat's view
+//	advance  game, view, observations       look
+//	sample   game, view, seed               state: a determinization
+//	choose   game, view, level, seed        actions: the one that a bot takes
+//
 // # Records
 //
 // The record field is either a JSON record or a string: the contents of a record file in notation or JSON, or the compact

@@ -7,7 +7,7 @@ const (
 	ErrNoMatch  Failure = "no_such_match" // no match has this number, or it is closed
 	ErrNoSeat   Failure = "no_such_seat"  // the match has no such seat
 	ErrHidden   Failure = "hidden"        // the seat is a bot's, so its cards are hidden
-	ErrIdle     Failure = "nothing_to_do" // a hint for a seat that has no action
+	ErrIdle     Failure = "nothing_to_do" // a hint or choice for a seat that has no action
 	ErrNone     Failure = "not_in_game"   // the game does not support records, hints or rule text
 	ErrTooLarge Failure = "too_large"     // the request is longer than MaxRequest
 	ErrTooMany  Failure = "too_many"      // MaxMatches are open
@@ -23,7 +23,7 @@ var failures = [...]struct {
 	{ErrNoMatch, "no such match is open"},
 	{ErrNoSeat, "the match has no such seat"},
 	{ErrHidden, "a bot's cards are hidden; open a replay to see them"},
-	{ErrIdle, "no hint is available because the seat has no legal action"},
+	{ErrIdle, "the seat has no legal action"},
 	{ErrNone, "this game does not support the request"},
 	{ErrTooLarge, "the request exceeds the limit of 16 MiB"},
 	{ErrTooMany, "too many matches are open; close one"},

@@ -51,7 +51,7 @@ func (r *request) newMatch(g Game, players int) match.Match {
 
 // start reads the game, its rules and the names of its players, and starts a match.
 func (b *Border) start(r *request) match.Match {
-	m := r.newMatch(b.game(r, r.Value("game"), r.String("game")), len(slices.Collect(r.List("seats"))))
+	m := r.newMatch(b.namedGame(r), len(slices.Collect(r.List("seats"))))
 	if r.Err() != nil || !r.Has("names") {
 		return m
 	}

@@ -16,7 +16,7 @@ type ruleTexter interface {
 
 // rules handles a rules request. It creates a temporary match, so options are parsed and validated exactly as for open.
 func (b *Border) rules(r *request) ([]byte, error) {
-	m := r.newMatch(b.game(r, r.Value("game"), r.String("game")), defaultPlayers)
+	m := r.newMatch(b.namedGame(r), defaultPlayers)
 	if err := r.Close(); err != nil {
 		return nil, err
 	}

@@ -12,17 +12,20 @@ import (
 // seed is the ChaCha8 key from which all randomness in a match is derived.
 type seed [32]byte
 
+// seedOf spreads a text over a key. Nobody sees the key, so this need not be hard to invert.
+func seedOf(text string) (s seed) {
+	for i, half := range []string{"a", "b"} {
+		hash := fnv.New128a()
+		io.WriteString(hash, half+text)
+		copy(s[16*i:], hash.Sum(nil))
+	}
+	return s
+}
+
 // seed reads the seed of a match from a request, or gets a new one.
 func (b *Border) seed(r *request) (s seed, err error) {
 	if r.Has("seed") {
-		// The text is only spread over the key. Nobody sees the key, so this need not be hard to invert.
-		text := r.String("seed")
-		for i, half := range []string{"a", "b"} {
-			hash := fnv.New128a()
-			io.WriteString(hash, half+text)
-			copy(s[16*i:], hash.Sum(nil))
-		}
-		return s, nil
+		return seedOf(r.String("seed")), nil
 	}
 	if b.Entropy == nil {
 		return s, ErrEntropy

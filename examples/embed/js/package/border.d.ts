@@ -9,12 +9,14 @@ import type * as president from "./president.js";
 /** A request to the engine. */
 export type Request =
   | AboutRequest | RulesRequest | OpenRequest | ResumeRequest | ReplayRequest | ViewRequest | ObservationsRequest
-  | ActRequest | RunRequest | HintRequest | CheckRequest | RecordRequest | CloseRequest | StopRequest;
+  | ActRequest | RunRequest | HintRequest | CheckRequest | RecordRequest | CloseRequest | StopRequest
+  | CreateRequest | LoadRequest | DealRequest | ApplyRequest | StatusRequest | ActionsRequest | LookRequest
+  | AdvanceRequest | SampleRequest | ChooseRequest;
 
 /** A response from the engine. */
 export type Answer =
   | About | RuleTexts | Opened | Seen | Observed | Acted | Ran | Hint | Legal | Written | Closed | Stopped
-  | Refused | Unreadable | Failed;
+  | Refused | Unreadable | Failed | State | Applied | Status | Actions | Look;
 
 /** List the games, bot levels, languages and limits. */
 export interface AboutRequest {
@@ -232,6 +234,167 @@ export interface StopRequest {
   readonly language?: Language;
 }
 
+/** Get the initial state of a match. */
+export interface CreateRequest {
+  /** The format version. */
+  readonly v: 1;
+  /** The request type. */
+  readonly type: "create";
+  /** The game. */
+  readonly game: "core7" | "president";
+  /** The match options. Omitted options take their defaults; President defaults to four players. */
+  readonly rules?: core7.Rules | president.Rules | Core7Options | PresidentOptions;
+  /** The language of text for players in the response. Defaults to English. */
+  readonly language?: Language;
+}
+
+/** Get the state at the end of a record. */
+export interface LoadRequest {
+  /** The format version. */
+  readonly v: 1;
+  /** The request type. */
+  readonly type: "load";
+  /**
+   * A JSON record, or a string with the contents of a record file in notation or JSON, or with the binary form in
+   * base64url. Player names are limited to 100 characters.
+   */
+  readonly record: core7.Record | president.Record | string;
+  /** The expected game. */
+  readonly game?: "core7" | "president";
+  /** The language of text for players in the response. Defaults to English. */
+  readonly language?: Language;
+}
+
+/** Deal the next round, if one is due. A seed gives different cards in each round. */
+export interface DealRequest {
+  /** The format version. */
+  readonly v: 1;
+  /** The request type. */
+  readonly type: "deal";
+  /** The game. */
+  readonly game: "core7" | "president";
+  /** A state in position notation. It includes every hidden card. */
+  readonly state: string;
+  /** Any string. The same request always gets the same response. */
+  readonly seed: string;
+  /** The language of text for players in the response. Defaults to English. */
+  readonly language?: Language;
+}
+
+/** Apply an action to a state. */
+export interface ApplyRequest {
+  /** The format version. */
+  readonly v: 1;
+  /** The request type. */
+  readonly type: "apply";
+  /** The game. */
+  readonly game: "core7" | "president";
+  /** A state in position notation. It includes every hidden card. */
+  readonly state: string;
+  /** The action. */
+  readonly action: core7.Action | president.Action;
+  /** The language of text for players in the response. Defaults to English. */
+  readonly language?: Language;
+}
+
+/** Get who may act in a state, or its result. */
+export interface StatusRequest {
+  /** The format version. */
+  readonly v: 1;
+  /** The request type. */
+  readonly type: "status";
+  /** The game. */
+  readonly game: "core7" | "president";
+  /** A state in position notation. It includes every hidden card. */
+  readonly state: string;
+  /** The language of text for players in the response. Defaults to English. */
+  readonly language?: Language;
+}
+
+/** List a seat's legal actions in a state. */
+export interface ActionsRequest {
+  /** The format version. */
+  readonly v: 1;
+  /** The request type. */
+  readonly type: "actions";
+  /** The game. */
+  readonly game: "core7" | "president";
+  /** A state in position notation. It includes every hidden card. */
+  readonly state: string;
+  /** The viewpoint: a seat, or -1 for a spectator. */
+  readonly seat: number;
+  /** List actions that differ only in suit once. */
+  readonly distinct?: boolean;
+  /** The language of text for players in the response. Defaults to English. */
+  readonly language?: Language;
+}
+
+/** Get a seat's view of a state. */
+export interface LookRequest {
+  /** The format version. */
+  readonly v: 1;
+  /** The request type. */
+  readonly type: "look";
+  /** The game. */
+  readonly game: "core7" | "president";
+  /** A state in position notation. It includes every hidden card. */
+  readonly state: string;
+  /** The viewpoint: a seat, or -1 for a spectator. */
+  readonly seat: number;
+  /** The language of text for players in the response. Defaults to English. */
+  readonly language?: Language;
+}
+
+/** Advance a view by its seat's observations. */
+export interface AdvanceRequest {
+  /** The format version. */
+  readonly v: 1;
+  /** The request type. */
+  readonly type: "advance";
+  /** The game. */
+  readonly game: "core7" | "president";
+  /** The view. */
+  readonly view: core7.View | president.View;
+  /** All observations of one or more actions. */
+  readonly observations: readonly (core7.Observation | president.Observation)[];
+  /** The language of text for players in the response. Defaults to English. */
+  readonly language?: Language;
+}
+
+/** Get a determinization: a random state that is consistent with a view. */
+export interface SampleRequest {
+  /** The format version. */
+  readonly v: 1;
+  /** The request type. */
+  readonly type: "sample";
+  /** The game. */
+  readonly game: "core7" | "president";
+  /** The view. */
+  readonly view: core7.View | president.View;
+  /** Any string. The same request always gets the same response. */
+  readonly seed: string;
+  /** The language of text for players in the response. Defaults to English. */
+  readonly language?: Language;
+}
+
+/** Get the action of a bot that knows only a view. */
+export interface ChooseRequest {
+  /** The format version. */
+  readonly v: 1;
+  /** The request type. */
+  readonly type: "choose";
+  /** The game. */
+  readonly game: "core7" | "president";
+  /** The view. */
+  readonly view: core7.View | president.View;
+  /** The bot. */
+  readonly level: Level;
+  /** Any string. The same request always gets the same response. */
+  readonly seed: string;
+  /** The language of text for players in the response. Defaults to English. */
+  readonly language?: Language;
+}
+
 /** The engine's games, bot levels, languages and limits. */
 export interface About {
   /** The format version. */
@@ -429,6 +592,60 @@ export interface Failed {
   readonly message: string;
 }
 
+/** A state. */
+export interface State {
+  /** The format version. */
+  readonly v: 1;
+  /** The response type. */
+  readonly type: "state";
+  /** A state in position notation. It includes every hidden card. */
+  readonly state: string;
+}
+
+/** The state after an action or a deal. */
+export interface Applied {
+  /** The format version. */
+  readonly v: 1;
+  /** The response type. */
+  readonly type: "applied";
+  /** A state in position notation. It includes every hidden card. */
+  readonly state: string;
+  /** What happened, in order. */
+  readonly events: readonly Event[];
+}
+
+/** The progress of a state. */
+export interface Status {
+  /** The format version. */
+  readonly v: 1;
+  /** The response type. */
+  readonly type: "status";
+  /** The seats that may act; -2 means that a deal is due. */
+  readonly pending: readonly number[];
+  /** The result, once the match is over. */
+  readonly result?: core7.Result | president.Result;
+}
+
+/** The legal actions, or the one that a bot chose. */
+export interface Actions {
+  /** The format version. */
+  readonly v: 1;
+  /** The response type. */
+  readonly type: "actions";
+  /** The actions. */
+  readonly actions: readonly (core7.Action | president.Action)[];
+}
+
+/** A view. */
+export interface Look {
+  /** The format version. */
+  readonly v: 1;
+  /** The response type. */
+  readonly type: "look";
+  /** All that the seat may know. */
+  readonly view: core7.View | president.View;
+}
+
 /** The language of text for players. */
 export type Language = "en" | "th";
 
@@ -541,7 +758,7 @@ export type Failure =
   | "no_such_seat"
   /** A bot's cards are hidden; open a replay to see them. */
   | "hidden"
-  /** No hint is available because the seat has no legal action. */
+  /** The seat has no legal action. */
   | "nothing_to_do"
   /** This game does not support the request. */
   | "not_in_game"
@@ -555,3 +772,19 @@ export type Failure =
   | "no_entropy"
   /** Internal error in the engine or a bot; the failed action was not applied. */
   | "broken";
+
+/** An effect of an action. It may include hidden cards. */
+export interface Event {
+  /** What everyone sees. */
+  readonly public: core7.Observation | president.Observation;
+  /** The seats that see more. */
+  readonly private: readonly Secret[];
+}
+
+/** What one seat sees of an event. */
+export interface Secret {
+  /** The seat. */
+  readonly seat: number;
+  /** Its observation. */
+  readonly observation: core7.Observation | president.Observation;
+}

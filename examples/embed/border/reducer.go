@@ -1,0 +1,233 @@
+package border
+
+import (
+	"bytes"
+	"errors"
+	"slices"
+
+	"github.com/cardverse/rules/ai"
+	"github.com/cardverse/rules/cards"
+	"github.com/cardverse/rules/cards/game"
+	"github.com/cardverse/rules/cards/wire"
+	"github.com/cardverse/rules/examples/match"
+)
+
+// This file handles the stateless requests, whose responses depend on the request alone.
+
+// fullLook is implemented by the Looks of package match.
+type fullLook interface {
+	match.Look
+	Legal() []match.Action
+	SamplePosition(pick func(n int) int) string
+	AdvanceView(observations []wire.Value) (match.View, error)
+}
+
+func (b *Border) namedGame(r *request) Game { return b.game(r, r.Value("game"), r.String("game")) }
+
+// state returns a temporary match at the position in the state field, or nil after a parse error.
+func (b *Border) state(r *request) match.Match {
+	g, position := b.namedGame(r), r.String("state")
+	return read(r, "state", func([]byte) (match.Match, error) {
+		m, err := g.Restore(position, 0)
+		if fault, ok := errors.AsType[*cards.ParseError](err); ok { // its offset is within the unquoted string
+			err = &cards.ParseError{Code: fault.Code, Msg: fault.Msg}
+		}
+		return m, err
+	})
+}
+
+// seatLook closes a request with state and seat fields, and returns what that seat may know.
+func (b *Border) seatLook(r *request) (fullLook, error) {
+	m, seat := b.state(r), r.Int("seat", int(cards.Spectator), int(cards.MaxSeat))
+	if err := r.Close(); err != nil {
+		return nil, err
+	}
+	if seat >= m.Players() {
+		return nil, ErrNoSeat
+	}
+	return m.Look(cards.Seat(seat)).(fullLook), nil
+}
+
+// viewLook closes a request with a view field, and returns that view.
+func (b *Border) viewLook(r *request) (fullLook, error) {
+	g := b.namedGame(r)
+	look, _ := read(r, "view", func(view []byte) (match.Look, error) { return g.Look(view) }).(fullLook)
+	return look, r.Close()
+}
+
+func stateResponse(position string) ([]byte, error) {
+	if position == "" {
+		return nil, ErrNone
+	}
+	return answer("state", func(w *wire.Writer) { w.Name("state").String(position) }), nil
+}
+
+func viewResponse(v match.View) []byte {
+	return answer("look", func(w *wire.Writer) { write(w.Name("view"), v) })
+}
+
+func actionsResponse(actions ...match.Action) []byte {
+	return answer("actions", func(w *wire.Writer) {
+		w.Name("actions").List(len(actions), func(i int) { write(w, actions[i]) })
+	})
+}
+
+func (b *Border) create(r *request) ([]byte, error) {
+	m := r.newMatch(b.namedGame(r), defaultPlayers)
+	if err := r.Close(); err != nil {
+		return nil, err
+	}
+	return stateResponse(m.Position())
+}
+
+func (b *Border) load(r *request) ([]byte, error) {
+	m := b.recorded(r)
+	if r.Has("game") {
+		if g := b.namedGame(r); r.Err() == nil && g.Name() != m.Game().Name() {
+			r.Fail("record", cards.CodeUnknown, "not a record of "+g.Name())
+		}
+	}
+	if err := r.Close(); err != nil {
+		return nil, err
+	}
+	if cause := m.Tags().Termination.Cause; cause != "" && cause != cards.EndedEarly { // a state cannot express it
+		return nil, game.ErrEnded
+	}
+	return stateResponse(m.Position())
+}
+
+func (b *Border) deal(r *request) ([]byte, error) {
+	m, seed := b.state(r), seedOf(r.String("seed"))
+	if err := r.Close(); err != nil {
+		return nil, err
+	}
+	round := 0 // so that one seed serves a whole match
+	if v, ok := m.Look(cards.Spectator).View().(interface{ Round() int }); ok {
+		round = v.Round()
+	}
+	return transition(m, m.Deal(seed.pick(cards.Chance, round))...)
+}
+
+func (b *Border) apply(r *request) ([]byte, error) {
+	m := b.state(r)
+	action := read(r, "action", func(text []byte) (match.Action, error) { return m.Game().Action(text) })
+	if err := r.Close(); err != nil {
+		return nil, err
+	}
+	return transition(m, action)
+}
+
+// transition applies actions to a temporary match. It encodes each event as the spectator's observation, plus those of
+// the seats that see more.
+func transition(m match.Match, actions ...match.Action) ([]byte, error) {
+	if err := m.Apply(actions...); err != nil {
+		return nil, err
+	}
+	public, seen := m.Look(cards.Spectator).Observations(0), make([][]match.Document, m.Players())
+	for seat := range seen {
+		seen[seat] = m.Look(cards.Seat(seat)).Observations(0)
+	}
+	return answer("applied", func(w *wire.Writer) {
+		w.Name("state").String(m.Position())
+		w.Name("events").List(len(public), func(i int) {
+			var privy []int
+			text, _ := public[i].MarshalJSON()
+			for seat := range seen {
+				if own, _ := seen[seat][i].MarshalJSON(); !bytes.Equal(own, text) {
+					privy = append(privy, seat)
+				}
+			}
+			w.Open()
+			w.Name("public").Raw(text)
+			w.Name("private").List(len(privy), func(k int) {
+				w.Open()
+				w.Name("seat").Int(privy[k])
+				write(w.Name("observation"), seen[privy[k]][i])
+				w.Close()
+			})
+			w.Close()
+		})
+	}), nil
+}
+
+func (b *Border) status(r *request) ([]byte, error) {
+	m := b.state(r)
+	if err := r.Close(); err != nil {
+		return nil, err
+	}
+	return answer("status", func(w *wire.Writer) {
+		pending := slices.Collect(m.Pending().All())
+		w.Name("pending").List(len(pending), func(i int) { w.Int(int(pending[i])) })
+		if len(pending) == 0 {
+			text, _ := m.Look(cards.Spectator).View().MarshalJSON()
+			if view := wire.Document(text); view.Has("result") {
+				w.Name("result").Raw(view.Value("result").Raw())
+			}
+		}
+	}), nil
+}
+
+func (b *Border) actions(r *request) ([]byte, error) {
+	distinct := r.Has("distinct") && r.Bool("distinct")
+	look, err := b.seatLook(r)
+	switch {
+	case err != nil:
+		return nil, err
+	case distinct:
+		return actionsResponse(look.Choices()...), nil
+	}
+	return actionsResponse(look.Legal()...), nil
+}
+
+func (b *Border) look(r *request) ([]byte, error) {
+	look, err := b.seatLook(r)
+	if err != nil {
+		return nil, err
+	}
+	return viewResponse(look.View()), nil
+}
+
+func (b *Border) advance(r *request) ([]byte, error) {
+	observations := slices.Collect(r.List("observations"))
+	look, err := b.viewLook(r)
+	if err != nil {
+		return nil, err
+	}
+	switch view, err := look.AdvanceView(observations); {
+	case errors.Is(err, game.ErrObservation):
+		r.Fail("observations", cards.CodeState, "these cannot follow the view")
+		return nil, r.Err()
+	case err != nil:
+		return nil, err
+	case view == nil:
+		return nil, ErrNone
+	default:
+		return viewResponse(view), nil
+	}
+}
+
+func (b *Border) sample(r *request) ([]byte, error) {
+	seed := seedOf(r.String("seed"))
+	look, err := b.viewLook(r)
+	if err != nil {
+		return nil, err
+	}
+	return stateResponse(look.SamplePosition(seed.pick(cards.Spectator, 0)))
+}
+
+func (b *Border) choose(r *request) ([]byte, error) {
+	level, text := wire.Name(r.Object, "level", ai.Random, ai.Expert), r.String("seed")
+	look, err := b.viewLook(r)
+	if err != nil {
+		return nil, err
+	}
+	if len(look.Choices()) == 0 {
+		return nil, ErrIdle
+	}
+	view, _ := look.View().MarshalJSON() // so that one seed serves a whole match
+	action, err := look.Choose(r.ctx, level, seedOf(text+string(view)).pick(look.View().Seat(), 0))
+	if err != nil {
+		return nil, err
+	}
+	return actionsResponse(action), nil
+}

@@ -1,0 +1,36 @@
+package match
+
+import (
+	"github.com/cardverse/rules/cards/notation"
+	"github.com/cardverse/rules/cards/wire"
+)
+
+// Package border calls these methods through an interface. They cannot join Look, which others may implement.
+
+// Legal returns every legal action, including equivalent ones.
+func (l *look[S, V, A, E, O]) Legal() []Action { return general(l.view.AppendLegal(nil)) }
+
+// SamplePosition returns a random position that is consistent with the view, or "" if the game cannot sample.
+func (l *look[S, V, A, E, O]) SamplePosition(pick func(n int) int) string {
+	v, ok := any(l.view).(interface{ Sample(func(int) int) S })
+	if !ok || l.kind.Positions == nil {
+		return ""
+	}
+	return l.kind.Positions.Notation(v.Sample(pick))
+}
+
+// AdvanceView returns the view after some JSON observations, or nil if the game cannot advance views.
+func (l *look[S, V, A, E, O]) AdvanceView(documents []wire.Value) (View, error) {
+	v, ok := any(l.view).(interface{ Advance(...O) (V, error) })
+	if !ok {
+		return nil, nil
+	}
+	observations := make([]O, len(documents))
+	for i, d := range documents {
+		var err error
+		if observations[i], err = read[O](d.Raw()); err != nil {
+			return nil, notation.ShiftOffset(err, d.Offset())
+		}
+	}
+	return v.Advance(observations...)
+}
