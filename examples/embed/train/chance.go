@@ -6,24 +6,29 @@ import (
 	"math/rand/v2"
 )
 
-// chance is a row's random source for deals and bots.
+// chance is a row's random sources. They are separate, so that the deals do not depend on how the matches are played.
 type chance struct {
-	source rand.PCG
-	pick   func(n int) int
+	deals, bots rand.PCG
+	deal, pick  func(n int) int
 }
 
-// chances returns the random numbers of some rows. Those of a row depend on its number and the seed alone.
+// chances returns the sources of a batch. Those of a row depend only on its number and the seed.
 func chances(seed uint64, rows int) []chance {
 	var key [32]byte
 	binary.LittleEndian.PutUint64(key[:], seed)
 	keys, list := rand.NewChaCha8(key), make([]chance, rows)
 	for row := range list {
-		c := &list[row]
-		c.source.Seed(keys.Uint64(), keys.Uint64())
-		c.pick = func(n int) int { // as fair as 64 bits can be
-			k, _ := bits.Mul64(c.source.Uint64(), uint64(n))
-			return int(k)
-		}
+		c, high, low := &list[row], keys.Uint64(), keys.Uint64()
+		c.deals.Seed(high, low)
+		c.bots.Seed(mix(high), mix(low))
+		c.deal = func(n int) int { return below(c.deals.Uint64(), n) }
+		c.pick = func(n int) int { return below(c.bots.Uint64(), n) }
 	}
 	return list
+}
+
+// below maps 64 random bits to a number in [0, n).
+func below(random uint64, n int) int {
+	k, _ := bits.Mul64(random, uint64(n))
+	return int(k)
 }

@@ -57,8 +57,8 @@ type core7Table struct {
 }
 
 func (t *core7Table) keep() (restore func()) {
-	now, source := *t, t.chance.source
-	return func() { *t, t.chance.source = now, source }
+	now, source := *t, *t.chance
+	return func() { *t, *t.chance = now, source }
 }
 
 func (t *core7Table) begin(skip bool) cards.Seat {
@@ -189,7 +189,7 @@ func (t *core7Table) rewards(row []float32) {
 }
 
 func (t *core7Table) decide(ctx context.Context, level ai.Level) cards.Seat {
-	bot, err := core7bot.New(level, t.chance.pick)
+	bot, err := core7bot.New(level, t.chance.deal) // CORE7 has no deals, and released seeds keep their matches
 	if err != nil {
 		panic(err) // levels have been checked
 	}
@@ -222,6 +222,16 @@ func (t *core7Table) record(last bool) (string, error) {
 		again.act(int(n))
 	}
 	return core7.Record{Rules: t.fresh.Rules(), Actions: told, Tags: cards.Tags{Finished: last}}.Notation(), nil
+}
+
+func (t *core7Table) history() (*stories, *chance) {
+	t.tail.move(&t.stories)
+	return &t.stories, t.chance
+}
+
+func (t *core7Table) replay(s savedStory) (cards.Seat, bool) {
+	t.reset()
+	return replay(t, s)
 }
 
 func (t *core7Table) set(text string) (cards.Seat, error) {

@@ -22,11 +22,18 @@ import (
 //	set       matches, row, text                                         done: see Matches.Set
 //	position  matches, row                                               done: text
 //	record    matches, row, [last]                                       done: text
+//	save      matches, row                                               done: text, a snapshot with the random state
+//	restore   matches, row, text                                         done: needs a batch opened with the same fields
+//	encode    view, observations, actions                                done: observation and mask
+//	decode    view, actions                                              done: action, unless another number is needed
 //	stop      matches                                                    done: cancels a step with Expert bots
 //	close     matches                                                    done
 //	playout   players, actions                                           done: see Playout
 //
-// The rules field is the game's Rules document, seats lists "learner" or a bot level for each seat, and seed is an
+// Encode and decode let a policy play outside a batch. Their actions field lists the action numbers chosen so far for
+// this view: returning two cards takes two.
+//
+// The rules field overrides the game's default rules, seats lists "learner" or a bot level for each seat, and seed is an
 // integer in a string. Error responses have type unreadable or failed; their message is for people and may change.
 type Desk struct {
 	mutex   sync.Mutex
@@ -89,17 +96,24 @@ func (d *Desk) Call(request []byte) []byte {
 	if kind == "playout" {
 		return playout(o, request)
 	}
+	if kind == "encode" || kind == "decode" {
+		response, err := translate(o, kind == "encode")
+		if err != nil {
+			return Failed(wire.Locate(err, request))
+		}
+		return response
+	}
 	number := o.Int("matches", 0, 1<<30)
 	m, err := d.find(number)
 	row, text := 0, ""
 	switch kind {
-	case "reset", "set", "position", "record":
+	case "reset", "set", "position", "record", "save", "restore":
 		row = o.Int("row", 0, MaxRows-1)
 	case "stop", "close":
 	default:
 		o.Fail("type", cards.CodeUnknown, "unknown request type")
 	}
-	if kind == "set" {
+	if kind == "set" || kind == "restore" {
 		text = o.String("text")
 	}
 	last := o.Has("last") && o.Bool("last")
@@ -114,6 +128,10 @@ func (d *Desk) Call(request []byte) []byte {
 		err = m.Reset(row)
 	case "set":
 		err = m.Set(row, text)
+	case "save":
+		text, err = m.save(row)
+	case "restore":
+		err = m.restore(row, text)
 	case "position":
 		text, err = m.Position(row)
 	case "record":
@@ -132,7 +150,7 @@ func (d *Desk) Call(request []byte) []byte {
 		return Failed(err)
 	}
 	return answer("done", func(w *wire.Writer) {
-		if kind == "position" || kind == "record" {
+		if kind == "position" || kind == "record" || kind == "save" {
 			w.Name("text").String(text)
 		}
 	})
@@ -217,30 +235,29 @@ func start(o *wire.Object, options Options) (*Matches, error) {
 	if o.Has("players") {
 		players = o.Int("players", 0, int(cards.MaxSeat))
 	}
-	var rules []byte
-	if o.Has("rules") {
-		rules = o.Value("rules").Raw()
-	}
-	read := func(into interface{ UnmarshalJSON([]byte) error }) {
-		if o.Err() == nil && rules != nil {
-			if err := into.UnmarshalJSON(rules); err != nil {
-				o.Fail("rules", cards.CodeRange, err.Error())
-			}
-		}
-	}
 	switch game {
 	case "president":
-		r := president.Default(players)
-		if read(&r); o.Err() == nil {
+		if r := override(o, president.Default(players)); o.Err() == nil {
 			return NewPresident(r, options)
 		}
 	case "core7":
-		var r core7.Rules
-		if read(&r); o.Err() == nil {
+		if r := override(o, core7.Default()); o.Err() == nil {
 			return NewCore7(r, options)
 		}
 	default:
 		o.Fail("game", cards.CodeUnknown, "unknown game: expected president or core7")
 	}
 	return nil, nil
+}
+
+// override applies the rules field, if any, to default rules.
+func override[R interface{ With([]byte) (R, error) }](o *wire.Object, rules R) R {
+	if !o.Has("rules") {
+		return rules
+	}
+	rules, err := rules.With(o.Value("rules").Raw())
+	if err != nil {
+		o.Fail("rules", cards.CodeRange, err.Error())
+	}
+	return rules
 }

@@ -47,5 +47,6 @@
 // # Determinism
 //
 // The same seed, rules, seats and actions produce the same arrays on every machine and with any number of threads. A row
-// does not depend on the batch size. [Matches.Record] and [Matches.Position] export a match; [Matches.Set] loads one.
+// does not depend on the batch size, and its deals do not depend on the actions or the bots.
+// [Matches.Record] and [Matches.Position] export a match; [Matches.Set] loads one.
 package train

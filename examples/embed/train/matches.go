@@ -4,7 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"math/bits"
+	"math"
 	"slices"
 	"sync"
 
@@ -15,6 +15,9 @@ import (
 // MaxRows is the maximum batch size. With bots up to level Hard, a step of this size takes a few tenths of a second,
 // which bounds the wait for a step that cannot be canceled.
 const MaxRows = 1 << 17
+
+// Skip is the action that leaves its row unchanged in a step. (MinInt64 itself is what a NaN often converts to.)
+const Skip int64 = math.MinInt64 + 1
 
 var (
 	// ErrRows is returned if Options.Rows is not between 1 and MaxRows.
@@ -79,6 +82,13 @@ type Field struct {
 	About string
 }
 
+func sizeOf(fields []Field) (size int) {
+	for _, f := range fields {
+		size += f.Size
+	}
+	return size
+}
+
 // Matches is a batch of matches with the same game and rules, created by [NewPresident] or [NewCore7]. It is safe for
 // concurrent use; calls are serialized.
 type Matches struct {
@@ -86,7 +96,8 @@ type Matches struct {
 	levels  []ai.Level // by seat, 0 for a learner
 	bots    bool       // some seats are bots
 	tables  []table
-	patient bool // an Expert bot plays, so steps are slow and can be canceled
+	seed    uint64 // for Sample
+	patient bool   // an Expert bot plays, so steps are slow and can be canceled
 	team    team
 	// Method values for the team, stored once to avoid an allocation per step.
 	stepping, showing, sampling func(from, to int)
@@ -126,6 +137,12 @@ type table interface {
 	rewards(row []float32)
 	// set loads a position or the end of a record.
 	set(text string) (cards.Seat, error)
+	// resume is set for a table that has been reset, and for text that is valid or empty.
+	resume(text string) cards.Seat
+	// history flushes and returns the stories, and returns the random sources.
+	history() (*stories, *chance)
+	// replay replaces the current match, and reports whether the story is valid.
+	replay(savedStory) (cards.Seat, bool)
 	// position returns the position as text.
 	position() string
 	// record returns the record of the match, or of the last one that has ended.
@@ -140,10 +157,7 @@ func newMatches[T any, P interface {
 	if o.Rows < 1 || o.Rows > MaxRows {
 		return nil, ErrRows
 	}
-	m := &Matches{shape: Shape{o.Rows, seats, actions, 0, fields}, levels: o.Seats, ctx: context.Background()}
-	for _, f := range fields {
-		m.shape.Observation += f.Size
-	}
+	m := &Matches{shape: Shape{o.Rows, seats, actions, sizeOf(fields), fields}, levels: o.Seats, seed: mix(o.Seed), ctx: context.Background()}
 	if len(m.levels) == 0 {
 		m.levels = make([]ai.Level, seats)
 	}
@@ -246,7 +260,7 @@ func (m *Matches) Step(ctx context.Context, actions []int64, into Arrays) error 
 		m.sampled++
 	}
 	for row, n := range actions {
-		if d := &m.due[row]; !d.legal.has(n) {
+		if d := &m.due[row]; !d.legal.has(n) && n != Skip {
 			return &IllegalError{row, d.seat, n}
 		}
 	}
@@ -277,10 +291,11 @@ func (m *Matches) step(from, to int) {
 	for row := from; row < to; row++ {
 		t := m.tables[row]
 		var n int64
-		if m.actions != nil {
-			n = m.actions[row]
-		} else {
+		if m.actions == nil {
 			n = m.choose(row)
+		} else if n = m.actions[row]; n == Skip {
+			m.show(row)
+			continue
 		}
 		seat := t.act(int(n))
 		if m.bots {
@@ -318,8 +333,8 @@ func (m *Matches) show(row int) {
 // part returns a row of an array.
 func part[T any](array []T, row, size int) []T { return array[row*size:][:size:size] }
 
-// Sample writes one uniformly random legal action per row. The choice is deterministic: it depends on the row, its
-// legal actions and the number of earlier samples.
+// Sample writes one uniformly random legal action per row. The choice is deterministic: it depends on the seed, the
+// row, its legal actions and the number of earlier samples.
 func (m *Matches) Sample(actions []int64) error {
 	m.mutex.Lock()
 	defer m.mutex.Unlock()
@@ -341,8 +356,7 @@ func (m *Matches) sample(from, to int) {
 // choose returns a random action of a row.
 func (m *Matches) choose(row int) int64 {
 	legal := m.due[row].legal
-	n, _ := bits.Mul64(mix(m.sampled<<32+uint64(row)), uint64(legal.len()))
-	return legal.at(int(n))
+	return legal.at(below(mix(m.seed+m.sampled<<32+uint64(row)), legal.len()))
 }
 
 // mix spreads a number over 64 bits, as SplitMix64 does.

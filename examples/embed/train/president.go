@@ -20,6 +20,10 @@ const (
 
 // presidentFields are the parts of an observation for n seats.
 func presidentFields(n int) []Field {
+	largestHand := uint8(18)
+	if n == 3 {
+		largestHand += 2 // the president receives cards before returning any
+	}
 	return []Field{
 		{"hand", 52, 1, "own cards, four numbers for each rank from 3 to 2: at least one card, two, three, four"},
 		{"top", 13, 4, "size of the set to beat, at the index of its rank"},
@@ -31,7 +35,7 @@ func presidentFields(n int) []Field {
 		{"passed", n, 1, "who has passed"},
 		{"skipped", n, 1, "who is skipped"},
 		{"points", n, 255, "points from earlier rounds, capped at 255"},
-		{"seats", 16 * n, 18, "16 numbers for each seat: cards in hand; the place taken in this round; the role by the last round " +
+		{"seats", 16 * n, largestHand, "16 numbers for each seat: cards in hand; the place taken in this round; the role by the last round " +
 			"that has ended, from 1 for the president to 5 for the ass; 13 for the cards played in this round, by rank"},
 		{"declined", 8 * n, 13, "8 values per seat, for its passes in this round: for set sizes 1 to 4, the weakest set it passed on, " +
 			"encoded as the number of ranks at least as strong; then the same for passes under reversed order"},
@@ -116,8 +120,8 @@ func (t *presidentTable) reset() {
 }
 
 func (t *presidentTable) keep() (restore func()) {
-	now, rest, source := *t, *t.presidentRest, t.chance.source
-	return func() { *t, *now.presidentRest, t.chance.source = now, rest, source }
+	now, rest, source := *t, *t.presidentRest, *t.chance
+	return func() { *t, *now.presidentRest, *t.chance = now, rest, source }
 }
 
 func (t *presidentTable) act(n int) cards.Seat {
@@ -130,7 +134,10 @@ func (t *presidentTable) act(n int) cards.Seat {
 		t.apply(president.Play(t.seat, lowest[t.hand()>>lane&15][size]<<lane))
 	default:
 		t.chosen |= 1 << (n - returning + 4)
-		t.apply(president.Return(t.seat, t.chosen)) // refused if one more card is due
+		if t.apply(president.Return(t.seat, t.chosen)); t.chosen != 0 { // refused, because one more card is due
+			t.steps = ladder(t.hand())
+			return t.seat
+		}
 	}
 	return t.follow()
 }
@@ -205,7 +212,7 @@ func (t *presidentTable) follow() cards.Seat {
 // deal returns the next round's deal: a random one, or the recorded one during a replay.
 func (t *presidentTable) deal() []president.Action {
 	if t.told == nil {
-		return t.state.Shuffled(t.chance.pick)
+		return t.state.Shuffled(t.chance.deal)
 	}
 	var list []president.Action
 	for seat := range cards.Seat(min(int(t.players), len(t.script))) {
@@ -374,6 +381,18 @@ func (t *presidentTable) record(last bool) (string, error) {
 		return "", err
 	}
 	return president.Record{Rules: t.fresh.Rules(), Actions: t.tell(s), Tags: cards.Tags{Finished: last}}.Notation(), nil
+}
+
+func (t *presidentTable) history() (*stories, *chance) {
+	t.tail.move(&t.stories)
+	return &t.stories, t.chance
+}
+
+func (t *presidentTable) replay(s savedStory) (cards.Seat, bool) {
+	defer func() { t.told, t.script = nil, nil }()
+	t.told, t.script = new([]president.Action), s.Deals
+	t.reset()
+	return replay(t, s)
 }
 
 // tell replays a story and returns the actions that it records.

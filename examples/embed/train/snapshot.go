@@ -1,0 +1,87 @@
+package train
+
+import (
+	"encoding/json"
+	"errors"
+
+	"github.com/cardverse/rules/cards"
+)
+
+// snapshot is everything that determines the future and the records of a row.
+type snapshot struct {
+	Version     int
+	Deals, Bots []byte       // the random sources
+	Sampled     uint64       // shared by the batch
+	Stories     []savedStory // the previous match, if any, and the current one
+}
+
+type savedStory struct {
+	Start   string
+	Actions []byte
+	Deals   []cards.Set
+}
+
+var errSnapshot = errors.New("train: not a snapshot of a batch with these rules and seats")
+
+func (m *Matches) save(row int) (string, error) {
+	m.mutex.Lock()
+	defer m.mutex.Unlock()
+	t, err := m.at(row)
+	if err != nil {
+		return "", err
+	}
+	s := snapshot{Version: 1, Sampled: m.sampled}
+	stories, random := t.history()
+	s.Deals, _ = random.deals.MarshalBinary()
+	s.Bots, _ = random.bots.MarshalBinary()
+	for i, story := range []story{stories.last, stories.now} {
+		if i > 0 || stories.ended {
+			s.Stories = append(s.Stories, savedStory{story.before, story.actions, story.deals})
+		}
+	}
+	text, err := json.Marshal(s)
+	return string(text), err
+}
+
+// restore loads a snapshot into a row, checking every action. On error, the row is unchanged.
+func (m *Matches) restore(row int, text string) error {
+	m.mutex.Lock()
+	defer m.mutex.Unlock()
+	t, err := m.at(row)
+	if err != nil {
+		return err
+	}
+	var s snapshot
+	stories, random := t.history()
+	rollback, seat := t.keep(), cards.Nobody
+	ok := json.Unmarshal([]byte(text), &s) == nil && s.Version == 1 &&
+		random.deals.UnmarshalBinary(s.Deals) == nil && random.bots.UnmarshalBinary(s.Bots) == nil
+	for i := 0; ok && i < len(s.Stories); i++ {
+		t.history() // flushes the previous story
+		stories.last, stories.ended = stories.now, i > 0
+		seat, ok = t.replay(s.Stories[i])
+	}
+	if !ok || seat < 0 || m.levels[seat] != 0 {
+		rollback()
+		return errSnapshot
+	}
+	m.due[row], m.sampled = due{t.legal(), seat}, s.Sampled
+	return nil
+}
+
+// replay plays a story on a table that has been reset, and returns the acting seat.
+func replay(t table, s savedStory) (seat cards.Seat, ok bool) {
+	var err error
+	if s.Start == "" {
+		seat = t.resume("")
+	} else {
+		seat, err = t.set(s.Start)
+	}
+	for _, n := range s.Actions {
+		if err != nil || seat < 0 || !t.legal().has(int64(n)) {
+			return seat, false
+		}
+		seat = t.act(int(n))
+	}
+	return seat, err == nil
+}
