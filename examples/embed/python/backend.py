@@ -8,6 +8,7 @@ import base64
 import hashlib
 import os
 import pathlib
+import re
 import subprocess
 import sys
 import sysconfig
@@ -16,15 +17,32 @@ import tomllib
 import zipfile
 
 here = pathlib.Path(__file__).resolve().parent
+licenses = sorted((here / "licenses").iterdir())
 library = {"win32": "cardverse.dll", "darwin": "libcardverse.dylib"}.get(sys.platform, "libcardverse.so")
 
 
 def build_wheel(wheel_directory, config_settings=None, metadata_directory=None):
+    files = {f"cardverse/{path.name}": path.read_bytes() for path in sorted((here / "cardverse").iterdir()) if path.is_file()}
+    return write_wheel(wheel_directory, files, "cardverse")
+
+
+def build_editable(wheel_directory: str, config_settings: object = None, metadata_directory: object = None) -> str:
+    return write_wheel(wheel_directory, {"cardverse.pth": os.fsencode(here) + b"\n"}, "cardverse.libs")
+
+
+def platform_tag(binary: bytes) -> str:
+    """Return the platform that a library needs. On Linux, that is the newest glibc version among its symbols."""
+    tag = sysconfig.get_platform().replace("-", "_").replace(".", "_")
+    minors = [int(minor) for minor in re.findall(rb"\0GLIBC_2\.(\d+)", binary)]
+    return tag.replace("linux", f"manylinux_2_{max(17, *minors)}") if minors else tag
+
+
+def write_wheel(wheel_directory: str, files: dict[str, bytes], library_directory: str) -> str:
     project = tomllib.loads((here / "pyproject.toml").read_text(encoding="utf-8"))["project"]
     release = f"{project['name']}-{project['version']}"
-    tag = "py3-none-" + sysconfig.get_platform().replace("-", "_").replace(".", "_")
-    files = {f"cardverse/{path.name}": path.read_bytes() for path in sorted((here / "cardverse").iterdir()) if path.is_file()}
-    files[f"cardverse/{library}"] = built()
+    files[f"{library_directory}/{library}"] = binary = built()
+    tag = "py3-none-" + platform_tag(binary)
+    files |= {f"{release}.dist-info/licenses/{path.name}": path.read_bytes() for path in licenses}
     files[f"{release}.dist-info/METADATA"] = metadata(project).encode()
     files[f"{release}.dist-info/WHEEL"] = f"Wheel-Version: 1.0\nGenerator: cardverse\nRoot-Is-Purelib: false\nTag: {tag}\n".encode()
     record = f"{release}.dist-info/RECORD"
@@ -49,6 +67,7 @@ def metadata(project):
     lines = ["Metadata-Version: 2.4", *(f"{key}: {project[key.lower()]}" for key in ("Name", "Version"))]
     lines += [f"Summary: {project['description']}", f"License-Expression: {project['license']}"]
     lines += [f"Requires-Python: {project['requires-python']}", f"Project-URL: Source, {project['urls']['Source']}"]
+    lines += [f"License-File: {path.name}" for path in licenses]
     for extra, needed in project["optional-dependencies"].items():
         lines += [f"Provides-Extra: {extra}", *(f'Requires-Dist: {package} ; extra == "{extra}"' for package in needed)]
     text = (here / project["readme"]).read_text(encoding="utf-8")

@@ -5,5 +5,5 @@ import "embed"
 
 // Files contains everything that pip needs to install the package, except the shared library.
 //
-//go:embed pyproject.toml backend.py README.md all:cardverse
+//go:embed pyproject.toml backend.py README.md licenses all:cardverse
 var Files embed.FS

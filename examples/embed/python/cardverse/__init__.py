@@ -17,6 +17,8 @@ What there is:
     GAMES, LEVELS          the names of games, and of the levels of bots
     Error                  what is raised when something cannot be done; its answer says why
     ask                    any request, as a dictionary; nothing is raised
+    cardverse.reducer      the rules as pure functions over immutable states
+    cardverse.policy       evaluates a trained policy, and lets it play anywhere
     cardverse.train        thousands of matches side by side, in numpy arrays, for programs that learn
     cardverse.gymnasium    environments for Gymnasium
     cardverse.pettingzoo   an environment for PettingZoo
@@ -68,6 +70,9 @@ class Error(Exception):
         self.answer = answer
         self.code: str = answer.get("code") or answer.get("refusal", {}).get("reason", "")
 
+    def __reduce__(self):
+        return type(self), (self.answer,), self.__dict__
+
 
 def ask(**request: Any) -> Document:
     """Send a request, whose version is filled in, and return the answer.
@@ -85,15 +90,8 @@ def ask(**request: Any) -> Document:
 
 
 def _ask(library, request):
-    text = json.dumps({"v": 1, **request}).encode()
+    text = _library.encode(request)
     return Answer(json.loads(_library.take(library.cardverse_call(text))))
-
-
-def _rules(game: str, players: int, rules: Document | None) -> Document | None:
-    """Return the rules of a match, with what is left out as it usually is."""
-    if rules is None or game != "president":
-        return rules
-    return {"players": players, "rounds": 1, "revolution": True, "leader": "last", **rules}
 
 
 def _done(**request: Any) -> Document:
@@ -117,7 +115,9 @@ def open(
     seats has "person" or one of LEVELS for each seat, names their names. rules has what is not as usual, as in {"rounds": 4}.
     Deals and bots follow from the seed.
     """
-    seats, seed, rules = list(seats), None if seed is None else str(seed), _rules(game, len(seats), rules)
+    if isinstance(names, str):
+        raise ValueError("names: expected a list with one name per seat")
+    seats, seed = list(seats), None if seed is None else str(seed)
     return Match(_done(type="open", game=game, seats=seats, rules=rules, names=names and list(names), seed=seed)["match"])
 
 

@@ -1,6 +1,7 @@
 """The library with the engine: loaded at the first call in each process, and shared by all modules of the package."""
 
 import ctypes
+import json
 import os
 import pathlib
 import platform
@@ -45,7 +46,8 @@ def _load():
 
 
 def _open():
-    for folder in (_here, _here.parent):  # in a package that is installed, and in a folder that c -out has written
+    editable = (pathlib.Path(entry, "cardverse.libs") for entry in sys.path if os.path.isdir(os.path.join(entry, "cardverse.libs")))
+    for folder in (_here, _here.parent, *editable):  # in a package that is installed, and in a folder that c -out has written
         if (folder / _name).exists():
             break
     try:
@@ -72,6 +74,20 @@ _functions = [
     ("cardverse_sample", ctypes.c_void_p, [ctypes.c_int64, ctypes.c_void_p]),
     ("cardverse_observe", ctypes.c_void_p, [ctypes.c_int64, ctypes.c_int32, ctypes.c_int32, ctypes.c_void_p]),
 ]
+
+
+def _plain(value: object) -> object:
+    if not hasattr(value, "tolist"):
+        raise TypeError(f"cannot send a {type(value).__name__} to the engine")
+    return value.tolist()
+
+
+_encoder = json.JSONEncoder(default=_plain)
+
+
+def encode(request: dict) -> bytes:
+    """Return a request as JSON. NumPy scalars and arrays become their Python values."""
+    return _encoder.encode({"v": 1, **request}).encode()
 
 
 def take(answer):

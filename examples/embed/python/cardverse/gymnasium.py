@@ -7,12 +7,16 @@
 Env       one match. Opponents are levels of bots, or functions of yours
 VectorEnv many at once, and far faster; opponents are bots
 
-info["action_mask"] has what can be done; anything else raises cardverse.Error. Observations, actions and rewards are those of
-cardverse.train.
+info["action_mask"] has what can be done; so has action_masks(). Observations, actions and rewards are those of cardverse.train.
+
+An illegal action raises cardverse.Error. With illegal="replace", the lowest-numbered legal action is taken instead, and
+info["illegal_action"] is true. Importing this module registers cardverse/President-v0 and cardverse/Core7-v0 for gymnasium.make
+and make_vec, with illegal="replace" and next-step autoreset.
 """
 
 from __future__ import annotations
 
+import functools
 from typing import Any, Callable, Mapping, Sequence, Union
 
 import gymnasium
@@ -21,7 +25,9 @@ from gymnasium.vector import AutoresetMode
 from gymnasium.vector.utils import batch_space
 
 from . import Document
-from .train import Matches, Shape
+from ._arguments import integer, one_of, opponents_by_seat, player_count
+from ._render import render
+from .train import SKIP, Matches, Shape
 
 __all__ = ["Env", "VectorEnv"]
 
@@ -35,54 +41,75 @@ class Env(gymnasium.Env):
     opponents is one for all other seats, or has one for each of them: {1: "hard", 2: my_function, 3: my_function}.
     """
 
-    metadata = {"render_modes": []}
+    metadata = {"render_modes": ["ansi", "human"], "render_fps": 1}
 
     def __init__(
         self,
         game: str = "president",
         seat: int = 0,
-        opponents: Opponent | Mapping[int, Opponent] = "easy",
+        opponents: Opponent | Sequence[Opponent] | Mapping[int, Opponent] = "easy",
         *,
         players: int | None = None,
         rules: Document | None = None,
+        illegal: str = "raise",
+        render_mode: str | None = None,
     ):
-        shape = Shape(game, players or (rules or {}).get("players"))
-        others = opponents if isinstance(opponents, Mapping) else dict.fromkeys(range(shape.seats), opponents)
+        shape = Shape(game, player_count(players, rules))
+        self._seat = integer("seat", seat, shape.seats)
+        self._others = others = opponents_by_seat(opponents, seat, shape.seats)
+        self._illegal = one_of("illegal", illegal, "raise", "replace")
+        self.render_mode = one_of("render_mode", render_mode, None, *self.metadata["render_modes"])
         who = ["learner" if n == seat or not isinstance(others[n], str) else str(others[n]) for n in range(shape.seats)]
-        self._seat, self._others = seat, others
-        self._start = lambda seed: Matches(game, 1, rules=rules, seats=who, seed=seed, threads=1)
+        self._start = functools.partial(Matches, game, 1, rules=rules, seats=who, threads=1)
         self._matches: Matches | None = None  # until reset, so that an environment can be made before a fork
         self._fresh = False  # the match that waits has not been looked at
         self.observation_space, self.action_space = _spaces(shape)
 
     def reset(self, *, seed: int | None = None, options: dict[str, Any] | None = None) -> tuple[np.ndarray, dict[str, Any]]:
+        one_of("options", options, None, {})
         super().reset(seed=seed)
         if seed is not None or self._matches is None:
             self.close()
-            self._matches = self._start(int(self.np_random.integers(1 << 63)))
+            self._matches = self._start(seed=int(self.np_random.integers(1 << 63)))
         elif not self._fresh:
             self._matches.reset(0)
         now = self._matches.look()
         while now.seats[0] != self._seat:
             now = self._reply(now)
-        self._fresh = False
+        self._fresh, self._now = False, now
+        if self.render_mode == "human":
+            self.render()
         return now.observations[0].copy(), {"action_mask": now.masks[0].astype(np.int8)}
 
     def step(self, action: int) -> tuple[np.ndarray, float, bool, bool, dict[str, Any]]:
         if self._fresh or self._matches is None:
             raise gymnasium.error.ResetNeeded("no match in progress: call reset() first")
-        now = self._matches.step([int(action)])
+        actions, info = _replace(self._illegal, [integer("action", action)], self._now.masks)
+        info = {name: bool(value[0]) for name, value in info.items()}
+        now = self._matches.step(actions)
         reward = float(now.rewards[0, self._seat])
         while now.seats[0] != self._seat and not now.over[0]:
             now = self._reply(now)
             reward += float(now.rewards[0, self._seat])
-        self._fresh = bool(now.over[0])
+        self._fresh, self._now = bool(now.over[0]), now
+        if self.render_mode == "human":
+            self.render()
         if self._fresh:
-            return now.final[0, self._seat].copy(), reward, True, False, {"action_mask": _nothing(self._matches.shape)}
-        return now.observations[0].copy(), reward, False, False, {"action_mask": now.masks[0].astype(np.int8)}
+            return now.final[0, self._seat].copy(), reward, True, False, {"action_mask": _nothing(self._matches.shape), **info}
+        return now.observations[0].copy(), reward, False, False, {"action_mask": now.masks[0].astype(np.int8), **info}
+
+    def action_masks(self) -> np.ndarray:
+        """Return which actions are legal, as MaskablePPO expects."""
+        shape = _started(self._matches).shape
+        return (_nothing(shape) if self._fresh else self._now.masks[0]).astype(np.bool_)
+
+    def render(self) -> str | None:
+        """Show the learner's view as text."""
+        return render(self.render_mode, _started(self._matches), self._now if self._fresh else None, 0, self._seat)
 
     def _reply(self, now):
-        return self._matches.step([int(self._others[int(now.seats[0])](now.observations[0].copy(), now.masks[0].copy()))])
+        action = self._others[int(now.seats[0])](now.observations[0].copy(), now.masks[0].copy())
+        return self._matches.step([integer("the opponent's action", action)])
 
     def close(self) -> None:
         if self._matches is not None:
@@ -91,12 +118,13 @@ class Env(gymnasium.Env):
 
 
 class VectorEnv(gymnasium.vector.VectorEnv):
-    """Many matches in each of which one seat learns. opponents is a level for all other seats, or a list with one for each seat.
+    """Many matches in each of which one seat learns. opponents is a level for all other seats, or a list with one for each of them.
 
     Where a match ends, the next one begins in the same step. infos has "final_obs" and "final_info" then, with how it ended.
+    With autoreset_mode=AutoresetMode.NEXT_STEP, it begins in the next step, whose action for that match is ignored.
     """
 
-    metadata = {"render_modes": [], "autoreset_mode": AutoresetMode.SAME_STEP}
+    metadata = {"render_modes": ["ansi"], "render_fps": 1, "autoreset_mode": AutoresetMode.SAME_STEP}
 
     def __init__(
         self,
@@ -108,30 +136,46 @@ class VectorEnv(gymnasium.vector.VectorEnv):
         players: int | None = None,
         rules: Document | None = None,
         threads: int = 0,
+        illegal: str = "raise",
+        render_mode: str | None = None,
+        autoreset_mode: AutoresetMode | str = AutoresetMode.SAME_STEP,
     ):
-        shape = Shape(game, players or (rules or {}).get("players"))
-        who = [opponents] * shape.seats if isinstance(opponents, str) else list(opponents)
-        who[seat] = "learner"
-        self.num_envs, self._seat = num_envs, seat
-        self._start = lambda seed: Matches(game, num_envs, rules=rules, seats=who, seed=seed, threads=threads)
+        shape = Shape(game, player_count(players, rules))
+        self.num_envs, self._seat = integer("num_envs", num_envs), integer("seat", seat, shape.seats)
+        others = opponents_by_seat(opponents, seat, shape.seats)
+        if any(map(callable, others.values())):
+            raise ValueError("opponents: VectorEnv supports only bot levels; use Env for functions")
+        self._illegal = one_of("illegal", illegal, "raise", "replace")
+        self.render_mode = one_of("render_mode", render_mode, None, *self.metadata["render_modes"])
+        mode = one_of("autoreset_mode", AutoresetMode(autoreset_mode), AutoresetMode.SAME_STEP, AutoresetMode.NEXT_STEP)
+        self.metadata = {**self.metadata, "autoreset_mode": mode}
+        who = [others.get(n, "learner") for n in range(shape.seats)]
+        self._start = functools.partial(Matches, game, num_envs, rules=rules, seats=who, threads=threads)
         self._matches: Matches | None = None
         self.single_observation_space, self.single_action_space = _spaces(shape)
         self.observation_space = batch_space(self.single_observation_space, num_envs)
         self.action_space = batch_space(self.single_action_space, num_envs)
 
     def reset(self, *, seed: int | None = None, options: dict[str, Any] | None = None) -> tuple[np.ndarray, dict[str, Any]]:
+        one_of("options", options, None, {})
         super().reset(seed=seed)
         self.close_extras()
-        self._matches = self._start(int(self.np_random.integers(1 << 63)))
+        self._matches = self._start(seed=int(self.np_random.integers(1 << 63)))
         now = self._matches.look()
-        return now.observations.copy(), self._infos(now)
+        self._now, self._ended = now, np.zeros(self.num_envs, np.bool_)
+        return now.observations.copy(), self._infos()
 
     def step(self, actions: np.ndarray) -> tuple[np.ndarray, np.ndarray, np.ndarray, np.ndarray, dict[str, Any]]:
         if self._matches is None:
             raise gymnasium.error.ResetNeeded("no match in progress: call reset() first")
-        now = self._matches.step(actions)
-        infos = self._infos(now)
-        if now.over.any():  # as SyncVectorEnv has it
+        actions, infos = _replace(self._illegal, actions, self._now.masks, self._ended)
+        self._now = now = self._matches.step(actions)
+        observations, same_step = now.observations.copy(), self.metadata["autoreset_mode"] == AutoresetMode.SAME_STEP
+        if not same_step:
+            self._ended = now.over.copy()
+            observations[now.over] = now.final[now.over, self._seat]
+        infos = self._infos(**infos)
+        if same_step and now.over.any():  # as SyncVectorEnv has it
             over, ends = now.over.copy(), np.full(self.num_envs, None)
             for row in np.flatnonzero(over):
                 ends[row] = now.final[row, self._seat].copy()
@@ -139,14 +183,47 @@ class VectorEnv(gymnasium.vector.VectorEnv):
             infos |= {"final_obs": ends, "_final_obs": over, "_final_info": over.copy()}
             infos["final_info"] = {"action_mask": masks, "_action_mask": over.copy()}
         rewards = now.rewards[:, self._seat].astype(np.float64)
-        return now.observations.copy(), rewards, now.over.copy(), np.zeros(self.num_envs, np.bool_), infos
+        return observations, rewards, now.over.copy(), np.zeros(self.num_envs, np.bool_), infos
 
-    def _infos(self, now):
-        return {"action_mask": now.masks.astype(np.int8), "_action_mask": np.ones(self.num_envs, np.bool_)}
+    def action_masks(self) -> np.ndarray:
+        """Return which actions are legal in each match."""
+        shape, masks = _started(self._matches).shape, self._now.masks.copy()
+        masks[self._ended] = _nothing(shape)
+        return masks
+
+    def render(self) -> tuple[str | None, ...]:
+        """Return the learner's view of each match as text."""
+        matches, rows = _started(self._matches), enumerate(self._ended)
+        return tuple(render(self.render_mode, matches, self._now if ended else None, row, self._seat) for row, ended in rows)
+
+    def _infos(self, **infos):
+        infos["action_mask"] = self.action_masks().view(np.int8)
+        return infos | {f"_{name}": np.ones(self.num_envs, np.bool_) for name in infos}
 
     def close_extras(self, **_: Any) -> None:
         if self._matches is not None:
             self._matches.close()
+            self._matches = None
+
+
+def _started(matches: Matches | None) -> Matches:
+    if matches is None:
+        raise gymnasium.error.ResetNeeded("no match in progress: call reset() first")
+    return matches
+
+
+def _replace(illegal: str, actions: Any, masks: np.ndarray, ended: Any = np.False_) -> tuple[np.ndarray, dict[str, Any]]:
+    """Return the actions to take, and infos about them. Numbers outside the action space are left for the engine to reject."""
+    actions, infos = np.asarray(actions), {}
+    if actions.shape != (len(masks),) or actions.dtype.kind not in "iu":  # Matches.step reports these
+        return actions, infos
+    actions = actions.astype(np.int64)
+    if illegal == "replace":
+        inside = actions.clip(0, masks.shape[1] - 1)
+        infos["illegal_action"] = wrong = (inside == actions) & ~masks[np.arange(len(masks)), inside] & ~ended
+        actions[wrong] = masks[wrong].argmax(1)
+    actions[ended] = SKIP
+    return actions, infos
 
 
 def _spaces(shape):
@@ -158,3 +235,16 @@ def _nothing(shape):
     mask = np.zeros(shape.actions, np.int8)
     mask[0] = 1
     return mask
+
+
+def _make_vec(autoreset_mode: AutoresetMode | str = AutoresetMode.NEXT_STEP, **arguments: Any) -> VectorEnv:
+    return VectorEnv(autoreset_mode=autoreset_mode, **arguments)
+
+
+for _name in "President", "Core7":
+    gymnasium.register(
+        f"cardverse/{_name}-v0",
+        entry_point=f"{__name__}:Env",
+        vector_entry_point=f"{__name__}:_make_vec",
+        kwargs={"game": _name.lower(), "illegal": "replace"},
+    )

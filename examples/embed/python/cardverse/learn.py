@@ -14,7 +14,8 @@ import time
 
 import numpy as np
 
-from .train import Matches, Shape
+from .policy import evaluate
+from .train import Arrays, Matches, Shape
 
 
 class Network:
@@ -28,6 +29,25 @@ class Network:
         self.weights += [np.zeros(m, np.float32) for m in sizes[1:]]
         self.moments = [(np.zeros_like(w), np.zeros_like(w)) for w in self.weights]
         self.steps = 0
+        self.players: int = shape.seats
+
+    def save(self, path: str | pathlib.Path) -> None:
+        """Write the weights to a file."""
+        with open(path, "wb") as file:
+            np.savez(file, *self.weights, players=self.players)
+
+    @classmethod
+    def load(cls, path: str | pathlib.Path) -> Network:
+        """Read a network that save wrote."""
+        with np.load(path) as file:
+            players, weights = int(file["players"]), [file[f"arr_{i}"] for i in range(4)]
+        network = cls(Shape("core7" if players == 2 else "president", players), len(weights[2]), np.random.default_rng(0))
+        network.weights = weights
+        return network
+
+    def choose(self, observations: np.ndarray, masks: np.ndarray) -> np.ndarray:
+        """Return the best legal action of each row. This method is a policy; see cardverse.policy."""
+        return np.where(masks, self(observations), -np.inf).argmax(1)
 
     def __call__(self, observations: np.ndarray) -> np.ndarray:
         first, second, first_bias, second_bias = self.weights
@@ -55,7 +75,7 @@ def decide(network: Network, now, actions: np.ndarray) -> np.ndarray:
     rows = np.flatnonzero(now.masks.sum(1) > 1)
     actions[:] = now.masks.argmax(1)
     if len(rows):
-        actions[rows] = np.where(now.masks[rows], network(now.observations[rows]), -np.inf).argmax(1)
+        actions[rows] = network.choose(now.observations[rows], now.masks[rows])
     return rows
 
 
@@ -70,6 +90,30 @@ def measure(network: Network, matches: Matches, seat: int, steps: int) -> tuple[
     return float(every.mean()), float(1.96 * every.std() / len(every) ** 0.5)
 
 
+class _Rotation:
+    """A batch in which the learner has each seat in an equal share of the rows."""
+
+    def __init__(self, rows: int, players: int, against: str, seed: int):
+        self.shares = np.array_split(np.arange(rows), players)
+        tables = [["learner" if n == seat else against for n in range(players)] for seat in range(players)]
+        seeds = np.random.SeedSequence(seed).generate_state(players, np.uint64)
+        self.parts = [Matches("president", len(share), seats=t, seed=s) for share, t, s in zip(self.shares, tables, seeds)]
+        self.shape = self.parts[0].shape
+
+    def _join(self, parts: list[Arrays]) -> Arrays:
+        names = "observations", "masks", "seats", "rewards", "over"
+        return Arrays(*(np.concatenate([getattr(part, name) for part in parts]) for name in names), final=None)
+
+    def look(self) -> Arrays:
+        return self._join([part.look() for part in self.parts])
+
+    def step(self, actions: np.ndarray) -> Arrays:
+        return self._join([part.step(actions[share]) for part, share in zip(self.parts, self.shares)])
+
+    def sample(self) -> np.ndarray:
+        return np.concatenate([part.sample() for part in self.parts])
+
+
 def main() -> None:
     options = argparse.ArgumentParser(prog="python -m cardverse.learn", description=__doc__.split("\n")[0])
     options.add_argument("--minutes", type=float, default=3, help="training time in minutes")
@@ -78,12 +122,11 @@ def main() -> None:
     options.add_argument("--players", type=int, default=4, help="number of players, 3 to 6")
     options.add_argument("--hidden", type=int, default=256, help="the size of the hidden layer")
     options.add_argument("--picture", type=pathlib.Path, default="learn.svg", help="output SVG file for the learning curve")
+    options.add_argument("--save", type=pathlib.Path, help="output file for the network (default: the picture's name with .npz)")
     chosen = options.parse_args()
 
     random = np.random.default_rng(chosen.seed)
-    seats = ["learner"] + [chosen.against] * (chosen.players - 1)
-    matches = Matches("president", 1024, seats=seats, seed=chosen.seed)
-    trial = Matches("president", 1024, seats=seats, seed=chosen.seed + 1)
+    matches = _Rotation(1024, chosen.players, chosen.against, chosen.seed)
     network, fair = Network(matches.shape, chosen.hidden, random), (chosen.players + 1) / 2
     actions, number, following = np.zeros(1024, np.int64), np.arange(1024), 1024  # each match has a number
     waiting: list[tuple[np.ndarray, np.ndarray, np.ndarray]] = []  # what was seen and done in matches that go on
@@ -92,7 +135,7 @@ def main() -> None:
     while True:
         spent = (time.monotonic() - start) / 60
         if spent >= len(curve) * chosen.minutes / 20:
-            mean, sure = measure(network, trial, 0, 60)
+            mean, sure, *_ = evaluate(network.choose, chosen.against, deals=500, players=chosen.players, seed=chosen.seed)
             curve.append((spent, mean, sure))
             print(f"{spent:5.1f} minutes, {ended:8} matches: {mean:.3f} ±{sure:.3f} points against {chosen.against}", flush=True)
             if spent >= chosen.minutes:
@@ -106,7 +149,7 @@ def main() -> None:
             waiting.append((now.observations[rows], actions[rows], number[rows]))
             now = matches.step(actions)
             over = np.flatnonzero(now.over)
-            result[number[over] - oldest] = now.rewards[over, 0]
+            result[number[over] - oldest] = now.rewards[over, now.seats[over]]
             number[over] = np.arange(following, following + len(over))
             following, ended = following + len(over), ended + len(over)
         observations, done, of = (np.concatenate(parts) for parts in zip(*waiting))
@@ -116,6 +159,9 @@ def main() -> None:
         rate = 0.001 * max(0.1, 1 - spent / chosen.minutes)
         for some in np.array_split(order, max(1, len(order) // 512)):
             network.learn(observations[some], done[some], result[of[some] - oldest] - fair, rate)
+    saved = chosen.save or chosen.picture.with_suffix(".npz")
+    network.save(saved)
+    print("network written to", saved)
     chosen.picture.write_text(drawn(curve, fair, chosen), encoding="utf-8")
     print("learning curve written to", chosen.picture)
 

@@ -12,6 +12,8 @@ paid when the match ends.
 
 from __future__ import annotations
 
+import functools
+import warnings
 from typing import Any
 
 import gymnasium
@@ -19,6 +21,8 @@ import numpy as np
 from pettingzoo import AECEnv
 
 from . import Document
+from ._arguments import one_of, player_count
+from ._render import render
 from .train import Matches, Shape
 
 __all__ = ["Env"]
@@ -27,12 +31,14 @@ __all__ = ["Env"]
 class Env(AECEnv):
     """A match in which every seat is an agent."""
 
-    def __init__(self, game: str = "president", *, players: int | None = None, rules: Document | None = None):
+    def __init__(
+        self, game: str = "president", *, players: int | None = None, rules: Document | None = None, render_mode: str | None = None
+    ):
         super().__init__()
-        self.metadata = {"name": f"cardverse_{game}_v0", "render_modes": [], "is_parallelizable": False}
-        self.render_mode = None
-        self._shape = shape = Shape(game, players or (rules or {}).get("players"))
-        self._start = lambda seed: Matches(game, 1, players=players, rules=rules, seed=seed, threads=1)
+        self.metadata = {"name": f"cardverse_{game}_v0", "render_modes": ["ansi", "human"], "is_parallelizable": False}
+        self.render_mode = one_of("render_mode", render_mode, None, *self.metadata["render_modes"])
+        self._shape = shape = Shape(game, player_count(players, rules))
+        self._start = functools.partial(Matches, game, 1, players=players, rules=rules, threads=1)
         self._matches: Matches | None = None  # until reset, so that an environment can be made before a fork
         self._random = np.random.default_rng()
         self.possible_agents = [f"player_{seat}" for seat in range(shape.seats)]
@@ -50,10 +56,12 @@ class Env(AECEnv):
         return self._actions[agent]
 
     def reset(self, seed: int | None = None, options: dict[str, Any] | None = None) -> None:
+        if options:  # api_test requires that unknown options are accepted
+            warnings.warn(f"cardverse has no reset options, and ignores {options!r}", stacklevel=2)
         if seed is not None:
             self._random = np.random.default_rng(seed)
         self.close()
-        self._matches = self._start(int(self._random.integers(1 << 63)))
+        self._matches = self._start(seed=int(self._random.integers(1 << 63)))
         self.agents = self.possible_agents[:]
         self.rewards = dict.fromkeys(self.agents, 0.0)
         self._cumulative_rewards = dict.fromkeys(self.agents, 0.0)
@@ -92,6 +100,12 @@ class Env(AECEnv):
             self.agent_selection = self.agents[0]
         else:
             self.agent_selection = self.possible_agents[self._now.seats[0]]
+        if self.render_mode == "human":
+            self.render()
+
+    def render(self) -> str | None:
+        """Show the view of the acting agent as text."""
+        return render(self.render_mode, self._playing(), self._now if self._now.over[0] else None, 0, self._now.seats[0])
 
     def observe(self, agent: str) -> dict[str, np.ndarray]:
         seat, mask = self.possible_agents.index(agent), np.zeros(self._shape.actions, np.int8)
@@ -105,3 +119,4 @@ class Env(AECEnv):
     def close(self) -> None:
         if self._matches is not None:
             self._matches.close()
+            self._matches = None

@@ -22,6 +22,7 @@ and in CORE7 0 to 119 for a hand, 120 to 123 to lock red, green, blue or gray, 1
 
 from __future__ import annotations
 
+import copy
 import json
 import pathlib
 import random
@@ -30,9 +31,13 @@ from typing import Any, NamedTuple, Sequence
 
 import numpy as np
 
-from . import Answer, Document, Error, _library, _rules
+from . import Answer, Document, Error, _library
+from ._arguments import integer, player_count
 
-__all__ = ["Arrays", "Field", "Matches", "Shape"]
+__all__ = ["Arrays", "Field", "Matches", "SKIP", "Shape"]
+
+SKIP = 1 - (1 << 63)
+"""The action that leaves its row unchanged in a step."""
 
 
 class Field(NamedTuple):
@@ -55,7 +60,7 @@ class Shape:
         if game not in games:
             raise ValueError(f"unknown game {game!r}: expected {' or '.join(sorted(games))}")
         of = {shape["seats"]: shape for shape in games[game]}
-        players = players or (4 if game == "president" else 2)
+        players = (4 if game == "president" else 2) if players is None else integer("players", players)
         if players not in of:
             raise ValueError(f"players: {game} needs {' or '.join(map(str, of))}, got {players}")
         self.seats: int = players
@@ -96,6 +101,9 @@ class Arrays:
         object.__setattr__(self, name, value)
         object.__setattr__(self, "_fits", None)
 
+    def __reduce__(self):
+        return Arrays, (self.observations, self.masks, self.seats, self.rewards, self.over, self.final)
+
     def _for(self, shapes):
         """Return the pointers that the library needs, if the arrays have these shapes."""
         if self._fits is not shapes:
@@ -121,7 +129,7 @@ class Matches:
     seed     decides the cards that are dealt and what bots do: the same seed and actions lead to the same arrays anywhere
     threads  how many processors to use; 0 for all
 
-    shape says what a row looks like.
+    shape says what a row looks like. A copy or pickle is independent, and continues exactly as the original would.
     """
 
     def __init__(
@@ -136,14 +144,14 @@ class Matches:
         threads: int = 0,
     ):
         self._number: int | None = None
-        players = (rules or {}).get("players") or players or (len(seats) if seats else None)
-        self.shape = Shape(game, players)
-        self.rows = int(rows)
-        request = {"rules": _rules(game, self.shape.seats, rules), "seats": seats and list(seats)}
-        request = {name: value for name, value in request.items() if value is not None}
-        players = self.shape.seats if game == "president" else None
-        opened = _train(type="open", game=game, rows=self.rows, players=players, seed=str(int(seed)), threads=threads, **request)
-        self._number = opened["matches"]
+        if isinstance(seats, str):
+            raise ValueError("seats: expected a list with one entry per seat")
+        seats = None if seats is None else list(seats)
+        self.shape = Shape(game, player_count(players, rules, len(seats) if seats else None))
+        self.rows = integer("rows", rows)
+        self._request = {"type": "open", "game": game, "rows": self.rows, "players": self.shape.seats, "seats": seats}
+        self._request |= {"rules": copy.deepcopy(rules), "seed": str(integer("seed", seed)), "threads": threads}
+        self._number = _train(**self._request)["matches"]
         self._shapes = {
             "observations": ((self.rows, self.shape.observation), np.uint8),
             "masks": ((self.rows, self.shape.actions), np.bool_),
@@ -154,6 +162,16 @@ class Matches:
         }
         self._patient = "expert" in (seats or ())
         self._own = self.arrays()
+
+    def __getstate__(self) -> dict[str, Any]:
+        rows = [_train(type="save", matches=self._open(), row=row)["text"] for row in range(self.rows)]
+        return {**self.__dict__, "_number": None, "_own": copy.deepcopy(self._own), "_saved": rows}
+
+    def __setstate__(self, state: dict[str, Any]) -> None:
+        self.__dict__.update(state)
+        self._number = _train(**self._request)["matches"]
+        for row, text in enumerate(self.__dict__.pop("_saved")):
+            _train(type="restore", matches=self._number, row=row, text=text)
 
     def arrays(self) -> Arrays:
         """Return new arrays for look and step."""
@@ -174,6 +192,8 @@ class Matches:
         if actions is not None:
             actions = np.asarray(actions)
             if actions.dtype != np.int64 or not actions.flags.c_contiguous:
+                if actions.dtype == np.bool_:
+                    raise TypeError("actions: expected integers, got booleans")
                 actions = np.ascontiguousarray(actions.astype(np.int64, casting="safe"))
             if actions.shape != (self.rows,):
                 raise ValueError(f"actions: expected shape {(self.rows,)}, got {actions.shape}")
@@ -201,6 +221,7 @@ class Matches:
     def observe(self, row: int, seat: int) -> np.ndarray:
         """Return what any seat of a row may know."""
         observation = np.empty(self.shape.observation, np.uint8)
+        row, seat = (max(-1, min(n, 1 << 30)) for n in (integer("row", row), integer("seat", seat)))  # ctypes would wrap them
         _check(_library.library().cardverse_observe(self._open(), row, seat, observation.ctypes.data))
         return observation
 
@@ -247,7 +268,7 @@ class Matches:
 
 def _train(**request: Any) -> Document:
     library = _library.library()
-    answer = Answer(json.loads(_library.take(library.cardverse_train(json.dumps({"v": 1, **request}).encode()))))
+    answer = Answer(json.loads(_library.take(library.cardverse_train(_library.encode(request)))))
     if answer["type"] in ("unreadable", "failed"):
         raise Error(answer)
     return answer

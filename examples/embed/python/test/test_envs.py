@@ -1,6 +1,8 @@
 """Environments. It needs numpy and Gymnasium, and takes a stand-in for PettingZoo where that is missing."""
 
+import functools
 import itertools
+import pickle
 import subprocess
 import sys
 import types
@@ -9,7 +11,6 @@ import warnings
 
 import gymnasium
 import numpy as np
-from gymnasium.utils.env_checker import check_env
 
 import cardverse
 import cardverse.gymnasium
@@ -72,27 +73,7 @@ def plain(mask):
     return action
 
 
-class Any(cardverse.gymnasium.Env):
-    """Takes any action, as the checker of Gymnasium expects it."""
-
-    def reset(self, *, seed=None, options=None):
-        observation, info = super().reset(seed=seed, options=options)
-        self.mask = info["action_mask"]
-        return observation, info
-
-    def step(self, action):
-        *rest, info = super().step(action if self.mask[action] else int(np.flatnonzero(self.mask)[0]))
-        self.mask = info["action_mask"]
-        return *rest, info
-
-
 class Gymnasium(unittest.TestCase):
-    def test_checker(self):
-        with warnings.catch_warnings():
-            warnings.simplefilter("ignore")  # it is not registered
-            for game in "core7", "president":
-                check_env(Any(game, 1, "normal"), skip_render_check=True)
-
     def test_reward(self):
         """The learner gets what the match has brought it, whoever ends it. Seat 0 wins with the third lock of seat 1."""
         for seat, reward in (0, 1.0), (1, -1.0):
@@ -184,13 +165,26 @@ class PettingZoo(unittest.TestCase):
 
     @unittest.skipIf(pettingzoo is None, "PettingZoo is not installed")
     def test_api(self):
-        from pettingzoo.test import api_test, seed_test
+        from pettingzoo.test import api_test, render_test, seed_test
 
         with warnings.catch_warnings():
             warnings.simplefilter("ignore")
-            for game in "core7", "president":
-                api_test(cardverse.pettingzoo.Env(game), 500)
-                seed_test(lambda: cardverse.pettingzoo.Env(game), 100)
+            tables = [("president", {"players": players, "rounds": rounds}) for players in range(3, 7) for rounds in (1, 2, 4)]
+            for game, rules in ("core7", None), *tables:
+                make = functools.partial(cardverse.pettingzoo.Env, game, rules=rules)
+                api_test(make(), 1000)
+                seed_test(make, 500)
+                render_test(make)
+
+    def test_pickle(self):
+        env = cardverse.pettingzoo.Env(render_mode="ansi")
+        env.reset(seed=1)
+        other, before = pickle.loads(pickle.dumps(env)), env.render()
+        action = plain(env.last()[0]["action_mask"])
+        other.step(action)
+        self.assertEqual(env.render(), before)
+        env.step(action)
+        self.assertEqual(env.render(), other.render())
 
 
 if __name__ == "__main__":

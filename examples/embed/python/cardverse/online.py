@@ -1,0 +1,81 @@
+"""Seat a network saved by cardverse.learn at a server table, and play one match.
+
+    python -m cardverse.online network.npz http://127.0.0.1:8080             # opens a table against bots
+    python -m cardverse.online network.npz http://127.0.0.1:8080 --table ID  # joins, and waits for a player to start
+"""
+
+from __future__ import annotations
+
+import argparse
+import json
+import time
+import urllib.error
+import urllib.request
+import uuid
+
+from . import LEVELS, Document
+from .learn import Network
+from .policy import choose
+
+__all__: list[str] = []
+
+
+def _send(url: str, token: str = "", body: Document | None = None) -> Document:
+    """Send a request, retrying with one idempotency key while its outcome is unknown."""
+    headers = {"Authorization": f"Bearer {token}", "Idempotency-Key": str(uuid.uuid4())}
+    request = urllib.request.Request(url, None if body is None else json.dumps(body).encode(), headers)
+    for delay in 0, 1, 2, 4, 8:
+        time.sleep(delay)
+        try:
+            with urllib.request.urlopen(request, timeout=15) as response:
+                return dict(json.load(response))
+        except urllib.error.HTTPError as error:
+            failure = error.read().decode(errors="replace")
+            if error.code == 409 and json.loads(failure).get("reason") == "stale":  # the turn timed out
+                return {}
+            if error.code < 500 and error.code != 429:
+                break
+        except OSError as error:
+            failure = str(error)
+    raise SystemExit(f"{url}: {failure}")
+
+
+def _main() -> None:
+    parser = argparse.ArgumentParser(prog="python -m cardverse.online", description=__doc__.split("\n")[0])
+    parser.add_argument("network", help="a file saved by cardverse.learn")
+    parser.add_argument("server", help="the server's URL")
+    where = parser.add_mutually_exclusive_group()
+    where.add_argument("--table", help="the ID of a table to join")
+    where.add_argument("--against", default="hard", choices=LEVELS, help="the bots at a new table")
+    arguments = parser.parse_args()
+    network, tables = Network.load(arguments.network), arguments.server.rstrip("/") + "/api/tables"
+
+    if arguments.table:
+        if len(_send(f"{tables}/{arguments.table}")["seats"]) != network.players:
+            raise SystemExit(f"this network needs a President table with {network.players} seats")
+        seated = _send(f"{tables}/{arguments.table}/seats", body={"name": "Network"})
+    else:
+        options = {"game": "president", "rules": {"players": network.players}, "level": arguments.against}
+        seated = _send(tables, body={**options, "name": "Network"})
+        _send(f"{tables}/{seated['table']}/matches", seated["token"], {})
+
+    url, token, match, seen = f"{tables}/{seated['table']}", seated["token"], 0, 0
+    observations: list[Document] = []
+    while True:
+        table = _send(f"{url}?from={match}.{seen}", token)
+        if match and table["match"] != match:
+            return
+        match, seen = table["match"], table["observed"]
+        observations += table["observations"]
+        for sentence in table["sentences"]:
+            print(sentence)
+        if table["state"] == "over":
+            return
+        if match and table["view"]["legal"]:
+            action = choose(network.choose, table["view"], observations)
+            _send(f"{url}/actions", token, {"match": match, "made": table["made"], "action": action})
+        time.sleep(0.1)
+
+
+if __name__ == "__main__":
+    _main()

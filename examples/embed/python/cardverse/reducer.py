@@ -1,0 +1,105 @@
+"""The rules as pure functions: a state and an action give a new state and events.
+
+    state, events = reducer.create("president").deal(seed=7)
+    state, events = state.apply(state.legal(0)[0])
+
+Actions, views and observations are dictionaries. Invalid input raises cardverse.Error.
+"""
+
+from __future__ import annotations
+
+import operator
+from collections.abc import Iterable
+from dataclasses import dataclass, field
+from typing import Any, NamedTuple
+
+from . import Document, _done
+
+__all__ = ["CHANCE", "State", "Step", "advance", "choose", "create", "observe", "resume", "sample"]
+
+CHANCE = -2
+"""The pending seat when a deal is due."""
+
+
+class Step(NamedTuple):
+    """A new state, and the events that led to it. Events may include hidden cards; see observe."""
+
+    state: State
+    events: list[Document]
+
+
+@dataclass(frozen=True)
+class State:
+    """An immutable state with every hidden card. It can be compared, hashed and pickled, or stored as its position."""
+
+    position: str = field(repr=False)
+
+    @property
+    def game(self) -> str:
+        """The name of the game."""
+        return self.position.partition("/")[0]
+
+    def _call(self, kind: str, **fields: Any) -> Document:
+        return _done(type=kind, game=self.game, state=self.position, **fields)
+
+    def deal(self, seed: str | int) -> Step:
+        """Deal the next round, or change nothing if no deal is due. One seed gives different cards in each round."""
+        return _step(self._call("deal", seed=_seed(seed)))
+
+    def apply(self, action: Document) -> Step:
+        """Apply an action, or raise cardverse.Error if it is illegal."""
+        return _step(self._call("apply", action=action))
+
+    def pending(self) -> list[int]:
+        """Return the seats that may act: [CHANCE] when a deal is due, and none when the match is over."""
+        return list(self._call("status")["pending"])
+
+    def legal(self, seat: int, *, distinct: bool = False) -> list[Document]:
+        """List a seat's legal actions. With distinct, those that differ only in suit appear once, as in a view."""
+        return list(self._call("actions", seat=seat, distinct=distinct)["actions"])
+
+    def view(self, seat: int) -> Document:
+        """Return what a seat may know. Seat -1 is a spectator."""
+        return dict(self._call("look", seat=seat)["view"])
+
+    def result(self) -> Document | None:
+        """Return the result, or None until the match is over."""
+        return self._call("status").get("result")
+
+
+def _step(response: Document) -> Step:
+    return Step(State(response["state"]), response["events"])
+
+
+def _seed(seed: str | int) -> str:
+    return seed if isinstance(seed, str) else str(operator.index(seed))
+
+
+def create(game: str, rules: Document | None = None) -> State:
+    """Return the initial state. Omitted rules take their defaults."""
+    return State(_done(type="create", game=game, rules=rules)["state"])
+
+
+def resume(record: str | Document) -> State:
+    """Return the state at the end of a record."""
+    return State(_done(type="load", record=record)["state"])
+
+
+def observe(events: Iterable[Document], seat: int) -> list[Document]:
+    """Return events as a seat sees them."""
+    return [next((own["observation"] for own in event["private"] if own["seat"] == seat), event["public"]) for event in events]
+
+
+def advance(view: Document, observations: Iterable[Document]) -> Document:
+    """Return the view after all its seat's observations of one or more actions."""
+    return dict(_done(type="advance", game=view.get("game"), view=view, observations=list(observations))["view"])
+
+
+def sample(view: Document, seed: str | int) -> State:
+    """Return a determinization: a random state that is consistent with a view."""
+    return State(_done(type="sample", game=view.get("game"), view=view, seed=_seed(seed))["state"])
+
+
+def choose(view: Document, level: str, seed: str | int) -> Document:
+    """Return the action of a bot that knows only the view."""
+    return dict(_done(type="choose", game=view.get("game"), view=view, level=level, seed=_seed(seed))["actions"][0])
