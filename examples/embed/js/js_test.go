@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"bytes"
 	"compress/gzip"
+	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -86,6 +87,29 @@ func TestPackage(t *testing.T) {
 		require.Contains(t, node("use.mjs"), "all is well")
 	})
 	t.Run("alone", func(t *testing.T) { node("alone.mjs") })
+	for _, runtime := range [][]string{{"bun"}, {"deno", "run", "--allow-read"}} {
+		t.Run(runtime[0], func(t *testing.T) {
+			ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute) // the failure is a process that never exits
+			defer cancel()
+			cmd := exec.CommandContext(ctx, filepath.Join(dir, "node_modules/.bin", runtime[0]), append(runtime[1:], "exit.mjs")...)
+			cmd.Dir, cmd.WaitDelay, cmd.Env = dir, time.Second, append(os.Environ(), "DENO_NO_UPDATE_CHECK=1")
+			text, err := cmd.CombinedOutput()
+			require.NoError(t, err, "%s", text)
+			require.Equal(t, "nobody\nnobody\n", string(text))
+		})
+	}
+	t.Run("React", func(t *testing.T) {
+		text, err := os.ReadFile("package/README.md")
+		require.NoError(t, err)
+		source := regexp.MustCompile("(?s)```jsx\n(.*?)```").FindSubmatch(text)[1]
+		write(t, dir, "Game.mjs", string(api.Transform(string(source), api.TransformOptions{Loader: api.LoaderJSX, JSX: api.JSXAutomatic}).Code))
+		node("react.mjs")
+	})
+	t.Run("licences", func(t *testing.T) {
+		for _, name := range []string{"LICENSE", "LICENSE-Go"} {
+			require.FileExists(t, filepath.Join(dir, "node_modules/cardverse-rules", name))
+		}
+	})
 	t.Run("Jest", func(t *testing.T) { node("node_modules/jest/bin/jest.js") })
 	t.Run("Vite", func(t *testing.T) {
 		needs(t, "chromium")
@@ -95,13 +119,19 @@ func TestPackage(t *testing.T) {
 		t.Run("vectors of "+game, func(t *testing.T) {
 			vectors, err := filepath.Abs("../../../" + game + "/testdata/conformance")
 			require.NoError(t, err)
-			t.Log(node("vectors.mjs", vectors))
+			t.Log(node("vectors.mjs", vectors), node("reducer.mjs", game, vectors))
 		})
 	}
 	t.Run("README", func(t *testing.T) {
-		write(t, dir, "play.mjs", programs[0])
-		require.Regexp(t, presidentResult, node("play.mjs"))
-		write(t, dir, "table.mjs", programs[1])
+		for _, program := range programs[:2] { // the comment after each console.log is its output
+			want := ""
+			for _, line := range regexp.MustCompile(`console\.log.* // (.*\n)`).FindAllStringSubmatch(program, -1) {
+				want += line[1]
+			}
+			write(t, dir, "play.mjs", program)
+			require.Equal(t, want, node("play.mjs"))
+		}
+		write(t, dir, "table.mjs", programs[2])
 		table(t, dir)
 		run(t, dir, "1\n", "node", "table.mjs") // somebody who leaves the table
 	})
@@ -142,7 +172,7 @@ func readmes(t *testing.T) (programs []string) {
 			programs = append(programs, program[1])
 		}
 	}
-	require.Len(t, programs, 2)
+	require.Len(t, programs, 3)
 	return programs
 }
 

@@ -35,10 +35,6 @@ func Package(out, game string) error {
 	if err != nil {
 		return err
 	}
-	games, err := source.Go(nil, "list", "-f", "{{.Module.Dir}}", rules+"cards")
-	if err != nil {
-		return err
-	}
 	root, err := source.Go(nil, "env", "GOROOT")
 	if err != nil {
 		return err
@@ -47,7 +43,7 @@ func Package(out, game string) error {
 	return errors.Join(
 		bundle(filepath.Join(js, "src"), filepath.Join(root, "lib/wasm/wasm_exec.js"), out),
 		copyFiles(out, filepath.Join(js, "package"), "*.json", "*.md", "*.d.ts"),
-		copyFiles(out, games, "LICENSE"),
+		copyFiles(out, filepath.Join(js, "../python/licenses"), "LICENSE*"),
 		compile(filepath.Join(out, "engine.wasm"), game),
 	)
 }

@@ -30,6 +30,57 @@ export type Game = keyof Games;
 /** Who sits on a seat: a person, or a bot of a level. */
 export type Player = "person" | border.Level;
 
+/** A record from which TypeScript can infer the game. */
+export type RecordOf<G extends Game> = Games[G]["record"] & { readonly game: G };
+
+/** A state: a string in position notation, with every hidden card. Compare it with ===, and store it anywhere. */
+export type State<G extends Game> = `${G}/${string}`;
+
+/** An effect of an action. It may include hidden cards; see Reducer.observe. */
+export interface Event<G extends Game> {
+  /** What everyone sees. */
+  readonly public: Games[G]["observation"];
+  /** The seats that see more. */
+  readonly private: readonly { readonly seat: number; readonly observation: Games[G]["observation"] }[];
+}
+
+/** A new state, and the events that led to it. */
+export interface Step<G extends Game> {
+  readonly state: State<G>;
+  readonly events: readonly Event<G>[];
+}
+
+/** Loads the rules of a game. There is nothing to close. */
+export function reducer<G extends Game>(game: G, options?: Omit<StartOptions, "worker">): Promise<Reducer<G>>;
+
+/** The rules of a game as pure, synchronous functions. They throw an EngineError for invalid input. */
+export interface Reducer<G extends Game> {
+  /** Returns the initial state. Omitted rules take their defaults. */
+  create(rules?: Partial<Games[G]["rules"]>): State<G>;
+  /** Returns the state at the end of a record. */
+  resume(record: Games[G]["record"] | string): State<G>;
+  /** Deals the next round, or changes nothing if no deal is due. One seed gives different cards in each round. */
+  deal(state: State<G>, seed: string): Step<G>;
+  /** Returns the seats that may act. It is [-2] when a deal is due, and empty when the match is over. */
+  pending(state: State<G>): readonly number[];
+  /** Lists a seat's legal actions. With distinct, those that differ only in suit appear once, as in a view. */
+  legal(state: State<G>, seat: number, options?: { readonly distinct?: boolean }): readonly Games[G]["action"][];
+  /** Applies an action, or throws if it is illegal. */
+  apply(state: State<G>, action: Games[G]["action"]): Step<G>;
+  /** Returns the result, or undefined until the match is over. */
+  result(state: State<G>): (G extends "core7" ? core7.Result : president.Result) | undefined;
+  /** Returns what a seat may know. Seat -1 is a spectator. */
+  view(state: State<G>, seat: number): Games[G]["view"];
+  /** Returns events as a seat sees them. */
+  observe(events: readonly Event<G>[], seat: number): Games[G]["observation"][];
+  /** Returns the view after all its seat's observations of one or more actions. */
+  advance(view: Games[G]["view"], observations: readonly Games[G]["observation"][]): Games[G]["view"];
+  /** Returns a determinization: a random state that is consistent with a view. */
+  sample(view: Games[G]["view"], seed: string): State<G>;
+  /** Returns the action of a bot. Expert blocks the thread while it searches, and knows no history here. */
+  choose(view: Games[G]["view"], level: border.Level, seed: string): Games[G]["action"];
+}
+
 /** Starts an engine. Any number of them can run. */
 export function start(options?: StartOptions): Promise<Engine>;
 
@@ -62,13 +113,13 @@ export interface Engine {
 
   /** Goes on with a match from its record or its notation. With its seed, it goes on as it would have. */
   resume<G extends Game = Game>(match: {
-    readonly record: Games[G]["record"] | string;
+    readonly record: RecordOf<G> | Games[G]["record"] | string;
     readonly seats: readonly Player[];
     readonly seed?: string;
   }): Promise<Match<G>>;
 
   /** Opens a record or its notation to look at it, at any moment and through any eyes. Nobody acts there. */
-  replay<G extends Game = Game>(record: Games[G]["record"] | string): Promise<Match<G>>;
+  replay<G extends Game = Game>(record: RecordOf<G> | Games[G]["record"] | string): Promise<Match<G>>;
 
   /** Returns a match that is open, by its number. */
   match<G extends Game = Game>(number: number): Match<G>;

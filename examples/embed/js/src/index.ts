@@ -4,6 +4,7 @@ import { load } from "./load.js";
 import { connect, serve } from "./port.js";
 import { startWorker } from "./thread.js";
 
+export { reducer } from "./reducer.js";
 export { EngineError, connect, serve };
 
 export async function start({ worker, wasm, language }: StartOptions = {}): Promise<Engine> {

@@ -39,7 +39,8 @@ export async function startWorker(source: Source | undefined): Promise<Thread> {
 }
 
 async function newWorker(): Promise<Thread> {
-  if (typeof Worker === "function") {
+  // Bun and Deno have both kinds of worker, and only that of Node.js lets the process exit.
+  if (typeof Worker === "function" && !("Bun" in globalThis || "Deno" in globalThis)) {
     const moved = elsewhere("worker.js");
     const worker = moved
       ? new Worker(moved, { type: "module" })

@@ -21,7 +21,7 @@ function run(port: Port): void {
 }
 
 // Some bundlers make a script of this module, where nothing can wait at the top.
-if (typeof WorkerGlobalScope === "undefined") {
+if (typeof WorkerGlobalScope === "undefined" || "Bun" in globalThis || "Deno" in globalThis) {
   void node<typeof import("node:worker_threads")>("worker_threads").then(({ parentPort }) => run(parentPort!));
 } else {
   run(self);

@@ -1,6 +1,6 @@
 // It compiles in every mode, without the types of a page or of Node.js. The test copies it to .mts and .cts.
 
-import { type Engine, type president, start } from "cardverse-rules";
+import { type Engine, type president, reducer, start } from "cardverse-rules";
 
 type IsAny<T> = 0 extends 1 & T ? true : false;
 export const known: IsAny<typeof start> = false;
@@ -10,4 +10,15 @@ export async function play(engine: Engine): Promise<void> {
   const { view, made } = await match.seat(0).view();
   const pass: president.Action = { type: "pass", seat: view.seat };
   await match.seat(0).act(pass, made);
+
+  const { record } = await match.record();
+  const views: president.View[] = [];
+  views.push((await (await engine.resume({ record, seats: ["person", "easy", "easy"] })).seat(0).view()).view);
+  views.push((await (await engine.replay(record)).seat(0).view()).view);
+  const [rules, other] = [await reducer("president"), await reducer("core7")];
+  views.push(rules.view(rules.apply(rules.resume(record), pass).state, 0));
+  // @ts-expect-error: a state of another game
+  rules.apply(other.create(), pass);
+  // @ts-expect-error: an action of another game
+  other.apply(other.create(), pass);
 }

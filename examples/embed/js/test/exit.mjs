@@ -1,0 +1,9 @@
+// The process must wait for each response, and then exit although the worker is never closed.
+
+import { start } from "cardverse-rules";
+
+const engine = await start({ worker: true });
+for (const game of ["core7", "president"]) {
+  const match = await engine.open({ game, seats: Array(game === "core7" ? 2 : 3).fill("hard") });
+  console.log((await match.run()).waits);
+}

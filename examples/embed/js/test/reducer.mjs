@@ -1,0 +1,55 @@
+// Runs a game's conformance vectors through the reducer: node reducer.mjs GAME DIR
+
+import assert from "node:assert/strict";
+import { readFileSync, readdirSync } from "node:fs";
+import { join } from "node:path";
+import { EngineError, reducer } from "cardverse-rules";
+
+const [game, folder] = process.argv.slice(2);
+const rules = await reducer(game);
+
+function rejects(f, code, name) {
+  assert.throws(f, (e) => e instanceof EngineError && (e.answer.code ?? e.answer.refusal.reason) === code, name);
+}
+
+function checkState(state, want) {
+  assert.deepEqual([state, rules.pending(state), rules.result(state)], [want.notation, want.pending, want.result]);
+  for (const [seat, legal] of Object.entries(want.legal)) assert.deepEqual(rules.legal(state, Number(seat)), legal);
+  for (const [seat, view] of Object.entries(want.views ?? {})) assert.deepEqual(rules.view(state, Number(seat)), view);
+}
+
+function checkCase(c) {
+  const code = (c.unreadable ?? c.refused)?.code;
+  if (!c.action) return code ? rejects(() => rules.create(c.rules), code, c.name) : rules.create(c.rules);
+  const before = c.setup.reduce((state, action) => rules.apply(state, action).state, rules.create(c.rules));
+  checkState(before, c.before);
+  if (c.asked !== undefined) return; // about View.Check, which vectors.mjs covers
+  if (code) return rejects(() => rules.apply(before, c.action), code, c.name);
+  const { state, events } = rules.apply(before, c.action);
+  checkState(state, c.after);
+  for (const [key, seen] of Object.entries(c.seen)) {
+    const seat = Number(key);
+    const view = rules.view(state, seat);
+    assert.deepEqual(rules.observe(events, seat), seen);
+    assert.deepEqual(rules.advance(rules.view(before, seat), seen), view);
+    assert.deepEqual(rules.view(rules.sample(view, c.name), seat), view);
+  }
+}
+
+function checkMatch(m) {
+  if (m.broken) return rejects(() => rules.resume(m.record), m.broken.code, m.name);
+  let state = rules.create(m.record.rules);
+  for (const [i, action] of m.record.actions.entries()) {
+    assert.equal(state, m.steps[i].notation);
+    state = rules.apply(state, action).state;
+  }
+  assert.deepEqual([rules.resume(m.record), rules.resume(m.text), rules.result(state)], [state, state, m.result]);
+}
+
+const files = readdirSync(folder).filter((name) => name.endsWith(".json")).map((name) => JSON.parse(readFileSync(join(folder, name))));
+const [cases, matches] = [files.flatMap((f) => f.cases ?? []), files.flatMap((f) => f.matches ?? [])];
+assert(cases.length > 50 && matches.length > 0);
+cases.forEach(checkCase);
+matches.forEach(checkMatch);
+await assert.rejects(reducer("chess"), EngineError);
+console.log(`reducer: ${cases.length} cases and ${matches.length} matches`);
