@@ -2,6 +2,7 @@ package main
 
 import (
 	"cmp"
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -51,7 +52,7 @@ func TestLibrary(t *testing.T) {
 		for _, block := range regexp.MustCompile("(?s)```"+language+"\n(.*?)```").FindAllStringSubmatch(string(readme), -1) {
 			list = append(list, block[1])
 		}
-		require.Len(t, list, 2)
+		require.NotEmpty(t, list)
 		return list
 	}
 	choices := strings.Repeat("1\n", 500)
@@ -64,7 +65,7 @@ func TestLibrary(t *testing.T) {
 		source := filepath.Join(dir, "play.c")
 		require.NoError(t, os.WriteFile(source, []byte(programs("../README.md", "c")[0]), 0o644))
 		compile(source)
-		require.Regexp(t, presidentResult, run(t, dir, "", "./play"))
+		require.Regexp(t, `(?s)^{"v":1,"type":"applied".*`+presidentResult, run(t, dir, "", "./play"))
 		if exec.Command(cc, "-E", "-include", "cjson/cJSON.h", "-x", "c", os.DevNull).Run() != nil {
 			leaveOut(t, "cJSON is missing: libcjson-dev")
 		}
@@ -81,24 +82,51 @@ func TestLibrary(t *testing.T) {
 		if _, err := exec.LookPath(python); err != nil {
 			leaveOut(t, python+" is missing")
 		}
-		for _, program := range programs("../README.md", "python") {
-			require.Regexp(t, presidentResult, run(t, dir, choices, python, "-c", program))
+		examples := func(t *testing.T, page string) { // the comment after a print call is its output
+			for _, program := range programs(page, "python") {
+				output := run(t, dir, choices, python, "-c", program)
+				promised := regexp.MustCompile(`print\(.*\)  # (.*\n)`).FindAllStringSubmatch(program, -1)
+				for _, line := range promised {
+					require.Contains(t, output, line[1])
+				}
+				if promised == nil {
+					require.Regexp(t, presidentResult+"|points by seat|par 2.5", output)
+				}
+			}
 		}
+		examples(t, "../README.md")
 		require.Contains(t, run(t, dir, "", python, filepath.Join(tests, "threads.py")), "40 matches")
-		for test, needs := range map[string]string{"play": "json", "train": "numpy", "envs": "gymnasium"} {
+		for test, needs := range map[string]string{
+			"play": "json", "reducer": "json", "packaging": "pip", "train": "numpy", "policy": "numpy", "envs": "gymnasium", "gymnasium": "gymnasium",
+		} {
 			t.Run(test, func(t *testing.T) {
 				if exec.Command(python, "-c", "import "+needs).Run() != nil {
 					leaveOut(t, needs+" is missing: conda-forge has it. PYTHON names the python to use")
 				}
 				run(t, dir, "", python, filepath.Join(tests, "../../python/test/test_"+test+".py"))
-				if test == "train" {
-					for _, program := range programs("../python/README.md", "python") {
-						require.Contains(t, run(t, dir, "", python, "-c", program), "points")
-					}
+				if test == "gymnasium" {
+					run(t, dir, "", python, "-m", "cardverse.learn", "--minutes", "0.01", "--hidden", "16", "--save", "network.npz")
+					examples(t, "../python/README.md")
+					require.Regexp(t, presidentResult, run(t, dir, "", python, "-m", "cardverse.online", "network.npz", startServer(t)))
 				}
 			})
 		}
 	})
+}
+
+// startServer builds and starts the game server, and returns its URL.
+func startServer(t *testing.T) string {
+	dir := t.TempDir()
+	run(t, "../../server", "", "go", "build", "-o", dir)
+	cmd := exec.CommandContext(t.Context(), filepath.Join(dir, "server"), "-addr", "127.0.0.1:0", "-page", "none", "-data", dir)
+	out, err := cmd.StdoutPipe()
+	require.NoError(t, err)
+	require.NoError(t, cmd.Start())
+	t.Cleanup(func() { _ = cmd.Wait() })
+	var url string
+	_, err = fmt.Fscan(out, &url)
+	require.NoError(t, err)
+	return url
 }
 
 // TestBuild_Compiler says what is missing.

@@ -49,7 +49,7 @@ typedef struct cardverse_arrays {
 char *cardverse_look(int64_t matches, const cardverse_arrays *into);
 
 /* Applies one action per match and fills the arrays. If any action is illegal, nothing changes. If actions is NULL, it
- * uses the actions that cardverse_sample would choose. */
+ * uses the actions that cardverse_sample would choose. The action INT64_MIN + 1 leaves its match unchanged. */
 char *cardverse_step(int64_t matches, const int64_t *actions, const cardverse_arrays *into);
 
 /* Writes one uniformly random legal action per match. */

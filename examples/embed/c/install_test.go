@@ -8,9 +8,12 @@ import (
 	"path/filepath"
 	"regexp"
 	"runtime"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/cardverse/rules/examples/embed/internal/source"
 )
 
 // TestInstall installs the library and types the commands of the README. Programs run from any folder, find the library when
@@ -28,7 +31,7 @@ func TestInstall(t *testing.T) {
 	}
 	home, dir := t.TempDir(), t.TempDir()
 	prefix := filepath.Join(home, ".local")
-	require.NoError(t, install(prefix))
+	require.NoError(t, install(prefix, "lib"))
 	t.Setenv("PKG_CONFIG_PATH", filepath.Join(prefix, "lib/pkgconfig"))
 	require.Equal(t, version()+"\n", run(t, dir, "", "pkg-config", "--modversion", "cardverse"))
 
@@ -56,4 +59,42 @@ func TestInstall(t *testing.T) {
 		require.NoError(t, errors.Join(err, read.Close()))
 		require.Contains(t, names, "libcardverse.so.1")
 	}
+}
+
+// TestInstall_Staged installs as a distribution's packager does.
+func TestInstall_Staged(t *testing.T) {
+	cc, err := compiler()
+	if err != nil {
+		leaveOut(t, err.Error())
+	}
+	stage, prefix := t.TempDir(), filepath.Join(t.TempDir(), "usr")
+	t.Setenv("DESTDIR", stage)
+	t.Setenv("CC", cc+" -O2")
+	require.NoError(t, install(prefix, "lib/triplet"))
+	require.NoDirExists(t, prefix)
+	t.Setenv("PKG_CONFIG_PATH", filepath.Join(stage, prefix, "lib/triplet/pkgconfig"))
+	library, _, _ := names(runtime.GOOS)
+	for file, variable := range map[string]string{
+		library: "libdir", "include/cardverse.h": "prefix", "share/licenses/cardverse/LICENSE": "prefix", "share/licenses/cardverse/LICENSE-Go": "prefix",
+	} {
+		require.FileExists(t, filepath.Join(strings.TrimSpace(run(t, stage, "", "pkg-config", "--variable", variable, "cardverse")), file))
+	}
+}
+
+// All packages have one version, and ship current copies of the licences.
+func TestMetadata(t *testing.T) {
+	read := func(path string) string {
+		text, err := os.ReadFile(path)
+		require.NoError(t, err)
+		return string(text)
+	}
+	require.Contains(t, read("../python/pyproject.toml"), `version = "`+version()+`"`)
+	require.Contains(t, read("../js/package/package.json"), `"version": "`+version()+`"`)
+	require.Equal(t, read("../../../LICENSE"), read("../python/licenses/LICENSE"))
+	root, err := source.Go(nil, "env", "GOROOT")
+	require.NoError(t, err)
+	if _, err := os.Stat(filepath.Join(root, "LICENSE")); err != nil {
+		leaveOut(t, "this Go installation has no LICENSE file")
+	}
+	require.Equal(t, read(filepath.Join(root, "LICENSE")), read("../python/licenses/LICENSE-Go"))
 }

@@ -5,7 +5,6 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"runtime"
 	"strings"
 
 	"github.com/cardverse/rules/examples/embed/internal/source"
@@ -13,9 +12,9 @@ import (
 
 // names returns the library's link-time and run-time file names, and the linker flag that sets the latter. Libraries
 // with the same major version share a run-time name.
-func names() (compiled, run, flag string) {
+func names(system string) (compiled, run, flag string) {
 	major, _, _ := strings.Cut(version(), ".")
-	switch runtime.GOOS {
+	switch system {
 	case "windows":
 		return "cardverse.dll", "cardverse.dll", ""
 	case "darwin":
@@ -38,7 +37,11 @@ func compile(dir string) error {
 	if err != nil {
 		return err
 	}
-	compiled, run, flag := names()
+	system, err := source.Go(nil, "env", "GOOS")
+	if err != nil {
+		return err
+	}
+	compiled, run, flag := names(system)
 	flags := "-ldflags=-s -w"
 	if flag != "" {
 		flags += " -extldflags=" + flag

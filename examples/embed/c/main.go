@@ -3,7 +3,8 @@
 //	go run ./c -prefix ~/.local    # install the library, header and pkg-config file
 //	go run ./c -out DIR            # write the library, header and a pip-installable Python package
 //
-// It needs Go and a C compiler.
+// It needs Go and a C compiler, and honors DESTDIR, CC, GOOS and GOARCH. To cross-compile, build this command first and
+// set the last three when you run it.
 package main
 
 import (
@@ -15,6 +16,8 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
+	"strings"
 
 	"github.com/cardverse/rules/examples/embed/internal/source"
 	"github.com/cardverse/rules/examples/embed/python"
@@ -26,12 +29,13 @@ var header []byte
 func main() {
 	out := flag.String("out", "", "write the library, header and Python package to `directory`")
 	prefix := flag.String("prefix", "", "install the library, header and pkg-config file under `directory`, such as ~/.local")
+	libdir := flag.String("libdir", "lib", "library `directory` for -prefix, absolute or relative to it")
 	flag.Parse()
 	err := errors.New("no destination: use -prefix DIR to install, or -out DIR to build into one directory")
 	if *prefix != "" {
-		err = install(*prefix)
+		err = install(*prefix, *libdir)
 	}
-	if *out != "" {
+	if *out != "" && (err == nil || *prefix == "") {
 		err = build(*out)
 	}
 	if err != nil {
@@ -73,6 +77,9 @@ func compiler() (string, error) {
 		return "", err
 	}
 	path, err := exec.LookPath(name)
+	if err != nil { // CC may have arguments and quotes
+		path, err = exec.LookPath(strings.Trim(regexp.MustCompile(`^("[^"]*"|'[^']*'|\S*)`).FindString(name), `"'`))
+	}
 	if err != nil {
 		return "", fmt.Errorf("no C compiler found: install gcc or clang, or set CC (%w)", err)
 	}
