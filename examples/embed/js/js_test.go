@@ -101,8 +101,10 @@ func TestPackage(t *testing.T) {
 	t.Run("React", func(t *testing.T) {
 		text, err := os.ReadFile("package/README.md")
 		require.NoError(t, err)
-		source := regexp.MustCompile("(?s)```jsx\n(.*?)```").FindSubmatch(text)[1]
-		write(t, dir, "Game.mjs", string(api.Transform(string(source), api.TransformOptions{Loader: api.LoaderJSX, JSX: api.JSXAutomatic}).Code))
+		source := regexp.MustCompile("(?s)```tsx\n(.*?)```").FindSubmatch(text)[1]
+		write(t, dir, "Game.mjs", string(api.Transform(string(source), api.TransformOptions{Loader: api.LoaderTSX, JSX: api.JSXAutomatic}).Code))
+		write(t, dir, "Game.tsx", string(source))
+		tsc("--noEmit", "--strict", "--skipLibCheck", "--jsx", "react-jsx", "--module", "nodenext", "Game.tsx")
 		node("react.mjs")
 	})
 	t.Run("licences", func(t *testing.T) {

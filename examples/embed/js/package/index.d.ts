@@ -71,7 +71,7 @@ export interface Reducer<G extends Game> {
   result(state: State<G>): (G extends "core7" ? core7.Result : president.Result) | undefined;
   /** Returns what a seat may know. Seat -1 is a spectator. */
   view(state: State<G>, seat: number): Games[G]["view"];
-  /** Returns events as a seat sees them. */
+  /** Returns events as a seat sees them. An unknown seat is a spectator. */
   observe(events: readonly Event<G>[], seat: number): Games[G]["observation"][];
   /** Returns the view after all its seat's observations of one or more actions. */
   advance(view: Games[G]["view"], observations: readonly Games[G]["observation"][]): Games[G]["view"];

@@ -2,13 +2,19 @@ import type { Game, Reducer, StartOptions, State, Step, border } from "../packag
 import { EngineError } from "./engine.js";
 import { load } from "./load.js";
 
+/** JSON would turn NaN and Infinity into null, which means "the default". */
+function rejectNaN(name: string, value: unknown): unknown {
+  if (typeof value === "number" && !Number.isFinite(value)) throw new RangeError(`${name}: expected an integer, got ${value}`);
+  return value;
+}
+
 export async function reducer<G extends Game>(game: G, { wasm, language }: Omit<StartOptions, "worker"> = {}): Promise<Reducer<G>> {
   const { ask } = await load(wasm);
 
   /** Sends a stateless request. No bot runs in the background of this instance, so the callback fires before ask returns. */
   function call<T>(type: border.Request["type"], fields: object): T {
     let text = "";
-    ask(JSON.stringify({ ...fields, v: 1, type, game, language }), (response) => {
+    ask(JSON.stringify({ ...fields, v: 1, type, game, language }, rejectNaN), (response) => {
       text = response;
     });
     const response = JSON.parse(text) as border.Answer;
@@ -28,7 +34,10 @@ export async function reducer<G extends Game>(game: G, { wasm, language }: Omit<
     apply: (state, action) => step(call("apply", { state, action })),
     result: (state) => call<{ result: Returns<"result"> }>("status", { state }).result,
     view: (state, seat) => call<{ view: Returns<"view"> }>("look", { state, seat }).view,
-    observe: (events, seat) => events.map((event) => event.private.find((own) => own.seat === seat)?.observation ?? event.public),
+    observe: (events, seat) => {
+      if (!Number.isInteger(seat)) throw new RangeError(`seat: expected an integer, got ${seat}`);
+      return events.map((event) => event.private.find((own) => own.seat === seat)?.observation ?? event.public);
+    },
     advance: (view, observations) => call<{ view: Returns<"view"> }>("advance", { view, observations }).view,
     sample: (view, seed) => call<{ state: State<G> }>("sample", { view, seed }).state,
     choose: (view, level, seed) => call<{ actions: [Returns<"choose">] }>("choose", { view, level, seed }).actions[0],

@@ -51,5 +51,7 @@ const [cases, matches] = [files.flatMap((f) => f.cases ?? []), files.flatMap((f)
 assert(cases.length > 50 && matches.length > 0);
 cases.forEach(checkCase);
 matches.forEach(checkMatch);
+assert.throws(() => rules.create({ players: Number.NaN }), RangeError);
+assert.throws(() => rules.observe([]), RangeError);
 await assert.rejects(reducer("chess"), EngineError);
 console.log(`reducer: ${cases.length} cases and ${matches.length} matches`);

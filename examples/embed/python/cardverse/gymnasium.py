@@ -7,7 +7,7 @@
 Env       one match. Opponents are levels of bots, or functions of yours
 VectorEnv many at once, and far faster; opponents are bots
 
-info["action_mask"] has what can be done; so has action_masks(). Observations, actions and rewards are those of cardverse.train.
+info["action_mask"] and action_masks() give the legal actions. Observations, actions and rewards are those of cardverse.train.
 
 An illegal action raises cardverse.Error. With illegal="replace", the lowest-numbered legal action is taken instead, and
 info["illegal_action"] is true. Importing this module registers cardverse/President-v0 and cardverse/Core7-v0 for gymnasium.make
@@ -125,6 +125,7 @@ class VectorEnv(gymnasium.vector.VectorEnv):
     """
 
     metadata = {"render_modes": ["ansi"], "render_fps": 1, "autoreset_mode": AutoresetMode.SAME_STEP}
+    _matches = None  # __del__ also runs after __init__ has raised
 
     def __init__(
         self,

@@ -9,11 +9,13 @@ matches end. Now and then it plays without trying anything, in matches of their 
 from __future__ import annotations
 
 import argparse
+import os
 import pathlib
 import time
 
 import numpy as np
 
+from . import LEVELS
 from .policy import evaluate
 from .train import Arrays, Matches, Shape
 
@@ -47,6 +49,8 @@ class Network:
 
     def choose(self, observations: np.ndarray, masks: np.ndarray) -> np.ndarray:
         """Return the best legal action of each row. This method is a policy; see cardverse.policy."""
+        if observations.shape[-1] != len(self.scale):
+            raise ValueError(f"this network was trained for {self.players} players, and cannot play at another table")
         return np.where(masks, self(observations), -np.inf).argmax(1)
 
     def __call__(self, observations: np.ndarray) -> np.ndarray:
@@ -118,12 +122,18 @@ def main() -> None:
     options = argparse.ArgumentParser(prog="python -m cardverse.learn", description=__doc__.split("\n")[0])
     options.add_argument("--minutes", type=float, default=3, help="training time in minutes")
     options.add_argument("--seed", type=int, default=1, help="random seed for initial weights, deals and exploration")
-    options.add_argument("--against", default="easy", help="level of the opposing bots")
-    options.add_argument("--players", type=int, default=4, help="number of players, 3 to 6")
+    options.add_argument("--against", default="easy", choices=LEVELS, help="level of the opposing bots")
+    options.add_argument("--players", type=int, default=4, choices=range(3, 7), help="number of players, 3 to 6")
     options.add_argument("--hidden", type=int, default=256, help="the size of the hidden layer")
     options.add_argument("--picture", type=pathlib.Path, default="learn.svg", help="output SVG file for the learning curve")
     options.add_argument("--save", type=pathlib.Path, help="output file for the network (default: the picture's name with .npz)")
     chosen = options.parse_args()
+    saved = chosen.save or chosen.picture.with_suffix(".npz")
+    if not chosen.minutes >= 0 or chosen.hidden < 1:
+        options.error("--minutes must not be negative, and --hidden must be positive")
+    for path in saved, chosen.picture:  # before the training rather than after it
+        if path.is_dir() or not os.access(path if path.exists() else path.parent, os.W_OK):
+            options.error(f"cannot write {path}")
 
     random = np.random.default_rng(chosen.seed)
     matches = _Rotation(1024, chosen.players, chosen.against, chosen.seed)
@@ -159,7 +169,6 @@ def main() -> None:
         rate = 0.001 * max(0.1, 1 - spent / chosen.minutes)
         for some in np.array_split(order, max(1, len(order) // 512)):
             network.learn(observations[some], done[some], result[of[some] - oldest] - fair, rate)
-    saved = chosen.save or chosen.picture.with_suffix(".npz")
     network.save(saved)
     print("network written to", saved)
     chosen.picture.write_text(drawn(curve, fair, chosen), encoding="utf-8")

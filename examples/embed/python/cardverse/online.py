@@ -48,7 +48,11 @@ def _main() -> None:
     where.add_argument("--table", help="the ID of a table to join")
     where.add_argument("--against", default="hard", choices=LEVELS, help="the bots at a new table")
     arguments = parser.parse_args()
-    network, tables = Network.load(arguments.network), arguments.server.rstrip("/") + "/api/tables"
+    tables = arguments.server.rstrip("/") + "/api/tables"
+    try:
+        network = Network.load(arguments.network)
+    except (OSError, ValueError, KeyError, EOFError) as error:
+        parser.error(str(error) if isinstance(error, OSError) else f"{arguments.network} was not saved by cardverse.learn")
 
     if arguments.table:
         if len(_send(f"{tables}/{arguments.table}")["seats"]) != network.players:

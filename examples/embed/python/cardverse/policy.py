@@ -21,15 +21,16 @@ Policy = Callable[[NDArray[np.uint8], NDArray[np.bool_]], ArrayLike]
 
 
 class Evaluation(NamedTuple):
-    """A policy's reward per match."""
+    """A policy's reward per match.
+
+    margin is half the width of the 95% confidence interval of mean, and par is the mean among equal players. by_deal has the
+    mean over the seats for each deal: subtract those of two policies with one seed for a paired comparison.
+    """
 
     mean: float
     margin: float
-    """Half the width of the 95% confidence interval."""
     par: float
-    """The mean among equal players."""
     by_deal: NDArray[np.float64]
-    """The mean over the seats for each deal. Subtract those of two policies with one seed for a paired comparison."""
 
     def __str__(self) -> str:
         return f"{self.mean:.3f} ±{self.margin:.3f} (par {self.par:g})"
@@ -69,7 +70,8 @@ def evaluate(
                 rewards[:, seat] += now.rewards
                 playing &= ~now.over
     by_deal = np.einsum("dss->d", rewards) / seats
-    return Evaluation(float(by_deal.mean()), float(1.96 * by_deal.std(ddof=1) / deals**0.5), float(rewards.mean()), by_deal)
+    t = {2: 12.71, 3: 4.3, 4: 3.18}.get(deals, 1.96 + 2.4 / (deals - 1) + 3.4 / (deals - 1) ** 2)  # Student's t, within 1%
+    return Evaluation(float(by_deal.mean()), float(t * by_deal.std(ddof=1) / deals**0.5), float(rewards.mean()), by_deal)
 
 
 def encode(

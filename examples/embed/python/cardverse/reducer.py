@@ -86,7 +86,8 @@ def resume(record: str | Document) -> State:
 
 
 def observe(events: Iterable[Document], seat: int) -> list[Document]:
-    """Return events as a seat sees them."""
+    """Return events as a seat sees them. An unknown seat is a spectator."""
+    seat = operator.index(seat)
     return [next((own["observation"] for own in event["private"] if own["seat"] == seat), event["public"]) for event in events]
 
 
