@@ -76,7 +76,7 @@ var packages = map[string]struct {
 	"cards/wire": {values: []any{
 		//lint:ignore SA1019 what is deprecated must not panic either
 		wire.Document, wire.Unmarshal[int], wire.Name[cards.Rank], wire.NameAt[cards.Rank], wire.Locate, wire.Member[int], wire.Actions[int], wire.Head, wire.Marshal[int],
-		wire.MarshalBSON, wire.UnmarshalYAML, wire.Document(nil), document, wire.Value{}, document.Value("a"), new(writer),
+		wire.MarshalBSON, wire.UnmarshalYAML, wire.Document(nil), document, []wire.Value{{}, document.Value("a")}, wire.Value{}, document.Value("a"), new(writer),
 		wire.Form[int]{Read: func(o *wire.Object) (int, error) { return 0, o.Close() }, List: true},
 	}, left: []string{"Writer"}},
 	"core7/core7test": {values: []any{
@@ -189,7 +189,7 @@ func anything(t *testing.T) []any {
 
 		cards.ParseCard, func(string) (cards.Card, error) { return 200, nil }, cards.Card.String, (func(string) (int, error))(nil),
 		func(string) (int, error) { return -5, nil }, func(string) (int, error) { return 0, errors.New("no") },
-		document, wire.Value{}, document.Value("a"), func(o *wire.Object) (int, error) { return 0, o.Close() }, func(n int, w *wire.Writer) { w.Int(n) }, func(int) {},
+		document, []wire.Value{{}, document.Value("a")}, wire.Value{}, document.Value("a"), func(o *wire.Object) (int, error) { return 0, o.Close() }, func(n int, w *wire.Writer) { w.Int(n) }, func(int) {},
 	}
 	for n := range 256 {
 		list = append(list, cards.Card(n), cards.Rank(n), cards.Suit(n))
