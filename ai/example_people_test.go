@@ -47,5 +47,5 @@ func ExampleTable_Step() {
 	}
 	result, _ := match.State().Result()
 	fmt.Println("the person has made", match.Made(0), "actions and has place", result.Places.Of(0))
-	// Output: the person has made 19 actions and has place 1
+	// Output: the person has made 18 actions and has place 1
 }

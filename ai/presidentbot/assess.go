@@ -26,19 +26,22 @@ type Assessment struct {
 // [Budget.Time] expires, it returns the estimates so far.
 //
 // In the exchange it tries only the eight returns that Hard rates highest. It
-// ignores the value of a role in later rounds.
+// ignores the value of a role in later rounds. In the last of several rounds,
+// the order also reflects the chance of winning the match. [Bot.Choose] gives
+// weight to Hard's opinion too, so it may prefer another of several close actions.
 func (b Bot) Assess(ctx context.Context, view president.View, past []president.Observation) ([]Assessment, error) {
 	if b.budget.Worlds == 0 {
 		return nil, ErrLevel
 	}
-	list := b.assess(ctx, view, past)
+	list := b.assess(ctx, view, past, false)
 	if len(list) == 0 {
 		return nil, ErrNothing
 	}
 	return list, nil
 }
 
-func (b Bot) assess(ctx context.Context, view president.View, past []president.Observation) []Assessment {
+// assess searches. If guided, it tries only the moves that Hard likes, and trusts Hard where the rollouts are close.
+func (b Bot) assess(ctx context.Context, view president.View, past []president.Observation, guided bool) []Assessment {
 	if ctx == nil {
 		ctx = context.Background()
 	}
@@ -51,6 +54,11 @@ func (b Bot) assess(ctx context.Context, view president.View, past []president.O
 	if view.Phase() == president.Playing && s.round.Duel() && ctx.Err() == nil {
 		if list, ok := s.solve(half, b.budget.Nodes); ok {
 			return list
+		}
+	}
+	if guided && view.Phase() == president.Playing {
+		if s.guide(); len(s.tried) == 1 {
+			return []Assessment{{Action: s.tried[0].action}}
 		}
 	}
 	s.try(ctx, past, b.budget.Worlds)

@@ -19,7 +19,7 @@ var (
 
 // Revision is the version of the bots' behavior. It increases whenever their
 // decisions change. Results from different revisions cannot be merged.
-const Revision = 0
+const Revision = 1
 
 // Bot is a President player that implements [ai.Bot]. Create one with [New];
 // the zero Bot returns [ErrLevel].
@@ -82,7 +82,7 @@ func (b Bot) Choose(ctx context.Context, view president.View, past []president.O
 	case b.level == ai.Random:
 		return legal[cards.Pick(b.pick, len(legal))], nil
 	case b.level == ai.Expert:
-		return b.assess(ctx, view, past)[0].Action, nil
+		return b.assess(ctx, view, past, true)[0].Action, nil
 	case view.Phase() == president.Returning:
 		return president.Return(view.Seat(), giveBack(b.level, view)), nil
 	}
@@ -94,7 +94,7 @@ func (b Bot) Choose(ctx context.Context, view president.View, past []president.O
 	case ai.Normal:
 		m = r.Normal()
 	default:
-		m = r.Hard(&sim.Learned)
+		m = r.Hard()
 	}
 	return r.Action(m, view.Seat(), view.Hand()), nil
 }

@@ -19,6 +19,7 @@ import (
 // decisions has a line for each Revision, which never changes again.
 var decisions = []string{
 	"random e5ef6dca, easy 1a339487, normal 525d2d76, hard 81e0d9ec, expert b3c7b224, house rules c2bc33d9",
+	"random e5ef6dca, easy 1a339487, normal 525d2d76, hard 7cc978f2, expert ce14c581, house rules 25d8e0fc",
 }
 
 // Each level decides as it did when its strength was measured.

@@ -6,9 +6,10 @@
 //   - Random chooses uniformly from [president.View.AppendDistinct].
 //   - Easy (P29) plays its lowest cards and passes only when it must.
 //   - Normal (P30) saves 2s and fours of a kind and avoids breaking sets.
-//   - Hard (P31) counts cards and scores moves with a small neural network.
-//   - Expert runs a determinized Monte Carlo search within a [Budget] and
-//     solves two-player endgames exactly.
+//   - Hard (P31) counts cards and scores moves with a neural network trained by
+//     self-play. It solves small two-player endgames.
+//   - Expert runs a determinized Monte Carlo search, guided by Hard, within a
+//     [Budget]. It solves two-player endgames exactly.
 //
 // See ai/README.md for the algorithms, measured strength and limits.
 package presidentbot

@@ -36,7 +36,7 @@ func ExampleNew() {
 	err = table.Play(context.Background(), match)
 	result, over := match.State().Result()
 	fmt.Println(over, "points:", result.Points[:4], err)
-	// Output: true points: [3 10 6 11] <nil>
+	// Output: true points: [3 12 9 6] <nil>
 }
 
 // Assess gives hints: the expected points of each action in this round. With

@@ -19,7 +19,7 @@ func giveBack(level ai.Level, view president.View) cards.Set {
 	return spare(view)
 }
 
-// spare returns the cards without which a hand is worth most by the weights of Hard.
+// spare returns the cards without which a hand is worth most by the baseline network.
 func spare(view president.View) cards.Set {
 	start := startOfPlay(view)
 	sight := start.Sight()
@@ -33,9 +33,9 @@ func spare(view president.View) cards.Set {
 	return best
 }
 
-// keeps returns what a hand is worth by the weights of Hard after cards of it are returned.
+// keeps returns what a hand is worth by the baseline network after cards of it are returned.
 func keeps(sight *sim.Sight, hand cards.Set, a president.Action) int {
-	return sight.Keep(sim.CountsOf(hand&^a.Cards()), &sim.Learned)
+	return sight.Keep(sim.CountsOf(hand&^a.Cards()), &sim.Baseline)
 }
 
 // startOfPlay returns the Round that begins after the exchange that a view is of, as far as it is known. The viewer

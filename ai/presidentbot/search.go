@@ -3,6 +3,7 @@ package presidentbot
 import (
 	"cmp"
 	"context"
+	"math"
 	"math/rand/v2"
 	"slices"
 
@@ -27,7 +28,10 @@ type search struct {
 type candidate struct {
 	action president.Action
 	move   sim.Move
-	worth  int // what Hard thinks of it
+	worth  int // Hard's score
+	prior  int // added to the utility of each rollout
+
+	worlds, sum, squares int // of the points in its rollouts
 }
 
 func (b Bot) newSearch(view president.View, legal []president.Action) *search {
@@ -42,11 +46,13 @@ func (b Bot) newSearch(view president.View, legal []president.Action) *search {
 		}
 	} else {
 		s.round = sim.See(view)
-		sight := s.round.Sight()
-		var moves sim.Moves
-		for _, m := range moves[:s.round.List(&moves)] {
-			a := s.round.Action(m, view.Seat(), view.Hand())
-			s.tried = append(s.tried, candidate{action: a, move: m, worth: sight.Score(m, &sim.Learned)})
+		var list sim.Moves
+		var scores sim.Scores
+		moves, favorite := list[:s.round.List(&list)], s.round.Hard()
+		sim.Strong.Score(&s.round, moves, &scores)
+		scores[slices.Index(moves, favorite)] = slices.Max(scores[:len(moves)]) + 1 // it may come from Hard's solver
+		for i, m := range moves {
+			s.tried = append(s.tried, candidate{action: s.round.Action(m, view.Seat(), view.Hand()), move: m, worth: scores[i]})
 		}
 	}
 	slices.SortStableFunc(s.tried, func(a, b candidate) int { return b.worth - a.worth })
@@ -56,12 +62,8 @@ func (b Bot) newSearch(view president.View, legal []president.Action) *search {
 // solve solves a two-player endgame. It breaks ties by Hard's preference,
 // because an opponent's mistake can still save a lost position.
 func (s *search) solve(ctx context.Context, nodes int) ([]Assessment, bool) {
-	r, me := s.round, uint8(s.view.Seat())
-	for seat := range r.Players {
-		if seat != me { // nobody looks at the hands of those who are out
-			r.Hand[seat] = r.Left - r.Hand[me]
-		}
-	}
+	r := s.round.Deduced()
+	won, lost := r.Stakes()
 	solver := sim.NewSolver(nodes, ctx.Err)
 	list := make([]Assessment, len(s.tried))
 	for i, c := range s.tried {
@@ -69,9 +71,9 @@ func (s *search) solve(ctx context.Context, nodes int) ([]Assessment, bool) {
 		if !sure {
 			return nil, false
 		}
-		points := 1.0
+		points := float64(lost)
 		if wins {
-			points = 2
+			points = float64(won)
 		}
 		list[i] = Assessment{c.action, points, points, points, 1, true}
 	}
@@ -92,35 +94,36 @@ func (s *search) try(ctx context.Context, past []president.Observation, worlds i
 		}
 		s.race.Run(ctx, worlds, func() func(int) int {
 			world := s.view.Sample(s.random.IntN)
-			return func(i int) int { return s.tryReturn(world, s.tried[i].action) }
+			return func(i int) int { return s.record(i, s.tryReturn(world, s.tried[i].action)) }
 		})
 		return
 	}
 	source, plan := s.newSource(past), sim.NewPlan(s.random)
+	plan.Complete = s.decisive()
 	s.race.Run(ctx, worlds, func() func(int) int {
 		world, ways := source.next()
 		return func(i int) int {
 			end := world
 			end.Do(s.tried[i].move)
-			return plan.Points(&end, world.Turn, &ways)
+			return s.record(i, plan.Points(&end, world.Turn, &ways))
 		}
 	})
 }
 
 // tryReturn rolls out a return in one determinization, with all seats playing
 // as Hard.
-func (s *search) tryReturn(world president.State, a president.Action) int {
+func (s *search) tryReturn(world president.State, a president.Action) (points [president.MaxPlayers]uint8) {
 	state, err := world.Next(a)
 	for err == nil && state.Phase() == president.Returning {
 		view := state.View(state.Pending().First())
 		state, err = state.Next(president.Return(view.Seat(), giveBack(ai.Hard, view)))
 	}
 	if err != nil { // impossible, as all of it is legal
-		return 0
+		return points
 	}
 	end := sim.Of(state)
 	sim.AllHard.Finish(&end)
-	return int(end.Points[s.view.Seat()])
+	return end.Points
 }
 
 // list returns the assessments: the best one first, then those that were tried longest, then by points.
@@ -144,9 +147,12 @@ func (s *search) list() []Assessment {
 
 func (s *search) assessment(i int) Assessment {
 	a := Assessment{Action: s.tried[i].action, Low: 1, High: float64(s.view.Rules().Players)}
-	if e := s.race.Estimate(i); e.Worlds > 0 {
-		a.Points, a.Worlds = e.Mean, e.Worlds
-		a.Low, a.High = max(a.Low, e.Mean-e.Half), min(a.High, e.Mean+e.Half)
+	if c := s.tried[i]; c.worlds > 0 {
+		n := float64(c.worlds)
+		a.Points, a.Worlds = float64(c.sum)/n, c.worlds
+		// The conversions prevent fused operations, which round differently on some machines.
+		half := float64(1.96 * math.Sqrt(max(float64(c.squares)/n-float64(a.Points*a.Points), 0)/n))
+		a.Low, a.High = max(a.Low, a.Points-half), min(a.High, a.Points+half)
 	}
 	return a
 }

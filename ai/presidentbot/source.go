@@ -19,7 +19,7 @@ type source struct {
 // chain's start, and the burn-in and thinning, in card swaps. Without a history
 // the distribution is uniform and needs no burn-in.
 const (
-	chains = 32
+	chains = 24
 	starts = 16
 	warmUp = 400
 	apart  = 10

@@ -20,24 +20,24 @@ import (
 
 var (
 	deals      = flag.Int("deals", 0, "deals to measure the strength of the levels by, each played once by every seat")
-	one        = flag.String("one", "hard", "the player that is measured: a level, the name of a held-out opponent, or returner")
-	rest       = flag.String("rest", "normal", "all others: the same, or all strangers or peers by turns")
+	one        = flag.String("one", "hard", "the player that is measured: a level, the name of a held-out opponent, or baseline")
+	rest       = flag.String("rest", "normal", "all others: the same, or strangers, peers or heldout in rotation")
 	seats      = flag.Int("seats", 4, "players")
 	rounds     = flag.Int("rounds", 1, "rounds of a match")
 	revolution = flag.Bool("revolution", true, "whether four of a kind reverse the order")
 	house      = flag.String("house", "", "house rules, as in reenter,enders=82")
 	worlds     = flag.Int("worlds", DefaultBudget().Worlds, "maximum determinizations per Expert decision")
 	first      = flag.Uint64("seed", 1, "random seed for the deals")
-	sees       = flag.Bool("sees", false, "the player that is measured sees all cards, and plays as Expert would")
+	each       = flag.Bool("each", false, "log the points of each deal, for a paired comparison")
 )
 
-// TestStrength checks on seeded deals that Normal beats Easy and Hard beats Normal. With -deals it measures one player
-// against others instead: see the package documentation.
+// TestStrength checks on seeded deals that Normal beats Easy and Hard beats Normal and the baseline. With -deals it measures one player
+// against others instead: see ai/README.md.
 func TestStrength(t *testing.T) {
 	if *deals == 0 {
 		const fairShare = 2.5 // the mean of 1 to 4 points
-		for _, pair := range [][2]string{{"normal", "easy"}, {"hard", "normal"}} {
-			m := measure(t, president.Default(4), pair[0], pair[1], 100)
+		for _, pair := range [][2]string{{"normal", "easy"}, {"hard", "normal"}, {"hard", "baseline"}} {
+			m := measure(t, president.Default(4), pair[0], pair[1], 200)
 			t.Logf("%s against %s: %.3f ±%.3f", pair[0], pair[1], m.mean, m.half)
 			require.Greater(t, m.mean-m.half, fairShare)
 		}
@@ -67,7 +67,7 @@ type measured struct {
 }
 
 // player returns the player of a name for a deal. The strangers, or those of them that are peers of Hard, take turns.
-// The returner is Hard, but returns what Normal does in the exchange.
+// The baseline is Hard at Revision 0.
 func player(t testing.TB, name string, deal int, pick func(int) int) Player {
 	if level, err := ai.ParseLevel(name); err == nil {
 		bot, err := NewWith(level, pick, Budget{Worlds: *worlds, Nodes: DefaultBudget().Nodes})
@@ -79,17 +79,21 @@ func player(t testing.TB, name string, deal int, pick func(int) int) Player {
 	switch name {
 	case "strangers":
 		i = deal % len(all)
+	case "heldout":
+		all, i = strangers.HeldOut, deal%len(strangers.HeldOut)
 	case "peers":
 		i = deal % len(strangers.Peers)
 	}
-	require.True(t, i >= 0 || name == "returner", "nobody is called %s", name)
+	require.True(t, i >= 0 || name == "baseline", "nobody is called %s", name)
 	return Func(func(_ context.Context, view president.View, _ []president.Observation) (president.Action, error) {
 		r := sim.See(view)
 		switch {
+		case view.Phase() == president.Returning && name == "baseline":
+			return president.Return(view.Seat(), giveBack(ai.Hard, view)), nil
 		case view.Phase() == president.Returning:
 			return president.Return(view.Seat(), giveBack(ai.Normal, view)), nil
-		case name == "returner":
-			return r.Action(r.Hard(&sim.Learned), view.Seat(), view.Hand()), nil
+		case name == "baseline":
+			return r.Action(r.Baseline(), view.Seat(), view.Hand()), nil
 		}
 		return r.Action(all[i].Play(&r, pick), view.Seat(), view.Hand()), nil
 	})
@@ -125,9 +129,6 @@ func measure(t testing.TB, rules president.Rules, one, rest string, n int) (m me
 				begun := time.Now()
 				a, err := bots[turn].Choose(context.Background(), view, past)
 				require.NoError(t, err)
-				if *sees && turn == seat && s.Phase() == president.Playing {
-					a = clairvoyant(s)
-				}
 				if turn == seat && view.AppendDistinct(nil)[0].Kind() != president.KindPass {
 					m.decisions++
 					m.spent += time.Since(begun)
@@ -141,31 +142,13 @@ func measure(t testing.TB, rules president.Rules, one, rest string, n int) (m me
 			}
 			points += float64(match.State().Points(seat)) / float64(rules.Players)
 		}
+		if *each {
+			t.Logf("deal %d: %g", deal, points)
+		}
 		sum += points
 		squares += points * points
 	}
 	m.mean = sum / float64(n)
 	m.half = 1.96 * math.Sqrt((squares/float64(n)-m.mean*m.mean)/float64(n))
 	return m
-}
-
-// clairvoyant chooses as Expert does, in the one world that is real: the bound of what reading hands can bring.
-func clairvoyant(s president.State) president.Action {
-	r := sim.Of(s)
-	sight := r.Sight()
-	var moves sim.Moves
-	list := moves[:r.List(&moves)]
-	slices.SortStableFunc(list, func(a, b sim.Move) int {
-		return sight.Score(b, &sim.Learned) - sight.Score(a, &sim.Learned)
-	})
-	best, most := list[0], uint8(0)
-	for _, m := range list {
-		end := r
-		end.Do(m)
-		sim.AllHard.Finish(&end)
-		if points := end.Points[r.Turn]; points > most {
-			best, most = m, points
-		}
-	}
-	return r.Action(best, s.Turn(), s.Hand(s.Turn()))
 }

@@ -1,9 +1,9 @@
 package main
 
 import (
+	"io"
 	"math/rand/v2"
 	"os"
-	"path/filepath"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -11,80 +11,56 @@ import (
 	"github.com/cardverse/rules/ai/presidentbot/internal/sim"
 )
 
-// TestSameSeedSameWeights learns a little, twice, and once from another seed.
-func TestSameSeedSameWeights(t *testing.T) {
-	learn := func(seed uint64) string {
-		out := filepath.Join(t.TempDir(), "weights.go")
-		require.NoError(t, run(seed, 2, 100, out))
-		text, err := os.ReadFile(out)
-		require.NoError(t, err)
-		return string(text)
-	}
-	first := learn(1)
-	require.Equal(t, first, learn(1))
-	require.NotEqual(t, first, learn(2))
-	require.Contains(t, first, "var Learned = Net{")
+// A seed determines the weights. With GOEXPERIMENT=simd, this also compares the two sets of kernels.
+func TestReproducible(t *testing.T) {
+	weights := func(seed uint64) []byte { return train(seed, 200, io.Discard).encode() }
+	first := weights(1)
+	require.NotEqual(t, first, weights(2))
+	defer func(k kernels) { kernel = k }(kernel)
+	kernel = portable
+	require.Equal(t, first, weights(1))
+	shipped, err := os.ReadFile("../internal/sim/weights.bin")
+	require.NoError(t, err)
+	require.Len(t, shipped, len(first))
 }
 
-// TestShippedFormIsWritten: the weights in the package have the form that this program writes, and so come from it.
-func TestShippedFormIsWritten(t *testing.T) {
-	shipped, err := os.ReadFile("../internal/sim/weights.go")
-	require.NoError(t, err)
-	written, err := source(&sim.Learned)
-	require.NoError(t, err)
-	require.Equal(t, string(written), string(shipped))
-}
-
-// TestTrain: the network tells the differences between moves better after training, and in whole numbers it tells the
-// same.
+// Training improves both policies, and their quantized forms, which see one hand, agree with them.
 func TestTrain(t *testing.T) {
-	l := newLesson(1)
-	for range 1000 {
-		require.NoError(t, l.play())
+	if testing.Short() {
+		t.Skip("trains for some seconds")
 	}
-	before := l.train()
-	require.Greater(t, l.train(), before)
-	tr, net, compared := trainer{brain: l.brain}, l.brain.net(), 0
-	for _, s := range l.samples {
-		if returns(&s.round) != nil {
-			continue
-		}
-		tr.look(&s.round)
-		sight := s.round.Sight()
-		var list sim.Moves
-		for i, m := range list[:s.round.List(&list)] {
-			if tr.options[i].change.Certain == 0 {
-				require.InDelta(t, 1000*tr.options[i].worth, sight.Score(m, net), 60)
-				compared++
-			}
-		}
-	}
-	require.Greater(t, compared, 10_000)
-}
+	trained := train(1, 5000, io.Discard)
+	strong, fast := sim.Decode(string(trained.encode()))
+	untrainedStrong, untrainedFast := sim.Decode(string(newTrainer(1).encode()))
+	require.Greater(t, evaluate(strong, 300), evaluate(untrainedStrong, 300)+0.2)
+	require.Greater(t, evaluate(fast, 300), evaluate(untrainedFast, 300)+0.2)
 
-// TestReturns: as many cards as there are too many, each choice of ranks once.
-func TestReturns(t *testing.T) {
-	random := rand.New(rand.NewPCG(1, 1))
-	for range 1000 {
-		var hand sim.Counts
-		for range 10 {
-			if rank := 1 + random.IntN(13); hand.Of(uint8(rank)) < 4 {
-				hand += 1 << (4 * rank)
+	random, d, s := rand.New(rand.NewPCG(2, 2)), new(decision), new(scratch)
+	for range 200 {
+		for table := newTable(random); !table.Over(); table.Do(d.moves[random.IntN(d.n)]) {
+			var list sim.Moves
+			if d.prepare(&table, list[:table.List(&list)]); d.n == 1 {
+				continue
 			}
-		}
-		r := sim.Round{}
-		for extra := range 3 {
-			r.Hand[0], r.Size[0] = hand, uint8(hand.Len()-extra)
-			seen := map[sim.Counts]bool{}
-			for _, set := range returns(&r) {
-				require.False(t, seen[set])
-				seen[set] = true
-				require.Equal(t, extra, set.Len())
-				for rank := range uint8(13) {
-					require.LessOrEqual(t, set.Of(rank+1), hand.Of(rank+1))
+			blind := table.Round
+			clear(blind.Hand[:])
+			blind.Hand[blind.Turn] = table.Hand[blind.Turn]
+			for network, policy := range map[*actor]sim.Policy{trained.actor: strong, trained.student: fast} {
+				var scores sim.Scores
+				policy.Score(&blind, d.moves[:d.n], &scores)
+				network.forward(d, &d.actor, s)
+				for i := range d.n {
+					require.InDelta(t, d.actor.logit[i], float64(scores[i])/sim.Logit, 0.35)
 				}
 			}
-			require.Equal(t, extra > 0, len(seen) > 0)
 		}
 	}
+}
+
+func BenchmarkStep(b *testing.B) {
+	t := newTrainer(1)
+	for b.Loop() {
+		t.step(0)
+	}
+	b.ReportMetric(float64(t.decisions)/b.Elapsed().Seconds(), "decisions/s")
 }

@@ -1,26 +1,31 @@
-// Learn trains the neural network of President's Hard bot by reinforcement
-// learning and writes the weights as Go source:
+// Learn trains the networks of President's bots by actor-critic self-play. This command reproduces the shipped weights:
 //
-//	go run ./ai/presidentbot/learn -out ai/presidentbot/internal/sim/weights.go
+//	GOEXPERIMENT=simd go run ./ai/presidentbot/learn -passes 6 -out ai/presidentbot/internal/sim/weights.bin
 //
-// At sampled decisions in simulated rounds, it rolls out each move using the
-// true hands. The network is fitted to the score differences between the moves
-// of one decision, which cancels the luck of the deal. Each pass uses the
-// previous weights and twice as many rounds. The same seed produces the same
-// weights.
+// The actor becomes Hard, and sees only its own hand. The critic sees all hands, values every move and is discarded. A
+// small student imitates the actor, for Expert's rollouts. Tables have all seat counts and random house rules.
+//
+// Training uses two cores. The same flags produce the same weights on one processor architecture; GOEXPERIMENT=simd
+// only makes it faster on amd64.
 package main
 
 import (
+	"errors"
 	"flag"
 	"fmt"
+	"io"
+	"math"
 	"os"
+	"time"
+
+	"github.com/cardverse/rules/ai/presidentbot/internal/sim"
 )
 
 func main() {
 	seed := flag.Uint64("seed", 1, "random seed")
 	passes := flag.Int("passes", 4, "number of training passes")
 	rounds := flag.Int("rounds", 40_000, "rounds to simulate in the first pass; doubles with each pass")
-	out := flag.String("out", "", "write the weights as Go source to `file` (default standard output)")
+	out := flag.String("out", "", "write the weights to `file` (default standard output)")
 	flag.Parse()
 	if err := run(*seed, *passes, *rounds, *out); err != nil {
 		fmt.Fprintln(os.Stderr, "learn:", err)
@@ -29,25 +34,30 @@ func main() {
 }
 
 func run(seed uint64, passes, rounds int, out string) error {
-	l := newLesson(seed)
-	for pass := range passes {
-		l.samples, l.points = l.samples[:0], l.points[:0]
-		for range rounds << pass {
-			if err := l.play(); err != nil {
-				return err
-			}
+	if passes < 1 || rounds < 1 || rounds > math.MaxInt>>passes {
+		return errors.New("-passes and -rounds must be positive, and their total must fit in an int")
+	}
+	weights := train(seed, rounds<<passes-rounds, os.Stderr).encode()
+	if out != "" {
+		return os.WriteFile(out, weights, 0o644)
+	}
+	_, err := os.Stdout.Write(weights)
+	return err
+}
+
+// train trains for a number of rounds, and reports its progress.
+func train(seed uint64, rounds int, progress io.Writer) *trainer {
+	const reports = 20
+	t, start := newTrainer(seed), time.Now()
+	batches := (rounds-1)/(workers*roundsPerBatch) + 1
+	for batch := 1; batch <= batches; batch++ {
+		t.step(float64(batch-1) / float64(batches))
+		if batch%(batches/reports+1) == 0 || batch == batches {
+			strong, fast := sim.Decode(string(t.encode()))
+			deals := min(batches, 3000)
+			fmt.Fprintf(progress, "%3d%% %v: %d decisions; points against the baseline (par 2.5): %.3f, student %.3f\n",
+				100*batch/batches, time.Since(start).Round(time.Second), t.decisions, evaluate(strong, deals), evaluate(fast, deals))
 		}
-		told := l.train()
-		fmt.Fprintf(os.Stderr, "pass %d: %d decisions, %.2f%% of the differences explained\n", pass+1, len(l.samples), 100*told)
-		l.weights = l.brain.net()
 	}
-	text, err := source(l.weights)
-	if err != nil {
-		return err
-	}
-	if out == "" {
-		_, err = os.Stdout.Write(text)
-		return err
-	}
-	return os.WriteFile(out, text, 0o644)
+	return t
 }

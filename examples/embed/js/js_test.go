@@ -244,7 +244,7 @@ func TestPackage_OneGame(t *testing.T) {
 		require.NoError(t, errors.Join(err, zip.Close()))
 		sizes[game] = zipped.Len()
 	}
-	require.Less(t, sizes[""], 1_200_000, "build/lines.go may not know this version of Go, or something large is linked")
+	require.Less(t, sizes[""], 1_250_000, "build/lines.go may not know this version of Go, or something large is linked")
 	require.Less(t, sizes["core7"], sizes[""])
 	require.Less(t, sizes["president"], sizes[""])
 }

@@ -18,6 +18,22 @@ func NewSolver(nodes int, ended func() error) *Solver {
 // Duel reports whether just two seats are left in a round.
 func (r *Round) Duel() bool { return bits.OnesCount8(r.Active) == 2 }
 
+// Deduced returns a duel with the opponent's hand, which consists of all unplayed cards that the acting seat lacks.
+func (r *Round) Deduced() Round {
+	duel := *r
+	duel.Hand[next(r.Active, r.Turn)] = r.Left - r.Hand[r.Turn]
+	return duel
+}
+
+// Stakes returns the points of the best and the worst place still free. A penalty (H5) fills places from the end.
+func (r *Round) Stakes() (best, worst uint8) { return r.out(0), r.out(13) }
+
+func (s *Solver) remember(p position, wins bool) {
+	if s.known != nil {
+		s.known[p] = wins
+	}
+}
+
 // Wins reports whether the seat whose turn it is takes the better of the two places left, if both play as well as can be. The
 // round must be a duel with both hands known. It is not sure if the solver has looked at as many positions as it may.
 func (s *Solver) Wins(r *Round) (wins, sure bool) {
@@ -33,12 +49,12 @@ func (s *Solver) Wins(r *Round) (wins, sure bool) {
 	if s.nodes <= 0 {
 		return false, false
 	}
-	if s.nodes--; s.nodes&255 == 0 && s.ended() != nil {
+	if s.nodes--; s.nodes&255 == 0 && s.ended != nil && s.ended() != nil {
 		s.nodes = 0
 		return false, false
 	}
 	if sheet && r.Top.N == 0 && r.unstoppable(hand) {
-		s.known[key] = true
+		s.remember(key, true)
 		return true, true
 	}
 	var list Moves
@@ -46,13 +62,13 @@ func (s *Solver) Wins(r *Round) (wins, sure bool) {
 	for i := range n {
 		wins, known := s.After(r, list[i])
 		if known && wins {
-			s.known[key] = true
+			s.remember(key, true)
 			return true, true
 		}
 		sure = sure && known
 	}
 	if sure {
-		s.known[key] = false
+		s.remember(key, false)
 	}
 	return false, sure
 }

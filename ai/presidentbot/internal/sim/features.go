@@ -27,8 +27,17 @@ const (
 	sizeAt   = planAt + 2*8*4   // the number of cards that stay in hand
 	fourAt   = sizeAt + 18      // a four that stays in hand and would turn the order
 
+	// Only a Policy uses the following features; see inputs.go.
+	rulesAt   = fourAt + 1    // reenter, penalty, equal=answers, equal=skips
+	playersAt = rulesAt + 4   // the number of seats
+	roleAt    = playersAt + 4 // a seat that holds cards, starting with the viewer: its role in the exchange
+	enderAt   = roleAt + 6*5  // a rank that ends the trick
+	threatAt  = enderAt + 13  // the number of unseen cards of such ranks
+	effectAt  = threatAt + 5  // the move ends the trick, skips a seat, can be matched, is a pass that allows re-entry
+	riskAt    = effectAt + 4  // what stays under H5: penalty ranks, safe ranks
+
 	// Width is the number of features.
-	Width = fourAt + 1
+	Width = riskAt + 4*5
 
 	stages = 6
 	// Tables is the number of kinds of positions: by seats left in the round, 2 to 6, by how far the own hand is, and by
@@ -57,10 +66,13 @@ type Sight struct {
 	enders     Counts // the ranks that end the trick (H4)
 	penalty    bool   // the highest as the last cards takes the worst place (H5)
 	equal      uint8  // 1 if an equal rank answers (H3)
+	full       bool   // for a Policy rather than the Baseline
+	reenter    bool
+	skipped    uint8 // who an equal set would skip, if full
 
 	open, sure, fours int // rank groups in hand: that can be beaten, that cannot, of four cards
 
-	features [64]Feature // before the move
+	features [72]Feature // before the move
 	seats    int         // how many of them are about seats
 	n        int
 }
@@ -69,9 +81,15 @@ type Sight struct {
 func (s *Sight) Features() []Feature { return s.features[:s.n] }
 
 // Sight returns what the seat whose turn it is looks at. Of hands it looks at its own only.
-func (r *Round) Sight() Sight {
+func (r *Round) Sight() (s Sight) {
+	s.init(r, false)
+	return s
+}
+
+func (s *Sight) init(r *Round, full bool) {
 	me := r.Turn
-	s := Sight{
+	*s = Sight{
+		full: full,
 		hand: r.Hand[me], unseen: r.Left - r.Hand[me], top: r.Top, owner: r.Size[r.Owner], revolution: r.Revolution,
 	}
 	s.follow = r.Active &^ r.Passed &^ (1 << me)
@@ -114,10 +132,12 @@ func (r *Round) Sight() Sight {
 		s.features[s.n] = turnAt
 		s.n++
 	}
+	if full {
+		s.addRules(r)
+	}
 	s.features[s.n] = Feature(tableAt + s.Table) // the last of these: Kept changes it
 	s.seats = s.n + 1
 	s.count()
-	return s
 }
 
 // house adds what house rules change: who can answer, and what ends the trick.
@@ -149,6 +169,9 @@ func (s *Sight) worst() Counts { return s.enders | some(13, 15) } // H5
 func (s *Sight) Turned() Sight {
 	t := *s
 	t.hand, t.unseen, t.enders = s.hand.Flip(), s.unseen.Flip(), s.enders.Flip()
+	if t.top.N != 0 {
+		t.top.Rank = 14 - t.top.Rank
+	}
 	t.count()
 	return t
 }
@@ -185,12 +208,17 @@ func (s *Sight) count() {
 		n += 2
 		left = left.above(rank)
 	}
-	s.n = n
+	if s.n = n; s.full && s.enders != 0 {
+		s.addEnders()
+	}
 }
 
 // group lists the features of a rank group in hand, and returns 1 if it can be beaten.
 func (s *Sight) group(rank, k uint8, list *[2]Feature) int {
 	ranks := s.beaters(rank, k)
+	if s.full && s.enders.Of(rank) != 0 {
+		ranks = 0
+	}
 	list[0] = Feature(groupAt + int(k-1)*13 + ranks)
 	list[1] = Feature(rankAt + int(k-1)*13 + int(rank) - 1)
 	return min(ranks, 1)
@@ -201,7 +229,7 @@ func (s *Sight) Turns(m Move) bool { return m.N == 4 && s.revolution }
 
 // Change is what a move changes in the features of the position.
 type Change struct {
-	Certain int // more than 0 if the best place still free is certain; then nothing else counts
+	Certain int // a score that overrides the network: positive for a forced win, negative for a penalty (H5)
 	list    [16]Feature
 	gone, n int
 }
@@ -229,7 +257,9 @@ func (s *Sight) Change(m Move, c *Change) {
 		c.add(leaveAt + min(int(s.owner), 4)*6 + bits.OnesCount8(s.follow))
 		c.add(ownerAt + int(s.place)*6 + min(int(s.owner), 5))
 	case size == 0:
-		c.Certain = Certain
+		if c.Certain = Certain; s.full && s.penalty && s.hand&^s.worst() == 0 { // H5
+			c.Certain = -Certain / 2
+		}
 		return
 	default:
 		k := s.hand.Of(m.Rank)
@@ -248,6 +278,9 @@ func (s *Sight) Change(m Move, c *Change) {
 		}
 		beaters, can := s.beaters(m.Rank, m.N), 1
 		answer := bits.OnesCount8(s.sizes[m.N])
+		if m == s.top {
+			answer = bits.OnesCount8(s.sizes[m.N] &^ s.skipped)
+		}
 		if answer == 0 || beaters == 0 || s.enders.Of(m.Rank) != 0 {
 			beaters, can, won = 0, 0, 8*4
 		}
@@ -257,7 +290,7 @@ func (s *Sight) Change(m Move, c *Change) {
 		c.add(holdAt + answer*13 + beaters)
 		c.add(dangerAt + (int(k)*5+int(s.smallest-1))*2 + can)
 	}
-	if won != 0 && open <= 1 && (fours == 0 || !s.revolution) && (!s.penalty || (s.hand-some(m.Rank, m.N))&^s.worst() != 0) {
+	if won != 0 && open <= 1 && (fours == 0 || !s.revolution) && (!s.penalty || s.canFinish(s.hand-some(m.Rank, m.N))) {
 		c.Certain = Certain - size // rather sooner than later
 		return
 	}
@@ -265,6 +298,9 @@ func (s *Sight) Change(m Move, c *Change) {
 	c.add(sizeAt + min(size, 17))
 	if fours > 0 && s.revolution {
 		c.add(fourAt)
+	}
+	if s.full {
+		s.addEffects(m, c)
 	}
 }
 

@@ -43,9 +43,10 @@ func Recall(v president.View, past []president.Observation) (h History, ok bool)
 	if start < 0 || past[start].Number != v.Round() {
 		return h, false
 	}
-	rules := v.Rules()
+	rules, now := v.Rules(), See(v)
 	r := Round{
 		Players: uint8(rules.Players), Revolution: rules.Revolution, Left: fullDeck, House: houseOf(rules, v.Round() == 1),
+		Roles: now.Roles,
 	}
 	for seat := range r.Players {
 		r.Size[seat] = uint8(rules.HandSize(cards.Seat(seat)))
@@ -67,7 +68,6 @@ func Recall(v president.View, past []president.Observation) (h History, ok bool)
 		r.Do(m)
 		r.Hand = [president.MaxPlayers]Counts{}
 	}
-	now := See(v)
 	now.Hand = r.Hand
 	if now != r {
 		return h, false
@@ -155,9 +155,8 @@ func (l *Likelihood) Sum() float64 {
 var prior = Likelihood{Easy: 0.1, Normal: 0.1, Hard: 0.8}
 
 const (
-	// doubt is how unsure Hard is taken to be when its moves are read, in thousandths of a point: at a difference of so
-	// much a move is made half as often.
-	doubt = 6
+	// doubt is the difference in score that halves a move's likelihood.
+	doubt = Logit
 	// slip is the chance of a move that has nothing to do with worth: not everybody plays as Hard does.
 	slip = 0.02
 )
@@ -182,8 +181,7 @@ func (r *Round) weigh(m Move, product *Likelihood) {
 		return
 	}
 	var scores [len(list)]int
-	s := r.Sight()
-	s.Scores(list[:n], &Learned, &scores)
+	Fast.Score(r, list[:n], &scores)
 	best := slices.Max(scores[:n])
 	all, this := 0.0, 0.0
 	for i := range list[:n] {

@@ -38,7 +38,7 @@ func TestScores(t *testing.T) {
 			any.Out[i][j] = int16(random.IntN(4001) - 2000)
 		}
 	}
-	for _, n := range []*Net{&any, &Learned} {
+	for _, n := range []*Net{&any, &Baseline} {
 		decisions := 0
 		for range 60 {
 			rules := president.Default(3 + random.IntN(4))

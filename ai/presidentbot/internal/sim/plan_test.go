@@ -14,7 +14,7 @@ func TestPlan_Fair(t *testing.T) {
 		roundOf(t, AllHard, random, func(w watched) {
 			all, seen := Of(w.state), See(w.state.View(w.seat))
 			choice, less := all.choice()
-			require.Equal(t, all.Hard(&Learned), choice.first)
+			require.Equal(t, Fast.Play(&all), choice.first)
 			blind, same := seen.choice()
 			require.Equal(t, choice, blind)
 			require.Equal(t, less, same)
@@ -36,7 +36,7 @@ func TestPlan_Learns(t *testing.T) {
 			plan, seat := NewPlan(random), uint8(w.seat)
 			for range 200 {
 				r := Of(v.Sample(random.IntN))
-				planned += plan.Points(&r, seat, &AllHard)
+				planned += int(plan.Points(&r, seat, &AllHard)[seat])
 				AllHard.Finish(&r)
 				usual += int(r.Points[seat])
 			}

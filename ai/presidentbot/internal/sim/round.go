@@ -17,7 +17,8 @@ type Round struct {
 	Hand       [president.MaxPlayers]Counts
 	Left       Counts // all cards that have not been played
 	Size       [president.MaxPlayers]uint8
-	Points     [president.MaxPlayers]uint8 // of those who are out, by P20
+	Points     [president.MaxPlayers]uint8          // of those who are out, by P20
+	Roles      [president.MaxPlayers]president.Role // zero in a round without an exchange
 	Players    uint8
 	Active     uint8 // who holds cards, bit by seat
 	Passed     uint8 // who has passed in this trick
@@ -42,6 +43,9 @@ func Of(s president.State) Round {
 		hand := s.Hand(cards.Seat(seat))
 		r.put(seat, CountsOf(hand), hand.Len())
 		r.Left += r.Hand[seat]
+		if exchanged(rules, s.Round()) {
+			r.Roles[seat] = s.Role(cards.Seat(seat))
+		}
 	}
 	r.House = houseOf(rules, s.Round() == 1 && r.Left == fullDeck)
 	r.lay(top, owner)
@@ -61,6 +65,9 @@ func See(v president.View) Round {
 		}
 		r.put(seat, CountsOf(hand), v.Count(cards.Seat(seat)))
 		r.Left -= CountsOf(v.Shown(cards.Seat(seat)))
+		if exchanged(rules, v.Round()) {
+			r.Roles[seat] = v.Role(cards.Seat(seat))
+		}
 	}
 	r.House = houseOf(rules, v.Round() == 1 && r.Left == fullDeck)
 	if r.Reversed {
@@ -68,6 +75,10 @@ func See(v president.View) Round {
 	}
 	r.lay(top, owner)
 	return r
+}
+
+func exchanged(rules president.Rules, round int) bool {
+	return round > 1 && rules.Exchange != president.ExchangeNone
 }
 
 // fullDeck counts the cards of the whole deck.

@@ -120,7 +120,8 @@ func TestPlayersLookAtTheirOwnHandOnly(t *testing.T) {
 				all, own := Of(s), See(s.View(s.Turn()))
 				require.Equal(t, all.Easy(), own.Easy())
 				require.Equal(t, all.Normal(), own.Normal())
-				require.Equal(t, all.Hard(&Learned), own.Hard(&Learned))
+				require.Equal(t, all.Hard(), own.Hard())
+				require.Equal(t, Fast.Play(&all), Fast.Play(&own))
 			}
 		}
 	}

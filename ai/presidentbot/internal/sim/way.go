@@ -2,7 +2,7 @@ package sim
 
 import "github.com/cardverse/rules/president"
 
-// Way is a way to play, that of a level.
+// Way is Expert's model of a seat. Hard is approximated by [Fast].
 type Way uint8
 
 // The ways to play.
@@ -21,7 +21,7 @@ func (w Way) Play(r *Round) Move {
 	case Normal:
 		return r.Normal()
 	default:
-		return r.Hard(&Learned)
+		return Fast.Play(r)
 	}
 }
 

@@ -38,7 +38,7 @@ func TestLearn(t *testing.T) {
 	require.NoError(t, os.WriteFile("weights.go", []byte(text), 0o644))
 }
 
-func hard(r *sim.Round) sim.Move { return r.Hard(&sim.Learned) }
+func hard(r *sim.Round) sim.Move { return r.Baseline() }
 
 // either plays like Normal on every other seat, and like Hard on the rest.
 func either(r *sim.Round) sim.Move {

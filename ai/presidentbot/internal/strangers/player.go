@@ -17,11 +17,11 @@ var Population = []Player{
 	{"rank", best(0, learned(byRank, &rankWeights))},
 	{"share", best(0, learned(byCards, &shareWeights))},
 	{"chance", best(0, learned(byChance, &chanceWeights))},
-	{"unsure", best(100, byHard)},
-	{"cautious", best(0, byHard, cautious)},
-	{"greedy", best(0, byHard, greedy)},
+	{"unsure", best(100, byBaseline)},
+	{"cautious", best(0, byBaseline, cautious)},
+	{"greedy", best(0, byBaseline, greedy)},
 	{"keeper", best(0, learned(byChance, &chanceWeights), learned(byRank, &rankWeights), keeper)},
-	{"burner", best(0, learned(byCards, &shareWeights), byHard, burner)},
+	{"burner", best(0, learned(byCards, &shareWeights), byBaseline, burner)},
 	{"hoarder", best(0, learned(byChance, &chanceWeights), learned(byRank, &rankWeights), hoarder)},
 	{"lapses5", lapses(5)},
 	{"lapses15", lapses(15)},
@@ -29,8 +29,11 @@ var Population = []Player{
 	{"mixed", mixed},
 }
 
-// Peers has those that come closest to Hard.
+// Peers has those that come closest to the baseline.
 var Peers = Population[:10]
+
+// HeldOut has the peers that do not use the baseline network. Never train or tune against them.
+var HeldOut = []Player{Population[0], Population[1], Population[2], Population[6], Population[8]}
 
 // taste says what a move is worth to a player, in thousandths of a point.
 type taste func(r *sim.Round, m sim.Move) int
@@ -54,9 +57,9 @@ func best(noise int, tastes ...taste) func(*sim.Round, func(int) int) sim.Move {
 	}
 }
 
-func byHard(r *sim.Round, m sim.Move) int {
+func byBaseline(r *sim.Round, m sim.Move) int {
 	sight := r.Sight()
-	return sight.Score(m, &sim.Learned)
+	return sight.Score(m, &sim.Baseline)
 }
 
 // cautious rather passes than plays one of its better cards.
@@ -94,14 +97,14 @@ func hoarder(r *sim.Round, m sim.Move) int {
 	return 0
 }
 
-// lapses plays like Hard, but so many moves of a hundred are random.
+// lapses plays like the baseline, but so many moves of a hundred are random.
 func lapses(percent int) func(*sim.Round, func(int) int) sim.Move {
 	return func(r *sim.Round, pick func(int) int) sim.Move {
 		if pick(100) < percent {
 			var list sim.Moves
 			return list[:][pick(r.List(&list))]
 		}
-		return r.Hard(&sim.Learned)
+		return r.Baseline()
 	}
 }
 

@@ -1,0 +1,62 @@
+package presidentbot
+
+import (
+	"slices"
+
+	"github.com/cardverse/rules/ai/presidentbot/internal/sim"
+	"github.com/cardverse/rules/cards"
+	"github.com/cardverse/rules/president"
+)
+
+// The utility of a rollout. Its sum over MaxWorlds rollouts fits in 32 bits.
+const (
+	perPoint = 120
+	perMatch = 4 * perPoint  // for winning the match, shared in a tie
+	perLogit = perPoint / 40 // of Hard's preference
+)
+
+// A guided search tries at most maxMoves, within maxGap of Hard's best score.
+const (
+	maxMoves = 3
+	maxGap   = 6 * sim.Logit
+)
+
+// guide drops the candidates that Hard rules out, and turns its scores into priors.
+func (s *search) guide() {
+	if s.tried = s.tried[:min(len(s.tried), maxMoves)]; s.decisive() { // Hard does not know the standings
+		return
+	}
+	best := s.tried[0].worth
+	s.tried = slices.DeleteFunc(s.tried, func(c candidate) bool { return best-c.worth > maxGap })
+	for i, c := range s.tried {
+		s.tried[i].prior = (c.worth - best) * perLogit / sim.Logit
+	}
+}
+
+// decisive reports whether this is the last of several rounds, in which the places of the others matter too (P21).
+func (s *search) decisive() bool {
+	return s.view.Round() > 1 && s.view.Round() == s.view.Rules().Rounds
+}
+
+// record adds a rollout to a candidate's statistics and returns its utility.
+func (s *search) record(i int, points [president.MaxPlayers]uint8) int {
+	c, own := &s.tried[i], int(points[s.view.Seat()])
+	c.worlds, c.sum, c.squares = c.worlds+1, c.sum+own, c.squares+own*own
+	utility := own*perPoint + c.prior
+	if !s.decisive() {
+		return utility
+	}
+	result, winners := president.Result{Players: s.view.Rules().Players}, 0
+	for seat := range cards.Seat(result.Players) {
+		result.Points[seat] = s.view.Points(seat) + int(points[seat])
+	}
+	for seat := range cards.Seat(result.Players) {
+		if result.Standing(seat) == 1 {
+			winners++
+		}
+	}
+	if result.Standing(s.view.Seat()) == 1 {
+		utility += perMatch / winners
+	}
+	return utility
+}

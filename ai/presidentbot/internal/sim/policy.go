@@ -1,0 +1,101 @@
+package sim
+
+import _ "embed"
+
+// Policy is a network with one hidden layer, as blocks of Hidden units whose outputs add up.
+type Policy []Net
+
+// The weights file contains the blocks of Strong, then the block of Fast. A block is Width rows of Hidden int8 values,
+// then Tables rows of Hidden little-endian int16 values.
+//
+//go:embed weights.bin
+var weights string
+
+const (
+	// StrongBlocks is the size of Strong.
+	StrongBlocks = 4
+	// Logit is the difference between the scores of two moves if training chose one e times as often as the other.
+	Logit = 25
+	// OutputScale is the fixed-point factor of the output weights.
+	OutputScale = Logit << shift
+)
+
+// Strong is Hard's policy. Fast imitates it with a quarter of the units, for Expert's rollouts and inference.
+var Strong, Fast = Decode(weights)
+
+// Decode parses a weights file.
+func Decode(data string) (strong, fast Policy) {
+	blocks := make(Policy, StrongBlocks+1)
+	for b := range blocks {
+		for i := range blocks[b].In {
+			var row [Hidden]int16
+			for j := range row {
+				row[j] = int16(int8(data[j]))
+			}
+			blocks[b].In[i], data = Pack(row), data[Hidden:]
+		}
+		for i := range Tables * Hidden {
+			blocks[b].Out[i/Hidden][i%Hidden], data = int16(data[0])|int16(data[1])<<8, data[2:]
+		}
+	}
+	return blocks[:StrongBlocks], blocks[StrongBlocks:]
+}
+
+// Scores has one score for each move of a decision. Only their differences matter.
+type Scores = [len(Moves{})]int
+
+// Score scores the moves of the seat whose turn it is, without looking at other hands.
+func (p Policy) Score(r *Round, moves []Move, scores *Scores) {
+	var s Sight
+	s.Inputs(r)
+	before := p.hidden(&s)
+	for i, m := range moves {
+		if s.Turns(m) && r.Size[r.Turn] > 4 { // a last set counts in the order in which it is played (H5)
+			turned := s.Turned()
+			scores[i] = p.score(&turned, Move{14 - m.Rank, 4}, new(p.hidden(&turned)))
+		} else {
+			scores[i] = p.score(&s, m, &before)
+		}
+	}
+}
+
+func (p Policy) hidden(s *Sight) (sums [StrongBlocks]Lanes) {
+	for b := range p {
+		sums[b] = p[b].add(Lanes{}, s.Features())
+	}
+	return sums
+}
+
+func (p Policy) score(s *Sight, m Move, before *[StrongBlocks]Lanes) (score int) {
+	var c Change
+	if s.Change(m, &c); c.Certain != 0 {
+		return c.Certain
+	}
+	for b := range p {
+		n := &p[b]
+		score += n.worth(n.add(n.sub(before[b], c.Gone()), c.New()), s.Table)
+	}
+	return score
+}
+
+// Play returns the move with the best score.
+func (p Policy) Play(r *Round) Move {
+	var list Moves
+	n := r.List(&list)
+	if n == 1 {
+		return list[0]
+	}
+	var scores Scores
+	p.Score(r, list[:n], &scores)
+	return list[best(scores[:n])]
+}
+
+// best returns the index of the first highest score.
+func best(scores []int) (index int) {
+	for i, score := range scores {
+		if score > scores[index] {
+			index = i
+		}
+	}
+	return index
+}

@@ -1,0 +1,48 @@
+package main
+
+import (
+	"math/rand/v2"
+
+	"github.com/cardverse/rules/ai/presidentbot/internal/sim"
+)
+
+// layer is a matrix of weights with its optimizer state. Each worker has its own gradient, for gradient ascent.
+type layer struct {
+	weights, mean, square []vector
+	gradient              [workers][]vector
+	rate, decay           float64
+}
+
+// newLayer returns a layer of which only the first units columns are in use.
+func newLayer(random *rand.Rand, rows, units int, spread, rate float64) *layer {
+	matrix := func() []vector { return make([]vector, rows) }
+	l := &layer{matrix(), matrix(), matrix(), [workers][]vector{matrix(), matrix()}, rate, 0.015}
+	for i := range rows * units {
+		l.weights[i/units][i%units] = float32(spread * random.NormFloat64())
+	}
+	return l
+}
+
+// update takes one AdamW step for a worker's share of the rows.
+func (l *layer) update(worker int, schedule float64) {
+	rate, rows := l.rate*schedule, len(l.weights)
+	for i := worker * rows / workers; i < (worker+1)*rows/workers; i++ {
+		kernel.adam(&l.weights[i], &l.mean[i], &l.square[i], &l.gradient[0][i], &l.gradient[1][i], float32(rate), float32(1-rate*l.decay))
+	}
+}
+
+// inputs are the features of a position or of a move. The first public terms are what the acting seat may know.
+type inputs struct {
+	terms  []term
+	public int
+}
+
+func (in *inputs) add(features []sim.Feature, value float32) {
+	for _, f := range features {
+		in.terms = append(in.terms, term{int32(f), value})
+	}
+	in.public = len(in.terms)
+}
+
+// outputRows selects the output weights: those for the kind of position, plus shared ones, which learn faster.
+func outputRows(table int) [2]term { return [2]term{{int32(table), 1}, {sim.Tables, 1}} }
