@@ -43,7 +43,7 @@ var crashed = regexp.MustCompile(`(?m)^(WARNING: DATA RACE|panic: |fatal error: 
 
 func startNodes(t *testing.T, n int) *nodes {
 	s := &nodes{T: t, dir: t.TempDir(), cmds: make([]*exec.Cmd, n), http: http.Client{Timeout: 8 * time.Second}}
-	s.http.Transport = &http.Transport{DisableKeepAlives: true} // on a reused connection, net/http retries by itself
+	s.http.Transport = &http.Transport{DisableKeepAlives: true} // on a reused connection, net/http retries automatically
 	for range n {
 		for _, list := range []*[]string{&s.addrs, &s.peers} {
 			addr, err := freeAddr()
