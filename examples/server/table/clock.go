@@ -5,12 +5,12 @@ import "github.com/cardverse/rules/cards"
 // A table's clock counts milliseconds since it was opened. Each entry advances it by a duration that its writer
 // measured, so server clocks need not agree.
 
-// longest is the largest plausible gap between entries, in milliseconds.
-const longest = 2 * 60 * 60 * 1000
+// maxGap is the largest plausible gap between entries, in milliseconds.
+const maxGap = 2 * 60 * 60 * 1000
 
 // Between returns the milliseconds between two wall-clock times, or 0 if the difference is implausible.
 func Between(from, to int64) int64 {
-	if from == 0 || to < from || to-from > longest {
+	if from == 0 || to < from || to-from > maxGap {
 		return 0
 	}
 	return to - from
@@ -24,8 +24,8 @@ func (t *Table) next(e Entry) int64 {
 	return t.Time + Between(t.At, e.At)
 }
 
-// moved starts the turns that an entry causes. Turns already running keep their deadlines.
-func (t *Table) moved(e Entry, before cards.Seats, now int64) {
+// startTurns starts the turns that an entry causes. Turns already running keep their deadlines.
+func (t *Table) startTurns(e Entry, before cards.Seats, now int64) {
 	t.Moved = now
 	for i := range t.Seats {
 		seat := cards.Seat(i)

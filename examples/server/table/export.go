@@ -23,7 +23,7 @@ type Export struct {
 
 // Export returns the match of a table as an [Export] in JSON. It fails if the table has only a part of the match.
 func (t *Table) Export(id string) ([]byte, error) {
-	if t.Recall(0); t.part {
+	if t.Recall(0); t.trimmed {
 		return nil, errors.New("a snapshot does not contain the full match history")
 	}
 	t.Match.SetTags(cards.Tags{Players: t.Names()})

@@ -80,7 +80,7 @@ func (t *Table) apply(texts []json.RawMessage, outcome string) error {
 		return ErrOutcome
 	}
 	if t.Match.Pending().Has(cards.Chance) {
-		t.deals()
+		t.beginRound()
 	}
 	if err := t.Match.Apply(actions...); err != nil {
 		return err

@@ -94,8 +94,8 @@ func (t *Table) leave(e Entry, now int64) error {
 	return nil
 }
 
-// come returns a seat to its player. A turn that has timed out stays with the bot.
-func (t *Table) come(e Entry, now int64) error {
+// reclaim returns a seat to its player. A turn that has timed out stays with the bot.
+func (t *Table) reclaim(e Entry, now int64) error {
 	seat := &t.Seats[e.Seat]
 	if seat.Key == "" {
 		return ErrNoSeat

@@ -29,10 +29,10 @@ type Table struct {
 	// before that entry.
 	Frozen error `json:"-"`
 
-	past  *past // see Rest
-	awake int   // the offset in past.actions at which Match starts
-	part  bool  // past lacks the start of the match
-	whole bool  // never trim past
+	history *history // see Rest
+	awake   int      // the offset in history.actions at which Match starts
+	trimmed bool     // history lacks the start of the match
+	whole   bool     // never trim history
 }
 
 // Whole returns an empty table that retains the full history of a match, however long.
@@ -124,7 +124,7 @@ func (t *Table) add(e Entry, now int64) error {
 		if e.Key != "" {
 			return t.sit(e, now)
 		}
-		return t.come(e, now)
+		return t.reclaim(e, now)
 	case "start":
 		if t.Match != nil && t.Match.Pending() != 0 {
 			return ErrStarted
@@ -133,13 +133,13 @@ func (t *Table) add(e Entry, now int64) error {
 		if err != nil {
 			return err
 		}
-		t.Match, t.Revision, t.Deals, t.part = next, e.Revision, nil, false
+		t.Match, t.Revision, t.Deals, t.trimmed = next, e.Revision, nil, false
 		t.Number++
 		t.begin()
 		for seat := range t.Seats {
 			t.Seats[seat].Acted, t.Seats[seat].Exit = 0, ""
 		}
-		t.moved(e, 0, now)
+		t.startTurns(e, 0, now)
 	case "act", "deal":
 		if t.Match == nil {
 			return ErrWaiting
@@ -154,7 +154,7 @@ func (t *Table) add(e Entry, now int64) error {
 		if person {
 			t.Seats[e.Seat].Acted++
 		}
-		t.moved(e, before, now)
+		t.startTurns(e, before, now)
 		if e.Type == "deal" {
 			t.Deals = append(t.Deals, Deal{Commit(e.Salt, e.Actions), e.Salt})
 		}
@@ -218,6 +218,6 @@ func Restore(text []byte) (*Table, error) {
 		return nil, err
 	}
 	s.Table.begin()
-	s.Table.part = true
+	s.Table.trimmed = true
 	return &s.Table, nil
 }

@@ -16,17 +16,17 @@ type mark struct {
 	position string
 	observed int
 	made     []int
-	at       int // an offset in past.actions
+	at       int // an offset in history.actions
 }
 
-// past is the recent history of a match, for resumed streams and retries.
-type past struct {
+// history is the recent history of a match, for resumed streams and retries.
+type history struct {
 	first, before, round mark   // its start, and those of the previous and the current round
 	actions              []byte // in notation, each on a line
 }
 
-// longestPast is the size in bytes above which all but the last two rounds are dropped.
-const longestPast = 5000
+// maxHistoryBytes is the size in bytes above which all but the last two rounds are dropped.
+const maxHistoryBytes = 5000
 
 // mark returns the current point, or false if the game cannot restore positions.
 func (t *Table) mark() (m mark, ok bool) {
@@ -43,15 +43,15 @@ func (t *Table) mark() (m mark, ok bool) {
 
 // begin starts the history. A match without one is never packed.
 func (t *Table) begin() {
-	t.past, t.awake = nil, 0
+	t.history, t.awake = nil, 0
 	if m, ok := t.mark(); ok {
-		t.past = &past{first: m, before: m, round: m}
+		t.history = &history{first: m, before: m, round: m}
 	}
 }
 
-// deals marks a new round and trims the history.
-func (t *Table) deals() {
-	p := t.past
+// beginRound marks a new round and trims the history.
+func (t *Table) beginRound() {
+	p := t.history
 	if p == nil || len(p.actions) == p.round.at {
 		return
 	}
@@ -61,11 +61,11 @@ func (t *Table) deals() {
 	}
 	m.at = len(p.actions)
 	p.before, p.round = p.round, m
-	if gone := p.before.at; len(p.actions) > longestPast && gone > 0 && !t.whole {
+	if gone := p.before.at; len(p.actions) > maxHistoryBytes && gone > 0 && !t.whole {
 		p.actions = slices.Clone(p.actions[gone:])
 		p.before.at, p.round.at = 0, p.round.at-gone
 		p.first = p.before
-		t.part = true
+		t.trimmed = true
 	}
 	t.wake(p.round)
 }
@@ -73,36 +73,36 @@ func (t *Table) deals() {
 // note appends actions to the history.
 func (t *Table) note(actions []match.Action) {
 	for _, a := range actions {
-		if t.past == nil {
+		if t.history == nil {
 			return
 		}
 		text := a.String()
 		if same, err := t.Match.Game().Action([]byte(text)); err != nil || same != a { // a third-party game without notation
-			t.past = nil
+			t.history = nil
 			return
 		}
-		t.past.actions = append(append(t.past.actions, text...), '\n')
+		t.history.actions = append(append(t.history.actions, text...), '\n')
 	}
 }
 
 // Rest packs the table to save memory. Match is nil until Wake is called.
 func (t *Table) Rest() {
-	if t.past != nil {
+	if t.history != nil {
 		t.Match = nil
 	}
 }
 
 // Wake unpacks the current round, which is all that bots need.
 func (t *Table) Wake() {
-	if t.Match == nil && t.past != nil {
-		t.wake(t.past.round)
+	if t.Match == nil && t.history != nil {
+		t.wake(t.history.round)
 	}
 }
 
 // Recall unpacks the history back to an observation, as far as it is retained.
 func (t *Table) Recall(observed int) {
-	if t.Wake(); t.past != nil && t.awake > 0 && observed < t.past.round.observed {
-		t.wake(t.past.first)
+	if t.Wake(); t.history != nil && t.awake > 0 && observed < t.history.round.observed {
+		t.wake(t.history.first)
 	}
 }
 
@@ -111,7 +111,7 @@ func (t *Table) wake(from mark) {
 	g, _ := t.Options.game()
 	m, _ := g.Restore(from.position, from.observed, from.made...)
 	var actions []match.Action
-	for line := range bytes.Lines(t.past.actions[from.at:]) {
+	for line := range bytes.Lines(t.history.actions[from.at:]) {
 		a, _ := g.Action(line[:len(line)-1])
 		actions = append(actions, a)
 	}

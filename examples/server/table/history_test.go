@@ -51,9 +51,9 @@ func TestRest(t *testing.T) {
 		rests.Recall(0)
 		runtime.GC()
 		runtime.ReadMemStats(&after)
-		t.Logf("%s: %d entries, %d bytes of actions; awake, it has %d KB more", o.Game, len(log), len(rests.past.actions), int(after.HeapAlloc-before.HeapAlloc)>>10)
+		t.Logf("%s: %d entries, %d bytes of actions; awake, it has %d KB more", o.Game, len(log), len(rests.history.actions), int(after.HeapAlloc-before.HeapAlloc)>>10)
 		require.True(t, rests.Over())
-		require.Less(t, len(rests.past.actions), 2*longestPast)
+		require.Less(t, len(rests.history.actions), 2*maxHistoryBytes)
 		require.GreaterOrEqual(t, len(rests.Match.Look(0).Observations(0)), min(150, rests.Match.Look(0).Observed()))
 	}
 }
