@@ -12,7 +12,14 @@ import (
 
 	"github.com/nats-io/nats.go"
 
+	"github.com/cardverse/rules/examples/server/internal/dirlock"
 	"github.com/cardverse/rules/examples/server/journal"
+)
+
+// Names within a data directory.
+const (
+	storeDir   = "jetstream"
+	damageFile = "damaged"
 )
 
 // backup runs the backup or restore command.
@@ -41,7 +48,7 @@ func backup(ctx context.Context, args []string, restore bool) (err error) {
 		return nil
 	}
 	if o.nats == "" {
-		if _, err := os.Stat(filepath.Join(o.data, "damaged")); err == nil {
+		if _, err := os.Stat(filepath.Join(o.data, damageFile)); err == nil {
 			if _, err := os.Stat(path); err == nil {
 				return fmt.Errorf("backup: the event log is damaged, and %s may be the last good copy; choose another file", path)
 			}
@@ -68,7 +75,7 @@ func backup(ctx context.Context, args []string, restore bool) (err error) {
 }
 
 // restoreFile restores a backup. An embedded log is staged in a subdirectory, so that no server ever opens a part of it.
-func restoreFile(ctx context.Context, o options, path string) error {
+func restoreFile(ctx context.Context, o options, path string) (err error) {
 	file, err := os.Open(path)
 	if err != nil {
 		return err
@@ -76,12 +83,20 @@ func restoreFile(ctx context.Context, o options, path string) error {
 	defer file.Close()
 	target := o.data
 	if o.nats == "" {
-		if _, err := os.Stat(filepath.Join(target, "jetstream")); err == nil {
+		_, missing := os.Stat(target)
+		unlock, failed := dirlock.Lock(target) // a server that started meanwhile would create an empty log
+		if failed != nil {
+			return failed
+		}
+		defer unlock()
+		if _, err := os.Stat(filepath.Join(target, storeDir)); err == nil {
 			return fmt.Errorf("%s already contains an event log; choose a new -data directory", target)
 		}
-		if _, err := os.Stat(target); err != nil {
-			defer os.Remove(target) // succeeds only if it stays empty
-		}
+		defer func() {
+			if err != nil && missing != nil {
+				_, _ = os.Remove(filepath.Join(target, dirlock.File)), os.Remove(target)
+			}
+		}()
 		o.data = filepath.Join(target, "restore-"+rand.Text())
 		defer os.RemoveAll(o.data)
 	}
@@ -93,9 +108,20 @@ func restoreFile(ctx context.Context, o options, path string) error {
 	if stop(); err != nil || o.nats != "" {
 		return err
 	}
-	staged, err := os.ReadDir(o.data)
-	for _, entry := range staged {
-		err = errors.Join(err, os.Rename(filepath.Join(o.data, entry.Name()), filepath.Join(target, entry.Name())))
+	return moveLog(o.data, target)
+}
+
+// moveLog moves a data directory's files. The store moves last, so that after a failure the restore can be repeated.
+func moveLog(from, to string) error {
+	move := func(name string) error { return os.Rename(filepath.Join(from, name), filepath.Join(to, name)) }
+	entries, err := os.ReadDir(from)
+	for _, entry := range entries {
+		if entry.Name() != storeDir && entry.Name() != dirlock.File {
+			err = errors.Join(err, move(entry.Name()))
+		}
 	}
-	return err
+	if err = errors.Join(err, os.RemoveAll(filepath.Join(to, damageFile))); err != nil { // it was about an earlier store
+		return err
+	}
+	return move(storeDir)
 }

@@ -6,10 +6,13 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"runtime"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/cardverse/rules/examples/server/internal/dirlock"
 )
 
 // A backup of a running server restores into another. One that is cut between two streams does not.
@@ -44,7 +47,15 @@ func TestBackup(t *testing.T) {
 	require.NoError(t, os.WriteFile(other, whole[:strings.Index(string(whole), "TABLES-3/about.json")], 0o600))
 	require.ErrorContains(t, backup(t.Context(), []string{"-data", filepath.Join(dir, "new"), other}, true), "incomplete backup")
 	require.NoDirExists(t, filepath.Join(dir, "new"))
+	unlock, err := dirlock.Lock(filepath.Join(dir, "new"))
+	require.NoError(t, err)
+	if runtime.GOOS != "windows" { // which has no such lock
+		require.ErrorContains(t, backup(t.Context(), []string{"-data", filepath.Join(dir, "new"), file}, true), "in use")
+	}
+	unlock()
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "new/damaged"), nil, 0o600))
 	require.NoError(t, backup(t.Context(), []string{"-data", filepath.Join(dir, "new"), file}, true))
+	require.NoFileExists(t, filepath.Join(dir, "new/damaged"))
 	run(filepath.Join(dir, "new"), func(url string) {
 		r, err := http.NewRequest("GET", url+"/"+ann.Table, nil)
 		require.NoError(t, err)

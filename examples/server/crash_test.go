@@ -82,6 +82,14 @@ func TestModel(t *testing.T) {
 	require.False(t, accepts(true, verdict{"", 1, false}, verdict{"", 1, false}), "applied twice")
 	require.False(t, accepts(true, verdict{reason: "stale"}), "applied, but rejected")
 	require.False(t, accepts(true, verdict{"", 2, false}), "wrong count")
+	other, err := core7.ParseHand("XXXXXXX")
+	require.NoError(t, err)
+	for _, second := range []verdict{{"", 1, false}, {"", 1, true}, {"", 2, false}, {reason: "stale"}} {
+		require.Equal(t, second.reason == "stale", porcupine.CheckOperations(model, []porcupine.Operation{
+			{Input: submission{0, core7.Choose(0, hand), true}, Output: verdict{"", 1, false}, Return: 1},
+			{Input: submission{0, core7.Choose(0, other), true}, Output: second, Return: 1},
+		}), "two actions with one sequence number")
+	}
 }
 
 // ok retries a request, which must succeed.
@@ -217,8 +225,11 @@ func TestCrash(t *testing.T) {
 	stop.Store(true)
 	playing.Wait()
 
-	for range s.addrs {
-		s.ok("GET", "/api/tables/"+s.old.Table, s.old.Token, nil)
+	for i := range s.addrs {
+		s.wait(i)
+		status, response, err := s.send(i, "GET", "/api/tables/"+s.old.Table, s.old.Token, nil)
+		require.NoError(t, err)
+		require.Equal(t, 200, status, "node %d: %v", i, response)
 	}
 	actions := 0
 	for match, history := range histories {

@@ -3,16 +3,15 @@ package main
 import (
 	"context"
 	"log/slog"
-	"net"
 	"testing"
 	"time"
 
-	"github.com/nats-io/nats-server/v2/server"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"github.com/cardverse/rules/ai"
 	"github.com/cardverse/rules/ai/arena"
+	"github.com/cardverse/rules/examples/server/internal/natstest"
 	"github.com/cardverse/rules/examples/server/journal"
 )
 
@@ -71,18 +70,8 @@ func TestLeague(t *testing.T) {
 
 // A run survives an outage and a redelivery without counting a part twice.
 func TestLeague_Outage(t *testing.T) {
-	o := &server.Options{Host: "127.0.0.1", Port: server.RANDOM_PORT, JetStream: true, StoreDir: t.TempDir(), NoSigs: true, NoLog: true}
-	start := func() *server.Server {
-		ns, err := server.NewServer(o)
-		require.NoError(t, err)
-		ns.Start()
-		require.True(t, ns.ReadyForConnections(20*time.Second))
-		t.Cleanup(ns.Shutdown)
-		return ns
-	}
-	ns := start()
-	o.Port = ns.Addr().(*net.TCPAddr).Port
-	settings := options{nats: ns.ClientURL()}
+	ns := natstest.New(t)
+	settings := options{nats: ns.URL}
 	nc, stop, err := settings.log(slog.New(slog.DiscardHandler))
 	require.NoError(t, err)
 	defer stop()
@@ -102,12 +91,11 @@ func TestLeague_Outage(t *testing.T) {
 		assert.NoError(t, err)
 		sum <- r
 	}()
-	ns.Shutdown()
-	ns.WaitForShutdown()
+	ns.Stop()
 	worked := make(chan error, 1)
 	go func() { worked <- q.work(ctx) }()
 	time.Sleep(500 * time.Millisecond) // the length of the outage
-	start()
+	ns.Start()
 	select {
 	case r := <-sum:
 		require.Equal(t, 20, r.Deals)

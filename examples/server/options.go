@@ -141,7 +141,7 @@ func (o *options) log(log *slog.Logger) (*nats.Conn, func(), error) {
 
 func (o *options) settings(log *slog.Logger) journal.Options {
 	s := journal.Options{Replicas: o.replicas, Keep: o.keep, Most: o.most, Log: log}
-	s.Change.Replicas, s.Change.Keep, s.Change.Most = o.given["replicas"], o.given["keep"], o.given["most"]
+	s.Change.Replicas, s.Change.Keep, s.Change.Most = o.given["replicas"] && o.replicas > 0, o.given["keep"], o.given["most"]
 	if o.peers != "" && o.replicas == 0 {
 		s.Replicas = min(strings.Count(o.peers, ",")+1, 3)
 	}

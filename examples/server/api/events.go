@@ -66,6 +66,9 @@ func (a *api) events(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
+// arriveTimeout bounds how long all streams of a table together hold up its readers while the log does not respond.
+const arriveTimeout = 3 * time.Second
+
 // run registers the player's presence and sends events until the client disconnects, an error occurs or the server stops.
 func (s *stream) run(ctx context.Context, watch bool) {
 	var retry <-chan time.Time
@@ -75,6 +78,8 @@ func (s *stream) run(ctx context.Context, watch bool) {
 		if s.place.Token == "" {
 			return
 		}
+		ctx, cancel := context.WithTimeout(ctx, arriveTimeout)
+		defer cancel()
 		next, err := s.house.Arrive(ctx, s.table, s.place.Token, watch)
 		leave() // only now, so that the player stays connected throughout
 		leave = next

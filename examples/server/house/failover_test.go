@@ -76,22 +76,35 @@ func TestLease(t *testing.T) {
 
 // A node that was paused received no heartbeats meanwhile, which does not mean that players have left.
 func TestPause(t *testing.T) {
-	withCluster(t, 2, func(w *cluster) {
-		people := w.seated(duel, "Ann", "Ben")
-		id := people[0].Table
-		for _, p := range people {
-			defer w.arrive(w.houses[1], p, true)()
-		}
-		w.after(time.Minute)
-		n := len(w.types(id, 0))
-		w.conns[0].isolated.Store(true)
-		w.conns[0].pause(10 * time.Minute)
-		w.after(10*time.Minute + time.Second)
-		w.conns[0].isolated.Store(false)
-		w.after(time.Hour)
-		require.Empty(w, w.types(id, n))
-		require.True(w, w.look(w.houses[0], id).Seats[0].Connected)
-	})
+	for name, pause := range map[string]func(*cluster){
+		"process": func(w *cluster) {
+			w.conns[0].pause(10 * time.Minute)
+			w.after(10*time.Minute + time.Second)
+		},
+		"machine": func(w *cluster) { // the network goes down first and comes back last
+			w.after(6 * time.Second)
+			w.conns[0].skew.Store(int64(10 * time.Minute))
+			w.after(7 * time.Second)
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			withCluster(t, 2, func(w *cluster) {
+				people := w.seated(duel, "Ann", "Ben")
+				id := people[0].Table
+				for _, p := range people {
+					defer w.arrive(w.houses[1], p, true)()
+				}
+				w.after(time.Minute)
+				n := len(w.types(id, 0))
+				w.conns[0].isolated.Store(true)
+				pause(w)
+				w.conns[0].isolated.Store(false)
+				w.after(time.Hour)
+				require.Empty(w, w.types(id, n))
+				require.True(w, w.look(w.houses[0], id).Seats[0].Connected)
+			})
+		})
+	}
 }
 
 // When a machine wakes, only its wall clock shows that it slept. The node then reads each table before using it.
@@ -104,6 +117,25 @@ func TestSuspend(t *testing.T) {
 		w.conns[0].skew.Store(int64(time.Hour))
 		w.after(time.Second)
 		require.False(w, w.look(w.houses[0], ann.Table).Seats[0].Here)
+	})
+}
+
+// The same holds for a bot's turn, and the match then continues.
+func TestSuspend_Bots(t *testing.T) {
+	withCluster(t, 1, func(w *cluster) {
+		o := president(1)
+		o.Pause = 10_000
+		bots, err := w.houses[0].Open(w.Context(), o, "")
+		require.NoError(w, err)
+		w.after(5 * time.Second)
+		n := len(w.types(bots.Table, 0))
+		w.conns[0].skew.Store(int64(time.Hour))
+		w.conns[0].reads.Store(0)
+		w.after(10 * time.Second)
+		require.EqualValues(w, 1, w.conns[0].reads.Load())
+		require.Equal(w, []string{"act"}, w.types(bots.Table, n))
+		w.after(time.Hour)
+		require.Equal(w, "over", w.look(w.houses[0], bots.Table).State)
 	})
 }
 

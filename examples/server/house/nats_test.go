@@ -10,11 +10,14 @@ import (
 	"testing"
 	"time"
 
+	"github.com/prometheus/client_golang/prometheus/testutil"
 	"github.com/stretchr/testify/require"
 
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/core7"
+	"github.com/cardverse/rules/examples/server/internal/metrics"
 	"github.com/cardverse/rules/examples/server/internal/node"
+	"github.com/cardverse/rules/examples/server/internal/replica"
 	"github.com/cardverse/rules/examples/server/journal"
 	"github.com/cardverse/rules/examples/server/table"
 )
@@ -96,17 +99,53 @@ func TestContention(t *testing.T) {
 				})
 			}
 			racers.Wait()
-			l := awaitEnd(t, houses[0], ann.Table)
-			require.Equal(t, l, awaitEnd(t, houses[1], ann.Table))
-			folded, _ := entriesOf(t, j, ann.Table)
-			require.EqualValues(t, folded.Match.Look(0).Made(), applied.Load())
-			text, err := houses[1].Export(t.Context(), ann.Table, 1)
-			require.NoError(t, err)
-			commitments, _, err := table.Verify(text)
-			require.NoError(t, err)
-			require.Equal(t, l.Commitments, commitments)
+			require.EqualValues(t, agreedEnd(t, j, houses, ann.Table).Match.Look(0).Made(), applied.Load())
 		})
 	}
+}
+
+// Leases only save work. Two nodes with the same name both hold every lease, and race for each deal and bot action.
+func TestContention_Bots(t *testing.T) {
+	j := newJournal(t, journal.Options{})
+	config := node.Config{Env: replica.Env{Log: j, Logger: slog.New(slog.DiscardHandler), Wall: time.Now}, Render: renderListing}
+	config.Seed = func(scope string) [32]byte {
+		if scope == "name" {
+			return [32]byte{}
+		}
+		return secureSeed(scope)
+	}
+	var houses []*House
+	for range 2 {
+		n, err := node.Start(config)
+		require.NoError(t, err)
+		t.Cleanup(n.Close)
+		houses = append(houses, &House{n})
+	}
+	conflicts := testutil.ToFloat64(metrics.Conflicts)
+	var tables []string
+	for range maxBotTables {
+		o, err := houses[0].Open(t.Context(), president(2), "")
+		require.NoError(t, err)
+		tables = append(tables, o.Table)
+	}
+	for _, id := range tables {
+		agreedEnd(t, j, houses, id)
+	}
+	require.Greater(t, testutil.ToFloat64(metrics.Conflicts), conflicts, "the nodes did not race")
+}
+
+// agreedEnd waits for the end of a match, checks that two nodes, the log and the record agree, and returns the table.
+func agreedEnd(t *testing.T, j *journal.Journal, houses []*House, id string) *table.Table {
+	l := awaitEnd(t, houses[0], id)
+	require.Equal(t, l, awaitEnd(t, houses[1], id))
+	folded, _ := entriesOf(t, j, id)
+	require.True(t, folded.Over())
+	text, err := houses[1].Export(t.Context(), id, 1)
+	require.NoError(t, err)
+	commitments, _, err := table.Verify(text)
+	require.NoError(t, err)
+	require.Equal(t, l.Commitments, commitments)
+	return folded
 }
 
 // A table loaded from a snapshot equals one replayed from the start.

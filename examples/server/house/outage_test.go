@@ -12,27 +12,18 @@ import (
 	"testing"
 	"time"
 
-	"github.com/nats-io/nats-server/v2/server"
 	"github.com/nats-io/nats.go"
 	"github.com/stretchr/testify/require"
 
+	"github.com/cardverse/rules/examples/server/internal/natstest"
 	"github.com/cardverse/rules/examples/server/internal/node"
 	"github.com/cardverse/rules/examples/server/journal"
 )
 
 // During an outage, requests fail and change nothing. Afterward, matches resume.
 func TestOutage(t *testing.T) {
-	o := &server.Options{Host: "127.0.0.1", Port: server.RANDOM_PORT, JetStream: true, StoreDir: t.TempDir(), NoSigs: true, NoLog: true}
-	log := func() *server.Server {
-		ns, err := server.NewServer(o)
-		require.NoError(t, err)
-		ns.Start()
-		require.True(t, ns.ReadyForConnections(20*time.Second))
-		t.Cleanup(ns.Shutdown)
-		return ns
-	}
-	ns := log()
-	nc, err := nats.Connect(ns.ClientURL(), nats.MaxReconnects(-1), nats.ReconnectWait(50*time.Millisecond))
+	ns := natstest.New(t)
+	nc, err := nats.Connect(ns.URL, nats.MaxReconnects(-1), nats.ReconnectWait(50*time.Millisecond))
 	require.NoError(t, err)
 	defer nc.Close()
 	j, err := journal.Open(t.Context(), nc, journal.Options{Replicas: 1, Most: -1})
@@ -46,9 +37,7 @@ func TestOutage(t *testing.T) {
 	bots, err := h.Open(t.Context(), slow, "")
 	require.NoError(t, err)
 
-	o.Port = ns.Addr().(*net.TCPAddr).Port
-	ns.Shutdown()
-	ns.WaitForShutdown()
+	ns.Stop()
 	require.Eventually(t, func() bool { return !nc.IsConnected() }, 5*time.Second, time.Millisecond)
 	for range 100 {
 		require.ErrorIs(t, h.Start(t.Context(), ann.Table, ann.Token), journal.ErrAway)
@@ -59,7 +48,7 @@ func TestOutage(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, "waiting", l.State)
 
-	log()
+	ns.Start()
 	awaitEnd(t, h, bots.Table)
 	require.NoError(t, h.Start(t.Context(), ann.Table, ann.Token))
 	for _, id := range []string{ann.Table, bots.Table} {
@@ -135,15 +124,11 @@ func (w *dialer) set(cut bool) {
 
 // After a reconnection, readers and watchers see what the node missed.
 func TestReconnect(t *testing.T) {
-	ns, err := server.NewServer(&server.Options{Host: "127.0.0.1", Port: server.RANDOM_PORT, JetStream: true, StoreDir: t.TempDir(), NoSigs: true, NoLog: true})
-	require.NoError(t, err)
-	ns.Start()
-	t.Cleanup(ns.Shutdown)
-	require.True(t, ns.ReadyForConnections(20*time.Second))
+	ns := natstest.New(t)
 	way := &dialer{}
 	var houses []*House
 	for _, o := range [][]nats.Option{nil, {nats.SetCustomDialer(way), nats.ReconnectWait(10 * time.Millisecond), nats.MaxReconnects(-1)}} {
-		nc, err := nats.Connect(ns.ClientURL(), o...)
+		nc, err := nats.Connect(ns.URL, o...)
 		require.NoError(t, err)
 		t.Cleanup(nc.Close)
 		j, err := journal.Open(t.Context(), nc, journal.Options{})
@@ -203,11 +188,14 @@ func TestFull(t *testing.T) {
 		}
 	}
 	require.ErrorIs(t, err, journal.ErrAway)
+	require.ErrorIs(t, err, journal.ErrFull)
 	require.ErrorIs(t, h.Healthy(t.Context()), journal.ErrFull)
 	require.Greater(t, len(acknowledged), 3)
 	for id, n := range acknowledged {
 		_, entries := entriesOf(t, j, id)
 		require.Equal(t, n, entries)
+		_, _, err := h.Look(t.Context(), id, Place{Token: "unknown"})
+		require.NoError(t, err, "reads do not need room")
 		require.NoError(t, h.node.Use(t.Context(), id, func(cached *node.Table) error {
 			cached.Received = cached.Received.Add(-expiry)
 			return nil

@@ -15,7 +15,7 @@ import (
 	"github.com/cardverse/rules/examples/server/internal/idempotency"
 	"github.com/cardverse/rules/examples/server/internal/metrics"
 	"github.com/cardverse/rules/examples/server/internal/node"
-	"github.com/cardverse/rules/examples/server/internal/replica"
+	"github.com/cardverse/rules/examples/server/internal/shard"
 	"github.com/cardverse/rules/examples/server/table"
 )
 
@@ -56,7 +56,7 @@ func (h *House) Open(ctx context.Context, o table.Options, name string) (*Opened
 	r, token := h.identify(ctx, "open", string(options), name)
 	c, id := command.Open{Options: o, Name: name, Token: token, Denied: h.admit(o, name)}, h.node.Log.NewTable()
 	if key := idempotency.FromContext(ctx); key != "" {
-		id = key.Table(replica.Shard(id) != "")
+		id = key.Table(shard.Of(id) != "")
 		// Records outlive their table, and a new table with the same ID would inherit them.
 		if record, err := h.node.Log.Kept(ctx, node.RecordName(id, 1)); err != nil {
 			return nil, err

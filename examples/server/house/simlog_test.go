@@ -86,6 +86,7 @@ type simConn struct {
 	deaf        atomic.Bool  // no entries are notified
 	isolated    atomic.Bool  // broadcasts vanish without an error
 	pausedUntil atomic.Int64 // Unix nanoseconds
+	reads       atomic.Int32 // calls of Read
 	skew        atomic.Int64 // of the wall clock
 
 	// The log's mutex guards these.
@@ -211,6 +212,7 @@ func (c *simConn) Confirm(ctx context.Context, id string, last uint64) error {
 }
 
 func (c *simConn) Read(ctx context.Context, id string, after uint64, f func(journal.Entry)) error {
+	c.reads.Add(1)
 	all, err := call(ctx, c, fmt.Sprint("read", id, after), func() ([]journal.Entry, error) { return c.entries[id], nil })
 	r := c.rand(c.index, id)
 	switch c.draw(r, staleRead, dropped) {

@@ -44,9 +44,9 @@ func TestTurn(t *testing.T) {
 		require.Equal(w, []int{0, 6}, w.left(one, id))
 		require.Equal(w, 6, w.look(two, id).Left)
 
-		w.after(2 * time.Second)
 		w.kill(one)
 		w.kill(two)
+		w.after(2 * time.Second) // too short to count as an outage
 		three := w.start()
 		require.Equal(w, []int{0, 4}, w.left(three, id))
 		w.after(4900 * time.Millisecond)

@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -100,6 +101,32 @@ func (c *cluster) leaders(i int) (names []string) {
 	return names
 }
 
+// stall appends to a table of each shard through a node while f runs, and returns the longest time between two entries.
+func (c *cluster) stall(i int, f func()) time.Duration {
+	var done atomic.Bool
+	var all sync.WaitGroup
+	longest := make([]time.Duration, shards)
+	for n := range shards {
+		all.Go(func() {
+			table, last, before := fmt.Sprintf("%d%032d", n+1, time.Now().UnixNano()), uint64(0), time.Now()
+			for final := false; !final; {
+				after := done.Load()
+				seq, err := c.nodes[i].Append(c.Context(), table, last, []byte("entry"))
+				if longest[n] = max(longest[n], time.Since(before)); err == nil {
+					last, before, final = seq, time.Now(), after
+				} else { // it may have been stored
+					_ = c.nodes[i].Read(c.Context(), table, last, func(e Entry) { last = e.Seq })
+					final = longest[n] > time.Minute
+				}
+			}
+		})
+	}
+	f()
+	done.Store(true)
+	all.Wait()
+	return slices.Max(longest)
+}
+
 // Each node leads a shard. Nodes can stop, return with an empty directory or be added, and a backup restores elsewhere.
 func TestCluster(t *testing.T) {
 	c := newCluster(t, 3)
@@ -120,11 +147,8 @@ func TestCluster(t *testing.T) {
 	require.NoError(t, err)
 	require.False(t, exists, "no such shard")
 
-	// A stopping node hands its shard over, so a write succeeds within its timeout. An election would start later.
-	c.stop(1)
-	for _, at := range locations("")[1:] {
-		require.NoError(t, c.nodes[0].probe(t.Context(), at))
-	}
+	// A stopping node hands its shard over. Without that, an election would start after four seconds at the earliest.
+	require.Less(t, c.stall(0, func() { c.stop(1) }), 2*time.Second)
 	require.NoError(t, os.RemoveAll(filepath.Join(c.dir, "node1")))
 	c.start(1)
 	c.until(balanced)
@@ -183,4 +207,33 @@ func TestCluster(t *testing.T) {
 	text, err := j.Kept(t.Context(), "snapshot."+table)
 	require.NoError(t, err)
 	require.Equal(t, "snapshot", string(text))
+}
+
+// The number of replicas can be changed on an existing log, and a node that does not ask for a change keeps it.
+func TestCluster_Replicas(t *testing.T) {
+	c := newCluster(t, 3)
+	j, table := c.nodes[0], c.nodes[0].NewTable()
+	c.until(func(ctx context.Context) bool {
+		_, err := j.Append(ctx, table, 0, []byte("first"))
+		return err == nil || errors.Is(err, ErrMoved)
+	})
+	for _, step := range []struct {
+		options Options
+		want    int
+	}{{Options{Replicas: 2, Change: Change{Replicas: true}}, 2}, {Options{Replicas: 3}, 2}, {Options{Replicas: 3, Change: Change{Replicas: true}}, 3}} {
+		c.until(func(ctx context.Context) bool {
+			_, err := Open(ctx, j.js.Conn(), step.options)
+			return err == nil
+		})
+		for _, at := range append(locations("*"), location{stream: documentStream}) {
+			c.until(func(ctx context.Context) bool {
+				info, _ := j.stream(ctx, at.stream)
+				return info != nil && info.Config.Replicas == step.want
+			})
+		}
+	}
+	c.until(func(ctx context.Context) bool {
+		newest, _ := j.Newest(ctx, table)
+		return string(newest.Text) == "first"
+	})
 }

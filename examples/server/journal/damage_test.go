@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"testing"
 
+	"github.com/prometheus/client_golang/prometheus/testutil"
 	"github.com/stretchr/testify/require"
 )
 
@@ -53,7 +54,10 @@ func TestDamage(t *testing.T) {
 			require.NoError(t, os.Truncate(block, info.Size()*c.percent/100))
 			if c.percent < 100 {
 				for range 2 {
-					log := run(func(j *Journal) { require.ErrorIs(t, j.Healthy(t.Context()), ErrDamaged) })
+					log := run(func(j *Journal) {
+						require.ErrorIs(t, j.Healthy(t.Context()), ErrDamaged)
+						require.EqualValues(t, 1, testutil.ToFloat64(damaged))
+					})
 					require.Regexp(t, "ERROR.*damaged.*TABLES-1/msgs/1.blk", log)
 				}
 				require.NoError(t, os.Remove(filepath.Join(dir, damageFile)))

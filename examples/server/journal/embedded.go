@@ -16,6 +16,8 @@ import (
 
 	"github.com/nats-io/nats-server/v2/server"
 	"github.com/nats-io/nats.go"
+
+	"github.com/cardverse/rules/examples/server/internal/dirlock"
 )
 
 // Node configures an embedded NATS server.
@@ -35,12 +37,9 @@ func Start(n Node) (nc *nats.Conn, stop func(), err error) {
 	if n.Log == nil {
 		n.Log = slog.New(slog.DiscardHandler)
 	}
-	if err := os.MkdirAll(n.Dir, 0o700); err != nil {
-		return nil, nil, err
-	}
-	unlock, err := lock(filepath.Join(n.Dir, "lock"))
+	unlock, err := dirlock.Lock(n.Dir)
 	if err != nil {
-		return nil, nil, fmt.Errorf("data directory %s is in use by another server: %w", n.Dir, err)
+		return nil, nil, err
 	}
 	defer func() {
 		if err != nil {

@@ -102,9 +102,7 @@ func (j *Journal) Healthy(ctx context.Context) error {
 		return err
 	}
 	all := locations("")
-	if j.sharded.Load() {
-		all = all[1:]
-	} else {
+	if !j.sharded.Load() {
 		all = all[:1]
 	}
 	errs := make([]error, len(all))
@@ -123,16 +121,15 @@ func (j *Journal) Healthy(ctx context.Context) error {
 	if wait.Wait(); err != nil {
 		return err
 	}
-	away := 0
 	for _, err := range errs {
 		if errors.Is(err, ErrFull) || errors.Is(err, ErrBehind) {
 			return err
 		}
-		if err != nil {
-			away++
-		}
 	}
-	if away < len(all) { // a shard without a leader affects all servers equally
+	if len(errs) > 1 {
+		errs = errs[1:] // the legacy stream takes no new tables
+	}
+	if slices.Contains(errs, nil) { // a shard without a leader affects all servers equally
 		return nil
 	}
 	return errs[0]

@@ -134,6 +134,14 @@ func (j *Journal) ensure(ctx context.Context, want jetstream.StreamConfig) error
 	if change.Keep && c.MaxAge != want.MaxAge {
 		c.MaxAge, c.Duplicates = want.MaxAge, 0 // NATS chooses a deduplication window that fits
 	}
+	if used := int64(info.State.Bytes); c.Name == legacyStream && want.MaxBytes > 0 && 2*used > want.MaxBytes {
+		// v1 gave this stream the whole limit, and its matches need room to finish.
+		room := used + want.MaxBytes
+		if c.MaxBytes > 0 {
+			room = min(room, c.MaxBytes)
+		}
+		want.MaxBytes = max(want.MaxBytes, room)
+	}
 	if change.Most && j.wouldTruncate(info, want.MaxBytes) {
 		j.log.Warn("size limit not lowered: NATS before 2.15 could delete data", "stream", c.Name, "bytes", info.State.Bytes)
 	} else if change.Most {

@@ -6,12 +6,14 @@ import (
 	mrand "math/rand/v2"
 	"regexp"
 	"strconv"
+
+	"github.com/cardverse/rules/examples/server/internal/shard"
 )
 
 // A table's stream follows from its ID alone. v1 stores all tables in TABLES, under IDs of 32 digits. A sharded ID starts
 // with the shard's number; v1 rejects such an ID, so it never writes there.
 
-const shards = 3
+const shards = shard.Count
 
 // location is where a table is stored.
 type location struct {
@@ -26,10 +28,10 @@ const (
 )
 
 func locate(table string) location {
-	if len(table) != 33 {
-		return location{legacyStream, "table." + table, "confirm"}
+	if n := shard.Of(table); len(n) == 1 {
+		return locateIn(n, table)
 	}
-	return locateIn(table[:1], table)
+	return location{legacyStream, "table." + table, "confirm"}
 }
 
 func locateIn(n, table string) location {

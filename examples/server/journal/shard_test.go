@@ -3,6 +3,7 @@ package journal
 import (
 	"bytes"
 	"context"
+	"fmt"
 	"strings"
 	"testing"
 	"time"
@@ -96,6 +97,38 @@ func TestSharding_Upgrade(t *testing.T) {
 	info, err := tables.Info(t.Context())
 	require.NoError(t, err)
 	require.Equal(t, next, info.State.LastSeq)
+}
+
+// Sharding leaves the tables of v1 room to continue. Once that is used up, the health check fails.
+func TestSharding_Limit(t *testing.T) {
+	ns := newNATS(t, 1<<40)
+	v1 := connect(t, ns)
+	first(t, v1)
+	o := Options{Most: 1 << 20, Change: Change{Most: true}}
+	j, err := Open(t.Context(), connect(t, ns), o)
+	require.NoError(t, err)
+	tables := 0
+	add := func() error {
+		tables++
+		_, err := j.Append(t.Context(), fmt.Sprintf("%032d", tables), 0, make([]byte, 500))
+		return err
+	}
+	for range 500 { // more than a fifth of the limit
+		require.NoError(t, add())
+	}
+	v1.Close()
+	require.Eventually(t, j.sharded.Load, time.Minute, 10*time.Millisecond)
+	for range 200 {
+		require.NoError(t, add())
+	}
+	require.NoError(t, j.Healthy(t.Context()))
+	for err == nil {
+		err = add()
+	}
+	require.ErrorIs(t, err, ErrFull)
+	j, err = Open(t.Context(), connect(t, ns), o) // a restart does not raise the limit
+	require.NoError(t, err)
+	require.ErrorIs(t, j.Healthy(t.Context()), ErrFull)
 }
 
 // The size limit covers all streams. Only the selected options change an existing log.

@@ -9,6 +9,8 @@ import (
 	"errors"
 	"fmt"
 	"hash/crc32"
+
+	"github.com/cardverse/rules/examples/server/internal/shard"
 )
 
 // Key is a secret that is the same for all retries of a request. Every node derives the same table ID, token and
@@ -41,11 +43,11 @@ func (k Key) Derive(labels ...string) string {
 	return hex.EncodeToString(mac.Sum(nil)[:16])
 }
 
-// Table returns the ID of the table that the key opens. In a sharded log, an ID starts with its shard, 1 to 3.
+// Table returns the ID of the table that the key opens. In a sharded log, an ID starts with its shard.
 func (k Key) Table(sharded bool) string {
 	id := k.Derive("table")
 	if sharded {
-		return fmt.Sprint(1+crc32.ChecksumIEEE([]byte(id))%3) + id
+		return fmt.Sprint(1+crc32.ChecksumIEEE([]byte(id))%shard.Count) + id
 	}
 	return id
 }

@@ -1,7 +1,6 @@
 package node
 
 import (
-	"errors"
 	"maps"
 	"slices"
 	"sync"
@@ -11,7 +10,7 @@ import (
 	"github.com/cardverse/rules/examples/server/internal/command"
 	"github.com/cardverse/rules/examples/server/internal/gossip"
 	"github.com/cardverse/rules/examples/server/internal/replica"
-	"github.com/cardverse/rules/examples/server/journal"
+	"github.com/cardverse/rules/examples/server/internal/shard"
 	"github.com/cardverse/rules/examples/server/table"
 )
 
@@ -32,7 +31,7 @@ type mark struct {
 func (n *Node) observe(id string, seq uint64) {
 	n.mutex.Lock()
 	defer n.mutex.Unlock()
-	n.newest[replica.Shard(id)] = max(n.newest[replica.Shard(id)], seq)
+	n.newest[shard.Of(id)] = max(n.newest[shard.Of(id)], seq)
 }
 
 // expired adds a mark, and returns for each shard the sequence up to which entries are older than tableTTL.
@@ -62,6 +61,7 @@ func (n *Node) maintain() {
 	}
 	if failover || time.Since(n.scanned) >= scanInterval {
 		n.scan()
+		n.trackUptime() // resumes the turn timers without waiting for the next tick
 	}
 }
 
@@ -75,7 +75,7 @@ func (n *Node) scan() {
 	for chunk := range slices.Chunk(ids, len(ids)/8+1) {
 		workers.Go(func() {
 			for _, id := range chunk {
-				err := n.adopt(id, expired[replica.Shard(id)])
+				err := n.adopt(id, expired[shard.Of(id)])
 				n.warn("cannot load table", id, err)
 				incomplete.CompareAndSwap(false, replica.Unknown(err))
 			}
@@ -162,8 +162,7 @@ func (n *Node) expire(t *Table) error {
 			return err
 		}
 	}
-	// A full log checks the sequence first, and only deletions make room in it.
-	if err := t.Barrier(n.ctx); err != nil && !errors.Is(err, journal.ErrFull) || t.Seq != seq {
+	if err := t.Barrier(n.ctx); err != nil || t.Seq != seq {
 		return err
 	}
 	err := n.Log.Forget(n.ctx, t.ID)

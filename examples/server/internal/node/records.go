@@ -7,6 +7,7 @@ import (
 
 	"github.com/cardverse/rules/examples/server/internal/command"
 	"github.com/cardverse/rules/examples/server/internal/replica"
+	"github.com/cardverse/rules/examples/server/internal/shard"
 	"github.com/cardverse/rules/examples/server/journal"
 	"github.com/cardverse/rules/examples/server/table"
 )
@@ -53,7 +54,7 @@ func (n *Node) Publish(ctx context.Context, id string, seq uint64, d replica.Doc
 
 // Replay returns a table with the full history of one match, at the end of that match or at seq, whichever is first.
 func (n *Node) Replay(ctx context.Context, id string, seq uint64, match int) (*table.Table, error) {
-	defer n.throttle("replay "+replica.Shard(id), 1)() // any client can ask for this work
+	defer n.throttle("replay "+shard.Of(id), 1)() // any client can ask for this work
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
 	t, done := table.Whole(), false

@@ -10,7 +10,7 @@ import (
 	"github.com/cardverse/rules/examples/match"
 	"github.com/cardverse/rules/examples/server/internal/command"
 	"github.com/cardverse/rules/examples/server/internal/gossip"
-	"github.com/cardverse/rules/examples/server/internal/replica"
+	"github.com/cardverse/rules/examples/server/internal/shard"
 	"github.com/cardverse/rules/examples/server/internal/uptime"
 	"github.com/cardverse/rules/examples/server/table"
 )
@@ -57,7 +57,7 @@ func (n *Node) schedule(t *Table, wait time.Duration) {
 
 // enqueue has one of a shard's workers visit a table. Unlike new goroutines, workers need not grow their stacks.
 func (n *Node) enqueue(id string, f func(*Table)) {
-	value, running := n.queues.LoadOrStore(replica.Shard(id), make(chan func()))
+	value, running := n.queues.LoadOrStore(shard.Of(id), make(chan func()))
 	queue := value.(chan func())
 	for i := 0; !running && i < maxTasks; i++ {
 		go func() {
@@ -143,15 +143,15 @@ func (n *Node) trackUptime() {
 	shards := map[string]bool{}
 	for _, t := range n.Tables() {
 		if t.timed.Load() {
-			shards[replica.Shard(t.ID)] = true
+			shards[shard.Of(t.ID)] = true
 		}
 	}
-	for shard := range shards {
-		n.background("probe "+shard, func() {
-			if n.Log.Confirm(n.ctx, shard+n.Name+n.Name, 0) != nil { // no table has this ID
+	for number := range shards {
+		n.background("probe "+number, func() {
+			if n.Log.Confirm(n.ctx, number+n.Name+n.Name, 0) != nil { // no table has this ID
 				return
 			}
-			n.Uptime.Mark(shard, time.Now())
+			n.Uptime.Mark(number, time.Now())
 			n.background("uptime", func() {
 				if text, err := n.Log.Kept(n.ctx, uptime.Document); err == nil {
 					n.Uptime.Merge(text)

@@ -50,6 +50,9 @@ func (r *Replica) Commit(ctx context.Context, request command.Request) (command.
 // Barrier brings the replica up to date with every write that was acknowledged before the call.
 func (r *Replica) Barrier(ctx context.Context) error {
 	_, err := r.Commit(ctx, command.Request{Command: command.Barrier{}})
+	if errors.Is(err, journal.ErrFull) { // the log had already compared the sequence
+		return nil
+	}
 	return err
 }
 

@@ -11,6 +11,7 @@ import (
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/examples/server/internal/command"
 	"github.com/cardverse/rules/examples/server/internal/metrics"
+	"github.com/cardverse/rules/examples/server/internal/shard"
 	"github.com/cardverse/rules/examples/server/internal/uptime"
 	"github.com/cardverse/rules/examples/server/journal"
 	"github.com/cardverse/rules/examples/server/table"
@@ -66,15 +67,12 @@ type Document struct {
 // New returns an empty replica.
 func New(env *Env, id string) *Replica { return &Replica{State: command.NewState(), ID: id, env: env} }
 
-// Shard returns the prefix that all table IDs of a shard have in common.
-func Shard(id string) string { return id[:max(0, len(id)-32)] }
-
 // Offer applies a notified entry if it is the next one, and reports whether the replica now includes it.
 func (r *Replica) Offer(e journal.Entry) bool {
 	if e.Seq > r.Seq && e.Last == r.Seq {
 		r.apply(e)
 		if r.Options.Limit > 0 {
-			r.env.Uptime.Mark(Shard(r.ID), r.written)
+			r.env.Uptime.Mark(shard.Of(r.ID), r.written)
 		}
 	}
 	return e.Seq <= r.Seq
@@ -151,7 +149,7 @@ func (r *Replica) backdate(ctx context.Context) {
 	if r.Options.Limit == 0 {
 		return
 	}
-	if r.env.Uptime.Mark(Shard(r.ID), r.written); age > 1000 {
+	if r.env.Uptime.Mark(shard.Of(r.ID), r.written); age > 1000 {
 		text, _ := r.env.Log.Kept(ctx, uptime.Document)
 		r.env.Uptime.Merge(text)
 	}
@@ -164,7 +162,7 @@ func (r *Replica) backdate(ctx context.Context) {
 
 // Now returns the table's clock in milliseconds. It stands still during outages, and runs only at tables with a turn limit.
 func (r *Replica) Now() int64 {
-	return r.Time + max(0, r.env.Uptime.Since(Shard(r.ID), r.written).Milliseconds()-r.credit)
+	return r.Time + max(0, r.env.Uptime.Since(shard.Of(r.ID), r.written).Milliseconds()-r.credit)
 }
 
 // Left returns the milliseconds until a player's deadline, or false if the seat has none.

@@ -1,13 +1,12 @@
 //go:build linux || darwin || freebsd || netbsd || openbsd || dragonfly
 
-package journal
+package dirlock
 
 import (
 	"os"
 	"syscall"
 )
 
-// lock locks a file until unlock or process exit. Two servers in one directory would corrupt it.
 func lock(path string) (unlock func(), err error) {
 	file, err := os.OpenFile(path, os.O_CREATE|os.O_RDWR, 0o600)
 	if err != nil {

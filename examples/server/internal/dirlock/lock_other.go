@@ -1,5 +1,5 @@
 //go:build !(linux || darwin || freebsd || netbsd || openbsd || dragonfly)
 
-package journal
+package dirlock
 
 func lock(string) (unlock func(), err error) { return func() {}, nil }

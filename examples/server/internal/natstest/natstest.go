@@ -1,0 +1,45 @@
+// Package natstest runs a standalone NATS server that tests can stop and restart.
+package natstest
+
+import (
+	"net"
+	"testing"
+	"time"
+
+	"github.com/nats-io/nats-server/v2/server"
+	"github.com/stretchr/testify/require"
+)
+
+// Server is a JetStream server on a loopback port. It stops when its test ends.
+type Server struct {
+	URL string
+
+	t       testing.TB
+	options server.Options
+	running *server.Server
+}
+
+// New starts a server with an empty store.
+func New(t testing.TB) *Server {
+	s := &Server{t: t, options: server.Options{
+		Host: "127.0.0.1", Port: server.RANDOM_PORT, JetStream: true, StoreDir: t.TempDir(), NoSigs: true, NoLog: true,
+	}}
+	s.Start()
+	t.Cleanup(s.Stop)
+	return s
+}
+
+// Start starts a stopped server on the same port and store.
+func (s *Server) Start() {
+	running, err := server.NewServer(s.options.Clone())
+	require.NoError(s.t, err)
+	running.Start()
+	require.True(s.t, running.ReadyForConnections(20*time.Second))
+	s.running, s.URL, s.options.Port = running, running.ClientURL(), running.Addr().(*net.TCPAddr).Port
+}
+
+// Stop stops the server and waits for it.
+func (s *Server) Stop() {
+	s.running.Shutdown()
+	s.running.WaitForShutdown()
+}
