@@ -214,10 +214,18 @@ func (r *Rules) UnmarshalYAML(decode func(any) error) error {
 	return nil
 }
 
-// ignored discards a YAML value, which keeps unrelated settings out of error messages.
+// ignored discards a YAML value, which keeps unrelated settings out of error messages. It rejects a fraction, which the
+// library would truncate.
 type ignored struct{}
 
-func (*ignored) UnmarshalYAML(func(any) error) error { return nil }
+func (*ignored) UnmarshalYAML(decode func(any) error) error {
+	var number any
+	var whole int
+	if decode(&whole) == nil && decode(&number) == nil && number != nil && fmt.Sprint(number) != fmt.Sprint(whole) {
+		return fault(0, cards.CodeRange, fmt.Sprint("expected a whole number in the rules, found ", number))
+	}
+	return nil
+}
 
 // UnmarshalYAML returns an error if the data has a cause, since Err is an interface and cannot be restored.
 func (e *ReplayError) UnmarshalYAML(decode func(any) error) error {

@@ -29,7 +29,7 @@ func TestYAMLRules(t *testing.T) {
 	}
 
 	rules := president.Rules{Players: 5, Rounds: 2}
-	for _, text := range []string{`{exchange: 2}`, `{players: 3, revolutoin: true}`, `{enders: [8, 8]}`, `{enders: {a: 8}}`, `[4]`} {
+	for _, text := range []string{`{exchange: 2}`, `{rounds: 2.5}`, `{players: 3, revolutoin: true}`, `{enders: [8, 8]}`, `{enders: {a: 8}}`, `[4]`} {
 		require.Error(t, yaml.Unmarshal([]byte(text), &rules), text)
 	}
 	require.NoError(t, yaml.Unmarshal([]byte(`rounds: 3`), &rules))
