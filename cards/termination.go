@@ -3,6 +3,9 @@ package cards
 // Termination records why a match stopped before the rules ended it. The zero Termination means that it did not.
 //
 // A termination does not name a winner. How a resignation or a timeout is scored is up to the application.
+//
+// It takes effect after a record's last action. Text that is cut between two actions therefore reads as a match that was
+// terminated earlier; JSON and the binary form detect truncation.
 type Termination struct {
 	Cause Cause
 	Seat  Seat // the seat that resigned, timed out or left; 0 for EndedEarly

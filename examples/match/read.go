@@ -20,6 +20,9 @@ import (
 // A record may be valid only in part: an action is unparsable or illegal, the termination is impossible, or the record
 // is marked finished but ends early. Read then returns the match up to that point together with a *[Fault]. With any
 // other error, a *[cards.ParseError] or [ErrGame], the match is nil.
+//
+// Notation has no end marker, so an unfinished or terminated record that is cut between two actions reads as a shorter
+// match. JSON and the binary form detect every truncation.
 func Read(record []byte, games ...Game) (Match, error) {
 	if len(games) == 0 {
 		return nil, &strangeGame{"match: Read needs at least one game, such as match.Core7()"}
@@ -145,8 +148,15 @@ func newUnreadable(g Game, record []byte, err error) *Fault {
 	if isJSON(record) || isBinary(record) || !errors.As(err, &unread) || unread.Offset < placeOf(record, 1) {
 		return nil
 	}
-	number := sort.Search(len(record), func(n int) bool { return placeOf(record, n+1) > unread.Offset })
-	return newFault(g, record, max(number, 1), nil, err)
+	at := min(unread.Offset, len(record)-1) // an unexpected end belongs to the last action
+	number := sort.Search(len(record), func(n int) bool { return placeOf(record, n+1) > at })
+	fault := newFault(g, record, max(number, 1), nil, err)
+	if i := bytes.Index(record[fault.Offset:max(fault.Offset, at+1)], []byte(" [")); i > 0 {
+		// The action is complete, and the error is in its comment.
+		place := cards.ParseError{Offset: fault.Offset + i + 1}.In(string(record))
+		fault.Offset, fault.Line, fault.Column = place.Offset, place.Line, place.Column
+	}
+	return fault
 }
 
 // placeOf returns the byte offset of the action with the given 1-based index.

@@ -17,7 +17,7 @@ func (m *match[S, V, A, E, O]) Record() Record {
 	r := m.kind.Write(h.start, tags, slices.Clone(h.actions))
 	if m.kind.lost != nil {
 		if lost := m.kind.lost(r, h); lost != "" {
-			return lossyRecord{&strangeGame{"match: this game's records cannot store " + lost}}
+			return lossyRecord{cannotStore(lost)}
 		}
 	}
 	if len(h.comments) > 0 {
@@ -32,12 +32,17 @@ func (m *match[S, V, A, E, O]) Comments() cards.Comments {
 
 func (m *match[S, V, A, E, O]) SetComment(action int, text string) error {
 	if k := m.kind; text != "" && k.Write != nil && k.annotate(k.Write(m.loaded().start, cards.Tags{}, nil), nil) == nil {
-		return &strangeGame{"match: this game's records cannot store comments"}
+		return cannotStore("comments")
 	}
 	return m.host().SetComment(action, text)
 }
 
-// lostDefined reads a record back and names the part of h that it lacks, if any.
+func cannotStore(part string) error {
+	return &strangeGame{"match: this game's records cannot store " + part}
+}
+
+// lostDefined reads a record back and names the part of h that it lacks, if any. The counters of a restored match
+// are optional: a format that predates them still stores the same match.
 func (k *kind[S, V, A, E, O]) lostDefined(r Record, h history[S, A]) string {
 	if r == nil || k.Read == nil {
 		return ""
@@ -53,8 +58,6 @@ func (k *kind[S, V, A, E, O]) lostDefined(r Record, h history[S, A]) string {
 		return "a start position"
 	case tags.Termination != h.tags.Termination:
 		return "a termination"
-	case tags.Prior.Observed != h.tags.Prior.Observed || !slices.Equal(tags.Prior.Made, h.tags.Prior.Made):
-		return "the counters of a restored match"
 	}
 	return ""
 }
@@ -75,13 +78,19 @@ func (k *kind[S, V, A, E, O]) readDefined(record []byte) (h history[S, A], err e
 		return h, err
 	}
 	// A parse error means that Read accepts a further format, which has no comments.
-	switch k.Write(h.start, cards.Tags{}, nil).(type) {
+	var ignored bool // the record has a start position, which Read or Write drops
+	switch written := k.Write(h.start, cards.Tags{}, nil).(type) {
 	case core7.Record:
-		base, _ := readCore7(record)
-		h.comments = base.comments
+		base, _ := parse(record, core7.ParseRecord)
+		initial, _ := core7.New(base.Rules)
+		h.comments, ignored = base.Comments, written.Start.IsZero() && !base.Start.IsZero() && base.Start != initial
 	case president.Record:
-		base, _ := readPresident(record)
-		h.comments = base.comments
+		base, _ := parse(record, president.ParseRecord)
+		initial, _ := president.New(base.Rules)
+		h.comments, ignored = base.Comments, written.Start.IsZero() && !base.Start.IsZero() && base.Start != initial
+	}
+	if ignored {
+		return h, cannotStore("a start position")
 	}
 	return h, h.comments.Validate(len(h.actions))
 }

@@ -3,6 +3,7 @@ package match_test
 import (
 	"encoding"
 	"math/rand/v2"
+	"strings"
 	"sync"
 	"testing"
 
@@ -192,14 +193,43 @@ func TestLossyWriteIsAnError(t *testing.T) {
 	require.NoError(t, err)
 	counted, err := g.Restore(m.At(0).Position(), 7)
 	require.NoError(t, err)
+	require.Equal(t, m.At(0).Record().Notation(), counted.Record().Notation(), "formats written for v1.1 have no counters")
 	require.NoError(t, m.Terminate(cards.Termination{Cause: cards.Resigned}))
-	for _, m := range []match.Match{m, restored, counted} {
+	for _, m := range []match.Match{m, restored} {
 		_, err = m.Record().MarshalText()
 		require.ErrorIs(t, err, match.ErrGame)
 		_, err = m.Record().MarshalJSON()
 		require.ErrorIs(t, err, match.ErrGame)
 		_, err = match.Read([]byte(m.Record().Notation()), g)
 		require.Error(t, err)
+	}
+}
+
+// A Read function that predates start positions must not turn one into a new match.
+func TestLossyReadIsAnError(t *testing.T) {
+	d := match.PresidentDefinition()
+	d.Read = func(text []byte) (president.State, cards.Tags, []president.Action, error) {
+		r, err := president.ParseRecord(string(text))
+		start, _ := president.New(r.Rules)
+		return start, r.Tags, r.Actions, err
+	}
+	whole := firstRound(t, match.President())
+	_, err := match.Read([]byte(whole.Record().Notation()), match.Define(d))
+	require.NoError(t, err)
+	restored, err := match.President().Restore(whole.Position(), 0)
+	require.NoError(t, err)
+	_, err = match.Read([]byte(restored.Record().Notation()), match.Define(d))
+	require.ErrorIs(t, err, match.ErrGame)
+}
+
+func TestTruncatedCommentKeepsItsAction(t *testing.T) {
+	whole := firstRound(t, match.President()).At(6)
+	require.NoError(t, whole.SetComment(5, "a note"))
+	text := whole.Record().Notation()
+	for end := strings.Index(text, "[Comment") + 1; end < len(text)-1; end++ {
+		m, err := match.Read([]byte(text[:end]), match.President())
+		require.ErrorAs(t, err, new(*match.Fault))
+		require.Equal(t, whole.Actions(), m.Actions(), text[:end])
 	}
 }
 

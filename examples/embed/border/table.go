@@ -268,13 +268,19 @@ func (t *table) record(r *request) ([]byte, error) {
 	if record == nil {
 		return nil, ErrNone
 	}
+	document, err := record.MarshalJSON()
+	if errors.Is(err, match.ErrGame) { // a custom format cannot store this match
+		err = ErrNone
+	}
+	if err != nil {
+		return nil, err
+	}
 	var encoded string
-	var err error
 	if binary {
 		encoded, err = encodeBinary(record)
 	}
 	return answer("record", func(w *wire.Writer) {
-		write(w.Name("record"), record)
+		w.Name("record").Raw(document)
 		w.Name("text").String(record.Notation())
 		if binary {
 			w.Name("binary").String(encoded)
