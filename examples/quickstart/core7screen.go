@@ -50,8 +50,6 @@ func (w *core7Watcher) update(me match.Look, from int) bool {
 		o := seen.(core7.Observation)
 		if o.Kind == core7.Ended {
 			w.board()
-			w.paragraph("", "", phrase{fmt.Sprintf(w.words.result, w.lang.Core7Result(o.Result, w.names...), o.Result.By), bold})
-			w.say(w.words.wins, w.name(0), o.Result.Wins[0], w.name(1), o.Result.Wins[1])
 			continue
 		}
 		sentence := phrase{text: w.lang.Core7(o, w.names...)}
@@ -106,6 +104,10 @@ func (w *core7Watcher) board() {
 		w.hang(edge+hand, edge+blank(hand), "  ", row...)
 	}
 	w.say("")
+	if result, over := w.view.Result(); over {
+		w.paragraph("", "", phrase{fmt.Sprintf(w.words.result, w.lang.Core7Result(result, w.names...), result.By), bold})
+		w.say(w.words.wins, w.name(0), result.Wins[0], w.name(1), result.Wins[1])
+	}
 }
 
 // hand returns the cards of a seat as the viewer knows them, and a mark for each card gone.

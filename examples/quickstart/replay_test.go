@@ -48,7 +48,7 @@ func TestReplayFromEveryPosition(t *testing.T) {
 				m, err := g.Restore(whole.At(first).Position(), 9)
 				require.NoError(t, err)
 				require.NoError(t, m.Apply(next...))
-				end := ""
+				end := `(?s)saved position.*(total points|C1[0-6])` // the result
 				if m.Terminate(cards.Termination{Cause: cards.EndedEarly}) == nil {
 					end = `(?s)The match ends early\..*P21`
 					early++

@@ -55,14 +55,14 @@ type comment struct {
 	Text   string `json:"text"`
 }
 
-// commentsOf returns the comments of a match in order, as printable text.
+// commentsOf returns the comments of a match in order.
 func commentsOf(m match.Match) (list []comment) {
 	for _, c := range m.Comments() {
-		if text := narrate.Printable(c.Text); text != "" {
-			list = append(list, comment{c.Action + 1, text})
-		}
+		list = append(list, comment{c.Action + 1, c.Text})
 	}
 	return list
 }
 
-func (c comment) sentence(w *words.Words) string { return fmt.Sprintf(w.Comment, c.Action, c.Text) }
+func (c comment) sentence(w *words.Words) string {
+	return fmt.Sprintf(w.Comment, c.Action, narrate.Printable(c.Text))
+}

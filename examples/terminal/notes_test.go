@@ -57,7 +57,9 @@ func TestCompleteRecords(t *testing.T) {
 		for _, args := range [][]string{{"replay"}, {"analyse", "-worlds", "1"}} {
 			require.Regexp(t, "(?s)saved position.*Comment on #2: a secret\n.*"+sentence, run(m, "", args...))
 		}
-		require.Contains(t, run(m, "", "analyse", "-worlds", "1", "-json"), `"termination": "`+end.String())
+		analysis := run(m, "", "analyse", "-worlds", "1", "-json")
+		require.Contains(t, analysis, `"termination": "`+end.String())
+		require.Contains(t, analysis, `"a\u001b\nsecret"`)
 		for _, seat := range []cards.Seat{0, cards.Spectator} {
 			out := run(m, "", "replay", "-seat", seat.String())
 			require.NotContains(t, out, "secret")
