@@ -40,7 +40,7 @@ func listOddities() (list []any) {
 		list = append(list, n, int32(n), func(int) int { return n })
 	}
 	return append(list, []byte(nil), func(n int) int { return n }, (func(int) int)(nil), errors.New("another"), &fakeState{},
-		(*xml.Encoder)(nil), xml.StartElement{},
+		(*xml.Encoder)(nil), new(xml.Decoder), xml.StartElement{},
 		func(any) error { return nil }, func(any) error { return errors.New("not decoded") }, func([]byte) error { return nil })
 }
 
@@ -58,7 +58,7 @@ const mostCalls = 20_000
 // than Unmarshal methods are called. Use [Uncalled] to find omissions.
 func Calls(t T, odd []any, values ...any) {
 	t.Helper()
-	odd = append(slices.Concat(odd, oddities), xml.NewDecoder(strings.NewReader(""))) // a decoder cannot be shared
+	odd = slices.Concat(odd, oddities)
 	for _, value := range values {
 		v := reflect.ValueOf(value)
 		if v.Kind() == reflect.Func && !v.IsNil() {
@@ -113,7 +113,7 @@ func try(t T, odd []any, name string, function func() reflect.Value) {
 			if total > mostCalls {
 				n = random.IntN(len(list))
 			}
-			args[i], n = list[n%len(list)], n/len(list)
+			args[i], n = unread(list[n%len(list)]), n/len(list)
 		}
 		if fault := call(function(), args); fault != nil {
 			list := make([]string, len(args))
@@ -124,6 +124,19 @@ func try(t T, odd []any, name string, function func() reflect.Value) {
 			return
 		}
 	}
+}
+
+// unread replaces a reader with a new one, because a call consumes it.
+func unread(arg reflect.Value) reflect.Value {
+	switch r := arg.Interface().(type) {
+	case *strings.Reader:
+		if r != nil {
+			return reflect.ValueOf(new(*r))
+		}
+	case *xml.Decoder:
+		return reflect.ValueOf(xml.NewDecoder(strings.NewReader("<Index>1</Index><Err>x</Err><")))
+	}
+	return arg
 }
 
 // call calls a function, and returns what it panics with.
