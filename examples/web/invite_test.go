@@ -78,7 +78,10 @@ func TestInvite_Retry(t *testing.T) {
 	ask[any](b, waitingTable(-1, false))
 	rejected := press(".waiting li button", `answer({ message: "seat taken" }, 409)`)
 	b.until(`document.body.textContent.includes("seat taken")`)
-	joined := press(".waiting li button", lost, replySeated)
+	joined := press(".waiting li button", lost, lost, lost, lost, lost)
+	b.until(`document.body.textContent.includes("no network")`)
+	require.Equal(t, joined, press(".waiting li:last-child button", lost, replySeated), "the first request may have taken a seat")
+	require.Equal(t, 1, ask[int](b, posts+`.at(-1).body.seat`))
 	b.until(`document.querySelector("#notice").textContent === ""`)
 
 	ask[any](b, waitingTable(0, false))
@@ -86,4 +89,31 @@ func TestInvite_Retry(t *testing.T) {
 	b.until(`document.querySelector("#notice").textContent === ""`)
 	require.Len(t, map[string]bool{opened: true, rejected: true, joined: true, started: true}, 4)
 	require.Equal(t, sent, ask[int](b, posts+`.length`), "tapping several seats requests only one")
+}
+
+// A full shard is avoided with a new key, and retries end when the player leaves the table.
+func TestInvite_GiveUp(t *testing.T) {
+	t.Parallel()
+	const holdBackoff = `{ const set = setTimeout; globalThis.backoffs = []; globalThis.setTimeout = (f, ms) => (ms === 1000 ? -backoffs.push(f) : set(f, ms)); }`
+	b := open(t, shortPhone, server, holdBackoff)
+	fail := func(request int, code string) {
+		b.until(fmt.Sprintf(`%s[%d]`, posts, request))
+		ask[any](b, fmt.Sprintf(`%s[%d].answer({ code: %q }, 503)`, posts, request, code))
+		b.until(`document.querySelector("#notice").textContent.includes("Reconnecting")`)
+	}
+	endBackoff := func() { ask[any](b, `backoffs.splice(0).forEach((f) => f()), new Promise((done) => setTimeout(done))`) }
+	b.loaded()
+	b.click(".invite")
+	fail(0, "log_full")
+	endBackoff()
+	require.Equal(t, 2, ask[int](b, `new Set(`+posts+`.map(({ headers }) => headers["Idempotency-Key"])).size`))
+	ask[any](b, posts+`[1].`+replySeated)
+	ask[any](b, waitingTable(0, false))
+	b.click(".waiting .main")
+	fail(2, "log_away")
+	ask[any](b, `history.back()`)
+	b.text(".invite")
+	endBackoff()
+	require.Equal(t, 3, ask[int](b, posts+`.length`))
+	require.Empty(t, ask[string](b, `document.querySelector("#notice").textContent`))
 }

@@ -59,3 +59,39 @@ func TestBinaryLink(t *testing.T) {
 	b.visit(link[:len(link)-9])
 	b.until(`document.querySelector("#notice").textContent.includes("incomplete")`)
 }
+
+// TestBinaryFile opens a file whose record starts after one seat has gone out. Of the next two, one is penalized (H5).
+func TestBinaryFile(t *testing.T) {
+	t.Parallel()
+	rules := president.Default(4)
+	rules.Penalty = true
+	var record president.Record
+	var places []int
+	for pick := rand.New(rand.NewPCG(1, 2)).IntN; len(places) < 3 || [3]int(places) != [3]int{1, 2, 4}; {
+		whole := presidenttest.Random(rules, pick)
+		places = nil
+		for step := range whole.Replay() {
+			for _, e := range step.Events {
+				if o := e.For(cards.Spectator); o.Kind == president.WentOut {
+					if places = append(places, o.Number); len(places) == 1 {
+						record = president.Record{Tags: whole.Tags, Rules: rules, Start: step.State, Actions: whole.Actions[step.Index+1:]}
+					}
+				}
+			}
+		}
+	}
+	data, err := record.MarshalBinary()
+	require.NoError(t, err)
+	b := open(t, phone)
+	b.loaded()
+	ask[any](b, `{
+		const input = document.querySelector(".open input[type=file]"), chosen = new DataTransfer();
+		chosen.items.add(new File([Uint8Array.from(atob("`+base64.StdEncoding.EncodeToString(data)+`"), (c) => c.charCodeAt(0))], "r.bin"));
+		input.files = chosen.files;
+		input.dispatchEvent(new Event("change"));
+	}`)
+	require.Contains(t, b.text(".record-notes"), "saved position")
+	b.key(kb.End)
+	b.text("p.penalty")
+	require.Len(t, b.texts("p.penalty"), 1)
+}

@@ -12,6 +12,7 @@ import { type Scores, drawScores } from "./scores.js";
 import { drawOwnTables } from "./seats.js";
 import type { Look } from "./server.js";
 import type { Settings } from "./settings.js";
+import { recordInFile } from "./share.js";
 import type { Words } from "./words.js";
 
 /** What to play. */
@@ -148,9 +149,9 @@ export function drawHome(home: Home): Child {
         if (text.trim()) home.open(text);
       } },
         h("p", null, words.openHelp),
-        h("input", { type: "file", "aria-label": words.open, accept: ".txt,.json,text/plain,application/json", onchange: (event) => {
+        h("input", { type: "file", "aria-label": words.open, onchange: (event) => {
           const file = (event.target as HTMLInputElement).files?.[0];
-          if (file) home.open(file.text());
+          if (file) home.open(recordInFile(file));
         } }),
         h("label", null, h("span", null, words.paste), h("textarea", { name: "record", rows: 4, spellcheck: "false" })),
         h("button", { type: "submit" }, words.show))),

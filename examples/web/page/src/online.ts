@@ -230,7 +230,7 @@ export class Online {
 
   /** Does what the person asks the server for, and tells if it fails. */
   private ask(what: () => Promise<unknown>): void {
-    what().catch((error: Error) => this.notice(`${this.words().broken} ${error.message}`));
+    what().catch((error: Error) => this.gone.signal.aborted || this.notice(`${this.words().broken} ${error.message}`));
   }
 
   /** Lets the person play on for whom a computer has played. */
@@ -249,7 +249,7 @@ export class Online {
   private async start(): Promise<void> {
     this.again = true;
     try {
-      await server!.start(this.table, this.token, () => this.notice(this.words().reconnecting));
+      await server!.start(this.table, this.token, () => this.notice(this.words().reconnecting), this.gone.signal);
     } catch (error) {
       if (!(error instanceof ServerError && error.code === "started")) throw error;
     }
@@ -267,7 +267,7 @@ export class Online {
     const name = this.page.querySelector<HTMLInputElement>("[autocomplete=nickname]")?.value.trim() || this.name() || this.words().guest(seat);
     if (this.joining) return;
     this.joining = true;
-    const { token } = await server!.sit(this.table, name, seat, () => this.notice(this.words().reconnecting)).finally(() => (this.joining = false));
+    const { token } = await server!.sit(this.table, name, seat, () => this.notice(this.words().reconnecting), this.gone.signal).finally(() => (this.joining = false));
     keepSeat(this.table, token);
     this.last = "";
     this.stream.abort(); // the next one has other eyes

@@ -47,13 +47,12 @@ function trick(s: Sight<View>): { seat: number; cards: readonly Card[] }[] {
 function penalties({ past, view }: Sight<View>): Map<number, string> {
   const found = new Map<number, string>();
   const dealt = past.findLastIndex(({ observation }) => observation.type === "dealt");
-  const worst: readonly number[] = (view.phase === "playing" && view.worst) || [];
-  let best = 1;
-  for (const { observation: o, sentence } of past.slice(dealt + 1)) {
-    if (o.type !== "went_out") continue;
-    // After a start position, earlier places may have no observation, so only the view identifies a penalty.
-    if (o.place === best) best++;
-    else if (dealt >= 0 || worst.includes(o.seat)) found.set(o.seat, shown(sentence));
+  const round = past.slice(dealt + 1);
+  for (const [i, { observation: o, sentence }] of round.entries()) {
+    if (o.type !== "went_out" || o.place === 1) continue;
+    // It was a penalty if the place above was still free. That place may predate a start position, so ask the view.
+    const above = view.counts.findIndex((count, n) => count === 0 && placeOf(view, n) === o.place - 1);
+    if (above < 0 || round.slice(i).some(({ observation: later }) => later.type === "went_out" && later.seat === above)) found.set(o.seat, shown(sentence));
   }
   return found;
 }

@@ -29,7 +29,7 @@ export class Replay {
     private readonly share: (match: Match) => void,
     at?: number,
   ) {
-    this.at = at ?? Math.max(this.actions.findIndex(({ type }) => type !== "deal"), 0); // when there is something to see
+    this.at = at ?? (written.record.start ? 0 : Math.max(this.actions.findIndex(({ type }) => type !== "deal"), 0)); // when there is something to see
   }
 
   get title(): string {

@@ -111,8 +111,8 @@ function newKey(): string {
 }
 
 export class Server {
-  /** The idempotency keys of seat requests that have not succeeded or been rejected yet, by path and body. */
-  private readonly keys = new Map<string, string>();
+  /** The seat requests that have not succeeded or been rejected yet. */
+  private readonly unresolved = new Map<string, { key: string; body: unknown }>();
 
   /** Base is the address of the API, as in https://example.org/api/. */
   constructor(readonly base: string) {}
@@ -136,23 +136,27 @@ export class Server {
     return answer as T;
   }
 
-  /** Posts a request, and retries it with the same idempotency key while its outcome is unknown. */
-  private async post<T>(path: string, token: string | undefined, body: unknown, onRetry?: () => void): Promise<T> {
-    const request = path + JSON.stringify(body);
-    const key = this.keys.get(request) ?? newKey();
-    // Asking for a seat again continues the same request, whereas starting again may mean the next match.
-    if (!token) this.keys.set(request, key);
+  /** Posts a request, and retries it with the same idempotency key until its outcome is known or stop is aborted. */
+  private async post<T>(path: string, token: string | undefined, body: unknown, onRetry?: () => void, stop?: AbortSignal): Promise<T> {
+    // Asking for any seat of a table again continues the first request, whereas starting again may mean the next match.
+    const opens = path === "tables";
+    const name = opens ? JSON.stringify(body) : path;
+    const request = this.unresolved.get(name) ?? { key: newKey(), body };
+    if (!token) this.unresolved.set(name, request);
     for (let attempt = 0; ; attempt++) {
       try {
-        const response = await this.ask<T>("POST", path, token, body, undefined, key);
-        this.keys.delete(request);
+        const response = await this.ask<T>("POST", path, token, request.body, undefined, request.key);
+        this.unresolved.delete(name);
         return response;
       } catch (error) {
         const rejected = error instanceof ServerError && error.status < 500 && error.status !== 429;
-        if (rejected) this.keys.delete(request);
-        if (rejected || attempt === backoff.length) throw error;
+        if (rejected) this.unresolved.delete(name);
+        // The key selects the shard, and another one may have room.
+        if (opens && error instanceof ServerError && error.code === "log_full") request.key = newKey();
+        if (rejected || attempt === backoff.length || stop?.aborted) throw error;
         onRetry?.();
         await new Promise((resolve) => setTimeout(resolve, backoff[attempt]));
+        if (stop?.aborted) throw error;
       }
     }
   }
@@ -167,8 +171,8 @@ export class Server {
     return this.post("tables", undefined, { ...options, name }, onRetry);
   }
 
-  sit(table: string, name: string, seat?: number, onRetry?: () => void): Promise<Seated> {
-    return this.post(`tables/${table}/seats`, undefined, { name, seat }, onRetry);
+  sit(table: string, name: string, seat?: number, onRetry?: () => void, stop?: AbortSignal): Promise<Seated> {
+    return this.post(`tables/${table}/seats`, undefined, { name, seat }, onRetry, stop);
   }
 
   /** A table as it is now. */
@@ -187,8 +191,8 @@ export class Server {
   }
 
   /** Starts a match, or another one when it is over. */
-  start(table: string, token: string, onRetry?: () => void): Promise<void> {
-    return this.post(`tables/${table}/matches`, token, undefined, onRetry);
+  start(table: string, token: string, onRetry?: () => void, stop?: AbortSignal): Promise<void> {
+    return this.post(`tables/${table}/matches`, token, undefined, onRetry, stop);
   }
 
   /** Acts. What has no answer can be sent again: it counts once. */

@@ -40,6 +40,13 @@ export async function recordIn(address: string): Promise<string | undefined> {
   return unpack(text!).catch(() => unpack(`${text}-`)).catch(() => unpack(`${text}_`));
 }
 
+/** Returns the record in a file: its text, or base64url if it has the binary form. */
+export async function recordInFile(file: Blob): Promise<string> {
+  const bytes = new Uint8Array(await file.arrayBuffer());
+  if (bytes[0] !== 0xf8) return new TextDecoder().decode(bytes);
+  return btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join("")).replaceAll("+", "-").replaceAll("/", "_");
+}
+
 async function unpack(text: string): Promise<string> {
   try {
     const bytes = Uint8Array.from(atob(text.replaceAll("-", "+").replaceAll("_", "/")), (sign) => sign.charCodeAt(0));
