@@ -46,13 +46,13 @@ func TestLibrary(t *testing.T) {
 	require.NoError(t, build(dir))
 	tests, err := filepath.Abs("test")
 	require.NoError(t, err)
-	programs := func(page, language string) (list []string) {
+	programs := func(page, language string, count int) (list []string) {
 		readme, err := os.ReadFile(page)
 		require.NoError(t, err)
 		for _, block := range regexp.MustCompile("(?s)```"+language+"\n(.*?)```").FindAllStringSubmatch(string(readme), -1) {
 			list = append(list, block[1])
 		}
-		require.NotEmpty(t, list)
+		require.Len(t, list, count)
 		return list
 	}
 	choices := strings.Repeat("1\n", 500)
@@ -63,13 +63,13 @@ func TestLibrary(t *testing.T) {
 				"-o", "play", "-L.", "-lcardverse", "-Wl,-rpath," + dir}, more...)...)
 		}
 		source := filepath.Join(dir, "play.c")
-		require.NoError(t, os.WriteFile(source, []byte(programs("../README.md", "c")[0]), 0o644))
+		require.NoError(t, os.WriteFile(source, []byte(programs("../README.md", "c", 2)[0]), 0o644))
 		compile(source)
 		require.Regexp(t, `(?s)^{"v":1,"type":"applied".*`+presidentResult, run(t, dir, "", "./play"))
 		if exec.Command(cc, "-E", "-include", "cjson/cJSON.h", "-x", "c", os.DevNull).Run() != nil {
 			leaveOut(t, "cJSON is missing: libcjson-dev")
 		}
-		require.NoError(t, os.WriteFile(source, []byte(programs("../README.md", "c")[1]), 0o644))
+		require.NoError(t, os.WriteFile(source, []byte(programs("../README.md", "c", 2)[1]), 0o644))
 		compile(source, "-lcjson")
 		require.Regexp(t, "wins the match|is a draw", run(t, dir, choices, "./play"))
 		compile(filepath.Join(tests, "threads.c"), "-lcjson", "-lpthread", "-fsanitize=address,undefined")
@@ -82,8 +82,8 @@ func TestLibrary(t *testing.T) {
 		if _, err := exec.LookPath(python); err != nil {
 			leaveOut(t, python+" is missing")
 		}
-		examples := func(t *testing.T, page string) { // the comment after a print call is its output
-			for _, program := range programs(page, "python") {
+		examples := func(t *testing.T, page string, count int) { // the comment after a print call is its output
+			for _, program := range programs(page, "python", count) {
 				output := run(t, dir, choices, python, "-c", program)
 				promised := regexp.MustCompile(`print\(.*\)  # (.*\n)`).FindAllStringSubmatch(program, -1)
 				for _, line := range promised {
@@ -94,7 +94,7 @@ func TestLibrary(t *testing.T) {
 				}
 			}
 		}
-		examples(t, "../README.md")
+		examples(t, "../README.md", 2)
 		require.Contains(t, run(t, dir, "", python, filepath.Join(tests, "threads.py")), "40 matches")
 		for test, needs := range map[string]string{
 			"play": "json", "reducer": "json", "packaging": "pip", "train": "numpy", "policy": "numpy", "envs": "gymnasium", "gymnasium": "gymnasium",
@@ -106,7 +106,7 @@ func TestLibrary(t *testing.T) {
 				run(t, dir, "", python, filepath.Join(tests, "../../python/test/test_"+test+".py"))
 				if test == "gymnasium" {
 					run(t, dir, "", python, "-m", "cardverse.learn", "--minutes", "0.01", "--hidden", "16", "--save", "network.npz")
-					examples(t, "../python/README.md")
+					examples(t, "../python/README.md", 6)
 					require.Regexp(t, presidentResult, run(t, dir, "", python, "-m", "cardverse.online", "network.npz", startServer(t)))
 				}
 			})

@@ -47,6 +47,7 @@
 // # Determinism
 //
 // The same seed, rules, seats and actions produce the same arrays on every machine and with any number of threads. A row
-// does not depend on the batch size, and its deals do not depend on the actions or the bots.
+// does not depend on the batch size, and its sequence of deals does not depend on the actions or the bots. Each round
+// takes the next deal, so resetting matches in different rounds shifts the later ones.
 // [Matches.Record] and [Matches.Position] export a match; [Matches.Set] loads one.
 package train

@@ -64,7 +64,7 @@ func presidentDecision(view []byte, past []president.Observation) (d decision, e
 		return d, errNotPending
 	}
 	r, state := v.Rules(), v.Sample(firstPick)
-	t := &presidentTable{state: state, players: uint8(r.Players), skips: r.Equal == president.EqualSkips,
+	t := &presidentTable{state: state, players: uint8(r.Players), skips: r.Equal == president.EqualSkips, replaying: true,
 		presidentRest: &presidentRest{fresh: &state, told: new([]president.Action)}}
 	if t.recall(); past != nil && v.Phase() == president.Playing {
 		err = t.recallPasses(past)
@@ -82,19 +82,25 @@ func (t *presidentTable) recallPasses(past []president.Observation) error {
 		return errHistory
 	}
 	var played cards.Set
+	var passed cards.Seats // in the current trick
 	for _, o := range past[start:] {
 		switch {
 		case o.Kind == president.Played && o.Cards.Len() <= 4:
 			played |= o.Cards
 			t.size, t.rank = uint8(o.Cards.Len()), uint8(o.Cards.Lowest()>>2)-1
+			if t.state.Rules().Reenter { // H2
+				passed = 0
+			}
+		case o.Kind == president.TrickEnded:
+			t.size, passed = 0, 0
 		case o.Kind == president.Revolution:
 			t.reversed ^= 1
 		case o.Kind == president.Passed && t.size > 0 && uint(o.Seat) < uint(t.players):
-			t.seat = o.Seat
+			t.seat, passed = o.Seat, passed.With(o.Seat)
 			t.decline()
 		}
 	}
-	if played != t.played {
+	if top, _ := t.state.Top(); played != t.played || passed != t.state.Passed() || int(t.size) != top.Len() {
 		return errHistory
 	}
 	return nil

@@ -77,20 +77,21 @@ func NewPresident(r president.Rules, o Options) (*Matches, error) {
 // presidentTable is a President match with its observation data, updated incrementally. Rarely used data is behind a
 // pointer, because thousands of matches share the CPU cache.
 type presidentTable struct {
-	state    president.State
-	played   cards.Set  // all cards played
-	chosen   cards.Set  // the first card of a two-card return
-	steps    uint64     // its hand as the field hand has it, a bit for each number
-	points   uint64     // the field, from seat 0 on, 8 bits for each
-	rounds   uint32     // the field table, without what changes within a round
-	seat     cards.Seat // who is to act
-	owner    cards.Seat // who played the set to beat
-	size     uint8      // of the set to beat, 0 if there is none
-	rank     uint8      // its rank, from 0
-	reversed uint8
-	players  uint8
-	skips    bool // an equal set skips a seat (H3)
-	later    bool // there was a round before this one
+	state     president.State
+	played    cards.Set  // all cards played
+	chosen    cards.Set  // the first card of a two-card return
+	steps     uint64     // its hand as the field hand has it, a bit for each number
+	points    uint64     // the field, from seat 0 on, 8 bits for each
+	rounds    uint32     // the field table, without what changes within a round
+	seat      cards.Seat // who is to act
+	owner     cards.Seat // who played the set to beat
+	size      uint8      // of the set to beat, 0 if there is none
+	rank      uint8      // its rank, from 0
+	reversed  uint8
+	players   uint8
+	skips     bool // an equal set skips a seat (H3)
+	later     bool // there was a round before this one
+	replaying bool // told is set; testing that instead would load another cache line for every action
 	*presidentRest
 	hands [president.MaxPlayers]cards.Set // with what has been played
 	seats [president.MaxPlayers]about
@@ -116,7 +117,7 @@ func (t *presidentTable) begin(skip bool) cards.Seat {
 
 // reset clears the match but keeps its history.
 func (t *presidentTable) reset() {
-	*t = presidentTable{state: *t.fresh, players: t.players, skips: t.skips, presidentRest: t.presidentRest}
+	*t = presidentTable{state: *t.fresh, players: t.players, skips: t.skips, replaying: t.told != nil, presidentRest: t.presidentRest}
 }
 
 func (t *presidentTable) keep() (restore func()) {
@@ -183,7 +184,7 @@ func (t *presidentTable) apply(a president.Action) {
 			t.recall()
 		}
 	}
-	if t.told != nil {
+	if t.replaying {
 		*t.told = append(*t.told, a)
 	}
 }
@@ -211,7 +212,7 @@ func (t *presidentTable) follow() cards.Seat {
 
 // deal returns the next round's deal: a random one, or the recorded one during a replay.
 func (t *presidentTable) deal() []president.Action {
-	if t.told == nil {
+	if !t.replaying {
 		return t.state.Shuffled(t.chance.deal)
 	}
 	var list []president.Action
@@ -389,7 +390,7 @@ func (t *presidentTable) history() (*stories, *chance) {
 }
 
 func (t *presidentTable) replay(s savedStory) (cards.Seat, bool) {
-	defer func() { t.told, t.script = nil, nil }()
+	defer func() { t.replaying, t.told, t.script = false, nil, nil }()
 	t.told, t.script = new([]president.Action), s.Deals
 	t.reset()
 	return replay(t, s)

@@ -46,11 +46,20 @@ function checkMatch(m) {
   assert.deepEqual([rules.resume(m.record), rules.resume(m.text), rules.result(state)], [state, state, m.result]);
 }
 
-const files = readdirSync(folder).filter((name) => name.endsWith(".json")).map((name) => JSON.parse(readFileSync(join(folder, name))));
+function checkLoad(l) {
+  for (const record of [l.text, l.record, Buffer.from(l.binary, "hex").toString("base64url")]) {
+    if (l.record.tags.termination?.seat === undefined) assert.equal(rules.resume(record), l.match.notation, l.name);
+    else rejects(() => rules.resume(record), "ended", l.name); // a state cannot express it
+  }
+}
+
+const files = readdirSync(folder, { recursive: true }).filter((name) => name.endsWith(".json")).map((name) => JSON.parse(readFileSync(join(folder, name))));
 const [cases, matches] = [files.flatMap((f) => f.cases ?? []), files.flatMap((f) => f.matches ?? [])];
-assert(cases.length > 50 && matches.length > 0);
+const loads = files.flatMap((f) => f.loads ?? []).filter((l) => l.match);
+assert(cases.length > 50 && matches.length > 0 && loads.length > 0);
 cases.forEach(checkCase);
 matches.forEach(checkMatch);
+loads.forEach(checkLoad);
 assert.throws(() => rules.create({ players: Number.NaN }), RangeError);
 assert.throws(() => rules.observe([]), RangeError);
 await assert.rejects(reducer("chess"), EngineError);

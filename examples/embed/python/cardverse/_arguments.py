@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import operator
+import warnings
 from collections.abc import Mapping
 from typing import Any
 
@@ -47,4 +48,6 @@ def opponents_by_seat(opponents: Any, seat: int, seats: int) -> dict[int, Any]:
         opponents = dict(zip(others, listed, strict=True) if len(listed) == len(others) else enumerate(listed))
     if set(opponents) - {seat} != set(others):
         raise ValueError(f"opponents: expected one for each of the seats {others}; set players for another table size")
+    if opponents.get(seat) not in (None, "learner"):  # v1.1 accepts this, so it is not an error
+        warnings.warn(f"opponents: {opponents[seat]!r} is ignored, because seat {seat} is the learner's", stacklevel=3)
     return {n: opponents[n] if callable(opponents[n]) else one_of("opponents", opponents[n], *LEVELS) for n in others}

@@ -27,7 +27,7 @@ from gymnasium.vector.utils import batch_space
 from . import Document
 from ._arguments import integer, one_of, opponents_by_seat, player_count
 from ._render import render
-from .train import SKIP, Matches, Shape
+from .train import SKIP, Matches, Shape, _no_skip
 
 __all__ = ["Env", "VectorEnv"]
 
@@ -109,7 +109,7 @@ class Env(gymnasium.Env):
 
     def _reply(self, now):
         action = self._others[int(now.seats[0])](now.observations[0].copy(), now.masks[0].copy())
-        return self._matches.step([integer("the opponent's action", action)])
+        return self._matches.step(_no_skip([integer("the opponent's action", action)]))
 
     def close(self) -> None:
         if self._matches is not None:
@@ -218,7 +218,7 @@ def _replace(illegal: str, actions: Any, masks: np.ndarray, ended: Any = np.Fals
     actions, infos = np.asarray(actions), {}
     if actions.shape != (len(masks),) or actions.dtype.kind not in "iu":  # Matches.step reports these
         return actions, infos
-    actions = actions.astype(np.int64)
+    actions = _no_skip(actions.astype(np.int64))
     if illegal == "replace":
         inside = actions.clip(0, masks.shape[1] - 1)
         infos["illegal_action"] = wrong = (inside == actions) & ~masks[np.arange(len(masks)), inside] & ~ended

@@ -9,6 +9,7 @@ matches end. Now and then it plays without trying anything, in matches of their 
 from __future__ import annotations
 
 import argparse
+import itertools
 import os
 import pathlib
 import time
@@ -126,9 +127,12 @@ def main() -> None:
     options.add_argument("--players", type=int, default=4, choices=range(3, 7), help="number of players, 3 to 6")
     options.add_argument("--hidden", type=int, default=256, help="the size of the hidden layer")
     options.add_argument("--picture", type=pathlib.Path, default="learn.svg", help="output SVG file for the learning curve")
-    options.add_argument("--save", type=pathlib.Path, help="output file for the network (default: the picture's name with .npz)")
+    options.add_argument("--save", type=pathlib.Path, help="output file for the network (default: a new .npz file beside the picture)")
     chosen = options.parse_args()
-    saved = chosen.save or chosen.picture.with_suffix(".npz")
+    names = (chosen.picture.parent / f"{chosen.picture.stem}{f'-{n}' if n > 1 else ''}.npz" for n in itertools.count(1))
+    saved = chosen.save or next(name for name in names if not name.exists())
+    if saved.resolve() == chosen.picture.resolve():
+        options.error("--save and --picture must name different files")
     if not chosen.minutes >= 0 or chosen.hidden < 1:
         options.error("--minutes must not be negative, and --hidden must be positive")
     for path in saved, chosen.picture:  # before the training rather than after it

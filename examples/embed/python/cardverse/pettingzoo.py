@@ -23,7 +23,7 @@ from pettingzoo import AECEnv
 from . import Document
 from ._arguments import one_of, player_count
 from ._render import render
-from .train import Matches, Shape
+from .train import Matches, Shape, _no_skip
 
 __all__ = ["Env"]
 
@@ -91,7 +91,7 @@ class Env(AECEnv):
         if self.terminations[agent]:
             self._was_dead_step(action)
             return
-        self._now = self._playing().step([action])
+        self._now = self._playing().step(_no_skip([action]))
         self._cumulative_rewards[agent] = 0.0
         self.rewards = dict(zip(self.possible_agents, self._now.rewards[0].tolist()))
         self._accumulate_rewards()

@@ -144,13 +144,14 @@ class Matches:
         threads: int = 0,
     ):
         self._number: int | None = None
+        self._saved: list[str] = []  # the rows of a copy that has not been used yet
         if isinstance(seats, str):
             raise ValueError("seats: expected a list with one entry per seat")
         seats = None if seats is None else list(seats)
         self.shape = Shape(game, player_count(players, rules, len(seats) if seats else None))
         self.rows = integer("rows", rows)
         self._request = {"type": "open", "game": game, "rows": self.rows, "players": self.shape.seats, "seats": seats}
-        self._request |= {"rules": copy.deepcopy(rules), "seed": str(integer("seed", seed)), "threads": threads}
+        self._request |= {"rules": copy.deepcopy(rules), "seed": seed if isinstance(seed, str) else str(integer("seed", seed)), "threads": threads}
         self._number = _train(**self._request)["matches"]
         self._shapes = {
             "observations": ((self.rows, self.shape.observation), np.uint8),
@@ -164,14 +165,13 @@ class Matches:
         self._own = self.arrays()
 
     def __getstate__(self) -> dict[str, Any]:
-        rows = [_train(type="save", matches=self._open(), row=row)["text"] for row in range(self.rows)]
-        return {**self.__dict__, "_number": None, "_own": copy.deepcopy(self._own), "_saved": rows}
+        rows = self._saved or [_train(type="save", matches=self._open(), row=row)["text"] for row in range(self.rows)]
+        return {**self.__dict__, "_number": None, "_saved": rows}
 
     def __setstate__(self, state: dict[str, Any]) -> None:
-        self.__dict__.update(state)
-        self._number = _train(**self._request)["matches"]
-        for row, text in enumerate(self.__dict__.pop("_saved")):
-            _train(type="restore", matches=self._number, row=row, text=text)
+        # The first use restores the matches: a ForkError here would kill a Pool's worker and hang its parent. The arrays may
+        # be shared with the original, or read-only.
+        self.__dict__.update(state, _own=copy.deepcopy(state["_own"]))
 
     def arrays(self) -> Arrays:
         """Return new arrays for look and step."""
@@ -244,6 +244,7 @@ class Matches:
 
     def close(self) -> None:
         """Forget the matches. They can be closed again."""
+        self._saved = []
         if self._number is not None:
             number, self._number = self._number, None
             _train(type="close", matches=number)
@@ -261,6 +262,11 @@ class Matches:
             pass
 
     def _open(self) -> int:
+        if self._saved:
+            self._number = self._number or _train(**self._request)["matches"]
+            for row, text in enumerate(self._saved):
+                _train(type="restore", matches=self._number, row=row, text=text)
+            self._saved = []
         if self._number is None:
             raise ValueError("these matches are closed")
         return self._number
@@ -272,6 +278,13 @@ def _train(**request: Any) -> Document:
     if answer["type"] in ("unreadable", "failed"):
         raise Error(answer)
     return answer
+
+
+def _no_skip(actions: Any) -> Any:
+    """Return the actions of an environment, in which every step must act."""
+    if np.any(np.asarray(actions) == SKIP):
+        raise ValueError("action: SKIP is only for Matches.step")
+    return actions
 
 
 def _check(answer: int | None) -> None:

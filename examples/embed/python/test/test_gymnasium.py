@@ -11,6 +11,7 @@ import cardverse
 import gymnasium
 import numpy as np
 from cardverse.gymnasium import Env, VectorEnv
+from cardverse.train import SKIP
 from gymnasium.utils.env_checker import check_env
 from gymnasium.wrappers.vector import NormalizeObservation, RecordEpisodeStatistics
 
@@ -32,6 +33,8 @@ class Conventions(unittest.TestCase):
             np.testing.assert_equal(env.get_wrapper_attr("action_masks")(), info["action_mask"])
             self.assertRaises(cardverse.Error, env.step, 105)
             self.assertRaises(ValueError, env.step, 1.5)
+            self.assertRaises(ValueError, env.step, SKIP)
+        self.assertRaises(ValueError, Env(seat=1, opponents=lambda *_: SKIP).reset)
         self.assertRaises(cardverse.Error, strict.step, 0)
         observation, *_, info = lenient.step(0)
         self.assertTrue(info["illegal_action"])
@@ -62,6 +65,7 @@ class Conventions(unittest.TestCase):
         for opponents in ["easy", "hard", "hard"], ["learner", "easy", "hard", "hard"]:
             env = VectorEnv(2, opponents=opponents)
             self.assertEqual((env.reset(seed=1)[0].shape, env.observation_space.shape), ((2, 211), (2, 211)))
+        self.assertWarnsRegex(UserWarning, "'expert' is ignored", Env, opponents=["expert", "easy", "easy", "easy"])
 
     def test_arguments(self):
         for make in Env, lambda **arguments: VectorEnv(2, **arguments):

@@ -2,6 +2,7 @@
 
 import copy
 import itertools
+import multiprocessing
 import pickle
 import re
 import tempfile
@@ -24,7 +25,7 @@ def easy(_, masks):
 
 class Batch(unittest.TestCase):
     def test_sample_follows_seed(self):
-        samples = [tuple(Matches("core7", 6, seed=seed).sample()) for seed in (1, 2, 3, 1)]
+        samples = [tuple(Matches("core7", 6, seed=seed).sample()) for seed in (1, 2, 3, "1")]
         self.assertEqual((len(set(samples)), samples[0]), (3, samples[3]))
 
     def test_deals_do_not_depend_on_play(self):
@@ -59,6 +60,18 @@ class Batch(unittest.TestCase):
                 np.testing.assert_array_equal(original.step().observations, other.step().observations)
             self.assertEqual(original.record(0, last=True), other.record(0, last=True))
 
+    def test_read_only_pickle(self):
+        original, buffers = Matches(rows=2), []
+        data = pickle.dumps(original, 5, buffer_callback=buffers.append)
+        other = pickle.loads(data, buffers=[bytes(buffer.raw()) for buffer in buffers])
+        np.testing.assert_array_equal(original.step().observations, other.step().observations)
+
+    @unittest.skipUnless("fork" in multiprocessing.get_all_start_methods(), "no fork")
+    def test_forking_pool(self):
+        matches = Matches(rows=1)
+        with multiprocessing.get_context("fork").Pool(1) as pool:
+            self.assertRaises(cardverse.ForkError, pool.apply_async(Matches.sample, [matches]).get, 60)
+
     def test_bad_snapshot(self):
         matches, other = Matches("president", 1), Matches("president", 1, players=3)
         before = pickle.dumps(matches)
@@ -84,6 +97,9 @@ class Policy(unittest.TestCase):
                 with cardverse.replay(matches.record(0)) as replay:
                     view, observations = replay.view(now.seats[0])["view"], replay.observations(now.seats[0])
                 np.testing.assert_equal(policy.encode(view, observations, chosen), (now.observations[0], now.masks[0]))
+                if view["phase"] == "playing":
+                    last = max(i for i, o in enumerate(observations) if o["type"] in ("began", "played", "passed"))
+                    self.assertRaisesRegex(cardverse.Error, "up to the view", policy.encode, view, observations[:last])
                 before = reducer.State(matches.position(0))
                 chosen.append(matches.sample()[0])
                 now = matches.step(chosen[-1:])

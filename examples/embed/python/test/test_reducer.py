@@ -1,5 +1,6 @@
 """The reducer against the conformance vectors, and as a plain value."""
 
+import base64
 import dataclasses
 import json
 import multiprocessing
@@ -14,7 +15,7 @@ ROOT = pathlib.Path(__file__).resolve().parents[4]
 
 
 def vectors(kind):
-    files = [json.loads(path.read_text(encoding="utf-8")) for path in ROOT.glob("*/testdata/conformance/*.json")]
+    files = [json.loads(path.read_text(encoding="utf-8")) for path in ROOT.glob("*/testdata/conformance/**/*.json")]
     found = [(file["game"], vector) for file in files for vector in file.get(kind, [])]
     assert {game for game, _ in found} == set(cardverse.GAMES)
     return found
@@ -71,6 +72,16 @@ class Reducer(unittest.TestCase):
                 self.assertEqual(state.position, match["steps"][i]["notation"])
                 state = state.apply(action).state
             self.assertEqual((reducer.resume(match["text"]), state.result()), (state, match.get("result")))
+
+    def test_loads(self):
+        loads = [load for _, load in vectors("loads") if "match" in load]
+        self.assertGreater(len(loads), 20)
+        for load in loads:
+            for record in load["text"], load["record"], base64.urlsafe_b64encode(bytes.fromhex(load["binary"])).decode():
+                if "seat" in load["record"]["tags"].get("termination", {}):  # a state cannot express it
+                    self.rejects("ended", reducer.resume, record)
+                else:
+                    self.assertEqual(reducer.resume(record).position, load["match"]["notation"])
 
     def test_value(self):
         new = reducer.create("president")

@@ -117,7 +117,9 @@ class Train(unittest.TestCase):
         with tempfile.TemporaryDirectory() as folder:
             picture = pathlib.Path(folder, "curve.svg")
             command = [sys.executable, "-m", "cardverse.learn", "--minutes", "0.02", "--hidden", "16", "--picture", str(picture)]
+            picture.with_suffix(".npz").write_text("not named, so not overwritten")
             told = subprocess.run(command, check=True, capture_output=True, text=True).stdout
+            self.assertIn("curve-2.npz", told)
             self.assertIn("points against easy", told)
             self.assertIn("as good as the bots", picture.read_text())
 
