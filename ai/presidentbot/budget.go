@@ -31,7 +31,7 @@ const (
 )
 
 // DefaultBudget returns the budget of [New], with which strength was measured: a decision takes tens of milliseconds.
-func DefaultBudget() Budget { return Budget{Worlds: 600, Nodes: 200_000} }
+func DefaultBudget() Budget { return Budget{Worlds: 450, Nodes: 200_000} }
 
 // ErrBudget is returned for a budget out of its bounds.
 var ErrBudget = errors.New("presidentbot: budget out of range; want Worlds 1 to 1000000, Nodes 0 to 10000000 and Time >= 0")

@@ -20,6 +20,7 @@ import (
 var decisions = []string{
 	"random e5ef6dca, easy 1a339487, normal 525d2d76, hard 81e0d9ec, expert b3c7b224, house rules c2bc33d9",
 	"random e5ef6dca, easy 1a339487, normal 525d2d76, hard 7cc978f2, expert ce14c581, house rules 25d8e0fc",
+	"random e5ef6dca, easy 1a339487, normal 525d2d76, hard 5500f178, expert c7dd77ed, house rules 4dee4bb7",
 }
 
 // Each level decides as it did when its strength was measured.
@@ -52,6 +53,9 @@ func decide(t *testing.T, level ai.Level, to io.Writer) func(president.View, []p
 		} else if n++; n%20 == 0 || v.Phase() == president.Returning {
 			list, err := b.Assess(background, v, past)
 			require.NoError(t, err)
+			chosen, err := b.Choose(background, v, past)
+			require.NoError(t, err)
+			fmt.Fprintln(to, chosen)
 			for _, a := range list {
 				fmt.Fprintf(to, "%v %.6f %.6f %.6f %d %t\n", a.Action, a.Points, a.Low, a.High, a.Worlds, a.Exact)
 			}

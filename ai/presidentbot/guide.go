@@ -11,21 +11,19 @@ import (
 // The utility of a rollout. Its sum over MaxWorlds rollouts fits in 32 bits.
 const (
 	perPoint = 120
-	perMatch = 4 * perPoint  // for winning the match, shared in a tie
-	perLogit = perPoint / 40 // of Hard's preference
+	perMatch = 4 * perPoint // for winning the match, shared in a tie
+	perLogit = 1            // of Hard's preference
 )
 
 // A guided search tries at most maxMoves, within maxGap of Hard's best score.
 const (
-	maxMoves = 3
-	maxGap   = 6 * sim.Logit
+	maxMoves = 6
+	maxGap   = 12 * sim.Logit
 )
 
 // guide drops the candidates that Hard rules out, and turns its scores into priors.
 func (s *search) guide() {
-	if s.tried = s.tried[:min(len(s.tried), maxMoves)]; s.decisive() { // Hard does not know the standings
-		return
-	}
+	s.tried = s.tried[:min(len(s.tried), maxMoves)]
 	best := s.tried[0].worth
 	s.tried = slices.DeleteFunc(s.tried, func(c candidate) bool { return best-c.worth > maxGap })
 	for i, c := range s.tried {

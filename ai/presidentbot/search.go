@@ -98,14 +98,17 @@ func (s *search) try(ctx context.Context, past []president.Observation, worlds i
 		})
 		return
 	}
-	source, plan := s.newSource(past), sim.NewPlan(s.random)
-	plan.Complete = s.decisive()
+	source, complete := s.newSource(past), s.decisive()
 	s.race.Run(ctx, worlds, func() func(int) int {
 		world, ways := source.next()
 		return func(i int) int {
 			end := world
 			end.Do(s.tried[i].move)
-			return s.record(i, plan.Points(&end, world.Turn, &ways))
+			ways.Rollout(&end, world.Turn)
+			if complete {
+				ways.Finish(&end)
+			}
+			return s.record(i, end.Points)
 		}
 	})
 }

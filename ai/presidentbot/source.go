@@ -21,8 +21,8 @@ type source struct {
 const (
 	chains = 24
 	starts = 16
-	warmUp = 400
-	apart  = 10
+	warmUp = 100
+	apart  = 6
 )
 
 func (s *search) newSource(past []president.Observation) *source {

@@ -1,6 +1,6 @@
 // Learn trains the networks of President's bots by actor-critic self-play. This command reproduces the shipped weights:
 //
-//	GOEXPERIMENT=simd go run ./ai/presidentbot/learn -passes 6 -out ai/presidentbot/internal/sim/weights.bin
+//	GOEXPERIMENT=simd go run ./ai/presidentbot/learn -passes 7 -out ai/presidentbot/internal/sim/weights.bin
 //
 // The actor becomes Hard, and sees only its own hand. The critic sees all hands, values every move and is discarded. A
 // small student imitates the actor, for Expert's rollouts. Tables have all seat counts and random house rules.

@@ -1,9 +1,11 @@
 package main
 
 import (
-	"math/bits"
+	"context"
 	"math/rand/v2"
 
+	"github.com/cardverse/rules/ai"
+	"github.com/cardverse/rules/ai/presidentbot"
 	"github.com/cardverse/rules/ai/presidentbot/internal/sim"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/president"
@@ -30,25 +32,27 @@ type table struct {
 
 func oneOf[T any](random *rand.Rand, choices ...T) T { return choices[random.IntN(len(choices))] }
 
-// newTable returns a training table. Two in five have the default rules, and two in five are pure self-play.
+// newTable returns a training table. Half have the default rules, and two in five are pure self-play.
 func newTable(random *rand.Rand) (t table) {
-	rules, exchanged := president.Default(4), 0
-	if random.IntN(5) >= 2 {
+	rules := president.Default(oneOf(random, 4, 4, 4, 6))
+	if random.IntN(2) == 0 {
 		rules.Players, rules.Revolution = oneOf(random, 3, 4, 4, 5, 6), random.IntN(8) > 0
-		exchanged = oneOf(random, 0, 0, 0, 0, 1, 2, 2)
+		if random.IntN(7) < 3 {
+			rules.Rounds = 2
+			rules.Exchange = oneOf(random, president.ExchangeTwo, president.ExchangeTwo, president.ExchangeOne)
+			rules.Leader = oneOf(random, president.LeaderLast, president.LeaderLast, president.LeaderLast, president.LeaderPresident)
+		}
 		if random.IntN(4) > 0 {
 			rules.Reenter, rules.Penalty = random.IntN(5) < 2, random.IntN(5) < 2
 			rules.Equal = oneOf(random, president.EqualNever, president.EqualNever, president.EqualAnswers, president.EqualSkips)
 			rules.Enders = oneOf(random, 0, 0, 0, 0, cards.RanksOf(cards.Eight), cards.RanksOf(cards.Two),
 				cards.RanksOf(cards.Eight, cards.Two), cards.RanksOf(cards.Three+cards.Rank(random.IntN(cards.NumRanks))))
-			if exchanged == 0 && random.IntN(4) == 0 {
+			if random.IntN(4) == 0 {
 				rules.Opener = president.OpenerThree
 			}
 		}
 	}
-	if t.Round = deal(rules, random); exchanged > 0 {
-		t.exchange(random, exchanged)
-	}
+	t.Round = deal(rules, random)
 	if random.IntN(5) >= 2 {
 		for seat := range t.Players {
 			t.styles[seat] = oneOf(random, learner, learner, learner, biased, biased, biased, normal, normal, baseline, easy)
@@ -60,44 +64,27 @@ func newTable(random *rand.Rand) (t table) {
 	return t
 }
 
+// deal returns the last round of a match, before its first play. An earlier round only assigns the roles, so its seats
+// play their first legal set. Hard chooses the returns, for which it does not use the networks in training.
 func deal(rules president.Rules, random *rand.Rand) sim.Round {
 	state, _ := president.New(rules)
-	for _, a := range state.Shuffled(random.IntN) {
-		state, _ = state.Next(a)
+	hard, _ := presidentbot.New(ai.Hard, nil)
+	var actions []president.Action
+	for state.Round() < rules.Rounds || state.Phase() != president.Playing {
+		switch seat := state.Pending().First(); {
+		case seat == cards.Chance:
+			actions = state.Shuffled(random.IntN)
+		case state.Phase() == president.Returning:
+			a, _ := hard.Choose(context.Background(), state.View(seat), nil)
+			actions = append(actions[:0], a)
+		default:
+			actions = state.AppendDistinct(actions[:0], seat)[:1]
+		}
+		for _, a := range actions {
+			state, _ = state.Next(a)
+		}
 	}
 	return sim.Of(state)
-}
-
-// exchange assigns random roles, and lets the president exchange n cards and the vice-president one fewer (P22, P24).
-// Returns are chosen one card at a time, which is faster than Hard's way and close enough for training.
-func (t *table) exchange(random *rand.Rand, n int) {
-	order, last := random.Perm(int(t.Players)), int(t.Players)-1
-	for _, seat := range order {
-		t.Roles[seat] = president.Neutral
-	}
-	for i := range min(2, len(order)/2) {
-		rich, poor := &t.Hand[order[i]], &t.Hand[order[last-i]]
-		t.Roles[order[i]], t.Roles[order[last-i]] = president.President+president.Role(i), president.Ass-president.Role(i)
-		for range n - i {
-			card := sim.Counts(1) << ((bits.Len64(uint64(*poor)) - 1) &^ 3)
-			*poor, *rich = *poor-card, *rich+card
-		}
-		t.Turn = uint8(order[i])
-		sight := t.Sight()
-		for range n - i {
-			spare, best := sim.Counts(0), -sim.Certain
-			for card := sim.Counts(1 << 4); card <= *rich; card <<= 4 {
-				if *rich&(15*card) == 0 {
-					continue
-				}
-				if score := sight.Keep(*rich-card, &sim.Baseline); score > best {
-					spare, best = card, score
-				}
-			}
-			*poor, *rich = *poor+spare, *rich-spare
-		}
-	}
-	t.Turn = uint8(order[oneOf(random, last, last, last, 0)])
 }
 
 // fixedMove returns the move of a seat that does not learn.

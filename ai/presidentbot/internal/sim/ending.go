@@ -2,15 +2,15 @@ package sim
 
 import "math/bits"
 
-// Solver solves endings in which two seats are left: everything is known, and one of them goes out first. It remembers
-// the positions that it has solved, so one Solver serves all moves of a decision. It is for one goroutine.
+// Solver solves two-player endgames, which have perfect information. Its transposition table serves all moves of a
+// decision. It is not safe for concurrent use.
 type Solver struct {
 	nodes int          // how many positions may still be looked at
 	ended func() error // not nil when time is up; asked from time to time
 	known map[position]bool
 }
 
-// NewSolver returns a solver that looks at no more than so many positions, and at none after ended is not nil.
+// NewSolver returns a solver that stops after a number of nodes, or when ended returns an error.
 func NewSolver(nodes int, ended func() error) *Solver {
 	return &Solver{nodes, ended, map[position]bool{}}
 }
@@ -34,8 +34,8 @@ func (s *Solver) remember(p position, wins bool) {
 	}
 }
 
-// Wins reports whether the seat whose turn it is takes the better of the two places left, if both play as well as can be. The
-// round must be a duel with both hands known. It is not sure if the solver has looked at as many positions as it may.
+// Wins reports whether the acting seat takes the better remaining place under perfect play. The round must be a duel
+// with both hands known. sure is false if the solver stopped first.
 func (s *Solver) Wins(r *Round) (wins, sure bool) {
 	hand := r.Hand[r.Turn]
 	sheet := r.House.Sheet()
@@ -73,7 +73,7 @@ func (s *Solver) Wins(r *Round) (wins, sure bool) {
 	return false, sure
 }
 
-// After tells the same of a move of the seat whose turn it is.
+// After is like Wins, with the first move given.
 func (s *Solver) After(r *Round, m Move) (wins, sure bool) {
 	me, next := r.Turn, *r
 	if next.Do(m); next.Over() {

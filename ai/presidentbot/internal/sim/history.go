@@ -7,16 +7,14 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// History is what the other seats have done in a round, as far as it tells something of their hands: to hold certain
-// cards makes what they did more or less likely.
+// History contains the opponents' moves in the current round, from which Expert infers their hands.
 type History struct {
 	acts [president.MaxPlayers][]act
 	memo []reading
 }
 
-// reading is how likely a hand makes what a seat has done, as far as it has been read. The chains of worlds of one
-// decision come by the same hands again and again, the more so the fewer cards are hidden, so readings are remembered:
-// in a table in which newer ones overwrite older ones.
+// reading is the likelihood of a prefix of a seat's moves, given a hand. Chains revisit the same hands often, so readings
+// are kept in a direct-mapped cache.
 type reading struct {
 	hand Counts
 	seat uint8 // 1 more than it, and 16 more if the order was reversed
@@ -26,15 +24,14 @@ type reading struct {
 
 const memos = 1 << 12
 
-// act is something that a seat did.
+// act is one observed move.
 type act struct {
 	round Round  // what everybody saw then; the hand of the seat is for the reader to fill in
 	later Counts // what it has played from then on
 	move  Move
 }
 
-// Recall makes the history of the round that a view is of from all that its seat has observed. It is false if past
-// does not have the whole round or is not that of the view.
+// Recall builds the history of a view's round. It reports false if past is incomplete or contradicts the view.
 func Recall(v president.View, past []president.Observation) (h History, ok bool) {
 	start := len(past) - 1
 	for start >= 0 && past[start].Kind != president.Began {
@@ -91,8 +88,7 @@ func Recall(v president.View, past []president.Observation) (h History, ok bool)
 	return h, true
 }
 
-// Likelihood says how likely each way to play would have made a seat do what it has done, if it now holds a hand in a
-// given order. The numbers are products, so that only ratios mean anything.
+// Likelihood returns the unnormalized likelihood of a seat's moves under each model, given its current hand.
 func (h *History) Likelihood(seat uint8, hand Counts, reversed bool) Likelihood {
 	m := h.open(seat, hand, reversed)
 	for h.read(&m) {
@@ -101,7 +97,7 @@ func (h *History) Likelihood(seat uint8, hand Counts, reversed bool) Likelihood 
 	return m.is
 }
 
-// open returns what is remembered of a hand, or a reading of nothing yet.
+// open returns the cached reading of a hand, or an empty one.
 func (h *History) open(seat uint8, hand Counts, reversed bool) reading {
 	m := reading{hand: hand, seat: seat + 1, is: prior}
 	if reversed {
@@ -122,7 +118,7 @@ func (m *reading) place() uint64 {
 	return (uint64(m.hand)*0x9e3779b97f4a7c15>>52 ^ uint64(m.seat)) % memos
 }
 
-// read reads one more act, which makes no number larger. It is false if there is none.
+// read includes one more move, which never raises the likelihood. It reports false if none is left.
 func (h *History) read(m *reading) bool {
 	seat := (m.seat - 1) & 15
 	if int(m.acts) >= len(h.acts[seat]) {
@@ -142,7 +138,7 @@ func (h *History) read(m *reading) bool {
 // Likelihood has a number for each way to play, in the order of [Way].
 type Likelihood [ways]float64
 
-// Sum returns how likely it is that the seat plays in any of the ways.
+// Sum returns the likelihood over all models.
 func (l *Likelihood) Sum() float64 {
 	sum := 0.0
 	for _, x := range l {
@@ -151,13 +147,13 @@ func (l *Likelihood) Sum() float64 {
 	return sum
 }
 
-// prior is how likely a seat is taken to play in each way before it has done anything.
+// prior is the probability of each model before any move.
 var prior = Likelihood{Easy: 0.1, Normal: 0.1, Hard: 0.8}
 
 const (
 	// doubt is the difference in score that halves a move's likelihood.
-	doubt = Logit
-	// slip is the chance of a move that has nothing to do with worth: not everybody plays as Hard does.
+	doubt = Logit * 8 / 5
+	// slip is the probability of a random move, which keeps unfamiliar play from ruling out the true hand.
 	slip = 0.02
 )
 

@@ -7,7 +7,7 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// House are the house rules that change the play of a round (H1 to H5). The zero House are the rules of the sheet.
+// House contains the house rules that affect play (H1 to H5). The zero House means the official rules.
 type House struct {
 	Enders  cards.Ranks     // in normal order
 	Equal   president.Equal // what a set of equal rank does

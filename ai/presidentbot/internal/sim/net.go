@@ -3,9 +3,8 @@ package sim
 // Hidden is the number of hidden units of a Net.
 const Hidden = 16
 
-// Net says what a move is worth: a small neural network, in whole numbers. Each hidden unit adds up its weights of the
-// features that the position has after the move. What is above zero counts, as much as the table says. Only differences
-// between the moves of one decision mean anything.
+// Net is an integer neural network with one ReLU layer, which scores the position after a move. Each kind of position
+// has its own output weights. Scores are comparable only within one decision.
 type Net struct {
 	In  [Width]Lanes
 	Out [Tables][Hidden]int16

@@ -20,7 +20,7 @@ const (
 	OutputScale = Logit << shift
 )
 
-// Strong is Hard's policy. Fast imitates it with a quarter of the units, for Expert's rollouts and inference.
+// Strong is Hard's policy. Fast imitates it with a quarter of the units, as Expert's model of an opponent.
 var Strong, Fast = Decode(weights)
 
 // Decode parses a weights file.

@@ -25,13 +25,25 @@ func (w Way) Play(r *Round) Move {
 	}
 }
 
-// Ways gives how each seat plays.
+// Ways has the model of each seat.
 type Ways [president.MaxPlayers]Way
 
-// AllHard is how seats are taken to play that have shown nothing yet.
+// AllHard is the default before any move has been observed.
 var AllHard = Ways{Hard, Hard, Hard, Hard, Hard, Hard}
 
-// Finish plays a round to its end, each seat in its way.
+// Rollout plays until the searching seat has its points. That seat uses Strong, which predicts its later moves better
+// than Fast.
+func (w *Ways) Rollout(r *Round, seat uint8) {
+	for r.Active>>seat&1 != 0 && !r.Over() {
+		if r.Turn == seat {
+			r.Do(Strong.Play(r))
+		} else {
+			r.Do(w[r.Turn].Play(r))
+		}
+	}
+}
+
+// Finish plays a round to its end.
 func (w *Ways) Finish(r *Round) {
 	for !r.Over() {
 		r.Do(w[r.Turn].Play(r))

@@ -8,8 +8,8 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// Worlds makes deals of the hidden cards that a view allows, by exchanging cards between the hands of one of them, and
-// in the end as often as what the others have done makes them likely. (A Markov chain, after Metropolis.)
+// Worlds is a Metropolis chain over the determinizations of a view. It swaps cards between hidden hands, and visits
+// each deal in proportion to how well it explains the history.
 type Worlds struct {
 	now     Round
 	likely  [president.MaxPlayers]Likelihood
@@ -43,7 +43,7 @@ func NewWorlds(v president.View, world president.State, h *History, random *rand
 	return x
 }
 
-// Likely returns how likely the present world is, as a product that only ratios of mean anything.
+// Likely returns the unnormalized likelihood of the current determinization.
 func (x *Worlds) Likely() float64 {
 	product := 1.0
 	for _, seat := range x.others {
@@ -52,10 +52,10 @@ func (x *Worlds) Likely() float64 {
 	return product
 }
 
-// Now returns the present world.
+// Now returns the current determinization.
 func (x *Worlds) Now() Round { return x.now }
 
-// Ways draws how each seat plays on, as likely as its hand in the present world and what it has done make it.
+// Ways samples a model for each opponent, given its history and its current hand.
 func (x *Worlds) Ways() Ways {
 	all := AllHard
 	for _, seat := range x.others {
@@ -70,7 +70,7 @@ func (x *Worlds) Ways() Ways {
 	return all
 }
 
-// Step tries to exchange two hidden cards.
+// Step proposes one swap, and accepts or rejects it.
 func (x *Worlds) Step() {
 	n := len(x.others)
 	if n < 2 {
@@ -97,8 +97,7 @@ func (x *Worlds) Step() {
 	}
 }
 
-// beyond returns how likely two hands are, if together they are likelier than least. Most are not, and it stops reading
-// as soon as that is certain.
+// beyond returns the likelihoods of two hands if their product exceeds least. Most proposals fail, so it stops early.
 func (x *Worlds) beyond(least float64, a uint8, handA Counts, b uint8, handB Counts) (_, _ Likelihood, ok bool) {
 	h := x.history
 	readA, readB := h.open(a, handA, x.now.Reversed), h.open(b, handB, x.now.Reversed)

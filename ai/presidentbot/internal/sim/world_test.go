@@ -170,7 +170,7 @@ func TestWorldsComeAsOftenAsTheyAreLikely(t *testing.T) {
 		x := NewWorlds(v, v.Sample(random.IntN), &h, random)
 		seen := map[Round]int{}
 		for range n {
-			for range 4 {
+			for range 40 { // nearer samples are strongly correlated
 				x.Step()
 			}
 			seen[x.Now()]++
@@ -181,7 +181,7 @@ func TestWorldsComeAsOftenAsTheyAreLikely(t *testing.T) {
 			delete(seen, world)
 		}
 		require.Empty(t, seen, "worlds that cannot be")
-		require.Less(t, distance, 0.08, "%d worlds", len(share))
+		require.Less(t, distance, 0.03, "%d worlds", len(share))
 	}
 }
 
