@@ -3,8 +3,8 @@ module github.com/cardverse/rules/examples/schema
 go 1.26.7
 
 require (
-	github.com/cardverse/rules v0.0.0-20261225091656-45b7b463c8c1
-	github.com/cardverse/rules/examples/embed v0.0.0-20261225091656-45b7b463c8c1
+	github.com/cardverse/rules v0.0.0-20261225115655-6b1588e7fccd
+	github.com/cardverse/rules/examples/embed v0.0.0-20261225115655-6b1588e7fccd
 	github.com/santhosh-tekuri/jsonschema/v6 v6.0.3
 	github.com/stretchr/testify v1.12.1
 )
