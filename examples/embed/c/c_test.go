@@ -107,7 +107,9 @@ func TestLibrary(t *testing.T) {
 				if test == "gymnasium" {
 					run(t, dir, "", python, "-m", "cardverse.learn", "--minutes", "0.01", "--hidden", "16", "--save", "network.npz")
 					examples(t, "../python/README.md", 6)
-					require.Regexp(t, presidentResult, run(t, dir, "", python, "-m", "cardverse.online", "network.npz", startServer(t)))
+					url := startServer(t)
+					require.Regexp(t, presidentResult, run(t, dir, "", python, "-m", "cardverse.online", "network.npz", url))
+					run(t, dir, "", python, filepath.Join(tests, "../../python/test/online.py"), "network.npz", url)
 				}
 			})
 		}

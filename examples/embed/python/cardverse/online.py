@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 import argparse
+import contextlib
 import json
 import time
 import urllib.error
@@ -20,10 +21,10 @@ from .policy import choose
 __all__: list[str] = []
 
 
-def _send(url: str, token: str = "", body: Document | None = None) -> Document:
+def _send(url: str, token: str = "", body: Document | None = None, method: str | None = None) -> Document:
     """Send a request, retrying with one idempotency key while its outcome is unknown."""
     headers = {"Authorization": f"Bearer {token}", "Idempotency-Key": str(uuid.uuid4())}
-    request = urllib.request.Request(url, None if body is None else json.dumps(body).encode(), headers)
+    request = urllib.request.Request(url, None if body is None else json.dumps(body).encode(), headers, method=method)
     for delay in 0, 1, 2, 4, 8:
         time.sleep(delay)
         try:
@@ -37,6 +38,8 @@ def _send(url: str, token: str = "", body: Document | None = None) -> Document:
                 break
         except OSError as error:
             failure = str(error)
+    with contextlib.suppress(ValueError, KeyError, TypeError):  # a proxy's error need not be JSON
+        failure = json.loads(failure)["message"]
     raise SystemExit(f"{url}: {failure}")
 
 
@@ -63,7 +66,20 @@ def _main() -> None:
         seated = _send(tables, body={**options, "name": "Network"})
         _send(f"{tables}/{seated['table']}/matches", seated["token"], {})
 
-    url, token, match, seen = f"{tables}/{seated['table']}", seated["token"], 0, 0
+    url = f"{tables}/{seated['table']}"
+    try:
+        waiting = "; a player must start the match" if arguments.table else ""
+        print(f"Seat {seated['seat']} at table {seated['table']}{waiting}.", flush=True)
+        _play(network, url, seated["token"])
+    except KeyboardInterrupt:
+        raise SystemExit(130) from None
+    finally:  # a client that polls never leaves automatically, so this match or a rematch would wait forever
+        _send(f"{url}/seats", seated["token"], method="DELETE")
+
+
+def _play(network: Network, url: str, token: str) -> None:
+    """Play one match and print its narration."""
+    match, seen = 0, 0
     observations: list[Document] = []
     while True:
         table = _send(f"{url}?from={match}.{seen}", token)
