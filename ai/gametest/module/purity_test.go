@@ -29,7 +29,7 @@ var moreImports = map[string][]string{
 	"json.go": {modulePath + "/cards/wire", "encoding/xml", "fmt", "io"},
 	"log.go":  {"fmt", "log/slog"},
 
-	"encoding.go": {modulePath + "/cards/wire", "database/sql/driver", "encoding/xml", "fmt", "io"},
+	"encoding.go": {modulePath + "/cards/wire", "encoding/xml", "fmt"},
 	"binary.go":   {modulePath + "/cards/compact"},
 	"archive.go":  {modulePath + "/cards/archive", modulePath + "/cards/wire", "io"},
 }
