@@ -40,7 +40,7 @@ func (t Termination) validate(seats int) error {
 		}
 	case Resigned, TimedOut, Abandoned:
 		if t.Seat < 0 || int(t.Seat) >= seats {
-			return &ParseError{Code: CodeRange, Msg: "the termination names a seat that is not in the match"}
+			return &ParseError{Code: CodeRange, Msg: "the termination names seat " + t.Seat.String() + ", which is not in the match"}
 		}
 	default:
 		return &ParseError{Code: CodeUnknown, Msg: "unknown cause of termination: expected resigned, timeout, abandoned or early"}

@@ -11,6 +11,7 @@ import (
 	"encoding/xml"
 	"errors"
 	"fmt"
+	"strings"
 
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/cards/wire"
@@ -185,7 +186,9 @@ func readLegacyRules(o *wire.Object) (Rules, error) {
 
 // UnmarshalYAML decodes rules in notation, or a mapping with the field names of the JSON form. Omitted fields keep their
 // values, except that uninitialized rules (Rounds is 0) get the rounds and revolution of [Default]. An unknown field is
-// an error. On error r is unchanged.
+// an error. On error r is unchanged. A mapping may be partial, so call [Rules.Validate] afterward.
+//
+//	{players: 4, reenter: true, enders: [8, 2]}
 func (r *Rules) UnmarshalYAML(decode func(any) error) error {
 	var text string
 	if decode(&text) == nil {
@@ -208,7 +211,8 @@ func (r *Rules) UnmarshalYAML(decode func(any) error) error {
 		delete(unknown, option.name)
 	}
 	if len(unknown) > 0 {
-		return fault(0, cards.CodeMember, fmt.Sprint("unknown fields in the rules: ", unknown))
+		names := strings.NewReplacer("map[", "[", ":{}", "").Replace(fmt.Sprint(unknown)) // fmt sorts them
+		return fault(0, cards.CodeMember, "unknown fields in the rules: "+names)
 	}
 	*r = Rules(parsed)
 	return nil

@@ -126,7 +126,7 @@ func (o *options) site() (remove func(), err error) {
 	}
 	if err := page.Build(o.page, "api/"); err != nil {
 		remove()
-		return nil, fmt.Errorf("build web client (use -page none to run without it): %w", err)
+		return nil, fmt.Errorf("build web client (or pass -page with a directory written by `server page`, or -page none): %w", err)
 	}
 	return remove, nil
 }

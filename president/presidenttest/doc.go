@@ -11,8 +11,8 @@
 //   - [Rules] generates rules for any of these, house rules included
 //   - [Situated] is a match in which a [Situation] of your choice comes up, such as a counter-revolution or ties among
 //     the best cards
-//   - [Late] builds a late position from the hands that are left, and [Position] one with a set on the table, passes, a
-//     reversed order, places, points, or in a later round
+//   - [Late] builds a late position from the hands that are left
+//   - [Position] describes a position in detail: the set to beat, passes, rank order, places, points and round
 //   - [Walk] checks your invariant in every continuation of a position
 //
 // To test another engine, in Go or not:
