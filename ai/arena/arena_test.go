@@ -253,22 +253,35 @@ func TestRun_NoMoreWorkersThanDeals(t *testing.T) {
 	require.LessOrEqual(t, <-counts, before+100, "others may run at the same time")
 }
 
-func TestRun_Cancelled(t *testing.T) {
-	ctx, cancel := context.WithCancel(t.Context())
-	a := newHall(t, 1000)
-	a.Workers = 2
-	calls := 0
-	a.Progress = func(done int) {
-		if calls++; done == 5 {
-			cancel()
-		}
+// newPacedHall returns an arena whose matches take a second of virtual time, so that no worker can fall behind.
+func newPacedHall(t *testing.T, deals int) *hall {
+	a := newHall(t, deals)
+	score := a.Score
+	a.Score = func(s president.State) []arena.Score {
+		time.Sleep(time.Second)
+		return score(s)
 	}
-	r, err := a.Run(ctx)
-	require.ErrorIs(t, err, context.Canceled)
-	require.GreaterOrEqual(t, r.Deals, 5)
-	require.Less(t, r.Deals, 1000)
-	require.Equal(t, r.Deals, calls)
-	require.Equal(t, 4*r.Deals, r.Matches)
+	return a
+}
+
+func TestRun_Cancelled(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		ctx, cancel := context.WithCancel(t.Context())
+		a := newPacedHall(t, 1000)
+		a.Workers = 2
+		calls := 0
+		a.Progress = func(done int) {
+			if calls++; done == 5 {
+				cancel()
+			}
+		}
+		r, err := a.Run(ctx)
+		require.ErrorIs(t, err, context.Canceled)
+		require.GreaterOrEqual(t, r.Deals, 5)
+		require.Less(t, r.Deals, 1000)
+		require.Equal(t, r.Deals, calls)
+		require.Equal(t, 4*r.Deals, r.Matches)
+	})
 }
 
 // A run that is done is done, whatever ended with its last deal; but a panic is never lost.
@@ -297,34 +310,36 @@ func TestRun_CancelledByTheEnd(t *testing.T) {
 
 // What an ended run reports is what a run of so many deals does, also if later deals were finished.
 func TestRun_CancelledHasTheFirstDeals(t *testing.T) {
-	ctx, cancel := context.WithCancel(t.Context())
-	a := newHall(t, 30)
-	a.First, a.Workers = 5, 2
-	var slow atomic.Int64
-	seat := a.Seats[0].New
-	a.Seats[0].New = func(pick func(n int) int) bot {
-		if slow.Add(1) == 4*8 { // one of the deals waits while the other worker plays all others
-			<-ctx.Done()
+	synctest.Test(t, func(t *testing.T) {
+		ctx, cancel := context.WithCancel(t.Context())
+		a := newPacedHall(t, 30)
+		a.First, a.Workers = 5, 2
+		var slow atomic.Int64
+		seat := a.Seats[0].New
+		a.Seats[0].New = func(pick func(n int) int) bot {
+			if slow.Add(1) == 4*8 { // one of the deals waits while the other worker plays all others
+				<-ctx.Done()
+				synctest.Wait() // until the cancellation has reached Run's own context
+			}
+			return seat(pick)
 		}
-		return seat(pick)
-	}
-	last := a.Score
-	var matches atomic.Int64
-	a.Score = func(s president.State) []arena.Score {
-		if matches.Add(1) == 4*20 {
-			cancel()
+		last := a.Score
+		var matches atomic.Int64
+		a.Score = func(s president.State) []arena.Score {
+			if matches.Add(1) == 4*20 {
+				cancel()
+			}
+			return last(s)
 		}
-		return last(s)
-	}
-	r, err := a.Run(ctx)
-	require.ErrorIs(t, err, context.Canceled)
-	require.Less(t, r.Deals, 10)
-	require.Positive(t, r.Deals)
-	b := newHall(t, r.Deals)
-	b.First = 5
-	want, err := b.Run(t.Context())
-	require.NoError(t, err)
-	require.Equal(t, timeless(want), timeless(r))
+		r, err := a.Run(ctx)
+		require.ErrorIs(t, err, context.Canceled)
+		require.Contains(t, []int{6, 7}, r.Deals, "the seventh or the eighth deal waits")
+		b := newHall(t, r.Deals)
+		b.First = 5
+		want, err := b.Run(t.Context())
+		require.NoError(t, err)
+		require.Equal(t, timeless(want), timeless(r))
+	})
 }
 
 func TestRun_BadBot(t *testing.T) {
