@@ -27,7 +27,7 @@ const faces: readonly Face[] = [
 ];
 
 /** The bot names that belong to each face. Servers and puzzles seat them in a different order than local matches. */
-const owners = [["Ann", "แอน", "Ada", "Hana"], ["Ben", "เบน", "Gus"], ["Cleo", "คลีโอ"], ["Dao", "ดาว", "Joy"], ["Emil", "เอมิล", "Ivo", "Kim"], ["Fay", "Lou"]];
+const owners = [["Ann", "แอน", "Ada", "Gus"], ["Ben", "เบน", "Hana"], ["Cleo", "คลีโอ", "Ivo"], ["Dao", "ดาว", "Joy"], ["Emil", "เอมิล", "Kim"], ["Fay", "Lou"]];
 
 /** The better they play, the less they show. */
 const mouths: Record<Exclude<Player, "person">, string> = {

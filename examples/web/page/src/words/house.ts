@@ -33,7 +33,7 @@ export const english = {
     one: ["one-card exchange", "Only the President and the Ass exchange cards, one each."] as Rule,
     none: ["no exchange", "No cards are exchanged."] as Rule,
     president: ["the President leads", "The President leads the next round."] as Rule,
-    seat0: ["the first seat leads", "The first seat leads every round."] as Rule,
+    seat0: ["the first seat leads", "The first seat leads every round after the first."] as Rule,
   },
 };
 
@@ -64,6 +64,6 @@ export const thai: typeof english = {
     one: ["แลกไพ่ใบเดียว", "เฉพาะประธานกับตูดแลกไพ่กัน คนละใบ"],
     none: ["ไม่แลกไพ่", "ไม่มีการแลกไพ่"],
     president: ["ประธานเปิดรอบ", "ประธานเปิดรอบถัดไป"],
-    seat0: ["ที่นั่งแรกเปิดรอบ", "ที่นั่งแรกเปิดทุกรอบ"],
+    seat0: ["ที่นั่งแรกเปิดรอบ", "ตั้งแต่รอบที่ 2 ที่นั่งแรกเปิดทุกรอบ"],
   },
 };
