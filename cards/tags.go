@@ -21,7 +21,7 @@ type Tags struct {
 	Finished bool     // the match was played to its end
 	Extra    []Tag    // custom tags in order, with unique names; see ValidName
 
-	// Termination is set, instead of Finished, if the match was stopped.
+	// Termination is set, instead of Finished, if Host.Terminate stopped the match.
 	Termination Termination `json:",omitzero"`
 	// Prior counts what happened before the record's start position, so that
 	// clients keep their sequence numbers when a restored match is reloaded.

@@ -40,7 +40,7 @@ func (r Record) start() (State, error) {
 	case r.Start == State{}:
 		return New(r.Rules)
 	case r.Start.Rules() != r.Rules:
-		return State{}, fault(0, cards.CodeState, "the rules of the start position differ from the record's rules")
+		return State{}, fault(0, cards.CodeState, "the record's Rules must equal those of its start position, "+r.Start.Rules().String())
 	}
 	return r.Start, nil
 }

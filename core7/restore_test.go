@@ -92,6 +92,7 @@ func TestHost_Terminate(t *testing.T) {
 		require.Error(t, host.Terminate(invalid))
 		require.NotZero(t, host.Pending())
 	}
+	require.ErrorContains(t, host.Terminate(cards.Termination{Seat: 1}), "needs a cause")
 	end := cards.Termination{Cause: cards.Resigned, Seat: 1}
 	require.NoError(t, host.Terminate(end))
 	require.NoError(t, host.Terminate(end), "a retry")

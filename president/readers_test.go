@@ -104,7 +104,7 @@ func TestBadNotation(t *testing.T) {
 func TestMessagesOfFaults(t *testing.T) {
 	for text, says := range map[string]string{
 		"president/1 2x1+last" + strings.Repeat(" -", 11):            "line 1, column 13: a whole number from 3 to 6 is expected (out_of_range)",
-		"president/1 3x1+king" + strings.Repeat(" -", 11):            "line 1, column 17: one of last, president, seat0 is expected (unknown_value)",
+		"president/1 3x1+king" + strings.Repeat(" -", 11):            `line 1, column 17: unknown value "king": expected one of last, president, seat0 (unknown_value)`,
 		"president/1 3x1+last 0:dealing -/-/- - - - - r - - 0/0/0 -": "line 1, column 1: invalid state: ",
 	} {
 		_, err := president.ParseState(text)

@@ -103,6 +103,8 @@ func TestErrors(t *testing.T) {
 	}
 	_, err := core7.Record{Actions: []core7.Action{{}}}.MarshalBinary()
 	require.Error(t, err)
+	_, err = core7.ParseRecord(string(goldenBytes(0)))
+	require.ErrorContains(t, err, "looks like a binary record")
 }
 
 func FuzzUnmarshalBinary(f *testing.F) {

@@ -56,7 +56,7 @@ func ExampleHost_CountFrom() {
 		return
 	}
 	host := game.NewHost(match, core7.NumSeats)
-	host.CountFrom(5, []int{2, 2}) // what Observed and Made returned when the position was kept
+	host.CountFrom(5, []int{2, 2}) // the values of Observed and Made at the time of the snapshot
 
 	_, err = host.Submit(1, 2, core7.Lock(1, core7.Red)) // seat 1 had chosen a hand and locked a card
 	fmt.Println(host.Made(1), host.Observed(), host.Observations(0, 5), err)

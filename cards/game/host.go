@@ -49,6 +49,10 @@ func (h *Host[S, V, A, E, O]) match() *match[S, V, A, E, O] {
 // NewHost returns a Host for a match that begins at start, with seats 0 to
 // players-1. Its history is empty. To restore a snapshot of a match in
 // progress, also call [Host.CountFrom].
+//
+// NewHost cannot check players against start, and a seat that is left out can
+// never submit. For CORE7 and President, prefer the checked form
+// Record{Rules: start.Rules(), Start: start}.Host().
 func NewHost[S State[S, V, A, E], V View[A], A Action, E Event[O], O any](start S, players int) *Host[S, V, A, E, O] {
 	players = min(max(players, 0), int(cards.MaxSeat)+1)
 	m := &match[S, V, A, E, O]{state: start, start: start, made: make([][]int, players), past: make([][]O, players+1)}
@@ -62,7 +66,7 @@ func NewHost[S State[S, V, A, E], V View[A], A Action, E Event[O], O any](start 
 // CountFrom restores the counters of a Host created from a snapshot, so that
 // reconnecting clients can keep their sequence numbers. Pass the values that
 // [Host.Observed] and, for each seat, [Host.Made] returned when the snapshot
-// was taken.
+// was taken. A missing or negative counter is 0.
 //
 // The earlier history is not restored, so retrying an action from before the
 // snapshot returns [ErrStale] even if that action was applied.

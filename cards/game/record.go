@@ -64,7 +64,8 @@ func (h *Host[S, V, A, E, O]) Start() S { return h.match().start }
 
 // SetTags sets the match's metadata, such as player names. The game's RecordOf
 // function saves the tags and Record.Host restores them. Finished, Termination
-// and Prior are ignored, because they follow from the match.
+// and Prior are ignored, because they follow from the match. Tags that fail
+// [cards.Tags.Validate] make the record fail to encode.
 func (h *Host[S, V, A, E, O]) SetTags(t cards.Tags) {
 	t.Finished = false
 	h.match().tags = t.Clone()
@@ -95,10 +96,10 @@ var errCause = errors.New("game: a termination needs a cause")
 func (h *Host[S, V, A, E, O]) Terminate(t cards.Termination) error {
 	m := h.match()
 	switch err := (cards.Tags{Termination: t}).Validate(h.Players()); {
-	case err != nil:
-		return err
 	case t.Cause == "":
 		return errCause
+	case err != nil:
+		return err
 	case t == m.termination:
 		return nil
 	case m.terminated():

@@ -24,7 +24,7 @@ func ParseName[T Named](text string, first, last T) (T, error) {
 	for n := int(first) + 1; n <= int(last); n++ {
 		names += ", " + T(n).String()
 	}
-	return 0, fault(0, cards.CodeUnknown, "one of "+names+" is expected")
+	return 0, fault(0, cards.CodeUnknown, "unknown value "+quote(text)+": expected one of "+names)
 }
 
 // ReadName is like [ParseName] but ignores case.

@@ -80,7 +80,7 @@ func TestNames(t *testing.T) {
 		if suit == cards.Clubs || suit == cards.Spades {
 			require.Equal(t, cards.CodeUnknown, fault(t, err).Code)
 			p := fault(t, notation.UnmarshalName(&held, []byte(suit.String()), cards.Diamonds, cards.Hearts))
-			require.Equal(t, "one of d, h is expected", p.Msg)
+			require.Equal(t, `unknown value "`+suit.String()+`": expected one of d, h`, p.Msg)
 			require.Equal(t, cards.Clubs, held)
 			continue
 		}

@@ -102,7 +102,7 @@ type Fault struct {
 }
 
 // ErrCut is the cause of a [Fault] for a truncated record: it is marked finished, but the match is not over.
-var ErrCut = errors.New("the record says that the match was finished, but it stops before the end")
+var ErrCut = errors.New("the record is truncated: it is marked finished, but the match is not over")
 
 // Error returns the position and the cause on one line.
 func (f *Fault) Error() string { return f.Say(narrate.English) }

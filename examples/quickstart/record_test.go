@@ -120,7 +120,7 @@ func TestAFinishedMatchThatStopsEarly(t *testing.T) {
 		code, stdout, stderr := call("-replay", path)
 		require.Equal(t, exitOK, code)
 		require.Contains(t, stdout, "The record stops here; the match is not over.\n")
-		require.Equal(t, "quickstart: "+path+": the record says that the match was finished, but it stops before the end\n", stderr)
+		require.Equal(t, "quickstart: "+path+": the record is truncated: it is marked finished, but the match is not over\n", stderr)
 	}
 }
 

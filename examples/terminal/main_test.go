@@ -373,7 +373,7 @@ func TestReplay_Cut(t *testing.T) {
 			out, errs, code := pipe(t, t.TempDir(), "", args...)
 			require.Zero(t, code)
 			require.Contains(t, out, "Player 1")
-			require.Equal(t, "terminal: "+path+": the record says that the match was finished, but it stops before the end\n", errs)
+			require.Equal(t, "terminal: "+path+": the record is truncated: it is marked finished, but the match is not over\n", errs)
 		}
 	}
 }
