@@ -15,7 +15,7 @@ import (
 type miser struct{}
 
 func (miser) Choose(_ context.Context, view president.View, _ []president.Observation) (president.Action, error) {
-	choices := view.AppendDistinct(nil) // all that it may do: sets by size and rank, and a pass as the last
+	choices := view.AppendDistinct(nil) // sets by size and rank, then a pass
 	for _, action := range choices {
 		if action.Cards().OfRank(cards.Two) == 0 {
 			return action, nil

@@ -10,11 +10,11 @@ import (
 	"github.com/cardverse/rules/cards"
 )
 
-// offer is a game for one: in each of six rounds a card from 1 to 10 is turned over, and the player may keep it, but no
-// more than two of them. Nothing is hidden, so a state is its own view.
+// offer is a one-player game. Each of six rounds reveals a card from 1 to 10, and the player may keep at most two of
+// them. Nothing is hidden, so the state is also the view.
 type offer struct{ rounds, card, kept, points int }
 
-// move is to turn over a card, to keep it with 1, or to leave it with 0. It is its own event.
+// move reveals a card, keeps it (1) or declines it (0). It is also the event type.
 type move struct {
 	by cards.Seat
 	n  int
@@ -54,12 +54,12 @@ func (s offer) Check(m move) error          { _, err := s.Next(m); return err }
 func (s offer) Sample(func(int) int) offer  { return s }
 func (s offer) AppendLegal(l []move) []move { return append(l, move{0, 1}, move{0, 0}) }
 
-// turn returns the chance seat's action, which turns over a card.
+// turn returns the chance seat's action, which reveals a card.
 func (s offer) turn(pick func(n int) int) []move {
 	return []move{{cards.Chance, 1 + cards.Pick(pick, 10)}}
 }
 
-// patient is a search that knows that more cards will come. Without Deal it keeps the first two, whatever they are.
+// patient returns a search that simulates future cards. Without Deal it would always keep the first two.
 func patient(pick func(n int) int) ai.Bot[offer, move, move] {
 	return ai.Search[offer, offer, move, move, move]{
 		Pick: pick, Worlds: 50, Deal: offer.turn,

@@ -8,8 +8,8 @@ import (
 	"github.com/cardverse/rules/core7"
 )
 
-// A function is a bot, too. One player of CORE7 takes the first legal action, whatever it is; the other one has
-// watched, and locks what beats the color that the first one played in the last round.
+// Func turns a function into a bot. One CORE7 player takes the first legal action. The other reads its observations and
+// locks the color that beats the opponent's last card.
 func ExampleFunc() {
 	type bot = ai.Func[core7.View, core7.Observation, core7.Action]
 	first := bot(func(_ context.Context, view core7.View, _ []core7.Observation) (core7.Action, error) {
@@ -27,7 +27,7 @@ func ExampleFunc() {
 			}
 			for _, action := range choices {
 				if view.Rules().Beats(action.Color(), seen.Round.Played[1-view.Seat()]) {
-					choices[0] = action // the latest round counts
+					choices[0] = action // later rounds overwrite earlier ones
 				}
 			}
 		}

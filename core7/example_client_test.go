@@ -21,7 +21,7 @@ func answer(message []byte) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	action, err := bot.Choose(context.Background(), view, nil) // or ask a person, who may do view.AppendLegal(nil)
+	action, err := bot.Choose(context.Background(), view, nil) // or let a human choose from view.AppendLegal(nil)
 	if err != nil {
 		return nil, err
 	}

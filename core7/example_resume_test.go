@@ -60,7 +60,7 @@ func ExampleState_Notation() {
 	saved := match.Notation()
 	fmt.Println(saved)
 
-	// Later, and elsewhere.
+	// Later, possibly in another process.
 	again, err := core7.ParseState(saved)
 	fmt.Println(again == match, err)
 	_, events, err := again.Apply(core7.Lock(1, core7.Gray))

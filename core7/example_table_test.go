@@ -25,9 +25,9 @@ func (s server) submit(seat cards.Seat, made int, message string) error {
 // news returns the update for a player who already has the given number of observations (0 when joining).
 func (s server) news(seat cards.Seat, seen int) ([]byte, error) {
 	return json.Marshal(map[string]any{
-		"made":         s.match.Made(seat), // goes with the next action
+		"made":         s.match.Made(seat), // the sequence number for the next action
 		"observations": s.match.Observations(seat, seen),
-		"view":         s.match.View(seat), // with the legal actions
+		"view":         s.match.View(seat), // includes the legal actions
 	})
 }
 
@@ -47,15 +47,15 @@ func Example_table() {
 		{0, 0, `{"type":"choose","seat":0,"hand":["red","red","red","green","blue","gray","gray"]}`},
 		{1, 0, `{"type":"choose","seat":1,"hand":["red","green","green","blue","blue","blue","gray"]}`},
 		{0, 1, `{"type":"lock","seat":0,"color":"red"}`},
-		{0, 1, `{"type":"lock","seat":0,"color":"red"}`}, // sent again, since the answer was lost
+		{0, 1, `{"type":"lock","seat":0,"color":"red"}`}, // a retry after a lost response
 		{0, 1, `{"type":"lock","seat":0,"color":"gray"}`},
 		{0, 2, `{"type":"lock","seat":0,"color":"gray"}`},
 		{0, 2, `{"type":"lock","seat":1,"color":"gray"}`},
-		{1, 1, `{"type":"lock","seat":1,"color":"green"}`}, // not stale: only its own actions count
+		{1, 1, `{"type":"lock","seat":1,"color":"green"}`}, // not stale: sequence numbers are per seat
 	} {
 		fmt.Println(m.seat, m.made, s.submit(m.seat, m.made, m.text))
 	}
-	back, err := s.news(1, 3) // seat 1 comes back, and has seen three observations
+	back, err := s.news(1, 3) // seat 1 reconnects with three observations
 	fmt.Println(string(back), err)
 	// Output:
 	// 0 0 <nil>

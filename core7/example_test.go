@@ -17,10 +17,10 @@ func Example() {
 		log.Fatal(err)
 	}
 	for match.Phase() != core7.Over {
-		seat := match.Pending().First()               // who is to act; where both are, the order does not matter
-		view := match.View(seat)                      // all that this seat may know
-		choices := view.AppendLegal(nil)              // all that it may do
-		action := choices[len(choices)/(2+int(seat))] // any of them would do
+		seat := match.Pending().First()               // if both seats may act, the order does not matter
+		view := match.View(seat)                      // the information visible to this seat
+		choices := view.AppendLegal(nil)              // its legal actions
+		action := choices[len(choices)/(2+int(seat))] // an arbitrary choice
 		next, events, err := match.Apply(action)
 		if err != nil {
 			log.Fatal(err)
@@ -62,7 +62,7 @@ func ExampleState_Apply() {
 	match, events, err := match.Apply(core7.Lock(0, core7.Red))
 	fmt.Println(events, err)
 
-	// A lock is final: the second one is refused, and the state is unchanged.
+	// A lock is final: a second one is rejected, and the state is unchanged.
 	same, events, err := match.Apply(core7.Lock(0, core7.Gray))
 	fmt.Println(same == match, events, errors.Is(err, core7.ErrLocked))
 	fmt.Println(err)
@@ -81,7 +81,7 @@ func ExampleState_Apply() {
 func ExampleState_View() {
 	match, _ := core7.ParseState("core7/1 RGB RRGBXX/GBBXX R/- RG:X")
 
-	// Seat 1 sees its own hand, and that the other has locked, but not what.
+	// Seat 1 sees its own hand, and that the opponent has locked a card, but not which.
 	view := match.View(1)
 	fmt.Println(view)
 	fmt.Println("my hand", view.Hand(), "- the other's cards", view.Count(0), "- locked", view.Locked(0))
@@ -168,7 +168,7 @@ func ExampleParseState() {
 	fmt.Println(match.Hand(0), "against", match.Hand(1), "after", match.NumRounds(), "rounds")
 	fmt.Println(match.Notation())
 
-	// Only positions that a match can reach are read.
+	// Unreachable positions are rejected.
 	_, err = core7.ParseState("core7/1 RGB R/GGG -/- XX,XX,XX,XX,GR:B")
 	fmt.Println(err)
 	// Output:
@@ -212,7 +212,7 @@ func Example_series() {
 	// the series: 1 to 1, 1 drawn
 }
 
-// A Reason is an error with a sentence for people, a code for programs and translations, and the clause behind it.
+// A Reason is an error with a readable message, a stable code for programs and translations, and the violated clause.
 func ExampleReason() {
 	match, _ := core7.ParseState("core7/1 RGB RRGBXX/GGBBXX -/- RG")
 	err := match.Check(core7.Lock(1, core7.Green))

@@ -11,8 +11,7 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// answer is a remote player: it receives the JSON of what its seat has seen so far and the current position, and
-// returns its action as JSON.
+// answer is a remote player: it receives the JSON of its seat's observations and View, and returns its action as JSON.
 func answer(message []byte) ([]byte, error) {
 	var told president.Transcript
 	if err := json.Unmarshal(message, &told); err != nil {
@@ -22,7 +21,7 @@ func answer(message []byte) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	// Or ask a person, who may do told.View.AppendDistinct(nil).
+	// Or let a human choose from told.View.AppendDistinct(nil).
 	action, err := bot.Choose(context.Background(), told.View, told.Observations)
 	if err != nil {
 		return nil, err

@@ -12,7 +12,7 @@ import (
 // server holds the server-side state of a match.
 type server struct {
 	match *president.Host
-	pick  func(n int) int // for the deals: secret, and fair
+	pick  func(n int) int // for the deals; must be secret and unbiased
 }
 
 // submit handles a player's message. The seat comes from the server's authentication, not from the message. The
@@ -28,7 +28,7 @@ func (s server) submit(seat cards.Seat, made int, message string) error {
 	return s.deal()
 }
 
-// deal deals if hands are due: at the start, and between rounds.
+// deal deals the hands if they are due: at the start and between rounds.
 func (s server) deal() error {
 	_, err := s.match.Apply(s.match.State().Shuffled(s.pick)...)
 	return err
@@ -37,9 +37,9 @@ func (s server) deal() error {
 // news returns the update for a player who already has the given number of observations (0 when joining).
 func (s server) news(seat cards.Seat, seen int) ([]byte, error) {
 	return json.Marshal(map[string]any{
-		"made":         s.match.Made(seat), // goes with the next action
+		"made":         s.match.Made(seat), // the sequence number for the next action
 		"observations": s.match.Observations(seat, seen),
-		"view":         s.match.View(seat), // with the legal actions
+		"view":         s.match.View(seat), // includes the legal actions
 	})
 }
 
@@ -50,7 +50,7 @@ func Example_table() {
 		fmt.Println(err)
 		return
 	}
-	s := server{match, rand.New(rand.NewPCG(1, 2)).IntN} // a real server: random bits that nobody can foresee
+	s := server{match, rand.New(rand.NewPCG(1, 2)).IntN} // a real server needs an unpredictable source
 	if err := s.deal(); err != nil {
 		fmt.Println(err)
 		return
@@ -61,7 +61,7 @@ func Example_table() {
 		text string
 	}{
 		{0, 0, `{"type":"play","seat":0,"cards":["Vd","Vh"]}`},
-		{0, 0, `{"type":"play","seat":0,"cards":["Vd","Vh"]}`}, // sent again, since the answer was lost
+		{0, 0, `{"type":"play","seat":0,"cards":["Vd","Vh"]}`}, // a retry after a lost response
 		{0, 0, `{"type":"pass","seat":0}`},
 		{0, 1, `{"type":"pass","seat":1}`},
 		{2, 0, `{"type":"pass","seat":2}`},
@@ -69,7 +69,7 @@ func Example_table() {
 	} {
 		fmt.Println(m.seat, m.made, s.submit(m.seat, m.made, m.text))
 	}
-	back, err := s.news(1, 4) // seat 1 comes back, and has seen four observations
+	back, err := s.news(1, 4) // seat 1 reconnects with four observations
 	fmt.Println(string(back), err)
 	// Output:
 	// 0 0 <nil>

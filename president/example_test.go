@@ -10,7 +10,7 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// A match from the shuffle to the result. Every player plays the first of its legal actions.
+// Play a whole match, from the shuffle to the result. Each player picks its first legal action.
 func Example() {
 	match, err := president.New(president.Default(4))
 	if err != nil {
@@ -18,7 +18,7 @@ func Example() {
 	}
 	random := rand.New(rand.NewPCG(1, 2)) // the engine has no randomness of its own
 	for match.Phase() != president.Over {
-		choices := match.Shuffled(random.IntN) // the hands, while they are to be dealt
+		choices := match.Shuffled(random.IntN) // the deal actions, if a deal is due
 		if seat := match.Pending().First(); seat != cards.Chance {
 			choices = match.View(seat).AppendDistinct(nil) // a View is enough to list the legal actions
 		}
@@ -73,7 +73,7 @@ func ExampleState_Apply() {
 	match, events, err := match.Apply(president.Play(0, lead))
 	fmt.Println(events, err)
 
-	// It is not the turn of seat 2: the action is refused, and the state is unchanged.
+	// Seat 2 acts out of turn: the action is rejected, and the state is unchanged.
 	same, events, err := match.Apply(president.Pass(2))
 	fmt.Println(same == match, events, errors.Is(err, president.ErrTurn))
 	fmt.Println(err)
@@ -99,7 +99,7 @@ func ExampleState_View() {
 	}
 	match, _ = match.Next(president.Play(0, cards.SetOf(cards.CardOf(cards.Nine, cards.Clubs))))
 
-	// Seat 1 sees its own hand, what has been played, and how many cards the others hold.
+	// Seat 1 sees its own hand, the cards played, and the size of each other hand.
 	view := match.View(1)
 	top, owner := view.Top()
 	fmt.Println("my hand", view.Hand(), "- to beat", top, "of seat", owner)
@@ -120,7 +120,7 @@ func ExampleState_View() {
 	// a spectator sees - and 2 cards
 }
 
-// A fair deal of the coming round, from any source of random numbers.
+// Deal the next round fairly, from any random source.
 func ExampleState_Shuffled() {
 	match, _ := president.New(president.Default(5))
 	random := rand.New(rand.NewPCG(7, 7))
@@ -180,7 +180,7 @@ func ExampleRecord_Replay() {
 	record.Actions = append(record.Actions,
 		president.Play(0, cards.SetOf(cards.CardOf(cards.Three, cards.Diamonds))),
 		president.Pass(1),
-		president.Pass(1), // but it is the turn of seat 2
+		president.Pass(1), // but it is seat 2's turn
 	)
 	for step, err := range record.Replay() {
 		if err != nil {
@@ -211,7 +211,7 @@ func ExampleParseState() {
 	}
 	fmt.Println(match.Hand(0), "-", match.Hand(1), "-", match.Hand(2), "- seat", match.Turn(), "leads")
 
-	// Only positions that keep the invariants of [State.Validate] are read. In this one two cards are missing.
+	// Positions that violate the invariants of [State.Validate] are rejected. This one lacks two cards.
 	_, err = president.ParseState("president/1 3x1+last 1:playing 4c/10dAd/6h7h " + played + " - 0 - n - - 0/0/0 -")
 	fmt.Println(err)
 	// Output:
@@ -235,7 +235,7 @@ func Example_rounds() {
 		switch match.Phase() {
 		case president.Dealing:
 			action = match.Shuffled(random.IntN)[0]
-		case president.Returning: // in either order; here the lowest cards are given back
+		case president.Returning: // in either order; this example returns the lowest cards
 			action = match.View(seat).AppendDistinct(nil)[0]
 		default:
 			choices := match.View(seat).AppendDistinct(nil)
@@ -280,7 +280,7 @@ func Example_rounds() {
 	// 3 ass - 4 points, standing 4
 }
 
-// A Reason is an error with a sentence for people, a code for programs and translations, and the clause behind it.
+// A Reason is an error with a readable message, a stable code for programs and translations, and the violated clause.
 func ExampleReason() {
 	match, _ := president.New(president.Default(3))
 	err := match.Check(president.Pass(0))

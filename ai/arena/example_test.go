@@ -10,19 +10,18 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// computer is a bot of President.
+// computer is a President bot.
 type computer = ai.Bot[president.View, president.Observation, president.Action]
 
-// One player that plays whenever it can against two that take any legal action: 50 deals, each played from all
-// seats.
+// A bot that plays whenever it can faces two random bots over 50 deals, each played in every seat rotation.
 func ExampleArena_Run() {
 	type choose = ai.Func[president.View, president.Observation, president.Action]
 	eager := func(func(n int) int) computer {
 		return choose(func(_ context.Context, view president.View, _ []president.Observation) (president.Action, error) {
-			return view.AppendDistinct(nil)[0], nil // a pass is the last
+			return view.AppendDistinct(nil)[0], nil // a pass is listed last
 		})
 	}
-	anything := func(pick func(n int) int) computer { // all its chances come from pick
+	anything := func(pick func(n int) int) computer { // pick is its only random source
 		return choose(func(_ context.Context, view president.View, _ []president.Observation) (president.Action, error) {
 			choices := view.AppendDistinct(nil)
 			return choices[pick(len(choices))], nil

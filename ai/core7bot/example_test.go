@@ -36,7 +36,7 @@ func ExampleNew() {
 	// Output: true 1 C11 <nil>
 }
 
-// A hint for a person who is to lock the first card against Easy.
+// A hint for a player who is about to lock the first card against Easy.
 func ExampleAssess() {
 	match, err := core7.ParseState("core7/1 RGB RGBXXXX/RRGGBBX -/- -")
 	if err != nil {

@@ -17,7 +17,7 @@ import (
 	"github.com/cardverse/rules/examples/goofspiel"
 )
 
-// The types of the module with those of Goofspiel filled in.
+// The generic types, instantiated for Goofspiel.
 type (
 	state  = goofspiel.State
 	view   = goofspiel.View
@@ -29,7 +29,7 @@ type (
 	suite  = gametest.Game[state, view, action, goofspiel.Event, seen]
 )
 
-// searching is a computer player made of the rules alone.
+// searching returns a bot that needs nothing but the rules.
 func searching(pick func(n int) int) player {
 	return search{
 		Pick: pick, Worlds: 50,
@@ -41,7 +41,7 @@ func searching(pick func(n int) int) player {
 // The generic host, bots and arena work with any game that implements the
 // cards/game interfaces. This example uses examples/goofspiel.
 func Example() {
-	// A match between a person, who bids the highest card each time, and a computer player.
+	// A match between a bot and a human, who always bids the highest card.
 	host := game.NewHost(goofspiel.New(), 2)
 	bots := table{Bots: []player{nil, searching(rand.New(rand.NewPCG(1, 2)).IntN)}}
 	for host.Pending() != 0 {
@@ -56,7 +56,7 @@ func Example() {
 	fmt.Println("seen by all:", host.Observations(cards.Spectator, 0))
 	fmt.Println("points:", host.State().Points(0), host.State().Points(1))
 
-	// Many matches.
+	// A tournament.
 	highest := ai.Func[view, seen, action](func(_ context.Context, v view, _ []seen) (action, error) {
 		legal := v.AppendLegal(nil)
 		return legal[len(legal)-1], nil
@@ -80,10 +80,10 @@ func Example() {
 	// search wins 7.4 of 10 points, <nil>
 }
 
-// positionText is a position as text.
+// positionText formats a position.
 func positionText(s state) string { return fmt.Sprintf("%+v", s) }
 
-// draw plays a match to some point; its choices are indices into the legal list, so that a failing match shrinks.
+// draw generates a possibly unfinished match. It picks indices into the legal actions, so that a failing match shrinks.
 func draw(pick func(n int) int) gametest.Match[state, action] {
 	m := gametest.Match[state, action]{Start: goofspiel.New(), Players: 2}
 	s := m.Start
@@ -117,7 +117,7 @@ func TestGoofspiel(t *testing.T) {
 		pick := func(n int) int { return rapid.IntRange(0, n-1).Draw(t, "pick") }
 		m := draw(pick)
 		all.Play(t, m)
-		if n := len(m.Actions); n%2 == 1 { // one bid is hidden: make it another one
+		if n := len(m.Actions); n%2 == 1 { // one bid is hidden: replace it
 			other := m
 			other.Actions = append([]action{}, m.Actions...)
 			last := &other.Actions[n-1]

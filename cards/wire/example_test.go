@@ -7,7 +7,7 @@ import (
 	"github.com/cardverse/rules/cards/wire"
 )
 
-// A document is written in the order of the calls.
+// Fields are written in call order.
 func ExampleMarshal() {
 	players := []string{"Ann", "Bo & Cy"}
 	top, _ := cards.CardOf(cards.Ten, cards.Hearts).MarshalJSON()

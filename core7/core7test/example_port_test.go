@@ -9,8 +9,8 @@ import (
 	"github.com/cardverse/rules/core7/core7test"
 )
 
-// port stands for an engine of yours, in this or another language. So that there is something to find, it has a
-// fault: it lets nobody discard gray (C8 lets the loser choose any card).
+// port represents your engine, in any language. It has a deliberate bug: it forbids discarding gray, although C8 lets
+// the loser choose any card.
 type port struct{ state core7.State }
 
 func (p port) legal() []core7.Action {
@@ -25,7 +25,7 @@ func (p port) play(a core7.Action) port {
 	return port{next}
 }
 
-// perft counts as Perft does.
+// perft is the port's implementation of Perft.
 func (p port) perft(depth int) uint64 {
 	if depth == 0 {
 		return 1

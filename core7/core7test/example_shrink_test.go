@@ -10,7 +10,8 @@ import (
 	"github.com/cardverse/rules/core7/core7test"
 )
 
-// winner is code of yours, say. It has a fault: it lets every cycle color beat gray, which ties with all (C5).
+// winner is the code under test. It has a deliberate bug: it lets every cycle color beat gray, although gray ties with
+// all colors (C5).
 func winner(r core7.Rules, a, b core7.Color) cards.Seat {
 	switch {
 	case r.Beats(a, b), a != core7.Gray && b == core7.Gray:
@@ -21,7 +22,7 @@ func winner(r core7.Rules, a, b core7.Color) cards.Seat {
 	return cards.Nobody
 }
 
-// disagreement plays a match again and says in which round winner and the engine disagree, "" if in none.
+// disagreement replays a match and describes the first round in which winner and the engine disagree, or returns "".
 func disagreement(record core7.Record) string {
 	for step, err := range record.Replay() {
 		if err != nil {
@@ -33,7 +34,7 @@ func disagreement(record core7.Record) string {
 				continue
 			}
 			if w := winner(record.Rules, round.Played[0], round.Played[1]); w != round.Winner {
-				// The match up to here is a record too, for a bug report or a test.
+				// A prefix of the match is also a record, useful for a bug report or a test.
 				record.Actions, record.Tags.Finished = record.Actions[:step.Index+1], false
 				return fmt.Sprintf("round %d: winner says %v, the engine %v\n%s", number, w, round.Winner, record.Notation())
 			}
@@ -42,10 +43,10 @@ func disagreement(record core7.Record) string {
 	return ""
 }
 
-// sameWinner is a property: in every round of every match the two agree.
+// sameWinner is the property that winner agrees with the engine in every round of every match.
 func sameWinner(t *rapid.T) {
-	// Each choice is a draw of its own, an index into a list. So the library can leave choices out, and make them
-	// smaller: 0 is the first one of the list. A seed drawn for a generator of random numbers would not shrink.
+	// Draw each choice separately, as an index into a list, so that rapid can shrink by removing choices or lowering
+	// them toward 0, the first entry. A drawn seed for a random generator would not shrink.
 	pick := func(n int) int { return rapid.IntRange(0, n-1).Draw(t, "pick") }
 	if text := disagreement(core7test.Match(core7.Default(), pick)); text != "" {
 		t.Fatal(text)

@@ -12,8 +12,8 @@ import (
 	"github.com/cardverse/rules/core7/core7test"
 )
 
-// A generator of matches for the library rapid. In a test, rapid.Check(t, property) tries a property on many
-// matches, where property takes a *rapid.T and draws a match like this.
+// Wrap Match in a generator for the rapid library. In a test, rapid.Check(t, property) checks a property on many
+// matches; property takes a *rapid.T and draws a match from this generator.
 func ExampleMatch() {
 	matches := rapid.Custom(func(t *rapid.T) core7.Record {
 		pick := func(n int) int { return rapid.IntRange(0, n-1).Draw(t, "pick") }
@@ -47,7 +47,7 @@ func ExampleEnding() {
 	// Output: C14
 }
 
-// The number of action sequences that can follow two hands, by length. Compare it with that of your own engine.
+// Count the action sequences of each length from two hands, for comparison with another engine.
 func ExamplePerft() {
 	s, _ := core7.New(core7.Default())
 	for seat := range cards.Seat(core7.NumSeats) {
@@ -61,8 +61,8 @@ func ExamplePerft() {
 	// Output: 1 4 16 60 219 765
 }
 
-// Seat 0 has lost two rounds, and its last card beats one of the three of seat 1. But seat 1 still has a card
-// after its discard, and wins (C11).
+// Seat 0 has lost two rounds, and its last card beats one of seat 1's three cards. Seat 1 still has a card after its
+// discard, so it wins (C11).
 func ExampleLate() {
 	hands := [core7.NumSeats]core7.Hand{
 		core7.HandOf(core7.Red),

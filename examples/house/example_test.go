@@ -32,7 +32,7 @@ func (noLastTwo) Ends(v president.View) bool {
 	return false
 }
 
-// What the rule forbids is missing among the choices, and is refused with a reason of its own, in words and in JSON.
+// A forbidden action is omitted from the choices, and is rejected with the rule's own reason, as text and as JSON.
 func ExampleGame() {
 	hands := []cards.Set{cards.SetOf(four, jack), cards.SetOf(two), cards.SetOf(six, ace)}
 	late, err := presidenttest.Late(president.Default(3), hands, 0)

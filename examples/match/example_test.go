@@ -12,8 +12,8 @@ import (
 	"github.com/cardverse/rules/examples/narrate"
 )
 
-// A person plays on seat 0 against a bot. The loop tells what is new before it asks whether the match is over, so that the
-// end is told, too. Package examples/play is this program for a terminal.
+// A human on seat 0 plays against a bot. The loop narrates new observations before it checks whether the match is over,
+// so that the ending is narrated too. Package examples/play is the interactive version of this program.
 func Example() {
 	m, err := match.NewCore7(core7.Default())
 	if err != nil {
@@ -34,7 +34,7 @@ func Example() {
 		if seen = me.Observed(); m.Pending() == 0 {
 			return
 		}
-		if choices := me.Choices(); len(choices) > 0 { // the person decides
+		if choices := me.Choices(); len(choices) > 0 { // the human's turn
 			if _, err := m.Submit(0, me.Made(), choices[len(choices)/2]); err != nil {
 				fmt.Println(err)
 				return
@@ -68,7 +68,7 @@ func Example() {
 	// Ann wins the match by Final Gray: when both are on their last card, gray loses to any other color.
 }
 
-// Read resumes a match from its record, as far as that is good, and says what is wrong and where.
+// Read resumes a match from the valid prefix of its record, and reports the error and its location.
 func ExampleRead() {
 	record := `[Game "core7/1"]
 [Revision "1.0.0"]

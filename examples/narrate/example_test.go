@@ -9,7 +9,7 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// What everybody at the table sees of two moves of President.
+// Narrate the public observations of two moves of President.
 func ExampleLanguage_President() {
 	match, _ := president.New(president.Default(3))
 	for _, action := range match.Shuffled(nil) {
@@ -38,7 +38,7 @@ func ExampleLanguage_President() {
 	// Bo ผ่าน
 }
 
-// Why an action is refused, in the language of whoever made it.
+// Explain a rejected action in the player's language.
 func ExampleLanguage_Core7Reason() {
 	for _, language := range narrate.Languages() {
 		fmt.Println(language.Core7Reason(core7.ErrLocked))

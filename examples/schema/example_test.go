@@ -8,7 +8,7 @@ import (
 	"github.com/santhosh-tekuri/jsonschema/v6"
 )
 
-// A document is held to the definition of its name.
+// Validate a document against the named definition.
 func Example() {
 	file, err := os.Open("../embed/js/package/president.schema.json")
 	if err != nil {

@@ -7,9 +7,8 @@ import (
 	"github.com/cardverse/rules/president/presidenttest"
 )
 
-// picks makes choices of bytes: one byte for each, and the first choice when there are no more. (No choice that
-// this package asks for has more than 256 ways.) So a fuzzer that changes, adds or removes a byte changes the
-// match a little.
+// picks returns a pick function that consumes one byte per choice, and returns 0 once data is exhausted. No choice in
+// this package has more than 256 options. A small mutation of data thus makes a small change to the match.
 func picks(data []byte) func(n int) int {
 	return func(n int) int {
 		if len(data) == 0 {

@@ -10,8 +10,8 @@ import (
 	"github.com/cardverse/rules/president/presidenttest"
 )
 
-// gift is code of yours, say: the two cards that the last place has to give. It has a fault: among equal ranks it takes
-// the lowest suits, not the highest (P23).
+// gift is the code under test: it returns the two cards that the last-placed seat must give. It has a deliberate bug:
+// among equal ranks it takes the lowest suits instead of the highest (P23).
 func gift(hand cards.Set) (given cards.Set) {
 	for rank := cards.Two; rank >= cards.Three; rank-- {
 		for card := range hand.OfRank(rank).All() {
@@ -23,7 +23,7 @@ func gift(hand cards.Set) (given cards.Set) {
 	return given
 }
 
-// sameGift is a property: gift agrees with the engine about what the last place gives.
+// sameGift is the property that gift agrees with the engine.
 func sameGift(t *rapid.T) {
 	// The last trick of the first round, with a 3, a 4 and a 5: seats 0 and 1 go out, and seat 2 is last.
 	rules := president.Default(3)
@@ -40,7 +40,7 @@ func sameGift(t *rapid.T) {
 		state, _ = state.Next(state.View(state.Turn()).AppendDistinct(nil)[0])
 	}
 
-	// All that is drawn is the next deal, after which seat 2 gives.
+	// Only the next deal is drawn. Seat 2 then gives its best cards.
 	pick := func(n int) int { return rapid.IntRange(0, n-1).Draw(t, "pick") }
 	var hand cards.Set
 	for _, deal := range state.Shuffled(pick) {

@@ -9,8 +9,8 @@ import (
 	"github.com/cardverse/rules/president/presidenttest"
 )
 
-// port stands for an engine of yours, in this or another language. So that there is something to find, it has a
-// fault: who can play must (P8 lets a follower pass whenever it likes).
+// port represents your engine, in any language. It has a deliberate bug: a player who can play must do so, although P8
+// always lets a follower pass.
 type port struct{ state president.State }
 
 func (p port) legal() []president.Action {
@@ -26,7 +26,7 @@ func (p port) play(a president.Action) port {
 	return port{next}
 }
 
-// perft counts as Perft does.
+// perft is the port's implementation of Perft.
 func (p port) perft(depth int) uint64 {
 	if depth == 0 {
 		return 1

@@ -10,15 +10,15 @@ import (
 	"github.com/cardverse/rules/president/presidenttest"
 )
 
-// beats is code of yours, say, that wants to know whether a set is high enough. It has a fault: it goes by the
-// normal order, also when a four has reversed it (P13).
+// beats is the code under test: it reports whether set outranks top. It has a deliberate bug: it uses the normal order
+// even after a revolution (P13).
 func beats(set, top cards.Set) bool { return set.Lowest().Rank() > top.Lowest().Rank() }
 
-// sameOrder is a property: at every moment of every match, beats agrees with the engine about what the seat to
-// play holds of each rank.
+// sameOrder is the property that, in every position, beats agrees with the engine about each rank in the acting seat's
+// hand.
 func sameOrder(t *rapid.T) {
-	// Each choice is a draw of its own, an index into a list. So the library can leave choices out, and make them
-	// smaller: 0 is the first one of the list. A seed drawn for a generator of random numbers would not shrink.
+	// Draw each choice separately, as an index into a list, so that rapid can shrink by removing choices or lowering
+	// them toward 0, the first entry. A drawn seed for a random generator would not shrink.
 	pick := func(n int) int { return rapid.IntRange(0, n-1).Draw(t, "pick") }
 
 	record := presidenttest.Match(president.Default(3), pick)
@@ -34,7 +34,7 @@ func sameOrder(t *rapid.T) {
 				continue
 			}
 			if legal := view.Check(president.Play(view.Seat(), set)) == nil; legal != beats(set, top) {
-				// The match up to here is a record too, for a bug report or a test.
+				// A prefix of the match is also a record, useful for a bug report or a test.
 				record.Actions, record.Tags.Finished = record.Actions[:step.Index+1], false
 				t.Fatalf("%v to beat %v: beats says %v, the engine %v\n%s", set, top, !legal, legal, record.Notation())
 			}

@@ -12,8 +12,8 @@ import (
 	"github.com/cardverse/rules/president/presidenttest"
 )
 
-// A generator of matches for the library rapid. In a test, rapid.Check(t, property) tries a property on many matches,
-// where property takes a *rapid.T and draws a match like this.
+// Wrap Match in a generator for the rapid library. In a test, rapid.Check(t, property) checks a property on many
+// matches; property takes a *rapid.T and draws a match from this generator.
 func ExampleMatch() {
 	matches := rapid.Custom(func(t *rapid.T) president.Record {
 		pick := func(n int) int { return rapid.IntRange(0, n-1).Draw(t, "pick") }
@@ -33,7 +33,7 @@ func ExampleRandom() {
 	// Output: over <nil>
 }
 
-// A match in which a four is answered by a four, which is rare in random play.
+// A match in which one four of a kind beats another, which is rare in random play.
 func ExampleSituated() {
 	random := rand.New(rand.NewPCG(1, 2))
 	record, err := presidenttest.Situated(president.Default(4), presidenttest.CounterRevolution, random.IntN)
@@ -41,7 +41,7 @@ func ExampleSituated() {
 		fmt.Println(err)
 		return
 	}
-	most, fours := 0, 0 // in a row
+	most, fours := 0, 0 // consecutive sets of four
 	for step := range record.Replay() {
 		switch a := step.Action; {
 		case a.Kind() == president.KindPlay && a.Cards().Len() == 4:
@@ -74,8 +74,8 @@ func ExamplePerft() {
 	// Output: 1 3 7 15 17 34 54 98
 }
 
-// Seat 3 goes out on a six, and seat 0 beats it with its last card but one: nobody is eligible to follow, since the
-// others have passed. So the trick ends on a play, and seat 0 leads (P10).
+// Seat 3 goes out on a six, and seat 0 beats it with its next-to-last card. The others have passed, so nobody is
+// eligible to follow: the trick ends on a play, and seat 0 leads (P10).
 func ExampleLate() {
 	hands := []cards.Set{}
 	for _, text := range []string{"4c8h9h", "3cRc", "3dDc", "6h"} {
@@ -105,7 +105,7 @@ func ExampleLate() {
 	// [0:played=8h 0:trick_ended>0]
 }
 
-// In the third round the order is reversed, a pair of fives lies on the table, and seat 1 has passed.
+// A position in the third round: the order is reversed, the set to beat is a pair of fives, and seat 1 has passed.
 func ExamplePosition() {
 	hands := []cards.Set{}
 	for _, text := range []string{"3c3d9h", "4c4dVc", "5c5dAs", "-"} {
