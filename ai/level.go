@@ -34,6 +34,6 @@ func ParseLevel(name string) (Level, error) { return notation.ParseName(name, Ra
 // MarshalText returns the name, or "none" for the zero Level. An unknown level is an error.
 func (l Level) MarshalText() ([]byte, error) { return notation.MarshalName(l, 0, Expert) }
 
-// UnmarshalText reads what MarshalText returns, so that a Level can be a flag: see flag.TextVar. The error is a
+// UnmarshalText parses the output of MarshalText, so that a Level can be a flag; see flag.TextVar. The error is a
 // *[cards.ParseError].
 func (l *Level) UnmarshalText(text []byte) error { return notation.UnmarshalName(l, text, 0, Expert) }

@@ -10,7 +10,7 @@ import (
 // only trusted code should see it. Printing it shows only public information.
 type Move[S, A, E any] struct {
 	Before S          // the state before it
-	By     cards.Seat // who acted, cards.Chance for a deal
+	By     cards.Seat // the acting seat, or cards.Chance for a deal
 	Action A
 	Events []E // the resulting events; may be retained
 	State  S   // the state after it

@@ -15,9 +15,9 @@ type Race struct {
 
 // lane is one choice.
 type lane struct {
-	points []int // in the worlds tried so far
+	points []int // the score in each sample so far
 	sum    int
-	out    bool // given up
+	out    bool // eliminated
 }
 
 // Estimate is the estimated value of a choice.
@@ -51,8 +51,8 @@ func (r *Race) GiveUp(choice int) {
 }
 
 const (
-	firstBatch = 24 // worlds; each batch has half as many more than the one before
-	sameWorlds = 64 // after so many, a choice is given up that was equal to the best one in all of them
+	firstBatch = 24 // samples; each batch is 50% larger than the previous one
+	sameWorlds = 64 // a choice that ties the best one in this many samples is eliminated
 )
 
 // Run draws up to worlds more samples, stopping early if one choice remains or
@@ -90,8 +90,7 @@ func (l *lane) add(points int) {
 	l.sum += points
 }
 
-// giveUp gives up the choices that are worse than the best one beyond doubt, and reports whether anything is left to
-// decide.
+// giveUp eliminates the choices that are significantly worse than the best one, and reports whether several remain.
 func (r *Race) giveUp() bool {
 	best := r.Best()
 	left := 0
@@ -136,9 +135,9 @@ func (r *Race) Estimate(choice int) Estimate {
 	return Estimate{mean, float64(1.96 * math.Sqrt(spread/n)), len(l.points)}
 }
 
-// beyondDoubt reports whether the points of a, no fewer than those of b, are more by three standard errors of their
-// differences, or equal in all of many worlds. The conversions keep the compiler from fusing operations, which would
-// round differently on some machines.
+// beyondDoubt reports whether the scores a, whose sum is at least that of b, exceed b by three standard errors of the
+// paired differences, or equal b in all of at least sameWorlds samples. The conversions prevent fused operations, which
+// would round differently on some machines.
 func beyondDoubt(a, b []int) bool {
 	sum, squares := 0.0, 0.0
 	for i := range a {

@@ -91,7 +91,7 @@ func (b Search[S, V, A, E, O]) playout(state S, a A, seat cards.Seat, luck int) 
 	}
 	for {
 		next, err := state.Next(a)
-		if err != nil { // by Play, as choices are legal
+		if err != nil { // from Play, since the choices are legal
 			legal := state.View(state.Pending().First()).AppendLegal(nil)
 			if len(legal) == 0 {
 				return b.Value(state, seat)

@@ -101,7 +101,7 @@ func (t *Table[S, V, A, E, O]) Step(ctx context.Context, match *game.Host[S, V, 
 	return false, nil
 }
 
-// deal applies what chance does.
+// deal applies the chance seat's actions.
 func (t *Table[S, V, A, E, O]) deal(match *game.Host[S, V, A, E, O]) error {
 	list, err := t.dealt(match.State())
 	if err != nil {

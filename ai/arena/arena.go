@@ -25,7 +25,7 @@ type Entrant[V, O, A any] struct {
 
 // Score is the result of a seat in one match.
 type Score struct {
-	Points int // the points of the game
+	Points int // as scored by the game
 	Place  int // 1 for the best; equal seats share a place; 0 if the game has no places
 }
 
@@ -43,11 +43,11 @@ type Arena[S game.State[S, V, A, E], V game.View[A], A game.Action, E game.Event
 	Seats []Entrant[V, O, A]
 	// BotRevision is copied to the report.
 	BotRevision int
-	// First is the number of the first deal, and Deals is how many are played. The last number must fit an int, too.
+	// First is the number of the first deal, and Deals the number of deals. The last deal number must fit an int.
 	First, Deals int
 	// Seed is the seed of all random streams.
 	Seed uint64
-	// Workers is how many deals are played at the same time; 0 or less for one per processor.
+	// Workers is the number of deals played concurrently; 0 or less means one per processor.
 	Workers int
 	// Progress, if set, is called after each deal with the number of deals done, by one goroutine at a time.
 	Progress func(done int)
@@ -80,7 +80,7 @@ func (a *Arena[S, V, A, E, O]) Run(ctx context.Context) (Report, error) {
 	defer cancel(nil)
 	report := newReport(a.names())
 	report.BotRevision = a.BotRevision
-	early := map[int]Report{} // of deals that were finished before one that comes first
+	early := map[int]Report{} // deals that finished out of order
 	next := make(chan int)
 	var mutex sync.Mutex
 	var workers sync.WaitGroup
@@ -119,7 +119,7 @@ func (a *Arena[S, V, A, E, O]) Run(ctx context.Context) (Report, error) {
 	workers.Wait()
 	err := context.Cause(ctx)
 	if report.Deals == a.Deals && err == context.Cause(given) {
-		return report, nil // ctx ended with the last deal, or not at all
+		return report, nil // ctx was not canceled, or only after the last deal
 	}
 	return report, err
 }
@@ -190,14 +190,13 @@ func (a *Arena[S, V, A, E, O]) deal(ctx context.Context, deal int) (report Repor
 	return report, nil
 }
 
-// stream returns the random numbers of one purpose in one deal: 0 for dealing, the same in all rotations, then one for
-// each seat of each rotation.
+// stream returns one of a deal's random streams. Purpose 0 is for dealing and is shared by all rotations; each seat of
+// each rotation has its own after that.
 func (a *Arena[S, V, A, E, O]) stream(deal, purpose int) func(n int) int {
 	return rand.New(rand.NewPCG(mix(a.Seed^mix(uint64(deal))), mix(uint64(purpose)+a.Seed))).IntN
 }
 
-// mix spreads near numbers over all 64 bits, so that streams of neighboring deals share nothing. It is the finalizer
-// of SplitMix64 (Steele, Lea, Flood 2014).
+// mix is the finalizer of SplitMix64 (Steele, Lea, Flood 2014). It decorrelates the streams of neighboring deals.
 func mix(x uint64) uint64 {
 	x += 0x9e3779b97f4a7c15
 	x = (x ^ x>>30) * 0xbf58476d1ce4e5b9

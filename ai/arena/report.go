@@ -48,7 +48,7 @@ func newReport(names []string) Report {
 	return r
 }
 
-// match counts one match; seated gives the line of each seat.
+// match records the scores of one match; seated gives the line of each seat.
 func (r *Report) match(seated []int, scores []Score) {
 	r.Matches++
 	for seat, at := range seated {
@@ -72,7 +72,7 @@ func (r *Report) match(seated []int, scores []Score) {
 	}
 }
 
-// close ends the counting of one deal.
+// close finalizes the totals of one deal.
 func (r *Report) close() {
 	r.Deals = 1
 	for _, line := range r.Lines {
@@ -107,7 +107,7 @@ func sum(a, b []int) []int {
 	return total
 }
 
-// at returns a number of a list, 0 behind its end.
+// at returns list[i], or 0 if i is past the end.
 func at(list []int, i int) int {
 	if i >= len(list) {
 		return 0
@@ -162,7 +162,7 @@ func (r Report) Difference(a, b int) (mean, width float64) {
 		return 0, math.Inf(1)
 	}
 	x, y := r.Lines[a], r.Lines[b]
-	// In each deal, n times the points of a less m times those of b is a whole number.
+	// In each deal, n times a's points minus m times b's points is an integer.
 	mean, width = r.average(
 		n*float64(x.Points)-m*float64(y.Points),
 		n*n*float64(at(x.Products, a))-2*m*n*float64(at(x.Products, b))+m*m*float64(at(y.Products, b)),
@@ -178,7 +178,7 @@ func (r Report) seats(line int) float64 {
 	return float64(r.Lines[line].Seats) / float64(r.Deals)
 }
 
-// average returns the mean over deals of what has this sum and sum of squares, and half the width of its interval.
+// average returns the mean over deals and the half-width of its confidence interval, given a sum and a sum of squares.
 func (r Report) average(sum, squares float64) (mean, width float64) {
 	deals := float64(r.Deals)
 	if r.Deals < 2 {
@@ -196,9 +196,9 @@ func (l Line) PerSecond() float64 {
 	return float64(l.Decisions) / l.Took.Seconds()
 }
 
-// WriteCSV writes a header and a row for each line: name, seats, mean points, half the width of their 95% interval,
-// decisions per second, the share of each place, and how often it finished ahead of each name, as a share of their
-// meetings.
+// WriteCSV writes a header and a row for each line: name, seats, mean points, the half-width of their 95% confidence
+// interval, decisions per second, the share of each place, and for each name the share of meetings in which the line
+// finished ahead.
 func (r Report) WriteCSV(w io.Writer) error {
 	if w == nil {
 		return errors.New("arena: WriteCSV: nil writer")

@@ -73,9 +73,9 @@ func nearest(r *big.Rat) float64 {
 	above.Lsh(above, uint(max(shift, 0)))
 	below.Lsh(below, uint(max(-shift, 0)))
 	quotient, rest := above.QuoRem(above, below, new(big.Int))
-	n := quotient.Int64() // it has 62 bits, or one more
+	n := quotient.Int64() // 62 or 63 bits
 	if rest.Sign() != 0 {
-		n |= 1 // so that half of the last digit is told from a little more
+		n |= 1 // a sticky bit, to distinguish an exact half from slightly more
 	}
 	return math.Ldexp(float64(int64(r.Sign())*n), -shift)
 }

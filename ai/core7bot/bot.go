@@ -35,8 +35,8 @@ type Bot struct {
 
 var _ Player = Bot{}
 
-// New returns a bot of a level. It takes its random numbers from pick, which returns one from 0 to n-1 (see cards.Pick)
-// and is called at most once for a decision. The error is [ErrLevel].
+// New returns a bot of the given level. Its random source is pick, which returns a number from 0 to n-1 (see
+// cards.Pick) and is called at most once per decision. The error is [ErrLevel].
 func New(level ai.Level, pick func(n int) int) (Bot, error) {
 	policy, err := Policy(level)
 	if err != nil {

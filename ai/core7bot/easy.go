@@ -5,7 +5,7 @@ import (
 	"github.com/cardverse/rules/core7"
 )
 
-// uniform takes any legal action, all equally likely: hands to choose, or colors held.
+// uniform gives equal weight to every legal action: each hand, or each color held.
 func uniform(v core7.View) []exploit.Share {
 	var list []exploit.Share
 	for a := range v.Legal() {

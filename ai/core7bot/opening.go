@@ -44,7 +44,8 @@ var easyOpening = [...]int64{
 
 const easyUnit = 14929920
 
-// againstEasy returns what exploit.Choices does against Easy, until the first card is locked.
+// againstEasy returns the precomputed result of exploit.Choices against Easy. It applies until the first card is
+// locked.
 func againstEasy(v core7.View) []exploit.Choice {
 	gains, i := map[core7.Action]int64{}, 0
 	for hand := range core7.Hands(core7.HandSize) {
@@ -55,7 +56,7 @@ func againstEasy(v core7.View) []exploit.Choice {
 			if !hand.Has(c) {
 				continue
 			}
-			gains[choose] = max(gains[choose], easyOpening[i]) // a hand is worth what its best card is
+			gains[choose] = max(gains[choose], easyOpening[i]) // a hand's value is that of its best opening card
 			if painted == v.Hand() {
 				gains[core7.Lock(v.Seat(), paint(v.Rules(), c))] = easyOpening[i]
 			}
@@ -78,7 +79,7 @@ func paint(r core7.Rules, c core7.Color) core7.Color {
 	return c
 }
 
-// paintHand returns a hand with each color painted.
+// paintHand applies paint to each card of a hand.
 func paintHand(r core7.Rules, hand core7.Hand) core7.Hand {
 	painted := core7.Hand{}
 	for c := range hand.All() {

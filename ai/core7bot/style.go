@@ -25,10 +25,10 @@ var (
 	expert = style{blind: map[int]int64{3: 1}, saves: true, waits: true}
 )
 
-// policy returns the style as a policy. What a seat does depends on its hand, the sizes of both and the Round Wins.
+// policy returns the style as a policy. Its moves depend on the seat's hand, both hand sizes and the Round Wins.
 func (p style) policy() exploit.Policy { return exploit.Policy{Moves: p.moves, Recall: nothing} }
 
-// moves returns the chances of actions at a view.
+// moves returns the weighted actions for a view.
 func (p style) moves(v core7.View) []exploit.Share {
 	list := uniform(v)
 	if len(list) < 2 {
@@ -44,7 +44,7 @@ func (p style) moves(v core7.View) []exploit.Share {
 			share.Weight = p.chooses(share.Action.Hand())
 		case c == core7.Gray:
 			share.Weight = int64(spare[gray] * held[colored])
-		default: // of the colored cards any may be the spare ones
+		default: // any colored card may be a spare one
 			share.Weight = int64(spare[colored] * hand.Count(c))
 		}
 		if share.Weight > 0 {
@@ -54,7 +54,7 @@ func (p style) moves(v core7.View) []exploit.Share {
 	return kept
 }
 
-// chooses returns the weight of a hand to choose.
+// chooses returns the weight of a starting hand.
 func (p style) chooses(hand core7.Hand) int64 {
 	if p.rainbow {
 		if hand.Count(core7.Gray) == 3 && hand.Has(core7.Red) && hand.Has(core7.Green) && hand.Has(core7.Blue) {
@@ -72,15 +72,15 @@ func (p style) chooses(hand core7.Hand) int64 {
 	return p.blind[int(n)] * ways
 }
 
-// Cards are told apart as gray or colored.
+// Cards are classified as gray or colored.
 const (
 	gray = iota
 	colored
 )
 
-// spare returns how many of the cards held may go now, each equally likely. A discard is gray. Otherwise a colored card is
-// kept for the last round, where gray loses to it (C14), and whoever leads keeps a gray to tie the round before: then the
-// other runs out of cards (C11).
+// spare returns how many gray and colored cards may be played now, each with equal probability. Discards are gray.
+// Otherwise one colored card is kept for the last round, where it beats gray (C14), and the leading player keeps a gray
+// to tie the round before, so that the opponent runs out of cards (C11).
 func (p style) spare(v core7.View, held [2]int) [2]int {
 	own, other, decided := v.Seat(), 1-v.Seat(), v.Wins(0)+v.Wins(1) > 0
 	switch {

@@ -19,14 +19,14 @@ import (
 	"github.com/cardverse/rules/cards"
 )
 
-// fakeState is a place to print to, with flags that nobody sets.
+// fakeState is a fmt.State with no flags set.
 type fakeState struct{ bytes.Buffer }
 
 func (*fakeState) Width() (int, bool)     { return -5, true }
 func (*fakeState) Precision() (int, bool) { return 1 << 20, true }
 func (*fakeState) Flag(int) bool          { return true }
 
-// oddities are arguments for methods of any game, most of them bad.
+// oddities are game-independent arguments, most of them invalid.
 var oddities = listOddities()
 
 func listOddities() (list []any) {
@@ -85,8 +85,8 @@ func Calls(t T, odd []any, values ...any) {
 	}
 }
 
-// try calls a function with all arguments there are for it. It asks for the function each time, so that a method finds
-// its value as it was.
+// try calls a function with combinations of the available arguments. It obtains the function again for each call, so
+// that a method always gets an unmodified receiver.
 func try(t T, odd []any, name string, function func() reflect.Value) {
 	t.Helper()
 	kind, total := function().Type(), 1
@@ -94,7 +94,7 @@ func try(t T, odd []any, name string, function func() reflect.Value) {
 	for i := range choices {
 		for _, x := range odd {
 			if x == nil {
-				if kind.In(i).Kind() == reflect.Interface && kind.In(i) != reflect.TypeFor[fmt.State]() { // only fmt has one
+				if kind.In(i).Kind() == reflect.Interface && kind.In(i) != reflect.TypeFor[fmt.State]() { // fmt never passes nil
 					choices[i] = append(choices[i], reflect.Zero(kind.In(i)))
 				}
 			} else if arg := reflect.ValueOf(x); arg.Type().AssignableTo(kind.In(i)) {
@@ -139,7 +139,7 @@ func unread(arg reflect.Value) reflect.Value {
 	return arg
 }
 
-// call calls a function, and returns what it panics with.
+// call calls a function and returns its panic value, if any.
 func call(function reflect.Value, args []reflect.Value) (fault any) {
 	defer func() { fault = recover() }()
 	results := []reflect.Value(nil)
@@ -174,8 +174,8 @@ func call(function reflect.Value, args []reflect.Value) (fault any) {
 	return nil
 }
 
-// Uncalled lists the exported functions of the package in a folder, and its exported types with exported methods, that
-// are not among the values, which are those for [Calls]. A generic one is there if one instance of it is.
+// Uncalled lists the exported functions, and the exported types with exported methods, of the package in folder that
+// are missing from values, the list passed to [Calls]. One instantiation covers a generic function or type.
 func Uncalled(t T, folder string, values ...any) []string {
 	t.Helper()
 	files, err := parse(token.NewFileSet(), folder)

@@ -105,7 +105,7 @@ func markdownRows(text, prefix string) (rows [][]string) {
 	return rows
 }
 
-// parse reads all files of a package.
+// parse parses all files of a package.
 func parse(set *token.FileSet, folder string) (map[string]*ast.File, error) {
 	files := map[string]*ast.File{}
 	names, err := fs.Glob(os.DirFS(folder), "*.go")
@@ -127,7 +127,7 @@ func nameOf(f *ast.FuncDecl) string {
 	return strings.TrimPrefix(types.ExprString(f.Recv.List[0].Type), "*") + "." + f.Name.Name
 }
 
-// textOf returns the comments and the names in a function.
+// textOf returns the comments and identifiers in a function.
 func textOf(file *ast.File, f *ast.FuncDecl) string {
 	text := f.Doc.Text()
 	for _, c := range file.Comments {

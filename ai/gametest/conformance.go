@@ -21,7 +21,7 @@ import (
 // core7/testdata/conformance/README.md.
 type Conformance[S game.State[S, V, A, E], V game.View[A], A game.Action, E game.Event[O], O any] struct {
 	Game Game[S, V, A, E, O] // with a Model
-	Name string              // of the game, in the files
+	Name string              // the game's name in the files
 	// Start parses rules and starts a match. It returns the parse error as
 	// unreadable and the engine's error for the same rules as refused.
 	Start func(rules json.RawMessage) (start S, players int, unreadable, refused error)
@@ -30,7 +30,7 @@ type Conformance[S game.State[S, V, A, E], V game.View[A], A game.Action, E game
 	Action func(json.RawMessage) (a A, unreadable error)
 	// Reason returns the code of a refusal and the rule that it enforces.
 	Reason func(error) (code, clause string)
-	// Result is the result of a match that is over, else nil.
+	// Result returns the result of a finished match, and otherwise nil.
 	Result func(S) any
 	// Distinct lists the legal actions without equivalent duplicates. It is nil if
 	// no actions are equivalent.
@@ -44,16 +44,16 @@ type Conformance[S game.State[S, V, A, E], V game.View[A], A game.Action, E game
 	Long int
 }
 
-// Case is a situation, an action that is tried in it, and the expected result.
+// Case is a position, an action attempted in it, and the expected result.
 type Case[A any] struct {
 	Name    string // prefixed with the first clause in the output
 	Clauses string // space-separated; the case counts toward the first
-	Why     string // what it shows
+	Why     string // the purpose of the case
 	Rules   any    // written as JSON
 	Setup   []A    // from the start of the match
 	Action  any    // written as JSON; nil for a case that tests invalid rules
-	Asked   string // the number of the seat whose View is asked, if it is not the State
-	Code    string // why it is refused; empty if it is legal
+	Asked   string // the seat whose View checks the action; empty to use the State
+	Code    string // the reason for rejection; empty if the action is legal
 	Whole   bool   // include long legal-action lists
 }
 
@@ -63,7 +63,7 @@ type CaseFile[A any] struct {
 	Cases []Case[A]
 }
 
-// Refusal is a reason to refuse an action: its code, and the clause that it enforces, - for none.
+// Refusal is a reason to reject an action: its code and the clause that it enforces, or - for none.
 type Refusal struct {
 	Code   string `json:"code"`
 	Clause string `json:"clause"`
@@ -149,7 +149,7 @@ func (c *Conformance[S, V, A, E, O]) Cases(
 	return documents, out.String()
 }
 
-// document writes what a case starts from.
+// document encodes the inputs of a case.
 func (from Case[A]) document(t T) caseJSON {
 	clauses := strings.Fields(from.Clauses)
 	made := caseJSON{Name: clauses[0] + "/" + from.Name, Clauses: clauses, Why: from.Why, Rules: compact(t, from.Rules)}
@@ -165,7 +165,7 @@ func (from Case[A]) document(t T) caseJSON {
 	return made
 }
 
-// work finds what engine and model say of a case, from its rules, setup and action.
+// work computes a case's results with the engine and the model, from its rules, setup and action.
 func (c *Conformance[S, V, A, E, O]) work(t T, of caseJSON, whole bool) caseJSON {
 	t.Helper()
 	s, players, unreadable, err := c.Start(of.Rules)
@@ -209,7 +209,7 @@ func (c *Conformance[S, V, A, E, O]) work(t T, of caseJSON, whole bool) caseJSON
 	return of
 }
 
-// position writes how a match stands, once the model agrees.
+// position encodes a position, after checking it against the model.
 func (c *Conformance[S, V, A, E, O]) position(t T, s S, players int, model Model[A], whole, views bool) *positionJSON {
 	t.Helper()
 	p := &positionJSON{Notation: c.Game.Notation(s), Pending: []cards.Seat{}, Legal: map[string][]json.RawMessage{}}
@@ -247,7 +247,7 @@ func (c *Conformance[S, V, A, E, O]) position(t T, s S, players int, model Model
 	return p
 }
 
-// long reports whether a position has lists that are left out as a rule.
+// long reports whether a position has legal-action lists that are omitted by default.
 func (p *positionJSON) long(length int) bool {
 	if p != nil && length > 0 {
 		for _, list := range p.Legal {
@@ -282,7 +282,7 @@ func faultOf(err error) *faultJSON {
 	return &faultJSON{fault.Code, fault.Offset}
 }
 
-// keyOf is a seat as the name of a member.
+// keyOf formats a seat as a field name.
 func keyOf(seat cards.Seat) string { return strconv.Itoa(int(seat)) }
 
 // Document returns a vector file with items in the field named list, indented
@@ -291,7 +291,7 @@ func (c *Conformance[S, V, A, E, O]) Document(t T, list string, items any, depth
 	t.Helper()
 	head := fmt.Sprintf(`{"v":1,"game":%q,%q:`, c.Name, list)
 	text := layout(slices.Concat([]byte(head), compact(t, items), []byte("}")), depth)
-	return strings.ReplaceAll(text, "\ufeff", `\ufeff`) // nobody sees a byte order mark
+	return strings.ReplaceAll(text, "\ufeff", `\ufeff`) // a byte order mark is invisible
 }
 
 // Readme asserts that README.md in folder mentions every reason, every file in

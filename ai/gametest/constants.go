@@ -39,7 +39,7 @@ func Constants(t T, folder string) string {
 	return out.String()
 }
 
-// nothing imports no package.
+// nothing is an importer that loads no packages.
 type nothing struct{}
 
 func (nothing) Import(path string) (*types.Package, error) { return nil, errors.New(path) }

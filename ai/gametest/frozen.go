@@ -28,7 +28,7 @@ func Frozen(t T, file, text string, update, breaking bool) {
 	}
 }
 
-// grows reports whether the old lines are all there, in their order.
+// grows reports whether now contains a compatible line for each old one, in order.
 func grows(old, now []string) bool {
 	for _, line := range now {
 		if len(old) > 0 && Holds(old[0], line) {

@@ -18,14 +18,14 @@ type T interface {
 // unfinished.
 type Match[S, A any] struct {
 	Start   S
-	Players int // on seats from 0
+	Players int // seats are numbered from 0
 	Actions []A
 }
 
 // Model is a simple reference implementation of a game, for differential
 // testing.
 type Model[A any] interface {
-	// Apply applies an action and reports true, or changes nothing and reports false if it is not legal.
+	// Apply applies an action and reports whether it was legal. An illegal action changes nothing.
 	Apply(A) bool
 	// Legal lists the legal actions of a seat, in the order of the View.
 	Legal(cards.Seat) []A
@@ -37,7 +37,7 @@ type Model[A any] interface {
 type Game[S game.State[S, V, A, E], V game.View[A], A game.Action, E game.Event[O], O any] struct {
 	// Notation writes a position as text. Different positions have different texts.
 	Notation func(S) string
-	// Parse reads that text.
+	// Parse parses the output of Notation.
 	Parse func(string) (S, error)
 	// Model returns a reference model positioned at start.
 	Model func(start S) Model[A]
@@ -48,7 +48,7 @@ type Game[S game.State[S, V, A, E], V game.View[A], A game.Action, E game.Event[
 	Told func(Match[S, A], cards.Seat) any
 }
 
-// Viewers lists who may watch a match: its players and the spectator.
+// Viewers lists the viewpoints of a match: the players and the spectator.
 func (m Match[S, A]) Viewers() []cards.Seat {
 	var list []cards.Seat
 	for seat := range cards.Seat(min(max(m.Players, 0), int(cards.MaxSeat)+1)) {
@@ -94,7 +94,7 @@ func (g Game[S, V, A, E, O]) Play(t T, m Match[S, A]) {
 	}
 }
 
-// position returns what is wrong with a position, nothing if all is well.
+// position describes the first invariant that a position violates, or returns "".
 func (g Game[S, V, A, E, O]) position(s S, players int, model Model[A]) string {
 	if model != nil && model.Notation() != g.Notation(s) {
 		return "the model is at " + model.Notation()
@@ -144,7 +144,7 @@ func (g Game[S, V, A, E, O]) position(s S, players int, model Model[A]) string {
 	return ""
 }
 
-// try returns what is wrong with the answers to an action.
+// try checks the results of attempting an action. It describes the first problem, or returns "".
 func (g Game[S, V, A, E, O]) try(s S, a A, players int, legal bool) string {
 	next, events, err := s.Apply(a)
 	same, bare := s.Next(a)

@@ -6,8 +6,7 @@ import (
 	"strings"
 )
 
-// Golden asserts that a file holds the text. If update is set, usually by a flag of the test, it writes the file
-// instead.
+// Golden asserts that file contains exactly text. If update is set, usually by a test flag, it writes the file instead.
 func Golden(t T, file, text string, update bool) {
 	t.Helper()
 	data, err := os.ReadFile(file)
@@ -22,7 +21,7 @@ func Golden(t T, file, text string, update bool) {
 	}
 }
 
-// difference shows the first line in which two texts differ, of a long one what is near the difference.
+// difference shows the first line in which two texts differ. A long line is trimmed to the area of the difference.
 func difference(old, now string) string {
 	at := 0
 	for at < len(old) && at < len(now) && old[at] == now[at] {

@@ -8,7 +8,7 @@ import (
 	"strings"
 )
 
-// encode writes a value as JSON, with > and the like as they are.
+// encode marshals a value as JSON, without HTML escaping.
 func encode(x any) (string, error) {
 	var out bytes.Buffer
 	enc := json.NewEncoder(&out)
@@ -17,7 +17,7 @@ func encode(x any) (string, error) {
 	return strings.TrimRight(out.String(), "\n"), err
 }
 
-// compact is encode where nothing can go wrong.
+// compact is like encode, but fails the test on error.
 func compact(t T, x any) json.RawMessage {
 	t.Helper()
 	text, err := encode(x)
@@ -27,8 +27,8 @@ func compact(t T, x any) json.RawMessage {
 	return json.RawMessage(text)
 }
 
-// sent is compact for what a seat gets, which has no null in it: what is empty is a list, and what is not there is left
-// out.
+// sent is like compact for a document sent to a seat, which must not contain null: empty lists are [] and absent fields
+// are omitted.
 func sent(t T, x any) json.RawMessage {
 	t.Helper()
 	raw := compact(t, x)
@@ -40,7 +40,7 @@ func sent(t T, x any) json.RawMessage {
 
 var null = regexp.MustCompile(`[:,\[]null[,\]}]`)
 
-// strict reads JSON, and no unknown member.
+// strict decodes JSON and rejects unknown fields.
 func strict(t T, data []byte, into any) {
 	t.Helper()
 	dec := json.NewDecoder(bytes.NewReader(data))
@@ -50,8 +50,8 @@ func strict(t T, data []byte, into any) {
 	}
 }
 
-// layout writes JSON so that differences can be read: the members of objects and the items of lists that do not fit
-// into a line stand on lines of their own, down to some depth.
+// layout formats JSON for readable diffs. Down to depth, an object or array that is too long for one line gets a line
+// per element.
 func layout(raw []byte, depth int) string { return string(appendLayout(nil, raw, 0, depth)) + "\n" }
 
 const layoutWidth = 112
@@ -78,5 +78,5 @@ func appendLayout(dst, raw []byte, at, depth int) []byte {
 		dst = appendLayout(dst, value, at+1, depth)
 	}
 	dst = append(dst, indent[:len(indent)-2]...)
-	return append(dst, raw[0]+2) // the closing bracket is two characters behind the opening one
+	return append(dst, raw[0]+2) // in ASCII, the closing bracket is 2 after the opening one
 }

@@ -89,7 +89,7 @@ func (c *Conformance[S, V, A, E, O]) match(t T, from Recorded) matchJSON {
 	return m
 }
 
-// step writes a position with the numbers of its legal actions.
+// step encodes a position with counts of its legal actions.
 func (c *Conformance[S, V, A, E, O]) step(t T, s S, players int, model Model[A]) stepJSON {
 	t.Helper()
 	p := c.position(t, s, players, model, true, false)

@@ -19,7 +19,7 @@ import (
 // as "json action" or "text state".
 type Readers map[string]func(input string) (written string, err error)
 
-// Text returns a reader for [Readers] from a parser of text.
+// Text adapts a text parser for [Readers].
 func Text[X any](parse func(string) (X, error), write func(X) string) func(string) (string, error) {
 	return func(text string) (string, error) {
 		x, err := parse(text)
@@ -87,7 +87,7 @@ func (r Readers) Untidy(t T, name, good string) {
 		list = append(list, strings.ReplaceAll(good, "\n", end))
 	}
 	for _, blank := range []string{"  ", "\t", "\n", "\r\n ", "\u00a0"} {
-		if !strings.Contains(good, `"`) { // within quotation marks a blank is part of what is said
+		if !strings.Contains(good, `"`) { // whitespace inside quotes is significant
 			list = append(list, strings.ReplaceAll(good, " ", blank))
 		}
 	}
@@ -111,7 +111,7 @@ func (r Readers) Refused(t T, name, marked string, code cards.Code) {
 // with ^ as for [Readers.Refused].
 type Flaws map[cards.Code][][2]string
 
-// Flaws asserts that an input is accepted, and refused with any of the flaws.
+// Flaws asserts that good is accepted, and that each flaw causes it to be rejected.
 func (r Readers) Flaws(t T, name, good string, flaws Flaws) {
 	t.Helper()
 	if !r.Try(t, name, good) {

@@ -10,7 +10,7 @@ import (
 // Reading is a parser test case for [Conformance.Readings].
 type Reading struct {
 	Name, Clauses, Why string // as in a [Case]; clauses may be empty
-	Read               string // what is read, as action or record
+	Read               string // the type to parse, such as action or record
 	Form               string // json or text
 	Input              string
 }

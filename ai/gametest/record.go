@@ -121,7 +121,7 @@ func Records[R interface {
 			t.Fatalf("invalid rules: want a replay error at index -1, got %v, %v", p, err)
 		}
 	}
-	for range whole.Replay() { // a reader may stop early
+	for range whole.Replay() { // the caller may stop early
 		break
 	}
 
@@ -204,7 +204,7 @@ func Records[R interface {
 	}
 }
 
-// broken reports whether the error is that of a replay which ended at an action for a reason, or nil if there is none.
+// broken reports whether err is a replay error with the given index and reason. If why is nil, err must be nil.
 func broken(err error, index int, why error) bool {
 	if err == nil || why == nil {
 		return err == nil && why == nil
@@ -220,7 +220,7 @@ func scribble[X any](list []X) {
 	clear(list)
 }
 
-// prints asserts that a value prints as a text, whichever verb is used and whatever holds it, and in logs.
+// prints asserts that x prints as text with every verb, inside any container and in logs.
 func prints[X any](t T, x X, text string) {
 	t.Helper()
 	for _, format := range []string{"%v", "%+v", "%#v", "%s", "%q", "%d", "%x"} {

@@ -48,7 +48,7 @@ func Released[R interface {
 			if err != nil || !reflect.DeepEqual(host.State(), state) {
 				t.Fatalf("%s does not replay to %s, %v", file, position, err)
 			}
-			transcript, _ := record.For(0) // which has no error if there is a Host
+			transcript, _ := record.For(0) // cannot fail if Host succeeded
 			now := []any{transcript}
 			for seat := cards.Spectator; int(seat) < host.Players(); seat++ {
 				now = append(now, host.View(seat))

@@ -55,7 +55,7 @@ func (g Game[S, V, A, E, O]) Alike(t T, seat cards.Seat, a, b Match[S, A]) {
 	}
 }
 
-// differs returns how a seat can tell two positions apart, nothing if it cannot.
+// differs describes how a seat can distinguish two positions, or returns "" if it cannot.
 func (g Game[S, V, A, E, O]) differs(s, u S, seat cards.Seat) string {
 	v, w := s.View(seat), u.View(seat)
 	switch {
@@ -84,7 +84,7 @@ func (g Game[S, V, A, E, O]) differs(s, u S, seat cards.Seat) string {
 	return ""
 }
 
-// observed returns what a seat observes of events.
+// observed returns a seat's observations of events.
 func observed[E interface{ For(cards.Seat) O }, O any](events []E, seat cards.Seat) []O {
 	list := make([]O, len(events))
 	for i, e := range events {
@@ -93,7 +93,7 @@ func observed[E interface{ For(cards.Seat) O }, O any](events []E, seat cards.Se
 	return list
 }
 
-// written is a value as text and as JSON.
+// written formats a value as text and as JSON.
 func written(x any) string {
 	data, err := json.Marshal(x)
 	return fmt.Sprintf("%v %+v %#v %s %d %s %v", x, x, x, x, x, data, err)
@@ -143,7 +143,7 @@ func discreet[X any](t T, x, y X, spectator string) {
 	}
 }
 
-// wrapped returns a value in whatever may hold it.
+// wrapped returns x inside various containers.
 func wrapped[X any](x X) []any {
 	type holder struct{ Value X }
 	type deep struct {
@@ -192,7 +192,7 @@ func listPrinters() (list []func(x any) string) {
 	)
 }
 
-// timeless leaves the time out of a log.
+// timeless omits the time from log records.
 var timeless = &slog.HandlerOptions{ReplaceAttr: func(_ []string, a slog.Attr) slog.Attr {
 	if a.Key == slog.TimeKey {
 		return slog.Attr{}

@@ -12,9 +12,9 @@ import (
 // its end and its container's end.
 type value struct{ name, start, end, around int }
 
-// valuesIn lists the next value of a document and all that are in it.
+// valuesIn lists the next value of a document and all values nested in it.
 func valuesIn(dec *json.Decoder, text string, name int) []value {
-	next := func() int { // the place of the next token
+	next := func() int { // the offset of the next token
 		at := int(dec.InputOffset())
 		return at + len(text[at:]) - len(strings.TrimLeft(text[at:], " ,:\n"))
 	}
@@ -41,7 +41,7 @@ func valuesIn(dec *json.Decoder, text string, name int) []value {
 	return append(inner, own)
 }
 
-// leftOut returns the document without a member.
+// leftOut returns the document without the field v.
 func (v value) leftOut(text string) string {
 	before, after := strings.TrimRight(text[:v.name], " \n"), strings.TrimLeft(text[v.end:], " \n")
 	if rest, ok := strings.CutPrefix(after, ","); ok {
@@ -76,8 +76,8 @@ func (r Readers) Strict(t T, name, good string) {
 	}
 }
 
-// same asserts that an input with a mark, as for [Readers.Refused], is refused there with a code or says the same as
-// another one: it is written alike, or refused with the same code.
+// same asserts that an input, marked as for [Readers.Refused], is either rejected at the mark with code or equivalent
+// to other: encoded identically, or rejected with the same code.
 func (r Readers) same(t T, name, marked string, code cards.Code, other string) {
 	t.Helper()
 	before, after, _ := strings.Cut(marked, "^")
@@ -103,7 +103,7 @@ func (r Readers) Sent(t T, name, good string, flaws Flaws) {
 	r.Flaws(t, name, `{"unknown":{"a":null},"Type":[],`+good[1:], nil)
 }
 
-// broken makes the faults that no document may have, and returns all values.
+// broken injects the errors that every parser must reject, and returns all values of the document.
 func (r Readers) broken(t T, name, good string) []value {
 	t.Helper()
 	r.Flaws(t, name, good, nil)
@@ -124,7 +124,7 @@ func (r Readers) broken(t T, name, good string) []value {
 			case kindOf(other[0]) == kindOf(good[v.start]):
 			case other == "null" && v.name >= 0:
 				r.same(t, name, marked, cards.CodeType, v.leftOut(good))
-			case other == `""` && after == "": // the text form may be read there
+			case other == `""` && after == "": // text notation may be accepted there
 				r.Try(t, name, other)
 			default:
 				r.Refused(t, name, marked, cards.CodeType)

@@ -9,7 +9,7 @@ import (
 
 // giveBack chooses which cards a level returns in the exchange (P24).
 func giveBack(level ai.Level, view president.View) cards.Set {
-	size := view.Got().Len() // P25: as many as it got
+	size := view.Got().Len() // P25: as many as it received
 	switch level {
 	case ai.Easy: // P29: the lowest cards
 		return lowest(view.Hand(), size)
@@ -19,7 +19,7 @@ func giveBack(level ai.Level, view president.View) cards.Set {
 	return spare(view)
 }
 
-// spare returns the cards without which a hand is worth most by the baseline network.
+// spare returns the cards whose removal leaves the best hand according to the baseline network.
 func spare(view president.View) cards.Set {
 	start := startOfPlay(view)
 	sight := start.Sight()
@@ -33,13 +33,13 @@ func spare(view president.View) cards.Set {
 	return best
 }
 
-// keeps returns what a hand is worth by the baseline network after cards of it are returned.
+// keeps returns the baseline network's value of a hand after the return a.
 func keeps(sight *sim.Sight, hand cards.Set, a president.Action) int {
 	return sight.Keep(sim.CountsOf(hand&^a.Cards()), &sim.Baseline)
 }
 
-// startOfPlay returns the Round that begins after the exchange that a view is of, as far as it is known. The viewer
-// leads, which is as good as any other seat for valuing hands.
+// startOfPlay returns the known part of the Round that follows the view's exchange. The viewer leads, an arbitrary
+// choice that suffices for comparing hands.
 func startOfPlay(view president.View) sim.Round {
 	rules := view.Rules()
 	r := sim.Round{
@@ -62,12 +62,12 @@ func lowest(hand cards.Set, n int) cards.Set {
 	return set
 }
 
-// unneeded returns the cards that Normal misses least, one or two: neither 2s nor fours of a kind, and none of a pair
-// or a triple that it would break (P30). So it returns the lowest single cards or, of two cards, the lowest pair if
-// that is lower. Where there are none, it breaks the lowest triples and pairs, and at last what it keeps.
+// unneeded returns the one or two cards that Normal needs least (P30). It avoids 2s, fours of a kind and breaking a
+// pair or triple, so it returns the lowest singles or, for two cards, the lowest pair if that is lower. Failing that,
+// it breaks the lowest triples and pairs, and finally the cards that it would otherwise save.
 func unneeded(hand cards.Set, n int) cards.Set {
 	var single, pair, broken, kept cards.Set
-	for r := cards.Three; r < cards.Two; r++ { // in an exchange there is always enough besides the 2s
+	for r := cards.Three; r < cards.Two; r++ { // an exchange always leaves enough cards besides the 2s
 		own := hand.OfRank(r)
 		switch k := own.Len(); {
 		case k == 4:

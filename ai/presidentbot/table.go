@@ -9,7 +9,7 @@ import (
 type (
 	// Player is the interface implemented by [Bot], [Func] and custom bots.
 	Player = ai.Bot[president.View, president.Observation, president.Action]
-	// Func is a function that plays.
+	// Func adapts a function to the [Player] interface.
 	Func = ai.Func[president.View, president.Observation, president.Action]
 	// Table runs a match between three to six players. Its Deal function is
 	// required and typically returns State.Shuffled(random.IntN).

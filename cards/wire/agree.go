@@ -49,7 +49,7 @@ func (o *Object) agree(want *Object, optional kinds) {
 	}
 }
 
-// same compares two values. A difference is an error at the innermost place where there is one.
+// same compares two values and records an error at the innermost difference.
 func (o *Object) same(have, want Value, optional kinds) {
 	if jsontext.Kind(have.raw) != jsontext.Kind(want.raw) {
 		o.FailAt(have, cards.CodeType, "wrong JSON type for this field")

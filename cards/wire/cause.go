@@ -20,7 +20,7 @@ func Locate(err error, document []byte) error {
 	located, missing := *p, ""
 	switch p.Code {
 	case cards.CodeSyntax, cards.CodeEnd, cards.CodeTrailing:
-	default: // the name of a field that is not there, only the error knows
+	default: // the name of a missing field is only in the error
 		missing = p.Member[strings.LastIndexByte(p.Member, '.')+1:]
 	}
 	located.Member = jsontext.Path(document, p.Offset, missing)

@@ -40,7 +40,7 @@ func (f Form[T]) Unmarshal(v *T, data []byte) error {
 	return err
 }
 
-// Unmarshal reads a document into v, as a [Form] with only that Read does.
+// Unmarshal decodes data into v, like a [Form] with only Read set.
 func Unmarshal[T any](v *T, data []byte, read func(*Object) (T, error)) error {
 	return Form[T]{Read: read}.Unmarshal(v, data)
 }
@@ -68,8 +68,8 @@ func (f Form[T]) other(data []byte, err error) (value T, _ error) {
 	return value, Locate(cause(err, data, f.Name), data)
 }
 
-// text reads a string that holds the text form. The offset of an error is that of the string: within it, escapes may have
-// moved everything.
+// text decodes a JSON string that contains text notation. Errors are reported at the start of the string, because
+// escapes shift the offsets within it.
 func (f Form[T]) text(value *T, v Value) error {
 	text, err := v.Text()
 	if err != nil {

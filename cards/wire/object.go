@@ -26,7 +26,7 @@ import (
 // [Object.Close]. Errors are sticky: after the first, reads return zero values
 // and Close returns that error. An Object is not safe for concurrent use.
 type Object struct {
-	raw     []byte // what it was read from
+	raw     []byte // the input
 	members []member
 	start   int // the offset of its first byte
 	end     int // the offset after its last byte
@@ -50,7 +50,7 @@ func Document(data []byte) *Object {
 	return o
 }
 
-// whole reads a document of any type.
+// whole parses a document of any JSON type.
 func whole(data []byte) (Value, error) {
 	s := jsontext.Scanner{Data: data, At: jsontext.Mark(data)}
 	start, end := s.Whole()
@@ -66,7 +66,7 @@ func trailing(data []byte, end int) error {
 	return nil
 }
 
-// read reads the fields of the object at the start of v. Their values may be anything.
+// read parses the fields of the object at the start of v, without decoding their values.
 func (o *Object) read(v Value) {
 	s := jsontext.Scanner{Data: v.raw, At: jsontext.Mark(v.raw)}
 	s.Space()
@@ -142,7 +142,7 @@ func (o *Object) Has(name string) bool {
 // [Object.Close] rejects any other value.
 func (o *Object) Without(names ...string) {
 	for _, name := range names {
-		o.Has(name) // and if so, Close refuses it
+		o.Has(name) // Close rejects it if present
 	}
 }
 
@@ -161,7 +161,7 @@ func (o *Object) Value(name string) Value {
 	return m.value
 }
 
-// misspelled records an error if the object has the field in other letter case.
+// misspelled records an error if the object has the field with different capitalization.
 func (o *Object) misspelled(name string) {
 	for _, other := range o.members {
 		if other.name != name && strings.EqualFold(other.name, name) {
@@ -189,7 +189,7 @@ func (o *Object) String(name string) string {
 	return settle(o, text, err)
 }
 
-// Int reads an integer from low to high, however it is written: 1.0 and 1e0 are 1.
+// Int reads an integer in [low, high] in any spelling: 1.0 and 1e0 are 1.
 func (o *Object) Int(name string, low, high int) int { return o.number(o.Value(name), low, high) }
 
 func (o *Object) number(v Value, low, high int) int {
@@ -219,7 +219,7 @@ func (o *Object) Ints(name string, most, low, high int) (list []int) {
 	return settle(o, list, nil)
 }
 
-// Name reads a string that names a value from first to last, exactly as it is written.
+// Name reads a string that is the exact name of a value from first to last.
 func Name[T notation.Named](o *Object, name string, first, last T) T {
 	return NameAt(o, o.Value(name), first, last)
 }
@@ -274,7 +274,7 @@ func (o *Object) Join(err error) {
 	}
 }
 
-// List reads an array, value by value, and stops at the first error of the object.
+// List yields the elements of an array, stopping at the object's first error.
 func (o *Object) List(name string) iter.Seq[Value] { return o.items(o.Value(name)) }
 
 func (o *Object) items(v Value) iter.Seq[Value] {
@@ -294,8 +294,8 @@ func (o *Object) items(v Value) iter.Seq[Value] {
 	}
 }
 
-// Objects reads an array of objects, as List does, and calls Close on each of them. An object is valid until the next
-// one.
+// Objects is like List for an array of objects, and calls Close on each. Each object is valid only until the next
+// iteration.
 func (o *Object) Objects(name string) iter.Seq[*Object] {
 	return func(yield func(*Object) bool) {
 		var item Object
@@ -354,7 +354,7 @@ func (o *Object) Strings(name string, most int) (list []string) {
 // FailAt records an error at a value, unless there is one already.
 func (o *Object) FailAt(v Value, code cards.Code, msg string) { o.Join(fault(v.offset, code, msg)) }
 
-// settle returns an answer if there is no error, else the zero value.
+// settle returns answer if there is no error, and otherwise the zero value.
 func settle[T any](o *Object, answer T, err error) T {
 	if o.Join(err); o.err != nil {
 		var zero T
@@ -363,7 +363,7 @@ func settle[T any](o *Object, answer T, err error) T {
 	return answer
 }
 
-// Version reads the field v of a document.
+// Version checks the format version in the field "v".
 func (o *Object) Version(v int) {
 	if o.Int("v", 0, 1<<30) != v {
 		o.Fail("v", cards.CodeVersion, "unsupported format version: expected "+strconv.Itoa(v))
@@ -383,7 +383,7 @@ func (o *Object) Head(v int, game string, revisions []string) {
 	}
 }
 
-// Head reads the fields v, game and revision of a document whose game has had one revision only.
+// Head checks the fields "v", "game" and "revision" for a game with a single revision.
 //
 // Deprecated: use [Object.Head], which reads documents of older revisions as well.
 func Head(o *Object, v int, game, revision string) { o.Head(v, game, []string{revision}) }
@@ -409,7 +409,7 @@ func (o *Object) CardsAt(v Value) cards.Set {
 	return set
 }
 
-// cardOf reads the text of a card exactly as it is written.
+// cardOf parses a card in its canonical spelling only.
 func cardOf(text string) (cards.Card, bool) {
 	c, err := cards.ParseCard(text)
 	var room [3]byte

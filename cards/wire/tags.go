@@ -7,8 +7,8 @@ import (
 	"github.com/cardverse/rules/cards/notation"
 )
 
-// Tags reads the field tags, an object with the fields that [Writer.Tags] writes, for a match with the given number of
-// seats. What is left out is empty, the whole object as well.
+// Tags reads the "tags" field, as written by [Writer.Tags], for a match with the given number of seats. The field and
+// each of its own fields may be omitted, and default to empty.
 func (o *Object) Tags(seats int) cards.Tags {
 	if !o.Has("tags") {
 		o.misspelled("tags")

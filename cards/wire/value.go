@@ -33,13 +33,13 @@ func (v Value) Object() *Object {
 	return o
 }
 
-// Offset returns where the value starts in the document.
+// Offset returns the value's offset in the document.
 func (v Value) Offset() int { return v.offset }
 
 // Raw returns the value's bytes. The slice aliases the document.
 func (v Value) Raw() []byte { return v.raw }
 
-// parts yields the values in a list that is well-formed.
+// parts yields the elements of a well-formed array.
 func (v Value) parts() iter.Seq[Value] {
 	return func(yield func(Value) bool) {
 		for at, raw := range jsontext.Items(v.raw) {

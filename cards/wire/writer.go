@@ -23,7 +23,7 @@ func Marshal[T any](x T, write func(T, *Writer)) []byte {
 	return w.data
 }
 
-// Grow makes room for n more bytes, 64 MB at most, so that a long document is allocated once.
+// Grow reserves n more bytes, up to 64 MB, so that a long document needs one allocation.
 func (w *Writer) Grow(n int) {
 	if n = min(n, 64<<20); cap(w.data)-len(w.data) < n {
 		w.data = append(make([]byte, 0, len(w.data)+n), w.data...)
@@ -61,7 +61,7 @@ func (w *Writer) Open() {
 // Close ends an object.
 func (w *Writer) Close() { w.data = append(w.data, '}') }
 
-// List writes an array. It calls item for 0 to n-1, which writes one value or several or none.
+// List writes an array. It calls item for each i from 0 to n-1; each call may write any number of values.
 func (w *Writer) List(n int, item func(i int)) {
 	w.next()
 	w.data = append(w.data, '[')
@@ -89,7 +89,7 @@ func (w *Writer) Bool(b bool) {
 	w.data = strconv.AppendBool(w.data, b)
 }
 
-// Raw writes a value that is JSON already, as a method MarshalJSON returns it.
+// Raw writes an encoded JSON value, such as the result of a MarshalJSON method.
 func (w *Writer) Raw(value []byte) {
 	w.next()
 	w.data = append(w.data, value...)
@@ -139,7 +139,7 @@ func (w *Writer) Head(v int, game, revision string, t cards.Tags) {
 	w.Tags(t)
 }
 
-// Tags writes the field tags.
+// Tags writes the "tags" field.
 func (w *Writer) Tags(t cards.Tags) {
 	w.Name("tags").Open()
 	w.Name("players").List(len(t.Players), func(seat int) { w.String(t.Players[seat]) })

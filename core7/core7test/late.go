@@ -18,12 +18,12 @@ var (
 	ErrEarly  = errors.New("core7test: the match would have ended before this position")
 )
 
-// Late builds a late position from the hands that are left and the winners of the decisive rounds so far, oldest first.
+// Late builds a late position from the remaining hands and the winners of the decisive rounds so far, oldest first.
 //
-// The hand sizes determine the number of rounds, since a player has played one card in each round and discarded
-// one after each lost one (C7 to C9). The rounds that winners leaves out were ties and came first; cards.Nobody among
-// the winners inserts a tie at that position. Ties were gray against gray. Decisive rounds were won by red, against
-// green or blue as the cycle says, and all discards were gray.
+// The hand sizes determine the number of rounds, since a player plays one card per round and discards one after each
+// loss (C7 to C9). Rounds missing from winners were ties and came first; cards.Nobody in winners inserts a tie at that
+// position. Ties were gray against gray. Decisive rounds were won by red, against the color that it beats in the cycle,
+// and all discards were gray.
 //
 // If the loser of the last round has one extra card, its discard is still due. Ended matches can be built too: a
 // third Round Win (C10), one empty hand (C11), or two, where the last of winners decides by C13, and ties by C15 or
@@ -45,7 +45,7 @@ func Late(r core7.Rules, hands [core7.NumSeats]core7.Hand, winners ...cards.Seat
 	return s, nil
 }
 
-// invent returns rounds that leave hands of those sizes, in notation.
+// invent returns the notation of a round history that leaves hands of the given sizes.
 func invent(r core7.Rules, hands [core7.NumSeats]core7.Hand, winners []cards.Seat) (string, error) {
 	lost := [core7.NumSeats]int{}
 	for _, winner := range winners {
@@ -57,12 +57,12 @@ func invent(r core7.Rules, hands [core7.NumSeats]core7.Hand, winners []cards.Sea
 			return "", ErrSeats
 		}
 	}
-	// Rounds that each seat has had the cards for, if it discarded after each lost one.
+	// The number of rounds implied by each hand size, assuming a discard after every loss.
 	had := [core7.NumSeats]int{}
 	for seat, hand := range hands {
 		had[seat] = core7.HandSize - hand.Len() - lost[seat]
 	}
-	due := had[0] != had[1] // the last discard
+	due := had[0] != had[1] // the last discard is still pending
 	if due {
 		if len(winners) == 0 || winners[len(winners)-1] == cards.Nobody {
 			return "", ErrSizes

@@ -27,9 +27,9 @@ func Random(r core7.Rules, pick func(n int) int) core7.Record {
 // Ending plays a match that is decided by the given clause: C10, C11, C13, C14, C15 or C16. The error is [ErrClause]
 // for any other clause, or that of r.Validate. Otherwise it succeeds for any pick function.
 //
-// It picks hands from which the ending can be reached, and then, as [Random] does, among the actions after which it
-// still can. So every match with that ending is possible. If pick is uniform, the seats win about equally often. It
-// takes less than half a millisecond on average, a few milliseconds for the worst hands.
+// It picks hands from which the ending is reachable and then, like [Random], picks among the actions that keep it
+// reachable, so it can generate every match with that ending. If pick is uniform, the seats win about equally often. It
+// takes less than half a millisecond on average, and a few milliseconds for the worst hands.
 func Ending(r core7.Rules, by core7.Clause, pick func(n int) int) (core7.Record, error) {
 	start, err := core7.New(r)
 	if err != nil {
@@ -56,8 +56,8 @@ func Match(r core7.Rules, pick func(n int) int) core7.Record {
 	return Random(r, pick)
 }
 
-// play plays from the start of a match to its end. The hands are those of first, or are picked if it is nil. If
-// good is not nil, all other actions are picked among those that lead to a state that it accepts.
+// play plays a whole match. The actions in first choose the hands; if first is nil, the hands are picked. If good is
+// not nil, every other action must lead to a state that good accepts.
 func play(s core7.State, first []core7.Action, pick func(n int) int, good func(core7.State) bool) core7.Record {
 	record := core7.Record{Tags: core7.Tags{Finished: true}, Rules: s.Rules()}
 	for s.Phase() != core7.Over {
@@ -99,18 +99,18 @@ func filter(list []core7.Action, s core7.State, good func(core7.State) bool) []c
 	return kept
 }
 
-// search finds out whether a match can still be decided by a clause.
+// search determines whether a match can still be decided by a given clause.
 type search struct {
 	by    core7.Clause
 	known map[position]bool
 }
 
-// position is all that the rest of a match, and the clause that decides it, depend on.
+// position is the part of a state that determines the rest of the match and its deciding clause.
 type position struct {
 	hands [core7.NumSeats]core7.Hand
 	locks [core7.NumSeats]core7.Color
 	wins  [core7.NumSeats]int
-	last  cards.Seat // who won the last decisive round, Nobody if there was none (C8, C15)
+	last  cards.Seat // the winner of the last decisive round, or Nobody (C8, C15)
 	phase core7.Phase
 }
 
@@ -128,8 +128,8 @@ func positionOf(s core7.State) position {
 	return p
 }
 
-// reaches reports whether the match can end as wanted from a state with both hands chosen. It follows the lowest
-// seat that may act: which of two seats locks first changes nothing (C4).
+// reaches reports whether the target ending is reachable from a state with both hands chosen. Only the lowest pending
+// seat acts, because the order of the locks does not matter (C4).
 func (f *search) reaches(s core7.State) bool {
 	if result, over := s.Result(); over {
 		return result.By == f.by
@@ -152,11 +152,11 @@ func (f *search) reaches(s core7.State) bool {
 	return found
 }
 
-// tries is how often hands are picked before they are taken from the pair that allows every ending. Uniformly
-// picked hands fail that often less than once in three hundred times, whatever the ending.
+// tries is the number of attempts to pick hands before falling back to a fixed pair that allows every ending. With
+// uniform picks, fewer than 1 in 300 calls fall back, for any ending.
 const tries = 12
 
-// hands returns the choices of two hands from which the ending can be reached.
+// hands returns actions that choose two hands from which the ending is reachable.
 func (f *search) hands(start core7.State, pick func(n int) int) []core7.Action {
 	for range tries {
 		pair := make([]core7.Action, 0, core7.NumSeats)

@@ -18,22 +18,22 @@ import (
 // rules.
 type Model struct {
 	rules  core7.Rules
-	chosen [2]bool          // who has chosen a hand (C3)
-	hands  [2][]core7.Color // the cards in hand, a locked one included, red first, then green, blue, gray (C4)
+	chosen [2]bool          // whether each seat has chosen a hand (C3)
+	hands  [2][]core7.Color // including a locked card, in the order red, green, blue, gray (C4)
 	locked [2][]core7.Color // the card locked for the coming round, if any (C4)
 	log    []modelRound     // all rounds, oldest first (C6)
-	owes   [2]bool          // who must discard before anything else happens (C8)
-	result core7.Result     // how the match ended; no By if it is not over (C10, C11, C12)
+	owes   [2]bool          // whether each seat must discard before play continues (C8)
+	result core7.Result     // By is zero until the match is over (C10, C11, C12)
 }
 
-// modelRound is a round as everybody saw it.
+// modelRound is the public record of a round.
 type modelRound struct {
-	played  [2]core7.Color // what each seat played
-	winner  cards.Seat     // who won by color, Nobody for a tie (C5)
-	discard []core7.Color  // what the loser discarded, if it did (C8)
+	played  [2]core7.Color // each seat's card
+	winner  cards.Seat     // the winner by color, or Nobody for a tie (C5)
+	discard []core7.Color  // the loser's discard, if any (C8)
 }
 
-// NewModel starts a match: nobody has chosen a hand yet. The error is [core7.ErrCycle], for an unknown cycle.
+// NewModel starts a match, before hands are chosen. It returns [core7.ErrCycle] for an unknown cycle.
 func NewModel(r core7.Rules) (*Model, error) {
 	if r.Cycle != core7.RedGreenBlue && r.Cycle != core7.RedBlueGreen { // C2
 		return nil, core7.ErrCycle
@@ -41,7 +41,7 @@ func NewModel(r core7.Rules) (*Model, error) {
 	return &Model{rules: r}, nil
 }
 
-// Clone returns a copy that shares nothing with the model.
+// Clone returns a deep copy of the model.
 func (m *Model) Clone() *Model {
 	if m == nil {
 		return nil
@@ -61,7 +61,7 @@ func (m *Model) Clone() *Model {
 // Over reports whether the match has ended.
 func (m *Model) Over() bool { return m == nil || m.result.By != 0 }
 
-// Result returns how the match ended, and false if it is not over.
+// Result returns the result and reports whether the match is over.
 func (m *Model) Result() (core7.Result, bool) {
 	if m == nil {
 		return core7.Result{}, false
@@ -93,7 +93,7 @@ func (m *Model) Notation() string {
 		letters(m.locked[0]) + "/" + letters(m.locked[1]) + " " + strings.Join(rounds, ",")
 }
 
-// letters writes each color as its letter, and - for no colors.
+// letters formats colors as letters, or - for an empty list.
 func letters(list []core7.Color) string {
 	if len(list) == 0 {
 		return "-"
@@ -105,10 +105,10 @@ func letters(list []core7.Color) string {
 	return text
 }
 
-// colors are the four colors in the order in which everything is listed (C1).
+// colors lists the four colors in canonical order (C1).
 var colors = []core7.Color{core7.Red, core7.Green, core7.Blue, core7.Gray}
 
-// beats reports whether color a beats color b (C2). Gray is not in it: it beats nothing and nothing beats it (C5).
+// beats reports whether color a beats color b (C2). Gray neither beats nor is beaten (C5).
 func (m *Model) beats(a, b core7.Color) bool {
 	const red, green, blue = core7.Red, core7.Green, core7.Blue
 	pairs := [][2]core7.Color{{red, green}, {green, blue}, {blue, red}} // the default cycle
@@ -118,8 +118,8 @@ func (m *Model) beats(a, b core7.Color) bool {
 	return slices.Contains(pairs, [2]core7.Color{a, b})
 }
 
-// Legal lists every legal action of a seat; none for a seat that may not act. Hands come sorted by notation, R before G
-// before B before X, cards in the order red, green, blue, gray.
+// Legal returns a seat's legal actions, or none if it may not act. Hands are sorted by notation, in the letter order R,
+// G, B, X, and cards in the order red, green, blue, gray.
 func (m *Model) Legal(seat cards.Seat) []core7.Action {
 	var list []core7.Action
 	switch {
@@ -129,7 +129,7 @@ func (m *Model) Legal(seat cards.Seat) []core7.Action {
 		for _, hand := range handsFrom(nil) {
 			list = append(list, core7.Choose(seat, core7.HandOf(hand...)))
 		}
-	case !m.chosen[1-seat]: // C3: a choice stands, and no round starts before both have chosen
+	case !m.chosen[1-seat]: // C3: a choice is final, and no round starts before both have chosen
 	case m.owes[seat]: // C8: one more card
 		for _, color := range colors {
 			if slices.Contains(m.hands[seat], color) {
@@ -137,7 +137,7 @@ func (m *Model) Legal(seat cards.Seat) []core7.Action {
 			}
 		}
 	case m.owes[1-seat]: // C8: the loser must discard before the next round
-	case len(m.locked[seat]) > 0: // C4: a lock stands
+	case len(m.locked[seat]) > 0: // C4: a lock is final
 	default: // C4: any card of the hand
 		for _, color := range colors {
 			if slices.Contains(m.hands[seat], color) {
@@ -148,8 +148,8 @@ func (m *Model) Legal(seat cards.Seat) []core7.Action {
 	return list
 }
 
-// handsFrom lists all hands of seven cards that start with the given cards (C3), each once: a card is never of a
-// color listed before that of the card in front of it.
+// handsFrom lists all seven-card hands that begin with start (C3). Cards are added in color order, so each hand appears
+// once.
 func handsFrom(start []core7.Color) [][]core7.Color {
 	if len(start) == 7 {
 		return [][]core7.Color{start}
@@ -191,13 +191,13 @@ func (m *Model) Apply(a core7.Action) bool {
 	return true
 }
 
-// lose takes one card of the color from the hand of a seat.
+// lose removes one card of the color from a seat's hand.
 func (m *Model) lose(seat cards.Seat, color core7.Color) {
 	i := slices.Index(m.hands[seat], color)
 	m.hands[seat] = slices.Delete(m.hands[seat], i, i+1)
 }
 
-// reveal turns both locked cards up at once (C4).
+// reveal reveals both locked cards at once (C4).
 func (m *Model) reveal() {
 	first, second := m.locked[0][0], m.locked[1][0]
 	m.locked[0], m.locked[1] = nil, nil
@@ -208,7 +208,7 @@ func (m *Model) reveal() {
 	if m.beats(second, first) {
 		winner = 1 // C5
 	}
-	// C6 to C9: both cards leave the hands and lie in the pile
+	// C6 to C9: both cards move from the hands to the pile
 	m.lose(0, first)
 	m.lose(1, second)
 	m.log = append(m.log, modelRound{played: [2]core7.Color{first, second}, winner: winner})
@@ -240,11 +240,11 @@ func (m *Model) roundWins(seat cards.Seat) int {
 	return n
 }
 
-// roundComplete ends the match if it has been decided, now that the round is over, discard included.
+// roundComplete runs after a round and its discard, and ends the match if it is decided.
 func (m *Model) roundComplete() {
 	left0, left1 := len(m.hands[0]), len(m.hands[1])
 	if left0 > 0 && left1 == 0 {
-		m.end(0, core7.C11) // C11: whoever has cards wins
+		m.end(0, core7.C11) // C11: the seat with cards left wins
 	}
 	if left1 > 0 && left0 == 0 {
 		m.end(1, core7.C11) // C11
@@ -262,7 +262,7 @@ func (m *Model) tiebreak() {
 		return
 	}
 	if final.played[0] != core7.Gray && final.played[1] == core7.Gray {
-		m.end(0, core7.C14) // C14: Final Gray, the one that is not gray wins
+		m.end(0, core7.C14) // C14: Final Gray, the colored card wins
 		return
 	}
 	if final.played[1] != core7.Gray && final.played[0] == core7.Gray {

@@ -5,8 +5,8 @@ import "github.com/cardverse/rules/core7"
 // Perft returns the number of action sequences of the given length that can follow a state, like perft in chess. It is
 // 1 for depth 0, and 0 for a depth below 0. Matches that end earlier do not count.
 //
-// Where both seats may act, only the lower one does: who chooses or locks first changes nothing (C3, C4). Every
-// sequence is played out. From the start of a match the first two levels have 120 actions each.
+// When both seats may act, only the lower one does, because the order of choices and locks does not matter (C3, C4).
+// Every sequence is played out. From the start of a match the first two levels have 120 actions each.
 func Perft(s core7.State, depth int) uint64 {
 	switch {
 	case depth < 0:

@@ -1,7 +1,7 @@
 // Package presidenttest generates matches and positions of President, for tests of bots, servers and user interfaces,
 // and of other engines. It works with any testing library and imports none.
 //
-// # What to use
+// # Overview
 //
 // To test code that is given matches, such as a user interface, a server or a bot, generate them and range over
 // president.Record.Replay:

@@ -26,11 +26,11 @@ func Late(r president.Rules, hands []cards.Set, lead cards.Seat) (president.Stat
 // normal order, in the first round. Nobody is skipped (H3), and each seat that is out took the best place (H5).
 type Position struct {
 	Rules    president.Rules
-	Hands    []cards.Set  // what each seat holds; seats without cards are out
-	Turn     cards.Seat   // who is to play
-	Top      cards.Set    // the set on the table, none if a trick is to be led
-	Owner    cards.Seat   // who played it
-	Passed   []cards.Seat // who has passed in the trick
+	Hands    []cards.Set  // by seat; seats without cards are out
+	Turn     cards.Seat   // the seat to act
+	Top      cards.Set    // the set to beat; empty if a trick is to be led
+	Owner    cards.Seat   // the seat that played Top
+	Passed   []cards.Seat // the seats that have passed in this trick
 	Reversed bool         // whether the order is reversed
 	Out      []cards.Seat // the seats without cards, first to last; if nil, in seat order with Owner last
 	Before   []cards.Seat // in later rounds, all seats by their places in the previous round, first to last
@@ -61,7 +61,7 @@ func (p Position) Model() (*Model, error) {
 	return p.model()
 }
 
-// model puts a model into the position, also into one that no match can reach.
+// model builds a model in the position, even an unreachable one.
 func (p Position) model() (*Model, error) {
 	m, err := NewModel(p.Rules)
 	if err != nil {
@@ -103,7 +103,7 @@ func (p Position) model() (*Model, error) {
 	return m, nil
 }
 
-// seated reports whether there is a hand for each seat, and no seat is named that does not play.
+// seated reports whether there is one hand per seat and every seat named is in the match.
 func (p Position) seated(seats []cards.Seat) bool {
 	named := slices.Concat([]cards.Seat{p.Turn}, p.Passed, p.Out, p.Before)
 	all := p.Top
@@ -136,7 +136,7 @@ func (p Position) out() []cards.Seat {
 	return append(list, owner...)
 }
 
-// show finds out which seat has shown which cards, and what was played.
+// show assigns the played cards to seats and reconstructs the plays.
 func (p Position) show(m *Model) error {
 	rest := cards.Deck &^ p.Top
 	for _, hand := range p.Hands {
@@ -147,7 +147,7 @@ func (p Position) show(m *Model) error {
 		shown[p.Owner] = p.Top
 	}
 	room := func(seat cards.Seat) int { return m.handSize(seat) - (p.Hands[seat] | shown[seat]).Len() }
-	// Each set of four has turned the order round (P13, P14).
+	// Each set of four has reversed the order (P13, P14).
 	if p.Reversed != (p.Rules.Revolution && p.Top.Len() == 4) {
 		rank := slices.IndexFunc(ranks, func(rank cards.Rank) bool { return rest.OfRank(rank).Len() == 4 })
 		seat := slices.IndexFunc(m.seats(), func(seat cards.Seat) bool { return room(seat) >= 4 })
@@ -176,7 +176,7 @@ func (p Position) show(m *Model) error {
 	return nil
 }
 
-// exchange lets two seats have given each other the same cards: the best of the hand that the giver had (P23).
+// exchange records an exchange in which the giver got back the cards it gave: the best of its dealt hand (P23).
 func (p Position) exchange(m *Model, from, to cards.Seat, n int) {
 	hand := slices.Sorted(slices.Values(slices.Concat(m.hands[from], m.shown[from])))
 	gift := hand[max(len(hand)-n, 0):]

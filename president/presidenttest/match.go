@@ -49,13 +49,13 @@ func Match(r president.Rules, pick func(n int) int) president.Record {
 	return g.record()
 }
 
-// game is a match that is being played.
+// game is a match in progress.
 type game struct {
 	rules   president.Rules
 	state   president.State
 	actions []president.Action
 	pick    func(n int) int
-	broken  bool // the engine refused an action that it had listed: only one with a fault does
+	broken  bool // the engine rejected an action that it listed as legal, which is a bug
 }
 
 func newGame(r president.Rules, pick func(n int) int) (*game, error) {
@@ -63,13 +63,13 @@ func newGame(r president.Rules, pick func(n int) int) (*game, error) {
 	return &game{rules: r, state: start, pick: pick}, err
 }
 
-// goesOn reports whether the match goes on. No round has more than 52 actions for each player (P18), so it ends even if
-// the engine has a fault.
+// goesOn reports whether the match continues. A round has at most 52 actions per player (P18), and this bound ensures
+// termination even if the engine has a bug.
 func (g *game) goesOn() bool {
 	return g.state.Phase() != president.Over && !g.broken && len(g.actions) <= 52*g.rules.Players*g.rules.Rounds
 }
 
-// record returns what was played.
+// record returns the record so far.
 func (g *game) record() president.Record {
 	return president.Record{Tags: president.Tags{Finished: true}, Rules: g.rules, Actions: g.actions}
 }
@@ -85,7 +85,7 @@ func (g *game) do(a president.Action) {
 	g.actions = append(g.actions, a)
 }
 
-// act picks an action of a list and carries it out.
+// act picks an action from list and applies it.
 func (g *game) act(list []president.Action) {
 	a := president.Action{}
 	if len(list) > 0 {
@@ -113,11 +113,11 @@ func pickSeat(seats cards.Seats, pick func(n int) int) cards.Seat {
 	return cards.Nobody
 }
 
-// watch reports whether an action, with the states before and after it, is what one looks for.
+// watch reports whether an action, given the states before and after it, is the event being sought.
 type watch func(before, after president.State, a president.Action) bool
 
-// round deals a round and plays it to its end: each action is picked among those of the full list that the habit of
-// the seat leaves. If watch is not nil, whether it has seen what it looks for is returned.
+// round deals a round and plays it to its end, picking each action from the legal ones that the seat's habits allow. It
+// reports whether watch, if not nil, matched any action.
 func (g *game) round(deal []president.Action, habits habits, watch watch) bool {
 	seen := false
 	g.deal(deal)
@@ -132,13 +132,13 @@ func (g *game) round(deal []president.Action, habits habits, watch watch) bool {
 	return seen
 }
 
-// wish reports whether a player would like an action.
+// wish is a preference: it reports whether a player favors an action.
 type wish func(s president.State, a president.Action) bool
 
-// habits are the wishes of each seat, the dearest first.
+// habits lists each seat's preferences, highest priority first.
 type habits [president.MaxPlayers][]wish
 
-// narrow keeps the actions that a seat would like: of each of its wishes in turn, those that fulfil it, if any do.
+// narrow filters list by each of the seat's preferences in turn, skipping any that no remaining action satisfies.
 func (h *habits) narrow(s president.State, seat cards.Seat, list []president.Action) []president.Action {
 	for _, wish := range h[seat] {
 		var kept []president.Action
@@ -154,7 +154,7 @@ func (h *habits) narrow(s president.State, seat cards.Seat, list []president.Act
 	return list
 }
 
-// The wishes that habits are made of. Each has a say in plays and passes or in returns only.
+// The preferences that make up habits. Each affects either plays and passes, or returns.
 
 func toPass(_ president.State, a president.Action) bool { return a.Kind() != president.KindPlay }
 
@@ -168,14 +168,14 @@ func toPlaySets(_ president.State, a president.Action) bool {
 
 func toPlayOne(_ president.State, a president.Action) bool { return a.Cards().Len() == 1 }
 
-// toPlayWhole is to play all cards of a rank at once.
+// toPlayWhole favors playing all cards of a rank at once.
 func toPlayWhole(s president.State, a president.Action) bool {
 	return a.Kind() == president.KindPlay && a.Cards() == s.Hand(a.Seat()).OfRank(a.Cards().Lowest().Rank())
 }
 
 func toGoOut(s president.State, a president.Action) bool { return a.Cards() == s.Hand(a.Seat()) }
 
-// toKeepFours is to touch no four of a kind but with the last play.
+// toKeepFours favors keeping every four of a kind until the last play.
 func toKeepFours(s president.State, a president.Action) bool {
 	hand := s.Hand(a.Seat())
 	for card := range a.Cards().All() {
@@ -190,12 +190,12 @@ func toTakeLowSuits(s president.State, a president.Action) bool {
 	return slices.Contains(s.AppendDistinct(nil, a.Seat()), a)
 }
 
-// toGiveBack is to return just the cards that were given.
+// toGiveBack favors returning exactly the cards received.
 func toGiveBack(s president.State, a president.Action) bool {
 	return a.Kind() == president.KindReturn && a.Cards() == s.View(a.Seat()).Got()
 }
 
-// habitList are the habits that players have in lively rounds.
+// habitList lists the strategies used in biased rounds.
 var habitList = [...][]wish{
 	{},
 	{toTakeLowSuits},
@@ -220,8 +220,8 @@ func (g *game) habits() (h habits) {
 	return h
 }
 
-// livelyDeal deals a round: fairly, with fours of a kind together, with other sets together, or with ties among the
-// best cards of those who have to give them.
+// livelyDeal returns a deal of a randomly picked kind: fair, with fours of a kind, with other sets, or with ties among
+// the givers' best cards.
 func (g *game) livelyDeal() []president.Action {
 	switch cards.Pick(g.pick, 4) {
 	case 0:
@@ -234,7 +234,7 @@ func (g *game) livelyDeal() []president.Action {
 	return g.dealSets(4)
 }
 
-// hands are the hands of a deal that is made, by seat.
+// hands is a deal under construction, by seat.
 type hands [president.MaxPlayers]cards.Set
 
 // left returns the cards that are in no hand.
@@ -269,7 +269,7 @@ func (g *game) dealOut(h hands, rest []cards.Card) []president.Action {
 	return list
 }
 
-// dealSets deals so many cards or more of most ranks together, to a seat with room for them.
+// dealSets deals most ranks as a set of least or more cards, each to a seat with room for it.
 func (g *game) dealSets(least int) []president.Action {
 	n := g.rules.Players
 	var h hands
@@ -285,8 +285,8 @@ func (g *game) dealSets(least int) []president.Action {
 	return g.dealRest(h)
 }
 
-// dealTies deals so that suits decide what a giver has to give: more cards of one rank than it gives, and few above.
-// Where no exchange is due, it deals fairly.
+// dealTies deals so that suits decide which cards a giver gives: it holds more cards of one rank than it gives, and few
+// higher cards. If no exchange is due, the deal is fair.
 func (g *game) dealTies() []president.Action {
 	places := g.state.Places()
 	n := g.rules.Players
@@ -298,7 +298,7 @@ func (g *game) dealTies() []president.Action {
 		givers = append(givers, places.At(n-1))
 	}
 	var h hands
-	high := cards.Two // the rank above which nobody is dealt anything on purpose
+	high := cards.Two // the highest rank still available for a tie
 	for i, seat := range givers {
 		size := 2 - i
 		tied := high - cards.Rank(cards.Pick(g.pick, 2)) // two, ace; then the ranks below
@@ -316,7 +316,7 @@ func (g *game) dealTies() []president.Action {
 		}
 		h[seat] = hand
 	}
-	for _, seat := range givers { // the rest of these hands is lower than what is tied
+	for _, seat := range givers { // fill these hands with cards below the tied rank
 		below := cards.Set(0)
 		for _, card := range listOf(h.left()) {
 			if card.Rank() < h[seat].Lowest().Rank() && card.Rank() < cards.Queen {

@@ -19,27 +19,27 @@ import (
 type Model struct {
 	rules president.Rules
 
-	round  int            // how many rounds were dealt, the one that is being dealt included (P21)
-	ended  [][]cards.Seat // of each round that has ended, the seats in the order of their places (P18)
-	toDeal []cards.Seat   // who is to be dealt a hand, in this order; everybody before a deal begins (P3)
+	round  int            // the number of rounds dealt, including a deal in progress (P21)
+	ended  [][]cards.Seat // for each finished round, the seats by place (P18)
+	toDeal []cards.Seat   // the seats still to be dealt a hand, in order; all before a deal begins (P3)
 	hands  [][]cards.Card // the cards that each seat holds, lowest first
 	shown  [][]cards.Card // the cards that each seat has played in this round, lowest first
 	swaps  []modelSwap    // the exchange of this round (P22, P24)
-	owing  []cards.Seat   // who is to return cards before anybody can play (P24)
-	log    []modelDeed    // what was done in this round since its first lead, oldest first; empty when it has ended
-	trick  int            // where in the log the trick begins
-	out    []cards.Seat   // who has taken a place in this round, first to last (P17, P18)
-	low    []cards.Seat   // who has taken a worst place instead, the last place first (H5); empty when the round has ended
-	skip   []cards.Seat   // who is skipped until the next set is played, if anybody is (H3)
-	turn   cards.Seat     // who is to play, or Nobody
-	extra  []int          // points by seat that do not come from ended; only where a Position says so
+	owing  []cards.Seat   // the seats that must return cards before play begins (P24)
+	log    []modelDeed    // the plays and passes of this round, oldest first; empty once it has ended
+	trick  int            // the index in log of the current trick's lead
+	out    []cards.Seat   // the seats that have taken a place in this round, first to last (P17, P18)
+	low    []cards.Seat   // the penalized seats, last place first (H5); empty once the round has ended
+	skip   []cards.Seat   // the seat skipped until the next set is played, if any (H3)
+	turn   cards.Seat     // the seat to act, or Nobody
+	extra  []int          // points by seat in addition to those from ended; set only by a Position
 }
 
-// modelSwap is what two seats have exchanged.
+// modelSwap is an exchange between two seats.
 type modelSwap struct {
 	from, to cards.Seat   // the last place and the president, or the vice-ass and the vice-president (P22)
-	gift     []cards.Card // what was given, lowest first
-	back     []cards.Card // what was returned for it, lowest first; nothing before that
+	gift     []cards.Card // the cards given, lowest first
+	back     []cards.Card // the cards returned, lowest first; empty until then
 }
 
 // modelDeed is a play, or a pass if there are no cards.
@@ -59,7 +59,7 @@ func NewModel(r president.Rules) (*Model, error) {
 	return m, nil
 }
 
-// Clone returns a copy that shares nothing with the model.
+// Clone returns a deep copy of the model.
 func (m *Model) Clone() *Model {
 	if m == nil {
 		return nil
@@ -107,7 +107,7 @@ var ranks = []cards.Rank{
 // suits are the four suits, the best one last (P23).
 var suits = []cards.Suit{cards.Clubs, cards.Diamonds, cards.Hearts, cards.Spades}
 
-// deck are the 52 cards, the best one last (P2, P23).
+// deck lists the 52 cards, the best one last (P2, P23).
 var deck = listDeck()
 
 func listDeck() []cards.Card {
@@ -131,8 +131,8 @@ func listOf(set cards.Set) []cards.Card {
 	return list
 }
 
-// reversed reports whether the order is reversed: each set of four played in this round has turned it round (P13, P14),
-// unless the rules have no revolution (P16). The log starts anew with each round (P6, P15).
+// reversed reports whether the order is reversed. Each set of four played in this round reverses it (P13, P14), unless
+// revolution is off (P16). The log is cleared for each round (P6, P15).
 func (m *Model) reversed() bool {
 	reversed := false
 	for _, deed := range m.log {
@@ -152,7 +152,7 @@ func (m *Model) order() []cards.Rank {
 	return list
 }
 
-// top returns the last set played in the trick, and by whom; no cards and Nobody if it is to be led.
+// top returns the trick's last set and its player, or no cards and Nobody before the lead.
 func (m *Model) top() modelDeed {
 	last := modelDeed{cards.Nobody, nil}
 	for _, deed := range m.log[m.trick:] {
@@ -163,7 +163,7 @@ func (m *Model) top() modelDeed {
 	return last
 }
 
-// passed reports whether a seat has passed in the trick (P9) or, if the rules say so, since the last set (H2).
+// passed reports whether a seat has passed in this trick (P9) or, under H2, since the last set.
 func (m *Model) passed(seat cards.Seat) bool {
 	passed := false
 	for _, deed := range m.log[m.trick:] {
@@ -177,9 +177,9 @@ func (m *Model) passed(seat cards.Seat) bool {
 	return passed
 }
 
-// Legal lists every legal action of a seat; none for a seat that may not act, and none for Chance. Plays come by size,
-// then by rank from 3 to 2; suits are ordered as in [president.State.AppendLegal].
-// A pass comes last. Returns come with the lowest cards first.
+// Legal returns a seat's legal actions, or none for Chance or a seat that may not act. Plays are sorted by size, then
+// by rank from 3 to 2; suits are ordered as in [president.State.AppendLegal]. A pass comes last. Returns are sorted
+// with the lowest cards first.
 func (m *Model) Legal(seat cards.Seat) []president.Action {
 	var list []president.Action
 	switch {
@@ -229,7 +229,7 @@ func (m *Model) Plays(seat cards.Seat) []president.Action {
 	return list
 }
 
-// setsOf lists the sets of so many cards of one rank that a hand has (P7).
+// setsOf lists the sets of the given rank and size in a seat's hand (P7).
 func (m *Model) setsOf(seat cards.Seat, rank cards.Rank, size int) [][]cards.Card {
 	var down []cards.Card // the cards of the rank, best first
 	for _, card := range m.hands[seat] {
@@ -242,7 +242,7 @@ func (m *Model) setsOf(seat cards.Seat, rank cards.Rank, size int) [][]cards.Car
 	return sets
 }
 
-// choices lists the ways to choose n of the cards: first those with the first card of the list, and so on.
+// choices lists the n-card combinations of list, in lexicographic order.
 func choices(list []cards.Card, n int) [][]cards.Card {
 	if n == 0 {
 		return [][]cards.Card{nil}
@@ -266,7 +266,7 @@ func (m *Model) beats(set []cards.Card) bool {
 		}
 		return true // P7: the leader plays any rank, and one to four cards
 	}
-	if len(set) != len(top) { // P8: as many
+	if len(set) != len(top) { // P8: the same size
 		return false
 	}
 	if set[0].Rank() == top[0].Rank() { // P8: equal never beats
@@ -278,7 +278,7 @@ func (m *Model) beats(set []cards.Card) bool {
 
 var threeOfClubs = cards.CardOf(cards.Three, cards.Clubs)
 
-// due returns how many cards a seat is to return: as many as it was given (P22, P24).
+// due returns the number of cards that a seat must return: as many as it received (P22, P24).
 func (m *Model) due(seat cards.Seat) int {
 	for _, swap := range m.swaps {
 		if swap.to == seat {
@@ -313,7 +313,7 @@ func (m *Model) Apply(a president.Action) bool {
 	return true
 }
 
-// handSize counts the cards that a seat is dealt: as if one card at a time went round from seat 0 (P3).
+// handSize returns the number of cards dealt to a seat, as if dealing one at a time from seat 0 (P3).
 func (m *Model) handSize(seat cards.Seat) int {
 	n := 0
 	for i := range deck {
@@ -324,7 +324,7 @@ func (m *Model) handSize(seat cards.Seat) int {
 	return n
 }
 
-// mayDeal reports whether a hand can be dealt so (P3).
+// mayDeal reports whether set can be dealt to seat now (P3).
 func (m *Model) mayDeal(seat cards.Seat, set cards.Set) bool {
 	hand := listOf(set)
 	if m.Over() || len(m.toDeal) == 0 || m.toDeal[0] != seat { // P3: seat by seat
@@ -333,7 +333,7 @@ func (m *Model) mayDeal(seat cards.Seat, set cards.Set) bool {
 	if cards.SetOf(hand...) != set || len(hand) != m.handSize(seat) { // P2, P3
 		return false
 	}
-	if len(m.toDeal) == m.rules.Players { // the first hand of a round: every card can be in it
+	if len(m.toDeal) == m.rules.Players { // the first hand of a round may contain any card
 		return true
 	}
 	for _, other := range m.hands {
@@ -346,7 +346,7 @@ func (m *Model) mayDeal(seat cards.Seat, set cards.Set) bool {
 	return true
 }
 
-// deal hands a seat its cards. The first hand of a round ends what was left of the previous round (P18).
+// deal gives a seat its hand. The first hand of a round clears the state of the previous round (P18).
 func (m *Model) deal(seat cards.Seat, hand []cards.Card) {
 	if len(m.toDeal) == m.rules.Players {
 		m.round++ // P21
@@ -382,7 +382,7 @@ func (m *Model) deal(seat cards.Seat, hand []cards.Card) {
 	}
 }
 
-// give moves the best cards of one seat to another (P22, P23), who then owes as many (P24).
+// give moves one seat's best cards to another (P22, P23), which must then return as many (P24).
 func (m *Model) give(from, to cards.Seat, n int) {
 	hand := m.hands[from]
 	gift := slices.Clone(hand[len(hand)-n:]) // P23: the highest ranks, and between equal ranks the best suits
@@ -400,13 +400,13 @@ func (m *Model) move(from, to cards.Seat, set []cards.Card) {
 	slices.Sort(m.hands[to])
 }
 
-// lose takes a card from the hand of a seat.
+// lose removes a card from a seat's hand.
 func (m *Model) lose(seat cards.Seat, card cards.Card) {
 	i := slices.Index(m.hands[seat], card)
 	m.hands[seat] = slices.Delete(m.hands[seat], i, i+1)
 }
 
-// giveBack returns cards in the exchange, at once (P24). When all have, the first trick begins.
+// giveBack returns cards in the exchange, with immediate effect (P24). After the last return, the first trick begins.
 func (m *Model) giveBack(seat cards.Seat, set []cards.Card) {
 	for i := range m.swaps {
 		if m.swaps[i].to == seat {
@@ -421,7 +421,7 @@ func (m *Model) giveBack(seat cards.Seat, set []cards.Card) {
 	}
 }
 
-// begin finds who leads the first trick of a later round.
+// begin selects the first leader of a later round.
 func (m *Model) begin() {
 	last := m.ended[len(m.ended)-1]
 	switch m.rules.Leader { // P5
@@ -442,7 +442,7 @@ func (m *Model) play(seat cards.Seat, set []cards.Card) {
 	}
 	slices.Sort(m.shown[seat])
 	answered, order, rank := m.top().set, m.order(), set[0].Rank()
-	m.skip = nil // H3: the skip of the set before is over
+	m.skip = nil // H3: the previous set's skip ends
 	m.log = append(m.log, modelDeed{seat, set})
 	if len(m.hands[seat]) == 0 {
 		highest := order[len(order)-1] // H5: in the order in which the set was played
@@ -467,7 +467,7 @@ func (m *Model) play(seat cards.Seat, set []cards.Card) {
 	m.follow(seat)
 }
 
-// left lists who is eligible to follow the last set, going round from a seat.
+// left lists the seats eligible to follow the last set, in turn order after seat.
 func (m *Model) left(seat cards.Seat) []cards.Seat {
 	var list []cards.Seat
 	for _, next := range m.after(seat) {
@@ -478,7 +478,7 @@ func (m *Model) left(seat cards.Seat) []cards.Seat {
 	return list
 }
 
-// follow finds who is to act after a seat has played or passed.
+// follow selects the next seat to act after a play or a pass.
 func (m *Model) follow(seat cards.Seat) {
 	if left := m.left(seat); len(left) > 0 {
 		m.turn = left[0]
@@ -503,7 +503,7 @@ func (m *Model) endTrick() {
 	}
 }
 
-// after lists the other seats in the order in which they come after a seat.
+// after lists the other seats in turn order after seat.
 func (m *Model) after(seat cards.Seat) []cards.Seat {
 	n := cards.Seat(m.rules.Players)
 	var list []cards.Seat
@@ -513,7 +513,7 @@ func (m *Model) after(seat cards.Seat) []cards.Seat {
 	return list
 }
 
-// endRound puts the one seat that still holds cards in the one place left: last place (P18), but for worse ones (H5).
+// endRound gives the only seat with cards the only free place: the last (P18), unless penalties took it (H5).
 func (m *Model) endRound() {
 	for _, seat := range m.seats() {
 		if len(m.hands[seat]) > 0 {
@@ -529,7 +529,7 @@ func (m *Model) endRound() {
 	}
 }
 
-// phase says what the match waits for.
+// phase returns the current phase.
 func (m *Model) phase() president.Phase {
 	switch {
 	case m.Over(): // P21
@@ -605,7 +605,7 @@ func (m *Model) Notation() string {
 	}, " ")
 }
 
-// join writes a list, - if there is nothing in it.
+// join formats a list, or - if it is empty.
 func join[T any](separator string, list []T) string {
 	if len(list) == 0 {
 		return "-"

@@ -13,7 +13,7 @@ func Perft(s president.State, depth int) uint64 { return perft(s, depth, false, 
 // PerftPlays is like [Perft] but counts one play per rank and size, as listed by State.AppendDistinct.
 func PerftPlays(s president.State, depth int) uint64 { return perft(s, depth, true, room(depth)) }
 
-// room makes room for the lists of all steps of a sequence, one behind the other.
+// room allocates one buffer for the action lists of all depths.
 func room(depth int) []president.Action {
 	return make([]president.Action, 0, 100+40*min(max(depth, 0), 100))
 }

@@ -85,7 +85,7 @@ func Situated(r president.Rules, what Situation, pick func(n int) int) (presiden
 	}
 	first, last := 1, r.Rounds
 	switch what {
-	case ReversedExchange: // in the previous round the exchange
+	case ReversedExchange: // the exchange needs a following round
 		last--
 	case TiesAmongBest, GiftsComeBack:
 		first++
@@ -105,7 +105,7 @@ func Situated(r president.Rules, what Situation, pick func(n int) int) (presiden
 	return g.record(), nil
 }
 
-// shows reports whether the situation has come up in the match. It is not for those of the exchange alone.
+// shows reports whether the situation has occurred in the match. It does not detect those confined to the exchange.
 func (g *game) shows(what Situation) bool {
 	state, _ := president.New(g.rules)
 	for _, a := range g.actions {
@@ -118,12 +118,12 @@ func (g *game) shows(what Situation) bool {
 	return false
 }
 
-// tries is how often a round is played before it is steered.
+// tries is the number of attempts at a round before falling back to a plan.
 const tries = 8
 
-// situated plays a round in which the situation comes up.
+// situated plays a round in which the situation occurs.
 func (g *game) situated(what Situation) {
-	switch what { // These two are matters of the deal and of one choice.
+	switch what { // These two depend only on the deal and on one choice.
 	case TiesAmongBest:
 		g.round(g.dealTies(), g.habits(), nil)
 		return
@@ -133,7 +133,7 @@ func (g *game) situated(what Situation) {
 		g.round(g.livelyDeal(), h, nil)
 		return
 	}
-	answer := cards.Pick(g.pick, 2) == 1 // to go out, best as an answer
+	answer := cards.Pick(g.pick, 2) == 1 // prefer going out by following a set
 	watch := func(before, after president.State, a president.Action) bool {
 		top, _ := before.Top()
 		return what.comes(before, after, a) && (top != 0 || !answer || !what.out())
@@ -159,7 +159,7 @@ func (g *game) situated(what Situation) {
 	g.round(g.dealOut(p.keep, highestFirst(p.keep.left())), p.habits(), nil)
 }
 
-// wholeHabits are habits that bring seats to go out on a set.
+// wholeHabits are strategies that tend to go out on a set.
 var wholeHabits = [...][]wish{
 	{toPlayWhole},
 	{toPlayWhole, toPlay},
@@ -167,10 +167,10 @@ var wholeHabits = [...][]wish{
 	{toPlayWhole, toPlayOne, toPlay},
 }
 
-// out reports whether the situation is that a seat goes out on so many cards.
+// out reports whether the situation is going out on a set of a particular size.
 func (w Situation) out() bool { return w >= OutOnSingle && w <= OutOnFour }
 
-// comes reports whether the situation has come up with an action.
+// comes reports whether action a produces the situation.
 func (w Situation) comes(before, after president.State, a president.Action) bool {
 	seat, size := a.Seat(), a.Cards().Len()
 	if a.Kind() != president.KindPlay && a.Kind() != president.KindPass {
@@ -209,7 +209,7 @@ func nextWithCards(s president.State, seat cards.Seat) cards.Seat {
 	return cards.Nobody
 }
 
-// firstLeader returns who will lead the round that is to be dealt (P4, P5).
+// firstLeader returns the seat that will lead the round about to be dealt (P4, P5).
 func (g *game) firstLeader() cards.Seat {
 	places := g.state.Places()
 	switch {
@@ -231,9 +231,8 @@ func highestFirst(set cards.Set) []cards.Card {
 	return list
 }
 
-// plan is how a round is steered: the leader and the seat after it are dealt cards for the situation and keep them
-// until they are wanted. These are low, and the rest of the deck is dealt from above, so nobody has to give them away
-// (P22).
+// plan forces a situation: the leader and the next seat are dealt the necessary cards and hold them until they are
+// needed. Those cards are low, and the rest of the deck is dealt highest first, so the exchange never takes them (P22).
 type plan struct {
 	what    Situation
 	players int
@@ -246,7 +245,7 @@ type plan struct {
 func newPlan(what Situation, lead cards.Seat, players int, pick func(n int) int) *plan {
 	n := cards.Seat(players)
 	p := &plan{what: what, players: players, lead: lead, next: (lead + 1) % n, last: (lead + n - 1) % n}
-	low := cards.Three + cards.Rank(cards.Pick(pick, 3)) // a rank with two more above it that are low, too
+	low := cards.Three + cards.Rank(cards.Pick(pick, 3)) // the next two ranks are also low
 	some := func(rank cards.Rank, size int) cards.Set {
 		list := listOf(cards.Deck.OfRank(rank))
 		cards.Shuffle(list, pick)
@@ -269,7 +268,7 @@ func newPlan(what Situation, lead cards.Seat, players int, pick func(n int) int)
 	return p
 }
 
-// habits returns the plan as wishes of the seats.
+// habits expresses the plan as each seat's preferences.
 func (p *plan) habits() (h habits) {
 	for seat := range h {
 		h[seat] = []wish{p.spare, p.fits}
@@ -277,12 +276,12 @@ func (p *plan) habits() (h habits) {
 	return h
 }
 
-// spare is to return none of the cards that are kept.
+// spare favors returning none of the reserved cards.
 func (p *plan) spare(_ president.State, a president.Action) bool {
 	return a.Kind() != president.KindReturn || a.Cards()&p.keep[a.Seat()] == 0
 }
 
-// fits reports whether an action belongs to the plan.
+// fits reports whether an action follows the plan.
 func (p *plan) fits(s president.State, a president.Action) bool {
 	seat, keep := a.Seat(), p.keep[a.Seat()]
 	top, _ := s.Top()
@@ -299,7 +298,7 @@ func (p *plan) fits(s president.State, a president.Action) bool {
 		return a.Cards() == cards.SetOf(kept.Lowest())
 	case seat == p.lead && kept == s.Hand(seat): // the last cards
 		return a.Cards() == kept
-	case seat == p.lead: // all others before; but the order stays
+	case seat == p.lead: // shed the other cards first, without a revolution
 		return a.Kind() == president.KindPlay && a.Cards()&keep == 0 && a.Cards().Len() < 4
 	case p.what == TrickEndsOnPlay && seat == p.last && s.Hand(p.lead) == 0:
 		return a.Kind() == president.KindPlay

@@ -34,7 +34,7 @@ const (
 	criticWidth = replyAt + 5*2*4
 )
 
-// prepare lists the options of the seat whose turn it is. If the move is forced, there is only one.
+// prepare lists the acting seat's options. If the move is forced, there is only one.
 func (d *decision) prepare(t *table, moves []sim.Move) {
 	r := &t.Round
 	var sight sim.Sight

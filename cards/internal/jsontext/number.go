@@ -17,12 +17,12 @@ func Int(number []byte) (n int, ok bool) {
 	number, power, _ := bytes.Cut(bytes.ToLower(number), []byte{'e'})
 	whole, fraction, _ := strings.Cut(string(number), ".")
 	whole, negative := strings.CutPrefix(whole, "-")
-	zeros, _ := strconv.Atoi(string(power)) // 0 if there is none, the nearest int if no int holds it
+	zeros, _ := strconv.Atoi(string(power)) // 0 if absent; clamped on overflow
 	zeros = min(max(zeros, -1<<30), 1<<30) - len(fraction)
 	digits := strings.TrimLeft(whole+fraction, "0")
 	short := strings.TrimRight(digits, "0")
 	zeros += len(digits) - len(short)
-	const most = 19 // digits that an int can have
+	const most = 19 // the maximum number of digits in an int
 	switch {
 	case short == "":
 		return 0, true

@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// Mark returns the length of the byte order mark at the start of data, which some editors put there; 0 if there is none.
+// Mark returns the length of the byte order mark that some editors put at the start of data, or 0 if there is none.
 func Mark(data []byte) int {
 	const mark = "\ufeff"
 	if bytes.HasPrefix(data, []byte(mark)) {
@@ -44,9 +44,9 @@ func Path(data []byte, at int, missing string) string {
 			path, within = append(path, step{item: -1}), false
 		}
 		switch last := len(path) - 1; {
-		case s.Bad && within: // a value
+		case s.Bad && within: // in a value
 			return pathText(path, "")
-		case s.Bad: // the name of a field, or what stands between two
+		case s.Bad: // in a field name or a separator
 			return pathText(path[:last], "")
 		case due && s.open[last] == '}':
 			path[last].name = s.Name

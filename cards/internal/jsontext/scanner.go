@@ -5,7 +5,7 @@ import (
 	"unicode/utf8"
 )
 
-// MaxDepth is how deep arrays and objects may be nested, as in encoding/json.
+// MaxDepth is the nesting limit for arrays and objects, as in encoding/json.
 const MaxDepth = 10000
 
 // Scanner is a single-pass JSON (RFC 8259) scanner. It does not use
@@ -15,7 +15,7 @@ type Scanner struct {
 	Data   []byte
 	At     int
 	Bad    bool   // the byte at At is an error
-	Name   []byte // the name of the last field, a string
+	Name   []byte // the last field name, as a JSON string
 	NameAt int    // its offset
 	open   []byte // the closing bracket of each array and object that is open
 }
@@ -31,8 +31,8 @@ func Value(data []byte) []byte {
 	return data[start:end:end]
 }
 
-// Kind tells the types of values apart by their first byte: {, [, ", n, t for both truth values, 0 for numbers. It is 0
-// for no value.
+// Kind returns a byte that identifies the type of a value: {, [, ", n for null, t for booleans and '0' for numbers. It
+// returns 0 for empty input.
 func Kind(value []byte) byte {
 	if len(value) == 0 {
 		return 0
@@ -46,7 +46,7 @@ func Kind(value []byte) byte {
 	return '0'
 }
 
-// Members returns the fields of a document that is an object. Of several with the same name, the last one counts.
+// Members returns the fields of a JSON object. Among duplicate names, the last one wins.
 func Members(data []byte) map[string][]byte {
 	s := Scanner{Data: Value(data)}
 	if Kind(s.Data) != '{' {
@@ -62,21 +62,21 @@ func Members(data []byte) map[string][]byte {
 	return members
 }
 
-// Items yields the values in a list that is well-formed, each with its offset.
+// Items yields the offset and value of each element of a well-formed array.
 func Items(list []byte) iter.Seq2[int, []byte] {
 	return func(yield func(int, []byte) bool) {
 		s := Scanner{Data: list}
 		for s.Space(); s.At < len(list); s.Space() {
 			s.At++ // a bracket or a comma
 			start, end := s.Whole()
-			if s.Bad || !yield(start, list[start:end:end]) { // bad is the end of the list
+			if s.Bad || !yield(start, list[start:end:end]) { // Bad marks the end of the array
 				return
 			}
 		}
 	}
 }
 
-// Whole reads a value to its end, and returns where it starts and ends.
+// Whole scans a complete value and returns its start and end offsets.
 func (s *Scanner) Whole() (start, end int) {
 	s.Space()
 	start, depth := s.At, len(s.open)
@@ -91,7 +91,7 @@ func (s *Scanner) Whole() (start, end int) {
 	return start, s.At
 }
 
-// Peek returns the next byte, 0 at the end: like the byte 0 it fits nowhere.
+// Peek returns the next byte, or 0 at the end of input. A zero byte is never valid JSON.
 func (s *Scanner) Peek() byte {
 	if s.At >= len(s.Data) {
 		return 0
@@ -111,7 +111,7 @@ func (s *Scanner) take(c byte) bool {
 // want consumes c or records an error.
 func (s *Scanner) want(c byte) { s.Bad = !s.take(c) }
 
-// Space skips white space.
+// Space skips whitespace.
 func (s *Scanner) Space() {
 	for !s.Bad {
 		switch s.Peek() {
@@ -123,7 +123,7 @@ func (s *Scanner) Space() {
 	}
 }
 
-// Value reads a value, or its bracket only if it is a list or an object that is not empty: then another one is due.
+// Value scans a value. For a non-empty array or object, it only opens it and reports that another value is due.
 func (s *Scanner) Value() (due bool) {
 	switch c := s.Peek(); c {
 	case '{', '[':
@@ -132,7 +132,7 @@ func (s *Scanner) Value() (due bool) {
 		}
 		s.At++
 		s.Space()
-		if end := c + 2; !s.take(end) { // as the brackets stand in ASCII
+		if end := c + 2; !s.take(end) { // in ASCII, the closing bracket is 2 after the opening one
 			s.open = append(s.open, end)
 			s.name()
 			return true
@@ -151,7 +151,7 @@ func (s *Scanner) Value() (due bool) {
 	return false
 }
 
-// Next reads what follows a value in a list or an object: its end, or a comma, and then another value is due.
+// Next scans the closing bracket or comma that follows a value, and reports whether another value is due.
 func (s *Scanner) Next() (due bool) {
 	last := len(s.open) - 1
 	if s.take(s.open[last]) {
@@ -164,7 +164,7 @@ func (s *Scanner) Next() (due bool) {
 	return true
 }
 
-// name reads the name of a field, if it is an object that is open.
+// name scans a field name if the innermost container is an object.
 func (s *Scanner) name() {
 	if s.Bad || s.open[len(s.open)-1] != '}' {
 		return
@@ -201,7 +201,7 @@ func (s *Scanner) text() {
 	}
 }
 
-// escaped reads what follows a backslash.
+// escaped scans an escape sequence after its backslash.
 func (s *Scanner) escaped() {
 	switch s.Peek() {
 	case '"', '\\', '/', 'b', 'f', 'n', 'r', 't':
@@ -237,7 +237,7 @@ func (s *Scanner) number() {
 	}
 }
 
-// digits reads one digit or more.
+// digits scans one or more digits.
 func (s *Scanner) digits() {
 	first := s.At
 	for c := s.Peek(); '0' <= c && c <= '9'; c = s.Peek() {

@@ -75,7 +75,7 @@ func Text(raw []byte) (text string, half int) {
 	return b.String(), half
 }
 
-// unit returns the number of the \u escape at the start of raw, 0 if there is none.
+// unit returns the UTF-16 code unit of the \u escape at the start of raw, or 0 if there is none.
 func unit(raw []byte) rune {
 	if len(raw) < 6 || raw[0] != '\\' || raw[1] != 'u' {
 		return 0

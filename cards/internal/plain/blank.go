@@ -13,7 +13,7 @@ const wide = "\u0085\u00a0\u1680\u2000\u2001\u2002\u2003\u2004\u2005\u2006\u2007
 
 // Skip returns the offset of the first non-whitespace character at or after at.
 func Skip(text string, at int) int {
-	if at < len(text) && text[at]-'!' >= utf8.RuneSelf-'!' { // most often not, and then this costs no call
+	if at < len(text) && text[at]-'!' >= utf8.RuneSelf-'!' { // avoids a call in the common case
 		at = skip(text, at)
 	}
 	return at
@@ -44,7 +44,7 @@ func Trim(text string) (trimmed string, at int) {
 	return TrimEnd(text[at:]), at
 }
 
-// TrimEnd returns a text without the whitespace at its end.
+// TrimEnd returns text without trailing whitespace.
 func TrimEnd(text string) string {
 	for text != "" {
 		_, size := utf8.DecodeLastRuneInString(text)

@@ -6,8 +6,8 @@ import (
 	"github.com/cardverse/rules/cards"
 )
 
-// Counts says how many cards there are of each rank: four bits for each rank, at the place where cards.Set has the
-// bits of its cards. Ranks go from 1, the lowest, to 13. Sums and differences of Counts are + and -.
+// Counts holds the number of cards of each rank, in the four bits that cards.Set uses for that rank. Ranks run from 1,
+// the lowest, to 13. Counts can be added and subtracted with + and -.
 type Counts uint64
 
 // CountsOf counts the cards of a set, in normal order.
@@ -17,13 +17,13 @@ func CountsOf(set cards.Set) Counts {
 	return Counts(x&0x3333_3333_3333_3333 + x>>2&0x3333_3333_3333_3333)
 }
 
-// some makes the counts of n cards of a rank.
+// some returns the Counts of n cards of a rank.
 func some(rank, n uint8) Counts { return Counts(n) << (4 * rank) }
 
 // Of returns the number of cards of a rank.
 func (c Counts) Of(rank uint8) uint8 { return uint8(c>>(4*rank)) & 15 }
 
-// Flip turns the order of the ranks around: what was lowest is highest.
+// Flip reverses the rank order.
 func (c Counts) Flip() Counts {
 	x := bits.ReverseBytes64(uint64(c))
 	return Counts((x&0x0f0f_0f0f_0f0f_0f0f<<4 | x>>4&0x0f0f_0f0f_0f0f_0f0f) >> 4)
@@ -52,7 +52,7 @@ func (c Counts) least(n uint8) Counts {
 	return c >> 2 & lanes
 }
 
-// above keeps the ranks above one.
+// above keeps only the ranks above rank.
 func (c Counts) above(rank uint8) Counts { return c &^ (1<<(4*rank+4) - 1) }
 
 // ranks counts the ranks in a set of lowest bits.

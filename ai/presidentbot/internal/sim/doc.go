@@ -1,7 +1,6 @@
-// Package sim simulates rounds of President fast. It knows how many cards of each rank lie where, and no suits, which
-// never matter to play (P2). So a position is a few machine words, and millions of moves can be played in a second. The
-// package also has the players that need no search, and solves endings in which two seats are left exactly.
+// Package sim is a fast simulator for rounds of President. It tracks card counts per rank and ignores suits, which
+// never affect play (P2). A position is thus a few machine words, and it plays millions of moves per second. The
+// package also contains the players that need no search, and an exact solver for two-player endgames.
 //
-// The engine stays the authority: a move chosen here becomes an action of the engine, which checks it, and tests
-// compare the two move by move.
+// The engine remains authoritative: it validates every move chosen here, and tests compare the two move by move.
 package sim

@@ -5,8 +5,8 @@ import "math/bits"
 // Solver solves two-player endgames, which have perfect information. Its transposition table serves all moves of a
 // decision. It is not safe for concurrent use.
 type Solver struct {
-	nodes int          // how many positions may still be looked at
-	ended func() error // not nil when time is up; asked from time to time
+	nodes int          // the remaining node budget
+	ended func() error // polled periodically; returns an error on timeout
 	known map[position]bool
 }
 
@@ -83,18 +83,18 @@ func (s *Solver) After(r *Round, m Move) (wins, sure bool) {
 	return wins == (next.Turn == me), sure
 }
 
-// goesOut reports whether the seat whose turn it is can play all its cards at once.
+// goesOut reports whether the acting seat can play all its cards at once.
 func (r *Round) goesOut() bool {
 	hand := r.Hand[r.Turn]
 	rank, n := hand.lowest(), r.Size[r.Turn]
 	return hand.Of(rank) == n && (r.Top.N == 0 || r.Top.N == n && rank > r.Top.Rank)
 }
 
-// unstoppable reports whether a seat that leads goes out for certain by playing what cannot be beaten and then the
-// rest: all its ranks but one at most are such.
+// unstoppable reports whether a leader is certain to go out: at most one of its ranks can be beaten, and it plays that
+// one last.
 func (r *Round) unstoppable(hand Counts) bool {
 	if r.Revolution && hand.least(4) != 0 {
-		return false // its own four would turn the order
+		return false // its own four would reverse the order
 	}
 	other, open := r.Left-hand, 0
 	for left := hand; left != 0; {
@@ -108,8 +108,8 @@ func (r *Round) unstoppable(hand Counts) bool {
 	return open <= 1
 }
 
-// position is all that matters of a duel, for a solver's memory. It is the same with seats turned around and, by the rules
-// of the sheet, with the order turned around.
+// position is a duel's key in the transposition table. It is relative to the acting seat and, under the official rules,
+// to the current rank order.
 type position struct{ mine, other uint64 }
 
 // position packs the duel into the bits that counts leave free: 0 to 3 and 56 to 63.
@@ -124,6 +124,6 @@ func (r *Round) position() position {
 		return p
 	}
 	p.mine |= uint64(r.Top.Rank) | uint64(r.Top.N)<<56
-	p.other |= uint64(r.Passed >> foe & 1) // the set may be that of somebody who is out
+	p.other |= uint64(r.Passed >> foe & 1) // the set's owner may be out
 	return p
 }

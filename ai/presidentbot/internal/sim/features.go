@@ -6,26 +6,26 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// What the net looks at, as numbered features that a position has or has not after a move. Each block below is one table;
-// the comments say what its entries are told apart by. "Beaters" of a set are the ranks that can beat it by what is
-// unseen.
+// The network's inputs are binary features of the position after a move. Each constant is the offset of a block of
+// features, and its comment lists the block's dimensions. The "beaters" of a set are the ranks whose unseen cards can
+// beat it.
 const (
 	groupAt  = 0                // a rank group in hand: its count, its beaters
 	rankAt   = groupAt + 4*13   // a rank group in hand: its count, its rank
 	unseenAt = rankAt + 4*13    // the unseen cards of a rank: their count, the rank
-	seatAt   = unseenAt + 4*13  // another seat that holds cards: which in turn, has it passed, how many cards
-	tableAt  = seatAt + 5*2*12  // the table
-	turnAt   = tableAt + Tables // fours turn the order
+	seatAt   = unseenAt + 4*13  // another seat that holds cards: turn order, passed or not, hand size
+	tableAt  = seatAt + 5*2*12  // the kind of position; see Tables
+	turnAt   = tableAt + Tables // revolution is on
 	playAt   = turnAt + 1       // the set played: its size, its beaters
 	highAt   = playAt + 4*13    // the set played: its size, its rank
-	holdAt   = highAt + 4*13    // the set played: who is left to answer, its beaters
-	dangerAt = holdAt + 6*13    // the set played: its size, the smallest hand that may answer, can it be beaten
+	holdAt   = highAt + 4*13    // the set played: how many seats may follow, its beaters
+	dangerAt = holdAt + 6*13    // the set played: its size, the smallest hand that may follow, beatable or not
 	passAt   = dangerAt + 4*5*2 // a pass: the size of the set to beat, its beaters
-	leaveAt  = passAt + 4*13    // a pass: how many cards the owner of the set has, how many are left to answer
-	ownerAt  = leaveAt + 5*6    // a pass: which in turn the owner is, how many cards it has
-	planAt   = ownerAt + 5*6    // what stays: is the trick surely won, groups that can be beaten, groups that cannot
-	sizeAt   = planAt + 2*8*4   // the number of cards that stay in hand
-	fourAt   = sizeAt + 18      // a four that stays in hand and would turn the order
+	leaveAt  = passAt + 4*13    // a pass: the hand size of the set's owner, how many seats may follow
+	ownerAt  = leaveAt + 5*6    // a pass: the owner's turn order, its hand size
+	planAt   = ownerAt + 5*6    // after the move: trick certainly won or not, beatable groups, unbeatable groups
+	sizeAt   = planAt + 2*8*4   // the hand size after the move
+	fourAt   = sizeAt + 18      // a four remains in hand and would reverse the order
 
 	// Only a Policy uses the following features; see inputs.go.
 	rulesAt   = fourAt + 1    // reenter, penalty, equal=answers, equal=skips
@@ -34,14 +34,14 @@ const (
 	enderAt   = roleAt + 6*5  // a rank that ends the trick
 	threatAt  = enderAt + 13  // the number of unseen cards of such ranks
 	effectAt  = threatAt + 5  // the move ends the trick, skips a seat, can be matched, is a pass that allows re-entry
-	riskAt    = effectAt + 4  // what stays under H5: penalty ranks, safe ranks
+	riskAt    = effectAt + 4  // after the move, under H5: penalty ranks, safe ranks
 
 	// Width is the number of features.
 	Width = riskAt + 4*5
 
 	stages = 6
-	// Tables is the number of kinds of positions: by seats left in the round, 2 to 6, by how far the own hand is, and by
-	// whether another seat has three cards or fewer; and the exchange.
+	// Tables is the number of kinds of positions. They differ by the seats left in the round (2 to 6), the size class
+	// of the acting hand, and whether another seat has three cards or fewer. The exchange is one more kind.
 	Tables   = 5*stages + 1
 	exchange = 5 * stages
 )
@@ -49,38 +49,38 @@ const (
 // Feature is one feature of a position.
 type Feature uint16
 
-// Sight is what one decision looks at: made once, used for each of its moves.
+// Sight is the network's input for one decision. It is computed once and reused for each move.
 type Sight struct {
 	Table      int
 	hand       Counts
 	unseen     Counts
-	beat       [5]Counts // by size: the ranks unseen of which there are as many cards
+	beat       [5]Counts // by set size: the ranks with at least that many unseen cards
 	most       uint8     // the largest hand of another seat
-	follow     uint8     // who may still answer in this trick
-	sizes      [5]uint8  // by size: who of those has as many cards
-	smallest   uint8     // the smallest hand of those, up to 5
+	follow     uint8     // the seats that may still follow in this trick
+	sizes      [5]uint8  // by set size: those of them with enough cards
+	smallest   uint8     // their smallest hand, capped at 5
 	top        Move
-	owner      uint8 // the size of its hand
-	place      uint8 // which in turn the owner is
+	owner      uint8 // the hand size of top's owner
+	place      uint8 // the owner's position in turn order
 	revolution bool
 	enders     Counts // the ranks that end the trick (H4)
-	penalty    bool   // the highest as the last cards takes the worst place (H5)
-	equal      uint8  // 1 if an equal rank answers (H3)
+	penalty    bool   // going out on the highest rank takes the worst place (H5)
+	equal      uint8  // 1 if an equal rank may follow (H3)
 	full       bool   // for a Policy rather than the Baseline
 	reenter    bool
-	skipped    uint8 // who an equal set would skip, if full
+	skipped    uint8 // the seat that an equal set would skip, if full
 
-	open, sure, fours int // rank groups in hand: that can be beaten, that cannot, of four cards
+	open, sure, fours int // rank groups in hand: beatable, unbeatable, of four cards
 
 	features [72]Feature // before the move
-	seats    int         // how many of them are about seats
+	seats    int         // the length of the prefix that does not depend on cards
 	n        int
 }
 
-// Features returns the features that the position has before the move.
+// Features returns the features of the position before the move.
 func (s *Sight) Features() []Feature { return s.features[:s.n] }
 
-// Sight returns what the seat whose turn it is looks at. Of hands it looks at its own only.
+// Sight returns the network's input for the acting seat. It reads no other seat's cards.
 func (r *Round) Sight() (s Sight) {
 	s.init(r, false)
 	return s
@@ -135,12 +135,12 @@ func (s *Sight) init(r *Round, full bool) {
 	if full {
 		s.addRules(r)
 	}
-	s.features[s.n] = Feature(tableAt + s.Table) // the last of these: Kept changes it
+	s.features[s.n] = Feature(tableAt + s.Table) // must be last, because Kept replaces it
 	s.seats = s.n + 1
 	s.count()
 }
 
-// house adds what house rules change: who can answer, and what ends the trick.
+// house applies the house rules that affect who may follow and which ranks end the trick.
 func (s *Sight) house(r *Round) {
 	if r.House.Reenter { // H2
 		s.follow = r.Active &^ (1 << r.Turn)
@@ -157,15 +157,15 @@ func (s *Sight) house(r *Round) {
 	}
 }
 
-// beaters counts the ranks of which others can have k cards to answer a rank.
+// beaters counts the ranks with which other seats might beat k cards of rank.
 func (s *Sight) beaters(rank, k uint8) int {
-	return min(s.beat[k].above(rank-s.equal).ranks(), 12) // the network knows no more
+	return min(s.beat[k].above(rank-s.equal).ranks(), 12) // the network's maximum
 }
 
-// worst returns the ranks that take the worst place as the last cards.
+// worst returns the ranks that are penalized as a last play.
 func (s *Sight) worst() Counts { return s.enders | some(13, 15) } // H5
 
-// Turned returns the same in the turned order.
+// Turned returns s with the rank order reversed.
 func (s *Sight) Turned() Sight {
 	t := *s
 	t.hand, t.unseen, t.enders = s.hand.Flip(), s.unseen.Flip(), s.enders.Flip()
@@ -176,7 +176,7 @@ func (s *Sight) Turned() Sight {
 	return t
 }
 
-// Kept returns what the seat would look at with another hand after the exchange.
+// Kept returns the Sight for holding hand after the exchange.
 func (s *Sight) Kept(hand Counts) Sight {
 	t := *s
 	t.hand, t.Table, t.features[t.seats-1] = hand, exchange, tableAt+exchange
@@ -184,7 +184,7 @@ func (s *Sight) Kept(hand Counts) Sight {
 	return t
 }
 
-// count adds the features of cards to those of seats.
+// count appends the card features to the seat features.
 func (s *Sight) count() {
 	n := s.seats
 	for left := s.unseen; left != 0; {
@@ -224,20 +224,20 @@ func (s *Sight) group(rank, k uint8, list *[2]Feature) int {
 	return min(ranks, 1)
 }
 
-// Turns reports whether a move turns the order.
+// Turns reports whether a move reverses the order.
 func (s *Sight) Turns(m Move) bool { return m.N == 4 && s.revolution }
 
-// Change is what a move changes in the features of the position.
+// Change is the difference that a move makes to a position's features.
 type Change struct {
 	Certain int // a score that overrides the network: positive for a forced win, negative for a penalty (H5)
 	list    [16]Feature
 	gone, n int
 }
 
-// Gone returns the features that the position no longer has.
+// Gone returns the features that the move removes.
 func (c *Change) Gone() []Feature { return c.list[:c.gone] }
 
-// New returns the features that it has now.
+// New returns the features that the move adds.
 func (c *Change) New() []Feature { return c.list[c.gone:c.n] }
 
 func (c *Change) add(t int) {
@@ -245,8 +245,8 @@ func (c *Change) add(t int) {
 	c.n++
 }
 
-// Change tells what a move changes. For one that turns the order, it is to be asked in the turned order. A pass where
-// there is nothing to beat is no move: what counts is the hand.
+// Change sets c to the effect of m. If m reverses the order, call it on the reversed Sight. A pass with no set to beat
+// evaluates the hand alone.
 func (s *Sight) Change(m Move, c *Change) {
 	c.gone, c.n, c.Certain = 0, 0, 0
 	open, sure, fours, size, won := s.open, s.sure, s.fours, s.hand.Len()-int(m.N), 0
@@ -291,7 +291,7 @@ func (s *Sight) Change(m Move, c *Change) {
 		c.add(dangerAt + (int(k)*5+int(s.smallest-1))*2 + can)
 	}
 	if won != 0 && open <= 1 && (fours == 0 || !s.revolution) && (!s.penalty || s.canFinish(s.hand-some(m.Rank, m.N))) {
-		c.Certain = Certain - size // rather sooner than later
+		c.Certain = Certain - size // prefer the faster win
 		return
 	}
 	c.add(planAt + won + min(open, 7)*4 + min(sure, 3))
@@ -304,5 +304,5 @@ func (s *Sight) Change(m Move, c *Change) {
 	}
 }
 
-// Certain is about what a move is worth that takes the best place still free for certain: more than any other.
+// Certain is the approximate score of a move that guarantees the best free place. It exceeds all other scores.
 const Certain = 1_000_000

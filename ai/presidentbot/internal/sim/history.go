@@ -17,8 +17,8 @@ type History struct {
 // are kept in a direct-mapped cache.
 type reading struct {
 	hand Counts
-	seat uint8 // 1 more than it, and 16 more if the order was reversed
-	acts uint8 // how many have been read
+	seat uint8 // the seat plus 1, plus 16 if the order was reversed
+	acts uint8 // the length of the prefix
 	is   Likelihood
 }
 
@@ -26,8 +26,8 @@ const memos = 1 << 12
 
 // act is one observed move.
 type act struct {
-	round Round  // what everybody saw then; the hand of the seat is for the reader to fill in
-	later Counts // what it has played from then on
+	round Round  // the public state before the move; the caller fills in the seat's hand
+	later Counts // the cards that the seat has played from this move on
 	move  Move
 }
 
@@ -69,7 +69,7 @@ func Recall(v president.View, past []president.Observation) (h History, ok bool)
 	if now != r {
 		return h, false
 	}
-	var later [president.MaxPlayers]Counts // as everything here, in the order of the act in hand
+	var later [president.MaxPlayers]Counts // in the rank order of the current act
 	reversed := r.Reversed
 	for _, a := range slices.Backward(all) {
 		if a.round.Reversed != reversed {
@@ -135,7 +135,7 @@ func (h *History) read(m *reading) bool {
 	return true
 }
 
-// Likelihood has a number for each way to play, in the order of [Way].
+// Likelihood holds a value for each opponent model, indexed by [Way].
 type Likelihood [ways]float64
 
 // Sum returns the likelihood over all models.
@@ -157,7 +157,7 @@ const (
 	slip = 0.02
 )
 
-// halves has powers of one half in steps of an eighth.
+// halves contains the powers of one half, in exponent steps of 1/8.
 var halves = func() (table [128]float64) {
 	const eighth = 0.917004043204671231743541594794142 // the eighth root of one half
 	x := 1.0
@@ -168,8 +168,7 @@ var halves = func() (table [128]float64) {
 	return table
 }()
 
-// weigh multiplies each number by the probability of a move of the seat whose turn it is, among all that its hand
-// allows.
+// weigh multiplies product by each model's probability that the acting seat chooses m among its legal moves.
 func (r *Round) weigh(m Move, product *Likelihood) {
 	var list Moves
 	n := r.List(&list)

@@ -10,10 +10,10 @@ import (
 // House contains the house rules that affect play (H1 to H5). The zero House means the official rules.
 type House struct {
 	Enders  cards.Ranks     // in normal order
-	Equal   president.Equal // what a set of equal rank does
-	Reenter bool            // a pass holds until the next set only
-	Penalty bool            // the highest as the last cards takes the worst place
-	Opens   bool            // the first set of the match is to be played, with the 3 of clubs
+	Equal   president.Equal // the effect of a set of equal rank
+	Reenter bool            // a pass lasts only until the next set
+	Penalty bool            // going out on the highest rank takes the worst place
+	Opens   bool            // the next set opens the match and must contain the 3 of clubs
 }
 
 // HouseOf returns the house rules of a later round.
@@ -26,17 +26,17 @@ func HouseOf(rules president.Rules) House {
 	}
 }
 
-// houseOf returns those of any round; opens says that it is the first one and nothing has been played.
+// houseOf returns the house rules of any round. opens is true before the first play of the match.
 func houseOf(rules president.Rules, opens bool) House {
 	h := HouseOf(rules)
 	h.Opens = opens && rules.Opener == president.OpenerThree
 	return h
 }
 
-// Sheet reports whether there are none.
+// Sheet reports whether the official rules apply unchanged.
 func (h *House) Sheet() bool { return *h == House{} }
 
-// answers keeps the ranks that answer the set on the table.
+// answers keeps the ranks that can beat the set on the table.
 func (r *Round) answers(hand Counts) Counts {
 	if r.House.Equal != president.EqualNever { // H3
 		return hand.above(r.Top.Rank - 1)
@@ -47,12 +47,12 @@ func (r *Round) answers(hand Counts) Counts {
 // ends reports whether a set of a rank ends the trick.
 func (r *Round) ends(rank uint8) bool { return r.House.Enders.Has(r.named(rank)) } // H4
 
-// skips reports whether the set on the table, which may equal the one before, skips a seat.
+// skips reports whether the set just played skips a seat. equal is true if it has the rank of the previous set.
 func (r *Round) skips(equal bool) bool { // H3
 	return equal && r.House.Equal == president.EqualSkips
 }
 
-// named returns a rank in the order in force as the engine names it.
+// named converts a rank in the current order to the engine's rank.
 func (r *Round) named(rank uint8) cards.Rank {
 	if r.Reversed {
 		rank = 14 - rank
@@ -60,8 +60,8 @@ func (r *Round) named(rank uint8) cards.Rank {
 	return cards.Rank(rank)
 }
 
-// out returns the points of a seat that goes out with a rank, in the order in which it was played; 0 for the seat that is
-// left: for the best place still free, or for the worst.
+// out returns the points for going out on rank: those of the best free place, or of the worst if the rank is penalized.
+// The rank is in the order in force when it was played, and is 0 for the last remaining seat.
 func (r *Round) out(rank uint8) uint8 { // H5
 	free := uint8(1)<<r.Players - 1
 	for _, points := range r.Points[:r.Players] {
@@ -75,8 +75,8 @@ func (r *Round) out(rank uint8) uint8 { // H5
 	return uint8(bits.Len8(free))
 }
 
-// settle does what house rules say after a set is played, which may equal the one before or end the trick, and returns
-// whether it does end it.
+// settle applies the house rules after a play, and reports whether the trick ends. equal is true if the set has the
+// rank of the previous one, and ends if its rank ends the trick.
 func (r *Round) settle(equal, ends bool) bool {
 	r.House.Opens, r.Skipped = false, 0
 	if r.House.Reenter { // H2

@@ -10,11 +10,11 @@ type Net struct {
 	Out [Tables][Hidden]int16
 }
 
-// Lanes has a 16-bit number for each hidden unit, four to a word. They are packed as a sum, the first times 1, the next
-// times 1<<16 and so on, so sums of words are right in each lane even if some numbers are negative.
+// Lanes holds a 16-bit value for each hidden unit, four per word. The values are packed as a sum (the first times 1,
+// the next times 1<<16, and so on), so adding words adds each lane correctly even if some values are negative.
 type Lanes struct{ A, B, C, D uint64 }
 
-// Pack packs numbers.
+// Pack packs one value per hidden unit.
 func Pack(list [Hidden]int16) Lanes {
 	var words [Hidden / 4]uint64
 	for i, x := range list {
@@ -35,7 +35,7 @@ func (n *Net) add(l Lanes, features []Feature) Lanes {
 	return l
 }
 
-// sub takes the weights of features away.
+// sub subtracts the weights of features.
 func (n *Net) sub(l Lanes, features []Feature) Lanes {
 	for _, t := range features {
 		row := &n.In[t]
@@ -47,26 +47,26 @@ func (n *Net) sub(l Lanes, features []Feature) Lanes {
 	return l
 }
 
-// shift makes thousandths of a point of what a net adds up.
+// shift scales a network's output to thousandths of a point.
 const shift = 10
 
-// worth returns what hidden units are worth, in thousandths of a point.
+// worth computes the output from the hidden units, in thousandths of a point.
 func (n *Net) worth(l Lanes, table int) int {
 	out := &n.Out[table]
 	return (above(l.A, (*[4]int16)(out[0:])) + above(l.B, (*[4]int16)(out[4:])) +
 		above(l.C, (*[4]int16)(out[8:])) + above(l.D, (*[4]int16)(out[12:]))) >> shift
 }
 
-// above adds up what is above zero in a word. With a loop over its lanes, Hard takes 7% longer.
+// above returns the weighted sum of a word's positive lanes. It is unrolled because a loop makes Hard 7% slower.
 func above(x uint64, out *[4]int16) int {
 	const signs = 0x8000_8000_8000_8000
-	x += signs // now a lane has its highest bit if it is not negative
+	x += signs // a lane's top bit is now set if it is not negative
 	x &= (x & signs >> 15) * 0x7fff
 	return int(x&0x7fff)*int(out[0]) + int(x>>16&0x7fff)*int(out[1]) + int(x>>32&0x7fff)*int(out[2]) +
 		int(x>>48)*int(out[3])
 }
 
-// Scores says what each of the moves of a decision is worth, in thousandths of a point.
+// Scores computes the value of each move of a decision, in thousandths of a point.
 func (s *Sight) Scores(moves []Move, n *Net, scores *[len(Moves{})]int) {
 	before := n.add(Lanes{}, s.Features())
 	for i, m := range moves {
@@ -90,14 +90,14 @@ func (s *Sight) score(m Move, n *Net, before Lanes) int {
 	return n.worth(n.add(n.sub(before, c.Gone()), c.New()), s.Table)
 }
 
-// Score says the same of one move.
+// Score is like Scores for a single move.
 func (s *Sight) Score(m Move, n *Net) int {
 	var scores [len(Moves{})]int
 	s.Scores([]Move{m}, n, &scores)
 	return scores[0]
 }
 
-// Keep returns what a hand is worth that the seat would have after the exchange, in normal order.
+// Keep returns the value of holding hand, in normal order, after the exchange.
 func (s *Sight) Keep(hand Counts, n *Net) int {
 	t := s.Kept(hand)
 	return t.score(Move{}, n, n.add(Lanes{}, t.Features()))

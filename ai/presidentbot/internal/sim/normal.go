@@ -2,8 +2,8 @@ package sim
 
 import "math/bits"
 
-// Normal keeps the highest rank in force and its fours for control and does not break pairs or triples without need
-// (P30). The documentation of package presidentbot says how.
+// Normal saves the highest rank in force and its fours for control, and avoids breaking pairs and triples (P30). See
+// the documentation of package presidentbot.
 func (r *Round) Normal() Move {
 	hand := r.Hand[r.Turn]
 	keep := some(13, 15)

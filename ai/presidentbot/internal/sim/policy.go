@@ -44,7 +44,7 @@ func Decode(data string) (strong, fast Policy) {
 // Scores has one score for each move of a decision. Only their differences matter.
 type Scores = [len(Moves{})]int
 
-// Score scores the moves of the seat whose turn it is, without looking at other hands.
+// Score scores the acting seat's moves, without reading other hands.
 func (p Policy) Score(r *Round, moves []Move, scores *Scores) {
 	var s Sight
 	s.Inputs(r)

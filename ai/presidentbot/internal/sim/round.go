@@ -7,34 +7,33 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// Round is a round at one moment while it is played, with ranks counted in the order in force: rank 13 beats all. When
-// the order is reversed, all counts are turned around, so that nothing else needs to know of it. It is a comparable
-// value.
+// Round is a position within a round. Ranks are numbered in the order in force, so rank 13 is always the highest: a
+// revolution flips all counts, and other code can ignore the order. Rounds are comparable.
 //
-// A Round made from a View has the hand of the viewer only; what others hold is then known by number (Size) and
-// together (Left). The players of this package look at nothing else.
+// A Round made from a View contains only the viewer's hand. Other hands are known by their sizes (Size) and their union
+// (Left), which is all that the players of this package use.
 type Round struct {
 	Hand       [president.MaxPlayers]Counts
 	Left       Counts // all cards that have not been played
 	Size       [president.MaxPlayers]uint8
-	Points     [president.MaxPlayers]uint8          // of those who are out, by P20
+	Points     [president.MaxPlayers]uint8          // of the seats that are out (P20)
 	Roles      [president.MaxPlayers]president.Role // zero in a round without an exchange
 	Players    uint8
-	Active     uint8 // who holds cards, bit by seat
-	Passed     uint8 // who has passed in this trick
-	Skipped    uint8 // who cannot answer the set on the table (H3)
-	Turn       uint8 // who is to play
-	Owner      uint8 // who played the set on the table, if there is one
+	Active     uint8 // the seats that hold cards, one bit each
+	Passed     uint8 // the seats that have passed in this trick
+	Skipped    uint8 // the seat that may not follow Top (H3)
+	Turn       uint8 // the seat to act
+	Owner      uint8 // the seat that played Top, if any
 	Top        Move  // the set to beat, zero when a trick is to be led
 	Revolution bool  // sets of four reverse the order
 	Reversed   bool  // ranks are counted from the other end
-	House      House // what is not played as the sheet says
+	House      House // deviations from the official rules
 }
 
-// Move is what a seat plays: N cards of a rank. The zero Move is a pass.
+// Move is a play of N cards of a rank. The zero Move is a pass.
 type Move struct{ Rank, N uint8 }
 
-// Of returns a Round of a state that is being played.
+// Of returns the Round of a state in the playing phase.
 func Of(s president.State) Round {
 	rules := s.Rules()
 	r := public(rules, s.Reversed(), s.Turn(), s.Passed(), s.Skipped(), s.Places())
@@ -52,7 +51,7 @@ func Of(s president.State) Round {
 	return r
 }
 
-// See returns a Round of a view of a seat in a round that is being played.
+// See returns the Round of a seat's view in the playing phase.
 func See(v president.View) Round {
 	rules := v.Rules()
 	r := public(rules, v.Reversed(), v.Turn(), v.Passed(), v.Skipped(), v.Places())
@@ -102,7 +101,7 @@ func public(
 	return r
 }
 
-// put hands a seat its cards, in normal order.
+// put sets a seat's hand, given in normal order.
 func (r *Round) put(seat uint8, hand Counts, size int) {
 	if r.Reversed {
 		hand = hand.Flip()
@@ -124,7 +123,7 @@ func (r *Round) lay(top cards.Set, owner cards.Seat) {
 	}
 }
 
-// Action returns the action of the engine for a move of a seat that holds hand: the lowest suits.
+// Action converts a move to an engine action, using the lowest suits in hand.
 func (r *Round) Action(m Move, seat cards.Seat, hand cards.Set) president.Action {
 	if m.N == 0 {
 		return president.Pass(seat)
@@ -136,7 +135,7 @@ func (r *Round) Action(m Move, seat cards.Seat, hand cards.Set) president.Action
 	return president.Play(seat, set)
 }
 
-// MoveOf returns the move that plays a set, a pass for none.
+// MoveOf returns the move that plays set, or a pass if set is empty.
 func (r *Round) MoveOf(set cards.Set) Move {
 	if set == 0 {
 		return Move{}
@@ -148,11 +147,11 @@ func (r *Round) MoveOf(set cards.Set) Move {
 	return m
 }
 
-// Moves is room for the moves of one decision.
+// Moves is a buffer for the moves of one decision.
 type Moves [53]Move
 
-// List lists the moves of the seat whose turn it is and returns how many there are: sets by rank, the lowest first, the
-// small ones of a rank first, and a pass as the last.
+// List stores the acting seat's moves in list and returns their number. Sets are in ascending order of rank, then size,
+// and a pass is last.
 func (r *Round) List(list *Moves) int {
 	hand, n := r.Hand[r.Turn], 0
 	if r.Top.N == 0 {
@@ -179,7 +178,7 @@ func (r *Round) List(list *Moves) int {
 // Over reports whether the round has ended.
 func (r *Round) Over() bool { return r.Active&(r.Active-1) == 0 }
 
-// Do carries out a move, which must be legal, of the seat whose turn it is.
+// Do applies a move of the acting seat. The move must be legal.
 func (r *Round) Do(m Move) {
 	seat := r.Turn
 	if m.N == 0 {
@@ -243,7 +242,7 @@ func (r *Round) flip() {
 	r.Reversed = !r.Reversed
 }
 
-// next returns the first seat of a set that is not empty, going round the table from the one after seat.
+// next returns the first seat of set in turn order after seat. The set must not be empty.
 func next(set, seat uint8) uint8 {
 	if later := set >> seat >> 1; later != 0 {
 		return seat + 1 + uint8(bits.TrailingZeros8(later))

@@ -5,7 +5,7 @@ import "github.com/cardverse/rules/president"
 // Way is Expert's model of a seat. Hard is approximated by [Fast].
 type Way uint8
 
-// The ways to play.
+// The opponent models.
 const (
 	Easy Way = iota
 	Normal
@@ -13,7 +13,7 @@ const (
 	ways
 )
 
-// Play returns the move of the seat whose turn it is.
+// Play returns the acting seat's move.
 func (w Way) Play(r *Round) Move {
 	switch w {
 	case Easy:

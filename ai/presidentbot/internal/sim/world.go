@@ -16,11 +16,11 @@ type Worlds struct {
 	history *History
 	random  *rand.Rand
 	others  []uint8                      // the seats with hidden cards
-	fixed   [president.MaxPlayers]Counts // cards that are known to be there
-	below   [president.MaxPlayers]Counts // the ranks that a seat can have gained; for the giver of an exchange, P22
+	fixed   [president.MaxPlayers]Counts // cards known to be in each hand
+	below   [president.MaxPlayers]Counts // the ranks that a seat may receive; limited for a giver (P22)
 }
 
-// NewWorlds starts from one world of a view. With an empty history all worlds are equally likely.
+// NewWorlds starts a chain at one determinization of a view. With an empty history, all are equally likely.
 func NewWorlds(v president.View, world president.State, h *History, random *rand.Rand) *Worlds {
 	x := &Worlds{now: Of(world), history: h, random: random}
 	for seat := range x.now.Players {
@@ -59,7 +59,7 @@ func (x *Worlds) Now() Round { return x.now }
 func (x *Worlds) Ways() Ways {
 	all := AllHard
 	for _, seat := range x.others {
-		at := float64(x.random.Float64() * x.likely[seat].Sum()) // not fused with what follows: alike everywhere
+		at := float64(x.random.Float64() * x.likely[seat].Sum()) // the conversion prevents FMA, for portable results
 		for way, part := range x.likely[seat] {
 			if at -= part; at < 0 {
 				all[seat] = Way(way)

@@ -6,29 +6,28 @@ import (
 	"github.com/cardverse/rules/ai/presidentbot/internal/sim"
 )
 
-// What a learned player looks at after a move. Each of these players has its own idea of how hard a set is to beat: its
-// classes, from 0, the hardest, to 5.
+// The features of a learned player, for the position after a move. Each player has its own way to classify how hard a
+// set is to beat, from class 0, the hardest, to 5.
 const (
-	groupAt  = 0             // groups of a rank in hand: singles, pairs, larger ones; their classes
-	openAt   = groupAt + 3*6 // how many of them are not of class 0
-	topAt    = openAt + 6    // it has played the set to beat: the class
-	setAt    = topAt + 6     // the same: one card, two, more
-	answerAt = setAt + 3     // the same, not of class 0: one may still answer, two, more
-	hurryAt  = answerAt + 3  // the same, and another seat has three cards or fewer: the class
-	letAt    = hurryAt + 6   // the set to beat is that of a seat with three cards or fewer
-	leadAt   = letAt + 1     // it leads next
-	sureAt   = leadAt + 1    // it wins the trick, and one group at most is not of class 0
-	outAt    = sureAt + 1    // it has no cards left
+	groupAt  = 0             // rank groups in hand: by size (1, 2, more) and class
+	openAt   = groupAt + 3*6 // the number of groups not of class 0
+	topAt    = openAt + 6    // the player owns the set to beat: its class
+	setAt    = topAt + 6     // likewise: its size (1, 2, more)
+	answerAt = setAt + 3     // likewise, unless of class 0: how many seats may follow (1, 2, more)
+	hurryAt  = answerAt + 3  // likewise, if another seat has three cards or fewer: its class
+	letAt    = hurryAt + 6   // the owner of the set to beat has three cards or fewer
+	leadAt   = letAt + 1     // the player leads next
+	sureAt   = leadAt + 1    // the player wins the trick, and at most one group is not of class 0
+	outAt    = sureAt + 1    // the player is out
 	width    = outAt + 1
 )
 
-// weights says what each is worth, in thousandths of a point, by the size of the hand before the move: up to 4 cards, up
-// to 8, more.
+// weights holds each feature's value in thousandths of a point, by hand size before the move: up to 4, up to 8, more.
 type weights [3][width]int
 
 func stage(r *sim.Round) int { return min(int(r.Size[r.Turn]-1)/4, 2) }
 
-// learned is the taste of a learned player.
+// learned returns the evaluation function of a learned player.
 func learned(c class, w *weights) taste {
 	return func(r *sim.Round, m sim.Move) int {
 		sum := 0
@@ -39,13 +38,14 @@ func learned(c class, w *weights) taste {
 	}
 }
 
-// class is an idea of how hard a set is to beat by unseen cards.
+// class rates how hard a set is to beat with the unseen cards.
 type class func(unseen sim.Counts, m sim.Move) int
 
-// byRank looks at the rank only, and not at what has been played.
+// byRank classifies by rank alone, ignoring the cards played.
 func byRank(_ sim.Counts, m sim.Move) int { return min(int(14-m.Rank)/2, 5) }
 
-// byCards looks at how many of the unseen cards are of ranks that can beat it: none, up to 1/16, 3/16, 7/16, 15/16, all.
+// byCards classifies by the share of unseen cards whose ranks can beat the set: none, up to 1/16, 3/16, 7/16, 15/16,
+// all.
 func byCards(unseen sim.Counts, m sim.Move) int {
 	above := 0
 	for rank := m.Rank + 1; rank <= 13; rank++ {
@@ -56,7 +56,7 @@ func byCards(unseen sim.Counts, m sim.Move) int {
 	return bits.Len(uint((above*16 + unseen.Len() - 1) / max(unseen.Len(), 1)))
 }
 
-// byChance looks at how many sets can beat it: four unseen cards of a rank have six pairs.
+// byChance classifies by the number of sets that can beat it; four unseen cards of a rank form six pairs.
 func byChance(unseen sim.Counts, m sim.Move) int {
 	choose := [5][5]int{1: {0, 1, 2, 3, 4}, 2: {2: 1, 3: 3, 4: 6}, 3: {3: 1, 4: 4}, 4: {4: 1}}
 	sets := 0
@@ -66,7 +66,7 @@ func byChance(unseen sim.Counts, m sim.Move) int {
 	return min(bits.Len(uint(sets)), 5)
 }
 
-// look returns what there is after a move.
+// look returns the features after a move.
 func (c class) look(r *sim.Round, m sim.Move) (x [width]int) {
 	me, next := r.Turn, *r
 	next.Do(m)

@@ -1,18 +1,17 @@
-// Package strangers has players of President to measure the levels against: of other styles than the levels, most of
-// them between Normal and Hard in strength. The search of Expert knows nothing of them.
+// Package strangers provides benchmark opponents for the President bots. Their styles differ from those of the levels,
+// and most are between Normal and Hard in strength. Expert's search does not model them.
 package strangers
 
 import "github.com/cardverse/rules/ai/presidentbot/internal/sim"
 
-// Player is a stranger.
+// Player is a benchmark opponent.
 type Player struct {
 	Name string
-	// Play returns the move of the seat whose turn it is. It looks at no other hand, and takes its random numbers, from 0
-	// to n-1, from pick.
+	// Play returns the acting seat's move, without reading other hands. Pick returns a random number from 0 to n-1.
 	Play func(r *sim.Round, pick func(n int) int) sim.Move
 }
 
-// Population has all strangers.
+// Population lists all opponents.
 var Population = []Player{
 	{"rank", best(0, learned(byRank, &rankWeights))},
 	{"share", best(0, learned(byCards, &shareWeights))},
@@ -29,16 +28,16 @@ var Population = []Player{
 	{"mixed", mixed},
 }
 
-// Peers has those that come closest to the baseline.
+// Peers lists the opponents closest to the baseline.
 var Peers = Population[:10]
 
 // HeldOut has the peers that do not use the baseline network. Never train or tune against them.
 var HeldOut = []Player{Population[0], Population[1], Population[2], Population[6], Population[8]}
 
-// taste says what a move is worth to a player, in thousandths of a point.
+// taste is an evaluation function: it scores a move in thousandths of a point.
 type taste func(r *sim.Round, m sim.Move) int
 
-// best plays what is worth most by all tastes together, give or take some noise.
+// best returns a player that maximizes the sum of the evaluation functions, plus noise.
 func best(noise int, tastes ...taste) func(*sim.Round, func(int) int) sim.Move {
 	return func(r *sim.Round, pick func(int) int) sim.Move {
 		var list sim.Moves
@@ -62,7 +61,7 @@ func byBaseline(r *sim.Round, m sim.Move) int {
 	return sight.Score(m, &sim.Baseline)
 }
 
-// cautious rather passes than plays one of its better cards.
+// cautious prefers passing to playing a high card.
 func cautious(r *sim.Round, m sim.Move) int {
 	if m.N == 0 && r.Size[r.Turn] > 4 {
 		return 50
@@ -70,7 +69,7 @@ func cautious(r *sim.Round, m sim.Move) int {
 	return 0
 }
 
-// greedy gets rid of as many cards as it can.
+// greedy sheds as many cards as it can.
 func greedy(_ *sim.Round, m sim.Move) int { return 40 * int(m.N) }
 
 // keeper keeps its high cards until the end is near.
@@ -97,7 +96,7 @@ func hoarder(r *sim.Round, m sim.Move) int {
 	return 0
 }
 
-// lapses plays like the baseline, but so many moves of a hundred are random.
+// lapses plays like the baseline, except for the given percentage of random moves.
 func lapses(percent int) func(*sim.Round, func(int) int) sim.Move {
 	return func(r *sim.Round, pick func(int) int) sim.Move {
 		if pick(100) < percent {
@@ -108,7 +107,7 @@ func lapses(percent int) func(*sim.Round, func(int) int) sim.Move {
 	}
 }
 
-// mixed leads like Easy and answers like Normal.
+// mixed leads like Easy and follows like Normal.
 func mixed(r *sim.Round, _ func(int) int) sim.Move {
 	if r.Top.N == 0 {
 		return r.Easy()
