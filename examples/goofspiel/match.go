@@ -69,7 +69,7 @@ func (a *Action) UnmarshalJSON(data []byte) error {
 	return nil
 }
 
-// refusal is ErrBid for the player who sent the bid.
+// refusal is the JSON form of ErrBid, for the player who sent the bid.
 type refusal struct{}
 
 // MarshalJSON writes the refusal.

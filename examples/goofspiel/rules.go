@@ -24,7 +24,7 @@ type State struct {
 	points [seats]int
 }
 
-// hand is the cards that a seat has left; a bid is among them until both are shown.
+// hand holds a seat's remaining cards. A bid stays in it until both bids are revealed.
 type hand [rounds]bool
 
 func (h hand) has(card int) bool { return card >= 1 && card <= len(h) && h[card-1] }
@@ -59,7 +59,7 @@ type Action struct {
 	card int
 }
 
-// Bid returns the action of a seat that bids a card, 1 to 4.
+// Bid returns the action in which seat bids a card, 1 to 4.
 func Bid(seat cards.Seat, card int) Action { return Action{seat, card} }
 
 // By returns the bidding seat.
@@ -117,8 +117,8 @@ type Event struct {
 
 // Observation is a bid as one seat saw it.
 type Observation struct {
-	Seat cards.Seat `json:"seat"` // who bid
-	Bids [seats]int `json:"bids"` // of the round, by seat; 0 for one that is hidden or not made
+	Seat cards.Seat `json:"seat"` // the bidder
+	Bids [seats]int `json:"bids"` // this round's bids, by seat; 0 if hidden or not yet made
 }
 
 // For returns what a seat sees of the bid.

@@ -56,7 +56,7 @@ func (r *Reason) Error() string {
 type Refusal struct {
 	Action  president.Action
 	Reason  *Reason
-	Pending cards.Seats // who may act
+	Pending cards.Seats // the seats that may act
 }
 
 // Error returns the sentence of the reason and the action.

@@ -39,7 +39,7 @@ func (s State[R]) Next(a president.Action) (State[R], error) {
 	return State[R]{next}, nil
 }
 
-// finished ends the match if a round has ended and the rule says so.
+// finished ends the match after a round if the rule's Ends method reports true.
 func finished[R Rule](s president.State) (president.State, []president.Event) {
 	var rule R
 	over, last := s.Finish()
@@ -78,7 +78,7 @@ func (v View[R]) Check(a president.Action) error {
 	return v.Engine.Check(a)
 }
 
-// forbids returns why the rule forbids an action that the engine allows.
+// forbids returns the rule's reason to reject an action that the engine allows, or nil.
 func (v View[R]) forbids(a president.Action) *Reason {
 	var rule R
 	if v.Engine.Check(a) != nil {
@@ -91,7 +91,7 @@ func (v View[R]) forbids(a president.Action) *Reason {
 	return nil // the rule forbids every action, so it is ignored
 }
 
-// AppendLegal appends the actions that engine and rule allow, in the order of the engine.
+// AppendLegal appends the actions that both the engine and the rule allow, in the engine's order.
 func (v View[R]) AppendLegal(dst []president.Action) []president.Action {
 	var rule R
 	all := v.Engine.AppendLegal(nil)

@@ -40,8 +40,8 @@ func main() {
 	os.Exit(run(ctx, os.Args[1:], os.Stdout, os.Stderr))
 }
 
-// run does the work of main. It returns the exit code: 0 for a full run, 1 for one that ended early or whose output
-// cannot be written, 2 for wrong use.
+// run does the work of main. It returns the exit code: 0 for a complete run, 1 if the run ended early or its output
+// cannot be written, and 2 for a usage error.
 func run(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 	say := func(err error) { fmt.Fprintln(stderr, "league:", narrate.Printable(oneLine.Replace(err.Error()))) }
 	o, err := parse(args, stderr)
@@ -67,7 +67,7 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 		}
 		return 0
 	}
-	// A terminal has one line that changes, a log ten lines.
+	// Progress updates one line on a terminal, and prints ten lines to a log.
 	parts, format, end := 10, "%d of %d deals\n", ""
 	if terminal(stderr) {
 		parts, format, end = 100, "\r%d of %d deals", "\n"
@@ -100,7 +100,7 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 // oneLine escapes line breaks in arguments and file names.
 var oneLine = strings.NewReplacer("\n", `\n`, "\r", `\r`)
 
-// terminal reports whether w is a terminal, or another device.
+// terminal reports whether w is a terminal or another character device.
 func terminal(w io.Writer) bool {
 	file, ok := w.(*os.File)
 	if !ok {
@@ -127,7 +127,7 @@ func tryFile(path string) error {
 	return os.Remove(path)
 }
 
-// write writes a report in all forms that are asked for, the file first: it should not be lost if stdout is closed.
+// write writes a report in every requested format. The file comes first, so that it is saved even if stdout is closed.
 func write(r record, o options, stdout io.Writer) error {
 	if o.json != "" {
 		data, err := json.Marshal(r)

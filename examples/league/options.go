@@ -24,7 +24,7 @@ type options struct {
 	merge   []string // files to merge instead of playing
 }
 
-// parse reads the command line. Only a help text goes to stderr.
+// parse parses the command line. It writes only help text to stderr.
 func parse(args []string, stderr io.Writer) (options, error) {
 	o := options{}
 	flags := flag.NewFlagSet("league", flag.ContinueOnError)

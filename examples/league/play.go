@@ -10,7 +10,7 @@ import (
 	"github.com/cardverse/rules/examples/match"
 )
 
-// start returns the match that is played again and again.
+// start returns the initial match, from which every deal is played.
 func (c contest) start() (match.Match, error) {
 	if c.Game == "core7" {
 		return match.NewCore7(core7.Default())
@@ -18,7 +18,7 @@ func (c contest) start() (match.Match, error) {
 	return match.NewPresident(c.Rules)
 }
 
-// run plays the matches that are asked for.
+// run plays the requested matches.
 func (o options) run(ctx context.Context, progress func(done int)) (all arena.Report, err error) {
 	m, err := o.start()
 	if err != nil {
@@ -28,7 +28,7 @@ func (o options) run(ctx context.Context, progress func(done int)) (all arena.Re
 	if !o.sure {
 		return l.Play(ctx, m)
 	}
-	// In growing batches, so that where it ends does not depend on the number of workers.
+	// Play in growing batches, so that the stopping point does not depend on the number of workers.
 	for batch := firstBatch; ; batch += batch / 2 {
 		before := all.Deals
 		l.First, l.Deals = o.From+before, min(batch, o.Deals-before)
@@ -76,7 +76,7 @@ func sure(r arena.Report) bool {
 	return true
 }
 
-// distance returns how many standard errors a difference is above 0. Half the width of its interval is 1.96.
+// distance converts a mean difference to standard errors. The interval's half-width is 1.96 standard errors.
 func distance(mean, width float64) float64 {
 	if mean == 0 {
 		return 0

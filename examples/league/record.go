@@ -28,7 +28,7 @@ type contest struct {
 	Rules  president.Rules `json:"rules,omitzero"` // of President
 }
 
-// part says which deals were played.
+// part identifies the deals that were played.
 type part struct {
 	Seed  uint64 `json:"seed"`
 	From  int    `json:"from"`
@@ -49,7 +49,7 @@ func (c contest) check() error {
 	return nil
 }
 
-// merge adds up files.
+// merge combines report files.
 func merge(paths []string) (all record, err error) {
 	for i, path := range paths {
 		one, err := read(path)
@@ -64,7 +64,7 @@ func merge(paths []string) (all record, err error) {
 	return all, nil
 }
 
-// read reads a file, and checks what the report relies on.
+// read reads a report file and validates the fields that the report depends on.
 func read(path string) (r record, err error) {
 	data, err := os.ReadFile(path)
 	if err != nil {
@@ -107,7 +107,7 @@ func missing(r record, data []byte) string {
 	if r.Game == "president" && r.Rules == (president.Rules{}) {
 		return "rules"
 	}
-	written, _ := json.Marshal(r) // which was read
+	written, _ := json.Marshal(r) // cannot fail for a decoded record
 	file := wire.Document(data)
 	file.Agree(written, "parts", "seed", "from", "deals", "matches", "lines",
 		"name", "seats", "points", "places", "beaten", "met", "decisions", "took", "products")

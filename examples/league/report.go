@@ -8,7 +8,7 @@ import (
 	"github.com/cardverse/rules/ai/arena"
 )
 
-// show prints a report for people: how strong each level was, what the columns mean, and who came before whom.
+// show prints a readable report: each level's strength, a legend for the columns, and head-to-head results.
 func show(w io.Writer, c contest, r arena.Report) {
 	deals := fmt.Sprint(r.Deals, " deals")
 	if r.Deals == 1 {
@@ -59,7 +59,7 @@ func show(w io.Writer, c contest, r arena.Report) {
 	}
 }
 
-// showOrder prints how sure the order of the levels is.
+// showOrder prints the confidence in the ranking.
 func showOrder(w io.Writer, r arena.Report) {
 	fmt.Fprint(w, "\nConfidence in the ranking:\n\n")
 	lines := ranking(r)
@@ -77,7 +77,7 @@ func showOrder(w io.Writer, r arena.Report) {
 	fmt.Fprintf(w, "likely the order is right (50%%: no evidence; ?: fewer than %d deals).\n", firstBatch)
 }
 
-// chance returns how likely a level is the stronger one whose points are so many standard errors above the other's.
+// chance formats the probability that a level is stronger than another, given its lead in standard errors.
 func chance(distance float64) string {
 	p := 50 * math.Erfc(-distance/math.Sqrt2)
 	if p > 99.9 {
@@ -89,7 +89,7 @@ func chance(distance float64) string {
 // ordinal names the places.
 var ordinal = [...]string{"1st", "2nd", "3rd", "4th", "5th", "6th"}
 
-// String says what is played.
+// String describes the contest.
 func (c contest) String() string {
 	if c.Game == "core7" {
 		return "CORE7"
@@ -106,7 +106,7 @@ func (c contest) String() string {
 	return text
 }
 
-// points says what points are given for.
+// points describes how points are scored.
 func (c contest) points() string {
 	if c.Game == "core7" {
 		return "2 for a win, 1 for a draw"

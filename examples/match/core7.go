@@ -69,7 +69,7 @@ var core7Game = kind[core7.State, core7.View, core7.Action, core7.Event, core7.O
 		errors.As(err, &illegal)
 		return Refusal{illegal, lang.Core7Reason(reason), reason.Clause().String()}, true
 	},
-	// A win counts 2 points, a draw 1, so that points are whole numbers.
+	// A win scores 2 points and a draw 1, so that points are integers.
 	Score: func(v core7.View) []arena.Score {
 		result, over := v.Result()
 		if !over {

@@ -115,7 +115,7 @@ func Define[S game.State[S, V, A, E], V view[A], A action, E game.Event[O], O Do
 	return k
 }
 
-// kind is a Game of given types.
+// kind implements Game for concrete types.
 type kind[S game.State[S, V, A, E], V view[A], A action, E game.Event[O], O Document] struct {
 	Definition[S, V, A, E, O]
 

@@ -64,14 +64,14 @@ type look[S game.State[S, V, A, E], V view[A], A action, E game.Event[O], O Docu
 	kind       *kind[S, V, A, E, O]
 	view       V
 	prelude    []O // see preludeOf
-	past       []O // the newest ones
-	observed   int // how many there are in all
+	past       []O // the most recent observations
+	observed   int // the total number of observations
 	made       int
 	acted      int
 	terminated bool // the view may still list legal actions
 }
 
-// view is a View that the packages of a game can work with.
+// view is a View that also satisfies the constraints of the generic packages.
 type view[A any] interface {
 	game.View[A]
 	View
@@ -98,7 +98,7 @@ func (l *look[S, V, A, E, O]) RuleTexts(lang narrate.Language) []narrate.RuleTex
 	return l.kind.rules(l.view, lang)
 }
 
-// since returns the observations from a number on.
+// since returns the observations starting at index from.
 func (l *look[S, V, A, E, O]) since(from int) []O {
 	return l.past[min(max(from-l.observed+len(l.past), 0), len(l.past)):]
 }

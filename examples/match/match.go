@@ -75,7 +75,7 @@ type Match interface {
 
 // Action is an action of any game. Actions are comparable with ==.
 type Action interface {
-	// By returns who acts: a seat, or cards.Chance.
+	// By returns the acting seat, or cards.Chance.
 	By() cards.Seat
 	// String returns the action in notation.
 	String() string
@@ -92,7 +92,7 @@ type Record interface {
 	MarshalJSON() ([]byte, error)
 }
 
-// action is an Action that the packages of a game can work with.
+// action is an Action that also satisfies the constraints of the generic packages.
 type action interface {
 	comparable
 	Action

@@ -8,8 +8,8 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// markPenalty returns past[i], prepared by [narrate.MarkPenalty] if it is an observation of President. It goes by type, so
-// games that wrap President explain the penalty too. The prelude precedes past.
+// markPenalty returns past[i], prepared by [narrate.MarkPenalty] if it is an observation of President. It checks the
+// type, not the game, so wrappers of President explain the penalty too. The prelude precedes past.
 func markPenalty[O any](prelude, past []O, i int) O {
 	o := past[i]
 	if out, ok := any(&o).(*president.Observation); ok && out.Kind == president.WentOut {
@@ -22,8 +22,8 @@ func markPenalty[O any](prelude, past []O, i int) O {
 	return o
 }
 
-// preludeOf stands in for the observations that a restored match of President lacks, as far as markPenalty needs them: the
-// start of the round and the places taken. It returns nil for a view without places.
+// preludeOf synthesizes the observations that markPenalty needs and a restored match of President lacks: the start of
+// the round and the places taken. It returns nil for a view without places.
 func preludeOf[O any](start View) []O {
 	v, ok := start.(interface{ Places() president.Places })
 	if !ok {

@@ -69,8 +69,8 @@ func (r lossyRecord) Notation() string             { return r.err.Error() }
 func (r lossyRecord) MarshalText() ([]byte, error) { return nil, r.err }
 func (r lossyRecord) MarshalJSON() ([]byte, error) { return nil, r.err }
 
-// Definition's Read and Write have no place for comments. The next two functions go by the type of the record instead,
-// so a variant that reuses the records of a built-in game keeps its comments.
+// Definition's Read and Write do not carry comments. The next two functions switch on the record's type instead, so a
+// variant that reuses the records of a built-in game keeps its comments.
 
 // readDefined is the readAll function of a game made by Define.
 func (k *kind[S, V, A, E, O]) readDefined(record []byte) (h history[S, A], err error) {

@@ -5,7 +5,7 @@ import (
 	"github.com/cardverse/rules/cards/wire"
 )
 
-// Package border calls these methods through an interface. They cannot join Look, which others may implement.
+// Package border calls these methods through an interface. Adding them to Look would break other implementations.
 
 // Legal returns every legal action, including equivalent ones.
 func (l *look[S, V, A, E, O]) Legal() []Action { return general(l.view.AppendLegal(nil)) }

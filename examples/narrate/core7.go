@@ -16,7 +16,7 @@ import (
 type core7Table struct {
 	colors  []string // by Color; 0 for an invalid color
 	card    string   // some cards of one color
-	comma   string   // between those
+	comma   string   // separates the colors of a hand
 	noCards string
 
 	event         string // for an invalid event
@@ -172,7 +172,7 @@ func (l Language) Core7(o core7.Observation, names ...string) string {
 		"{number}", strconv.Itoa(o.Number))
 }
 
-// round returns the sentence that fits how a round went.
+// round returns the sentence for a round's outcome.
 func (t *core7Table) round(r core7.Round) string {
 	first, second := r.Played[0], r.Played[1]
 	gray := first == core7.Gray || second == core7.Gray

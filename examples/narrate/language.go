@@ -90,7 +90,7 @@ func fill(sentence string, pairs ...string) string {
 	return text.String()
 }
 
-// entry returns the text at an index of a table, or the other text if there is none.
+// entry returns table[i], or other if there is no such entry.
 func entry[I ~uint8](table []string, i I, other string) string {
 	if int(i) >= len(table) || table[i] == "" {
 		return other

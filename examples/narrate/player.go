@@ -9,7 +9,7 @@ import (
 // playerTable holds the default player names in one language.
 type playerTable struct {
 	player   string // a player without a name
-	somebody string // a seat where nobody plays
+	somebody string // a seat without a player
 }
 
 var playerTables = [numLanguages]playerTable{

@@ -17,7 +17,7 @@ type presidentTable struct {
 	roles   []string // by Role; 0 for an invalid role
 	places  []string // by place
 	counts  []string // by number of cards
-	count   string   // any other number of them
+	count   string   // for any other number of cards
 	noCards string
 	comma   string // between players or places
 	and     string // before the last of the players
@@ -276,7 +276,7 @@ func (l Language) President(o president.Observation, names ...string) string {
 		"{number}", strconv.Itoa(o.Number))
 }
 
-// told chooses between two sentences: the second if the observer knows the cards.
+// told returns open if the observer knows the cards, and otherwise hidden.
 func told(o president.Observation, hidden, open string) string {
 	if o.Cards.Len() == 0 {
 		return hidden
@@ -303,7 +303,7 @@ func (t *presidentTable) place(n int) string {
 	return t.places[n]
 }
 
-// places says who took which role in a round, first to last.
+// places lists each player's role in a round, first to last.
 func (l Language) places(p president.Places, names []string) string {
 	t := &presidentTables[l.known()]
 	var list []string

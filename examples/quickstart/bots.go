@@ -8,7 +8,7 @@ import (
 	"github.com/cardverse/rules/cards"
 )
 
-// parseLevels reads the levels of bots.
+// parseLevels parses a list of bot levels.
 func parseLevels(text string) ([]ai.Level, error) {
 	var levels []ai.Level
 	for name := range strings.SplitSeq(text, ",") {
@@ -21,7 +21,7 @@ func parseLevels(text string) ([]ai.Level, error) {
 	return levels, nil
 }
 
-// levelList writes levels as parseLevels reads them.
+// levelList formats levels for parseLevels.
 func levelList(levels []ai.Level) string {
 	names := make([]string, len(levels))
 	for i, level := range levels {
@@ -30,10 +30,10 @@ func levelList(levels []ai.Level) string {
 	return strings.Join(names, ",")
 }
 
-// botsTag is the tag of a record that says which bots played, by seat.
+// botsTag is the record tag that lists the bot levels by seat.
 const botsTag = "Bots"
 
-// tagBots returns the tags of a record that say which bots play: none if there are no bots.
+// tagBots returns the record tags that list the bots, or nil if there are none.
 func tagBots(levels []ai.Level) []cards.Tag {
 	if len(levels) == 0 {
 		return nil
@@ -41,7 +41,7 @@ func tagBots(levels []ai.Level) []cards.Tag {
 	return []cards.Tag{{Name: botsTag, Value: levelList(levels)}}
 }
 
-// taggedBots returns the levels of the bots that play in a record, by seat: none if its tags do not say so.
+// taggedBots returns the bot levels in a record's tags, by seat, or nil if the tags do not list them.
 func taggedBots(tags cards.Tags, seats int) []ai.Level {
 	for _, tag := range tags.Extra {
 		if tag.Name != botsTag {

@@ -8,11 +8,11 @@ import (
 	"github.com/cardverse/rules/core7"
 )
 
-// palette paints text with the escape sequences of ANSI terminals, or leaves it as it is if it is false.
+// palette styles text with ANSI escape sequences. If false, it leaves text unchanged.
 type palette bool
 
-// colorful reports whether output to w should be colored: w is a terminal, and the environment does not object (see
-// no-color.org).
+// colorful reports whether output to w should be colored: w is a terminal, and the environment does not disable color
+// (see no-color.org).
 func colorful(w io.Writer) bool {
 	file, ok := w.(*os.File)
 	if !ok {
@@ -39,7 +39,7 @@ func (p palette) style(style, text string) string {
 	return "\x1b[" + style + "m" + text + "\x1b[0m"
 }
 
-// phrase paints a text in a style, or, if that is "", the cards in it by their suits.
+// phrase applies a style to text. If style is "", it colors the cards in text by suit.
 func (p palette) phrase(style, text string) string {
 	if !p || style != "" {
 		return p.style(style, text)
@@ -47,10 +47,10 @@ func (p palette) phrase(style, text string) string {
 	return redCards.ReplaceAllString(text, "\x1b["+red+"m$0\x1b[0m")
 }
 
-// redCards finds the hearts and diamonds in a text of narrate.
+// redCards matches hearts and diamonds in narration.
 var redCards = regexp.MustCompile(`(10|[2-9VDRA])[♥♦]`)
 
-// chips puts single letters beside each other, each in the style of the same index.
+// chips renders chips side by side, each in its own style.
 func (p palette) chips(list []chip) string {
 	text := ""
 	for i, c := range list {
@@ -66,12 +66,12 @@ func (p palette) chips(list []chip) string {
 	return text
 }
 
-// chip is a card as it lies on the screen: a letter, so that it can be told without colors too.
+// chip is a card on the screen. It has a letter, so that it is recognizable without color.
 type chip struct{ letter, style string }
 
 var (
 	hiddenChip = chip{"?", dim} // a card that the viewer does not know
-	spentChip  = chip{"·", dim} // where a card was
+	spentChip  = chip{"·", dim} // a card that has left the hand
 	noChip     = chip{" ", ""}  // nothing
 )
 
@@ -82,7 +82,7 @@ var core7Styles = [...]string{
 	core7.Gray:  "1;97;100",
 }
 
-// core7Chip is a card of CORE7, face up.
+// core7Chip returns a face-up CORE7 card.
 func core7Chip(c core7.Color) chip {
 	if !c.Valid() {
 		return hiddenChip

@@ -8,7 +8,8 @@ import (
 	"github.com/cardverse/rules/examples/match"
 )
 
-// newCore7Story is for matches under some rules. A series is a loop: the hands are chosen again for every match (C3).
+// newCore7Story returns the story of CORE7 under the given rules. A series is a simple loop, because hands are chosen
+// again for every match (C3).
 func newCore7Story(s *screen, rules core7.Rules) story {
 	t := story{
 		game: core7Game, title: "CORE7", words: &core7WordsIn[s.lang].words,
@@ -73,13 +74,13 @@ func (w *core7Watcher) series(matches int, first []int) {
 	w.paragraph("", "", phrase{text: fmt.Sprintf(w.words.series, matches, who[0], first[0]-drawn, who[1], first[1]-drawn, drawn)})
 }
 
-// core7Moved returns the cards that an observation is about, as a chip for each seat.
+// core7Moved returns the cards in an observation, as one chip per seat.
 func core7Moved(o core7.Observation) []chip {
 	list := []chip{noChip, noChip}
 	switch o.Kind {
 	case core7.Locked, core7.Discarded:
 		if o.Seat == 0 || o.Seat == 1 {
-			list[o.Seat] = core7Chip(o.Color) // a ? if the observer may not know it
+			list[o.Seat] = core7Chip(o.Color) // "?" if hidden from the observer
 		}
 	case core7.Revealed:
 		list[0], list[1] = core7Chip(o.Round.Played[0]), core7Chip(o.Round.Played[1])
@@ -128,7 +129,7 @@ func (w *core7Watcher) hand(seat cards.Seat) []chip {
 	return list
 }
 
-// faceUp returns the cards of a seat in the face-up pile, oldest first (C18: everybody may see them).
+// faceUp returns a seat's cards in the face-up pile, oldest first. They are public (C18).
 func (w *core7Watcher) faceUp(seat cards.Seat) []chip {
 	var list []chip
 	for round := range w.view.Rounds() {

@@ -2,7 +2,7 @@ package main
 
 import "github.com/cardverse/rules/examples/narrate"
 
-// core7Words are the texts of this program for CORE7.
+// core7Words holds the format strings for CORE7.
 type core7Words struct {
 	words
 	view          string // viewer, opponent

@@ -43,7 +43,7 @@ const (
 	exitUsage = 2
 )
 
-// run is the whole program: its arguments without its name, its outputs, its exit code.
+// run does the work of main and returns the exit code. args excludes the program name.
 func run(args []string, stdout, stderr io.Writer) int {
 	o, err := parseOptions(args, stdout)
 	if errors.Is(err, flag.ErrHelp) {

@@ -15,14 +15,14 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// What -game can be. The first two are also how records name their game.
+// The values of -game. The first two are also the game names in records.
 const (
 	core7Game     = "core7"
 	presidentGame = "president"
 	bothGames     = "both"
 )
 
-// defaultPlayers is how many play President.
+// defaultPlayers is the default number of President players.
 const defaultPlayers = 4
 
 // options is the command line.
@@ -35,16 +35,15 @@ type options struct {
 	comments bool            // show the comments of a replayed record
 	core7    core7.Rules     // of CORE7
 	rules    president.Rules // of President
-	bots     []ai.Level      // by seat, over and over; none to choose at random
+	bots     []ai.Level      // by seat, repeated as needed; empty for random players
 	record   string          // a file to write, or ""
 	replay   string          // a file to read, or ""
 }
 
-// plays reports whether a game is to be played.
+// plays reports whether the options select a game.
 func (o options) plays(game string) bool { return o.game == game || o.game == bothGames }
 
-// levels returns the level of the bot on each seat, none without bots. A list shorter than there are seats starts
-// again.
+// levels returns each seat's bot level, or nil without bots. A list shorter than the number of seats repeats.
 func (o options) levels(seats int) []ai.Level {
 	if len(o.bots) == 0 {
 		return nil
@@ -61,17 +60,17 @@ type usageError struct{ error }
 
 func misuse(format string, values ...any) error { return &usageError{fmt.Errorf(format, values...)} }
 
-// presidentFlags are the flags that only President understands.
+// presidentFlags are the flags that apply only to President.
 var presidentFlags = []string{
 	"players", "rounds", "revolution", "leader", "opener", "reenter", "equal", "enders", "penalty", "exchange",
 }
 
-// parseOptions reads the command line. Asked for help, it prints that to help and returns flag.ErrHelp; any other
-// error is a *usageError.
+// parseOptions parses the command line. If help is requested, it writes the text to help and returns flag.ErrHelp. Any
+// other error is a *usageError.
 func parseOptions(args []string, help io.Writer) (options, error) {
 	o := options{seed: randomSeed(), core7: core7.Default(), rules: president.Default(defaultPlayers)}
 	flags := flag.NewFlagSet("quickstart", flag.ContinueOnError)
-	flags.SetOutput(io.Discard) // errors are for run to print, in one line
+	flags.SetOutput(io.Discard) // run prints errors, on one line
 	flags.Usage = func() {}
 	flags.StringVar(&o.game, "game", bothGames, "game to play: `core7|president|both`")
 	flags.Func("seed", "random seed `N` for deals and bots, -2^63 to 2^64-1 (default: a random one)", func(text string) (err error) {
@@ -238,7 +237,7 @@ func parseViewer(text string) (cards.Seat, error) {
 	return 0, errors.New("want 0 to 5 or spectator")
 }
 
-// named finds the value that a text names.
+// named returns the value whose name is text.
 func named[T fmt.Stringer](text string, values ...T) (none T, err error) {
 	var names []string
 	for _, v := range values {

@@ -5,14 +5,13 @@ import (
 	"unicode"
 )
 
-// columns is how wide a paragraph may be.
+// columns is the maximum width of a paragraph.
 const columns = 80
 
 // phrase is a part of a paragraph that is kept on one line if there is room.
 type phrase struct{ text, style string }
 
-// paragraph prints phrases one behind the other, with gap between them, on as many lines as they need. Every line
-// starts with prefix.
+// paragraph prints phrases separated by gap, wrapping as needed. Every line starts with prefix.
 func (s *screen) paragraph(prefix, gap string, list ...phrase) {
 	if strings.TrimSpace(prefix) != "" {
 		prefix = s.paint.style(dim, prefix)
@@ -20,13 +19,13 @@ func (s *screen) paragraph(prefix, gap string, list ...phrase) {
 	s.hang(prefix, prefix, gap, list...)
 }
 
-// header prints phrases as the head of a board.
+// header prints phrases as the heading of a board.
 func (s *screen) header(list ...phrase) {
 	s.hang(s.paint.style(dim, "    ┌ "), s.paint.style(dim, "    │ "), " · ", list...)
 }
 
-// hang prints a paragraph whose first line starts with lead and every other one with indent, which is as wide. Both
-// are painted already.
+// hang prints a paragraph whose first line starts with lead and the others with indent. The two must be equally wide
+// and already styled.
 func (s *screen) hang(lead, indent, gap string, list ...phrase) {
 	room := columns - width(indent)
 	line, used := "", 0
@@ -58,8 +57,7 @@ func (s *screen) hang(lead, indent, gap string, list ...phrase) {
 	end()
 }
 
-// width returns the number of columns that a text takes on a terminal: signs that stand above or below another, as in
-// Thai, take none, and neither does paint.
+// width returns the width of text in terminal columns. Combining marks, as in Thai, and escape sequences have no width.
 func width(text string) int {
 	n, paint := 0, false
 	for _, r := range text {
@@ -75,7 +73,7 @@ func width(text string) int {
 	return n
 }
 
-// padded fills a text with spaces to a width.
+// padded pads text with spaces to a width.
 func padded(text string, columns int) string {
 	return text + strings.Repeat(" ", max(0, columns-width(text)))
 }

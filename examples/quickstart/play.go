@@ -10,11 +10,11 @@ import (
 	"github.com/cardverse/rules/examples/records"
 )
 
-// play plays what the options ask for.
+// play plays the matches that the options select.
 func play(s *screen, o options) error {
 	if o.record != "" {
 		if err := records.Writable(o.record); err != nil {
-			return err // before a match is lost to a wrong name
+			return err // fail before playing, so that a bad file name loses no match
 		}
 	}
 	if o.plays(core7Game) {
@@ -31,7 +31,7 @@ func play(s *screen, o options) error {
 	return nil
 }
 
-// play plays as many matches as the options say, and writes the record of the last one if they name a file.
+// play plays the requested number of matches. If the options name a file, it writes the record of the last one.
 func (t story) play(s *screen, o options) error {
 	start, err := t.start()
 	if err != nil {
@@ -76,8 +76,8 @@ func (t story) play(s *screen, o options) error {
 			w.series(o.matches, first)
 		}
 		if o.record != "" {
-			// Every seat gets the tags with its Transcript, so nothing secret belongs there: the seed would reveal all
-			// hands.
+			// Every seat receives the tags with its Transcript, so they must not contain the seed, which would reveal
+			// all hands.
 			m.SetTags(cards.Tags{Players: v.names, Extra: tagBots(v.levels)})
 			if err := records.Write(o.record, m.Record()); err != nil {
 				return err
@@ -89,7 +89,7 @@ func (t story) play(s *screen, o options) error {
 	return nil
 }
 
-// again returns the flags that play the same again.
+// again returns the flags that reproduce the run.
 func (t story) again(o options) string {
 	args := append([]string{"-game", t.game, "-seed", o.seed.String()}, t.rules...)
 	if o.matches > 1 {

@@ -11,7 +11,7 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// newPresidentStory is for matches under some rules.
+// newPresidentStory returns the story of President under the given rules.
 func newPresidentStory(s *screen, rules president.Rules) story {
 	t := story{
 		game: presidentGame, title: "President", words: &presidentWordsIn[s.lang].words,
@@ -52,13 +52,13 @@ func newPresidentStory(s *screen, rules president.Rules) story {
 	return t
 }
 
-// presidentWatcher shows a match of President. That has hundreds of actions, so what happens is told in paragraphs, one
-// for each trick, and how it stands is shown when the seat has something to choose, to a spectator when a trick begins.
+// presidentWatcher shows a match of President. A match has hundreds of actions, so it narrates one paragraph per trick.
+// It shows the board when the seat has a choice or, for a spectator, at the start of a trick.
 type presidentWatcher struct {
 	viewer
 	words *presidentWords
 	view  president.View // the latest
-	told  []phrase       // the paragraph that is not printed yet
+	told  []phrase       // the buffered paragraph
 }
 
 func (w *presidentWatcher) introduce() {
@@ -179,7 +179,7 @@ func (w *presidentWatcher) board() {
 	w.say("")
 }
 
-// title says whose view it is, what is to be done, and which order is in force.
+// title describes the viewpoint, the pending action and the rank order.
 func (w *presidentWatcher) title() []phrase {
 	view := fmt.Sprintf(w.words.spectatorView, w.view.Round())
 	if w.seat != cards.Spectator {
@@ -206,7 +206,7 @@ func (w *presidentWatcher) title() []phrase {
 	return []phrase{{text: view}, {text: todo}, order}
 }
 
-// counts says how many cards each seat has, who has passed and who is out.
+// counts describes each seat: its hand size, and whether it has passed or is out.
 func (w *presidentWatcher) counts() []phrase {
 	var list []phrase
 	for seat := range cards.Seat(w.view.Rules().Players) {
@@ -229,8 +229,7 @@ func (w *presidentWatcher) series(matches int, first []int) {
 	}
 }
 
-// presidentSoFar returns the places of the round that has just ended and all points so far, as for a match that ends
-// with it.
+// presidentSoFar returns the result as if the match ended now: the last round's places and the cumulative points.
 func presidentSoFar(v president.View) president.Result {
 	r := president.Result{Players: v.Rules().Players, Places: v.Places()}
 	for seat := range r.Players {

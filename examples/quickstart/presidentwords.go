@@ -2,7 +2,7 @@ package main
 
 import "github.com/cardverse/rules/examples/narrate"
 
-// presidentWords are the texts of this program for President.
+// presidentWords holds the format strings for President.
 type presidentWords struct {
 	words
 	rules string // players, rounds
@@ -21,7 +21,7 @@ type presidentWords struct {
 	passed        string // name, number of cards
 	out           string // name, place
 
-	standing string // the heads of a table
+	standing string // column headings
 	points   string
 	player   string
 	place    string
@@ -29,7 +29,7 @@ type presidentWords struct {
 	level    string
 
 	series string // matches
-	first  string // name, how often
+	first  string // name, number of first places
 }
 
 var presidentWordsIn = [...]presidentWords{

@@ -12,8 +12,8 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// replay reads a record of either game, checks it, and shows the match as far as it goes. For a record that stops early
-// without saying so, the error is match.ErrCut.
+// replay reads, validates and narrates a record of either game. The error is match.ErrCut if the record is truncated:
+// it stops early without declaring so.
 func replay(s *screen, o options) error {
 	m, err := records.Load(o.replay, match.Core7(), match.President())
 	if err != nil && !errors.Is(err, match.ErrCut) {
@@ -25,7 +25,7 @@ func replay(s *screen, o options) error {
 	return err
 }
 
-// show tells the match of a record.
+// show narrates a recorded match.
 func show(s *screen, o options, m match.Match) error {
 	start := m.At(0) // a Look at m itself would build the observations of the whole match
 	var t story

@@ -10,21 +10,21 @@ import (
 
 // screen holds the output stream and its display settings.
 type screen struct {
-	out   *bufio.Writer // keeps the first error; run asks for it
+	out   *bufio.Writer // keeps the first error, which run checks
 	paint palette
 	lang  narrate.Language
 }
 
-// say prints a line: a text of this program with its places filled.
+// say prints a formatted line.
 func (s *screen) say(format string, values ...any) { fmt.Fprintf(s.out, format+"\n", values...) }
 
-// playerNames are the players of this program, by seat.
+// playerNames are the default player names, by seat.
 var playerNames = []string{"Ann", "Ben", "Cid", "Dee", "Eve", "Fay"}
 
-// maxName is how many characters of a player's name are shown.
+// maxName is the maximum displayed length of a player's name, in characters.
 const maxName = 24
 
-// shownNames makes the names in a record fit for the tables of this program.
+// shownNames prepares a record's player names for display in tables.
 func shownNames(names []string) []string {
 	shown := make([]string, len(names))
 	for i, name := range names {

@@ -12,11 +12,11 @@ import (
 	"github.com/cardverse/rules/examples/match"
 )
 
-// seed is a whole number from -2^63 to 2^64-1, in 128 bits of two's complement, so that -1 and 2^64-1 are different
+// seed is an integer from -2^63 to 2^64-1, stored as 128-bit two's complement so that -1 and 2^64-1 are different
 // seeds.
 type seed struct{ high, low uint64 }
 
-// randomSeed returns a seed that nobody can foresee.
+// randomSeed returns an unpredictable seed.
 func randomSeed() seed { return seed{low: rand.Uint64()} }
 
 // parseSeed reads a seed in decimal.
@@ -39,11 +39,11 @@ func (s seed) String() string {
 	return strconv.FormatUint(s.low, 10)
 }
 
-// source returns the random numbers that follow from the seed, the same on every machine.
+// source returns the seed's random generator, which is the same on every machine.
 func (s seed) source() *rand.Rand { return rand.New(rand.NewPCG(s.high, s.low)) }
 
-// player returns the random numbers of the bot on a seat. They follow from the seed, too, but reveal nothing about
-// those of source, which deals the cards, or of other seats.
+// player returns the random generator of a seat's bot. It is also derived from the seed, but reveals nothing about the
+// generators of the dealer (source) or of other seats.
 func (s seed) player(seat int) *rand.Rand {
 	var key [32]byte
 	binary.LittleEndian.PutUint64(key[0:], s.high)

@@ -10,24 +10,25 @@ import (
 // story describes how to start and narrate the matches of one game.
 type story struct {
 	game  string   // the name for -game
-	title string   // the name for people
-	rules []string // the flags that ask for the same rules
+	title string   // the display name
+	rules []string // the flags that select these rules
 	words *words
 	start func() (match.Match, error)
 	watch func(viewer) watcher
 }
 
-// watcher shows a match to a viewer. It gets what the viewer's seat may know and nothing else, so it could run on the
-// other side of a network.
+// watcher shows a match to a viewer. It receives only what the viewer's seat may know, so it could run in a network
+// client.
 type watcher interface {
-	introduce()                          // says who watches, and the rules
-	update(me match.Look, from int) bool // tells what happened; reports whether it was time to show the board
+	introduce()                          // prints the viewpoint and the rules
+	update(me match.Look, from int) bool // narrates new observations; reports whether it showed the board
 	end()                                // prints any buffered narration
-	board()                              // shows how the match stands
-	series(matches int, first []int)     // sums up how often each seat was first, alone or with others
+	board()                              // prints the current position
+	series(matches int, first []int)     // summarizes each seat's first places, including shared ones
 }
 
-// follow shows a watcher how a match stands, and returns a function that shows it what is new since the last call.
+// follow shows a watcher the current position, and returns a function that shows it the observations since the last
+// call.
 func follow(m match.Match, seat cards.Seat, w watcher) func() (shown bool) {
 	seen := 0
 	update := func() bool {

@@ -18,7 +18,7 @@ type viewer struct {
 // name returns the name of a player.
 func (v viewer) name(seat cards.Seat) string { return v.lang.Player(seat, v.names...) }
 
-// lineup says which bot sits where, if bots play.
+// lineup prints each seat's bot, if bots play.
 func (v viewer) lineup() {
 	if len(v.levels) == 0 {
 		return
@@ -51,7 +51,7 @@ var thaiLevels = map[ai.Level]string{
 	ai.Expert: "เซียน",
 }
 
-// level names a level, in Thai together with what stands for it on the command line.
+// level returns the name of a level. In Thai it includes the command-line name.
 func (s *screen) level(l ai.Level) string {
 	if name := thaiLevels[l]; name != "" && s.lang == narrate.Thai {
 		return name + " (" + l.String() + ")"

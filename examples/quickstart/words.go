@@ -4,12 +4,12 @@ package main
 type words struct {
 	title      string // seed
 	again      string // flags
-	players    string // how they choose without bots
-	bots       string // the head of a list
+	players    string // describes play without bots
+	bots       string // a list heading
 	bot        string // name, seat, level
 	seat       string // name, seat
 	spectator  string
-	match      string // number, how many
+	match      string // number, total
 	result     string // sentence, clause
 	recorded   string // file
 	replay     string // file

@@ -89,11 +89,11 @@ const pattern = ".record-*"
 
 // replace atomically replaces a file. On failure the old file is unchanged.
 func replace(path string, data []byte) error {
-	file, err := os.CreateTemp(filepath.Dir(path), pattern) // for its owner alone
+	file, err := os.CreateTemp(filepath.Dir(path), pattern) // mode 0600
 	if err != nil {
 		return fault(path, err)
 	}
-	defer os.Remove(file.Name()) // after the rename there is none
+	defer os.Remove(file.Name()) // no effect after the rename
 	_, err = file.Write(data)
 	if err == nil {
 		err = file.Sync()
@@ -110,7 +110,7 @@ func replace(path string, data []byte) error {
 	return nil
 }
 
-// fault names the file that was asked for instead of a temporary one.
+// fault rewrites an error to name path instead of a temporary file.
 func fault(path string, err error) error {
 	var at *fs.PathError
 	var link *os.LinkError
