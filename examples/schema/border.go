@@ -43,7 +43,7 @@ func (t Named) schema() *node {
 // Options is a game's rules with every field optional.
 type Options struct{ Imported }
 
-// object returns the rules with all members optional.
+// object returns the rules with all fields optional.
 func (t Options) object() *Object {
 	o := *t.Type.(*Object)
 	o.Members = slices.Clone(o.Members)
@@ -63,9 +63,9 @@ func (t Options) walk(at string, v any, _ func(string)) error {
 	return t.object().walk(at, v, func(string) {})
 }
 
-// borderParts are what requests and answers have in common.
+// borderParts holds the definitions shared by requests and responses.
 type borderParts struct {
-	of              func(document string) Either // that document of any game
+	of              func(document string) Either // the named document of any game
 	games           Enum
 	options         []*Definition // by game
 	level, language *Definition

@@ -8,7 +8,7 @@ import (
 	"github.com/cardverse/rules/cards"
 )
 
-// clauses names some clauses of the rules.
+// clauses returns an Enum of clause names.
 func clauses[C fmt.Stringer](list ...C) Enum {
 	var values Enum
 	for _, c := range list {
@@ -17,7 +17,7 @@ func clauses[C fmt.Stringer](list ...C) Enum {
 	return values
 }
 
-// named lists the names of numbers from the first one on, up to the one whose name is that of none.
+// named lists the names of consecutive values, from first until the name none.
 func named[T interface {
 	~uint8
 	fmt.Stringer
@@ -36,7 +36,7 @@ type reason[C fmt.Stringer] interface {
 	Clause() C
 }
 
-// reasons describes reasons of a game by their sentences and clauses.
+// reasons returns an Enum of a game's reasons, documented with their messages and clauses.
 func reasons[R reason[C], C fmt.Stringer](list []R) Enum {
 	var values Enum
 	for _, r := range list {
@@ -50,7 +50,7 @@ func reasons[R reason[C], C fmt.Stringer](list []R) Enum {
 	return values
 }
 
-// reasonClauses lists the clauses that reasons enforce, each once, in their order.
+// reasonClauses lists the distinct clauses that the reasons enforce, in order.
 func reasonClauses[R reason[C], C clause](list []R) Enum {
 	var found []C
 	for _, r := range list {
@@ -68,8 +68,8 @@ type clause interface {
 	fmt.Stringer
 }
 
-// refusals describes why a game refuses rules and actions. The reasons of the library begin with those that only
-// rules have, up to the first of actions.
+// refusals describes the reasons for rejecting rules and actions. In list, the reasons that apply only to rules precede
+// first, and the reasons for actions start there.
 func refusals[R interface {
 	comparable
 	reason[C]
@@ -81,7 +81,7 @@ func refusals[R interface {
 		reasonClauses(list[at:])
 }
 
-// parseCodes says what each code of a parser means.
+// parseCodes documents each parse error code.
 var parseCodes = Enum{
 	{string(cards.CodeSyntax), "A syntax error."},
 	{string(cards.CodeEnd), "The input ends too early."},
@@ -104,7 +104,7 @@ var parseCodes = Enum{
 	{string(cards.CodeForm), "The wrong kind of document, such as an action instead of a record."},
 }
 
-// parseCode describes the codes of a game but those that no reader of it gives.
+// parseCode describes a game's parse error codes, except those in but, which its parsers never return.
 func parseCode(but ...cards.Code) *Definition {
 	given := slices.DeleteFunc(slices.Clone(parseCodes), func(v Value) bool {
 		return slices.Contains(but, cards.Code(v.Text))

@@ -16,7 +16,7 @@ type core7Parts struct {
 func core7Game() Game {
 	p := core7Parts{shared: sharedParts("core7", core7.Revisions(), core7.NumSeats, core7.NumSeats)}
 	p.rulesReason, p.reason, p.clauses = refusals(core7.Reasons(), core7.ErrNotYours)
-	p.parseCode = parseCode(cards.CodeTwice, cards.CodeSeat) // cards are alike, and seats stand in their order
+	p.parseCode = parseCode(cards.CodeTwice, cards.CodeSeat) // cards repeat, and seats are positional
 	p.color = define("Color", "A card's only property (C1): a cycle color or gray.", named(core7.Red, "none"))
 	p.rules = define("Rules", "The options of a match.", closed(
 		must("cycle", named(core7.RedGreenBlue, "unknown"),
@@ -78,10 +78,10 @@ func (p *core7Parts) describeActions() {
 		oneOf("type", p.choose, p.lock, p.discard))
 }
 
-// mostOfColor is how many cards of a color a core7.Hand can hold.
+// mostOfColor is the maximum number of cards of one color in a core7.Hand.
 const mostOfColor = 15
 
-// observed describes observations as they stand in a transcript.
+// observed describes observations as they appear in a transcript.
 func (p core7Parts) observed() *Definition {
 	kind := func(name string, k core7.EventKind, doc string, more ...Member) *Definition {
 		return define(name+"Observation", doc, open(append([]Member{
@@ -105,7 +105,7 @@ func (p core7Parts) observed() *Definition {
 	)
 }
 
-// seen describes views as they stand in a transcript.
+// seen describes views as they appear in a transcript.
 func (p core7Parts) seen() *Definition {
 	discarded := may("discarded", p.color, "The loser's discard, if one has been made.")
 	discarded.Needs = "winner"
@@ -133,7 +133,7 @@ func (p core7Parts) seen() *Definition {
 	))
 }
 
-// core7Phase is what the view of a phase has of its own: the types of some members, and further members.
+// core7Phase holds the phase-specific parts of a view: the types of some fields, and additional fields.
 type core7Phase struct {
 	chosen, locked         Type
 	rounds, pending, legal List

@@ -15,9 +15,9 @@ type Document struct {
 	Value json.Marshaler
 }
 
-// core7Documents yields every document of a match, for each seat and for a spectator. Before each action it tries
-// another one and breaks a text; what is picked for that has no part in the match. It stops where an action of the
-// record is refused.
+// core7Documents yields every document of a match, for each seat and for a spectator. Before each action it also
+// attempts another action and corrupts a document, without affecting the match. It stops if an action of the record is
+// rejected.
 func core7Documents(r core7.Record, pick func(n int) int) iter.Seq[Document] {
 	state, _ := core7.New(r.Rules)
 	tell := func(viewer cards.Seat) (json.Marshaler, error) { return r.For(viewer) }

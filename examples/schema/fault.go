@@ -11,19 +11,19 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// source is a text that the library wrote and reads.
+// source is an encoded document and its parser.
 type source struct {
 	text string
 	read func(text string) error
 }
 
-// written is the source of a document.
+// written returns the source of a JSON document.
 func written(document json.Marshaler, reader json.Unmarshaler) source {
-	text, _ := document.MarshalJSON() // what cannot be written is empty, and a fault when it is read
+	text, _ := document.MarshalJSON() // empty on error, which later fails to parse
 	return source{string(text), func(text string) error { return reader.UnmarshalJSON([]byte(text)) }}
 }
 
-// noted is the source of a text that is no JSON.
+// noted returns the source of text notation.
 func noted[T any](text string, parse func(text string) (T, error)) source {
 	return source{text, func(text string) error {
 		_, err := parse(text)
@@ -54,13 +54,13 @@ func presidentFault(
 
 func pickFault(pick func(n int) int, list ...source) (json.Marshaler, bool) {
 	switch pick(8) {
-	case 0: // tags that did not stand in a document have no place
+	case 0: // an error without a position, for tags that were not parsed
 		list = []source{{read: func(string) error { return cards.Tags{Players: []string{"Anna"}}.Validate(2) }}}
-	case 1: // who wants the one form that is written
+	case 1: // a parser that accepts only the canonical form
 		list = []source{{read: func(string) error { _, err := cards.ParseSorted("4c3c", ""); return err }}}
 	}
 	s := list[pick(len(list))]
-	if pick(8) == 0 { // a text that is something else
+	if pick(8) == 0 { // a document of the wrong kind
 		s.text = list[pick(len(list))].text
 	}
 	var fault *cards.ParseError
@@ -74,21 +74,21 @@ var atom = regexp.MustCompile(`"[a-z]*"|[0-9]+|[a-z]+`)
 func damaged(text string, pick func(n int) int) string {
 	at := pick(len(text) + 1)
 	switch pick(7) {
-	case 6: // as Windows writes Unicode
+	case 6: // UTF-16, as written on Windows
 		return "\xff\xfe" + strings.Join(strings.Split(text, ""), "\x00") + "\x00"
-	case 0: // cut off
+	case 0: // truncated
 		return text[:at]
 	case 1: // too long
 		return text + text[at:]
-	case 5: // a byte twice
+	case 5: // a duplicated byte
 		return text[:at] + text[max(at-1, 0):]
-	case 2: // another word
+	case 2: // a replaced word
 		if words := atom.FindAllStringIndex(text, -1); len(words) > 0 {
 			word := words[pick(len(words))]
 			return text[:word[0]] + []string{`null`, `"x"`, `[]`, `0`, `2`}[pick(5)] + text[word[1]:]
 		}
 		return text
-	default: // a part left out, or in another place, or there twice
+	default: // a part omitted, moved or duplicated
 		parts := strings.SplitAfter(text, []string{",", " ", "\n"}[pick(3)])
 		from, to := pick(len(parts)), pick(len(parts))
 		part := parts[from]

@@ -10,10 +10,10 @@ type Game struct {
 	Name    string
 	Title   string
 	Doc     string
-	Imports []Game // whose definitions it uses
+	Imports []Game // the games whose definitions it uses
 
-	Documents []*Definition // what is sent as a whole
-	Codes     []*Definition // what comes along with it: names of reasons and faults
+	Documents []*Definition // top-level documents
+	Codes     []*Definition // accompanying enumerations: reason and parse error codes
 
 	Match func(pick func(n int) int) iter.Seq[Document] // plays a match and yields its documents
 }
@@ -21,7 +21,7 @@ type Game struct {
 // Games describes all games.
 func Games() []Game { return []Game{core7Game(), presidentGame()} }
 
-// All describes all games and the border.
+// All describes all games and the JSON API.
 func All() []Game { return append(Games(), Border()) }
 
 // Definition finds a definition by its name.
@@ -37,15 +37,15 @@ func (g Game) Definition(name string) (*Definition, bool) {
 	return nil, false
 }
 
-// definitions lists all definitions: documents, codes, and what they are made of.
+// definitions lists all definitions: documents, codes and their components.
 func (g Game) definitions() []*Definition {
 	return reached(append(g.Documents[:len(g.Documents):len(g.Documents)], g.Codes...))
 }
 
-// described lists those of the documents.
+// described lists the definitions reachable from the documents.
 func (g Game) described() []*Definition { return reached(g.Documents) }
 
-// reached lists definitions and then those that they use, each once.
+// reached lists the given definitions, then their transitive dependencies, without duplicates.
 func reached(list []*Definition) []*Definition {
 	list = list[:len(list):len(list)]
 	known := map[*Definition]bool{}

@@ -21,7 +21,7 @@ type File struct {
 	Data []byte
 }
 
-// Files makes all files.
+// Files generates all files.
 func Files() ([]File, error) {
 	var list []File
 	for _, g := range All() {

@@ -9,7 +9,7 @@ import (
 	"github.com/cardverse/rules/president/presidenttest"
 )
 
-// pickTags picks tags of every kind, or none but that the match is finished.
+// pickTags picks tags of every kind, or only Finished.
 func pickTags(seats int, pick func(n int) int) cards.Tags {
 	tags := cards.Tags{Finished: true}
 	if pick(3) == 0 {

@@ -79,13 +79,13 @@ func presidentGame() Game {
 	}
 }
 
-// points are at most as many as for the first place in each round (P20).
+// points is bounded by the score for first place in every round (P20).
 var points = Whole{0, most * president.MaxRounds}
 
 // chance is pending while hands are dealt.
 var chance = List{Of: Const{int(cards.Chance)}, Min: 1, Max: 1}
 
-// presidentReasons lists the reasons, those that only rules have first.
+// presidentReasons lists the reasons, starting with those that apply only to rules.
 func presidentReasons() []president.Reason {
 	ofRules := []president.Reason{president.ErrPlayers, president.ErrRounds, president.ErrLeader, president.ErrOpener,
 		president.ErrEquals, president.ErrEnders, president.ErrExchange}
@@ -113,12 +113,12 @@ func deck() Enum {
 // bySeat is a list with a value for each seat.
 func bySeat(of Type) List { return List{Of: of, Min: fewest, Max: most} }
 
-// cards is a list of different cards.
+// cards is a list of distinct cards.
 func (p presidentParts) cards(low, high int) List {
 	return List{Of: p.card, Min: low, Max: high, Unique: true}
 }
 
-// seats is a list of different seats.
+// seats is a list of distinct seats.
 func (p presidentParts) seats(low, high int) List {
 	return List{Of: p.seat, Min: low, Max: high, Unique: true}
 }
@@ -145,7 +145,7 @@ func (p *presidentParts) describeActions() {
 		oneOf("type", p.deal, p.play, p.pass, p.giveBack))
 }
 
-// observed describes observations as they stand in a transcript.
+// observed describes observations as they appear in a transcript.
 func (p presidentParts) observed() *Definition {
 	kind := func(name string, k president.EventKind, doc string, more ...Member) *Definition {
 		return define(name+"Observation", doc, open(append([]Member{
@@ -189,7 +189,7 @@ func (p presidentParts) observed() *Definition {
 	)
 }
 
-// seen describes views as they stand in a transcript.
+// seen describes views as they appear in a transcript.
 func (p presidentParts) seen() *Definition {
 	top := define("Top", "The set of cards to beat.", open(
 		must("seat", p.seat, "Who played it."), must("cards", p.cards(1, 4), "The set."),
@@ -199,7 +199,7 @@ func (p presidentParts) seen() *Definition {
 	phases := oneOf("phase",
 		p.phase("Dealing", president.Dealing, "The chance seat deals the hands of a round (P3).",
 			presidentPhase{0, largestHand, 0, most, no, chance, legal(p.action, 0), nil}),
-		// Who got cards holds them too until it has returned some.
+		// A recipient holds the extra cards until it has returned as many.
 		p.phase("Returning", president.Returning, "President and vice-president choose what to return (P24).",
 			presidentPhase{2, largestHand + 2, 0, 0, no, p.seats(1, 2), legal(p.giveBack, -1), nil}),
 		p.phase("Playing", president.Playing, "Players play sets of cards or pass (P7 to P12).",
@@ -219,8 +219,8 @@ func (p presidentParts) seen() *Definition {
 	}})
 }
 
-// presidentPhase is what the view of a phase has of its own: the lowest number of the round, the largest hand, how
-// many can have passed and gone out, the types of some members, and further members.
+// presidentPhase holds the phase-specific parts of a view: the lowest round number, the largest hand, the maximum
+// numbers of seats that have passed and gone out, the types of some fields, and additional fields.
 type presidentPhase struct {
 	round, hand, passed, out int
 	reversed                 Type

@@ -9,8 +9,8 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// core7Refusal tries an action that may well be refused, and gives the refusal if it is. Some are tried as a
-// server does that asks the view of whoever sent the action; some on a state that is no match.
+// core7Refusal attempts a probably illegal action and returns the error, if any. Some attempts are checked against the
+// sender's view, as a server would, and some against an invalid state.
 func core7Refusal(state core7.State, pick func(n int) int) (json.Marshaler, bool) {
 	a := core7Attempt(pick)
 	view := state.View(cards.Seat(pick(core7.NumSeats)))
@@ -26,7 +26,7 @@ func core7Refusal(state core7.State, pick func(n int) int) (json.Marshaler, bool
 	return refusal, errors.As(err, &refusal)
 }
 
-// core7Attempt picks an action of any kind or none, for seats and colors that there may not be.
+// core7Attempt picks an action of any kind or the zero action, possibly with an invalid seat or color.
 func core7Attempt(pick func(n int) int) core7.Action {
 	seat, color := cards.Seat(pick(4))-1, core7.Color(pick(core7.NumColors+2))
 	switch pick(7) {
@@ -61,14 +61,14 @@ func presidentRefusal(state president.State, pick func(n int) int) (json.Marshal
 	return refusal, errors.As(err, &refusal)
 }
 
-// presidentAttempt picks an action of any kind or none, more often than not for a seat that may act, with cards
-// that it holds.
+// presidentAttempt picks an action of any kind or the zero action, usually for a pending seat and with cards that it
+// holds.
 func presidentAttempt(state president.State, pick func(n int) int) president.Action {
 	seat := cards.Seat(pick(state.Rules().Players+2)) - 1
 	if turn := state.Turn(); turn != cards.Nobody && pick(3) > 0 {
 		seat = turn
 	}
-	if state.Phase() == president.Returning && pick(2) == 0 { // which is seldom
+	if state.Phase() == president.Returning && pick(2) == 0 { // this phase is rare
 		return president.Return(seat, someOf(state.Hand(seat), pick(4), pick))
 	}
 	switch pick(10) {
@@ -91,7 +91,7 @@ func presidentAttempt(state president.State, pick func(n int) int) president.Act
 	}
 }
 
-// presidentDeal picks a hand of a fair deal that begins anew, sometimes one with a card too few.
+// presidentDeal picks one hand from a new fair deal, sometimes with a card missing.
 func presidentDeal(state president.State, pick func(n int) int) president.Action {
 	start, err := president.New(state.Rules())
 	if err != nil {
@@ -105,7 +105,7 @@ func presidentDeal(state president.State, pick func(n int) int) president.Action
 	return deal
 }
 
-// someOf picks n cards of a set, all if it has fewer.
+// someOf picks n cards of a set, or all if it has fewer.
 func someOf(set cards.Set, n int, pick func(n int) int) cards.Set {
 	var list []cards.Card
 	for c := range set.All() {

@@ -10,7 +10,7 @@ import (
 	"strings"
 )
 
-// Sample is a document as it is sent, with the name of its definition.
+// Sample is an encoded document with the name of its definition.
 type Sample struct {
 	Name string
 	Text string

@@ -8,16 +8,17 @@ import (
 	"github.com/cardverse/rules/cards/game"
 )
 
-// shared is what both games have. Each game gets definitions of its own, so that its files stand alone.
+// shared holds the definitions common to both games. Each game gets its own copies, so that its files are
+// self-contained.
 type shared struct {
 	game                                    string
 	revision                                Type
 	seat, tableSeat, viewer, tags, versions *Definition
 	rulesReason, reason, parseCode          *Definition
-	clauses                                 Enum // those that a reason can have
+	clauses                                 Enum // the clauses that a reason can cite
 }
 
-// sharedParts makes them for matches of so many players.
+// sharedParts returns the shared definitions for a game with fewest to most players.
 func sharedParts(game string, revisions []string, fewest, most int) shared {
 	revision := Type(Const{revisions[0]})
 	if len(revisions) > 1 {
@@ -85,7 +86,7 @@ func version() Member { return must("v", Const{1}, "The format version.") }
 
 const whose = "The match metadata."
 
-// head is what records and transcripts start with.
+// head returns the leading fields of records and transcripts.
 func (s shared) head(tags Member, rules *Definition) []Member {
 	return []Member{
 		version(),
@@ -140,7 +141,7 @@ func (s shared) view(seen *Definition) *Definition {
 	return define("View", "One seat's view of a match. It is sufficient to draw the table.", Versioned{seen, s.versions})
 }
 
-// refusal describes what a seat gets for an action that is not legal.
+// refusal describes the error document for an illegal action.
 func (s shared) refusal(action *Definition, pending Member) *Definition {
 	return define("Refusal", "The response to an illegal action. The match is unchanged.",
 		open(
@@ -154,10 +155,10 @@ func (s shared) refusal(action *Definition, pending Member) *Definition {
 		))
 }
 
-// hostRefusals are what a Host refuses without asking the rules.
+// hostRefusals are the errors that a Host returns without consulting the rules.
 var hostRefusals = []game.Refusal{game.ErrSeat, game.ErrStale, game.ErrAhead, game.ErrEnded}
 
-// hostRefusal describes what a seat gets for an action that the rules were not asked about.
+// hostRefusal describes the error document for one of hostRefusals.
 func (s shared) hostRefusal() *Definition {
 	var reasons Enum
 	for _, r := range hostRefusals {
@@ -170,12 +171,12 @@ func (s shared) hostRefusal() *Definition {
 		must("reason", reasons, "The stable error code."),
 		must("message", Text{}, "An English message for people. The wording may change, so programs should use reason."),
 	)
-	refusal.Absent = []string{"pending"} // which a Refusal has
+	refusal.Absent = []string{"pending"} // only a Refusal has it
 	return define("HostRefusal", "The response to an action for another seat, with the wrong sequence number or after a "+
 		"termination. The match is unchanged.", refusal)
 }
 
-// fault describes what a seat gets for a document that cannot be read.
+// fault describes the error document for unparsable input.
 func (s shared) fault() *Definition {
 	return define("Fault", "A parse error. The match is unchanged.",
 		open(

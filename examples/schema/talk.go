@@ -21,14 +21,14 @@ type talk struct {
 
 type fields = map[string]any
 
-// ask sends a request and returns the answer.
+// ask sends a request and returns the response.
 func (t *talk) ask(kind string, m fields) fields {
 	m = maps.Clone(m)
 	m["v"], m["type"] = 1, kind
 	if t.pick(3) == 0 {
 		m["language"] = []string{"en", "th"}[t.pick(2)]
 	}
-	request, _ := json.Marshal(m) // what cannot be written gets an answer, too
+	request, _ := json.Marshal(m) // an unencodable request also gets a response
 	answer := t.border.Call(context.Background(), request)
 	t.said = append(t.said, Document{"Request", json.RawMessage(request)}, Document{"Answer", json.RawMessage(answer)})
 	var read fields
@@ -36,7 +36,7 @@ func (t *talk) ask(kind string, m fields) fields {
 	return read
 }
 
-// entropy is the random numbers of a host, which follow from pick here.
+// entropy is a host's random source, here derived from pick.
 type entropy func(n int) int
 
 func (e entropy) Read(p []byte) (int, error) {
@@ -103,7 +103,7 @@ func borderMatch(pick func(n int) int) iter.Seq[Document] {
 	return slices.Values(t.said)
 }
 
-// turn lets each person who may act try something, then do something.
+// turn checks and submits a legal action for each pending human seat, then resends it. It sometimes requests a hint.
 func (t *talk) turn(match any, seats []string) {
 	for seat, kind := range seats {
 		if kind != "person" {

@@ -2,8 +2,8 @@ package main
 
 import "slices"
 
-// Type says what a value on the wire can be. Each type writes itself as JSON Schema (jsonschema.go) and as
-// TypeScript (typescript.go), and compares a document with itself (walk.go).
+// Type describes the allowed values of a JSON value. Each type renders itself as JSON Schema (jsonschema.go) and as
+// TypeScript (typescript.go), and validates documents (walk.go).
 type Type interface {
 	schema() *node
 	script() string
@@ -12,7 +12,7 @@ type Type interface {
 	walk(at string, value any, seen func(place string)) error
 }
 
-// Definition is a type with a name. Within another type it stands for itself, by that name.
+// Definition is a named type. Other types refer to it by name.
 type Definition struct {
 	Name string
 	Doc  string
@@ -26,7 +26,7 @@ type Text struct {
 	Max             int
 }
 
-// Whole is a whole number from Min to Max; a Max of -1 sets no bound.
+// Whole is an integer from Min to Max; a Max of -1 sets no bound.
 type Whole struct{ Min, Max int }
 
 // Numbers is an integer from Min to Max, such as a seat, that TypeScript declares as a union of literals.
@@ -41,14 +41,14 @@ type Flag struct{}
 // Const is one value: a string, an int or a bool.
 type Const struct{ Value any }
 
-// Enum is one of some strings.
+// Enum is one of a list of strings.
 type Enum []Value
 
 // Value is a string of an [Enum]. Its Doc may be empty.
 type Value struct{ Text, Doc string }
 
-// List is an array of Min to Max values; a Max of -1 sets no bound. Unique values differ from each other. No value
-// that stands in AtMost comes more than Limit times.
+// List is an array of Min to Max values; a Max of -1 sets no bound. If Unique is set, the values are distinct. No value
+// listed in AtMost occurs more than Limit times.
 type List struct {
 	Of       Type
 	Min, Max int
@@ -68,38 +68,38 @@ type Object struct {
 	Where   []Where
 }
 
-// Where says of which type the member Name is, in a closed object whose member If is a string.
+// Where gives the type of the field Name in a closed object whose field If equals the string Is.
 type Where struct {
 	If, Is string
 	Name   string
 	Type   Type
 }
 
-// Member is a member of an [Object].
+// Member is a field of an [Object].
 type Member struct {
 	Name     string
 	Type     Type
 	Doc      string
 	Optional bool
 	Empty    any    // if set, the field is always written but optional in input, with this default
-	Needs    string // another member that must be there if this one is; may be empty
+	Needs    string // if set, another field that is required when this one is present
 }
 
-// Union is one of some objects. The member Tag, a [Const] or an [Enum] in each of them, tells which.
+// Union is a discriminated union of objects. The discriminator is the field Tag, a [Const] or an [Enum] in each
+// variant.
 type Union struct {
 	Tag string
 	Of  []*Definition
 }
 
-// Either is one of some types.
+// Either is one of several types.
 type Either []Type
 
-// Versioned is an object, or a union of objects, with one more member: that of Version.
+// Versioned is an object, or a union of objects, with an additional field defined by Version.
 type Versioned struct{ Of, Version *Definition }
 
-// Sized is an object with lists that have one value for each seat of its match. The object has rules, with the
-// number of players, from Min to Max; Lists are paths of names, as in tags.players. A list that may be empty
-// otherwise may be empty here.
+// Sized is an object whose lists have one value per seat. Its rules give the number of players, from Min to Max. Lists
+// contains field paths, such as tags.players. A list that may otherwise be empty may still be empty.
 type Sized struct {
 	Type
 	Min, Max int
@@ -121,13 +121,13 @@ func should(name string, t Type, empty any, doc string) Member {
 	return Member{Name: name, Type: t, Doc: doc, Empty: empty}
 }
 
-// open makes an object that may get more members.
+// open returns an object that may gain fields.
 func open(members ...Member) *Object { return &Object{Members: members} }
 
-// closed makes an object that has no other members.
+// closed returns an object that allows no other fields.
 func closed(members ...Member) *Object { return &Object{Members: members, Closed: true} }
 
-// oneOf makes a union of objects. What only some of them have is absent from the others.
+// oneOf returns a union of objects. A field of only some variants is marked absent in the others.
 func oneOf(tag string, of ...*Definition) Union {
 	for _, d := range of {
 		object, ok := d.Type.(*Object)
@@ -149,7 +149,7 @@ func oneOf(tag string, of ...*Definition) Union {
 
 func (o *Object) has(name string) bool { return o.member(name) != nil }
 
-// member gives the type of a member, nil if the object has no such member.
+// member returns the type of a field, or nil if the object has no such field.
 func (o *Object) member(name string) Type {
 	for _, m := range o.Members {
 		if m.Name == name {

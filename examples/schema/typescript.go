@@ -8,7 +8,7 @@ import (
 
 const lineWidth = 115
 
-// TypeScript writes the documents of a game as declarations: an interface for each object, a type for everything
+// TypeScript returns the declarations of a game's documents: an interface for each object, and a type for everything
 // else.
 func (g Game) TypeScript() []byte {
 	var out strings.Builder
@@ -48,7 +48,7 @@ func optional(m Member) string {
 	return ""
 }
 
-// lines writes the values, each on its line if it has a meaning.
+// lines formats the values, one per line if they are documented.
 func (t Enum) lines() string {
 	if t[0].Doc == "" {
 		return broken(t.script())
@@ -60,7 +60,7 @@ func (t Enum) lines() string {
 	return out.String()
 }
 
-// broken writes a type after an equals sign, over several lines if it is long.
+// broken formats the right-hand side of a type declaration, over several lines if it is long.
 func broken(script string) string {
 	if len(script) < lineWidth-30 {
 		return " " + script
@@ -103,7 +103,7 @@ func comment(out *strings.Builder, prefix, text string) {
 	out.WriteString(line + "\n")
 }
 
-// alternatives writes types of which one holds.
+// alternatives formats a union type.
 func alternatives(list []string) string { return strings.Join(list, " | ") }
 
 func (d *Definition) script() string { return d.Name }
@@ -146,7 +146,7 @@ func (t List) script() string {
 	return "readonly " + item + "[]"
 }
 
-// script is asked only of the objects of definitions, which have names.
+// script is called only for the objects of definitions, which have names.
 func (o *Object) script() string { return "object" }
 
 func (t Union) script() string {

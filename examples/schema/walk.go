@@ -6,8 +6,8 @@ import (
 	"slices"
 )
 
-// Places lists everything that the documents of a game describe: each member of each object, as in PlayingView.top,
-// that it is left out, if it can be, and each value of each list of strings, as in Role=neutral.
+// Places lists the coverage points of a game's documents: each field of each object, as in PlayingView.top, the absence
+// of each optional field, and each value of each Enum, as in Role=neutral.
 func (g Game) Places() []string {
 	var list []string
 	for _, d := range g.described() {
@@ -16,8 +16,8 @@ func (g Game) Places() []string {
 	return list
 }
 
-// Walk compares a document with the definition of that name and reports each place that it uses, those of new members in
-// open objects included. Anything else that the definition does not describe is an error.
+// Walk validates a document against the named definition and calls seen for each coverage point that it uses, including
+// unknown fields of open objects. Anything else that the definition does not describe is an error.
 func (g Game) Walk(name string, document []byte, seen func(place string)) error {
 	var value any
 	if err := json.Unmarshal(document, &value); err != nil {
@@ -30,7 +30,7 @@ func (g Game) Walk(name string, document []byte, seen func(place string)) error 
 	return d.walk("", value, seen)
 }
 
-func (d *Definition) places(string, func(string)) {} // its own name has them
+func (d *Definition) places(string, func(string)) {} // listed under its own name
 func (t Text) places(string, func(string))        {}
 func (t Whole) places(string, func(string))       {}
 func (t Real) places(string, func(string))        {}
@@ -141,7 +141,7 @@ func (o *Object) walk(at string, value any, seen func(string)) error {
 		case o.Closed || slices.Contains(o.Absent, name): // null is never written
 			return wrong(at+"."+name, object[name])
 		default:
-			seen(at + "." + name) // a new member, which Places does not list
+			seen(at + "." + name) // an unknown field, which Places does not list
 		}
 	}
 	for _, m := range o.Members {

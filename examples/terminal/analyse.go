@@ -28,7 +28,7 @@ type analyseOptions struct {
 	against ai.Level
 }
 
-// runAnalyse is the subcommand analyse.
+// runAnalyse runs the analyse command.
 func runAnalyse(ctx context.Context, c *console, args []string) error {
 	o := analyseOptions{against: ai.Easy}
 	flags := o.flagSet(c, "analyse")
@@ -53,36 +53,36 @@ func runAnalyse(ctx context.Context, c *console, args []string) error {
 	return cmp.Or(o.analyse(ctx, c, m), cut)
 }
 
-// decision is what an analysis says of one action.
+// decision is the analysis of one action.
 type decision struct {
 	Action int        `json:"action"` // its number in the record, from 1
 	Round  int        `json:"round"`
 	Seat   cards.Seat `json:"seat"`
 	Played string     `json:"played"` // in notation
-	Expert string     `json:"expert"` // what Expert would most likely have played
-	Worth  *float64   `json:"worth"`  // of what was played; null if nobody knows
-	Best   *float64   `json:"best"`   // of the best choice
+	Expert string     `json:"expert"` // Expert's most likely choice
+	Worth  *float64   `json:"worth"`  // expected value of Played; null if unknown
+	Best   *float64   `json:"best"`   // expected value of the best choice
 	Cost   *float64   `json:"cost"`   // the difference
 	Same   bool       `json:"same"`   // Expert would have played the same
 
 	played, expert string // in words
 }
 
-// seatSummary is what an analysis says of one seat.
+// seatSummary is the analysis of one seat.
 type seatSummary struct {
 	Seat      cards.Seat `json:"seat"`
 	Name      string     `json:"name"`
 	Decisions int        `json:"decisions"`
 	Same      int        `json:"same"`
-	Judged    int        `json:"judged"`  // decisions of which the cost is known
-	Cost      float64    `json:"cost"`    // of those, in all
-	Dearest   int        `json:"dearest"` // the action that cost most; 0 if none cost anything
+	Judged    int        `json:"judged"`  // decisions with a known cost
+	Cost      float64    `json:"cost"`    // their total cost
+	Dearest   int        `json:"dearest"` // the costliest action; 0 if none had a cost
 }
 
-// analysis is what analyse -json prints.
+// analysis is the output of analyse -json.
 type analysis struct {
 	Game      string        `json:"game"`
-	Means     string        `json:"means"` // what the numbers mean
+	Means     string        `json:"means"` // a legend for the numbers
 	Against   string        `json:"against,omitempty"`
 	Worlds    int           `json:"worlds,omitempty"`
 	Complete  bool          `json:"complete"` // false after an interrupt
@@ -96,7 +96,7 @@ type analysis struct {
 	termination string // in words
 }
 
-// analyse judges every decision of a match that had a choice.
+// analyse evaluates every decision of a match that was not forced.
 func (o *analyseOptions) analyse(ctx context.Context, c *console, m match.Match) error {
 	actions, style := m.Actions(), o.style(m, true)
 	game, told := board.New(m.Game(), style), m.At(0)
@@ -118,7 +118,7 @@ func (o *analyseOptions) analyse(ctx context.Context, c *console, m match.Match)
 			if err != nil || ctx.Err() != nil {
 				break
 			}
-			if hint.Against != 0 && hint.Against != o.against { // the other has not played like that
+			if hint.Against != 0 && hint.Against != o.against { // the opponent's play contradicts that level
 				hint.Choices = nil
 			}
 			d := judge(action, hint.Choices)
@@ -158,13 +158,13 @@ func expertChoice(choices []match.Choice) match.Action {
 	return best.Action
 }
 
-// suits are the letters of suits in notation. Colors have others.
+// suits removes the suit letters from notation. Colors use other letters.
 var suits = strings.NewReplacer("c", "", "d", "", "h", "", "s", "")
 
-// same reports whether two actions are one decision: they may differ in suits, which never matter to play (P2).
+// same reports whether two actions are equal apart from suits, which never affect play (P2).
 func same(a, b match.Action) bool { return suits.Replace(a.String()) == suits.Replace(b.String()) }
 
-// judge compares an action with the choices that there were.
+// judge compares an action with the available choices.
 func judge(action match.Action, choices []match.Choice) decision {
 	d := decision{Played: action.String()}
 	expert := expertChoice(choices)

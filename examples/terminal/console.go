@@ -22,12 +22,12 @@ type console struct {
 	lines chan string // input lines; created by the first call of line
 }
 
-// line reads a line of the input; false at its end, and when ctx ends.
+// line reads a line of input. It reports false at the end of input or when ctx is canceled.
 func (c *console) line(ctx context.Context) (string, bool) {
 	if c.lines == nil {
 		lines := make(chan string)
 		c.lines = lines
-		go func() { // a read cannot be interrupted: it is left behind at an interrupt
+		go func() { // a read cannot be canceled, so an interrupt leaks this goroutine
 			defer close(lines)
 			for input := bufio.NewScanner(c.in); input.Scan(); {
 				lines <- input.Text()

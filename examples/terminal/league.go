@@ -23,7 +23,7 @@ type leagueOptions struct {
 	plot           string
 }
 
-// runLeague is the subcommand league.
+// runLeague runs the league command.
 func runLeague(ctx context.Context, c *console, args []string) error {
 	var o leagueOptions
 	flags := o.flagSet(c, "league")
@@ -92,7 +92,7 @@ func (o *leagueOptions) progress(c *console) *progressbar.ProgressBar {
 		progressbar.OptionSetPredictTime(true), progressbar.OptionThrottle(100*time.Millisecond))
 }
 
-// barTheme returns the signs of a progress bar.
+// barTheme returns the characters of the progress bar.
 func (o *options) barTheme() progressbar.Theme {
 	if o.ascii {
 		return progressbar.Theme{Saucer: "=", SaucerPadding: " ", BarStart: "[", BarEnd: "]"}
@@ -124,7 +124,7 @@ func writeReport(w io.Writer, r arena.Report, asked int) error {
 	type line struct {
 		arena.Line
 		Mean  float64  `json:"mean"`
-		Width *float64 `json:"width"` // half of the 95% interval; null for a single deal
+		Width *float64 `json:"width"` // half-width of the 95% interval; null for a single deal
 	}
 	document := struct {
 		Deals    int    `json:"deals"`

@@ -31,7 +31,7 @@ const (
 	exitUsage  = 2 // invalid command line
 )
 
-// command is a subcommand: it reads its flags and runs.
+// command is a subcommand, which parses its own flags.
 type command struct {
 	name, about string
 	run         func(context.Context, *console, []string) error
@@ -50,7 +50,7 @@ func commands() []command {
 func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
 	defer stop()
-	context.AfterFunc(ctx, stop)   // a second signal ends the program, whatever it waits for
+	context.AfterFunc(ctx, stop)   // a second signal kills the program, even if it is blocked
 	signal.Ignore(syscall.SIGPIPE) // save the match even if the output pipe is closed
 	c := &console{
 		in: os.Stdin, out: os.Stdout, err: os.Stderr, env: os.Getenv,

@@ -38,7 +38,7 @@ func startOf(m match.Match) string {
 	return ""
 }
 
-// prelude stands in for the observations before the start position, as far as narrate.MarkPenalty needs them.
+// prelude synthesizes the observations before the start position that narrate.MarkPenalty needs.
 func (n notes) prelude() []president.Observation {
 	list := []president.Observation{{Kind: president.Began}}
 	for seat := range cards.Seat(president.MaxPlayers) {

@@ -25,7 +25,7 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// The games, by the names that records have for them.
+// The game names, as in records.
 const (
 	core7Game     = "core7"
 	presidentGame = "president"
@@ -62,7 +62,7 @@ func (o *options) flagSet(c *console, name string) *flag.FlagSet {
 	return flags
 }
 
-// languageOf finds the language of the environment.
+// languageOf returns the language selected by the environment.
 func languageOf(env func(string) string) narrate.Language {
 	for _, name := range []string{"LC_ALL", "LC_MESSAGES", "LANG"} {
 		if value := env(name); value != "" {
@@ -251,7 +251,7 @@ func (o *options) check(person bool) error {
 	return nil
 }
 
-// maxName is the length in characters of the longest name of a person.
+// maxName is the maximum length of a player's name, in characters.
 const maxName = 20
 
 // checkFiles returns a usage error if a non-empty path is not writable.
@@ -276,10 +276,10 @@ func reason(err error) error {
 	return err
 }
 
-// source returns the random numbers of a match.
+// source returns the random generator of a match.
 func (o *options) source() *rand.Rand { return rand.New(rand.NewPCG(o.seed, 0x7e41)) }
 
-// pen returns what the terminal can show.
+// pen returns a Pen for the terminal's capabilities.
 func (o *options) pen(plain bool) paint.Pen { return paint.Pen{ASCII: o.ascii, Plain: plain} }
 
 func (o *options) words() *words.Words { return words.In(o.lang) }
@@ -293,7 +293,7 @@ func (o *options) say(c *console, format string, files ...string) {
 	fmt.Fprintf(c.out, o.pen(true).Finish(format)+"\n", names...)
 }
 
-// botNames are the names of computer players by seat.
+// botNames are the names of the bots, by seat.
 var botNames = []string{"Ann", "Ben", "Cleo", "Dan", "Eve", "Finn"}
 
 // start creates the match, with the player on seat who (or cards.Nobody) and bots on the other seats. Every player
@@ -319,13 +319,13 @@ func (o *options) start(who cards.Seat) (m match.Match, err error) {
 	return m, nil
 }
 
-// style returns what the drawings of a match need.
+// style returns the display settings for a match.
 func (o *options) style(m match.Match, plain bool) *board.Style {
 	tags := m.Tags()
 	return &board.Style{Pen: o.pen(plain), Lang: o.lang, Names: tags.Players, Kinds: kindsOf(tags, m.Players())}
 }
 
-// named finds the value of an option by its name.
+// named returns the option value whose name is text.
 func named[T fmt.Stringer](text string, values ...T) (T, error) {
 	var names []string
 	for _, v := range values {

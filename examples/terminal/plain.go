@@ -10,7 +10,7 @@ import (
 	"github.com/cardverse/rules/examples/terminal/board"
 )
 
-// plainWidth is the width of the lines that are printed where there is no terminal.
+// plainWidth is the line width when there is no terminal.
 const plainWidth = 100
 
 // plainChoices is the maximum number of choices listed. Only CORE7's 120 hands exceed it; a President exchange has at
@@ -55,7 +55,7 @@ func readChoice(ctx context.Context, c *console, p *player) (a match.Action, ok 
 	c.print(pen, pen.Wrap(w.YourTurn+" "+p.picker.Task(), plainWidth, 0)...)
 	if n := len(choices); n > plainChoices {
 		_, example, _ := strings.Cut(choices[n/2].String(), "=")
-		many, choices = fmt.Sprintf(w.PlainMany, n, example), nil // what is not listed has no number
+		many, choices = fmt.Sprintf(w.PlainMany, n, example), nil // unlisted choices cannot be selected by number
 		c.print(pen, many)
 	} else {
 		var list []string

@@ -14,7 +14,7 @@ import (
 	"github.com/cardverse/rules/examples/terminal/table"
 )
 
-// runPlay is the subcommand play.
+// runPlay runs the play command.
 func runPlay(ctx context.Context, c *console, args []string) error {
 	var o options
 	flags := o.flagSet(c, "play")

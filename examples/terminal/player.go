@@ -20,16 +20,16 @@ type player struct {
 	acts chan<- match.Action
 	pace time.Duration
 
-	me      match.Look // the latest, also while the person looks back
+	me      match.Look // always the latest, even while reviewing earlier steps
 	picker  board.Picker
-	sent    bool   // an action is on its way to the table
-	closed  bool   // the table has no more news
-	looking bool   // back
+	sent    bool   // an action has been sent but not yet applied
+	closed  bool   // the table has no more steps
+	looking bool   // reviewing earlier steps
 	halted  bool   // a round is over, and the next one waits for a key
-	said    string // why something was refused, or that there is no hint
+	said    string // the message for a rejected action or a missing hint
 	hint    *board.Hint
-	stop    context.CancelFunc // ends the search for a hint; nil if there is none
-	asked   int                // the number of that search
+	stop    context.CancelFunc // cancels the hint search; nil if none is running
+	asked   int                // the ID of that search
 	spin    int
 }
 
@@ -43,17 +43,17 @@ func newPlayer(style *board.Style, game board.Game, me match.Look, tape *table.T
 	return p
 }
 
-// pending returns who may act now.
+// pending returns the seats that may act now.
 func (p *player) pending() cards.Seats { return board.Pending(p.me.View()) }
 
-// toAct reports whether the person is to do something.
+// toAct reports whether the player is to act.
 func (p *player) toAct() bool {
 	return !p.sent && !p.closed && p.pending().Has(p.me.View().Seat())
 }
 
-// What comes back from commands.
+// The messages that commands return.
 type (
-	turnMsg struct{} // the last step has been on the screen for a while
+	turnMsg struct{} // the last step's display delay has elapsed
 	spinMsg struct{ asked int }
 	hintMsg struct {
 		asked int
@@ -65,7 +65,7 @@ type (
 // Init waits for the first step. Waiting and searching run as commands, so they never block input.
 func (p *player) Init() tea.Cmd { return p.listen }
 
-// send hands an action to the table.
+// send submits an action to the table.
 func (p *player) send(a match.Action) tea.Cmd {
 	return func() tea.Msg {
 		select {
@@ -91,7 +91,7 @@ func (p *player) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 		last := p.tape.End()
 		switch {
 		case p.roundEnded(last):
-			p.halted = true // until a key, so that nobody misses how the round ended
+			p.halted = true // wait for a key, so that the player sees how the round ended
 			return p, nil
 		case p.pace == 0 || p.tape.Dealing(last):
 			return p, p.listen
@@ -118,7 +118,7 @@ func (p *player) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	return p, nil
 }
 
-// take puts a step on the screen.
+// take displays a step.
 func (p *player) take(step table.Step) {
 	p.tape.Add(step, !p.looking)
 	p.me = step.Me
@@ -174,7 +174,7 @@ func (p *player) key(key string) tea.Cmd {
 	return p.send(a)
 }
 
-// ask starts the search for a hint, or takes the hint away.
+// ask starts a hint search, or dismisses the hint.
 func (p *player) ask() tea.Cmd {
 	if p.hint != nil || p.stop != nil {
 		p.hint = nil
@@ -287,7 +287,7 @@ func (p *player) bottom() []string {
 	return append(lines, p.keysLine(keys))
 }
 
-// choice says what enter does, or why it cannot.
+// choice describes the action that Enter would submit, or why it is illegal.
 func (p *player) choice() string {
 	w, pen := p.words(), p.style.Pen
 	a, ok := p.picker.Choice()

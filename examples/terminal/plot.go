@@ -22,8 +22,8 @@ const (
 	plotHeight = 11 * vg.Centimeter
 )
 
-// plotReport draws a report into a file: on the left the mean points with their 95% intervals, on the right how often
-// each place was taken. The words are English, since the font of the chart has no Thai.
+// plotReport writes a chart of a report to a file: mean points with 95% intervals on the left, and the frequency of
+// each place on the right. The labels are in English, because the chart's font has no Thai glyphs.
 func plotReport(path, game string, r arena.Report) error {
 	canvas := vgsvg.New(plotWidth, plotHeight)
 	if err := drawReport(draw.New(canvas), game, r); err != nil {
@@ -134,7 +134,7 @@ func plotPlaces(r arena.Report) (*plot.Plot, error) {
 		}
 		below = bar
 		p.Add(bar)
-		p.Legend.Add(fmt.Sprintf("place %d    ", place+1), bar) // spaces, as whoever draws it may have a wider font
+		p.Legend.Add(fmt.Sprintf("place %d    ", place+1), bar) // padded, in case the viewer's font is wider
 	}
 	p.Legend.XOffs = vg.Points(-4)
 	return p, nil
@@ -156,8 +156,8 @@ func share(list []int, i, of int) float64 {
 	return float64(list[i]) / float64(of)
 }
 
-// placeColor returns the color of a place, dark for the first and light for the last. They differ in lightness, so that
-// they can be told apart in gray, too.
+// placeColor returns the color of a place, dark for the first and light for the last, so that they are also
+// distinguishable in grayscale.
 func placeColor(place int) color.Color {
 	list := []color.RGBA{
 		{0x0b, 0x3c, 0x5d, 255}, {0x2a, 0x6f, 0x97, 255}, {0x46, 0x9d, 0xb5, 255},

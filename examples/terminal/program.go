@@ -7,8 +7,8 @@ import (
 	"charm.land/bubbletea/v2"
 )
 
-// runProgram runs a screen until it is left, and returns it as it then is. The terminal is restored whatever ends
-// it: a key, a signal (which ends ctx), or a panic.
+// runProgram runs a screen until it exits, and returns its final model. The terminal is restored after any exit: a key,
+// a signal (which cancels ctx) or a panic.
 func runProgram(ctx context.Context, c *console, m tea.Model) (tea.Model, error) {
 	program := tea.NewProgram(m, tea.WithContext(ctx), tea.WithInput(c.in), tea.WithOutput(c.out), tea.WithoutSignalHandler())
 	last, err := program.Run()

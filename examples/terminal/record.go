@@ -32,13 +32,13 @@ func followed(path string) string {
 	return path
 }
 
-// kindsTag is the tag of a record that says who plays: person or the level of a computer player for each seat.
+// kindsTag is the record tag that lists each seat's kind: "person" or a bot level.
 const kindsTag = "Players_Are"
 
 // person is the kind of a seat with a human player.
 const person = "person"
 
-// kindsOf finds who plays in the tags of a record.
+// kindsOf returns each seat's kind from the tags of a record.
 func kindsOf(tags cards.Tags, players int) []string {
 	for _, tag := range tags.Extra {
 		if tag.Name != kindsTag {
@@ -56,7 +56,7 @@ func kindsOf(tags cards.Tags, players int) []string {
 	return nil
 }
 
-// levelsOf returns the level of the computer player on each seat, 0 for a person.
+// levelsOf returns each seat's bot level, or 0 for a human.
 func levelsOf(kinds []string) []ai.Level {
 	levels := make([]ai.Level, len(kinds))
 	for seat, kind := range kinds {

@@ -9,7 +9,7 @@ import (
 	"github.com/cardverse/rules/examples/terminal/table"
 )
 
-// runReplay is the subcommand replay. What is wrong with a record is told where it breaks, and once more at the end.
+// runReplay runs the replay command. An error in the record is shown at the step where it occurs, and again on exit.
 func runReplay(ctx context.Context, c *console, args []string) error {
 	var o options
 	flags := o.flagSet(c, "replay")

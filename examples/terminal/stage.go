@@ -33,9 +33,9 @@ type stage struct {
 	notes    notes
 	comments []comment // shown only together with all hands
 
-	explaining    bool // the rules behind the step are shown
+	explaining    bool // show the rules that explain the step
 	width, height int
-	help          int // the page of the help that is open, from 1; 0 if none is
+	help          int // the open help page, from 1; 0 if closed
 }
 
 // newsMsg delivers a step, or reports that the table is closed.
@@ -44,7 +44,7 @@ type newsMsg struct {
 	ok   bool
 }
 
-// listen waits for the next news from the table.
+// listen waits for the next step from the table.
 func (s *stage) listen() tea.Msg {
 	select {
 	case step, ok := <-s.news:
@@ -56,7 +56,7 @@ func (s *stage) listen() tea.Msg {
 
 func (s *stage) words() *words.Words { return words.In(s.style.Lang) }
 
-// view returns what is shown.
+// view returns the current view.
 func (s *stage) view() match.View { return s.tape.View(s.eye) }
 
 func (s *stage) atEnd() bool { return s.tape.At() == s.tape.End() }
@@ -152,7 +152,7 @@ func (s *stage) log(rows int) []string {
 	return lines[max(len(lines)-rows, 0):]
 }
 
-// explain returns the rules behind what happened in the step shown.
+// explain returns the rules that explain the current step.
 func (s *stage) explain() []string {
 	var lines []string
 	last := ""
@@ -205,7 +205,7 @@ func (s *stage) move(key string) bool {
 	return true
 }
 
-// jump goes to the first step of a round, to the end if there is none that late.
+// jump seeks to the first step of a round, or to the end if the match has no such round.
 func (s *stage) jump(round int) {
 	step := 0
 	for step < s.tape.End() && s.tape.Round(step) < round {
@@ -245,13 +245,13 @@ func (s *stage) eyes() string {
 	}
 }
 
-// resize handles messages about the terminal, and reports whether it was one.
+// resize handles messages about the terminal, and reports whether msg was one.
 func (s *stage) resize(msg tea.Msg) bool {
 	switch msg := msg.(type) {
 	case tea.WindowSizeMsg:
 		s.width, s.height = msg.Width, msg.Height
 	case tea.ModeReportMsg:
-		// The renderer turns this mode on where it can: then the terminal measures grapheme clusters.
+		// The renderer enables this mode if it is supported. The terminal then measures grapheme clusters.
 		s.style.Pen.Clusters = msg.Mode == ansi.ModeUnicodeCore && (msg.Value.IsReset() || msg.Value.IsSet())
 	default:
 		return false
@@ -259,7 +259,7 @@ func (s *stage) resize(msg tea.Msg) bool {
 	return true
 }
 
-// keysLine lists keys and what they do.
+// keysLine formats the key bar.
 func (s *stage) keysLine(pairs []string) string {
 	var line strings.Builder
 	for i := 0; i+1 < len(pairs); i += 2 {
@@ -299,7 +299,7 @@ func (s *stage) render(page func() paint.Page) tea.View {
 		text = pen.Render(paint.Page{Top: lines}, s.width, s.height)
 	case s.help > 0:
 		pages := s.helpPages()
-		s.help = min(s.help, len(pages)) // a larger terminal has fewer
+		s.help = min(s.help, len(pages)) // a larger terminal has fewer pages
 		text = pen.Render(pages[s.help-1], s.width, s.height)
 	default:
 		text = pen.Render(page(), s.width, s.height)
@@ -309,7 +309,7 @@ func (s *stage) render(page func() paint.Page) tea.View {
 	return view
 }
 
-// helpKey handles keys while the help is open, and opens it. It reports whether the key was meant for it.
+// helpKey handles the keys that open and navigate the help, and reports whether key was one.
 func (s *stage) helpKey(key string) bool {
 	switch {
 	case key == "?" && s.help == 0:
@@ -336,7 +336,7 @@ func clauseRange(clauses string) string {
 	return list[0] + "–" + list[len(list)-1][1:] + clauses[len(official):]
 }
 
-// helpPages returns the keys and the rules, on as many pages as the terminal needs for them.
+// helpPages returns the key bindings and the rules, paginated for the terminal.
 func (s *stage) helpPages() []paint.Page {
 	w, pen := s.words(), s.style.Pen
 	var keys []string

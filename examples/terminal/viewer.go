@@ -20,9 +20,9 @@ type viewer struct {
 	stage
 	pace   time.Duration
 	paused bool
-	beat   int    // the number of the running clock: a new one makes the old ones stop
-	closed bool   // there is no more news
-	jumpTo string // the number of a round that is being typed; jumping says whether one is
+	beat   int    // the ID of the current timer; ticks of older ones are ignored
+	closed bool   // the table has no more steps
+	jumpTo string // the round number being typed, if jumping is set
 	fault  string // error that follows the record's last valid step
 
 	jumping bool
@@ -53,7 +53,7 @@ func (v *viewer) Init() tea.Cmd {
 	return v.forward()
 }
 
-// clock waits as long as a step is to be seen.
+// clock waits for the display time of a step.
 func (v *viewer) clock() tea.Cmd {
 	v.beat++
 	beat, pace := v.beat, v.pace
@@ -141,7 +141,7 @@ func (v *viewer) key(key string) tea.Cmd {
 	return nil
 }
 
-// typeRound handles the keys while the number of a round is typed.
+// typeRound handles the keys while a round number is being typed.
 func (v *viewer) typeRound(key string) {
 	switch key { // these shortcuts are digits on a Thai layout
 	case "-":

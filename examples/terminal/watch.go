@@ -12,7 +12,7 @@ import (
 	"github.com/cardverse/rules/examples/terminal/table"
 )
 
-// runWatch is the subcommand watch.
+// runWatch runs the watch command.
 func runWatch(ctx context.Context, c *console, args []string) error {
 	var o options
 	flags := o.flagSet(c, "watch")

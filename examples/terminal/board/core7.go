@@ -15,7 +15,7 @@ import (
 // Core7 implements [Game] for CORE7.
 type Core7 struct{ *Style }
 
-// Widths of the face-up pile, in columns: the names in front, and a round.
+// Column widths in the face-up pile: the name, and each round.
 const (
 	core7Label = 15
 	core7Round = 9
@@ -43,7 +43,7 @@ func (b Core7) Draw(l Look, width int) []string {
 	return append(lines, self...)
 }
 
-// cycle says which color beats which.
+// cycle shows which color beats which.
 func (b Core7) cycle(r core7.Rules) string {
 	w := b.words()
 	second, third := core7.Green, core7.Blue
@@ -55,7 +55,7 @@ func (b Core7) cycle(r core7.Rules) string {
 		b.Pen.Ink(paint.Quiet, "  "+w.Tie)
 }
 
-// player shows a player in two lines: Round Wins, cards, lock; and the hand.
+// player shows a player in two lines: Round Wins, card count and lock, then the hand.
 func (b Core7) player(l Look, seat cards.Seat) []string {
 	v, w := l.Eye.(core7.View), b.words()
 	wins := strings.Repeat("●", v.Wins(seat)) + strings.Repeat("○", max(3-v.Wins(seat), 0))
@@ -99,7 +99,7 @@ func (b Core7) lock(l Look, seat cards.Seat) core7.Color {
 	return 0
 }
 
-// hand shows the cards that a seat holds: open if they are known, else their backs.
+// hand shows a seat's cards, face up if they are known and otherwise face down.
 func (b Core7) hand(l Look, seat cards.Seat) string {
 	v, open := b.own(l, seat)
 	list := make([]string, 0, core7.HandSize)
@@ -121,7 +121,7 @@ func (b Core7) hand(l Look, seat cards.Seat) string {
 // chipWidth fits the names of all colors in all languages.
 const chipWidth = 7
 
-// chip shows a card in a line.
+// chip draws a card on one line.
 func (b Core7) chip(c core7.Color) string {
 	return b.Pen.Ink(core7Ink(c), b.Pen.Center(b.words().Short[c&7%(core7.NumColors+1)], chipWidth))
 }
@@ -140,7 +140,7 @@ func core7Ink(c core7.Color) paint.Ink {
 	return paint.Quiet
 }
 
-// numbers heads the columns of the pile.
+// numbers returns the column headings of the pile.
 func (b Core7) numbers(v core7.View) string {
 	line := strings.Repeat(" ", core7Label)
 	for n := range core7.HandSize {
@@ -174,7 +174,7 @@ func (b Core7) pile(v core7.View, seat cards.Seat, discarded bool) string {
 	return line
 }
 
-// winners points from each round to its winner, up or down.
+// winners draws an arrow for each round, pointing up or down to its winner.
 func (b Core7) winners(v core7.View, near cards.Seat) string {
 	line := strings.Repeat(" ", core7Label)
 	for r := range v.Rounds() {
@@ -190,16 +190,16 @@ func (b Core7) winners(v core7.View, near cards.Seat) string {
 	return line
 }
 
-// Hand shows nothing: the hand is part of the drawing.
+// Hand returns nil, because Draw includes the hand.
 func (b Core7) Hand(match.View) []string { return nil }
 
 // Say narrates an observation. It returns "" if there is nothing to report.
 func (b Core7) Say(o match.Document) string { return b.Lang.Core7(o.(core7.Observation), b.Names...) }
 
-// Actor returns the seat that did what was observed.
+// Actor returns the acting seat of an observation.
 func (b Core7) Actor(o match.Document) cards.Seat { return o.(core7.Observation).Seat }
 
-// Clause returns the clause behind an observation.
+// Clause returns the clause that explains an observation.
 func (b Core7) Clause(observed match.Document) string {
 	switch o := observed.(core7.Observation); {
 	case o.Kind == core7.Chosen:
@@ -260,7 +260,7 @@ func (b Core7) Parse(v match.View, text string) (match.Action, error) {
 	return core7.ParseAction(v.Seat().String() + ":" + text)
 }
 
-// Round returns the number of the round that a match is in.
+// Round returns the current round number.
 func (b Core7) Round(view match.View) int {
 	v := view.(core7.View)
 	n := v.NumRounds()

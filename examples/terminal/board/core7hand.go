@@ -10,12 +10,12 @@ import (
 	"github.com/cardverse/rules/examples/terminal/paint"
 )
 
-// core7Picker chooses a hand at the start, then cards of the hand.
+// core7Picker selects a hand at the start, then cards from that hand.
 type core7Picker struct {
 	Core7
 	view   core7.View
-	hand   core7.Hand // while a hand is chosen: what is chosen so far
-	cursor int        // the color, or the card
+	hand   core7.Hand // the partial hand, while one is being chosen
+	cursor int        // the index of a color or a card
 }
 
 // Picker returns a new widget for selecting an action.
@@ -26,7 +26,7 @@ func (p *core7Picker) Look(v match.View) {
 	p.cursor = min(p.cursor, max(len(p.cards())-1, 0))
 }
 
-// cards lists what the cursor moves along.
+// cards lists the cards that the cursor can select.
 func (p *core7Picker) cards() []core7.Color {
 	if p.choosing() {
 		return []core7.Color{core7.Red, core7.Green, core7.Blue, core7.Gray}
@@ -60,7 +60,8 @@ func (p *core7Picker) Key(key string) (match.Action, bool) {
 	return nil, false
 }
 
-// Choice returns what enter does. A hand that is not full is an action too: a refused one, that says why.
+// Choice returns the action that Enter would submit. An incomplete hand is submitted too, so that the rejection
+// explains the problem.
 func (p *core7Picker) Choice() (match.Action, bool) {
 	list, seat := p.cards(), p.view.Seat()
 	switch {
@@ -92,8 +93,8 @@ func (p *core7Picker) Keys() []string {
 	return p.words().KeysCore7
 }
 
-// Draw shows the cards as boxes, three lines high, with a mark below the one that the cursor is on. While a hand is
-// chosen there is a box for each color, with how many of it are chosen.
+// Draw shows the cards as boxes three lines high, with a cursor mark below. While a hand is being chosen, it shows one
+// box per color with the number chosen.
 func (p *core7Picker) Draw() []string {
 	lines := make([]string, 4)
 	for i, c := range p.cards() {

@@ -16,7 +16,7 @@ import (
 type Look struct {
 	Eye  match.View
 	Open []match.View
-	// Below says that the viewer's own cards are shown elsewhere, by a Picker or by Game.Hand.
+	// Below indicates that the viewer's own cards are shown elsewhere, by a Picker or by Game.Hand.
 	Below bool
 }
 
@@ -32,17 +32,17 @@ type Game interface {
 	Hint(ctx context.Context, me match.Look) (Hint, error)
 	// Say narrates an observation. It returns "" if there is nothing to report.
 	Say(o match.Document) string
-	// Actor returns the seat that did what was observed, or cards.Nobody.
+	// Actor returns the acting seat of an observation, or cards.Nobody.
 	Actor(o match.Document) cards.Seat
-	// Clause returns the clause behind an observation, "" where there is none to tell.
+	// Clause returns the clause that explains an observation, or "" if there is none.
 	Clause(o match.Document) string
 	// Rules returns a summary of the rules in force.
 	Rules(v match.View) []words.Rule
 	// Label returns a short description of an action.
 	Label(a match.Action) string
-	// Parse reads what the viewer types: an action in notation, without the seat in front, as in pass or lock=R.
+	// Parse parses a typed action in notation, without the seat prefix, as in pass or lock=R.
 	Parse(v match.View, text string) (match.Action, error)
-	// Round returns the number of the round that a match is in, from 1, 0 before the first.
+	// Round returns the current round number, from 1, or 0 before the first round.
 	Round(v match.View) int
 }
 
@@ -81,7 +81,7 @@ type Style struct {
 	Pen   paint.Pen
 	Lang  narrate.Language
 	Names []string // of the players, by seat
-	Kinds []string // who sits there: person, or the name of a level; "" if nobody knows
+	Kinds []string // by seat: "person", a bot level, or "" if unknown
 }
 
 func (s *Style) words() *words.Words { return words.In(s.Lang) }
@@ -89,7 +89,7 @@ func (s *Style) words() *words.Words { return words.In(s.Lang) }
 // Name returns the name of a player.
 func (s *Style) Name(seat cards.Seat) string { return s.Lang.Player(seat, s.Names...) }
 
-// kind says who sits on a seat, in brackets.
+// kind returns a seat's kind, in brackets.
 func (s *Style) kind(seat cards.Seat) string {
 	if seat < 0 || int(seat) >= len(s.Kinds) || s.Kinds[seat] == "" {
 		return ""
@@ -112,7 +112,7 @@ func (s *Style) Refusal(err error) (sentence, clause string) {
 	return err.Error(), ""
 }
 
-// row sets texts in columns of the given widths.
+// row aligns texts in columns of the given widths.
 func (s *Style) row(widths []int, texts ...string) string {
 	var line strings.Builder
 	for i, text := range texts {

@@ -15,7 +15,7 @@ import (
 
 // Hint is a table that evaluates a player's choices, one per row, with the recommended choice first.
 type Hint struct {
-	Title  []string // heads of the columns, or one for all
+	Title  []string // column headings, or a single title
 	Rows   [][]string
 	widths []int
 }
@@ -51,7 +51,7 @@ func (b Core7) Hint(ctx context.Context, me match.Look) (Hint, error) {
 			against[c.Action] = fmt.Sprintf("%+.3f", c.Worth)
 		}
 	}
-	// What Expert most likely takes comes first, whatever it is worth to this opponent.
+	// Expert's most likely choice comes first, regardless of its value against this opponent.
 	list := easy.Choices
 	slices.SortStableFunc(list, func(a, b match.Choice) int { return cmp.Compare(b.Chance, a.Chance) })
 	slices.SortStableFunc(list[1:], func(a, b match.Choice) int { return cmp.Compare(b.Worth, a.Worth) })
@@ -70,7 +70,7 @@ func (b Core7) Hint(ctx context.Context, me match.Look) (Hint, error) {
 func (b President) Hint(ctx context.Context, me match.Look) (Hint, error) {
 	found, err := me.Hint(ctx, match.Question{Pick: rand.IntN})
 	if err == nil {
-		err = ctx.Err() // what was found by then is not worth showing
+		err = ctx.Err() // a partial result is too inaccurate to show
 	}
 	if err != nil {
 		return Hint{}, err

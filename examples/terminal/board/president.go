@@ -32,7 +32,7 @@ func (b President) Draw(l Look, width int) []string {
 	return append(lines, b.table(v)...)
 }
 
-// order shows the ranks and which end is high: the arrow turns around with a revolution.
+// order shows the ranks and an arrow toward the high end, which a revolution reverses.
 func (b President) order(v president.View) string {
 	w := b.words()
 	var ranks []string
@@ -49,10 +49,10 @@ func (b President) order(v president.View) string {
 // Columns of a player's line: name, kind, cards, a bar of cards, place or passed, role; points follow.
 var presidentColumns = []int{12, 9, 9, 14, 10, 15}
 
-// presidentLabel is the width of what stands before the cards on the table.
+// presidentLabel is the width of the label before the cards on the table.
 const presidentLabel = 15
 
-// player shows a player in a line: with its cards where the table lies open, else with how many there are.
+// player shows a player on one line, with its cards if all hands are shown and otherwise with their number.
 func (b President) player(l Look, seat cards.Seat, width int) string {
 	v, w := l.Eye.(president.View), b.words()
 	mark, name := " ", b.Pen.Fit(b.Name(seat), presidentColumns[0]-1)
@@ -92,7 +92,7 @@ func (b President) player(l Look, seat cards.Seat, width int) string {
 		b.Pen.Ink(paint.HiddenCard, strings.Repeat("▮", min(n, presidentColumns[3]-1))), state, role) + fmt.Sprintf(w.Points, v.Points(seat))
 }
 
-// cards lists cards in their inks, lowest first.
+// cards formats cards in their suit colors, lowest first.
 func (b President) cards(set cards.Set) string {
 	var list []string
 	for c := range set.All() {
@@ -101,7 +101,7 @@ func (b President) cards(set cards.Set) string {
 	return strings.Join(list, " ")
 }
 
-// table shows the set that is to be beaten, and whose it is.
+// table shows the set to beat and its owner.
 func (b President) table(v president.View) []string {
 	w := b.words()
 	top, owner := v.Top()
@@ -128,7 +128,7 @@ func (b President) table(v president.View) []string {
 	return lines
 }
 
-// face returns what is printed on a card: the rank and the sign of the suit.
+// face returns a card's rank and suit symbol.
 func face(c cards.Card) string {
 	return c.Rank().String() + [...]string{cards.Clubs: "♣", cards.Diamonds: "♦", cards.Hearts: "♥", cards.Spades: "♠"}[c.Suit()]
 }
@@ -162,10 +162,11 @@ func (b President) Say(observed match.Document) string {
 	return b.Lang.President(o, b.Names...)
 }
 
-// Actor returns the seat that knows most of what was observed: who was dealt to, gave, returned or played.
+// Actor returns the seat that knows most about an observation: the one that was dealt, gave, returned or played the
+// cards.
 func (b President) Actor(o match.Document) cards.Seat { return o.(president.Observation).Seat }
 
-// Clause returns the clause behind an observation.
+// Clause returns the clause that explains an observation.
 func (b President) Clause(observed match.Document) string {
 	o := observed.(president.Observation)
 	switch {
@@ -208,10 +209,10 @@ func (b President) Label(action match.Action) string {
 	return action.String()
 }
 
-// Parse reads an action in notation.
+// Parse parses an action in notation.
 func (b President) Parse(v match.View, text string) (match.Action, error) {
 	return president.ParseAction(v.Seat().String() + ":" + text)
 }
 
-// Round returns the number of the round that a match is in.
+// Round returns the current round number.
 func (b President) Round(v match.View) int { return v.(president.View).Round() }

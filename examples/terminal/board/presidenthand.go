@@ -76,8 +76,8 @@ func (p *presidentPicker) Key(key string) (match.Action, bool) {
 	return nil, false
 }
 
-// Choice returns what enter does: it plays or returns the raised cards. If none is raised, it plays cards of the rank
-// that the cursor is on: as many as are needed to follow, all to lead. If nothing can be played it passes.
+// Choice returns the action that Enter would submit: playing or returning the raised cards. If none is raised, it plays
+// the rank under the cursor: as many cards as are needed to follow, or all to lead. If nothing is playable, it passes.
 func (p *presidentPicker) Choice() (match.Action, bool) {
 	list, seat := p.cards(), p.view.Seat()
 	if len(list) == 0 {
@@ -128,7 +128,7 @@ func (p *presidentPicker) rule(topic string) string {
 	return ""
 }
 
-// returned returns how many cards are to be returned.
+// returned returns the number of cards to return in the exchange.
 func returned(legal []president.Action) int {
 	if len(legal) == 0 {
 		return 0
@@ -143,8 +143,8 @@ func (p *presidentPicker) Keys() []string {
 	return p.words().KeysPresident
 }
 
-// Draw shows the hand as a fan: raised cards stand higher, those that cannot be played are quiet, and a line below
-// marks the playable ones and the cursor.
+// Draw shows the hand as a fan. Selected cards are raised, unplayable ones are dimmed, and a line below marks the
+// playable ones and the cursor.
 func (p *presidentPicker) Draw() []string {
 	legal := p.playable()
 	var list []paint.FanCard

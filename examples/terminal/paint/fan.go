@@ -12,13 +12,13 @@ type FanCard struct {
 	Ink    Ink
 	Frame  Ink
 	Raised bool
-	Sign   string // of one column
+	Sign   string // one column wide
 }
 
 // FanHeight is the number of lines of a fan.
 const FanHeight = 4
 
-// fanWide is how many cards have the same width each; in larger fans each is as wide as its face needs.
+// fanWide is the largest fan in which all cards are equally wide. In larger fans, each card is as wide as its face.
 const fanWide = 18
 
 // face returns the width of the face of a card in a fan.
@@ -29,8 +29,8 @@ func (p Pen) face(list []FanCard, c FanCard) int {
 	return p.Width(c.Face)
 }
 
-// Fan draws cards that overlap, as they are held: all but the last show their left part, and raised ones stand a line
-// higher. Without a raised card the first line is empty.
+// Fan draws overlapping cards, as in a hand: all but the last show only their left part, and raised cards are one line
+// higher. If no card is raised, the first line is empty.
 func (p Pen) Fan(list []FanCard) []string {
 	if len(list) == 0 {
 		return make([]string, FanHeight)

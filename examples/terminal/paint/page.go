@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// The smallest terminal on which a page can be read.
+// The minimum terminal size for a readable page.
 const (
 	MinWidth  = 80
 	MinHeight = 24
@@ -16,8 +16,8 @@ type Page struct {
 	Top, Middle, Bottom []string
 }
 
-// Render returns exactly height lines of exactly width columns. What does not fit is cut from the start of Middle, then
-// from Bottom: empty lines first, and never the last ones.
+// Render returns exactly height lines of exactly width columns. If the page is too tall, it drops lines from the start
+// of Middle, then from Bottom: first the empty lines, then from the start.
 func (p Pen) Render(page Page, width, height int) string {
 	over := len(page.Top) + len(page.Bottom) - height
 	page.Bottom = slices.DeleteFunc(slices.Clone(page.Bottom), func(line string) bool {
@@ -46,7 +46,7 @@ func (p Pen) Render(page Page, width, height int) string {
 	return p.Finish(strings.Join(lines, "\n"))
 }
 
-// Columns sets short texts in as many columns as fit, reading down, and returns at most rows lines.
+// Columns arranges short texts in as many columns as fit, in column-major order, and returns at most rows lines.
 func (p Pen) Columns(texts []string, width, rows int) []string {
 	if len(texts) == 0 || rows < 1 {
 		return nil

@@ -21,8 +21,8 @@ type Ink uint8
 const (
 	Text Ink = iota
 	Strong
-	Quiet  // what is less important, or cannot be played
-	Accent // whose turn, what is chosen
+	Quiet  // secondary or unplayable
+	Accent // the current turn or selection
 	Alert  // a revolution, a refusal
 	Good
 	RedSuit
@@ -34,8 +34,8 @@ const (
 	Keys // the name of a key
 )
 
-// Numbers are those of the 256 colors, chosen for a contrast of about 4:1 or more against both black and white; the
-// backgrounds of cards have a foreground of their own.
+// The numbers index the 256-color palette, and are chosen for a contrast of about 4:1 or more against both black and
+// white. Card backgrounds set their own foreground.
 var inks = [...]lipgloss.Style{
 	Text:       lipgloss.NewStyle(),
 	Strong:     lipgloss.NewStyle().Bold(true),

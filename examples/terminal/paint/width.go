@@ -7,11 +7,11 @@ import (
 	"github.com/charmbracelet/x/ansi"
 )
 
-// Width returns the number of columns that a text of one line takes.
+// Width returns the width of one line of text, in columns.
 //
-// Terminals measure code points, so that Thai vowels above and below and tone marks take none, and SARA AM (U+0E33),
-// as in น้ำ, takes one of its own. lipgloss measures grapheme clusters, of which น้ำ is one: it is a column short, and
-// so would be every line that it pads. It is right for terminals that measure clusters themselves.
+// Most terminals measure code points: Thai tone marks and vowels above or below have no width, and SARA AM (U+0E33), as
+// in น้ำ, takes a column. lipgloss measures grapheme clusters and treats น้ำ as one, so its width and padding are off
+// by a column. It is correct only for terminals that also measure clusters.
 func (p Pen) Width(text string) int {
 	if p.Clusters {
 		return lipgloss.Width(text)
@@ -19,7 +19,8 @@ func (p Pen) Width(text string) int {
 	return ansi.StringWidthWc(text)
 }
 
-// Fit makes a text of one line exactly as wide as asked: padded on the right, or cut between grapheme clusters.
+// Fit makes one line of text exactly width columns wide, by padding on the right or truncating between grapheme
+// clusters.
 func (p Pen) Fit(text string, width int) string {
 	if width <= 0 {
 		return ""
@@ -30,8 +31,8 @@ func (p Pen) Fit(text string, width int) string {
 	return text + strings.Repeat(" ", max(width-p.Width(text), 0))
 }
 
-// cut returns the clusters of a text that fit in width columns, and a sign that there are more. Sequences that color
-// text are kept to the last, so that no color runs on.
+// cut truncates text to the clusters that fit in width columns, followed by a truncation mark. It keeps all color
+// sequences, so that no color leaks into later text.
 func (p Pen) cut(text string, width int) string {
 	decode := ansi.DecodeSequenceWc[string]
 	if p.Clusters {
@@ -54,19 +55,18 @@ func (p Pen) cut(text string, width int) string {
 	return out.String()
 }
 
-// Right is Fit with the text on the right.
+// Right is like Fit, but aligns the text to the right.
 func (p Pen) Right(text string, width int) string {
 	return strings.Repeat(" ", max(width-p.Width(text), 0)) + p.Fit(text, min(p.Width(text), width))
 }
 
-// Center is Fit with the text in the middle.
+// Center is like Fit, but centers the text.
 func (p Pen) Center(text string, width int) string {
 	left := max(width-p.Width(text), 0) / 2
 	return p.Fit(strings.Repeat(" ", left)+text, width)
 }
 
-// Wrap breaks a text into lines of at most width columns, at spaces where there are any. Lines after the first are
-// indented.
+// Wrap breaks text into lines of at most width columns, at spaces if possible. Lines after the first are indented.
 func (p Pen) Wrap(text string, width, indent int) []string {
 	if p.Width(text) <= width {
 		return []string{text}

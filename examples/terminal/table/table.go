@@ -9,7 +9,7 @@ import (
 	"github.com/cardverse/rules/examples/match"
 )
 
-// Table is a match that is being played.
+// Table is a match in progress.
 type Table struct {
 	ctx    context.Context
 	cancel context.CancelFunc
@@ -20,7 +20,7 @@ type Table struct {
 
 // Step is an action that has been applied. The action may be secret, so it can be observed only through a [Tape].
 type Step struct {
-	By     cards.Seat // who acted, which everybody may know
+	By     cards.Seat // the acting seat, which is public
 	Me     match.Look // the result as the human player sees it, or a spectator if there is none
 	action match.Action
 }
@@ -55,7 +55,7 @@ func Serve(ctx context.Context, m match.Match, levels []ai.Level, pick func(n in
 	return t
 }
 
-// next returns what happens next: the deal, what a bot does, or else what the person does, if that is legal.
+// next returns the next actions: a deal, a bot's action, or else the human player's action if it is legal.
 func (t *Table) next(m match.Match, levels []ai.Level, pick func(n int) int, person cards.Seat) ([]match.Action, error) {
 	if err := t.ctx.Err(); err != nil {
 		return nil, err

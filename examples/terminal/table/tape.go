@@ -10,11 +10,11 @@ import (
 type Tape struct {
 	eyes     []cards.Seat
 	round    func(match.View) int
-	steps    []moment    // the first is how the match starts
-	kept     []string    // the position of each step whose number apart divides
-	last     match.Match // at the end
-	shown    match.Match // at the step shown, with what was observed since another
-	at, from int         // the numbers of both
+	steps    []moment    // the first is the initial position
+	kept     []string    // a snapshot every apart steps
+	last     match.Match // at the last step
+	shown    match.Match // at step at, with the observations since step from
+	at, from int         // the current step, and the snapshot that shown was restored from
 	early    bool        // the match ended early, as part of the last step
 }
 
@@ -23,10 +23,10 @@ const apart = 500
 
 // moment holds what is known about a step without replaying it.
 type moment struct {
-	action   match.Action // that led there
-	observed int          // by then
+	action   match.Action // the action that led to this step
+	observed int          // the number of observations so far
 	round    int
-	dealing  bool // chance is next
+	dealing  bool // the chance seat acts next
 }
 
 // NewTape returns a tape of m, positioned at its last step. Eyes lists the viewpoints, at least one; round extracts
@@ -47,7 +47,7 @@ func NewTape(m match.Match, round func(match.View) int, eyes ...cards.Seat) *Tap
 	return t
 }
 
-// Add adds a step. If follow is set, it is shown.
+// Add appends a step. If follow is set, it also seeks to it.
 func (t *Tape) Add(s Step, follow bool) {
 	t.add(s.action)
 	if follow {
@@ -56,11 +56,11 @@ func (t *Tape) Add(s Step, follow bool) {
 }
 
 func (t *Tape) add(a match.Action) {
-	_ = t.last.Apply(a) // it has been carried out before
+	_ = t.last.Apply(a) // already applied once, so it is legal
 	t.note(a)
 }
 
-// note adds how the match stands at the end to the steps.
+// note appends the position of t.last to the steps.
 func (t *Tape) note(a match.Action) {
 	me := t.last.Look(t.eyes[0])
 	t.steps = append(t.steps, moment{a, me.Observed(), t.round(me.View()), t.last.Pending().Has(cards.Chance)})
@@ -70,9 +70,9 @@ func (t *Tape) note(a match.Action) {
 	}
 }
 
-// restore returns the match at a step whose position is kept. It has observed nothing yet.
+// restore returns the match at a snapshot step, without earlier observations.
 func (t *Tape) restore(step int) match.Match {
-	m, _ := t.last.Game().Restore(t.kept[step/apart], t.steps[step].observed) // the game has written it
+	m, _ := t.last.Game().Restore(t.kept[step/apart], t.steps[step].observed) // Position produced this text
 	return m
 }
 
@@ -94,7 +94,7 @@ func (t *Tape) Show(step int) {
 // endEarly repeats a recorded early end, which can fail only if m is over already.
 func endEarly(m match.Match) { _ = m.Terminate(cards.Termination{Cause: cards.EndedEarly}) }
 
-// At returns the number of the step shown.
+// At returns the number of the current step.
 func (t *Tape) At() int { return t.at }
 
 // End returns the number of the last step.
@@ -116,7 +116,7 @@ func (t *Tape) Seen(eye, step int) []match.Document {
 	return t.shown.Look(t.eyes[eye]).Observations(from)[:t.steps[step].observed-from]
 }
 
-// Round returns the number of the round that a step is in.
+// Round returns the round number of a step.
 func (t *Tape) Round(step int) int { return t.steps[step].round }
 
 // Dealing reports whether the chance seat acts after a step.

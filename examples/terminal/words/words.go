@@ -18,12 +18,12 @@ type Rule struct {
 // Words holds the interface text of one language. A string that contains % is a fmt format; the field's comment lists
 // its arguments.
 type Words struct {
-	Short [core7.NumColors + 1]string // names of colors for narrow places
-	Kinds map[string]string           // what sits on a seat: the levels, and person
+	Short [core7.NumColors + 1]string // abbreviated color names
+	Kinds map[string]string           // the names of seat kinds: each level, and "person"
 	Sizes string                      // the terminal is too small: required columns and lines, actual columns and lines
 
 	// The table.
-	Round, RoundOf       string // number; number, of how many
+	Round, RoundOf       string // number; number, total
 	Wins                 string
 	Card1, CardN         string // a number of cards
 	Locked, LockedCard   string // the latter with a color
@@ -41,8 +41,8 @@ type Words struct {
 	YourTurn, Wait, Over  string
 	Restored              string
 	Comment               string // action number, text
-	Choose, Lock, Discard string // what the player of CORE7 is to do
-	ChooseN               string // how many cards of seven
+	Choose, Lock, Discard string // CORE7 prompts
+	ChooseN               string // number of cards chosen, out of seven
 	Return                string // number of cards, recipient
 	RoundOver             string
 	MustPass              string
@@ -54,22 +54,22 @@ type Words struct {
 	DoChoose              string // hand
 	Clause                string // clause, rule
 
-	// Hints and looking back.
+	// Hints and review of earlier steps.
 	Thinking           string
 	HintPresident      string
 	HintCore7          string
 	HintEasy, HintHard string
-	Step               string // number, of how many
-	Jump               string // what is typed
+	Step               string // number, total
+	Jump               string // the typed text
 	HintNone           string
-	Back               string // step, of how many
+	Back               string // step, total
 	Speed              string
 	Paused             string
 	Open, Spect        string
 	Eyes               string // name
 	Interrupted        string
 
-	// Keys, as pairs of a key and what it does.
+	// Key bars, as alternating keys and descriptions.
 	KeysPresident, KeysReturn, KeysCore7, KeysChoose, KeysBack, KeysWatch, KeysReplay, KeysHelp, KeysOver, KeysWait []string
 
 	// Help.
@@ -93,7 +93,7 @@ type Words struct {
 	// Saving.
 	Resume    string // file, round
 	SetAside  string // file
-	Taken     string // file, another one
+	Taken     string // file, alternative file
 	Saved     string // file
 	Finished  string // file
 	YesNo     string
@@ -106,7 +106,7 @@ type Words struct {
 	Mean       string
 	Speedline  string
 	Before     string
-	Partly     string // deals, of how many
+	Partly     string // deals played, total
 	RoundShort string
 	Decisions  string
 	Cost       string
