@@ -34,7 +34,8 @@ import (
 // this view: returning two cards takes two.
 //
 // The rules field overrides the game's default rules, seats lists "learner" or a bot level for each seat, and seed is an
-// integer in a string. Error responses have type unreadable or failed; their message is for people and may change.
+// integer in a string. The players field must agree with the rules. Error responses have type unreadable or failed; their
+// message is for people and may change.
 type Desk struct {
 	mutex   sync.Mutex
 	last    int
@@ -108,7 +109,11 @@ func (d *Desk) Call(request []byte) []byte {
 	row, text := 0, ""
 	switch kind {
 	case "reset", "set", "position", "record", "save", "restore":
-		row = o.Int("row", 0, MaxRows-1)
+		highest := MaxRows - 1
+		if n, _ := strconv.Atoi(string(o.Value("row").Raw())); m != nil && (n < 0 || n > highest) {
+			highest = m.shape.Rows - 1 // so that the parse error gives this batch's range
+		}
+		row = o.Int("row", 0, highest)
 	case "stop", "close":
 	default:
 		o.Fail("type", cards.CodeUnknown, "unknown request type")
@@ -235,13 +240,19 @@ func start(o *wire.Object, options Options) (*Matches, error) {
 	if o.Has("players") {
 		players = o.Int("players", 0, int(cards.MaxSeat))
 	}
+	agrees := func(seats int) bool { // the caller sizes its arrays by players
+		if o.Err() == nil && o.Has("players") && players != seats {
+			o.Fail("players", cards.CodeRange, "the rules have "+strconv.Itoa(seats)+" seats, not "+strconv.Itoa(players))
+		}
+		return o.Err() == nil
+	}
 	switch game {
 	case "president":
-		if r := override(o, president.Default(players)); o.Err() == nil {
+		if r := override(o, president.Default(players)); agrees(r.Players) {
 			return NewPresident(r, options)
 		}
 	case "core7":
-		if r := override(o, core7.Default()); o.Err() == nil {
+		if r := override(o, core7.Default()); agrees(2) {
 			return NewCore7(r, options)
 		}
 	default:
