@@ -27,12 +27,14 @@ func President() Game { return match.President() }
 
 // game returns the named game, or records a parse error at v.
 func (b *Border) game(r *request, v wire.Value, name string) Game {
+	known, separator := "", ": expected "
 	for _, g := range b.games {
 		if g.Name() == name {
 			return g
 		}
+		known, separator = known+separator+g.Name(), " or "
 	}
-	r.FailAt(v, cards.CodeUnknown, "unknown game "+quote(name)+"; the about request lists the games")
+	r.FailAt(v, cards.CodeUnknown, "unknown game "+quote(name)+known)
 	return nil
 }
 
@@ -111,6 +113,16 @@ func read[T any](r *request, member string, document func([]byte) (T, error)) (v
 	}
 	r.Join(notation.ShiftOffset(err, v.Offset()))
 	return value
+}
+
+// viewpoint parses the seat field as a seat or the spectator. It accepts the seats of any match, but its parse error gives
+// the range of m, which may be nil after an earlier parse error.
+func (r *request) viewpoint(m match.Match) int {
+	lowest, highest := int(cards.Spectator), int(cards.MaxSeat)
+	if n, _ := strconv.Atoi(string(r.Value("seat").Raw())); r.Err() == nil && (n < lowest || n > highest) {
+		highest = m.Players() - 1
+	}
+	return r.Int("seat", lowest, highest)
 }
 
 // limit records a parse error at the given field if a player name exceeds MaxName.

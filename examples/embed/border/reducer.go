@@ -38,7 +38,8 @@ func (b *Border) state(r *request) match.Match {
 
 // seatLook closes a request with state and seat fields, and returns what that seat may know.
 func (b *Border) seatLook(r *request) (fullLook, error) {
-	m, seat := b.state(r), r.Int("seat", int(cards.Spectator), int(cards.MaxSeat))
+	m := b.state(r)
+	seat := r.viewpoint(m)
 	if err := r.Close(); err != nil {
 		return nil, err
 	}

@@ -66,7 +66,7 @@ func (b *Border) sit(r *request, m match.Match) (*table, error) {
 
 // look parses the seat field and returns that seat's current Look.
 func (t *table) look(r *request) (match.Look, error) {
-	seat := cards.Seat(r.Int("seat", int(cards.Spectator), int(cards.MaxSeat)))
+	seat := cards.Seat(r.viewpoint(t.match))
 	switch {
 	case r.Err() != nil:
 		return nil, r.Err()
