@@ -3,6 +3,7 @@ package main
 import (
 	"debug/elf"
 	"errors"
+	"io/fs"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -81,6 +82,50 @@ func TestInstall_Staged(t *testing.T) {
 	}
 }
 
+// fakeGo is a go command whose build writes its arguments to the output file, so that no cross-compiler is needed.
+const fakeGo = `#!/bin/sh
+[ "$1" = build ] || exec "$REAL_GO" "$@"
+arguments=$*
+while [ "$1" != -o ]; do shift; done
+echo "$arguments" >"$2"
+: >"${2%.*}.h"
+`
+
+// TestInstall_Target checks that the library is named for GOOS, not for the system that builds it.
+func TestInstall_Target(t *testing.T) {
+	if runtime.GOOS == "windows" {
+		t.Skip("left out: no shell")
+	}
+	realGo, err := exec.LookPath("go")
+	require.NoError(t, err)
+	bin := t.TempDir()
+	require.NoError(t, os.WriteFile(filepath.Join(bin, "go"), []byte(fakeGo), 0o755))
+	t.Setenv("REAL_GO", realGo)
+	t.Setenv("PATH", bin+string(os.PathListSeparator)+os.Getenv("PATH"))
+	t.Setenv("CC", "true")
+	for system, want := range map[string]struct {
+		files []string
+		flags string
+	}{
+		"windows": {[]string{"cardverse.dll"}, "-s -w -o"},
+		"darwin":  {[]string{"libcardverse.1.dylib", "libcardverse.dylib"}, "-install_name,@rpath/libcardverse.1.dylib -o"},
+		"linux":   {[]string{"libcardverse.so", "libcardverse.so.1"}, "-soname,libcardverse.so.1 -o"},
+	} {
+		t.Setenv("GOOS", system)
+		prefix := t.TempDir()
+		require.NoError(t, install(prefix, "lib"))
+		lib := os.DirFS(filepath.Join(prefix, "lib"))
+		files, err := fs.Glob(lib, "*cardverse*")
+		require.NoError(t, err)
+		require.Equal(t, want.files, files)
+		for _, file := range files {
+			arguments, err := fs.ReadFile(lib, file)
+			require.NoError(t, err)
+			require.Contains(t, string(arguments), want.flags)
+		}
+	}
+}
+
 // All packages have one version, and ship current copies of the licences.
 func TestMetadata(t *testing.T) {
 	read := func(path string) string {
@@ -90,6 +135,8 @@ func TestMetadata(t *testing.T) {
 	}
 	require.Contains(t, read("../python/pyproject.toml"), `version = "`+version()+`"`)
 	require.Contains(t, read("../js/package/package.json"), `"version": "`+version()+`"`)
+	require.Contains(t, read("../python/pyproject.toml"), `license = "MIT AND BSD-3-Clause"`)
+	require.Contains(t, read("../js/package/package.json"), `"license": "MIT AND BSD-3-Clause"`)
 	require.Equal(t, read("../../../LICENSE"), read("../python/licenses/LICENSE"))
 	root, err := source.Go(nil, "env", "GOROOT")
 	require.NoError(t, err)
