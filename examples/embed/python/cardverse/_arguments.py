@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import operator
 import warnings
 from collections.abc import Mapping
@@ -12,10 +13,13 @@ from . import LEVELS, Document
 
 def integer(name: str, value: Any, limit: int | None = None) -> int:
     """Return value as an int if that loses nothing. With a limit, it must be in range(limit)."""
+    number = None
     try:
-        number = int(value) if isinstance(value, float) and value.is_integer() else operator.index(value)
+        number = operator.index(value)
     except TypeError:
-        number = None
+        with contextlib.suppress(TypeError, ValueError, OverflowError):  # a whole number of any floating-point type
+            if int(value) == value and getattr(value, "dtype", None) != "bool":
+                number = int(value)
     if number is None or isinstance(value, bool):
         raise ValueError(f"{name}: expected an integer, got {value!r}")
     if limit is not None and not 0 <= number < limit:
@@ -28,6 +32,15 @@ def one_of(name: str, value: Any, *allowed: Any) -> Any:
     if value not in allowed:
         raise ValueError(f"{name}: expected one of {allowed}, got {value!r}")
     return value
+
+
+def bare_view(view: Document) -> Document:
+    """Return view, unless it is a response that contains one, or no dictionary at all."""
+    if not isinstance(view, Mapping):
+        raise TypeError(f"view: expected a view, got {type(view).__name__}")
+    if "view" in view:
+        raise TypeError('view: expected a view, got a response that contains one; pass response["view"]')
+    return view
 
 
 def player_count(players: int | None, rules: Document | None, seats: int | None = None) -> int | None:

@@ -41,6 +41,16 @@ class Conventions(unittest.TestCase):
         np.testing.assert_equal(observation, strict.step(strict.action_masks().argmax())[0])
         self.assertFalse(lenient.step(info["action_mask"].argmax())[4]["illegal_action"])
 
+    def test_whole_numbers(self):
+        env = Env()
+        action = int(env.reset(seed=1)[1]["action_mask"].argmax())
+        want = env.step(action)
+        for kind in float, np.float16, np.float32, np.float64, np.uint8, lambda n: np.array(n, np.float32):
+            env.reset(seed=1)
+            np.testing.assert_equal(env.step(kind(action)), want)
+        for wrong in np.float32(1.5), np.float32("nan"), np.inf, True, np.True_, "1", None:
+            self.assertRaisesRegex(ValueError, "expected an integer", env.step, wrong)
+
     def test_next_step(self):
         """One row behaves exactly like Gymnasium's own vectorization of Env."""
         envs = [gymnasium.make_vec(PRESIDENT, 1, mode, render_mode="ansi") for mode in ("vector_entry_point", "sync")]
