@@ -8,6 +8,19 @@ function rejectNaN(name: string, value: unknown): unknown {
   return value;
 }
 
+/** Returns view, unless it is a response that contains one. */
+function bareView(view: unknown): unknown {
+  if (typeof view === "object" && view !== null && "view" in view) {
+    throw new TypeError("view: expected a view, got a response that contains one; pass response.view");
+  }
+  return view;
+}
+
+function oneAction(action: unknown): unknown {
+  if (typeof action === "object" && !Array.isArray(action)) return action;
+  throw new TypeError(`action: expected one action, such as legal(state, seat)[0], got ${Array.isArray(action) ? "array" : typeof action}`);
+}
+
 export async function reducer<G extends Game>(game: G, { wasm, language }: Omit<StartOptions, "worker"> = {}): Promise<Reducer<G>> {
   const { ask } = await load(wasm);
 
@@ -31,15 +44,16 @@ export async function reducer<G extends Game>(game: G, { wasm, language }: Omit<
     deal: (state, seed) => step(call("deal", { state, seed })),
     pending: (state) => call<border.Status>("status", { state }).pending,
     legal: (state, seat, options) => call<{ actions: Returns<"legal"> }>("actions", { ...options, state, seat }).actions,
-    apply: (state, action) => step(call("apply", { state, action })),
+    apply: (state, action) => step(call("apply", { state, action: oneAction(action) })),
     result: (state) => call<{ result: Returns<"result"> }>("status", { state }).result,
     view: (state, seat) => call<{ view: Returns<"view"> }>("look", { state, seat }).view,
     observe: (events, seat) => {
-      if (!Number.isInteger(seat)) throw new RangeError(`seat: expected an integer, got ${seat}`);
+      if (typeof events?.map !== "function") throw new TypeError("events: expected an array, such as step.events");
+      if (!Number.isInteger(seat)) throw new RangeError(`seat: expected an integer, got ${typeof seat === "number" ? seat : typeof seat}`);
       return events.map((event) => event.private.find((own) => own.seat === seat)?.observation ?? event.public);
     },
-    advance: (view, observations) => call<{ view: Returns<"view"> }>("advance", { view, observations }).view,
-    sample: (view, seed) => call<{ state: State<G> }>("sample", { view, seed }).state,
-    choose: (view, level, seed) => call<{ actions: [Returns<"choose">] }>("choose", { view, level, seed }).actions[0],
+    advance: (view, observations) => call<{ view: Returns<"view"> }>("advance", { view: bareView(view), observations }).view,
+    sample: (view, seed) => call<{ state: State<G> }>("sample", { view: bareView(view), seed }).state,
+    choose: (view, level, seed) => call<{ actions: [Returns<"choose">] }>("choose", { view: bareView(view), level, seed }).actions[0],
   };
 }

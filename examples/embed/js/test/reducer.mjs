@@ -63,4 +63,14 @@ loads.forEach(checkLoad);
 assert.throws(() => rules.create({ players: Number.NaN }), RangeError);
 assert.throws(() => rules.observe([]), RangeError);
 await assert.rejects(reducer("chess"), EngineError);
+
+const step = rules.deal(rules.create(), "seed");
+const response = { v: 1, type: "view", view: rules.view(step.state, 0) };
+assert.throws(() => rules.advance(response, []), /pass response.view/);
+assert.throws(() => rules.sample(response, "seed"), /pass response.view/);
+assert.throws(() => rules.choose(response, "easy", "seed"), /pass response.view/);
+assert.throws(() => rules.apply(step.state, rules.legal(step.state, 0)), /expected one action.*got array/);
+assert.throws(() => rules.apply(step.state, 3), /expected one action.*got number/);
+assert.throws(() => rules.observe(step.events, "0"), /expected an integer, got string/);
+assert.throws(() => rules.observe(step, 0), /step.events/);
 console.log(`reducer: ${cases.length} cases and ${matches.length} matches`);

@@ -13,6 +13,7 @@ import itertools
 import os
 import pathlib
 import time
+import zipfile
 
 import numpy as np
 
@@ -42,8 +43,11 @@ class Network:
     @classmethod
     def load(cls, path: str | pathlib.Path) -> Network:
         """Read a network that save wrote."""
-        with np.load(path) as file:
-            players, weights = int(file["players"]), [file[f"arr_{i}"] for i in range(4)]
+        try:
+            with open(path, "rb") as stream, np.load(stream) as file:
+                players, weights = int(file["players"]), [file[f"arr_{i}"] for i in range(4)]
+        except (ValueError, KeyError, EOFError, zipfile.BadZipFile):
+            raise ValueError(f"{path} is not a network saved by cardverse.learn") from None
         network = cls(Shape("core7" if players == 2 else "president", players), len(weights[2]), np.random.default_rng(0))
         network.weights = weights
         return network

@@ -12,7 +12,7 @@ import numpy as np
 from numpy.typing import ArrayLike, NDArray
 
 from . import LEVELS, Document
-from ._arguments import integer, one_of, player_count
+from ._arguments import bare_view, integer, one_of, player_count
 from .train import SKIP, Matches, Shape, _train
 
 __all__ = ["Evaluation", "Policy", "choose", "decode", "encode", "evaluate"]
@@ -37,7 +37,12 @@ class Evaluation(NamedTuple):
 
 
 def _actions(policy: Policy, observations: NDArray[np.uint8], masks: NDArray[np.bool_]) -> NDArray[Any]:
-    actions = np.asarray(policy(observations, masks))
+    try:
+        actions = np.asarray(policy(observations, masks))
+    except TypeError as error:
+        if hasattr(policy, "choose"):
+            raise TypeError("policy: expected a function of observations and masks; pass network.choose instead") from error
+        raise
     if actions.shape != (len(masks),) or actions.dtype.kind not in "iu" or (actions < 0).any():
         raise ValueError(f"policy: expected {len(masks)} action numbers, got {actions!r}")
     return actions
@@ -81,13 +86,13 @@ def encode(
 
     observations are that seat's, at least from the start of the round. chosen has the first number of a two-card return.
     """
-    response = _train(type="encode", view=view, observations=list(observations), actions=list(chosen))
+    response = _train(type="encode", view=bare_view(view), observations=list(observations), actions=list(chosen))
     return np.array(response["observation"], np.uint8), np.array(response["mask"], np.bool_)
 
 
 def decode(view: Document, *numbers: int) -> Document | None:
     """Return the action for an action number. Returning two cards takes two numbers; with only one, the result is None."""
-    return _train(type="decode", view=view, actions=numbers).get("action")
+    return _train(type="decode", view=bare_view(view), actions=numbers).get("action")
 
 
 def choose(policy: Policy, view: Document, observations: Sequence[Document]) -> Document:

@@ -3,17 +3,19 @@
     state, events = reducer.create("president").deal(seed=7)
     state, events = state.apply(state.legal(0)[0])
 
-Actions, views and observations are dictionaries. Invalid input raises cardverse.Error.
+Actions, views and observations are dictionaries. An argument of the wrong type raises TypeError, and other invalid input
+raises cardverse.Error.
 """
 
 from __future__ import annotations
 
 import operator
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
 from . import Document, _done
+from ._arguments import bare_view
 
 __all__ = ["CHANCE", "State", "Step", "advance", "choose", "create", "observe", "resume", "sample"]
 
@@ -34,6 +36,10 @@ class State:
 
     position: str = field(repr=False)
 
+    def __post_init__(self) -> None:
+        if not isinstance(self.position, str):
+            raise TypeError(f"position: expected a string, such as state.position, got {type(self.position).__name__}")
+
     @property
     def game(self) -> str:
         """The name of the game."""
@@ -48,6 +54,8 @@ class State:
 
     def apply(self, action: Document) -> Step:
         """Apply an action, or raise cardverse.Error if it is illegal."""
+        if not isinstance(action, Mapping):
+            raise TypeError(f"action: expected one action, such as state.legal(seat)[0], got {type(action).__name__}")
         return _step(self._call("apply", action=action))
 
     def pending(self) -> list[int]:
@@ -69,6 +77,10 @@ class State:
 
 def _step(response: Document) -> Step:
     return Step(State(response["state"]), response["events"])
+
+
+def _call_with_view(kind: str, view: Document, **fields: Any) -> Document:
+    return _done(type=kind, game=bare_view(view).get("game"), view=view, **fields)
 
 
 def _seed(seed: str | int) -> str:
@@ -93,14 +105,14 @@ def observe(events: Iterable[Document], seat: int) -> list[Document]:
 
 def advance(view: Document, observations: Iterable[Document]) -> Document:
     """Return the view after all its seat's observations of one or more actions."""
-    return dict(_done(type="advance", game=view.get("game"), view=view, observations=list(observations))["view"])
+    return dict(_call_with_view("advance", view, observations=list(observations))["view"])
 
 
 def sample(view: Document, seed: str | int) -> State:
     """Return a determinization: a random state that is consistent with a view."""
-    return State(_done(type="sample", game=view.get("game"), view=view, seed=_seed(seed))["state"])
+    return State(_call_with_view("sample", view, seed=_seed(seed))["state"])
 
 
 def choose(view: Document, level: str, seed: str | int) -> Document:
     """Return the action of a bot that knows only the view."""
-    return dict(_done(type="choose", game=view.get("game"), view=view, level=level, seed=_seed(seed))["actions"][0])
+    return dict(_call_with_view("choose", view, level=level, seed=_seed(seed))["actions"][0])

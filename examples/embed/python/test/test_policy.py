@@ -3,10 +3,12 @@
 import copy
 import itertools
 import multiprocessing
+import pathlib
 import pickle
 import re
 import tempfile
 import unittest
+from unittest import mock
 
 import cardverse
 import numpy as np
@@ -127,6 +129,11 @@ class Policy(unittest.TestCase):
         self.assertRaisesRegex(cardverse.Error, "cannot act", policy.decode, state.view(1), 0)
         self.assertRaisesRegex(cardverse.Error, "action 0", policy.decode, state.view(0), 0)
         self.assertRaisesRegex(ValueError, "policy", policy.evaluate, lambda *_: 0)
+        network = learn.Network(Shape("president"), 8, np.random.default_rng(1))
+        self.assertRaisesRegex(TypeError, "pass network.choose", policy.evaluate, network, deals=2)
+        response = cardverse.open("president", ["person"] * 4).view(0)
+        self.assertRaisesRegex(TypeError, "pass response", policy.encode, response, [])
+        self.assertRaisesRegex(TypeError, "pass response", policy.decode, response, 0)
 
     def test_evaluate(self):
         """With rotated seats and paired deals, a bot scores exactly par against itself."""
@@ -141,6 +148,31 @@ class Policy(unittest.TestCase):
         with tempfile.TemporaryDirectory() as folder:
             network.save(f"{folder}/network")
             np.testing.assert_equal(learn.Network.load(f"{folder}/network")(now.observations), network(now.observations))
+            path = pathlib.Path(folder, "network")
+            for content in path.read_bytes()[:100], b"<svg></svg>", b"":
+                path.write_bytes(content)
+                self.assertRaisesRegex(ValueError, "not a network saved by", learn.Network.load, path)
+
+    def test_training_reward(self):
+        """In every row, the network learns from the reward of the learner's seat."""
+
+        class Marked(learn._Rotation):
+            def step(self, actions):
+                now = super().step(actions)
+                now.rewards[:] = 1
+                for seat, rows in enumerate(self.shares):
+                    now.rewards[rows, seat] = 10 + seat
+                return now
+
+        with (
+            tempfile.TemporaryDirectory() as folder,
+            mock.patch("sys.argv", ["learn", "--hidden", "8", "--picture", f"{folder}/curve.svg"]),
+            mock.patch.object(learn, "_Rotation", Marked),
+            mock.patch.object(learn.Network, "learn", side_effect=InterruptedError) as update,
+        ):
+            self.assertRaises(InterruptedError, learn.main)
+        _, _, above_par, _ = update.call_args.args
+        self.assertEqual(set(above_par + 2.5), {10, 11, 12, 13})
 
 
 if __name__ == "__main__":

@@ -117,6 +117,20 @@ class Reducer(unittest.TestCase):
         record = cardverse.open("core7", ["person", "person"]).record()
         self.rejects("ended", reducer.resume, record.replace("]\n", ']\n[Status "resigned 1"]\n', 1))
 
+    def test_messages(self):
+        state = reducer.create("president").deal(1).state
+        match = cardverse.open("president", ["person"] * 4)
+        for function, *arguments in (reducer.advance, []), (reducer.sample, 1), (reducer.choose, "easy", 1):
+            self.assertRaisesRegex(TypeError, "pass response", function, match.view(0), *arguments)
+            self.assertRaisesRegex(TypeError, "expected a view, got State", function, state, *arguments)
+        for wrong in state.legal(0), 3:
+            self.assertRaisesRegex(TypeError, "expected one action", state.apply, wrong)
+        self.assertRaisesRegex(TypeError, "state.position", reducer.State, state)
+        for function in state.view, state.legal, match.view:
+            for seat in -2, 15:
+                self.assertRaisesRegex(cardverse.Error, r"from -1 to 3\b", function, seat)
+        self.assertRaisesRegex(cardverse.Error, "expected core7 or president", reducer.create, "President")
+
     def test_error_in_pool(self):
         with multiprocessing.get_context("spawn").Pool(1) as pool:
             result = pool.apply_async(reducer.create("president").apply, [{"type": "pass", "seat": 0}])
