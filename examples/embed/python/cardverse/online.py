@@ -54,8 +54,8 @@ def _main() -> None:
     tables = arguments.server.rstrip("/") + "/api/tables"
     try:
         network = Network.load(arguments.network)
-    except (OSError, ValueError, KeyError, EOFError) as error:
-        parser.error(str(error) if isinstance(error, OSError) else f"{arguments.network} was not saved by cardverse.learn")
+    except (OSError, ValueError) as error:
+        parser.error(str(error))
 
     if arguments.table:
         if len(_send(f"{tables}/{arguments.table}")["seats"]) != network.players:
@@ -83,6 +83,9 @@ def _play(network: Network, url: str, token: str) -> None:
     observations: list[Document] = []
     while True:
         table = _send(f"{url}?from={match}.{seen}", token)
+        if not match and table["state"] == "over":  # joined between matches
+            time.sleep(0.5)
+            continue
         if match and table["match"] != match:
             return
         match, seen = table["match"], table["observed"]

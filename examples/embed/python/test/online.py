@@ -3,6 +3,7 @@
 import signal
 import subprocess
 import sys
+import time
 import unittest
 
 from cardverse.online import _send
@@ -29,6 +30,25 @@ class Online(unittest.TestCase):
                 self.assertEqual(client.returncode, 130 if interrupt else 0)
             self.assertFalse(_send(url)["seats"][seat]["here"])
         self.assertEqual(_send(url)["state"], "over")
+
+    def test_between_matches(self):
+        """After a finished match, the client waits for the next one and plays it."""
+        ann = _send(TABLES, body={"game": "president", "name": "Ann"})
+        url = f"{TABLES}/{ann['table']}"
+        _send(f"{url}/matches", ann["token"], {})
+        while (table := _send(url, ann["token"]))["state"] != "over":
+            for action in table["view"]["legal"][:1]:
+                _send(f"{url}/actions", ann["token"], {"match": 1, "made": table["made"], "action": action})
+            time.sleep(0.05)
+        with subprocess.Popen([*COMMAND, "--table", ann["table"]], stdout=subprocess.PIPE, text=True) as client:
+            self.assertIn("Seat 1", client.stdout.readline())
+            self.assertRaises(subprocess.TimeoutExpired, client.wait, 2)
+            _send(f"{url}/matches", ann["token"], {})
+            _send(f"{url}/seats", ann["token"], method="DELETE")
+            client.communicate(timeout=120)
+            self.assertEqual(client.returncode, 0)
+        table = _send(url)
+        self.assertEqual((table["match"], table["state"]), (2, "over"))
 
     def test_no_table(self):
         result = subprocess.run([*COMMAND, "--table", "nope"], capture_output=True, text=True, check=False)
