@@ -9,8 +9,8 @@
 //
 // # Requests
 //
-// Every request has "v":1 and a type. Fields in brackets are optional. See examples/schema for the full JSON Schema and
-// TypeScript declarations.
+// Every request has "v":1 and a type. Fields in brackets are optional. The full JSON Schema and TypeScript declarations
+// are border.schema.json and border.d.ts in examples/embed/js/package.
 //
 //	type          fields                                 response
 //	about                                                about: games, bot levels, languages, limits

@@ -23,7 +23,7 @@ What there is:
     cardverse.gymnasium    environments for Gymnasium
     cardverse.pettingzoo   an environment for PettingZoo
 
-Documents, such as what view returns, are described in github.com/cardverse/rules/examples/schema (border.d.ts).
+Documents, such as what view returns, are described in github.com/cardverse/rules/examples/embed/js/package (border.d.ts).
 
 Any thread may call at any time. The engine is loaded at the first call, not by the import, and it does not survive a fork:
 so let a parent that forks only import the package, or start its children with "spawn". It is written in Go, and there can be
