@@ -104,12 +104,37 @@ func Start(n Node) (nc *nats.Conn, stop func(), err error) {
 		ended <- true // waits for recoverStorage
 		nc.Close()
 		_ = os.Remove(filepath.Join(n.Dir, client))
-		ns.Shutdown() // transfers leadership first
+		n.handOver(ns)
+		ns.Shutdown()
 		ns.WaitForShutdown()
 		embedded.Delete(nc)
 		n.writeManifest()
 		unlock()
 	}, nil
+}
+
+// handOver waits until other nodes lead all replicated streams. NATS also steps down in Shutdown, but a busy server may
+// exit before a transfer is complete, and the others then wait for an election timeout.
+func (n Node) handOver(ns *server.Server) {
+	const account = server.DEFAULT_GLOBAL_ACCOUNT
+	// With fewer than two other nodes, no quorum would remain.
+	for end := time.Now().Add(timeout); ns.NumRemotes() >= 2 && time.Now().Before(end); time.Sleep(10 * time.Millisecond) {
+		info, err := ns.Jsz(&server.JSzOptions{Account: account, Accounts: true, Streams: true})
+		if err != nil || len(info.AccountDetails) == 0 {
+			return
+		}
+		done := true
+		for _, s := range info.AccountDetails[0].Streams {
+			// A stream without a leader may be about to elect this node.
+			if c := s.Cluster; c != nil && len(c.Replicas) > 0 && (c.Leader == n.Name || c.Leader == "") {
+				done = false
+				_ = ns.JetStreamStepdownStream(account, s.Name) // the next pass retries
+			}
+		}
+		if done {
+			return
+		}
+	}
 }
 
 // client is the file that contains the URL, including its access token.
