@@ -131,12 +131,16 @@ func (o *options) log(log *slog.Logger) (*nats.Conn, func(), error) {
 		}
 		return nc, nc.Close, nil
 	}
+	return journal.Start(o.node(log))
+}
+
+func (o *options) node(log *slog.Logger) journal.Node {
 	n := journal.Node{Name: o.name, Dir: o.data, Secret: o.secret, Sync: o.fsync, Log: log}
 	if o.peers != "" {
 		n.Routes = strings.Split(o.peers, ",")
 		n.Listen, n.Routes = n.Routes[0], n.Routes[1:]
 	}
-	return journal.Start(n)
+	return n
 }
 
 func (o *options) settings(log *slog.Logger) journal.Options {

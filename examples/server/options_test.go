@@ -84,6 +84,6 @@ func TestOptions_Fsync(t *testing.T) {
 		flags := newFlags("", "")
 		o.define(flags)
 		require.NoError(t, o.read(flags, strings.Fields(args)))
-		require.Equal(t, want, o.fsync, args)
+		require.Equal(t, want, o.node(nil).Sync, args)
 	}
 }

@@ -28,8 +28,11 @@ type cluster struct {
 	stops []func()
 }
 
-func newCluster(t *testing.T, n int) *cluster {
-	c := &cluster{T: t, dir: t.TempDir()}
+func newCluster(t *testing.T, n int) *cluster { return newClusterIn(t, t.TempDir(), n) }
+
+// newClusterIn starts nodes in the subdirectories node0, node1 and so on.
+func newClusterIn(t *testing.T, dir string, n int) *cluster {
+	c := &cluster{T: t, dir: dir}
 	for range n {
 		c.add()
 	}
@@ -131,7 +134,8 @@ func (c *cluster) stall(i int, f func()) time.Duration {
 func TestCluster(t *testing.T) {
 	c := newCluster(t, 3)
 	balanced := func(context.Context) bool {
-		return len(slices.Compact(slices.Sorted(slices.Values(c.leaders(0))))) == 3
+		leaders := slices.Compact(slices.Sorted(slices.Values(c.leaders(0))))
+		return len(leaders) == 3 && leaders[0] != ""
 	}
 	c.until(balanced)
 	var checks sync.WaitGroup
@@ -236,4 +240,34 @@ func TestCluster_Replicas(t *testing.T) {
 		newest, _ := j.Newest(ctx, table)
 		return string(newest.Text) == "first"
 	})
+}
+
+// A single node's log keeps its settings when it is copied to a new cluster, which has to create its streams again.
+func TestCluster_Grow(t *testing.T) {
+	single, dir := t.TempDir(), t.TempDir()
+	nc, stop, err := Start(Node{Dir: single})
+	require.NoError(t, err)
+	j, err := Open(t.Context(), nc, Options{Keep: 1000 * time.Hour, Most: 5 << 30})
+	require.NoError(t, err)
+	require.NoError(t, j.Keep(t.Context(), "record.a.1", []byte("record")))
+	stop()
+	require.NoError(t, os.Remove(filepath.Join(single, "alone")))
+	for i := range 3 {
+		require.NoError(t, os.CopyFS(filepath.Join(dir, fmt.Sprint("node", i)), os.DirFS(single)))
+	}
+
+	c := newClusterIn(t, dir, 3)
+	c.until(func(ctx context.Context) bool {
+		text, _ := c.nodes[0].Kept(ctx, "record.a.1")
+		return string(text) == "record"
+	})
+	for _, at := range append(locations("*"), location{stream: documentStream}) {
+		info, err := c.nodes[0].stream(t.Context(), at.stream)
+		require.NoError(t, err)
+		require.EqualValues(t, 1<<30, info.Config.MaxBytes, at.stream)
+		require.Equal(t, 3, info.Config.Replicas, at.stream)
+		if at.stream == documentStream {
+			require.Equal(t, 1000*time.Hour, info.Config.MaxAge)
+		}
+	}
 }

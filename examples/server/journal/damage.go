@@ -8,6 +8,7 @@ import (
 	"hash/crc32"
 	"io/fs"
 	"os"
+	"path"
 	"path/filepath"
 	"sync"
 
@@ -33,16 +34,16 @@ var embedded sync.Map
 
 // manifest describes the files at a clean shutdown.
 type manifest struct {
-	Index  uint32           // a checksum of NATS's own indexes, which shows whether another version has run since
-	Blocks map[string]int64 // sizes by path
+	Indexes map[string]uint32 // checksums of NATS's own indexes by directory; they change if another version runs
+	Blocks  map[string]int64  // sizes by path
 }
 
 func scanFiles(dir fs.FS) manifest {
-	m := manifest{Blocks: map[string]int64{}}
+	m := manifest{Indexes: map[string]uint32{}, Blocks: map[string]int64{}}
 	indexes, _ := fs.Glob(dir, messageDirs+"index.db")
 	for _, name := range indexes {
 		data, _ := fs.ReadFile(dir, name)
-		m.Index = crc32.Update(m.Index, crc32.IEEETable, data)
+		m.Indexes[path.Dir(name)] = crc32.ChecksumIEEE(data)
 	}
 	blocks, _ := fs.Glob(dir, messageDirs+"*.blk")
 	for _, name := range blocks {
@@ -63,9 +64,10 @@ func (n Node) checkFiles() error {
 	var before manifest
 	dir, finding := os.DirFS(n.Dir), ""
 	now := scanFiles(dir)
-	if text, _ := fs.ReadFile(dir, manifestFile); json.Unmarshal(text, &before) == nil && before.Index == now.Index {
+	if text, _ := fs.ReadFile(dir, manifestFile); json.Unmarshal(text, &before) == nil {
 		for name, size := range before.Blocks {
-			if now.Blocks[name] < size {
+			index, exists := now.Indexes[path.Dir(name)]
+			if rewritten := exists && index != before.Indexes[path.Dir(name)]; !rewritten && now.Blocks[name] < size {
 				finding += fmt.Sprintf("%s has %d of %d bytes\n", name, now.Blocks[name], size)
 			}
 		}

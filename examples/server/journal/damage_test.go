@@ -16,9 +16,9 @@ func TestDamage(t *testing.T) {
 	for name, c := range map[string]struct {
 		entries int // of equal size
 		crash   bool
-		percent int64 // of the block that remains
+		percent int64 // of the block that remains; -1 removes its stream
 	}{
-		"shutdown": {10, false, 100}, "crash": {10, true, 100}, "emptied": {10, false, 0},
+		"shutdown": {10, false, 100}, "crash": {10, true, 100}, "emptied": {10, false, 0}, "removed": {10, false, -1},
 		"cut between messages": {10, false, 50}, "cut within a message": {11, false, 50}, "cut after a crash": {11, true, 50},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -51,14 +51,21 @@ func TestDamage(t *testing.T) {
 			block := filepath.Join(dir, "jetstream/$G/streams/TABLES-1/msgs/1.blk")
 			info, err := os.Stat(block)
 			require.NoError(t, err)
-			require.NoError(t, os.Truncate(block, info.Size()*c.percent/100))
+			if c.percent < 0 {
+				require.NoError(t, os.RemoveAll(filepath.Dir(filepath.Dir(block))))
+			} else {
+				require.NoError(t, os.Truncate(block, info.Size()*c.percent/100))
+			}
 			if c.percent < 100 {
-				for range 2 {
+				for start := range 2 {
 					log := run(func(j *Journal) {
 						require.ErrorIs(t, j.Healthy(t.Context()), ErrDamaged)
 						require.EqualValues(t, 1, testutil.ToFloat64(damaged))
 					})
 					require.Regexp(t, "ERROR.*damaged.*TABLES-1/msgs/1.blk", log)
+					if start == 0 && c.percent == 50 && !c.crash {
+						require.Regexp(t, "WARN.*nats: .*TABLES-1", log)
+					}
 				}
 				require.NoError(t, os.Remove(filepath.Join(dir, damageFile)))
 			}

@@ -23,3 +23,11 @@ func TestNatsLog(t *testing.T) {
 	}
 	require.Equal(t, 4, strings.Count(text.String(), "\n"), text.String())
 }
+
+func TestSync(t *testing.T) {
+	for _, sync := range []bool{false, true} {
+		o, err := Node{Sync: sync}.options()
+		require.NoError(t, err)
+		require.Equal(t, sync, o.SyncAlways)
+	}
+}

@@ -2,9 +2,12 @@ package journal
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"log/slog"
+	"os"
+	"path/filepath"
 	"reflect"
 	"strconv"
 	"time"
@@ -107,7 +110,9 @@ func (j *Journal) configure(ctx context.Context, sharded bool) error {
 			return fmt.Errorf("configure stream %s: %w", c.Name, err)
 		}
 	}
-	j.sharded.Store(sharded)
+	if j.sharded.Store(sharded); sharded {
+		j.log.Info("sharding enabled for new tables")
+	}
 	return nil
 }
 
@@ -121,10 +126,12 @@ func (j *Journal) ensure(ctx context.Context, want jetstream.StreamConfig) error
 		return err
 	}
 	if info == nil {
-		if _, err = j.js.CreateStream(ctx, want); errors.Is(err, jetstream.ErrStreamNameAlreadyInUse) { // by another server
-			return nil
+		if _, err = j.js.CreateStream(ctx, j.inherit(want)); !errors.Is(err, jetstream.ErrStreamNameAlreadyInUse) {
+			return err
 		}
-		return err
+		if info, err = j.stream(ctx, want.Name); info == nil { // another server created it, with its own options
+			return err
+		}
 	}
 	c, change := info.Config, j.options.Change
 	c.Discard = want.Discard // earlier releases dropped the oldest records
@@ -151,6 +158,28 @@ func (j *Journal) ensure(ctx context.Context, want jetstream.StreamConfig) error
 		_, err = j.js.UpdateStream(ctx, c)
 	}
 	return err
+}
+
+// inherit returns c with the limits that an embedded server has on disk for that stream, unless the options change them.
+// A new cluster does not list the streams that were copied from a single node. Creating them adopts their messages, and
+// would at once delete those older than the default retention time.
+func (j *Journal) inherit(c jetstream.StreamConfig) jetstream.StreamConfig {
+	n, ok := embedded.Load(j.js.Conn())
+	if !ok {
+		return c
+	}
+	var stored jetstream.StreamConfig
+	text, _ := os.ReadFile(filepath.Join(n.(Node).Dir, "jetstream", "$G", "streams", c.Name, "meta.inf"))
+	if json.Unmarshal(text, &stored) != nil {
+		return c
+	}
+	if !j.options.Change.Keep {
+		c.MaxAge = stored.MaxAge
+	}
+	if !j.options.Change.Most {
+		c.MaxBytes = stored.MaxBytes
+	}
+	return c
 }
 
 // wouldTruncate reports whether an old NATS server might delete messages to meet a lower limit. The margin is for

@@ -68,14 +68,9 @@ func (j *Journal) trySharding(ctx context.Context) {
 	if err == nil {
 		err = j.configure(ctx, true)
 	}
-	if j.js.Conn().IsClosed() {
-		return
-	}
-	if err != nil {
+	if err != nil && !j.js.Conn().IsClosed() {
 		j.log.Warn("cannot enable sharding yet", "error", err)
-		return
 	}
-	j.log.Info("sharding enabled for new tables")
 }
 
 // hasV1Server reports whether a v1 server uses the log. Only v1 creates a consumer when notified of an unknown table,

@@ -39,7 +39,7 @@ func TestVerify(t *testing.T) {
 	}
 	end := strings.LastIndex(climb[:strings.Index(climb, `"deals"`)], "{")
 	for _, c := range []struct{ text, at, old, new, want string }{
-		{duel, `"lock"`, `"color": "`, `"color": "x`, ", record.actions[2].color: unknown value \"xred\": expected one of red, green, blue, gray (unknown_value)"},
+		{duel, `"lock"`, `"color": "`, `"color": "x`, ", record.actions[2].color: unknown value \"xgray\": expected one of red, green, blue, gray (unknown_value)"},
 		{duel, `"lock"`, `"seat"`, `"seats"`, ", record.actions[2].seat: the field seat is missing (missing_member)"},
 		{duel, `"record"`, `"game": "core7"`, `"game": "chess"`, `a record of "chess", but core7 or president is expected`},
 		{duel, `"deals"`, `[]`, `[{"commitment": "\u001b", "salt": ""}]`, "0 rounds, but 1 commitments"},
