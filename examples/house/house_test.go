@@ -75,7 +75,7 @@ func TestREADME(t *testing.T) {
 	example, err := os.ReadFile("example_test.go")
 	require.NoError(t, err)
 	_, rule, _ := strings.Cut(string(example), "// noLastTwo is")
-	rule, _, found := strings.Cut(rule, "// What the rule forbids")
+	rule, _, found := strings.Cut(rule, "// A forbidden action")
 	require.True(t, found)
 	require.True(t, strings.Contains(string(readme), strings.TrimSpace(rule)), "it shows another rule than example_test.go has")
 }
