@@ -14,15 +14,19 @@ import (
 	"github.com/cardverse/rules/cards/internal/jsontext"
 )
 
-// requireScan asserts that what is taken for a document is one to encoding/json, and that a fault has its place.
+// requireScan asserts that the scanner accepts the same documents as encoding/json, and that an error has the right code
+// and offset.
 func requireScan(t require.TestingT, data []byte) {
-	s := jsontext.Scanner{Data: data}
+	s := jsontext.Scanner{Data: data, At: jsontext.Mark(data)}
 	start, end := s.Whole()
 	err := flaw(&s)
 	s.Space()
+	if rest, ok := bytes.CutPrefix(data, []byte("\ufeff")); ok {
+		data = append([]byte("   "), rest...) // encoding/json rejects a byte order mark; spaces keep the offsets
+	}
 	whole := err == nil && s.At == len(data)
 	if whole != (json.Valid(data) && utf8.Valid(data)) || whole != (jsontext.Value(data) != nil) {
-		require.Fail(t, "encoding/json differs", "%q: %v", data, err)
+		require.Fail(t, "encoding/json differs", "%q: %v", s.Data, err)
 	}
 	if err == nil {
 		if !json.Valid(data[start:end]) {
@@ -30,30 +34,36 @@ func requireScan(t require.TestingT, data []byte) {
 		}
 		return
 	}
-	p, ok := err.(*cards.ParseError)
-	blank := len(bytes.TrimLeft(data, " \t\r\n")) == 0
-	proper := ok && p.Offset < len(data)
+	p, proper := err.(*cards.ParseError)
 	switch {
-	case !ok:
-	case p.Code == cards.CodeEmpty, p.Code == cards.CodeEnd:
-		proper = p.Offset == len(data) && blank == (p.Code == cards.CodeEmpty)
-	case p.Code == cards.CodeUTF16:
-		require.Contains(t, string(data[:2]), "\x00")
-		return // it is refused for its first byte, the decoder stops at the second
+	case !proper:
+	case looksLikeUTF16(data):
+		proper = p.Code == cards.CodeUTF16 && p.Offset == 0
+	case len(bytes.TrimLeft(data, " \t\r\n")) == 0:
+		proper = p.Code == cards.CodeEmpty && p.Offset == len(data)
+	case p.Code == cards.CodeEnd:
+		proper = p.Offset == len(data)
 	default:
-		proper = proper && utf8.Valid(data[:p.Offset]) && (p.Code == cards.CodeSyntax || p.Code == cards.CodeUTF8)
+		proper = p.Offset < len(data) && utf8.Valid(data[:p.Offset]) && (p.Code == cards.CodeSyntax || p.Code == cards.CodeUTF8)
 	}
 	if !proper {
-		require.Fail(t, "not a proper error", "%q: %v", data, err)
+		require.Fail(t, "not a proper error", "%q: %v", s.Data, err)
 	}
-	if utf8.Valid(data) {
+	if utf8.Valid(data) && p.Code != cards.CodeUTF16 { // UTF-16 is reported at the first byte; the decoder may stop at the second
 		requireAsDecoder(t, data, p)
 	}
+}
+
+// looksLikeUTF16 reports whether data starts with a UTF-16 byte order mark or has a zero in its first two bytes.
+func looksLikeUTF16(data []byte) bool {
+	front := string(data[:min(2, len(data))])
+	return front == "\xff\xfe" || front == "\xfe\xff" || strings.Contains(front, "\x00")
 }
 
 // scraps are what documents and near misses are made of.
 var scraps = []string{
 	"{", "}", "[", "]", ",", ":", `"`, `\`, "u", "0", "1", "-", "+", ".", "e", " ", "t", "true", "\x00", "ก",
+	"\ufeff", "\xff", "\xfe", // the byte order marks of UTF-8 and, in pairs, of UTF-16
 }
 
 // TestScanShort tries every text of up to four scraps.
