@@ -102,7 +102,7 @@ func TestFaults(t *testing.T) {
 			{`"flag":true`, `"flag":true,^"\ud800":1`}, {`"flag":true`, `"flag":true,^"FLAG":true`},
 			// Long s and the Kelvin sign fold to s and k for encoding/json.
 			{`"flag":true`, `"flag":true,^"li` + "ſ" + `t":[]`}, {`{"k":-3}`, `{^"` + "\u212a" + `":-3}`},
-			{goodSheet, `{` + strings.Join(memberNames(64), `:0,`) + `:0,^"more":`},
+			{goodSheet, `{` + strings.Join(memberNames(maxMembers), `:0,`) + `:0,^"more":`},
 		},
 		cards.CodeRepeated: {
 			{`"flag":true`, `"flag":true, ^"fl\u0061g":true`}, {`"flag":true`, `"\u0066lag":true,"text2":{}, ^"text2":{}`},
@@ -370,7 +370,8 @@ func FuzzObject(f *testing.F) {
 		`{"":"","A":true,"a":null}`,
 		`{"a":1.0,"b":-0,"c":10e-1,"d":1.50E+1,"e":0e9999,"f":1e9999,"g":0.10e1,"h":null}`, "\ufeff{\"a\":1}", `{"a":`, "{\x00",
 		`{"a":"\uD83C\u0041"}`, `{"a":9223372036854775808,"b":-9223372036854775808}`, `{"\ud800":1,"\ufffd":2}`,
-		`{"a":` + strings.Repeat("[", 20), `{"a":{"a":{"a":{"a":1}}}} x`,
+		`{"a":` + strings.Repeat("[", 20), `{"a":{"a":{"a":{"a":1}}}} x`, `{"a":null,"a":1}`,
+		`{` + strings.Join(memberNames(maxMembers), `:0,`) + `:0}`, `{` + strings.Join(memberNames(maxMembers+1), `:0,`) + `:0}`,
 	} {
 		f.Add([]byte(document))
 	}
@@ -379,9 +380,7 @@ func FuzzObject(f *testing.F) {
 		o := wire.Document(data)
 		members, plain := plainMembers(data)
 		if !plain {
-			p := fault(t, o.Close())
-			checkPlace(t, data, p)
-			require.NotEqual(t, cards.CodeMember, p.Code)
+			checkPlace(t, data, fault(t, o.Close()))
 			return
 		}
 		if len(members) > 0 {
@@ -392,11 +391,14 @@ func FuzzObject(f *testing.F) {
 	})
 }
 
+// maxMembers is the limit on the fields of one object.
+const maxMembers = 64
+
 // plainMembers reads the members of a document with encoding/json. It reports false if the document is not one
-// object, well-formed, in valid UTF-8, with different names.
+// object, well-formed, in valid UTF-8, with at most maxMembers different names.
 func plainMembers(data []byte) (members map[string]json.RawMessage, ok bool) {
 	data = bytes.TrimPrefix(data, []byte("\ufeff"))
-	if !utf8.Valid(data) || json.Unmarshal(data, &members) != nil || members == nil {
+	if !utf8.Valid(data) || json.Unmarshal(data, &members) != nil || members == nil || len(members) > maxMembers {
 		return nil, false
 	}
 	dec, names, depth := json.NewDecoder(bytes.NewReader(data)), 0, 0
@@ -421,6 +423,12 @@ func plainMembers(data []byte) (members map[string]json.RawMessage, ok bool) {
 		}
 	}
 	return members, names == 2*len(members) // each member is a name and a value
+}
+
+// membersBefore returns the members of an object that is cut off before a name.
+func membersBefore(start []byte) map[string]json.RawMessage {
+	members, _ := plainMembers(slices.Concat(bytes.TrimRight(start, ", \t\r\n"), []byte("}")))
+	return members
 }
 
 // checkPlace holds the place of a fault to what its code says.
@@ -448,8 +456,9 @@ func checkPlace(t *testing.T, data []byte, p *cards.ParseError) {
 	case cards.CodeRepeated:
 		var name string
 		require.NoError(t, json.NewDecoder(bytes.NewReader(rest)).Decode(&name))
-		earlier := wire.Document(append(bytes.TrimRight(bytes.TrimSpace(before), ","), '}'))
-		require.True(t, earlier.Has(name))
+		require.Contains(t, membersBefore(before), name)
+	case cards.CodeMember: // only for the first field over the limit
+		require.Len(t, membersBefore(before), maxMembers)
 	case cards.CodeSyntax:
 		require.True(t, utf8.Valid(before))
 		// What stands before the place can still become a document; with the byte at the place it cannot.
