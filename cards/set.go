@@ -146,7 +146,7 @@ func ParseSorted(text, sep string) (Set, error) {
 }
 
 func parseSet(text, sep string, sorted bool) (Set, *ParseError) {
-	sep, _ = plain.Trim(sep)
+	sep, _ = plain.Trim(sep[plain.Modifiers(sep):]) // the preceding card consumes the modifiers
 	at := plain.Skip(text, 0)
 	if strings.HasPrefix(text[at:], "-") && plain.Skip(text, at+1) == len(text) {
 		return 0, nil

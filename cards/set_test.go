@@ -212,6 +212,7 @@ func FuzzParseSet(f *testing.F) {
 	f.Add("3cc3d", "c")
 	f.Add("3c4d", "")
 	f.Add("A♠\ufe0f３ｃ3♧", "")
+	f.Add("3c 3d", "\ufe0f\u20e3;")
 	f.Fuzz(func(t *testing.T, text, sep string) {
 		got, err := cards.ParseSet(text, sep)
 		foreign := utf8.ValidString(sep) && !strings.ContainsAny(sep, "0123456789VvDdRrAaJjQqKkTtCcHhSs-♣♦♥♠") // no part of a card

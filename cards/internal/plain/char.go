@@ -14,9 +14,15 @@ func Char(text string) (r rune, size int) {
 	if r, size = utf8.DecodeRuneInString(text); '！' <= r && r <= '～' {
 		r += '!' - '！'
 	}
-	rest, found := strings.CutPrefix(text[size:], "\ufe0f")
+	return r, size + Modifiers(text[size:])
+}
+
+// Modifiers returns the length of the variation selector and emoji keycap at the start of text, which [Char] counts as
+// part of the preceding character.
+func Modifiers(text string) int {
+	rest, found := strings.CutPrefix(text, "\ufe0f")
 	if !found {
 		rest = strings.TrimPrefix(rest, "\ufe0e")
 	}
-	return r, len(text) - len(strings.TrimPrefix(rest, "\u20e3"))
+	return len(text) - len(strings.TrimPrefix(rest, "\u20e3"))
 }
