@@ -211,7 +211,7 @@ func (r *Rules) UnmarshalYAML(decode func(any) error) error {
 		delete(unknown, option.name)
 	}
 	if len(unknown) > 0 {
-		names := strings.NewReplacer("map[", "[", ":{}", "").Replace(fmt.Sprint(unknown)) // fmt sorts them
+		names := strings.NewReplacer("map[", "[", ":{}", "").Replace(fmt.Sprintf("%.24q", unknown)) // fmt sorts them
 		return fault(0, cards.CodeMember, "unknown fields in the rules: "+names)
 	}
 	*r = Rules(parsed)

@@ -146,6 +146,7 @@ func FuzzReaders(f *testing.F) {
 	require.NoError(f, err)
 	f.Add(document(f, told))
 	f.Add(document(f, momentsOf4(f).trick.View(0)))
+	f.Add(`[Revision "` + strings.Repeat("\x03", 20) + `"]`) // escaping makes the quoted text four times as long
 	f.Fuzz(func(t *testing.T, text string) {
 		for name := range readers {
 			readers.Try(t, name, text)

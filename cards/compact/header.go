@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"github.com/cardverse/rules/cards"
+	"github.com/cardverse/rules/cards/internal/plain"
 )
 
 const (
@@ -53,7 +54,7 @@ func (s *stream) identity(game string, revisions []string) {
 	const unsupported = " is not supported: a newer version of this program is needed"
 	named, revision := game, ""
 	if s.string(&named); named != game {
-		s.fail(cards.CodeVersion, "wrong game "+quote(named)+": expected "+game)
+		s.fail(cards.CodeVersion, "wrong game "+plain.Quote(named)+": expected "+game)
 	}
 	if n := s.number(version, maxNumber); n != version {
 		s.fail(cards.CodeVersion, "version "+strconv.Itoa(n)+" of the binary form"+unsupported)
@@ -62,11 +63,9 @@ func (s *stream) identity(game string, revisions []string) {
 		revision = revisions[len(revisions)-1]
 	}
 	if s.string(&revision); !slices.Contains(revisions, revision) {
-		s.fail(cards.CodeVersion, "revision "+quote(revision)+" of the rules"+unsupported)
+		s.fail(cards.CodeVersion, "revision "+plain.Quote(revision)+" of the rules"+unsupported)
 	}
 }
-
-func quote(text string) string { return strconv.Quote(text[:min(len(text), 20)]) }
 
 // header reads or writes the rules and the optional sections.
 func (s *stream) header(h *Header, illegal *[]string) {

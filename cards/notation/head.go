@@ -51,7 +51,7 @@ func readHead(
 	case named != nil && !strings.EqualFold(named.Value, game):
 		err = fault(named.at, cards.CodeVersion, strange(named.Value, game))
 	case revision != nil && !slices.Contains(revisions, revision.Value):
-		err = fault(revision.at, cards.CodeVersion, "revision "+quote(revision.Value)+" of the rules "+unknown)
+		err = fault(revision.at, cards.CodeVersion, "revision "+plain.Quote(revision.Value)+" of the rules "+unknown)
 	case err != nil:
 	case named == nil:
 		err = fault(h.end, cards.CodeMissing, "the tag "+tagGame+" is missing from the record header")

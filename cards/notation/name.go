@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"github.com/cardverse/rules/cards"
+	"github.com/cardverse/rules/cards/internal/plain"
 )
 
 // Named is an enumeration whose values have names.
@@ -24,7 +25,7 @@ func ParseName[T Named](text string, first, last T) (T, error) {
 	for n := int(first) + 1; n <= int(last); n++ {
 		names += ", " + T(n).String()
 	}
-	return 0, fault(0, cards.CodeUnknown, "unknown value "+quote(text)+": expected one of "+names)
+	return 0, fault(0, cards.CodeUnknown, "unknown value "+plain.Quote(text)+": expected one of "+names)
 }
 
 // ReadName is like [ParseName] but ignores case.

@@ -2,7 +2,6 @@ package notation
 
 import (
 	"errors"
-	"strconv"
 	"strings"
 
 	"github.com/cardverse/rules/cards"
@@ -100,12 +99,9 @@ func strange(have, want string) string {
 	case !versioned:
 		return want + " is expected first"
 	case strings.EqualFold(game, wanted):
-		return "version " + quote(have) + " " + unknown
+		return "version " + plain.Quote(have) + " " + unknown
 	}
-	return "wrong game " + quote(game) + ": expected " + wanted
+	return "wrong game " + plain.Quote(game) + ": expected " + wanted
 }
 
 const unknown = "is not supported: a newer version of this program is needed"
-
-// quote truncates and quotes untrusted text for an error message.
-func quote(text string) string { return strconv.Quote(text[:min(len(text), 20)]) }

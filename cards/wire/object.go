@@ -19,6 +19,7 @@ import (
 
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/cards/internal/jsontext"
+	"github.com/cardverse/rules/cards/internal/plain"
 	"github.com/cardverse/rules/cards/notation"
 )
 
@@ -378,7 +379,7 @@ func (o *Object) Head(v int, game string, revisions []string) {
 		o.Fail("game", cards.CodeVersion, "wrong game: expected "+game)
 	}
 	if revision := o.String("revision"); !slices.Contains(revisions, revision) {
-		o.Fail("revision", cards.CodeVersion, "unsupported revision "+strconv.Quote(revision[:min(len(revision), 20)])+
+		o.Fail("revision", cards.CodeVersion, "unsupported revision "+plain.Quote(revision)+
 			" of the rules: a newer version of this program is needed")
 	}
 }

@@ -32,7 +32,7 @@ func TestYAMLRules(t *testing.T) {
 	for _, text := range []string{`{exchange: 2}`, `{rounds: 2.5}`, `{players: 3, revolutoin: true}`, `{enders: [8, 8]}`, `{enders: {a: 8}}`, `[4]`} {
 		require.Error(t, yaml.Unmarshal([]byte(text), &rules), text)
 	}
-	require.ErrorContains(t, yaml.Unmarshal([]byte(`{b: 1, a: secret}`), &rules), "rules: [a b] ")
+	require.ErrorContains(t, yaml.Unmarshal([]byte(`{"b\e": 1, a: secret}`), &rules), `rules: ["a" "b\x1b"] `)
 	require.NoError(t, yaml.Unmarshal([]byte(`rounds: 3`), &rules))
 	require.Equal(t, "5x3-last", rules.String(), "errors and omitted fields change nothing")
 }

@@ -1,4 +1,4 @@
-// Package plain handles whitespace and encoding errors for all text parsers.
+// Package plain handles whitespace, encoding errors and quoting for all text parsers.
 package plain
 
 import (
