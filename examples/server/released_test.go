@@ -6,9 +6,11 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"io"
 	"net/http"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -17,9 +19,12 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// recordedRequest is a request under /api/tables, with the response of a released server.
+// recordedRequest is a request under /api/tables, with the response of a released server. It is a GET or, if it has a
+// key, the retry of a POST.
 type recordedRequest struct {
 	Path, Token string
+	Key         string
+	Body        json.RawMessage
 	Answer      object
 }
 
@@ -27,7 +32,7 @@ type recordedRequest struct {
 func TestReleased(t *testing.T) {
 	releases, err := filepath.Glob("testdata/released/*")
 	require.NoError(t, err)
-	require.GreaterOrEqual(t, len(releases), 2)
+	require.GreaterOrEqual(t, len(releases), 3)
 	for _, release := range releases {
 		t.Run(filepath.Base(release), func(t *testing.T) {
 			dir := t.TempDir()
@@ -38,14 +43,64 @@ func TestReleased(t *testing.T) {
 	backups, err := filepath.Glob("testdata/released/*/backup")
 	require.NoError(t, err)
 	require.NotEmpty(t, backups)
-	for _, file := range backups {
+	clusterBackups, err := filepath.Glob("testdata/released/*/cluster/backup")
+	require.NoError(t, err)
+	require.NotEmpty(t, clusterBackups)
+	for _, file := range append(backups, clusterBackups...) {
 		release := filepath.Dir(file)
-		t.Run(filepath.Base(release)+" backup", func(t *testing.T) {
+		t.Run(strings.Join(strings.Split(filepath.ToSlash(file), "/")[2:], " "), func(t *testing.T) {
 			data := filepath.Join(t.TempDir(), "data")
 			require.NoError(t, run(t.Context(), []string{"restore", "-data", data, file}))
 			serveReleased(t, data, release)
 		})
 	}
+}
+
+// TestReleasedCluster starts three processes on the directories of a released cluster. The nodes keep their names, but
+// get new addresses.
+func TestReleasedCluster(t *testing.T) {
+	t.Parallel()
+	clusters, err := filepath.Glob("testdata/released/*/cluster")
+	require.NoError(t, err)
+	require.NotEmpty(t, clusters)
+	for _, sample := range clusters {
+		t.Run(filepath.Base(filepath.Dir(sample)), func(t *testing.T) {
+			s := startReleasedCluster(t, filepath.Join(sample, "data.tar.gz"))
+			s.resume(filepath.Join(sample, "answers.json"))
+		})
+	}
+}
+
+// startReleasedCluster starts the nodes in an archive and waits until all are healthy.
+func startReleasedCluster(t *testing.T, archive string) *nodes {
+	const n = 3
+	s := &nodes{T: t, dir: t.TempDir(), cmds: make([]*exec.Cmd, n), http: http.Client{Timeout: 8 * time.Second}}
+	unpack(t, archive, s.dir)
+	for i := range n {
+		require.DirExists(t, filepath.Join(s.dir, fmt.Sprint("node", i)))
+		for _, list := range []*[]string{&s.addrs, &s.peers} {
+			addr, err := freeAddr()
+			require.NoError(t, err)
+			*list = append(*list, addr)
+		}
+	}
+	t.Cleanup(func() {
+		for i := range n {
+			s.kill(i)
+		}
+		for i := range n { // a killed process cannot report a race by its exit status
+			log, err := os.ReadFile(filepath.Join(s.dir, fmt.Sprint("node", i, ".log")))
+			require.NoError(t, err)
+			require.False(t, crashed.Match(log), "node %d:\n%s", i, log)
+		}
+	})
+	for i := range n {
+		s.start(i)
+	}
+	for i := range n {
+		s.wait(i)
+	}
+	return s
 }
 
 // serveReleased starts a server on a data directory and checks it against the responses recorded for a release.
@@ -68,7 +123,7 @@ func serveReleased(t *testing.T, data, release string) {
 	require.NoError(t, <-ended)
 }
 
-// resume checks the recorded responses, then finishes all matches.
+// resume checks the recorded responses on every node, then finishes all matches.
 func (s *nodes) resume(file string) {
 	text, err := os.Open(file)
 	require.NoError(s, err)
@@ -81,8 +136,9 @@ func (s *nodes) resume(file string) {
 			break
 		}
 		require.NoError(s, err)
-		_, answer := s.retry("GET", "/api/tables"+a.Path, a.Token, nil)
-		s.requireCompatible(a.Answer, answer, a.Path)
+		for i := range s.addrs {
+			s.requireCompatible(a.Answer, s.resend(i, a), fmt.Sprintf("node %d: %s", i, a.Path))
+		}
 		if a.Answer["state"] == "playing" && a.Token != "" {
 			people = append(people, a)
 		}
@@ -101,6 +157,21 @@ func (s *nodes) resume(file string) {
 			require.Equal(s, http.StatusOK, status, "%v", answer)
 		}
 		people = append(people[1:], people[0])
+	}
+}
+
+// resend sends a recorded request to one node until its outcome is known, and returns the response.
+func (s *nodes) resend(i int, a recordedRequest) object {
+	method, key := "GET", []string(nil)
+	if a.Key != "" {
+		method, key = "POST", []string{a.Key}
+	}
+	for end := time.Now().Add(2 * time.Minute); ; time.Sleep(20 * time.Millisecond) {
+		_, response, err := s.send(i, method, "/api/tables"+a.Path, a.Token, a.Body, key...)
+		if err == nil {
+			return response
+		}
+		require.True(s, time.Now().Before(end), "node %d: %s %s: %v %v", i, method, a.Path, response, err)
 	}
 }
 
