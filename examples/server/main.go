@@ -143,28 +143,3 @@ func buildPage(args []string) error {
 	_, err = (&options{page: dir}).site()
 	return err
 }
-
-func verify(args []string) error {
-	flags := newFlags("verify FILE", "Check that a published match follows the rules and that its deals match their hash commitments.\n"+
-		"FILE is the response of GET /api/tables/{table}/matches/{n}.")
-	path, err := parsePath(flags, args)
-	if err != nil {
-		return err
-	}
-	text, err := os.ReadFile(path)
-	if err != nil {
-		return err
-	}
-	commitments, result, err := table.Verify(text)
-	if err != nil {
-		return fmt.Errorf("%s: %w", path, err)
-	}
-	for round, c := range commitments {
-		fmt.Printf("round %d  %s\n", round+1, c)
-	}
-	if len(commitments) > 0 {
-		fmt.Println("The deals match these hash commitments. Compare them with the ones the table showed before each round.")
-	}
-	fmt.Println("The match follows the rules.", result)
-	return nil
-}
