@@ -31,7 +31,8 @@ type stream struct {
 	w          http.ResponseWriter
 	table      string
 	place      house.Place
-	nextEnding int // the first match whose ending the client may lack
+	nextEnding int       // the first match whose ending the client may lack
+	opened     time.Time // when the request arrived
 }
 
 func (a *api) events(w http.ResponseWriter, r *http.Request) {
@@ -41,6 +42,7 @@ func (a *api) events(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	defer release()
+	opened := time.Now()
 	p, resumed := place(r, combined(r, "Last-Event-ID"))
 	first, _, err := a.house.Look(r.Context(), r.PathValue("table"), p)
 	if err != nil {
@@ -55,7 +57,7 @@ func (a *api) events(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	_ = http.NewResponseController(w).SetReadDeadline(time.Time{}) // the server's read timeout would end the stream
-	s := &stream{api: a, w: w, table: first.Table, place: p, nextEnding: first.Match}
+	s := &stream{api: a, w: w, table: first.Table, place: p, nextEnding: first.Match, opened: opened}
 	if resumed {
 		s.nextEnding = min(p.Match, first.Match)
 	}
@@ -152,8 +154,12 @@ func (s *stream) dropUnseatedToken(l *house.Look) {
 	}
 }
 
+// send writes an event. Its timers are relative, so it includes its own time for clients that read it late.
 func (s *stream) send(l *house.Look) error {
-	data, err := json.Marshal(l)
+	data, err := json.Marshal(struct {
+		*house.Look
+		Elapsed int64 `json:"elapsed"`
+	}{l, time.Since(s.opened).Milliseconds()})
 	if err != nil {
 		return err
 	}

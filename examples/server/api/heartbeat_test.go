@@ -34,19 +34,39 @@ func (idleLog) Read(_ context.Context, _ string, after uint64, f func(journal.En
 
 func noop() error { return nil }
 
+// slowLog takes three seconds to find its table.
+type slowLog struct{ idleLog }
+
+func (slowLog) Exists(context.Context, string) (bool, error) {
+	time.Sleep(3 * time.Second)
+	return true, nil
+}
+
+// An event contains the time since its stream was requested.
+func TestEvents_Elapsed(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		require.Contains(t, listenFor(t, slowLog{}, 5*time.Second), `"elapsed":3000}`)
+	})
+}
+
+// listenFor returns what a stream sends in a period of virtual time.
+func listenFor(t *testing.T, log house.Log, d time.Duration) string {
+	h, err := house.Open(t.Context(), log, slog.New(slog.DiscardHandler))
+	require.NoError(t, err)
+	defer h.Close()
+	ctx, cancel := context.WithCancel(t.Context())
+	w := httptest.NewRecorder()
+	go New(ctx, h, slog.New(slog.DiscardHandler)).ServeHTTP(w, httptest.NewRequest("GET", "/api/tables/"+strings.Repeat("a", 32)+"/events", nil).WithContext(ctx))
+	time.Sleep(d)
+	cancel()
+	synctest.Wait()
+	return w.Body.String()
+}
+
 // A stream starts with a heartbeat and repeats it every 15 seconds, so that clients can detect a dead connection.
 func TestEvents_Heartbeat(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		h, err := house.Open(t.Context(), idleLog{}, slog.New(slog.DiscardHandler))
-		require.NoError(t, err)
-		defer h.Close()
-		ctx, cancel := context.WithCancel(t.Context())
-		w := httptest.NewRecorder()
-		go New(ctx, h, slog.New(slog.DiscardHandler)).ServeHTTP(w, httptest.NewRequest("GET", "/api/tables/"+strings.Repeat("a", 32)+"/events", nil).WithContext(ctx))
-		time.Sleep(time.Minute + time.Second)
-		cancel()
-		synctest.Wait()
-		parts := strings.Split(strings.TrimSpace(w.Body.String()), "\n\n")
+		parts := strings.Split(strings.TrimSpace(listenFor(t, idleLog{}, time.Minute+time.Second)), "\n\n")
 		require.Len(t, parts, 6)
 		for i, part := range parts {
 			require.Equal(t, i != 1, strings.HasPrefix(part, ": "), part)

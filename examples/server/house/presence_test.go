@@ -240,6 +240,51 @@ func TestCounts(t *testing.T) {
 	}
 }
 
+// A player who acted and left has lost, whoever joins and leaves afterward. Nobody can take that player's seat.
+func TestCounts_Replacement(t *testing.T) {
+	for name, wait := range map[string]time.Duration{"before the bot's first action": 0, "after it": 15 * time.Second} {
+		t.Run(name, func(t *testing.T) {
+			withCluster(t, 2, func(w *cluster) {
+				h, o := w.houses[0], limited()
+				ann := w.seated(o, "Ann")[0]
+				require.NoError(w, w.act(h, ann))
+				require.NoError(w, h.Leave(w.Context(), ann.Table, ann.Token))
+				w.after(wait)
+				_, err := h.Sit(w.Context(), ann.Table, "Joe", 0)
+				require.ErrorIs(w, err, table.ErrTaken)
+				joe, err := h.Sit(w.Context(), ann.Table, "Joe", -1)
+				require.NoError(w, err)
+				require.NoError(w, h.Leave(w.Context(), ann.Table, joe.Token))
+				for w.look(h, ann.Table).State != "over" {
+					w.after(10 * time.Second)
+				}
+				seats := w.look(w.houses[1], ann.Table).Seats
+				require.Equal(w, []table.Count{"loss", "nothing"}, []table.Count{seats[0].Counts, seats[1].Counts})
+				text, err := w.houses[1].Export(w.Context(), ann.Table, 1)
+				require.NoError(w, err)
+				_, result, err := table.Verify(text)
+				require.NoError(w, err)
+				require.Regexp(w, `Ann made 1 of .*; Ann left, which counts as a loss\. Joe made 0 of .*; Joe joined after action`, result)
+			})
+		})
+	}
+}
+
+// A player who is behind cannot void the match by taking a bot's seat under another name and leaving it.
+func TestCounts_Latecomer(t *testing.T) {
+	withCluster(t, 1, func(w *cluster) {
+		h, o := w.houses[0], duel
+		o.Pause = 1000
+		ann := w.seated(o, "Ann")[0]
+		require.NoError(w, w.act(h, ann))
+		w.after(5 * time.Second)
+		joe, err := h.Sit(w.Context(), ann.Table, "Joe", -1)
+		require.NoError(w, err)
+		require.NoError(w, h.Leave(w.Context(), ann.Table, joe.Token))
+		require.Equal(w, table.AsResult, w.look(h, ann.Table).Seats[0].Counts)
+	})
+}
+
 func TestPresence_Malformed(t *testing.T) {
 	count := func() float64 {
 		families, err := prometheus.DefaultGatherer.Gather()

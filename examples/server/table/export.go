@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"strings"
 
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/cards/notation"
@@ -12,7 +13,8 @@ import (
 	"github.com/cardverse/rules/examples/narrate"
 )
 
-// Export is a published match: its record, with all hands, and the commitments to them.
+// Export is a published match: its record, with all hands, and the commitments to them. Its JSON form also has
+// the field "seats", which reports who played each seat, unless a server of release v1.2 or earlier published it.
 type Export struct {
 	V      int             `json:"v"`
 	Table  string          `json:"table"`
@@ -31,11 +33,17 @@ func (t *Table) Export(id string) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	return json.Marshal(Export{1, id, t.Number, record, append([]Deal{}, t.Deals...)})
+	// Seats comes last, so that the text before it is what earlier releases write. In a rolling upgrade both may store
+	// a match at once, and the parts of a large record must still fit together.
+	return json.Marshal(struct {
+		Export
+		Seats []credit `json:"seats"`
+	}{Export{1, id, t.Number, record, append([]Deal{}, t.Deals...)}, t.credits()})
 }
 
 // Verify checks that an export contains a legal, finished match whose hands match its commitments. It returns the
-// commitments, to compare with those seen during play, and the result. Error positions refer to text.
+// commitments, to compare with those seen during play, and the result. If the export reports who played each seat,
+// the result names a bot that played for the winner, and continues with a sentence per seat. Error positions refer to text.
 func Verify(text []byte) (commitments []string, result string, err error) {
 	x := wire.Document(text)
 	switch {
@@ -73,16 +81,22 @@ func Verify(text []byte) (commitments []string, result string, err error) {
 		}
 	}
 	look := m.Look(cards.Spectator)
-	last := look.Sentences(look.Observed()-1, narrate.English, m.Tags().Players...)
 	switch {
 	case fault != nil:
 		return nil, "", within(fault, record.Offset(), text)
 	case len(rounds) != len(salts):
 		return nil, "", fmt.Errorf("%d rounds, but %d commitments", len(rounds), len(salts))
-	case m.Pending() != 0 || len(last) == 0:
+	case m.Pending() != 0 || look.Observed() == 0:
 		return nil, "", ErrPlaying
 	}
-	return commitments, last[0], nil
+	var credits []credit
+	if x.Has("seats") {
+		if credits = readCredits(x, m); x.Err() != nil {
+			return nil, "", wire.Locate(x.Err(), text)
+		}
+	}
+	names, sentences := attribute(m, credits)
+	return commitments, strings.Join(append(look.Sentences(look.Observed()-1, narrate.English, names...), sentences...), " "), nil
 }
 
 // deals returns the deal actions, grouped by round.

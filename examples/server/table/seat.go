@@ -2,6 +2,7 @@ package table
 
 import (
 	"crypto/subtle"
+	"slices"
 
 	"github.com/cardverse/rules/ai"
 	"github.com/cardverse/rules/cards"
@@ -35,6 +36,9 @@ type Exit string
 const (
 	Left    Exit = "left"
 	TimeOut Exit = "time"
+
+	// withdrawn replaces Left for a player who leaves without acting, but too late to void the match.
+	withdrawn Exit = "withdrawn"
 )
 
 // Person reports whether the seat belongs to a player.
@@ -70,6 +74,9 @@ func (t *Table) sit(e Entry, now int64) error {
 		return ErrTaken
 	}
 	*seat = Seat{Name: e.Name, Key: e.Key, Turn: now}
+	if t.Match != nil {
+		t.authors.join(e.Seat)
+	}
 	return nil
 }
 
@@ -87,11 +94,22 @@ func (t *Table) leave(e Entry, now int64) error {
 	}
 	if t.Match != nil && !t.Over() {
 		seat.Late = t.late(cards.Seat(e.Seat), now)
-		if seat.Exit = Left; seat.Late {
+		switch {
+		case seat.Late:
 			seat.Exit = TimeOut
+		case seat.Acted == 0 && !t.voidable(cards.Seat(e.Seat)):
+			seat.Exit = withdrawn
+		default:
+			seat.Exit = Left
 		}
 	}
 	return nil
+}
+
+// voidable reports whether a seat's player voids the match by leaving. That is so only before the seat's first action
+// and before anyone has lost by leaving, so that nobody can erase a result by taking a bot's seat and leaving it.
+func (t *Table) voidable(seat cards.Seat) bool {
+	return t.Match.Look(seat).Made() == 0 && !slices.ContainsFunc(t.Seats, func(s Seat) bool { return s.Exit != "" && s.Acted > 0 })
 }
 
 // reclaim returns a seat to its player. A turn that has timed out stays with the bot.

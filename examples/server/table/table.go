@@ -33,6 +33,7 @@ type Table struct {
 	awake   int      // the offset in history.actions at which Match starts
 	trimmed bool     // history lacks the start of the match
 	whole   bool     // never trim history
+	authors authors  // incomplete if trimmed
 }
 
 // Whole returns an empty table that retains the full history of a match, however long.
@@ -135,6 +136,7 @@ func (t *Table) add(e Entry, now int64) error {
 		}
 		t.Match, t.Revision, t.Deals, t.trimmed = next, e.Revision, nil, false
 		t.Number++
+		t.authors = authors{}
 		t.begin()
 		for seat := range t.Seats {
 			t.Seats[seat].Acted, t.Seats[seat].Exit = 0, ""
@@ -153,6 +155,9 @@ func (t *Table) add(e Entry, now int64) error {
 		}
 		if person {
 			t.Seats[e.Seat].Acted++
+		}
+		for i := 0; i < len(e.Actions) && !t.trimmed; i++ {
+			t.authors.bot = append(t.authors.bot, e.Type == "act" && !person)
 		}
 		t.startTurns(e, before, now)
 		if e.Type == "deal" {
