@@ -1,12 +1,14 @@
 package president_test
 
 import (
+	"os"
 	"path/filepath"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"github.com/cardverse/rules/ai/gametest"
+	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/president"
 )
 
@@ -18,5 +20,39 @@ func TestReleased(t *testing.T) {
 	require.NotEmpty(t, files)
 	for _, file := range files {
 		readers.Stored(t, file)
+	}
+}
+
+// TestReleasedAnnotations checks that all three forms of a record of v1.2 keep its comments, termination and start
+// position. The snapshots of TestReleased do not contain comments.
+func TestReleasedAnnotations(t *testing.T) {
+	comments := cards.Comments{{Action: 0, Text: "เปิดเกม 😀"}, {Action: 2, Text: "two\nlines, \"quotes\", {braces} and \\"}}
+	for name, want := range map[string]struct {
+		termination cards.Termination
+		restored    bool
+	}{
+		"finished":  {},
+		"restored":  {restored: true},
+		"resigned":  {termination: cards.Termination{Cause: cards.Resigned, Seat: 1}, restored: true},
+		"timeout":   {termination: cards.Termination{Cause: cards.TimedOut, Seat: 0}},
+		"abandoned": {termination: cards.Termination{Cause: cards.Abandoned, Seat: 1}},
+		"early":     {termination: cards.Termination{Cause: cards.EndedEarly}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			load := func(ext string, unmarshal func(*president.Record, []byte) error) (r president.Record) {
+				data, err := os.ReadFile("testdata/released/v1.2/" + name + ext)
+				require.NoError(t, err)
+				require.NoError(t, unmarshal(&r, data), ext)
+				return r
+			}
+			record := load(".txt", (*president.Record).UnmarshalText)
+			require.Equal(t, record, load(".json", (*president.Record).UnmarshalJSON))
+			require.Equal(t, record, load(".bin", (*president.Record).UnmarshalBinary))
+			require.NoError(t, record.Validate())
+			require.Equal(t, comments, record.Comments)
+			require.Equal(t, want.termination, record.Tags.Termination)
+			require.Equal(t, want.restored, !record.Start.IsZero(), "start position")
+			require.Equal(t, want.restored, record.Tags.Prior.Observed > 0, "prior counters")
+		})
 	}
 }

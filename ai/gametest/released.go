@@ -1,6 +1,7 @@
 package gametest
 
 import (
+	"encoding"
 	"encoding/json"
 	"os"
 	"path/filepath"
@@ -15,8 +16,8 @@ import (
 //
 // The glob pattern selects snapshots such as testdata/released/v1/draw.told. A snapshot has one line each for the
 // position in text notation and, as JSON, seat 0's transcript, the spectator's view and every seat's view. Files with
-// the same name and another extension are records of that match, in text or JSON. Each record must reproduce the
-// snapshot, and an unfinished match must be resumable. No flag regenerates these files.
+// the same name and another extension are records of that match, in text, JSON or the binary form. Each record must
+// reproduce the snapshot, and an unfinished match must be resumable. No flag regenerates these files.
 func Released[R interface {
 	Host() (*game.Host[S, V, A, E, O], error)
 	For(cards.Seat) (X, error)
@@ -62,11 +63,14 @@ func Released[R interface {
 	}
 }
 
-// stored loads a record from a text or JSON file.
+// stored loads a record from a text, JSON or binary file.
 func stored[R any](file string, parse func(string) (R, error)) (record R, err error) {
 	data, err := os.ReadFile(file)
+	binary, hasBinary := any(&record).(encoding.BinaryUnmarshaler)
 	switch {
 	case err != nil:
+	case hasBinary && strings.HasPrefix(string(data), "\xf8"): // the marker of package compact
+		err = binary.UnmarshalBinary(data)
 	case strings.HasPrefix(string(data), "{"):
 		err = json.Unmarshal(data, &record)
 	default:
