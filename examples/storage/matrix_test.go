@@ -26,7 +26,8 @@ import (
 
 var update = flag.Bool("update", false, "rewrite testdata/matrix.txt")
 
-// values returns values of every data type that may be stored, by name.
+// values returns values of every data type that may be stored, by name. Released samples contain these values, so add
+// new ones instead of changing them.
 func values() map[string]any {
 	resigned := cards.Termination{Cause: cards.Resigned, Seat: 1}
 	comments := cards.Comments{{Action: 1, Text: "two\nlines"}}
