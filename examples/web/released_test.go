@@ -208,3 +208,25 @@ func TestReleasedLinks(t *testing.T) {
 		require.Equal(t, r.Matches[name].Names, b.texts(".name"))
 	}
 }
+
+// TestReleasedBinaryLinks opens each share link of v1.2 in an empty profile.
+func TestReleasedBinaryLinks(t *testing.T) {
+	t.Parallel()
+	text, err := os.ReadFile("testdata/released/v1.2/links.json")
+	require.NoError(t, err)
+	var links map[string]struct {
+		Link, Record string
+		Names        []string
+	}
+	require.NoError(t, json.Unmarshal(text, &links))
+	require.Len(t, links, 6)
+	for name, want := range links {
+		t.Run(name, func(t *testing.T) {
+			b := newProfile(t, phone, *seed).tab("/"+want.Link, captureDownloads)
+			b.click(".controls label + button") // saves the record
+			require.Equal(t, want.Record, ask[string](b, `saved.text()`))
+			b.key(kb.End)
+			require.Equal(t, want.Names, b.texts(".name"))
+		})
+	}
+}
