@@ -2,6 +2,7 @@
 
 import copy
 import itertools
+import json
 import multiprocessing
 import pathlib
 import pickle
@@ -152,6 +153,18 @@ class Policy(unittest.TestCase):
             for content in path.read_bytes()[:100], b"<svg></svg>", b"":
                 path.write_bytes(content)
                 self.assertRaisesRegex(ValueError, "not a network saved by", learn.Network.load, path)
+
+    def test_released_network(self):
+        """A network saved by release v1.2 computes the same values and actions in the same positions."""
+        folder = pathlib.Path(__file__).resolve().parent.parent / "testdata/released/v1.2"
+        network, matches = learn.Network.load(folder / "network.npz"), Matches("president", 1, players=4)
+        lines = (folder / "outputs.json").read_text(encoding="utf-8").splitlines()
+        self.assertEqual(len(lines), 6)
+        for want in map(json.loads, lines):
+            matches.set(0, want["record"])
+            now = matches.look()
+            np.testing.assert_allclose(network(now.observations)[0], want["values"], atol=1e-4)
+            self.assertEqual(network.choose(now.observations, now.masks)[0], want["action"])
 
     def test_training_reward(self):
         """In every row, the network learns from the reward of the learner's seat."""
