@@ -18,7 +18,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        stages: [lint api platforms, test exhaustive race fuzz, modules, fresh published]
+        stages: [lint api platforms, test exhaustive race, modules, fresh published]
     steps:
       - uses: actions/checkout@v4
         with:

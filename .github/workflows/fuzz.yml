@@ -1,0 +1,43 @@
+name: Fuzz
+
+on:
+  schedule:
+    - cron: "17 3 * * 1"
+  workflow_dispatch:
+    inputs:
+      time:
+        description: Time for each target
+        default: 5m
+
+permissions:
+  contents: read
+
+jobs:
+  fuzz:
+    runs-on: ubuntu-latest
+    timeout-minutes: 240
+    strategy:
+      fail-fast: false
+      matrix:
+        # Together, these must cover every line of ".ci/run fuzz -list".
+        directories: [cards/..., core7/..., president/..., ai/... examples/...]
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-go@v5
+        with:
+          go-version-file: examples/go.work
+          cache: false
+      # Each run continues from the inputs that earlier runs generated.
+      - uses: actions/cache@v4
+        with:
+          path: ~/.cache/go-build/fuzz
+          key: fuzz-${{ strategy.job-index }}-${{ github.run_id }}
+          restore-keys: fuzz-${{ strategy.job-index }}-
+      - run: .ci/run fuzz ${{ matrix.directories }}
+        env:
+          FUZZTIME: ${{ inputs.time || '5m' }}
+      - if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: corpus-${{ strategy.job-index }}
+          path: "**/testdata/fuzz/"
