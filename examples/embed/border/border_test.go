@@ -2,8 +2,9 @@ package border_test
 
 import (
 	"context"
-	"crypto/rand"
 	"encoding/json"
+	"math/rand/v2"
+	"sync"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -33,8 +34,22 @@ func answer(t require.TestingT, b *border.Border, request string) object {
 
 func newBorder() *border.Border {
 	b := border.New(border.Core7(), border.President())
-	b.Entropy = rand.Reader
+	b.Entropy = newEntropy()
 	return b
+}
+
+// seededEntropy is a reproducible source of random bytes that is safe for concurrent use.
+type seededEntropy struct {
+	mutex  sync.Mutex
+	source *rand.ChaCha8
+}
+
+func newEntropy() *seededEntropy { return &seededEntropy{source: rand.NewChaCha8([32]byte{})} }
+
+func (e *seededEntropy) Read(p []byte) (int, error) {
+	e.mutex.Lock()
+	defer e.mutex.Unlock()
+	return e.source.Read(p)
 }
 
 // drawMatch returns a request that opens a match of any kind.

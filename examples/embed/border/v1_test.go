@@ -2,7 +2,6 @@ package border_test
 
 import (
 	"context"
-	"crypto/rand"
 	"encoding/json"
 	"strings"
 	"testing"
@@ -26,7 +25,7 @@ func TestV1Program(t *testing.T) {
 
 	program := struct{ *border.Border }{border.New(games...)}
 	pauses := 0
-	program.Entropy, program.Pause = rand.Reader, func() { pauses++ }
+	program.Entropy, program.Pause = newEntropy(), func() { pauses++ }
 	call := func(fields string) string {
 		return string(program.Call(context.Background(), []byte(`{"v":1,`+fields+`}`)))
 	}
