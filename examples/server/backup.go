@@ -1,30 +1,30 @@
 package main
 
 import (
+	"archive/tar"
 	"context"
 	"crypto/rand"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"log/slog"
 	"os"
 	"path/filepath"
 	"strings"
+	"time"
 
 	"github.com/nats-io/nats.go"
+	"github.com/nats-io/nats.go/jetstream"
 
+	"github.com/cardverse/rules/examples/narrate"
+	"github.com/cardverse/rules/examples/server/internal/datadir"
 	"github.com/cardverse/rules/examples/server/internal/dirlock"
 	"github.com/cardverse/rules/examples/server/journal"
 )
 
-// Names within a data directory.
-const (
-	storeDir   = "jetstream"
-	damageFile = "damaged"
-)
-
 // backup runs the backup or restore command.
 func backup(ctx context.Context, args []string, restore bool) (err error) {
-	flags := newFlags("backup [flags] FILE", "Copy the event log of a running server to FILE. The backup contains every hand.")
+	flags := newFlags("backup [flags] FILE", "Copy the event log of a running server, or of a stopped one's data directory, to FILE.\nThe backup contains every hand.")
 	if restore {
 		flags = newFlags("restore [flags] FILE", "Restore the backup in FILE into a new data directory or an external NATS cluster.")
 	}
@@ -47,81 +47,114 @@ func backup(ctx context.Context, args []string, restore bool) (err error) {
 		}
 		return nil
 	}
-	if o.nats == "" {
-		if _, err := os.Stat(filepath.Join(o.data, damageFile)); err == nil {
-			if _, err := os.Stat(path); err == nil {
-				return fmt.Errorf("backup: the event log is damaged, and %s may be the last good copy; choose another file", path)
-			}
-			fmt.Fprintln(os.Stderr, "server: warning: the event log is damaged, so this backup may lack data")
+	return backupFile(ctx, o, path)
+}
+
+func backupFile(ctx context.Context, o options, path string) error {
+	var nc *nats.Conn
+	var err error
+	if o.nats != "" {
+		nc, err = nats.Connect(o.nats)
+	} else if nc, err = connect(o.data); err != nil {
+		var stop func()
+		scratch := path + ".copy-" + rand.Text() // next to the backup, where there is room for the log
+		defer os.RemoveAll(scratch)
+		if nc, stop, err = openStopped(o.data, scratch); err == nil {
+			defer stop()
 		}
-		if o.nats, err = journal.Client(o.data); err != nil {
-			return err
-		}
+		o.data = scratch
 	}
-	nc, err := nats.Connect(o.nats)
 	if err != nil {
-		return err
+		return fmt.Errorf("backup: %w", err)
 	}
 	defer nc.Close()
+	if _, err := os.Stat(filepath.Join(o.data, datadir.Damaged)); err == nil && o.nats == "" {
+		if _, err := os.Stat(path); err == nil {
+			return fmt.Errorf("backup: the event log is damaged, and %s may be the last good copy; choose another file", path)
+		}
+		warn("the event log is damaged, so this backup may lack data")
+	}
 	part := path + ".part" // so that the final name always refers to a complete file
 	file, err := os.OpenFile(part, os.O_CREATE|os.O_TRUNC|os.O_WRONLY, 0o600)
 	if err != nil {
 		return err
 	}
 	if err = errors.Join(journal.Backup(ctx, nc, file), file.Sync(), file.Close()); err != nil {
-		return errors.Join(err, os.Remove(part))
+		return errors.Join(fmt.Errorf("backup: %w", err), os.Remove(part))
+	}
+	if !supersedes(part, path) { // such as after typing backup for restore
+		kept := path + ".kept-" + rand.Text()[:6]
+		if err := os.Rename(path, kept); err != nil {
+			return err
+		}
+		warn("%s was a backup of another log, or of a later state of this one; it is now %s", path, kept)
 	}
 	return os.Rename(part, path)
 }
 
-// restoreFile restores a backup. An embedded log is staged in a subdirectory, so that no server ever opens a part of it.
-func restoreFile(ctx context.Context, o options, path string) (err error) {
-	file, err := os.Open(path)
-	if err != nil {
-		return err
-	}
-	defer file.Close()
-	target := o.data
-	if o.nats == "" {
-		_, missing := os.Stat(target)
-		unlock, failed := dirlock.Lock(target) // a server that started meanwhile would create an empty log
-		if failed != nil {
-			return failed
-		}
-		defer unlock()
-		if _, err := os.Stat(filepath.Join(target, storeDir)); err == nil {
-			return fmt.Errorf("%s already contains an event log; choose a new -data directory", target)
-		}
-		defer func() {
-			if err != nil && missing != nil {
-				_, _ = os.Remove(filepath.Join(target, dirlock.File)), os.Remove(target)
-			}
-		}()
-		o.data = filepath.Join(target, "restore-"+rand.Text())
-		defer os.RemoveAll(o.data)
-	}
-	nc, stop, err := o.log(slog.New(slog.NewTextHandler(os.Stderr, nil)))
-	if err != nil {
-		return err
-	}
-	err = journal.Restore(ctx, nc, file)
-	if stop(); err != nil || o.nats != "" {
-		return err
-	}
-	return moveLog(o.data, target)
+func warn(format string, args ...any) {
+	fmt.Fprintln(os.Stderr, "server: warning:", narrate.Printable(fmt.Sprintf(format, args...)))
 }
 
-// moveLog moves a data directory's files. The store moves last, so that after a failure the restore can be repeated.
-func moveLog(from, to string) error {
-	move := func(name string) error { return os.Rename(filepath.Join(from, name), filepath.Join(to, name)) }
-	entries, err := os.ReadDir(from)
-	for _, entry := range entries {
-		if entry.Name() != storeDir && entry.Name() != dirlock.File {
-			err = errors.Join(err, move(entry.Name()))
+// connect connects to the embedded log of the server that is running in a directory.
+func connect(data string) (*nats.Conn, error) {
+	url, err := journal.Client(data)
+	if err != nil {
+		return nil, err
+	}
+	return nats.Connect(url)
+}
+
+// openStopped copies a stopped node's log to a new directory, and starts it there as a single node.
+func openStopped(data, scratch string) (nc *nats.Conn, stop func(), err error) {
+	if _, err := os.Stat(data); err != nil { // locking would create it
+		return nil, nil, fmt.Errorf("no server is running with data directory %s: %w", data, err)
+	}
+	unlock, err := dirlock.Lock(data)
+	if err != nil {
+		return nil, nil, fmt.Errorf("%w; if that server is still waiting for its peers, stop it first", err)
+	}
+	defer unlock()
+	dir, err := datadir.Open(data)
+	if err == nil {
+		err = dir.CopyAlone(scratch)
+	}
+	if err != nil {
+		return nil, nil, err
+	}
+	if dir.Cluster != "" {
+		warn("this is one node's replica, last written at %s; it lacks whatever the cluster accepted without it", dir.Modified().Format(time.RFC3339))
+	}
+	return journal.Start(journal.Node{Dir: scratch, Log: slog.New(slog.NewTextHandler(os.Stderr, nil))})
+}
+
+// supersedes reports whether a backup can replace the file old without losing a stream's later messages.
+func supersedes(backup, old string) bool {
+	now := lastSequences(backup)
+	for stream, last := range lastSequences(old) {
+		if now[stream] < last {
+			return false
 		}
 	}
-	if err = errors.Join(err, os.RemoveAll(filepath.Join(to, damageFile))); err != nil { // it was about an earlier store
-		return err
+	return true
+}
+
+// lastSequences returns the last sequence of each stream in a backup, as far as the file can be read.
+func lastSequences(backup string) map[string]uint64 {
+	last := map[string]uint64{}
+	file, err := os.Open(backup)
+	if err != nil {
+		return last
 	}
-	return move(storeDir)
+	defer file.Close()
+	for archive := tar.NewReader(file); ; {
+		header, err := archive.Next()
+		if err != nil {
+			return last
+		}
+		var about struct{ State jetstream.StreamState }
+		if stream, ok := strings.CutSuffix(header.Name, "/about.json"); ok && json.NewDecoder(archive).Decode(&about) == nil {
+			last[stream] = about.State.LastSeq
+		}
+	}
 }

@@ -3,8 +3,10 @@
 package main
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
+	"flag"
 	"fmt"
 	"math/rand/v2"
 	"slices"
@@ -92,24 +94,32 @@ func TestModel(t *testing.T) {
 	}
 }
 
-// ok retries a request, which must succeed.
-func (s *nodes) ok(method, path, token string, body any) object {
-	status, response := s.retry(method, path, token, body)
-	require.Equal(s, 200, status, "%s %s: %v", method, path, response)
-	return response
-}
+var upgradeFrom = flag.String("upgrade-from", "", "server `program` of an earlier release; TestCrash then replaces it node by node")
 
-// open opens a table and returns its path and the first token.
-func (s *nodes) open(game string) (path, token string) {
-	opened := s.ok("POST", "/api/tables", "", object{"game": game, "name": "Ann", "publish": true})
-	return "/api/tables/" + opened["table"].(string), opened["token"].(string)
+// startGrown starts three nodes from copies of a single node's directory, and returns what that node acknowledged.
+func startGrown(t *testing.T) (*nodes, acknowledged) {
+	s := newNodes(t, 3)
+	start := func(i int, flags ...string) {
+		cmd := command(t, s.args(i, flags...)...)
+		cmd.Path = cmp.Or(*upgradeFrom, cmd.Path)
+		s.launch(i, cmd)
+	}
+	start(0, "-peers", "")
+	old := s.fill()
+	s.stop(0)
+	s.copyData(0, 1, 2)
+	for i := range 3 {
+		start(i)
+	}
+	s.wait(0, 1, 2)
+	return s, old
 }
 
 // pause stops nodes for a while, and calls meanwhile once they are stopped.
 func (s *nodes) pause(d time.Duration, meanwhile func(), nodes ...int) {
 	for _, i := range nodes {
-		require.NoError(s, s.cmds[i].Process.Signal(syscall.SIGSTOP))
-		defer func() { require.NoError(s, s.cmds[i].Process.Signal(syscall.SIGCONT)) }()
+		require.NoError(s, s.processes[i].Process.Signal(syscall.SIGSTOP))
+		defer func() { require.NoError(s, s.processes[i].Process.Signal(syscall.SIGCONT)) }()
 	}
 	meanwhile()
 	time.Sleep(d)
@@ -178,7 +188,7 @@ var epoch = time.Now()
 // the acknowledged actions, every start takes effect once, and all nodes publish the same records.
 func TestCrash(t *testing.T) {
 	t.Parallel()
-	s := startNodes(t, 3)
+	s, old := startGrown(t)
 	var bots []string
 	for range 2 {
 		o := s.ok("POST", "/api/tables", "", object{"game": "president", "level": "hard", "publish": true, "pause": 5,
@@ -213,6 +223,12 @@ func TestCrash(t *testing.T) {
 		require.Eventually(t, func() bool { return progress.Load() >= target }, 2*time.Minute, 10*time.Millisecond)
 	}
 	awaitProgress()
+	for i := 0; *upgradeFrom != "" && i < 3; i++ {
+		s.stop(i)
+		s.start(i)
+		s.wait(i)
+		awaitProgress()
+	}
 	for i := range 2 {
 		s.kill(i)
 		awaitProgress()
@@ -225,28 +241,23 @@ func TestCrash(t *testing.T) {
 	stop.Store(true)
 	playing.Wait()
 
-	for i := range s.addrs {
-		s.wait(i)
-		status, response, err := s.send(i, "GET", "/api/tables/"+s.old.Table, s.old.Token, nil)
-		require.NoError(t, err)
-		require.Equal(t, 200, status, "node %d: %v", i, response)
-	}
+	s.requireAll(old, 0, 1, 2)
 	actions := 0
 	for match, history := range histories {
 		require.True(t, porcupine.CheckOperations(model, history), "%s: %+v", match, history)
 		var record core7.Record
 		require.NoError(t, record.UnmarshalJSON(s.export(match).Record))
-		logged, acknowledged, made := map[submission]bool{}, map[submission]bool{}, map[cards.Seat]int{}
+		logged, accepted, made := map[submission]bool{}, map[submission]bool{}, map[cards.Seat]int{}
 		for _, a := range record.Actions {
 			logged[submission{made: made[a.Seat()], action: a}] = true
 			made[a.Seat()]++
 		}
 		for _, op := range history {
 			if in := op.Input.(submission); op.Output.(verdict).reason == "" {
-				acknowledged[submission{made: in.made, action: in.action}] = true
+				accepted[submission{made: in.made, action: in.action}] = true
 			}
 		}
-		require.Equal(t, logged, acknowledged, match)
+		require.Equal(t, logged, accepted, match)
 		actions += len(logged)
 	}
 	require.Greater(t, actions, 200)
@@ -259,7 +270,7 @@ func TestCrash(t *testing.T) {
 // TestPausedNodes sends single requests, without keys or retries, while the quorum is paused for longer than the log's
 // resend interval. Each must succeed or report an unknown outcome, and take effect at most once.
 func TestPausedNodes(t *testing.T) {
-	s := startNodes(t, 3)
+	s, _ := startGrown(t)
 	var succeeded, sent atomic.Int32
 	for node := range 3 { // so that every shard's leader is the running node once
 		var requests sync.WaitGroup

@@ -7,8 +7,9 @@
 //	go run . verify FILE         # check the published record of a match
 //	go run . bench               # measure throughput and latency
 //	go run . league              # run a bot league on any number of machines
-//	go run . backup FILE         # back up the log of a running server
+//	go run . backup FILE         # back up the log of a running or stopped server
 //	go run . restore FILE        # restore a backup
+//	go run . remove NAME         # remove a lost node from its cluster
 //	go run . page DIR            # build the web client, for machines without Go
 package main
 
@@ -33,8 +34,9 @@ Other commands (each accepts -h):
   server verify FILE     check the published record of a match
   server bench           measure throughput and latency
   server league          run a bot league on one or more machines
-  server backup FILE     back up the event log of a running server
+  server backup FILE     back up the event log of a running or stopped server
   server restore FILE    restore a backup
+  server remove NAME     remove a lost node from its cluster
   server page DIR        build the web client`
 
 func main() {
@@ -57,6 +59,8 @@ func run(ctx context.Context, args []string) error {
 			return league(ctx, args[1:])
 		case "page":
 			return buildPage(args[1:])
+		case "remove":
+			return remove(ctx, args[1:])
 		case "backup", "restore":
 			return backup(ctx, args[1:], args[0] == "restore")
 		}

@@ -22,7 +22,7 @@ func TestMain(m *testing.M) {
 
 // Every command prints its usage for -h and exits with status 0.
 func TestHelp(t *testing.T) {
-	for _, name := range []string{"", "verify", "bench", "league", "backup", "restore", "page"} {
+	for _, name := range []string{"", "verify", "bench", "league", "backup", "restore", "remove", "page"} {
 		text, err := command(t, strings.Fields(name+" -h")...).Output()
 		require.NoError(t, err, name)
 		require.Contains(t, string(text), "Usage: server "+name)
@@ -30,7 +30,7 @@ func TestHelp(t *testing.T) {
 }
 
 func TestMissingPath(t *testing.T) {
-	for _, name := range []string{"verify", "backup", "restore", "page"} {
+	for _, name := range []string{"verify", "backup", "restore", "remove", "page"} {
 		require.ErrorContains(t, run(t.Context(), []string{name}), "usage: server "+name)
 	}
 }

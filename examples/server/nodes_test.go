@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"net"
 	"net/http"
 	"os"
 	"os/exec"
@@ -24,102 +25,137 @@ import (
 
 type object = map[string]any
 
-// nodes is a cluster of server processes.
+// nodes is a set of server processes, named node0, node1 and so on.
 type nodes struct {
 	*testing.T
 	dir   string
 	addrs []string
 	peers []string
 	http  http.Client
-	old   struct{ Table, Token string } // opened before the cluster existed
 
 	requests atomic.Int32
 
-	mutex sync.Mutex
-	cmds  []*exec.Cmd
+	mutex     sync.Mutex
+	processes []*process
+}
+
+// process is a started program.
+type process struct {
+	*exec.Cmd
+	exited chan struct{}
 }
 
 var crashed = regexp.MustCompile(`(?m)^(WARNING: DATA RACE|panic: |fatal error: )`)
 
-func startNodes(t *testing.T, n int) *nodes {
-	s := &nodes{T: t, dir: t.TempDir(), cmds: make([]*exec.Cmd, n), http: http.Client{Timeout: 8 * time.Second}}
+// newNodes reserves addresses and directories for n nodes, and starts none.
+func newNodes(t *testing.T, n int) *nodes {
+	s := &nodes{T: t, dir: t.TempDir(), processes: make([]*process, n), http: http.Client{Timeout: 8 * time.Second}}
 	s.http.Transport = &http.Transport{DisableKeepAlives: true} // on a reused connection, net/http retries automatically
 	for range n {
-		for _, list := range []*[]string{&s.addrs, &s.peers} {
-			addr, err := freeAddr()
-			require.NoError(t, err)
-			*list = append(*list, addr)
-		}
+		s.addrs, s.peers = append(s.addrs, reserveAddr()), append(s.peers, reserveAddr())
 	}
 	t.Cleanup(func() {
 		for i := range n {
 			s.kill(i)
 		}
 		for i := range n { // a killed process cannot report a race by its exit status
-			log, err := os.ReadFile(filepath.Join(s.dir, fmt.Sprint("node", i, ".log")))
-			require.NoError(t, err)
-			require.False(t, crashed.Match(log), "node %d:\n%s", i, log)
+			if log := s.log(i); crashed.MatchString(log) || t.Failed() {
+				t.Errorf("log of node %d:\n%s", i, log)
+			}
 		}
 	})
-	// Each node starts from a copy of a single server's data.
-	one := filepath.Join(s.dir, "one")
-	ctx, stop := context.WithCancel(t.Context())
-	require.NoError(t, serve(ctx, options{addr: "127.0.0.1:0", data: one, name: "one", page: "none", most: -1}, func(addr string) {
-		defer stop()
-		r, err := http.Post("http://"+addr+"/api/tables", "", strings.NewReader(`{"game":"core7","rules":{"cycle":"red-green-blue"},"name":"Ann"}`))
-		require.NoError(t, err)
-		defer r.Body.Close()
-		require.NoError(t, json.NewDecoder(r.Body).Decode(&s.old))
-	}))
-	for i := range n {
-		data := filepath.Join(s.dir, fmt.Sprint("node", i))
-		require.NoError(t, os.CopyFS(data, os.DirFS(one)))
-		require.NoError(t, os.Remove(filepath.Join(data, "alone")))
-		s.start(i)
-	}
-	for i := range n {
-		s.wait(i)
-	}
 	return s
 }
 
+var lastPort atomic.Int32
+
+// reserveAddr returns a free loopback address below the ephemeral range. A node may be down for a minute, and any
+// outgoing connection could take an ephemeral port meanwhile.
+func reserveAddr() string {
+	for {
+		addr := fmt.Sprint("127.0.0.1:", 10000+(os.Getpid()*500+int(lastPort.Add(1)))%20000)
+		if l, err := net.Listen("tcp", addr); err == nil {
+			l.Close()
+			return addr
+		}
+	}
+}
+
+func (s *nodes) data(i int) string { return filepath.Join(s.dir, fmt.Sprint("node", i)) }
+
+// log returns the output of all runs of a node.
+func (s *nodes) log(i int) string {
+	text, _ := os.ReadFile(s.data(i) + ".log")
+	return string(text)
+}
+
+// list returns the value of -peers for these nodes.
+func (s *nodes) list(nodes ...int) string {
+	var addrs []string
+	for _, i := range nodes {
+		addrs = append(addrs, s.peers[i])
+	}
+	return strings.Join(addrs, ",")
+}
+
+// args returns the arguments of a node in a cluster of the first three. Later flags override earlier ones.
+func (s *nodes) args(i int, flags ...string) []string {
+	return append([]string{"-name", fmt.Sprint("node", i), "-data", s.data(i), "-addr", s.addrs[i], "-page", "none",
+		"-peers", s.list(i, (i+1)%3, (i+2)%3)}, flags...)
+}
+
 // start starts or restarts a node.
-func (s *nodes) start(i int) {
-	name := fmt.Sprint("node", i)
-	cmd := command(s.T, "-name", name, "-data", filepath.Join(s.dir, name), "-addr", s.addrs[i], "-page", "none",
-		"-peers", strings.Join(append(append([]string{}, s.peers[i:]...), s.peers[:i]...), ","))
-	log, err := os.OpenFile(filepath.Join(s.dir, name+".log"), os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
+func (s *nodes) start(i int, flags ...string) { s.launch(i, command(s.T, s.args(i, flags...)...)) }
+
+func (s *nodes) launch(i int, cmd *exec.Cmd) {
+	log, err := os.OpenFile(s.data(i)+".log", os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
 	require.NoError(s, err)
 	defer log.Close()
 	cmd.Stdout, cmd.Stderr = log, log
 	require.NoError(s, cmd.Start())
+	p := &process{cmd, make(chan struct{})}
+	go func() {
+		_ = cmd.Wait()
+		close(p.exited)
+	}()
 	s.mutex.Lock()
 	defer s.mutex.Unlock()
-	s.cmds[i] = cmd
+	s.processes[i] = p
 }
 
-// wait waits until a node is healthy.
-func (s *nodes) wait(i int) {
-	for end := time.Now().Add(time.Minute); ; time.Sleep(100 * time.Millisecond) {
-		if status, _, err := s.send(i, "GET", "/healthz", "", nil); err == nil && status == http.StatusOK {
-			return
-		}
-		if time.Now().After(end) {
-			text, _ := os.ReadFile(filepath.Join(s.dir, fmt.Sprint("node", i, ".log")))
-			require.Fail(s, "a node does not start", "%s", text)
-		}
+// until polls a condition.
+func (s *nodes) until(what string, done func() bool) {
+	s.Helper()
+	for end := time.Now().Add(2 * time.Minute); !done(); time.Sleep(200 * time.Millisecond) {
+		require.True(s, time.Now().Before(end), "timeout: %s", what)
 	}
 }
 
-// kill sends SIGKILL.
-func (s *nodes) kill(i int) {
+// wait waits until nodes are healthy.
+func (s *nodes) wait(nodes ...int) {
+	s.Helper()
+	for _, i := range nodes {
+		s.until(fmt.Sprint("node ", i, " is healthy"), func() bool {
+			status, _, _ := s.send(i, "GET", "/healthz", "", nil)
+			return status == http.StatusOK
+		})
+	}
+}
+
+// kill sends SIGKILL to nodes and waits for them.
+func (s *nodes) kill(nodes ...int) { s.signal(os.Kill, nodes) }
+
+// stop shuts nodes down.
+func (s *nodes) stop(nodes ...int) { s.signal(os.Interrupt, nodes) }
+
+func (s *nodes) signal(signal os.Signal, nodes []int) {
 	s.mutex.Lock()
-	cmd := s.cmds[i]
-	s.cmds[i] = nil
-	s.mutex.Unlock()
-	if cmd != nil {
-		_ = cmd.Process.Kill()
-		_ = cmd.Wait()
+	defer s.mutex.Unlock()
+	for _, i := range nodes {
+		if p := s.processes[i]; p != nil {
+			_ = p.Process.Signal(signal)
+			defer func() { <-p.exited }()
+		}
 	}
 }
 
@@ -163,4 +199,17 @@ func (s *nodes) retry(method, path, token string, body any) (int, object) {
 		require.True(s, time.Now().Before(end), "%s %s: %v %v", method, path, result, err)
 		time.Sleep(20 * time.Millisecond)
 	}
+}
+
+// ok retries a request, which must succeed.
+func (s *nodes) ok(method, path, token string, body any) object {
+	status, response := s.retry(method, path, token, body)
+	require.Equal(s, 200, status, "%s %s: %v", method, path, response)
+	return response
+}
+
+// open opens a table and returns its path and the first token.
+func (s *nodes) open(game string) (path, token string) {
+	opened := s.ok("POST", "/api/tables", "", object{"game": game, "name": "Ann", "publish": true})
+	return "/api/tables/" + opened["table"].(string), opened["token"].(string)
 }

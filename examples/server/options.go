@@ -28,6 +28,7 @@ type options struct {
 	bots             int    // 0 for the default
 	page             string // the web client's directory, or "none"
 	version, fsync   bool
+	proxies          proxies
 
 	given map[string]bool // flags that were given: only those change a log that exists
 }
@@ -47,6 +48,7 @@ func (o *options) define(flags *flag.FlagSet) {
 	flags.BoolVar(&o.fsync, "fsync", false, "flush each write to disk before acknowledging it; on for a single server unless -fsync=false")
 	flags.IntVar(&o.bots, "bots", 1000, "rate limit for bots, in actions per second across all tables where no person is playing")
 	flags.StringVar(&o.page, "page", "", "`directory` of the web client, built if missing; \"none\" disables the client; if unset, it is built at every start")
+	flags.Var(&o.proxies, "proxies", "comma-separated `addresses` or CIDR ranges of reverse proxies; rate limits then apply to the client that they name in X-Forwarded-For")
 	flags.BoolVar(&o.version, "version", false, "print the server version and rule revisions, then exit")
 }
 
@@ -111,6 +113,12 @@ func (o *options) warn(log *slog.Logger) {
 	if strings.Count(o.peers, ",") == 1 {
 		log.Warn("a two-server cluster loses its quorum if either server stops; add a third")
 	}
+	if o.most < 0 {
+		log.Warn("a negative -most means no size limit; write -most 0")
+	}
+	if o.replicas < 0 {
+		log.Warn("a negative -replicas is ignored; write -replicas 0 for the default")
+	}
 }
 
 // log connects to the external log, or starts the embedded one.
@@ -145,9 +153,6 @@ func (o *options) node(log *slog.Logger) journal.Node {
 
 func (o *options) settings(log *slog.Logger) journal.Options {
 	s := journal.Options{Replicas: o.replicas, Keep: o.keep, Most: o.most, Log: log}
-	s.Change.Replicas, s.Change.Keep, s.Change.Most = o.given["replicas"] && o.replicas > 0, o.given["keep"], o.given["most"]
-	if o.peers != "" && o.replicas == 0 {
-		s.Replicas = min(strings.Count(o.peers, ",")+1, 3)
-	}
+	s.Change.Replicas, s.Change.Keep, s.Change.Most = o.given["replicas"] && o.replicas >= 0, o.given["keep"], o.given["most"]
 	return s
 }

@@ -10,7 +10,6 @@ import (
 	"io"
 	"net/http"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -57,7 +56,7 @@ func TestReleased(t *testing.T) {
 }
 
 // TestReleasedCluster starts three processes on the directories of a released cluster. The nodes keep their names, but
-// get new addresses.
+// get new addresses. Although the directories have no identity yet, wrong flags are refused, and one can be backed up.
 func TestReleasedCluster(t *testing.T) {
 	t.Parallel()
 	clusters, err := filepath.Glob("testdata/released/*/cluster")
@@ -65,42 +64,39 @@ func TestReleasedCluster(t *testing.T) {
 	require.NotEmpty(t, clusters)
 	for _, sample := range clusters {
 		t.Run(filepath.Base(filepath.Dir(sample)), func(t *testing.T) {
-			s := startReleasedCluster(t, filepath.Join(sample, "data.tar.gz"))
+			s := newNodes(t, 3)
+			unpack(t, filepath.Join(sample, "data.tar.gz"), s.dir)
+			s.refused(0, `not named "other"`, "-name", "other")
+			s.refused(0, "belongs to a cluster node", "-peers", "")
+			file := filepath.Join(s.dir, "backup")
+			s.must("backup", "-data", s.data(1), file)
+			for i := range 3 {
+				s.start(i)
+			}
+			s.wait(0, 1, 2)
 			s.resume(filepath.Join(sample, "answers.json"))
+			s.must("restore", "-data", filepath.Join(s.dir, "rescued"), file)
+			serveReleased(t, filepath.Join(s.dir, "rescued"), sample)
 		})
 	}
 }
 
-// startReleasedCluster starts the nodes in an archive and waits until all are healthy.
-func startReleasedCluster(t *testing.T, archive string) *nodes {
-	const n = 3
-	s := &nodes{T: t, dir: t.TempDir(), cmds: make([]*exec.Cmd, n), http: http.Client{Timeout: 8 * time.Second}}
-	unpack(t, archive, s.dir)
-	for i := range n {
-		require.DirExists(t, filepath.Join(s.dir, fmt.Sprint("node", i)))
-		for _, list := range []*[]string{&s.addrs, &s.peers} {
-			addr, err := freeAddr()
-			require.NoError(t, err)
-			*list = append(*list, addr)
+// TestReleasedGrow copies the single node of each release to a new cluster.
+func TestReleasedGrow(t *testing.T) {
+	releases, err := filepath.Glob("testdata/released/*")
+	require.NoError(t, err)
+	tests := map[string]func(*testing.T){}
+	for _, release := range releases {
+		tests[filepath.Base(release)] = func(t *testing.T) {
+			s := newNodes(t, 3)
+			unpack(t, filepath.Join(release, "data.tar.gz"), s.dir)
+			require.NoError(t, os.Rename(filepath.Join(s.dir, "data"), s.data(0)))
+			s.copyData(0, 1, 2)
+			s.startCluster()
+			s.resume(filepath.Join(release, "answers.json"))
 		}
 	}
-	t.Cleanup(func() {
-		for i := range n {
-			s.kill(i)
-		}
-		for i := range n { // a killed process cannot report a race by its exit status
-			log, err := os.ReadFile(filepath.Join(s.dir, fmt.Sprint("node", i, ".log")))
-			require.NoError(t, err)
-			require.False(t, crashed.Match(log), "node %d:\n%s", i, log)
-		}
-	})
-	for i := range n {
-		s.start(i)
-	}
-	for i := range n {
-		s.wait(i)
-	}
-	return s
+	runConcurrently(t, tests)
 }
 
 // serveReleased starts a server on a data directory and checks it against the responses recorded for a release.

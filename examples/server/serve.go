@@ -8,18 +8,23 @@ import (
 	"net"
 	"net/http"
 	"os"
-	"os/exec"
 	"path/filepath"
-	"strings"
 	"time"
 
 	"github.com/nats-io/nats.go"
+	"github.com/nats-io/nats.go/jetstream"
 	"github.com/prometheus/client_golang/prometheus/promhttp"
 
 	"github.com/cardverse/rules/examples/server/api"
 	"github.com/cardverse/rules/examples/server/house"
+	"github.com/cardverse/rules/examples/server/internal/permanent"
 	"github.com/cardverse/rules/examples/server/journal"
 	"github.com/cardverse/rules/examples/web/page"
+)
+
+const (
+	readTimeout  = 15 * time.Second
+	writeTimeout = 30 * time.Second // streams extend it as they go
 )
 
 // serve runs a server until ctx ends. It calls ready with the address, if that is set.
@@ -39,7 +44,21 @@ func serve(ctx context.Context, o options, ready func(addr string)) error {
 		return err
 	}
 	defer stop()
-	j, err := openLog(ctx, nc, log, o.settings(log))
+	if o.metrics != "" {
+		if err := serveMetrics(ctx, o.metrics, log); err != nil {
+			return err
+		}
+	}
+	gate := newGate()
+	server := &http.Server{
+		Handler: o.proxies.forward(gate, log), ReadHeaderTimeout: 5 * time.Second, IdleTimeout: time.Minute,
+		ReadTimeout: readTimeout, WriteTimeout: writeTimeout,
+		MaxHeaderBytes: 16 << 10, ErrorLog: slog.NewLogLogger(log.Handler(), slog.LevelDebug),
+	}
+	defer server.Close()
+	ended := make(chan error, 1)
+	go func() { ended <- server.Serve(listener) }()
+	j, err := o.openLog(ctx, nc, log, gate)
 	if ctx.Err() != nil {
 		return nil
 	}
@@ -60,8 +79,6 @@ func serve(ctx context.Context, o options, ready func(addr string)) error {
 	mux.Handle("/healthz", handler)
 	if o.metrics == "" {
 		mux.Handle("/metrics", handler)
-	} else if err := serveMetrics(ctx, o.metrics, log); err != nil {
-		return err
 	}
 	remove, err := o.site()
 	if err != nil {
@@ -71,13 +88,7 @@ func serve(ctx context.Context, o options, ready func(addr string)) error {
 	if o.page != "none" {
 		mux.Handle("/", page.Handler(o.page))
 	}
-	server := &http.Server{
-		Handler: mux, ReadHeaderTimeout: 5 * time.Second, ReadTimeout: 15 * time.Second, IdleTimeout: time.Minute,
-		WriteTimeout:   30 * time.Second, // streams extend it as they go
-		MaxHeaderBytes: 16 << 10, ErrorLog: slog.NewLogLogger(log.Handler(), slog.LevelDebug),
-	}
-	ended := make(chan error, 1)
-	go func() { ended <- server.Serve(listener) }()
+	gate.open(mux)
 	log.Info("listening", "addr", listener.Addr(), "version", version())
 	fmt.Printf("http://%s/\n", listener.Addr())
 	if ready != nil {
@@ -102,7 +113,7 @@ func serveMetrics(ctx context.Context, addr string, log *slog.Logger) error {
 	}
 	mux := http.NewServeMux()
 	mux.Handle("GET /metrics", promhttp.Handler())
-	server := &http.Server{Handler: mux, ReadTimeout: 15 * time.Second, WriteTimeout: 30 * time.Second}
+	server := &http.Server{Handler: mux, ReadTimeout: readTimeout, WriteTimeout: writeTimeout}
 	context.AfterFunc(ctx, func() { _ = server.Close() })
 	go func() { _ = server.Serve(listener) }()
 	log.Info("serving metrics", "addr", listener.Addr())
@@ -131,83 +142,31 @@ func (o *options) site() (remove func(), err error) {
 	return remove, nil
 }
 
-// openLog opens the log, retrying while a cluster has no quorum or leader.
-func openLog(ctx context.Context, nc *nats.Conn, log *slog.Logger, o journal.Options) (j *journal.Journal, err error) {
-	for end, told := time.Now().Add(time.Minute), time.Now(); time.Now().Before(end) && ctx.Err() == nil; time.Sleep(300 * time.Millisecond) {
+// openLog opens the log, retrying while it is unavailable. A cluster node waits indefinitely, because the others need it
+// for their quorum.
+func (o *options) openLog(ctx context.Context, nc *nats.Conn, log *slog.Logger, gate *gate) (*journal.Journal, error) {
+	defer gate.unavailable.Store(false)
+	begun, logAt := time.Now(), time.Now().Add(3*time.Second)
+	for logged := ""; ; time.Sleep(100 * time.Millisecond) {
 		try, cancel := context.WithTimeout(ctx, 2*time.Second) // requests get no response without a leader
-		j, err = journal.Open(try, nc, o)
-		if cancel(); err == nil {
-			return j, nil
+		j, err := journal.Open(try, nc, o.settings(log))
+		if cancel(); err == nil || ctx.Err() != nil || permanent.Is(err) {
+			return j, err
 		}
-		if nc.ConnectedClusterName() != "" {
-			err = fmt.Errorf("a majority of the cluster must be running, with the same -secret and a unique -name each: %w", err)
+		if nc.ConnectedClusterName() != "" && (errors.Is(err, context.DeadlineExceeded) || errors.Is(err, nats.ErrNoResponders) || errors.Is(err, errNoQuorum)) {
+			err = errors.New("a majority of the cluster must be running, with the same -secret and a unique -name each; " +
+				"a new cluster needs all its nodes")
 		}
-		if time.Since(told) > 5*time.Second {
+		if o.peers == "" && time.Since(begun) > time.Minute {
+			return nil, fmt.Errorf("open event log: %w", err)
+		}
+		gate.unavailable.Store(true)
+		if now := time.Now(); now.After(logAt) && (err.Error() != logged || now.Sub(logAt) > time.Minute) {
 			log.Warn("waiting for event log", "error", err)
-			told = time.Now()
+			logged, logAt = err.Error(), now.Add(3*time.Second)
 		}
 	}
-	return nil, fmt.Errorf("open event log: %w", err)
 }
 
-// cluster runs several server processes until ctx ends.
-func cluster(ctx context.Context, o options) error {
-	program, err := os.Executable()
-	if err != nil {
-		return err
-	}
-	peers := make([]string, o.nodes)
-	for i := range peers {
-		if peers[i], err = freeAddr(); err != nil {
-			return err
-		}
-	}
-	host, port, err := net.SplitHostPort(o.addr)
-	if err != nil {
-		return err
-	}
-	var first int
-	if _, err := fmt.Sscan(port, &first); err != nil {
-		return err
-	}
-	remove, err := o.site() // once for all
-	if err != nil {
-		return err
-	}
-	defer remove()
-	ended := make(chan error, o.nodes)
-	for i := range o.nodes {
-		name := fmt.Sprintf("node%d", i+1)
-		mine := append(append([]string{}, peers[i:]...), peers[:i]...)
-		cmd := exec.CommandContext(ctx, program, "-name", name, "-data", filepath.Join(o.data, name), "-peers", strings.Join(mine, ","),
-			"-addr", net.JoinHostPort(host, fmt.Sprint(first+i)), "-page", o.page)
-		for flag, value := range map[string]any{"replicas": o.replicas, "keep": o.keep, "most": o.most, "bots": o.bots, "fsync": o.fsync} {
-			if o.given[flag] {
-				cmd.Args = append(cmd.Args, fmt.Sprintf("-%s=%v", flag, value))
-			}
-		}
-		cmd.Env = append(os.Environ(), "CARDVERSE_SECRET="+o.secret)
-		cmd.Stdout, cmd.Stderr = os.Stdout, os.Stderr
-		cmd.Cancel = func() error { return cmd.Process.Signal(os.Interrupt) }
-		if err := cmd.Start(); err != nil {
-			return err
-		}
-		go func() { ended <- cmd.Wait() }()
-	}
-	for range o.nodes {
-		err = errors.Join(err, <-ended)
-	}
-	if ctx.Err() != nil {
-		return nil
-	}
-	return err
-}
-
-// freeAddr returns an unused loopback address.
-func freeAddr() (string, error) {
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		return "", err
-	}
-	return l.Addr().String(), l.Close()
-}
+// errNoQuorum matches the response of a NATS cluster that has no leader.
+var errNoQuorum = &jetstream.APIError{ErrorCode: 10008}

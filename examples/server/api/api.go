@@ -62,16 +62,7 @@ func New(ctx context.Context, h *house.House, log *slog.Logger) http.Handler {
 	mux.HandleFunc("GET /api/openapi.json", func(w http.ResponseWriter, _ *http.Request) {
 		writeJSON(w, http.StatusOK, json.RawMessage(Description))
 	})
-	mux.HandleFunc("GET /healthz", func(w http.ResponseWriter, r *http.Request) {
-		if err := h.Healthy(r.Context()); err != nil {
-			writeError(w, err)
-			return
-		}
-		writeJSON(w, http.StatusOK, struct {
-			Status string `json:"status"`
-			Frozen int    `json:"frozen,omitempty"` // tables
-		}{"ok", h.Frozen()})
-	})
+	mux.HandleFunc("GET /healthz", a.health)
 	mux.Handle("GET /metrics", promhttp.Handler())
 	// Other origins can neither read responses nor send requests on behalf of a visitor.
 	sameOrigin := http.NewCrossOriginProtection()

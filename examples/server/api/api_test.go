@@ -187,7 +187,11 @@ func TestFrozen(t *testing.T) {
 	_, ann := s.call("POST", "/api/tables", "", with(duel, "name", "Ann"))
 	table, token := "/api/tables/"+ann["table"].(string), ann["token"].(string)
 	_, health := s.call("GET", "/healthz", "", nil)
-	require.Equal(t, object{"status": "ok"}, health)
+	replicas := object{}
+	for _, stream := range []string{"KEPT", "TABLES", "TABLES-1", "TABLES-2", "TABLES-3"} {
+		replicas[stream] = object{"current": 1.0, "wanted": 1.0}
+	}
+	require.Equal(t, object{"status": "ok", "replicas": replicas}, health)
 	newest, err := s.log.Newest(t.Context(), ann["table"].(string))
 	require.NoError(t, err)
 	_, err = s.log.Append(t.Context(), ann["table"].(string), newest.Seq, []byte(`{"type":"start","revision":"9.0.0"}`))
@@ -206,7 +210,7 @@ func TestFrozen(t *testing.T) {
 		require.Equal(t, "frozen", reply["code"], path)
 	}
 	_, health = s.call("GET", "/healthz", "", nil)
-	require.Equal(t, object{"status": "ok", "frozen": 1.0}, health)
+	require.Equal(t, object{"status": "ok", "frozen": 1.0, "replicas": replicas}, health)
 	response, err := http.Get(s.url + "/metrics")
 	require.NoError(t, err)
 	defer response.Body.Close()

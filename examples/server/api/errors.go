@@ -76,6 +76,14 @@ func writeError(w http.ResponseWriter, err error) int {
 		writeJSON(w, http.StatusConflict, illegal)
 		return http.StatusConflict
 	}
+	status, response := failure(w.Header(), err)
+	code = response.Code
+	writeJSON(w, status, response)
+	return status
+}
+
+// failure returns the response for an error of the server, and sets its headers.
+func failure(header http.Header, err error) (status int, response errorResponse) {
 	for _, f := range errorCodes {
 		if errors.Is(err, f.err) {
 			message := f.err.Error()
@@ -83,16 +91,12 @@ func writeError(w http.ResponseWriter, err error) int {
 				message = err.Error()
 			}
 			if f.status == http.StatusTooManyRequests || f.status == http.StatusServiceUnavailable {
-				w.Header().Set("Retry-After", "1")
+				header.Set("Retry-After", "1")
 			}
-			code = f.code
-			writeJSON(w, f.status, errorResponse{1, "failed", code, message})
-			return f.status
+			return f.status, errorResponse{1, "failed", f.code, message}
 		}
 	}
-	code = "broken"
-	writeJSON(w, http.StatusInternalServerError, errorResponse{1, "failed", code, "internal server error"})
-	return http.StatusInternalServerError
+	return http.StatusInternalServerError, errorResponse{1, "failed", "broken", "internal server error"}
 }
 
 var (

@@ -23,12 +23,17 @@ func Backup(ctx context.Context, nc *nats.Conn, to io.Writer) error {
 		return err
 	}
 	j := &Journal{js: js}
+	if marker, _ := j.stream(ctx, restoreMarker); marker != nil {
+		return errRestoring
+	}
 	file := tar.NewWriter(to)
 	n := 0
 	// Documents come first, so that no table snapshot is newer than the entries in the backup.
 	for _, at := range append([]location{{stream: documentStream}}, locations("*")...) {
 		chunks, about, err := j.snapshot(ctx, at.stream)
-		if err == nil && chunks == nil {
+		if e := nodeOf(nc); err == nil && chunks == nil && e != nil && e.dir.HasStream(at.stream) {
+			err = errors.New("NATS cannot open the stream's files")
+		} else if err == nil && chunks == nil {
 			continue
 		}
 		if err == nil {
@@ -46,29 +51,41 @@ func Backup(ctx context.Context, nc *nats.Conn, to io.Writer) error {
 }
 
 // snapshot requests a stream snapshot and returns the subscription for its chunks, or nil if there is no such stream.
-// It retries with a growing timeout, to outlast an election and the flush that precedes a snapshot.
+// It retries with a growing timeout, to outlast the flush that precedes a snapshot.
 func (j *Journal) snapshot(ctx context.Context, stream string) (chunks *nats.Subscription, about map[string]json.RawMessage, err error) {
 	nc := j.js.Conn()
 	for wait := 4 * time.Second; ; wait *= 2 {
-		info, err := j.stream(ctx, stream)
-		if err == nil && info == nil {
-			return nil, nil, nil
+		if exists, err := j.awaitLeader(ctx, stream); !exists || err != nil {
+			return nil, nil, err
 		}
-		if err == nil {
-			if chunks, err = nc.SubscribeSync(nc.NewInbox()); err != nil { // a new inbox, because an earlier attempt may still deliver
-				return nil, nil, err
-			}
-			once, cancel := context.WithTimeout(ctx, wait)
-			err = j.requestOnce(once, "STREAM.SNAPSHOT."+stream, map[string]any{"deliver_subject": chunks.Subject, "no_consumers": true}, &about)
-			if cancel(); err == nil {
-				return chunks, about, nil
-			}
-			_ = chunks.Unsubscribe()
+		if chunks, err = nc.SubscribeSync(nc.NewInbox()); err != nil { // a new inbox, because an earlier attempt may still deliver
+			return nil, nil, err
 		}
+		once, cancel := context.WithTimeout(ctx, wait)
+		err = j.requestOnce(once, "STREAM.SNAPSHOT."+stream, map[string]any{"deliver_subject": chunks.Subject, "no_consumers": true}, &about)
+		if cancel(); err == nil {
+			return chunks, about, nil
+		}
+		_ = chunks.Unsubscribe()
 		if ctx.Err() != nil || wait > time.Minute || !errors.Is(err, context.DeadlineExceeded) {
 			return nil, nil, err
 		}
 	}
+}
+
+// awaitLeader waits until a stream has a leader, and reports whether it exists.
+func (j *Journal) awaitLeader(ctx context.Context, stream string) (exists bool, err error) {
+	const twoElections = 20 * time.Second
+	for end := time.Now().Add(twoElections); time.Now().Before(end); {
+		info, err := j.stream(ctx, stream)
+		if err == nil && (info == nil || hasLeader(info)) || !clustered(j.js.Conn()) {
+			return info != nil, err
+		}
+		if !sleep(ctx, 250*time.Millisecond) {
+			return false, ctx.Err()
+		}
+	}
+	return false, errors.New("the cluster has no quorum: start more of its nodes or, if they are lost, stop this one and back up its directory")
 }
 
 // backup writes a stream's chunks to the file.

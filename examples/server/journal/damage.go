@@ -10,27 +10,25 @@ import (
 	"os"
 	"path"
 	"path/filepath"
-	"sync"
 
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/prometheus/client_golang/prometheus/promauto"
+
+	"github.com/cardverse/rules/examples/server/internal/datadir"
 )
 
 // NATS recovers from a damaged block file by discarding what it cannot read, which also destroys the evidence. So the
 // files are checked before it starts, and the finding is stored until the operator deletes it.
 const (
-	damageFile   = "damaged"
-	manifestFile = "manifest"
-	messageDirs  = "jetstream/*/streams/*/msgs/"
+	damageFile   = datadir.Damaged
+	manifestFile = datadir.Manifest
+	messageDirs  = datadir.Store + "/*/streams/*/msgs/"
 )
 
 // ErrDamaged is returned by Healthy if stored data may have been lost. The log still serves what is left.
 var ErrDamaged = errors.New("event log storage is damaged; see the server's log")
 
 var damaged = promauto.NewGauge(prometheus.GaugeOpts{Name: "cardverse_log_damaged", Help: "1 if stored data may have been lost."})
-
-// embedded maps the connection of each embedded log to its Node.
-var embedded sync.Map
 
 // manifest describes the files at a clean shutdown.
 type manifest struct {
@@ -99,11 +97,11 @@ func torn(block []byte) bool {
 
 // checkDamage returns ErrDamaged while an embedded log has a damage file.
 func (j *Journal) checkDamage() error {
-	n, ok := embedded.Load(j.js.Conn())
-	if !ok {
+	e := nodeOf(j.js.Conn())
+	if e == nil {
 		return nil
 	}
-	path := filepath.Join(n.(Node).Dir, damageFile)
+	path := filepath.Join(e.Dir, damageFile)
 	finding, err := os.ReadFile(path)
 	if err != nil {
 		damaged.Set(0)

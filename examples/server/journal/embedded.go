@@ -1,7 +1,9 @@
 package journal
 
 import (
+	"context"
 	"crypto/rand"
+	"crypto/subtle"
 	"errors"
 	"fmt"
 	"log/slog"
@@ -9,14 +11,15 @@ import (
 	"net/url"
 	"os"
 	"path/filepath"
-	"regexp"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/nats-io/nats-server/v2/server"
 	"github.com/nats-io/nats.go"
 
+	"github.com/cardverse/rules/examples/server/internal/datadir"
 	"github.com/cardverse/rules/examples/server/internal/dirlock"
 )
 
@@ -31,8 +34,35 @@ type Node struct {
 	Sync   bool         // fsync each write before acknowledging it, rather than every two minutes
 }
 
+// embeddedNode is a Node from Start until it stops.
+type embeddedNode struct {
+	Node
+	server  atomic.Pointer[server.Server] // nil until NATS has started
+	waiting atomic.Pointer[error]         // why it has not
+	cluster string                        // set before server, like size
+	size    int                           // the number of listed nodes
+	config  *server.Options
+
+	mutex          sync.Mutex
+	dir            *datadir.Dir
+	originalLogged bool
+}
+
+// embedded maps the connection of each embedded log to its *embeddedNode.
+var embedded sync.Map
+
+// nodeOf returns the embedded node behind a connection, or nil for an external log.
+func nodeOf(nc *nats.Conn) *embeddedNode {
+	value, _ := embedded.Load(nc)
+	e, _ := value.(*embeddedNode)
+	return e
+}
+
 // Start starts an embedded NATS server and connects to it. Stop closes both after flushing to disk. Meanwhile, local
 // programs can connect through [Client].
+//
+// Start refuses a directory that belongs to another node or cluster, and changes no data in it. It does not wait for
+// other nodes. A node that is new to a cluster connects once its peers are running; until then, [Open] returns the reason.
 func Start(n Node) (nc *nats.Conn, stop func(), err error) {
 	if n.Log == nil {
 		n.Log = slog.New(slog.DiscardHandler)
@@ -41,76 +71,120 @@ func Start(n Node) (nc *nats.Conn, stop func(), err error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	defer func() {
-		if err != nil {
-			unlock()
+	e := &embeddedNode{Node: n}
+	ctx, cancel := context.WithCancel(context.Background())
+	var background sync.WaitGroup
+	var conn *nats.Conn
+	stop = func() {
+		cancel()
+		background.Wait()
+		conn.Close()
+		e.shutDown()
+		embedded.Delete(conn)
+		unlock()
+	}
+	if e.config, err = n.options(); err == nil {
+		e.dir, err = datadir.Open(n.Dir)
+	}
+	if err == nil && n.Listen != "" {
+		err = e.join(ctx, &background)
+	} else if err == nil {
+		if err = e.dir.UseAlone(); err == nil {
+			err = e.startNATS(nil)
 		}
-	}()
-	// If only one server of a new cluster has data, the empty majority may win and delete it.
-	alone := filepath.Join(n.Dir, "alone")
-	if n.Listen == "" {
-		err = os.WriteFile(alone, nil, 0o600)
-	} else if _, none := os.Stat(alone); none == nil {
-		err = fmt.Errorf("%s contains a single-server log: copy it to every server of the cluster and delete the file %s in each copy, "+
-			"or start with an empty directory if the cluster already has a log", n.Dir, alone)
+	}
+	if err == nil {
+		conn, err = nats.Connect("", nats.InProcessServer(e), nats.Name(n.Name), nats.Token(e.config.Authorization),
+			nats.RetryOnFailedConnect(true), nats.MaxReconnects(-1), nats.ReconnectWait(20*time.Millisecond))
 	}
 	if err != nil {
+		stop()
 		return nil, nil, err
 	}
-	if err := n.checkFiles(); err != nil {
-		return nil, nil, err
-	}
-	o, err := n.options()
-	if err != nil {
-		return nil, nil, err
-	}
-	if n.Listen != "" { // fail early; NATS would retry for 30 seconds
-		l, err := net.Listen("tcp", n.Listen)
-		if err != nil {
-			return nil, nil, fmt.Errorf("the first peer address must be this server's own: %w", err)
-		}
-		l.Close()
-	}
-	ns, err := server.NewServer(o)
-	if err != nil {
-		return nil, nil, err
-	}
-	ns.SetLogger(natsLog{n.Log, &sync.Map{}}, false, false)
-	ns.Start()
-	if !ns.ReadyForConnections(30 * time.Second) {
-		ns.Shutdown()
-		return nil, nil, errors.New("cannot start the event log; check that its address is free and belongs to this machine: " + n.Listen)
-	}
-	if err = os.WriteFile(filepath.Join(n.Dir, client), []byte("nats://"+o.Authorization+"@"+ns.Addr().String()+"\n"), 0o600); err == nil {
-		nc, err = nats.Connect("", nats.InProcessServer(ns), nats.MaxReconnects(-1), nats.Name(n.Name), nats.Token(o.Authorization))
-	}
-	if err != nil {
-		ns.Shutdown()
-		return nil, nil, err
-	}
-	embedded.Store(nc, n)
-	ended := make(chan bool)
-	go func() {
-		for {
-			select {
-			case <-ended:
-				return
-			case <-time.After(time.Second):
-				n.recoverStorage(ns, o)
+	embedded.Store(conn, e)
+	background.Go(func() { e.importOriginal(ctx, conn) })
+	background.Go(func() {
+		for sleep(ctx, time.Second) {
+			if ns := e.server.Load(); ns != nil {
+				e.recoverStorage(ns, e.config)
 			}
 		}
-	}()
-	return nc, func() {
-		ended <- true // waits for recoverStorage
-		nc.Close()
-		_ = os.Remove(filepath.Join(n.Dir, client))
-		n.handOver(ns)
+	})
+	return conn, stop, nil
+}
+
+// sleep waits for d, and reports whether ctx is still active.
+func sleep(ctx context.Context, d time.Duration) bool {
+	select {
+	case <-ctx.Done():
+		return false
+	case <-time.After(d):
+		return true
+	}
+}
+
+// InProcessConn implements [nats.InProcessConnProvider].
+func (e *embeddedNode) InProcessConn() (net.Conn, error) {
+	if ns := e.server.Load(); ns != nil {
+		return ns.InProcessConn()
+	}
+	return nil, nats.ErrNoServers
+}
+
+// startNATS starts the server. It calls prepare, if set, once the files have been checked.
+func (e *embeddedNode) startNATS(prepare func() error) error {
+	err := e.checkFiles()
+	if err == nil && prepare != nil {
+		err = prepare()
+	}
+	if err != nil {
+		return err
+	}
+	ns, err := server.NewServer(e.config)
+	if err != nil {
+		return err
+	}
+	e.config.CustomClientAuthentication.(*localAuth).server = ns
+	ns.SetLogger(natsLog{e.Log, &sync.Map{}}, false, false)
+	ns.Start()
+	if !ns.ReadyForConnections(30 * time.Second) {
+		err = errors.New("cannot start the event log; check that its address is free and belongs to this machine: " + e.Listen)
+	} else {
+		err = os.WriteFile(filepath.Join(e.Dir, client), []byte("nats://"+e.config.Authorization+"@"+ns.Addr().String()+"\n"), 0o600)
+	}
+	if err != nil {
 		ns.Shutdown()
-		ns.WaitForShutdown()
-		embedded.Delete(nc)
-		n.writeManifest()
-		unlock()
-	}, nil
+		return err
+	}
+	e.server.Store(ns)
+	return nil
+}
+
+func (e *embeddedNode) shutDown() {
+	ns := e.server.Load()
+	if ns == nil {
+		return
+	}
+	_ = os.Remove(filepath.Join(e.Dir, client))
+	e.handOver(ns)
+	ns.Shutdown()
+	ns.WaitForShutdown()
+	e.writeManifest()
+}
+
+// localAuth admits clients that know the token. Sent as a password, it opens the system account, which manages members.
+type localAuth struct {
+	token  string
+	server *server.Server
+}
+
+func (a *localAuth) Check(c server.ClientAuthentication) bool {
+	o := c.GetOpts()
+	if subtle.ConstantTimeCompare([]byte(o.Password), []byte(a.token)) == 1 {
+		c.RegisterUser(&server.User{Account: a.server.SystemAccount()})
+		return true
+	}
+	return subtle.ConstantTimeCompare([]byte(o.Token), []byte(a.token)) == 1
 }
 
 // handOver waits until other nodes lead all replicated streams. NATS also steps down in Shutdown, but a busy server may
@@ -156,6 +230,7 @@ func (n Node) options() (*server.Options, error) {
 		// Routes need a client listener, so there is one, on loopback and with a token.
 		Host: "127.0.0.1", Port: server.RANDOM_PORT, Authorization: rand.Text(),
 	}
+	o.CustomClientAuthentication = &localAuth{token: o.Authorization}
 	if n.Listen == "" {
 		return o, nil
 	}
@@ -163,14 +238,11 @@ func (n Node) options() (*server.Options, error) {
 	if err != nil {
 		return nil, err
 	}
-	o.Cluster.Name, o.Cluster.Host = "cardverse", listen.Hostname()
+	o.Cluster.Host = listen.Hostname()
 	o.Cluster.Username, o.Cluster.Password = "node", n.Secret
 	o.Cluster.PingInterval = 2 * time.Second // detects a hung node quickly
 	if _, err := fmt.Sscan(listen.Port(), &o.Cluster.Port); err != nil {
 		return nil, fmt.Errorf("invalid port in %s: %w", n.Listen, err)
-	}
-	for _, route := range n.Routes {
-		o.Routes = append(o.Routes, &url.URL{Scheme: "nats", Host: route, User: url.UserPassword("node", n.Secret)})
 	}
 	return o, nil
 }
@@ -190,30 +262,3 @@ func (n Node) recoverStorage(ns *server.Server, o *server.Options) {
 	}
 	n.Log.Warn("restarting the event log after a write failure", "error", err)
 }
-
-// natsLog forwards the warnings and errors of NATS, each at most once a minute: a full disk causes one per write.
-type natsLog struct {
-	*slog.Logger
-	logged *sync.Map // when, by text
-}
-
-// variable matches the numbers that differ between repetitions of a message.
-var variable = regexp.MustCompile(`(:|attempt |seq |sequence |took |after |long: )[\d.]+`)
-
-func (l natsLog) warn(format string, v []any) {
-	text, now := fmt.Sprintf(format, v...), time.Now()
-	same := variable.ReplaceAllString(text, "")
-	if before, _ := l.logged.Load(same); before != nil && now.Sub(before.(time.Time)) < time.Minute {
-		return
-	}
-	l.logged.Store(same, now)
-	time.AfterFunc(time.Minute, func() { l.logged.CompareAndDelete(same, now) })
-	l.Warn("nats: " + text)
-}
-
-func (l natsLog) Errorf(format string, v ...any) { l.warn(format, v) }
-func (l natsLog) Fatalf(format string, v ...any) { l.warn(format, v) }
-func (l natsLog) Warnf(format string, v ...any)  { l.warn(format, v) }
-func (natsLog) Noticef(string, ...any)           {}
-func (natsLog) Debugf(string, ...any)            {}
-func (natsLog) Tracef(string, ...any)            {}

@@ -70,8 +70,9 @@ func (j *Journal) probe(ctx context.Context, at location) error {
 }
 
 // checkDocuments returns ErrFull if the record store has no room for a typical record, or for the last one refused.
-func (j *Journal) checkDocuments(ctx context.Context) error {
-	if info, _ := j.stream(ctx, documentStream); info != nil {
+// Without info, the previous result stands.
+func (j *Journal) checkDocuments(info *jetstream.StreamInfo) error {
+	if info != nil {
 		limit := info.Config.MaxBytes
 		full := limit > 0 && int64(info.State.Bytes)+min(16<<10, limit/8)+j.refusedSize.Load() > limit
 		j.mutex.Lock()
@@ -96,7 +97,7 @@ func (j *Journal) checkDocuments(ctx context.Context) error {
 var ErrBehind = errors.New("this server's log replica is still catching up")
 
 // Healthy returns nil if a shard accepts writes, no store is full or damaged, and this server's replica, if any, is
-// current. It is then safe to stop another server.
+// current. Other replicas may be missing.
 func (j *Journal) Healthy(ctx context.Context) error {
 	if err := j.checkDamage(); err != nil {
 		return err
@@ -108,23 +109,20 @@ func (j *Journal) Healthy(ctx context.Context) error {
 	errs := make([]error, len(all))
 	var wait sync.WaitGroup
 	for i, at := range all {
-		wait.Go(func() {
-			errs[i] = j.probe(ctx, at)
-			if info, err := j.stream(ctx, at.stream); err == nil && info != nil && info.Cluster != nil && slices.ContainsFunc(info.Cluster.Replicas, func(p *jetstream.PeerInfo) bool {
-				return p.Name == j.name() && !p.Current && p.Lag > 100 // a few are always in flight
-			}) {
-				errs[i] = ErrBehind
-			}
-		})
+		wait.Go(func() { errs[i] = j.probe(ctx, at) })
 	}
-	err := j.checkDocuments(ctx)
-	if wait.Wait(); err != nil {
+	infos, behind := j.survey(ctx)
+	wait.Wait()
+	if err := j.checkDocuments(infos[len(infos)-1]); err != nil {
 		return err
 	}
 	for _, err := range errs {
-		if errors.Is(err, ErrFull) || errors.Is(err, ErrBehind) {
+		if errors.Is(err, ErrFull) {
 			return err
 		}
+	}
+	if behind {
+		return ErrBehind
 	}
 	if len(errs) > 1 {
 		errs = errs[1:] // the legacy stream takes no new tables

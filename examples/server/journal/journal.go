@@ -26,9 +26,11 @@ type Journal struct {
 	refusedSize   atomic.Int64 // of the latest document that did not fit
 	documentsFull atomic.Bool
 	damageLogged  atomic.Bool
+	raising       sync.Map // by stream: a default number of replicas for which there were too few servers
 
-	mutex   sync.Mutex
-	outages map[string]*outage // by stream
+	mutex    sync.Mutex
+	outages  map[string]*outage        // by stream
+	replicas map[string]*replicaStatus // by stream
 }
 
 // Entry is a stored entry of a table.
@@ -57,6 +59,7 @@ var (
 const (
 	timeout = 3 * time.Second // for one operation, including retries
 
+	codeNoPeers     jetstream.ErrorCode = 10005 // too few servers for that many replicas
 	codeStoreFailed jetstream.ErrorCode = 10077
 	// codeInFlight means that another write to the table, possibly an earlier copy of this one, awaits a quorum.
 	codeInFlight = jetstream.JSErrCodeStreamWrongLastSequenceConstant

@@ -2,23 +2,22 @@ package journal
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"log/slog"
-	"os"
-	"path/filepath"
 	"reflect"
 	"strconv"
 	"time"
 
 	"github.com/nats-io/nats.go"
 	"github.com/nats-io/nats.go/jetstream"
+
+	"github.com/cardverse/rules/examples/server/internal/permanent"
 )
 
 // Options configure a new log.
 type Options struct {
-	Replicas int           // copies of each entry; 0 means 3 in a cluster, else 1
+	Replicas int           // copies of each entry; 0 means one per server, up to 3
 	Keep     time.Duration // retention time of snapshots and records; 0 means forever
 	Most     int64         // maximum total size in bytes; 0 or less means unlimited
 
@@ -31,8 +30,15 @@ type Options struct {
 // Change selects fields of [Options].
 type Change struct{ Replicas, Keep, Most bool }
 
-// Open opens the log, creating it if necessary.
+// Open opens the log, creating it if necessary. It fails while a cluster has no quorum or is still receiving its log, so
+// callers retry. An external server must be NATS 2.11.7 or newer.
 func Open(ctx context.Context, nc *nats.Conn, o Options) (*Journal, error) {
+	if err := nodeOf(nc).started(); err != nil {
+		return nil, err
+	}
+	if version := nc.ConnectedServerVersion(); older(version, minimumNATS) {
+		return nil, permanent.Errorf("NATS %s does not check all conditional writes: upgrade every server to NATS %s or newer", version, minimumNATS)
+	}
 	js, err := jetstream.New(nc)
 	if err != nil {
 		return nil, err
@@ -40,9 +46,12 @@ func Open(ctx context.Context, nc *nats.Conn, o Options) (*Journal, error) {
 	if o.Log == nil {
 		o.Log = slog.New(slog.DiscardHandler)
 	}
-	j := &Journal{js: js, log: o.Log, options: o, outages: map[string]*outage{}}
+	j := &Journal{js: js, log: o.Log, options: o, outages: map[string]*outage{}, replicas: map[string]*replicaStatus{}}
 	legacy, err := j.stream(ctx, legacyStream)
 	if err != nil {
+		return nil, err
+	}
+	if err := j.checkRestored(ctx, legacy != nil); err != nil {
 		return nil, err
 	}
 	shard, err := j.stream(ctx, locateIn("1", "*").stream)
@@ -120,13 +129,13 @@ func (j *Journal) configure(ctx context.Context, sharded bool) error {
 func (j *Journal) ensure(ctx context.Context, want jetstream.StreamConfig) error {
 	info, err := j.stream(ctx, want.Name)
 	if err == nil {
-		want.Replicas, err = j.replicas(ctx)
+		want.Replicas, err = j.wantedReplicas(ctx)
 	}
 	if err != nil {
 		return err
 	}
 	if info == nil {
-		if _, err = j.js.CreateStream(ctx, j.inherit(want)); !errors.Is(err, jetstream.ErrStreamNameAlreadyInUse) {
+		if _, err = j.js.CreateStream(ctx, want); !errors.Is(err, jetstream.ErrStreamNameAlreadyInUse) {
 			return err
 		}
 		if info, err = j.stream(ctx, want.Name); info == nil { // another server created it, with its own options
@@ -137,6 +146,9 @@ func (j *Journal) ensure(ctx context.Context, want jetstream.StreamConfig) error
 	c.Discard = want.Discard // earlier releases dropped the oldest records
 	if change.Replicas {
 		c.Replicas = want.Replicas
+		if j.options.Replicas <= 0 && clustered(j.js.Conn()) { // the cluster may have more nodes than this one lists
+			c.Replicas = max(c.Replicas, min(info.Config.Replicas, maxDefaultReplicas))
+		}
 	}
 	if change.Keep && c.MaxAge != want.MaxAge {
 		c.MaxAge, c.Duplicates = want.MaxAge, 0 // NATS chooses a deduplication window that fits
@@ -154,44 +166,46 @@ func (j *Journal) ensure(ctx context.Context, want jetstream.StreamConfig) error
 	} else if change.Most {
 		c.MaxBytes = want.MaxBytes
 	}
-	if !reflect.DeepEqual(c, info.Config) {
-		_, err = j.js.UpdateStream(ctx, c)
-	}
-	return err
+	return j.update(ctx, info.Config, c)
 }
 
-// inherit returns c with the limits that an embedded server has on disk for that stream, unless the options change them.
-// A new cluster does not list the streams that were copied from a single node. Creating them adopts their messages, and
-// would at once delete those older than the default retention time.
-func (j *Journal) inherit(c jetstream.StreamConfig) jetstream.StreamConfig {
-	n, ok := embedded.Load(j.js.Conn())
-	if !ok {
-		return c
+// update changes a stream's configuration, and logs the changes that delete data or copies of it.
+func (j *Journal) update(ctx context.Context, old, c jetstream.StreamConfig) error {
+	if reflect.DeepEqual(c, old) {
+		return nil
 	}
-	var stored jetstream.StreamConfig
-	text, _ := os.ReadFile(filepath.Join(n.(Node).Dir, "jetstream", "$G", "streams", c.Name, "meta.inf"))
-	if json.Unmarshal(text, &stored) != nil {
-		return c
+	_, err := j.js.UpdateStream(ctx, c)
+	if errorCode(err) == codeNoPeers && j.options.Replicas <= 0 && c.Replicas != old.Replicas {
+		if _, logged := j.raising.Swap(c.Name, c.Replicas); !logged {
+			j.log.Warn("too few servers are running for more replicas; retrying", "stream", c.Name, "replicas", old.Replicas, "wanted", c.Replicas)
+		}
+		c.Replicas = old.Replicas
+		return j.update(ctx, old, c)
 	}
-	if !j.options.Change.Keep {
-		c.MaxAge = stored.MaxAge
+	if err != nil {
+		return err
 	}
-	if !j.options.Change.Most {
-		c.MaxBytes = stored.MaxBytes
+	if c.Replicas < old.Replicas {
+		j.log.Warn("replicas lowered: copies are being deleted; -replicas 0 restores the default", "stream", c.Name, "from", old.Replicas, "to", c.Replicas)
+	} else if c.Replicas > old.Replicas {
+		j.raising.Delete(c.Name)
+		j.log.Info("replicas raised", "stream", c.Name, "from", old.Replicas, "to", c.Replicas)
 	}
-	return c
+	if c.MaxAge > 0 && (old.MaxAge == 0 || c.MaxAge < old.MaxAge) {
+		j.log.Warn("retention time lowered: older records are being deleted", "stream", c.Name, "from", old.MaxAge, "to", c.MaxAge)
+	}
+	return nil
 }
 
 // wouldTruncate reports whether an old NATS server might delete messages to meet a lower limit. The margin is for
 // concurrent writes.
 func (j *Journal) wouldTruncate(info *jetstream.StreamInfo, limit int64) bool {
-	var major, minor int
-	_, _ = fmt.Sscanf(j.js.Conn().ConnectedServerVersion(), "%d.%d", &major, &minor)
 	lower := limit > 0 && (info.Config.MaxBytes < 0 || limit < info.Config.MaxBytes)
-	return major <= 2 && minor < 15 && lower && 2*int64(info.State.Bytes) > limit
+	return older(j.js.Conn().ConnectedServerVersion(), archiveNATS) && lower && 2*int64(info.State.Bytes) > limit
 }
 
-func (j *Journal) replicas(ctx context.Context) (int, error) {
+// wantedReplicas returns the number of replicas for a stream.
+func (j *Journal) wantedReplicas(ctx context.Context) (int, error) {
 	if !j.options.Change.Replicas {
 		first, err := j.stream(ctx, legacyStream)
 		if err != nil {
@@ -201,11 +215,8 @@ func (j *Journal) replicas(ctx context.Context) (int, error) {
 			return first.Config.Replicas, nil
 		}
 	}
-	switch {
-	case j.options.Replicas > 0:
+	if j.options.Replicas > 0 {
 		return j.options.Replicas, nil
-	case j.js.Conn().ConnectedClusterName() == "":
-		return 1, nil
 	}
-	return 3, nil
+	return defaultReplicas(j.js.Conn()), nil
 }

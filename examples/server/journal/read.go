@@ -132,7 +132,7 @@ func (j *Journal) batch(ctx context.Context, stream, subject string, after uint6
 // Exists reports whether a table has entries. A negative result is confirmed by a quorum.
 func (j *Journal) Exists(ctx context.Context, table string) (bool, error) {
 	at := locate(table)
-	if newest, err := j.Newest(ctx, table); newest.Seq > 0 || err != nil || j.js.Conn().ConnectedClusterName() == "" {
+	if newest, err := j.Newest(ctx, table); newest.Seq > 0 || err != nil || !clustered(j.js.Conn()) {
 		return newest.Seq > 0, err
 	}
 	if info, err := j.stream(ctx, at.stream); info == nil {

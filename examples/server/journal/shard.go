@@ -47,6 +47,14 @@ func locations(table string) []location {
 	return all
 }
 
+// streams returns the names of all streams of the log.
+func streams() (names []string) {
+	for _, at := range locations("*") {
+		names = append(names, at.stream)
+	}
+	return append(names, documentStream)
+}
+
 var tableID = regexp.MustCompile("^[1-9]?[0-9a-f]{32}$")
 
 // IsTable reports whether id is a valid table ID. NATS could interpret other strings as wildcards.

@@ -20,19 +20,32 @@ func (j *Journal) watch() {
 		if !j.sharded.Load() {
 			j.trySharding(ctx)
 		}
-		for i, at := range append(locations("*"), location{stream: documentStream}) {
-			if info, err := j.stream(ctx, at.stream); err == nil && info != nil {
-				size.WithLabelValues(at.stream).Set(float64(info.State.Bytes))
+		infos, _ := j.survey(ctx)
+		for i, info := range infos {
+			if info != nil {
+				size.WithLabelValues(info.Config.Name).Set(float64(info.State.Bytes))
 				j.lead(ctx, i, info)
+				j.raiseReplicas(ctx, info.Config)
 			}
 		}
-		_, _ = j.checkDocuments(ctx), j.checkDamage() // for their metrics and log lines
+		_, _ = j.checkDocuments(infos[len(infos)-1]), j.checkDamage() // for their metrics and log lines
 		cancel()
 		select {
 		case <-closed:
 			return
 		case <-time.After(watchInterval):
 		}
+	}
+}
+
+// raiseReplicas retries a change to the default number of replicas.
+func (j *Journal) raiseReplicas(ctx context.Context, old jetstream.StreamConfig) {
+	if wanted, pending := j.raising.Load(old.Name); pending && old.Replicas < wanted.(int) {
+		c := old
+		c.Replicas = wanted.(int)
+		_ = j.update(ctx, old, c) // the next round retries
+	} else {
+		j.raising.Delete(old.Name)
 	}
 }
 

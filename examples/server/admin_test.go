@@ -1,0 +1,274 @@
+//go:build unix
+
+package main
+
+import (
+	"fmt"
+	"maps"
+	"net/http"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/nats-io/nats.go/jetstream"
+	"github.com/stretchr/testify/require"
+)
+
+// orphanTimeout is a little more than the time after which NATS deletes streams that its cluster does not list.
+const orphanTimeout = 45 * time.Second
+
+// TestAdministration follows the README slowly, out of order and with wrong flags. Each procedure ends with all data
+// present, or with a refusal that changed nothing.
+func TestAdministration(t *testing.T) {
+	runConcurrently(t, map[string]func(*testing.T){
+		"grow with a late node":       testGrowLate,
+		"grow from one directory":     testGrowFromOne,
+		"grow from different logs":    testGrowFromDifferentLogs,
+		"grow with crashes":           testGrowWithCrashes,
+		"wrong flags":                 testWrongFlags,
+		"lose two nodes":              testLoseTwo,
+		"replace under another name":  testReplaceUnderNewName,
+		"replace under the same name": testReplace,
+		"change replicas":             testChangeReplicas,
+		"backup instead of restore":   testBackupInsteadOfRestore,
+		"external NATS 2.10":          testRefusedNATS,
+		"external NATS 2.11":          testOldestNATS,
+	})
+}
+
+func testGrowLate(t *testing.T) {
+	s := newNodes(t, 3)
+	items := s.fillAlone(0)
+	s.refused(0, "contains a single-server log")
+	s.copyData(0, 1, 2)
+	original := s.checksums(s.data(0))
+	s.start(1)
+	s.start(2)
+	s.requireUnavailable(items, orphanTimeout, 1, 2)
+	require.Contains(t, s.log(1), "no response from "+s.peers[0])
+	s.start(0)
+	s.requireAll(items, 0, 1, 2)
+	s.awaitReplicas(2, 3, 3)
+	for i := range 3 {
+		s.awaitLog(i, "you may delete the original")
+		require.Equal(t, original, s.checksums(filepath.Join(s.data(i), "original")))
+	}
+}
+
+// The empty nodes start first. Afterwards, any two nodes have everything.
+func testGrowFromOne(t *testing.T) {
+	s := newNodes(t, 3)
+	items, file := s.fillAlone(2), filepath.Join(s.dir, "backup")
+	s.must("backup", "-data", s.data(2), file)
+	s.lose(2)
+	s.start(0)
+	s.start(1)
+	s.requireUnavailable(items, 10*time.Second, 0, 1)
+	s.must("restore", "-data", s.data(2), file)
+	s.start(2)
+	s.requireAll(items, 0, 1, 2)
+	maps.Copy(items, s.fill())
+	s.awaitReplicas(0, 3, 3)
+	s.stop(0, 1, 2)
+	s.start(0)
+	s.start(1)
+	s.requireAll(items, 0, 1)
+	s.start(2) // it must not import the original again
+	s.requireAll(items, 2)
+	require.Equal(t, 1, strings.Count(s.log(2), "importing the log into the cluster"))
+}
+
+func testGrowFromDifferentLogs(t *testing.T) {
+	s := newNodes(t, 3)
+	items, other := s.fillAlone(0), s.fillAlone(1)
+	s.copyData(0)
+	s.copyData(1)
+	s.start(0)
+	s.start(2)
+	before := s.checksums(s.data(1))
+	s.start(1)
+	s.until("a node refuses", func() bool {
+		return strings.Contains(s.log(0)+s.log(1), "server: the nodes node0 and node1 have different logs")
+	})
+	s.stop(0, 1)
+	require.Equal(t, before, s.checksums(s.data(1)))
+
+	aside := filepath.Join(s.dir, "aside")
+	require.NoError(t, os.Rename(s.data(1), aside))
+	s.start(0)
+	s.start(1)
+	s.requireAll(items, 0, 1, 2)
+	s.lose(1)
+	require.NoError(t, os.Rename(aside, s.data(1)))
+	s.refused(1, "a log that the running cluster (node2, node0) did not start from")
+	s.start(1, "-peers", "")
+	s.requireAll(other, 1)
+}
+
+// The importing node is killed after it has restored one stream, and after three.
+func testGrowWithCrashes(t *testing.T) {
+	s := newNodes(t, 3)
+	items := s.fillAlone(0)
+	s.copyData(0)
+	s.start(1)
+	s.start(2)
+	for _, stream := range []string{"KEPT", "TABLES-1"} {
+		s.start(0)
+		s.awaitLog(0, "importing the log")
+		for end := time.Now().Add(2 * time.Minute); ; time.Sleep(time.Millisecond) {
+			if found, _ := filepath.Glob(filepath.Join(s.dir, "node?/jetstream/$G/streams", stream)); len(found) > 0 {
+				break
+			}
+			require.True(t, time.Now().Before(end), "%s is not restored", stream)
+		}
+		s.kill(0)
+		s.fails("never caught up", "backup", "-data", s.data(0), filepath.Join(s.dir, "backup"))
+		s.requireUnavailable(items, 0, 1, 2)
+	}
+	s.start(0)
+	s.requireAll(items, 1, 2, 0)
+	s.awaitReplicas(0, 3, 3)
+}
+
+func testWrongFlags(t *testing.T) {
+	s, other := newNodes(t, 4), newNodes(t, 3)
+	s.startCluster()
+	items := s.fill()
+	s.stop(0)
+	s.refused(0, `belongs to the node "node0", not "node3"`, "-name", "node3")
+	s.refused(0, `belongs to a cluster node named "node0"`, "-peers", "")
+	s.refused(0, `belongs to a cluster node named "node0"`, "-peers", "", "-name", "")
+	s.fails("belongs to a cluster node", "league", "-deals", "1", "-data", s.data(0))
+	s.refused(3, `is also named "node1"`, "-name", "node1", "-peers", s.list(3, 1, 2))
+	other.startCluster()
+	s.refused(0, "is from another cluster", "-peers", s.list(0)+","+other.list(1, 2))
+	other.kill(0, 1, 2)
+	maps.Copy(items, s.fill())
+	s.start(0, "-peers", s.list(0, 0, 1, 2, 1), "-most", "-1", "-replicas", "-1")
+	s.requireAll(items, 0, 1, 2)
+	s.awaitReplicas(0, 3, 3)
+	require.Contains(t, s.log(0), "a negative -most means no size limit")
+	require.Contains(t, s.log(0), "a negative -replicas is ignored")
+}
+
+func testLoseTwo(t *testing.T) {
+	s := newNodes(t, 3)
+	s.startCluster()
+	items, file := s.fill(), filepath.Join(s.dir, "backup")
+	s.requireAll(items, 0)
+	s.awaitReplicas(0, 3, 3)
+	s.lose(1, 2)
+	s.start(1)
+	s.start(2)
+	s.awaitLog(1, "run server backup on its directory")
+	s.fails("stop this one and back up its directory", "backup", "-data", s.data(0), file)
+	s.kill(0)
+	s.requireUnavailable(items, 2*time.Second, 1, 2)
+	s.start(0)
+	s.requireUnavailable(items, 10*time.Second, 0, 1, 2)
+
+	s.stop(0)
+	before := s.checksums(s.data(0))
+	require.Contains(t, s.must("backup", "-data", s.data(0), file), "one node's replica")
+	require.Equal(t, before, s.checksums(s.data(0)))
+	s.fails("already contains an event log", "restore", "-data", s.data(0), file)
+	rescued := filepath.Join(s.dir, "rescued")
+	s.must("restore", "-data", rescued, file)
+	s.start(0, "-data", rescued)
+	s.requireAll(items, 0, 1, 2)
+	s.awaitReplicas(1, 3, 3)
+	s.stop(0)
+	s.refused(0, "is from another cluster")
+}
+
+func testReplaceUnderNewName(t *testing.T) {
+	s := newNodes(t, 4)
+	s.startCluster()
+	items := s.fill()
+	s.fails("that node is running", "remove", "-data", s.data(0), "node2")
+	s.lose(2)
+	s.awaitReplicas(0, 2, 3)
+	s.fails("start the replacement first", "remove", "-data", s.data(0), "node2")
+	s.start(3, "-peers", s.list(3, 0, 1))
+	s.awaitReplicas(3, 2, 3)
+	s.awaitLog(3, `run server remove with the old name" server=node3 stream=KEPT current=2 wanted=3 missing=node2`)
+	s.fails("the running ones are node0, node1, node3", "remove", "-data", s.data(3), "typo")
+	s.must("remove", "-data", s.data(3), "node2")
+	s.awaitReplicas(3, 3, 3)
+	s.kill(0)
+	maps.Copy(items, s.fill())
+	s.requireAll(items, 1, 3)
+}
+
+// A replacement is not ready before its own files contain the log.
+func testReplace(t *testing.T) {
+	s := newNodes(t, 3)
+	s.startCluster()
+	items := s.fill()
+	nc, err := connect(s.data(0))
+	require.NoError(t, err)
+	defer nc.Close()
+	js, err := jetstream.New(nc)
+	require.NoError(t, err)
+	const records, size = 50, 500 << 10 // few messages that take a while to copy
+	for n := range records {
+		s.until("a record is stored", func() bool {
+			_, err := js.Publish(t.Context(), fmt.Sprint("record.large.", n), make([]byte, size))
+			return err == nil
+		})
+	}
+	s.lose(2)
+	s.awaitReplicas(0, 2, 3)
+	s.start(2)
+	for end := time.Now().Add(2 * time.Minute); ; time.Sleep(10 * time.Millisecond) {
+		status, health, _ := s.send(2, "GET", "/healthz", "", nil)
+		if status == http.StatusOK {
+			break
+		}
+		require.True(t, time.Now().Before(end))
+		require.True(t, status == 0 || health["code"] == "loading", "%v", health)
+	}
+	s.stop(2)
+	s.kill(0, 1)
+	file, restored := filepath.Join(s.dir, "backup"), filepath.Join(s.dir, "restored")
+	s.must("backup", "-data", s.data(2), file)
+	require.GreaterOrEqual(t, lastSequences(file)["KEPT"], uint64(records+1))
+	s.must("restore", "-data", restored, file)
+	s.start(2, "-data", restored, "-peers", "")
+	s.requireAll(items, 2)
+}
+
+func testChangeReplicas(t *testing.T) {
+	s := newNodes(t, 3)
+	s.startCluster()
+	items := s.fill()
+	s.stop(0)
+	s.start(0, "-replicas", "1", "-keep", "1h")
+	s.awaitReplicas(0, 1, 1)
+	require.Regexp(t, "WARN.*replicas lowered.* from=3 to=1", s.log(0))
+	require.Regexp(t, "WARN.*retention time lowered.* from=720h0m0s to=1h0m0s", s.log(0))
+	s.stop(0)
+	s.start(0, "-replicas", "0")
+	s.awaitReplicas(0, 3, 3)
+	s.kill(0)
+	s.requireAll(items, 1, 2)
+}
+
+func testBackupInsteadOfRestore(t *testing.T) {
+	s := newNodes(t, 3)
+	items, file := s.fillAlone(0), filepath.Join(s.dir, "backup")
+	for range 2 {
+		require.Empty(t, s.must("backup", "-data", s.data(0), file))
+	}
+	s.start(1, "-peers", "")
+	s.wait(1)
+	require.Contains(t, s.must("backup", "-data", s.data(1), file), "a backup of another log")
+	s.lose(1)
+	kept, _ := filepath.Glob(file + "?*")
+	require.Len(t, kept, 1)
+	s.must("restore", "-data", s.data(1), kept[0])
+	s.start(1, "-peers", "", "-name", "renamed") // harmless for a single node
+	s.requireAll(items, 1)
+}

@@ -1,0 +1,160 @@
+package journal
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"net"
+	"net/url"
+	"os"
+	"path/filepath"
+	"sync"
+	"time"
+
+	"github.com/nats-io/nats.go"
+	"github.com/nats-io/nats.go/jetstream"
+
+	"github.com/cardverse/rules/examples/server/internal/datadir"
+	"github.com/cardverse/rules/examples/server/internal/membership"
+	"github.com/cardverse/rules/examples/server/internal/permanent"
+)
+
+var errImporting = errors.New("the cluster is importing its log from the node that brought it")
+
+// join starts NATS in the node's cluster: at once for a member, and in the background if it has to wait for its peers.
+func (e *embeddedNode) join(ctx context.Context, background *sync.WaitGroup) (err error) {
+	if e.Name == "" {
+		return errors.New("a cluster node needs a name")
+	}
+	if err := e.dir.UseInCluster(e.Name); err != nil {
+		return err
+	}
+	self := membership.Node{Name: e.Name, Nonce: e.dir.Nonce}
+	if e.dir.Cluster != "" && (e.dir.HasRaftLog() || self.Founded(e.dir.Cluster)) {
+		self.Cluster = e.dir.Cluster
+	} else if self.Digest, err = e.dir.Digest(); err != nil {
+		return err
+	}
+	greeter, err := membership.Listen(e.Listen, self)
+	if err != nil {
+		return fmt.Errorf("the first peer address must be this server's own: %w", err)
+	}
+	try := func() (done bool, err error) {
+		cluster, others, err := greeter.Poll(e.Routes)
+		if done = err == nil || permanent.Is(err); done {
+			greeter.Close()
+		}
+		if err == nil {
+			if err = e.startInCluster(cluster, others); err != nil {
+				err = permanent.Errorf("%w", err)
+			}
+		}
+		e.waiting.Store(&err)
+		return done, err
+	}
+	if done, err := try(); done {
+		return err
+	}
+	background.Go(func() {
+		defer greeter.Close()
+		for done := false; !done && sleep(ctx, 200*time.Millisecond); {
+			done, _ = try()
+		}
+	})
+	return nil
+}
+
+func (e *embeddedNode) startInCluster(cluster string, others []string) error {
+	host, port, _ := net.SplitHostPort(e.Listen)
+	if host == "" || net.ParseIP(host).IsUnspecified() {
+		host = "127.0.0.1"
+	}
+	// An empty server takes the number of its routes for the size of the cluster, and then wins no election without the
+	// votes of that many. So its own address has to be among them.
+	for _, addr := range append(others, net.JoinHostPort(host, port)) {
+		e.config.Routes = append(e.config.Routes, &url.URL{Scheme: "nats", Host: addr, User: url.UserPassword("node", e.Secret)})
+	}
+	e.cluster, e.size, e.config.Cluster.Name = cluster, len(others)+1, cluster
+	return e.startNATS(func() error { return e.dir.Join(e.Name, cluster) })
+}
+
+// started returns nil if NATS is external or has started, and otherwise the reason why it has not.
+func (e *embeddedNode) started() error {
+	if e == nil || e.server.Load() != nil {
+		return nil
+	}
+	return *e.waiting.Load()
+}
+
+// joining reports whether the node has never caught up with its cluster.
+func (e *embeddedNode) joining() bool {
+	e.mutex.Lock()
+	defer e.mutex.Unlock()
+	return e.dir.Nonce != ""
+}
+
+// importOriginal restores the log that the node brought along into its new cluster, if that is this node's task and is
+// not done yet. It retries until ctx ends. The original is only read.
+func (e *embeddedNode) importOriginal(ctx context.Context, nc *nats.Conn) {
+	for e.server.Load() == nil {
+		if !sleep(ctx, 20*time.Millisecond) {
+			return
+		}
+	}
+	if !membership.Importer(e.cluster, e.Name) || !e.joining() {
+		return
+	}
+	js, _ := jetstream.New(nc) // fails only for invalid options
+	j := &Journal{js: js}
+	for wait := 100 * time.Millisecond; sleep(ctx, wait); {
+		legacy, err := j.stream(ctx, legacyStream)
+		if err == nil {
+			err = j.checkRestored(ctx, legacy != nil)
+		}
+		if err == nil {
+			return
+		}
+		if err != errImporting { // no quorum yet
+			continue
+		}
+		if err := e.restoreOriginal(ctx, j); err != nil && ctx.Err() == nil {
+			e.Log.Warn("cannot import the log yet; retrying", "error", err)
+			wait = min(4*wait, 10*time.Second)
+		}
+	}
+}
+
+func (e *embeddedNode) restoreOriginal(ctx context.Context, j *Journal) error {
+	original, err := datadir.Open(filepath.Join(e.Dir, datadir.Original))
+	if err != nil {
+		return err
+	}
+	e.Log.Info("importing the log into the cluster", "from", original.Path)
+	scratch := filepath.Join(e.Dir, "import")
+	defer os.RemoveAll(scratch)
+	if err := errors.Join(os.RemoveAll(scratch), original.CopyAlone(scratch)); err != nil {
+		return err
+	}
+	file, err := os.Create(filepath.Join(scratch, "backup"))
+	if err != nil {
+		return err
+	}
+	defer file.Close()
+	source, stop, err := Start(Node{Dir: scratch, Log: e.Log})
+	if err != nil {
+		return err
+	}
+	err = Backup(ctx, source, file)
+	stop()
+	if err == nil {
+		_, err = file.Seek(0, io.SeekStart)
+	}
+	if err == nil { // what an interrupted import left, which no node has opened
+		err = j.deleteStreams(ctx, streams()...)
+	}
+	if err == nil {
+		_, err = j.restoreMarked(ctx, file, e.Name)
+	}
+	return err
+}

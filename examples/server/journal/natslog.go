@@ -1,0 +1,36 @@
+package journal
+
+import (
+	"fmt"
+	"log/slog"
+	"regexp"
+	"sync"
+	"time"
+)
+
+// natsLog forwards the warnings and errors of NATS, each at most once a minute: a full disk causes one per write.
+type natsLog struct {
+	*slog.Logger
+	logged *sync.Map // when, by text
+}
+
+// variable matches the numbers that differ between repetitions of a message.
+var variable = regexp.MustCompile(`(:|attempt |seq |sequence |took |after |long: )[\d.]+`)
+
+func (l natsLog) warn(format string, v []any) {
+	text, now := fmt.Sprintf(format, v...), time.Now()
+	same := variable.ReplaceAllString(text, "")
+	if before, _ := l.logged.Load(same); before != nil && now.Sub(before.(time.Time)) < time.Minute {
+		return
+	}
+	l.logged.Store(same, now)
+	time.AfterFunc(time.Minute, func() { l.logged.CompareAndDelete(same, now) })
+	l.Warn("nats: " + text)
+}
+
+func (l natsLog) Errorf(format string, v ...any) { l.warn(format, v) }
+func (l natsLog) Fatalf(format string, v ...any) { l.warn(format, v) }
+func (l natsLog) Warnf(format string, v ...any)  { l.warn(format, v) }
+func (natsLog) Noticef(string, ...any)           {}
+func (natsLog) Debugf(string, ...any)            {}
+func (natsLog) Tracef(string, ...any)            {}

@@ -1,0 +1,194 @@
+package main
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"io"
+	"io/fs"
+	"net/http"
+	"os"
+	"path/filepath"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+)
+
+// This file has the steps of an operator, for tests on real processes.
+
+// runConcurrently runs subtests at the same time. They mostly wait, and t.Parallel would allow only one per core.
+func runConcurrently(t *testing.T, tests map[string]func(*testing.T)) {
+	var all sync.WaitGroup
+	for name, test := range tests {
+		all.Go(func() { t.Run(name, test) })
+	}
+	all.Wait()
+}
+
+// acknowledged contains the response to a GET of each table and record that a log must have, by path.
+type acknowledged map[string]object
+
+// fill opens tables in all shards and publishes a record.
+func (s *nodes) fill() acknowledged {
+	items, shards := acknowledged{}, map[byte]bool{}
+	for len(shards) < 3 {
+		path, _ := s.open("core7")
+		items[path], shards[strings.TrimPrefix(path, "/api/tables/")[0]] = object{"seats": s.ok("GET", path, "", nil)["seats"]}, true
+	}
+	bots := s.ok("POST", "/api/tables", "", object{"game": "core7", "level": "easy", "pause": 0, "publish": true})
+	path := fmt.Sprint("/api/tables/", bots["table"], "/matches/1")
+	s.until("the record is published", func() bool {
+		status, export := s.retry("GET", path, "", nil)
+		items[path] = object{"record": export["record"]}
+		return status == http.StatusOK
+	})
+	return items
+}
+
+// requireAll checks that nodes become healthy and serve all items. Before that, they may only respond with 503.
+func (s *nodes) requireAll(items acknowledged, nodes ...int) {
+	s.Helper()
+	for _, i := range nodes {
+		for path, want := range items {
+			s.until(fmt.Sprint("node ", i, " serves ", path), func() bool {
+				status, response, unknown := s.send(i, "GET", path, "", nil)
+				if unknown == nil {
+					require.Equal(s, http.StatusOK, status, "node %d, %s: %v", i, path, response)
+					s.requireCompatible(want, response, path)
+				}
+				return unknown == nil
+			})
+		}
+		s.wait(i)
+	}
+}
+
+// requireUnavailable checks that nodes respond with 503, to the health check and for all items, for at least d.
+func (s *nodes) requireUnavailable(items acknowledged, d time.Duration, nodes ...int) {
+	s.Helper()
+	for end := time.Now().Add(d); ; time.Sleep(time.Second) {
+		last := time.Now().After(end)
+		for _, i := range nodes {
+			check := func(path string) {
+				s.until(fmt.Sprint("node ", i, " responds"), func() bool {
+					status, response, _ := s.send(i, "GET", path, "", nil)
+					require.Contains(s, []int{0, http.StatusServiceUnavailable}, status, "node %d, %s: %v", i, path, response)
+					return status != 0
+				})
+			}
+			check("/healthz")
+			for path := range items {
+				check(path)
+			}
+		}
+		if last {
+			return
+		}
+	}
+}
+
+// awaitReplicas waits until a node is healthy and reports these numbers for every stream, in /healthz and in /metrics.
+func (s *nodes) awaitReplicas(i, current, wanted int) {
+	s.Helper()
+	s.until(fmt.Sprintf("node %d reports %d of %d replicas", i, current, wanted), func() bool {
+		status, health, _ := s.send(i, "GET", "/healthz", "", nil)
+		if replicas, _ := health["replicas"].(object); status != http.StatusOK || len(replicas) != 5 {
+			return false
+		}
+		response, err := s.http.Get("http://" + s.addrs[i] + "/metrics")
+		require.NoError(s, err)
+		defer response.Body.Close()
+		metrics, _ := io.ReadAll(response.Body)
+		for stream, count := range health["replicas"].(object) {
+			if count.(object)["current"] != float64(current) || count.(object)["wanted"] != float64(wanted) ||
+				!strings.Contains(string(metrics), fmt.Sprintf("cardverse_log_replicas_current{stream=%q} %d\n", stream, current)) ||
+				!strings.Contains(string(metrics), fmt.Sprintf("cardverse_log_replicas_wanted{stream=%q} %d\n", stream, wanted)) {
+				return false
+			}
+		}
+		return true
+	})
+}
+
+func (s *nodes) awaitLog(i int, text string) {
+	s.Helper()
+	s.until(fmt.Sprintf("node %d logs %q", i, text), func() bool { return strings.Contains(s.log(i), text) })
+}
+
+// startCluster starts the first three nodes and waits until each stream has three replicas.
+func (s *nodes) startCluster() {
+	s.Helper()
+	for i := range 3 {
+		s.start(i)
+	}
+	s.wait(0, 1, 2)
+	s.awaitReplicas(0, 3, 3)
+}
+
+// fillAlone runs a single node until it has stored some items.
+func (s *nodes) fillAlone(i int, flags ...string) acknowledged {
+	s.start(i, append([]string{"-peers", ""}, flags...)...)
+	defer s.stop(i)
+	return s.fill()
+}
+
+// copyData follows the procedure of earlier releases: it deletes a single node's marker and copies its directory.
+func (s *nodes) copyData(from int, to ...int) {
+	require.NoError(s, os.Remove(filepath.Join(s.data(from), "alone")))
+	for _, i := range to {
+		require.NoError(s, os.CopyFS(s.data(i), os.DirFS(s.data(from))))
+	}
+}
+
+// lose kills nodes and deletes their directories.
+func (s *nodes) lose(nodes ...int) {
+	s.kill(nodes...)
+	for _, i := range nodes {
+		require.NoError(s, os.RemoveAll(s.data(i)))
+	}
+}
+
+// checksums returns a checksum of each file that NATS has stored in a directory.
+func (s *nodes) checksums(dir string) map[string][32]byte {
+	sums, store := map[string][32]byte{}, os.DirFS(filepath.Join(dir, "jetstream"))
+	_ = fs.WalkDir(store, ".", func(name string, _ fs.DirEntry, _ error) error {
+		if data, err := fs.ReadFile(store, name); err == nil {
+			sums[name] = sha256.Sum256(data)
+		}
+		return nil
+	})
+	return sums
+}
+
+// refused checks that a node exits with a message, and leaves its data as it is.
+func (s *nodes) refused(i int, message string, flags ...string) {
+	s.Helper()
+	before, logged := s.checksums(s.data(i)), len(s.log(i))
+	s.start(i, flags...)
+	select {
+	case <-s.processes[i].exited:
+	case <-time.After(time.Minute):
+		require.Fail(s, "the node was not refused", message)
+	}
+	require.Equal(s, 1, s.processes[i].ProcessState.ExitCode())
+	require.Contains(s, s.log(i)[logged:], message)
+	require.Equal(s, before, s.checksums(s.data(i)))
+}
+
+// must runs a command of the server, which must succeed, and returns its output.
+func (s *nodes) must(args ...string) string {
+	s.Helper()
+	text, err := command(s.T, args...).CombinedOutput()
+	require.NoError(s, err, "%s", text)
+	return string(text)
+}
+
+// fails runs a command of the server, which must fail with a message.
+func (s *nodes) fails(message string, args ...string) {
+	s.Helper()
+	text, err := command(s.T, args...).CombinedOutput()
+	require.Error(s, err, "%s", text)
+	require.Contains(s, string(text), message)
+}

@@ -1,0 +1,84 @@
+package main
+
+import (
+	"context"
+	"crypto/rand"
+	"errors"
+	"fmt"
+	"log/slog"
+	"os"
+	"path/filepath"
+
+	"github.com/nats-io/nats.go"
+	"github.com/nats-io/nats.go/jetstream"
+
+	"github.com/cardverse/rules/examples/server/internal/datadir"
+	"github.com/cardverse/rules/examples/server/internal/dirlock"
+	"github.com/cardverse/rules/examples/server/journal"
+)
+
+// restoreFile restores a backup. An embedded log is staged in a subdirectory, so that no server ever opens a part of it.
+func restoreFile(ctx context.Context, o options, path string) (err error) {
+	file, err := os.Open(path)
+	if err != nil {
+		return err
+	}
+	defer file.Close()
+	target := o.data
+	if o.nats == "" {
+		_, missing := os.Stat(target)
+		unlock, failed := dirlock.Lock(target) // a server that started meanwhile would create an empty log
+		if failed != nil {
+			return failed
+		}
+		defer unlock()
+		if _, err := os.Stat(filepath.Join(target, datadir.Store)); err == nil {
+			return fmt.Errorf("%s already contains an event log; choose a new -data directory", target)
+		}
+		defer func() {
+			if err != nil && missing != nil {
+				_, _ = os.Remove(filepath.Join(target, dirlock.File)), os.Remove(target)
+			}
+		}()
+		o.data = filepath.Join(target, "restore-"+rand.Text())
+		defer os.RemoveAll(o.data)
+	}
+	nc, stop, err := o.log(slog.New(slog.NewTextHandler(os.Stderr, nil)))
+	if err != nil {
+		return err
+	}
+	err = journal.Restore(ctx, nc, file)
+	if err == nil && o.nats != "" {
+		reportReplicas(ctx, nc)
+	}
+	if stop(); err != nil || o.nats != "" {
+		return err
+	}
+	if err := datadir.MarkRestored(o.data); err != nil {
+		return err
+	}
+	return moveLog(o.data, target)
+}
+
+// reportReplicas prints the number of replicas of a restored log, which depends on the servers that were running.
+func reportReplicas(ctx context.Context, nc *nats.Conn) {
+	js, _ := jetstream.New(nc) // fails only for invalid options
+	if s, err := js.Stream(ctx, "TABLES"); err == nil {
+		fmt.Println("Restored. Replicas of each stream:", s.CachedInfo().Config.Replicas)
+	}
+}
+
+// moveLog moves a data directory's files. The store moves last, so that after a failure the restore can be repeated.
+func moveLog(from, to string) error {
+	move := func(name string) error { return os.Rename(filepath.Join(from, name), filepath.Join(to, name)) }
+	entries, err := os.ReadDir(from)
+	for _, entry := range entries {
+		if entry.Name() != datadir.Store && entry.Name() != dirlock.File {
+			err = errors.Join(err, move(entry.Name()))
+		}
+	}
+	if err = errors.Join(err, os.RemoveAll(filepath.Join(to, datadir.Damaged))); err != nil { // it was about an earlier store
+		return err
+	}
+	return move(datadir.Store)
+}
