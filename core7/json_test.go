@@ -13,6 +13,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/cardverse/rules/ai/gametest"
+	"github.com/cardverse/rules/ai/gametest/testdata/rapidtest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/core7"
 	"github.com/cardverse/rules/core7/core7test"
@@ -29,7 +30,7 @@ func TestActionsAreReadBack(t *testing.T) {
 }
 
 func TestRecordsAreReadBack(t *testing.T) { rapid.Check(t, recordsAreReadBack) }
-func FuzzRecordsAreReadBack(f *testing.F) { fuzzProperty(f, recordsAreReadBack) }
+func FuzzRecordsAreReadBack(f *testing.F) { rapidtest.Fuzz(f, rapid.MakeFuzz(recordsAreReadBack)) }
 
 // recordsAreReadBack: of a match cut anywhere.
 func recordsAreReadBack(t *rapid.T) {

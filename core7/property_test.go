@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"github.com/cardverse/rules/ai/gametest/testdata/rapidtest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/core7"
 	"github.com/cardverse/rules/core7/core7test"
@@ -16,10 +17,14 @@ import (
 // the fuzzer makes of its bytes.
 
 func TestEventsTellWhatChanged(t *testing.T) { rapid.Check(t, eventsTellWhatChanged) }
-func FuzzEventsTellWhatChanged(f *testing.F) { fuzzProperty(f, eventsTellWhatChanged) }
+func FuzzEventsTellWhatChanged(f *testing.F) {
+	rapidtest.Fuzz(f, rapid.MakeFuzz(eventsTellWhatChanged))
+}
 func TestViewsTellWhatIsPublic(t *testing.T) { rapid.Check(t, viewsTellWhatIsPublic) }
-func FuzzViewsTellWhatIsPublic(f *testing.F) { fuzzProperty(f, viewsTellWhatIsPublic) }
-func TestAppendLegalAppends(t *testing.T)    { rapid.Check(t, appendLegalAppends) }
+func FuzzViewsTellWhatIsPublic(f *testing.F) {
+	rapidtest.Fuzz(f, rapid.MakeFuzz(viewsTellWhatIsPublic))
+}
+func TestAppendLegalAppends(t *testing.T) { rapid.Check(t, appendLegalAppends) }
 
 // drawing is a source of choices that rapid can shrink.
 func drawing(t *rapid.T) func(n int) int {

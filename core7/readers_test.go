@@ -9,6 +9,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/cardverse/rules/ai/gametest"
+	"github.com/cardverse/rules/ai/gametest/testdata/rapidtest"
 	"github.com/cardverse/rules/core7"
 )
 
@@ -74,7 +75,7 @@ func TestOtherForms(t *testing.T) {
 
 // A position that says more than its State would, or contradicts itself, is refused, even if each of its fields is written
 // so in another position of the match.
-func TestMixedStates(t *testing.T) { checkSlow(t, 30, mixedStates) }
+func TestMixedStates(t *testing.T) { rapid.Check(rapidtest.Checks(t, 30), mixedStates) }
 
 func mixedStates(t *rapid.T) {
 	var positions [][]string

@@ -10,12 +10,13 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"github.com/cardverse/rules/ai/gametest/testdata/rapidtest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/core7"
 )
 
 func TestSamplesLookTheSame(t *testing.T) { rapid.Check(t, samplesLookTheSame) }
-func FuzzSamplesLookTheSame(f *testing.F) { fuzzProperty(f, samplesLookTheSame) }
+func FuzzSamplesLookTheSame(f *testing.F) { rapidtest.Fuzz(f, rapid.MakeFuzz(samplesLookTheSame)) }
 
 // samplesLookTheSame: at every state of a match, every viewer's sample is a state that a match can reach and that the
 // viewer cannot tell from the real one. It can be played on, and prints as the real one does.

@@ -10,6 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/cardverse/rules/ai/gametest"
+	"github.com/cardverse/rules/ai/gametest/testdata/rapidtest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/core7"
 )
@@ -19,7 +20,7 @@ import (
 // others chose other hands, and a card that they have locked and not revealed is another.
 
 func TestNonInterference(t *testing.T) { rapid.Check(t, nonInterference) }
-func FuzzNonInterference(f *testing.F) { fuzzProperty(f, nonInterference) }
+func FuzzNonInterference(f *testing.F) { rapidtest.Fuzz(f, rapid.MakeFuzz(nonInterference)) }
 
 // viewers are all who may watch: both players, the spectator, and numbers that are nobody's and get what it gets.
 var viewers = []cards.Seat{0, 1, cards.Spectator, cards.Chance, cards.Nobody, 2, 9, 127, -128}

@@ -7,6 +7,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/cardverse/rules/ai/gametest"
+	"github.com/cardverse/rules/ai/gametest/testdata/rapidtest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/core7"
 	"github.com/cardverse/rules/core7/core7test"
@@ -37,8 +38,8 @@ var tries = func() (list []core7.Action) {
 	return list
 }()
 
-func TestSuite(t *testing.T) { checkSlow(t, 20, suite) }
-func FuzzSuite(f *testing.F) { fuzzProperty(f, suite) }
+func TestSuite(t *testing.T) { rapid.Check(rapidtest.Checks(t, 20), suite) }
+func FuzzSuite(f *testing.F) { rapidtest.Fuzz(f, rapid.MakeFuzz(suite)) }
 
 // suite: a match keeps the promises of every game, and ends as the model says.
 func suite(t *rapid.T) {

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"github.com/cardverse/rules/ai/gametest/testdata/rapidtest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/core7"
 )
@@ -125,7 +126,7 @@ func (y symmetry) state(t require.TestingT, s core7.State) core7.State {
 	return twin
 }
 
-func FuzzSymmetries(f *testing.F) { fuzzProperty(f, symmetryOfMatches) }
+func FuzzSymmetries(f *testing.F) { rapidtest.Fuzz(f, rapid.MakeFuzz(symmetryOfMatches)) }
 
 // symmetryOfMatches: the twin of a match, under all twelve symmetries, goes the same way.
 func symmetryOfMatches(t *rapid.T) {

@@ -9,8 +9,10 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+	"pgregory.net/rapid"
 
 	"github.com/cardverse/rules/ai/gametest"
+	"github.com/cardverse/rules/ai/gametest/testdata/rapidtest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/president"
 )
@@ -100,5 +102,5 @@ func TestCopiesAreEqual(t *testing.T) {
 
 // At no moment a seat gets a card that it cannot know, in anything that it can read.
 func TestNoCardThatASeatCannotKnow(t *testing.T) {
-	checkSlow(t, 20, readOutsHoldNoForeignCard)
+	rapid.Check(rapidtest.Checks(t, 20), readOutsHoldNoForeignCard)
 }

@@ -13,6 +13,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/cardverse/rules/ai/gametest"
+	"github.com/cardverse/rules/ai/gametest/testdata/rapidtest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/president"
 )
@@ -31,8 +32,8 @@ func TestActionsAreReadBack(t *testing.T) {
 	}
 }
 
-func TestRecordsAreReadBack(t *testing.T) { checkSlow(t, 40, recordsAreReadBack) }
-func FuzzRecordsAreReadBack(f *testing.F) { fuzzProperty(f, recordsAreReadBack) }
+func TestRecordsAreReadBack(t *testing.T) { rapid.Check(rapidtest.Checks(t, 40), recordsAreReadBack) }
+func FuzzRecordsAreReadBack(f *testing.F) { rapidtest.FuzzLong(f, rapid.MakeFuzz(recordsAreReadBack)) }
 
 // recordsAreReadBack: of a match cut anywhere.
 func recordsAreReadBack(t *rapid.T) {

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"github.com/cardverse/rules/ai/gametest/testdata/rapidtest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/president"
 	"github.com/cardverse/rules/president/presidenttest"
@@ -18,10 +19,14 @@ import (
 // The properties of this file hold for every legal match. Each is one function, tried on random matches by rapid and
 // on whatever the fuzzer makes of its bytes.
 
-func TestEveryActionIsJudged(t *testing.T)    { rapid.Check(t, everyActionIsJudged) }
-func FuzzEveryActionIsJudged(f *testing.F)    { fuzzProperty(f, everyActionIsJudged) }
+func TestEveryActionIsJudged(t *testing.T) { rapid.Check(t, everyActionIsJudged) }
+func FuzzEveryActionIsJudged(f *testing.F) {
+	rapidtest.FuzzLong(f, rapid.MakeFuzz(everyActionIsJudged))
+}
 func TestEventsTellWhatHappened(t *testing.T) { rapid.Check(t, eventsTellWhatHappened) }
-func FuzzEventsTellWhatHappened(f *testing.F) { fuzzProperty(f, eventsTellWhatHappened) }
+func FuzzEventsTellWhatHappened(f *testing.F) {
+	rapidtest.FuzzLong(f, rapid.MakeFuzz(eventsTellWhatHappened))
+}
 
 // drawing is a source of choices that rapid can shrink.
 func drawing(t *rapid.T) func(n int) int {

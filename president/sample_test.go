@@ -11,13 +11,14 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"github.com/cardverse/rules/ai/gametest/testdata/rapidtest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/president"
 	"github.com/cardverse/rules/president/presidenttest"
 )
 
-func TestSamplesLookTheSame(t *testing.T) { checkSlow(t, 50, samplesLookTheSame) }
-func FuzzSamplesLookTheSame(f *testing.F) { fuzzProperty(f, samplesLookTheSame) }
+func TestSamplesLookTheSame(t *testing.T) { rapid.Check(rapidtest.Checks(t, 50), samplesLookTheSame) }
+func FuzzSamplesLookTheSame(f *testing.F) { rapidtest.FuzzLong(f, rapid.MakeFuzz(samplesLookTheSame)) }
 
 // samplesLookTheSame: at every state of a match, every viewer's sample is a state that a match can reach and that the
 // viewer cannot tell from the real one, and prints as the real one does.

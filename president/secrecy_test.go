@@ -12,6 +12,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/cardverse/rules/ai/gametest"
+	"github.com/cardverse/rules/ai/gametest/testdata/rapidtest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/president"
 	"github.com/cardverse/rules/president/presidenttest"
@@ -21,10 +22,10 @@ import (
 // viewer the same answer to every question. The two matches are records of the same public part. In the second one,
 // others were dealt other hands, in every round, and exchanged other cards.
 
-func TestNonInterference(t *testing.T) { checkSlow(t, 25, nonInterference) }
-func FuzzNonInterference(f *testing.F) { fuzzProperty(f, nonInterference) }
+func TestNonInterference(t *testing.T) { rapid.Check(rapidtest.Checks(t, 25), nonInterference) }
+func FuzzNonInterference(f *testing.F) { rapidtest.FuzzLong(f, rapid.MakeFuzz(nonInterference)) }
 func FuzzReadOutsHoldNoForeignCard(f *testing.F) {
-	fuzzProperty(f, readOutsHoldNoForeignCard)
+	rapidtest.FuzzLong(f, rapid.MakeFuzz(readOutsHoldNoForeignCard))
 }
 
 // strangers are numbers that are nobody's seat: they get what a spectator gets.

@@ -8,6 +8,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/cardverse/rules/ai/gametest"
+	"github.com/cardverse/rules/ai/gametest/testdata/rapidtest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/president"
 	"github.com/cardverse/rules/president/presidenttest"
@@ -38,8 +39,8 @@ var tries = func() (list []president.Action) {
 	return list
 }()
 
-func TestSuite(t *testing.T) { checkSlow(t, 10, suite) }
-func FuzzSuite(f *testing.F) { fuzzProperty(f, suite) }
+func TestSuite(t *testing.T) { rapid.Check(rapidtest.Checks(t, 10), suite) }
+func FuzzSuite(f *testing.F) { rapidtest.FuzzLong(f, rapid.MakeFuzz(suite)) }
 
 // suite: a match keeps the promises of every game, and its short lists are those of the model.
 func suite(t *rapid.T) {

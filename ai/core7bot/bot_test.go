@@ -12,6 +12,7 @@ import (
 	"github.com/cardverse/rules/ai"
 	"github.com/cardverse/rules/ai/core7bot"
 	"github.com/cardverse/rules/ai/core7bot/exploit"
+	"github.com/cardverse/rules/ai/gametest/testdata/rapidtest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/core7"
 	"github.com/cardverse/rules/core7/core7test"
@@ -109,7 +110,7 @@ func equalMoves(t *rapid.T) {
 
 func TestEqualMoves(t *testing.T) { rapid.Check(t, equalMoves) }
 
-func FuzzEqualMoves(f *testing.F) { fuzzProperty(f, equalMoves) }
+func FuzzEqualMoves(f *testing.F) { rapidtest.Fuzz(f, rapid.MakeFuzz(equalMoves)) }
 
 // Whether the other has locked changes nothing: the calculations of package exploit rely on it.
 func TestTheOthersLockChangesNothing(t *testing.T) {

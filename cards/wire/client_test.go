@@ -11,9 +11,9 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"github.com/cardverse/rules/ai/gametest/testdata/rapidtest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/cards/game"
-	"github.com/cardverse/rules/cards/wire"
 	"github.com/cardverse/rules/core7"
 	"github.com/cardverse/rules/core7/core7test"
 	"github.com/cardverse/rules/president"
@@ -182,5 +182,5 @@ func TestClient(t *testing.T) {
 	t.Run("president", rapid.MakeCheck(presidentClient))
 }
 
-func FuzzCore7Client(f *testing.F)     { wire.RunFuzzProperty(f, core7Client) }
-func FuzzPresidentClient(f *testing.F) { wire.RunFuzzProperty(f, presidentClient) }
+func FuzzCore7Client(f *testing.F)     { rapidtest.FuzzLong(f, rapid.MakeFuzz(core7Client)) }
+func FuzzPresidentClient(f *testing.F) { rapidtest.FuzzLong(f, rapid.MakeFuzz(presidentClient)) }

@@ -19,6 +19,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/cardverse/rules/ai/gametest"
+	"github.com/cardverse/rules/ai/gametest/testdata/rapidtest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/cards/wire"
 )
@@ -170,7 +171,7 @@ func TestLinear(t *testing.T) {
 // it, any character of names and strings escaped or not. It is always read as the same sheet.
 func TestAnyOrderAnySpace(t *testing.T) { rapid.Check(t, checkAnyOrderAnySpace) }
 
-func FuzzAnyOrderAnySpace(f *testing.F) { wire.RunFuzzProperty(f, checkAnyOrderAnySpace) }
+func FuzzAnyOrderAnySpace(f *testing.F) { rapidtest.FuzzLong(f, rapid.MakeFuzz(checkAnyOrderAnySpace)) }
 
 func checkAnyOrderAnySpace(t *rapid.T) {
 	text := rapid.String()

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"github.com/cardverse/rules/ai/gametest/testdata/rapidtest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/cards/internal/jsontext"
 )
@@ -84,7 +85,7 @@ func TestScanShort(t *testing.T) {
 // TestScanChanged changes good documents: a scrap put in, bytes left out, the end cut off.
 func TestScanChanged(t *testing.T) { rapid.Check(t, checkScanChanged) }
 
-func FuzzScanChanged(f *testing.F) { fuzzProperty(f, checkScanChanged) }
+func FuzzScanChanged(f *testing.F) { rapidtest.FuzzLong(f, rapid.MakeFuzz(checkScanChanged)) }
 
 func checkScanChanged(t *rapid.T) {
 	text := drawValue(t, rapid.IntRange(0, 4).Draw(t, "depth"))

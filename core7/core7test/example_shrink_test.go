@@ -5,6 +5,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/cardverse/rules/ai/gametest/testdata/rapidtest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/core7"
 	"github.com/cardverse/rules/core7/core7test"
@@ -60,7 +61,7 @@ func sameWinner(t *rapid.T) {
 // The reported failure is printed below: both hands are the first in order, except for one gray card, which is played
 // immediately.
 func Example_shrinking() {
-	fmt.Println(shrunk(1, sameWinner)) // calls rapid.Check with this seed
+	fmt.Println(rapidtest.Shrink(1, rapid.Check, sameWinner)) // calls rapid.Check with this seed
 	// Output:
 	// round 1: winner says 0, the engine nobody
 	// [Game "core7/1"]

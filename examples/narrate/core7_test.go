@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"github.com/cardverse/rules/ai/gametest/testdata/rapidtest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/core7"
 	"github.com/cardverse/rules/examples/narrate"
@@ -139,7 +140,7 @@ func TestCore7Hand(t *testing.T) {
 // TestMatchesAreToldWithoutSecrets plays whole matches and listens for every seat and the spectator.
 func TestMatchesAreToldWithoutSecrets(t *testing.T) { rapid.Check(t, tellMatch) }
 
-func FuzzMatchesAreToldWithoutSecrets(f *testing.F) { fuzzProperty(f, tellMatch) }
+func FuzzMatchesAreToldWithoutSecrets(f *testing.F) { rapidtest.FuzzLong(f, rapid.MakeFuzz(tellMatch)) }
 
 func tellMatch(t *rapid.T) {
 	pick := func(n int) int { return rapid.IntRange(0, n-1).Draw(t, "pick") }
@@ -189,7 +190,7 @@ func tellMatch(t *rapid.T) {
 // TestAnythingIsSaid draws values that no engine makes.
 func TestAnythingIsSaid(t *testing.T) { rapid.Check(t, sayAnything) }
 
-func FuzzAnythingIsSaid(f *testing.F) { fuzzProperty(f, sayAnything) }
+func FuzzAnythingIsSaid(f *testing.F) { rapidtest.FuzzLong(f, rapid.MakeFuzz(sayAnything)) }
 
 func sayAnything(t *rapid.T) {
 	small := func(label string) uint8 { return uint8(rapid.IntRange(0, 255).Draw(t, label)) }

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"github.com/cardverse/rules/ai/gametest/testdata/rapidtest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/examples/narrate"
 	"github.com/cardverse/rules/president"
@@ -233,7 +234,9 @@ func toldCards(t require.TestingT, sentence string) cards.Set {
 // TestPresidentIsToldWithoutSecrets plays whole matches and listens for every seat and the spectator.
 func TestPresidentIsToldWithoutSecrets(t *testing.T) { rapid.Check(t, tellPresident) }
 
-func FuzzPresidentIsToldWithoutSecrets(f *testing.F) { fuzzProperty(f, tellPresident) }
+func FuzzPresidentIsToldWithoutSecrets(f *testing.F) {
+	rapidtest.FuzzLong(f, rapid.MakeFuzz(tellPresident))
+}
 
 func tellPresident(t *rapid.T) {
 	pick := func(n int) int { return rapid.IntRange(0, n-1).Draw(t, "pick") }
@@ -300,7 +303,9 @@ func tellEvent(t *rapid.T, l narrate.Language, e president.Event, viewer cards.S
 // TestAnythingIsSaidOfPresident draws values that no engine makes.
 func TestAnythingIsSaidOfPresident(t *testing.T) { rapid.Check(t, sayAnythingOfPresident) }
 
-func FuzzAnythingIsSaidOfPresident(f *testing.F) { fuzzProperty(f, sayAnythingOfPresident) }
+func FuzzAnythingIsSaidOfPresident(f *testing.F) {
+	rapidtest.FuzzLong(f, rapid.MakeFuzz(sayAnythingOfPresident))
+}
 
 func sayAnythingOfPresident(t *rapid.T) {
 	small := func(label string) uint8 { return uint8(rapid.IntRange(0, 255).Draw(t, label)) }

@@ -5,6 +5,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/cardverse/rules/ai/gametest/testdata/rapidtest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/president"
 	"github.com/cardverse/rules/president/presidenttest"
@@ -55,7 +56,7 @@ func sameGift(t *rapid.T) {
 // The first exchange happens in round 2. Starting from a late position skips most of round 1, so failures shrink much
 // faster.
 func Example_exchange() {
-	fmt.Println(shrunk(1, sameGift)) // calls rapid.Check with this seed
+	fmt.Println(rapidtest.Shrink(1, rapid.Check, sameGift)) // calls rapid.Check with this seed
 	// Output:
 	// of 3c Dc Dd Dh Ds Rc Rd Rh Rs Ac Ad Ah As 2c 2d 2h 2s
 	// gift gives 2c 2d, the engine 2h 2s

@@ -5,6 +5,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/cardverse/rules/ai/gametest/testdata/rapidtest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/president"
 	"github.com/cardverse/rules/president/presidenttest"
@@ -49,7 +50,7 @@ func sameOrder(t *rapid.T) {
 // The reported failure is printed below: a minimally shuffled deal and one play. Shrinking operates on the choices, so
 // some failures keep a few simple tricks before the relevant one.
 func Example_shrinking() {
-	fmt.Println(shrunk(94, sameOrder)) // calls rapid.Check with this seed
+	fmt.Println(rapidtest.Shrink(94, rapid.Check, sameOrder)) // calls rapid.Check with this seed
 	// Output:
 	// 8c 8d 8h 8s to beat 4c 4d 4h 4s: beats says true, the engine false
 	// [Game "president/1"]

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"github.com/cardverse/rules/ai/gametest/testdata/rapidtest"
 	"github.com/cardverse/rules/cards/internal/jsontext"
 )
 
@@ -17,7 +18,7 @@ func TestText(t *testing.T) {
 	rapid.Check(t, checkText)
 }
 
-func FuzzText(f *testing.F) { fuzzProperty(f, checkText) }
+func FuzzText(f *testing.F) { rapidtest.Fuzz(f, rapid.MakeFuzz(checkText)) }
 
 func checkText(t *rapid.T) {
 	scrap := rapid.OneOf(rapid.String(), rapid.SampledFrom([]string{
