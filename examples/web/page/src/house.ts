@@ -9,20 +9,21 @@ import type { Words } from "./words.js";
 /** The options of President, but for how many play how long. */
 export type House = Required<Omit<president.Rules, "players" | "rounds">>;
 
-/** What differs from the sheet: in a few words, and in a sentence. */
-export function houseRules(words: Words, rules: Partial<president.Rules> | core7.Rules, reversed = false): readonly (readonly [short: string, sentence: string])[] {
+/** What differs from the sheet: in a few words, and in a sentence. Given a round, it omits rules that apply only to other rounds. */
+export function houseRules(words: Words, rules: Partial<president.Rules> | core7.Rules, reversed = false, round?: number): readonly (readonly [short: string, sentence: string])[] {
   if ("cycle" in rules) return [];
   const { house } = words;
   const enders = rules.enders ?? [];
+  const later = rules.rounds !== 1 && round !== 1;
   return [
     rules.revolution === false && house.still,
-    rules.opener === "3c" && house.opener,
+    rules.opener === "3c" && (round ?? 1) === 1 && house.opener,
     rules.reenter && house.reenter,
     (rules.equal === "answers" || rules.equal === "skips") && house[rules.equal],
     enders.length > 0 && house.enders(enders.map(shownRank)),
     rules.penalty && penalty(words, rules, reversed),
-    rules.rounds !== 1 && (rules.exchange === "one" || rules.exchange === "none") && house[rules.exchange],
-    rules.rounds !== 1 && (rules.leader === "president" || rules.leader === "seat0") && house[rules.leader],
+    later && (rules.exchange === "one" || rules.exchange === "none") && house[rules.exchange],
+    later && (rules.leader === "president" || rules.leader === "seat0") && house[rules.leader],
   ].filter((rule) => typeof rule === "object");
 }
 

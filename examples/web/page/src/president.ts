@@ -101,9 +101,10 @@ export const presidentBoard: Board<View> = {
     const sets = trick(s);
     const top = view.phase === "playing" ? view.top : undefined;
     const going = view.phase === "playing" || view.phase === "returning";
+    const house = houseRules(words, view.rules, view.reversed, view.round);
     return [
       going && view.rules.rounds > 1 && h("p", { class: "quiet" }, words.round(view.round, view.rules.rounds)),
-      going && houseRules(words, view.rules).length > 0 && h("p", { class: "quiet" }, houseRules(words, view.rules, view.reversed).map(([short]) => short).join(" · ")),
+      going && house.length > 0 && h("p", { class: "quiet" }, house.map(([short]) => short).join(" · ")),
       going && h("div", { class: `order${view.reversed ? " reversed" : ""}`, role: "img", "aria-label": `${words.order}: ${order.map(shownRank).join(" ")}. ${view.reversed ? words.reversed : ""}` },
         h("span", { class: "end" }, words.low),
         order.map((rank) => h("span", { key: rank, class: top && rankOf(top.cards[0]!) === rank ? "rank now" : "rank" }, shownRank(rank))),

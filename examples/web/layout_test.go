@@ -1,0 +1,89 @@
+package main
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/cardverse/rules/cards"
+	"github.com/cardverse/rules/president"
+)
+
+// TestLayout checks that the hand panel covers neither the table, a result nor the log, and that the tip and the rule
+// summary agree with the table.
+func TestLayout(t *testing.T) {
+	t.Parallel()
+	rules := president.Default(6)
+	rules.Rounds, rules.Opener, rules.Leader = 2, president.OpenerThree, president.LeaderPresident
+	lastCard := func(round int, next president.Phase) president.Record {
+		return findUnder(t, rules, func(s president.State) bool {
+			if s.Round() != round || s.Turn() != 0 || s.Hand(0).Len() != 1 {
+				return false
+			}
+			end, err := s.Next(president.Play(0, s.Hand(0)))
+			return err == nil && end.Phase() == next
+		})
+	}
+	endsRound, endsMatch := lastCard(1, president.Dealing), lastCard(2, president.Over)
+	// The player got cards in the exchange, and none of them beats the set on the table.
+	given := findUnder(t, rules, func(s president.State) bool {
+		top, _ := s.Top()
+		return s.Round() == 2 && s.Turn() == 0 && s.Role(0) == president.Ass && s.Shown(0).Len() == 0 &&
+			top.Len() == 1 && top.Lowest().Rank() == cards.Two && !s.Reversed()
+	})
+	for _, l := range []look{
+		{1280, 800, "en", "light", true, 1}, {1366, 650, "th", "dark", true, 1}, {390, 844, "th", "light", true, 1},
+	} {
+		name := fmt.Sprintf("%dx%d-%s", l.width, l.height, l.language)
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			b := open(t, l)
+			b.loaded()
+			check := func(screen string, selectors ...string) {
+				t.Helper()
+				b.screenshot(name + "-" + screen)
+				require.Empty(t, ask[[]string](b, underHand), screen)
+				if l.width > 960 {
+					b.visible(append(selectors, ".story p:last-child")...)
+				}
+			}
+			opener, leader := "3♣", map[string]string{"en": "the President leads", "th": "ประธานเปิดรอบ"}[l.language]
+
+			b.sit(given)
+			b.text(".guide[data-topic=given]")
+			require.Len(t, b.texts(".hand .got.cannot"), 2)
+			require.Equal(t, b.texts(".hand .got"), ask[[]string](b, blueCards))
+			require.NotContains(t, b.text(".middle"), opener)
+			require.Contains(t, b.text(".middle"), leader)
+			b.click(".guide button")
+			check("given", ".pile .set:last-of-type", ".hand .card")
+
+			b.sit(endsRound)
+			require.Contains(t, b.text(".middle"), opener)
+			require.NotContains(t, b.text(".middle"), leader)
+			b.playUntil(`document.querySelector(".result")`)
+			check("round", ".result")
+
+			b.sit(endsMatch)
+			b.finish()
+			check("end", ".result")
+		})
+	}
+}
+
+// underHand lists the parts of the table that the hand panel overlaps, with the page scrolled to the top.
+const underHand = `(() => {
+	scrollTo(0, 0);
+	const { top, height } = document.querySelector(".mine").getBoundingClientRect();
+	return [".middle", ".story"].filter((part) => height > 0 && document.querySelector(part).getBoundingClientRect().bottom > top + 1);
+})()`
+
+// blueCards lists the cards of the hand that are clearly blue.
+const blueCards = `[...document.querySelectorAll(".hand .card")].filter((card) => {
+	const canvas = new OffscreenCanvas(1, 1).getContext("2d");
+	canvas.fillStyle = getComputedStyle(card.querySelector(".paper")).fill;
+	canvas.fillRect(0, 0, 1, 1);
+	const [red, , blue] = canvas.getImageData(0, 0, 1, 1).data;
+	return blue > red + 30;
+}).map((card) => card.textContent)`
