@@ -56,7 +56,19 @@ func TestBinaryLink(t *testing.T) {
 	b.click(".controls button + button")
 	require.Equal(t, link, ask[string](b, `shared`))
 
-	b.visit(link[:len(link)-9])
+	// A space is a line break within the link, or precedes other text.
+	for _, damaged := range []string{
+		link[:40] + " " + link[40:], link[:4] + " " + link[4:10] + "%09" + link[10:60] + "%0D%0A  " + link[60:],
+		link + " look at this", link[:40] + "%C2%A0" + link[40:] + " a b, c",
+	} {
+		b.visit("#puzzle= 3 4")
+		require.Contains(t, b.text(".puzzle header"), "December 2")
+		b.visit(damaged)
+		b.text(".record-notes")
+		b.until(`location.hash === ` + strconv.Quote(link))
+	}
+
+	b.visit(link[:40] + " " + link[40:len(link)-9])
 	b.until(`document.querySelector("#notice").textContent.includes("incomplete")`)
 }
 

@@ -95,6 +95,8 @@ func TestPuzzle(t *testing.T) {
 		visit(link[:40]+"%0A"+link[40:]+suffix, `document.querySelector(".controls")`)
 		require.Equal(t, "#"+link, ask[string](b, `location.hash`))
 	}
+	visit("puzzle=3", `document.querySelector(".puzzle header")`)
+	visit(link[:40]+" "+link[40:]+" have a look", `document.querySelector(".controls")`)
 	// They also drop a final "_", which this link has for one of every three name lengths.
 	for range 3 {
 		if !strings.HasSuffix(link, "_") {

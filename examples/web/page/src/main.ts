@@ -20,7 +20,7 @@ import { type Done, type Result, nextLevel, readDone, writeDone } from "./result
 import { ownTables } from "./seats.js";
 import type { Look } from "./server.js";
 import { type Settings, apply, keep, pause, read } from "./settings.js";
-import { LinkError, addressOfRecord, cleanFragment, recordIn, share } from "./share.js";
+import { LinkError, addressOfRecord, cleanFragment, readingsOf, recordIn, share } from "./share.js";
 import { LocalMatch, type View } from "./source.js";
 import { newId } from "./store.js";
 import { type Words, wordsOf } from "./words.js";
@@ -308,15 +308,21 @@ async function openLink(): Promise<void> {
   draw();
   void rest();
   const { hash } = location;
-  try {
-    const record = await recordIn(hash);
-    if (record !== undefined && location.hash === hash) await watch(record);
-  } catch (error) {
-    if (error instanceof EngineError && error.answer.type !== "failed") {
-      return fail(error.answer.type === "unreadable" && error.answer.code === "wrong_version" ? words.linkNewer : words.linkBroken);
+  for (const address of readingsOf(hash)) {
+    try {
+      const record = await recordIn(address);
+      if (record === undefined || location.hash !== hash) return;
+      await watch(record);
+      if (location.hash === hash && address !== hash) history.replaceState(history.state, "", address);
+      return;
+    } catch (error) {
+      if (error instanceof EngineError && error.answer.type !== "failed") {
+        if (error.answer.type === "unreadable" && error.answer.code === "wrong_version") return fail(words.linkNewer);
+      } else if (!(error instanceof LinkError)) return fail(error);
+      else if (error.newer) return fail(words.linkNewer);
     }
-    fail(error instanceof LinkError ? (error.newer ? words.linkNewer : words.linkBroken) : error);
   }
+  fail(words.linkBroken);
 }
 
 /** Plays a puzzle on, against a computer that makes no mistake in an ending. Back leads to the puzzle. */

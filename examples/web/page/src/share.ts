@@ -23,10 +23,26 @@ export function addressOfRecord(binary: string): string {
   return `#record=${form}.${binary}${/[-_]$/.test(binary) ? "A" : ""}`;
 }
 
-/** Undoes what chat programs do to a link's fragment: percent-encoding, line breaks, and trailing punctuation or parameters. */
+/**
+ * Undoes what chat programs do to a link's fragment: percent-encoding, line breaks, and trailing punctuation or parameters.
+ * A space may be a line break or the end of the link, so it stays within a record's data: see readingsOf.
+ */
 export function cleanFragment(fragment: string): string {
-  const text = fragment.replace(/%0[AD]|%C2%AD|%E2%80%8B/gi, "").replace(/%[2-7][\dA-F]/gi, decodeURIComponent);
-  return /^#(record=\d+\.[\w-]*|puzzle=\d+|[\da-z]+(?![\da-z=]))/.exec(text)?.[0] ?? fragment;
+  const text = fragment.replace(/%0[AD]|%C2%AD|%E2%80%8B/gi, "").replace(/(%20|%09|%C2%A0)+/gi, " ").replace(/%[2-7][\dA-F]/gi, decodeURIComponent);
+  const record = /^#record=\d+\./.exec(text.replaceAll(" ", ""))?.[0];
+  if (record) return record + /\.([\w -]*)/.exec(text)![1]!.trim().replaceAll(" ", "%20");
+  // A puzzle; a table, whose ID has 32 or 33 digits; any other word.
+  const other = /^#([a-z ]+= ?\d+|( ?[\da-f]){32,33}(?![\da-z])|[\da-z]+(?![\da-z=]))/.exec(text)?.[0].replaceAll(" ", "");
+  return other && /^#(puzzle=|[^=]*$)/.test(other) ? other : fragment;
+}
+
+/** How many words may follow a link to a record. */
+const maxTrailingWords = 100;
+
+/** Returns the addresses that a link to a record may stand for: without its spaces, then also without its last words. */
+export function readingsOf(address: string): string[] {
+  const words = address.split("%20");
+  return words.slice(0, maxTrailingWords + 1).map((_, dropped) => words.slice(0, words.length - dropped).join(""));
 }
 
 /** Returns the record that an address holds, and nothing if it is of another kind. */
