@@ -2,8 +2,10 @@ package main
 
 import (
 	"context"
+	"net/http"
 	"os"
 	"os/exec"
+	"strings"
 	"sync"
 	"testing"
 	"time"
@@ -236,6 +238,31 @@ func TestPage(t *testing.T) {
 			require.True(t, time.Now().Before(end), "the rejected action is not explained")
 			ann.eval(playStep)
 		}
+	})
+	t.Run("page frozen", func(t *testing.T) { // while Ann's turn begins
+		ann := openProfile(t, browser)
+		s := &nodes{T: t, addrs: []string{strings.Trim(strings.TrimPrefix(url, "http:"), "/")}}
+		_, ben := s.retry("POST", "/api/tables", "", object{"game": "core7", "name": "Ben", "limit": 180})
+		id := ben["table"].(string)
+		broken := id[:20] + " " + id[20:] // by a chat program
+		ann.do(chromedp.Navigate(url+"#"+broken), chromedp.Click(".waiting li button"), chromedp.WaitVisible(".waiting .main"))
+		ann.eval(`globalThis.clocks = [], document.onfreeze = () => (globalThis.froze = true), new MutationObserver(() => {
+			const clock = document.querySelector(".me .clock");
+			if (clock) clocks.push(Number(clock.dataset.until) - Date.now());
+		}).observe(document.body, { childList: true, subtree: true }), ""`)
+		setState := func(state page.SetWebLifecycleStateState) {
+			_, err := chromedp.Call(ann.ctx, page.SetWebLifecycleState, page.SetWebLifecycleStateParams{State: state})
+			require.NoError(t, err)
+		}
+		setState("frozen")
+		ann.wait(`globalThis.froze`) // focus emulation would suppress the freeze
+		status, _ := s.retry("POST", "/api/tables/"+id+"/matches", ben["token"].(string), nil)
+		require.Equal(t, http.StatusOK, status)
+		time.Sleep(4 * time.Second)
+		setState("active")
+		ann.wait(`clocks.length > 0`)
+		// The server rounds up to whole seconds.
+		require.Equal(t, "", ann.eval(`clocks.filter((millis) => millis > 177_000).join()`), "the clock showed more time than Ann had")
 	})
 	t.Run("seven tabs", func(t *testing.T) { // exceeds the browser's HTTP/1.1 connection limit per host
 		eve := openProfile(t, browser)

@@ -63,6 +63,7 @@ type guest struct {
 	Bot    *bool  `json:"bot,omitempty"`
 	Left   *int   `json:"left,omitempty"`
 	Acted  *int   `json:"acted,omitempty"`
+	Counts string `json:"counts,omitempty"`
 }
 
 // stage is a match of three at such a table, as Ann's page hears of it.
@@ -73,7 +74,9 @@ type stage struct {
 	number   int
 	told     int // observations
 	here     bool
-	acted    int // by Ann herself
+	acted    int    // by Ann herself
+	elapsed  *int   // of the next event, in milliseconds
+	counts   string // for Ann
 }
 
 // deal starts another match.
@@ -117,11 +120,14 @@ func (s *stage) tell(left int) {
 			}
 			seat.Bot, seat.Left, seat.Acted = &bot, &rest, &s.acted
 		}
+		if i == 0 {
+			seat.Counts = s.counts
+		}
 		seats = append(seats, seat)
 	}
 	text, err := json.Marshal(map[string]any{
-		"type": "table", "table": "one", "seat": 0, "state": state, "match": s.number, "left": left, "seats": seats,
-		"options": map[string]any{"game": "president", "rules": president.Default(3), "level": "normal", "limit": 30},
+		"type": "table", "table": "one", "seat": 0, "state": state, "match": s.number, "left": left, "seats": seats, "elapsed": s.elapsed,
+		"options": map[string]any{"game": "president", "rules": president.Default(3), "level": "normal", "limit": 30, "publish": true},
 		"view":    look.View(), "made": look.Made(), "observed": look.Observed(), "from": s.told,
 		"observations": look.Observations(s.told), "sentences": look.Sentences(s.told, narrate.English, names...), "commitments": []string{},
 	})
@@ -264,5 +270,79 @@ func TestOnline(t *testing.T) {
 		require.NotContains(t, ask[[]string](b, asks), "POST matches")
 		ask[any](b, `void history.replaceState(null, "", "/")`)
 		b.reload()
+	}
+}
+
+// watchTable opens Ann's table, at which she leads, and waits for its event stream.
+func watchTable(t *testing.T) *stage {
+	s := &stage{browser: newProfile(t, phone, *seed).tab("/#one", server)}
+	s.until(asks + `.includes("GET events")`)
+	s.deal(1)
+	return s
+}
+
+// The clock shows the server's deadline, however late an event arrives.
+func TestOnline_LateEvent(t *testing.T) {
+	t.Parallel()
+	s := watchTable(t)
+	s.act("play")
+	s.elapsed = new(int)
+	s.tell(30)
+	require.Equal(t, "0:30", s.text("#seat-1 .clock"))
+
+	s.act("play")
+	s.act("play")
+	*s.elapsed = 5000
+	ask[any](s.browser, `void (later(25), reachable = false)`)
+	s.tell(30)
+	require.Equal(t, "0:10", s.text(".me .clock"))
+
+	// The device's clock may have jumped instead, so the client asks again.
+	*s.elapsed = 0
+	s.tell(28)
+	ask[any](s.browser, `void (reachable = true)`)
+	s.until(`document.querySelector(".me .clock").textContent === "0:28"`)
+}
+
+// A player who left is not credited with the bot's win, at the end of the match or in its replay.
+func TestOnline_Credit(t *testing.T) {
+	t.Parallel()
+	s := watchTable(t)
+	s.loaded()
+	// The others pass whenever they can, so Ann's seat wins.
+	for s.match.Pending() != 0 {
+		if seat := s.match.Pending().First(); seat != 0 && strings.Contains(fmt.Sprint(s.match.Look(seat).Choices()), "pass") {
+			s.act("pass")
+		} else {
+			s.act("play")
+		}
+	}
+	s.acted, s.counts = 2, "result"
+	s.tell(0)
+	require.Equal(t, "You won!", s.text(".headline h2"))
+	s.counts = "loss"
+	s.tell(0)
+	s.until(`document.querySelector(".headline").textContent === "Ann's seat won"`)
+
+	var own []int
+	for i, a := range s.match.Actions() {
+		if a.By() == 0 {
+			own = append(own, i)
+		}
+	}
+	s.match.SetTags(cards.Tags{Players: []string{"<b>Ann", "Ben", "Cleo"}})
+	export, err := json.Marshal(map[string]any{"record": s.match.Record(), "deals": []any{}, "seats": []map[string]any{
+		{"person": true, "botActions": own[1:3]}, {"person": true, "botActions": []int{}}, {"person": true, "botActions": []int{}},
+	}})
+	require.NoError(t, err)
+	s.click(".result .buttons button:last-child")
+	s.until(asks + `.includes("GET matches/1")`)
+	ask[any](s.browser, fmt.Sprintf(`asked.at(-1).answer(%s)`, export))
+	s.text(".controls")
+	require.Equal(t, []string{"<b>Ann + computer", "Ben", "Cleo"}, s.texts(".controls option")[:3])
+	for i, want := range []string{"", "The computer is playing for <b>Ann.", "", "<b>Ann takes over from the computer.", ""} {
+		ask[any](s.browser, fmt.Sprintf(`{ const bar = document.querySelector(".controls input"); bar.value = %d; bar.dispatchEvent(new Event("input")); }`, own[i]+1))
+		s.settle()
+		require.Equal(t, want, strings.Join(s.texts(".record-notes"), ""), i)
 	}
 }

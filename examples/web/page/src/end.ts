@@ -46,11 +46,12 @@ function winners(view: View): number[] {
   return view.result.standings.flatMap((place, seat) => (place === 1 ? [seat] : []));
 }
 
-function headline(words: Words, names: readonly string[], view: View): string {
+function headline({ words, names, view, people }: Sight): string {
   const won = winners(view);
   if (won.length === 0) return words.drawn;
-  const others = new Intl.ListFormat(document.documentElement.lang).format(won.filter((seat) => seat !== view.seat).map((seat) => names[seat]!));
-  if (!won.includes(view.seat)) return words.othersWon(others, won.length);
+  const rest = won.filter((seat) => seat !== view.seat || people?.[seat]?.uncredited);
+  const others = new Intl.ListFormat(document.documentElement.lang).format(rest.map((seat) => (people?.[seat]?.uncredited ? words.seatOf(names[seat]!) : names[seat]!)));
+  if (rest.length === won.length) return words.othersWon(others, won.length);
   return others ? words.sharedWin(others) : words.youWon;
 }
 
@@ -65,11 +66,12 @@ export function drawEnd(sight: Sight, leaving: Leaving): Child {
   const { words, names, view } = sight;
   const { rival } = leaving;
   const places = view.game === "president" && view.phase === "over" ? view.result.standings : [];
-  const won = rival === undefined ? winners(view).includes(view.seat) : places[view.seat]! < places[rival]!;
+  const credited = !sight.people?.[view.seat]?.uncredited;
+  const won = rival === undefined ? credited && winners(view).includes(view.seat) : places[view.seat]! < places[rival]!;
   return [
     h("div", { class: `headline${won ? " won" : ""}` },
       won && svg("svg", { class: "crown", viewBox: "0 0 24 24", "aria-hidden": "true" }, svg("path", { d: "M4 18h16v3H4zM4 16 3 5l5 5 4-7 4 7 5-5-1 11z" })),
-      rival === undefined ? [h("h2", null, headline(words, names, view)), gain(words, view)] : h("h2", null, words.outFirst(won ? "" : names[rival]!))),
+      rival === undefined ? [h("h2", null, headline(sight)), credited && gain(words, view)] : h("h2", null, words.outFirst(won ? "" : names[rival]!))),
     boardOf(view.game).result(sight),
     h("div", { class: "buttons" },
       leaving.again && h("button", { type: "button", class: "main", onclick: () => leaving.again!(view.rules) }, words.newMatch),

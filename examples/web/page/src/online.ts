@@ -3,6 +3,7 @@
 import type { Game, Games, border } from "cardverse-rules";
 import { openQuestion } from "./dialogs.js";
 import { type Child, h, show } from "./dom.js";
+import { credited } from "./credit.js";
 import type { PageEngine } from "./engine.js";
 import type { Opening } from "./home.js";
 import { houseRules } from "./house.js";
@@ -80,6 +81,8 @@ export class Online {
       this.came = true;
       this.stream.abort();
     }, { signal: this.gone.signal });
+    // After a freeze, Chromium may never deliver the rest of a stream, and events of older servers do not reveal their age.
+    document.addEventListener("resume", () => this.stream.abort(), { signal: this.gone.signal });
     runClocks(this.gone.signal, () => this.warn());
   }
 
@@ -130,6 +133,7 @@ export class Online {
   async follow(): Promise<void> {
     const { signal: gone } = this.gone;
     let lane = false;
+    let wasLate = false;
     for (let wait = 0; !gone.aborted; ) {
       await this.pause;
       lane ||= await takeLane(gone);
@@ -141,13 +145,17 @@ export class Online {
       this.language = this.engine.language;
       const signal = AbortSignal.any([this.stream.signal, gone]);
       try {
-        for await (const { id, look } of server!.events(this.table, { token: this.token, last: this.last, language: this.language, watch: true, signal })) {
+        for await (const { id, look, sent } of server!.events(this.table, { token: this.token, last: this.last, language: this.language, watch: true, signal })) {
           clearTimeout(this.missing);
           this.missing = undefined;
           this.lost = false;
           wait = 0;
           this.last = id;
-          this.hear(look);
+          this.hear(look, sent);
+          // If the device's clock has jumped, all further events of this stream would seem late too.
+          const late = Date.now() - sent > 3000;
+          if (late && !wasLate) this.stream.abort();
+          wasLate = late;
           if (!lane) break;
         }
       } catch (error) {
@@ -160,7 +168,7 @@ export class Online {
     }
   }
 
-  private hear(look: Look): void {
+  private hear(look: Look, sent: number): void {
     const before = this.look;
     this.look = look;
     if ((this.came || this.again) && this.away && !document.hidden) this.back();
@@ -172,11 +180,11 @@ export class Online {
         const ending = (before?.state === "over" || this.play?.ended) && this.told?.seat === look.seat && !this.again;
         this.told?.close();
         this.told = new Told(look, { server: server!, table: this.table, token: this.token, engine: this.engine, words: this.words, back: () => this.back(), doubt: () => this.stream.abort() });
-        this.told.tell(look);
+        this.told.tell(look, sent);
         if (ending) this.ear.textContent = this.words().begun;
         else this.open();
       } else {
-        this.told.tell(look);
+        this.told.tell(look, sent);
       }
     }
     this.say();
@@ -259,7 +267,7 @@ export class Online {
   /** Shows a match that is over, and whether its hands are those that were dealt. */
   private async review({ match, seals }: Told): Promise<void> {
     const published = await server!.record(this.table, match);
-    await this.watch(published.record);
+    await this.watch(credited(published, this.words()));
     if (seals.length > 0 && isSecureContext) this.notice((await genuine(published, seals)) ? this.words().genuine : this.words().forged);
   }
 

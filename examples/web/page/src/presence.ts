@@ -9,6 +9,8 @@ export interface Presence {
   readonly away: boolean;
   /** A computer makes the next decision. */
   readonly bot: boolean;
+  /** The seat's result is not the person's, who left the match or has not acted in it. */
+  readonly uncredited: boolean;
   /** When it takes over from a person who has to hurry, in milliseconds since 1970. */
   readonly until?: number | undefined;
 }

@@ -19,6 +19,9 @@ export interface Options {
   readonly publish?: boolean;
 }
 
+/** By its result, as a loss because the person left, or not at all. */
+export type Count = "result" | "loss" | "nothing";
+
 /** Who sits on a seat. Servers of the first release do not tell what can be missing here. */
 export interface Guest {
   readonly name: string;
@@ -33,6 +36,8 @@ export interface Guest {
   readonly left?: number;
   /** How many actions of the match the person has made; a bot has made the others of the seat. */
   readonly acted?: number;
+  /** How the match so far counts for the person. */
+  readonly counts?: Count;
 }
 
 /** A table as a seat may know it, and what the seat has observed since it looked last. */
@@ -48,6 +53,8 @@ export interface Look {
   readonly at: number;
   /** Seconds before a bot plays for whoever is to act; 0 if nobody has to hurry. */
   readonly left: number;
+  /** In an event, the milliseconds since its stream was requested. Servers of release v1.2 and earlier omit it. */
+  readonly elapsed?: number;
   /** Why nobody can act at the table, where that is so. */
   readonly frozen?: string;
   readonly made: number;
@@ -72,6 +79,16 @@ export interface Seated {
 export interface Published {
   readonly record: border.Written["record"];
   readonly deals: readonly { readonly commitment: string; readonly salt: string }[];
+  /** Who played each seat. Absent if a server of release v1.2 or earlier published the match. */
+  readonly seats?: readonly {
+    readonly person: boolean;
+    /** The number of the record's actions before the person took the seat. */
+    readonly joined: number;
+    readonly away: boolean;
+    readonly counts: Count;
+    /** The indexes of the record's actions that a bot made for the seat. */
+    readonly botActions: readonly number[];
+  }[];
 }
 
 /** Reports whether the hands of a match are those to which the server had bound itself before each round. */
@@ -208,12 +225,14 @@ export class Server {
   /**
    * Whatever happens at a table, until the connection breaks off or is dead. Last is the ID of the message where it goes on.
    * Whoever only watches lets a bot go on that plays for the seat.
+   * The timers of a look count from sent, by the local clock. That is long ago if the page was frozen or the network stalled.
    */
   async *events(table: string, { token, last = "", language = "en", watch = false, signal }: {
     readonly token?: string | undefined; readonly last?: string; readonly language?: border.Language; readonly watch?: boolean; readonly signal?: AbortSignal;
-  } = {}): AsyncGenerator<{ readonly id: string; readonly look: Look }> {
+  } = {}): AsyncGenerator<{ readonly id: string; readonly look: Look; readonly sent: number }> {
     const end = new AbortController();
-    let heard = Date.now();
+    const requested = Date.now();
+    let heard = requested;
     const listening = setInterval(() => Date.now() - heard > silence && end.abort(), 1000); // a machine that has slept notices at once
     try {
       const response = await fetch(`${this.base}tables/${table}/events?language=${language}${watch ? "&watch=true" : ""}`, {
@@ -227,7 +246,9 @@ export class Server {
         text += part.value;
         for (let end; (end = text.indexOf("\n\n")) >= 0; text = text.slice(end + 2)) {
           const [, id, data] = /^id: (.*)\ndata: (.*)$/.exec(text.slice(0, end)) ?? [];
-          if (data) yield { id: id!, look: JSON.parse(data) as Look }; // else it only says that it lives
+          if (!data) continue; // a heartbeat
+          const look = JSON.parse(data) as Look;
+          yield { id: id!, look, sent: Math.min(Date.now(), requested + (look.elapsed ?? Infinity)) };
         }
       }
     } finally {

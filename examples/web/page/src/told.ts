@@ -66,11 +66,11 @@ export class Told implements Source {
     this.limit = look.options.limit;
   }
 
-  /** Hears how the match stands. */
-  tell(look: Look): void {
+  /** Hears how the match stood at the time sent. */
+  tell(look: Look, sent: number): void {
     const { view, made, observations, sentences, commitments } = look;
     this.frozen = look.frozen;
-    this.attend(look);
+    this.attend(look, sent);
     if (made === this.made && observations.length === 0) return; // somebody has come or gone
     if (this.made >= 0) this.notice(look);
     if (made !== this.made) this.close();
@@ -87,14 +87,17 @@ export class Told implements Source {
   }
 
   /** Learns who is there. */
-  private attend({ seats, options, view, left }: Look): void {
+  private attend({ seats, options, view, left }: Look, sent: number): void {
     this.names = seats.map(({ name }) => name);
     this.seats = seats.map(({ person }) => (person ? "person" : options.level));
     this.people = seats.map((guest, seat) => {
       const hurry = guest.left ?? (seat === this.seat && view!.legal.length > 0 ? left : 0);
-      const before = this.people[seat]?.until ?? Infinity, until = Date.now() + hurry * 1000;
+      const before = this.people[seat]?.until ?? Infinity, until = sent + hurry * 1000;
       // The server tells whole seconds. What it has told before can be more exact.
-      return { away: guest.person && !guest.here, bot: guest.bot ?? !guest.here, until: hurry === 0 ? undefined : Math.abs(before - until) < 1500 ? Math.min(before, until) : until };
+      return {
+        away: guest.person && !guest.here, bot: guest.bot ?? !guest.here, uncredited: guest.person && (guest.counts === "loss" || guest.acted === 0),
+        until: hurry === 0 ? undefined : Math.abs(before - until) < 1500 ? Math.min(before, until) : until,
+      };
     });
   }
 
