@@ -2,13 +2,8 @@ package cards_test
 
 import (
 	"encoding/json"
-	"errors"
 	"flag"
 	"fmt"
-	"go/ast"
-	"go/parser"
-	"go/token"
-	"go/types"
 	"os"
 	"path/filepath"
 	"strings"
@@ -19,10 +14,8 @@ import (
 	"github.com/cardverse/rules/cards"
 )
 
-// The tests of this file hold still what others have stored or written programs against: numbers and names of
-// constants and the JSON of cards. What is held still elsewhere: the shuffle by TestShuffleVectors, codes by
-// TestCodes, names of tags by TestValidName, the head of a record by TestHead and TestTagQuoting in notation; whole
-// records are in core7 and president.
+// These tests pin the names of enumerations and the JSON of cards. The API check pins the constants, TestShuffleVectors the
+// shuffle, TestCodes the error codes and TestValidName the tag names. Packages notation, core7 and president pin records.
 
 var breakCompat = flag.Bool("break-compat", false, "write the golden files of testdata/compat anew")
 
@@ -50,36 +43,6 @@ func frozen(t *testing.T, name string) string {
 	data, err := os.ReadFile(filepath.Join("testdata", "compat", name))
 	require.NoError(t, err)
 	return string(data)
-}
-
-// nothing imports no package: constants need none.
-type nothing struct{}
-
-func (nothing) Import(path string) (*types.Package, error) { return nil, errors.New(path) }
-
-// Every exported constant has its type and value.
-func TestCompat_Constants(t *testing.T) {
-	names, err := filepath.Glob("*.go")
-	require.NoError(t, err)
-	var files []*ast.File
-	set := token.NewFileSet()
-	for _, name := range names {
-		if !strings.HasSuffix(name, "_test.go") {
-			file, err := parser.ParseFile(set, name, nil, parser.SkipObjectResolution)
-			require.NoError(t, err)
-			files = append(files, file)
-		}
-	}
-	config := types.Config{IgnoreFuncBodies: true, Importer: nothing{}, Error: func(error) {}}
-	pkg, _ := config.Check("cards", set, files, nil) // its errors are the imports
-	var out strings.Builder
-	for _, name := range pkg.Scope().Names() {
-		if c, ok := pkg.Scope().Lookup(name).(*types.Const); ok && c.Exported() {
-			kind := types.TypeString(c.Type(), types.RelativeTo(pkg))
-			fmt.Fprintf(&out, "%s %s = %s\n", name, kind, c.Val().ExactString())
-		}
-	}
-	requireFrozen(t, "constants.txt", out.String())
 }
 
 // Every number of an enumeration, and the ones around it, has its names.

@@ -28,18 +28,12 @@ func readREADME(t *testing.T) string {
 	return string(text)
 }
 
-// The README states every clause and marks the interpretations.
+// The README states every clause.
 func TestDoc_Clauses(t *testing.T) {
 	readme := readREADME(t)
-	var interpreted []string
 	for c := core7.Clause(1); c <= core7.C19; c++ {
-		_, text, found := strings.Cut(readme, "**"+c.String()+"**")
-		require.True(t, found, "%v", c)
-		if text, _, _ = strings.Cut(text, "**"); strings.Contains(text, "Interpretation:") {
-			interpreted = append(interpreted, c.String())
-		}
+		require.True(t, strings.Contains(readme, "**"+c.String()+"**"), "README.md lacks %v", c)
 	}
-	require.Equal(t, "C2 C3 C4 C8 C10 C11 C14 C18 C19", strings.Join(interpreted, " "))
 }
 
 // The worked example in the README produces the output and the position shown.

@@ -10,10 +10,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
-	"pgregory.net/rapid"
 
 	"github.com/cardverse/rules/ai/gametest"
-	"github.com/cardverse/rules/ai/gametest/testdata/rapidtest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/core7"
 	"github.com/cardverse/rules/core7/core7test"
@@ -27,18 +25,6 @@ func TestActionsAreReadBack(t *testing.T) {
 			gametest.RoundTrip(t, a, fit && a.Seat() >= 0 && a.Seat() <= cards.MaxSeat)
 		}
 	}
-}
-
-func TestRecordsAreReadBack(t *testing.T) { rapid.Check(t, recordsAreReadBack) }
-func FuzzRecordsAreReadBack(f *testing.F) { rapidtest.Fuzz(f, rapid.MakeFuzz(recordsAreReadBack)) }
-
-// recordsAreReadBack: of a match cut anywhere.
-func recordsAreReadBack(t *rapid.T) {
-	record := drawMatch(t)
-	record.Tags = someTags
-	record.Actions = slices.Clip(record.Actions[:rapid.IntRange(1, len(record.Actions)).Draw(t, "cut")])
-	gametest.RoundTrip(t, record, true)
-	gametest.RoundTrip(t, record.Rules, true)
 }
 
 // Programs in other languages, editors and databases write the same record in other forms.

@@ -2,12 +2,15 @@ package core7_test
 
 import (
 	"encoding/json"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"github.com/cardverse/rules/ai/gametest"
+	"github.com/cardverse/rules/ai/gametest/testdata/rapidtest"
 	"github.com/cardverse/rules/cards"
 	cardgame "github.com/cardverse/rules/cards/game"
 	"github.com/cardverse/rules/core7"
@@ -15,18 +18,10 @@ import (
 )
 
 // requireRestorable checks that a Host survives every form of its record, and that its transcripts replay.
-func requireRestorable(t require.TestingT, host *core7.Host) {
+func requireRestorable(t rapid.TB, host *core7.Host) {
 	record := core7.RecordOf(host)
 	require.NoError(t, record.Validate())
-	text, err := record.MarshalText()
-	require.NoError(t, err)
-	document, err := json.Marshal(record)
-	require.NoError(t, err)
-	var fromText, fromJSON core7.Record
-	require.NoError(t, fromText.UnmarshalText(text), "%s", text)
-	require.NoError(t, json.Unmarshal(document, &fromJSON))
-	require.Equal(t, record, fromText)
-	require.Equal(t, record, fromJSON)
+	gametest.RoundTrip(t, record, true)
 
 	loaded, err := record.Host()
 	require.NoError(t, err)
@@ -50,37 +45,43 @@ func requireRestorable(t require.TestingT, host *core7.Host) {
 	}
 }
 
-// Any stretch of a match keeps its start position, counters, comments and termination.
-func TestRecord_Restored(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
-		record, pick := drawMatch(t), drawing(t)
-		from := pick(len(record.Actions))
-		actions := record.Actions[from:min(from+1+pick(30), len(record.Actions))]
-		earlier, err := core7.Record{Rules: record.Rules, Actions: record.Actions[:from]}.Host()
-		require.NoError(t, err)
-		var made []int
-		for seat := range cards.Seat(core7.NumSeats) {
-			made = append(made, earlier.Made(seat))
-		}
-		host := cardgame.NewHost(earlier.State(), core7.NumSeats)
-		host.CountFrom(earlier.Observed(), made)
-		_, err = host.Apply(actions...)
-		require.NoError(t, err)
-		for range pick(4) {
-			require.NoError(t, host.SetComment(pick(len(actions)), `secret "] 0:pass `+rapid.String().Draw(t, "comment")))
-		}
-		requireRestorable(t, host)
+func TestRecordRoundTrip(t *testing.T) { rapid.Check(t, recordRoundTrip) }
+func FuzzRecordRoundTrip(f *testing.F) { rapidtest.Fuzz(f, rapid.MakeFuzz(recordRoundTrip)) }
 
-		end := cards.Termination{Cause: []cards.Cause{cards.Resigned, cards.TimedOut, cards.Abandoned}[pick(3)], Seat: cards.Seat(pick(core7.NumSeats))}
-		if host.Pending() == 0 {
-			require.Equal(t, cardgame.ErrEnded, host.Terminate(end))
-		} else {
-			require.NoError(t, host.Terminate(end))
-			require.Equal(t, end, core7.RecordOf(host).Tags.Termination)
-		}
-		require.Zero(t, host.Pending())
-		requireRestorable(t, host)
-	})
+// recordRoundTrip checks that any prefix of a match round-trips with its tags, and that any stretch keeps its start
+// position, counters, comments and termination.
+func recordRoundTrip(t *rapid.T) {
+	record, pick := drawMatch(t), drawing(t)
+	from := pick(len(record.Actions))
+	actions := record.Actions[from:min(from+1+pick(30), len(record.Actions))]
+	tagged := core7.Record{Tags: someTags, Rules: record.Rules, Actions: slices.Clip(record.Actions[:from+len(actions)])}
+	gametest.RoundTrip(t, tagged, true)
+	gametest.RoundTrip(t, record.Rules, true)
+
+	earlier, err := core7.Record{Rules: record.Rules, Actions: record.Actions[:from]}.Host()
+	require.NoError(t, err)
+	var made []int
+	for seat := range cards.Seat(core7.NumSeats) {
+		made = append(made, earlier.Made(seat))
+	}
+	host := cardgame.NewHost(earlier.State(), core7.NumSeats)
+	host.CountFrom(earlier.Observed(), made)
+	_, err = host.Apply(actions...)
+	require.NoError(t, err)
+	for range pick(4) {
+		require.NoError(t, host.SetComment(pick(len(actions)), `secret "] 0:pass `+rapid.String().Draw(t, "comment")))
+	}
+	requireRestorable(t, host)
+
+	end := cards.Termination{Cause: []cards.Cause{cards.Resigned, cards.TimedOut, cards.Abandoned}[pick(3)], Seat: cards.Seat(pick(core7.NumSeats))}
+	if host.Pending() == 0 {
+		require.Equal(t, cardgame.ErrEnded, host.Terminate(end))
+	} else {
+		require.NoError(t, host.Terminate(end))
+		require.Equal(t, end, core7.RecordOf(host).Tags.Termination)
+	}
+	require.Zero(t, host.Pending())
+	requireRestorable(t, host)
 }
 
 func TestHost_Terminate(t *testing.T) {

@@ -14,9 +14,9 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// The tests of this file hold still what others have stored or written programs against: numbers and names of
-// constants, codes, texts, documents, the order of legal actions and of events. Codes and places of faults are held
-// still by TestBadNotation and testdata/conformance/reading.json.
+// These tests pin what stored data and programs depend on: the names of enumerations, texts, documents, and the order of
+// legal actions and events. The API check pins the constants. TestBadNotation and testdata/conformance/reading.json pin
+// the codes and positions of parse errors.
 
 var update = flag.Bool("update", false, "write the golden files of testdata anew")
 var breakCompat = flag.Bool("break-compat", false, "write the golden files of testdata/compat anew")
@@ -25,11 +25,6 @@ var breakCompat = flag.Bool("break-compat", false, "write the golden files of te
 func requireFrozen(t *testing.T, name, text string) {
 	t.Helper()
 	gametest.Frozen(t, "testdata/compat/"+name, text, *update, *breakCompat)
-}
-
-// Every exported constant has its type and value.
-func TestCompat_Constants(t *testing.T) {
-	requireFrozen(t, "constants.txt", gametest.Constants(t, "."))
 }
 
 // Every number of an enumeration has its names; so has the one behind the last, where none can come.
@@ -93,7 +88,6 @@ func storedRecord(t *testing.T) president.Record {
 	record, err := president.ParseRecord(string(text))
 	require.NoError(t, err, "records are read for ever")
 	require.Equal(t, string(data), document(t, record)+"\n")
-	gametest.RoundTrip(t, record, true)
 	return record
 }
 

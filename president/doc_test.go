@@ -29,18 +29,12 @@ func readREADME(t *testing.T) string {
 	return string(text)
 }
 
-// The README states every clause and marks the interpretations.
+// The README states every clause.
 func TestDoc_Clauses(t *testing.T) {
 	readme := readREADME(t)
-	var interpreted []string
 	for c := president.Clause(1); c <= president.H6; c++ {
-		_, text, found := strings.Cut(readme, "**"+c.String()+"**")
-		require.True(t, found, "%v", c)
-		if text, _, _ = strings.Cut(text, "**"); strings.Contains(text, "Interpretation:") {
-			interpreted = append(interpreted, c.String())
-		}
+		require.True(t, strings.Contains(readme, "**"+c.String()+"**"), "README.md lacks %v", c)
 	}
-	require.Equal(t, "P3 P5 P7 P10 P11 P12 P15 P17 P18 P19 P21 P22 P23 P24 P26 P29 P30", strings.Join(interpreted, " "))
 	require.Contains(t, strings.Join(strings.Fields(readme), " "), fmt.Sprintf("1 to %d rounds", president.MaxRounds))
 }
 

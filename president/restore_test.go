@@ -2,29 +2,24 @@ package president_test
 
 import (
 	"encoding/json"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"github.com/cardverse/rules/ai/gametest"
+	"github.com/cardverse/rules/ai/gametest/testdata/rapidtest"
 	"github.com/cardverse/rules/cards"
 	cardgame "github.com/cardverse/rules/cards/game"
 	"github.com/cardverse/rules/president"
 )
 
 // requireRestorable checks that a Host survives every form of its record, and that its transcripts replay.
-func requireRestorable(t require.TestingT, host *president.Host) {
+func requireRestorable(t rapid.TB, host *president.Host) {
 	record := president.RecordOf(host)
 	require.NoError(t, record.Validate())
-	text, err := record.MarshalText()
-	require.NoError(t, err)
-	document, err := json.Marshal(record)
-	require.NoError(t, err)
-	var fromText, fromJSON president.Record
-	require.NoError(t, fromText.UnmarshalText(text), "%s", text)
-	require.NoError(t, json.Unmarshal(document, &fromJSON))
-	require.Equal(t, record, fromText)
-	require.Equal(t, record, fromJSON)
+	gametest.RoundTrip(t, record, true)
 
 	loaded, err := record.Host()
 	require.NoError(t, err)
@@ -48,37 +43,44 @@ func requireRestorable(t require.TestingT, host *president.Host) {
 	}
 }
 
-// Any stretch of a match keeps its start position, counters, comments and termination.
-func TestRecord_Restored(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
-		record, pick := drawMatch(t), drawing(t)
-		from := pick(len(record.Actions))
-		actions := record.Actions[from:min(from+1+pick(30), len(record.Actions))]
-		earlier, err := president.Record{Rules: record.Rules, Actions: record.Actions[:from]}.Host()
-		require.NoError(t, err)
-		var made []int
-		for seat := range cards.Seat(record.Rules.Players) {
-			made = append(made, earlier.Made(seat))
-		}
-		host := cardgame.NewHost(earlier.State(), record.Rules.Players)
-		host.CountFrom(earlier.Observed(), made)
-		_, err = host.Apply(actions...)
-		require.NoError(t, err)
-		for range pick(4) {
-			require.NoError(t, host.SetComment(pick(len(actions)), `secret "] 0:pass `+rapid.String().Draw(t, "comment")))
-		}
-		requireRestorable(t, host)
+func TestRecordRoundTrip(t *testing.T) { rapid.Check(t, recordRoundTrip) }
+func FuzzRecordRoundTrip(f *testing.F) { rapidtest.FuzzLong(f, rapid.MakeFuzz(recordRoundTrip)) }
 
-		end := cards.Termination{Cause: []cards.Cause{cards.Resigned, cards.TimedOut, cards.Abandoned}[pick(3)], Seat: cards.Seat(pick(record.Rules.Players))}
-		if host.Pending() == 0 {
-			require.Equal(t, cardgame.ErrEnded, host.Terminate(end))
-		} else {
-			require.NoError(t, host.Terminate(end))
-			require.Equal(t, end, president.RecordOf(host).Tags.Termination)
-		}
-		require.Zero(t, host.Pending())
-		requireRestorable(t, host)
-	})
+// recordRoundTrip checks that any prefix of a match round-trips with its tags, and that any stretch keeps its start
+// position, counters, comments and termination.
+func recordRoundTrip(t *rapid.T) {
+	record, pick := drawMatch(t), drawing(t)
+	from := pick(len(record.Actions))
+	actions := record.Actions[from:min(from+1+pick(30), len(record.Actions))]
+	tagged := president.Record{Tags: someTags, Rules: record.Rules, Actions: slices.Clip(record.Actions[:from+len(actions)])}
+	tagged.Tags.Players = slices.Repeat(someTags.Players[:1], record.Rules.Players)
+	gametest.RoundTrip(t, tagged, true)
+	gametest.RoundTrip(t, record.Rules, true)
+
+	earlier, err := president.Record{Rules: record.Rules, Actions: record.Actions[:from]}.Host()
+	require.NoError(t, err)
+	var made []int
+	for seat := range cards.Seat(record.Rules.Players) {
+		made = append(made, earlier.Made(seat))
+	}
+	host := cardgame.NewHost(earlier.State(), record.Rules.Players)
+	host.CountFrom(earlier.Observed(), made)
+	_, err = host.Apply(actions...)
+	require.NoError(t, err)
+	for range pick(4) {
+		require.NoError(t, host.SetComment(pick(len(actions)), `secret "] 0:pass `+rapid.String().Draw(t, "comment")))
+	}
+	requireRestorable(t, host)
+
+	end := cards.Termination{Cause: []cards.Cause{cards.Resigned, cards.TimedOut, cards.Abandoned}[pick(3)], Seat: cards.Seat(pick(record.Rules.Players))}
+	if host.Pending() == 0 {
+		require.Equal(t, cardgame.ErrEnded, host.Terminate(end))
+	} else {
+		require.NoError(t, host.Terminate(end))
+		require.Equal(t, end, president.RecordOf(host).Tags.Termination)
+	}
+	require.Zero(t, host.Pending())
+	requireRestorable(t, host)
 }
 
 // An early end is possible only between rounds, and gives the regular result (P21).

@@ -33,13 +33,18 @@ func roundTrip[R record, P pointer[R]](t require.TestingT, r R) []byte {
 func TestSize(t *testing.T) {
 	const n = 200
 	pick := rand.New(rand.NewPCG(1, 2)).IntN
+	size := func(r record) int {
+		data, err := r.MarshalBinary()
+		require.NoError(t, err)
+		return len(data)
+	}
 	duel, round, link := 0, 0, 0
 	for range n {
-		duel += len(roundTrip(t, core7test.Random(core7.Default(), pick)))
-		round += len(roundTrip(t, presidenttest.Random(president.Default(4), pick)))
+		duel += size(core7test.Random(core7.Default(), pick))
+		round += size(presidenttest.Random(president.Default(4), pick))
 		r := presidenttest.Random(president.Rules{Players: 6, Rounds: 10, Revolution: true}, pick)
 		r.Tags.Players = []string{"Amelia", "Benjamin", "Charlotte", "Daniel", "Eleanor", "Frederick"}
-		link = max(link, base64.RawURLEncoding.EncodedLen(len(roundTrip(t, r))))
+		link = max(link, base64.RawURLEncoding.EncodedLen(size(r)))
 	}
 	long := roundTrip(t, presidenttest.Random(president.Rules{Players: 6, Rounds: president.MaxRounds}, pick))
 	t.Logf("CORE7: %.1f bytes; four-seat round: %.1f bytes; longest link: %d characters; 1,000 rounds: %d bytes",
