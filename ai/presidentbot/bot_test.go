@@ -2,6 +2,7 @@ package presidentbot_test
 
 import (
 	"context"
+	"errors"
 	"math/rand/v2"
 	"runtime"
 	"testing"
@@ -86,8 +87,9 @@ func TestLegalEverywhere(t *testing.T) {
 				continue
 			}
 			a, err := b.Choose(background, v, m.past)
-			require.NoError(t, err)
-			require.NoError(t, v.Check(a), "%v: %v in %s", b.Level(), a, m.state.Notation())
+			if err := errors.Join(err, v.Check(a)); err != nil {
+				t.Fatalf("%v: %v in %s: %v", b.Level(), a, m.state.Notation(), err)
+			}
 		}
 		decisions++
 		_, owner := v.Top()

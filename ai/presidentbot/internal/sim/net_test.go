@@ -76,7 +76,11 @@ func plainScore(t *testing.T, s Sight, m Move, n *Net) int {
 	features = append(features, c.New()...)
 	s.hand -= some(m.Rank, m.N)
 	s.count()
-	require.Subset(t, features, s.Features())
+	for _, x := range s.Features() {
+		if !slices.Contains(features, x) {
+			t.Fatalf("feature %v is missing from %v", x, features)
+		}
+	}
 	sum := 0
 	for j, out := range n.Out[s.Table] {
 		unit := 0

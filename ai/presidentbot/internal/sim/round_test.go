@@ -23,11 +23,14 @@ func TestCounts(t *testing.T) {
 		require.Equal(t, c, c.Flip().Flip())
 		for rank := uint8(1); rank <= 13; rank++ {
 			n := set.OfRank(cards.Rank(rank)).Len()
-			require.EqualValues(t, n, c.Of(rank))
-			require.EqualValues(t, n, c.Flip().Of(14-rank))
+			if int(c.Of(rank)) != n || int(c.Flip().Of(14-rank)) != n {
+				t.Fatalf("%v, rank %d: Of = %d, flipped %d, want %d", set, rank, c.Of(rank), c.Flip().Of(14-rank), n)
+			}
 			for k := uint8(1); k <= 4; k++ {
-				require.Equal(t, n >= int(k), c.least(k)&some(rank, 15) != 0)
-				require.Equal(t, n > int(k), c.exceed(k)&some(rank, 15) != 0)
+				least, exceed := c.least(k)&some(rank, 15) != 0, c.exceed(k)&some(rank, 15) != 0
+				if least != (n >= int(k)) || exceed != (n > int(k)) {
+					t.Fatalf("%v has %d of rank %d: least(%d) = %t, exceed(%[4]d) = %[6]t", set, n, rank, k, least, exceed)
+				}
 			}
 		}
 		if set != 0 {
@@ -105,7 +108,9 @@ func compareView(t *testing.T, s president.State) {
 				want.Hand[other] = 0
 			}
 		}
-		require.Equal(t, want, See(s.View(cards.Seat(seat))))
+		if got := See(s.View(cards.Seat(seat))); got != want {
+			require.Equal(t, want, got)
+		}
 	}
 }
 
