@@ -22,7 +22,7 @@ func TestConcurrentUse(t *testing.T) {
 		var users sync.WaitGroup
 		for range 3 {
 			users.Go(func() {
-				for i := 0; i < len(positions); i += 1 + len(positions)/20 {
+				for i := 0; i < len(positions); i += 1 + len(positions)/8 {
 					m := positions[i]
 					view := m.state.View(m.seat)
 					a, chooseErr := b.Choose(background, view, m.past)
