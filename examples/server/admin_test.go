@@ -8,6 +8,7 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -23,18 +24,20 @@ const orphanTimeout = 45 * time.Second
 // present, or with a refusal that changed nothing.
 func TestAdministration(t *testing.T) {
 	runConcurrently(t, map[string]func(*testing.T){
-		"grow with a late node":       testGrowLate,
-		"grow from one directory":     testGrowFromOne,
-		"grow from different logs":    testGrowFromDifferentLogs,
-		"grow with crashes":           testGrowWithCrashes,
-		"wrong flags":                 testWrongFlags,
-		"lose two nodes":              testLoseTwo,
-		"replace under another name":  testReplaceUnderNewName,
-		"replace under the same name": testReplace,
-		"change replicas":             testChangeReplicas,
-		"backup instead of restore":   testBackupInsteadOfRestore,
-		"external NATS 2.10":          testRefusedNATS,
-		"external NATS 2.11":          testOldestNATS,
+		"grow with a late node":             testGrowLate,
+		"grow from one directory":           testGrowFromOne,
+		"grow from different logs":          testGrowFromDifferentLogs,
+		"grow with crashes":                 testGrowWithCrashes,
+		"wrong flags":                       testWrongFlags,
+		"lose two nodes":                    testLoseTwo,
+		"replace under another name":        testReplaceUnderNewName,
+		"replace under the same name":       testReplace,
+		"mistyped directory":                testMistypedDirectory,
+		"mistyped directory of one replica": testMistypedDirectoryOfOneReplica,
+		"change replicas":                   testChangeReplicas,
+		"backup instead of restore":         testBackupInsteadOfRestore,
+		"external NATS 2.10":                testRefusedNATS,
+		"external NATS 2.11":                testOldestNATS,
 	})
 }
 
@@ -193,8 +196,9 @@ func testReplaceUnderNewName(t *testing.T) {
 	s.fails("start the replacement first", "remove", "-data", s.data(0), "node2")
 	s.start(3, "-peers", s.list(3, 0, 1))
 	s.awaitReplicas(3, 2, 3)
-	s.awaitLog(3, `run server remove with the old name" server=node3 stream=KEPT current=2 wanted=3 missing=node2`)
-	s.fails("the running ones are node0, node1, node3", "remove", "-data", s.data(3), "typo")
+	s.awaitLog(3, `run server remove for one that is gone for good" server=node3 stream=KEPT current=2 wanted=3 missing=node2`)
+	s.awaitLog(3, "stream=cluster current=3 wanted=4 missing=node2")
+	s.fails("no such node, only node0, node1, node2, node3", "remove", "-data", s.data(3), "typo")
 	s.must("remove", "-data", s.data(3), "node2")
 	s.awaitReplicas(3, 3, 3)
 	s.kill(0)
@@ -238,6 +242,49 @@ func testReplace(t *testing.T) {
 	s.must("restore", "-data", restored, file)
 	s.start(2, "-data", restored, "-peers", "")
 	s.requireAll(items, 2)
+}
+
+// A node runs on an empty directory for a while and acknowledges writes. Its old directory must not vote as if it had.
+func testMistypedDirectory(t *testing.T) {
+	s := newNodes(t, 3)
+	s.startCluster()
+	items := s.fill()
+	s.stop(2)
+	s.start(2, "-data", filepath.Join(s.dir, "typo"))
+	s.wait(2)
+	s.awaitReplicas(2, 3, 3)
+	s.stop(1)
+	maps.Copy(items, s.fill())
+	s.stop(0, 2)
+	s.start(1)
+	s.start(2)
+	s.requireUnavailable(items, 12*time.Second, 1, 2)
+	s.start(0)
+	s.requireAll(items, 0, 1, 2)
+	s.awaitReplicas(2, 3, 3)
+	s.kill(0)
+	s.requireAll(items, 1, 2)
+}
+
+// An empty directory does not take the place of a stream's only replica.
+func testMistypedDirectoryOfOneReplica(t *testing.T) {
+	s := newNodes(t, 3)
+	for i := range 3 {
+		s.start(i, "-replicas", "1")
+	}
+	s.wait(0, 1, 2)
+	items := s.fill()
+	i := slices.IndexFunc([]int{0, 1, 2}, func(i int) bool {
+		shards, _ := filepath.Glob(filepath.Join(s.data(i), "jetstream/$G/streams/TABLES-*"))
+		return len(shards) > 0
+	})
+	s.stop(i)
+	s.start(i, "-data", filepath.Join(s.dir, "typo"), "-replicas", "3")
+	s.awaitLog(i, "may have its only complete replica")
+	s.requireUnavailable(items, 0, i)
+	s.stop(i)
+	s.start(i)
+	s.requireAll(items, 0, 1, 2)
 }
 
 func testChangeReplicas(t *testing.T) {

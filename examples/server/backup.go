@@ -89,7 +89,10 @@ func backupFile(ctx context.Context, o options, path string) error {
 		}
 		warn("%s was a backup of another log, or of a later state of this one; it is now %s", path, kept)
 	}
-	return os.Rename(part, path)
+	if err := os.Rename(part, path); err != nil {
+		return errors.Join(err, os.Remove(part))
+	}
+	return nil
 }
 
 func warn(format string, args ...any) {
@@ -102,7 +105,11 @@ func connect(data string) (*nats.Conn, error) {
 	if err != nil {
 		return nil, err
 	}
-	return nats.Connect(url)
+	nc, err := nats.Connect(url)
+	if err != nil {
+		return nil, fmt.Errorf("no server is running with data directory %s: %w", data, err)
+	}
+	return nc, nil
 }
 
 // openStopped copies a stopped node's log to a new directory, and starts it there as a single node.

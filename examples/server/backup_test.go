@@ -55,7 +55,12 @@ func TestBackup(t *testing.T) {
 	}
 	unlock()
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "new/damaged"), nil, 0o600))
+	unlock, err = dirlock.Lock(filepath.Join(dir, "new/restore-killed"))
+	require.NoError(t, err)
+	unlock()
+	require.ErrorContains(t, serve(t.Context(), options{addr: "127.0.0.1:0", data: filepath.Join(dir, "new")}, nil), "was interrupted")
 	require.NoError(t, backup(t.Context(), []string{"-data", filepath.Join(dir, "new"), file}, true))
+	require.NoDirExists(t, filepath.Join(dir, "new/restore-killed"))
 	require.NoFileExists(t, filepath.Join(dir, "new/damaged"))
 	run(filepath.Join(dir, "new"), func(url string) {
 		r, err := http.NewRequest("GET", url+"/"+ann.Table, nil)

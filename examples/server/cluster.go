@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"log/slog"
 	"net"
 	"os"
 	"os/exec"
@@ -17,6 +18,7 @@ func cluster(ctx context.Context, o options) error {
 	if err != nil {
 		return err
 	}
+	o.warn(slog.New(slog.NewTextHandler(os.Stderr, nil)))
 	peers := make([]string, o.nodes)
 	for i := range peers {
 		if peers[i], err = freeAddr(); err != nil {

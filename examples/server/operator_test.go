@@ -94,7 +94,7 @@ func (s *nodes) awaitReplicas(i, current, wanted int) {
 	s.Helper()
 	s.until(fmt.Sprintf("node %d reports %d of %d replicas", i, current, wanted), func() bool {
 		status, health, _ := s.send(i, "GET", "/healthz", "", nil)
-		if replicas, _ := health["replicas"].(object); status != http.StatusOK || len(replicas) != 5 {
+		if replicas, _ := health["replicas"].(object); status != http.StatusOK || replicas["TABLES-3"] == nil {
 			return false
 		}
 		response, err := s.http.Get("http://" + s.addrs[i] + "/metrics")
@@ -102,6 +102,9 @@ func (s *nodes) awaitReplicas(i, current, wanted int) {
 		defer response.Body.Close()
 		metrics, _ := io.ReadAll(response.Body)
 		for stream, count := range health["replicas"].(object) {
+			if stream == "cluster" {
+				continue
+			}
 			if count.(object)["current"] != float64(current) || count.(object)["wanted"] != float64(wanted) ||
 				!strings.Contains(string(metrics), fmt.Sprintf("cardverse_log_replicas_current{stream=%q} %d\n", stream, current)) ||
 				!strings.Contains(string(metrics), fmt.Sprintf("cardverse_log_replicas_wanted{stream=%q} %d\n", stream, wanted)) {

@@ -7,11 +7,13 @@ import (
 	"log/slog"
 	"net"
 	"os"
+	"path/filepath"
 	"strings"
 	"time"
 
 	"github.com/nats-io/nats.go"
 
+	"github.com/cardverse/rules/examples/server/internal/datadir"
 	"github.com/cardverse/rules/examples/server/journal"
 )
 
@@ -112,6 +114,14 @@ func (o *options) check() error {
 func (o *options) warn(log *slog.Logger) {
 	if strings.Count(o.peers, ",") == 1 {
 		log.Warn("a two-server cluster loses its quorum if either server stops; add a third")
+	}
+	// The layouts do not overlap, so both can be used in one directory, but the other's tables would seem to have vanished.
+	other, flag := filepath.Join(o.data, "node1"), "with -nodes"
+	if o.nodes > 1 {
+		other, flag = o.data, "without -nodes"
+	}
+	if _, err := os.Stat(filepath.Join(other, datadir.Store)); err == nil && o.nats == "" {
+		log.Warn("the data directory also contains a separate log, which is served only "+flag, "directory", other)
 	}
 	if o.most < 0 {
 		log.Warn("a negative -most means no size limit; write -most 0")

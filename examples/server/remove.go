@@ -2,25 +2,21 @@ package main
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
-	"maps"
 	"net/url"
 	"slices"
 	"strings"
 	"time"
 
-	"github.com/nats-io/nats-server/v2/server"
 	"github.com/nats-io/nats.go"
-	"github.com/nats-io/nats.go/jetstream"
 
-	"github.com/cardverse/rules/examples/server/internal/datadir"
+	"github.com/cardverse/rules/examples/server/internal/membership"
 )
 
 // remove runs the command that removes a lost node from its cluster. NATS then copies its replicas to other nodes.
 func remove(ctx context.Context, args []string) error {
-	flags := newFlags("remove [flags] NAME", "Remove the lost node NAME from its cluster, so that the other nodes take over its replicas.\n"+
+	flags := newFlags("remove [flags] NAME", "Remove the stopped node NAME from its cluster, so that the other nodes take over its replicas.\n"+
 		"Run it next to any running node, after the replacement has started.")
 	data := flags.String("data", "data", "data `directory` of a running node")
 	name, err := parsePath(flags, args)
@@ -52,70 +48,19 @@ func removeNode(ctx context.Context, data, name string) error {
 		return fmt.Errorf("upgrade the node in %s first: %w", data, err)
 	}
 	defer system.Close()
-	running, err := runningNodes(system)
+	members, err := membership.Members(ctx, system)
 	if err != nil {
 		return err
 	}
-	ids := []string{datadir.PeerID(name), name}
-	if running[ids[0]] != "" || running[ids[1]] != "" {
-		return errors.New("that node is running; stop it first")
+	if lost := membership.Stopped(members, name); len(lost) > 0 {
+		return membership.Remove(ctx, nc, system, members, lost[0].ID)
 	}
-	if err := checkReplaceable(ctx, nc, len(running)); err != nil {
-		return err
-	}
-	for _, id := range ids {
-		request, _ := json.Marshal(server.JSApiMetaServerRemoveRequest{Peer: id})
-		msg, err := system.RequestWithContext(ctx, server.JSApiRemoveServer, request)
-		if err != nil {
-			return fmt.Errorf("a majority of the cluster must be running: %w", err)
-		}
-		var response server.JSApiMetaServerRemoveResponse
-		if err := json.Unmarshal(msg.Data, &response); err != nil || response.Error == nil {
-			return err
-		}
-		if !server.IsNatsErr(response.Error, server.JSClusterServerNotMemberErr) {
-			return response.Error
+	var names []string
+	for _, m := range members {
+		if names = append(names, m.Name); m.Name == name {
+			return errors.New("that node is running; stop it first")
 		}
 	}
-	return fmt.Errorf("the cluster has no such node; the running ones are %s", strings.Join(slices.Sorted(maps.Values(running)), ", "))
-}
-
-// runningNodes returns the names of the nodes that respond, by peer ID.
-func runningNodes(system *nats.Conn) (map[string]string, error) {
-	responses, err := system.SubscribeSync(system.NewInbox())
-	if err == nil {
-		err = system.PublishRequest("$SYS.REQ.SERVER.PING.IDZ", responses.Subject, nil)
-	}
-	running := map[string]string{}
-	for err == nil {
-		var msg *nats.Msg
-		var id server.ServerID
-		if msg, err = responses.NextMsg(2 * time.Second); errors.Is(err, nats.ErrTimeout) {
-			return running, nil
-		} else if err == nil {
-			err = json.Unmarshal(msg.Data, &id)
-			running[datadir.PeerID(id.Name)] = id.Name
-		}
-	}
-	return nil, err
-}
-
-// checkReplaceable checks that each stream has a leader to copy from, and enough running nodes to copy to. NATS would
-// replace a stream's last replica with an empty one.
-func checkReplaceable(ctx context.Context, nc *nats.Conn, running int) error {
-	js, _ := jetstream.New(nc) // fails only for invalid options
-	names := js.StreamNames(ctx)
-	for name := range names.Name() {
-		s, err := js.Stream(ctx, name)
-		if err != nil || s.CachedInfo().Cluster == nil || s.CachedInfo().Cluster.Leader == "" {
-			return fmt.Errorf("stream %s has no leader, and the missing node may have its only complete replica: start that node, or restore a backup", name)
-		}
-		if replicas := s.CachedInfo().Config.Replicas; running < replicas {
-			return fmt.Errorf("%d running nodes cannot hold %d replicas: start the replacement first", running, replicas)
-		}
-	}
-	if names.Err() != nil {
-		return fmt.Errorf("a majority of the cluster must be running: %w", names.Err())
-	}
-	return nil
+	slices.Sort(names)
+	return fmt.Errorf("the cluster has no such node, only %s", strings.Join(names, ", "))
 }

@@ -5,6 +5,7 @@ import (
 	"crypto/rand"
 	"errors"
 	"fmt"
+	"io/fs"
 	"log/slog"
 	"os"
 	"path/filepath"
@@ -40,7 +41,15 @@ func restoreFile(ctx context.Context, o options, path string) (err error) {
 				_, _ = os.Remove(filepath.Join(target, dirlock.File)), os.Remove(target)
 			}
 		}()
-		o.data = filepath.Join(target, "restore-"+rand.Text())
+		interrupted, _ := fs.Glob(os.DirFS(target), datadir.Staging+"*/"+dirlock.File)
+		for _, lock := range interrupted {
+			defer func() { // until then, it keeps a server from starting here
+				if err == nil {
+					err = os.RemoveAll(filepath.Join(target, filepath.Dir(lock)))
+				}
+			}()
+		}
+		o.data = filepath.Join(target, datadir.Staging+rand.Text())
 		defer os.RemoveAll(o.data)
 	}
 	nc, stop, err := o.log(slog.New(slog.NewTextHandler(os.Stderr, nil)))

@@ -37,11 +37,13 @@ type Node struct {
 // embeddedNode is a Node from Start until it stops.
 type embeddedNode struct {
 	Node
-	server  atomic.Pointer[server.Server] // nil until NATS has started
-	waiting atomic.Pointer[error]         // why it has not
-	cluster string                        // set before server, like size
-	size    int                           // the number of listed nodes
-	config  *server.Options
+	server   atomic.Pointer[server.Server] // nil until NATS has started
+	waiting  atomic.Pointer[error]         // why it has not
+	cluster  string                        // set before server, like size
+	size     int                           // the number of listed nodes
+	config   *server.Options
+	system   *nats.Conn  // to the system account of a cluster
+	replaced atomic.Bool // no other member has this node's name
 
 	mutex          sync.Mutex
 	dir            *datadir.Dir
@@ -102,7 +104,17 @@ func Start(n Node) (nc *nats.Conn, stop func(), err error) {
 		return nil, nil, err
 	}
 	embedded.Store(conn, e)
-	background.Go(func() { e.importOriginal(ctx, conn) })
+	background.Go(func() {
+		for e.server.Load() == nil {
+			if !sleep(ctx, 20*time.Millisecond) {
+				return
+			}
+		}
+		if e.cluster != "" {
+			background.Go(func() { e.replacePredecessors(ctx, conn) })
+			e.importOriginal(ctx, conn)
+		}
+	})
 	background.Go(func() {
 		for sleep(ctx, time.Second) {
 			if ns := e.server.Load(); ns != nil {
@@ -152,6 +164,9 @@ func (e *embeddedNode) startNATS(prepare func() error) error {
 	} else {
 		err = os.WriteFile(filepath.Join(e.Dir, client), []byte("nats://"+e.config.Authorization+"@"+ns.Addr().String()+"\n"), 0o600)
 	}
+	if err == nil && e.cluster != "" {
+		e.system, err = nats.Connect("", nats.InProcessServer(ns), nats.UserInfo("system", e.config.Authorization), nats.MaxReconnects(-1))
+	}
 	if err != nil {
 		ns.Shutdown()
 		return err
@@ -166,6 +181,7 @@ func (e *embeddedNode) shutDown() {
 		return
 	}
 	_ = os.Remove(filepath.Join(e.Dir, client))
+	e.system.Close()
 	e.handOver(ns)
 	ns.Shutdown()
 	ns.WaitForShutdown()
@@ -200,7 +216,7 @@ func (n Node) handOver(ns *server.Server) {
 		done := true
 		for _, s := range info.AccountDetails[0].Streams {
 			// A stream without a leader may be about to elect this node.
-			if c := s.Cluster; c != nil && len(c.Replicas) > 0 && (c.Leader == n.Name || c.Leader == "") {
+			if c := s.Cluster; c != nil && len(c.Replicas) > 0 && (c.Leader == ns.Name() || c.Leader == "") {
 				done = false
 				_ = ns.JetStreamStepdownStream(account, s.Name) // the next pass retries
 			}

@@ -134,4 +134,9 @@ func (j *Journal) Healthy(ctx context.Context) error {
 }
 
 // name returns the name of this server in its cluster.
-func (j *Journal) name() string { return j.js.Conn().Opts.Name }
+func (j *Journal) name() string {
+	if e := nodeOf(j.js.Conn()); e != nil {
+		return e.config.ServerName
+	}
+	return j.js.Conn().Opts.Name
+}

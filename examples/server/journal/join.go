@@ -1,6 +1,7 @@
 package journal
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -46,6 +47,12 @@ func (e *embeddedNode) join(ctx context.Context, background *sync.WaitGroup) (er
 			greeter.Close()
 		}
 		if err == nil {
+			switch {
+			case self.Cluster != "":
+				e.config.ServerName = cmp.Or(e.dir.Server, e.Name)
+			case !self.Founded(cluster) && len(others) > 1: // one of two nodes has no quorum to admit a new member
+				e.config.ServerName = membership.NewServerName(e.Name)
+			}
 			if err = e.startInCluster(cluster, others); err != nil {
 				err = permanent.Errorf("%w", err)
 			}
@@ -76,7 +83,7 @@ func (e *embeddedNode) startInCluster(cluster string, others []string) error {
 		e.config.Routes = append(e.config.Routes, &url.URL{Scheme: "nats", Host: addr, User: url.UserPassword("node", e.Secret)})
 	}
 	e.cluster, e.size, e.config.Cluster.Name = cluster, len(others)+1, cluster
-	return e.startNATS(func() error { return e.dir.Join(e.Name, cluster) })
+	return e.startNATS(func() error { return e.dir.Join(e.Name, e.config.ServerName, cluster) })
 }
 
 // started returns nil if NATS is external or has started, and otherwise the reason why it has not.
@@ -97,11 +104,6 @@ func (e *embeddedNode) joining() bool {
 // importOriginal restores the log that the node brought along into its new cluster, if that is this node's task and is
 // not done yet. It retries until ctx ends. The original is only read.
 func (e *embeddedNode) importOriginal(ctx context.Context, nc *nats.Conn) {
-	for e.server.Load() == nil {
-		if !sleep(ctx, 20*time.Millisecond) {
-			return
-		}
-	}
 	if !membership.Importer(e.cluster, e.Name) || !e.joining() {
 		return
 	}

@@ -1,6 +1,7 @@
 package journal
 
 import (
+	"cmp"
 	"context"
 	"os"
 	"path/filepath"
@@ -16,10 +17,15 @@ import (
 	"github.com/prometheus/client_golang/prometheus/promauto"
 
 	"github.com/cardverse/rules/examples/server/internal/datadir"
+	"github.com/cardverse/rules/examples/server/internal/membership"
 	"github.com/cardverse/rules/examples/server/internal/redundancy"
 )
 
-const maxDefaultReplicas = 3
+const (
+	maxDefaultReplicas = 3
+	// membersKey stands for the members of an embedded cluster, beside the streams. Their majority is needed as well.
+	membersKey = "cluster"
+)
 
 var (
 	currentReplicas = promauto.NewGaugeVec(prometheus.GaugeOpts{
@@ -36,7 +42,7 @@ type replicaStatus struct {
 	since    time.Time // of the count
 	logged   redundancy.Count
 	target   uint64 // the leader's last sequence when this server first asked
-	caughtUp bool   // its own replica has reached the target, or it has none
+	caughtUp bool   // its own replica has reached the target
 }
 
 func clustered(nc *nats.Conn) bool {
@@ -95,11 +101,15 @@ func (j *Journal) survey(ctx context.Context) (infos []*jetstream.StreamInfo, be
 	for i, name := range names {
 		wait.Go(func() { infos[i], errs[i] = j.stream(ctx, name) })
 	}
+	e := nodeOf(j.js.Conn())
+	var members []membership.Member
+	if e != nil && e.cluster != "" {
+		members, _ = membership.Members(ctx, e.system)
+	}
 	wait.Wait()
 	if ctx.Err() != nil || j.js.Conn().IsClosed() { // that says nothing about the replicas
 		return infos, false
 	}
-	e := nodeOf(j.js.Conn())
 	local, joining := e.lastSequences(), e != nil && e.joining()
 	report, complete := redundancy.FromContext(ctx), true
 
@@ -109,20 +119,36 @@ func (j *Journal) survey(ctx context.Context) (infos []*jetstream.StreamInfo, be
 		if infos[i] == nil && errs[i] == nil { // a shard that does not exist yet
 			continue
 		}
-		if j.replicas[name] == nil {
-			j.replicas[name] = new(replicaStatus)
+		var count redundancy.Count
+		var missing []string
+		if infos[i] != nil {
+			count = countReplicas(infos[i])
+			for _, p := range followers(infos[i]) {
+				if !upToDate(p) {
+					missing = append(missing, membership.DisplayName(p.Name, p.Peer))
+				}
+			}
 		}
-		status := j.replicas[name]
-		j.publishCount(name, status, infos[i])
-		if report != nil {
-			report[name] = status.Count
-		}
+		status := j.publishCount(name, count, missing, report)
 		complete = complete && status.Current > 0 && status.Current >= status.Wanted
 		if infos[i] != nil && hasLeader(infos[i]) {
-			behind = status.behind(infos[i], j.name(), local) || behind
+			// NATS assigns a new node its replicas a moment after the previous holder has been removed.
+			behind = status.behind(infos[i], j.name(), local) || joining && 1+len(followers(infos[i])) < count.Wanted || behind
 		} else { // without a leader to compare with, only a node that has had the data before is ready
 			behind = behind || joining && !status.caughtUp
 		}
+	}
+	if e != nil && e.cluster != "" {
+		count, missing := redundancy.Count{Wanted: len(members)}, []string(nil)
+		for _, m := range members {
+			if m.Running {
+				count.Current++
+			} else {
+				missing = append(missing, m.Name)
+			}
+		}
+		j.publishCount(membersKey, count, missing, report)
+		behind = behind || !e.replaced.Load() && (joining || members != nil)
 	}
 	if e != nil && !behind {
 		e.caughtUp(complete)
@@ -133,9 +159,9 @@ func (j *Journal) survey(ctx context.Context) (infos []*jetstream.StreamInfo, be
 // behind reports whether the replica on the named server lacks messages. The leader's view of a follower can be stale or
 // show only its Raft log, so an embedded node also compares its own store, whose last sequences are in local.
 func (s *replicaStatus) behind(info *jetstream.StreamInfo, name string, local map[string]uint64) bool {
-	i := slices.IndexFunc(followers(info), func(p *jetstream.PeerInfo) bool { return p.Name == name || p.Peer == datadir.PeerID(name) })
-	if i < 0 {
-		s.caughtUp = true
+	i := slices.IndexFunc(followers(info), func(p *jetstream.PeerInfo) bool { return p.Name == name || p.Peer == membership.PeerID(name) })
+	if i < 0 { // it is the leader, or has no replica
+		s.caughtUp = s.caughtUp || info.Cluster == nil || info.Cluster.Leader == name
 		return false
 	}
 	if s.target == 0 {
@@ -148,21 +174,16 @@ func (s *replicaStatus) behind(info *jetstream.StreamInfo, name string, local ma
 	return !s.caughtUp || !me.Current && me.Lag > 100
 }
 
-// publishCount updates a stream's metrics, and logs a change. Info is nil if the stream did not respond.
-func (j *Journal) publishCount(name string, status *replicaStatus, info *jetstream.StreamInfo) {
-	before, missing := status.Count, []string(nil)
-	if status.Current = 0; info != nil {
-		status.Count = countReplicas(info)
-		for _, p := range followers(info) {
-			if upToDate(p) {
-				continue
-			}
-			if strings.Contains(p.Name, " ") { // NATS forgets the name of an absent server when all others have restarted
-				missing = append(missing, p.Peer)
-			} else {
-				missing = append(missing, p.Name)
-			}
-		}
+// publishCount updates a stream's metrics and its entry in the report, and logs a change. The count is zero if the
+// stream did not respond.
+func (j *Journal) publishCount(name string, count redundancy.Count, missing []string, report redundancy.Report) *replicaStatus {
+	if j.replicas[name] == nil {
+		j.replicas[name] = new(replicaStatus)
+	}
+	status := j.replicas[name]
+	before := status.Count
+	if status.Count = (redundancy.Count{Current: count.Current, Wanted: cmp.Or(count.Wanted, before.Wanted)}); report != nil {
+		report[name] = status.Count
 	}
 	currentReplicas.WithLabelValues(name).Set(float64(status.Current))
 	wantedReplicas.WithLabelValues(name).Set(float64(status.Wanted))
@@ -171,7 +192,7 @@ func (j *Journal) publishCount(name string, status *replicaStatus, info *jetstre
 	}
 	// Every change of leader makes the followers look behind for a moment.
 	if status.Count == status.logged || !clustered(j.js.Conn()) || status.Current < status.Wanted && time.Since(status.since) < 2*time.Second {
-		return
+		return status
 	}
 	status.logged = status.Count
 	log := j.log.With("stream", name, "current", status.Current, "wanted", status.Wanted)
@@ -179,13 +200,14 @@ func (j *Journal) publishCount(name string, status *replicaStatus, info *jetstre
 	case status.Current == 0:
 		log.Warn("stream has no leader: start a majority of its nodes")
 	case status.Current < status.Wanted:
-		log.Warn("stream lacks replicas: start the missing nodes; if one was replaced under a new name, run server remove with the old name",
+		log.Warn("stream lacks replicas: start the missing nodes, or run server remove for one that is gone for good",
 			"missing", strings.Join(missing, ","))
 	case status.Wanted == 1:
 		log.Warn("stream has a single replica; -replicas 0 restores the default")
 	default:
 		log.Info("stream has all its replicas")
 	}
+	return status
 }
 
 // lastSequences returns the last sequence of each stream that an embedded node stores, or nil for an external log.

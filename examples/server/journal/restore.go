@@ -65,7 +65,8 @@ func Restore(ctx context.Context, nc *nats.Conn, from io.Reader) error {
 		case info != nil && name == restoreMarker:
 			return errRestoring
 		case info != nil:
-			return fmt.Errorf("stream %s already exists; restore needs an empty event log", name)
+			return fmt.Errorf("stream %s already exists; restore needs an empty event log: "+
+				"stop the servers and, if you do not need their data, delete the streams KEPT and TABLES* with a NATS client", name)
 		}
 	}
 	created, err := j.restoreMarked(ctx, file, rand.Text())

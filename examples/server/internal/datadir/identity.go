@@ -18,6 +18,7 @@ import (
 const (
 	Store    = "jetstream" // everything that NATS writes
 	Original = "original"  // a data directory with the log that this node brought into its cluster
+	Staging  = "restore-"  // the prefix of a directory that a restore is writing
 	Damaged  = "damaged"   // describes damage found at startup, until the operator deletes it
 	Manifest = "manifest"  // describes the store at a clean shutdown
 
@@ -32,6 +33,7 @@ const releasedCluster = "cardverse"
 type Identity struct {
 	Name    string `json:"name,omitempty"`    // of the node; a single node may change its name
 	Cluster string `json:"cluster,omitempty"` // empty for a single node
+	Server  string `json:"server,omitempty"`  // its name in NATS, if that is not Name
 	// Nonce identifies the directory from its first start with peers until it has caught up with its cluster.
 	Nonce string `json:"nonce,omitempty"`
 	// Restored is set until the first start after a restore, which may be as a single node or in a new cluster.
@@ -61,7 +63,7 @@ func Open(path string) (*Dir, error) {
 		return nil, fmt.Errorf("read %s: %w; start this node with an empty directory, or restore a backup", d.file(identityFile), err)
 	}
 	if d.has(aloneFile) { // an earlier release may have run a cluster node alone, after which its replicas have diverged
-		d.Name, d.Cluster = "", ""
+		d.Name, d.Cluster, d.Server = "", "", ""
 	}
 	return d, nil
 }
@@ -72,7 +74,7 @@ func (d *Dir) UseAlone() error {
 		return fmt.Errorf("%s belongs to a cluster node%s: start it with its -name and -peers. If the other nodes are lost, "+
 			"run server backup on this directory and restore the file into a new one", d.Path, quoted(d.Name))
 	}
-	if err := d.undoMove(); err != nil {
+	if err := d.checkInterrupted(); err != nil {
 		return err
 	}
 	d.Identity = Identity{}
@@ -98,7 +100,7 @@ func (d *Dir) UseInCluster(name string) error {
 	case d.Cluster != "" && d.HasRaftLog():
 		return nil
 	}
-	if err := d.undoMove(); err != nil {
+	if err := d.checkInterrupted(); err != nil {
 		return err
 	}
 	if d.hasStreams() && d.has(Original) {
@@ -111,7 +113,7 @@ func (d *Dir) UseInCluster(name string) error {
 }
 
 // Join makes the directory that of a node in a cluster. Unless it is already a member, its data moves to Original.
-func (d *Dir) Join(name, cluster string) (err error) {
+func (d *Dir) Join(name, server, cluster string) (err error) {
 	if d.Cluster != cluster || !d.HasRaftLog() {
 		if !d.hasStreams() {
 			err = os.RemoveAll(d.file(Store))
@@ -125,12 +127,17 @@ func (d *Dir) Join(name, cluster string) (err error) {
 	if err != nil {
 		return err
 	}
-	d.Name, d.Cluster, d.Restored = name, cluster, false
+	if d.Name, d.Server, d.Cluster, d.Restored = name, server, cluster, false; server == name {
+		d.Server = ""
+	}
 	return d.save()
 }
 
-// undoMove takes back the data that an interrupted Join moved.
-func (d *Dir) undoMove() error {
+// checkInterrupted refuses what an interrupted restore left, and takes back the data that an interrupted Join moved.
+func (d *Dir) checkInterrupted() error {
+	if staged := d.glob(Staging + "*"); len(staged) > 0 && !d.has(Store) {
+		return fmt.Errorf("a restore into %s was interrupted: run it again, or delete %s to start with an empty log", d.Path, d.file(staged[0]))
+	}
 	if d.Cluster != "" {
 		return nil
 	}

@@ -16,6 +16,7 @@ import (
 
 	"github.com/minio/highwayhash"
 
+	"github.com/cardverse/rules/examples/server/internal/membership"
 	"github.com/cardverse/rules/examples/server/internal/shard"
 )
 
@@ -44,18 +45,8 @@ func (d *Dir) HasRaftLog() bool {
 func (d *Dir) hasPeer(name string) bool {
 	return !slices.ContainsFunc(d.glob(raftDir+"/*/peers.idx"), func(file string) bool {
 		peers, _ := os.ReadFile(d.file(file))
-		return !bytes.Contains(peers, []byte(PeerID(name)))
+		return !bytes.Contains(peers, []byte(membership.PeerID(name)))
 	})
-}
-
-// PeerID returns the ID under which NATS stores a node's name.
-func PeerID(name string) string {
-	const digits = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz"
-	sum := sha256.Sum256([]byte(name))
-	for i, b := range sum {
-		sum[i] = digits[int(b)%len(digits)]
-	}
-	return string(sum[:8])
 }
 
 // missingStreams returns the streams that a whole log has and the directory lacks. A log of v1 has no shards.
@@ -133,6 +124,8 @@ func (d *Dir) CopyAlone(to string) error {
 		return fmt.Errorf("%s never caught up with its cluster: back up another node, or the log that it brought along, in %s", d.Path, d.file(Original))
 	case d.Cluster != "" && d.Nonce != "":
 		return fmt.Errorf("%s never caught up with its cluster: back up another node", d.Path)
+	case !d.hasStreams() && d.has("node1", Store):
+		return fmt.Errorf("%s was written with -nodes: back up one of its nodes, such as %s", d.Path, d.file("node1"))
 	case !d.hasStreams():
 		return fmt.Errorf("no server is running with data directory %s, and it contains no event log", d.Path)
 	case d.Cluster != "" && len(missing) > 0:

@@ -84,5 +84,6 @@ func ask(addr string) Node {
 	if json.Unmarshal([]byte(text), &n) != nil {
 		return Node{}
 	}
+	n.Name = NodeName(n.Name)
 	return n
 }

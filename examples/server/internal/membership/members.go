@@ -1,0 +1,85 @@
+package membership
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/nats-io/nats-server/v2/server"
+	"github.com/nats-io/nats.go"
+	"github.com/nats-io/nats.go/jetstream"
+)
+
+// Member is a server that counts toward the cluster's quorum.
+type Member struct {
+	ID      string
+	Name    string // of its node, or its ID if the name is unknown
+	Running bool
+}
+
+// DisplayName returns the node name of a peer or, because NATS forgets the name of an absent server once all others have
+// restarted, its ID.
+func DisplayName(serverName, id string) string {
+	if strings.Contains(serverName, " ") {
+		return id
+	}
+	return NodeName(serverName)
+}
+
+// Members asks the cluster's leader for the members, over a connection to the system account.
+func Members(ctx context.Context, system *nats.Conn) ([]Member, error) {
+	ctx, cancel := context.WithTimeout(ctx, 2*time.Second)
+	defer cancel()
+	var response server.ServerAPIJszResponse
+	msg, err := system.RequestWithContext(ctx, "$SYS.REQ.SERVER.PING.JSZ", []byte(`{"leader_only":true}`))
+	if err != nil || json.Unmarshal(msg.Data, &response) != nil || response.Data == nil || response.Data.Meta == nil {
+		return nil, errors.New("the cluster has no leader: start a majority of its nodes")
+	}
+	meta := response.Data.Meta
+	members := []Member{{PeerID(meta.Leader), NodeName(meta.Leader), true}}
+	for _, p := range meta.Replicas {
+		members = append(members, Member{p.Peer, DisplayName(p.Name, p.Peer), !p.Offline && p.Active > 0 && p.Active < 3*time.Second})
+	}
+	return members, nil
+}
+
+// Stopped returns the members of the named node that are not running. The name may also be an ID.
+func Stopped(members []Member, name string) []Member {
+	return slices.DeleteFunc(slices.Clone(members), func(m Member) bool { return m.Running || !m.hasName(name) })
+}
+
+// Remove removes one of the members from the cluster, after which NATS copies its replicas to others. It refuses unless
+// each stream has a leader to copy from and enough running members to copy to: NATS would replace a stream's last replica
+// with an empty one.
+func Remove(ctx context.Context, nc, system *nats.Conn, members []Member, id string) error {
+	running := len(slices.DeleteFunc(slices.Clone(members), func(m Member) bool { return !m.Running }))
+	js, _ := jetstream.New(nc) // fails only for invalid options
+	names := js.StreamNames(ctx)
+	for name := range names.Name() {
+		s, err := js.Stream(ctx, name)
+		if err != nil || s.CachedInfo().Cluster == nil || s.CachedInfo().Cluster.Leader == "" {
+			return fmt.Errorf("stream %s has no leader, and the stopped node may have its only complete replica: "+
+				"start that node with its data directory, or start a new cluster from a backup", name)
+		}
+		if replicas := s.CachedInfo().Config.Replicas; running < replicas {
+			return fmt.Errorf("%d running nodes cannot hold %d replicas: start the replacement first", running, replicas)
+		}
+	}
+	if err := names.Err(); err != nil {
+		return err
+	}
+	request, _ := json.Marshal(server.JSApiMetaServerRemoveRequest{Peer: id})
+	msg, err := system.RequestWithContext(ctx, server.JSApiRemoveServer, request)
+	if err != nil {
+		return err
+	}
+	var response server.JSApiMetaServerRemoveResponse
+	if err := json.Unmarshal(msg.Data, &response); err != nil || response.Error == nil {
+		return err
+	}
+	return response.Error
+}

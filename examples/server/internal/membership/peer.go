@@ -1,0 +1,47 @@
+package membership
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"math/rand/v2"
+	"regexp"
+)
+
+// Raft is safe only if a member never forgets what it has acknowledged. So an empty directory that replaces a node joins
+// as a new member, whose server name is the node's name with a random suffix, and then removes its predecessor. Should
+// that directory come back, it is not mistaken for its successor.
+const suffixes = 1 << 16
+
+var suffix = regexp.MustCompile(`~[0-9a-f]{4}$`)
+
+func withSuffix(name string, n int) string { return fmt.Sprintf("%s~%04x", name, n) }
+
+// NewServerName returns the server name for a node that joins a running cluster.
+func NewServerName(name string) string { return withSuffix(name, rand.IntN(suffixes)) }
+
+// NodeName returns the name of the node that has a server name.
+func NodeName(server string) string { return suffix.ReplaceAllString(server, "") }
+
+// PeerID returns the ID under which NATS stores a server name.
+func PeerID(server string) string {
+	const digits = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz"
+	sum := sha256.Sum256([]byte(server))
+	for i, b := range sum[:8] {
+		sum[i] = digits[int(b)%len(digits)]
+	}
+	return string(sum[:8])
+}
+
+// hasName reports whether a member belongs to the named node. If NATS has forgotten its server name, that takes a search
+// through all suffixes.
+func (m Member) hasName(name string) bool {
+	if m.Name != m.ID {
+		return m.Name == name
+	}
+	for n := range suffixes {
+		if PeerID(withSuffix(name, n)) == m.ID {
+			return true
+		}
+	}
+	return PeerID(name) == m.ID || name == m.ID
+}
