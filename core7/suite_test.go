@@ -41,19 +41,12 @@ var tries = func() (list []core7.Action) {
 func TestSuite(t *testing.T) { rapid.Check(rapidtest.Checks(t, 20), suite) }
 func FuzzSuite(f *testing.F) { rapidtest.Fuzz(f, rapid.MakeFuzz(suite)) }
 
-// suite: a match keeps the promises of every game, and ends as the model says.
+// suite checks the invariants that all games share.
 func suite(t *rapid.T) {
-	record := drawMatch(t)
-	w := worldOf(t, record)
+	w := worldOf(t, drawMatch(t))
 	game.Play(t, w.match())
-	model, err := core7test.NewModel(record.Rules)
-	require.NoError(t, err)
-	for i, s := range w.states {
-		require.True(t, i == 0 || model.Apply(record.Actions[i-1]))
+	for _, s := range w.states {
 		require.NoError(t, s.Validate(), s.Notation())
-		want, ended := model.Result()
-		got, over := s.Result()
-		require.True(t, got == want && over == ended, "%v: %v, the model says %v", s.Notation(), got, want)
 	}
 }
 

@@ -33,7 +33,12 @@ func TestReadme_Snippets(t *testing.T) {
 		if strings.HasPrefix(code, "package main\n") {
 			require.Equal(t, output, goCommand(t, "", "run", write("main.go")))
 		} else {
-			require.Contains(t, goCommand(t, "", "test", "-v", write("readme_test.go"), "-rapid.checks=100"), strings.TrimSpace(output))
+			cmd := exec.Command("go", "test", write("readme_test.go"), "-run=Test", "-rapid.checks=100", "-rapid.seed=1", "-rapid.nofailfile")
+			cmd.Dir = ".."
+			text, err := cmd.CombinedOutput()
+			require.Error(t, err, "the README shows a failure")
+			require.Contains(t, regexp.MustCompile(`(?m)^ +`).ReplaceAllString(string(text), ""), output)
+			require.LessOrEqual(t, strings.Count(string(text), "\n"), 25, "%s", text)
 		}
 	}
 }

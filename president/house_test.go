@@ -12,44 +12,50 @@ import (
 	"github.com/cardverse/rules/president/presidenttest"
 )
 
-// everyHouse calls f with every combination of the house rules, and a few sets of ranks that end the trick.
-func everyHouse(f func(r president.Rules)) {
-	for i := range 2 * 2 * 3 * 5 * 2 * 3 {
-		take := func(n int) int { k := i % n; i /= n; return k }
-		f(president.Rules{
-			Players: 3 + i%4, Rounds: 3, Revolution: i%5 != 0, Leader: president.Leader(i % 3),
-			Opener: president.Opener(take(2)), Reenter: take(2) == 1, Equal: president.Equal(take(3)),
-			Enders:  []cards.Ranks{0, cards.RanksOf(cards.Two), cards.RanksOf(cards.Eight, cards.Two), cards.RanksOf(cards.Three), 1<<cards.NumRanks - 1}[take(5)],
-			Penalty: take(2) == 1, Exchange: president.Exchange(take(3)),
-		})
+// everyHouse returns every combination of the house rules, with a few sets of trick-ending ranks. The other options
+// vary between them.
+func everyHouse(pick func(n int) int) (list []president.Rules) {
+	var r president.Rules
+	for _, r.Opener = range []president.Opener{president.OpenerSeat0, president.OpenerThree} {
+		for _, r.Reenter = range []bool{false, true} {
+			for _, r.Equal = range []president.Equal{president.EqualNever, president.EqualAnswers, president.EqualSkips} {
+				for _, r.Enders = range []cards.Ranks{0, cards.RanksOf(cards.Two), cards.RanksOf(cards.Eight, cards.Two), cards.RanksOf(cards.Three), 1<<cards.NumRanks - 1} {
+					for _, r.Penalty = range []bool{false, true} {
+						for _, r.Exchange = range []president.Exchange{president.ExchangeTwo, president.ExchangeOne, president.ExchangeNone} {
+							r.Players, r.Rounds, r.Revolution, r.Leader = 3+pick(4), 2+pick(2), pick(5) > 0, president.Leader(pick(3))
+							list = append(list, r)
+						}
+					}
+				}
+			}
+		}
 	}
+	return list
 }
 
-// TestHouse_EveryCombination: engine and model agree on whole matches by every combination of the house rules, each
-// position is valid and is read back from its text, and no match is longer than the rules say.
+// Under every combination of the house rules, the engine agrees with the model, each position is valid and round-trips
+// through its text, and no match exceeds MaxActions.
 func TestHouse_EveryCombination(t *testing.T) {
+	model := presidenttest.Comparison{FromBeginning: true, Start: func(s president.State) presidenttest.Engine {
+		m, _ := presidenttest.NewModel(s.Rules())
+		return presidenttest.Engine{Apply: m.Apply, Legal: m.Legal, Notation: m.Notation, Strict: true}
+	}}
 	random := rand.New(rand.NewPCG(6, 6))
-	everyHouse(func(r president.Rules) {
+	houses, others := map[president.Rules]bool{}, map[president.Rules]bool{}
+	for _, r := range everyHouse(random.IntN) {
+		houses[president.Rules{Opener: r.Opener, Reenter: r.Reenter, Equal: r.Equal, Enders: r.Enders, Penalty: r.Penalty, Exchange: r.Exchange}] = true
+		others[president.Rules{Players: r.Players, Revolution: r.Revolution, Leader: r.Leader}] = true
 		record := presidenttest.Match(r, random.IntN)
-		model, err := presidenttest.NewModel(r)
-		require.NoError(t, err)
-		s := start(t, r)
-		for _, a := range record.Actions {
-			require.True(t, model.Apply(a), "%v at %v", a, s.Notation())
-			s, err = s.Next(a)
-			require.NoError(t, err)
-			if want, got := model.Notation(), s.Notation(); want != got {
-				require.Equal(t, want, got, a)
-			}
-			require.NoError(t, s.Validate(), s.Notation())
-			legal := model.Legal(s.Turn())
-			require.Equal(t, legal, s.AppendLegal(nil, s.Turn()), s.Notation())
-			requireBeats(t, s, legal)
-			requireState(t, s, position(t, s.Notation()))
-		}
-		require.Equal(t, president.Over, s.Phase(), r)
+		require.NoError(t, model.Check(record))
+		require.NoError(t, record.Validate(), "the match is over")
 		require.LessOrEqual(t, len(record.Actions), r.MaxActions(), r)
-	})
+		for _, s := range statesOf(t, record) {
+			requireBeats(t, s, s.AppendLegal(nil, s.Turn()))
+			requireState(t, s, position(t, s.Notation())) // parsing also validates
+		}
+	}
+	require.Len(t, houses, 2*2*3*5*2*3)
+	require.Len(t, others, 4*2*3)
 }
 
 // requireBeats holds Beats against what a seat may do: a set of cards can be played exactly if it is of the right size and
@@ -62,8 +68,9 @@ func requireBeats(t *testing.T, s president.State, legal []president.Action) {
 			set = set.Without(set.Highest())
 		}
 		if set != 0 && (top == 0 || set.Len() == top.Len()) {
-			can := slices.Contains(legal, president.Play(s.Turn(), set))
-			require.Equal(t, can, s.Beats()&set != 0, "%v at %v", set, s.Notation())
+			if slices.Contains(legal, president.Play(s.Turn(), set)) != (s.Beats()&set != 0) {
+				t.Fatalf("Beats disagrees with the legal actions about %v at %v", set, s.Notation())
+			}
 		}
 	}
 }

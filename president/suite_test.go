@@ -42,19 +42,16 @@ var tries = func() (list []president.Action) {
 func TestSuite(t *testing.T) { rapid.Check(rapidtest.Checks(t, 10), suite) }
 func FuzzSuite(f *testing.F) { rapidtest.FuzzLong(f, rapid.MakeFuzz(suite)) }
 
-// suite: a match keeps the promises of every game, and its short lists are those of the model.
+// suite checks the invariants that all games share, and that a view lists the same distinct actions as the state.
 func suite(t *rapid.T) {
 	record := drawMatch(t)
 	w := worldOf(t, record)
 	game.Play(t, w.match())
-	model, err := presidenttest.NewModel(record.Rules)
-	require.NoError(t, err)
-	for i, s := range w.states {
-		require.True(t, i == 0 || model.Apply(record.Actions[i-1]))
+	for _, s := range w.states {
 		require.NoError(t, s.Validate(), s.Notation())
 		for _, seat := range append(viewersOf(record.Rules), strangers...) {
-			want, got, seen := model.Plays(seat), s.AppendDistinct(nil, seat), s.View(seat).AppendDistinct(nil)
-			require.True(t, slices.Equal(want, got) && slices.Equal(want, seen), "seat %v at %v", seat, s.Notation())
+			want, got := s.AppendDistinct(nil, seat), s.View(seat).AppendDistinct(nil)
+			require.True(t, slices.Equal(want, got) && (len(got) == 0 || s.Pending().Has(seat)), "seat %v at %v", seat, s.Notation())
 		}
 	}
 }

@@ -80,9 +80,10 @@ var packages = map[string]struct {
 		wire.Form[int]{Read: func(o *wire.Object) (int, error) { return 0, o.Close() }, List: true},
 	}, left: []string{"Writer"}},
 	"core7/core7test": {values: []any{
-		core7test.Late, core7test.Random, core7test.Ending, core7test.Match, core7test.NewModel, core7test.Model{},
-	}, left: []string{"Perft", "Walk"}},
+		core7test.Case, core7test.Minimize, core7test.Comparison{}, core7test.Late, core7test.Random, core7test.Ending, core7test.Match, core7test.NewModel, core7test.Model{},
+	}, left: []string{"Perft", "Vectors", "Walk"}},
 	"president/presidenttest": {values: []any{
+		presidenttest.Case, presidenttest.Minimize, presidenttest.Comparison{},
 		presidenttest.Late, presidenttest.Rules, presidenttest.Random, presidenttest.Match, presidenttest.NewModel, presidenttest.Situations, presidenttest.Situated,
 		presidenttest.Situation(0), presidenttest.Situation(200), presidenttest.Model{}, presidenttest.Position{},
 		presidenttest.Position{Rules: president.Default(3), Hands: make([]cards.Set, 3), Turn: -5, Out: make([]cards.Seat, 9)},
@@ -90,7 +91,7 @@ var packages = map[string]struct {
 			Rules: president.Rules{Players: 3, Rounds: 9}, Hands: []cards.Set{1 << 5, 1 << 8, 1 << 12}, Top: 1 << 20, Owner: 1, Passed: make([]cards.Seat, 9),
 			Before: make([]cards.Seat, 3), Round: 9, Points: []int{math.MinInt, -1, math.MaxInt},
 		},
-	}, left: []string{"Perft", "PerftPlays", "Walk"}},
+	}, left: []string{"Perft", "PerftPlays", "Vectors", "Walk"}},
 	"ai": {values: []any{
 		ai.Levels, ai.ParseLevel, ai.NewRace, ai.Race{}, ai.BotError{}, ai.Level(0), ai.Level(200), ai.Move[state, action, goofspiel.Event]{},
 		ai.Func[view, seen, action](nil), search{}, searching(nil), table{}, table{Bots: []player{nil, searching(nil)}},
@@ -105,6 +106,7 @@ var packages = map[string]struct {
 	"ai/gametest": {values: []any{
 		gametest.Holds, gametest.Options[core7.Rules], gametest.Text[cards.Card], gametest.Match[state, action]{}, gametest.Match[state, action]{Players: math.MaxInt},
 		gametest.Match[state, action]{Players: math.MinInt}, gametest.WalkError[action]{},
+		gametest.Minimize[state, action], gametest.Differential[state, action]{}, gametest.Difference{},
 	}, left: []string{ // they want a test, and let it fail
 		"Calls", "Clauses", "Conformance", "Constants", "Document", "Frozen", "Game", "Golden", "Names", "Readers", "Records", "Released", "RoundTrip", "Uncalled", "Undocumented",
 		"Walk", // called through core7test and presidenttest below
@@ -186,6 +188,11 @@ func anything(t *testing.T) []any {
 		[]match.Game(nil), []match.Game{match.Core7(), nil}, []match.Action{core7.Lock(0, 1)}, match.Bots{}, match.Bots{Levels: []ai.Level{ai.Easy, 200}},
 		match.League{}, match.League{Levels: []ai.Level{ai.Easy, ai.Easy}, Deals: 1}, match.Question{}, match.Question{Against: 200, Worlds: -1}, narrate.Thai,
 		match.Definition[state, view, action, goofspiel.Event, seen]{},
+
+		gametest.Match[state, action]{Start: goofspiel.New(), Actions: []action{goofspiel.Bid(0, 1), {}}}, func(gametest.Match[state, action]) bool { return true },
+		(func(gametest.Match[state, action], func(gametest.Match[state, action]) bool))(nil),
+		core7.Record{}, core7.Record{Start: duel}, func(core7.Record) bool { return true }, (func(core7.Record) bool)(nil), []core7test.Option{9},
+		president.Record{}, president.Record{Rules: president.Default(3)}, func(president.Record) bool { return true }, (func(president.Record) bool)(nil), []presidenttest.Option{9},
 
 		cards.ParseCard, func(string) (cards.Card, error) { return 200, nil }, cards.Card.String, (func(string) (int, error))(nil),
 		func(string) (int, error) { return -5, nil }, func(string) (int, error) { return 0, errors.New("no") },

@@ -149,6 +149,23 @@ func (c *Conformance[S, V, A, E, O]) Cases(
 	return documents, out.String()
 }
 
+// Generate returns a vector file of cases, outside of a test. Unlike [Conformance.Cases], it requires no coverage.
+func (c *Conformance[S, V, A, E, O]) Generate(cases []Case[A]) (file []byte, err error) {
+	defer func() {
+		if p := recover(); p != nil {
+			file, err = nil, fmt.Errorf("gametest: %v", p)
+		}
+	}()
+	documents, _ := c.Cases(panicking{}, []CaseFile[A]{{Cases: cases}}, nil, "", 0)
+	return []byte(documents[""]), nil
+}
+
+// panicking is a T for use outside of a test.
+type panicking struct{}
+
+func (panicking) Helper()                           {}
+func (panicking) Fatalf(format string, args ...any) { panic(fmt.Sprintf(format, args...)) }
+
 // document encodes the inputs of a case.
 func (from Case[A]) document(t T) caseJSON {
 	clauses := strings.Fields(from.Clauses)

@@ -14,7 +14,8 @@
 //   - [Game.Playthrough] renders a match for a readable golden file.
 //   - [Conformance] generates JSON vectors for ports to other languages.
 //
-// [Walk] checks an invariant at every node of a game tree.
+// [Walk] checks an invariant at every node of a game tree. [Minimize] shrinks a
+// failing match, and [Differential] compares another engine with a game.
 //
 // # Serialization
 //

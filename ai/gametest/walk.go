@@ -40,7 +40,8 @@ func (e *WalkError[A]) Unwrap() error {
 
 // Walk calls visit for every node of the game tree rooted at start, including start, and returns the number of nodes
 // visited. A node is a sequence of legal actions, so a state that several paths reach is visited once for each. When
-// several seats may act, only the lowest one does. A nil visit only counts the nodes.
+// several seats may act, only the lowest one does. Actions of the chance seat are not listed, so from a state that needs a
+// deal, Walk visits only start and succeeds. A nil visit only counts the nodes.
 //
 // Walk calls visit concurrently from up to GOMAXPROCS goroutines, always for a parent before its children. The path
 // contains the actions from start to s; visit must not modify it or keep it after returning.

@@ -3,7 +3,6 @@ package core7test_test
 import (
 	"fmt"
 	"math/rand/v2"
-	"slices"
 
 	"pgregory.net/rapid"
 
@@ -84,25 +83,4 @@ func ExampleLate() {
 	// Output:
 	// core7/1 RGB R/GBX -/- XX,XX,GR:X,GR:X
 	// 1 C11
-}
-
-// Compare an engine with the reference model. This module's engine stands in for yours.
-func ExampleModel() {
-	record := core7test.Match(core7.Default(), rand.New(rand.NewPCG(1, 2)).IntN)
-	model, _ := core7test.NewModel(record.Rules)
-	for step := range record.Replay() {
-		if !model.Apply(step.Action) {
-			fmt.Println("the model refuses action", step.Index)
-		}
-		if model.Notation() != step.State.Notation() {
-			fmt.Println("another position after action", step.Index)
-		}
-		for seat := range cards.Seat(core7.NumSeats) {
-			if !slices.Equal(model.Legal(seat), step.State.AppendLegal(nil, seat)) {
-				fmt.Println("other legal actions after action", step.Index)
-			}
-		}
-	}
-	fmt.Println("over:", model.Over())
-	// Output: over: true
 }

@@ -6,7 +6,8 @@
 // To test code that is given matches, such as a user interface, a server or a bot, generate them and range over
 // president.Record.Replay:
 //
-//   - [Match] is for property tests: it is biased toward rare events
+//   - [Case] is for property tests: rules and a match in which rules interact. [Minimize] shrinks one that fails
+//   - [Match] is a match under your rules, biased toward rare events
 //   - [Random] is a match of random legal actions
 //   - [Rules] generates rules for any of these, house rules included
 //   - [Situated] is a match in which a [Situation] of your choice comes up, such as a counter-revolution or ties among
@@ -17,10 +18,10 @@
 //
 // To test another engine, in Go or not:
 //
-//   - [Model] is a simple reference implementation for differential testing: apply the same actions to it
-//     and to yours
-//   - [Perft] and [PerftPlays] count action sequences, for comparing move generators. testdata/perft.txt has
-//     tables of them. Where your numbers differ, the example Port finds the position in which the two engines disagree
+//   - [Comparison] plays cases on it, tries illegal actions, and returns the first difference, minimized
+//   - [Vectors] writes fresh cases as JSON, for an engine in another language
+//   - [Model] is a simple reference implementation, written directly from the clauses
+//   - [Perft] counts action sequences, for comparing move generators; testdata/perft.txt has tables
 //   - testdata/conformance of package president has cases of every clause, and whole matches, as JSON
 //
 // All generators respect the Rules passed to them.
@@ -45,11 +46,11 @@
 // called only where there is a choice, so n is 2 or more. All of these work:
 //
 //	rand.New(rand.NewPCG(1, 2)).IntN         math/rand/v2: the same seed gives the same match
-//	rapid.IntRange(0, n-1).Draw(t, "pick")   a property-testing library: failures shrink
+//	rapid.IntRange(0, n-1).Draw(t, "pick")   a property-testing library
 //	the next byte of a fuzzer, modulo n      go test -fuzz
 //	nil                                      always the first choice: the simplest match
 //
-// See the examples Shrinking and Fuzzing. Numbers out of range are clamped; see cards.Pick.
+// See the example Fuzzing. Numbers out of range are clamped; see cards.Pick.
 //
 // # Hidden information
 //

@@ -3,7 +3,6 @@ package presidenttest_test
 import (
 	"fmt"
 	"math/rand/v2"
-	"slices"
 
 	"pgregory.net/rapid"
 
@@ -124,25 +123,4 @@ func ExamplePosition() {
 	}
 	fmt.Println(s.AppendLegal(nil, 0))
 	// Output: [0:play=3c3d 0:pass]
-}
-
-// Compare an engine with the reference model. This module's engine stands in for yours.
-func ExampleModel() {
-	record := presidenttest.Match(president.Default(4), rand.New(rand.NewPCG(1, 2)).IntN)
-	model, _ := presidenttest.NewModel(record.Rules)
-	for step := range record.Replay() {
-		if !model.Apply(step.Action) {
-			fmt.Println("the model refuses action", step.Index)
-		}
-		if model.Notation() != step.State.Notation() {
-			fmt.Println("another position after action", step.Index)
-		}
-		for seat := range cards.Seat(record.Rules.Players) {
-			if !slices.Equal(model.Legal(seat), step.State.AppendLegal(nil, seat)) {
-				fmt.Println("other legal actions after action", step.Index)
-			}
-		}
-	}
-	fmt.Println("over:", model.Over())
-	// Output: over: true
 }

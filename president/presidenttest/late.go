@@ -8,8 +8,8 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// The errors of [Late] and [Position.State], besides those of Rules.Validate and, for an invalid position,
-// president.ParseState.
+// The errors of [Late] and [Position.State] match one of these, a Reason from Rules.Validate, or a
+// *president.ParseError. Use errors.Is and errors.As; the text names the field that is wrong.
 var (
 	ErrSeats    = errors.New("presidenttest: need one valid hand per player, and only seats that are in the match")
 	ErrReversed = errors.New("presidenttest: this rank order needs Rules.Revolution and a set of four that one seat could have played")
@@ -23,7 +23,7 @@ func Late(r president.Rules, hands []cards.Set, lead cards.Seat) (president.Stat
 }
 
 // Position describes a moment of play. Only Rules, Hands and Turn are required: by default a trick is to be led, in the
-// normal order, in the first round. Nobody is skipped (H3), and each seat that is out took the best place (H5).
+// normal order, in the first round.
 type Position struct {
 	Rules    president.Rules
 	Hands    []cards.Set  // by seat; seats without cards are out
@@ -36,6 +36,9 @@ type Position struct {
 	Before   []cards.Seat // in later rounds, all seats by their places in the previous round, first to last
 	Round    int          // the number of the round; 0 means 1, or 2 if Before is set
 	Points   []int        // by seat; if nil, every earlier round is scored with the places in Before
+
+	Skipped   []cards.Seat // the seat that Top has skipped, if any (H3)
+	Penalized []cards.Seat // the seats without cards that took the worst places, the last place first; not in Out (H5)
 }
 
 // State returns the position, or an error if it is invalid. As with [president.State.Validate], some unreachable
@@ -50,7 +53,11 @@ func (p Position) State() (president.State, error) {
 	if err != nil {
 		return president.State{}, err
 	}
-	return president.ParseState(m.Notation())
+	s, err := president.ParseState(m.Notation())
+	if err != nil {
+		return s, p.blame(err)
+	}
+	return s, nil
 }
 
 // Model returns the reference model in the same position, for differential testing.
@@ -67,8 +74,8 @@ func (p Position) model() (*Model, error) {
 	if err != nil {
 		return nil, err
 	}
-	if !p.seated(m.seats()) {
-		return nil, ErrSeats
+	if problem := p.outOfRange(); problem != "" {
+		return nil, &positionError{problem, ErrSeats}
 	}
 	m.round, m.toDeal, m.turn = max(p.Round, 1), nil, p.Turn
 	if p.Round == 0 && len(p.Before) > 0 {
@@ -86,7 +93,7 @@ func (p Position) model() (*Model, error) {
 	for seat, hand := range p.Hands {
 		m.hands[seat] = listOf(hand)
 	}
-	m.out = p.out()
+	m.out, m.low, m.skip = slices.Clone(p.out()), slices.Clone(p.Penalized), slices.Clone(p.Skipped)
 	if err := p.show(m); err != nil {
 		return nil, err
 	}
@@ -103,22 +110,7 @@ func (p Position) model() (*Model, error) {
 	return m, nil
 }
 
-// seated reports whether there is one hand per seat and every seat named is in the match.
-func (p Position) seated(seats []cards.Seat) bool {
-	named := slices.Concat([]cards.Seat{p.Turn}, p.Passed, p.Out, p.Before)
-	all := p.Top
-	if p.Top != 0 {
-		named = append(named, p.Owner)
-	}
-	for _, hand := range p.Hands {
-		all |= hand
-	}
-	return all.Valid() && len(p.Hands) == len(seats) && p.Round >= 0 && p.Round <= p.Rules.Rounds &&
-		(p.Points == nil || len(p.Points) == len(seats)) && (len(p.Before) == 0 || len(p.Before) == len(seats)) &&
-		!slices.ContainsFunc(named, func(seat cards.Seat) bool { return !slices.Contains(seats, seat) })
-}
-
-// out lists the seats without cards in the order of their places.
+// out lists the seats that took the best places, in that order.
 func (p Position) out() []cards.Seat {
 	if p.Out != nil {
 		return p.Out
@@ -126,7 +118,7 @@ func (p Position) out() []cards.Seat {
 	var list, owner []cards.Seat
 	for i, hand := range p.Hands {
 		switch seat := cards.Seat(i); {
-		case hand != 0:
+		case hand != 0 || slices.Contains(p.Penalized, seat):
 		case p.Top != 0 && seat == p.Owner:
 			owner = append(owner, seat)
 		default:

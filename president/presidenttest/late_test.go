@@ -4,6 +4,7 @@ import (
 	"math"
 	"math/rand/v2"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -199,6 +200,40 @@ func TestLateRefuses(t *testing.T) {
 	}
 	_, err := presidenttest.Late(president.Default(4), row(t, hands), 4)
 	require.ErrorIs(t, err, presidenttest.ErrSeats)
+}
+
+// An error names the field, seat and card that are wrong, and no place in text that the caller never wrote.
+func TestPosition_Errors(t *testing.T) {
+	type position = presidenttest.Position
+	for want, change := range map[string]func(*position){
+		"Round is 2, but Rules.Rounds is 1":                        func(p *position) { p.Round = 2 },
+		"Before is set, so this is round 2, but Rules.Rounds is 1": func(p *position) { p.Before = []cards.Seat{2, 0, 1} },
+		"5c is in both Hands[0] and Hands[2]":                      func(p *position) { p.Hands[2] = set(t, "5c") },
+		"9d is in both Hands[1] and Top":                           func(p *position) { p.Top, p.Owner = set(t, "9d"), 2 },
+		"Passed names seat 3, but the seats are 0 to 2":            func(p *position) { p.Passed = []cards.Seat{3} },
+		"Hands[0] is empty, so seat 0 cannot be in Turn":           func(p *position) { p.Hands[0] = 0 },
+		"Out or Penalized names seat 1, but Hands[1] is not empty": func(p *position) { p.Out = []cards.Seat{1} },
+		"Penalized needs Rules.Penalty":                            func(p *position) { p.Hands[1], p.Penalized = 0, []cards.Seat{1} },
+		"Turn, Owner and Passed: the turn has bypassed a seat":     func(p *position) { p.Top, p.Owner = set(t, "4d"), 1 },
+		"Points: the completed rounds cannot produce these points": func(p *position) { p.Points = []int{1, 0, 0} },
+		"Top is 4d6d, which has more than one rank":                func(p *position) { p.Top, p.Owner = set(t, "4d6d"), 2 },
+	} {
+		p := position{Rules: president.Default(3), Hands: row(t, "5c/9d/Ac")}
+		change(&p)
+		_, err := p.State()
+		require.Error(t, err, want)
+		require.Contains(t, strings.ReplaceAll(err.Error(), "4d 6d", "4d6d"), want)
+		require.NotContains(t, err.Error(), "column")
+	}
+}
+
+func TestPosition_SkipAndPenalty(t *testing.T) {
+	rules, err := president.ParseRules("5x1+last,equal=skips,penalty")
+	require.NoError(t, err)
+	s, _ := late(t, presidenttest.Position{
+		Rules: rules, Hands: row(t, "5c/6c/7c/-/-"), Top: set(t, "4d"), Owner: 0, Skipped: []cards.Seat{1}, Turn: 2, Penalized: []cards.Seat{3},
+	})
+	require.Contains(t, s.Notation(), " 0=4d 2 x1 n 4...3 ")
 }
 
 // Every moment of play of any match can be described as a Position, and the state that it gives is the same in all that

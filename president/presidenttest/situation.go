@@ -193,14 +193,14 @@ func (w Situation) comes(before, after president.State, a president.Action) bool
 		return size > 0 && after.Phase() == president.Playing && set == 0
 	case LeadAfterWinnerOut:
 		set, _ := after.Top()
-		return size == 0 && set == 0 && before.Hand(owner) == 0 && after.Turn() != nextWithCards(after, seat)
+		return size == 0 && set == 0 && before.Hand(owner) == 0 && after.Turn() != nextWithCards(&after, after.Rules().Players, seat)
 	}
 	return false
 }
 
 // nextWithCards returns the next seat that holds cards.
-func nextWithCards(s president.State, seat cards.Seat) cards.Seat {
-	n := cards.Seat(s.Rules().Players)
+func nextWithCards(s *president.State, players int, seat cards.Seat) cards.Seat {
+	n := cards.Seat(players)
 	for i := cards.Seat(1); i <= n; i++ {
 		if next := (seat + i) % n; s.Hand(next) != 0 {
 			return next

@@ -6,7 +6,8 @@ import (
 )
 
 // Walk calls visit for start and for the state after every sequence of legal actions from it, and returns the number
-// of these nodes. A nil visit only counts them.
+// of these nodes. It does not deal: from a state that needs a deal, such as that of president.New, it visits only start
+// and succeeds, so deal first or use [Late]. A nil visit only counts the nodes.
 //
 // When two seats may act, only the lower one does, and sequences end with the round, as in [Perft]. A whole round is
 // far too large to walk: start from an endgame built by [Late], or limit the depth.

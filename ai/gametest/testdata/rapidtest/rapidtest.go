@@ -7,7 +7,6 @@ package rapidtest
 
 import (
 	"flag"
-	"fmt"
 	"math/rand/v2"
 	"os"
 	"slices"
@@ -53,40 +52,3 @@ func fuzz(f *testing.F, property func(*testing.T, []byte), size int) {
 	f.Add(padding[len(padding)-512:])
 	f.Fuzz(func(t *testing.T, input []byte) { property(t, slices.Concat(input, padding)) })
 }
-
-// Shrink calls check, which must be rapid.Check, with a seed and a property that does not hold. It returns the
-// property's message for the smallest counterexample.
-func Shrink[TB, P any](seed uint64, check func(TB, P), property P) string {
-	defer setFlag("rapid.seed", fmt.Sprint(seed))()
-	defer setFlag("rapid.nofailfile", "true")()
-	defer setFlag("rapid.shrinktime", "10m")() // so that a slow machine does not stop early
-	r := new(recorder)
-	check(any(r).(TB), property)
-	return r.last
-}
-
-// recorder is a test that records its failure and its last log message.
-type recorder struct {
-	tb
-	last   string
-	failed bool
-}
-
-// tb contains the other methods of rapid.TB. Embedding testing.TB would add optional ones, which rapid calls.
-type tb interface {
-	Skipf(format string, args ...any)
-	Skip(args ...any)
-	SkipNow()
-	Error(args ...any)
-	Fatalf(format string, args ...any)
-	Fatal(args ...any)
-	Fail()
-}
-
-func (r *recorder) Helper()                         {}
-func (r *recorder) Name() string                    { return "property" }
-func (r *recorder) Logf(format string, args ...any) { r.last = fmt.Sprintf(format, args...) }
-func (r *recorder) Log(args ...any)                 { r.last = fmt.Sprint(args...) }
-func (r *recorder) Errorf(string, ...any)           { r.failed = true }
-func (r *recorder) FailNow()                        {}
-func (r *recorder) Failed() bool                    { return r.failed }

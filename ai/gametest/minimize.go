@@ -1,0 +1,62 @@
+package gametest
+
+import (
+	"slices"
+	"sort"
+)
+
+// minimizeBudget is the total number of actions in the matches that Minimize passes to its predicate, after which it
+// tries no others. Counting actions rather than time keeps the result deterministic.
+const minimizeBudget = 50_000
+
+// Minimize returns a small legal match for which fails is still true, or m if it finds none. It cuts off the actions
+// after the failure, replaces those before it with a start position unless keepStart is set, and deletes others.
+//
+// Simplify, if not nil, adds the steps that are specific to a game. It passes strictly simpler matches to try, which
+// reports whether a match is legal and fails; simplify should then continue from that one.
+func Minimize[S interface{ Next(A) (S, error) }, A any](
+	m Match[S, A], keepStart bool, fails func(Match[S, A]) bool, simplify func(m Match[S, A], try func(Match[S, A]) bool),
+) Match[S, A] {
+	budget, improved := minimizeBudget, true
+	try := func(c Match[S, A]) bool {
+		if _, legal := after(c.Start, c.Actions); budget < 0 || !legal {
+			return false
+		}
+		if budget -= 1 + len(c.Actions); !fails(c) {
+			return false
+		}
+		m, improved = c, true
+		return true
+	}
+	for fails != nil && improved {
+		improved = false
+		whole := m
+		sort.Search(len(whole.Actions), func(n int) bool { return try(Match[S, A]{whole.Start, whole.Players, whole.Actions[:n:n]}) })
+		for kept := 0; !keepStart && kept < len(m.Actions); kept = max(kept+1, kept*3/2) {
+			cut := len(m.Actions) - kept
+			if start, legal := after(m.Start, m.Actions[:cut]); legal && try(Match[S, A]{start, m.Players, m.Actions[cut:]}) {
+				break
+			}
+		}
+		if simplify != nil {
+			simplify(m, try)
+		}
+		for size := 1; size <= 8; size++ {
+			for i := len(m.Actions) - size; i >= 0; i = min(i-1, len(m.Actions)-size) {
+				try(Match[S, A]{m.Start, m.Players, slices.Concat(m.Actions[:i], m.Actions[i+size:])})
+			}
+		}
+	}
+	return m
+}
+
+// after returns the state after some actions, and reports whether they are legal.
+func after[S interface{ Next(A) (S, error) }, A any](s S, actions []A) (S, bool) {
+	for _, a := range actions {
+		var err error
+		if s, err = s.Next(a); err != nil {
+			return s, false
+		}
+	}
+	return s, true
+}

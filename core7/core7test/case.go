@@ -1,0 +1,96 @@
+package core7test
+
+import (
+	"math/rand/v2"
+	"slices"
+
+	"github.com/cardverse/rules/cards"
+	"github.com/cardverse/rules/core7"
+)
+
+// Case generates rules and a finished match for a property test. Rare endings are as likely as common ones, including
+// those in which two clauses apply at once, such as a third Round Win with the last card. A run of 100 cases contains
+// each such pair with a probability of at least 95%.
+//
+// Case calls pick four times, so a testing library has few draws to print. Shrink a failing case with [Minimize].
+func Case(pick func(n int) int) core7.Record { return caseUnder(nil, pick) }
+
+// candidates is the number of matches that are played for each one that is kept.
+const candidates = 300
+
+// caseUnder generates a case whose rules have been passed through restrict, if that is not nil.
+func caseUnder(restrict func(core7.Rules) core7.Rules, pick func(n int) int) core7.Record {
+	var seed uint64
+	for range 4 {
+		seed = seed<<8 | uint64(cards.Pick(pick, 256))
+	}
+	random := rand.New(rand.NewPCG(seed, 0)).IntN
+	rules := core7.Rules{Cycle: core7.Cycle(random(2))}
+	if restrict != nil {
+		rules = restrict(rules)
+	}
+	start, err := core7.New(rules)
+	if err != nil {
+		return core7.Record{Rules: rules}
+	}
+	// Only a candidate whose ending has a new pair of effects can be chosen. The later that is, the rarer is the pair, and
+	// the greater the chance.
+	var chosen core7.Record
+	var seen [numEffects]effects
+	weight, total := 4, 0
+	for range candidates {
+		r := playCandidate(start, random)
+		e, fresh := endingOf(r)&^(otherCycle|seat1First|seat0Wins|seat1Wins), false
+		for i := range seen {
+			if e&(1<<i) != 0 && e&^seen[i] != 0 {
+				seen[i], fresh = seen[i]|e, true
+			}
+		}
+		if fresh {
+			weight++
+			if total += weight; random(total) < weight {
+				chosen = r
+			}
+		}
+	}
+	return chosen
+}
+
+// playCandidate picks the outcome of each round first, and then gives each seat the cards that this takes.
+func playCandidate(s core7.State, pick func(n int) int) core7.Record {
+	r := core7.Record{Tags: core7.Tags{Finished: true}, Rules: s.Rules(), Actions: make([]core7.Action, 0, 16)}
+	var spent [core7.NumSeats][]core7.Color // in the order in which they are locked or discarded
+	for decisive := pick(5); len(spent[0]) < core7.HandSize || len(spent[1]) < core7.HandSize; {
+		seat, color := pick(core7.NumSeats), colors[pick(3)]
+		played := [...][2]core7.Color{{color, color}, {color, core7.Gray}, {core7.Gray, core7.Gray}}[pick(3)]
+		if pick(10) <= 2*decisive {
+			played[0], played[1] = color, colors[slices.IndexFunc(colors, func(c core7.Color) bool { return r.Rules.Beats(color, c) })]
+		}
+		spent[seat], spent[1-seat] = append(spent[seat], played[0]), append(spent[1-seat], played[1])
+		if r.Rules.Beats(played[0], played[1]) {
+			spent[1-seat] = append(spent[1-seat], colors[pick(len(colors))])
+		}
+	}
+	for s.Phase() != core7.Over {
+		seat := pickSeat(s.Pending(), pick)
+		a := core7.Choose(seat, core7.HandOf(spent[seat][:core7.HandSize]...))
+		switch next := spent[seat][(core7.HandSize-s.Hand(seat).Len())%core7.HandSize]; s.Phase() {
+		case core7.Locking:
+			a = core7.Lock(seat, next)
+		case core7.Discarding:
+			a = core7.Discard(seat, next)
+		}
+		r.Actions = append(r.Actions, a)
+		s, _ = s.Next(a)
+	}
+	return r
+}
+
+// endingOf returns the effects of the last action of a match.
+func endingOf(r core7.Record) effects {
+	last := r.Actions[len(r.Actions)-1]
+	r.Actions = r.Actions[:len(r.Actions)-1]
+	before, _ := r.State()
+	after, _ := before.Next(last)
+	return effectsOf(before, last, after)
+}

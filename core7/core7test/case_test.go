@@ -1,0 +1,186 @@
+package core7test
+
+import (
+	"encoding/json"
+	"flag"
+	"fmt"
+	"math/rand/v2"
+	"os"
+	"path/filepath"
+	"slices"
+	"sync"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/cardverse/rules/ai/gametest"
+	"github.com/cardverse/rules/cards"
+	"github.com/cardverse/rules/core7"
+)
+
+// pairs is a set of pairs of effects, and of single effects.
+type pairs map[effects]bool
+
+func (p pairs) add(e effects) {
+	for first := e; first != 0; first &= first - 1 {
+		for second := first; second != 0; second &= second - 1 {
+			p[first&-first|second&-second] = true
+		}
+	}
+}
+
+func pairsOf(r core7.Record) pairs {
+	p := pairs{}
+	before, _ := core7.New(r.Rules)
+	for step := range r.Replay() {
+		p.add(effectsOf(before, step.Action, step.State))
+		before = step.State
+	}
+	return p
+}
+
+// possiblePairs searches all matches. States that agree in everything that later effects depend on are expanded once.
+var possiblePairs = sync.OnceValue(func() pairs {
+	type key struct {
+		position
+		first cards.Seat
+	}
+	found := map[effects]bool{}
+	for _, cycle := range []core7.Cycle{core7.RedGreenBlue, core7.RedBlueGreen} {
+		seen := map[key]bool{}
+		var search func(s core7.State, first cards.Seat)
+		search = func(s core7.State, first cards.Seat) {
+			k := key{positionOf(s), first}
+			if first == cards.Nobody {
+				k.first = k.last
+			}
+			if seen[k] && s.Phase() != core7.Discarding { // a discard also depends on the round before
+
+				return
+			}
+			seen[k] = true
+			for a := range s.Legal(s.Pending().First()) {
+				next, _ := s.Next(a)
+				if e := effectsOf(s, a, next); a.Kind() == core7.KindLock && e != 0 {
+					found[e|seat1First] = true // the order of the locks changes nothing else
+				} else {
+					found[e] = true
+				}
+				search(next, k.first)
+			}
+		}
+		start, _ := core7.New(core7.Rules{Cycle: cycle})
+		search(start, cards.Nobody)
+	}
+	p := pairs{}
+	for e := range found {
+		p.add(e)
+	}
+	return p
+})
+
+// A pair that 3% of the cases contain occurs in 95% of the runs of 100.
+func TestCase_CoversEveryPair(t *testing.T) {
+	const cases = 1000
+	random, count := rand.New(rand.NewPCG(1, 2)), map[effects]int{}
+	for range cases {
+		r := Case(random.IntN)
+		require.NoError(t, r.Validate())
+		require.True(t, r.Tags.Finished)
+		for pair := range pairsOf(r) {
+			count[pair]++
+		}
+	}
+	require.Equal(t, len(possiblePairs()), len(count))
+	for pair := range possiblePairs() {
+		if count[pair] < cases*4/100 {
+			t.Errorf("%q: in %d of %d cases", pair.names(), count[pair], cases)
+		}
+	}
+	require.True(t, possiblePairs()[thirdWin|bothEmpty] && possiblePairs()[oneGray|earlierOther] && possiblePairs()[winnerEmpty|oneEmpty])
+}
+
+const vectorDir = "../testdata/conformance/"
+
+// StoredCase is a case of the conformance vectors, as far as a model can check it.
+type StoredCase struct {
+	Name       string
+	Rules      json.RawMessage
+	Setup      []core7.Action
+	Action     json.RawMessage
+	Asked      *cards.Seat
+	Unreadable any
+	Refused    any
+	Before     *StoredPosition
+	After      *StoredPosition
+}
+
+type StoredPosition struct {
+	Notation string
+	Legal    map[string][]core7.Action
+	Result   *core7.Result
+}
+
+// StoredCases reads the cases of all vector files but one.
+func StoredCases(t *testing.T, except string) (list []StoredCase) {
+	names, err := filepath.Glob(vectorDir + "*.json")
+	require.NoError(t, err)
+	for _, name := range slices.DeleteFunc(names, func(name string) bool { return filepath.Base(name) == except }) {
+		var file struct{ Cases []StoredCase }
+		text, err := os.ReadFile(name)
+		require.NoError(t, err)
+		require.NoError(t, json.Unmarshal(text, &file), name)
+		list = append(list, file.Cases...)
+	}
+	require.NotEmpty(t, list)
+	return list
+}
+
+// pairs.json has a case for every pair of effects that the other vectors lack.
+func TestConformancePairs(t *testing.T) {
+	covered := pairs{}
+	for _, c := range StoredCases(t, "pairs.json") {
+		var r core7.Record
+		var a core7.Action
+		if c.After != nil {
+			require.NoError(t, r.Rules.UnmarshalJSON(c.Rules))
+			require.NoError(t, a.UnmarshalJSON(c.Action))
+			r.Actions = append(c.Setup, a)
+			covered.add(endingOf(r))
+		}
+	}
+	var pool []core7.Record
+	random := rand.New(rand.NewPCG(1, 2))
+	for range 500 {
+		for r := Case(random.IntN); len(r.Actions) > core7.NumSeats; r.Actions = r.Actions[:len(r.Actions)-1] {
+			pool = append(pool, r)
+		}
+	}
+	var list []vector
+	for len(covered) < len(possiblePairs()) {
+		best, most, tried := core7.Record{}, 0, map[effects]bool{}
+		for _, r := range pool {
+			e, gain := endingOf(r), pairs{}
+			if !tried[e] {
+				tried[e] = true
+				gain.add(e)
+			}
+			for pair := range gain {
+				if covered[pair] {
+					delete(gain, pair)
+				}
+			}
+			if len(gain) > most {
+				best, most = r, len(gain)
+			}
+		}
+		require.Positive(t, most, "no case has the remaining pairs")
+		covered.add(endingOf(best))
+		v := lastVector(best)
+		v.Name = fmt.Sprint("pair ", len(list)+1)
+		list = append(list, v)
+	}
+	file, err := conformance.Generate(list)
+	require.NoError(t, err)
+	gametest.Golden(t, vectorDir+"pairs.json", string(file), flag.Lookup("update").Value.String() == "true")
+}

@@ -1,0 +1,112 @@
+package core7test_test
+
+import (
+	"math/rand/v2"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/cardverse/rules/ai/gametest"
+	"github.com/cardverse/rules/cards"
+	"github.com/cardverse/rules/core7"
+	"github.com/cardverse/rules/core7/core7test"
+)
+
+// modelComparison moves to a clone for each legal action, so that Clone is compared too.
+var modelComparison = core7test.Comparison{FromBeginning: true, Start: func(s core7.State) core7test.Engine {
+	m, _ := core7test.NewModel(s.Rules())
+	return core7test.Engine{
+		Strict: true,
+		Apply: func(a core7.Action) bool {
+			legal := m.Apply(a)
+			if legal {
+				m = m.Clone()
+			}
+			return legal
+		},
+		Legal:    func(seat cards.Seat) []core7.Action { return m.Legal(seat) },
+		Over:     func() bool { return m.Over() },
+		Result:   func() core7.Result { result, _ := m.Result(); return result },
+		Notation: func() string { return m.Notation() },
+	}
+}}
+
+func TestModel_Comparison(t *testing.T) {
+	require.NoError(t, modelComparison.Run(100, rand.New(rand.NewPCG(1, 2)).IntN))
+}
+
+// stateEngine adapts a State.
+func stateEngine(s *core7.State) core7test.Engine {
+	return core7test.Engine{
+		Apply: func(a core7.Action) bool {
+			var err error
+			*s, err = s.Next(a)
+			return err == nil
+		},
+		Pending: func() cards.Seats { return s.Pending() },
+		Hand:    func(seat cards.Seat) core7.Hand { return s.Hand(seat) },
+		Wins:    func(seat cards.Seat) int { return s.Wins(seat) },
+		Winner:  func() cards.Seat { result, _ := s.Result(); return result.Winner },
+	}
+}
+
+// Each planted bug is found, blamed on its function and clause, and reduced to a position and at most one action.
+func TestComparison_FindsBugs(t *testing.T) {
+	type bug struct {
+		plant         func(*core7.State, *core7test.Engine)
+		field, clause string
+	}
+	bugs := map[string]bug{}
+	for _, by := range []core7.Clause{core7.C10, core7.C11, core7.C13, core7.C14, core7.C15} {
+		bugs["a draw by "+by.String()] = bug{func(s *core7.State, e *core7test.Engine) {
+			e.Winner = func() cards.Seat {
+				if result, _ := s.Result(); result.By != by {
+					return result.Winner
+				}
+				return cards.Nobody
+			}
+		}, "Winner", by.String()}
+	}
+	for _, why := range []core7.Reason{
+		core7.ErrChosen, core7.ErrNotChosen, core7.ErrDiscardDue, core7.ErrLocked, core7.ErrNoDiscard, core7.ErrWinner, core7.ErrHandSize, core7.ErrNotHeld,
+	} {
+		bugs["allows "+why.Code()] = bug{func(s *core7.State, e *core7test.Engine) {
+			apply := e.Apply
+			e.Apply = func(a core7.Action) bool { return s.Check(a) == why || apply(a) }
+		}, "Apply", why.Clause().String()}
+	}
+	for name, bug := range bugs {
+		for _, fromBeginning := range []bool{false, true} {
+			c := core7test.Comparison{FromBeginning: fromBeginning, Start: func(s core7.State) core7test.Engine {
+				e := stateEngine(&s)
+				bug.plant(&s, &e)
+				return e
+			}}
+			var diff *gametest.Difference
+			require.ErrorAs(t, c.Run(100, rand.New(rand.NewPCG(3, 4)).IntN), &diff, name)
+			require.Equal(t, []string{bug.field, bug.clause}, []string{diff.Field, diff.Clause}, "%s: %v", name, diff)
+			r, err := core7.ParseRecord(diff.Record)
+			require.NoError(t, err, name)
+			require.ErrorAs(t, c.Check(r), new(*gametest.Difference), "%s: the record reproduces it", name)
+			require.Equal(t, core7.Default(), r.Rules, name)
+			require.True(t, fromBeginning && r.Start.IsZero() || !fromBeginning && len(r.Actions) <= 1, "%s: %v", name, diff)
+		}
+	}
+}
+
+func TestComparison_Setup(t *testing.T) {
+	other := core7.Rules{Cycle: core7.RedBlueGreen}
+	c := core7test.Comparison{Rules: func(core7.Rules) core7.Rules { return other }, Start: func(s core7.State) core7test.Engine {
+		require.Equal(t, other, s.Rules())
+		return stateEngine(&s)
+	}}
+	pick := rand.New(rand.NewPCG(1, 2)).IntN
+	require.NoError(t, c.Run(20, pick))
+
+	// Nothing passes without having compared anything.
+	require.ErrorContains(t, c.Run(0, pick), "at least one case")
+	require.ErrorContains(t, c.Run(2, nil), "a pick function")
+	other.Cycle = 9
+	require.ErrorIs(t, c.Run(1, pick), core7.ErrCycle)
+	require.ErrorContains(t, core7test.Comparison{}.Run(1, pick), "Start is nil")
+}

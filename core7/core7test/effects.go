@@ -1,0 +1,84 @@
+package core7test
+
+import (
+	"math/bits"
+
+	"github.com/cardverse/rules/cards"
+	"github.com/cardverse/rules/core7"
+)
+
+// effects is the set of rules that take effect on one reveal or discard, and of the circumstances that could alter them.
+// Ports go wrong where two of them coincide, above all where two endings apply at once.
+type effects uint32
+
+const (
+	otherCycle    effects = 1 << iota // C2
+	seat1First                        // C4: seat 1 had locked first
+	seat0Wins                         // C5: the round
+	seat1Wins                         // C5
+	sameColor                         // C5
+	oneGray                           // C5, C14
+	bothGray                          // C5, C15
+	discards                          // C8
+	thirdWin                          // C10
+	winnerEmpty                       // C11: the winner of the round has no cards left
+	loserEmpty                        // C8, C11
+	oneEmpty                          // C11
+	bothEmpty                         // C12
+	earlierOther                      // C15: the loser of the match won the latest earlier round that was not a tie
+	firstOther                        // C15: the loser of the match won the first such round
+	onlyTiesUntil                     // C16: the match ends, and all earlier rounds were ties
+
+	numEffects = iota
+)
+
+var effectName = [numEffects]string{
+	"the other cycle", "seat 1 locks first", "seat 0 wins the round", "seat 1 wins the round", "a tie of one color", "one gray card",
+	"two gray cards", "a discard", "a third Round Win", "the round's winner has no cards", "the round's loser has no cards",
+	"one empty hand", "two empty hands", "the match's loser won the latest earlier round", "the match's loser won the first round",
+	"only ties before",
+}
+
+// when returns e if the condition holds, and otherwise no effects.
+func (e effects) when(condition bool) effects {
+	if condition {
+		return e
+	}
+	return 0
+}
+
+// effectsOf returns the effects of a legal action, given the states before and after it.
+func effectsOf(before core7.State, a core7.Action, after core7.State) effects {
+	if after.NumRounds() == before.NumRounds() && a.Kind() != core7.KindDiscard {
+		return 0
+	}
+	first, latest, round := cards.Nobody, cards.Nobody, core7.Round{Winner: cards.Nobody}
+	for next := range after.Rounds() {
+		if round.Winner != cards.Nobody {
+			if latest = round.Winner; first == cards.Nobody {
+				first = latest
+			}
+		}
+		round = next
+	}
+	empty := [...]bool{after.Hand(0).Len() == 0, after.Hand(1).Len() == 0}
+	gray := [...]bool{round.Played[0] == core7.Gray, round.Played[1] == core7.Gray}
+	e := otherCycle.when(after.Rules().Cycle == core7.RedBlueGreen) | seat1First.when(a.Kind() == core7.KindLock && a.Seat() == 0) |
+		sameColor.when(round.Played[0] == round.Played[1] && !gray[0]) | oneGray.when(gray[0] != gray[1]) | bothGray.when(gray[0] && gray[1]) |
+		discards.when(a.Kind() == core7.KindDiscard) | oneEmpty.when(empty[0] != empty[1]) | bothEmpty.when(empty[0] && empty[1])
+	if w := round.Winner; w != cards.Nobody {
+		e |= seat0Wins<<w | thirdWin.when(after.Wins(w) == 3) | winnerEmpty.when(empty[w]) | loserEmpty.when(empty[1-w])
+	}
+	if result, over := after.Result(); over {
+		e |= onlyTiesUntil.when(latest == cards.Nobody) | (earlierOther.when(latest != result.Winner) | firstOther.when(first != result.Winner)).when(latest != cards.Nobody)
+	}
+	return e
+}
+
+// names lists the names of the effects.
+func (e effects) names() (list []string) {
+	for ; e != 0; e &= e - 1 {
+		list = append(list, effectName[bits.TrailingZeros32(uint32(e))])
+	}
+	return list
+}

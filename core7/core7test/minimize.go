@@ -1,0 +1,69 @@
+package core7test
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/cardverse/rules/ai/gametest"
+	"github.com/cardverse/rules/core7"
+)
+
+// Option changes how [Minimize] works.
+type Option uint8
+
+// FromBeginning rules out a new start position, for code that can only play a match from the choice of hands.
+const FromBeginning Option = 1
+
+type match = gametest.Match[core7.State, core7.Action]
+
+// Minimize returns a small valid record for which fails is still true, usually a start position and one action. It cuts
+// off the actions after the failure, replaces those before it with a position, and prefers the default cycle. The same
+// record and predicate give the same result.
+//
+// The result has no tags, termination or comments. If r does not fail without them, Minimize returns r.
+func Minimize(r core7.Record, fails func(core7.Record) bool, options ...Option) core7.Record {
+	m, err := matchOf(r)
+	if err != nil || fails == nil || !fails(recordOf(m)) {
+		return r
+	}
+	return recordOf(minimize(m, slices.Contains(options, FromBeginning), func(c match) bool { return fails(recordOf(c)) }))
+}
+
+// matchOf returns the start and the actions of a record, or an error if one is illegal.
+func matchOf(r core7.Record) (m match, err error) {
+	if _, err := r.State(); err != nil {
+		return m, err
+	}
+	m = match{Start: r.Start, Players: core7.NumSeats, Actions: r.Actions}
+	if r.Start.IsZero() {
+		m.Start, err = core7.New(r.Rules)
+	}
+	return m, err
+}
+
+func recordOf(m match) core7.Record {
+	r := core7.Record{Rules: m.Start.Rules(), Actions: slices.Clone(m.Actions)}
+	if initial, _ := core7.New(r.Rules); m.Start != initial {
+		r.Start = m.Start
+	}
+	last, _ := r.State()
+	r.Tags.Finished = last.Phase() == core7.Over
+	return r
+}
+
+func minimize(m match, fromBeginning bool, fails func(match) bool) match {
+	return gametest.Minimize(m, fromBeginning, fails, func(m match, try func(match) bool) {
+		if m.Start.Rules() == core7.Default() {
+			return
+		}
+		// Swapping green and blue turns one cycle into the other, and keeps every outcome (C17).
+		swap := strings.NewReplacer("G", "B", "B", "G").Replace
+		start, _ := core7.ParseState(swap(m.Start.Notation()))
+		c := match{Start: start, Players: m.Players}
+		for _, a := range m.Actions {
+			swapped, _ := core7.ParseAction(swap(a.String()))
+			c.Actions = append(c.Actions, swapped)
+		}
+		try(c)
+	})
+}

@@ -1,0 +1,197 @@
+package presidenttest
+
+import (
+	"encoding/json"
+	"flag"
+	"fmt"
+	"math/rand/v2"
+	"os"
+	"path/filepath"
+	"slices"
+	"sync"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/cardverse/rules/ai/gametest"
+	"github.com/cardverse/rules/cards"
+	"github.com/cardverse/rules/president"
+)
+
+// possiblePairs returns every pair of effects that the rules do not exclude.
+func possiblePairs() (p pairs) {
+	const (
+		play     = lastLeads - 1
+		fours    = playsFour | reverses
+		sizes    = playsPair | playsTriple | fours
+		equal    = equals | equalSkips
+		out      = goesOut | outOnHighest | outOnLowest | outOnEnder
+		trickEnd = endsTrick | winnerOut | leaderWasOut
+		roundEnd = endsRound | endsMatch | tiedStandings
+		leaders  = lastLeads | presidentLeads | seat0Leads
+		giving   = exchangesTwo | exchangesOne | exchangesNone
+	)
+	for i := range p {
+		p[i] = 1<<numEffects - 1
+	}
+	for _, never := range [][2]effects{
+		{play, ^play},
+		{sizes, sizes}, {equal, equal}, {leaders, leaders}, {giving, giving}, {outOnHighest, outOnLowest}, {passHolds, liftsPasses},
+		{endsRound, endsMatch | tiedStandings},
+		{passes, leads | sizes | opens | liftsPasses | equal | playsEnder | out | roundEnd},
+		{leads, passHolds | liftsPasses | nextPassed | duringSkip | equal | endsTrick | leaderWasOut}, // a new trick has cleared them
+		{opens, play &^ (leads | sizes | playsEnder)},                                                 // nothing has happened yet
+		{playsFour, inRevolution},                                                                     // revolution is off
+		{equal | duringSkip, playsTriple | fours},                                                     // one deck has no two equal sets of three
+		{equals, duringSkip},                                                                          // they need different options
+		{equal | endsTrick, playsEnder | outOnEnder},                                                  // such a rank ends the trick at once
+		{roundEnd, trickEnd},                                                                          // the last trick has no end (P18)
+		{tiedGift, leaders | laterOpener | exchangesNone | returnsGift | viceReturnsEnd},              // giving comes before the returns
+		{returnsGift, exchangesNone},
+		{viceReturnsEnd, exchangesOne | exchangesNone | threePlayers},
+	} {
+		for i := range p {
+			self := effects(1) << i
+			p[i] &^= (never[1].when(never[0]&self != 0) | never[0].when(never[1]&self != 0)) &^ self
+		}
+	}
+	return p
+}
+
+func pairsOf(r president.Record) (p pairs) {
+	before, _ := president.New(r.Rules)
+	for step := range r.Replay() {
+		p.add(effectsOf(&r.Rules, &before, step.Action, &step.State))
+		before = step.State
+	}
+	return p
+}
+
+var sampleCases = sync.OnceValue(func() (list []president.Record) {
+	random := rand.New(rand.NewPCG(1, 2))
+	for range 800 {
+		list = append(list, Case(random.IntN))
+	}
+	return list
+})
+
+// A pair that 3% of the cases contain occurs in 95% of the runs of 100.
+func TestCase_CoversEveryPair(t *testing.T) {
+	var count [numEffects][numEffects]int
+	official, players := 0, map[int]bool{}
+	for _, r := range sampleCases() {
+		require.NoError(t, r.Validate())
+		require.True(t, r.Tags.Finished)
+		p := pairsOf(r)
+		for i, j := range p.all {
+			count[i][j]++
+		}
+		if players[r.Rules.Players] = true; r.Rules == (president.Rules{Players: r.Rules.Players, Rounds: r.Rules.Rounds, Revolution: true, Leader: r.Rules.Leader}) {
+			official++
+		}
+	}
+	possible, cases := possiblePairs(), len(sampleCases())
+	for i := range count {
+		for j, n := range count[i][:i+1] {
+			if can := possible[i]&(1<<j) != 0; can && n < cases*3/100 || !can && n > 0 {
+				t.Errorf("%s with %s: in %d of %d cases; possible: %v", effectName[i], effectName[j], n, cases, can)
+			}
+		}
+	}
+	require.Greater(t, official, cases/20)
+	require.Len(t, players, 4)
+}
+
+func TestCase_PicksFourTimes(t *testing.T) {
+	var asked []int
+	Case(func(n int) int { asked = append(asked, n); return 0 })
+	require.Equal(t, []int{256, 256, 256, 256}, asked)
+}
+
+func BenchmarkCase(b *testing.B) {
+	random := rand.New(rand.NewPCG(1, 2))
+	for b.Loop() {
+		Case(random.IntN)
+	}
+}
+
+const vectorDir = "../testdata/conformance/"
+
+// StoredCase is a case of the conformance vectors, as far as a model can check it.
+type StoredCase struct {
+	Name       string
+	Rules      json.RawMessage
+	Setup      []president.Action
+	Action     json.RawMessage
+	Asked      *cards.Seat
+	Unreadable any
+	Refused    any
+	Before     *StoredPosition
+	After      *StoredPosition
+}
+
+type StoredPosition struct {
+	Notation string
+	Legal    map[string][]president.Action
+	Views    map[string]struct{ Legal []president.Action }
+	Result   any
+}
+
+// StoredCases reads the cases of all vector files but one.
+func StoredCases(t *testing.T, except string) (list []StoredCase) {
+	names, err := filepath.Glob(vectorDir + "*.json")
+	require.NoError(t, err)
+	for _, name := range slices.DeleteFunc(names, func(name string) bool { return filepath.Base(name) == except }) {
+		var file struct{ Cases []StoredCase }
+		text, err := os.ReadFile(name)
+		require.NoError(t, err)
+		require.NoError(t, json.Unmarshal(text, &file), name)
+		list = append(list, file.Cases...)
+	}
+	require.NotEmpty(t, list)
+	return list
+}
+
+// pairs.json has a case for every pair of effects that the other vectors lack.
+func TestConformancePairs(t *testing.T) {
+	var covered pairs
+	for _, c := range StoredCases(t, "pairs.json") {
+		if c.After == nil {
+			continue
+		}
+		var a president.Action
+		require.NoError(t, a.UnmarshalJSON(c.Action))
+		before, err := president.ParseState(c.Before.Notation)
+		require.NoError(t, err)
+		after, _ := before.Next(a)
+		covered.add(effectsOf(new(before.Rules()), &before, a, &after))
+	}
+	// For each combination of effects, the prefix of a match that reaches it soonest.
+	var order []effects
+	shortest := map[effects]president.Record{}
+	for _, r := range sampleCases() {
+		before, _ := president.New(r.Rules)
+		for step := range r.Replay() {
+			e := effectsOf(&r.Rules, &before, step.Action, &step.State)
+			if old, ok := shortest[e]; !ok || step.Index < len(old.Actions)-1 {
+				if shortest[e] = (president.Record{Rules: r.Rules, Actions: r.Actions[:step.Index+1]}); !ok {
+					order = append(order, e)
+				}
+			}
+			before = step.State
+		}
+	}
+	var list []vector
+	for covered != possiblePairs() {
+		best := slices.MaxFunc(order, func(a, b effects) int { return covered.lacks(a) - covered.lacks(b) })
+		require.Positive(t, covered.lacks(best), "no case has the remaining pairs")
+		covered.add(best)
+		r := shortest[best]
+		v := vectorOf(r, len(r.Actions)-1, best)
+		v.Name = fmt.Sprint("pair ", len(list)+1)
+		list = append(list, v)
+	}
+	file, err := conformance.Generate(list)
+	require.NoError(t, err)
+	gametest.Golden(t, vectorDir+"pairs.json", string(file), flag.Lookup("update").Value.String() == "true")
+}

@@ -1,0 +1,241 @@
+package presidenttest
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/cardverse/rules/ai/gametest"
+	"github.com/cardverse/rules/cards"
+	"github.com/cardverse/rules/president"
+)
+
+// Engine is one match on the engine under test. Only Apply is required; a [Comparison] checks the other functions if they
+// are set. Except for Notation, it calls none of them while the hands of a round are being dealt.
+type Engine struct {
+	// Apply applies an action and reports whether it was legal. An illegal action must change nothing. A round starts with
+	// one Deal per seat, in seat order; after the last, the engine moves the best cards itself (P22).
+	Apply func(president.Action) bool
+
+	Turn     func() cards.Seat                   // the seat to play; called during play
+	Legal    func(cards.Seat) []president.Action // in any order; called for the seats that may act
+	Distinct func(cards.Seat) []president.Action // like Legal, for an engine that lists only one choice of suits
+	Hand     func(cards.Seat) cards.Set          // called during the exchange and play
+	Reversed func() bool                         // called during play
+	Place    func(cards.Seat) int                // in this round or the one just ended: 1 for the first, 0 for none yet
+	Role     func(cards.Seat) president.Role     // from the last completed round; called once there is one
+	Points   func(cards.Seat) int
+	Over     func() bool          // whether the match is over
+	Standing func(cards.Seat) int // by points; called when the match is over
+	Notation func() string        // as president.State.Notation
+
+	// Strict is for complete ports. Apply then also gets invalid deals, actions during a deal, and seats and cards that do
+	// not exist. Legal and Distinct must equal AppendLegal and AppendDistinct, including their order.
+	Strict bool
+}
+
+// Comparison is a differential test of another engine. In each position of a match it compares what that engine
+// reports, and tries illegal actions that are close to legal ones.
+type Comparison struct {
+	// Start starts a match on the engine under test. It gets the state before the first deal or, while a difference is
+	// minimized, any other.
+	Start func(president.State) Engine
+	// FromBeginning makes Start get only states before the first deal, so that it needs nothing but their Rules.
+	FromBeginning bool
+	// Rules, if set, replaces generated rules with similar ones that the engine supports. It must return those unchanged.
+	Rules func(president.Rules) president.Rules
+}
+
+// Run checks a number of matches from [Case]. It returns nil or the first *[gametest.Difference], on a minimized record.
+// A panic in the engine is a difference too. Any other error means that the Comparison is set up wrongly.
+func (c Comparison) Run(cases int, pick func(n int) int) error {
+	if cases < 1 || pick == nil && cases > 1 {
+		return errors.New("presidenttest: Run needs at least one case, and a pick function for more than one")
+	}
+	for range cases {
+		if err := c.Check(caseUnder(c.Rules, pick)); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// Check is like Run for one record, such as that of an earlier difference.
+func (c Comparison) Check(r president.Record) error {
+	m, err := matchOf(r)
+	switch {
+	case err != nil:
+		return fmt.Errorf("presidenttest: cannot compare an invalid match: %w", err)
+	case c.Start == nil:
+		return errors.New("presidenttest: Comparison.Start is nil")
+	case c.FromBeginning && m.Start.Round() > 0:
+		return errors.New("presidenttest: the record has a start position, but Comparison.FromBeginning is set")
+	}
+	var e Engine // the latest
+	return gametest.Differential[president.State, president.Action]{
+		Start: func(start president.State) (func(president.Action) bool, func(president.State, president.Action, president.State) []gametest.Output) {
+			e = c.Start(start)
+			return e.Apply, e.outputs
+		},
+		Probes: func(s president.State) []president.Action { return probes(s, e.Strict) },
+		Clause: clauseOf,
+		Minimize: func(m match, fails func(match) bool) match {
+			return minimize(m, c.FromBeginning, func(m match) bool {
+				rules := m.Start.Rules()
+				return (c.Rules == nil || c.Rules(rules) == rules) && fails(m)
+			})
+		},
+		Record: func(m match) string { return recordOf(m).Notation() },
+	}.Check(m)
+}
+
+// outputs lists what the engine reports in the state s, causes before their consequences.
+func (e Engine) outputs(before president.State, last president.Action, s president.State) (list []gametest.Output) {
+	rules, phase := s.Rules(), s.Phase()
+	var did effects
+	if before != s {
+		did = effectsOf(&rules, &before, last, &s)
+	}
+	add := func(field string, arg, got, want any, clause president.Clause) {
+		o := gametest.Output{Field: field, Arg: arg, Got: got, Want: want}
+		if clause != 0 {
+			o.Clause = clause.String()
+		}
+		list = append(list, o)
+	}
+	ended := s.Places().Len() == rules.Players
+	if phase != president.Dealing || ended {
+		if e.Reversed != nil && phase == president.Playing {
+			add("Reversed", nil, e.Reversed(), s.Reversed(), did.clause(reverses|playsFour, president.P15))
+		}
+		for seat := range cards.Seat(rules.Players) {
+			if e.Hand != nil && !ended {
+				add("Hand", seat, e.Hand(seat), s.Hand(seat), handClause(did, last))
+			}
+			if e.Place != nil {
+				add("Place", seat, e.Place(seat), s.Places().Of(seat), did.clause(outOnHighest|outOnLowest|outOnEnder|afterPenalty|endsRound, president.P17))
+			}
+		}
+		if e.Over != nil {
+			add("Over", nil, e.Over(), phase == president.Over, president.P21)
+		}
+		if e.Turn != nil && phase == president.Playing {
+			add("Turn", nil, e.Turn(), s.Turn(), turnClause(did, last, &s))
+		}
+		result, over := s.Result()
+		for seat := range cards.Seat(rules.Players) {
+			if e.Role != nil && s.Role(seat) != 0 {
+				add("Role", seat, e.Role(seat), s.Role(seat), president.P19)
+			}
+			if e.Points != nil {
+				add("Points", seat, e.Points(seat), s.Points(seat), president.P20)
+			}
+			if e.Standing != nil && over {
+				add("Standing", seat, e.Standing(seat), result.Standing(seat), president.P21)
+			}
+		}
+	}
+	if e.Notation != nil {
+		add("Notation", nil, e.Notation(), s.Notation(), 0)
+	}
+	addActions := func(field string, seat cards.Seat, got, want []president.Action) {
+		if add(field, seat, got, want, 0); e.Strict && !slices.Equal(got, want) {
+			add(field, seat, fmt.Sprint(got), fmt.Sprint(want), 0)
+		}
+	}
+	for seat := range s.Pending().Without(cards.Chance).All() {
+		if e.Legal != nil {
+			addActions("Legal", seat, e.Legal(seat), s.AppendLegal(nil, seat))
+		}
+		if e.Distinct != nil {
+			got := slices.Clone(e.Distinct(seat))
+			for i := 0; i < len(got) && !e.Strict; i++ {
+				got[i] = withLowestSuits(&s, got[i])
+			}
+			addActions("Distinct", seat, got, s.AppendDistinct(nil, seat))
+		}
+	}
+	return list
+}
+
+// withLowestSuits returns the action of AppendDistinct that is equivalent to a legal one.
+func withLowestSuits(s *president.State, a president.Action) president.Action {
+	var set cards.Set
+	for _, rank := range ranks {
+		set |= lowest(s.Hand(a.Seat()).OfRank(rank), a.Cards().OfRank(rank).Len())
+	}
+	switch {
+	case s.Check(a) != nil || a.Kind() == president.KindPass:
+		return a
+	case a.Kind() == president.KindReturn:
+		return president.Return(a.Seat(), set)
+	}
+	return president.Play(a.Seat(), set)
+}
+
+// clause returns the clause of the first of the given effects that e contains, or else the default.
+func (e effects) clause(among effects, otherwise president.Clause) president.Clause {
+	if e&among == 0 {
+		return otherwise
+	}
+	return effectClause[(e & among).first()]
+}
+
+// handClause returns the clause by which an action changed the hands.
+func handClause(did effects, last president.Action) president.Clause {
+	switch last.Kind() {
+	case president.KindReturn:
+		return president.P24
+	case president.KindDeal:
+		return did.clause(tiedGift, did.clause(exchangesTwo|exchangesOne|exchangesNone, president.P3))
+	}
+	return 0
+}
+
+// turnClause returns the clause that decided whose turn it is after an action.
+func turnClause(did effects, last president.Action, s *president.State) president.Clause {
+	switch last.Kind() {
+	case president.KindPlay, president.KindPass:
+		for _, e := range []effects{winnerOut, equalSkips, playsEnder, liftsPasses, duringSkip, endsTrick, passHolds} {
+			if did&e != 0 {
+				return effectClause[e.first()]
+			}
+		}
+		if s.Rules().Reenter {
+			return president.H2
+		}
+		return president.P8
+	case 0:
+		return 0
+	}
+	switch {
+	case s.Round() > 1:
+		return president.P5
+	case s.Rules().Opener == president.OpenerThree:
+		return president.H1
+	}
+	return president.P4
+}
+
+// clauseOf returns the clause that forbids an action, or the most specific one that allows it.
+func clauseOf(s president.State, a president.Action) string {
+	next, err := s.Next(a)
+	why, illegal := errors.AsType[president.Reason](err)
+	rules := s.Rules()
+	switch {
+	case illegal && why.Clause() == 0:
+		return ""
+	case why == president.ErrTooLow && s.Reversed():
+		return president.P13.String()
+	case why == president.ErrTurn && a.Seat() == s.Skipped():
+		return president.H3.String()
+	case illegal:
+		return why.Clause().String()
+	case a.Kind() == president.KindDeal:
+		return president.P3.String()
+	case a.Kind() == president.KindReturn:
+		return president.P24.String()
+	}
+	did := effectsOf(&rules, &s, a, &next)
+	return did.clause(opens|equals|equalSkips, did.clause(leads|passes|inRevolution, president.P8)).String()
+}

@@ -1,0 +1,161 @@
+package presidenttest_test
+
+import (
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/cardverse/rules/ai/gametest"
+	"github.com/cardverse/rules/cards"
+	"github.com/cardverse/rules/president"
+	"github.com/cardverse/rules/president/presidenttest"
+)
+
+// modelEngine adapts a Model. It moves to a clone for each legal action, so that Clone is compared too.
+func modelEngine(m *presidenttest.Model) presidenttest.Engine {
+	return presidenttest.Engine{
+		Strict: true,
+		Apply: func(a president.Action) bool {
+			legal := m.Apply(a)
+			if legal {
+				m = m.Clone()
+			}
+			return legal
+		},
+		Legal:    func(seat cards.Seat) []president.Action { return m.Legal(seat) },
+		Distinct: func(seat cards.Seat) []president.Action { return m.Plays(seat) },
+		Over:     func() bool { return m.Over() },
+		Notation: func() string { return m.Notation() },
+	}
+}
+
+var modelComparison = presidenttest.Comparison{FromBeginning: true, Start: func(s president.State) presidenttest.Engine {
+	m, _ := presidenttest.NewModel(s.Rules())
+	return modelEngine(m)
+}}
+
+func TestModel_Comparison(t *testing.T) {
+	require.NoError(t, modelComparison.Run(100, rand.New(rand.NewPCG(1, 2)).IntN))
+}
+
+// stateEngine adapts a State, with everything that an Engine can report.
+func stateEngine(s *president.State) presidenttest.Engine {
+	return presidenttest.Engine{
+		Apply: func(a president.Action) bool {
+			var err error
+			*s, err = s.Next(a)
+			return err == nil
+		},
+		Turn:     func() cards.Seat { return s.Turn() },
+		Legal:    func(seat cards.Seat) []president.Action { return s.AppendLegal(nil, seat) },
+		Distinct: func(seat cards.Seat) []president.Action { return s.AppendLegal(nil, seat) }, // any suits will do
+		Hand:     func(seat cards.Seat) cards.Set { return s.Hand(seat) },
+		Reversed: func() bool { return s.Reversed() },
+		Place:    func(seat cards.Seat) int { return s.Places().Of(seat) },
+		Role:     func(seat cards.Seat) president.Role { return s.Role(seat) },
+		Points:   func(seat cards.Seat) int { return s.Points(seat) },
+		Over:     func() bool { return s.Phase() == president.Over },
+		Standing: func(seat cards.Seat) int { result, _ := s.Result(); return result.Standing(seat) },
+	}
+}
+
+// Each planted bug is found, blamed on its function and clause, and reduced to a position and at most two actions.
+func TestComparison_FindsBugs(t *testing.T) {
+	// misread makes the engine play by other rules.
+	misread := func(old, new string) func(*president.State, *presidenttest.Engine) {
+		return func(s *president.State, _ *presidenttest.Engine) {
+			if other, err := president.ParseState(strings.Replace(s.Notation(), old, new, 1)); err == nil {
+				*s = other
+			}
+		}
+	}
+	// allow makes the engine ignore one reason for rejecting an action.
+	allow := func(why president.Reason) func(*president.State, *presidenttest.Engine) {
+		return func(s *president.State, e *presidenttest.Engine) {
+			apply := e.Apply
+			e.Apply = func(a president.Action) bool { return s.Check(a) == why || apply(a) }
+		}
+	}
+	type bug struct {
+		plant         func(*president.State, *presidenttest.Engine)
+		field, clause string
+	}
+	bugs := map[string]bug{
+		"no re-entry": {misread(",reenter", ""), "Turn", "H2"},
+		"no skip":     {misread("equal=skips", "equal=answers"), "Turn", "H3"},
+		"no penalty":  {misread(",penalty", ""), "Place", "H5"},
+		"wrong lead":  {misread("seat0", "president"), "Turn", "P5"},
+		"no shared standing": {func(s *president.State, e *presidenttest.Engine) {
+			standing := e.Standing
+			e.Standing = func(seat cards.Seat) int {
+				if seat > 0 && s.Points(seat) == s.Points(seat-1) {
+					return standing(seat) + 1
+				}
+				return standing(seat)
+			}
+		}, "Standing", "P21"},
+		"forced play": {func(s *president.State, e *presidenttest.Engine) {
+			e.Legal = func(seat cards.Seat) []president.Action {
+				legal := s.AppendLegal(nil, seat)
+				if n := len(legal) - 1; n > 0 && legal[n].Kind() == president.KindPass {
+					return legal[:n]
+				}
+				return legal
+			}
+		}, "Legal", "P8"},
+		"panic": {func(s *president.State, e *presidenttest.Engine) {
+			e.Reversed = func() bool { return s.Reversed() && []bool{}[s.Turn()] }
+		}, "panic", ""},
+	}
+	for _, why := range []president.Reason{
+		president.ErrOver, president.ErrDealing, president.ErrReturning, president.ErrNoReturn, president.ErrReturned, president.ErrNotReturner,
+		president.ErrOut, president.ErrPassed, president.ErrLeadPass, president.ErrReturnSize, president.ErrMixed, president.ErrCount,
+		president.ErrNotHeld, president.ErrEqual, president.ErrTooLow, president.ErrTurn, president.ErrOpening, president.ErrReturnOne,
+	} {
+		bugs["allows "+why.Code()] = bug{allow(why), "Apply", why.Clause().String()}
+	}
+	for name, bug := range bugs {
+		for _, fromBeginning := range slices.Compact([]bool{false, bug.field != "Apply"}) {
+			c := presidenttest.Comparison{FromBeginning: fromBeginning, Start: func(s president.State) presidenttest.Engine {
+				require.True(t, !fromBeginning || s.Round() == 0)
+				e := stateEngine(&s)
+				bug.plant(&s, &e)
+				return e
+			}}
+			var diff *gametest.Difference
+			require.ErrorAs(t, c.Run(100, rand.New(rand.NewPCG(3, 4)).IntN), &diff, name)
+			require.Equal(t, []string{bug.field, bug.clause}, []string{diff.Field, diff.Clause}, "%s: %v", name, diff)
+			r, err := president.ParseRecord(diff.Record)
+			require.NoError(t, err, name)
+			require.ErrorAs(t, c.Check(r), new(*gametest.Difference), "%s: the record reproduces it", name)
+			require.True(t, fromBeginning || len(r.Actions) <= 2, "%s: %v", name, diff)
+		}
+	}
+}
+
+func TestComparison_Setup(t *testing.T) {
+	seen := map[president.Rules]bool{}
+	c := presidenttest.Comparison{
+		Rules: func(r president.Rules) president.Rules { return president.Default(min(r.Players, 4)) },
+		Start: func(s president.State) presidenttest.Engine {
+			seen[s.Rules()] = true
+			return stateEngine(&s)
+		},
+	}
+	pick := rand.New(rand.NewPCG(1, 2)).IntN
+	require.NoError(t, c.Run(20, pick))
+	require.Equal(t, map[president.Rules]bool{president.Default(3): true, president.Default(4): true}, seen)
+
+	// Nothing passes without having compared anything.
+	require.ErrorContains(t, c.Run(0, pick), "at least one case")
+	require.ErrorContains(t, c.Run(2, nil), "a pick function")
+	require.ErrorContains(t, c.Check(president.Record{Rules: president.Default(3)}), "nothing to compare")
+	c.Rules = func(president.Rules) president.Rules { return president.Rules{} }
+	require.ErrorIs(t, c.Run(1, pick), president.ErrPlayers)
+	require.ErrorContains(t, presidenttest.Comparison{}.Run(1, pick), "Start is nil")
+	c = presidenttest.Comparison{Start: func(president.State) presidenttest.Engine { return presidenttest.Engine{} }}
+	require.ErrorContains(t, c.Run(1, pick), "no Apply function")
+}

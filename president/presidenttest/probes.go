@@ -1,0 +1,116 @@
+package presidenttest
+
+import (
+	"slices"
+
+	"github.com/cardverse/rules/cards"
+	"github.com/cardverse/rules/president"
+)
+
+// probes lists illegal actions that are close to legal ones. Strict adds deals, and seats and cards that do not exist.
+func probes(s president.State, strict bool) []president.Action {
+	var list []president.Action
+	n := cards.Seat(s.Rules().Players)
+	if s.Phase() == president.Dealing && s.Places().Len() == 0 && !strict {
+		return nil // many engines deal all hands at once
+	}
+	top, _ := s.Top()
+	for seat := range n {
+		hand := s.Hand(seat)
+		list = append(list, president.Pass(seat))
+		switch {
+		case seat == s.Turn():
+			list = append(list, nearPlays(&s, seat)...)
+			list = append(list, president.Return(seat, lowest(hand, 1)), president.Return(seat, lowest(hand, 2)))
+		case s.Phase() == president.Returning:
+			list = append(list, president.Play(seat, lowest(hand, 1)))
+			for size := 1; size <= 3; size++ {
+				list = append(list, president.Return(seat, lowest(hand, size)))
+			}
+			if other := lowest(cards.Deck&^hand, 1); s.Pending().Has(seat) {
+				list = append(list, president.Return(seat, other), president.Return(seat, other|lowest(hand, 1)))
+			}
+		default: // a set that would be legal on the seat's turn
+			set := lowest(hand, 1)
+			for card := range (hand & s.Beats()).All() {
+				if same := hand.OfRank(card.Rank()); same.Len() >= top.Len() {
+					set = lowest(same, max(top.Len(), 1))
+				}
+			}
+			list = append(list, president.Play(seat, set))
+		}
+	}
+	if strict {
+		list = append(list, president.Action{}, president.Pass(n), president.Pass(cards.Spectator), president.Play(s.Turn(), 0), president.Play(s.Turn(), 1))
+		list = append(list, nearDeals(&s)...)
+	}
+	return slices.DeleteFunc(list, func(a president.Action) bool {
+		return s.Check(a) == nil || !strict && a.Kind() != president.KindPass && a.Cards() == 0
+	})
+}
+
+// lowest returns the n lowest cards of a set, or all if it has fewer.
+func lowest(set cards.Set, n int) cards.Set {
+	for set.Len() > n {
+		set = set.Without(set.Highest())
+	}
+	return set
+}
+
+// nearPlays lists plays for the seat whose turn it is. Of the sets of one size that are illegal for one reason, it keeps
+// the lowest, the highest and those of trick-ending ranks, which are the ones that other rule sets allow.
+func nearPlays(s *president.State, seat cards.Seat) (list []president.Action) {
+	type class struct {
+		why  error
+		size int
+	}
+	hand, enders := s.Hand(seat), s.Rules().Enders
+	top, _ := s.Top()
+	highest := map[class]int{} // the index in list that a higher set replaces, or -1 after the lowest
+	for _, rank := range ranks {
+		for size := 1; size <= hand.OfRank(rank).Len(); size++ {
+			a := president.Play(seat, lowest(hand.OfRank(rank), size))
+			c := class{s.Check(a), size}
+			switch i, seen := highest[c]; {
+			case c.why == nil:
+			case enders.Has(rank):
+				list = append(list, a)
+			case !seen:
+				list, highest[c] = append(list, a), -1
+			case i < 0:
+				list, highest[c] = append(list, a), len(list)
+			default:
+				list[i] = a
+			}
+		}
+	}
+	size, playable := max(top.Len(), 1), hand&s.Beats()
+	if playable != 0 { // mixed ranks, all of which would beat the last set
+		first := playable.OfRank(playable.Lowest().Rank())
+		list = append(list, president.Play(seat, lowest(first, max(size-1, 1))|lowest(playable&^first, 1)))
+	}
+	for card := range (s.Beats() &^ hand).All() { // a set that lacks one card
+		if same := hand.OfRank(card.Rank()); same.Len() >= size-1 {
+			return append(list, president.Play(seat, lowest(same, size-1).With(card)))
+		}
+	}
+	return list
+}
+
+// nearDeals lists deals to the wrong seat or at the wrong time, of the wrong size, and with a card that is not available.
+func nearDeals(s *president.State) (list []president.Action) {
+	rules := s.Rules()
+	next := president.Deal(0, lowest(cards.Deck, rules.HandSize(0)))
+	if deals := s.Shuffled(nil); len(deals) > 0 {
+		next = deals[0]
+	}
+	seat, hand := next.Seat(), next.Cards()
+	other := (seat + 1) % cards.Seat(rules.Players)
+	short := hand.Without(hand.Lowest())
+	list = append(list, next, president.Deal(other, lowest(hand, rules.HandSize(other))), president.Deal(seat, short),
+		president.Deal(seat, hand|1), president.Deal(seat, hand|lowest(cards.Deck&^hand, 1)))
+	for dealt := range seat {
+		list = append(list, president.Deal(seat, short|lowest(s.Hand(dealt), 1)))
+	}
+	return list
+}
