@@ -243,6 +243,7 @@ func TestEverythingAnswers(t *testing.T) {
 	for _, folder := range []string{".", "arena", "core7bot", "core7bot/exploit", "presidentbot"} {
 		files, err := filepath.Glob(folder + "/*.go")
 		require.NoError(t, err)
+		require.NotEmpty(t, files, folder)
 		for _, path := range files {
 			if strings.HasSuffix(path, "_test.go") || path == "level.go" {
 				continue

@@ -240,7 +240,8 @@ func FuzzPresidentIsToldWithoutSecrets(f *testing.F) {
 
 func tellPresident(t *rapid.T) {
 	pick := func(n int) int { return rapid.IntRange(0, n-1).Draw(t, "pick") }
-	rules := president.Rules{Players: 3 + pick(4), Rounds: 1 + pick(2), Revolution: pick(4) > 0}
+	rules := presidenttest.Rules(pick) // with house rules, which have events and sentences of their own
+	rules.Rounds = 1 + pick(2)
 	record := presidenttest.Match(rules, pick)
 	over := false
 	for step, err := range record.Replay() {

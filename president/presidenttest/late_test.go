@@ -240,9 +240,21 @@ func TestPosition_SkipAndPenalty(t *testing.T) {
 // is asked of it but for who has shown what, and what was exchanged.
 func TestPositionIsComplete(t *testing.T) {
 	random := rand.New(rand.NewPCG(21, 21))
-	tried := 0
+	var list []president.Rules
 	for i := range 36 {
-		record := presidenttest.Match(options(i)[i/2%4], random.IntN)
+		list = append(list, options(i)[i/2%4])
+	}
+	for _, text := range []string{
+		"3x2+last,opener=3c,equal=answers,exchange=one", "4x2+president,equal=skips,enders=8RA,penalty",
+		"5x2-seat0,reenter,enders=8A2,penalty,exchange=none", "6x1+last,opener=3c,reenter,equal=skips,penalty",
+	} {
+		rules, err := president.ParseRules(text)
+		require.NoError(t, err)
+		list = append(list, rules)
+	}
+	tried, skips, penalties := 0, 0, 0
+	for _, rules := range list {
+		record := presidenttest.Match(rules, random.IntN)
 		var before []cards.Seat // the places of the round before
 		for _, step := range steps(t, record) {
 			s := step.State
@@ -257,6 +269,14 @@ func TestPositionIsComplete(t *testing.T) {
 				Rules: s.Rules(), Turn: s.Turn(), Top: top, Owner: owner, Passed: slices.Collect(s.Passed().All()),
 				Reversed: s.Reversed(), Out: placesOf(s), Before: before, Round: s.Round(),
 			}
+			if s.Skipped() != cards.Nobody {
+				p.Skipped = []cards.Seat{s.Skipped()}
+				skips++
+			}
+			for place := rules.Players; s.Places().At(place) != cards.Nobody; place-- {
+				p.Penalized = append(p.Penalized, s.Places().At(place))
+				penalties++
+			}
 			for seat := range cards.Seat(s.Rules().Players) {
 				p.Hands = append(p.Hands, s.Hand(seat))
 				p.Points = append(p.Points, s.Points(seat))
@@ -268,6 +288,7 @@ func TestPositionIsComplete(t *testing.T) {
 			require.Equal(t, s.Round(), again.Round())
 			require.Equal(t, s.Turn(), again.Turn())
 			require.Equal(t, s.Passed(), again.Passed())
+			require.Equal(t, s.Skipped(), again.Skipped())
 			require.Equal(t, s.Reversed(), again.Reversed())
 			require.Equal(t, s.Places(), again.Places())
 			set, seat := again.Top()
@@ -288,6 +309,8 @@ func TestPositionIsComplete(t *testing.T) {
 		}
 	}
 	require.Greater(t, tried, 2000)
+	require.NotZero(t, skips)
+	require.NotZero(t, penalties)
 }
 
 // A position in a later round has the exchange that its rules prescribe (H6).
@@ -299,10 +322,10 @@ func TestPositionFollowsTheExchangeRule(t *testing.T) {
 	}
 }
 
-// placesOf lists the seats by their places.
+// placesOf lists the seats by their places, up to the first free place.
 func placesOf(s president.State) []cards.Seat {
 	list := []cards.Seat{}
-	for place := 1; place <= s.Places().Len(); place++ {
+	for place := 1; place <= s.Places().Len() && s.Places().At(place) != cards.Nobody; place++ {
 		list = append(list, s.Places().At(place))
 	}
 	return list

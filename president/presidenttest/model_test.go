@@ -69,8 +69,12 @@ func late(t require.TestingT, p presidenttest.Position) (president.State, *presi
 // A refused action changes nothing, and a clone shares nothing with its model.
 func TestModel(t *testing.T) {
 	random := rand.New(rand.NewPCG(9, 9))
+	leaders := map[president.Leader]bool{}
 	for i := range 12 {
-		record := presidenttest.Match(options(i)[i%4], random.IntN)
+		record := presidenttest.Match(options(7 * i)[i%4], random.IntN)
+		if record.Rules.Rounds > 1 {
+			leaders[record.Rules.Leader] = true
+		}
 		m, err := presidenttest.NewModel(record.Rules)
 		require.NoError(t, err)
 		for _, a := range record.Actions {
@@ -86,6 +90,7 @@ func TestModel(t *testing.T) {
 		}
 		require.True(t, m.Over())
 	}
+	require.Len(t, leaders, 3)
 	m, err := presidenttest.NewModel(badOnes)
 	require.ErrorIs(t, err, president.ErrPlayers)
 	require.Nil(t, m)

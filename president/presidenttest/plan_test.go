@@ -16,6 +16,7 @@ func TestPlans(t *testing.T) {
 		if what == TiesAmongBest || what == GiftsComeBack { // matters of the deal and of one choice
 			continue
 		}
+		covered := map[[3]int]bool{} // players, leader rule and round
 		for i := range 40 {
 			for players := 3; players <= 6; players++ {
 				pick := rand.New(rand.NewPCG(uint64(i), uint64(what))).IntN
@@ -25,7 +26,7 @@ func TestPlans(t *testing.T) {
 				if i == 1 {
 					pick = func(n int) int { return n - 1 }
 				}
-				r := president.Rules{Players: players, Rounds: 3, Revolution: true, Leader: president.Leader(i % 3)}
+				r := president.Rules{Players: players, Rounds: 3, Revolution: true, Leader: president.Leader(i / 3 % 3)}
 				g, err := newGame(r, pick)
 				require.NoError(t, err)
 				for range i % 3 {
@@ -50,7 +51,9 @@ func TestPlans(t *testing.T) {
 					s = next
 				}
 				require.True(t, began)
+				covered[[3]int{players, int(r.Leader), g.state.Round()}] = true
 			}
 		}
+		require.Len(t, covered, 4*3*3, what)
 	}
 }

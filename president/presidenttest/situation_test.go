@@ -110,13 +110,20 @@ func allowed(r president.Rules, what presidenttest.Situation) error {
 	return nil
 }
 
-// Every situation can be had with every source of choice under all rules that allow it, and no other error comes.
+// Situated produces every situation under all official rules that allow it, and returns the documented error under the
+// others. The random source is tried under all of them, and each constant source under some with revolution.
 func TestSituated(t *testing.T) {
 	for _, what := range presidenttest.Situations() {
 		t.Run(what.String(), func(t *testing.T) {
+			covered := map[president.Rules]bool{}
 			for i, from := range sources() {
-				for k := range 3 * from.times {
+				n := 3
+				if from.times > 1 {
+					n = 18
+				}
+				for k := range n {
 					for _, r := range options(k + 6*i) {
+						covered[r] = true
 						record, err := presidenttest.Situated(r, what, from.pick)
 						if want := allowed(r, what); want != nil {
 							require.ErrorIs(t, err, want)
@@ -129,6 +136,7 @@ func TestSituated(t *testing.T) {
 					}
 				}
 			}
+			require.Len(t, covered, 4*3*2*3, "players, rounds, revolution and leader")
 		})
 	}
 }

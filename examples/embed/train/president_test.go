@@ -124,9 +124,25 @@ func presidentMask(v president.View, chosen cards.Set) []uint8 {
 // mask against the View and the Observations of the engine.
 func TestPresident_Arrays(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 1))
+	covered, longer := map[any]bool{}, 0
 	for range 25 {
 		rules := presidenttest.Rules(random.IntN)
 		rules.Rounds = min(rules.Rounds, 3)
+		for _, value := range []any{rules.Players, rules.Opener, rules.Equal} {
+			covered[value] = true
+		}
+		if rules.Rounds > 1 { // so few draws would miss some values of the options for later rounds
+			rules.Leader, rules.Exchange = president.Leader(longer/3%3), president.Exchange(longer%3)
+			longer++
+			covered[rules.Leader], covered[rules.Exchange] = true, true
+		}
+		for name, on := range map[string]bool{
+			"no revolution": !rules.Revolution, "reenter": rules.Reenter, "enders": rules.Enders != 0, "penalty": rules.Penalty,
+		} {
+			if on {
+				covered[name] = true
+			}
+		}
 		m, err := NewPresident(rules, Options{Rows: 2, Seed: random.Uint64()})
 		require.NoError(t, err, rules)
 		a := arraysOf(m)
@@ -175,6 +191,7 @@ func TestPresident_Arrays(t *testing.T) {
 			}
 		}
 	}
+	require.Len(t, covered, 4+2+3+3+3+4, "every value of every option")
 }
 
 // replayed returns the state of a row and what each seat has observed, from the record of the match.
