@@ -3,7 +3,10 @@ package gametest
 import (
 	"errors"
 	"fmt"
+	"path"
+	"runtime"
 	"slices"
+	"strings"
 )
 
 // Difference is the first point at which an engine under test disagrees with this module's.
@@ -59,8 +62,10 @@ func (d Differential[S, A]) Check(m Match[S, A]) error {
 	}
 	first := d.play(m)
 	switch {
+	case first.checks < 0:
+		return errors.New("gametest: the engine under test has no Apply function")
 	case first.checks == 0:
-		return errors.New("gametest: nothing to compare: the engine has no Apply function, or the match has not begun")
+		return errors.New("gametest: nothing to compare, because the match has not begun")
 	case first.diff == nil:
 		return nil
 	}
@@ -87,18 +92,24 @@ type verdict struct {
 }
 
 func (d Differential[S, A]) play(m Match[S, A]) (v verdict) {
+	var applying *A
 	defer func() {
 		if p := recover(); p != nil {
 			v.checks++
-			v.diff, v.kind = &Difference{Field: "panic", Message: fmt.Sprint("panic: ", p)}, "panic"
+			v.diff, v.kind = &Difference{Field: "panic", Message: fmt.Sprintf("panic at %s: %v", panicSite(), p)}, "panic"
+			if v.legality = applying != nil; v.legality {
+				v.diff.Message = fmt.Sprintf("Apply(%v): %s", *applying, v.diff.Message)
+			}
 		}
 	}()
 	apply, outputs := d.Start(m.Start)
 	if apply == nil {
-		return v
+		return verdict{checks: -1}
 	}
 	try := func(s S, a A, legal bool) bool {
-		if v.checks++; apply(a) != legal {
+		v.checks, applying = v.checks+1, &a
+		accepted := apply(a)
+		if applying = nil; accepted != legal {
 			v.diff = &Difference{Field: "Apply", Message: fmt.Sprintf("Apply(%v) = %v, want %v", a, !legal, legal), Clause: d.Clause(s, a)}
 			v.kind, v.legality = fmt.Sprint("Apply ", legal), true
 		}
@@ -123,6 +134,16 @@ func (d Differential[S, A]) play(m Match[S, A]) (v verdict) {
 		s, _ = s.Next(last)
 		if v.applied++; !try(before, last, true) {
 			return v
+		}
+	}
+}
+
+// panicSite returns the file and line of a panic. It must be called by the deferred function.
+func panicSite() string {
+	for skip := 2; ; skip++ {
+		pc, file, line, ok := runtime.Caller(skip)
+		if f := runtime.FuncForPC(pc); !ok || f == nil || !strings.HasPrefix(f.Name(), "runtime.") {
+			return fmt.Sprintf("%s:%d", path.Base(file), line)
 		}
 	}
 }

@@ -34,22 +34,31 @@ type Engine struct {
 // reports, and tries illegal actions that are close to legal ones.
 type Comparison struct {
 	// Start starts a match on the engine under test. It gets the state before hands are chosen or, while a difference is
-	// minimized, any other.
+	// minimized, a position in any phase. For one that the engine cannot load, return the zero Engine.
 	Start func(core7.State) Engine
 	// FromBeginning makes Start get only states before hands are chosen, so that it needs nothing but their Rules.
 	FromBeginning bool
 	// Rules, if set, replaces generated rules with ones that the engine supports. It must return those unchanged.
 	Rules func(core7.Rules) core7.Rules
+	// Ignore, if set, selects illegal actions that are not to be tried, because the engine is known to allow them.
+	Ignore func(s core7.State, a core7.Action) bool
 }
 
 // Run checks a number of matches from [Case]. It returns nil or the first *[gametest.Difference], on a minimized record.
 // A panic in the engine is a difference too. Any other error means that the Comparison is set up wrongly.
 func (c Comparison) Run(cases int, pick func(n int) int) error {
-	if cases < 1 || pick == nil && cases > 1 {
-		return errors.New("core7test: Run needs at least one case, and a pick function for more than one")
+	if cases < 1 {
+		return errors.New("core7test: Run needs at least one case")
+	}
+	if pick == nil && cases > 1 {
+		return errors.New("core7test: without a pick function, all cases would be the same")
 	}
 	for range cases {
-		if err := c.Check(caseUnder(c.Rules, pick)); err != nil {
+		r := caseUnder(c.Rules, pick)
+		if err := r.Rules.Validate(); err != nil {
+			return fmt.Errorf("core7test: Comparison.Rules returned invalid rules: %w", err)
+		}
+		if err := c.Check(r); err != nil {
 			return err
 		}
 	}
@@ -64,6 +73,8 @@ func (c Comparison) Check(r core7.Record) error {
 		return fmt.Errorf("core7test: cannot compare an invalid match: %w", err)
 	case c.Start == nil:
 		return errors.New("core7test: Comparison.Start is nil")
+	case c.Rules != nil && c.Rules(r.Rules) != r.Rules:
+		return fmt.Errorf("core7test: Comparison.Rules must return supported rules unchanged, but turns %v into %v", r.Rules, c.Rules(r.Rules))
 	case c.FromBeginning && !recordOf(m).Start.IsZero():
 		return errors.New("core7test: the record has a start position, but Comparison.FromBeginning is set")
 	}
@@ -73,7 +84,9 @@ func (c Comparison) Check(r core7.Record) error {
 			e = c.Start(start)
 			return e.Apply, e.outputs
 		},
-		Probes: func(s core7.State) []core7.Action { return probes(s, e.Strict) },
+		Probes: func(s core7.State) []core7.Action {
+			return slices.DeleteFunc(probes(s, e.Strict), func(a core7.Action) bool { return c.Ignore != nil && c.Ignore(s, a) })
+		},
 		Clause: clauseOf,
 		Minimize: func(m match, fails func(match) bool) match {
 			return minimize(m, c.FromBeginning, func(m match) bool {

@@ -20,7 +20,8 @@ type match = gametest.Match[core7.State, core7.Action]
 // off the actions after the failure, replaces those before it with a position, and prefers the default cycle. The same
 // record and predicate give the same result.
 //
-// The result has no tags, termination or comments. If r does not fail without them, Minimize returns r.
+// The result has no tags, termination or comments. If r does not fail without them, or has an illegal action, Minimize
+// returns r.
 func Minimize(r core7.Record, fails func(core7.Record) bool, options ...Option) core7.Record {
 	m, err := matchOf(r)
 	if err != nil || fails == nil || !fails(recordOf(m)) {

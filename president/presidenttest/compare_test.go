@@ -149,10 +149,27 @@ func TestComparison_Setup(t *testing.T) {
 	require.NoError(t, c.Run(20, pick))
 	require.Equal(t, map[president.Rules]bool{president.Default(3): true, president.Default(4): true}, seen)
 
+	// A known difference can be ignored, and a position that the engine cannot load is not used.
+	lax := presidenttest.Comparison{Start: func(s president.State) presidenttest.Engine {
+		if s.Round() > 0 {
+			return presidenttest.Engine{}
+		}
+		e := stateEngine(&s)
+		apply := e.Apply
+		e.Apply = func(a president.Action) bool {
+			return s.Check(a) == president.ErrLeadPass && []bool{}[a.Seat()] || apply(a)
+		}
+		return e
+	}}
+	require.Regexp(t, `^Apply\(\d:pass\): panic at compare_test.go:\d+: (?s).*\n0:deal=`, lax.Run(1, pick))
+	lax.Ignore = func(s president.State, a president.Action) bool { return s.Check(a) == president.ErrLeadPass }
+	require.NoError(t, lax.Run(3, pick))
+
 	// Nothing passes without having compared anything.
 	require.ErrorContains(t, c.Run(0, pick), "at least one case")
 	require.ErrorContains(t, c.Run(2, nil), "a pick function")
 	require.ErrorContains(t, c.Check(president.Record{Rules: president.Default(3)}), "nothing to compare")
+	require.ErrorContains(t, c.Check(president.Record{Rules: president.Default(6)}), "turns 6x1+last into 4x1+last")
 	c.Rules = func(president.Rules) president.Rules { return president.Rules{} }
 	require.ErrorIs(t, c.Run(1, pick), president.ErrPlayers)
 	require.ErrorContains(t, presidenttest.Comparison{}.Run(1, pick), "Start is nil")

@@ -21,7 +21,8 @@ type match = gametest.Match[president.State, president.Action]
 // off the actions after the failure, replaces those before it with a position, and removes options, earlier rounds,
 // seats and cards. The same record and predicate give the same result.
 //
-// The result has no tags, termination or comments. If r does not fail without them, Minimize returns r.
+// The result has no tags, termination or comments. If r does not fail without them, or has an illegal action, Minimize
+// returns r.
 func Minimize(r president.Record, fails func(president.Record) bool, options ...Option) president.Record {
 	m, err := matchOf(r)
 	if err != nil || fails == nil || !fails(recordOf(m)) {
