@@ -28,6 +28,9 @@ const NumRanks = 13
 
 var rankText = [...]string{"?", "3", "4", "5", "6", "7", "8", "9", "10", "V", "D", "R", "A", "2"}
 
+// rankLastByte contains the last byte of each rank's text, padded so that any four bits are a valid index.
+const rankLastByte = "?34567890VDRA2??"
+
 // Valid reports whether r is one of the thirteen ranks.
 func (r Rank) Valid() bool { return r-1 < NumRanks }
 

@@ -80,19 +80,25 @@ func (s Set) String() string {
 	return string(s.Append(nil, " "))
 }
 
-// Append appends the texts of the cards in ascending order with sep between them to dst, and "-" for the empty
-// set.
+// Append appends the cards to dst in ascending order, separated by sep, or "-" for the empty set.
 func (s Set) Append(dst []byte, sep string) []byte {
-	if s&Deck == 0 {
+	if s &= Deck; s == 0 {
 		return append(dst, '-')
 	}
-	for n, c := 0, s&Deck; c != 0; n, c = n+1, c&(c-1) {
-		if n > 0 {
-			dst = append(dst, sep...)
+	// The loop appends single bytes: in WebAssembly, a call or a string copy costs more than writing a card.
+	for {
+		c := bits.TrailingZeros64(uint64(s))
+		if Rank(c>>2) == Ten {
+			dst = append(dst, '1')
 		}
-		dst = c.Lowest().Append(dst)
+		dst = append(dst, rankLastByte[c>>2&15], suitText[c&3])
+		if s &= s - 1; s == 0 {
+			return dst
+		}
+		for i := range len(sep) {
+			dst = append(dst, sep[i])
+		}
 	}
-	return dst
 }
 
 // AppendText appends the text of String to dst. A set with bits that are not cards is an error.

@@ -21,8 +21,10 @@ func (h Hand) Append(dst []byte) []byte {
 	if h == (Hand{}) {
 		return append(dst, '-')
 	}
-	for c := range h.All() {
-		dst = append(dst, c.Letter())
+	for c, counts := Red, h.n; counts != 0; c, counts = c+1, counts>>4 {
+		for range counts & maxCount {
+			dst = append(dst, colorLetter[c])
+		}
 	}
 	return dst
 }
@@ -197,7 +199,7 @@ func (v *View) UnmarshalText([]byte) error {
 }
 
 func (b board) appendHead(dst []byte) []byte {
-	dst = append(append(dst, version...), ' ')
+	dst = append(dst, version+" "...)
 	if b.phase == 0 { // the zero State is not to be read as the start of a match
 		return append(dst, "? "...)
 	}

@@ -138,7 +138,7 @@ func (v View) String() string {
 		if seat == v.seat {
 			dst = appendSet(dst, v.hand)
 		} else {
-			dst = strconv.AppendInt(dst, int64(v.Count(seat)), 10)
+			dst = appendNumber(dst, v.Count(seat))
 		}
 	}
 	dst = v.appendTrick(dst, &v.open)
@@ -164,13 +164,20 @@ func slash(dst []byte, seat cards.Seat) []byte {
 	return dst
 }
 
-// appendHead appends version, rules and round, with a space behind.
+// appendHead appends the version, rules and round fields, each followed by a space.
 func (b *board) appendHead(dst []byte) []byte {
-	dst = append(dst, version...)
-	dst = b.Rules().append(append(dst, ' '))
-	dst = strconv.AppendUint(append(dst, ' '), uint64(b.round), 10)
+	dst = b.Rules().append(append(dst, version+" "...))
+	dst = appendNumber(append(dst, ' '), int(b.round))
 	dst = append(append(dst, ':'), b.phase.String()...)
 	return append(dst, ' ')
+}
+
+// appendNumber appends n in decimal. Most numbers in a position have one digit, which needs no division or copy.
+func appendNumber(dst []byte, n int) []byte {
+	if uint(n) < 10 {
+		return append(dst, '0'+byte(n))
+	}
+	return strconv.AppendInt(dst, int64(n), 10)
 }
 
 func truth(b bool) int {
@@ -194,12 +201,12 @@ func (b *board) appendTrick(dst []byte, open *table) []byte {
 	if b.top == 0 {
 		dst = append(dst, '-')
 	} else {
-		dst = append(strconv.AppendInt(dst, int64(b.owner), 10), '=')
+		dst = append(appendNumber(dst, int(b.owner)), '=')
 		dst = appendSet(dst, b.top)
 	}
 	dst = append(dst, ' ')
 	if b.phase == Playing {
-		dst = strconv.AppendInt(dst, int64(b.turn), 10)
+		dst = appendNumber(dst, int(b.turn))
 	} else {
 		dst = append(dst, '-')
 	}
@@ -208,10 +215,10 @@ func (b *board) appendTrick(dst []byte, open *table) []byte {
 		dst = append(dst, '-')
 	}
 	for rest := b.passed; rest != 0; rest &= rest - 1 {
-		dst = strconv.AppendInt(dst, int64(rest.next(-1)), 10)
+		dst = appendNumber(dst, int(rest.next(-1)))
 	}
 	if b.skipped != 0 { // H3
-		dst = strconv.AppendInt(append(dst, 'x'), int64(b.Skipped()), 10)
+		dst = appendNumber(append(dst, 'x'), int(b.Skipped()))
 	}
 	dst = append(dst, ' ', "nr"[truth(b.reversed)], ' ')
 	dst = b.places.append(dst)
@@ -219,7 +226,7 @@ func (b *board) appendTrick(dst []byte, open *table) []byte {
 	dst = b.previous.append(dst)
 	dst = append(dst, ' ')
 	for seat := range cards.Seat(b.players) {
-		dst = strconv.AppendUint(slash(dst, seat), uint64(b.points[seat]), 10)
+		dst = appendNumber(slash(dst, seat), int(b.points[seat]))
 	}
 	return append(dst, ' ')
 }
@@ -241,9 +248,9 @@ func (p Places) append(dst []byte) []byte {
 	if p.n == 0 {
 		return append(dst, '-')
 	}
-	for place := 1; place <= p.last(); place++ {
+	for place, last := 1, p.last(); place <= last; place++ {
 		if seat := p.At(place); seat != cards.Nobody {
-			dst = strconv.AppendInt(dst, int64(seat), 10)
+			dst = append(dst, '0'+byte(seat))
 		} else {
 			dst = append(dst, '.')
 		}
@@ -320,11 +327,14 @@ func parseOptions(s *State, text string) error {
 func (r Rules) String() string { return string(r.append(nil)) }
 
 func (r Rules) append(dst []byte) []byte {
-	dst = strconv.AppendInt(dst, int64(r.Players), 10)
-	dst = strconv.AppendInt(append(dst, 'x'), int64(r.Rounds), 10)
+	dst = appendNumber(dst, r.Players)
+	dst = appendNumber(append(dst, 'x'), r.Rounds)
 	dst = append(dst, "+-"[truth(!r.Revolution)])
 	dst = append(dst, r.Leader.String()...)
 	h := houseOf(r)
+	if h == 0 {
+		return dst
+	}
 	for i := range options {
 		if o := &options[i]; h.has(o.bits) {
 			dst = append(append(dst, ','), o.name...)
@@ -707,11 +717,11 @@ func (o Observation) String() string {
 	case o.Cards != 0:
 		dst = appendSet(append(dst, '='), o.Cards)
 	case o.Count != 0:
-		dst = append(strconv.AppendInt(append(dst, '('), int64(o.Count), 10), ')')
+		dst = append(appendNumber(append(dst, '('), o.Count), ')')
 	case o.Places != Places{}:
 		dst = o.Places.append(append(dst, '='))
 	case o.Number != 0:
-		dst = strconv.AppendInt(append(dst, '='), int64(o.Number), 10)
+		dst = appendNumber(append(dst, '='), o.Number)
 	}
 	if o.To != cards.Nobody {
 		dst = append(append(dst, '>'), o.To.String()...)

@@ -20,14 +20,16 @@ func (p Places) Of(seat cards.Seat) int {
 	return int(p.n >> (4 * seat) & 15)
 }
 
-// At returns the seat that took a place, cards.Nobody if none has yet.
+// At returns the seat that took a place, or cards.Nobody if none has yet.
 func (p Places) At(place int) cards.Seat {
-	for seat := range cards.Seat(MaxPlayers) {
-		if place > 0 && p.Of(seat) == place {
-			return seat
-		}
+	const ones = 0x111111 // the lowest bit of each seat
+	differs := p.n ^ uint32(place)*ones
+	differs |= differs >> 1
+	equal := ones &^ (differs | differs>>2)
+	if uint(place-1) >= 15 || equal == 0 {
+		return cards.Nobody
 	}
-	return cards.Nobody
+	return cards.Seat(bits.TrailingZeros32(equal) >> 2)
 }
 
 // Len counts the places taken.
@@ -47,11 +49,11 @@ func (p Places) first() int {
 	return n
 }
 
-// last returns the worst place taken, 0 if none is.
+// last returns the worst place taken, or 0 if there is none.
 func (p Places) last() int {
 	last := 0
-	for seat := range cards.Seat(MaxPlayers) {
-		last = max(last, p.Of(seat))
+	for rest := p.n & (1<<(4*MaxPlayers) - 1); rest != 0; rest >>= 4 {
+		last = max(last, int(rest&15))
 	}
 	return last
 }
