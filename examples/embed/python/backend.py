@@ -9,6 +9,7 @@ import hashlib
 import os
 import pathlib
 import re
+import struct
 import subprocess
 import sys
 import sysconfig
@@ -19,6 +20,8 @@ import zipfile
 here = pathlib.Path(__file__).resolve().parent
 licenses = sorted((here / "licenses").iterdir())
 library = {"win32": "cardverse.dll", "darwin": "libcardverse.dylib"}.get(sys.platform, "libcardverse.so")
+# pip accepts manylinux tags only on these architectures.
+manylinux_machines = {"x86_64", "i686", "aarch64", "armv7l", "ppc64", "ppc64le", "s390x", "riscv64", "loongarch64"}
 
 
 def build_wheel(wheel_directory, config_settings=None, metadata_directory=None):
@@ -33,8 +36,32 @@ def build_editable(wheel_directory: str, config_settings: object = None, metadat
 def platform_tag(binary: bytes) -> str:
     """Return the platform that a library needs. On Linux, that is the newest glibc version among its symbols."""
     tag = sysconfig.get_platform().replace("-", "_").replace(".", "_")
+    if tag.startswith("macosx_"):
+        return macos_tag(binary)
+    if not tag.startswith("linux_"):
+        return tag
+    machine = tag.removeprefix("linux_")
+    if binary.startswith(b"\x7fELF\x01"):  # a 32-bit library; sysconfig reports the kernel's architecture
+        machine = {"x86_64": "i686", "aarch64": "armv7l", "armv8l": "armv7l"}.get(machine, machine)
     minors = [int(minor) for minor in re.findall(rb"\0GLIBC_2\.(\d+)", binary)]
-    return tag.replace("linux", f"manylinux_2_{max(17, *minors)}") if minors else tag
+    return f"manylinux_2_{max(17, *minors)}_{machine}" if minors and machine in manylinux_machines else f"linux_{machine}"
+
+
+def macos_tag(binary: bytes) -> str:
+    """Return the tag of a Mach-O library. Python's own platform may name an older system, or both architectures."""
+    magic, cpu, commands = struct.unpack_from("<II8xI", binary)
+    machine = {0x01000007: "x86_64", 0x0100000C: "arm64"}.get(cpu)
+    if magic != 0xFEEDFACF or machine is None:
+        raise SystemExit(f"{library} is not a library for either x86_64 or arm64: rebuild it for one architecture")
+    offset, version = 32, (11, 0) if machine == "arm64" else (10, 9)
+    for _ in range(commands):
+        command, size = struct.unpack_from("<II", binary, offset)
+        if field := {0x24: 8, 0x32: 12}.get(command):  # the minimum version in LC_VERSION_MIN_MACOSX and LC_BUILD_VERSION
+            minor, major = struct.unpack_from("<xBH", binary, offset + field)
+            version = max(version, (major, minor))
+        offset += size
+    major, minor = version
+    return f"macosx_{major}_{minor if major < 11 else 0}_{machine}"  # from macOS 11 on, pip accepts only minor version 0
 
 
 def write_wheel(wheel_directory: str, files: dict[str, bytes], library_directory: str) -> str:
