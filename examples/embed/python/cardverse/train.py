@@ -27,6 +27,7 @@ import json
 import pathlib
 import random
 import time
+import weakref
 from typing import Any, NamedTuple, Sequence
 
 import numpy as np
@@ -87,7 +88,7 @@ class Arrays:
                   legal action: who needs a mask takes one with action 0 alone, over which a softmax is a number
     """
 
-    __slots__ = ("observations", "masks", "seats", "rewards", "over", "final", "_fits", "_pointers")
+    __slots__ = ("observations", "masks", "seats", "rewards", "over", "final", "_fits", "_pointers", "_pins")
 
     def __init__(self, observations, masks, seats, rewards, over, final):
         self.observations: np.ndarray = observations
@@ -106,7 +107,10 @@ class Arrays:
 
     def _for(self, shapes):
         """Return the pointers that the library needs, if the arrays have these shapes."""
-        if self._fits is not shapes:
+        if self._fits is not shapes or not (  # a flag can change between calls; unrolled because this runs in every step
+            self.observations.flags.writeable and self.masks.flags.writeable and self.seats.flags.writeable
+            and self.rewards.flags.writeable and self.over.flags.writeable and self.final.flags.writeable
+        ):
             pointers = []
             for name, (shape, kind) in shapes.items():
                 array = getattr(self, name)
@@ -114,6 +118,8 @@ class Arrays:
                     raise ValueError(f"{name}: expected a writeable, C-contiguous {np.dtype(kind)} array of shape {shape}")
                 pointers.append(array.ctypes.data)
             self._pointers = _library.Arrays(*pointers)
+            # ndarray.resize refuses to move the memory of a weakly referenced array, which keeps the pointers valid.
+            self._pins = [weakref.ref(getattr(self, name)) for name in shapes]
             object.__setattr__(self, "_fits", shapes)
         return _library.ctypes.byref(self._pointers)
 
@@ -260,6 +266,14 @@ class Matches:
             self.close()
         except Exception:  # at the end of a program, or after a fork
             pass
+
+    def _reseed(self, row: int, seed: int) -> None:
+        """Make a row play the same matches as a batch of one row with that seed."""
+        source = _train(**self._request | {"rows": 1, "threads": 1, "seed": str(seed)})["matches"]
+        try:
+            _train(type="restore", matches=self._open(), row=row, text=_train(type="save", matches=source, row=0)["text"])
+        finally:
+            _train(type="close", matches=source)
 
     def _open(self) -> int:
         if self._saved:

@@ -1,5 +1,6 @@
 """Matches side by side. It needs numpy."""
 
+import itertools
 import os
 import pathlib
 import random
@@ -75,6 +76,35 @@ class Train(unittest.TestCase):
                 Matches(**{"game": "core7", "rows": 1, **wrong})
         matches.close()
         self.assertRaises(ValueError, matches.look)
+
+    def test_arrays_made_read_only(self) -> None:
+        """An array is checked on every use, not only on the first."""
+        names = "observations", "masks", "seats", "rewards", "over", "final"
+        for name, own in itertools.product(names, (True, False)):
+            with self.subTest(name=name, own=own), Matches("core7", 3) as matches:
+                into = None if own else matches.arrays()
+                now = matches.step(into=into)
+                before = matches.position(0), [getattr(now, each).tobytes() for each in names]
+                getattr(now, name).setflags(write=False)
+                for call in matches.step, matches.look, matches.step:
+                    self.assertRaisesRegex(ValueError, f"{name}: expected a writeable", call, into=into)
+                self.assertEqual((matches.position(0), [getattr(now, each).tobytes() for each in names]), before)
+                getattr(now, name).setflags(write=True)
+                matches.step(into=into)
+        with Matches("core7", 3) as matches:
+            actions = matches.sample(np.zeros(3, np.int64))
+            actions.setflags(write=False)
+            self.assertRaisesRegex(ValueError, "writeable", matches.sample, actions)
+            matches.step(actions)
+
+    def test_arrays_resized(self) -> None:
+        """An array in use cannot be reallocated, because the next step would write to freed memory."""
+        with Matches("core7", 3) as matches:
+            now = matches.look()
+            for name, refcheck in itertools.product(("observations", "masks", "seats", "rewards", "over", "final"), (True, False)):
+                with self.assertRaisesRegex(ValueError, "cannot resize"):
+                    getattr(now, name).resize(1 << 20, refcheck=refcheck)
+            matches.step()
 
     def test_threads(self):
         """Matches for play and for training share one library, which any thread can call."""
