@@ -63,9 +63,14 @@ class Error(Exception):
     """A request that cannot be done. Nothing has changed.
 
     answer is the document that says why, and code its short reason, as in too_low, not_your_turn or no_such_match.
+    The constructor also accepts another exception or a message, which is how process pools re-raise a worker's error.
     """
 
-    def __init__(self, answer: Document):
+    def __init__(self, answer: Document | BaseException | str):
+        if isinstance(answer, Error):
+            answer = answer.answer
+        elif isinstance(answer, (BaseException, str)):
+            answer = Answer(v=1, type="failed", message=str(answer))
         super().__init__(answer.get("sentence") or answer.get("message") or answer.get("type"))
         self.answer = answer
         self.code: str = answer.get("code") or answer.get("refusal", {}).get("reason", "")

@@ -5,7 +5,7 @@ from __future__ import annotations
 import contextlib
 import operator
 import warnings
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 from . import LEVELS, Document
@@ -32,6 +32,17 @@ def one_of(name: str, value: Any, *allowed: Any) -> Any:
     if value not in allowed:
         raise ValueError(f"{name}: expected one of {allowed}, got {value!r}")
     return value
+
+
+class _RenderModeError(ValueError, TypeError):
+    """An unsupported render mode. Stable-Baselines3 asks for "rgb_array", and retries without it only after a TypeError."""
+
+
+def supported_render_mode(mode: str | None, modes: Sequence[str]) -> str | None:
+    """Return mode if it is None or one of modes."""
+    if mode is not None and mode not in modes:
+        raise _RenderModeError(f"render_mode: expected one of {(None, *modes)}, got {mode!r}")
+    return mode
 
 
 def bare_view(view: Document) -> Document:

@@ -21,11 +21,12 @@ from typing import Any, Callable, Mapping, Sequence, Union
 
 import gymnasium
 import numpy as np
+from gymnasium.utils import seeding
 from gymnasium.vector import AutoresetMode
 from gymnasium.vector.utils import batch_space
 
 from . import Document
-from ._arguments import integer, one_of, opponents_by_seat, player_count
+from ._arguments import integer, one_of, opponents_by_seat, player_count, supported_render_mode
 from ._render import render
 from .train import SKIP, Matches, Shape, _no_skip
 
@@ -58,7 +59,7 @@ class Env(gymnasium.Env):
         self._seat = integer("seat", seat, shape.seats)
         self._others = others = opponents_by_seat(opponents, seat, shape.seats)
         self._illegal = one_of("illegal", illegal, "raise", "replace")
-        self.render_mode = one_of("render_mode", render_mode, None, *self.metadata["render_modes"])
+        self.render_mode = supported_render_mode(render_mode, self.metadata["render_modes"])
         who = ["learner" if n == seat or not isinstance(others[n], str) else str(others[n]) for n in range(shape.seats)]
         self._start = functools.partial(Matches, game, 1, rules=rules, seats=who, threads=1)
         self._matches: Matches | None = None  # until reset, so that an environment can be made before a fork
@@ -122,10 +123,12 @@ class VectorEnv(gymnasium.vector.VectorEnv):
 
     Where a match ends, the next one begins in the same step. infos has "final_obs" and "final_info" then, with how it ended.
     With autoreset_mode=AutoresetMode.NEXT_STEP, it begins in the next step, whose action for that match is ignored.
+    max_episode_steps truncates a match after that many steps, as Gymnasium's TimeLimit does; None and -1 mean no limit.
     """
 
     metadata = {"render_modes": ["ansi"], "render_fps": 1, "autoreset_mode": AutoresetMode.SAME_STEP}
     _matches = None  # __del__ also runs after __init__ has raised
+    _limit: int | None = None  # pickles from v1.2 lack it
 
     def __init__(
         self,
@@ -140,6 +143,7 @@ class VectorEnv(gymnasium.vector.VectorEnv):
         illegal: str = "raise",
         render_mode: str | None = None,
         autoreset_mode: AutoresetMode | str = AutoresetMode.SAME_STEP,
+        max_episode_steps: int | None = None,
     ):
         shape = Shape(game, player_count(players, rules))
         self.num_envs, self._seat = integer("num_envs", num_envs), integer("seat", seat, shape.seats)
@@ -147,9 +151,13 @@ class VectorEnv(gymnasium.vector.VectorEnv):
         if any(map(callable, others.values())):
             raise ValueError("opponents: VectorEnv supports only bot levels; use Env for functions")
         self._illegal = one_of("illegal", illegal, "raise", "replace")
-        self.render_mode = one_of("render_mode", render_mode, None, *self.metadata["render_modes"])
+        self.render_mode = supported_render_mode(render_mode, self.metadata["render_modes"])
         mode = one_of("autoreset_mode", AutoresetMode(autoreset_mode), AutoresetMode.SAME_STEP, AutoresetMode.NEXT_STEP)
         self.metadata = {**self.metadata, "autoreset_mode": mode}
+        if max_episode_steps not in (None, -1):
+            self._limit = integer("max_episode_steps", max_episode_steps)
+            if self._limit < 1:
+                raise ValueError(f"max_episode_steps: expected a positive number, or -1 for no limit, got {self._limit}")
         who = [others.get(n, "learner") for n in range(shape.seats)]
         self._start = functools.partial(Matches, game, num_envs, rules=rules, seats=who, threads=threads)
         self._matches: Matches | None = None
@@ -157,34 +165,72 @@ class VectorEnv(gymnasium.vector.VectorEnv):
         self.observation_space = batch_space(self.single_observation_space, num_envs)
         self.action_space = batch_space(self.single_action_space, num_envs)
 
-    def reset(self, *, seed: int | None = None, options: dict[str, Any] | None = None) -> tuple[np.ndarray, dict[str, Any]]:
+    def reset(
+        self, *, seed: int | Sequence[int | None] | None = None, options: dict[str, Any] | None = None
+    ) -> tuple[np.ndarray, dict[str, Any]]:
+        """Start a new match in every row.
+
+        seed is one number for the batch, or a list with one per row. A row with its own seed plays the same matches as an Env
+        with that seed. A row whose entry is None is reset as if no seed were given.
+        """
         one_of("options", options, None, {})
+        row_seeds: dict[int, int] = {}
+        if np.ndim(seed) > 0:
+            row_seeds, seed = _row_seeds(seed, self.num_envs), None
+            if len(row_seeds) == self.num_envs:  # the list also determines later resets without a seed
+                seed = int(np.random.SeedSequence(list(row_seeds.values())).generate_state(1, np.uint64)[0])
         super().reset(seed=seed)
         self.close_extras()
         self._matches = self._start(seed=int(self.np_random.integers(1 << 63)))
+        for row, row_seed in row_seeds.items():
+            self._matches._reseed(row, row_seed)
         now = self._matches.look()
         self._now, self._ended = now, np.zeros(self.num_envs, np.bool_)
+        self._steps = np.zeros(self.num_envs, np.int64)  # in each row's match; counted only if there is a limit
         return now.observations.copy(), self._infos()
 
     def step(self, actions: np.ndarray) -> tuple[np.ndarray, np.ndarray, np.ndarray, np.ndarray, dict[str, Any]]:
         if self._matches is None:
             raise gymnasium.error.ResetNeeded("no match in progress: call reset() first")
-        actions, infos = _replace(self._illegal, actions, self._now.masks, self._ended)
+        same_step = self.metadata["autoreset_mode"] == AutoresetMode.SAME_STEP
+        idle = self._ended if self._limit is None else self._ended | (self._steps >= self._limit)
+        actions, infos = _replace(self._illegal, actions, self._now.masks, idle)
         self._now = now = self._matches.step(actions)
-        observations, same_step = now.observations.copy(), self.metadata["autoreset_mode"] == AutoresetMode.SAME_STEP
+        truncated, abandoned = np.zeros(self.num_envs, np.bool_), {}
+        if self._limit is not None:
+            self._steps = np.where(idle, 0, self._steps + 1)
+            truncated = self._steps >= self._limit
+            abandoned = self._abandon(truncated & ~now.over if same_step else idle & ~self._ended)
+            if same_step:
+                self._steps[truncated | now.over] = 0
+        observations = now.observations.copy()
         if not same_step:
             self._ended = now.over.copy()
             observations[now.over] = now.final[now.over, self._seat]
         infos = self._infos(**infos)
-        if same_step and now.over.any():  # as SyncVectorEnv has it
+        if same_step and (abandoned or now.over.any()):  # as SyncVectorEnv has it
             over, ends = now.over.copy(), np.full(self.num_envs, None)
             for row in np.flatnonzero(over):
                 ends[row] = now.final[row, self._seat].copy()
             masks = np.where(over[:, None], _nothing(self._matches.shape), 0).astype(np.int8)
+            for row, (observation, mask) in abandoned.items():
+                over[row], ends[row], masks[row] = True, observation, mask
             infos |= {"final_obs": ends, "_final_obs": over, "_final_info": over.copy()}
             infos["final_info"] = {"action_mask": masks, "_action_mask": over.copy()}
         rewards = now.rewards[:, self._seat].astype(np.float64)
-        return observations, rewards, now.over.copy(), np.zeros(self.num_envs, np.bool_), infos
+        return observations, rewards, now.over.copy(), truncated, infos
+
+    def _abandon(self, rows: np.ndarray) -> dict[int, tuple[np.ndarray, np.ndarray]]:
+        """Start the next match where rows is true. Return the last observation and mask of each abandoned match, by row."""
+        matches, now = _started(self._matches), self._now
+        last = {row: (now.observations[row].copy(), now.masks[row].copy()) for row in np.flatnonzero(rows).tolist()}
+        if last:
+            for row in last:
+                matches.reset(row)
+            rewards, over = now.rewards.copy(), now.over.copy()
+            matches.look(now)
+            now.rewards[:], now.over[:] = rewards, over  # look clears them
+        return last
 
     def action_masks(self) -> np.ndarray:
         """Return which actions are legal in each match."""
@@ -213,6 +259,14 @@ def _started(matches: Matches | None) -> Matches:
     return matches
 
 
+def _row_seeds(seeds: Any, rows: int) -> dict[int, int]:
+    """Return, by row, the engine seed that Env.reset derives from each seed that is not None."""
+    if len(seeds) != rows:
+        raise ValueError(f"seed: expected {rows} seeds, one per environment, got {len(seeds)}")
+    given = {row: integer("seed", seed) for row, seed in enumerate(seeds) if seed is not None}
+    return {row: int(seeding.np_random(seed)[0].integers(1 << 63)) for row, seed in given.items()}
+
+
 def _replace(illegal: str, actions: Any, masks: np.ndarray, ended: Any = np.False_) -> tuple[np.ndarray, dict[str, Any]]:
     """Return the actions to take, and infos about them. Numbers outside the action space are left for the engine to reject."""
     actions, infos = np.asarray(actions), {}
@@ -239,6 +293,7 @@ def _nothing(shape):
 
 
 def _make_vec(autoreset_mode: AutoresetMode | str = AutoresetMode.NEXT_STEP, **arguments: Any) -> VectorEnv:
+    arguments.pop("disable_env_checker", None)  # an argument of gymnasium.make; a vector environment has no checker
     return VectorEnv(autoreset_mode=autoreset_mode, **arguments)
 
 

@@ -21,7 +21,7 @@ import numpy as np
 from pettingzoo import AECEnv
 
 from . import Document
-from ._arguments import one_of, player_count
+from ._arguments import player_count, supported_render_mode
 from ._render import render
 from .train import Matches, Shape, _no_skip
 
@@ -36,7 +36,7 @@ class Env(AECEnv):
     ):
         super().__init__()
         self.metadata = {"name": f"cardverse_{game}_v0", "render_modes": ["ansi", "human"], "is_parallelizable": False}
-        self.render_mode = one_of("render_mode", render_mode, None, *self.metadata["render_modes"])
+        self.render_mode = supported_render_mode(render_mode, self.metadata["render_modes"])
         self._shape = shape = Shape(game, player_count(players, rules))
         self._start = functools.partial(Matches, game, 1, players=players, rules=rules, threads=1)
         self._matches: Matches | None = None  # until reset, so that an environment can be made before a fork

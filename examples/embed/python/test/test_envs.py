@@ -176,6 +176,10 @@ class PettingZoo(unittest.TestCase):
                 seed_test(make, 500)
                 render_test(make)
 
+    def test_render_mode(self) -> None:
+        for kind in ValueError, TypeError:
+            self.assertRaisesRegex(kind, "render_mode", cardverse.pettingzoo.Env, render_mode="rgb_array")
+
     def test_pickle(self):
         env = cardverse.pettingzoo.Env(render_mode="ansi")
         env.reset(seed=1)
