@@ -10,6 +10,11 @@ import (
 // Legal returns every legal action, including equivalent ones.
 func (l *look[S, V, A, E, O]) Legal() []Action { return general(l.view.AppendLegal(nil)) }
 
+// LookOf returns the Look of a view of this game, without a history.
+func (k *kind[S, V, A, E, O]) LookOf(view View) Look {
+	return &look[S, V, A, E, O]{kind: k, view: any(view).(V)}
+}
+
 // SamplePosition returns a random position that is consistent with the view, or "" if the game cannot sample.
 func (l *look[S, V, A, E, O]) SamplePosition(pick func(n int) int) string {
 	v, ok := any(l.view).(interface{ Sample(func(int) int) S })

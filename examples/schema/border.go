@@ -169,7 +169,7 @@ func (p borderParts) requests() *Definition {
 		p.request("Close", "close", "Close a match and free its memory.", match),
 		p.request("Stop", "stop", "Cancel running run and hint requests.", must("task", Text{}, "The task name of the requests to cancel.")),
 		create,
-	}, p.reducerRequests(seat, record)...)...))
+	}, p.reducerRequests(seat, record, rules)...)...))
 }
 
 // answer describes a response.

@@ -5,15 +5,21 @@ import "github.com/cardverse/rules/cards"
 var stateField = must("state", Text{}, "A state in position notation. It includes every hidden card.")
 
 // reducerRequests describes the stateless requests, other than create.
-func (p borderParts) reducerRequests(seat, record Member) []*Definition {
+func (p borderParts) reducerRequests(seat, record Member, rules Either) []*Definition {
 	game, view := must("game", p.games, "The game."), must("view", p.of("View"), "The view.")
 	seed := must("seed", Text{}, "Any string. The same request always gets the same response.")
 	return []*Definition{
-		p.request("Load", "load", "Get the state at the end of a record.", record, may("game", p.games, "The expected game.")),
+		p.request("Load", "load", "Get the state at the end of a record.", record, may("game", p.games, "The expected game."),
+			may("terminated", Flag{}, "Accept the record of a match that was stopped, and return its termination.")),
+		p.request("Save", "save", "Get the record of a new match with the given actions.", game,
+			may("rules", rules, "The match options. Omitted options take their defaults."),
+			must("actions", List{Of: p.of("Action"), Max: -1}, "All actions, including the deals."),
+			may("tags", p.of("Tags"), "Metadata. The tag finished is set automatically."), may("binary", Flag{}, "Also return the compact binary form.")),
 		p.request("Deal", "deal", "Deal the next round, if one is due. A seed gives different cards in each round.", game, stateField, seed),
 		p.request("Apply", "apply", "Apply an action to a state.", game, stateField, must("action", p.of("Action"), "The action.")),
 		p.request("Status", "status", "Get who may act in a state, or its result.", game, stateField),
-		p.request("Actions", "actions", "List a seat's legal actions in a state.", game, stateField, seat,
+		p.request("Actions", "actions", "List a seat's legal actions in a state.", game, stateField,
+			must("seat", Whole{int(cards.Chance), int(cards.MaxSeat)}, "The seat. The spectator, -1, and the chance seat, -2, have no listed actions."),
 			may("distinct", Flag{}, "List actions that differ only in suit once.")),
 		p.request("Look", "look", "Get a seat's view of a state.", game, stateField, seat),
 		p.request("Advance", "advance", "Advance a view by its seat's observations.", game, view,
@@ -30,9 +36,11 @@ func (p borderParts) reducerAnswers() []*Definition {
 		must("public", p.of("Observation"), "What everyone sees."),
 		must("private", List{Of: secret, Max: -1}, "The seats that see more.")))
 	return []*Definition{
-		answer("State", "state", "A state.", stateField),
+		answer("State", "state", "A state.", stateField,
+			may("termination", p.of("Termination"), "After a load with terminated: why the match was stopped, if it was.")),
 		answer("Applied", "applied", "The state after an action or a deal.", stateField,
-			must("events", List{Of: event, Max: -1}, "What happened, in order.")),
+			must("events", List{Of: event, Max: -1}, "What happened, in order."),
+			may("actions", List{Of: p.of("Action"), Max: -1}, "After a deal: its actions, which contain every hand.")),
 		answer("Status", "status", "The progress of a state.",
 			must("pending", List{Of: Whole{int(cards.Chance), int(cards.MaxSeat)}, Max: -1}, "The seats that may act; -2 means that a deal is due."),
 			may("result", p.of("Result"), "The result, once the match is over.")),
@@ -51,7 +59,15 @@ func (t *talk) reduce(game, rules, record any) {
 	if rules != nil {
 		state = ask("create", fields{"rules": rules})["state"]
 	}
-	state = ask("deal", fields{"state": state, "seed": "a"})["state"]
+	dealt := ask("deal", fields{"state": state, "seed": "a"})
+	state = dealt["state"]
+	save := fields{"actions": dealt["actions"], "tags": fields{"termination": fields{"cause": "resigned", "seat": 0}}, "binary": true}
+	if rules != nil {
+		save["rules"] = rules
+	}
+	ask("load", fields{"record": ask("save", save)["record"], "terminated": true})
+	ask("save", fields{"actions": []any{}})
+	ask("actions", fields{"state": state, "seat": -2})
 	seat := ask("status", fields{"state": state})["pending"].([]any)[0]
 	ask("actions", fields{"state": state, "seat": seat})
 	ask("actions", fields{"state": state, "seat": -1, "distinct": true})

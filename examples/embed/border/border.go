@@ -72,6 +72,7 @@ var kinds = [...]kind{
 	{name: "close", border: (*Border).close},
 	{name: "create", border: (*Border).create},
 	{name: "load", border: (*Border).load},
+	{name: "save", border: (*Border).save},
 	{name: "deal", border: (*Border).deal},
 	{name: "apply", border: (*Border).apply},
 	{name: "status", border: (*Border).status},
@@ -91,7 +92,7 @@ var kinds = [...]kind{
 // members lists the fields that only some request types have. The other types accept them if they are null.
 var members = []string{
 	"language", "game", "seats", "rules", "names", "seed", "record", "match", "seat", "at", "from", "made", "action", "most",
-	"task", "against", "view", "binary", "state", "distinct", "observations", "level",
+	"task", "against", "view", "binary", "state", "distinct", "observations", "level", "terminated", "actions", "tags",
 }
 
 // Call handles one request. It returns a JSON response for any input, never panics, and does not retain text.

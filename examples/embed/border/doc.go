@@ -40,8 +40,9 @@
 //
 //	type     fields                         response
 //	create   game, [rules]                  state
-//	load     record, [game]                 state: at the end of the record
-//	deal     game, state, seed              applied: state and events; unchanged if no deal is due
+//	load     record, [game], [terminated]   state: at the end of the record
+//	save     game, [rules], actions, [tags] record: of a new match with these actions
+//	deal     game, state, seed              applied: state, events and actions; unchanged if no deal is due
 //	apply    game, state, action            applied
 //	status   game, state                    status: the pending seats, or the result
 //	actions  game, state, seat, [distinct]  actions: the legal ones
@@ -49,6 +50,9 @@
 //	advance  game, view, observations       look
 //	sample   game, view, seed               state: a determinization
 //	choose   game, view, level, seed        actions: the one that a bot takes
+//
+// A state cannot show that a match was stopped. So load refuses a record with a termination, other than an early end,
+// unless terminated is true; the response then includes the termination.
 //
 // # Records
 //

@@ -8,7 +8,9 @@ import (
 	"github.com/cardverse/rules/ai"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/cards/game"
+	"github.com/cardverse/rules/cards/notation"
 	"github.com/cardverse/rules/cards/wire"
+	"github.com/cardverse/rules/examples/embed/internal/seed"
 	"github.com/cardverse/rules/examples/match"
 )
 
@@ -82,7 +84,7 @@ func (b *Border) create(r *request) ([]byte, error) {
 }
 
 func (b *Border) load(r *request) ([]byte, error) {
-	m := b.recorded(r)
+	m, terminated := b.recorded(r), r.Has("terminated") && r.Bool("terminated")
 	if r.Has("game") {
 		if g := b.namedGame(r); r.Err() == nil && g.Name() != m.Game().Name() {
 			r.Fail("record", cards.CodeUnknown, "not a record of "+g.Name())
@@ -91,14 +93,54 @@ func (b *Border) load(r *request) ([]byte, error) {
 	if err := r.Close(); err != nil {
 		return nil, err
 	}
-	if cause := m.Tags().Termination.Cause; cause != "" && cause != cards.EndedEarly { // a state cannot express it
+	end := m.Tags().Termination
+	switch {
+	case !terminated && end.Cause != "" && end.Cause != cards.EndedEarly: // a state cannot express it
 		return nil, game.ErrEnded
+	case !terminated || end.Cause == "" || m.Position() == "":
+		return stateResponse(m.Position())
 	}
-	return stateResponse(m.Position())
+	record, err := m.Record().MarshalJSON()
+	return answer("state", func(w *wire.Writer) {
+		w.Name("state").String(m.Position())
+		w.Name("termination").Raw(wire.Document(wire.Document(record).Value("tags").Raw()).Value("termination").Raw())
+	}), err
+}
+
+// save writes the record of a new match with the given actions and tags.
+func (b *Border) save(r *request) ([]byte, error) {
+	m := r.newMatch(b.namedGame(r), defaultPlayers)
+	var actions []match.Action
+	for v := range r.List("actions") {
+		if r.Err() == nil {
+			a, err := m.Game().Action(v.Raw())
+			actions = append(actions, a)
+			r.Join(notation.ShiftOffset(err, v.Offset()))
+		}
+	}
+	if err := r.Err(); err != nil {
+		return nil, err
+	}
+	tags := r.Tags(m.Players())
+	if r.limit("tags", tags); len(tags.Prior.Made) > 0 {
+		r.Fail("tags", cards.CodeState, "a new match has no prior counters")
+	}
+	m.SetTags(tags)
+	err := r.Err()
+	if err == nil {
+		err = m.Apply(actions...)
+	}
+	if err == nil && tags.Termination.Cause != "" {
+		err = m.Terminate(tags.Termination)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return (&table{match: m}).record(r)
 }
 
 func (b *Border) deal(r *request) ([]byte, error) {
-	m, seed := b.state(r), seedOf(r.String("seed"))
+	m, key := b.state(r), seed.Of(r.String("seed"))
 	if err := r.Close(); err != nil {
 		return nil, err
 	}
@@ -106,7 +148,7 @@ func (b *Border) deal(r *request) ([]byte, error) {
 	if v, ok := m.Look(cards.Spectator).View().(interface{ Round() int }); ok {
 		round = v.Round()
 	}
-	return transition(m, m.Deal(seed.pick(cards.Chance, round))...)
+	return transition(m, true, m.Deal(key.Pick(cards.Chance, round))...)
 }
 
 func (b *Border) apply(r *request) ([]byte, error) {
@@ -115,12 +157,12 @@ func (b *Border) apply(r *request) ([]byte, error) {
 	if err := r.Close(); err != nil {
 		return nil, err
 	}
-	return transition(m, action)
+	return transition(m, false, action)
 }
 
 // transition applies actions to a temporary match. It encodes each event as the spectator's observation, plus those of
-// the seats that see more.
-func transition(m match.Match, actions ...match.Action) ([]byte, error) {
+// the seats that see more. If the caller does not know the actions, the response lists them.
+func transition(m match.Match, list bool, actions ...match.Action) ([]byte, error) {
 	if err := m.Apply(actions...); err != nil {
 		return nil, err
 	}
@@ -148,6 +190,9 @@ func transition(m match.Match, actions ...match.Action) ([]byte, error) {
 			})
 			w.Close()
 		})
+		if list {
+			w.Name("actions").List(len(actions), func(i int) { write(w, actions[i]) })
+		}
 	}), nil
 }
 
@@ -170,6 +215,10 @@ func (b *Border) status(r *request) ([]byte, error) {
 
 func (b *Border) actions(r *request) ([]byte, error) {
 	distinct := r.Has("distinct") && r.Bool("distinct")
+	if string(r.Value("seat").Raw()) == "-2" { // the chance seat is pending, but its deals are too many to list
+		b.state(r)
+		return actionsResponse(), r.Close()
+	}
 	look, err := b.seatLook(r)
 	switch {
 	case err != nil:
@@ -208,12 +257,12 @@ func (b *Border) advance(r *request) ([]byte, error) {
 }
 
 func (b *Border) sample(r *request) ([]byte, error) {
-	seed := seedOf(r.String("seed"))
+	pick := seed.ForSample(r.String("seed"))
 	look, err := b.viewLook(r)
 	if err != nil {
 		return nil, err
 	}
-	return stateResponse(look.SamplePosition(seed.pick(cards.Spectator, 0)))
+	return stateResponse(look.SamplePosition(pick))
 }
 
 func (b *Border) choose(r *request) ([]byte, error) {
@@ -225,8 +274,8 @@ func (b *Border) choose(r *request) ([]byte, error) {
 	if len(look.Choices()) == 0 {
 		return nil, ErrIdle
 	}
-	view, _ := look.View().MarshalJSON() // so that one seed serves a whole match
-	action, err := look.Choose(r.ctx, level, seedOf(text+string(view)).pick(look.View().Seat(), 0))
+	view, _ := look.View().MarshalJSON()
+	action, err := look.Choose(r.ctx, level, seed.ForChoice(text, view, look.View().Seat()))
 	if err != nil {
 		return nil, err
 	}

@@ -13,12 +13,13 @@ import (
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/cards/game"
 	"github.com/cardverse/rules/cards/wire"
+	"github.com/cardverse/rules/examples/embed/internal/seed"
 	"github.com/cardverse/rules/examples/match"
 )
 
 // table is an open match with its seating. Most of its methods are request handlers.
 type table struct {
-	seed   seed
+	seed   seed.Key
 	levels []ai.Level // by seat, 0 for a person; none in a replay
 
 	mutex sync.Mutex
@@ -177,7 +178,7 @@ func (t *table) step(ctx context.Context, bots match.Bots) (acted bool, err erro
 
 // pick returns the random numbers of what happens next.
 func (t *table) pick(by cards.Seat) func(n int) int {
-	return t.seed.pick(by, t.match.Look(cards.Spectator).Observed())
+	return t.seed.Pick(by, t.match.Look(cards.Spectator).Observed())
 }
 
 func (t *table) waits() string {
@@ -253,7 +254,7 @@ func (t *table) question(r *request) (look match.Look, q match.Question, err err
 	if len(look.Choices()) == 0 {
 		err = ErrIdle
 	}
-	q.Pick = t.seed.pick(seat, -1-look.Observed())
+	q.Pick = t.seed.Pick(seat, -1-look.Observed())
 	return look, q, cmp.Or(r.Close(), err)
 }
 

@@ -121,7 +121,7 @@ func TestPackage(t *testing.T) {
 		t.Run("vectors of "+game, func(t *testing.T) {
 			vectors, err := filepath.Abs("../../../" + game + "/testdata/conformance")
 			require.NoError(t, err)
-			t.Log(node("vectors.mjs", vectors), node("reducer.mjs", game, vectors))
+			t.Log(node("vectors.mjs", vectors), node("reducer.mjs", game, vectors), node("--expose-gc", "differential.mjs", game, vectors))
 		})
 	}
 	t.Run("README", func(t *testing.T) {

@@ -10,8 +10,8 @@ import type * as president from "./president.js";
 export type Request =
   | AboutRequest | RulesRequest | OpenRequest | ResumeRequest | ReplayRequest | ViewRequest | ObservationsRequest
   | ActRequest | RunRequest | HintRequest | CheckRequest | RecordRequest | CloseRequest | StopRequest
-  | CreateRequest | LoadRequest | DealRequest | ApplyRequest | StatusRequest | ActionsRequest | LookRequest
-  | AdvanceRequest | SampleRequest | ChooseRequest;
+  | CreateRequest | LoadRequest | SaveRequest | DealRequest | ApplyRequest | StatusRequest | ActionsRequest
+  | LookRequest | AdvanceRequest | SampleRequest | ChooseRequest;
 
 /** A response from the engine. */
 export type Answer =
@@ -261,6 +261,28 @@ export interface LoadRequest {
   readonly record: core7.Record | president.Record | string;
   /** The expected game. */
   readonly game?: "core7" | "president";
+  /** Accept the record of a match that was stopped, and return its termination. */
+  readonly terminated?: boolean;
+  /** The language of text for players in the response. Defaults to English. */
+  readonly language?: Language;
+}
+
+/** Get the record of a new match with the given actions. */
+export interface SaveRequest {
+  /** The format version. */
+  readonly v: 1;
+  /** The request type. */
+  readonly type: "save";
+  /** The game. */
+  readonly game: "core7" | "president";
+  /** The match options. Omitted options take their defaults. */
+  readonly rules?: core7.Rules | president.Rules | Core7Options | PresidentOptions;
+  /** All actions, including the deals. */
+  readonly actions: readonly (core7.Action | president.Action)[];
+  /** Metadata. The tag finished is set automatically. */
+  readonly tags?: core7.Tags | president.Tags;
+  /** Also return the compact binary form. */
+  readonly binary?: boolean;
   /** The language of text for players in the response. Defaults to English. */
   readonly language?: Language;
 }
@@ -321,7 +343,7 @@ export interface ActionsRequest {
   readonly game: "core7" | "president";
   /** A state in position notation. It includes every hidden card. */
   readonly state: string;
-  /** The viewpoint: a seat, or -1 for a spectator. */
+  /** The seat. The spectator, -1, and the chance seat, -2, have no listed actions. */
   readonly seat: number;
   /** List actions that differ only in suit once. */
   readonly distinct?: boolean;
@@ -600,6 +622,8 @@ export interface State {
   readonly type: "state";
   /** A state in position notation. It includes every hidden card. */
   readonly state: string;
+  /** After a load with terminated: why the match was stopped, if it was. */
+  readonly termination?: core7.Termination | president.Termination;
 }
 
 /** The state after an action or a deal. */
@@ -612,6 +636,8 @@ export interface Applied {
   readonly state: string;
   /** What happened, in order. */
   readonly events: readonly Event[];
+  /** After a deal: its actions, which contain every hand. */
+  readonly actions?: readonly (core7.Action | president.Action)[];
 }
 
 /** The progress of a state. */

@@ -57,13 +57,19 @@ export function reducer<G extends Game>(game: G, options?: Omit<StartOptions, "w
 export interface Reducer<G extends Game> {
   /** Returns the initial state. Omitted rules take their defaults. */
   create(rules?: Partial<Games[G]["rules"]>): State<G>;
-  /** Returns the state at the end of a record. */
+  /** Returns the state at the end of a record. It throws if a seat resigned, timed out or left; see load. */
   resume(record: Games[G]["record"] | string): State<G>;
+  /** Returns the state at the end of any record, with its termination if the match was stopped. */
+  load(record: Games[G]["record"] | string): { readonly state: State<G>; readonly termination?: Games[G]["record"]["tags"]["termination"] };
+  /** Returns the record of a match from create(rules) and its actions, including those of each deal, as JSON and as text. */
+  record(
+    rules: Partial<Games[G]["rules"]> | undefined, actions: readonly Games[G]["action"][], tags?: Partial<Games[G]["record"]["tags"]>,
+  ): { readonly record: Games[G]["record"]; readonly text: string };
   /** Deals the next round, or changes nothing if no deal is due. One seed gives different cards in each round. */
-  deal(state: State<G>, seed: string): Step<G>;
+  deal(state: State<G>, seed: string): Step<G> & { readonly actions: readonly Games[G]["action"][] };
   /** Returns the seats that may act. It is [-2] when a deal is due, and empty when the match is over. */
   pending(state: State<G>): readonly number[];
-  /** Lists a seat's legal actions. With distinct, those that differ only in suit appear once, as in a view. */
+  /** Lists a seat's legal actions. With distinct, those that differ only in suit appear once, as in a view. Seat -2 has none. */
   legal(state: State<G>, seat: number, options?: { readonly distinct?: boolean }): readonly Games[G]["action"][];
   /** Applies an action, or throws if it is illegal. */
   apply(state: State<G>, action: Games[G]["action"]): Step<G>;

@@ -8,7 +8,7 @@ import { elsewhere, explained } from "./place.js";
 export type Source = NonNullable<StartOptions["wasm"]>;
 
 /** Starts the engine in this thread. */
-export async function load(source?: Source): Promise<Pick<Engine, "call" | "close"> & { ask: (request: string, answer: (text: string) => void) => void }> {
+export async function load(source?: Source): Promise<Pick<Engine, "call" | "close"> & { ask: (request: string, answer: (text: string) => void) => void; exports: WebAssembly.Exports }> {
   let ask: (request: string, answer: (text: string) => void) => void;
   let end: () => void;
   // All that the program sees of JavaScript. It may write there.
@@ -27,6 +27,7 @@ export async function load(source?: Source): Promise<Pick<Engine, "call" | "clos
   go.run(instance).then(() => exited(), exited);
   return {
     ask: (request, answer) => ask(request, answer),
+    exports: instance.exports,
     call: engine.call,
     close: () => {
       engine.end(); // first: bots that are told to stop still answer

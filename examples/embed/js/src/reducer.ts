@@ -1,5 +1,6 @@
 import type { Game, Reducer, StartOptions, State, Step, border } from "../package/index.js";
 import { EngineError } from "./engine.js";
+import { type Exports, FastPath } from "./fast.js";
 import { load } from "./load.js";
 
 /** JSON would turn NaN and Infinity into null, which means "the default". */
@@ -21,13 +22,32 @@ function oneAction(action: unknown): unknown {
   throw new TypeError(`action: expected one action, such as legal(state, seat)[0], got ${Array.isArray(action) ? "array" : typeof action}`);
 }
 
+/** Returns the option of legal, or undefined if only the JSON API can judge the options. */
+function distinctOf(options: { readonly distinct?: boolean } | undefined): boolean | undefined {
+  if (options === undefined) return false;
+  const { distinct = false, ...others } = { ...options };
+  return typeof distinct === "boolean" && Object.keys(others).length === 0 ? distinct : undefined;
+}
+
+/** Returns a value as JSON, unless that is impossible or has a null, which may stand for NaN. */
+function plainJSON(value: unknown): string | undefined {
+  try {
+    const text: string | undefined = JSON.stringify(value);
+    return text?.includes("null") ? undefined : text;
+  } catch {
+    return undefined;
+  }
+}
+
 export async function reducer<G extends Game>(game: G, { wasm, language }: Omit<StartOptions, "worker"> = {}): Promise<Reducer<G>> {
-  const { ask } = await load(wasm);
+  const { ask, exports } = await load(wasm);
+  const fast = new FastPath(exports as unknown as Exports, game);
 
   /** Sends a stateless request. No bot runs in the background of this instance, so the callback fires before ask returns. */
   function call<T>(type: border.Request["type"], fields: object): T {
+    const request = { ...fields, v: 1, type, game, language };
     let text = "";
-    ask(JSON.stringify({ ...fields, v: 1, type, game, language }, rejectNaN), (response) => {
+    ask(JSON.stringify(request, rejectNaN), (response) => {
       text = response;
     });
     const response = JSON.parse(text) as border.Answer;
@@ -36,24 +56,41 @@ export async function reducer<G extends Game>(game: G, { wasm, language }: Omit<
   }
 
   type Returns<K extends keyof Reducer<G>> = ReturnType<Reducer<G>[K]>;
-  const step = ({ state, events }: Step<G>): Step<G> => ({ state, events });
+  /** Returns the fields of a response, without its envelope. */
+  function fieldsOf<K extends keyof Reducer<G>>(type: border.Request["type"], fields: object): Returns<K> {
+    const { v: _v, type: _type, ...rest } = call<border.Answer>(type, fields);
+    return rest as Returns<K>;
+  }
+
   call("create", {}); // rejects a game that this build lacks
   return {
     create: (rules) => call<{ state: State<G> }>("create", { rules }).state,
     resume: (record) => call<{ state: State<G> }>("load", { record }).state,
-    deal: (state, seed) => step(call("deal", { state, seed })),
-    pending: (state) => call<border.Status>("status", { state }).pending,
-    legal: (state, seat, options) => call<{ actions: Returns<"legal"> }>("actions", { ...options, state, seat }).actions,
-    apply: (state, action) => step(call("apply", { state, action: oneAction(action) })),
-    result: (state) => call<{ result: Returns<"result"> }>("status", { state }).result,
-    view: (state, seat) => call<{ view: Returns<"view"> }>("look", { state, seat }).view,
+    load: (record) => fieldsOf<"load">("load", { record, terminated: true }),
+    record: (rules, actions, tags) => fieldsOf<"record">("save", { rules, actions, tags }),
+    deal: (state, seed) => (fast.deal(state, seed) as Returns<"deal"> | undefined) ?? fieldsOf<"deal">("deal", { state, seed }),
+    pending: (state) => fast.pending(state) ?? call<border.Status>("status", { state }).pending,
+    legal: (state, seat, options) => {
+      const distinct = distinctOf(options);
+      const actions = distinct === undefined ? undefined : (fast.legal(state, seat, distinct) as Returns<"legal"> | undefined);
+      return actions ?? call<{ actions: Returns<"legal"> }>("actions", { ...options, state, seat }).actions;
+    },
+    apply: (state, action) => {
+      const json = plainJSON(oneAction(action));
+      const step = json === undefined ? undefined : (fast.apply(state, json) as Step<G> | undefined);
+      return step ?? fieldsOf<"apply">("apply", { state, action });
+    },
+    result: (state) => (fast.result(state) ?? call<{ result: unknown }>("status", { state })).result as Returns<"result">,
+    view: (state, seat) => (fast.view(state, seat) ?? call<{ view: unknown }>("look", { state, seat }).view) as Returns<"view">,
     observe: (events, seat) => {
       if (typeof events?.map !== "function") throw new TypeError("events: expected an array, such as step.events");
       if (!Number.isInteger(seat)) throw new RangeError(`seat: expected an integer, got ${typeof seat === "number" ? seat : typeof seat}`);
       return events.map((event) => event.private.find((own) => own.seat === seat)?.observation ?? event.public);
     },
-    advance: (view, observations) => call<{ view: Returns<"view"> }>("advance", { view: bareView(view), observations }).view,
-    sample: (view, seed) => call<{ state: State<G> }>("sample", { view: bareView(view), seed }).state,
-    choose: (view, level, seed) => call<{ actions: [Returns<"choose">] }>("choose", { view: bareView(view), level, seed }).actions[0],
+    advance: (view, observations) =>
+      (fast.advance(plainJSON(bareView(view)), plainJSON(observations)) ?? call<{ view: unknown }>("advance", { view, observations }).view) as Returns<"view">,
+    sample: (view, seed) => (fast.sample(plainJSON(bareView(view)), seed) ?? call<{ state: unknown }>("sample", { view, seed }).state) as State<G>,
+    choose: (view, level, seed) =>
+      (fast.choose(plainJSON(bareView(view)), level, seed) ?? call<{ actions: [unknown] }>("choose", { view, level, seed }).actions[0]) as Returns<"choose">,
   };
 }

@@ -44,12 +44,15 @@ function checkMatch(m) {
     state = rules.apply(state, action).state;
   }
   assert.deepEqual([rules.resume(m.record), rules.resume(m.text), rules.result(state)], [state, state, m.result]);
+  assert.deepEqual(rules.record(m.record.rules, m.record.actions, m.record.tags), { record: m.record, text: m.text }, m.name);
 }
 
 function checkLoad(l) {
   for (const record of [l.text, l.record, Buffer.from(l.binary, "hex").toString("base64url")]) {
     if (l.record.tags.termination?.seat === undefined) assert.equal(rules.resume(record), l.match.notation, l.name);
     else rejects(() => rules.resume(record), "ended", l.name); // a state cannot express it
+    const { state, termination } = rules.load(record);
+    assert.deepEqual([state, termination], [l.match.notation, l.record.tags.termination], l.name);
   }
 }
 
@@ -65,6 +68,11 @@ assert.throws(() => rules.observe([]), RangeError);
 await assert.rejects(reducer("chess"), EngineError);
 
 const step = rules.deal(rules.create(), "seed");
+assert.deepEqual(rules.legal(rules.create(), -2), []);
+assert.equal(rules.resume(rules.record(undefined, step.actions).text), step.state);
+rejects(() => rules.record(undefined, [...step.actions, { ...rules.legal(step.state, 0)[0], unknown: 1 }]), "unknown_member");
+const resigned = { termination: { cause: "resigned", seat: 1 } };
+assert.deepEqual(rules.load(rules.record(undefined, step.actions, resigned).text), { state: step.state, ...resigned });
 const response = { v: 1, type: "view", view: rules.view(step.state, 0) };
 assert.throws(() => rules.advance(response, []), /pass response.view/);
 assert.throws(() => rules.sample(response, "seed"), /pass response.view/);

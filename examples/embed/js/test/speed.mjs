@@ -2,7 +2,7 @@
 
 import { readFileSync } from "node:fs";
 import { brotliCompressSync, constants, gzipSync } from "node:zlib";
-import { reducer, start } from "cardverse-rules";
+import { start } from "cardverse-rules";
 
 const kilobytes = (data) => `${Math.round(data.length / 1000)} KB`;
 const wasm = readFileSync(new URL(import.meta.resolve("cardverse-rules/engine.wasm")));
@@ -29,11 +29,6 @@ for (const [where, e] of [["in this thread", engine], ["in a worker", await star
   console.log(`a view of President, ${where}: ${view.toFixed(3)} ms, ${Math.round(1000 / view)} calls a second`);
   if (e !== engine) e.close();
 }
-
-const rules = await reducer("president");
-const { state } = rules.deal(rules.create(), "1");
-const [action] = rules.legal(state, 0);
-console.log(`apply in President: ${(await time(9, 1000, () => rules.apply(state, action))).toFixed(3)} ms`);
 
 // A round of four Experts. The seed decides all of it, so it is the same on every platform.
 const match = await engine.open({ game: "president", seats: ["expert", "expert", "expert", "expert"], seed: "1" });

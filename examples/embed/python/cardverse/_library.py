@@ -68,6 +68,7 @@ class Arrays(ctypes.Structure):
 _functions = [
     ("cardverse_call", ctypes.c_void_p, [ctypes.c_char_p]),
     ("cardverse_free", None, [ctypes.c_void_p]),
+    ("cardverse_internal_reduce", ctypes.c_int32, [ctypes.c_int32, ctypes.c_int32, ctypes.c_char_p, ctypes.c_void_p]),
     ("cardverse_train", ctypes.c_void_p, [ctypes.c_char_p]),
     ("cardverse_look", ctypes.c_void_p, [ctypes.c_int64, ctypes.c_void_p]),
     ("cardverse_step", ctypes.c_void_p, [ctypes.c_int64, ctypes.c_void_p, ctypes.c_void_p]),

@@ -14,10 +14,11 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
-from . import Document, _done
+from . import Document, _done, _fast
 from ._arguments import bare_view
+from ._library import library
 
-__all__ = ["CHANCE", "State", "Step", "advance", "choose", "create", "observe", "resume", "sample"]
+__all__ = ["CHANCE", "Dealt", "State", "Step", "advance", "choose", "create", "load", "observe", "record", "resume", "sample"]
 
 CHANCE = -2
 """The pending seat when a deal is due."""
@@ -30,8 +31,24 @@ class Step(NamedTuple):
     events: list[Document]
 
 
+class Dealt(Step):
+    """A Step that also has the actions of a deal, for record. It still unpacks into a state and events."""
+
+    actions: list[Document]
+
+
+class _Cache:
+    """Holds the parsed form of a State outside its dictionary, so that it is never compared, copied or pickled."""
+
+    __slots__ = ("_parsed",)
+    _parsed: _fast.Parsed | None
+
+    def __getstate__(self) -> dict[str, Any]:
+        return self.__dict__
+
+
 @dataclass(frozen=True)
-class State:
+class State(_Cache):
     """An immutable state with every hidden card. It can be compared, hashed and pickled, or stored as its position."""
 
     position: str = field(repr=False)
@@ -48,27 +65,50 @@ class State:
     def _call(self, kind: str, **fields: Any) -> Document:
         return _done(type=kind, game=self.game, state=self.position, **fields)
 
-    def deal(self, seed: str | int) -> Step:
+    def _parse(self) -> _fast.Parsed | None:
+        try:
+            return self._parsed
+        except AttributeError:
+            object.__setattr__(self, "_parsed", _fast.load(self.game, self.position))
+            return self._parsed
+
+    def deal(self, seed: str | int) -> Dealt:
         """Deal the next round, or change nothing if no deal is due. One seed gives different cards in each round."""
-        return _step(self._call("deal", seed=_seed(seed)))
+        response = self._call("deal", seed=_seed(seed))
+        dealt = Dealt(*_step(response))
+        dealt.actions = response["actions"]
+        return dealt
 
     def apply(self, action: Document) -> Step:
         """Apply an action, or raise cardverse.Error if it is illegal."""
+        if type(action) is dict and (parsed := self._parse()) and (result := _fast.apply(parsed, action)):
+            state = object.__new__(State)  # skips the checks, which take as long as the rules
+            state.__dict__["position"] = result[0]
+            object.__setattr__(state, "_parsed", result[1])
+            return tuple.__new__(Step, (state, result[2]))
         if not isinstance(action, Mapping):
             raise TypeError(f"action: expected one action, such as state.legal(seat)[0], got {type(action).__name__}")
         return _step(self._call("apply", action=action))
 
     def pending(self) -> list[int]:
         """Return the seats that may act: [CHANCE] when a deal is due, and none when the match is over."""
-        return list(self._call("status")["pending"])
+        library()  # which fails after a fork, whether or not the state is parsed
+        return list(parsed[2] if (parsed := self._parse()) else self._call("status")["pending"])
 
     def legal(self, seat: int, *, distinct: bool = False) -> list[Document]:
-        """List a seat's legal actions. With distinct, those that differ only in suit appear once, as in a view."""
+        """List a seat's legal actions. With distinct, those that differ only in suit appear once, as in a view.
+
+        The list is empty for CHANCE; use deal.
+        """
+        if type(seat) is int and -1 <= seat < 6 and type(distinct) is bool and (parsed := self._parse()):
+            if (actions := _fast.legal(parsed, seat, distinct)) is not None:
+                return actions
         return list(self._call("actions", seat=seat, distinct=distinct)["actions"])
 
     def view(self, seat: int) -> Document:
         """Return what a seat may know. Seat -1 is a spectator."""
-        return dict(self._call("look", seat=seat)["view"])
+        parsed = self._parse() if type(seat) is int and -1 <= seat < 6 else None
+        return dict((parsed and _fast.view(parsed, seat)) or self._call("look", seat=seat)["view"])
 
     def result(self) -> Document | None:
         """Return the result, or None until the match is over."""
@@ -93,8 +133,23 @@ def create(game: str, rules: Document | None = None) -> State:
 
 
 def resume(record: str | Document) -> State:
-    """Return the state at the end of a record."""
+    """Return the state at the end of a record. It raises cardverse.Error if a seat resigned, timed out or left; see load."""
     return State(_done(type="load", record=record)["state"])
+
+
+def load(record: str | Document) -> tuple[State, Document | None]:
+    """Return the state at the end of any record, and its termination, which is None unless the match was stopped."""
+    response = _done(type="load", record=record, terminated=True)
+    return State(response["state"]), response.get("termination")
+
+
+def record(game: str, rules: Document | None, actions: Iterable[Document], tags: Document | None = None) -> Document:
+    """Return {"record": ..., "text": ...}, the JSON and text forms of a match from create(game, rules) and its actions.
+
+    The actions include those of each deal. Tags such as {"players": ["Ann", "Ben"]} are optional.
+    """
+    response = _done(type="save", game=game, rules=rules, actions=list(actions), tags=tags)
+    return {"record": response["record"], "text": response["text"]}
 
 
 def observe(events: Iterable[Document], seat: int) -> list[Document]:

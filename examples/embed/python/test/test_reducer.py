@@ -72,6 +72,8 @@ class Reducer(unittest.TestCase):
                 self.assertEqual(state.position, match["steps"][i]["notation"])
                 state = state.apply(action).state
             self.assertEqual((reducer.resume(match["text"]), state.result()), (state, match.get("result")))
+            saved = reducer.record(game, match["record"]["rules"], match["record"]["actions"], match["record"]["tags"])
+            self.assertEqual(saved, {"record": match["record"], "text": match["text"]})
 
     def test_loads(self):
         loads = [load for _, load in vectors("loads") if "match" in load]
@@ -82,6 +84,7 @@ class Reducer(unittest.TestCase):
                     self.rejects("ended", reducer.resume, record)
                 else:
                     self.assertEqual(reducer.resume(record).position, load["match"]["notation"])
+                self.assertEqual(reducer.load(record), (reducer.State(load["match"]["notation"]), load["record"]["tags"].get("termination")))
 
     def test_value(self):
         new = reducer.create("president")
@@ -90,6 +93,8 @@ class Reducer(unittest.TestCase):
         self.assertNotEqual(state, new.deal(8).state)
         self.assertNotEqual(reducer.sample(state.view(0), 1), reducer.sample(state.view(0), 2))
         self.assertEqual(state.deal(8), (state, []))
+        self.assertEqual(new.legal(reducer.CHANCE), [])
+        self.assertEqual(reducer.resume(reducer.record("president", None, new.deal(7).actions)["text"]), state)
         self.assertRaises(dataclasses.FrozenInstanceError, setattr, state, "position", "")
         self.assertNotIn("3c", repr(state))
 
@@ -127,7 +132,7 @@ class Reducer(unittest.TestCase):
             self.assertRaisesRegex(TypeError, "expected one action", state.apply, wrong)
         self.assertRaisesRegex(TypeError, "state.position", reducer.State, state)
         for function in state.view, state.legal, match.view:
-            for seat in -2, 15:
+            for seat in -3, 15:
                 self.assertRaisesRegex(cardverse.Error, r"from -1 to 3\b", function, seat)
         self.assertRaisesRegex(cardverse.Error, "expected core7 or president", reducer.create, "President")
 

@@ -1,0 +1,22 @@
+package main
+
+// #include <stdint.h>
+import "C"
+
+import (
+	"unsafe"
+
+	"github.com/cardverse/rules/examples/embed/internal/fast"
+)
+
+var fastGames = [...]fast.Game{fast.Core7(), fast.President()}
+
+// cardverse_internal_reduce serves python/cardverse/_fast.py. It is not part of the C API, and trusts its arguments.
+//
+//export cardverse_internal_reduce
+func cardverse_internal_reduce(request, arg C.int32_t, state, buffer unsafe.Pointer) C.int32_t {
+	if fastGames[request>>8].Call(uint32(request&255), int32(arg), (*fast.State)(state), (*fast.Buffer)(buffer)) {
+		return 1
+	}
+	return 0
+}

@@ -1,0 +1,247 @@
+// Package fast is the short path from the JavaScript and Python reducers to the rules. It serves valid requests only.
+// For any other, the binding repeats the request through package border, which has the error messages.
+//
+// The package keeps no state. A binding holds each [State] as opaque bytes, which saves parsing its notation. Actions and
+// common events cross as 32-bit codes. A binding knows nothing about their JSON: it asks for that once per code, and
+// from then on copies the document that it has cached.
+//
+// This protocol is private to the bindings of one build, and may change at any time.
+package fast
+
+import (
+	"slices"
+	"sync"
+	"unsafe"
+
+	"github.com/cardverse/rules/cards"
+	"github.com/cardverse/rules/examples/embed/internal/seed"
+)
+
+// State holds the memory of a game's State, which contains no pointers.
+type State [12]uint64
+
+// Buffer carries the text of a request, and then its result.
+type Buffer struct {
+	State    State  // after Load, Apply and Deal, like Pending
+	Pending  uint32 // a bit for each seat that may act, or Chance
+	Position uint32 // after Apply and Deal: the length of the notation, at the start of Text
+	Action   uint32 // after Apply with a text: its code, or 0 if it has none
+	JSON     uint32 // the length of the document that follows the notation
+	Count    uint32 // of Codes
+	_        uint32
+	Codes    [200]uint32 // of the legal actions or the events
+	Text     [1 << 15]byte
+}
+
+// Chance is the value of Buffer.Pending while a deal is due.
+const Chance = 1 << 8
+
+// The operations of [Game.Call].
+const (
+	Load      = iota // the text is a position
+	Legal            // arg is a seat
+	Distinct         // likewise
+	Apply            // arg is the code of an action
+	ApplyText        // the text is an action; the document is the list of events
+	Deal             // the text is a seed; the document has the events and the actions
+	View             // arg is a seat
+	Result           // there is no document until the match is over
+
+	// Verbose makes Legal, Distinct and Apply write the documents of their codes. Apply does that anyway for an event
+	// that has no code, which is then 0.
+	Verbose = 1 << 4
+)
+
+// Game serves the requests for one game.
+type Game interface {
+	// Call performs an operation on a state, and reports whether the request was valid. For an operation that takes a
+	// text, arg is its length in b.Text.
+	Call(op uint32, arg int32, s *State, b *Buffer) bool
+	// View returns the view of a seat, or nil if there is no such seat.
+	View(s *State, seat int32) any
+}
+
+type document interface{ MarshalJSON() ([]byte, error) }
+
+type state[S, A, E any] interface {
+	AppendApply([]E, A) (S, []E, error)
+	AppendLegal([]A, cards.Seat) []A
+	AppendNotation([]byte) []byte
+	Pending() cards.Seats
+}
+
+// game implements Game. The codes need not be decoded, but different actions or events must have different codes.
+type game[S state[S, A, E], A document, E any] struct {
+	parse      func(string) (S, error)
+	read       func([]byte) (A, error)
+	players    func(*S) int
+	distinct   func(S, []A, cards.Seat) []A
+	deal       func(*S, seed.Key) []A
+	view       func(*S, cards.Seat) document
+	result     func(*S) (document, bool)
+	observe    func(*E, cards.Seat) document
+	actionCode func(A) uint32 // of a legal action, with the seat in its lowest three bits; 0 for a deal
+	eventCode  func(*E) uint32
+
+	scratch sync.Pool // of *lists; slices that pass through the functions above cannot stay on the stack
+}
+
+type lists[A, E any] struct {
+	actions []A
+	events  []E
+}
+
+func (g *game[S, A, E]) Call(op uint32, arg int32, from *State, b *Buffer) bool {
+	l, ok := g.scratch.Get().(*lists[A, E])
+	if !ok {
+		l = new(lists[A, E])
+	}
+	b.Position, b.JSON, b.Count = 0, 0, 0
+	l.actions, l.events = l.actions[:0], l.events[:0]
+	ok = g.call(op&^Verbose, op&Verbose != 0, arg, (*S)(unsafe.Pointer(from)), b, l)
+	g.scratch.Put(l)
+	return ok
+}
+
+func (g *game[S, A, E]) View(from *State, seat int32) any {
+	if s := (*S)(unsafe.Pointer(from)); g.has(s, seat) {
+		return g.view(s, cards.Seat(seat))
+	}
+	return nil
+}
+
+func (g *game[S, A, E]) has(s *S, seat int32) bool {
+	return seat >= int32(cards.Spectator) && int(seat) < g.players(s)
+}
+
+func (g *game[S, A, E]) call(op uint32, verbose bool, arg int32, s *S, b *Buffer, l *lists[A, E]) bool {
+	var err error
+	next, seat := (*S)(unsafe.Pointer(&b.State)), cards.Seat(arg)
+	switch op {
+	case Legal, Distinct, View:
+		if !g.has(s, arg) {
+			return false
+		}
+	case Load, ApplyText, Deal:
+		if uint(arg) > uint(len(b.Text)) {
+			return false
+		}
+	}
+	switch op {
+	case Load:
+		*next, err = g.parse(string(b.Text[:arg]))
+		b.Pending = pendingOf((*next).Pending())
+		return err == nil
+	case Legal, Distinct:
+		if op == Legal {
+			l.actions = (*s).AppendLegal(l.actions, seat)
+		} else {
+			l.actions = g.distinct(*s, l.actions, seat)
+		}
+		for i, a := range l.actions {
+			b.Codes[i] = g.actionCode(a)
+		}
+		b.Count = uint32(len(l.actions))
+		return !verbose || b.write(g.appendActions(b.rest(), l.actions))
+	case Apply:
+		// Looking the code up among the legal actions needs no decoder, and rejects everything else.
+		l.actions = (*s).AppendLegal(l.actions, cards.Seat(arg&7))
+		for i, a := range l.actions {
+			if g.actionCode(a) == uint32(arg) {
+				return g.apply(s, l.actions[i:i+1], b, l) && (!verbose && !slices.Contains(b.Codes[:b.Count], 0) || b.write(g.appendEvents(b.rest(), s, l.events)))
+			}
+		}
+	case ApplyText:
+		a, err := g.read(b.Text[:arg])
+		if l.actions = append(l.actions, a); err != nil || !g.apply(s, l.actions, b, l) {
+			return false
+		}
+		b.Action = g.actionCode(a)
+		return b.write(g.appendEvents(b.rest(), s, l.events))
+	case Deal:
+		deals := g.deal(s, seed.Of(string(b.Text[:arg])))
+		if !g.apply(s, deals, b, l) {
+			return false
+		}
+		text := g.appendEvents(append(b.rest(), `{"events":`...), s, l.events)
+		return b.write(append(g.appendActions(append(text, `,"actions":`...), deals), '}'))
+	case View:
+		return b.write(appendJSON(b.rest(), g.view(s, seat)))
+	case Result:
+		result, over := g.result(s)
+		return !over || b.write(appendJSON(b.rest(), result))
+	}
+	return false
+}
+
+// apply applies actions, and writes the new state and the codes of the events.
+func (g *game[S, A, E]) apply(s *S, actions []A, b *Buffer, l *lists[A, E]) bool {
+	next := (*S)(unsafe.Pointer(&b.State))
+	*next = *s
+	for _, a := range actions {
+		var err error
+		if *next, l.events, err = (*next).AppendApply(l.events, a); err != nil {
+			return false
+		}
+	}
+	for i := range l.events {
+		b.Codes[i] = g.eventCode(&l.events[i])
+	}
+	b.Count, b.Pending = uint32(len(l.events)), pendingOf((*next).Pending())
+	b.Position = uint32(len((*next).AppendNotation(b.Text[:0])))
+	return true
+}
+
+func pendingOf(seats cards.Seats) uint32 {
+	if seats.Has(cards.Chance) {
+		return Chance
+	}
+	return uint32(seats)
+}
+
+func (g *game[S, A, E]) appendActions(dst []byte, actions []A) []byte {
+	dst = append(dst, '[')
+	for _, a := range actions {
+		dst = append(appendJSON(dst, a), ',')
+	}
+	return closeList(dst)
+}
+
+// appendEvents writes each event as the spectator's observation, plus those of the seats that see more.
+func (g *game[S, A, E]) appendEvents(dst []byte, s *S, events []E) []byte {
+	dst = append(dst, '[')
+	for i := range events {
+		public := g.observe(&events[i], cards.Spectator)
+		dst = append(appendJSON(append(dst, `{"public":`...), public), `,"private":[`...)
+		for seat := range cards.Seat(g.players(s)) {
+			if own := g.observe(&events[i], seat); own != public {
+				dst = append(append(append(dst, `{"seat":`...), '0'+byte(seat)), `,"observation":`...)
+				dst = append(appendJSON(dst, own), "},"...)
+			}
+		}
+		dst = append(closeList(dst), "},"...)
+	}
+	return closeList(dst)
+}
+
+// closeList ends a JSON array in which every element is followed by a comma.
+func closeList(dst []byte) []byte {
+	if dst[len(dst)-1] == ',' {
+		dst = dst[:len(dst)-1]
+	}
+	return append(dst, ']')
+}
+
+func appendJSON(dst []byte, d document) []byte {
+	text, _ := d.MarshalJSON() // the documents of a valid state always encode
+	return append(dst, text...)
+}
+
+// rest returns the empty part of Text after the notation.
+func (b *Buffer) rest() []byte { return b.Text[b.Position:b.Position] }
+
+// write records a document that was appended to rest, and reports whether it fitted.
+func (b *Buffer) write(text []byte) bool {
+	b.JSON = uint32(len(text))
+	return len(text) <= len(b.Text)-int(b.Position)
+}

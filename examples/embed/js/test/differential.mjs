@@ -1,0 +1,130 @@
+// Compares the reducer, which has a fast path and caches, with the JSON API: node differential.mjs GAME DIR [STEPS]
+// It plays on from the vectors that pair the house rules. STEPS more steps must then leave the memory as it was.
+
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { EngineError, reducer, start } from "cardverse-rules";
+
+const [game, folder, steps = 200_000] = process.argv.slice(2);
+const [rules, engine] = [await reducer(game), await start()];
+
+let seed = 1;
+function random(n) {
+  seed = (Math.imul(seed, 1664525) + 1013904223) >>> 0;
+  return (seed >>> 8) % n;
+}
+const oneOf = (list) => list[random(list.length)];
+
+/** Ruins a value, so that a cache that shares any part of it gives a wrong result later. */
+function ruin(value) {
+  if (typeof value !== "object" || value === null) return;
+  Object.values(value).forEach(ruin);
+  for (const key of Object.keys(value)) value[key] = "ruined";
+}
+
+const outcomes = new Set();
+
+/** Checks that a call gives what the request gives, down to the order of keys and the error, and returns that. */
+async function same(call, type, fields, select) {
+  const response = await engine.call({ ...fields, v: 1, type, game });
+  const failed = ["refused", "unreadable", "failed"].includes(response.type);
+  outcomes.add(`${type} ${failed ? response.type : "ok"}`);
+  let got;
+  try {
+    got = call();
+  } catch (error) {
+    if (!(error instanceof EngineError)) throw error;
+    got = error.answer;
+  }
+  const want = failed ? response : select(response);
+  assert.equal(JSON.stringify(got), JSON.stringify(want), `${type} ${JSON.stringify(fields)}\n${JSON.stringify(got)}\n${JSON.stringify(want)}`);
+  ruin(got);
+  return failed ? undefined : want;
+}
+
+const body = ({ v: _v, type: _type, ...rest }) => rest;
+const apply = (state, action) => same(() => rules.apply(state, action), "apply", { state, action }, body);
+const deal = (state, seed) => same(() => rules.deal(state, seed), "deal", { state, seed }, body);
+const pending = (state) => same(() => rules.pending(state), "status", { state }, (r) => r.pending);
+const result = (state) => same(() => rules.result(state), "status", { state }, (r) => r.result);
+const look = (state, seat) => same(() => rules.view(state, seat), "look", { state, seat }, (r) => r.view);
+const legal = (state, seat, options) => same(() => rules.legal(state, seat, options), "actions", { ...options, state, seat }, (r) => r.actions);
+const sample = (view, seed) => same(() => rules.sample(view, seed), "sample", { view, seed }, (r) => r.state);
+const advance = (view, observations) => same(() => rules.advance(view, observations), "advance", { view, observations }, (r) => r.view);
+const choose = (view, level, seed) => same(() => rules.choose(view, level, seed), "choose", { view, level, seed }, (r) => r.actions[0]);
+
+const SEEDS = ["", "7", "a\nb", '"\\', "\0", "ไพ่", "\ud800", "x".repeat(40_000), 7, null];
+const SEATS = [-3, -2, -1, 0, 1, 3, 5, 6, 8, 256, 2 ** 32, 0.5, -0, "0", true, null, undefined];
+const OPTIONS = [undefined, {}, { distinct: true }, { distinct: 1 }, { distinct: null }, { unknown: true }];
+
+/** Returns a document with one odd change, which may or may not be valid. */
+function odd(value) {
+  const key = oneOf(Object.keys(value));
+  const { [key]: field, ...rest } = value;
+  return oneOf([
+    rest, { ...rest, [key]: field }, { ...value, unknown: 1 }, { ...value, unknown: undefined }, { ...value, v: 2 },
+    { ...value, seat: oneOf(SEATS) }, { ...value, [key]: oneOf([null, [], "", "3c", true]) }, { ...value, [key]: String(field).toUpperCase() },
+    { ...value, [key]: Array.isArray(field) ? oneOf([field.toReversed(), field.slice(1), [...field, ...field]]) : [field] },
+  ]);
+}
+
+async function probe(state, seat, action, events, earlier) {
+  await result(state);
+  await look(state, oneOf(SEATS));
+  await legal(state, oneOf(SEATS), oneOf(OPTIONS));
+  await deal(state, oneOf(SEEDS));
+  await apply(state, odd(action));
+  await apply(state, oneOf(earlier).action);
+  await apply(oneOf(earlier).state, action);
+  await apply(oneOf([` ${state}`, state.toLowerCase(), state.slice(0, -3), `${state}é`, state.repeat(400), "", 1, null]), action);
+  const [view, seen] = [await look(state, seat), rules.observe(events, seat)];
+  for (const v of [view, odd(view)]) {
+    await advance(v, oneOf([seen, seen, seen.slice(1), seen.map(odd), [], null]));
+    await sample(v, oneOf(SEEDS));
+    await choose(v, oneOf(["random", "easy", "normal", "hard", "Hard", "none"]), oneOf(SEEDS));
+  }
+}
+
+const { cases } = JSON.parse(readFileSync(join(folder, "pairs.json")));
+const earlier = [];
+for (const c of cases) {
+  for (let state of [rules.create(c.rules), c.before.notation]) {
+    for (let step = 0; step < 40; step++) {
+      const seat = oneOf(await pending(state));
+      if (seat === undefined) break;
+      if (seat === -2) {
+        ({ state } = await deal(state, `seed ${step}`));
+        continue;
+      }
+      const action = step === 0 && state === c.before.notation ? c.action : oneOf(await legal(state, seat));
+      const next = await apply(state, action);
+      earlier.push({ state, action });
+      if (random(6) === 0) await probe(state, seat, action, next.events, earlier);
+      state = next.state;
+    }
+    await result(state);
+  }
+}
+for (const type of ["apply", "deal", "actions", "look", "advance", "sample", "choose"]) {
+  assert(outcomes.has(`${type} ok`) && outcomes.has(`${type} unreadable`), type);
+}
+assert(outcomes.has("apply refused"));
+await choose(rules.view(earlier[5].state, earlier[5].action.seat), "expert", "seed");
+assert.throws(() => rules.apply(earlier[0].state, { ...earlier[0].action, seat: Number.NaN }), RangeError);
+engine.close();
+
+/** Plays random matches, and returns the memory in use afterwards. */
+function memoryAfter(count) {
+  for (let step = 0, state = rules.create(); step < count; step++) {
+    const [seat] = rules.pending(state);
+    if (seat === undefined) state = rules.create(oneOf(cases).rules);
+    else state = (seat === -2 ? rules.deal(state, String(seed)) : rules.apply(state, oneOf(rules.legal(state, seat)))).state;
+  }
+  globalThis.gc();
+  const { heapUsed, external } = process.memoryUsage();
+  return heapUsed + external;
+}
+const [before, after] = [memoryAfter(100_000), memoryAfter(Number(steps))];
+assert(after - before < 20e6, `${steps} steps took ${after - before} bytes`);
+console.log(`differential: ${earlier.length} steps; memory grew by ${after - before} bytes in ${steps} more`);
