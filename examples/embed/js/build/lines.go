@@ -35,10 +35,12 @@ func dropLines(memory []byte) {
 		}
 	}
 	names := memory[head(3):units]
+	shareWrapperNames(names, list, functions)
 	dropInlining(names, tables, list, functions)
 	dropTypeArguments(names)
 	for i := range functions {
 		f := word(8*i + 4)
+		dropArguments(list[f+44:], word(f+28), int(list[f+43]))
 		for n := range word(f + 28) {
 			needed[word(f+44+4*n)] = true
 		}
@@ -51,6 +53,21 @@ func dropLines(memory []byte) {
 		}
 	}
 	clear(memory[units:head(6)])
+}
+
+// dropArguments clears a function's references to tables that WebAssembly does not need: those for printing arguments in
+// a stack trace, and for asynchronous preemption. The offsets of its pcdata come first, then those of its funcdata.
+func dropArguments(offsets []byte, pcdata, funcdata int) {
+	for _, n := range []int{0, 3} { // PCDATA_UnsafePoint, PCDATA_ArgLiveIndex
+		if n < pcdata {
+			clear(offsets[4*n:][:4])
+		}
+	}
+	for _, n := range []int{5, 6} { // FUNCDATA_ArgInfo, FUNCDATA_ArgLiveInfo
+		if n < funcdata {
+			copy(offsets[4*(pcdata+n):], "\xff\xff\xff\xff")
+		}
+	}
 }
 
 // follow returns where a table ends, and how many instructions it covers. It has pairs of numbers: by how much the value
@@ -66,4 +83,17 @@ func follow(tables []byte, at int) (end, covered int) {
 		covered += int(count)
 	}
 	return at, covered
+}
+
+// coarsenIndex makes the runtime's findfunctab more compressible. For each function it has 16 buckets with the number at
+// which a linear search starts, so any lower number works too.
+func coarsenIndex(memory []byte) {
+	const step = 16
+	buckets := func(function uint32) []byte {
+		return bytes.Repeat(append(binary.LittleEndian.AppendUint32(nil, function), make([]byte, 16)...), 16)
+	}
+	at := bytes.Index(memory, append(buckets(step), buckets(step+1)...))
+	for function := uint32(step); at >= 0 && bytes.HasPrefix(memory[at:], buckets(function)); function++ {
+		at += copy(memory[at:], buckets(function/step*step))
+	}
 }

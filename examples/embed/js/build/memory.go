@@ -17,6 +17,8 @@ func small(program []byte) []byte {
 		if kind == dataSection {
 			memory := memoryOf(data)
 			dropLines(memory)
+			dropShapes(memory)
+			coarsenIndex(memory)
 			segments := segmentsOf(memory)
 			return bytes.Join([][]byte{program[:at+1], binary.AppendUvarint(nil, uint64(len(segments))), segments, program[at+1+n+len(data):]}, nil)
 		}

@@ -1,12 +1,28 @@
 package build
 
-// This file shrinks the runtime's table of function names. Stack traces still name every function that has a frame.
+// This file shrinks the runtime's table of function names. Stack traces still name every function that they show.
 
 import (
 	"bytes"
 	"encoding/binary"
 	"slices"
 )
+
+// shareWrapperNames gives all wrappers of pointer methods one name, which leaves the others unused. Stack traces omit
+// wrappers, but the runtime needs a name of that form for its message about a nil receiver.
+func shareWrapperNames(names, list []byte, functions int) {
+	var shared []byte
+	for i := range functions {
+		f := list[binary.LittleEndian.Uint32(list[8*i+4:]):]
+		name, _, _ := bytes.Cut(names[binary.LittleEndian.Uint32(f[4:]):], []byte{0})
+		if f[40] != 0 && bytes.Contains(name, []byte(".(*")) && !bytes.HasPrefix(name, []byte("runtime.")) { // the funcID
+			if shared == nil {
+				shared = f[4:8]
+			}
+			copy(f[4:], shared)
+		}
+	}
+}
 
 // dropInlining clears the lists of inlined calls, and the names that no function has. Wrappers and the runtime's special
 // functions keep their lists, without names, because recover counts the calls that are inlined into a wrapper.
@@ -94,5 +110,25 @@ func dropTypeArguments(names []byte) {
 			n += copy(name[n:], name[last:])
 			clear(name[n:])
 		}
+	}
+}
+
+// dropShapes overwrites the type arguments in the names of types. Only the messages of panics show these names. Each one
+// follows its length, and ends before the flags of the next.
+func dropShapes(memory []byte) {
+	const longest = 1 << 13
+	for {
+		at := bytes.Index(memory, []byte("go.shape."))
+		if at < 0 {
+			return
+		}
+		end := at + bytes.IndexFunc(memory[at:], func(r rune) bool { return r < ' ' })
+		for start := at - 1; start >= max(0, at-longest); start-- {
+			if length, n := binary.Uvarint(memory[start:]); n > 0 && start+n+int(length) == end {
+				copy(memory[at:], bytes.Repeat([]byte("."), end-at))
+				break
+			}
+		}
+		memory = memory[max(end, at+1):]
 	}
 }
