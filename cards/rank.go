@@ -44,7 +44,7 @@ func (r Rank) String() string {
 
 // rankOfLetter maps a digit or letter to a rank. D means queen in the rank
 // position and diamonds in the suit position.
-var rankOfLetter = [128]Rank{
+var rankOfLetter = [256]Rank{
 	'3': Three, '4': Four, '5': Five, '6': Six, '7': Seven, '8': Eight, '9': Nine, 'T': Ten, 't': Ten,
 	'V': Jack, 'v': Jack, 'J': Jack, 'j': Jack, 'D': Queen, 'd': Queen, 'Q': Queen, 'q': Queen,
 	'R': King, 'r': King, 'K': King, 'k': King, 'A': Ace, 'a': Ace, '2': Two,

@@ -36,12 +36,10 @@ func (s Seat) String() string {
 // ParseSeat reads the number of a seat, from 0 to [MaxSeat]. The error is a *[ParseError].
 func ParseSeat(text string) (Seat, error) { return parseSeat(text, 0) }
 
-// parseSeat reads the number of a seat from low on.
+// parseSeat parses a seat number from low to MaxSeat.
 func parseSeat(text string, low Seat) (Seat, error) {
-	for seat := low; seat <= MaxSeat; seat++ {
-		if strconv.Itoa(int(seat)) == text {
-			return seat, nil
-		}
+	if n, err := strconv.Atoi(text); err == nil && int(low) <= n && n <= int(MaxSeat) && strconv.Itoa(n) == text {
+		return Seat(n), nil
 	}
 	msg := "a whole number from " + strconv.Itoa(int(low)) + " to " + strconv.Itoa(int(MaxSeat)) + " is expected"
 	return 0, ParseError{Code: CodeRange, Msg: msg}.In(text)

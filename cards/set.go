@@ -4,6 +4,7 @@ import (
 	"iter"
 	"math/bits"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/cardverse/rules/cards/internal/plain"
 )
@@ -152,13 +153,20 @@ func ParseSorted(text, sep string) (Set, error) {
 }
 
 func parseSet(text, sep string, sorted bool) (Set, *ParseError) {
-	sep, _ = plain.Trim(sep[plain.Modifiers(sep):]) // the preceding card consumes the modifiers
+	if sep != "" {
+		sep, _ = plain.Trim(sep[plain.Modifiers(sep):]) // the preceding card consumes the modifiers
+	}
 	at := plain.Skip(text, 0)
 	if strings.HasPrefix(text[at:], "-") && plain.Skip(text, at+1) == len(text) {
 		return 0, nil
 	}
 	var set Set
 	for {
+		if sep == "" && !sorted {
+			if set, at = addAdjacent(set, text, at); at == len(text) && set != 0 {
+				return set, nil
+			}
+		}
 		c, end, p := cutCard(text, at)
 		switch {
 		case p != nil:
@@ -176,4 +184,22 @@ func parseSet(text, sep string, sorted bool) (Set, *ParseError) {
 			at = plain.Skip(text, at+len(sep))
 		}
 	}
+}
+
+// addAdjacent adds the run of unseparated ASCII cards at text[at:] to set, and returns the offset of the first card
+// that it leaves to cutCard: a duplicate, or one that is followed by whitespace or a modifier. Positions consist mostly
+// of such runs, so the loop makes no calls.
+func addAdjacent(set Set, text string, at int) (Set, int) {
+	for at+1 < len(text) {
+		r, suit := rankOfLetter[text[at]], at+1
+		if text[at] == '1' && text[suit] == '0' && suit+1 < len(text) {
+			r, suit = Ten, suit+1
+		}
+		card := Set(suitBit[text[suit]]) << (4 * r & 63) & Deck
+		if card&^set == 0 || suit+1 < len(text) && text[suit+1]-'!' >= utf8.RuneSelf-'!' {
+			break
+		}
+		set, at = set|card, suit+1
+	}
+	return set, at
 }

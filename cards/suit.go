@@ -19,6 +19,9 @@ const NumSuits = 4
 
 const suitText = "cdhs"
 
+// suitBit maps the letter of a suit s to 1<<s, and other bytes to 0.
+var suitBit = [256]uint8{'c': 1 << Clubs, 'd': 1 << Diamonds, 'h': 1 << Hearts, 's': 1 << Spades}
+
 // Valid reports whether s is one of the four suits.
 func (s Suit) Valid() bool { return s < NumSuits }
 

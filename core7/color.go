@@ -56,15 +56,8 @@ func cutColor(text string) (c Color, size int) {
 	if 'Ａ' <= letter && letter <= 'ｚ' {
 		letter += 'A' - 'Ａ'
 	}
-	return colorOf(byte(min(letter, utf8.RuneSelf))), size
+	return colorOf[min(letter, utf8.RuneSelf)], size
 }
 
-// colorOf finds the color of a letter in any case, 0 if there is none.
-func colorOf(letter byte) Color {
-	for c := Red; c <= Gray; c++ {
-		if letter&^0x20 == colorLetter[c] {
-			return c
-		}
-	}
-	return 0
-}
+// colorOf maps a letter in either case to its color, and other bytes to 0.
+var colorOf = [256]Color{'R': Red, 'r': Red, 'G': Green, 'g': Green, 'B': Blue, 'b': Blue, 'X': Gray, 'x': Gray}

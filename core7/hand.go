@@ -19,6 +19,9 @@ func (c Color) one() uint16 {
 	return 1 << (4*c - 4)
 }
 
+// oneOf is Color.one as a table, for parsers, in which its branch would be unpredictable.
+var oneOf = [8]uint16{Red: 1, Green: 1 << 4, Blue: 1 << 8, Gray: 1 << 12}
+
 // HandOf makes a hand of the given colors, in any order. It ignores values that are not colors.
 func HandOf(colors ...Color) Hand {
 	var h Hand

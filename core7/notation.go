@@ -51,14 +51,22 @@ func parseHand(text string) (Hand, error) {
 	}
 	var h Hand
 	for i := 0; i < len(text); {
-		c, size := cutColor(text[i:])
+		c, size := colorOf[text[i]], 1
+		if c == 0 {
+			if next := notation.Skip(text, i); i > 0 && next > i {
+				i = next
+				continue
+			}
+			c, size = cutColor(text[i:])
+		}
 		switch {
 		case c == 0:
 			return Hand{}, fault(i, cards.CodeUnknown, "unknown color letter: expected R, G, B or X (gray)")
-		case h.Count(c) == maxCount:
+		case ^h.n&(maxCount*oneOf[c&7]) == 0: // the count is maxCount
 			return Hand{}, fault(i, cards.CodeRange, "too many cards of a color")
 		}
-		h, i = h.With(c), notation.Skip(text, i+size)
+		h.n += oneOf[c&7]
+		i += size
 	}
 	return h, nil
 }
@@ -236,44 +244,58 @@ func ParseState(text string) (State, error) {
 	return notation.Read(text, notation.Position, parseState)
 }
 
+// The fields of a position after the version.
+const (
+	rulesField = 1 + iota
+	handsField
+	locksField
+	roundsField
+	numFields
+)
+
 func parseState(text string) (State, error) {
-	var (
-		rules  Rules
-		hands  [NumSeats]Hand
-		locks  [NumSeats]Color
-		rounds pile
-	)
-	parsers := [...]func(field string) error{
-		func(field string) (err error) { rules, err = parseRules(field); return err },
-		func(field string) (err error) { hands, err = parsePair(field, parseHand); return err },
-		func(field string) (err error) { locks, err = parsePair(field, parseLock); return err },
-		func(field string) (err error) { rounds, err = parsePile(field); return err },
-	}
-	fields, offsets, err := notation.ReadFields(text, version, 1+len(parsers))
+	fields, offsets, err := notation.ReadFields(text, version, numFields)
 	if err != nil {
 		return State{}, err
 	}
-	for i, parse := range parsers {
-		if err := parse(fields[1+i]); err != nil {
-			return State{}, notation.ShiftOffset(err, offsets[1+i])
-		}
+	rules, err := parseRules(fields[rulesField])
+	if err != nil {
+		return State{}, notation.ShiftOffset(err, offsets[rulesField])
 	}
-	s, field, err := stateOf(rules, hands, locks, rounds)
+	hand0, hand1, err := parsePair(fields[handsField], parseHand)
+	if err != nil {
+		return State{}, notation.ShiftOffset(err, offsets[handsField])
+	}
+	lock0, lock1, err := parsePair(fields[locksField], parseLock)
+	if err != nil {
+		return State{}, notation.ShiftOffset(err, offsets[locksField])
+	}
+	rounds, err := parsePile(fields[roundsField])
+	if err != nil {
+		return State{}, notation.ShiftOffset(err, offsets[roundsField])
+	}
+	s, field, err := stateOf(rules, holding(0).withHand(0, hand0).withHand(1, hand1).withLock(0, lock0).withLock(1, lock1), rounds)
 	if err != nil {
 		return State{}, notation.ShiftOffset(err, offsets[field])
 	}
 	return s, nil
 }
 
-// stateOf makes the state that a text tells of. If there is none, it says in which field, and where in it.
-func stateOf(r Rules, hands [NumSeats]Hand, locks [NumSeats]Color, p pile) (s State, field int, err error) {
-	const handsField, locksField, roundsField = 2, 3, 4
-	var h holding
-	for seat := range cards.Seat(NumSeats) {
-		if hands[seat].Len() > HandSize {
-			return s, handsField, fault(0, cards.CodeState, "a hand has more than seven cards")
+// cut is strings.Cut for a one-byte separator. It is faster on the short fields of a position.
+func cut(text string, sep byte) (before, after string, found bool) {
+	for i := range len(text) {
+		if text[i] == sep {
+			return text[:i], text[i+1:], true
 		}
-		h = h.withHand(seat, hands[seat]).withLock(seat, locks[seat])
+	}
+	return text, "", false
+}
+
+// stateOf returns the state with the parsed fields. If there is none, it returns the offending field and an error with
+// an offset in that field.
+func stateOf(r Rules, h holding, p pile) (s State, field int, err error) {
+	if h.hand(0).Len() > HandSize || h.hand(1).Len() > HandSize {
+		return s, handsField, fault(0, cards.CodeState, "a hand has more than seven cards")
 	}
 	s, at, why := rebuild(r, h, p)
 	switch {
@@ -317,26 +339,26 @@ func ParseRules(text string) (Rules, error) { return notation.Read(text, "rules"
 
 func parseRules(text string) (Rules, error) {
 	for c := range numCycles {
-		if strings.EqualFold(text, cycleText[c]) {
+		if text == cycleText[c] || strings.EqualFold(text, cycleText[c]) {
 			return Rules{c}, nil
 		}
 	}
 	return Rules{}, fault(0, cards.CodeUnknown, "expected one of RGB, RBG")
 }
 
-// parsePair reads one value for each seat.
-func parsePair[T any](text string, parse func(string) (T, error)) (pair [NumSeats]T, err error) {
-	first, second, ok := strings.Cut(text, "/")
+// parsePair parses one value for each seat.
+func parsePair[T any](text string, parse func(string) (T, error)) (first, second T, err error) {
+	before, after, ok := cut(text, '/')
 	if !ok {
-		return pair, fault(len(text), cards.CodeSyntax, "expected two values separated by a slash")
+		return first, second, fault(len(text), cards.CodeSyntax, "expected two values separated by a slash")
 	}
-	if pair[0], err = parse(first); err != nil {
-		return pair, err
+	if first, err = parse(before); err != nil {
+		return first, second, err
 	}
-	if pair[1], err = parse(second); err != nil {
-		return pair, notation.ShiftOffset(err, len(first)+1)
+	if second, err = parse(after); err != nil {
+		err = notation.ShiftOffset(err, len(before)+1)
 	}
-	return pair, nil
+	return first, second, err
 }
 
 func parseLock(text string) (Color, error) {
@@ -346,40 +368,52 @@ func parseLock(text string) (Color, error) {
 	return parseLetter(text)
 }
 
-// parsePile reads the rounds of the pile.
+// parsePile parses the rounds of the pile, such as RG:B,XX.
 func parsePile(text string) (pile, error) {
 	var p pile
 	if text == "-" {
 		return p, nil
 	}
-	for rest, more := text, true; more; {
+	for n, rest, more := 0, text, true; more; n++ {
 		at := len(text) - len(rest)
 		var word string
-		word, rest, more = strings.Cut(rest, ",")
-		if p.count() == HandSize {
+		word, rest, more = cut(rest, ',')
+		if n == HandSize {
 			return 0, fault(at, cards.CodeRange, "a match has at most seven rounds")
 		}
-		var letters [3]Color
-		for i, place := range [...]int{0, 1, 3} {
-			if place == 3 && len(word) == 2 {
-				break
-			}
-			if place == 3 && word[2] != ':' {
-				return 0, fault(at+2, cards.CodeSyntax, "expected a colon before the discard")
-			}
-			if place >= len(word) {
-				return 0, fault(at+len(word), cards.CodeEnd, "expected a color letter")
-			}
-			if letters[i] = colorOf(word[place]); letters[i] == 0 {
-				return 0, fault(at+place, cards.CodeUnknown, "unknown color letter: expected R, G, B or X (gray)")
-			}
-		}
-		if len(word) > 4 {
+		first, second, discarded := colorAt(word, 0), colorAt(word, 1), colorAt(word, 3)
+		switch {
+		case first == 0:
+			return 0, letterError(word, at, 0)
+		case second == 0:
+			return 0, letterError(word, at, 1)
+		case len(word) == 2:
+		case word[2] != ':':
+			return 0, fault(at+2, cards.CodeSyntax, "expected a colon before the discard")
+		case discarded == 0:
+			return 0, letterError(word, at, 3)
+		case len(word) > 4:
 			return 0, fault(at+4, cards.CodeSyntax, "expected a comma between rounds")
 		}
-		p = p.with(letters[0], letters[1]).withDiscard(letters[2])
+		p |= roundOf(first, second, discarded) << (n * roundBits)
 	}
 	return p, nil
+}
+
+// colorAt returns the color of the letter word[i], or 0 if there is none.
+func colorAt(word string, i int) Color {
+	if i >= len(word) {
+		return 0
+	}
+	return colorOf[word[i]]
+}
+
+// letterError returns the error for a missing or unknown letter word[i], where word starts at offset at.
+func letterError(word string, at, i int) error {
+	if i >= len(word) {
+		return fault(at+len(word), cards.CodeEnd, "expected a color letter")
+	}
+	return fault(at+i, cards.CodeUnknown, "unknown color letter: expected R, G, B or X (gray)")
 }
 
 // String returns the observation in a short text for logs, as in 0:locked, 0:locked=R, revealed=RG, ended=C10.

@@ -28,6 +28,11 @@ func (p pile) round(i int) (played [NumSeats]Color, discarded Color) {
 	return [NumSeats]Color{Color(p & 7), Color(p >> 3 & 7)}, Color(p >> 6 & 7)
 }
 
+// roundOf returns a pile of one round.
+func roundOf(first, second, discarded Color) pile {
+	return pile(first) | pile(second)<<3 | pile(discarded)<<6
+}
+
 // with returns the pile with one more round, in which nothing is discarded yet.
 func (p pile) with(first, second Color) pile {
 	return p | (pile(first)|pile(second)<<3)<<(p.count()*roundBits&63)

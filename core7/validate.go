@@ -66,20 +66,26 @@ func (s State) due() Clause {
 	return result.By
 }
 
-// rebuild plays the match that led to these hands, locks and rounds. If there is none it says why, and where: -1
-// stands for the hands, the number of rounds for the locks.
+// rebuild replays the match that led to these hands, locks and rounds. If there is none, it returns the reason and the
+// index of the offending round: -1 for the hands, or the number of rounds for the locks. The colors played must be
+// valid.
 func rebuild(r Rules, h holding, p pile) (s State, at int, why Reason) {
 	s = State{board: board{rules: r, phase: Choosing}}
 	rounds := min(p.count(), HandSize)
-	for seat := range cards.Seat(NumSeats) {
-		chosen := h.hand(seat)
-		for i := range rounds {
-			played, discarded := p.round(i)
-			chosen = chosen.With(played[seat])
-			if seat == r.loser(played) {
-				chosen = chosen.With(discarded)
-			}
+	var spent [NumSeats]Hand // at most two cards per round, so no count overflows
+	for i := range rounds {
+		played, discarded := p.round(i)
+		spent[0].n += oneOf[played[0]&7]
+		spent[1].n += oneOf[played[1]&7]
+		if loser := r.loser(played); loser != cards.Nobody {
+			spent[loser&1].n += oneOf[discarded&7]
 		}
+	}
+	for seat := range cards.Seat(NumSeats) {
+		if h.hand(seat).Len()+spent[seat].Len() > HandSize {
+			return s, -1, ErrHandSize
+		}
+		chosen := Hand{h.hand(seat).n + spent[seat].n}
 		if chosen != (Hand{}) {
 			if s, why = s.step(Choose(seat, chosen)); why != 0 {
 				return s, -1, why
@@ -88,11 +94,11 @@ func rebuild(r Rules, h holding, p pile) (s State, at int, why Reason) {
 	}
 	for i := range rounds {
 		played, discarded := p.round(i)
-		for seat := range cards.Seat(NumSeats) {
-			if s, why = s.step(Lock(seat, played[seat])); why != 0 {
-				return s, i, why
-			}
+		if s.phase != Locking { // the only possible objection: the chosen hands include every card played
+			return s, i, s.check(Lock(0, played[0]))
 		}
+		s.holding = s.holding.withLock(0, played[0]).withLock(1, played[1])
+		s = s.reveal()
 		if discarded != 0 { // of a tie, too: step refuses it
 			if s, why = s.step(Discard(max(r.loser(played), 0), discarded)); why != 0 {
 				return s, i, why

@@ -264,21 +264,17 @@ func ParseState(text string) (State, error) {
 	return notation.Read(text, notation.Position, parseState)
 }
 
-// parseState reads the fields one after the other. None of them may say more than the State keeps: that would be lost, or
-// contradict the rest.
+// parseState parses the fields in order. It rejects a field that contains more than a State can store, which would be
+// lost or contradict the other fields.
 func parseState(text string) (State, error) {
-	parsers := [...]func(*State, string) error{
-		parseOptions, parseRound, parseHands, parseShown, parseTop, parseTurn, parsePassed, parseOrder,
-		parsePlaces, parseBefore, parsePoints, parseExchange,
-	}
-	fields, offsets, err := notation.ReadFields(text, version, 1+len(parsers))
+	fields, offsets, err := notation.ReadFields(text, version, 13)
 	if err != nil {
 		return State{}, err
 	}
 	var s State
-	for i, parse := range parsers {
-		if err := parse(&s, fields[1+i]); err != nil {
-			return State{}, notation.ShiftOffset(err, offsets[1+i])
+	for i := 1; i < len(fields); i++ {
+		if err := s.parseField(i, fields[i]); err != nil {
+			return State{}, notation.ShiftOffset(err, offsets[i])
 		}
 	}
 	s.derive()
@@ -286,6 +282,57 @@ func parseState(text string) (State, error) {
 		return State{}, fault(0, cards.CodeState, strings.TrimPrefix(err.Error(), "president: "))
 	}
 	return s, nil
+}
+
+// parseField parses field i of a position; field 0 is the version. A table of functions would move s to the heap.
+func (s *State) parseField(i int, text string) (err error) {
+	switch i {
+	case 1:
+		err = parseOptions(s, text)
+	case 2:
+		err = parseRound(s, text)
+	case 3:
+		err = parseHands(s, text)
+	case 4:
+		err = parseShown(s, text)
+	case 5:
+		err = parseTop(s, text)
+	case 6:
+		err = parseTurn(s, text)
+	case 7:
+		err = parsePassed(s, text)
+	case 8:
+		err = parseOrder(s, text)
+	case 9:
+		s.places, err = s.placeList(text)
+	case 10:
+		s.previous, err = s.placeList(text)
+	case 11:
+		err = parsePoints(s, text)
+	case 12:
+		err = parseExchange(s, text)
+	}
+	return err
+}
+
+// cut is strings.Cut for a one-byte separator. It is faster on the short fields of a position.
+func cut(text string, sep byte) (before, after string, found bool) {
+	for i := range len(text) {
+		if text[i] == sep {
+			return text[:i], text[i+1:], true
+		}
+	}
+	return text, "", false
+}
+
+// indexEither returns the offset of the first a or b in text, or -1.
+func indexEither(text string, a, b byte) int {
+	for i := range len(text) {
+		if text[i] == a || text[i] == b {
+			return i
+		}
+	}
+	return -1
 }
 
 // derive fills in what the text does not say because it follows from the rest.
@@ -361,12 +408,12 @@ func (r *Rules) UnmarshalText(text []byte) error { return notation.UnmarshalText
 func ParseRules(text string) (Rules, error) { return notation.Read(text, "rules", parseRules) }
 
 func parseRules(text string) (Rules, error) {
-	cross := strings.IndexAny(text, "xX")
-	if cross < 0 || !strings.ContainsAny(text[cross:], "+-") {
+	cross := indexEither(text, 'x', 'X')
+	if cross < 0 || indexEither(text[cross:], '+', '-') < 0 {
 		return Rules{}, fault(0, cards.CodeSyntax, "expected rules such as 4x3+last")
 	}
 	players, rest := text[:cross], text[cross+1:]
-	at := strings.IndexAny(rest, "+-")
+	at := indexEither(rest, '+', '-')
 	var r Rules
 	var err error
 	if r.Players, err = notation.ParseNumber(players, MinPlayers, MaxPlayers); err != nil {
@@ -376,7 +423,7 @@ func parseRules(text string) (Rules, error) {
 		return Rules{}, notation.ShiftOffset(err, len(players)+1)
 	}
 	r.Revolution = rest[at] == '+'
-	leader, house, more := strings.Cut(rest[at+1:], ",")
+	leader, house, more := cut(rest[at+1:], ',')
 	if r.Leader, err = notation.ReadName(leader, LeaderLast, numLeaders-1); err != nil {
 		return Rules{}, notation.ShiftOffset(err, len(players)+1+at+1)
 	}
@@ -438,13 +485,13 @@ func parseHouse(text string) (h house, err error) {
 // cutOption cuts text at the comma after its first house rule. A comma before more ranks, as in enders=8,2, is part of
 // the rule.
 func cutOption(text string) (word, rest string, more bool) {
-	word, rest, more = strings.Cut(text, ",")
-	name, _, valued := strings.Cut(word, "=")
+	word, rest, more = cut(text, ',')
+	name, _, valued := cut(word, '=')
 	if !valued || strings.ToLower(strings.TrimSpace(name)) != "enders" {
 		return word, rest, more
 	}
 	for more {
-		next, after, found := strings.Cut(rest, ",")
+		next, after, found := cut(rest, ',')
 		if _, err := cards.ParseRanks(next); err != nil {
 			break
 		}
@@ -455,7 +502,7 @@ func cutOption(text string) (word, rest string, more bool) {
 
 // parseOption reads a house rule.
 func parseOption(text string) (o *option, h house, err error) {
-	name, value, valued := strings.Cut(text, "=")
+	name, value, valued := cut(text, '=')
 	known := ""
 	for i := range options {
 		o = &options[i]
@@ -489,7 +536,7 @@ func (o *option) parse(value string) (house, error) {
 }
 
 func parseRound(s *State, text string) error {
-	round, phase, ok := strings.Cut(text, ":")
+	round, phase, ok := cut(text, ':')
 	if !ok {
 		return fault(len(text), cards.CodeSyntax, "expected a round and phase such as 2:playing")
 	}
@@ -510,8 +557,12 @@ func eachSeat(s *State, text string, parse func(seat cards.Seat, word string) er
 		if !more {
 			return fault(len(text), cards.CodeEnd, "expected one value for each seat")
 		}
-		var word string
-		word, rest, more = strings.Cut(rest, "/")
+		word, end := rest, strings.IndexByte(rest, '/') // faster than cut on a hand
+		if more = end >= 0; more {
+			word, rest = rest[:end], rest[end+1:]
+		} else {
+			rest = ""
+		}
 		if err := parse(seat, word); err != nil {
 			return notation.ShiftOffset(err, at)
 		}
@@ -563,7 +614,7 @@ func parseTop(s *State, text string) error {
 	if text == "-" {
 		return nil
 	}
-	owner, set, ok := strings.Cut(text, "=")
+	owner, set, ok := cut(text, '=')
 	if !ok {
 		return fault(len(text), cards.CodeSyntax, "expected a seat and its set such as 1=5c5d")
 	}
@@ -590,35 +641,33 @@ func parseTurn(s *State, text string) (err error) {
 	return err
 }
 
-// seatList reads the numbers of different players, and as Nobody a dot, if there may be one.
-func (s *State) seatList(text string, dots bool) (list []cards.Seat, err error) {
+// seatList parses a list of distinct players and returns them as a set and as places in list order. If dots is true, a
+// dot leaves a place free.
+func (s *State) seatList(text string, dots bool) (seats seatBits, places Places, err error) {
 	if text == "-" {
-		return nil, nil
+		return 0, Places{}, nil
 	}
 	if text == "" {
-		return nil, fault(0, cards.CodeEnd, "expected seats, or - for none")
+		return 0, Places{}, fault(0, cards.CodeEnd, "expected seats, or - for none")
 	}
-	var seen seatBits
 	for i := range len(text) {
 		if dots && text[i] == '.' {
-			list = append(list, cards.Nobody)
 			continue
 		}
 		seat, err := s.parsePlayer(text[i : i+1])
 		if err != nil {
-			return nil, notation.ShiftOffset(err, i)
+			return 0, Places{}, notation.ShiftOffset(err, i)
 		}
-		if seen&bit(seat) != 0 {
-			return nil, fault(i, cards.CodeSeat, "duplicate seat")
+		if seats&bit(seat) != 0 {
+			return 0, Places{}, fault(i, cards.CodeSeat, "duplicate seat")
 		}
-		seen |= bit(seat)
-		list = append(list, seat)
+		seats, places = seats|bit(seat), places.with(seat, i+1)
 	}
-	return list, nil
+	return seats, places, nil
 }
 
-func parsePassed(s *State, text string) error {
-	if at := strings.IndexAny(text, "xX"); at >= 0 { // H3
+func parsePassed(s *State, text string) (err error) {
+	if at := indexEither(text, 'x', 'X'); at >= 0 { // H3
 		seat, err := s.parsePlayer(text[at+1:])
 		if err != nil {
 			return notation.ShiftOffset(err, at+1)
@@ -628,39 +677,21 @@ func parsePassed(s *State, text string) error {
 		}
 		text = text[:at]
 	}
-	list, err := s.seatList(text, false)
-	for _, seat := range list {
-		s.passed |= bit(seat)
-	}
+	s.passed, _, err = s.seatList(text, false)
 	return err
 }
 
 func parseOrder(s *State, text string) error {
-	s.reversed = strings.EqualFold(text, "r")
-	if !s.reversed && !strings.EqualFold(text, "n") {
+	s.reversed = text == "r" || text == "R"
+	if !s.reversed && text != "n" && text != "N" {
 		return fault(0, cards.CodeUnknown, "expected the rank order n (normal) or r (reversed)")
 	}
 	return nil
 }
 
-func (s *State) placeList(text string) (p Places, err error) {
-	list, err := s.seatList(text, true)
-	for i, seat := range list {
-		if seat != cards.Nobody {
-			p = p.with(seat, i+1)
-		}
-	}
-	return p, err
-}
-
-func parsePlaces(s *State, text string) (err error) {
-	s.places, err = s.placeList(text)
-	return err
-}
-
-func parseBefore(s *State, text string) (err error) {
-	s.previous, err = s.placeList(text)
-	return err
+func (s *State) placeList(text string) (Places, error) {
+	_, places, err := s.seatList(text, true)
+	return places, err
 }
 
 func parsePoints(s *State, text string) error {
@@ -681,8 +712,8 @@ func parseExchange(s *State, text string) error {
 		if i == len(list) || list[i].giver == cards.Nobody {
 			return fault(at, cards.CodeState, "no pair of seats makes this exchange")
 		}
-		word, after, more := strings.Cut(rest, ",")
-		gift, back, ok := strings.Cut(word, ">")
+		word, after, more := cut(rest, ',')
+		gift, back, ok := cut(word, '>')
 		if !ok {
 			return fault(at+len(word), cards.CodeSyntax, "expected an exchange such as 2s2h>3d4c")
 		}

@@ -2,7 +2,6 @@ package president
 
 import (
 	"math/bits"
-	"slices"
 
 	"github.com/cardverse/rules/cards"
 )
@@ -34,12 +33,31 @@ func (s State) Validate() error {
 	if err := s.Rules().Validate(); err != nil {
 		return err
 	}
-	for _, check := range [...]func(*State) (Clause, string){
-		checkRound, checkCards, checkPlaces, checkPoints, checkTrick, checkStart, checkExchange, checkBeats,
-	} {
-		if clause, broken := check(&s); clause != 0 {
-			return &InvalidError{clause, broken}
-		}
+	// Each check relies on the earlier ones. A table of functions would move s to the heap.
+	clause, broken := checkRound(&s)
+	if clause == 0 {
+		clause, broken = checkCards(&s)
+	}
+	if clause == 0 {
+		clause, broken = checkPlaces(&s)
+	}
+	if clause == 0 {
+		clause, broken = checkPoints(&s)
+	}
+	if clause == 0 {
+		clause, broken = checkTrick(&s)
+	}
+	if clause == 0 {
+		clause, broken = checkStart(&s)
+	}
+	if clause == 0 {
+		clause, broken = checkExchange(&s)
+	}
+	if clause == 0 {
+		clause, broken = checkBeats(&s)
+	}
+	if clause != 0 {
+		return &InvalidError{clause, broken}
 	}
 	return nil
 }
@@ -74,9 +92,10 @@ func checkCards(s *State) (Clause, string) {
 		return P2, "a card is not in the deck or was played without being dealt"
 	}
 	fresh := s.round == 0
+	each, extra := deckSize/s.players, deckSize%s.players // as in Rules.HandSize
 	var dealt cards.Set
 	for seat := range cards.Seat(s.players) {
-		size := s.Rules().HandSize(seat)
+		size := int(each) + truth(uint8(seat) < extra)
 		if fresh || s.dealt > 0 && seat >= cards.Seat(s.dealt) {
 			size = 0
 		}
@@ -209,8 +228,11 @@ func checkPoints(s *State) (Clause, string) {
 			return P20, "points belong to a seat that is not in the match"
 		}
 	}
-	slices.Sort(left[:n])
-	slices.Reverse(left[:n])
+	for i := 1; i < n; i++ { // insertion sort, descending; slices.Sort would add kilobytes to WebAssembly builds
+		for j := i; j > 0 && left[j] > left[j-1]; j-- {
+			left[j], left[j-1] = left[j-1], left[j]
+		}
+	}
 	sum, most := 0, 0
 	for i, points := range left[:n] {
 		sum += int(points)
@@ -309,8 +331,8 @@ func checkTurn(s *State) (Clause, string) {
 		return 0, ""
 	}
 	between := true // the owner and the turn, going round
-	for i := range cards.Seat(s.players - 1) {
-		seat := (s.owner + 1 + i) % cards.Seat(s.players)
+	all := seatBits(1)<<s.players - 1
+	for seat := all.next(s.owner); seat != s.owner; seat = all.next(seat) {
 		switch {
 		case seat == s.turn:
 			between = false

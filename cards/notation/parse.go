@@ -46,6 +46,11 @@ func Locate(err error, input string) error {
 // ParseNumber parses a decimal integer in [low, high] with no plus sign or
 // leading zeros. The error is a *[cards.ParseError] with [cards.CodeRange].
 func ParseNumber(text string, low, high int) (int, error) {
+	if len(text) == 1 {
+		if n := int(text[0] - '0'); n < 10 && low <= n && n <= high {
+			return n, nil
+		}
+	}
 	n, err := strconv.Atoi(text)
 	if err != nil || strconv.Itoa(n) != text || n < low || n > high {
 		msg := "a whole number from " + strconv.Itoa(low) + " to " + strconv.Itoa(high) + " is expected"
@@ -62,17 +67,29 @@ func Skip(text string, at int) int { return plain.Skip(text, max(at, 0)) }
 // them with their offsets. The first must match version, such as "core7/1". The
 // error is a *[cards.ParseError].
 func ReadFields(text, version string, n int) (fields []string, offsets []int, err error) {
-	room := min(max(n, 0), len(text))
-	fields, offsets = make([]string, 0, room), make([]int, 0, room)
+	return new(fieldBuffer).read(text, version, n) // small enough to inline, so the buffer is on the caller's stack
+}
+
+// fieldBuffer is the initial storage for the results of ReadFields.
+type fieldBuffer struct {
+	fields  [13]string
+	offsets [13]int
+}
+
+func (b *fieldBuffer) read(text, version string, n int) (fields []string, offsets []int, err error) {
+	fields, offsets = b.fields[:0], b.offsets[:0]
 	for at := plain.Skip(text, 0); at < len(text); {
 		end := plain.Word(text, at)
 		switch {
-		case len(fields) == 0 && !strings.EqualFold(text[at:end], version):
+		case len(fields) == 0 && text[at:end] != version && !strings.EqualFold(text[at:end], version):
 			return nil, nil, fault(at, cards.CodeVersion, strange(text[at:end], version))
 		case len(fields) == n:
 			return nil, nil, fault(at, cards.CodeTrailing, strconv.Itoa(n)+" fields are expected")
 		}
 		fields, offsets = append(fields, text[at:end]), append(offsets, at)
+		if end < len(text) && text[end] == ' ' { // the usual separator
+			end++
+		}
 		at = plain.Skip(text, end)
 	}
 	if len(fields) < n {

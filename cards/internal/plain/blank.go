@@ -2,6 +2,7 @@
 package plain
 
 import (
+	"math/bits"
 	"strings"
 	"unicode/utf8"
 )
@@ -21,18 +22,36 @@ func Skip(text string, at int) int {
 
 func skip(text string, at int) int {
 	for at < len(text) {
-		r, size := utf8.DecodeRuneInString(text[at:])
-		if r != ' ' && (r < '\t' || r > '\r') && (size == 1 || !strings.ContainsRune(wide, r)) {
-			break
+		switch c := text[at]; {
+		case c == ' ' || '\t' <= c && c <= '\r':
+			at++
+		case c < utf8.RuneSelf:
+			return at
+		default:
+			r, size := utf8.DecodeRuneInString(text[at:])
+			if size == 1 || !strings.ContainsRune(wide, r) {
+				return at
+			}
+			at += size
 		}
-		at += size
 	}
 	return at
 }
 
 // Word returns the offset of the first whitespace character at or after at.
 func Word(text string, at int) int {
-	for at < len(text) && Skip(text, at) == at {
+	const ones = 0x0101010101010101
+	for at+8 <= len(text) { // skips printable ASCII eight bytes at a time
+		b := text[at : at+8]
+		word := uint64(b[0]) | uint64(b[1])<<8 | uint64(b[2])<<16 | uint64(b[3])<<24 |
+			uint64(b[4])<<32 | uint64(b[5])<<40 | uint64(b[6])<<48 | uint64(b[7])<<56
+		if other := (word - '!'*ones | word) & (utf8.RuneSelf * ones); other != 0 {
+			at += bits.TrailingZeros64(other) >> 3
+			break
+		}
+		at += 8
+	}
+	for at < len(text) && (text[at]-'!' < utf8.RuneSelf-'!' || text[at] != ' ' && skip(text, at) == at) {
 		at++
 	}
 	return at
@@ -46,7 +65,7 @@ func Trim(text string) (trimmed string, at int) {
 
 // TrimEnd returns text without trailing whitespace.
 func TrimEnd(text string) string {
-	for text != "" {
+	for text != "" && text[len(text)-1]-'!' >= utf8.RuneSelf-'!' {
 		_, size := utf8.DecodeLastRuneInString(text)
 		last := len(text) - size
 		if Skip(text, last) == last {
