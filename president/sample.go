@@ -29,7 +29,7 @@ func (v View) Sample(pick func(n int) int) State {
 	if p, ok := v.pairOf(v.seat); ok {
 		keep(&s.exchange.gifts, p, v.gift)
 		keep(&s.exchange.backs, p, v.back)
-		if p.taker == v.seat { // P22: what the giver kept is worse than what it gave. First, as it has least choice.
+		if p.taker == v.seat && p.giver != cards.Nobody { // P22: what the giver kept is worse than what it gave. First, as it has least choice.
 			below := unseen & (1<<v.gift.Lowest() - 1)
 			unseen &^= s.take(below, p.giver, need[p.giver], pick)
 			need[p.giver] = 0
@@ -39,6 +39,7 @@ func (v View) Sample(pick func(n int) int) State {
 	for _, p := range exchanges {
 		switch {
 		case p.giver == cards.Nobody || p.giver == v.seat || p.taker == v.seat:
+		case p.taker == cards.Nobody: // in a malformed view that is being decoded
 		case v.owes&bit(p.taker) != 0: // P22, as it happened: the giver's dealt hand first, then its best cards move
 			dealt := s.take(unseen, p.giver, need[p.giver]+p.size, pick)
 			unseen &^= dealt
