@@ -110,9 +110,10 @@ func eachItem(list []byte, expected string, read func(item []byte) error) error 
 	if jsontext.Kind(list) != '[' {
 		return &ParseError{Code: CodeType, Msg: expected}
 	}
-	for at, item := range jsontext.Items(list) {
-		if err := read(item); err != nil {
-			return moved(err, at)
+	s := jsontext.Scanner{Data: list}
+	for start, end, ok := s.Item(); ok; start, end, ok = s.Item() {
+		if err := read(list[start:end:end]); err != nil {
+			return moved(err, start)
 		}
 	}
 	return nil

@@ -119,10 +119,18 @@ func (a Action) write(w *wire.Writer) {
 //
 // An action that could not be read back (no kind, an unknown color, a seat out of range) is an error.
 func (a Action) MarshalJSON() ([]byte, error) {
-	if _, err := a.AppendText(nil); err != nil {
-		return nil, err
+	if !a.wellFormed() {
+		if _, err := a.AppendText(nil); err != nil {
+			return nil, err
+		}
 	}
 	return wire.Marshal(a, Action.write), nil
+}
+
+// wellFormed reports whether all parts of the action are in range, in which case it can be read back.
+func (a Action) wellFormed() bool {
+	return 0 <= a.seat && a.seat <= cards.MaxSeat &&
+		(a.kind == KindChoose || (a.kind == KindLock || a.kind == KindDiscard) && a.color.Valid())
 }
 
 // UnmarshalJSON reads an action, or a string with its text; the colors of a hand may come in any order. It does not
@@ -204,11 +212,24 @@ func readRecord(o *wire.Object) (Record, error) {
 func (h Hand) MarshalJSON() ([]byte, error) { return wire.Marshal(h, Hand.write), nil }
 
 func (h Hand) write(w *wire.Writer) {
-	w.List(int(Gray)+1, func(c int) {
-		for range h.Count(Color(c)) {
-			w.String(Color(c).String())
+	w.List(1, func(int) {
+		for c, counts := Red, h.n; counts != 0; c, counts = c+1, counts>>4 {
+			if n := int(counts & maxCount); n > 0 {
+				w.Raw(colorRuns[c][:n*len(colorRuns[c])/maxCount-len(",")])
+			}
 		}
 	})
+}
+
+// colorRuns contains maxCount list elements of each color, as in "red","red",... A view lists up to 120 hands, so
+// Hand.write copies all cards of a color at once.
+var colorRuns = listColorRuns()
+
+func listColorRuns() (runs [Gray + 1][]byte) {
+	for c := Red; c <= Gray; c++ {
+		runs[c] = []byte(strings.Repeat(`"`+c.String()+`",`, maxCount))
+	}
+	return runs
 }
 
 // UnmarshalJSON reads a list of colors, in any order, or a string with the text of a hand. On failure it returns a

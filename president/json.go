@@ -178,10 +178,17 @@ func (a Action) write(w *wire.Writer) {
 //
 // An action that could not be read back (no kind, invalid card bits, a seat out of range) is an error.
 func (a Action) MarshalJSON() ([]byte, error) {
-	if _, err := a.AppendText(nil); err != nil {
-		return nil, err
+	if !a.wellFormed() {
+		if _, err := a.AppendText(nil); err != nil {
+			return nil, err
+		}
 	}
 	return wire.Marshal(a, Action.write), nil
+}
+
+// wellFormed reports whether all parts of the action are in range, in which case it can be read back.
+func (a Action) wellFormed() bool {
+	return 0 <= a.seat && a.seat <= cards.MaxSeat && KindDeal <= a.kind && a.kind <= KindReturn && a.cards.Valid()
 }
 
 // UnmarshalJSON reads an action, or a string with its text; cards may come in any order. It does not check whether the

@@ -35,15 +35,17 @@ func (k kinds) has(name string) bool { return k.all || slices.Contains(k.names, 
 
 func (o *Object) agree(want *Object, optional kinds) {
 	for _, m := range want.members {
-		switch must := optional.has(m.name); {
-		case must && !o.Has(m.name):
-			o.Fail(m.name, cards.CodeMissing, "the field "+m.name+" is missing")
-		case o.find(m.name) != nil:
-			o.same(o.find(m.name).value, m.value, optional)
+		name := string(m.name)
+		switch must := optional.has(name); {
+		case must && !o.Has(name):
+			o.Fail(name, cards.CodeMissing, "the field "+name+" is missing")
+		case o.find(name) != nil:
+			o.same(o.find(name).value, m.value, optional)
 		}
 	}
 	for _, m := range o.members {
-		if optional.has(m.name) && o.Has(m.name) && !want.Has(m.name) {
+		name := string(m.name)
+		if optional.has(name) && o.Has(name) && !want.Has(name) {
 			o.Join(fault(m.at, cards.CodeMember, "unexpected field"))
 		}
 	}
@@ -66,14 +68,13 @@ func (o *Object) same(have, want Value, optional kinds) {
 		o.Join(inner.err)
 		return
 	case jsontext.Kind(have.raw) == '[':
-		list, n := slices.Collect(want.parts()), 0
-		for item := range have.parts() {
-			if n++; n > len(list) {
+		for haves, wants := have.elements(), want.elements(); ; {
+			if h, w := haves.next(), wants.next(); !h || !w {
+				equal = h == w
 				break
 			}
-			o.same(item, list[n-1], optional)
+			o.same(haves.item, wants.item, optional)
 		}
-		equal = n == len(list)
 	case jsontext.Kind(have.raw) == '"':
 		text, err := have.Text()
 		o.Join(err)

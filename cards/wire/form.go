@@ -30,14 +30,26 @@ type Form[T any] struct {
 // Unmarshal decodes data into v. On error v is unchanged, and a
 // *[cards.ParseError] is given its position by [Locate].
 func (f Form[T]) Unmarshal(v *T, data []byte) error {
-	value, err := f.Read(f.document(data))
-	if err != nil {
-		value, err = f.other(data, err)
-	}
+	value, err := f.Read(document(data, f.List))
 	if err == nil {
 		*v = value
+		return nil
 	}
-	return err
+	r, other := reject(data, err), new(T) // try the zero-value and text encodings
+	switch {
+	case r.kind == '{' && f.Write != nil:
+		w := new(Writer)
+		f.Write(*other, w)
+		r.acceptEqual(w)
+	case r.kind == '"' && f.Text != nil:
+		if text := r.text(); r.err == nil {
+			r.setTextError(f.Text(other, text))
+		}
+	}
+	if r.err == nil {
+		*v = *other
+	}
+	return r.result(f.Name)
 }
 
 // Unmarshal decodes data into v, like a [Form] with only Read set.
@@ -45,40 +57,61 @@ func Unmarshal[T any](v *T, data []byte, read func(*Object) (T, error)) error {
 	return Form[T]{Read: read}.Unmarshal(v, data)
 }
 
-func (f Form[T]) document(data []byte) *Object {
-	if !f.List {
+// The functions below are not generic, so that a program contains them once instead of once for each Form.
+
+// document starts decoding data. If list is true, it wraps the value in an object with the field "".
+func document(data []byte, list bool) *Object {
+	if !list {
 		return Document(data)
 	}
 	v, err := whole(data)
-	return &Object{members: []member{{value: v}}, err: err}
+	return &Object{members: []member{{value: v}}, buckets: [numBuckets]uint8{0: 1}, err: err}
 }
 
-// other tries the zero-value and text encodings after Read has failed.
-func (f Form[T]) other(data []byte, err error) (value T, _ error) {
-	v, broken := whole(data)
-	switch kind := jsontext.Kind(v.raw); {
-	case broken != nil:
-	case kind == '{' && f.Write != nil && v.Object().is(Marshal(value, f.Write)):
-		return value, nil
-	case kind == '"' && f.Text != nil:
-		if err = f.text(&value, v); err == nil {
-			return value, nil
-		}
-	}
-	return value, Locate(cause(err, data, f.Name), data)
+// rejected is a document that Form.Read has rejected.
+type rejected struct {
+	data  []byte
+	value Value
+	kind  byte // the jsontext.Kind of value, or 0 if data is malformed
+	err   error
 }
 
-// text decodes a JSON string that contains text notation. Errors are reported at the start of the string, because
-// escapes shift the offsets within it.
-func (f Form[T]) text(value *T, v Value) error {
-	text, err := v.Text()
-	if err != nil {
-		return err
+func reject(data []byte, err error) *rejected {
+	v, malformed := whole(data)
+	r := &rejected{data: data, value: v, err: err}
+	if malformed == nil {
+		r.kind = jsontext.Kind(v.raw)
 	}
-	err = f.Text(value, []byte(text))
+	return r
+}
+
+// acceptEqual clears the error if the document equals the output of w.
+func (r *rejected) acceptEqual(w *Writer) {
+	if r.value.Object().is(w.data) {
+		r.err = nil
+	}
+}
+
+// text returns a copy of the document's string, and replaces the error with that of decoding it.
+func (r *rejected) text() []byte {
+	text, err := r.value.Text()
+	r.err = err
+	return []byte(text)
+}
+
+// setTextError records the result of parsing the string as text notation. Errors are reported at the start of the
+// string, because escapes shift the offsets within it.
+func (r *rejected) setTextError(err error) {
 	var p *cards.ParseError
-	if errors.As(err, &p) {
-		return fault(v.offset, p.Code, p.Msg)
+	if r.err = err; errors.As(err, &p) {
+		r.err = fault(r.value.offset, p.Code, p.Msg)
 	}
-	return err
+}
+
+// result returns the remaining error, if any, with its root cause and position.
+func (r *rejected) result(name string) error {
+	if r.err == nil {
+		return nil
+	}
+	return Locate(cause(r.err, r.data, name), r.data)
 }

@@ -29,14 +29,15 @@ import (
 type Object struct {
 	raw     []byte // the input
 	members []member
-	start   int // the offset of its first byte
-	end     int // the offset after its last byte
+	buckets [numBuckets]uint8 // for each hash of a name, 1 + the index of its first member, or 0
+	start   int               // the offset of its first byte
+	end     int               // the offset after its last byte
 	err     error
 }
 
 type member struct {
-	name  string
-	at    int // the offset of the name
+	name  []byte // decoded; it may alias the input
+	at    int    // the offset of the name
 	value Value
 	asked bool
 }
@@ -78,11 +79,15 @@ func (o *Object) read(v Value) {
 		o.Join(fault(o.start, cards.CodeType, "an object is expected"))
 		return
 	}
+	if o.members == nil {
+		o.members = make([]member, 0, min(1+len(v.raw)/12, 21)) // an estimate that fits the games' documents
+	}
 	for due := s.Value(); due && !s.Bad; due = s.Next() {
-		name, _ := jsontext.Text(s.Name)
+		name, _ := jsontext.Bytes(s.Name())
 		m := member{name: name, at: v.offset + s.NameAt}
+		bucket := &o.buckets[hash(name)]
 		switch {
-		case o.find(m.name) != nil:
+		case *bucket != 0 && o.find(string(name)) != nil:
 			o.Join(fault(m.at, cards.CodeRepeated, "duplicate field"))
 			return
 		case len(o.members) == maxMembers:
@@ -92,7 +97,9 @@ func (o *Object) read(v Value) {
 		start, end := s.Whole()
 		m.value = Value{v.offset + start, v.raw[start:end:end]}
 		o.members = append(o.members, m)
-		s.Space()
+		if *bucket == 0 {
+			*bucket = uint8(len(o.members))
+		}
 	}
 	o.end = v.offset + s.At
 	o.Join(flaw(&s))
@@ -119,13 +126,24 @@ func (o *Object) Fail(name string, code cards.Code, msg string) {
 	o.Join(&cards.ParseError{Offset: o.end, Code: code, Msg: msg, Member: name})
 }
 
+// find returns the named member, or nil.
 func (o *Object) find(name string) *member {
-	for i := range o.members {
-		if o.members[i].name == name {
-			return &o.members[i]
+	for i := int(o.buckets[hash(name)]) - 1; 0 <= i && i < len(o.members); i++ {
+		if m := &o.members[i]; string(m.name) == name {
+			return m
 		}
 	}
 	return nil
+}
+
+const numBuckets = 64
+
+// hash returns the bucket of a field name. It is 0 for the empty name.
+func hash[T string | []byte](name T) int {
+	if len(name) == 0 {
+		return 0
+	}
+	return (int(name[0]) + 3*int(name[len(name)-1]) + 7*len(name)) & (numBuckets - 1)
 }
 
 // Has reports whether the field is present and not null. Null counts as absent
@@ -165,7 +183,7 @@ func (o *Object) Value(name string) Value {
 // misspelled records an error if the object has the field with different capitalization.
 func (o *Object) misspelled(name string) {
 	for _, other := range o.members {
-		if other.name != name && strings.EqualFold(other.name, name) {
+		if have := string(other.name); have != name && strings.EqualFold(have, name) {
 			o.Join(fault(other.at, cards.CodeMember, "the field must be spelled "+name))
 		}
 	}
@@ -176,8 +194,8 @@ func (o *Object) Err() error { return o.err }
 
 // Close returns the first error. A field that was never read is an error.
 func (o *Object) Close() error {
-	for _, m := range o.members {
-		if !m.asked {
+	for i := range o.members {
+		if m := &o.members[i]; !m.asked {
 			o.Join(fault(m.at, cards.CodeMember, "unexpected field"))
 		}
 	}
@@ -210,10 +228,13 @@ func (o *Object) number(v Value, low, high int) int {
 
 // Ints reads an array of integers in [low, high]; most is its maximum length.
 func (o *Object) Ints(name string, most, low, high int) (list []int) {
-	for v := range o.List(name) {
-		n := o.number(v, low, high)
+	for c := o.array(o.Value(name)); o.err == nil && c.next(); {
+		n := o.number(c.item, low, high)
 		if len(list) == most {
-			o.FailAt(v, cards.CodeRange, "the list is too long (limit "+strconv.Itoa(most)+")")
+			o.FailAt(c.item, cards.CodeRange, "the list is too long (limit "+strconv.Itoa(most)+")")
+		}
+		if list == nil {
+			list = make([]int, 0, 6) // most lists have one number per seat
 		}
 		list = append(list, n)
 	}
@@ -225,16 +246,13 @@ func Name[T notation.Named](o *Object, name string, first, last T) T {
 	return NameAt(o, o.Value(name), first, last)
 }
 
-// NameAt is Name for a value within the object.
+// NameAt is like [Name] for a value within the object.
 func NameAt[T notation.Named](o *Object, v Value, first, last T) T {
-	text, err := v.Text()
+	text, err := v.bytes()
 	if err != nil {
 		return settle(o, T(0), err)
 	}
-	named, err := notation.ParseName(text, first, last)
-	if err == nil && named.String() != text {
-		err = fault(0, cards.CodeUnknown, "the name must be spelled "+named.String())
-	}
+	named, err := notation.ParseName(string(text), first, last)
 	return settle(o, named, notation.ShiftOffset(err, v.offset))
 }
 
@@ -276,23 +294,20 @@ func (o *Object) Join(err error) {
 }
 
 // List yields the elements of an array, stopping at the object's first error.
-func (o *Object) List(name string) iter.Seq[Value] { return o.items(o.Value(name)) }
-
-func (o *Object) items(v Value) iter.Seq[Value] {
+func (o *Object) List(name string) iter.Seq[Value] {
+	v := o.Value(name)
 	return func(yield func(Value) bool) {
-		if o.err != nil {
-			return
-		}
-		if jsontext.Kind(v.raw) != '[' {
-			o.FailAt(v, cards.CodeType, "an array is expected")
-			return
-		}
-		for item := range v.parts() {
-			if !yield(item) || o.err != nil {
-				return
-			}
+		for c := o.array(v); o.err == nil && c.next() && yield(c.item); {
 		}
 	}
+}
+
+// array returns a cursor for v and records an error if v is not an array. Check o.err before each step.
+func (o *Object) array(v Value) cursor {
+	if o.err == nil && jsontext.Kind(v.raw) != '[' {
+		o.FailAt(v, cards.CodeType, "an array is expected")
+	}
+	return v.elements()
 }
 
 // Objects is like List for an array of objects, and calls Close on each. Each object is valid only until the next
@@ -300,8 +315,8 @@ func (o *Object) items(v Value) iter.Seq[Value] {
 func (o *Object) Objects(name string) iter.Seq[*Object] {
 	return func(yield func(*Object) bool) {
 		var item Object
-		for v := range o.List(name) {
-			if item.read(v); !yield(&item) {
+		for c := o.array(o.Value(name)); o.err == nil && c.next(); {
+			if item.read(c.item); !yield(&item) {
 				return
 			}
 			o.Join(item.Close())
@@ -324,17 +339,16 @@ func Actions[A any](o *Object, most int, read func(*Object) (A, error)) (list []
 }
 
 // Texts reads an array of strings, as List does.
-func (o *Object) Texts(name string) iter.Seq2[Value, string] { return o.texts(o.Value(name)) }
-
-func (o *Object) texts(v Value) iter.Seq2[Value, string] {
+func (o *Object) Texts(name string) iter.Seq2[Value, string] {
+	v := o.Value(name)
 	return func(yield func(Value, string) bool) {
-		for v := range o.items(v) {
-			text, err := v.Text()
+		for c := o.array(v); o.err == nil && c.next(); {
+			text, err := c.item.Text()
 			if err != nil {
 				o.Join(err)
 				return
 			}
-			if !yield(v, text) {
+			if !yield(c.item, text) {
 				return
 			}
 		}
@@ -392,29 +406,70 @@ func Head(o *Object, v int, game, revision string) { o.Head(v, game, []string{re
 // Cards reads an array of cards, in any order, without duplicates.
 func (o *Object) Cards(name string) cards.Set { return o.CardsAt(o.Value(name)) }
 
-// CardsAt is Cards for a value within the object.
+// CardsAt is like [Object.Cards] for a value within the object.
 func (o *Object) CardsAt(v Value) cards.Set {
+	c := o.array(v)
+	if o.err != nil {
+		return 0
+	}
 	var set cards.Set
-	for v, text := range o.texts(v) {
-		c, ok := cardOf(text)
+	for set, c.scanner.At = compactCards(v.raw); c.next(); {
+		text, err := c.item.bytes()
+		if err != nil {
+			o.Join(err)
+			break
+		}
+		card := cardOf(text)
 		switch {
-		case !ok:
-			o.FailAt(v, cards.CodeUnknown, "not a card")
+		case card == 0:
+			o.FailAt(c.item, cards.CodeUnknown, "not a card")
 			return 0
-		case set.Has(c):
-			o.FailAt(v, cards.CodeTwice, "duplicate card")
+		case set&card != 0:
+			o.FailAt(c.item, cards.CodeTwice, "duplicate card")
 			return 0
 		}
-		set = set.With(c)
+		set |= card
 	}
 	return set
 }
 
-// cardOf parses a card in its canonical spelling only.
-func cardOf(text string) (cards.Card, bool) {
-	c, err := cards.ParseCard(text)
-	var room [3]byte
-	return c, err == nil && string(c.Append(room[:0])) == text
+// compactCards decodes the leading elements of an array that are distinct cards as [Writer.Cards] writes them, without
+// whitespace or escapes. It returns the offset after the last of them, or 0.
+func compactCards(array []byte) (set cards.Set, at int) {
+	for at+len(`,"3c"]`) <= len(array) && array[at] > ' ' && array[at+1] == '"' {
+		end := at + len(`,"3c`)
+		if array[at+2] == '1' && array[at+3] == '0' {
+			end++
+		} else if array[at+2] == '1' {
+			break
+		}
+		card := spelled.first[array[at+2]] & spelled.last[array[end-1]]
+		if card&^set == 0 || array[end] != '"' {
+			break
+		}
+		set, at = set|card, end+1
+	}
+	return set, at
+}
+
+// cardOf returns the set of the one card whose canonical spelling is text, or the empty set.
+func cardOf(text []byte) cards.Set {
+	if len(text) < 2 || len(text) > 3 || (text[0] == '1') != (len(text) == 3) || len(text) == 3 && text[1] != '0' {
+		return 0
+	}
+	return spelled.first[text[0]] & spelled.last[text[len(text)-1]]
+}
+
+// spelled maps a byte to the cards whose canonical spelling starts or ends with it.
+var spelled = indexSpellings()
+
+func indexSpellings() (index struct{ first, last [256]cards.Set }) {
+	for c := range cards.Deck.All() {
+		text := c.String()
+		index.first[text[0]] |= cards.SetOf(c)
+		index.last[text[len(text)-1]] |= cards.SetOf(c)
+	}
+	return index
 }
 
 // Seats reads an array of distinct seats in any order. They must be a subset of
@@ -422,6 +477,9 @@ func cardOf(text string) (cards.Card, bool) {
 func (o *Object) Seats(name string, among cards.Seats) (seats cards.Seats) {
 	v := o.Value(name)
 	if o.err != nil {
+		return 0
+	}
+	if string(v.raw) == "[]" {
 		return 0
 	}
 	if o.Join(notation.ShiftOffset(seats.UnmarshalJSON(v.raw), v.offset)); seats&^among != 0 {

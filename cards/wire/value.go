@@ -1,8 +1,6 @@
 package wire
 
 import (
-	"iter"
-
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/cards/internal/jsontext"
 )
@@ -16,12 +14,18 @@ type Value struct {
 // Text decodes the value as a string. It rejects unpaired surrogates such as
 // \ud800, on which JSON parsers disagree.
 func (v Value) Text() (string, error) {
-	if jsontext.Kind(v.raw) != '"' {
-		return "", fault(v.offset, cards.CodeType, "a string is expected")
+	text, err := v.bytes()
+	return string(text), err
+}
+
+// bytes is like Text, but its result may alias the document.
+func (v Value) bytes() ([]byte, error) {
+	if len(v.raw) == 0 || v.raw[0] != '"' {
+		return nil, fault(v.offset, cards.CodeType, "a string is expected")
 	}
-	text, half := jsontext.Text(v.raw)
+	text, half := jsontext.Bytes(v.raw)
 	if half >= 0 {
-		return "", fault(v.offset+half, cards.CodeSyntax, "unpaired UTF-16 surrogate in a string escape")
+		return nil, fault(v.offset+half, cards.CodeSyntax, "unpaired UTF-16 surrogate in a string escape")
 	}
 	return text, nil
 }
@@ -39,13 +43,22 @@ func (v Value) Offset() int { return v.offset }
 // Raw returns the value's bytes. The slice aliases the document.
 func (v Value) Raw() []byte { return v.raw }
 
-// parts yields the elements of a well-formed array.
-func (v Value) parts() iter.Seq[Value] {
-	return func(yield func(Value) bool) {
-		for at, raw := range jsontext.Items(v.raw) {
-			if !yield(Value{v.offset + at, raw}) {
-				return
-			}
-		}
-	}
+// cursor iterates over the elements of a well-formed array. Unlike nested iterator functions, it does not allocate in
+// builds without inlining.
+type cursor struct {
+	scanner jsontext.Scanner
+	offset  int   // of the array in the document
+	item    Value // the current element
+}
+
+// elements returns a cursor before the first element of v.
+func (v Value) elements() cursor {
+	return cursor{scanner: jsontext.Scanner{Data: v.raw}, offset: v.offset}
+}
+
+// next advances to the next element and reports whether there is one.
+func (c *cursor) next() bool {
+	start, end, ok := c.scanner.Item()
+	c.item = Value{c.offset + start, c.scanner.Data[start:end:end]}
+	return ok
 }

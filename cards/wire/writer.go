@@ -80,6 +80,10 @@ func (w *Writer) String(text string) {
 // Int writes a number.
 func (w *Writer) Int(n int) {
 	w.next()
+	if uint(n) < 10 {
+		w.data = append(w.data, '0'+byte(n))
+		return
+	}
 	w.data = strconv.AppendInt(w.data, int64(n), 10)
 }
 
@@ -99,19 +103,19 @@ func (w *Writer) Raw(value []byte) {
 func (w *Writer) Cards(set cards.Set) {
 	w.next()
 	if set.Len() == 0 {
-		w.data = append(w.data, "[]"...)
+		w.data = append(w.data, '[', ']')
 		return
 	}
-	w.data = set.Append(append(w.data, `["`...), `","`)
-	w.data = append(w.data, `"]`...)
+	w.data = set.Append(append(w.data, '[', '"'), `","`)
+	w.data = append(w.data, '"', ']')
 }
 
 // Seats writes an array of seats in ascending order, Chance last.
 func (w *Writer) Seats(seats cards.Seats) {
 	w.next()
 	w.data = append(w.data, '[')
-	for seat := range seats.All() {
-		w.Int(int(seat))
+	for ; seats != 0; seats &= seats - 1 {
+		w.Int(int(seats.First()))
 	}
 	w.data = append(w.data, ']')
 }

@@ -10,6 +10,9 @@ import (
 // spelling: 1.0, 1e0 and 10e-1 are 1, and -0 is 0. ok is false for fractions
 // and on overflow.
 func Int(number []byte) (n int, ok bool) {
+	if len(number) == 1 && number[0]-'0' < 10 {
+		return int(number[0] - '0'), true
+	}
 	n, err := strconv.Atoi(string(number))
 	if err == nil {
 		return n, true

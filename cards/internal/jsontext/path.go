@@ -1,7 +1,6 @@
 package jsontext
 
 import (
-	"bytes"
 	"strconv"
 	"strings"
 )
@@ -9,7 +8,7 @@ import (
 // Mark returns the length of the byte order mark that some editors put at the start of data, or 0 if there is none.
 func Mark(data []byte) int {
 	const mark = "\ufeff"
-	if bytes.HasPrefix(data, []byte(mark)) {
+	if len(data) >= len(mark) && string(data[:len(mark)]) == mark {
 		return len(mark)
 	}
 	return 0
@@ -34,13 +33,13 @@ func Path(data []byte, at int, missing string) string {
 			}
 			return pathText(path, "")
 		}
-		depth, within := len(s.open), due
+		depth, within := s.depth, due
 		if due {
 			due = s.Value()
 		} else {
 			due = s.Next()
 		}
-		if len(s.open) > depth {
+		if s.depth > depth {
 			path, within = append(path, step{item: -1}), false
 		}
 		switch last := len(path) - 1; {
@@ -48,11 +47,11 @@ func Path(data []byte, at int, missing string) string {
 			return pathText(path, "")
 		case s.Bad: // in a field name or a separator
 			return pathText(path[:last], "")
-		case due && s.open[last] == '}':
-			path[last].name = s.Name
+		case due && s.closing() == '}':
+			path[last].name = s.Name()
 		case due:
 			path[last].item++
-		case len(s.open) < depth:
+		case s.depth < depth:
 			path = path[:last]
 		}
 		if at < s.At {

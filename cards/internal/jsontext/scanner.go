@@ -1,9 +1,6 @@
 package jsontext
 
-import (
-	"iter"
-	"unicode/utf8"
-)
+import "unicode/utf8"
 
 // MaxDepth is the nesting limit for arrays and objects, as in encoding/json.
 const MaxDepth = 10000
@@ -12,12 +9,40 @@ const MaxDepth = 10000
 // encoding/json, so that error offsets are the same in every Go version: the
 // first byte that cannot continue a valid document, or the end of input.
 type Scanner struct {
-	Data   []byte
-	At     int
-	Bad    bool   // the byte at At is an error
-	Name   []byte // the last field name, as a JSON string
-	NameAt int    // its offset
-	open   []byte // the closing bracket of each array and object that is open
+	Data    []byte
+	At      int
+	Bad     bool // the byte at At is an error
+	NameAt  int  // the offset of the last field name
+	nameEnd int
+
+	// The closing brackets of the open arrays and objects form a stack, which allocates only for deep nesting.
+	depth   int
+	shallow [8]byte
+	deep    []byte
+}
+
+// Name returns the last field name, as a JSON string.
+func (s *Scanner) Name() []byte { return s.Data[s.NameAt:s.nameEnd] }
+
+// push opens an array or object with the given closing bracket.
+func (s *Scanner) push(closing byte) {
+	if s.depth < len(s.shallow) {
+		s.shallow[s.depth] = closing
+	} else {
+		s.deep = append(s.deep[:s.depth-len(s.shallow)], closing)
+	}
+	s.depth++
+}
+
+// closing returns the closing bracket of the innermost open array or object, or 0 if there is none.
+func (s *Scanner) closing() byte {
+	switch {
+	case s.depth == 0:
+		return 0
+	case s.depth <= len(s.shallow):
+		return s.shallow[s.depth-1]
+	}
+	return s.deep[s.depth-1-len(s.shallow)]
 }
 
 // Value returns data without surrounding whitespace, or nil if data is not
@@ -54,7 +79,7 @@ func Members(data []byte) map[string][]byte {
 	}
 	members := map[string][]byte{}
 	for due := s.Value(); due; due = s.Next() {
-		name, _ := Text(s.Name)
+		name, _ := Text(s.Name())
 		start, end := s.Whole()
 		members[name] = s.Data[start:end:end]
 		s.Space()
@@ -62,32 +87,30 @@ func Members(data []byte) map[string][]byte {
 	return members
 }
 
-// Items yields the offset and value of each element of a well-formed array.
-func Items(list []byte) iter.Seq2[int, []byte] {
-	return func(yield func(int, []byte) bool) {
-		s := Scanner{Data: list}
-		for s.Space(); s.At < len(list); s.Space() {
-			s.At++ // a bracket or a comma
-			start, end := s.Whole()
-			if s.Bad || !yield(start, list[start:end:end]) { // Bad marks the end of the array
-				return
-			}
-		}
+// Item scans the next element of the well-formed array in s.Data and returns its offsets. The scanner must be before
+// the opening bracket or after an element. At the end of the array, ok is false.
+func (s *Scanner) Item() (start, end int, ok bool) {
+	start = s.At
+	if start < len(s.Data) && s.Data[start] <= ' ' {
+		start = skipSpace(s.Data, start)
 	}
+	if start++; start >= len(s.Data) { // skips a bracket or a comma
+		return 0, 0, false
+	}
+	if s.Data[start] == '"' {
+		s.At, s.Bad = skipStrings(s.Data, start, false)
+		return start, s.At, !s.Bad
+	}
+	s.At = start
+	start, end = s.Whole()
+	return start, end, !s.Bad
 }
 
 // Whole scans a complete value and returns its start and end offsets.
 func (s *Scanner) Whole() (start, end int) {
 	s.Space()
-	start, depth := s.At, len(s.open)
-	for due := true; !s.Bad && (due || len(s.open) > depth); {
-		s.Space()
-		if due {
-			due = s.Value()
-		} else {
-			due = s.Next()
-		}
-	}
+	start = s.At
+	s.scan(true, true)
 	return start, s.At
 }
 
@@ -108,37 +131,109 @@ func (s *Scanner) take(c byte) bool {
 	return taken
 }
 
-// want consumes c or records an error.
-func (s *Scanner) want(c byte) { s.Bad = !s.take(c) }
-
 // Space skips whitespace.
 func (s *Scanner) Space() {
-	for !s.Bad {
-		switch s.Peek() {
-		case ' ', '\t', '\r', '\n':
-			s.At++
-		default:
-			return
-		}
+	if s.At < len(s.Data) && s.Data[s.At] <= ' ' && !s.Bad {
+		s.At = skipSpace(s.Data, s.At)
 	}
 }
 
+// skipSpace returns the offset of the first byte at or after at that is not whitespace.
+func skipSpace(data []byte, at int) int {
+	for at < len(data) && (data[at] == ' ' || data[at] == '\t' || data[at] == '\r' || data[at] == '\n') {
+		at++
+	}
+	return at
+}
+
 // Value scans a value. For a non-empty array or object, it only opens it and reports that another value is due.
-func (s *Scanner) Value() (due bool) {
-	switch c := s.Peek(); c {
-	case '{', '[':
-		if s.Bad = len(s.open) == MaxDepth; s.Bad {
-			return false
+func (s *Scanner) Value() (due bool) { return s.scan(true, false) }
+
+// Next scans the closing bracket or comma that follows a value, and reports whether another value is due.
+func (s *Scanner) Next() (due bool) { return s.scan(false, false) }
+
+// scan takes one step, as Value does if due is true and as Next does otherwise. If whole is true, it continues until
+// the value is complete. Most of the time spent on decoding is in this loop, so it keeps its state in local variables
+// and avoids calls, which WebAssembly builds do not inline.
+func (s *Scanner) scan(due, whole bool) bool {
+	data, at, bad, depth := s.Data, s.At, s.Bad, s.depth
+	closing := s.closing()
+	for !bad {
+		if bad = at >= len(data); bad {
+			break
 		}
-		s.At++
-		s.Space()
-		if end := c + 2; !s.take(end) { // in ASCII, the closing bracket is 2 after the opening one
-			s.open = append(s.open, end)
-			s.name()
-			return true
+		switch c := data[at]; {
+		case c <= ' ':
+			start := at
+			at = skipSpace(data, at)
+			bad = at == start
+			continue
+		case !due && c == ',':
+			at, due = at+1, true
+		case !due && c == closing:
+			s.depth--
+			at, closing = at+1, s.closing()
+		case !due:
+			bad = true
+		case c == '"':
+			at, bad = skipStrings(data, at, whole && closing == ']' && s.depth > depth)
+			due = false
+		case c == '{' || c == '[':
+			if bad = s.depth == MaxDepth; bad {
+				break
+			}
+			if at++; at < len(data) && data[at] <= ' ' {
+				at = skipSpace(data, at)
+			}
+			if end := c + 2; at < len(data) && data[at] == end { // in ASCII, the closing bracket is 2 after the opening one
+				at, due = at+1, false
+			} else {
+				s.push(end)
+				closing = end
+			}
+		case c-'0' < 10 && at+1 < len(data) && (data[at+1] == ',' || data[at+1] == ']' || data[at+1] == '}'):
+			at, due = at+1, false // most numbers have one digit
+		default:
+			s.At = at
+			s.literal(c)
+			at, bad, due = s.At, s.Bad, false
 		}
-	case '"':
-		s.text()
+		if due && closing == '}' && !bad {
+			at, bad = s.name(at)
+		}
+		if !whole || !due && s.depth == depth {
+			break
+		}
+	}
+	s.At, s.Bad = at, bad
+	return due
+}
+
+// name scans a field name and its colon. It returns the offset after them, or that of an error.
+func (s *Scanner) name(at int) (end int, bad bool) {
+	data := s.Data
+	if at < len(data) && data[at] <= ' ' {
+		at = skipSpace(data, at)
+	}
+	if at == len(data) || data[at] != '"' {
+		return at, true
+	}
+	if end, bad = skipStrings(data, at, false); bad {
+		return end, true
+	}
+	s.NameAt, s.nameEnd = at, end
+	if end < len(data) && data[end] <= ' ' {
+		end = skipSpace(data, end)
+	}
+	if end == len(data) || data[end] != ':' {
+		return end, true
+	}
+	return end + 1, false
+}
+
+// literal scans true, false, null or a number, depending on the first byte c.
+func (s *Scanner) literal(c byte) {
+	switch c {
 	case 't':
 		s.word("true")
 	case 'f':
@@ -148,57 +243,47 @@ func (s *Scanner) Value() (due bool) {
 	default:
 		s.number()
 	}
-	return false
-}
-
-// Next scans the closing bracket or comma that follows a value, and reports whether another value is due.
-func (s *Scanner) Next() (due bool) {
-	last := len(s.open) - 1
-	if s.take(s.open[last]) {
-		s.open = s.open[:last]
-		return false
-	}
-	s.want(',')
-	s.Space()
-	s.name()
-	return true
-}
-
-// name scans a field name if the innermost container is an object.
-func (s *Scanner) name() {
-	if s.Bad || s.open[len(s.open)-1] != '}' {
-		return
-	}
-	s.NameAt = s.At
-	s.text()
-	s.Name = s.Data[s.NameAt:s.At]
-	s.Space()
-	s.want(':')
 }
 
 func (s *Scanner) word(text string) {
 	for i := range len(text) {
-		s.want(text[i])
+		if s.At == len(s.Data) || s.Data[s.At] != text[i] {
+			s.Bad = true
+			return
+		}
+		s.At++
 	}
 }
 
-func (s *Scanner) text() {
-	for s.want('"'); !s.Bad && !s.take('"'); {
-		switch c := s.Peek(); {
-		case c < ' ':
-			s.Bad = true
-		case c == '\\':
-			s.At++
-			s.escaped()
-		case c < utf8.RuneSelf:
-			s.At++
-		default:
-			r, size := utf8.DecodeRune(s.Data[s.At:])
-			if s.Bad = r == utf8.RuneError && size == 1; !s.Bad {
-				s.At += size
+// skipStrings scans the string whose opening quotation mark is data[at] and, if list is true, any strings that follow
+// it separated only by commas. It returns the offset after the last string, or that of an error.
+func skipStrings(data []byte, at int, list bool) (end int, bad bool) {
+	for at++; uint(at) < uint(len(data)); {
+		switch c := data[at]; {
+		case c-'#' < utf8.RuneSelf-'#' && c != '\\':
+			at++
+		case c == '"':
+			if !list || at+2 >= len(data) || data[at+1] != ',' || data[at+2] != '"' {
+				return at + 1, false
 			}
+			at += len(`","`)
+		case c < ' ':
+			return at, true
+		case c == '\\':
+			s := Scanner{Data: data, At: at + 1}
+			if s.escaped(); s.Bad {
+				return s.At, true
+			}
+			at = s.At
+		default:
+			r, size := utf8.DecodeRune(data[at:])
+			if r == utf8.RuneError && size == 1 {
+				return at, true
+			}
+			at += size
 		}
 	}
+	return at, true
 }
 
 // escaped scans an escape sequence after its backslash.

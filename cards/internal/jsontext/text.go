@@ -3,7 +3,6 @@
 package jsontext
 
 import (
-	"bytes"
 	"strconv"
 	"strings"
 	"unicode/utf16"
@@ -14,6 +13,12 @@ import (
 func AppendText(dst []byte, text string) []byte {
 	const hex = "0123456789abcdef"
 	dst = append(dst, '"')
+	for text != "" && text[0]-'a' <= 'z'-'a' { // most strings are short lowercase names
+		dst, text = append(dst, text[0]), text[1:]
+	}
+	if text == "" {
+		return append(dst, '"')
+	}
 	done := 0
 	for i, r := range text {
 		size := 1
@@ -39,17 +44,26 @@ func AppendText(dst []byte, text string) []byte {
 // surrogate such as \ud800 becomes U+FFFD; half is the offset of the first, or
 // -1.
 func Text(raw []byte) (text string, half int) {
+	decoded, half := Bytes(raw)
+	return string(decoded), half
+}
+
+// Bytes is like [Text], but its result aliases raw unless the string contains an escape.
+func Bytes(raw []byte) (text []byte, half int) {
 	half = -1
-	if Kind(raw) != '"' {
-		return "", half
+	if len(raw) == 0 || raw[0] != '"' {
+		return nil, half
 	}
 	inner := raw[1 : len(raw)-1]
-	if bytes.IndexByte(inner, '\\') < 0 {
-		return string(inner), half
+	i := 0
+	for i < len(inner) && inner[i] != '\\' {
+		i++
 	}
-	var b strings.Builder
-	b.Grow(len(inner))
-	for i := 0; i < len(inner); i++ {
+	if i == len(inner) {
+		return inner, half
+	}
+	text = append(make([]byte, 0, len(inner)), inner[:i]...)
+	for ; i < len(inner); i++ {
 		c := inner[i]
 		if c == '\\' {
 			i++
@@ -65,14 +79,14 @@ func Text(raw []byte) (text string, half int) {
 						half = i
 					}
 				}
-				b.WriteRune(r)
+				text = utf8.AppendRune(text, r)
 				i += 4
 				continue
 			}
 		}
-		b.WriteByte(c)
+		text = append(text, c)
 	}
-	return b.String(), half
+	return text, half
 }
 
 // unit returns the UTF-16 code unit of the \u escape at the start of raw, or 0 if there is none.
