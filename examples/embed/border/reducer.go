@@ -110,14 +110,6 @@ func (b *Border) load(r *request) ([]byte, error) {
 // save writes the record of a new match with the given actions and tags.
 func (b *Border) save(r *request) ([]byte, error) {
 	m := r.newMatch(b.namedGame(r), defaultPlayers)
-	var actions []match.Action
-	for v := range r.List("actions") {
-		if r.Err() == nil {
-			a, err := m.Game().Action(v.Raw())
-			actions = append(actions, a)
-			r.Join(notation.ShiftOffset(err, v.Offset()))
-		}
-	}
 	if err := r.Err(); err != nil {
 		return nil, err
 	}
@@ -126,14 +118,23 @@ func (b *Border) save(r *request) ([]byte, error) {
 		r.Fail("tags", cards.CodeState, "a new match has no prior counters")
 	}
 	m.SetTags(tags)
-	err := r.Err()
-	if err == nil {
-		err = m.Apply(actions...)
+	for v := range r.List("actions") {
+		if r.Err() != nil {
+			break
+		}
+		a, err := m.Game().Action(v.Raw())
+		if err == nil {
+			if err = m.Apply(a); err != nil { // a refusal would not say which action it is about
+				why := wire.Document(b.refusal(err, r.lang)).String("sentence")
+				err = &cards.ParseError{Code: cards.CodeState, Msg: "illegal after the earlier actions, under these rules: " + why}
+			}
+		}
+		r.Join(notation.ShiftOffset(err, v.Offset()))
 	}
-	if err == nil && tags.Termination.Cause != "" {
-		err = m.Terminate(tags.Termination)
+	if r.Err() == nil && tags.Termination.Cause != "" && m.Terminate(tags.Termination) != nil {
+		r.Fail("tags", cards.CodeState, "a finished match has no termination")
 	}
-	if err != nil {
+	if err := r.Err(); err != nil {
 		return nil, err
 	}
 	return (&table{match: m}).record(r)

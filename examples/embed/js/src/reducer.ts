@@ -17,6 +17,11 @@ function bareView(view: unknown): unknown {
   return view;
 }
 
+/** Returns a record, which may still be inside the result of record(). */
+function bareRecord(record: unknown): unknown {
+  return typeof record === "object" && record !== null && "record" in record ? record.record : record;
+}
+
 function oneAction(action: unknown): unknown {
   if (typeof action === "object" && !Array.isArray(action)) return action;
   throw new TypeError(`action: expected one action, such as legal(state, seat)[0], got ${Array.isArray(action) ? "array" : typeof action}`);
@@ -65,8 +70,8 @@ export async function reducer<G extends Game>(game: G, { wasm, language }: Omit<
   call("create", {}); // rejects a game that this build lacks
   return {
     create: (rules) => call<{ state: State<G> }>("create", { rules }).state,
-    resume: (record) => call<{ state: State<G> }>("load", { record }).state,
-    load: (record) => fieldsOf<"load">("load", { record, terminated: true }),
+    resume: (record) => call<{ state: State<G> }>("load", { record: bareRecord(record) }).state,
+    load: (record) => fieldsOf<"load">("load", { record: bareRecord(record), terminated: true }),
     record: (rules, actions, tags) => fieldsOf<"record">("save", { rules, actions, tags }),
     deal: (state, seed) => (fast.deal(state, seed) as Returns<"deal"> | undefined) ?? fieldsOf<"deal">("deal", { state, seed }),
     pending: (state) => fast.pending(state) ?? call<border.Status>("status", { state }).pending,

@@ -69,8 +69,10 @@ await assert.rejects(reducer("chess"), EngineError);
 
 const step = rules.deal(rules.create(), "seed");
 assert.deepEqual(rules.legal(rules.create(), -2), []);
-assert.equal(rules.resume(rules.record(undefined, step.actions).text), step.state);
+assert.equal(rules.resume(rules.record(undefined, step.actions)), step.state);
 rejects(() => rules.record(undefined, [...step.actions, { ...rules.legal(step.state, 0)[0], unknown: 1 }]), "unknown_member");
+const twice = [...step.actions, rules.legal(step.state, 0)[0], rules.legal(step.state, 0)[0]];
+assert.throws(() => rules.record(undefined, twice), (e) => e.message.startsWith(`actions[${twice.length - 1}]: illegal after`));
 const resigned = { termination: { cause: "resigned", seat: 1 } };
 assert.deepEqual(rules.load(rules.record(undefined, step.actions, resigned).text), { state: step.state, ...resigned });
 const response = { v: 1, type: "view", view: rules.view(step.state, 0) };

@@ -18,7 +18,7 @@ from . import Document, _done, _fast
 from ._arguments import bare_view
 from ._library import library
 
-__all__ = ["CHANCE", "Dealt", "State", "Step", "advance", "choose", "create", "load", "observe", "record", "resume", "sample"]
+__all__ = ["CHANCE", "Dealt", "Loaded", "State", "Step", "advance", "choose", "create", "load", "observe", "record", "resume", "sample"]
 
 CHANCE = -2
 """The pending seat when a deal is due."""
@@ -35,6 +35,13 @@ class Dealt(Step):
     """A Step that also has the actions of a deal, for record. It still unpacks into a state and events."""
 
     actions: list[Document]
+
+
+class Loaded(NamedTuple):
+    """The end of a record. The state does not show a termination: it may still have pending seats."""
+
+    state: State
+    termination: Document | None
 
 
 class _Cache:
@@ -123,6 +130,11 @@ def _call_with_view(kind: str, view: Document, **fields: Any) -> Document:
     return _done(type=kind, game=bare_view(view).get("game"), view=view, **fields)
 
 
+def _bare_record(record: str | Document) -> Any:
+    """Return a record, which may still be inside the result of record()."""
+    return record.get("record", record) if isinstance(record, Mapping) else record
+
+
 def _seed(seed: str | int) -> str:
     return seed if isinstance(seed, str) else str(operator.index(seed))
 
@@ -134,13 +146,13 @@ def create(game: str, rules: Document | None = None) -> State:
 
 def resume(record: str | Document) -> State:
     """Return the state at the end of a record. It raises cardverse.Error if a seat resigned, timed out or left; see load."""
-    return State(_done(type="load", record=record)["state"])
+    return State(_done(type="load", record=_bare_record(record))["state"])
 
 
-def load(record: str | Document) -> tuple[State, Document | None]:
+def load(record: str | Document) -> Loaded:
     """Return the state at the end of any record, and its termination, which is None unless the match was stopped."""
-    response = _done(type="load", record=record, terminated=True)
-    return State(response["state"]), response.get("termination")
+    response = _done(type="load", record=_bare_record(record), terminated=True)
+    return Loaded(State(response["state"]), response.get("termination"))
 
 
 def record(game: str, rules: Document | None, actions: Iterable[Document], tags: Document | None = None) -> Document:
@@ -148,6 +160,8 @@ def record(game: str, rules: Document | None, actions: Iterable[Document], tags:
 
     The actions include those of each deal. Tags such as {"players": ["Ann", "Ben"]} are optional.
     """
+    if isinstance(actions, Mapping):
+        raise TypeError("actions: expected a list of actions, got a dictionary; the rules come first")
     response = _done(type="save", game=game, rules=rules, actions=list(actions), tags=tags)
     return {"record": response["record"], "text": response["text"]}
 

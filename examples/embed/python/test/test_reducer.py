@@ -94,7 +94,8 @@ class Reducer(unittest.TestCase):
         self.assertNotEqual(reducer.sample(state.view(0), 1), reducer.sample(state.view(0), 2))
         self.assertEqual(state.deal(8), (state, []))
         self.assertEqual(new.legal(reducer.CHANCE), [])
-        self.assertEqual(reducer.resume(reducer.record("president", None, new.deal(7).actions)["text"]), state)
+        self.assertEqual(reducer.resume(reducer.record("president", None, new.deal(7).actions)), state)
+        self.assertRaisesRegex(TypeError, "the rules come first", reducer.record, "president", [], {})
         self.assertRaises(dataclasses.FrozenInstanceError, setattr, state, "position", "")
         self.assertNotIn("3c", repr(state))
 
