@@ -32,21 +32,9 @@ func split(line string) (fact string, list []string, ok bool) {
 // addedStruct matches a further struct type in a constraint. A generic function with one still accepts the first.
 var addedStruct = regexp.MustCompile(` \| ~struct\{[^{}]*\}`)
 
-// resultName matches the names that the compiler gives to the results of a function with a range-over-func loop.
-var resultName = regexp.MustCompile(`#rv\d+ `)
-
-func withoutResultNames(list []string) []string {
-	list = slices.Clone(list)
-	for i, line := range list {
-		list[i] = resultName.ReplaceAllString(line, "")
-	}
-	return list
-}
-
 // missing returns the released lines that no longer hold, prefixed with "-", followed by any new lines for the same
 // name, prefixed with "+".
 func missing(released, now []string) []string {
-	released, now = withoutResultNames(released), withoutResultNames(now)
 	stands := map[string]bool{}
 	lists := map[string][]string{}
 	for _, line := range now {

@@ -14,6 +14,7 @@ import (
 	"os/exec"
 	"path"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 )
@@ -202,9 +203,12 @@ func signature(s *types.Signature, free *types.TypeParamList) string {
 	return "func" + parameters(s.TypeParams()) + strings.TrimPrefix(text(plain, free), "func")
 }
 
+// resultName matches the names that the compiler gives to the results of a function with a range-over-func loop.
+var resultName = regexp.MustCompile(`#rv\d+ `)
+
 // text writes a type without the names of parameters, and with $0, $1 and so on for the type parameters.
 func text(t types.Type, free *types.TypeParamList) string {
-	full := types.TypeString(t, (*types.Package).Name)
+	full := resultName.ReplaceAllString(types.TypeString(t, (*types.Package).Name), "")
 	expr, err := parser.ParseExpr(full)
 	if err != nil {
 		return full // as "untyped int"
