@@ -10,9 +10,13 @@ import (
 // Legal returns every legal action, including equivalent ones.
 func (l *look[S, V, A, E, O]) Legal() []Action { return general(l.view.AppendLegal(nil)) }
 
-// LookOf returns the Look of a view of this game, without a history.
+// LookOf returns the Look of a view of this game, without a history, or nil for any other view.
 func (k *kind[S, V, A, E, O]) LookOf(view View) Look {
-	return &look[S, V, A, E, O]{kind: k, view: any(view).(V)}
+	v, ok := view.(V)
+	if !ok {
+		return nil
+	}
+	return &look[S, V, A, E, O]{kind: k, view: v}
 }
 
 // SamplePosition returns a random position that is consistent with the view, or "" if the game cannot sample.

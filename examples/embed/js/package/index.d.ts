@@ -67,6 +67,7 @@ export interface Reducer<G extends Game> {
   ): { readonly record: Games[G]["record"]; readonly text: string };
   /** Deals the next round, or changes nothing if no deal is due. One seed gives different cards in each round. */
   deal(state: State<G>, seed: string): Step<G> & { readonly actions: readonly Games[G]["action"][] };
+  deal(state: State<G>, seed: string): Step<G>;
   /** Returns the seats that may act. It is [-2] when a deal is due, and empty when the match is over. */
   pending(state: State<G>): readonly number[];
   /** Lists a seat's legal actions. With distinct, those that differ only in suit appear once, as in a view. Seat -2 has none. */

@@ -73,7 +73,7 @@ export async function reducer<G extends Game>(game: G, { wasm, language }: Omit<
     resume: (record) => call<{ state: State<G> }>("load", { record: bareRecord(record) }).state,
     load: (record) => fieldsOf<"load">("load", { record: bareRecord(record), terminated: true }),
     record: (rules, actions, tags) => fieldsOf<"record">("save", { rules, actions, tags }),
-    deal: (state, seed) => (fast.deal(state, seed) as Returns<"deal"> | undefined) ?? fieldsOf<"deal">("deal", { state, seed }),
+    deal: (state, seed) => (fast.deal(state, seed) ?? fieldsOf<"deal">("deal", { state, seed })) as Step<G> & { actions: Returns<"legal"> },
     pending: (state) => fast.pending(state) ?? call<border.Status>("status", { state }).pending,
     legal: (state, seat, options) => {
       const distinct = distinctOf(options);

@@ -11,7 +11,9 @@ import marshal
 from collections.abc import Callable
 from typing import Any
 
-from ._library import library
+from . import _library
+
+library: Callable[[], Any] = _library.library
 
 # The operations, and the layout of a buffer: offsets of bytes, and of 32-bit words.
 _LOAD, _LEGAL, _DISTINCT, _APPLY, _APPLY_TEXT, _VIEW, _VERBOSE = 0, 1, 2, 3, 4, 6, 16

@@ -16,9 +16,10 @@ from typing import Any, NamedTuple
 
 from . import Document, _done, _fast
 from ._arguments import bare_view
-from ._library import library
 
-__all__ = ["CHANCE", "Dealt", "Loaded", "State", "Step", "advance", "choose", "create", "load", "observe", "record", "resume", "sample"]
+__all__ = [
+    "CHANCE", "Dealt", "Loaded", "State", "Step", "advance", "choose", "create", "load", "observe", "record", "resume", "sample",
+]  # fmt: skip
 
 CHANCE = -2
 """The pending seat when a deal is due."""
@@ -99,7 +100,7 @@ class State(_Cache):
 
     def pending(self) -> list[int]:
         """Return the seats that may act: [CHANCE] when a deal is due, and none when the match is over."""
-        library()  # which fails after a fork, whether or not the state is parsed
+        _fast.library()  # which fails after a fork, whether or not the state is parsed
         return list(parsed[2] if (parsed := self._parse()) else self._call("status")["pending"])
 
     def legal(self, seat: int, *, distinct: bool = False) -> list[Document]:
@@ -107,9 +108,9 @@ class State(_Cache):
 
         The list is empty for CHANCE; use deal.
         """
-        if type(seat) is int and -1 <= seat < 6 and type(distinct) is bool and (parsed := self._parse()):
-            if (actions := _fast.legal(parsed, seat, distinct)) is not None:
-                return actions
+        parsed = self._parse() if type(seat) is int and -1 <= seat < 6 and type(distinct) is bool else None
+        if parsed and (actions := _fast.legal(parsed, seat, distinct)) is not None:
+            return actions
         return list(self._call("actions", seat=seat, distinct=distinct)["actions"])
 
     def view(self, seat: int) -> Document:

@@ -56,7 +56,8 @@ class Differential(unittest.TestCase):
         return self.same(call, "apply", state, lambda r: [r["state"], r["events"]], action=action)
 
     def legal(self, state, seat, distinct=False):
-        return self.same(lambda: state.legal(seat, distinct=distinct), "actions", state, lambda r: r["actions"], seat=seat, distinct=distinct)
+        fields = {"seat": seat, "distinct": distinct}
+        return self.same(lambda: state.legal(**fields), "actions", state, lambda r: r["actions"], **fields)
 
     def probe(self, rng, state, action, earlier):
         seat = rng.choice(SEATS)
@@ -92,8 +93,8 @@ class Differential(unittest.TestCase):
             cases = json.loads((ROOT / game / "testdata/conformance/pairs.json").read_text(encoding="utf-8"))["cases"]
             with concurrent.futures.ThreadPoolExecutor(4) as pool:
                 list(pool.map(self.play, [game] * len(cases), cases))
-            want = {("apply", "applied"), ("apply", "refused"), ("apply", "unreadable"), ("actions", "unreadable"), ("look", "look")}
-            self.assertLessEqual(want, self.outcomes)
+            want = {("apply", "applied"), ("apply", "refused"), ("apply", "unreadable"), ("look", "look")}
+            self.assertLessEqual(want | {("actions", "unreadable")}, self.outcomes)
 
 
 if __name__ == "__main__":

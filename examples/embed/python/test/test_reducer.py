@@ -84,7 +84,8 @@ class Reducer(unittest.TestCase):
                     self.rejects("ended", reducer.resume, record)
                 else:
                     self.assertEqual(reducer.resume(record).position, load["match"]["notation"])
-                self.assertEqual(reducer.load(record), (reducer.State(load["match"]["notation"]), load["record"]["tags"].get("termination")))
+                want = reducer.State(load["match"]["notation"]), load["record"]["tags"].get("termination")
+                self.assertEqual(reducer.load(record), want)
 
     def test_value(self):
         new = reducer.create("president")
