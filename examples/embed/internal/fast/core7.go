@@ -24,6 +24,7 @@ func Core7() Game {
 		view:     func(s *core7.State, seat cards.Seat) document { return s.View(seat) },
 		result:   func(s *core7.State) (document, bool) { return s.Result() },
 		observe:  func(e *core7.Event, seat cards.Seat) document { return e.For(seat) },
+		seesMore: func(e *core7.Event, seat cards.Seat) bool { return e.For(seat) != e.For(cards.Spectator) },
 		actionCode: func(a core7.Action) uint32 {
 			return cardsCode(a.Hand(), a.Color())<<6 | uint32(a.Kind())<<3 | uint32(a.Seat())
 		},

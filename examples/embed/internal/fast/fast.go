@@ -80,7 +80,8 @@ type game[S state[S, A, E], A document, E any] struct {
 	view       func(*S, cards.Seat) document
 	result     func(*S) (document, bool)
 	observe    func(*E, cards.Seat) document
-	actionCode func(A) uint32 // of a legal action, with the seat in its lowest three bits; 0 for a deal
+	seesMore   func(*E, cards.Seat) bool // than a spectator
+	actionCode func(A) uint32            // of a legal action, with the seat in its lowest three bits; 0 for a deal
 	eventCode  func(*E) uint32
 
 	scratch sync.Pool // of *lists; slices that pass through the functions above cannot stay on the stack
@@ -211,12 +212,11 @@ func (g *game[S, A, E]) appendActions(dst []byte, actions []A) []byte {
 func (g *game[S, A, E]) appendEvents(dst []byte, s *S, events []E) []byte {
 	dst = append(dst, '[')
 	for i := range events {
-		public := g.observe(&events[i], cards.Spectator)
-		dst = append(appendJSON(append(dst, `{"public":`...), public), `,"private":[`...)
+		dst = append(appendJSON(append(dst, `{"public":`...), g.observe(&events[i], cards.Spectator)), `,"private":[`...)
 		for seat := range cards.Seat(g.players(s)) {
-			if own := g.observe(&events[i], seat); own != public {
+			if g.seesMore(&events[i], seat) {
 				dst = append(append(append(dst, `{"seat":`...), '0'+byte(seat)), `,"observation":`...)
-				dst = append(appendJSON(dst, own), "},"...)
+				dst = append(appendJSON(dst, g.observe(&events[i], seat)), "},"...)
 			}
 		}
 		dst = append(closeList(dst), "},"...)

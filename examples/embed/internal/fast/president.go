@@ -24,9 +24,10 @@ func President() Game {
 		deal: func(s *president.State, k seed.Key) []president.Action {
 			return s.Shuffled(k.Pick(cards.Chance, s.Round()))
 		},
-		view:    func(s *president.State, seat cards.Seat) document { return s.View(seat) },
-		result:  func(s *president.State) (document, bool) { return s.Result() },
-		observe: func(e *president.Event, seat cards.Seat) document { return e.For(seat) },
+		view:     func(s *president.State, seat cards.Seat) document { return s.View(seat) },
+		result:   func(s *president.State) (document, bool) { return s.Result() },
+		observe:  func(e *president.Event, seat cards.Seat) document { return e.For(seat) },
+		seesMore: func(e *president.Event, seat cards.Seat) bool { return e.For(seat) != e.For(cards.Spectator) },
 		actionCode: func(a president.Action) uint32 {
 			if a.Kind() == president.KindDeal {
 				return 0
