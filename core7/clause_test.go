@@ -14,10 +14,9 @@ import (
 	"github.com/cardverse/rules/core7/core7test"
 )
 
-// The tests of this file stand beside the clauses of the rules: TestC7_... proves what C7 says, and the table in
-// the package documentation names one of them for each thing that a clause says. Positions and actions are written
-// in notation (see core7.ParseState), so that each test can be checked against the rules by eye. X is gray; unless
-// the test is about the cycle, red beats green, green beats blue, and blue beats red.
+// Each test is named after the clause that it checks; README.md has the index. Positions and actions are in notation (see
+// core7.ParseState), so a test can be compared with the rules by eye. X is gray. Unless a test is about the cycle, red
+// beats green, green beats blue, and blue beats red.
 
 // position reads a state.
 func position(t testing.TB, text string) core7.State {

@@ -1,6 +1,6 @@
 package core7
 
-// This file has the JSON form of the package, and everything in it that needs encoding/xml or fmt.
+// This file has the JSON forms, and the methods that keep hidden cards out of fmt, JSON and XML.
 //
 // Its parsers return a *[ParseError]. json.Unmarshal does not call them for a document that is not well-formed, and
 // returns an error of its own. Within another document, places count from the start of the value that is read; wire.Locate
@@ -18,8 +18,9 @@ import (
 	"github.com/cardverse/rules/cards/wire"
 )
 
-// jsonVersion is the field v of every document. New fields may come at any time and do not raise it: readers skip what
-// they do not know. It rises when a field changes its meaning or goes.
+// jsonVersion is the field v of every document. It rises when a field is removed or changes its meaning. Engine output
+// (views, observations, results, errors) may gain fields, which readers ignore. Readers reject an unknown field in input
+// (rules, actions, records), so write a new one there only when its feature is used.
 const jsonVersion = 1
 
 var (
@@ -113,7 +114,7 @@ func (a Action) write(w *wire.Writer) {
 
 // MarshalJSON writes the action:
 //
-//	{"type":"choose","seat":0,"hand":["red","red","gray","blue","green","red","gray"]}
+//	{"type":"choose","seat":0,"hand":["red","red","red","green","blue","gray","gray"]}
 //	{"type":"lock","seat":0,"color":"red"}
 //	{"type":"discard","seat":1,"color":"gray"}
 //

@@ -13,10 +13,9 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// The tests of this file stand beside the clauses of the rules: TestP7_... proves what P7 says, and the table in the
-// package documentation lists them all. Positions and actions are written in notation (see president.ParseState), so
-// that each test can be checked against the rules by eye: 4x1+last is a match of 4 seats and 1 round with revolution,
-// in which the last place leads the next round; 3c10hVs is a set of cards.
+// Each test is named after the clause that it checks; README.md has the index. Positions and actions are in notation (see
+// president.ParseState), so a test can be compared with the rules by eye: 4x1+last is a match of 4 seats and 1 round with
+// revolution, in which the last place leads the next round; 3c10hVs is a set of cards.
 
 // position reads a state.
 func position(t testing.TB, text string) president.State {

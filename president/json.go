@@ -1,6 +1,6 @@
 package president
 
-// This file has the JSON form of the package, and everything in it that needs encoding/xml or fmt.
+// This file has the JSON forms, and the methods that keep hidden cards out of fmt, JSON and XML.
 //
 // Its parsers return a *[ParseError]. json.Unmarshal does not call them for a document that is not well-formed, and
 // returns an error of its own. Within another document, places count from the start of the value that is read; wire.Locate
@@ -19,8 +19,9 @@ import (
 	"github.com/cardverse/rules/cards/wire"
 )
 
-// jsonVersion is the field v of every document. New fields may come at any time and do not raise it: readers skip what
-// they do not know. It rises when a field changes its meaning or goes.
+// jsonVersion is the field v of every document. It rises when a field is removed or changes its meaning. Engine output
+// (views, observations, results, errors) may gain fields, which readers ignore. Readers reject an unknown field in input
+// (rules, actions, records), so write a new one there only when its feature is used.
 const jsonVersion = 1
 
 var (
@@ -136,7 +137,7 @@ func (r Rules) read(o *wire.Object, full bool) (Rules, error) {
 	return r, o.Close()
 }
 
-// field reads an option from the field of its name.
+// member reads an option from the JSON field of the same name.
 func (o *option) member(doc *wire.Object) (h house) {
 	switch {
 	case o.bits == houseEnders:

@@ -71,9 +71,8 @@ type seatBits uint8
 
 func bit(seat cards.Seat) seatBits { return 1 << (uint8(seat) & 7) }
 
-// next returns the first seat of a set that is not empty, going round the table from the seat after seat. It is the
-// only way in which this package steps from one seat to another. With the seats written twice, one after the other,
-// going round is going up.
+// next returns the first seat in b after seat, wrapping around; b must not be empty. Duplicating the bits turns the
+// wraparound into a plain shift.
 func (b seatBits) next(seat cards.Seat) cards.Seat {
 	after := uint8(seat)&7 + 1
 	twice := uint16(b)<<8 | uint16(b)

@@ -1,5 +1,5 @@
-// Package goofspiel is a minimal complete game, intended as a template for your own. The file rules.go implements the
-// interfaces of package cards/game, which is enough for the generic bots, the arena and the test suite. The file
+// Package goofspiel is a minimal game without records, intended as a template for your own. The file rules.go implements
+// the interfaces of package cards/game, which is enough for the generic bots, the arena and the test suite. The file
 // match.go adds JSON encoding and narration, for programs built on package examples/match.
 //
 // Two players each hold the cards 1 to 4. In round n, both secretly bid a card. The higher bid wins n points, a tie

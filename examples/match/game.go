@@ -13,7 +13,7 @@ import (
 )
 
 // Game creates matches of one game and parses its documents. [Core7], [President] and [Define] return one. A program
-// links only the games that it uses, except for the weights of President's bots.
+// that imports this package links code of both built-in games, even if it uses neither.
 type Game interface {
 	// Name returns the game's name in records and documents, as in core7.
 	Name() string
