@@ -4,6 +4,11 @@ import "github.com/cardverse/rules/cards"
 
 var stateField = must("state", Text{}, "A state in position notation. It includes every hidden card.")
 
+// partial is input that may omit the fields that the engine always writes.
+type partial struct{ Type }
+
+func (t partial) script() string { return "Partial<" + t.Type.script() + ">" }
+
 // reducerRequests describes the stateless requests, other than create.
 func (p borderParts) reducerRequests(seat, record Member, rules Either) []*Definition {
 	game, view := must("game", p.games, "The game."), must("view", p.of("View"), "The view.")
@@ -14,7 +19,8 @@ func (p borderParts) reducerRequests(seat, record Member, rules Either) []*Defin
 		p.request("Save", "save", "Get the record of a new match with the given actions.", game,
 			may("rules", rules, "The match options. Omitted options take their defaults."),
 			must("actions", List{Of: p.of("Action"), Max: -1}, "All actions, including the deals."),
-			may("tags", p.of("Tags"), "Metadata. The tag finished is set automatically."), may("binary", Flag{}, "Also return the compact binary form.")),
+			may("tags", partial{p.of("Tags")}, "Metadata. The tag finished is set automatically."),
+			may("binary", Flag{}, "Also return the compact binary form.")),
 		p.request("Deal", "deal", "Deal the next round, if one is due. A seed gives different cards in each round.", game, stateField, seed),
 		p.request("Apply", "apply", "Apply an action to a state.", game, stateField, must("action", p.of("Action"), "The action.")),
 		p.request("Status", "status", "Get who may act in a state, or its result.", game, stateField),

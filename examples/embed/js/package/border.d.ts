@@ -280,7 +280,7 @@ export interface SaveRequest {
   /** All actions, including the deals. */
   readonly actions: readonly (core7.Action | president.Action)[];
   /** Metadata. The tag finished is set automatically. */
-  readonly tags?: core7.Tags | president.Tags;
+  readonly tags?: Partial<core7.Tags | president.Tags>;
   /** Also return the compact binary form. */
   readonly binary?: boolean;
   /** The language of text for players in the response. Defaults to English. */
