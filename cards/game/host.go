@@ -35,6 +35,7 @@ type match[S State[S, V, A, E], V View[A], A Action, E Event[O], O any] struct {
 	prior       cards.Counters // set by CountFrom
 	tags        cards.Tags
 	comments    cards.Comments
+	commentSize int // the bytes of text in comments
 	termination cards.Termination
 }
 

@@ -5,6 +5,8 @@ import (
 	"encoding/xml"
 	"fmt"
 	"reflect"
+	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -459,4 +461,32 @@ func TestHost_ReadsWithoutAllocation(t *testing.T) {
 	require.Zero(t, testing.AllocsPerRun(100, func() {
 		_, _, _, _ = h.Observations(1, 2), h.Actions(), h.View(1), h.Pending()
 	}))
+}
+
+// SetComment keeps a running total instead of validating every comment, so compare it with the plain definition.
+func TestHost_SetComment(t *testing.T) {
+	record := core7test.Random(core7.Default(), func(int) int { return 0 })
+	texts := []string{"", "a", "\xff", strings.Repeat("x", cards.MaxTextBytes/2), strings.Repeat("x", cards.MaxTextBytes)}
+	rapid.Check(t, func(t *rapid.T) {
+		record.Comments = cards.Comments{{Action: 1, Text: "loaded"}}
+		h, err := record.Host()
+		require.NoError(t, err)
+		for range 20 {
+			action, text := rapid.SampledFrom([]int{-1, 0, 1, 2, 1000}).Draw(t, "action"), texts[rapid.IntRange(0, 4).Draw(t, "text")]
+			before := h.Comments()
+			want := slices.DeleteFunc(h.Comments(), func(c cards.Comment) bool { return c.Action == action })
+			if text != "" {
+				want = append(want, cards.Comment{Action: action, Text: text})
+				slices.SortFunc(want, func(a, b cards.Comment) int { return a.Action - b.Action })
+			}
+			if err = want.Validate(len(record.Actions)); err != nil {
+				want = before
+			}
+			require.Equal(t, err, h.SetComment(action, text))
+			require.True(t, slices.Equal(want, h.Comments()))
+		}
+	})
+	h, err := record.Host()
+	require.NoError(t, err)
+	require.Zero(t, testing.AllocsPerRun(10, func() { _ = h.SetComment(1, "again") }), "the comments are not copied")
 }

@@ -48,6 +48,9 @@ func Load[S State[S, V, A, E], V View[A], A Action, E Event[O], O any](
 	applied := slices.DeleteFunc(slices.Clone(comments), func(c cards.Comment) bool { return c.Action >= legal })
 	if applied.Validate(legal) == nil {
 		m.comments = applied
+		for _, c := range applied {
+			m.commentSize += len(c.Text)
+		}
 	}
 	if err == nil {
 		err = comments.Validate(legal)
@@ -120,18 +123,23 @@ func (m *match[S, V, A, E, O]) terminated() bool { return m.termination.Cause !=
 // [Host.Actions]. Empty text removes it. If the result would fail
 // [cards.Comments.Validate], it returns that error and changes nothing.
 func (h *Host[S, V, A, E, O]) SetComment(action int, text string) error {
-	list := h.Comments()
-	i, found := slices.BinarySearchFunc(list, action, func(c cards.Comment, action int) int { return cmp.Compare(c.Action, action) })
+	m, comment := h.match(), cards.Comment{Action: action, Text: text}
+	i, found := slices.BinarySearchFunc(m.comments, action, func(c cards.Comment, action int) int { return cmp.Compare(c.Action, action) })
+	end, size, replacement := i, m.commentSize+len(text), cards.Comments{comment}
 	if found {
-		list = slices.Delete(list, i, i+1)
+		end, size = i+1, size-len(m.comments[i].Text)
 	}
-	if text != "" {
-		list = slices.Insert(list, i, cards.Comment{Action: action, Text: text})
+	if text == "" {
+		replacement = nil
 	}
-	if err := list.Validate(len(h.Actions())); err != nil {
+	// The other comments are valid, so only an excess in total needs a look at them.
+	if size > cards.MaxTextBytes {
+		return slices.Replace(h.Comments(), i, end, replacement...).Validate(len(m.actions))
+	}
+	if err := replacement.Validate(len(m.actions)); err != nil {
 		return err
 	}
-	h.match().comments = list
+	m.comments, m.commentSize = slices.Replace(m.comments, i, end, replacement...), size
 	return nil
 }
 
