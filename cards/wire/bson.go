@@ -44,15 +44,16 @@ func MarshalBSON(text []byte, err error) ([]byte, error) {
 // UnmarshalBSON decodes the output of [MarshalBSON] with f.Text, ignoring other fields such as _id.
 //
 // It also accepts what a BSON library wrote before the type had a MarshalBSON method: an empty document is the zero
-// value, and any other document without text is passed to f.Read, if set, as JSON. On error v is unchanged.
+// value, and any other document without text is passed to f.Read, if set, as JSON. A BSON null, which libraries pass as
+// no data, is the zero value too. On error v is unchanged.
 func (f Form[T]) UnmarshalBSON(v *T, data []byte) (err error) {
 	converted, ok := bsonToJSON(nil, data, bsonDocument, 0)
-	if !ok {
+	if !ok && len(data) > 0 {
 		return fault(0, cards.CodeSyntax, "expected a BSON document for "+f.Name)
 	}
 	var value T
 	switch o := Document(converted); {
-	case string(converted) == "{}":
+	case len(data) == 0, string(converted) == "{}":
 	case o.Has("text") && f.Text != nil:
 		text := o.String("text")
 		if err = o.Err(); err == nil {

@@ -20,7 +20,7 @@ func TestBSON(t *testing.T) {
 		require.Equal(t, text, got)
 
 		at := rapid.IntRange(0, len(doc)-1).Draw(t, "at")
-		require.Error(t, form.UnmarshalBSON(&got, doc[:at]))
+		require.Equal(t, at > 0, form.UnmarshalBSON(&got, doc[:at]) != nil, "a truncated document is an error; no data is a null")
 		doc[at] = rapid.Byte().Draw(t, "damage")
 		for kind := range byte(0x15) {
 			doc[4], got = kind, "before"

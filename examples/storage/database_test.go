@@ -63,6 +63,15 @@ func TestBSONDocuments(t *testing.T) {
 	require.NoError(t, bson.Unmarshal(must(bson.Marshal(doc)), &got), "fields added by the database are ignored")
 	require.Equal(t, want, got)
 
+	fields := struct {
+		Record president.Record
+		Action president.Action
+		Name   string
+	}{Record: want}
+	require.NoError(t, bson.Unmarshal(must(bson.Marshal(bson.M{"record": nil, "action": nil, "name": "kept"})), &fields))
+	require.Zero(t, fields.Record, "a null is the zero value")
+	require.Equal(t, "kept", fields.Name)
+
 	lossy := bson.M{"rules": want.Rules, "actions": bson.A{bson.M{}, bson.M{}}}
 	require.ErrorContains(t, bson.Unmarshal(must(bson.Marshal(lossy)), &got), "did not preserve actions")
 	require.Error(t, bson.Unmarshal(must(bson.Marshal(bson.M{"seat": 1})), new(president.Action)))
