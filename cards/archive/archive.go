@@ -9,6 +9,8 @@
 // comment. A record without actions ends when its
 // Game, Revision or Rules tag repeats, at the preceding empty line if there is one. Text has no end marker, so a
 // truncated record can read as a shorter match; Record.Validate detects this if the record is tagged finished.
+//
+// A title, a rule such as ----- or a Markdown fence between records is an entry of its own, which decodes to an error.
 package archive
 
 import (

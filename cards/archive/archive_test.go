@@ -1,6 +1,8 @@
 package archive_test
 
 import (
+	"bytes"
+	"compress/gzip"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -80,6 +82,12 @@ func TestBoundaries(t *testing.T) {
 		{head + note + note + move + head, "line5 0/0/0"},
 		{head + "\n[Ga\n" + head, "0/0/0 line5 0/0/0"},
 		{"My matches\n" + head, "line1 0/0/0"},
+		{head + move + "-----\n" + head + move + "\nMatch 2: Ann, 12:30\n\n" + object, "1/0/0 line5 1/0/0 line11 0/0/0"},
+		{"```\n" + head + move + "```\n\n# Next\n```text\n" + head + "```", "line1 1/0/0 line6 0/0/0 line13"},
+		{head + move + "-----\n" + move + head, "line5 0/0/0"},
+		{head + move + "-----\n" + comment + head, "line5 0/0/0"},
+		{head + "\nO:choose=RRRGGBX\n" + head, "line5 0/0/0"},
+		{head + move + "oops\n" + head, "line5 0/0/0"},
 		{object + "\nnull\n{}\n" + object, "0/0/0 line2 line3 0/0/0"},
 		{"[" + object + ",\nnull]", "0/0/0 line2"},
 		{"[" + object + ",\n", "0/0/0 line2"},
@@ -177,6 +185,46 @@ func TestOversizedRecordIsSkipped(t *testing.T) {
 }
 
 // FuzzSplit checks that only separators are dropped and that splitting makes progress.
+// A line of any length costs no more memory than the limit does.
+func TestOversizedRecord_Memory(t *testing.T) {
+	const limit = 1 << 20
+	for _, start := range []string{head, `{"v":"`} {
+		input := strings.NewReader(start + strings.Repeat("x", 32*limit) + "\n" + head)
+		largest := 0
+		reader := readerFunc(func(p []byte) (int, error) {
+			if input.Len() < 28*limit {
+				largest = max(largest, len(p))
+			}
+			return input.Read(p)
+		})
+		var errs []bool
+		for _, err := range archive.SplitLimit(reader, limit) {
+			errs = append(errs, err != nil)
+		}
+		require.Equal(t, []bool{true, false}, errs)
+		require.Less(t, largest, limit/4)
+	}
+}
+
+type readerFunc func([]byte) (int, error)
+
+func (f readerFunc) Read(p []byte) (int, error) { return f(p) }
+
+func TestErrorNamesTheCause(t *testing.T) {
+	var zipped bytes.Buffer
+	zip := gzip.NewWriter(&zipped)
+	must(io.WriteString(zip, head+move))
+	require.NoError(t, zip.Close())
+	for text, want := range map[string]string{zipped.String(): "gzip", "Final\n" + head: "title", "```\n" + head + "```": "fence"} {
+		require.ErrorContains(t, new(core7.Record).UnmarshalText([]byte(text)), want)
+	}
+	require.ErrorContains(t, new(core7.Record).UnmarshalJSON(zipped.Bytes()), "gzip")
+	for _, err := range core7.ReadRecords(&zipped) {
+		require.ErrorContains(t, err, "gzip")
+		break
+	}
+}
+
 func FuzzSplit(f *testing.F) {
 	for _, form := range forms(must(core7.ParseRecord(head + move + `[Comment "“x”"]`))) {
 		f.Add(form + "[" + form + "]")

@@ -8,7 +8,7 @@ func (s *scanner) endOfJSON() int {
 	last := int('{')   // the last byte outside strings and whitespace
 	lineStart := false // only whitespace since a line break
 	for at := 1; ; at++ {
-		if at > s.limit {
+		if s.overflows(at, false) {
 			at = s.overflow(at)
 		}
 		c := s.peek(at)

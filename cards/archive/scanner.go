@@ -86,7 +86,7 @@ func (s *scanner) fill(at int) int {
 			return eof
 		}
 		if len(s.buf) == cap(s.buf) {
-			s.buf = append(make([]byte, 0, len(s.buf)*3/2+blockSize), s.buf...)
+			s.buf = append(make([]byte, 0, s.capacity()), s.buf...)
 		}
 		n, err := s.read(s.buf[len(s.buf):cap(s.buf)])
 		if s.err = err; n > 0 {
@@ -96,6 +96,16 @@ func (s *scanner) fill(at int) int {
 		}
 	}
 	return int(s.buf[at])
+}
+
+// capacity returns the size of the next buffer. A large one grows in few steps and stops at the limit, because the
+// discarded buffers add to the peak memory.
+func (s *scanner) capacity() int {
+	n := len(s.buf)
+	if s.limit/64 < n && n < s.limit {
+		return min(4*n, s.limit) + blockSize
+	}
+	return n + min(n/2, s.limit/64) + blockSize
 }
 
 // discard drops n bytes, counting lines and columns as [cards.ParseError.In] does.
@@ -113,6 +123,12 @@ func (s *scanner) discard(n int) {
 		s.afterCR = c == '\r'
 	}
 	s.buf, s.start.offset = s.buf[n:], s.start.offset+n
+}
+
+// overflows reports whether to drop the input before an offset. Once a record is known to be oversized, it is dropped
+// block by block, except while the scanned part may include the beginning of the next record.
+func (s *scanner) overflows(at int, undecided bool) bool {
+	return at > s.limit || s.oversized && !undecided && at > blockSize
 }
 
 // overflow drops the scanned part of an oversized record and returns the new offset. One byte is kept, because
@@ -156,7 +172,7 @@ func (s *scanner) skipSpace(at int) int {
 // skipName returns the end of the tag or field name at an offset.
 func (s *scanner) skipName(at int) int {
 	for end := at + maxLookahead; at < end; at++ {
-		if c := s.peek(at); (c|0x20 < 'a' || c|0x20 > 'z') && (c < '0' || c > '9') && c != '_' && c != '-' {
+		if c := s.peek(at); !isLetter(c) && (c < '0' || c > '9') && c != '_' && c != '-' {
 			break
 		}
 	}

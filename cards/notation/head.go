@@ -29,8 +29,10 @@ func appendHead(dst []byte, game, revision, rules, start string, tags cards.Tags
 
 // ReadHead parses the record header at the start of text and returns its tags
 // and the remaining text. Besides the output of [AppendHead], it accepts tags
-// in any order, extra whitespace and standard tag names in any case. An empty
-// Date, Event or Status tag is treated as absent.
+// in any order, extra whitespace and standard tag names in any case. The
+// exception is Status: in another case, any value but "finished" is a custom
+// tag, because stored records rely on that. An empty Date, Event or Status tag
+// is treated as absent.
 //
 // The header must name game and one of the supported rules revisions. ReadHead
 // passes the Rules tag to parse, which returns the number of seats. The error
@@ -53,6 +55,8 @@ func readHead(
 	case revision != nil && !slices.Contains(revisions, revision.Value):
 		err = fault(revision.at, cards.CodeVersion, "revision "+plain.Quote(revision.Value)+" of the rules "+unknown)
 	case err != nil:
+	case named == nil && strings.Contains(text[h.end:], "["+tagGame+" "):
+		err = fault(h.end, cards.CodeMissing, "unexpected text before the tag "+tagGame+": remove any title or Markdown fence")
 	case named == nil:
 		err = fault(h.end, cards.CodeMissing, "the tag "+tagGame+" is missing from the record header")
 	case revision == nil:

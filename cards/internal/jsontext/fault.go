@@ -19,6 +19,8 @@ func (s *Scanner) Fault() (at int, code, msg string) {
 		return len(s.Data), "empty", "the input is empty"
 	case bytes.Equal(front, []byte("\xff\xfe")), bytes.Equal(front, []byte("\xfe\xff")), bytes.IndexByte(front, 0) >= 0:
 		return 0, "utf16", "the input is UTF-16 (called Unicode on Windows): save it as UTF-8"
+	case string(front) == "\x1f\x8b":
+		return 0, "syntax", "the input is compressed with gzip: decompress it first"
 	case !utf8.FullRune(rest): // empty, or a truncated character
 		return len(s.Data), "unexpected_end", "the document ends too early"
 	case r == utf8.RuneError && size == 1:

@@ -18,6 +18,8 @@ func Fault(input string) (at int, code, msg string) {
 		return len(input), "empty", "the input is empty"
 	case utf8.ValidString(input):
 		return 0, "", ""
+	case len(input) > 1 && input[:2] == "\x1f\x8b":
+		return 0, "not_utf8", "the input is compressed with gzip: decompress it first"
 	case input[0] == 0xf8: // the marker of package compact; saving such data as UTF-8 would destroy it
 		return 0, "not_utf8", "the input is not UTF-8 text: it looks like a binary record"
 	}
