@@ -48,17 +48,17 @@ func (s State) Finish() (State, []Event) {
 	return s, []Event{s.over()}
 }
 
-// outcome is what an action did that the state after it does not show.
+// outcome records the effects of an action that the resulting state does not show. Events are built from it.
 type outcome struct {
-	revolution bool       // the order was reversed, maybe by the last play of a round
+	revolution bool       // the order was reversed, even if the end of the round then reset it
 	won        bool       // a trick ended
-	skipped    seatBits   // who is skipped, even if the trick ended with it
-	winner     cards.Seat // who won it
+	skipped    seatBits   // the skipped seat, even if the skip ended the trick
+	winner     cards.Seat // the winner of that trick
 }
 
-// step applies an action if it is legal, else says why not and changes nothing.
+// step applies a legal action in place. For an illegal one it returns the reason and leaves s unchanged.
 func (s *State) step(a Action) (did outcome, why Reason) {
-	if s.phase == Playing && s.turn == a.seat { // most actions, by the shortest way through check
+	if s.phase == Playing && s.turn == a.seat { // the common case skips the general checks
 		switch a.kind {
 		case KindPlay:
 			hand := s.table.hand(a.seat)
@@ -85,14 +85,14 @@ func (s *State) step(a Action) (did outcome, why Reason) {
 	return did, 0
 }
 
-// pass leaves the trick.
+// pass takes a seat out of the current trick.
 func (s *State) pass(seat cards.Seat) (did outcome) {
 	s.passed |= bit(seat) // P9
 	did.winner, did.won = s.follow(seat)
 	return did
 }
 
-// play puts a set of cards on the table (P7, P8). With its last cards the seat goes out.
+// play puts a set of cards on the table (P7, P8). If last is set, they are the seat's last cards and it goes out.
 func (s *State) play(seat cards.Seat, set cards.Set, last bool) (did outcome) {
 	answered := s.top
 	s.table.played |= set
@@ -121,7 +121,7 @@ func (s *State) play(seat cards.Seat, set cards.Set, last bool) (did outcome) {
 	return did
 }
 
-// lift ends what holds until the next set is played: the skip of a seat, and with Rules.Reenter all passes.
+// lift clears the skip (H3) and, with re-entry, all passes (H2). It runs whenever a set is played.
 func (b *board) lift() { // H2, H3
 	b.skipped = 0
 	if b.house.has(houseReenter) {
@@ -129,8 +129,8 @@ func (b *board) lift() { // H2, H3
 	}
 }
 
-// answers returns the cards of all ranks that can be played now, if played are those that lie open: what is higher, and with
-// house rules what is equal. The opening set has to contain the 3 of clubs.
+// answers returns the cards of all playable ranks, given the cards played in this round: the higher ranks, plus the equal
+// one under H3. When the 3 of clubs must open the match, it returns only that card.
 func (b *board) answers(played cards.Set) cards.Set { // H1, H3
 	switch {
 	case b.opens(played):
@@ -141,7 +141,7 @@ func (b *board) answers(played cards.Set) cards.Set { // H1, H3
 	return b.higher()
 }
 
-// higher returns the cards of all ranks that beat the set on the table in the current rank order, all if there is none.
+// higher returns the cards of all ranks that beat the set on the table in the current order. On a lead that is the deck.
 func (b *board) higher() cards.Set { // P6, P7, P8, P13
 	if b.top == 0 {
 		return cards.Deck
@@ -153,13 +153,13 @@ func (b *board) higher() cards.Set { // P6, P7, P8, P13
 	return cards.Deck &^ (1<<(lane+4) - 1)
 }
 
-// reverses reports whether a set reverses the order: at once, whether it leads or answers.
+// reverses reports whether a set reverses the order, which it does immediately, whether it leads or follows.
 func (b *board) reverses(set cards.Set) bool { // P13, P14, P16
 	return bits.OnesCount64(uint64(set)) == 4 && b.revolution
 }
 
-// follow finds who is to act after a seat has played or passed: the next one left in the trick, or, when nobody is
-// eligible to follow the last set, its winner, who has won the trick then.
+// follow advances the turn after a seat has played or passed. If no seat is eligible to follow the last set, it ends the
+// trick, starts the next one and returns the winner.
 func (s *State) follow(seat cards.Seat) (winner cards.Seat, won bool) {
 	if left := s.active &^ s.passed &^ s.skipped &^ bit(s.owner); left != 0 { // P8, P9, P12
 		s.turn = left.next(seat)
@@ -174,17 +174,17 @@ func (s *State) follow(seat cards.Seat) (winner cards.Seat, won bool) {
 	return winner, true
 }
 
-// lead starts a trick, with a free choice of its leader.
+// lead starts a trick, in which the leader may play any set.
 func (b *board) lead(leader cards.Seat) { // P7, P9, P10
 	b.top, b.owner, b.passed, b.skipped, b.beats = 0, 0, 0, 0, cards.Deck
 	b.turn = leader
 }
 
-// endRound puts the one seat left in the one place left, the last but for a penalty, and adds everybody's points (P18,
-// P20). The next round is to be dealt, or the match is over (P21).
+// endRound gives the remaining seat the remaining place, which is last unless a penalty took that, and adds the round's
+// points (P18, P20). Then the next deal is due, or the match is over (P21).
 func (s *State) endRound() {
 	n := int(s.players)
-	s.places = s.places.with(s.active.next(0), s.place(0, false)) // with one seat left, next finds it from anywhere
+	s.places = s.places.with(s.active.next(0), s.place(0, false)) // active contains one seat
 	for seat := range cards.Seat(n) {
 		s.points[seat] += uint16(PointsOf(s.places.Of(seat), n)) // P20
 	}
@@ -196,8 +196,8 @@ func (s *State) endRound() {
 	}
 }
 
-// deal hands a seat its cards (P3). The first hand of a round clears what was left of the previous round; the last one
-// starts the exchange or the play.
+// deal gives a seat its hand (P3). The first hand of a round clears the previous round; the last one starts the exchange
+// or the first trick.
 func (s *State) deal(to cards.Seat, hand cards.Set) {
 	if s.dealt == 0 {
 		s.round++
@@ -229,8 +229,8 @@ func (s *State) deal(to cards.Seat, hand cards.Set) {
 	}
 }
 
-// giveBack returns cards to the seat that gave its best ones (P24), as many as it gave (P25). When all have, the play
-// begins.
+// giveBack returns cards to the seat that gave its best ones (P24), as many as it gave (P25). The last return starts
+// the first trick.
 func (s *State) giveBack(seat cards.Seat, set cards.Set) {
 	for _, p := range s.pairs() {
 		if p.taker == seat {
@@ -243,7 +243,7 @@ func (s *State) giveBack(seat cards.Seat, set cards.Set) {
 	}
 }
 
-// opener returns who leads the first trick of the match.
+// opener returns the seat that leads the first trick of the match.
 func (s *State) opener() cards.Seat { // P4, H1
 	for seat := range cards.Seat(s.players) {
 		if s.house.has(houseOpener) && s.table.hand(seat)&threeOfClubs != 0 {
@@ -253,7 +253,7 @@ func (s *State) opener() cards.Seat { // P4, H1
 	return 0
 }
 
-// firstLeader returns who leads the first trick of a later round.
+// firstLeader returns the seat that leads the first trick of a later round.
 func (b *board) firstLeader() cards.Seat { // P5
 	switch b.leader {
 	case LeaderPresident:
@@ -264,7 +264,7 @@ func (b *board) firstLeader() cards.Seat { // P5
 	return b.previous.At(int(b.players))
 }
 
-// begin starts the first trick of a round. The order is normal: endRound saw to it (P6).
+// begin starts the first trick of a round. The order is normal (P6), because endRound resets it.
 func (b *board) begin(leader cards.Seat) {
 	b.phase, b.active = Playing, 1<<b.players-1
 	b.lead(leader)

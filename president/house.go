@@ -6,12 +6,12 @@ import (
 	"github.com/cardverse/rules/cards"
 )
 
-// house are the house rules of a match (H1 to H6) in one number. It is 0 for the official rules, so that one question
-// passes by all that only the others need.
+// house packs the house rules of a match (H1 to H6) into bit fields. It is 0 under the official rules, so one comparison
+// skips all house-rule code.
 type house uint32
 
-// Each house rule has bits of its own, which are 0 for the rule of the official rules. Values with names leave one
-// free, for what has none.
+// These masks select the field of each house rule; 0 is the official rule. An enumerated field has one spare value, which
+// represents any invalid setting.
 const (
 	houseEnders       house = 1<<16 - 1
 	houseOpener       house = 3 << 16
@@ -24,7 +24,7 @@ const (
 	houseExchangeNone house = 2 << 22
 )
 
-// options are the house rules as text and JSON name them, in the order in which they are written.
+// options lists the house rules by their names in text and JSON, in canonical order.
 var options = [...]option{
 	{"opener", houseOpener, openerName[:]},
 	{"reenter", houseReenter, nil},
@@ -34,7 +34,7 @@ var options = [...]option{
 	{"exchange", houseExchange, exchangeName[:]},
 }
 
-// houseOf returns the house rules among the rules.
+// houseOf packs the house rules of r.
 func houseOf(r Rules) house {
 	return house(r.Enders) |
 		houseOpener.with(int(r.Opener)) |
@@ -44,7 +44,7 @@ func houseOf(r Rules) house {
 		houseExchange.with(int(r.Exchange))
 }
 
-// addTo sets the options of which the rules have the default.
+// addTo unpacks the house rules into r.
 func (h house) addTo(r *Rules) {
 	r.Opener = Opener(h.value(houseOpener))
 	r.Reenter = h.has(houseReenter)
@@ -54,15 +54,15 @@ func (h house) addTo(r *Rules) {
 	r.Exchange = Exchange(h.value(houseExchange))
 }
 
-// has reports whether one of the house rules is in force.
+// has reports whether any bit of an option's mask is set.
 func (h house) has(option house) bool { return h&option != 0 }
 
-// value returns the value that an option has, as a number.
+// value returns the number in an option's field.
 func (h house) value(option house) int {
 	return int(h & option >> bits.TrailingZeros32(uint32(option)))
 }
 
-// with returns the bits of an option for a value. One that is too large is unknown, as the largest that fits.
+// with shifts a value into the field whose mask is h. A value that is too large saturates to the spare, invalid one.
 func (h house) with(value int) house {
 	low := bits.TrailingZeros32(uint32(h))
 	return house(min(value, int(h>>low))) << low
@@ -71,7 +71,7 @@ func (h house) with(value int) house {
 // threeOfClubs, the lowest card, opens a match with [OpenerThree].
 const threeOfClubs cards.Set = 1 << 4
 
-// opens reports whether the first set of the match is to be played, and has to contain the 3 of clubs.
+// opens reports whether the next set opens the match and must contain the 3 of clubs.
 func (b *board) opens(played cards.Set) bool { // H1
 	return b.house.has(houseOpener) && b.round == 1 && b.phase == Playing && played == 0
 }
@@ -81,12 +81,12 @@ func (b *board) ends(set cards.Set) bool { // H4
 	return b.house != 0 && b.house>>(set.Lowest().Rank()-1)&1 != 0
 }
 
-// skips reports whether the set on the table, which answers another one or none, skips a seat.
+// skips reports whether the set on the table skips a seat. answered is the set that it followed, or 0 after a lead.
 func (b *board) skips(answered cards.Set) bool { // H3
 	return b.house.has(houseSkip) && answered&laneOf(b.top) != 0
 }
 
-// skip skips the next seat eligible to follow, if the set on the table does that, and returns it.
+// skip marks and returns the next eligible seat if the set on the table skips it. Otherwise it returns 0.
 func (b *board) skip(answered cards.Set) seatBits { // H3
 	left := b.active &^ b.passed &^ bit(b.owner)
 	if left == 0 || !b.skips(answered) {
@@ -96,7 +96,7 @@ func (b *board) skip(answered cards.Set) seatBits { // H3
 	return b.skipped
 }
 
-// place returns the place of a seat that goes out with a set: the best still free.
+// place returns the place of a seat that goes out with a set: the best free one, unless a penalty applies.
 func (b *board) place(set cards.Set, reversed bool) int { // P17
 	if b.house.has(housePenalty) {
 		return b.penalty(set, reversed)
@@ -104,8 +104,8 @@ func (b *board) place(set cards.Set, reversed bool) int { // P17
 	return b.places.Len() + 1
 }
 
-// penalty returns the best place still free or, for a set of the highest rank or of those that end tricks, the worst. The
-// order is that in which the set was played.
+// penalty returns the worst free place for a set of the highest rank or of a rank that ends tricks, and otherwise the best.
+// reversed is the order before the set was played.
 func (b *board) penalty(set cards.Set, reversed bool) int { // H5
 	highest := cards.Two
 	if reversed {

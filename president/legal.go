@@ -12,7 +12,8 @@ import (
 // the one declared first. It does not allocate.
 func (s State) Check(a Action) error { return s.check(a).err() }
 
-// check decides whether an action is legal. Of hands, it looks only at that of the seat that acts.
+// check returns why an action is illegal, or 0, as do the functions below. The only hand that it reads for a player's
+// action is that player's own.
 func (s *State) check(a Action) Reason {
 	switch {
 	case s.phase-1 >= Over:
@@ -39,7 +40,7 @@ func (s *State) check(a Action) Reason {
 	return ErrKind
 }
 
-// checkDeal decides whether a hand may be dealt so (P3).
+// checkDeal checks the deal of one hand (P3).
 func (s *State) checkDeal(to cards.Seat, hand cards.Set) Reason {
 	switch {
 	case s.phase != Dealing:
@@ -56,7 +57,7 @@ func (s *State) checkDeal(to cards.Seat, hand cards.Set) Reason {
 	return 0
 }
 
-// checkReturn decides whether a seat may return the set.
+// checkReturn checks a return of cards in the exchange.
 func (s *State) checkReturn(seat cards.Seat, set cards.Set) Reason { // P24
 	switch {
 	case s.phase == Dealing:
@@ -80,7 +81,7 @@ func (s *State) checkReturn(seat cards.Seat, set cards.Set) Reason { // P24
 	return 0
 }
 
-// checkTurn decides whether a seat may play or pass now.
+// checkTurn checks that a seat may play or pass now.
 func (b *board) checkTurn(seat cards.Seat) Reason {
 	switch {
 	case b.phase == Playing && b.turn == seat:
@@ -97,7 +98,7 @@ func (b *board) checkTurn(seat cards.Seat) Reason {
 	return ErrTurn // P8
 }
 
-// checkPass decides whether the seat whose turn it is may pass.
+// checkPass checks a pass by the seat whose turn it is.
 func (b *board) checkPass(set cards.Set) Reason {
 	switch {
 	case set != 0:
@@ -108,7 +109,7 @@ func (b *board) checkPass(set cards.Set) Reason {
 	return 0
 }
 
-// checkPlay decides whether the seat whose turn it is and which holds hand may play the set.
+// checkPlay checks a play from hand by the seat whose turn it is.
 func (b *board) checkPlay(set, hand cards.Set) Reason {
 	lane := laneOf(set)
 	switch {
@@ -188,7 +189,7 @@ func (s State) AppendDistinct(dst []Action, seat cards.Seat) []Action {
 
 const maxLegal = 200
 
-// A lane is the 4 bits that the cards of a rank have in a Set.
+// A lane is the four bits of one rank in a Set, one per suit.
 const (
 	laneOnes cards.Set = 0x0011_1111_1111_1110 // the lowest bit of each lane
 	laneTops cards.Set = laneOnes << 3         // the highest
@@ -197,15 +198,15 @@ const (
 // laneOf returns the lane of the rank of the lowest card of a set.
 func laneOf(set cards.Set) cards.Set { return 0xf << (bits.TrailingZeros64(uint64(set)) &^ 3) }
 
-// lowestOfEach returns the lowest card of each rank of a set, in all lanes at once: of a number x, x & -x is the lowest
-// bit, and -x is ^x + 1. The top bits of the lanes are added by themselves, so that nothing is carried on.
+// lowestOfEach returns the lowest card of each rank of a set, by computing x & -x in all lanes at once.
+// The negation is ^x + 1, with the top bit of each lane added separately so that no carry crosses into the next lane.
 func lowestOfEach(set cards.Set) cards.Set {
 	minus := (^set&^laneTops + laneOnes) ^ ^set&laneTops
 	return set & minus
 }
 
-// appendLeads lists one set for each rank and size: as many as there are cards. It peels the hand in layers, the lowest
-// card of each rank, then the second lowest and so on: a card of layer k stands for a set of size k.
+// appendLeads appends one set per rank and size, which makes one per card. It peels the hand in layers: the lowest card of
+// each rank, then the second lowest, and so on. Each card of layer k completes a set of size k.
 func appendLeads(dst []Action, seat cards.Seat, hand cards.Set) []Action {
 	n := len(dst)
 	dst = slices.Grow(dst, hand.Len())[:n+hand.Len()]
@@ -221,7 +222,7 @@ func appendLeads(dst []Action, seat cards.Seat, hand cards.Set) []Action {
 	return dst
 }
 
-// appendFollows lists one set of size k for each rank of which the hand has as many, and a pass.
+// appendFollows appends one set of size k for each rank with at least k cards in hand, and a pass.
 func appendFollows(dst []Action, seat cards.Seat, hand cards.Set, k int) []Action {
 	layer := lowestOfEach(hand)
 	low := layer
@@ -240,7 +241,7 @@ func appendFollows(dst []Action, seat cards.Seat, hand cards.Set, k int) []Actio
 	return dst
 }
 
-// appendReturns lists what a seat may return, one or two cards; if short, those of lowest suits only.
+// appendReturns appends a seat's legal returns of one or two cards. If short is set, it keeps only those with the lowest suits.
 func (s State) appendReturns(dst []Action, seat cards.Seat, short bool) []Action { // P24
 	if !s.player(seat) || s.owes&bit(seat) == 0 {
 		return dst
@@ -254,7 +255,7 @@ func (s State) appendReturns(dst []Action, seat cards.Seat, short bool) []Action
 	return dst
 }
 
-// lowestSuits reports whether a hand has no lower card of the ranks of a set than those in the set.
+// lowestSuits reports whether a set uses the lowest suits in hand for each of its ranks.
 func lowestSuits(hand, set cards.Set) bool {
 	for left := hand &^ set; set != 0; set &= set - 1 {
 		if lane := laneOf(set); left&lane&(set&-set-1) != 0 {
@@ -271,7 +272,7 @@ var (
 	ofSize  = [5]int{0, 4, 10, 14, 15}
 )
 
-// appendSets lists every set of k cards of one rank.
+// appendSets appends every set of k cards of one rank.
 func appendSets(dst []Action, seat cards.Seat, hand cards.Set, k int) []Action {
 	for r := cards.Three; r <= cards.Two; r++ {
 		have := hand >> (4 * r) & 0xf

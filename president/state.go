@@ -23,50 +23,50 @@ type State struct {
 	exchange exchange
 }
 
-// board is the part of a match that everybody sees (P27), the same in State and View. Of active, turn, owes
-// and beats, which follow from the rest, keeping them makes every question cheap.
+// board is the public part of a match (P27), shared by State and View. The fields active, turn, owes and beats are derived
+// from the others, and stored to keep queries fast.
 type board struct {
 	trick
-	points     [MaxPlayers]uint16 // over the rounds that have ended
-	places     Places             // of this round; once complete, until the next deal
-	previous   Places             // of the previous round, none in the first
-	house      house              // the house rules, 0 for those of the official rules
+	points     [MaxPlayers]uint16 // totals of the completed rounds
+	places     Places             // of this round; kept until the next deal
+	previous   Places             // of the previous round; empty in the first
+	house      house              // 0 under the official rules
 	rounds     uint16             // Rules.Rounds
-	round      uint16             // rounds dealt, the one being dealt included
+	round      uint16             // the current round; it increases with the first hand dealt
 	players    uint8              // Rules.Players
 	leader     Leader             // Rules.Leader
 	revolution bool               // Rules.Revolution
-	dealt      uint8              // seats dealt to, while dealing
+	dealt      uint8              // the number of hands dealt so far, while dealing
 	around
 	toAct
 }
 
-// The parts of a board that are asked for before each action are small, so that a question copies nothing else: a struct of
-// at most four fields stays in registers.
+// The fields that callers query before each action are grouped into structs of at most four fields. The compiler keeps
+// those in registers, so their accessors do not copy the whole board.
 
 // trick is the set to beat.
 type trick struct {
-	top   cards.Set // 0 when a trick is to be led
-	beats cards.Set // all cards that beat top or, when a trick is to be led, all; 0 while nobody plays
+	top   cards.Set // 0 on a lead
+	beats cards.Set // the cards of all playable ranks; 0 outside the Playing phase
 }
 
-// around is how the seats stand in a trick.
+// around records each seat's status in the current trick.
 type around struct {
-	owner   cards.Seat // who played top; 0 when nobody did
-	active  seatBits   // who still holds cards, while playing
-	passed  seatBits   // who has passed in this trick; with Rules.Reenter, since the last set
-	skipped seatBits   // who is skipped until the next set is played, one seat at most (H3)
+	owner   cards.Seat // the seat that played top; 0 on a lead
+	active  seatBits   // the seats that still hold cards; 0 outside the Playing phase
+	passed  seatBits   // the seats that passed in this trick; with Rules.Reenter, since the last set
+	skipped seatBits   // at most one seat, skipped until the next set is played (H3)
 }
 
-// toAct says who is to act, and how.
+// toAct identifies the pending seats and the kind of action due.
 type toAct struct {
 	phase    Phase
-	turn     cards.Seat // who is to play; 0 when nobody is
-	owes     seatBits   // who is to return cards
+	turn     cards.Seat // the seat to play; 0 outside the Playing phase
+	owes     seatBits   // the seats that must still return cards
 	reversed bool       // the order is reversed
 }
 
-// seatBits is a set of players.
+// seatBits is a set of players, with one bit per seat.
 type seatBits uint8
 
 func bit(seat cards.Seat) seatBits { return 1 << (uint8(seat) & 7) }
@@ -110,14 +110,14 @@ func New(r Rules) (State, error) {
 	return s, nil
 }
 
-// boardOf returns a board with nothing on it but the rules.
+// boardOf returns an empty board with the given rules.
 func boardOf(r Rules) board {
 	return board{
 		players: uint8(r.Players), rounds: uint16(r.Rounds), leader: r.Leader, revolution: r.Revolution, house: houseOf(r),
 	}
 }
 
-// player reports whether a seat takes part.
+// player reports whether a seat is one of the match's players.
 func (b *board) player(seat cards.Seat) bool { return uint8(seat) < b.players }
 
 // Rules returns the rules of the match.
@@ -167,7 +167,7 @@ func (a around) Skipped() cards.Seat {
 	if a.skipped == 0 {
 		return cards.Nobody
 	}
-	return a.skipped.next(0) // with one seat, next finds it from anywhere
+	return a.skipped.next(0) // skipped contains one seat
 }
 
 // Places returns the places taken so far in this round or, between rounds, in the round just ended (P18).
@@ -179,7 +179,7 @@ func (b board) Role(seat cards.Seat) Role {
 	return RoleOf(b.ended().Of(seat), int(b.players))
 }
 
-// ended returns the places of the last round that has ended, none in the first round.
+// ended returns the places of the last completed round. They are empty during the first round.
 func (b *board) ended() Places {
 	if b.places.Len() == int(b.players) {
 		return b.places
