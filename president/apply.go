@@ -111,7 +111,7 @@ func (s *State) play(seat cards.Seat, set cards.Set, last bool) (did outcome) {
 	}
 	if s.house != 0 {
 		s.beats = s.answers(s.table.played)
-		s.lift()
+		s.clearSkipAndPasses()
 		if s.ends(set) {
 			s.passed = s.active // nobody is eligible to follow
 		}
@@ -121,8 +121,8 @@ func (s *State) play(seat cards.Seat, set cards.Set, last bool) (did outcome) {
 	return did
 }
 
-// lift clears the skip (H3) and, with re-entry, all passes (H2). It runs whenever a set is played.
-func (b *board) lift() { // H2, H3
+// clearSkipAndPasses clears the skip (H3) and, with re-entry, all passes (H2). It runs whenever a set is played.
+func (b *board) clearSkipAndPasses() { // H2, H3
 	b.skipped = 0
 	if b.house.has(houseReenter) {
 		b.passed = 0

@@ -50,7 +50,7 @@ func (r Result) possible() bool {
 	if r.Players < MinPlayers || !r.Places.permutation(r.Players) {
 		return false
 	}
-	s, sum := State{board: board{players: uint8(r.Players), places: r.Places, toAct: toAct{phase: Over}}}, 0
+	s, sum := State{board: board{players: uint8(r.Players), places: r.Places, turnState: turnState{phase: Over}}}, 0
 	for seat, n := range r.Points {
 		s.points[seat] = uint16(n)
 		sum += n

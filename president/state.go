@@ -37,8 +37,8 @@ type board struct {
 	leader     Leader             // Rules.Leader
 	revolution bool               // Rules.Revolution
 	dealt      uint8              // the number of hands dealt so far, while dealing
-	around
-	toAct
+	trickSeats
+	turnState
 }
 
 // The fields that callers query before each action are grouped into structs of at most four fields. The compiler keeps
@@ -50,16 +50,16 @@ type trick struct {
 	beats cards.Set // the cards of all playable ranks; 0 outside the Playing phase
 }
 
-// around records each seat's status in the current trick.
-type around struct {
+// trickSeats records each seat's status in the current trick.
+type trickSeats struct {
 	owner   cards.Seat // the seat that played top; 0 on a lead
 	active  seatBits   // the seats that still hold cards; 0 outside the Playing phase
 	passed  seatBits   // the seats that passed in this trick; with Rules.Reenter, since the last set
 	skipped seatBits   // at most one seat, skipped until the next set is played (H3)
 }
 
-// toAct identifies the pending seats and the kind of action due.
-type toAct struct {
+// turnState identifies the pending seats and the kind of action due.
+type turnState struct {
 	phase    Phase
 	turn     cards.Seat // the seat to play; 0 outside the Playing phase
 	owes     seatBits   // the seats that must still return cards
@@ -130,13 +130,13 @@ func (b board) Rules() Rules {
 }
 
 // Phase returns the current phase.
-func (t toAct) Phase() Phase { return t.phase }
+func (t turnState) Phase() Phase { return t.phase }
 
 // Round returns the round number (P21). It starts at 0 and increases with the first Deal of each round.
 func (b board) Round() int { return int(b.round) }
 
 // Reversed reports whether the order of ranks is reversed (P13 to P15).
-func (t toAct) Reversed() bool { return t.reversed }
+func (t turnState) Reversed() bool { return t.reversed }
 
 // Top returns the set of cards to beat and who played it; no cards and cards.Nobody when a trick is to be led.
 func (b board) Top() (cards.Set, cards.Seat) {
@@ -151,7 +151,7 @@ func (b board) Top() (cards.Set, cards.Seat) {
 func (t trick) Beats() cards.Set { return t.beats }
 
 // Turn returns the seat that is to play, or cards.Nobody in phases other than Playing.
-func (t toAct) Turn() cards.Seat {
+func (t turnState) Turn() cards.Seat {
 	if t.phase != Playing {
 		return cards.Nobody
 	}
@@ -159,11 +159,11 @@ func (t toAct) Turn() cards.Seat {
 }
 
 // Passed returns the seats that have passed in the trick (P9); with Rules.Reenter, since the last set was played (H2).
-func (a around) Passed() cards.Seats { return cards.Seats(a.passed) }
+func (a trickSeats) Passed() cards.Seats { return cards.Seats(a.passed) }
 
 // Skipped returns the seat that was skipped after a play of equal rank (H3), or
 // cards.Nobody.
-func (a around) Skipped() cards.Seat {
+func (a trickSeats) Skipped() cards.Seat {
 	if a.skipped == 0 {
 		return cards.Nobody
 	}
@@ -197,7 +197,7 @@ func (b board) Points(seat cards.Seat) int {
 
 // Pending returns the seats that may act: the chance seat during the deal (see [State.Shuffled]), the seats that must
 // return cards during the exchange (P24), or the seat whose turn it is. It is empty when the match is over.
-func (t toAct) Pending() cards.Seats {
+func (t turnState) Pending() cards.Seats {
 	switch t.phase {
 	case Dealing: // P3
 		return cards.Seats(0).With(cards.Chance)

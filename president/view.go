@@ -29,7 +29,7 @@ func (s State) View(seat cards.Seat) View { // P26, P27
 	v := View{
 		board: board{
 			trick: s.trick, points: s.points, places: s.places, previous: s.previous, rounds: s.rounds, round: s.round,
-			players: s.players, leader: s.leader, revolution: s.revolution, dealt: s.dealt, around: s.around, toAct: s.toAct,
+			players: s.players, leader: s.leader, revolution: s.revolution, dealt: s.dealt, trickSeats: s.trickSeats, turnState: s.turnState,
 			house: s.house,
 		},
 		open: s.table.open(),
