@@ -35,7 +35,7 @@ func (s State) Next(a Action) (State, error) {
 	return next, why.err()
 }
 
-// step applies an action if it is legal, else says why not and changes nothing.
+// step returns the state after a legal action. For an illegal one it returns s and the reason.
 func (s State) step(a Action) (State, Reason) {
 	if why := s.check(a); why != 0 {
 		return s, why
@@ -60,7 +60,7 @@ func (s State) step(a Action) (State, Reason) {
 	return s.settle(), 0
 }
 
-// reveal turns both locked cards face up, both at once (C4), and moves them to the pile (C6).
+// reveal turns both locked cards face up simultaneously (C4), and moves them to the pile (C6).
 func (s State) reveal() State {
 	played := [NumSeats]Color{s.holding.lock(0), s.holding.lock(1)}
 	s.holding = s.holding.unlocked().without(0, played[0]).without(1, played[1]) // C7, C8, C9
@@ -82,7 +82,7 @@ func (s State) reveal() State {
 	return s
 }
 
-// settle looks at a complete round: the match is over when a hand is empty, else the next round begins.
+// settle completes a round. It ends the match if a hand is empty, and otherwise starts the next round.
 func (s State) settle() State {
 	s.phase = Locking
 	if s.holding.hand(0) == (Hand{}) || s.holding.hand(1) == (Hand{}) { // C11, C12

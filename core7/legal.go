@@ -12,7 +12,7 @@ import (
 // the one declared first. It does not allocate.
 func (s State) Check(a Action) error { return s.check(a).err() }
 
-// check decides whether an action is legal. Of hands and locks, it looks only at those of the seat that acts.
+// check returns why an action is illegal, or 0. It reads only the acting seat's hand and lock.
 func (s State) check(a Action) Reason {
 	switch {
 	case s.phase-1 >= Over:

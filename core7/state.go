@@ -21,8 +21,8 @@ type State struct {
 	holding holding
 }
 
-// board is the part of a match that everybody sees (C18), the same in State and View. Phase and wins follow from
-// the rest; keeping them makes every question cheap.
+// board is the public part of a match (C18), shared by State and View. The fields phase and wins are derived from the
+// state, and stored to keep queries fast.
 type board struct {
 	pile  pile
 	rules Rules
@@ -35,7 +35,7 @@ type wins uint8
 
 func (w wins) of(seat cards.Seat) int { return int(w >> (uint(seat) & 1 * 4) & 15) }
 
-// plus returns the counts with one more win of a player.
+// plus returns the counts with one more win for a seat.
 func (w wins) plus(seat cards.Seat) wins { return w + 1<<(uint(seat)&1*4) }
 
 // Phase identifies the kind of action that a match is waiting for. Only the zero State has the zero Phase.
@@ -67,7 +67,7 @@ func New(r Rules) (State, error) {
 	return State{board: board{rules: r, phase: Choosing}}, nil
 }
 
-// player reports whether a seat takes part.
+// player reports whether a seat is one of the two players.
 func player(seat cards.Seat) bool { return uint8(seat) < NumSeats }
 
 // Rules returns the rules of the match.
@@ -98,19 +98,19 @@ func (b board) Rounds() iter.Seq[Round] {
 	}
 }
 
-// round returns round i, from 0, and finds its winner.
+// round returns the round with index i, including its winner.
 func (b board) round(i int) Round {
 	played, discarded := b.pile.round(i)
 	return Round{played, b.rules.winner(played), discarded}
 }
 
-// loser returns the seat that lost the last round, Nobody for a tie. There must be one.
+// loser returns the seat that lost the last round, or Nobody for a tie. At least one round must have been played.
 func (b board) loser() cards.Seat {
 	played, _ := b.pile.round(b.pile.count() - 1)
 	return b.rules.loser(played)
 }
 
-// pending returns the seats that may act, once done have done their part of choosing or locking.
+// pending returns the seats that may act, given the seats that have already chosen or locked.
 func (b board) pending(done cards.Seats) cards.Seats {
 	switch b.phase {
 	case Choosing, Locking: // C3, C4: in either order
@@ -121,7 +121,7 @@ func (b board) pending(done cards.Seats) cards.Seats {
 	return 0
 }
 
-// done returns the seats that have chosen while hands are chosen, that have locked while cards are locked.
+// done returns the seats that have already acted in the Choosing or Locking phase.
 func (s State) done() cards.Seats {
 	var done cards.Seats
 	for seat := range cards.Seat(NumSeats) {
