@@ -11,6 +11,7 @@ import (
 	"net/url"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -116,9 +117,11 @@ func Start(n Node) (nc *nats.Conn, stop func(), err error) {
 		}
 	})
 	background.Go(func() {
-		for sleep(ctx, time.Second) {
+		for failed := false; sleep(ctx, time.Second); {
 			if ns := e.server.Load(); ns != nil {
-				e.recoverStorage(ns, e.config)
+				if failed = e.storageFailed(ns, failed); failed {
+					e.recoverStorage(ns, e.config)
+				}
 			}
 		}
 	})
@@ -263,11 +266,20 @@ func (n Node) options() (*server.Options, error) {
 	return o, nil
 }
 
-// recoverStorage restarts JetStream if a full disk stopped it and there is space again. Acknowledged writes survive.
-func (n Node) recoverStorage(ns *server.Server, o *server.Options) {
-	if ns.JetStreamEnabled() && (n.Listen != "" || ns.Healthz(nil).Error == "") {
-		return
+// storageFailed reports whether a write failure, such as a full disk, stopped JetStream or a stream of a single server.
+// NATS also reports a stream that is being created or restored as unhealthy, so other errors count only if the previous
+// check failed.
+func (n Node) storageFailed(ns *server.Server, failedBefore bool) bool {
+	if !ns.JetStreamEnabled() {
+		return true
 	}
+	return n.Listen == "" && slices.ContainsFunc(ns.Healthz(&server.HealthzOptions{Details: true}).Errors, func(e server.HealthzError) bool {
+		return failedBefore || strings.Contains(e.Error, "write error")
+	})
+}
+
+// recoverStorage restarts JetStream once there is space on the disk. Acknowledged writes survive.
+func (n Node) recoverStorage(ns *server.Server, o *server.Options) {
 	path := filepath.Join(n.Dir, "room")
 	err := os.WriteFile(path, make([]byte, 1<<20), 0o600)
 	if _ = os.Remove(path); err != nil {

@@ -6,11 +6,30 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+	"time"
 
+	"github.com/nats-io/nats-server/v2/server"
 	"github.com/nats-io/nats.go/jetstream"
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/stretchr/testify/require"
 )
+
+// A restore first creates the stream's directory. Restarting JetStream then would abort it.
+func TestStorageFailed_StreamInRestore(t *testing.T) {
+	n := Node{Dir: t.TempDir()}
+	o, err := n.options()
+	require.NoError(t, err)
+	ns, err := server.NewServer(o)
+	require.NoError(t, err)
+	ns.Start()
+	defer ns.WaitForShutdown()
+	defer ns.Shutdown()
+	require.True(t, ns.ReadyForConnections(time.Minute))
+	require.NoError(t, os.MkdirAll(filepath.Join(n.Dir, "jetstream", "$G", "streams", "TABLES"), 0o700))
+	require.NotEmpty(t, ns.Healthz(nil).Error)
+	require.False(t, n.storageFailed(ns, false))
+	require.True(t, n.storageFailed(ns, true), "a stream that did not come back from a restart")
+}
 
 // A full log drops nothing and stays full across restarts and under a lower limit, until the limit is raised.
 func TestFull(t *testing.T) {
