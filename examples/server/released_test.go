@@ -8,9 +8,11 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"net/http"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -133,7 +135,11 @@ func (s *nodes) resume(file string) {
 		}
 		require.NoError(s, err)
 		for i := range s.addrs {
-			s.requireCompatible(a.Answer, s.resend(i, a), fmt.Sprintf("node %d: %s", i, a.Path))
+			was, now := a.Answer, s.resend(i, a)
+			if botsMoved(was, now) {
+				was, now = withoutProgress(was, was), withoutProgress(now, was)
+			}
+			s.requireCompatible(was, now, fmt.Sprintf("node %d: %s", i, a.Path))
 		}
 		if a.Answer["state"] == "playing" && a.Token != "" {
 			people = append(people, a)
@@ -154,6 +160,26 @@ func (s *nodes) resume(file string) {
 		}
 		people = append(people[1:], people[0])
 	}
+}
+
+// botsMoved reports whether a table without people has played on. Its bots do that once their pause has passed, which a
+// slow start of the server can exceed.
+func botsMoved(was, now object) bool {
+	seats, _ := was["seats"].([]any)
+	before, _ := was["observed"].(float64)
+	after, _ := now["observed"].(float64)
+	return was["state"] == "playing" && after > before &&
+		!slices.ContainsFunc(seats, func(seat any) bool { return seat.(object)["person"] == true })
+}
+
+// withoutProgress returns the parts of a table that further moves leave as they were recorded.
+func withoutProgress(table, recorded object) object {
+	table = maps.Clone(table)
+	for _, name := range []string{"at", "observed", "view"} {
+		delete(table, name)
+	}
+	table["observations"] = table["observations"].([]any)[:len(recorded["observations"].([]any))]
+	return table
 }
 
 // resend sends a recorded request to one node until its outcome is known, and returns the response.
