@@ -4,7 +4,7 @@ go 1.26.7
 
 require (
 	github.com/BurntSushi/toml v1.6.0
-	github.com/cardverse/rules v0.0.0-20261226043523-7aa6acb045bc
+	github.com/cardverse/rules v0.0.0-20261226050055-f159e5b4d2af
 	github.com/fxamacker/cbor/v2 v2.10.0
 	github.com/google/go-cmp v0.7.0
 	github.com/pelletier/go-toml/v2 v2.4.3
