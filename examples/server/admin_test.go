@@ -75,12 +75,15 @@ func testGrowFromOne(t *testing.T) {
 	maps.Copy(items, s.fill())
 	s.awaitReplicas(0, 3, 3)
 	s.stop(0, 1, 2)
+	const importing = "importing the log into the cluster"
+	attempts := strings.Count(s.log(2), importing) // an attempt is retried if NATS is not ready for it
+	require.Positive(t, attempts)
 	s.start(0)
 	s.start(1)
 	s.requireAll(items, 0, 1)
 	s.start(2) // it must not import the original again
 	s.requireAll(items, 2)
-	require.Equal(t, 1, strings.Count(s.log(2), "importing the log into the cluster"))
+	require.Equal(t, attempts, strings.Count(s.log(2), importing))
 }
 
 func testGrowFromDifferentLogs(t *testing.T) {
