@@ -23,11 +23,20 @@ var coreImports = []string{
 	modulePath + "/cards/internal/plain", modulePath + "/cards/notation",
 }
 
-// moreImports is what some files may import besides, by their names. In json.go, the last three are for methods that only
-// fmt and encoding/xml call, so a program without them does not link those packages. Nothing needs encoding/json.
+// moreImports lists the additional imports allowed in particular files, by name or by directory/name. The packages fmt,
+// io and encoding/xml are for methods that only fmt and encoding/xml call, so a program that uses neither does not link
+// them. No file needs encoding/json.
 var moreImports = map[string][]string{
-	"json.go": {modulePath + "/cards/wire", "encoding/xml", "fmt", "io"},
-	"log.go":  {"fmt", "log/slog"},
+	"json.go":             {modulePath + "/cards/wire"},
+	"json_error.go":       {modulePath + "/cards/wire"},
+	"json_observation.go": {modulePath + "/cards/wire"},
+	"json_record.go":      {modulePath + "/cards/wire"},
+	"json_result.go":      {modulePath + "/cards/wire", "encoding/xml"},
+	"json_view.go":        {modulePath + "/cards/wire"},
+
+	"game/json.go": {"encoding/xml", "fmt"},
+	"redact.go":    {"encoding/xml", "fmt", "io"},
+	"log.go":       {"fmt", "log/slog"},
 
 	"encoding.go": {modulePath + "/cards/wire", "encoding/xml", "fmt"},
 	"binary.go":   {modulePath + "/cards/compact"},
@@ -71,10 +80,11 @@ func (s *source) impure(file *ast.File) (faults []string) {
 	fault := func(at ast.Node, what string) {
 		faults = append(faults, s.fset.Position(at.Pos()).String()+": "+what)
 	}
-	name := filepath.Base(s.fset.Position(file.Pos()).Filename)
+	dir, name := filepath.Split(s.fset.Position(file.Pos()).Filename)
+	allowed := slices.Concat(coreImports, moreImports[name], moreImports[filepath.Base(dir)+"/"+name])
 	for _, spec := range file.Imports {
 		path, _ := strconv.Unquote(spec.Path.Value)
-		if !slices.Contains(coreImports, path) && !slices.Contains(moreImports[name], path) {
+		if !slices.Contains(allowed, path) {
 			fault(spec, "the core does not import "+path)
 		}
 	}
@@ -134,12 +144,12 @@ func f(n int, list []int, own map[int]int) {
 		requireFault(t, "code.go", head+code+"\n}\n", 5, fault)
 	}
 	for path, files := range map[string]string{ // the files that may import them
-		"errors": "state.go json.go log.go", modulePath + "/cards": "state.go json.go log.go",
-		"fmt": "json.go log.go", "io": "json.go", modulePath + "/cards/wire": "json.go", "log/slog": "log.go",
+		"errors": "state.go json.go redact.go log.go", modulePath + "/cards": "state.go json.go redact.go log.go",
+		"fmt": "redact.go log.go", "io": "redact.go", modulePath + "/cards/wire": "json.go", "log/slog": "log.go",
 		"encoding/json": "", "os": "", "time": "", "math/rand/v2": "", "sync": "", "unsafe": "", "reflect": "", "C": "",
 		"math": "", "net/http": "", modulePath + "/core7": "", "testing": "",
 	} {
-		for _, name := range []string{"state.go", "json.go", "log.go"} {
+		for _, name := range []string{"state.go", "json.go", "redact.go", "log.go"} {
 			fault := path
 			if slices.Contains(strings.Fields(files), name) {
 				fault = ""

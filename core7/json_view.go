@@ -1,0 +1,98 @@
+package core7
+
+import (
+	"strings"
+
+	"github.com/cardverse/rules/cards"
+	"github.com/cardverse/rules/cards/wire"
+)
+
+func (v View) write(w *wire.Writer) {
+	var room [maxLegal]Action
+	legal := v.AppendLegal(room[:0])
+	w.Grow(640 + 96*len(legal)) // as long as it can be
+	w.Open()
+	w.Version(jsonVersion)
+	w.Name("game").String(gameName)
+	v.rules.write(w.Name("rules"))
+	w.Name("seat").Int(int(v.seat))
+	w.Name("phase").String(v.phase.String())
+	v.hand.write(w.Name("hand"))
+	if v.lock != 0 {
+		w.Name("lock").String(v.lock.String())
+	}
+	w.Name("counts").List(NumSeats, func(seat int) { w.Int(v.Count(cards.Seat(seat))) })
+	w.Name("chosen").List(NumSeats, func(seat int) { w.Bool(v.Chosen(cards.Seat(seat))) })
+	w.Name("locked").List(NumSeats, func(seat int) { w.Bool(v.Locked(cards.Seat(seat))) })
+	w.Name("wins").List(NumSeats, func(seat int) { w.Int(v.Wins(cards.Seat(seat))) })
+	w.Name("rounds").List(v.NumRounds(), func(i int) { v.round(i).write(w) })
+	w.Name("pending").Seats(v.Pending())
+	if result, over := v.Result(); over {
+		result.write(w.Name("result"))
+	}
+	w.Name("legal").List(len(legal), func(i int) { legal[i].write(w) })
+	w.Close()
+}
+
+// MarshalJSON encodes the view, including the viewer's legal actions. Seat -1 is a spectator. See examples/schema for
+// all fields.
+//
+// Do not embed a View, Record or Result in a struct that is marshaled: the promoted MarshalJSON method would drop the
+// other fields. Use a named field.
+func (v View) MarshalJSON() ([]byte, error) { return wire.Marshal(v, View.write), nil }
+
+// UnmarshalJSON decodes a view, which equals the one that was encoded. It rejects impossible views and contradictory
+// fields, and ignores unknown fields. On failure it returns a *[ParseError] and leaves v unchanged.
+func (v *View) UnmarshalJSON(data []byte) error {
+	read := func(o *wire.Object) (View, error) {
+		o.Version(jsonVersion)
+		return readView(o)
+	}
+	return wire.Form[View]{Name: "a view", Read: read}.Unmarshal(v, data)
+}
+
+// readView reads what a match looks like, samples a match that does, and returns the view of that. So no document can
+// make a View that no State has.
+func readView(o *wire.Object) (View, error) {
+	if o.String("game") != gameName {
+		o.Fail("game", cards.CodeVersion, "wrong game: expected "+gameName)
+	}
+	v := View{seat: cards.Seat(o.Int("seat", int(cards.Spectator), NumSeats-1))}
+	if v.phase = wire.Name(o, "phase", 0, Over); v.phase == 0 { // of the zero State
+		o.Agree(wire.Marshal(v, View.write), "lock", "result")
+		return v, o.Err()
+	}
+	v.rules, v.hand = wire.Member(o, "rules", readRules), readHand(o, "hand")
+	if o.Has("lock") {
+		v.lock = wire.Name(o, "lock", Red, Gray)
+	}
+	for seat, n := range o.Ints("counts", NumSeats, 0, HandSize) {
+		v.sizes[seat] = uint8(n)
+	}
+	if pending := o.Seats("pending", players); v.phase == Locking {
+		v.done = players &^ pending
+	}
+	for seat, n := range o.Ints("wins", NumSeats, 0, winsNeeded) {
+		v.wins |= wins(n) << (4 * seat)
+	}
+	for item := range o.List("rounds") {
+		if v.pile.count() == HandSize {
+			o.FailAt(item, cards.CodeRange, "a match has at most seven rounds")
+		}
+		r, err := readRound(item.Object())
+		if o.Join(err); o.Err() == nil {
+			v.pile = v.pile.with(r.Played[0], r.Played[1]).withDiscard(r.Discarded)
+		}
+	}
+	if o.Err() != nil {
+		return View{}, o.Err()
+	}
+	like := v.Sample(nil)
+	if err := like.Validate(); err != nil {
+		o.Fail("phase", cards.CodeState, strings.TrimPrefix(err.Error(), "core7: invalid state: "))
+		return View{}, o.Err()
+	}
+	v = like.View(v.seat)
+	o.Agree(wire.Marshal(v, View.write), "lock", "winner", "discarded", "result")
+	return v, o.Err()
+}

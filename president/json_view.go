@@ -1,0 +1,173 @@
+package president
+
+import (
+	"strings"
+
+	"github.com/cardverse/rules/cards"
+	"github.com/cardverse/rules/cards/wire"
+)
+
+func (v View) write(w *wire.Writer) {
+	var room [maxLegal]Action
+	v.writeLegal(v.AppendDistinct(room[:0]), w)
+}
+
+// writeLegal writes the view with a list of legal actions.
+func (v View) writeLegal(legal []Action, w *wire.Writer) {
+	players := int(v.players)
+	w.Grow(1024 + 64*len(legal)) // as long as it can be
+	w.Open()
+	w.Version(jsonVersion)
+	w.Name("game").String(gameName)
+	v.Rules().write(w.Name("rules"))
+	w.Name("seat").Int(int(v.seat))
+	w.Name("phase").String(v.phase.String())
+	w.Name("round").Int(v.Round())
+	w.Name("hand").Cards(v.hand)
+	w.Name("counts").List(players, func(seat int) { w.Int(v.Count(cards.Seat(seat))) })
+	w.Name("shown").List(players, func(seat int) { w.Cards(v.Shown(cards.Seat(seat))) })
+	if top, owner := v.Top(); top != 0 {
+		w.Name("top").Open()
+		w.Name("seat").Int(int(owner))
+		w.Name("cards").Cards(top)
+		w.Close()
+	}
+	w.Somebody("turn", v.Turn())
+	w.Name("passed").Seats(v.Passed())
+	w.Somebody("skipped", v.Skipped())
+	w.Name("reversed").Bool(v.reversed)
+	first := v.places.first()
+	w.Name("places").List(first, func(i int) { w.Int(int(v.places.At(i + 1))) })
+	if n := v.places.Len() - first; n > 0 { // H5
+		w.Name("worst").List(n, func(i int) { w.Int(int(v.places.At(players - i))) })
+	}
+	v.previous.write(w.Name("previous"))
+	w.Name("roles").List(players, func(seat int) { w.String(v.Role(cards.Seat(seat)).String()) })
+	w.Name("points").List(players, func(seat int) { w.Int(v.Points(cards.Seat(seat))) })
+	w.Somebody("partner", v.Partner())
+	w.Name("gave").Cards(v.Gave())
+	w.Name("got").Cards(v.Got())
+	w.Name("pending").Seats(v.Pending())
+	if result, over := v.Result(); over {
+		result.write(w.Name("result"))
+	}
+	w.Name("legal").List(len(legal), func(i int) { legal[i].write(w) })
+	w.Close()
+}
+
+// MarshalJSON encodes the view, including the legal actions from [View.AppendDistinct]; actions that differ from these
+// only in suits may also be legal. Seat -1 is a spectator and -2 is the chance seat. See examples/schema for all
+// fields.
+//
+// Do not embed a View, Record or Result in a struct that is marshaled: the promoted MarshalJSON method would drop the
+// other fields. Use a named field.
+func (v View) MarshalJSON() ([]byte, error) { return wire.Marshal(v, View.write), nil }
+
+// MarshalLegal is like MarshalJSON but writes the given legal actions. It is for wrappers that restrict the game; see
+// examples/house.
+func (v View) MarshalLegal(legal []Action) ([]byte, error) {
+	return wire.Marshal(v, func(v View, w *wire.Writer) { v.writeLegal(legal, w) }), nil
+}
+
+// UnmarshalJSON decodes a view, which equals the one that was encoded. It rejects impossible views and contradictory
+// fields, and ignores unknown fields. On failure it returns a *[ParseError] and leaves v unchanged.
+func (v *View) UnmarshalJSON(data []byte) error {
+	read := func(o *wire.Object) (View, error) {
+		o.Version(jsonVersion)
+		return readView(o)
+	}
+	return wire.Form[View]{Name: "a view", Read: read}.Unmarshal(v, data)
+}
+
+// readView reads what a match looks like, samples a match that does, and returns the view of that. So no document can
+// make a View that no State has.
+func readView(o *wire.Object) (View, error) {
+	if o.String("game") != gameName {
+		o.Fail("game", cards.CodeVersion, "wrong game: expected "+gameName)
+	}
+	phase := wire.Name(o, "phase", 0, Over)
+	if phase == 0 { // of the zero State
+		v := View{seat: cards.Seat(o.Int("seat", int(cards.Spectator), 0))}
+		o.Agree(wire.Marshal(v, View.write), "top", "turn", "skipped", "worst", "partner", "result")
+		return v, o.Err()
+	}
+	r := wire.Member(o, "rules", readRules)
+	players := cards.Seats(1)<<r.Players - 1
+	v := View{board: boardOf(r)}
+	v.round, v.reversed = uint16(o.Int("round", 0, MaxRounds)), o.Bool("reversed")
+	v.places, v.previous = readPlaces(o, "places", r.Players), readPlaces(o, "previous", r.Players)
+	v.passed, v.phase = seatBits(o.Seats("passed", players)), phase
+	v.seat, v.hand = cards.Seat(o.Int("seat", int(cards.Spectator), r.Players-1)), o.Cards("hand")
+	if o.Has("top") {
+		top := o.Object("top")
+		v.owner, v.top = readPlayer(top, "seat", r.Players), top.Cards("cards")
+		o.Join(top.Err())
+	}
+	if o.Has("turn") {
+		v.turn = readPlayer(o, "turn", r.Players)
+	}
+	if o.Has("worst") { // H5
+		for i, seat := range o.Ints("worst", r.Players, 0, r.Players-1) {
+			if v.places.Of(cards.Seat(seat)) != 0 {
+				o.Fail("worst", cards.CodeSeat, "duplicate seat")
+				break
+			}
+			v.places = v.places.with(cards.Seat(seat), r.Players-i)
+		}
+	}
+	if o.Has("skipped") { // H3
+		v.skipped = bit(readPlayer(o, "skipped", r.Players))
+	}
+	for seat, n := range o.Ints("points", r.Players, 0, MaxPlayers*MaxRounds) {
+		v.points[seat] = uint16(n)
+	}
+	v.readShown(o)
+	for seat, n := range o.Ints("counts", r.Players, 0, deckSize) {
+		v.counts[seat] = uint8(n)
+		switch {
+		case n > 0 && v.phase == Playing:
+			v.active |= bit(cards.Seat(seat))
+		case n > 0 && v.phase == Dealing && v.places.Len() < r.Players:
+			v.dealt++
+		}
+	}
+	pending := o.Seats("pending", players.With(cards.Chance))
+	switch v.phase {
+	case Playing:
+		v.beats = v.answers(v.open.played)
+	case Returning:
+		v.owes = seatBits(pending)
+	}
+	v.gift, v.back = o.Cards("gave"), o.Cards("got")
+	if p, ok := v.pairOf(v.seat); ok && p.taker == v.seat {
+		v.gift, v.back = v.back, v.gift
+	}
+	if o.Err() != nil {
+		return View{}, o.Err()
+	}
+	like := v.Sample(nil)
+	if err := like.Validate(); err != nil {
+		o.Fail("phase", cards.CodeState, strings.TrimPrefix(err.Error(), "president: invalid state: "))
+		return View{}, o.Err()
+	}
+	v = like.View(v.seat)
+	o.Agree(wire.Marshal(v, View.write), "top", "turn", "skipped", "worst", "partner", "result")
+	return v, o.Err()
+}
+
+// readShown reads the cards that lie open, by seat.
+func (v *View) readShown(o *wire.Object) {
+	seat := cards.Seat(0)
+	for item := range o.List("shown") {
+		set := o.CardsAt(item)
+		switch {
+		case !v.player(seat):
+			o.FailAt(item, cards.CodeRange, "cards belong to a seat that is not in the match")
+		case set&(v.open.played|v.hand) != 0:
+			o.FailAt(item, cards.CodeTwice, "duplicate card")
+		}
+		v.open.move(set, seat)
+		v.open.played |= set
+		seat++
+	}
+}

@@ -1,0 +1,136 @@
+package president
+
+import "github.com/cardverse/rules/cards"
+
+// Notation returns the whole position in one line, like FEN for chess, with every hidden card. [ParseState] reads it
+// back. For public information only, use [State.String].
+//
+// The README has an example. A position has thirteen fields separated by spaces.
+// Cards and passed seats are written in ascending order without separators,
+// - means none, and slashes separate per-seat values.
+//
+//	version   president/1
+//	rules     players x rounds, + with revolution or - without, the leader option, then house rules: see [Rules.String]
+//	round     rounds dealt and the phase
+//	hands     of each seat
+//	shown     what each seat has played in this round, - if no card has been played
+//	top       who played the set on the table, and the set; - for an empty table
+//	turn      who is to play, - for nobody
+//	passed    who has passed in the trick; after an x, who is skipped (H3)
+//	order     n normal, r reversed
+//	places    the seats that have taken a place in this round, first to last, with a dot for an open place above a taken one (H5)
+//	before    those of the previous round
+//	points    of each seat
+//	exchange  the cards given by the Ass, >, the cards returned (- if pending); after a comma the same for the
+//	          vice-ass; - for no exchange
+func (s State) Notation() string { return string(s.AppendNotation(nil)) }
+
+// AppendNotation appends the notation of the state to dst. It does not allocate if dst has room: 512 bytes are always
+// enough.
+func (s State) AppendNotation(dst []byte) []byte {
+	dst = s.appendHead(dst)
+	for seat := range cards.Seat(s.players) {
+		dst = appendSet(slash(dst, seat), s.table.hand(seat))
+	}
+	dst = s.appendTrick(dst, &s.table)
+	if s.exchange == (exchange{}) {
+		return append(dst, '-')
+	}
+	for i, p := range s.pairs() {
+		if p.giver != cards.Nobody {
+			if i > 0 {
+				dst = append(dst, ',')
+			}
+			dst = appendSet(dst, s.exchange.gift(p))
+			dst = appendSet(append(dst, '>'), s.exchange.back(p))
+		}
+	}
+	return dst
+}
+
+// String returns the view in position notation, with hidden hands replaced by their sizes and only the viewer's own
+// exchange.
+func (v View) String() string {
+	dst := v.appendHead(nil)
+	for seat := range cards.Seat(v.players) {
+		dst = slash(dst, seat)
+		if seat == v.seat {
+			dst = appendSet(dst, v.hand)
+		} else {
+			dst = appendNumber(dst, v.Count(seat))
+		}
+	}
+	dst = v.appendTrick(dst, &v.open)
+	if v.gift == 0 {
+		return string(append(dst, '-'))
+	}
+	return string(appendSet(append(appendSet(dst, v.gift), '>'), v.back))
+}
+
+// MarshalText returns the text of String. Only the JSON of a view can be read back.
+func (v View) MarshalText() ([]byte, error) { return []byte(v.String()), nil }
+
+// UnmarshalText returns an error: see [View.UnmarshalJSON].
+func (v *View) UnmarshalText([]byte) error {
+	return fault(0, cards.CodeType, "a view can only be parsed from JSON")
+}
+
+// slash separates the values of the seats.
+func slash(dst []byte, seat cards.Seat) []byte {
+	if seat > 0 {
+		dst = append(dst, '/')
+	}
+	return dst
+}
+
+// appendHead appends the version, rules and round fields, each followed by a space.
+func (b *board) appendHead(dst []byte) []byte {
+	dst = b.Rules().append(append(dst, version+" "...))
+	dst = appendNumber(append(dst, ' '), int(b.round))
+	dst = append(append(dst, ':'), b.phase.String()...)
+	return append(dst, ' ')
+}
+
+// appendTrick appends all fields from shown to points, with spaces around.
+func (b *board) appendTrick(dst []byte, open *table) []byte {
+	dst = append(dst, ' ')
+	if open.played == 0 {
+		dst = append(dst, '-')
+	} else {
+		for seat := range cards.Seat(b.players) {
+			dst = appendSet(slash(dst, seat), open.shown(seat))
+		}
+	}
+	dst = append(dst, ' ')
+	if b.top == 0 {
+		dst = append(dst, '-')
+	} else {
+		dst = append(appendNumber(dst, int(b.owner)), '=')
+		dst = appendSet(dst, b.top)
+	}
+	dst = append(dst, ' ')
+	if b.phase == Playing {
+		dst = appendNumber(dst, int(b.turn))
+	} else {
+		dst = append(dst, '-')
+	}
+	dst = append(dst, ' ')
+	if b.passed|b.skipped == 0 {
+		dst = append(dst, '-')
+	}
+	for rest := b.passed; rest != 0; rest &= rest - 1 {
+		dst = appendNumber(dst, int(rest.next(-1)))
+	}
+	if b.skipped != 0 { // H3
+		dst = appendNumber(append(dst, 'x'), int(b.Skipped()))
+	}
+	dst = append(dst, ' ', "nr"[truth(b.reversed)], ' ')
+	dst = b.places.append(dst)
+	dst = append(dst, ' ')
+	dst = b.previous.append(dst)
+	dst = append(dst, ' ')
+	for seat := range cards.Seat(b.players) {
+		dst = appendNumber(slash(dst, seat), int(b.points[seat]))
+	}
+	return append(dst, ' ')
+}
