@@ -24,8 +24,14 @@ func (p pile) count() int { return (bits.Len64(uint64(p)) + roundBits - 1) / rou
 
 // round returns the colors of round i, from 0.
 func (p pile) round(i int) (played [NumSeats]Color, discarded Color) {
+	first, second, discarded := p.colors(i)
+	return [NumSeats]Color{first, second}, discarded
+}
+
+// colors is like round, but its results stay in registers, which an array does not.
+func (p pile) colors(i int) (first, second, discarded Color) {
 	p >>= i * roundBits & 63
-	return [NumSeats]Color{Color(p & 7), Color(p >> 3 & 7)}, Color(p >> 6 & 7)
+	return Color(p & 7), Color(p >> 3 & 7), Color(p >> 6 & 7)
 }
 
 // roundOf returns a pile of one round.

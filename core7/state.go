@@ -100,8 +100,8 @@ func (b board) Rounds() iter.Seq[Round] {
 
 // round returns the round with index i, including its winner.
 func (b board) round(i int) Round {
-	played, discarded := b.pile.round(i)
-	return Round{played, b.rules.winner(played), discarded}
+	first, second, discarded := b.pile.colors(i)
+	return Round{[NumSeats]Color{first, second}, winners[b.rules.Cycle&1][first][second], discarded}
 }
 
 // loser returns the seat that lost the last round, or Nobody for a tie. At least one round must have been played.
