@@ -98,11 +98,12 @@ func letters(list []core7.Color) string {
 	if len(list) == 0 {
 		return "-"
 	}
-	text := ""
+	letter := [...]byte{core7.Red: 'R', core7.Green: 'G', core7.Blue: 'B', core7.Gray: 'X'}
+	var text []byte
 	for _, color := range list {
-		text += map[core7.Color]string{core7.Red: "R", core7.Green: "G", core7.Blue: "B", core7.Gray: "X"}[color]
+		text = append(text, letter[color])
 	}
-	return text
+	return string(text)
 }
 
 // colors lists the four colors in canonical order (C1).
@@ -126,7 +127,7 @@ func (m *Model) Legal(seat cards.Seat) []core7.Action {
 	case seat != 0 && seat != 1: // C1: there are two seats
 	case m.Over(): // C10, C11, C12: nothing is played after the end
 	case !m.chosen[seat]: // C3: any seven cards
-		for _, hand := range handsFrom(nil) {
+		for _, hand := range allHands {
 			list = append(list, core7.Choose(seat, core7.HandOf(hand...)))
 		}
 	case !m.chosen[1-seat]: // C3: a choice is final, and no round starts before both have chosen
@@ -147,6 +148,9 @@ func (m *Model) Legal(seat cards.Seat) []core7.Action {
 	}
 	return list
 }
+
+// allHands lists the hands that a seat can choose (C3).
+var allHands = handsFrom(nil)
 
 // handsFrom lists all seven-card hands that begin with start (C3). Cards are added in color order, so each hand appears
 // once.

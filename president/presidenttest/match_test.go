@@ -96,8 +96,9 @@ func TestMatchHasEverySituation(t *testing.T) {
 			record := presidenttest.Match(r, random.IntN)
 			require.Equal(t, record, presidenttest.Match(r, again.IntN))
 			finished(t, record)
+			match := steps(t, record)
 			for _, what := range presidenttest.Situations() {
-				if comesUp(t, record, what) {
+				if comesUp(match, what) {
 					got[what]++
 				}
 			}

@@ -1,6 +1,7 @@
 package presidenttest
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -232,9 +233,9 @@ func (m *Model) Plays(seat cards.Seat) []president.Action {
 // setsOf lists the sets of the given rank and size in a seat's hand (P7).
 func (m *Model) setsOf(seat cards.Seat, rank cards.Rank, size int) [][]cards.Card {
 	var down []cards.Card // the cards of the rank, best first
-	for _, card := range m.hands[seat] {
+	for _, card := range slices.Backward(m.hands[seat]) {
 		if card.Rank() == rank {
-			down = append([]cards.Card{card}, down...)
+			down = append(down, card)
 		}
 	}
 	sets := choices(down, size)
@@ -247,10 +248,13 @@ func choices(list []cards.Card, n int) [][]cards.Card {
 	if n == 0 {
 		return [][]cards.Card{nil}
 	}
+	if len(list) < n {
+		return nil
+	}
 	var found [][]cards.Card
 	for i, card := range list {
 		for _, rest := range choices(list[i+1:], n-1) {
-			found = append(found, append([]cards.Card{card}, rest...))
+			found = append(found, slices.Concat([]cards.Card{card}, rest))
 		}
 	}
 	return found
@@ -561,7 +565,7 @@ func (m *Model) Notation() string {
 	}
 	top, turn, order := "-", "-", "n"
 	if t := m.top(); t.seat != cards.Nobody {
-		top = fmt.Sprintf("%v=%s", t.seat, join("", t.set))
+		top = fmt.Sprintf("%v=%s", t.seat, concat(t.set))
 	}
 	if m.turn != cards.Nobody {
 		turn = m.turn.String()
@@ -572,8 +576,8 @@ func (m *Model) Notation() string {
 	var passed, before []cards.Seat
 	var hands, shown, points, swaps []string
 	for _, seat := range m.seats() {
-		hands = append(hands, join("", m.hands[seat]))
-		shown = append(shown, join("", m.shown[seat]))
+		hands = append(hands, concat(m.hands[seat]))
+		shown = append(shown, concat(m.shown[seat]))
 		points = append(points, fmt.Sprint(m.points(seat)))
 		if m.passed(seat) {
 			passed = append(passed, seat)
@@ -586,33 +590,35 @@ func (m *Model) Notation() string {
 		before = m.ended[m.round-2]
 	}
 	for _, swap := range m.swaps {
-		swaps = append(swaps, join("", swap.gift)+">"+join("", swap.back))
+		swaps = append(swaps, concat(swap.gift)+">"+concat(swap.back))
 	}
-	places := join("", m.out)
+	places := concat(m.out)
 	if len(m.low) > 0 { // H5: a dot for each place still free
 		places = strings.Trim(places, "-") + strings.Repeat(".", m.rules.Players-len(m.out)-len(m.low))
 		for i := range m.low {
 			places += m.low[len(m.low)-1-i].String()
 		}
 	}
-	skipped := join("", passed)
+	skipped := concat(passed)
 	if len(m.skip) > 0 { // H3
 		skipped = strings.Trim(skipped, "-") + "x" + m.skip[0].String()
 	}
 	return strings.Join([]string{
 		"president/1", m.rules.String(), fmt.Sprintf("%d:%v", m.round, m.phase()), join("/", hands), join("/", shown), top,
-		turn, skipped, order, places, join("", before), join("/", points), join(",", swaps),
+		turn, skipped, order, places, concat(before), join("/", points), join(",", swaps),
 	}, " ")
 }
 
-// join formats a list, or - if it is empty.
-func join[T any](separator string, list []T) string {
-	if len(list) == 0 {
-		return "-"
+// concat formats cards or seats without separators, or - for an empty list.
+func concat[T fmt.Stringer](list []T) string {
+	var text []byte
+	for _, item := range list {
+		text = append(text, item.String()...)
 	}
-	var words []string
-	for _, one := range list {
-		words = append(words, fmt.Sprint(one))
-	}
-	return strings.Join(words, separator)
+	return cmp.Or(string(text), "-")
+}
+
+// join joins words with a separator, or returns - if there are none.
+func join(separator string, words []string) string {
+	return cmp.Or(strings.Join(words, separator), "-")
 }

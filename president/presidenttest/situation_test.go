@@ -12,8 +12,8 @@ import (
 )
 
 // comesUp finds a situation in a match by what is told of it: from events alone, not as the kit does.
-func comesUp(t require.TestingT, r president.Record, what presidenttest.Situation) bool {
-	n := cards.Seat(r.Rules.Players)
+func comesUp(match []president.Step, what presidenttest.Situation) bool {
+	n := cards.Seat(match[0].State.Rules().Players)
 	var dealt [president.MaxPlayers]cards.Set
 	var given cards.Set             // to the president
 	var pres cards.Seat             // who that is
@@ -21,7 +21,7 @@ func comesUp(t require.TestingT, r president.Record, what presidenttest.Situatio
 	var fours int                   // in a row, in the trick
 	var played int                  // sets, in the trick
 	reversed, ended := false, false // now; when the last round ended
-	for _, step := range steps(t, r) {
+	for _, step := range match {
 		for _, e := range step.Events {
 			seat, set := e.Seat(), e.Cards()
 			switch e.Kind() {
@@ -48,7 +48,9 @@ func comesUp(t require.TestingT, r president.Record, what presidenttest.Situatio
 				if what == presidenttest.FourOfAKind && set.Len() == 4 {
 					return true
 				}
-				fours = map[bool]int{true: fours + 1}[set.Len() == 4]
+				if fours++; set.Len() != 4 {
+					fours = 0
+				}
 				played++
 			case president.Revolution:
 				reversed = e.Reversed()
@@ -61,10 +63,10 @@ func comesUp(t require.TestingT, r president.Record, what presidenttest.Situatio
 				if what == presidenttest.OutOnLead && played == 1 || what == presidenttest.OutOnAnswer && played > 1 {
 					return true
 				}
-				sizes := map[presidenttest.Situation]int{
-					presidenttest.OutOnSingle: 1, presidenttest.OutOnPair: 2, presidenttest.OutOnTriple: 3, presidenttest.OutOnFour: 4,
+				bySize := [...]presidenttest.Situation{
+					1: presidenttest.OutOnSingle, 2: presidenttest.OutOnPair, 3: presidenttest.OutOnTriple, 4: presidenttest.OutOnFour,
 				}
-				if step.Action.Cards().Len() == sizes[what] {
+				if what == bySize[step.Action.Cards().Len()] {
 					return true
 				}
 			case president.TrickEnded:
@@ -132,7 +134,7 @@ func TestSituated(t *testing.T) {
 						}
 						require.NoError(t, err, from.name)
 						finished(t, record)
-						require.True(t, comesUp(t, record, what), "%s, %v", from.name, r)
+						require.True(t, comesUp(steps(t, record), what), "%s, %v", from.name, r)
 					}
 				}
 			}
@@ -160,7 +162,7 @@ func TestSituated_HouseRules(t *testing.T) {
 			}
 			found++
 			finished(t, record)
-			require.True(t, comesUp(t, record, what), "%v: %v", what, r)
+			require.True(t, comesUp(steps(t, record), what), "%v: %v", what, r)
 		}
 	}
 	require.Greater(t, found, tried*3/4)
