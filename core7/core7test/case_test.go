@@ -1,19 +1,16 @@
 package core7test
 
 import (
-	"encoding/json"
 	"flag"
 	"fmt"
 	"math/rand/v2"
-	"os"
-	"path/filepath"
-	"slices"
 	"sync"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"github.com/cardverse/rules/ai/gametest"
+	"github.com/cardverse/rules/ai/gametest/testdata/vectortest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/core7"
 )
@@ -100,46 +97,10 @@ func TestCase_CoversEveryPair(t *testing.T) {
 	require.True(t, possiblePairs()[thirdWin|bothEmpty] && possiblePairs()[oneGray|earlierOther] && possiblePairs()[winnerEmpty|oneEmpty])
 }
 
-const vectorDir = "../testdata/conformance/"
-
-// StoredCase is a case of the conformance vectors, as far as a model can check it.
-type StoredCase struct {
-	Name       string
-	Rules      json.RawMessage
-	Setup      []core7.Action
-	Action     json.RawMessage
-	Asked      *cards.Seat
-	Unreadable any
-	Refused    any
-	Before     *StoredPosition
-	After      *StoredPosition
-}
-
-type StoredPosition struct {
-	Notation string
-	Legal    map[string][]core7.Action
-	Result   *core7.Result
-}
-
-// StoredCases reads the cases of all vector files but one.
-func StoredCases(t *testing.T, except string) (list []StoredCase) {
-	names, err := filepath.Glob(vectorDir + "*.json")
-	require.NoError(t, err)
-	for _, name := range slices.DeleteFunc(names, func(name string) bool { return filepath.Base(name) == except }) {
-		var file struct{ Cases []StoredCase }
-		text, err := os.ReadFile(name)
-		require.NoError(t, err)
-		require.NoError(t, json.Unmarshal(text, &file), name)
-		list = append(list, file.Cases...)
-	}
-	require.NotEmpty(t, list)
-	return list
-}
-
 // pairs.json has a case for every pair of effects that the other vectors lack.
 func TestConformancePairs(t *testing.T) {
 	covered := pairs{}
-	for _, c := range StoredCases(t, "pairs.json") {
+	for _, c := range vectortest.Read[core7.Action](t, "pairs.json") {
 		var r core7.Record
 		var a core7.Action
 		if c.After != nil {
@@ -182,5 +143,5 @@ func TestConformancePairs(t *testing.T) {
 	}
 	file, err := conformance.Generate(list)
 	require.NoError(t, err)
-	gametest.Golden(t, vectorDir+"pairs.json", string(file), flag.Lookup("update").Value.String() == "true")
+	gametest.Golden(t, vectortest.Dir+"pairs.json", string(file), flag.Lookup("update").Value.String() == "true")
 }

@@ -2,19 +2,18 @@ package core7test_test
 
 import (
 	"encoding/json"
-	"strconv"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/cardverse/rules/cards"
+	"github.com/cardverse/rules/ai/gametest/testdata/vectortest"
 	"github.com/cardverse/rules/core7"
 	"github.com/cardverse/rules/core7/core7test"
 )
 
 // TestModel_Vectors runs the model against the stored conformance vectors, as a port would.
 func TestModel_Vectors(t *testing.T) {
-	for _, c := range core7test.StoredCases(t, "") {
+	for _, c := range vectortest.Read[core7.Action](t, "") {
 		if c.Before == nil || c.Unreadable != nil || c.Asked != nil {
 			continue
 		}
@@ -27,13 +26,17 @@ func TestModel_Vectors(t *testing.T) {
 		for _, a := range c.Setup {
 			require.True(t, m.Apply(a), c.Name)
 		}
-		check := func(want *core7test.StoredPosition) {
+		check := func(want *vectortest.Position[core7.Action]) {
 			require.Equal(t, want.Notation, m.Notation(), c.Name)
 			result, over := m.Result()
-			require.True(t, over == (want.Result != nil) && (!over || result == *want.Result), c.Name)
-			for key, legal := range want.Legal {
-				seat, _ := strconv.Atoi(key)
-				require.Equal(t, legal, m.Legal(cards.Seat(seat)), c.Name)
+			require.Equal(t, want.Result != nil, over, c.Name)
+			if over {
+				var wantResult core7.Result
+				require.NoError(t, json.Unmarshal(*want.Result, &wantResult))
+				require.Equal(t, wantResult, result, c.Name)
+			}
+			for seat, legal := range want.Legal {
+				require.Equal(t, legal, m.Legal(seat), c.Name)
 			}
 		}
 		check(c.Before)

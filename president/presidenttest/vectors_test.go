@@ -2,19 +2,18 @@ package presidenttest_test
 
 import (
 	"encoding/json"
-	"strconv"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/cardverse/rules/cards"
+	"github.com/cardverse/rules/ai/gametest/testdata/vectortest"
 	"github.com/cardverse/rules/president"
 	"github.com/cardverse/rules/president/presidenttest"
 )
 
 // TestModel_Vectors runs the model against the stored conformance vectors, as a port would.
 func TestModel_Vectors(t *testing.T) {
-	for _, c := range presidenttest.StoredCases(t, "") {
+	for _, c := range vectortest.Read[president.Action](t, "") {
 		if c.Before == nil || c.Unreadable != nil || c.Asked != nil {
 			continue
 		}
@@ -27,16 +26,14 @@ func TestModel_Vectors(t *testing.T) {
 		for _, a := range c.Setup {
 			require.True(t, m.Apply(a), c.Name)
 		}
-		check := func(want *presidenttest.StoredPosition) {
+		check := func(want *vectortest.Position[president.Action]) {
 			require.Equal(t, want.Notation, m.Notation(), c.Name)
 			require.Equal(t, want.Result != nil, m.Over(), c.Name)
-			for key, legal := range want.Legal {
-				seat, _ := strconv.Atoi(key)
-				require.Equal(t, legal, m.Legal(cards.Seat(seat)), c.Name)
+			for seat, legal := range want.Legal {
+				require.Equal(t, legal, m.Legal(seat), c.Name)
 			}
-			for key, view := range want.Views {
-				seat, _ := strconv.Atoi(key)
-				require.Equal(t, view.Legal, append([]president.Action{}, m.Plays(cards.Seat(seat))...), c.Name)
+			for seat, view := range want.Views {
+				require.Equal(t, view.Legal, append([]president.Action{}, m.Plays(seat)...), c.Name)
 			}
 		}
 		check(c.Before)
