@@ -12,16 +12,6 @@ import (
 	"github.com/cardverse/rules/core7/core7test"
 )
 
-// pairOf reads two hands in notation.
-func pairOf(t *testing.T, first, second string) (pair [2]core7.Hand) {
-	for seat, text := range []string{first, second} {
-		hand, err := core7.ParseHand(text)
-		require.NoError(t, err)
-		pair[seat] = hand
-	}
-	return pair
-}
-
 func TestLate(t *testing.T) {
 	const tie = cards.Nobody
 	for _, c := range []struct {

@@ -12,43 +12,6 @@ import (
 	"github.com/cardverse/rules/core7/core7test"
 )
 
-var (
-	cycles  = []core7.Rules{{Cycle: core7.RedGreenBlue}, {Cycle: core7.RedBlueGreen}}
-	endings = []core7.Clause{core7.C10, core7.C11, core7.C13, core7.C14, core7.C15, core7.C16}
-	badOnes = core7.Rules{Cycle: 77}
-)
-
-// source is a source of choices, and how many matches to make with it.
-type source struct {
-	name  string
-	pick  func(n int) int
-	times int
-}
-
-// sources are good and bad sources of choices.
-func sources() []source {
-	return []source{
-		{"first", func(int) int { return 0 }, 1},
-		{"last", func(n int) int { return n - 1 }, 1},
-		{"too high", func(n int) int { return n }, 1},
-		{"negative", func(int) int { return -1 << 31 }, 1},
-		{"none", nil, 1},
-		{"random", rand.New(rand.NewPCG(7, 7)).IntN, 20},
-	}
-}
-
-// requireEnd asserts that a record is a whole match under the rules, and returns how it ended.
-func requireEnd(t *testing.T, r core7.Rules, record core7.Record) core7.Result {
-	t.Helper()
-	require.True(t, record.Tags.Finished)
-	require.Equal(t, r, record.Rules)
-	s, err := record.State()
-	require.NoError(t, err)
-	result, over := s.Result()
-	require.True(t, over)
-	return result
-}
-
 // Every source of choices makes matches with every ending, with few questions.
 func TestEnding(t *testing.T) {
 	for _, from := range sources() {

@@ -2,32 +2,13 @@ package core7test_test
 
 import (
 	"math/rand/v2"
-	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/core7"
 	"github.com/cardverse/rules/core7/core7test"
 )
-
-// requireAgree asserts that engine and model are in the same position, list the same actions and have the same result.
-func requireAgree(t require.TestingT, m *core7test.Model, s core7.State) {
-	if want, got := m.Notation(), s.Notation(); want != got {
-		require.Equal(t, want, got)
-	}
-	for _, seat := range []cards.Seat{0, 1, 2, cards.Spectator} {
-		if want, got := m.Legal(seat), s.AppendLegal(nil, seat); !slices.Equal(want, got) {
-			require.Equal(t, want, got, "seat %v at %v", seat, s.Notation())
-		}
-	}
-	want, ended := m.Result()
-	if got, over := s.Result(); got != want || over != ended {
-		require.Equal(t, want, got, s.Notation())
-		require.Equal(t, ended, over, s.Notation())
-	}
-}
 
 // The zero Model is a match under the default rules. A refused action changes nothing, and a clone shares nothing.
 func TestModel(t *testing.T) {

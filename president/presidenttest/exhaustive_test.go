@@ -1,17 +1,14 @@
 package presidenttest_test
 
 import (
-	"errors"
 	"flag"
 	"fmt"
 	"math/rand/v2"
 	"slices"
-	"sync"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/cardverse/rules/ai/gametest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/president"
 	"github.com/cardverse/rules/president/presidenttest"
@@ -122,39 +119,4 @@ func compareEndgames(t *testing.T, deals [][]cards.Set) {
 	}
 	require.Greater(t, nodes, endgames)
 	t.Logf("%d endgames, %d nodes", endgames, nodes)
-}
-
-// compareTree applies every legal action in every position reachable from start to both the engine and the model, and
-// compares the resulting positions and legal actions. A position that several paths reach is expanded once. A negative
-// depth means no limit.
-func compareTree(t *testing.T, start president.State, model *presidenttest.Model, depth int) uint64 {
-	var models sync.Map // president.State to *presidenttest.Model
-	nodes, err := presidenttest.Walk(start, func(s president.State, path []president.Action) error {
-		m := model
-		if last := len(path) - 1; last >= 0 {
-			parent := start
-			for _, a := range path[:last] {
-				parent, _ = parent.Next(a) // Walk has already applied these
-			}
-			stored, _ := models.Load(parent)
-			if m = stored.(*presidenttest.Model).Clone(); !m.Apply(path[last]) {
-				return errors.New("the model rejects the last action")
-			}
-		}
-		if got, want := s.Notation(), m.Notation(); got != want {
-			return fmt.Errorf("got position %s, want %s", got, want)
-		}
-		for seat := range cards.Seat(s.Rules().Players) {
-			got, want := s.AppendLegal(nil, seat), m.Legal(seat)
-			if !slices.Equal(got, want) || s.Pending().Has(seat) != (len(want) > 0) {
-				return fmt.Errorf("seat %v: got actions %v with seats %v pending, want %v", seat, got, s.Pending(), want)
-			}
-		}
-		if _, seen := models.LoadOrStore(s, m); seen || len(path) == depth {
-			return gametest.ErrSkipSubtree
-		}
-		return nil
-	})
-	require.NoError(t, err, "from %s", start.Notation())
-	return nodes
 }

@@ -10,57 +10,6 @@ import (
 	"github.com/cardverse/rules/president/presidenttest"
 )
 
-var badOnes = president.Rules{Players: 7, Rounds: 1}
-
-// options returns rules for each number of players; i picks the others, so that 18 of them in a row are all there are.
-func options(i int) []president.Rules {
-	var list []president.Rules
-	for players := president.MinPlayers; players <= president.MaxPlayers; players++ {
-		list = append(list, president.Rules{
-			Players: players, Rounds: 1 + i%3, Revolution: i/3%2 == 0, Leader: president.Leader(i / 6 % 3),
-		})
-	}
-	return list
-}
-
-// source is a source of choice with a name, and how often it is worth being tried.
-type source struct {
-	name  string
-	pick  func(n int) int
-	times int
-}
-
-// sources are good and bad sources of choice.
-func sources() []source {
-	return []source{
-		{"first", func(int) int { return 0 }, 1},
-		{"last", func(n int) int { return n - 1 }, 1},
-		{"too high", func(n int) int { return n }, 1},
-		{"negative", func(int) int { return -1 << 31 }, 1},
-		{"none", nil, 1},
-		{"random", rand.New(rand.NewPCG(7, 7)).IntN, 4},
-	}
-}
-
-// steps returns the steps of a record, all of whose actions must be legal.
-func steps(t require.TestingT, r president.Record) []president.Step {
-	var list []president.Step
-	for step, err := range r.Replay() {
-		require.NoError(t, err)
-		list = append(list, step)
-	}
-	require.Len(t, list, len(r.Actions))
-	return list
-}
-
-// finished asserts that a record is a match that came to its end.
-func finished(t require.TestingT, r president.Record) {
-	require.True(t, r.Tags.Finished)
-	s, err := r.State()
-	require.NoError(t, err)
-	require.Equal(t, president.Over, s.Phase())
-}
-
 func TestRandom(t *testing.T) {
 	for i, from := range sources() {
 		for k := range from.times {

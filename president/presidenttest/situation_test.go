@@ -6,89 +6,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/president"
 	"github.com/cardverse/rules/president/presidenttest"
 )
-
-// comesUp finds a situation in a match by what is told of it: from events alone, not as the kit does.
-func comesUp(match []president.Step, what presidenttest.Situation) bool {
-	n := cards.Seat(match[0].State.Rules().Players)
-	var dealt [president.MaxPlayers]cards.Set
-	var given cards.Set             // to the president
-	var pres cards.Seat             // who that is
-	var out cards.Seats             // who has gone out in the round
-	var fours int                   // in a row, in the trick
-	var played int                  // sets, in the trick
-	reversed, ended := false, false // now; when the last round ended
-	for _, step := range match {
-		for _, e := range step.Events {
-			seat, set := e.Seat(), e.Cards()
-			switch e.Kind() {
-			case president.Dealt:
-				dealt[seat] = set
-			case president.Gave:
-				if what == presidenttest.ReversedExchange && ended {
-					return true
-				}
-				if set.Len() == 2 {
-					given, pres = set, e.To()
-				}
-				kept := dealt[seat] &^ set
-				if what == presidenttest.TiesAmongBest && kept.OfRank(set.Lowest().Rank()) != 0 {
-					return true
-				}
-			case president.Returned:
-				if what == presidenttest.GiftsComeBack && seat == pres && set == given {
-					return true
-				}
-			case president.Began:
-				out, reversed, fours, played = 0, false, 0, 0
-			case president.Played:
-				if what == presidenttest.FourOfAKind && set.Len() == 4 {
-					return true
-				}
-				if fours++; set.Len() != 4 {
-					fours = 0
-				}
-				played++
-			case president.Revolution:
-				reversed = e.Reversed()
-				if what == presidenttest.Revolution && reversed ||
-					what == presidenttest.CounterRevolution && fours > 1 && !reversed {
-					return true
-				}
-			case president.WentOut:
-				out = out.With(seat)
-				if what == presidenttest.OutOnLead && played == 1 || what == presidenttest.OutOnAnswer && played > 1 {
-					return true
-				}
-				bySize := [...]presidenttest.Situation{
-					1: presidenttest.OutOnSingle, 2: presidenttest.OutOnPair, 3: presidenttest.OutOnTriple, 4: presidenttest.OutOnFour,
-				}
-				if what == bySize[step.Action.Cards().Len()] {
-					return true
-				}
-			case president.TrickEnded:
-				fours, played = 0, 0
-				onPlay := step.Action.Kind() == president.KindPlay
-				if what == presidenttest.TrickEndsOnPlay && onPlay {
-					return true
-				}
-				after := (step.Action.Seat() + 1) % n
-				for out.Has(after) {
-					after = (after + 1) % n
-				}
-				if what == presidenttest.LeadAfterWinnerOut && !onPlay && out.Has(seat) && e.To() != after {
-					return true
-				}
-			case president.RoundEnded:
-				ended = reversed
-			}
-		}
-	}
-	return false
-}
 
 // allowed returns the error that is due if the rules do not allow a situation.
 func allowed(r president.Rules, what presidenttest.Situation) error {

@@ -1,0 +1,236 @@
+package presidenttest_test
+
+import (
+	"errors"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/cardverse/rules/ai/gametest"
+	"github.com/cardverse/rules/cards"
+	"github.com/cardverse/rules/president"
+	"github.com/cardverse/rules/president/presidenttest"
+)
+
+var badOnes = president.Rules{Players: 7, Rounds: 1}
+
+// options returns rules for each number of players; i picks the others, so that 18 of them in a row are all there are.
+func options(i int) []president.Rules {
+	var list []president.Rules
+	for players := president.MinPlayers; players <= president.MaxPlayers; players++ {
+		list = append(list, president.Rules{
+			Players: players, Rounds: 1 + i%3, Revolution: i/3%2 == 0, Leader: president.Leader(i / 6 % 3),
+		})
+	}
+	return list
+}
+
+// source is a source of choice with a name, and how often it is worth being tried.
+type source struct {
+	name  string
+	pick  func(n int) int
+	times int
+}
+
+// sources are good and bad sources of choice.
+func sources() []source {
+	return []source{
+		{"first", func(int) int { return 0 }, 1},
+		{"last", func(n int) int { return n - 1 }, 1},
+		{"too high", func(n int) int { return n }, 1},
+		{"negative", func(int) int { return -1 << 31 }, 1},
+		{"none", nil, 1},
+		{"random", rand.New(rand.NewPCG(7, 7)).IntN, 4},
+	}
+}
+
+// steps returns the steps of a record, all of whose actions must be legal.
+func steps(t require.TestingT, r president.Record) []president.Step {
+	var list []president.Step
+	for step, err := range r.Replay() {
+		require.NoError(t, err)
+		list = append(list, step)
+	}
+	require.Len(t, list, len(r.Actions))
+	return list
+}
+
+// finished asserts that a record is a match that came to its end.
+func finished(t require.TestingT, r president.Record) {
+	require.True(t, r.Tags.Finished)
+	s, err := r.State()
+	require.NoError(t, err)
+	require.Equal(t, president.Over, s.Phase())
+}
+
+// set reads cards as in 3c4d; - is none.
+func set(t require.TestingT, text string) cards.Set {
+	set, err := cards.ParseSet(text, "")
+	require.NoError(t, err, text)
+	return set
+}
+
+// row reads the cards of each seat, as in 3c4d/-/2s.
+func row(t require.TestingT, text string) []cards.Set {
+	var list []cards.Set
+	for _, word := range strings.Split(text, "/") {
+		list = append(list, set(t, word))
+	}
+	return list
+}
+
+// requireAgree asserts that engine and model are in the same position and list the same actions, for all seats.
+func requireAgree(t require.TestingT, m *presidenttest.Model, s president.State) {
+	if want, got := m.Notation(), s.Notation(); want != got {
+		require.Equal(t, want, got)
+	}
+	for _, seat := range []cards.Seat{0, 1, 2, 3, 4, 5, cards.MaxSeat, cards.Spectator, cards.Chance, cards.Nobody} {
+		if want, got := m.Legal(seat), s.AppendLegal(nil, seat); !slices.Equal(want, got) {
+			require.Equal(t, want, got, "seat %v at %v", seat, s.Notation())
+		}
+		if want, got := m.Plays(seat), s.AppendDistinct(nil, seat); !slices.Equal(want, got) {
+			require.Equal(t, want, got, "seat %v at %v", seat, s.Notation())
+		}
+	}
+}
+
+// play plays actions with engine and model; each must be legal for both, and both must agree all the way.
+func play(t require.TestingT, s president.State, m *presidenttest.Model, list []president.Action) president.State {
+	for _, a := range list {
+		next, err := s.Next(a)
+		require.NoError(t, err, a.String())
+		require.True(t, m.Apply(a), a.String())
+		s = next
+		requireAgree(t, m, s)
+	}
+	return s
+}
+
+// late returns engine and model in a position.
+func late(t require.TestingT, p presidenttest.Position) (president.State, *presidenttest.Model) {
+	s, err := p.State()
+	require.NoError(t, err)
+	m, err := p.Model()
+	require.NoError(t, err)
+	requireAgree(t, m, s)
+	return s, m
+}
+
+// compareTree applies every legal action in every position reachable from start to both the engine and the model, and
+// compares the resulting positions and legal actions. A position that several paths reach is expanded once. A negative
+// depth means no limit.
+func compareTree(t *testing.T, start president.State, model *presidenttest.Model, depth int) uint64 {
+	var models sync.Map // president.State to *presidenttest.Model
+	nodes, err := presidenttest.Walk(start, func(s president.State, path []president.Action) error {
+		m := model
+		if last := len(path) - 1; last >= 0 {
+			parent := start
+			for _, a := range path[:last] {
+				parent, _ = parent.Next(a) // Walk has already applied these
+			}
+			stored, _ := models.Load(parent)
+			if m = stored.(*presidenttest.Model).Clone(); !m.Apply(path[last]) {
+				return errors.New("the model rejects the last action")
+			}
+		}
+		if got, want := s.Notation(), m.Notation(); got != want {
+			return fmt.Errorf("got position %s, want %s", got, want)
+		}
+		for seat := range cards.Seat(s.Rules().Players) {
+			got, want := s.AppendLegal(nil, seat), m.Legal(seat)
+			if !slices.Equal(got, want) || s.Pending().Has(seat) != (len(want) > 0) {
+				return fmt.Errorf("seat %v: got actions %v with seats %v pending, want %v", seat, got, s.Pending(), want)
+			}
+		}
+		if _, seen := models.LoadOrStore(s, m); seen || len(path) == depth {
+			return gametest.ErrSkipSubtree
+		}
+		return nil
+	})
+	require.NoError(t, err, "from %s", start.Notation())
+	return nodes
+}
+
+// comesUp finds a situation in a match by what is told of it: from events alone, not as the kit does.
+func comesUp(match []president.Step, what presidenttest.Situation) bool {
+	n := cards.Seat(match[0].State.Rules().Players)
+	var dealt [president.MaxPlayers]cards.Set
+	var given cards.Set             // to the president
+	var pres cards.Seat             // who that is
+	var out cards.Seats             // who has gone out in the round
+	var fours int                   // in a row, in the trick
+	var played int                  // sets, in the trick
+	reversed, ended := false, false // now; when the last round ended
+	for _, step := range match {
+		for _, e := range step.Events {
+			seat, set := e.Seat(), e.Cards()
+			switch e.Kind() {
+			case president.Dealt:
+				dealt[seat] = set
+			case president.Gave:
+				if what == presidenttest.ReversedExchange && ended {
+					return true
+				}
+				if set.Len() == 2 {
+					given, pres = set, e.To()
+				}
+				kept := dealt[seat] &^ set
+				if what == presidenttest.TiesAmongBest && kept.OfRank(set.Lowest().Rank()) != 0 {
+					return true
+				}
+			case president.Returned:
+				if what == presidenttest.GiftsComeBack && seat == pres && set == given {
+					return true
+				}
+			case president.Began:
+				out, reversed, fours, played = 0, false, 0, 0
+			case president.Played:
+				if what == presidenttest.FourOfAKind && set.Len() == 4 {
+					return true
+				}
+				if fours++; set.Len() != 4 {
+					fours = 0
+				}
+				played++
+			case president.Revolution:
+				reversed = e.Reversed()
+				if what == presidenttest.Revolution && reversed ||
+					what == presidenttest.CounterRevolution && fours > 1 && !reversed {
+					return true
+				}
+			case president.WentOut:
+				out = out.With(seat)
+				if what == presidenttest.OutOnLead && played == 1 || what == presidenttest.OutOnAnswer && played > 1 {
+					return true
+				}
+				bySize := [...]presidenttest.Situation{
+					1: presidenttest.OutOnSingle, 2: presidenttest.OutOnPair, 3: presidenttest.OutOnTriple, 4: presidenttest.OutOnFour,
+				}
+				if what == bySize[step.Action.Cards().Len()] {
+					return true
+				}
+			case president.TrickEnded:
+				fours, played = 0, 0
+				onPlay := step.Action.Kind() == president.KindPlay
+				if what == presidenttest.TrickEndsOnPlay && onPlay {
+					return true
+				}
+				after := (step.Action.Seat() + 1) % n
+				for out.Has(after) {
+					after = (after + 1) % n
+				}
+				if what == presidenttest.LeadAfterWinnerOut && !onPlay && out.Has(seat) && e.To() != after {
+					return true
+				}
+			case president.RoundEnded:
+				ended = reversed
+			}
+		}
+	}
+	return false
+}
