@@ -13,13 +13,13 @@ import (
 // each such pair with a probability of at least 95%.
 //
 // Case calls pick four times, so a testing library has few draws to print. Shrink a failing case with [Minimize].
-func Case(pick func(n int) int) core7.Record { return caseUnder(nil, pick) }
+func Case(pick func(n int) int) core7.Record { return restrictedCase(nil, pick) }
 
 // candidates is the number of matches that are played for each one that is kept.
 const candidates = 300
 
-// caseUnder generates a case whose rules have been passed through restrict, if that is not nil.
-func caseUnder(restrict func(core7.Rules) core7.Rules, pick func(n int) int) core7.Record {
+// restrictedCase generates a case whose rules have been passed through restrict, if that is not nil.
+func restrictedCase(restrict func(core7.Rules) core7.Rules, pick func(n int) int) core7.Record {
 	var seed uint64
 	for range 4 {
 		seed = seed<<8 | uint64(cards.Pick(pick, 256))
@@ -40,13 +40,13 @@ func caseUnder(restrict func(core7.Rules) core7.Rules, pick func(n int) int) cor
 	weight, total := 4, 0
 	for range candidates {
 		r := playCandidate(start, random)
-		e, fresh := endingOf(r)&^(otherCycle|seat1First|seat0Wins|seat1Wins), false
+		e, hasNewPair := lastEffects(r)&^(reversedCycle|seat1First|seat0Wins|seat1Wins), false
 		for i := range seen {
 			if e&(1<<i) != 0 && e&^seen[i] != 0 {
-				seen[i], fresh = seen[i]|e, true
+				seen[i], hasNewPair = seen[i]|e, true
 			}
 		}
-		if fresh {
+		if hasNewPair {
 			weight++
 			if total += weight; random(total) < weight {
 				chosen = r
@@ -86,8 +86,8 @@ func playCandidate(s core7.State, pick func(n int) int) core7.Record {
 	return r
 }
 
-// endingOf returns the effects of the last action of a match.
-func endingOf(r core7.Record) effects {
+// lastEffects returns the effects of the last action of a match.
+func lastEffects(r core7.Record) effects {
 	last := r.Actions[len(r.Actions)-1]
 	r.Actions = r.Actions[:len(r.Actions)-1]
 	before, _ := r.State()

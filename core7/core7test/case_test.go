@@ -94,7 +94,7 @@ func TestCase_CoversEveryPair(t *testing.T) {
 			t.Errorf("%q: in %d of %d cases", pair.names(), count[pair], cases)
 		}
 	}
-	require.True(t, possiblePairs()[thirdWin|bothEmpty] && possiblePairs()[oneGray|earlierOther] && possiblePairs()[winnerEmpty|oneEmpty])
+	require.True(t, possiblePairs()[thirdWin|bothEmpty] && possiblePairs()[oneGray|loserWonLatest] && possiblePairs()[winnerEmpty|oneEmpty])
 }
 
 // pairs.json has a case for every pair of effects that the other vectors lack.
@@ -107,7 +107,7 @@ func TestConformancePairs(t *testing.T) {
 			require.NoError(t, r.Rules.UnmarshalJSON(c.Rules))
 			require.NoError(t, a.UnmarshalJSON(c.Action))
 			r.Actions = append(c.Setup, a)
-			covered.add(endingOf(r))
+			covered.add(lastEffects(r))
 		}
 	}
 	var pool []core7.Record
@@ -119,9 +119,9 @@ func TestConformancePairs(t *testing.T) {
 	}
 	var list []vector
 	for len(covered) < len(possiblePairs()) {
-		best, most, tried := core7.Record{}, 0, map[effects]bool{}
+		best, bestGain, tried := core7.Record{}, 0, map[effects]bool{}
 		for _, r := range pool {
-			e, gain := endingOf(r), pairs{}
+			e, gain := lastEffects(r), pairs{}
 			if !tried[e] {
 				tried[e] = true
 				gain.add(e)
@@ -131,12 +131,12 @@ func TestConformancePairs(t *testing.T) {
 					delete(gain, pair)
 				}
 			}
-			if len(gain) > most {
-				best, most = r, len(gain)
+			if len(gain) > bestGain {
+				best, bestGain = r, len(gain)
 			}
 		}
-		require.Positive(t, most, "no case has the remaining pairs")
-		covered.add(endingOf(best))
+		require.Positive(t, bestGain, "no case has the remaining pairs")
+		covered.add(lastEffects(best))
 		v := lastVector(best)
 		v.Name = fmt.Sprint("pair ", len(list)+1)
 		list = append(list, v)

@@ -54,7 +54,7 @@ func (c Comparison) Run(cases int, pick func(n int) int) error {
 		return errors.New("core7test: without a pick function, all cases would be the same")
 	}
 	for range cases {
-		r := caseUnder(c.Rules, pick)
+		r := restrictedCase(c.Rules, pick)
 		if err := r.Rules.Validate(); err != nil {
 			return fmt.Errorf("core7test: Comparison.Rules returned invalid rules: %w", err)
 		}
@@ -170,15 +170,15 @@ func probes(s core7.State, strict bool) (list []core7.Action) {
 
 // clauseOf returns the clause that forbids or allows an action.
 func clauseOf(s core7.State, a core7.Action) string {
-	why, illegal := errors.AsType[core7.Reason](s.Check(a))
+	reason, illegal := errors.AsType[core7.Reason](s.Check(a))
 	result, _ := s.Result()
 	switch {
-	case why == core7.ErrOver:
+	case reason == core7.ErrOver:
 		return result.By.String()
-	case illegal && why.Clause() == 0:
+	case illegal && reason.Clause() == 0:
 		return ""
 	case illegal:
-		return why.Clause().String()
+		return reason.Clause().String()
 	}
 	return [...]core7.Clause{core7.KindChoose: core7.C3, core7.KindLock: core7.C4, core7.KindDiscard: core7.C8}[a.Kind()].String()
 }

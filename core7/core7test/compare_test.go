@@ -67,13 +67,13 @@ func TestComparison_FindsBugs(t *testing.T) {
 			}
 		}, "Winner", by.String()}
 	}
-	for _, why := range []core7.Reason{
+	for _, reason := range []core7.Reason{
 		core7.ErrChosen, core7.ErrNotChosen, core7.ErrDiscardDue, core7.ErrLocked, core7.ErrNoDiscard, core7.ErrWinner, core7.ErrHandSize, core7.ErrNotHeld,
 	} {
-		bugs["allows "+why.Code()] = bug{func(s *core7.State, e *core7test.Engine) {
+		bugs["allows "+reason.Code()] = bug{func(s *core7.State, e *core7test.Engine) {
 			apply := e.Apply
-			e.Apply = func(a core7.Action) bool { return s.Check(a) == why || apply(a) }
-		}, "Apply", why.Clause().String()}
+			e.Apply = func(a core7.Action) bool { return s.Check(a) == reason || apply(a) }
+		}, "Apply", reason.Clause().String()}
 	}
 	for name, bug := range bugs {
 		for _, fromBeginning := range []bool{false, true} {

@@ -12,22 +12,22 @@ import (
 type effects uint32
 
 const (
-	otherCycle    effects = 1 << iota // C2
-	seat1First                        // C4: seat 1 had locked first
-	seat0Wins                         // C5: the round
-	seat1Wins                         // C5
-	sameColor                         // C5
-	oneGray                           // C5, C14
-	bothGray                          // C5, C15
-	discards                          // C8
-	thirdWin                          // C10
-	winnerEmpty                       // C11: the winner of the round has no cards left
-	loserEmpty                        // C8, C11
-	oneEmpty                          // C11
-	bothEmpty                         // C12
-	earlierOther                      // C15: the loser of the match won the latest earlier round that was not a tie
-	firstOther                        // C15: the loser of the match won the first such round
-	onlyTiesUntil                     // C16: the match ends, and all earlier rounds were ties
+	reversedCycle  effects = 1 << iota // C2
+	seat1First                         // C4: seat 1 had locked first
+	seat0Wins                          // C5: the round
+	seat1Wins                          // C5
+	sameColor                          // C5
+	oneGray                            // C5, C14
+	bothGray                           // C5, C15
+	discards                           // C8
+	thirdWin                           // C10
+	winnerEmpty                        // C11: the winner of the round has no cards left
+	loserEmpty                         // C8, C11
+	oneEmpty                           // C11
+	bothEmpty                          // C12
+	loserWonLatest                     // C15: the loser of the match won the latest earlier round that was not a tie
+	loserWonFirst                      // C15: the loser of the match won the first such round
+	onlyTiesBefore                     // C16: the match ends, and all earlier rounds were ties
 
 	numEffects = iota
 )
@@ -63,14 +63,14 @@ func effectsOf(before core7.State, a core7.Action, after core7.State) effects {
 	}
 	empty := [...]bool{after.Hand(0).Len() == 0, after.Hand(1).Len() == 0}
 	gray := [...]bool{round.Played[0] == core7.Gray, round.Played[1] == core7.Gray}
-	e := otherCycle.when(after.Rules().Cycle == core7.RedBlueGreen) | seat1First.when(a.Kind() == core7.KindLock && a.Seat() == 0) |
+	e := reversedCycle.when(after.Rules().Cycle == core7.RedBlueGreen) | seat1First.when(a.Kind() == core7.KindLock && a.Seat() == 0) |
 		sameColor.when(round.Played[0] == round.Played[1] && !gray[0]) | oneGray.when(gray[0] != gray[1]) | bothGray.when(gray[0] && gray[1]) |
 		discards.when(a.Kind() == core7.KindDiscard) | oneEmpty.when(empty[0] != empty[1]) | bothEmpty.when(empty[0] && empty[1])
 	if w := round.Winner; w != cards.Nobody {
 		e |= seat0Wins<<w | thirdWin.when(after.Wins(w) == 3) | winnerEmpty.when(empty[w]) | loserEmpty.when(empty[1-w])
 	}
 	if result, over := after.Result(); over {
-		e |= onlyTiesUntil.when(latest == cards.Nobody) | (earlierOther.when(latest != result.Winner) | firstOther.when(first != result.Winner)).when(latest != cards.Nobody)
+		e |= onlyTiesBefore.when(latest == cards.Nobody) | (loserWonLatest.when(latest != result.Winner) | loserWonFirst.when(first != result.Winner)).when(latest != cards.Nobody)
 	}
 	return e
 }

@@ -32,7 +32,7 @@ func TestExhaustive(t *testing.T) {
 	if testing.Short() {
 		ties = 3
 	}
-	for cycle := range prey {
+	for cycle := range beats {
 		verifyMatches(t, core7.Rules{Cycle: core7.Cycle(cycle)}, ties)
 	}
 	if *exhaustive {
@@ -59,7 +59,7 @@ func verifyMatches(t *testing.T, rules core7.Rules, ties int) (nodes, matches ui
 			return nil
 		}
 		got, _ := s.Result()
-		if want, extra := referee(&prey[rules.Cycle], path[2:]); got != want || extra != 0 {
+		if want, extra := referee(&beats[rules.Cycle], path[2:]); got != want || extra != 0 {
 			return fmt.Errorf("got result %+v, want %+v after action %d", got, want, len(path)-extra)
 		}
 		shards[colorCounts(path[1].Hand())%uint64(len(shards))][got.By].Add(1)
@@ -104,22 +104,22 @@ func conserved(s core7.State, path []core7.Action) bool {
 	return held[0] == 0 && held[1] == 0
 }
 
-// prey maps each color to the one that it beats, for both cycles (C2).
-var prey = [2][core7.Gray + 1]core7.Color{
+// beats maps each color to the one that it beats, for both cycles (C2).
+var beats = [2][core7.Gray + 1]core7.Color{
 	{core7.Red: core7.Green, core7.Green: core7.Blue, core7.Blue: core7.Red},
 	{core7.Red: core7.Blue, core7.Blue: core7.Green, core7.Green: core7.Red},
 }
 
 // referee states C5 to C16 without using the engine. It returns the result of a sequence of locks and discards, or the
 // zero Result if the match is undecided, and the number of actions that follow the end of the match.
-func referee(prey *[core7.Gray + 1]core7.Color, actions []core7.Action) (result core7.Result, extra int) {
+func referee(beats *[core7.Gray + 1]core7.Color, actions []core7.Action) (result core7.Result, extra int) {
 	left, wins, lastWinner := [2]int{7, 7}, [2]int{}, cards.Nobody
 	for i := 0; i+2 <= len(actions); {
 		a, b := actions[i].Color(), actions[i+1].Color()
 		i, left[0], left[1] = i+2, left[0]-1, left[1]-1
-		decisive := prey[a] == b || prey[b] == a // C5
+		decisive := beats[a] == b || beats[b] == a // C5
 		if decisive {
-			lastWinner = seat0If(prey[a] == b)
+			lastWinner = seat0If(beats[a] == b)
 			if wins[lastWinner]++; wins[lastWinner] < 3 && left[1-lastWinner] > 0 { // C7, C8
 				left[1-lastWinner]--
 				i++

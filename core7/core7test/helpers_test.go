@@ -13,21 +13,21 @@ import (
 )
 
 var (
-	cycles  = []core7.Rules{{Cycle: core7.RedGreenBlue}, {Cycle: core7.RedBlueGreen}}
-	endings = []core7.Clause{core7.C10, core7.C11, core7.C13, core7.C14, core7.C15, core7.C16}
-	badOnes = core7.Rules{Cycle: 77}
+	cycles       = []core7.Rules{{Cycle: core7.RedGreenBlue}, {Cycle: core7.RedBlueGreen}}
+	endings      = []core7.Clause{core7.C10, core7.C11, core7.C13, core7.C14, core7.C15, core7.C16}
+	invalidRules = core7.Rules{Cycle: 77}
 )
 
-// source is a source of choices, and how many matches to make with it.
-type source struct {
-	name  string
-	pick  func(n int) int
-	times int
+// picker is a source of choices, and how many matches to make with it.
+type picker struct {
+	name string
+	pick func(n int) int
+	runs int
 }
 
-// sources are good and bad sources of choices.
-func sources() []source {
-	return []source{
+// pickers are good and bad sources of choices.
+func pickers() []picker {
+	return []picker{
 		{"first", func(int) int { return 0 }, 1},
 		{"last", func(n int) int { return n - 1 }, 1},
 		{"too high", func(n int) int { return n }, 1},
@@ -37,8 +37,8 @@ func sources() []source {
 	}
 }
 
-// requireEnd asserts that a record is a whole match under the rules, and returns how it ended.
-func requireEnd(t *testing.T, r core7.Rules, record core7.Record) core7.Result {
+// requireFinished asserts that a record is a whole match under the rules, and returns how it ended.
+func requireFinished(t *testing.T, r core7.Rules, record core7.Record) core7.Result {
 	t.Helper()
 	require.True(t, record.Tags.Finished)
 	require.Equal(t, r, record.Rules)
@@ -49,8 +49,8 @@ func requireEnd(t *testing.T, r core7.Rules, record core7.Record) core7.Result {
 	return result
 }
 
-// pairOf reads two hands in notation.
-func pairOf(t *testing.T, first, second string) (pair [2]core7.Hand) {
+// parseHands reads two hands in notation.
+func parseHands(t *testing.T, first, second string) (pair [2]core7.Hand) {
 	for seat, text := range []string{first, second} {
 		hand, err := core7.ParseHand(text)
 		require.NoError(t, err)

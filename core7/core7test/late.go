@@ -34,7 +34,7 @@ func Late(r core7.Rules, hands [core7.NumSeats]core7.Hand, winners ...cards.Seat
 	if err := r.Validate(); err != nil {
 		return core7.State{}, err
 	}
-	rounds, err := invent(r, hands, winners)
+	rounds, err := roundsNotation(r, hands, winners)
 	if err != nil {
 		return core7.State{}, err
 	}
@@ -45,8 +45,8 @@ func Late(r core7.Rules, hands [core7.NumSeats]core7.Hand, winners ...cards.Seat
 	return s, nil
 }
 
-// invent returns the notation of a round history that leaves hands of the given sizes.
-func invent(r core7.Rules, hands [core7.NumSeats]core7.Hand, winners []cards.Seat) (string, error) {
+// roundsNotation returns the notation of a round history that leaves hands of the given sizes.
+func roundsNotation(r core7.Rules, hands [core7.NumSeats]core7.Hand, winners []cards.Seat) (string, error) {
 	lost := [core7.NumSeats]int{}
 	for _, winner := range winners {
 		switch winner {
@@ -58,20 +58,20 @@ func invent(r core7.Rules, hands [core7.NumSeats]core7.Hand, winners []cards.Sea
 		}
 	}
 	// The number of rounds implied by each hand size, assuming a discard after every loss.
-	had := [core7.NumSeats]int{}
+	implied := [core7.NumSeats]int{}
 	for seat, hand := range hands {
-		had[seat] = core7.HandSize - hand.Len() - lost[seat]
+		implied[seat] = core7.HandSize - hand.Len() - lost[seat]
 	}
-	due := had[0] != had[1] // the last discard is still pending
+	due := implied[0] != implied[1] // the last discard is still pending
 	if due {
 		if len(winners) == 0 || winners[len(winners)-1] == cards.Nobody {
 			return "", ErrSizes
 		}
-		if had[1-winners[len(winners)-1]]++; had[0] != had[1] {
+		if implied[1-winners[len(winners)-1]]++; implied[0] != implied[1] {
 			return "", ErrSizes
 		}
 	}
-	ties := had[0] - len(winners)
+	ties := implied[0] - len(winners)
 	if ties < 0 {
 		return "", ErrRounds
 	}

@@ -58,7 +58,7 @@ func TestLate(t *testing.T) {
 			"core7/1 RGB -/- -/- XX,XX,XX,XX,XX,XX,XX", core7.Over, core7.Result{Winner: cards.Nobody, By: core7.C16}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			s, err := core7test.Late(c.rules, pairOf(t, c.first, c.second), c.winners...)
+			s, err := core7test.Late(c.rules, parseHands(t, c.first, c.second), c.winners...)
 			require.NoError(t, err)
 			require.Equal(t, c.want, s.Notation())
 			require.Equal(t, c.phase, s.Phase())
@@ -68,7 +68,7 @@ func TestLate(t *testing.T) {
 	}
 }
 
-func TestLateRefuses(t *testing.T) {
+func TestLate_Errors(t *testing.T) {
 	for _, c := range []struct {
 		name          string
 		rules         core7.Rules
@@ -76,7 +76,7 @@ func TestLateRefuses(t *testing.T) {
 		winners       []cards.Seat
 		want          error
 	}{
-		{"rules", badOnes, "R", "R", nil, core7.ErrCycle},
+		{"rules", invalidRules, "R", "R", nil, core7.ErrCycle},
 		{"a seat that does not play", cycles[0], "RRRRR", "GGGGG", []cards.Seat{2}, core7test.ErrSeats},
 		{"a spectator", cycles[0], "RRRRR", "GGGGG", []cards.Seat{cards.Spectator}, core7test.ErrSeats},
 		{"hands that differ without a decisive round", cycles[0], "RR", "R", nil, core7test.ErrSizes},
@@ -91,7 +91,7 @@ func TestLateRefuses(t *testing.T) {
 		{"a round after the third win", cycles[0], "RR", "-", []cards.Seat{0, 0, 0, 1}, core7test.ErrEarly},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			s, err := core7test.Late(c.rules, pairOf(t, c.first, c.second), c.winners...)
+			s, err := core7test.Late(c.rules, parseHands(t, c.first, c.second), c.winners...)
 			require.ErrorIs(t, err, c.want)
 			require.Equal(t, core7.State{}, s)
 		})
@@ -99,7 +99,7 @@ func TestLateRefuses(t *testing.T) {
 }
 
 // Late builds every position that a match reaches between two actions of a round, but for the colors played.
-func TestLateIsComplete(t *testing.T) {
+func TestLate_BuildsEveryPosition(t *testing.T) {
 	random := rand.New(rand.NewPCG(3, 3))
 	winnersOf := func(s core7.State) (list []cards.Seat) {
 		for round := range s.Rounds() {

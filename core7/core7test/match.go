@@ -38,7 +38,7 @@ func Ending(r core7.Rules, by core7.Clause, pick func(n int) int) (core7.Record,
 	for _, clause := range endings {
 		if clause == by {
 			search := &search{by: by, known: map[position]bool{}}
-			first := search.hands(start, pick)
+			first := search.pickHands(start, pick)
 			return play(start, first, pick, search.reaches), nil
 		}
 	}
@@ -58,7 +58,7 @@ func Match(r core7.Rules, pick func(n int) int) core7.Record {
 
 // play plays a whole match. The actions in first choose the hands; if first is nil, the hands are picked. If good is
 // not nil, every other action must lead to a state that good accepts.
-func play(s core7.State, first []core7.Action, pick func(n int) int, good func(core7.State) bool) core7.Record {
+func play(s core7.State, first []core7.Action, pick func(n int) int, accept func(core7.State) bool) core7.Record {
 	record := core7.Record{Tags: core7.Tags{Finished: true}, Rules: s.Rules()}
 	for s.Phase() != core7.Over {
 		seat := pickSeat(s.Pending(), pick)
@@ -66,8 +66,8 @@ func play(s core7.State, first []core7.Action, pick func(n int) int, good func(c
 		switch {
 		case s.Phase() == core7.Choosing && first != nil:
 			list = slices.DeleteFunc(list, func(a core7.Action) bool { return !slices.Contains(first, a) })
-		case good != nil:
-			list = filter(list, s, good)
+		case accept != nil:
+			list = filter(list, s, accept)
 		}
 		a := list[cards.Pick(pick, len(list))]
 		record.Actions = append(record.Actions, a)
@@ -89,10 +89,10 @@ func pickSeat(seats cards.Seats, pick func(n int) int) cards.Seat {
 }
 
 // filter keeps the actions that lead from s to a state that good accepts.
-func filter(list []core7.Action, s core7.State, good func(core7.State) bool) []core7.Action {
+func filter(list []core7.Action, s core7.State, accept func(core7.State) bool) []core7.Action {
 	kept := list[:0]
 	for _, a := range list {
-		if next, err := s.Next(a); err == nil && good(next) {
+		if next, err := s.Next(a); err == nil && accept(next) {
 			kept = append(kept, a)
 		}
 	}
@@ -152,13 +152,13 @@ func (f *search) reaches(s core7.State) bool {
 	return found
 }
 
-// tries is the number of attempts to pick hands before falling back to a fixed pair that allows every ending. With
+// maxTries is the number of attempts to pick hands before falling back to a fixed pair that allows every ending. With
 // uniform picks, fewer than 1 in 300 calls fall back, for any ending.
-const tries = 12
+const maxTries = 12
 
-// hands returns actions that choose two hands from which the ending is reachable.
-func (f *search) hands(start core7.State, pick func(n int) int) []core7.Action {
-	for range tries {
+// pickHands returns actions that choose two hands from which the ending is reachable.
+func (f *search) pickHands(start core7.State, pick func(n int) int) []core7.Action {
+	for range maxTries {
 		pair := make([]core7.Action, 0, core7.NumSeats)
 		s := start
 		for seat := range cards.Seat(core7.NumSeats) {

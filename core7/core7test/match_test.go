@@ -14,17 +14,17 @@ import (
 
 // Every source of choices makes matches with every ending, with few questions.
 func TestEnding(t *testing.T) {
-	for _, from := range sources() {
+	for _, p := range pickers() {
 		for _, r := range cycles {
-			for range from.times {
-				requireEnd(t, r, core7test.Random(r, from.pick))
+			for range p.runs {
+				requireFinished(t, r, core7test.Random(r, p.pick))
 				for _, by := range endings {
-					asked := 0
-					record, err := core7test.Ending(r, by, func(n int) int { asked++; return cards.Pick(from.pick, n) })
-					require.NoError(t, err, from.name)
-					require.Equal(t, by, requireEnd(t, r, record).By, from.name)
+					picks := 0
+					record, err := core7test.Ending(r, by, func(n int) int { picks++; return cards.Pick(p.pick, n) })
+					require.NoError(t, err, p.name)
+					require.Equal(t, by, requireFinished(t, r, record).By, p.name)
 					// Two hands a try, then a seat and an action at each step.
-					require.LessOrEqual(t, asked, 2*12+2*len(record.Actions), from.name)
+					require.LessOrEqual(t, picks, 2*12+2*len(record.Actions), p.name)
 				}
 			}
 		}
@@ -32,7 +32,7 @@ func TestEnding(t *testing.T) {
 }
 
 // Matches with a given ending differ: both seats win, either may lock first, and hardly any two are equal.
-func TestEndingVaries(t *testing.T) {
+func TestEnding_Variety(t *testing.T) {
 	const n = 300
 	for _, by := range endings {
 		random := rand.New(rand.NewPCG(11, uint64(by)))
@@ -40,7 +40,7 @@ func TestEndingVaries(t *testing.T) {
 		for range n {
 			record, err := core7test.Ending(core7.Default(), by, random.IntN)
 			require.NoError(t, err)
-			winners[requireEnd(t, core7.Default(), record).Winner]++
+			winners[requireFinished(t, core7.Default(), record).Winner]++
 			firstLock[record.Actions[2].Seat()]++
 			records[record.Notation()] = true
 		}
@@ -52,7 +52,7 @@ func TestEndingVaries(t *testing.T) {
 	}
 }
 
-func TestEndingRefuses(t *testing.T) {
+func TestEnding_Errors(t *testing.T) {
 	for by := range core7.C19 + 3 {
 		if !slices.Contains(endings, by) {
 			record, err := core7test.Ending(core7.Default(), by, nil)
@@ -60,12 +60,12 @@ func TestEndingRefuses(t *testing.T) {
 			require.Equal(t, core7.Record{}, record)
 		}
 	}
-	want := core7.Record{Rules: badOnes}
-	record, err := core7test.Ending(badOnes, core7.C10, nil)
+	want := core7.Record{Rules: invalidRules}
+	record, err := core7test.Ending(invalidRules, core7.C10, nil)
 	require.ErrorIs(t, err, core7.ErrCycle)
 	require.Equal(t, want, record)
 	for k := range 1 + len(endings) {
-		require.Equal(t, want, core7test.Match(badOnes, func(int) int { return k }))
+		require.Equal(t, want, core7test.Match(invalidRules, func(int) int { return k }))
 	}
 }
 
@@ -73,12 +73,12 @@ func TestEndingRefuses(t *testing.T) {
 // matches.
 func TestMatch(t *testing.T) {
 	const n = 700
-	random, again := rand.New(rand.NewPCG(5, 5)), rand.New(rand.NewPCG(5, 5))
+	random, twin := rand.New(rand.NewPCG(5, 5)), rand.New(rand.NewPCG(5, 5))
 	got := map[core7.Clause]int{}
 	for range n {
 		record := core7test.Match(core7.Default(), random.IntN)
-		require.Equal(t, record, core7test.Match(core7.Default(), again.IntN))
-		got[requireEnd(t, core7.Default(), record).By]++
+		require.Equal(t, record, core7test.Match(core7.Default(), twin.IntN))
+		got[requireFinished(t, core7.Default(), record).By]++
 	}
 	for _, by := range endings {
 		require.Greater(t, got[by], n/14, by.String())

@@ -187,7 +187,7 @@ func (m *Model) Apply(a core7.Action) bool {
 			m.reveal()
 		}
 	case core7.KindDiscard: // C8: then the round is complete
-		m.lose(seat, a.Color())
+		m.removeCard(seat, a.Color())
 		m.log[len(m.log)-1].discard = []core7.Color{a.Color()}
 		m.owes[seat] = false
 		m.roundComplete()
@@ -195,8 +195,8 @@ func (m *Model) Apply(a core7.Action) bool {
 	return true
 }
 
-// lose removes one card of the color from a seat's hand.
-func (m *Model) lose(seat cards.Seat, color core7.Color) {
+// removeCard removes one card of the color from a seat's hand.
+func (m *Model) removeCard(seat cards.Seat, color core7.Color) {
 	i := slices.Index(m.hands[seat], color)
 	m.hands[seat] = slices.Delete(m.hands[seat], i, i+1)
 }
@@ -213,8 +213,8 @@ func (m *Model) reveal() {
 		winner = 1 // C5
 	}
 	// C6 to C9: both cards move from the hands to the pile
-	m.lose(0, first)
-	m.lose(1, second)
+	m.removeCard(0, first)
+	m.removeCard(1, second)
 	m.log = append(m.log, modelRound{played: [2]core7.Color{first, second}, winner: winner})
 
 	if winner == cards.Nobody {

@@ -16,21 +16,21 @@ func TestModel(t *testing.T) {
 	for range 50 {
 		m := &core7test.Model{}
 		for _, a := range core7test.Match(core7.Default(), random.IntN).Actions {
-			before, again := m.Clone(), m.Clone()
+			before, twin := m.Clone(), m.Clone()
 			for _, bad := range []core7.Action{{}, core7.Lock(2, core7.Red), core7.Choose(a.Seat(), core7.HandOf(core7.Red))} {
 				require.False(t, m.Apply(bad), bad)
 				require.Equal(t, before, m, bad)
 			}
 			require.True(t, m.Apply(a), a)
-			require.Equal(t, before, again, "the clone changed with the model")
-			require.True(t, again.Apply(a))
-			require.Equal(t, m, again)
+			require.Equal(t, before, twin, "the clone changed with the model")
+			require.True(t, twin.Apply(a))
+			require.Equal(t, m, twin)
 		}
 		require.True(t, m.Over())
 	}
 }
 
-func TestNewModelRefusesRules(t *testing.T) {
+func TestNewModel_InvalidRules(t *testing.T) {
 	for n := range 256 {
 		r := core7.Rules{Cycle: core7.Cycle(n)}
 		m, err := core7test.NewModel(r)

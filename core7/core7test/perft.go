@@ -14,9 +14,9 @@ func Perft(s core7.State, depth int) uint64 {
 	case depth == 0:
 		return 1
 	}
-	var room [120]core7.Action
+	var buf [120]core7.Action
 	sum := uint64(0)
-	for _, a := range s.AppendLegal(room[:0], s.Pending().First()) {
+	for _, a := range s.AppendLegal(buf[:0], s.Pending().First()) {
 		if next, err := s.Next(a); err == nil {
 			sum += Perft(next, depth-1)
 		}

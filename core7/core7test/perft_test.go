@@ -18,9 +18,9 @@ var update = flag.Bool("update", false, "rewrite the tables in testdata")
 
 const perftFile = "testdata/perft.txt"
 
-// startOf returns engine and model after the choices of a line of the tables, which starts with the cycle and two
+// parseStart returns engine and model after the choices of a line of the tables, which starts with the cycle and two
 // hands.
-func startOf(t *testing.T, fields []string) (core7.State, *core7test.Model) {
+func parseStart(t *testing.T, fields []string) (core7.State, *core7test.Model) {
 	s, err := core7.ParseState("core7/1 " + fields[0] + " -/- -/- -")
 	require.NoError(t, err)
 	m, err := core7test.NewModel(s.Rules())
@@ -39,8 +39,8 @@ func startOf(t *testing.T, fields []string) (core7.State, *core7test.Model) {
 	return s, m
 }
 
-// walk plays all sequences up to a length with engine and model side by side, as the model lists them.
-func walk(t *testing.T, s core7.State, m *core7test.Model, depth int) {
+// compareSequences plays all sequences up to a length with engine and model side by side, as the model lists them.
+func compareSequences(t *testing.T, s core7.State, m *core7test.Model, depth int) {
 	requireAgree(t, m, s)
 	if depth == 0 {
 		return
@@ -55,7 +55,7 @@ func walk(t *testing.T, s core7.State, m *core7test.Model, depth int) {
 		if !after.Apply(a) || err != nil {
 			require.Fail(t, "refused", "%v at %s: %v", a, s.Notation(), err)
 		}
-		walk(t, next, after, depth-1)
+		compareSequences(t, next, after, depth-1)
 	}
 }
 
@@ -71,7 +71,7 @@ func TestPerft(t *testing.T) {
 		fields := strings.Fields(line)
 		name := strings.Join(fields[:3], " ")
 		t.Run(name, func(t *testing.T) {
-			s, m := startOf(t, fields)
+			s, m := parseStart(t, fields)
 			longest := 14 // as many actions as there are cards
 			if s.Phase() == core7.Choosing {
 				longest = 4 // there are too many longer ones
@@ -85,7 +85,7 @@ func TestPerft(t *testing.T) {
 				counts, sum = counts+fmt.Sprint(" ", n), sum+n
 			}
 			if !testing.Short() || sum < 100_000 {
-				walk(t, s, m, longest)
+				compareSequences(t, s, m, longest)
 			}
 			if *update {
 				lines[i] = counts

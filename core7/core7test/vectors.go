@@ -22,7 +22,7 @@ func Vectors(n int, rules func(core7.Rules) core7.Rules, pick func(n int) int) (
 	}
 	list := make([]vector, 0, min(n, 1<<10))
 	for i := range n {
-		r := caseUnder(rules, pick)
+		r := restrictedCase(rules, pick)
 		if err := r.Rules.Validate(); err != nil {
 			return nil, err
 		}
@@ -33,8 +33,8 @@ func Vectors(n int, rules func(core7.Rules) core7.Rules, pick func(n int) int) (
 		if s, _ := r.State(); i%4 == 3 {
 			illegal := probes(s, false)
 			a := illegal[cards.Pick(pick, len(illegal))]
-			why, _ := errors.AsType[core7.Reason](s.Check(a))
-			v = vector{Clauses: why.Clause().String(), Why: "An illegal action.", Code: why.Code(), Rules: r.Rules, Setup: r.Actions, Action: a}
+			reason, _ := errors.AsType[core7.Reason](s.Check(a))
+			v = vector{Clauses: reason.Clause().String(), Why: "An illegal action.", Code: reason.Code(), Rules: r.Rules, Setup: r.Actions, Action: a}
 		}
 		v.Name = fmt.Sprint("case ", i+1)
 		list = append(list, v)
@@ -52,7 +52,7 @@ func lastVector(r core7.Record) vector {
 	} else if r.Actions[last].Kind() == core7.KindDiscard {
 		v.Clauses = core7.C8.String()
 	}
-	if e := endingOf(r); e != 0 {
+	if e := lastEffects(r); e != 0 {
 		v.Why = "These coincide: " + strings.Join(e.names(), "; ") + "."
 	}
 	return v
@@ -78,8 +78,8 @@ var conformance = gametest.Conformance[core7.State, core7.View, core7.Action, co
 		return a, err
 	},
 	Reason: func(err error) (code, clause string) {
-		why, _ := errors.AsType[core7.Reason](err)
-		return why.Code(), why.Clause().String()
+		reason, _ := errors.AsType[core7.Reason](err)
+		return reason.Code(), reason.Clause().String()
 	},
 	Result: func(s core7.State) any {
 		if result, over := s.Result(); over {

@@ -13,10 +13,10 @@ import (
 // a seat that has passed. A run of 100 cases contains each such pair with a probability of at least 95%.
 //
 // Case calls pick four times, so a testing library has few draws to print. Shrink a failing case with [Minimize].
-func Case(pick func(n int) int) president.Record { return caseUnder(nil, pick) }
+func Case(pick func(n int) int) president.Record { return restrictedCase(nil, pick) }
 
-// caseUnder generates a case whose rules have been passed through restrict, if that is not nil.
-func caseUnder(restrict func(president.Rules) president.Rules, pick func(n int) int) president.Record {
+// restrictedCase generates a case whose rules have been passed through restrict, if that is not nil.
+func restrictedCase(restrict func(president.Rules) president.Rules, pick func(n int) int) president.Record {
 	var seed uint64
 	for range 4 {
 		seed = seed<<8 | uint64(cards.Pick(pick, 256))
@@ -31,7 +31,7 @@ func caseUnder(restrict func(president.Rules) president.Rules, pick func(n int) 
 		return president.Record{Rules: rules}
 	}
 	var covered pairs
-	for g.goesOn() {
+	for g.inProgress() {
 		g.playRarestRound(&covered)
 	}
 	return g.record()
@@ -56,10 +56,10 @@ func caseRules(pick func(n int) int) president.Rules {
 // candidates is the number of rounds that are played for each one that is kept.
 const candidates = 48
 
-// scarce lists the pairs that are so rare that one occurrence among the candidates understates it.
-var scarce = [...]effects{
-	duringSkip | endsRound, duringSkip | tiedStandings, duringSkip | outOnLowest, endsTrick | liftsPasses,
-	playsFour | opens, playsFour | endsTrick, playsFour | tiedStandings, leaderWasOut | outOnLowest,
+// rarePairs lists the pairs that are so rare that one occurrence among the candidates understates it.
+var rarePairs = [...]effects{
+	duringSkip | endsRound, duringSkip | tiedStandings, duringSkip | outOnLowest, endsTrick | clearsPasses,
+	playsFour | opens, playsFour | endsTrick, playsFour | tiedStandings, leaderSatOut | outOnLowest,
 }
 
 // playRarestRound plays the next round many times, and keeps the one with the rarest pairs of effects that the match
@@ -86,7 +86,7 @@ func (g *game) playRarestRound(covered *pairs) {
 				continue
 			}
 			value := 1 << 20 / (count[i][j] * count[i][j])
-			if slices.Contains(scarce[:], 1<<i|1<<j) {
+			if slices.Contains(rarePairs[:], 1<<i|1<<j) {
 				value *= 16
 			}
 			score += value
@@ -104,25 +104,25 @@ func (g *game) playRarestRound(covered *pairs) {
 // playSteered deals and plays a round, and adds its effects to seen. Most rare effects come with a seat's last set, so
 // each seat is dealt one to keep until the end.
 func (g *game) playSteered(seen *pairs) {
-	do := func(a president.Action) {
+	apply := func(a president.Action) {
 		before := g.state
-		if g.do(a); !g.broken {
+		if g.apply(a); !g.broken {
 			seen.add(effectsOf(&g.rules, &before, a, &g.state))
 		}
 	}
 	plan := steering{passWeight: 1 << g.pick(5), chain: g.pick(4) < int(g.rules.Equal)}
 	plan.last = g.lastSets(plan.chain)
 	for _, a := range g.dealAround(plan.last) {
-		do(a)
+		apply(a)
 	}
-	for legal := make([]president.Action, 0, 64); g.goesOn() && g.state.Phase() != president.Dealing; {
+	for legal := make([]president.Action, 0, 64); g.inProgress() && g.state.Phase() != president.Dealing; {
 		seat := pickSeat(g.state.Pending(), g.pick)
 		if g.pick(8) == 0 { // any suits
 			legal = g.state.AppendLegal(legal[:0], seat)
 		} else {
 			legal = g.state.AppendDistinct(legal[:0], seat)
 		}
-		do(plan.choose(&g.state, legal, g.pick))
+		apply(plan.choose(&g.state, legal, g.pick))
 	}
 }
 
@@ -182,7 +182,7 @@ func (g *game) lastSets(chain bool) (h hands) {
 	first := g.pick(g.rules.Players)
 	for i := range g.rules.Players {
 		switch k := g.pick(4); {
-		case chain && i > 0 && k > 0 && h.left().OfRank(rank) != 0:
+		case chain && i > 0 && k > 0 && h.undealt().OfRank(rank) != 0:
 		case k < 2:
 			rank = special[g.pick(len(special))]
 		case k == 2 || i == 0:
@@ -191,13 +191,13 @@ func (g *game) lastSets(chain bool) (h hands) {
 		if !chain && (i == 0 || g.pick(2) == 0) {
 			size = [...]int{1, 1, 2, 2, 3, 4, 4, 4}[g.pick(8)]
 		}
-		h[(first+i)%g.rules.Players] = g.someOf(h.left().OfRank(rank), size)
+		h[(first+i)%g.rules.Players] = g.pickCards(h.undealt().OfRank(rank), size)
 	}
 	return h
 }
 
-// someOf picks n cards of a set, or all if it has fewer.
-func (g *game) someOf(set cards.Set, n int) cards.Set {
+// pickCards picks n cards of a set, or all if it has fewer.
+func (g *game) pickCards(set cards.Set, n int) cards.Set {
 	for set.Len() > n {
 		rest := set
 		for range g.pick(set.Len()) {
@@ -213,7 +213,7 @@ func (g *game) dealAround(h hands) []president.Action {
 	share := g.pick(4)
 	for _, rank := range ranks {
 		seat := cards.Seat(g.pick(g.rules.Players))
-		set := g.someOf(h.left().OfRank(rank), 2+g.pick(3))
+		set := g.pickCards(h.undealt().OfRank(rank), 2+g.pick(3))
 		if g.pick(4) < share && h[seat].OfRank(rank) == 0 && (h[seat]|set).Len() <= g.rules.HandSize(seat) {
 			h[seat] |= set
 		}

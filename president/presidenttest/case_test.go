@@ -23,7 +23,7 @@ func possiblePairs() (p pairs) {
 		sizes    = playsPair | playsTriple | fours
 		equal    = equals | equalSkips
 		out      = goesOut | outOnHighest | outOnLowest | outOnEnder
-		trickEnd = endsTrick | winnerOut | leaderWasOut
+		trickEnd = endsTrick | winnerOut | leaderSatOut
 		roundEnd = endsRound | endsMatch | tiedStandings
 		leaders  = lastLeads | presidentLeads | seat0Leads
 		giving   = exchangesTwo | exchangesOne | exchangesNone
@@ -33,19 +33,19 @@ func possiblePairs() (p pairs) {
 	}
 	for _, never := range [][2]effects{
 		{play, ^play},
-		{sizes, sizes}, {equal, equal}, {leaders, leaders}, {giving, giving}, {outOnHighest, outOnLowest}, {passHolds, liftsPasses},
+		{sizes, sizes}, {equal, equal}, {leaders, leaders}, {giving, giving}, {outOnHighest, outOnLowest}, {passHolds, clearsPasses},
 		{endsRound, endsMatch | tiedStandings},
-		{passes, leads | sizes | opens | liftsPasses | equal | playsEnder | out | roundEnd},
-		{leads, passHolds | liftsPasses | nextPassed | duringSkip | equal | endsTrick | leaderWasOut}, // a new trick has cleared them
-		{opens, play &^ (leads | sizes | playsEnder)},                                                 // nothing has happened yet
-		{playsFour, inRevolution},                                                                     // revolution is off
-		{equal | duringSkip, playsTriple | fours},                                                     // one deck has no two equal sets of three
-		{equals, duringSkip},                                                                          // they need different options
-		{equal | endsTrick, playsEnder | outOnEnder},                                                  // such a rank ends the trick at once
-		{roundEnd, trickEnd},                                                                          // the last trick has no end (P18)
-		{tiedGift, leaders | laterOpener | exchangesNone | returnsGift | viceReturnsEnd},              // giving comes before the returns
+		{passes, leads | sizes | opens | clearsPasses | equal | playsEnder | out | roundEnd},
+		{leads, passHolds | clearsPasses | nextPassed | duringSkip | equal | endsTrick | leaderSatOut}, // a new trick has cleared them
+		{opens, play &^ (leads | sizes | playsEnder)},                                                  // nothing has happened yet
+		{playsFour, inRevolution},                                                                      // revolution is off
+		{equal | duringSkip, playsTriple | fours},                                                      // one deck has no two equal sets of three
+		{equals, duringSkip},                                                                           // they need different options
+		{equal | endsTrick, playsEnder | outOnEnder},                                                   // such a rank ends the trick at once
+		{roundEnd, trickEnd},                                                                           // the last trick has no end (P18)
+		{tiedGift, leaders | laterOpener | exchangesNone | returnsGift | viceReturnsLast},              // giving comes before the returns
 		{returnsGift, exchangesNone},
-		{viceReturnsEnd, exchangesOne | exchangesNone | threePlayers},
+		{viceReturnsLast, exchangesOne | exchangesNone | threePlayers},
 	} {
 		for i := range p {
 			self := effects(1) << i
@@ -90,8 +90,8 @@ func TestCase_CoversEveryPair(t *testing.T) {
 	possible, cases := possiblePairs(), len(sampleCases())
 	for i := range count {
 		for j, n := range count[i][:i+1] {
-			if can := possible[i]&(1<<j) != 0; can && n < cases*3/100 || !can && n > 0 {
-				t.Errorf("%s with %s: in %d of %d cases; possible: %v", effectName[i], effectName[j], n, cases, can)
+			if isPossible := possible[i]&(1<<j) != 0; isPossible && n < cases*3/100 || !isPossible && n > 0 {
+				t.Errorf("%s with %s: in %d of %d cases; possible: %v", effectName[i], effectName[j], n, cases, isPossible)
 			}
 		}
 	}
@@ -100,9 +100,9 @@ func TestCase_CoversEveryPair(t *testing.T) {
 }
 
 func TestCase_PicksFourTimes(t *testing.T) {
-	var asked []int
-	Case(func(n int) int { asked = append(asked, n); return 0 })
-	require.Equal(t, []int{256, 256, 256, 256}, asked)
+	var bounds []int
+	Case(func(n int) int { bounds = append(bounds, n); return 0 })
+	require.Equal(t, []int{256, 256, 256, 256}, bounds)
 }
 
 func BenchmarkCase(b *testing.B) {
@@ -143,8 +143,8 @@ func TestConformancePairs(t *testing.T) {
 	}
 	var list []vector
 	for covered != possiblePairs() {
-		best := slices.MaxFunc(order, func(a, b effects) int { return covered.lacks(a) - covered.lacks(b) })
-		require.Positive(t, covered.lacks(best), "no case has the remaining pairs")
+		best := slices.MaxFunc(order, func(a, b effects) int { return covered.countMissing(a) - covered.countMissing(b) })
+		require.Positive(t, covered.countMissing(best), "no case has the remaining pairs")
 		covered.add(best)
 		r := shortest[best]
 		v := vectorOf(r, len(r.Actions)-1, best)

@@ -59,7 +59,7 @@ func (c Comparison) Run(cases int, pick func(n int) int) error {
 		return errors.New("presidenttest: without a pick function, all cases would be the same")
 	}
 	for range cases {
-		r := caseUnder(c.Rules, pick)
+		r := restrictedCase(c.Rules, pick)
 		if err := r.Rules.Validate(); err != nil {
 			return fmt.Errorf("presidenttest: Comparison.Rules returned invalid rules: %w", err)
 		}
@@ -106,9 +106,9 @@ func (c Comparison) Check(r president.Record) error {
 // outputs lists what the engine reports in the state s, causes before their consequences.
 func (e Engine) outputs(before president.State, last president.Action, s president.State) (list []gametest.Output) {
 	rules, phase := s.Rules(), s.Phase()
-	var did effects
+	var caused effects
 	if before != s {
-		did = effectsOf(&rules, &before, last, &s)
+		caused = effectsOf(&rules, &before, last, &s)
 	}
 	add := func(field string, arg, got, want any, clause president.Clause) {
 		o := gametest.Output{Field: field, Arg: arg, Got: got, Want: want}
@@ -120,21 +120,21 @@ func (e Engine) outputs(before president.State, last president.Action, s preside
 	ended := s.Places().Len() == rules.Players
 	if phase != president.Dealing || ended {
 		if e.Reversed != nil && phase == president.Playing {
-			add("Reversed", nil, e.Reversed(), s.Reversed(), did.clause(reverses|playsFour, president.P15))
+			add("Reversed", nil, e.Reversed(), s.Reversed(), caused.clause(reverses|playsFour, president.P15))
 		}
 		for seat := range cards.Seat(rules.Players) {
 			if e.Hand != nil && !ended {
-				add("Hand", seat, e.Hand(seat), s.Hand(seat), handClause(did, last))
+				add("Hand", seat, e.Hand(seat), s.Hand(seat), handClause(caused, last))
 			}
 			if e.Place != nil {
-				add("Place", seat, e.Place(seat), s.Places().Of(seat), did.clause(outOnHighest|outOnLowest|outOnEnder|afterPenalty|endsRound, president.P17))
+				add("Place", seat, e.Place(seat), s.Places().Of(seat), caused.clause(outOnHighest|outOnLowest|outOnEnder|afterPenalty|endsRound, president.P17))
 			}
 		}
 		if e.Over != nil {
 			add("Over", nil, e.Over(), phase == president.Over, president.P21)
 		}
 		if e.Turn != nil && phase == president.Playing {
-			add("Turn", nil, e.Turn(), s.Turn(), turnClause(did, last, &s))
+			add("Turn", nil, e.Turn(), s.Turn(), turnClause(caused, last, &s))
 		}
 		result, over := s.Result()
 		for seat := range cards.Seat(rules.Players) {
@@ -196,22 +196,22 @@ func (e effects) clause(among effects, otherwise president.Clause) president.Cla
 }
 
 // handClause returns the clause by which an action changed the hands.
-func handClause(did effects, last president.Action) president.Clause {
+func handClause(caused effects, last president.Action) president.Clause {
 	switch last.Kind() {
 	case president.KindReturn:
 		return president.P24
 	case president.KindDeal:
-		return did.clause(tiedGift, did.clause(exchangesTwo|exchangesOne|exchangesNone, president.P3))
+		return caused.clause(tiedGift, caused.clause(exchangesTwo|exchangesOne|exchangesNone, president.P3))
 	}
 	return 0
 }
 
 // turnClause returns the clause that decided whose turn it is after an action.
-func turnClause(did effects, last president.Action, s *president.State) president.Clause {
+func turnClause(caused effects, last president.Action, s *president.State) president.Clause {
 	switch last.Kind() {
 	case president.KindPlay, president.KindPass:
-		for _, e := range []effects{winnerOut, equalSkips, playsEnder, liftsPasses, duringSkip, endsTrick, passHolds} {
-			if did&e != 0 {
+		for _, e := range []effects{winnerOut, equalSkips, playsEnder, clearsPasses, duringSkip, endsTrick, passHolds} {
+			if caused&e != 0 {
 				return effectClause[e.first()]
 			}
 		}
@@ -234,22 +234,22 @@ func turnClause(did effects, last president.Action, s *president.State) presiden
 // clauseOf returns the clause that forbids an action, or the most specific one that allows it.
 func clauseOf(s president.State, a president.Action) string {
 	next, err := s.Next(a)
-	why, illegal := errors.AsType[president.Reason](err)
+	reason, illegal := errors.AsType[president.Reason](err)
 	rules := s.Rules()
 	switch {
-	case illegal && why.Clause() == 0:
+	case illegal && reason.Clause() == 0:
 		return ""
-	case why == president.ErrTooLow && s.Reversed():
+	case reason == president.ErrTooLow && s.Reversed():
 		return president.P13.String()
-	case why == president.ErrTurn && a.Seat() == s.Skipped():
+	case reason == president.ErrTurn && a.Seat() == s.Skipped():
 		return president.H3.String()
 	case illegal:
-		return why.Clause().String()
+		return reason.Clause().String()
 	case a.Kind() == president.KindDeal:
 		return president.P3.String()
 	case a.Kind() == president.KindReturn:
 		return president.P24.String()
 	}
-	did := effectsOf(&rules, &s, a, &next)
-	return did.clause(opens|equals|equalSkips, did.clause(leads|passes|inRevolution, president.P8)).String()
+	caused := effectsOf(&rules, &s, a, &next)
+	return caused.clause(opens|equals|equalSkips, caused.clause(leads|passes|inRevolution, president.P8)).String()
 }

@@ -73,10 +73,10 @@ func TestComparison_FindsBugs(t *testing.T) {
 		}
 	}
 	// allow makes the engine ignore one reason for rejecting an action.
-	allow := func(why president.Reason) func(*president.State, *presidenttest.Engine) {
+	allow := func(reason president.Reason) func(*president.State, *presidenttest.Engine) {
 		return func(s *president.State, e *presidenttest.Engine) {
 			apply := e.Apply
-			e.Apply = func(a president.Action) bool { return s.Check(a) == why || apply(a) }
+			e.Apply = func(a president.Action) bool { return s.Check(a) == reason || apply(a) }
 		}
 	}
 	type bug struct {
@@ -110,12 +110,12 @@ func TestComparison_FindsBugs(t *testing.T) {
 			e.Reversed = func() bool { return s.Reversed() && []bool{}[s.Turn()] }
 		}, "panic", ""},
 	}
-	for _, why := range []president.Reason{
+	for _, reason := range []president.Reason{
 		president.ErrOver, president.ErrDealing, president.ErrReturning, president.ErrNoReturn, president.ErrReturned, president.ErrNotReturner,
 		president.ErrOut, president.ErrPassed, president.ErrLeadPass, president.ErrReturnSize, president.ErrMixed, president.ErrCount,
 		president.ErrNotHeld, president.ErrEqual, president.ErrTooLow, president.ErrTurn, president.ErrOpening, president.ErrReturnOne,
 	} {
-		bugs["allows "+why.Code()] = bug{allow(why), "Apply", why.Clause().String()}
+		bugs["allows "+reason.Code()] = bug{allow(reason), "Apply", reason.Clause().String()}
 	}
 	for name, bug := range bugs {
 		for _, fromBeginning := range slices.Compact([]bool{false, bug.field != "Apply"}) {

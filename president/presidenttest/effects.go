@@ -22,7 +22,7 @@ const (
 	inRevolution                      // P13: the order was reversed before the action
 	opens                             // H1: the first set of the match
 	passHolds                         // P9: a pass is in effect, and stays
-	liftsPasses                       // H2
+	clearsPasses                      // H2
 	duringSkip                        // H3: a seat is skipped
 	equals                            // H3: with EqualAnswers
 	equalSkips                        // H3: with EqualSkips
@@ -36,23 +36,23 @@ const (
 	afterPenalty                      // H5: a seat has already taken a worst place
 	endsTrick                         // P10: nobody is left to follow
 	winnerOut                         // P11
-	leaderWasOut                      // P11: the next leader had passed or was skipped
+	leaderSatOut                      // P11: the next leader had passed or was skipped
 	endsRound                         // P18, before another round
 	endsMatch                         // P21
 	tiedStandings                     // P21
 
 	// The action after which play begins in a later round, or the cards are given.
-	lastLeads      // P5
-	presidentLeads // P5
-	seat0Leads     // P5
-	laterOpener    // H1: another seat than the leader holds the 3 of clubs
-	exchangesTwo   // P22
-	exchangesOne   // H6
-	exchangesNone  // H6
-	threePlayers   // P22
-	tiedGift       // P23: suits decide
-	returnsGift    // P24
-	viceReturnsEnd // P24: the President has returned first
+	lastLeads       // P5
+	presidentLeads  // P5
+	seat0Leads      // P5
+	laterOpener     // H1: another seat than the leader holds the 3 of clubs
+	exchangesTwo    // P22
+	exchangesOne    // H6
+	exchangesNone   // H6
+	threePlayers    // P22
+	tiedGift        // P23: suits decide
+	returnsGift     // P24
+	viceReturnsLast // P24: the President has returned first
 
 	numEffects = iota
 )
@@ -107,7 +107,7 @@ func effectsOf(r *president.Rules, before *president.State, a president.Action, 
 		rank, size := set.Lowest().Rank(), set.Len()
 		equal, ender := top.OfRank(rank) != 0, r.Enders.Has(rank)
 		e |= playsPair.when(size == 2) | playsTriple.when(size == 3) | playsFour.when(size == 4 && !r.Revolution) |
-			reverses.when(size == 4 && r.Revolution) | opens.when(before.Beats().Len() == 1) | liftsPasses.when(passed != 0 && r.Reenter) |
+			reverses.when(size == 4 && r.Revolution) | opens.when(before.Beats().Len() == 1) | clearsPasses.when(passed != 0 && r.Reenter) |
 			equals.when(equal && r.Equal == president.EqualAnswers) | equalSkips.when(equal && r.Equal == president.EqualSkips) |
 			playsEnder.when(ender)
 		if set == before.Hand(seat) {
@@ -126,7 +126,7 @@ func effectsOf(r *president.Rules, before *president.State, a president.Action, 
 	case now == 0:
 		leader := after.Turn()
 		e |= endsTrick.when(e&playsEnder == 0) | winnerOut.when(leader != winner) |
-			leaderWasOut.when(leader != winner && (passed.Has(leader) || leader == before.Skipped()))
+			leaderSatOut.when(leader != winner && (passed.Has(leader) || leader == before.Skipped()))
 	}
 	return e
 }
@@ -145,7 +145,7 @@ func setupEffects(r *president.Rules, before *president.State, a president.Actio
 		return e
 	}
 	if a.Kind() == president.KindReturn {
-		e |= returnsGift.when(a.Cards()&before.View(a.Seat()).Got() != 0) | viceReturnsEnd.when(before.Role(a.Seat()) == president.VicePresident)
+		e |= returnsGift.when(a.Cards()&before.View(a.Seat()).Got() != 0) | viceReturnsLast.when(before.Role(a.Seat()) == president.VicePresident)
 	}
 	return e | lastLeads.when(r.Leader == president.LeaderLast) | presidentLeads.when(r.Leader == president.LeaderPresident) |
 		seat0Leads.when(r.Leader == president.LeaderSeat0) |
@@ -172,8 +172,8 @@ func (p *pairs) add(e effects) {
 	}
 }
 
-// lacks returns the number of pairs in e that p does not contain, counting each in both orders.
-func (p *pairs) lacks(e effects) (n int) {
+// countMissing returns the number of pairs in e that p does not contain, counting each in both orders.
+func (p *pairs) countMissing(e effects) (n int) {
 	for rest := e; rest != 0; rest &= rest - 1 {
 		n += bits.OnesCount64(uint64(e &^ p[rest.first()]))
 	}

@@ -33,8 +33,8 @@ func TestExhaustive(t *testing.T) {
 	if *exhaustive {
 		t.Run("larger sets and tables", func(t *testing.T) {
 			compareEndgames(t, [][]cards.Set{
-				row(t, "8c8d/8h8s/2c2d"), row(t, "8c8d8h8s/3c/2c"), row(t, "2c2d2h2s/3c3d3h3s/-"),
-				row(t, "3c/3d/8c/2c/2d"), row(t, "3c/3d/8c/8d/2c/2d"),
+				parseHands(t, "8c8d/8h8s/2c2d"), parseHands(t, "8c8d8h8s/3c/2c"), parseHands(t, "2c2d2h2s/3c3d3h3s/-"),
+				parseHands(t, "3c/3d/8c/2c/2d"), parseHands(t, "3c/3d/8c/8d/2c/2d"),
 			})
 		})
 	}
@@ -55,7 +55,7 @@ func TestExhaustive(t *testing.T) {
 				m, err := presidenttest.NewModel(rules)
 				require.NoError(t, err)
 				for _, a := range presidenttest.Random(rules, pick).Actions {
-					s = play(t, s, m, []president.Action{a})
+					s = applyToBoth(t, s, m, []president.Action{a})
 					if a.Kind() == president.KindDeal && s.Phase() != president.Dealing {
 						nodes += compareTree(t, s, m, depth)
 					}
@@ -111,7 +111,7 @@ func compareEndgames(t *testing.T, deals [][]cards.Set) {
 	for _, hands := range deals {
 		for _, rules := range trickRules(len(hands)) {
 			for _, reversed := range []bool{false, true} {
-				s, m := late(t, presidenttest.Position{Rules: rules, Hands: hands, Reversed: reversed})
+				s, m := stateAndModel(t, presidenttest.Position{Rules: rules, Hands: hands, Reversed: reversed})
 				nodes += compareTree(t, s, m, -1)
 				endgames++
 			}

@@ -17,10 +17,10 @@ import (
 	"github.com/cardverse/rules/president/presidenttest"
 )
 
-var badOnes = president.Rules{Players: 7, Rounds: 1}
+var invalidRules = president.Rules{Players: 7, Rounds: 1}
 
-// options returns rules for each number of players; i picks the others, so that 18 of them in a row are all there are.
-func options(i int) []president.Rules {
+// officialRules returns rules for each number of players; i picks the others, so that 18 of them in a row are all there are.
+func officialRules(i int) []president.Rules {
 	var list []president.Rules
 	for players := president.MinPlayers; players <= president.MaxPlayers; players++ {
 		list = append(list, president.Rules{
@@ -30,16 +30,16 @@ func options(i int) []president.Rules {
 	return list
 }
 
-// source is a source of choice with a name, and how often it is worth being tried.
-type source struct {
-	name  string
-	pick  func(n int) int
-	times int
+// picker is a source of choice with a name, and how often it is worth being tried.
+type picker struct {
+	name string
+	pick func(n int) int
+	runs int
 }
 
-// sources are good and bad sources of choice.
-func sources() []source {
-	return []source{
+// pickers are good and bad sources of choice.
+func pickers() []picker {
+	return []picker{
 		{"first", func(int) int { return 0 }, 1},
 		{"last", func(n int) int { return n - 1 }, 1},
 		{"too high", func(n int) int { return n }, 1},
@@ -49,8 +49,8 @@ func sources() []source {
 	}
 }
 
-// steps returns the steps of a record, all of whose actions must be legal.
-func steps(t require.TestingT, r president.Record) []president.Step {
+// replaySteps returns the steps of a record, all of whose actions must be legal.
+func replaySteps(t require.TestingT, r president.Record) []president.Step {
 	var list []president.Step
 	for step, err := range r.Replay() {
 		require.NoError(t, err)
@@ -60,26 +60,26 @@ func steps(t require.TestingT, r president.Record) []president.Step {
 	return list
 }
 
-// finished asserts that a record is a match that came to its end.
-func finished(t require.TestingT, r president.Record) {
+// requireFinished asserts that a record is a match that came to its end.
+func requireFinished(t require.TestingT, r president.Record) {
 	require.True(t, r.Tags.Finished)
 	s, err := r.State()
 	require.NoError(t, err)
 	require.Equal(t, president.Over, s.Phase())
 }
 
-// set reads cards as in 3c4d; - is none.
-func set(t require.TestingT, text string) cards.Set {
+// parseSet reads cards as in 3c4d; - is none.
+func parseSet(t require.TestingT, text string) cards.Set {
 	set, err := cards.ParseSet(text, "")
 	require.NoError(t, err, text)
 	return set
 }
 
-// row reads the cards of each seat, as in 3c4d/-/2s.
-func row(t require.TestingT, text string) []cards.Set {
+// parseHands reads the cards of each seat, as in 3c4d/-/2s.
+func parseHands(t require.TestingT, text string) []cards.Set {
 	var list []cards.Set
 	for _, word := range strings.Split(text, "/") {
-		list = append(list, set(t, word))
+		list = append(list, parseSet(t, word))
 	}
 	return list
 }
@@ -99,8 +99,8 @@ func requireAgree(t require.TestingT, m *presidenttest.Model, s president.State)
 	}
 }
 
-// play plays actions with engine and model; each must be legal for both, and both must agree all the way.
-func play(t require.TestingT, s president.State, m *presidenttest.Model, list []president.Action) president.State {
+// applyToBoth plays actions with engine and model; each must be legal for both, and both must agree all the way.
+func applyToBoth(t require.TestingT, s president.State, m *presidenttest.Model, list []president.Action) president.State {
 	for _, a := range list {
 		next, err := s.Next(a)
 		require.NoError(t, err, a.String())
@@ -111,8 +111,8 @@ func play(t require.TestingT, s president.State, m *presidenttest.Model, list []
 	return s
 }
 
-// late returns engine and model in a position.
-func late(t require.TestingT, p presidenttest.Position) (president.State, *presidenttest.Model) {
+// stateAndModel returns engine and model in a position.
+func stateAndModel(t require.TestingT, p presidenttest.Position) (president.State, *presidenttest.Model) {
 	s, err := p.State()
 	require.NoError(t, err)
 	m, err := p.Model()
@@ -156,12 +156,12 @@ func compareTree(t *testing.T, start president.State, model *presidenttest.Model
 	return nodes
 }
 
-// comesUp finds a situation in a match by what is told of it: from events alone, not as the kit does.
-func comesUp(match []president.Step, what presidenttest.Situation) bool {
+// occurs finds a situation in a match by what is told of it: from events alone, not as the kit does.
+func occurs(match []president.Step, situation presidenttest.Situation) bool {
 	n := cards.Seat(match[0].State.Rules().Players)
 	var dealt [president.MaxPlayers]cards.Set
 	var given cards.Set             // to the president
-	var pres cards.Seat             // who that is
+	var receiver cards.Seat         // who that is
 	var out cards.Seats             // who has gone out in the round
 	var fours int                   // in a row, in the trick
 	var played int                  // sets, in the trick
@@ -173,24 +173,24 @@ func comesUp(match []president.Step, what presidenttest.Situation) bool {
 			case president.Dealt:
 				dealt[seat] = set
 			case president.Gave:
-				if what == presidenttest.ReversedExchange && ended {
+				if situation == presidenttest.ReversedExchange && ended {
 					return true
 				}
 				if set.Len() == 2 {
-					given, pres = set, e.To()
+					given, receiver = set, e.To()
 				}
 				kept := dealt[seat] &^ set
-				if what == presidenttest.TiesAmongBest && kept.OfRank(set.Lowest().Rank()) != 0 {
+				if situation == presidenttest.TiesAmongBest && kept.OfRank(set.Lowest().Rank()) != 0 {
 					return true
 				}
 			case president.Returned:
-				if what == presidenttest.GiftsComeBack && seat == pres && set == given {
+				if situation == presidenttest.GiftsComeBack && seat == receiver && set == given {
 					return true
 				}
 			case president.Began:
 				out, reversed, fours, played = 0, false, 0, 0
 			case president.Played:
-				if what == presidenttest.FourOfAKind && set.Len() == 4 {
+				if situation == presidenttest.FourOfAKind && set.Len() == 4 {
 					return true
 				}
 				if fours++; set.Len() != 4 {
@@ -199,32 +199,32 @@ func comesUp(match []president.Step, what presidenttest.Situation) bool {
 				played++
 			case president.Revolution:
 				reversed = e.Reversed()
-				if what == presidenttest.Revolution && reversed ||
-					what == presidenttest.CounterRevolution && fours > 1 && !reversed {
+				if situation == presidenttest.Revolution && reversed ||
+					situation == presidenttest.CounterRevolution && fours > 1 && !reversed {
 					return true
 				}
 			case president.WentOut:
 				out = out.With(seat)
-				if what == presidenttest.OutOnLead && played == 1 || what == presidenttest.OutOnAnswer && played > 1 {
+				if situation == presidenttest.OutOnLead && played == 1 || situation == presidenttest.OutOnAnswer && played > 1 {
 					return true
 				}
 				bySize := [...]presidenttest.Situation{
 					1: presidenttest.OutOnSingle, 2: presidenttest.OutOnPair, 3: presidenttest.OutOnTriple, 4: presidenttest.OutOnFour,
 				}
-				if what == bySize[step.Action.Cards().Len()] {
+				if situation == bySize[step.Action.Cards().Len()] {
 					return true
 				}
 			case president.TrickEnded:
 				fours, played = 0, 0
 				onPlay := step.Action.Kind() == president.KindPlay
-				if what == presidenttest.TrickEndsOnPlay && onPlay {
+				if situation == presidenttest.TrickEndsOnPlay && onPlay {
 					return true
 				}
 				after := (step.Action.Seat() + 1) % n
 				for out.Has(after) {
 					after = (after + 1) % n
 				}
-				if what == presidenttest.LeadAfterWinnerOut && !onPlay && out.Has(seat) && e.To() != after {
+				if situation == presidenttest.LeadAfterWinnerOut && !onPlay && out.Has(seat) && e.To() != after {
 					return true
 				}
 			case president.RoundEnded:

@@ -55,7 +55,7 @@ func (p Position) State() (president.State, error) {
 	}
 	s, err := president.ParseState(m.Notation())
 	if err != nil {
-		return s, p.blame(err)
+		return s, p.explain(err)
 	}
 	return s, nil
 }
@@ -85,16 +85,16 @@ func (p Position) model() (*Model, error) {
 		m.ended = append(m.ended, slices.Clone(p.Before))
 	}
 	if p.Points != nil {
-		m.extra = make([]int, p.Rules.Players)
+		m.extraPoints = make([]int, p.Rules.Players)
 		for seat, points := range p.Points {
-			m.extra[seat] = points - m.points(cards.Seat(seat))
+			m.extraPoints[seat] = points - m.points(cards.Seat(seat))
 		}
 	}
 	for seat, hand := range p.Hands {
 		m.hands[seat] = listOf(hand)
 	}
-	m.out, m.low, m.skip = slices.Clone(p.out()), slices.Clone(p.Penalized), slices.Clone(p.Skipped)
-	if err := p.show(m); err != nil {
+	m.out, m.penalized, m.skip = slices.Clone(p.out()), slices.Clone(p.Penalized), slices.Clone(p.Skipped)
+	if err := p.assignPlayed(m); err != nil {
 		return nil, err
 	}
 	switch n := len(p.Before); {
@@ -128,8 +128,8 @@ func (p Position) out() []cards.Seat {
 	return append(list, owner...)
 }
 
-// show assigns the played cards to seats and reconstructs the plays.
-func (p Position) show(m *Model) error {
+// assignPlayed assigns the played cards to seats and reconstructs the plays.
+func (p Position) assignPlayed(m *Model) error {
 	rest := cards.Deck &^ p.Top
 	for _, hand := range p.Hands {
 		rest &^= hand
@@ -149,7 +149,7 @@ func (p Position) show(m *Model) error {
 		four := rest.OfRank(ranks[rank])
 		shown[seat] |= four
 		rest &^= four
-		m.log = append(m.log, modelDeed{cards.Seat(seat), listOf(four)})
+		m.log = append(m.log, modelMove{cards.Seat(seat), listOf(four)})
 	}
 	for _, seat := range m.seats() {
 		for room(seat) > 0 && rest != 0 {
@@ -160,10 +160,10 @@ func (p Position) show(m *Model) error {
 	}
 	m.trick = len(m.log)
 	if p.Top != 0 {
-		m.log = append(m.log, modelDeed{p.Owner, listOf(p.Top)})
+		m.log = append(m.log, modelMove{p.Owner, listOf(p.Top)})
 	}
 	for _, seat := range p.Passed {
-		m.log = append(m.log, modelDeed{seat, nil})
+		m.log = append(m.log, modelMove{seat, nil})
 	}
 	return nil
 }

@@ -15,12 +15,12 @@ func Random(r president.Rules, pick func(n int) int) president.Record {
 	if err != nil {
 		return president.Record{Rules: r}
 	}
-	for g.goesOn() {
+	for g.inProgress() {
 		if g.state.Phase() == president.Dealing {
 			g.deal(g.state.Shuffled(pick))
 			continue
 		}
-		g.act(g.state.AppendLegal(nil, pickSeat(g.state.Pending(), pick)))
+		g.applyAny(g.state.AppendLegal(nil, pickSeat(g.state.Pending(), pick)))
 	}
 	return g.record()
 }
@@ -43,8 +43,8 @@ func Match(r president.Rules, pick func(n int) int) president.Record {
 	if err != nil {
 		return president.Record{Rules: r}
 	}
-	for g.goesOn() {
-		g.round(g.livelyDeal(), g.habits(), nil)
+	for g.inProgress() {
+		g.playRound(g.biasedDeal(), g.pickStrategies(), nil)
 	}
 	return g.record()
 }
@@ -63,9 +63,9 @@ func newGame(r president.Rules, pick func(n int) int) (*game, error) {
 	return &game{rules: r, state: start, pick: pick}, err
 }
 
-// goesOn reports whether the match continues. A round has at most 52 actions per player (P18), and this bound ensures
+// inProgress reports whether the match continues. A round has at most 52 actions per player (P18), and this bound ensures
 // termination even if the engine has a bug.
-func (g *game) goesOn() bool {
+func (g *game) inProgress() bool {
 	return g.state.Phase() != president.Over && !g.broken && len(g.actions) <= 52*g.rules.Players*g.rules.Rounds
 }
 
@@ -74,8 +74,8 @@ func (g *game) record() president.Record {
 	return president.Record{Tags: president.Tags{Finished: true}, Rules: g.rules, Actions: g.actions}
 }
 
-// do applies an action.
-func (g *game) do(a president.Action) {
+// apply applies an action.
+func (g *game) apply(a president.Action) {
 	next, err := g.state.Next(a)
 	if err != nil {
 		g.broken = true
@@ -85,19 +85,19 @@ func (g *game) do(a president.Action) {
 	g.actions = append(g.actions, a)
 }
 
-// act picks an action from list and applies it.
-func (g *game) act(list []president.Action) {
+// applyAny picks an action from list and applies it.
+func (g *game) applyAny(list []president.Action) {
 	a := president.Action{}
 	if len(list) > 0 {
 		a = list[cards.Pick(g.pick, len(list))]
 	}
-	g.do(a)
+	g.apply(a)
 }
 
 // deal applies the deals of a round.
 func (g *game) deal(list []president.Action) {
 	for _, a := range list {
-		g.do(a)
+		g.apply(a)
 	}
 }
 
@@ -113,37 +113,37 @@ func pickSeat(seats cards.Seats, pick func(n int) int) cards.Seat {
 	return cards.Nobody
 }
 
-// watch reports whether an action, given the states before and after it, is the event being sought.
-type watch func(before, after president.State, a president.Action) bool
+// detector reports whether an action, given the states before and after it, is the event being sought.
+type detector func(before, after president.State, a president.Action) bool
 
-// round deals a round and plays it to its end, picking each action from the legal ones that the seat's habits allow. It
+// playRound deals a round and plays it to its end, picking each action from the legal ones that the seat's habits allow. It
 // reports whether watch, if not nil, matched any action.
-func (g *game) round(deal []president.Action, habits habits, watch watch) bool {
+func (g *game) playRound(deal []president.Action, h strategies, detect detector) bool {
 	seen := false
 	g.deal(deal)
-	for g.goesOn() && g.state.Phase() != president.Dealing {
+	for g.inProgress() && g.state.Phase() != president.Dealing {
 		before := g.state
 		seat := pickSeat(before.Pending(), g.pick)
-		g.act(habits.narrow(before, seat, before.AppendLegal(nil, seat)))
-		if watch != nil && !g.broken && watch(before, g.state, g.actions[len(g.actions)-1]) {
+		g.applyAny(h.filter(before, seat, before.AppendLegal(nil, seat)))
+		if detect != nil && !g.broken && detect(before, g.state, g.actions[len(g.actions)-1]) {
 			seen = true
 		}
 	}
 	return seen
 }
 
-// wish is a preference: it reports whether a player favors an action.
-type wish func(s president.State, a president.Action) bool
+// preference is a preference: it reports whether a player favors an action.
+type preference func(s president.State, a president.Action) bool
 
-// habits lists each seat's preferences, highest priority first.
-type habits [president.MaxPlayers][]wish
+// strategies lists each seat's preferences, highest priority first.
+type strategies [president.MaxPlayers][]preference
 
-// narrow filters list by each of the seat's preferences in turn, skipping any that no remaining action satisfies.
-func (h *habits) narrow(s president.State, seat cards.Seat, list []president.Action) []president.Action {
-	for _, wish := range h[seat] {
+// filter filters list by each of the seat's preferences in turn, skipping any that no remaining action satisfies.
+func (h *strategies) filter(s president.State, seat cards.Seat, list []president.Action) []president.Action {
+	for _, prefers := range h[seat] {
 		var kept []president.Action
 		for _, a := range list {
-			if wish(s, a) {
+			if prefers(s, a) {
 				kept = append(kept, a)
 			}
 		}
@@ -156,27 +156,27 @@ func (h *habits) narrow(s president.State, seat cards.Seat, list []president.Act
 
 // The preferences that make up habits. Each affects either plays and passes, or returns.
 
-func toPass(_ president.State, a president.Action) bool { return a.Kind() != president.KindPlay }
+func preferPass(_ president.State, a president.Action) bool { return a.Kind() != president.KindPlay }
 
-func toPlay(_ president.State, a president.Action) bool { return a.Kind() != president.KindPass }
+func preferPlay(_ president.State, a president.Action) bool { return a.Kind() != president.KindPass }
 
-func toPlayFours(_ president.State, a president.Action) bool { return a.Cards().Len() == 4 }
+func preferFours(_ president.State, a president.Action) bool { return a.Cards().Len() == 4 }
 
-func toPlaySets(_ president.State, a president.Action) bool {
+func preferSets(_ president.State, a president.Action) bool {
 	return a.Kind() == president.KindPlay && a.Cards().Len() > 1
 }
 
-func toPlayOne(_ president.State, a president.Action) bool { return a.Cards().Len() == 1 }
+func preferSingles(_ president.State, a president.Action) bool { return a.Cards().Len() == 1 }
 
-// toPlayWhole favors playing all cards of a rank at once.
-func toPlayWhole(s president.State, a president.Action) bool {
+// preferWholeRank favors playing all cards of a rank at once.
+func preferWholeRank(s president.State, a president.Action) bool {
 	return a.Kind() == president.KindPlay && a.Cards() == s.Hand(a.Seat()).OfRank(a.Cards().Lowest().Rank())
 }
 
-func toGoOut(s president.State, a president.Action) bool { return a.Cards() == s.Hand(a.Seat()) }
+func preferGoingOut(s president.State, a president.Action) bool { return a.Cards() == s.Hand(a.Seat()) }
 
-// toKeepFours favors keeping every four of a kind until the last play.
-func toKeepFours(s president.State, a president.Action) bool {
+// preferKeepingFours favors keeping every four of a kind until the last play.
+func preferKeepingFours(s president.State, a president.Action) bool {
 	hand := s.Hand(a.Seat())
 	for card := range a.Cards().All() {
 		if a.Cards() != hand && hand.OfRank(card.Rank()).Len() == 4 {
@@ -186,43 +186,43 @@ func toKeepFours(s president.State, a president.Action) bool {
 	return true
 }
 
-func toTakeLowSuits(s president.State, a president.Action) bool {
+func preferLowSuits(s president.State, a president.Action) bool {
 	return slices.Contains(s.AppendDistinct(nil, a.Seat()), a)
 }
 
-// toGiveBack favors returning exactly the cards received.
-func toGiveBack(s president.State, a president.Action) bool {
+// preferReturningGift favors returning exactly the cards received.
+func preferReturningGift(s president.State, a president.Action) bool {
 	return a.Kind() == president.KindReturn && a.Cards() == s.View(a.Seat()).Got()
 }
 
-// habitList lists the strategies used in biased rounds.
-var habitList = [...][]wish{
+// strategyList lists the strategies used in biased rounds.
+var strategyList = [...][]preference{
 	{},
-	{toTakeLowSuits},
-	{toPass},
-	{toPlay, toTakeLowSuits},
-	{toPlayFours},
-	{toPlayFours, toPlaySets, toPlay},
-	{toKeepFours},
-	{toKeepFours, toGoOut, toPlay},
-	{toGoOut, toPlaySets},
-	{toPlayWhole, toPlayOne, toPlay},
+	{preferLowSuits},
+	{preferPass},
+	{preferPlay, preferLowSuits},
+	{preferFours},
+	{preferFours, preferSets, preferPlay},
+	{preferKeepingFours},
+	{preferKeepingFours, preferGoingOut, preferPlay},
+	{preferGoingOut, preferSets},
+	{preferWholeRank, preferSingles, preferPlay},
 }
 
-// habits picks a habit for each player.
-func (g *game) habits() (h habits) {
+// pickStrategies picks a habit for each player.
+func (g *game) pickStrategies() (h strategies) {
 	for seat := range g.rules.Players {
-		h[seat] = habitList[cards.Pick(g.pick, len(habitList))]
+		h[seat] = strategyList[cards.Pick(g.pick, len(strategyList))]
 		if cards.Pick(g.pick, 3) == 0 {
-			h[seat] = append(slices.Clone(h[seat]), toGiveBack)
+			h[seat] = append(slices.Clone(h[seat]), preferReturningGift)
 		}
 	}
 	return h
 }
 
-// livelyDeal returns a deal of a randomly picked kind: fair, with fours of a kind, with other sets, or with ties among
+// biasedDeal returns a deal of a randomly picked kind: fair, with fours of a kind, with other sets, or with ties among
 // the givers' best cards.
-func (g *game) livelyDeal() []president.Action {
+func (g *game) biasedDeal() []president.Action {
 	switch cards.Pick(g.pick, 4) {
 	case 0:
 		return g.state.Shuffled(g.pick)
@@ -237,18 +237,18 @@ func (g *game) livelyDeal() []president.Action {
 // hands is a deal under construction, by seat.
 type hands [president.MaxPlayers]cards.Set
 
-// left returns the cards that are in no hand.
-func (h *hands) left() cards.Set {
-	left := cards.Deck
+// undealt returns the cards that are in no hand.
+func (h *hands) undealt() cards.Set {
+	undealt := cards.Deck
 	for _, hand := range h {
-		left &^= hand
+		undealt &^= hand
 	}
-	return left
+	return undealt
 }
 
 // dealRest deals the cards that are in no hand, in random order.
 func (g *game) dealRest(h hands) []president.Action {
-	rest := listOf(h.left())
+	rest := listOf(h.undealt())
 	cards.Shuffle(rest, g.pick)
 	return g.dealOut(h, rest)
 }
@@ -270,12 +270,12 @@ func (g *game) dealOut(h hands, rest []cards.Card) []president.Action {
 }
 
 // dealSets deals most ranks as a set of least or more cards, each to a seat with room for it.
-func (g *game) dealSets(least int) []president.Action {
+func (g *game) dealSets(minSize int) []president.Action {
 	n := g.rules.Players
 	var h hands
 	for _, rank := range ranks {
 		seat := cards.Seat(cards.Pick(g.pick, n+1))
-		size := least + cards.Pick(g.pick, 4-least+1)
+		size := minSize + cards.Pick(g.pick, 4-minSize+1)
 		if int(seat) < n && h[seat].Len()+size <= g.rules.HandSize(seat) {
 			same := listOf(cards.Deck.OfRank(rank))
 			cards.Shuffle(same, g.pick)
@@ -310,15 +310,15 @@ func (g *game) dealTies() []president.Action {
 		}
 		same := listOf(cards.Deck.OfRank(tied))
 		cards.Shuffle(same, g.pick)
-		least := size - hand.Len() + 1
-		for _, card := range same[:least+cards.Pick(g.pick, 4-least+1)] {
+		minSize := size - hand.Len() + 1
+		for _, card := range same[:minSize+cards.Pick(g.pick, 4-minSize+1)] {
 			hand = hand.With(card)
 		}
 		h[seat] = hand
 	}
 	for _, seat := range givers { // fill these hands with cards below the tied rank
 		below := cards.Set(0)
-		for _, card := range listOf(h.left()) {
+		for _, card := range listOf(h.undealt()) {
 			if card.Rank() < h[seat].Lowest().Rank() && card.Rank() < cards.Queen {
 				below = below.With(card)
 			}

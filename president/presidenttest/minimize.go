@@ -85,12 +85,12 @@ func (s *shrinker) replace(start president.State, wanted []president.Action) boo
 // action that stays illegal.
 func repair(s president.State, wanted []president.Action) (actions []president.Action) {
 	for _, a := range wanted {
-		now, done := s, len(actions)
-		for a.Kind() == president.KindPlay && now.Check(a) != nil && now.Check(president.Pass(now.Turn())) == nil {
-			actions = append(actions, president.Pass(now.Turn()))
-			now, _ = now.Next(actions[len(actions)-1])
+		state, done := s, len(actions)
+		for a.Kind() == president.KindPlay && state.Check(a) != nil && state.Check(president.Pass(state.Turn())) == nil {
+			actions = append(actions, president.Pass(state.Turn()))
+			state, _ = state.Next(actions[len(actions)-1])
 		}
-		if next, err := now.Next(a); err == nil {
+		if next, err := state.Next(a); err == nil {
 			s, actions = next, append(actions, a)
 		} else {
 			actions = actions[:done]
@@ -137,32 +137,32 @@ func (s *shrinker) removeOptions() {
 // removeRounds tries to play the last round of a match as its first, with the seats rotated to suit the first lead.
 func (s *shrinker) removeRounds() {
 	state, first := s.Start, -1
-	var began president.State
+	var roundStart president.State
 	for i, a := range s.Actions {
 		before := state
 		if state, _ = state.Next(a); before.Phase() != president.Playing && state.Phase() == president.Playing {
-			began, first = state, i+1
+			roundStart, first = state, i+1
 		}
 	}
-	if s.Start.Round() > 0 || began.Round() < 2 {
+	if s.Start.Round() > 0 || roundStart.Round() < 2 {
 		return
 	}
 	rules, n := s.Start.Rules(), cards.Seat(s.Players)
 	rules.Opener = president.OpenerSeat0
-	to := func(seat cards.Seat) cards.Seat { return (seat + n - began.Turn()) % n }
+	renumber := func(seat cards.Seat) cards.Seat { return (seat + n - roundStart.Turn()) % n }
 	var h hands
 	for seat := range n {
-		hand := began.Hand(seat)
-		if hand.Len() > rules.HandSize(to(seat)) { // the lower seats get the extra cards
+		hand := roundStart.Hand(seat)
+		if hand.Len() > rules.HandSize(renumber(seat)) { // the lower seats get the extra cards
 			hand = hand.Without((hand &^ cardsOf(s.Actions[first:])).Lowest())
 		}
-		if hand.Len() > rules.HandSize(to(seat)) {
+		if hand.Len() > rules.HandSize(renumber(seat)) {
 			hand = hand.Without(hand.Lowest())
 		}
-		h[to(seat)] = hand
+		h[renumber(seat)] = hand
 	}
 	g, _ := newGame(rules, nil)
-	s.replace(g.state, append(g.dealRest(h), reseat(s.Actions[first:], to)...))
+	s.replace(g.state, append(g.dealRest(h), reseat(s.Actions[first:], renumber)...))
 }
 
 func cardsOf(actions []president.Action) (set cards.Set) {
@@ -173,9 +173,9 @@ func cardsOf(actions []president.Action) (set cards.Set) {
 }
 
 // reseat gives plays and passes to other seats, and drops those for which that is Nobody.
-func reseat(actions []president.Action, to func(cards.Seat) cards.Seat) (moved []president.Action) {
+func reseat(actions []president.Action, renumber func(cards.Seat) cards.Seat) (moved []president.Action) {
 	for _, a := range actions {
-		if seat := to(a.Seat()); seat != cards.Nobody && a.Kind() == president.KindPlay {
+		if seat := renumber(a.Seat()); seat != cards.Nobody && a.Kind() == president.KindPlay {
 			moved = append(moved, president.Play(seat, a.Cards()))
 		} else if seat != cards.Nobody && a.Kind() == president.KindPass {
 			moved = append(moved, president.Pass(seat))
@@ -214,17 +214,17 @@ func (s *shrinker) simplifyPosition() {
 		})
 	}
 	used := cardsOf(s.Actions)
-	for gone := cards.Seat(s.Players - 1); gone >= 0 && s.Players > president.MinPlayers; gone-- {
-		to := func(seat cards.Seat) cards.Seat {
+	for removed := cards.Seat(s.Players - 1); removed >= 0 && s.Players > president.MinPlayers; removed-- {
+		renumber := func(seat cards.Seat) cards.Seat {
 			switch {
-			case seat == gone:
+			case seat == removed:
 				return cards.Nobody
-			case seat > gone:
+			case seat > removed:
 				return seat - 1
 			}
 			return seat
 		}
-		s.editWith(reseat(s.Actions, to), func(p *Position) { p.removeSeat(gone, to) })
+		s.editWith(reseat(s.Actions, renumber), func(p *Position) { p.removeSeat(removed, renumber) })
 	}
 	if s.Start.Reversed() {
 		s.edit(func(p *Position) { p.Reversed = false })
@@ -256,18 +256,18 @@ func (s *shrinker) simplifyPosition() {
 	}
 }
 
-// removeSeat takes a seat out of the match. The function to renumbers the others.
-func (p *Position) removeSeat(gone cards.Seat, to func(cards.Seat) cards.Seat) {
+// removeSeat takes a seat out of the match. renumber maps the other seats to their new numbers.
+func (p *Position) removeSeat(removed cards.Seat, renumber func(cards.Seat) cards.Seat) {
 	n := cards.Seat(p.Rules.Players)
-	if p.Owner == gone { // the seat before it has played the set instead
-		p.Owner = (gone + n - 1) % n
+	if p.Owner == removed { // the seat before it has played the set instead
+		p.Owner = (removed + n - 1) % n
 	}
-	p.Rules.Players, p.Points, p.Turn, p.Owner = p.Rules.Players-1, nil, to(p.Turn), to(p.Owner)
-	p.Hands = slices.Delete(p.Hands, int(gone), int(gone)+1)
+	p.Rules.Players, p.Points, p.Turn, p.Owner = p.Rules.Players-1, nil, renumber(p.Turn), renumber(p.Owner)
+	p.Hands = slices.Delete(p.Hands, int(removed), int(removed)+1)
 	for _, list := range []*[]cards.Seat{&p.Passed, &p.Skipped, &p.Out, &p.Penalized, &p.Before} {
-		*list = slices.DeleteFunc(*list, func(seat cards.Seat) bool { return seat == gone })
+		*list = slices.DeleteFunc(*list, func(seat cards.Seat) bool { return seat == removed })
 		for i, seat := range *list {
-			(*list)[i] = to(seat)
+			(*list)[i] = renumber(seat)
 		}
 	}
 }

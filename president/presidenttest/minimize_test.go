@@ -29,10 +29,10 @@ func hasEvents(kinds ...president.EventKind) func(president.Record) bool {
 func TestMinimize(t *testing.T) {
 	random := rand.New(rand.NewPCG(5, 6))
 	for _, c := range []struct {
-		kinds  []president.EventKind
-		rules  string
-		cards  int // in all hands, at most
-		longer int // the median number of actions from the beginning, at most
+		kinds     []president.EventKind
+		rules     string
+		cards     int // in all hands, at most
+		maxMedian int // the median number of actions from the beginning, at most
 	}{
 		{[]president.EventKind{president.Revolution}, "3x1+last", 7, 10},
 		{[]president.EventKind{president.Skipped, president.WentOut}, "3x1+last,equal=skips", 5, 50},
@@ -71,6 +71,6 @@ func TestMinimize(t *testing.T) {
 		}
 		require.GreaterOrEqual(t, simplest, 8, c.kinds)
 		slices.Sort(lengths)
-		require.LessOrEqual(t, lengths[len(lengths)/2], c.longer, c.kinds)
+		require.LessOrEqual(t, lengths[len(lengths)/2], c.maxMedian, c.kinds)
 	}
 }

@@ -20,31 +20,31 @@ import (
 type Model struct {
 	rules president.Rules
 
-	round  int            // the number of rounds dealt, including a deal in progress (P21)
-	ended  [][]cards.Seat // for each finished round, the seats by place (P18)
-	toDeal []cards.Seat   // the seats still to be dealt a hand, in order; all before a deal begins (P3)
-	hands  [][]cards.Card // the cards that each seat holds, lowest first
-	shown  [][]cards.Card // the cards that each seat has played in this round, lowest first
-	swaps  []modelSwap    // the exchange of this round (P22, P24)
-	owing  []cards.Seat   // the seats that must return cards before play begins (P24)
-	log    []modelDeed    // the plays and passes of this round, oldest first; empty once it has ended
-	trick  int            // the index in log of the current trick's lead
-	out    []cards.Seat   // the seats that have taken a place in this round, first to last (P17, P18)
-	low    []cards.Seat   // the penalized seats, last place first (H5); empty once the round has ended
-	skip   []cards.Seat   // the seat skipped until the next set is played, if any (H3)
-	turn   cards.Seat     // the seat to act, or Nobody
-	extra  []int          // points by seat in addition to those from ended; set only by a Position
+	round       int            // the number of rounds dealt, including a deal in progress (P21)
+	ended       [][]cards.Seat // for each finished round, the seats by place (P18)
+	toDeal      []cards.Seat   // the seats still to be dealt a hand, in order; all before a deal begins (P3)
+	hands       [][]cards.Card // the cards that each seat holds, lowest first
+	shown       [][]cards.Card // the cards that each seat has played in this round, lowest first
+	swaps       []modelSwap    // the exchange of this round (P22, P24)
+	owing       []cards.Seat   // the seats that must return cards before play begins (P24)
+	log         []modelMove    // the plays and passes of this round, oldest first; empty once it has ended
+	trick       int            // the index in log of the current trick's lead
+	out         []cards.Seat   // the seats that have taken a place in this round, first to last (P17, P18)
+	penalized   []cards.Seat   // the penalized seats, last place first (H5); empty once the round has ended
+	skip        []cards.Seat   // the seat skipped until the next set is played, if any (H3)
+	turn        cards.Seat     // the seat to act, or Nobody
+	extraPoints []int          // points by seat in addition to those from ended; set only by a Position
 }
 
 // modelSwap is an exchange between two seats.
 type modelSwap struct {
 	from, to cards.Seat   // the last place and the president, or the vice-ass and the vice-president (P22)
 	gift     []cards.Card // the cards given, lowest first
-	back     []cards.Card // the cards returned, lowest first; empty until then
+	returned []cards.Card // the cards returned, lowest first; empty until then
 }
 
-// modelDeed is a play, or a pass if there are no cards.
-type modelDeed struct {
+// modelMove is a play, or a pass if there are no cards.
+type modelMove struct {
 	seat cards.Seat
 	set  []cards.Card
 }
@@ -68,10 +68,10 @@ func (m *Model) Clone() *Model {
 	c := *m
 	c.ended, c.hands, c.shown = cloneLists(m.ended), cloneLists(m.hands), cloneLists(m.shown)
 	c.toDeal, c.owing, c.out = slices.Clone(m.toDeal), slices.Clone(m.owing), slices.Clone(m.out)
-	c.extra, c.low, c.skip = slices.Clone(m.extra), slices.Clone(m.low), slices.Clone(m.skip)
+	c.extraPoints, c.penalized, c.skip = slices.Clone(m.extraPoints), slices.Clone(m.penalized), slices.Clone(m.skip)
 	c.swaps, c.log = slices.Clone(m.swaps), slices.Clone(m.log)
 	for i := range c.swaps {
-		c.swaps[i].gift, c.swaps[i].back = slices.Clone(c.swaps[i].gift), slices.Clone(c.swaps[i].back)
+		c.swaps[i].gift, c.swaps[i].returned = slices.Clone(c.swaps[i].gift), slices.Clone(c.swaps[i].returned)
 	}
 	for i := range c.log {
 		c.log[i].set = slices.Clone(c.log[i].set)
@@ -136,8 +136,8 @@ func listOf(set cards.Set) []cards.Card {
 // revolution is off (P16). The log is cleared for each round (P6, P15).
 func (m *Model) reversed() bool {
 	reversed := false
-	for _, deed := range m.log {
-		if len(deed.set) == 4 && m.rules.Revolution {
+	for _, move := range m.log {
+		if len(move.set) == 4 && m.rules.Revolution {
 			reversed = !reversed
 		}
 	}
@@ -154,11 +154,11 @@ func (m *Model) order() []cards.Rank {
 }
 
 // top returns the trick's last set and its player, or no cards and Nobody before the lead.
-func (m *Model) top() modelDeed {
-	last := modelDeed{cards.Nobody, nil}
-	for _, deed := range m.log[m.trick:] {
-		if len(deed.set) > 0 {
-			last = deed
+func (m *Model) top() modelMove {
+	last := modelMove{cards.Nobody, nil}
+	for _, move := range m.log[m.trick:] {
+		if len(move.set) > 0 {
+			last = move
 		}
 	}
 	return last
@@ -167,11 +167,11 @@ func (m *Model) top() modelDeed {
 // passed reports whether a seat has passed in this trick (P9) or, under H2, since the last set.
 func (m *Model) passed(seat cards.Seat) bool {
 	passed := false
-	for _, deed := range m.log[m.trick:] {
-		if deed.seat == seat && len(deed.set) == 0 {
+	for _, move := range m.log[m.trick:] {
+		if move.seat == seat && len(move.set) == 0 {
 			passed = true
 		}
-		if len(deed.set) > 0 && m.rules.Reenter {
+		if len(move.set) > 0 && m.rules.Reenter {
 			passed = false
 		}
 	}
@@ -189,7 +189,7 @@ func (m *Model) Legal(seat cards.Seat) []president.Action {
 	case len(m.toDeal) > 0: // P3: hands are dealt first
 	case len(m.owing) > 0: // P24: until both have chosen, nobody can play
 		if slices.Contains(m.owing, seat) {
-			for _, set := range choices(m.hands[seat], m.due(seat)) { // P24: any cards of the hand
+			for _, set := range combinations(m.hands[seat], m.returnSize(seat)) { // P24: any cards of the hand
 				list = append(list, president.Return(seat, cards.SetOf(set...)))
 			}
 		}
@@ -232,19 +232,19 @@ func (m *Model) Plays(seat cards.Seat) []president.Action {
 
 // setsOf lists the sets of the given rank and size in a seat's hand (P7).
 func (m *Model) setsOf(seat cards.Seat, rank cards.Rank, size int) [][]cards.Card {
-	var down []cards.Card // the cards of the rank, best first
+	var descending []cards.Card // the cards of the rank, best first
 	for _, card := range slices.Backward(m.hands[seat]) {
 		if card.Rank() == rank {
-			down = append(down, card)
+			descending = append(descending, card)
 		}
 	}
-	sets := choices(down, size)
+	sets := combinations(descending, size)
 	slices.Reverse(sets) // so that sets with low suits come first
 	return sets
 }
 
-// choices lists the n-card combinations of list, in lexicographic order.
-func choices(list []cards.Card, n int) [][]cards.Card {
+// combinations lists the n-card combinations of list, in lexicographic order.
+func combinations(list []cards.Card, n int) [][]cards.Card {
 	if n == 0 {
 		return [][]cards.Card{nil}
 	}
@@ -253,7 +253,7 @@ func choices(list []cards.Card, n int) [][]cards.Card {
 	}
 	var found [][]cards.Card
 	for i, card := range list {
-		for _, rest := range choices(list[i+1:], n-1) {
+		for _, rest := range combinations(list[i+1:], n-1) {
 			found = append(found, slices.Concat([]cards.Card{card}, rest))
 		}
 	}
@@ -282,8 +282,8 @@ func (m *Model) beats(set []cards.Card) bool {
 
 var threeOfClubs = cards.CardOf(cards.Three, cards.Clubs)
 
-// due returns the number of cards that a seat must return: as many as it received (P22, P24).
-func (m *Model) due(seat cards.Seat) int {
+// returnSize returns the number of cards that a seat must return: as many as it received (P22, P24).
+func (m *Model) returnSize(seat cards.Seat) int {
 	for _, swap := range m.swaps {
 		if swap.to == seat {
 			return len(swap.gift)
@@ -307,12 +307,12 @@ func (m *Model) Apply(a president.Action) bool {
 	}
 	switch a.Kind() {
 	case president.KindReturn:
-		m.giveBack(seat, listOf(a.Cards()))
+		m.returnCards(seat, listOf(a.Cards()))
 	case president.KindPlay:
 		m.play(seat, listOf(a.Cards()))
 	case president.KindPass: // P9: the seat is skipped until the trick ends
-		m.log = append(m.log, modelDeed{seat, nil})
-		m.follow(seat)
+		m.log = append(m.log, modelMove{seat, nil})
+		m.advanceTurn(seat)
 	}
 	return true
 }
@@ -375,7 +375,7 @@ func (m *Model) deal(seat cards.Seat, hand []cards.Card) {
 	n := len(last)
 	switch m.rules.Exchange {
 	case president.ExchangeNone: // H6
-		m.begin()
+		m.selectLeader()
 	case president.ExchangeOne: // H6
 		m.give(last[n-1], last[0], 1)
 	default:
@@ -390,43 +390,43 @@ func (m *Model) deal(seat cards.Seat, hand []cards.Card) {
 func (m *Model) give(from, to cards.Seat, n int) {
 	hand := m.hands[from]
 	gift := slices.Clone(hand[len(hand)-n:]) // P23: the highest ranks, and between equal ranks the best suits
-	m.move(from, to, gift)
+	m.transfer(from, to, gift)
 	m.swaps = append(m.swaps, modelSwap{from: from, to: to, gift: gift})
 	m.owing = append(m.owing, to)
 }
 
-// move moves cards from one hand to another.
-func (m *Model) move(from, to cards.Seat, set []cards.Card) {
+// transfer moves cards from one hand to another.
+func (m *Model) transfer(from, to cards.Seat, set []cards.Card) {
 	for _, card := range set {
-		m.lose(from, card)
+		m.removeCard(from, card)
 		m.hands[to] = append(m.hands[to], card)
 	}
 	slices.Sort(m.hands[to])
 }
 
-// lose removes a card from a seat's hand.
-func (m *Model) lose(seat cards.Seat, card cards.Card) {
+// removeCard removes a card from a seat's hand.
+func (m *Model) removeCard(seat cards.Seat, card cards.Card) {
 	i := slices.Index(m.hands[seat], card)
 	m.hands[seat] = slices.Delete(m.hands[seat], i, i+1)
 }
 
-// giveBack returns cards in the exchange, with immediate effect (P24). After the last return, the first trick begins.
-func (m *Model) giveBack(seat cards.Seat, set []cards.Card) {
+// returnCards returns cards in the exchange, with immediate effect (P24). After the last return, the first trick begins.
+func (m *Model) returnCards(seat cards.Seat, set []cards.Card) {
 	for i := range m.swaps {
 		if m.swaps[i].to == seat {
-			m.swaps[i].back = set
-			m.move(seat, m.swaps[i].from, set)
+			m.swaps[i].returned = set
+			m.transfer(seat, m.swaps[i].from, set)
 		}
 	}
 	i := slices.Index(m.owing, seat)
 	m.owing = slices.Delete(m.owing, i, i+1)
 	if len(m.owing) == 0 {
-		m.begin()
+		m.selectLeader()
 	}
 }
 
-// begin selects the first leader of a later round.
-func (m *Model) begin() {
+// selectLeader selects the first leader of a later round.
+func (m *Model) selectLeader() {
 	last := m.ended[len(m.ended)-1]
 	switch m.rules.Leader { // P5
 	case president.LeaderLast:
@@ -441,22 +441,22 @@ func (m *Model) begin() {
 // play puts cards on the table (P7, P8).
 func (m *Model) play(seat cards.Seat, set []cards.Card) {
 	for _, card := range set {
-		m.lose(seat, card)
+		m.removeCard(seat, card)
 		m.shown[seat] = append(m.shown[seat], card)
 	}
 	slices.Sort(m.shown[seat])
-	answered, order, rank := m.top().set, m.order(), set[0].Rank()
+	previous, order, rank := m.top().set, m.order(), set[0].Rank()
 	m.skip = nil // H3: the previous set's skip ends
-	m.log = append(m.log, modelDeed{seat, set})
+	m.log = append(m.log, modelMove{seat, set})
 	if len(m.hands[seat]) == 0 {
 		highest := order[len(order)-1] // H5: in the order in which the set was played
 		if m.rules.Penalty && (rank == highest || m.rules.Enders.Has(rank)) {
-			m.low = append(m.low, seat) // H5: the worst place still free
+			m.penalized = append(m.penalized, seat) // H5: the worst place still free
 		} else {
 			m.out = append(m.out, seat) // P17: the best place still free
 		}
 	}
-	if len(m.out)+len(m.low) == m.rules.Players-1 {
+	if len(m.out)+len(m.penalized) == m.rules.Players-1 {
 		m.endRound() // P18: at once
 		return
 	}
@@ -464,15 +464,15 @@ func (m *Model) play(seat cards.Seat, set []cards.Card) {
 		m.endTrick()
 		return
 	}
-	skips := m.rules.Equal == president.EqualSkips && len(answered) > 0 && answered[0].Rank() == rank // H3
-	if left := m.left(seat); skips && len(left) > 0 {
-		m.skip = left[:1]
+	skips := m.rules.Equal == president.EqualSkips && len(previous) > 0 && previous[0].Rank() == rank // H3
+	if eligible := m.eligible(seat); skips && len(eligible) > 0 {
+		m.skip = eligible[:1]
 	}
-	m.follow(seat)
+	m.advanceTurn(seat)
 }
 
-// left lists the seats eligible to follow the last set, in turn order after seat.
-func (m *Model) left(seat cards.Seat) []cards.Seat {
+// eligible lists the seats eligible to follow the last set, in turn order after seat.
+func (m *Model) eligible(seat cards.Seat) []cards.Seat {
 	var list []cards.Seat
 	for _, next := range m.after(seat) {
 		if next != m.top().seat && len(m.hands[next]) > 0 && !m.passed(next) && !slices.Contains(m.skip, next) { // P8, P9, P12, H3
@@ -482,10 +482,10 @@ func (m *Model) left(seat cards.Seat) []cards.Seat {
 	return list
 }
 
-// follow selects the next seat to act after a play or a pass.
-func (m *Model) follow(seat cards.Seat) {
-	if left := m.left(seat); len(left) > 0 {
-		m.turn = left[0]
+// advanceTurn selects the next seat to act after a play or a pass.
+func (m *Model) advanceTurn(seat cards.Seat) {
+	if eligible := m.eligible(seat); len(eligible) > 0 {
+		m.turn = eligible[0]
 		return
 	}
 	m.endTrick() // P10: nobody is eligible to follow
@@ -524,8 +524,8 @@ func (m *Model) endRound() {
 			m.out = append(m.out, seat)
 		}
 	}
-	slices.Reverse(m.low)
-	m.out, m.low, m.skip = append(m.out, m.low...), nil, nil
+	slices.Reverse(m.penalized)
+	m.out, m.penalized, m.skip = append(m.out, m.penalized...), nil, nil
 	m.ended = append(m.ended, slices.Clone(m.out))
 	m.log, m.trick, m.turn = nil, 0, cards.Nobody // P15, P18
 	if !m.Over() {
@@ -549,8 +549,8 @@ func (m *Model) phase() president.Phase {
 // points adds up the points of a seat: n for a first place, 1 for a last one (P20).
 func (m *Model) points(seat cards.Seat) int {
 	sum := 0
-	if len(m.extra) > 0 {
-		sum = m.extra[seat]
+	if len(m.extraPoints) > 0 {
+		sum = m.extraPoints[seat]
 	}
 	for _, places := range m.ended {
 		sum += len(places) - slices.Index(places, seat)
@@ -590,13 +590,13 @@ func (m *Model) Notation() string {
 		before = m.ended[m.round-2]
 	}
 	for _, swap := range m.swaps {
-		swaps = append(swaps, concat(swap.gift)+">"+concat(swap.back))
+		swaps = append(swaps, concat(swap.gift)+">"+concat(swap.returned))
 	}
 	places := concat(m.out)
-	if len(m.low) > 0 { // H5: a dot for each place still free
-		places = strings.Trim(places, "-") + strings.Repeat(".", m.rules.Players-len(m.out)-len(m.low))
-		for i := range m.low {
-			places += m.low[len(m.low)-1-i].String()
+	if len(m.penalized) > 0 { // H5: a dot for each place still free
+		places = strings.Trim(places, "-") + strings.Repeat(".", m.rules.Players-len(m.out)-len(m.penalized))
+		for i := range m.penalized {
+			places += m.penalized[len(m.penalized)-1-i].String()
 		}
 	}
 	skipped := concat(passed)

@@ -8,33 +8,35 @@ import "github.com/cardverse/rules/president"
 //
 // While both returns of the exchange are due, only the lowest seat acts, since their order changes nothing (P24). Deals
 // are not counted, so sequences end with the round.
-func Perft(s president.State, depth int) uint64 { return perft(s, depth, false, room(depth)) }
+func Perft(s president.State, depth int) uint64 { return perft(s, depth, false, actionBuffer(depth)) }
 
 // PerftPlays is like [Perft] but counts one play per rank and size, as listed by State.AppendDistinct.
-func PerftPlays(s president.State, depth int) uint64 { return perft(s, depth, true, room(depth)) }
+func PerftPlays(s president.State, depth int) uint64 {
+	return perft(s, depth, true, actionBuffer(depth))
+}
 
-// room allocates one buffer for the action lists of all depths.
-func room(depth int) []president.Action {
+// actionBuffer allocates one buffer for the action lists of all depths.
+func actionBuffer(depth int) []president.Action {
 	return make([]president.Action, 0, 100+40*min(max(depth, 0), 100))
 }
 
-func perft(s president.State, depth int, short bool, lists []president.Action) uint64 {
+func perft(s president.State, depth int, distinct bool, lists []president.Action) uint64 {
 	switch {
 	case depth < 0:
 		return 0
 	case depth == 0:
 		return 1
 	}
-	behind := len(lists)
-	if seat := s.Pending().First(); short {
+	base := len(lists)
+	if seat := s.Pending().First(); distinct {
 		lists = s.AppendDistinct(lists, seat)
 	} else {
 		lists = s.AppendLegal(lists, seat)
 	}
 	sum := uint64(0)
-	for _, a := range lists[behind:] {
+	for _, a := range lists[base:] {
 		if next, err := s.Next(a); err == nil {
-			sum += perft(next, depth-1, short, lists)
+			sum += perft(next, depth-1, distinct, lists)
 		}
 	}
 	return sum

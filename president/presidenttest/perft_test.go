@@ -20,9 +20,9 @@ var update = flag.Bool("update", false, "rewrite the tables in testdata")
 
 const perftFile = "testdata/perft.txt"
 
-// startOf returns engine and model in the position with which a line of the tables starts, and how many of its fields
+// parseStart returns engine and model in the position with which a line of the tables starts, and how many of its fields
 // say so.
-func startOf(t *testing.T, fields []string) (president.State, *presidenttest.Model, int) {
+func parseStart(t *testing.T, fields []string) (president.State, *presidenttest.Model, int) {
 	number := func(text string) int {
 		n, err := strconv.Atoi(text)
 		require.NoError(t, err)
@@ -32,15 +32,15 @@ func startOf(t *testing.T, fields []string) (president.State, *presidenttest.Mod
 	require.NoError(t, err)
 	if fields[0] == "late" {
 		p := presidenttest.Position{
-			Rules: head.Rules, Hands: row(t, fields[2]), Turn: cards.Seat(number(fields[3])), Reversed: fields[6] == "r",
+			Rules: head.Rules, Hands: parseHands(t, fields[2]), Turn: cards.Seat(number(fields[3])), Reversed: fields[6] == "r",
 		}
 		if owner, top, ok := strings.Cut(fields[4], "="); ok {
-			p.Top, p.Owner = set(t, top), cards.Seat(number(owner))
+			p.Top, p.Owner = parseSet(t, top), cards.Seat(number(owner))
 		}
 		for _, digit := range strings.Trim(fields[5], "-") {
 			p.Passed = append(p.Passed, cards.Seat(digit-'0'))
 		}
-		s, m := late(t, p)
+		s, m := stateAndModel(t, p)
 		return s, m, 7
 	}
 	s, err := president.New(head.Rules)
@@ -49,11 +49,11 @@ func startOf(t *testing.T, fields []string) (president.State, *presidenttest.Mod
 	require.NoError(t, err)
 	seed := uint64(number(fields[2]))
 	record := presidenttest.Random(head.Rules, rand.New(rand.NewPCG(seed, seed)).IntN)
-	return play(t, s, m, record.Actions[:number(fields[3])]), m, 4
+	return applyToBoth(t, s, m, record.Actions[:number(fields[3])]), m, 4
 }
 
-// walk plays all sequences up to a length with engine and model side by side, as the model lists them.
-func walk(t *testing.T, s president.State, m *presidenttest.Model, depth int) {
+// compareSequences plays all sequences up to a length with engine and model side by side, as the model lists them.
+func compareSequences(t *testing.T, s president.State, m *presidenttest.Model, depth int) {
 	requireAgree(t, m, s)
 	if depth == 0 {
 		return
@@ -64,7 +64,7 @@ func walk(t *testing.T, s president.State, m *presidenttest.Model, depth int) {
 		if !after.Apply(a) || err != nil {
 			require.Fail(t, "refused", "%v at %s: %v", a, s.Notation(), err)
 		}
-		walk(t, next, after, depth-1)
+		compareSequences(t, next, after, depth-1)
 	}
 }
 
@@ -73,9 +73,9 @@ func walk(t *testing.T, s president.State, m *presidenttest.Model, depth int) {
 func TestPerft(t *testing.T) {
 	data, err := os.ReadFile(perftFile)
 	require.NoError(t, err)
-	few := uint64(5000)
+	maxNodes := uint64(5000)
 	if testing.Short() {
-		few = 1000
+		maxNodes = 1000
 	}
 	lines := strings.Split(string(data), "\n")
 	for i, line := range lines {
@@ -83,20 +83,20 @@ func TestPerft(t *testing.T) {
 			continue
 		}
 		fields := strings.Fields(line)
-		s, m, width := startOf(t, fields)
+		s, m, width := parseStart(t, fields)
 		counts := strings.Join(fields[:width], " ")
 		t.Run(counts, func(t *testing.T) {
-			short := 0 // the longest length to walk
+			compareDepth := 0 // the longest length to walk
 			for depth, n, sum := 0, uint64(1), uint64(0); n < 1_000_000; depth++ {
 				if n = presidenttest.Perft(s, depth); n == 0 {
 					break
 				}
-				if sum += n; sum <= few {
-					short = depth
+				if sum += n; sum <= maxNodes {
+					compareDepth = depth
 				}
 				counts += fmt.Sprint(" ", n)
 			}
-			walk(t, s, m, short)
+			compareSequences(t, s, m, compareDepth)
 			if *update {
 				lines[i] = counts
 			}
@@ -109,7 +109,7 @@ func TestPerft(t *testing.T) {
 }
 
 // What is not counted: less than nothing, deals, and what would follow the end of a round.
-func TestPerftEnds(t *testing.T) {
+func TestPerft_EdgeCases(t *testing.T) {
 	start, err := president.New(president.Default(3))
 	require.NoError(t, err)
 	for _, s := range []president.State{start, {}} {
@@ -121,14 +121,14 @@ func TestPerftEnds(t *testing.T) {
 	// Seat 0 goes out. Seat 1 ends the round, in the last round or before; or it passes, seat 2 has to, and seat 1
 	// leads its last card.
 	for rounds := 1; rounds <= 2; rounds++ {
-		s, err := presidenttest.Late(president.Rules{Players: 3, Rounds: rounds}, row(t, "Rc/Ac/3c3d"), 0)
+		s, err := presidenttest.Late(president.Rules{Players: 3, Rounds: rounds}, parseHands(t, "Rc/Ac/3c3d"), 0)
 		require.NoError(t, err)
 		for depth, want := range []uint64{1, 1, 2, 1, 1, 0, 0} {
 			require.Equal(t, want, presidenttest.Perft(s, depth))
 		}
 	}
 	// Three cards of a rank: three singles, three pairs and a triple to lead; one of each in the short list.
-	s, err := presidenttest.Late(president.Default(3), row(t, "RcRdRh/Ac/3c3d"), 0)
+	s, err := presidenttest.Late(president.Default(3), parseHands(t, "RcRdRh/Ac/3c3d"), 0)
 	require.NoError(t, err)
 	require.Equal(t, uint64(7), presidenttest.Perft(s, 1))
 	require.Equal(t, uint64(3), presidenttest.PerftPlays(s, 1))

@@ -11,15 +11,15 @@ import (
 
 // A round that is steered has its situation, whatever is picked: with every number of players, in the first round and
 // after an exchange, whoever leads. So Situated needs no luck.
-func TestPlans(t *testing.T) {
-	for _, what := range Situations() {
-		if what == TiesAmongBest || what == GiftsComeBack { // matters of the deal and of one choice
+func TestPlan_ForcesSituation(t *testing.T) {
+	for _, situation := range Situations() {
+		if situation == TiesAmongBest || situation == GiftsComeBack { // matters of the deal and of one choice
 			continue
 		}
 		covered := map[[3]int]bool{} // players, leader rule and round
 		for i := range 40 {
 			for players := 3; players <= 6; players++ {
-				pick := rand.New(rand.NewPCG(uint64(i), uint64(what))).IntN
+				pick := rand.New(rand.NewPCG(uint64(i), uint64(situation))).IntN
 				if i == 0 {
 					pick = func(int) int { return 0 }
 				}
@@ -30,11 +30,11 @@ func TestPlans(t *testing.T) {
 				g, err := newGame(r, pick)
 				require.NoError(t, err)
 				for range i % 3 {
-					g.round(g.livelyDeal(), g.habits(), nil)
+					g.playRound(g.biasedDeal(), g.pickStrategies(), nil)
 				}
 				leader := g.firstLeader()
-				p := newPlan(what, leader, players, pick)
-				require.True(t, g.round(g.dealOut(p.keep, highestFirst(p.keep.left())), p.habits(), what.comes), "%v, %v", what, r)
+				p := newPlan(situation, leader, players, pick)
+				require.True(t, g.playRound(g.dealOut(p.reserved, highestFirst(p.reserved.undealt())), p.strategies(), situation.occurs), "%v, %v", situation, r)
 				require.False(t, g.broken)
 				began := false
 				s, err := president.New(r)
@@ -54,6 +54,6 @@ func TestPlans(t *testing.T) {
 				covered[[3]int{players, int(r.Leader), g.state.Round()}] = true
 			}
 		}
-		require.Len(t, covered, 4*3*3, what)
+		require.Len(t, covered, 4*3*3, situation)
 	}
 }

@@ -61,8 +61,8 @@ func lowest(set cards.Set, n int) cards.Set {
 // the lowest, the highest and those of trick-ending ranks, which are the ones that other rule sets allow.
 func nearPlays(s *president.State, seat cards.Seat) (list []president.Action) {
 	type class struct {
-		why  error
-		size int
+		reason error
+		size   int
 	}
 	hand, enders := s.Hand(seat), s.Rules().Enders
 	top, _ := s.Top()
@@ -72,7 +72,7 @@ func nearPlays(s *president.State, seat cards.Seat) (list []president.Action) {
 			a := president.Play(seat, lowest(hand.OfRank(rank), size))
 			c := class{s.Check(a), size}
 			switch i, seen := highest[c]; {
-			case c.why == nil:
+			case c.reason == nil:
 			case enders.Has(rank):
 				list = append(list, a)
 			case !seen:

@@ -12,22 +12,22 @@ import (
 
 // Whatever picks, the rules are valid; all options come, and the sheet's rules as often as house rules.
 func TestRules(t *testing.T) {
-	for _, source := range sources() {
-		require.NoError(t, presidenttest.Rules(source.pick).Validate(), source.name)
+	for _, picker := range pickers() {
+		require.NoError(t, presidenttest.Rules(picker.pick).Validate(), picker.name)
 	}
 	require.Equal(t, president.Default(3), presidenttest.Rules(nil))
 	random := rand.New(rand.NewPCG(4, 4))
-	sheet, seen := 0, map[any]int{}
+	official, seen := 0, map[any]int{}
 	for range 10_000 {
 		r := presidenttest.Rules(random.IntN)
 		require.NoError(t, r.Validate())
 		if r == (president.Rules{Players: r.Players, Rounds: r.Rounds, Revolution: r.Revolution, Leader: r.Leader}) {
-			sheet++
+			official++
 		}
 		for _, option := range []any{r.Players, r.Leader, r.Opener, r.Equal, r.Enders, r.Exchange} {
 			seen[option]++
 		}
 	}
-	require.InDelta(t, 5000+2500/64, sheet, 200, "four standard deviations")
+	require.InDelta(t, 5000+2500/64, official, 200, "four standard deviations")
 	require.Len(t, seen, 4+3+2+3+7+3)
 }

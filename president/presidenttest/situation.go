@@ -66,14 +66,14 @@ var (
 //
 // It picks a round and retries it with biased play (see [Match]) until the situation occurs, falling back to a
 // constructed deal and forced play. The other rounds also use biased play. A call takes less than a millisecond.
-func Situated(r president.Rules, what Situation, pick func(n int) int) (president.Record, error) {
+func Situated(r president.Rules, situation Situation, pick func(n int) int) (president.Record, error) {
 	g, err := newGame(r, pick)
-	exchange := what == ReversedExchange || what == TiesAmongBest || what == GiftsComeBack
+	exchange := situation == ReversedExchange || situation == TiesAmongBest || situation == GiftsComeBack
 	switch {
 	case err != nil:
-	case what == 0 || what >= numSituations:
+	case situation == 0 || situation >= numSituations:
 		err = ErrSituation
-	case !r.Revolution && (what == Revolution || what == CounterRevolution || what == ReversedExchange):
+	case !r.Revolution && (situation == Revolution || situation == CounterRevolution || situation == ReversedExchange):
 		err = ErrRevolution
 	case exchange && r.Rounds < 2:
 		err = ErrOneRound
@@ -84,33 +84,33 @@ func Situated(r president.Rules, what Situation, pick func(n int) int) (presiden
 		return president.Record{Rules: r}, err
 	}
 	first, last := 1, r.Rounds
-	switch what {
+	switch situation {
 	case ReversedExchange: // the exchange needs a following round
 		last--
 	case TiesAmongBest, GiftsComeBack:
 		first++
 	}
 	round := first + cards.Pick(pick, last-first+1)
-	for g.goesOn() {
+	for g.inProgress() {
 		if g.state.Round()+1 == round {
-			g.situated(what)
+			g.playSituation(situation)
 		} else {
-			g.round(g.livelyDeal(), g.habits(), nil)
+			g.playRound(g.biasedDeal(), g.pickStrategies(), nil)
 		}
 	}
-	sheet := president.Rules{Players: r.Players, Rounds: r.Rounds, Revolution: r.Revolution, Leader: r.Leader}
-	if what != TiesAmongBest && what != GiftsComeBack && r != sheet && !g.shows(what) {
+	official := president.Rules{Players: r.Players, Rounds: r.Rounds, Revolution: r.Revolution, Leader: r.Leader}
+	if situation != TiesAmongBest && situation != GiftsComeBack && r != official && !g.contains(situation) {
 		return president.Record{Rules: r}, ErrHouse
 	}
 	return g.record(), nil
 }
 
-// shows reports whether the situation has occurred in the match. It does not detect those confined to the exchange.
-func (g *game) shows(what Situation) bool {
+// contains reports whether the situation has occurred in the match. It does not detect those confined to the exchange.
+func (g *game) contains(situation Situation) bool {
 	state, _ := president.New(g.rules)
 	for _, a := range g.actions {
 		next, _ := state.Next(a)
-		if what.comes(state, next, a) {
+		if situation.occurs(state, next, a) {
 			return true
 		}
 		state = next
@@ -118,60 +118,60 @@ func (g *game) shows(what Situation) bool {
 	return false
 }
 
-// tries is the number of attempts at a round before falling back to a plan.
-const tries = 8
+// maxTries is the number of attempts at a round before falling back to a plan.
+const maxTries = 8
 
-// situated plays a round in which the situation occurs.
-func (g *game) situated(what Situation) {
-	switch what { // These two depend only on the deal and on one choice.
+// playSituation plays a round in which the situation occurs.
+func (g *game) playSituation(situation Situation) {
+	switch situation { // These two depend only on the deal and on one choice.
 	case TiesAmongBest:
-		g.round(g.dealTies(), g.habits(), nil)
+		g.playRound(g.dealTies(), g.pickStrategies(), nil)
 		return
 	case GiftsComeBack:
-		h := g.habits()
-		h[g.state.Places().At(1)] = []wish{toGiveBack}
-		g.round(g.livelyDeal(), h, nil)
+		h := g.pickStrategies()
+		h[g.state.Places().At(1)] = []preference{preferReturningGift}
+		g.playRound(g.biasedDeal(), h, nil)
 		return
 	}
-	answer := cards.Pick(g.pick, 2) == 1 // prefer going out by following a set
-	watch := func(before, after president.State, a president.Action) bool {
+	preferFollow := cards.Pick(g.pick, 2) == 1 // prefer going out by following a set
+	detect := func(before, after president.State, a president.Action) bool {
 		top, _ := before.Top()
-		return what.comes(before, after, a) && (top != 0 || !answer || !what.out())
+		return situation.occurs(before, after, a) && (top != 0 || !preferFollow || !situation.isOutOnSet())
 	}
 	start := *g
-	for range tries {
-		deal, h := g.livelyDeal(), g.habits()
+	for range maxTries {
+		deal, h := g.biasedDeal(), g.pickStrategies()
 		switch {
-		case what <= ReversedExchange || what == FourOfAKind:
+		case situation <= ReversedExchange || situation == FourOfAKind:
 			deal = g.dealSets(4)
-		case what.out():
+		case situation.isOutOnSet():
 			deal = g.dealSets(2)
 			for seat := range h {
-				h[seat] = wholeHabits[cards.Pick(g.pick, len(wholeHabits))]
+				h[seat] = wholeRankStrategies[cards.Pick(g.pick, len(wholeRankStrategies))]
 			}
 		}
-		if g.round(deal, h, watch) {
+		if g.playRound(deal, h, detect) {
 			return
 		}
 		*g = start
 	}
-	p := newPlan(what, g.firstLeader(), g.rules.Players, g.pick)
-	g.round(g.dealOut(p.keep, highestFirst(p.keep.left())), p.habits(), nil)
+	p := newPlan(situation, g.firstLeader(), g.rules.Players, g.pick)
+	g.playRound(g.dealOut(p.reserved, highestFirst(p.reserved.undealt())), p.strategies(), nil)
 }
 
-// wholeHabits are strategies that tend to go out on a set.
-var wholeHabits = [...][]wish{
-	{toPlayWhole},
-	{toPlayWhole, toPlay},
-	{toPlayWhole, toPlayOne},
-	{toPlayWhole, toPlayOne, toPlay},
+// wholeRankStrategies are strategies that tend to go out on a set.
+var wholeRankStrategies = [...][]preference{
+	{preferWholeRank},
+	{preferWholeRank, preferPlay},
+	{preferWholeRank, preferSingles},
+	{preferWholeRank, preferSingles, preferPlay},
 }
 
-// out reports whether the situation is going out on a set of a particular size.
-func (w Situation) out() bool { return w >= OutOnSingle && w <= OutOnFour }
+// isOutOnSet reports whether the situation is going out on a set of a particular size.
+func (w Situation) isOutOnSet() bool { return w >= OutOnSingle && w <= OutOnFour }
 
-// comes reports whether action a produces the situation.
-func (w Situation) comes(before, after president.State, a president.Action) bool {
+// occurs reports whether action a produces the situation.
+func (w Situation) occurs(before, after president.State, a president.Action) bool {
 	seat, size := a.Seat(), a.Cards().Len()
 	if a.Kind() != president.KindPlay && a.Kind() != president.KindPass {
 		return false
@@ -234,76 +234,76 @@ func highestFirst(set cards.Set) []cards.Card {
 // plan forces a situation: the leader and the next seat are dealt the necessary cards and hold them until they are
 // needed. Those cards are low, and the rest of the deck is dealt highest first, so the exchange never takes them (P22).
 type plan struct {
-	what    Situation
-	players int
-	lead    cards.Seat
-	next    cards.Seat // the seat after it
-	last    cards.Seat // the seat before it
-	keep    hands
+	situation Situation
+	players   int
+	lead      cards.Seat
+	next      cards.Seat // the seat after it
+	last      cards.Seat // the seat before it
+	reserved  hands
 }
 
-func newPlan(what Situation, lead cards.Seat, players int, pick func(n int) int) *plan {
+func newPlan(situation Situation, lead cards.Seat, players int, pick func(n int) int) *plan {
 	n := cards.Seat(players)
-	p := &plan{what: what, players: players, lead: lead, next: (lead + 1) % n, last: (lead + n - 1) % n}
+	p := &plan{situation: situation, players: players, lead: lead, next: (lead + 1) % n, last: (lead + n - 1) % n}
 	low := cards.Three + cards.Rank(cards.Pick(pick, 3)) // the next two ranks are also low
-	some := func(rank cards.Rank, size int) cards.Set {
+	pickOfRank := func(rank cards.Rank, size int) cards.Set {
 		list := listOf(cards.Deck.OfRank(rank))
 		cards.Shuffle(list, pick)
 		return cards.SetOf(list[:size]...)
 	}
-	switch what {
+	switch situation {
 	case Revolution, ReversedExchange, FourOfAKind:
-		p.keep[lead] = some(low, 4)
+		p.reserved[lead] = pickOfRank(low, 4)
 	case CounterRevolution:
-		p.keep[lead], p.keep[p.next] = some(low+1, 4), some(low, 4)
+		p.reserved[lead], p.reserved[p.next] = pickOfRank(low+1, 4), pickOfRank(low, 4)
 	case OutOnSingle, OutOnPair, OutOnTriple, OutOnFour:
-		p.keep[lead] = some(low, int(what-OutOnSingle)+1)
+		p.reserved[lead] = pickOfRank(low, int(situation-OutOnSingle)+1)
 	case TrickEndsOnPlay:
-		p.keep[lead] = some(low, 1)
+		p.reserved[lead] = pickOfRank(low, 1)
 	case OutOnLead:
-		p.keep[lead] = some(low, 1+cards.Pick(pick, 4))
+		p.reserved[lead] = pickOfRank(low, 1+cards.Pick(pick, 4))
 	case LeadAfterWinnerOut, OutOnAnswer:
-		p.keep[lead], p.keep[p.next] = some(low, 1)|some(low+2, 1), some(low+1, 1)
+		p.reserved[lead], p.reserved[p.next] = pickOfRank(low, 1)|pickOfRank(low+2, 1), pickOfRank(low+1, 1)
 	}
 	return p
 }
 
-// habits expresses the plan as each seat's preferences.
-func (p *plan) habits() (h habits) {
+// strategies expresses the plan as each seat's preferences.
+func (p *plan) strategies() (h strategies) {
 	for seat := range h {
-		h[seat] = []wish{p.spare, p.fits}
+		h[seat] = []preference{p.keepsReserved, p.follows}
 	}
 	return h
 }
 
-// spare favors returning none of the reserved cards.
-func (p *plan) spare(_ president.State, a president.Action) bool {
-	return a.Kind() != president.KindReturn || a.Cards()&p.keep[a.Seat()] == 0
+// keepsReserved favors returning none of the reserved cards.
+func (p *plan) keepsReserved(_ president.State, a president.Action) bool {
+	return a.Kind() != president.KindReturn || a.Cards()&p.reserved[a.Seat()] == 0
 }
 
-// fits reports whether an action follows the plan.
-func (p *plan) fits(s president.State, a president.Action) bool {
-	seat, keep := a.Seat(), p.keep[a.Seat()]
+// follows reports whether an action follows the plan.
+func (p *plan) follows(s president.State, a president.Action) bool {
+	seat, reserved := a.Seat(), p.reserved[a.Seat()]
 	top, _ := s.Top()
-	kept := keep & s.Hand(seat)
-	switch p.what {
+	held := reserved & s.Hand(seat)
+	switch p.situation {
 	case Revolution, CounterRevolution, FourOfAKind: // the fours at once, then anything
-		return a.Cards() == keep || kept == 0
+		return a.Cards() == reserved || held == 0
 	case ReversedExchange: // the four at once, and no other
-		return a.Cards() == keep || kept == 0 && a.Cards().Len() != 4
+		return a.Cards() == reserved || held == 0 && a.Cards().Len() != 4
 	}
-	twoLast := p.what == LeadAfterWinnerOut || p.what == OutOnAnswer
+	twoReserved := p.situation == LeadAfterWinnerOut || p.situation == OutOnAnswer
 	switch {
-	case seat == p.lead && kept == s.Hand(seat) && twoLast: // the last cards, the lower one first
-		return a.Cards() == cards.SetOf(kept.Lowest())
-	case seat == p.lead && kept == s.Hand(seat): // the last cards
-		return a.Cards() == kept
+	case seat == p.lead && held == s.Hand(seat) && twoReserved: // the last cards, the lower one first
+		return a.Cards() == cards.SetOf(held.Lowest())
+	case seat == p.lead && held == s.Hand(seat): // the last cards
+		return a.Cards() == held
 	case seat == p.lead: // shed the other cards first, without a revolution
-		return a.Kind() == president.KindPlay && a.Cards()&keep == 0 && a.Cards().Len() < 4
-	case p.what == TrickEndsOnPlay && seat == p.last && s.Hand(p.lead) == 0:
+		return a.Kind() == president.KindPlay && a.Cards()&reserved == 0 && a.Cards().Len() < 4
+	case p.situation == TrickEndsOnPlay && seat == p.last && s.Hand(p.lead) == 0:
 		return a.Kind() == president.KindPlay
-	case twoLast && seat == p.next && top != 0 && top == p.keep[p.lead]&^s.Hand(p.lead):
-		return a.Cards() == keep
+	case twoReserved && seat == p.next && top != 0 && top == p.reserved[p.lead]&^s.Hand(p.lead):
+		return a.Cards() == reserved
 	}
 	return a.Kind() == president.KindPass // so that the leader leads again
 }

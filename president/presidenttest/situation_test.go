@@ -10,9 +10,9 @@ import (
 	"github.com/cardverse/rules/president/presidenttest"
 )
 
-// allowed returns the error that is due if the rules do not allow a situation.
-func allowed(r president.Rules, what presidenttest.Situation) error {
-	switch what {
+// wantError returns the error that is due if the rules do not allow a situation.
+func wantError(r president.Rules, situation presidenttest.Situation) error {
+	switch situation {
 	case presidenttest.Revolution, presidenttest.CounterRevolution:
 		if !r.Revolution {
 			return presidenttest.ErrRevolution
@@ -35,26 +35,26 @@ func allowed(r president.Rules, what presidenttest.Situation) error {
 // Situated produces every situation under all official rules that allow it, and returns the documented error under the
 // others. The random source is tried under all of them, and each constant source under some with revolution.
 func TestSituated(t *testing.T) {
-	for _, what := range presidenttest.Situations() {
-		t.Run(what.String(), func(t *testing.T) {
+	for _, situation := range presidenttest.Situations() {
+		t.Run(situation.String(), func(t *testing.T) {
 			covered := map[president.Rules]bool{}
-			for i, from := range sources() {
+			for i, p := range pickers() {
 				n := 3
-				if from.times > 1 {
+				if p.runs > 1 {
 					n = 18
 				}
 				for k := range n {
-					for _, r := range options(k + 6*i) {
+					for _, r := range officialRules(k + 6*i) {
 						covered[r] = true
-						record, err := presidenttest.Situated(r, what, from.pick)
-						if want := allowed(r, what); want != nil {
+						record, err := presidenttest.Situated(r, situation, p.pick)
+						if want := wantError(r, situation); want != nil {
 							require.ErrorIs(t, err, want)
 							require.Equal(t, president.Record{Rules: r}, record)
 							continue
 						}
-						require.NoError(t, err, from.name)
-						finished(t, record)
-						require.True(t, comesUp(steps(t, record), what), "%s, %v", from.name, r)
+						require.NoError(t, err, p.name)
+						requireFinished(t, record)
+						require.True(t, occurs(replaySteps(t, record), situation), "%s, %v", p.name, r)
 					}
 				}
 			}
@@ -69,46 +69,46 @@ func TestSituated_HouseRules(t *testing.T) {
 	found, tried := 0, 0
 	for range 150 {
 		r := presidenttest.Rules(random.IntN)
-		for _, what := range presidenttest.Situations() {
-			if allowed(r, what) != nil {
+		for _, situation := range presidenttest.Situations() {
+			if wantError(r, situation) != nil {
 				continue
 			}
 			tried++
-			record, err := presidenttest.Situated(r, what, random.IntN)
+			record, err := presidenttest.Situated(r, situation, random.IntN)
 			if err != nil {
 				require.ErrorIs(t, err, presidenttest.ErrHouse)
 				require.Equal(t, president.Record{Rules: r}, record)
 				continue
 			}
 			found++
-			finished(t, record)
-			require.True(t, comesUp(steps(t, record), what), "%v: %v", what, r)
+			requireFinished(t, record)
+			require.True(t, occurs(replaySteps(t, record), situation), "%v: %v", situation, r)
 		}
 	}
 	require.Greater(t, found, tried*3/4)
 }
 
 // No two matches with a situation are the same.
-func TestSituatedVaries(t *testing.T) {
+func TestSituated_Variety(t *testing.T) {
 	const n = 60
-	for _, what := range presidenttest.Situations() {
-		random := rand.New(rand.NewPCG(11, uint64(what)))
+	for _, situation := range presidenttest.Situations() {
+		random := rand.New(rand.NewPCG(11, uint64(situation)))
 		records := map[string]bool{}
 		for range n {
-			record, err := presidenttest.Situated(president.Rules{Players: 4, Rounds: 2, Revolution: true}, what, random.IntN)
+			record, err := presidenttest.Situated(president.Rules{Players: 4, Rounds: 2, Revolution: true}, situation, random.IntN)
 			require.NoError(t, err)
 			records[record.Notation()] = true
 		}
-		require.Len(t, records, n, what)
+		require.Len(t, records, n, situation)
 	}
 }
 
-func TestSituationNames(t *testing.T) {
+func TestSituation_String(t *testing.T) {
 	require.Len(t, presidenttest.Situations(), int(presidenttest.OutOnAnswer))
 	require.Equal(t, "out on an answer", presidenttest.OutOnAnswer.String())
-	for _, what := range []presidenttest.Situation{0, presidenttest.OutOnAnswer + 1, 255} {
-		require.Equal(t, "none", what.String())
-		_, err := presidenttest.Situated(president.Default(4), what, nil)
+	for _, situation := range []presidenttest.Situation{0, presidenttest.OutOnAnswer + 1, 255} {
+		require.Equal(t, "none", situation.String())
+		_, err := presidenttest.Situated(president.Default(4), situation, nil)
 		require.ErrorIs(t, err, presidenttest.ErrSituation)
 	}
 }

@@ -23,7 +23,7 @@ func Vectors(n int, rules func(president.Rules) president.Rules, pick func(n int
 	}
 	var list []vector
 	for covered := new(pairs); len(list) < n; {
-		r := caseUnder(rules, pick)
+		r := restrictedCase(rules, pick)
 		if err := r.Rules.Validate(); err != nil {
 			return nil, err
 		}
@@ -48,7 +48,7 @@ func (p *pairs) takeVector(r president.Record) (v vector, found bool) {
 	var best effects
 	before, _ := president.New(r.Rules)
 	for step := range r.Replay() {
-		if e := effectsOf(&r.Rules, &before, step.Action, &step.State); p.lacks(e) > p.lacks(best) {
+		if e := effectsOf(&r.Rules, &before, step.Action, &step.State); p.countMissing(e) > p.countMissing(best) {
 			best, v = e, vectorOf(r, step.Index, e)
 		}
 		before = step.State
@@ -80,15 +80,15 @@ func illegalVector(r president.Record, pick func(n int) int) vector {
 	var reasons []president.Reason
 	actions := map[president.Reason][]president.Action{}
 	for _, a := range append(probes(s, false), president.Return(0, cards.Deck)) { // the last is illegal in every phase
-		why, _ := errors.AsType[president.Reason](s.Check(a))
-		if actions[why] = append(actions[why], a); len(actions[why]) == 1 {
-			reasons = append(reasons, why)
+		reason, _ := errors.AsType[president.Reason](s.Check(a))
+		if actions[reason] = append(actions[reason], a); len(actions[reason]) == 1 {
+			reasons = append(reasons, reason)
 		}
 	}
-	why := reasons[cards.Pick(pick, len(reasons))]
+	reason := reasons[cards.Pick(pick, len(reasons))]
 	return vector{
-		Clauses: why.Clause().String(), Why: "An illegal action.", Code: why.Code(),
-		Rules: r.Rules, Setup: r.Actions, Action: actions[why][cards.Pick(pick, len(actions[why]))],
+		Clauses: reason.Clause().String(), Why: "An illegal action.", Code: reason.Code(),
+		Rules: r.Rules, Setup: r.Actions, Action: actions[reason][cards.Pick(pick, len(actions[reason]))],
 	}
 }
 
@@ -112,8 +112,8 @@ var conformance = gametest.Conformance[president.State, president.View, presiden
 		return a, err
 	},
 	Reason: func(err error) (code, clause string) {
-		why, _ := errors.AsType[president.Reason](err)
-		return why.Code(), why.Clause().String()
+		reason, _ := errors.AsType[president.Reason](err)
+		return reason.Code(), reason.Clause().String()
 	},
 	Result: func(s president.State) any {
 		if result, over := s.Result(); over {

@@ -53,8 +53,8 @@ func (p Position) outOfRange() string {
 	return ""
 }
 
-// blame explains why the notation of a position, whose fields are in range, was rejected.
-func (p Position) blame(err error) error {
+// explain explains why the notation of a position, whose fields are in range, was rejected.
+func (p Position) explain(err error) error {
 	problem := cmp.Or(p.cardProblem(), p.seatProblem())
 	if parse, ok := errors.AsType[*president.ParseError](err); ok && problem == "" {
 		problem = strings.TrimPrefix(parse.Msg, "invalid state: ")
