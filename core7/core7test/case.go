@@ -15,7 +15,7 @@ import (
 // Case calls pick four times, so a testing library has few draws to print. Shrink a failing case with [Minimize].
 func Case(pick func(n int) int) core7.Record { return restrictedCase(nil, pick) }
 
-// candidates is the number of matches that are played for each one that is kept.
+// candidates is the number of matches generated for each case, of which one is kept.
 const candidates = 300
 
 // restrictedCase generates a case whose rules have been passed through restrict, if that is not nil.
@@ -33,8 +33,8 @@ func restrictedCase(restrict func(core7.Rules) core7.Rules, pick func(n int) int
 	if err != nil {
 		return core7.Record{Rules: rules}
 	}
-	// Only a candidate whose ending has a new pair of effects can be chosen. The later that is, the rarer is the pair, and
-	// the greater the chance.
+	// Weighted reservoir sampling among the candidates whose last action has a pair of effects not seen before. A pair that
+	// first appears late is probably rare, so later candidates get more weight.
 	var chosen core7.Record
 	var seen [numEffects]effects
 	weight, total := 4, 0
@@ -56,7 +56,7 @@ func restrictedCase(restrict func(core7.Rules) core7.Rules, pick func(n int) int
 	return chosen
 }
 
-// playCandidate picks the outcome of each round first, and then gives each seat the cards that this takes.
+// playCandidate picks the outcome of each round first, and then gives each seat the cards that those outcomes require.
 func playCandidate(s core7.State, pick func(n int) int) core7.Record {
 	r := core7.Record{Tags: core7.Tags{Finished: true}, Rules: s.Rules(), Actions: make([]core7.Action, 0, 16)}
 	var spent [core7.NumSeats][]core7.Color // in the order in which they are locked or discarded

@@ -36,7 +36,8 @@ func pairsOf(r core7.Record) pairs {
 	return p
 }
 
-// possiblePairs searches all matches. States that agree in everything that later effects depend on are expanded once.
+// possiblePairs returns every pair of effects that can occur, found by searching all matches. States that agree in
+// everything that later effects depend on are expanded once.
 var possiblePairs = sync.OnceValue(func() pairs {
 	type key struct {
 		position
@@ -51,8 +52,7 @@ var possiblePairs = sync.OnceValue(func() pairs {
 			if first == cards.Nobody {
 				k.first = k.last
 			}
-			if seen[k] && s.Phase() != core7.Discarding { // a discard also depends on the round before
-
+			if seen[k] && s.Phase() != core7.Discarding { // a discard also depends on the preceding round
 				return
 			}
 			seen[k] = true
@@ -76,7 +76,8 @@ var possiblePairs = sync.OnceValue(func() pairs {
 	return p
 })
 
-// A pair that 3% of the cases contain occurs in 95% of the runs of 100.
+// Case promises each pair in 100 cases with a probability of 95%, which requires it in 3% of the cases. The test demands
+// 4% to allow for sampling error.
 func TestCase_CoversEveryPair(t *testing.T) {
 	const cases = 1000
 	random, count := rand.New(rand.NewPCG(1, 2)), map[effects]int{}
@@ -91,13 +92,13 @@ func TestCase_CoversEveryPair(t *testing.T) {
 	require.Equal(t, len(possiblePairs()), len(count))
 	for pair := range possiblePairs() {
 		if count[pair] < cases*4/100 {
-			t.Errorf("%q: in %d of %d cases", pair.names(), count[pair], cases)
+			t.Errorf("pair %q occurs in only %d of %d cases", pair.names(), count[pair], cases)
 		}
 	}
 	require.True(t, possiblePairs()[thirdWin|bothEmpty] && possiblePairs()[oneGray|loserWonLatest] && possiblePairs()[winnerEmpty|oneEmpty])
 }
 
-// pairs.json has a case for every pair of effects that the other vectors lack.
+// pairs.json contains a case for every pair of effects that the other vectors do not cover.
 func TestConformancePairs(t *testing.T) {
 	covered := pairs{}
 	for _, c := range vectortest.Read[core7.Action](t, "pairs.json") {
@@ -135,7 +136,7 @@ func TestConformancePairs(t *testing.T) {
 				best, bestGain = r, len(gain)
 			}
 		}
-		require.Positive(t, bestGain, "no case has the remaining pairs")
+		require.Positive(t, bestGain, "no generated case covers the remaining pairs")
 		covered.add(lastEffects(best))
 		v := lastVector(best)
 		v.Name = fmt.Sprint("pair ", len(list)+1)

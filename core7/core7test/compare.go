@@ -78,7 +78,7 @@ func (c Comparison) Check(r core7.Record) error {
 	case c.FromBeginning && !recordOf(m).Start.IsZero():
 		return errors.New("core7test: the record has a start position, but Comparison.FromBeginning is set")
 	}
-	var e Engine // the latest
+	var e Engine // the engine that was started last
 	return gametest.Differential[core7.State, core7.Action]{
 		Start: func(start core7.State) (func(core7.Action) bool, func(core7.State, core7.Action, core7.State) []gametest.Output) {
 			e = c.Start(start)

@@ -12,7 +12,7 @@ import (
 	"github.com/cardverse/rules/core7/core7test"
 )
 
-// modelComparison moves to a clone for each legal action, so that Clone is compared too.
+// modelComparison tests the Model. It clones the model after each legal action, so that Clone is tested too.
 var modelComparison = core7test.Comparison{FromBeginning: true, Start: func(s core7.State) core7test.Engine {
 	m, _ := core7test.NewModel(s.Rules())
 	return core7test.Engine{
@@ -35,7 +35,7 @@ func TestModel_Comparison(t *testing.T) {
 	require.NoError(t, modelComparison.Run(100, rand.New(rand.NewPCG(1, 2)).IntN))
 }
 
-// stateEngine adapts a State.
+// stateEngine returns an Engine backed by s.
 func stateEngine(s *core7.State) core7test.Engine {
 	return core7test.Engine{
 		Apply: func(a core7.Action) bool {
@@ -50,7 +50,8 @@ func stateEngine(s *core7.State) core7test.Engine {
 	}
 }
 
-// Each planted bug is found, blamed on its function and clause, and reduced to a position and at most one action.
+// Each planted bug is found and attributed to its function and clause. Without FromBeginning, its record is minimized to
+// a position and at most one action.
 func TestComparison_FindsBugs(t *testing.T) {
 	type bug struct {
 		plant         func(*core7.State, *core7test.Engine)
@@ -87,7 +88,7 @@ func TestComparison_FindsBugs(t *testing.T) {
 			require.Equal(t, []string{bug.field, bug.clause}, []string{diff.Field, diff.Clause}, "%s: %v", name, diff)
 			r, err := core7.ParseRecord(diff.Record)
 			require.NoError(t, err, name)
-			require.ErrorAs(t, c.Check(r), new(*gametest.Difference), "%s: the record reproduces it", name)
+			require.ErrorAs(t, c.Check(r), new(*gametest.Difference), "%s: the record must reproduce the difference", name)
 			require.Equal(t, core7.Default(), r.Rules, name)
 			require.True(t, fromBeginning && r.Start.IsZero() || !fromBeginning && len(r.Actions) <= 1, "%s: %v", name, diff)
 		}
@@ -103,7 +104,7 @@ func TestComparison_Setup(t *testing.T) {
 	pick := rand.New(rand.NewPCG(1, 2)).IntN
 	require.NoError(t, c.Run(20, pick))
 
-	// Nothing passes without having compared anything.
+	// A Comparison that cannot compare anything returns an error.
 	require.ErrorContains(t, c.Run(0, pick), "at least one case")
 	require.ErrorContains(t, c.Run(2, nil), "a pick function")
 	other.Cycle = 9

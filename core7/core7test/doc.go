@@ -30,7 +30,7 @@
 // walks all 843,185,689 nodes and 239,500,096 matches of the default cycle, with the lower seat acting first. It checks
 // card conservation at every node, the result of every match against an independent statement of C10 to C16, and the
 // number of matches that each clause decides against a combinatorial count. With or without the flag, it checks the
-// 991,552 matches of each cycle that open with two rounds of gray against gray.
+// 991,552 matches of each cycle that open with two rounds of gray against gray; with -short, those that open with three.
 //
 // # Choices
 //

@@ -8,13 +8,13 @@ import (
 )
 
 // effects is the set of rules that take effect on one reveal or discard, and of the circumstances that could alter them.
-// Ports go wrong where two of them coincide, above all where two endings apply at once.
+// Ports tend to have bugs where two of them coincide, especially where two end conditions apply at once.
 type effects uint32
 
 const (
 	reversedCycle  effects = 1 << iota // C2
-	seat1First                         // C4: seat 1 had locked first
-	seat0Wins                          // C5: the round
+	seat1First                         // C4: seat 1 locked first
+	seat0Wins                          // C5: seat 0 wins the round
 	seat1Wins                          // C5
 	sameColor                          // C5
 	oneGray                            // C5, C14

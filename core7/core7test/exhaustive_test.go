@@ -104,13 +104,13 @@ func conserved(s core7.State, path []core7.Action) bool {
 	return held[0] == 0 && held[1] == 0
 }
 
-// beats maps each color to the one that it beats, for both cycles (C2).
+// beats maps each color to the one that it defeats, by cycle (C2).
 var beats = [2][core7.Gray + 1]core7.Color{
 	{core7.Red: core7.Green, core7.Green: core7.Blue, core7.Blue: core7.Red},
 	{core7.Red: core7.Blue, core7.Blue: core7.Green, core7.Green: core7.Red},
 }
 
-// referee states C5 to C16 without using the engine. It returns the result of a sequence of locks and discards, or the
+// referee implements C5 to C16 without using the engine. It returns the result of a sequence of locks and discards, or the
 // zero Result if the match is undecided, and the number of actions that follow the end of the match.
 func referee(beats *[core7.Gray + 1]core7.Color, actions []core7.Action) (result core7.Result, extra int) {
 	left, wins, lastWinner := [2]int{7, 7}, [2]int{}, cards.Nobody

@@ -18,14 +18,14 @@ var (
 	invalidRules = core7.Rules{Cycle: 77}
 )
 
-// picker is a source of choices, and how many matches to make with it.
+// picker is a named pick function, with the number of times that a test should use it.
 type picker struct {
 	name string
 	pick func(n int) int
 	runs int
 }
 
-// pickers are good and bad sources of choices.
+// pickers returns constant, out-of-range, nil and random pick functions.
 func pickers() []picker {
 	return []picker{
 		{"first", func(int) int { return 0 }, 1},
@@ -37,7 +37,7 @@ func pickers() []picker {
 	}
 }
 
-// requireFinished asserts that a record is a whole match under the rules, and returns how it ended.
+// requireFinished asserts that a record is a finished match under the rules r, and returns its result.
 func requireFinished(t *testing.T, r core7.Rules, record core7.Record) core7.Result {
 	t.Helper()
 	require.True(t, record.Tags.Finished)
@@ -49,7 +49,7 @@ func requireFinished(t *testing.T, r core7.Rules, record core7.Record) core7.Res
 	return result
 }
 
-// parseHands reads two hands in notation.
+// parseHands parses two hands in notation.
 func parseHands(t *testing.T, first, second string) (pair [2]core7.Hand) {
 	for seat, text := range []string{first, second} {
 		hand, err := core7.ParseHand(text)

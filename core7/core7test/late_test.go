@@ -34,7 +34,7 @@ func TestLate(t *testing.T) {
 			"core7/1 RGB RRR/GG -/- RG:X,GR:X,RG:X", core7.Locking, core7.Result{}},
 		{"after 2-2: not over", cycles[0], "R", "G", []cards.Seat{0, 1, 0, 1},
 			"core7/1 RGB R/G -/- RG:X,GR:X,RG:X,GR:X", core7.Locking, core7.Result{}},
-		{"ties where they are named", cycles[0], "R", "G", []cards.Seat{0, tie, 1, tie},
+		{"explicit ties", cycles[0], "R", "G", []cards.Seat{0, tie, 1, tie},
 			"core7/1 RGB R/G -/- XX,RG:X,XX,GR:X,XX", core7.Locking, core7.Result{}},
 		{"the discard of seat 1 is due", cycles[0], "RRR", "GGG", []cards.Seat{0, 1, 0},
 			"core7/1 RGB RRR/GGG -/- RG:X,GR:X,RG", core7.Discarding, core7.Result{}},
@@ -76,13 +76,13 @@ func TestLate_Errors(t *testing.T) {
 		winners       []cards.Seat
 		want          error
 	}{
-		{"rules", invalidRules, "R", "R", nil, core7.ErrCycle},
-		{"a seat that does not play", cycles[0], "RRRRR", "GGGGG", []cards.Seat{2}, core7test.ErrSeats},
+		{"invalid rules", invalidRules, "R", "R", nil, core7.ErrCycle},
+		{"a nonexistent seat", cycles[0], "RRRRR", "GGGGG", []cards.Seat{2}, core7test.ErrSeats},
 		{"a spectator", cycles[0], "RRRRR", "GGGGG", []cards.Seat{cards.Spectator}, core7test.ErrSeats},
 		{"hands that differ without a decisive round", cycles[0], "RR", "R", nil, core7test.ErrSizes},
-		{"a discard due to a tie", cycles[0], "RRRRRR", "GGGGGG", []cards.Seat{0, cards.Nobody}, core7test.ErrSizes},
-		{"a discard due to the winner", cycles[0], "RRRRR", "GGGGGGG", []cards.Seat{1}, core7test.ErrSizes},
-		{"sizes of no match", cycles[0], "RRRR", "GGGGG", []cards.Seat{0, 1, 0}, core7test.ErrSizes},
+		{"a discard due after a tie", cycles[0], "RRRRRR", "GGGGGG", []cards.Seat{0, cards.Nobody}, core7test.ErrSizes},
+		{"a discard due from the winner", cycles[0], "RRRRR", "GGGGGGG", []cards.Seat{1}, core7test.ErrSizes},
+		{"unreachable hand sizes", cycles[0], "RRRR", "GGGGG", []cards.Seat{0, 1, 0}, core7test.ErrSizes},
 		{"two discards missing", cycles[0], "RRRR", "GGGG", []cards.Seat{0, 0}, core7test.ErrSizes},
 		{"too many cards", cycles[0], "RRRRRRRR", "GGGGGGGG", nil, core7test.ErrRounds},
 		{"too many cards for two rounds", cycles[0], "RRRRRR", "RRRRRR", []cards.Seat{cards.Nobody, cards.Nobody}, core7test.ErrRounds},
@@ -98,7 +98,7 @@ func TestLate_Errors(t *testing.T) {
 	}
 }
 
-// Late builds every position that a match reaches between two actions of a round, but for the colors played.
+// Late can build every position of a match in which hands are chosen and no card is locked, apart from the colors played.
 func TestLate_BuildsEveryPosition(t *testing.T) {
 	random := rand.New(rand.NewPCG(3, 3))
 	winnersOf := func(s core7.State) (list []cards.Seat) {

@@ -56,8 +56,8 @@ func Match(r core7.Rules, pick func(n int) int) core7.Record {
 	return Random(r, pick)
 }
 
-// play plays a whole match. The actions in first choose the hands; if first is nil, the hands are picked. If good is
-// not nil, every other action must lead to a state that good accepts.
+// play plays a whole match. The actions in first choose the hands; if first is nil, the hands are picked. If accept is
+// not nil, every other action must lead to a state for which it returns true.
 func play(s core7.State, first []core7.Action, pick func(n int) int, accept func(core7.State) bool) core7.Record {
 	record := core7.Record{Tags: core7.Tags{Finished: true}, Rules: s.Rules()}
 	for s.Phase() != core7.Over {
@@ -88,7 +88,7 @@ func pickSeat(seats cards.Seats, pick func(n int) int) cards.Seat {
 	return cards.Nobody
 }
 
-// filter keeps the actions that lead from s to a state that good accepts.
+// filter keeps the actions that lead from s to a state for which accept returns true.
 func filter(list []core7.Action, s core7.State, accept func(core7.State) bool) []core7.Action {
 	kept := list[:0]
 	for _, a := range list {
@@ -134,7 +134,7 @@ func (f *search) reaches(s core7.State) bool {
 	if result, over := s.Result(); over {
 		return result.By == f.by
 	}
-	if f.by == core7.C16 && s.Wins(0)+s.Wins(1) > 0 { // All rounds must be ties: no need to look further.
+	if f.by == core7.C16 && s.Wins(0)+s.Wins(1) > 0 { // a draw requires that all rounds are ties
 		return false
 	}
 	p := positionOf(s)

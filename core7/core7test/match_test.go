@@ -12,7 +12,7 @@ import (
 	"github.com/cardverse/rules/core7/core7test"
 )
 
-// Every source of choices makes matches with every ending, with few questions.
+// Ending reaches every ending with any pick function, and calls it a bounded number of times.
 func TestEnding(t *testing.T) {
 	for _, p := range pickers() {
 		for _, r := range cycles {
@@ -23,7 +23,7 @@ func TestEnding(t *testing.T) {
 					record, err := core7test.Ending(r, by, func(n int) int { picks++; return cards.Pick(p.pick, n) })
 					require.NoError(t, err, p.name)
 					require.Equal(t, by, requireFinished(t, r, record).By, p.name)
-					// Two hands a try, then a seat and an action at each step.
+					// Two hands per attempt, then a seat and an action at each step.
 					require.LessOrEqual(t, picks, 2*12+2*len(record.Actions), p.name)
 				}
 			}
@@ -31,7 +31,7 @@ func TestEnding(t *testing.T) {
 	}
 }
 
-// Matches with a given ending differ: both seats win, either may lock first, and hardly any two are equal.
+// Matches with a given ending differ: both seats win, either may lock first, and few records are equal.
 func TestEnding_Variety(t *testing.T) {
 	const n = 300
 	for _, by := range endings {
@@ -69,8 +69,7 @@ func TestEnding_Errors(t *testing.T) {
 	}
 }
 
-// Match makes every ending common (random matches alone hardly ever end by C14 or C16), and equal choices make equal
-// matches.
+// Match makes every ending common (random matches rarely end by C14 or C16), and equal picks produce equal matches.
 func TestMatch(t *testing.T) {
 	const n = 700
 	random, twin := rand.New(rand.NewPCG(5, 5)), rand.New(rand.NewPCG(5, 5))

@@ -10,7 +10,7 @@ import (
 	"github.com/cardverse/rules/core7/core7test"
 )
 
-// The zero Model is a match under the default rules. A refused action changes nothing, and a clone shares nothing.
+// The zero Model is a match under the default rules. An illegal action changes nothing, and a clone shares no memory.
 func TestModel(t *testing.T) {
 	random := rand.New(rand.NewPCG(9, 9))
 	for range 50 {
@@ -22,7 +22,7 @@ func TestModel(t *testing.T) {
 				require.Equal(t, before, m, bad)
 			}
 			require.True(t, m.Apply(a), a)
-			require.Equal(t, before, twin, "the clone changed with the model")
+			require.Equal(t, before, twin, "applying an action to the model changed its clone")
 			require.True(t, twin.Apply(a))
 			require.Equal(t, m, twin)
 		}

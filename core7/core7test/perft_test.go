@@ -18,8 +18,7 @@ var update = flag.Bool("update", false, "rewrite the tables in testdata")
 
 const perftFile = "testdata/perft.txt"
 
-// parseStart returns engine and model after the choices of a line of the tables, which starts with the cycle and two
-// hands.
+// parseStart returns the state and the model for a line of perftFile, whose first fields are the cycle and two hands.
 func parseStart(t *testing.T, fields []string) (core7.State, *core7test.Model) {
 	s, err := core7.ParseState("core7/1 " + fields[0] + " -/- -/- -")
 	require.NoError(t, err)
@@ -39,7 +38,7 @@ func parseStart(t *testing.T, fields []string) (core7.State, *core7test.Model) {
 	return s, m
 }
 
-// compareSequences plays all sequences up to a length with engine and model side by side, as the model lists them.
+// compareSequences plays every sequence of up to depth actions that the model lists, and asserts that the engine agrees.
 func compareSequences(t *testing.T, s core7.State, m *core7test.Model, depth int) {
 	requireAgree(t, m, s)
 	if depth == 0 {
@@ -53,13 +52,13 @@ func compareSequences(t *testing.T, s core7.State, m *core7test.Model, depth int
 		next, err := s.Next(a)
 		after := m.Clone()
 		if !after.Apply(a) || err != nil {
-			require.Fail(t, "refused", "%v at %s: %v", a, s.Notation(), err)
+			require.Fail(t, "a legal action was rejected", "%v at %s: %v", a, s.Notation(), err)
 		}
 		compareSequences(t, next, after, depth-1)
 	}
 }
 
-// The engine equals the model at every state that can follow the choices of the tables, and counts what the tables say.
+// Perft returns the counts in perftFile, and the engine agrees with the model in every state that it counts.
 func TestPerft(t *testing.T) {
 	data, err := os.ReadFile(perftFile)
 	require.NoError(t, err)

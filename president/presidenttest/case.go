@@ -37,7 +37,7 @@ func restrictedCase(restrict func(president.Rules) president.Rules, pick func(n 
 	return g.record()
 }
 
-// caseRules generates rules. Each house rule hides an official clause, so some have none.
+// caseRules generates rules. A house rule replaces an official clause, so one case in eight has no house rules.
 func caseRules(pick func(n int) int) president.Rules {
 	r := president.Rules{
 		Players: president.MinPlayers + pick(president.MaxPlayers-president.MinPlayers+1), Rounds: [...]int{1, 2, 2, 2, 3, 3}[pick(6)],
@@ -53,17 +53,17 @@ func caseRules(pick func(n int) int) president.Rules {
 	return r
 }
 
-// candidates is the number of rounds that are played for each one that is kept.
+// candidates is the number of times that each round is played, of which one is kept.
 const candidates = 48
 
-// rarePairs lists the pairs that are so rare that one occurrence among the candidates understates it.
+// rarePairs lists the pairs that get extra weight, because they are much rarer than once among the candidates.
 var rarePairs = [...]effects{
 	duringSkip | endsRound, duringSkip | tiedStandings, duringSkip | outOnLowest, endsTrick | clearsPasses,
 	playsFour | opens, playsFour | endsTrick, playsFour | tiedStandings, leaderSatOut | outOnLowest,
 }
 
 // playRarestRound plays the next round many times, and keeps the one with the rarest pairs of effects that the match
-// has not covered yet. How rare a pair is follows from the same rounds.
+// has not covered yet. The rarity of a pair is estimated from those same rounds.
 func (g *game) playRarestRound(covered *pairs) {
 	var rounds [candidates]struct {
 		game
@@ -128,7 +128,7 @@ func (g *game) playSteered(seen *pairs) {
 
 // steering is the plan for one round.
 type steering struct {
-	last       hands // the set that each seat is to go out on
+	last       hands // the set that each seat keeps for its last play
 	chain      bool  // the seats wait to go out one after another, on equal single cards
 	passWeight int
 }
@@ -171,8 +171,8 @@ func (p *steering) choose(s *president.State, legal []president.Action, pick fun
 	return chosen
 }
 
-// lastSets picks the set that each seat is to go out on. It prefers the ranks that the rules single out, and the size and
-// rank of the seat before, so that one last set can follow another.
+// lastSets picks the set that each seat keeps for its last play. It prefers the ranks that the rules treat specially, and
+// the size and rank of the previous seat's set, so that one last set can follow another.
 func (g *game) lastSets(chain bool) (h hands) {
 	special := []cards.Rank{cards.Three, cards.Two, cards.Three}
 	for rank := range g.rules.Enders.All() {
@@ -208,7 +208,7 @@ func (g *game) pickCards(set cards.Set, n int) cards.Set {
 	return set
 }
 
-// dealAround deals the rest of the deck around some cards, with a random share of it in sets.
+// dealAround completes the partial hands h, and deals a random share of the remaining cards as sets of one rank.
 func (g *game) dealAround(h hands) []president.Action {
 	share := g.pick(4)
 	for _, rank := range ranks {

@@ -72,7 +72,7 @@ var sampleCases = sync.OnceValue(func() (list []president.Record) {
 	return list
 })
 
-// A pair that 3% of the cases contain occurs in 95% of the runs of 100.
+// Case promises each pair in 100 cases with a probability of 95%, which requires it in 3% of the cases.
 func TestCase_CoversEveryPair(t *testing.T) {
 	var count [numEffects][numEffects]int
 	official, players := 0, map[int]bool{}
@@ -91,7 +91,7 @@ func TestCase_CoversEveryPair(t *testing.T) {
 	for i := range count {
 		for j, n := range count[i][:i+1] {
 			if isPossible := possible[i]&(1<<j) != 0; isPossible && n < cases*3/100 || !isPossible && n > 0 {
-				t.Errorf("%s with %s: in %d of %d cases; possible: %v", effectName[i], effectName[j], n, cases, isPossible)
+				t.Errorf("%s with %s occurs in %d of %d cases; possible: %v", effectName[i], effectName[j], n, cases, isPossible)
 			}
 		}
 	}
@@ -112,7 +112,7 @@ func BenchmarkCase(b *testing.B) {
 	}
 }
 
-// pairs.json has a case for every pair of effects that the other vectors lack.
+// pairs.json contains a case for every pair of effects that the other vectors do not cover.
 func TestConformancePairs(t *testing.T) {
 	var covered pairs
 	for _, c := range vectortest.Read[president.Action](t, "pairs.json") {
@@ -144,7 +144,7 @@ func TestConformancePairs(t *testing.T) {
 	var list []vector
 	for covered != possiblePairs() {
 		best := slices.MaxFunc(order, func(a, b effects) int { return covered.countMissing(a) - covered.countMissing(b) })
-		require.Positive(t, covered.countMissing(best), "no case has the remaining pairs")
+		require.Positive(t, covered.countMissing(best), "no generated case covers the remaining pairs")
 		covered.add(best)
 		r := shortest[best]
 		v := vectorOf(r, len(r.Actions)-1, best)

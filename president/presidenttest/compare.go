@@ -83,7 +83,7 @@ func (c Comparison) Check(r president.Record) error {
 	case c.FromBeginning && m.Start.Round() > 0:
 		return errors.New("presidenttest: the record has a start position, but Comparison.FromBeginning is set")
 	}
-	var e Engine // the latest
+	var e Engine // the engine that was started last
 	return gametest.Differential[president.State, president.Action]{
 		Start: func(start president.State) (func(president.Action) bool, func(president.State, president.Action, president.State) []gametest.Output) {
 			e = c.Start(start)
@@ -187,7 +187,7 @@ func withLowestSuits(s *president.State, a president.Action) president.Action {
 	return president.Play(a.Seat(), set)
 }
 
-// clause returns the clause of the first of the given effects that e contains, or else the default.
+// clause returns the clause of the first of the given effects that e contains, or otherwise if it contains none.
 func (e effects) clause(among effects, otherwise president.Clause) president.Clause {
 	if e&among == 0 {
 		return otherwise

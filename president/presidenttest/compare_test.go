@@ -14,7 +14,7 @@ import (
 	"github.com/cardverse/rules/president/presidenttest"
 )
 
-// modelEngine adapts a Model. It moves to a clone for each legal action, so that Clone is compared too.
+// modelEngine returns an Engine backed by m. It clones the model after each legal action, so that Clone is tested too.
 func modelEngine(m *presidenttest.Model) presidenttest.Engine {
 	return presidenttest.Engine{
 		Strict: true,
@@ -41,7 +41,7 @@ func TestModel_Comparison(t *testing.T) {
 	require.NoError(t, modelComparison.Run(100, rand.New(rand.NewPCG(1, 2)).IntN))
 }
 
-// stateEngine adapts a State, with everything that an Engine can report.
+// stateEngine returns an Engine backed by s, with every function except Notation.
 func stateEngine(s *president.State) presidenttest.Engine {
 	return presidenttest.Engine{
 		Apply: func(a president.Action) bool {
@@ -62,7 +62,8 @@ func stateEngine(s *president.State) presidenttest.Engine {
 	}
 }
 
-// Each planted bug is found, blamed on its function and clause, and reduced to a position and at most two actions.
+// Each planted bug is found and attributed to its function and clause. Without FromBeginning, its record is minimized to
+// a position and at most two actions.
 func TestComparison_FindsBugs(t *testing.T) {
 	// misread makes the engine play by other rules.
 	misread := func(old, new string) func(*president.State, *presidenttest.Engine) {
@@ -130,7 +131,7 @@ func TestComparison_FindsBugs(t *testing.T) {
 			require.Equal(t, []string{bug.field, bug.clause}, []string{diff.Field, diff.Clause}, "%s: %v", name, diff)
 			r, err := president.ParseRecord(diff.Record)
 			require.NoError(t, err, name)
-			require.ErrorAs(t, c.Check(r), new(*gametest.Difference), "%s: the record reproduces it", name)
+			require.ErrorAs(t, c.Check(r), new(*gametest.Difference), "%s: the record must reproduce the difference", name)
 			require.True(t, fromBeginning || len(r.Actions) <= 2, "%s: %v", name, diff)
 		}
 	}
@@ -165,7 +166,7 @@ func TestComparison_Setup(t *testing.T) {
 	lax.Ignore = func(s president.State, a president.Action) bool { return s.Check(a) == president.ErrLeadPass }
 	require.NoError(t, lax.Run(3, pick))
 
-	// Nothing passes without having compared anything.
+	// A Comparison that cannot compare anything returns an error.
 	require.ErrorContains(t, c.Run(0, pick), "at least one case")
 	require.ErrorContains(t, c.Run(2, nil), "a pick function")
 	require.ErrorContains(t, c.Check(president.Record{Rules: president.Default(3)}), "nothing to compare")

@@ -7,8 +7,8 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// effects is the set of rules that take effect on one action, and of the circumstances that could alter them. Ports go
-// wrong where two of them coincide.
+// effects is the set of rules that take effect on one action, and of the circumstances that could alter them. Ports
+// tend to have bugs where two of them coincide.
 type effects uint64
 
 const (
@@ -21,7 +21,7 @@ const (
 	reverses                          // P13, P14
 	inRevolution                      // P13: the order was reversed before the action
 	opens                             // H1: the first set of the match
-	passHolds                         // P9: a pass is in effect, and stays
+	passHolds                         // P9: an earlier pass remains in effect
 	clearsPasses                      // H2
 	duringSkip                        // H3: a seat is skipped
 	equals                            // H3: with EqualAnswers
@@ -33,7 +33,7 @@ const (
 	outOnHighest                      // H5
 	outOnLowest                       // H5: the rank that is the highest in the other order
 	outOnEnder                        // H5
-	afterPenalty                      // H5: a seat has already taken a worst place
+	afterPenalty                      // H5: a seat has already been penalized
 	endsTrick                         // P10: nobody is left to follow
 	winnerOut                         // P11
 	leaderSatOut                      // P11: the next leader had passed or was skipped
@@ -41,16 +41,16 @@ const (
 	endsMatch                         // P21
 	tiedStandings                     // P21
 
-	// The action after which play begins in a later round, or the cards are given.
+	// In a later round, the last deal or the last return.
 	lastLeads       // P5
 	presidentLeads  // P5
 	seat0Leads      // P5
-	laterOpener     // H1: another seat than the leader holds the 3 of clubs
+	laterOpener     // H1: a seat other than the leader holds the 3 of clubs
 	exchangesTwo    // P22
 	exchangesOne    // H6
 	exchangesNone   // H6
 	threePlayers    // P22
-	tiedGift        // P23: suits decide
+	tiedGift        // P23: suits decide which cards are given
 	returnsGift     // P24
 	viceReturnsLast // P24: the President has returned first
 
@@ -152,6 +152,7 @@ func setupEffects(r *president.Rules, before *president.State, a president.Actio
 		laterOpener.when(r.Opener == president.OpenerThree && !after.Hand(after.Turn()).Has(threeOfClubs))
 }
 
+// hasTie reports whether two seats have equal points.
 func hasTie(s *president.State) bool {
 	for seat := range cards.Seat(s.Rules().Players) {
 		for other := range seat {

@@ -19,7 +19,8 @@ import (
 
 var invalidRules = president.Rules{Players: 7, Rounds: 1}
 
-// officialRules returns rules for each number of players; i picks the others, so that 18 of them in a row are all there are.
+// officialRules returns rules without house rules for each number of players. i selects the other options; any 18
+// consecutive values cover all combinations.
 func officialRules(i int) []president.Rules {
 	var list []president.Rules
 	for players := president.MinPlayers; players <= president.MaxPlayers; players++ {
@@ -30,14 +31,14 @@ func officialRules(i int) []president.Rules {
 	return list
 }
 
-// picker is a source of choice with a name, and how often it is worth being tried.
+// picker is a named pick function, with the number of times that a test should use it.
 type picker struct {
 	name string
 	pick func(n int) int
 	runs int
 }
 
-// pickers are good and bad sources of choice.
+// pickers returns constant, out-of-range, nil and random pick functions.
 func pickers() []picker {
 	return []picker{
 		{"first", func(int) int { return 0 }, 1},
@@ -60,7 +61,7 @@ func replaySteps(t require.TestingT, r president.Record) []president.Step {
 	return list
 }
 
-// requireFinished asserts that a record is a match that came to its end.
+// requireFinished asserts that a record is a finished match.
 func requireFinished(t require.TestingT, r president.Record) {
 	require.True(t, r.Tags.Finished)
 	s, err := r.State()
@@ -68,14 +69,14 @@ func requireFinished(t require.TestingT, r president.Record) {
 	require.Equal(t, president.Over, s.Phase())
 }
 
-// parseSet reads cards as in 3c4d; - is none.
+// parseSet parses cards such as 3c4d, or - for none.
 func parseSet(t require.TestingT, text string) cards.Set {
 	set, err := cards.ParseSet(text, "")
 	require.NoError(t, err, text)
 	return set
 }
 
-// parseHands reads the cards of each seat, as in 3c4d/-/2s.
+// parseHands parses one hand per seat, such as 3c4d/-/2s.
 func parseHands(t require.TestingT, text string) []cards.Set {
 	var list []cards.Set
 	for _, word := range strings.Split(text, "/") {
@@ -99,7 +100,7 @@ func requireAgree(t require.TestingT, m *presidenttest.Model, s president.State)
 	}
 }
 
-// applyToBoth plays actions with engine and model; each must be legal for both, and both must agree all the way.
+// applyToBoth applies legal actions to the state and the model, and asserts that they agree after each.
 func applyToBoth(t require.TestingT, s president.State, m *presidenttest.Model, list []president.Action) president.State {
 	for _, a := range list {
 		next, err := s.Next(a)
@@ -111,7 +112,7 @@ func applyToBoth(t require.TestingT, s president.State, m *presidenttest.Model, 
 	return s
 }
 
-// stateAndModel returns engine and model in a position.
+// stateAndModel returns the state and the model for a position.
 func stateAndModel(t require.TestingT, p presidenttest.Position) (president.State, *presidenttest.Model) {
 	s, err := p.State()
 	require.NoError(t, err)
@@ -156,16 +157,16 @@ func compareTree(t *testing.T, start president.State, model *presidenttest.Model
 	return nodes
 }
 
-// occurs finds a situation in a match by what is told of it: from events alone, not as the kit does.
+// occurs reports whether a match contains the situation. It uses the events, so it is independent of the detection in Situated.
 func occurs(match []president.Step, situation presidenttest.Situation) bool {
 	n := cards.Seat(match[0].State.Rules().Players)
 	var dealt [president.MaxPlayers]cards.Set
-	var given cards.Set             // to the president
-	var receiver cards.Seat         // who that is
-	var out cards.Seats             // who has gone out in the round
-	var fours int                   // in a row, in the trick
-	var played int                  // sets, in the trick
-	reversed, ended := false, false // now; when the last round ended
+	var given cards.Set             // the cards given to the president
+	var receiver cards.Seat         // the president
+	var out cards.Seats             // the seats that have gone out in this round
+	var fours int                   // consecutive sets of four in this trick
+	var played int                  // sets played in this trick
+	reversed, ended := false, false // whether the order is reversed now, and was at the end of the last round
 	for _, step := range match {
 		for _, e := range step.Events {
 			seat, set := e.Seat(), e.Cards()

@@ -35,7 +35,7 @@ func TestLate(t *testing.T) {
 	require.Equal(t, dealt, s)
 }
 
-// What can be said of a position, and what it becomes, written out.
+// Each field of Position appears in the notation of the resulting state.
 func TestPosition(t *testing.T) {
 	r2 := president.Rules{Players: 4, Rounds: 3, Revolution: true, Leader: president.LeaderPresident}
 	for _, c := range []struct {
@@ -49,16 +49,16 @@ func TestPosition(t *testing.T) {
 		{"passes", presidenttest.Position{
 			Rules: president.Default(4), Hands: parseHands(t, "3d/4c/5c/6c"), Turn: 3, Top: parseSet(t, "9h9s"), Passed: []cards.Seat{2, 1},
 		}, []string{" 0=9h9s 3 12 n - - 0/0/0/0 -"}},
-		{"seats that are out, by number", presidenttest.Position{
+		{"seats that are out, in the default order", presidenttest.Position{
 			Rules: president.Default(5), Hands: parseHands(t, "-/4c/-/-/6c"), Turn: 1,
 		}, []string{" - 1 - n 023 - 0/0/0/0/0 -"}},
-		{"seats that are out, as told", presidenttest.Position{
+		{"seats that are out, in an explicit order", presidenttest.Position{
 			Rules: president.Default(5), Hands: parseHands(t, "-/4c/-/-/6c"), Turn: 1, Out: []cards.Seat{3, 0, 2},
 		}, []string{" - 1 - n 302 - 0/0/0/0/0 -"}},
 		{"an owner that is out", presidenttest.Position{
 			Rules: president.Default(5), Hands: parseHands(t, "-/4c/-/-/6c"), Turn: 4, Top: parseSet(t, "Vd"), Owner: 2,
 		}, []string{" 2=Vd 4 - n 032 - "}},
-		{"a reversed order: the lowest four is of the lowest seat with room", presidenttest.Position{
+		{"a reversed order: the lowest seat with room played the lowest set of four", presidenttest.Position{
 			Rules: president.Default(3), Hands: parseHands(t, "3d9cRd/4c4d4h/5c"), Turn: 0, Reversed: true,
 		}, []string{" 3d9cRd/4c4d4h/5c 3c3h3s4s5d5h5s6c6d6h6s7c7d7h7s/", " - 0 - r - "}},
 		{"a reversed order by the set on the table", presidenttest.Position{
@@ -79,7 +79,7 @@ func TestPosition(t *testing.T) {
 		{"the last round", presidenttest.Position{
 			Rules: r2, Hands: parseHands(t, "4c8h/3cRc/3dDc/6h"), Turn: 3, Before: []cards.Seat{2, 3, 0, 1}, Round: 3,
 		}, []string{" 3:playing ", " - 3 - n - 2301 4/2/8/6 9hRc>9hRc,8h>8h"}},
-		{"points as told", presidenttest.Position{
+		{"explicit points", presidenttest.Position{
 			Rules: r2, Hands: parseHands(t, "4c8h/3cRc/3dDc/6h"), Turn: 3, Before: []cards.Seat{2, 3, 0, 1}, Round: 3,
 			Points: []int{6, 4, 5, 5},
 		}, []string{" 2301 6/4/5/5 "}},
@@ -99,7 +99,7 @@ func TestPosition(t *testing.T) {
 			for seat, hand := range c.p.Hands {
 				require.Equal(t, hand, s.Hand(cards.Seat(seat)))
 			}
-			// It can be played on, and the model goes along.
+			// The match can be played to its end, and the model agrees throughout.
 			random := rand.New(rand.NewPCG(1, 2))
 			for !m.Over() {
 				if s.Phase() == president.Dealing {
@@ -113,34 +113,34 @@ func TestPosition(t *testing.T) {
 	}
 }
 
-// What cannot be said of a match is refused here, what no match reaches by the parser of states.
+// Position itself rejects fields that are out of range. ParseState rejects inconsistent positions.
 func TestPosition_Invalid(t *testing.T) {
 	const hands = "3cRc/4c9h/5d6d/7s8s"
 	for _, c := range []struct {
 		name   string
 		change func(p *presidenttest.Position)
-		want   error // nil for that of the parser
+		want   error // nil for a *president.ParseError
 	}{
-		{"rules", func(p *presidenttest.Position) { p.Rules = invalidRules }, president.ErrPlayers},
-		{"nothing", func(p *presidenttest.Position) { *p = presidenttest.Position{} }, president.ErrPlayers},
+		{"invalid rules", func(p *presidenttest.Position) { p.Rules = invalidRules }, president.ErrPlayers},
+		{"the zero Position", func(p *presidenttest.Position) { *p = presidenttest.Position{} }, president.ErrPlayers},
 		{"a hand missing", func(p *presidenttest.Position) { p.Hands = p.Hands[:3] }, presidenttest.ErrSeats},
 		{"a hand too many", func(p *presidenttest.Position) { p.Hands = append(p.Hands, 0) }, presidenttest.ErrSeats},
-		{"what is no card", func(p *presidenttest.Position) { p.Hands[1] |= 1 }, presidenttest.ErrSeats},
-		{"a set that is no card", func(p *presidenttest.Position) { p.Top = 1 }, presidenttest.ErrSeats},
+		{"an invalid card in a hand", func(p *presidenttest.Position) { p.Hands[1] |= 1 }, presidenttest.ErrSeats},
+		{"an invalid card in Top", func(p *presidenttest.Position) { p.Top = 1 }, presidenttest.ErrSeats},
 		{"the turn of a fifth seat", func(p *presidenttest.Position) { p.Turn = 4 }, presidenttest.ErrSeats},
-		{"the set of nobody", func(p *presidenttest.Position) {
+		{"Top without an owner", func(p *presidenttest.Position) {
 			p.Top, p.Owner = parseSet(t, "3d"), cards.Nobody
 		}, presidenttest.ErrSeats},
 		{"the pass of a spectator", func(p *presidenttest.Position) {
 			p.Passed = []cards.Seat{cards.Spectator}
 		}, presidenttest.ErrSeats},
 		{"the place of seat 12", func(p *presidenttest.Position) { p.Out = []cards.Seat{12} }, presidenttest.ErrSeats},
-		{"three places before", func(p *presidenttest.Position) { p.Before = []cards.Seat{2, 0, 1} }, presidenttest.ErrSeats},
-		{"a place before of seat 4", func(p *presidenttest.Position) {
+		{"three seats in Before", func(p *presidenttest.Position) { p.Before = []cards.Seat{2, 0, 1} }, presidenttest.ErrSeats},
+		{"seat 4 in Before", func(p *presidenttest.Position) {
 			p.Before = []cards.Seat{4, 2, 0, 1}
 		}, presidenttest.ErrSeats},
 		{"points of three seats", func(p *presidenttest.Position) { p.Points = []int{0, 0, 0} }, presidenttest.ErrSeats},
-		{"a round too many", func(p *presidenttest.Position) { p.Round = 4 }, presidenttest.ErrSeats},
+		{"a round after the last", func(p *presidenttest.Position) { p.Round = 4 }, presidenttest.ErrSeats},
 		{"a round before the first", func(p *presidenttest.Position) { p.Round = -1 }, presidenttest.ErrSeats},
 		{"reversed without revolution", func(p *presidenttest.Position) {
 			p.Reversed, p.Rules.Revolution = true, false
@@ -152,13 +152,13 @@ func TestPosition_Invalid(t *testing.T) {
 			p.Hands = parseHands(t, "3c4c5c6c/7c8c9c10c/VcDcRcAc/Vd")
 			p.Top, p.Owner = parseSet(t, "2c2d2h2s"), 3
 		}, presidenttest.ErrReversed},
-		{"reversed, and nobody has shown four cards", func(p *presidenttest.Position) {
+		{"reversed, and no seat has played four cards", func(p *presidenttest.Position) {
 			p.Hands = parseHands(t, "3c3d3h3s4c4d4h4s5c5d/5h5s6c6d6h6s7c7d7h7s/8c8d8h8s9c9d9h9s10c10d/10h10sVcVdVhVsDcDdDhDs")
 			p.Reversed = true
 		}, presidenttest.ErrReversed},
 
 		{"a card twice", func(p *presidenttest.Position) { p.Hands[1] = parseSet(t, "3c") }, nil},
-		{"fourteen cards of thirteen", func(p *presidenttest.Position) {
+		{"a hand of fourteen cards", func(p *presidenttest.Position) {
 			p.Hands = parseHands(t, "3c3d3h3s4c4d4h4s5c5d5h5s6c6d/7c/8c/9c")
 		}, nil},
 		{"all cards twice", func(p *presidenttest.Position) {
@@ -170,12 +170,12 @@ func TestPosition_Invalid(t *testing.T) {
 		{"a pass of the owner", func(p *presidenttest.Position) {
 			p.Top, p.Owner, p.Passed = parseSet(t, "3d"), 3, []cards.Seat{3}
 		}, nil},
-		{"a round with none before", func(p *presidenttest.Position) { p.Round = 2 }, nil},
-		{"a first round with one before", func(p *presidenttest.Position) {
+		{"a later round without Before", func(p *presidenttest.Position) { p.Round = 2 }, nil},
+		{"a first round with Before", func(p *presidenttest.Position) {
 			p.Round, p.Before = 1, []cards.Seat{2, 3, 0, 1}
 		}, nil},
-		{"a seat twice before", func(p *presidenttest.Position) { p.Before = []cards.Seat{2, 2, 0, 1} }, nil},
-		{"points beyond all bounds", func(p *presidenttest.Position) {
+		{"a seat twice in Before", func(p *presidenttest.Position) { p.Before = []cards.Seat{2, 2, 0, 1} }, nil},
+		{"points out of range", func(p *presidenttest.Position) {
 			p.Points = []int{math.MinInt, 0, 0, math.MinInt}
 		}, nil},
 	} {
@@ -202,7 +202,7 @@ func TestPosition_Invalid(t *testing.T) {
 	require.ErrorIs(t, err, presidenttest.ErrSeats)
 }
 
-// An error names the field, seat and card that are wrong, and no place in text that the caller never wrote.
+// An error names the field, seat and card that are wrong, and not a column of the notation, which the caller never wrote.
 func TestPosition_ErrorMessages(t *testing.T) {
 	type position = presidenttest.Position
 	for want, change := range map[string]func(*position){
@@ -236,8 +236,8 @@ func TestPosition_SkipAndPenalty(t *testing.T) {
 	require.Contains(t, s.Notation(), " 0=4d 2 x1 n 4...3 ")
 }
 
-// Every moment of play of any match can be described as a Position, and the state that it gives is the same in all that
-// is asked of it but for who has shown what, and what was exchanged.
+// Position can describe every state of the playing phase. The rebuilt state differs only in which seat played which cards,
+// and in the cards exchanged.
 func TestPosition_DescribesEveryState(t *testing.T) {
 	random := rand.New(rand.NewPCG(21, 21))
 	var list []president.Rules
@@ -255,7 +255,7 @@ func TestPosition_DescribesEveryState(t *testing.T) {
 	tried, skips, penalties := 0, 0, 0
 	for _, rules := range list {
 		record := presidenttest.Match(rules, random.IntN)
-		var before []cards.Seat // the places of the round before
+		var before []cards.Seat // the places of the previous round
 		for _, step := range replaySteps(t, record) {
 			s := step.State
 			if s.Places().Len() == s.Rules().Players {

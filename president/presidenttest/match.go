@@ -116,8 +116,8 @@ func pickSeat(seats cards.Seats, pick func(n int) int) cards.Seat {
 // detector reports whether an action, given the states before and after it, is the event being sought.
 type detector func(before, after president.State, a president.Action) bool
 
-// playRound deals a round and plays it to its end, picking each action from the legal ones that the seat's habits allow. It
-// reports whether watch, if not nil, matched any action.
+// playRound deals a round and plays it to its end, picking each action from the legal ones that the seat's strategy allows.
+// It reports whether detect, if not nil, matched any action.
 func (g *game) playRound(deal []president.Action, h strategies, detect detector) bool {
 	seen := false
 	g.deal(deal)
@@ -132,7 +132,7 @@ func (g *game) playRound(deal []president.Action, h strategies, detect detector)
 	return seen
 }
 
-// preference is a preference: it reports whether a player favors an action.
+// preference reports whether a player favors an action.
 type preference func(s president.State, a president.Action) bool
 
 // strategies lists each seat's preferences, highest priority first.
@@ -154,7 +154,7 @@ func (h *strategies) filter(s president.State, seat cards.Seat, list []president
 	return list
 }
 
-// The preferences that make up habits. Each affects either plays and passes, or returns.
+// The preferences that make up strategies.
 
 func preferPass(_ president.State, a president.Action) bool { return a.Kind() != president.KindPlay }
 
@@ -209,7 +209,7 @@ var strategyList = [...][]preference{
 	{preferWholeRank, preferSingles, preferPlay},
 }
 
-// pickStrategies picks a habit for each player.
+// pickStrategies picks a strategy for each player.
 func (g *game) pickStrategies() (h strategies) {
 	for seat := range g.rules.Players {
 		h[seat] = strategyList[cards.Pick(g.pick, len(strategyList))]
@@ -269,7 +269,7 @@ func (g *game) dealOut(h hands, rest []cards.Card) []president.Action {
 	return list
 }
 
-// dealSets deals most ranks as a set of least or more cards, each to a seat with room for it.
+// dealSets deals most ranks as a set of at least minSize cards, each to a seat with room for it.
 func (g *game) dealSets(minSize int) []president.Action {
 	n := g.rules.Players
 	var h hands

@@ -35,7 +35,7 @@ func TestGenerators_InvalidRules(t *testing.T) {
 	}
 }
 
-// Match makes every situation common, and equal answers make equal matches.
+// Match makes every situation common, and equal picks produce equal matches.
 func TestMatch_CoversEverySituation(t *testing.T) {
 	const n = 250 // for each number of players
 	random, twin := rand.New(rand.NewPCG(5, 5)), rand.New(rand.NewPCG(5, 5))

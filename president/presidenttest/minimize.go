@@ -71,7 +71,7 @@ type shrinker struct {
 	try func(match) bool
 }
 
-// replace tries another start with some of the actions, and reports whether that became the smallest match.
+// replace tries a match with the given start and the repaired actions, and reports whether it became the smallest.
 func (s *shrinker) replace(start president.State, wanted []president.Action) bool {
 	c := match{Start: start, Players: start.Rules().Players, Actions: repair(start, wanted)}
 	if len(c.Actions) > len(s.Actions) || start == s.Start && len(c.Actions) == len(s.Actions) || !s.try(c) {
@@ -172,7 +172,7 @@ func cardsOf(actions []president.Action) (set cards.Set) {
 	return set
 }
 
-// reseat gives plays and passes to other seats, and drops those for which that is Nobody.
+// reseat renumbers the seats of plays and passes. It drops all other actions, and those whose seat becomes Nobody.
 func reseat(actions []president.Action, renumber func(cards.Seat) cards.Seat) (moved []president.Action) {
 	for _, a := range actions {
 		if seat := renumber(a.Seat()); seat != cards.Nobody && a.Kind() == president.KindPlay {
@@ -184,7 +184,7 @@ func reseat(actions []president.Action, renumber func(cards.Seat) cards.Seat) (m
 	return moved
 }
 
-// removePlays deletes ever shorter runs of actions, and repairs the rest.
+// removePlays deletes runs of actions of decreasing length, and repairs the rest.
 func (s *shrinker) removePlays() {
 	for size := len(s.Actions) / 2; size > 0; size /= 2 {
 		for i := len(s.Actions) - 1 - size; i >= 0; i = min(i-size, len(s.Actions)-1-size) {
@@ -259,7 +259,7 @@ func (s *shrinker) simplifyPosition() {
 // removeSeat takes a seat out of the match. renumber maps the other seats to their new numbers.
 func (p *Position) removeSeat(removed cards.Seat, renumber func(cards.Seat) cards.Seat) {
 	n := cards.Seat(p.Rules.Players)
-	if p.Owner == removed { // the seat before it has played the set instead
+	if p.Owner == removed { // attribute the set to the previous seat
 		p.Owner = (removed + n - 1) % n
 	}
 	p.Rules.Players, p.Points, p.Turn, p.Owner = p.Rules.Players-1, nil, renumber(p.Turn), renumber(p.Owner)
@@ -288,7 +288,7 @@ func positionOf(s president.State) Position {
 	for place := p.Rules.Players; s.Places().At(place) != cards.Nobody; place-- {
 		p.Penalized = append(p.Penalized, s.Places().At(place))
 	}
-	const beforeField = 10 // roles do not tell the neutral places apart
+	const beforeField = 10 // read from the notation, because roles do not distinguish the neutral places
 	for _, digit := range strings.Trim(strings.Fields(s.Notation())[beforeField], "-") {
 		p.Before = append(p.Before, cards.Seat(digit-'0'))
 	}

@@ -31,8 +31,8 @@ func TestMinimize(t *testing.T) {
 	for _, c := range []struct {
 		kinds     []president.EventKind
 		rules     string
-		cards     int // in all hands, at most
-		maxMedian int // the median number of actions from the beginning, at most
+		cards     int // the maximum total of all hands
+		maxMedian int // the maximum median number of actions with FromBeginning
 	}{
 		{[]president.EventKind{president.Revolution}, "3x1+last", 7, 10},
 		{[]president.EventKind{president.Skipped, president.WentOut}, "3x1+last,equal=skips", 5, 50},
@@ -67,7 +67,7 @@ func TestMinimize(t *testing.T) {
 			long := presidenttest.Minimize(whole, valid, presidenttest.FromBeginning)
 			require.True(t, valid(long) && long.Start.IsZero())
 			lengths = append(lengths, len(long.Actions))
-			require.Equal(t, text, whole.Notation(), "the argument is unchanged")
+			require.Equal(t, text, whole.Notation(), "Minimize must not change its argument")
 		}
 		require.GreaterOrEqual(t, simplest, 8, c.kinds)
 		slices.Sort(lengths)

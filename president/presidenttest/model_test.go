@@ -10,7 +10,7 @@ import (
 	"github.com/cardverse/rules/president/presidenttest"
 )
 
-// A refused action changes nothing, and a clone shares nothing with its model.
+// An illegal action changes nothing, and a clone shares no memory with its model.
 func TestModel(t *testing.T) {
 	random := rand.New(rand.NewPCG(9, 9))
 	leaders := map[president.Leader]bool{}
@@ -28,7 +28,7 @@ func TestModel(t *testing.T) {
 				require.Equal(t, before, m, bad)
 			}
 			require.True(t, m.Apply(a))
-			require.Equal(t, before, twin, "the clone changed with the model")
+			require.Equal(t, before, twin, "applying an action to the model changed its clone")
 			require.True(t, twin.Apply(a))
 			require.Equal(t, m, twin)
 		}

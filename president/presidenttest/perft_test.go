@@ -20,8 +20,7 @@ var update = flag.Bool("update", false, "rewrite the tables in testdata")
 
 const perftFile = "testdata/perft.txt"
 
-// parseStart returns engine and model in the position with which a line of the tables starts, and how many of its fields
-// say so.
+// parseStart returns the state and the model for a line of perftFile, and the number of fields that describe them.
 func parseStart(t *testing.T, fields []string) (president.State, *presidenttest.Model, int) {
 	number := func(text string) int {
 		n, err := strconv.Atoi(text)
@@ -52,7 +51,7 @@ func parseStart(t *testing.T, fields []string) (president.State, *presidenttest.
 	return applyToBoth(t, s, m, record.Actions[:number(fields[3])]), m, 4
 }
 
-// compareSequences plays all sequences up to a length with engine and model side by side, as the model lists them.
+// compareSequences plays every sequence of up to depth actions that the model lists, and asserts that the engine agrees.
 func compareSequences(t *testing.T, s president.State, m *presidenttest.Model, depth int) {
 	requireAgree(t, m, s)
 	if depth == 0 {
@@ -62,14 +61,14 @@ func compareSequences(t *testing.T, s president.State, m *presidenttest.Model, d
 		next, err := s.Next(a)
 		after := m.Clone()
 		if !after.Apply(a) || err != nil {
-			require.Fail(t, "refused", "%v at %s: %v", a, s.Notation(), err)
+			require.Fail(t, "a legal action was rejected", "%v at %s: %v", a, s.Notation(), err)
 		}
 		compareSequences(t, next, after, depth-1)
 	}
 }
 
-// The engine counts what the tables say: up to a million sequences, or the longest there are. As long as there are few,
-// it equals the model at every state.
+// Perft returns the counts in perftFile, which end at the first depth with a million sequences or at the end of the round.
+// The engine also agrees with the model in every state, to the greatest depth that has at most maxNodes nodes in total.
 func TestPerft(t *testing.T) {
 	data, err := os.ReadFile(perftFile)
 	require.NoError(t, err)
@@ -86,7 +85,7 @@ func TestPerft(t *testing.T) {
 		s, m, width := parseStart(t, fields)
 		counts := strings.Join(fields[:width], " ")
 		t.Run(counts, func(t *testing.T) {
-			compareDepth := 0 // the longest length to walk
+			compareDepth := 0
 			for depth, n, sum := 0, uint64(1), uint64(0); n < 1_000_000; depth++ {
 				if n = presidenttest.Perft(s, depth); n == 0 {
 					break
@@ -108,7 +107,7 @@ func TestPerft(t *testing.T) {
 	}
 }
 
-// What is not counted: less than nothing, deals, and what would follow the end of a round.
+// Perft counts nothing for a negative depth, for deals, or after the end of a round.
 func TestPerft_EdgeCases(t *testing.T) {
 	start, err := president.New(president.Default(3))
 	require.NoError(t, err)
@@ -118,8 +117,8 @@ func TestPerft_EdgeCases(t *testing.T) {
 			require.Equal(t, want, presidenttest.PerftPlays(s, depth-1))
 		}
 	}
-	// Seat 0 goes out. Seat 1 ends the round, in the last round or before; or it passes, seat 2 has to, and seat 1
-	// leads its last card.
+	// Seat 0 goes out. Seat 1 then ends the round at once; or it passes, seat 2 must pass, and seat 1 leads its last card.
+	// The counts are the same whether or not another round follows.
 	for rounds := 1; rounds <= 2; rounds++ {
 		s, err := presidenttest.Late(president.Rules{Players: 3, Rounds: rounds}, parseHands(t, "Rc/Ac/3c3d"), 0)
 		require.NoError(t, err)
@@ -127,7 +126,7 @@ func TestPerft_EdgeCases(t *testing.T) {
 			require.Equal(t, want, presidenttest.Perft(s, depth))
 		}
 	}
-	// Three cards of a rank: three singles, three pairs and a triple to lead; one of each in the short list.
+	// Three cards of a rank: three singles, three pairs and a triple to lead. PerftPlays counts one of each size.
 	s, err := presidenttest.Late(president.Default(3), parseHands(t, "RcRdRh/Ac/3c3d"), 0)
 	require.NoError(t, err)
 	require.Equal(t, uint64(7), presidenttest.Perft(s, 1))

@@ -9,11 +9,11 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// A round that is steered has its situation, whatever is picked: with every number of players, in the first round and
-// after an exchange, whoever leads. So Situated needs no luck.
+// A plan produces its situation for any picks, number of players and leader, both in the first round and after an
+// exchange. This is why Situated cannot fail under the official rules.
 func TestPlan_ForcesSituation(t *testing.T) {
 	for _, situation := range Situations() {
-		if situation == TiesAmongBest || situation == GiftsComeBack { // matters of the deal and of one choice
+		if situation == TiesAmongBest || situation == GiftsComeBack { // these need no plan
 			continue
 		}
 		covered := map[[3]int]bool{} // players, leader rule and round

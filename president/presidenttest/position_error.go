@@ -14,7 +14,7 @@ import (
 // positionError describes an invalid Position in terms of its fields.
 type positionError struct {
 	problem string
-	cause   error // ErrSeats or a *president.ParseError, whose texts would mislead
+	cause   error // ErrSeats or a *president.ParseError, whose own messages do not name the fields
 }
 
 func (e *positionError) Error() string { return "presidenttest: invalid Position: " + e.problem }
@@ -53,7 +53,8 @@ func (p Position) outOfRange() string {
 	return ""
 }
 
-// explain explains why the notation of a position, whose fields are in range, was rejected.
+// explain converts the parse error for a position's notation into an error that names its fields. All fields must be in
+// range.
 func (p Position) explain(err error) error {
 	problem := cmp.Or(p.cardProblem(), p.seatProblem())
 	if parse, ok := errors.AsType[*president.ParseError](err); ok && problem == "" {
@@ -67,12 +68,13 @@ func (p Position) explain(err error) error {
 	return &positionError{problem, err}
 }
 
-// clauseFields names the fields that the invariants of a clause are about.
+// clauseFields maps a clause to the Position fields that its invariants constrain.
 var clauseFields = map[string]string{
 	"P4": "Turn", "P5": "Turn and Before", "P8": "Turn, Owner and Passed", "P9": "Passed", "P13": "Reversed", "P17": "Out and Penalized",
 	"P19": "Before", "P20": "Points", "H1": "Hands and Turn", "H3": "Skipped", "H4": "Top",
 }
 
+// cardProblem describes the first inconsistency in Hands and Top, or returns "".
 func (p Position) cardProblem() string {
 	holders := 0
 	for seat, hand := range p.Hands {
@@ -104,6 +106,7 @@ func (p Position) cardProblem() string {
 	return ""
 }
 
+// seatProblem describes the first inconsistency in the round and the lists of seats, or returns "".
 func (p Position) seatProblem() string {
 	waiting, placed := slices.Concat(p.Passed, p.Skipped), slices.Concat(p.out(), p.Penalized)
 	switch {

@@ -10,7 +10,7 @@ import (
 	"github.com/cardverse/rules/president/presidenttest"
 )
 
-// Whatever picks, the rules are valid; all options come, and the sheet's rules as often as house rules.
+// Rules returns valid rules for any pick function, generates every option, and uses house rules about half of the time.
 func TestRules(t *testing.T) {
 	for _, picker := range pickers() {
 		require.NoError(t, presidenttest.Rules(picker.pick).Validate(), picker.name)

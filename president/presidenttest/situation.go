@@ -133,7 +133,7 @@ func (g *game) playSituation(situation Situation) {
 		g.playRound(g.biasedDeal(), h, nil)
 		return
 	}
-	preferFollow := cards.Pick(g.pick, 2) == 1 // prefer going out by following a set
+	preferFollow := cards.Pick(g.pick, 2) == 1 // go out by following a set, not by leading
 	detect := func(before, after president.State, a president.Action) bool {
 		top, _ := before.Top()
 		return situation.occurs(before, after, a) && (top != 0 || !preferFollow || !situation.isOutOnSet())
@@ -287,9 +287,9 @@ func (p *plan) follows(s president.State, a president.Action) bool {
 	top, _ := s.Top()
 	held := reserved & s.Hand(seat)
 	switch p.situation {
-	case Revolution, CounterRevolution, FourOfAKind: // the fours at once, then anything
+	case Revolution, CounterRevolution, FourOfAKind: // play the set of four first, then anything
 		return a.Cards() == reserved || held == 0
-	case ReversedExchange: // the four at once, and no other
+	case ReversedExchange: // play the set of four first, and no other set of four
 		return a.Cards() == reserved || held == 0 && a.Cards().Len() != 4
 	}
 	twoReserved := p.situation == LeadAfterWinnerOut || p.situation == OutOnAnswer

@@ -10,7 +10,7 @@ import (
 	"github.com/cardverse/rules/president/presidenttest"
 )
 
-// wantError returns the error that is due if the rules do not allow a situation.
+// wantError returns the error expected from Situated if the rules exclude a situation, or nil.
 func wantError(r president.Rules, situation presidenttest.Situation) error {
 	switch situation {
 	case presidenttest.Revolution, presidenttest.CounterRevolution:
@@ -33,7 +33,7 @@ func wantError(r president.Rules, situation presidenttest.Situation) error {
 }
 
 // Situated produces every situation under all official rules that allow it, and returns the documented error under the
-// others. The random source is tried under all of them, and each constant source under some with revolution.
+// others. The random picker is tried under all of them, and each constant one under some with revolution.
 func TestSituated(t *testing.T) {
 	for _, situation := range presidenttest.Situations() {
 		t.Run(situation.String(), func(t *testing.T) {
@@ -63,7 +63,7 @@ func TestSituated(t *testing.T) {
 	}
 }
 
-// By house rules a situation comes up, too, or the error says that it does not; most often it does.
+// Under house rules, Situated produces the situation in most cases, and returns ErrHouse in the others.
 func TestSituated_HouseRules(t *testing.T) {
 	random := rand.New(rand.NewPCG(12, 12))
 	found, tried := 0, 0
@@ -88,7 +88,7 @@ func TestSituated_HouseRules(t *testing.T) {
 	require.Greater(t, found, tried*3/4)
 }
 
-// No two matches with a situation are the same.
+// Situated generates a different match on each call.
 func TestSituated_Variety(t *testing.T) {
 	const n = 60
 	for _, situation := range presidenttest.Situations() {

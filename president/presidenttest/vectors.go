@@ -29,7 +29,7 @@ func Vectors(n int, rules func(president.Rules) president.Rules, pick func(n int
 		}
 		for range 3 {
 			v, found := covered.takeVector(r)
-			if !found { // start over, so that a long file keeps coming back to the rare pairs
+			if !found { // start over, so that a long file covers the rare pairs repeatedly
 				*covered = pairs{}
 				v, _ = covered.takeVector(r)
 			}
@@ -43,7 +43,7 @@ func Vectors(n int, rules func(president.Rules) president.Rules, pick func(n int
 	return conformance.Generate(list[:n])
 }
 
-// takeVector finds the action of a match that has the most pairs of effects that p lacks, and adds them to p.
+// takeVector returns the action of a match that has the most pairs of effects missing from p, and adds them to p.
 func (p *pairs) takeVector(r president.Record) (v vector, found bool) {
 	var best effects
 	before, _ := president.New(r.Rules)
