@@ -78,6 +78,19 @@ func ValidName(name string) bool {
 	return true
 }
 
+// Warnings describes the custom tags that look like a misspelled Status, Start-Position or Start-Counters tag, such as
+// [status "resigned 1"]. They have no effect, so a program that loads hand-edited records should show the warnings.
+func (t Tags) Warnings() (warnings []string) {
+	for _, tag := range t.Extra {
+		for _, standard := range [...]string{"Status", "Start-Position", "Start-Counters"} {
+			if strings.EqualFold(strings.ReplaceAll(tag.Name, "_", ""), strings.ReplaceAll(standard, "-", "")) {
+				warnings = append(warnings, "the tag "+tag.Name+" is a custom tag and has no effect; the standard tag is spelled "+standard)
+			}
+		}
+	}
+	return warnings
+}
+
 // Clone returns a copy of the tags that shares no memory with them.
 func (t Tags) Clone() Tags {
 	t.Players = slices.Clone(t.Players)

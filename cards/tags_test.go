@@ -96,3 +96,12 @@ func TestTagsClone(t *testing.T) {
 	require.Empty(t, tags.Players[:3][2], "nothing is written behind the end of the original")
 	require.Equal(t, cards.Tags{}, cards.Tags{}.Clone(), "nil stays nil")
 }
+
+func TestTagsWarnings(t *testing.T) {
+	tags := cards.Tags{Extra: []cards.Tag{{Name: "status"}, {Name: "Start"}, {Name: "StartPosition"}, {Name: "start_counters"}}}
+	require.Equal(t, []string{
+		"the tag status is a custom tag and has no effect; the standard tag is spelled Status",
+		"the tag StartPosition is a custom tag and has no effect; the standard tag is spelled Start-Position",
+		"the tag start_counters is a custom tag and has no effect; the standard tag is spelled Start-Counters",
+	}, tags.Warnings())
+}

@@ -9,7 +9,7 @@ import (
 // same seat, so a client needs only one full view and then the much smaller observations.
 //
 // Pass all observations of one or more actions, as Host.Observations returns them. If they cannot follow v, Advance
-// returns v and [game.ErrObservation]. Observations carry no index, so a gap can go unnoticed: count them as well.
+// returns v and [game.ErrObservation]. Observations carry no index, so a gap can go unnoticed; [Client] detects it.
 func (v View) Advance(observations ...Observation) (View, error) {
 	next, err := v, error(nil)
 	for next, err = range game.Views(v, observations, View.simulate) {

@@ -11,27 +11,28 @@ import (
 // server holds the server-side state of a match.
 type server struct{ match *core7.Host }
 
-// submit handles a player's message. The seat comes from the server's authentication, not from the message. The
-// per-seat sequence number makes retries idempotent.
-func (s server) submit(seat cards.Seat, made int, message string) error {
-	var action core7.Action
-	if err := json.Unmarshal([]byte(message), &action); err != nil {
-		return err
-	}
-	_, err := s.match.Submit(seat, made, action)
+// submit handles a player's typed move. The seat comes from the server's authentication, not from the message. The
+// per-seat sequence number makes retries idempotent. For an action in JSON, decode it and call Submit instead.
+func (s server) submit(seat cards.Seat, made int, text string) error {
+	_, err := s.match.SubmitText(seat, made, text)
 	return err
 }
 
-// news returns the update for a player who already has the given number of observations (0 when joining).
-func (s server) news(seat cards.Seat, seen int) ([]byte, error) {
-	return json.Marshal(map[string]any{
-		"made":         s.match.Made(seat), // the sequence number for the next action
-		"observations": s.match.Observations(seat, seen),
-		"view":         s.match.View(seat), // includes the legal actions
-	})
+// poll brings a seat's client up to date, and returns the message that crossed the network.
+func (s server) poll(seat cards.Seat, client *core7.Client) (string, error) {
+	message, err := json.Marshal(s.match.Update(seat, client.Cursor)) // on the server
+	if err != nil {
+		return "", err
+	}
+	var update core7.Update // on the client
+	if err := json.Unmarshal(message, &update); err != nil {
+		return "", err
+	}
+	*client, err = client.Apply(update)
+	return string(message), err
 }
 
-// A minimal server: players join, submit actions and reconnect.
+// A minimal server: players type moves and retry them, and a client follows the match.
 func Example_table() {
 	match, err := core7.NewHost(core7.Default())
 	if err != nil {
@@ -39,24 +40,30 @@ func Example_table() {
 		return
 	}
 	s := server{match}
+	var client core7.Client
+	if _, err := s.poll(1, &client); err != nil { // seat 1 joins and receives its whole view
+		fmt.Println(err)
+		return
+	}
 	for _, m := range []struct {
 		seat cards.Seat
-		made int
+		made int // a real client sends its Client.Made
 		text string
 	}{
-		{0, 0, `{"type":"choose","seat":0,"hand":["red","red","red","green","blue","gray","gray"]}`},
-		{1, 0, `{"type":"choose","seat":1,"hand":["red","green","green","blue","blue","blue","gray"]}`},
-		{0, 1, `{"type":"lock","seat":0,"color":"red"}`},
-		{0, 1, `{"type":"lock","seat":0,"color":"red"}`}, // a retry after a lost response
-		{0, 1, `{"type":"lock","seat":0,"color":"gray"}`},
-		{0, 2, `{"type":"lock","seat":0,"color":"gray"}`},
-		{0, 2, `{"type":"lock","seat":1,"color":"gray"}`},
-		{1, 1, `{"type":"lock","seat":1,"color":"green"}`}, // not stale: sequence numbers are per seat
+		{0, 0, "RRRGBXX"},
+		{1, 0, "red, 2 green, 3 blue, gray"},
+		{0, 1, "red"},
+		{0, 1, "red"}, // a retry after a lost response
+		{0, 1, "gray"},
+		{0, 2, "gray"},
+		{1, 1, "pink"},
+		{1, 1, "green"}, // not stale: sequence numbers are per seat
 	} {
 		fmt.Println(m.seat, m.made, s.submit(m.seat, m.made, m.text))
 	}
-	back, err := s.news(1, 3) // seat 1 reconnects with three observations
-	fmt.Println(string(back), err)
+	fmt.Println(s.match.Terminate(cards.Termination{Cause: cards.Canceled}))
+	fmt.Println(s.poll(1, &client))
+	fmt.Println(client.View == s.match.View(1), client.Made, client.Termination)
 	// Output:
 	// 0 0 <nil>
 	// 1 0 <nil>
@@ -64,7 +71,9 @@ func Example_table() {
 	// 0 1 <nil>
 	// 0 1 game: the sequence number was already used
 	// 0 2 core7: that seat has already locked a card (0:lock=X), C4; to act: 1
-	// 0 2 game: the action is not for your seat
+	// 1 1 line 1, column 1: "pink" is not a color: write red, green, blue or gray, or the letters R, G, B and X (unknown_value)
 	// 1 1 <nil>
-	// {"made":2,"observations":[{"v":1,"type":"locked","seat":1,"color":"green"},{"v":1,"type":"revealed","round":1,"played":["red","green"],"winner":0}],"view":{"v":1,"game":"core7","rules":{"cycle":"red-green-blue"},"seat":1,"phase":"discarding","hand":["red","green","blue","blue","blue","gray"],"counts":[6,6],"chosen":[true,true],"locked":[false,false],"wins":[1,0],"rounds":[{"played":["red","green"],"winner":0}],"pending":[1],"legal":[{"type":"discard","seat":1,"color":"red"},{"type":"discard","seat":1,"color":"green"},{"type":"discard","seat":1,"color":"blue"},{"type":"discard","seat":1,"color":"gray"}]}} <nil>
+	// <nil>
+	// {"v":1,"from":"1.0.1ur1vtbs4ksju","cursor":"2.5.kysz4foesux3","made":2,"termination":{"cause":"canceled"},"observations":[{"v":1,"type":"chosen","seat":0},{"v":1,"type":"chosen","seat":1,"hand":["red","green","green","blue","blue","blue","gray"]},{"v":1,"type":"locked","seat":0},{"v":1,"type":"locked","seat":1,"color":"green"},{"v":1,"type":"revealed","round":1,"played":["red","green"],"winner":0}]} <nil>
+	// true 2 canceled
 }

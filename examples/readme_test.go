@@ -48,9 +48,10 @@ func TestPlay(t *testing.T) {
 	text := goCommand(t, strings.Repeat("x\n1\n", 300), "run", "./examples/play")
 	require.Contains(t, text, "You are Ann. V, D and R are jack, queen and king.")
 	require.Contains(t, text, "Ann plays ")
-	require.Contains(t, text, "Enter a number from the list.\n")
+	require.Contains(t, text, `"x" is not a card or a rank`)
+	require.Contains(t, text, "Enter a number from the list, or a move.\n")
 	require.Regexp(t, `wins the match with 4 points\.\n$`, text)
-	require.Regexp(t, `(wins the match|draw).*\n$`, goCommand(t, strings.Repeat("1\n", 30), "run", "./examples/play", "core7"))
+	require.Regexp(t, `(wins the match|draw).*\n$`, goCommand(t, "7 gray\n"+strings.Repeat("gray\n", 30), "run", "./examples/play", "core7"))
 }
 
 // TestLinks checks that the relative links of all Markdown files lead to existing files and headings.

@@ -15,14 +15,10 @@ type server struct {
 	pick  func(n int) int // for the deals; must be secret and unbiased
 }
 
-// submit handles a player's message. The seat comes from the server's authentication, not from the message. The
-// per-seat sequence number makes retries idempotent.
-func (s server) submit(seat cards.Seat, made int, message string) error {
-	var action president.Action
-	if err := json.Unmarshal([]byte(message), &action); err != nil {
-		return err
-	}
-	if _, err := s.match.Submit(seat, made, action); err != nil {
+// submit handles a player's typed move. The seat comes from the server's authentication, not from the message. The
+// per-seat sequence number makes retries idempotent. For an action in JSON, decode it and call Submit instead.
+func (s server) submit(seat cards.Seat, made int, text string) error {
+	if _, err := s.match.SubmitText(seat, made, text); err != nil {
 		return err
 	}
 	return s.deal()
@@ -34,16 +30,21 @@ func (s server) deal() error {
 	return err
 }
 
-// news returns the update for a player who already has the given number of observations (0 when joining).
-func (s server) news(seat cards.Seat, seen int) ([]byte, error) {
-	return json.Marshal(map[string]any{
-		"made":         s.match.Made(seat), // the sequence number for the next action
-		"observations": s.match.Observations(seat, seen),
-		"view":         s.match.View(seat), // includes the legal actions
-	})
+// poll brings a seat's client up to date, and returns the message that crossed the network.
+func (s server) poll(seat cards.Seat, client *president.Client) (string, error) {
+	message, err := json.Marshal(s.match.Update(seat, client.Cursor)) // on the server
+	if err != nil {
+		return "", err
+	}
+	var update president.Update // on the client
+	if err := json.Unmarshal(message, &update); err != nil {
+		return "", err
+	}
+	*client, err = client.Apply(update)
+	return string(message), err
 }
 
-// A minimal server: players join, submit actions and reconnect.
+// A minimal server: players type moves and retry them, and a client follows the match.
 func Example_table() {
 	match, err := president.NewHost(president.Default(3))
 	if err != nil {
@@ -55,28 +56,38 @@ func Example_table() {
 		fmt.Println(err)
 		return
 	}
+	var client president.Client
+	if _, err := s.poll(1, &client); err != nil { // seat 1 joins and receives its whole view
+		fmt.Println(err)
+		return
+	}
 	for _, m := range []struct {
 		seat cards.Seat
-		made int
+		made int // a real client sends its Client.Made
 		text string
 	}{
-		{0, 0, `{"type":"play","seat":0,"cards":["Vd","Vh"]}`},
-		{0, 0, `{"type":"play","seat":0,"cards":["Vd","Vh"]}`}, // a retry after a lost response
-		{0, 0, `{"type":"pass","seat":0}`},
-		{0, 1, `{"type":"pass","seat":1}`},
-		{2, 0, `{"type":"pass","seat":2}`},
-		{1, 0, `{"type":"pass","seat":1}`},
+		{0, 0, "j j"},
+		{0, 0, "j j"}, // a retry after a lost response: the jacks are gone, but it succeeds
+		{0, 0, "pass"},
+		{2, 0, "pass"},
+		{1, 0, "5 5"},
+		{1, 0, "aces"},
+		{1, 0, "Ac, Ad"},
 	} {
 		fmt.Println(m.seat, m.made, s.submit(m.seat, m.made, m.text))
 	}
-	back, err := s.news(1, 4) // seat 1 reconnects with four observations
-	fmt.Println(string(back), err)
+	fmt.Println(s.match.Terminate(cards.Termination{Cause: cards.Canceled}))
+	fmt.Println(s.poll(1, &client))
+	fmt.Println(client.View == s.match.View(1), client.Made, client.Termination)
 	// Output:
 	// 0 0 <nil>
 	// 0 0 <nil>
 	// 0 0 game: the sequence number was already used
-	// 0 1 game: the action is not for your seat
 	// 2 0 president: it is another seat's turn (2:pass), P8; to act: 1
+	// 1 0 president: the play is weaker than the last set in the current rank order (1:play=5d5h), P8; to act: 1
+	// 1 0 line 1, column 1: "aces" is not a card or a rank: write a move as 5c 5d, 5 5, K or pass (unknown_value)
 	// 1 0 <nil>
-	// {"made":1,"observations":[{"v":1,"type":"played","seat":0,"cards":["Vd","Vh"],"count":2},{"v":1,"type":"passed","seat":1}],"view":{"v":1,"game":"president","rules":{"players":3,"rounds":1,"revolution":true,"leader":"last"},"seat":1,"phase":"playing","round":1,"hand":["3c","3h","4h","5d","5h","6d","6h","7d","7s","8s","9d","10h","Vc","Vs","Dc","Ac","Ad"],"counts":[16,17,17],"shown":[["Vd","Vh"],[],[]],"top":{"seat":0,"cards":["Vd","Vh"]},"turn":2,"passed":[1],"reversed":false,"places":[],"previous":[],"roles":["none","none","none"],"points":[0,0,0],"gave":[],"got":[],"pending":[2],"legal":[]}} <nil>
+	// <nil>
+	// {"v":1,"from":"1.4.6woqzkji04o0","cursor":"2.6.kgncd1f7a1d5","made":1,"termination":{"cause":"canceled"},"observations":[{"v":1,"type":"played","seat":0,"cards":["Vd","Vh"],"count":2},{"v":1,"type":"played","seat":1,"cards":["Ac","Ad"],"count":2}]} <nil>
+	// true 1 canceled
 }

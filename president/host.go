@@ -9,19 +9,28 @@ import (
 // Host runs one match, recording its actions and each seat's observations. [NewHost] starts a match, [Record.Host]
 // resumes one, and [RecordOf] returns its record. See [game.Host] for the methods, chiefly:
 //
-//	Pending()                   the seats that may act; empty when the match is over
-//	Submit(seat, made, action)  applies a player's action; idempotent, so it is safe to retry
-//	Apply(action)               applies an action from trusted code, such as a bot
-//	View(seat)                  the current position, redacted for the seat
-//	Observations(seat, from)    the seat's observations, starting at an index
-//	Terminate(termination)      stops the match on a resignation, timeout or abandonment
-//	SetTags(tags)               sets the record's metadata
+//	Pending()                     the seats that may act; empty when the match is over
+//	Submit(seat, made, action)    applies a player's action; idempotent, so it is safe to retry
+//	SubmitText(seat, made, text)  the same for a typed move; see View.ParseMove
+//	Apply(action)                 applies an action from trusted code, such as a bot
+//	Update(seat, cursor)          the message that brings the seat's Client up to date
+//	View(seat)                    the current position, redacted for the seat
+//	Observations(seat, from)      the seat's observations, starting at an index
+//	Terminate(termination)        stops the match on a resignation, timeout, abandonment or cancellation
+//	SetTags(tags)                 sets the record's metadata
 //
 // The argument made is a per-seat sequence number; a retry must repeat the same number and action. The caller deals
 // each round with host.Apply(host.State().Shuffled(pick)...).
 //
-// A Host contains every hidden card. Send players only their View and Observations, as the Table example does.
+// A Host contains every hidden card. Send each player only an [Update], as the Table example does.
 type Host = game.Host[State, View, Action, Event, Observation]
+
+// Client is one seat's copy of a match on a server: its View, its sequence number Made, any Termination, and the Cursor
+// to pass to Host.Update. Start with the zero Client. See [game.Client].
+type Client = game.Client[View, Observation]
+
+// Update is the message that Host.Update returns and Client.Apply applies. See [game.Update].
+type Update = game.Update[View, Observation]
 
 // NewHost starts a match. It returns the same errors as [New].
 func NewHost(r Rules) (*Host, error) {

@@ -73,6 +73,9 @@ func recordRoundTrip(t *rapid.T) {
 	requireRestorable(t, host)
 
 	end := cards.Termination{Cause: []cards.Cause{cards.Resigned, cards.TimedOut, cards.Abandoned}[pick(3)], Seat: cards.Seat(pick(record.Rules.Players))}
+	if pick(4) == 0 {
+		end = cards.Termination{Cause: cards.Canceled}
+	}
 	if host.Pending() == 0 {
 		require.Equal(t, cardgame.ErrEnded, host.Terminate(end))
 	} else {

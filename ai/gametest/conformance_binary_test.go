@@ -54,6 +54,7 @@ func (c *loadCases) binary(over string) {
 		{cards.CodeSyntax, "invalid UTF-8", "Strings are text.", head + "\x04\x11\xff\x00" + noActions},
 		{cards.CodeRange, "termination by an absent seat", "Tags are validated.", head + "\x10\x0b\x09" + noActions},
 		{cards.CodeRange, "early end with a seat", "Its seat must be 0.", head + "\x10\x0e\x01" + noActions},
+		{cards.CodeRange, "cancellation with a seat", "Its seat must be 0.", head + "\x10" + literal("canceled") + "\x01" + noActions},
 		{cards.CodeState, "finished and terminated", "They exclude each other.", head + "\x11\x0b\x00" + noActions},
 		{cards.CodeRange, "comment on an absent action", "Comments are validated.", head + "\x80\x01\x01\x00\x11a" + noActions},
 		{cards.CodeRange, "too many actions", "The limit is the same in every format.", head + "\x00\xff\x7f\x00"},

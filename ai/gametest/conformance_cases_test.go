@@ -144,12 +144,18 @@ func (c *loadCases) terminations(start, over, first fragment) {
 	for i, cause := range []string{"resigned", "timeout", "abandoned"} {
 		c.both(loads, cause, "The position is unchanged, but the match accepts no action.", start, stop(cause, i%c.seats), first)
 	}
+	canceled := fragment{text: `[Status "canceled"]`, tag: `"termination":{"cause":"canceled"}`}
+	c.both(loads, "canceled", "It names no seat, and the position is unchanged.", start, canceled, first)
+	c.both(loads, "cancellation of a new match", "It is allowed before the first action.", canceled)
+	c.both(breaks, "cancellation after the end", "A match that is over cannot be terminated.", over, canceled)
+	c.text(cards.CodeUnknown, "cancellation with a seat", "It has no seat.", stop("canceled", 0))
+	c.json(cards.CodeMember, "cancellation with a seat", "It has no seat.", stop("canceled", 0))
 	c.both(loads, "start at the end", "A finished match needs no action.", over, finished)
 	c.both(breaks, "resignation after the end", "A match that is over cannot be terminated.", over, stop("resigned", 0))
 	c.both(breaks, "early end during play", "The game does not allow it.", start, early, first)
 	c.both(breaks, "early end of a new match", "There is no result yet.", early)
 	c.both(cards.CodeRange, "termination by an absent seat", "The seat must be in the match.", stop("timeout", c.seats))
-	c.both(cards.CodeUnknown, "unknown cause", "There are four causes.", stop("bored", 0))
+	c.both(cards.CodeUnknown, "unknown cause", "There are five causes.", stop("bored", 0))
 	c.text(parses, "cause in upper case", "Text ignores case.", stop("RESIGNED", 1))
 	c.json(cards.CodeUnknown, "cause in upper case", "JSON is case-sensitive.", stop("RESIGNED", 1))
 	c.json(cards.CodeUnknown, "empty cause", "Omit the termination instead.", stop("", 0))

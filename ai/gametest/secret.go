@@ -14,11 +14,12 @@ import (
 	"text/template"
 
 	"github.com/cardverse/rules/cards"
+	"github.com/cardverse/rules/cards/game"
 )
 
 // Alike asserts non-interference: that seat cannot distinguish matches a and b.
-// Its views, legal actions, error messages, observations and transcript must be
-// identical throughout. The caller supplies matches that differ only in
+// Its views, legal actions, error messages, observations, updates and transcript
+// must be identical throughout. The caller supplies matches that differ only in
 // information hidden from seat.
 func (g Game[S, V, A, E, O]) Alike(t T, seat cards.Seat, a, b Match[S, A]) {
 	t.Helper()
@@ -48,11 +49,27 @@ func (g Game[S, V, A, E, O]) Alike(t T, seat cards.Seat, a, b Match[S, A]) {
 		}
 		s, u = next, other
 	}
+	if one, other := g.updates(a, seat), g.updates(b, seat); !reflect.DeepEqual(one, other) {
+		t.Fatalf("information leak: the updates of seat %v differ: %v and %v", seat, one, other)
+		return
+	}
 	if g.Told != nil {
 		if told, other := written(g.Told(a, seat)), written(g.Told(b, seat)); told != other {
 			t.Fatalf("information leak: the transcripts of seat %v differ: %s and %s", seat, told, other)
 		}
 	}
+}
+
+// updates returns a seat's updates during a match: the first, one after each action, then one for a client that missed most of
+// them. Their cursors contain the hashes by which a Host detects divergence.
+func (g Game[S, V, A, E, O]) updates(m Match[S, A], seat cards.Seat) (list []game.Update[V, O]) {
+	host := game.NewHost(m.Start, m.Players)
+	list = append(list, host.Update(seat, ""))
+	for _, a := range m.Actions {
+		host.Apply(a) // Alike has checked it
+		list = append(list, host.Update(seat, list[len(list)-1].Cursor))
+	}
+	return append(list, host.Update(seat, list[len(list)/4].Cursor))
 }
 
 // differs describes how a seat can distinguish two positions, or returns "" if it cannot.

@@ -12,7 +12,8 @@
 //	match.Apply(match.State().Shuffled(pick)...)     // deal
 //	match.Apply(action)                              // a trusted action, such as a bot's
 //	match.Submit(seat, made, action)                 // a client's action; safe to retry
-//	match.View(seat), match.Observations(seat, from) // send these to a player
+//	match.SubmitText(seat, made, "5 5")              // the same for a typed move
+//	match.Update(seat, cursor)                       // send this to a player; see Client
 //	president.RecordOf(match)                        // store this; Record.Host resumes it
 //
 // The Table examples in both games are small servers. To run bots on a Host,

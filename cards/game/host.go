@@ -12,10 +12,10 @@ import (
 // the actions of players, bots and the chance seat.
 //
 // A Host contains every hidden card, so keep it on the server and send players
-// their [Host.View] and [Host.Observations]. To prevent leaks, it prints as the
+// a [Host.Update]. To prevent leaks, it prints as the
 // spectator's view, and marshaling it as JSON or XML fails.
 //
-// A Host is not safe for concurrent use without a lock: Apply, Submit,
+// A Host is not safe for concurrent use without a lock: Apply, Submit, SubmitText,
 // Terminate, CountFrom, SetTags and SetComment need exclusive access. The other
 // methods only read and may run concurrently with each other.
 //
@@ -30,6 +30,8 @@ type match[S State[S, V, A, E], V View[A], A Action, E Event[O], O any] struct {
 	seen    []int   // for each action, the observations before it
 	made    [][]int // for each seat, which actions are its own
 	past    [][]O   // for each seat, then for spectators, what it has observed
+
+	checkpoints []S // the state after every checkpointInterval actions
 
 	start       S
 	prior       cards.Counters // set by CountFrom
@@ -110,7 +112,7 @@ func (h *Host[S, V, A, E, O]) Apply(actions ...A) ([]E, error) {
 	return happened, nil
 }
 
-// remember records an action that followed the given number of observations.
+// remember records an action that followed the given number of observations and led to m.state.
 func (m *match[S, V, A, E, O]) remember(a A, seen int) {
 	m.seen = append(m.seen, seen)
 	if by := a.By(); m.sits(by) {
@@ -120,6 +122,27 @@ func (m *match[S, V, A, E, O]) remember(a A, seen int) {
 		m.made[by] = append(m.made[by], len(m.actions))
 	}
 	m.actions = append(m.actions, a)
+	if len(m.actions)%checkpointInterval == 0 {
+		m.checkpoints = append(m.checkpoints, m.state)
+	}
+}
+
+// checkpointInterval bounds the number of actions that stateAfter replays.
+const checkpointInterval = 256
+
+// stateAfter returns the state after the first n actions, before any termination.
+func (m *match[S, V, A, E, O]) stateAfter(n int) S {
+	if n == len(m.actions) && !m.terminated() {
+		return m.state
+	}
+	state, i := m.start, n/checkpointInterval
+	if i > 0 {
+		state = m.checkpoints[i-1]
+	}
+	for _, a := range m.actions[i*checkpointInterval : n] {
+		state, _ = state.Next(a) // it was legal when it was applied
+	}
+	return state
 }
 
 // observe appends events to each seat's observations.
@@ -207,22 +230,36 @@ func (h *Host[S, V, A, E, O]) Check(seat cards.Seat, made int, a A) (Receipt, er
 	if !m.sits(seat) || a.By() != seat {
 		return Receipt{}, ErrSeat
 	}
-	own, before := m.made[seat], m.prior.Made[seat]
-	switch n := made - before; {
-	case made < before || n < len(own) && m.actions[own[n]] != a:
+	index, err := m.findMove(seat, made)
+	switch {
+	case err != nil:
+		return Receipt{}, err
+	case index < len(m.actions) && m.actions[index] != a:
 		return Receipt{}, ErrStale
-	case n < len(own):
-		return Receipt{own[n], m.prior.Observed + m.seen[own[n]], true}, nil
-	case m.terminated():
-		return Receipt{}, ErrEnded
-	case n > len(own):
-		return Receipt{}, ErrAhead
+	case index < len(m.actions):
+		return Receipt{index, m.prior.Observed + m.seen[index], true}, nil
 	}
 	if _, err := m.state.Next(a); err != nil {
 		_, _, err = m.state.Apply(a) // Apply's error has more detail
 		return Receipt{}, err
 	}
 	return Receipt{Action: len(m.actions), Seen: h.Observed()}, nil
+}
+
+// findMove returns the index of a player's action with the given sequence number, or len(m.actions) if it is the next.
+func (m *match[S, V, A, E, O]) findMove(seat cards.Seat, made int) (int, error) {
+	own, before := m.made[seat], m.prior.Made[seat]
+	switch n := made - before; {
+	case made < before:
+		return 0, ErrStale
+	case n < len(own):
+		return own[n], nil
+	case m.terminated():
+		return 0, ErrEnded
+	case n > len(own):
+		return 0, ErrAhead
+	}
+	return len(m.actions), nil
 }
 
 // Players returns the number of players.
@@ -253,7 +290,8 @@ func (h *Host[S, V, A, E, O]) Observed() int {
 
 // Observations returns seat's observations, oldest first, starting at index
 // from. An unknown seat is treated as a spectator. After [Host.CountFrom],
-// indexes include the earlier observations, which are not available.
+// indexes include the earlier observations, which are not available, so the
+// result may start later than from. To keep a client in sync, use [Host.Update].
 //
 // It does not allocate. The slice stays valid after later actions and must not
 // be modified.

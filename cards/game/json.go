@@ -1,11 +1,13 @@
 package game
 
 import (
+	"cmp"
 	"encoding/xml"
 	"errors"
 	"fmt"
 
 	"github.com/cardverse/rules/cards"
+	"github.com/cardverse/rules/cards/notation"
 	"github.com/cardverse/rules/cards/wire"
 )
 
@@ -53,4 +55,80 @@ func readRefusal(o *wire.Object) (Refusal, error) {
 		o.Fail("reason", cards.CodeUnknown, "unknown refusal reason")
 	}
 	return r, o.Err()
+}
+
+// MarshalJSON encodes the update, omitting the observations, view and termination if there are none:
+//
+//	{"v":1,"from":"1.4.3fq0x","cursor":"2.5.1k8e2","made":0,"observations":[{"v":1,"type":"passed","seat":1}]}
+//
+// It fails if V or O has no MarshalJSON method.
+func (u Update[V, O]) MarshalJSON() (data []byte, err error) {
+	data = wire.Marshal(u, func(u Update[V, O], w *wire.Writer) {
+		nested := func(value any) {
+			raw, nestedErr := marshalJSON(value)
+			w.Raw(raw)
+			err = cmp.Or(err, nestedErr)
+		}
+		w.Open()
+		w.Version(1)
+		w.Name("from").String(u.From)
+		w.Name("cursor").String(u.Cursor)
+		w.Name("made").Int(u.Made)
+		w.Termination(u.Termination)
+		if len(u.Observations) > 0 {
+			w.Name("observations").List(len(u.Observations), func(i int) { nested(u.Observations[i]) })
+		}
+		if u.View != nil {
+			w.Name("view")
+			nested(*u.View)
+		}
+		w.Close()
+	})
+	if err != nil {
+		return nil, err
+	}
+	return data, nil
+}
+
+// UnmarshalJSON decodes an update, ignoring unknown fields. On error it leaves u unchanged. For CORE7 and President
+// the error is a *[cards.ParseError].
+func (u *Update[V, O]) UnmarshalJSON(data []byte) error {
+	return wire.Unmarshal(u, data, readUpdate[V, O])
+}
+
+func readUpdate[V, O any](o *wire.Object) (Update[V, O], error) {
+	o.Version(1)
+	u := Update[V, O]{From: o.String("from"), Cursor: o.String("cursor"), Made: o.Int("made", 0, 1<<31-1)}
+	u.Termination = o.Termination()
+	if err := (cards.Tags{Termination: u.Termination}).Validate(int(cards.MaxSeat) + 1); err != nil && o.Err() == nil {
+		o.Join(notation.ShiftOffset(err, o.Value("termination").Offset()))
+	}
+	if o.Has("observations") {
+		for item := range o.List("observations") {
+			u.Observations = append(u.Observations, readNested[O](o, item))
+		}
+	}
+	if o.Has("view") {
+		u.View = new(readNested[V](o, o.Value("view")))
+	}
+	return u, o.Err()
+}
+
+var errNoJSON = errors.New("game: the game's view and observation types need MarshalJSON and UnmarshalJSON methods")
+
+func marshalJSON(value any) ([]byte, error) {
+	if m, ok := value.(interface{ MarshalJSON() ([]byte, error) }); ok {
+		return m.MarshalJSON()
+	}
+	return nil, errNoJSON
+}
+
+// readNested decodes a value within o with T's UnmarshalJSON method, and records any error in o.
+func readNested[T any](o *wire.Object, v wire.Value) (value T) {
+	if u, ok := any(&value).(interface{ UnmarshalJSON([]byte) error }); !ok {
+		o.Join(errNoJSON)
+	} else if o.Err() == nil {
+		o.Join(notation.ShiftOffset(u.UnmarshalJSON(v.Raw()), v.Offset()))
+	}
+	return value
 }

@@ -94,8 +94,8 @@ var errCause = errors.New("game: a termination needs a cause")
 //
 // With [cards.EndedEarly] the game computes its regular result and every seat
 // observes the end; this fails unless the game allows it in this position. The
-// other causes leave the State and the views as they are, so tell clients by
-// sending them the Termination from [Host.Tags].
+// other causes leave the State and the views as they are; clients learn of them
+// from [Host.Update].
 func (h *Host[S, V, A, E, O]) Terminate(t cards.Termination) error {
 	m := h.match()
 	switch err := (cards.Tags{Termination: t}).Validate(h.Players()); {

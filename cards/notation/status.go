@@ -10,22 +10,22 @@ import (
 	"github.com/cardverse/rules/cards/internal/plain"
 )
 
-// readStatus parses "finished", "early", or a cause of termination and a seat.
+// readStatus parses "finished", or a cause of termination and its seat, if it has one.
 func readStatus(tags *cards.Tags, value string, seats int) error {
 	switch words := wordsOf(strings.ToLower(value)); {
 	case len(words) == 1 && words[0] == tagFinished:
 		tags.Finished = true
 		return nil
-	case len(words) == 1 && cards.Cause(words[0]) == cards.EndedEarly:
-		tags.Termination.Cause = cards.EndedEarly
+	case len(words) == 1 && !cards.Cause(words[0]).HasSeat():
+		tags.Termination.Cause = cards.Cause(words[0])
 		return nil
-	case len(words) == 2 && cards.Cause(words[0]) != cards.EndedEarly:
+	case len(words) == 2 && cards.Cause(words[0]).HasSeat():
 		if seat, err := cards.ParseSeat(words[1]); err == nil {
 			tags.Termination = cards.Termination{Cause: cards.Cause(words[0]), Seat: seat}
 			return cards.Tags{Termination: tags.Termination}.Validate(seats)
 		}
 	}
-	return fault(0, cards.CodeUnknown, tagStatus+` is "finished", "early", or resigned, timeout or abandoned with a seat, as in "resigned 1"`)
+	return fault(0, cards.CodeUnknown, tagStatus+` is "finished", "early", "canceled", or resigned, timeout or abandoned with a seat, as in "resigned 1"`)
 }
 
 // formatCounters writes the number of observations, then each seat's number of actions.

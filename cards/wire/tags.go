@@ -37,9 +37,7 @@ func (o *Object) Tags(seats int) cards.Tags {
 			}
 		}
 	}
-	if v.Has("termination") {
-		t.Termination = Member(v, "termination", readTermination)
-	}
+	t.Termination = v.Termination()
 	if v.Has("prior") {
 		prior := v.Object("prior")
 		t.Prior = cards.Counters{Observed: prior.Int("observed", 0, maxCount), Made: prior.Ints("made", seats, 0, maxCount)}
@@ -55,15 +53,23 @@ func (o *Object) Tags(seats int) cards.Tags {
 // maxCount bounds counters and indexes, so that they fit a 32-bit int.
 const maxCount = 1 << 30
 
+// Termination reads the optional "termination" field. [cards.Tags.Validate] checks its cause and seat.
+func (o *Object) Termination() cards.Termination {
+	if !o.Has("termination") {
+		return cards.Termination{}
+	}
+	return Member(o, "termination", readTermination)
+}
+
 func readTermination(o *Object) (cards.Termination, error) {
 	t := cards.Termination{Cause: cards.Cause(o.String("cause"))}
-	switch t.Cause {
-	case "":
+	switch {
+	case t.Cause == "":
 		o.Fail("cause", cards.CodeUnknown, "a termination needs a cause")
-	case cards.EndedEarly:
-		o.Without("seat")
-	default:
+	case t.Cause.HasSeat():
 		t.Seat = cards.Seat(o.Int("seat", 0, int(cards.MaxSeat)))
+	default:
+		o.Without("seat")
 	}
 	return t, o.Close()
 }

@@ -156,19 +156,25 @@ func (w *Writer) Tags(t cards.Tags) {
 		w.Name("value").String(t.Extra[i].Value)
 		w.Close()
 	})
-	if end := t.Termination; end.Cause != "" {
-		w.Name("termination").Open()
-		w.Name("cause").String(string(end.Cause))
-		if end.Cause != cards.EndedEarly {
-			w.Name("seat").Int(int(end.Seat))
-		}
-		w.Close()
-	}
+	w.Termination(t.Termination)
 	if made := t.Prior.Made; len(made) > 0 {
 		w.Name("prior").Open()
 		w.Name("observed").Int(t.Prior.Observed)
 		w.Name("made").List(len(made), func(seat int) { w.Int(made[seat]) })
 		w.Close()
+	}
+	w.Close()
+}
+
+// Termination writes the "termination" field, unless t is zero.
+func (w *Writer) Termination(t cards.Termination) {
+	if t.Cause == "" {
+		return
+	}
+	w.Name("termination").Open()
+	w.Name("cause").String(string(t.Cause))
+	if t.Cause.HasSeat() {
+		w.Name("seat").Int(int(t.Seat))
 	}
 	w.Close()
 }

@@ -19,7 +19,7 @@ import (
 )
 
 // Bots of all levels keep to the rule, the match ends early, and every document tells it as it is. Its record replays by the
-// same rule; the engine alone stops where the rule has ended the match.
+// same rule; to the plain engine, the match ended early.
 func TestGame(t *testing.T) {
 	type state = house.State[noLastTwo]
 	game := house.Game[noLastTwo]()
@@ -53,8 +53,16 @@ func TestGame(t *testing.T) {
 	again, err := match.Read([]byte(record), game)
 	require.NoError(t, err)
 	require.Equal(t, m.Position(), again.Position())
-	_, err = match.Read([]byte(record), match.President())
-	require.ErrorIs(t, err, match.ErrCut)
+	require.Equal(t, record, again.Record().Notation())
+	require.NoError(t, m.Record().(president.Record).Validate())
+	plain, err := match.Read([]byte(record), match.President())
+	require.NoError(t, err)
+	require.Equal(t, m.Position(), plain.Position())
+	released := strings.Replace(record, `[Status "early"]`, `[Status "finished"]`, 1) // as v1.1 and v1.2 wrote it
+	require.NotEqual(t, record, released)
+	again, err = match.Read([]byte(released), game)
+	require.NoError(t, err)
+	require.Equal(t, record, again.Record().Notation())
 
 	suite := gametest.Game[state, house.View[noLastTwo], president.Action, president.Event, president.Observation]{
 		Notation: func(s state) string { return s.Engine.Notation() },
@@ -87,4 +95,37 @@ func TestSomebodyHasToAct(t *testing.T) {
 	next, err := house.State[noLastTwo]{Engine: s}.Next(president.Play(0, cards.SetOf(two)))
 	require.NoError(t, err)
 	require.Equal(t, cards.Seat(0), next.Engine.Places().At(1))
+}
+
+// noClubLeads forbids leading a set that contains a club.
+type noClubLeads struct{ house.Sheet }
+
+func (noClubLeads) Forbid(v president.View, a president.Action) *house.Reason {
+	if top, _ := v.Top(); top == 0 && strings.Contains(a.Cards().String(), "c") {
+		return &house.Reason{Code: "club_lead"}
+	}
+	return nil
+}
+
+// The engine evaluates only the lowest suits, which a rule may forbid.
+func TestRuleThatForbidsASuit(t *testing.T) {
+	club, diamond := cards.SetOf(cards.CardOf(cards.Five, cards.Clubs)), cards.SetOf(cards.CardOf(cards.Five, cards.Diamonds))
+	s, err := presidenttest.Late(president.Default(3), []cards.Set{club | diamond, cards.SetOf(four, jack), cards.SetOf(six)}, 0)
+	require.NoError(t, err)
+	m, err := house.Game[noClubLeads]().Restore(s.Notation(), 0)
+	require.NoError(t, err)
+	me, want := m.Look(0), president.Play(0, diamond)
+	require.Equal(t, []match.Action{want}, me.Choices())
+
+	hint, err := me.Hint(t.Context(), match.Question{Worlds: 10})
+	require.NoError(t, err)
+	require.Len(t, hint.Choices, 1)
+	require.Equal(t, want, hint.Choices[0].Action)
+	require.True(t, hint.Choices[0].Known)
+
+	a, err := match.ParseMove(me, "5d")
+	require.NoError(t, err)
+	require.Equal(t, want, a)
+	_, err = match.ParseMove(me, "5c")
+	require.ErrorAs(t, err, new(*house.Refusal))
 }

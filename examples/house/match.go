@@ -3,12 +3,12 @@ package house
 import (
 	"context"
 	"errors"
-	"slices"
 
 	"github.com/cardverse/rules/ai"
 	"github.com/cardverse/rules/ai/arena"
 	"github.com/cardverse/rules/ai/presidentbot"
 	"github.com/cardverse/rules/cards"
+	"github.com/cardverse/rules/cards/game"
 	"github.com/cardverse/rules/examples/match"
 	"github.com/cardverse/rules/examples/narrate"
 	"github.com/cardverse/rules/president"
@@ -36,12 +36,19 @@ func Game[R Rule]() match.Game {
 		Players: func(s State[R]) int { return engine.Players(s.Engine) },
 		Read: func(record []byte) (State[R], cards.Tags, []president.Action, error) {
 			s, tags, actions, err := engine.Read(record)
+			if tags.Termination.Cause == cards.EndedEarly && reachesEnd(State[R]{s}, actions) { // see Write
+				tags.Finished, tags.Termination = true, cards.Termination{}
+			}
 			return State[R]{s}, tags, actions, err
 		},
 		Write: func(start State[R], tags cards.Tags, actions []president.Action) match.Record {
+			if tags.Finished && !reachesEnd(start.Engine, actions) { // to the plain engine, Rule.Ends is an early end
+				tags.Finished, tags.Termination = false, cards.Termination{Cause: cards.EndedEarly}
+			}
 			return engine.Write(start.Engine, tags, actions)
 		},
-		Positions: positions[R]{},
+		WithComments: engine.WithComments,
+		Positions:    positions[R]{},
 		Deal: func(s State[R], pick func(n int) int) []president.Action {
 			return engine.Deal(s.Engine, pick)
 		},
@@ -73,12 +80,23 @@ func Game[R Rule]() match.Game {
 		},
 		Assess: func(ctx context.Context, v View[R], past []president.Observation, q match.Question) (match.Hint, error) {
 			hint, err := engine.Assess(ctx, v.Engine, past, q)
-			hint.Choices = slices.DeleteFunc(hint.Choices, func(c match.Choice) bool {
-				return v.Check(c.Action.(president.Action)) != nil
-			})
+			found := hint.Choices
+			hint.Choices = nil
+			for _, choice := range found {
+				if a, ok := v.equivalent(choice.Action.(president.Action)); ok {
+					choice.Action = a
+					hint.Choices = append(hint.Choices, choice)
+				}
+			}
 			return hint, err
 		},
 	})
+}
+
+// reachesEnd reports whether the actions are legal from start and end the match.
+func reachesEnd[S game.State[S, V, president.Action, president.Event], V any](start S, actions []president.Action) bool {
+	last, _, err := game.Replay(start, actions, cards.Termination{}, nil)
+	return err == nil && last.Pending() == 0
 }
 
 type positions[R Rule] struct{}
@@ -92,8 +110,8 @@ func (positions[R]) Notation(s State[R]) string {
 	return match.PresidentDefinition().Positions.Notation(s.Engine)
 }
 
-// bot returns a bot that obeys the rule without planning for it. If its first choice is forbidden, it takes the best
-// allowed action according to an Expert search over a few determinizations.
+// bot returns a bot that obeys the rule without planning for it. If its first choice is forbidden in all suits, it takes
+// the best allowed action according to an Expert search over a few determinizations.
 func bot[R Rule](level ai.Level, pick func(n int) int) (ai.Bot[View[R], president.Observation, president.Action], error) {
 	engine, err := presidentbot.NewWith(level, pick, presidentbot.DefaultBudget())
 	if err != nil {
@@ -106,10 +124,13 @@ func bot[R Rule](level ai.Level, pick func(n int) int) (ai.Bot[View[R], presiden
 			if err != nil || v.Check(a) == nil {
 				return a, err
 			}
+			if a, ok := v.equivalent(a); ok {
+				return a, nil
+			}
 			worth, err := few.Assess(ctx, v.Engine, past)
 			for _, choice := range worth {
-				if v.Check(choice.Action) == nil {
-					return choice.Action, nil
+				if a, ok := v.equivalent(choice.Action); ok {
+					return a, nil
 				}
 			}
 			return v.AppendLegal(nil)[0], err

@@ -104,19 +104,42 @@ func (v View[R]) AppendLegal(dst []president.Action) []president.Action {
 
 // AppendDistinct is like AppendLegal, but keeps only the first of any actions that differ only in suits.
 func (v View[R]) AppendDistinct(dst []president.Action) []president.Action {
-	type ranks [cards.NumRanks]int
-	seen := map[ranks]bool{}
+	seen := map[rankCounts]bool{}
 	for _, a := range v.AppendLegal(nil) {
-		var r ranks
-		for i := range r {
-			r[i] = a.Cards().OfRank(cards.Rank(i + 1)).Len()
+		if ranks := ranksOf(a); !seen[ranks] {
+			dst, seen[ranks] = append(dst, a), true
 		}
-		if !seen[r] {
-			dst = append(dst, a)
-		}
-		seen[r] = true
 	}
 	return dst
+}
+
+// rankCounts is the number of cards of each rank in an action.
+type rankCounts [cards.NumRanks]int
+
+func ranksOf(a president.Action) (counts rankCounts) {
+	for card := range a.Cards().All() {
+		counts[card.Rank()-1]++
+	}
+	return counts
+}
+
+// equivalent returns the first allowed action that differs from a at most in suits, if there is one.
+func (v View[R]) equivalent(a president.Action) (president.Action, bool) {
+	for _, allowed := range v.AppendLegal(nil) {
+		if ranksOf(allowed) == ranksOf(a) {
+			return allowed, true
+		}
+	}
+	return president.Action{}, false
+}
+
+// ParseMove is like [president.View.ParseMove], but returns a *[Refusal] for a move that the rule forbids.
+func (v View[R]) ParseMove(text string) (president.Action, error) {
+	a, err := v.Engine.ParseMove(text)
+	if why := v.forbids(a); why != nil {
+		return president.Action{}, &Refusal{a, why, v.Engine.Pending()}
+	}
+	return a, err
 }
 
 // Sample returns a determinization: a random state consistent with the view.

@@ -45,7 +45,8 @@ var core7Game = kind[core7.State, core7.View, core7.Action, core7.Event, core7.O
 		}
 		return r
 	},
-	Positions: core7Positions{},
+	WithComments: withCore7Comments,
+	Positions:    core7Positions{},
 	Bot: func(level ai.Level, pick func(n int) int) (ai.Bot[core7.View, core7.Observation, core7.Action], error) {
 		return core7bot.New(level, pick)
 	},
@@ -100,7 +101,7 @@ var core7Game = kind[core7.State, core7.View, core7.Action, core7.Event, core7.O
 		}
 		return h, err
 	},
-}, readAll: readCore7, annotate: annotateCore7}
+}, readAll: readCore7}
 
 func readCore7(record []byte) (history[core7.State, core7.Action], error) {
 	r, err := parse(record, core7.ParseRecord)
@@ -110,8 +111,11 @@ func readCore7(record []byte) (history[core7.State, core7.Action], error) {
 	return history[core7.State, core7.Action]{r.Start, r.Tags, r.Actions, r.Comments}, err
 }
 
-func annotateCore7(record Record, comments cards.Comments) Record {
-	r := record.(core7.Record)
+func withCore7Comments(record Record, comments cards.Comments) Record {
+	r, ok := record.(core7.Record)
+	if !ok { // a variant has replaced Write
+		return nil
+	}
 	r.Comments = comments
 	return r
 }

@@ -67,8 +67,15 @@ type Definition[S game.State[S, V, A, E], V view[A], A action, E game.Event[O], 
 	// Read parses a record in any of its formats. Nil if the game has no records.
 	Read func(record []byte) (start S, tags cards.Tags, actions []A, err error)
 	// Write builds a record. Nil if the game has no records. Match.Record checks that Read returns the same start,
-	// tags.Termination and tags.Prior. Comments are supported if the result is a core7.Record or a president.Record.
+	// tags.Termination and tags.Prior.
 	Write func(start S, tags cards.Tags, actions []A) Record
+	// ReadComments returns the comments of a record that Read accepts. If nil, they are read from the text and JSON
+	// forms of packages cards/notation and cards/wire, and from the binary records of the built-in games.
+	ReadComments func(record []byte) (cards.Comments, error)
+	// WithComments returns a result of Write with comments added, or nil if it cannot store them. If the function is nil,
+	// only a core7.Record or a president.Record can. Otherwise SetComment fails with [ErrGame], and so does marshaling
+	// the record of a match that was read with comments.
+	WithComments func(r Record, comments cards.Comments) Record
 	// Positions converts states to and from text. If nil, Game.Restore is unsupported.
 	Positions Positions[S]
 	// Deal returns the next actions of the chance seat. Nil for a game without randomness.
@@ -110,7 +117,13 @@ func Define[S game.State[S, V, A, E], V view[A], A action, E game.Event[O], O Do
 		d.Players = func(S) int { return 0 }
 		d.Read, d.Positions = nil, nil
 	}
-	k := &kind[S, V, A, E, O]{Definition: d, annotate: annotateDefined}
+	k := &kind[S, V, A, E, O]{Definition: d}
+	if d.ReadComments == nil {
+		k.ReadComments = k.readStandardComments
+	}
+	if d.WithComments == nil {
+		k.WithComments = withBuiltInComments
+	}
 	k.readAll, k.lost = k.readDefined, k.lostDefined
 	return k
 }
@@ -120,9 +133,8 @@ type kind[S game.State[S, V, A, E], V view[A], A action, E game.Event[O], O Docu
 	Definition[S, V, A, E, O]
 
 	// These are fields so that one built-in game does not link the other.
-	readAll  func(record []byte) (history[S, A], error) // Read, with the comments
-	annotate func(Record, cards.Comments) Record        // adds comments to a result of Write; returns nil if it cannot
-	lost     func(Record, history[S, A]) string         // nil if Write is known to store everything
+	readAll func(record []byte) (history[S, A], error) // Read, with the comments
+	lost    func(Record, history[S, A]) string         // nil if Write is known to store everything
 }
 
 func (k *kind[S, V, A, E, O]) Name() string { return k.Definition.Name }

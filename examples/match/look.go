@@ -42,8 +42,8 @@ type Look interface {
 	Choose(ctx context.Context, level ai.Level, pick func(n int) int) (Action, error)
 	// Hint returns the expected value of each choice, or [ErrUnknown] if the game has no hints.
 	Hint(ctx context.Context, q Question) (Hint, error)
-	// Scores returns each seat's points and place, or nil until the match is over. A resignation, timeout or
-	// abandonment produces no scores.
+	// Scores returns each seat's points and place, or nil until the match is over. Of the terminations, only
+	// cards.EndedEarly produces scores.
 	Scores() []arena.Score
 }
 

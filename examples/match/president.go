@@ -48,8 +48,9 @@ var presidentGame = kind[president.State, president.View, president.Action, pres
 		}
 		return r
 	},
-	Positions: presidentPositions{},
-	Deal:      president.State.Shuffled,
+	WithComments: withPresidentComments,
+	Positions:    presidentPositions{},
+	Deal:         president.State.Shuffled,
 	Bot: func(level ai.Level, pick func(n int) int) (ai.Bot[president.View, president.Observation, president.Action], error) {
 		return presidentbot.New(level, pick)
 	},
@@ -104,7 +105,7 @@ var presidentGame = kind[president.State, president.View, president.Action, pres
 		}
 		return h, err
 	},
-}, readAll: readPresident, annotate: annotatePresident}
+}, readAll: readPresident}
 
 func readPresident(record []byte) (history[president.State, president.Action], error) {
 	r, err := parse(record, president.ParseRecord)
@@ -114,8 +115,11 @@ func readPresident(record []byte) (history[president.State, president.Action], e
 	return history[president.State, president.Action]{r.Start, r.Tags, r.Actions, r.Comments}, err
 }
 
-func annotatePresident(record Record, comments cards.Comments) Record {
-	r := record.(president.Record)
+func withPresidentComments(record Record, comments cards.Comments) Record {
+	r, ok := record.(president.Record)
+	if !ok { // a variant has replaced Write
+		return nil
+	}
 	r.Comments = comments
 	return r
 }

@@ -4,6 +4,8 @@ import (
 	"slices"
 
 	"github.com/cardverse/rules/cards"
+	"github.com/cardverse/rules/cards/notation"
+	"github.com/cardverse/rules/cards/wire"
 	"github.com/cardverse/rules/core7"
 	"github.com/cardverse/rules/president"
 )
@@ -21,7 +23,9 @@ func (m *match[S, V, A, E, O]) Record() Record {
 		}
 	}
 	if len(h.comments) > 0 {
-		return m.kind.annotate(r, slices.Clone(h.comments))
+		if r = m.kind.WithComments(r, slices.Clone(h.comments)); r == nil {
+			return lossyRecord{cannotStore("comments")}
+		}
 	}
 	return r
 }
@@ -31,7 +35,7 @@ func (m *match[S, V, A, E, O]) Comments() cards.Comments {
 }
 
 func (m *match[S, V, A, E, O]) SetComment(action int, text string) error {
-	if k := m.kind; text != "" && k.Write != nil && k.annotate(k.Write(m.loaded().start, cards.Tags{}, nil), nil) == nil {
+	if k := m.kind; text != "" && k.Write != nil && k.WithComments(k.Write(m.loaded().start, cards.Tags{}, nil), nil) == nil {
 		return cannotStore("comments")
 	}
 	return m.host().SetComment(action, text)
@@ -69,39 +73,65 @@ func (r lossyRecord) Notation() string             { return r.err.Error() }
 func (r lossyRecord) MarshalText() ([]byte, error) { return nil, r.err }
 func (r lossyRecord) MarshalJSON() ([]byte, error) { return nil, r.err }
 
-// Definition's Read and Write do not carry comments. The next two functions switch on the record's type instead, so a
-// variant that reuses the records of a built-in game keeps its comments.
-
 // readDefined is the readAll function of a game made by Define.
 func (k *kind[S, V, A, E, O]) readDefined(record []byte) (h history[S, A], err error) {
-	if h.start, h.tags, h.actions, err = k.Read(record); err != nil || k.Write == nil {
+	if h.start, h.tags, h.actions, err = k.Read(record); err != nil {
 		return h, err
 	}
-	// A parse error means that Read accepts a further format, which has no comments.
-	var ignored bool // the record has a start position, which Read or Write drops
-	switch written := k.Write(h.start, cards.Tags{}, nil).(type) {
-	case core7.Record:
-		base, _ := parse(record, core7.ParseRecord)
-		initial, _ := core7.New(base.Rules)
-		h.comments, ignored = base.Comments, written.Start.IsZero() && !base.Start.IsZero() && base.Start != initial
-	case president.Record:
-		base, _ := parse(record, president.ParseRecord)
-		initial, _ := president.New(base.Rules)
-		h.comments, ignored = base.Comments, written.Start.IsZero() && !base.Start.IsZero() && base.Start != initial
-	}
-	if ignored {
+	if k.Write != nil && dropsStart(record, k.Write(h.start, cards.Tags{}, nil)) {
 		return h, cannotStore("a start position")
+	}
+	if h.comments, err = k.ReadComments(record); err != nil {
+		return h, err
 	}
 	return h, h.comments.Validate(len(h.actions))
 }
 
-// annotateDefined is the annotate function of a game made by Define.
-func annotateDefined(r Record, comments cards.Comments) Record {
-	switch r.(type) {
-	case core7.Record:
-		return annotateCore7(r, comments)
-	case president.Record:
-		return annotatePresident(r, comments)
+// The remaining functions serve definitions that reuse the standard formats without setting any hook for them.
+
+// readStandardComments is the default ReadComments. A parse error means that Read accepts a format of its own, which
+// has no comments as far as this package can tell.
+func (k *kind[S, V, A, E, O]) readStandardComments(record []byte) (comments cards.Comments, _ error) {
+	const unlimited = 1 << 30 // Read has checked the number of actions
+	switch name := NameOf(record); {
+	case name == core7Game.Name():
+		h, _ := readCore7(record)
+		comments = h.comments
+	case name == presidentGame.Name():
+		h, _ := readPresident(record)
+		comments = h.comments
+	case isJSON(record):
+		comments = wire.Document(record).Comments(unlimited)
+	default:
+		start, _, _, _ := k.Read(record)
+		rules := func(string) (seats, maxActions int, err error) { return k.Players(start), unlimited, nil }
+		anyStart := func(string) error { return nil }
+		anyAction := func(string) (struct{}, error) { return struct{}{}, nil }
+		_, _, comments, _ = notation.ReadRecord(string(record), name+"/1", k.Revisions(), rules, anyStart, anyAction)
 	}
-	return nil
+	return comments, nil
+}
+
+// withBuiltInComments is the default WithComments.
+func withBuiltInComments(r Record, comments cards.Comments) Record {
+	if annotated := withCore7Comments(r, comments); annotated != nil {
+		return annotated
+	}
+	return withPresidentComments(r, comments)
+}
+
+// dropsStart reports whether a record of a built-in game has a start position that written, the result of Read and
+// Write, lacks.
+func dropsStart(record []byte, written Record) bool {
+	switch written := written.(type) {
+	case core7.Record:
+		h, err := readCore7(record)
+		initial, _ := core7.New(h.start.Rules())
+		return err == nil && written.Start.IsZero() && h.start != initial
+	case president.Record:
+		h, err := readPresident(record)
+		initial, _ := president.New(h.start.Rules())
+		return err == nil && written.Start.IsZero() && h.start != initial
+	}
+	return false
 }

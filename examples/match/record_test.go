@@ -1,6 +1,7 @@
 package match_test
 
 import (
+	"bytes"
 	"encoding"
 	"math/rand/v2"
 	"strings"
@@ -203,6 +204,53 @@ func TestLossyWriteIsAnError(t *testing.T) {
 		_, err = match.Read([]byte(m.Record().Notation()), g)
 		require.Error(t, err)
 	}
+}
+
+// wrappedRecord is the record type of a game that package match does not know.
+type wrappedRecord struct{ president.Record }
+
+func TestDefinedGameKeepsCommentsOrFails(t *testing.T) {
+	original := firstRound(t, match.President())
+	require.NoError(t, original.SetComment(5, "a note"))
+	text := []byte(original.Record().Notation())
+	data, err := original.Record().MarshalJSON()
+	require.NoError(t, err)
+	binary, err := original.Record().(president.Record).MarshalBinary()
+	require.NoError(t, err)
+
+	base := match.PresidentDefinition()
+	for name, records := range map[string][][]byte{"president": {text, data, binary}, "variant": {text, data}} {
+		d := base
+		d.Name = name
+		d.Read = func(record []byte) (president.State, cards.Tags, []president.Action, error) {
+			return base.Read(bytes.Replace(record, []byte(`"`+name), []byte(`"president`), 1))
+		}
+		d.Write = func(start president.State, tags cards.Tags, actions []president.Action) match.Record {
+			return wrappedRecord{base.Write(start, tags, actions).(president.Record)}
+		}
+		hooked := d
+		hooked.WithComments = func(r match.Record, comments cards.Comments) match.Record {
+			return base.WithComments(r.(wrappedRecord).Record, comments)
+		}
+		for _, record := range records {
+			record = bytes.Replace(record, []byte(`"president`), []byte(`"`+name), 1)
+			m, err := match.Read(record, match.Define(d))
+			require.NoError(t, err)
+			require.Equal(t, original.Comments(), m.Comments())
+			_, err = m.Record().MarshalText()
+			require.ErrorIs(t, err, match.ErrGame, "saving would lose the comments")
+
+			m, err = match.Read(record, match.Define(hooked))
+			require.NoError(t, err)
+			require.Equal(t, string(text), m.Record().Notation())
+		}
+	}
+
+	base.WithComments = nil // as in a definition written before the hooks existed
+	base.ReadComments = func([]byte) (cards.Comments, error) { return cards.Comments{{Action: 1, Text: "own format"}}, nil }
+	m, err := match.Read(text, match.Define(base))
+	require.NoError(t, err)
+	require.Contains(t, m.Record().Notation(), `[Comment "own format"]`)
 }
 
 // A Read function that predates start positions must not turn one into a new match.

@@ -2,12 +2,13 @@ package narrate
 
 import "github.com/cardverse/rules/cards"
 
-var terminationTables = [numLanguages]struct{ resigned, timedOut, abandoned, early, other string }{
+var terminationTables = [numLanguages]struct{ resigned, timedOut, abandoned, early, canceled, other string }{
 	English: {
 		resigned:  "{player} resigns.",
 		timedOut:  "{player} runs out of time.",
 		abandoned: "{player} abandons the match.",
 		early:     "The match ends early.",
+		canceled:  "The match is called off.",
 		other:     "The match is stopped.",
 	},
 	Thai: {
@@ -15,6 +16,7 @@ var terminationTables = [numLanguages]struct{ resigned, timedOut, abandoned, ear
 		timedOut:  "{player} หมดเวลา",
 		abandoned: "{player} ออกจากเกมกลางคัน",
 		early:     "เกมจบก่อนกำหนด",
+		canceled:  "เกมถูกยกเลิก",
 		other:     "เกมถูกยุติ",
 	},
 }
@@ -35,6 +37,8 @@ func (l Language) Termination(t cards.Termination, names ...string) string {
 		sentence = table.abandoned
 	case cards.EndedEarly:
 		sentence = table.early
+	case cards.Canceled:
+		sentence = table.canceled
 	}
 	return fill(sentence, "{player}", l.Player(t.Seat, names...))
 }

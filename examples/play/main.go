@@ -5,12 +5,15 @@ package main
 import (
 	"bufio"
 	"context"
+	"errors"
 	"fmt"
 	"log"
 	"os"
 	"strconv"
+	"strings"
 
 	"github.com/cardverse/rules/ai"
+	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/core7"
 	"github.com/cardverse/rules/examples/match"
 	"github.com/cardverse/rules/examples/narrate"
@@ -19,17 +22,17 @@ import (
 
 func main() {
 	m, err := match.NewPresident(president.Default(4))
-	intro := "You are Ann. V, D and R are jack, queen and king."
+	intro, example := "You are Ann. V, D and R are jack, queen and king.", "5 5, kk, play 5 or pass"
 	if len(os.Args) > 1 && os.Args[1] == "core7" {
 		m, err = match.NewCore7(core7.Default())
-		intro = "You are Ann."
+		intro, example = "You are Ann.", "RRGGBBX or red"
 	}
 	if err != nil {
 		log.Fatal(err)
 	}
 	names := []string{"Ann", "Ben", "Cleo", "Dan"}                         // by seat
 	bots := match.Bots{Levels: []ai.Level{0, ai.Easy, ai.Normal, ai.Hard}} // 0 marks the human player
-	fmt.Println(intro, "Type the number of your choice.")
+	fmt.Println(intro, "Type the number of your choice, or a move such as", example+".")
 	input := bufio.NewScanner(os.Stdin)
 	for seen := 0; ; {
 		if _, err := m.Step(context.Background(), bots); err != nil { // deal, or let a bot act
@@ -53,10 +56,38 @@ func main() {
 		if !input.Scan() {
 			return
 		}
-		if n, _ := strconv.Atoi(input.Text()); n < 1 || n > len(choices) {
-			fmt.Println("Enter a number from the list.")
-		} else if _, err := m.Submit(0, me.Made(), choices[n-1]); err != nil {
+		action, err := choose(me, input.Text())
+		if err != nil {
+			fmt.Println(explain(m.Game(), err))
+			fmt.Println("Enter a number from the list, or a move.")
+			continue
+		}
+		// Over a network, retry with this number and action. Parsing the text again could select other cards.
+		if _, err := m.Submit(0, me.Made(), action); err != nil {
 			log.Fatal(err)
 		}
 	}
+}
+
+// choose returns the action for a line of input: a number from the list of choices, or a move.
+func choose(me match.Look, line string) (match.Action, error) {
+	n, err := strconv.Atoi(strings.TrimSpace(line))
+	if err != nil {
+		return match.ParseMove(me, line)
+	}
+	if choices := me.Choices(); n >= 1 && n <= len(choices) {
+		return choices[n-1], nil
+	}
+	return nil, errors.New("no choice has that number")
+}
+
+// explain tells the player why a move was rejected.
+func explain(g match.Game, err error) string {
+	if refusal, ok := g.Explain(err, narrate.English); ok {
+		return refusal.Sentence
+	}
+	if unreadable, ok := errors.AsType[*cards.ParseError](err); ok {
+		return unreadable.Msg
+	}
+	return err.Error()
 }

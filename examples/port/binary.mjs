@@ -122,7 +122,7 @@ function decodeTags(r, sections) {
   };
   if (sections & 16) {
     const [cause, seat] = [r.string(), r.number()];
-    if (cause !== '' && cause !== 'early') tags.termination = { cause, seat };
+    if (!['', 'early', 'canceled'].includes(cause)) tags.termination = { cause, seat };
     else if (seat !== 0) throw r.fault('out_of_range');
     else if (cause !== '') tags.termination = { cause };
   }

@@ -228,7 +228,7 @@ function typesOf(game) {
     event: text,
     finished: truth,
     extra: [{ name: filled, value: text }],
-    'termination?': { cause: oneOf('resigned', 'timeout', 'abandoned', 'early'), 'seat?': seat },
+    'termination?': { cause: oneOf('resigned', 'timeout', 'abandoned', 'early', 'canceled'), 'seat?': seat },
     'prior?': { observed: count, made: [count] },
   };
   const record = {

@@ -302,7 +302,7 @@ function readComments(o, actions) {
 function readTermination(o) {
   const cause = o.string('cause');
   if (cause === '') o.fail('cause', 'unknown_value');
-  if (cause !== 'early') return { cause, seat: o.int('seat', 0, 14) };
+  if (cause !== 'early' && cause !== 'canceled') return { cause, seat: o.int('seat', 0, 14) };
   o.without('seat');
   return { cause };
 }

@@ -108,7 +108,7 @@ const tagBytes = ({ players, date, event, extra }) =>
 
 // checkTermination throws a fault at the given offset unless the cause is known and the seat is in the match.
 function checkTermination({ cause, seat = 0 }, seats, at) {
-  if (!['resigned', 'timeout', 'abandoned', 'early'].includes(cause)) throw fault('unknown_value', at);
+  if (!['resigned', 'timeout', 'abandoned', 'early', 'canceled'].includes(cause)) throw fault('unknown_value', at);
   if (seat >= seats) throw fault('out_of_range', at);
 }
 
@@ -311,8 +311,8 @@ const filled = (value) => value !== '';
 function parseStatus({ value, at }, seats) {
   const status = (value.toLowerCase().match(words) ?? []).join(' ');
   if (status === 'finished') return { finished: true };
-  if (status === 'early') return { termination: { cause: status } };
-  const [, cause, seat] = /^(?!early )(\w+) (\d|1[0-4])$/.exec(status) ?? [];
+  if (status === 'early' || status === 'canceled') return { termination: { cause: status } };
+  const [, cause, seat] = /^(?!early |canceled )(\w+) (\d|1[0-4])$/.exec(status) ?? [];
   const termination = { cause, seat: Number(seat) };
   checkTermination(termination, seats, at);
   return { termination };

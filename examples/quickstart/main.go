@@ -52,7 +52,7 @@ func run(args []string, stdout, stderr io.Writer) int {
 	if err == nil {
 		s := &screen{out: bufio.NewWriter(stdout), paint: palette(colorful(stdout)), lang: o.lang}
 		if o.replay != "" {
-			err = replay(s, o)
+			err = replay(s, o, stderr)
 		} else {
 			err = play(s, o)
 		}

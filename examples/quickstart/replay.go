@@ -3,6 +3,7 @@ package main
 import (
 	"errors"
 	"fmt"
+	"io"
 
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/core7"
@@ -14,10 +15,13 @@ import (
 
 // replay reads, validates and narrates a record of either game. The error is match.ErrCut if the record is truncated:
 // it stops early without declaring so.
-func replay(s *screen, o options) error {
+func replay(s *screen, o options, stderr io.Writer) error {
 	m, err := records.Load(o.replay, match.Core7(), match.President())
 	if err != nil && !errors.Is(err, match.ErrCut) {
 		return err
+	}
+	for _, warning := range m.Tags().Warnings() {
+		fmt.Fprintf(stderr, "quickstart: %s: %s\n", oneLine(o.replay), warning)
 	}
 	if failed := show(s, o, m); failed != nil {
 		return failed

@@ -1,12 +1,13 @@
 package main
 
-// This file makes records and transcripts with a start position, counters, comments and a termination.
+// This file makes records, transcripts and updates with a start position, counters, comments and a termination.
 
 import (
 	"iter"
 	"slices"
 
 	"github.com/cardverse/rules/cards"
+	"github.com/cardverse/rules/cards/game"
 	"github.com/cardverse/rules/core7"
 	"github.com/cardverse/rules/president"
 )
@@ -14,6 +15,7 @@ import (
 var (
 	terminations = []cards.Termination{
 		{Cause: cards.Resigned, Seat: 1}, {Cause: cards.TimedOut}, {Cause: cards.Abandoned, Seat: 1}, {Cause: cards.EndedEarly},
+		{Cause: cards.Canceled},
 	}
 	excerptComments = cards.Comments{{Action: 1, Text: "a \"bold\" move"}}
 )
@@ -23,7 +25,7 @@ func excerptTags(seats int, end cards.Termination) cards.Tags {
 }
 
 // core7Excerpts returns two actions from the middle of a match as a record with each termination, and as a transcript
-// if the game allows that termination there.
+// and updates if the game allows that termination there.
 func core7Excerpts(whole core7.Record) (list []Document) {
 	n := len(whole.Actions) / 2
 	r := core7.Record{Rules: whole.Rules, Actions: whole.Actions[:n]}
@@ -34,6 +36,9 @@ func core7Excerpts(whole core7.Record) (list []Document) {
 		list = append(list, Document{"Record", r})
 		if transcript, err := r.For(0); err == nil {
 			list = append(list, Document{"Transcript", transcript})
+		}
+		if host, err := r.Host(); err == nil {
+			list = append(list, updates(host)...)
 		}
 	}
 	return list
@@ -51,8 +56,19 @@ func presidentExcerpts(whole president.Record) (list []Document) {
 		if transcript, err := r.For(0); err == nil {
 			list = append(list, Document{"Transcript", transcript})
 		}
+		if host, err := r.Host(); err == nil {
+			list = append(list, updates(host)...)
+		}
 	}
 	return list
+}
+
+// updates returns seat 0's updates for a new client at the start of a Host's history, and then at its end.
+func updates[S game.State[S, V, A, E], V game.View[A], A game.Action, E game.Event[O], O any](h *game.Host[S, V, A, E, O]) []Document {
+	start, prior := game.NewHost(h.Start(), h.Players()), h.Tags().Prior
+	start.CountFrom(prior.Observed, prior.Made)
+	first := start.Update(0, "")
+	return []Document{{"Update", first}, {"Update", h.Update(0, first.Cursor)}}
 }
 
 func prepend(first []Document, rest iter.Seq[Document]) iter.Seq[Document] {

@@ -59,6 +59,7 @@ func presidentGame() Game {
 	observed, seen := p.observed(), p.seen()
 	names := []string{"tags.players"}
 	longest := president.Rules{Players: most, Rounds: president.MaxRounds}
+	observation, view := p.observation(observed), p.view(seen)
 	return Game{
 		Name: "president", Title: "President",
 		Doc: "The JSON documents of President. The inputs are Action, Rules and Record. A player receives an Observation " +
@@ -68,11 +69,11 @@ func presidentGame() Game {
 			p.action, p.rules, p.record(Sized{
 				closed(p.recordMembers(p.rules, p.action, longest.MaxActions())...), fewest, most, names,
 			}),
-			p.observation(observed), p.view(seen), p.result,
+			observation, view, p.result,
 			p.transcript(Sized{open(p.transcriptMembers(p.rules, observed, seen)...), fewest, most, names}),
 			p.refusal(p.action, must("pending", Either{chance, p.seats(0, 2)},
 				"The seats that may act now; -2 is the chance seat, which deals.")),
-			p.hostRefusal(), p.fault(),
+			p.hostRefusal(), p.fault(), p.update(observation, view),
 		},
 		Codes: []*Definition{p.rulesReason, p.reason, p.parseCode},
 		Match: presidentMatch,

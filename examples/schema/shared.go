@@ -11,11 +11,11 @@ import (
 // shared holds the definitions common to both games. Each game gets its own copies, so that its files are
 // self-contained.
 type shared struct {
-	game                                    string
-	revision                                Type
-	seat, tableSeat, viewer, tags, versions *Definition
-	rulesReason, reason, parseCode          *Definition
-	clauses                                 Enum // the clauses that a reason can cite
+	game                                        string
+	revision                                    Type
+	seat, tableSeat, viewer, tags, versions     *Definition
+	termination, rulesReason, reason, parseCode *Definition
+	clauses                                     Enum // the clauses that a reason can cite
 }
 
 // sharedParts returns the shared definitions for a game with fewest to most players.
@@ -29,19 +29,21 @@ func sharedParts(game string, revisions []string, fewest, most int) shared {
 		revision = all
 	}
 	seat := define("Seat", "A player, counted from 0.", Numbers{Whole{0, most - 1}})
+	termination := describeTermination(seat)
 	return shared{
 		game: game, revision: revision,
 		seat:      seat,
 		tableSeat: define("TableSeat", "A seat number in an action. Whether the match has that seat is checked when the action is applied.", Whole{0, int(cards.MaxSeat)}),
 		viewer: define("Viewer", "The viewpoint: a seat, or -1 for a spectator.",
 			Numbers{Whole{int(cards.Spectator), most - 1}}),
-		tags: describeTags(seat, fewest, most),
+		termination: termination,
+		tags:        describeTags(termination, fewest, most),
 		versions: define("Version", "The format version. New fields may be added without changing it, so clients must ignore unknown fields. It "+
 			"increases when a field is removed or changes meaning, so clients should reject any value but 1.", open(version())),
 	}
 }
 
-func describeTags(seat *Definition, fewest, most int) *Definition {
+func describeTags(termination *Definition, fewest, most int) *Definition {
 	players, of := Type(List{Of: Text{}, Max: most}), fmt.Sprintf("%d to %d", fewest, most)
 	if fewest == most {
 		players, of = Either{List{Of: Text{}}, List{Of: Text{}, Min: most, Max: most}}, fmt.Sprint(most)
@@ -62,7 +64,7 @@ func describeTags(seat *Definition, fewest, most int) *Definition {
 		should("event", Text{}, "", "The venue or occasion; may be empty."),
 		should("finished", Flag{}, false, "The match was played to its end."),
 		should("extra", List{Of: tag, Max: -1}, []any{}, "Additional tags, in order."),
-		may("termination", describeTermination(seat), "Why the match was stopped, if it was; finished is then false."),
+		may("termination", termination, "Why the match was stopped, if it was; finished is then false."),
 		may("prior", counters, "The counters from which a restored match continues. Omitted if it counts from 0."),
 	))
 }
@@ -79,6 +81,8 @@ func describeTermination(seat *Definition) *Definition {
 		)),
 		define("EarlyTermination", "The match was shortened and has a regular result. Only President allows this, between rounds.",
 			closed(must("cause", Const{string(cards.EndedEarly)}, "The cause."))),
+		define("CanceledTermination", "The match was called off without a result, and no seat is to blame.",
+			closed(must("cause", Const{string(cards.Canceled)}, "The cause."))),
 	))
 }
 
@@ -139,6 +143,20 @@ func (s shared) seenAs(phases Type) *Definition {
 
 func (s shared) view(seen *Definition) *Definition {
 	return define("View", "One seat's view of a match. It is sufficient to draw the table.", Versioned{seen, s.versions})
+}
+
+// update describes the message of Host.Update, given the documents that it contains.
+func (s shared) update(observation, view *Definition) *Definition {
+	return define("Update", "The message that brings one seat's client up to date.", open(
+		version(),
+		must("from", Text{}, "The cursor for which the update was made; empty for a new client. If the client has another "+
+			"cursor, it must discard the update and request a new one with its own."),
+		must("cursor", Text{}, "The client's cursor after this update. It is opaque."),
+		must("made", count, "The sequence number of the seat's next action."),
+		may("termination", s.termination, "Why the match was stopped, if it was."),
+		may("observations", List{Of: observation, Max: -1}, "The seat's observations since the cursor in from, if the server knows them."),
+		may("view", view, "The seat's whole view. If omitted, the client advances its view by the observations."),
+	))
 }
 
 // refusal describes the error document for an illegal action.

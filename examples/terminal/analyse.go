@@ -46,7 +46,7 @@ func runAnalyse(ctx context.Context, c *console, args []string) error {
 	if o.worlds < 1 || o.worlds > presidentbot.MaxWorlds {
 		return usageErrorf("-worlds %d: want 1 to %d", o.worlds, presidentbot.MaxWorlds)
 	}
-	m, cut := load(files[0], o.lang)
+	m, cut := o.load(c, files[0])
 	if cut != nil && !errors.Is(cut, match.ErrCut) {
 		return cut
 	}

@@ -146,8 +146,9 @@ func TestPlain_Play(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, text, again)
 
-	out, errs, code = pipe(t, config, "y\n"+strings.Repeat("1\n", 100), "play")
+	out, errs, code = pipe(t, config, "y\n"+strings.Repeat("1\n", 100), "play", "-bots", "easy", "-reenter", "-speed", "max")
 	require.Zero(t, code, errs)
+	require.Contains(t, out, "these flags apply only to a new match: -bots, -reenter.\n")
 	require.Contains(t, out, "wins the match with 3 points")
 	require.Contains(t, out, "total points")
 	text, err = os.ReadFile(save)
@@ -215,7 +216,7 @@ func TestPlain_Core7(t *testing.T) {
 	out, errs, code := pipe(t, config, "choose=RRR\nchoose=RRGBXXX\nlock=X\nlock=Q\nlock=R\n", "play", "-game", "core7", "-lang", "th", "-save", save, "-seed", "3")
 	require.Zero(t, code, errs)
 	require.Contains(t, out, "ต้องเลือกการ์ดให้ได้ 7 ใบพอดี (C3)")
-	require.Contains(t, out, "expected R, G, B or X (gray) (unknown_value)")
+	require.Contains(t, out, `"Q" is not a color: write red, green, blue or gray`)
 	require.Contains(t, out, "รอบที่ 1:")
 	data, err := os.ReadFile(save)
 	require.NoError(t, err)
@@ -294,7 +295,7 @@ func TestPlay_Killed(t *testing.T) {
 
 // TestPlain_Hand: a number takes only what was listed, and a hand can be typed as it is shown.
 func TestPlain_Hand(t *testing.T) {
-	for typed, want := range map[string]string{"RRGGBBX": "RRGGBBX", "xbgrbgr": "RRGGBBX", "choose=RRRRRRR": "RRRRRRR"} {
+	for typed, want := range map[string]string{"RRGGBBX": "RRGGBBX", "xbgrbgr": "RRGGBBX", "choose=RRRRRRR": "RRRRRRR", "4 red, 3 grey": "RRRRXXX"} {
 		save := filepath.Join(t.TempDir(), "m.txt")
 		out, errs, code := pipe(t, t.TempDir(), "7\n0\n"+typed+"\nq\n", "play", "-game", "core7", "-seed", "1", "-save", save)
 		require.Zero(t, code, errs)
@@ -302,6 +303,21 @@ func TestPlain_Hand(t *testing.T) {
 		m, err := load(save, narrate.English)
 		require.NoError(t, err)
 		require.Contains(t, m.Record().Notation(), "\n0:choose="+want+"\n")
+	}
+}
+
+// A hand-edited tag that has no effect is reported by every command that loads a file.
+func TestMisspelledTagWarning(t *testing.T) {
+	save := filepath.Join(t.TempDir(), "m.txt")
+	_, errs, code := pipe(t, t.TempDir(), "RRGGBBX\nq\n", "play", "-game", "core7", "-seed", "1", "-save", save)
+	require.Zero(t, code, errs)
+	text, err := os.ReadFile(save)
+	require.NoError(t, err)
+	require.NoError(t, os.WriteFile(save, bytes.Replace(text, []byte("]\n\n"), []byte("]\n[status \"resigned 1\"]\n\n"), 1), 0o600))
+	for _, args := range [][]string{{"replay", save}, {"analyse", save}, {"play", "-game", "core7", "-save", save}} {
+		_, errs, code := pipe(t, t.TempDir(), "y\nq\n", args...)
+		require.Zero(t, code, errs)
+		require.Contains(t, errs, "the tag status is a custom tag and has no effect; the standard tag is spelled Status", args)
 	}
 }
 

@@ -187,14 +187,15 @@ func (o *options) parse(c *console, flags *flag.FlagSet, args []string, files in
 	return rest, nil
 }
 
+// presidentFlags are the flags that set rules of President.
+var presidentFlags = []string{"players", "rounds", "revolution", "leader", "opener", "reenter", "equal", "enders", "penalty", "exchange"}
+
 // check validates the match options and assigns a level to every bot. If person is set, one seat is left for the
 // player.
 func (o *options) check(person bool) error {
 	switch o.game {
 	case core7Game:
-		for _, name := range []string{
-			"players", "rounds", "revolution", "leader", "opener", "reenter", "equal", "enders", "penalty", "exchange",
-		} {
+		for _, name := range presidentFlags {
 			if o.given[name] {
 				return usageErrorf("-%s is a rule of President and cannot be used with -game core7", name)
 			}

@@ -17,8 +17,8 @@ const plainWidth = 100
 // most 91 pairs of ranks.
 const plainChoices = 100
 
-// playPlain plays in line mode: it narrates events, lists the choices and reads one per line, by number or in
-// notation. It returns at the end of the match or of the input.
+// playPlain plays in line mode: it narrates events, lists the choices and reads one per line, by number or as a
+// typed move. It returns at the end of the match or of the input.
 func playPlain(ctx context.Context, c *console, p *player) {
 	pen := p.style.Pen
 	p.width = plainWidth
@@ -93,6 +93,9 @@ func readChoice(ctx context.Context, c *console, p *player) (a match.Action, ok 
 			continue
 		case err == nil && n >= 1 && n <= len(choices):
 			return choices[n-1], true
+		case err == nil: // a mistyped number must not play cards
+			c.print(pen, w.PlainHelp)
+			continue
 		}
 		a, err := p.game.Parse(view, text)
 		if err == nil {
@@ -114,8 +117,12 @@ func plainHint(ctx context.Context, c *console, p *player) {
 		return
 	}
 	c.print(pen, h.Line(pen, h.Title))
-	for _, row := range h.Rows[:min(len(h.Rows), 20)] {
+	const maxRows = 20
+	for _, row := range h.Rows[:min(len(h.Rows), maxRows)] {
 		c.print(pen, h.Line(pen, row))
+	}
+	if more := len(h.Rows) - maxRows; more > 0 {
+		c.print(pen, fmt.Sprintf(p.words().HintMore, more))
 	}
 }
 

@@ -37,7 +37,7 @@ func runPlay(ctx context.Context, c *console, args []string) error {
 		return err
 	}
 	defer file.Close()
-	m, err := o.findSave()
+	m, err := o.findSave(c)
 	if err != nil {
 		return err
 	}

@@ -234,7 +234,18 @@ func (p *player) hintLines(rows int) []string {
 	for _, row := range p.hint.Rows {
 		list = append(list, p.hint.Line(pen, row))
 	}
-	lines := append([]string{pen.Ink(paint.Accent, p.hint.Line(pen, p.hint.Title))}, pen.Columns(list, p.width-1, rows-1)...)
+	title, width := p.hint.Line(pen, p.hint.Title), p.width-1
+	rows = max(rows-1, 0)
+	// All rows of a hint are equally wide.
+	if room := rows * max(width/(pen.Width(list[0])+2), 1); room < len(list) {
+		// The count of omitted choices replaces the last row, unless that is the best choice.
+		shown := max(room-1, min(room, 1))
+		more := fmt.Sprintf(p.words().HintMore, len(list)-shown)
+		if list = append(list[:shown], more); room < 2 {
+			title = more + "  " + title
+		}
+	}
+	lines := append([]string{pen.Ink(paint.Accent, title)}, pen.Columns(list, width, rows)...)
 	for i := range lines {
 		lines[i] = " " + lines[i]
 	}

@@ -151,6 +151,27 @@ func TestPlay_Hint(t *testing.T) {
 	require.Contains(t, e.text(), "100%", "there is one card to lock")
 }
 
+// In the smallest window, a hint shows every choice or says how many it omits.
+func TestPlay_HintOverflow(t *testing.T) {
+	p, _ := core7Player(t, settings(t, narrate.English))
+	d := drive(t, p, p.style.Pen, 80, 24)
+	requireHint := func(choices int) {
+		d.keys("h")
+		d.until("a hint", func() bool { return p.hint != nil })
+		require.Len(t, p.hint.Rows, choices)
+		shown := strings.Count(d.text(), "%")
+		require.Positive(t, shown)
+		require.Less(t, shown, choices, "the test needs more choices than fit")
+		require.Contains(t, d.text(), fmt.Sprintf("+ %d more", choices-shown))
+		d.keys("h")
+	}
+	d.until("the opponent's choice", func() bool { return p.toAct() && p.me.View().(core7.View).Chosen(0) })
+	requireHint(120)
+	d.keys("up", "up", "right", "up", "up", "right", "up", "up", "right", "up", "enter") // RRGGBBX
+	d.until("a lock", func() bool { return p.toAct() && p.me.View().(core7.View).Locked(0) })
+	requireHint(4)
+}
+
 // TestPlay_Keys looks back, opens the help, raises and lowers cards, and leaves.
 func TestPlay_Keys(t *testing.T) {
 	p, _ := presidentPlayer(t, settings(t, narrate.English))

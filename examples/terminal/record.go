@@ -2,6 +2,7 @@ package main
 
 import (
 	"errors"
+	"fmt"
 	"path/filepath"
 	"strings"
 
@@ -20,6 +21,17 @@ func load(path string, lang narrate.Language) (match.Match, error) {
 	var fault *match.Fault
 	if errors.As(err, &fault) && !errors.Is(err, match.ErrCut) {
 		err = errors.New(path + ": " + fault.Say(lang))
+	}
+	return m, err
+}
+
+// load is like the function load, but also warns of misspelled tags.
+func (o *options) load(c *console, path string) (match.Match, error) {
+	m, err := load(path, o.lang)
+	if m != nil {
+		for _, warning := range m.Tags().Warnings() {
+			fmt.Fprintf(c.err, "terminal: %s: %s\n", narrate.Printable(path), warning)
+		}
 	}
 	return m, err
 }

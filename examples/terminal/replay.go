@@ -20,7 +20,7 @@ func runReplay(ctx context.Context, c *console, args []string) error {
 	if err != nil {
 		return err
 	}
-	m, bad := load(files[0], o.lang)
+	m, bad := o.load(c, files[0])
 	if m == nil {
 		return bad
 	}

@@ -7,6 +7,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/cardverse/rules/examples/match"
@@ -52,8 +53,8 @@ func (o *options) openSave(c *console) (*records.Play, error) {
 
 // findSave loads the saved match, or returns nil if there is none. Any other content is an error, so that it is never
 // overwritten.
-func (o *options) findSave() (match.Match, error) {
-	m, err := load(o.save, o.lang)
+func (o *options) findSave(c *console) (match.Match, error) {
+	m, err := o.load(c, o.save)
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
 		return nil, nil
@@ -85,9 +86,22 @@ func (o *options) setAside(c *console) error {
 // errLeft reports that the player quit before the match started.
 var errLeft = errors.New("left")
 
+// newMatchFlags returns the given flags that a resumed match does not use, because its record has those settings.
+func (o *options) newMatchFlags() (flags []string) {
+	for _, name := range slices.Concat([]string{"bots", "seat", "name", "cycle"}, presidentFlags) {
+		if o.given[name] {
+			flags = append(flags, "-"+name)
+		}
+	}
+	return flags
+}
+
 // askResume asks whether to resume the saved match. Enter means yes.
 func askResume(ctx context.Context, c *console, o *options, round int) (bool, error) {
 	text := fmt.Sprintf(o.words().Resume, narrate.Printable(o.save), max(round, 1))
+	if flags := o.newMatchFlags(); len(flags) > 0 {
+		text += " " + fmt.Sprintf(o.words().ResumeFlags, strings.Join(flags, ", "))
+	}
 	if !c.interactive {
 		fmt.Fprintln(c.out, text)
 		fmt.Fprintln(c.out, o.words().YesNo)

@@ -1,8 +1,8 @@
 package board
 
 import (
+	"errors"
 	"fmt"
-	"slices"
 	"strings"
 
 	"github.com/cardverse/rules/cards"
@@ -249,15 +249,13 @@ func (b Core7) Cards(h core7.Hand) string {
 	return strings.Join(list, " ")
 }
 
-// Parse parses an action in notation, without the seat prefix. A hand may also be typed as bare letters, in any order
-// and case.
+// Parse returns the action for a typed move, even if it is illegal; see [core7.View.ParseMove].
 func (b Core7) Parse(v match.View, text string) (match.Action, error) {
-	if v.(core7.View).Phase() == core7.Choosing && !strings.ContainsAny(text, "=:") {
-		letters := strings.Split(strings.ToUpper(text), "")
-		slices.SortStableFunc(letters, func(a, b string) int { return strings.Index("RGBX", a) - strings.Index("RGBX", b) })
-		text = "choose=" + strings.Join(letters, "")
+	a, err := v.(core7.View).ParseMove(text)
+	if illegal, ok := errors.AsType[*core7.IllegalError](err); ok {
+		return illegal.Action, nil
 	}
-	return core7.ParseAction(v.Seat().String() + ":" + text)
+	return a, err
 }
 
 // Round returns the current round number.

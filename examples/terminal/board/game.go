@@ -40,7 +40,7 @@ type Game interface {
 	Rules(v match.View) []words.Rule
 	// Label returns a short description of an action.
 	Label(a match.Action) string
-	// Parse parses a typed action in notation, without the seat prefix, as in pass or lock=R.
+	// Parse returns the action for a typed move, such as pass, 5 5, red or lock=R. The action may be illegal.
 	Parse(v match.View, text string) (match.Action, error)
 	// Round returns the current round number, from 1, or 0 before the first round.
 	Round(v match.View) int

@@ -1,6 +1,7 @@
 package board
 
 import (
+	"errors"
 	"fmt"
 	"strings"
 
@@ -209,9 +210,13 @@ func (b President) Label(action match.Action) string {
 	return action.String()
 }
 
-// Parse parses an action in notation.
+// Parse returns the action for a typed move, even if it is illegal; see [president.View.ParseMove].
 func (b President) Parse(v match.View, text string) (match.Action, error) {
-	return president.ParseAction(v.Seat().String() + ":" + text)
+	a, err := v.(president.View).ParseMove(text)
+	if illegal, ok := errors.AsType[*president.IllegalError](err); ok {
+		return illegal.Action, nil
+	}
+	return a, err
 }
 
 // Round returns the current round number.

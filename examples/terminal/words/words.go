@@ -116,6 +116,9 @@ type Words struct {
 	PerMove    string
 	MeansP     string
 	MeansC     string
+
+	HintMore    string // number of choices that do not fit
+	ResumeFlags string // the flags that a resumed match ignores
 }
 
 // In returns the text for a language, or English if it is unknown. The result is shared and must not be modified.

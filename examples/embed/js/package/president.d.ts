@@ -149,6 +149,27 @@ export interface Fault {
   readonly column?: number;
 }
 
+/** The message that brings one seat's client up to date. */
+export interface Update {
+  /** The format version. */
+  readonly v: 1;
+  /**
+   * The cursor for which the update was made; empty for a new client. If the client has another cursor, it must
+   * discard the update and request a new one with its own.
+   */
+  readonly from: string;
+  /** The client's cursor after this update. It is opaque. */
+  readonly cursor: string;
+  /** The sequence number of the seat's next action. */
+  readonly made: number;
+  /** Why the match was stopped, if it was. */
+  readonly termination?: Termination;
+  /** The seat's observations since the cursor in from, if the server knows them. */
+  readonly observations?: readonly Observation[];
+  /** The seat's whole view. If omitted, the client advances its view by the observations. */
+  readonly view?: View;
+}
+
 /** The stable error code for invalid rules. If several apply, the first in this list is reported. */
 export type RulesReason =
   /** The number of players must be 3 to 6 (P1). */
@@ -357,6 +378,9 @@ export type Seat = 0 | 1 | 2 | 3 | 4 | 5;
 /** The role earned by a place in a round, held until the next round ends (P19). */
 export type Role = "president" | "vice-president" | "neutral" | "vice-ass" | "ass";
 
+/** Why a match stopped before the rules ended it. The match accepts no more actions. */
+export type Termination = SeatTermination | EarlyTermination | CanceledTermination;
+
 /** A seat number in an action. Whether the match has that seat is checked when the action is applied. */
 export type TableSeat = number;
 
@@ -377,9 +401,6 @@ export interface Tag {
   /** Any text. */
   readonly value: string;
 }
-
-/** Why a match stopped before the rules ended it. The match accepts no more actions. */
-export type Termination = SeatTermination | EarlyTermination;
 
 /** The sequence numbers of a match at its start position. */
 export interface Counters {
@@ -709,6 +730,12 @@ export interface SeatTermination {
 export interface EarlyTermination {
   /** The cause. */
   readonly cause: "early";
+}
+
+/** The match was called off without a result, and no seat is to blame. */
+export interface CanceledTermination {
+  /** The cause. */
+  readonly cause: "canceled";
 }
 
 /** The viewpoint: a seat, or -1 for a spectator. */

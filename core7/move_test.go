@@ -1,0 +1,69 @@
+package core7_test
+
+import (
+	"errors"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/cardverse/rules/cards"
+	"github.com/cardverse/rules/core7"
+)
+
+// typed returns the notation of the action for a typed move, or the code of its error.
+func typed(t testing.TB, v core7.View, text string) string {
+	a, err := v.ParseMove(text)
+	if illegal, ok := errors.AsType[*core7.IllegalError](err); ok {
+		require.Equal(t, illegal.Reason, v.Check(illegal.Action))
+		return illegal.Reason.Code()
+	}
+	if invalid, ok := errors.AsType[*core7.ParseError](err); ok {
+		require.Positive(t, invalid.Line)
+		return string(invalid.Code)
+	}
+	require.NoError(t, err)
+	require.NoError(t, v.Check(a))
+	return a.String()
+}
+
+func TestParseMove(t *testing.T) {
+	host, err := core7.NewHost(core7.Default())
+	require.NoError(t, err)
+	// Each step checks seat 1's typed moves, then applies some moves.
+	for _, step := range []struct {
+		want map[string]string
+		then []string // by seat; "" for no move
+	}{
+		{map[string]string{
+			"RRGGBBX": "1:choose=RRGGBBX", "xbgrbgr": "1:choose=RRGGBBX", "choose=RRRRRRR": "1:choose=RRRRRRR",
+			"4 red, 3 Grey": "1:choose=RRRRXXX", "red red gg 3 b": "1:choose=RRGGBBB", "ＲＲＲＲＲＲＸ": "1:choose=RRRRRRX",
+			"red": "hand_size", "23 red": "hand_size", "lock red": "not_all_chosen", "7": "unknown_value", "": "empty",
+		}, []string{"", "3 red 4 green"}},
+		{map[string]string{"red": "not_all_chosen", "7 red": "already_chosen"}, []string{"7 red"}},
+		{map[string]string{
+			"red": "1:lock=R", "G": "1:lock=G", "play green": "1:lock=G", "LOCK red": "1:lock=R", "lock=R": "1:lock=R", "1:lock=G": "1:lock=G",
+			"blue": "not_held", "discard red": "no_discard_due", "0:lock=R": "not_your_seat",
+			"red green": "out_of_range", "lock": "out_of_range", "pink": "unknown_value", "pass": "unknown_value",
+		}, []string{"red", "green"}},
+		{map[string]string{"red": "1:discard=R", "discard g": "1:discard=G", "lock red": "discard_due", "x": "not_held"}, nil},
+	} {
+		for text, want := range step.want {
+			require.Equal(t, want, typed(t, host.View(1), text), "%q", text)
+		}
+		for seat, text := range step.then {
+			if seat := cards.Seat(seat); text != "" {
+				_, err := host.SubmitText(seat, host.Made(seat), text)
+				require.NoError(t, err)
+			}
+		}
+	}
+}
+
+func FuzzParseMove(f *testing.F) {
+	s, err := core7.New(core7.Default())
+	require.NoError(f, err)
+	for _, seed := range []string{"choose 4 red,3 x", "RRGGBBX", "0:lock=R", "255 \xff"} {
+		f.Add(seed)
+	}
+	f.Fuzz(func(t *testing.T, text string) { typed(t, s.View(0), text) })
+}
