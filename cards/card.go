@@ -76,7 +76,7 @@ func ParseCard(text string) (Card, error) {
 		p = &ParseError{Offset: plain.Skip(text, end), Code: CodeTrailing, Msg: "text after the card"}
 	}
 	if p != nil {
-		return 0, p.cause(text)
+		return 0, p.diagnose(text)
 	}
 	return c, nil
 }

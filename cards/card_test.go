@@ -14,31 +14,31 @@ import (
 	"github.com/cardverse/rules/cards"
 )
 
-// cardWords lists the texts of the 52 cards by P6 and P23, lowest first. Card 4+i has the text cardWords[i].
-var cardWords = func() (list []string) {
-	for _, rank := range rankWords {
-		for _, suit := range suitWords {
+// cardTexts lists the texts of the 52 cards by P6 and P23, lowest first. Card 4+i has the text cardTexts[i].
+var cardTexts = func() (list []string) {
+	for _, rank := range rankTexts {
+		for _, suit := range suitTexts {
 			list = append(list, rank+suit)
 		}
 	}
 	return list
 }()
 
-// cardOfWord finds the card of a text, written down apart from the parser.
-var cardOfWord = func() map[string]cards.Card {
+// cardByText finds the card of a text, written down apart from the parser.
+var cardByText = func() map[string]cards.Card {
 	all := map[string]cards.Card{}
-	for i, word := range cardWords {
+	for i, word := range cardTexts {
 		all[word] = cards.Card(4 + i)
 	}
 	return all
 }()
 
-// cardSpelled finds the card of everything that is read as one: ranks in other languages and letter cases, suits as signs.
-var cardSpelled = func() map[string]cards.Card {
+// cardBySpelling finds the card of everything that is read as one: ranks in other languages and letter cases, suits as signs.
+var cardBySpelling = func() map[string]cards.Card {
 	ranks := map[string]string{"10": "10 T t", "V": "V v J j", "D": "D d Q q", "R": "R r K k", "A": "A a"}
 	suits := map[string]string{"c": "c C ♣", "d": "d D ♦", "h": "h H ♥", "s": "s S ♠"}
 	all := map[string]cards.Card{}
-	for word, c := range cardOfWord {
+	for word, c := range cardByText {
 		rank, suit := word[:len(word)-1], word[len(word)-1:]
 		for _, r := range strings.Fields(cmp.Or(ranks[rank], rank)) {
 			for _, s := range strings.Fields(suits[suit]) {
@@ -49,8 +49,8 @@ var cardSpelled = func() map[string]cards.Card {
 	return all
 }()
 
-// fault returns what a parser said.
-func fault(t testing.TB, err error) *cards.ParseError {
+// asParseError returns what a parser said.
+func asParseError(t testing.TB, err error) *cards.ParseError {
 	t.Helper()
 	var p *cards.ParseError
 	require.ErrorAs(t, err, &p)
@@ -73,8 +73,8 @@ func TestCard(t *testing.T) {
 		require.True(t, c.Valid(), "card %d", v)
 		require.EqualValues(t, v/4, c.Rank(), "card %d", v)
 		require.EqualValues(t, v%4, c.Suit(), "card %d", v)
-		require.Equal(t, cardWords[v-4], c.String())
-		require.Equal(t, "x"+cardWords[v-4], string(c.Append([]byte("x"))))
+		require.Equal(t, cardTexts[v-4], c.String())
+		require.Equal(t, "x"+cardTexts[v-4], string(c.Append([]byte("x"))))
 	}
 }
 
@@ -102,7 +102,7 @@ func TestCardOf(t *testing.T) {
 // TestP23 proves that cards compare as "best" is defined: by rank in normal order, then spades, hearts, diamonds,
 // clubs.
 func TestP23(t *testing.T) {
-	place := func(list []string, text string) int {
+	indexOf := func(list []string, text string) int {
 		for i, word := range list {
 			if word == text {
 				return i
@@ -111,11 +111,11 @@ func TestP23(t *testing.T) {
 		return -1
 	}
 	better := func(a, b cards.Card) bool {
-		ra, rb := place(rankWords, a.Rank().String()), place(rankWords, b.Rank().String())
+		ra, rb := indexOf(rankTexts, a.Rank().String()), indexOf(rankTexts, b.Rank().String())
 		if ra != rb {
 			return ra > rb
 		}
-		return place(suitWords, a.Suit().String()) > place(suitWords, b.Suit().String())
+		return indexOf(suitTexts, a.Suit().String()) > indexOf(suitTexts, b.Suit().String())
 	}
 	for a := range cards.Deck.All() {
 		for b := range cards.Deck.All() {
@@ -128,7 +128,7 @@ func TestP23(t *testing.T) {
 
 // Every card is written and read back.
 func TestParseEveryCard(t *testing.T) {
-	require.Len(t, cardOfWord, 52)
+	require.Len(t, cardByText, 52)
 	for c := range cards.Deck.All() {
 		back, err := cards.ParseCard(c.String())
 		require.NoError(t, err)
@@ -140,7 +140,7 @@ func TestParseEveryCard(t *testing.T) {
 }
 
 // What is no card has its code and its place.
-func TestParseCardFaults(t *testing.T) {
+func TestParseCardErrors(t *testing.T) {
 	for _, c := range []struct {
 		text   string
 		offset int
@@ -179,7 +179,7 @@ func TestParseCardFaults(t *testing.T) {
 	} {
 		card, err := cards.ParseCard(c.text)
 		require.Zero(t, card, "%q", c.text)
-		p := fault(t, err)
+		p := asParseError(t, err)
 		require.Equal(t, c.code, p.Code, "%q", c.text)
 		require.Equal(t, c.offset, p.Offset, "%q", c.text)
 	}
@@ -206,7 +206,7 @@ func TestParseCardAcceptsNothingElse(t *testing.T) {
 // checkParseCard compares the parser with the list of all texts, and returns the card.
 func checkParseCard(t testing.TB, text string) cards.Card {
 	got, err := cards.ParseCard(text)
-	want, isCard := cardSpelled[trim(text)]
+	want, isCard := cardBySpelling[trimWhitespace(text)]
 	if isCard && err == nil && got == want {
 		return got
 	}
@@ -217,18 +217,18 @@ func checkParseCard(t testing.TB, text string) cards.Card {
 	at, ok := p.Offset, false
 	switch p.Code {
 	case cards.CodeEmpty:
-		ok = at == len(text) && trim(text) == ""
+		ok = at == len(text) && trimWhitespace(text) == ""
 	case cards.CodeUTF8:
 		ok = utf8.ValidString(text[:at]) && !utf8.ValidString(text)
 	case cards.CodeUTF16:
 		ok = at == 0 && (strings.Contains(text, "\x00") || !utf8.ValidString(text))
 	case cards.CodeEnd:
-		ok = at == len(trim(text))+strings.Index(text, trim(text))
+		ok = at == len(trimWhitespace(text))+strings.Index(text, trimWhitespace(text))
 	case cards.CodeTrailing:
-		_, ok = cardSpelled[trim(text[:at])]
+		_, ok = cardBySpelling[trimWhitespace(text[:at])]
 	case cards.CodeUnknown: // what stands before the place can start a card
-		for word := range cardSpelled {
-			ok = ok || strings.HasPrefix(word, trim(text[:at]))
+		for word := range cardBySpelling {
+			ok = ok || strings.HasPrefix(word, trimWhitespace(text[:at]))
 		}
 		ok = ok && at < len(text)
 	}
@@ -238,13 +238,15 @@ func checkParseCard(t testing.TB, text string) cards.Card {
 	return 0
 }
 
-// blank reports whether a character stands between words, in the way of the standard library.
-func blank(r rune) bool { return unicode.IsSpace(r) || strings.ContainsRune("\u200b\u2060\ufeff", r) }
+// isWhitespace reports whether a character stands between words, in the way of the standard library.
+func isWhitespace(r rune) bool {
+	return unicode.IsSpace(r) || strings.ContainsRune("\u200b\u2060\ufeff", r)
+}
 
-func trim(text string) string { return strings.TrimFunc(text, blank) }
+func trimWhitespace(text string) string { return strings.TrimFunc(text, isWhitespace) }
 
 func FuzzParseCard(f *testing.F) {
-	for _, word := range cardWords {
+	for _, word := range cardTexts {
 		f.Add(word)
 	}
 	for _, text := range []string{
@@ -255,19 +257,19 @@ func FuzzParseCard(f *testing.F) {
 	}
 	f.Fuzz(func(t *testing.T, text string) {
 		got, err := cards.ParseCard(text)
-		require.Equal(t, checkParseCard(t, plainForm(text)), got)
+		require.Equal(t, checkParseCard(t, normalized(text)), got)
 		require.Equal(t, got.Valid(), err == nil)
 	})
 }
 
-var modified = regexp.MustCompile(`([0-9A-Za-z♣♦♥♠])[\x{fe0e}\x{fe0f}]?\x{20e3}?`)
+var modifierPattern = regexp.MustCompile(`([0-9A-Za-z♣♦♥♠])[\x{fe0e}\x{fe0f}]?\x{20e3}?`)
 
-// plainForm replaces the forms that keyboards and chat programs produce with those in cardSpelled.
-func plainForm(text string) string {
+// normalized replaces the forms that keyboards and chat programs produce with those in cardBySpelling.
+func normalized(text string) string {
 	pairs := strings.Fields("♧ ♣ ♢ ♦ ♡ ♥ ❤ ♥ ♤ ♠ 🔟 T")
 	for _, c := range "0123456789VvDdRrAaJjQqKkTtCcHhSs" {
 		pairs = append(pairs, string(c+0xfee0), string(c))
 	}
-	text = modified.ReplaceAllString(strings.NewReplacer(pairs...).Replace(text), "$1")
+	text = modifierPattern.ReplaceAllString(strings.NewReplacer(pairs...).Replace(text), "$1")
 	return strings.NewReplacer("\ufe0e", "\ufe00", "\ufe0f", "\ufe00", "\u20e3", "\ufe00").Replace(text) // strays stay invalid
 }

@@ -19,8 +19,8 @@ import (
 
 var breakCompat = flag.Bool("break-compat", false, "write the golden files of testdata/compat anew")
 
-// broken is what a change of these files means.
-const broken = `%s has changed: this is a COMPATIBILITY BREAK for whoever has stored records, positions or
+// compatBreakMessage is what a change of these files means.
+const compatBreakMessage = `%s has changed: this is a COMPATIBILITY BREAK for whoever has stored records, positions or
 documents, or compares codes, names and numbers.
 If it was not meant, undo it. New lines beside the old ones break nobody. Any other change needs a new version:
 of the forms of both games (as core7/1 in text, "v":1 in JSON) if old data would be read differently
@@ -34,11 +34,11 @@ func requireFrozen(t *testing.T, name, text string) {
 	if *breakCompat {
 		require.NoError(t, os.WriteFile(file, []byte(text), 0o644))
 	}
-	require.Equal(t, frozen(t, name), text, broken, file)
+	require.Equal(t, readGolden(t, name), text, compatBreakMessage, file)
 }
 
-// frozen reads a file of testdata/compat.
-func frozen(t *testing.T, name string) string {
+// readGolden reads a file of testdata/compat.
+func readGolden(t *testing.T, name string) string {
 	t.Helper()
 	data, err := os.ReadFile(filepath.Join("testdata", "compat", name))
 	require.NoError(t, err)

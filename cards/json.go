@@ -57,13 +57,13 @@ func unmarshal[T any](v *T, data []byte, read func(value []byte) (T, error)) err
 
 // locate converts an error relative to start into one relative to all of data.
 func locate(err error, start int, data []byte) error {
-	p := moved(err, start)
+	p := shiftError(err, start)
 	p.Member = jsontext.Path(data, p.Offset, "")
 	return p.In(string(data))
 }
 
-// moved returns a *ParseError with its offset moved by n bytes.
-func moved(err error, n int) *ParseError {
+// shiftError returns a *ParseError with its offset moved by n bytes.
+func shiftError(err error, n int) *ParseError {
 	var p *ParseError
 	if !errors.As(err, &p) {
 		return &ParseError{Offset: n, Code: CodeSyntax, Msg: err.Error()}
@@ -113,7 +113,7 @@ func eachItem(list []byte, expected string, read func(item []byte) error) error 
 	s := jsontext.Scanner{Data: list}
 	for start, end, ok := s.Item(); ok; start, end, ok = s.Item() {
 		if err := read(list[start:end:end]); err != nil {
-			return moved(err, start)
+			return shiftError(err, start)
 		}
 	}
 	return nil
@@ -266,21 +266,21 @@ func (e ParseError) MarshalJSON() ([]byte, error) {
 }
 
 // UnmarshalJSON reads what MarshalJSON writes. Unknown fields are skipped. On an error, e is unchanged.
-func (e *ParseError) UnmarshalJSON(data []byte) error { return unmarshal(e, data, readFault) }
+func (e *ParseError) UnmarshalJSON(data []byte) error { return unmarshal(e, data, readParseError) }
 
-func readFault(value []byte) (e ParseError, err error) {
-	members, good := jsontext.Members(value), true
+func readParseError(value []byte) (e ParseError, err error) {
+	fields, valid := jsontext.Members(value), true
 	text := func(name string) string {
-		good = good && jsontext.Kind(members[name]) == '"'
-		said, _ := jsontext.Text(members[name])
-		return said
+		valid = valid && jsontext.Kind(fields[name]) == '"'
+		decoded, _ := jsontext.Text(fields[name])
+		return decoded
 	}
 	number := func(name string) int {
-		n, whole := jsontext.Int(members[name])
-		good = good && jsontext.Kind(members[name]) == '0' && whole && n >= 0
+		n, whole := jsontext.Int(fields[name])
+		valid = valid && jsontext.Kind(fields[name]) == '0' && whole && n >= 0
 		return n
 	}
-	has := func(name string) bool { kind := jsontext.Kind(members[name]); return kind != 0 && kind != 'n' }
+	has := func(name string) bool { kind := jsontext.Kind(fields[name]); return kind != 0 && kind != 'n' }
 	e = ParseError{Offset: number("offset"), Code: Code(text("code")), Msg: text("message")}
 	if has("member") {
 		e.Member = text("member")
@@ -291,7 +291,7 @@ func readFault(value []byte) (e ParseError, err error) {
 	if has("column") {
 		e.Column = number("column")
 	}
-	if number("v") != 1 || text("type") != "unreadable" || !good {
+	if number("v") != 1 || text("type") != "unreadable" || !valid {
 		return ParseError{}, &ParseError{Code: CodeType, Msg: "not a JSON-encoded parse error"}
 	}
 	return e, nil

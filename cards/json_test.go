@@ -18,14 +18,14 @@ func TestCardJSON(t *testing.T) {
 	for c := range cards.Deck.All() {
 		data, err := json.Marshal(c)
 		require.NoError(t, err)
-		require.Equal(t, strconv.Quote(cardWords[c-4]), string(data))
+		require.Equal(t, strconv.Quote(cardTexts[c-4]), string(data))
 		var card cards.Card
 		require.NoError(t, json.Unmarshal(data, &card))
 		require.Equal(t, c, card)
 
 		data, err = json.Marshal(cards.SetOf(c))
 		require.NoError(t, err)
-		require.Equal(t, "["+strconv.Quote(cardWords[c-4])+"]", string(data))
+		require.Equal(t, "["+strconv.Quote(cardTexts[c-4])+"]", string(data))
 		var set cards.Set
 		require.NoError(t, json.Unmarshal(data, &set))
 		require.Equal(t, cards.SetOf(c), set)
@@ -33,7 +33,7 @@ func TestCardJSON(t *testing.T) {
 }
 
 // What is no card has its code, and the target stays as it was.
-func TestCardJSONFaults(t *testing.T) {
+func TestCardJSONErrors(t *testing.T) {
 	for _, c := range []struct {
 		data string
 		code cards.Code
@@ -57,15 +57,15 @@ func TestCardJSONFaults(t *testing.T) {
 		{`["3c"]`, cards.CodeType},
 		{`true`, cards.CodeType},
 	} {
-		held := cards.CardOf(cards.Ace, cards.Spades)
-		p := fault(t, json.Unmarshal([]byte(c.data), &held))
+		target := cards.CardOf(cards.Ace, cards.Spades)
+		p := asParseError(t, json.Unmarshal([]byte(c.data), &target))
 		require.Equal(t, c.code, p.Code, "%s", c.data)
 		require.Zero(t, p.Offset, "%s", c.data)
-		require.Equal(t, "As", held.String(), "%s", c.data)
+		require.Equal(t, "As", target.String(), "%s", c.data)
 
 		// The same card as the second one of a set: the place is now that of the string in the array.
-		set := cards.SetOf(held)
-		p = fault(t, json.Unmarshal([]byte(`["3d" , `+c.data+`]`), &set))
+		set := cards.SetOf(target)
+		p = asParseError(t, json.Unmarshal([]byte(`["3d" , `+c.data+`]`), &set))
 		require.Equal(t, c.code, p.Code, "%s", c.data)
 		require.Equal(t, len(`["3d" , `), p.Offset, "%s", c.data)
 		require.Equal(t, "As", set.String(), "%s", c.data)
@@ -73,7 +73,7 @@ func TestCardJSONFaults(t *testing.T) {
 }
 
 // What is no array of cards, or has one twice, has its code and its place.
-func TestSetJSONFaults(t *testing.T) {
+func TestSetJSONErrors(t *testing.T) {
 	for _, c := range []struct {
 		data   string
 		offset int
@@ -91,7 +91,7 @@ func TestSetJSONFaults(t *testing.T) {
 		{`["6c","6c",7]`, 6, cards.CodeTwice},
 	} {
 		set := cards.SetOf(55)
-		p := fault(t, json.Unmarshal([]byte(c.data), &set))
+		p := asParseError(t, json.Unmarshal([]byte(c.data), &set))
 		require.Equal(t, c.code, p.Code, "%s", c.data)
 		require.Equal(t, c.offset, p.Offset, "%s", c.data)
 		require.Equal(t, "2s", set.String(), "%s", c.data)
@@ -109,8 +109,8 @@ func TestSetJSONKeys(t *testing.T) {
 	require.Equal(t, counts, read)
 }
 
-// TestCausesOfBadJSON: what is wrong with all of an input, not with a value, has a code of its own.
-func TestCausesOfBadJSON(t *testing.T) {
+// TestMalformedJSON: what is wrong with all of an input, not with a value, has a code of its own.
+func TestMalformedJSON(t *testing.T) {
 	for data, want := range map[string]cards.ParseError{
 		"":                         {Offset: 0, Code: cards.CodeEmpty, Line: 1, Column: 1},
 		" \r\n ":                   {Offset: 4, Code: cards.CodeEmpty, Line: 2, Column: 2},
@@ -126,7 +126,7 @@ func TestCausesOfBadJSON(t *testing.T) {
 		"[\"3c\"]x":                {Offset: 6, Code: cards.CodeTrailing, Line: 1, Column: 7},
 		"[\"3c\" \"4c\"]":          {Offset: 6, Code: cards.CodeSyntax, Line: 1, Column: 7},
 	} {
-		p := *fault(t, new(cards.Set).UnmarshalJSON([]byte(data)))
+		p := *asParseError(t, new(cards.Set).UnmarshalJSON([]byte(data)))
 		p.Msg = ""
 		require.Equal(t, want, p, "%q", data)
 	}
@@ -142,28 +142,28 @@ func TestUnmarshalDirectly(t *testing.T) {
 		`["3c" "4c"]`, `[,]`, `nul`, "\xff", "\"\xff\"", "[\"\xff\"]",
 	} {
 		card, set := cards.Card(55), cards.SetOf(55)
-		fault(t, card.UnmarshalJSON([]byte(data)))
-		fault(t, set.UnmarshalJSON([]byte(data)))
+		asParseError(t, card.UnmarshalJSON([]byte(data)))
+		asParseError(t, set.UnmarshalJSON([]byte(data)))
 		require.Equal(t, "2s", card.String(), "%q", data)
 		require.Equal(t, "2s", set.String(), "%q", data)
 	}
 	var card cards.Card
 	var set cards.Set
-	fault(t, card.UnmarshalJSON(nil))
-	fault(t, set.UnmarshalJSON(nil))
+	asParseError(t, card.UnmarshalJSON(nil))
+	asParseError(t, set.UnmarshalJSON(nil))
 	require.NoError(t, set.UnmarshalJSON([]byte(" [ \"3c\"\n,\t\"\\u0034d\" ] ")))
 	require.Equal(t, "3c 4d", set.String())
 }
 
-// TestCardJSONNeverLies: what is no card is not written as one.
-func TestCardJSONNeverLies(t *testing.T) {
+// TestCardJSONRejectsInvalidCards: what is no card is not written as one.
+func TestCardJSONRejectsInvalidCards(t *testing.T) {
 	for v := range 256 {
 		data, err := cards.Card(v).MarshalJSON()
 		if v >= 4 && v <= 55 {
 			require.NoError(t, err)
 			continue
 		}
-		require.Equal(t, cards.CodeUnknown, fault(t, err).Code)
+		require.Equal(t, cards.CodeUnknown, asParseError(t, err).Code)
 		require.Nil(t, data)
 	}
 }
@@ -175,14 +175,14 @@ func TestSetJSON(t *testing.T) {
 	require.Equal(t, "[]", string(empty), "never null")
 
 	rapid.Check(t, func(t *rapid.T) {
-		s := bitPattern(t, "set")
+		s := drawSet(t, "set")
 		data, err := json.Marshal(s)
 		require.NoError(t, err)
 		var words []string
 		require.NoError(t, json.Unmarshal(data, &words))
 		var want []string
 		for _, c := range cardsIn(s) {
-			want = append(want, cardWords[c-4])
+			want = append(want, cardTexts[c-4])
 		}
 		require.True(t, slices.Equal(want, words), "%v is written as %s", want, data)
 
@@ -211,12 +211,12 @@ func TestJSONInStructs(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, text, string(data))
 
-	p := fault(t, json.Unmarshal([]byte(`{"top":"10h","hand":["3c","3c"]}`), &table))
+	p := asParseError(t, json.Unmarshal([]byte(`{"top":"10h","hand":["3c","3c"]}`), &table))
 	require.Equal(t, cards.CodeTwice, p.Code)
 }
 
 // A fault goes back to whoever sent what could not be read, and is read there. What is not known is left out.
-func TestFaultDocument(t *testing.T) {
+func TestParseErrorJSON(t *testing.T) {
 	for text, p := range map[string]cards.ParseError{
 		`{"v":1,"type":"unreadable","code":"unknown_value","offset":0,"message":"not a rank"}`: {
 			Code: cards.CodeUnknown, Msg: "not a rank",
@@ -240,7 +240,7 @@ func TestFaultDocument(t *testing.T) {
 		`{"v":1,"type":"unreadable","code":"","offset":-1,"message":""}`,
 	} {
 		p := cards.ParseError{Code: cards.CodeEnd}
-		require.Equal(t, cards.CodeType, fault(t, json.Unmarshal([]byte(text), &p)).Code, "%s", text)
+		require.Equal(t, cards.CodeType, asParseError(t, json.Unmarshal([]byte(text), &p)).Code, "%s", text)
 		require.Equal(t, cards.ParseError{Code: cards.CodeEnd}, p)
 	}
 }

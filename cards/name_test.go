@@ -16,24 +16,24 @@ func TestNamesInJSON(t *testing.T) {
 		requireName(t, &rank, rank.String(), rank.Valid())
 		requireName(t, &suit, suit.String(), suit.Valid())
 	}
-	most := map[cards.Rank]cards.Suit{cards.Ten: cards.Hearts, cards.Two: cards.Clubs}
-	data, err := json.Marshal(most)
+	suitByRank := map[cards.Rank]cards.Suit{cards.Ten: cards.Hearts, cards.Two: cards.Clubs}
+	data, err := json.Marshal(suitByRank)
 	require.NoError(t, err)
 	require.Equal(t, `{"10":"h","2":"c"}`, string(data))
 	var read map[cards.Rank]cards.Suit
 	require.NoError(t, json.Unmarshal(data, &read))
-	require.Equal(t, most, read)
+	require.Equal(t, suitByRank, read)
 
 	rank := cards.Ace
 	for _, text := range []string{"", "?", "1", "11", " 3", "3 ", "a", "J", "3c"} {
-		p := fault(t, rank.UnmarshalText([]byte(text)))
+		p := asParseError(t, rank.UnmarshalText([]byte(text)))
 		require.Equal(t, cards.CodeUnknown, p.Code, "%q", text)
 		require.Equal(t, cards.Ace, rank)
 	}
-	require.Equal(t, "one of 3, 4, 5, 6, 7, 8, 9, 10, V, D, R, A, 2 is expected", fault(t, rank.UnmarshalText(nil)).Msg)
+	require.Equal(t, "one of 3, 4, 5, 6, 7, 8, 9, 10, V, D, R, A, 2 is expected", asParseError(t, rank.UnmarshalText(nil)).Msg)
 	suit := cards.Spades
 	for _, text := range []string{"", "?", "C", "cd", "clubs"} {
-		p := fault(t, suit.UnmarshalText([]byte(text)))
+		p := asParseError(t, suit.UnmarshalText([]byte(text)))
 		require.Equal(t, "one of c, d, h, s is expected", p.Msg, "%q", text)
 		require.Equal(t, cards.Spades, suit)
 	}
@@ -49,11 +49,11 @@ func requireName[T comparable](t *testing.T, value *T, name string, named bool) 
 	}
 	require.NoError(t, err)
 	require.Equal(t, `"`+name+`"`, string(data))
-	held := *value
+	original := *value
 	var zero T
 	*value = zero
 	require.NoError(t, json.Unmarshal(data, value))
-	require.Equal(t, held, *value)
+	require.Equal(t, original, *value)
 }
 
 // TestSeatsJSON: a list of numbers, as the documents of the games have it.
@@ -103,10 +103,10 @@ func TestSeatsJSON(t *testing.T) {
 		{`[0,1,0]`, 5, cards.CodeSeat},
 		{`[-2,-2]`, 4, cards.CodeSeat},
 	} {
-		held := cards.SeatsOf(7)
-		p := fault(t, held.UnmarshalJSON([]byte(c.data)))
+		original := cards.SeatsOf(7)
+		p := asParseError(t, original.UnmarshalJSON([]byte(c.data)))
 		require.Equal(t, c.code, p.Code, "%s", c.data)
 		require.Equal(t, c.offset, p.Offset, "%s", c.data)
-		require.Equal(t, cards.SeatsOf(7), held, "%s", c.data)
+		require.Equal(t, cards.SeatsOf(7), original, "%s", c.data)
 	}
 }

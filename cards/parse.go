@@ -51,14 +51,14 @@ func (e *ParseError) Error() string {
 	if e == nil {
 		return "<nil>"
 	}
-	place := "offset " + strconv.Itoa(e.Offset)
+	position := "offset " + strconv.Itoa(e.Offset)
 	if e.Line > 0 {
-		place = "line " + strconv.Itoa(e.Line) + ", column " + strconv.Itoa(e.Column)
+		position = "line " + strconv.Itoa(e.Line) + ", column " + strconv.Itoa(e.Column)
 	}
 	if e.Member != "" {
-		place += ", " + e.Member
+		position += ", " + e.Member
 	}
-	return place + ": " + e.Msg + " (" + string(e.Code) + ")"
+	return position + ": " + e.Msg + " (" + string(e.Code) + ")"
 }
 
 // In returns a copy of e with Line and Column computed from Offset in input. It
@@ -73,8 +73,8 @@ func (e ParseError) In(input string) *ParseError {
 	return &e
 }
 
-// cause is like In, but reports empty or non-UTF-8 input in preference to e.
-func (e *ParseError) cause(input string) *ParseError {
+// diagnose is like In, but reports empty or non-UTF-8 input in preference to e.
+func (e *ParseError) diagnose(input string) *ParseError {
 	if at, code, msg := plain.Fault(input); code != "" {
 		e = &ParseError{Offset: at, Code: Code(code), Msg: msg}
 	}

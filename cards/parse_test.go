@@ -95,7 +95,7 @@ func TestParseSorted(t *testing.T) {
 		{"", 0, cards.CodeEmpty},
 	} {
 		set, err := cards.ParseSorted(c.text, "")
-		p := fault(t, err)
+		p := asParseError(t, err)
 		require.Zero(t, set)
 		require.Equal(t, c.code, p.Code, "%q", c.text)
 		require.Equal(t, c.offset, p.Offset, "%q", c.text)
@@ -117,6 +117,6 @@ func TestParseCard_KeyboardForms(t *testing.T) {
 	}
 	for text, offset := range map[string]int{"\ufe0fAs": 0, "１ｃ": 0, "１": 0, "３ｘ": 3, "A♠\ufe0f\ufe0f": 7} {
 		_, err := cards.ParseCard(text)
-		require.Equal(t, offset, fault(t, err).Offset, text)
+		require.Equal(t, offset, asParseError(t, err).Offset, text)
 	}
 }

@@ -9,8 +9,8 @@ import (
 	"github.com/cardverse/rules/cards"
 )
 
-// rankWords are the texts of the ranks, low to high, as P6 writes them.
-var rankWords = strings.Fields("3 4 5 6 7 8 9 10 V D R A 2")
+// rankTexts are the texts of the ranks, low to high, as P6 writes them.
+var rankTexts = strings.Fields("3 4 5 6 7 8 9 10 V D R A 2")
 
 // TestRank asks every value of the underlying type.
 func TestRank(t *testing.T) {
@@ -19,7 +19,7 @@ func TestRank(t *testing.T) {
 		valid := v >= 1 && v <= 13
 		text := "?"
 		if valid {
-			text = rankWords[v-1]
+			text = rankTexts[v-1]
 		}
 		require.Equal(t, valid, r.Valid(), "rank %d", v)
 		require.Equal(t, text, r.String(), "rank %d", v)
@@ -34,7 +34,7 @@ func TestP6(t *testing.T) {
 	}
 	require.Len(t, named, cards.NumRanks)
 	for i, r := range named {
-		require.Equal(t, rankWords[i], r.String())
+		require.Equal(t, rankTexts[i], r.String())
 		require.EqualValues(t, i+1, r)
 	}
 }

@@ -61,7 +61,7 @@ func (s Ranks) String() string {
 func ParseRanks(text string) (Ranks, error) {
 	s, p := parseRanks(text)
 	if p != nil {
-		return 0, p.cause(text)
+		return 0, p.diagnose(text)
 	}
 	return s, nil
 }

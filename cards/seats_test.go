@@ -11,8 +11,8 @@ import (
 	"github.com/cardverse/rules/cards"
 )
 
-// holdable lists the seats that a set can hold, in the order of Seats.All; seat i of it has bit i.
-var holdable = func() (list []cards.Seat) {
+// storableSeats lists the seats that a set can hold, in the order of Seats.All; seat i of it has bit i.
+var storableSeats = func() (list []cards.Seat) {
 	for seat := range cards.MaxSeat + 1 {
 		list = append(list, seat)
 	}
@@ -21,7 +21,7 @@ var holdable = func() (list []cards.Seat) {
 
 // seatsIn lists the seats of a set by looking at its bits, one after the other.
 func seatsIn(s cards.Seats) (list []cards.Seat) {
-	for i, seat := range holdable {
+	for i, seat := range storableSeats {
 		if uint16(s)>>i&1 == 1 {
 			list = append(list, seat)
 		}
@@ -31,7 +31,7 @@ func seatsIn(s cards.Seats) (list []cards.Seat) {
 
 // TestSeats asks all the 65536 sets about everything, all the 256 seats included.
 func TestSeats(t *testing.T) {
-	require.Len(t, holdable, 16)
+	require.Len(t, storableSeats, 16)
 	for v := range 1 << 16 {
 		s := cards.Seats(v)
 		in := seatsIn(s)
@@ -60,20 +60,20 @@ func TestSeats(t *testing.T) {
 	}
 }
 
-// TestSeatsChange compares With, Without and the operators with plain lists, for every seat.
-func TestSeatsChange(t *testing.T) {
+// TestSeatsOperations compares With, Without and the operators with plain lists, for every seat.
+func TestSeatsOperations(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		a, b := cards.Seats(rapid.Uint16().Draw(t, "a")), cards.Seats(rapid.Uint16().Draw(t, "b"))
 		for n := -128; n < 128; n++ {
 			seat := cards.Seat(n)
 			with, without := seatsIn(a), slices.DeleteFunc(seatsIn(a), func(other cards.Seat) bool { return other == seat })
-			if slices.Contains(holdable, seat) && !a.Has(seat) {
+			if slices.Contains(storableSeats, seat) && !a.Has(seat) {
 				with = append(with, seat)
 			}
 			require.ElementsMatch(t, with, seatsIn(a.With(seat)), "with %v", seat)
 			require.ElementsMatch(t, without, seatsIn(a.Without(seat)), "without %v", seat)
 		}
-		for _, seat := range holdable {
+		for _, seat := range storableSeats {
 			require.Equal(t, a.Has(seat) || b.Has(seat), (a | b).Has(seat))
 			require.Equal(t, a.Has(seat) && b.Has(seat), (a & b).Has(seat))
 			require.Equal(t, a.Has(seat) && !b.Has(seat), (a &^ b).Has(seat))

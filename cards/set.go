@@ -128,7 +128,7 @@ func (s *Set) UnmarshalText(text []byte) error {
 func ParseSet(text, sep string) (Set, error) {
 	set, p := parseSet(text, sep, false)
 	if p != nil {
-		return 0, p.cause(text)
+		return 0, p.diagnose(text)
 	}
 	return set, nil
 }
@@ -149,7 +149,7 @@ func ParseSorted(text, sep string) (Set, error) {
 		}
 		p = &ParseError{Offset: at, Code: CodeOrder, Msg: "not in canonical form"}
 	}
-	return 0, p.cause(text)
+	return 0, p.diagnose(text)
 }
 
 func parseSet(text, sep string, sorted bool) (Set, *ParseError) {

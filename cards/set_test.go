@@ -14,8 +14,8 @@ import (
 	"github.com/cardverse/rules/cards"
 )
 
-// bitPattern draws any pattern of 64 bits; the plain generator of numbers prefers small ones.
-func bitPattern(t *rapid.T, name string) cards.Set {
+// drawSet draws any pattern of 64 bits; the plain generator of numbers prefers small ones.
+func drawSet(t *rapid.T, name string) cards.Set {
 	s := cards.Set(rapid.Uint64().Draw(t, name))
 	switch rapid.IntRange(0, 3).Draw(t, "fill") {
 	case 0:
@@ -38,8 +38,8 @@ func cardsIn(s cards.Set) (list []cards.Card) {
 	return list
 }
 
-// wordsOf returns the texts of cards, one after the other with sep between them.
-func wordsOf(list []cards.Card, sep string) string {
+// joinCards returns the texts of cards, one after the other with sep between them.
+func joinCards(list []cards.Card, sep string) string {
 	words := []string{}
 	for _, c := range list {
 		words = append(words, c.String())
@@ -49,11 +49,11 @@ func wordsOf(list []cards.Card, sep string) string {
 
 // TestSet compares every answer of a set with a plain list of its cards, for any bit pattern.
 func TestSet(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) { checkSet(t, bitPattern(t, "set")) })
+	rapid.Check(t, func(t *rapid.T) { checkSet(t, drawSet(t, "set")) })
 }
 
-// TestSetOfFewCards does the same for the empty set, each bit alone, and all but one.
-func TestSetOfFewCards(t *testing.T) {
+// TestSetEdgeCases does the same for the empty set, each bit alone, and all but one.
+func TestSetEdgeCases(t *testing.T) {
 	checkSet(t, 0)
 	checkSet(t, cards.Deck)
 	checkSet(t, ^cards.Deck)
@@ -67,7 +67,7 @@ func checkSet(t require.TestingT, s cards.Set) {
 	in := cardsIn(s)
 	lowest, highest, text := cards.Card(0), cards.Card(0), "-"
 	if len(in) > 0 {
-		lowest, highest, text = in[0], in[len(in)-1], wordsOf(in, " ")
+		lowest, highest, text = in[0], in[len(in)-1], joinCards(in, " ")
 	}
 	require.Equal(t, len(in), s.Len())
 	require.Equal(t, lowest, s.Lowest())
@@ -102,7 +102,7 @@ func checkSet(t require.TestingT, s cards.Set) {
 // TestSetOperators compares the operators with plain lists.
 func TestSetOperators(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		a, b := bitPattern(t, "a"), bitPattern(t, "b")
+		a, b := drawSet(t, "a"), drawSet(t, "b")
 		for v := range 256 {
 			c := cards.Card(v)
 			require.Equal(t, a.Has(c) || b.Has(c), (a | b).Has(c))
@@ -122,7 +122,7 @@ func TestSetOf(t *testing.T) {
 // TestP2 holds the deck to its 52 cards in ascending order.
 func TestP2(t *testing.T) {
 	require.Equal(t, 52, cards.Deck.Len())
-	require.Equal(t, strings.Join(cardWords, " "), cards.Deck.String())
+	require.Equal(t, strings.Join(cardTexts, " "), cards.Deck.String())
 	for r := cards.Three; r <= cards.Two; r++ {
 		require.Equal(t, 4, cards.Deck.OfRank(r).Len())
 	}
@@ -142,7 +142,7 @@ func TestSetAllStops(t *testing.T) {
 // TestParseSet reads every set back, from its own text and from its cards in any order.
 func TestParseSet(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		s := bitPattern(t, "set") & cards.Deck
+		s := drawSet(t, "set") & cards.Deck
 		sep := rapid.SampledFrom([]string{" ", ",", ", ", "", "c", "—", "\n"}).Draw(t, "sep")
 		back, err := cards.ParseSet(string(s.Append(nil, sep)), sep)
 		require.NoError(t, err)
@@ -150,7 +150,7 @@ func TestParseSet(t *testing.T) {
 		if s == 0 {
 			return
 		}
-		mixed := wordsOf(rapid.Permutation(cardsIn(s)).Draw(t, "mixed"), sep)
+		mixed := joinCards(rapid.Permutation(cardsIn(s)).Draw(t, "mixed"), sep)
 		back, err = cards.ParseSet(mixed, sep)
 		require.NoError(t, err)
 		require.Equal(t, s, back)
@@ -158,20 +158,20 @@ func TestParseSet(t *testing.T) {
 }
 
 // A doubled card has a code of its own, and its place is that of the second one.
-func TestParseSetCardTwice(t *testing.T) {
+func TestParseSetDuplicateCard(t *testing.T) {
 	for text, offset := range map[string]int{
 		"6c 6c": 3, "6c 6d 6c": 6, "10h 3c 10h": 7, "6c 6c 6c": 3, "2s 2s x": 3, "6c 6c ": 3,
 	} {
 		s, err := cards.ParseSet(text, " ")
 		require.Zero(t, s, "%q", text)
-		p := fault(t, err)
+		p := asParseError(t, err)
 		require.EqualValues(t, "card_twice", p.Code, "%q", text)
 		require.Equal(t, offset, p.Offset, "%q", text)
 	}
 	require.Equal(t, 1, cards.SetOf(16, 16).Len(), "a set cannot hold a card twice")
 }
 
-func TestParseSetFaults(t *testing.T) {
+func TestParseSetErrors(t *testing.T) {
 	for _, c := range []struct {
 		text, sep string
 		offset    int
@@ -194,7 +194,7 @@ func TestParseSetFaults(t *testing.T) {
 	} {
 		s, err := cards.ParseSet(c.text, c.sep)
 		require.Zero(t, s, "%q", c.text)
-		p := fault(t, err)
+		p := asParseError(t, err)
 		require.Equal(t, c.code, p.Code, "%q", c.text)
 		require.Equal(t, c.offset, p.Offset, "%q", c.text)
 	}
@@ -215,18 +215,18 @@ func FuzzParseSet(f *testing.F) {
 	f.Add("3c 3d", "\ufe0f\u20e3;")
 	f.Fuzz(func(t *testing.T, text, sep string) {
 		got, err := cards.ParseSet(text, sep)
-		foreign := utf8.ValidString(sep) && !strings.ContainsAny(sep, "0123456789VvDdRrAaJjQqKkTtCcHhSs-♣♦♥♠") // no part of a card
-		foreign = foreign && plainForm(sep) == sep && !strings.Contains(sep, "\ufe00")
+		distinctSep := utf8.ValidString(sep) && !strings.ContainsAny(sep, "0123456789VvDdRrAaJjQqKkTtCcHhSs-♣♦♥♠") // no part of a card
+		distinctSep = distinctSep && normalized(sep) == sep && !strings.Contains(sep, "\ufe00")
 		if err != nil {
-			p := fault(t, err)
+			p := asParseError(t, err)
 			require.Zero(t, got)
 			require.GreaterOrEqual(t, p.Offset, 0)
 			require.LessOrEqual(t, p.Offset, len(text))
 			require.Equal(t, p.Code == cards.CodeEnd || p.Code == cards.CodeEmpty, p.Offset == len(text), "%v", err)
-			if p.Code == cards.CodeTwice && foreign { // the place is that of a card that stands before it as well
-				before, err := cards.ParseSet(strings.TrimSuffix(trim(text[:p.Offset]), trim(sep)), sep)
+			if p.Code == cards.CodeTwice && distinctSep { // the place is that of a card that stands before it as well
+				before, err := cards.ParseSet(strings.TrimSuffix(trimWhitespace(text[:p.Offset]), trimWhitespace(sep)), sep)
 				require.NoError(t, err)
-				require.True(t, before.Has(cardSpelled[cardPattern.FindString(plainForm(text[p.Offset:]))]), "%q: %v", text, p)
+				require.True(t, before.Has(cardBySpelling[cardPattern.FindString(normalized(text[p.Offset:]))]), "%q: %v", text, p)
 			}
 		} else {
 			require.True(t, got.Valid())
@@ -234,8 +234,8 @@ func FuzzParseSet(f *testing.F) {
 			require.NoError(t, err)
 			require.Equal(t, got, back)
 		}
-		if foreign {
-			want, ok := setOfWords(plainForm(text), sep)
+		if distinctSep {
+			want, ok := referenceParseSet(normalized(text), sep)
 			require.Equal(t, ok, err == nil, "%q: %v", text, err)
 			require.Equal(t, want, got)
 		}
@@ -244,19 +244,19 @@ func FuzzParseSet(f *testing.F) {
 
 var cardPattern = regexp.MustCompile(`^(10|[2-9VDRAJQKTvdrajqkt])([cdhsCDHS]|♣|♦|♥|♠)`)
 
-// setOfWords reads a set in the plainest way, card by card.
-func setOfWords(text, sep string) (s cards.Set, ok bool) {
-	if trim(text) == "-" {
+// referenceParseSet reads a set in the plainest way, card by card.
+func referenceParseSet(text, sep string) (s cards.Set, ok bool) {
+	if trimWhitespace(text) == "-" {
 		return 0, true
 	}
-	for rest := trim(text); ; rest = trim(strings.TrimPrefix(rest, trim(sep))) {
+	for rest := trimWhitespace(text); ; rest = trimWhitespace(strings.TrimPrefix(rest, trimWhitespace(sep))) {
 		word := cardPattern.FindString(rest)
-		c := cardSpelled[word]
+		c := cardBySpelling[word]
 		if word == "" || s.Has(c) {
 			return 0, false
 		}
 		s = s.With(c)
-		if rest = trim(rest[len(word):]); rest == "" {
+		if rest = trimWhitespace(rest[len(word):]); rest == "" {
 			return s, true
 		}
 	}

@@ -24,8 +24,8 @@ func (m *minstd) pick(n int) int {
 	return int(uint64(*m) % uint64(n))
 }
 
-// fairPick is a fair source of chance: the same numbers on every run.
-func fairPick(seed uint64) func(n int) int {
+// uniformPick is a fair source of chance: the same numbers on every run.
+func uniformPick(seed uint64) func(n int) int {
 	source := rand.NewPCG(seed, 31)
 	return func(n int) int {
 		k, _ := bits.Mul64(source.Uint64(), uint64(n))
@@ -51,20 +51,20 @@ func readVectors(t *testing.T) (list []shuffleVector) {
 		}
 		key, words := words[0], words[1:]
 		if key == "seed" {
-			list = append(list, shuffleVector{seed: minstd(number(t, words[0]))})
+			list = append(list, shuffleVector{seed: minstd(atoi(t, words[0]))})
 			continue
 		}
 		v := &list[len(list)-1]
 		for _, word := range words {
 			switch key {
 			case "deck":
-				v.deck = append(v.deck, cardOfWord[word])
+				v.deck = append(v.deck, cardByText[word])
 			case "order":
-				v.order = append(v.order, cardOfWord[word])
+				v.order = append(v.order, cardByText[word])
 			case "asked":
-				v.asked = append(v.asked, number(t, word))
+				v.asked = append(v.asked, atoi(t, word))
 			case "answered":
-				v.answered = append(v.answered, number(t, word))
+				v.answered = append(v.answered, atoi(t, word))
 			default:
 				require.Fail(t, "unknown line", line)
 			}
@@ -73,7 +73,7 @@ func readVectors(t *testing.T) (list []shuffleVector) {
 	return list
 }
 
-func number(t *testing.T, text string) int {
+func atoi(t *testing.T, text string) int {
 	n, err := strconv.Atoi(text)
 	require.NoError(t, err)
 	return n
@@ -107,13 +107,13 @@ func TestShuffleVectors(t *testing.T) {
 	}
 }
 
-// shuffledPlainly is the algorithm in other words: for each place from the last one down, the card drawn goes there,
+// referenceShuffle is the algorithm in other words: for each place from the last one down, the card drawn goes there,
 // and the card that would have stayed there takes its place among those that are left.
-func shuffledPlainly(deck []cards.Card, answers []int) []cards.Card {
+func referenceShuffle(deck []cards.Card, picks []int) []cards.Card {
 	left, out := slices.Clone(deck), []cards.Card{}
 	for len(left) > 1 {
-		drawn, last := answers[0], len(left)-1
-		answers = answers[1:]
+		drawn, last := picks[0], len(left)-1
+		picks = picks[1:]
 		out = append([]cards.Card{left[drawn]}, out...)
 		left[drawn] = left[last]
 		left = left[:last]
@@ -126,14 +126,14 @@ func TestShuffleIsFisherYates(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		deck := rapid.SliceOfN(rapid.Map(rapid.Byte(), func(b byte) cards.Card { return cards.Card(b) }), 0, 60).
 			Draw(t, "deck")
-		var answers []int
+		var picks []int
 		got := slices.Clone(deck)
 		cards.Shuffle(got, func(n int) int {
-			answers = append(answers, rapid.IntRange(0, n-1).Draw(t, "pick"))
-			return answers[len(answers)-1]
+			picks = append(picks, rapid.IntRange(0, n-1).Draw(t, "pick"))
+			return picks[len(picks)-1]
 		})
-		require.Len(t, answers, max(len(deck)-1, 0))
-		require.True(t, slices.Equal(shuffledPlainly(deck, answers), got))
+		require.Len(t, picks, max(len(deck)-1, 0))
+		require.True(t, slices.Equal(referenceShuffle(deck, picks), got))
 	})
 }
 
@@ -147,11 +147,11 @@ func TestShuffleIsExact(t *testing.T) {
 		for series := range orders {
 			deck := slices.Collect(cards.Deck.All())[:size]
 			cards.Shuffle(deck, func(n int) int {
-				answer := series % n
+				picked := series % n
 				series /= n
-				return answer
+				return picked
 			})
-			seen[wordsOf(deck, " ")]++
+			seen[joinCards(deck, " ")]++
 		}
 		require.Len(t, seen, orders, "%d cards", size)
 	}
@@ -159,13 +159,13 @@ func TestShuffleIsExact(t *testing.T) {
 
 // TestPick clamps whatever a source answers, and does not ask where there is no choice.
 func TestPick(t *testing.T) {
-	for _, c := range []struct{ n, answer, want int }{
+	for _, c := range []struct{ n, picked, want int }{
 		{2, 0, 0}, {2, 1, 1}, {2, 2, 1}, {2, -1, 0}, {52, 51, 51}, {52, 52, 51}, {52, 1000, 51}, {52, 17, 17},
 		{52, math.MinInt, 0}, {52, math.MaxInt, 51}, {math.MaxInt, math.MaxInt, math.MaxInt - 1},
 	} {
 		require.Equal(t, c.want, cards.Pick(func(n int) int {
 			require.Equal(t, c.n, n)
-			return c.answer
+			return c.picked
 		}, c.n))
 		require.Zero(t, cards.Pick(nil, c.n))
 	}
@@ -184,24 +184,24 @@ func TestShuffleBadPicks(t *testing.T) {
 		got := slices.Clone(deck)
 		var clamped []int
 		cards.Shuffle(got, func(n int) int {
-			answer := rapid.OneOf(rapid.Int(), rapid.SampledFrom([]int{math.MinInt, -1, n, math.MaxInt})).Draw(t, "pick")
+			picked := rapid.OneOf(rapid.Int(), rapid.SampledFrom([]int{math.MinInt, -1, n, math.MaxInt})).Draw(t, "pick")
 			switch {
-			case answer < 0:
+			case picked < 0:
 				clamped = append(clamped, 0)
-			case answer >= n:
+			case picked >= n:
 				clamped = append(clamped, n-1)
 			default:
-				clamped = append(clamped, answer)
+				clamped = append(clamped, picked)
 			}
-			return answer
+			return picked
 		})
-		require.True(t, slices.Equal(shuffledPlainly(deck, clamped), got))
+		require.True(t, slices.Equal(referenceShuffle(deck, clamped), got))
 		require.ElementsMatch(t, deck, got)
 	})
 
 	deck := slices.Collect(cards.Deck.All())
 	cards.Shuffle(deck, nil)
-	require.Equal(t, shuffledPlainly(slices.Collect(cards.Deck.All()), make([]int, 51)), deck)
+	require.Equal(t, referenceShuffle(slices.Collect(cards.Deck.All()), make([]int, 51)), deck)
 	cards.Shuffle(nil, nil)
 }
 
@@ -224,7 +224,7 @@ func countOrders(size, times int, shuffle func(deck []cards.Card)) []int {
 	for range times {
 		deck := slices.Collect(cards.Deck.All())[:size]
 		shuffle(deck)
-		seen[wordsOf(deck, " ")]++
+		seen[joinCards(deck, " ")]++
 	}
 	counts := []int{}
 	for _, n := range seen {
@@ -243,34 +243,34 @@ func TestShuffleIsFair(t *testing.T) {
 	}{{3, 6, 20.52}, {4, 24, 49.73}}
 	for _, c := range limits {
 		for seed := range uint64(3) {
-			pick := fairPick(seed)
+			pick := uniformPick(seed)
 			counts := countOrders(c.size, times, func(deck []cards.Card) { cards.Shuffle(deck, pick) })
 			require.Len(t, counts, c.orders)
 			require.Less(t, chiSquare(counts), c.limit, "%d cards, seed %d", c.size, seed)
 		}
 
 		// Two well-known wrong shuffles fail the same test by far, so it can see what it looks for.
-		pick := fairPick(1)
-		anyPlace := countOrders(c.size, times, func(deck []cards.Card) {
+		pick := uniformPick(1)
+		naive := countOrders(c.size, times, func(deck []cards.Card) {
 			for i := range deck {
 				j := pick(len(deck))
 				deck[i], deck[j] = deck[j], deck[i]
 			}
 		})
-		require.Greater(t, chiSquare(anyPlace), 10*c.limit)
-		neverStays := countOrders(c.size, times, func(deck []cards.Card) {
+		require.Greater(t, chiSquare(naive), 10*c.limit)
+		sattolo := countOrders(c.size, times, func(deck []cards.Card) {
 			for i := len(deck) - 1; i > 0; i-- {
 				j := pick(i)
 				deck[i], deck[j] = deck[j], deck[i]
 			}
 		})
-		require.Less(t, len(neverStays), c.orders)
+		require.Less(t, len(sattolo), c.orders)
 	}
 }
 
 // 60000 shuffles of the whole deck bring each card to each place about equally often.
 func TestShuffleIsFairForTheDeck(t *testing.T) {
-	pick := fairPick(31)
+	pick := uniformPick(31)
 	var places [52][52]int // by card and place
 	for range 60000 {
 		deck := slices.Collect(cards.Deck.All())
@@ -282,7 +282,7 @@ func TestShuffleIsFairForTheDeck(t *testing.T) {
 	all := []int{}
 	for card := range places {
 		// 51 degrees of freedom, exceeded by chance once in 100000 cases, and there are 52 cards.
-		require.Less(t, chiSquare(places[card][:]), 106.2, cardWords[card])
+		require.Less(t, chiSquare(places[card][:]), 106.2, cardTexts[card])
 		all = append(all, places[card][:]...)
 	}
 	// All the places of all the cards at once: 51*51 degrees of freedom, and four deviations above them.

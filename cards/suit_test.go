@@ -8,20 +8,20 @@ import (
 	"github.com/cardverse/rules/cards"
 )
 
-// suitWords are the texts of the suits, low to high, as P23 orders them.
-var suitWords = []string{"c", "d", "h", "s"}
+// suitTexts are the texts of the suits, low to high, as P23 orders them.
+var suitTexts = []string{"c", "d", "h", "s"}
 
 // TestSuit asks every value of the underlying type.
 func TestSuit(t *testing.T) {
 	for v := range 256 {
 		s := cards.Suit(v)
 		text := "?"
-		if v < len(suitWords) {
-			text = suitWords[v]
+		if v < len(suitTexts) {
+			text = suitTexts[v]
 		}
-		require.Equal(t, v < len(suitWords), s.Valid(), "suit %d", v)
+		require.Equal(t, v < len(suitTexts), s.Valid(), "suit %d", v)
 		require.Equal(t, text, s.String(), "suit %d", v)
 	}
-	require.EqualValues(t, len(suitWords), cards.NumSuits)
+	require.EqualValues(t, len(suitTexts), cards.NumSuits)
 	require.Equal(t, "cdhs", cards.Clubs.String()+cards.Diamonds.String()+cards.Hearts.String()+cards.Spades.String())
 }

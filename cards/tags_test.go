@@ -29,17 +29,17 @@ func TestValidName(t *testing.T) {
 	}
 }
 
-// TestValidNameIsPlain compares ValidName with its docstring, written as a pattern, on all names of up to two bytes
+// TestValidNameMatchesPattern compares ValidName with its docstring, written as a pattern, on all names of up to two bytes
 // and on random ones.
-func TestValidNameIsPlain(t *testing.T) {
+func TestValidNameMatchesPattern(t *testing.T) {
 	shape := regexp.MustCompile(`\A[A-Za-z][A-Za-z0-9_]{0,63}\z`)
-	taken := regexp.MustCompile(`\A(Seat.*|Game|Revision|Rules|Date|Event|Status)\z`)
-	plain := func(name string) bool { return shape.MatchString(name) && !taken.MatchString(name) }
+	reserved := regexp.MustCompile(`\A(Seat.*|Game|Revision|Rules|Date|Event|Status)\z`)
+	reference := func(name string) bool { return shape.MatchString(name) && !reserved.MatchString(name) }
 	for a := range 256 {
 		one := string([]byte{byte(a)})
-		require.Equal(t, plain(one), cards.ValidName(one), "%q", one)
+		require.Equal(t, reference(one), cards.ValidName(one), "%q", one)
 		for b := range 256 {
-			if two := string([]byte{byte(a), byte(b)}); plain(two) != cards.ValidName(two) {
+			if two := string([]byte{byte(a), byte(b)}); reference(two) != cards.ValidName(two) {
 				t.Fatalf("%q", two)
 			}
 		}
@@ -48,7 +48,7 @@ func TestValidNameIsPlain(t *testing.T) {
 		name := rapid.OneOf(
 			rapid.String(), rapid.StringMatching(`(Seat|Rules|Game|Date|Event|Status|Revision)?[A-Za-z0-9_]{0,70}`),
 		).Draw(t, "name")
-		require.Equal(t, plain(name), cards.ValidName(name), "%q", name)
+		require.Equal(t, reference(name), cards.ValidName(name), "%q", name)
 	})
 }
 
@@ -70,7 +70,7 @@ func TestTagsValidate(t *testing.T) {
 		{cards.Tags{Extra: []cards.Tag{{Name: "", Value: "x"}}}, 2, cards.CodeUnknown},
 		{cards.Tags{Extra: []cards.Tag{{Name: "A", Value: "x"}, {Name: "B"}, {Name: "A"}}}, 2, cards.CodeRepeated},
 	} {
-		require.Equal(t, c.code, fault(t, c.tags.Validate(c.seats)).Code, "%v", c.tags)
+		require.Equal(t, c.code, asParseError(t, c.tags.Validate(c.seats)).Code, "%v", c.tags)
 	}
 	require.NoError(t, cards.Tags{}.Validate(0))
 	bothCases := cards.Tags{Extra: []cards.Tag{{Name: "A"}, {Name: "a"}}}
