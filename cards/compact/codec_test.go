@@ -34,32 +34,32 @@ func withChecksum(body []byte) []byte {
 }
 
 func TestGolden(t *testing.T) {
-	duel, err := core7.ParseRecord(`[Game "core7/1"] [Revision "1.0.0"] [Rules "RBG"] [Seat0 "Zoë"] [Seat1 ""]
+	core7Record, err := core7.ParseRecord(`[Game "core7/1"] [Revision "1.0.0"] [Rules "RBG"] [Seat0 "Zoë"] [Seat1 ""]
 		[Date "d"] [Event "e"] [Seed "7"] [Status "timeout 1"] [Start-Counters "300 1 0"]
 		[Start-Position "core7/1 RBG RRRGGBX/- -/- -"] 1:choose=RGGBBXX 1:lock=G [Comment "c"] 0:lock=B 0:lock=R`)
 	require.NoError(t, err)
 	calls := 0
 	match := presidenttest.Random(president.Rules{Players: 4, Rounds: 2}, func(n int) int { calls++; return calls * calls % 101 % n })
-	for i, data := range [][]byte{roundTrip(t, duel), roundTrip(t, match)} {
+	for i, data := range [][]byte{roundTrip(t, core7Record), roundTrip(t, match)} {
 		require.Equal(t, golden[i], hex.EncodeToString(data))
 		require.Equal(t, withChecksum(data[:len(data)-4]), data)
 	}
-	data, err := duel.AppendBinary([]byte("x"))
+	data, err := core7Record.AppendBinary([]byte("x"))
 	require.NoError(t, err)
 	require.Equal(t, "x"+string(goldenBytes(0)), string(data))
 
 	var fromText core7.Record
-	require.NoError(t, fromText.UnmarshalBinary([]byte(duel.Notation())))
-	require.Equal(t, duel, fromText)
+	require.NoError(t, fromText.UnmarshalBinary([]byte(core7Record.Notation())))
+	require.Equal(t, core7Record, fromText)
 }
 
 func TestRoundTrip(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		pick := rand.New(rand.NewPCG(rapid.Uint64().Draw(t, "seed"), 0)).IntN
-		duel := core7test.Match(core7.Default(), pick)
-		roundTrip(t, duel)
-		duel.Actions[0], duel.Actions[1] = duel.Actions[1], duel.Actions[0]
-		roundTrip(t, duel)
+		core7Record := core7test.Match(core7.Default(), pick)
+		roundTrip(t, core7Record)
+		core7Record.Actions[0], core7Record.Actions[1] = core7Record.Actions[1], core7Record.Actions[0]
+		roundTrip(t, core7Record)
 
 		r := presidenttest.Match(presidenttest.Rules(pick), pick)
 		r.Tags.Event = rapid.String().Draw(t, "event")

@@ -38,17 +38,17 @@ func TestSize(t *testing.T) {
 		require.NoError(t, err)
 		return len(data)
 	}
-	duel, round, link := 0, 0, 0
+	core7Size, roundSize, linkLength := 0, 0, 0
 	for range n {
-		duel += size(core7test.Random(core7.Default(), pick))
-		round += size(presidenttest.Random(president.Default(4), pick))
+		core7Size += size(core7test.Random(core7.Default(), pick))
+		roundSize += size(presidenttest.Random(president.Default(4), pick))
 		r := presidenttest.Random(president.Rules{Players: 6, Rounds: 10, Revolution: true}, pick)
 		r.Tags.Players = []string{"Amelia", "Benjamin", "Charlotte", "Daniel", "Eleanor", "Frederick"}
-		link = max(link, base64.RawURLEncoding.EncodedLen(size(r)))
+		linkLength = max(linkLength, base64.RawURLEncoding.EncodedLen(size(r)))
 	}
 	long := roundTrip(t, presidenttest.Random(president.Rules{Players: 6, Rounds: president.MaxRounds}, pick))
 	t.Logf("CORE7: %.1f bytes; four-seat round: %.1f bytes; longest link: %d characters; 1,000 rounds: %d bytes",
-		float64(duel)/n, float64(round)/n, link, len(long))
-	require.LessOrEqual(t, round, 48*n)
-	require.LessOrEqual(t, link, 700)
+		float64(core7Size)/n, float64(roundSize)/n, linkLength, len(long))
+	require.LessOrEqual(t, roundSize, 48*n)
+	require.LessOrEqual(t, linkLength, 700)
 }

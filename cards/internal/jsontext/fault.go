@@ -26,11 +26,11 @@ func (s *Scanner) Fault() (at int, code, msg string) {
 	case r == utf8.RuneError && size == 1:
 		return s.At, "not_utf8", "the input is not UTF-8 (possibly Latin-1): save it as UTF-8"
 	}
-	return s.At, "syntax", "not well-formed JSON" + s.habit()
+	return s.At, "syntax", "not well-formed JSON" + s.hint()
 }
 
-// habit returns a hint if the error is a common non-JSON extension, or "".
-func (s *Scanner) habit() string {
+// hint returns a hint if the error is a common non-JSON extension, or "".
+func (s *Scanner) hint() string {
 	before := bytes.TrimRight(s.Data[:s.At], " \t\r\n")
 	switch c := s.Peek(); {
 	case c == '#', c == '/':

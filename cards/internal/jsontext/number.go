@@ -25,11 +25,11 @@ func Int(number []byte) (n int, ok bool) {
 	digits := strings.TrimLeft(whole+fraction, "0")
 	short := strings.TrimRight(digits, "0")
 	zeros += len(digits) - len(short)
-	const most = 19 // the maximum number of digits in an int
+	const maxDigits = 19 // the maximum number of digits in an int
 	switch {
 	case short == "":
 		return 0, true
-	case zeros < 0 || zeros > most || len(short) > most:
+	case zeros < 0 || zeros > maxDigits || len(short) > maxDigits:
 		return 0, false
 	case negative:
 		short = "-" + short

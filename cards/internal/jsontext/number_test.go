@@ -15,11 +15,11 @@ import (
 // TestInt: a whole number is read exactly, however it is written, and no other one is. The fuzz test of package wire
 // compares it with math/big.
 func TestInt(t *testing.T) {
-	most, least := strconv.Itoa(math.MaxInt), strconv.Itoa(math.MinInt) // of this machine
-	last := len(most) - 1
+	largest, smallest := strconv.Itoa(math.MaxInt), strconv.Itoa(math.MinInt) // of this machine
+	last := len(largest) - 1
 	for raw, want := range map[string]int{
 		"1": 1, "-7": -7, "1.0": 1, "1e0": 1, "10e-1": 1, "-0": 0, "-0.0e5": 0, "0e999999999999999999999": 0, "0.00": 0, "1.50e1": 15,
-		"-1.2E+2": -120, "100000e-5": 1, most + ".0": math.MaxInt, most[:last] + "." + most[last:] + "e1": math.MaxInt, least + ".0": math.MinInt,
+		"-1.2E+2": -120, "100000e-5": 1, largest + ".0": math.MaxInt, largest[:last] + "." + largest[last:] + "e1": math.MaxInt, smallest + ".0": math.MinInt,
 		"1" + strings.Repeat("0", 5000) + "e-5000": 1, "0." + strings.Repeat("0", 5000) + "1e5001": 1,
 	} {
 		n, ok := jsontext.Int([]byte(raw))

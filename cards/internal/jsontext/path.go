@@ -64,13 +64,13 @@ func Path(data []byte, at int, missing string) string {
 	return ""
 }
 
-// mostPath is the approximate length at which paths are truncated.
-const mostPath = 200
+// maxPathLength is the approximate length at which paths are truncated.
+const maxPathLength = 200
 
 func pathText(path []step, missing string) string {
 	var text []byte
 	for _, step := range path {
-		if len(text) > mostPath {
+		if len(text) > maxPathLength {
 			return string(text)
 		}
 		if step.name == nil {

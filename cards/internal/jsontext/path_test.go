@@ -34,12 +34,12 @@ func TestPath(t *testing.T) {
 }
 
 // Any text has a short path for any offset, a broken one as well.
-func TestPathOfAnything(t *testing.T) {
-	scraps := []string{"{", "}", "[", "]", ",", ":", `"a"`, `"`, `\`, "1", "x", " ", "\xff", `"a":`}
+func TestPathOfMalformedInput(t *testing.T) {
+	fragments := []string{"{", "}", "[", "]", ",", ":", `"a"`, `"`, `\`, "1", "x", " ", "\xff", `"a":`}
 	for n := range 14 * 14 * 14 * 14 * 14 {
 		text := ""
 		for k := n; k > 0; k /= 14 {
-			text += scraps[k%14]
+			text += fragments[k%14]
 		}
 		for at := -1; at <= len(text)+1; at++ {
 			if path := jsontext.Path([]byte(text), at, "x"); len(path) > 4*len(text)+4 {

@@ -77,14 +77,14 @@ func Members(data []byte) map[string][]byte {
 	if Kind(s.Data) != '{' {
 		return nil
 	}
-	members := map[string][]byte{}
+	fields := map[string][]byte{}
 	for due := s.Value(); due; due = s.Next() {
 		name, _ := Text(s.Name())
 		start, end := s.Whole()
-		members[name] = s.Data[start:end:end]
+		fields[name] = s.Data[start:end:end]
 		s.Space()
 	}
-	return members
+	return fields
 }
 
 // Item scans the next element of the well-formed array in s.Data and returns its offsets. The scanner must be before

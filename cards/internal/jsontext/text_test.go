@@ -21,17 +21,17 @@ func TestText(t *testing.T) {
 func FuzzText(f *testing.F) { rapidtest.Fuzz(f, rapid.MakeFuzz(checkText)) }
 
 func checkText(t *rapid.T) {
-	scrap := rapid.OneOf(rapid.String(), rapid.SampledFrom([]string{
+	fragment := rapid.OneOf(rapid.String(), rapid.SampledFrom([]string{
 		"\x00", "\x1f", "\x7f", "\b\f\n\r\t", "<&>", `"\/`, "\u2027\u2028\u2029", "\ufffd", "\xff", "\xe0\xb8", "\xed\xa0\x80", "🂡",
 	}))
 	text := ""
-	for _, s := range rapid.SliceOfN(scrap, 0, 5).Draw(t, "text") {
+	for _, s := range rapid.SliceOfN(fragment, 0, 5).Draw(t, "text") {
 		text += s
 	}
 	want, err := json.Marshal(text)
 	require.NoError(t, err)
-	same := strings.NewReplacer("\ufffd", `\ufffd`) // the second version of encoding/json does not escape it
-	require.Equal(t, same.Replace(string(want)), same.Replace(string(jsontext.AppendText(nil, text))))
+	escape := strings.NewReplacer("\ufffd", `\ufffd`) // the second version of encoding/json does not escape it
+	require.Equal(t, escape.Replace(string(want)), escape.Replace(string(jsontext.AppendText(nil, text))))
 
 	raw := `"`
 	for _, s := range rapid.SliceOfN(rapid.SampledFrom([]string{
@@ -40,8 +40,8 @@ func checkText(t *rapid.T) {
 		raw += s
 	}
 	raw += `"`
-	var said string
-	require.NoError(t, json.Unmarshal([]byte(raw), &said))
+	var decoded string
+	require.NoError(t, json.Unmarshal([]byte(raw), &decoded))
 	got, _ := jsontext.Text([]byte(raw))
-	require.Equal(t, said, got, "%s", raw)
+	require.Equal(t, decoded, got, "%s", raw)
 }

@@ -7,9 +7,9 @@ import (
 	"unicode/utf8"
 )
 
-// wide lists non-ASCII whitespace: spaces, line separators and zero-width
+// nonASCIISpace lists non-ASCII whitespace: spaces, line separators and zero-width
 // characters such as the byte order mark.
-const wide = "\u0085\u00a0\u1680\u2000\u2001\u2002\u2003\u2004\u2005\u2006\u2007\u2008\u2009\u200a\u200b\u2028\u2029" +
+const nonASCIISpace = "\u0085\u00a0\u1680\u2000\u2001\u2002\u2003\u2004\u2005\u2006\u2007\u2008\u2009\u200a\u200b\u2028\u2029" +
 	"\u202f\u205f\u2060\u3000\ufeff"
 
 // Skip returns the offset of the first non-whitespace character at or after at.
@@ -29,7 +29,7 @@ func skip(text string, at int) int {
 			return at
 		default:
 			r, size := utf8.DecodeRuneInString(text[at:])
-			if size == 1 || !strings.ContainsRune(wide, r) {
+			if size == 1 || !strings.ContainsRune(nonASCIISpace, r) {
 				return at
 			}
 			at += size

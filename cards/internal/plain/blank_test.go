@@ -10,8 +10,8 @@ import (
 	"github.com/cardverse/rules/cards/internal/plain"
 )
 
-// TestBlanks: blanks are what the standard library takes for spaces, and what has no width.
-func TestBlanks(t *testing.T) {
+// TestWhitespace: blanks are what the standard library takes for spaces, and what has no width.
+func TestWhitespace(t *testing.T) {
 	for r := rune(0); r <= unicode.MaxRune; r++ {
 		if r == 0xd800 {
 			r = 0xe000 // halves of characters
