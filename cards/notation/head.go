@@ -48,12 +48,12 @@ func readHead(
 	text, game string, revisions []string, parse func(string) (int, error), parseStart func(string) error,
 ) (tags cards.Tags, rest string, err error) {
 	h, err := cutHead(text)
-	named, revision, rules := h.take(tagGame, anything), h.take(tagRevision, anything), h.take(tagRules, anything)
+	named, revision, rules := h.take(tagGame, anyValue), h.take(tagRevision, anyValue), h.take(tagRules, anyValue)
 	switch { // a version that is not known comes first: it may write its tags in other ways
 	case named != nil && !strings.EqualFold(named.Value, game):
-		err = fault(named.at, cards.CodeVersion, strange(named.Value, game))
+		err = fault(named.at, cards.CodeVersion, versionMismatch(named.Value, game))
 	case revision != nil && !slices.Contains(revisions, revision.Value):
-		err = fault(revision.at, cards.CodeVersion, "revision "+plain.Quote(revision.Value)+" of the rules "+unknown)
+		err = fault(revision.at, cards.CodeVersion, "revision "+plain.Quote(revision.Value)+" of the rules "+unsupported)
 	case err != nil:
 	case named == nil && strings.Contains(text[h.end:], "["+tagGame+" "):
 		err = fault(h.end, cards.CodeMissing, "unexpected text before the tag "+tagGame+": remove any title or Markdown fence")
@@ -74,13 +74,13 @@ func readHead(
 		}
 	}
 	if parseStart != nil {
-		if start := h.take(tagStart, something); start != nil {
+		if start := h.take(tagStart, nonEmpty); start != nil {
 			if err := parseStart(start.Value); err != nil {
 				return cards.Tags{}, "", start.shift(text, err)
 			}
 		}
 	}
-	if tags, err = h.others(seats); err != nil {
+	if tags, err = h.remainingTags(seats); err != nil {
 		return cards.Tags{}, "", err
 	}
 	return tags, text[nextLine(text, h.end):], nil
@@ -91,7 +91,7 @@ func readHead(
 func GameOf(text string) string {
 	version := ""
 	h, _ := cutHead(text)
-	if named := h.take(tagGame, anything); named != nil {
+	if named := h.take(tagGame, anyValue); named != nil {
 		version = named.Value
 	} else if at := plain.Skip(text, 0); formOf(text[at:]) == Position {
 		version = text[at:plain.Word(text, at)]
@@ -102,19 +102,19 @@ func GameOf(text string) string {
 
 // head contains a record's header tags in input order.
 type head struct {
-	tags []placed
+	tags []locatedTag
 	end  int // the offset after them, on the next line if there is one
 }
 
 // cutHead parses the leading tags. On error it returns those parsed so far.
 func cutHead(text string) (h head, err error) {
-	h.tags = make([]placed, 0, 8)
-	room := cards.MaxTextBytes + 4096 // with an allowance for the standard tags; Tags.Validate applies the exact limit
+	h.tags = make([]locatedTag, 0, 8)
+	budget := cards.MaxTextBytes + 4096 // with an allowance for the standard tags; Tags.Validate applies the exact limit
 	for at := plain.Skip(text, 0); err == nil && at < len(text) && text[at] == '['; at = plain.Skip(text, h.end) {
-		var t placed
+		var t locatedTag
 		if t, at, err = cutTag(text, at); err == nil {
 			h.tags, h.end = append(h.tags, t), at
-			if room -= max(len(t.Name), 1) + len(t.Value); room < 0 {
+			if budget -= max(len(t.Name), 1) + len(t.Value); budget < 0 {
 				err = fault(t.at, cards.CodeRange, tooLarge)
 			}
 		}
@@ -125,18 +125,18 @@ func cutHead(text string) (h head, err error) {
 
 // take consumes and returns the named tag, or nil. Without an exact match it
 // accepts a unique case-insensitive match whose value satisfies fits.
-func (h *head) take(name string, fits func(value string) bool) (found *placed) {
+func (h *head) take(name string, accepts func(value string) bool) (found *locatedTag) {
 	similar := 0
 	for i := range h.tags {
 		t := &h.tags[i]
 		switch {
 		case t.taken || len(t.Name) != len(name) || !strings.EqualFold(t.Name, name):
-		case t.Name == name && t.Value == "" && !fits(""): // as if it were not there
+		case t.Name == name && t.Value == "" && !accepts(""): // as if it were not there
 			t.taken = true
 		case found != nil && found.Name == name: // the first counts: another one is repeated
 		case t.Name == name:
 			found, similar = t, 1
-		case fits(t.Value):
+		case accepts(t.Value):
 			found = t
 			similar++
 		}
@@ -148,26 +148,26 @@ func (h *head) take(name string, fits func(value string) bool) (found *placed) {
 	return found
 }
 
-func anything(string) bool        { return true }
-func something(value string) bool { return value != "" }
-func finished(value string) bool  { return strings.EqualFold(value, tagFinished) }
+func anyValue(string) bool         { return true }
+func nonEmpty(value string) bool   { return value != "" }
+func isFinished(value string) bool { return strings.EqualFold(value, tagFinished) }
 
-// others reads the tags that are left once the first three are taken.
-func (h *head) others(seats int) (tags cards.Tags, err error) {
+// remainingTags reads the tags that are left once the first three are taken.
+func (h *head) remainingTags(seats int) (tags cards.Tags, err error) {
 	tags.Players = h.players(seats)
-	if date := h.take(tagDate, something); date != nil {
+	if date := h.take(tagDate, nonEmpty); date != nil {
 		tags.Date = date.Value
 	}
-	if event := h.take(tagEvent, something); event != nil {
+	if event := h.take(tagEvent, nonEmpty); event != nil {
 		tags.Event = event.Value
 	}
 	// In another letter case, any value but "finished" remains a custom tag, as in older records.
-	if status := h.take(tagStatus, finished); status != nil {
+	if status := h.take(tagStatus, isFinished); status != nil {
 		if err := readStatus(&tags, status.Value, seats); err != nil {
 			return tags, ShiftOffset(err, status.at)
 		}
 	}
-	if counters := h.take(tagCounters, something); counters != nil {
+	if counters := h.take(tagCounters, nonEmpty); counters != nil {
 		if tags.Prior, err = readCounters(counters.Value, seats); err != nil {
 			return tags, ShiftOffset(err, counters.at)
 		}
@@ -179,7 +179,7 @@ func (h *head) others(seats int) (tags cards.Tags, err error) {
 			return tags, fault(t.at, cards.CodeSyntax, "a tag is not valid UTF-8")
 		case t.taken:
 		case !cards.ValidName(t.Name):
-			return tags, h.misplaced(t)
+			return tags, h.invalidTagError(t)
 		case seen[t.Name]:
 			return tags, fault(t.at, cards.CodeRepeated, "duplicate tag")
 		default:
@@ -195,9 +195,9 @@ func (h *head) others(seats int) (tags cards.Tags, err error) {
 
 // players takes the names of the players: one for each seat, or none.
 func (h *head) players(seats int) (names []string) {
-	var list []*placed
+	var list []*locatedTag
 	for seat := range seats {
-		t := h.take(tagSeat+strconv.Itoa(seat), anything)
+		t := h.take(tagSeat+strconv.Itoa(seat), anyValue)
 		if t == nil { // what there is are no names of players, or too few
 			for _, t := range list {
 				t.taken = false
@@ -209,12 +209,12 @@ func (h *head) players(seats int) (names []string) {
 	return names
 }
 
-// misplaced says why a tag cannot be there.
-func (h *head) misplaced(t placed) error {
+// invalidTagError says why a tag cannot be there.
+func (h *head) invalidTagError(t locatedTag) error {
 	seat, player := strings.CutPrefix(t.Name, tagSeat)
 	_, err := cards.ParseSeat(seat)
 	switch {
-	case slices.ContainsFunc(h.tags, func(other placed) bool { return other.taken && other.Name == t.Name }):
+	case slices.ContainsFunc(h.tags, func(other locatedTag) bool { return other.taken && other.Name == t.Name }):
 		return fault(t.at, cards.CodeRepeated, "duplicate tag")
 	case player && err == nil:
 		return fault(t.at, cards.CodeRange, "expected one player name per seat, or none")

@@ -66,11 +66,11 @@ func TestHead(t *testing.T) {
 	require.Empty(t, rest)
 }
 
-// TestHeadThereAndBack writes any valid tags and reads them back.
-func TestHeadThereAndBack(t *testing.T) {
+// TestHeadRoundTrip writes any valid tags and reads them back.
+func TestHeadRoundTrip(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		seats := rapid.IntRange(1, 15).Draw(t, "seats")
-		want := anyTags(t, seats)
+		want := drawTags(t, seats)
 		require.NoError(t, want.Validate(seats))
 		follows := rapid.SampledFrom([]string{"", "0:play\n", "\n0:play", "{}", "\xff"}).Draw(t, "follows")
 		head := notation.AppendHead(nil, headGame, headRevision, strings.Repeat("x", seats), want)
@@ -147,8 +147,8 @@ func TestHeadExtra(t *testing.T) {
 	}
 }
 
-// TestHeadFaults makes one fault at a time in a good head. The sign @ marks the place that the error must name.
-func TestHeadFaults(t *testing.T) {
+// TestHeadErrors makes one fault at a time in a good head. The sign @ marks the place that the error must name.
+func TestHeadErrors(t *testing.T) {
 	for _, c := range []struct {
 		old, new string
 		code     cards.Code
@@ -202,7 +202,7 @@ func TestHeadFaults(t *testing.T) {
 		tags, rest, err := readHead(before + after)
 		require.Zero(t, tags, "%s", marked)
 		require.Empty(t, rest, "%s", marked)
-		p := fault(t, err)
+		p := asParseError(t, err)
 		require.Equal(t, c.code, p.Code, "%s: %v", marked, p)
 		require.Equal(t, len(before), p.Offset, "%s: %v", marked, p)
 	}
@@ -210,7 +210,7 @@ func TestHeadFaults(t *testing.T) {
 
 // TestHeadMessages: an error says what is expected, and names what is not known.
 func TestHeadMessages(t *testing.T) {
-	for _, c := range []struct{ old, new, says string }{
+	for _, c := range []struct{ old, new, message string }{
 		{"finished", "done", `Status is "finished"`},
 		{"[Table", "[Seating", "Seat0, Seat1 and so on"},
 		{"[Table", "[Seat9", "one player name per seat"},
@@ -223,15 +223,15 @@ func TestHeadMessages(t *testing.T) {
 		{"[Revision", "[Version", "the tag Revision is missing"},
 	} {
 		_, _, err := readHead(strings.Replace(goodHead, c.old, c.new, 1))
-		require.Contains(t, fault(t, err).Msg, c.says)
+		require.Contains(t, asParseError(t, err).Msg, c.message)
 	}
 }
 
-// TestHeadForeignError: an error of the parser of the options is never lost, of whatever type it is.
-func TestHeadForeignError(t *testing.T) {
-	foreign := errors.New("something else")
-	_, _, err := notation.CutHead(goodHead, headGame, headRevision, func(string) (int, error) { return 2, foreign })
-	require.ErrorIs(t, err, foreign)
+// TestHeadKeepsRulesError: an error of the parser of the options is never lost, of whatever type it is.
+func TestHeadKeepsRulesError(t *testing.T) {
+	custom := errors.New("something else")
+	_, _, err := notation.CutHead(goodHead, headGame, headRevision, func(string) (int, error) { return 2, custom })
+	require.ErrorIs(t, err, custom)
 }
 
 // TestGameOf: the game of a record or a position is known whatever else is wrong with it.
@@ -265,7 +265,7 @@ func FuzzReadHead(f *testing.F) {
 			return readRules(text)
 		})
 		if err != nil {
-			p := fault(t, err)
+			p := asParseError(t, err)
 			require.Zero(t, tags)
 			require.Empty(t, rest)
 			require.GreaterOrEqual(t, p.Offset, 0)

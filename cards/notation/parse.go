@@ -82,7 +82,7 @@ func (b *fieldBuffer) read(text, version string, n int) (fields []string, offset
 		end := plain.Word(text, at)
 		switch {
 		case len(fields) == 0 && text[at:end] != version && !strings.EqualFold(text[at:end], version):
-			return nil, nil, fault(at, cards.CodeVersion, strange(text[at:end], version))
+			return nil, nil, fault(at, cards.CodeVersion, versionMismatch(text[at:end], version))
 		case len(fields) == n:
 			return nil, nil, fault(at, cards.CodeTrailing, strconv.Itoa(n)+" fields are expected")
 		}

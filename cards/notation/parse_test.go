@@ -11,7 +11,7 @@ import (
 	"github.com/cardverse/rules/cards/notation"
 )
 
-func fault(t testing.TB, err error) *cards.ParseError {
+func asParseError(t testing.TB, err error) *cards.ParseError {
 	t.Helper()
 	var p *cards.ParseError
 	require.ErrorAs(t, err, &p)
@@ -25,7 +25,7 @@ func TestShiftOffset(t *testing.T) {
 	require.Equal(t, &cards.ParseError{Offset: 43, Code: cards.CodeEnd, Msg: "a card is expected"}, moved)
 	require.Equal(t, 3, inner.Offset, "the error that was given stays as it was")
 
-	require.Equal(t, 4, fault(t, notation.ShiftOffset(fmt.Errorf("around it: %w", inner), 1)).Offset)
+	require.Equal(t, 4, asParseError(t, notation.ShiftOffset(fmt.Errorf("around it: %w", inner), 1)).Offset)
 	other := errors.New("another error")
 	require.Same(t, other, notation.ShiftOffset(other, 7))
 	require.NoError(t, notation.ShiftOffset(nil, 7))
@@ -64,7 +64,7 @@ func TestCutFields(t *testing.T) {
 		{"go/1 a b ", 8, cards.CodeTrailing},
 	} {
 		fields, offsets, err := notation.CutFields(c.text, "go/1", 3)
-		p := fault(t, err)
+		p := asParseError(t, err)
 		require.Equal(t, c.code, p.Code, "%q", c.text)
 		require.Equal(t, c.offset, p.Offset, "%q", c.text)
 		require.Nil(t, fields)
@@ -78,8 +78,8 @@ func TestNames(t *testing.T) {
 		text, err := notation.MarshalName(suit, cards.Diamonds, cards.Hearts)
 		held := cards.Clubs
 		if suit == cards.Clubs || suit == cards.Spades {
-			require.Equal(t, cards.CodeUnknown, fault(t, err).Code)
-			p := fault(t, notation.UnmarshalName(&held, []byte(suit.String()), cards.Diamonds, cards.Hearts))
+			require.Equal(t, cards.CodeUnknown, asParseError(t, err).Code)
+			p := asParseError(t, notation.UnmarshalName(&held, []byte(suit.String()), cards.Diamonds, cards.Hearts))
 			require.Equal(t, `unknown value "`+suit.String()+`": expected one of d, h`, p.Msg)
 			require.Equal(t, cards.Clubs, held)
 			continue
@@ -90,5 +90,5 @@ func TestNames(t *testing.T) {
 		require.Equal(t, suit, held)
 	}
 	_, err := notation.ParseName("none", cards.Rank(0), cards.Rank(255)) // ends, with the last number that there is
-	require.Equal(t, cards.CodeUnknown, fault(t, err).Code)
+	require.Equal(t, cards.CodeUnknown, asParseError(t, err).Code)
 }

@@ -26,13 +26,13 @@ func Read[T any](text string, form Form, parse func(string) (T, error)) (T, erro
 	value, err := parse(plain.TrimEnd(text[at:]))
 	if err != nil {
 		var none T
-		return none, Locate(cause(ShiftOffset(err, at), text, form), text)
+		return none, Locate(rootCause(ShiftOffset(err, at), text, form), text)
 	}
 	return value, nil
 }
 
-// cause returns the root cause of a parse error, or err if it finds none.
-func cause(err error, text string, form Form) error {
+// rootCause returns the root cause of a parse error, or err if it finds none.
+func rootCause(err error, text string, form Form) error {
 	switch at, code, msg := plain.Fault(text); cards.Code(code) {
 	case "":
 	case cards.CodeEmpty:
@@ -41,12 +41,12 @@ func cause(err error, text string, form Form) error {
 		return fault(at, cards.Code(code), msg)
 	}
 	start := plain.Skip(text, 0)
-	switch is := formOf(text[start:]); is {
+	switch actual := formOf(text[start:]); actual {
 	case "", form:
 	case "JSON":
 		return fault(start, cards.CodeForm, "this is JSON, not "+string(form)+" as text")
 	default:
-		return fault(start, cards.CodeForm, "this is "+string(is)+", not "+string(form))
+		return fault(start, cards.CodeForm, "this is "+string(actual)+", not "+string(form))
 	}
 	var p *cards.ParseError
 	if !errors.As(err, &p) || p.Offset >= len(text) {
@@ -56,7 +56,7 @@ func cause(err error, text string, form Form) error {
 	word := p.Offset == start || plain.Skip(text, p.Offset-1) == p.Offset
 	tag, _, _ := cutTag(rest, 0)
 	switch {
-	case word && (strings.IndexByte(comments, rest[0]) >= 0 || strings.HasPrefix(rest, "//")):
+	case word && (strings.IndexByte(commentStarts, rest[0]) >= 0 || strings.HasPrefix(rest, "//")):
 		return fault(p.Offset, cards.CodeSyntax, "comments are not supported in this form; in a record, write [Comment \"text\"] after an action")
 	case form == Record && p.Offset > start && p.Code != cards.CodeVersion && strings.EqualFold(tag.Name, tagGame):
 		return fault(p.Offset, cards.CodeSecond, "another record begins here")
@@ -64,8 +64,8 @@ func cause(err error, text string, form Form) error {
 	return err
 }
 
-// comments are the bytes with which comments begin in other formats, and no word in these.
-const comments = "#;%{"
+// commentStarts are the bytes with which comments begin in other formats, and no word in these.
+const commentStarts = "#;%{"
 
 // formOf guesses the form of text from its prefix. It returns "" if unsure.
 func formOf(text string) Form {
@@ -74,14 +74,14 @@ func formOf(text string) Form {
 	}
 	inner := text[plain.Skip(text, 1):]
 	word := text[:plain.Word(text, 0)]
-	seat, _, acts := strings.Cut(word, ":")
+	seat, _, hasColon := strings.Cut(word, ":")
 	game, version, versioned := strings.Cut(word, "/")
 	switch {
 	case text[0] == '[' && inner != "" && cards.ValidName(inner[:1]):
 		return Record
 	case text[0] == '[', text[0] == '{' && strings.Trim(inner[:min(1, len(inner))], `"}`) == "":
 		return "JSON"
-	case acts && number(seat):
+	case hasColon && number(seat):
 		return Action
 	case versioned && number(version) && cards.ValidName(game):
 		return Position
@@ -91,17 +91,17 @@ func formOf(text string) Form {
 
 func number(text string) bool { return text != "" && strings.Trim(text, "0123456789") == "" }
 
-// strange returns the message for a game or version mismatch.
-func strange(have, want string) string {
+// versionMismatch returns the message for a game or version mismatch.
+func versionMismatch(have, want string) string {
 	game, _, versioned := strings.Cut(have, "/")
 	wanted, _, _ := strings.Cut(want, "/")
 	switch {
 	case !versioned:
 		return want + " is expected first"
 	case strings.EqualFold(game, wanted):
-		return "version " + plain.Quote(have) + " " + unknown
+		return "version " + plain.Quote(have) + " " + unsupported
 	}
 	return "wrong game " + plain.Quote(game) + ": expected " + wanted
 }
 
-const unknown = "is not supported: a newer version of this program is needed"
+const unsupported = "is not supported: a newer version of this program is needed"

@@ -39,16 +39,16 @@ func TestRead(t *testing.T) {
 	seat, err := notation.Read("\ufeff\r\n\r\n  x", "a seat", cards.ParseSeat)
 	require.Zero(t, seat)
 	require.EqualError(t, err, "line 3, column 3: a whole number from 0 to 14 is expected (out_of_range)")
-	require.Equal(t, 9, fault(t, err).Offset)
+	require.Equal(t, 9, asParseError(t, err).Offset)
 }
 
-// TestReadCauses: an error names what is behind it. The sign @ marks its place.
-func TestReadCauses(t *testing.T) {
+// TestReadReportsRootCause: an error names what is behind it. The sign @ marks its place.
+func TestReadReportsRootCause(t *testing.T) {
 	const start = goodHead + "0:3=1 "
 	for _, c := range []struct {
-		marked string
-		code   cards.Code
-		says   string
+		marked  string
+		code    cards.Code
+		message string
 	}{
 		{"@", cards.CodeEmpty, "a record is expected, but the input is empty"},
 		{"\ufeff \r\n@", cards.CodeEmpty, "a record is expected, but the input is empty"},
@@ -72,10 +72,10 @@ func TestReadCauses(t *testing.T) {
 	} {
 		before, after, _ := strings.Cut(c.marked, "@")
 		_, err := notation.Read(before+after, notation.Record, readBids)
-		p := fault(t, err)
+		p := asParseError(t, err)
 		require.Equal(t, c.code, p.Code, "%q: %v", c.marked, err)
 		require.Equal(t, len(before), p.Offset, "%q: %v", c.marked, err)
-		require.Contains(t, p.Msg, c.says)
+		require.Contains(t, p.Msg, c.message)
 		require.NotZero(t, p.Line)
 	}
 	_, err := notation.Read(goodHead, notation.Action, readBid)
@@ -106,7 +106,7 @@ func TestReadActions(t *testing.T) {
 	} {
 		before, after, _ := strings.Cut(marked, "@")
 		list, err := read(before + after)
-		p := fault(t, err)
+		p := asParseError(t, err)
 		require.Equal(t, code, p.Code, "%q: %v", marked, err)
 		require.Nil(t, list)
 		if code != cards.CodeEnd {
@@ -151,7 +151,7 @@ func TestReadFields(t *testing.T) {
 	} {
 		before, after, _ := strings.Cut(marked, "@")
 		fields, offsets, err := notation.ReadFields(before+after, "go/1", 3)
-		p := fault(t, err)
+		p := asParseError(t, err)
 		require.Equal(t, code, p.Code, "%q", marked)
 		require.Equal(t, len(before), p.Offset, "%q", marked)
 		require.Nil(t, fields)

@@ -72,9 +72,9 @@ func ReadActions[A any](text string, most int, parse func(string) (A, error)) (l
 }
 
 // readActions is ReadActions with a receiver for comments. Without one, a comment is an error.
-func readActions[A any](text string, most int, parse func(string) (A, error), comment func(cards.Comment) error) (list []A, err error) {
-	most = max(most, 0)
-	list = slices.Grow(list, min(most, strings.Count(text, ":")))
+func readActions[A any](text string, maxActions int, parse func(string) (A, error), comment func(cards.Comment) error) (list []A, err error) {
+	maxActions = max(maxActions, 0)
+	list = slices.Grow(list, min(maxActions, strings.Count(text, ":")))
 	for at, action := range actionsIn(text) {
 		switch {
 		case comment != nil && isComment(text, at):
@@ -88,8 +88,8 @@ func readActions[A any](text string, most int, parse func(string) (A, error), co
 			continue
 		case action[0] == '[':
 			return nil, fault(at, cards.CodeSyntax, "tags must come before the actions")
-		case len(list) == most:
-			return nil, TooMany(at, most)
+		case len(list) == maxActions:
+			return nil, TooMany(at, maxActions)
 		}
 		a, err := parse(action)
 		if err != nil {
@@ -130,7 +130,7 @@ func actionsIn(text string) iter.Seq2[int, string] {
 			}
 			next := plain.Skip(text, end)
 			word := plain.Word(text, next)
-			for !comment && goesOn(text[next:word]) {
+			for !comment && continuesAction(text[next:word]) {
 				end, next = word, plain.Skip(text, word)
 				word = plain.Word(text, next)
 			}
@@ -152,9 +152,9 @@ func isComment(text string, at int) bool {
 	return strings.EqualFold(text[name:end], tagComment) && quotation(text, plain.Skip(text, end)) > 0
 }
 
-// goesOn reports whether a word is part of the action before it: it has no colon, and does not begin a tag or a comment.
-func goesOn(word string) bool {
-	return word != "" && strings.IndexByte("[/"+comments, word[0]) < 0 && strings.IndexByte(word, ':') < 0
+// continuesAction reports whether a word is part of the action before it: it has no colon, and does not begin a tag or a comment.
+func continuesAction(word string) bool {
+	return word != "" && strings.IndexByte("[/"+commentStarts, word[0]) < 0 && strings.IndexByte(word, ':') < 0
 }
 
 // ReadAction parses seat:kind=what or seat:kind, where kind names a value in

@@ -99,8 +99,8 @@ func CutTag(text string) (tag cards.Tag, rest string, err error) {
 	return t.Tag, text[nextLine(text, end):], nil
 }
 
-// placed is a tag with its offsets in the input.
-type placed struct {
+// locatedTag is a tag with its offsets in the input.
+type locatedTag struct {
 	cards.Tag
 	at    int // its bracket
 	value int // what follows its first quotation mark
@@ -108,7 +108,7 @@ type placed struct {
 }
 
 // shift moves an error in the value of the tag to its offset in the text. Within escapes that is where the value starts.
-func (t *placed) shift(text string, err error) error {
+func (t *locatedTag) shift(text string, err error) error {
 	var p *cards.ParseError
 	if errors.As(err, &p) && !strings.HasPrefix(text[t.value:], t.Value) {
 		return fault(t.value, p.Code, p.Msg)
@@ -117,7 +117,7 @@ func (t *placed) shift(text string, err error) error {
 }
 
 // cutTag reads the tag at an offset, and returns where it ends.
-func cutTag(text string, at int) (t placed, end int, err error) {
+func cutTag(text string, at int) (t locatedTag, end int, err error) {
 	if at == len(text) {
 		return t, 0, fault(at, cards.CodeEnd, "a tag is expected")
 	}
@@ -129,7 +129,7 @@ func cutTag(text string, at int) (t placed, end int, err error) {
 	if text[at] != '[' || quotation(text, mark) == 0 {
 		return t, 0, fault(at, cards.CodeSyntax, tagForm)
 	}
-	t = placed{Tag: cards.Tag{Name: text[name:end]}, at: at, value: mark + quotation(text, mark)}
+	t = locatedTag{Tag: cards.Tag{Name: text[name:end]}, at: at, value: mark + quotation(text, mark)}
 	t.Value, end, err = cutValue(text, mark)
 	return t, end, err
 }
@@ -157,25 +157,25 @@ func quotation(text string, at int) int {
 func cutValue(text string, first int) (value string, end int, err error) {
 	kind := quotation(text, first)
 	at := first + kind
-	var said []byte // the value up to the offset done
+	var decoded []byte // the value up to the offset done
 	for done := at; at < len(text); {
 		size := 1
 		switch c := text[at]; {
-		case len(said)+at-done > cards.MaxTextBytes:
+		case len(decoded)+at-done > cards.MaxTextBytes:
 			return "", 0, fault(first, cards.CodeRange, tooLarge)
 		case c == '\\':
 			var char string
 			if char, size = unescape(text[at:]); size == 0 {
 				return "", 0, fault(at, cards.CodeSyntax, "invalid escape; write a backslash as \\\\")
 			}
-			said = append(append(said, text[done:at]...), char...)
+			decoded = append(append(decoded, text[done:at]...), char...)
 			done = at + size
 		case c == '\n' || c == '\r':
 			next := unwrap(text, at)
 			if next == at {
 				return "", 0, fault(first, cards.CodeSyntax, tagForm)
 			}
-			said = append(append(said, plain.TrimEnd(text[done:at])...), ' ')
+			decoded = append(append(decoded, plain.TrimEnd(text[done:at])...), ' ')
 			done, size = next, next-at
 		case c == '"' || c == "“"[0]:
 			if quotation(text, at) != kind {
@@ -185,10 +185,10 @@ func cutValue(text string, first int) (value string, end int, err error) {
 			switch next := plain.Skip(text, at+size); {
 			case next == len(text):
 				return "", 0, fault(next, cards.CodeEnd, "missing ] at the end of the tag")
-			case text[next] == ']' && said == nil:
+			case text[next] == ']' && decoded == nil:
 				return text[done:at], next + 1, nil
 			case text[next] == ']':
-				return string(append(said, text[done:at]...)), next + 1, nil
+				return string(append(decoded, text[done:at]...)), next + 1, nil
 			case kind == 1 || text[next] == '[':
 				return "", 0, fault(at, cards.CodeSyntax, tagForm)
 			}

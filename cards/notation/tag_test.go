@@ -32,8 +32,8 @@ func extraName() *rapid.Generator[string] {
 	return rapid.StringMatching(`[A-Za-z][A-Za-z0-9_]{0,10}`).Filter(func(name string) bool { return !standard.MatchString(name) })
 }
 
-// anyTags draws tags for the number of seats or for none.
-func anyTags(t *rapid.T, seats int) (tags cards.Tags) {
+// drawTags draws tags for the number of seats or for none.
+func drawTags(t *rapid.T, seats int) (tags cards.Tags) {
 	text := anyText().Filter(utf8.ValidString)
 	if rapid.Bool().Draw(t, "named") {
 		tags.Players = rapid.SliceOfN(text, seats, seats).Draw(t, "players")
@@ -86,8 +86,8 @@ func TestCutTagForms(t *testing.T) {
 	}
 }
 
-// TestCutTagFaults: each fault has its code and its place, and the text is handed back whole.
-func TestCutTagFaults(t *testing.T) {
+// TestCutTagErrors: each fault has its code and its place, and the text is handed back whole.
+func TestCutTagErrors(t *testing.T) {
 	for _, c := range []struct {
 		text   string
 		offset int
@@ -125,7 +125,7 @@ func TestCutTagFaults(t *testing.T) {
 		tag, rest, err := notation.CutTag(c.text)
 		require.Zero(t, tag, "%q", c.text)
 		require.Equal(t, c.text, rest)
-		p := fault(t, err)
+		p := asParseError(t, err)
 		require.Equal(t, c.code, p.Code, "%q: %v", c.text, err)
 		require.Equal(t, c.offset, p.Offset, "%q: %v", c.text, err)
 	}
@@ -142,7 +142,7 @@ func FuzzCutTag(f *testing.F) {
 	f.Fuzz(func(t *testing.T, text string) {
 		tag, rest, err := notation.CutTag(text)
 		if err != nil {
-			p := fault(t, err)
+			p := asParseError(t, err)
 			require.Zero(t, tag)
 			require.Equal(t, text, rest)
 			require.LessOrEqual(t, p.Offset, len(text))
