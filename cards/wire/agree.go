@@ -15,44 +15,44 @@ import (
 // neither.
 func (o *Object) Agree(written []byte, optional ...string) {
 	if o.err == nil && !bytes.Equal(o.raw, written) {
-		o.agree(Value{raw: written}.Object(), kinds{names: optional})
+		o.agree(Value{raw: written}.Object(), fieldSet{names: optional})
 	}
 }
 
-// is reports whether the object equals written, ignoring formatting.
-func (o *Object) is(written []byte) bool {
-	o.agree(Value{raw: written}.Object(), kinds{all: true})
+// equals reports whether the object equals written, ignoring formatting.
+func (o *Object) equals(written []byte) bool {
+	o.agree(Value{raw: written}.Object(), fieldSet{all: true})
 	return o.err == nil
 }
 
-// kinds lists the fields whose presence must match.
-type kinds struct {
+// fieldSet lists the fields whose presence must match.
+type fieldSet struct {
 	names []string
 	all   bool
 }
 
-func (k kinds) has(name string) bool { return k.all || slices.Contains(k.names, name) }
+func (k fieldSet) has(name string) bool { return k.all || slices.Contains(k.names, name) }
 
-func (o *Object) agree(want *Object, optional kinds) {
-	for _, m := range want.members {
+func (o *Object) agree(want *Object, optional fieldSet) {
+	for _, m := range want.fields {
 		name := string(m.name)
 		switch must := optional.has(name); {
 		case must && !o.Has(name):
 			o.Fail(name, cards.CodeMissing, "the field "+name+" is missing")
 		case o.find(name) != nil:
-			o.same(o.find(name).value, m.value, optional)
+			o.compare(o.find(name).value, m.value, optional)
 		}
 	}
-	for _, m := range o.members {
+	for _, m := range o.fields {
 		name := string(m.name)
 		if optional.has(name) && o.Has(name) && !want.Has(name) {
-			o.Join(fault(m.at, cards.CodeMember, "unexpected field"))
+			o.Join(parseError(m.at, cards.CodeMember, "unexpected field"))
 		}
 	}
 }
 
-// same compares two values and records an error at the innermost difference.
-func (o *Object) same(have, want Value, optional kinds) {
+// compare compares two values and records an error at the innermost difference.
+func (o *Object) compare(have, want Value, optional fieldSet) {
 	if jsontext.Kind(have.raw) != jsontext.Kind(want.raw) {
 		o.FailAt(have, cards.CodeType, "wrong JSON type for this field")
 		return
@@ -73,7 +73,7 @@ func (o *Object) same(have, want Value, optional kinds) {
 				equal = h == w
 				break
 			}
-			o.same(haves.item, wants.item, optional)
+			o.compare(haves.item, wants.item, optional)
 		}
 	case jsontext.Kind(have.raw) == '"':
 		text, err := have.Text()

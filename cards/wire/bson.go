@@ -49,7 +49,7 @@ func MarshalBSON(text []byte, err error) ([]byte, error) {
 func (f Form[T]) UnmarshalBSON(v *T, data []byte) (err error) {
 	converted, ok := bsonToJSON(nil, data, bsonDocument, 0)
 	if !ok && len(data) > 0 {
-		return fault(0, cards.CodeSyntax, "expected a BSON document for "+f.Name)
+		return parseError(0, cards.CodeSyntax, "expected a BSON document for "+f.Name)
 	}
 	var value T
 	switch o := Document(converted); {
@@ -62,7 +62,7 @@ func (f Form[T]) UnmarshalBSON(v *T, data []byte) (err error) {
 	case f.Read != nil:
 		value, err = f.Read(o)
 	default:
-		err = fault(0, cards.CodeMissing, "the BSON document for "+f.Name+" has no text field")
+		err = parseError(0, cards.CodeMissing, "the BSON document for "+f.Name+" has no text field")
 	}
 	if err == nil {
 		*v = value

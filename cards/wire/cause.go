@@ -27,9 +27,9 @@ func Locate(err error, document []byte) error {
 	return located.In(string(document[:min(max(p.Offset, 0), len(document))]))
 }
 
-// cause returns a more helpful error than err if data is a different kind of
+// rootCause returns a more helpful error than err if data is a different kind of
 // document from the named [Form].
-func cause(err error, data []byte, name string) error {
+func rootCause(err error, data []byte, name string) error {
 	var p *cards.ParseError
 	if !errors.As(err, &p) {
 		return err
@@ -39,11 +39,11 @@ func cause(err error, data []byte, name string) error {
 	o := Document(data)
 	switch form, text := o.form(), notationOf(string(data[s.At:])); {
 	case p.Code == cards.CodeTrailing && form == "a record" && (Value{raw: data[p.Offset:]}).Object().form() == form:
-		return fault(p.Offset, cards.CodeSecond, "another record begins after the first")
+		return parseError(p.Offset, cards.CodeSecond, "another record begins after the first")
 	case o.err != nil && text != "":
-		return fault(s.At, cards.CodeForm, text+" in notation, not in JSON")
+		return parseError(s.At, cards.CodeForm, text+" in notation, not in JSON")
 	case o.err == nil && name != "" && form != "" && form != name:
-		return fault(s.At, cards.CodeForm, "this is "+form+", not "+name)
+		return parseError(s.At, cards.CodeForm, "this is "+form+", not "+name)
 	}
 	return err
 }
@@ -70,12 +70,12 @@ func (o *Object) form() string {
 // notationOf guesses the [Form] name of text notation, or returns "".
 func notationOf(text string) string {
 	word, rest, _ := strings.Cut(text, " ")
-	seat, _, acts := strings.Cut(word, ":")
+	seat, _, hasColon := strings.Cut(word, ":")
 	game, _, versioned := strings.Cut(word, "/")
 	switch {
 	case strings.HasPrefix(word, "[") && strings.HasPrefix(rest, `"`):
 		return "a record"
-	case acts && seat != "" && strings.Trim(seat, "0123456789") == "":
+	case hasColon && seat != "" && strings.Trim(seat, "0123456789") == "":
 		return "an action"
 	case versioned && game > "a" && strings.Trim(game, "abcdefghijklmnopqrstuvwxyz0123456789") == "":
 		return "a position"

@@ -33,50 +33,50 @@ type view[S, A any] interface {
 	Sample(func(int) int) S
 }
 
-// client tests what the seats of a match are sent. Match draws a match up to some moment.
-func client[S state[S, V, A, E, R], V view[S, A], A game.Action, E game.Event[O], O, R, T any](
+// clientProperty tests what the seats of a match are sent. Match draws a match up to some moment.
+func clientProperty[S state[S, V, A, E, R], V view[S, A], A game.Action, E game.Event[O], O, R, T any](
 	match func(*rapid.T) (*game.Host[S, V, A, E, O], func(cards.Seat) (T, error)),
 ) func(*rapid.T) {
 	return func(t *rapid.T) {
-		h, tell := match(t)
+		h, transcriptFor := match(t)
 		random := rand.New(rand.NewPCG(rapid.Uint64().Draw(t, "seed"), 0)).IntN
 		seat := cards.Seat(rapid.IntRange(-1, h.Players()-1).Draw(t, "seat"))
 		sent := h.View(seat)
-		told, err := tell(seat)
+		transcript, err := transcriptFor(seat)
 		require.NoError(t, err)
-		reread(t, told)
+		requireRoundTrip(t, transcript)
 		if result, over := h.State().Result(); over {
-			reread(t, result)
-			forge(t, result, random, func(R) {})
+			requireRoundTrip(t, result)
+			checkMutated(t, result, random, func(R) {})
 		}
 		if seen := h.Observations(seat, 0); len(seen) > 0 {
 			one := seen[random(len(seen))]
-			reread(t, one)
-			forge(t, one, random, func(O) {})
+			requireRoundTrip(t, one)
+			checkMutated(t, one, random, func(O) {})
 		}
-		forge(t, told, random, func(T) {})
-		behaves := func(v V) {
-			like := v.Sample(random)
-			require.NoError(t, like.Validate())
-			require.True(t, like.View(v.Seat()) == v)
+		checkMutated(t, transcript, random, func(T) {})
+		check := func(v V) {
+			sampled := v.Sample(random)
+			require.NoError(t, sampled.Validate())
+			require.True(t, sampled.View(v.Seat()) == v)
 			legal := v.AppendLegal(nil)
-			require.Equal(t, like.AppendLegal(nil, v.Seat()), legal)
+			require.Equal(t, sampled.AppendLegal(nil, v.Seat()), legal)
 			for _, a := range legal {
 				require.NoError(t, v.Check(a))
-				_, err := like.Next(a)
+				_, err := sampled.Next(a)
 				require.NoError(t, err)
 			}
 		}
-		reread(t, sent)
-		behaves(sent)
+		requireRoundTrip(t, sent)
+		check(sent)
 		for range 20 {
-			forge(t, sent, random, behaves)
+			checkMutated(t, sent, random, check)
 		}
 	}
 }
 
-// reread writes a value and reads it: it is the same, and so is the document that it writes.
-func reread[T any](t require.TestingT, x T) {
+// requireRoundTrip writes a value and reads it: it is the same, and so is the document that it writes.
+func requireRoundTrip[T any](t require.TestingT, x T) {
 	text, err := json.Marshal(x)
 	require.NoError(t, err)
 	var read T
@@ -87,74 +87,74 @@ func reread[T any](t require.TestingT, x T) {
 	require.Equal(t, string(text), string(again))
 }
 
-// forge changes a few things in a document. It is refused, with a place and a code, or it is that of another value,
+// checkMutated changes a few things in a document. It is refused, with a place and a code, or it is that of another value,
 // which behaves.
-func forge[T any](t *rapid.T, x T, random func(int) int, behaves func(T)) {
+func checkMutated[T any](t *rapid.T, x T, random func(int) int, check func(T)) {
 	text, err := json.Marshal(x)
 	require.NoError(t, err)
 	var root any
 	require.NoError(t, json.Unmarshal(text, &root))
 	for range 1 + random(3) {
-		places := placesIn(root, func(v any) { root = v })
-		place, other := places[random(len(places))], places[random(len(places))]
-		list, _ := place.value.([]any)
-		n, number := place.value.(float64)
+		slots := slotsIn(root, func(v any) { root = v })
+		slot, other := slots[random(len(slots))], slots[random(len(slots))]
+		list, _ := slot.value.([]any)
+		n, number := slot.value.(float64)
 		switch k := random(6); {
 		case k == 0:
-			odd := []any{nil, true, 0, -1, 5, 1e9, 0.5, "", "none", []any{}, []any{0}, map[string]any{}}
-			place.put(odd[random(len(odd))])
+			replacements := []any{nil, true, 0, -1, 5, 1e9, 0.5, "", "none", []any{}, []any{0}, map[string]any{}}
+			slot.put(replacements[random(len(replacements))])
 		case number && k < 4:
-			place.put(n + float64(1-2*random(2)))
+			slot.put(n + float64(1-2*random(2)))
 		case len(list) > 0 && k < 3:
-			place.put(list[1:])
+			slot.put(list[1:])
 		case len(list) > 0 && k < 4:
-			place.put(append(slices.Clip(list), list[0]))
+			slot.put(append(slices.Clip(list), list[0]))
 		default:
 			var copied any // or a list could come to hold itself
 			text, err := json.Marshal(other.value)
 			require.NoError(t, err)
 			require.NoError(t, json.Unmarshal(text, &copied))
-			place.put(copied)
+			slot.put(copied)
 		}
 	}
 	text, err = json.Marshal(root)
 	require.NoError(t, err)
-	var read, nothing T
+	var read, zero T
 	if err := json.Unmarshal(text, &read); err != nil {
-		var fault *cards.ParseError
-		require.True(t, errors.As(err, &fault), "%v: %s", err, text)
-		require.True(t, fault.Code != "" && fault.Msg != "" && fault.Offset >= 0 && fault.Offset <= len(text))
-		require.Equal(t, nothing, read)
-		reread(t, *fault) // the server may say so
+		var parseErr *cards.ParseError
+		require.True(t, errors.As(err, &parseErr), "%v: %s", err, text)
+		require.True(t, parseErr.Code != "" && parseErr.Msg != "" && parseErr.Offset >= 0 && parseErr.Offset <= len(text))
+		require.Equal(t, zero, read)
+		requireRoundTrip(t, *parseErr) // the server may say so
 		return
 	}
-	reread(t, read)
-	behaves(read)
+	requireRoundTrip(t, read)
+	check(read)
 }
 
-// place is where a value stands in a document, and puts another one there.
-type place struct {
+// slot is where a value stands in a document, and puts another one there.
+type slot struct {
 	value any
 	put   func(any)
 }
 
-func placesIn(x any, put func(any)) []place {
-	list := []place{{x, put}}
+func slotsIn(x any, put func(any)) []slot {
+	list := []slot{{x, put}}
 	switch x := x.(type) {
 	case map[string]any:
 		for _, name := range slices.Sorted(maps.Keys(x)) {
-			list = append(list, placesIn(x[name], func(v any) { x[name] = v })...)
+			list = append(list, slotsIn(x[name], func(v any) { x[name] = v })...)
 		}
 	case []any:
 		for i := range x {
-			list = append(list, placesIn(x[i], func(v any) { x[i] = v })...)
+			list = append(list, slotsIn(x[i], func(v any) { x[i] = v })...)
 		}
 	}
 	return list
 }
 
 var (
-	core7Client = client(func(t *rapid.T) (*core7.Host, func(cards.Seat) (core7.Transcript, error)) {
+	core7Client = clientProperty(func(t *rapid.T) (*core7.Host, func(cards.Seat) (core7.Transcript, error)) {
 		rules := core7.Rules{Cycle: core7.Cycle(rapid.IntRange(0, 1).Draw(t, "cycle"))}
 		record := core7test.Match(rules, func(n int) int { return rapid.IntRange(0, n-1).Draw(t, "pick") })
 		record.Actions = record.Actions[:rapid.IntRange(0, len(record.Actions)).Draw(t, "moment")]
@@ -162,7 +162,7 @@ var (
 		require.NoError(t, err)
 		return h, record.For
 	})
-	presidentClient = client(func(t *rapid.T) (*president.Host, func(cards.Seat) (president.Transcript, error)) {
+	presidentClient = clientProperty(func(t *rapid.T) (*president.Host, func(cards.Seat) (president.Transcript, error)) {
 		rules := president.Rules{
 			Players: rapid.IntRange(president.MinPlayers, president.MaxPlayers).Draw(t, "players"),
 			Rounds:  rapid.IntRange(1, 3).Draw(t, "rounds"), Revolution: rapid.Bool().Draw(t, "revolution"),

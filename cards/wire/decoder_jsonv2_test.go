@@ -8,4 +8,4 @@ import (
 	"github.com/cardverse/rules/cards"
 )
 
-func requireAsDecoder(require.TestingT, []byte, *cards.ParseError) {}
+func requireSameAsDecoder(require.TestingT, []byte, *cards.ParseError) {}

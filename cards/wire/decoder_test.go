@@ -12,9 +12,9 @@ import (
 	"github.com/cardverse/rules/cards"
 )
 
-// requireAsDecoder asserts that a fault has the code and the place that the decoder of encoding/json gives it. With
+// requireSameAsDecoder asserts that a fault has the code and the place that the decoder of encoding/json gives it. With
 // another decoder behind that package they would differ; ours stay.
-func requireAsDecoder(t require.TestingT, data []byte, p *cards.ParseError) {
+func requireSameAsDecoder(t require.TestingT, data []byte, p *cards.ParseError) {
 	var raw json.RawMessage
 	err := json.NewDecoder(bytes.NewReader(data)).Decode(&raw)
 	syntax, at := false, len(data)

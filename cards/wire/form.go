@@ -64,8 +64,8 @@ func document(data []byte, list bool) *Object {
 	if !list {
 		return Document(data)
 	}
-	v, err := whole(data)
-	return &Object{members: []member{{value: v}}, buckets: [numBuckets]uint8{0: 1}, err: err}
+	v, err := parseValue(data)
+	return &Object{fields: []field{{value: v}}, buckets: [numBuckets]uint8{0: 1}, err: err}
 }
 
 // rejected is a document that Form.Read has rejected.
@@ -77,7 +77,7 @@ type rejected struct {
 }
 
 func reject(data []byte, err error) *rejected {
-	v, malformed := whole(data)
+	v, malformed := parseValue(data)
 	r := &rejected{data: data, value: v, err: err}
 	if malformed == nil {
 		r.kind = jsontext.Kind(v.raw)
@@ -87,7 +87,7 @@ func reject(data []byte, err error) *rejected {
 
 // acceptEqual clears the error if the document equals the output of w.
 func (r *rejected) acceptEqual(w *Writer) {
-	if r.value.Object().is(w.data) {
+	if r.value.Object().equals(w.data) {
 		r.err = nil
 	}
 }
@@ -104,7 +104,7 @@ func (r *rejected) text() []byte {
 func (r *rejected) setTextError(err error) {
 	var p *cards.ParseError
 	if r.err = err; errors.As(err, &p) {
-		r.err = fault(r.value.offset, p.Code, p.Msg)
+		r.err = parseError(r.value.offset, p.Code, p.Msg)
 	}
 }
 
@@ -113,5 +113,5 @@ func (r *rejected) result(name string) error {
 	if r.err == nil {
 		return nil
 	}
-	return Locate(cause(r.err, r.data, name), r.data)
+	return Locate(rootCause(r.err, r.data, name), r.data)
 }

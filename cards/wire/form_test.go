@@ -20,8 +20,8 @@ const (
 	someRules  = `{"players":4,"rounds":1,"revolution":true,"leader":"last"}`
 )
 
-// TestCauses: what is something else altogether is told so. The message has the words.
-func TestCauses(t *testing.T) {
+// TestRootCauses: what is something else altogether is told so. The message has the words.
+func TestRootCauses(t *testing.T) {
 	action, rules, record := new(core7.Action).UnmarshalJSON, new(president.Rules).UnmarshalJSON, new(core7.Record).UnmarshalJSON
 	view, transcript := new(core7.View).UnmarshalJSON, new(core7.Transcript).UnmarshalJSON
 	state, err := core7.New(core7.Default())
@@ -60,14 +60,14 @@ func TestCauses(t *testing.T) {
 		{record, `{'v':1}`, cards.CodeSyntax, "double quotation marks"},
 		{record, `2026/12/24 x`, cards.CodeType, "an object"},
 	} {
-		p := fault(t, c.read([]byte(c.data)))
+		p := asParseError(t, c.read([]byte(c.data)))
 		require.Equal(t, c.code, p.Code, "%s: %v", c.data, p)
 		require.Contains(t, p.Msg, c.words, c.data)
 	}
 }
 
-// TestMembersOfFaults: an error names the member, its line and its column. The sign ^ marks the offset.
-func TestMembersOfFaults(t *testing.T) {
+// TestErrorPaths: an error names the member, its line and its column. The sign ^ marks the offset.
+func TestErrorPaths(t *testing.T) {
 	for _, c := range [][3]string{
 		{`"rounds":1`, `"rounds":^1001`, "rules.rounds"},
 		{`"rounds":1,`, ``, "rules.rounds"},
@@ -85,7 +85,7 @@ func TestMembersOfFaults(t *testing.T) {
 		require.NoError(t, new(president.Record).UnmarshalJSON([]byte(good)))
 		require.Equal(t, 1, strings.Count(good, c[0]))
 		before, after, marked := strings.Cut(strings.Replace(good, c[0], c[1], 1), "^")
-		p := fault(t, new(president.Record).UnmarshalJSON([]byte(before+after)))
+		p := asParseError(t, new(president.Record).UnmarshalJSON([]byte(before+after)))
 		require.Equal(t, c[2], p.Member)
 		if marked {
 			require.Equal(t, len(before), p.Offset)
@@ -96,8 +96,8 @@ func TestMembersOfFaults(t *testing.T) {
 		// The same within another document.
 		whole := "{\"list\":[\n" + before + after + "]}"
 		moved := wire.Locate(notation.ShiftOffset(p, len("{\"list\":[\n")), []byte(whole))
-		require.Equal(t, "list[0]."+c[2], fault(t, moved).Member)
-		require.Equal(t, p.Line+1, fault(t, moved).Line)
+		require.Equal(t, "list[0]."+c[2], asParseError(t, moved).Member)
+		require.Equal(t, p.Line+1, asParseError(t, moved).Line)
 		require.Equal(t, moved, wire.Locate(moved, []byte(whole)))
 	}
 	other := errors.New("another error")
@@ -114,8 +114,8 @@ func TestWithout(t *testing.T) {
 	}
 	require.NoError(t, read(`{}`))
 	require.NoError(t, read(`{"c":null,"b":null}`))
-	require.Equal(t, cards.CodeMember, fault(t, read(`{"b":0}`)).Code)
-	require.Equal(t, cards.CodeMember, fault(t, read(`{"a":null}`)).Code)
-	require.Equal(t, cards.CodeMember, fault(t, read(`{"B":null}`)).Code)
-	require.Equal(t, cards.CodeRepeated, fault(t, read(`{"b":null,"b":null}`)).Code)
+	require.Equal(t, cards.CodeMember, asParseError(t, read(`{"b":0}`)).Code)
+	require.Equal(t, cards.CodeMember, asParseError(t, read(`{"a":null}`)).Code)
+	require.Equal(t, cards.CodeMember, asParseError(t, read(`{"B":null}`)).Code)
+	require.Equal(t, cards.CodeRepeated, asParseError(t, read(`{"b":null,"b":null}`)).Code)
 }

@@ -28,22 +28,22 @@ import (
 // and Close returns that error. An Object is not safe for concurrent use.
 type Object struct {
 	raw     []byte // the input
-	members []member
+	fields  []field
 	buckets [numBuckets]uint8 // for each hash of a name, 1 + the index of its first member, or 0
 	start   int               // the offset of its first byte
 	end     int               // the offset after its last byte
 	err     error
 }
 
-type member struct {
+type field struct {
 	name  []byte // decoded; it may alias the input
 	at    int    // the offset of the name
 	value Value
-	asked bool
+	used  bool
 }
 
-// maxMembers limits the fields in one object. No valid document reaches it.
-const maxMembers = 64
+// maxFields limits the fields in one object. No valid document reaches it.
+const maxFields = 64
 
 // Document starts decoding data, which must be exactly one JSON object.
 func Document(data []byte) *Object {
@@ -52,18 +52,18 @@ func Document(data []byte) *Object {
 	return o
 }
 
-// whole parses a document of any JSON type.
-func whole(data []byte) (Value, error) {
+// parseValue parses a document of any JSON type.
+func parseValue(data []byte) (Value, error) {
 	s := jsontext.Scanner{Data: data, At: jsontext.Mark(data)}
 	start, end := s.Whole()
-	return Value{start, data[start:end]}, cmp.Or(flaw(&s), trailing(data, end))
+	return Value{start, data[start:end]}, cmp.Or(scanError(&s), trailing(data, end))
 }
 
 // trailing returns an error if anything but whitespace follows end.
 func trailing(data []byte, end int) error {
 	s := jsontext.Scanner{Data: data, At: end}
 	if s.Space(); s.At < len(data) {
-		return fault(s.At, cards.CodeTrailing, "data after the end of the document")
+		return parseError(s.At, cards.CodeTrailing, "data after the end of the document")
 	}
 	return nil
 }
@@ -72,48 +72,48 @@ func trailing(data []byte, end int) error {
 func (o *Object) read(v Value) {
 	s := jsontext.Scanner{Data: v.raw, At: jsontext.Mark(v.raw)}
 	s.Space()
-	*o = Object{raw: v.raw, members: o.members[:0], start: v.offset + s.At}
+	*o = Object{raw: v.raw, fields: o.fields[:0], start: v.offset + s.At}
 	if s.Peek() != '{' {
 		s.Whole()
-		o.Join(flaw(&s))
-		o.Join(fault(o.start, cards.CodeType, "an object is expected"))
+		o.Join(scanError(&s))
+		o.Join(parseError(o.start, cards.CodeType, "an object is expected"))
 		return
 	}
-	if o.members == nil {
-		o.members = make([]member, 0, min(1+len(v.raw)/12, 21)) // an estimate that fits the games' documents
+	if o.fields == nil {
+		o.fields = make([]field, 0, min(1+len(v.raw)/12, 21)) // an estimate that fits the games' documents
 	}
 	for due := s.Value(); due && !s.Bad; due = s.Next() {
 		name, _ := jsontext.Bytes(s.Name())
-		m := member{name: name, at: v.offset + s.NameAt}
+		m := field{name: name, at: v.offset + s.NameAt}
 		bucket := &o.buckets[hash(name)]
 		switch {
 		case *bucket != 0 && o.find(string(name)) != nil:
-			o.Join(fault(m.at, cards.CodeRepeated, "duplicate field"))
+			o.Join(parseError(m.at, cards.CodeRepeated, "duplicate field"))
 			return
-		case len(o.members) == maxMembers:
-			o.Join(fault(m.at, cards.CodeMember, "too many fields in one object (limit 64)"))
+		case len(o.fields) == maxFields:
+			o.Join(parseError(m.at, cards.CodeMember, "too many fields in one object (limit 64)"))
 			return
 		}
 		start, end := s.Whole()
 		m.value = Value{v.offset + start, v.raw[start:end:end]}
-		o.members = append(o.members, m)
+		o.fields = append(o.fields, m)
 		if *bucket == 0 {
-			*bucket = uint8(len(o.members))
+			*bucket = uint8(len(o.fields))
 		}
 	}
 	o.end = v.offset + s.At
-	o.Join(flaw(&s))
+	o.Join(scanError(&s))
 }
 
-// flaw returns the scanner's error, if any.
-func flaw(s *jsontext.Scanner) error {
+// scanError returns the scanner's error, if any.
+func scanError(s *jsontext.Scanner) error {
 	if at, code, msg := s.Fault(); code != "" {
-		return fault(at, cards.Code(code), msg)
+		return parseError(at, cards.Code(code), msg)
 	}
 	return nil
 }
 
-func fault(offset int, code cards.Code, msg string) error {
+func parseError(offset int, code cards.Code, msg string) error {
 	return &cards.ParseError{Offset: offset, Code: code, Msg: msg}
 }
 
@@ -127,9 +127,9 @@ func (o *Object) Fail(name string, code cards.Code, msg string) {
 }
 
 // find returns the named member, or nil.
-func (o *Object) find(name string) *member {
-	for i := int(o.buckets[hash(name)]) - 1; 0 <= i && i < len(o.members); i++ {
-		if m := &o.members[i]; string(m.name) == name {
+func (o *Object) find(name string) *field {
+	for i := int(o.buckets[hash(name)]) - 1; 0 <= i && i < len(o.fields); i++ {
+		if m := &o.fields[i]; string(m.name) == name {
 			return m
 		}
 	}
@@ -153,7 +153,7 @@ func (o *Object) Has(name string) bool {
 	if m == nil || jsontext.Kind(m.value.raw) != 'n' {
 		return m != nil
 	}
-	m.asked = true
+	m.used = true
 	return false
 }
 
@@ -172,19 +172,19 @@ func (o *Object) Value(name string) Value {
 		return Value{}
 	}
 	if m == nil {
-		o.misspelled(name)
+		o.rejectWrongCase(name)
 		o.Fail(name, cards.CodeMissing, "the field "+name+" is missing")
 		return Value{}
 	}
-	m.asked = true
+	m.used = true
 	return m.value
 }
 
-// misspelled records an error if the object has the field with different capitalization.
-func (o *Object) misspelled(name string) {
-	for _, other := range o.members {
+// rejectWrongCase records an error if the object has the field with different capitalization.
+func (o *Object) rejectWrongCase(name string) {
+	for _, other := range o.fields {
 		if have := string(other.name); have != name && strings.EqualFold(have, name) {
-			o.Join(fault(other.at, cards.CodeMember, "the field must be spelled "+name))
+			o.Join(parseError(other.at, cards.CodeMember, "the field must be spelled "+name))
 		}
 	}
 }
@@ -194,9 +194,9 @@ func (o *Object) Err() error { return o.err }
 
 // Close returns the first error. A field that was never read is an error.
 func (o *Object) Close() error {
-	for i := range o.members {
-		if m := &o.members[i]; !m.asked {
-			o.Join(fault(m.at, cards.CodeMember, "unexpected field"))
+	for i := range o.fields {
+		if m := &o.fields[i]; !m.used {
+			o.Join(parseError(m.at, cards.CodeMember, "unexpected field"))
 		}
 	}
 	return o.err
@@ -205,7 +205,7 @@ func (o *Object) Close() error {
 // String reads a string.
 func (o *Object) String(name string) string {
 	text, err := o.Value(name).Text()
-	return settle(o, text, err)
+	return valueOrZero(o, text, err)
 }
 
 // Int reads an integer in [low, high] in any spelling: 1.0 and 1e0 are 1.
@@ -238,7 +238,7 @@ func (o *Object) Ints(name string, most, low, high int) (list []int) {
 		}
 		list = append(list, n)
 	}
-	return settle(o, list, nil)
+	return valueOrZero(o, list, nil)
 }
 
 // Name reads a string that is the exact name of a value from first to last.
@@ -250,10 +250,10 @@ func Name[T notation.Named](o *Object, name string, first, last T) T {
 func NameAt[T notation.Named](o *Object, v Value, first, last T) T {
 	text, err := v.bytes()
 	if err != nil {
-		return settle(o, T(0), err)
+		return valueOrZero(o, T(0), err)
 	}
 	named, err := notation.ParseName(string(text), first, last)
-	return settle(o, named, notation.ShiftOffset(err, v.offset))
+	return valueOrZero(o, named, notation.ShiftOffset(err, v.offset))
 }
 
 // Bool reads true or false.
@@ -363,19 +363,21 @@ func (o *Object) Strings(name string, most int) (list []string) {
 			break
 		}
 	}
-	return settle(o, list, nil)
+	return valueOrZero(o, list, nil)
 }
 
 // FailAt records an error at a value, unless there is one already.
-func (o *Object) FailAt(v Value, code cards.Code, msg string) { o.Join(fault(v.offset, code, msg)) }
+func (o *Object) FailAt(v Value, code cards.Code, msg string) {
+	o.Join(parseError(v.offset, code, msg))
+}
 
-// settle returns answer if there is no error, and otherwise the zero value.
-func settle[T any](o *Object, answer T, err error) T {
+// valueOrZero returns answer if there is no error, and otherwise the zero value.
+func valueOrZero[T any](o *Object, result T, err error) T {
 	if o.Join(err); o.err != nil {
 		var zero T
 		return zero
 	}
-	return answer
+	return result
 }
 
 // Version checks the format version in the field "v".
@@ -443,7 +445,7 @@ func compactCards(array []byte) (set cards.Set, at int) {
 		} else if array[at+2] == '1' {
 			break
 		}
-		card := spelled.first[array[at+2]] & spelled.last[array[end-1]]
+		card := cardsByByte.first[array[at+2]] & cardsByByte.last[array[end-1]]
 		if card&^set == 0 || array[end] != '"' {
 			break
 		}
@@ -457,11 +459,11 @@ func cardOf(text []byte) cards.Set {
 	if len(text) < 2 || len(text) > 3 || (text[0] == '1') != (len(text) == 3) || len(text) == 3 && text[1] != '0' {
 		return 0
 	}
-	return spelled.first[text[0]] & spelled.last[text[len(text)-1]]
+	return cardsByByte.first[text[0]] & cardsByByte.last[text[len(text)-1]]
 }
 
-// spelled maps a byte to the cards whose canonical spelling starts or ends with it.
-var spelled = indexSpellings()
+// cardsByByte maps a byte to the cards whose canonical spelling starts or ends with it.
+var cardsByByte = indexSpellings()
 
 func indexSpellings() (index struct{ first, last [256]cards.Set }) {
 	for c := range cards.Deck.All() {

@@ -24,8 +24,8 @@ import (
 	"github.com/cardverse/rules/cards/wire"
 )
 
-// sheet is a document with a member of each kind, as the tests read it.
-type sheet struct {
+// sample is a document with a member of each kind, as the tests read it.
+type sample struct {
 	Number int
 	Text   string
 	Flag   bool
@@ -35,8 +35,8 @@ type sheet struct {
 	Option string // a member that may be left out
 }
 
-func readSheet(o *wire.Object) (sheet, error) {
-	s := sheet{Number: o.Int("number", -100, 100), Text: o.String("text"), Flag: o.Bool("flag")}
+func readSample(o *wire.Object) (sample, error) {
+	s := sample{Number: o.Int("number", -100, 100), Text: o.String("text"), Flag: o.Bool("flag")}
 	s.Inner = wire.Member(o, "inner", func(o *wire.Object) (int, error) { return o.Int("n", 0, 9), o.Close() })
 	s.List = append([]string{}, o.Strings("list", math.MaxInt)...)
 	for v := range o.List("pairs") {
@@ -50,11 +50,11 @@ func readSheet(o *wire.Object) (sheet, error) {
 	return s, o.Close()
 }
 
-func (s *sheet) UnmarshalJSON(data []byte) error { return wire.Unmarshal(s, data, readSheet) }
+func (s *sample) UnmarshalJSON(data []byte) error { return wire.Unmarshal(s, data, readSample) }
 
-func (s sheet) MarshalJSON() ([]byte, error) { return wire.Marshal(s, sheet.write), nil }
+func (s sample) MarshalJSON() ([]byte, error) { return wire.Marshal(s, sample.write), nil }
 
-func (s sheet) write(w *wire.Writer) {
+func (s sample) write(w *wire.Writer) {
 	w.Open()
 	w.Name("number").Int(s.Number)
 	w.Name("text").String(s.Text)
@@ -72,12 +72,12 @@ func (s sheet) write(w *wire.Writer) {
 	w.Close()
 }
 
-var readers = gametest.Readers{"json sheet": gametest.Document[sheet]}
+var readers = gametest.Readers{"json sheet": gametest.Document[sample]}
 
-const goodSheet = `{"number":7,"text":"t","flag":true,"inner":{"n":1},"list":["u","v"],"pairs":[{"k":2},{"k":-3}]}`
+const goodSample = `{"number":7,"text":"t","flag":true,"inner":{"n":1},"list":["u","v"],"pairs":[{"k":2},{"k":-3}]}`
 
-// fault gives what a reader said.
-func fault(t testing.TB, err error) *cards.ParseError {
+// asParseError gives what a reader said.
+func asParseError(t testing.TB, err error) *cards.ParseError {
 	t.Helper()
 	var p *cards.ParseError
 	require.ErrorAs(t, err, &p)
@@ -85,33 +85,33 @@ func fault(t testing.TB, err error) *cards.ParseError {
 	return p
 }
 
-func TestGoodSheet(t *testing.T) {
-	var s sheet
-	require.NoError(t, s.UnmarshalJSON([]byte("\r\n\t "+strings.Replace(goodSheet, `{`, `{ "option" : "o" ,`, 1)+"\r\n\t ")))
-	require.Equal(t, sheet{Number: 7, Text: "t", Flag: true, Inner: 1, List: []string{"u", "v"}, Pairs: []int{2, -3}, Option: "o"}, s)
+func TestValidDocument(t *testing.T) {
+	var s sample
+	require.NoError(t, s.UnmarshalJSON([]byte("\r\n\t "+strings.Replace(goodSample, `{`, `{ "option" : "o" ,`, 1)+"\r\n\t ")))
+	require.Equal(t, sample{Number: 7, Text: "t", Flag: true, Inner: 1, List: []string{"u", "v"}, Pairs: []int{2, -3}, Option: "o"}, s)
 	held := s
-	require.Error(t, s.UnmarshalJSON([]byte(strings.Replace(goodSheet, `7`, `8`, 1)+"x")))
+	require.Error(t, s.UnmarshalJSON([]byte(strings.Replace(goodSample, `7`, `8`, 1)+"x")))
 	require.Equal(t, held, s)
 }
 
-// TestFaults makes one fault at a time in a good document. FuzzObject and the tests of scan try what is not
+// TestErrors makes one fault at a time in a good document. FuzzObject and the tests of scan try what is not
 // well-formed.
-func TestFaults(t *testing.T) {
-	readers.Strict(t, "json sheet", goodSheet)
-	readers.Flaws(t, "json sheet", goodSheet, gametest.Flaws{
+func TestErrors(t *testing.T) {
+	readers.Strict(t, "json sheet", goodSample)
+	readers.Flaws(t, "json sheet", goodSample, gametest.Flaws{
 		cards.CodeMember: {
 			{`"flag":true`, `"flag":true,^"\ud800":1`}, {`"flag":true`, `"flag":true,^"FLAG":true`},
 			// Long s and the Kelvin sign fold to s and k for encoding/json.
 			{`"flag":true`, `"flag":true,^"li` + "ſ" + `t":[]`}, {`{"k":-3}`, `{^"` + "\u212a" + `":-3}`},
-			{goodSheet, `{` + strings.Join(memberNames(maxMembers), `:0,`) + `:0,^"more":`},
+			{goodSample, `{` + strings.Join(fieldNames(maxFields), `:0,`) + `:0,^"more":`},
 		},
 		cards.CodeRepeated: {
 			{`"flag":true`, `"flag":true, ^"fl\u0061g":true`}, {`"flag":true`, `"\u0066lag":true,"text2":{}, ^"text2":{}`},
 			{`"flag":true`, `"\ud83c\udca1":1,"flag":true,^"🂡":1`}, {`{"k":-3}`, `{"k":-3, ^"\u006b":-3}`},
 			// The first fault counts, whatever comes after it.
-			{goodSheet, `{"a":1,^"a":2`}, {goodSheet, `{"a":1,^"a":` + "\xff"}, {goodSheet, `{"a":1,^"a":2} x`},
+			{goodSample, `{"a":1,^"a":2`}, {goodSample, `{"a":1,^"a":` + "\xff"}, {goodSample, `{"a":1,^"a":2} x`},
 		},
-		cards.CodeType: {{goodSheet, `^[] x`}, {goodSheet, ` ^[]`}, {`:7,"text":"t"`, `:^"7","text":7`}},
+		cards.CodeType: {{goodSample, `^[] x`}, {goodSample, ` ^[]`}, {`:7,"text":"t"`, `:^"7","text":7`}},
 		cards.CodeRange: {
 			{`:7`, `:^1.5`}, {`:7`, `:^1e-1`}, {`:7`, `:^1e3`}, {`:7`, `:^101`}, {`:7`, `:^-101`}, {`{"n":1}`, `{"n":^10}`}, {`{"n":1}`, `{"n":^-1}`}, {`:-3`, `:^9223372036854775808`},
 			{`:-3`, `:^-9223372036854775809`}, {`:-3`, `:^18446744073709551616`}, {`:-3`, `:^1e999999999`}, {`:-3`, `:^1e-999999999`},
@@ -119,19 +119,19 @@ func TestFaults(t *testing.T) {
 			{`:-3`, `:^` + strings.Repeat("9", 100000)},
 		},
 		cards.CodeSyntax: {
-			{goodSheet, "\ufeff^\ufeff" + goodSheet}, {goodSheet, `^x`},
+			{goodSample, "\ufeff^\ufeff" + goodSample}, {goodSample, `^x`},
 			{`"t"`, `"^\uDFFF"`}, {`"t"`, `"ab\\^\udc00"`}, {`"t"`, `"^\ud800\ud800\udc00"`}, {`"t"`, `"^\ud800\u0061"`},
 			{`"t"`, `"^\udc00\ud800"`}, {`"t"`, `"^\ud800udc00"`}, {`"t"`, `"^\ud800xudc00"`}, {`"t"`, `"^\ud800\\udc00"`},
 			{`"t"`, `"\ud83c\udca1^\ud83c"`}, {`["u","v"]`, `["u","v^\udbff"]`},
 		},
 		cards.CodeTrailing: {{`}]}`, `}]}^}`}, {`}]}`, "}]}\n^null"}, {`}]}`, `}]}^` + "\xff"}},
-		cards.CodeEmpty:    {{goodSheet, " \n^"}, {goodSheet, "\ufeff^"}},
+		cards.CodeEmpty:    {{goodSample, " \n^"}, {goodSample, "\ufeff^"}},
 		cards.CodeUTF8:     {{`"t"`, `"ก^` + "\xe0\xb8" + `"`}, {`"t"`, `"Zo^` + "\xeb" + `"`}},
-		cards.CodeUTF16:    {{goodSheet, "^\xff\xfe{\x00}\x00"}, {goodSheet, "^\x00{\x00}"}},
+		cards.CodeUTF16:    {{goodSample, "^\xff\xfe{\x00}\x00"}, {goodSample, "^\x00{\x00}"}},
 	})
 }
 
-func memberNames(n int) (names []string) {
+func fieldNames(n int) (names []string) {
 	for i := range n {
 		names = append(names, fmt.Sprintf(`"m%d"`, i))
 	}
@@ -152,19 +152,19 @@ func TestText(t *testing.T) {
 		`"ud800\u0000\u0e01"`:  "ud800\x00ก",
 		`"\"\\\/\b\f\n\r\t"`:   "\"\\/\b\f\n\r\t",
 	} {
-		var s sheet
-		require.NoError(t, s.UnmarshalJSON([]byte(strings.Replace(goodSheet, `"t"`, raw, 1))), "%s", raw)
+		var s sample
+		require.NoError(t, s.UnmarshalJSON([]byte(strings.Replace(goodSample, `"t"`, raw, 1))), "%s", raw)
 		require.Equal(t, text, s.Text, "%s", raw)
 	}
 }
 
 // TestLinear: good documents and bad ones of many kinds take memory in proportion to their length.
 func TestLinear(t *testing.T) {
-	blown := func(old, marked string) string { return strings.Replace(goodSheet, old, marked, 1) }
+	edited := func(old, marked string) string { return strings.Replace(goodSample, old, marked, 1) }
 	readers.Linear(t, "json sheet",
-		blown(`"t"`, `"^ก^"`), blown(`"t"`, `"^\u0e01^"`), blown(`"t"`, `"^\ud83c\udca1^"`), blown(`"t"`, `"^\\^"`),
-		blown(`"t"`, `"^x^`), blown(`"t"`, "\"^\xff^\""), blown(`7`, `^7^`), blown(`7`, `^ ^7`), blown(`7`, `^[^`),
-		blown(`7`, `^{"a":^`), blown(`"flag"`, `"^x^":0,"flag"`), blown(`"flag"`, `^"m#":0,^"flag"`), blown(`"u"`, `^"u",^"u"`), blown(`{"k":2}`, `^{"k":2},^{"k":2}`), goodSheet+`^ ^x`)
+		edited(`"t"`, `"^ก^"`), edited(`"t"`, `"^\u0e01^"`), edited(`"t"`, `"^\ud83c\udca1^"`), edited(`"t"`, `"^\\^"`),
+		edited(`"t"`, `"^x^`), edited(`"t"`, "\"^\xff^\""), edited(`7`, `^7^`), edited(`7`, `^ ^7`), edited(`7`, `^[^`),
+		edited(`7`, `^{"a":^`), edited(`"flag"`, `"^x^":0,"flag"`), edited(`"flag"`, `^"m#":0,^"flag"`), edited(`"u"`, `^"u",^"u"`), edited(`{"k":2}`, `^{"k":2},^{"k":2}`), goodSample+`^ ^x`)
 }
 
 // TestAnyOrderAnySpace writes a random sheet in a random way: members in any order, space wherever the grammar has
@@ -175,7 +175,7 @@ func FuzzAnyOrderAnySpace(f *testing.F) { rapidtest.FuzzLong(f, rapid.MakeFuzz(c
 
 func checkAnyOrderAnySpace(t *rapid.T) {
 	text := rapid.String()
-	want := sheet{
+	want := sample{
 		Number: rapid.IntRange(-100, 100).Draw(t, "number"),
 		Text:   text.Draw(t, "text"),
 		Flag:   rapid.Bool().Draw(t, "flag"),
@@ -192,15 +192,15 @@ func checkAnyOrderAnySpace(t *rapid.T) {
 	for _, n := range want.Pairs {
 		pairs = append(pairs, w.object(map[string]string{"k": strconv.Itoa(n)}))
 	}
-	members := map[string]string{
+	fields := map[string]string{
 		"number": strconv.Itoa(want.Number), "text": w.text(want.Text), "flag": strconv.FormatBool(want.Flag),
 		"inner": w.object(map[string]string{"n": strconv.Itoa(want.Inner)}), "list": w.list(words), "pairs": w.list(pairs),
 	}
 	if want.Option != "" || rapid.Bool().Draw(t, "with option") {
-		members["option"] = w.text(want.Option)
+		fields["option"] = w.text(want.Option)
 	}
-	document := w.object(members)
-	var got sheet
+	document := w.object(fields)
+	var got sample
 	require.NoError(t, got.UnmarshalJSON([]byte(document)), "%s", document)
 	require.Equal(t, want, got, "%s", document)
 }
@@ -235,10 +235,10 @@ func (w looseWriter) text(s string) string {
 
 func (w looseWriter) list(items []string) string { return w.between("[", items, "]") }
 
-func (w looseWriter) object(members map[string]string) string {
+func (w looseWriter) object(fields map[string]string) string {
 	items := []string{}
-	for _, name := range rapid.Permutation(slices.Sorted(maps.Keys(members))).Draw(w.t, "order") {
-		items = append(items, w.text(name)+w.space()+":"+w.space()+members[name])
+	for _, name := range rapid.Permutation(slices.Sorted(maps.Keys(fields))).Draw(w.t, "order") {
+		items = append(items, w.text(name)+w.space()+":"+w.space()+fields[name])
 	}
 	return w.between("{", items, "}")
 }
@@ -254,9 +254,9 @@ func (w looseWriter) between(open string, items []string, close string) string {
 	return out + w.space() + close + w.space()
 }
 
-// TestFirstFaultStays: after a fault every answer is a zero value, and Close returns that first fault.
-func TestFirstFaultStays(t *testing.T) {
-	o := wire.Document([]byte(strings.Replace(goodSheet, `:7`, `:"7"`, 1)))
+// TestErrorsAreSticky: after a fault every answer is a zero value, and Close returns that first fault.
+func TestErrorsAreSticky(t *testing.T) {
+	o := wire.Document([]byte(strings.Replace(goodSample, `:7`, `:"7"`, 1)))
 	require.Equal(t, 0, o.Int("number", 0, 9))
 	require.Empty(t, o.String("text"))
 	require.False(t, o.Bool("flag"))
@@ -266,14 +266,14 @@ func TestFirstFaultStays(t *testing.T) {
 	require.Equal(t, 0, o.Object("inner").Int("n", 0, 9))
 	require.Equal(t, cards.Tags{}, o.Tags(2))
 	o.Fail("text", cards.CodeTwice, "a later fault")
-	o.Join(fault(t, wire.Document(nil).Close()))
-	first := fault(t, o.Close())
+	o.Join(asParseError(t, wire.Document(nil).Close()))
+	first := asParseError(t, o.Close())
 	require.Equal(t, cards.CodeType, first.Code)
 	require.Equal(t, len(`{"number":`), first.Offset)
-	require.Equal(t, first, fault(t, o.Object("inner").Close()), "bad for the same reason")
+	require.Equal(t, first, asParseError(t, o.Object("inner").Close()), "bad for the same reason")
 }
 
-func TestStrings_NoMoreThanAsked(t *testing.T) {
+func TestStrings_StopsAtLimit(t *testing.T) {
 	require.Equal(t, []string{"a", "b"}, wire.Document([]byte(`{"list":["a","b","c","d"]}`)).Strings("list", 2))
 }
 
@@ -282,7 +282,7 @@ func TestFail(t *testing.T) {
 	for name, offset := range map[string]int{"a": 6, "b": 14, "c": 18} {
 		o := wire.Document([]byte(` {"a":1, "b": [2]}  `))
 		o.Fail(name, cards.CodeState, "the caller knows more")
-		p := fault(t, o.Close())
+		p := asParseError(t, o.Close())
 		require.Equal(t, offset, p.Offset)
 		require.Equal(t, cards.CodeState, p.Code)
 	}
@@ -292,7 +292,7 @@ func TestFail(t *testing.T) {
 	o.Join(nil)
 	require.NoError(t, o.Close())
 	o.Join(inner.Close())
-	require.Equal(t, len(`{"outer": {"a":1}`), fault(t, o.Close()).Offset)
+	require.Equal(t, len(`{"outer": {"a":1}`), asParseError(t, o.Close()).Offset)
 }
 
 // TestValue: a value knows its place and its text, also within other values.
@@ -312,15 +312,15 @@ func TestValue(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, "x", text)
 	_, err = list[0].Text()
-	require.Equal(t, list[0].Offset(), fault(t, err).Offset)
+	require.Equal(t, list[0].Offset(), asParseError(t, err).Offset)
 	inner := list[2].Object().Value("b")
 	require.Equal(t, `-2.50e1`, string(inner.Raw()))
 	require.Equal(t, strings.Index(string(data), "-2.50e1"), inner.Offset())
 	require.NoError(t, o.Close(), "what is in a member is its reader's business")
 
 	_, err = wire.Value{}.Text()
-	require.Equal(t, cards.CodeType, fault(t, err).Code)
-	require.Equal(t, cards.CodeEmpty, fault(t, wire.Value{}.Object().Close()).Code)
+	require.Equal(t, cards.CodeType, asParseError(t, err).Code)
+	require.Equal(t, cards.CodeEmpty, asParseError(t, wire.Value{}.Object().Close()).Code)
 }
 
 // TestHead: the three members that start every document.
@@ -354,7 +354,7 @@ func TestHead(t *testing.T) {
 		`{"v":1,"game":"core7","revision":"1.0", @"V":1}`:    cards.CodeMember,
 	} {
 		before, after, _ := strings.Cut(marked, "@")
-		p := fault(t, read(before+after))
+		p := asParseError(t, read(before+after))
 		require.Equal(t, code, p.Code, "%s", marked)
 		require.Equal(t, len(before), p.Offset, "%s", marked)
 	}
@@ -363,7 +363,7 @@ func TestHead(t *testing.T) {
 // FuzzObject compares the reader with encoding/json and with plain definitions of what it refuses besides.
 func FuzzObject(f *testing.F) {
 	for _, document := range []string{
-		goodSheet, ``, `{`, `{}`, `{}{}`, `null`, `[]`, `{"a":1,"a":2}`, `{"a":1,"\u0061":2}`, `{"a":01}`,
+		goodSample, ``, `{`, `{}`, `{}{}`, `null`, `[]`, `{"a":1,"a":2}`, `{"a":1,"\u0061":2}`, `{"a":01}`,
 		`{"a":"\ud800"}`,
 		`{"a":"\ud83c\udca1\\ud800"}`, `{"a":"\\\ud800"}`, `{"a":[1,{"b":[-0,1e5]}]}`, "{\"a\":\"\xff\"}", "{\"a\":\"\x80\"}", "\ufeff{}",
 		`{"a":1,}`,
@@ -372,34 +372,34 @@ func FuzzObject(f *testing.F) {
 		`{"a":1.0,"b":-0,"c":10e-1,"d":1.50E+1,"e":0e9999,"f":1e9999,"g":0.10e1,"h":null}`, "\ufeff{\"a\":1}", `{"a":`, "{\x00",
 		`{"a":"\uD83C\u0041"}`, `{"a":9223372036854775808,"b":-9223372036854775808}`, `{"\ud800":1,"\ufffd":2}`,
 		`{"a":` + strings.Repeat("[", 20), `{"a":{"a":{"a":{"a":1}}}} x`, `{"a":null,"a":1}`,
-		`{` + strings.Join(memberNames(maxMembers), `:0,`) + `:0}`, `{` + strings.Join(memberNames(maxMembers+1), `:0,`) + `:0}`,
+		`{` + strings.Join(fieldNames(maxFields), `:0,`) + `:0}`, `{` + strings.Join(fieldNames(maxFields+1), `:0,`) + `:0}`,
 	} {
 		f.Add([]byte(document))
 	}
 	f.Fuzz(func(t *testing.T, data []byte) {
-		given := bytes.Clone(data)
+		original := bytes.Clone(data)
 		o := wire.Document(data)
-		members, plain := plainMembers(data)
-		if !plain {
-			checkPlace(t, data, fault(t, o.Close()))
+		fields, valid := referenceFields(data)
+		if !valid {
+			checkErrorOffset(t, data, asParseError(t, o.Close()))
 			return
 		}
-		if len(members) > 0 {
-			require.Equal(t, cards.CodeMember, fault(t, o.Close()).Code, "nobody has asked yet")
+		if len(fields) > 0 {
+			require.Equal(t, cards.CodeMember, asParseError(t, o.Close()).Code, "nobody has asked yet")
 		}
-		checkMembers(t, wire.Document(data), data, members)
-		require.Equal(t, given, data, "what is read stays as it was")
+		checkFields(t, wire.Document(data), data, fields)
+		require.Equal(t, original, data, "what is read stays as it was")
 	})
 }
 
-// maxMembers is the limit on the fields of one object.
-const maxMembers = 64
+// maxFields is the limit on the fields of one object.
+const maxFields = 64
 
-// plainMembers reads the members of a document with encoding/json. It reports false if the document is not one
-// object, well-formed, in valid UTF-8, with at most maxMembers different names.
-func plainMembers(data []byte) (members map[string]json.RawMessage, ok bool) {
+// referenceFields reads the members of a document with encoding/json. It reports false if the document is not one
+// object, well-formed, in valid UTF-8, with at most maxFields different names.
+func referenceFields(data []byte) (fields map[string]json.RawMessage, ok bool) {
 	data = bytes.TrimPrefix(data, []byte("\ufeff"))
-	if !utf8.Valid(data) || json.Unmarshal(data, &members) != nil || members == nil || len(members) > maxMembers {
+	if !utf8.Valid(data) || json.Unmarshal(data, &fields) != nil || fields == nil || len(fields) > maxFields {
 		return nil, false
 	}
 	dec, names, depth := json.NewDecoder(bytes.NewReader(data)), 0, 0
@@ -423,17 +423,17 @@ func plainMembers(data []byte) (members map[string]json.RawMessage, ok bool) {
 			}
 		}
 	}
-	return members, names == 2*len(members) // each member is a name and a value
+	return fields, names == 2*len(fields) // each member is a name and a value
 }
 
-// membersBefore returns the members of an object that is cut off before a name.
-func membersBefore(start []byte) map[string]json.RawMessage {
-	members, _ := plainMembers(slices.Concat(bytes.TrimRight(start, ", \t\r\n"), []byte("}")))
-	return members
+// fieldsBefore returns the members of an object that is cut off before a name.
+func fieldsBefore(start []byte) map[string]json.RawMessage {
+	fields, _ := referenceFields(slices.Concat(bytes.TrimRight(start, ", \t\r\n"), []byte("}")))
+	return fields
 }
 
-// checkPlace holds the place of a fault to what its code says.
-func checkPlace(t *testing.T, data []byte, p *cards.ParseError) {
+// checkErrorOffset holds the place of a fault to what its code says.
+func checkErrorOffset(t *testing.T, data []byte, p *cards.ParseError) {
 	require.GreaterOrEqual(t, p.Offset, 0)
 	require.LessOrEqual(t, p.Offset, len(data))
 	before, rest := bytes.TrimPrefix(data[:p.Offset], []byte("\ufeff")), data[p.Offset:]
@@ -457,16 +457,16 @@ func checkPlace(t *testing.T, data []byte, p *cards.ParseError) {
 	case cards.CodeRepeated:
 		var name string
 		require.NoError(t, json.NewDecoder(bytes.NewReader(rest)).Decode(&name))
-		require.Contains(t, membersBefore(before), name)
+		require.Contains(t, fieldsBefore(before), name)
 	case cards.CodeMember: // only for the first field over the limit
-		require.Len(t, membersBefore(before), maxMembers)
+		require.Len(t, fieldsBefore(before), maxFields)
 	case cards.CodeSyntax:
 		require.True(t, utf8.Valid(before))
 		// What stands before the place can still become a document; with the byte at the place it cannot.
-		early := fault(t, wire.Document(before).Close()).Code
+		early := asParseError(t, wire.Document(before).Close()).Code
 		require.True(t, early == cards.CodeEnd || early == cards.CodeEmpty)
 		if wider := data[:p.Offset+1]; utf8.Valid(wider) {
-			require.Equal(t, p, fault(t, wire.Document(wider).Close()))
+			require.Equal(t, p, asParseError(t, wire.Document(wider).Close()))
 		}
 	default:
 		require.Fail(t, "a code that has no place here", "%v", p)
@@ -474,15 +474,15 @@ func checkPlace(t *testing.T, data []byte, p *cards.ParseError) {
 }
 
 var (
-	endless     = regexp.MustCompile(`[eE][+-]?0*[1-9][0-9]{3}`) // more zeros than fit anywhere
-	backslashes = regexp.MustCompile(`\\[^u]`)
-	wholePairs  = regexp.MustCompile(`(?i)\\ud[89ab][0-9a-f]{2}\\ud[c-f][0-9a-f]{2}`)
-	halves      = regexp.MustCompile(`(?i)\\ud[89a-f][0-9a-f]{2}`)
+	hugeExponent   = regexp.MustCompile(`[eE][+-]?0*[1-9][0-9]{3}`) // more zeros than fit anywhere
+	backslashes    = regexp.MustCompile(`\\[^u]`)
+	surrogatePairs = regexp.MustCompile(`(?i)\\ud[89ab][0-9a-f]{2}\\ud[c-f][0-9a-f]{2}`)
+	surrogates     = regexp.MustCompile(`(?i)\\ud[89a-f][0-9a-f]{2}`)
 )
 
-// checkMembers asks for each member as each kind of value, and compares the answers.
-func checkMembers(t *testing.T, o *wire.Object, data []byte, members map[string]json.RawMessage) {
-	for name, raw := range members {
+// checkFields asks for each member as each kind of value, and compares the answers.
+func checkFields(t *testing.T, o *wire.Object, data []byte, fields map[string]json.RawMessage) {
+	for name, raw := range fields {
 		require.Equal(t, string(raw) != "null", o.Has(name))
 		v := o.Value(name)
 		require.Equal(t, string(raw), string(v.Raw()))
@@ -504,8 +504,8 @@ func checkMembers(t *testing.T, o *wire.Object, data []byte, members map[string]
 			require.Equal(t, string(item), string(list[i].Raw()))
 		}
 
-		if inner, ok := plainMembers(raw); ok {
-			checkMembers(t, v.Object(), data, inner)
+		if inner, ok := referenceFields(raw); ok {
+			checkFields(t, v.Object(), data, inner)
 		} else {
 			require.Error(t, v.Object().Close())
 		}
@@ -517,7 +517,7 @@ func checkNumber(t *testing.T, name string, raw []byte) {
 	single := wire.Document([]byte(`{"x":` + string(raw) + `}`))
 	got := single.Int("x", -1000, math.MaxInt)
 	want, isNumber := new(big.Rat), strings.ContainsAny(string(raw[:1]), "-0123456789")
-	if isNumber && endless.Match(raw) {
+	if isNumber && hugeExponent.Match(raw) {
 		if strings.ContainsAny(string(raw[:bytes.IndexAny(raw, "eE")]), "123456789") {
 			want.SetFrac64(1, 2)
 		}
@@ -526,7 +526,7 @@ func checkNumber(t *testing.T, name string, raw []byte) {
 		require.True(t, isNumber)
 	}
 	if !isNumber || !want.IsInt() || !want.Num().IsInt64() || want.Num().Int64() < -1000 {
-		p := fault(t, single.Close())
+		p := asParseError(t, single.Close())
 		require.Zero(t, got)
 		require.Equal(t, isNumber, p.Code == cards.CodeRange, "%s: %v", name, p)
 		return
@@ -540,9 +540,9 @@ func checkText(t *testing.T, v wire.Value) {
 	text, err := v.Text()
 	switch {
 	case v.Raw()[0] != '"':
-		require.Equal(t, cards.CodeType, fault(t, err).Code)
-	case halves.Match(wholePairs.ReplaceAll(backslashes.ReplaceAll(v.Raw(), []byte("--")), []byte("--"))):
-		p := fault(t, err)
+		require.Equal(t, cards.CodeType, asParseError(t, err).Code)
+	case surrogates.Match(surrogatePairs.ReplaceAll(backslashes.ReplaceAll(v.Raw(), []byte("--")), []byte("--"))):
+		p := asParseError(t, err)
 		require.Equal(t, cards.CodeSyntax, p.Code)
 		require.Regexp(t, `(?i)\A\\ud[89a-f]`, string(v.Raw()[p.Offset-v.Offset():]))
 	default:
@@ -576,7 +576,7 @@ func TestActions(t *testing.T) {
 	} {
 		before, after, _ := strings.Cut(marked, "@")
 		seats, err := read(before + after)
-		p := fault(t, err)
+		p := asParseError(t, err)
 		require.Equal(t, code, p.Code, marked)
 		require.Equal(t, len(before), p.Offset, marked)
 		require.Nil(t, seats)

@@ -20,7 +20,7 @@ import (
 func requireScan(t require.TestingT, data []byte) {
 	s := jsontext.Scanner{Data: data, At: jsontext.Mark(data)}
 	start, end := s.Whole()
-	err := flaw(&s)
+	err := scanError(&s)
 	s.Space()
 	if rest, ok := bytes.CutPrefix(data, []byte("\ufeff")); ok {
 		data = append([]byte("   "), rest...) // encoding/json rejects a byte order mark; spaces keep the offsets
@@ -35,23 +35,23 @@ func requireScan(t require.TestingT, data []byte) {
 		}
 		return
 	}
-	p, proper := err.(*cards.ParseError)
+	p, correct := err.(*cards.ParseError)
 	switch {
-	case !proper:
+	case !correct:
 	case looksLikeUTF16(data):
-		proper = p.Code == cards.CodeUTF16 && p.Offset == 0
+		correct = p.Code == cards.CodeUTF16 && p.Offset == 0
 	case len(bytes.TrimLeft(data, " \t\r\n")) == 0:
-		proper = p.Code == cards.CodeEmpty && p.Offset == len(data)
+		correct = p.Code == cards.CodeEmpty && p.Offset == len(data)
 	case p.Code == cards.CodeEnd:
-		proper = p.Offset == len(data)
+		correct = p.Offset == len(data)
 	default:
-		proper = p.Offset < len(data) && utf8.Valid(data[:p.Offset]) && (p.Code == cards.CodeSyntax || p.Code == cards.CodeUTF8)
+		correct = p.Offset < len(data) && utf8.Valid(data[:p.Offset]) && (p.Code == cards.CodeSyntax || p.Code == cards.CodeUTF8)
 	}
-	if !proper {
+	if !correct {
 		require.Fail(t, "not a proper error", "%q: %v", s.Data, err)
 	}
 	if utf8.Valid(data) && p.Code != cards.CodeUTF16 { // UTF-16 is reported at the first byte; the decoder may stop at the second
-		requireAsDecoder(t, data, p)
+		requireSameAsDecoder(t, data, p)
 	}
 }
 
@@ -61,8 +61,8 @@ func looksLikeUTF16(data []byte) bool {
 	return front == "\xff\xfe" || front == "\xfe\xff" || strings.Contains(front, "\x00")
 }
 
-// scraps are what documents and near misses are made of.
-var scraps = []string{
+// fragments are what documents and near misses are made of.
+var fragments = []string{
 	"{", "}", "[", "]", ",", ":", `"`, `\`, "u", "0", "1", "-", "+", ".", "e", " ", "t", "true", "\x00", "ก",
 	"\ufeff", "\xff", "\xfe", // the byte order marks of UTF-8 and, in pairs, of UTF-16
 }
@@ -73,27 +73,27 @@ func TestScanShort(t *testing.T) {
 	for range 4 {
 		var longer []string
 		for _, text := range texts {
-			for _, scrap := range scraps {
-				requireScan(t, []byte(text+scrap))
-				longer = append(longer, text+scrap)
+			for _, fragment := range fragments {
+				requireScan(t, []byte(text+fragment))
+				longer = append(longer, text+fragment)
 			}
 		}
 		texts = longer
 	}
 }
 
-// TestScanChanged changes good documents: a scrap put in, bytes left out, the end cut off.
-func TestScanChanged(t *testing.T) { rapid.Check(t, checkScanChanged) }
+// TestScanMutated changes good documents: a scrap put in, bytes left out, the end cut off.
+func TestScanMutated(t *testing.T) { rapid.Check(t, checkScanMutated) }
 
-func FuzzScanChanged(f *testing.F) { rapidtest.FuzzLong(f, rapid.MakeFuzz(checkScanChanged)) }
+func FuzzScanChanged(f *testing.F) { rapidtest.FuzzLong(f, rapid.MakeFuzz(checkScanMutated)) }
 
-func checkScanChanged(t *rapid.T) {
+func checkScanMutated(t *rapid.T) {
 	text := drawValue(t, rapid.IntRange(0, 4).Draw(t, "depth"))
 	requireScan(t, []byte(text))
 	for range rapid.IntRange(1, 3).Draw(t, "changes") {
 		at := rapid.IntRange(0, len(text)).Draw(t, "at")
 		to := min(len(text), at+rapid.IntRange(0, 2).Draw(t, "left out"))
-		text = text[:at] + rapid.SampledFrom(append(scraps, "")).Draw(t, "put in") + text[to:]
+		text = text[:at] + rapid.SampledFrom(append(fragments, "")).Draw(t, "put in") + text[to:]
 		requireScan(t, []byte(text))
 	}
 	requireScan(t, []byte(text[:rapid.IntRange(0, len(text)).Draw(t, "cut")]))
@@ -126,8 +126,8 @@ func drawValue(t *rapid.T, depth int) string {
 }
 
 func FuzzScan(f *testing.F) {
-	for _, scrap := range scraps {
-		f.Add([]byte(`{"a":[` + scrap + `1],"b":"` + scrap + `"}`))
+	for _, fragment := range fragments {
+		f.Add([]byte(`{"a":[` + fragment + `1],"b":"` + fragment + `"}`))
 	}
 	f.Fuzz(func(t *testing.T, data []byte) { requireScan(t, data) })
 }

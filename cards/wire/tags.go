@@ -11,7 +11,7 @@ import (
 // each of its own fields may be omitted, and default to empty.
 func (o *Object) Tags(seats int) cards.Tags {
 	if !o.Has("tags") {
-		o.misspelled("tags")
+		o.rejectWrongCase("tags")
 		return cards.Tags{}
 	}
 	v, t := o.Object("tags"), cards.Tags{}
@@ -47,7 +47,7 @@ func (o *Object) Tags(seats int) cards.Tags {
 	if err := t.Validate(seats); err != nil && o.err == nil {
 		o.Join(notation.ShiftOffset(err, o.find("tags").value.offset))
 	}
-	return settle(o, t, nil)
+	return valueOrZero(o, t, nil)
 }
 
 // maxCount bounds counters and indexes, so that they fit a 32-bit int.
@@ -94,5 +94,5 @@ func (o *Object) Comments(actions int) (list cards.Comments) {
 	if err := list.Validate(actions); err != nil && o.err == nil {
 		o.Join(notation.ShiftOffset(err, o.find("comments").value.offset))
 	}
-	return settle(o, list, nil)
+	return valueOrZero(o, list, nil)
 }

@@ -54,8 +54,8 @@ func TestTagsForm(t *testing.T) {
 	require.Equal(t, cards.Tags{}, tags)
 }
 
-// TestTagsThereAndBack writes any valid tags and reads them back.
-func TestTagsThereAndBack(t *testing.T) {
+// TestTagsRoundTrip writes any valid tags and reads them back.
+func TestTagsRoundTrip(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		text := rapid.OneOf(rapid.String(), rapid.SampledFrom([]string{
 			"", "ไพ่ \"สลาฟ\"\n", "<&>\u2028", "\\", "\x00", "\ufffd", "🂡", "null",
@@ -78,7 +78,7 @@ func TestTagsThereAndBack(t *testing.T) {
 }
 
 // What is left out is empty, and so is what is null.
-func TestTagsLeftOut(t *testing.T) {
+func TestTagsOmitted(t *testing.T) {
 	for _, document := range []string{
 		`{}`, `{"tags":null}`, `{"tags":{}}`, `{"tags":{"players":null,"date":null,"event":null,"finished":null,"extra":null}}`,
 	} {
@@ -91,8 +91,8 @@ func TestTagsLeftOut(t *testing.T) {
 	require.Equal(t, cards.Tags{Event: "cup"}, tags)
 }
 
-// TestTagsFaults makes one fault at a time. The sign @ marks the place that the error must name.
-func TestTagsFaults(t *testing.T) {
+// TestTagsErrors makes one fault at a time. The sign @ marks the place that the error must name.
+func TestTagsErrors(t *testing.T) {
 	for _, c := range []struct {
 		old, new string
 		code     cards.Code
@@ -133,10 +133,10 @@ func TestTagsFaults(t *testing.T) {
 		}
 		before, after, _ := strings.Cut(marked, "@")
 		_, err := readTags([]byte(before+after), 2)
-		p := fault(t, err)
+		p := asParseError(t, err)
 		require.Equal(t, c.code, p.Code, "%s: %v", marked, p)
 		require.Equal(t, len(before), p.Offset, "%s: %v", marked, p)
 	}
 	_, err := readTags([]byte(goodTags), 3)
-	require.Equal(t, cards.CodeRange, fault(t, err).Code)
+	require.Equal(t, cards.CodeRange, asParseError(t, err).Code)
 }

@@ -21,11 +21,11 @@ func (v Value) Text() (string, error) {
 // bytes is like Text, but its result may alias the document.
 func (v Value) bytes() ([]byte, error) {
 	if len(v.raw) == 0 || v.raw[0] != '"' {
-		return nil, fault(v.offset, cards.CodeType, "a string is expected")
+		return nil, parseError(v.offset, cards.CodeType, "a string is expected")
 	}
 	text, half := jsontext.Bytes(v.raw)
 	if half >= 0 {
-		return nil, fault(v.offset+half, cards.CodeSyntax, "unpaired UTF-16 surrogate in a string escape")
+		return nil, parseError(v.offset+half, cards.CodeSyntax, "unpaired UTF-16 surrogate in a string escape")
 	}
 	return text, nil
 }
