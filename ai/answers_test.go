@@ -32,15 +32,15 @@ import (
 )
 
 type (
-	duelArena = arena.Arena[core7.State, core7.View, core7.Action, core7.Event, core7.Observation]
-	duelist   = arena.Entrant[core7.View, core7.Observation, core7.Action]
+	core7Arena   = arena.Arena[core7.State, core7.View, core7.Action, core7.Event, core7.Observation]
+	core7Entrant = arena.Entrant[core7.View, core7.Observation, core7.Action]
 )
 
-// answers calls each exported function of the packages of ai with what nobody should pass to it: zero values, nil,
+// edgeCaseCalls calls each exported function of the packages of ai with what nobody should pass to it: zero values, nil,
 // seats that do not play, views of other games' phases, broken pasts. ctx is nil.
-var answers = map[string]func(ctx context.Context, pick func(int) int){
+var edgeCaseCalls = map[string]func(ctx context.Context, pick func(int) int){
 	"ai.Func.Choose": func(ctx context.Context, _ func(int) int) {
-		_, _ = presidentAny(nil).Choose(ctx, president.View{}, nil)
+		_, _ = presidentFunc(nil).Choose(ctx, president.View{}, nil)
 	},
 	"ai.BotError.Error":  func(context.Context, func(int) int) { _ = new(ai.BotError).Error() },
 	"ai.BotError.Unwrap": func(context.Context, func(int) int) { _ = new(ai.BotError).Unwrap() },
@@ -61,42 +61,42 @@ var answers = map[string]func(ctx context.Context, pick func(int) int){
 		new(ai.Race).Run(ctx, 3, func() func(int) int { return pick })
 	},
 	"ai.Search.Choose": func(ctx context.Context, pick func(int) int) {
-		_, _ = duelSearch{}.Choose(ctx, anyDuel(pick), nil)
-		search := searchDuel(1, 3)
+		_, _ = core7Search{}.Choose(ctx, randomCore7View(pick), nil)
+		search := newCore7Search(1, 3)
 		search.Pick = nil
-		_, _ = search.Choose(ctx, anyDuel(pick), nil)
+		_, _ = search.Choose(ctx, randomCore7View(pick), nil)
 	},
 	"ai.Table.Play": func(ctx context.Context, _ func(int) int) {
-		_ = new(round).Play(ctx, nil)
-		_ = new(round).Play(ctx, new(president.Host))
-		_ = new(round).Play(ctx, game.NewHost(president.State{}, -1))
+		_ = new(presidentTable).Play(ctx, nil)
+		_ = new(presidentTable).Play(ctx, new(president.Host))
+		_ = new(presidentTable).Play(ctx, game.NewHost(president.State{}, -1))
 		match, _ := core7.NewHost(core7.Default())
-		_ = (&duel{Bots: []duelBot{nil, core7bot.Bot{}, nil}, Fallback: core7bot.Func(nil)}).Play(ctx, match)
+		_ = (&core7Table{Bots: []core7Bot{nil, core7bot.Bot{}, nil}, Fallback: core7bot.Func(nil)}).Play(ctx, match)
 	},
 	"ai.Table.Step": func(ctx context.Context, _ func(int) int) {
-		_, _ = new(round).Step(ctx, nil)
+		_, _ = new(presidentTable).Step(ctx, nil)
 		match, _ := president.NewHost(president.Default(3))
-		_, _ = (&round{Deal: func(president.State) []president.Action { panic("no cards") }}).Step(ctx, match)
+		_, _ = (&presidentTable{Deal: func(president.State) []president.Action { panic("no cards") }}).Step(ctx, match)
 	},
 
 	"arena.Arena.Run": func(ctx context.Context, pick func(int) int) {
 		start, _ := core7.New(core7.Default())
-		fine := duelist{New: func(pick func(int) int) ai.Bot[core7.View, core7.Observation, core7.Action] {
+		valid := core7Entrant{New: func(pick func(int) int) ai.Bot[core7.View, core7.Observation, core7.Action] {
 			bot, _ := core7bot.New(ai.Easy, pick)
 			return bot
 		}}
-		for _, a := range []duelArena{
+		for _, a := range []core7Arena{
 			{},
-			{Start: start, Deals: 1, Seats: []duelist{fine, fine}, Score: func(core7.State) []arena.Score { return nil }},
-			{Start: start, Deals: 1, Seats: []duelist{fine, fine}, Score: func(core7.State) []arena.Score { panic("no score") }},
-			{Start: start, Deals: 1, Seats: []duelist{fine, fine}, Score: func(core7.State) []arena.Score {
+			{Start: start, Deals: 1, Seats: []core7Entrant{valid, valid}, Score: func(core7.State) []arena.Score { return nil }},
+			{Start: start, Deals: 1, Seats: []core7Entrant{valid, valid}, Score: func(core7.State) []arena.Score { panic("no score") }},
+			{Start: start, Deals: 1, Seats: []core7Entrant{valid, valid}, Score: func(core7.State) []arena.Score {
 				return []arena.Score{{Place: math.MaxInt}, {Place: -1}}
 			}},
-			{Start: start, Deals: 1, Seats: []duelist{fine, fine}, Progress: func(int) { panic("no progress") },
+			{Start: start, Deals: 1, Seats: []core7Entrant{valid, valid}, Progress: func(int) { panic("no progress") },
 				Score: func(core7.State) []arena.Score { return make([]arena.Score, 2) }},
-			{Start: start, Deals: 1, Seats: []duelist{fine, {New: func(func(int) int) duelBot { return nil }}},
+			{Start: start, Deals: 1, Seats: []core7Entrant{valid, {New: func(func(int) int) core7Bot { return nil }}},
 				Score: func(core7.State) []arena.Score { return make([]arena.Score, 2) }},
-			{Start: start, Deals: 1, Seats: []duelist{fine, {New: func(func(int) int) duelBot { panic("no bot") }}},
+			{Start: start, Deals: 1, Seats: []core7Entrant{valid, {New: func(func(int) int) core7Bot { panic("no bot") }}},
 				Score: func(core7.State) []arena.Score { return make([]arena.Score, 2) }},
 		} {
 			_, _ = a.Run(ctx)
@@ -120,16 +120,16 @@ var answers = map[string]func(ctx context.Context, pick func(int) int){
 	"core7bot.Bot.Level": func(context.Context, func(int) int) { core7bot.Bot{}.Level() },
 	"core7bot.Bot.Choose": func(ctx context.Context, pick func(int) int) {
 		bot, _ := core7bot.New(ai.Level(pick(7)), nil)
-		_, _ = bot.Choose(ctx, anyDuel(pick), nil)
+		_, _ = bot.Choose(ctx, randomCore7View(pick), nil)
 	},
 	"core7bot.Policy": func(_ context.Context, pick func(int) int) {
 		if policy, err := core7bot.Policy(ai.Level(pick(7))); err == nil {
-			policy.Moves(anyDuel(pick))
-			policy.Recall(anyDuel(pick))
+			policy.Moves(randomCore7View(pick))
+			policy.Recall(randomCore7View(pick))
 		}
 	},
 	"core7bot.Assess": func(ctx context.Context, pick func(int) int) {
-		if view := anyDuel(pick); view.Hand().Len() < 5 {
+		if view := randomCore7View(pick); view.Hand().Len() < 5 {
 			_, _ = core7bot.Assess(ctx, ai.Level(pick(7)), view)
 		}
 	},
@@ -139,7 +139,7 @@ var answers = map[string]func(ctx context.Context, pick func(int) int){
 	},
 	"exploit.From": func(ctx context.Context, pick func(int) int) {
 		policy, _ := core7bot.Policy(ai.Hard)
-		s := anyDuelState(pick)
+		s := randomCore7State(pick)
 		if s.Hand(0).Len() > 4 {
 			s = core7.State{}
 		}
@@ -153,13 +153,13 @@ var answers = map[string]func(ctx context.Context, pick func(int) int){
 		_, _ = exploit.Meet(ctx, core7.Default(), policy, exploit.Policy{})
 	},
 	"exploit.Choices": func(ctx context.Context, pick func(int) int) {
-		if view := anyDuel(pick); view.Hand().Len() < 4 {
+		if view := randomCore7View(pick); view.Hand().Len() < 4 {
 			_, _ = exploit.Choices(ctx, exploit.Policy{}, view)
 		}
 	},
 	"exploit.Outcome.Gain": func(context.Context, func(int) int) { exploit.Outcome{}.Gain() },
 	"exploit.Answer.Line":  func(context.Context, func(int) int) { _, _ = new(exploit.Answer).Line() },
-	"exploit.Answer.Reply": func(_ context.Context, pick func(int) int) { new(exploit.Answer).Reply().Moves(anyDuel(pick)) },
+	"exploit.Answer.Reply": func(_ context.Context, pick func(int) int) { new(exploit.Answer).Reply().Moves(randomCore7View(pick)) },
 
 	"presidentbot.DefaultBudget": func(context.Context, func(int) int) { _ = presidentbot.DefaultBudget() },
 	"presidentbot.New":           func(_ context.Context, pick func(int) int) { _, _ = presidentbot.New(ai.Level(pick(9)), nil) },
@@ -169,21 +169,21 @@ var answers = map[string]func(ctx context.Context, pick func(int) int){
 	"presidentbot.Bot.Level": func(context.Context, func(int) int) { presidentbot.Bot{}.Level() },
 	"presidentbot.Bot.Choose": func(ctx context.Context, pick func(int) int) {
 		bot, _ := presidentbot.NewWith(ai.Level(pick(7)), nil, presidentbot.Budget{Worlds: 2, Nodes: 10})
-		view, past := anyRound(pick)
+		view, past := randomPresidentView(pick)
 		_, _ = bot.Choose(ctx, view, past)
 	},
 	"presidentbot.Bot.Assess": func(ctx context.Context, pick func(int) int) {
 		bot, _ := presidentbot.NewWith(ai.Expert, nil, presidentbot.Budget{Worlds: 2, Nodes: 10, Time: time.Duration(pick(2))})
-		view, past := anyRound(pick)
+		view, past := randomPresidentView(pick)
 		_, _ = bot.Assess(ctx, view, past)
 		_, _ = presidentbot.Bot{}.Assess(ctx, view, past)
 	},
 }
 
-var anySeat = []cards.Seat{0, 1, 2, 5, cards.MaxSeat, cards.Spectator, cards.Chance, cards.Nobody, -100}
+var testSeats = []cards.Seat{0, 1, 2, 5, cards.MaxSeat, cards.Spectator, cards.Chance, cards.Nobody, -100}
 
-// anyDuelState returns a position of CORE7, the zero State included.
-func anyDuelState(pick func(int) int) (s core7.State) {
+// randomCore7State returns a position of CORE7, the zero State included.
+func randomCore7State(pick func(int) int) (s core7.State) {
 	record := core7test.Match(core7.Default(), pick)
 	stop := pick(len(record.Actions) + 1)
 	for step := range record.Replay() {
@@ -198,18 +198,18 @@ func anyDuelState(pick func(int) int) (s core7.State) {
 	return s
 }
 
-func anyDuel(pick func(int) int) core7.View {
-	return anyDuelState(pick).View(anySeat[pick(len(anySeat))])
+func randomCore7View(pick func(int) int) core7.View {
+	return randomCore7State(pick).View(testSeats[pick(len(testSeats))])
 }
 
-// anyRound returns a view of President, and a past that is often not that of the view.
-func anyRound(pick func(int) int) (president.View, []president.Observation) {
+// randomPresidentView returns a view of President, and a past that is often not that of the view.
+func randomPresidentView(pick func(int) int) (president.View, []president.Observation) {
 	rules := president.Default(3 + pick(4))
 	rules.Rounds = 1 + pick(2)
 	record := presidenttest.Match(rules, pick)
 	record.Actions = record.Actions[:pick(len(record.Actions)+1)]
 	match, _ := record.Host()
-	seat := anySeat[pick(len(anySeat))]
+	seat := testSeats[pick(len(testSeats))]
 	if turn := match.Pending().First(); pick(3) > 0 {
 		seat = turn
 	}
@@ -217,12 +217,12 @@ func anyRound(pick func(int) int) (president.View, []president.Observation) {
 	for range pick(4) {
 		if len(past) > 0 {
 			o := &past[len(past)-1-pick(min(len(past), 12))]
-			o.Seat, o.Kind = anySeat[pick(len(anySeat))], president.EventKind(pick(14))
+			o.Seat, o.Kind = testSeats[pick(len(testSeats))], president.EventKind(pick(14))
 			o.Cards = cards.Set(pick(1<<30)) << pick(40)
 		}
 	}
 	if pick(4) == 0 { // a seat that acts as another
-		from, to := cards.Seat(pick(rules.Players)), anySeat[pick(len(anySeat))]
+		from, to := cards.Seat(pick(rules.Players)), testSeats[pick(len(testSeats))]
 		for i := range past {
 			if past[i].Seat == from {
 				past[i].Seat = to
@@ -233,11 +233,11 @@ func anyRound(pick func(int) int) (president.View, []president.Observation) {
 }
 
 // Whatever they are given, the exported functions of these packages answer. The list above has them all.
-func TestEverythingAnswers(t *testing.T) {
-	pick := source(21)
-	for _, name := range slices.Sorted(maps.Keys(answers)) {
+func TestEdgeCasesDoNotPanic(t *testing.T) {
+	pick := seededPick(21)
+	for _, name := range slices.Sorted(maps.Keys(edgeCaseCalls)) {
 		for range 200 {
-			require.NotPanics(t, func() { answers[name](nil, pick) }, name)
+			require.NotPanics(t, func() { edgeCaseCalls[name](nil, pick) }, name)
 		}
 	}
 	for _, folder := range []string{".", "arena", "core7bot", "core7bot/exploit", "presidentbot"} {
@@ -251,16 +251,16 @@ func TestEverythingAnswers(t *testing.T) {
 			file, err := parser.ParseFile(token.NewFileSet(), path, nil, 0)
 			require.NoError(t, err)
 			for _, declaration := range file.Decls {
-				if f, ok := declaration.(*ast.FuncDecl); ok && f.Name.IsExported() && ast.IsExported(receiver(f)+"F") {
-					require.Contains(t, answers, file.Name.Name+"."+receiver(f)+f.Name.Name)
+				if f, ok := declaration.(*ast.FuncDecl); ok && f.Name.IsExported() && ast.IsExported(receiverPrefix(f)+"F") {
+					require.Contains(t, edgeCaseCalls, file.Name.Name+"."+receiverPrefix(f)+f.Name.Name)
 				}
 			}
 		}
 	}
 }
 
-// receiver returns the name of a method's type and a dot, nothing for a function.
-func receiver(f *ast.FuncDecl) string {
+// receiverPrefix returns the name of a method's type and a dot, nothing for a function.
+func receiverPrefix(f *ast.FuncDecl) string {
 	if f.Recv == nil {
 		return ""
 	}

@@ -18,8 +18,8 @@ func TestLevels(t *testing.T) {
 	}
 	for _, bad := range []string{"", "none", "Easy", "hard ", "god"} {
 		_, err := ai.ParseLevel(bad)
-		var fault *cards.ParseError
-		require.ErrorAs(t, err, &fault)
+		var parseErr *cards.ParseError
+		require.ErrorAs(t, err, &parseErr)
 	}
 	require.Equal(t, "none", ai.Level(0).String())
 	require.Equal(t, "none", (ai.Expert + 1).String())

@@ -10,14 +10,14 @@ import (
 // numbers), in growing batches, and eliminates clearly worse choices after each
 // batch. It is independent of any game. A Race is not safe for concurrent use.
 type Race struct {
-	lanes []lane
+	candidates []candidate
 }
 
-// lane is one choice.
-type lane struct {
-	points []int // the score in each sample so far
-	sum    int
-	out    bool // eliminated
+// candidate is one choice.
+type candidate struct {
+	points     []int // the score in each sample so far
+	sum        int
+	eliminated bool // eliminated
 }
 
 // Estimate is the estimated value of a choice.
@@ -32,27 +32,27 @@ type Estimate struct {
 
 // NewRace returns a race of n choices, numbered from 0; n is capped at 1<<20. A
 // nil *Race behaves like one with no choices.
-func NewRace(n int) *Race { return &Race{make([]lane, min(max(n, 0), 1<<20))} }
+func NewRace(n int) *Race { return &Race{make([]candidate, min(max(n, 0), 1<<20))} }
 
 // GiveUp eliminates a choice, unless it is the only one left.
 func (r *Race) GiveUp(choice int) {
 	if r == nil {
 		return
 	}
-	left := 0
-	for i := range r.lanes {
-		if !r.lanes[i].out {
-			left++
+	remaining := 0
+	for i := range r.candidates {
+		if !r.candidates[i].eliminated {
+			remaining++
 		}
 	}
-	if left > 1 && choice >= 0 && choice < len(r.lanes) {
-		r.lanes[choice].out = true
+	if remaining > 1 && choice >= 0 && choice < len(r.candidates) {
+		r.candidates[choice].eliminated = true
 	}
 }
 
 const (
 	firstBatch = 24 // samples; each batch is 50% larger than the previous one
-	sameWorlds = 64 // a choice that ties the best one in this many samples is eliminated
+	tieLimit   = 64 // a choice that ties the best one in this many samples is eliminated
 )
 
 // Run draws up to worlds more samples, stopping early if one choice remains or
@@ -72,36 +72,36 @@ func (r *Race) Run(ctx context.Context, worlds int, world func() func(choice int
 			if points == nil {
 				points = func(int) int { return 0 }
 			}
-			for i := range r.lanes {
-				if l := &r.lanes[i]; !l.out {
-					l.add(points(i))
+			for i := range r.candidates {
+				if c := &r.candidates[i]; !c.eliminated {
+					c.add(points(i))
 				}
 			}
 			n++
 		}
-		if !r.giveUp() {
+		if !r.eliminate() {
 			return
 		}
 	}
 }
 
-func (l *lane) add(points int) {
-	l.points = append(l.points, points)
-	l.sum += points
+func (c *candidate) add(points int) {
+	c.points = append(c.points, points)
+	c.sum += points
 }
 
-// giveUp eliminates the choices that are significantly worse than the best one, and reports whether several remain.
-func (r *Race) giveUp() bool {
+// eliminate eliminates the choices that are significantly worse than the best one, and reports whether several remain.
+func (r *Race) eliminate() bool {
 	best := r.Best()
-	left := 0
-	for i := range r.lanes {
-		if l := &r.lanes[i]; !l.out && i != best {
-			if l.out = beyondDoubt(r.lanes[best].points, l.points); !l.out {
-				left++
+	remaining := 0
+	for i := range r.candidates {
+		if c := &r.candidates[i]; !c.eliminated && i != best {
+			if c.eliminated = dominates(r.candidates[best].points, c.points); !c.eliminated {
+				remaining++
 			}
 		}
 	}
-	return left > 0
+	return remaining > 0
 }
 
 // Best returns the remaining choice with the highest mean, the first in a tie,
@@ -111,8 +111,8 @@ func (r *Race) Best() int {
 		return 0
 	}
 	best := 0
-	for i := range r.lanes {
-		if l := &r.lanes[i]; !l.out && (r.lanes[best].out || l.sum > r.lanes[best].sum) {
+	for i := range r.candidates {
+		if c := &r.candidates[i]; !c.eliminated && (r.candidates[best].eliminated || c.sum > r.candidates[best].sum) {
 			best = i
 		}
 	}
@@ -121,24 +121,24 @@ func (r *Race) Best() int {
 
 // Estimate returns the estimated value of a choice, or the zero Estimate if choice is out of range.
 func (r *Race) Estimate(choice int) Estimate {
-	if r == nil || choice < 0 || choice >= len(r.lanes) || len(r.lanes[choice].points) == 0 {
+	if r == nil || choice < 0 || choice >= len(r.candidates) || len(r.candidates[choice].points) == 0 {
 		return Estimate{}
 	}
-	l := &r.lanes[choice]
+	c := &r.candidates[choice]
 	squares := 0.0
-	for _, p := range l.points {
+	for _, p := range c.points {
 		squares += float64(float64(p) * float64(p))
 	}
-	n := float64(len(l.points))
-	mean := float64(l.sum) / n
-	spread := max(squares/n-float64(mean*mean), 0)
-	return Estimate{mean, float64(1.96 * math.Sqrt(spread/n)), len(l.points)}
+	n := float64(len(c.points))
+	mean := float64(c.sum) / n
+	variance := max(squares/n-float64(mean*mean), 0)
+	return Estimate{mean, float64(1.96 * math.Sqrt(variance/n)), len(c.points)}
 }
 
-// beyondDoubt reports whether the scores a, whose sum is at least that of b, exceed b by three standard errors of the
-// paired differences, or equal b in all of at least sameWorlds samples. The conversions prevent fused operations, which
+// dominates reports whether the scores a, whose sum is at least that of b, exceed b by three standard errors of the
+// paired differences, or equal b in all of at least tieLimit samples. The conversions prevent fused operations, which
 // would round differently on some machines.
-func beyondDoubt(a, b []int) bool {
+func dominates(a, b []int) bool {
 	sum, squares := 0.0, 0.0
 	for i := range a {
 		d := float64(a[i]) - float64(b[i])
@@ -146,7 +146,7 @@ func beyondDoubt(a, b []int) bool {
 		squares += float64(d * d)
 	}
 	if squares == 0 {
-		return len(a) >= sameWorlds
+		return len(a) >= tieLimit
 	}
 	// sum/n > 3*sqrt((squares/n - (sum/n)^2) / n)
 	n := float64(len(a))

@@ -10,8 +10,8 @@ import (
 	"github.com/cardverse/rules/ai"
 )
 
-// run races choices that bring as much as these on average, from -1 to 1 more or less by luck that they share in part.
-func run(ctx context.Context, seed uint64, worlds int, means ...int) *ai.Race {
+// runRace races choices that bring as much as these on average, from -1 to 1 more or less by luck that they share in part.
+func runRace(ctx context.Context, seed uint64, worlds int, means ...int) *ai.Race {
 	random := rand.New(rand.NewPCG(seed, 7))
 	race := ai.NewRace(len(means))
 	race.Run(ctx, worlds, func() func(int) int {
@@ -23,7 +23,7 @@ func run(ctx context.Context, seed uint64, worlds int, means ...int) *ai.Race {
 
 func TestRace_FindsTheBest(t *testing.T) {
 	for seed := range uint64(50) {
-		race := run(t.Context(), seed, 500, 3, 5, 4, 1)
+		race := runRace(t.Context(), seed, 500, 3, 5, 4, 1)
 		require.Equal(t, 1, race.Best())
 		best, worst := race.Estimate(1), race.Estimate(3)
 		require.Less(t, best.Worlds, 500, "it ends when all others are given up")
@@ -34,15 +34,15 @@ func TestRace_FindsTheBest(t *testing.T) {
 }
 
 // Luck that is the same for all choices does not count: a difference of one point is seen under luck of ten.
-func TestRace_SharesItsWorlds(t *testing.T) {
-	race := run(t.Context(), 1, 10_000, 0, 2)
+func TestRace_CommonRandomNumbers(t *testing.T) {
+	race := runRace(t.Context(), 1, 10_000, 0, 2)
 	require.Equal(t, 1, race.Best())
 	require.Less(t, race.Estimate(1).Worlds, 100)
 	require.Greater(t, race.Estimate(1).Half, 1.0)
 }
 
 // Choices that bring the same in every world are not tried for ever, and the first of them wins.
-func TestRace_Equals(t *testing.T) {
+func TestRace_Ties(t *testing.T) {
 	race := ai.NewRace(3)
 	calls := 0
 	race.Run(t.Context(), 1_000_000, func() func(int) int {
@@ -87,16 +87,16 @@ func TestRace_Estimate(t *testing.T) {
 }
 
 func TestRace_Bounds(t *testing.T) {
-	ended, end := context.WithCancel(t.Context())
-	end()
+	canceled, cancel := context.WithCancel(t.Context())
+	cancel()
 	for name, race := range map[string]*ai.Race{
-		"no worlds": run(t.Context(), 1, 0, 1, 2), "fewer than none": run(t.Context(), 1, -1, 1, 2),
-		"an ended context": run(ended, 1, 100, 1, 2),
+		"no worlds": runRace(t.Context(), 1, 0, 1, 2), "fewer than none": runRace(t.Context(), 1, -1, 1, 2),
+		"an ended context": runRace(canceled, 1, 100, 1, 2),
 	} {
 		require.Zero(t, race.Best(), name)
 		require.Equal(t, ai.Estimate{}, race.Estimate(0), name)
 	}
-	require.Equal(t, 7, run(t.Context(), 1, 7, 1, 1, 1).Estimate(2).Worlds, "no more worlds than asked for")
+	require.Equal(t, 7, runRace(t.Context(), 1, 7, 1, 1, 1).Estimate(2).Worlds, "no more worlds than asked for")
 	for _, n := range []int{0, -5} {
 		race := ai.NewRace(n)
 		race.GiveUp(0)

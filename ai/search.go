@@ -73,21 +73,21 @@ func (b Search[S, V, A, E, O]) Choose(ctx context.Context, view V, _ []O) (A, er
 	}
 	race := NewRace(len(choices))
 	race.Run(ctx, b.Worlds, func() func(int) int {
-		world, luck := view.Sample(b.Pick), 0
+		world, dealSeed := view.Sample(b.Pick), 0
 		if b.Deal != nil {
-			luck = cards.Pick(b.Pick, math.MaxInt32)
+			dealSeed = cards.Pick(b.Pick, math.MaxInt32)
 		}
-		return func(choice int) int { return b.playout(world, choices[choice], view.Seat(), luck) }
+		return func(choice int) int { return b.rollout(world, choices[choice], view.Seat(), dealSeed) }
 	})
 	return choices[race.Best()], nil
 }
 
-// playout applies a, rolls out the match and returns its value for seat. luck
+// rollout applies a, rolls out the match and returns its value for seat. luck
 // seeds the deals.
-func (b Search[S, V, A, E, O]) playout(state S, a A, seat cards.Seat, luck int) int {
+func (b Search[S, V, A, E, O]) rollout(state S, a A, seat cards.Seat, dealSeed int) int {
 	var pick func(n int) int
 	if b.Deal != nil {
-		pick = rand.New(rand.NewPCG(uint64(luck), 0)).IntN
+		pick = rand.New(rand.NewPCG(uint64(dealSeed), 0)).IntN
 	}
 	for {
 		next, err := state.Next(a)

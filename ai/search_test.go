@@ -18,24 +18,24 @@ import (
 )
 
 type (
-	duelSearch  = ai.Search[core7.State, core7.View, core7.Action, core7.Event, core7.Observation]
-	roundSearch = ai.Search[president.State, president.View, president.Action, president.Event, president.Observation]
+	core7Search     = ai.Search[core7.State, core7.View, core7.Action, core7.Event, core7.Observation]
+	presidentSearch = ai.Search[president.State, president.View, president.Action, president.Event, president.Observation]
 )
 
-// lowest plays the first of the short list.
-func lowest(v president.View) president.Action { return v.AppendDistinct(nil)[0] }
+// firstDistinct plays the first of the short list.
+func firstDistinct(v president.View) president.Action { return v.AppendDistinct(nil)[0] }
 
-func searchRound(seed uint64, worlds int) roundSearch {
-	return roundSearch{
-		Pick: source(seed), Worlds: worlds, Play: lowest,
+func newPresidentSearch(seed uint64, worlds int) presidentSearch {
+	return presidentSearch{
+		Pick: seededPick(seed), Worlds: worlds, Play: firstDistinct,
 		Choices: func(v president.View) []president.Action { return v.AppendDistinct(nil) },
 		Value:   func(s president.State, seat cards.Seat) int { return s.Points(seat) },
 	}
 }
 
-func searchDuel(seed uint64, worlds int) duelSearch {
-	pick := source(seed)
-	return duelSearch{
+func newCore7Search(seed uint64, worlds int) core7Search {
+	pick := seededPick(seed)
+	return core7Search{
 		Pick: pick, Worlds: worlds,
 		Play: func(v core7.View) core7.Action {
 			choices := v.AppendLegal(nil)
@@ -56,7 +56,7 @@ func searchDuel(seed uint64, worlds int) duelSearch {
 // Whatever the position, a search gives a legal action, and the same one for the same random numbers.
 func TestSearch_LegalEverywhere(t *testing.T) {
 	random := rand.New(rand.NewPCG(4, 4))
-	asked := 0
+	decisions := 0
 	for range 12 {
 		rules := president.Rules{Players: 3 + random.IntN(4), Rounds: 1 + random.IntN(2), Revolution: random.IntN(2) > 0}
 		for step, err := range presidenttest.Match(rules, random.IntN).Replay() {
@@ -66,45 +66,45 @@ func TestSearch_LegalEverywhere(t *testing.T) {
 					continue
 				}
 				v := step.State.View(seat)
-				a, err := searchRound(9, 3).Choose(t.Context(), v, nil)
+				a, err := newPresidentSearch(9, 3).Choose(t.Context(), v, nil)
 				require.NoError(t, err)
 				require.NoError(t, step.State.Check(a), "%s", step.State.Notation())
-				again, err := searchRound(9, 3).Choose(t.Context(), v, nil)
+				again, err := newPresidentSearch(9, 3).Choose(t.Context(), v, nil)
 				require.NoError(t, err)
 				require.Equal(t, a, again)
-				asked++
+				decisions++
 			}
 		}
 		for step, err := range core7test.Match(core7.Default(), random.IntN).Replay() {
 			require.NoError(t, err)
 			for seat := range step.State.Pending().All() {
 				v := step.State.View(seat)
-				a, err := searchDuel(9, 3).Choose(t.Context(), v, nil)
+				a, err := newCore7Search(9, 3).Choose(t.Context(), v, nil)
 				require.NoError(t, err)
 				require.NoError(t, step.State.Check(a), "%s", step.State.Notation())
-				asked++
+				decisions++
 			}
 		}
 	}
-	require.Greater(t, asked, 300)
+	require.Greater(t, decisions, 300)
 }
 
 // It is stronger than what it plays on with: the lowest set that is legal, which gets 2.5 of 1 to 4 among its like.
-func TestSearch_BeatsItsPlayouts(t *testing.T) {
+func TestSearch_BeatsRolloutPolicy(t *testing.T) {
 	const deals = 12
 	points := 0
 	for deal := range uint64(deals) {
 		for seat := range 4 {
-			table, _ := newRound(t, deal)
+			table, _ := newPresidentTable(t, deal)
 			start, err := president.New(president.Default(4))
 			require.NoError(t, err)
 			for i := range table.Bots {
-				table.Bots[i] = presidentAny(func(_ context.Context, v president.View, _ []president.Observation) (president.Action, error) {
-					return lowest(v), nil
+				table.Bots[i] = presidentFunc(func(_ context.Context, v president.View, _ []president.Observation) (president.Action, error) {
+					return firstDistinct(v), nil
 				})
 			}
-			table.Bots[seat] = searchRound(deal, 40)
-			end, _, err := play(t.Context(), &table, start)
+			table.Bots[seat] = newPresidentSearch(deal, 40)
+			end, _, err := playFrom(t.Context(), &table, start)
 			require.NoError(t, err)
 			points += end.Points(cards.Seat(seat))
 		}
@@ -143,15 +143,15 @@ func TestSearch_Deals(t *testing.T) {
 }
 
 // In later rounds all choices of a world get the same deals, so one that makes no difference looks like none.
-func TestSearch_SharesItsDeals(t *testing.T) {
+func TestSearch_ChoicesShareDeals(t *testing.T) {
 	start, err := president.New(president.Rules{Players: 3, Rounds: 3})
 	require.NoError(t, err)
-	for _, a := range start.Shuffled(source(1)) {
+	for _, a := range start.Shuffled(seededPick(1)) {
 		start, err = start.Next(a)
 		require.NoError(t, err)
 	}
 	var dealt [][]president.Action
-	search := searchRound(1, 5)
+	search := newPresidentSearch(1, 5)
 	search.Choices = func(v president.View) []president.Action { return v.AppendDistinct(nil)[:2] }
 	search.Deal = func(s president.State, pick func(int) int) []president.Action {
 		dealt = append(dealt, s.Shuffled(pick))
@@ -173,11 +173,11 @@ func TestSearch_IllegalPlay(t *testing.T) {
 	for seed := range uint64(20) {
 		start, err := president.New(president.Default(3))
 		require.NoError(t, err)
-		for _, a := range start.Shuffled(source(seed)) {
+		for _, a := range start.Shuffled(seededPick(seed)) {
 			start, err = start.Next(a)
 			require.NoError(t, err)
 		}
-		first, illegal := searchRound(seed, 10), searchRound(seed, 10)
+		first, illegal := newPresidentSearch(seed, 10), newPresidentSearch(seed, 10)
 		first.Play = func(v president.View) president.Action { return v.AppendLegal(nil)[0] }
 		illegal.Play = func(president.View) president.Action { return president.Action{} }
 		want, err := first.Choose(t.Context(), start.View(0), nil)
@@ -188,46 +188,46 @@ func TestSearch_IllegalPlay(t *testing.T) {
 	}
 }
 
-func TestSearch_Refusals(t *testing.T) {
-	_, err := searchRound(1, 10).Choose(t.Context(), president.View{}, nil)
+func TestSearch_EdgeCases(t *testing.T) {
+	_, err := newPresidentSearch(1, 10).Choose(t.Context(), president.View{}, nil)
 	require.ErrorIs(t, err, ai.ErrNothing)
 	start, err := president.New(president.Default(4))
 	require.NoError(t, err)
-	for _, a := range start.Shuffled(source(3)) {
+	for _, a := range start.Shuffled(seededPick(3)) {
 		start, err = start.Next(a)
 		require.NoError(t, err)
 	}
 	turn := start.Turn()
-	_, err = searchRound(1, 10).Choose(t.Context(), start.View(turn+1), nil)
+	_, err = newPresidentSearch(1, 10).Choose(t.Context(), start.View(turn+1), nil)
 	require.ErrorIs(t, err, ai.ErrNothing)
 
-	for name, lacks := range map[string]func(*roundSearch){
-		"worlds": func(b *roundSearch) { b.Worlds = 0 },
-		"a way":  func(b *roundSearch) { b.Play = nil },
-		"value":  func(b *roundSearch) { b.Value = nil },
+	for name, unset := range map[string]func(*presidentSearch){
+		"worlds": func(b *presidentSearch) { b.Worlds = 0 },
+		"a way":  func(b *presidentSearch) { b.Play = nil },
+		"value":  func(b *presidentSearch) { b.Value = nil },
 	} {
-		search := searchRound(1, 10)
-		lacks(&search)
+		search := newPresidentSearch(1, 10)
+		unset(&search)
 		_, err := search.Choose(t.Context(), start.View(turn), nil)
 		require.ErrorIs(t, err, ai.ErrSearch, name)
 	}
 
-	_, err = searchRound(1, 1).Choose(t.Context(), start.View(turn), nil)
+	_, err = newPresidentSearch(1, 1).Choose(t.Context(), start.View(turn), nil)
 	require.NoError(t, err, "one world is enough")
 
 	// Without time and with random numbers out of range it still has a legal action.
-	ended, end := context.WithCancel(t.Context())
-	end()
-	first, err := searchRound(1, 50).Choose(ended, start.View(turn), nil)
+	canceled, cancel := context.WithCancel(t.Context())
+	cancel()
+	first, err := newPresidentSearch(1, 50).Choose(canceled, start.View(turn), nil)
 	require.NoError(t, err)
 	require.Equal(t, start.AppendDistinct(nil, turn)[0], first)
-	wild := searchRound(1, 30)
-	wild.Pick = func(n int) int { return n + 5 }
-	wild.Play = func(president.View) president.Action { return president.Action{} }
-	_, err = wild.Choose(t.Context(), start.View(turn), nil)
+	faulty := newPresidentSearch(1, 30)
+	faulty.Pick = func(n int) int { return n + 5 }
+	faulty.Play = func(president.View) president.Action { return president.Action{} }
+	_, err = faulty.Choose(t.Context(), start.View(turn), nil)
 	require.NoError(t, err)
-	wild.Pick = nil
-	a, err := wild.Choose(t.Context(), start.View(turn), nil)
+	faulty.Pick = nil
+	a, err := faulty.Choose(t.Context(), start.View(turn), nil)
 	require.NoError(t, err)
 	require.NoError(t, start.Check(a))
 }

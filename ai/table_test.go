@@ -24,23 +24,23 @@ import (
 
 // Both games fit by their methods alone.
 type (
-	duel         = ai.Table[core7.State, core7.View, core7.Action, core7.Event, core7.Observation]
-	round        = ai.Table[president.State, president.View, president.Action, president.Event, president.Observation]
-	duelBot      = ai.Bot[core7.View, core7.Observation, core7.Action]
-	presidentBot = ai.Bot[president.View, president.Observation, president.Action]
-	presidentAny = ai.Func[president.View, president.Observation, president.Action]
+	core7Table     = ai.Table[core7.State, core7.View, core7.Action, core7.Event, core7.Observation]
+	presidentTable = ai.Table[president.State, president.View, president.Action, president.Event, president.Observation]
+	core7Bot       = ai.Bot[core7.View, core7.Observation, core7.Action]
+	presidentBot   = ai.Bot[president.View, president.Observation, president.Action]
+	presidentFunc  = ai.Func[president.View, president.Observation, president.Action]
 )
 
-// random takes any legal action.
-func random[V game.View[A], O, A any](pick func(n int) int) ai.Bot[V, O, A] {
+// randomBot takes any legal action.
+func randomBot[V game.View[A], O, A any](pick func(n int) int) ai.Bot[V, O, A] {
 	return ai.Func[V, O, A](func(_ context.Context, view V, _ []O) (A, error) {
 		choices := view.AppendLegal(nil)
 		return choices[pick(len(choices))], nil
 	})
 }
 
-// play plays a match on from a state, and returns the last state and all actions.
-func play[S game.State[S, V, A, E], V game.View[A], A game.Action, E game.Event[O], O any](
+// playFrom plays a match on from a state, and returns the last state and all actions.
+func playFrom[S game.State[S, V, A, E], V game.View[A], A game.Action, E game.Event[O], O any](
 	ctx context.Context, table *ai.Table[S, V, A, E, O], start S,
 ) (S, []A, error) {
 	match := game.NewHost(start, len(table.Bots))
@@ -48,19 +48,19 @@ func play[S game.State[S, V, A, E], V game.View[A], A game.Action, E game.Event[
 	return match.State(), match.Actions(), err
 }
 
-func source(seed uint64) func(n int) int { return rand.New(rand.NewPCG(seed, 0)).IntN }
+func seededPick(seed uint64) func(n int) int { return rand.New(rand.NewPCG(seed, 0)).IntN }
 
-// newRound returns a table of four random players, and a state before the first deal.
-func newRound(t *testing.T, seed uint64) (round, president.State) {
+// newPresidentTable returns a table of four random players, and a state before the first deal.
+func newPresidentTable(t *testing.T, seed uint64) (presidentTable, president.State) {
 	rules := president.Default(4)
 	rules.Rounds = 3
 	start, err := president.New(rules)
 	require.NoError(t, err)
-	deal := source(seed)
-	table := round{Deal: func(s president.State) []president.Action { return s.Shuffled(deal) }}
+	deal := seededPick(seed)
+	table := presidentTable{Deal: func(s president.State) []president.Action { return s.Shuffled(deal) }}
 	for seat := range uint64(4) {
 		table.Bots = append(table.Bots,
-			random[president.View, president.Observation, president.Action](source(seed*10+seat)))
+			randomBot[president.View, president.Observation, president.Action](seededPick(seed*10+seat)))
 	}
 	return table, start
 }
@@ -69,10 +69,10 @@ func TestPlay_WholeMatches(t *testing.T) {
 	for seed := range uint64(20) {
 		start, err := core7.New(core7.Default())
 		require.NoError(t, err)
-		pick := source(seed)
-		bot := random[core7.View, core7.Observation, core7.Action](pick)
-		table := duel{Bots: []duelBot{bot, bot}}
-		end, actions, err := play(t.Context(), &table, start)
+		pick := seededPick(seed)
+		bot := randomBot[core7.View, core7.Observation, core7.Action](pick)
+		table := core7Table{Bots: []core7Bot{bot, bot}}
+		end, actions, err := playFrom(t.Context(), &table, start)
 		require.NoError(t, err)
 		require.Equal(t, core7.Over, end.Phase())
 		record := core7.Record{Actions: actions}
@@ -82,8 +82,8 @@ func TestPlay_WholeMatches(t *testing.T) {
 		}
 		require.Equal(t, end, start)
 	}
-	table, start := newRound(t, 1)
-	end, actions, err := play(t.Context(), &table, start)
+	table, start := newPresidentTable(t, 1)
+	end, actions, err := playFrom(t.Context(), &table, start)
 	require.NoError(t, err)
 	require.Equal(t, president.Over, end.Phase())
 	for _, a := range actions {
@@ -94,29 +94,29 @@ func TestPlay_WholeMatches(t *testing.T) {
 }
 
 // A bot is given what its seat may know, all of it and in order, and nothing else.
-func TestPlay_GivesEachSeatItsOwn(t *testing.T) {
-	table, start := newRound(t, 3)
-	told := make([][]president.Observation, 4)
+func TestPlay_PassesViewAndObservations(t *testing.T) {
+	table, start := newPresidentTable(t, 3)
+	observed := make([][]president.Observation, 4)
 	var now president.State
 	now = start
 	table.Watch = func(m ai.Move[president.State, president.Action, president.Event]) {
 		require.Equal(t, now, m.Before)
 		now = m.State
 		require.Equal(t, m.Action.By(), m.By)
-		for seat := range told {
+		for seat := range observed {
 			for _, e := range m.Events {
-				told[seat] = append(told[seat], e.For(cards.Seat(seat)))
+				observed[seat] = append(observed[seat], e.For(cards.Seat(seat)))
 			}
 		}
 	}
 	for seat, inner := range table.Bots {
-		table.Bots[seat] = presidentAny(func(ctx context.Context, v president.View, past []president.Observation) (president.Action, error) {
+		table.Bots[seat] = presidentFunc(func(ctx context.Context, v president.View, past []president.Observation) (president.Action, error) {
 			require.Equal(t, now.View(cards.Seat(seat)), v)
-			require.Equal(t, told[seat], past)
+			require.Equal(t, observed[seat], past)
 			return inner.Choose(ctx, v, past)
 		})
 	}
-	_, _, err := play(t.Context(), &table, start)
+	_, _, err := playFrom(t.Context(), &table, start)
 	require.NoError(t, err)
 }
 
@@ -134,14 +134,14 @@ func TestMove_Prints(t *testing.T) {
 			}
 			return v.AppendLegal(nil)[0], nil
 		})
-		table := duel{Bots: []duelBot{first, first}, Watch: func(m ai.Move[core7.State, core7.Action, core7.Event]) {
+		table := core7Table{Bots: []core7Bot{first, first}, Watch: func(m ai.Move[core7.State, core7.Action, core7.Event]) {
 			for _, verb := range []string{"%v", "%+v", "%#v", "%s", "%d", "%x", "%q"} {
 				logs[i] = append(logs[i], fmt.Sprintf(verb, m), fmt.Sprintf(verb, &m))
 			}
 			_, err := json.Marshal(m)
 			require.Error(t, err)
 		}}
-		_, _, err = play(t.Context(), &table, start)
+		_, _, err = playFrom(t.Context(), &table, start)
 		require.NoError(t, err)
 	}
 	hidden := 3 * 14 // two hands chosen, and the first color locked
@@ -151,13 +151,13 @@ func TestMove_Prints(t *testing.T) {
 
 // What a bot does with a list that it asked for, what it appends to its past, and what a watcher does with
 // events stays its own.
-func TestBotsOwnWhatTheyGet(t *testing.T) {
-	plain, start := newRound(t, 5)
-	want, _, err := play(t.Context(), &plain, start)
+func TestPlay_CallbacksCannotCorruptMatch(t *testing.T) {
+	baseline, start := newPresidentTable(t, 5)
+	want, _, err := playFrom(t.Context(), &baseline, start)
 	require.NoError(t, err)
-	table, _ := newRound(t, 5)
+	table, _ := newPresidentTable(t, 5)
 	for seat, inner := range table.Bots {
-		table.Bots[seat] = presidentAny(func(ctx context.Context, v president.View, past []president.Observation) (president.Action, error) {
+		table.Bots[seat] = presidentFunc(func(ctx context.Context, v president.View, past []president.Observation) (president.Action, error) {
 			a, err := inner.Choose(ctx, v, past)
 			list := v.AppendDistinct(nil)
 			clear(list[:cap(list)])
@@ -166,16 +166,16 @@ func TestBotsOwnWhatTheyGet(t *testing.T) {
 		})
 	}
 	table.Watch = func(m ai.Move[president.State, president.Action, president.Event]) { clear(m.Events) }
-	end, _, err := play(t.Context(), &table, start)
+	end, _, err := playFrom(t.Context(), &table, start)
 	require.NoError(t, err)
 	require.Equal(t, want, end)
 }
 
 // One bad bot stops nobody else, and loses nothing.
-func TestOneBadBot(t *testing.T) {
+func TestPlay_FailingBot(t *testing.T) {
 	broken := errors.New("broken")
 	bad := map[string]struct {
-		choose presidentAny
+		choose presidentFunc
 		want   error
 	}{
 		"an error": {func(context.Context, president.View, []president.Observation) (president.Action, error) {
@@ -197,9 +197,9 @@ func TestOneBadBot(t *testing.T) {
 	}
 	for name, c := range bad {
 		t.Run(name, func(t *testing.T) {
-			table, start := newRound(t, 9)
+			table, start := newPresidentTable(t, 9)
 			table.Bots[2] = c.choose
-			state, actions, err := play(t.Context(), &table, start)
+			state, actions, err := playFrom(t.Context(), &table, start)
 			var failure *ai.BotError
 			require.ErrorAs(t, err, &failure)
 			require.ErrorIs(t, err, c.want)
@@ -216,7 +216,7 @@ func TestOneBadBot(t *testing.T) {
 
 			// The match is taken on from there, with a fallback that makes each failure good.
 			failures := 0
-			table.Fallback = random[president.View, president.Observation, president.Action](source(1))
+			table.Fallback = randomBot[president.View, president.Observation, president.Action](seededPick(1))
 			table.Failed = func(e *ai.BotError) {
 				if !errors.Is(e, president.ErrReturning) { // the illegal play is refused so during an exchange
 					require.ErrorIs(t, e, c.want)
@@ -224,14 +224,14 @@ func TestOneBadBot(t *testing.T) {
 				require.Equal(t, cards.Seat(2), e.Seat)
 				failures++
 			}
-			end, _, err := play(t.Context(), &table, state)
+			end, _, err := playFrom(t.Context(), &table, state)
 			require.NoError(t, err)
 			require.Equal(t, president.Over, end.Phase())
 			require.Positive(t, failures)
 
 			// A fallback that fails too ends the match, with the state before.
 			table.Fallback = c.choose
-			stopped, more, err := play(t.Context(), &table, state)
+			stopped, more, err := playFrom(t.Context(), &table, state)
 			require.ErrorAs(t, err, &failure)
 			require.Equal(t, state, stopped)
 			require.Empty(t, more)
@@ -240,33 +240,33 @@ func TestOneBadBot(t *testing.T) {
 }
 
 // In a bubble with a clock of its own, so that no load of the machine makes a bot late.
-func TestPlay_StalledBot(t *testing.T) { synctest.Test(t, stalledBot) }
+func TestPlay_StalledBot(t *testing.T) { synctest.Test(t, testStalledBot) }
 
-func stalledBot(t *testing.T) {
-	table, start := newRound(t, 11)
+func testStalledBot(t *testing.T) {
+	table, start := newPresidentTable(t, 11)
 	table.Limit = time.Millisecond
 	release := make(chan struct{})
 	defer close(release)
-	table.Bots[0] = presidentAny(func(context.Context, president.View, []president.Observation) (president.Action, error) {
+	table.Bots[0] = presidentFunc(func(context.Context, president.View, []president.Observation) (president.Action, error) {
 		<-release
 		return president.Action{}, nil
 	})
-	state, _, err := play(t.Context(), &table, start)
+	state, _, err := playFrom(t.Context(), &table, start)
 	require.ErrorIs(t, err, ai.ErrStalled)
 	require.NoError(t, state.Validate())
 	require.True(t, state.Pending().Has(0))
 
 	// One that heeds its context is told so in time.
-	table.Bots[0] = presidentAny(func(ctx context.Context, _ president.View, _ []president.Observation) (president.Action, error) {
+	table.Bots[0] = presidentFunc(func(ctx context.Context, _ president.View, _ []president.Observation) (president.Action, error) {
 		<-ctx.Done()
 		return president.Action{}, ctx.Err()
 	})
-	_, _, err = play(t.Context(), &table, start)
+	_, _, err = playFrom(t.Context(), &table, start)
 	require.ErrorIs(t, err, context.DeadlineExceeded)
 }
 
-func TestPlay_Cancelled(t *testing.T) {
-	table, start := newRound(t, 13)
+func TestPlay_Canceled(t *testing.T) {
+	table, start := newPresidentTable(t, 13)
 	ctx, cancel := context.WithCancel(t.Context())
 	count := 0
 	table.Watch = func(ai.Move[president.State, president.Action, president.Event]) {
@@ -274,71 +274,71 @@ func TestPlay_Cancelled(t *testing.T) {
 			cancel()
 		}
 	}
-	state, actions, err := play(ctx, &table, start)
+	state, actions, err := playFrom(ctx, &table, start)
 	require.ErrorIs(t, err, context.Canceled)
 	require.Len(t, actions, 20)
 	require.NoError(t, state.Validate())
 }
 
 // A match that is over is over, whatever ended with its last action.
-func TestPlay_CancelledByTheEnd(t *testing.T) {
-	table, start := newRound(t, 13)
+func TestPlay_CanceledAfterLastAction(t *testing.T) {
+	table, start := newPresidentTable(t, 13)
 	ctx, cancel := context.WithCancel(t.Context())
 	table.Watch = func(m ai.Move[president.State, president.Action, president.Event]) {
 		if m.State.Phase() == president.Over {
 			cancel()
 		}
 	}
-	state, _, err := play(ctx, &table, start)
+	state, _, err := playFrom(ctx, &table, start)
 	require.NoError(t, err)
 	require.Equal(t, president.Over, state.Phase())
 	require.Error(t, ctx.Err())
 }
 
-func TestPlay_NobodyActs(t *testing.T) {
-	table, start := newRound(t, 1)
+func TestPlay_MissingBotOrDeal(t *testing.T) {
+	table, start := newPresidentTable(t, 1)
 	deal := table.Deal
 	table.Deal = nil
-	_, _, err := play(t.Context(), &table, start)
+	_, _, err := playFrom(t.Context(), &table, start)
 	require.ErrorIs(t, err, ai.ErrSeats)
 	table.Deal = func(president.State) []president.Action { return nil }
-	_, _, err = play(t.Context(), &table, start)
+	_, _, err = playFrom(t.Context(), &table, start)
 	require.ErrorIs(t, err, ai.ErrSeats)
 	table.Deal = func(s president.State) []president.Action { return []president.Action{president.Pass(0)} }
-	_, _, err = play(t.Context(), &table, start)
+	_, _, err = playFrom(t.Context(), &table, start)
 	require.ErrorIs(t, err, president.ErrDealing)
 	table.Deal = deal
 	for _, bots := range [][]presidentBot{nil, table.Bots[:3], {nil, nil, nil, nil}} {
 		table.Bots = bots
-		_, _, err = play(t.Context(), &table, start)
+		_, _, err = playFrom(t.Context(), &table, start)
 		require.ErrorIs(t, err, ai.ErrSeats)
 	}
 }
 
 // A Deal that panics is contained as a bot is, and a context that is nil never ends.
-func TestPlay_ContainsItsCaller(t *testing.T) {
-	var never context.Context
-	table, start := newRound(t, 1)
+func TestPlay_PanickingDeal(t *testing.T) {
+	var nilCtx context.Context
+	table, start := newPresidentTable(t, 1)
 	deal := table.Deal
 	table.Deal = func(s president.State) []president.Action { return s.Shuffled(nil)[7:] }
 	match := game.NewHost(start, 4)
-	err := table.Play(never, match)
+	err := table.Play(nilCtx, match)
 	var failure *ai.BotError
 	require.ErrorAs(t, err, &failure)
 	require.ErrorIs(t, err, ai.ErrPanic)
 	require.Equal(t, cards.Chance, failure.Seat)
 	require.Empty(t, match.Actions())
 	table.Deal = deal
-	require.NoError(t, table.Play(never, match))
+	require.NoError(t, table.Play(nilCtx, match))
 	require.Zero(t, match.Pending())
 }
 
 // What a panic says is in the error. A value without a text, or one that panics again, is no more than a panic.
-func TestPlay_SaysWhatPanicked(t *testing.T) {
+func TestPlay_ReportsPanicValue(t *testing.T) {
 	for value, text := range map[any]string{
 		"no cards": "no cards", ai.ErrStalled: "timed out", ai.Hard: "hard", 7: "no text", (*fs.PathError)(nil): "no text",
 	} {
-		table, start := newRound(t, 1)
+		table, start := newPresidentTable(t, 1)
 		table.Deal = func(president.State) []president.Action { panic(value) }
 		err := table.Play(t.Context(), game.NewHost(start, 4))
 		require.ErrorIs(t, err, ai.ErrPanic)
@@ -348,22 +348,22 @@ func TestPlay_SaysWhatPanicked(t *testing.T) {
 
 // Step by step bots and a person play a match that is left and taken up at every step: a bot is given all that its seat
 // has observed, also what was before.
-func TestStep_WithAPerson(t *testing.T) {
-	table, _ := newRound(t, 2)
+func TestStep_HumanSeat(t *testing.T) {
+	table, _ := newPresidentTable(t, 2)
 	table.Bots[1] = nil
 	match, err := president.NewHost(president.Default(4))
 	require.NoError(t, err)
 	for seat, inner := range table.Bots {
 		if inner != nil {
-			table.Bots[seat] = presidentAny(func(ctx context.Context, v president.View, past []president.Observation) (president.Action, error) {
-				told, err := president.RecordOf(match).For(v.Seat())
+			table.Bots[seat] = presidentFunc(func(ctx context.Context, v president.View, past []president.Observation) (president.Action, error) {
+				transcript, err := president.RecordOf(match).For(v.Seat())
 				require.NoError(t, err)
-				require.Equal(t, told.Observations, past)
+				require.Equal(t, transcript.Observations, past)
 				return inner.Choose(ctx, v, past)
 			})
 		}
 	}
-	pick, own := source(9), 0
+	pick, submitted := seededPick(9), 0
 	for match.Pending() != 0 {
 		moved, err := table.Step(t.Context(), match)
 		require.NoError(t, err)
@@ -375,14 +375,14 @@ func TestStep_WithAPerson(t *testing.T) {
 		require.Equal(t, cards.SeatsOf(1), match.Pending())
 		require.ErrorIs(t, table.Play(t.Context(), match), ai.ErrSeats)
 		legal := match.View(1).AppendLegal(nil)
-		_, err = match.Submit(1, own, legal[pick(len(legal))])
+		_, err = match.Submit(1, submitted, legal[pick(len(legal))])
 		require.NoError(t, err)
-		own++
+		submitted++
 	}
 	moved, err := table.Step(t.Context(), match)
 	require.False(t, moved)
 	require.NoError(t, err)
-	require.Positive(t, own)
+	require.Positive(t, submitted)
 }
 
 // The cost of a round is the same in a long match as in a short one.
@@ -394,7 +394,7 @@ func BenchmarkPlay(b *testing.B) {
 			for b.Loop() {
 				match, err := president.NewHost(rules)
 				require.NoError(b, err)
-				pick := source(1)
+				pick := seededPick(1)
 				table := presidentbot.Table{Deal: func(s president.State) []president.Action { return s.Shuffled(pick) }}
 				for range 4 {
 					bot, err := presidentbot.New(ai.Easy, pick)
