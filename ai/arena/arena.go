@@ -67,20 +67,20 @@ var (
 // unfinished one. To resume, add [Report.Deals] to First, run the remaining
 // deals and [Merge] the reports.
 func (a *Arena[S, V, A, E, O]) Run(ctx context.Context) (Report, error) {
-	none := func(e Entrant[V, O, A]) bool { return e.New == nil }
-	if a == nil || len(a.Seats) == 0 || a.Deals < 1 || a.Score == nil || slices.ContainsFunc(a.Seats, none) ||
+	lacksNew := func(e Entrant[V, O, A]) bool { return e.New == nil }
+	if a == nil || len(a.Seats) == 0 || a.Deals < 1 || a.Score == nil || slices.ContainsFunc(a.Seats, lacksNew) ||
 		a.First > math.MaxInt-(a.Deals-1) {
 		return Report{}, ErrArena
 	}
 	if ctx == nil {
 		ctx = context.Background()
 	}
-	given := ctx
-	ctx, cancel := context.WithCancelCause(given)
+	parent := ctx
+	ctx, cancel := context.WithCancelCause(parent)
 	defer cancel(nil)
 	report := newReport(a.names())
 	report.BotRevision = a.BotRevision
-	early := map[int]Report{} // deals that finished out of order
+	outOfOrder := map[int]Report{} // deals that finished out of order
 	next := make(chan int)
 	var mutex sync.Mutex
 	var workers sync.WaitGroup
@@ -97,10 +97,10 @@ func (a *Arena[S, V, A, E, O]) Run(ctx context.Context) (Report, error) {
 					return
 				}
 				mutex.Lock()
-				early[deal] = one
-				for at := a.First + report.Deals; early[at].Deals > 0; at++ {
-					report.add(early[at])
-					delete(early, at)
+				outOfOrder[deal] = one
+				for at := a.First + report.Deals; outOfOrder[at].Deals > 0; at++ {
+					report.add(outOfOrder[at])
+					delete(outOfOrder, at)
 					if err := a.progress(report.Deals); err != nil {
 						cancel(err)
 					}
@@ -118,7 +118,7 @@ func (a *Arena[S, V, A, E, O]) Run(ctx context.Context) (Report, error) {
 	close(next)
 	workers.Wait()
 	err := context.Cause(ctx)
-	if report.Deals == a.Deals && err == context.Cause(given) {
+	if report.Deals == a.Deals && err == context.Cause(parent) {
 		return report, nil // ctx was not canceled, or only after the last deal
 	}
 	return report, err
@@ -135,16 +135,16 @@ func (a *Arena[S, V, A, E, O]) names() []string {
 	return names
 }
 
-// contain converts a panic to an error, so that a worker cannot crash the
+// recoverAsError converts a panic to an error, so that a worker cannot crash the
 // program.
-func contain(err *error) {
+func recoverAsError(err *error) {
 	if p := recover(); p != nil {
 		*err = fmt.Errorf("arena: %w: %v", ai.ErrPanic, p)
 	}
 }
 
 func (a *Arena[S, V, A, E, O]) progress(done int) (err error) {
-	defer contain(&err)
+	defer recoverAsError(&err)
 	if a.Progress != nil {
 		a.Progress(done)
 	}
@@ -153,18 +153,18 @@ func (a *Arena[S, V, A, E, O]) progress(done int) (err error) {
 
 // deal plays one deal in all rotations: in rotation r, seat i is taken by the entrant of seat i+r.
 func (a *Arena[S, V, A, E, O]) deal(ctx context.Context, deal int) (report Report, err error) {
-	defer contain(&err)
+	defer recoverAsError(&err)
 	n, names := len(a.Seats), a.names()
 	report = newReport(names)
 	for rotation := range n {
 		bots := make([]ai.Bot[V, O, A], n)
-		clocks := make([]*clock[V, O, A], n)
-		seated := make([]int, n) // the index of the report's line
+		timed := make([]*timedBot[V, O, A], n)
+		lineOf := make([]int, n) // the index of the report's line
 		for seat := range n {
 			entrant := a.Seats[(seat+rotation)%n]
-			clocks[seat] = &clock[V, O, A]{bot: entrant.New(a.stream(deal, 1+rotation*n+seat))}
-			bots[seat] = clocks[seat]
-			seated[seat] = slices.Index(names, entrant.Name)
+			timed[seat] = &timedBot[V, O, A]{bot: entrant.New(a.stream(deal, 1+rotation*n+seat))}
+			bots[seat] = timed[seat]
+			lineOf[seat] = slices.Index(names, entrant.Name)
 		}
 		table := ai.Table[S, V, A, E, O]{Bots: bots}
 		if a.Deal != nil {
@@ -179,14 +179,14 @@ func (a *Arena[S, V, A, E, O]) deal(ctx context.Context, deal int) (report Repor
 		if len(scores) != n || slices.ContainsFunc(scores, func(s Score) bool { return s.Place > n }) {
 			return Report{}, ErrScore
 		}
-		report.match(seated, scores)
-		for seat, c := range clocks {
-			line := &report.Lines[seated[seat]]
+		report.addMatch(lineOf, scores)
+		for seat, c := range timed {
+			line := &report.Lines[lineOf[seat]]
 			line.Decisions += c.decisions
 			line.Took += c.took
 		}
 	}
-	report.close()
+	report.finishDeal()
 	return report, nil
 }
 
@@ -204,14 +204,14 @@ func mix(x uint64) uint64 {
 	return x ^ x>>31
 }
 
-// clock counts the decisions of a bot and the time they take.
-type clock[V, O, A any] struct {
+// timedBot counts the decisions of a bot and the time they take.
+type timedBot[V, O, A any] struct {
 	bot       ai.Bot[V, O, A]
 	decisions int
 	took      time.Duration
 }
 
-func (c *clock[V, O, A]) Choose(ctx context.Context, view V, past []O) (A, error) {
+func (c *timedBot[V, O, A]) Choose(ctx context.Context, view V, past []O) (A, error) {
 	start := time.Now()
 	action, err := c.bot.Choose(ctx, view, past)
 	c.took += time.Since(start)

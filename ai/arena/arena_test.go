@@ -21,30 +21,30 @@ import (
 )
 
 type (
-	hall    = arena.Arena[president.State, president.View, president.Action, president.Event, president.Observation]
-	entrant = arena.Entrant[president.View, president.Observation, president.Action]
-	bot     = ai.Bot[president.View, president.Observation, president.Action]
-	choose  = ai.Func[president.View, president.Observation, president.Action]
+	presidentArena = arena.Arena[president.State, president.View, president.Action, president.Event, president.Observation]
+	entrant        = arena.Entrant[president.View, president.Observation, president.Action]
+	bot            = ai.Bot[president.View, president.Observation, president.Action]
+	botFunc        = ai.Func[president.View, president.Observation, president.Action]
 )
 
-// anything takes any action of the short list; first takes the first one, so it never passes when it can play.
-func anything(pick func(n int) int) bot {
-	return choose(func(_ context.Context, v president.View, _ []president.Observation) (president.Action, error) {
+// randomBot takes any action of the short list; first takes the first one, so it never passes when it can play.
+func randomBot(pick func(n int) int) bot {
+	return botFunc(func(_ context.Context, v president.View, _ []president.Observation) (president.Action, error) {
 		list := v.AppendDistinct(nil)
 		return list[pick(len(list))], nil
 	})
 }
 
-func first(func(n int) int) bot {
-	return choose(func(_ context.Context, v president.View, _ []president.Observation) (president.Action, error) {
+func firstActionBot(func(n int) int) bot {
+	return botFunc(func(_ context.Context, v president.View, _ []president.Observation) (president.Action, error) {
 		return v.AppendDistinct(nil)[0], nil
 	})
 }
 
-func newHall(t testing.TB, deals int) *hall {
+func newArena(t testing.TB, deals int) *presidentArena {
 	start, err := president.New(president.Default(4))
 	require.NoError(t, err)
-	return &hall{
+	return &presidentArena{
 		Start: start,
 		Deal:  func(s president.State, pick func(n int) int) []president.Action { return s.Shuffled(pick) },
 		Score: func(s president.State) []arena.Score {
@@ -55,14 +55,14 @@ func newHall(t testing.TB, deals int) *hall {
 			}
 			return scores
 		},
-		Seats: []entrant{{"first", first}, {"any", anything}, {"any", anything}, {"any", anything}},
+		Seats: []entrant{{"first", firstActionBot}, {"any", randomBot}, {"any", randomBot}, {"any", randomBot}},
 		Deals: deals,
 		Seed:  1,
 	}
 }
 
-// timeless returns a report without what differs from run to run.
-func timeless(r arena.Report) arena.Report {
+// withoutTimes returns a report without what differs from run to run.
+func withoutTimes(r arena.Report) arena.Report {
 	for i := range r.Lines {
 		r.Lines[i].Took = 0
 	}
@@ -70,25 +70,25 @@ func timeless(r arena.Report) arena.Report {
 }
 
 func TestRun_DoesNotDependOnWorkers(t *testing.T) {
-	want, err := newHall(t, 30).Run(t.Context())
+	want, err := newArena(t, 30).Run(t.Context())
 	require.NoError(t, err)
 	for _, workers := range []int{1, 2, 7} {
-		a := newHall(t, 30)
+		a := newArena(t, 30)
 		a.Workers = workers
 		got, err := a.Run(t.Context())
 		require.NoError(t, err)
-		require.Equal(t, timeless(want), timeless(got))
+		require.Equal(t, withoutTimes(want), withoutTimes(got))
 	}
-	other := newHall(t, 30)
+	other := newArena(t, 30)
 	other.Seed = 2
 	got, err := other.Run(t.Context())
 	require.NoError(t, err)
-	require.NotEqual(t, timeless(want), timeless(got))
+	require.NotEqual(t, withoutTimes(want), withoutTimes(got))
 }
 
 // Each entrant sits on each seat of each deal once, and all points are counted.
 func TestRun_Counts(t *testing.T) {
-	r, err := newHall(t, 25).Run(t.Context())
+	r, err := newArena(t, 25).Run(t.Context())
 	require.NoError(t, err)
 	require.Equal(t, 25, r.Deals)
 	require.Equal(t, 100, r.Matches)
@@ -111,9 +111,9 @@ func TestRun_Counts(t *testing.T) {
 }
 
 // Duplicate play: with four bots that play alike, every deal gives them 10 points in 4 rotations, so nothing varies.
-func TestMean_DuplicatePlayTakesLuckOut(t *testing.T) {
-	a := newHall(t, 10)
-	a.Seats = []entrant{{"a", first}, {"b", first}, {"c", first}, {"d", first}}
+func TestMean_DuplicatePlayRemovesLuck(t *testing.T) {
+	a := newArena(t, 10)
+	a.Seats = []entrant{{"a", firstActionBot}, {"b", firstActionBot}, {"c", firstActionBot}, {"d", firstActionBot}}
 	r, err := a.Run(t.Context())
 	require.NoError(t, err)
 	for line := range r.Lines {
@@ -142,8 +142,8 @@ func TestMean_Interval(t *testing.T) {
 
 // Difference against the textbook formula on the differences of single deals.
 func TestDifference(t *testing.T) {
-	a := newHall(t, 1)
-	a.Seats[3] = entrant{"last", first}
+	a := newArena(t, 1)
+	a.Seats[3] = entrant{"last", firstActionBot}
 	var whole arena.Report
 	var differences []float64
 	sum := 0.0
@@ -183,9 +183,9 @@ func TestDifference(t *testing.T) {
 }
 
 func TestMerge(t *testing.T) {
-	whole, err := newHall(t, 20).Run(t.Context())
+	whole, err := newArena(t, 20).Run(t.Context())
 	require.NoError(t, err)
-	a, b := newHall(t, 8), newHall(t, 12)
+	a, b := newArena(t, 8), newArena(t, 12)
 	b.First = 8
 	a.BotRevision, b.BotRevision = 3, 3
 	left, err := a.Run(t.Context())
@@ -195,7 +195,7 @@ func TestMerge(t *testing.T) {
 	merged, err := arena.Merge(right, left)
 	require.NoError(t, err)
 	whole.BotRevision = 3
-	require.Equal(t, timeless(whole), timeless(merged))
+	require.Equal(t, withoutTimes(whole), withoutTimes(merged))
 
 	data, err := json.Marshal(merged)
 	require.NoError(t, err)
@@ -220,14 +220,14 @@ func TestMerge(t *testing.T) {
 }
 
 // The last deals that have a number are played.
-func TestRun_LargestNumbers(t *testing.T) {
-	a := newHall(t, 2)
+func TestRun_LargestDealNumbers(t *testing.T) {
+	a := newArena(t, 2)
 	a.First = math.MaxInt - 1
 	r, err := a.Run(t.Context())
 	require.NoError(t, err)
 	require.Equal(t, 2, r.Deals)
 	require.Equal(t, 8, r.Matches)
-	last := newHall(t, 1)
+	last := newArena(t, 1)
 	last.First = math.MaxInt
 	half, err := last.Run(t.Context())
 	require.NoError(t, err)
@@ -236,26 +236,26 @@ func TestRun_LargestNumbers(t *testing.T) {
 	require.NoError(t, err)
 	both, err := arena.Merge(other, half)
 	require.NoError(t, err)
-	require.Equal(t, timeless(r), timeless(both))
+	require.Equal(t, withoutTimes(r), withoutTimes(both))
 }
 
 // Workers without a deal would only take memory.
 func TestRun_NoMoreWorkersThanDeals(t *testing.T) {
 	before, counts := runtime.NumGoroutine(), make(chan int, 4)
-	a := newHall(t, 1)
+	a := newArena(t, 1)
 	a.Workers = 10_000
 	a.Seats[0].New = func(pick func(n int) int) bot {
 		counts <- runtime.NumGoroutine() // before the idle ones have ended
-		return first(pick)
+		return firstActionBot(pick)
 	}
 	_, err := a.Run(t.Context())
 	require.NoError(t, err)
 	require.LessOrEqual(t, <-counts, before+100, "others may run at the same time")
 }
 
-// newPacedHall returns an arena whose matches take a second of virtual time, so that no worker can fall behind.
-func newPacedHall(t *testing.T, deals int) *hall {
-	a := newHall(t, deals)
+// newPacedArena returns an arena whose matches take a second of virtual time, so that no worker can fall behind.
+func newPacedArena(t *testing.T, deals int) *presidentArena {
+	a := newArena(t, deals)
 	score := a.Score
 	a.Score = func(s president.State) []arena.Score {
 		time.Sleep(time.Second)
@@ -264,10 +264,10 @@ func newPacedHall(t *testing.T, deals int) *hall {
 	return a
 }
 
-func TestRun_Cancelled(t *testing.T) {
+func TestRun_Canceled(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		ctx, cancel := context.WithCancel(t.Context())
-		a := newPacedHall(t, 1000)
+		a := newPacedArena(t, 1000)
 		a.Workers = 2
 		calls := 0
 		a.Progress = func(done int) {
@@ -285,9 +285,9 @@ func TestRun_Cancelled(t *testing.T) {
 }
 
 // A run that is done is done, whatever ended with its last deal; but a panic is never lost.
-func TestRun_CancelledByTheEnd(t *testing.T) {
+func TestRun_CanceledAfterLastDeal(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
-	a := newHall(t, 3)
+	a := newArena(t, 3)
 	a.Progress = func(done int) {
 		if done == 3 {
 			cancel()
@@ -309,10 +309,10 @@ func TestRun_CancelledByTheEnd(t *testing.T) {
 }
 
 // What an ended run reports is what a run of so many deals does, also if later deals were finished.
-func TestRun_CancelledHasTheFirstDeals(t *testing.T) {
+func TestRun_CanceledReportsPrefix(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		ctx, cancel := context.WithCancel(t.Context())
-		a := newPacedHall(t, 30)
+		a := newPacedArena(t, 30)
 		a.First, a.Workers = 5, 2
 		var slow atomic.Int64
 		seat := a.Seats[0].New
@@ -334,19 +334,19 @@ func TestRun_CancelledHasTheFirstDeals(t *testing.T) {
 		r, err := a.Run(ctx)
 		require.ErrorIs(t, err, context.Canceled)
 		require.Contains(t, []int{6, 7}, r.Deals, "the seventh or the eighth deal waits")
-		b := newHall(t, r.Deals)
+		b := newArena(t, r.Deals)
 		b.First = 5
 		want, err := b.Run(t.Context())
 		require.NoError(t, err)
-		require.Equal(t, timeless(want), timeless(r))
+		require.Equal(t, withoutTimes(want), withoutTimes(r))
 	})
 }
 
 func TestRun_BadBot(t *testing.T) {
 	broken := errors.New("broken")
-	a := newHall(t, 3)
+	a := newArena(t, 3)
 	a.Seats[2].New = func(func(n int) int) bot {
-		return choose(func(context.Context, president.View, []president.Observation) (president.Action, error) {
+		return botFunc(func(context.Context, president.View, []president.Observation) (president.Action, error) {
 			return president.Action{}, broken
 		})
 	}
@@ -355,19 +355,19 @@ func TestRun_BadBot(t *testing.T) {
 	require.Zero(t, r.Deals)
 }
 
-func TestRun_Nothing(t *testing.T) {
-	for _, spoil := range []func(*hall){
-		func(a *hall) { a.Seats = nil }, func(a *hall) { a.Deals = 0 }, func(a *hall) { a.Deals = -1 },
-		func(a *hall) { a.Score = nil }, func(a *hall) { a.Seats[2].New = nil },
-		func(a *hall) { a.First, a.Deals = math.MaxInt, 2 }, func(a *hall) { a.First, a.Deals = 2, math.MaxInt },
+func TestRun_InvalidConfiguration(t *testing.T) {
+	for _, invalidate := range []func(*presidentArena){
+		func(a *presidentArena) { a.Seats = nil }, func(a *presidentArena) { a.Deals = 0 }, func(a *presidentArena) { a.Deals = -1 },
+		func(a *presidentArena) { a.Score = nil }, func(a *presidentArena) { a.Seats[2].New = nil },
+		func(a *presidentArena) { a.First, a.Deals = math.MaxInt, 2 }, func(a *presidentArena) { a.First, a.Deals = 2, math.MaxInt },
 	} {
-		a := newHall(t, 1)
-		spoil(a)
+		a := newArena(t, 1)
+		invalidate(a)
 		_, err := a.Run(t.Context())
 		require.ErrorIs(t, err, arena.ErrArena)
 	}
 	for _, scores := range []int{0, 3, 5} {
-		a := newHall(t, 1)
+		a := newArena(t, 1)
 		a.Score = func(president.State) []arena.Score { return make([]arena.Score, scores) }
 		r, err := a.Run(t.Context())
 		require.ErrorIs(t, err, arena.ErrScore)
@@ -400,8 +400,8 @@ func TestRun_Places(t *testing.T) {
 		{[]int{1, 1, 3, 4}, []int{2, 0, 1, 1}, []int{0, 2, 2, 1}},
 		{[]int{0, 0, 0, 0}, []int{}, []int{0, 0, 0, 0}},
 	} {
-		a := newHall(t, 1)
-		a.Seats = []entrant{{"a", first}, {"b", first}, {"c", first}, {"d", first}}
+		a := newArena(t, 1)
+		a.Seats = []entrant{{"a", firstActionBot}, {"b", firstActionBot}, {"c", firstActionBot}, {"d", firstActionBot}}
 		a.Score = func(president.State) (scores []arena.Score) {
 			for _, place := range game.bySeat {
 				scores = append(scores, arena.Score{Place: place})
@@ -419,9 +419,9 @@ func TestRun_Places(t *testing.T) {
 func TestRun_Took(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var decisions atomic.Int64
-		a := newHall(t, 3)
+		a := newArena(t, 3)
 		a.Seats[0].New = func(func(n int) int) bot {
-			return choose(func(_ context.Context, v president.View, _ []president.Observation) (president.Action, error) {
+			return botFunc(func(_ context.Context, v president.View, _ []president.Observation) (president.Action, error) {
 				time.Sleep(time.Millisecond)
 				decisions.Add(1)
 				return v.AppendDistinct(nil)[0], nil

@@ -21,7 +21,7 @@ func ExampleArena_Run() {
 			return view.AppendDistinct(nil)[0], nil // a pass is listed last
 		})
 	}
-	anything := func(pick func(n int) int) computer { // pick is its only random source
+	random := func(pick func(n int) int) computer { // pick is its only random source
 		return choose(func(_ context.Context, view president.View, _ []president.Observation) (president.Action, error) {
 			choices := view.AppendDistinct(nil)
 			return choices[pick(len(choices))], nil
@@ -33,7 +33,7 @@ func ExampleArena_Run() {
 		fmt.Println(err)
 		return
 	}
-	hall := arena.Arena[president.State, president.View, president.Action, president.Event, president.Observation]{
+	tournament := arena.Arena[president.State, president.View, president.Action, president.Event, president.Observation]{
 		Start: start,
 		Deal:  func(s president.State, pick func(n int) int) []president.Action { return s.Shuffled(pick) },
 		Score: func(s president.State) (scores []arena.Score) {
@@ -44,12 +44,12 @@ func ExampleArena_Run() {
 			return scores
 		},
 		Seats: []arena.Entrant[president.View, president.Observation, president.Action]{
-			{Name: "eager", New: eager}, {Name: "any", New: anything}, {Name: "any", New: anything},
+			{Name: "eager", New: eager}, {Name: "any", New: random}, {Name: "any", New: random},
 		},
 		Deals: 50,
 		Seed:  1,
 	}
-	report, err := hall.Run(context.Background())
+	report, err := tournament.Run(context.Background())
 	if err != nil {
 		fmt.Println(err)
 		return

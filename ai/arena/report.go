@@ -48,10 +48,10 @@ func newReport(names []string) Report {
 	return r
 }
 
-// match records the scores of one match; seated gives the line of each seat.
-func (r *Report) match(seated []int, scores []Score) {
+// addMatch records the scores of one match; seated gives the line of each seat.
+func (r *Report) addMatch(lineOf []int, scores []Score) {
 	r.Matches++
-	for seat, at := range seated {
+	for seat, at := range lineOf {
 		line, score := &r.Lines[at], scores[seat]
 		line.Seats++
 		line.Points += score.Points
@@ -61,19 +61,19 @@ func (r *Report) match(seated []int, scores []Score) {
 		if score.Place > 0 {
 			line.Places[score.Place-1]++
 		}
-		for other, their := range seated {
+		for other, otherLine := range lineOf {
 			if other != seat {
-				line.Met[their]++
+				line.Met[otherLine]++
 				if score.Place < scores[other].Place {
-					line.Beaten[their]++
+					line.Beaten[otherLine]++
 				}
 			}
 		}
 	}
 }
 
-// close finalizes the totals of one deal.
-func (r *Report) close() {
+// finishDeal finalizes the totals of one deal.
+func (r *Report) finishDeal() {
 	r.Deals = 1
 	for _, line := range r.Lines {
 		for i, other := range r.Lines {
@@ -217,23 +217,23 @@ func (r Report) WriteCSV(w io.Writer) error {
 	rows := [][]string{header}
 	for i, l := range r.Lines {
 		mean, width := r.Mean(i)
-		row := []string{l.Name, strconv.Itoa(l.Seats), number(mean), number(width), number(l.PerSecond())}
+		row := []string{l.Name, strconv.Itoa(l.Seats), formatFloat(mean), formatFloat(width), formatFloat(l.PerSecond())}
 		for place := range places {
-			row = append(row, share(at(l.Places, place), l.Seats))
+			row = append(row, formatShare(at(l.Places, place), l.Seats))
 		}
 		for other := range r.Lines {
-			row = append(row, share(at(l.Beaten, other), at(l.Met, other)))
+			row = append(row, formatShare(at(l.Beaten, other), at(l.Met, other)))
 		}
 		rows = append(rows, row)
 	}
 	return csv.NewWriter(w).WriteAll(rows)
 }
 
-func number(x float64) string { return strconv.FormatFloat(x, 'f', 4, 64) }
+func formatFloat(x float64) string { return strconv.FormatFloat(x, 'f', 4, 64) }
 
-func share(n, of int) string {
+func formatShare(n, of int) string {
 	if of == 0 {
 		return ""
 	}
-	return number(float64(n) / float64(of))
+	return formatFloat(float64(n) / float64(of))
 }
