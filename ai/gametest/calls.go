@@ -26,10 +26,10 @@ func (*fakeState) Width() (int, bool)     { return -5, true }
 func (*fakeState) Precision() (int, bool) { return 1 << 20, true }
 func (*fakeState) Flag(int) bool          { return true }
 
-// oddities are game-independent arguments, most of them invalid.
-var oddities = listOddities()
+// edgeCases are game-independent arguments, most of them invalid.
+var edgeCases = listEdgeCases()
 
-func listOddities() (list []any) {
+func listEdgeCases() (list []any) {
 	for n := -128; n <= 127; n++ {
 		list = append(list, cards.Seat(n))
 	}
@@ -44,8 +44,8 @@ func listOddities() (list []any) {
 		func(any) error { return nil }, func(any) error { return errors.New("not decoded") }, func([]byte) error { return nil })
 }
 
-// mostCalls limits the calls per function. Beyond it, arguments are sampled.
-const mostCalls = 20_000
+// maxCalls limits the calls per function. Beyond it, arguments are sampled.
+const maxCalls = 20_000
 
 // Calls asserts that no input causes a panic. It calls each function in values,
 // and every exported method of each value, with combinations of built-in edge
@@ -58,36 +58,36 @@ const mostCalls = 20_000
 // than Unmarshal methods are called. Use [Uncalled] to find omissions.
 func Calls(t T, odd []any, values ...any) {
 	t.Helper()
-	odd = slices.Concat(odd, oddities)
+	odd = slices.Concat(odd, edgeCases)
 	for _, value := range values {
 		v := reflect.ValueOf(value)
 		if v.Kind() == reflect.Func && !v.IsNil() {
-			try(t, odd, nameOfValue(v), func() reflect.Value { return v })
+			callWithCombinations(t, odd, nameOfValue(v), func() reflect.Value { return v })
 		}
-		own := func() reflect.Value { return v }
+		receiver := func() reflect.Value { return v }
 		if v.Kind() != reflect.Pointer {
-			own = func() reflect.Value {
+			receiver = func() reflect.Value {
 				p := reflect.New(v.Type())
 				p.Elem().Set(v)
 				return p
 			}
 		}
-		kind := own().Type()
+		kind := receiver().Type()
 		for i := range kind.NumMethod() {
 			name := kind.Method(i).Name
-			if own().IsNil() {
+			if receiver().IsNil() {
 				if _, ok := kind.Elem().MethodByName(name); ok || strings.HasPrefix(name, "Unmarshal") {
 					continue
 				}
 			}
-			try(t, odd, fmt.Sprintf("%v.%s", kind, name), func() reflect.Value { return own().Method(i) })
+			callWithCombinations(t, odd, fmt.Sprintf("%v.%s", kind, name), func() reflect.Value { return receiver().Method(i) })
 		}
 	}
 }
 
-// try calls a function with combinations of the available arguments. It obtains the function again for each call, so
+// callWithCombinations calls a function with combinations of the available arguments. It obtains the function again for each call, so
 // that a method always gets an unmodified receiver.
-func try(t T, odd []any, name string, function func() reflect.Value) {
+func callWithCombinations(t T, odd []any, name string, function func() reflect.Value) {
 	t.Helper()
 	kind, total := function().Type(), 1
 	choices, args := make([][]reflect.Value, kind.NumIn()), make([]reflect.Value, kind.NumIn())
@@ -105,29 +105,29 @@ func try(t T, odd []any, name string, function func() reflect.Value) {
 			t.Fatalf("no arguments for %s: add a %v to odd", name, kind.In(i))
 			return
 		}
-		total = min(total*len(choices[i]), mostCalls+1)
+		total = min(total*len(choices[i]), maxCalls+1)
 	}
 	random := rand.New(rand.NewPCG(1, 2))
-	for n := range min(total, mostCalls) {
+	for n := range min(total, maxCalls) {
 		for i, list := range choices {
-			if total > mostCalls {
+			if total > maxCalls {
 				n = random.IntN(len(list))
 			}
-			args[i], n = unread(list[n%len(list)]), n/len(list)
+			args[i], n = freshReader(list[n%len(list)]), n/len(list)
 		}
-		if fault := call(function(), args); fault != nil {
+		if recovered := call(function(), args); recovered != nil {
 			list := make([]string, len(args))
 			for i, arg := range args {
 				list[i] = fmt.Sprintf("%+v", arg)
 			}
-			t.Fatalf("%s panics with (%s): %v", name, strings.Join(list, ", "), fault)
+			t.Fatalf("%s panics with (%s): %v", name, strings.Join(list, ", "), recovered)
 			return
 		}
 	}
 }
 
-// unread replaces a reader with a new one, because a call consumes it.
-func unread(arg reflect.Value) reflect.Value {
+// freshReader replaces a reader with a new one, because a call consumes it.
+func freshReader(arg reflect.Value) reflect.Value {
 	switch r := arg.Interface().(type) {
 	case *strings.Reader:
 		if r != nil {
@@ -140,8 +140,8 @@ func unread(arg reflect.Value) reflect.Value {
 }
 
 // call calls a function and returns its panic value, if any.
-func call(function reflect.Value, args []reflect.Value) (fault any) {
-	defer func() { fault = recover() }()
+func call(function reflect.Value, args []reflect.Value) (recovered any) {
+	defer func() { recovered = recover() }()
 	results := []reflect.Value(nil)
 	if function.Type().IsVariadic() {
 		results = function.CallSlice(args)
@@ -149,19 +149,19 @@ func call(function reflect.Value, args []reflect.Value) (fault any) {
 		results = function.Call(args)
 	}
 	for _, out := range results {
-		for _, most := range []int{1, 1000} {
+		for _, limit := range []int{1, 1000} {
 			n := 0
 			switch kind := out.Type(); {
 			case out.Kind() != reflect.Func || out.IsNil():
 			case kind.CanSeq():
 				for range out.Seq() {
-					if n++; n == most {
+					if n++; n == limit {
 						break
 					}
 				}
 			case kind.CanSeq2():
 				for range out.Seq2() {
-					if n++; n == most {
+					if n++; n == limit {
 						break
 					}
 				}

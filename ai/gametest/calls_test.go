@@ -46,8 +46,8 @@ import (
 // packages has, for each package of the module, its functions and values of its types, all of them: whoever adds one
 // is told by TestNothingPanics. Generic ones are those of Goofspiel. Left is what it calls in another way, or not at all.
 var packages = map[string]struct {
-	values []any
-	left   []string
+	values   []any
+	uncalled []string
 }{
 	"core7":     {}, // these two have a test of their own, TestNothingPanics
 	"president": {},
@@ -78,10 +78,10 @@ var packages = map[string]struct {
 		wire.Document, wire.Unmarshal[int], wire.Name[cards.Rank], wire.NameAt[cards.Rank], wire.Locate, wire.Member[int], wire.Actions[int], wire.Head, wire.Marshal[int],
 		wire.MarshalBSON, wire.UnmarshalYAML, wire.Document(nil), document, []wire.Value{{}, document.Value("a")}, wire.Value{}, document.Value("a"), new(writer),
 		wire.Form[int]{Read: func(o *wire.Object) (int, error) { return 0, o.Close() }, List: true},
-	}, left: []string{"Writer"}},
+	}, uncalled: []string{"Writer"}},
 	"core7/core7test": {values: []any{
 		core7test.Case, core7test.Minimize, core7test.Comparison{}, core7test.Late, core7test.Random, core7test.Ending, core7test.Match, core7test.NewModel, core7test.Model{},
-	}, left: []string{"Perft", "Vectors", "Walk"}},
+	}, uncalled: []string{"Perft", "Vectors", "Walk"}},
 	"president/presidenttest": {values: []any{
 		presidenttest.Case, presidenttest.Minimize, presidenttest.Comparison{},
 		presidenttest.Late, presidenttest.Rules, presidenttest.Random, presidenttest.Match, presidenttest.NewModel, presidenttest.Situations, presidenttest.Situated,
@@ -91,7 +91,7 @@ var packages = map[string]struct {
 			Rules: president.Rules{Players: 3, Rounds: 9}, Hands: []cards.Set{1 << 5, 1 << 8, 1 << 12}, Top: 1 << 20, Owner: 1, Passed: make([]cards.Seat, 9),
 			Before: make([]cards.Seat, 3), Round: 9, Points: []int{math.MinInt, -1, math.MaxInt},
 		},
-	}, left: []string{"Perft", "PerftPlays", "Vectors", "Walk"}},
+	}, uncalled: []string{"Perft", "PerftPlays", "Vectors", "Walk"}},
 	"ai": {values: []any{
 		ai.Levels, ai.ParseLevel, ai.NewRace, ai.Race{}, ai.BotError{}, ai.Level(0), ai.Level(200), ai.Move[state, action, goofspiel.Event]{},
 		ai.Func[view, seen, action](nil), search{}, searching(nil), table{}, table{Bots: []player{nil, searching(nil)}},
@@ -107,7 +107,7 @@ var packages = map[string]struct {
 		gametest.Holds, gametest.Options[core7.Rules], gametest.Text[cards.Card], gametest.Match[state, action]{}, gametest.Match[state, action]{Players: math.MaxInt},
 		gametest.Match[state, action]{Players: math.MinInt}, gametest.WalkError[action]{},
 		gametest.Minimize[state, action], gametest.Differential[state, action]{}, gametest.Difference{},
-	}, left: []string{ // they want a test, and let it fail
+	}, uncalled: []string{ // they want a test, and let it fail
 		"Calls", "Clauses", "Conformance", "Constants", "Document", "Frozen", "Game", "Golden", "Names", "Readers", "Records", "Released", "RoundTrip", "Uncalled", "Undocumented",
 		"Walk", // called through core7test and presidenttest below
 	}},
@@ -117,20 +117,20 @@ var packages = map[string]struct {
 	}},
 	"examples/house": {values: []any{
 		house.Game[house.Sheet], house.New[house.Sheet], house.Sheet{}, &house.Reason{}, (*house.Reason)(nil), &house.Refusal{}, (*house.Refusal)(nil),
-		house.State[house.Sheet]{}, house.View[house.Sheet]{}, began(house.Game[house.Sheet]().New(3, nil)),
+		house.State[house.Sheet]{}, house.View[house.Sheet]{}, matchOf(house.Game[house.Sheet]().New(3, nil)),
 	}},
 	"examples/match": {values: []any{
 		match.NewCore7, match.NewPresident, match.Core7, match.President, match.PresidentDefinition, match.Read, match.NameOf, match.Define[state, view, action, goofspiel.Event, seen],
 		match.Bots{}, match.League{}, match.Question{}, match.Hint{}, match.Choice{}, match.Refusal{}, match.Fault{}, match.Core7(), goofspiel.Game(),
-		match.Definition[state, view, action, goofspiel.Event, seen]{}, began(match.NewCore7(core7.Default())), began(goofspiel.Game().New(2, nil)),
-		began(match.NewPresident(president.Default(3))), began(match.NewCore7(core7.Default())).Look(0), began(goofspiel.Game().New(2, nil)).Look(5),
+		match.Definition[state, view, action, goofspiel.Event, seen]{}, matchOf(match.NewCore7(core7.Default())), matchOf(goofspiel.Game().New(2, nil)),
+		matchOf(match.NewPresident(president.Default(3))), matchOf(match.NewCore7(core7.Default())).Look(0), matchOf(goofspiel.Game().New(2, nil)).Look(5),
 	}},
 	"examples/records": {}, // it writes files
 	"examples/narrate": {values: []any{narrate.Languages, narrate.ParseLanguage, narrate.Card, narrate.Printable, narrate.MarkPenalty, narrate.Language(0), narrate.Language(200)}},
 }
 
-// began returns a match that there is.
-func began(m match.Match, _ error) match.Match { return m }
+// matchOf returns a match that there is.
+func matchOf(m match.Match, _ error) match.Match { return m }
 
 type host = game.Host[state, view, action, goofspiel.Event, seen]
 
@@ -141,29 +141,29 @@ func (w *writer) List(n uint8, item func(i int)) { w.Writer.List(int(n), item) }
 
 var document = wire.Document([]byte(`{"a":[1,{}],"":"x","b":{}}`))
 
-// anything has arguments for all of them, most of them bad.
-func anything(t *testing.T) []any {
-	ended, end := context.WithCancel(t.Context())
-	end()
+// edgeCaseArguments has arguments for all of them, most of them bad.
+func edgeCaseArguments(t *testing.T) []any {
+	canceled, cancel := context.WithCancel(t.Context())
+	cancel()
 	hand := core7.HandOf(1, 1, 2, 2, 3, 3, 4)
-	duel, err := core7.New(core7.Default())
+	core7State, err := core7.New(core7.Default())
 	require.NoError(t, err)
-	chosen := duel
+	chosen := core7State
 	for seat := range cards.Seat(2) {
 		chosen, err = chosen.Next(core7.Choose(seat, hand))
 		require.NoError(t, err)
 	}
-	round, err := president.New(president.Default(3))
+	presidentState, err := president.New(president.Default(3))
 	require.NoError(t, err)
-	for _, a := range round.Shuffled(nil) {
-		round, err = round.Next(a)
+	for _, a := range presidentState.Shuffled(nil) {
+		presidentState, err = presidentState.Next(a)
 		require.NoError(t, err)
 	}
 	first := exploit.Policy{Moves: func(v core7.View) []exploit.Share {
 		return []exploit.Share{{Action: v.AppendLegal(nil)[0], Weight: math.MaxInt64}}
 	}}
 	list := []any{
-		nil, true, byte(7), uint64(math.MaxUint64), 1.5, time.Duration(-1), errors.New("x"), io.Discard, ended, new(int), new(cards.Card), new(cards.Rank),
+		nil, true, byte(7), uint64(math.MaxUint64), 1.5, time.Duration(-1), errors.New("x"), io.Discard, canceled, new(int), new(cards.Card), new(cards.Rank),
 		[]int{-1, 5}, []int64{1}, []int64{-1, math.MaxInt64}, []string(nil), []string{"a", "\xff"}, cards.CodeEnd, cards.Code(""), &cards.ParseError{Offset: -5},
 		[]cards.Card(nil), []cards.Card{0, 5, 200}, []cards.Seat{-9, 3}, []cards.Rank{cards.Ace, 0, 200}, []cards.Set(nil), []cards.Set{1 << 5, 1 << 8, 1 << 12}, cards.Tag{}, cards.Tag{Name: "x", Value: "\xff"},
 		cards.Tags{}, cards.Tags{Players: []string{"a"}, Extra: make([]cards.Tag, 2)}, notation.Record, notation.Form(""),
@@ -173,11 +173,11 @@ func anything(t *testing.T) []any {
 		(func(compact.Header) (core7.State, int, int, error))(nil),
 		make([]core7.Action, 1), (func(string) (int, int, error))(nil), (func(string) error)(nil),
 
-		core7.State{}, duel, core7.View{}, duel.View(0), chosen.View(1), core7.Action{}, core7.Lock(0, 1), core7.Choose(1, hand), core7.Rules{}, core7.Rules{Cycle: 99},
+		core7.State{}, core7State, core7.View{}, core7State.View(0), chosen.View(1), core7.Action{}, core7.Lock(0, 1), core7.Choose(1, hand), core7.Rules{}, core7.Rules{Cycle: 99},
 		core7.Observation{}, make([]core7.Observation, 1), core7.Result{}, core7.Reason(0), core7.Reason(222), core7.Clause(200), core7.C10, core7.Color(77), core7.Hand{}, hand,
-		[2]core7.Hand{hand, {}}, []core7.State{duel, {}}, []core7.State{chosen}, exploit.Policy{}, first,
+		[2]core7.Hand{hand, {}}, []core7.State{core7State, {}}, []core7.State{chosen}, exploit.Policy{}, first,
 
-		president.State{}, round, president.View{}, round.View(0), president.Action{}, president.Pass(0), president.Deal(0, 1<<20), president.Rules{}, president.Default(3),
+		president.State{}, presidentState, president.View{}, presidentState.View(0), president.Action{}, president.Pass(0), president.Deal(0, 1<<20), president.Rules{}, president.Default(3),
 		president.Rules{Players: math.MaxInt, Rounds: math.MinInt}, president.Observation{}, make([]president.Observation, 1), make([]president.Action, 1), president.Result{}, president.Reason(200), president.H4, president.Clause(255),
 		president.Role(200), presidenttest.Situation(1), presidenttest.Situation(99), presidentbot.Budget{}, presidentbot.Budget{Worlds: 3, Nodes: 5},
 
@@ -191,7 +191,7 @@ func anything(t *testing.T) []any {
 
 		gametest.Match[state, action]{Start: goofspiel.New(), Actions: []action{goofspiel.Bid(0, 1), {}}}, func(gametest.Match[state, action]) bool { return true },
 		(func(gametest.Match[state, action], func(gametest.Match[state, action]) bool))(nil),
-		core7.Record{}, core7.Record{Start: duel}, func(core7.Record) bool { return true }, (func(core7.Record) bool)(nil), []core7test.Option{9},
+		core7.Record{}, core7.Record{Start: core7State}, func(core7.Record) bool { return true }, (func(core7.Record) bool)(nil), []core7test.Option{9},
 		president.Record{}, president.Record{Rules: president.Default(3)}, func(president.Record) bool { return true }, (func(president.Record) bool)(nil), []presidenttest.Option{9},
 
 		cards.ParseCard, func(string) (cards.Card, error) { return 200, nil }, cards.Card.String, (func(string) (int, error))(nil),
@@ -209,7 +209,7 @@ func anything(t *testing.T) []any {
 
 // No exported function of the module panics, whatever it is given, and none is forgotten here.
 func TestNothingPanics(t *testing.T) {
-	odd, found := anything(t), 0
+	odd, found := edgeCaseArguments(t), 0
 	err := filepath.WalkDir("../..", func(path string, entry fs.DirEntry, err error) error {
 		name := filepath.ToSlash(strings.TrimPrefix(path, filepath.Join("..", "..")+string(filepath.Separator)))
 		switch _, module := os.Stat(filepath.Join(path, "go.mod")); {
@@ -236,7 +236,7 @@ func TestNothingPanics(t *testing.T) {
 					gametest.Calls(t, odd, reflect.Zero(reflect.PointerTo(kind)).Interface())
 				}
 			}
-			require.ElementsMatch(t, p.left, gametest.Uncalled(t, path, p.values...), "%s: add new exports to the packages map in this file", name)
+			require.ElementsMatch(t, p.uncalled, gametest.Uncalled(t, path, p.values...), "%s: add new exports to the packages map in this file", name)
 		}
 		return nil
 	})

@@ -69,16 +69,16 @@ func Clauses(t T, folder, prefix string, last int, bare ...string) {
 		if clause == fmt.Sprint(prefix, next) {
 			next++
 		}
-		free := slices.Contains(bare, clause)
+		exempt := slices.Contains(bare, clause)
 		text, known := functions[function]
 		switch {
 		case clause != fmt.Sprint(prefix, next-1):
 			t.Fatalf("%s is out of order: expected %s%d", clause, prefix, next)
-		case function == "-" && !free:
+		case function == "-" && !exempt:
 			t.Fatalf("%s has no function", clause)
 		case function != "-" && (!known || !regexp.MustCompile(`\b`+clause+`\b`).MatchString(text)):
 			t.Fatalf("function %s does not exist or does not mention %s", function, clause)
-		case (test != "-" || !free) && (!tests[test] || !strings.HasPrefix(test, "Test"+clause+"_")):
+		case (test != "-" || !exempt) && (!tests[test] || !strings.HasPrefix(test, "Test"+clause+"_")):
 			t.Fatalf("test %s does not exist or is not named after %s", test, clause)
 		}
 	}

@@ -26,9 +26,9 @@ func TestClauses_Formats(t *testing.T) {
 		} {
 			require.NoError(t, os.WriteFile(filepath.Join(dir, file), []byte(text), 0o600))
 		}
-		var v verdict
+		var v recordingT
 		gametest.Clauses(&v, dir, "G", 1)
-		require.Equal(t, c.failure == "", v.fault == "", "%s: %s", name, v.fault)
-		require.Contains(t, v.fault, c.failure, name)
+		require.Equal(t, c.failure == "", v.failure == "", "%s: %s", name, v.failure)
+		require.Contains(t, v.failure, c.failure, name)
 	}
 }

@@ -79,7 +79,7 @@ type (
 		Before     *positionJSON              `json:"before,omitempty"`
 		Asked      *cards.Seat                `json:"asked,omitempty"`
 		Action     json.RawMessage            `json:"action,omitempty"`
-		Unreadable *faultJSON                 `json:"unreadable,omitempty"`
+		Unreadable *parseErrorJSON            `json:"unreadable,omitempty"`
 		Refused    *Refusal                   `json:"refused,omitempty"`
 		Seen       map[string]json.RawMessage `json:"seen,omitempty"`
 		After      *positionJSON              `json:"after,omitempty"`
@@ -91,7 +91,7 @@ type (
 		Views    map[string]json.RawMessage   `json:"views,omitempty"`
 		Result   json.RawMessage              `json:"result,omitempty"`
 	}
-	faultJSON struct {
+	parseErrorJSON struct {
 		Code   cards.Code `json:"code"`
 		Offset int        `json:"offset"`
 	}
@@ -111,29 +111,29 @@ func (c *Conformance[S, V, A, E, O]) Cases(
 	for _, file := range files {
 		var list []json.RawMessage
 		for _, from := range file.Cases {
-			made := c.work(t, from.document(t), from.Whole)
-			if made.Refused != nil {
-				refused[made.Clauses[0]]++
-				codes[made.Refused.Code] = true
+			vector := c.compute(t, from.document(t), from.Whole)
+			if vector.Refused != nil {
+				refused[vector.Clauses[0]]++
+				codes[vector.Refused.Code] = true
 			}
-			if code := codeOf(made.Refused); names[made.Name] || code != from.Code {
-				t.Fatalf("%s: duplicate case name or wrong code: got %q, want %q", made.Name, code, from.Code)
+			if code := codeOf(vector.Refused); names[vector.Name] || code != from.Code {
+				t.Fatalf("%s: duplicate case name or wrong code: got %q, want %q", vector.Name, code, from.Code)
 			}
-			names[made.Name] = true
-			count[made.Clauses[0]]++
-			raw := compact(t, made)
-			var alone caseJSON
-			strict(t, raw, &alone)
-			if again := compact(t, c.work(t, alone, alone.Before.long(c.Long))); string(again) != string(raw) {
-				t.Fatalf("%s: recomputed from its JSON, got\n%s\nwant\n%s", made.Name, again, raw)
+			names[vector.Name] = true
+			count[vector.Clauses[0]]++
+			raw := compact(t, vector)
+			var decoded caseJSON
+			decodeStrict(t, raw, &decoded)
+			if again := compact(t, c.compute(t, decoded, decoded.Before.long(c.Long))); string(again) != string(raw) {
+				t.Fatalf("%s: recomputed from its JSON, got\n%s\nwant\n%s", vector.Name, again, raw)
 			}
 			list = append(list, raw)
 		}
 		documents[file.Name] = c.Document(t, "cases", list, 3)
 	}
-	can := map[string]bool{}
+	refusable := map[string]bool{}
 	for _, why := range reasons {
-		can[why.Clause] = true
+		refusable[why.Clause] = true
 		if !codes[why.Code] && why.Clause != "-" {
 			t.Fatalf("no case is refused with %s", why.Code)
 		}
@@ -142,7 +142,7 @@ func (c *Conformance[S, V, A, E, O]) Cases(
 	for n := 1; n <= last; n++ {
 		clause := prefix + strconv.Itoa(n)
 		fmt.Fprintf(&out, "%-4s %3d cases, %3d of them refusals\n", clause, count[clause], refused[clause])
-		if count[clause] < 3 || can[clause] && refused[clause] == 0 {
+		if count[clause] < 3 || refusable[clause] && refused[clause] == 0 {
 			t.Fatalf("%s has %d cases, %d of them refusals; want at least 3, with a refusal if the clause has one", clause, count[clause], refused[clause])
 		}
 	}
@@ -169,61 +169,61 @@ func (panicking) Fatalf(format string, args ...any) { panic(fmt.Sprintf(format, 
 // document encodes the inputs of a case.
 func (from Case[A]) document(t T) caseJSON {
 	clauses := strings.Fields(from.Clauses)
-	made := caseJSON{Name: clauses[0] + "/" + from.Name, Clauses: clauses, Why: from.Why, Rules: compact(t, from.Rules)}
+	vector := caseJSON{Name: clauses[0] + "/" + from.Name, Clauses: clauses, Why: from.Why, Rules: compact(t, from.Rules)}
 	if from.Asked != "" {
-		strict(t, []byte(from.Asked), &made.Asked)
+		decodeStrict(t, []byte(from.Asked), &vector.Asked)
 	}
 	if from.Action != nil {
-		made.Setup, made.Action = []json.RawMessage{}, compact(t, from.Action)
+		vector.Setup, vector.Action = []json.RawMessage{}, compact(t, from.Action)
 		for _, a := range from.Setup {
-			made.Setup = append(made.Setup, compact(t, a))
+			vector.Setup = append(vector.Setup, compact(t, a))
 		}
 	}
-	return made
+	return vector
 }
 
-// work computes a case's results with the engine and the model, from its rules, setup and action.
-func (c *Conformance[S, V, A, E, O]) work(t T, of caseJSON, whole bool) caseJSON {
+// compute computes a case's results with the engine and the model, from its rules, setup and action.
+func (c *Conformance[S, V, A, E, O]) compute(t T, vector caseJSON, whole bool) caseJSON {
 	t.Helper()
-	s, players, unreadable, err := c.Start(of.Rules)
-	if of.Action == nil {
-		of.Unreadable, of.Refused = faultOf(unreadable), c.refusal(err)
-		return of
+	s, players, unreadable, err := c.Start(vector.Rules)
+	if vector.Action == nil {
+		vector.Unreadable, vector.Refused = parseErrorOf(unreadable), c.refusal(err)
+		return vector
 	}
 	if err != nil {
-		t.Fatalf("%s: %v", of.Name, err)
+		t.Fatalf("%s: %v", vector.Name, err)
 	}
 	model := c.Game.Model(s)
-	for _, raw := range of.Setup {
+	for _, raw := range vector.Setup {
 		a, _ := c.Action(raw)
 		if s, err = s.Next(a); err != nil || !model.Apply(a) {
-			t.Fatalf("%s: %s is refused by the State or the model (State error: %v)", of.Name, raw, err)
+			t.Fatalf("%s: %s is refused by the State or the model (State error: %v)", vector.Name, raw, err)
 		}
 	}
-	a, unreadable := c.Action(of.Action)
-	of.Unreadable = faultOf(unreadable)
-	of.Before = c.position(t, s, players, model, whole, of.Asked != nil)
-	maps.DeleteFunc(of.Before.Legal, func(key string, _ []json.RawMessage) bool { return key != keyOf(a.By()) })
-	if of.Asked != nil {
-		err := s.View(*of.Asked).Check(a)
-		if of.Refused = c.refusal(err); (err == nil) != (a.By() == *of.Asked && model.Apply(a)) {
-			t.Fatalf("%s: the model differs", of.Name)
+	a, unreadable := c.Action(vector.Action)
+	vector.Unreadable = parseErrorOf(unreadable)
+	vector.Before = c.position(t, s, players, model, whole, vector.Asked != nil)
+	maps.DeleteFunc(vector.Before.Legal, func(key string, _ []json.RawMessage) bool { return key != keyOf(a.By()) })
+	if vector.Asked != nil {
+		err := s.View(*vector.Asked).Check(a)
+		if vector.Refused = c.refusal(err); (err == nil) != (a.By() == *vector.Asked && model.Apply(a)) {
+			t.Fatalf("%s: the model differs", vector.Name)
 		}
-		return of
+		return vector
 	}
 	next, events, err := s.Apply(a)
-	if of.Refused = c.refusal(err); (err == nil) != model.Apply(a) {
-		t.Fatalf("%s: the model differs from %v", of.Name, err)
+	if vector.Refused = c.refusal(err); (err == nil) != model.Apply(a) {
+		t.Fatalf("%s: the model differs from %v", vector.Name, err)
 	}
-	if of.After = c.position(t, next, players, model, whole, true); err != nil { // compared with the model, too
-		of.After = nil
-		return of
+	if vector.After = c.position(t, next, players, model, whole, true); err != nil { // compared with the model, too
+		vector.After = nil
+		return vector
 	}
-	of.Seen = map[string]json.RawMessage{}
+	vector.Seen = map[string]json.RawMessage{}
 	for _, viewer := range (Match[S, A]{Players: players}).Viewers() {
-		of.Seen[keyOf(viewer)] = sent(t, observed(events, viewer))
+		vector.Seen[keyOf(viewer)] = compactWithoutNull(t, observed(events, viewer))
 	}
-	return of
+	return vector
 }
 
 // position encodes a position, after checking it against the model.
@@ -249,7 +249,7 @@ func (c *Conformance[S, V, A, E, O]) position(t T, s S, players int, model Model
 			continue
 		}
 		if views {
-			p.Views[keyOf(viewer)] = sent(t, v)
+			p.Views[keyOf(viewer)] = compactWithoutNull(t, v)
 		}
 		if s.Pending().Has(viewer) {
 			p.Legal[keyOf(viewer)] = []json.RawMessage{}
@@ -259,7 +259,7 @@ func (c *Conformance[S, V, A, E, O]) position(t T, s S, players int, model Model
 		}
 	}
 	if result := c.Result(s); result != nil {
-		p.Result = sent(t, result)
+		p.Result = compactWithoutNull(t, result)
 	}
 	return p
 }
@@ -291,12 +291,12 @@ func codeOf(r *Refusal) string {
 	return r.Code
 }
 
-func faultOf(err error) *faultJSON {
-	var fault *cards.ParseError
-	if !errors.As(err, &fault) {
+func parseErrorOf(err error) *parseErrorJSON {
+	var parseErr *cards.ParseError
+	if !errors.As(err, &parseErr) {
 		return nil
 	}
-	return &faultJSON{fault.Code, fault.Offset}
+	return &parseErrorJSON{parseErr.Code, parseErr.Offset}
 }
 
 // keyOf formats a seat as a field name.
@@ -316,9 +316,9 @@ func (c *Conformance[S, V, A, E, O]) Document(t T, list string, items any, depth
 func (c *Conformance[S, V, A, E, O]) Readme(t T, folder string, reasons []Refusal, words ...string) {
 	t.Helper()
 	readme, err := os.ReadFile(folder + "README.md")
-	files, wrong := os.ReadDir(folder)
-	if err != nil || wrong != nil {
-		t.Fatalf("%v, %v", err, wrong)
+	files, dirErr := os.ReadDir(folder)
+	if err != nil || dirErr != nil {
+		t.Fatalf("%v, %v", err, dirErr)
 	}
 	for _, file := range files {
 		words = append(words, file.Name())

@@ -82,11 +82,11 @@ func checkLoading[R storedRecord[S, V, A, E, O, T], S notated[S, V, A, E], V gam
 		t.Run(v.Name, func(t *testing.T) {
 			record, err := decodeRecord(v, parse)
 			if err != nil {
-				var fault *cards.ParseError
-				require.ErrorAs(t, err, &fault)
-				require.Equal(t, v.want, fault.Code, err)
-				if v.Fault.Code = fault.Code; v.Format != "binary" {
-					v.Fault.Offset = &fault.Offset
+				var parseErr *cards.ParseError
+				require.ErrorAs(t, err, &parseErr)
+				require.Equal(t, v.want, parseErr.Code, err)
+				if v.Fault.Code = parseErr.Code; v.Format != "binary" {
+					v.Fault.Offset = &parseErr.Offset
 				}
 				return
 			}

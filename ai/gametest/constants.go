@@ -28,7 +28,7 @@ func Constants(t T, folder string) string {
 			files = append(files, all[name])
 		}
 	}
-	config := types.Config{IgnoreFuncBodies: true, Importer: nothing{}, Error: func(error) {}} // constants need no imports
+	config := types.Config{IgnoreFuncBodies: true, Importer: noImporter{}, Error: func(error) {}} // constants need no imports
 	pkg, _ := config.Check("", set, files, nil)
 	var out strings.Builder
 	for _, name := range pkg.Scope().Names() {
@@ -39,7 +39,7 @@ func Constants(t T, folder string) string {
 	return out.String()
 }
 
-// nothing is an importer that loads no packages.
-type nothing struct{}
+// noImporter is an importer that loads no packages.
+type noImporter struct{}
 
-func (nothing) Import(path string) (*types.Package, error) { return nil, errors.New(path) }
+func (noImporter) Import(path string) (*types.Package, error) { return nil, errors.New(path) }

@@ -83,15 +83,15 @@ func (d Differential[S, A]) Check(m Match[S, A]) error {
 	return last.diff
 }
 
-// verdict is the result of playing a match on the other engine.
-type verdict struct {
+// playResult is the result of playing a match on the other engine.
+type playResult struct {
 	checks, applied int
 	diff            *Difference
 	kind            string // distinguishes differences, so that minimizing does not drift to another bug
 	legality        bool
 }
 
-func (d Differential[S, A]) play(m Match[S, A]) (v verdict) {
+func (d Differential[S, A]) play(m Match[S, A]) (v playResult) {
 	var applying *A
 	defer func() {
 		if p := recover(); p != nil {
@@ -104,7 +104,7 @@ func (d Differential[S, A]) play(m Match[S, A]) (v verdict) {
 	}()
 	apply, outputs := d.Start(m.Start)
 	if apply == nil {
-		return verdict{checks: -1}
+		return playResult{checks: -1}
 	}
 	try := func(s S, a A, legal bool) bool {
 		v.checks, applying = v.checks+1, &a
@@ -149,7 +149,7 @@ func panicSite() string {
 }
 
 // agree reports whether an output is right, and otherwise describes it in v.
-func (d Differential[S, A]) agree(s S, o Output, v *verdict) bool {
+func (d Differential[S, A]) agree(s S, o Output, v *playResult) bool {
 	problem, clause := "", o.Clause
 	if want, actions := o.Want.([]A); !actions {
 		if o.Got == o.Want {

@@ -83,8 +83,8 @@ func Example() {
 // positionText formats a position.
 func positionText(s state) string { return fmt.Sprintf("%+v", s) }
 
-// draw generates a possibly unfinished match. It picks indices into the legal actions, so that a failing match shrinks.
-func draw(pick func(n int) int) gametest.Match[state, action] {
+// drawMatch generates a possibly unfinished match. It picks indices into the legal actions, so that a failing match shrinks.
+func drawMatch(pick func(n int) int) gametest.Match[state, action] {
 	m := gametest.Match[state, action]{Start: goofspiel.New(), Players: 2}
 	s := m.Start
 	for range pick(9) {
@@ -115,7 +115,7 @@ func TestGoofspiel(t *testing.T) {
 	}
 	rapid.Check(t, func(t *rapid.T) {
 		pick := func(n int) int { return rapid.IntRange(0, n-1).Draw(t, "pick") }
-		m := draw(pick)
+		m := drawMatch(pick)
 		all.Play(t, m)
 		if n := len(m.Actions); n%2 == 1 { // one bid is hidden: replace it
 			other := m

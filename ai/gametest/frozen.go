@@ -14,8 +14,8 @@ func Frozen(t T, file, text string, update, breaking bool) {
 	t.Helper()
 	data, err := os.ReadFile(file)
 	old := string(data)
-	switch grown := grows(strings.Split(old, "\n"), strings.Split(text, "\n")); {
-	case err != nil && !breaking, old != text && !grown && !breaking:
+	switch compatible := extends(strings.Split(old, "\n"), strings.Split(text, "\n")); {
+	case err != nil && !breaking, old != text && !compatible && !breaking:
 		t.Fatalf("%s changed incompatibly: this BREAKS stored records, positions or documents, or code that compares codes, names "+
 			"and numbers.\nRevert the change, or give it a new version: of the text or JSON format if old data no longer parses "+
 			"the same way, otherwise of the module. Then run with -break-compat to rewrite the file.\n%s", file, difference(old, text))
@@ -28,8 +28,8 @@ func Frozen(t T, file, text string, update, breaking bool) {
 	}
 }
 
-// grows reports whether now contains a compatible line for each old one, in order.
-func grows(old, now []string) bool {
+// extends reports whether now contains a compatible line for each old one, in order.
+func extends(old, now []string) bool {
 	for _, line := range now {
 		if len(old) > 0 && Holds(old[0], line) {
 			old = old[1:]

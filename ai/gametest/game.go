@@ -57,8 +57,8 @@ func (m Match[S, A]) Viewers() []cards.Seat {
 	return append(list, cards.Spectator)
 }
 
-// strangers are seat numbers that no player can have.
-var strangers = [...]cards.Seat{cards.Chance, cards.Nobody, cards.MaxSeat + 1, 127, -128}
+// nonPlayers are seat numbers that no player can have.
+var nonPlayers = [...]cards.Seat{cards.Chance, cards.Nobody, cards.MaxSeat + 1, 127, -128}
 
 // Play replays a match and asserts at every position that:
 //   - Apply and Next agree
@@ -77,8 +77,8 @@ func (g Game[S, V, A, E, O]) Play(t T, m Match[S, A]) {
 	}
 	s := m.Start
 	for i := 0; ; i++ {
-		if fault := g.position(s, m.Players, model); fault != "" {
-			t.Fatalf("after %d actions, at %s: %s", i, g.Notation(s), fault)
+		if problem := g.position(s, m.Players, model); problem != "" {
+			t.Fatalf("after %d actions, at %s: %s", i, g.Notation(s), problem)
 			return
 		}
 		if i == len(m.Actions) {
@@ -121,12 +121,12 @@ func (g Game[S, V, A, E, O]) position(s S, players int, model Model[A]) string {
 				return fmt.Sprintf("%v is listed twice, or not an action of seat %v", a, seat)
 			}
 			legal[a] = true
-			if fault := g.try(s, a, players, true); fault != "" {
-				return fault
+			if problem := g.try(s, a, players, true); problem != "" {
+				return problem
 			}
 		}
 	}
-	for _, seat := range strangers {
+	for _, seat := range nonPlayers {
 		if view := s.View(seat); view.Seat() != cards.Spectator || len(view.AppendLegal(nil)) > 0 {
 			return fmt.Sprintf("View(%d) must be the spectator's view", seat)
 		}
@@ -136,8 +136,8 @@ func (g Game[S, V, A, E, O]) position(s S, players int, model Model[A]) string {
 			if a.By() == cards.Chance {
 				continue // too many to be listed
 			}
-			if fault := g.try(s, a, players, legal[a]); fault != "" {
-				return fault
+			if problem := g.try(s, a, players, legal[a]); problem != "" {
+				return problem
 			}
 		}
 	}
@@ -147,11 +147,11 @@ func (g Game[S, V, A, E, O]) position(s S, players int, model Model[A]) string {
 // try checks the results of attempting an action. It describes the first problem, or returns "".
 func (g Game[S, V, A, E, O]) try(s S, a A, players int, legal bool) string {
 	next, events, err := s.Apply(a)
-	same, bare := s.Next(a)
+	fromNext, nextErr := s.Next(a)
 	switch {
-	case (err == nil) != legal || (bare == nil) != legal:
-		return fmt.Sprintf("%v: listed as legal: %v, but Apply returned %v and Next returned %v", a, legal, err, bare)
-	case !reflect.DeepEqual(next, same):
+	case (err == nil) != legal || (nextErr == nil) != legal:
+		return fmt.Sprintf("%v: listed as legal: %v, but Apply returned %v and Next returned %v", a, legal, err, nextErr)
+	case !reflect.DeepEqual(next, fromNext):
 		return fmt.Sprintf("%v: Apply and Next lead to different states", a)
 	case !legal && (len(events) > 0 || !reflect.DeepEqual(next, s)):
 		return fmt.Sprintf("%v is refused but changes the state or produces events", a)

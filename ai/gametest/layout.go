@@ -27,9 +27,9 @@ func compact(t T, x any) json.RawMessage {
 	return json.RawMessage(text)
 }
 
-// sent is like compact for a document sent to a seat, which must not contain null: empty lists are [] and absent fields
+// compactWithoutNull is like compact for a document sent to a seat, which must not contain null: empty lists are [] and absent fields
 // are omitted.
-func sent(t T, x any) json.RawMessage {
+func compactWithoutNull(t T, x any) json.RawMessage {
 	t.Helper()
 	raw := compact(t, x)
 	if null.Match(raw) {
@@ -40,8 +40,8 @@ func sent(t T, x any) json.RawMessage {
 
 var null = regexp.MustCompile(`[:,\[]null[,\]}]`)
 
-// strict decodes JSON and rejects unknown fields.
-func strict(t T, data []byte, into any) {
+// decodeStrict decodes JSON and rejects unknown fields.
+func decodeStrict(t T, data []byte, into any) {
 	t.Helper()
 	dec := json.NewDecoder(bytes.NewReader(data))
 	dec.DisallowUnknownFields()

@@ -51,7 +51,7 @@ func (c *Conformance[S, V, A, E, O]) Matches(t T, list []Recorded) string {
 func (c *Conformance[S, V, A, E, O]) match(t T, from Recorded) matchJSON {
 	t.Helper()
 	m := matchJSON{Name: from.Name, Clauses: strings.Fields(from.Clauses), Why: from.Why, Record: compact(t, from.Record)}
-	text, told := c.Record(m.Record)
+	text, transcript := c.Record(m.Record)
 	m.Text = text
 	var record struct {
 		Rules   json.RawMessage
@@ -84,7 +84,7 @@ func (c *Conformance[S, V, A, E, O]) match(t T, from Recorded) matchJSON {
 	}
 	m.Transcripts = map[string]json.RawMessage{}
 	for _, viewer := range (Match[S, A]{Players: players}).Viewers() {
-		m.Transcripts[keyOf(viewer)] = sent(t, told(len(m.Steps)-1, viewer))
+		m.Transcripts[keyOf(viewer)] = compactWithoutNull(t, transcript(len(m.Steps)-1, viewer))
 	}
 	return m
 }

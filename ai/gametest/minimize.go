@@ -19,7 +19,7 @@ func Minimize[S interface{ Next(A) (S, error) }, A any](
 ) Match[S, A] {
 	budget, improved := minimizeBudget, true
 	try := func(c Match[S, A]) bool {
-		if _, legal := after(c.Start, c.Actions); budget < 0 || !legal {
+		if _, legal := stateAfter(c.Start, c.Actions); budget < 0 || !legal {
 			return false
 		}
 		if budget -= 1 + len(c.Actions); !fails(c) {
@@ -34,7 +34,7 @@ func Minimize[S interface{ Next(A) (S, error) }, A any](
 		sort.Search(len(whole.Actions), func(n int) bool { return try(Match[S, A]{whole.Start, whole.Players, whole.Actions[:n:n]}) })
 		for kept := 0; !keepStart && kept < len(m.Actions); kept = max(kept+1, kept*3/2) {
 			cut := len(m.Actions) - kept
-			if start, legal := after(m.Start, m.Actions[:cut]); legal && try(Match[S, A]{start, m.Players, m.Actions[cut:]}) {
+			if start, legal := stateAfter(m.Start, m.Actions[:cut]); legal && try(Match[S, A]{start, m.Players, m.Actions[cut:]}) {
 				break
 			}
 		}
@@ -50,8 +50,8 @@ func Minimize[S interface{ Next(A) (S, error) }, A any](
 	return m
 }
 
-// after returns the state after some actions, and reports whether they are legal.
-func after[S interface{ Next(A) (S, error) }, A any](s S, actions []A) (S, bool) {
+// stateAfter returns the state after some actions, and reports whether they are legal.
+func stateAfter[S interface{ Next(A) (S, error) }, A any](s S, actions []A) (S, bool) {
 	for _, a := range actions {
 		var err error
 		if s, err = s.Next(a); err != nil {

@@ -23,7 +23,7 @@ type Readers map[string]func(input string) (written string, err error)
 func Text[X any](parse func(string) (X, error), write func(X) string) func(string) (string, error) {
 	return func(text string) (string, error) {
 		x, err := parse(text)
-		return write(x), nothingBeside(err, x)
+		return write(x), checkZeroOnError(err, x)
 	}
 }
 
@@ -34,13 +34,13 @@ func Document[X any, P interface {
 }](text string) (string, error) {
 	var x X
 	if err := P(&x).UnmarshalJSON([]byte(text)); err != nil {
-		return "", nothingBeside(err, x)
+		return "", checkZeroOnError(err, x)
 	}
 	return encode(x)
 }
 
-// nothingBeside wraps err if a parser returned a non-zero value with it.
-func nothingBeside(err error, x any) error {
+// checkZeroOnError wraps err if a parser returned a non-zero value with it.
+func checkZeroOnError(err error, x any) error {
 	if err != nil && !reflect.ValueOf(x).IsZero() {
 		return fmt.Errorf("parser returned non-zero value %v with error %w", x, err)
 	}
@@ -54,8 +54,8 @@ func (r Readers) Try(t T, name, input string) bool {
 	t.Helper()
 	written, err := r[name](input)
 	if err != nil {
-		fault, ok := err.(*cards.ParseError)
-		if !ok || fault.Code == "" || fault.Msg == "" || len(fault.Msg) > 150 || fault.Offset < 0 || fault.Offset > len(input) {
+		parseErr, ok := err.(*cards.ParseError)
+		if !ok || parseErr.Code == "" || parseErr.Msg == "" || len(parseErr.Msg) > 150 || parseErr.Offset < 0 || parseErr.Offset > len(input) {
 			t.Fatalf("%s %.300q: got %#v, want a *cards.ParseError with a code, a valid offset and a message of 1 to 150 bytes", name, input, err)
 		}
 		return false
@@ -86,9 +86,9 @@ func (r Readers) Untidy(t T, name, good string) {
 	for _, end := range []string{"\r\n", "\r", " \n", "\n\n", "\n\t"} {
 		list = append(list, strings.ReplaceAll(good, "\n", end))
 	}
-	for _, blank := range []string{"  ", "\t", "\n", "\r\n ", "\u00a0"} {
+	for _, space := range []string{"  ", "\t", "\n", "\r\n ", "\u00a0"} {
 		if !strings.Contains(good, `"`) { // whitespace inside quotes is significant
-			list = append(list, strings.ReplaceAll(good, " ", blank))
+			list = append(list, strings.ReplaceAll(good, " ", space))
 		}
 	}
 	r.Same(t, name, list...)
@@ -99,8 +99,8 @@ func (r Readers) Untidy(t T, name, good string) {
 func (r Readers) Refused(t T, name, marked string, code cards.Code) {
 	t.Helper()
 	before, after, ok := strings.Cut(marked, "^")
-	var fault *cards.ParseError
-	if _, err := r[name](before + after); !ok || !errors.As(err, &fault) || fault.Code != code || fault.Offset != len(before) {
+	var parseErr *cards.ParseError
+	if _, err := r[name](before + after); !ok || !errors.As(err, &parseErr) || parseErr.Code != code || parseErr.Offset != len(before) {
 		t.Fatalf("%s %s: want %s at the mark, got %v", name, marked, code, err)
 	}
 	r.Try(t, name, before+after)

@@ -16,14 +16,14 @@ type Reading struct {
 }
 
 type readingJSON struct {
-	Name    string     `json:"name"`
-	Clauses []string   `json:"clauses"`
-	Why     string     `json:"why"`
-	Read    string     `json:"read"`
-	Form    string     `json:"form"`
-	Input   string     `json:"input"`
-	Fault   *faultJSON `json:"fault,omitempty"`
-	Written *string    `json:"written,omitempty"`
+	Name    string          `json:"name"`
+	Clauses []string        `json:"clauses"`
+	Why     string          `json:"why"`
+	Read    string          `json:"read"`
+	Form    string          `json:"form"`
+	Input   string          `json:"input"`
+	Fault   *parseErrorJSON `json:"fault,omitempty"`
+	Written *string         `json:"written,omitempty"`
 }
 
 // Readings returns the vector file of valid and invalid parser inputs. It
@@ -37,7 +37,7 @@ func (c *Conformance[S, V, A, E, O]) Readings(t T, list []Reading, readers Reade
 			Name: from.Name, Clauses: strings.Fields(from.Clauses), Why: from.Why, Read: from.Read, Form: from.Form, Input: from.Input,
 		}
 		written, err := readers[r.Form+" "+r.Read](r.Input)
-		if r.Fault = faultOf(err); r.Fault != nil {
+		if r.Fault = parseErrorOf(err); r.Fault != nil {
 			found[r.Fault.Code] = true
 		} else {
 			r.Written = &written

@@ -26,22 +26,22 @@ func Released[R interface {
 ) {
 	t.Helper()
 	files, _ := filepath.Glob(pattern)
-	for _, told := range files {
-		data, err := os.ReadFile(told)
-		records, _ := filepath.Glob(strings.TrimSuffix(told, filepath.Ext(told)) + ".*")
+	for _, snapshot := range files {
+		data, err := os.ReadFile(snapshot)
+		records, _ := filepath.Glob(strings.TrimSuffix(snapshot, filepath.Ext(snapshot)) + ".*")
 		if err != nil || len(records) < 2 {
-			t.Fatalf("%s is unreadable or has no matching record: %v", told, err)
+			t.Fatalf("%s is unreadable or has no matching record: %v", snapshot, err)
 		}
 		position, documents, _ := strings.Cut(strings.TrimSuffix(string(data), "\n"), "\n")
 		state, err := parseState(position)
 		if err != nil {
-			t.Fatalf("%s: cannot parse the position: %v", told, err)
+			t.Fatalf("%s: cannot parse the position: %v", snapshot, err)
 		}
 		for _, file := range records {
-			if file == told {
+			if file == snapshot {
 				continue
 			}
-			record, err := stored(file, parseRecord)
+			record, err := loadRecord(file, parseRecord)
 			if err != nil {
 				t.Fatalf("cannot load %s: %v", file, err)
 			}
@@ -54,8 +54,8 @@ func Released[R interface {
 			for seat := cards.Spectator; int(seat) < host.Players(); seat++ {
 				now = append(now, host.View(seat))
 			}
-			same(t, file, strings.Split(documents, "\n"), now)
-			goOn(t, file, host)
+			checkDocuments(t, file, strings.Split(documents, "\n"), now)
+			checkResumable(t, file, host)
 		}
 	}
 	if len(files) == 0 {
@@ -63,8 +63,8 @@ func Released[R interface {
 	}
 }
 
-// stored loads a record from a text, JSON or binary file.
-func stored[R any](file string, parse func(string) (R, error)) (record R, err error) {
+// loadRecord loads a record from a text, JSON or binary file.
+func loadRecord[R any](file string, parse func(string) (R, error)) (record R, err error) {
 	data, err := os.ReadFile(file)
 	binary, hasBinary := any(&record).(encoding.BinaryUnmarshaler)
 	switch {
@@ -79,8 +79,8 @@ func stored[R any](file string, parse func(string) (R, error)) (record R, err er
 	return record, err
 }
 
-// same asserts that each JSON document decodes to the corresponding value.
-func same(t T, file string, documents []string, values []any) {
+// checkDocuments asserts that each JSON document decodes to the corresponding value.
+func checkDocuments(t T, file string, documents []string, values []any) {
 	t.Helper()
 	if len(documents) != len(values) {
 		t.Fatalf("the snapshot of %s has %d documents, want %d", file, len(documents), len(values))
@@ -95,8 +95,8 @@ func same(t T, file string, documents []string, values []any) {
 	}
 }
 
-// goOn asserts that each pending seat can submit its first legal action. The chance seat lists none and is skipped.
-func goOn[S game.State[S, V, A, E], V game.View[A], A game.Action, E game.Event[O], O any](
+// checkResumable asserts that each pending seat can submit its first legal action. The chance seat lists none and is skipped.
+func checkResumable[S game.State[S, V, A, E], V game.View[A], A game.Action, E game.Event[O], O any](
 	t T, file string, host *game.Host[S, V, A, E, O],
 ) {
 	t.Helper()

@@ -10,7 +10,7 @@ import (
 
 // value locates a JSON value: the offsets of its field name (or -1), its start,
 // its end and its container's end.
-type value struct{ name, start, end, around int }
+type value struct{ name, start, end, containerEnd int }
 
 // valuesIn lists the next value of a document and all values nested in it.
 func valuesIn(dec *json.Decoder, text string, name int) []value {
@@ -34,15 +34,15 @@ func valuesIn(dec *json.Decoder, text string, name int) []value {
 	}
 	own.end = int(dec.InputOffset())
 	for i := range inner {
-		if inner[i].around == 0 {
-			inner[i].around = own.end
+		if inner[i].containerEnd == 0 {
+			inner[i].containerEnd = own.end
 		}
 	}
 	return append(inner, own)
 }
 
-// leftOut returns the document without the field v.
-func (v value) leftOut(text string) string {
+// removedFrom returns the document without the field v.
+func (v value) removedFrom(text string) string {
 	before, after := strings.TrimRight(text[:v.name], " \n"), strings.TrimLeft(text[v.end:], " \n")
 	if rest, ok := strings.CutPrefix(after, ","); ok {
 		return before + rest
@@ -57,37 +57,37 @@ func (v value) leftOut(text string) string {
 // field.
 func (r Readers) Strict(t T, name, good string) {
 	t.Helper()
-	for _, v := range r.broken(t, name, good) {
+	for _, v := range r.injectErrors(t, name, good) {
 		if kindOf(good[v.start]) == '0' {
 			before, after := good[:v.start]+"^"+good[v.start:v.end], good[v.end:]
 			r.Refused(t, name, before+".5"+after, cards.CodeRange)
-			r.same(t, name, before+".0"+after, cards.CodeRange, good)
+			r.rejectedOrSame(t, name, before+".0"+after, cards.CodeRange, good)
 		}
 		if v.name >= 0 {
-			before, member, rest := good[:v.name], good[v.name:], good[v.start:]
-			r.Refused(t, name, before+`^"?":0,`+member, cards.CodeMember)
+			before, field, rest := good[:v.name], good[v.name:], good[v.start:]
+			r.Refused(t, name, before+`^"?":0,`+field, cards.CodeMember)
 			r.Refused(t, name, before+"^"+strings.ToUpper(good[v.name:v.start])+rest, cards.CodeMember)
-			if other := `"?` + member[1:]; r.Try(t, name, v.leftOut(good)) {
+			if other := `"?` + field[1:]; r.Try(t, name, v.removedFrom(good)) {
 				r.Refused(t, name, before+"^"+other, cards.CodeMember)
 			} else {
-				r.Refused(t, name, before+other[:v.around-v.name+1]+"^"+good[v.around:], cards.CodeMissing)
+				r.Refused(t, name, before+other[:v.containerEnd-v.name+1]+"^"+good[v.containerEnd:], cards.CodeMissing)
 			}
 		}
 	}
 }
 
-// same asserts that an input, marked as for [Readers.Refused], is either rejected at the mark with code or equivalent
+// rejectedOrSame asserts that an input, marked as for [Readers.Refused], is either rejected at the mark with code or equivalent
 // to other: encoded identically, or rejected with the same code.
-func (r Readers) same(t T, name, marked string, code cards.Code, other string) {
+func (r Readers) rejectedOrSame(t T, name, marked string, code cards.Code, other string) {
 	t.Helper()
 	before, after, _ := strings.Cut(marked, "^")
-	var fault, otherwise *cards.ParseError
+	var parseErr, otherParseErr *cards.ParseError
 	written, err := r[name](before + after)
-	if errors.As(err, &fault) && fault.Code == code && fault.Offset == len(before) {
+	if errors.As(err, &parseErr) && parseErr.Code == code && parseErr.Offset == len(before) {
 		return
 	}
-	want, wrong := r[name](other)
-	if errors.As(wrong, &otherwise); written != want || (err == nil) != (wrong == nil) || err != nil && fault.Code != otherwise.Code {
+	want, otherErr := r[name](other)
+	if errors.As(otherErr, &otherParseErr); written != want || (err == nil) != (otherErr == nil) || err != nil && parseErr.Code != otherParseErr.Code {
 		t.Fatalf("%s %s: want %s at the mark or the same as for %s, got %s, %v", name, marked, code, other, written, err)
 	}
 }
@@ -98,13 +98,13 @@ func (r Readers) same(t T, name, marked string, code cards.Code, other string) {
 // be accepted; null for an omitted field may be.
 func (r Readers) Sent(t T, name, good string, flaws Flaws) {
 	t.Helper()
-	r.broken(t, name, good)
+	r.injectErrors(t, name, good)
 	r.Flaws(t, name, good, flaws)
 	r.Flaws(t, name, `{"unknown":{"a":null},"Type":[],`+good[1:], nil)
 }
 
-// broken injects the errors that every parser must reject, and returns all values of the document.
-func (r Readers) broken(t T, name, good string) []value {
+// injectErrors injects the errors that every parser must reject, and returns all values of the document.
+func (r Readers) injectErrors(t T, name, good string) []value {
 	t.Helper()
 	r.Flaws(t, name, good, nil)
 	if r.Try(t, name, "") {
@@ -123,7 +123,7 @@ func (r Readers) broken(t T, name, good string) []value {
 			switch marked := before + "^" + other + after; {
 			case kindOf(other[0]) == kindOf(good[v.start]):
 			case other == "null" && v.name >= 0:
-				r.same(t, name, marked, cards.CodeType, v.leftOut(good))
+				r.rejectedOrSame(t, name, marked, cards.CodeType, v.removedFrom(good))
 			case other == `""` && after == "": // text notation may be accepted there
 				r.Try(t, name, other)
 			default:

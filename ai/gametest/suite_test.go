@@ -17,13 +17,13 @@ import (
 	"github.com/cardverse/rules/examples/goofspiel"
 )
 
-// verdict is a T that keeps what fails.
-type verdict struct{ fault string }
+// recordingT is a T that keeps what fails.
+type recordingT struct{ failure string }
 
-func (v *verdict) Helper() {}
-func (v *verdict) Fatalf(format string, args ...any) {
-	if v.fault == "" {
-		v.fault = fmt.Sprintf(format, args...)
+func (v *recordingT) Helper() {}
+func (v *recordingT) Fatalf(format string, args ...any) {
+	if v.failure == "" {
+		v.failure = fmt.Sprintf(format, args...)
 	}
 }
 
@@ -38,20 +38,20 @@ var readers = gametest.Readers{
 	}, strconv.Itoa),
 	"text tag": func(text string) (string, error) { _, _, err := notation.CutTag(text); return text, err },
 	"text greedy": func(text string) (string, error) {
-		greed = make([]byte, (len(text)>>7)*(len(text)>>7))
+		sink = make([]byte, (len(text)>>7)*(len(text)>>7))
 		return text, nil
 	},
 	"json lax": func(text string) (string, error) { return text, nil },
 	"json wrong": func(text string) (string, error) { // takes null for an empty text
-		return note(strings.Replace(text, "null", `""`, 1), false)
+		return readNote(strings.Replace(text, "null", `""`, 1), false)
 	},
-	"json strict":   func(text string) (string, error) { return note(text, true) },
-	"json generous": func(text string) (string, error) { return note(text, false) },
+	"json strict":   func(text string) (string, error) { return readNote(text, true) },
+	"json generous": func(text string) (string, error) { return readNote(text, false) },
 }
 
-// note reads a document like {"n":1,"text":"a"} and returns how it is written. A strict reader wants all of it, and the
+// readNote reads a document like {"n":1,"text":"a"} and returns how it is written. A strict reader wants all of it, and the
 // number as it is written.
-func note(document string, strict bool) (string, error) {
+func readNote(document string, strict bool) (string, error) {
 	o := wire.Document([]byte(document))
 	n, text := o.Int("n", 0, 9), "-"
 	if strict && o.Err() == nil && strconv.Itoa(n) != string(o.Value("n").Raw()) {
@@ -66,10 +66,10 @@ func note(document string, strict bool) (string, error) {
 	return fmt.Sprintf(`{"n":%d,"text":%q}`, n, text), nil
 }
 
-var greed []byte
+var sink []byte
 
 // The suite finds what is wrong, and says it.
-func TestFaultsAreFound(t *testing.T) {
+func TestSuiteDetectsBugs(t *testing.T) {
 	bids := func(list ...int) gametest.Match[state, action] {
 		m := gametest.Match[state, action]{Start: goofspiel.New(), Players: 2}
 		for i, card := range list {
@@ -78,17 +78,17 @@ func TestFaultsAreFound(t *testing.T) {
 		return m
 	}
 	good := suite{Notation: positionText}
-	lying := func(lie gametest.Model[action]) suite {
-		return suite{Notation: positionText, Model: func(state) gametest.Model[action] { return lie }}
+	withModel := func(model gametest.Model[action]) suite {
+		return suite{Notation: positionText, Model: func(state) gametest.Model[action] { return model }}
 	}
 	for name, c := range map[string]struct {
-		check func(gametest.T)
-		fault string
+		check   func(gametest.T)
+		failure string
 	}{
 		"nothing":                  {func(t gametest.T) { good.Play(t, bids(1, 2, 3, 3)) }, ""},
 		"an illegal action":        {func(t gametest.T) { good.Play(t, bids(1, 2, 1)) }, "is refused"},
-		"another position":         {func(t gametest.T) { lying(&model{text: "x"}).Play(t, bids(1)) }, "the model is at x"},
-		"another list":             {func(t gametest.T) { lying(&model{text: positionText(goofspiel.New())}).Play(t, bids(1)) }, "the model has []"},
+		"another position":         {func(t gametest.T) { withModel(&constantModel{text: "x"}).Play(t, bids(1)) }, "the model is at x"},
+		"another list":             {func(t gametest.T) { withModel(&constantModel{text: positionText(goofspiel.New())}).Play(t, bids(1)) }, "the model has []"},
 		"a bid that is seen":       {func(t gametest.T) { good.Alike(t, 0, bids(1), bids(2)) }, "seat 0 observes"},
 		"a bid that is not":        {func(t gametest.T) { good.Alike(t, 1, bids(1), bids(2)) }, ""},
 		"a printed secret":         {func(t gametest.T) { good.Discreet(t, bids(1), bids(2)) }, "not {-1"},
@@ -115,12 +115,12 @@ func TestFaultsAreFound(t *testing.T) {
 		}, "draw.txt, document 1"},
 		"a panic": {func(t gametest.T) { gametest.Calls(t, nil, fragile{}) }, "panics with"},
 	} {
-		var v verdict
+		var v recordingT
 		c.check(&v)
-		if c.fault == "" {
-			require.Empty(t, v.fault, name)
+		if c.failure == "" {
+			require.Empty(t, v.failure, name)
 		} else {
-			require.Contains(t, v.fault, c.fault, name)
+			require.Contains(t, v.failure, c.failure, name)
 		}
 	}
 	uncalled := gametest.Uncalled(t, "..", ai.NewRace, &ai.BotError{}, player(search{}), ai.Func[view, seen, action](nil))
@@ -136,9 +136,9 @@ type fragile struct{ list []int }
 
 func (f fragile) Item(i int) int { return f.list[i] }
 
-// model is a second implementation that says the same of every position.
-type model struct{ text string }
+// constantModel is a second implementation that says the same of every position.
+type constantModel struct{ text string }
 
-func (*model) Apply(action) bool         { return true }
-func (*model) Legal(cards.Seat) []action { return nil }
-func (m *model) Notation() string        { return m.text }
+func (*constantModel) Apply(action) bool         { return true }
+func (*constantModel) Legal(cards.Seat) []action { return nil }
+func (m *constantModel) Notation() string        { return m.text }

@@ -19,17 +19,17 @@ func RoundTrip[X encoding.TextAppender, P interface {
 }](t T, x X, fit bool) {
 	t.Helper()
 	text, err := x.AppendText([]byte("> "))
-	data, wrong := json.Marshal(x)
+	data, jsonErr := json.Marshal(x)
 	if !fit {
-		if err == nil || wrong == nil || string(text) != "> " {
+		if err == nil || jsonErr == nil || string(text) != "> " {
 			t.Fatalf("invalid value %v must not be encoded, got text %s and JSON %s", x, text, data)
 		}
 		return
 	}
 	var fromText, fromJSON X
-	if err != nil || wrong != nil || P(&fromText).UnmarshalText(text[2:]) != nil || P(&fromJSON).UnmarshalJSON(data) != nil ||
+	if err != nil || jsonErr != nil || P(&fromText).UnmarshalText(text[2:]) != nil || P(&fromJSON).UnmarshalJSON(data) != nil ||
 		!reflect.DeepEqual(x, fromText) || !reflect.DeepEqual(x, fromJSON) {
-		t.Fatalf("%v does not round-trip: text %s (error %v) parses as %v; JSON %s (error %v) parses as %v", x, text, err, fromText, data, wrong, fromJSON)
+		t.Fatalf("%v does not round-trip: text %s (error %v) parses as %v; JSON %s (error %v) parses as %v", x, text, err, fromText, data, jsonErr, fromJSON)
 	}
 }
 
@@ -56,10 +56,10 @@ func Names[N notation.Named, P interface {
 		}
 	}
 	for _, text := range []string{"", "unknown", "1", strings.ToUpper(last.String()) + " ", " " + last.String()} {
-		held := last
-		fault, ok := P(&held).UnmarshalText([]byte(text)).(*cards.ParseError)
-		if !ok || fault.Code != cards.CodeUnknown || held != last {
-			t.Fatalf("%T %q is read as %v, %v", last, text, held, fault)
+		target := last
+		parseErr, ok := P(&target).UnmarshalText([]byte(text)).(*cards.ParseError)
+		if !ok || parseErr.Code != cards.CodeUnknown || target != last {
+			t.Fatalf("%T %q is read as %v, %v", last, text, target, parseErr)
 		}
 	}
 }

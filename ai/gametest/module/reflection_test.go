@@ -34,29 +34,29 @@ import (
 // Keys that are views are out: their text does not say whose they are. So is an error that may hold any other one. What
 // prints values (text/template, expvar) goes through fmt, text or JSON; log/slog asks a record first.
 func TestReflection(t *testing.T) {
-	duel := core7.Record{Rules: core7.Rules{Cycle: core7.RedBlueGreen}, Actions: []core7.Action{
+	core7Record := core7.Record{Rules: core7.Rules{Cycle: core7.RedBlueGreen}, Actions: []core7.Action{
 		core7.Choose(0, core7.HandOf(1, 1, 1, 2, 3, 4, 4)), core7.Choose(1, core7.HandOf(1, 1, 1, 2, 3, 4, 4)), core7.Lock(0, core7.Red),
 	}}
-	round := president.Record{Rules: president.Default(3)}
-	deal, err := president.New(round.Rules)
+	presidentRecord := president.Record{Rules: president.Default(3)}
+	deal, err := president.New(presidentRecord.Rules)
 	require.NoError(t, err)
-	round.Actions = deal.Shuffled(nil)
-	duel.Tags = cards.Tags{Players: []string{"Ann", "Bo"}, Finished: true, Extra: []cards.Tag{{Name: "Place", Value: "here"}}}
-	var duelStep core7.Step
-	for duelStep = range duel.Replay() {
+	presidentRecord.Actions = deal.Shuffled(nil)
+	core7Record.Tags = cards.Tags{Players: []string{"Ann", "Bo"}, Finished: true, Extra: []cards.Tag{{Name: "Place", Value: "here"}}}
+	var core7Step core7.Step
+	for core7Step = range core7Record.Replay() {
 	}
-	var roundStep president.Step
-	for roundStep = range round.Replay() {
+	var presidentStep president.Step
+	for presidentStep = range presidentRecord.Replay() {
 	}
-	duelTold, err := duel.For(0)
+	core7Transcript, err := core7Record.For(0)
 	require.NoError(t, err)
-	roundTold, err := round.For(0)
+	presidentTranscript, err := presidentRecord.For(0)
 	require.NoError(t, err)
 	places := president.Places{}
 	require.NoError(t, places.UnmarshalText([]byte("201")))
 
 	missing := exportedTypes(t, "cards", "cards/game", "core7", "president", "ai")
-	for _, of := range []struct {
+	for _, c := range []struct {
 		value                    any
 		xml, gob, sql, key, json string
 	}{
@@ -67,8 +67,8 @@ func TestReflection(t *testing.T) {
 		{cards.Hearts, "same", "same", "same", "same", "same"},
 		{cards.Chance, "same", "same", "same", "same", "same"},
 		{cards.SeatsOf(2, cards.Chance), "same", "same", "same", "same", "same"},
-		{duel.Tags, "same", "same", "error", "error", "same"},
-		{duel.Tags.Extra[0], "same", "same", "error", "error", "same"},
+		{core7Record.Tags, "same", "same", "error", "error", "same"},
+		{core7Record.Tags.Extra[0], "same", "same", "error", "error", "same"},
 		{cards.Resigned, "same", "same", "same", "same", "same"},
 		{cards.Termination{Cause: cards.Resigned, Seat: 1}, "same", "same", "error", "error", "same"},
 		{cards.Counters{Observed: 3, Made: []int{1, 2}}, "same", "same", "error", "error", "same"},
@@ -89,19 +89,19 @@ func TestReflection(t *testing.T) {
 		{core7.Revealed, "same", "same", "same", "same", "same"},
 		{core7.C7, "same", "same", "same", "same", "same"},
 		{core7.ErrNotHeld, "same", "same", "same", "same", "same"},
-		{duel.Rules, "same", "same", "error", "same", "same"},
-		{duel.Actions[0].Hand(), "same", "same", "error", "same", "same"},
-		{duel.Actions[0], "same", "same", "error", "same", "same"},
-		{duel, "same", "same", "error", "error", "same"},
-		{duelStep, "error", "error", "error", "error", "error"},
-		{duelStep.State, "error", "error", "error", "error", "error"},
-		{duelStep.Events[0], "error", "error", "error", "error", "error"},
-		{duelTold.View, "out", "same", "error", "out", "same"},
-		{duelTold, "error", "same", "error", "error", "same"},
-		{duelTold.Observations[0], "error", "same", "error", "error", "same"},
+		{core7Record.Rules, "same", "same", "error", "same", "same"},
+		{core7Record.Actions[0].Hand(), "same", "same", "error", "same", "same"},
+		{core7Record.Actions[0], "same", "same", "error", "same", "same"},
+		{core7Record, "same", "same", "error", "error", "same"},
+		{core7Step, "error", "error", "error", "error", "error"},
+		{core7Step.State, "error", "error", "error", "error", "error"},
+		{core7Step.Events[0], "error", "error", "error", "error", "error"},
+		{core7Transcript.View, "out", "same", "error", "out", "same"},
+		{core7Transcript, "error", "same", "error", "error", "same"},
+		{core7Transcript.Observations[0], "error", "same", "error", "error", "same"},
 		{core7.Round{Played: [2]core7.Color{1, 2}}, "error", "same", "error", "error", "same"},
 		{core7.Result{By: core7.C10, Wins: [2]int{3, 1}}, "out", "same", "error", "error", "same"},
-		{core7.IllegalError{Action: duel.Actions[2], Reason: core7.ErrLocked, Pending: 2}, "same", "same", "error", "error", "same"},
+		{core7.IllegalError{Action: core7Record.Actions[2], Reason: core7.ErrLocked, Pending: 2}, "same", "same", "error", "error", "same"},
 		{core7.InvalidError{Clause: core7.C7, Invariant: "x"}, "same", "same", "error", "error", "same"},
 		{core7.ReplayError{Index: 3, Err: core7.ErrLocked}, "out", "error", "error", "error", "same"},
 
@@ -115,24 +115,24 @@ func TestReflection(t *testing.T) {
 		{president.TrickEnded, "same", "same", "same", "same", "same"},
 		{president.P7, "same", "same", "same", "same", "same"},
 		{president.ErrTooLow, "same", "same", "same", "same", "same"},
-		{round.Rules, "same", "same", "error", "same", "same"},
-		{round.Actions[0], "same", "same", "error", "same", "same"},
+		{presidentRecord.Rules, "same", "same", "error", "same", "same"},
+		{presidentRecord.Actions[0], "same", "same", "error", "same", "same"},
 		{places, "same", "same", "error", "same", "same"},
-		{round, "same", "same", "error", "error", "same"},
-		{roundStep, "error", "error", "error", "error", "error"},
-		{roundStep.State, "error", "error", "error", "error", "error"},
-		{roundStep.Events[0], "error", "error", "error", "error", "error"},
-		{roundTold.View, "out", "same", "error", "out", "same"},
-		{roundTold, "out", "same", "error", "error", "same"},
-		{roundTold.Observations[0], "out", "same", "error", "error", "same"},
+		{presidentRecord, "same", "same", "error", "error", "same"},
+		{presidentStep, "error", "error", "error", "error", "error"},
+		{presidentStep.State, "error", "error", "error", "error", "error"},
+		{presidentStep.Events[0], "error", "error", "error", "error", "error"},
+		{presidentTranscript.View, "out", "same", "error", "out", "same"},
+		{presidentTranscript, "out", "same", "error", "error", "same"},
+		{presidentTranscript.Observations[0], "out", "same", "error", "error", "same"},
 		{president.Result{By: president.P21, Players: 3, Places: places, Points: [president.MaxPlayers]int{2, 1, 3}}, "out", "same", "error", "error", "same"},
-		{president.IllegalError{Action: round.Actions[0], Reason: president.ErrNoDeal}, "same", "same", "error", "error", "same"},
+		{president.IllegalError{Action: presidentRecord.Actions[0], Reason: president.ErrNoDeal}, "same", "same", "error", "error", "same"},
 		{president.InvalidError{Clause: president.P7, Invariant: "x"}, "same", "same", "error", "error", "same"},
 		{president.ReplayError{Index: 3, Err: president.ErrTooLow}, "out", "error", "error", "error", "same"},
 	} {
-		kind := reflect.TypeOf(of.value)
+		kind := reflect.TypeOf(c.value)
 		delete(missing, kind.String())
-		fate := func(value any, write func(any) ([]byte, error), read func([]byte, any) error) string {
+		outcome := func(value any, write func(any) ([]byte, error), read func([]byte, any) error) string {
 			data, err := write(value)
 			if err != nil {
 				return "error"
@@ -146,8 +146,8 @@ func TestReflection(t *testing.T) {
 			}
 			return "same"
 		}
-		require.Equal(t, of.xml, fate(of.value, xml.Marshal, xml.Unmarshal), "xml of %v", kind)
-		require.Equal(t, of.gob, fate(of.value, func(value any) ([]byte, error) {
+		require.Equal(t, c.xml, outcome(c.value, xml.Marshal, xml.Unmarshal), "xml of %v", kind)
+		require.Equal(t, c.gob, outcome(c.value, func(value any) ([]byte, error) {
 			var data bytes.Buffer
 			err := gob.NewEncoder(&data).Encode(value)
 			return data.Bytes(), err
@@ -156,33 +156,33 @@ func TestReflection(t *testing.T) {
 		}), "gob of %v", kind)
 
 		column := "error"
-		if value, err := driver.DefaultParameterConverter.ConvertValue(of.value); err == nil {
-			require.Equal(t, of.value, reflect.ValueOf(value).Convert(kind).Interface())
+		if value, err := driver.DefaultParameterConverter.ConvertValue(c.value); err == nil {
+			require.Equal(t, c.value, reflect.ValueOf(value).Convert(kind).Interface())
 			column = "same"
 		}
-		require.Equal(t, of.sql, column, "sql of %v", kind)
+		require.Equal(t, c.sql, column, "sql of %v", kind)
 
 		key := "error"
 		if kind.Comparable() {
 			object := reflect.MakeMap(reflect.MapOf(kind, reflect.TypeFor[int]()))
-			object.SetMapIndex(reflect.ValueOf(of.value), reflect.ValueOf(1))
-			key = fate(object.Interface(), json.Marshal, json.Unmarshal)
+			object.SetMapIndex(reflect.ValueOf(c.value), reflect.ValueOf(1))
+			key = outcome(object.Interface(), json.Marshal, json.Unmarshal)
 		}
-		require.Equal(t, of.key, key, "key of %v", kind)
+		require.Equal(t, c.key, key, "key of %v", kind)
 
-		require.Equal(t, of.json, fate(of.value, json.Marshal, json.Unmarshal), "json of %v", kind)
+		require.Equal(t, c.json, outcome(c.value, json.Marshal, json.Unmarshal), "json of %v", kind)
 		zero := reflect.Zero(kind).Interface()
-		require.Contains(t, []string{"same", "error"}, fate(zero, json.Marshal, json.Unmarshal), "json of %#v", zero)
+		require.Contains(t, []string{"same", "error"}, outcome(zero, json.Marshal, json.Unmarshal), "json of %#v", zero)
 	}
 	delete(missing, "ai.Race") // which has no data
 	require.Empty(t, missing)
 
-	unfinished := duel.Validate() // an error of which JSON has nothing but the index
+	unfinished := core7Record.Validate() // an error of which JSON has nothing but the index
 	data, err := json.Marshal(unfinished)
 	require.NoError(t, err)
 	var read core7.ReplayError
 	require.NoError(t, json.Unmarshal(data, &read))
-	require.Equal(t, len(duel.Actions), read.Index)
+	require.Equal(t, len(core7Record.Actions), read.Index)
 	require.Error(t, read.Err)
 }
 
@@ -192,11 +192,11 @@ func exportedTypes(t *testing.T, folders ...string) map[string]bool {
 	for _, folder := range folders {
 		scope := s.packages[modulePath+"/"+folder].Scope()
 		for _, name := range scope.Names() {
-			if of, ok := scope.Lookup(name).(*types.TypeName); ok && of.Exported() && !of.IsAlias() && of.Type().(*types.Named).TypeParams() == nil {
-				switch of.Type().Underlying().(type) {
+			if typeName, ok := scope.Lookup(name).(*types.TypeName); ok && typeName.Exported() && !typeName.IsAlias() && typeName.Type().(*types.Named).TypeParams() == nil {
+				switch typeName.Type().Underlying().(type) {
 				case *types.Interface, *types.Signature:
 				default:
-					names[of.Pkg().Name()+"."+name] = true
+					names[typeName.Pkg().Name()+"."+name] = true
 				}
 			}
 		}
@@ -206,7 +206,7 @@ func exportedTypes(t *testing.T, folders ...string) map[string]bool {
 }
 
 // What has no text that could be read back is not written as one, and what is no text changes nothing.
-func TestNoText(t *testing.T) {
+func TestInvalidText(t *testing.T) {
 	for _, value := range []encoding.TextMarshaler{
 		cards.Card(0), cards.Set(1), cards.Rank(0), cards.Suit(9), ai.Level(9), core7.Action{}, core7.Lock(0, 9),
 		core7.Rules{Cycle: 9}, core7.Record{Actions: make([]core7.Action, 1)}, president.Action{}, president.Rules{},

@@ -36,14 +36,14 @@ func newSource() *source {
 // load returns every package of the module.
 func load(t *testing.T) *source {
 	t.Helper()
-	s, err := loaded()
+	s, err := loadOnce()
 	require.NoError(t, err)
 	require.Greater(t, len(s.packages), 15)
 	return s
 }
 
-// loaded reads them once. Modules within the folder are modules of their own.
-var loaded = sync.OnceValues(func() (*source, error) {
+// loadOnce reads them once. Modules within the folder are modules of their own.
+var loadOnce = sync.OnceValues(func() (*source, error) {
 	s := newSource()
 	return s, filepath.WalkDir(root, func(path string, entry fs.DirEntry, err error) error {
 		if err != nil || !entry.IsDir() || path == root {

@@ -16,94 +16,94 @@ import (
 // TestPackageState holds every package of the module, the examples included, to this: what a package-level variable
 // holds or refers to is written once, at the start, or never. So goroutines can share all functions.
 func TestPackageState(t *testing.T) {
-	for _, fault := range (&state{source: load(t), refers: map[types.Object]bool{}}).find() {
-		t.Error(fault)
+	for _, finding := range (&stateChecker{source: load(t), aliases: map[types.Object]bool{}}).find() {
+		t.Error(finding)
 	}
 }
 
-// state finds writes to package-level variables: directly, or through whatever may refer to them, which it follows
+// stateChecker finds writes to package-level variables: directly, or through whatever may refer to them, which it follows
 // through variables, fields, parameters and results from package to package. It does not follow what goes through
 // functions that are values, or through interfaces. No usual linter looks for that.
-type state struct {
+type stateChecker struct {
 	*source
-	refers map[types.Object]bool // what may refer to the memory of a package-level variable
-	grows  bool
-	faults []string
+	aliases  map[types.Object]bool // what may refer to the memory of a package-level variable
+	changed  bool
+	findings []string
 }
 
 // find returns the faults, each with its place.
-func (s *state) find() []string {
-	for s.grows = true; s.grows; {
-		s.grows, s.faults = false, nil
+func (s *stateChecker) find() []string {
+	for s.changed = true; s.changed; {
+		s.changed, s.findings = false, nil
 		for _, file := range slices.Concat(slices.Collect(maps.Values(s.files))...) {
 			for _, declaration := range file.Decls {
 				function, _ := declaration.(*ast.FuncDecl)
 				ast.Inspect(declaration, func(n ast.Node) bool {
 					if function == nil {
-						s.lazy(n)
+						s.checkLazyInit(n)
 					}
 					s.flow(n, function)
-					s.writes(n)
+					s.checkWrites(n)
 					return true
 				})
 			}
 		}
 	}
-	return s.faults
+	return s.findings
 }
 
-func (s *state) fault(at ast.Node, what string) {
-	s.faults = append(s.faults, s.fset.Position(at.Pos()).String()+": "+what)
+func (s *stateChecker) report(at ast.Node, what string) {
+	s.findings = append(s.findings, s.fset.Position(at.Pos()).String()+": "+what)
 }
 
-// lazy reports package-level variables that are written when they are first used.
-func (s *state) lazy(n ast.Node) {
+// checkLazyInit reports package-level variables that are written when they are first used.
+func (s *stateChecker) checkLazyInit(n ast.Node) {
 	if name, ok := n.(*ast.Ident); ok {
 		if pkg, ok := s.info.Uses[name].(*types.PkgName); ok && strings.HasPrefix(pkg.Imported().Path(), "sync") {
-			s.fault(n, "package state made by "+name.Name+" is written late")
+			s.report(n, "package state made by "+name.Name+" is written late")
 		}
 	}
 }
 
-// writes reports writes.
-func (s *state) writes(n ast.Node) {
+// checkWrites reports writes.
+func (s *stateChecker) checkWrites(n ast.Node) {
 	switch n := n.(type) {
 	case *ast.AssignStmt:
-		for _, place := range n.Lhs {
-			s.written(place, n.Tok == token.DEFINE, false)
+		for _, expr := range n.Lhs {
+			s.checkWrite(expr, n.Tok == token.DEFINE, false)
 		}
 	case *ast.IncDecStmt:
-		s.written(n.X, false, false)
+		s.checkWrite(n.X, false, false)
 	case *ast.RangeStmt:
-		s.written(n.Key, n.Tok != token.ASSIGN, false)
-		s.written(n.Value, n.Tok != token.ASSIGN, false)
+		s.checkWrite(n.Key, n.Tok != token.ASSIGN, false)
+		s.checkWrite(n.Value, n.Tok != token.ASSIGN, false)
 	case *ast.CallExpr:
-		if len(n.Args) > 0 && slices.Contains(changers, types.ExprString(n.Fun)) {
-			s.written(n.Args[0], false, true)
+		if len(n.Args) > 0 && slices.Contains(mutators, types.ExprString(n.Fun)) {
+			s.checkWrite(n.Args[0], false, true)
 		}
 	}
 }
 
-// changers are the functions outside the module that change what their first argument refers to.
-var changers = []string{
+// mutators are the functions outside the module that change what their first argument refers to.
+var mutators = []string{
 	"append", "clear", "copy", "delete", "slices.Compact", "slices.Delete", "slices.DeleteFunc", "slices.Insert",
 	"slices.Replace", "slices.Reverse", "slices.Sort", "slices.SortFunc", "slices.SortStableFunc", "sort.Slice",
 	"sort.Strings", "maps.Copy", "maps.DeleteFunc",
 }
 
-func (s *state) written(place ast.Expr, defined, through bool) {
-	if place != nil && !defined && s.kept(place, through) {
-		s.fault(place, types.ExprString(place)+" is package state")
+func (s *stateChecker) checkWrite(expr ast.Expr, defined, indirect bool) {
+	if expr != nil && !defined && s.isPackageState(expr, indirect) {
+		s.report(expr, types.ExprString(expr)+" is package state")
 	}
 }
 
-// kept reports whether a place belongs to a package-level variable, or lies in memory that one refers to. through says
+// isPackageState reports whether a place belongs to a package-level variable, or lies in memory that one refers to. through says
 // that it is not the place itself that matters but what it refers to.
-func (s *state) kept(place ast.Expr, through bool) bool {
+func (s *stateChecker) isPackageState(expr ast.Expr, indirect bool) bool {
 	for {
 		var object types.Object
 		inner := ast.Expr(nil)
-		switch e := place.(type) {
+		switch e := expr.(type) {
 		case *ast.ParenExpr:
 			inner = e.X
 		case *ast.StarExpr:
@@ -122,7 +122,7 @@ func (s *state) kept(place ast.Expr, through bool) bool {
 		if v, ok := object.(*types.Var); ok && v.Pkg() != nil && v.Parent() == v.Pkg().Scope() {
 			return true
 		}
-		if _, other := object.(*types.PkgName); other || through && s.refers[object] {
+		if _, other := object.(*types.PkgName); other || indirect && s.aliases[object] {
 			return true
 		}
 		if inner == nil {
@@ -130,14 +130,14 @@ func (s *state) kept(place ast.Expr, through bool) bool {
 		}
 		switch s.typeOf(inner).(type) {
 		case *types.Pointer, *types.Slice, *types.Map:
-			through = true
+			indirect = true
 		}
-		place = inner
+		expr = inner
 	}
 }
 
 // callee returns the function that is called, nil for one that is not known.
-func (s *state) callee(n *ast.CallExpr) types.Object {
+func (s *stateChecker) callee(n *ast.CallExpr) types.Object {
 	fun := ast.Unparen(n.Fun)
 	if index, ok := fun.(*ast.IndexExpr); ok {
 		fun = index.X
@@ -154,25 +154,25 @@ func (s *state) callee(n *ast.CallExpr) types.Object {
 }
 
 // flow follows where references to package state go.
-func (s *state) flow(n ast.Node, function *ast.FuncDecl) {
+func (s *stateChecker) flow(n ast.Node, function *ast.FuncDecl) {
 	switch n := n.(type) {
 	case *ast.AssignStmt:
 		for i, target := range n.Lhs {
-			s.move(n.Rhs[min(i, len(n.Rhs)-1)], target)
+			s.assign(n.Rhs[min(i, len(n.Rhs)-1)], target)
 		}
 	case *ast.ValueSpec:
 		for i, name := range n.Names {
 			if len(n.Values) > 0 {
-				s.move(n.Values[min(i, len(n.Values)-1)], name)
+				s.assign(n.Values[min(i, len(n.Values)-1)], name)
 			}
 		}
 	case *ast.RangeStmt:
-		if n.Value != nil && mutable(s.info.TypeOf(n.Value)) && s.kept(n.X, true) {
-			s.reach(n.Value)
+		if n.Value != nil && mutable(s.info.TypeOf(n.Value)) && s.isPackageState(n.X, true) {
+			s.markTarget(n.Value)
 		}
 	case *ast.ReturnStmt:
 		for _, result := range n.Results {
-			if function != nil && s.carries(result) {
+			if function != nil && s.mayAlias(result) {
 				s.mark(s.info.Defs[function.Name])
 			}
 		}
@@ -180,8 +180,8 @@ func (s *state) flow(n ast.Node, function *ast.FuncDecl) {
 		if t, ok := s.typeOf(n).(*types.Struct); ok {
 			for i, element := range n.Elts {
 				if pair, ok := element.(*ast.KeyValueExpr); ok {
-					s.move(pair.Value, pair.Key)
-				} else if s.carries(element) {
+					s.assign(pair.Value, pair.Key)
+				} else if s.mayAlias(element) {
 					s.mark(t.Field(i))
 				}
 			}
@@ -193,7 +193,7 @@ func (s *state) flow(n ast.Node, function *ast.FuncDecl) {
 		}
 		parameters := f.Signature().Params()
 		for i, argument := range n.Args {
-			if s.carries(argument) && parameters.Len() > 0 {
+			if s.mayAlias(argument) && parameters.Len() > 0 {
 				s.mark(parameters.At(min(i, parameters.Len()-1)))
 			}
 		}
@@ -201,51 +201,51 @@ func (s *state) flow(n ast.Node, function *ast.FuncDecl) {
 			receiver := f.Signature().Recv()
 			_, pointer := receiver.Type().(*types.Pointer)
 			if _, already := s.typeOf(method.X).(*types.Pointer); pointer && !already {
-				if s.kept(method.X, false) {
+				if s.isPackageState(method.X, false) {
 					s.mark(receiver)
 				}
-			} else if s.carries(method.X) {
+			} else if s.mayAlias(method.X) {
 				s.mark(receiver)
 			}
 		}
 	}
 }
 
-func (s *state) move(value, target ast.Expr) {
-	if s.carries(value) {
-		s.reach(target)
+func (s *stateChecker) assign(value, target ast.Expr) {
+	if s.mayAlias(value) {
+		s.markTarget(target)
 	}
 }
 
-// reach marks the variable or field that a value goes to.
-func (s *state) reach(target ast.Expr) {
+// markTarget marks the variable or field that a value goes to.
+func (s *stateChecker) markTarget(target ast.Expr) {
 	switch e := target.(type) {
 	case *ast.Ident:
 		s.mark(s.info.ObjectOf(e))
 	case *ast.SelectorExpr:
 		s.mark(s.info.Uses[e.Sel])
 	case *ast.IndexExpr:
-		s.reach(e.X)
+		s.markTarget(e.X)
 	}
 }
 
-func (s *state) mark(object types.Object) {
-	if object != nil && !s.refers[object] {
-		s.refers[object], s.grows = true, true
+func (s *stateChecker) mark(object types.Object) {
+	if object != nil && !s.aliases[object] {
+		s.aliases[object], s.changed = true, true
 	}
 }
 
-// carries reports whether a value may refer to package state.
-func (s *state) carries(value ast.Expr) bool {
+// mayAlias reports whether a value may refer to package state.
+func (s *stateChecker) mayAlias(value ast.Expr) bool {
 	switch e := ast.Unparen(value).(type) {
 	case *ast.UnaryExpr:
-		return e.Op == token.AND && s.kept(e.X, false)
+		return e.Op == token.AND && s.isPackageState(e.X, false)
 	case *ast.CompositeLit:
 		return false // its fields are followed
 	case *ast.SliceExpr:
-		return mutable(s.info.TypeOf(e)) && s.kept(e.X, true)
+		return mutable(s.info.TypeOf(e)) && s.isPackageState(e.X, true)
 	default:
-		return mutable(s.info.TypeOf(value)) && s.kept(e, true)
+		return mutable(s.info.TypeOf(value)) && s.isPackageState(e, true)
 	}
 }
 
@@ -269,8 +269,8 @@ func mutable(t types.Type) bool {
 	return false
 }
 
-// TestStateFinds proves that each kind of write is found, in the line in which it stands, and nothing else is.
-func TestStateFinds(t *testing.T) {
+// TestStateChecker proves that each kind of write is found, in the line in which it stands, and nothing else is.
+func TestStateChecker(t *testing.T) {
 	const head = `package core
 import "slices"
 import "sync"
@@ -282,7 +282,7 @@ var made = func() (b box) { b.grow(); return b }()
 type memo struct{ known map[int]int }
 func f(b box, list []int, own map[int]int, m *memo) {
 `
-	for code, fault := range map[string]string{
+	for code, want := range map[string]string{
 		`kept = b`:                                           "kept",
 		`kept.n = 1`:                                         "kept.n",
 		`kept.list[1] += 2`:                                  "kept.list[1]",
@@ -320,19 +320,19 @@ func f(b box, list []int, own map[int]int, m *memo) {
 		`p := &kept; b.n = p.n + p.size(); p = &b; m.known = own; m.known[1] = 2`:             "",
 		`var once sync.Once; once.Do(func() {}); slices.Contains(all, 1)`:                     "",
 	} {
-		s := &state{source: newSource(), refers: map[types.Object]bool{}}
+		s := &stateChecker{source: newSource(), aliases: map[types.Object]bool{}}
 		file, err := parser.ParseFile(s.fset, "code.go", head+code+"\n}\n", parser.SkipObjectResolution)
 		require.NoError(t, err, code)
 		s.check("core", []*ast.File{file})
-		faults := s.find()
-		if fault == "" {
-			require.Empty(t, faults, code)
+		findings := s.find()
+		if want == "" {
+			require.Empty(t, findings, code)
 			continue
 		}
-		require.NotEmpty(t, faults, code)
-		for _, found := range faults {
+		require.NotEmpty(t, findings, code)
+		for _, found := range findings {
 			require.Contains(t, found, "code.go:11:", code)
-			require.Contains(t, found, fault, code)
+			require.Contains(t, found, want, code)
 		}
 	}
 }
