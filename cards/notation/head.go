@@ -49,7 +49,7 @@ func readHead(
 ) (tags cards.Tags, rest string, err error) {
 	h, err := cutHead(text)
 	named, revision, rules := h.take(tagGame, anyValue), h.take(tagRevision, anyValue), h.take(tagRules, anyValue)
-	switch { // a version that is not known comes first: it may write its tags in other ways
+	switch { // report an unknown version first, because its tag syntax may differ
 	case named != nil && !strings.EqualFold(named.Value, game):
 		err = fault(named.at, cards.CodeVersion, versionMismatch(named.Value, game))
 	case revision != nil && !slices.Contains(revisions, revision.Value):
@@ -103,7 +103,7 @@ func GameOf(text string) string {
 // head contains a record's header tags in input order.
 type head struct {
 	tags []locatedTag
-	end  int // the offset after them, on the next line if there is one
+	end  int // the offset after the tags, and after the line break that follows them, if any
 }
 
 // cutHead parses the leading tags. On error it returns those parsed so far.
@@ -123,17 +123,17 @@ func cutHead(text string) (h head, err error) {
 	return h, err
 }
 
-// take consumes and returns the named tag, or nil. Without an exact match it
-// accepts a unique case-insensitive match whose value satisfies fits.
+// take consumes and returns the named tag, or nil. Without an exact match, it falls back to a unique case-insensitive
+// match for whose value accepts returns true.
 func (h *head) take(name string, accepts func(value string) bool) (found *locatedTag) {
 	similar := 0
 	for i := range h.tags {
 		t := &h.tags[i]
 		switch {
 		case t.taken || len(t.Name) != len(name) || !strings.EqualFold(t.Name, name):
-		case t.Name == name && t.Value == "" && !accepts(""): // as if it were not there
+		case t.Name == name && t.Value == "" && !accepts(""): // treat an empty tag as absent
 			t.taken = true
-		case found != nil && found.Name == name: // the first counts: another one is repeated
+		case found != nil && found.Name == name: // keep the first exact match; remainingTags reports the duplicate
 		case t.Name == name:
 			found, similar = t, 1
 		case accepts(t.Value):
@@ -152,7 +152,7 @@ func anyValue(string) bool         { return true }
 func nonEmpty(value string) bool   { return value != "" }
 func isFinished(value string) bool { return strings.EqualFold(value, tagFinished) }
 
-// remainingTags reads the tags that are left once the first three are taken.
+// remainingTags parses the tags that remain after Game, Revision, Rules and Start-Position are taken.
 func (h *head) remainingTags(seats int) (tags cards.Tags, err error) {
 	tags.Players = h.players(seats)
 	if date := h.take(tagDate, nonEmpty); date != nil {
@@ -161,7 +161,7 @@ func (h *head) remainingTags(seats int) (tags cards.Tags, err error) {
 	if event := h.take(tagEvent, nonEmpty); event != nil {
 		tags.Event = event.Value
 	}
-	// In another letter case, any value but "finished" remains a custom tag, as in older records.
+	// In another letter case, any value but "finished" is a custom tag. Stored records rely on this.
 	if status := h.take(tagStatus, isFinished); status != nil {
 		if err := readStatus(&tags, status.Value, seats); err != nil {
 			return tags, ShiftOffset(err, status.at)
@@ -193,12 +193,12 @@ func (h *head) remainingTags(seats int) (tags cards.Tags, err error) {
 	return tags, tags.Validate(seats)
 }
 
-// players takes the names of the players: one for each seat, or none.
+// players consumes and returns the players' names if every seat has one. Otherwise it consumes nothing.
 func (h *head) players(seats int) (names []string) {
 	var list []*locatedTag
 	for seat := range seats {
 		t := h.take(tagSeat+strconv.Itoa(seat), anyValue)
-		if t == nil { // what there is are no names of players, or too few
+		if t == nil { // release the others, to be reported or kept as custom tags
 			for _, t := range list {
 				t.taken = false
 			}
@@ -209,7 +209,7 @@ func (h *head) players(seats int) (names []string) {
 	return names
 }
 
-// invalidTagError says why a tag cannot be there.
+// invalidTagError returns the error for an unconsumed tag whose name is not valid for a custom tag.
 func (h *head) invalidTagError(t locatedTag) error {
 	seat, player := strings.CutPrefix(t.Name, tagSeat)
 	_, err := cards.ParseSeat(seat)

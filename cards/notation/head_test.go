@@ -15,7 +15,7 @@ import (
 
 const headGame, headRevision = "poker/1", "2.0"
 
-// readRules stands for a game's own parser of its options: a letter for each seat.
+// readRules is the rules parser of a mock game, whose rules are one x per seat.
 func readRules(text string) (seats int, err error) {
 	if i := strings.IndexFunc(text, func(r rune) bool { return r != 'x' }); i >= 0 {
 		return 0, &cards.ParseError{Offset: i, Code: cards.CodeUnknown, Msg: "not the letter of a seat"}
@@ -39,18 +39,18 @@ const goodHead = `[Game "poker/1"]
 
 `
 
-// goodTags are those of goodHead.
+// goodTags contains the tags of goodHead.
 var goodTags = cards.Tags{
 	Players: []string{"Anna", "สมชาย"}, Date: "2026-11-30", Event: "cup \"one\"", Finished: true,
 	Extra: []cards.Tag{{Name: "Table", Value: "7"}, {Name: "Note", Value: ""}},
 }
 
-// readHead reads a head of the game of these tests, of which there have been two revisions.
+// readHead parses a header of the mock game, which has two revisions.
 func readHead(text string) (cards.Tags, string, error) {
 	return notation.ReadHead(text, headGame, []string{"1.0", headRevision}, readRules)
 }
 
-// TestHead pins the form of a head.
+// TestHead pins the format of a header.
 func TestHead(t *testing.T) {
 	require.Equal(t, "before"+goodHead, string(notation.AppendHead([]byte("before"), headGame, headRevision, "xx", goodTags)))
 	tags, rest, err := readHead(goodHead + "after\n")
@@ -66,7 +66,7 @@ func TestHead(t *testing.T) {
 	require.Empty(t, rest)
 }
 
-// TestHeadRoundTrip writes any valid tags and reads them back.
+// Any valid tags round-trip through a header.
 func TestHeadRoundTrip(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		seats := rapid.IntRange(1, 15).Draw(t, "seats")
@@ -81,11 +81,10 @@ func TestHeadRoundTrip(t *testing.T) {
 	})
 }
 
-// TestHeadForms: whatever leaves no doubt is read as what it means. The first text of a pair, which stands in a good head
-// once, becomes the second.
+// ReadHead accepts unambiguous variants of a header. Each case replaces a substring that occurs once in goodHead.
 func TestHeadForms(t *testing.T) {
 	lines := strings.SplitAfter(strings.TrimSuffix(goodHead, "\n"), "\n")
-	slices.Reverse(lines[:len(lines)-3]) // the last two are extra tags, whose order means something
+	slices.Reverse(lines[:len(lines)-3]) // the last two are custom tags, whose order is significant
 	for _, c := range [][2]string{
 		{goodHead, strings.Join(lines, "")},
 		{goodHead, strings.TrimSpace(goodHead)},
@@ -117,7 +116,7 @@ func TestHeadForms(t *testing.T) {
 	}
 }
 
-// TestHeadExtra: a tag is extra if it is not a standard one for sure, and a standard one that is empty is none.
+// A tag is custom unless it is unambiguously a standard one. An empty standard tag is treated as absent.
 func TestHeadExtra(t *testing.T) {
 	const head = "[Game \"poker/1\"]\n[Revision \"2.0\"]\n[Rules \"xx\"]\n"
 	for _, c := range []struct {
@@ -147,7 +146,7 @@ func TestHeadExtra(t *testing.T) {
 	}
 }
 
-// TestHeadErrors makes one fault at a time in a good head. The sign @ marks the place that the error must name.
+// TestHeadErrors injects one error at a time into a valid header. The @ marks the expected offset.
 func TestHeadErrors(t *testing.T) {
 	for _, c := range []struct {
 		old, new string
@@ -208,7 +207,7 @@ func TestHeadErrors(t *testing.T) {
 	}
 }
 
-// TestHeadMessages: an error says what is expected, and names what is not known.
+// An error message states what was expected, or names the unsupported value.
 func TestHeadMessages(t *testing.T) {
 	for _, c := range []struct{ old, new, message string }{
 		{"finished", "done", `Status is "finished"`},
@@ -227,14 +226,14 @@ func TestHeadMessages(t *testing.T) {
 	}
 }
 
-// TestHeadKeepsRulesError: an error of the parser of the options is never lost, of whatever type it is.
+// An error from the rules parser is returned even if it is not a ParseError.
 func TestHeadKeepsRulesError(t *testing.T) {
 	custom := errors.New("something else")
 	_, _, err := notation.CutHead(goodHead, headGame, headRevision, func(string) (int, error) { return 2, custom })
 	require.ErrorIs(t, err, custom)
 }
 
-// TestGameOf: the game of a record or a position is known whatever else is wrong with it.
+// GameOf identifies the game even if the rest of the record or position is invalid.
 func TestGameOf(t *testing.T) {
 	for text, want := range map[string]string{
 		goodHead: "poker",
@@ -248,7 +247,7 @@ func TestGameOf(t *testing.T) {
 	}
 }
 
-// FuzzReadHead: a head that is read in whatever form is read again as it is written, and an error has a place in the text.
+// FuzzReadHead checks that an accepted header round-trips, and that an error's offset is within the input.
 func FuzzReadHead(f *testing.F) {
 	f.Add(goodHead)
 	f.Add(goodHead + "0:lock=R\n")

@@ -35,7 +35,7 @@ func ReadName[T Named](text string, first, last T) (T, error) {
 			return T(n), nil
 		}
 	}
-	return ParseName(text, first, last) // it has the error
+	return ParseName(text, first, last) // for its error
 }
 
 // MarshalName returns the name of a value from first to last as text. Any other value is an error.

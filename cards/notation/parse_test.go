@@ -23,15 +23,15 @@ func TestShiftOffset(t *testing.T) {
 	inner := &cards.ParseError{Offset: 3, Code: cards.CodeEnd, Msg: "a card is expected"}
 	moved := notation.ShiftOffset(inner, 40)
 	require.Equal(t, &cards.ParseError{Offset: 43, Code: cards.CodeEnd, Msg: "a card is expected"}, moved)
-	require.Equal(t, 3, inner.Offset, "the error that was given stays as it was")
+	require.Equal(t, 3, inner.Offset, "the argument must not be modified")
 
-	require.Equal(t, 4, asParseError(t, notation.ShiftOffset(fmt.Errorf("around it: %w", inner), 1)).Offset)
+	require.Equal(t, 4, asParseError(t, notation.ShiftOffset(fmt.Errorf("wrapped: %w", inner), 1)).Offset)
 	other := errors.New("another error")
 	require.Same(t, other, notation.ShiftOffset(other, 7))
 	require.NoError(t, notation.ShiftOffset(nil, 7))
 }
 
-// TestParseNumber: plain numbers only, and the bounds are told.
+// ParseNumber accepts only canonical numbers, and its error states the bounds.
 func TestParseNumber(t *testing.T) {
 	for n := -2; n <= 14; n++ {
 		got, err := notation.ParseNumber(fmt.Sprint(n), -2, 14)
@@ -45,7 +45,7 @@ func TestParseNumber(t *testing.T) {
 	}
 }
 
-// TestCutFields: as many fields as wanted, the version first.
+// CutFields requires exactly n fields, starting with the version.
 func TestCutFields(t *testing.T) {
 	fields, offsets, err := notation.CutFields("go/1 a  cd", "go/1", 4)
 	require.NoError(t, err)
@@ -72,7 +72,7 @@ func TestCutFields(t *testing.T) {
 	}
 }
 
-// TestNames: a name is read as the number that has it, from the first to the last, and no other is.
+// Only the values from first to last are marshaled and parsed by name.
 func TestNames(t *testing.T) {
 	for suit := range cards.Suit(cards.NumSuits) {
 		text, err := notation.MarshalName(suit, cards.Diamonds, cards.Hearts)
@@ -89,6 +89,6 @@ func TestNames(t *testing.T) {
 		require.NoError(t, notation.UnmarshalName(&held, text, cards.Diamonds, cards.Hearts))
 		require.Equal(t, suit, held)
 	}
-	_, err := notation.ParseName("none", cards.Rank(0), cards.Rank(255)) // ends, with the last number that there is
+	_, err := notation.ParseName("none", cards.Rank(0), cards.Rank(255)) // the loop must end although last is the largest uint8
 	require.Equal(t, cards.CodeUnknown, asParseError(t, err).Code)
 }

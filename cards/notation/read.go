@@ -11,7 +11,7 @@ import (
 // Form names a kind of input for error messages, such as "a hand".
 type Form string
 
-// The forms that [Read] tells apart.
+// The forms that [Read] distinguishes.
 const (
 	Action   Form = "an action"
 	Position Form = "a position"
@@ -64,7 +64,7 @@ func rootCause(err error, text string, form Form) error {
 	return err
 }
 
-// commentStarts are the bytes with which comments begin in other formats, and no word in these.
+// commentStarts lists the bytes that begin a comment in other formats. No valid word begins with one.
 const commentStarts = "#;%{"
 
 // formOf guesses the form of text from its prefix. It returns "" if unsure.

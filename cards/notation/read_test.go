@@ -10,7 +10,7 @@ import (
 	"github.com/cardverse/rules/cards/notation"
 )
 
-// readBids reads a record of poker, whose actions are the numbers of seats.
+// readBids parses a record of the mock game, in which each action's argument is a seat number.
 func readBids(text string) ([]cards.Seat, error) {
 	_, rest, err := readHead(text)
 	if err != nil {
@@ -29,7 +29,7 @@ func readBid(text string) (cards.Seat, error) {
 	return seat, notation.ShiftOffset(err, len(text)-len(what))
 }
 
-// TestRead: blanks around a text mean nothing, and an error has line and column.
+// Read ignores surrounding whitespace and adds the line and column to an error.
 func TestRead(t *testing.T) {
 	for _, text := range []string{"7", "7\n", "\ufeff7\r\n", " \u00a0\t7 \n\n"} {
 		seat, err := notation.Read(text, "a seat", cards.ParseSeat)
@@ -42,7 +42,7 @@ func TestRead(t *testing.T) {
 	require.Equal(t, 9, asParseError(t, err).Offset)
 }
 
-// TestReadReportsRootCause: an error names what is behind it. The sign @ marks its place.
+// In the table, @ marks the expected offset.
 func TestReadReportsRootCause(t *testing.T) {
 	const start = goodHead + "0:3=1 "
 	for _, c := range []struct {
@@ -117,7 +117,7 @@ func TestReadActions(t *testing.T) {
 	require.ErrorContains(t, err, "at most 3 actions")
 }
 
-// TestPlaceOf: the place of an action in a record, in whatever form.
+// PlaceOf finds an action's offset with either line ending and with a byte order mark.
 func TestPlaceOf(t *testing.T) {
 	const actions = "0:3=1\n1:3=\n2\n0:4=0"
 	for _, record := range []string{goodHead + actions, "\ufeff" + strings.ReplaceAll(goodHead+actions, "\n", "\r\n")} {
@@ -129,7 +129,7 @@ func TestPlaceOf(t *testing.T) {
 	}
 }
 
-// TestReadFields: as many fields as wanted, the version first.
+// ReadFields requires exactly n fields, starting with the version.
 func TestReadFields(t *testing.T) {
 	for _, text := range []string{"go/1 a bcd", "GO/1  a\r\nbcd\n", "\ufeffgo/1\u00a0a\tbcd"} {
 		fields, offsets, err := notation.ReadFields(text, "go/1", 3)

@@ -56,7 +56,7 @@ func ReadRecord[A any](
 			return fault(0, cards.CodeRange, tooLarge)
 		}
 		comments = append(comments, c)
-		return comments[max(len(comments)-2, 0):].Validate(c.Action + 1) // the earlier ones are checked
+		return comments[max(len(comments)-2, 0):].Validate(c.Action + 1) // the earlier ones have been checked
 	})
 	if err != nil {
 		return cards.Tags{}, nil, nil, ShiftOffset(err, len(text)-len(rest))
@@ -71,7 +71,7 @@ func ReadActions[A any](text string, most int, parse func(string) (A, error)) (l
 	return readActions(text, most, parse, nil)
 }
 
-// readActions is ReadActions with a receiver for comments. Without one, a comment is an error.
+// readActions is ReadActions with a callback for comments. If it is nil, a comment is an error.
 func readActions[A any](text string, maxActions int, parse func(string) (A, error), comment func(cards.Comment) error) (list []A, err error) {
 	maxActions = max(maxActions, 0)
 	list = slices.Grow(list, min(maxActions, strings.Count(text, ":")))

@@ -30,7 +30,8 @@ const (
 	tagFinished = "finished"
 )
 
-// appendTags appends a line for each tag: players first, then what is not empty, then extra tags with a valid name.
+// appendTags appends a line for each tag: the players, the nonempty standard tags, then the custom tags with valid
+// names.
 func appendTags(dst []byte, t cards.Tags) []byte {
 	for seat, name := range t.Players {
 		dst = AppendTag(dst, cards.Tag{Name: tagSeat + strconv.Itoa(seat), Value: name})
@@ -51,7 +52,7 @@ func appendTags(dst []byte, t cards.Tags) []byte {
 		dst = AppendTag(dst, cards.Tag{Name: tagCounters, Value: formatCounters(t.Prior)})
 	}
 	for _, tag := range t.Extra {
-		if cards.ValidName(tag.Name) { // any other could be read as something else
+		if cards.ValidName(tag.Name) { // an invalid name could be parsed as another tag
 			dst = AppendTag(dst, tag)
 		}
 	}
@@ -89,8 +90,8 @@ func appendQuoted(dst []byte, text string) []byte {
 	return append(dst, '"')
 }
 
-// CutTag reads the tag at the start of text, in any form that [ReadHead] reads, and returns what follows it: the next
-// line, or the rest of its own. The error is a *[cards.ParseError].
+// CutTag parses the tag at the start of text, in any form that [ReadHead] accepts. It returns the text after the tag,
+// starting on the next line if only whitespace follows on the same one. The error is a *[cards.ParseError].
 func CutTag(text string) (tag cards.Tag, rest string, err error) {
 	t, end, err := cutTag(text, plain.Skip(text, 0))
 	if err != nil {
@@ -102,12 +103,13 @@ func CutTag(text string) (tag cards.Tag, rest string, err error) {
 // locatedTag is a tag with its offsets in the input.
 type locatedTag struct {
 	cards.Tag
-	at    int // its bracket
-	value int // what follows its first quotation mark
-	taken bool
+	at    int  // the offset of the opening bracket
+	value int  // the offset after the opening quotation mark
+	taken bool // consumed by head.take
 }
 
-// shift moves an error in the value of the tag to its offset in the text. Within escapes that is where the value starts.
+// shift converts the offset of an error in the tag's value to an offset in text. If the value contains escapes or
+// wrapped lines, the error is reported at its start.
 func (t *locatedTag) shift(text string, err error) error {
 	var p *cards.ParseError
 	if errors.As(err, &p) && !strings.HasPrefix(text[t.value:], t.Value) {
@@ -116,7 +118,7 @@ func (t *locatedTag) shift(text string, err error) error {
 	return ShiftOffset(err, t.value)
 }
 
-// cutTag reads the tag at an offset, and returns where it ends.
+// cutTag parses the tag at an offset and returns the offset after it.
 func cutTag(text string, at int) (t locatedTag, end int, err error) {
 	if at == len(text) {
 		return t, 0, fault(at, cards.CodeEnd, "a tag is expected")
@@ -138,8 +140,7 @@ const tooLarge = "the tags or comments are too large (limit 1 MiB each)"
 
 const tagForm = "a tag is written as [Name \"value\"], with \\\" for a quotation mark in the value"
 
-// quotation returns the length of the quotation mark at an offset: the plain one, or what word processors and mail
-// programs make of it. It is 0 if there is none.
+// quotation returns the length of the plain or typographic quotation mark at an offset, or 0 if there is none.
 func quotation(text string, at int) int {
 	if at < len(text) && text[at] == '"' {
 		return 1
@@ -152,8 +153,8 @@ func quotation(text string, at int) int {
 	return 0
 }
 
-// cutValue reads the value of a tag from its first quotation mark on, and returns where the tag ends: after the next
-// such mark, of the same kind, and a bracket.
+// cutValue parses a tag's value, whose opening quotation mark is at first. It returns the offset after the tag, which
+// ends with a quotation mark of the same kind (plain or typographic) and a bracket.
 func cutValue(text string, first int) (value string, end int, err error) {
 	kind := quotation(text, first)
 	at := first + kind

@@ -13,7 +13,7 @@ import (
 	"github.com/cardverse/rules/cards/notation"
 )
 
-// anyText draws strings of every kind: plain ones, those with special meaning here or in quoting, and any bytes.
+// anyText generates arbitrary strings and bytes, and strings that are significant to the tag syntax or to quoting.
 func anyText() *rapid.Generator[string] {
 	return rapid.OneOf(
 		rapid.String(),
@@ -26,13 +26,13 @@ func anyText() *rapid.Generator[string] {
 	)
 }
 
-// extraName draws names that ValidName accepts, in no letter case that of a standard tag.
+// extraName generates valid custom tag names that do not match a standard name in any letter case.
 func extraName() *rapid.Generator[string] {
 	standard := regexp.MustCompile(`(?i)^(game|revision|rules|date|event|status|seat.*)$`)
 	return rapid.StringMatching(`[A-Za-z][A-Za-z0-9_]{0,10}`).Filter(func(name string) bool { return !standard.MatchString(name) })
 }
 
-// drawTags draws tags for the number of seats or for none.
+// drawTags draws valid tags, with a player name for each seat or none.
 func drawTags(t *rapid.T, seats int) (tags cards.Tags) {
 	text := anyText().Filter(utf8.ValidString)
 	if rapid.Bool().Draw(t, "named") {
@@ -46,7 +46,7 @@ func drawTags(t *rapid.T, seats int) (tags cards.Tags) {
 	return tags
 }
 
-// TestTagLine: a tag is one line whatever its value, and is read back to the byte, with what follows it.
+// A tag with any value is written on one line and round-trips exactly, leaving the following text intact.
 func TestTagLine(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		tag := cards.Tag{Name: extraName().Draw(t, "name"), Value: anyText().Draw(t, "value")}
@@ -66,7 +66,7 @@ func TestTagLine(t *testing.T) {
 	require.Equal(t, `[Event "วันพระ \"ใหญ่\"\n\xff"]`+"\n", string(notation.AppendTag(nil, event)))
 }
 
-// TestCutTagForms: a tag in any form, and what follows it.
+// CutTag accepts variants of the tag syntax and returns the remaining text.
 func TestCutTagForms(t *testing.T) {
 	for _, c := range []struct{ text, value, rest string }{
 		{"[Event \"x\"]", "x", ""},
@@ -86,7 +86,7 @@ func TestCutTagForms(t *testing.T) {
 	}
 }
 
-// TestCutTagErrors: each fault has its code and its place, and the text is handed back whole.
+// On error, CutTag reports the right code and offset and returns the whole input.
 func TestCutTagErrors(t *testing.T) {
 	for _, c := range []struct {
 		text   string
@@ -156,7 +156,7 @@ func FuzzCutTag(f *testing.F) {
 	})
 }
 
-// The form of a quoted value is pinned here, since records must not change with the version of Go.
+// TestTagQuoting pins the escapes in tag values, which must not depend on the Go version.
 func TestTagQuoting(t *testing.T) {
 	for value, line := range map[string]string{
 		"plain":            `[T "plain"]`,
