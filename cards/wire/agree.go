@@ -33,6 +33,7 @@ type fieldSet struct {
 
 func (k fieldSet) has(name string) bool { return k.all || slices.Contains(k.names, name) }
 
+// agree compares o with want field by field, and records the first difference.
 func (o *Object) agree(want *Object, optional fieldSet) {
 	for _, m := range want.fields {
 		name := string(m.name)

@@ -33,7 +33,8 @@ type view[S, A any] interface {
 	Sample(func(int) int) S
 }
 
-// clientProperty tests what the seats of a match are sent. Match draws a match up to some moment.
+// clientProperty returns a property that checks the documents sent to a seat. match draws a possibly unfinished match
+// and returns its host and a function that returns transcripts.
 func clientProperty[S state[S, V, A, E, R], V view[S, A], A game.Action, E game.Event[O], O, R, T any](
 	match func(*rapid.T) (*game.Host[S, V, A, E, O], func(cards.Seat) (T, error)),
 ) func(*rapid.T) {
@@ -75,7 +76,7 @@ func clientProperty[S state[S, V, A, E, R], V view[S, A], A game.Action, E game.
 	}
 }
 
-// requireRoundTrip writes a value and reads it: it is the same, and so is the document that it writes.
+// requireRoundTrip asserts that x decodes from its JSON unchanged, and encodes to the same JSON again.
 func requireRoundTrip[T any](t require.TestingT, x T) {
 	text, err := json.Marshal(x)
 	require.NoError(t, err)
@@ -87,8 +88,8 @@ func requireRoundTrip[T any](t require.TestingT, x T) {
 	require.Equal(t, string(text), string(again))
 }
 
-// checkMutated changes a few things in a document. It is refused, with a place and a code, or it is that of another value,
-// which behaves.
+// checkMutated applies up to three random edits to the JSON of x. The result must either be rejected with a code and an
+// offset, or decode to a value that round-trips and passes check.
 func checkMutated[T any](t *rapid.T, x T, random func(int) int, check func(T)) {
 	text, err := json.Marshal(x)
 	require.NoError(t, err)
@@ -110,7 +111,7 @@ func checkMutated[T any](t *rapid.T, x T, random func(int) int, check func(T)) {
 		case len(list) > 0 && k < 4:
 			slot.put(append(slices.Clip(list), list[0]))
 		default:
-			var copied any // or a list could come to hold itself
+			var copied any // a deep copy, so that an array cannot contain itself
 			text, err := json.Marshal(other.value)
 			require.NoError(t, err)
 			require.NoError(t, json.Unmarshal(text, &copied))
@@ -125,14 +126,14 @@ func checkMutated[T any](t *rapid.T, x T, random func(int) int, check func(T)) {
 		require.True(t, errors.As(err, &parseErr), "%v: %s", err, text)
 		require.True(t, parseErr.Code != "" && parseErr.Msg != "" && parseErr.Offset >= 0 && parseErr.Offset <= len(text))
 		require.Equal(t, zero, read)
-		requireRoundTrip(t, *parseErr) // the server may say so
+		requireRoundTrip(t, *parseErr) // a server may send it to the client
 		return
 	}
 	requireRoundTrip(t, read)
 	check(read)
 }
 
-// slot is where a value stands in a document, and puts another one there.
+// slot is a value in a decoded document, with a function that replaces it.
 type slot struct {
 	value any
 	put   func(any)
@@ -176,7 +177,8 @@ var (
 	})
 )
 
-// A client reads what it is sent, at any moment and from any seat, and no document makes anything that misbehaves.
+// A client can decode everything that any seat is sent at any point, and a mutated document never yields an
+// inconsistent value.
 func TestClient(t *testing.T) {
 	t.Run("core7", rapid.MakeCheck(core7Client))
 	t.Run("president", rapid.MakeCheck(presidentClient))

@@ -12,8 +12,8 @@ import (
 	"github.com/cardverse/rules/cards"
 )
 
-// requireSameAsDecoder asserts that a fault has the code and the place that the decoder of encoding/json gives it. With
-// another decoder behind that package they would differ; ours stay.
+// requireSameAsDecoder asserts that p has the same offset and kind (syntax error or truncation) as the error of
+// encoding/json's Decoder. It does nothing under the jsonv2 experiment, whose errors differ.
 func requireSameAsDecoder(t require.TestingT, data []byte, p *cards.ParseError) {
 	var raw json.RawMessage
 	err := json.NewDecoder(bytes.NewReader(data)).Decode(&raw)

@@ -20,7 +20,7 @@ const (
 	someRules  = `{"players":4,"rounds":1,"revolution":true,"leader":"last"}`
 )
 
-// TestRootCauses: what is something else altogether is told so. The message has the words.
+// The error identifies input of the wrong kind, and common mistakes in JSON.
 func TestRootCauses(t *testing.T) {
 	action, rules, record := new(core7.Action).UnmarshalJSON, new(president.Rules).UnmarshalJSON, new(core7.Record).UnmarshalJSON
 	view, transcript := new(core7.View).UnmarshalJSON, new(core7.Transcript).UnmarshalJSON
@@ -47,7 +47,7 @@ func TestRootCauses(t *testing.T) {
 		{record, someRecord + "\n" + someAction, cards.CodeTrailing, "after the end"},
 		{action, someAction + someAction, cards.CodeTrailing, "after the end"},
 
-		// What is of the right form has another fault, or none that is known.
+		// These report the error in the document itself, except that 12: looks like an action.
 		{action, strings.Replace(someAction, `"seat":0`, `"seat":0,"actions":[]`, 1), cards.CodeMember, "unexpected field"},
 		{record, `{}`, cards.CodeMissing, "v is missing"},
 		{record, `[true]`, cards.CodeType, "an object"},
@@ -66,7 +66,7 @@ func TestRootCauses(t *testing.T) {
 	}
 }
 
-// TestErrorPaths: an error names the member, its line and its column. The sign ^ marks the offset.
+// An error contains the field's path, line and column. In the table, ^ marks the expected offset.
 func TestErrorPaths(t *testing.T) {
 	for _, c := range [][3]string{
 		{`"rounds":1`, `"rounds":^1001`, "rules.rounds"},
@@ -93,7 +93,7 @@ func TestErrorPaths(t *testing.T) {
 		require.Equal(t, *p, *p.In(before + after))
 		require.Positive(t, p.Line)
 
-		// The same within another document.
+		// Locate extends the path and position when the document is nested in another.
 		whole := "{\"list\":[\n" + before + after + "]}"
 		moved := wire.Locate(notation.ShiftOffset(p, len("{\"list\":[\n")), []byte(whole))
 		require.Equal(t, "list[0]."+c[2], asParseError(t, moved).Member)
@@ -105,7 +105,7 @@ func TestErrorPaths(t *testing.T) {
 	require.NoError(t, wire.Locate(nil, nil))
 }
 
-// TestWithout: a member of other documents may be there as null, as it stands in the classes of C# or Java, and no other.
+// A field passed to Without may be absent or null, as C# and Java serializers write it. Other fields may not be null.
 func TestWithout(t *testing.T) {
 	read := func(document string) error {
 		o := wire.Document([]byte(document))

@@ -3,11 +3,10 @@
 // [Object] decodes and [Writer] encodes. It is for game authors; other programs
 // use json.Marshal and json.Unmarshal.
 //
-// Output is canonical. Input may have fields in any order, 1.0 or 1e0 for 1,
-// null for an omitted field and a leading byte order mark. Input that parsers
-// could interpret differently is rejected: missing, unknown, duplicate or
-// wrongly capitalized fields, unpaired surrogates and trailing data. The error
-// is a *[cards.ParseError] with the field's path and position.
+// Output is canonical. Input may have fields in any order, 1.0 or 1e0 for 1, null for an omitted field and a leading
+// byte order mark. Input that parsers could interpret differently is rejected: missing, duplicate or wrongly
+// capitalized fields, unpaired surrogates and trailing data. [Object.Close] also rejects unknown fields. The error is a
+// *[cards.ParseError] with the field's path and position.
 package wire
 
 import (
@@ -29,7 +28,7 @@ import (
 type Object struct {
 	raw     []byte // the input
 	fields  []field
-	buckets [numBuckets]uint8 // for each hash of a name, 1 + the index of its first member, or 0
+	buckets [numBuckets]uint8 // for each hash of a name, 1 + the index of its first field, or 0
 	start   int               // the offset of its first byte
 	end     int               // the offset after its last byte
 	err     error
@@ -39,7 +38,7 @@ type field struct {
 	name  []byte // decoded; it may alias the input
 	at    int    // the offset of the name
 	value Value
-	used  bool
+	used  bool // read by the caller, so Close accepts it
 }
 
 // maxFields limits the fields in one object. No valid document reaches it.
@@ -126,7 +125,7 @@ func (o *Object) Fail(name string, code cards.Code, msg string) {
 	o.Join(&cards.ParseError{Offset: o.end, Code: code, Msg: msg, Member: name})
 }
 
-// find returns the named member, or nil.
+// find returns the named field, or nil.
 func (o *Object) find(name string) *field {
 	for i := int(o.buckets[hash(name)]) - 1; 0 <= i && i < len(o.fields); i++ {
 		if m := &o.fields[i]; string(m.name) == name {
@@ -371,7 +370,7 @@ func (o *Object) FailAt(v Value, code cards.Code, msg string) {
 	o.Join(parseError(v.offset, code, msg))
 }
 
-// valueOrZero returns answer if there is no error, and otherwise the zero value.
+// valueOrZero records err. It returns result if o has no error, and otherwise the zero value.
 func valueOrZero[T any](o *Object, result T, err error) T {
 	if o.Join(err); o.err != nil {
 		var zero T

@@ -24,7 +24,7 @@ import (
 	"github.com/cardverse/rules/cards/wire"
 )
 
-// sample is a document with a member of each kind, as the tests read it.
+// sample is a test document with a field of each type.
 type sample struct {
 	Number int
 	Text   string
@@ -32,7 +32,7 @@ type sample struct {
 	Inner  int
 	List   []string
 	Pairs  []int
-	Option string // a member that may be left out
+	Option string // optional
 }
 
 func readSample(o *wire.Object) (sample, error) {
@@ -72,11 +72,11 @@ func (s sample) write(w *wire.Writer) {
 	w.Close()
 }
 
-var readers = gametest.Readers{"json sheet": gametest.Document[sample]}
+var readers = gametest.Readers{"json sample": gametest.Document[sample]}
 
 const goodSample = `{"number":7,"text":"t","flag":true,"inner":{"n":1},"list":["u","v"],"pairs":[{"k":2},{"k":-3}]}`
 
-// asParseError gives what a reader said.
+// asParseError asserts that err is a *cards.ParseError with a message, and returns it.
 func asParseError(t testing.TB, err error) *cards.ParseError {
 	t.Helper()
 	var p *cards.ParseError
@@ -94,11 +94,10 @@ func TestValidDocument(t *testing.T) {
 	require.Equal(t, held, s)
 }
 
-// TestErrors makes one fault at a time in a good document. FuzzObject and the tests of scan try what is not
-// well-formed.
+// TestErrors injects one error at a time into a valid document. FuzzObject and scan_test.go cover malformed JSON.
 func TestErrors(t *testing.T) {
-	readers.Strict(t, "json sheet", goodSample)
-	readers.Flaws(t, "json sheet", goodSample, gametest.Flaws{
+	readers.Strict(t, "json sample", goodSample)
+	readers.Flaws(t, "json sample", goodSample, gametest.Flaws{
 		cards.CodeMember: {
 			{`"flag":true`, `"flag":true,^"\ud800":1`}, {`"flag":true`, `"flag":true,^"FLAG":true`},
 			// Long s and the Kelvin sign fold to s and k for encoding/json.
@@ -108,7 +107,7 @@ func TestErrors(t *testing.T) {
 		cards.CodeRepeated: {
 			{`"flag":true`, `"flag":true, ^"fl\u0061g":true`}, {`"flag":true`, `"\u0066lag":true,"text2":{}, ^"text2":{}`},
 			{`"flag":true`, `"\ud83c\udca1":1,"flag":true,^"🂡":1`}, {`{"k":-3}`, `{"k":-3, ^"\u006b":-3}`},
-			// The first fault counts, whatever comes after it.
+			// The first error is reported, whatever follows it.
 			{goodSample, `{"a":1,^"a":2`}, {goodSample, `{"a":1,^"a":` + "\xff"}, {goodSample, `{"a":1,^"a":2} x`},
 		},
 		cards.CodeType: {{goodSample, `^[] x`}, {goodSample, ` ^[]`}, {`:7,"text":"t"`, `:^"7","text":7`}},
@@ -138,7 +137,7 @@ func fieldNames(n int) (names []string) {
 	return names
 }
 
-// TestText reads strings that look like faults and are none.
+// TestText decodes valid strings, including some that resemble unpaired surrogates.
 func TestText(t *testing.T) {
 	for raw, text := range map[string]string{
 		`""`:                   "",
@@ -158,17 +157,16 @@ func TestText(t *testing.T) {
 	}
 }
 
-// TestLinear: good documents and bad ones of many kinds take memory in proportion to their length.
+// Decoding valid and invalid documents uses memory proportional to their length.
 func TestLinear(t *testing.T) {
 	edited := func(old, marked string) string { return strings.Replace(goodSample, old, marked, 1) }
-	readers.Linear(t, "json sheet",
+	readers.Linear(t, "json sample",
 		edited(`"t"`, `"^ก^"`), edited(`"t"`, `"^\u0e01^"`), edited(`"t"`, `"^\ud83c\udca1^"`), edited(`"t"`, `"^\\^"`),
 		edited(`"t"`, `"^x^`), edited(`"t"`, "\"^\xff^\""), edited(`7`, `^7^`), edited(`7`, `^ ^7`), edited(`7`, `^[^`),
 		edited(`7`, `^{"a":^`), edited(`"flag"`, `"^x^":0,"flag"`), edited(`"flag"`, `^"m#":0,^"flag"`), edited(`"u"`, `^"u",^"u"`), edited(`{"k":2}`, `^{"k":2},^{"k":2}`), goodSample+`^ ^x`)
 }
 
-// TestAnyOrderAnySpace writes a random sheet in a random way: members in any order, space wherever the grammar has
-// it, any character of names and strings escaped or not. It is always read as the same sheet.
+// Decoding does not depend on the order of fields, on whitespace, or on which characters are escaped.
 func TestAnyOrderAnySpace(t *testing.T) { rapid.Check(t, checkAnyOrderAnySpace) }
 
 func FuzzAnyOrderAnySpace(f *testing.F) { rapidtest.FuzzLong(f, rapid.MakeFuzz(checkAnyOrderAnySpace)) }
@@ -205,7 +203,7 @@ func checkAnyOrderAnySpace(t *rapid.T) {
 	require.Equal(t, want, got, "%s", document)
 }
 
-// looseWriter writes JSON in a random one of all the forms that it allows.
+// looseWriter writes JSON with random whitespace, field order and escapes.
 type looseWriter struct{ t *rapid.T }
 
 func (w looseWriter) space() string {
@@ -254,7 +252,7 @@ func (w looseWriter) between(open string, items []string, close string) string {
 	return out + w.space() + close + w.space()
 }
 
-// TestErrorsAreSticky: after a fault every answer is a zero value, and Close returns that first fault.
+// After an error, every read returns a zero value and Close returns the first error.
 func TestErrorsAreSticky(t *testing.T) {
 	o := wire.Document([]byte(strings.Replace(goodSample, `:7`, `:"7"`, 1)))
 	require.Equal(t, 0, o.Int("number", 0, 9))
@@ -265,19 +263,19 @@ func TestErrorsAreSticky(t *testing.T) {
 	require.Nil(t, o.Strings("list", math.MaxInt))
 	require.Equal(t, 0, o.Object("inner").Int("n", 0, 9))
 	require.Equal(t, cards.Tags{}, o.Tags(2))
-	o.Fail("text", cards.CodeTwice, "a later fault")
+	o.Fail("text", cards.CodeTwice, "a later error")
 	o.Join(asParseError(t, wire.Document(nil).Close()))
 	first := asParseError(t, o.Close())
 	require.Equal(t, cards.CodeType, first.Code)
 	require.Equal(t, len(`{"number":`), first.Offset)
-	require.Equal(t, first, asParseError(t, o.Object("inner").Close()), "bad for the same reason")
+	require.Equal(t, first, asParseError(t, o.Object("inner").Close()), "a nested object inherits the error")
 }
 
 func TestStrings_StopsAtLimit(t *testing.T) {
 	require.Equal(t, []string{"a", "b"}, wire.Document([]byte(`{"list":["a","b","c","d"]}`)).Strings("list", 2))
 }
 
-// TestFail puts the faults of a caller at the place of the member, or at the end if there is none.
+// Fail reports an error at the field's value, or at the end of the object if the field is absent.
 func TestFail(t *testing.T) {
 	for name, offset := range map[string]int{"a": 6, "b": 14, "c": 18} {
 		o := wire.Document([]byte(` {"a":1, "b": [2]}  `))
@@ -295,7 +293,7 @@ func TestFail(t *testing.T) {
 	require.Equal(t, len(`{"outer": {"a":1}`), asParseError(t, o.Close()).Offset)
 }
 
-// TestValue: a value knows its place and its text, also within other values.
+// A Value has the right offset and bytes, even when it is nested.
 func TestValue(t *testing.T) {
 	data := []byte("\n{ \"a\" : [ 1, \"x\" ,{\"b\": -2.50e1 } ] }")
 	o := wire.Document(data)
@@ -316,14 +314,14 @@ func TestValue(t *testing.T) {
 	inner := list[2].Object().Value("b")
 	require.Equal(t, `-2.50e1`, string(inner.Raw()))
 	require.Equal(t, strings.Index(string(data), "-2.50e1"), inner.Offset())
-	require.NoError(t, o.Close(), "what is in a member is its reader's business")
+	require.NoError(t, o.Close(), "Close does not check nested objects")
 
 	_, err = wire.Value{}.Text()
 	require.Equal(t, cards.CodeType, asParseError(t, err).Code)
 	require.Equal(t, cards.CodeEmpty, asParseError(t, wire.Value{}.Object().Close()).Code)
 }
 
-// TestHead: the three members that start every document.
+// Head checks the version, game and revision fields.
 func TestHead(t *testing.T) {
 	read := func(document string) error {
 		o := wire.Document([]byte(document))
@@ -360,7 +358,7 @@ func TestHead(t *testing.T) {
 	}
 }
 
-// FuzzObject compares the reader with encoding/json and with plain definitions of what it refuses besides.
+// FuzzObject compares Object with encoding/json, and with independent definitions of the extra input that it rejects.
 func FuzzObject(f *testing.F) {
 	for _, document := range []string{
 		goodSample, ``, `{`, `{}`, `{}{}`, `null`, `[]`, `{"a":1,"a":2}`, `{"a":1,"\u0061":2}`, `{"a":01}`,
@@ -385,25 +383,25 @@ func FuzzObject(f *testing.F) {
 			return
 		}
 		if len(fields) > 0 {
-			require.Equal(t, cards.CodeMember, asParseError(t, o.Close()).Code, "nobody has asked yet")
+			require.Equal(t, cards.CodeMember, asParseError(t, o.Close()).Code, "unread fields must be rejected")
 		}
 		checkFields(t, wire.Document(data), data, fields)
-		require.Equal(t, original, data, "what is read stays as it was")
+		require.Equal(t, original, data, "the input must not be modified")
 	})
 }
 
 // maxFields is the limit on the fields of one object.
 const maxFields = 64
 
-// referenceFields reads the members of a document with encoding/json. It reports false if the document is not one
-// object, well-formed, in valid UTF-8, with at most maxFields different names.
+// referenceFields decodes the fields of a document with encoding/json. It reports whether the document is one
+// well-formed object in valid UTF-8, without duplicate names and with at most maxFields fields.
 func referenceFields(data []byte) (fields map[string]json.RawMessage, ok bool) {
 	data = bytes.TrimPrefix(data, []byte("\ufeff"))
 	if !utf8.Valid(data) || json.Unmarshal(data, &fields) != nil || fields == nil || len(fields) > maxFields {
 		return nil, false
 	}
 	dec, names, depth := json.NewDecoder(bytes.NewReader(data)), 0, 0
-	dec.UseNumber() // of any size
+	dec.UseNumber() // accept numbers of any size
 	for {
 		token, err := dec.Token()
 		if err != nil {
@@ -423,16 +421,16 @@ func referenceFields(data []byte) (fields map[string]json.RawMessage, ok bool) {
 			}
 		}
 	}
-	return fields, names == 2*len(fields) // each member is a name and a value
+	return fields, names == 2*len(fields) // each field is two tokens, a name and a value
 }
 
-// fieldsBefore returns the members of an object that is cut off before a name.
+// fieldsBefore returns the fields of an object that is truncated before a field name.
 func fieldsBefore(start []byte) map[string]json.RawMessage {
 	fields, _ := referenceFields(slices.Concat(bytes.TrimRight(start, ", \t\r\n"), []byte("}")))
 	return fields
 }
 
-// checkErrorOffset holds the place of a fault to what its code says.
+// checkErrorOffset asserts that the offset of p is consistent with its code.
 func checkErrorOffset(t *testing.T, data []byte, p *cards.ParseError) {
 	require.GreaterOrEqual(t, p.Offset, 0)
 	require.LessOrEqual(t, p.Offset, len(data))
@@ -462,25 +460,25 @@ func checkErrorOffset(t *testing.T, data []byte, p *cards.ParseError) {
 		require.Len(t, fieldsBefore(before), maxFields)
 	case cards.CodeSyntax:
 		require.True(t, utf8.Valid(before))
-		// What stands before the place can still become a document; with the byte at the place it cannot.
+		// The input before the offset is a prefix of a valid document. With one more byte it is not.
 		early := asParseError(t, wire.Document(before).Close()).Code
 		require.True(t, early == cards.CodeEnd || early == cards.CodeEmpty)
 		if wider := data[:p.Offset+1]; utf8.Valid(wider) {
 			require.Equal(t, p, asParseError(t, wire.Document(wider).Close()))
 		}
 	default:
-		require.Fail(t, "a code that has no place here", "%v", p)
+		require.Fail(t, "unexpected code", "%v", p)
 	}
 }
 
 var (
-	hugeExponent   = regexp.MustCompile(`[eE][+-]?0*[1-9][0-9]{3}`) // more zeros than fit anywhere
+	hugeExponent   = regexp.MustCompile(`[eE][+-]?0*[1-9][0-9]{3}`) // four digits or more: too costly for math/big
 	backslashes    = regexp.MustCompile(`\\[^u]`)
 	surrogatePairs = regexp.MustCompile(`(?i)\\ud[89ab][0-9a-f]{2}\\ud[c-f][0-9a-f]{2}`)
 	surrogates     = regexp.MustCompile(`(?i)\\ud[89a-f][0-9a-f]{2}`)
 )
 
-// checkFields asks for each member as each kind of value, and compares the answers.
+// checkFields reads each field as each type of value, and compares the results with encoding/json.
 func checkFields(t *testing.T, o *wire.Object, data []byte, fields map[string]json.RawMessage) {
 	for name, raw := range fields {
 		require.Equal(t, string(raw) != "null", o.Has(name))
@@ -552,7 +550,7 @@ func checkText(t *testing.T, v wire.Value) {
 	}
 }
 
-// TestActions reads a record up to the first action that is one too many, whatever comes after it.
+// Actions stops at the first action over the limit, without decoding it.
 func TestActions(t *testing.T) {
 	read := func(document string) (seats []int, err error) {
 		err = wire.Unmarshal(&seats, []byte(document), func(o *wire.Object) ([]int, error) {

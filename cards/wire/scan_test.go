@@ -48,7 +48,7 @@ func requireScan(t require.TestingT, data []byte) {
 		correct = p.Offset < len(data) && utf8.Valid(data[:p.Offset]) && (p.Code == cards.CodeSyntax || p.Code == cards.CodeUTF8)
 	}
 	if !correct {
-		require.Fail(t, "not a proper error", "%q: %v", s.Data, err)
+		require.Fail(t, "wrong code or offset", "%q: %v", s.Data, err)
 	}
 	if utf8.Valid(data) && p.Code != cards.CodeUTF16 { // UTF-16 is reported at the first byte; the decoder may stop at the second
 		requireSameAsDecoder(t, data, p)
@@ -61,13 +61,13 @@ func looksLikeUTF16(data []byte) bool {
 	return front == "\xff\xfe" || front == "\xfe\xff" || strings.Contains(front, "\x00")
 }
 
-// fragments are what documents and near misses are made of.
+// fragments are the building blocks of valid and almost valid documents.
 var fragments = []string{
 	"{", "}", "[", "]", ",", ":", `"`, `\`, "u", "0", "1", "-", "+", ".", "e", " ", "t", "true", "\x00", "ก",
 	"\ufeff", "\xff", "\xfe", // the byte order marks of UTF-8 and, in pairs, of UTF-16
 }
 
-// TestScanShort tries every text of up to four scraps.
+// TestScanShort tries every concatenation of up to four fragments.
 func TestScanShort(t *testing.T) {
 	texts := []string{""}
 	for range 4 {
@@ -82,7 +82,7 @@ func TestScanShort(t *testing.T) {
 	}
 }
 
-// TestScanMutated changes good documents: a scrap put in, bytes left out, the end cut off.
+// TestScanMutated inserts fragments into valid documents, deletes bytes and truncates them.
 func TestScanMutated(t *testing.T) { rapid.Check(t, checkScanMutated) }
 
 func FuzzScanChanged(f *testing.F) { rapidtest.FuzzLong(f, rapid.MakeFuzz(checkScanMutated)) }
@@ -99,7 +99,7 @@ func checkScanMutated(t *rapid.T) {
 	requireScan(t, []byte(text[:rapid.IntRange(0, len(text)).Draw(t, "cut")]))
 }
 
-// drawValue draws a value of at most that depth, with space in it.
+// drawValue draws a JSON value nested at most depth levels, with random whitespace.
 func drawValue(t *rapid.T, depth int) string {
 	space := rapid.SampledFrom([]string{"", "", " ", "\t\r\n"})
 	around := func(text string) string { return space.Draw(t, "before") + text + space.Draw(t, "behind") }
@@ -132,7 +132,7 @@ func FuzzScan(f *testing.F) {
 	f.Fuzz(func(t *testing.T, data []byte) { requireScan(t, data) })
 }
 
-// TestScanDeep: as deep as encoding/json goes, and no deeper.
+// The scanner has the same nesting limit as encoding/json.
 func TestScanDeep(t *testing.T) {
 	for _, of := range []struct{ open, middle, end string }{{"[", "", "]"}, {`{"":`, "0", "}"}, {"[", "0", "]"}} {
 		for _, depth := range []int{jsontext.MaxDepth, jsontext.MaxDepth + 1, 100 * jsontext.MaxDepth} {

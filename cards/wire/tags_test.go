@@ -12,7 +12,7 @@ import (
 	"github.com/cardverse/rules/cards/wire"
 )
 
-// readTags reads a document whose only member is tags.
+// readTags decodes a document whose only field is "tags".
 func readTags(document []byte, seats int) (cards.Tags, error) {
 	o := wire.Document(document)
 	tags := o.Tags(seats)
@@ -22,7 +22,7 @@ func readTags(document []byte, seats int) (cards.Tags, error) {
 	return tags, nil
 }
 
-// writeTags writes such a document.
+// writeTags encodes a document whose only field is "tags".
 func writeTags(t require.TestingT, tags cards.Tags) []byte {
 	document := wire.Marshal(tags, func(tags cards.Tags, w *wire.Writer) {
 		w.Open()
@@ -54,7 +54,7 @@ func TestTagsForm(t *testing.T) {
 	require.Equal(t, cards.Tags{}, tags)
 }
 
-// TestTagsRoundTrip writes any valid tags and reads them back.
+// Any valid tags round-trip through JSON.
 func TestTagsRoundTrip(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		text := rapid.OneOf(rapid.String(), rapid.SampledFrom([]string{
@@ -77,7 +77,7 @@ func TestTagsRoundTrip(t *testing.T) {
 	})
 }
 
-// What is left out is empty, and so is what is null.
+// Omitted and null fields default to empty.
 func TestTagsOmitted(t *testing.T) {
 	for _, document := range []string{
 		`{}`, `{"tags":null}`, `{"tags":{}}`, `{"tags":{"players":null,"date":null,"event":null,"finished":null,"extra":null}}`,
@@ -91,7 +91,7 @@ func TestTagsOmitted(t *testing.T) {
 	require.Equal(t, cards.Tags{Event: "cup"}, tags)
 }
 
-// TestTagsErrors makes one fault at a time. The sign @ marks the place that the error must name.
+// TestTagsErrors injects one error at a time. The @ marks the expected offset.
 func TestTagsErrors(t *testing.T) {
 	for _, c := range []struct {
 		old, new string
@@ -118,7 +118,7 @@ func TestTagsErrors(t *testing.T) {
 		{`{"name":"Note","value":""}`, `{"name":"Note","value":"",@"name":"Note"}`, cards.CodeRepeated},
 		{`{"name":"Note","value":""}`, `{"name":"Note","value":@null}`, cards.CodeType},
 		{`{"name":"Note","value":""}`, `{"name":@7,"value":""}`, cards.CodeType},
-		// What Validate finds has the place of the tags.
+		// Errors from Validate are reported at the start of the tags.
 		{`{"tags":{"players":["Anna","สมชาย"]`, `{"tags":@{"players":["Anna"]`, cards.CodeRange},
 		{`{"tags":{"players":["Anna","สมชาย"]`, `{"tags": @{"players":["Anna","Bo","Cid"]`, cards.CodeRange},
 		{`{"tags":{"players":["Anna","สมชาย"],"date":"2026-11-30","event":"cup","finished":true,"extra":[{"name":"Table"`,
@@ -128,9 +128,6 @@ func TestTagsErrors(t *testing.T) {
 	} {
 		require.Equal(t, 1, strings.Count(goodTags, c.old), "%s", c.old)
 		marked := strings.Replace(goodTags, c.old, c.new, 1)
-		if !strings.Contains(marked, "@") { // what is missing in the tags is missing at their end
-			marked = strings.TrimSuffix(marked, "}") + "@}"
-		}
 		before, after, _ := strings.Cut(marked, "@")
 		_, err := readTags([]byte(before+after), 2)
 		p := asParseError(t, err)

@@ -135,7 +135,7 @@ func (w *Writer) Version(v int) {
 	}
 }
 
-// Head writes the fields that start every document of a game: v, game, revision and tags.
+// Head writes the fields that start a record or transcript: v, game, revision and tags.
 func (w *Writer) Head(v int, game, revision string, t cards.Tags) {
 	w.Version(v)
 	w.Name("game").String(game)
