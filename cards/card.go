@@ -81,7 +81,7 @@ func ParseCard(text string) (Card, error) {
 	return c, nil
 }
 
-// cutCard reads the card that starts at an offset in text, and returns where it ends.
+// cutCard parses the card at an offset in text and returns the offset after it.
 func cutCard(text string, at int) (c Card, end int, p *ParseError) {
 	if at == len(text) {
 		return 0, 0, &ParseError{Offset: at, Code: CodeEnd, Msg: "a card is expected"}

@@ -14,7 +14,7 @@ import (
 	"github.com/cardverse/rules/cards"
 )
 
-// cardTexts lists the texts of the 52 cards by P6 and P23, lowest first. Card 4+i has the text cardTexts[i].
+// cardTexts lists the texts of the 52 cards in the order of P6 and P23. Card 4+i has the text cardTexts[i].
 var cardTexts = func() (list []string) {
 	for _, rank := range rankTexts {
 		for _, suit := range suitTexts {
@@ -24,7 +24,7 @@ var cardTexts = func() (list []string) {
 	return list
 }()
 
-// cardByText finds the card of a text, written down apart from the parser.
+// cardByText maps canonical texts to cards, independently of the parser.
 var cardByText = func() map[string]cards.Card {
 	all := map[string]cards.Card{}
 	for i, word := range cardTexts {
@@ -33,7 +33,7 @@ var cardByText = func() map[string]cards.Card {
 	return all
 }()
 
-// cardBySpelling finds the card of everything that is read as one: ranks in other languages and letter cases, suits as signs.
+// cardBySpelling is like cardByText, but includes English ranks, both letter cases and suit symbols.
 var cardBySpelling = func() map[string]cards.Card {
 	ranks := map[string]string{"10": "10 T t", "V": "V v J j", "D": "D d Q q", "R": "R r K k", "A": "A a"}
 	suits := map[string]string{"c": "c C ♣", "d": "d D ♦", "h": "h H ♥", "s": "s S ♠"}
@@ -49,7 +49,7 @@ var cardBySpelling = func() map[string]cards.Card {
 	return all
 }()
 
-// asParseError returns what a parser said.
+// asParseError asserts that err is a *cards.ParseError with a message, and returns it.
 func asParseError(t testing.TB, err error) *cards.ParseError {
 	t.Helper()
 	var p *cards.ParseError
@@ -58,7 +58,7 @@ func asParseError(t testing.TB, err error) *cards.ParseError {
 	return p
 }
 
-// TestCard asks every value of the underlying type.
+// TestCard checks every value of the underlying type.
 func TestCard(t *testing.T) {
 	for v := range 256 {
 		c := cards.Card(v)
@@ -78,7 +78,7 @@ func TestCard(t *testing.T) {
 	}
 }
 
-// TestCardOf tries every pair of values, and so also that no two good pairs make one card.
+// TestCardOf checks every pair of values, and that distinct valid pairs give distinct cards.
 func TestCardOf(t *testing.T) {
 	made := map[cards.Card]bool{}
 	for r := range 256 {
@@ -87,7 +87,7 @@ func TestCardOf(t *testing.T) {
 			c := cards.CardOf(rank, suit)
 			if !rank.Valid() || !suit.Valid() {
 				if c != 0 {
-					t.Fatalf("rank %d and suit %d make the card %d", r, s, c)
+					t.Fatalf("rank %d and suit %d give card %d, want 0", r, s, c)
 				}
 				continue
 			}
@@ -99,7 +99,7 @@ func TestCardOf(t *testing.T) {
 	require.Len(t, made, 52)
 }
 
-// TestP23 proves that cards compare as "best" is defined: by rank in normal order, then spades, hearts, diamonds,
+// TestP23 checks that cards compare as P23 defines "best": by rank in normal order, then spades, hearts, diamonds,
 // clubs.
 func TestP23(t *testing.T) {
 	indexOf := func(list []string, text string) int {
@@ -126,7 +126,7 @@ func TestP23(t *testing.T) {
 	require.Equal(t, "3c", cards.Deck.Lowest().String())
 }
 
-// Every card is written and read back.
+// Every card round-trips through its text.
 func TestParseEveryCard(t *testing.T) {
 	require.Len(t, cardByText, 52)
 	for c := range cards.Deck.All() {
@@ -139,7 +139,7 @@ func TestParseEveryCard(t *testing.T) {
 	require.Equal(t, cards.CardOf(cards.Ten, cards.Hearts), ten)
 }
 
-// What is no card has its code and its place.
+// Invalid input is reported with the right code and offset.
 func TestParseCardErrors(t *testing.T) {
 	for _, c := range []struct {
 		text   string
@@ -185,7 +185,7 @@ func TestParseCardErrors(t *testing.T) {
 	}
 }
 
-// TestParseCardAcceptsNothingElse tries every short text over the letters that matter.
+// TestParseCardAcceptsNothingElse tries every string of up to four characters from a small alphabet.
 func TestParseCardAcceptsNothingElse(t *testing.T) {
 	const letters = "0123456789VDRAcdhsJt ?"
 	found := map[cards.Card]int{}
@@ -203,7 +203,7 @@ func TestParseCardAcceptsNothingElse(t *testing.T) {
 	require.Len(t, found, 1+52)
 }
 
-// checkParseCard compares the parser with the list of all texts, and returns the card.
+// checkParseCard compares ParseCard with cardBySpelling and checks any error. It returns the card, or 0.
 func checkParseCard(t testing.TB, text string) cards.Card {
 	got, err := cards.ParseCard(text)
 	want, isCard := cardBySpelling[trimWhitespace(text)]
@@ -226,19 +226,19 @@ func checkParseCard(t testing.TB, text string) cards.Card {
 		ok = at == len(trimWhitespace(text))+strings.Index(text, trimWhitespace(text))
 	case cards.CodeTrailing:
 		_, ok = cardBySpelling[trimWhitespace(text[:at])]
-	case cards.CodeUnknown: // what stands before the place can start a card
+	case cards.CodeUnknown: // the text before the offset is a prefix of a card
 		for word := range cardBySpelling {
 			ok = ok || strings.HasPrefix(word, trimWhitespace(text[:at]))
 		}
 		ok = ok && at < len(text)
 	}
 	if !ok {
-		t.Fatalf("%q: a wrong code or place: %v", text, err)
+		t.Fatalf("%q: wrong code or offset: %v", text, err)
 	}
 	return 0
 }
 
-// isWhitespace reports whether a character stands between words, in the way of the standard library.
+// isWhitespace is an independent definition of the whitespace that the parsers skip.
 func isWhitespace(r rune) bool {
 	return unicode.IsSpace(r) || strings.ContainsRune("\u200b\u2060\ufeff", r)
 }
@@ -271,5 +271,5 @@ func normalized(text string) string {
 		pairs = append(pairs, string(c+0xfee0), string(c))
 	}
 	text = modifierPattern.ReplaceAllString(strings.NewReplacer(pairs...).Replace(text), "$1")
-	return strings.NewReplacer("\ufe0e", "\ufe00", "\ufe0f", "\ufe00", "\u20e3", "\ufe00").Replace(text) // strays stay invalid
+	return strings.NewReplacer("\ufe0e", "\ufe00", "\ufe0f", "\ufe00", "\u20e3", "\ufe00").Replace(text) // stray modifiers stay invalid
 }

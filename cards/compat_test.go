@@ -17,17 +17,17 @@ import (
 // These tests pin the names of enumerations and the JSON of cards. The API check pins the constants, TestShuffleVectors the
 // shuffle, TestCodes the error codes and TestValidName the tag names. Packages notation, core7 and president pin records.
 
-var breakCompat = flag.Bool("break-compat", false, "write the golden files of testdata/compat anew")
+var breakCompat = flag.Bool("break-compat", false, "rewrite the golden files in testdata/compat")
 
-// compatBreakMessage is what a change of these files means.
-const compatBreakMessage = `%s has changed: this is a COMPATIBILITY BREAK for whoever has stored records, positions or
-documents, or compares codes, names and numbers.
-If it was not meant, undo it. New lines beside the old ones break nobody. Any other change needs a new version:
-of the forms of both games (as core7/1 in text, "v":1 in JSON) if old data would be read differently
-or not at all, else of the module.
-Then "go test ./cards -run Compat -break-compat" writes the file anew.`
+// compatBreakMessage is the failure message for a changed golden file.
+const compatBreakMessage = `%s has changed: this is a COMPATIBILITY BREAK for programs that store records, positions or
+documents, or compare codes, names and numbers.
+If it was unintended, revert it. Added lines are compatible. Any other change needs a new version:
+of both games' formats (core7/1 in text, "v":1 in JSON) if old data would be read differently
+or not at all, otherwise of the module.
+Then "go test ./cards -run Compat -break-compat" rewrites the file.`
 
-// requireFrozen asserts that text is what a file of testdata/compat holds.
+// requireFrozen asserts that text equals a golden file in testdata/compat.
 func requireFrozen(t *testing.T, name, text string) {
 	t.Helper()
 	file := filepath.Join("testdata", "compat", name)
@@ -37,7 +37,7 @@ func requireFrozen(t *testing.T, name, text string) {
 	require.Equal(t, readGolden(t, name), text, compatBreakMessage, file)
 }
 
-// readGolden reads a file of testdata/compat.
+// readGolden returns the contents of a file in testdata/compat.
 func readGolden(t *testing.T, name string) string {
 	t.Helper()
 	data, err := os.ReadFile(filepath.Join("testdata", "compat", name))
@@ -45,7 +45,7 @@ func readGolden(t *testing.T, name string) string {
 	return string(data)
 }
 
-// Every number of an enumeration, and the ones around it, has its names.
+// TestCompat_Names pins the name of every enumeration value, and of the adjacent invalid values.
 func TestCompat_Names(t *testing.T) {
 	var out strings.Builder
 	line := func(words ...any) { fmt.Fprintln(&out, words...) }

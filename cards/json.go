@@ -27,7 +27,7 @@ func readCard(value []byte) (Card, error) {
 	c, err := ParseCard(text)
 	var p *ParseError
 	switch {
-	case errors.As(err, &p): // The offset is that of the string: within it, escapes may have moved everything.
+	case errors.As(err, &p): // Report the start of the string, because escapes shift the offsets within it.
 		return 0, &ParseError{Code: p.Code, Msg: p.Msg}
 	case c.String() != text:
 		return 0, &ParseError{Code: CodeUnknown, Msg: "the card must be spelled " + c.String()}
@@ -35,8 +35,8 @@ func readCard(value []byte) (Card, error) {
 	return c, nil
 }
 
-// unmarshal reads a JSON value into v. On an error, a *ParseError with the offset in all data, v is unchanged. The offset
-// in an error of read counts from the start of the value.
+// unmarshal decodes a JSON value into v with read, whose error offsets are relative to the start of the value. On error
+// it leaves v unchanged and returns a *ParseError with an offset relative to data.
 func unmarshal[T any](v *T, data []byte, read func(value []byte) (T, error)) error {
 	s := jsontext.Scanner{Data: data, At: jsontext.Mark(data)}
 	start, end := s.Whole()
@@ -62,7 +62,7 @@ func locate(err error, start int, data []byte) error {
 	return p.In(string(data))
 }
 
-// shiftError returns a *ParseError with its offset moved by n bytes.
+// shiftError converts err to a *ParseError and adds n to its offset.
 func shiftError(err error, n int) *ParseError {
 	var p *ParseError
 	if !errors.As(err, &p) {
@@ -81,8 +81,7 @@ func (s Set) MarshalJSON() ([]byte, error) {
 
 // UnmarshalJSON reads a set from a JSON array of strings, in any order, or from a string that [Set.UnmarshalText]
 // accepts (the form used for map keys). A card that appears twice is an error. On error, including null, s is
-// unchanged. An
-// error in a card has the offset of its string in data.
+// unchanged. An invalid card is reported at the offset of its string in data.
 func (s *Set) UnmarshalJSON(data []byte) error { return unmarshal(s, data, readSet) }
 
 func readSet(value []byte) (set Set, err error) {
@@ -105,7 +104,8 @@ func readSet(value []byte) (set Set, err error) {
 	return set, err
 }
 
-// eachItem reads the items of a JSON array. An error of read, a *ParseError, is moved to the offset of the item.
+// eachItem calls read for each element of a JSON array, and adds the element's offset to any error. If list is not an
+// array, the error has the message expected.
 func eachItem(list []byte, expected string, read func(item []byte) error) error {
 	if jsontext.Kind(list) != '[' {
 		return &ParseError{Code: CodeType, Msg: expected}

@@ -13,7 +13,7 @@ import (
 	"github.com/cardverse/rules/cards"
 )
 
-// Every card is written and read back, alone and as a set of one.
+// Every card round-trips, alone and as a set of one.
 func TestCardJSON(t *testing.T) {
 	for c := range cards.Deck.All() {
 		data, err := json.Marshal(c)
@@ -32,7 +32,7 @@ func TestCardJSON(t *testing.T) {
 	}
 }
 
-// What is no card has its code, and the target stays as it was.
+// An invalid card is reported with the right code and leaves the target unchanged.
 func TestCardJSONErrors(t *testing.T) {
 	for _, c := range []struct {
 		data string
@@ -63,7 +63,7 @@ func TestCardJSONErrors(t *testing.T) {
 		require.Zero(t, p.Offset, "%s", c.data)
 		require.Equal(t, "As", target.String(), "%s", c.data)
 
-		// The same card as the second one of a set: the place is now that of the string in the array.
+		// As the second element of a set, the same value is reported at its offset in the array.
 		set := cards.SetOf(target)
 		p = asParseError(t, json.Unmarshal([]byte(`["3d" , `+c.data+`]`), &set))
 		require.Equal(t, c.code, p.Code, "%s", c.data)
@@ -72,7 +72,7 @@ func TestCardJSONErrors(t *testing.T) {
 	}
 }
 
-// What is no array of cards, or has one twice, has its code and its place.
+// A value that is not an array of distinct cards is reported with the right code and offset.
 func TestSetJSONErrors(t *testing.T) {
 	for _, c := range []struct {
 		data   string
@@ -98,7 +98,7 @@ func TestSetJSONErrors(t *testing.T) {
 	}
 }
 
-// TestSetJSONKeys: the keys of a map are written as text, and read by UnmarshalJSON.
+// Sets round-trip as map keys, which encoding/json writes with MarshalText but reads with UnmarshalJSON.
 func TestSetJSONKeys(t *testing.T) {
 	counts := map[cards.Set]int{0: 1, cards.SetOf(4, 55): 2}
 	data, err := json.Marshal(counts)
@@ -109,7 +109,7 @@ func TestSetJSONKeys(t *testing.T) {
 	require.Equal(t, counts, read)
 }
 
-// TestMalformedJSON: what is wrong with all of an input, not with a value, has a code of its own.
+// Empty, wrongly encoded and malformed documents each have their own code and position.
 func TestMalformedJSON(t *testing.T) {
 	for data, want := range map[string]cards.ParseError{
 		"":                         {Offset: 0, Code: cards.CodeEmpty, Line: 1, Column: 1},
@@ -135,7 +135,8 @@ func TestMalformedJSON(t *testing.T) {
 	require.Equal(t, "3c", set.String())
 }
 
-// TestUnmarshalDirectly returns the methods what encoding/json would have stopped: an error, the target untouched.
+// TestUnmarshalDirectly passes the methods malformed JSON that encoding/json would reject before calling them. They
+// must return an error and leave the target unchanged.
 func TestUnmarshalDirectly(t *testing.T) {
 	for _, data := range []string{
 		``, ` `, `"`, `"3c`, `3c`, `"3c""4c"`, `"3c"]`, `[`, `]`, `["3c"`, `["3c",`, `["3c",]`, `["3c"]]`, `["3c"]["4c"]`,
@@ -155,7 +156,7 @@ func TestUnmarshalDirectly(t *testing.T) {
 	require.Equal(t, "3c 4d", set.String())
 }
 
-// TestCardJSONRejectsInvalidCards: what is no card is not written as one.
+// Marshaling an invalid card is an error.
 func TestCardJSONRejectsInvalidCards(t *testing.T) {
 	for v := range 256 {
 		data, err := cards.Card(v).MarshalJSON()
@@ -168,7 +169,7 @@ func TestCardJSONRejectsInvalidCards(t *testing.T) {
 	}
 }
 
-// TestSetJSON writes any bit pattern in ascending order, and reads it from any order.
+// A set with any bit pattern is encoded in ascending order and decoded from any order.
 func TestSetJSON(t *testing.T) {
 	empty, err := json.Marshal(cards.Set(0))
 	require.NoError(t, err)
@@ -197,7 +198,7 @@ func TestSetJSON(t *testing.T) {
 	})
 }
 
-// TestJSONInStructs reads cards where users have them: in members, lists and maps.
+// Cards and sets round-trip in struct fields, slices and maps.
 func TestJSONInStructs(t *testing.T) {
 	var table struct {
 		Top   cards.Card           `json:"top"`
@@ -215,7 +216,7 @@ func TestJSONInStructs(t *testing.T) {
 	require.Equal(t, cards.CodeTwice, p.Code)
 }
 
-// A fault goes back to whoever sent what could not be read, and is read there. What is not known is left out.
+// A ParseError round-trips through JSON, so a server can send it to a client. An unknown path or position is omitted.
 func TestParseErrorJSON(t *testing.T) {
 	for text, p := range map[string]cards.ParseError{
 		`{"v":1,"type":"unreadable","code":"unknown_value","offset":0,"message":"not a rank"}`: {

@@ -9,7 +9,7 @@ import (
 	"github.com/cardverse/rules/cards"
 )
 
-// TestNamesInJSON: ranks and suits are written and read by their texts, as values and as keys, and nothing else is.
+// Ranks and suits round-trip by name, as values and as map keys. Other names are rejected.
 func TestNamesInJSON(t *testing.T) {
 	for v := range 256 {
 		rank, suit := cards.Rank(v), cards.Suit(v)
@@ -39,7 +39,7 @@ func TestNamesInJSON(t *testing.T) {
 	}
 }
 
-// requireName asserts that a value is written by its name and read back, or refused if it has none.
+// requireName asserts that a value round-trips through JSON as name or, if named is false, cannot be marshaled.
 func requireName[T comparable](t *testing.T, value *T, name string, named bool) {
 	t.Helper()
 	data, err := json.Marshal(value)
@@ -56,7 +56,7 @@ func requireName[T comparable](t *testing.T, value *T, name string, named bool) 
 	require.Equal(t, original, *value)
 }
 
-// TestSeatsJSON: a list of numbers, as the documents of the games have it.
+// A set of seats is encoded as an array of numbers, as in the games' documents.
 func TestSeatsJSON(t *testing.T) {
 	for v := range 1 << 16 {
 		seats := cards.Seats(v)
@@ -64,7 +64,7 @@ func TestSeatsJSON(t *testing.T) {
 		require.NoError(t, err)
 		var again cards.Seats
 		if err := again.UnmarshalJSON(data); err != nil || again != seats {
-			require.Fail(t, "not the same", "%s: %v, %v", data, again, err)
+			require.Fail(t, "round trip failed", "%s: %v, %v", data, again, err)
 		}
 	}
 	for text, seats := range map[string]cards.Seats{

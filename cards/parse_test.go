@@ -44,7 +44,7 @@ func TestParseError(t *testing.T) {
 	require.EqualError(t, err.In("{\n"), "line 2, column 1, rules.rounds: a whole number is expected (out_of_range)")
 }
 
-// TestParseError_In: lines end as on Unix, Windows and old Macs, and columns count characters.
+// In recognizes LF, CRLF and CR, and counts columns in characters.
 func TestParseError_In(t *testing.T) {
 	for _, c := range []struct {
 		before       string
@@ -61,7 +61,7 @@ func TestParseError_In(t *testing.T) {
 	}
 }
 
-// TestParseSeat: plain numbers only, and the bounds are told.
+// ParseSeat accepts only canonical numbers, and its error states the bounds.
 func TestParseSeat(t *testing.T) {
 	seat, err := cards.ParseSeat("14")
 	require.NoError(t, err)
@@ -72,7 +72,7 @@ func TestParseSeat(t *testing.T) {
 	}
 }
 
-// TestParseSorted: one text for each set. The first card below the one before it is named.
+// ParseSorted accepts one text for each set, and reports the first card out of order or the first byte that differs.
 func TestParseSorted(t *testing.T) {
 	for _, text := range []string{"-", "3c", "3c4c10hVs"} {
 		set, err := cards.ParseSorted(text, "")

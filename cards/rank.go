@@ -50,7 +50,7 @@ var rankOfLetter = [256]Rank{
 	'R': King, 'r': King, 'K': King, 'k': King, 'A': Ace, 'a': Ace, '2': Two,
 }
 
-// cutRank reads the rank at the start of text, which is not empty, and returns its length, 0 if there is none.
+// cutRank parses the rank at the start of text, which must not be empty. size is its length, or 0 if there is none.
 func cutRank(text string) (r Rank, size int) {
 	switch c, size := plain.Char(text); {
 	case c < 128 && rankOfLetter[c] != 0:

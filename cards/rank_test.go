@@ -9,10 +9,10 @@ import (
 	"github.com/cardverse/rules/cards"
 )
 
-// rankTexts are the texts of the ranks, low to high, as P6 writes them.
+// rankTexts lists the texts of the ranks in the order of P6, low to high.
 var rankTexts = strings.Fields("3 4 5 6 7 8 9 10 V D R A 2")
 
-// TestRank asks every value of the underlying type.
+// TestRank checks every value of the underlying type.
 func TestRank(t *testing.T) {
 	for v := range 256 {
 		r := cards.Rank(v)
@@ -26,7 +26,7 @@ func TestRank(t *testing.T) {
 	}
 }
 
-// TestP6 holds the named ranks to the normal order of the rules.
+// TestP6 checks that the rank constants follow the normal order of the rules.
 func TestP6(t *testing.T) {
 	named := []cards.Rank{
 		cards.Three, cards.Four, cards.Five, cards.Six, cards.Seven, cards.Eight, cards.Nine, cards.Ten,

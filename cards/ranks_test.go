@@ -10,7 +10,7 @@ import (
 	"github.com/cardverse/rules/cards"
 )
 
-// TestRanks asks every set of ranks, and every value that is none.
+// TestRanks checks every value below 1024 and a sample of the larger ones, valid and invalid.
 func TestRanks(t *testing.T) {
 	for v := 0; v < 1<<16; v += 1 + v/1024*7 {
 		s := cards.Ranks(v)

@@ -14,7 +14,7 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// reader reads records of a game, in text or in JSON. A document is head, actions with sep between them, and tail.
+// reader parses a game's records in text or JSON. A document consists of head, actions separated by sep, and tail.
 type reader struct {
 	name                    string
 	read                    func(document []byte) error
@@ -49,8 +49,7 @@ func (r reader) document(actions int) []byte {
 	return []byte(r.head + strings.Repeat(r.action+r.sep, actions-1) + r.action + r.tail)
 }
 
-// TestReadersLimitActions: a record has as many actions as a match can have. One more is refused where it starts, whatever
-// comes after it.
+// A record may have at most MaxActions actions. The first extra one is rejected at its own offset.
 func TestReadersLimitActions(t *testing.T) {
 	for _, r := range readers() {
 		longest := r.document(r.maxActions)
@@ -61,8 +60,8 @@ func TestReadersLimitActions(t *testing.T) {
 	}
 }
 
-// BenchmarkReaders reads documents of a megabyte, and a longest record. The metric is the number of bytes allocated for
-// each byte of the document.
+// BenchmarkReaders parses the longest valid record and invalid documents of about a megabyte. It reports the bytes
+// allocated per byte of input.
 func BenchmarkReaders(b *testing.B) {
 	for _, r := range readers() {
 		const size = 1 << 20
@@ -76,7 +75,7 @@ func BenchmarkReaders(b *testing.B) {
 		}{
 			{"longest", r.document(r.maxActions)},
 			{"too many actions", r.document(max(r.maxActions+1, size/len(r.action)))},
-			{"unknown members", []byte(`{` + unknownFields.String() + `"v":1}`)},
+			{"unknown fields", []byte(`{` + unknownFields.String() + `"v":1}`)},
 			{"space", bytes.Repeat([]byte(" "), size)},
 		} {
 			b.Run(r.name+"/"+input.name, func(b *testing.B) {

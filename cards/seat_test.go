@@ -9,7 +9,7 @@ import (
 	"github.com/cardverse/rules/cards"
 )
 
-// TestSeat asks every value of the underlying type.
+// TestSeat checks every value of the underlying type.
 func TestSeat(t *testing.T) {
 	words := map[int]string{-1: "spectator", -2: "chance", -3: "nobody"}
 	seen := map[string]bool{}
@@ -25,7 +25,7 @@ func TestSeat(t *testing.T) {
 	require.Len(t, seen, 256)
 }
 
-// TestSeatNames holds the special seats apart from each other and from every player.
+// TestSeatNames pins the names of the special seats and the value of MaxSeat.
 func TestSeatNames(t *testing.T) {
 	require.Equal(t, "spectator", cards.Spectator.String())
 	require.Equal(t, "chance", cards.Chance.String())

@@ -20,7 +20,7 @@ func SeatsOf(list ...Seat) Seats {
 	return s
 }
 
-// bit returns the set of this seat alone, empty if a set cannot hold it.
+// bit returns the set that contains only s, or the empty set if s has no bit.
 func (s Seat) bit() Seats {
 	if s == Chance {
 		return 1 << chanceBit

@@ -11,7 +11,7 @@ import (
 	"github.com/cardverse/rules/cards"
 )
 
-// storableSeats lists the seats that a set can hold, in the order of Seats.All; seat i of it has bit i.
+// storableSeats lists the seats that a set can contain, in the order of Seats.All. Element i corresponds to bit i.
 var storableSeats = func() (list []cards.Seat) {
 	for seat := range cards.MaxSeat + 1 {
 		list = append(list, seat)
@@ -19,7 +19,7 @@ var storableSeats = func() (list []cards.Seat) {
 	return append(list, cards.Chance)
 }()
 
-// seatsIn lists the seats of a set by looking at its bits, one after the other.
+// seatsIn lists the seats of a set by testing each bit.
 func seatsIn(s cards.Seats) (list []cards.Seat) {
 	for i, seat := range storableSeats {
 		if uint16(s)>>i&1 == 1 {
@@ -29,7 +29,7 @@ func seatsIn(s cards.Seats) (list []cards.Seat) {
 	return list
 }
 
-// TestSeats asks all the 65536 sets about everything, all the 256 seats included.
+// TestSeats checks the queries of all 65536 sets, and Has with all 256 seat values.
 func TestSeats(t *testing.T) {
 	require.Len(t, storableSeats, 16)
 	for v := range 1 << 16 {
@@ -50,7 +50,7 @@ func TestSeats(t *testing.T) {
 		}
 		if s.Len() != len(in) || s.First() != first || s.String() != text || !slices.Equal(slices.Collect(s.All()), in) ||
 			cards.SeatsOf(in...) != s {
-			t.Fatalf("%016b: %d seats, first %v, text %v; it should hold %v", v, s.Len(), s.First(), s, in)
+			t.Fatalf("%016b: %d seats, first %v, text %v; want %v", v, s.Len(), s.First(), s, in)
 		}
 		for n := -128; n < 128; n++ {
 			if seat := cards.Seat(n); s.Has(seat) != held[uint8(seat)] {
@@ -60,7 +60,7 @@ func TestSeats(t *testing.T) {
 	}
 }
 
-// TestSeatsOperations compares With, Without and the operators with plain lists, for every seat.
+// TestSeatsOperations compares With and Without with slice operations for every seat, and the operators with Has.
 func TestSeatsOperations(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		a, b := cards.Seats(rapid.Uint16().Draw(t, "a")), cards.Seats(rapid.Uint16().Draw(t, "b"))
@@ -81,7 +81,7 @@ func TestSeatsOperations(t *testing.T) {
 	})
 }
 
-// TestSeatsAllStops proves that a loop over the seats can be left.
+// A loop over All can break early.
 func TestSeatsAllStops(t *testing.T) {
 	var seen []cards.Seat
 	for seat := range cards.SeatsOf(4, 2, cards.Chance, 7).All() {
@@ -92,7 +92,7 @@ func TestSeatsAllStops(t *testing.T) {
 	require.Equal(t, []cards.Seat{2, 4}, seen)
 }
 
-// TestSeatsOf leaves out what a set cannot hold, and holds the rest once.
+// SeatsOf ignores duplicates and seats that a set cannot contain.
 func TestSeatsOf(t *testing.T) {
 	require.Zero(t, cards.SeatsOf())
 	require.Zero(t, cards.SeatsOf(cards.Spectator, cards.Nobody, cards.MaxSeat+1, 99, -128, 127))

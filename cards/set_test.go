@@ -14,7 +14,7 @@ import (
 	"github.com/cardverse/rules/cards"
 )
 
-// drawSet draws any pattern of 64 bits; the plain generator of numbers prefers small ones.
+// drawSet draws an arbitrary 64-bit pattern. It also fills the high bits, because rapid.Uint64 favors small numbers.
 func drawSet(t *rapid.T, name string) cards.Set {
 	s := cards.Set(rapid.Uint64().Draw(t, name))
 	switch rapid.IntRange(0, 3).Draw(t, "fill") {
@@ -28,7 +28,7 @@ func drawSet(t *rapid.T, name string) cards.Set {
 	return s
 }
 
-// cardsIn lists the cards of a set by looking at its bits, one after the other.
+// cardsIn lists the cards of a set by testing each bit.
 func cardsIn(s cards.Set) (list []cards.Card) {
 	for v := 4; v <= 55; v++ {
 		if uint64(s)>>v&1 == 1 {
@@ -38,7 +38,7 @@ func cardsIn(s cards.Set) (list []cards.Card) {
 	return list
 }
 
-// joinCards returns the texts of cards, one after the other with sep between them.
+// joinCards returns the texts of the cards, separated by sep.
 func joinCards(list []cards.Card, sep string) string {
 	words := []string{}
 	for _, c := range list {
@@ -47,12 +47,12 @@ func joinCards(list []cards.Card, sep string) string {
 	return strings.Join(words, sep)
 }
 
-// TestSet compares every answer of a set with a plain list of its cards, for any bit pattern.
+// TestSet compares the methods of Set with a slice of its cards, for arbitrary bit patterns.
 func TestSet(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) { checkSet(t, drawSet(t, "set")) })
 }
 
-// TestSetEdgeCases does the same for the empty set, each bit alone, and all but one.
+// TestSetEdgeCases does the same for the empty set, the deck, each single bit, and the complements of the last two.
 func TestSetEdgeCases(t *testing.T) {
 	checkSet(t, 0)
 	checkSet(t, cards.Deck)
@@ -85,7 +85,7 @@ func checkSet(t require.TestingT, s cards.Set) {
 			with, without = s|1<<v, s&^(1<<v)
 		}
 		if s.Has(c) != held || s.With(c) != with || s.Without(c) != without {
-			require.Fail(t, "wrong answer", "set %x, card %d", uint64(s), v)
+			require.Fail(t, "wrong Has, With or Without", "set %x, card %d", uint64(s), v)
 		}
 		var same []cards.Card
 		for _, other := range in {
@@ -94,12 +94,12 @@ func checkSet(t require.TestingT, s cards.Set) {
 			}
 		}
 		if of := s.OfRank(cards.Rank(v)); !of.Valid() || !slices.Equal(cardsIn(of), same) {
-			require.Fail(t, "wrong answer", "set %x, rank %d", uint64(s), v)
+			require.Fail(t, "wrong OfRank", "set %x, rank %d", uint64(s), v)
 		}
 	}
 }
 
-// TestSetOperators compares the operators with plain lists.
+// The bitwise operators are union, intersection and difference.
 func TestSetOperators(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		a, b := drawSet(t, "a"), drawSet(t, "b")
@@ -112,14 +112,14 @@ func TestSetOperators(t *testing.T) {
 	})
 }
 
-// TestSetOf leaves out what is no card, and holds the rest once.
+// SetOf ignores duplicates and invalid cards.
 func TestSetOf(t *testing.T) {
 	require.Zero(t, cards.SetOf())
 	require.Zero(t, cards.SetOf(0, 1, 2, 3, 56, 63, 64, 68, 255))
 	require.Equal(t, "3c Ah 2s", cards.SetOf(55, 4, 50, 0, 4, 56, 55).String())
 }
 
-// TestP2 holds the deck to its 52 cards in ascending order.
+// TestP2 checks that Deck contains the 52 cards in ascending order.
 func TestP2(t *testing.T) {
 	require.Equal(t, 52, cards.Deck.Len())
 	require.Equal(t, strings.Join(cardTexts, " "), cards.Deck.String())
@@ -128,7 +128,7 @@ func TestP2(t *testing.T) {
 	}
 }
 
-// TestSetAllStops proves that a loop over the cards can be left.
+// A loop over All can break early.
 func TestSetAllStops(t *testing.T) {
 	n := 0
 	for c := range cards.Deck.All() {
@@ -139,7 +139,7 @@ func TestSetAllStops(t *testing.T) {
 	require.Equal(t, 5, n)
 }
 
-// TestParseSet reads every set back, from its own text and from its cards in any order.
+// ParseSet accepts a set's own text, and its cards in any order.
 func TestParseSet(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		s := drawSet(t, "set") & cards.Deck
@@ -157,7 +157,7 @@ func TestParseSet(t *testing.T) {
 	})
 }
 
-// A doubled card has a code of its own, and its place is that of the second one.
+// A duplicate card has its own code and is reported at the second occurrence.
 func TestParseSetDuplicateCard(t *testing.T) {
 	for text, offset := range map[string]int{
 		"6c 6c": 3, "6c 6d 6c": 6, "10h 3c 10h": 7, "6c 6c 6c": 3, "2s 2s x": 3, "6c 6c ": 3,
@@ -200,7 +200,7 @@ func TestParseSetErrors(t *testing.T) {
 	}
 }
 
-// FuzzParseSet compares the parser with one that splits the text and looks its words up.
+// FuzzParseSet compares ParseSet with referenceParseSet, and checks the offsets of its errors.
 func FuzzParseSet(f *testing.F) {
 	for _, text := range []string{
 		"-", "", "3c", "3c 4d", "10h,10d", "6c 6c", "3c  4d", "3c,", "-,-", cards.Deck.String(), "3c 3c 1x", "\xff",
@@ -215,7 +215,7 @@ func FuzzParseSet(f *testing.F) {
 	f.Add("3c 3d", "\ufe0f\u20e3;")
 	f.Fuzz(func(t *testing.T, text, sep string) {
 		got, err := cards.ParseSet(text, sep)
-		distinctSep := utf8.ValidString(sep) && !strings.ContainsAny(sep, "0123456789VvDdRrAaJjQqKkTtCcHhSs-♣♦♥♠") // no part of a card
+		distinctSep := utf8.ValidString(sep) && !strings.ContainsAny(sep, "0123456789VvDdRrAaJjQqKkTtCcHhSs-♣♦♥♠") // shares no character with a card
 		distinctSep = distinctSep && normalized(sep) == sep && !strings.Contains(sep, "\ufe00")
 		if err != nil {
 			p := asParseError(t, err)
@@ -223,7 +223,7 @@ func FuzzParseSet(f *testing.F) {
 			require.GreaterOrEqual(t, p.Offset, 0)
 			require.LessOrEqual(t, p.Offset, len(text))
 			require.Equal(t, p.Code == cards.CodeEnd || p.Code == cards.CodeEmpty, p.Offset == len(text), "%v", err)
-			if p.Code == cards.CodeTwice && distinctSep { // the place is that of a card that stands before it as well
+			if p.Code == cards.CodeTwice && distinctSep { // the card at the offset also occurs before it
 				before, err := cards.ParseSet(strings.TrimSuffix(trimWhitespace(text[:p.Offset]), trimWhitespace(sep)), sep)
 				require.NoError(t, err)
 				require.True(t, before.Has(cardBySpelling[cardPattern.FindString(normalized(text[p.Offset:]))]), "%q: %v", text, p)
@@ -244,7 +244,7 @@ func FuzzParseSet(f *testing.F) {
 
 var cardPattern = regexp.MustCompile(`^(10|[2-9VDRAJQKTvdrajqkt])([cdhsCDHS]|♣|♦|♥|♠)`)
 
-// referenceParseSet reads a set in the plainest way, card by card.
+// referenceParseSet is a simple, independent implementation of ParseSet.
 func referenceParseSet(text, sep string) (s cards.Set, ok bool) {
 	if trimWhitespace(text) == "-" {
 		return 0, true
@@ -262,7 +262,7 @@ func referenceParseSet(text, sep string) (s cards.Set, ok bool) {
 	}
 }
 
-// TestSetFormat holds the text that fmt and logs show.
+// TestSetFormat pins the text that fmt prints.
 func TestSetFormat(t *testing.T) {
 	require.Equal(t, "3c 10h [3c 10h] -", fmt.Sprintf("%v %v %v", cards.SetOf(4, 34), []cards.Card{4, 34}, cards.Set(1)))
 }

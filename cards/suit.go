@@ -33,8 +33,8 @@ func (s Suit) String() string {
 	return suitText[s : s+1]
 }
 
-// cutSuit reads the suit at the start of text, which is not empty: a letter in any case, or the sign that screens show.
-// It returns its length, 0 if there is none.
+// cutSuit parses the suit at the start of text, which must not be empty: a letter in either case, or a suit symbol.
+// size is its length, or 0 if there is none.
 func cutSuit(text string) (s Suit, size int) {
 	switch c, size := plain.Char(text); c {
 	case 'c', 'C', '♣', '♧':

@@ -8,10 +8,10 @@ import (
 	"github.com/cardverse/rules/cards"
 )
 
-// suitTexts are the texts of the suits, low to high, as P23 orders them.
+// suitTexts lists the texts of the suits in the order of P23, low to high.
 var suitTexts = []string{"c", "d", "h", "s"}
 
-// TestSuit asks every value of the underlying type.
+// TestSuit checks every value of the underlying type.
 func TestSuit(t *testing.T) {
 	for v := range 256 {
 		s := cards.Suit(v)

@@ -12,7 +12,6 @@ import (
 	"github.com/cardverse/rules/cards"
 )
 
-// TestValidName is the table of names.
 func TestValidName(t *testing.T) {
 	for _, name := range []string{
 		"a", "Z", "Table", "table7", "T_1", "a__", "x0", "game", "date", "seat0", "rule", "Dates", "Eventual",
@@ -29,8 +28,8 @@ func TestValidName(t *testing.T) {
 	}
 }
 
-// TestValidNameMatchesPattern compares ValidName with its docstring, written as a pattern, on all names of up to two bytes
-// and on random ones.
+// TestValidNameMatchesPattern compares ValidName with regular expressions that restate its documentation, on all names
+// of one or two bytes and on random ones.
 func TestValidNameMatchesPattern(t *testing.T) {
 	shape := regexp.MustCompile(`\A[A-Za-z][A-Za-z0-9_]{0,63}\z`)
 	reserved := regexp.MustCompile(`\A(Seat.*|Game|Revision|Rules|Date|Event|Status)\z`)
@@ -74,10 +73,10 @@ func TestTagsValidate(t *testing.T) {
 	}
 	require.NoError(t, cards.Tags{}.Validate(0))
 	bothCases := cards.Tags{Extra: []cards.Tag{{Name: "A"}, {Name: "a"}}}
-	require.NoError(t, bothCases.Validate(2), "letter case makes a difference")
+	require.NoError(t, bothCases.Validate(2), "names are case-sensitive")
 }
 
-// TestTagsClone: whatever is done to a copy, the original stays as it was.
+// Modifying a clone does not affect the original or other clones.
 func TestTagsClone(t *testing.T) {
 	original := func() cards.Tags {
 		return cards.Tags{
@@ -93,7 +92,7 @@ func TestTagsClone(t *testing.T) {
 	slices.Reverse(one.Players)
 	require.Equal(t, original(), tags)
 	require.Equal(t, original(), two)
-	require.Empty(t, tags.Players[:3][2], "nothing is written behind the end of the original")
+	require.Empty(t, tags.Players[:3][2], "appending to a clone must not write to the original's spare capacity")
 	require.Equal(t, cards.Tags{}, cards.Tags{}.Clone(), "nil stays nil")
 }
 

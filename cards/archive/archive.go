@@ -6,9 +6,9 @@
 //
 // A text record ends where the next header begins. An optional tag between the two belongs to that header only if it
 // follows an empty line or both headers start with it; otherwise it is an error in the first record, unless it is a
-// comment. A record without actions ends when its
-// Game, Revision or Rules tag repeats, at the preceding empty line if there is one. Text has no end marker, so a
-// truncated record can read as a shorter match; Record.Validate detects this if the record is tagged finished.
+// comment. A record without actions ends when its Game, Revision or Rules tag repeats, at the preceding empty line if
+// there is one. Text has no end marker, so a truncated record can read as a shorter match; Record.Validate detects this
+// if the record is tagged finished.
 //
 // A title, a rule such as ----- or a Markdown fence between records is an entry of its own, which decodes to an error.
 package archive

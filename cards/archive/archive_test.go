@@ -184,8 +184,7 @@ func TestOversizedRecordIsSkipped(t *testing.T) {
 	}
 }
 
-// FuzzSplit checks that only separators are dropped and that splitting makes progress.
-// A line of any length costs no more memory than the limit does.
+// The memory used to skip an oversized record depends on the limit, not on the length of its lines.
 func TestOversizedRecord_Memory(t *testing.T) {
 	const limit = 1 << 20
 	for _, start := range []string{head, `{"v":"`} {
@@ -225,6 +224,7 @@ func TestErrorNamesTheCause(t *testing.T) {
 	}
 }
 
+// FuzzSplit checks that only separators are dropped and that splitting makes progress.
 func FuzzSplit(f *testing.F) {
 	for _, form := range forms(must(core7.ParseRecord(head + move + `[Comment "“x”"]`))) {
 		f.Add(form + "[" + form + "]")

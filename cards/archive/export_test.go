@@ -1,4 +1,4 @@
 package archive
 
-// SplitLimit is Split with another limit than MaxRecordBytes.
+// SplitLimit is like Split, with a limit in place of MaxRecordBytes.
 var SplitLimit = split

@@ -16,7 +16,7 @@ const maxTagBytes = len(`\U00000000`) * cards.MaxTextBytes
 // required lists the tags that every record has exactly once.
 var required = [...]string{"Game", "Revision", "Rules"}
 
-// textRecord is the progress through a text record.
+// textRecord is the scanner's state within a text record.
 type textRecord struct {
 	first  string                // the name of the first tag
 	seen   [len(required)]string // the required tags so far, as they were spelled
@@ -85,8 +85,8 @@ func beginsProse(c int, afterEmptyLine bool) bool {
 
 func isLetter(c int) bool { return 'a' <= c|0x20 && c|0x20 <= 'z' }
 
-// separates reports whether the text at an offset reaches the next record or the end without anything that may belong to
-// the current record: an action, or a tag that cannot begin a header.
+// separates reports whether the text at an offset is a separator: the next record or the end of input follows it before
+// any action, or any tag that cannot begin a header.
 func (s *scanner) separates(at int, firstTag string) bool {
 	for end := at + maxLookahead; at < end; at++ {
 		switch c := s.peek(at); {
@@ -102,7 +102,8 @@ func (s *scanner) separates(at int, firstTag string) bool {
 	return false
 }
 
-// boundary notes a tag. If that reveals the beginning of the next record, it returns its offset, and otherwise 0.
+// boundary records a tag. It returns the offset of the next record if the tag reveals where that begins, and otherwise
+// 0.
 func (r *textRecord) boundary(name string, at int, wellFormed bool) int {
 	if r.breaks > 1 || !r.body && r.cut == 0 && name == r.first {
 		r.cut = at

@@ -85,7 +85,7 @@ func (c Codec[S, A]) Parse(data []byte, begin func(Header) (start S, seats, maxA
 	return h, actions, nil
 }
 
-// encode returns the choices and the number of the actions before the first illegal one.
+// encode range codes the actions before the first illegal one, and returns the result and their count.
 func (c Codec[S, A]) encode(state S, actions []A) (choices []byte, count int) {
 	e := encoder{width: fullWidth}
 	var legal []A

@@ -12,10 +12,9 @@ import (
 	"github.com/cardverse/rules/cards/internal/jsontext"
 )
 
-// TestInt: a whole number is read exactly, however it is written, and no other one is. The fuzz test of package wire
-// compares it with math/big.
+// Int accepts integers in any spelling and rejects other numbers. FuzzObject in package wire compares it with math/big.
 func TestInt(t *testing.T) {
-	largest, smallest := strconv.Itoa(math.MaxInt), strconv.Itoa(math.MinInt) // of this machine
+	largest, smallest := strconv.Itoa(math.MaxInt), strconv.Itoa(math.MinInt) // platform-dependent
 	last := len(largest) - 1
 	for raw, want := range map[string]int{
 		"1": 1, "-7": -7, "1.0": 1, "1e0": 1, "10e-1": 1, "-0": 0, "-0.0e5": 0, "0e999999999999999999999": 0, "0.00": 0, "1.50e1": 15,

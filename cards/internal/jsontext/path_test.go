@@ -9,7 +9,7 @@ import (
 	"github.com/cardverse/rules/cards/internal/jsontext"
 )
 
-// TestPath: the sign ^ marks the offset. With a + behind it, the member x is missing there.
+// In the table, ^ marks the offset. A + after it means that the field x is missing there.
 func TestPath(t *testing.T) {
 	for marked, want := range map[string]string{
 		`^{}`: "", `{}^`: "", `{}^+`: "x", `{ }^+`: "x", `{^}`: "", `^`: "", `^7`: "", `{}^{}`: "", `{"a":1}^+`: "x", `{"a":1} ^x`: "",
@@ -33,7 +33,7 @@ func TestPath(t *testing.T) {
 	require.Less(t, len(jsontext.Path([]byte(deep+"x"), len(deep), "")), 300)
 }
 
-// Any text has a short path for any offset, a broken one as well.
+// Path returns a result of bounded length for any input and offset, even if the input is malformed.
 func TestPathOfMalformedInput(t *testing.T) {
 	fragments := []string{"{", "}", "[", "]", ",", ":", `"a"`, `"`, `\`, "1", "x", " ", "\xff", `"a":`}
 	for n := range 14 * 14 * 14 * 14 * 14 {
@@ -43,7 +43,7 @@ func TestPathOfMalformedInput(t *testing.T) {
 		}
 		for at := -1; at <= len(text)+1; at++ {
 			if path := jsontext.Path([]byte(text), at, "x"); len(path) > 4*len(text)+4 {
-				require.Fail(t, "a long path", "%q at %d: %s", text, at, path)
+				require.Fail(t, "path too long", "%q at %d: %s", text, at, path)
 			}
 		}
 	}

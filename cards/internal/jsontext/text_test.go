@@ -12,7 +12,7 @@ import (
 	"github.com/cardverse/rules/cards/internal/jsontext"
 )
 
-// TestText: strings are written as encoding/json writes them, and say what it reads.
+// Strings are encoded and decoded as by encoding/json.
 func TestText(t *testing.T) {
 	require.Equal(t, `"\ufffd`+"\ufffd\"", string(jsontext.AppendText(nil, "\xff\ufffd")))
 	rapid.Check(t, checkText)
@@ -30,7 +30,7 @@ func checkText(t *rapid.T) {
 	}
 	want, err := json.Marshal(text)
 	require.NoError(t, err)
-	escape := strings.NewReplacer("\ufffd", `\ufffd`) // the second version of encoding/json does not escape it
+	escape := strings.NewReplacer("\ufffd", `\ufffd`) // encoding/json/v2 does not escape it
 	require.Equal(t, escape.Replace(string(want)), escape.Replace(string(jsontext.AppendText(nil, text))))
 
 	raw := `"`

@@ -10,11 +10,11 @@ import (
 	"github.com/cardverse/rules/cards/internal/plain"
 )
 
-// TestWhitespace: blanks are what the standard library takes for spaces, and what has no width.
+// Skip skips exactly the characters of unicode.IsSpace and three zero-width ones.
 func TestWhitespace(t *testing.T) {
 	for r := rune(0); r <= unicode.MaxRune; r++ {
 		if r == 0xd800 {
-			r = 0xe000 // halves of characters
+			r = 0xe000 // skip the surrogates
 		}
 		text, want := "a"+string(r)+"b", 1
 		if unicode.IsSpace(r) || strings.ContainsRune("\u200b\u2060\ufeff", r) {
@@ -29,7 +29,7 @@ func TestWhitespace(t *testing.T) {
 func TestWords(t *testing.T) {
 	for _, c := range []struct {
 		text      string
-		at, start int // of the first word from at on
+		at, start int // start and end delimit the first word at or after at
 		end       int
 	}{
 		{"", 0, 0, 0}, {"ab", 0, 0, 2}, {"ab", 1, 1, 2}, {"ab ", 2, 3, 3}, {" \r\n\u00a0ab\u3000c", 0, 5, 7}, {"สม ช", 0, 0, 6}, {"a\xffb\x80", 1, 1, 4},
@@ -46,7 +46,7 @@ func TestWords(t *testing.T) {
 	}
 }
 
-// TestFault: what is no text, and where.
+// Fault reports empty and wrongly encoded input with the right code and offset.
 func TestFault(t *testing.T) {
 	for _, c := range []struct {
 		input string

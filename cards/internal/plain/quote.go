@@ -5,7 +5,7 @@ import (
 	"unicode/utf8"
 )
 
-// maxQuoted is the most bytes that Quote puts between the quotation marks.
+// maxQuoted is the maximum number of bytes that Quote puts between the quotation marks.
 const maxQuoted = 24
 
 // Quote quotes untrusted text for an error message. Text that is too long after escaping is cut between characters and
