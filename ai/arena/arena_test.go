@@ -27,7 +27,7 @@ type (
 	botFunc        = ai.Func[president.View, president.Observation, president.Action]
 )
 
-// randomBot takes any action of the short list; first takes the first one, so it never passes when it can play.
+// randomBot returns a bot that chooses a random distinct action.
 func randomBot(pick func(n int) int) bot {
 	return botFunc(func(_ context.Context, v president.View, _ []president.Observation) (president.Action, error) {
 		list := v.AppendDistinct(nil)
@@ -35,6 +35,7 @@ func randomBot(pick func(n int) int) bot {
 	})
 }
 
+// firstActionBot returns a bot that chooses the first distinct action, so it never passes when it can play.
 func firstActionBot(func(n int) int) bot {
 	return botFunc(func(_ context.Context, v president.View, _ []president.Observation) (president.Action, error) {
 		return v.AppendDistinct(nil)[0], nil
@@ -61,7 +62,7 @@ func newArena(t testing.TB, deals int) *presidentArena {
 	}
 }
 
-// withoutTimes returns a report without what differs from run to run.
+// withoutTimes clears the report's decision times, which vary between runs, and returns it.
 func withoutTimes(r arena.Report) arena.Report {
 	for i := range r.Lines {
 		r.Lines[i].Took = 0
@@ -100,17 +101,17 @@ func TestRun_Counts(t *testing.T) {
 	require.Equal(t, []int{0, 300}, one.Met)
 	require.Equal(t, []int{300, 600}, three.Met)
 	require.Equal(t, 300, one.Beaten[1]+three.Beaten[0], "there are no ties in one round")
-	require.Equal(t, 300, three.Beaten[1], "of each two that met one came before the other")
+	require.Equal(t, 300, three.Beaten[1], "in each pair, one seat finishes ahead")
 	for place := range 4 {
 		require.Equal(t, 100, one.Places[place]+three.Places[place])
 	}
 	require.Positive(t, one.Decisions)
 	mean, width := r.Mean(0)
 	require.InDelta(t, float64(one.Points)/100, mean, 1e-12)
-	require.Greater(t, mean-width, 2.5, "a bot that never passes beats chance")
+	require.Greater(t, mean-width, 2.5, "a bot that never passes beats random play")
 }
 
-// Duplicate play: with four bots that play alike, every deal gives them 10 points in 4 rotations, so nothing varies.
+// Four identical bots each score 10 points over the four rotations of any deal, so the variance is zero.
 func TestMean_DuplicatePlayRemovesLuck(t *testing.T) {
 	a := newArena(t, 10)
 	a.Seats = []entrant{{"a", firstActionBot}, {"b", firstActionBot}, {"c", firstActionBot}, {"d", firstActionBot}}
@@ -123,14 +124,15 @@ func TestMean_DuplicatePlayRemovesLuck(t *testing.T) {
 	}
 }
 
-// Mean against the textbook formula on numbers written down.
+// TestMean_Interval compares Mean with the textbook formula on fixed numbers.
 func TestMean_Interval(t *testing.T) {
 	r := arena.Report{Deals: 4, Matches: 16, Lines: []arena.Line{{
 		Seats: 16, Points: 8 + 10 + 12 + 14, Products: []int{64 + 100 + 144 + 196},
 	}}}
 	mean, width := r.Mean(0)
 	require.InDelta(t, 11.0/4, mean, 1e-12)
-	// Sample variance of 8, 10, 12, 14 is 20/3; its mean's standard error sqrt(20/3/4); per seat a quarter of it.
+	// The sample variance of 8, 10, 12, 14 is 20/3, so the standard error is sqrt(20/3/4), or a quarter of that per
+	// seat.
 	require.InDelta(t, 1.96*math.Sqrt(20.0/3/4)/4, width, 1e-12)
 	r.Deals = 2
 	_, width = r.Mean(0)
@@ -140,7 +142,7 @@ func TestMean_Interval(t *testing.T) {
 	require.True(t, math.IsInf(width, 1))
 }
 
-// Difference against the textbook formula on the differences of single deals.
+// TestDifference compares Difference with the textbook formula, applied to the differences of single deals.
 func TestDifference(t *testing.T) {
 	a := newArena(t, 1)
 	a.Seats[3] = entrant{"last", firstActionBot}
@@ -219,7 +221,7 @@ func TestMerge(t *testing.T) {
 	require.ErrorIs(t, err, arena.ErrMerge)
 }
 
-// The last deals that have a number are played.
+// Deal numbers up to math.MaxInt do not overflow.
 func TestRun_LargestDealNumbers(t *testing.T) {
 	a := newArena(t, 2)
 	a.First = math.MaxInt - 1
@@ -239,7 +241,7 @@ func TestRun_LargestDealNumbers(t *testing.T) {
 	require.Equal(t, withoutTimes(r), withoutTimes(both))
 }
 
-// Workers without a deal would only take memory.
+// Run starts no idle workers, which would only use memory.
 func TestRun_NoMoreWorkersThanDeals(t *testing.T) {
 	before, counts := runtime.NumGoroutine(), make(chan int, 4)
 	a := newArena(t, 1)
@@ -250,7 +252,7 @@ func TestRun_NoMoreWorkersThanDeals(t *testing.T) {
 	}
 	_, err := a.Run(t.Context())
 	require.NoError(t, err)
-	require.LessOrEqual(t, <-counts, before+100, "others may run at the same time")
+	require.LessOrEqual(t, <-counts, before+100, "with an allowance for unrelated goroutines")
 }
 
 // newPacedArena returns an arena whose matches take a second of virtual time, so that no worker can fall behind.
@@ -284,7 +286,7 @@ func TestRun_Canceled(t *testing.T) {
 	})
 }
 
-// A run that is done is done, whatever ended with its last deal; but a panic is never lost.
+// Run succeeds if the context is canceled only after the last deal, but still reports a panic at that point.
 func TestRun_CanceledAfterLastDeal(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	a := newArena(t, 3)
@@ -300,7 +302,7 @@ func TestRun_CanceledAfterLastDeal(t *testing.T) {
 
 	a.Progress = func(done int) {
 		if done == 3 {
-			panic("no paper")
+			panic("progress failed")
 		}
 	}
 	r, err = a.Run(t.Context())
@@ -308,7 +310,7 @@ func TestRun_CanceledAfterLastDeal(t *testing.T) {
 	require.Equal(t, 3, r.Deals)
 }
 
-// What an ended run reports is what a run of so many deals does, also if later deals were finished.
+// A canceled run reports the same as a complete run of its first deals, even if later deals had finished.
 func TestRun_CanceledReportsPrefix(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		ctx, cancel := context.WithCancel(t.Context())
@@ -317,7 +319,7 @@ func TestRun_CanceledReportsPrefix(t *testing.T) {
 		var slow atomic.Int64
 		seat := a.Seats[0].New
 		a.Seats[0].New = func(pick func(n int) int) bot {
-			if slow.Add(1) == 4*8 { // one of the deals waits while the other worker plays all others
+			if slow.Add(1) == 4*8 { // block one deal while the other worker plays later ones
 				<-ctx.Done()
 				synctest.Wait() // until the cancellation has reached Run's own context
 			}
@@ -415,7 +417,7 @@ func TestRun_Places(t *testing.T) {
 	}
 }
 
-// The time that bots take, by a clock that stands still but while they sleep.
+// Took is exact on synctest's virtual clock, which advances only while the bots sleep.
 func TestRun_Took(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var decisions atomic.Int64

@@ -48,7 +48,7 @@ func newReport(names []string) Report {
 	return r
 }
 
-// addMatch records the scores of one match; seated gives the line of each seat.
+// addMatch records the scores of one match. lineOf maps each seat to its index in Lines.
 func (r *Report) addMatch(lineOf []int, scores []Score) {
 	r.Matches++
 	for seat, at := range lineOf {
