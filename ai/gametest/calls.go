@@ -19,7 +19,7 @@ import (
 	"github.com/cardverse/rules/cards"
 )
 
-// fakeState is a fmt.State with no flags set.
+// fakeState is a fmt.State with every flag set and an extreme width and precision.
 type fakeState struct{ bytes.Buffer }
 
 func (*fakeState) Width() (int, bool)     { return -5, true }

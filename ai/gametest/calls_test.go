@@ -1,6 +1,6 @@
 package gametest_test
 
-//lint:file-ignore SA1019 what is deprecated does not panic either
+//lint:file-ignore SA1019 deprecated functions must not panic either
 
 import (
 	"context"
@@ -43,13 +43,14 @@ import (
 	"github.com/cardverse/rules/president/presidenttest"
 )
 
-// packages has, for each package of the module, its functions and values of its types, all of them: whoever adds one
-// is told by TestNothingPanics. Generic ones are those of Goofspiel. Left is what it calls in another way, or not at all.
+// packages lists, for each library package of the module, its exported functions and values of its exported types.
+// TestNothingPanics fails if one is missing. Most generic ones are instantiated for Goofspiel. The field uncalled names
+// the exports that are tested in another way, or not at all.
 var packages = map[string]struct {
 	values   []any
 	uncalled []string
 }{
-	"core7":     {}, // these two have a test of their own, TestNothingPanics
+	"core7":     {}, // these two have their own TestNothingPanics
 	"president": {},
 	"cards": {values: []any{
 		cards.CardOf, cards.ParseCard, cards.ParseSeat, cards.SeatsOf, cards.SetOf, cards.ParseSet, cards.ParseSorted, cards.Pick, cards.Shuffle,
@@ -74,7 +75,7 @@ var packages = map[string]struct {
 		notation.AppendRecord[core7.Action], notation.ReadRecord[cards.Card], notation.ReadHead, notation.ReadName[cards.Rank], notation.Skip,
 	}},
 	"cards/wire": {values: []any{
-		//lint:ignore SA1019 what is deprecated must not panic either
+		//lint:ignore SA1019 deprecated functions must not panic either
 		wire.Document, wire.Unmarshal[int], wire.Name[cards.Rank], wire.NameAt[cards.Rank], wire.Locate, wire.Member[int], wire.Actions[int], wire.Head, wire.Marshal[int],
 		wire.MarshalBSON, wire.UnmarshalYAML, wire.Document(nil), document, []wire.Value{{}, document.Value("a")}, wire.Value{}, document.Value("a"), new(writer),
 		wire.Form[int]{Read: func(o *wire.Object) (int, error) { return 0, o.Close() }, List: true},
@@ -107,7 +108,7 @@ var packages = map[string]struct {
 		gametest.Holds, gametest.Options[core7.Rules], gametest.Text[cards.Card], gametest.Match[state, action]{}, gametest.Match[state, action]{Players: math.MaxInt},
 		gametest.Match[state, action]{Players: math.MinInt}, gametest.WalkError[action]{},
 		gametest.Minimize[state, action], gametest.Differential[state, action]{}, gametest.Difference{},
-	}, uncalled: []string{ // they want a test, and let it fail
+	}, uncalled: []string{ // most of these take a T and report failures to it
 		"Calls", "Clauses", "Conformance", "Constants", "Document", "Frozen", "Game", "Golden", "Names", "Readers", "Records", "Released", "RoundTrip", "Uncalled", "Undocumented",
 		"Walk", // called through core7test and presidenttest below
 	}},
@@ -125,23 +126,23 @@ var packages = map[string]struct {
 		match.Definition[state, view, action, goofspiel.Event, seen]{}, matchOf(match.NewCore7(core7.Default())), matchOf(goofspiel.Game().New(2, nil)),
 		matchOf(match.NewPresident(president.Default(3))), matchOf(match.NewCore7(core7.Default())).Look(0), matchOf(goofspiel.Game().New(2, nil)).Look(5),
 	}},
-	"examples/records": {}, // it writes files
+	"examples/records": {}, // writes files
 	"examples/narrate": {values: []any{narrate.Languages, narrate.ParseLanguage, narrate.Card, narrate.Printable, narrate.MarkPenalty, narrate.Language(0), narrate.Language(200)}},
 }
 
-// matchOf returns a match that there is.
+// matchOf returns m and drops the error.
 func matchOf(m match.Match, _ error) match.Match { return m }
 
 type host = game.Host[state, view, action, goofspiel.Event, seen]
 
-// writer is a wire.Writer whose lists have an end.
+// writer is a wire.Writer whose List takes a small count, so that it finishes with any argument.
 type writer struct{ wire.Writer }
 
 func (w *writer) List(n uint8, item func(i int)) { w.Writer.List(int(n), item) }
 
 var document = wire.Document([]byte(`{"a":[1,{}],"":"x","b":{}}`))
 
-// edgeCaseArguments has arguments for all of them, most of them bad.
+// edgeCaseArguments returns arguments for the functions in packages, most of them invalid.
 func edgeCaseArguments(t *testing.T) []any {
 	canceled, cancel := context.WithCancel(t.Context())
 	cancel()
@@ -207,7 +208,7 @@ func edgeCaseArguments(t *testing.T) []any {
 	return list
 }
 
-// No exported function of the module panics, whatever it is given, and none is forgotten here.
+// No exported function of the module panics on any of the arguments, and packages omits none.
 func TestNothingPanics(t *testing.T) {
 	odd, found := edgeCaseArguments(t), 0
 	err := filepath.WalkDir("../..", func(path string, entry fs.DirEntry, err error) error {
@@ -228,7 +229,7 @@ func TestNothingPanics(t *testing.T) {
 			return err
 		}
 		p, ok := packages[name]
-		require.True(t, ok, "nobody calls the functions of %s", name)
+		require.True(t, ok, "add %s to the packages map in this file", name)
 		if found++; p.values != nil {
 			gametest.Calls(t, odd, p.values...)
 			for _, value := range p.values {
@@ -243,7 +244,7 @@ func TestNothingPanics(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, len(packages), found)
 
-	// These would count for ever.
+	// These would not finish with arbitrary arguments.
 	for _, depth := range []int{math.MinInt, 0, 1, 2, math.MaxInt} {
 		core7test.Perft(core7.State{}, depth)
 		presidenttest.Perft(president.State{}, depth)

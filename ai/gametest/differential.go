@@ -71,7 +71,7 @@ func (d Differential[S, A]) Check(m Match[S, A]) error {
 	}
 	m.Actions = m.Actions[:first.applied]
 	small := d.Minimize(m, func(c Match[S, A]) bool {
-		// A position that is wrong before any action shows a fault of the adapter, unless it is about legality.
+		// A position that is wrong before any action indicates a bug in the adapter, unless it is about legality.
 		r := d.play(c)
 		return r.kind == first.kind && (r.applied > 0 || r.legality)
 	})

@@ -17,7 +17,7 @@ import (
 	"github.com/cardverse/rules/examples/goofspiel"
 )
 
-// recordingT is a T that keeps what fails.
+// recordingT is a gametest.T that records the first failure and does not stop the test.
 type recordingT struct{ failure string }
 
 func (v *recordingT) Helper() {}
@@ -27,7 +27,7 @@ func (v *recordingT) Fatalf(format string, args ...any) {
 	}
 }
 
-// readers have a fault each, but for the one of tags.
+// readers contains parsers with planted bugs, and correct ones as controls.
 var readers = gametest.Readers{
 	"text lax":   func(text string) (string, error) { return strings.TrimSpace(text), nil },
 	"text exact": func(text string) (string, error) { return text, nil },
@@ -42,15 +42,15 @@ var readers = gametest.Readers{
 		return text, nil
 	},
 	"json lax": func(text string) (string, error) { return text, nil },
-	"json wrong": func(text string) (string, error) { // takes null for an empty text
+	"json wrong": func(text string) (string, error) { // reads null as an empty string
 		return readNote(strings.Replace(text, "null", `""`, 1), false)
 	},
 	"json strict":   func(text string) (string, error) { return readNote(text, true) },
 	"json generous": func(text string) (string, error) { return readNote(text, false) },
 }
 
-// readNote reads a document like {"n":1,"text":"a"} and returns how it is written. A strict reader wants all of it, and the
-// number as it is written.
+// readNote parses a document like {"n":1,"text":"a"} and returns its encoding. If strict is set, it requires both
+// fields and a canonical number.
 func readNote(document string, strict bool) (string, error) {
 	o := wire.Document([]byte(document))
 	n, text := o.Int("n", 0, 9), "-"
@@ -66,9 +66,10 @@ func readNote(document string, strict bool) (string, error) {
 	return fmt.Sprintf(`{"n":%d,"text":%q}`, n, text), nil
 }
 
+// sink keeps the allocation of the greedy parser from being optimized away.
 var sink []byte
 
-// The suite finds what is wrong, and says it.
+// The suite detects planted bugs with the expected message, and passes correct code.
 func TestSuiteDetectsBugs(t *testing.T) {
 	bids := func(list ...int) gametest.Match[state, action] {
 		m := gametest.Match[state, action]{Start: goofspiel.New(), Players: 2}
@@ -85,27 +86,27 @@ func TestSuiteDetectsBugs(t *testing.T) {
 		check   func(gametest.T)
 		failure string
 	}{
-		"nothing":                  {func(t gametest.T) { good.Play(t, bids(1, 2, 3, 3)) }, ""},
-		"an illegal action":        {func(t gametest.T) { good.Play(t, bids(1, 2, 1)) }, "is refused"},
-		"another position":         {func(t gametest.T) { withModel(&constantModel{text: "x"}).Play(t, bids(1)) }, "the model is at x"},
-		"another list":             {func(t gametest.T) { withModel(&constantModel{text: positionText(goofspiel.New())}).Play(t, bids(1)) }, "the model has []"},
-		"a bid that is seen":       {func(t gametest.T) { good.Alike(t, 0, bids(1), bids(2)) }, "seat 0 observes"},
-		"a bid that is not":        {func(t gametest.T) { good.Alike(t, 1, bids(1), bids(2)) }, ""},
-		"a printed secret":         {func(t gametest.T) { good.Discreet(t, bids(1), bids(2)) }, "not {-1"},
-		"another golden":           {func(t gametest.T) { gametest.Golden(t, "doc.go", "package gametest\n", false) }, "line 1 was:"},
-		"a table too short":        {func(t gametest.T) { gametest.Clauses(t, "../../core7", "C", 20, "C17", "C19") }, "ends before C20"},
-		"a text in two forms":      {func(t gametest.T) { readers.Try(t, "text lax", " x") }, ""},
-		"a text that grows":        {func(t gametest.T) { readers.Try(t, "text odd", "x") }, "is written as"},
-		"two texts for two things": {func(t gametest.T) { readers.Untidy(t, "text exact", "a b") }, "not as"},
-		"an error without a place": {func(t gametest.T) { readers.Try(t, "text vague", "x") }, "goofspiel"},
-		"a value and an error":     {func(t gametest.T) { readers.Try(t, "text half", "x") }, "non-zero value 1 with error"},
-		"another fault":            {func(t gametest.T) { readers.Refused(t, "text tag", "[A ^x]\n", cards.CodeType) }, "want wrong_type"},
-		"a fault elsewhere":        {func(t gametest.T) { readers.Refused(t, "text tag", "[A ^x]\n", cards.CodeSyntax) }, "at the mark"},
-		"a lax document":           {func(t gametest.T) { readers.Strict(t, "json lax", `{"x":0}`) }, "empty input was accepted"},
-		"a null misread":           {func(t gametest.T) { readers.Strict(t, "json wrong", `{"n":1,"text":"a"}`) }, "the same as for"},
-		"a strict document":        {func(t gametest.T) { readers.Strict(t, "json strict", `{"n":1,"text":"a"}`) }, ""},
-		"a generous document":      {func(t gametest.T) { readers.Strict(t, "json generous", `{"text":"a","n":1}`) }, ""},
-		"a greedy reader":          {func(t gametest.T) { readers.Linear(t, "text greedy", "^x^") }, "of memory"},
+		"a legal match":               {func(t gametest.T) { good.Play(t, bids(1, 2, 3, 3)) }, ""},
+		"an illegal action":           {func(t gametest.T) { good.Play(t, bids(1, 2, 1)) }, "is refused"},
+		"a model in another position": {func(t gametest.T) { withModel(&constantModel{text: "x"}).Play(t, bids(1)) }, "the model is at x"},
+		"a model with other actions":  {func(t gametest.T) { withModel(&constantModel{text: positionText(goofspiel.New())}).Play(t, bids(1)) }, "the model has []"},
+		"a visible bid":               {func(t gametest.T) { good.Alike(t, 0, bids(1), bids(2)) }, "seat 0 observes"},
+		"a hidden bid":                {func(t gametest.T) { good.Alike(t, 1, bids(1), bids(2)) }, ""},
+		"a printed secret":            {func(t gametest.T) { good.Discreet(t, bids(1), bids(2)) }, "not {-1"},
+		"a changed golden file":       {func(t gametest.T) { gametest.Golden(t, "doc.go", "package gametest\n", false) }, "line 1 was:"},
+		"a short clause index":        {func(t gametest.T) { gametest.Clauses(t, "../../core7", "C", 20, "C17", "C19") }, "ends before C20"},
+		"a normalizing parser":        {func(t gametest.T) { readers.Try(t, "text lax", " x") }, ""},
+		"a failed round trip":         {func(t gametest.T) { readers.Try(t, "text odd", "x") }, "is written as"},
+		"significant whitespace":      {func(t gametest.T) { readers.Untidy(t, "text exact", "a b") }, "not as"},
+		"an error of another type":    {func(t gametest.T) { readers.Try(t, "text vague", "x") }, "goofspiel"},
+		"a value and an error":        {func(t gametest.T) { readers.Try(t, "text half", "x") }, "non-zero value 1 with error"},
+		"a wrong code":                {func(t gametest.T) { readers.Refused(t, "text tag", "[A ^x]\n", cards.CodeType) }, "want wrong_type"},
+		"a wrong offset":              {func(t gametest.T) { readers.Refused(t, "text tag", "[A ^x]\n", cards.CodeSyntax) }, "at the mark"},
+		"a lax document":              {func(t gametest.T) { readers.Strict(t, "json lax", `{"x":0}`) }, "empty input was accepted"},
+		"a null misread":              {func(t gametest.T) { readers.Strict(t, "json wrong", `{"n":1,"text":"a"}`) }, "the same as for"},
+		"a strict document":           {func(t gametest.T) { readers.Strict(t, "json strict", `{"n":1,"text":"a"}`) }, ""},
+		"a generous document":         {func(t gametest.T) { readers.Strict(t, "json generous", `{"text":"a","n":1}`) }, ""},
+		"a greedy reader":             {func(t gametest.T) { readers.Linear(t, "text greedy", "^x^") }, "of memory"},
 		"a record that has changed": {func(t gametest.T) {
 			gametest.Released(t, "../../core7/testdata/released/v1/draw.told", core7.ParseState, func(text string) (core7.Record, error) {
 				record, err := core7.ParseRecord(text)
@@ -136,7 +137,7 @@ type fragile struct{ list []int }
 
 func (f fragile) Item(i int) int { return f.list[i] }
 
-// constantModel is a second implementation that says the same of every position.
+// constantModel is a Model that reports the same position and no legal actions, whatever is applied.
 type constantModel struct{ text string }
 
 func (*constantModel) Apply(action) bool         { return true }

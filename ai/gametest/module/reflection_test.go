@@ -23,16 +23,16 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// TestReflection has a line for each exported type, and says what becomes of a value that is written by a package that
-// knows it by reflection only: with encoding/xml, encoding/gob, database/sql, as a key of a JSON object, and as JSON. What
-// is written as JSON is read back, the zero value as well.
+// TestReflection checks, for each exported type, what happens when a value is encoded by reflection: with encoding/xml,
+// encoding/gob and database/sql, as a JSON map key, and as JSON. A zero value that can be encoded as JSON must
+// round-trip. The outcomes are:
 //
-//	same   it is read back as it was
-//	out    it is written whole, and reading it is an error
-//	error  it is not written
+//	same   the value round-trips
+//	out    it can be encoded, but decoding is an error
+//	error  it cannot be encoded
 //
-// Keys that are views are out: their text does not say whose they are. So is an error that may hold any other one. What
-// prints values (text/template, expvar) goes through fmt, text or JSON; log/slog asks a record first.
+// A view used as a key is "out", because its text does not name the seat. So is an error that can wrap any other error.
+// Packages that print values (text/template, expvar) use fmt, text or JSON; log/slog first calls a record's LogValue.
 func TestReflection(t *testing.T) {
 	core7Record := core7.Record{Rules: core7.Rules{Cycle: core7.RedBlueGreen}, Actions: []core7.Action{
 		core7.Choose(0, core7.HandOf(1, 1, 1, 2, 3, 4, 4)), core7.Choose(1, core7.HandOf(1, 1, 1, 2, 3, 4, 4)), core7.Lock(0, core7.Red),
@@ -174,10 +174,10 @@ func TestReflection(t *testing.T) {
 		zero := reflect.Zero(kind).Interface()
 		require.Contains(t, []string{"same", "error"}, outcome(zero, json.Marshal, json.Unmarshal), "json of %#v", zero)
 	}
-	delete(missing, "ai.Race") // which has no data
+	delete(missing, "ai.Race") // it has no exported data
 	require.Empty(t, missing)
 
-	unfinished := core7Record.Validate() // an error of which JSON has nothing but the index
+	unfinished := core7Record.Validate() // JSON preserves only the index of this error
 	data, err := json.Marshal(unfinished)
 	require.NoError(t, err)
 	var read core7.ReplayError
@@ -186,7 +186,8 @@ func TestReflection(t *testing.T) {
 	require.Error(t, read.Err)
 }
 
-// exportedTypes lists the types that packages declare, but for interfaces, functions, generic types and aliases.
+// exportedTypes returns the names of the packages' exported types, except interfaces, functions, generic types and
+// aliases.
 func exportedTypes(t *testing.T, folders ...string) map[string]bool {
 	names, s := map[string]bool{}, load(t)
 	for _, folder := range folders {
@@ -205,7 +206,7 @@ func exportedTypes(t *testing.T, folders ...string) map[string]bool {
 	return names
 }
 
-// What has no text that could be read back is not written as one, and what is no text changes nothing.
+// MarshalText rejects values that could not be parsed back, and UnmarshalText leaves its target unchanged on error.
 func TestInvalidText(t *testing.T) {
 	for _, value := range []encoding.TextMarshaler{
 		cards.Card(0), cards.Set(1), cards.Rank(0), cards.Suit(9), ai.Level(9), core7.Action{}, core7.Lock(0, 9),

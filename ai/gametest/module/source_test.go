@@ -1,4 +1,4 @@
-// Package module_test has the tests that look at all packages of the module at once.
+// Package module_test contains the tests that inspect all packages of the module together.
 package module_test
 
 import (
@@ -19,7 +19,7 @@ import (
 
 const root, modulePath = "../../..", "github.com/cardverse/rules"
 
-// source is packages without their tests, and the types in them.
+// source contains the syntax and type information of packages, excluding their tests.
 type source struct {
 	fset     *token.FileSet
 	info     *types.Info
@@ -42,7 +42,7 @@ func load(t *testing.T) *source {
 	return s
 }
 
-// loadOnce reads them once. Modules within the folder are modules of their own.
+// loadOnce parses and type-checks the packages on first use. It skips nested modules.
 var loadOnce = sync.OnceValues(func() (*source, error) {
 	s := newSource()
 	return s, filepath.WalkDir(root, func(path string, entry fs.DirEntry, err error) error {
@@ -57,14 +57,14 @@ var loadOnce = sync.OnceValues(func() (*source, error) {
 	})
 })
 
-// Import checks a package of the module. Others are not looked into.
+// Import implements types.Importer for packages of this module. It returns an error for any other package.
 func (s *source) Import(path string) (*types.Package, error) {
 	if pkg := s.packages[path]; pkg != nil {
 		return pkg, nil
 	}
 	folder, ok := strings.CutPrefix(path, modulePath)
 	if !ok {
-		return nil, errors.New("not looked into")
+		return nil, errors.New("outside the module")
 	}
 	names, err := filepath.Glob(root + folder + "/*.go")
 	if err != nil {

@@ -13,25 +13,24 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// TestPackageState holds every package of the module, the examples included, to this: what a package-level variable
-// holds or refers to is written once, at the start, or never. So goroutines can share all functions.
+// TestPackageState checks that no package of the module, including the examples, modifies a package-level variable or
+// the memory that it refers to after initialization. Goroutines therefore share no hidden state.
 func TestPackageState(t *testing.T) {
 	for _, finding := range (&stateChecker{source: load(t), aliases: map[types.Object]bool{}}).find() {
 		t.Error(finding)
 	}
 }
 
-// stateChecker finds writes to package-level variables: directly, or through whatever may refer to them, which it follows
-// through variables, fields, parameters and results from package to package. It does not follow what goes through
-// functions that are values, or through interfaces. No usual linter looks for that.
+// stateChecker finds writes to package-level variables, direct or through aliases. It tracks aliases through variables,
+// fields, parameters and results, across packages, but not through function values or interfaces.
 type stateChecker struct {
 	*source
-	aliases  map[types.Object]bool // what may refer to the memory of a package-level variable
-	changed  bool
+	aliases  map[types.Object]bool // the objects that may refer to the memory of a package-level variable
+	changed  bool                  // the current pass has added an alias
 	findings []string
 }
 
-// find returns the faults, each with its place.
+// find propagates aliases to a fixed point, and returns the findings with their positions.
 func (s *stateChecker) find() []string {
 	for s.changed = true; s.changed; {
 		s.changed, s.findings = false, nil
@@ -56,16 +55,16 @@ func (s *stateChecker) report(at ast.Node, what string) {
 	s.findings = append(s.findings, s.fset.Position(at.Pos()).String()+": "+what)
 }
 
-// checkLazyInit reports package-level variables that are written when they are first used.
+// checkLazyInit reports uses of sync and sync/atomic in package-level declarations, which imply later writes.
 func (s *stateChecker) checkLazyInit(n ast.Node) {
 	if name, ok := n.(*ast.Ident); ok {
 		if pkg, ok := s.info.Uses[name].(*types.PkgName); ok && strings.HasPrefix(pkg.Imported().Path(), "sync") {
-			s.report(n, "package state made by "+name.Name+" is written late")
+			s.report(n, "package state that uses "+name.Name+" is written after initialization")
 		}
 	}
 }
 
-// checkWrites reports writes.
+// checkWrites reports any write to package state by n.
 func (s *stateChecker) checkWrites(n ast.Node) {
 	switch n := n.(type) {
 	case *ast.AssignStmt:
@@ -84,7 +83,7 @@ func (s *stateChecker) checkWrites(n ast.Node) {
 	}
 }
 
-// mutators are the functions outside the module that change what their first argument refers to.
+// mutators lists the built-in and standard functions that may modify the memory of their first argument.
 var mutators = []string{
 	"append", "clear", "copy", "delete", "slices.Compact", "slices.Delete", "slices.DeleteFunc", "slices.Insert",
 	"slices.Replace", "slices.Reverse", "slices.Sort", "slices.SortFunc", "slices.SortStableFunc", "sort.Slice",
@@ -97,8 +96,8 @@ func (s *stateChecker) checkWrite(expr ast.Expr, defined, indirect bool) {
 	}
 }
 
-// isPackageState reports whether a place belongs to a package-level variable, or lies in memory that one refers to. through says
-// that it is not the place itself that matters but what it refers to.
+// isPackageState reports whether expr is part of a package-level variable, or of memory that one refers to. If indirect
+// is set, it considers the memory that expr refers to as well.
 func (s *stateChecker) isPackageState(expr ast.Expr, indirect bool) bool {
 	for {
 		var object types.Object
@@ -136,7 +135,7 @@ func (s *stateChecker) isPackageState(expr ast.Expr, indirect bool) bool {
 	}
 }
 
-// callee returns the function that is called, nil for one that is not known.
+// callee returns the called function, or nil if it is not statically known.
 func (s *stateChecker) callee(n *ast.CallExpr) types.Object {
 	fun := ast.Unparen(n.Fun)
 	if index, ok := fun.(*ast.IndexExpr); ok {
@@ -153,7 +152,7 @@ func (s *stateChecker) callee(n *ast.CallExpr) types.Object {
 	return nil
 }
 
-// flow follows where references to package state go.
+// flow marks the objects to which n passes a reference to package state.
 func (s *stateChecker) flow(n ast.Node, function *ast.FuncDecl) {
 	switch n := n.(type) {
 	case *ast.AssignStmt:
@@ -217,7 +216,7 @@ func (s *stateChecker) assign(value, target ast.Expr) {
 	}
 }
 
-// markTarget marks the variable or field that a value goes to.
+// markTarget marks the variable or field that an assignment to target modifies.
 func (s *stateChecker) markTarget(target ast.Expr) {
 	switch e := target.(type) {
 	case *ast.Ident:
@@ -269,7 +268,7 @@ func mutable(t types.Type) bool {
 	return false
 }
 
-// TestStateChecker proves that each kind of write is found, in the line in which it stands, and nothing else is.
+// The checker reports each kind of write on the right line, and has no false positives on similar code.
 func TestStateChecker(t *testing.T) {
 	const head = `package core
 import "slices"
