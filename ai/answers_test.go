@@ -36,8 +36,8 @@ type (
 	core7Entrant = arena.Entrant[core7.View, core7.Observation, core7.Action]
 )
 
-// edgeCaseCalls calls each exported function of the packages of ai with what nobody should pass to it: zero values, nil,
-// seats that do not play, views of other games' phases, broken pasts. ctx is nil.
+// edgeCaseCalls calls the exported functions of ai and the bot packages with edge cases: zero values, nil, seats that
+// are not in the match, views from any phase and corrupt observations. ctx is nil.
 var edgeCaseCalls = map[string]func(ctx context.Context, pick func(int) int){
 	"ai.Func.Choose": func(ctx context.Context, _ func(int) int) {
 		_, _ = presidentFunc(nil).Choose(ctx, president.View{}, nil)
@@ -182,7 +182,7 @@ var edgeCaseCalls = map[string]func(ctx context.Context, pick func(int) int){
 
 var testSeats = []cards.Seat{0, 1, 2, 5, cards.MaxSeat, cards.Spectator, cards.Chance, cards.Nobody, -100}
 
-// randomCore7State returns a position of CORE7, the zero State included.
+// randomCore7State returns a random CORE7 position, or occasionally the zero State.
 func randomCore7State(pick func(int) int) (s core7.State) {
 	record := core7test.Match(core7.Default(), pick)
 	stop := pick(len(record.Actions) + 1)
@@ -202,7 +202,7 @@ func randomCore7View(pick func(int) int) core7.View {
 	return randomCore7State(pick).View(testSeats[pick(len(testSeats))])
 }
 
-// randomPresidentView returns a view of President, and a past that is often not that of the view.
+// randomPresidentView returns a random President view, and observations that are often inconsistent with it.
 func randomPresidentView(pick func(int) int) (president.View, []president.Observation) {
 	rules := president.Default(3 + pick(4))
 	rules.Rounds = 1 + pick(2)
@@ -221,7 +221,7 @@ func randomPresidentView(pick func(int) int) (president.View, []president.Observ
 			o.Cards = cards.Set(pick(1<<30)) << pick(40)
 		}
 	}
-	if pick(4) == 0 { // a seat that acts as another
+	if pick(4) == 0 { // attribute one seat's actions to another
 		from, to := cards.Seat(pick(rules.Players)), testSeats[pick(len(testSeats))]
 		for i := range past {
 			if past[i].Seat == from {
@@ -232,7 +232,7 @@ func randomPresidentView(pick func(int) int) (president.View, []president.Observ
 	return match.View(seat), past
 }
 
-// Whatever they are given, the exported functions of these packages answer. The list above has them all.
+// No function in edgeCaseCalls panics, and the map covers every exported function of these packages outside level.go.
 func TestEdgeCasesDoNotPanic(t *testing.T) {
 	pick := seededPick(21)
 	for _, name := range slices.Sorted(maps.Keys(edgeCaseCalls)) {
@@ -259,7 +259,7 @@ func TestEdgeCasesDoNotPanic(t *testing.T) {
 	}
 }
 
-// receiverPrefix returns the name of a method's type and a dot, nothing for a function.
+// receiverPrefix returns the name of a method's receiver type followed by a dot, or "" for a function.
 func receiverPrefix(f *ast.FuncDecl) string {
 	if f.Recv == nil {
 		return ""

@@ -13,11 +13,11 @@ type Race struct {
 	candidates []candidate
 }
 
-// candidate is one choice.
+// candidate contains the scores of one choice.
 type candidate struct {
 	points     []int // the score in each sample so far
 	sum        int
-	eliminated bool // eliminated
+	eliminated bool
 }
 
 // Estimate is the estimated value of a choice.
@@ -135,9 +135,9 @@ func (r *Race) Estimate(choice int) Estimate {
 	return Estimate{mean, float64(1.96 * math.Sqrt(variance/n)), len(c.points)}
 }
 
-// dominates reports whether the scores a, whose sum is at least that of b, exceed b by three standard errors of the
-// paired differences, or equal b in all of at least tieLimit samples. The conversions prevent fused operations, which
-// would round differently on some machines.
+// dominates reports whether the scores a, whose sum is at least that of b, exceed b by more than three standard errors
+// of the paired differences, or equal b in all of at least tieLimit samples. The conversions prevent fused operations,
+// which would round differently on some machines.
 func dominates(a, b []int) bool {
 	sum, squares := 0.0, 0.0
 	for i := range a {

@@ -10,7 +10,8 @@ import (
 	"github.com/cardverse/rules/ai"
 )
 
-// runRace races choices that bring as much as these on average, from -1 to 1 more or less by luck that they share in part.
+// runRace races choices with the given base scores. Each sample adds noise of 0, 10 or 20 that all choices share, and
+// independent noise of 0 to 2.
 func runRace(ctx context.Context, seed uint64, worlds int, means ...int) *ai.Race {
 	random := rand.New(rand.NewPCG(seed, 7))
 	race := ai.NewRace(len(means))
@@ -26,14 +27,14 @@ func TestRace_FindsTheBest(t *testing.T) {
 		race := runRace(t.Context(), seed, 500, 3, 5, 4, 1)
 		require.Equal(t, 1, race.Best())
 		best, worst := race.Estimate(1), race.Estimate(3)
-		require.Less(t, best.Worlds, 500, "it ends when all others are given up")
+		require.Less(t, best.Worlds, 500, "the race ends when one choice remains")
 		require.LessOrEqual(t, worst.Worlds, best.Worlds)
 		require.InDelta(t, 16, best.Mean, 4*best.Half)
 		require.Positive(t, best.Half)
 	}
 }
 
-// Luck that is the same for all choices does not count: a difference of one point is seen under luck of ten.
+// Shared noise cancels out: a difference of two points is detected quickly, although the noise comes in steps of ten.
 func TestRace_CommonRandomNumbers(t *testing.T) {
 	race := runRace(t.Context(), 1, 10_000, 0, 2)
 	require.Equal(t, 1, race.Best())
@@ -41,7 +42,7 @@ func TestRace_CommonRandomNumbers(t *testing.T) {
 	require.Greater(t, race.Estimate(1).Half, 1.0)
 }
 
-// Choices that bring the same in every world are not tried for ever, and the first of them wins.
+// Choices that tie in every sample are eventually eliminated, and the first one wins.
 func TestRace_Ties(t *testing.T) {
 	race := ai.NewRace(3)
 	calls := 0
@@ -59,11 +60,11 @@ func TestRace_Ties(t *testing.T) {
 	require.Equal(t, 63, race.Estimate(1).Worlds)
 	race.Run(t.Context(), 1, same)
 	race.Run(t.Context(), 10, same)
-	require.Equal(t, 64, race.Estimate(1).Worlds, "given up after 64")
+	require.Equal(t, 64, race.Estimate(1).Worlds, "eliminated after 64 samples")
 }
 
-// A choice is given up when the best one is ahead by more than three standard errors, and not before. In 18 worlds that
-// is, for choices that differ by 1 or not at all, when they differ in more than 6.
+// A choice is eliminated only when the best one leads by more than three standard errors. With 18 samples and
+// differences of 0 or 1, that takes a lead in at least 7 samples.
 func TestRace_ThreeStandardErrors(t *testing.T) {
 	for ahead, worlds := range map[int]int{6: 19, 7: 18} {
 		race, n := ai.NewRace(2), 0
@@ -90,13 +91,13 @@ func TestRace_Bounds(t *testing.T) {
 	canceled, cancel := context.WithCancel(t.Context())
 	cancel()
 	for name, race := range map[string]*ai.Race{
-		"no worlds": runRace(t.Context(), 1, 0, 1, 2), "fewer than none": runRace(t.Context(), 1, -1, 1, 2),
-		"an ended context": runRace(canceled, 1, 100, 1, 2),
+		"no samples": runRace(t.Context(), 1, 0, 1, 2), "negative samples": runRace(t.Context(), 1, -1, 1, 2),
+		"canceled context": runRace(canceled, 1, 100, 1, 2),
 	} {
 		require.Zero(t, race.Best(), name)
 		require.Equal(t, ai.Estimate{}, race.Estimate(0), name)
 	}
-	require.Equal(t, 7, runRace(t.Context(), 1, 7, 1, 1, 1).Estimate(2).Worlds, "no more worlds than asked for")
+	require.Equal(t, 7, runRace(t.Context(), 1, 7, 1, 1, 1).Estimate(2).Worlds, "no more samples than requested")
 	for _, n := range []int{0, -5} {
 		race := ai.NewRace(n)
 		race.GiveUp(0)
@@ -107,7 +108,7 @@ func TestRace_Bounds(t *testing.T) {
 	race.GiveUp(-1)
 	race.GiveUp(2)
 	race.GiveUp(0)
-	race.GiveUp(1) // the last one
+	race.GiveUp(1) // ignored, because it is the last choice
 	race.Run(t.Context(), 30, func() func(int) int { return func(i int) int { return 5 - i } })
 	require.Equal(t, 1, race.Best())
 	require.Zero(t, race.Estimate(0).Worlds)

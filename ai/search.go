@@ -82,8 +82,7 @@ func (b Search[S, V, A, E, O]) Choose(ctx context.Context, view V, _ []O) (A, er
 	return choices[race.Best()], nil
 }
 
-// rollout applies a, rolls out the match and returns its value for seat. luck
-// seeds the deals.
+// rollout applies a, plays the match out and returns its value for seat. dealSeed seeds the deals.
 func (b Search[S, V, A, E, O]) rollout(state S, a A, seat cards.Seat, dealSeed int) int {
 	var pick func(n int) int
 	if b.Deal != nil {

@@ -22,7 +22,7 @@ type (
 	presidentSearch = ai.Search[president.State, president.View, president.Action, president.Event, president.Observation]
 )
 
-// firstDistinct plays the first of the short list.
+// firstDistinct returns the first distinct action: the lowest legal set, if there is one.
 func firstDistinct(v president.View) president.Action { return v.AppendDistinct(nil)[0] }
 
 func newPresidentSearch(seed uint64, worlds int) presidentSearch {
@@ -53,7 +53,7 @@ func newCore7Search(seed uint64, worlds int) core7Search {
 	}
 }
 
-// Whatever the position, a search gives a legal action, and the same one for the same random numbers.
+// In any position, a search returns a legal action. For President, the test also checks that it is deterministic.
 func TestSearch_LegalEverywhere(t *testing.T) {
 	random := rand.New(rand.NewPCG(4, 4))
 	decisions := 0
@@ -89,7 +89,7 @@ func TestSearch_LegalEverywhere(t *testing.T) {
 	require.Greater(t, decisions, 300)
 }
 
-// It is stronger than what it plays on with: the lowest set that is legal, which gets 2.5 of 1 to 4 among its like.
+// A search is stronger than its rollout policy, which averages 2.5 points (of 1 to 4) against itself.
 func TestSearch_BeatsRolloutPolicy(t *testing.T) {
 	const deals = 12
 	points := 0
@@ -112,8 +112,8 @@ func TestSearch_BeatsRolloutPolicy(t *testing.T) {
 	require.Greater(t, float64(points)/(4*deals), 3.0)
 }
 
-// In a game that deals in each round, a search that can deal is clearly stronger than a player of random moves, and than
-// one that stops at the next deal. That is also where it stops if Deal returns nothing, or nothing legal.
+// In a game that deals every round, a search with Deal clearly beats random play. Without it, or if Deal returns
+// nothing or an illegal action, rollouts stop at the next deal and the advantage disappears.
 func TestSearch_Deals(t *testing.T) {
 	mean := func(bot func(pick func(int) int) ai.Bot[offer, move, move]) float64 {
 		matches := arena.Arena[offer, offer, move, move, move]{
@@ -142,7 +142,8 @@ func TestSearch_Deals(t *testing.T) {
 	require.Less(t, with(func(offer, func(int) int) []move { return []move{{cards.Chance, -1}} }), random+1)
 }
 
-// In later rounds all choices of a world get the same deals, so one that makes no difference looks like none.
+// Within a determinization, all choices get the same deals in later rounds, so the deals add no noise to the
+// comparison.
 func TestSearch_ChoicesShareDeals(t *testing.T) {
 	start, err := president.New(president.Rules{Players: 3, Rounds: 3})
 	require.NoError(t, err)
@@ -168,7 +169,7 @@ func TestSearch_ChoicesShareDeals(t *testing.T) {
 	require.NotEqual(t, dealt[0], dealt[4])
 }
 
-// One that plays on illegally plays on with the first legal action.
+// A rollout replaces an illegal action from Play with the first legal one.
 func TestSearch_IllegalPlay(t *testing.T) {
 	for seed := range uint64(20) {
 		start, err := president.New(president.Default(3))
@@ -202,9 +203,9 @@ func TestSearch_EdgeCases(t *testing.T) {
 	require.ErrorIs(t, err, ai.ErrNothing)
 
 	for name, unset := range map[string]func(*presidentSearch){
-		"worlds": func(b *presidentSearch) { b.Worlds = 0 },
-		"a way":  func(b *presidentSearch) { b.Play = nil },
-		"value":  func(b *presidentSearch) { b.Value = nil },
+		"Worlds": func(b *presidentSearch) { b.Worlds = 0 },
+		"Play":   func(b *presidentSearch) { b.Play = nil },
+		"Value":  func(b *presidentSearch) { b.Value = nil },
 	} {
 		search := newPresidentSearch(1, 10)
 		unset(&search)
@@ -213,9 +214,9 @@ func TestSearch_EdgeCases(t *testing.T) {
 	}
 
 	_, err = newPresidentSearch(1, 1).Choose(t.Context(), start.View(turn), nil)
-	require.NoError(t, err, "one world is enough")
+	require.NoError(t, err, "one determinization is enough")
 
-	// Without time and with random numbers out of range it still has a legal action.
+	// A canceled context, picks out of range and a nil Pick still yield a legal action.
 	canceled, cancel := context.WithCancel(t.Context())
 	cancel()
 	first, err := newPresidentSearch(1, 50).Choose(canceled, start.View(turn), nil)

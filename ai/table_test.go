@@ -22,7 +22,7 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// Both games fit by their methods alone.
+// The generic types, instantiated for both games.
 type (
 	core7Table     = ai.Table[core7.State, core7.View, core7.Action, core7.Event, core7.Observation]
 	presidentTable = ai.Table[president.State, president.View, president.Action, president.Event, president.Observation]
@@ -31,7 +31,7 @@ type (
 	presidentFunc  = ai.Func[president.View, president.Observation, president.Action]
 )
 
-// randomBot takes any legal action.
+// randomBot returns a bot that chooses a random legal action.
 func randomBot[V game.View[A], O, A any](pick func(n int) int) ai.Bot[V, O, A] {
 	return ai.Func[V, O, A](func(_ context.Context, view V, _ []O) (A, error) {
 		choices := view.AppendLegal(nil)
@@ -39,7 +39,7 @@ func randomBot[V game.View[A], O, A any](pick func(n int) int) ai.Bot[V, O, A] {
 	})
 }
 
-// playFrom plays a match on from a state, and returns the last state and all actions.
+// playFrom plays a match from start, and returns the last state and all actions.
 func playFrom[S game.State[S, V, A, E], V game.View[A], A game.Action, E game.Event[O], O any](
 	ctx context.Context, table *ai.Table[S, V, A, E, O], start S,
 ) (S, []A, error) {
@@ -48,9 +48,10 @@ func playFrom[S game.State[S, V, A, E], V game.View[A], A game.Action, E game.Ev
 	return match.State(), match.Actions(), err
 }
 
+// seededPick returns a reproducible pick function.
 func seededPick(seed uint64) func(n int) int { return rand.New(rand.NewPCG(seed, 0)).IntN }
 
-// newPresidentTable returns a table of four random players, and a state before the first deal.
+// newPresidentTable returns a table of four random bots, and the initial state of a three-round match.
 func newPresidentTable(t *testing.T, seed uint64) (presidentTable, president.State) {
 	rules := president.Default(4)
 	rules.Rounds = 3
@@ -93,7 +94,7 @@ func TestPlay_WholeMatches(t *testing.T) {
 	require.Equal(t, end, start)
 }
 
-// A bot is given what its seat may know, all of it and in order, and nothing else.
+// A bot receives exactly its seat's view and observations, in order.
 func TestPlay_PassesViewAndObservations(t *testing.T) {
 	table, start := newPresidentTable(t, 3)
 	observed := make([][]president.Observation, 4)
@@ -120,7 +121,7 @@ func TestPlay_PassesViewAndObservations(t *testing.T) {
 	require.NoError(t, err)
 }
 
-// A Move that is logged shows what a spectator may know, whatever the verb: nothing in it depends on hidden cards.
+// With any verb, printing a Move shows only public information.
 func TestMove_Prints(t *testing.T) {
 	start, err := core7.New(core7.Default())
 	require.NoError(t, err)
@@ -149,8 +150,8 @@ func TestMove_Prints(t *testing.T) {
 	require.Equal(t, "[0:locked] then core7/1 RGB 7/7 */- -", logs[0][hidden-1])
 }
 
-// What a bot does with a list that it asked for, what it appends to its past, and what a watcher does with
-// events stays its own.
+// The match is unaffected if a bot overwrites a list of actions or Watch overwrites the events. The observations have
+// no spare capacity, so a bot can safely append to them.
 func TestPlay_CallbacksCannotCorruptMatch(t *testing.T) {
 	baseline, start := newPresidentTable(t, 5)
 	want, _, err := playFrom(t.Context(), &baseline, start)
@@ -171,7 +172,7 @@ func TestPlay_CallbacksCannotCorruptMatch(t *testing.T) {
 	require.Equal(t, want, end)
 }
 
-// One bad bot stops nobody else, and loses nothing.
+// A failing bot is reported as a BotError, and leaves a valid match that can be resumed.
 func TestPlay_FailingBot(t *testing.T) {
 	broken := errors.New("broken")
 	bad := map[string]struct {
@@ -214,11 +215,11 @@ func TestPlay_FailingBot(t *testing.T) {
 			}
 			require.Equal(t, state, again)
 
-			// The match is taken on from there, with a fallback that makes each failure good.
+			// With a fallback, the match resumes and finishes despite the failures.
 			failures := 0
 			table.Fallback = randomBot[president.View, president.Observation, president.Action](seededPick(1))
 			table.Failed = func(e *ai.BotError) {
-				if !errors.Is(e, president.ErrReturning) { // the illegal play is refused so during an exchange
+				if !errors.Is(e, president.ErrReturning) { // the reason for rejecting a play during an exchange
 					require.ErrorIs(t, e, c.want)
 				}
 				require.Equal(t, cards.Seat(2), e.Seat)
@@ -229,7 +230,7 @@ func TestPlay_FailingBot(t *testing.T) {
 			require.Equal(t, president.Over, end.Phase())
 			require.Positive(t, failures)
 
-			// A fallback that fails too ends the match, with the state before.
+			// If the fallback fails too, Play stops and the state is unchanged.
 			table.Fallback = c.choose
 			stopped, more, err := playFrom(t.Context(), &table, state)
 			require.ErrorAs(t, err, &failure)
@@ -239,7 +240,7 @@ func TestPlay_FailingBot(t *testing.T) {
 	}
 }
 
-// In a bubble with a clock of its own, so that no load of the machine makes a bot late.
+// The test runs on synctest's virtual clock, so that machine load cannot cause a timeout.
 func TestPlay_StalledBot(t *testing.T) { synctest.Test(t, testStalledBot) }
 
 func testStalledBot(t *testing.T) {
@@ -256,7 +257,7 @@ func testStalledBot(t *testing.T) {
 	require.NoError(t, state.Validate())
 	require.True(t, state.Pending().Has(0))
 
-	// One that heeds its context is told so in time.
+	// A bot that watches its context sees the deadline before it counts as stalled.
 	table.Bots[0] = presidentFunc(func(ctx context.Context, _ president.View, _ []president.Observation) (president.Action, error) {
 		<-ctx.Done()
 		return president.Action{}, ctx.Err()
@@ -280,7 +281,7 @@ func TestPlay_Canceled(t *testing.T) {
 	require.NoError(t, state.Validate())
 }
 
-// A match that is over is over, whatever ended with its last action.
+// Play succeeds if the context is canceled only after the last action.
 func TestPlay_CanceledAfterLastAction(t *testing.T) {
 	table, start := newPresidentTable(t, 13)
 	ctx, cancel := context.WithCancel(t.Context())
@@ -315,7 +316,7 @@ func TestPlay_MissingBotOrDeal(t *testing.T) {
 	}
 }
 
-// A Deal that panics is contained as a bot is, and a context that is nil never ends.
+// A panic in Deal is reported like one in a bot. A nil context is never canceled.
 func TestPlay_PanickingDeal(t *testing.T) {
 	var nilCtx context.Context
 	table, start := newPresidentTable(t, 1)
@@ -333,7 +334,7 @@ func TestPlay_PanickingDeal(t *testing.T) {
 	require.Zero(t, match.Pending())
 }
 
-// What a panic says is in the error. A value without a text, or one that panics again, is no more than a panic.
+// The error includes the text of the panic value, or "no text" if it has none or its Error method panics.
 func TestPlay_ReportsPanicValue(t *testing.T) {
 	for value, text := range map[any]string{
 		"no cards": "no cards", ai.ErrStalled: "timed out", ai.Hard: "hard", 7: "no text", (*fs.PathError)(nil): "no text",
@@ -346,8 +347,8 @@ func TestPlay_ReportsPanicValue(t *testing.T) {
 	}
 }
 
-// Step by step bots and a person play a match that is left and taken up at every step: a bot is given all that its seat
-// has observed, also what was before.
+// Bots and a human play a match that is reloaded from its record after every Step. Each bot still receives all of its
+// seat's observations, including those from before the reload.
 func TestStep_HumanSeat(t *testing.T) {
 	table, _ := newPresidentTable(t, 2)
 	table.Bots[1] = nil
@@ -385,7 +386,7 @@ func TestStep_HumanSeat(t *testing.T) {
 	require.Positive(t, submitted)
 }
 
-// The cost of a round is the same in a long match as in a short one.
+// BenchmarkPlay reports the time per round, which should not depend on the length of the match.
 func BenchmarkPlay(b *testing.B) {
 	for _, rounds := range []int{10, 100, 1000} {
 		b.Run(fmt.Sprint(rounds, "rounds"), func(b *testing.B) {
