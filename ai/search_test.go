@@ -17,42 +17,6 @@ import (
 	"github.com/cardverse/rules/president/presidenttest"
 )
 
-type (
-	core7Search     = ai.Search[core7.State, core7.View, core7.Action, core7.Event, core7.Observation]
-	presidentSearch = ai.Search[president.State, president.View, president.Action, president.Event, president.Observation]
-)
-
-// firstDistinct returns the first distinct action: the lowest legal set, if there is one.
-func firstDistinct(v president.View) president.Action { return v.AppendDistinct(nil)[0] }
-
-func newPresidentSearch(seed uint64, worlds int) presidentSearch {
-	return presidentSearch{
-		Pick: seededPick(seed), Worlds: worlds, Play: firstDistinct,
-		Choices: func(v president.View) []president.Action { return v.AppendDistinct(nil) },
-		Value:   func(s president.State, seat cards.Seat) int { return s.Points(seat) },
-	}
-}
-
-func newCore7Search(seed uint64, worlds int) core7Search {
-	pick := seededPick(seed)
-	return core7Search{
-		Pick: pick, Worlds: worlds,
-		Play: func(v core7.View) core7.Action {
-			choices := v.AppendLegal(nil)
-			return choices[pick(len(choices))]
-		},
-		Value: func(s core7.State, seat cards.Seat) int {
-			switch result, _ := s.Result(); result.Winner {
-			case seat:
-				return 1
-			case cards.Nobody:
-				return 0
-			}
-			return -1
-		},
-	}
-}
-
 // In any position, a search returns a legal action. For President, the test also checks that it is deterministic.
 func TestSearch_LegalEverywhere(t *testing.T) {
 	random := rand.New(rand.NewPCG(4, 4))

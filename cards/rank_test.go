@@ -1,16 +1,12 @@
 package cards_test
 
 import (
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"github.com/cardverse/rules/cards"
 )
-
-// rankTexts lists the texts of the ranks in the order of P6, low to high.
-var rankTexts = strings.Fields("3 4 5 6 7 8 9 10 V D R A 2")
 
 // TestRank checks every value of the underlying type.
 func TestRank(t *testing.T) {

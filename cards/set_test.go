@@ -14,39 +14,6 @@ import (
 	"github.com/cardverse/rules/cards"
 )
 
-// drawSet draws an arbitrary 64-bit pattern. It also fills the high bits, because rapid.Uint64 favors small numbers.
-func drawSet(t *rapid.T, name string) cards.Set {
-	s := cards.Set(rapid.Uint64().Draw(t, name))
-	switch rapid.IntRange(0, 3).Draw(t, "fill") {
-	case 0:
-		s ^= cards.Set(rapid.Uint64().Draw(t, "high")) << 32
-	case 1:
-		s = ^s
-	case 2:
-		s &= cards.Deck
-	}
-	return s
-}
-
-// cardsIn lists the cards of a set by testing each bit.
-func cardsIn(s cards.Set) (list []cards.Card) {
-	for v := 4; v <= 55; v++ {
-		if uint64(s)>>v&1 == 1 {
-			list = append(list, cards.Card(v))
-		}
-	}
-	return list
-}
-
-// joinCards returns the texts of the cards, separated by sep.
-func joinCards(list []cards.Card, sep string) string {
-	words := []string{}
-	for _, c := range list {
-		words = append(words, c.String())
-	}
-	return strings.Join(words, sep)
-}
-
 // TestSet compares the methods of Set with a slice of its cards, for arbitrary bit patterns.
 func TestSet(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) { checkSet(t, drawSet(t, "set")) })

@@ -8,9 +8,6 @@ import (
 	"github.com/cardverse/rules/cards"
 )
 
-// suitTexts lists the texts of the suits in the order of P23, low to high.
-var suitTexts = []string{"c", "d", "h", "s"}
-
 // TestSuit checks every value of the underlying type.
 func TestSuit(t *testing.T) {
 	for v := range 256 {

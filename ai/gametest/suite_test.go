@@ -17,16 +17,6 @@ import (
 	"github.com/cardverse/rules/examples/goofspiel"
 )
 
-// recordingT is a gametest.T that records the first failure and does not stop the test.
-type recordingT struct{ failure string }
-
-func (v *recordingT) Helper() {}
-func (v *recordingT) Fatalf(format string, args ...any) {
-	if v.failure == "" {
-		v.failure = fmt.Sprintf(format, args...)
-	}
-}
-
 // readers contains parsers with planted bugs, and correct ones as controls.
 var readers = gametest.Readers{
 	"text lax":   func(text string) (string, error) { return strings.TrimSpace(text), nil },

@@ -13,23 +13,6 @@ import (
 	"github.com/cardverse/rules/president/presidenttest"
 )
 
-type record interface{ MarshalBinary() ([]byte, error) }
-
-type pointer[R any] interface {
-	*R
-	UnmarshalBinary([]byte) error
-}
-
-// roundTrip returns the binary form of r, after checking that it decodes to r.
-func roundTrip[R record, P pointer[R]](t require.TestingT, r R) []byte {
-	data, err := r.MarshalBinary()
-	require.NoError(t, err)
-	var got R
-	require.NoError(t, P(&got).UnmarshalBinary(data))
-	require.Equal(t, r, got)
-	return data
-}
-
 func TestSize(t *testing.T) {
 	const n = 200
 	pick := rand.New(rand.NewPCG(1, 2)).IntN

@@ -13,43 +13,6 @@ import (
 	"github.com/cardverse/rules/cards/notation"
 )
 
-const headGame, headRevision = "poker/1", "2.0"
-
-// readRules is the rules parser of a mock game, whose rules are one x per seat.
-func readRules(text string) (seats int, err error) {
-	if i := strings.IndexFunc(text, func(r rune) bool { return r != 'x' }); i >= 0 {
-		return 0, &cards.ParseError{Offset: i, Code: cards.CodeUnknown, Msg: "not the letter of a seat"}
-	}
-	if text == "" {
-		return 0, &cards.ParseError{Offset: 0, Code: cards.CodeEnd, Msg: "a seat is expected"}
-	}
-	return len(text), nil
-}
-
-const goodHead = `[Game "poker/1"]
-[Revision "2.0"]
-[Rules "xx"]
-[Seat0 "Anna"]
-[Seat1 "สมชาย"]
-[Date "2026-11-30"]
-[Event "cup \"one\""]
-[Status "finished"]
-[Table "7"]
-[Note ""]
-
-`
-
-// goodTags contains the tags of goodHead.
-var goodTags = cards.Tags{
-	Players: []string{"Anna", "สมชาย"}, Date: "2026-11-30", Event: "cup \"one\"", Finished: true,
-	Extra: []cards.Tag{{Name: "Table", Value: "7"}, {Name: "Note", Value: ""}},
-}
-
-// readHead parses a header of the mock game, which has two revisions.
-func readHead(text string) (cards.Tags, string, error) {
-	return notation.ReadHead(text, headGame, []string{"1.0", headRevision}, readRules)
-}
-
 // TestHead pins the format of a header.
 func TestHead(t *testing.T) {
 	require.Equal(t, "before"+goodHead, string(notation.AppendHead([]byte("before"), headGame, headRevision, "xx", goodTags)))

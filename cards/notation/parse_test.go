@@ -11,14 +11,6 @@ import (
 	"github.com/cardverse/rules/cards/notation"
 )
 
-func asParseError(t testing.TB, err error) *cards.ParseError {
-	t.Helper()
-	var p *cards.ParseError
-	require.ErrorAs(t, err, &p)
-	require.NotEmpty(t, p.Msg)
-	return p
-}
-
 func TestShiftOffset(t *testing.T) {
 	inner := &cards.ParseError{Offset: 3, Code: cards.CodeEnd, Msg: "a card is expected"}
 	moved := notation.ShiftOffset(inner, 40)

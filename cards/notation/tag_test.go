@@ -1,7 +1,6 @@
 package notation_test
 
 import (
-	"regexp"
 	"strings"
 	"testing"
 	"unicode/utf8"
@@ -12,39 +11,6 @@ import (
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/cards/notation"
 )
-
-// anyText generates arbitrary strings and bytes, and strings that are significant to the tag syntax or to quoting.
-func anyText() *rapid.Generator[string] {
-	return rapid.OneOf(
-		rapid.String(),
-		rapid.StringMatching(`[a-zA-Z0-9 "\\\]\[\n\r\t'`+"`"+`]{0,12}`),
-		rapid.SampledFrom([]string{
-			"", " ", "สมชาย ใจดี", "ไพ่สลาฟ \"รอบ ๑\"\n", "\"]\n[Seat0 \"x\"]\n", "\\", "\\u0e01", "'", "`a`",
-			"\x00", "\xff", "a\xe0\xb8", "\xed\xa0\x80", "\ufffd", "\ufeff", "🂡", "\u2028", "null", strings.Repeat("ก", 5000),
-		}),
-		rapid.Map(rapid.SliceOf(rapid.Byte()), func(b []byte) string { return string(b) }),
-	)
-}
-
-// extraName generates valid custom tag names that do not match a standard name in any letter case.
-func extraName() *rapid.Generator[string] {
-	standard := regexp.MustCompile(`(?i)^(game|revision|rules|date|event|status|seat.*)$`)
-	return rapid.StringMatching(`[A-Za-z][A-Za-z0-9_]{0,10}`).Filter(func(name string) bool { return !standard.MatchString(name) })
-}
-
-// drawTags draws valid tags, with a player name for each seat or none.
-func drawTags(t *rapid.T, seats int) (tags cards.Tags) {
-	text := anyText().Filter(utf8.ValidString)
-	if rapid.Bool().Draw(t, "named") {
-		tags.Players = rapid.SliceOfN(text, seats, seats).Draw(t, "players")
-	}
-	tags.Date, tags.Event = text.Draw(t, "date"), text.Draw(t, "event")
-	tags.Finished = rapid.Bool().Draw(t, "finished")
-	for _, name := range rapid.SliceOfNDistinct(extraName(), 0, 4, rapid.ID[string]).Draw(t, "extra") {
-		tags.Extra = append(tags.Extra, cards.Tag{Name: name, Value: text.Draw(t, "value")})
-	}
-	return tags
-}
 
 // A tag with any value is written on one line and round-trips exactly, leaving the following text intact.
 func TestTagLine(t *testing.T) {

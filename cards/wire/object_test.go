@@ -76,15 +76,6 @@ var readers = gametest.Readers{"json sample": gametest.Document[sample]}
 
 const goodSample = `{"number":7,"text":"t","flag":true,"inner":{"n":1},"list":["u","v"],"pairs":[{"k":2},{"k":-3}]}`
 
-// asParseError asserts that err is a *cards.ParseError with a message, and returns it.
-func asParseError(t testing.TB, err error) *cards.ParseError {
-	t.Helper()
-	var p *cards.ParseError
-	require.ErrorAs(t, err, &p)
-	require.NotEmpty(t, p.Msg)
-	return p
-}
-
 func TestValidDocument(t *testing.T) {
 	var s sample
 	require.NoError(t, s.UnmarshalJSON([]byte("\r\n\t "+strings.Replace(goodSample, `{`, `{ "option" : "o" ,`, 1)+"\r\n\t ")))
