@@ -85,8 +85,8 @@ func Calls(t T, odd []any, values ...any) {
 	}
 }
 
-// callWithCombinations calls a function with combinations of the available arguments. It obtains the function again for each call, so
-// that a method always gets an unmodified receiver.
+// callWithCombinations calls a function with combinations of the available arguments. It obtains the function again for
+// each call, so that a method always gets an unmodified receiver.
 func callWithCombinations(t T, odd []any, name string, function func() reflect.Value) {
 	t.Helper()
 	kind, total := function().Type(), 1

@@ -182,7 +182,7 @@ func (from Case[A]) document(t T) caseJSON {
 	return vector
 }
 
-// compute computes a case's results with the engine and the model, from its rules, setup and action.
+// compute fills in a case's results with the engine and the model, from its rules, setup and action.
 func (c *Conformance[S, V, A, E, O]) compute(t T, vector caseJSON, whole bool) caseJSON {
 	t.Helper()
 	s, players, unreadable, err := c.Start(vector.Rules)

@@ -83,7 +83,8 @@ func Example() {
 // positionText formats a position.
 func positionText(s state) string { return fmt.Sprintf("%+v", s) }
 
-// drawMatch generates a possibly unfinished match. It picks indices into the legal actions, so that a failing match shrinks.
+// drawMatch generates a possibly unfinished match. It picks indices into the legal actions, so that a failing match
+// shrinks.
 func drawMatch(pick func(n int) int) gametest.Match[state, action] {
 	m := gametest.Match[state, action]{Start: goofspiel.New(), Players: 2}
 	s := m.Start

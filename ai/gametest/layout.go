@@ -27,8 +27,8 @@ func compact(t T, x any) json.RawMessage {
 	return json.RawMessage(text)
 }
 
-// compactWithoutNull is like compact for a document sent to a seat, which must not contain null: empty lists are [] and absent fields
-// are omitted.
+// compactWithoutNull is like compact for a document sent to a seat, which must not contain null: empty lists are [] and
+// absent fields are omitted.
 func compactWithoutNull(t T, x any) json.RawMessage {
 	t.Helper()
 	raw := compact(t, x)

@@ -95,7 +95,8 @@ func checkDocuments(t T, file string, documents []string, values []any) {
 	}
 }
 
-// checkResumable asserts that each pending seat can submit its first legal action. The chance seat lists none and is skipped.
+// checkResumable asserts that each pending seat can submit its first legal action. The chance seat lists none and is
+// skipped.
 func checkResumable[S game.State[S, V, A, E], V game.View[A], A game.Action, E game.Event[O], O any](
 	t T, file string, host *game.Host[S, V, A, E, O],
 ) {

@@ -76,8 +76,8 @@ func (r Readers) Strict(t T, name, good string) {
 	}
 }
 
-// rejectedOrSame asserts that an input, marked as for [Readers.Refused], is either rejected at the mark with code or equivalent
-// to other: encoded identically, or rejected with the same code.
+// rejectedOrSame asserts that an input, marked as for [Readers.Refused], is either rejected at the mark with code or
+// equivalent to other: encoded identically, or rejected with the same code.
 func (r Readers) rejectedOrSame(t T, name, marked string, code cards.Code, other string) {
 	t.Helper()
 	before, after, _ := strings.Cut(marked, "^")

@@ -152,7 +152,8 @@ func isComment(text string, at int) bool {
 	return strings.EqualFold(text[name:end], tagComment) && quotation(text, plain.Skip(text, end)) > 0
 }
 
-// continuesAction reports whether a word is part of the action before it: it has no colon, and does not begin a tag or a comment.
+// continuesAction reports whether a word is part of the action before it: it has no colon, and does not begin a tag or
+// a comment.
 func continuesAction(word string) bool {
 	return word != "" && strings.IndexByte("[/"+commentStarts, word[0]) < 0 && strings.IndexByte(word, ':') < 0
 }
