@@ -57,10 +57,10 @@ func (b Bot) assess(ctx context.Context, view president.View, past []president.O
 		}
 	}
 	if guided && view.Phase() == president.Playing {
-		if s.guide(); len(s.tried) == 1 {
-			return []Assessment{{Action: s.tried[0].action}}
+		if s.guide(); len(s.candidates) == 1 {
+			return []Assessment{{Action: s.candidates[0].action}}
 		}
 	}
-	s.try(ctx, past, b.budget.Worlds)
-	return s.list()
+	s.rollOut(ctx, past, b.budget.Worlds)
+	return s.assessments()
 }

@@ -72,8 +72,8 @@ func (b Bot) Choose(ctx context.Context, view president.View, past []president.O
 	if b.budget.Worlds == 0 {
 		return president.Action{}, ErrLevel
 	}
-	var room [128]president.Action
-	legal := view.AppendDistinct(room[:0])
+	var buf [128]president.Action
+	legal := view.AppendDistinct(buf[:0])
 	switch {
 	case len(legal) == 0:
 		return president.Action{}, ErrNothing
@@ -84,9 +84,9 @@ func (b Bot) Choose(ctx context.Context, view president.View, past []president.O
 	case b.level == ai.Expert:
 		return b.assess(ctx, view, past, true)[0].Action, nil
 	case view.Phase() == president.Returning:
-		return president.Return(view.Seat(), giveBack(b.level, view)), nil
+		return president.Return(view.Seat(), chooseReturn(b.level, view)), nil
 	}
-	r := sim.See(view)
+	r := sim.FromView(view)
 	var m sim.Move
 	switch b.level {
 	case ai.Easy:

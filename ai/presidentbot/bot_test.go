@@ -20,32 +20,32 @@ import (
 
 var background = context.Background()
 
-// bot makes a bot; an Expert of few worlds, so that tests are quick.
-func bot(t testing.TB, level ai.Level, seed uint64) presidentbot.Bot {
+// newBot makes a bot; an Expert of few worlds, so that tests are quick.
+func newBot(t testing.TB, level ai.Level, seed uint64) presidentbot.Bot {
 	b, err := presidentbot.NewWith(level, rand.New(rand.NewPCG(seed, 1)).IntN, presidentbot.Budget{Worlds: 3, Nodes: 2000})
 	require.NoError(t, err)
 	return b
 }
 
-// moment is a position in which a seat has something to decide, with what it has observed.
-type moment struct {
+// position is a position in which a seat has something to decide, with what it has observed.
+type position struct {
 	state president.State
 	seat  cards.Seat
 	past  []president.Observation
 }
 
-// moments calls a function for each of these in random matches of all numbers of players, in which what is rare is
+// forEachPosition calls a function for each of these in random matches of all numbers of players, in which what is rare is
 // common.
-func moments(t testing.TB, seed uint64, matches int, do func(m moment)) {
-	momentsBy(t, seed, matches, func(pick func(n int) int) president.Rules {
+func forEachPosition(t testing.TB, seed uint64, matches int, do func(m position)) {
+	forEachPositionWith(t, seed, matches, func(pick func(n int) int) president.Rules {
 		return president.Rules{
 			Players: 3 + pick(4), Rounds: 1 + pick(3), Revolution: pick(4) > 0, Leader: president.Leader(pick(3)),
 		}
 	}, do)
 }
 
-// momentsBy is moments by other rules.
-func momentsBy(t testing.TB, seed uint64, matches int, rulesOf func(pick func(n int) int) president.Rules, do func(m moment)) {
+// forEachPositionWith is moments by other rules.
+func forEachPositionWith(t testing.TB, seed uint64, matches int, rulesOf func(pick func(n int) int) president.Rules, do func(m position)) {
 	random := rand.New(rand.NewPCG(seed, 2))
 	for range matches {
 		rules := rulesOf(random.IntN)
@@ -59,7 +59,7 @@ func momentsBy(t testing.TB, seed uint64, matches int, rulesOf func(pick func(n 
 			}
 			for seat := range step.State.Pending().All() {
 				if seat != cards.Chance {
-					do(moment{step.State, seat, past[seat]})
+					do(position{step.State, seat, past[seat]})
 				}
 			}
 		}
@@ -74,13 +74,13 @@ func TestLegalEverywhere(t *testing.T) {
 	levels := ai.Levels()
 	var bots []presidentbot.Bot
 	for i, level := range levels {
-		bots = append(bots, bot(t, level, uint64(i)))
+		bots = append(bots, newBot(t, level, uint64(i)))
 	}
 	matches, atLeast := 1700, 100_000
 	if testing.Short() {
 		matches, atLeast = 500, 30_000
 	}
-	momentsBy(t, 1, matches, presidenttest.Rules, func(m moment) {
+	forEachPositionWith(t, 1, matches, presidenttest.Rules, func(m position) {
 		v := m.state.View(m.seat)
 		for _, b := range bots {
 			if b.Level() == ai.Expert && decisions%40 != 0 && v.Phase() != president.Returning {
@@ -113,12 +113,12 @@ func TestLegalEverywhere(t *testing.T) {
 	}
 }
 
-// TestP28_NobodyPeeks lays the hidden cards in any other way that the seat cannot tell from the real one: the bot does
+// TestP28_IgnoresHiddenCards lays the hidden cards in any other way that the seat cannot tell from the real one: the bot does
 // the same.
-func TestP28_NobodyPeeks(t *testing.T) {
+func TestP28_IgnoresHiddenCards(t *testing.T) {
 	random := rand.New(rand.NewPCG(30, 2))
 	differ, n := 0, 0
-	momentsBy(t, 30, 30, presidenttest.Rules, func(m moment) {
+	forEachPositionWith(t, 30, 30, presidenttest.Rules, func(m position) {
 		v := m.state.View(m.seat)
 		other := v.Sample(random.IntN)
 		if other != m.state {
@@ -129,9 +129,9 @@ func TestP28_NobodyPeeks(t *testing.T) {
 			if level == ai.Expert && n%16 != 0 {
 				continue
 			}
-			want, err := bot(t, level, 5).Choose(background, v, m.past)
+			want, err := newBot(t, level, 5).Choose(background, v, m.past)
 			require.NoError(t, err)
-			got, err := bot(t, level, 5).Choose(background, other.View(m.seat), m.past)
+			got, err := newBot(t, level, 5).Choose(background, other.View(m.seat), m.past)
 			require.NoError(t, err)
 			require.Equal(t, want, got, "%v in %s", level, m.state.Notation())
 		}
@@ -140,7 +140,7 @@ func TestP28_NobodyPeeks(t *testing.T) {
 }
 
 // A seed is a match: whole matches are the same whatever GOMAXPROCS.
-func TestSeedIsAMatch(t *testing.T) {
+func TestSeedDeterminesMatch(t *testing.T) {
 	play := func() []president.Action {
 		random := rand.New(rand.NewPCG(33, 2))
 		match, err := president.NewHost(president.Rules{Players: 5, Rounds: 2, Revolution: true})
@@ -149,7 +149,7 @@ func TestSeedIsAMatch(t *testing.T) {
 			Deal: func(s president.State) []president.Action { return s.Shuffled(random.IntN) },
 		}
 		for i, level := range ai.Levels() {
-			table.Bots = append(table.Bots, bot(t, level, uint64(i)))
+			table.Bots = append(table.Bots, newBot(t, level, uint64(i)))
 		}
 		require.NoError(t, table.Play(background, match))
 		return match.Actions()
@@ -162,21 +162,21 @@ func TestSeedIsAMatch(t *testing.T) {
 }
 
 // What is lent to a bot stays as it is.
-func TestPastIsNotChanged(t *testing.T) {
-	moments(t, 20, 2, func(m moment) {
+func TestHistoryIsNotModified(t *testing.T) {
+	forEachPosition(t, 20, 2, func(m position) {
 		before := append([]president.Observation(nil), m.past...)
-		_, err := bot(t, ai.Expert, 1).Choose(background, m.state.View(m.seat), m.past)
+		_, err := newBot(t, ai.Expert, 1).Choose(background, m.state.View(m.seat), m.past)
 		require.NoError(t, err)
 		require.Equal(t, before, m.past)
 	})
 }
 
-// TestWithoutPast: Expert decides from any part of the past, and from a past that is not that of the view.
-func TestWithoutPast(t *testing.T) {
+// TestIncompleteHistory: Expert decides from any part of the past, and from a past that is not that of the view.
+func TestIncompleteHistory(t *testing.T) {
 	random := rand.New(rand.NewPCG(21, 2))
 	var foreign []president.Observation
-	moments(t, 21, 3, func(m moment) {
-		v, b := m.state.View(m.seat), bot(t, ai.Expert, 1)
+	forEachPosition(t, 21, 3, func(m position) {
+		v, b := m.state.View(m.seat), newBot(t, ai.Expert, 1)
 		from := random.IntN(len(m.past) + 1)
 		to := from + random.IntN(len(m.past)-from+1)
 		for _, past := range [][]president.Observation{
@@ -196,9 +196,9 @@ func TestCancelled(t *testing.T) {
 	cancel()
 	slow, err := presidentbot.NewWith(ai.Expert, nil, presidentbot.Budget{Worlds: presidentbot.MaxWorlds})
 	require.NoError(t, err)
-	hard := bot(t, ai.Hard, 1)
+	hard := newBot(t, ai.Hard, 1)
 	asked := 0
-	moments(t, 2, 6, func(m moment) {
+	forEachPosition(t, 2, 6, func(m position) {
 		v := m.state.View(m.seat)
 		want, err := hard.Choose(ended, v, m.past)
 		require.NoError(t, err)
@@ -213,21 +213,21 @@ func TestCancelled(t *testing.T) {
 	require.Greater(t, asked, 200)
 }
 
-// stopping is a context that ends after it has been asked a number of times.
-type stopping struct {
+// countdownContext is a context that ends after it has been asked a number of times.
+type countdownContext struct {
 	context.Context
 	left int
 }
 
-func (s *stopping) Err() error {
+func (s *countdownContext) Err() error {
 	if s.left--; s.left < 0 {
 		return context.Canceled
 	}
 	return nil
 }
 
-// TestCancelledInTheMiddle: the search ends between two worlds, and what has been tried by then counts.
-func TestCancelledInTheMiddle(t *testing.T) {
+// TestCancelledDuringSearch: the search ends between two worlds, and what has been tried by then counts.
+func TestCancelledDuringSearch(t *testing.T) {
 	s, err := president.New(president.Default(4))
 	require.NoError(t, err)
 	for _, a := range s.Shuffled(rand.New(rand.NewPCG(4, 4)).IntN) {
@@ -236,7 +236,7 @@ func TestCancelledInTheMiddle(t *testing.T) {
 	}
 	b, err := presidentbot.NewWith(ai.Expert, nil, presidentbot.Budget{Worlds: presidentbot.MaxWorlds})
 	require.NoError(t, err)
-	list, err := b.Assess(&stopping{background, 10}, s.View(0), nil)
+	list, err := b.Assess(&countdownContext{background, 10}, s.View(0), nil)
 	require.NoError(t, err)
 	require.Len(t, list, len(s.AppendDistinct(nil, 0)))
 	for _, a := range list {
@@ -245,17 +245,17 @@ func TestCancelledInTheMiddle(t *testing.T) {
 	}
 }
 
-// slow is a context that takes a millisecond to answer.
-type slow struct{ context.Context }
+// slowContext is a context that takes a millisecond to answer.
+type slowContext struct{ context.Context }
 
-func (s slow) Err() error {
+func (s slowContext) Err() error {
 	time.Sleep(time.Millisecond)
 	return s.Context.Err()
 }
 
-// TestTime: the search ends when the time is up, or the context, whichever is first. The clock of the test stands still
+// TestTimeLimit: the search ends when the time is up, or the context, whichever is first. The clock of the test stands still
 // but while something sleeps, so that each world takes a millisecond.
-func TestTime(t *testing.T) {
+func TestTimeLimit(t *testing.T) {
 	s, err := president.New(president.Default(4))
 	require.NoError(t, err)
 	for _, a := range s.Shuffled(rand.New(rand.NewPCG(4, 4)).IntN) {
@@ -270,7 +270,7 @@ func TestTime(t *testing.T) {
 			budget := presidentbot.Budget{Worlds: 20, Time: time.Duration(c.limit) * time.Millisecond}
 			b, err := presidentbot.NewWith(ai.Expert, nil, budget)
 			require.NoError(t, err)
-			list, err := b.Assess(slow{ctx}, s.View(0), nil)
+			list, err := b.Assess(slowContext{ctx}, s.View(0), nil)
 			require.NoError(t, err)
 			require.InDelta(t, c.worlds, list[0].Worlds, 1, "%+v", c)
 			cancel()
@@ -278,8 +278,8 @@ func TestTime(t *testing.T) {
 	})
 }
 
-// TestTimeOfEndings: an ending that takes too long to solve leaves half of the time to estimate it.
-func TestTimeOfEndings(t *testing.T) {
+// TestTimeLimitInEndgames: an ending that takes too long to solve leaves half of the time to estimate it.
+func TestTimeLimitInEndgames(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		quick, err := presidentbot.NewWith(ai.Expert, nil, presidentbot.Budget{Worlds: 1, Nodes: 10_000})
 		require.NoError(t, err)
@@ -287,7 +287,7 @@ func TestTimeOfEndings(t *testing.T) {
 		b, err := presidentbot.NewWith(ai.Expert, nil, budget)
 		require.NoError(t, err)
 		long := 0
-		moments(t, 3, 40, func(m moment) {
+		forEachPosition(t, 3, 40, func(m position) {
 			v := m.state.View(m.seat)
 			if v.Phase() != president.Playing || v.Places().Len() != v.Rules().Players-2 || len(v.AppendDistinct(nil)) == 1 {
 				return
@@ -297,7 +297,7 @@ func TestTimeOfEndings(t *testing.T) {
 			if list[0].Exact {
 				return
 			}
-			list, err = b.Assess(slow{background}, v, m.past)
+			list, err = b.Assess(slowContext{background}, v, m.past)
 			require.NoError(t, err)
 			require.False(t, list[0].Exact)
 			require.InDelta(t, 10, list[0].Worlds, 1)
@@ -347,7 +347,7 @@ func TestBadPick(t *testing.T) {
 		for _, level := range ai.Levels() {
 			b, err := presidentbot.NewWith(level, pick, presidentbot.Budget{Worlds: 2})
 			require.NoError(t, err)
-			moments(t, 9, 1, func(m moment) {
+			forEachPosition(t, 9, 1, func(m position) {
 				v := m.state.View(m.seat)
 				a, err := b.Choose(background, v, m.past)
 				require.NoError(t, err)
@@ -357,13 +357,13 @@ func TestBadPick(t *testing.T) {
 	}
 }
 
-// TestNothingIsAllocated: the levels that do not search leave nothing behind, decision after decision.
-func TestNothingIsAllocated(t *testing.T) {
+// TestNoAllocations: the levels that do not search leave nothing behind, decision after decision.
+func TestNoAllocations(t *testing.T) {
 	var views []president.View
-	moments(t, 7, 8, func(m moment) { views = append(views, m.state.View(m.seat)) })
+	forEachPosition(t, 7, 8, func(m position) { views = append(views, m.state.View(m.seat)) })
 	require.Greater(t, len(views), 200)
 	for _, level := range []ai.Level{ai.Random, ai.Easy, ai.Normal, ai.Hard} {
-		b, i := bot(t, level, 1), 0
+		b, i := newBot(t, level, 1), 0
 		require.Zero(t, testing.AllocsPerRun(2000, func() {
 			_, _ = b.Choose(background, views[i%len(views)], nil)
 			i++
@@ -374,8 +374,8 @@ func TestNothingIsAllocated(t *testing.T) {
 // TestMemoryDoesNotGrow: what Expert needs for a decision is gone after it.
 func TestMemoryDoesNotGrow(t *testing.T) {
 	heap := func() uint64 {
-		moments(t, 7, 1, func(m moment) {
-			_, err := bot(t, ai.Expert, 1).Choose(background, m.state.View(m.seat), m.past)
+		forEachPosition(t, 7, 1, func(m position) {
+			_, err := newBot(t, ai.Expert, 1).Choose(background, m.state.View(m.seat), m.past)
 			require.NoError(t, err)
 		})
 		runtime.GC()
@@ -395,8 +395,8 @@ func BenchmarkChoose(b *testing.B) {
 		b.Run(level.String(), func(b *testing.B) {
 			one, err := presidentbot.New(level, rand.New(rand.NewPCG(1, 1)).IntN)
 			require.NoError(b, err)
-			var asked []moment
-			moments(b, 8, 12, func(m moment) { asked = append(asked, m) })
+			var asked []position
+			forEachPosition(b, 8, 12, func(m position) { asked = append(asked, m) })
 			b.ReportAllocs()
 			i := 0
 			for b.Loop() {

@@ -46,17 +46,17 @@ func (b Budget) start(ctx context.Context) (half, all context.Context) {
 		return ctx, ctx
 	}
 	now := time.Now()
-	return clock{ctx, now.Add(b.Time / 2)}, clock{ctx, now.Add(b.Time)}
+	return deadlineContext{ctx, now.Add(b.Time / 2)}, deadlineContext{ctx, now.Add(b.Time)}
 }
 
-// clock is a context whose Err method polls a deadline. A timer would fire late
+// deadlineContext is a context whose Err method polls a deadline. A timer would fire late
 // on a busy machine, and never during a search in single-threaded WebAssembly.
-type clock struct {
+type deadlineContext struct {
 	context.Context
 	end time.Time
 }
 
-func (c clock) Err() error {
+func (c deadlineContext) Err() error {
 	if !time.Now().Before(c.end) {
 		return context.DeadlineExceeded
 	}

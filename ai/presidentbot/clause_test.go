@@ -12,8 +12,8 @@ import (
 	"github.com/cardverse/rules/president/presidenttest"
 )
 
-// set reads cards.
-func set(t testing.TB, text string) cards.Set {
+// parseSet reads cards.
+func parseSet(t testing.TB, text string) cards.Set {
 	s, err := cards.ParseSet(text, " ")
 	require.NoError(t, err)
 	return s
@@ -30,11 +30,11 @@ type situation struct {
 func (s situation) state(t testing.TB) president.State {
 	p := presidenttest.Position{Rules: president.Default(4), Reversed: s.reversed, Owner: 3}
 	for _, hand := range s.hands {
-		p.Hands = append(p.Hands, set(t, hand))
+		p.Hands = append(p.Hands, parseSet(t, hand))
 	}
-	p.Top = set(t, "-")
+	p.Top = parseSet(t, "-")
 	if s.top != "" {
-		p.Top = set(t, s.top)
+		p.Top = parseSet(t, s.top)
 	}
 	state, err := p.State()
 	require.NoError(t, err, "%+v", s)
@@ -43,34 +43,34 @@ func (s situation) state(t testing.TB) president.State {
 
 func (s situation) check(t *testing.T, level ai.Level) {
 	t.Helper()
-	a, err := bot(t, level, 1).Choose(background, s.state(t).View(0), nil)
+	a, err := newBot(t, level, 1).Choose(background, s.state(t).View(0), nil)
 	require.NoError(t, err)
 	if s.want == "pass" {
 		require.Equal(t, president.Pass(0), a, "%+v", s)
 		return
 	}
-	require.Equal(t, president.Play(0, set(t, s.want)), a, "%+v", s)
+	require.Equal(t, president.Play(0, parseSet(t, s.want)), a, "%+v", s)
 }
 
 const (
-	some = "6h 7h 9h 10h Vh Dh" // of others, nobody close to going out
-	more = "6s 7s 9s 10s Vs Ds"
-	rest = "6d 7d 9d 10d Vd Dd"
+	hearts   = "6h 7h 9h 10h Vh Dh" // of others, nobody close to going out
+	spades   = "6s 7s 9s 10s Vs Ds"
+	diamonds = "6d 7d 9d 10d Vd Dd"
 )
 
 // TestP29_LowestSet: the lowest legal set in the order in force, pairs broken or not; all cards of the lowest rank to
 // lead.
 func TestP29_LowestSet(t *testing.T) {
 	for _, s := range []situation{
-		{hands: [4]string{"4c 4d Rc 2c", some, more, rest}, want: "4c 4d"},
-		{hands: [4]string{"4c Rc Rd 2c", some, more, rest}, want: "4c"},
-		{hands: [4]string{"4c 8c 8d 8h 2c", some, more, rest}, top: "5h", want: "8c"},
-		{hands: [4]string{"4c 8c 8d 8h 2c", some, more, rest}, top: "5h 5s", want: "8c 8d"},
-		{hands: [4]string{"4c 8c 2c 2d", some, more, rest}, top: "5h 5s", want: "2c 2d"},
-		{hands: [4]string{"4c 8c 8d", some, more, rest}, top: "Rh", want: "pass"},
-		{hands: [4]string{"4c 8c Ac Ad", some, more, rest}, reversed: true, want: "Ac Ad"},
-		{hands: [4]string{"4c 8c 8d Ac", some, more, rest}, top: "Rh", reversed: true, want: "8c"},
-		{hands: [4]string{"Rc Ac", some, more, rest}, top: "Dc", reversed: true, want: "pass"},
+		{hands: [4]string{"4c 4d Rc 2c", hearts, spades, diamonds}, want: "4c 4d"},
+		{hands: [4]string{"4c Rc Rd 2c", hearts, spades, diamonds}, want: "4c"},
+		{hands: [4]string{"4c 8c 8d 8h 2c", hearts, spades, diamonds}, top: "5h", want: "8c"},
+		{hands: [4]string{"4c 8c 8d 8h 2c", hearts, spades, diamonds}, top: "5h 5s", want: "8c 8d"},
+		{hands: [4]string{"4c 8c 2c 2d", hearts, spades, diamonds}, top: "5h 5s", want: "2c 2d"},
+		{hands: [4]string{"4c 8c 8d", hearts, spades, diamonds}, top: "Rh", want: "pass"},
+		{hands: [4]string{"4c 8c Ac Ad", hearts, spades, diamonds}, reversed: true, want: "Ac Ad"},
+		{hands: [4]string{"4c 8c 8d Ac", hearts, spades, diamonds}, top: "Rh", reversed: true, want: "8c"},
+		{hands: [4]string{"Rc Ac", hearts, spades, diamonds}, top: "Dc", reversed: true, want: "pass"},
 	} {
 		s.check(t, ai.Easy)
 	}
@@ -79,9 +79,9 @@ func TestP29_LowestSet(t *testing.T) {
 // TestP29_PassesOnlyWhenNothingIsLegal asks in any position.
 func TestP29_PassesOnlyWhenNothingIsLegal(t *testing.T) {
 	passes := 0
-	moments(t, 29, 60, func(m moment) {
+	forEachPosition(t, 29, 60, func(m position) {
 		v := m.state.View(m.seat)
-		a, err := bot(t, ai.Easy, 1).Choose(background, v, nil)
+		a, err := newBot(t, ai.Easy, 1).Choose(background, v, nil)
 		require.NoError(t, err)
 		if a.Kind() == president.KindPass {
 			require.Len(t, v.AppendLegal(nil), 1)
@@ -91,18 +91,18 @@ func TestP29_PassesOnlyWhenNothingIsLegal(t *testing.T) {
 	require.Greater(t, passes, 300)
 }
 
-// exchange returns what a level returns that holds certain cards in the exchange: as president of four, or as
+// returnedCards returns what a level returns that holds certain cards in the exchange: as president of four, or as
 // vice-president.
-func exchange(t *testing.T, level ai.Level, hand string, size int) cards.Set {
+func returnedCards(t *testing.T, level ai.Level, hand string, size int) cards.Set {
 	random := rand.New(rand.NewPCG(24, 2))
-	want := set(t, hand)
+	want := parseSet(t, hand)
 	for range 20_000 {
 		s, err := president.New(president.Rules{Players: 4, Rounds: 2, Revolution: true})
 		require.NoError(t, err)
 		for s.Round() < 2 || s.Phase() == president.Dealing {
 			list := s.Shuffled(random.IntN)
 			if s.Round() == 1 && s.Phase() == president.Dealing {
-				list = stacked(s, want, size, random)
+				list = stackedDeal(s, want, size, random)
 			} else if s.Phase() == president.Playing {
 				list = s.AppendDistinct(nil, s.Turn())[:1]
 			}
@@ -114,7 +114,7 @@ func exchange(t *testing.T, level ai.Level, hand string, size int) cards.Set {
 		for seat := range s.Pending().All() {
 			v := s.View(seat)
 			if v.AppendDistinct(nil)[0].Cards().Len() == size && v.Hand() == want {
-				a, err := bot(t, level, 1).Choose(background, v, nil)
+				a, err := newBot(t, level, 1).Choose(background, v, nil)
 				require.NoError(t, err)
 				require.NoError(t, v.Check(a))
 				return a.Cards()
@@ -125,9 +125,9 @@ func exchange(t *testing.T, level ai.Level, hand string, size int) cards.Set {
 	return 0
 }
 
-// stacked deals a second round in which president or vice-president has certain cards after the gifts: all but the best
+// stackedDeal deals a second round in which president or vice-president has certain cards after the gifts: all but the best
 // ones, which its partner is dealt.
-func stacked(s president.State, want cards.Set, size int, random *rand.Rand) []president.Action {
+func stackedDeal(s president.State, want cards.Set, size int, random *rand.Rand) []president.Action {
 	taker, giver := s.Places().At(1), s.Places().At(4)
 	if size == 1 {
 		taker, giver = s.Places().At(2), s.Places().At(3)
@@ -164,27 +164,27 @@ func stacked(s president.State, want cards.Set, size int, random *rand.Rand) []p
 
 // TestP29_ReturnsTheLowestCards: of equal ranks the lowest suit (P23).
 func TestP29_ReturnsTheLowestCards(t *testing.T) {
-	require.Equal(t, set(t, "3d 4c"), exchange(t, ai.Easy, "3d 4c 4h 4s 8c 9c 10c Vc Dc Dd Rc Rd Ah 2c 2s", 2))
-	require.Equal(t, set(t, "4d"), exchange(t, ai.Easy, "4d 4h 4s 8c 9c 10c Vc Dc Dd Rc Rd Ah 2c 2s", 1))
+	require.Equal(t, parseSet(t, "3d 4c"), returnedCards(t, ai.Easy, "3d 4c 4h 4s 8c 9c 10c Vc Dc Dd Rc Rd Ah 2c 2s", 2))
+	require.Equal(t, parseSet(t, "4d"), returnedCards(t, ai.Easy, "4d 4h 4s 8c 9c 10c Vc Dc Dd Rc Rd Ah 2c 2s", 1))
 }
 
 // TestP30_KeepsForControl: 2s, in a reversed order 3s, and fours of a kind stay in hand as long as there is no need.
 func TestP30_KeepsForControl(t *testing.T) {
 	for _, s := range []situation{
-		{hands: [4]string{"4c 5c 6c 8c 2c", some, more, rest}, top: "Rh", want: "pass"},
-		{hands: [4]string{"4c 5c 6c 8c 2c 2d", some, more, rest}, top: "5h 5s", want: "pass"},
-		{hands: [4]string{"4c 5c 8c 8d 8h 8s", some, more, rest}, top: "6c", want: "pass"},
-		{hands: [4]string{"4c 4d 4h 4s 5c 8c 2c", some, more, rest}, want: "5c"},
-		{hands: [4]string{"3c 8c Dc Rc Ac", some, more, rest}, top: "5h", reversed: true, want: "pass"},
-		{hands: [4]string{"3c 2c 8c Ac", some, more, rest}, reversed: true, want: "2c"},
+		{hands: [4]string{"4c 5c 6c 8c 2c", hearts, spades, diamonds}, top: "Rh", want: "pass"},
+		{hands: [4]string{"4c 5c 6c 8c 2c 2d", hearts, spades, diamonds}, top: "5h 5s", want: "pass"},
+		{hands: [4]string{"4c 5c 8c 8d 8h 8s", hearts, spades, diamonds}, top: "6c", want: "pass"},
+		{hands: [4]string{"4c 4d 4h 4s 5c 8c 2c", hearts, spades, diamonds}, want: "5c"},
+		{hands: [4]string{"3c 8c Dc Rc Ac", hearts, spades, diamonds}, top: "5h", reversed: true, want: "pass"},
+		{hands: [4]string{"3c 2c 8c Ac", hearts, spades, diamonds}, reversed: true, want: "2c"},
 		// In need: somebody is about to go out, or the hand nearly is.
-		{hands: [4]string{"4c 5c 6c 8c 2c", "6h 7h", more, rest}, top: "Rh", want: "2c"},
-		{hands: [4]string{"4c 2c", some, more, rest}, top: "Rh", want: "2c"},
-		{hands: [4]string{"3c 8c Dc Rc Ac", "6h 7h", more, rest}, top: "5h", reversed: true, want: "3c"},
-		{hands: [4]string{"4c 8c 8d 8h 8s", "5h 7h", more, rest}, top: "6c", want: "8c"},
+		{hands: [4]string{"4c 5c 6c 8c 2c", "6h 7h", spades, diamonds}, top: "Rh", want: "2c"},
+		{hands: [4]string{"4c 2c", hearts, spades, diamonds}, top: "Rh", want: "2c"},
+		{hands: [4]string{"3c 8c Dc Rc Ac", "6h 7h", spades, diamonds}, top: "5h", reversed: true, want: "3c"},
+		{hands: [4]string{"4c 8c 8d 8h 8s", "5h 7h", spades, diamonds}, top: "6c", want: "8c"},
 		// Control first, then the last rank.
-		{hands: [4]string{"4c 4d 2c", some, more, rest}, want: "2c"},
-		{hands: [4]string{"4c 4d 4h 4s 5c 2c", some, more, rest}, want: "2c"},
+		{hands: [4]string{"4c 4d 2c", hearts, spades, diamonds}, want: "2c"},
+		{hands: [4]string{"4c 4d 4h 4s 5c 2c", hearts, spades, diamonds}, want: "2c"},
 	} {
 		s.check(t, ai.Normal)
 	}
@@ -193,13 +193,13 @@ func TestP30_KeepsForControl(t *testing.T) {
 // TestP30_DoesNotBreakSets: pairs and triples stay whole as long as there is no need.
 func TestP30_DoesNotBreakSets(t *testing.T) {
 	for _, s := range []situation{
-		{hands: [4]string{"4c 8c 8d 9c Rc", some, more, rest}, top: "5h", want: "9c"},
-		{hands: [4]string{"4c 8c 8d 8h Rc Rd", some, more, rest}, top: "5h 5s", want: "Rc Rd"},
-		{hands: [4]string{"4c 4d 8c 8d 8h", some, more, rest}, top: "5h 5s", want: "8c 8d"}, // two ranks left: need
-		{hands: [4]string{"4c 4d 6c 8c 8d 8h", some, more, rest}, top: "5h 5s", want: "pass"},
-		{hands: [4]string{"4c 8c 8d Rc Rd", some, more, rest}, top: "5h", want: "pass"},
-		{hands: [4]string{"4c 8c 8d Rc Rd", "6h 7h 9h", more, rest}, top: "5h", want: "8c"},
-		{hands: [4]string{"4c 4d 4h 8c Rc", some, more, rest}, want: "4c 4d 4h"},
+		{hands: [4]string{"4c 8c 8d 9c Rc", hearts, spades, diamonds}, top: "5h", want: "9c"},
+		{hands: [4]string{"4c 8c 8d 8h Rc Rd", hearts, spades, diamonds}, top: "5h 5s", want: "Rc Rd"},
+		{hands: [4]string{"4c 4d 8c 8d 8h", hearts, spades, diamonds}, top: "5h 5s", want: "8c 8d"}, // two ranks left: need
+		{hands: [4]string{"4c 4d 6c 8c 8d 8h", hearts, spades, diamonds}, top: "5h 5s", want: "pass"},
+		{hands: [4]string{"4c 8c 8d Rc Rd", hearts, spades, diamonds}, top: "5h", want: "pass"},
+		{hands: [4]string{"4c 8c 8d Rc Rd", "6h 7h 9h", spades, diamonds}, top: "5h", want: "8c"},
+		{hands: [4]string{"4c 4d 4h 8c Rc", hearts, spades, diamonds}, want: "4c 4d 4h"},
 	} {
 		s.check(t, ai.Normal)
 	}
@@ -207,24 +207,24 @@ func TestP30_DoesNotBreakSets(t *testing.T) {
 
 // TestP30_Returns: neither what it keeps nor what it would break.
 func TestP30_Returns(t *testing.T) {
-	require.Equal(t, set(t, "5d 8c"), exchange(t, ai.Normal, "3c 3d 3h 3s 4c 4d 4h 5d 8c Rc Rd Ah As 2c 2s", 2))
-	require.Equal(t, set(t, "5d 5h"), exchange(t, ai.Normal, "3c 3d 3h 3s 4c 4d 4h 5d 5h 8c 9c Rd Ah 2c 2s", 2))
-	require.Equal(t, set(t, "8c"), exchange(t, ai.Normal, "3c 3d 3h 3s 4c 4d 4h 5d 5h 8c Rd Ah 2c 2s", 1))
-	require.Equal(t, set(t, "3c 3d"), exchange(t, ai.Normal, "3c 3d 3h 3s 4c 4d 4h 4s 5c 5d 5h 5s 2d 2h 2s", 2))
+	require.Equal(t, parseSet(t, "5d 8c"), returnedCards(t, ai.Normal, "3c 3d 3h 3s 4c 4d 4h 5d 8c Rc Rd Ah As 2c 2s", 2))
+	require.Equal(t, parseSet(t, "5d 5h"), returnedCards(t, ai.Normal, "3c 3d 3h 3s 4c 4d 4h 5d 5h 8c 9c Rd Ah 2c 2s", 2))
+	require.Equal(t, parseSet(t, "8c"), returnedCards(t, ai.Normal, "3c 3d 3h 3s 4c 4d 4h 5d 5h 8c Rd Ah 2c 2s", 1))
+	require.Equal(t, parseSet(t, "3c 3d"), returnedCards(t, ai.Normal, "3c 3d 3h 3s 4c 4d 4h 4s 5c 5d 5h 5s 2d 2h 2s", 2))
 }
 
-// TestP31_CountsWhatIsLeft: what beats what depends on the cards that have been shown.
-func TestP31_CountsWhatIsLeft(t *testing.T) {
+// TestP31_CountsCards: what beats what depends on the cards that have been shown.
+func TestP31_CountsCards(t *testing.T) {
 	for _, s := range []situation{
 		// No king, ace or 2 is left elsewhere: the king is sure, and leads to going out.
-		{hands: [4]string{"4c Rc", some, more, rest}, want: "Rc"},
-		{hands: [4]string{"4c Rc Rd", some, more, rest}, want: "Rc Rd"},
+		{hands: [4]string{"4c Rc", hearts, spades, diamonds}, want: "Rc"},
+		{hands: [4]string{"4c Rc Rd", hearts, spades, diamonds}, want: "Rc Rd"},
 		// Nobody else can have a pair.
 		{hands: [4]string{"4c 5c 5d", "6h 7h 8h", "9s 10s Vs", "Dd Rd Ad"}, want: "5c 5d"},
 		// Nobody else has so many cards.
 		{hands: [4]string{"4c 5c 5d 5h", "6h 7h", "6s 7s", "6d 7d"}, want: "5c 5d 5h"},
 		// In the turned order the 5 is sure and the ace is not.
-		{hands: [4]string{"5c Ac", some, more, rest}, reversed: true, want: "5c"},
+		{hands: [4]string{"5c Ac", hearts, spades, diamonds}, reversed: true, want: "5c"},
 	} {
 		s.check(t, ai.Hard)
 	}
@@ -233,17 +233,17 @@ func TestP31_CountsWhatIsLeft(t *testing.T) {
 // TestP31_Returns: what is hardest to get rid of.
 func TestP31_Returns(t *testing.T) {
 	// Two single cards are two plays less, a low pair only one.
-	require.Equal(t, set(t, "5d 7h"), exchange(t, ai.Hard, "3d 3s 5d 7h 8c 9c 9d 9s Dd Ds Ac As 2c 2d 2s", 2))
-	require.Equal(t, set(t, "3c 4d"), exchange(t, ai.Hard, "3c 4d 8c 8d 8h 9c 9d 9h Vc Vd Vh Rd Rh 2c 2s", 2))
-	require.Equal(t, set(t, "4d"), exchange(t, ai.Hard, "4d 8c 8d 8h 9c 9d 9h Vc Vd Vh Rd Rh 2c 2s", 1))
+	require.Equal(t, parseSet(t, "5d 7h"), returnedCards(t, ai.Hard, "3d 3s 5d 7h 8c 9c 9d 9s Dd Ds Ac As 2c 2d 2s", 2))
+	require.Equal(t, parseSet(t, "3c 4d"), returnedCards(t, ai.Hard, "3c 4d 8c 8d 8h 9c 9d 9h Vc Vd Vh Rd Rh 2c 2s", 2))
+	require.Equal(t, parseSet(t, "4d"), returnedCards(t, ai.Hard, "4d 8c 8d 8h 9c 9d 9h Vc Vd Vh Rd Rh 2c 2s", 1))
 }
 
-// TestP31_PlansItsWayOut: whenever all ranks of its hand but one at most are sure, Hard goes out before anybody else
+// TestP31_GoesOutWhenUnstoppable: whenever all ranks of its hand but one at most are sure, Hard goes out before anybody else
 // plays a card. (Fours of its own, which turn the order, are left out here.)
-func TestP31_PlansItsWayOut(t *testing.T) {
+func TestP31_GoesOutWhenUnstoppable(t *testing.T) {
 	tried := 0
-	hard := bot(t, ai.Hard, 1)
-	moments(t, 31, 200, func(m moment) {
+	hard := newBot(t, ai.Hard, 1)
+	forEachPosition(t, 31, 200, func(m position) {
 		s := m.state
 		if _, owner := s.Top(); s.Phase() != president.Playing || owner != cards.Nobody || !unstoppable(s, m.seat) {
 			return
@@ -270,7 +270,7 @@ func TestP31_PlansItsWayOut(t *testing.T) {
 
 // unstoppable is the plain definition of a hand that goes out for certain when it leads.
 func unstoppable(s president.State, seat cards.Seat) bool {
-	open, left := 0, cards.Set(0) // left: in the hands of others, it does not know whose
+	beatable, left := 0, cards.Set(0) // left: in the hands of others, it does not know whose
 	for other := range cards.Seat(s.Rules().Players) {
 		if other != seat {
 			left |= s.Hand(other)
@@ -291,8 +291,8 @@ func unstoppable(s president.State, seat cards.Seat) bool {
 			}
 		}
 		if own != 0 && beaten {
-			open++
+			beatable++
 		}
 	}
-	return open <= 1
+	return beatable <= 1
 }

@@ -14,8 +14,8 @@ import (
 
 // Goroutines may share a Bot whose pick function is safe for concurrent use. This test is meant for the race detector.
 func TestConcurrentUse(t *testing.T) {
-	var positions []moment
-	moments(t, 1, 2, func(m moment) { positions = append(positions, m) })
+	var positions []position
+	forEachPosition(t, 1, 2, func(m position) { positions = append(positions, m) })
 	for _, level := range ai.Levels() {
 		b, err := presidentbot.NewWith(level, func(n int) int { return n / 2 }, presidentbot.Budget{Worlds: 3, Nodes: 200})
 		require.NoError(t, err)

@@ -31,8 +31,8 @@ func TestDecisions(t *testing.T) {
 		if level == ai.Expert {
 			matches = 12
 		}
-		anyMatches(t, matches, sheetRules, decide(t, level, hash))
-		anyMatches(t, matches/6, houseRules, decide(t, level, house))
+		forEachView(t, matches, officialRules, decisionWriter(t, level, hash))
+		forEachView(t, matches/6, randomRules, decisionWriter(t, level, house))
 		sums += fmt.Sprintf("%v %08x, ", level, hash.Sum(nil))
 	}
 	require.Len(t, decisions, presidentbot.Revision+1)
@@ -40,8 +40,8 @@ func TestDecisions(t *testing.T) {
 		"The bots decide otherwise. If that is meant, raise Revision, add a line, and measure their strength again.")
 }
 
-// decide writes what a level decides. Of Expert it is every 20th decision, with all that it thinks of the alternatives.
-func decide(t *testing.T, level ai.Level, to io.Writer) func(president.View, []president.Observation) {
+// decisionWriter writes what a level decides. Of Expert it is every 20th decision, with all that it thinks of the alternatives.
+func decisionWriter(t *testing.T, level ai.Level, to io.Writer) func(president.View, []president.Observation) {
 	b, err := presidentbot.NewWith(level, rand.New(rand.NewPCG(1, 1)).IntN, presidentbot.Budget{Worlds: 40, Nodes: 500})
 	require.NoError(t, err)
 	n := 0
@@ -63,14 +63,14 @@ func decide(t *testing.T, level ai.Level, to io.Writer) func(president.View, []p
 	}
 }
 
-func sheetRules(n int, _ func(int) int) president.Rules {
+func officialRules(n int, _ func(int) int) president.Rules {
 	return president.Rules{Players: 3 + n%4, Rounds: 2, Revolution: n%8 < 6}
 }
 
-func houseRules(_ int, pick func(int) int) president.Rules { return presidenttest.Rules(pick) }
+func randomRules(_ int, pick func(int) int) president.Rules { return presidenttest.Rules(pick) }
 
-// anyMatches asks in each position of random matches, which are the same whatever the bots decide.
-func anyMatches(t *testing.T, matches int, rules func(n int, pick func(int) int) president.Rules, ask func(president.View, []president.Observation)) {
+// forEachView asks in each position of random matches, which are the same whatever the bots decide.
+func forEachView(t *testing.T, matches int, rules func(n int, pick func(int) int) president.Rules, ask func(president.View, []president.Observation)) {
 	random := rand.New(rand.NewPCG(5, 5))
 	for n := range matches {
 		match, err := president.NewHost(rules(n, random.IntN))

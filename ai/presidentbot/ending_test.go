@@ -11,16 +11,16 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// TestExpertNeverLosesAWonEnding plays endings of two seats against an opponent that does anything legal: Expert says
+// TestExpertNeverLosesAWonEndgame plays endings of two seats against an opponent that does anything legal: Expert says
 // whether it will go out first, and once it says so, it does. (That it is right in lost positions, too, is for the
 // tests of the solver.)
-func TestExpertNeverLosesAWonEnding(t *testing.T) {
+func TestExpertNeverLosesAWonEndgame(t *testing.T) {
 	random := rand.New(rand.NewPCG(17, 2))
 	b, err := presidentbot.NewWith(ai.Expert, nil, presidentbot.Budget{Worlds: 1, Nodes: 200_000})
 	require.NoError(t, err)
 	won, lost := 0, 0
 	for range 1000 {
-		s := duel(t, random, 3+random.IntN(4))
+		s := randomEndgame(t, random, 3+random.IntN(4))
 		me, points := s.Turn(), 1.0
 		for s.Phase() == president.Playing {
 			var action president.Action
@@ -49,8 +49,8 @@ func TestExpertNeverLosesAWonEnding(t *testing.T) {
 	require.Greater(t, lost, 50)
 }
 
-// duel returns a random ending of two seats.
-func duel(t testing.TB, random *rand.Rand, players int) president.State {
+// randomEndgame returns a random ending of two seats.
+func randomEndgame(t testing.TB, random *rand.Rand, players int) president.State {
 	for {
 		s, err := president.New(president.Rules{Players: players, Rounds: 1, Revolution: random.IntN(4) > 0})
 		require.NoError(t, err)

@@ -7,35 +7,35 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// giveBack chooses which cards a level returns in the exchange (P24).
-func giveBack(level ai.Level, view president.View) cards.Set {
+// chooseReturn chooses which cards a level returns in the exchange (P24).
+func chooseReturn(level ai.Level, view president.View) cards.Set {
 	size := view.Got().Len() // P25: as many as it received
 	switch level {
 	case ai.Easy: // P29: the lowest cards
 		return lowest(view.Hand(), size)
 	case ai.Normal:
-		return unneeded(view.Hand(), size)
+		return leastNeeded(view.Hand(), size)
 	}
-	return spare(view)
+	return bestReturn(view)
 }
 
-// spare returns the cards whose removal leaves the best hand according to the baseline network.
-func spare(view president.View) cards.Set {
+// bestReturn returns the cards whose removal leaves the best hand according to the baseline network.
+func bestReturn(view president.View) cards.Set {
 	start := startOfPlay(view)
-	sight := start.Sight()
-	var room [128]president.Action
-	best, most := cards.Set(0), 0
-	for _, a := range view.AppendDistinct(room[:0]) {
-		if worth := keeps(&sight, view.Hand(), a); best == 0 || worth > most {
-			best, most = a.Cards(), worth
+	encoder := start.Encoder()
+	var buf [128]president.Action
+	best, bestScore := cards.Set(0), 0
+	for _, a := range view.AppendDistinct(buf[:0]) {
+		if score := valueAfterReturn(&encoder, view.Hand(), a); best == 0 || score > bestScore {
+			best, bestScore = a.Cards(), score
 		}
 	}
 	return best
 }
 
-// keeps returns the baseline network's value of a hand after the return a.
-func keeps(sight *sim.Sight, hand cards.Set, a president.Action) int {
-	return sight.Keep(sim.CountsOf(hand&^a.Cards()), &sim.Baseline)
+// valueAfterReturn returns the baseline network's value of a hand after the return a.
+func valueAfterReturn(encoder *sim.Encoder, hand cards.Set, a president.Action) int {
+	return encoder.HandValue(sim.CountsOf(hand&^a.Cards()), &sim.Baseline)
 }
 
 // startOfPlay returns the known part of the Round that follows the view's exchange. The viewer leads, an arbitrary
@@ -62,10 +62,10 @@ func lowest(hand cards.Set, n int) cards.Set {
 	return set
 }
 
-// unneeded returns the one or two cards that Normal needs least (P30). It avoids 2s, fours of a kind and breaking a
+// leastNeeded returns the one or two cards that Normal needs least (P30). It avoids 2s, fours of a kind and breaking a
 // pair or triple, so it returns the lowest singles or, for two cards, the lowest pair if that is lower. Failing that,
 // it breaks the lowest triples and pairs, and finally the cards that it would otherwise save.
-func unneeded(hand cards.Set, n int) cards.Set {
+func leastNeeded(hand cards.Set, n int) cards.Set {
 	var single, pair, broken, kept cards.Set
 	for r := cards.Three; r < cards.Two; r++ { // an exchange always leaves enough cards besides the 2s
 		own := hand.OfRank(r)

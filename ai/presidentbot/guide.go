@@ -23,25 +23,25 @@ const (
 
 // guide drops the candidates that Hard rules out, and turns its scores into priors.
 func (s *search) guide() {
-	s.tried = s.tried[:min(len(s.tried), maxMoves)]
-	best := s.tried[0].worth
-	s.tried = slices.DeleteFunc(s.tried, func(c candidate) bool { return best-c.worth > maxGap })
-	for i, c := range s.tried {
-		s.tried[i].prior = (c.worth - best) * perLogit / sim.Logit
+	s.candidates = s.candidates[:min(len(s.candidates), maxMoves)]
+	best := s.candidates[0].score
+	s.candidates = slices.DeleteFunc(s.candidates, func(c candidate) bool { return best-c.score > maxGap })
+	for i, c := range s.candidates {
+		s.candidates[i].prior = (c.score - best) * perLogit / sim.Logit
 	}
 }
 
-// decisive reports whether this is the last of several rounds, in which the places of the others matter too (P21).
-func (s *search) decisive() bool {
+// isFinalRound reports whether this is the last of several rounds, in which the places of the others matter too (P21).
+func (s *search) isFinalRound() bool {
 	return s.view.Round() > 1 && s.view.Round() == s.view.Rules().Rounds
 }
 
 // record adds a rollout to a candidate's statistics and returns its utility.
 func (s *search) record(i int, points [president.MaxPlayers]uint8) int {
-	c, own := &s.tried[i], int(points[s.view.Seat()])
+	c, own := &s.candidates[i], int(points[s.view.Seat()])
 	c.worlds, c.sum, c.squares = c.worlds+1, c.sum+own, c.squares+own*own
 	utility := own*perPoint + c.prior
-	if !s.decisive() {
+	if !s.isFinalRound() {
 		return utility
 	}
 	result, winners := president.Result{Players: s.view.Rules().Players}, 0

@@ -23,7 +23,7 @@ func savedView(t *testing.T, line int) (v president.View) {
 	return v
 }
 
-func choice(t require.TestingT, level ai.Level, seed uint64, v president.View) president.Action {
+func chosenAction(t require.TestingT, level ai.Level, seed uint64, v president.View) president.Action {
 	b, err := presidentbot.New(level, rand.New(rand.NewPCG(seed, 1)).IntN)
 	require.NoError(t, err)
 	a, err := b.Choose(background, v, nil)
@@ -33,21 +33,21 @@ func choice(t require.TestingT, level ai.Level, seed uint64, v president.View) p
 
 // Hard never plays its last safe cards while it holds penalty cards, unless it must or a solved endgame says so.
 func TestH5_KeepsASafeCard(t *testing.T) {
-	require.Equal(t, "0:pass", choice(t, ai.Hard, 1, savedView(t, 1)).String())
+	require.Equal(t, "0:pass", chosenAction(t, ai.Hard, 1, savedView(t, 1)).String())
 	tempted := 0
 	withPenalty := func(n int, pick func(int) int) president.Rules {
-		r := houseRules(n, pick)
+		r := randomRules(n, pick)
 		r.Penalty, r.Revolution = true, false
 		return r
 	}
-	anyMatches(t, 100, withPenalty, func(v president.View, _ []president.Observation) {
+	forEachView(t, 100, withPenalty, func(v president.View, _ []president.Observation) {
 		safe := v.Hand() &^ v.Hand().OfRank(cards.Two)
 		for rank := range v.Rules().Enders.All() {
 			safe &^= safe.OfRank(rank)
 		}
 		trap := president.Play(v.Seat(), safe)
 		if safe != v.Hand() && v.Check(trap) == nil && len(v.AppendDistinct(nil)) > 1 && v.Places().Len() < v.Rules().Players-2 {
-			require.NotEqual(t, trap, choice(t, ai.Hard, 1, v), "%v", v)
+			require.NotEqual(t, trap, chosenAction(t, ai.Hard, 1, v), "%v", v)
 			tempted++
 		}
 	})
@@ -55,13 +55,13 @@ func TestH5_KeepsASafeCard(t *testing.T) {
 }
 
 func TestH5_ExactPoints(t *testing.T) {
-	list, err := bot(t, ai.Expert, 1).Assess(background, savedView(t, 2), nil)
+	list, err := newBot(t, ai.Expert, 1).Assess(background, savedView(t, 2), nil)
 	require.NoError(t, err)
 	require.Equal(t, []any{true, 3.0, true, 2.0}, []any{list[0].Exact, list[0].Points, list[1].Exact, list[1].Points})
 }
 
 func TestH3_SkipsToWin(t *testing.T) {
-	require.Equal(t, "3:play=3h", choice(t, ai.Hard, 1, savedView(t, 3)).String())
+	require.Equal(t, "3:play=3h", chosenAction(t, ai.Hard, 1, savedView(t, 3)).String())
 }
 
 // Both pairs take second place, but one of them more often leaves the leader in last place.
@@ -72,7 +72,7 @@ func TestP21_PlaysForTheMatch(t *testing.T) {
 		for range 200 {
 			s, _ := v.Sample(random.IntN).Next(a)
 			for s.Phase() != president.Over {
-				s, _ = s.Next(choice(t, ai.Hard, 1, s.View(s.Turn())))
+				s, _ = s.Next(chosenAction(t, ai.Hard, 1, s.View(s.Turn())))
 			}
 			if result, _ := s.Result(); result.Standing(0) == 1 && result.Standing(1) > 1 {
 				n++
@@ -86,7 +86,7 @@ func TestP21_PlaysForTheMatch(t *testing.T) {
 	}
 	t.Log(byAction)
 	for seed := range uint64(10) {
-		chosen := choice(t, ai.Expert, seed, v)
+		chosen := chosenAction(t, ai.Expert, seed, v)
 		for _, n := range byAction {
 			require.GreaterOrEqual(t, byAction[chosen], n, "%v", chosen)
 		}
@@ -127,7 +127,7 @@ func TestEndgames(t *testing.T) {
 				if left := v.Hand().Len() + v.Unseen().Len(); v.Places().Len() == rules.Players-2 && left <= 12 {
 					list, err := expert.Assess(background, v, nil)
 					require.NoError(t, err)
-					known, hard := map[president.State]int{}, choice(t, ai.Hard, 1, v)
+					known, hard := map[president.State]int{}, chosenAction(t, ai.Hard, 1, v)
 					for _, a := range list {
 						next, _ := s.Next(a.Action)
 						require.True(t, a.Exact)

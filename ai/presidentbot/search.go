@@ -17,58 +17,58 @@ import (
 
 // search is one decision of Expert.
 type search struct {
-	view   president.View
-	round  sim.Round   // as the viewer sees it; unused in the exchange
-	tried  []candidate // the one that Hard would play first
-	race   *ai.Race    // of these, if they are tried
-	random *rand.Rand
+	view       president.View
+	round      sim.Round   // as the viewer sees it; unused in the exchange
+	candidates []candidate // the one that Hard would play first
+	race       *ai.Race    // of these, if they are tried
+	random     *rand.Rand
 }
 
 // candidate is an action that is being tried.
 type candidate struct {
 	action president.Action
 	move   sim.Move
-	worth  int // Hard's score
+	score  int // Hard's score
 	prior  int // added to the utility of each rollout
 
 	worlds, sum, squares int // of the points in its rollouts
 }
 
 func (b Bot) newSearch(view president.View, legal []president.Action) *search {
-	s := &search{view: view, tried: make([]candidate, 0, len(legal))}
+	s := &search{view: view, candidates: make([]candidate, 0, len(legal))}
 	const half = 1 << 30
 	s.random = rand.New(rand.NewPCG(uint64(cards.Pick(b.pick, half)), uint64(cards.Pick(b.pick, half))))
 	if view.Phase() == president.Returning {
 		start := startOfPlay(view)
-		sight := start.Sight()
+		encoder := start.Encoder()
 		for _, a := range legal {
-			s.tried = append(s.tried, candidate{action: a, worth: keeps(&sight, view.Hand(), a)})
+			s.candidates = append(s.candidates, candidate{action: a, score: valueAfterReturn(&encoder, view.Hand(), a)})
 		}
 	} else {
-		s.round = sim.See(view)
+		s.round = sim.FromView(view)
 		var list sim.Moves
 		var scores sim.Scores
 		moves, favorite := list[:s.round.List(&list)], s.round.Hard()
 		sim.Strong.Score(&s.round, moves, &scores)
 		scores[slices.Index(moves, favorite)] = slices.Max(scores[:len(moves)]) + 1 // it may come from Hard's solver
 		for i, m := range moves {
-			s.tried = append(s.tried, candidate{action: s.round.Action(m, view.Seat(), view.Hand()), move: m, worth: scores[i]})
+			s.candidates = append(s.candidates, candidate{action: s.round.Action(m, view.Seat(), view.Hand()), move: m, score: scores[i]})
 		}
 	}
-	slices.SortStableFunc(s.tried, func(a, b candidate) int { return b.worth - a.worth })
+	slices.SortStableFunc(s.candidates, func(a, b candidate) int { return b.score - a.score })
 	return s
 }
 
 // solve solves a two-player endgame. It breaks ties by Hard's preference,
 // because an opponent's mistake can still save a lost position.
 func (s *search) solve(ctx context.Context, nodes int) ([]Assessment, bool) {
-	r := s.round.Deduced()
+	r := s.round.WithOpponentHand()
 	won, lost := r.Stakes()
 	solver := sim.NewSolver(nodes, ctx.Err)
-	list := make([]Assessment, len(s.tried))
-	for i, c := range s.tried {
-		wins, sure := solver.After(&r, c.move)
-		if !sure {
+	list := make([]Assessment, len(s.candidates))
+	for i, c := range s.candidates {
+		wins, solved := solver.After(&r, c.move)
+		if !solved {
 			return nil, false
 		}
 		points := float64(lost)
@@ -84,29 +84,29 @@ func (s *search) solve(ctx context.Context, nodes int) ([]Assessment, bool) {
 // maxReturns is how many returns are tried in the exchange.
 const maxReturns = 8
 
-// try rolls out all candidates in the same determinizations until one is
+// rollOut rolls out all candidates in the same determinizations until one is
 // clearly best or the budget is spent.
-func (s *search) try(ctx context.Context, past []president.Observation, worlds int) {
-	s.race = ai.NewRace(len(s.tried))
+func (s *search) rollOut(ctx context.Context, past []president.Observation, worlds int) {
+	s.race = ai.NewRace(len(s.candidates))
 	if s.view.Phase() == president.Returning {
-		for i := maxReturns; i < len(s.tried); i++ {
+		for i := maxReturns; i < len(s.candidates); i++ {
 			s.race.GiveUp(i)
 		}
 		s.race.Run(ctx, worlds, func() func(int) int {
 			world := s.view.Sample(s.random.IntN)
-			return func(i int) int { return s.record(i, s.tryReturn(world, s.tried[i].action)) }
+			return func(i int) int { return s.record(i, s.tryReturn(world, s.candidates[i].action)) }
 		})
 		return
 	}
-	source, complete := s.newSource(past), s.decisive()
+	sampler, complete := s.newSampler(past), s.isFinalRound()
 	s.race.Run(ctx, worlds, func() func(int) int {
-		world, ways := source.next()
+		world, models := sampler.next()
 		return func(i int) int {
 			end := world
-			end.Do(s.tried[i].move)
-			ways.Rollout(&end, world.Turn)
+			end.Do(s.candidates[i].move)
+			models.Rollout(&end, world.Turn)
 			if complete {
-				ways.Finish(&end)
+				models.Finish(&end)
 			}
 			return s.record(i, end.Points)
 		}
@@ -119,22 +119,22 @@ func (s *search) tryReturn(world president.State, a president.Action) (points [p
 	state, err := world.Next(a)
 	for err == nil && state.Phase() == president.Returning {
 		view := state.View(state.Pending().First())
-		state, err = state.Next(president.Return(view.Seat(), giveBack(ai.Hard, view)))
+		state, err = state.Next(president.Return(view.Seat(), chooseReturn(ai.Hard, view)))
 	}
 	if err != nil { // impossible, as all of it is legal
 		return points
 	}
-	end := sim.Of(state)
+	end := sim.FromState(state)
 	sim.AllHard.Finish(&end)
 	return end.Points
 }
 
-// list returns the assessments: the best one first, then those that were tried longest, then by points.
-func (s *search) list() []Assessment {
+// assessments returns the assessments: the best one first, then those that were tried longest, then by points.
+func (s *search) assessments() []Assessment {
 	best := s.race.Best()
-	list := make([]Assessment, 0, len(s.tried))
+	list := make([]Assessment, 0, len(s.candidates))
 	list = append(list, s.assessment(best))
-	for i := range s.tried {
+	for i := range s.candidates {
 		if i != best {
 			list = append(list, s.assessment(i))
 		}
@@ -149,8 +149,8 @@ func (s *search) list() []Assessment {
 }
 
 func (s *search) assessment(i int) Assessment {
-	a := Assessment{Action: s.tried[i].action, Low: 1, High: float64(s.view.Rules().Players)}
-	if c := s.tried[i]; c.worlds > 0 {
+	a := Assessment{Action: s.candidates[i].action, Low: 1, High: float64(s.view.Rules().Players)}
+	if c := s.candidates[i]; c.worlds > 0 {
 		n := float64(c.worlds)
 		a.Points, a.Worlds = float64(c.sum)/n, c.worlds
 		// The conversions prevent fused operations, which round differently on some machines.

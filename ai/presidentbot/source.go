@@ -5,67 +5,67 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// source samples determinizations from several Markov chains in rotation,
+// sampler samples determinizations from several Markov chains in rotation,
 // because a single chain mixes slowly. Chains start on first use.
-type source struct {
-	search  *search
-	history sim.History
-	known   bool // there is a history
-	chains  []*sim.Worlds
-	turn    int
+type sampler struct {
+	search     *search
+	history    sim.History
+	hasHistory bool // there is a history
+	chains     []*sim.Chain
+	turn       int
 }
 
 // Sampler parameters: the number of chains, the random candidates for each
 // chain's start, and the burn-in and thinning, in card swaps. Without a history
 // the distribution is uniform and needs no burn-in.
 const (
-	chains = 24
-	starts = 16
-	warmUp = 100
-	apart  = 6
+	chains   = 24
+	starts   = 16
+	burnIn   = 100
+	thinning = 6
 )
 
-func (s *search) newSource(past []president.Observation) *source {
-	x := &source{search: s}
+func (s *search) newSampler(past []president.Observation) *sampler {
+	x := &sampler{search: s}
 	if s.view.Phase() == president.Playing {
-		x.history, x.known = sim.Recall(s.view, past)
+		x.history, x.hasHistory = sim.NewHistory(s.view, past)
 	}
 	return x
 }
 
 // next returns the next world.
-func (x *source) next() (sim.Round, sim.Ways) {
+func (x *sampler) next() (sim.Round, sim.Models) {
 	if len(x.chains) < chains {
 		chain := x.start()
 		x.chains = append(x.chains, chain)
-		return chain.Now(), chain.Ways()
+		return chain.Current(), chain.Models()
 	}
 	chain := x.chains[x.turn]
 	x.turn = (x.turn + 1) % chains
-	for range apart {
+	for range thinning {
 		chain.Step()
 	}
-	return chain.Now(), chain.Ways()
+	return chain.Current(), chain.Models()
 }
 
 // start starts a chain.
-func (x *source) start() *sim.Worlds {
+func (x *sampler) start() *sim.Chain {
 	best := x.random()
-	if !x.known {
+	if !x.hasHistory {
 		return best
 	}
 	for range starts - 1 {
-		if chain := x.random(); chain.Likely() > best.Likely() {
+		if chain := x.random(); chain.Weight() > best.Weight() {
 			best = chain
 		}
 	}
-	for range warmUp {
+	for range burnIn {
 		best.Step()
 	}
 	return best
 }
 
-func (x *source) random() *sim.Worlds {
+func (x *sampler) random() *sim.Chain {
 	s := x.search
-	return sim.NewWorlds(s.view, s.view.Sample(s.random.IntN), &x.history, s.random)
+	return sim.NewChain(s.view, s.view.Sample(s.random.IntN), &x.history, s.random)
 }

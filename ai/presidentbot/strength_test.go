@@ -27,7 +27,7 @@ var (
 	revolution = flag.Bool("revolution", true, "whether four of a kind reverse the order")
 	house      = flag.String("house", "", "house rules, as in reenter,enders=82")
 	worlds     = flag.Int("worlds", DefaultBudget().Worlds, "maximum determinizations per Expert decision")
-	first      = flag.Uint64("seed", 1, "random seed for the deals")
+	dealSeed   = flag.Uint64("seed", 1, "random seed for the deals")
 	each       = flag.Bool("each", false, "log the points of each deal, for a paired comparison")
 )
 
@@ -55,20 +55,20 @@ func TestStrength(t *testing.T) {
 	t.Logf("%s against %s, %d seats, %d rounds, %d deals: %.3f ±%.3f; %v, %d decisions of %v, longest %v, %.1f%% not as Hard",
 		*one, *rest, *seats, *rounds, *deals, m.mean, m.half, time.Since(start).Round(time.Second), m.decisions,
 		(m.spent / time.Duration(max(m.decisions, 1))).Round(100*time.Nanosecond), m.longest.Round(time.Millisecond),
-		100*float64(m.unlike)/float64(max(m.decisions, 1)))
+		100*float64(m.unlikeHard)/float64(max(m.decisions, 1)))
 }
 
-type measured struct {
+type measurement struct {
 	mean, half float64
 	decisions  int
-	unlike     int // other moves than Hard would have made
+	unlikeHard int // other moves than Hard would have made
 	spent      time.Duration
 	longest    time.Duration
 }
 
-// player returns the player of a name for a deal. The strangers, or those of them that are peers of Hard, take turns.
+// newPlayer returns the player of a name for a deal. The strangers, or those of them that are peers of Hard, take turns.
 // The baseline is Hard at Revision 0.
-func player(t testing.TB, name string, deal int, pick func(int) int) Player {
+func newPlayer(t testing.TB, name string, deal int, pick func(int) int) Player {
 	if level, err := ai.ParseLevel(name); err == nil {
 		bot, err := NewWith(level, pick, Budget{Worlds: *worlds, Nodes: DefaultBudget().Nodes})
 		require.NoError(t, err)
@@ -86,12 +86,12 @@ func player(t testing.TB, name string, deal int, pick func(int) int) Player {
 	}
 	require.True(t, i >= 0 || name == "baseline", "nobody is called %s", name)
 	return Func(func(_ context.Context, view president.View, _ []president.Observation) (president.Action, error) {
-		r := sim.See(view)
+		r := sim.FromView(view)
 		switch {
 		case view.Phase() == president.Returning && name == "baseline":
-			return president.Return(view.Seat(), giveBack(ai.Hard, view)), nil
+			return president.Return(view.Seat(), chooseReturn(ai.Hard, view)), nil
 		case view.Phase() == president.Returning:
-			return president.Return(view.Seat(), giveBack(ai.Normal, view)), nil
+			return president.Return(view.Seat(), chooseReturn(ai.Normal, view)), nil
 		case name == "baseline":
 			return r.Action(r.Baseline(), view.Seat(), view.Hand()), nil
 		}
@@ -101,20 +101,20 @@ func player(t testing.TB, name string, deal int, pick func(int) int) Player {
 
 // measure plays each of n deals once with the one player on every seat, against the other on all others: its mean
 // points with half the width of the 95% interval, by deals.
-func measure(t testing.TB, rules president.Rules, one, rest string, n int) (m measured) {
+func measure(t testing.TB, rules president.Rules, one, rest string, n int) (m measurement) {
 	hard, err := New(ai.Hard, nil)
 	require.NoError(t, err)
 	var sum, squares float64
 	for deal := range n {
 		points := 0.0
 		for seat := range cards.Seat(rules.Players) {
-			shuffle := rand.New(rand.NewPCG(*first, uint64(deal))).IntN
-			pick := rand.New(rand.NewPCG(*first+1, uint64(deal))).IntN
+			shuffle := rand.New(rand.NewPCG(*dealSeed, uint64(deal))).IntN
+			pick := rand.New(rand.NewPCG(*dealSeed+1, uint64(deal))).IntN
 			var bots [president.MaxPlayers]Player
 			for i := range bots {
-				bots[i] = player(t, rest, deal, pick)
+				bots[i] = newPlayer(t, rest, deal, pick)
 			}
-			bots[seat] = player(t, one, deal, pick)
+			bots[seat] = newPlayer(t, one, deal, pick)
 			match, err := president.NewHost(rules)
 			require.NoError(t, err)
 			for match.Pending() != 0 {
@@ -133,8 +133,8 @@ func measure(t testing.TB, rules president.Rules, one, rest string, n int) (m me
 					m.decisions++
 					m.spent += time.Since(begun)
 					m.longest = max(m.longest, time.Since(begun))
-					if usual, _ := hard.Choose(context.Background(), view, nil); usual != a {
-						m.unlike++
+					if hardAction, _ := hard.Choose(context.Background(), view, nil); hardAction != a {
+						m.unlikeHard++
 					}
 				}
 				_, err = match.Apply(a)

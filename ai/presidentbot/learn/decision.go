@@ -37,10 +37,10 @@ const (
 // prepare lists the acting seat's options. If the move is forced, there is only one.
 func (d *decision) prepare(t *table, moves []sim.Move) {
 	r := &t.Round
-	var sight sim.Sight
-	sight.Inputs(r)
-	d.seat, d.n, d.output, d.position.terms = r.Turn, 0, outputRows(sight.Table), d.position.terms[:0]
-	d.position.add(sight.Features(), 1)
+	var encoder sim.Encoder
+	encoder.InitForPolicy(r)
+	d.seat, d.n, d.output, d.position.terms = r.Turn, 0, outputRows(encoder.Table), d.position.terms[:0]
+	d.position.add(encoder.Features(), 1)
 	t.addHands(&d.position, false, 1)
 	free := int(r.Players) * int(r.Players+1) / 2
 	for _, points := range r.Points {
@@ -51,14 +51,14 @@ func (d *decision) prepare(t *table, moves []sim.Move) {
 	forced, forcedScore := sim.Move{}, -sim.Certain
 	for _, m := range moves {
 		var change sim.Change
-		o, top, turns := &d.options[d.n], m, sight.Turns(m) && r.Size[r.Turn] > 4
-		if o.terms = o.terms[:0]; turns {
-			turned := sight.Turned()
+		o, top, flips := &d.options[d.n], m, encoder.Flips(m) && r.Size[r.Turn] > 4
+		if o.terms = o.terms[:0]; flips {
+			flipped := encoder.Flipped()
 			top.Rank = 14 - m.Rank
-			turned.Change(top, &change)
-			o.add(sight.Features(), -1)
-			o.add(turned.Features(), 1)
-		} else if sight.Change(m, &change); m.N == 0 {
+			flipped.Change(top, &change)
+			o.add(encoder.Features(), -1)
+			o.add(flipped.Features(), 1)
+		} else if encoder.Change(m, &change); m.N == 0 {
 			top = r.Top
 		}
 		if change.Certain != 0 {
@@ -67,13 +67,13 @@ func (d *decision) prepare(t *table, moves []sim.Move) {
 			}
 			continue
 		}
-		o.add(change.Gone(), -1)
-		o.add(change.New(), 1)
-		if turns {
+		o.add(change.Removed(), -1)
+		o.add(change.Added(), 1)
+		if flips {
 			t.addHands(o, false, -1)
 			t.addHands(o, true, 1)
 		}
-		t.addReplies(o, turns, top)
+		t.addReplies(o, flips, top)
 		d.moves[d.n] = m
 		d.n++
 	}
@@ -83,7 +83,7 @@ func (d *decision) prepare(t *table, moves []sim.Move) {
 }
 
 // opponents calls f for each other seat that holds cards, in turn order.
-func (t *table) opponents(turned bool, f func(i int, seat uint8, hand sim.Counts)) {
+func (t *table) opponents(flipped bool, f func(i int, seat uint8, hand sim.Counts)) {
 	for i, seat := 0, t.Turn+1; ; seat++ {
 		if seat == t.Players {
 			seat = 0
@@ -91,7 +91,7 @@ func (t *table) opponents(turned bool, f func(i int, seat uint8, hand sim.Counts
 		if hand := t.Hand[seat]; seat == t.Turn {
 			return
 		} else if hand != 0 {
-			if turned {
+			if flipped {
 				hand = hand.Flip()
 			}
 			f(i, seat, hand)
@@ -100,8 +100,8 @@ func (t *table) opponents(turned bool, f func(i int, seat uint8, hand sim.Counts
 	}
 }
 
-func (t *table) addHands(in *inputs, turned bool, value float32) {
-	t.opponents(turned, func(i int, seat uint8, hand sim.Counts) {
+func (t *table) addHands(in *inputs, flipped bool, value float32) {
+	t.opponents(flipped, func(i int, seat uint8, hand sim.Counts) {
 		groups := 0
 		for ; hand != 0; groups++ {
 			rank := bits.TrailingZeros64(uint64(hand)) / 4
@@ -112,8 +112,8 @@ func (t *table) addHands(in *inputs, turned bool, value float32) {
 	})
 }
 
-func (t *table) addReplies(in *inputs, turned bool, top sim.Move) {
-	t.opponents(turned, func(i int, seat uint8, hand sim.Counts) {
+func (t *table) addReplies(in *inputs, flipped bool, top sim.Move) {
+	t.opponents(flipped, func(i int, seat uint8, hand sim.Counts) {
 		in.terms = append(in.terms, term{int32(replyAt + 8*i + 4*int(t.Passed>>seat&1) + t.Reply(hand, top)), 1})
 	})
 }

@@ -84,7 +84,7 @@ func deal(rules president.Rules, random *rand.Rand) sim.Round {
 			state, _ = state.Next(a)
 		}
 	}
-	return sim.Of(state)
+	return sim.FromState(state)
 }
 
 // fixedMove returns the move of a seat that does not learn.
@@ -98,8 +98,8 @@ func (t *table) fixedMove(moves []sim.Move) (move sim.Move) {
 		return t.Baseline()
 	}
 	var scores sim.Scores
-	sight, bias, best := t.Sight(), t.biases[t.Turn], -sim.Certain
-	sight.Scores(moves, &sim.Baseline, &scores)
+	encoder, bias, best := t.Encoder(), t.biases[t.Turn], -sim.Certain
+	encoder.Scores(moves, &sim.Baseline, &scores)
 	for i, m := range moves {
 		score := scores[i] + bias.pass
 		if m.N > 0 {

@@ -17,8 +17,8 @@ func CountsOf(set cards.Set) Counts {
 	return Counts(x&0x3333_3333_3333_3333 + x>>2&0x3333_3333_3333_3333)
 }
 
-// some returns the Counts of n cards of a rank.
-func some(rank, n uint8) Counts { return Counts(n) << (4 * rank) }
+// rankCounts returns the Counts of n cards of a rank.
+func rankCounts(rank, n uint8) Counts { return Counts(n) << (4 * rank) }
 
 // Of returns the number of cards of a rank.
 func (c Counts) Of(rank uint8) uint8 { return uint8(c>>(4*rank)) & 15 }
@@ -39,8 +39,8 @@ func (c Counts) Len() int {
 // lanes has the lowest bit of each rank.
 const lanes Counts = 0x0011_1111_1111_1110
 
-// least returns the ranks of which there are at least n cards, n from 1 to 4, as the lowest bits of their lanes.
-func (c Counts) least(n uint8) Counts {
+// atLeast returns the ranks of which there are at least n cards, n from 1 to 4, as the lowest bits of their lanes.
+func (c Counts) atLeast(n uint8) Counts {
 	switch n {
 	case 1:
 		return (c | c>>1 | c>>2) & lanes
@@ -55,8 +55,8 @@ func (c Counts) least(n uint8) Counts {
 // above keeps only the ranks above rank.
 func (c Counts) above(rank uint8) Counts { return c &^ (1<<(4*rank+4) - 1) }
 
-// ranks counts the ranks in a set of lowest bits.
-func (c Counts) ranks() int { return bits.OnesCount64(uint64(c)) }
+// numRanks counts the ranks in a set of lowest bits.
+func (c Counts) numRanks() int { return bits.OnesCount64(uint64(c)) }
 
 // lowest returns the lowest rank that has cards; there must be one.
 func (c Counts) lowest() uint8 { return uint8(bits.TrailingZeros64(uint64(c)) >> 2) }
@@ -64,10 +64,10 @@ func (c Counts) lowest() uint8 { return uint8(bits.TrailingZeros64(uint64(c)) >>
 // highest returns the highest rank that has cards; there must be one.
 func (c Counts) highest() uint8 { return uint8((63 - bits.LeadingZeros64(uint64(c))) >> 2) }
 
-// exceed returns the ranks of which there are more than n cards, as least does.
-func (c Counts) exceed(n uint8) Counts {
+// moreThan returns the ranks of which there are more than n cards, as least does.
+func (c Counts) moreThan(n uint8) Counts {
 	if n >= 4 {
 		return 0
 	}
-	return c.least(n + 1)
+	return c.atLeast(n + 1)
 }

@@ -7,7 +7,7 @@ func (r *Round) Easy() Move {
 		rank := hand.lowest()
 		return Move{rank, hand.Of(rank)}
 	}
-	if can := r.answers(hand.least(r.Top.N)); can != 0 {
+	if can := r.playable(hand.atLeast(r.Top.N)); can != 0 {
 		return Move{can.lowest(), r.Top.N}
 	}
 	return Move{}

@@ -14,10 +14,10 @@ import (
 
 // randomDuel returns a random ending of two seats: what is left when seats that play at random have gone out.
 func randomDuel(t testing.TB, random *rand.Rand, players int) president.State {
-	return randomDuelBy(t, random, president.Rules{Players: players, Rounds: 1, Revolution: random.IntN(4) > 0})
+	return randomDuelWith(t, random, president.Rules{Players: players, Rounds: 1, Revolution: random.IntN(4) > 0})
 }
 
-func randomDuelBy(t testing.TB, random *rand.Rand, r president.Rules) president.State {
+func randomDuelWith(t testing.TB, random *rand.Rand, r president.Rules) president.State {
 	s, err := president.New(r)
 	require.NoError(t, err)
 	for _, a := range s.Shuffled(random.IntN) {
@@ -30,10 +30,10 @@ func randomDuelBy(t testing.TB, random *rand.Rand, r president.Rules) president.
 	return s
 }
 
-func forever() error { return nil }
+func neverCanceled() error { return nil }
 
-// better reports whether a seat that went out and so ended the round did better than the one that is left.
-func better(s president.State, seat cards.Seat) bool {
+// placedBetter reports whether a seat that went out and so ended the round did better than the one that is left.
+func placedBetter(s president.State, seat cards.Seat) bool {
 	for other := range cards.Seat(s.Rules().Players) {
 		if s.Hand(other) != 0 {
 			return s.Places().Of(seat) < s.Places().Of(other)
@@ -42,8 +42,8 @@ func better(s president.State, seat cards.Seat) bool {
 	return false
 }
 
-// plain solves a duel with the engine alone.
-func plain(s president.State, known map[president.State]bool) bool {
+// bruteForceWins solves a duel with the engine alone.
+func bruteForceWins(s president.State, known map[president.State]bool) bool {
 	if wins, ok := known[s]; ok {
 		return wins
 	}
@@ -52,8 +52,8 @@ func plain(s president.State, known map[president.State]bool) bool {
 		next, _ := s.Next(a)
 		switch {
 		case next.Phase() == president.Over:
-			wins = better(next, me)
-		case plain(next, known) == (next.Turn() == me):
+			wins = placedBetter(next, me)
+		case bruteForceWins(next, known) == (next.Turn() == me):
 			wins = true
 		}
 		if wins {
@@ -74,29 +74,29 @@ func TestSolverAgreesWithBruteForce(t *testing.T) {
 		if i%2 == 1 {
 			rules := presidenttest.Rules(random.IntN)
 			rules.Rounds = 1
-			s = randomDuelBy(t, random, rules)
+			s = randomDuelWith(t, random, rules)
 		}
-		if s.Hand(s.Turn()).Len() > 7 || s.Phase() != president.Playing || Of(s).Left.Len() > 13 {
+		if s.Hand(s.Turn()).Len() > 7 || s.Phase() != president.Playing || FromState(s).Left.Len() > 13 {
 			continue
 		}
 		tried++
-		r, known := Of(s), map[president.State]bool{}
-		solver := NewSolver(1_000_000, forever)
-		wins, sure := solver.Wins(&r)
-		require.True(t, sure)
-		require.Equal(t, plain(s, known), wins, "%v", s.Notation())
+		r, known := FromState(s), map[president.State]bool{}
+		solver := NewSolver(1_000_000, neverCanceled)
+		wins, solved := solver.Wins(&r)
+		require.True(t, solved)
+		require.Equal(t, bruteForceWins(s, known), wins, "%v", s.Notation())
 		if wins {
 			won++
 		}
 		me := s.Turn()
 		for _, a := range s.AppendDistinct(nil, me) {
 			next, _ := s.Next(a)
-			want := better(next, me)
+			want := placedBetter(next, me)
 			if next.Phase() == president.Playing {
-				want = plain(next, known) == (next.Turn() == me)
+				want = bruteForceWins(next, known) == (next.Turn() == me)
 			}
-			got, sure := solver.After(&r, r.MoveOf(a.Cards()))
-			require.True(t, sure)
+			got, solved := solver.After(&r, r.MoveOf(a.Cards()))
+			require.True(t, solved)
 			require.Equal(t, want, got, "%v after %v", a, s.Notation())
 		}
 	}
@@ -104,47 +104,47 @@ func TestSolverAgreesWithBruteForce(t *testing.T) {
 	require.Greater(t, tried-won, 100)
 }
 
-// TestSolverKeepsItsBounds: it is sure of nothing it has not looked at, and never wrong about what it is sure of; with
+// TestSolverLimits: it is sure of nothing it has not looked at, and never wrong about what it is sure of; with
 // the nodes that Expert has by default, it is sure of all endings of random play. How many it looks at is pinned: what is
 // plain at a glance and what is known already costs nothing.
-func TestSolverKeepsItsBounds(t *testing.T) {
+func TestSolverLimits(t *testing.T) {
 	random := rand.New(rand.NewPCG(4, 3))
-	ended := func() error { return errors.New("ended") }
-	unsure, nodes, most := 0, 0, 0
+	canceled := func() error { return errors.New("ended") }
+	unsolved, nodes, maxCached := 0, 0, 0
 	for range 1000 {
-		r := Of(randomDuel(t, random, 3+random.IntN(4)))
-		solver := NewSolver(200_000, forever)
-		want, sure := solver.Wins(&r)
-		require.True(t, sure)
+		r := FromState(randomDuel(t, random, 3+random.IntN(4)))
+		solver := NewSolver(200_000, neverCanceled)
+		want, solved := solver.Wins(&r)
+		require.True(t, solved)
 		nodes += 200_000 - solver.nodes
 		for _, solver := range []*Solver{
-			NewSolver(0, forever), NewSolver(3, forever), NewSolver(20, forever), NewSolver(1<<20, ended),
+			NewSolver(0, neverCanceled), NewSolver(3, neverCanceled), NewSolver(20, neverCanceled), NewSolver(1<<20, canceled),
 		} {
-			got, sure := solver.Wins(&r)
+			got, solved := solver.Wins(&r)
 			require.GreaterOrEqual(t, solver.nodes, 0)
-			most = max(most, len(solver.known))
-			if !sure {
-				unsure++
+			maxCached = max(maxCached, len(solver.cache))
+			if !solved {
+				unsolved++
 			} else {
 				require.Equal(t, want, got)
 			}
 		}
 	}
-	require.Greater(t, unsure, 300)
+	require.Greater(t, unsolved, 300)
 	require.Equal(t, 120_165, nodes)
-	require.Equal(t, 251, most, "it asks for the time now and then")
+	require.Equal(t, 251, maxCached, "it asks for the time now and then")
 }
 
 // Two seats with equal hands before a set that neither can beat: whose turn it is makes a difference.
-func TestSolverTellsEqualHandsApart(t *testing.T) {
-	hand := some(5, 1) + some(9, 1)
+func TestSolverDistinguishesEqualHands(t *testing.T) {
+	hand := rankCounts(5, 1) + rankCounts(9, 1)
 	r := Round{
 		Players: 3, Active: 0b011, Owner: 2, Top: Move{12, 1}, Hand: [president.MaxPlayers]Counts{hand, hand},
 		Size: [president.MaxPlayers]uint8{2, 2}, Left: 2 * hand,
 	}
-	solver := NewSolver(100, forever)
-	wins, sure := solver.Wins(&r)
-	require.True(t, wins && sure, "it leads when both have passed")
-	wins, sure = solver.After(&r, Move{})
-	require.True(t, wins && sure)
+	solver := NewSolver(100, neverCanceled)
+	wins, solved := solver.Wins(&r)
+	require.True(t, wins && solved, "it leads when both have passed")
+	wins, solved = solver.After(&r, Move{})
+	require.True(t, wins && solved)
 }

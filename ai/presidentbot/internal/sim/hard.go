@@ -18,7 +18,7 @@ func (r *Round) Hard() Move {
 	if !r.Duel() || r.Left.Len() > endgameCards {
 		return favorite
 	}
-	duel, solver := r.Deduced(), Solver{nodes: math.MaxInt} // without a table, it does not allocate
+	duel, solver := r.WithOpponentHand(), Solver{nodes: math.MaxInt} // without a table, it does not allocate
 	for range n {
 		i := best(scores[:n])
 		if wins, _ := solver.After(&duel, list[i]); wins {
@@ -37,7 +37,7 @@ func (r *Round) Baseline() Move {
 		return list[0]
 	}
 	var scores Scores
-	s := r.Sight()
+	s := r.Encoder()
 	s.Scores(list[:n], &Baseline, &scores)
 	return list[best(scores[:n])]
 }

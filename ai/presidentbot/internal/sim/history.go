@@ -9,30 +9,30 @@ import (
 
 // History contains the opponents' moves in the current round, from which Expert infers their hands.
 type History struct {
-	acts [president.MaxPlayers][]act
-	memo []reading
+	moves [president.MaxPlayers][]observedMove
+	cache []cacheEntry
 }
 
-// reading is the likelihood of a prefix of a seat's moves, given a hand. Chains revisit the same hands often, so readings
+// cacheEntry is the likelihood of a prefix of a seat's moves, given a hand. Chains revisit the same hands often, so readings
 // are kept in a direct-mapped cache.
-type reading struct {
-	hand Counts
-	seat uint8 // the seat plus 1, plus 16 if the order was reversed
-	acts uint8 // the length of the prefix
-	is   Likelihood
+type cacheEntry struct {
+	hand       Counts
+	seat       uint8 // the seat plus 1, plus 16 if the order was reversed
+	moves      uint8 // the length of the prefix
+	likelihood Likelihood
 }
 
-const memos = 1 << 12
+const cacheSize = 1 << 12
 
-// act is one observed move.
-type act struct {
+// observedMove is one observed move.
+type observedMove struct {
 	round Round  // the public state before the move; the caller fills in the seat's hand
 	later Counts // the cards that the seat has played from this move on
 	move  Move
 }
 
-// Recall builds the history of a view's round. It reports false if past is incomplete or contradicts the view.
-func Recall(v president.View, past []president.Observation) (h History, ok bool) {
+// NewHistory builds the history of a view's round. It reports false if past is incomplete or contradicts the view.
+func NewHistory(v president.View, past []president.Observation) (h History, ok bool) {
 	start := len(past) - 1
 	for start >= 0 && past[start].Kind != president.Began {
 		start--
@@ -40,7 +40,7 @@ func Recall(v president.View, past []president.Observation) (h History, ok bool)
 	if start < 0 || past[start].Number != v.Round() {
 		return h, false
 	}
-	rules, now := v.Rules(), See(v)
+	rules, now := v.Rules(), FromView(v)
 	r := Round{
 		Players: uint8(rules.Players), Revolution: rules.Revolution, Left: fullDeck, House: houseOf(rules, v.Round() == 1),
 		Roles: now.Roles,
@@ -52,7 +52,7 @@ func Recall(v president.View, past []president.Observation) (h History, ok bool)
 	if r.Turn = uint8(past[start].Seat); r.Turn >= r.Players {
 		return h, false
 	}
-	var all []act
+	var all []observedMove
 	for _, o := range past[start:] {
 		if o.Kind != president.Played && o.Kind != president.Passed {
 			continue
@@ -61,7 +61,7 @@ func Recall(v president.View, past []president.Observation) (h History, ok bool)
 		if cards.Seat(r.Turn) != o.Seat || r.Over() || m.N > r.Size[r.Turn] || m.N == 0 && r.Top.N == 0 {
 			return h, false
 		}
-		all = append(all, act{round: r, move: m})
+		all = append(all, observedMove{round: r, move: m})
 		r.Do(m)
 		r.Hand = [president.MaxPlayers]Counts{}
 	}
@@ -79,10 +79,10 @@ func Recall(v president.View, past []president.Observation) (h History, ok bool)
 			}
 		}
 		seat := a.round.Turn
-		later[seat] += some(a.move.Rank, a.move.N)
+		later[seat] += rankCounts(a.move.Rank, a.move.N)
 		a.later = later[seat]
 		if cards.Seat(seat) != v.Seat() && now.Active>>seat&1 != 0 {
-			h.acts[seat] = append(h.acts[seat], a)
+			h.moves[seat] = append(h.moves[seat], a)
 		}
 	}
 	return h, true
@@ -90,53 +90,53 @@ func Recall(v president.View, past []president.Observation) (h History, ok bool)
 
 // Likelihood returns the unnormalized likelihood of a seat's moves under each model, given its current hand.
 func (h *History) Likelihood(seat uint8, hand Counts, reversed bool) Likelihood {
-	m := h.open(seat, hand, reversed)
-	for h.read(&m) {
+	m := h.lookup(seat, hand, reversed)
+	for h.advance(&m) {
 	}
-	h.keep(m)
-	return m.is
+	h.store(m)
+	return m.likelihood
 }
 
-// open returns the cached reading of a hand, or an empty one.
-func (h *History) open(seat uint8, hand Counts, reversed bool) reading {
-	m := reading{hand: hand, seat: seat + 1, is: prior}
+// lookup returns the cached reading of a hand, or an empty one.
+func (h *History) lookup(seat uint8, hand Counts, reversed bool) cacheEntry {
+	m := cacheEntry{hand: hand, seat: seat + 1, likelihood: prior}
 	if reversed {
 		m.seat += 16
 	}
-	if h.memo == nil {
-		h.memo = make([]reading, memos)
+	if h.cache == nil {
+		h.cache = make([]cacheEntry, cacheSize)
 	}
-	if old := &h.memo[m.place()]; old.hand == m.hand && old.seat == m.seat {
+	if old := &h.cache[m.slot()]; old.hand == m.hand && old.seat == m.seat {
 		return *old
 	}
 	return m
 }
 
-func (h *History) keep(m reading) { h.memo[m.place()] = m }
+func (h *History) store(m cacheEntry) { h.cache[m.slot()] = m }
 
-func (m *reading) place() uint64 {
-	return (uint64(m.hand)*0x9e3779b97f4a7c15>>52 ^ uint64(m.seat)) % memos
+func (m *cacheEntry) slot() uint64 {
+	return (uint64(m.hand)*0x9e3779b97f4a7c15>>52 ^ uint64(m.seat)) % cacheSize
 }
 
-// read includes one more move, which never raises the likelihood. It reports false if none is left.
-func (h *History) read(m *reading) bool {
+// advance includes one more move, which never raises the likelihood. It reports false if none is left.
+func (h *History) advance(m *cacheEntry) bool {
 	seat := (m.seat - 1) & 15
-	if int(m.acts) >= len(h.acts[seat]) {
+	if int(m.moves) >= len(h.moves[seat]) {
 		return false
 	}
-	a := &h.acts[seat][m.acts]
+	a := &h.moves[seat][m.moves]
 	r, hand := a.round, m.hand
 	if r.Reversed != (m.seat > 16) {
 		hand = hand.Flip()
 	}
 	r.Hand[seat] = hand + a.later
-	r.weigh(a.move, &m.is)
-	m.acts++
+	r.updateLikelihood(a.move, &m.likelihood)
+	m.moves++
 	return true
 }
 
 // Likelihood holds a value for each opponent model, indexed by [Way].
-type Likelihood [ways]float64
+type Likelihood [numModels]float64
 
 // Sum returns the likelihood over all models.
 func (l *Likelihood) Sum() float64 {
@@ -151,10 +151,10 @@ func (l *Likelihood) Sum() float64 {
 var prior = Likelihood{Easy: 0.1, Normal: 0.1, Hard: 0.8}
 
 const (
-	// doubt is the difference in score that halves a move's likelihood.
-	doubt = Logit * 8 / 5
-	// slip is the probability of a random move, which keeps unfamiliar play from ruling out the true hand.
-	slip = 0.02
+	// halvingGap is the difference in score that halves a move's likelihood.
+	halvingGap = Logit * 8 / 5
+	// randomMoveRate is the probability of a random move, which keeps unfamiliar play from ruling out the true hand.
+	randomMoveRate = 0.02
 )
 
 // halves contains the powers of one half, in exponent steps of 1/8.
@@ -168,8 +168,8 @@ var halves = func() (table [128]float64) {
 	return table
 }()
 
-// weigh multiplies product by each model's probability that the acting seat chooses m among its legal moves.
-func (r *Round) weigh(m Move, product *Likelihood) {
+// updateLikelihood multiplies product by each model's probability that the acting seat chooses m among its legal moves.
+func (r *Round) updateLikelihood(m Move, product *Likelihood) {
 	var list Moves
 	n := r.List(&list)
 	if n < 2 {
@@ -180,19 +180,19 @@ func (r *Round) weigh(m Move, product *Likelihood) {
 	best := slices.Max(scores[:n])
 	all, this := 0.0, 0.0
 	for i := range list[:n] {
-		x := halves[min((best-scores[i])*8/doubt, len(halves)-1)]
+		x := halves[min((best-scores[i])*8/halvingGap, len(halves)-1)]
 		all += x
 		if list[i] == m {
 			this = x
 		}
 	}
-	other := slip / float64(n)
-	product[Hard] *= float64((1-slip)*(this/all)) + other
-	for way, move := range [...]Move{Easy: r.Easy(), Normal: r.Normal()} {
+	other := randomMoveRate / float64(n)
+	product[Hard] *= float64((1-randomMoveRate)*(this/all)) + other
+	for model, move := range [...]Move{Easy: r.Easy(), Normal: r.Normal()} {
 		if move == m {
-			product[way] *= 1 - slip + other
+			product[model] *= 1 - randomMoveRate + other
 		} else {
-			product[way] *= other
+			product[model] *= other
 		}
 	}
 }

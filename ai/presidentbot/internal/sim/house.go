@@ -33,11 +33,11 @@ func houseOf(rules president.Rules, opens bool) House {
 	return h
 }
 
-// Sheet reports whether the official rules apply unchanged.
-func (h *House) Sheet() bool { return *h == House{} }
+// Official reports whether the official rules apply unchanged.
+func (h *House) Official() bool { return *h == House{} }
 
-// answers keeps the ranks that can beat the set on the table.
-func (r *Round) answers(hand Counts) Counts {
+// playable keeps the ranks that can beat the set on the table.
+func (r *Round) playable(hand Counts) Counts {
 	if r.House.Equal != president.EqualNever { // H3
 		return hand.above(r.Top.Rank - 1)
 	}
@@ -60,9 +60,9 @@ func (r *Round) named(rank uint8) cards.Rank {
 	return cards.Rank(rank)
 }
 
-// out returns the points for going out on rank: those of the best free place, or of the worst if the rank is penalized.
+// pointsForOut returns the points for going out on rank: those of the best free place, or of the worst if the rank is penalized.
 // The rank is in the order in force when it was played, and is 0 for the last remaining seat.
-func (r *Round) out(rank uint8) uint8 { // H5
+func (r *Round) pointsForOut(rank uint8) uint8 { // H5
 	free := uint8(1)<<r.Players - 1
 	for _, points := range r.Points[:r.Players] {
 		if points != 0 {
@@ -75,9 +75,9 @@ func (r *Round) out(rank uint8) uint8 { // H5
 	return uint8(bits.Len8(free))
 }
 
-// settle applies the house rules after a play, and reports whether the trick ends. equal is true if the set has the
+// afterPlay applies the house rules after a play, and reports whether the trick ends. equal is true if the set has the
 // rank of the previous one, and ends if its rank ends the trick.
-func (r *Round) settle(equal, ends bool) bool {
+func (r *Round) afterPlay(equal, ends bool) bool {
 	r.House.Opens, r.Skipped = false, 0
 	if r.House.Reenter { // H2
 		r.Passed = 0

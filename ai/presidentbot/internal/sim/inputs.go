@@ -2,17 +2,17 @@ package sim
 
 import "github.com/cardverse/rules/president"
 
-// Inputs sets s to what a Policy sees: the features of [Round.Sight], plus the house rules and roles.
-func (s *Sight) Inputs(r *Round) { s.init(r, true) }
+// InitForPolicy sets s to what a Policy sees: the features of [Round.Sight], plus the house rules and roles.
+func (s *Encoder) InitForPolicy(r *Round) { s.init(r, true) }
 
-func (s *Sight) addIf(condition bool, feature int) {
+func (s *Encoder) addIf(condition bool, feature int) {
 	if condition {
 		s.features[s.n] = Feature(feature)
 		s.n++
 	}
 }
 
-func (s *Sight) addRules(r *Round) {
+func (s *Encoder) addRules(r *Round) {
 	s.reenter = r.House.Reenter
 	s.addIf(s.reenter, rulesAt)
 	s.addIf(s.penalty, rulesAt+1)
@@ -29,7 +29,7 @@ func (s *Sight) addRules(r *Round) {
 	}
 }
 
-func (s *Sight) addEnders() { // H4
+func (s *Encoder) addEnders() { // H4
 	for left := s.enders & lanes; left != 0; left &= left - 1 {
 		s.addIf(true, enderAt+int(left.lowest())-1)
 	}
@@ -37,14 +37,14 @@ func (s *Sight) addEnders() { // H4
 }
 
 // canFinish reports whether a hand with at most one beatable rank can end on a rank without a penalty (H5).
-func (s *Sight) canFinish(hand Counts) bool {
+func (s *Encoder) canFinish(hand Counts) bool {
 	if k := hand.Of(13); s.full && k > 0 && s.enders.Of(13) == 0 && s.beaters(13, k) > 0 { // H3: it would have to be last
 		return false
 	}
-	return hand&^s.worst() != 0
+	return hand&^s.penaltyRanks() != 0
 }
 
-func (s *Sight) addEffects(m Move, c *Change) {
+func (s *Encoder) addEffects(m Move, c *Change) {
 	switch {
 	case m.N == 0:
 		if s.reenter {
@@ -59,10 +59,10 @@ func (s *Sight) addEffects(m Move, c *Change) {
 		c.add(effectAt + 2)
 	}
 	if s.penalty { // H5
-		rest := (s.hand - some(m.Rank, m.N)).least(1)
-		safe := (rest &^ s.worst()).ranks()
-		c.add(riskAt + 5*min(rest.ranks()-safe, 3) + min(safe, 4))
-		if safe == 0 && s.hand&^s.worst() != 0 { // only penalty cards would be left
+		rest := (s.hand - rankCounts(m.Rank, m.N)).atLeast(1)
+		safe := (rest &^ s.penaltyRanks()).numRanks()
+		c.add(riskAt + 5*min(rest.numRanks()-safe, 3) + min(safe, 4))
+		if safe == 0 && s.hand&^s.penaltyRanks() != 0 { // only penalty cards would be left
 			c.Certain = -Certain / 4
 		}
 	}
@@ -74,10 +74,10 @@ func (r *Round) Reply(hand Counts, top Move) int {
 	if r.House.Equal != president.EqualNever { // H3
 		top.Rank--
 	}
-	switch can := hand.least(top.N).above(top.Rank); {
+	switch can := hand.atLeast(top.N).above(top.Rank); {
 	case can == 0:
 		return 0
-	case can&^hand.exceed(top.N) == 0:
+	case can&^hand.moreThan(top.N) == 0:
 		return 1
 	case hand.Len() > int(top.N):
 		return 2

@@ -50,15 +50,15 @@ func (n *Net) sub(l Lanes, features []Feature) Lanes {
 // shift scales a network's output to thousandths of a point.
 const shift = 10
 
-// worth computes the output from the hidden units, in thousandths of a point.
-func (n *Net) worth(l Lanes, table int) int {
+// output computes the output from the hidden units, in thousandths of a point.
+func (n *Net) output(l Lanes, table int) int {
 	out := &n.Out[table]
-	return (above(l.A, (*[4]int16)(out[0:])) + above(l.B, (*[4]int16)(out[4:])) +
-		above(l.C, (*[4]int16)(out[8:])) + above(l.D, (*[4]int16)(out[12:]))) >> shift
+	return (reluDot(l.A, (*[4]int16)(out[0:])) + reluDot(l.B, (*[4]int16)(out[4:])) +
+		reluDot(l.C, (*[4]int16)(out[8:])) + reluDot(l.D, (*[4]int16)(out[12:]))) >> shift
 }
 
-// above returns the weighted sum of a word's positive lanes. It is unrolled because a loop makes Hard 7% slower.
-func above(x uint64, out *[4]int16) int {
+// reluDot returns the weighted sum of a word's positive lanes. It is unrolled because a loop makes Hard 7% slower.
+func reluDot(x uint64, out *[4]int16) int {
 	const signs = 0x8000_8000_8000_8000
 	x += signs // a lane's top bit is now set if it is not negative
 	x &= (x & signs >> 15) * 0x7fff
@@ -67,14 +67,14 @@ func above(x uint64, out *[4]int16) int {
 }
 
 // Scores computes the value of each move of a decision, in thousandths of a point.
-func (s *Sight) Scores(moves []Move, n *Net, scores *[len(Moves{})]int) {
+func (s *Encoder) Scores(moves []Move, n *Net, scores *[len(Moves{})]int) {
 	before := n.add(Lanes{}, s.Features())
 	for i, m := range moves {
 		switch {
-		case s.penalty && int(m.N) == s.hand.Len() && s.hand&^s.worst() == 0: // H5
+		case s.penalty && int(m.N) == s.hand.Len() && s.hand&^s.penaltyRanks() == 0: // H5
 			scores[i] = -Certain / 2
-		case s.Turns(m):
-			t := s.Turned()
+		case s.Flips(m):
+			t := s.Flipped()
 			scores[i] = t.score(Move{14 - m.Rank, 4}, n, n.add(Lanes{}, t.Features()))
 		default:
 			scores[i] = s.score(m, n, before)
@@ -82,23 +82,23 @@ func (s *Sight) Scores(moves []Move, n *Net, scores *[len(Moves{})]int) {
 	}
 }
 
-func (s *Sight) score(m Move, n *Net, before Lanes) int {
+func (s *Encoder) score(m Move, n *Net, before Lanes) int {
 	var c Change
 	if s.Change(m, &c); c.Certain > 0 {
 		return c.Certain
 	}
-	return n.worth(n.add(n.sub(before, c.Gone()), c.New()), s.Table)
+	return n.output(n.add(n.sub(before, c.Removed()), c.Added()), s.Table)
 }
 
 // Score is like Scores for a single move.
-func (s *Sight) Score(m Move, n *Net) int {
+func (s *Encoder) Score(m Move, n *Net) int {
 	var scores [len(Moves{})]int
 	s.Scores([]Move{m}, n, &scores)
 	return scores[0]
 }
 
-// Keep returns the value of holding hand, in normal order, after the exchange.
-func (s *Sight) Keep(hand Counts, n *Net) int {
-	t := s.Kept(hand)
+// HandValue returns the value of holding hand, in normal order, after the exchange.
+func (s *Encoder) HandValue(hand Counts, n *Net) int {
+	t := s.WithHand(hand)
 	return t.score(Move{}, n, n.add(Lanes{}, t.Features()))
 }

@@ -10,46 +10,46 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// dealt returns a random round at its start.
-func dealt(t testing.TB, rules president.Rules, random *rand.Rand) Round {
+// dealtRound returns a random round at its start.
+func dealtRound(t testing.TB, rules president.Rules, random *rand.Rand) Round {
 	s, err := president.New(rules)
 	require.NoError(t, err)
 	for _, a := range s.Shuffled(random.IntN) {
 		s, err = s.Next(a)
 		require.NoError(t, err)
 	}
-	return Of(s)
+	return FromState(s)
 }
 
 // TestScores compares the fast way with the plain one, by random weights and by those of Hard: what a move changes leads
 // to the features of the hand that stays, and words with four lanes add up like numbers, which never get too large.
 func TestScores(t *testing.T) {
 	random := rand.New(rand.NewPCG(8, 8))
-	var any Net
-	for i := range any.In {
+	var randomNet Net
+	for i := range randomNet.In {
 		var row [Hidden]int16
 		for j := range row {
 			row[j] = int16(random.IntN(1001) - 500)
 		}
-		any.In[i] = Pack(row)
+		randomNet.In[i] = Pack(row)
 	}
-	for i := range any.Out {
-		for j := range any.Out[i] {
-			any.Out[i][j] = int16(random.IntN(4001) - 2000)
+	for i := range randomNet.Out {
+		for j := range randomNet.Out[i] {
+			randomNet.Out[i][j] = int16(random.IntN(4001) - 2000)
 		}
 	}
-	for _, n := range []*Net{&any, &Baseline} {
+	for _, n := range []*Net{&randomNet, &Baseline} {
 		decisions := 0
 		for range 60 {
 			rules := president.Default(3 + random.IntN(4))
 			rules.Revolution = random.IntN(3) > 0
-			for r := dealt(t, rules, random); !r.Over(); {
+			for r := dealtRound(t, rules, random); !r.Over(); {
 				var list Moves
 				var scores [len(list)]int
-				k, sight := r.List(&list), r.Sight()
-				sight.Scores(list[:k], n, &scores)
+				k, encoder := r.List(&list), r.Encoder()
+				encoder.Scores(list[:k], n, &scores)
 				for i, m := range list[:k] {
-					require.Equal(t, plainScore(t, sight, m, n), scores[i], "%+v of %+v", m, r)
+					require.Equal(t, referenceScore(t, encoder, m, n), scores[i], "%+v of %+v", m, r)
 				}
 				decisions++
 				r.Do(list[random.IntN(k)])
@@ -59,23 +59,23 @@ func TestScores(t *testing.T) {
 	}
 }
 
-// plainScore is the plain way to score a move.
-func plainScore(t *testing.T, s Sight, m Move, n *Net) int {
-	if s.Turns(m) {
-		s, m.Rank = s.Turned(), 14-m.Rank
+// referenceScore is the plain way to score a move.
+func referenceScore(t *testing.T, s Encoder, m Move, n *Net) int {
+	if s.Flips(m) {
+		s, m.Rank = s.Flipped(), 14-m.Rank
 	}
 	var c Change
 	if s.Change(m, &c); c.Certain > 0 {
 		return c.Certain
 	}
 	features := s.Features()
-	for _, x := range c.Gone() {
+	for _, x := range c.Removed() {
 		at := slices.Index(features, x)
 		features = slices.Delete(features, at, at+1)
 	}
-	features = append(features, c.New()...)
-	s.hand -= some(m.Rank, m.N)
-	s.count()
+	features = append(features, c.Added()...)
+	s.hand -= rankCounts(m.Rank, m.N)
+	s.addCardFeatures()
 	for _, x := range s.Features() {
 		if !slices.Contains(features, x) {
 			t.Fatalf("feature %v is missing from %v", x, features)

@@ -6,9 +6,9 @@ import "math/bits"
 // the documentation of package presidentbot.
 func (r *Round) Normal() Move {
 	hand := r.Hand[r.Turn]
-	keep := some(13, 15)
-	for fours := hand.least(4); fours != 0; fours &= fours - 1 {
-		keep |= some(fours.lowest(), 15)
+	keep := rankCounts(13, 15)
+	for fours := hand.atLeast(4); fours != 0; fours &= fours - 1 {
+		keep |= rankCounts(fours.lowest(), 15)
 	}
 	free, smallest := hand&^keep, r.smallest()
 	if r.House.Opens { // H1
@@ -19,26 +19,26 @@ func (r *Round) Normal() Move {
 			free = hand
 		}
 		rank := free.lowest()
-		if free != hand && free.least(1).ranks() == 1 {
+		if free != hand && free.atLeast(1).numRanks() == 1 {
 			rank = (hand &^ free).highest()
 		}
 		if smallest == 1 {
 			rank = free.highest()
-			if sets := free.least(2); sets != 0 {
+			if sets := free.atLeast(2); sets != 0 {
 				rank = sets.lowest()
 			}
 		}
 		return Move{rank, hand.Of(rank)}
 	}
 	k := r.Top.N
-	if whole := r.answers(free.least(k) &^ free.exceed(k)); whole != 0 {
+	if whole := r.playable(free.atLeast(k) &^ free.moreThan(k)); whole != 0 {
 		return Move{whole.lowest(), k}
 	}
-	can := r.answers(hand.least(k))
-	if can == 0 || smallest > 4 && hand.least(1).ranks() > 2 {
+	can := r.playable(hand.atLeast(k))
+	if can == 0 || smallest > 4 && hand.atLeast(1).numRanks() > 2 {
 		return Move{}
 	}
-	if loose := r.answers(free.least(k)); loose != 0 {
+	if loose := r.playable(free.atLeast(k)); loose != 0 {
 		return Move{loose.lowest(), k}
 	}
 	return Move{can.highest(), k}

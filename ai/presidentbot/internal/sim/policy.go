@@ -46,34 +46,34 @@ type Scores = [len(Moves{})]int
 
 // Score scores the acting seat's moves, without reading other hands.
 func (p Policy) Score(r *Round, moves []Move, scores *Scores) {
-	var s Sight
-	s.Inputs(r)
+	var s Encoder
+	s.InitForPolicy(r)
 	before := p.hidden(&s)
 	for i, m := range moves {
-		if s.Turns(m) && r.Size[r.Turn] > 4 { // a last set counts in the order in which it is played (H5)
-			turned := s.Turned()
-			scores[i] = p.score(&turned, Move{14 - m.Rank, 4}, new(p.hidden(&turned)))
+		if s.Flips(m) && r.Size[r.Turn] > 4 { // a last set counts in the order in which it is played (H5)
+			flipped := s.Flipped()
+			scores[i] = p.score(&flipped, Move{14 - m.Rank, 4}, new(p.hidden(&flipped)))
 		} else {
 			scores[i] = p.score(&s, m, &before)
 		}
 	}
 }
 
-func (p Policy) hidden(s *Sight) (sums [StrongBlocks]Lanes) {
+func (p Policy) hidden(s *Encoder) (sums [StrongBlocks]Lanes) {
 	for b := range p {
 		sums[b] = p[b].add(Lanes{}, s.Features())
 	}
 	return sums
 }
 
-func (p Policy) score(s *Sight, m Move, before *[StrongBlocks]Lanes) (score int) {
+func (p Policy) score(s *Encoder, m Move, before *[StrongBlocks]Lanes) (score int) {
 	var c Change
 	if s.Change(m, &c); c.Certain != 0 {
 		return c.Certain
 	}
 	for b := range p {
 		n := &p[b]
-		score += n.worth(n.add(n.sub(before[b], c.Gone()), c.New()), s.Table)
+		score += n.output(n.add(n.sub(before[b], c.Removed()), c.Added()), s.Table)
 	}
 	return score
 }

@@ -33,28 +33,28 @@ type Round struct {
 // Move is a play of N cards of a rank. The zero Move is a pass.
 type Move struct{ Rank, N uint8 }
 
-// Of returns the Round of a state in the playing phase.
-func Of(s president.State) Round {
+// FromState returns the Round of a state in the playing phase.
+func FromState(s president.State) Round {
 	rules := s.Rules()
-	r := public(rules, s.Reversed(), s.Turn(), s.Passed(), s.Skipped(), s.Places())
+	r := publicRound(rules, s.Reversed(), s.Turn(), s.Passed(), s.Skipped(), s.Places())
 	top, owner := s.Top()
 	for seat := range r.Players {
 		hand := s.Hand(cards.Seat(seat))
-		r.put(seat, CountsOf(hand), hand.Len())
+		r.setHand(seat, CountsOf(hand), hand.Len())
 		r.Left += r.Hand[seat]
 		if exchanged(rules, s.Round()) {
 			r.Roles[seat] = s.Role(cards.Seat(seat))
 		}
 	}
 	r.House = houseOf(rules, s.Round() == 1 && r.Left == fullDeck)
-	r.lay(top, owner)
+	r.setTop(top, owner)
 	return r
 }
 
-// See returns the Round of a seat's view in the playing phase.
-func See(v president.View) Round {
+// FromView returns the Round of a seat's view in the playing phase.
+func FromView(v president.View) Round {
 	rules := v.Rules()
-	r := public(rules, v.Reversed(), v.Turn(), v.Passed(), v.Skipped(), v.Places())
+	r := publicRound(rules, v.Reversed(), v.Turn(), v.Passed(), v.Skipped(), v.Places())
 	top, owner := v.Top()
 	r.Left = fullDeck
 	for seat := range r.Players {
@@ -62,7 +62,7 @@ func See(v president.View) Round {
 		if cards.Seat(seat) == v.Seat() {
 			hand = v.Hand()
 		}
-		r.put(seat, CountsOf(hand), v.Count(cards.Seat(seat)))
+		r.setHand(seat, CountsOf(hand), v.Count(cards.Seat(seat)))
 		r.Left -= CountsOf(v.Shown(cards.Seat(seat)))
 		if exchanged(rules, v.Round()) {
 			r.Roles[seat] = v.Role(cards.Seat(seat))
@@ -72,7 +72,7 @@ func See(v president.View) Round {
 	if r.Reversed {
 		r.Left = r.Left.Flip()
 	}
-	r.lay(top, owner)
+	r.setTop(top, owner)
 	return r
 }
 
@@ -83,7 +83,7 @@ func exchanged(rules president.Rules, round int) bool {
 // fullDeck counts the cards of the whole deck.
 const fullDeck = 4 * lanes
 
-func public(
+func publicRound(
 	rules president.Rules, reversed bool, turn cards.Seat, passed cards.Seats, skipped cards.Seat, places president.Places,
 ) Round {
 	r := Round{
@@ -101,8 +101,8 @@ func public(
 	return r
 }
 
-// put sets a seat's hand, given in normal order.
-func (r *Round) put(seat uint8, hand Counts, size int) {
+// setHand sets a seat's hand, given in normal order.
+func (r *Round) setHand(seat uint8, hand Counts, size int) {
 	if r.Reversed {
 		hand = hand.Flip()
 	}
@@ -112,8 +112,8 @@ func (r *Round) put(seat uint8, hand Counts, size int) {
 	}
 }
 
-// lay puts the set to beat on the table.
-func (r *Round) lay(top cards.Set, owner cards.Seat) {
+// setTop puts the set to beat on the table.
+func (r *Round) setTop(top cards.Set, owner cards.Seat) {
 	if top == 0 {
 		return
 	}
@@ -156,9 +156,9 @@ func (r *Round) List(list *Moves) int {
 	hand, n := r.Hand[r.Turn], 0
 	if r.Top.N == 0 {
 		if r.House.Opens { // H1
-			hand &= some(1, 15)
+			hand &= rankCounts(1, 15)
 		}
-		for left := hand.least(1); left != 0; left &= left - 1 {
+		for left := hand.atLeast(1); left != 0; left &= left - 1 {
 			rank := left.lowest()
 			for k := uint8(1); k <= hand.Of(rank); k++ {
 				list[n] = Move{rank, k}
@@ -167,7 +167,7 @@ func (r *Round) List(list *Moves) int {
 		}
 		return n
 	}
-	for left := r.answers(hand.least(r.Top.N)); left != 0; left &= left - 1 {
+	for left := r.playable(hand.atLeast(r.Top.N)); left != 0; left &= left - 1 {
 		list[n] = Move{left.lowest(), r.Top.N}
 		n++
 	}
@@ -184,14 +184,14 @@ func (r *Round) Do(m Move) {
 	if m.N == 0 {
 		r.Passed |= 1 << seat // P9
 	} else {
-		set := some(m.Rank, m.N)
+		set := rankCounts(m.Rank, m.N)
 		r.Hand[seat] -= set
 		r.Left -= set
 		r.Size[seat] -= m.N
-		equal, sheet := r.Top == m, r.House.Sheet()
+		equal, official := r.Top == m, r.House.Official()
 		ends, points := false, uint8(0)
-		if !sheet {
-			ends, points = r.ends(m.Rank), r.out(m.Rank)
+		if !official {
+			ends, points = r.ends(m.Rank), r.pointsForOut(m.Rank)
 		}
 		r.Top, r.Owner = m, seat
 		if m.N == 4 && r.Revolution { // P13
@@ -207,12 +207,12 @@ func (r *Round) Do(m Move) {
 				left := bits.TrailingZeros8(r.Active)
 				if r.Points[left] = 1; r.House.Penalty {
 					r.Points[left] = 0
-					r.Points[left] = r.out(0)
+					r.Points[left] = r.pointsForOut(0)
 				}
 				return
 			}
 		}
-		if !sheet && r.settle(equal, ends) {
+		if !official && r.afterPlay(equal, ends) {
 			r.endTrick()
 			return
 		}

@@ -27,7 +27,7 @@ func TestCounts(t *testing.T) {
 				t.Fatalf("%v, rank %d: Of = %d, flipped %d, want %d", set, rank, c.Of(rank), c.Flip().Of(14-rank), n)
 			}
 			for k := uint8(1); k <= 4; k++ {
-				least, exceed := c.least(k)&some(rank, 15) != 0, c.exceed(k)&some(rank, 15) != 0
+				least, exceed := c.atLeast(k)&rankCounts(rank, 15) != 0, c.moreThan(k)&rankCounts(rank, 15) != 0
 				if least != (n >= int(k)) || exceed != (n > int(k)) {
 					t.Fatalf("%v has %d of rank %d: least(%d) = %t, exceed(%[4]d) = %[6]t", set, n, rank, k, least, exceed)
 				}
@@ -60,11 +60,11 @@ func TestRoundAgreesWithTheEngine(t *testing.T) {
 			require.NoError(t, err)
 			s, a := step.State, step.Action
 			if before.Phase() == president.Playing {
-				r := Of(before)
+				r := FromState(before)
 				compareMoves(t, before, &r)
 				r.Do(r.MoveOf(a.Cards()))
 				if s.Phase() == president.Playing {
-					require.Equal(t, Of(s), r, "%s", s.Notation())
+					require.Equal(t, FromState(s), r, "%s", s.Notation())
 					seen++
 				} else {
 					require.True(t, r.Over())
@@ -100,7 +100,7 @@ func compareMoves(t *testing.T, s president.State, r *Round) {
 
 // compareView compares what a seat sees with what there is.
 func compareView(t *testing.T, s president.State) {
-	all := Of(s)
+	all := FromState(s)
 	for seat := range all.Players {
 		want := all
 		for other := range want.Hand {
@@ -108,21 +108,21 @@ func compareView(t *testing.T, s president.State) {
 				want.Hand[other] = 0
 			}
 		}
-		if got := See(s.View(cards.Seat(seat))); got != want {
+		if got := FromView(s.View(cards.Seat(seat))); got != want {
 			require.Equal(t, want, got)
 		}
 	}
 }
 
-// TestPlayersLookAtTheirOwnHandOnly: moves chosen from a view are those chosen from the state (P28).
-func TestPlayersLookAtTheirOwnHandOnly(t *testing.T) {
+// TestPlayersUseOnlyTheirOwnHand: moves chosen from a view are those chosen from the state (P28).
+func TestPlayersUseOnlyTheirOwnHand(t *testing.T) {
 	random := rand.New(rand.NewPCG(5, 2))
 	for range 100 {
 		rules := presidenttest.Rules(random.IntN)
 		for step, err := range presidenttest.Match(rules, random.IntN).Replay() {
 			require.NoError(t, err)
 			if s := step.State; s.Phase() == president.Playing {
-				all, own := Of(s), See(s.View(s.Turn()))
+				all, own := FromState(s), FromView(s.View(s.Turn()))
 				require.Equal(t, all.Easy(), own.Easy())
 				require.Equal(t, all.Normal(), own.Normal())
 				require.Equal(t, all.Hard(), own.Hard())

@@ -2,19 +2,19 @@ package sim
 
 import "github.com/cardverse/rules/president"
 
-// Way is Expert's model of a seat. Hard is approximated by [Fast].
-type Way uint8
+// Model is Expert's model of a seat. Hard is approximated by [Fast].
+type Model uint8
 
 // The opponent models.
 const (
-	Easy Way = iota
+	Easy Model = iota
 	Normal
 	Hard
-	ways
+	numModels
 )
 
 // Play returns the acting seat's move.
-func (w Way) Play(r *Round) Move {
+func (w Model) Play(r *Round) Move {
 	switch w {
 	case Easy:
 		return r.Easy()
@@ -25,15 +25,15 @@ func (w Way) Play(r *Round) Move {
 	}
 }
 
-// Ways has the model of each seat.
-type Ways [president.MaxPlayers]Way
+// Models has the model of each seat.
+type Models [president.MaxPlayers]Model
 
 // AllHard is the default before any move has been observed.
-var AllHard = Ways{Hard, Hard, Hard, Hard, Hard, Hard}
+var AllHard = Models{Hard, Hard, Hard, Hard, Hard, Hard}
 
 // Rollout plays until the searching seat has its points. That seat uses Strong, which predicts its later moves better
 // than Fast.
-func (w *Ways) Rollout(r *Round, seat uint8) {
+func (w *Models) Rollout(r *Round, seat uint8) {
 	for r.Active>>seat&1 != 0 && !r.Over() {
 		if r.Turn == seat {
 			r.Do(Strong.Play(r))
@@ -44,7 +44,7 @@ func (w *Ways) Rollout(r *Round, seat uint8) {
 }
 
 // Finish plays a round to its end.
-func (w *Ways) Finish(r *Round) {
+func (w *Models) Finish(r *Round) {
 	for !r.Over() {
 		r.Do(w[r.Turn].Play(r))
 	}

@@ -11,8 +11,8 @@ import (
 	"github.com/cardverse/rules/president/presidenttest"
 )
 
-// roundOf plays one round of four seats, each in its way, and calls a function where a seat is to play.
-func roundOf(t testing.TB, all Ways, random *rand.Rand, do func(w watched)) {
+// playRound plays one round of four seats, each in its way, and calls a function where a seat is to play.
+func playRound(t testing.TB, all Models, random *rand.Rand, do func(w observedState)) {
 	s, err := president.New(president.Default(4))
 	require.NoError(t, err)
 	past := make([][]president.Observation, 4)
@@ -31,68 +31,68 @@ func roundOf(t testing.TB, all Ways, random *rand.Rand, do func(w watched)) {
 	}
 	for s.Phase() == president.Playing {
 		turn := s.Turn()
-		do(watched{s, turn, past[turn]})
+		do(observedState{s, turn, past[turn]})
 		v := s.View(turn)
-		r := See(v)
+		r := FromView(v)
 		apply(r.Action(all[turn].Play(&r), turn, v.Hand()))
 	}
 }
 
 // Somebody who plays like Easy is soon taken for it, and the same for the other ways: much more often than before it
 // has done anything. Normal takes longest.
-func TestWaysAreRecognized(t *testing.T) {
+func TestModelsAreRecognized(t *testing.T) {
 	random := rand.New(rand.NewPCG(3, 9))
-	for way, atLeast := range map[Way]float64{Easy: 0.75, Normal: 0.4, Hard: 0.85} {
+	for model, atLeast := range map[Model]float64{Easy: 0.75, Normal: 0.4, Hard: 0.85} {
 		right, all := 0, 0
 		for range 8 {
-			roundOf(t, Ways{way, way, way, way}, random, func(w watched) {
+			playRound(t, Models{model, model, model, model}, random, func(w observedState) {
 				v := w.state.View(w.seat)
-				h, ok := Recall(v, w.past)
+				h, ok := NewHistory(v, w.past)
 				require.True(t, ok)
-				x := NewWorlds(v, v.Sample(random.IntN), &h, random)
+				x := NewChain(v, v.Sample(random.IntN), &h, random)
 				for range 60 {
 					x.Step()
 				}
-				ways := x.Ways()
-				require.Equal(t, Hard, ways[w.seat], "the viewer plays on like Hard")
+				models := x.Models()
+				require.Equal(t, Hard, models[w.seat], "the viewer plays on like Hard")
 				for seat := range uint8(4) {
-					if cards.Seat(seat) == w.seat || len(h.acts[seat]) < 4 {
+					if cards.Seat(seat) == w.seat || len(h.moves[seat]) < 4 {
 						continue
 					}
 					all++
-					if ways[seat] == way {
+					if models[seat] == model {
 						right++
 					}
 				}
 			})
 		}
 		require.Greater(t, all, 200)
-		require.Greater(t, float64(right)/float64(all), atLeast, "way %d", way)
+		require.Greater(t, float64(right)/float64(all), atLeast, "way %d", model)
 	}
 }
 
 // What is remembered, in part or whole, is what would be calculated.
-func TestLikelihoodsAreRemembered(t *testing.T) {
+func TestLikelihoodCache(t *testing.T) {
 	random := rand.New(rand.NewPCG(8, 9))
 	compared := 0
 	for range 6 {
 		rules := president.Rules{Players: 3 + random.IntN(4), Rounds: 1, Revolution: true}
-		follow(t, presidenttest.Match(rules, random.IntN), func(w watched) {
+		forEachTurn(t, presidenttest.Match(rules, random.IntN), func(w observedState) {
 			v := w.state.View(w.seat)
-			h, ok := Recall(v, w.past)
+			h, ok := NewHistory(v, w.past)
 			require.True(t, ok)
 			for range 3 {
-				world := Of(v.Sample(random.IntN))
+				world := FromState(v.Sample(random.IntN))
 				for seat := range world.Players {
 					hand := world.Hand[seat]
 					if cards.Seat(seat) == w.seat || hand == 0 {
 						continue
 					}
-					fresh := History{acts: h.acts}
+					fresh := History{moves: h.moves}
 					want := fresh.Likelihood(seat, hand, world.Reversed)
-					part := h.open(seat, hand, world.Reversed)
-					h.read(&part)
-					h.keep(part)
+					part := h.lookup(seat, hand, world.Reversed)
+					h.advance(&part)
+					h.store(part)
 					for range 2 {
 						require.Equal(t, want, h.Likelihood(seat, hand, world.Reversed))
 						compared++
@@ -105,9 +105,9 @@ func TestLikelihoodsAreRemembered(t *testing.T) {
 }
 
 // A round is finished by each seat in its way.
-func TestFinishPlaysEachWay(t *testing.T) {
+func TestFinishUsesEachSeatsModel(t *testing.T) {
 	random := rand.New(rand.NewPCG(5, 9))
-	points := map[Way]int{}
+	points := map[Model]int{}
 	for deal := range 400 {
 		s, err := president.New(president.Default(4))
 		require.NoError(t, err)
@@ -115,9 +115,9 @@ func TestFinishPlaysEachWay(t *testing.T) {
 			s, err = s.Next(a)
 			require.NoError(t, err)
 		}
-		all := Ways{Easy, Easy, Easy, Easy}
+		all := Models{Easy, Easy, Easy, Easy}
 		all[deal%4] = Hard
-		end := Of(s)
+		end := FromState(s)
 		all.Finish(&end)
 		require.True(t, end.Over())
 		for seat, n := range end.Points[:4] {

@@ -8,21 +8,21 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// Worlds is a Metropolis chain over the determinizations of a view. It swaps cards between hidden hands, and visits
+// Chain is a Metropolis chain over the determinizations of a view. It swaps cards between hidden hands, and visits
 // each deal in proportion to how well it explains the history.
-type Worlds struct {
-	now     Round
-	likely  [president.MaxPlayers]Likelihood
-	history *History
-	random  *rand.Rand
-	others  []uint8                      // the seats with hidden cards
-	fixed   [president.MaxPlayers]Counts // cards known to be in each hand
-	below   [president.MaxPlayers]Counts // the ranks that a seat may receive; limited for a giver (P22)
+type Chain struct {
+	now        Round
+	likelihood [president.MaxPlayers]Likelihood
+	history    *History
+	random     *rand.Rand
+	others     []uint8                      // the seats with hidden cards
+	fixed      [president.MaxPlayers]Counts // cards known to be in each hand
+	below      [president.MaxPlayers]Counts // the ranks that a seat may receive; limited for a giver (P22)
 }
 
-// NewWorlds starts a chain at one determinization of a view. With an empty history, all are equally likely.
-func NewWorlds(v president.View, world president.State, h *History, random *rand.Rand) *Worlds {
-	x := &Worlds{now: Of(world), history: h, random: random}
+// NewChain starts a chain at one determinization of a view. With an empty history, all are equally likely.
+func NewChain(v president.View, world president.State, h *History, random *rand.Rand) *Chain {
+	x := &Chain{now: FromState(world), history: h, random: random}
 	for seat := range x.now.Players {
 		at := cards.Seat(seat)
 		if x.now.Active>>seat&1 == 0 || at == v.Seat() {
@@ -38,31 +38,31 @@ func NewWorlds(v president.View, world president.State, h *History, random *rand
 		}
 	}
 	for _, seat := range x.others {
-		x.likely[seat] = h.Likelihood(seat, x.now.Hand[seat], x.now.Reversed)
+		x.likelihood[seat] = h.Likelihood(seat, x.now.Hand[seat], x.now.Reversed)
 	}
 	return x
 }
 
-// Likely returns the unnormalized likelihood of the current determinization.
-func (x *Worlds) Likely() float64 {
+// Weight returns the unnormalized likelihood of the current determinization.
+func (x *Chain) Weight() float64 {
 	product := 1.0
 	for _, seat := range x.others {
-		product *= x.likely[seat].Sum()
+		product *= x.likelihood[seat].Sum()
 	}
 	return product
 }
 
-// Now returns the current determinization.
-func (x *Worlds) Now() Round { return x.now }
+// Current returns the current determinization.
+func (x *Chain) Current() Round { return x.now }
 
-// Ways samples a model for each opponent, given its history and its current hand.
-func (x *Worlds) Ways() Ways {
+// Models samples a model for each opponent, given its history and its current hand.
+func (x *Chain) Models() Models {
 	all := AllHard
 	for _, seat := range x.others {
-		at := float64(x.random.Float64() * x.likely[seat].Sum()) // the conversion prevents FMA, for portable results
-		for way, part := range x.likely[seat] {
+		at := float64(x.random.Float64() * x.likelihood[seat].Sum()) // the conversion prevents FMA, for portable results
+		for model, part := range x.likelihood[seat] {
 			if at -= part; at < 0 {
-				all[seat] = Way(way)
+				all[seat] = Model(model)
 				break
 			}
 		}
@@ -71,7 +71,7 @@ func (x *Worlds) Ways() Ways {
 }
 
 // Step proposes one swap, and accepts or rejects it.
-func (x *Worlds) Step() {
+func (x *Chain) Step() {
 	n := len(x.others)
 	if n < 2 {
 		return
@@ -90,31 +90,31 @@ func (x *Worlds) Step() {
 		return
 	}
 	handA, handB := x.now.Hand[a]-mine+other, x.now.Hand[b]-other+mine
-	least := float64(x.random.Float64() * (x.likely[a].Sum() * x.likely[b].Sum()))
-	if likelyA, likelyB, ok := x.beyond(least, a, handA, b, handB); ok {
+	threshold := float64(x.random.Float64() * (x.likelihood[a].Sum() * x.likelihood[b].Sum()))
+	if likelyA, likelyB, ok := x.likelihoodsAbove(threshold, a, handA, b, handB); ok {
 		x.now.Hand[a], x.now.Hand[b] = handA, handB
-		x.likely[a], x.likely[b] = likelyA, likelyB
+		x.likelihood[a], x.likelihood[b] = likelyA, likelyB
 	}
 }
 
-// beyond returns the likelihoods of two hands if their product exceeds least. Most proposals fail, so it stops early.
-func (x *Worlds) beyond(least float64, a uint8, handA Counts, b uint8, handB Counts) (_, _ Likelihood, ok bool) {
+// likelihoodsAbove returns the likelihoods of two hands if their product exceeds least. Most proposals fail, so it stops early.
+func (x *Chain) likelihoodsAbove(threshold float64, a uint8, handA Counts, b uint8, handB Counts) (_, _ Likelihood, ok bool) {
 	h := x.history
-	readA, readB := h.open(a, handA, x.now.Reversed), h.open(b, handB, x.now.Reversed)
-	for !ok && least < readA.is.Sum()*readB.is.Sum() {
-		if readA.acts <= readB.acts {
-			ok = !h.read(&readA) && !h.read(&readB)
+	entryA, entryB := h.lookup(a, handA, x.now.Reversed), h.lookup(b, handB, x.now.Reversed)
+	for !ok && threshold < entryA.likelihood.Sum()*entryB.likelihood.Sum() {
+		if entryA.moves <= entryB.moves {
+			ok = !h.advance(&entryA) && !h.advance(&entryB)
 		} else {
-			ok = !h.read(&readB) && !h.read(&readA)
+			ok = !h.advance(&entryB) && !h.advance(&entryA)
 		}
 	}
-	h.keep(readA)
-	h.keep(readB)
-	return readA.is, readB.is, ok
+	h.store(entryA)
+	h.store(entryB)
+	return entryA.likelihood, entryB.likelihood, ok
 }
 
 // draw picks a hidden card of a seat.
-func (x *Worlds) draw(seat uint8) (Counts, bool) {
+func (x *Chain) draw(seat uint8) (Counts, bool) {
 	hidden := x.now.Hand[seat] - x.fixed[seat]
 	n := hidden.Len()
 	if n == 0 {
@@ -124,7 +124,7 @@ func (x *Worlds) draw(seat uint8) (Counts, bool) {
 	for {
 		rank := uint8(bits.TrailingZeros64(uint64(hidden)) >> 2)
 		if k -= int(hidden.Of(rank)); k < 0 {
-			return some(rank, 1), true
+			return rankCounts(rank, 1), true
 		}
 		hidden = hidden.above(rank)
 	}

@@ -11,15 +11,15 @@ import (
 	"github.com/cardverse/rules/president/presidenttest"
 )
 
-// watched is a position with what one seat has observed of the match.
-type watched struct {
+// observedState is a position with what one seat has observed of the match.
+type observedState struct {
 	state president.State
 	seat  cards.Seat
 	past  []president.Observation
 }
 
-// follow calls a function for the positions of a record that are played, for the seat whose turn it is.
-func follow(t testing.TB, r president.Record, do func(w watched)) {
+// forEachTurn calls a function for the positions of a record that are played, for the seat whose turn it is.
+func forEachTurn(t testing.TB, r president.Record, do func(w observedState)) {
 	past := make([][]president.Observation, r.Rules.Players)
 	for step, err := range r.Replay() {
 		require.NoError(t, err)
@@ -29,32 +29,32 @@ func follow(t testing.TB, r president.Record, do func(w watched)) {
 			}
 		}
 		if s := step.State; s.Phase() == president.Playing {
-			do(watched{s, s.Turn(), past[s.Turn()]})
+			do(observedState{s, s.Turn(), past[s.Turn()]})
 		}
 	}
 }
 
-// TestRecall: the whole past of a match is understood, in every round, reversed or not; a part of it is not taken for
+// TestNewHistory: the whole past of a match is understood, in every round, reversed or not; a part of it is not taken for
 // the whole.
-func TestRecall(t *testing.T) {
+func TestNewHistory(t *testing.T) {
 	random := rand.New(rand.NewPCG(6, 2))
 	reversed := 0
 	for range 60 {
 		rules := president.Rules{Players: 3 + random.IntN(4), Rounds: 1 + random.IntN(2), Revolution: true}
-		follow(t, presidenttest.Match(rules, random.IntN), func(w watched) {
+		forEachTurn(t, presidenttest.Match(rules, random.IntN), func(w observedState) {
 			v := w.state.View(w.seat)
-			h, ok := Recall(v, w.past)
+			h, ok := NewHistory(v, w.past)
 			require.True(t, ok, "%s", w.state.Notation())
 			began := len(w.past) - 1
 			for w.past[began].Kind != president.Began {
 				began--
 			}
-			_, ok = Recall(v, w.past[began:])
+			_, ok = NewHistory(v, w.past[began:])
 			require.True(t, ok, "the round is enough")
 			for seat := range uint8(rules.Players) {
-				for _, a := range h.acts[seat] {
+				for _, a := range h.moves[seat] {
 					require.Equal(t, seat, a.round.Turn)
-					hand := Of(w.state).Hand[seat]
+					hand := FromState(w.state).Hand[seat]
 					if a.round.Reversed != w.state.Reversed() {
 						hand = hand.Flip()
 						reversed++
@@ -72,7 +72,7 @@ func TestRecall(t *testing.T) {
 				if name == "no start" && last == president.Began || name == "no end" && last != president.Played && last != president.Passed {
 					continue
 				}
-				_, ok := Recall(v, part)
+				_, ok := NewHistory(v, part)
 				require.False(t, ok, name)
 			}
 		})
@@ -80,23 +80,23 @@ func TestRecall(t *testing.T) {
 	require.Greater(t, reversed, 50)
 }
 
-// TestWorldsAreThoseOfTheView: whatever is exchanged, a world is one that the view allows: hands of the right sizes
+// TestChainIsConsistentWithView: whatever is exchanged, a world is one that the view allows: hands of the right sizes
 // that make up what is left, with the cards that the viewer knows of (P27) and nothing better than the gift where it
 // came from (P22).
-func TestWorldsAreThoseOfTheView(t *testing.T) {
+func TestChainIsConsistentWithView(t *testing.T) {
 	random := rand.New(rand.NewPCG(7, 2))
 	moved, partners := 0, 0
 	for range 40 {
 		rules := president.Rules{Players: 3 + random.IntN(4), Rounds: 1 + random.IntN(2), Revolution: random.IntN(3) > 0}
-		follow(t, presidenttest.Match(rules, random.IntN), func(w watched) {
+		forEachTurn(t, presidenttest.Match(rules, random.IntN), func(w observedState) {
 			v := w.state.View(w.seat)
-			h, _ := Recall(v, w.past)
-			x := NewWorlds(v, v.Sample(random.IntN), &h, random)
-			first := x.Now()
+			h, _ := NewHistory(v, w.past)
+			x := NewChain(v, v.Sample(random.IntN), &h, random)
+			first := x.Current()
 			for range 12 {
 				x.Step()
 			}
-			world := x.Now()
+			world := x.Current()
 			if world != first {
 				moved++
 			}
@@ -126,22 +126,22 @@ func TestWorldsAreThoseOfTheView(t *testing.T) {
 					world.Hand[seat] = 0
 				}
 			}
-			require.Equal(t, See(v), world)
+			require.Equal(t, FromView(v), world)
 		})
 	}
 	require.Greater(t, moved, 500)
 	require.Greater(t, partners, 50)
 }
 
-// TestWorldsComeAsOftenAsTheyAreLikely compares how often each world of a small position comes up with its exact share.
-func TestWorldsComeAsOftenAsTheyAreLikely(t *testing.T) {
+// TestChainMatchesExactDistribution compares how often each world of a small position comes up with its exact share.
+func TestChainMatchesExactDistribution(t *testing.T) {
 	random := rand.New(rand.NewPCG(11, 2))
 	compared := 0
 	for compared < 4 {
-		var found *watched
-		follow(t, presidenttest.Random(president.Default(4), random.IntN), func(w watched) {
+		var found *observedState
+		forEachTurn(t, presidenttest.Random(president.Default(4), random.IntN), func(w observedState) {
 			v := w.state.View(w.seat)
-			if r := See(v); found == nil && v.Places().Len() <= 1 && v.Unseen().Len() <= 7 && !r.Duel() {
+			if r := FromView(v); found == nil && v.Places().Len() <= 1 && v.Unseen().Len() <= 7 && !r.Duel() {
 				found = &w
 			}
 		})
@@ -149,31 +149,31 @@ func TestWorldsComeAsOftenAsTheyAreLikely(t *testing.T) {
 			continue
 		}
 		v := found.state.View(found.seat)
-		h, ok := Recall(v, found.past)
+		h, ok := NewHistory(v, found.past)
 		require.True(t, ok)
 		share, total := map[Round]float64{}, 0.0
-		deal(See(v), v.Seat(), func(world Round, ways float64) {
+		forEachDeal(FromView(v), v.Seat(), func(world Round, weight float64) {
 			for seat := range world.Players {
 				if cards.Seat(seat) != v.Seat() && world.Size[seat] > 0 {
-					likely := h.Likelihood(seat, world.Hand[seat], world.Reversed)
-					ways *= likely.Sum()
+					likelihood := h.Likelihood(seat, world.Hand[seat], world.Reversed)
+					weight *= likelihood.Sum()
 				}
 			}
-			share[world] += ways
-			total += ways
+			share[world] += weight
+			total += weight
 		})
 		if len(share) < 10 {
 			continue
 		}
 		compared++
 		const n = 30_000
-		x := NewWorlds(v, v.Sample(random.IntN), &h, random)
+		x := NewChain(v, v.Sample(random.IntN), &h, random)
 		seen := map[Round]int{}
 		for range n {
 			for range 40 { // nearer samples are strongly correlated
 				x.Step()
 			}
-			seen[x.Now()]++
+			seen[x.Current()]++
 		}
 		distance := 0.0
 		for world, part := range share {
@@ -187,9 +187,9 @@ func TestWorldsComeAsOftenAsTheyAreLikely(t *testing.T) {
 
 func abs(x float64) float64 { return max(x, -x) }
 
-// deal lists the ways in which what is left can lie in the hands of the others, with the number of deals of single
+// forEachDeal lists the ways in which what is left can lie in the hands of the others, with the number of deals of single
 // cards that each stands for.
-func deal(r Round, viewer cards.Seat, do func(r Round, ways float64)) {
+func forEachDeal(r Round, viewer cards.Seat, do func(r Round, weight float64)) {
 	rest := r.Left
 	for seat := range r.Players {
 		rest -= r.Hand[seat]
@@ -199,11 +199,11 @@ func deal(r Round, viewer cards.Seat, do func(r Round, ways float64)) {
 		return
 	}
 	rank := rest.lowest()
-	var place func(r Round, seat uint8, left uint8, ways float64)
-	place = func(r Round, seat uint8, left uint8, ways float64) {
+	var place func(r Round, seat uint8, left uint8, weight float64)
+	place = func(r Round, seat uint8, left uint8, weight float64) {
 		if seat == r.Players {
 			if left == 0 {
-				deal(r, viewer, func(r Round, more float64) { do(r, ways*more) })
+				forEachDeal(r, viewer, func(r Round, more float64) { do(r, weight*more) })
 			}
 			return
 		}
@@ -213,19 +213,19 @@ func deal(r Round, viewer cards.Seat, do func(r Round, ways float64)) {
 		}
 		for n := uint8(0); n <= min(left, room); n++ {
 			next := r
-			next.Hand[seat] += some(rank, n)
-			place(next, seat+1, left-n, ways*choose(left, n))
+			next.Hand[seat] += rankCounts(rank, n)
+			place(next, seat+1, left-n, weight*binomial(left, n))
 		}
 	}
 	n := rest.Of(rank)
 	place(r, 0, n, 1)
 }
 
-// choose returns the number of ways to choose k of n.
-func choose(n, k uint8) float64 {
-	ways := 1.0
+// binomial returns the number of ways to choose k of n.
+func binomial(n, k uint8) float64 {
+	result := 1.0
 	for i := range k {
-		ways = ways * float64(n-i) / float64(i+1)
+		result = result * float64(n-i) / float64(i+1)
 	}
-	return ways
+	return result
 }

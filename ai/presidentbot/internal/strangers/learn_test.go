@@ -32,24 +32,24 @@ func TestLearn(t *testing.T) {
 		}
 		text += "}\n"
 	}
-	write("rankWeights", learn(t, 1, byRank, hard))
-	write("shareWeights", learn(t, 2, byCards, either))
-	write("chanceWeights", learn(t, 3, byChance, hard))
+	write("rankWeights", learn(t, 1, byRank, baselineMove))
+	write("shareWeights", learn(t, 2, byCards, normalOrBaseline))
+	write("chanceWeights", learn(t, 3, byChance, baselineMove))
 	require.NoError(t, os.WriteFile("weights.go", []byte(text), 0o644))
 }
 
-func hard(r *sim.Round) sim.Move { return r.Baseline() }
+func baselineMove(r *sim.Round) sim.Move { return r.Baseline() }
 
-// either plays like Normal on every other seat, and like Hard on the rest.
-func either(r *sim.Round) sim.Move {
+// normalOrBaseline plays like Normal on every other seat, and like Hard on the rest.
+func normalOrBaseline(r *sim.Round) sim.Move {
 	if r.Turn%2 == 0 {
 		return r.Normal()
 	}
-	return hard(r)
+	return baselineMove(r)
 }
 
-// lesson is what a player learns from: the normal equations of a regression for each size of the hand.
-type lesson struct {
+// regression is what a player learns from: the normal equations of a regression for each size of the hand.
+type regression struct {
 	class  class
 	others func(*sim.Round) sim.Move
 	left   [3][width][width]float64
@@ -59,7 +59,7 @@ type lesson struct {
 // learn learns from what a seat that plays like Hard gets after each of its moves, with others who play in their way.
 func learn(t *testing.T, seed uint64, c class, others func(*sim.Round) sim.Move) weights {
 	random := rand.New(rand.NewPCG(seed, 0))
-	l := lesson{class: c, others: others}
+	l := regression{class: c, others: others}
 	for range *rounds {
 		state, err := president.New(president.Default(4))
 		require.NoError(t, err)
@@ -68,12 +68,12 @@ func learn(t *testing.T, seed uint64, c class, others func(*sim.Round) sim.Move)
 			require.NoError(t, err)
 		}
 		var list sim.Moves
-		for r := sim.Of(state); !r.Over(); {
+		for r := sim.FromState(state); !r.Over(); {
 			n := r.List(&list)
 			if n > 1 && random.IntN(4) == 0 {
-				l.study(&r, list[:n])
+				l.addDecision(&r, list[:n])
 			}
-			m := hard(&r)
+			m := baselineMove(&r)
 			if random.IntN(8) == 0 { // to see more than its habits
 				m = list[random.IntN(n)]
 			}
@@ -83,9 +83,9 @@ func learn(t *testing.T, seed uint64, c class, others func(*sim.Round) sim.Move)
 	return l.solve()
 }
 
-// study plays on from each move of a decision, from the true hands, and notes by how many points the moves differ.
-func (l *lesson) study(r *sim.Round, moves []sim.Move) {
-	var looks [len(sim.Moves{})][width]float64
+// addDecision plays on from each move of a decision, from the true hands, and notes by how many points the moves differ.
+func (l *regression) addDecision(r *sim.Round, moves []sim.Move) {
+	var features [len(sim.Moves{})][width]float64
 	var points [len(sim.Moves{})]float64
 	var mean [width]float64
 	average := 0.0
@@ -93,32 +93,32 @@ func (l *lesson) study(r *sim.Round, moves []sim.Move) {
 		end := *r
 		for end.Do(m); !end.Over(); {
 			if end.Turn == r.Turn {
-				end.Do(hard(&end))
+				end.Do(baselineMove(&end))
 			} else {
 				end.Do(l.others(&end))
 			}
 		}
 		points[i] = float64(end.Points[r.Turn])
 		average += points[i] / float64(len(moves))
-		for j, x := range l.class.look(r, m) {
-			looks[i][j] = float64(x)
+		for j, x := range l.class.features(r, m) {
+			features[i][j] = float64(x)
 			mean[j] += float64(x) / float64(len(moves))
 		}
 	}
 	left, right := &l.left[stage(r)], &l.right[stage(r)]
 	for i := range moves {
 		for j := range width {
-			x := looks[i][j] - mean[j]
+			x := features[i][j] - mean[j]
 			right[j] += x * (points[i] - average)
 			for k := range width {
-				left[j][k] += x * (looks[i][k] - mean[k])
+				left[j][k] += x * (features[i][k] - mean[k])
 			}
 		}
 	}
 }
 
 // solve solves the equations by Gauss and Seidel's method, with a little doubt about each weight.
-func (l *lesson) solve() (w weights) {
+func (l *regression) solve() (w weights) {
 	for s := range w {
 		var x [width]float64
 		for range 2000 {

@@ -28,10 +28,10 @@ type weights [3][width]int
 func stage(r *sim.Round) int { return min(int(r.Size[r.Turn]-1)/4, 2) }
 
 // learned returns the evaluation function of a learned player.
-func learned(c class, w *weights) taste {
+func learned(c class, w *weights) evaluator {
 	return func(r *sim.Round, m sim.Move) int {
 		sum := 0
-		for i, x := range c.look(r, m) {
+		for i, x := range c.features(r, m) {
 			sum += x * w[stage(r)][i]
 		}
 		return sum
@@ -66,8 +66,8 @@ func byChance(unseen sim.Counts, m sim.Move) int {
 	return min(bits.Len(uint(sets)), 5)
 }
 
-// look returns the features after a move.
-func (c class) look(r *sim.Round, m sim.Move) (x [width]int) {
+// features returns the features after a move.
+func (c class) features(r *sim.Round, m sim.Move) (x [width]int) {
 	me, next := r.Turn, *r
 	next.Do(m)
 	hand := next.Hand[me]

@@ -34,22 +34,22 @@ var Peers = Population[:10]
 // HeldOut has the peers that do not use the baseline network. Never train or tune against them.
 var HeldOut = []Player{Population[0], Population[1], Population[2], Population[6], Population[8]}
 
-// taste is an evaluation function: it scores a move in thousandths of a point.
-type taste func(r *sim.Round, m sim.Move) int
+// evaluator is an evaluation function: it scores a move in thousandths of a point.
+type evaluator func(r *sim.Round, m sim.Move) int
 
 // best returns a player that maximizes the sum of the evaluation functions, plus noise.
-func best(noise int, tastes ...taste) func(*sim.Round, func(int) int) sim.Move {
+func best(noise int, evaluators ...evaluator) func(*sim.Round, func(int) int) sim.Move {
 	return func(r *sim.Round, pick func(int) int) sim.Move {
 		var list sim.Moves
 		var move sim.Move
-		most := -sim.Certain
+		bestScore := -sim.Certain
 		for _, m := range list[:r.List(&list)] {
-			worth := pick(noise + 1)
-			for _, t := range tastes {
-				worth += t(r, m)
+			score := pick(noise + 1)
+			for _, t := range evaluators {
+				score += t(r, m)
 			}
-			if worth > most {
-				move, most = m, worth
+			if score > bestScore {
+				move, bestScore = m, score
 			}
 		}
 		return move
@@ -57,8 +57,8 @@ func best(noise int, tastes ...taste) func(*sim.Round, func(int) int) sim.Move {
 }
 
 func byBaseline(r *sim.Round, m sim.Move) int {
-	sight := r.Sight()
-	return sight.Score(m, &sim.Baseline)
+	encoder := r.Encoder()
+	return encoder.Score(m, &sim.Baseline)
 }
 
 // cautious prefers passing to playing a high card.

@@ -25,12 +25,12 @@ func TestPlay(t *testing.T) {
 				continue
 			}
 			view := s.View(s.Turn())
-			blind, open := sim.See(view), sim.Of(s)
+			fromView, fromState := sim.FromView(view), sim.FromState(s)
 			for _, p := range Population {
-				m := p.Play(&blind, rand.New(rand.NewPCG(2, i)).IntN)
-				_, err := s.Next(blind.Action(m, view.Seat(), view.Hand()))
+				m := p.Play(&fromView, rand.New(rand.NewPCG(2, i)).IntN)
+				_, err := s.Next(fromView.Action(m, view.Seat(), view.Hand()))
 				require.NoError(t, err, p.Name)
-				require.Equal(t, m, p.Play(&open, rand.New(rand.NewPCG(2, i)).IntN), p.Name)
+				require.Equal(t, m, p.Play(&fromState, rand.New(rand.NewPCG(2, i)).IntN), p.Name)
 			}
 		}
 	}
