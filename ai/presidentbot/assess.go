@@ -40,7 +40,8 @@ func (b Bot) Assess(ctx context.Context, view president.View, past []president.O
 	return list, nil
 }
 
-// assess searches. If guided, it tries only the moves that Hard likes, and trusts Hard where the rollouts are close.
+// assess runs Expert's search. If guided is true, it tries only the moves that Hard rates highly, and lets Hard's
+// scores decide between moves with similar rollouts.
 func (b Bot) assess(ctx context.Context, view president.View, past []president.Observation, guided bool) []Assessment {
 	if ctx == nil {
 		ctx = context.Background()

@@ -39,15 +39,15 @@ type Bot struct {
 
 var _ Player = Bot{}
 
-// New returns a bot of a level, with the [DefaultBudget]. Random and Expert take their random numbers from pick, which
-// returns one from 0 to n-1 (see cards.Pick). Expert calls it twice for each decision that it searches, to
-// seed its own generator. The error is [ErrLevel].
+// New returns a bot of the given level, with the [DefaultBudget]. Random and Expert take their random numbers from
+// pick, which returns a number from 0 to n-1 (see cards.Pick). Expert calls it twice for each decision that it
+// searches, to seed its own generator. The error is [ErrLevel].
 func New(level ai.Level, pick func(n int) int) (Bot, error) {
 	return NewWith(level, pick, DefaultBudget())
 }
 
-// NewWith is [New] with another budget; levels other than Expert use it in [Bot.Assess] only. The error is [ErrLevel]
-// or [ErrBudget].
+// NewWith is like [New] with a custom budget. Levels other than Expert use the budget only in [Bot.Assess]. The error
+// is [ErrLevel] or [ErrBudget].
 func NewWith(level ai.Level, pick func(n int) int, budget Budget) (Bot, error) {
 	switch {
 	case level < ai.Random || level > ai.Expert:

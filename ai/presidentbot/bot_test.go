@@ -20,22 +20,22 @@ import (
 
 var background = context.Background()
 
-// newBot makes a bot; an Expert of few worlds, so that tests are quick.
+// newBot returns a bot with a small search budget, to keep the tests fast.
 func newBot(t testing.TB, level ai.Level, seed uint64) presidentbot.Bot {
 	b, err := presidentbot.NewWith(level, rand.New(rand.NewPCG(seed, 1)).IntN, presidentbot.Budget{Worlds: 3, Nodes: 2000})
 	require.NoError(t, err)
 	return b
 }
 
-// position is a position in which a seat has something to decide, with what it has observed.
+// position is a state in which seat must act, with that seat's observations.
 type position struct {
 	state president.State
 	seat  cards.Seat
 	past  []president.Observation
 }
 
-// forEachPosition calls a function for each of these in random matches of all numbers of players, in which what is rare is
-// common.
+// forEachPosition calls do for each decision in random matches of three to six players without house rules. The matches
+// are biased toward rare situations.
 func forEachPosition(t testing.TB, seed uint64, matches int, do func(m position)) {
 	forEachPositionWith(t, seed, matches, func(pick func(n int) int) president.Rules {
 		return president.Rules{
@@ -44,7 +44,7 @@ func forEachPosition(t testing.TB, seed uint64, matches int, do func(m position)
 	}, do)
 }
 
-// forEachPositionWith is moments by other rules.
+// forEachPositionWith is like forEachPosition, with the rules of each match chosen by rulesOf.
 func forEachPositionWith(t testing.TB, seed uint64, matches int, rulesOf func(pick func(n int) int) president.Rules, do func(m position)) {
 	random := rand.New(rand.NewPCG(seed, 2))
 	for range matches {
@@ -66,9 +66,8 @@ func forEachPositionWith(t testing.TB, seed uint64, matches int, rulesOf func(pi
 	}
 }
 
-// TestLegalEverywhere asks the bots in over a hundred thousand positions of all phases (the Expert in every fortieth, and in
-// every exchange; in short mode there are fewer): each answer is legal, and the positions have everything in them that
-// could go wrong.
+// TestLegalEverywhere checks that the bots act legally in over 100,000 positions (30,000 in short mode), and that the
+// positions cover the edge cases. Expert is asked in every exchange and in every fortieth other position.
 func TestLegalEverywhere(t *testing.T) {
 	var returns, reversed, last, forced, leads, late, decisions int
 	levels := ai.Levels()
@@ -113,8 +112,7 @@ func TestLegalEverywhere(t *testing.T) {
 	}
 }
 
-// TestP28_IgnoresHiddenCards lays the hidden cards in any other way that the seat cannot tell from the real one: the bot does
-// the same.
+// A bot's choice does not change when the hidden cards are dealt in another way that is consistent with its view.
 func TestP28_IgnoresHiddenCards(t *testing.T) {
 	random := rand.New(rand.NewPCG(30, 2))
 	differ, n := 0, 0
@@ -139,7 +137,7 @@ func TestP28_IgnoresHiddenCards(t *testing.T) {
 	require.Greater(t, differ, 1000)
 }
 
-// A seed is a match: whole matches are the same whatever GOMAXPROCS.
+// The same seeds produce the same match, regardless of GOMAXPROCS.
 func TestSeedDeterminesMatch(t *testing.T) {
 	play := func() []president.Action {
 		random := rand.New(rand.NewPCG(33, 2))
@@ -161,7 +159,7 @@ func TestSeedDeterminesMatch(t *testing.T) {
 	require.Equal(t, want, play())
 }
 
-// What is lent to a bot stays as it is.
+// Choose does not modify the caller's observations.
 func TestHistoryIsNotModified(t *testing.T) {
 	forEachPosition(t, 20, 2, func(m position) {
 		before := append([]president.Observation(nil), m.past...)
@@ -171,7 +169,7 @@ func TestHistoryIsNotModified(t *testing.T) {
 	})
 }
 
-// TestIncompleteHistory: Expert decides from any part of the past, and from a past that is not that of the view.
+// Expert acts legally with no history, a partial one, or one that belongs to another view.
 func TestIncompleteHistory(t *testing.T) {
 	random := rand.New(rand.NewPCG(21, 2))
 	var foreign []president.Observation
@@ -190,7 +188,7 @@ func TestIncompleteHistory(t *testing.T) {
 	})
 }
 
-// TestCancelled: a context that has ended is no error: Expert gives what it has by then, at first what Hard does.
+// A canceled context is not an error. If it is canceled before the search starts, Expert plays Hard's move.
 func TestCancelled(t *testing.T) {
 	ended, cancel := context.WithCancel(background)
 	cancel()
@@ -213,7 +211,7 @@ func TestCancelled(t *testing.T) {
 	require.Greater(t, asked, 200)
 }
 
-// countdownContext is a context that ends after it has been asked a number of times.
+// countdownContext is a context that is canceled after a number of calls to Err.
 type countdownContext struct {
 	context.Context
 	left int
@@ -226,7 +224,7 @@ func (s *countdownContext) Err() error {
 	return nil
 }
 
-// TestCancelledDuringSearch: the search ends between two worlds, and what has been tried by then counts.
+// Cancellation stops the search between two determinizations, and the rollouts so far are kept.
 func TestCancelledDuringSearch(t *testing.T) {
 	s, err := president.New(president.Default(4))
 	require.NoError(t, err)
@@ -245,7 +243,7 @@ func TestCancelledDuringSearch(t *testing.T) {
 	}
 }
 
-// slowContext is a context that takes a millisecond to answer.
+// slowContext is a context whose Err method takes a millisecond.
 type slowContext struct{ context.Context }
 
 func (s slowContext) Err() error {
@@ -253,8 +251,8 @@ func (s slowContext) Err() error {
 	return s.Context.Err()
 }
 
-// TestTimeLimit: the search ends when the time is up, or the context, whichever is first. The clock of the test stands still
-// but while something sleeps, so that each world takes a millisecond.
+// The search stops at Budget.Time or at the context's deadline, whichever comes first. The fake clock advances only
+// during sleeps, so each determinization takes one millisecond.
 func TestTimeLimit(t *testing.T) {
 	s, err := president.New(president.Default(4))
 	require.NoError(t, err)
@@ -278,7 +276,7 @@ func TestTimeLimit(t *testing.T) {
 	})
 }
 
-// TestTimeLimitInEndgames: an ending that takes too long to solve leaves half of the time to estimate it.
+// If an endgame takes too long to solve, half of the time is left for sampling.
 func TestTimeLimitInEndgames(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		quick, err := presidentbot.NewWith(ai.Expert, nil, presidentbot.Budget{Worlds: 1, Nodes: 10_000})
@@ -307,7 +305,7 @@ func TestTimeLimitInEndgames(t *testing.T) {
 	})
 }
 
-// TestErrors names everything that a bot refuses.
+// TestErrors checks each error that a bot can return.
 func TestErrors(t *testing.T) {
 	for _, level := range []ai.Level{0, ai.Expert + 1, 255} {
 		_, err := presidentbot.New(level, nil)
@@ -341,7 +339,7 @@ func TestErrors(t *testing.T) {
 	require.ErrorIs(t, err, presidentbot.ErrLevel)
 }
 
-// TestBadPick: a pick out of range is clamped, as everywhere.
+// A nil pick function, or one that returns a number out of range, still yields legal actions.
 func TestBadPick(t *testing.T) {
 	for _, pick := range []func(int) int{nil, func(int) int { return -7 }, func(n int) int { return n }} {
 		for _, level := range ai.Levels() {
@@ -357,7 +355,7 @@ func TestBadPick(t *testing.T) {
 	}
 }
 
-// TestNoAllocations: the levels that do not search leave nothing behind, decision after decision.
+// Choose does not allocate at the levels that do not search.
 func TestNoAllocations(t *testing.T) {
 	var views []president.View
 	forEachPosition(t, 7, 8, func(m position) { views = append(views, m.state.View(m.seat)) })
@@ -371,7 +369,7 @@ func TestNoAllocations(t *testing.T) {
 	}
 }
 
-// TestMemoryDoesNotGrow: what Expert needs for a decision is gone after it.
+// Expert retains no memory between decisions.
 func TestMemoryDoesNotGrow(t *testing.T) {
 	heap := func() uint64 {
 		forEachPosition(t, 7, 1, func(m position) {
@@ -389,7 +387,7 @@ func TestMemoryDoesNotGrow(t *testing.T) {
 	}
 }
 
-// BenchmarkChoose is a decision of each level, over the decisions of random matches, forced passes included.
+// BenchmarkChoose measures a decision at each level, averaged over random matches, including forced passes.
 func BenchmarkChoose(b *testing.B) {
 	for _, level := range ai.Levels() {
 		b.Run(level.String(), func(b *testing.B) {

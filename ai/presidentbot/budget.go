@@ -33,14 +33,14 @@ const (
 // DefaultBudget returns the budget of [New], with which strength was measured: a decision takes tens of milliseconds.
 func DefaultBudget() Budget { return Budget{Worlds: 450, Nodes: 200_000} }
 
-// ErrBudget is returned for a budget out of its bounds.
+// ErrBudget is returned for a budget that is out of range.
 var ErrBudget = errors.New("presidentbot: budget out of range; want Worlds 1 to 1000000, Nodes 0 to 10000000 and Time >= 0")
 
 func (b Budget) valid() bool {
 	return b.Worlds >= 1 && b.Worlds <= MaxWorlds && b.Nodes >= 0 && b.Nodes <= MaxNodes && b.Time >= 0
 }
 
-// start returns contexts that end with ctx, or when half or all of the time has passed.
+// start returns two contexts derived from ctx, which expire after half and after all of b.Time.
 func (b Budget) start(ctx context.Context) (half, all context.Context) {
 	if b.Time == 0 {
 		return ctx, ctx
@@ -49,8 +49,8 @@ func (b Budget) start(ctx context.Context) (half, all context.Context) {
 	return deadlineContext{ctx, now.Add(b.Time / 2)}, deadlineContext{ctx, now.Add(b.Time)}
 }
 
-// deadlineContext is a context whose Err method polls a deadline. A timer would fire late
-// on a busy machine, and never during a search in single-threaded WebAssembly.
+// deadlineContext is a context whose Err method polls a deadline. A timer would fire late on a busy machine, and never
+// during a search in single-threaded WebAssembly.
 type deadlineContext struct {
 	context.Context
 	end time.Time

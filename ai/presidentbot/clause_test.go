@@ -12,14 +12,14 @@ import (
 	"github.com/cardverse/rules/president/presidenttest"
 )
 
-// parseSet reads cards.
+// parseSet parses space-separated cards.
 func parseSet(t testing.TB, text string) cards.Set {
 	s, err := cards.ParseSet(text, " ")
 	require.NoError(t, err)
 	return s
 }
 
-// situation is a late position of four seats in which seat 0 is to play.
+// situation is a late four-player position in which seat 0 is to play, and the expected action.
 type situation struct {
 	hands    [4]string
 	top      string // played by seat 3; if there is none, seat 0 leads
@@ -52,14 +52,15 @@ func (s situation) check(t *testing.T, level ai.Level) {
 	require.Equal(t, president.Play(0, parseSet(t, s.want)), a, "%+v", s)
 }
 
+// Hands for the opponents, none of whom is close to going out.
 const (
-	hearts   = "6h 7h 9h 10h Vh Dh" // of others, nobody close to going out
+	hearts   = "6h 7h 9h 10h Vh Dh"
 	spades   = "6s 7s 9s 10s Vs Ds"
 	diamonds = "6d 7d 9d 10d Vd Dd"
 )
 
-// TestP29_LowestSet: the lowest legal set in the order in force, pairs broken or not; all cards of the lowest rank to
-// lead.
+// Easy follows with the lowest legal set in the order in force, even if that breaks a pair. It leads all cards of its
+// lowest rank.
 func TestP29_LowestSet(t *testing.T) {
 	for _, s := range []situation{
 		{hands: [4]string{"4c 4d Rc 2c", hearts, spades, diamonds}, want: "4c 4d"},
@@ -76,7 +77,7 @@ func TestP29_LowestSet(t *testing.T) {
 	}
 }
 
-// TestP29_PassesOnlyWhenNothingIsLegal asks in any position.
+// In random positions, Easy passes only if it has no other legal action.
 func TestP29_PassesOnlyWhenNothingIsLegal(t *testing.T) {
 	passes := 0
 	forEachPosition(t, 29, 60, func(m position) {
@@ -91,8 +92,8 @@ func TestP29_PassesOnlyWhenNothingIsLegal(t *testing.T) {
 	require.Greater(t, passes, 300)
 }
 
-// returnedCards returns what a level returns that holds certain cards in the exchange: as president of four, or as
-// vice-president.
+// returnedCards returns the cards that a level gives back from hand in a four-player exchange: as president if size is
+// 2, as vice-president if it is 1.
 func returnedCards(t *testing.T, level ai.Level, hand string, size int) cards.Set {
 	random := rand.New(rand.NewPCG(24, 2))
 	want := parseSet(t, hand)
@@ -125,8 +126,8 @@ func returnedCards(t *testing.T, level ai.Level, hand string, size int) cards.Se
 	return 0
 }
 
-// stackedDeal deals a second round in which president or vice-president has certain cards after the gifts: all but the best
-// ones, which its partner is dealt.
+// stackedDeal returns a second-round deal after which the president (size 2) or vice-president (size 1) holds want. Its
+// partner is dealt the best cards of want, and so must give them.
 func stackedDeal(s president.State, want cards.Set, size int, random *rand.Rand) []president.Action {
 	taker, giver := s.Places().At(1), s.Places().At(4)
 	if size == 1 {
@@ -144,7 +145,7 @@ func stackedDeal(s president.State, want cards.Set, size int, random *rand.Rand)
 	cards.Shuffle(deck, random.IntN)
 	rules := s.Rules()
 	var list []president.Action
-	for _, seat := range []cards.Seat{giver, 0, 1, 2, 3} { // the giver first: it can have nothing better than the gift
+	for _, seat := range []cards.Seat{giver, 0, 1, 2, 3} { // the giver first: it must hold nothing better than the gift
 		hand := hands[seat]
 		for i := 0; i < len(deck) && hand.Len() < rules.HandSize(seat); {
 			if seat == giver && deck[i] > gift.Lowest() {
@@ -162,13 +163,13 @@ func stackedDeal(s president.State, want cards.Set, size int, random *rand.Rand)
 	return list
 }
 
-// TestP29_ReturnsTheLowestCards: of equal ranks the lowest suit (P23).
+// Easy returns its lowest cards, and among equal ranks the lowest suit (P23).
 func TestP29_ReturnsTheLowestCards(t *testing.T) {
 	require.Equal(t, parseSet(t, "3d 4c"), returnedCards(t, ai.Easy, "3d 4c 4h 4s 8c 9c 10c Vc Dc Dd Rc Rd Ah 2c 2s", 2))
 	require.Equal(t, parseSet(t, "4d"), returnedCards(t, ai.Easy, "4d 4h 4s 8c 9c 10c Vc Dc Dd Rc Rd Ah 2c 2s", 1))
 }
 
-// TestP30_KeepsForControl: 2s, in a reversed order 3s, and fours of a kind stay in hand as long as there is no need.
+// Normal saves 2s (3s in reversed order) and fours of a kind until it needs them.
 func TestP30_KeepsForControl(t *testing.T) {
 	for _, s := range []situation{
 		{hands: [4]string{"4c 5c 6c 8c 2c", hearts, spades, diamonds}, top: "Rh", want: "pass"},
@@ -177,12 +178,12 @@ func TestP30_KeepsForControl(t *testing.T) {
 		{hands: [4]string{"4c 4d 4h 4s 5c 8c 2c", hearts, spades, diamonds}, want: "5c"},
 		{hands: [4]string{"3c 8c Dc Rc Ac", hearts, spades, diamonds}, top: "5h", reversed: true, want: "pass"},
 		{hands: [4]string{"3c 2c 8c Ac", hearts, spades, diamonds}, reversed: true, want: "2c"},
-		// In need: somebody is about to go out, or the hand nearly is.
+		// It needs them when an opponent is close to going out, or when it is itself.
 		{hands: [4]string{"4c 5c 6c 8c 2c", "6h 7h", spades, diamonds}, top: "Rh", want: "2c"},
 		{hands: [4]string{"4c 2c", hearts, spades, diamonds}, top: "Rh", want: "2c"},
 		{hands: [4]string{"3c 8c Dc Rc Ac", "6h 7h", spades, diamonds}, top: "5h", reversed: true, want: "3c"},
 		{hands: [4]string{"4c 8c 8d 8h 8s", "5h 7h", spades, diamonds}, top: "6c", want: "8c"},
-		// Control first, then the last rank.
+		// With one other rank left, it leads a saved set first.
 		{hands: [4]string{"4c 4d 2c", hearts, spades, diamonds}, want: "2c"},
 		{hands: [4]string{"4c 4d 4h 4s 5c 2c", hearts, spades, diamonds}, want: "2c"},
 	} {
@@ -190,12 +191,12 @@ func TestP30_KeepsForControl(t *testing.T) {
 	}
 }
 
-// TestP30_DoesNotBreakSets: pairs and triples stay whole as long as there is no need.
+// Normal keeps pairs and triples whole until it needs to break them.
 func TestP30_DoesNotBreakSets(t *testing.T) {
 	for _, s := range []situation{
 		{hands: [4]string{"4c 8c 8d 9c Rc", hearts, spades, diamonds}, top: "5h", want: "9c"},
 		{hands: [4]string{"4c 8c 8d 8h Rc Rd", hearts, spades, diamonds}, top: "5h 5s", want: "Rc Rd"},
-		{hands: [4]string{"4c 4d 8c 8d 8h", hearts, spades, diamonds}, top: "5h 5s", want: "8c 8d"}, // two ranks left: need
+		{hands: [4]string{"4c 4d 8c 8d 8h", hearts, spades, diamonds}, top: "5h 5s", want: "8c 8d"}, // only two ranks left
 		{hands: [4]string{"4c 4d 6c 8c 8d 8h", hearts, spades, diamonds}, top: "5h 5s", want: "pass"},
 		{hands: [4]string{"4c 8c 8d Rc Rd", hearts, spades, diamonds}, top: "5h", want: "pass"},
 		{hands: [4]string{"4c 8c 8d Rc Rd", "6h 7h 9h", spades, diamonds}, top: "5h", want: "8c"},
@@ -205,7 +206,7 @@ func TestP30_DoesNotBreakSets(t *testing.T) {
 	}
 }
 
-// TestP30_Returns: neither what it keeps nor what it would break.
+// Normal avoids returning the cards that it saves, and avoids breaking sets.
 func TestP30_Returns(t *testing.T) {
 	require.Equal(t, parseSet(t, "5d 8c"), returnedCards(t, ai.Normal, "3c 3d 3h 3s 4c 4d 4h 5d 8c Rc Rd Ah As 2c 2s", 2))
 	require.Equal(t, parseSet(t, "5d 5h"), returnedCards(t, ai.Normal, "3c 3d 3h 3s 4c 4d 4h 5d 5h 8c 9c Rd Ah 2c 2s", 2))
@@ -213,33 +214,33 @@ func TestP30_Returns(t *testing.T) {
 	require.Equal(t, parseSet(t, "3c 3d"), returnedCards(t, ai.Normal, "3c 3d 3h 3s 4c 4d 4h 4s 5c 5d 5h 5s 2d 2h 2s", 2))
 }
 
-// TestP31_CountsCards: what beats what depends on the cards that have been shown.
+// Hard uses the cards played so far to find its unbeatable sets.
 func TestP31_CountsCards(t *testing.T) {
 	for _, s := range []situation{
-		// No king, ace or 2 is left elsewhere: the king is sure, and leads to going out.
+		// No opponent holds a king, ace or 2, so the king wins the trick and the 4 goes out.
 		{hands: [4]string{"4c Rc", hearts, spades, diamonds}, want: "Rc"},
 		{hands: [4]string{"4c Rc Rd", hearts, spades, diamonds}, want: "Rc Rd"},
-		// Nobody else can have a pair.
+		// No opponent can have a pair.
 		{hands: [4]string{"4c 5c 5d", "6h 7h 8h", "9s 10s Vs", "Dd Rd Ad"}, want: "5c 5d"},
-		// Nobody else has so many cards.
+		// No opponent has three cards.
 		{hands: [4]string{"4c 5c 5d 5h", "6h 7h", "6s 7s", "6d 7d"}, want: "5c 5d 5h"},
-		// In the turned order the 5 is sure and the ace is not.
+		// In reversed order the 5 is unbeatable and the ace is not.
 		{hands: [4]string{"5c Ac", hearts, spades, diamonds}, reversed: true, want: "5c"},
 	} {
 		s.check(t, ai.Hard)
 	}
 }
 
-// TestP31_Returns: what is hardest to get rid of.
+// Hard returns the cards that are hardest to get rid of.
 func TestP31_Returns(t *testing.T) {
-	// Two single cards are two plays less, a low pair only one.
+	// Returning two singles saves two plays; returning a low pair saves only one.
 	require.Equal(t, parseSet(t, "5d 7h"), returnedCards(t, ai.Hard, "3d 3s 5d 7h 8c 9c 9d 9s Dd Ds Ac As 2c 2d 2s", 2))
 	require.Equal(t, parseSet(t, "3c 4d"), returnedCards(t, ai.Hard, "3c 4d 8c 8d 8h 9c 9d 9h Vc Vd Vh Rd Rh 2c 2s", 2))
 	require.Equal(t, parseSet(t, "4d"), returnedCards(t, ai.Hard, "4d 8c 8d 8h 9c 9d 9h Vc Vd Vh Rd Rh 2c 2s", 1))
 }
 
-// TestP31_GoesOutWhenUnstoppable: whenever all ranks of its hand but one at most are sure, Hard goes out before anybody else
-// plays a card. (Fours of its own, which turn the order, are left out here.)
+// If Hard leads and at most one of its ranks can be beaten, it takes the best free place. Hands with a four of a kind,
+// which can reverse the order, are excluded.
 func TestP31_GoesOutWhenUnstoppable(t *testing.T) {
 	tried := 0
 	hard := newBot(t, ai.Hard, 1)
@@ -257,7 +258,7 @@ func TestP31_GoesOutWhenUnstoppable(t *testing.T) {
 				a, err = hard.Choose(background, s.View(m.seat), nil)
 				require.NoError(t, err)
 			} else {
-				a = s.AppendDistinct(nil, s.Turn())[0] // whoever can answer does
+				a = s.AppendDistinct(nil, s.Turn())[0] // opponents follow whenever they can
 			}
 			next, err := s.Next(a)
 			require.NoError(t, err)
@@ -268,9 +269,9 @@ func TestP31_GoesOutWhenUnstoppable(t *testing.T) {
 	require.Greater(t, tried, 200)
 }
 
-// unstoppable is the plain definition of a hand that goes out for certain when it leads.
+// unstoppable is the reference definition of a hand that is certain to go out when it leads.
 func unstoppable(s president.State, seat cards.Seat) bool {
-	beatable, left := 0, cards.Set(0) // left: in the hands of others, it does not know whose
+	beatable, left := 0, cards.Set(0) // left is the union of the other hands
 	for other := range cards.Seat(s.Rules().Players) {
 		if other != seat {
 			left |= s.Hand(other)

@@ -16,14 +16,14 @@ import (
 	"github.com/cardverse/rules/president/presidenttest"
 )
 
-// decisions has a line for each Revision, which never changes again.
+// decisions holds the checksums of each Revision's decisions. Never change an existing line.
 var decisions = []string{
 	"random e5ef6dca, easy 1a339487, normal 525d2d76, hard 81e0d9ec, expert b3c7b224, house rules c2bc33d9",
 	"random e5ef6dca, easy 1a339487, normal 525d2d76, hard 7cc978f2, expert ce14c581, house rules 25d8e0fc",
 	"random e5ef6dca, easy 1a339487, normal 525d2d76, hard 5500f178, expert c7dd77ed, house rules 4dee4bb7",
 }
 
-// Each level decides as it did when its strength was measured.
+// Each level makes the same decisions as when its strength was measured.
 func TestDecisions(t *testing.T) {
 	sums, house := "", fnv.New32a()
 	for _, level := range ai.Levels() {
@@ -37,10 +37,11 @@ func TestDecisions(t *testing.T) {
 	}
 	require.Len(t, decisions, presidentbot.Revision+1)
 	require.Equal(t, decisions[presidentbot.Revision], sums+fmt.Sprintf("house rules %08x", house.Sum(nil)),
-		"The bots decide otherwise. If that is meant, raise Revision, add a line, and measure their strength again.")
+		"The bots' decisions changed. If intended, increment Revision, add a line and measure their strength again.")
 }
 
-// decisionWriter writes what a level decides. Of Expert it is every 20th decision, with all that it thinks of the alternatives.
+// decisionWriter returns a function that writes a level's decision in a view. For Expert it writes only the returns and
+// every 20th decision, with the assessments of all actions.
 func decisionWriter(t *testing.T, level ai.Level, to io.Writer) func(president.View, []president.Observation) {
 	b, err := presidentbot.NewWith(level, rand.New(rand.NewPCG(1, 1)).IntN, presidentbot.Budget{Worlds: 40, Nodes: 500})
 	require.NoError(t, err)
@@ -69,7 +70,7 @@ func officialRules(n int, _ func(int) int) president.Rules {
 
 func randomRules(_ int, pick func(int) int) president.Rules { return presidenttest.Rules(pick) }
 
-// forEachView asks in each position of random matches, which are the same whatever the bots decide.
+// forEachView calls ask for each decision in random matches. The matches do not depend on what the bots decide.
 func forEachView(t *testing.T, matches int, rules func(n int, pick func(int) int) president.Rules, ask func(president.View, []president.Observation)) {
 	random := rand.New(rand.NewPCG(5, 5))
 	for n := range matches {

@@ -11,9 +11,8 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// TestExpertNeverLosesAWonEndgame plays endings of two seats against an opponent that does anything legal: Expert says
-// whether it will go out first, and once it says so, it does. (That it is right in lost positions, too, is for the
-// tests of the solver.)
+// TestExpertNeverLosesAWonEndgame plays two-player endgames against a random opponent. Once Expert reports a forced
+// win, it must go out first. The solver's own tests cover lost positions.
 func TestExpertNeverLosesAWonEndgame(t *testing.T) {
 	random := rand.New(rand.NewPCG(17, 2))
 	b, err := presidentbot.NewWith(ai.Expert, nil, presidentbot.Budget{Worlds: 1, Nodes: 200_000})
@@ -49,7 +48,7 @@ func TestExpertNeverLosesAWonEndgame(t *testing.T) {
 	require.Greater(t, lost, 50)
 }
 
-// randomEndgame returns a random ending of two seats.
+// randomEndgame returns a random two-player endgame with 5 to 16 cards left.
 func randomEndgame(t testing.TB, random *rand.Rand, players int) president.State {
 	for {
 		s, err := president.New(president.Rules{Players: players, Rounds: 1, Revolution: random.IntN(4) > 0})

@@ -12,10 +12,10 @@ import (
 const (
 	perPoint = 120
 	perMatch = 4 * perPoint // for winning the match, shared in a tie
-	perLogit = 1            // of Hard's preference
+	perLogit = 1            // per logit by which Hard prefers a move
 )
 
-// A guided search tries at most maxMoves, within maxGap of Hard's best score.
+// A guided search tries at most maxMoves moves, all within maxGap of Hard's best score.
 const (
 	maxMoves = 6
 	maxGap   = 12 * sim.Logit

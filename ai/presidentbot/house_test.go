@@ -16,6 +16,7 @@ import (
 	"github.com/cardverse/rules/president/presidenttest"
 )
 
+// savedView returns the view on the given line of testdata/views.jsonl, counting from 1.
 func savedView(t *testing.T, line int) (v president.View) {
 	text, err := os.ReadFile("testdata/views.jsonl")
 	require.NoError(t, err)

@@ -13,25 +13,23 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// The design experiments behind this search are listed in ai/README.md.
-
-// search is one decision of Expert.
+// search holds the state of one Expert decision.
 type search struct {
 	view       president.View
 	round      sim.Round   // as the viewer sees it; unused in the exchange
-	candidates []candidate // the one that Hard would play first
-	race       *ai.Race    // of these, if they are tried
+	candidates []candidate // sorted by Hard's score, best first
+	race       *ai.Race    // compares the candidates; nil until the rollouts start
 	random     *rand.Rand
 }
 
-// candidate is an action that is being tried.
+// candidate is an action under consideration, with its rollout statistics.
 type candidate struct {
 	action president.Action
 	move   sim.Move
 	score  int // Hard's score
 	prior  int // added to the utility of each rollout
 
-	worlds, sum, squares int // of the points in its rollouts
+	worlds, sum, squares int // the number of rollouts, and the sum and sum of squares of their points
 }
 
 func (b Bot) newSearch(view president.View, legal []president.Action) *search {
@@ -50,7 +48,7 @@ func (b Bot) newSearch(view president.View, legal []president.Action) *search {
 		var scores sim.Scores
 		moves, favorite := list[:s.round.List(&list)], s.round.Hard()
 		sim.Strong.Score(&s.round, moves, &scores)
-		scores[slices.Index(moves, favorite)] = slices.Max(scores[:len(moves)]) + 1 // it may come from Hard's solver
+		scores[slices.Index(moves, favorite)] = slices.Max(scores[:len(moves)]) + 1 // Hard's endgame solver can override its network
 		for i, m := range moves {
 			s.candidates = append(s.candidates, candidate{action: s.round.Action(m, view.Seat(), view.Hand()), move: m, score: scores[i]})
 		}
@@ -81,7 +79,7 @@ func (s *search) solve(ctx context.Context, nodes int) ([]Assessment, bool) {
 	return list, true
 }
 
-// maxReturns is how many returns are tried in the exchange.
+// maxReturns is the maximum number of returns that are tried in the exchange.
 const maxReturns = 8
 
 // rollOut rolls out all candidates in the same determinizations until one is
@@ -113,15 +111,14 @@ func (s *search) rollOut(ctx context.Context, past []president.Observation, worl
 	})
 }
 
-// tryReturn rolls out a return in one determinization, with all seats playing
-// as Hard.
+// tryReturn rolls out a return in one determinization, with the Hard model in every seat.
 func (s *search) tryReturn(world president.State, a president.Action) (points [president.MaxPlayers]uint8) {
 	state, err := world.Next(a)
 	for err == nil && state.Phase() == president.Returning {
 		view := state.View(state.Pending().First())
 		state, err = state.Next(president.Return(view.Seat(), chooseReturn(ai.Hard, view)))
 	}
-	if err != nil { // impossible, as all of it is legal
+	if err != nil { // cannot happen: every return above is legal
 		return points
 	}
 	end := sim.FromState(state)
@@ -129,7 +126,7 @@ func (s *search) tryReturn(world president.State, a president.Action) (points [p
 	return end.Points
 }
 
-// assessments returns the assessments: the best one first, then those that were tried longest, then by points.
+// assessments returns the best candidate first, then the others by number of rollouts and by points.
 func (s *search) assessments() []Assessment {
 	best := s.race.Best()
 	list := make([]Assessment, 0, len(s.candidates))

@@ -10,7 +10,7 @@ import (
 type sampler struct {
 	search     *search
 	history    sim.History
-	hasHistory bool // there is a history
+	hasHistory bool
 	chains     []*sim.Chain
 	turn       int
 }
@@ -33,7 +33,7 @@ func (s *search) newSampler(past []president.Observation) *sampler {
 	return x
 }
 
-// next returns the next world.
+// next returns the next determinization and a model for each seat.
 func (x *sampler) next() (sim.Round, sim.Models) {
 	if len(x.chains) < chains {
 		chain := x.start()
@@ -48,7 +48,7 @@ func (x *sampler) next() (sim.Round, sim.Models) {
 	return chain.Current(), chain.Models()
 }
 
-// start starts a chain.
+// start returns a new chain. With a history, it begins at the likeliest of several random deals and is burned in.
 func (x *sampler) start() *sim.Chain {
 	best := x.random()
 	if !x.hasHistory {

@@ -31,8 +31,8 @@ var (
 	each       = flag.Bool("each", false, "log the points of each deal, for a paired comparison")
 )
 
-// TestStrength checks on seeded deals that Normal beats Easy and Hard beats Normal and the baseline. With -deals it measures one player
-// against others instead: see ai/README.md.
+// TestStrength checks on seeded deals that Normal beats Easy, and that Hard beats Normal and the baseline. With -deals
+// it instead measures one player against others; see ai/README.md.
 func TestStrength(t *testing.T) {
 	if *deals == 0 {
 		const fairShare = 2.5 // the mean of 1 to 4 points
@@ -61,13 +61,13 @@ func TestStrength(t *testing.T) {
 type measurement struct {
 	mean, half float64
 	decisions  int
-	unlikeHard int // other moves than Hard would have made
+	unlikeHard int // decisions that differ from Hard's
 	spent      time.Duration
 	longest    time.Duration
 }
 
-// newPlayer returns the player of a name for a deal. The strangers, or those of them that are peers of Hard, take turns.
-// The baseline is Hard at Revision 0.
+// newPlayer returns the named player for a deal. The groups strangers, peers and heldout rotate through their members
+// by deal. The baseline plays by sim.Baseline.
 func newPlayer(t testing.TB, name string, deal int, pick func(int) int) Player {
 	if level, err := ai.ParseLevel(name); err == nil {
 		bot, err := NewWith(level, pick, Budget{Worlds: *worlds, Nodes: DefaultBudget().Nodes})
@@ -84,7 +84,7 @@ func newPlayer(t testing.TB, name string, deal int, pick func(int) int) Player {
 	case "peers":
 		i = deal % len(strangers.Peers)
 	}
-	require.True(t, i >= 0 || name == "baseline", "nobody is called %s", name)
+	require.True(t, i >= 0 || name == "baseline", "unknown player %s", name)
 	return Func(func(_ context.Context, view president.View, _ []president.Observation) (president.Action, error) {
 		r := sim.FromView(view)
 		switch {
@@ -99,8 +99,8 @@ func newPlayer(t testing.TB, name string, deal int, pick func(int) int) Player {
 	})
 }
 
-// measure plays each of n deals once with the one player on every seat, against the other on all others: its mean
-// points with half the width of the 95% interval, by deals.
+// measure plays each of n deals once per seat, with the player one in that seat and rest in all others. It returns
+// one's mean points and the half-width of their 95% confidence interval over deals.
 func measure(t testing.TB, rules president.Rules, one, rest string, n int) (m measurement) {
 	hard, err := New(ai.Hard, nil)
 	require.NoError(t, err)

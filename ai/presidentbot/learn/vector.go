@@ -24,7 +24,7 @@ type kernels struct {
 	adam func(weights, mean, square, a, b *vector, rate, keep float32)
 }
 
-// The moving averages of Adam take in this much of each gradient.
+// Adam's parameters. The rates are the weights of a new gradient in the moving averages.
 const meanRate, squareRate, epsilon = 0.1, 0.002, 1e-6
 
 var portable = kernels{

@@ -6,19 +6,20 @@ import "math/bits"
 // decision. It is not safe for concurrent use.
 type Solver struct {
 	nodes    int          // the remaining node budget
-	canceled func() error // polled periodically; returns an error on timeout
+	canceled func() error // polled periodically; a non-nil error stops the search
 	cache    map[position]bool
 }
 
-// NewSolver returns a solver that stops after a number of nodes, or when ended returns an error.
+// NewSolver returns a solver that stops after visiting the given number of nodes, or when canceled returns an error.
 func NewSolver(nodes int, canceled func() error) *Solver {
 	return &Solver{nodes, canceled, map[position]bool{}}
 }
 
-// Duel reports whether just two seats are left in a round.
+// Duel reports whether the round is a two-player endgame: exactly two seats still hold cards.
 func (r *Round) Duel() bool { return bits.OnesCount8(r.Active) == 2 }
 
-// WithOpponentHand returns a duel with the opponent's hand, which consists of all unplayed cards that the acting seat lacks.
+// WithOpponentHand returns a copy of a duel with the opponent's hand filled in. That hand consists of all unplayed
+// cards that the acting seat lacks.
 func (r *Round) WithOpponentHand() Round {
 	duel := *r
 	duel.Hand[next(r.Active, r.Turn)] = r.Left - r.Hand[r.Turn]
@@ -35,7 +36,7 @@ func (s *Solver) remember(p position, wins bool) {
 }
 
 // Wins reports whether the acting seat takes the better remaining place under perfect play. The round must be a duel
-// with both hands known. sure is false if the solver stopped first.
+// with both hands known. solved is false if the solver stopped before finding the answer.
 func (s *Solver) Wins(r *Round) (wins, solved bool) {
 	hand := r.Hand[r.Turn]
 	official := r.House.Official()
@@ -112,7 +113,8 @@ func (r *Round) unstoppable(hand Counts) bool {
 // to the current rank order.
 type position struct{ mine, other uint64 }
 
-// position packs the duel into the bits that counts leave free: 0 to 3 and 56 to 63.
+// position returns the key of a duel. It stores the flags and the set to beat in the bits that Counts leaves unused: 0
+// to 3 and 56 to 63.
 func (r *Round) position() position {
 	me := r.Turn
 	opponent := uint8(bits.TrailingZeros8(r.Active &^ (1 << me)))

@@ -12,7 +12,7 @@ import (
 	"github.com/cardverse/rules/president/presidenttest"
 )
 
-// randomDuel returns a random ending of two seats: what is left when seats that play at random have gone out.
+// randomDuel returns a two-player endgame reached by random play.
 func randomDuel(t testing.TB, random *rand.Rand, players int) president.State {
 	return randomDuelWith(t, random, president.Rules{Players: players, Rounds: 1, Revolution: random.IntN(4) > 0})
 }
@@ -32,7 +32,7 @@ func randomDuelWith(t testing.TB, random *rand.Rand, r president.Rules) presiden
 
 func neverCanceled() error { return nil }
 
-// placedBetter reports whether a seat that went out and so ended the round did better than the one that is left.
+// placedBetter reports whether seat, whose last play ended the round, placed above the seat that still holds cards.
 func placedBetter(s president.State, seat cards.Seat) bool {
 	for other := range cards.Seat(s.Rules().Players) {
 		if s.Hand(other) != 0 {
@@ -42,7 +42,7 @@ func placedBetter(s president.State, seat cards.Seat) bool {
 	return false
 }
 
-// bruteForceWins solves a duel with the engine alone.
+// bruteForceWins reports whether the acting seat wins a duel, using only the engine.
 func bruteForceWins(s president.State, known map[president.State]bool) bool {
 	if wins, ok := known[s]; ok {
 		return wins
@@ -64,8 +64,8 @@ func bruteForceWins(s president.State, known map[president.State]bool) bool {
 	return wins
 }
 
-// TestSolverAgreesWithBruteForce compares the solver with an exhaustive search on the engine: of the position, and of
-// each move.
+// TestSolverAgreesWithBruteForce compares the solver with an exhaustive search on the engine, for each position and for
+// each of its moves.
 func TestSolverAgreesWithBruteForce(t *testing.T) {
 	random := rand.New(rand.NewPCG(3, 3))
 	won, tried := 0, 0
@@ -104,9 +104,8 @@ func TestSolverAgreesWithBruteForce(t *testing.T) {
 	require.Greater(t, tried-won, 100)
 }
 
-// TestSolverLimits: it is sure of nothing it has not looked at, and never wrong about what it is sure of; with
-// the nodes that Expert has by default, it is sure of all endings of random play. How many it looks at is pinned: what is
-// plain at a glance and what is known already costs nothing.
+// A solver that is stopped early reports either the right answer or none. With Expert's default budget it solves every
+// endgame of random play. The node count is pinned to check that the shortcuts and the transposition table take effect.
 func TestSolverLimits(t *testing.T) {
 	random := rand.New(rand.NewPCG(4, 3))
 	canceled := func() error { return errors.New("ended") }
@@ -132,10 +131,11 @@ func TestSolverLimits(t *testing.T) {
 	}
 	require.Greater(t, unsolved, 300)
 	require.Equal(t, 120_165, nodes)
-	require.Equal(t, 251, maxCached, "it asks for the time now and then")
+	require.Equal(t, 251, maxCached, "the solver polls for cancellation every 256 nodes")
 }
 
-// Two seats with equal hands before a set that neither can beat: whose turn it is makes a difference.
+// Two seats hold equal hands and neither can beat the set on the table. The result depends on whose turn it is, so the
+// two positions must not share a key.
 func TestSolverDistinguishesEqualHands(t *testing.T) {
 	hand := rankCounts(5, 1) + rankCounts(9, 1)
 	r := Round{
@@ -144,7 +144,7 @@ func TestSolverDistinguishesEqualHands(t *testing.T) {
 	}
 	solver := NewSolver(100, neverCanceled)
 	wins, solved := solver.Wins(&r)
-	require.True(t, wins && solved, "it leads when both have passed")
+	require.True(t, wins && solved, "the first seat leads after both pass")
 	wins, solved = solver.After(&r, Move{})
 	require.True(t, wins && solved)
 }

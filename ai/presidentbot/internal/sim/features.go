@@ -49,7 +49,8 @@ const (
 // Feature is one feature of a position.
 type Feature uint16
 
-// Encoder is the network's input for one decision. It is computed once and reused for each move.
+// Encoder converts a decision to network inputs. It computes the features of the position once, and then the change
+// that each move makes to them.
 type Encoder struct {
 	Table      int
 	hand       Counts
@@ -80,7 +81,7 @@ type Encoder struct {
 // Features returns the features of the position before the move.
 func (s *Encoder) Features() []Feature { return s.features[:s.n] }
 
-// Encoder returns the network's input for the acting seat. It reads no other seat's cards.
+// Encoder returns the Baseline's encoder for the acting seat. It reads no other seat's cards.
 func (r *Round) Encoder() (s Encoder) {
 	s.init(r, false)
 	return s
@@ -135,7 +136,7 @@ func (s *Encoder) init(r *Round, full bool) {
 	if full {
 		s.addRules(r)
 	}
-	s.features[s.n] = Feature(tableAt + s.Table) // must be last, because Kept replaces it
+	s.features[s.n] = Feature(tableAt + s.Table) // must be last, because WithHand replaces it
 	s.seats = s.n + 1
 	s.addCardFeatures()
 }
@@ -176,7 +177,7 @@ func (s *Encoder) Flipped() Encoder {
 	return t
 }
 
-// WithHand returns the Sight for holding hand after the exchange.
+// WithHand returns a copy of s for a seat that holds hand after the exchange.
 func (s *Encoder) WithHand(hand Counts) Encoder {
 	t := *s
 	t.hand, t.Table, t.features[t.seats-1] = hand, exchange, tableAt+exchange
@@ -245,8 +246,8 @@ func (c *Change) add(t int) {
 	c.n++
 }
 
-// Change sets c to the effect of m. If m reverses the order, call it on the reversed Sight. A pass with no set to beat
-// evaluates the hand alone.
+// Change sets c to the effect of m. If m reverses the order, call it on the result of Flipped. A pass with no set to
+// beat evaluates the hand alone.
 func (s *Encoder) Change(m Move, c *Change) {
 	c.removed, c.n, c.Certain = 0, 0, 0
 	beatable, unbeatable, fours, size, won := s.beatable, s.unbeatable, s.fours, s.hand.Len()-int(m.N), 0

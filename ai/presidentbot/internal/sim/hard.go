@@ -29,7 +29,7 @@ func (r *Round) Hard() Move {
 	return favorite
 }
 
-// Baseline returns the move of Hard at Revision 0.
+// Baseline returns the move that the Baseline network rates highest.
 func (r *Round) Baseline() Move {
 	var list Moves
 	n := r.List(&list)

@@ -13,8 +13,8 @@ type History struct {
 	cache []cacheEntry
 }
 
-// cacheEntry is the likelihood of a prefix of a seat's moves, given a hand. Chains revisit the same hands often, so readings
-// are kept in a direct-mapped cache.
+// cacheEntry is the likelihood of a prefix of a seat's moves, given a hand. Chains revisit the same hands often, so the
+// entries are kept in a direct-mapped cache.
 type cacheEntry struct {
 	hand       Counts
 	seat       uint8 // the seat plus 1, plus 16 if the order was reversed
@@ -24,7 +24,7 @@ type cacheEntry struct {
 
 const cacheSize = 1 << 12
 
-// observedMove is one observed move.
+// observedMove is a move and the position in which it was made.
 type observedMove struct {
 	round Round  // the public state before the move; the caller fills in the seat's hand
 	later Counts // the cards that the seat has played from this move on
@@ -69,7 +69,7 @@ func NewHistory(v president.View, past []president.Observation) (h History, ok b
 	if now != r {
 		return h, false
 	}
-	var later [president.MaxPlayers]Counts // in the rank order of the current act
+	var later [president.MaxPlayers]Counts // in the rank order of the current move
 	reversed := r.Reversed
 	for _, a := range slices.Backward(all) {
 		if a.round.Reversed != reversed {
@@ -97,7 +97,7 @@ func (h *History) Likelihood(seat uint8, hand Counts, reversed bool) Likelihood 
 	return m.likelihood
 }
 
-// lookup returns the cached reading of a hand, or an empty one.
+// lookup returns the cache entry for a hand, or a new entry that covers no moves.
 func (h *History) lookup(seat uint8, hand Counts, reversed bool) cacheEntry {
 	m := cacheEntry{hand: hand, seat: seat + 1, likelihood: prior}
 	if reversed {
@@ -118,7 +118,7 @@ func (m *cacheEntry) slot() uint64 {
 	return (uint64(m.hand)*0x9e3779b97f4a7c15>>52 ^ uint64(m.seat)) % cacheSize
 }
 
-// advance includes one more move, which never raises the likelihood. It reports false if none is left.
+// advance extends m by one move, which never raises its likelihood. It reports false if no move is left.
 func (h *History) advance(m *cacheEntry) bool {
 	seat := (m.seat - 1) & 15
 	if int(m.moves) >= len(h.moves[seat]) {
@@ -135,7 +135,7 @@ func (h *History) advance(m *cacheEntry) bool {
 	return true
 }
 
-// Likelihood holds a value for each opponent model, indexed by [Way].
+// Likelihood holds a value for each opponent model, indexed by [Model].
 type Likelihood [numModels]float64
 
 // Sum returns the likelihood over all models.

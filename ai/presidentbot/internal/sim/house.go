@@ -36,7 +36,7 @@ func houseOf(rules president.Rules, opens bool) House {
 // Official reports whether the official rules apply unchanged.
 func (h *House) Official() bool { return *h == House{} }
 
-// playable keeps the ranks that can beat the set on the table.
+// playable returns the ranks of hand that are high enough to follow the set to beat.
 func (r *Round) playable(hand Counts) Counts {
 	if r.House.Equal != president.EqualNever { // H3
 		return hand.above(r.Top.Rank - 1)

@@ -2,7 +2,7 @@ package sim
 
 import "github.com/cardverse/rules/president"
 
-// InitForPolicy sets s to what a Policy sees: the features of [Round.Sight], plus the house rules and roles.
+// InitForPolicy sets s to the input of a Policy: the features of [Round.Encoder], plus the house rules and roles.
 func (s *Encoder) InitForPolicy(r *Round) { s.init(r, true) }
 
 func (s *Encoder) addIf(condition bool, feature int) {

@@ -10,7 +10,7 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// dealtRound returns a random round at its start.
+// dealtRound returns a random round before its first play.
 func dealtRound(t testing.TB, rules president.Rules, random *rand.Rand) Round {
 	s, err := president.New(rules)
 	require.NoError(t, err)
@@ -21,8 +21,8 @@ func dealtRound(t testing.TB, rules president.Rules, random *rand.Rand) Round {
 	return FromState(s)
 }
 
-// TestScores compares the fast way with the plain one, by random weights and by those of Hard: what a move changes leads
-// to the features of the hand that stays, and words with four lanes add up like numbers, which never get too large.
+// TestScores compares Scores with referenceScore, for random weights and for the Baseline. It checks that a Change
+// yields the features of the remaining hand, and that packed lanes add up without overflow.
 func TestScores(t *testing.T) {
 	random := rand.New(rand.NewPCG(8, 8))
 	var randomNet Net
@@ -59,7 +59,7 @@ func TestScores(t *testing.T) {
 	}
 }
 
-// referenceScore is the plain way to score a move.
+// referenceScore scores a move without incremental updates or packed arithmetic.
 func referenceScore(t *testing.T, s Encoder, m Move, n *Net) int {
 	if s.Flips(m) {
 		s, m.Rank = s.Flipped(), 14-m.Rank

@@ -2,8 +2,7 @@ package sim
 
 import "math/bits"
 
-// Normal saves the highest rank in force and its fours for control, and avoids breaking pairs and triples (P30). See
-// the documentation of package presidentbot.
+// Normal saves the highest rank in force and its fours for control, and avoids breaking pairs and triples (P30).
 func (r *Round) Normal() Move {
 	hand := r.Hand[r.Turn]
 	keep := rankCounts(13, 15)

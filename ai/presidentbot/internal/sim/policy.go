@@ -20,7 +20,7 @@ const (
 	OutputScale = Logit << shift
 )
 
-// Strong is Hard's policy. Fast imitates it with a quarter of the units, as Expert's model of an opponent.
+// Strong is Hard's policy. Fast imitates it with a quarter of the units, and is Expert's model of a Hard opponent.
 var Strong, Fast = Decode(weights)
 
 // Decode parses a weights file.
@@ -41,7 +41,7 @@ func Decode(data string) (strong, fast Policy) {
 	return blocks[:StrongBlocks], blocks[StrongBlocks:]
 }
 
-// Scores has one score for each move of a decision. Only their differences matter.
+// Scores holds one score for each move of a decision. Only their differences matter.
 type Scores = [len(Moves{})]int
 
 // Score scores the acting seat's moves, without reading other hands.

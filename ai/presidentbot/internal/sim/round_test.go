@@ -13,7 +13,7 @@ import (
 	"github.com/cardverse/rules/president/presidenttest"
 )
 
-// TestCounts compares the counts with the sets that they are of.
+// TestCounts compares the methods of Counts with those of cards.Set.
 func TestCounts(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 1))
 	for range 20_000 {
@@ -40,8 +40,8 @@ func TestCounts(t *testing.T) {
 	}
 }
 
-// TestRoundAgreesWithTheEngine follows matches in which what is rare is common: a round of counts has the same moves,
-// in the same places, and goes the same way as the engine; what a view shows of it is what it shows.
+// TestRoundAgreesWithTheEngine replays matches that are biased toward rare situations. A Round must have the same legal
+// moves and reach the same positions as the engine, and FromView must agree with FromState.
 func TestRoundAgreesWithTheEngine(t *testing.T) {
 	random := rand.New(rand.NewPCG(2, 2))
 	var matches []president.Rules
@@ -50,7 +50,7 @@ func TestRoundAgreesWithTheEngine(t *testing.T) {
 		rules.Rounds, rules.Revolution = 1+random.IntN(2), random.IntN(4) > 0
 		matches = append(matches, rules, presidenttest.Rules(random.IntN))
 	}
-	for _, rules := range gametest.Options(president.Default(4)) { // also those that nobody has thought of here
+	for _, rules := range gametest.Options(president.Default(4)) { // covers options added in the future
 		matches = append(matches, slices.Repeat([]president.Rules{rules}, 5)...)
 	}
 	seen := 0
@@ -82,7 +82,7 @@ func TestRoundAgreesWithTheEngine(t *testing.T) {
 	require.Greater(t, seen, 5_000)
 }
 
-// compareMoves compares the moves of a round with the short list of the engine.
+// compareMoves compares the moves of r with the engine's distinct actions.
 func compareMoves(t *testing.T, s president.State, r *Round) {
 	var list Moves
 	n, want := r.List(&list), s.AppendDistinct(nil, s.Turn())
@@ -98,7 +98,7 @@ func compareMoves(t *testing.T, s president.State, r *Round) {
 	}
 }
 
-// compareView compares what a seat sees with what there is.
+// compareView checks that each seat's FromView equals FromState without the other hands.
 func compareView(t *testing.T, s president.State) {
 	all := FromState(s)
 	for seat := range all.Players {
@@ -114,7 +114,7 @@ func compareView(t *testing.T, s president.State) {
 	}
 }
 
-// TestPlayersUseOnlyTheirOwnHand: moves chosen from a view are those chosen from the state (P28).
+// Each player chooses the same move from a view as from the full state (P28).
 func TestPlayersUseOnlyTheirOwnHand(t *testing.T) {
 	random := rand.New(rand.NewPCG(5, 2))
 	for range 100 {

@@ -2,7 +2,7 @@ package sim
 
 import "github.com/cardverse/rules/president"
 
-// Model is Expert's model of a seat. Hard is approximated by [Fast].
+// Model is a playing style that Expert assumes for a seat. Hard is approximated by [Fast].
 type Model uint8
 
 // The opponent models.
@@ -25,7 +25,7 @@ func (w Model) Play(r *Round) Move {
 	}
 }
 
-// Models has the model of each seat.
+// Models holds the model of each seat.
 type Models [president.MaxPlayers]Model
 
 // AllHard is the default before any move has been observed.

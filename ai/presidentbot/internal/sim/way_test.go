@@ -11,7 +11,7 @@ import (
 	"github.com/cardverse/rules/president/presidenttest"
 )
 
-// playRound plays one round of four seats, each in its way, and calls a function where a seat is to play.
+// playRound plays a four-player round with the given models, and calls do before each move.
 func playRound(t testing.TB, all Models, random *rand.Rand, do func(w observedState)) {
 	s, err := president.New(president.Default(4))
 	require.NoError(t, err)
@@ -38,8 +38,8 @@ func playRound(t testing.TB, all Models, random *rand.Rand, do func(w observedSt
 	}
 }
 
-// Somebody who plays like Easy is soon taken for it, and the same for the other ways: much more often than before it
-// has done anything. Normal takes longest.
+// After four moves, a seat's true model is sampled more often than its prior probability. Normal is the hardest to
+// recognize.
 func TestModelsAreRecognized(t *testing.T) {
 	random := rand.New(rand.NewPCG(3, 9))
 	for model, atLeast := range map[Model]float64{Easy: 0.75, Normal: 0.4, Hard: 0.85} {
@@ -54,7 +54,7 @@ func TestModelsAreRecognized(t *testing.T) {
 					x.Step()
 				}
 				models := x.Models()
-				require.Equal(t, Hard, models[w.seat], "the viewer plays on like Hard")
+				require.Equal(t, Hard, models[w.seat], "the viewer's own model is Hard")
 				for seat := range uint8(4) {
 					if cards.Seat(seat) == w.seat || len(h.moves[seat]) < 4 {
 						continue
@@ -67,11 +67,11 @@ func TestModelsAreRecognized(t *testing.T) {
 			})
 		}
 		require.Greater(t, all, 200)
-		require.Greater(t, float64(right)/float64(all), atLeast, "way %d", model)
+		require.Greater(t, float64(right)/float64(all), atLeast, "model %d", model)
 	}
 }
 
-// What is remembered, in part or whole, is what would be calculated.
+// A cached likelihood, partial or complete, gives the same result as a fresh computation.
 func TestLikelihoodCache(t *testing.T) {
 	random := rand.New(rand.NewPCG(8, 9))
 	compared := 0
@@ -104,7 +104,7 @@ func TestLikelihoodCache(t *testing.T) {
 	require.Greater(t, compared, 1000)
 }
 
-// A round is finished by each seat in its way.
+// Finish plays each seat with its own model, so a Hard seat outscores three Easy ones.
 func TestFinishUsesEachSeatsModel(t *testing.T) {
 	random := rand.New(rand.NewPCG(5, 9))
 	points := map[Model]int{}

@@ -8,8 +8,8 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// Chain is a Metropolis chain over the determinizations of a view. It swaps cards between hidden hands, and visits
-// each deal in proportion to how well it explains the history.
+// Chain is a Metropolis chain over the determinizations of a view. It swaps cards between hidden hands, and visits each
+// deal in proportion to how well it explains the history.
 type Chain struct {
 	now        Round
 	likelihood [president.MaxPlayers]Likelihood
@@ -97,7 +97,8 @@ func (x *Chain) Step() {
 	}
 }
 
-// likelihoodsAbove returns the likelihoods of two hands if their product exceeds least. Most proposals fail, so it stops early.
+// likelihoodsAbove returns the likelihoods of two hands, and reports whether their product exceeds threshold. Most
+// proposals fail, so it stops as soon as the product is too low.
 func (x *Chain) likelihoodsAbove(threshold float64, a uint8, handA Counts, b uint8, handB Counts) (_, _ Likelihood, ok bool) {
 	h := x.history
 	entryA, entryB := h.lookup(a, handA, x.now.Reversed), h.lookup(b, handB, x.now.Reversed)
@@ -113,7 +114,7 @@ func (x *Chain) likelihoodsAbove(threshold float64, a uint8, handA Counts, b uin
 	return entryA.likelihood, entryB.likelihood, ok
 }
 
-// draw picks a hidden card of a seat.
+// draw picks one of a seat's hidden cards at random. It reports false if there is none.
 func (x *Chain) draw(seat uint8) (Counts, bool) {
 	hidden := x.now.Hand[seat] - x.fixed[seat]
 	n := hidden.Len()

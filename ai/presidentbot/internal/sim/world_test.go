@@ -11,14 +11,14 @@ import (
 	"github.com/cardverse/rules/president/presidenttest"
 )
 
-// observedState is a position with what one seat has observed of the match.
+// observedState is a state with one seat's observations.
 type observedState struct {
 	state president.State
 	seat  cards.Seat
 	past  []president.Observation
 }
 
-// forEachTurn calls a function for the positions of a record that are played, for the seat whose turn it is.
+// forEachTurn calls do for each state of a record in the playing phase, with the acting seat's observations.
 func forEachTurn(t testing.TB, r president.Record, do func(w observedState)) {
 	past := make([][]president.Observation, r.Rules.Players)
 	for step, err := range r.Replay() {
@@ -34,8 +34,7 @@ func forEachTurn(t testing.TB, r president.Record, do func(w observedState)) {
 	}
 }
 
-// TestNewHistory: the whole past of a match is understood, in every round, reversed or not; a part of it is not taken for
-// the whole.
+// NewHistory accepts a complete history in any round and in either rank order, and rejects an incomplete one.
 func TestNewHistory(t *testing.T) {
 	random := rand.New(rand.NewPCG(6, 2))
 	reversed := 0
@@ -50,7 +49,7 @@ func TestNewHistory(t *testing.T) {
 				began--
 			}
 			_, ok = NewHistory(v, w.past[began:])
-			require.True(t, ok, "the round is enough")
+			require.True(t, ok, "the current round's observations suffice")
 			for seat := range uint8(rules.Players) {
 				for _, a := range h.moves[seat] {
 					require.Equal(t, seat, a.round.Turn)
@@ -60,9 +59,9 @@ func TestNewHistory(t *testing.T) {
 						reversed++
 					}
 					a.round.Hand[seat] = hand + a.later
-					require.Equal(t, int(a.round.Size[seat]), a.round.Hand[seat].Len(), "what it held then")
+					require.Equal(t, int(a.round.Size[seat]), a.round.Hand[seat].Len(), "hand size before the move")
 					var list Moves
-					require.Contains(t, list[:a.round.List(&list)], a.move, "it could do what it did")
+					require.Contains(t, list[:a.round.List(&list)], a.move, "the observed move is legal")
 				}
 			}
 			for name, part := range map[string][]president.Observation{
@@ -80,9 +79,8 @@ func TestNewHistory(t *testing.T) {
 	require.Greater(t, reversed, 50)
 }
 
-// TestChainIsConsistentWithView: whatever is exchanged, a world is one that the view allows: hands of the right sizes
-// that make up what is left, with the cards that the viewer knows of (P27) and nothing better than the gift where it
-// came from (P22).
+// After any swaps, the determinization is consistent with the view: the hands have the right sizes and add up to the
+// unplayed cards, known cards stay in place (P27), and a giver holds nothing better than its gift (P22).
 func TestChainIsConsistentWithView(t *testing.T) {
 	random := rand.New(rand.NewPCG(7, 2))
 	moved, partners := 0, 0
@@ -133,7 +131,7 @@ func TestChainIsConsistentWithView(t *testing.T) {
 	require.Greater(t, partners, 50)
 }
 
-// TestChainMatchesExactDistribution compares how often each world of a small position comes up with its exact share.
+// In small positions, the chain visits each determinization with its exact probability.
 func TestChainMatchesExactDistribution(t *testing.T) {
 	random := rand.New(rand.NewPCG(11, 2))
 	compared := 0
@@ -170,7 +168,7 @@ func TestChainMatchesExactDistribution(t *testing.T) {
 		x := NewChain(v, v.Sample(random.IntN), &h, random)
 		seen := map[Round]int{}
 		for range n {
-			for range 40 { // nearer samples are strongly correlated
+			for range 40 { // closer samples are strongly correlated
 				x.Step()
 			}
 			seen[x.Current()]++
@@ -180,15 +178,15 @@ func TestChainMatchesExactDistribution(t *testing.T) {
 			distance += abs(part/total-float64(seen[world])/n) / 2
 			delete(seen, world)
 		}
-		require.Empty(t, seen, "worlds that cannot be")
+		require.Empty(t, seen, "impossible determinizations")
 		require.Less(t, distance, 0.03, "%d worlds", len(share))
 	}
 }
 
 func abs(x float64) float64 { return max(x, -x) }
 
-// forEachDeal lists the ways in which what is left can lie in the hands of the others, with the number of deals of single
-// cards that each stands for.
+// forEachDeal calls do for each distribution of the unseen ranks among the other hands. Its weight is the number of
+// deals of individual cards that give that distribution.
 func forEachDeal(r Round, viewer cards.Seat, do func(r Round, weight float64)) {
 	rest := r.Left
 	for seat := range r.Players {

@@ -17,7 +17,7 @@ import (
 
 var rounds = flag.Int("rounds", 0, "rounds to learn the weights of the learned players from")
 
-// TestLearn writes weights.go, if asked to:
+// TestLearn regenerates weights.go if -rounds is set:
 //
 //	go test ./ai/presidentbot/internal/strangers -run Learn -rounds 8000
 func TestLearn(t *testing.T) {
@@ -40,7 +40,7 @@ func TestLearn(t *testing.T) {
 
 func baselineMove(r *sim.Round) sim.Move { return r.Baseline() }
 
-// normalOrBaseline plays like Normal on every other seat, and like Hard on the rest.
+// normalOrBaseline plays like Normal in even seats and like the baseline in odd ones.
 func normalOrBaseline(r *sim.Round) sim.Move {
 	if r.Turn%2 == 0 {
 		return r.Normal()
@@ -48,7 +48,7 @@ func normalOrBaseline(r *sim.Round) sim.Move {
 	return baselineMove(r)
 }
 
-// regression is what a player learns from: the normal equations of a regression for each size of the hand.
+// regression holds the normal equations of a linear regression for each class of hand size.
 type regression struct {
 	class  class
 	others func(*sim.Round) sim.Move
@@ -56,7 +56,7 @@ type regression struct {
 	right  [3][width]float64
 }
 
-// learn learns from what a seat that plays like Hard gets after each of its moves, with others who play in their way.
+// learn fits weights to the points that a baseline player scores after each move, when its opponents play by others.
 func learn(t *testing.T, seed uint64, c class, others func(*sim.Round) sim.Move) weights {
 	random := rand.New(rand.NewPCG(seed, 0))
 	l := regression{class: c, others: others}
@@ -74,7 +74,7 @@ func learn(t *testing.T, seed uint64, c class, others func(*sim.Round) sim.Move)
 				l.addDecision(&r, list[:n])
 			}
 			m := baselineMove(&r)
-			if random.IntN(8) == 0 { // to see more than its habits
+			if random.IntN(8) == 0 { // explore
 				m = list[random.IntN(n)]
 			}
 			r.Do(m)
@@ -83,7 +83,8 @@ func learn(t *testing.T, seed uint64, c class, others func(*sim.Round) sim.Move)
 	return l.solve()
 }
 
-// addDecision plays on from each move of a decision, from the true hands, and notes by how many points the moves differ.
+// addDecision rolls out each move of a decision with the true hands, and adds the differences between the moves to the
+// equations.
 func (l *regression) addDecision(r *sim.Round, moves []sim.Move) {
 	var features [len(sim.Moves{})][width]float64
 	var points [len(sim.Moves{})]float64
@@ -117,7 +118,7 @@ func (l *regression) addDecision(r *sim.Round, moves []sim.Move) {
 	}
 }
 
-// solve solves the equations by Gauss and Seidel's method, with a little doubt about each weight.
+// solve solves the equations by the Gauss-Seidel method, with ridge regularization.
 func (l *regression) solve() (w weights) {
 	for s := range w {
 		var x [width]float64

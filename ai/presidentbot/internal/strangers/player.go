@@ -31,7 +31,7 @@ var Population = []Player{
 // Peers lists the opponents closest to the baseline.
 var Peers = Population[:10]
 
-// HeldOut has the peers that do not use the baseline network. Never train or tune against them.
+// HeldOut lists the peers that do not use the baseline network. Never train or tune against them.
 var HeldOut = []Player{Population[0], Population[1], Population[2], Population[6], Population[8]}
 
 // evaluator is an evaluation function: it scores a move in thousandths of a point.

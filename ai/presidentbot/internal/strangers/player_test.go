@@ -11,8 +11,7 @@ import (
 	"github.com/cardverse/rules/president/presidenttest"
 )
 
-// TestPlay follows matches in which what is rare is common: the move of each stranger is legal, and the same whether it
-// could see the other hands or not.
+// In matches biased toward rare situations, each opponent's move is legal and does not depend on the other hands.
 func TestPlay(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 1))
 	for i := range uint64(60) {
