@@ -18,54 +18,6 @@ import (
 	"github.com/cardverse/rules/president/presidenttest"
 )
 
-var background = context.Background()
-
-// newBot returns a bot with a small search budget, to keep the tests fast.
-func newBot(t testing.TB, level ai.Level, seed uint64) presidentbot.Bot {
-	b, err := presidentbot.NewWith(level, rand.New(rand.NewPCG(seed, 1)).IntN, presidentbot.Budget{Worlds: 3, Nodes: 2000})
-	require.NoError(t, err)
-	return b
-}
-
-// position is a state in which seat must act, with that seat's observations.
-type position struct {
-	state president.State
-	seat  cards.Seat
-	past  []president.Observation
-}
-
-// forEachPosition calls do for each decision in random matches of three to six players without house rules. The matches
-// are biased toward rare situations.
-func forEachPosition(t testing.TB, seed uint64, matches int, do func(m position)) {
-	forEachPositionWith(t, seed, matches, func(pick func(n int) int) president.Rules {
-		return president.Rules{
-			Players: 3 + pick(4), Rounds: 1 + pick(3), Revolution: pick(4) > 0, Leader: president.Leader(pick(3)),
-		}
-	}, do)
-}
-
-// forEachPositionWith is like forEachPosition, with the rules of each match chosen by rulesOf.
-func forEachPositionWith(t testing.TB, seed uint64, matches int, rulesOf func(pick func(n int) int) president.Rules, do func(m position)) {
-	random := rand.New(rand.NewPCG(seed, 2))
-	for range matches {
-		rules := rulesOf(random.IntN)
-		past := make([][]president.Observation, rules.Players)
-		for step, err := range presidenttest.Match(rules, random.IntN).Replay() {
-			require.NoError(t, err)
-			for seat := range past {
-				for _, e := range step.Events {
-					past[seat] = append(past[seat], e.For(cards.Seat(seat)))
-				}
-			}
-			for seat := range step.State.Pending().All() {
-				if seat != cards.Chance {
-					do(position{step.State, seat, past[seat]})
-				}
-			}
-		}
-	}
-}
-
 // TestLegalEverywhere checks that the bots act legally in over 100,000 positions (30,000 in short mode), and that the
 // positions cover the edge cases. Expert is asked in every exchange and in every fortieth other position.
 func TestLegalEverywhere(t *testing.T) {

@@ -11,9 +11,7 @@ import (
 
 	"github.com/cardverse/rules/ai"
 	"github.com/cardverse/rules/ai/presidentbot"
-	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/president"
-	"github.com/cardverse/rules/president/presidenttest"
 )
 
 // decisions holds the checksums of each Revision's decisions. Never change an existing line.
@@ -66,26 +64,4 @@ func decisionWriter(t *testing.T, level ai.Level, to io.Writer) func(president.V
 
 func officialRules(n int, _ func(int) int) president.Rules {
 	return president.Rules{Players: 3 + n%4, Rounds: 2, Revolution: n%8 < 6}
-}
-
-func randomRules(_ int, pick func(int) int) president.Rules { return presidenttest.Rules(pick) }
-
-// forEachView calls ask for each decision in random matches. The matches do not depend on what the bots decide.
-func forEachView(t *testing.T, matches int, rules func(n int, pick func(int) int) president.Rules, ask func(president.View, []president.Observation)) {
-	random := rand.New(rand.NewPCG(5, 5))
-	for n := range matches {
-		match, err := president.NewHost(rules(n, random.IntN))
-		require.NoError(t, err)
-		for match.Pending() != 0 {
-			actions := match.State().Shuffled(random.IntN)
-			if seat := match.Pending().First(); seat != cards.Chance {
-				view := match.View(seat)
-				ask(view, match.Observations(seat, 0))
-				actions = view.AppendDistinct(nil)
-				actions = actions[random.IntN(len(actions)):][:1]
-			}
-			_, err = match.Apply(actions...)
-			require.NoError(t, err)
-		}
-	}
 }
