@@ -54,7 +54,7 @@ func Assess(ctx context.Context, against ai.Level, view core7.View) ([]Assessmen
 	list := make([]Assessment, len(choices))
 	for i, c := range choices {
 		list[i].Action = c.Action
-		list[i].Gain = nearest(c.Gain)
+		list[i].Gain = nearestFloat(c.Gain)
 		for _, share := range experts {
 			if share.Action == c.Action {
 				list[i].Chance = float64(share.Weight) / float64(total)
@@ -65,14 +65,14 @@ func Assess(ctx context.Context, against ai.Level, view core7.View) ([]Assessmen
 	return list, nil
 }
 
-// nearest returns the float64 nearest to r, for ordinary magnitudes. r.Float64
+// nearestFloat returns the float64 nearest to r, for ordinary magnitudes. r.Float64
 // would link fmt, about 5% of the WebAssembly engine's size.
-func nearest(r *big.Rat) float64 {
+func nearestFloat(r *big.Rat) float64 {
 	shift := 62 + r.Denom().BitLen() - r.Num().BitLen()
-	above, below := new(big.Int).Abs(r.Num()), new(big.Int).Set(r.Denom())
-	above.Lsh(above, uint(max(shift, 0)))
-	below.Lsh(below, uint(max(-shift, 0)))
-	quotient, rest := above.QuoRem(above, below, new(big.Int))
+	num, den := new(big.Int).Abs(r.Num()), new(big.Int).Set(r.Denom())
+	num.Lsh(num, uint(max(shift, 0)))
+	den.Lsh(den, uint(max(-shift, 0)))
+	quotient, rest := num.QuoRem(num, den, new(big.Int))
 	n := quotient.Int64() // 62 or 63 bits
 	if rest.Sign() != 0 {
 		n |= 1 // a sticky bit, to distinguish an exact half from slightly more

@@ -23,13 +23,13 @@ func TestAssess(t *testing.T) {
 	for _, level := range ai.Levels() {
 		policy, err := core7bot.Policy(level)
 		require.NoError(t, err)
-		s, err := core7.New(both[random.IntN(2)])
+		s, err := core7.New(bothCycles[random.IntN(2)])
 		require.NoError(t, err)
 		for s.Phase() != core7.Over {
 			seat := s.Pending().First()
 			view := s.View(seat)
 			if seat == 0 {
-				s, err = s.Next(choose(t, level, view, random.IntN))
+				s, err = s.Next(chosenAction(t, level, view, random.IntN))
 				require.NoError(t, err)
 				continue
 			}
@@ -62,7 +62,7 @@ func TestAssess(t *testing.T) {
 }
 
 // A lead of one card and only grays wins for sure: the other runs out of cards.
-func TestAssess_Sure(t *testing.T) {
+func TestAssess_ForcedWin(t *testing.T) {
 	s, err := core7.ParseState("core7/1 RGB XXXXXX/XXXXXX -/- RG")
 	require.NoError(t, err)
 	lost, err := core7bot.Assess(context.Background(), ai.Easy, s.View(1))

@@ -75,7 +75,7 @@ func (b Bot) Choose(_ context.Context, view core7.View, _ []core7.Observation) (
 func Policy(level ai.Level) (exploit.Policy, error) {
 	switch level {
 	case ai.Random, ai.Easy:
-		return exploit.Policy{Moves: uniform, Recall: nothing}, nil
+		return exploit.Policy{Moves: uniform, Recall: noRecall}, nil
 	case ai.Normal:
 		return normal.policy(), nil
 	case ai.Hard:

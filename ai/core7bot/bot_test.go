@@ -18,10 +18,10 @@ import (
 	"github.com/cardverse/rules/core7/core7test"
 )
 
-var both = []core7.Rules{{Cycle: core7.RedGreenBlue}, {Cycle: core7.RedBlueGreen}}
+var bothCycles = []core7.Rules{{Cycle: core7.RedGreenBlue}, {Cycle: core7.RedBlueGreen}}
 
-// choose asks a new bot of a level for one action.
-func choose(t require.TestingT, level ai.Level, view core7.View, pick func(int) int) core7.Action {
+// chosenAction asks a new bot of a level for one action.
+func chosenAction(t require.TestingT, level ai.Level, view core7.View, pick func(int) int) core7.Action {
 	bot, err := core7bot.New(level, pick)
 	require.NoError(t, err)
 	a, err := bot.Choose(context.Background(), view, nil)
@@ -29,10 +29,10 @@ func choose(t require.TestingT, level ai.Level, view core7.View, pick func(int) 
 	return a
 }
 
-// positions calls with every state of random matches in which a seat may act, until there were n.
-func positions(n int, pick func(int) int, with func(core7.State)) {
+// forEachState calls with every state of random matches in which a seat may act, until there were n.
+func forEachState(n int, pick func(int) int, with func(core7.State)) {
 	for done := 0; done < n; {
-		record := core7test.Match(both[pick(2)], pick)
+		record := core7test.Match(bothCycles[pick(2)], pick)
 		start, _ := core7.New(record.Rules)
 		with(start)
 		for step := range record.Replay() {
@@ -56,7 +56,7 @@ func TestLegalEverywhere(t *testing.T) {
 	if testing.Short() {
 		n = 20_000
 	}
-	positions(n, random.IntN, func(s core7.State) {
+	forEachState(n, random.IntN, func(s core7.State) {
 		phases[s.Phase()]++
 		for seat := range cards.Seat(core7.NumSeats) {
 			view := s.View(seat)
@@ -78,9 +78,9 @@ func TestLegalEverywhere(t *testing.T) {
 
 // Equal views and answers of pick give equal moves, whatever the other seat holds or has locked, whatever is handed as
 // the past; the distribution, too, is the same in all worlds: computer players do not peek.
-func equalMoves(t *rapid.T) {
+func checkIgnoresHiddenState(t *rapid.T) {
 	pick := func(n int) int { return rapid.IntRange(0, n-1).Draw(t, "pick") }
-	record := core7test.Match(both[pick(2)], pick)
+	record := core7test.Match(bothCycles[pick(2)], pick)
 	cut := pick(len(record.Actions))
 	state, err := core7.New(record.Rules)
 	require.NoError(t, err)
@@ -97,9 +97,9 @@ func equalMoves(t *rapid.T) {
 	view, answer := state.View(seat), pick(1<<16)
 	for _, level := range ai.Levels() {
 		fixed := func(n int) int { return answer % n }
-		want := choose(t, level, view, fixed)
+		want := chosenAction(t, level, view, fixed)
 		world := view.Sample(pick)
-		require.Equal(t, want, choose(t, level, world.View(seat), fixed), "%v", level)
+		require.Equal(t, want, chosenAction(t, level, world.View(seat), fixed), "%v", level)
 		bot, err := core7bot.New(level, fixed)
 		require.NoError(t, err)
 		got, err := bot.Choose(context.Background(), view, past)
@@ -108,14 +108,14 @@ func equalMoves(t *rapid.T) {
 	}
 }
 
-func TestEqualMoves(t *testing.T) { rapid.Check(t, equalMoves) }
+func TestIgnoresHiddenState(t *testing.T) { rapid.Check(t, checkIgnoresHiddenState) }
 
-func FuzzEqualMoves(f *testing.F) { rapidtest.Fuzz(f, rapid.MakeFuzz(equalMoves)) }
+func FuzzIgnoresHiddenState(f *testing.F) { rapidtest.Fuzz(f, rapid.MakeFuzz(checkIgnoresHiddenState)) }
 
 // Whether the other has locked changes nothing: the calculations of package exploit rely on it.
-func TestTheOthersLockChangesNothing(t *testing.T) {
+func TestPolicyIgnoresOpponentLock(t *testing.T) {
 	random := rand.New(rand.NewPCG(7, 2))
-	positions(3_000, random.IntN, func(s core7.State) {
+	forEachState(3_000, random.IntN, func(s core7.State) {
 		if s.Phase() != core7.Locking || s.Pending().Len() < core7.NumSeats {
 			return
 		}
@@ -133,7 +133,7 @@ func TestTheOthersLockChangesNothing(t *testing.T) {
 
 // What Normal, Hard and Expert do follows from their hand, the sizes of both hands and the Round Wins: so their Policy
 // recalls nothing.
-func TestNothingIsRecalled(t *testing.T) {
+func TestPolicyNeedsNoHistory(t *testing.T) {
 	type situation struct {
 		level     ai.Level
 		phase     core7.Phase
@@ -142,7 +142,7 @@ func TestNothingIsRecalled(t *testing.T) {
 		won, lost int
 	}
 	known, again := map[situation][]exploit.Share{}, 0
-	positions(5_000, rand.New(rand.NewPCG(7, 8)).IntN, func(s core7.State) {
+	forEachState(5_000, rand.New(rand.NewPCG(7, 8)).IntN, func(s core7.State) {
 		if !s.Pending().Has(0) {
 			return
 		}
@@ -162,9 +162,9 @@ func TestNothingIsRecalled(t *testing.T) {
 }
 
 // A bot draws from its Policy: over all answers of pick each action comes as often as its weight says. It asks once.
-func TestABotDrawsFromItsPolicy(t *testing.T) {
+func TestBotSamplesItsPolicy(t *testing.T) {
 	random := rand.New(rand.NewPCG(7, 3))
-	positions(60, random.IntN, func(s core7.State) {
+	forEachState(60, random.IntN, func(s core7.State) {
 		for seat := range s.Pending().All() {
 			for _, level := range ai.Levels() {
 				policy, err := core7bot.Policy(level)
@@ -176,7 +176,7 @@ func TestABotDrawsFromItsPolicy(t *testing.T) {
 				}
 				got, asked := map[core7.Action]int64{}, 0
 				for k := range total {
-					got[choose(t, level, s.View(seat), func(n int) int {
+					got[chosenAction(t, level, s.View(seat), func(n int) int {
 						require.EqualValues(t, total, n)
 						asked++
 						return int(k)
@@ -193,7 +193,7 @@ func TestABotDrawsFromItsPolicy(t *testing.T) {
 
 // Renaming the cycle colors along the cycle, and reversing the cycle with two colors renamed, renames the moves of
 // every level and changes nothing else (C17).
-func TestColorsAreAlike(t *testing.T) {
+func TestColorSymmetry(t *testing.T) {
 	turn := func(c core7.Color) core7.Color { return map[core7.Color]core7.Color{1: 2, 2: 3, 3: 1, 4: 4}[c] }
 	flip := func(c core7.Color) core7.Color { return map[core7.Color]core7.Color{1: 1, 2: 3, 3: 2, 4: 4}[c] }
 	random := rand.New(rand.NewPCG(7, 4))
@@ -203,7 +203,7 @@ func TestColorsAreAlike(t *testing.T) {
 		for _, renamed := range []struct {
 			rules core7.Rules
 			name  func(core7.Color) core7.Color
-		}{{both[0], turn}, {both[1], flip}} {
+		}{{bothCycles[0], turn}, {bothCycles[1], flip}} {
 			s, err := core7.New(core7.Default())
 			require.NoError(t, err)
 			r, err := core7.New(renamed.rules)
@@ -248,7 +248,7 @@ func rename(a core7.Action, name func(core7.Color) core7.Color) core7.Action {
 }
 
 // A seed is a match: matches of all pairs of levels are equal byte for byte, on one processor and on many.
-func TestSeedIsAMatch(t *testing.T) {
+func TestSeedDeterminesMatch(t *testing.T) {
 	play := func() (text string) {
 		random := rand.New(rand.NewPCG(7, 5))
 		for _, first := range ai.Levels() {
@@ -277,7 +277,7 @@ func TestSeedIsAMatch(t *testing.T) {
 }
 
 // One Bot may be shared: run with -race.
-func TestShared(t *testing.T) {
+func TestConcurrentUse(t *testing.T) {
 	for _, level := range ai.Levels() {
 		bot, err := core7bot.New(level, func(n int) int { return n / 2 })
 		require.NoError(t, err)
@@ -287,7 +287,7 @@ func TestShared(t *testing.T) {
 		for k := range uint64(4) {
 			go func() {
 				random, failed := rand.New(rand.NewPCG(k, 6)), error(nil)
-				positions(200, random.IntN, func(s core7.State) {
+				forEachState(200, random.IntN, func(s core7.State) {
 					for seat := range s.Pending().All() {
 						if _, err := bot.Choose(context.Background(), s.View(seat), nil); err != nil {
 							failed = err
@@ -332,7 +332,7 @@ func TestErrors(t *testing.T) {
 			require.ErrorIs(t, err, core7bot.ErrNothing)
 		}
 		for _, pick := range []func(int) int{nil, func(int) int { return -1 }, func(n int) int { return n }} {
-			require.NoError(t, start.View(0).Check(choose(t, level, start.View(0), pick)), "a bad pick does no harm")
+			require.NoError(t, start.View(0).Check(chosenAction(t, level, start.View(0), pick)), "a bad pick does no harm")
 		}
 	}
 }

@@ -14,5 +14,5 @@ func uniform(v core7.View) []exploit.Share {
 	return list
 }
 
-// nothing is the Recall function of a policy that ignores history.
-func nothing(core7.View) uint64 { return 0 }
+// noRecall is the Recall function of a policy that ignores history.
+func noRecall(core7.View) uint64 { return 0 }

@@ -8,8 +8,8 @@ import (
 	"pgregory.net/rapid"
 )
 
-// TestNearest: it is what math/big returns, for fractions of any length.
-func TestNearest(t *testing.T) {
+// TestNearestFloat: it is what math/big returns, for fractions of any length.
+func TestNearestFloat(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		long := func(name string) *big.Int {
 			bytes := rapid.SliceOfN(rapid.Byte(), 0, 24).Draw(t, name)
@@ -20,10 +20,10 @@ func TestNearest(t *testing.T) {
 			r.Neg(r)
 		}
 		want, _ := r.Float64()
-		require.Equal(t, want, nearest(r), "%v", r)
+		require.Equal(t, want, nearestFloat(r), "%v", r)
 	})
 	for _, r := range []*big.Rat{new(big.Rat), big.NewRat(1, 3), big.NewRat(1<<53+1, 1), big.NewRat(1<<54+2, 1<<54), big.NewRat(-1, 1)} {
 		want, _ := r.Float64()
-		require.Equal(t, want, nearest(r), "%v", r)
+		require.Equal(t, want, nearestFloat(r), "%v", r)
 	}
 }

@@ -49,16 +49,16 @@ const easyUnit = 14929920
 func againstEasy(v core7.View) []exploit.Choice {
 	gains, i := map[core7.Action]int64{}, 0
 	for hand := range core7.Hands(core7.HandSize) {
-		painted := paintHand(v.Rules(), hand)
-		choose := core7.Choose(v.Seat(), painted)
+		mapped := mapHand(v.Rules(), hand)
+		choose := core7.Choose(v.Seat(), mapped)
 		gains[choose] = -easyUnit
 		for c := core7.Red; c <= core7.Gray; c++ {
 			if !hand.Has(c) {
 				continue
 			}
 			gains[choose] = max(gains[choose], easyOpening[i]) // a hand's value is that of its best opening card
-			if painted == v.Hand() {
-				gains[core7.Lock(v.Seat(), paint(v.Rules(), c))] = easyOpening[i]
+			if mapped == v.Hand() {
+				gains[core7.Lock(v.Seat(), mapColor(v.Rules(), c))] = easyOpening[i]
 			}
 			i++
 		}
@@ -70,20 +70,20 @@ func againstEasy(v core7.View) []exploit.Choice {
 	return list
 }
 
-// paint maps c between the default cycle and that of r: a reversed cycle swaps
+// mapColor maps c between the default cycle and that of r: a reversed cycle swaps
 // green and blue.
-func paint(r core7.Rules, c core7.Color) core7.Color {
+func mapColor(r core7.Rules, c core7.Color) core7.Color {
 	if r.Cycle == core7.RedBlueGreen && (c == core7.Green || c == core7.Blue) {
 		return core7.Green + core7.Blue - c
 	}
 	return c
 }
 
-// paintHand applies paint to each card of a hand.
-func paintHand(r core7.Rules, hand core7.Hand) core7.Hand {
-	painted := core7.Hand{}
+// mapHand applies paint to each card of a hand.
+func mapHand(r core7.Rules, hand core7.Hand) core7.Hand {
+	mapped := core7.Hand{}
 	for c := range hand.All() {
-		painted = painted.With(paint(r, c))
+		mapped = mapped.With(mapColor(r, c))
 	}
-	return painted
+	return mapped
 }

@@ -9,24 +9,24 @@ import (
 type style struct {
 	// rainbow chooses three grays, one card of each color and one more.
 	rainbow bool
-	// blind maps a number of randomly colored cards to the weight of each ordered
+	// randomColors maps a number of randomly colored cards to the weight of each ordered
 	// coloring. Three cards have 27 colorings and four have 81.
-	blind map[int]int64
-	// saves keeps a gray for the next-to-last round until a round has a winner.
-	saves bool
-	// waits opens with gray half the time, then plays gray with probability 2/3
+	randomColors map[int]int64
+	// savesGray keeps a gray for the next-to-last round until a round has a winner.
+	savesGray bool
+	// delaysColors opens with gray half the time, then plays gray with probability 2/3
 	// until a round has a winner.
-	waits bool
+	delaysColors bool
 }
 
 var (
 	normal = style{rainbow: true}
-	hard   = style{blind: map[int]int64{3: 3, 4: 1}, saves: true}
-	expert = style{blind: map[int]int64{3: 1}, saves: true, waits: true}
+	hard   = style{randomColors: map[int]int64{3: 3, 4: 1}, savesGray: true}
+	expert = style{randomColors: map[int]int64{3: 1}, savesGray: true, delaysColors: true}
 )
 
 // policy returns the style as a policy. Its moves depend on the seat's hand, both hand sizes and the Round Wins.
-func (p style) policy() exploit.Policy { return exploit.Policy{Moves: p.moves, Recall: nothing} }
+func (p style) policy() exploit.Policy { return exploit.Policy{Moves: p.moves, Recall: noRecall} }
 
 // moves returns the weighted actions for a view.
 func (p style) moves(v core7.View) []exploit.Share {
@@ -36,16 +36,16 @@ func (p style) moves(v core7.View) []exploit.Share {
 	}
 	hand := v.Hand()
 	held := [2]int{gray: hand.Count(core7.Gray), colored: hand.Len() - hand.Count(core7.Gray)}
-	spare := p.spare(v, held)
+	playable := p.playable(v, held)
 	kept := list[:0]
 	for _, share := range list {
 		switch c := share.Action.Color(); {
 		case v.Phase() == core7.Choosing:
-			share.Weight = p.chooses(share.Action.Hand())
+			share.Weight = p.handWeight(share.Action.Hand())
 		case c == core7.Gray:
-			share.Weight = int64(spare[gray] * held[colored])
+			share.Weight = int64(playable[gray] * held[colored])
 		default: // any colored card may be a spare one
-			share.Weight = int64(spare[colored] * hand.Count(c))
+			share.Weight = int64(playable[colored] * hand.Count(c))
 		}
 		if share.Weight > 0 {
 			kept = append(kept, share)
@@ -54,8 +54,8 @@ func (p style) moves(v core7.View) []exploit.Share {
 	return kept
 }
 
-// chooses returns the weight of a starting hand.
-func (p style) chooses(hand core7.Hand) int64 {
+// handWeight returns the weight of a starting hand.
+func (p style) handWeight(hand core7.Hand) int64 {
 	if p.rainbow {
 		if hand.Count(core7.Gray) == 3 && hand.Has(core7.Red) && hand.Has(core7.Green) && hand.Has(core7.Blue) {
 			return 1
@@ -69,7 +69,7 @@ func (p style) chooses(hand core7.Hand) int64 {
 			ways = ways * n / (k + 1)
 		}
 	}
-	return p.blind[int(n)] * ways
+	return p.randomColors[int(n)] * ways
 }
 
 // Cards are classified as gray or colored.
@@ -78,10 +78,10 @@ const (
 	colored
 )
 
-// spare returns how many gray and colored cards may be played now, each with equal probability. Discards are gray.
+// playable returns how many gray and colored cards may be played now, each with equal probability. Discards are gray.
 // Otherwise one colored card is kept for the last round, where it beats gray (C14), and the leading player keeps a gray
 // to tie the round before, so that the opponent runs out of cards (C11).
-func (p style) spare(v core7.View, held [2]int) [2]int {
+func (p style) playable(v core7.View, held [2]int) [2]int {
 	own, other, decided := v.Seat(), 1-v.Seat(), v.Wins(0)+v.Wins(1) > 0
 	switch {
 	case held[gray] == 0 || held[colored] == 0:
@@ -91,13 +91,13 @@ func (p style) spare(v core7.View, held [2]int) [2]int {
 	}
 	n := held
 	n[colored]--
-	if v.Count(own) > v.Count(other) || p.saves && !decided {
+	if v.Count(own) > v.Count(other) || p.savesGray && !decided {
 		n[gray]--
 	}
 	switch {
 	case n == [2]int{}:
 		n[gray] = 1
-	case !p.waits || decided || n[gray] == 0 || n[colored] == 0:
+	case !p.delaysColors || decided || n[gray] == 0 || n[colored] == 0:
 	case v.Hand().Len() == core7.HandSize:
 		n = [2]int{1, 1}
 	default:

@@ -12,7 +12,7 @@ import (
 	"github.com/cardverse/rules/core7"
 )
 
-var both = []core7.Rules{{Cycle: core7.RedGreenBlue}, {Cycle: core7.RedBlueGreen}}
+var bothCycles = []core7.Rules{{Cycle: core7.RedGreenBlue}, {Cycle: core7.RedBlueGreen}}
 
 func policyOf(t *testing.T, level ai.Level) exploit.Policy {
 	p, err := Policy(level)
@@ -20,7 +20,7 @@ func policyOf(t *testing.T, level ai.Level) exploit.Policy {
 	return p
 }
 
-func meeting(t *testing.T, p, q exploit.Policy) exploit.Outcome {
+func outcomeOf(t *testing.T, p, q exploit.Policy) exploit.Outcome {
 	o, err := exploit.Meet(t.Context(), core7.Default(), p, q)
 	require.NoError(t, err)
 	return o
@@ -29,7 +29,7 @@ func meeting(t *testing.T, p, q exploit.Policy) exploit.Outcome {
 // How much the best response gains: nothing against Hard and Expert, and little against Normal.
 func TestExploitability(t *testing.T) {
 	for level, value := range map[ai.Level]string{ai.Normal: "13/48", ai.Hard: "0", ai.Expert: "0"} {
-		for _, r := range both {
+		for _, r := range bothCycles {
 			answer, err := exploit.Best(t.Context(), r, policyOf(t, level))
 			require.NoError(t, err)
 			require.Equal(t, value, answer.Value.RatString(), "%v under %v", level, r)
@@ -59,7 +59,7 @@ func TestFirstCard(t *testing.T) {
 			s, err = s.Next(core7.Choose(1, hand.Action.Hand()))
 			require.NoError(t, err)
 			for _, first := range p.Moves(s.View(0)) {
-				chance := new(big.Rat).Mul(part(hand, hands), part(first, p.Moves(s.View(0))))
+				chance := new(big.Rat).Mul(probabilityOf(hand, hands), probabilityOf(first, p.Moves(s.View(0))))
 				if sum := chances[first.Action.Color()]; sum != nil {
 					chance.Add(chance, sum)
 				}
@@ -72,8 +72,8 @@ func TestFirstCard(t *testing.T) {
 	}
 }
 
-// part returns the chance of one action of a list.
-func part(one exploit.Share, of []exploit.Share) *big.Rat {
+// probabilityOf returns the chance of one action of a list.
+func probabilityOf(one exploit.Share, of []exploit.Share) *big.Rat {
 	sum := int64(0)
 	for _, share := range of {
 		sum += share.Weight
@@ -98,38 +98,38 @@ func TestGains(t *testing.T) {
 		{ai.Expert, ai.Hard, "0", "19/135"},
 		{ai.Expert, ai.Expert, "0", "362/2187"},
 	} {
-		o := meeting(t, policyOf(t, known.first), policyOf(t, known.second))
+		o := outcomeOf(t, policyOf(t, known.first), policyOf(t, known.second))
 		require.Equal(t, known.gain, o.Gain().RatString(), "%v against %v", known.first, known.second)
 		require.Equal(t, known.draw, o.Draw.RatString(), "draws of %v and %v", known.first, known.second)
 	}
 }
 
-// weak are those whose habits are predictable, and what Normal, Hard and Expert gain from them.
-var weak = []struct {
+// weakPolicies are those whose habits are predictable, and what Normal, Hard and Expert gain from them.
+var weakPolicies = []struct {
 	name   string
 	policy exploit.Policy
 	gains  [3]string
 }{
-	{"cycle colors only", exploit.Policy{Moves: colorsOnly, Recall: nothing}, [3]string{"297973/2799360", "7/54", "4/27"}},
-	{"one cycle color", exploit.Policy{Moves: oneColor, Recall: nothing}, [3]string{"1/8", "7/54", "4/27"}},
+	{"cycle colors only", exploit.Policy{Moves: colorsOnly, Recall: noRecall}, [3]string{"297973/2799360", "7/54", "4/27"}},
+	{"one cycle color", exploit.Policy{Moves: oneColor, Recall: noRecall}, [3]string{"1/8", "7/54", "4/27"}},
 	{"repeats its color", exploit.Policy{Moves: repeater, Recall: recallLast}, [3]string{"568571/3110400", "898121/4665600", "293459/1399680"}},
-	{"gray only at last", exploit.Policy{Moves: grayShy, Recall: nothing}, [3]string{"258781/777600", "5179/16200", "4541/12960"}},
+	{"gray only at last", exploit.Policy{Moves: grayLast, Recall: noRecall}, [3]string{"258781/777600", "5179/16200", "4541/12960"}},
 }
 
-func TestWeak(t *testing.T) {
-	for _, w := range weak {
+func TestGainsFromWeakPolicies(t *testing.T) {
+	for _, w := range weakPolicies {
 		for i, level := range []ai.Level{ai.Normal, ai.Hard, ai.Expert} {
-			require.Equal(t, w.gains[i], meeting(t, policyOf(t, level), w.policy).Gain().RatString(), "%v from %s", level, w.name)
+			require.Equal(t, w.gains[i], outcomeOf(t, policyOf(t, level), w.policy).Gain().RatString(), "%v from %s", level, w.name)
 		}
 	}
 }
 
 func colorsOnly(v core7.View) []exploit.Share {
-	return only(v, func(a core7.Action) bool { return v.Phase() != core7.Choosing || !a.Hand().Has(core7.Gray) })
+	return uniformWhere(v, func(a core7.Action) bool { return v.Phase() != core7.Choosing || !a.Hand().Has(core7.Gray) })
 }
 
 func oneColor(v core7.View) []exploit.Share {
-	return only(v, func(a core7.Action) bool {
+	return uniformWhere(v, func(a core7.Action) bool {
 		h := a.Hand()
 		return v.Phase() != core7.Choosing || h.Count(core7.Red) == 7 || h.Count(core7.Green) == 7 || h.Count(core7.Blue) == 7
 	})
@@ -138,7 +138,7 @@ func oneColor(v core7.View) []exploit.Share {
 // repeater locks the color that it locked last while it has one.
 func repeater(v core7.View) []exploit.Share {
 	last := recallLast(v)
-	return only(v, func(a core7.Action) bool { return v.Phase() == core7.Locking && uint64(a.Color()) == last })
+	return uniformWhere(v, func(a core7.Action) bool { return v.Phase() == core7.Locking && uint64(a.Color()) == last })
 }
 
 func recallLast(v core7.View) (last uint64) {
@@ -148,16 +148,16 @@ func recallLast(v core7.View) (last uint64) {
 	return last
 }
 
-// grayShy shows a gray only when it holds nothing else.
-func grayShy(v core7.View) []exploit.Share {
-	return only(v, func(a core7.Action) bool { return v.Phase() == core7.Choosing || a.Color() != core7.Gray })
+// grayLast shows a gray only when it holds nothing else.
+func grayLast(v core7.View) []exploit.Share {
+	return uniformWhere(v, func(a core7.Action) bool { return v.Phase() == core7.Choosing || a.Color() != core7.Gray })
 }
 
-// only keeps the legal actions that are good, or all if none is.
-func only(v core7.View, good func(core7.Action) bool) []exploit.Share {
+// uniformWhere keeps the legal actions that are good, or all if none is.
+func uniformWhere(v core7.View, keep func(core7.Action) bool) []exploit.Share {
 	var list []exploit.Share
 	for _, share := range uniform(v) {
-		if good(share.Action) {
+		if keep(share.Action) {
 			list = append(list, share)
 		}
 	}
