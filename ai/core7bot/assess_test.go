@@ -14,8 +14,8 @@ import (
 	"github.com/cardverse/rules/core7"
 )
 
-// Every legal action is assessed, the best first, with the gain of exploit.Choices and the chance of Expert, whoever
-// the opponent is.
+// At every opponent level, Assess lists each legal action, best first, with the gain from exploit.Choices and Expert's
+// probability.
 func TestAssess(t *testing.T) {
 	ctx, random := context.Background(), rand.New(rand.NewPCG(7, 8))
 	expert, err := core7bot.Policy(ai.Expert)
@@ -61,7 +61,7 @@ func TestAssess(t *testing.T) {
 	}
 }
 
-// A lead of one card and only grays wins for sure: the other runs out of cards.
+// With only grays left, a lead of one card is a forced win: the opponent runs out of cards first.
 func TestAssess_ForcedWin(t *testing.T) {
 	s, err := core7.ParseState("core7/1 RGB XXXXXX/XXXXXX -/- RG")
 	require.NoError(t, err)

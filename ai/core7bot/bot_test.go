@@ -20,7 +20,7 @@ import (
 
 var bothCycles = []core7.Rules{{Cycle: core7.RedGreenBlue}, {Cycle: core7.RedBlueGreen}}
 
-// chosenAction asks a new bot of a level for one action.
+// chosenAction returns the action of a new bot of the given level.
 func chosenAction(t require.TestingT, level ai.Level, view core7.View, pick func(int) int) core7.Action {
 	bot, err := core7bot.New(level, pick)
 	require.NoError(t, err)
@@ -29,7 +29,8 @@ func chosenAction(t require.TestingT, level ai.Level, view core7.View, pick func
 	return a
 }
 
-// forEachState calls with every state of random matches in which a seat may act, until there were n.
+// forEachState calls with for each state of random matches, including the final one, until it has replayed at least n
+// actions.
 func forEachState(n int, pick func(int) int, with func(core7.State)) {
 	for done := 0; done < n; {
 		record := core7test.Match(bothCycles[pick(2)], pick)
@@ -42,8 +43,8 @@ func forEachState(n int, pick func(int) int, with func(core7.State)) {
 	}
 }
 
-// Every level acts legally in 100,000 positions of all phases (in short mode 20,000), most of which its own play never
-// leads to.
+// Every level acts legally in 100,000 positions of all phases (20,000 in short mode), most of which its own play would
+// never reach.
 func TestLegalEverywhere(t *testing.T) {
 	random := rand.New(rand.NewPCG(7, 1))
 	bots := map[ai.Level]core7bot.Bot{}
@@ -76,8 +77,8 @@ func TestLegalEverywhere(t *testing.T) {
 	}
 }
 
-// Equal views and answers of pick give equal moves, whatever the other seat holds or has locked, whatever is handed as
-// the past; the distribution, too, is the same in all worlds: computer players do not peek.
+// checkIgnoresHiddenState checks that a bot's move depends only on its view and its random numbers, not on the
+// opponent's hidden cards or on the observations.
 func checkIgnoresHiddenState(t *rapid.T) {
 	pick := func(n int) int { return rapid.IntRange(0, n-1).Draw(t, "pick") }
 	record := core7test.Match(bothCycles[pick(2)], pick)
@@ -104,7 +105,7 @@ func checkIgnoresHiddenState(t *rapid.T) {
 		require.NoError(t, err)
 		got, err := bot.Choose(context.Background(), view, past)
 		require.NoError(t, err)
-		require.Equal(t, want, got, "%v with a past", level)
+		require.Equal(t, want, got, "%v with observations", level)
 	}
 }
 
@@ -112,7 +113,7 @@ func TestIgnoresHiddenState(t *testing.T) { rapid.Check(t, checkIgnoresHiddenSta
 
 func FuzzIgnoresHiddenState(f *testing.F) { rapidtest.Fuzz(f, rapid.MakeFuzz(checkIgnoresHiddenState)) }
 
-// Whether the other has locked changes nothing: the calculations of package exploit rely on it.
+// A policy does not depend on whether the opponent has locked. Package exploit relies on this.
 func TestPolicyIgnoresOpponentLock(t *testing.T) {
 	random := rand.New(rand.NewPCG(7, 2))
 	forEachState(3_000, random.IntN, func(s core7.State) {
@@ -131,8 +132,8 @@ func TestPolicyIgnoresOpponentLock(t *testing.T) {
 	})
 }
 
-// What Normal, Hard and Expert do follows from their hand, the sizes of both hands and the Round Wins: so their Policy
-// recalls nothing.
+// The moves of Normal, Hard and Expert depend only on the phase, their hand, both hand sizes and the Round Wins, so
+// their Recall can be constant.
 func TestPolicyNeedsNoHistory(t *testing.T) {
 	type situation struct {
 		level     ai.Level
@@ -161,7 +162,7 @@ func TestPolicyNeedsNoHistory(t *testing.T) {
 	require.Greater(t, again, 1000)
 }
 
-// A bot draws from its Policy: over all answers of pick each action comes as often as its weight says. It asks once.
+// Over all results of pick, a bot chooses each action as often as its weight in the Policy. It calls pick once.
 func TestBotSamplesItsPolicy(t *testing.T) {
 	random := rand.New(rand.NewPCG(7, 3))
 	forEachState(60, random.IntN, func(s core7.State) {
@@ -191,8 +192,8 @@ func TestBotSamplesItsPolicy(t *testing.T) {
 	})
 }
 
-// Renaming the cycle colors along the cycle, and reversing the cycle with two colors renamed, renames the moves of
-// every level and changes nothing else (C17).
+// Every level is symmetric in the colors (C17): rotating them, or reversing the cycle and swapping two, permutes its
+// moves in the same way.
 func TestColorSymmetry(t *testing.T) {
 	turn := func(c core7.Color) core7.Color { return map[core7.Color]core7.Color{1: 2, 2: 3, 3: 1, 4: 4}[c] }
 	flip := func(c core7.Color) core7.Color { return map[core7.Color]core7.Color{1: 1, 2: 3, 3: 2, 4: 4}[c] }
@@ -247,7 +248,7 @@ func rename(a core7.Action, name func(core7.Color) core7.Color) core7.Action {
 	return core7.Discard(a.Seat(), name(a.Color()))
 }
 
-// A seed is a match: matches of all pairs of levels are equal byte for byte, on one processor and on many.
+// The same seed produces the same record for every pair of levels, regardless of GOMAXPROCS.
 func TestSeedDeterminesMatch(t *testing.T) {
 	play := func() (text string) {
 		random := rand.New(rand.NewPCG(7, 5))
@@ -276,7 +277,7 @@ func TestSeedDeterminesMatch(t *testing.T) {
 	require.Equal(t, once, play())
 }
 
-// One Bot may be shared: run with -race.
+// Goroutines may share a Bot and a Policy. This test is meant for the race detector.
 func TestConcurrentUse(t *testing.T) {
 	for _, level := range ai.Levels() {
 		bot, err := core7bot.New(level, func(n int) int { return n / 2 })
@@ -325,19 +326,19 @@ func TestErrors(t *testing.T) {
 		require.NoError(t, err)
 		require.Equal(t, level, bot.Level())
 		a, err := bot.Choose(ended, start.View(0), nil)
-		require.NoError(t, err, "a decision is too short to be cancelled")
+		require.NoError(t, err, "Choose ignores the context")
 		require.NoError(t, start.View(0).Check(a))
 		for _, view := range []core7.View{{}, start.View(cards.Spectator), start.View(5)} {
 			_, err = bot.Choose(context.Background(), view, nil)
 			require.ErrorIs(t, err, core7bot.ErrNothing)
 		}
 		for _, pick := range []func(int) int{nil, func(int) int { return -1 }, func(n int) int { return n }} {
-			require.NoError(t, start.View(0).Check(chosenAction(t, level, start.View(0), pick)), "a bad pick does no harm")
+			require.NoError(t, start.View(0).Check(chosenAction(t, level, start.View(0), pick)), "an invalid pick function still yields a legal action")
 		}
 	}
 }
 
-// BenchmarkChoose is a decision of each level, over the decisions of its own matches.
+// BenchmarkChoose measures a decision at each level, averaged over self-play matches.
 func BenchmarkChoose(b *testing.B) {
 	for _, level := range ai.Levels() {
 		b.Run(level.String(), func(b *testing.B) {

@@ -14,13 +14,13 @@ import (
 	"github.com/cardverse/rules/core7"
 )
 
-// decisions has a line for each Revision, which never changes again.
+// decisions holds the checksums of each Revision's decisions. Never change an existing line.
 var decisions = []string{
 	"easy 66749a30 normal 71ada0b0 hard fc3c5f55 expert 79188ace",
 	"easy 66749a30 normal 3aa33b97 hard 32652cb2 expert 9d6395ca",
 }
 
-// Each level decides as it did when its strength was calculated.
+// Each level makes the same decisions as when its strength was computed.
 func TestDecisions(t *testing.T) {
 	var sums []string
 	for _, level := range ai.Levels()[1:] { // Random plays as Easy does

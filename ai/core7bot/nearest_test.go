@@ -8,7 +8,7 @@ import (
 	"pgregory.net/rapid"
 )
 
-// TestNearestFloat: it is what math/big returns, for fractions of any length.
+// nearestFloat agrees with big.Rat.Float64 for fractions of any size.
 func TestNearestFloat(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		long := func(name string) *big.Int {

@@ -79,7 +79,7 @@ func mapColor(r core7.Rules, c core7.Color) core7.Color {
 	return c
 }
 
-// mapHand applies paint to each card of a hand.
+// mapHand applies mapColor to each card of a hand.
 func mapHand(r core7.Rules, hand core7.Hand) core7.Hand {
 	mapped := core7.Hand{}
 	for c := range hand.All() {

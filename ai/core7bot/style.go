@@ -7,7 +7,7 @@ import (
 
 // style contains the parameters that distinguish Normal, Hard and Expert.
 type style struct {
-	// rainbow chooses three grays, one card of each color and one more.
+	// rainbow starts with three grays, one card of each color and one more colored card.
 	rainbow bool
 	// randomColors maps a number of randomly colored cards to the weight of each ordered
 	// coloring. Three cards have 27 colorings and four have 81.
@@ -44,7 +44,7 @@ func (p style) moves(v core7.View) []exploit.Share {
 			share.Weight = p.handWeight(share.Action.Hand())
 		case c == core7.Gray:
 			share.Weight = int64(playable[gray] * held[colored])
-		default: // any colored card may be a spare one
+		default: // each colored card is equally likely
 			share.Weight = int64(playable[colored] * hand.Count(c))
 		}
 		if share.Weight > 0 {

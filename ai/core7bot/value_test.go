@@ -26,7 +26,7 @@ func outcomeOf(t *testing.T, p, q exploit.Policy) exploit.Outcome {
 	return o
 }
 
-// How much the best response gains: nothing against Hard and Expert, and little against Normal.
+// The best response gains nothing against Hard and Expert, and 13/48 against Normal.
 func TestExploitability(t *testing.T) {
 	for level, value := range map[ai.Level]string{ai.Normal: "13/48", ai.Hard: "0", ai.Expert: "0"} {
 		for _, r := range bothCycles {
@@ -37,7 +37,7 @@ func TestExploitability(t *testing.T) {
 	}
 }
 
-// Easy, and so Random, loses this much to who knows it. That the table behind it is right is for package exploit to test.
+// The exploitability of Easy, and so of Random, comes from easyOpening, which the tests of package exploit verify.
 func TestExploitabilityOfEasy(t *testing.T) {
 	start, err := core7.New(core7.Default())
 	require.NoError(t, err)
@@ -46,7 +46,7 @@ func TestExploitabilityOfEasy(t *testing.T) {
 	require.Equal(t, "RGBXXXX", best.Action.Hand().String())
 }
 
-// Half of the matches begin with a color, each one as often as the others.
+// Normal, Hard and Expert open with gray half the time, and with each color one time in six.
 func TestFirstCard(t *testing.T) {
 	start, err := core7.New(core7.Default())
 	require.NoError(t, err)
@@ -72,7 +72,7 @@ func TestFirstCard(t *testing.T) {
 	}
 }
 
-// probabilityOf returns the chance of one action of a list.
+// probabilityOf returns the probability of one action in a list.
 func probabilityOf(one exploit.Share, of []exploit.Share) *big.Rat {
 	sum := int64(0)
 	for _, share := range of {
@@ -81,7 +81,8 @@ func probabilityOf(one exploit.Share, of []exploit.Share) *big.Rat {
 	return big.NewRat(one.Weight, sum)
 }
 
-// The table of the package documentation: what the row gains from the column, and how often they draw.
+// TestGains checks the table in ai/README.md: each level's expected result against another, and the probability of a
+// draw.
 func TestGains(t *testing.T) {
 	for _, known := range []struct {
 		first, second ai.Level
@@ -104,7 +105,7 @@ func TestGains(t *testing.T) {
 	}
 }
 
-// weakPolicies are those whose habits are predictable, and what Normal, Hard and Expert gain from them.
+// weakPolicies lists predictable opponents, with the expected results of Normal, Hard and Expert against them.
 var weakPolicies = []struct {
 	name   string
 	policy exploit.Policy
@@ -148,12 +149,12 @@ func recallLast(v core7.View) (last uint64) {
 	return last
 }
 
-// grayLast shows a gray only when it holds nothing else.
+// grayLast plays a gray only when it holds nothing else.
 func grayLast(v core7.View) []exploit.Share {
 	return uniformWhere(v, func(a core7.Action) bool { return v.Phase() == core7.Choosing || a.Color() != core7.Gray })
 }
 
-// uniformWhere keeps the legal actions that are good, or all if none is.
+// uniformWhere gives equal weight to the legal actions that satisfy keep, or to all of them if none does.
 func uniformWhere(v core7.View, keep func(core7.Action) bool) []exploit.Share {
 	var list []exploit.Share
 	for _, share := range uniform(v) {
