@@ -18,31 +18,6 @@ import (
 	"github.com/cardverse/rules/core7/core7test"
 )
 
-var bothCycles = []core7.Rules{{Cycle: core7.RedGreenBlue}, {Cycle: core7.RedBlueGreen}}
-
-// chosenAction returns the action of a new bot of the given level.
-func chosenAction(t require.TestingT, level ai.Level, view core7.View, pick func(int) int) core7.Action {
-	bot, err := core7bot.New(level, pick)
-	require.NoError(t, err)
-	a, err := bot.Choose(context.Background(), view, nil)
-	require.NoError(t, err)
-	return a
-}
-
-// forEachState calls with for each state of random matches, including the final one, until it has replayed at least n
-// actions.
-func forEachState(n int, pick func(int) int, with func(core7.State)) {
-	for done := 0; done < n; {
-		record := core7test.Match(bothCycles[pick(2)], pick)
-		start, _ := core7.New(record.Rules)
-		with(start)
-		for step := range record.Replay() {
-			with(step.State)
-			done++
-		}
-	}
-}
-
 // Every level acts legally in 100,000 positions of all phases (20,000 in short mode), most of which its own play would
 // never reach.
 func TestLegalEverywhere(t *testing.T) {
