@@ -43,17 +43,17 @@ func main() {
 // run does the work of main. It returns the exit code: 0 for a complete run, 1 if the run ended early or its output
 // cannot be written, and 2 for a usage error.
 func run(ctx context.Context, args []string, stdout, stderr io.Writer) int {
-	say := func(err error) { fmt.Fprintln(stderr, "league:", narrate.Printable(oneLine.Replace(err.Error()))) }
+	printError := func(err error) { fmt.Fprintln(stderr, "league:", narrate.Printable(oneLine.Replace(err.Error()))) }
 	o, err := parse(args, stderr)
 	switch {
 	case errors.Is(err, flag.ErrHelp):
 		return 0
 	case err != nil:
-		say(err)
+		printError(err)
 		return 2
 	}
-	if err := tryFile(o.json); err != nil {
-		say(err)
+	if err := checkWritable(o.json); err != nil {
+		printError(err)
 		return 1
 	}
 	if o.merge != nil {
@@ -62,14 +62,14 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 			err = write(r, o, stdout)
 		}
 		if err != nil {
-			say(err)
+			printError(err)
 			return 1
 		}
 		return 0
 	}
 	// Progress updates one line on a terminal, and prints ten lines to a log.
 	parts, format, end := 10, "%d of %d deals\n", ""
-	if terminal(stderr) {
+	if isTerminal(stderr) {
 		parts, format, end = 100, "\r%d of %d deals", "\n"
 	}
 	progress := func(done int) {
@@ -82,13 +82,13 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 	fmt.Fprint(stderr, end)
 	if report.Deals > 0 {
 		played := part{o.Seed, o.From, report.Deals}
-		if err := write(record{o.contest, []part{played}, report}, o, stdout); err != nil {
-			say(err)
+		if err := write(record{o.settings, []part{played}, report}, o, stdout); err != nil {
+			printError(err)
 			return 1
 		}
 	}
 	if err != nil {
-		say(fmt.Errorf("ended after %d of %d deals: %w", report.Deals, o.Deals, err))
+		printError(fmt.Errorf("ended after %d of %d deals: %w", report.Deals, o.Deals, err))
 		return 1
 	}
 	if report.Deals < o.Deals {
@@ -100,8 +100,8 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 // oneLine escapes line breaks in arguments and file names.
 var oneLine = strings.NewReplacer("\n", `\n`, "\r", `\r`)
 
-// terminal reports whether w is a terminal or another character device.
-func terminal(w io.Writer) bool {
+// isTerminal reports whether w is a terminal or another character device.
+func isTerminal(w io.Writer) bool {
 	file, ok := w.(*os.File)
 	if !ok {
 		return false
@@ -110,9 +110,9 @@ func terminal(w io.Writer) bool {
 	return err == nil && info.Mode()&os.ModeCharDevice != 0
 }
 
-// tryFile checks that path, if set, is writable, so that a typo cannot waste a long run. It leaves the file system
+// checkWritable checks that path, if set, is writable, so that a typo cannot waste a long run. It leaves the file system
 // unchanged.
-func tryFile(path string) error {
+func checkWritable(path string) error {
 	if path == "" {
 		return nil
 	}
@@ -142,6 +142,6 @@ func write(r record, o options, stdout io.Writer) error {
 		return r.WriteCSV(stdout)
 	}
 	out := bufio.NewWriter(stdout) // keeps the first error
-	show(out, r.contest, r.Report)
+	printReport(out, r.settings, r.Report)
 	return out.Flush()
 }

@@ -23,8 +23,8 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// league runs the program.
-func league(t *testing.T, args ...string) (code int, stdout, stderr string) {
+// runLeague runs the program.
+func runLeague(t *testing.T, args ...string) (code int, stdout, stderr string) {
 	t.Helper()
 	var out, err bytes.Buffer
 	code = run(t.Context(), args, &out, &err)
@@ -34,7 +34,7 @@ func league(t *testing.T, args ...string) (code int, stdout, stderr string) {
 // What is printed depends on the deals and the seed, and not on how many matches are played at the same time.
 func TestCSV(t *testing.T) {
 	rows := func(args ...string) [][]string {
-		code, out, progress := league(t, append(args, "-csv", "-levels", "easy,hard,hard")...)
+		code, out, progress := runLeague(t, append(args, "-csv", "-levels", "easy,hard,hard")...)
 		require.Zero(t, code, progress)
 		list, err := csv.NewReader(strings.NewReader(out)).ReadAll()
 		require.NoError(t, err)
@@ -49,7 +49,7 @@ func TestCSV(t *testing.T) {
 	require.NotEqual(t, rows("-deals", "10"), rows("-deals", "10", "-seed", "2"))
 }
 
-func TestWrongUse(t *testing.T) {
+func TestUsageErrors(t *testing.T) {
 	for _, args := range [][]string{
 		{"-game", "chess"}, {"-game", "core7"}, {"-levels", "easy,hard"}, {"-levels", "easy,hard,god"}, {"-levels", ""},
 		{"-levels", "easy,easy,easy,easy,easy,easy,easy"}, {"-deals", "0"}, {"-deals", "many"}, {"-from", "-1"},
@@ -62,33 +62,33 @@ func TestWrongUse(t *testing.T) {
 	} {
 		path := filepath.Join(t.TempDir(), "r.json")
 		args = append([]string{"-json", path}, args...)
-		code, out, said := league(t, args...)
+		code, out, stderr := runLeague(t, args...)
 		require.Equal(t, 2, code, args)
 		require.Empty(t, out)
-		require.True(t, strings.HasPrefix(said, "league: "), said)
-		require.Equal(t, 1, strings.Count(said, "\n"), said)
+		require.True(t, strings.HasPrefix(stderr, "league: "), stderr)
+		require.Equal(t, 1, strings.Count(stderr, "\n"), stderr)
 		require.NoFileExists(t, path)
 	}
-	code, _, said := league(t, "-help")
+	code, _, stderr := runLeague(t, "-help")
 	require.Zero(t, code)
-	require.Contains(t, said, "-levels")
+	require.Contains(t, stderr, "-levels")
 }
 
 func TestInterrupt(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
-	var out, said bytes.Buffer
+	var out, stderr bytes.Buffer
 	path := filepath.Join(t.TempDir(), "r.json")
 	require.NoError(t, os.WriteFile(path, []byte("before"), 0o600))
-	require.Equal(t, 1, run(ctx, []string{"-deals", "5", "-json", path}, &out, &said))
-	require.Contains(t, said.String(), "ended after 0 of 5 deals")
+	require.Equal(t, 1, run(ctx, []string{"-deals", "5", "-json", path}, &out, &stderr))
+	require.Contains(t, stderr.String(), "ended after 0 of 5 deals")
 	require.Empty(t, out.String())
 	left, err := os.ReadFile(path)
 	require.NoError(t, err)
 	require.Equal(t, "before", string(left), "nothing was measured")
 
 	path += "n"
-	require.Equal(t, 1, run(ctx, []string{"-deals", "5", "-json", path}, &out, &said))
+	require.Equal(t, 1, run(ctx, []string{"-deals", "5", "-json", path}, &out, &stderr))
 	require.NoFileExists(t, path)
 }
 
@@ -105,8 +105,8 @@ func (i *interrupter) Write(p []byte) (int, error) {
 	return i.Buffer.Write(p)
 }
 
-// TestInterruptPrintsWhatWasMeasured: also when Expert is thinking.
-func TestInterruptPrintsWhatWasMeasured(t *testing.T) {
+// TestInterruptPrintsPartialReport: also when Expert is thinking.
+func TestInterruptPrintsPartialReport(t *testing.T) {
 	for _, levels := range []string{"easy,hard,random", "easy,expert"} {
 		game := "president"
 		if levels == "easy,expert" {
@@ -114,15 +114,15 @@ func TestInterruptPrintsWhatWasMeasured(t *testing.T) {
 		}
 		ctx, cancel := context.WithCancel(t.Context())
 		var out bytes.Buffer
-		said := interrupter{cancel: cancel}
+		stderr := interrupter{cancel: cancel}
 		path := filepath.Join(t.TempDir(), "r.json")
 		args := []string{"-game", game, "-levels", levels, "-deals", "100", "-workers", "1", "-json", path}
-		require.Equal(t, 1, run(ctx, args, &out, &said))
+		require.Equal(t, 1, run(ctx, args, &out, &stderr))
 		r := readReport(t, path)
 		require.GreaterOrEqual(t, r.Deals, 10)
 		require.Less(t, r.Deals, 100)
 		require.True(t, strings.HasPrefix(out.String(), fmt.Sprint(r.Deals, " deals, ", r.Matches, " matches of ")), out.String())
-		require.Contains(t, said.String(), fmt.Sprint("\nleague: ended after ", r.Deals, " of 100 deals: context canceled\n"))
+		require.Contains(t, stderr.String(), fmt.Sprint("\nleague: ended after ", r.Deals, " of 100 deals: context canceled\n"))
 	}
 }
 
@@ -139,8 +139,8 @@ func readReport(t *testing.T, path string) (r arena.Report) {
 func TestJSON(t *testing.T) {
 	report := func(args ...string) arena.Report {
 		path := filepath.Join(t.TempDir(), "r.json")
-		code, out, said := league(t, append(args, "-levels", "easy,hard,hard", "-json", path)...)
-		require.Zero(t, code, said)
+		code, out, stderr := runLeague(t, append(args, "-levels", "easy,hard,hard", "-json", path)...)
+		require.Zero(t, code, stderr)
 		require.Contains(t, out, "hard")
 		r := readReport(t, path)
 		for i := range r.Lines {
@@ -164,22 +164,22 @@ func TestMerge(t *testing.T) {
 	file := func(name string) string { return filepath.Join(dir, name) }
 	args := func(more ...string) []string { return append([]string{"-levels", "easy,normal,hard"}, more...) }
 	ctx, cancel := context.WithCancel(t.Context())
-	said := interrupter{cancel: cancel}
-	require.Equal(t, 1, run(ctx, args("-deals", "100", "-json", file("a")), new(bytes.Buffer), &said))
+	stderr := interrupter{cancel: cancel}
+	require.Equal(t, 1, run(ctx, args("-deals", "100", "-json", file("a")), new(bytes.Buffer), &stderr))
 	done := readReport(t, file("a")).Deals
-	code, _, text := league(t, args("-from", fmt.Sprint(done), "-deals", "50", "-json", file("b"))...)
+	code, _, text := runLeague(t, args("-from", fmt.Sprint(done), "-deals", "50", "-json", file("b"))...)
 	require.Zero(t, code, text)
-	code, whole, text := league(t, args("-deals", fmt.Sprint(done+50))...)
+	code, whole, text := runLeague(t, args("-deals", fmt.Sprint(done+50))...)
 	require.Zero(t, code, text)
-	code, merged, text := league(t, "-merge", "-json", file("all"), file("b"), file("a"))
+	code, merged, text := runLeague(t, "-merge", "-json", file("all"), file("b"), file("a"))
 	require.Zero(t, code, text)
 	require.Empty(t, text)
-	timeless := func(text string) string { return regexp.MustCompile(` +\d+\n`).ReplaceAllString(text, "\n") }
-	require.Equal(t, timeless(whole), timeless(merged))
-	code, again, _ := league(t, "-merge", file("all"))
+	withoutTimings := func(text string) string { return regexp.MustCompile(` +\d+\n`).ReplaceAllString(text, "\n") }
+	require.Equal(t, withoutTimings(whole), withoutTimings(merged))
+	code, again, _ := runLeague(t, "-merge", file("all"))
 	require.Zero(t, code)
 	require.Equal(t, merged, again)
-	code, out, _ := league(t, "-merge", "-csv", file("all"))
+	code, out, _ := runLeague(t, "-merge", "-csv", file("all"))
 	require.Zero(t, code)
 	require.Contains(t, out, "\neasy,")
 
@@ -194,7 +194,7 @@ func TestMerge(t *testing.T) {
 		"seed": {"-seed", "2"}, "rounds": {"-rounds", "2"}, "order": {"-levels", "hard,normal,easy"},
 		"core7": {"-game", "core7", "-levels", "easy,hard"},
 	} {
-		code, _, text := league(t, args(append(more, "-deals", "2", "-json", file(name))...)...)
+		code, _, text := runLeague(t, args(append(more, "-deals", "2", "-json", file(name))...)...)
 		require.Zero(t, code, text)
 	}
 	for name, want := range map[string]string{
@@ -203,7 +203,7 @@ func TestMerge(t *testing.T) {
 		"text": "invalid character", "nothing": "unknown game", "short": "lines[0].products is missing", "more": "incomplete or inconsistent",
 		"none": "no such file",
 	} {
-		code, out, text := league(t, "-merge", "-json", file("bad"), file("all"), file(name))
+		code, out, text := runLeague(t, "-merge", "-json", file("bad"), file("all"), file(name))
 		require.Equal(t, 1, code, name)
 		require.Empty(t, out)
 		require.True(t, strings.HasPrefix(text, "league: "+file(name)+": "), text)
@@ -211,7 +211,7 @@ func TestMerge(t *testing.T) {
 		require.Equal(t, 1, strings.Count(text, "\n"), text)
 		require.NoFileExists(t, file("bad"))
 	}
-	code, out, text = league(t, "-merge", file("all"), file("seed"))
+	code, out, text = runLeague(t, "-merge", file("all"), file("seed"))
 	require.Zero(t, code, text)
 	require.Contains(t, out, fmt.Sprint(done+52, " deals, "))
 }
@@ -220,26 +220,26 @@ func TestMerge(t *testing.T) {
 // done.
 func TestMerge_Missing(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "\x1b[2J\u009b.json")
-	code, _, text := league(t, "-levels", "easy,hard,hard", "-deals", "2", "-json", path)
+	code, _, text := runLeague(t, "-levels", "easy,hard,hard", "-deals", "2", "-json", path)
 	require.Zero(t, code, text)
 	whole, err := os.ReadFile(path)
 	require.NoError(t, err)
 	for from, names := range map[string]string{
 		`"parts":[`: "parts[0] seed from deals", `{"name":"hard"`: "lines[1] name seats points places beaten met decisions took products",
 	} {
-		at, members := bytes.Index(whole, []byte(from)), strings.Fields(names)
-		for _, name := range members[1:] {
-			lacks := string(whole[:at]) + strings.Replace(string(whole[at:]), `"`+name+`":`, `"was":`, 1)
-			require.NoError(t, os.WriteFile(path, []byte(lacks), 0o600))
-			code, out, text := league(t, "-merge", path)
+		at, fields := bytes.Index(whole, []byte(from)), strings.Fields(names)
+		for _, name := range fields[1:] {
+			incomplete := string(whole[:at]) + strings.Replace(string(whole[at:]), `"`+name+`":`, `"was":`, 1)
+			require.NoError(t, os.WriteFile(path, []byte(incomplete), 0o600))
+			code, out, text := runLeague(t, "-merge", path)
 			require.Equal(t, 1, code)
 			require.Empty(t, out)
-			require.True(t, strings.HasSuffix(text, `[2J.json: `+members[0]+"."+name+" is missing\n"), "%q", text)
+			require.True(t, strings.HasSuffix(text, `[2J.json: `+fields[0]+"."+name+" is missing\n"), "%q", text)
 		}
 	}
 	for _, name := range []string{"rules", "parts", "matches", "lines"} {
 		require.NoError(t, os.WriteFile(path, bytes.Replace(whole, []byte(`"`+name+`":`), []byte(`"was":`), 1), 0o600))
-		_, _, text := league(t, "-merge", path)
+		_, _, text := runLeague(t, "-merge", path)
 		require.Contains(t, text, ".json: "+name+" is missing\n")
 	}
 }
@@ -248,11 +248,11 @@ func TestMerge_Missing(t *testing.T) {
 func TestSure(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "r.json")
 	played := func(args ...string) int {
-		code, out, said := league(t, append(args, "-sure", "-json", path)...)
-		require.Zero(t, code, said)
+		code, out, stderr := runLeague(t, append(args, "-sure", "-json", path)...)
+		require.Zero(t, code, stderr)
 		r := readReport(t, path)
-		require.Equal(t, r.Deals < 3000, strings.Contains(said, fmt.Sprintf("significant after %d of 3000 deals", r.Deals)), said)
-		require.Equal(t, r.Deals < 3000, sure(r))
+		require.Equal(t, r.Deals < 3000, strings.Contains(stderr, fmt.Sprintf("significant after %d of 3000 deals", r.Deals)), stderr)
+		require.Equal(t, r.Deals < 3000, significant(r))
 		require.Contains(t, out, "%\n\nThe numbers are the difference")
 		return r.Deals
 	}
@@ -261,13 +261,13 @@ func TestSure(t *testing.T) {
 	require.Equal(t, deals, played("-deals", "3000", "-levels", "random,easy,hard", "-workers", "3"))
 }
 
-func TestJSONThatCannotBeWritten(t *testing.T) {
+func TestUnwritableJSONFile(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "no", "r.json")
-	code, out, said := league(t, "-deals", "3", "-json", path)
+	code, out, stderr := runLeague(t, "-deals", "3", "-json", path)
 	require.Equal(t, 1, code)
 	require.Empty(t, out)
-	require.True(t, strings.HasPrefix(said, "league: open "), said)
-	require.Equal(t, 1, strings.Count(said, "\n"), "nothing is played: %s", said)
+	require.True(t, strings.HasPrefix(stderr, "league: open "), stderr)
+	require.Equal(t, 1, strings.Count(stderr, "\n"), "nothing is played: %s", stderr)
 }
 
 // brokenWriter fails like a full disk.
@@ -275,18 +275,18 @@ type brokenWriter struct{}
 
 func (brokenWriter) Write([]byte) (int, error) { return 0, errors.New("disk full") }
 
-func TestOutputThatCannotBeWritten(t *testing.T) {
+func TestOutputWriteError(t *testing.T) {
 	for _, form := range []string{"-csv", "-csv=false"} {
 		path := filepath.Join(t.TempDir(), "r.json")
-		var said bytes.Buffer
-		require.Equal(t, 1, run(t.Context(), []string{"-deals", "3", form, "-json", path}, brokenWriter{}, &said))
-		require.Contains(t, said.String(), "\nleague: disk full\n")
+		var stderr bytes.Buffer
+		require.Equal(t, 1, run(t.Context(), []string{"-deals", "3", form, "-json", path}, brokenWriter{}, &stderr))
+		require.Contains(t, stderr.String(), "\nleague: disk full\n")
 		require.Equal(t, 3, readReport(t, path).Deals, "the file is there all the same")
 	}
 }
 
-// TestReportExplainsItself to who has never seen it, on 80 columns.
-func TestReportExplainsItself(t *testing.T) {
+// TestReportLegend to who has never seen it, on 80 columns.
+func TestReportLegend(t *testing.T) {
 	for _, c := range []struct {
 		args []string
 		want []string
@@ -301,8 +301,8 @@ func TestReportExplainsItself(t *testing.T) {
 		{[]string{"-deals", "1", "-levels", "easy,easy,hard"}, []string{
 			"1 deal, 3 matches of ", " ±     ?", "An interval needs at least two deals."}},
 	} {
-		code, out, said := league(t, c.args...)
-		require.Zero(t, code, said)
+		code, out, stderr := runLeague(t, c.args...)
+		require.Zero(t, code, stderr)
 		for _, want := range c.want {
 			require.Contains(t, out, want)
 		}
@@ -312,15 +312,15 @@ func TestReportExplainsItself(t *testing.T) {
 	}
 }
 
-// TestReportShowsTheNumbers compares the numbers with those of the report.
-func TestReportShowsTheNumbers(t *testing.T) {
+// TestReportNumbers compares the numbers with those of the report.
+func TestReportNumbers(t *testing.T) {
 	r := arena.Report{Deals: 4, Matches: 12, Lines: []arena.Line{
 		{Name: "easy", Seats: 24, Points: 36, Places: []int{6, 6, 12}, Beaten: []int{12, 3}, Met: []int{24, 24}, Decisions: 100,
 			Took: time.Second / 2, Products: []int{4 * 81, 4 * 81}},
 		{Name: "hard", Seats: 12, Points: 36, Places: []int{12}, Beaten: []int{18, 0}, Met: []int{24, 0}, Products: []int{4 * 81, 4*81 + 12}},
 	}}
 	var out bytes.Buffer
-	show(&out, contest{"president", []ai.Level{ai.Easy, ai.Easy, ai.Hard}, president.Default(3)}, r)
+	printReport(&out, settings{"president", []ai.Level{ai.Easy, ai.Easy, ai.Hard}, president.Default(3)}, r)
 	require.Contains(t, out.String(), "A fair share is 2:")
 	_, width := r.Mean(1)
 	rows := map[string]bool{}
@@ -335,7 +335,7 @@ func TestReportShowsTheNumbers(t *testing.T) {
 	difference, width := r.Difference(1, 0)
 	require.InDelta(t, 1.5, difference, 1e-12)
 	require.Contains(t, rows, fmt.Sprintf("hard over easy 1.500 ± %.3f ?", width))
-	for distance, want := range map[float64]string{0: "50.0%", 1: "84.1%", 1.96: "97.5%", 3.2: ">99.9%", math.Inf(1): ">99.9%"} {
-		require.Equal(t, want, chance(distance))
+	for lead, want := range map[float64]string{0: "50.0%", 1: "84.1%", 1.96: "97.5%", 3.2: ">99.9%", math.Inf(1): ">99.9%"} {
+		require.Equal(t, want, confidence(lead))
 	}
 }

@@ -15,7 +15,7 @@ import (
 
 // options holds the command-line flags.
 type options struct {
-	contest
+	settings
 	part
 	sure    bool // stop once the ranking is significant
 	workers int
@@ -79,7 +79,7 @@ func parse(args []string, stderr io.Writer) (options, error) {
 	if o.Game == "core7" {
 		o.Rules = president.Rules{}
 	}
-	switch err := o.contest.check(); {
+	switch err := o.settings.check(); {
 	case err != nil:
 		return o, err
 	case o.Deals < 1 || o.From < 0:

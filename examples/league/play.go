@@ -11,7 +11,7 @@ import (
 )
 
 // start returns the initial match, from which every deal is played.
-func (c contest) start() (match.Match, error) {
+func (c settings) start() (match.Match, error) {
 	if c.Game == "core7" {
 		return match.NewCore7(core7.Default())
 	}
@@ -37,7 +37,7 @@ func (o options) run(ctx context.Context, progress func(done int)) (all arena.Re
 		if before > 0 {
 			report, _ = arena.Merge(all, report) // the bots are the same
 		}
-		if all = report; err != nil || all.Deals == o.Deals || sure(all) {
+		if all = report; err != nil || all.Deals == o.Deals || significant(all) {
 			return all, err
 		}
 	}
@@ -46,9 +46,9 @@ func (o options) run(ctx context.Context, progress func(done int)) (all arena.Re
 const (
 	// firstBatch is the number of deals played before the first significance test.
 	firstBatch = 24
-	// enough is the significance threshold in standard errors. The test is repeated after every batch, so two would be too
+	// significance is the significance threshold in standard errors. The test is repeated after every batch, so two would be too
 	// low. With three, equal levels give a false positive in 1 of 20 runs of a million deals.
-	enough = 3
+	significance = 3
 )
 
 // ranking returns the lines of a report, the strongest first.
@@ -65,19 +65,19 @@ func ranking(r arena.Report) []int {
 	return lines
 }
 
-// sure reports whether all adjacent levels in the ranking differ significantly.
-func sure(r arena.Report) bool {
+// significant reports whether all adjacent levels in the ranking differ significantly.
+func significant(r arena.Report) bool {
 	lines := ranking(r)
 	for i := range lines[1:] {
-		if distance(r.Difference(lines[i], lines[i+1])) < enough {
+		if standardErrors(r.Difference(lines[i], lines[i+1])) < significance {
 			return false
 		}
 	}
 	return true
 }
 
-// distance converts a mean difference to standard errors. The interval's half-width is 1.96 standard errors.
-func distance(mean, width float64) float64 {
+// standardErrors converts a mean difference to standard errors. The interval's half-width is 1.96 standard errors.
+func standardErrors(mean, width float64) float64 {
 	if mean == 0 {
 		return 0
 	}

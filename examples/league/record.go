@@ -16,13 +16,13 @@ import (
 
 // record is the content of a -json file: a report and the settings that must match for merging.
 type record struct {
-	contest
+	settings
 	Parts []part `json:"parts"`
 	arena.Report
 }
 
-// contest identifies the game, rules and bot levels.
-type contest struct {
+// settings identifies the game, rules and bot levels.
+type settings struct {
 	Game   string          `json:"game"`
 	Levels []ai.Level      `json:"levels"`         // of each seat
 	Rules  president.Rules `json:"rules,omitzero"` // of President
@@ -35,7 +35,7 @@ type part struct {
 	Deals int    `json:"deals"`
 }
 
-func (c contest) check() error {
+func (c settings) check() error {
 	switch n := len(c.Levels); {
 	case c.Game != "president" && c.Game != "core7":
 		return fmt.Errorf("unknown game %q: want president or core7", c.Game)
@@ -54,7 +54,7 @@ func merge(paths []string) (all record, err error) {
 	for i, path := range paths {
 		one, err := read(path)
 		if err == nil && i > 0 {
-			one, err = all.and(one)
+			one, err = all.merge(one)
 		}
 		if err != nil {
 			return all, fmt.Errorf("%s: %w", path, err)
@@ -73,12 +73,12 @@ func read(path string) (r record, err error) {
 	if err := json.Unmarshal(data, &r); err != nil {
 		return r, err
 	}
-	member := missing(r, data)
-	if err := r.check(); err != nil && member != "rules" {
+	field := missingField(r, data)
+	if err := r.check(); err != nil && field != "rules" {
 		return r, err
 	}
-	if member != "" {
-		return r, errors.New(member + " is missing")
+	if field != "" {
+		return r, errors.New(field + " is missing")
 	}
 	var names []string
 	for _, level := range r.Levels {
@@ -90,20 +90,20 @@ func read(path string) (r record, err error) {
 	for _, p := range r.Parts {
 		deals += p.Deals
 	}
-	whole := r.Deals > 0 && r.Deals == deals && len(r.Lines) == n
+	consistent := r.Deals > 0 && r.Deals == deals && len(r.Lines) == n
 	for i, l := range r.Lines {
-		whole = whole && l.Name == names[i] && l.Seats > 0 && len(l.Places) > 0 && len(l.Places) <= len(r.Levels) &&
+		consistent = consistent && l.Name == names[i] && l.Seats > 0 && len(l.Places) > 0 && len(l.Places) <= len(r.Levels) &&
 			len(l.Beaten) == n && len(l.Met) == n && len(l.Products) == n
 	}
-	if !whole {
+	if !consistent {
 		return r, errors.New("incomplete or inconsistent -json report")
 	}
 	return r, nil
 }
 
-// missing returns the first required field absent from data, such as lines[0].points, by comparing data with r's
+// missingField returns the first required field absent from data, such as lines[0].points, by comparing data with r's
 // encoding.
-func missing(r record, data []byte) string {
+func missingField(r record, data []byte) string {
 	if r.Game == "president" && r.Rules == (president.Rules{}) {
 		return "rules"
 	}
@@ -111,15 +111,15 @@ func missing(r record, data []byte) string {
 	file := wire.Document(data)
 	file.Agree(written, "parts", "seed", "from", "deals", "matches", "lines",
 		"name", "seats", "points", "places", "beaten", "met", "decisions", "took", "products")
-	var fault *cards.ParseError
-	if errors.As(wire.Locate(file.Err(), data), &fault) && fault.Code == cards.CodeMissing {
-		return fault.Member
+	var parseErr *cards.ParseError
+	if errors.As(wire.Locate(file.Err(), data), &parseErr) && parseErr.Code == cards.CodeMissing {
+		return parseErr.Member
 	}
 	return ""
 }
 
-// and merges two records.
-func (r record) and(o record) (record, error) {
+// merge merges two records.
+func (r record) merge(o record) (record, error) {
 	if r.Game != o.Game || r.Rules != o.Rules || !slices.Equal(r.Levels, o.Levels) {
 		return r, errors.New("cannot merge: game, rules or levels differ from the earlier files")
 	}
@@ -134,5 +134,5 @@ func (r record) and(o record) (record, error) {
 		}
 	}
 	report, err := arena.Merge(r.Report, o.Report)
-	return record{r.contest, slices.Concat(r.Parts, o.Parts), report}, err
+	return record{r.settings, slices.Concat(r.Parts, o.Parts), report}, err
 }

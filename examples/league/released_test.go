@@ -18,12 +18,12 @@ func TestReleased(t *testing.T) {
 	require.NoError(t, err)
 	require.NotEmpty(t, reports)
 	for _, report := range reports {
-		said, err := os.ReadFile(strings.TrimSuffix(report, "json") + "csv")
+		released, err := os.ReadFile(strings.TrimSuffix(report, "json") + "csv")
 		require.NoError(t, err)
-		code, says, fault := league(t, "-merge", "-csv", report)
-		require.Zero(t, code, fault)
-		now := columns(t, says)
-		for name, column := range columns(t, string(said)) {
+		code, current, stderr := runLeague(t, "-merge", "-csv", report)
+		require.Zero(t, code, stderr)
+		now := csvColumns(t, current)
+		for name, column := range csvColumns(t, string(released)) {
 			require.Equal(t, column, now[name], "%s: %s", report, name)
 		}
 
@@ -38,20 +38,20 @@ func TestReleased(t *testing.T) {
 		if old.Game == "president" {
 			args = append(args, "-rounds", strconv.Itoa(old.Rules.Rounds))
 		}
-		code, _, fault = league(t, args...)
-		require.Zero(t, code, fault)
-		code, _, fault = league(t, "-merge", report, more)
+		code, _, stderr = runLeague(t, args...)
+		require.Zero(t, code, stderr)
+		code, _, stderr = runLeague(t, "-merge", report, more)
 		if now, err := read(more); err == nil && now.BotRevision == old.BotRevision {
-			require.Zero(t, code, fault)
+			require.Zero(t, code, stderr)
 		} else {
 			require.Equal(t, 1, code, "these bots decide otherwise")
-			require.Contains(t, fault, "the earlier files have revision 0")
+			require.Contains(t, stderr, "the earlier files have revision 0")
 		}
 	}
 }
 
-// columns reads comma-separated values by the names of their columns.
-func columns(t *testing.T, text string) map[string][]string {
+// csvColumns reads comma-separated values by the names of their columns.
+func csvColumns(t *testing.T, text string) map[string][]string {
 	t.Helper()
 	rows, err := csv.NewReader(strings.NewReader(text)).ReadAll()
 	require.NoError(t, err)

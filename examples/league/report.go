@@ -8,8 +8,8 @@ import (
 	"github.com/cardverse/rules/ai/arena"
 )
 
-// show prints a readable report: each level's strength, a legend for the columns, and head-to-head results.
-func show(w io.Writer, c contest, r arena.Report) {
+// printReport prints a readable report: each level's strength, a legend for the columns, and head-to-head results.
+func printReport(w io.Writer, c settings, r arena.Report) {
 	deals := fmt.Sprint(r.Deals, " deals")
 	if r.Deals == 1 {
 		deals = "1 deal"
@@ -26,9 +26,9 @@ func show(w io.Writer, c contest, r arena.Report) {
 	fmt.Fprintf(w, "  %12s\n", "decisions/s")
 	for i, l := range r.Lines {
 		mean, width := r.Mean(i)
-		fmt.Fprintf(w, "%-8s %7.3f ±%6s", l.Name, mean, interval(width))
+		fmt.Fprintf(w, "%-8s %7.3f ±%6s", l.Name, mean, formatInterval(width))
 		for place := range places {
-			fmt.Fprintf(w, "  %4s", percent(at(l.Places, place), l.Seats))
+			fmt.Fprintf(w, "  %4s", percent(countAt(l.Places, place), l.Seats))
 		}
 		fmt.Fprintf(w, "  %12.0f\n", l.PerSecond())
 	}
@@ -55,31 +55,31 @@ func show(w io.Writer, c contest, r arena.Report) {
 		fmt.Fprintln(w)
 	}
 	if len(r.Lines) > 1 {
-		showOrder(w, r)
+		printRanking(w, r)
 	}
 }
 
-// showOrder prints the confidence in the ranking.
-func showOrder(w io.Writer, r arena.Report) {
+// printRanking prints the confidence in the ranking.
+func printRanking(w io.Writer, r arena.Report) {
 	fmt.Fprint(w, "\nConfidence in the ranking:\n\n")
 	lines := ranking(r)
 	for i, a := range lines[:len(lines)-1] {
 		b := lines[i+1]
 		mean, width := r.Difference(a, b)
-		right := "?"
+		likelihood := "?"
 		if r.Deals >= firstBatch {
-			right = chance(distance(mean, width))
+			likelihood = confidence(standardErrors(mean, width))
 		}
 		fmt.Fprintf(w, "%-6s over %-6s  %6.3f", r.Lines[a].Name, r.Lines[b].Name, mean)
-		fmt.Fprintf(w, " ±%6s  %6s\n", interval(width), right)
+		fmt.Fprintf(w, " ±%6s  %6s\n", formatInterval(width), likelihood)
 	}
 	fmt.Fprintln(w, "\nThe numbers are the difference in points per match, paired by deal, and how")
 	fmt.Fprintf(w, "likely the order is right (50%%: no evidence; ?: fewer than %d deals).\n", firstBatch)
 }
 
-// chance formats the probability that a level is stronger than another, given its lead in standard errors.
-func chance(distance float64) string {
-	p := 50 * math.Erfc(-distance/math.Sqrt2)
+// confidence formats the probability that a level is stronger than another, given its lead in standard errors.
+func confidence(lead float64) string {
+	p := 50 * math.Erfc(-lead/math.Sqrt2)
 	if p > 99.9 {
 		return ">99.9%"
 	}
@@ -90,7 +90,7 @@ func chance(distance float64) string {
 var ordinal = [...]string{"1st", "2nd", "3rd", "4th", "5th", "6th"}
 
 // String describes the contest.
-func (c contest) String() string {
+func (c settings) String() string {
 	if c.Game == "core7" {
 		return "CORE7"
 	}
@@ -107,21 +107,21 @@ func (c contest) String() string {
 }
 
 // points describes how points are scored.
-func (c contest) points() string {
+func (c settings) points() string {
 	if c.Game == "core7" {
 		return "2 for a win, 1 for a draw"
 	}
 	return fmt.Sprintf("a round gives %d for 1st down to 1 for last", len(c.Levels))
 }
 
-func interval(width float64) string {
+func formatInterval(width float64) string {
 	if math.IsInf(width, 1) {
 		return "?"
 	}
 	return fmt.Sprintf("%.3f", width)
 }
 
-func at(list []int, i int) int {
+func countAt(list []int, i int) int {
 	if i >= len(list) {
 		return 0
 	}
