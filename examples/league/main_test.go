@@ -23,7 +23,7 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// runLeague runs the program.
+// runLeague runs the program and returns its exit code and output.
 func runLeague(t *testing.T, args ...string) (code int, stdout, stderr string) {
 	t.Helper()
 	var out, err bytes.Buffer
@@ -31,7 +31,7 @@ func runLeague(t *testing.T, args ...string) (code int, stdout, stderr string) {
 	return code, out.String(), err.String()
 }
 
-// What is printed depends on the deals and the seed, and not on how many matches are played at the same time.
+// The results depend on the deals and the seed, but not on the number of workers.
 func TestCSV(t *testing.T) {
 	rows := func(args ...string) [][]string {
 		code, out, progress := runLeague(t, append(args, "-csv", "-levels", "easy,hard,hard")...)
@@ -85,14 +85,14 @@ func TestInterrupt(t *testing.T) {
 	require.Empty(t, out.String())
 	left, err := os.ReadFile(path)
 	require.NoError(t, err)
-	require.Equal(t, "before", string(left), "nothing was measured")
+	require.Equal(t, "before", string(left), "a run without results must not overwrite the file")
 
 	path += "n"
 	require.Equal(t, 1, run(ctx, []string{"-deals", "5", "-json", path}, &out, &stderr))
 	require.NoFileExists(t, path)
 }
 
-// interrupter ends a run when it is told of the tenth deal.
+// interrupter is a standard error that cancels the run when the progress reaches ten deals.
 type interrupter struct {
 	bytes.Buffer
 	cancel func()
@@ -105,7 +105,7 @@ func (i *interrupter) Write(p []byte) (int, error) {
 	return i.Buffer.Write(p)
 }
 
-// TestInterruptPrintsPartialReport: also when Expert is thinking.
+// An interrupted run of either game prints and saves the results so far.
 func TestInterruptPrintsPartialReport(t *testing.T) {
 	for _, levels := range []string{"easy,hard,random", "easy,expert"} {
 		game := "president"
@@ -126,7 +126,7 @@ func TestInterruptPrintsPartialReport(t *testing.T) {
 	}
 }
 
-// readReport reads what -json wrote.
+// readReport reads a file written by -json.
 func readReport(t *testing.T, path string) (r arena.Report) {
 	t.Helper()
 	data, err := os.ReadFile(path)
@@ -135,7 +135,8 @@ func readReport(t *testing.T, path string) (r arena.Report) {
 	return r
 }
 
-// TestJSON: the reports of parts of a run make that of the whole, and the text is there as without.
+// The -json reports of the parts of a run merge into the report of the whole run, and -json does not suppress the
+// normal output.
 func TestJSON(t *testing.T) {
 	report := func(args ...string) arena.Report {
 		path := filepath.Join(t.TempDir(), "r.json")
@@ -158,7 +159,8 @@ func TestJSON(t *testing.T) {
 	require.Equal(t, whole, parts)
 }
 
-// TestMerge: the parts of a run, an interrupted one among them, print what the whole prints.
+// Merging the parts of a run, one of them interrupted, prints the same report as the whole run. Overlapping,
+// incompatible or invalid files are rejected.
 func TestMerge(t *testing.T) {
 	dir := t.TempDir()
 	file := func(name string) string { return filepath.Join(dir, name) }
@@ -216,8 +218,8 @@ func TestMerge(t *testing.T) {
 	require.Contains(t, out, fmt.Sprint(done+52, " deals, "))
 }
 
-// TestMerge_Missing: nothing that a report lacks is counted as zero. It is named, and what a name does to a terminal is not
-// done.
+// A field missing from a report is an error that names the field, not a zero. Control characters in the file name are
+// not printed.
 func TestMerge_Missing(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "\x1b[2J\u009b.json")
 	code, _, text := runLeague(t, "-levels", "easy,hard,hard", "-deals", "2", "-json", path)
@@ -244,7 +246,7 @@ func TestMerge_Missing(t *testing.T) {
 	}
 }
 
-// TestSure: the run ends when the order is sure, after as many deals whatever the number of workers.
+// With -sure, the run stops once the ranking is significant, after the same number of deals for any number of workers.
 func TestSure(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "r.json")
 	played := func(args ...string) int {
@@ -267,7 +269,7 @@ func TestUnwritableJSONFile(t *testing.T) {
 	require.Equal(t, 1, code)
 	require.Empty(t, out)
 	require.True(t, strings.HasPrefix(stderr, "league: open "), stderr)
-	require.Equal(t, 1, strings.Count(stderr, "\n"), "nothing is played: %s", stderr)
+	require.Equal(t, 1, strings.Count(stderr, "\n"), "the error comes before any progress: %s", stderr)
 }
 
 // brokenWriter fails like a full disk.
@@ -281,11 +283,11 @@ func TestOutputWriteError(t *testing.T) {
 		var stderr bytes.Buffer
 		require.Equal(t, 1, run(t.Context(), []string{"-deals", "3", form, "-json", path}, brokenWriter{}, &stderr))
 		require.Contains(t, stderr.String(), "\nleague: disk full\n")
-		require.Equal(t, 3, readReport(t, path).Deals, "the file is there all the same")
+		require.Equal(t, 3, readReport(t, path).Deals, "the -json file is still written")
 	}
 }
 
-// TestReportLegend to who has never seen it, on 80 columns.
+// The report explains its columns and fits in 80 columns.
 func TestReportLegend(t *testing.T) {
 	for _, c := range []struct {
 		args []string
@@ -312,7 +314,7 @@ func TestReportLegend(t *testing.T) {
 	}
 }
 
-// TestReportNumbers compares the numbers with those of the report.
+// TestReportNumbers checks the figures printed for a fixed arena.Report.
 func TestReportNumbers(t *testing.T) {
 	r := arena.Report{Deals: 4, Matches: 12, Lines: []arena.Line{
 		{Name: "easy", Seats: 24, Points: 36, Places: []int{6, 6, 12}, Beaten: []int{12, 3}, Met: []int{24, 24}, Decisions: 100,

@@ -46,12 +46,12 @@ func (o options) run(ctx context.Context, progress func(done int)) (all arena.Re
 const (
 	// firstBatch is the number of deals played before the first significance test.
 	firstBatch = 24
-	// significance is the significance threshold in standard errors. The test is repeated after every batch, so two would be too
+	// significance is the threshold in standard errors. The test is repeated after every batch, so two would be too
 	// low. With three, equal levels give a false positive in 1 of 20 runs of a million deals.
 	significance = 3
 )
 
-// ranking returns the lines of a report, the strongest first.
+// ranking returns the indexes of a report's lines, strongest first.
 func ranking(r arena.Report) []int {
 	lines := make([]int, len(r.Lines))
 	for i := range lines {
@@ -76,7 +76,8 @@ func significant(r arena.Report) bool {
 	return true
 }
 
-// standardErrors converts a mean difference to standard errors. The interval's half-width is 1.96 standard errors.
+// standardErrors converts a mean difference to standard errors. width is the half-width of its 95% interval, which is
+// 1.96 standard errors.
 func standardErrors(mean, width float64) float64 {
 	if mean == 0 {
 		return 0

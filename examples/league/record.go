@@ -24,8 +24,8 @@ type record struct {
 // settings identifies the game, rules and bot levels.
 type settings struct {
 	Game   string          `json:"game"`
-	Levels []ai.Level      `json:"levels"`         // of each seat
-	Rules  president.Rules `json:"rules,omitzero"` // of President
+	Levels []ai.Level      `json:"levels"`         // by seat
+	Rules  president.Rules `json:"rules,omitzero"` // President only
 }
 
 // part identifies the deals that were played.
@@ -118,7 +118,7 @@ func missingField(r record, data []byte) string {
 	return ""
 }
 
-// merge merges two records.
+// merge returns the combination of two records. It fails if their settings differ or their deals overlap.
 func (r record) merge(o record) (record, error) {
 	if r.Game != o.Game || r.Rules != o.Rules || !slices.Equal(r.Levels, o.Levels) {
 		return r, errors.New("cannot merge: game, rules or levels differ from the earlier files")

@@ -11,8 +11,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// TestReleased reads the reports that released versions have written: they say what they said, and the runs go on if the
-// bots are still the same.
+// TestReleased reads the reports that released versions wrote. Each must give the same figures as before, and must
+// merge with a new run if the bot revision is unchanged.
 func TestReleased(t *testing.T) {
 	reports, err := filepath.Glob("testdata/released/*/*.json")
 	require.NoError(t, err)
@@ -44,13 +44,13 @@ func TestReleased(t *testing.T) {
 		if now, err := read(more); err == nil && now.BotRevision == old.BotRevision {
 			require.Zero(t, code, stderr)
 		} else {
-			require.Equal(t, 1, code, "these bots decide otherwise")
+			require.Equal(t, 1, code, "reports of different bot revisions must not merge")
 			require.Contains(t, stderr, "the earlier files have revision 0")
 		}
 	}
 }
 
-// csvColumns reads comma-separated values by the names of their columns.
+// csvColumns returns the columns of a CSV text, keyed by their headings.
 func csvColumns(t *testing.T, text string) map[string][]string {
 	t.Helper()
 	rows, err := csv.NewReader(strings.NewReader(text)).ReadAll()

@@ -89,7 +89,7 @@ func confidence(lead float64) string {
 // ordinal names the places.
 var ordinal = [...]string{"1st", "2nd", "3rd", "4th", "5th", "6th"}
 
-// String describes the contest.
+// String describes the game and its rules.
 func (c settings) String() string {
 	if c.Game == "core7" {
 		return "CORE7"
