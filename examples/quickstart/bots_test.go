@@ -15,8 +15,8 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// TestBotsAreTold: who sits where and how well they play, by the list and the number of seats, in both languages.
-func TestBotsAreTold(t *testing.T) {
+// TestBotLineup: who sits where and how well they play, by the list and the number of seats, in both languages.
+func TestBotLineup(t *testing.T) {
 	english := func(levels ...string) string {
 		text := ""
 		for seat, level := range levels {
@@ -41,7 +41,7 @@ func TestBotsAreTold(t *testing.T) {
 		{[]string{"-lang", "th", "-players", "3", "-bots", "normal,easy,hard"}, []string{
 			"ผู้เล่นเป็นบอต 2 ตัว", "ผู้เล่นเป็นบอต แต่ละตัว", "\n  Ann (ที่นั่ง 0): ระดับปกติ (normal)\n  Ben (ที่นั่ง 1): ระดับง่าย (easy)\n  Cid (ที่นั่ง 2): ระดับยาก (hard)\n"}},
 	} {
-		text := must(t, append(c.args, "-seed", "7")...)
+		text := mustRun(t, append(c.args, "-seed", "7")...)
 		for _, want := range c.want {
 			require.Contains(t, text, want, c.args)
 		}
@@ -49,13 +49,13 @@ func TestBotsAreTold(t *testing.T) {
 		require.NotContains(t, text, core7WordsIn[narrate.Thai].players)
 		require.NotContains(t, text, presidentWordsIn[narrate.Thai].players)
 	}
-	require.NotRegexp(t, `(?i)\bbots?\b`, must(t, "-seed", "7"), "without bots nobody speaks of them")
+	require.NotRegexp(t, `(?i)\bbots?\b`, mustRun(t, "-seed", "7"), "without bots nobody speaks of them")
 }
 
 // TestLevelsDoNotChangeTheDeal: a seed deals the same cards to everybody, with bots or without.
 func TestLevelsDoNotChangeTheDeal(t *testing.T) {
 	deals := func(args ...string) (list []president.Action) {
-		r, err := president.ParseRecord(recorded(t, append(args, "-game", "president", "-seed", "5", "-rounds", "3")...))
+		r, err := president.ParseRecord(recordText(t, append(args, "-game", "president", "-seed", "5", "-rounds", "3")...))
 		require.NoError(t, err)
 		for _, a := range r.Actions {
 			if a.Kind() == president.KindDeal {
@@ -70,9 +70,9 @@ func TestLevelsDoNotChangeTheDeal(t *testing.T) {
 	require.Equal(t, easy[:4], deals()[:4], "of the first one")
 }
 
-// TestStrangeTagsOfBotsAreNotTold: a record may come from anywhere.
-func TestStrangeTagsOfBotsAreNotTold(t *testing.T) {
-	record, err := core7.ParseRecord(recorded(t, core7Match...))
+// TestInvalidBotsTagIsIgnored: a record may come from anywhere.
+func TestInvalidBotsTagIsIgnored(t *testing.T) {
+	record, err := core7.ParseRecord(recordText(t, core7Args...))
 	require.NoError(t, err)
 	require.Empty(t, record.Tags.Extra)
 	for _, value := range []string{"", "hard", "hard,easy,easy", "hard,god", "hard, easy", "\x1b[2J"} {
@@ -90,7 +90,7 @@ func TestEveryLevelHasAName(t *testing.T) {
 	for _, lang := range narrate.Languages() {
 		seen := map[string]bool{}
 		for _, level := range ai.Levels() {
-			s := discard()
+			s := discardScreen()
 			s.lang = lang
 			name := s.level(level)
 			require.Contains(t, name, level.String())
@@ -108,7 +108,7 @@ func TestEveryLevelHasAName(t *testing.T) {
 
 // TestResultsNameTheBots: in the standings, and in the summary of a series.
 func TestResultsNameTheBots(t *testing.T) {
-	text := must(t, "-bots", "hard,random,easy", "-players", "3", "-rounds", "2", "-matches", "2", "-seed", "3")
+	text := mustRun(t, "-bots", "hard,random,easy", "-players", "3", "-rounds", "2", "-matches", "2", "-seed", "3")
 	tables := 0
 	for line := range strings.Lines(text) {
 		fields := strings.Fields(line)

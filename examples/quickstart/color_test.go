@@ -17,14 +17,14 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// unset removes a variable from the environment until the test ends.
-func unset(t *testing.T, name string) {
+// unsetenv removes a variable from the environment until the test ends.
+func unsetenv(t *testing.T, name string) {
 	t.Setenv(name, "") // puts it back at the end
 	require.NoError(t, os.Unsetenv(name))
 }
 
 func TestColorfulOnlyOnTerminals(t *testing.T) {
-	unset(t, "NO_COLOR")
+	unsetenv(t, "NO_COLOR")
 	t.Setenv("TERM", "xterm")
 
 	// The null device is a character device, as a terminal is.
@@ -48,10 +48,10 @@ func TestColorfulOnlyOnTerminals(t *testing.T) {
 }
 
 func TestNoEscapeSequencesWithoutATerminal(t *testing.T) {
-	unset(t, "NO_COLOR")
+	unsetenv(t, "NO_COLOR")
 	t.Setenv("TERM", "xterm")
 	for _, lang := range narrate.Languages() {
-		require.NotContains(t, must(t, "-game", "core7", "-seed", "7", "-lang", lang.String()), "\x1b")
+		require.NotContains(t, mustRun(t, "-game", "core7", "-seed", "7", "-lang", lang.String()), "\x1b")
 	}
 	out, err := os.Create(filepath.Join(t.TempDir(), "out"))
 	require.NoError(t, err)
@@ -59,49 +59,49 @@ func TestNoEscapeSequencesWithoutATerminal(t *testing.T) {
 	require.Equal(t, exitOK, run([]string{"-game", "core7", "-seed", "7"}, out, out))
 	text, err := os.ReadFile(out.Name())
 	require.NoError(t, err)
-	require.Equal(t, must(t, "-game", "core7", "-seed", "7"), string(text))
+	require.Equal(t, mustRun(t, "-game", "core7", "-seed", "7"), string(text))
 }
 
-// TestColorsAreOnlyPaint takes the paint off and finds the text that a file gets, spaces aside.
-func TestColorsAreOnlyPaint(t *testing.T) {
-	var painted bytes.Buffer
-	s := &screen{out: bufio.NewWriter(&painted), paint: true}
+// TestCore7ColorKeepsText takes the paint off and finds the text that a file gets, spaces aside.
+func TestCore7ColorKeepsText(t *testing.T) {
+	var colored bytes.Buffer
+	s := &screen{out: bufio.NewWriter(&colored), paint: true}
 	require.NoError(t, newCore7Story(s, core7.Default()).play(s, options{seed: seed{low: 7}, matches: 1}))
-	require.Contains(t, painted.String(), "\x1b[1;97;41m R \x1b[0m")
-	require.Contains(t, painted.String(), "\n\x1b[2m    ┌ \x1b[0mAnn's view: Ben's hand is hidden\n", "as in President")
+	require.Contains(t, colored.String(), "\x1b[1;97;41m R \x1b[0m")
+	require.Contains(t, colored.String(), "\n\x1b[2m    ┌ \x1b[0mAnn's view: Ben's hand is hidden\n", "as in President")
 
 	sequence := regexp.MustCompile("\x1b\\[[0-9;]+m")
-	bare := sequence.ReplaceAllString(painted.String(), "")
+	bare := sequence.ReplaceAllString(colored.String(), "")
 	require.NotContains(t, bare, "\x1b")
-	require.Equal(t, strings.Fields(must(t, "-game", "core7", "-seed", "7")), strings.Fields(bare))
-	require.Equal(t, strings.Count(painted.String(), "\x1b[")/2, strings.Count(painted.String(), "\x1b[0m"), "all paint ends")
+	require.Equal(t, strings.Fields(mustRun(t, "-game", "core7", "-seed", "7")), strings.Fields(bare))
+	require.Equal(t, strings.Count(colored.String(), "\x1b[")/2, strings.Count(colored.String(), "\x1b[0m"), "all paint ends")
 }
 
-// TestPresidentColorsAreOnlyPaint does the same with President, where paint moves nothing at all: hearts and diamonds
+// TestPresidentColorKeepsText does the same with President, where paint moves nothing at all: hearts and diamonds
 // are red, and what stands around them is not.
-func TestPresidentColorsAreOnlyPaint(t *testing.T) {
+func TestPresidentColorKeepsText(t *testing.T) {
 	for _, lang := range narrate.Languages() {
 		for _, seat := range []cards.Seat{1, cards.Spectator} {
-			var painted bytes.Buffer
-			s := &screen{out: bufio.NewWriter(&painted), paint: true, lang: lang}
+			var colored bytes.Buffer
+			s := &screen{out: bufio.NewWriter(&colored), paint: true, lang: lang}
 			rules := president.Rules{Players: 3, Rounds: 2, Revolution: true}
 			require.NoError(t, newPresidentStory(s, rules).play(s, options{seed: seed{low: 52}, seat: seat, matches: 1}))
 
 			sequence := regexp.MustCompile("\x1b\\[[0-9;]+m")
-			bare := sequence.ReplaceAllString(painted.String(), "")
+			bare := sequence.ReplaceAllString(colored.String(), "")
 			require.NotContains(t, bare, "\x1b")
-			require.Equal(t, must(t, append(presidentMatch, "-lang", lang.String(), "-seat", seat.String())...), bare)
-			require.Equal(t, strings.Count(painted.String(), "\x1b[")/2, strings.Count(painted.String(), "\x1b[0m"), "all paint ends")
+			require.Equal(t, mustRun(t, append(presidentArgs, "-lang", lang.String(), "-seat", seat.String())...), bare)
+			require.Equal(t, strings.Count(colored.String(), "\x1b[")/2, strings.Count(colored.String(), "\x1b[0m"), "all paint ends")
 
 			reds := regexp.MustCompile("\x1b\\[31m(10|[2-9VDRA])[♥♦]\x1b\\[0m")
-			require.Greater(t, strings.Count(painted.String(), "♥"), 10)
-			require.Equal(t, strings.Count(bare, "♥")+strings.Count(bare, "♦"), len(reds.FindAllString(painted.String(), -1)))
-			require.Equal(t, strings.Count(painted.String(), "\x1b[31m"), len(reds.FindAllString(painted.String(), -1)))
+			require.Greater(t, strings.Count(colored.String(), "♥"), 10)
+			require.Equal(t, strings.Count(bare, "♥")+strings.Count(bare, "♦"), len(reds.FindAllString(colored.String(), -1)))
+			require.Equal(t, strings.Count(colored.String(), "\x1b[31m"), len(reds.FindAllString(colored.String(), -1)))
 		}
 	}
 }
 
-func TestEveryColorHasAChipOfItsOwn(t *testing.T) {
+func TestChipsAreDistinct(t *testing.T) {
 	seen := map[chip]bool{hiddenChip: true, spentChip: true, noChip: true}
 	for c := core7.Red; c <= core7.Gray; c++ {
 		require.False(t, seen[core7Chip(c)], c)

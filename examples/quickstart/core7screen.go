@@ -39,7 +39,7 @@ func (w *core7Watcher) introduce() {
 	w.say("%s, %s, %s, %s", color(core7.Red), color(core7.Green), color(core7.Blue), color(core7.Gray))
 	for _, rule := range w.lang.Core7Rules(w.view.Rules()) {
 		if rule.Topic == "cycle" || rule.Topic == "gray" {
-			w.hang("- ", "  ", "", phrase{text: rule.Text})
+			w.hangingParagraph("- ", "  ", "", phrase{text: rule.Text})
 		}
 	}
 }
@@ -57,8 +57,8 @@ func (w *core7Watcher) update(me match.Look, from int) bool {
 		if o.Kind == core7.Revealed {
 			sentence.style = bold
 		}
-		moved := "  " + w.paint.chips(core7Moved(o)) + "  "
-		w.hang(moved, blank(moved), "", sentence)
+		chips := "  " + w.paint.chips(observedChips(o)) + "  "
+		w.hangingParagraph(chips, blank(chips), "", sentence)
 	}
 	begins := w.view.Phase() == core7.Locking && !w.view.Locked(0) && !w.view.Locked(1)
 	if begins {
@@ -74,8 +74,8 @@ func (w *core7Watcher) series(matches int, first []int) {
 	w.paragraph("", "", phrase{text: fmt.Sprintf(w.words.series, matches, who[0], first[0]-drawn, who[1], first[1]-drawn, drawn)})
 }
 
-// core7Moved returns the cards in an observation, as one chip per seat.
-func core7Moved(o core7.Observation) []chip {
+// observedChips returns the cards in an observation, as one chip per seat.
+func observedChips(o core7.Observation) []chip {
 	list := []chip{noChip, noChip}
 	switch o.Kind {
 	case core7.Locked, core7.Discarded:
@@ -102,7 +102,7 @@ func (w *core7Watcher) board() {
 			row = append(row, phrase{text: w.words.faceUp + w.paint.chips(up)})
 		}
 		hand := w.paint.chips(w.hand(seat)) + "   "
-		w.hang(edge+hand, edge+blank(hand), "  ", row...)
+		w.hangingParagraph(edge+hand, edge+blank(hand), "  ", row...)
 	}
 	w.say("")
 	if result, over := w.view.Result(); over {

@@ -20,24 +20,24 @@ import (
 
 var update = flag.Bool("update", false, "rewrite the golden files in testdata")
 
-// call runs the program.
-func call(args ...string) (code int, stdout, stderr string) {
+// runProgram runs the program.
+func runProgram(args ...string) (code int, stdout, stderr string) {
 	var out, errs bytes.Buffer
 	code = run(args, &out, &errs)
 	return code, out.String(), errs.String()
 }
 
-// must runs the program and wants it to go well.
-func must(t *testing.T, args ...string) string {
+// mustRun runs the program and wants it to go well.
+func mustRun(t *testing.T, args ...string) string {
 	t.Helper()
-	code, stdout, stderr := call(args...)
+	code, stdout, stderr := runProgram(args...)
 	require.Empty(t, stderr)
 	require.Equal(t, exitOK, code)
 	return stdout
 }
 
-// golden compares text with a file in testdata, and rewrites that first if the flag -update says so.
-func golden(t *testing.T, name, text string) {
+// checkGolden compares text with a file in testdata, and rewrites that first if the flag -update says so.
+func checkGolden(t *testing.T, name, text string) {
 	t.Helper()
 	path := filepath.Join("testdata", name)
 	if *update {
@@ -48,11 +48,11 @@ func golden(t *testing.T, name, text string) {
 	require.Equal(t, string(want), text)
 }
 
-// recorded plays with -record and returns what is in the file.
-func recorded(t *testing.T, args ...string) string {
+// recordText plays with -record and returns what is in the file.
+func recordText(t *testing.T, args ...string) string {
 	t.Helper()
 	path := filepath.Join(t.TempDir(), "r.txt")
-	must(t, append(args, "-record", path)...)
+	mustRun(t, append(args, "-record", path)...)
 	text, err := os.ReadFile(path)
 	require.NoError(t, err)
 	return string(text)
@@ -61,48 +61,48 @@ func recorded(t *testing.T, args ...string) string {
 // The records are those of two seeds, the same on every machine. That of President has two rounds with an exchange, and
 // two revolutions in one trick.
 func TestGolden(t *testing.T) {
-	golden(t, "seed7.record", recorded(t, core7Match...))
-	golden(t, "president52.record", recorded(t, presidentMatch...))
+	checkGolden(t, "seed7.record", recordText(t, core7Args...))
+	checkGolden(t, "president52.record", recordText(t, presidentArgs...))
 	for file, args := range map[string][]string{
 		"both7_en.txt":                    {"-seed", "7"},
 		"both7_th.txt":                    {"-game", "both", "-seed", "7", "-lang", "th"},
 		"series_spectator_en.txt":         {"-game", "core7", "-seed", "-1", "-seat", "spectator", "-matches", "3"},
 		"replay_th.txt":                   {"-replay", "testdata/seed7.record", "-lang", "th"},
-		"president52_th.txt":              append(presidentMatch, "-lang", "th"),
+		"president52_th.txt":              append(presidentArgs, "-lang", "th"),
 		"president165_en.txt":             {"-game", "president", "-seed", "165", "-players", "3", "-rounds", "2"},
 		"president9_no_revolution_en.txt": {"-game", "president", "-seed", "9", "-players", "5", "-rounds", "2", "-revolution=false", "-leader", "seat0", "-seat", "4"},
-		"president_house_en.txt":          append([]string{"-game", "president", "-seed", "8", "-players", "3", "-rounds", "2"}, houseRules...),
-		"president_house_th.txt":          append([]string{"-game", "president", "-seed", "8", "-players", "3", "-rounds", "2", "-lang", "th"}, houseRules...),
+		"president_house_en.txt":          append([]string{"-game", "president", "-seed", "8", "-players", "3", "-rounds", "2"}, houseRuleArgs...),
+		"president_house_th.txt":          append([]string{"-game", "president", "-seed", "8", "-players", "3", "-rounds", "2", "-lang", "th"}, houseRuleArgs...),
 		"president_series_en.txt":         {"-game", "president", "-seed", "-1", "-seat", "spectator", "-matches", "2"},
 		"president_replay_en.txt":         {"-replay", "testdata/president52.record", "-seat", "1"},
 		"help.txt":                        {"-h"},
 	} {
-		t.Run(file, func(t *testing.T) { golden(t, file, must(t, args...)) })
+		t.Run(file, func(t *testing.T) { checkGolden(t, file, mustRun(t, args...)) })
 	}
 }
 
-var houseRules = []string{"-opener", "3c", "-reenter", "-equal", "skips", "-enders", "8,2", "-penalty", "-exchange", "one"}
+var houseRuleArgs = []string{"-opener", "3c", "-reenter", "-equal", "skips", "-enders", "8,2", "-penalty", "-exchange", "one"}
 
 // The matches of the golden records.
 var (
-	core7Match     = []string{"-game", "core7", "-seed", "7"}
-	presidentMatch = []string{"-game", "president", "-seed", "52", "-players", "3", "-rounds", "2"}
+	core7Args     = []string{"-game", "core7", "-seed", "7"}
+	presidentArgs = []string{"-game", "president", "-seed", "52", "-players", "3", "-rounds", "2"}
 )
 
-// TestBothGamesAreThoseOfEachAlone: with one seed, each game is played as without the other.
-func TestBothGamesAreThoseOfEachAlone(t *testing.T) {
+// TestGamesAreIndependent: with one seed, each game is played as without the other.
+func TestGamesAreIndependent(t *testing.T) {
 	for _, lang := range []string{"en", "th"} {
 		for _, more := range [][]string{nil, {"-matches", "2", "-seat", "1"}} {
 			args := append([]string{"-seed", "3", "-lang", lang}, more...)
-			alone := must(t, append(args, "-game", "core7")...) + "\n\n" + must(t, append(args, "-game", "president")...)
-			require.Equal(t, alone, must(t, args...))
-			require.Equal(t, alone, must(t, append(args, "-game", "both")...))
+			alone := mustRun(t, append(args, "-game", "core7")...) + "\n\n" + mustRun(t, append(args, "-game", "president")...)
+			require.Equal(t, alone, mustRun(t, args...))
+			require.Equal(t, alone, mustRun(t, append(args, "-game", "both")...))
 		}
 	}
 }
 
-// TestTheRulesAreThoseOfTheFlags reads them from the record.
-func TestTheRulesAreThoseOfTheFlags(t *testing.T) {
+// TestFlagsSetRules reads them from the record.
+func TestFlagsSetRules(t *testing.T) {
 	for _, c := range []struct {
 		args []string
 		want president.Rules
@@ -112,12 +112,12 @@ func TestTheRulesAreThoseOfTheFlags(t *testing.T) {
 		{[]string{"-players", "6", "-rounds", "4", "-leader", "last"}, president.Rules{Players: 6, Rounds: 4, Revolution: true}},
 		{[]string{"-revolution=false", "-rounds", "2", "-leader", "president"},
 			president.Rules{Players: 4, Rounds: 2, Leader: president.LeaderPresident}},
-		{houseRules, president.Rules{Players: 4, Rounds: 1, Revolution: true, Opener: president.OpenerThree, Reenter: true,
+		{houseRuleArgs, president.Rules{Players: 4, Rounds: 1, Revolution: true, Opener: president.OpenerThree, Reenter: true,
 			Equal: president.EqualSkips, Enders: cards.RanksOf(cards.Eight, cards.Two), Penalty: true, Exchange: president.ExchangeOne}},
 		{[]string{"-revolution", "-leader", "seat0", "-players", "5"},
 			president.Rules{Players: 5, Rounds: 1, Revolution: true, Leader: president.LeaderSeat0}},
 	} {
-		record, err := president.ParseRecord(recorded(t, append([]string{"-game", "president"}, c.args...)...))
+		record, err := president.ParseRecord(recordText(t, append([]string{"-game", "president"}, c.args...)...))
 		require.NoError(t, err)
 		require.Equal(t, c.want, record.Rules, c.args)
 		require.Equal(t, playerNames[:c.want.Players], record.Tags.Players)
@@ -135,8 +135,8 @@ func TestEveryRuleHasAFlag(t *testing.T) {
 	}
 }
 
-// TestMisuse holds every way to misuse the command line to one line on the standard error and exit code 2.
-func TestMisuse(t *testing.T) {
+// TestUsageErrors holds every way to misuse the command line to one line on the standard error and exit code 2.
+func TestUsageErrors(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "r.txt")
 	for _, c := range []struct {
 		args []string
@@ -208,7 +208,7 @@ func TestMisuse(t *testing.T) {
 		{[]string{"-replay", file, "-cycle", "red-green-blue"}, "-replay and -cycle cannot be combined: the record holds the rules"},
 	} {
 		t.Run(strings.Join(c.args, " "), func(t *testing.T) {
-			code, stdout, stderr := call(c.args...)
+			code, stdout, stderr := runProgram(c.args...)
 			require.Equal(t, exitUsage, code)
 			require.Empty(t, stdout)
 			require.Equal(t, "quickstart: "+c.want+"\n", stderr)
@@ -217,18 +217,18 @@ func TestMisuse(t *testing.T) {
 	}
 }
 
-func TestTheSeedIsPrintedSoThatARunCanBeRepeated(t *testing.T) {
-	first := must(t)
+func TestPrintedSeedReproducesRun(t *testing.T) {
+	first := mustRun(t)
 	_, rest, ok := strings.Cut(first, "-seed ")
 	require.True(t, ok)
 	text, _, ok := strings.Cut(rest, "\n")
 	require.True(t, ok)
-	require.Equal(t, first, must(t, "-seed", text))
-	require.NotEqual(t, first, must(t), "without -seed every run is another")
+	require.Equal(t, first, mustRun(t, "-seed", text))
+	require.NotEqual(t, first, mustRun(t), "without -seed every run is another")
 }
 
-// TestEachGamePrintsHowToPlayItAgain follows the lines that say how: each plays its game as it was played.
-func TestEachGamePrintsHowToPlayItAgain(t *testing.T) {
+// TestPrintedFlagsReproduceRun follows the lines that say how: each plays its game as it was played.
+func TestPrintedFlagsReproduceRun(t *testing.T) {
 	for _, args := range [][]string{
 		nil,
 		{"-game", "core7", "-matches", "3", "-seed", "5"},
@@ -240,10 +240,10 @@ func TestEachGamePrintsHowToPlayItAgain(t *testing.T) {
 		{"-game", "president", "-bots", "hard,random,normal", "-players", "5"},
 		{"-cycle", "red-blue-green", "-rounds", "2", "-matches", "2", "-bots", "hard,random,normal"},
 	} {
-		text := must(t, args...)
+		text := mustRun(t, args...)
 		var again []string
 		for _, hint := range regexp.MustCompile("(?m)^Play it again with (.*)$").FindAllStringSubmatch(text, -1) {
-			again = append(again, must(t, strings.Fields(hint[1])...))
+			again = append(again, mustRun(t, strings.Fields(hint[1])...))
 		}
 		require.NotEmpty(t, again)
 		require.Equal(t, text, strings.Join(again, "\n\n"), args)
@@ -255,7 +255,7 @@ type brokenWriter struct{}
 
 func (brokenWriter) Write([]byte) (int, error) { return 0, errors.New("disk full") }
 
-func TestOutputThatCannotBeWritten(t *testing.T) {
+func TestOutputWriteError(t *testing.T) {
 	for _, args := range [][]string{
 		{"-matches", "1000000000"}, {"-game", "president", "-matches", "1000000000"},
 		{"-replay", "testdata/seed7.record"}, {"-replay", "testdata/president52.record"},

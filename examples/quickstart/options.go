@@ -58,7 +58,7 @@ func (o options) levels(seats int) []ai.Level {
 // usageError reports an invalid command line.
 type usageError struct{ error }
 
-func misuse(format string, values ...any) error { return &usageError{fmt.Errorf(format, values...)} }
+func usagef(format string, values ...any) error { return &usageError{fmt.Errorf(format, values...)} }
 
 // presidentFlags are the flags that apply only to President.
 var presidentFlags = []string{
@@ -94,16 +94,16 @@ func parseOptions(args []string, help io.Writer) (options, error) {
 	flags.IntVar(&o.rules.Rounds, "rounds", o.rules.Rounds, "President: play `N` rounds, 1 to 1000")
 	flags.BoolVar(&o.rules.Revolution, "revolution", o.rules.Revolution, "President: four of a kind reverses the order; -revolution=false turns it off")
 	flags.Func("leader", "President: who leads from the second round on: `last|president|seat0` (default last)", func(text string) (err error) {
-		o.rules.Leader, err = named(text, president.LeaderLast, president.LeaderPresident, president.LeaderSeat0)
+		o.rules.Leader, err = parseNamed(text, president.LeaderLast, president.LeaderPresident, president.LeaderSeat0)
 		return err
 	})
 	flags.Func("opener", "President: who opens the match: `seat0|3c`; 3c is the holder of the 3 of clubs (default seat0)", func(text string) (err error) {
-		o.rules.Opener, err = named(text, president.OpenerSeat0, president.OpenerThree)
+		o.rules.Opener, err = parseNamed(text, president.OpenerSeat0, president.OpenerThree)
 		return err
 	})
 	flags.BoolVar(&o.rules.Reenter, "reenter", false, "President: a player who passed may play again after the next set")
 	flags.Func("equal", "President: following with an equal rank: `never|answers|skips`; answers allows it, skips also skips the next player (default never)", func(text string) (err error) {
-		o.rules.Equal, err = named(text, president.EqualNever, president.EqualAnswers, president.EqualSkips)
+		o.rules.Equal, err = parseNamed(text, president.EqualNever, president.EqualAnswers, president.EqualSkips)
 		return err
 	})
 	flags.Func("enders", "President: comma-separated `ranks` that end the trick at once, such as 8,2; V, D, R are jack, queen, king (default: none)", func(text string) (err error) {
@@ -114,11 +114,11 @@ func parseOptions(args []string, help io.Writer) (options, error) {
 	})
 	flags.BoolVar(&o.rules.Penalty, "penalty", false, "President: going out on the highest rank, or on one of -enders, takes the worst free place")
 	flags.Func("exchange", "President: cards exchanged between first and last place: `two|one|none` (default two)", func(text string) (err error) {
-		o.rules.Exchange, err = named(text, president.ExchangeTwo, president.ExchangeOne, president.ExchangeNone)
+		o.rules.Exchange, err = parseNamed(text, president.ExchangeTwo, president.ExchangeOne, president.ExchangeNone)
 		return err
 	})
 	flags.Func("cycle", "CORE7: the color cycle, in which each color beats the next: `red-green-blue|red-blue-green` (default red-green-blue)", func(text string) (err error) {
-		o.core7.Cycle, err = named(text, core7.RedGreenBlue, core7.RedBlueGreen)
+		o.core7.Cycle, err = parseNamed(text, core7.RedGreenBlue, core7.RedBlueGreen)
 		return err
 	})
 
@@ -140,43 +140,43 @@ func parseOptions(args []string, help io.Writer) (options, error) {
 func (o options) check(rest []string, given map[string]bool) error {
 	switch {
 	case len(rest) > 0 && given["revolution"] && isBool(rest[0]):
-		return misuse("unexpected argument %q: write -revolution=%s", rest[0], rest[0])
+		return usagef("unexpected argument %q: write -revolution=%s", rest[0], rest[0])
 	case len(rest) > 0:
-		return misuse("unexpected argument %q", rest[0])
+		return usagef("unexpected argument %q", rest[0])
 	case !o.plays(core7Game) && !o.plays(presidentGame):
-		return misuse("unknown game %q: want core7, president or both", o.game)
+		return usagef("unknown game %q: want core7, president or both", o.game)
 	case o.matches < 1:
-		return misuse("-matches %d: want at least one match", o.matches)
+		return usagef("-matches %d: want at least one match", o.matches)
 	case given["record"] && given["replay"]:
-		return misuse("-record and -replay cannot be combined: a replay records nothing new")
+		return usagef("-record and -replay cannot be combined: a replay records nothing new")
 	case given["record"] && o.record == "":
-		return misuse("-record: missing file name")
+		return usagef("-record: missing file name")
 	case given["replay"] && o.replay == "":
-		return misuse("-replay: missing file name")
+		return usagef("-replay: missing file name")
 	case given["replay"]:
 		return o.checkReplay(given)
 	case given["comments"]:
-		return misuse("-comments needs -replay: only a record has comments")
+		return usagef("-comments needs -replay: only a record has comments")
 	case given["record"] && o.matches > 1:
-		return misuse("-record and -matches cannot be combined: a record holds one match")
+		return usagef("-record and -matches cannot be combined: a record holds one match")
 	case given["record"] && o.game == bothGames:
-		return misuse("-record holds one match: add -game core7 or -game president")
+		return usagef("-record holds one match: add -game core7 or -game president")
 	}
 	if given["cycle"] && !o.plays(core7Game) {
-		return misuse("-cycle is a rule of CORE7 and cannot be used with -game %s", o.game)
+		return usagef("-cycle is a rule of CORE7 and cannot be used with -game %s", o.game)
 	}
 	if !o.plays(presidentGame) {
 		for _, name := range presidentFlags {
 			if given[name] {
-				return misuse("-%s is a rule of President and cannot be used with -game %s", name, o.game)
+				return usagef("-%s is a rule of President and cannot be used with -game %s", name, o.game)
 			}
 		}
 	}
 	switch err := o.rules.Validate(); {
 	case errors.Is(err, president.ErrPlayers):
-		return misuse("-players %d: want 3 to 6 players", o.rules.Players)
+		return usagef("-players %d: want 3 to 6 players", o.rules.Players)
 	case errors.Is(err, president.ErrRounds):
-		return misuse("-rounds %d: want 1 to 1000 rounds", o.rules.Rounds)
+		return usagef("-rounds %d: want 1 to 1000 rounds", o.rules.Rounds)
 	case err != nil:
 		return &usageError{err}
 	}
@@ -187,7 +187,7 @@ func (o options) check(rest []string, given map[string]bool) error {
 	}
 	if o.plays(presidentGame) {
 		if len(o.bots) > o.rules.Players {
-			return misuse("-bots names %d levels: President with %d players has %[2]d seats", len(o.bots), o.rules.Players)
+			return usagef("-bots names %d levels: President with %d players has %[2]d seats", len(o.bots), o.rules.Players)
 		}
 		return o.checkSeat("President", o.rules.Players)
 	}
@@ -198,17 +198,17 @@ func (o options) check(rest []string, given map[string]bool) error {
 func (o options) checkReplay(given map[string]bool) error {
 	switch {
 	case given["seed"]:
-		return misuse("-replay and -seed cannot be combined: nothing is random in a replay")
+		return usagef("-replay and -seed cannot be combined: nothing is random in a replay")
 	case given["matches"]:
-		return misuse("-replay and -matches cannot be combined: a record holds one match")
+		return usagef("-replay and -matches cannot be combined: a record holds one match")
 	case given["bots"]:
-		return misuse("-replay and -bots cannot be combined: nobody plays in a replay")
+		return usagef("-replay and -bots cannot be combined: nobody plays in a replay")
 	case given["game"]:
-		return misuse("-replay and -game cannot be combined: the record says which game it is")
+		return usagef("-replay and -game cannot be combined: the record says which game it is")
 	}
 	for _, name := range append([]string{"cycle"}, presidentFlags...) {
 		if given[name] {
-			return misuse("-replay and -%s cannot be combined: the record holds the rules", name)
+			return usagef("-replay and -%s cannot be combined: the record holds the rules", name)
 		}
 	}
 	return nil
@@ -219,7 +219,7 @@ func (o options) checkSeat(game string, players int) error {
 	if int(o.seat) < players {
 		return nil
 	}
-	return misuse("-seat %s: %s with %d players has seats 0 to %d", o.seat, game, players, players-1)
+	return usagef("-seat %s: %s with %d players has seats 0 to %d", o.seat, game, players, players-1)
 }
 
 func isBool(text string) bool {
@@ -237,8 +237,8 @@ func parseViewer(text string) (cards.Seat, error) {
 	return 0, errors.New("want 0 to 5 or spectator")
 }
 
-// named returns the value whose name is text.
-func named[T fmt.Stringer](text string, values ...T) (none T, err error) {
+// parseNamed returns the value whose name is text.
+func parseNamed[T fmt.Stringer](text string, values ...T) (none T, err error) {
 	var names []string
 	for _, v := range values {
 		if text == v.String() {

@@ -16,17 +16,17 @@ func (s *screen) paragraph(prefix, gap string, list ...phrase) {
 	if strings.TrimSpace(prefix) != "" {
 		prefix = s.paint.style(dim, prefix)
 	}
-	s.hang(prefix, prefix, gap, list...)
+	s.hangingParagraph(prefix, prefix, gap, list...)
 }
 
 // header prints phrases as the heading of a board.
 func (s *screen) header(list ...phrase) {
-	s.hang(s.paint.style(dim, "    ┌ "), s.paint.style(dim, "    │ "), " · ", list...)
+	s.hangingParagraph(s.paint.style(dim, "    ┌ "), s.paint.style(dim, "    │ "), " · ", list...)
 }
 
-// hang prints a paragraph whose first line starts with lead and the others with indent. The two must be equally wide
+// hangingParagraph prints a paragraph whose first line starts with lead and the others with indent. The two must be equally wide
 // and already styled.
-func (s *screen) hang(lead, indent, gap string, list ...phrase) {
+func (s *screen) hangingParagraph(lead, indent, gap string, list ...phrase) {
 	room := columns - width(indent)
 	line, used := "", 0
 	end := func() {
@@ -59,13 +59,13 @@ func (s *screen) hang(lead, indent, gap string, list ...phrase) {
 
 // width returns the width of text in terminal columns. Combining marks, as in Thai, and escape sequences have no width.
 func width(text string) int {
-	n, paint := 0, false
+	n, inEscape := 0, false
 	for _, r := range text {
 		switch {
 		case r == '\x1b':
-			paint = true
-		case paint:
-			paint = r != 'm'
+			inEscape = true
+		case inEscape:
+			inEscape = r != 'm'
 		case !unicode.In(r, unicode.Mn, unicode.Me, unicode.Cf):
 			n++
 		}

@@ -18,8 +18,8 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// printed gives what a paragraph looks like.
-func printed(paint palette, prefix, gap string, texts ...string) string {
+// paragraphText gives what a paragraph looks like.
+func paragraphText(paint palette, prefix, gap string, texts ...string) string {
 	var out bytes.Buffer
 	s := &screen{out: bufio.NewWriter(&out), paint: paint}
 	var list []phrase
@@ -35,7 +35,7 @@ func TestParagraph(t *testing.T) {
 	ten := strings.Repeat("x", 9) + "."
 	thai := strings.Repeat("ที่", 10) // ten columns, thirty runes
 	for _, c := range []struct {
-		what        string
+		name        string
 		prefix, gap string
 		texts       []string
 		want        string
@@ -56,10 +56,10 @@ func TestParagraph(t *testing.T) {
 		{"a word longer than a line", "", " ", []string{strings.Repeat("x", 100)}, strings.Repeat("x", 100) + "\n"},
 		{"marks take no column", "", "", []string{thai, thai, thai, thai, thai, thai, thai, thai}, strings.Repeat(thai, 8) + "\n"},
 	} {
-		t.Run(c.what, func(t *testing.T) { require.Equal(t, c.want, printed(false, c.prefix, c.gap, c.texts...)) })
+		t.Run(c.name, func(t *testing.T) { require.Equal(t, c.want, paragraphText(false, c.prefix, c.gap, c.texts...)) })
 	}
-	require.Equal(t, "\x1b[2m│ \x1b[0m3♣ \x1b[31m10♥\x1b[0m\n", printed(true, "│ ", "", "3♣ 10♥"))
-	require.Equal(t, "  Ann\n", printed(true, "  ", "", "Ann"), "spaces are not painted")
+	require.Equal(t, "\x1b[2m│ \x1b[0m3♣ \x1b[31m10♥\x1b[0m\n", paragraphText(true, "│ ", "", "3♣ 10♥"))
+	require.Equal(t, "  Ann\n", paragraphText(true, "  ", "", "Ann"), "spaces are not painted")
 }
 
 func TestWidth(t *testing.T) {
@@ -73,19 +73,19 @@ func TestWidth(t *testing.T) {
 	require.Equal(t, "ประธาน|", padded("ประธาน", 2)+"|")
 }
 
-// TestHang: the first line has a lead of its own, and paint takes no room.
-func TestHang(t *testing.T) {
+// TestHangingParagraph: the first line has a lead of its own, and paint takes no room.
+func TestHangingParagraph(t *testing.T) {
 	var out bytes.Buffer
 	s := &screen{out: bufio.NewWriter(&out)}
 	words := strings.TrimSpace(strings.Repeat("x23456789 ", 9))
-	s.hang("\x1b[2ma\x1b[0m  ", "   ", "", phrase{text: words})
-	s.hang("a  ", "   ", "  ", phrase{text: "b"}, phrase{text: "c"})
+	s.hangingParagraph("\x1b[2ma\x1b[0m  ", "   ", "", phrase{text: words})
+	s.hangingParagraph("a  ", "   ", "  ", phrase{text: "b"}, phrase{text: "c"})
 	s.out.Flush()
 	require.Equal(t, "\x1b[2ma\x1b[0m  "+words[:69]+"\n   "+words[70:]+"\na  b  c\n", out.String())
 }
 
-// TestHeadersOfLongNames: a board begins with one corner, however many lines its head takes.
-func TestHeadersOfLongNames(t *testing.T) {
+// TestHeaderWraps: a board begins with one corner, however many lines its head takes.
+func TestHeaderWraps(t *testing.T) {
 	var out bytes.Buffer
 	s := &screen{out: bufio.NewWriter(&out), paint: true}
 	s.header(phrase{text: strings.Repeat("x", 70)}, phrase{text: "2♥ leads"})

@@ -41,7 +41,7 @@ func (t story) play(s *screen, o options) error {
 	v := viewer{s, t.words, o.seat, slices.Clone(playerNames[:players]), o.levels(players)}
 	bots := o.seed.bots(v.levels, players)
 	s.say(s.paint.style(bold, t.words.title), o.seed)
-	s.say(t.words.again, t.again(o))
+	s.say(t.words.again, t.reproduceFlags(o))
 	if len(v.levels) == 0 {
 		s.say("%s", t.words.players)
 	}
@@ -89,8 +89,8 @@ func (t story) play(s *screen, o options) error {
 	return nil
 }
 
-// again returns the flags that reproduce the run.
-func (t story) again(o options) string {
+// reproduceFlags returns the flags that reproduce the run.
+func (t story) reproduceFlags(o options) string {
 	args := append([]string{"-game", t.game, "-seed", o.seed.String()}, t.rules...)
 	if o.matches > 1 {
 		args = append(args, "-matches", strconv.Itoa(o.matches))

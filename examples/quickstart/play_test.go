@@ -31,8 +31,8 @@ func matchOf(t *testing.T, r match.Record) match.Match {
 	return m
 }
 
-// told returns what is told of a record.
-func told(t *testing.T, r match.Record, lang narrate.Language, seat cards.Seat) string {
+// narrationOf returns what is told of a record.
+func narrationOf(t *testing.T, r match.Record, lang narrate.Language, seat cards.Seat) string {
 	t.Helper()
 	var out bytes.Buffer
 	s := &screen{out: bufio.NewWriter(&out), lang: lang}
@@ -43,8 +43,8 @@ func told(t *testing.T, r match.Record, lang narrate.Language, seat cards.Seat) 
 	return strings.Join(strings.Fields(out.String()), " ")
 }
 
-// TestNothingShownDependsOnHiddenCards gives the others hands that the viewer cannot tell from theirs.
-func TestNothingShownDependsOnHiddenCards(t *testing.T) {
+// TestOutputIgnoresHiddenCards gives the others hands that the viewer cannot tell from theirs.
+func TestOutputIgnoresHiddenCards(t *testing.T) {
 	pick := rand.New(rand.NewPCG(1, 2)).IntN
 	for range 50 {
 		r := core7test.Match(core7.Default(), pick)
@@ -58,7 +58,7 @@ func TestNothingShownDependsOnHiddenCards(t *testing.T) {
 			other[i] = core7.Choose(a.Seat(), world.Hand(a.Seat()))
 		}
 		for _, seat := range []cards.Seat{viewer, cards.Spectator} {
-			require.Equal(t, told(t, r, 0, seat), told(t, core7.Record{Rules: r.Rules, Actions: other}, 0, seat))
+			require.Equal(t, narrationOf(t, r, 0, seat), narrationOf(t, core7.Record{Rules: r.Rules, Actions: other}, 0, seat))
 		}
 	}
 	for range 50 {
@@ -78,14 +78,14 @@ func TestNothingShownDependsOnHiddenCards(t *testing.T) {
 		}
 		require.NotEqual(t, deal, other)
 		for _, seat := range []cards.Seat{viewer, cards.Spectator} {
-			require.Equal(t, told(t, president.Record{Rules: rules, Actions: deal}, 0, seat),
-				told(t, president.Record{Rules: rules, Actions: other}, 0, seat))
+			require.Equal(t, narrationOf(t, president.Record{Rules: rules, Actions: deal}, 0, seat),
+				narrationOf(t, president.Record{Rules: rules, Actions: other}, 0, seat))
 		}
 	}
 }
 
-// TestEveryEndingIsTold: in both languages, with the clause, and nobody is missing in the standings of President.
-func TestEveryEndingIsTold(t *testing.T) {
+// TestEveryResultIsNarrated: in both languages, with the clause, and nobody is missing in the standings of President.
+func TestEveryResultIsNarrated(t *testing.T) {
 	pick := rand.New(rand.NewPCG(1, 2)).IntN
 	for _, lang := range narrate.Languages() {
 		for _, by := range []core7.Clause{core7.C10, core7.C11, core7.C13, core7.C14, core7.C15, core7.C16} {
@@ -94,7 +94,7 @@ func TestEveryEndingIsTold(t *testing.T) {
 			state, err := r.State()
 			require.NoError(t, err)
 			result, _ := state.Result()
-			text := told(t, r, lang, 0)
+			text := narrationOf(t, r, lang, 0)
 			require.Contains(t, text, strings.Join(strings.Fields(lang.Core7Result(result, playerNames...)), " "))
 			require.Contains(t, text, "("+by.String()+")")
 		}
@@ -104,7 +104,7 @@ func TestEveryEndingIsTold(t *testing.T) {
 			state, err := r.State()
 			require.NoError(t, err)
 			result, _ := state.Result()
-			text := told(t, r, lang, 0)
+			text := narrationOf(t, r, lang, 0)
 			require.Contains(t, text, strings.Join(strings.Fields(lang.PresidentResult(result, playerNames...)), " "))
 			for seat, name := range playerNames[:3] {
 				row := []string{strconv.Itoa(result.Standing(cards.Seat(seat))), strconv.Itoa(result.Points[seat]), name, strconv.Itoa(result.Places.Of(cards.Seat(seat))), lang.Role(result.Role(cards.Seat(seat)))}
@@ -116,13 +116,13 @@ func TestEveryEndingIsTold(t *testing.T) {
 
 // TestSeriesCountMatches compares the last lines with the results above them.
 func TestSeriesCountMatches(t *testing.T) {
-	text := must(t, "-game", "core7", "-seed", "11", "-matches", "200", "-seat", "spectator")
+	text := mustRun(t, "-game", "core7", "-seed", "11", "-matches", "200", "-seat", "spectator")
 	ann, ben := strings.Count(text, "Result: Ann wins"), strings.Count(text, "Result: Ben wins")
 	require.Less(t, ann+ben, 200, "there are draws")
 	require.True(t, strings.HasSuffix(text, fmt.Sprintf("\n\n200 matches: Ann won %d, Ben won %d, %d drawn.\n", ann, ben, 200-ann-ben)))
 	require.Contains(t, text, "\nMatch 200 of 200\n")
 
-	text = must(t, "-game", "president", "-seed", "11", "-matches", "40", "-players", "3", "-seat", "spectator")
+	text = mustRun(t, "-game", "president", "-seed", "11", "-matches", "40", "-players", "3", "-seat", "spectator")
 	want := "\n\n40 matches. How often each player had the most points, including ties:\n"
 	for _, name := range playerNames[:3] {
 		want += fmt.Sprintf("  %s %d\n", name, len(regexp.MustCompile("(?m)^    1 +3 +"+name+" ").FindAllString(text, -1)))
@@ -130,8 +130,8 @@ func TestSeriesCountMatches(t *testing.T) {
 	require.True(t, strings.HasSuffix(text, want), want)
 }
 
-// TestAnotherGame plays one of which the program knows nothing but its value.
-func TestAnotherGame(t *testing.T) {
+// TestGenericStory plays one of which the program knows nothing but its value.
+func TestGenericStory(t *testing.T) {
 	var out bytes.Buffer
 	s := &screen{out: bufio.NewWriter(&out)}
 	require.NoError(t, newStory(s, goofspiel.Game()).play(s, options{seed: seed{low: 7}, matches: 2}))
@@ -147,7 +147,7 @@ func TestHouseRulesAreExplained(t *testing.T) {
 		Enders: cards.RanksOf(cards.Four, cards.Eight), Penalty: true, Exchange: president.ExchangeNone}
 	r := presidenttest.Random(rules, rand.New(rand.NewPCG(1, 2)).IntN)
 	for _, lang := range narrate.Languages() {
-		text := told(t, r, lang, 0)
+		text := narrationOf(t, r, lang, 0)
 		for _, rule := range lang.PresidentRules(rules) {
 			if rule.Topic == "ranks" || strings.Contains(rule.Clause, "H") {
 				require.Contains(t, text, rule.Text)

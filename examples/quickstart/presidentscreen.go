@@ -18,35 +18,35 @@ func newPresidentStory(s *screen, rules president.Rules) story {
 		start: func() (match.Match, error) { return match.NewPresident(rules) },
 		watch: func(v viewer) watcher { return &presidentWatcher{viewer: v, words: &presidentWordsIn[s.lang]} },
 	}
-	usual := president.Default(defaultPlayers)
-	if rules.Players != usual.Players {
+	defaults := president.Default(defaultPlayers)
+	if rules.Players != defaults.Players {
 		t.rules = append(t.rules, "-players", strconv.Itoa(rules.Players))
 	}
-	if rules.Rounds != usual.Rounds {
+	if rules.Rounds != defaults.Rounds {
 		t.rules = append(t.rules, "-rounds", strconv.Itoa(rules.Rounds))
 	}
 	if !rules.Revolution {
 		t.rules = append(t.rules, "-revolution=false")
 	}
-	if rules.Leader != usual.Leader {
+	if rules.Leader != defaults.Leader {
 		t.rules = append(t.rules, "-leader", rules.Leader.String())
 	}
-	if rules.Opener != usual.Opener {
+	if rules.Opener != defaults.Opener {
 		t.rules = append(t.rules, "-opener", rules.Opener.String())
 	}
 	if rules.Reenter {
 		t.rules = append(t.rules, "-reenter")
 	}
-	if rules.Equal != usual.Equal {
+	if rules.Equal != defaults.Equal {
 		t.rules = append(t.rules, "-equal", rules.Equal.String())
 	}
-	if rules.Enders != usual.Enders {
+	if rules.Enders != defaults.Enders {
 		t.rules = append(t.rules, "-enders", rules.Enders.String())
 	}
 	if rules.Penalty {
 		t.rules = append(t.rules, "-penalty")
 	}
-	if rules.Exchange != usual.Exchange {
+	if rules.Exchange != defaults.Exchange {
 		t.rules = append(t.rules, "-exchange", rules.Exchange.String())
 	}
 	return t
@@ -56,9 +56,9 @@ func newPresidentStory(s *screen, rules president.Rules) story {
 // It shows the board when the seat has a choice or, for a spectator, at the start of a trick.
 type presidentWatcher struct {
 	viewer
-	words *presidentWords
-	view  president.View // the latest
-	told  []phrase       // the buffered paragraph
+	words    *presidentWords
+	view     president.View // the latest
+	buffered []phrase       // the buffered paragraph
 }
 
 func (w *presidentWatcher) introduce() {
@@ -72,11 +72,11 @@ func (w *presidentWatcher) introduce() {
 	for _, rule := range w.lang.PresidentRules(rules) {
 		house := strings.Contains(rule.Clause, "H")
 		if house || slices.Contains([]string{"ranks", "follow", "revolution", "exchange", "leader"}, rule.Topic) {
-			w.hang("- ", "  ", "", phrase{text: rule.Text})
+			w.hangingParagraph("- ", "  ", "", phrase{text: rule.Text})
 		}
 	}
 	if rules.Exchange == president.ExchangeNone { // PresidentRules omits the topic
-		w.hang("- ", "  ", "", phrase{text: w.lang.HouseRule(rules, president.H6)})
+		w.hangingParagraph("- ", "  ", "", phrase{text: w.lang.HouseRule(rules, president.H6)})
 	}
 }
 
@@ -93,30 +93,30 @@ func (w *presidentWatcher) update(me match.Look, from int) bool {
 			if o.Seat == 0 && w.view.Round() > 1 { // another round begins
 				w.say("")
 			}
-			w.tell(sentences[i], "")
+			w.addSentence(sentences[i], "")
 		case president.Gave:
 			if i == 0 || seen[i-1].Kind != president.Gave { // the exchange begins
 				w.end()
 			}
-			w.tell(sentences[i], "")
+			w.addSentence(sentences[i], "")
 		case president.Began:
 			w.end()
-			w.tell(sentences[i], bold)
+			w.addSentence(sentences[i], bold)
 			w.end()
 		case president.Passed:
-			w.tell(sentences[i], dim)
+			w.addSentence(sentences[i], dim)
 		case president.Revolution, president.WentOut:
-			w.tell(sentences[i], bold)
+			w.addSentence(sentences[i], bold)
 		case president.TrickEnded:
-			w.tell(sentences[i], "")
+			w.addSentence(sentences[i], "")
 			w.end()
 		case president.RoundEnded:
 			w.end()
-			w.tell(sentences[i], bold)
+			w.addSentence(sentences[i], bold)
 			w.end()
 			if _, over := w.view.Result(); !over {
 				w.say("")
-				w.standings(presidentSoFar(w.view))
+				w.standings(interimResult(w.view))
 			}
 		case president.Ended:
 			w.say("")
@@ -124,30 +124,30 @@ func (w *presidentWatcher) update(me match.Look, from int) bool {
 			w.say("")
 			w.standings(o.Result)
 		default:
-			w.tell(sentences[i], "")
+			w.addSentence(sentences[i], "")
 		}
 	}
-	due := w.due(seen)
-	if due {
+	showBoard := w.boardDue(seen)
+	if showBoard {
 		w.board()
 	}
-	return due
+	return showBoard
 }
 
-// tell adds a sentence to the paragraph.
-func (w *presidentWatcher) tell(sentence, style string) {
-	w.told = append(w.told, phrase{sentence, style})
+// addSentence adds a sentence to the paragraph.
+func (w *presidentWatcher) addSentence(sentence, style string) {
+	w.buffered = append(w.buffered, phrase{sentence, style})
 }
 
 // end prints the paragraph.
 func (w *presidentWatcher) end() {
-	w.paragraph("  ", "  ", w.told...)
-	w.told = w.told[:0]
+	w.paragraph("  ", "  ", w.buffered...)
+	w.buffered = w.buffered[:0]
 }
 
-// due reports whether to show the board: when the seat can do more than pass or has just been asked to return cards,
+// boardDue reports whether to show the board: when the seat can do more than pass or has just been asked to return cards,
 // and for a spectator at the start of a trick.
-func (w *presidentWatcher) due(seen []president.Observation) bool {
+func (w *presidentWatcher) boardDue(seen []president.Observation) bool {
 	kind := func(k president.EventKind) bool {
 		return slices.ContainsFunc(seen, func(o president.Observation) bool { return o.Kind == k })
 	}
@@ -185,25 +185,25 @@ func (w *presidentWatcher) title() []phrase {
 	if w.seat != cards.Spectator {
 		view = fmt.Sprintf(w.words.view, w.name(w.seat), w.view.Round())
 	}
-	todo := ""
+	status := ""
 	switch top, owner := w.view.Top(); {
 	case w.view.Phase() == president.Dealing:
-		todo = w.words.dealing
+		status = w.words.dealing
 	case w.view.Phase() == president.Returning && w.view.Pending().Has(w.seat):
 		owes := w.view.AppendDistinct(nil)[0].Cards().Len()
-		todo = fmt.Sprintf(w.words.owes, w.name(w.seat), owes, w.name(w.view.Partner()))
+		status = fmt.Sprintf(w.words.owes, w.name(w.seat), owes, w.name(w.view.Partner()))
 	case w.view.Phase() == president.Returning:
-		todo = w.words.exchange
+		status = w.words.exchange
 	case top != 0:
-		todo = fmt.Sprintf(w.words.beat, w.lang.PresidentCards(top), w.name(owner))
+		status = fmt.Sprintf(w.words.beat, w.lang.PresidentCards(top), w.name(owner))
 	default:
-		todo = fmt.Sprintf(w.words.leads, w.name(w.view.Turn()))
+		status = fmt.Sprintf(w.words.leads, w.name(w.view.Turn()))
 	}
 	order := phrase{text: fmt.Sprintf(w.words.order, cards.Three, cards.Two)}
 	if w.view.Reversed() {
 		order = phrase{fmt.Sprintf(w.words.reversed, cards.Two, cards.Three), bold}
 	}
-	return []phrase{{text: view}, {text: todo}, order}
+	return []phrase{{text: view}, {text: status}, order}
 }
 
 // counts describes each seat: its hand size, and whether it has passed or is out.
@@ -229,8 +229,8 @@ func (w *presidentWatcher) series(matches int, first []int) {
 	}
 }
 
-// presidentSoFar returns the result as if the match ended now: the last round's places and the cumulative points.
-func presidentSoFar(v president.View) president.Result {
+// interimResult returns the result as if the match ended now: the last round's places and the cumulative points.
+func interimResult(v president.View) president.Result {
 	r := president.Result{Players: v.Rules().Players, Places: v.Places()}
 	for seat := range r.Players {
 		r.Points[seat] = v.Points(cards.Seat(seat))

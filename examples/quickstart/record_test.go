@@ -19,34 +19,34 @@ import (
 	"github.com/cardverse/rules/examples/records"
 )
 
-// discard gives a screen that nobody reads.
-func discard() *screen { return &screen{out: bufio.NewWriter(io.Discard)} }
+// discardScreen gives a screen that nobody reads.
+func discardScreen() *screen { return &screen{out: bufio.NewWriter(io.Discard)} }
 
-// body gives what is told between the head and the foot of an output.
-func body(t *testing.T, text string) string {
+// narrationBody gives what is told between the head and the foot of an output.
+func narrationBody(t *testing.T, text string) string {
 	t.Helper()
 	_, rest, ok := strings.Cut(text, "\n\n")
 	require.True(t, ok)
 	return rest[:strings.LastIndex(rest, "\n\n")]
 }
 
-// TestReplayTellsWhatWasRecorded: in both forms and languages, for every seat, the exchange and bots included.
-func TestReplayTellsWhatWasRecorded(t *testing.T) {
+// TestReplayMatchesPlay: in both forms and languages, for every seat, the exchange and bots included.
+func TestReplayMatchesPlay(t *testing.T) {
 	for _, lang := range []string{"en", "th"} {
 		for _, seat := range []string{"0", "1", "spectator"} {
 			for _, args := range [][]string{
-				core7Match, {"-game", "core7", "-seed", "8", "-bots", "hard,easy", "-cycle", "red-blue-green"},
-				presidentMatch, {"-game", "president", "-players", "6", "-rounds", "3", "-bots", "hard,easy,normal"},
+				core7Args, {"-game", "core7", "-seed", "8", "-bots", "hard,easy", "-cycle", "red-blue-green"},
+				presidentArgs, {"-game", "president", "-players", "6", "-rounds", "3", "-bots", "hard,easy,normal"},
 			} {
-				text, object := filepath.Join(t.TempDir(), "r.txt"), filepath.Join(t.TempDir(), "r.json")
+				text, asJSON := filepath.Join(t.TempDir(), "r.txt"), filepath.Join(t.TempDir(), "r.json")
 				args = append(args, "-lang", lang, "-seat", seat, "-record")
-				played := must(t, append(args, text)...)
-				again := must(t, "-replay", text, "-lang", lang, "-seat", seat)
-				require.Equal(t, body(t, played), body(t, again))
-				require.NotEmpty(t, body(t, again))
+				played := mustRun(t, append(args, text)...)
+				again := mustRun(t, "-replay", text, "-lang", lang, "-seat", seat)
+				require.Equal(t, narrationBody(t, played), narrationBody(t, again))
+				require.NotEmpty(t, narrationBody(t, again))
 				if slices.Contains(args, "-seed") { // else the next match is another
-					must(t, append(args, object)...)
-					require.Equal(t, strings.ReplaceAll(again, text, object), must(t, "-replay", object, "-lang", lang, "-seat", seat))
+					mustRun(t, append(args, asJSON)...)
+					require.Equal(t, strings.ReplaceAll(again, text, asJSON), mustRun(t, "-replay", asJSON, "-lang", lang, "-seat", seat))
 				}
 				if runtime.GOOS != "windows" {
 					info, err := os.Stat(text)
@@ -62,7 +62,7 @@ func TestReplayTellsWhatWasRecorded(t *testing.T) {
 func TestTheSeedIsNotInTheRecord(t *testing.T) {
 	for _, game := range []string{"core7", "president"} {
 		path := filepath.Join(t.TempDir(), "r.txt")
-		must(t, "-game", game, "-seed", "123456789", "-record", path)
+		mustRun(t, "-game", game, "-seed", "123456789", "-record", path)
 		data, err := os.ReadFile(path)
 		require.NoError(t, err)
 		require.NotContains(t, string(data), "123456789")
@@ -76,59 +76,59 @@ func TestBadRecords(t *testing.T) {
 		require.NoError(t, err)
 		return string(text)
 	}
-	duel, climb := read("seed7.record"), read("president52.record")
-	record, err := core7.ParseRecord(duel)
+	core7Text, presidentText := read("seed7.record"), read("president52.record")
+	record, err := core7.ParseRecord(core7Text)
 	require.NoError(t, err)
-	object, err := record.MarshalJSON()
+	asJSON, err := record.MarshalJSON()
 	require.NoError(t, err)
-	last := strings.Count(duel, "\n") + 1
-	for _, c := range []struct{ what, text, old, new, want string }{
+	last := strings.Count(core7Text, "\n") + 1
+	for _, c := range []struct{ name, text, old, new, want string }{
 		{"an empty file", "", "", "", "(empty)"},
 		{"no record", "hello\nworld\n", "", "", "line 1, column 1: "},
-		{"another game", duel, "core7/1", "chess/1", `a record of "chess", but core7 or president is expected`},
-		{"a later notation", duel, "core7/1", "core7/2", "line 1, column 1: "},
-		{"an unknown kind", duel, "1:discard=B", "1:dismiss=B", "line 15, column 3: "},
-		{"an action after the end", duel + "0:lock=G\n", "", "", fmt.Sprintf("line %d, column 1, action 11, 0:lock=G: The match is over. (C10)", last)},
-		{"a card that is not held", duel, "1:lock=R\n1:discard=B", "1:lock=R\n1:discard=X",
+		{"another game", core7Text, "core7/1", "chess/1", `a record of "chess", but core7 or president is expected`},
+		{"a later notation", core7Text, "core7/1", "core7/2", "line 1, column 1: "},
+		{"an unknown kind", core7Text, "1:discard=B", "1:dismiss=B", "line 15, column 3: "},
+		{"an action after the end", core7Text + "0:lock=G\n", "", "", fmt.Sprintf("line %d, column 1, action 11, 0:lock=G: The match is over. (C10)", last)},
+		{"a card that is not held", core7Text, "1:lock=R\n1:discard=B", "1:lock=R\n1:discard=X",
 			"line 15, column 1, action 8, 1:discard=X: You have no card of that color. (C4)"},
-		{"a pass on a lead", climb, "0:play=Vd\n1:pass\n2:pass\n", "0:pass\n1:pass\n2:pass\n", "line 12, column 1, action 4, 0:pass: You cannot pass when you lead. (P7)"},
-		{"JSON cut short", string(object[:100]), "", "", "line 1, column 101, tags: "},
-		{"JSON on two lines", string(object), `"type":"discard","seat":1,"color":"blue"`, "\n" + `"type":"discard","seat":99,"color":"blue"`,
+		{"a pass on a lead", presidentText, "0:play=Vd\n1:pass\n2:pass\n", "0:pass\n1:pass\n2:pass\n", "line 12, column 1, action 4, 0:pass: You cannot pass when you lead. (P7)"},
+		{"JSON cut short", string(asJSON[:100]), "", "", "line 1, column 101, tags: "},
+		{"JSON on two lines", string(asJSON), `"type":"discard","seat":1,"color":"blue"`, "\n" + `"type":"discard","seat":99,"color":"blue"`,
 			"line 2, column 25, actions[7].seat: "},
-		{"JSON with an illegal action", string(object), `"type":"discard","seat":1,"color":"blue"`, `"type":"lock","seat":1,"color":"blue"`,
+		{"JSON with an illegal action", string(asJSON), `"type":"discard","seat":1,"color":"blue"`, `"type":"lock","seat":1,"color":"blue"`,
 			"action 8, 1:lock=B: The loser of the round must discard one more card first. (C8)"},
 	} {
-		require.True(t, c.old == "" || strings.Count(c.text, c.old) == 1, c.what)
+		require.True(t, c.old == "" || strings.Count(c.text, c.old) == 1, c.name)
 		path := filepath.Join(t.TempDir(), "bad")
 		require.NoError(t, os.WriteFile(path, []byte(strings.Replace(c.text, c.old, c.new, 1)), 0o600))
-		code, stdout, stderr := call("-replay", path)
-		require.Equal(t, exitFile, code, c.what)
-		require.Empty(t, stdout, c.what)
+		code, stdout, stderr := runProgram("-replay", path)
+		require.Equal(t, exitFile, code, c.name)
+		require.Empty(t, stdout, c.name)
 		require.Equal(t, 1, strings.Count(stderr, "\n"), "one line")
 		require.True(t, strings.HasPrefix(stderr, "quickstart: "+path+": "), stderr)
-		require.Contains(t, stderr, c.want, c.what)
+		require.Contains(t, stderr, c.want, c.name)
 	}
 }
 
-// TestAFinishedMatchThatStopsEarly is told as far as it goes, with a warning.
-func TestAFinishedMatchThatStopsEarly(t *testing.T) {
+// TestTruncatedRecord is told as far as it goes, with a warning.
+func TestTruncatedRecord(t *testing.T) {
 	for _, name := range []string{"seed7.record", "president52.record"} {
 		text, err := os.ReadFile(filepath.Join("testdata", name))
 		require.NoError(t, err)
 		path := filepath.Join(t.TempDir(), "cut")
 		require.NoError(t, os.WriteFile(path, text[:bytes.LastIndexByte(text[:len(text)-1], '\n')+1], 0o600))
-		code, stdout, stderr := call("-replay", path)
+		code, stdout, stderr := runProgram("-replay", path)
 		require.Equal(t, exitOK, code)
 		require.Contains(t, stdout, "The record stops here; the match is not over.\n")
 		require.Equal(t, "quickstart: "+path+": the record is truncated: it is marked finished, but the match is not over\n", stderr)
 	}
 }
 
-func TestFilesThatCannotBeUsed(t *testing.T) {
+func TestFileErrors(t *testing.T) {
 	dir := t.TempDir()
 	long := filepath.Join(dir, "long")
 	require.NoError(t, os.WriteFile(long, []byte(strings.Repeat("\n", 1<<25+1)), 0o600))
-	_, _, stderr := call("-replay", long)
+	_, _, stderr := runProgram("-replay", long)
 	require.Equal(t, "quickstart: "+long+": file too large for a match record (limit 33554432 bytes)\n", stderr)
 	for _, args := range [][]string{
 		{"-replay", filepath.Join(dir, "missing")},
@@ -140,7 +140,7 @@ func TestFilesThatCannotBeUsed(t *testing.T) {
 		{"-record", filepath.Join(dir, "missing", "r.txt"), "-game", "core7"},
 		{"-record", filepath.Join(dir, "missing", "r.json"), "-game", "president"},
 	} {
-		code, stdout, stderr := call(args...)
+		code, stdout, stderr := runProgram(args...)
 		require.Equal(t, exitFile, code, args)
 		require.Empty(t, stdout, "nothing is played before it is sure that it can be written: %s", args)
 		require.Equal(t, 1, strings.Count(stderr, "\n"), stderr)
@@ -168,9 +168,9 @@ func TestRecordsReplaceRegularFilesOnly(t *testing.T) {
 	require.EqualError(t, records.Writable(os.DevNull), "write "+os.DevNull+": not a regular file")
 	const used = "is this program's standard input, output or error"
 	for path, why := range map[string]string{t.TempDir(): "is a directory", out.Name(): used, link: used} {
-		code, told, stderr := call("-game", "core7", "-record", path)
+		code, output, stderr := runProgram("-game", "core7", "-record", path)
 		require.Equal(t, exitFile, code)
-		require.Empty(t, told)
+		require.Empty(t, output)
 		require.Equal(t, "quickstart: write "+path+": "+why+"\n", stderr)
 	}
 }
@@ -180,13 +180,13 @@ func TestRecordsReplaceRegularFilesOnly(t *testing.T) {
 func TestARecordIsANewFile(t *testing.T) {
 	dir := t.TempDir()
 	old, alias := filepath.Join(dir, "r.txt"), filepath.Join(dir, "alias")
-	link, lost := filepath.Join(dir, "link"), filepath.Join(dir, "lost")
+	link, dangling := filepath.Join(dir, "link"), filepath.Join(dir, "lost")
 	require.NoError(t, os.WriteFile(old, []byte("before"), 0o644))
 	require.NoError(t, os.Link(old, alias))
 	require.NoError(t, os.Symlink(alias, link))
-	require.NoError(t, os.Symlink(filepath.Join(dir, "nothing"), lost))
-	for _, path := range []string{old, link, lost} {
-		must(t, "-game", "core7", "-seed", "7", "-record", path)
+	require.NoError(t, os.Symlink(filepath.Join(dir, "nothing"), dangling))
+	for _, path := range []string{old, link, dangling} {
+		mustRun(t, "-game", "core7", "-seed", "7", "-record", path)
 		info, err := os.Lstat(path)
 		require.NoError(t, err)
 		require.True(t, info.Mode().IsRegular(), info.Mode())
@@ -195,7 +195,7 @@ func TestARecordIsANewFile(t *testing.T) {
 		}
 		data, err := os.ReadFile(path)
 		require.NoError(t, err)
-		golden(t, "seed7.record", string(data))
+		checkGolden(t, "seed7.record", string(data))
 	}
 	data, err := os.ReadFile(alias)
 	require.NoError(t, err)
@@ -208,17 +208,17 @@ func TestARecordIsANewFile(t *testing.T) {
 	require.Equal(t, "before", string(data))
 }
 
-// TestUnfinishedRecordsAreToldAsFarAsTheyGo: whatever the next action is.
-func TestUnfinishedRecordsAreToldAsFarAsTheyGo(t *testing.T) {
+// TestUnfinishedRecords: whatever the next action is.
+func TestUnfinishedRecords(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "r.txt")
-	for _, args := range [][]string{core7Match, presidentMatch} {
-		head, actions, ok := strings.Cut(recorded(t, args...), "\n\n")
+	for _, args := range [][]string{core7Args, presidentArgs} {
+		head, actions, ok := strings.Cut(recordText(t, args...), "\n\n")
 		require.True(t, ok)
 		head = strings.Replace(head, "\n[Status \"finished\"]", "", 1)
 		lines := slices.Collect(strings.Lines(actions))
 		for n := range lines {
 			require.NoError(t, os.WriteFile(path, []byte(head+"\n\n"+strings.Join(lines[:n], "")), 0o600))
-			text := must(t, "-replay", path, "-seat", cards.Seat(n%3-1).String())
+			text := mustRun(t, "-replay", path, "-seat", cards.Seat(n%3-1).String())
 			require.Contains(t, text, "\n\nThe record stops here; the match is not over.\n")
 			require.NotContains(t, text, "Result:")
 			require.Contains(t, text, fmt.Sprintf("all %d actions are legal", n))
@@ -226,33 +226,33 @@ func TestUnfinishedRecordsAreToldAsFarAsTheyGo(t *testing.T) {
 	}
 }
 
-// TestNamesOfARecordCannotPaintTheTerminal: a record may come from anybody.
-func TestNamesOfARecordCannotPaintTheTerminal(t *testing.T) {
+// TestRecordNamesAreSanitized: a record may come from anybody.
+func TestRecordNamesAreSanitized(t *testing.T) {
 	require.Equal(t, []string{"[2JEve", strings.Repeat("ก", maxName), "", ""},
 		shownNames([]string{"\x1b[2J\u202eEve\r\n\t", strings.Repeat("ก", 1000), " ", "\x00"}))
 	path := filepath.Join(t.TempDir(), "r.json")
-	for _, args := range [][]string{core7Match, presidentMatch} {
-		must(t, append(args, "-record", path)...)
+	for _, args := range [][]string{core7Args, presidentArgs} {
+		mustRun(t, append(args, "-record", path)...)
 		data, err := os.ReadFile(path)
 		require.NoError(t, err)
 		require.NoError(t, os.WriteFile(path, bytes.Replace(data, []byte(`"Ben"`), []byte(`"\u001b[2JBen"`), 1), 0o600))
-		text := must(t, "-replay", path)
+		text := mustRun(t, "-replay", path)
 		require.NotContains(t, text, "\x1b")
 		require.Contains(t, text, "[2JBen")
 	}
 }
 
-// TestTheOtherCycle is explained, played, recorded and replayed.
-func TestTheOtherCycle(t *testing.T) {
+// TestReversedCycle is explained, played, recorded and replayed.
+func TestReversedCycle(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "r.txt")
 	const cycle = "Red beats blue, blue beats green, and green beats red."
-	usual := must(t, "-game", "core7", "-seed", "7", "-cycle", "red-green-blue")
-	require.Equal(t, usual, must(t, "-game", "core7", "-seed", "7"))
-	played := must(t, "-game", "core7", "-seed", "7", "-cycle", "red-blue-green", "-record", path)
+	standard := mustRun(t, "-game", "core7", "-seed", "7", "-cycle", "red-green-blue")
+	require.Equal(t, standard, mustRun(t, "-game", "core7", "-seed", "7"))
+	played := mustRun(t, "-game", "core7", "-seed", "7", "-cycle", "red-blue-green", "-record", path)
 	require.Contains(t, played, cycle)
 	require.Contains(t, played, "red beats blue")
-	replayed := must(t, "-replay", path)
+	replayed := mustRun(t, "-replay", path)
 	require.Contains(t, replayed, cycle)
-	require.Equal(t, body(t, played), body(t, replayed))
-	require.Contains(t, must(t, "-seed", "7", "-cycle", "red-blue-green"), cycle, "with President, too")
+	require.Equal(t, narrationBody(t, played), narrationBody(t, replayed))
+	require.Contains(t, mustRun(t, "-seed", "7", "-cycle", "red-blue-green"), cycle, "with President, too")
 }

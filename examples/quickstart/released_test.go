@@ -14,11 +14,11 @@ func TestReleased(t *testing.T) {
 	require.NoError(t, err)
 	require.NotEmpty(t, texts)
 	for _, text := range texts {
-		object := strings.TrimSuffix(text, "txt") + "json"
+		asJSON := strings.TrimSuffix(text, "txt") + "json"
 		for _, seat := range []string{"0", "1", "spectator"} {
-			told := must(t, "-replay", text, "-seat", seat)
-			require.NotEmpty(t, body(t, told))
-			require.Equal(t, strings.ReplaceAll(told, text, object), must(t, "-replay", object, "-seat", seat))
+			output := mustRun(t, "-replay", text, "-seat", seat)
+			require.NotEmpty(t, narrationBody(t, output))
+			require.Equal(t, strings.ReplaceAll(output, text, asJSON), mustRun(t, "-replay", asJSON, "-seat", seat))
 		}
 	}
 }

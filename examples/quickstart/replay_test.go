@@ -57,9 +57,9 @@ func TestReplayFromEveryPosition(t *testing.T) {
 				}
 				if len(next) > 0 {
 					require.NoError(t, m.SetComment(0, "a\x1b\nsecret %d"))
-					require.Contains(t, must(t, "-replay", binaryFile(t, m), "-comments"), "Comment: a secret %d\n")
+					require.Contains(t, mustRun(t, "-replay", binaryFile(t, m), "-comments"), "Comment: a secret %d\n")
 				}
-				out := must(t, "-replay", binaryFile(t, m))
+				out := mustRun(t, "-replay", binaryFile(t, m))
 				head, _, found := strings.Cut(out, "starts from a saved position")
 				require.True(t, found)
 				require.NotContains(t, head, "┌")

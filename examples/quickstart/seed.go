@@ -42,9 +42,9 @@ func (s seed) String() string {
 // source returns the seed's random generator, which is the same on every machine.
 func (s seed) source() *rand.Rand { return rand.New(rand.NewPCG(s.high, s.low)) }
 
-// player returns the random generator of a seat's bot. It is also derived from the seed, but reveals nothing about the
+// botSource returns the random generator of a seat's bot. It is also derived from the seed, but reveals nothing about the
 // generators of the dealer (source) or of other seats.
-func (s seed) player(seat int) *rand.Rand {
+func (s seed) botSource(seat int) *rand.Rand {
 	var key [32]byte
 	binary.LittleEndian.PutUint64(key[0:], s.high)
 	binary.LittleEndian.PutUint64(key[8:], s.low)
@@ -61,7 +61,7 @@ func (s seed) bots(levels []ai.Level, players int) match.Bots {
 	}
 	picks := map[cards.Seat]func(int) int{cards.Chance: source}
 	for seat := range levels {
-		picks[cards.Seat(seat)] = s.player(seat).IntN
+		picks[cards.Seat(seat)] = s.botSource(seat).IntN
 	}
 	return match.Bots{Levels: levels, Pick: func(by cards.Seat) func(int) int { return picks[by] }}
 }

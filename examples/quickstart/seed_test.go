@@ -42,7 +42,7 @@ func TestSeedsAreNotTruncated(t *testing.T) {
 		require.NoError(t, err)
 		list := []uint64{s.source().Uint64()} // for the deals
 		for seat := range president.MaxPlayers {
-			list = append(list, s.player(seat).Uint64())
+			list = append(list, s.botSource(seat).Uint64())
 		}
 		for _, n := range list {
 			require.Empty(t, seen[n], text)

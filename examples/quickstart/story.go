@@ -47,25 +47,25 @@ func newStory(s *screen, g match.Game) story {
 	return story{
 		game: g.Name(), title: g.Name(), words: &words,
 		start: func() (match.Match, error) { return g.New(0, nil) },
-		watch: func(v viewer) watcher { return teller{v} },
+		watch: func(v viewer) watcher { return narrationWatcher{v} },
 	}
 }
 
-// teller is a watcher that prints only narration.
-type teller struct{ viewer }
+// narrationWatcher is a watcher that prints only narration.
+type narrationWatcher struct{ viewer }
 
-func (teller) introduce() {}
-func (teller) end()       {}
-func (teller) board()     {}
+func (narrationWatcher) introduce() {}
+func (narrationWatcher) end()       {}
+func (narrationWatcher) board()     {}
 
-func (w teller) update(me match.Look, from int) bool {
+func (w narrationWatcher) update(me match.Look, from int) bool {
 	for _, sentence := range me.Sentences(from, w.lang, w.names...) {
 		w.paragraph("  ", "", phrase{text: sentence})
 	}
 	return false
 }
 
-func (w teller) series(_ int, first []int) {
+func (w narrationWatcher) series(_ int, first []int) {
 	for seat, name := range w.contestants() {
 		w.say("  %s %d", name, first[seat])
 	}

@@ -13,23 +13,23 @@ import (
 	"github.com/cardverse/rules/examples/narrate"
 )
 
-// wording is one text of this program, with its name.
-type wording struct{ name, text string }
+// namedText is one text of this program, with its name.
+type namedText struct{ name, text string }
 
-// wordings lists all texts of a table, those of a table within it and of lists included.
-func wordings(t *testing.T, table reflect.Value) (list []wording) {
+// tableTexts lists all texts of a table, those of a table within it and of lists included.
+func tableTexts(t *testing.T, table reflect.Value) (list []namedText) {
 	t.Helper()
 	for i := range table.NumField() {
 		name, field := table.Type().Field(i).Name, table.Field(i)
 		switch field.Kind() {
 		case reflect.String:
-			list = append(list, wording{name, field.String()})
+			list = append(list, namedText{name, field.String()})
 		case reflect.Array:
 			for k := range field.Len() {
-				list = append(list, wording{name, field.Index(k).String()})
+				list = append(list, namedText{name, field.Index(k).String()})
 			}
 		case reflect.Struct:
-			list = append(list, wordings(t, field)...)
+			list = append(list, tableTexts(t, field)...)
 		default:
 			require.Fail(t, "wordings does not look into a field", name)
 		}
@@ -46,14 +46,14 @@ func TestWordsAreComplete(t *testing.T) {
 		func(l narrate.Language) any { return presidentWordsIn[l] },
 	} {
 		seen := map[string]string{}
-		english := wordings(t, reflect.ValueOf(in(narrate.English)))
+		english := tableTexts(t, reflect.ValueOf(in(narrate.English)))
 		for _, l := range narrate.Languages() {
-			for i, w := range wordings(t, reflect.ValueOf(in(l))) {
+			for i, w := range tableTexts(t, reflect.ValueOf(in(l))) {
 				name := l.String() + ": " + w.name
 				require.NotEmpty(t, w.text, name)
 				require.Empty(t, seen[w.text], "%s is used twice", name)
 				seen[w.text] = name
-				require.Equal(t, formatPlaces(english[i].text), formatPlaces(w.text), name)
+				require.Equal(t, formatVerbs(english[i].text), formatVerbs(w.text), name)
 				thai := strings.ContainsFunc(w.text, func(r rune) bool { return unicode.Is(unicode.Thai, r) })
 				require.Equal(t, l == narrate.Thai, thai, name)
 			}
@@ -61,7 +61,7 @@ func TestWordsAreComplete(t *testing.T) {
 	}
 }
 
-func formatPlaces(text string) []string {
+func formatVerbs(text string) []string {
 	list := regexp.MustCompile(`%(\[\d\])?[sd]`).FindAllString(text, -1)
 	slices.Sort(list)
 	return list
