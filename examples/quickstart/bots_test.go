@@ -15,7 +15,7 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// TestBotLineup: who sits where and how well they play, by the list and the number of seats, in both languages.
+// The output lists each seat's bot level in both languages. A short -bots list repeats.
 func TestBotLineup(t *testing.T) {
 	english := func(levels ...string) string {
 		text := ""
@@ -49,10 +49,10 @@ func TestBotLineup(t *testing.T) {
 		require.NotContains(t, text, core7WordsIn[narrate.Thai].players)
 		require.NotContains(t, text, presidentWordsIn[narrate.Thai].players)
 	}
-	require.NotRegexp(t, `(?i)\bbots?\b`, mustRun(t, "-seed", "7"), "without bots nobody speaks of them")
+	require.NotRegexp(t, `(?i)\bbots?\b`, mustRun(t, "-seed", "7"), "output without -bots must not mention bots")
 }
 
-// TestLevelsDoNotChangeTheDeal: a seed deals the same cards to everybody, with bots or without.
+// A seed gives the same deals at all bot levels, and the same first deal without bots.
 func TestLevelsDoNotChangeTheDeal(t *testing.T) {
 	deals := func(args ...string) (list []president.Action) {
 		r, err := president.ParseRecord(recordText(t, append(args, "-game", "president", "-seed", "5", "-rounds", "3")...))
@@ -66,11 +66,11 @@ func TestLevelsDoNotChangeTheDeal(t *testing.T) {
 	}
 	easy := deals("-bots", "easy")
 	require.Len(t, easy, 12)
-	require.Equal(t, easy, deals("-bots", "normal,random"), "of all rounds")
-	require.Equal(t, easy[:4], deals()[:4], "of the first one")
+	require.Equal(t, easy, deals("-bots", "normal,random"), "deals of all rounds")
+	require.Equal(t, easy[:4], deals()[:4], "deals of the first round")
 }
 
-// TestInvalidBotsTagIsIgnored: a record may come from anywhere.
+// Records are untrusted, so a Bots tag that does not list one valid level per seat is ignored.
 func TestInvalidBotsTagIsIgnored(t *testing.T) {
 	record, err := core7.ParseRecord(recordText(t, core7Args...))
 	require.NoError(t, err)
@@ -85,7 +85,7 @@ func TestInvalidBotsTagIsIgnored(t *testing.T) {
 	require.Equal(t, []ai.Level{ai.Hard, ai.Easy}, taggedBots(record.Tags, core7.NumSeats))
 }
 
-// TestEveryLevelHasAName: in both languages, one of its own, with what to write behind -bots.
+// Each level has a distinct name in each language, which includes its name for -bots.
 func TestEveryLevelHasAName(t *testing.T) {
 	for _, lang := range narrate.Languages() {
 		seen := map[string]bool{}
@@ -106,7 +106,7 @@ func TestEveryLevelHasAName(t *testing.T) {
 	require.Equal(t, "none", s.level(200))
 }
 
-// TestResultsNameTheBots: in the standings, and in the summary of a series.
+// The standings and the summary of a series show each bot's level.
 func TestResultsNameTheBots(t *testing.T) {
 	text := mustRun(t, "-bots", "hard,random,easy", "-players", "3", "-rounds", "2", "-matches", "2", "-seed", "3")
 	tables := 0

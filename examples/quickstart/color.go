@@ -72,7 +72,7 @@ type chip struct{ letter, style string }
 var (
 	hiddenChip = chip{"?", dim} // a card that the viewer does not know
 	spentChip  = chip{"·", dim} // a card that has left the hand
-	noChip     = chip{" ", ""}  // nothing
+	noChip     = chip{" ", ""}  // a blank as wide as a card
 )
 
 var core7Styles = [...]string{

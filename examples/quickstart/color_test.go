@@ -17,9 +17,9 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// unsetenv removes a variable from the environment until the test ends.
+// unsetenv removes an environment variable until the test ends.
 func unsetenv(t *testing.T, name string) {
-	t.Setenv(name, "") // puts it back at the end
+	t.Setenv(name, "") // restores the variable at the end
 	require.NoError(t, os.Unsetenv(name))
 }
 
@@ -37,7 +37,7 @@ func TestColorfulOnlyOnTerminals(t *testing.T) {
 	require.NoError(t, err)
 	require.False(t, colorful(file))
 	require.NoError(t, file.Close())
-	require.False(t, colorful(file), "a closed file is no terminal")
+	require.False(t, colorful(file), "a closed file is not a terminal")
 	require.False(t, colorful(&bytes.Buffer{}))
 
 	t.Setenv("TERM", "dumb")
@@ -62,7 +62,7 @@ func TestNoEscapeSequencesWithoutATerminal(t *testing.T) {
 	require.Equal(t, mustRun(t, "-game", "core7", "-seed", "7"), string(text))
 }
 
-// TestCore7ColorKeepsText takes the paint off and finds the text that a file gets, spaces aside.
+// Without its escape sequences, colored CORE7 output equals the plain output, apart from whitespace.
 func TestCore7ColorKeepsText(t *testing.T) {
 	var colored bytes.Buffer
 	s := &screen{out: bufio.NewWriter(&colored), paint: true}
@@ -74,11 +74,11 @@ func TestCore7ColorKeepsText(t *testing.T) {
 	bare := sequence.ReplaceAllString(colored.String(), "")
 	require.NotContains(t, bare, "\x1b")
 	require.Equal(t, strings.Fields(mustRun(t, "-game", "core7", "-seed", "7")), strings.Fields(bare))
-	require.Equal(t, strings.Count(colored.String(), "\x1b[")/2, strings.Count(colored.String(), "\x1b[0m"), "all paint ends")
+	require.Equal(t, strings.Count(colored.String(), "\x1b[")/2, strings.Count(colored.String(), "\x1b[0m"), "every style is reset")
 }
 
-// TestPresidentColorKeepsText does the same with President, where paint moves nothing at all: hearts and diamonds
-// are red, and what stands around them is not.
+// Without its escape sequences, colored President output equals the plain output exactly. Hearts and diamonds are red,
+// and nothing else is.
 func TestPresidentColorKeepsText(t *testing.T) {
 	for _, lang := range narrate.Languages() {
 		for _, seat := range []cards.Seat{1, cards.Spectator} {
@@ -91,7 +91,7 @@ func TestPresidentColorKeepsText(t *testing.T) {
 			bare := sequence.ReplaceAllString(colored.String(), "")
 			require.NotContains(t, bare, "\x1b")
 			require.Equal(t, mustRun(t, append(presidentArgs, "-lang", lang.String(), "-seat", seat.String())...), bare)
-			require.Equal(t, strings.Count(colored.String(), "\x1b[")/2, strings.Count(colored.String(), "\x1b[0m"), "all paint ends")
+			require.Equal(t, strings.Count(colored.String(), "\x1b[")/2, strings.Count(colored.String(), "\x1b[0m"), "every style is reset")
 
 			reds := regexp.MustCompile("\x1b\\[31m(10|[2-9VDRA])[♥♦]\x1b\\[0m")
 			require.Greater(t, strings.Count(colored.String(), "♥"), 10)

@@ -8,8 +8,7 @@ import (
 	"github.com/cardverse/rules/examples/match"
 )
 
-// newCore7Story returns the story of CORE7 under the given rules. A series is a simple loop, because hands are chosen
-// again for every match (C3).
+// newCore7Story returns the story of CORE7 under the given rules.
 func newCore7Story(s *screen, rules core7.Rules) story {
 	t := story{
 		game: core7Game, title: "CORE7", words: &core7WordsIn[s.lang].words,
@@ -26,7 +25,7 @@ func newCore7Story(s *screen, rules core7.Rules) story {
 type core7Watcher struct {
 	viewer
 	words *core7Words
-	view  core7.View // the latest
+	view  core7.View // the current view
 }
 
 func (w *core7Watcher) introduce() {
@@ -111,7 +110,7 @@ func (w *core7Watcher) board() {
 	}
 }
 
-// hand returns the cards of a seat as the viewer knows them, and a mark for each card gone.
+// hand returns a seat's cards as the viewer sees them, followed by a spentChip for each card used.
 func (w *core7Watcher) hand(seat cards.Seat) []chip {
 	var list []chip
 	if seat == w.view.Seat() {

@@ -20,14 +20,14 @@ import (
 
 var update = flag.Bool("update", false, "rewrite the golden files in testdata")
 
-// runProgram runs the program.
+// runProgram runs the program and returns its exit code and output.
 func runProgram(args ...string) (code int, stdout, stderr string) {
 	var out, errs bytes.Buffer
 	code = run(args, &out, &errs)
 	return code, out.String(), errs.String()
 }
 
-// mustRun runs the program and wants it to go well.
+// mustRun runs the program, requires it to succeed, and returns its standard output.
 func mustRun(t *testing.T, args ...string) string {
 	t.Helper()
 	code, stdout, stderr := runProgram(args...)
@@ -36,7 +36,7 @@ func mustRun(t *testing.T, args ...string) string {
 	return stdout
 }
 
-// checkGolden compares text with a file in testdata, and rewrites that first if the flag -update says so.
+// checkGolden compares text with a file in testdata. With -update, it rewrites the file first.
 func checkGolden(t *testing.T, name, text string) {
 	t.Helper()
 	path := filepath.Join("testdata", name)
@@ -48,7 +48,7 @@ func checkGolden(t *testing.T, name, text string) {
 	require.Equal(t, string(want), text)
 }
 
-// recordText plays with -record and returns what is in the file.
+// recordText runs the program with -record and returns the content of the file.
 func recordText(t *testing.T, args ...string) string {
 	t.Helper()
 	path := filepath.Join(t.TempDir(), "r.txt")
@@ -58,7 +58,7 @@ func recordText(t *testing.T, args ...string) string {
 	return string(text)
 }
 
-// The records are those of two seeds, the same on every machine. That of President has two rounds with an exchange, and
+// Fixed seeds give the same records and output on every machine. The President record has two rounds, an exchange, and
 // two revolutions in one trick.
 func TestGolden(t *testing.T) {
 	checkGolden(t, "seed7.record", recordText(t, core7Args...))
@@ -83,13 +83,13 @@ func TestGolden(t *testing.T) {
 
 var houseRuleArgs = []string{"-opener", "3c", "-reenter", "-equal", "skips", "-enders", "8,2", "-penalty", "-exchange", "one"}
 
-// The matches of the golden records.
+// The flags that produce the golden records.
 var (
 	core7Args     = []string{"-game", "core7", "-seed", "7"}
 	presidentArgs = []string{"-game", "president", "-seed", "52", "-players", "3", "-rounds", "2"}
 )
 
-// TestGamesAreIndependent: with one seed, each game is played as without the other.
+// With the same seed, -game both prints the same matches as each game does alone.
 func TestGamesAreIndependent(t *testing.T) {
 	for _, lang := range []string{"en", "th"} {
 		for _, more := range [][]string{nil, {"-matches", "2", "-seat", "1"}} {
@@ -101,7 +101,7 @@ func TestGamesAreIndependent(t *testing.T) {
 	}
 }
 
-// TestFlagsSetRules reads them from the record.
+// TestFlagsSetRules checks the rules in the record that each set of flags produces.
 func TestFlagsSetRules(t *testing.T) {
 	for _, c := range []struct {
 		args []string
@@ -124,7 +124,7 @@ func TestFlagsSetRules(t *testing.T) {
 	}
 }
 
-// TestEveryRuleHasAFlag: a story has the flags that lead to its rules, and only President takes them.
+// Every President option has a flag that is listed in presidentFlags, and a story's flags reproduce its rules.
 func TestEveryRuleHasAFlag(t *testing.T) {
 	for name, rules := range gametest.Options(president.Default(defaultPlayers)) {
 		args := newPresidentStory(&screen{}, rules).rules
@@ -135,7 +135,7 @@ func TestEveryRuleHasAFlag(t *testing.T) {
 	}
 }
 
-// TestUsageErrors holds every way to misuse the command line to one line on the standard error and exit code 2.
+// Each invalid command line prints one line on standard error and exits with code 2.
 func TestUsageErrors(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "r.txt")
 	for _, c := range []struct {
@@ -224,10 +224,10 @@ func TestPrintedSeedReproducesRun(t *testing.T) {
 	text, _, ok := strings.Cut(rest, "\n")
 	require.True(t, ok)
 	require.Equal(t, first, mustRun(t, "-seed", text))
-	require.NotEqual(t, first, mustRun(t), "without -seed every run is another")
+	require.NotEqual(t, first, mustRun(t), "runs without -seed must differ")
 }
 
-// TestPrintedFlagsReproduceRun follows the lines that say how: each plays its game as it was played.
+// Running with the flags from each "Play it again" line reproduces the output.
 func TestPrintedFlagsReproduceRun(t *testing.T) {
 	for _, args := range [][]string{
 		nil,

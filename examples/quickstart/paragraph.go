@@ -78,5 +78,5 @@ func padded(text string, columns int) string {
 	return text + strings.Repeat(" ", max(0, columns-width(text)))
 }
 
-// blank returns spaces as wide as a text.
+// blank returns a run of spaces as wide as text.
 func blank(text string) string { return strings.Repeat(" ", width(text)) }

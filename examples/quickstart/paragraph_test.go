@@ -18,7 +18,7 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// paragraphText gives what a paragraph looks like.
+// paragraphText returns the output of screen.paragraph.
 func paragraphText(paint palette, prefix, gap string, texts ...string) string {
 	var out bytes.Buffer
 	s := &screen{out: bufio.NewWriter(&out), paint: paint}
@@ -59,7 +59,7 @@ func TestParagraph(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) { require.Equal(t, c.want, paragraphText(false, c.prefix, c.gap, c.texts...)) })
 	}
 	require.Equal(t, "\x1b[2m│ \x1b[0m3♣ \x1b[31m10♥\x1b[0m\n", paragraphText(true, "│ ", "", "3♣ 10♥"))
-	require.Equal(t, "  Ann\n", paragraphText(true, "  ", "", "Ann"), "spaces are not painted")
+	require.Equal(t, "  Ann\n", paragraphText(true, "  ", "", "Ann"), "a blank prefix is not styled")
 }
 
 func TestWidth(t *testing.T) {
@@ -73,7 +73,7 @@ func TestWidth(t *testing.T) {
 	require.Equal(t, "ประธาน|", padded("ประธาน", 2)+"|")
 }
 
-// TestHangingParagraph: the first line has a lead of its own, and paint takes no room.
+// The first line has its own prefix, and escape sequences have no width.
 func TestHangingParagraph(t *testing.T) {
 	var out bytes.Buffer
 	s := &screen{out: bufio.NewWriter(&out)}
@@ -84,7 +84,7 @@ func TestHangingParagraph(t *testing.T) {
 	require.Equal(t, "\x1b[2ma\x1b[0m  "+words[:69]+"\n   "+words[70:]+"\na  b  c\n", out.String())
 }
 
-// TestHeaderWraps: a board begins with one corner, however many lines its head takes.
+// A header that wraps has a corner on its first line only.
 func TestHeaderWraps(t *testing.T) {
 	var out bytes.Buffer
 	s := &screen{out: bufio.NewWriter(&out), paint: true}
@@ -93,8 +93,8 @@ func TestHeaderWraps(t *testing.T) {
 	require.Equal(t, "\x1b[2m    ┌ \x1b[0m"+strings.Repeat("x", 70)+"\n\x1b[2m    │ \x1b[0m\x1b[31m2♥\x1b[0m leads\n", out.String())
 }
 
-// TestEverythingFitsOnATerminal: for every number of players, seat and language, with bots, in colors, where a card is
-// wider, and with the longest names that a replay shows, no line but the one to be copied has more than 80 columns.
+// No line is wider than 80 columns, except the flags to copy. The test covers all player counts, seats and languages,
+// bots, color (which makes cards wider) and the longest names that a replay shows.
 func TestEverythingFitsOnATerminal(t *testing.T) {
 	fits := func(play func(s *screen) error, lang narrate.Language) {
 		for _, paint := range []palette{false, true} {

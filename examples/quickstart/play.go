@@ -31,7 +31,7 @@ func play(s *screen, o options) error {
 	return nil
 }
 
-// play plays the requested number of matches. If the options name a file, it writes the record of the last one.
+// play plays the requested number of matches, and writes a record if the options name a file.
 func (t story) play(s *screen, o options) error {
 	start, err := t.start()
 	if err != nil {

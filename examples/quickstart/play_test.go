@@ -31,7 +31,7 @@ func matchOf(t *testing.T, r match.Record) match.Match {
 	return m
 }
 
-// narrationOf returns what is told of a record.
+// narrationOf returns the replay of a record from a seat's viewpoint, with whitespace collapsed.
 func narrationOf(t *testing.T, r match.Record, lang narrate.Language, seat cards.Seat) string {
 	t.Helper()
 	var out bytes.Buffer
@@ -43,7 +43,7 @@ func narrationOf(t *testing.T, r match.Record, lang narrate.Language, seat cards
 	return strings.Join(strings.Fields(out.String()), " ")
 }
 
-// TestOutputIgnoresHiddenCards gives the others hands that the viewer cannot tell from theirs.
+// The output does not change when the other seats get different hands that are consistent with the view.
 func TestOutputIgnoresHiddenCards(t *testing.T) {
 	pick := rand.New(rand.NewPCG(1, 2)).IntN
 	for range 50 {
@@ -84,7 +84,8 @@ func TestOutputIgnoresHiddenCards(t *testing.T) {
 	}
 }
 
-// TestEveryResultIsNarrated: in both languages, with the clause, and nobody is missing in the standings of President.
+// In both languages, every kind of CORE7 result is narrated with its clause, and President's standings list every
+// player.
 func TestEveryResultIsNarrated(t *testing.T) {
 	pick := rand.New(rand.NewPCG(1, 2)).IntN
 	for _, lang := range narrate.Languages() {
@@ -114,7 +115,7 @@ func TestEveryResultIsNarrated(t *testing.T) {
 	}
 }
 
-// TestSeriesCountMatches compares the last lines with the results above them.
+// The summary of a series agrees with the results printed above it.
 func TestSeriesCountMatches(t *testing.T) {
 	text := mustRun(t, "-game", "core7", "-seed", "11", "-matches", "200", "-seat", "spectator")
 	ann, ben := strings.Count(text, "Result: Ann wins"), strings.Count(text, "Result: Ben wins")
@@ -130,7 +131,7 @@ func TestSeriesCountMatches(t *testing.T) {
 	require.True(t, strings.HasSuffix(text, want), want)
 }
 
-// TestGenericStory plays one of which the program knows nothing but its value.
+// TestGenericStory plays a game that has no dedicated screen.
 func TestGenericStory(t *testing.T) {
 	var out bytes.Buffer
 	s := &screen{out: bufio.NewWriter(&out)}

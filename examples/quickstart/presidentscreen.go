@@ -57,7 +57,7 @@ func newPresidentStory(s *screen, rules president.Rules) story {
 type presidentWatcher struct {
 	viewer
 	words    *presidentWords
-	view     president.View // the latest
+	view     president.View // the current view
 	buffered []phrase       // the buffered paragraph
 }
 

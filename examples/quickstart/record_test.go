@@ -19,10 +19,10 @@ import (
 	"github.com/cardverse/rules/examples/records"
 )
 
-// discardScreen gives a screen that nobody reads.
+// discardScreen returns a screen that discards its output.
 func discardScreen() *screen { return &screen{out: bufio.NewWriter(io.Discard)} }
 
-// narrationBody gives what is told between the head and the foot of an output.
+// narrationBody returns an output without its first and last paragraphs.
 func narrationBody(t *testing.T, text string) string {
 	t.Helper()
 	_, rest, ok := strings.Cut(text, "\n\n")
@@ -30,7 +30,8 @@ func narrationBody(t *testing.T, text string) string {
 	return rest[:strings.LastIndex(rest, "\n\n")]
 }
 
-// TestReplayMatchesPlay: in both forms and languages, for every seat, the exchange and bots included.
+// A replay prints the same narration as the recorded run, from text and JSON, in both languages and from each
+// viewpoint. The cases include bots and the exchange.
 func TestReplayMatchesPlay(t *testing.T) {
 	for _, lang := range []string{"en", "th"} {
 		for _, seat := range []string{"0", "1", "spectator"} {
@@ -44,21 +45,21 @@ func TestReplayMatchesPlay(t *testing.T) {
 				again := mustRun(t, "-replay", text, "-lang", lang, "-seat", seat)
 				require.Equal(t, narrationBody(t, played), narrationBody(t, again))
 				require.NotEmpty(t, narrationBody(t, again))
-				if slices.Contains(args, "-seed") { // else the next match is another
+				if slices.Contains(args, "-seed") { // without a seed, a second run plays a different match
 					mustRun(t, append(args, asJSON)...)
 					require.Equal(t, strings.ReplaceAll(again, text, asJSON), mustRun(t, "-replay", asJSON, "-lang", lang, "-seat", seat))
 				}
 				if runtime.GOOS != "windows" {
 					info, err := os.Stat(text)
 					require.NoError(t, err)
-					require.Equal(t, os.FileMode(0o600), info.Mode().Perm(), "nobody else may read the record")
+					require.Equal(t, os.FileMode(0o600), info.Mode().Perm(), "only the owner may read the record")
 				}
 			}
 		}
 	}
 }
 
-// TestTheSeedIsNotInTheRecord: tags go to every seat, and the seed would tell all hands.
+// Every seat receives the tags, and the seed would reveal all hands.
 func TestTheSeedIsNotInTheRecord(t *testing.T) {
 	for _, game := range []string{"core7", "president"} {
 		path := filepath.Join(t.TempDir(), "r.txt")
@@ -69,7 +70,7 @@ func TestTheSeedIsNotInTheRecord(t *testing.T) {
 	}
 }
 
-// TestBadRecords: one line on the standard error that names the file and the place, exit code 1, and nothing told.
+// An invalid record prints no narration, one line on standard error with the file and position, and exits with code 1.
 func TestBadRecords(t *testing.T) {
 	read := func(name string) string {
 		text, err := os.ReadFile(filepath.Join("testdata", name))
@@ -110,7 +111,7 @@ func TestBadRecords(t *testing.T) {
 	}
 }
 
-// TestTruncatedRecord is told as far as it goes, with a warning.
+// A record that is marked finished but stops early is narrated to its last action, with a warning.
 func TestTruncatedRecord(t *testing.T) {
 	for _, name := range []string{"seed7.record", "president52.record"} {
 		text, err := os.ReadFile(filepath.Join("testdata", name))
@@ -142,20 +143,20 @@ func TestFileErrors(t *testing.T) {
 	} {
 		code, stdout, stderr := runProgram(args...)
 		require.Equal(t, exitFile, code, args)
-		require.Empty(t, stdout, "nothing is played before it is sure that it can be written: %s", args)
+		require.Empty(t, stdout, "the error comes before any output: %s", args)
 		require.Equal(t, 1, strings.Count(stderr, "\n"), stderr)
 		require.True(t, strings.HasPrefix(stderr, "quickstart: "), stderr)
 		require.Contains(t, stderr, oneLine(args[1]))
 		require.NotContains(t, stderr, "\x1b")
-		require.NotContains(t, stderr, ".record-", "the name of a file that nobody asked for")
+		require.NotContains(t, stderr, ".record-", "the error must not name the temporary file")
 	}
 	left, err := os.ReadDir(dir)
 	require.NoError(t, err)
-	require.Len(t, left, 1, "the long one")
+	require.Len(t, left, 1, "only the oversized file remains")
 }
 
-// TestRecordsReplaceRegularFilesOnly: no device, and not the file that takes what is printed, by whatever name. The
-// device is only asked about: a program that is wrong, run by an administrator, would put a record in its place.
+// -record refuses a device, a directory, and the file behind standard output under any name. The device is checked only
+// with records.Writable, because a faulty program run as root would replace it.
 func TestRecordsReplaceRegularFilesOnly(t *testing.T) {
 	out, err := os.Create(filepath.Join(t.TempDir(), "out"))
 	require.NoError(t, err)
@@ -175,8 +176,7 @@ func TestRecordsReplaceRegularFilesOnly(t *testing.T) {
 	}
 }
 
-// TestARecordIsANewFile: whatever was there, only its owner can read it, and what else led to the old file, or has it
-// open, still finds that one whole.
+// -record always creates a new file that only its owner can read. Links to the old file still see its content.
 func TestARecordIsANewFile(t *testing.T) {
 	dir := t.TempDir()
 	old, alias := filepath.Join(dir, "r.txt"), filepath.Join(dir, "alias")
@@ -202,13 +202,13 @@ func TestARecordIsANewFile(t *testing.T) {
 	require.Equal(t, "before", string(data))
 	left, err := os.ReadDir(dir)
 	require.NoError(t, err)
-	require.Len(t, left, 4+3, "nothing is left of what was tried, and each old one is kept")
+	require.Len(t, left, 4+3, "no temporary file remains, and each replaced file has a backup")
 	data, err = os.ReadFile(old + "~")
 	require.NoError(t, err)
 	require.Equal(t, "before", string(data))
 }
 
-// TestUnfinishedRecords: whatever the next action is.
+// Every prefix of a record is narrated and reported as unfinished.
 func TestUnfinishedRecords(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "r.txt")
 	for _, args := range [][]string{core7Args, presidentArgs} {
@@ -226,7 +226,7 @@ func TestUnfinishedRecords(t *testing.T) {
 	}
 }
 
-// TestRecordNamesAreSanitized: a record may come from anybody.
+// Records are untrusted, so control characters are removed from player names.
 func TestRecordNamesAreSanitized(t *testing.T) {
 	require.Equal(t, []string{"[2JEve", strings.Repeat("ก", maxName), "", ""},
 		shownNames([]string{"\x1b[2J\u202eEve\r\n\t", strings.Repeat("ก", 1000), " ", "\x00"}))
@@ -242,7 +242,7 @@ func TestRecordNamesAreSanitized(t *testing.T) {
 	}
 }
 
-// TestReversedCycle is explained, played, recorded and replayed.
+// The reversed color cycle is explained, played, recorded and replayed.
 func TestReversedCycle(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "r.txt")
 	const cycle = "Red beats blue, blue beats green, and green beats red."

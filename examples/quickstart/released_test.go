@@ -8,7 +8,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// TestReleased replays the records that released versions have written: both forms of a match tell the same.
+// TestReleased replays the records that released versions wrote. The text and JSON forms of a match must give the same
+// output.
 func TestReleased(t *testing.T) {
 	texts, err := filepath.Glob("testdata/released/*/*.txt")
 	require.NoError(t, err)

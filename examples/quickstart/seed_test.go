@@ -26,8 +26,7 @@ func TestSeedTextRoundTrips(t *testing.T) {
 	}
 }
 
-// TestSeedsAreNotTruncated: other seeds have other random numbers, also those that are equal in their low 8, 16, 32 or
-// 63 bits.
+// Different seeds give different random numbers, even if they agree in their low 8, 16, 32 or 63 bits.
 func TestSeedsAreNotTruncated(t *testing.T) {
 	seeds := []string{
 		"9223372036854775807", "18446744073709551615", "-1", "-9223372036854775808",

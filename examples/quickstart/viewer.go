@@ -30,7 +30,7 @@ func (v viewer) lineup() {
 	}
 }
 
-// contestants returns the names for the summary of a series: with the level of each player, if bots play.
+// contestants returns the player names for the summary of a series, with each player's level if bots play.
 func (v viewer) contestants() []string {
 	list := make([]string, len(v.names))
 	for i, name := range v.names {

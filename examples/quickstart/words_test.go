@@ -13,10 +13,10 @@ import (
 	"github.com/cardverse/rules/examples/narrate"
 )
 
-// namedText is one text of this program, with its name.
+// namedText is one format string and the name of its field.
 type namedText struct{ name, text string }
 
-// tableTexts lists all texts of a table, those of a table within it and of lists included.
+// tableTexts returns all strings of a struct, including those in nested structs and arrays.
 func tableTexts(t *testing.T, table reflect.Value) (list []namedText) {
 	t.Helper()
 	for i := range table.NumField() {
@@ -31,13 +31,14 @@ func tableTexts(t *testing.T, table reflect.Value) (list []namedText) {
 		case reflect.Struct:
 			list = append(list, tableTexts(t, field)...)
 		default:
-			require.Fail(t, "wordings does not look into a field", name)
+			require.Fail(t, "tableTexts does not support the type of this field", name)
 		}
 	}
 	return list
 }
 
-// TestWordsAreComplete looks at every text of each game in every language: there, used once, with the same places.
+// Every text of each game exists in every language, is unique, is in the right script, and has the same format verbs as
+// in English.
 func TestWordsAreComplete(t *testing.T) {
 	require.Len(t, core7WordsIn, len(narrate.Languages()))
 	require.Len(t, presidentWordsIn, len(narrate.Languages()))
