@@ -183,7 +183,7 @@ func (t *core7Table) round(r core7.Round) string {
 		return t.revealedSame
 	case r.Winner == cards.Nobody && gray:
 		return t.revealedGray
-	case playsCore7(r.Winner) && first != second && !gray:
+	case isCore7Seat(r.Winner) && first != second && !gray:
 		return t.revealedWin
 	}
 	return t.revealed
@@ -194,7 +194,7 @@ func (t *core7Table) round(r core7.Round) string {
 func (l Language) Core7Result(r core7.Result, names ...string) string {
 	t := &core7Tables[l.known()]
 	sentence := entry(t.results, r.By, "")
-	if won := playsCore7(r.Winner); sentence == "" || won == (r.By == core7.C16) || !won && !r.Draw() {
+	if won := isCore7Seat(r.Winner); sentence == "" || won == (r.By == core7.C16) || !won && !r.Draw() {
 		return t.result
 	}
 	return fill(sentence, "{player}", l.Player(r.Winner, names...), "{other}", l.Player(1-r.Winner, names...))
@@ -228,5 +228,5 @@ func (l Language) Color(c core7.Color) string {
 	return entry(t.colors, c, t.colors[0])
 }
 
-// playsCore7 reports whether a seat takes part in CORE7.
-func playsCore7(seat cards.Seat) bool { return seat >= 0 && seat < core7.NumSeats }
+// isCore7Seat reports whether a seat takes part in CORE7.
+func isCore7Seat(seat cards.Seat) bool { return seat >= 0 && seat < core7.NumSeats }

@@ -15,23 +15,23 @@ import (
 
 var names = []string{"Ann", "Ben"}
 
-func revealed(number int, first, second core7.Color, winner cards.Seat) core7.Observation {
+func revealedObservation(number int, first, second core7.Color, winner cards.Seat) core7.Observation {
 	return core7.Observation{
 		Kind: core7.Revealed, Seat: cards.Nobody, Number: number,
 		Round: core7.Round{Played: [core7.NumSeats]core7.Color{first, second}, Winner: winner},
 	}
 }
 
-func ended(winner cards.Seat, by core7.Clause) core7.Observation {
+func endedObservation(winner cards.Seat, by core7.Clause) core7.Observation {
 	return core7.Observation{Kind: core7.Ended, Seat: cards.Nobody, Result: core7.Result{Winner: winner, By: by}}
 }
 
 func TestCore7Sentences(t *testing.T) {
 	hand := core7.HandOf(core7.Gray, core7.Red, core7.Red, core7.Blue, core7.Blue, core7.Blue, core7.Green)
 	for _, c := range []struct {
-		what     string
-		seen     core7.Observation
-		en, thai string
+		name        string
+		observation core7.Observation
+		en, thai    string
 	}{
 		{"another's choice", core7.Observation{Kind: core7.Chosen, Seat: 1},
 			"Ben chooses seven cards in secret.",
@@ -45,40 +45,40 @@ func TestCore7Sentences(t *testing.T) {
 		{"one's own lock", core7.Observation{Kind: core7.Locked, Seat: 0, Color: core7.Gray},
 			"Ann locks a gray card.",
 			"Ann ล็อกการ์ดสีเทา"},
-		{"a round for seat 0", revealed(1, core7.Red, core7.Green, 0),
+		{"a round for seat 0", revealedObservation(1, core7.Red, core7.Green, 0),
 			"Round 1: Ann plays red, Ben plays green; red beats green, and Ann wins the round.",
 			"รอบที่ 1: Ann ลงสีแดง ส่วน Ben ลงสีเขียว — สีแดงชนะสีเขียว Ann ชนะรอบนี้"},
-		{"a round for seat 1, the other cycle", revealed(7, core7.Red, core7.Green, 1),
+		{"a round for seat 1, the other cycle", revealedObservation(7, core7.Red, core7.Green, 1),
 			"Round 7: Ann plays red, Ben plays green; green beats red, and Ben wins the round.",
 			"รอบที่ 7: Ann ลงสีแดง ส่วน Ben ลงสีเขียว — สีเขียวชนะสีแดง Ben ชนะรอบนี้"},
-		{"a tie of one color", revealed(2, core7.Blue, core7.Blue, cards.Nobody),
+		{"a tie of one color", revealedObservation(2, core7.Blue, core7.Blue, cards.Nobody),
 			"Round 2: Ann and Ben both play blue, a tie.",
 			"รอบที่ 2: Ann และ Ben ลงสีน้ำเงินเหมือนกัน — เสมอ"},
-		{"a tie of grays", revealed(2, core7.Gray, core7.Gray, cards.Nobody),
+		{"a tie of grays", revealedObservation(2, core7.Gray, core7.Gray, cards.Nobody),
 			"Round 2: Ann and Ben both play gray, a tie.",
 			"รอบที่ 2: Ann และ Ben ลงสีเทาเหมือนกัน — เสมอ"},
-		{"a tie by gray", revealed(3, core7.Blue, core7.Gray, cards.Nobody),
+		{"a tie by gray", revealedObservation(3, core7.Blue, core7.Gray, cards.Nobody),
 			"Round 3: Ann plays blue, Ben plays gray; gray makes it a tie.",
 			"รอบที่ 3: Ann ลงสีน้ำเงิน ส่วน Ben ลงสีเทา — มีสีเทา จึงเสมอ"},
 		{"a discard", core7.Observation{Kind: core7.Discarded, Seat: 1, Color: core7.Green},
 			"Ben also discards a green card.",
 			"Ben ทิ้งการ์ดสีเขียวเพิ่มอีก 1 ใบ"},
-		{"three wins", ended(1, core7.C10),
+		{"three wins", endedObservation(1, core7.C10),
 			"Ben wins the match with three Round Wins.",
 			"Ben ชนะ Match เพราะชนะครบ 3 รอบ"},
-		{"no cards left", ended(1, core7.C11),
+		{"no cards left", endedObservation(1, core7.C11),
 			"Ben wins the match: Ann has no cards left, and Ben still has some.",
 			"Ben ชนะ Match เพราะ Ann ไม่มีการ์ดเหลือ ส่วน Ben ยังมี"},
-		{"the final round", ended(0, core7.C13),
+		{"the final round", endedObservation(0, core7.C13),
 			"Ann wins the match: both hands are empty, and Ann won the final round.",
 			"Ann ชนะ Match เพราะหมดมือพร้อมกัน และ Ann ชนะรอบสุดท้ายตามวงสี"},
-		{"Final Gray", ended(0, core7.C14),
+		{"Final Gray", endedObservation(0, core7.C14),
 			"Ann wins the match by Final Gray: when both are on their last card, gray loses to any other color.",
 			"Ann ชนะ Match ด้วยกฎ Final Gray: เมื่อเป็นใบสุดท้ายของทั้งคู่ สีเทาแพ้ทุกสีที่ไม่ใช่เทา"},
-		{"looking back", ended(1, core7.C15),
+		{"looking back", endedObservation(1, core7.C15),
 			"Ben wins the match: both last cards were the same color, and Ben won the latest round that was not a tie.",
 			"Ben ชนะ Match เพราะหมดมือพร้อมกันโดยรอบสุดท้ายเป็นสีเดียวกัน และเมื่อย้อนดูประวัติ Ben ชนะรอบล่าสุดที่ไม่เสมอ"},
-		{"a draw", ended(cards.Nobody, core7.C16),
+		{"a draw", endedObservation(cards.Nobody, core7.C16),
 			"The match is a draw: every round was a tie.",
 			"Match นี้จบลงด้วยผลเสมอ เพราะเสมอกันทุกรอบ"},
 
@@ -91,29 +91,29 @@ func TestCore7Sentences(t *testing.T) {
 			"Player 5 discards one more card.", "ผู้เล่น 5 ทิ้งการ์ดเพิ่มอีก 1 ใบ"},
 		{"nobody's lock", core7.Observation{Kind: core7.Locked, Seat: cards.Nobody},
 			"Somebody locks a card.", "ใครคนหนึ่ง ล็อกการ์ดลับ 1 ใบ"},
-		{"a round of no colors", revealed(4, 0, core7.Red, 0), "Round 4 is revealed.", "รอบที่ 4: เปิดการ์ดพร้อมกันแล้ว"},
-		{"a round won by no player", revealed(4, core7.Blue, core7.Red, 2),
+		{"a round of no colors", revealedObservation(4, 0, core7.Red, 0), "Round 4 is revealed.", "รอบที่ 4: เปิดการ์ดพร้อมกันแล้ว"},
+		{"a round won by no player", revealedObservation(4, core7.Blue, core7.Red, 2),
 			"Round 4 is revealed.", "รอบที่ 4: เปิดการ์ดพร้อมกันแล้ว"},
-		{"a round won by no seat at all", revealed(4, core7.Blue, core7.Red, -128),
+		{"a round won by no seat at all", revealedObservation(4, core7.Blue, core7.Red, -128),
 			"Round 4 is revealed.", "รอบที่ 4: เปิดการ์ดพร้อมกันแล้ว"},
-		{"a tie that is none", revealed(4, core7.Blue, core7.Red, cards.Nobody),
+		{"a tie that is none", revealedObservation(4, core7.Blue, core7.Red, cards.Nobody),
 			"Round 4 is revealed.", "รอบที่ 4: เปิดการ์ดพร้อมกันแล้ว"},
-		{"a round that gray won", revealed(4, core7.Gray, core7.Red, 0),
+		{"a round that gray won", revealedObservation(4, core7.Gray, core7.Red, 0),
 			"Round 4 is revealed.", "รอบที่ 4: เปิดการ์ดพร้อมกันแล้ว"},
-		{"a round won by the same color", revealed(4, core7.Red, core7.Red, 0),
+		{"a round won by the same color", revealedObservation(4, core7.Red, core7.Red, 0),
 			"Round 4 is revealed.", "รอบที่ 4: เปิดการ์ดพร้อมกันแล้ว"},
-		{"a result by no clause", ended(0, 0), "The match has ended.", "Match สิ้นสุดลงแล้ว"},
-		{"a result by a clause that ends nothing", ended(0, core7.C9), "The match has ended.", "Match สิ้นสุดลงแล้ว"},
-		{"a result by an unknown clause", ended(0, 250), "The match has ended.", "Match สิ้นสุดลงแล้ว"},
-		{"a draw with a winner", ended(0, core7.C16), "The match has ended.", "Match สิ้นสุดลงแล้ว"},
-		{"a draw of nobody we know", ended(7, core7.C16), "The match has ended.", "Match สิ้นสุดลงแล้ว"},
-		{"a win of nobody", ended(cards.Nobody, core7.C10), "The match has ended.", "Match สิ้นสุดลงแล้ว"},
-		{"a win of seat 2", ended(2, core7.C10), "The match has ended.", "Match สิ้นสุดลงแล้ว"},
-		{"a win of the lowest seat", ended(-128, core7.C11), "The match has ended.", "Match สิ้นสุดลงแล้ว"},
+		{"a result by no clause", endedObservation(0, 0), "The match has ended.", "Match สิ้นสุดลงแล้ว"},
+		{"a result by a clause that ends nothing", endedObservation(0, core7.C9), "The match has ended.", "Match สิ้นสุดลงแล้ว"},
+		{"a result by an unknown clause", endedObservation(0, 250), "The match has ended.", "Match สิ้นสุดลงแล้ว"},
+		{"a draw with a winner", endedObservation(0, core7.C16), "The match has ended.", "Match สิ้นสุดลงแล้ว"},
+		{"a draw of nobody we know", endedObservation(7, core7.C16), "The match has ended.", "Match สิ้นสุดลงแล้ว"},
+		{"a win of nobody", endedObservation(cards.Nobody, core7.C10), "The match has ended.", "Match สิ้นสุดลงแล้ว"},
+		{"a win of seat 2", endedObservation(2, core7.C10), "The match has ended.", "Match สิ้นสุดลงแล้ว"},
+		{"a win of the lowest seat", endedObservation(-128, core7.C11), "The match has ended.", "Match สิ้นสุดลงแล้ว"},
 	} {
-		t.Run(c.what, func(t *testing.T) {
-			require.Equal(t, c.en, narrate.English.Core7(c.seen, names...))
-			require.Equal(t, c.thai, narrate.Thai.Core7(c.seen, names...))
+		t.Run(c.name, func(t *testing.T) {
+			require.Equal(t, c.en, narrate.English.Core7(c.observation, names...))
+			require.Equal(t, c.thai, narrate.Thai.Core7(c.observation, names...))
 		})
 	}
 }
@@ -137,12 +137,12 @@ func TestCore7Hand(t *testing.T) {
 	require.Equal(t, "สีเขียว 1 ใบ สีเทา 2 ใบ", narrate.Thai.Core7Hand(core7.HandOf(core7.Gray, core7.Green, core7.Gray)))
 }
 
-// TestMatchesAreToldWithoutSecrets plays whole matches and listens for every seat and the spectator.
-func TestMatchesAreToldWithoutSecrets(t *testing.T) { rapid.Check(t, tellMatch) }
+// TestCore7HidesSecrets plays whole matches and listens for every seat and the spectator.
+func TestCore7HidesSecrets(t *testing.T) { rapid.Check(t, checkCore7Narration) }
 
-func FuzzMatchesAreToldWithoutSecrets(f *testing.F) { rapidtest.FuzzLong(f, rapid.MakeFuzz(tellMatch)) }
+func FuzzCore7HidesSecrets(f *testing.F) { rapidtest.FuzzLong(f, rapid.MakeFuzz(checkCore7Narration)) }
 
-func tellMatch(t *rapid.T) {
+func checkCore7Narration(t *rapid.T) {
 	pick := func(n int) int { return rapid.IntRange(0, n-1).Draw(t, "pick") }
 	state, err := core7.New(core7.Default())
 	require.NoError(t, err)
@@ -162,13 +162,13 @@ func tellMatch(t *rapid.T) {
 					sentence := l.Core7(e.For(viewer), names...)
 					require.NotContains(t, sentence, "{")
 					hidden := (e.Kind() == core7.Chosen || e.Kind() == core7.Locked) && viewer != e.Seat()
-					told := false
+					namesColor := false
 					for c := core7.Red; c <= core7.Gray; c++ {
-						told = told || strings.Contains(sentence, l.Color(c))
+						namesColor = namesColor || strings.Contains(sentence, l.Color(c))
 					}
 					switch e.Kind() {
 					case core7.Chosen, core7.Locked:
-						require.Equal(t, !hidden, told, sentence)
+						require.Equal(t, !hidden, namesColor, sentence)
 						require.Contains(t, sentence, names[e.Seat()])
 					case core7.Revealed:
 						require.Contains(t, sentence, l.Color(e.For(viewer).Round.Played[0]))
@@ -187,29 +187,31 @@ func tellMatch(t *rapid.T) {
 	require.True(t, over)
 }
 
-// TestAnythingIsSaid draws values that no engine makes.
-func TestAnythingIsSaid(t *testing.T) { rapid.Check(t, sayAnything) }
+// TestCore7ArbitraryValues draws values that no engine makes.
+func TestCore7ArbitraryValues(t *testing.T) { rapid.Check(t, checkArbitraryCore7) }
 
-func FuzzAnythingIsSaid(f *testing.F) { rapidtest.FuzzLong(f, rapid.MakeFuzz(sayAnything)) }
+func FuzzCore7ArbitraryValues(f *testing.F) {
+	rapidtest.FuzzLong(f, rapid.MakeFuzz(checkArbitraryCore7))
+}
 
-func sayAnything(t *rapid.T) {
-	small := func(label string) uint8 { return uint8(rapid.IntRange(0, 255).Draw(t, label)) }
+func checkArbitraryCore7(t *rapid.T) {
+	drawByte := func(label string) uint8 { return uint8(rapid.IntRange(0, 255).Draw(t, label)) }
 	seat := func(label string) cards.Seat { return cards.Seat(rapid.Int8().Draw(t, label)) }
 	o := core7.Observation{
 		Kind:   core7.EventKind(rapid.IntRange(0, 7).Draw(t, "kind")),
 		Seat:   seat("seat"),
-		Color:  core7.Color(small("color")),
+		Color:  core7.Color(drawByte("color")),
 		Number: rapid.Int().Draw(t, "number"),
 		Round: core7.Round{
-			Played: [core7.NumSeats]core7.Color{core7.Color(small("first")), core7.Color(small("second"))},
-			Winner: seat("winner"), Discarded: core7.Color(small("discarded")),
+			Played: [core7.NumSeats]core7.Color{core7.Color(drawByte("first")), core7.Color(drawByte("second"))},
+			Winner: seat("winner"), Discarded: core7.Color(drawByte("discarded")),
 		},
-		Result: core7.Result{Winner: seat("match winner"), By: core7.Clause(small("by"))},
+		Result: core7.Result{Winner: seat("match winner"), By: core7.Clause(drawByte("by"))},
 	}
-	l := narrate.Language(small("language"))
+	l := narrate.Language(drawByte("language"))
 	sentence := l.Core7(o)
 	require.NotEmpty(t, sentence)
 	require.NotContains(t, sentence, "{")
-	require.NotEmpty(t, l.Core7Reason(core7.Reason(small("reason"))))
+	require.NotEmpty(t, l.Core7Reason(core7.Reason(drawByte("reason"))))
 	require.NotEmpty(t, l.Color(o.Color))
 }

@@ -22,14 +22,14 @@ func houseRules(l narrate.Language, r president.Rules) (list []string) {
 }
 
 // Every house rule has a sentence of its own, and the rules of the sheet have none.
-func TestHouseRulesAreSaid(t *testing.T) {
-	sheet := []string{"Players", "Rounds", "Revolution", "Leader"}
+func TestEveryHouseRuleHasText(t *testing.T) {
+	official := []string{"Players", "Rounds", "Revolution", "Leader"}
 	for _, l := range narrate.Languages() {
 		require.Empty(t, houseRules(l, president.Default(4)))
 		seen := map[string]bool{}
 		for name, r := range gametest.Options(president.Default(4)) {
 			list := houseRules(l, r)
-			if slices.Contains(sheet, name) {
+			if slices.Contains(official, name) {
 				require.Empty(t, list, name)
 				continue
 			}

@@ -79,8 +79,8 @@ func fill(sentence string, pairs ...string) string {
 		}
 		value, after := "{", rest // keep an unknown placeholder
 		for i := 0; i+1 < len(pairs); i += 2 {
-			if behind, ok := strings.CutPrefix(rest, pairs[i][1:]); ok {
-				value, after = pairs[i+1], behind
+			if tail, ok := strings.CutPrefix(rest, pairs[i][1:]); ok {
+				value, after = pairs[i+1], tail
 				break
 			}
 		}

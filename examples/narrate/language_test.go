@@ -52,7 +52,7 @@ func TestLanguageIsAFlag(t *testing.T) {
 	require.Error(t, flags.Parse([]string{"-lang", "xx"}))
 }
 
-func TestUnknownLanguageSpeaksEnglish(t *testing.T) {
+func TestUnknownLanguageIsEnglish(t *testing.T) {
 	l := narrate.Language(200)
 	require.Equal(t, "en", l.String())
 	require.Equal(t, narrate.English.Name(), l.Name())

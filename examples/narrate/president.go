@@ -222,15 +222,15 @@ func (l Language) President(o president.Observation, names ...string) string {
 	sentence := t.event
 	switch o.Kind {
 	case president.Dealt:
-		sentence = told(o, t.dealt, t.dealtCards)
+		sentence = byVisibility(o, t.dealt, t.dealtCards)
 	case president.Gave:
-		sentence = told(o, t.gave, t.gaveCards)
+		sentence = byVisibility(o, t.gave, t.gaveCards)
 	case president.Returned:
-		sentence = told(o, t.returned, t.returnedCards)
+		sentence = byVisibility(o, t.returned, t.returnedCards)
 	case president.Began:
 		sentence = t.began
 	case president.Played:
-		sentence = told(o, t.played, t.playedCards)
+		sentence = byVisibility(o, t.played, t.playedCards)
 	case president.Passed:
 		sentence = t.passed
 	case president.Revolution:
@@ -241,7 +241,7 @@ func (l Language) President(o president.Observation, names ...string) string {
 	case president.WentOut:
 		sentence = t.wentOut
 		if t.place(o.Number) != "" {
-			sentence = told(o, t.wentOutPlace, t.wentOutPenalty)
+			sentence = byVisibility(o, t.wentOutPlace, t.wentOutPenalty)
 		}
 	case president.TrickEnded:
 		switch {
@@ -276,12 +276,12 @@ func (l Language) President(o president.Observation, names ...string) string {
 		"{number}", strconv.Itoa(o.Number))
 }
 
-// told returns open if the observer knows the cards, and otherwise hidden.
-func told(o president.Observation, hidden, open string) string {
+// byVisibility returns open if the observer knows the cards, and otherwise hidden.
+func byVisibility(o president.Observation, hidden, visible string) string {
 	if o.Cards.Len() == 0 {
 		return hidden
 	}
-	return open
+	return visible
 }
 
 // number returns the text for a number of cards.
@@ -311,7 +311,7 @@ func (l Language) places(p president.Places, names []string) string {
 		list = append(list, fill(t.placed,
 			"{player}", l.Player(p.At(place), names...), "{role}", l.Role(president.RoleOf(place, p.Len()))))
 	}
-	return strings.Join(list, either(l == Thai, " · ", t.comma)) // Thai has no comma, and these items contain spaces
+	return strings.Join(list, ifElse(l == Thai, " · ", t.comma)) // Thai has no comma, and these items contain spaces
 }
 
 // PresidentResult returns a sentence that names the winners of a match and their points (P21). For the other
@@ -328,7 +328,7 @@ func (l Language) PresidentResult(r president.Result, names ...string) string {
 			first, points = append(first, l.Player(seat, names...)), r.Points[seat]
 		}
 	}
-	sentence, players := either(len(first) > 1, t.shared, t.won), l.series(first, t.and)
+	sentence, players := ifElse(len(first) > 1, t.shared, t.won), l.joinList(first, t.and)
 	return fill(sentence, "{player}", players, "{players}", players, "{number}", strconv.Itoa(points))
 }
 

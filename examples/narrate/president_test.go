@@ -17,23 +17,23 @@ import (
 	"github.com/cardverse/rules/president/presidenttest"
 )
 
-var six = []string{"Ann", "Ben", "Cid", "Dee", "Eve", "Fay"}
+var sixNames = []string{"Ann", "Ben", "Cid", "Dee", "Eve", "Fay"}
 
-// did makes an observation of an event that has one seat and no cards.
-func did(kind president.EventKind, seat cards.Seat, number int) president.Observation {
+// observationOf makes an observation of an event that has one seat and no cards.
+func observationOf(kind president.EventKind, seat cards.Seat, number int) president.Observation {
 	return president.Observation{Kind: kind, Seat: seat, To: cards.Nobody, Number: number}
 }
 
-// moved makes an observation of cards that go somewhere; what the observer does not know is only counted.
-func moved(t *testing.T, kind president.EventKind, seat, to cards.Seat, count int, text string) president.Observation {
+// cardObservation makes an observation of cards that go somewhere; what the observer does not know is only counted.
+func cardObservation(t *testing.T, kind president.EventKind, seat, to cards.Seat, count int, text string) president.Observation {
 	t.Helper()
 	set, err := cards.ParseSet(text, " ")
 	require.NoError(t, err)
 	return president.Observation{Kind: kind, Seat: seat, To: to, Count: count, Cards: set}
 }
 
-// placed plays a round that ends with the seats in this order.
-func placed(t *testing.T, order ...cards.Seat) president.Places {
+// placesOf plays a round that ends with the seats in this order.
+func placesOf(t *testing.T, order ...cards.Seat) president.Places {
 	t.Helper()
 	pick := rand.New(rand.NewPCG(1, 2)).IntN
 	for range 100_000 {
@@ -50,8 +50,8 @@ func placed(t *testing.T, order ...cards.Seat) president.Places {
 	return president.Places{}
 }
 
-// scored makes a result by points.
-func scored(points ...int) president.Result {
+// resultOf makes a result by points.
+func resultOf(points ...int) president.Result {
 	r := president.Result{By: president.P21, Players: len(points)}
 	copy(r.Points[:], points)
 	return r
@@ -60,38 +60,38 @@ func scored(points ...int) president.Result {
 func TestPresidentSentences(t *testing.T) {
 	none := cards.Nobody
 	for _, c := range []struct {
-		what     string
-		seen     president.Observation
-		en, thai string
+		name        string
+		observation president.Observation
+		en, thai    string
 	}{
-		{"another's hand", moved(t, president.Dealt, 0, none, 13, "-"),
+		{"another's hand", cardObservation(t, president.Dealt, 0, none, 13, "-"),
 			"Ann is dealt 13 cards.",
 			"Ann ได้รับแจกไพ่ 13 ใบ"},
-		{"one's own hand", moved(t, president.Dealt, 1, none, 4, "3c 10h Vs 2d"),
+		{"one's own hand", cardObservation(t, president.Dealt, 1, none, 4, "3c 10h Vs 2d"),
 			"Ben is dealt 3♣ 10♥ V♠ 2♦.",
 			"Ben ได้รับแจกไพ่ 3♣ 10♥ V♠ 2♦"},
-		{"a gift between others", moved(t, president.Gave, 1, 0, 2, "-"),
+		{"a gift between others", cardObservation(t, president.Gave, 1, 0, 2, "-"),
 			"Ben gives Ann two cards.",
 			"Ben ให้ไพ่สองใบแก่ Ann"},
-		{"a gift of one card", moved(t, president.Gave, 2, 3, 1, "-"),
+		{"a gift of one card", cardObservation(t, president.Gave, 2, 3, 1, "-"),
 			"Cid gives Dee one card.",
 			"Cid ให้ไพ่หนึ่งใบแก่ Dee"},
-		{"a gift that one knows", moved(t, president.Gave, 1, 0, 2, "As 2h"),
+		{"a gift that one knows", cardObservation(t, president.Gave, 1, 0, 2, "As 2h"),
 			"Ben gives Ann A♠ 2♥.",
 			"Ben ให้ไพ่ A♠ 2♥ แก่ Ann"},
-		{"a return between others", moved(t, president.Returned, 0, 1, 2, "-"),
+		{"a return between others", cardObservation(t, president.Returned, 0, 1, 2, "-"),
 			"Ann returns two cards to Ben.",
 			"Ann คืนไพ่สองใบแก่ Ben"},
-		{"a return that one knows", moved(t, president.Returned, 3, 2, 1, "3d"),
+		{"a return that one knows", cardObservation(t, president.Returned, 3, 2, 1, "3d"),
 			"Dee returns 3♦ to Cid.",
 			"Dee คืนไพ่ 3♦ แก่ Cid"},
-		{"a round begins", did(president.Began, 4, 2),
+		{"a round begins", observationOf(president.Began, 4, 2),
 			"Round 2 begins, and Eve leads.",
 			"เริ่มรอบที่ 2 โดย Eve เปิดตาแรก"},
-		{"a play", moved(t, president.Played, 5, none, 2, "Rd Rh"),
+		{"a play", cardObservation(t, president.Played, 5, none, 2, "Rd Rh"),
 			"Fay plays R♦ R♥.",
 			"Fay ลง R♦ R♥"},
-		{"a pass", did(president.Passed, 0, 0),
+		{"a pass", observationOf(president.Passed, 0, 0),
 			"Ann passes.",
 			"Ann ผ่าน"},
 		{"a revolution", president.Observation{Kind: president.Revolution, Seat: 1, To: none, Reversed: true},
@@ -100,13 +100,13 @@ func TestPresidentSentences(t *testing.T) {
 		{"a counter-revolution", president.Observation{Kind: president.Revolution, Seat: 1, To: none},
 			"Ben's four of a kind reverses the order again: 3 is now lowest, 2 highest.",
 			"โฟร์การ์ดของ Ben กลับลำดับอีกครั้ง: จากนี้ 3 ต่ำสุดและ 2 สูงสุด"},
-		{"out first", did(president.WentOut, 2, 1),
+		{"out first", observationOf(president.WentOut, 2, 1),
 			"Cid has no cards left and takes first place.",
 			"Cid ไพ่หมดมือ ได้อันดับที่ 1"},
 		{"out with a penalty", president.Observation{Kind: president.WentOut, Seat: 2, Number: 4, Cards: cards.Deck.OfRank(cards.Two)},
 			"Cid goes out on 2♣ 2♦ 2♥ 2♠ and drops to fourth place as a penalty.",
 			"Cid หมดมือด้วย 2♣ 2♦ 2♥ 2♠ จึงถูกลงโทษให้ตกไปอยู่อันดับที่ 4"},
-		{"out fifth", did(president.WentOut, 2, 5),
+		{"out fifth", observationOf(president.WentOut, 2, 5),
 			"Cid has no cards left and takes fifth place.",
 			"Cid ไพ่หมดมือ ได้อันดับที่ 5"},
 		{"a trick whose winner leads", president.Observation{Kind: president.TrickEnded, Seat: 3, To: 3},
@@ -115,65 +115,65 @@ func TestPresidentSentences(t *testing.T) {
 		{"a trick whose winner is out", president.Observation{Kind: president.TrickEnded, Seat: 3, To: 0},
 			"Dee wins the trick but has no cards left, so Ann leads.",
 			"Dee ชนะตานี้แต่ไพ่หมดแล้ว Ann จึงเปิดตาใหม่"},
-		{"a rank ends the trick", moved(t, president.TrickEnded, 1, 1, 2, "8c 8h"),
+		{"a rank ends the trick", cardObservation(t, president.TrickEnded, 1, 1, 2, "8c 8h"),
 			"Ben ends the trick with 8♣ 8♥ and leads.",
 			"Ben จบตานี้ด้วย 8♣ 8♥ และเปิดตาใหม่"},
-		{"a rank ends the trick, of a winner who is out", moved(t, president.TrickEnded, 1, 3, 1, "2s"),
+		{"a rank ends the trick, of a winner who is out", cardObservation(t, president.TrickEnded, 1, 3, 1, "2s"),
 			"Ben ends the trick with 2♠ but has no cards left, so Dee leads.",
 			"Ben จบตานี้ด้วย 2♠ แต่ไพ่หมดแล้ว Dee จึงเปิดตาใหม่"},
-		{"an equal set skips a seat", did(president.Skipped, 0, 0),
+		{"an equal set skips a seat", observationOf(president.Skipped, 0, 0),
 			"Ann is skipped because the ranks are equal.",
 			"Ann ถูกข้าม เพราะอันดับเท่ากัน"},
 		{"a round of five ends", president.Observation{
-			Kind: president.RoundEnded, Seat: none, To: none, Number: 1, Places: placed(t, 3, 1, 0, 4, 2)},
+			Kind: president.RoundEnded, Seat: none, To: none, Number: 1, Places: placesOf(t, 3, 1, 0, 4, 2)},
 			"Round 1 ends: Dee is President, Ben is Vice-President, Ann is Neutral, Eve is Vice-Ass, Cid is Ass.",
 			"จบรอบที่ 1: Dee เป็นประธาน · Ben เป็นรองประธาน · Ann เป็นคนธรรมดา · Eve เป็นรองตูด · Cid เป็นตูด"},
 		{"a round of three ends", president.Observation{
-			Kind: president.RoundEnded, Seat: none, To: none, Number: 12, Places: placed(t, 1, 2, 0)},
+			Kind: president.RoundEnded, Seat: none, To: none, Number: 12, Places: placesOf(t, 1, 2, 0)},
 			"Round 12 ends: Ben is President, Cid is Vice-President, Ann is Ass.",
 			"จบรอบที่ 12: Ben เป็นประธาน · Cid เป็นรองประธาน · Ann เป็นตูด"},
-		{"the match ends", president.Observation{Kind: president.Ended, Seat: none, To: none, Result: scored(3, 7, 2)},
+		{"the match ends", president.Observation{Kind: president.Ended, Seat: none, To: none, Result: resultOf(3, 7, 2)},
 			"Ben wins the match with 7 points.",
 			"จบรอบสุดท้ายแล้ว Ben มีคะแนนสะสมสูงสุด 7 คะแนน"},
 		{"the match ends with two first", president.Observation{
-			Kind: president.Ended, Seat: none, To: none, Result: scored(7, 2, 7, 4)},
+			Kind: president.Ended, Seat: none, To: none, Result: resultOf(7, 2, 7, 4)},
 			"Ann and Cid tie for first place with 7 points each.",
 			"จบรอบสุดท้ายแล้ว Ann และ Cid มีคะแนนสะสมสูงสุดเท่ากัน คนละ 7 คะแนน"},
 		{"the match ends with six first", president.Observation{
-			Kind: president.Ended, Seat: none, To: none, Result: scored(21, 21, 21, 21, 21, 21)},
+			Kind: president.Ended, Seat: none, To: none, Result: resultOf(21, 21, 21, 21, 21, 21)},
 			"Ann, Ben, Cid, Dee, Eve and Fay tie for first place with 21 points each.",
 			"จบรอบสุดท้ายแล้ว Ann Ben Cid Dee Eve และ Fay มีคะแนนสะสมสูงสุดเท่ากัน คนละ 21 คะแนน"},
 
 		{"no event", president.Observation{Cards: cards.Deck},
 			"Something happens at the table.", "มีบางอย่างเกิดขึ้นที่โต๊ะ"},
 		{"a later event", president.Observation{Kind: 99}, "Something happens at the table.", "มีบางอย่างเกิดขึ้นที่โต๊ะ"},
-		{"a hand of nothing", moved(t, president.Dealt, 0, none, 0, "-"),
+		{"a hand of nothing", cardObservation(t, president.Dealt, 0, none, 0, "-"),
 			"Ann is dealt no cards.", "Ann ได้รับแจกไม่มีไพ่"},
-		{"less than nothing", moved(t, president.Gave, 0, none, -7, "-"),
+		{"less than nothing", cardObservation(t, president.Gave, 0, none, -7, "-"),
 			"Ann gives Somebody no cards.", "Ann ให้ไม่มีไพ่แก่ ใครคนหนึ่ง"},
-		{"a play of nothing", did(president.Played, 0, 0), "Ann plays.", "Ann ลงไพ่"},
+		{"a play of nothing", observationOf(president.Played, 0, 0), "Ann plays.", "Ann ลงไพ่"},
 		{"a play of no cards of the deck", president.Observation{Kind: president.Played, Cards: ^cards.Deck},
 			"Ann plays.", "Ann ลงไพ่"},
-		{"nobody passes", did(president.Passed, none, 0), "Somebody passes.", "ใครคนหนึ่ง ผ่าน"},
-		{"out at no place", did(president.WentOut, 2, 0), "Cid has no cards left.", "Cid ไพ่หมดมือแล้ว"},
-		{"out at a place too many", did(president.WentOut, 2, 7), "Cid has no cards left.", "Cid ไพ่หมดมือแล้ว"},
-		{"out at a place below", did(president.WentOut, 2, -1), "Cid has no cards left.", "Cid ไพ่หมดมือแล้ว"},
-		{"a trick after which nobody leads", did(president.TrickEnded, 1, 0), "Ben wins the trick.", "Ben ชนะตานี้"},
-		{"a round of nobody", did(president.RoundEnded, none, 3), "Round 3 ends.", "จบรอบที่ 3"},
+		{"nobody passes", observationOf(president.Passed, none, 0), "Somebody passes.", "ใครคนหนึ่ง ผ่าน"},
+		{"out at no place", observationOf(president.WentOut, 2, 0), "Cid has no cards left.", "Cid ไพ่หมดมือแล้ว"},
+		{"out at a place too many", observationOf(president.WentOut, 2, 7), "Cid has no cards left.", "Cid ไพ่หมดมือแล้ว"},
+		{"out at a place below", observationOf(president.WentOut, 2, -1), "Cid has no cards left.", "Cid ไพ่หมดมือแล้ว"},
+		{"a trick after which nobody leads", observationOf(president.TrickEnded, 1, 0), "Ben wins the trick.", "Ben ชนะตานี้"},
+		{"a round of nobody", observationOf(president.RoundEnded, none, 3), "Round 3 ends.", "จบรอบที่ 3"},
 		{"a result by no clause", president.Observation{Kind: president.Ended, Result: president.Result{Players: 4}},
 			"The match has ended.", "เกมจบแล้ว"},
 		{"a result by another clause", president.Observation{
 			Kind: president.Ended, Result: president.Result{By: president.P18, Players: 4}},
 			"The match has ended.", "เกมจบแล้ว"},
-		{"a result of two players", president.Observation{Kind: president.Ended, Result: scored(1, 2)},
+		{"a result of two players", president.Observation{Kind: president.Ended, Result: resultOf(1, 2)},
 			"The match has ended.", "เกมจบแล้ว"},
 		{"a result of seven players", president.Observation{
 			Kind: president.Ended, Result: president.Result{By: president.P21, Players: 7}},
 			"The match has ended.", "เกมจบแล้ว"},
 	} {
-		t.Run(c.what, func(t *testing.T) {
-			require.Equal(t, c.en, narrate.English.President(c.seen, six...))
-			require.Equal(t, c.thai, narrate.Thai.President(c.seen, six...))
+		t.Run(c.name, func(t *testing.T) {
+			require.Equal(t, c.en, narrate.English.President(c.observation, sixNames...))
+			require.Equal(t, c.thai, narrate.Thai.President(c.observation, sixNames...))
 		})
 	}
 }
@@ -215,14 +215,14 @@ func TestPresidentCards(t *testing.T) {
 	}
 }
 
-// aCard finds a card in a sentence.
-var aCard = regexp.MustCompile(`(10|[2-9VDRA])[♣♦♥♠]`)
+// cardPattern finds a card in a sentence.
+var cardPattern = regexp.MustCompile(`(10|[2-9VDRA])[♣♦♥♠]`)
 
-// toldCards reads the cards that a sentence names.
-func toldCards(t require.TestingT, sentence string) cards.Set {
+// namedCards reads the cards that a sentence names.
+func namedCards(t require.TestingT, sentence string) cards.Set {
 	letters := strings.NewReplacer("♣", "c", "♦", "d", "♥", "h", "♠", "s")
 	var set cards.Set
-	for _, text := range aCard.FindAllString(sentence, -1) {
+	for _, text := range cardPattern.FindAllString(sentence, -1) {
 		c, err := cards.ParseCard(letters.Replace(text))
 		require.NoError(t, err)
 		require.False(t, set.Has(c), sentence)
@@ -231,14 +231,14 @@ func toldCards(t require.TestingT, sentence string) cards.Set {
 	return set
 }
 
-// TestPresidentIsToldWithoutSecrets plays whole matches and listens for every seat and the spectator.
-func TestPresidentIsToldWithoutSecrets(t *testing.T) { rapid.Check(t, tellPresident) }
+// TestPresidentHidesSecrets plays whole matches and listens for every seat and the spectator.
+func TestPresidentHidesSecrets(t *testing.T) { rapid.Check(t, checkPresidentNarration) }
 
-func FuzzPresidentIsToldWithoutSecrets(f *testing.F) {
-	rapidtest.FuzzLong(f, rapid.MakeFuzz(tellPresident))
+func FuzzPresidentHidesSecrets(f *testing.F) {
+	rapidtest.FuzzLong(f, rapid.MakeFuzz(checkPresidentNarration))
 }
 
-func tellPresident(t *rapid.T) {
+func checkPresidentNarration(t *rapid.T) {
 	pick := func(n int) int { return rapid.IntRange(0, n-1).Draw(t, "pick") }
 	rules := presidenttest.Rules(pick) // with house rules, which have events and sentences of their own
 	rules.Rounds = 1 + pick(2)
@@ -255,7 +255,7 @@ func tellPresident(t *rapid.T) {
 			}
 			for viewer := first; viewer <= last; viewer++ {
 				for _, l := range narrate.Languages() {
-					tellEvent(t, l, e, viewer)
+					checkEventSentence(t, l, e, viewer)
 				}
 			}
 		}
@@ -263,9 +263,9 @@ func tellPresident(t *rapid.T) {
 	require.True(t, over)
 }
 
-// tellEvent listens to what one viewer is told of an event.
-func tellEvent(t *rapid.T, l narrate.Language, e president.Event, viewer cards.Seat) {
-	sentence := l.President(e.For(viewer), six...)
+// checkEventSentence listens to what one viewer is told of an event.
+func checkEventSentence(t *rapid.T, l narrate.Language, e president.Event, viewer cards.Seat) {
+	sentence := l.President(e.For(viewer), sixNames...)
 	require.NotContains(t, sentence, "{")
 	want := e.Cards()
 	switch e.Kind() {
@@ -277,39 +277,39 @@ func tellEvent(t *rapid.T, l narrate.Language, e president.Event, viewer cards.S
 		if viewer != e.Seat() && viewer != e.To() {
 			want = 0
 		}
-		require.Contains(t, sentence, six[e.To()])
+		require.Contains(t, sentence, sixNames[e.To()])
 	case president.TrickEnded:
-		require.Contains(t, sentence, six[e.To()])
+		require.Contains(t, sentence, sixNames[e.To()])
 	case president.RoundEnded:
 		at := -1
 		for place := 1; place <= e.Places().Len(); place++ {
-			next := strings.Index(sentence, six[e.Places().At(place)])
+			next := strings.Index(sentence, sixNames[e.Places().At(place)])
 			require.Greater(t, next, at, "first to last: %s", sentence)
 			at = next
 			require.Contains(t, sentence, l.Role(president.RoleOf(place, e.Places().Len())))
 		}
 	case president.Ended:
-		require.Equal(t, l.PresidentResult(e.Result(), six...), sentence)
+		require.Equal(t, l.PresidentResult(e.Result(), sixNames...), sentence)
 		require.NotContains(t, sentence, e.Result().By.String(), "players see no clause numbers")
 		for seat := range cards.Seat(e.Result().Players) {
-			require.Equal(t, e.Result().Standing(seat) == 1, strings.Contains(sentence, six[seat]), sentence)
+			require.Equal(t, e.Result().Standing(seat) == 1, strings.Contains(sentence, sixNames[seat]), sentence)
 		}
 	}
-	require.Equal(t, want, toldCards(t, sentence), "seat %s: %s", viewer, sentence)
+	require.Equal(t, want, namedCards(t, sentence), "seat %s: %s", viewer, sentence)
 	if e.Seat() != cards.Nobody {
-		require.Contains(t, sentence, six[e.Seat()])
+		require.Contains(t, sentence, sixNames[e.Seat()])
 	}
 }
 
-// TestAnythingIsSaidOfPresident draws values that no engine makes.
-func TestAnythingIsSaidOfPresident(t *testing.T) { rapid.Check(t, sayAnythingOfPresident) }
+// TestPresidentArbitraryValues draws values that no engine makes.
+func TestPresidentArbitraryValues(t *testing.T) { rapid.Check(t, checkArbitraryPresident) }
 
-func FuzzAnythingIsSaidOfPresident(f *testing.F) {
-	rapidtest.FuzzLong(f, rapid.MakeFuzz(sayAnythingOfPresident))
+func FuzzPresidentArbitraryValues(f *testing.F) {
+	rapidtest.FuzzLong(f, rapid.MakeFuzz(checkArbitraryPresident))
 }
 
-func sayAnythingOfPresident(t *rapid.T) {
-	small := func(label string) uint8 { return uint8(rapid.IntRange(0, 255).Draw(t, label)) }
+func checkArbitraryPresident(t *rapid.T) {
+	drawByte := func(label string) uint8 { return uint8(rapid.IntRange(0, 255).Draw(t, label)) }
 	seat := func(label string) cards.Seat { return cards.Seat(rapid.Int8().Draw(t, label)) }
 	o := president.Observation{
 		Kind:     president.EventKind(rapid.IntRange(0, 13).Draw(t, "kind")),
@@ -320,18 +320,18 @@ func sayAnythingOfPresident(t *rapid.T) {
 		Number:   rapid.Int().Draw(t, "number"),
 		Reversed: rapid.Bool().Draw(t, "reversed"),
 		Result: president.Result{
-			By: president.Clause(small("by")), Players: rapid.Int().Draw(t, "players"),
+			By: president.Clause(drawByte("by")), Players: rapid.Int().Draw(t, "players"),
 			Points: [president.MaxPlayers]int{rapid.Int().Draw(t, "points"), rapid.Int().Draw(t, "points")},
 		},
 	}
-	l := narrate.Language(small("language"))
+	l := narrate.Language(drawByte("language"))
 	sentence := l.President(o)
 	require.NotEmpty(t, sentence)
 	require.NotContains(t, sentence, "{")
 	o.Result.By, o.Result.Players = president.P21, rapid.IntRange(0, 8).Draw(t, "few players")
 	require.NotEmpty(t, l.PresidentResult(o.Result))
-	require.NotEmpty(t, l.PresidentReason(president.Reason(small("reason"))))
+	require.NotEmpty(t, l.PresidentReason(president.Reason(drawByte("reason"))))
 	require.NotEmpty(t, l.PresidentCards(o.Cards))
-	require.NotEmpty(t, l.Role(president.Role(small("role"))))
-	require.NotEmpty(t, narrate.Card(cards.Card(small("card"))))
+	require.NotEmpty(t, l.Role(president.Role(drawByte("role"))))
+	require.NotEmpty(t, narrate.Card(cards.Card(drawByte("card"))))
 }

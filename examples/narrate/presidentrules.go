@@ -147,20 +147,20 @@ func (l Language) PresidentRules(r president.Rules) []RuleText {
 	list := []RuleText{
 		{"goal", "P1 P3", t.goal},
 		{"ranks", "P2 P6", t.ranks},
-		{"opening", either(r.Opener == president.OpenerSeat0, "P4", "P4 H1"), t.opening[r.Opener]},
+		{"opening", ifElse(r.Opener == president.OpenerSeat0, "P4", "P4 H1"), t.opening[r.Opener]},
 		{"lead", "P7", t.lead},
-		{"follow", either(r.Equal == president.EqualNever, "P8", "P8 H3"), t.follow[r.Equal]},
-		{"pass", either(r.Reenter, "P9 H2", "P9"), either(r.Reenter, t.passReenter, t.pass)},
-		{"trick", "P10 P11 P12", either(r.Equal == president.EqualSkips, t.trickSkips, t.trick)},
+		{"follow", ifElse(r.Equal == president.EqualNever, "P8", "P8 H3"), t.follow[r.Equal]},
+		{"pass", ifElse(r.Reenter, "P9 H2", "P9"), ifElse(r.Reenter, t.passReenter, t.pass)},
+		{"trick", "P10 P11 P12", ifElse(r.Equal == president.EqualSkips, t.trickSkips, t.trick)},
 		{"enders", "H4", l.endersRule(r)},
-		{"revolution", "P13 P14 P15 P16", either(r.Revolution, t.revolution, "")},
-		{"out", "P17 P18", either(r.Penalty, t.outPenalty, t.out)},
+		{"revolution", "P13 P14 P15 P16", ifElse(r.Revolution, t.revolution, "")},
+		{"out", "P17 P18", ifElse(r.Penalty, t.outPenalty, t.out)},
 		{"penalty", "H5", l.penaltyRule(r)},
-		{"roles", "P19", fill(t.roles, "{roles}", l.series(roles, and))},
-		{"points", "P20 P21", fill(either(r.Rounds > 1, t.pointsRounds, t.points),
-			"{points}", l.series(points, and), "{number}", strconv.Itoa(r.Rounds))},
-		{"exchange", "P22 P23 P24 P25" + either(r.Exchange == president.ExchangeTwo, "", " H6"), t.exchange(r)},
-		{"leader", "P5", either(r.Rounds > 1, t.leader[r.Leader], "")},
+		{"roles", "P19", fill(t.roles, "{roles}", l.joinList(roles, and))},
+		{"points", "P20 P21", fill(ifElse(r.Rounds > 1, t.pointsRounds, t.points),
+			"{points}", l.joinList(points, and), "{number}", strconv.Itoa(r.Rounds))},
+		{"exchange", "P22 P23 P24 P25" + ifElse(r.Exchange == president.ExchangeTwo, "", " H6"), t.exchange(r)},
+		{"leader", "P5", ifElse(r.Rounds > 1, t.leader[r.Leader], "")},
 		{"secrets", "P26 P27 P28 P29 P30 P31", t.secrets},
 	}
 	return slices.DeleteFunc(list, func(rule RuleText) bool { return rule.Text == "" })
@@ -207,11 +207,11 @@ func (l Language) fillRanks(sentence string, ranks cards.Ranks) string {
 	for rank := range ranks.All() {
 		list = append(list, rank.String())
 	}
-	return fill(sentence, "{ranks}", l.series(list, presidentRuleTables[l.known()].or))
+	return fill(sentence, "{ranks}", l.joinList(list, presidentRuleTables[l.known()].or))
 }
 
-// series joins items with commas, and with a conjunction before the last.
-func (l Language) series(items []string, conjunction string) string {
+// joinList joins items with commas, and with a conjunction before the last.
+func (l Language) joinList(items []string, conjunction string) string {
 	last := len(items) - 1
 	if last < 1 {
 		return strings.Join(items, "")
@@ -219,7 +219,7 @@ func (l Language) series(items []string, conjunction string) string {
 	return strings.Join(items[:last], presidentTables[l.known()].comma) + conjunction + items[last]
 }
 
-func either(condition bool, yes, no string) string {
+func ifElse(condition bool, yes, no string) string {
 	if condition {
 		return yes
 	}

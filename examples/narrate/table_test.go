@@ -12,23 +12,23 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// said is one text of a table, with what it is for.
-type said struct{ what, text string }
+// namedText is one text of a table, with what it is for.
+type namedText struct{ name, text string }
 
-// texts lists all texts of a table, a struct of strings and lists of strings. Gaps of lists are left out: which
+// tableTexts lists all texts of a table, a struct of strings and lists of strings. Gaps of lists are left out: which
 // entries a list must have is for the test of its game to say.
-func texts(table any) []said {
-	var list []said
+func tableTexts(table any) []namedText {
+	var list []namedText
 	v := reflect.ValueOf(table)
 	for i := range v.NumField() {
 		name := v.Type().Field(i).Name
 		switch field := v.Field(i); field.Kind() {
 		case reflect.String:
-			list = append(list, said{name, field.String()})
+			list = append(list, namedText{name, field.String()})
 		case reflect.Slice:
 			for k := range field.Len() {
 				if text := field.Index(k).String(); text != "" {
-					list = append(list, said{fmt.Sprintf("%s[%d]", name, k), text})
+					list = append(list, namedText{fmt.Sprintf("%s[%d]", name, k), text})
 				}
 			}
 		}
@@ -41,7 +41,7 @@ func tables(l Language) []any {
 	return []any{playerTables[l], refusalTables[l], terminationTables[l], core7Tables[l], presidentTables[l], core7RuleTables[l], presidentRuleTables[l]}
 }
 
-var place = regexp.MustCompile(`\{[^}]*\}`)
+var placeholder = regexp.MustCompile(`\{[^}]*\}`)
 
 func TestTablesAreComplete(t *testing.T) {
 	for _, l := range Languages() {
@@ -50,8 +50,8 @@ func TestTablesAreComplete(t *testing.T) {
 				kind := reflect.TypeOf(table).Field(i).Type.Kind()
 				require.True(t, kind == reflect.String || kind == reflect.Slice, "texts does not look into a %s", kind)
 			}
-			for _, s := range texts(table) {
-				require.NotEmpty(t, s.text, "%s: %s", l, s.what)
+			for _, s := range tableTexts(table) {
+				require.NotEmpty(t, s.text, "%s: %s", l, s.name)
 			}
 		}
 	}
@@ -62,28 +62,28 @@ func TestNoTextIsUsedTwice(t *testing.T) {
 	for i := range tables(English) {
 		seen := map[string]string{}
 		for _, l := range Languages() {
-			for _, s := range texts(tables(l)[i]) {
-				what := l.String() + ": " + s.what
-				require.Empty(t, seen[s.text], "%s says the same: %q", what, s.text)
-				seen[s.text] = what
+			for _, s := range tableTexts(tables(l)[i]) {
+				name := l.String() + ": " + s.name
+				require.Empty(t, seen[s.text], "%s says the same: %q", name, s.text)
+				seen[s.text] = name
 			}
 		}
 	}
 }
 
-func TestLanguagesFillTheSamePlaces(t *testing.T) {
-	places := func(text string) []string {
-		list := place.FindAllString(text, -1)
+func TestLanguagesHaveSamePlaceholders(t *testing.T) {
+	placeholders := func(text string) []string {
+		list := placeholder.FindAllString(text, -1)
 		slices.Sort(list)
 		return slices.Compact(list)
 	}
 	for _, l := range Languages() {
 		for i, table := range tables(l) {
-			english, other := texts(tables(English)[i]), texts(table)
+			english, other := tableTexts(tables(English)[i]), tableTexts(table)
 			require.Len(t, other, len(english))
 			for k, s := range other {
-				require.Equal(t, english[k].what, s.what)
-				require.Equal(t, places(english[k].text), places(s.text), "%s: %s", l, s.what)
+				require.Equal(t, english[k].name, s.name)
+				require.Equal(t, placeholders(english[k].text), placeholders(s.text), "%s: %s", l, s.name)
 			}
 		}
 	}
@@ -101,17 +101,17 @@ func TestFill(t *testing.T) {
 func TestEachLanguageIsWrittenInItsScript(t *testing.T) {
 	for _, l := range Languages() {
 		for _, table := range tables(l) {
-			for _, s := range texts(table) {
-				words := place.ReplaceAllString(s.text, "")
+			for _, s := range tableTexts(table) {
+				words := placeholder.ReplaceAllString(s.text, "")
 				thai := strings.ContainsFunc(words, func(r rune) bool { return unicode.Is(unicode.Thai, r) })
 				latin := strings.ContainsFunc(words, unicode.IsLower)
 				switch l {
 				case Thai:
-					require.True(t, thai || strings.TrimSpace(words) == "", "%s: %q", s.what, s.text)
+					require.True(t, thai || strings.TrimSpace(words) == "", "%s: %q", s.name, s.text)
 					require.NotContains(t, s.text, ".", "Thai sentences have no full stop")
 				case English:
-					require.False(t, thai, "%s: %q", s.what, s.text)
-					require.True(t, latin || !strings.ContainsFunc(words, unicode.IsLetter), "%s: %q", s.what, s.text)
+					require.False(t, thai, "%s: %q", s.name, s.text)
+					require.True(t, latin || !strings.ContainsFunc(words, unicode.IsLetter), "%s: %q", s.name, s.text)
 				}
 			}
 		}
