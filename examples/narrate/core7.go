@@ -15,7 +15,7 @@ import (
 // {color}, {hand} and {number}.
 type core7Table struct {
 	colors  []string // by Color; 0 for an invalid color
-	card    string   // some cards of one color
+	card    string   // a number of cards of one color
 	comma   string   // separates the colors of a hand
 	noCards string
 
@@ -26,8 +26,8 @@ type core7Table struct {
 	lockedColor   string
 	revealed      string // for an invalid round
 	revealedWin   string
-	revealedSame  string // a tie of one color
-	revealedGray  string // a tie by gray
+	revealedSame  string // a tie between equal colors
+	revealedGray  string // a tie because one card is gray
 	discarded     string // for an invalid color
 	discardedCard string
 

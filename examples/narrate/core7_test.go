@@ -84,32 +84,32 @@ func TestCore7Sentences(t *testing.T) {
 
 		{"no event", core7.Observation{Seat: 0, Color: core7.Red},
 			"Something happens at the table.", "มีบางอย่างเกิดขึ้นในเกม"},
-		{"a later event", core7.Observation{Kind: 99}, "Something happens at the table.", "มีบางอย่างเกิดขึ้นในเกม"},
-		{"a lock of no color", core7.Observation{Kind: core7.Locked, Seat: 1, Color: 77},
+		{"an unknown event", core7.Observation{Kind: 99}, "Something happens at the table.", "มีบางอย่างเกิดขึ้นในเกม"},
+		{"a lock with an invalid color", core7.Observation{Kind: core7.Locked, Seat: 1, Color: 77},
 			"Ben locks a card.", "Ben ล็อกการ์ดลับ 1 ใบ"},
-		{"a discard of no color", core7.Observation{Kind: core7.Discarded, Seat: 5},
+		{"a discard without a color", core7.Observation{Kind: core7.Discarded, Seat: 5},
 			"Player 5 discards one more card.", "ผู้เล่น 5 ทิ้งการ์ดเพิ่มอีก 1 ใบ"},
-		{"nobody's lock", core7.Observation{Kind: core7.Locked, Seat: cards.Nobody},
+		{"a lock without a seat", core7.Observation{Kind: core7.Locked, Seat: cards.Nobody},
 			"Somebody locks a card.", "ใครคนหนึ่ง ล็อกการ์ดลับ 1 ใบ"},
-		{"a round of no colors", revealedObservation(4, 0, core7.Red, 0), "Round 4 is revealed.", "รอบที่ 4: เปิดการ์ดพร้อมกันแล้ว"},
-		{"a round won by no player", revealedObservation(4, core7.Blue, core7.Red, 2),
+		{"a round with an invalid color", revealedObservation(4, 0, core7.Red, 0), "Round 4 is revealed.", "รอบที่ 4: เปิดการ์ดพร้อมกันแล้ว"},
+		{"a round won by seat 2", revealedObservation(4, core7.Blue, core7.Red, 2),
 			"Round 4 is revealed.", "รอบที่ 4: เปิดการ์ดพร้อมกันแล้ว"},
-		{"a round won by no seat at all", revealedObservation(4, core7.Blue, core7.Red, -128),
+		{"a round won by a negative seat", revealedObservation(4, core7.Blue, core7.Red, -128),
 			"Round 4 is revealed.", "รอบที่ 4: เปิดการ์ดพร้อมกันแล้ว"},
-		{"a tie that is none", revealedObservation(4, core7.Blue, core7.Red, cards.Nobody),
+		{"a tie between different colors", revealedObservation(4, core7.Blue, core7.Red, cards.Nobody),
 			"Round 4 is revealed.", "รอบที่ 4: เปิดการ์ดพร้อมกันแล้ว"},
 		{"a round that gray won", revealedObservation(4, core7.Gray, core7.Red, 0),
 			"Round 4 is revealed.", "รอบที่ 4: เปิดการ์ดพร้อมกันแล้ว"},
 		{"a round won by the same color", revealedObservation(4, core7.Red, core7.Red, 0),
 			"Round 4 is revealed.", "รอบที่ 4: เปิดการ์ดพร้อมกันแล้ว"},
-		{"a result by no clause", endedObservation(0, 0), "The match has ended.", "Match สิ้นสุดลงแล้ว"},
+		{"a result without a clause", endedObservation(0, 0), "The match has ended.", "Match สิ้นสุดลงแล้ว"},
 		{"a result by a clause that ends nothing", endedObservation(0, core7.C9), "The match has ended.", "Match สิ้นสุดลงแล้ว"},
 		{"a result by an unknown clause", endedObservation(0, 250), "The match has ended.", "Match สิ้นสุดลงแล้ว"},
 		{"a draw with a winner", endedObservation(0, core7.C16), "The match has ended.", "Match สิ้นสุดลงแล้ว"},
-		{"a draw of nobody we know", endedObservation(7, core7.C16), "The match has ended.", "Match สิ้นสุดลงแล้ว"},
-		{"a win of nobody", endedObservation(cards.Nobody, core7.C10), "The match has ended.", "Match สิ้นสุดลงแล้ว"},
-		{"a win of seat 2", endedObservation(2, core7.C10), "The match has ended.", "Match สิ้นสุดลงแล้ว"},
-		{"a win of the lowest seat", endedObservation(-128, core7.C11), "The match has ended.", "Match สิ้นสุดลงแล้ว"},
+		{"a draw won by seat 7", endedObservation(7, core7.C16), "The match has ended.", "Match สิ้นสุดลงแล้ว"},
+		{"a win without a winner", endedObservation(cards.Nobody, core7.C10), "The match has ended.", "Match สิ้นสุดลงแล้ว"},
+		{"a win by seat 2", endedObservation(2, core7.C10), "The match has ended.", "Match สิ้นสุดลงแล้ว"},
+		{"a win by a negative seat", endedObservation(-128, core7.C11), "The match has ended.", "Match สิ้นสุดลงแล้ว"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			require.Equal(t, c.en, narrate.English.Core7(c.observation, names...))
@@ -125,7 +125,7 @@ func TestColor(t *testing.T) {
 		require.Equal(t, want, [2]string{narrate.English.Color(core7.Color(i)), narrate.Thai.Color(core7.Color(i))})
 	}
 	for c := core7.Red; c <= core7.Gray; c++ {
-		require.Equal(t, c.String(), narrate.English.Color(c), "English names are those of the engine")
+		require.Equal(t, c.String(), narrate.English.Color(c), "English names match the engine's")
 	}
 	require.Equal(t, "no color", narrate.English.Color(255))
 }
@@ -137,7 +137,7 @@ func TestCore7Hand(t *testing.T) {
 	require.Equal(t, "สีเขียว 1 ใบ สีเทา 2 ใบ", narrate.Thai.Core7Hand(core7.HandOf(core7.Gray, core7.Green, core7.Gray)))
 }
 
-// TestCore7HidesSecrets plays whole matches and listens for every seat and the spectator.
+// In whole matches, each seat's narration and the spectator's name a card exactly when it is visible to them.
 func TestCore7HidesSecrets(t *testing.T) { rapid.Check(t, checkCore7Narration) }
 
 func FuzzCore7HidesSecrets(f *testing.F) { rapidtest.FuzzLong(f, rapid.MakeFuzz(checkCore7Narration)) }
@@ -187,7 +187,7 @@ func checkCore7Narration(t *rapid.T) {
 	require.True(t, over)
 }
 
-// TestCore7ArbitraryValues draws values that no engine makes.
+// Values that the engine never produces still give a complete sentence.
 func TestCore7ArbitraryValues(t *testing.T) { rapid.Check(t, checkArbitraryCore7) }
 
 func FuzzCore7ArbitraryValues(f *testing.F) {

@@ -21,7 +21,7 @@ func houseRules(l narrate.Language, r president.Rules) (list []string) {
 	return list
 }
 
-// Every house rule has a sentence of its own, and the rules of the sheet have none.
+// Every house rule has a distinct sentence, and the official rules have none.
 func TestEveryHouseRuleHasText(t *testing.T) {
 	official := []string{"Players", "Rounds", "Revolution", "Leader"}
 	for _, l := range narrate.Languages() {

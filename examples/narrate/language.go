@@ -60,6 +60,7 @@ func (l *Language) UnmarshalText(text []byte) error {
 	return nil
 }
 
+// known returns l, or English if l is not a known language.
 func (l Language) known() Language {
 	if l >= numLanguages {
 		return English
@@ -90,7 +91,7 @@ func fill(sentence string, pairs ...string) string {
 	return text.String()
 }
 
-// entry returns table[i], or other if there is no such entry.
+// entry returns table[i], or other if the table has no such entry.
 func entry[I ~uint8](table []string, i I, other string) string {
 	if int(i) >= len(table) || table[i] == "" {
 		return other

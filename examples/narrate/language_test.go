@@ -38,7 +38,7 @@ func TestParseLanguageRefusesOtherText(t *testing.T) {
 
 		l := narrate.Thai
 		require.Error(t, l.UnmarshalText([]byte(text)))
-		require.Equal(t, narrate.Thai, l, "an error changes nothing")
+		require.Equal(t, narrate.Thai, l, "an error leaves the value unchanged")
 	}
 }
 

@@ -9,7 +9,7 @@ import (
 // playerTable holds the default player names in one language.
 type playerTable struct {
 	player   string // a player without a name
-	somebody string // a seat without a player
+	somebody string // for a value that is not a seat
 }
 
 var playerTables = [numLanguages]playerTable{

@@ -46,7 +46,7 @@ type presidentTable struct {
 	skipped          string
 	roundEnded       string // for an invalid round
 	roundEndedPlaces string
-	placed           string // between commas in {places}
+	placed           string // one item of {places}
 
 	result  string // for an invalid result
 	won     string
@@ -276,7 +276,7 @@ func (l Language) President(o president.Observation, names ...string) string {
 		"{number}", strconv.Itoa(o.Number))
 }
 
-// byVisibility returns open if the observer knows the cards, and otherwise hidden.
+// byVisibility returns visible if the observer knows the cards, and otherwise hidden.
 func byVisibility(o president.Observation, hidden, visible string) string {
 	if o.Cards.Len() == 0 {
 		return hidden

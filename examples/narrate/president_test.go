@@ -19,12 +19,13 @@ import (
 
 var sixNames = []string{"Ann", "Ben", "Cid", "Dee", "Eve", "Fay"}
 
-// observationOf makes an observation of an event that has one seat and no cards.
+// observationOf returns an observation with one seat and no cards.
 func observationOf(kind president.EventKind, seat cards.Seat, number int) president.Observation {
 	return president.Observation{Kind: kind, Seat: seat, To: cards.Nobody, Number: number}
 }
 
-// cardObservation makes an observation of cards that go somewhere; what the observer does not know is only counted.
+// cardObservation returns an observation of count cards. text lists them, or is "-" if they are hidden from the
+// observer.
 func cardObservation(t *testing.T, kind president.EventKind, seat, to cards.Seat, count int, text string) president.Observation {
 	t.Helper()
 	set, err := cards.ParseSet(text, " ")
@@ -32,7 +33,8 @@ func cardObservation(t *testing.T, kind president.EventKind, seat, to cards.Seat
 	return president.Observation{Kind: kind, Seat: seat, To: to, Count: count, Cards: set}
 }
 
-// placesOf plays a round that ends with the seats in this order.
+// placesOf returns the Places of a round that ends with the seats in the given order. It plays random rounds until one
+// does.
 func placesOf(t *testing.T, order ...cards.Seat) president.Places {
 	t.Helper()
 	pick := rand.New(rand.NewPCG(1, 2)).IntN
@@ -46,11 +48,11 @@ func placesOf(t *testing.T, order ...cards.Seat) president.Places {
 			}
 		}
 	}
-	require.Fail(t, "no round ends so")
+	require.Fail(t, "no random round ended in this order")
 	return president.Places{}
 }
 
-// resultOf makes a result by points.
+// resultOf returns a result with the given points, by seat.
 func resultOf(points ...int) president.Result {
 	r := president.Result{By: president.P21, Players: len(points)}
 	copy(r.Points[:], points)
@@ -76,13 +78,13 @@ func TestPresidentSentences(t *testing.T) {
 		{"a gift of one card", cardObservation(t, president.Gave, 2, 3, 1, "-"),
 			"Cid gives Dee one card.",
 			"Cid ให้ไพ่หนึ่งใบแก่ Dee"},
-		{"a gift that one knows", cardObservation(t, president.Gave, 1, 0, 2, "As 2h"),
+		{"a visible gift", cardObservation(t, president.Gave, 1, 0, 2, "As 2h"),
 			"Ben gives Ann A♠ 2♥.",
 			"Ben ให้ไพ่ A♠ 2♥ แก่ Ann"},
 		{"a return between others", cardObservation(t, president.Returned, 0, 1, 2, "-"),
 			"Ann returns two cards to Ben.",
 			"Ann คืนไพ่สองใบแก่ Ben"},
-		{"a return that one knows", cardObservation(t, president.Returned, 3, 2, 1, "3d"),
+		{"a visible return", cardObservation(t, president.Returned, 3, 2, 1, "3d"),
 			"Dee returns 3♦ to Cid.",
 			"Dee คืนไพ่ 3♦ แก่ Cid"},
 		{"a round begins", observationOf(president.Began, 4, 2),
@@ -135,32 +137,32 @@ func TestPresidentSentences(t *testing.T) {
 		{"the match ends", president.Observation{Kind: president.Ended, Seat: none, To: none, Result: resultOf(3, 7, 2)},
 			"Ben wins the match with 7 points.",
 			"จบรอบสุดท้ายแล้ว Ben มีคะแนนสะสมสูงสุด 7 คะแนน"},
-		{"the match ends with two first", president.Observation{
+		{"the match ends in a two-way tie", president.Observation{
 			Kind: president.Ended, Seat: none, To: none, Result: resultOf(7, 2, 7, 4)},
 			"Ann and Cid tie for first place with 7 points each.",
 			"จบรอบสุดท้ายแล้ว Ann และ Cid มีคะแนนสะสมสูงสุดเท่ากัน คนละ 7 คะแนน"},
-		{"the match ends with six first", president.Observation{
+		{"the match ends in a six-way tie", president.Observation{
 			Kind: president.Ended, Seat: none, To: none, Result: resultOf(21, 21, 21, 21, 21, 21)},
 			"Ann, Ben, Cid, Dee, Eve and Fay tie for first place with 21 points each.",
 			"จบรอบสุดท้ายแล้ว Ann Ben Cid Dee Eve และ Fay มีคะแนนสะสมสูงสุดเท่ากัน คนละ 21 คะแนน"},
 
 		{"no event", president.Observation{Cards: cards.Deck},
 			"Something happens at the table.", "มีบางอย่างเกิดขึ้นที่โต๊ะ"},
-		{"a later event", president.Observation{Kind: 99}, "Something happens at the table.", "มีบางอย่างเกิดขึ้นที่โต๊ะ"},
-		{"a hand of nothing", cardObservation(t, president.Dealt, 0, none, 0, "-"),
+		{"an unknown event", president.Observation{Kind: 99}, "Something happens at the table.", "มีบางอย่างเกิดขึ้นที่โต๊ะ"},
+		{"an empty hand", cardObservation(t, president.Dealt, 0, none, 0, "-"),
 			"Ann is dealt no cards.", "Ann ได้รับแจกไม่มีไพ่"},
-		{"less than nothing", cardObservation(t, president.Gave, 0, none, -7, "-"),
+		{"a negative count", cardObservation(t, president.Gave, 0, none, -7, "-"),
 			"Ann gives Somebody no cards.", "Ann ให้ไม่มีไพ่แก่ ใครคนหนึ่ง"},
-		{"a play of nothing", observationOf(president.Played, 0, 0), "Ann plays.", "Ann ลงไพ่"},
-		{"a play of no cards of the deck", president.Observation{Kind: president.Played, Cards: ^cards.Deck},
+		{"a play without cards", observationOf(president.Played, 0, 0), "Ann plays.", "Ann ลงไพ่"},
+		{"a play of invalid cards", president.Observation{Kind: president.Played, Cards: ^cards.Deck},
 			"Ann plays.", "Ann ลงไพ่"},
-		{"nobody passes", observationOf(president.Passed, none, 0), "Somebody passes.", "ใครคนหนึ่ง ผ่าน"},
-		{"out at no place", observationOf(president.WentOut, 2, 0), "Cid has no cards left.", "Cid ไพ่หมดมือแล้ว"},
-		{"out at a place too many", observationOf(president.WentOut, 2, 7), "Cid has no cards left.", "Cid ไพ่หมดมือแล้ว"},
-		{"out at a place below", observationOf(president.WentOut, 2, -1), "Cid has no cards left.", "Cid ไพ่หมดมือแล้ว"},
+		{"a pass without a seat", observationOf(president.Passed, none, 0), "Somebody passes.", "ใครคนหนึ่ง ผ่าน"},
+		{"out in place 0", observationOf(president.WentOut, 2, 0), "Cid has no cards left.", "Cid ไพ่หมดมือแล้ว"},
+		{"out in place 7", observationOf(president.WentOut, 2, 7), "Cid has no cards left.", "Cid ไพ่หมดมือแล้ว"},
+		{"out in a negative place", observationOf(president.WentOut, 2, -1), "Cid has no cards left.", "Cid ไพ่หมดมือแล้ว"},
 		{"a trick after which nobody leads", observationOf(president.TrickEnded, 1, 0), "Ben wins the trick.", "Ben ชนะตานี้"},
-		{"a round of nobody", observationOf(president.RoundEnded, none, 3), "Round 3 ends.", "จบรอบที่ 3"},
-		{"a result by no clause", president.Observation{Kind: president.Ended, Result: president.Result{Players: 4}},
+		{"a round without places", observationOf(president.RoundEnded, none, 3), "Round 3 ends.", "จบรอบที่ 3"},
+		{"a result without a clause", president.Observation{Kind: president.Ended, Result: president.Result{Players: 4}},
 			"The match has ended.", "เกมจบแล้ว"},
 		{"a result by another clause", president.Observation{
 			Kind: president.Ended, Result: president.Result{By: president.P18, Players: 4}},
@@ -186,7 +188,7 @@ func TestRole(t *testing.T) {
 		require.Equal(t, want, [2]string{narrate.English.Role(president.Role(i)), narrate.Thai.Role(president.Role(i))})
 	}
 	for r := president.President; r <= president.Ass; r++ {
-		require.Equal(t, r.String(), strings.ToLower(narrate.English.Role(r)), "English names are those of the engine")
+		require.Equal(t, r.String(), strings.ToLower(narrate.English.Role(r)), "English names match the engine's")
 	}
 	require.Equal(t, "no role", narrate.English.Role(255))
 }
@@ -194,7 +196,7 @@ func TestRole(t *testing.T) {
 func TestCard(t *testing.T) {
 	signs := strings.NewReplacer("c", "♣", "d", "♦", "h", "♥", "s", "♠")
 	for c := range cards.Deck.All() {
-		require.Equal(t, signs.Replace(c.String()), narrate.Card(c), "rank and sign are those of the text")
+		require.Equal(t, signs.Replace(c.String()), narrate.Card(c), "Card matches Card.String, with a suit symbol")
 	}
 	require.Equal(t, "10♥", narrate.Card(cards.CardOf(cards.Ten, cards.Hearts)))
 	for _, c := range []cards.Card{0, 1, 3, 56, 255} {
@@ -215,10 +217,10 @@ func TestPresidentCards(t *testing.T) {
 	}
 }
 
-// cardPattern finds a card in a sentence.
+// cardPattern matches a card in a sentence.
 var cardPattern = regexp.MustCompile(`(10|[2-9VDRA])[♣♦♥♠]`)
 
-// namedCards reads the cards that a sentence names.
+// namedCards returns the cards that a sentence names.
 func namedCards(t require.TestingT, sentence string) cards.Set {
 	letters := strings.NewReplacer("♣", "c", "♦", "d", "♥", "h", "♠", "s")
 	var set cards.Set
@@ -231,7 +233,7 @@ func namedCards(t require.TestingT, sentence string) cards.Set {
 	return set
 }
 
-// TestPresidentHidesSecrets plays whole matches and listens for every seat and the spectator.
+// In whole matches, each seat's narration and the spectator's name a card exactly when it is visible to them.
 func TestPresidentHidesSecrets(t *testing.T) { rapid.Check(t, checkPresidentNarration) }
 
 func FuzzPresidentHidesSecrets(f *testing.F) {
@@ -240,7 +242,7 @@ func FuzzPresidentHidesSecrets(f *testing.F) {
 
 func checkPresidentNarration(t *rapid.T) {
 	pick := func(n int) int { return rapid.IntRange(0, n-1).Draw(t, "pick") }
-	rules := presidenttest.Rules(pick) // with house rules, which have events and sentences of their own
+	rules := presidenttest.Rules(pick) // includes house rules, which have their own events and sentences
 	rules.Rounds = 1 + pick(2)
 	record := presidenttest.Match(rules, pick)
 	over := false
@@ -250,7 +252,7 @@ func checkPresidentNarration(t *rapid.T) {
 		for _, e := range step.Events {
 			first, last := cards.Spectator, cards.Seat(rules.Players)
 			if k := e.Kind(); k != president.Dealt && k != president.Gave && k != president.Returned {
-				first = cards.Seat(pick(rules.Players+2)) - 1 // everybody sees the same: one of them is asked
+				first = cards.Seat(pick(rules.Players+2)) - 1 // the event is public, so one viewer is enough
 				last = first
 			}
 			for viewer := first; viewer <= last; viewer++ {
@@ -263,7 +265,7 @@ func checkPresidentNarration(t *rapid.T) {
 	require.True(t, over)
 }
 
-// checkEventSentence listens to what one viewer is told of an event.
+// checkEventSentence checks the sentence that one viewer gets for an event.
 func checkEventSentence(t *rapid.T, l narrate.Language, e president.Event, viewer cards.Seat) {
 	sentence := l.President(e.For(viewer), sixNames...)
 	require.NotContains(t, sentence, "{")
@@ -301,7 +303,7 @@ func checkEventSentence(t *rapid.T, l narrate.Language, e president.Event, viewe
 	}
 }
 
-// TestPresidentArbitraryValues draws values that no engine makes.
+// Values that the engine never produces still give a complete sentence.
 func TestPresidentArbitraryValues(t *testing.T) { rapid.Check(t, checkArbitraryPresident) }
 
 func FuzzPresidentArbitraryValues(f *testing.F) {

@@ -12,11 +12,11 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// namedText is one text of a table, with what it is for.
+// namedText is one text of a table and the name of its field.
 type namedText struct{ name, text string }
 
-// tableTexts lists all texts of a table, a struct of strings and lists of strings. Gaps of lists are left out: which
-// entries a list must have is for the test of its game to say.
+// tableTexts returns all texts of a table, which is a struct of strings and string slices. It skips empty slice
+// elements; each game's tests check which ones are required.
 func tableTexts(table any) []namedText {
 	var list []namedText
 	v := reflect.ValueOf(table)
@@ -48,7 +48,7 @@ func TestTablesAreComplete(t *testing.T) {
 		for _, table := range tables(l) {
 			for i := range reflect.TypeOf(table).NumField() {
 				kind := reflect.TypeOf(table).Field(i).Type.Kind()
-				require.True(t, kind == reflect.String || kind == reflect.Slice, "texts does not look into a %s", kind)
+				require.True(t, kind == reflect.String || kind == reflect.Slice, "tableTexts does not support a %s", kind)
 			}
 			for _, s := range tableTexts(table) {
 				require.NotEmpty(t, s.text, "%s: %s", l, s.name)
@@ -57,14 +57,14 @@ func TestTablesAreComplete(t *testing.T) {
 	}
 }
 
-// TestNoTextIsUsedTwice looks at one game at a time: what two games share, they may say in the same words.
+// Texts are unique within each table, across languages. Different tables may share a text.
 func TestNoTextIsUsedTwice(t *testing.T) {
 	for i := range tables(English) {
 		seen := map[string]string{}
 		for _, l := range Languages() {
 			for _, s := range tableTexts(tables(l)[i]) {
 				name := l.String() + ": " + s.name
-				require.Empty(t, seen[s.text], "%s says the same: %q", name, s.text)
+				require.Empty(t, seen[s.text], "%s duplicates another text: %q", name, s.text)
 				seen[s.text] = name
 			}
 		}
