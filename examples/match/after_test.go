@@ -50,8 +50,8 @@ func TestFaultOffset(t *testing.T) {
 	require.Equal(t, fault.Line, cards.ParseError{Offset: fault.Offset}.In(record).Line)
 }
 
-// TestReadPlace: what cannot be read has its line and column, in text as in JSON.
-func TestReadPlace(t *testing.T) {
+// TestReadErrorPosition: what cannot be read has its line and column, in text as in JSON.
+func TestReadErrorPosition(t *testing.T) {
 	for _, record := range []string{"[Game \"core7/1\"]\n[Rules]\n", "{\"game\":\"core7\",\n\"v\":\"x\"}"} {
 		_, err := match.Read([]byte(record), match.Core7())
 		require.ErrorContains(t, err, "line 2, column ")
