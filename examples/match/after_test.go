@@ -13,7 +13,7 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// TestAfter: it tells what Apply leads to, and changes nothing.
+// After returns the position that Apply would produce, and leaves the match unchanged.
 func TestAfter(t *testing.T) {
 	m, err := match.NewPresident(president.Default(3))
 	require.NoError(t, err)
@@ -29,7 +29,7 @@ func TestAfter(t *testing.T) {
 		require.NoError(t, err)
 		_, err = m.After(append(actions, actions...)...)
 		require.ErrorAs(t, err, new(president.Reason))
-		require.NotErrorAs(t, err, new(*president.IllegalError), "which names the action")
+		require.NotErrorAs(t, err, new(*president.IllegalError), "an IllegalError would reveal the action")
 		require.ErrorAs(t, m.Apply(append(actions, actions...)...), new(*president.IllegalError))
 		require.Equal(t, before, m.Position())
 		require.Len(t, m.Actions(), n)
@@ -40,7 +40,7 @@ func TestAfter(t *testing.T) {
 	require.ErrorIs(t, err, match.ErrGame)
 }
 
-// TestFaultOffset: a fault has its place in bytes, for records that are a part of something.
+// A Fault has a byte offset, for callers that embed the record in a larger document.
 func TestFaultOffset(t *testing.T) {
 	record := "[Game \"core7/1\"]\n[Revision \"1.0.0\"]\n[Rules \"RGB\"]\n[Seat0 \"Zoë\"]\n[Seat1 \"Ben\"]\n\n0:choose=GGGBBBX\n0:lock=B\n"
 	_, err := match.Read([]byte(record), match.Core7())
@@ -50,7 +50,7 @@ func TestFaultOffset(t *testing.T) {
 	require.Equal(t, fault.Line, cards.ParseError{Offset: fault.Offset}.In(record).Line)
 }
 
-// TestReadErrorPosition: what cannot be read has its line and column, in text as in JSON.
+// A parse error gives its line and column, in both notation and JSON.
 func TestReadErrorPosition(t *testing.T) {
 	for _, record := range []string{"[Game \"core7/1\"]\n[Rules]\n", "{\"game\":\"core7\",\n\"v\":\"x\"}"} {
 		_, err := match.Read([]byte(record), match.Core7())

@@ -26,7 +26,8 @@ func (h history[S, A]) prefix(n int) history[S, A] {
 	return h
 }
 
-// match is a match of one game. It does not embed its kind, whose methods would be linked once more.
+// match implements Match for concrete types. It does not embed its kind, because the linker would then keep a second
+// copy of kind's methods.
 //
 // A Host stores every observation for every seat and is many times larger than its record, so it is built on first use.
 type match[S game.State[S, V, A, E], V view[A], A action, E game.Event[O], O Document] struct {
@@ -34,12 +35,12 @@ type match[S game.State[S, V, A, E], V view[A], A action, E game.Event[O], O Doc
 	prelude []O // see preludeOf
 
 	loaded func() history[S, A]             // a function, so that fmt cannot print the hidden cards
-	last   *game.Host[S, V, A, E, O]        // the final position and the tags of loaded, without its past
+	last   *game.Host[S, V, A, E, O]        // the final position and tags of loaded, without the history
 	host   func() *game.Host[S, V, A, E, O] // returns the Host with the whole history, which the first call builds
 	built  func() *game.Host[S, V, A, E, O] // returns that Host, which supersedes loaded and last, or nil before then
 }
 
-// load returns the match after the valid part of h, and the error that ends that part.
+// load returns the match after the valid prefix of h, and the error that ends the prefix, if any.
 func (k *kind[S, V, A, E, O]) load(h history[S, A]) (*match[S, V, A, E, O], error) {
 	state, legal, err := game.Replay(h.start, h.actions, cards.Termination{}, nil)
 	h = h.prefix(legal)

@@ -13,7 +13,7 @@ import (
 	"github.com/cardverse/rules/examples/match"
 )
 
-// TestLook_Check: it says what the rules say to whoever submits the action, and who may act.
+// Check returns the same error as Submit, including the pending seats.
 func TestLook_Check(t *testing.T) {
 	m, err := match.NewCore7(core7.Default())
 	require.NoError(t, err)
@@ -26,7 +26,7 @@ func TestLook_Check(t *testing.T) {
 	require.NoError(t, m.Look(0).Check(m.Look(0).Choices()[0]))
 }
 
-// TestLook_Acted: it leads back to the moment of the Look.
+// Match.At(Acted()) returns the match as it was when the Look was taken.
 func TestLook_Acted(t *testing.T) {
 	m, err := match.NewCore7(core7.Default())
 	require.NoError(t, err)
@@ -42,7 +42,7 @@ func TestLook_Acted(t *testing.T) {
 	}
 }
 
-// TestLook_Hint: the other is taken for the level that is asked for, also for the lowest.
+// Hint assumes the requested opponent level, even the lowest one.
 func TestLook_Hint(t *testing.T) {
 	m, err := match.NewCore7(core7.Default())
 	require.NoError(t, err)
@@ -55,7 +55,8 @@ func TestLook_Hint(t *testing.T) {
 	require.True(t, h.Choices[0].Exact)
 }
 
-// TestGame_Documents: the errors are the same for a game that reads its documents with encoding/json, or not at all.
+// An invalid action is a ParseError in every game, including one that uses encoding/json. A game that cannot parse
+// views returns ErrGame.
 func TestGame_Documents(t *testing.T) {
 	for _, g := range []match.Game{match.Core7(), match.President(), goofspiel.Game()} {
 		_, err := g.Action([]byte(`{"seat":"x"}`))
