@@ -3,9 +3,7 @@ package main
 import (
 	"bytes"
 	"errors"
-	"flag"
 	"io"
-	"os"
 	"path/filepath"
 	"regexp"
 	"strings"
@@ -17,46 +15,6 @@ import (
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/president"
 )
-
-var update = flag.Bool("update", false, "rewrite the golden files in testdata")
-
-// runProgram runs the program and returns its exit code and output.
-func runProgram(args ...string) (code int, stdout, stderr string) {
-	var out, errs bytes.Buffer
-	code = run(args, &out, &errs)
-	return code, out.String(), errs.String()
-}
-
-// mustRun runs the program, requires it to succeed, and returns its standard output.
-func mustRun(t *testing.T, args ...string) string {
-	t.Helper()
-	code, stdout, stderr := runProgram(args...)
-	require.Empty(t, stderr)
-	require.Equal(t, exitOK, code)
-	return stdout
-}
-
-// checkGolden compares text with a file in testdata. With -update, it rewrites the file first.
-func checkGolden(t *testing.T, name, text string) {
-	t.Helper()
-	path := filepath.Join("testdata", name)
-	if *update {
-		require.NoError(t, os.WriteFile(path, []byte(text), 0o644))
-	}
-	want, err := os.ReadFile(path)
-	require.NoError(t, err)
-	require.Equal(t, string(want), text)
-}
-
-// recordText runs the program with -record and returns the content of the file.
-func recordText(t *testing.T, args ...string) string {
-	t.Helper()
-	path := filepath.Join(t.TempDir(), "r.txt")
-	mustRun(t, append(args, "-record", path)...)
-	text, err := os.ReadFile(path)
-	require.NoError(t, err)
-	return string(text)
-}
 
 // Fixed seeds give the same records and output on every machine. The President record has two rounds, an exchange, and
 // two revolutions in one trick.
@@ -82,12 +40,6 @@ func TestGolden(t *testing.T) {
 }
 
 var houseRuleArgs = []string{"-opener", "3c", "-reenter", "-equal", "skips", "-enders", "8,2", "-penalty", "-exchange", "one"}
-
-// The flags that produce the golden records.
-var (
-	core7Args     = []string{"-game", "core7", "-seed", "7"}
-	presidentArgs = []string{"-game", "president", "-seed", "52", "-players", "3", "-rounds", "2"}
-)
 
 // With the same seed, -game both prints the same matches as each game does alone.
 func TestGamesAreIndependent(t *testing.T) {

@@ -23,14 +23,6 @@ import (
 	"github.com/cardverse/rules/president/presidenttest"
 )
 
-// matchOf returns the match of a record.
-func matchOf(t *testing.T, r match.Record) match.Match {
-	t.Helper()
-	m, err := match.Read([]byte(r.Notation()), match.Core7(), match.President())
-	require.NoError(t, err)
-	return m
-}
-
 // narrationOf returns the replay of a record from a seat's viewpoint, with whitespace collapsed.
 func narrationOf(t *testing.T, r match.Record, lang narrate.Language, seat cards.Seat) string {
 	t.Helper()

@@ -1,10 +1,8 @@
 package main
 
 import (
-	"bufio"
 	"bytes"
 	"fmt"
-	"io"
 	"os"
 	"path/filepath"
 	"runtime"
@@ -18,17 +16,6 @@ import (
 	"github.com/cardverse/rules/core7"
 	"github.com/cardverse/rules/examples/records"
 )
-
-// discardScreen returns a screen that discards its output.
-func discardScreen() *screen { return &screen{out: bufio.NewWriter(io.Discard)} }
-
-// narrationBody returns an output without its first and last paragraphs.
-func narrationBody(t *testing.T, text string) string {
-	t.Helper()
-	_, rest, ok := strings.Cut(text, "\n\n")
-	require.True(t, ok)
-	return rest[:strings.LastIndex(rest, "\n\n")]
-}
 
 // A replay prints the same narration as the recorded run, from text and JSON, in both languages and from each
 // viewpoint. The cases include bots and the exchange.
