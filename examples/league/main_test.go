@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"context"
 	"encoding/csv"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"math"
@@ -22,14 +21,6 @@ import (
 	"github.com/cardverse/rules/ai/arena"
 	"github.com/cardverse/rules/president"
 )
-
-// runLeague runs the program and returns its exit code and output.
-func runLeague(t *testing.T, args ...string) (code int, stdout, stderr string) {
-	t.Helper()
-	var out, err bytes.Buffer
-	code = run(t.Context(), args, &out, &err)
-	return code, out.String(), err.String()
-}
 
 // The results depend on the deals and the seed, but not on the number of workers.
 func TestCSV(t *testing.T) {
@@ -124,15 +115,6 @@ func TestInterruptPrintsPartialReport(t *testing.T) {
 		require.True(t, strings.HasPrefix(out.String(), fmt.Sprint(r.Deals, " deals, ", r.Matches, " matches of ")), out.String())
 		require.Contains(t, stderr.String(), fmt.Sprint("\nleague: ended after ", r.Deals, " of 100 deals: context canceled\n"))
 	}
-}
-
-// readReport reads a file written by -json.
-func readReport(t *testing.T, path string) (r arena.Report) {
-	t.Helper()
-	data, err := os.ReadFile(path)
-	require.NoError(t, err)
-	require.NoError(t, json.Unmarshal(data, &r))
-	return r
 }
 
 // The -json reports of the parts of a run merge into the report of the whole run, and -json does not suppress the
