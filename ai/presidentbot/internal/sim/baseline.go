@@ -1,7 +1,7 @@
 package sim
 
-// Baseline is the network of Hard at Revision 0. It chooses returns in the exchange, and is a fixed opponent in
-// training and measurement, so it must never change.
+// Baseline is a small network that chooses returns in the exchange. It is also a fixed opponent in training and
+// measurement, so it must never change.
 var Baseline = Net{
 	In: [Width]Lanes{
 		{0x29f8ef0107fd91, 0x1940134fe5e004d, 0xe50037011f0142, 0xfdd5fffdfe7bfece},

@@ -60,8 +60,8 @@ func (r *Round) named(rank uint8) cards.Rank {
 	return cards.Rank(rank)
 }
 
-// pointsForOut returns the points for going out on rank: those of the best free place, or of the worst if the rank is penalized.
-// The rank is in the order in force when it was played, and is 0 for the last remaining seat.
+// pointsForOut returns the points for going out on rank: those of the best free place, or of the worst if the rank is
+// penalized. The rank is in the order in force when it was played, and is 0 for the last remaining seat.
 func (r *Round) pointsForOut(rank uint8) uint8 { // H5
 	free := uint8(1)<<r.Players - 1
 	for _, points := range r.Points[:r.Players] {
