@@ -24,8 +24,8 @@ func (s *screen) header(list ...phrase) {
 	s.hangingParagraph(s.paint.style(dim, "    ┌ "), s.paint.style(dim, "    │ "), " · ", list...)
 }
 
-// hangingParagraph prints a paragraph whose first line starts with lead and the others with indent. The two must be equally wide
-// and already styled.
+// hangingParagraph prints a paragraph whose first line starts with lead and the others with indent. The two must be
+// equally wide and already styled.
 func (s *screen) hangingParagraph(lead, indent, gap string, list ...phrase) {
 	room := columns - width(indent)
 	line, used := "", 0

@@ -145,8 +145,8 @@ func (w *presidentWatcher) end() {
 	w.buffered = w.buffered[:0]
 }
 
-// boardDue reports whether to show the board: when the seat can do more than pass or has just been asked to return cards,
-// and for a spectator at the start of a trick.
+// boardDue reports whether to show the board: when the seat can do more than pass or has just been asked to return
+// cards, and for a spectator at the start of a trick.
 func (w *presidentWatcher) boardDue(seen []president.Observation) bool {
 	kind := func(k president.EventKind) bool {
 		return slices.ContainsFunc(seen, func(o president.Observation) bool { return o.Kind == k })

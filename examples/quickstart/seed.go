@@ -42,8 +42,8 @@ func (s seed) String() string {
 // source returns the seed's random generator, which is the same on every machine.
 func (s seed) source() *rand.Rand { return rand.New(rand.NewPCG(s.high, s.low)) }
 
-// botSource returns the random generator of a seat's bot. It is also derived from the seed, but reveals nothing about the
-// generators of the dealer (source) or of other seats.
+// botSource returns the random generator of a seat's bot. It is also derived from the seed, but reveals nothing about
+// the generators of the dealer (source) or of other seats.
 func (s seed) botSource(seat int) *rand.Rand {
 	var key [32]byte
 	binary.LittleEndian.PutUint64(key[0:], s.high)
