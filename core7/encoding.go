@@ -9,6 +9,7 @@ package core7
 import (
 	"encoding/xml"
 	"errors"
+	"strings"
 
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/cards/wire"
@@ -148,6 +149,23 @@ func (r Record) MarshalBSON() ([]byte, error) { return wire.MarshalBSON(r.Marsha
 // UnmarshalBSON decodes the output of MarshalBSON.
 func (r *Record) UnmarshalBSON(data []byte) error {
 	return wire.Form[Record]{Name: "a record", Text: (*Record).UnmarshalText, Read: readLegacyRecord}.UnmarshalBSON(r, data)
+}
+
+// MarshalXML writes the notation of r, including every hidden card.
+func (r Record) MarshalXML(e *xml.Encoder, start xml.StartElement) error {
+	attr, err := r.MarshalXMLAttr(start.Name)
+	if err != nil {
+		return err
+	}
+	return e.EncodeElement(attr.Value, start)
+}
+
+// MarshalXMLAttr is MarshalXML for an attribute. It escapes the two characters that notation allows in a tag or comment
+// but XML does not, which encoding/xml would replace.
+func (r Record) MarshalXMLAttr(name xml.Name) (xml.Attr, error) {
+	text, err := r.MarshalText()
+	escaper := strings.NewReplacer("\ufffe", `\xef\xbf\xbe`, "\uffff", `\xef\xbf\xbf`)
+	return xml.Attr{Name: name, Value: escaper.Replace(string(text))}, err
 }
 
 // readLegacyRecord reads a record that was stored as BSON field by field, which preserved only the tags and rules.

@@ -94,7 +94,7 @@ func (a Action) AppendText(dst []byte) ([]byte, error) {
 	return notation.AppendText(dst, a.String(), ParseAction)
 }
 
-// MarshalText returns the action in notation, for flags, map keys, XML and YAML.
+// MarshalText returns the action in notation, for flags, XML, YAML and map keys (but not in encoding/json/v2).
 func (a Action) MarshalText() ([]byte, error) { return a.AppendText(nil) }
 
 // UnmarshalText is [ParseAction].

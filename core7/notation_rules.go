@@ -20,7 +20,7 @@ func (r Rules) AppendText(dst []byte) ([]byte, error) {
 	return notation.AppendText(dst, r.String(), ParseRules)
 }
 
-// MarshalText returns the rules in notation, for flags, map keys, XML and YAML.
+// MarshalText returns the rules in notation, for flags, XML, YAML and map keys (but not in encoding/json/v2).
 func (r Rules) MarshalText() ([]byte, error) { return r.AppendText(nil) }
 
 // UnmarshalText is [ParseRules].

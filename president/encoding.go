@@ -153,6 +153,23 @@ func (r *Record) UnmarshalBSON(data []byte) error {
 	return wire.Form[Record]{Name: "a record", Text: (*Record).UnmarshalText, Read: readLegacyRecord}.UnmarshalBSON(r, data)
 }
 
+// MarshalXML writes the notation of r, including every hidden card.
+func (r Record) MarshalXML(e *xml.Encoder, start xml.StartElement) error {
+	attr, err := r.MarshalXMLAttr(start.Name)
+	if err != nil {
+		return err
+	}
+	return e.EncodeElement(attr.Value, start)
+}
+
+// MarshalXMLAttr is MarshalXML for an attribute. It escapes the two characters that notation allows in a tag or comment
+// but XML does not, which encoding/xml would replace.
+func (r Record) MarshalXMLAttr(name xml.Name) (xml.Attr, error) {
+	text, err := r.MarshalText()
+	escaper := strings.NewReplacer("\ufffe", `\xef\xbf\xbe`, "\uffff", `\xef\xbf\xbf`)
+	return xml.Attr{Name: name, Value: escaper.Replace(string(text))}, err
+}
+
 // readLegacyRecord reads a record that was stored as BSON field by field, which preserved only the tags and rules.
 func readLegacyRecord(o *wire.Object) (Record, error) {
 	rules := wire.Member(o, "rules", readLegacyRules)

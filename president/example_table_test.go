@@ -88,6 +88,6 @@ func Example_table() {
 	// 1 0 line 1, column 1: "aces" is not a card or a rank: write a move as 5c 5d, 5 5, K or pass (unknown_value)
 	// 1 0 <nil>
 	// <nil>
-	// {"v":1,"from":"1.4.6woqzkji04o0","cursor":"2.6.kgncd1f7a1d5","made":1,"termination":{"cause":"canceled"},"observations":[{"v":1,"type":"played","seat":0,"cards":["Vd","Vh"],"count":2},{"v":1,"type":"played","seat":1,"cards":["Ac","Ad"],"count":2}]} <nil>
+	// {"v":1,"from":"1.4.1dskkyte","cursor":"2.6.43huvdl6","made":1,"termination":{"cause":"canceled"},"observations":[{"v":1,"type":"played","seat":0,"cards":["Vd","Vh"],"count":2},{"v":1,"type":"played","seat":1,"cards":["Ac","Ad"],"count":2}]} <nil>
 	// true 1 canceled
 }

@@ -2,14 +2,18 @@ package storage_test
 
 import (
 	"database/sql"
+	"encoding/xml"
 	"path/filepath"
 	"testing"
 	"time"
 
+	"github.com/jackc/pgx/v5/pgtype"
 	"github.com/stretchr/testify/require"
 	"go.mongodb.org/mongo-driver/v2/bson"
 
+	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/cards/sqljson"
+	"github.com/cardverse/rules/core7"
 	"github.com/cardverse/rules/president"
 )
 
@@ -51,6 +55,31 @@ func requireStored[T any](t *testing.T, db *sql.DB, v T) {
 	require.NoError(t, db.QueryRow(`SELECT value, CAST(value AS BLOB) FROM data WHERE rowid = ?`, id).Scan(&text, &blob))
 	require.Equal(t, v, text.V)
 	require.Equal(t, v, blob.V)
+}
+
+// pgx falls back to the String method, which for a State omits the hands.
+func TestPgxRefusesSecrets(t *testing.T) {
+	for name, v := range secrets() {
+		for _, oid := range []uint32{0, pgtype.TextOID, pgtype.VarcharOID, pgtype.ByteaOID, pgtype.JSONOID, pgtype.JSONBOID} {
+			for _, format := range []int16{pgtype.TextFormatCode, pgtype.BinaryFormatCode} {
+				data, err := pgtype.NewMap().Encode(oid, format, v, nil)
+				require.Error(t, err, "%s with OID %d in format %d is stored as %s", name, oid, format, data)
+			}
+		}
+	}
+}
+
+func TestXMLKeepsEveryCharacter(t *testing.T) {
+	const text = "a\x00\r\ufffe\uffff\ufffd\\"
+	type document struct {
+		Duel  core7.Record
+		Round president.Record `xml:",attr"`
+	}
+	want := document{duel(), round()}
+	want.Duel.Tags.Event, want.Round.Comments = text, cards.Comments{{Text: text}}
+	var got document
+	require.NoError(t, xml.Unmarshal(must(xml.Marshal(want)), &got))
+	require.Equal(t, want, got)
 }
 
 func TestBSONDocuments(t *testing.T) {

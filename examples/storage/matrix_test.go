@@ -42,6 +42,11 @@ func values() map[string]any {
 	for name, v := range byType(d, r, must(d.For(1)), must(r.For(1))) {
 		all[name+"/restored"] = v
 	}
+	host := must(r.Host())
+	first := host.Update(1, "")
+	all["game.Update"], all["game.Client"] = first, must(president.Client{}.Apply(first))
+	r.Actions, r.Comments = nil, nil
+	all["game.Update/observations"] = host.Update(1, must(r.Host()).Update(1, "").Cursor)
 	return all
 }
 

@@ -36,6 +36,7 @@ var moreImports = map[string][]string{
 
 	"game/json.go": {"encoding/xml", "fmt"},
 	"redact.go":    {"encoding/xml", "fmt", "io"},
+	"sql.go":       {"database/sql/driver"},
 	"log.go":       {"fmt", "log/slog"},
 
 	"encoding.go": {modulePath + "/cards/wire", "encoding/xml", "fmt"},
