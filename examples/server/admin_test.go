@@ -312,6 +312,9 @@ func testBackupInsteadOfRestore(t *testing.T) {
 	for range 2 {
 		require.Empty(t, s.must("backup", "-data", s.data(0), file))
 	}
+	notes := filepath.Join(s.dir, "notes")
+	require.NoError(t, os.WriteFile(notes, []byte("not a backup"), 0o600))
+	require.Contains(t, s.must("backup", "-data", s.data(0), notes), "it is now "+notes+".kept-")
 	s.start(1, "-peers", "")
 	s.wait(1)
 	require.Contains(t, s.must("backup", "-data", s.data(1), file), "a backup of another log")

@@ -87,7 +87,7 @@ func backupFile(ctx context.Context, o options, path string) error {
 		if err := os.Rename(path, kept); err != nil {
 			return err
 		}
-		warn("%s was a backup of another log, or of a later state of this one; it is now %s", path, kept)
+		warn("%s was not a backup, or was a backup of another log or of a later state of this one; it is now %s", path, kept)
 	}
 	if err := os.Rename(part, path); err != nil {
 		return errors.Join(err, os.Remove(part))
@@ -135,10 +135,14 @@ func openStopped(data, scratch string) (nc *nats.Conn, stop func(), err error) {
 	return journal.Start(journal.Node{Dir: scratch, Log: slog.New(slog.NewTextHandler(os.Stderr, nil))})
 }
 
-// supersedes reports whether a backup can replace the file old without losing a stream's later messages.
+// supersedes reports whether a backup can replace the file old without losing a stream's later messages, or the content
+// of a file that is not a backup.
 func supersedes(backup, old string) bool {
-	now := lastSequences(backup)
-	for stream, last := range lastSequences(old) {
+	now, before := lastSequences(backup), lastSequences(old)
+	if info, err := os.Stat(old); err == nil && info.Mode().IsRegular() && info.Size() > 0 && len(before) == 0 {
+		return false
+	}
+	for stream, last := range before {
 		if now[stream] < last {
 			return false
 		}

@@ -240,7 +240,7 @@ func TestCounts(t *testing.T) {
 	}
 }
 
-// A player who acted and left has lost, whoever joins and leaves afterward. Nobody can take that player's seat.
+// Leaving after an action counts as a loss, even if another player then joins and leaves. The seat stays reserved.
 func TestCounts_Replacement(t *testing.T) {
 	for name, wait := range map[string]time.Duration{"before the bot's first action": 0, "after it": 15 * time.Second} {
 		t.Run(name, func(t *testing.T) {
