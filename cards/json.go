@@ -164,7 +164,7 @@ func readSeats(value []byte) (seats Seats, err error) {
 // with a bit that represents no rank is an error.
 func (s Ranks) MarshalJSON() ([]byte, error) {
 	if !s.Valid() {
-		return nil, errRanks
+		return nil, errInvalidRanks()
 	}
 	list := []byte{'['}
 	for r := range s.All() {

@@ -95,7 +95,7 @@ func parseRanks(text string) (s Ranks, p *ParseError) {
 // MarshalText returns the text of String. A set with a bit that represents no rank is an error.
 func (s Ranks) MarshalText() ([]byte, error) {
 	if !s.Valid() {
-		return nil, errRanks
+		return nil, errInvalidRanks()
 	}
 	return []byte(s.String()), nil
 }
@@ -109,4 +109,5 @@ func (s *Ranks) UnmarshalText(text []byte) error {
 	return err
 }
 
-var errRanks = &ParseError{Code: CodeUnknown, Msg: "not a set of ranks"}
+// errInvalidRanks returns a new error each time, because callers may modify it.
+func errInvalidRanks() error { return &ParseError{Code: CodeUnknown, Msg: "not a set of ranks"} }

@@ -87,7 +87,8 @@ func (r Readers) rejectedOrSame(t T, name, marked string, code cards.Code, other
 		return
 	}
 	want, otherErr := r[name](other)
-	if errors.As(otherErr, &otherParseErr); written != want || (err == nil) != (otherErr == nil) || err != nil && parseErr.Code != otherParseErr.Code {
+	sameCode := errors.As(otherErr, &otherParseErr) && parseErr != nil && parseErr.Code == otherParseErr.Code
+	if written != want || (err != nil || otherErr != nil) && !sameCode {
 		t.Fatalf("%s %s: want %s at the mark or the same as for %s, got %s, %v", name, marked, code, other, written, err)
 	}
 }

@@ -43,6 +43,8 @@ func TestColorfulOnlyOnTerminals(t *testing.T) {
 	t.Setenv("TERM", "dumb")
 	require.False(t, colorful(device))
 	t.Setenv("TERM", "xterm")
+	t.Setenv("NO_COLOR", "")
+	require.True(t, colorful(device))
 	t.Setenv("NO_COLOR", "1")
 	require.False(t, colorful(device))
 }

@@ -18,7 +18,7 @@
 // The exit code is 0 on success, 1 for an I/O error or an invalid record, and 2 for an invalid command line. An error
 // is one line on standard error, always in English. Exit codes are stable; message text is for people and may change.
 //
-// Output is colored if it goes to a terminal, the variable NO_COLOR is not set, and TERM is not dumb.
+// Output is colored if it goes to a terminal, the variable NO_COLOR is empty or not set, and TERM is not dumb.
 package main
 
 import (

@@ -57,7 +57,7 @@ export function reducer<G extends Game>(game: G, options?: Omit<StartOptions, "w
 export interface Reducer<G extends Game> {
   /** Returns the initial state. Omitted rules take their defaults. */
   create(rules?: Partial<Games[G]["rules"]>): State<G>;
-  /** Returns the state at the end of a record. It throws if a seat resigned, timed out or left; see load. */
+  /** Returns the state at the end of a record. It throws for any termination but an early end; see load. */
   resume(record: Games[G]["record"] | string): State<G>;
   /** Returns the state at the end of any record, with its termination if the match was stopped. */
   load(record: Games[G]["record"] | string): { readonly state: State<G>; readonly termination?: Games[G]["record"]["tags"]["termination"] };

@@ -146,7 +146,7 @@ def create(game: str, rules: Document | None = None) -> State:
 
 
 def resume(record: str | Document) -> State:
-    """Return the state at the end of a record. It raises cardverse.Error if a seat resigned, timed out or left; see load."""
+    """Return the state at the end of a record. It raises cardverse.Error for any termination but an early end; see load."""
     return State(_done(type="load", record=_bare_record(record))["state"])
 
 
