@@ -13,13 +13,6 @@ import (
 	"github.com/cardverse/rules/core7/core7test"
 )
 
-func observed(events []core7.Event, seat cards.Seat) (list []core7.Observation) {
-	for _, e := range events {
-		list = append(list, e.For(seat))
-	}
-	return list
-}
-
 // Folding a seat's observations gives State.View after every action. Truncated or repeated observations are rejected.
 func TestAdvance(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {

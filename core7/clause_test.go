@@ -3,7 +3,6 @@ package core7_test
 import (
 	"fmt"
 	"slices"
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -17,84 +16,6 @@ import (
 // Each test is named after the clause that it checks; README.md has the index. Positions and actions are in notation (see
 // core7.ParseState), so a test can be compared with the rules by eye. X is gray. Unless a test is about the cycle, red
 // beats green, green beats blue, and blue beats red.
-
-// position reads a state.
-func position(t testing.TB, text string) core7.State {
-	t.Helper()
-	s, err := core7.ParseState(text)
-	require.NoError(t, err, text)
-	return s
-}
-
-// fresh is a match in which nobody has chosen yet, under the default rules.
-func fresh(t testing.TB) core7.State {
-	t.Helper()
-	s, err := core7.New(core7.Default())
-	require.NoError(t, err)
-	return s
-}
-
-// actions reads actions, separated by spaces.
-func actions(t testing.TB, text string) (list []core7.Action) {
-	t.Helper()
-	for word := range strings.FieldsSeq(text) {
-		a, err := core7.ParseAction(word)
-		require.NoError(t, err, word)
-		list = append(list, a)
-	}
-	return list
-}
-
-// played plays actions, separated by spaces. Each of them must be legal.
-func played(t testing.TB, s core7.State, text string) core7.State {
-	t.Helper()
-	s, _ = playedEvents(t, s, text)
-	return s
-}
-
-// playedEvents is played, with what happened on the way. The match goes the same way under all its other names
-// (C17): so what a test says of seat 0 and of red holds for seat 1, for green and blue, and in the other cycle.
-func playedEvents(t testing.TB, s core7.State, text string) (core7.State, []core7.Event) {
-	t.Helper()
-	list := actions(t, text)
-	for _, y := range symmetries() {
-		y.follow(t, s, list)
-	}
-	var all []core7.Event
-	for _, a := range list {
-		next, events, err := s.Apply(a)
-		require.NoError(t, err, "%v after %v", a, s.Notation())
-		s, all = next, append(all, events...)
-	}
-	return s, all
-}
-
-// seen returns the observations of a seat as texts.
-func seen(events []core7.Event, seat cards.Seat) (list []string) {
-	for _, e := range events {
-		list = append(list, e.For(seat).String())
-	}
-	return list
-}
-
-// legal returns the legal actions of a seat as texts.
-func legal(s core7.State, seat cards.Seat) (list []string) {
-	for a := range s.Legal(seat) {
-		list = append(list, a.String())
-	}
-	return list
-}
-
-// pile returns the face-up pile.
-func pile(s core7.State) []core7.Round { return slices.Collect(s.Rounds()) }
-
-// handOf reads a hand.
-func handOf(t testing.TB, text string) core7.Hand {
-	t.Helper()
-	h, err := core7.ParseHand(text)
-	require.NoError(t, err, text)
-	return h
-}
 
 // requireEnd asserts that the match has ended, and how.
 func requireEnd(t testing.TB, s core7.State, winner cards.Seat, by core7.Clause, wins0, wins1 int) {
@@ -117,8 +38,6 @@ func requireGoesOn(t testing.TB, s core7.State, phase core7.Phase, pending ...ca
 	require.Equal(t, phase, s.Phase(), s.Notation())
 	require.Equal(t, cards.SeatsOf(pending...), s.Pending(), s.Notation())
 }
-
-var letters = []core7.Color{core7.Red, core7.Green, core7.Blue, core7.Gray}
 
 // ---- C1
 

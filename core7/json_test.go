@@ -44,11 +44,6 @@ func TestReadableRecords(t *testing.T) {
 	}
 }
 
-var someTags = core7.Tags{
-	Players: []string{"Ann", "\"Bo\"\n\u0e01"}, Date: "2026-11-30", Event: "Test", Finished: true,
-	Extra: []cards.Tag{{Name: "Place", Value: "here"}, {Name: "b_2", Value: ""}},
-}
-
 // What could not be read back is not written.
 func TestWhatIsNotWritten(t *testing.T) {
 	bad := core7.Rules{Cycle: 2}

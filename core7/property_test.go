@@ -10,7 +10,6 @@ import (
 	"github.com/cardverse/rules/ai/gametest/testdata/rapidtest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/core7"
-	"github.com/cardverse/rules/core7/core7test"
 )
 
 // These properties hold for every legal match. Each is one function, tried on random matches by rapid and on whatever
@@ -25,46 +24,6 @@ func FuzzViewsTellWhatIsPublic(f *testing.F) {
 	rapidtest.Fuzz(f, rapid.MakeFuzz(viewsTellWhatIsPublic))
 }
 func TestAppendLegalAppends(t *testing.T) { rapid.Check(t, appendLegalAppends) }
-
-// drawing is a source of choices that rapid can shrink.
-func drawing(t *rapid.T) func(n int) int {
-	return func(n int) int { return rapid.IntRange(0, n-1).Draw(t, "pick") }
-}
-
-// drawMatch draws a match that runs to its end, rare endings as often as common ones.
-func drawMatch(t *rapid.T) core7.Record {
-	return core7test.Match(drawRules(t), drawing(t))
-}
-
-func drawRules(t *rapid.T) core7.Rules {
-	return core7.Rules{Cycle: core7.Cycle(rapid.IntRange(0, 1).Draw(t, "cycle"))}
-}
-
-// start is a match in which nobody has chosen.
-func start(t require.TestingT, r core7.Rules) core7.State {
-	s, err := core7.New(r)
-	require.NoError(t, err)
-	return s
-}
-
-// statesOf returns the states of a match: the first, and that after each action. All actions must be legal.
-func statesOf(t require.TestingT, r core7.Record) []core7.State {
-	list := []core7.State{start(t, r.Rules)}
-	for _, a := range r.Actions {
-		next, err := list[len(list)-1].Next(a)
-		require.NoError(t, err, "%v at %v", a, list[len(list)-1].Notation())
-		list = append(list, next)
-	}
-	return list
-}
-
-// requireState asserts that two states are equal, and shows them whole if they are not.
-func requireState(t require.TestingT, want, got core7.State, about ...any) {
-	if want != got {
-		require.Equal(t, want.Notation(), got.Notation(), about...)
-		require.Fail(t, "states of the same notation are not equal", want.Notation())
-	}
-}
 
 // eventsTellWhatChanged: the events of an action are the action itself, the round that it reveals and the end, if any.
 // Only its owner sees a chosen hand or a locked card (C18).

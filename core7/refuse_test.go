@@ -1,25 +1,14 @@
 package core7_test
 
 import (
-	"reflect"
 	"slices"
 	"testing"
-	"unsafe"
 
 	"github.com/stretchr/testify/require"
 
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/core7"
 	"github.com/cardverse/rules/core7/core7test"
-)
-
-// Positions for what is refused, one for each phase and more.
-const (
-	oneChosen   = "core7/1 RGB RRRGBBX/- -/- -"
-	allChosen   = "core7/1 RGB RRRGBBX/GGGGBBX -/- -"
-	oneLocked   = "core7/1 RGB RRRGBBX/GGGGBBX R/- -"
-	discardDue  = "core7/1 RGB RRGBBX/GGGBBX -/- RG" // by seat 1
-	matchIsOver = "core7/1 RGB RXXX/XX -/- RG:B,RG:B,RG"
 )
 
 // trial is all actions that are tried on a state for one seat, most of them never legal. Those of a kind stand in the
@@ -80,13 +69,6 @@ var trials = func() (list []trial) {
 	return list
 }()
 
-// ofKind returns the action another kind, one that no constructor makes.
-func ofKind(kind core7.Kind, a core7.Action) core7.Action {
-	field, _ := reflect.TypeFor[core7.Action]().FieldByName("kind")
-	*(*core7.Kind)(unsafe.Add(unsafe.Pointer(&a), field.Offset)) = kind
-	return a
-}
-
 // reasonsBy says of each reason of a refused action when it fits, from the words of its sentence and nothing else.
 var reasonsBy = map[core7.Reason]func(s core7.State, a core7.Action) bool{
 	core7.ErrInvalid: func(s core7.State, _ core7.Action) bool { return s == core7.State{} },
@@ -112,10 +94,6 @@ var reasonsBy = map[core7.Reason]func(s core7.State, a core7.Action) bool{
 		return !chooses(a) && s.Hand(a.Seat()).Count(a.Color()) == 0
 	},
 }
-
-func chooses(a core7.Action) bool  { return a.Kind() == core7.KindChoose }
-func locks(a core7.Action) bool    { return a.Kind() == core7.KindLock }
-func discards(a core7.Action) bool { return a.Kind() == core7.KindDiscard }
 
 // whyNot finds the reason that a refusal must have: of those that fit, the one declared first. It is 0 for a legal
 // action.

@@ -1,7 +1,6 @@
 package core7_test
 
 import (
-	"encoding/json"
 	"fmt"
 	"slices"
 	"testing"
@@ -9,7 +8,6 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"github.com/cardverse/rules/ai/gametest"
 	"github.com/cardverse/rules/ai/gametest/testdata/rapidtest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/core7"
@@ -21,33 +19,6 @@ import (
 
 func TestNonInterference(t *testing.T) { rapid.Check(t, nonInterference) }
 func FuzzNonInterference(f *testing.F) { rapidtest.Fuzz(f, rapid.MakeFuzz(nonInterference)) }
-
-// viewers are all who may watch: both players, the spectator, and numbers that are nobody's and get what it gets.
-var viewers = []cards.Seat{0, 1, cards.Spectator, cards.Chance, cards.Nobody, 2, 9, 127, -128}
-
-// world is a match up to now.
-type world struct {
-	record core7.Record
-	states []core7.State
-}
-
-func worldOf(t require.TestingT, r core7.Record) world { return world{r, statesOf(t, r)} }
-
-// match is the world as the suite takes it.
-func (w world) match() gametest.Match[core7.State, core7.Action] {
-	return gametest.Match[core7.State, core7.Action]{Start: w.states[0], Players: core7.NumSeats, Actions: w.record.Actions}
-}
-
-// now is the last state.
-func (w world) now() core7.State { return w.states[len(w.states)-1] }
-
-// play adds an action.
-func (w *world) play(t require.TestingT, a core7.Action) {
-	next, err := w.now().Next(a)
-	require.NoError(t, err, "%v at %v", a, w.now().Notation())
-	w.record.Actions = append(slices.Clone(w.record.Actions), a)
-	w.states = append(slices.Clone(w.states), next)
-}
 
 // disguise returns a match of the same public part in which everybody but the viewer has other cards left now, if there
 // are any. Cards that lie in the pile were in both hands, so only the rest of what was chosen can differ.
@@ -137,12 +108,6 @@ func nonInterference(t *rapid.T) {
 		goOn(t, viewer, &a, &b, pick)
 		game.Alike(t, viewer, a.match(), b.match())
 	}
-}
-
-func document(t require.TestingT, x any) string {
-	data, err := json.Marshal(x)
-	require.NoError(t, err)
-	return string(data)
 }
 
 // TestBrokenRecordTellsNoAction: a transcript that ends where its record breaks says why to the seat that acted alone:

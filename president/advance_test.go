@@ -12,13 +12,6 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-func observed(events []president.Event, seat cards.Seat) (list []president.Observation) {
-	for _, e := range events {
-		list = append(list, e.For(seat))
-	}
-	return list
-}
-
 // Folding a seat's observations gives State.View after every action. Truncated or repeated observations are rejected.
 func TestAdvance(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {

@@ -17,246 +17,6 @@ import (
 // president.ParseState), so a test can be compared with the rules by eye: 4x1+last is a match of 4 seats and 1 round with
 // revolution, in which the last place leads the next round; 3c10hVs is a set of cards.
 
-// position reads a state.
-func position(t testing.TB, text string) president.State {
-	t.Helper()
-	s, err := president.ParseState(text)
-	require.NoError(t, err, text)
-	return s
-}
-
-// fresh is a match under those rules of which nothing is dealt yet.
-func fresh(t testing.TB, rules string) president.State {
-	t.Helper()
-	n := int(rules[0] - '0')
-	return position(t, fmt.Sprintf("president/1 %v 0:dealing %v - - - - n - - %v -", rules, each(n, "-"), each(n, "0")))
-}
-
-// each returns a value for each of n seats.
-func each(n int, value string) string { return strings.Join(slices.Repeat([]string{value}, n), "/") }
-
-// set reads cards, in any order.
-func set(t testing.TB, text string) cards.Set {
-	t.Helper()
-	c, err := cards.ParseSet(text, "")
-	require.NoError(t, err, text)
-	return c
-}
-
-// text returns cards as they stand in notation.
-func text(c cards.Set) string { return string(c.Append(nil, "")) }
-
-// suit returns the thirteen cards of a suit, as c for clubs.
-func suit(letter string) string {
-	return strings.Join(strings.Split("3 4 5 6 7 8 9 10 V D R A 2", " "), letter) + letter
-}
-
-// filled returns a set for each seat, all different. A * behind a set stands for as many cards more as make it the size
-// of its seat, the lowest of those that nobody names and taken has not, from seat 0 on.
-func filled(t testing.TB, taken cards.Set, sizes []int, words ...string) (sets []cards.Set) {
-	t.Helper()
-	require.Len(t, words, len(sizes), "a set for each seat")
-	for _, word := range words {
-		named := cards.Set(0)
-		if word = strings.TrimSuffix(word, "*"); word != "" {
-			named = set(t, word)
-		}
-		require.Zero(t, named&taken, "%v of %v stand twice", named&taken, words)
-		sets, taken = append(sets, named), taken|named
-	}
-	for seat, word := range words {
-		for strings.HasSuffix(word, "*") && sets[seat].Len() < sizes[seat] {
-			c := (cards.Deck &^ taken).Lowest()
-			sets[seat], taken = sets[seat].With(c), taken.With(c)
-		}
-	}
-	return sets
-}
-
-// sizes returns the numbers of cards that the seats are dealt.
-func sizes(r president.Rules) (list []int) {
-	for seat := range cards.Seat(r.Players) {
-		list = append(list, r.HandSize(seat))
-	}
-	return list
-}
-
-// dealt deals the coming round: the hands, with a / between them. A * behind a hand fills it up with low cards.
-func dealt(t testing.TB, s president.State, hands string) president.State {
-	t.Helper()
-	s, _ = dealtEvents(t, s, hands)
-	return s
-}
-
-// dealtEvents is dealt, with what happened on the way.
-func dealtEvents(t testing.TB, s president.State, hands string) (president.State, []president.Event) {
-	t.Helper()
-	var all []president.Event
-	for seat, hand := range filled(t, 0, sizes(s.Rules()), strings.Split(hands, "/")...) {
-		next, events, err := s.Apply(president.Deal(cards.Seat(seat), hand))
-		require.NoError(t, err, "seat %v is dealt %v", seat, hand)
-		s, all = next, append(all, events...)
-	}
-	return s, all
-}
-
-// late is a position late in a first round: the rules, the hands that are left, who leads the next trick. All other
-// cards have been played. Behind that may stand r for the reversed order, and the seats that are out, in the order of
-// their places.
-func late(t testing.TB, line string) president.State {
-	t.Helper()
-	words := append(strings.Fields(line), "", "")
-	require.GreaterOrEqual(t, len(words), 5, line)
-	order, out := "n", "-"
-	for _, word := range words[3:] {
-		switch word {
-		case "":
-		case "r":
-			order = "r"
-		default:
-			out = word
-		}
-	}
-	return assembled(t, words[0], "1:playing", words[1], fmt.Sprintf("%v - %v %v", words[2], order, out))
-}
-
-// ended is a match of which the last round so far has just ended. For each round it is given the seats in the order of
-// their places, as in 2013.
-func ended(t testing.TB, rules string, rounds ...string) president.State {
-	t.Helper()
-	phase, last := "dealing", rounds[len(rounds)-1]
-	if strings.HasPrefix(rules[2:], fmt.Sprint(len(rounds))) {
-		phase = "over"
-	}
-	hands := strings.Split(each(len(last), "-"), "/")
-	hands[last[len(last)-1]-'0'] = "6s"
-	round := fmt.Sprintf("%d:%v", len(rounds), phase)
-	return assembled(t, rules, round, strings.Join(hands, "/"), "- - n "+last, rounds...)
-}
-
-// assembled is a position in which all cards but those in the hands have been played, after the rounds that have ended.
-// In a later round than the first, the best cards of the deck have gone to the president (to the vice-president) and
-// the worst have come back.
-func assembled(t testing.TB, rules, round, hands, trick string, rounds ...string) president.State {
-	t.Helper()
-	r := fresh(t, rules).Rules()
-	shown, before, exchange := strings.Split(each(r.Players, "*"), "/"), "-", "-"
-	if n := int(round[0] - '0'); n > 1 {
-		before = rounds[n-2]
-		shown[before[0]-'0'], shown[before[r.Players-1]-'0'], exchange = "2h2s*", "3c3d*", "2h2s>3c3d"
-		if r.Players > 3 {
-			shown[before[1]-'0'], shown[before[r.Players-2]-'0'], exchange = "2d*", "3h*", "2h2s>3c3d,2d>3h"
-		}
-	}
-	var held cards.Set
-	rest, inHand := sizes(r), strings.Split(hands, "/")
-	for seat, hand := range inHand {
-		held |= set(t, hand)
-		rest[seat] -= set(t, hand).Len()
-		inHand[seat] = text(set(t, hand))
-	}
-	points := make([]int, r.Players)
-	for _, places := range rounds {
-		for i, seat := range places {
-			points[seat-'0'] += r.Players - i
-		}
-	}
-	sums := make([]string, r.Players)
-	for seat, cards := range filled(t, held, rest, shown...) {
-		shown[seat], sums[seat] = text(cards), fmt.Sprint(points[seat])
-	}
-	return position(t, fmt.Sprintf("president/1 %v %v %v %v - %v %v %v %v", rules, round, strings.Join(inHand, "/"),
-		strings.Join(shown, "/"), trick, before, strings.Join(sums, "/"), exchange))
-}
-
-// actions reads actions, separated by spaces.
-func actions(t testing.TB, text string) (list []president.Action) {
-	t.Helper()
-	for word := range strings.FieldsSeq(text) {
-		a, err := president.ParseAction(word)
-		require.NoError(t, err, word)
-		list = append(list, a)
-	}
-	return list
-}
-
-// action reads an action.
-func action(t testing.TB, text string) president.Action {
-	t.Helper()
-	return actions(t, text)[0]
-}
-
-// played plays actions, separated by spaces. Each of them must be legal.
-func played(t testing.TB, s president.State, text string) president.State {
-	t.Helper()
-	s, _ = playedEvents(t, s, text)
-	return s
-}
-
-// playedEvents is played, with what happened on the way.
-func playedEvents(t testing.TB, s president.State, text string) (president.State, []president.Event) {
-	t.Helper()
-	var all []president.Event
-	for _, a := range actions(t, text) {
-		next, events, err := s.Apply(a)
-		require.NoError(t, err, "%v after %v", a, s.Notation())
-		s, all = next, append(all, events...)
-	}
-	return s, all
-}
-
-// seen returns the observations of a seat as texts.
-func seen(events []president.Event, seat cards.Seat) (list []string) {
-	for _, e := range events {
-		list = append(list, e.For(seat).String())
-	}
-	return list
-}
-
-// legal returns the legal actions of a seat as texts.
-func legal(s president.State, seat cards.Seat) (list []string) {
-	for a := range s.Legal(seat) {
-		list = append(list, a.String())
-	}
-	return list
-}
-
-// requireRefused asserts that an action is refused, and why. TestEveryActionIsJudged has the other ways to ask.
-func requireRefused(t testing.TB, s president.State, text string, why president.Reason) {
-	t.Helper()
-	require.Equal(t, error(why), s.Check(action(t, text)), "%v in %v", text, s.Notation())
-}
-
-// requireTurn asserts that a trick goes on, and whose turn it is.
-func requireTurn(t testing.TB, s president.State, seat cards.Seat) {
-	t.Helper()
-	top, _ := s.Top()
-	require.NotZero(t, top, "the trick has ended: %v", s.Notation())
-	require.Equal(t, seat, s.Turn(), s.Notation())
-	require.Equal(t, cards.SeatsOf(seat), s.Pending(), s.Notation())
-}
-
-// requireLead asserts that a trick is to be led, and by whom.
-func requireLead(t testing.TB, s president.State, seat cards.Seat) {
-	t.Helper()
-	top, owner := s.Top()
-	require.Zero(t, top, s.Notation())
-	require.Equal(t, cards.Nobody, owner)
-	require.Zero(t, s.Passed(), s.Notation())
-	require.Equal(t, seat, s.Turn(), s.Notation())
-	require.Equal(t, cards.SeatsOf(seat), s.Pending(), s.Notation())
-}
-
-// requireRoundEnd asserts that the round has just ended, with the seats in the order of their places.
-func requireRoundEnd(t testing.TB, s president.State, places string) {
-	t.Helper()
-	require.Equal(t, places, s.Places().String(), s.Notation())
-	require.Len(t, places, s.Rules().Players, s.Notation())
-	require.Contains(t, []president.Phase{president.Dealing, president.Over}, s.Phase(), s.Notation())
-	require.Equal(t, cards.Nobody, s.Turn())
-	require.False(t, s.Reversed())
-}
-
 // ---- P1
 
 func TestP1_ThreeToSixPlayers(t *testing.T) {
@@ -420,24 +180,6 @@ var leaders = []struct {
 	{"2013", map[string]cards.Seat{"last": 3, "president": 2, "seat0": 0}},
 	{"30142", map[string]cards.Seat{"last": 2, "president": 3, "seat0": 0}},
 	{"430512", map[string]cards.Seat{"last": 2, "president": 4, "seat0": 0}},
-}
-
-// returned makes whatever returns are due, of the lowest cards.
-func returned(t testing.TB, s president.State) president.State {
-	t.Helper()
-	s, _ = returnedEvents(t, s)
-	return s
-}
-
-// returnedEvents is returned, with what happened on the way.
-func returnedEvents(t testing.TB, s president.State) (president.State, []president.Event) {
-	t.Helper()
-	var all []president.Event
-	for s.Phase() == president.Returning {
-		next, events := playedEvents(t, s, s.AppendDistinct(nil, s.Pending().First())[0].String())
-		s, all = next, append(all, events...)
-	}
-	return s, all
 }
 
 func testLeader(t *testing.T, option string) {
@@ -1132,9 +874,6 @@ func TestP21_NumberOfRounds(t *testing.T) {
 
 // ---- P22
 
-// suits deals each of four seats a suit.
-var suits = suit("c") + "/" + suit("d") + "/" + suit("h") + "/" + suit("s")
-
 // After the deal the last place gives its two best cards to the president, and with four players or more the
 // vice-ass its best one to the vice-president: without any action of theirs.
 func TestP22_TheBestCardsAreGiven(t *testing.T) {
@@ -1280,10 +1019,6 @@ func TestP25_AsManyCardsAsDealt(t *testing.T) {
 }
 
 // ---- P26
-
-// exchanged is an exchange between the last place (3) and the president (2), and the vice-ass (1) and the
-// vice-president (0).
-const exchanged = "2:return=3h4h 0:return=2d"
 
 // Its giver and its receiver know what was exchanged, the others how many cards moved.
 func TestP26_WhatHappens(t *testing.T) {
@@ -1449,24 +1184,6 @@ func TestP27_WhatHappens(t *testing.T) {
 			"1:played=6c 2:passed 1:trick_ended>1 1:played=5c 1:went_out=2 round_ended=012 ended",
 			strings.Join(seen(events, viewer), " "))
 	}
-}
-
-// whole is a whole match of four seats and two rounds.
-func whole(t testing.TB) president.Record {
-	t.Helper()
-	s := fresh(t, "4x2+last")
-	record := president.Record{Rules: s.Rules()}
-	for i := 0; s.Phase() != president.Over; i++ {
-		seat := s.Pending().First()
-		choices := s.AppendLegal(nil, seat)
-		if seat == cards.Chance {
-			choices = s.Shuffled(func(n int) int { return (i*i + 3) % n })[:1]
-		}
-		a := choices[i*7%len(choices)]
-		record.Actions = append(record.Actions, a)
-		s = played(t, s, a.String())
-	}
-	return record
 }
 
 // ---- P28

@@ -13,32 +13,6 @@ import (
 // The tests of this file stand beside the clauses of the house rules, H1 to H6. The rules of each position name those
 // that are in force: 3x1+last,reenter is a match in which a pass holds until the next set only.
 
-// stands says how a round goes on: who leads or is to act, who is skipped, and the places that are taken.
-func stands(s president.State) string {
-	words := []string{s.Turn().String(), "acts"}
-	switch top, _ := s.Top(); {
-	case s.Phase() != president.Playing:
-		words = []string{"ended"}
-	case top == 0:
-		words[1] = "leads"
-	}
-	if s.Skipped() != cards.Nobody {
-		words = append(words, "skipped", s.Skipped().String())
-	}
-	if places := s.Places().String(); places != "-" {
-		words = append(words, "places", places)
-	}
-	return strings.Join(words, " ")
-}
-
-// requireCourse asserts how the round stands after some actions from a position late in a round (see late).
-func requireCourse(t *testing.T, line, actions, want string) president.State {
-	t.Helper()
-	s := played(t, late(t, line), actions)
-	require.Equal(t, want, stands(s), "%v: %v", line, actions)
-	return s
-}
-
 func TestH1_TheHolderOfThe3OfClubsOpens(t *testing.T) {
 	s := dealt(t, fresh(t, "4x2+last,opener=3c"), "*/*/3c3d3h3s9d*/*")
 	requireLead(t, s, 2)

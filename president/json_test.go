@@ -48,11 +48,6 @@ func TestReadableRecords(t *testing.T) {
 	}
 }
 
-var someTags = president.Tags{
-	Players: []string{"Ann", "\"Bo\"\n\u0e01", "", "Di"}, Date: "2026-11-30", Event: "Test", Finished: true,
-	Extra: []cards.Tag{{Name: "Place", Value: "here"}, {Name: "b_2", Value: ""}},
-}
-
 // What could not be read back is not written.
 func TestWhatIsNotWritten(t *testing.T) {
 	good, bad := president.Default(3), president.Rules{Players: 3, Rounds: 1, Leader: 9}

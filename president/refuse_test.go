@@ -12,41 +12,6 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// Positions for what is refused, one for each phase and more.
-type moments4 struct {
-	start     president.State // nothing is dealt
-	dealing   president.State // seats 0 and 1 are dealt
-	returning president.State // seats 0 (one card) and 2 (two) are to return
-	returned0 president.State // seat 2 alone is
-	three     president.State // of three seats: seat 1 is to return two, seat 0 is the middle seat
-	leading   president.State // seat 0 leads
-	trick     president.State // seat 3 is out, 1 has passed, 0 is to beat the pair of 9s of seat 2
-	reversed  president.State // the same in the reversed order
-	over      president.State
-}
-
-func momentsOf4(t testing.TB) (m moments4) {
-	t.Helper()
-	m.start = fresh(t, "4x1+last")
-	m.dealing = played(t, m.start, "0:deal="+suit("c")+" 1:deal="+suit("d"))
-	m.returning = dealt(t, ended(t, "4x2+last", "2013"), suits)
-	m.returned0 = played(t, m.returning, "0:return=2d")
-	m.three = dealt(t, ended(t, "3x2+last", "102"), suit("c")+"3d4d5d6d7d/*/*")
-	m.leading = late(t, "4x1+last 4c5d5h/3cRc/3dDc/6h 0")
-	const trick = "4x1+last 4c4d5c8c8d9d9hRcRdDs/3cDc3s/5d5h9c9sVcVd/- 0 3"
-	m.trick = played(t, late(t, trick), "0:play=4c4d 1:pass 2:play=9c9s")
-	m.reversed = played(t, late(t, trick+" r"), "0:play=RcRd 1:pass 2:play=9c9s")
-	m.over = late(t, "3x1+last 4c/5c/6c 0")
-	m.over = played(t, m.over, "0:play=4c 1:play=5c")
-	return m
-}
-
-func (m moments4) all() []president.State {
-	return []president.State{
-		m.start, m.dealing, m.returning, m.returned0, m.three, m.leading, m.trick, m.reversed, m.over,
-	}
-}
-
 // reasonsBy says of each reason of a refused action when it fits, from the words of its sentence and nothing else.
 var reasonsBy = map[president.Reason]func(s president.State, a president.Action) bool{
 	president.ErrInvalid: func(s president.State, _ president.Action) bool { return s == president.State{} },
@@ -123,11 +88,6 @@ var reasonsBy = map[president.Reason]func(s president.State, a president.Action)
 		return returns(a) && a.Cards().Len() != 1 && s.Rules().Exchange == president.ExchangeOne
 	},
 }
-
-func deals(a president.Action) bool   { return a.Kind() == president.KindDeal }
-func plays(a president.Action) bool   { return a.Kind() == president.KindPlay }
-func passes(a president.Action) bool  { return a.Kind() == president.KindPass }
-func returns(a president.Action) bool { return a.Kind() == president.KindReturn }
 
 func topOf(s president.State) cards.Set {
 	top, _ := s.Top()

@@ -66,11 +66,6 @@ func requireWorld(t require.TestingT, s president.State, viewer cards.Seat, w pr
 	}
 }
 
-// tight is a position in which the order of filling hands matters: seat 1 got 6c from seat 2, whose twelve other cards
-// are lower, so it holds all cards of the three lowest ranks, and seat 3 can have none of them.
-const tight = "president/1 4x2+last 2:returning DdDhDsRcRdRhRsAcAdAhAs2c2d2h2s/6c6d6h6s7c7d7h7s8c8d8h8s9c9d/" +
-	"3c3d3h3s4c4d4h4s5c5d5h5s/9h9s10c10d10h10sVcVdVhVsDc - - - - n - 0123 4/3/2/1 2d2s>-,6c>-"
-
 func TestSampleOfATightPosition(t *testing.T) {
 	s := position(t, tight)
 	pick := rand.New(rand.NewPCG(22, 1)).IntN

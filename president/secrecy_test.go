@@ -1,7 +1,6 @@
 package president_test
 
 import (
-	"encoding/json"
 	"fmt"
 	"math/rand/v2"
 	"regexp"
@@ -11,7 +10,6 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"github.com/cardverse/rules/ai/gametest"
 	"github.com/cardverse/rules/ai/gametest/testdata/rapidtest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/president"
@@ -26,48 +24,6 @@ func TestNonInterference(t *testing.T) { rapid.Check(rapidtest.Checks(t, 25), no
 func FuzzNonInterference(f *testing.F) { rapidtest.FuzzLong(f, rapid.MakeFuzz(nonInterference)) }
 func FuzzReadOutsHoldNoForeignCard(f *testing.F) {
 	rapidtest.FuzzLong(f, rapid.MakeFuzz(readOutsHoldNoForeignCard))
-}
-
-// strangers are numbers that are nobody's seat: they get what a spectator gets.
-var strangers = []cards.Seat{cards.Chance, cards.Nobody, 6, 9, 14, 127, -128}
-
-// viewersOf returns all who may watch a match: its players and the spectator.
-func viewersOf(r president.Rules) (list []cards.Seat) {
-	for seat := range cards.Seat(r.Players) {
-		list = append(list, seat)
-	}
-	return append(list, cards.Spectator)
-}
-
-// world is a match up to now.
-type world struct {
-	record president.Record
-	states []president.State
-}
-
-func worldOf(t require.TestingT, r president.Record) world { return world{r, statesOf(t, r)} }
-
-// match is the world as the suite takes it.
-func (w world) match() gametest.Match[president.State, president.Action] {
-	return gametest.Match[president.State, president.Action]{
-		Start: w.states[0], Players: w.record.Rules.Players, Actions: w.record.Actions,
-	}
-}
-
-// now is the last state.
-func (w world) now() president.State { return w.states[len(w.states)-1] }
-
-// play adds an action.
-func (w *world) play(t require.TestingT, a president.Action) {
-	next, err := w.now().Next(a)
-	require.NoError(t, err, "%v at %v", a, w.now().Notation())
-	w.record.Actions = append(w.record.Actions, a)
-	w.states = append(w.states, next)
-}
-
-// clone returns a copy that can be played on by itself.
-func (w world) clone() world {
-	return world{w.record.Clone(), slices.Clone(w.states)}
 }
 
 // disguise returns a match of the same public part in which everybody but the viewer has other cards. For each round it
@@ -98,32 +54,6 @@ func disguise(t require.TestingT, w world, viewer cards.Seat, pick func(n int) i
 
 // opens reports whether the first hand of a round is to be dealt.
 func opens(s president.State) bool { return s.Phase() == president.Dealing && undealt(s) == cards.Deck }
-
-// dealtIn returns the hand that a seat was dealt in this round, before it gave and got anything.
-func dealtIn(s president.State, seat cards.Seat) cards.Set {
-	v := s.View(seat)
-	has := s.Hand(seat) | s.Shown(seat)
-	if taker := (has | v.Gave()) &^ v.Got(); taker.Len() == dealtSize(seat, s.Rules().Players) {
-		return taker // it got first and gave then, the same cards perhaps
-	}
-	return has&^v.Got() | v.Gave()
-}
-
-// momentOf returns a moment of a match, each phase equally often: the number of actions until then.
-func momentOf(states []president.State, pick func(n int) int) int {
-	var byPhase [president.Over + 1][]int
-	for i, s := range states {
-		byPhase[s.Phase()] = append(byPhase[s.Phase()], i)
-	}
-	for {
-		if of := byPhase[1+cards.Pick(pick, int(president.Over))]; len(of) > 0 {
-			return of[cards.Pick(pick, len(of))]
-		}
-		if len(byPhase[president.Returning]) == 0 { // one round
-			byPhase[president.Returning] = byPhase[president.Playing]
-		}
-	}
-}
 
 // goOn plays both worlds further, as far as it can with one public part. Who is hidden from the viewer does the same
 // where that becomes public, and where it does not, whatever it can.
@@ -212,12 +142,6 @@ func TestDisguisesDiffer(t *testing.T) {
 	}
 	require.Greater(t, gifts, 20)
 	require.Greater(t, returns, 20)
-}
-
-func document(t require.TestingT, x any) string {
-	data, err := json.Marshal(x)
-	require.NoError(t, err)
-	return string(data)
 }
 
 var aCard = regexp.MustCompile(`(?:10|[3-9VDRA2])[cdhs]`)
