@@ -11,34 +11,34 @@ import (
 //
 // Apply allocates once, for the events. [State.AppendApply] reuses a slice, and [State.Next] omits them.
 func (s State) Apply(a Action) (State, []Event, error) {
-	next, why := s.step(a)
-	if why != 0 {
-		return s, nil, &IllegalError{a, why, s.Pending()}
+	next, reason := s.step(a)
+	if reason != 0 {
+		return s, nil, &IllegalError{a, reason, s.Pending()}
 	}
-	var room [maxEvents]Event
-	return next, slices.Clone(s.appendEvents(room[:0], a, next)), nil
+	var buf [maxEvents]Event
+	return next, slices.Clone(s.appendEvents(buf[:0], a, next)), nil
 }
 
 // AppendApply is Apply with the events appended to dst, which it returns unchanged on error. For a legal action it does
 // not allocate if dst has enough capacity, so a loop can reuse one slice.
 func (s State) AppendApply(dst []Event, a Action) (State, []Event, error) {
-	next, why := s.step(a)
-	if why != 0 {
-		return s, dst, &IllegalError{a, why, s.Pending()}
+	next, reason := s.step(a)
+	if reason != 0 {
+		return s, dst, &IllegalError{a, reason, s.Pending()}
 	}
 	return next, s.appendEvents(dst, a, next), nil
 }
 
 // Next is Apply without events. The error is the bare [Reason]. It does not allocate.
 func (s State) Next(a Action) (State, error) {
-	next, why := s.step(a)
-	return next, why.err()
+	next, reason := s.step(a)
+	return next, reason.err()
 }
 
 // step returns the state after a legal action. For an illegal one it returns s and the reason.
 func (s State) step(a Action) (State, Reason) {
-	if why := s.check(a); why != 0 {
-		return s, why
+	if reason := s.check(a); reason != 0 {
+		return s, reason
 	}
 	switch a.kind {
 	case KindChoose: // C3
@@ -57,7 +57,7 @@ func (s State) step(a Action) (State, Reason) {
 	// C8
 	s.holding = s.holding.without(a.seat, a.color)
 	s.pile = s.pile.withDiscard(a.color)
-	return s.settle(), 0
+	return s.endRound(), 0
 }
 
 // reveal turns both locked cards face up simultaneously (C4), and moves them to the pile (C6).
@@ -68,22 +68,22 @@ func (s State) reveal() State {
 
 	winner := s.rules.winner(played)
 	if winner == cards.Nobody { // C9: nobody discards
-		return s.settle()
+		return s.endRound()
 	}
 	s.wins = s.wins.plus(winner) // C7
 	switch {
 	case s.wins.of(winner) == winsNeeded: // C10: at once, without a discard
 		s.phase = Over
 	case s.holding.hand(other(winner)) == (Hand{}): // C8: nothing to discard
-		return s.settle()
+		return s.endRound()
 	default: // C8
 		s.phase = Discarding
 	}
 	return s
 }
 
-// settle completes a round. It ends the match if a hand is empty, and otherwise starts the next round.
-func (s State) settle() State {
+// endRound completes a round. It ends the match if a hand is empty, and otherwise starts the next round.
+func (s State) endRound() State {
 	s.phase = Locking
 	if s.holding.hand(0) == (Hand{}) || s.holding.hand(1) == (Hand{}) { // C11, C12
 		s.phase = Over

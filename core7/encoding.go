@@ -114,16 +114,16 @@ func (s State) IsZero() bool { return s == State{} }
 func (s State) Equal(other State) bool { return s == other }
 
 // MarshalText returns an error, so that YAML, TOML and MessagePack encoders fail as MarshalJSON does.
-func (s State) MarshalText() ([]byte, error) { return nil, errSecret }
+func (s State) MarshalText() ([]byte, error) { return nil, errHiddenCards }
 
 // MarshalCBOR returns an error, as MarshalJSON does.
-func (s State) MarshalCBOR() ([]byte, error) { return nil, errSecret }
+func (s State) MarshalCBOR() ([]byte, error) { return nil, errHiddenCards }
 
 // MarshalBSON returns an error, as MarshalJSON does.
-func (s State) MarshalBSON() ([]byte, error) { return nil, errSecret }
+func (s State) MarshalBSON() ([]byte, error) { return nil, errHiddenCards }
 
 // UnmarshalYAML returns an error, as UnmarshalJSON does.
-func (s *State) UnmarshalYAML(func(any) error) error { return errOutward }
+func (s *State) UnmarshalYAML(func(any) error) error { return errNoUnmarshal }
 
 // IsZero reports whether e is the zero Event. Encoders call it for omitempty.
 func (e Event) IsZero() bool { return e == Event{} }
@@ -132,16 +132,16 @@ func (e Event) IsZero() bool { return e == Event{} }
 func (e Event) Equal(other Event) bool { return e == other }
 
 // MarshalText returns an error, so that YAML, TOML and MessagePack encoders fail as MarshalJSON does.
-func (e Event) MarshalText() ([]byte, error) { return nil, errSecret }
+func (e Event) MarshalText() ([]byte, error) { return nil, errHiddenCards }
 
 // MarshalCBOR returns an error, as MarshalJSON does.
-func (e Event) MarshalCBOR() ([]byte, error) { return nil, errSecret }
+func (e Event) MarshalCBOR() ([]byte, error) { return nil, errHiddenCards }
 
 // MarshalBSON returns an error, as MarshalJSON does.
-func (e Event) MarshalBSON() ([]byte, error) { return nil, errSecret }
+func (e Event) MarshalBSON() ([]byte, error) { return nil, errHiddenCards }
 
 // UnmarshalYAML returns an error, as UnmarshalJSON does.
-func (e *Event) UnmarshalYAML(func(any) error) error { return errOutward }
+func (e *Event) UnmarshalYAML(func(any) error) error { return errNoUnmarshal }
 
 // MarshalBSON returns a document with the notation of r, including every hidden card, in the field "text".
 func (r Record) MarshalBSON() ([]byte, error) { return wire.MarshalBSON(r.MarshalText()) }

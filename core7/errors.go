@@ -36,9 +36,9 @@ const (
 )
 
 var reasons = [numReasons]struct {
-	code     string
-	clause   Clause
-	sentence string
+	code    string
+	clause  Clause
+	message string
 }{
 	0:             {"none", 0, "no reason"},
 	ErrCycle:      {"unknown_cycle", C2, "the cycle option must be red-green-blue or red-blue-green"},
@@ -58,7 +58,7 @@ var reasons = [numReasons]struct {
 	ErrNotHeld:    {"not_held", C4, "the hand holds no card of that color"},
 }
 
-func (r Reason) known() Reason {
+func (r Reason) orZero() Reason {
 	if r >= numReasons {
 		return 0
 	}
@@ -73,16 +73,16 @@ func (r Reason) err() error {
 	return r
 }
 
-func (r Reason) sentence() string { return reasons[r.known()].sentence }
+func (r Reason) message() string { return reasons[r.orZero()].message }
 
 // Error returns the reason as an English sentence.
-func (r Reason) Error() string { return "core7: " + r.sentence() }
+func (r Reason) Error() string { return "core7: " + r.message() }
 
 // Code returns the stable name of the reason, as in not_held, for programs and translations.
-func (r Reason) Code() string { return reasons[r.known()].code }
+func (r Reason) Code() string { return reasons[r.orZero()].code }
 
 // Clause returns the clause that the reason enforces; none if the state or the action is the zero value.
-func (r Reason) Clause() Clause { return reasons[r.known()].clause }
+func (r Reason) Clause() Clause { return reasons[r.orZero()].clause }
 
 // ParseReason returns the reason with the given code. The error is a *[ParseError].
 func ParseReason(code string) (Reason, error) {
@@ -91,7 +91,7 @@ func ParseReason(code string) (Reason, error) {
 			return r, nil
 		}
 	}
-	return 0, notation.Locate(fault(0, cards.CodeUnknown, "unknown reason code"), code)
+	return 0, notation.Locate(parseError(0, cards.CodeUnknown, "unknown reason code"), code)
 }
 
 // MarshalText returns the code, so that JSON has the stable name and not a number.
@@ -184,6 +184,6 @@ func (e *ReplayError) Unwrap() error {
 // ParseError is returned by all text and JSON parsers. Its codes are stable; its message text may change.
 type ParseError = cards.ParseError
 
-func fault(offset int, code cards.Code, msg string) error {
+func parseError(offset int, code cards.Code, msg string) error {
 	return &ParseError{Offset: offset, Code: code, Msg: msg}
 }

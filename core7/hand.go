@@ -48,8 +48,8 @@ func (h Hand) Len() int {
 	return int(pairs&0xff + pairs>>8)
 }
 
-// colors has the lowest bit of each color of which the hand holds a card.
-func (h Hand) colors() uint16 { return (h.n | h.n>>1 | h.n>>2 | h.n>>3) & 0x1111 }
+// colorMask has the lowest bit of each color of which the hand holds a card.
+func (h Hand) colorMask() uint16 { return (h.n | h.n>>1 | h.n>>2 | h.n>>3) & 0x1111 }
 
 // With returns the hand with one more card of the color. It ignores a value that is not a color, and a 16th card of a
 // color.

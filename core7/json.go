@@ -154,8 +154,8 @@ func (h *Hand) UnmarshalJSON(data []byte) error {
 	return wire.Form[Hand]{Name: "a hand", List: true, Read: read, Text: (*Hand).UnmarshalText}.Unmarshal(h, data)
 }
 
-// players are the seats of a match.
-const players cards.Seats = 1<<NumSeats - 1
+// bothSeats are the seats of a match.
+const bothSeats cards.Seats = 1<<NumSeats - 1
 
 func readPlayer(o *wire.Object, name string) cards.Seat {
 	return cards.Seat(o.Int(name, 0, NumSeats-1))

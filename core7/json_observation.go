@@ -49,7 +49,7 @@ func readObservation(doc *wire.Object) (Observation, error) {
 	case Chosen:
 		if doc.Has("hand") {
 			if o.Hand = readHand(doc, "hand"); o.Hand.Len() != HandSize {
-				doc.Fail("hand", cards.CodeRange, ErrHandSize.sentence())
+				doc.Fail("hand", cards.CodeRange, ErrHandSize.message())
 			}
 		}
 	case Locked, Discarded:

@@ -10,7 +10,7 @@ import (
 // MarshalJSON writes the record with every hidden card, for trusted code only. [Record.For] returns what a seat may
 // know.
 func (r Record) MarshalJSON() ([]byte, error) {
-	if err := r.writable(); err != nil {
+	if err := r.checkEncodable(); err != nil {
 		return nil, err
 	}
 	return wire.Marshal(r, Record.write), nil
@@ -88,17 +88,17 @@ func readTranscript(o *wire.Object) (Transcript, error) {
 			o.FailAt(v, cards.CodeRange, "too many observations for these rules")
 			break
 		}
-		seen, err := readObservation(v.Object())
+		observation, err := readObservation(v.Object())
 		o.Join(err)
-		hidden := seen.Hand != (Hand{}) || seen.Kind == Locked && seen.Color != 0
+		hidden := observation.Hand != (Hand{}) || observation.Kind == Locked && observation.Color != 0
 		switch {
-		case hidden && seen.Seat != t.View.seat:
+		case hidden && observation.Seat != t.View.seat:
 			o.FailAt(v, cards.CodeState, "the observation contains information hidden from this seat")
-		case seen.Kind == Revealed && seen.Round.Winner != t.Rules.winner(seen.Round.Played),
-			seen.Kind == Ended && seen.Result != result:
+		case observation.Kind == Revealed && observation.Round.Winner != t.Rules.winner(observation.Round.Played),
+			observation.Kind == Ended && observation.Result != result:
 			o.FailAt(v, cards.CodeState, "the observation is impossible in this match")
 		}
-		t.Observations = append(t.Observations, seen)
+		t.Observations = append(t.Observations, observation)
 	}
 	return t, o.Err()
 }

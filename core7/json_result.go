@@ -73,7 +73,7 @@ func readResult(o *wire.Object) (Result, error) {
 	for seat, n := range o.Ints("wins", NumSeats, 0, winsNeeded) {
 		r.Wins[seat] = n
 	}
-	if !r.possible() {
+	if !r.reachable() {
 		o.Fail("by", cards.CodeState, "impossible match result")
 	}
 	o.Agree(wire.Marshal(r, Result.write), "winner")

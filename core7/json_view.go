@@ -8,8 +8,8 @@ import (
 )
 
 func (v View) write(w *wire.Writer) {
-	var room [maxLegal]Action
-	legal := v.AppendLegal(room[:0])
+	var buf [maxLegal]Action
+	legal := v.AppendLegal(buf[:0])
 	w.Grow(640 + 96*len(legal)) // as long as it can be
 	w.Open()
 	w.Version(jsonVersion)
@@ -69,8 +69,8 @@ func readView(o *wire.Object) (View, error) {
 	for seat, n := range o.Ints("counts", NumSeats, 0, HandSize) {
 		v.sizes[seat] = uint8(n)
 	}
-	if pending := o.Seats("pending", players); v.phase == Locking {
-		v.done = players &^ pending
+	if pending := o.Seats("pending", bothSeats); v.phase == Locking {
+		v.done = bothSeats &^ pending
 	}
 	for seat, n := range o.Ints("wins", NumSeats, 0, winsNeeded) {
 		v.wins |= wins(n) << (4 * seat)
@@ -87,12 +87,12 @@ func readView(o *wire.Object) (View, error) {
 	if o.Err() != nil {
 		return View{}, o.Err()
 	}
-	like := v.Sample(nil)
-	if err := like.Validate(); err != nil {
+	sample := v.Sample(nil)
+	if err := sample.Validate(); err != nil {
 		o.Fail("phase", cards.CodeState, strings.TrimPrefix(err.Error(), "core7: invalid state: "))
 		return View{}, o.Err()
 	}
-	v = like.View(v.seat)
+	v = sample.View(v.seat)
 	o.Agree(wire.Marshal(v, View.write), "lock", "winner", "discarded", "result")
 	return v, o.Err()
 }

@@ -63,8 +63,8 @@ func (s State) check(a Action) Reason {
 // Legal yields every legal action of a seat, in the order of [State.AppendLegal].
 func (s State) Legal(seat cards.Seat) iter.Seq[Action] {
 	return func(yield func(Action) bool) {
-		var room [maxLegal]Action
-		for _, a := range s.AppendLegal(room[:0], seat) {
+		var buf [maxLegal]Action
+		for _, a := range s.AppendLegal(buf[:0], seat) {
 			if !yield(a) {
 				return
 			}
@@ -83,7 +83,7 @@ func (s State) AppendLegal(dst []Action, seat cards.Seat) []Action {
 	switch s.phase {
 	case Choosing: // C3
 		if hand == (Hand{}) {
-			return append(dst, choices[seat][:]...)
+			return append(dst, chooseActions[seat][:]...)
 		}
 		return dst
 	case Locking: // C4
@@ -98,7 +98,7 @@ func (s State) AppendLegal(dst []Action, seat cards.Seat) []Action {
 	default:
 		return dst
 	}
-	n, colors := len(dst), hand.colors()
+	n, colors := len(dst), hand.colorMask()
 	dst = slices.Grow(dst, bits.OnesCount16(colors))[:n+bits.OnesCount16(colors)]
 	for ; colors != 0; colors &= colors - 1 {
 		dst[n] = Action{kind: kind, seat: seat, color: Red + Color(bits.TrailingZeros16(colors)/4)}
@@ -109,10 +109,10 @@ func (s State) AppendLegal(dst []Action, seat cards.Seat) []Action {
 
 const maxLegal = 120
 
-// choices holds the 120 hands that each seat may choose, as actions.
-var choices = listChoices()
+// chooseActions holds the 120 hands that each seat may choose, as actions.
+var chooseActions = listChooseActions()
 
-func listChoices() (list [NumSeats][maxLegal]Action) {
+func listChooseActions() (list [NumSeats][maxLegal]Action) {
 	for seat := range list {
 		for k := range list[seat] {
 			list[seat][k] = Choose(cards.Seat(seat), hands[firstHand(HandSize)+k])

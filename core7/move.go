@@ -55,7 +55,7 @@ func (v View) readMove(words []notation.Word) (Action, error) {
 			return Action{kind: kind, seat: v.seat, color: color}, nil
 		}
 	}
-	return Action{}, fault(first.Offset, cards.CodeRange, "a "+kind.String()+" takes one card: red, green, blue or gray")
+	return Action{}, parseError(first.Offset, cards.CodeRange, "a "+kind.String()+" takes one card: red, green, blue or gray")
 }
 
 // readColors returns the cards that some words name. A number repeats the word after it.

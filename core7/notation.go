@@ -8,9 +8,9 @@ import (
 	"github.com/cardverse/rules/cards/notation"
 )
 
-// version names the text forms of this package. Each value is written in one text. Parsers read whatever else leaves no
+// notationVersion names the text forms of this package. Each value is written in one text. Parsers read whatever else leaves no
 // doubt: see package cards/notation.
-const version = "core7/1"
+const notationVersion = "core7/1"
 
 // String returns the hand in notation: a letter for each card, red, green, blue and gray ones in this order, as in
 // RRGBX, and - for an empty hand.
@@ -47,7 +47,7 @@ func parseHand(text string) (Hand, error) {
 		return Hand{}, nil
 	}
 	if text == "" {
-		return Hand{}, fault(0, cards.CodeEnd, "expected a hand")
+		return Hand{}, parseError(0, cards.CodeEnd, "expected a hand")
 	}
 	var h Hand
 	for i := 0; i < len(text); {
@@ -61,9 +61,9 @@ func parseHand(text string) (Hand, error) {
 		}
 		switch {
 		case c == 0:
-			return Hand{}, fault(i, cards.CodeUnknown, "unknown color letter: expected R, G, B or X (gray)")
+			return Hand{}, parseError(i, cards.CodeUnknown, "unknown color letter: expected R, G, B or X (gray)")
 		case ^h.n&(maxCount*oneOf[c&7]) == 0: // the count is maxCount
-			return Hand{}, fault(i, cards.CodeRange, "too many cards of a color")
+			return Hand{}, parseError(i, cards.CodeRange, "too many cards of a color")
 		}
 		h.n += oneOf[c&7]
 		i += size
@@ -108,18 +108,18 @@ func ParseAction(text string) (Action, error) {
 }
 
 func parseAction(text string) (Action, error) {
-	seat, kind, what, err := notation.ReadAction(text, KindChoose, KindDiscard)
+	seat, kind, arg, err := notation.ReadAction(text, KindChoose, KindDiscard)
 	if err != nil {
 		return Action{}, err
 	}
 	a := Action{kind: kind, seat: seat}
 	if kind == KindChoose {
-		a.hand, err = parseHand(what)
+		a.hand, err = parseHand(arg)
 	} else {
-		a.color, err = parseLetter(what)
+		a.color, err = parseLetter(arg)
 	}
 	if err != nil {
-		return Action{}, notation.ShiftOffset(err, len(text)-len(what))
+		return Action{}, notation.ShiftOffset(err, len(text)-len(arg))
 	}
 	return a, nil
 }
@@ -127,14 +127,14 @@ func parseAction(text string) (Action, error) {
 // parseLetter reads a color from its letter.
 func parseLetter(text string) (Color, error) {
 	if text == "" {
-		return 0, fault(0, cards.CodeEnd, "expected a color letter")
+		return 0, parseError(0, cards.CodeEnd, "expected a color letter")
 	}
 	c, size := cutColor(text)
 	if c == 0 {
-		return 0, fault(0, cards.CodeUnknown, "unknown color letter: expected R, G, B or X (gray)")
+		return 0, parseError(0, cards.CodeUnknown, "unknown color letter: expected R, G, B or X (gray)")
 	}
 	if rest := notation.Skip(text, size); rest < len(text) {
-		return 0, fault(rest, cards.CodeTrailing, "expected a single color")
+		return 0, parseError(rest, cards.CodeTrailing, "expected a single color")
 	}
 	return c, nil
 }

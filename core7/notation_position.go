@@ -64,11 +64,11 @@ func (v View) MarshalText() ([]byte, error) { return []byte(v.String()), nil }
 
 // UnmarshalText returns an error: see [View.UnmarshalJSON].
 func (v *View) UnmarshalText([]byte) error {
-	return fault(0, cards.CodeType, "a view can only be parsed from JSON")
+	return parseError(0, cards.CodeType, "a view can only be parsed from JSON")
 }
 
 func (b board) appendHead(dst []byte) []byte {
-	dst = append(dst, version+" "...)
+	dst = append(dst, notationVersion+" "...)
 	if b.phase == 0 { // the zero State is not to be read as the start of a match
 		return append(dst, "? "...)
 	}

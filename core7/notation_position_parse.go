@@ -21,7 +21,7 @@ const (
 )
 
 func parseState(text string) (State, error) {
-	fields, offsets, err := notation.ReadFields(text, version, numFields)
+	fields, offsets, err := notation.ReadFields(text, notationVersion, numFields)
 	if err != nil {
 		return State{}, err
 	}
@@ -52,22 +52,22 @@ func parseState(text string) (State, error) {
 // an offset in that field.
 func stateOf(r Rules, h holding, p pile) (s State, field int, err error) {
 	if h.hand(0).Len() > HandSize || h.hand(1).Len() > HandSize {
-		return s, handsField, fault(0, cards.CodeState, "a hand has more than seven cards")
+		return s, handsField, parseError(0, cards.CodeState, "a hand has more than seven cards")
 	}
-	s, at, why := rebuild(r, h, p)
+	s, at, reason := rebuild(r, h, p)
 	switch {
-	case why != 0 && at < 0:
-		return s, handsField, fault(0, cards.CodeState, "each hand and its cards in the pile must add up to seven")
-	case why != 0 && at == p.count():
-		return s, locksField, fault(0, cards.CodeState, "impossible lock: "+why.sentence())
-	case why != 0:
+	case reason != 0 && at < 0:
+		return s, handsField, parseError(0, cards.CodeState, "each hand and its cards in the pile must add up to seven")
+	case reason != 0 && at == p.count():
+		return s, locksField, parseError(0, cards.CodeState, "impossible lock: "+reason.message())
+	case reason != 0:
 		before := board{pile: p & (1<<(at*roundBits) - 1)}.appendRounds(nil)
 		if at > 0 {
 			at = len(before) + len(",")
 		}
-		return s, roundsField, fault(at, cards.CodeState, "impossible round: "+why.sentence())
+		return s, roundsField, parseError(at, cards.CodeState, "impossible round: "+reason.message())
 	case s.holding != h:
-		return s, locksField, fault(0, cards.CodeState, "two locked cards would have been revealed")
+		return s, locksField, parseError(0, cards.CodeState, "two locked cards would have been revealed")
 	}
 	return s, 0, nil
 }
@@ -76,7 +76,7 @@ func stateOf(r Rules, h holding, p pile) (s State, field int, err error) {
 func parsePair[T any](text string, parse func(string) (T, error)) (first, second T, err error) {
 	before, after, ok := cut(text, '/')
 	if !ok {
-		return first, second, fault(len(text), cards.CodeSyntax, "expected two values separated by a slash")
+		return first, second, parseError(len(text), cards.CodeSyntax, "expected two values separated by a slash")
 	}
 	if first, err = parse(before); err != nil {
 		return first, second, err
@@ -105,7 +105,7 @@ func parsePile(text string) (pile, error) {
 		var word string
 		word, rest, more = cut(rest, ',')
 		if n == HandSize {
-			return 0, fault(at, cards.CodeRange, "a match has at most seven rounds")
+			return 0, parseError(at, cards.CodeRange, "a match has at most seven rounds")
 		}
 		first, second, discarded := colorAt(word, 0), colorAt(word, 1), colorAt(word, 3)
 		switch {
@@ -115,11 +115,11 @@ func parsePile(text string) (pile, error) {
 			return 0, letterError(word, at, 1)
 		case len(word) == 2:
 		case word[2] != ':':
-			return 0, fault(at+2, cards.CodeSyntax, "expected a colon before the discard")
+			return 0, parseError(at+2, cards.CodeSyntax, "expected a colon before the discard")
 		case discarded == 0:
 			return 0, letterError(word, at, 3)
 		case len(word) > 4:
-			return 0, fault(at+4, cards.CodeSyntax, "expected a comma between rounds")
+			return 0, parseError(at+4, cards.CodeSyntax, "expected a comma between rounds")
 		}
 		p |= roundOf(first, second, discarded) << (n * roundBits)
 	}
@@ -137,7 +137,7 @@ func colorAt(word string, i int) Color {
 // letterError returns the error for a missing or unknown letter word[i], where word starts at offset at.
 func letterError(word string, at, i int) error {
 	if i >= len(word) {
-		return fault(at+len(word), cards.CodeEnd, "expected a color letter")
+		return parseError(at+len(word), cards.CodeEnd, "expected a color letter")
 	}
-	return fault(at+i, cards.CodeUnknown, "unknown color letter: expected R, G, B or X (gray)")
+	return parseError(at+i, cards.CodeUnknown, "unknown color letter: expected R, G, B or X (gray)")
 }

@@ -12,24 +12,24 @@ func (r Record) AppendNotation(dst []byte) []byte {
 	if r.Start != (State{}) {
 		start = r.Start.Notation()
 	}
-	return notation.AppendRecord(dst, version, Revision, r.Rules.String(), start, r.Tags, r.Actions, r.Comments)
+	return notation.AppendRecord(dst, notationVersion, Revision, r.Rules.String(), start, r.Tags, r.Actions, r.Comments)
 }
 
 // AppendText is like AppendNotation but returns an error if the result could not be parsed back.
 func (r Record) AppendText(dst []byte) ([]byte, error) {
-	if err := r.writable(); err != nil {
+	if err := r.checkEncodable(); err != nil {
 		return dst, err
 	}
 	return r.AppendNotation(dst), nil
 }
 
-// writable reports why the record could not be read back from its text or its JSON.
-func (r Record) writable() error {
+// checkEncodable reports why the record could not be read back from its text or its JSON.
+func (r Record) checkEncodable() error {
 	if _, err := r.start(); err != nil {
 		return err
 	}
-	if most := r.Rules.MaxActions(); len(r.Actions) > most {
-		return notation.TooMany(0, most)
+	if limit := r.Rules.MaxActions(); len(r.Actions) > limit {
+		return notation.TooMany(0, limit)
 	}
 	for _, a := range r.Actions {
 		if _, err := a.AppendText(nil); err != nil {
@@ -63,7 +63,7 @@ func parseRecord(text string) (r Record, err error) {
 		r.Rules, err = parseRules(text)
 		return NumSeats, r.Rules.MaxActions(), err
 	}
-	r.Tags, r.Actions, r.Comments, err = notation.ReadRecord(text, version, revisions, rules, r.parseStart, parseAction)
+	r.Tags, r.Actions, r.Comments, err = notation.ReadRecord(text, notationVersion, revisions, rules, r.parseStart, parseAction)
 	return r, err
 }
 

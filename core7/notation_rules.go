@@ -35,5 +35,5 @@ func parseRules(text string) (Rules, error) {
 			return Rules{c}, nil
 		}
 	}
-	return Rules{}, fault(0, cards.CodeUnknown, "expected one of RGB, RBG")
+	return Rules{}, parseError(0, cards.CodeUnknown, "expected one of RGB, RBG")
 }

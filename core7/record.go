@@ -30,8 +30,8 @@ type Record struct {
 }
 
 var (
-	errGoesOn = errors.New("core7: the record is tagged finished, but the match is not over")
-	errEnded  = errors.New("core7: the match is over, but the record is not tagged finished")
+	errNotOver           = errors.New("core7: the record is tagged finished, but the match is not over")
+	errNotTaggedFinished = errors.New("core7: the match is over, but the record is not tagged finished")
 )
 
 // start returns the position before the first action.
@@ -40,7 +40,7 @@ func (r Record) start() (State, error) {
 	case r.Start == State{}:
 		return New(r.Rules)
 	case r.Start.Rules() != r.Rules:
-		return State{}, fault(0, cards.CodeState, "the record's Rules must equal those of its start position, "+r.Start.Rules().String())
+		return State{}, parseError(0, cards.CodeState, "the record's Rules must equal those of its start position, "+r.Start.Rules().String())
 	}
 	return r.Start, nil
 }
@@ -112,9 +112,9 @@ func (r Record) Validate() error {
 	}
 	switch over := r.finished(state); {
 	case r.Tags.Finished && !over:
-		return &ReplayError{len(r.Actions), errGoesOn}
+		return &ReplayError{len(r.Actions), errNotOver}
 	case over && !r.Tags.Finished:
-		return &ReplayError{len(r.Actions), errEnded}
+		return &ReplayError{len(r.Actions), errNotTaggedFinished}
 	}
 	return cmp.Or(r.Tags.Validate(NumSeats), r.Comments.Validate(len(r.Actions)))
 }

@@ -12,8 +12,8 @@ import (
 )
 
 var (
-	errSecret  = errors.New("core7: cannot marshal hidden cards; marshal a View, an Observation or, in trusted code, a Record")
-	errOutward = errors.New("core7: cannot unmarshal a State or an Event; unmarshal a View or, in trusted code, a Record")
+	errHiddenCards = errors.New("core7: cannot marshal hidden cards; marshal a View, an Observation or, in trusted code, a Record")
+	errNoUnmarshal = errors.New("core7: cannot unmarshal a State or an Event; unmarshal a View or, in trusted code, a Record")
 )
 
 // Format prints the spectator's view, for all verbs and flags, to keep hidden cards out of logs. They can still leak
@@ -22,25 +22,25 @@ var (
 func (s State) Format(f fmt.State, _ rune) { io.WriteString(f, s.String()) }
 
 // MarshalJSON returns an error: write s.View(seat) or a [Record] instead.
-func (s State) MarshalJSON() ([]byte, error) { return nil, errSecret }
+func (s State) MarshalJSON() ([]byte, error) { return nil, errHiddenCards }
 
 // MarshalXML returns an error, as MarshalJSON does.
-func (s State) MarshalXML(*xml.Encoder, xml.StartElement) error { return errSecret }
+func (s State) MarshalXML(*xml.Encoder, xml.StartElement) error { return errHiddenCards }
 
 // UnmarshalJSON returns an error: read a [Record], or use [ParseState].
-func (s *State) UnmarshalJSON([]byte) error { return errOutward }
+func (s *State) UnmarshalJSON([]byte) error { return errNoUnmarshal }
 
 // Format prints what a spectator may see, for all verbs and flags.
 func (e Event) Format(f fmt.State, _ rune) { io.WriteString(f, e.String()) }
 
 // MarshalJSON returns an error: write e.For(seat) instead.
-func (e Event) MarshalJSON() ([]byte, error) { return nil, errSecret }
+func (e Event) MarshalJSON() ([]byte, error) { return nil, errHiddenCards }
 
 // MarshalXML returns an error, as MarshalJSON does.
-func (e Event) MarshalXML(*xml.Encoder, xml.StartElement) error { return errSecret }
+func (e Event) MarshalXML(*xml.Encoder, xml.StartElement) error { return errHiddenCards }
 
 // UnmarshalJSON returns an error: only Apply makes events.
-func (e *Event) UnmarshalJSON([]byte) error { return errOutward }
+func (e *Event) UnmarshalJSON([]byte) error { return errNoUnmarshal }
 
 // Format prints the step's index, public events and spectator's view, for all verbs and flags. It omits the action.
 func (s Step) Format(f fmt.State, _ rune) { fmt.Fprint(f, s.Index, s.Events, s.State) }

@@ -65,9 +65,9 @@ func (b board) tiebreak() (winner cards.Seat, by Clause) {
 	return cards.Nobody, C16
 }
 
-// possible reports whether a match can end like this: each loser of a round discards, so who has won more has more
+// reachable reports whether a match can end like this: each loser of a round discards, so who has won more has more
 // cards.
-func (r Result) possible() bool {
+func (r Result) reachable() bool {
 	if r.Draw() {
 		return r == Result{cards.Nobody, C16, [NumSeats]int{}}
 	}

@@ -8,7 +8,7 @@ package core7
 import "database/sql/driver"
 
 // Value returns an error, so that a State is rejected as a query argument. Store a [Record] or [State.Notation].
-func (s State) Value() (driver.Value, error) { return nil, errSecret }
+func (s State) Value() (driver.Value, error) { return nil, errHiddenCards }
 
 // Value returns an error, so that an Event is rejected as a query argument.
-func (e Event) Value() (driver.Value, error) { return nil, errSecret }
+func (e Event) Value() (driver.Value, error) { return nil, errHiddenCards }

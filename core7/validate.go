@@ -36,24 +36,24 @@ func (s State) Validate() error {
 			return &InvalidError{C8, "a discard has an unknown color"}
 		}
 	}
-	again, _, why := rebuild(s.rules, s.holding, s.pile)
+	rebuilt, _, reason := rebuild(s.rules, s.holding, s.pile)
 	switch {
-	case why != 0:
-		return &InvalidError{why.Clause(), why.sentence()}
-	case again.pile != s.pile:
+	case reason != 0:
+		return &InvalidError{reason.Clause(), reason.message()}
+	case rebuilt.pile != s.pile:
 		return &InvalidError{C6, "the pile does not match the rounds played"}
-	case again.holding != s.holding:
+	case rebuilt.holding != s.holding:
 		return &InvalidError{C4, "the hands and locks do not match the rounds played"}
-	case again.wins != s.wins:
+	case rebuilt.wins != s.wins:
 		return &InvalidError{C7, "Round Wins do not match the rounds played"}
-	case again.phase != s.phase:
-		return &InvalidError{again.due(), "the phase does not match the position"}
+	case rebuilt.phase != s.phase:
+		return &InvalidError{rebuilt.phaseClause(), "the phase does not match the position"}
 	}
 	return nil
 }
 
-// due returns the clause behind what the match waits for, or how it ended.
-func (s State) due() Clause {
+// phaseClause returns the clause behind what the match waits for, or how it ended.
+func (s State) phaseClause() Clause {
 	switch s.phase {
 	case Choosing:
 		return C3
@@ -69,7 +69,7 @@ func (s State) due() Clause {
 // rebuild replays the match that led to these hands, locks and rounds. If there is none, it returns the reason and the
 // index of the offending round: -1 for the hands, or the number of rounds for the locks. The colors played must be
 // valid.
-func rebuild(r Rules, h holding, p pile) (s State, at int, why Reason) {
+func rebuild(r Rules, h holding, p pile) (s State, at int, reason Reason) {
 	s = State{board: board{rules: r, phase: Choosing}}
 	rounds := min(p.count(), HandSize)
 	var spent [NumSeats]Hand // at most two cards per round, so no count overflows
@@ -87,8 +87,8 @@ func rebuild(r Rules, h holding, p pile) (s State, at int, why Reason) {
 		}
 		chosen := Hand{h.hand(seat).n + spent[seat].n}
 		if chosen != (Hand{}) {
-			if s, why = s.step(Choose(seat, chosen)); why != 0 {
-				return s, -1, why
+			if s, reason = s.step(Choose(seat, chosen)); reason != 0 {
+				return s, -1, reason
 			}
 		}
 	}
@@ -100,15 +100,15 @@ func rebuild(r Rules, h holding, p pile) (s State, at int, why Reason) {
 		s.holding = s.holding.withLock(0, played[0]).withLock(1, played[1])
 		s = s.reveal()
 		if discarded != 0 { // of a tie, too: step refuses it
-			if s, why = s.step(Discard(max(r.loser(played), 0), discarded)); why != 0 {
-				return s, i, why
+			if s, reason = s.step(Discard(max(r.loser(played), 0), discarded)); reason != 0 {
+				return s, i, reason
 			}
 		}
 	}
 	for seat := range cards.Seat(NumSeats) {
 		if lock := h.lock(seat); lock != 0 {
-			if s, why = s.step(Lock(seat, lock)); why != 0 {
-				return s, rounds, why
+			if s, reason = s.step(Lock(seat, lock)); reason != 0 {
+				return s, rounds, reason
 			}
 		}
 	}

@@ -176,16 +176,16 @@ func TestValidate_RulesAndTheZeroState(t *testing.T) {
 	require.Equal(t, error(ErrInvalid), s.Check(Lock(0, Red)))
 }
 
-// leaves returns every number that a State is made of, wherever it stands: a field that somebody adds is found.
-func leaves(v reflect.Value) (list []reflect.Value) {
+// scalarFields returns every number that a State is made of, wherever it stands: a field that somebody adds is found.
+func scalarFields(v reflect.Value) (list []reflect.Value) {
 	switch v.Kind() {
 	case reflect.Struct:
 		for i := range v.NumField() {
-			list = append(list, leaves(v.Field(i))...)
+			list = append(list, scalarFields(v.Field(i))...)
 		}
 	case reflect.Array:
 		for i := range v.Len() {
-			list = append(list, leaves(v.Index(i))...)
+			list = append(list, scalarFields(v.Index(i))...)
 		}
 	default:
 		list = append(list, reflect.NewAt(v.Type(), unsafe.Pointer(v.UnsafeAddr())).Elem())
@@ -193,13 +193,13 @@ func leaves(v reflect.Value) (list []reflect.Value) {
 	return list
 }
 
-// corruptions calls try with every state that differs from s in one number: a small one gets every other value; in
+// forEachCorruption calls try with every state that differs from s in one number: a small one gets every other value; in
 // a large one, every change of up to four neighbouring bits is made, which covers each count, color and lock on
 // its own. Beyond that, each hand is changed into every other hand, and each round into every other bit pattern.
-func corruptions(t testing.TB, s State, try func(State)) {
+func forEachCorruption(t testing.TB, s State, try func(State)) {
 	t.Helper()
 	bad := s
-	for _, leaf := range leaves(reflect.ValueOf(&bad).Elem()) {
+	for _, leaf := range scalarFields(reflect.ValueOf(&bad).Elem()) {
 		if !leaf.CanUint() {
 			require.Fail(t, "a kind of number that nobody corrupts", "%v", leaf.Type())
 		}
@@ -259,7 +259,7 @@ func TestValidate_RejectsEveryCorruption(t *testing.T) {
 	tried, accepted := 0, 0
 	done := map[State]bool{}
 	for _, s := range states {
-		corruptions(t, s, func(bad State) {
+		forEachCorruption(t, s, func(bad State) {
 			if done[bad] {
 				return
 			}

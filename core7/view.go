@@ -74,7 +74,7 @@ func (v View) Check(a Action) error {
 	if a.seat != v.seat || v.seat < 0 {
 		return ErrNotYours
 	}
-	return v.own().Check(a)
+	return v.ownState().Check(a)
 }
 
 // Legal yields the legal actions of the viewer, in the order of [State.AppendLegal].
@@ -90,10 +90,10 @@ func (v View) Legal() iter.Seq[Action] {
 }
 
 // AppendLegal appends the legal actions of the viewer to dst, like [State.AppendLegal].
-func (v View) AppendLegal(dst []Action) []Action { return v.own().AppendLegal(dst, v.seat) }
+func (v View) AppendLegal(dst []Action) []Action { return v.ownState().AppendLegal(dst, v.seat) }
 
-// own returns a State in which only the viewer holds cards. It allows the viewer what the real one does, and no answer
+// ownState returns a State in which only the viewer holds cards. It allows the viewer what the real one does, and no answer
 // can depend on what the other holds.
-func (v View) own() State {
+func (v View) ownState() State {
 	return State{board: v.board, holding: holding(0).withHand(v.seat, v.hand).withLock(v.seat, v.lock)}
 }

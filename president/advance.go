@@ -88,8 +88,8 @@ func (v View) simulateDeal(deal Observation, following []Observation) (State, []
 func (v View) determinize(holds [MaxPlayers]cards.Set, weakest cards.Seat) State {
 	s, free := State{board: v.board, table: v.open}, v.Unseen()
 	if p, ok := v.pairOf(v.seat); ok {
-		keep(&s.exchange.gifts, p, v.gift)
-		keep(&s.exchange.backs, p, v.back)
+		storeCards(&s.exchange.gifts, p, v.gift)
+		storeCards(&s.exchange.backs, p, v.back)
 	}
 	for seat := range cards.Seat(v.players) {
 		known := v.Known(seat)

@@ -13,29 +13,29 @@ import (
 // Apply allocates once, for the events. [State.AppendApply] reuses a slice, and [State.Next] omits them.
 func (s State) Apply(a Action) (State, []Event, error) {
 	next := s
-	did, why := next.step(a)
-	if why != 0 {
-		return s, nil, &IllegalError{a, why, s.Pending()}
+	effects, reason := next.step(a)
+	if reason != 0 {
+		return s, nil, &IllegalError{a, reason, s.Pending()}
 	}
-	var room [maxEvents]Event
-	return next, slices.Clone(s.appendEvents(room[:0], a, did, &next)), nil
+	var buf [maxEvents]Event
+	return next, slices.Clone(s.appendEvents(buf[:0], a, effects, &next)), nil
 }
 
 // AppendApply is Apply with the events appended to dst, which it returns unchanged on error. For a legal action it does
 // not allocate if dst has enough capacity, so a loop can reuse one slice.
 func (s State) AppendApply(dst []Event, a Action) (State, []Event, error) {
 	next := s
-	did, why := next.step(a)
-	if why != 0 {
-		return s, dst, &IllegalError{a, why, s.Pending()}
+	effects, reason := next.step(a)
+	if reason != 0 {
+		return s, dst, &IllegalError{a, reason, s.Pending()}
 	}
-	return next, s.appendEvents(dst, a, did, &next), nil
+	return next, s.appendEvents(dst, a, effects, &next), nil
 }
 
 // Next is Apply without events. The error is the bare [Reason]. It does not allocate.
 func (s State) Next(a Action) (State, error) {
-	_, why := s.step(a)
-	return s, why.err()
+	_, reason := s.step(a)
+	return s, reason.err()
 }
 
 // Finish ends the match between rounds, as if the round just played were the last, and returns the Ended event. At any
@@ -45,36 +45,36 @@ func (s State) Finish() (State, []Event) {
 		return s, nil
 	}
 	s.phase, s.rounds = Over, s.round // P21
-	return s, []Event{s.over()}
+	return s, []Event{s.endedEvent()}
 }
 
 // outcome records the effects of an action that the resulting state does not show. Events are built from it.
 type outcome struct {
 	revolution bool       // the order was reversed, even if the end of the round then reset it
-	won        bool       // a trick ended
+	trickEnded bool       // a trick ended
 	skipped    seatBits   // the skipped seat, even if the skip ended the trick
 	winner     cards.Seat // the winner of that trick
 }
 
 // step applies a legal action in place. For an illegal one it returns the reason and leaves s unchanged.
-func (s *State) step(a Action) (did outcome, why Reason) {
+func (s *State) step(a Action) (effects outcome, reason Reason) {
 	if s.phase == Playing && s.turn == a.seat { // the common case skips the general checks
 		switch a.kind {
 		case KindPlay:
 			hand := s.table.hand(a.seat)
-			if why := s.checkPlay(a.cards, hand); why != 0 {
-				return did, why
+			if reason := s.checkPlay(a.cards, hand); reason != 0 {
+				return effects, reason
 			}
 			return s.play(a.seat, a.cards, a.cards == hand), 0
 		case KindPass:
-			if why := s.checkPass(a.cards); why != 0 {
-				return did, why
+			if reason := s.checkPass(a.cards); reason != 0 {
+				return effects, reason
 			}
 			return s.pass(a.seat), 0
 		}
 	}
-	if why := s.check(a); why != 0 {
-		return did, why
+	if reason := s.check(a); reason != 0 {
+		return effects, reason
 	}
 	switch a.kind {
 	case KindDeal:
@@ -82,43 +82,43 @@ func (s *State) step(a Action) (did outcome, why Reason) {
 	case KindReturn:
 		s.giveBack(a.seat, a.cards)
 	}
-	return did, 0
+	return effects, 0
 }
 
 // pass takes a seat out of the current trick.
-func (s *State) pass(seat cards.Seat) (did outcome) {
+func (s *State) pass(seat cards.Seat) (effects outcome) {
 	s.passed |= bit(seat) // P9
-	did.winner, did.won = s.follow(seat)
-	return did
+	effects.winner, effects.trickEnded = s.advanceTurn(seat)
+	return effects
 }
 
 // play puts a set of cards on the table (P7, P8). If last is set, they are the seat's last cards and it goes out.
-func (s *State) play(seat cards.Seat, set cards.Set, last bool) (did outcome) {
-	answered := s.top
+func (s *State) play(seat cards.Seat, set cards.Set, last bool) (effects outcome) {
+	followed := s.top
 	s.table.played |= set
 	s.top, s.owner = set, seat
-	if did.revolution = s.reverses(set); did.revolution {
+	if effects.revolution = s.reverses(set); effects.revolution {
 		s.reversed = !s.reversed
 	}
 	s.beats = s.higher()
 	if last { // P17
-		s.places = s.places.with(seat, s.place(set, s.reversed != did.revolution))
+		s.places = s.places.with(seat, s.place(set, s.reversed != effects.revolution))
 		s.active &^= bit(seat)
 		if s.active&(s.active-1) == 0 { // P18
 			s.endRound()
-			return did
+			return effects
 		}
 	}
 	if s.house != 0 {
-		s.beats = s.answers(s.table.played)
+		s.beats = s.playable(s.table.played)
 		s.clearSkipAndPasses()
-		if s.ends(set) {
+		if s.endsTrick(set) {
 			s.passed = s.active // nobody is eligible to follow
 		}
-		did.skipped = s.skip(answered)
+		effects.skipped = s.skip(followed)
 	}
-	did.winner, did.won = s.follow(seat)
-	return did
+	effects.winner, effects.trickEnded = s.advanceTurn(seat)
+	return effects
 }
 
 // clearSkipAndPasses clears the skip (H3) and, with re-entry, all passes (H2). It runs whenever a set is played.
@@ -129,11 +129,11 @@ func (b *board) clearSkipAndPasses() { // H2, H3
 	}
 }
 
-// answers returns the cards of all playable ranks, given the cards played in this round: the higher ranks, plus the equal
+// playable returns the cards of all playable ranks, given the cards played in this round: the higher ranks, plus the equal
 // one under H3. When the 3 of clubs must open the match, it returns only that card.
-func (b *board) answers(played cards.Set) cards.Set { // H1, H3
+func (b *board) playable(played cards.Set) cards.Set { // H1, H3
 	switch {
-	case b.opens(played):
+	case b.mustOpenWithThree(played):
 		return threeOfClubs
 	case b.top != 0 && b.house.has(houseEqual):
 		return b.higher() | laneOf(b.top)
@@ -158,9 +158,9 @@ func (b *board) reverses(set cards.Set) bool { // P13, P14, P16
 	return bits.OnesCount64(uint64(set)) == 4 && b.revolution
 }
 
-// follow advances the turn after a seat has played or passed. If no seat is eligible to follow the last set, it ends the
+// advanceTurn advances the turn after a seat has played or passed. If no seat is eligible to follow the last set, it ends the
 // trick, starts the next one and returns the winner.
-func (s *State) follow(seat cards.Seat) (winner cards.Seat, won bool) {
+func (s *State) advanceTurn(seat cards.Seat) (winner cards.Seat, won bool) {
 	if left := s.active &^ s.passed &^ s.skipped &^ bit(s.owner); left != 0 { // P8, P9, P12
 		s.turn = left.next(seat)
 		return 0, false
@@ -170,12 +170,12 @@ func (s *State) follow(seat cards.Seat) (winner cards.Seat, won bool) {
 	if s.active&bit(winner) == 0 {
 		leader = s.active.next(winner) // P11
 	}
-	s.lead(leader)
+	s.beginTrick(leader)
 	return winner, true
 }
 
-// lead starts a trick, in which the leader may play any set.
-func (b *board) lead(leader cards.Seat) { // P7, P9, P10
+// beginTrick starts a trick, in which the leader may play any set.
+func (b *board) beginTrick(leader cards.Seat) { // P7, P9, P10
 	b.top, b.owner, b.passed, b.skipped, b.beats = 0, 0, 0, 0, cards.Deck
 	b.turn = leader
 }
@@ -211,18 +211,18 @@ func (s *State) deal(to cards.Seat, hand cards.Set) {
 	}
 	s.dealt = 0
 	if s.round == 1 {
-		s.begin(s.opener())
+		s.beginRound(s.opener())
 		return
 	}
 	if s.house.has(houseExchangeNone) { // H6
-		s.begin(s.firstLeader())
+		s.beginRound(s.firstLeader())
 		return
 	}
 	s.phase = Returning
 	for _, p := range s.pairs() { // P22
 		if p.giver != cards.Nobody {
 			set := best(s.table.hand(p.giver), p.size)
-			keep(&s.exchange.gifts, p, set)
+			storeCards(&s.exchange.gifts, p, set)
 			s.table.move(set, p.taker)
 			s.owes |= bit(p.taker)
 		}
@@ -234,12 +234,12 @@ func (s *State) deal(to cards.Seat, hand cards.Set) {
 func (s *State) giveBack(seat cards.Seat, set cards.Set) {
 	for _, p := range s.pairs() {
 		if p.taker == seat {
-			keep(&s.exchange.backs, p, set)
+			storeCards(&s.exchange.backs, p, set)
 			s.table.move(set, p.giver)
 		}
 	}
 	if s.owes &^= bit(seat); s.owes == 0 {
-		s.begin(s.firstLeader())
+		s.beginRound(s.firstLeader())
 	}
 }
 
@@ -264,9 +264,9 @@ func (b *board) firstLeader() cards.Seat { // P5
 	return b.previous.At(int(b.players))
 }
 
-// begin starts the first trick of a round. The order is normal (P6), because endRound resets it.
-func (b *board) begin(leader cards.Seat) {
+// beginRound starts the first trick of a round. The order is normal (P6), because endRound resets it.
+func (b *board) beginRound(leader cards.Seat) {
 	b.phase, b.active = Playing, 1<<b.players-1
-	b.lead(leader)
-	b.beats = b.answers(0)
+	b.beginTrick(leader)
+	b.beats = b.playable(0)
 }

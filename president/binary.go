@@ -8,7 +8,7 @@ import (
 // AppendBinary appends the record to dst in the binary form of package [compact]. Like the text, it contains every
 // hidden card. It accepts the same records as [Record.AppendText], including those with illegal actions.
 func (r Record) AppendBinary(dst []byte) ([]byte, error) {
-	if err := r.writable(); err != nil {
+	if err := r.checkEncodable(); err != nil {
 		return dst, err
 	}
 	h := compact.Header{Rules: r.Rules.String(), Tags: r.Tags, Comments: r.Comments}

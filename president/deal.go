@@ -11,8 +11,8 @@ func (s State) Shuffled(pick func(n int) int) []Action {
 	if s.phase != Dealing {
 		return nil
 	}
-	var room [deckSize]cards.Card
-	deck := room[:0]
+	var buf [deckSize]cards.Card
+	deck := buf[:0]
 	rest := cards.Deck
 	if s.dealt > 0 {
 		rest = s.table.undealt()

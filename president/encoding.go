@@ -116,16 +116,16 @@ func (s State) IsZero() bool { return s == State{} }
 func (s State) Equal(other State) bool { return s == other }
 
 // MarshalText returns an error, so that YAML, TOML and MessagePack encoders fail as MarshalJSON does.
-func (s State) MarshalText() ([]byte, error) { return nil, errSecret }
+func (s State) MarshalText() ([]byte, error) { return nil, errHiddenCards }
 
 // MarshalCBOR returns an error, as MarshalJSON does.
-func (s State) MarshalCBOR() ([]byte, error) { return nil, errSecret }
+func (s State) MarshalCBOR() ([]byte, error) { return nil, errHiddenCards }
 
 // MarshalBSON returns an error, as MarshalJSON does.
-func (s State) MarshalBSON() ([]byte, error) { return nil, errSecret }
+func (s State) MarshalBSON() ([]byte, error) { return nil, errHiddenCards }
 
 // UnmarshalYAML returns an error, as UnmarshalJSON does.
-func (s *State) UnmarshalYAML(func(any) error) error { return errOutward }
+func (s *State) UnmarshalYAML(func(any) error) error { return errNoUnmarshal }
 
 // IsZero reports whether e is the zero Event. Encoders call it for omitempty.
 func (e Event) IsZero() bool { return e == Event{} }
@@ -134,16 +134,16 @@ func (e Event) IsZero() bool { return e == Event{} }
 func (e Event) Equal(other Event) bool { return e == other }
 
 // MarshalText returns an error, so that YAML, TOML and MessagePack encoders fail as MarshalJSON does.
-func (e Event) MarshalText() ([]byte, error) { return nil, errSecret }
+func (e Event) MarshalText() ([]byte, error) { return nil, errHiddenCards }
 
 // MarshalCBOR returns an error, as MarshalJSON does.
-func (e Event) MarshalCBOR() ([]byte, error) { return nil, errSecret }
+func (e Event) MarshalCBOR() ([]byte, error) { return nil, errHiddenCards }
 
 // MarshalBSON returns an error, as MarshalJSON does.
-func (e Event) MarshalBSON() ([]byte, error) { return nil, errSecret }
+func (e Event) MarshalBSON() ([]byte, error) { return nil, errHiddenCards }
 
 // UnmarshalYAML returns an error, as UnmarshalJSON does.
-func (e *Event) UnmarshalYAML(func(any) error) error { return errOutward }
+func (e *Event) UnmarshalYAML(func(any) error) error { return errNoUnmarshal }
 
 // MarshalBSON returns a document with the notation of r, including every hidden card, in the field "text".
 func (r Record) MarshalBSON() ([]byte, error) { return wire.MarshalBSON(r.MarshalText()) }
@@ -191,13 +191,13 @@ func readLegacyRules(o *wire.Object) (Rules, error) {
 	for _, option := range options {
 		switch {
 		case !o.Has(option.name):
-		case option.valued():
+		case option.hasValue():
 			h |= option.bits.with(o.Int(option.name, 0, option.bits.value(option.bits)))
 		case o.Bool(option.name):
 			h |= option.bits
 		}
 	}
-	h.addTo(&r)
+	h.unpack(&r)
 	return r, o.Err()
 }
 
@@ -229,7 +229,7 @@ func (r *Rules) UnmarshalYAML(decode func(any) error) error {
 	}
 	if len(unknown) > 0 {
 		names := strings.NewReplacer("map[", "[", ":{}", "").Replace(fmt.Sprintf("%.24q", unknown)) // fmt sorts them
-		return fault(0, cards.CodeMember, "unknown fields in the rules: "+names)
+		return parseError(0, cards.CodeMember, "unknown fields in the rules: "+names)
 	}
 	*r = Rules(parsed)
 	return nil
@@ -243,7 +243,7 @@ func (*ignored) UnmarshalYAML(decode func(any) error) error {
 	var number any
 	var whole int
 	if decode(&whole) == nil && decode(&number) == nil && number != nil && fmt.Sprint(number) != fmt.Sprint(whole) {
-		return fault(0, cards.CodeRange, fmt.Sprint("expected a whole number in the rules, found ", number))
+		return parseError(0, cards.CodeRange, fmt.Sprint("expected a whole number in the rules, found ", number))
 	}
 	return nil
 }

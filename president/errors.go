@@ -59,9 +59,9 @@ const (
 )
 
 var reasons = [numReasons]struct {
-	code     string
-	clause   Clause
-	sentence string
+	code    string
+	clause  Clause
+	message string
 }{
 	0:              {"none", 0, "no reason"},
 	ErrPlayers:     {"player_count", P1, "the number of players must be 3 to 6"},
@@ -101,7 +101,7 @@ var reasons = [numReasons]struct {
 	ErrReturnOne:   {"return_one", H6, "the president must return exactly one card in this match"},
 }
 
-func (r Reason) known() Reason {
+func (r Reason) orZero() Reason {
 	if r >= numReasons {
 		return 0
 	}
@@ -116,16 +116,16 @@ func (r Reason) err() error {
 	return r
 }
 
-func (r Reason) sentence() string { return reasons[r.known()].sentence }
+func (r Reason) message() string { return reasons[r.orZero()].message }
 
 // Error returns the reason as an English sentence.
-func (r Reason) Error() string { return "president: " + r.sentence() }
+func (r Reason) Error() string { return "president: " + r.message() }
 
 // Code returns the stable name of the reason, as in not_held, for programs and translations.
-func (r Reason) Code() string { return reasons[r.known()].code }
+func (r Reason) Code() string { return reasons[r.orZero()].code }
 
 // Clause returns the clause that the reason enforces; none if the state or the action is the zero value.
-func (r Reason) Clause() Clause { return reasons[r.known()].clause }
+func (r Reason) Clause() Clause { return reasons[r.orZero()].clause }
 
 // ParseReason returns the reason with the given code. The error is a *[ParseError].
 func ParseReason(code string) (Reason, error) {
@@ -134,7 +134,7 @@ func ParseReason(code string) (Reason, error) {
 			return r, nil
 		}
 	}
-	return 0, notation.Locate(fault(0, cards.CodeUnknown, "unknown reason code"), code)
+	return 0, notation.Locate(parseError(0, cards.CodeUnknown, "unknown reason code"), code)
 }
 
 // MarshalText returns the code, so that JSON has the stable name and not a number.
@@ -227,6 +227,6 @@ func (e *ReplayError) Unwrap() error {
 // ParseError is returned by all text and JSON parsers. Its codes are stable; its message text may change.
 type ParseError = cards.ParseError
 
-func fault(offset int, code cards.Code, msg string) error {
+func parseError(offset int, code cards.Code, msg string) error {
 	return &ParseError{Offset: offset, Code: code, Msg: msg}
 }

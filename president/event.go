@@ -124,8 +124,8 @@ func (e Event) For(seat cards.Seat) (o Observation) {
 	return o
 }
 
-// over returns the event of the end of the match.
-func (s *State) over() Event {
+// endedEvent returns the event of the end of the match.
+func (s *State) endedEvent() Event {
 	return Event{
 		kind: Ended, seat: cards.Nobody, to: cards.Nobody, players: uint16(s.players), places: s.places, points: s.points,
 	}
@@ -138,7 +138,7 @@ func (e Event) Public() bool { return e.kind != Dealt && e.kind != Gave && e.kin
 const maxEvents = 5
 
 // appendEvents appends the events of the action a, which led from s to next.
-func (s *State) appendEvents(list []Event, a Action, did outcome, next *State) []Event {
+func (s *State) appendEvents(list []Event, a Action, effects outcome, next *State) []Event {
 	switch a.kind {
 	case KindDeal:
 		list = append(list, Event{kind: Dealt, seat: a.seat, to: cards.Nobody, cards: a.cards})
@@ -155,20 +155,20 @@ func (s *State) appendEvents(list []Event, a Action, did outcome, next *State) [
 		list = append(list, Event{kind: Passed, seat: a.seat, to: cards.Nobody})
 	case KindPlay:
 		list = append(list, Event{kind: Played, seat: a.seat, to: cards.Nobody, cards: a.cards})
-		if did.revolution {
+		if effects.revolution {
 			list = append(list, Event{kind: Revolution, seat: a.seat, to: cards.Nobody, reversed: !s.reversed})
 		}
 		if place := next.places.Of(a.seat); place != 0 {
 			list = append(list, Event{kind: WentOut, seat: a.seat, to: cards.Nobody, number: uint16(place)})
 		}
 	}
-	if did.skipped != 0 {
-		list = append(list, Event{kind: Skipped, seat: did.skipped.next(0), to: cards.Nobody})
+	if effects.skipped != 0 {
+		list = append(list, Event{kind: Skipped, seat: effects.skipped.next(0), to: cards.Nobody})
 	}
 	switch {
-	case did.won:
-		list = append(list, Event{kind: TrickEnded, seat: did.winner, to: next.turn})
-		if s.house != 0 && s.ends(a.cards) { // H4
+	case effects.trickEnded:
+		list = append(list, Event{kind: TrickEnded, seat: effects.winner, to: next.turn})
+		if s.house != 0 && s.endsTrick(a.cards) { // H4
 			list[len(list)-1].cards = a.cards
 		}
 	case s.phase == Playing && next.phase != Playing:
@@ -176,7 +176,7 @@ func (s *State) appendEvents(list []Event, a Action, did outcome, next *State) [
 			kind: RoundEnded, seat: cards.Nobody, to: cards.Nobody, number: next.round, places: next.places,
 		})
 		if next.phase == Over {
-			list = append(list, next.over())
+			list = append(list, next.endedEvent())
 		}
 	case s.phase != Playing && next.phase == Playing:
 		list = append(list, Event{kind: Began, seat: next.turn, to: cards.Nobody, number: next.round})

@@ -45,8 +45,8 @@ func (b *board) pairOf(seat cards.Seat) (pair, bool) {
 	return pair{}, false
 }
 
-// due returns the number of cards that a seat is to return: as many as it got (P25).
-func (b *board) due(seat cards.Seat) int { // P24
+// returnSize returns the number of cards that a seat is to return: as many as it got (P25).
+func (b *board) returnSize(seat cards.Seat) int { // P24
 	p, _ := b.pairOf(seat)
 	return p.size
 }
@@ -78,8 +78,8 @@ func (x *exchange) gift(p pair) cards.Set { return cards.SetOf(x.gifts[p.first :
 // back returns the cards that came back, none if they are still to be chosen.
 func (x *exchange) back(p pair) cards.Set { return cards.SetOf(x.backs[p.first : p.first+p.size]...) }
 
-// keep puts the cards of a set, lowest first, into the places of a pair.
-func keep(list *[3]cards.Card, p pair, set cards.Set) {
+// storeCards puts the cards of a set, lowest first, into the places of a pair.
+func storeCards(list *[3]cards.Card, p pair, set cards.Set) {
 	for i := range p.size {
 		list[p.first+i] = set.Lowest()
 		set = set.Without(set.Lowest())

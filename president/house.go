@@ -38,14 +38,14 @@ var options = [...]option{
 func houseOf(r Rules) house {
 	return house(r.Enders) |
 		houseOpener.with(int(r.Opener)) |
-		houseReenter.with(truth(r.Reenter)) |
+		houseReenter.with(boolToInt(r.Reenter)) |
 		houseEqual.with(int(r.Equal)) |
-		housePenalty.with(truth(r.Penalty)) |
+		housePenalty.with(boolToInt(r.Penalty)) |
 		houseExchange.with(int(r.Exchange))
 }
 
-// addTo unpacks the house rules into r.
-func (h house) addTo(r *Rules) {
+// unpack unpacks the house rules into r.
+func (h house) unpack(r *Rules) {
 	r.Opener = Opener(h.value(houseOpener))
 	r.Reenter = h.has(houseReenter)
 	r.Equal = Equal(h.value(houseEqual))
@@ -71,25 +71,25 @@ func (h house) with(value int) house {
 // threeOfClubs, the lowest card, opens a match with [OpenerThree].
 const threeOfClubs cards.Set = 1 << 4
 
-// opens reports whether the next set opens the match and must contain the 3 of clubs.
-func (b *board) opens(played cards.Set) bool { // H1
+// mustOpenWithThree reports whether the next set opens the match and must contain the 3 of clubs.
+func (b *board) mustOpenWithThree(played cards.Set) bool { // H1
 	return b.house.has(houseOpener) && b.round == 1 && b.phase == Playing && played == 0
 }
 
-// ends reports whether a set ends the trick at once.
-func (b *board) ends(set cards.Set) bool { // H4
+// endsTrick reports whether a set ends the trick at once.
+func (b *board) endsTrick(set cards.Set) bool { // H4
 	return b.house != 0 && b.house>>(set.Lowest().Rank()-1)&1 != 0
 }
 
 // skips reports whether the set on the table skips a seat. answered is the set that it followed, or 0 after a lead.
-func (b *board) skips(answered cards.Set) bool { // H3
-	return b.house.has(houseSkip) && answered&laneOf(b.top) != 0
+func (b *board) skips(followed cards.Set) bool { // H3
+	return b.house.has(houseSkip) && followed&laneOf(b.top) != 0
 }
 
 // skip marks and returns the next eligible seat if the set on the table skips it. Otherwise it returns 0.
-func (b *board) skip(answered cards.Set) seatBits { // H3
+func (b *board) skip(followed cards.Set) seatBits { // H3
 	left := b.active &^ b.passed &^ bit(b.owner)
-	if left == 0 || !b.skips(answered) {
+	if left == 0 || !b.skips(followed) {
 		return 0
 	}
 	b.skipped = bit(left.next(b.owner))
@@ -112,7 +112,7 @@ func (b *board) penalty(set cards.Set, reversed bool) int { // H5
 		highest = cards.Three
 	}
 	place, step := 1, 1
-	if b.ends(set) || set.OfRank(highest) != 0 {
+	if b.endsTrick(set) || set.OfRank(highest) != 0 {
 		place, step = int(b.players), -1
 	}
 	for b.places.At(place) != cards.Nobody {

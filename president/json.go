@@ -31,7 +31,7 @@ func (r Rules) write(w *wire.Writer) {
 		case o.bits == houseEnders:
 			enders := slices.Collect(r.Enders.All())
 			w.Name(o.name).List(len(enders), func(i int) { w.String(enders[i].String()) })
-		case o.valued():
+		case o.hasValue():
 			w.Name(o.name).String(o.value(h))
 		default:
 			w.Name(o.name).Bool(true)
@@ -83,15 +83,15 @@ func (r Rules) read(o *wire.Object, full bool) (Rules, error) {
 	h := houseOf(r)
 	for i := range options {
 		if o.Has(options[i].name) {
-			h = h&^options[i].bits | options[i].member(o)
+			h = h&^options[i].bits | options[i].readJSON(o)
 		}
 	}
-	h.addTo(&r)
+	h.unpack(&r)
 	return r, o.Close()
 }
 
-// member reads an option from the JSON field of the same name.
-func (o *option) member(doc *wire.Object) (h house) {
+// readJSON reads an option from the JSON field of the same name.
+func (o *option) readJSON(doc *wire.Object) (h house) {
 	switch {
 	case o.bits == houseEnders:
 		for item := range doc.List(o.name) {
@@ -101,7 +101,7 @@ func (o *option) member(doc *wire.Object) (h house) {
 			}
 			h |= rank
 		}
-	case o.valued():
+	case o.hasValue():
 		n := slices.Index(o.names, doc.String(o.name))
 		if n < 0 {
 			doc.Fail(o.name, cards.CodeUnknown, o.expected())

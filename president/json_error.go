@@ -7,7 +7,7 @@ import (
 	"github.com/cardverse/rules/cards/wire"
 )
 
-var errOther = errors.New("president: the cause of the error was not preserved in JSON")
+var errCauseLost = errors.New("president: the cause of the error was not preserved in JSON")
 
 // MarshalJSON encodes the error for the sender of the action:
 //
@@ -15,7 +15,7 @@ var errOther = errors.New("president: the cause of the error was not preserved i
 //
 // The action is omitted if it has no JSON form, and the clause if the reason has none.
 func (e IllegalError) MarshalJSON() ([]byte, error) {
-	return wire.Marshal(e.Reason.sentence(), e.write), nil
+	return wire.Marshal(e.Reason.message(), e.write), nil
 }
 
 // write writes the refusal with a message, whose words may change.
@@ -38,10 +38,10 @@ func (e IllegalError) write(message string, w *wire.Writer) {
 // UnmarshalJSON decodes the error, ignoring the wording of its message. On failure it returns a *[ParseError] and
 // leaves e unchanged.
 func (e *IllegalError) UnmarshalJSON(data []byte) error {
-	return wire.Form[IllegalError]{Name: "a refusal", Read: readRefusal}.Unmarshal(e, data)
+	return wire.Form[IllegalError]{Name: "a refusal", Read: readIllegalError}.Unmarshal(e, data)
 }
 
-func readRefusal(o *wire.Object) (IllegalError, error) {
+func readIllegalError(o *wire.Object) (IllegalError, error) {
 	if o.Version(jsonVersion); o.String("type") != "refused" {
 		o.Fail("type", cards.CodeUnknown, "expected the type refused")
 	}
@@ -76,12 +76,12 @@ func readReplayError(o *wire.Object) (ReplayError, error) {
 	}
 	switch v := o.Value("Err"); {
 	case string(v.Raw()) == "{}":
-		e.Err = errOther
+		e.Err = errCauseLost
 	case v.Raw() != nil && v.Raw()[0] == '"':
 		e.Err = readReason(o, "Err")
 	default:
-		refusal := wire.Member(o, "Err", readRefusal)
-		e.Err = &refusal
+		illegal := wire.Member(o, "Err", readIllegalError)
+		e.Err = &illegal
 	}
 	return e, o.Err()
 }

@@ -64,12 +64,12 @@ func readObservation(doc *wire.Object) (Observation, error) {
 		}
 	case Played:
 		if o.readCards(doc, 1, 4); o.Cards == 0 || o.Cards&^laneOf(o.Cards) != 0 { // P7
-			doc.Fail("cards", cards.CodeState, ErrMixed.sentence())
+			doc.Fail("cards", cards.CodeState, ErrMixed.message())
 		}
 	case TrickEnded:
 		if doc.Has("cards") { // H4
 			if o.readCards(doc, 1, 4); o.Cards == 0 || o.Cards&^laneOf(o.Cards) != 0 { // P7
-				doc.Fail("cards", cards.CodeState, ErrMixed.sentence())
+				doc.Fail("cards", cards.CodeState, ErrMixed.message())
 			}
 		}
 	case Began:
@@ -80,7 +80,7 @@ func readObservation(doc *wire.Object) (Observation, error) {
 		o.Number = doc.Int("place", 1, MaxPlayers)
 	case RoundEnded:
 		o.Number, o.Places = doc.Int("round", 1, MaxRounds), readPlaces(doc, "places", MaxPlayers)
-		if n := o.Places.Len(); n < MinPlayers || !o.Places.permutation(n) {
+		if n := o.Places.Len(); n < MinPlayers || !o.Places.isPermutation(n) {
 			doc.Fail("places", cards.CodeState, "expected the places of a completed round")
 		}
 	case Ended:
@@ -91,8 +91,8 @@ func readObservation(doc *wire.Object) (Observation, error) {
 }
 
 // readCards reads the number of cards, and which they are if the document says so.
-func (o *Observation) readCards(doc *wire.Object, fewest, most int) {
-	o.Count = doc.Int("count", fewest, most)
+func (o *Observation) readCards(doc *wire.Object, minCount, maxCount int) {
+	o.Count = doc.Int("count", minCount, maxCount)
 	if !doc.Has("cards") {
 		return
 	}

@@ -10,7 +10,7 @@ import (
 // MarshalJSON writes the record with every hidden card, for trusted code only. [Record.For] returns what a seat may
 // know.
 func (r Record) MarshalJSON() ([]byte, error) {
-	if err := r.writable(); err != nil {
+	if err := r.checkEncodable(); err != nil {
 		return nil, err
 	}
 	return wire.Marshal(r, Record.write), nil
@@ -91,22 +91,22 @@ func readTranscript(o *wire.Object) (Transcript, error) {
 			o.FailAt(v, cards.CodeRange, "too many observations for these rules")
 			break
 		}
-		seen, err := readObservation(v.Object())
+		observation, err := readObservation(v.Object())
 		o.Join(err)
-		hidden := seen.Cards != 0 && seen.Kind != Played && seen.Kind != TrickEnded
+		hidden := observation.Cards != 0 && observation.Kind != Played && observation.Kind != TrickEnded
 		switch {
-		case hidden && seen.Seat != t.View.seat && seen.To != t.View.seat:
+		case hidden && observation.Seat != t.View.seat && observation.To != t.View.seat:
 			o.FailAt(v, cards.CodeState, "the observation contains information hidden from this seat")
-		case !t.Rules.allow(seen) || seen.Kind == Ended && seen.Result != result:
+		case !t.Rules.allows(observation) || observation.Kind == Ended && observation.Result != result:
 			o.FailAt(v, cards.CodeState, "the observation is impossible in this match")
 		}
-		t.Observations = append(t.Observations, seen)
+		t.Observations = append(t.Observations, observation)
 	}
 	return t, o.Err()
 }
 
-// allow reports whether a match under the rules can have the observation, which is possible under some rules.
-func (r Rules) allow(o Observation) bool {
+// allows reports whether a match under the rules can have the observation, which is possible under some rules.
+func (r Rules) allows(o Observation) bool {
 	if int(max(o.Seat, o.To)) >= r.Players {
 		return false
 	}

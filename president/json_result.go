@@ -17,11 +17,11 @@ func (r Result) write(w *wire.Writer) {
 }
 
 func (p Places) write(w *wire.Writer) {
-	w.List(p.last(), func(i int) { w.Int(int(max(p.At(i+1), free))) })
+	w.List(p.worst(), func(i int) { w.Int(int(max(p.At(i+1), freePlace))) })
 }
 
-// free stands in JSON for a place that is free while a worse one is taken (H5).
-const free = -1
+// freePlace stands in JSON for a place that is free while a worse one is taken (H5).
+const freePlace = -1
 
 // MarshalJSON writes the seats in the order of their places, first to last, and -1 for a place that is free while a worse
 // one is taken.
@@ -36,9 +36,9 @@ func (p *Places) UnmarshalJSON(data []byte) error {
 
 // readPlaces reads seats of a number of players in the order of their places.
 func readPlaces(o *wire.Object, name string, players int) (p Places) {
-	list, taken := o.Ints(name, players, free, players-1), 0
+	list, taken := o.Ints(name, players, freePlace, players-1), 0
 	for i, seat := range list {
-		if seat == free {
+		if seat == freePlace {
 			continue
 		}
 		if taken++; p.Of(cards.Seat(seat)) == 0 {
@@ -64,7 +64,7 @@ func (r *Result) UnmarshalJSON(data []byte) error {
 func readResult(o *wire.Object) (Result, error) {
 	points := o.Ints("points", MaxPlayers, 0, MaxPlayers*MaxRounds)
 	r := Result{By: wire.Name(o, "by", P21, P21), Players: len(points), Places: readPlaces(o, "places", len(points))}
-	if copy(r.Points[:], points); !r.possible() {
+	if copy(r.Points[:], points); !r.reachable() {
 		o.Fail("points", cards.CodeState, "impossible match result")
 	}
 	o.Agree(wire.Marshal(r, Result.write))

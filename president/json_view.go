@@ -8,8 +8,8 @@ import (
 )
 
 func (v View) write(w *wire.Writer) {
-	var room [maxLegal]Action
-	v.writeLegal(v.AppendDistinct(room[:0]), w)
+	var buf [maxLegal]Action
+	v.writeLegal(v.AppendDistinct(buf[:0]), w)
 }
 
 // writeLegal writes the view with a list of legal actions.
@@ -36,7 +36,7 @@ func (v View) writeLegal(legal []Action, w *wire.Writer) {
 	w.Name("passed").Seats(v.Passed())
 	w.Somebody("skipped", v.Skipped())
 	w.Name("reversed").Bool(v.reversed)
-	first := v.places.first()
+	first := v.places.prefixLen()
 	w.Name("places").List(first, func(i int) { w.Int(int(v.places.At(i + 1))) })
 	if n := v.places.Len() - first; n > 0 { // H5
 		w.Name("worst").List(n, func(i int) { w.Int(int(v.places.At(players - i))) })
@@ -134,7 +134,7 @@ func readView(o *wire.Object) (View, error) {
 	pending := o.Seats("pending", players.With(cards.Chance))
 	switch v.phase {
 	case Playing:
-		v.beats = v.answers(v.open.played)
+		v.beats = v.playable(v.open.played)
 	case Returning:
 		v.owes = seatBits(pending)
 	}
@@ -145,12 +145,12 @@ func readView(o *wire.Object) (View, error) {
 	if o.Err() != nil {
 		return View{}, o.Err()
 	}
-	like := v.Sample(nil)
-	if err := like.Validate(); err != nil {
+	sample := v.Sample(nil)
+	if err := sample.Validate(); err != nil {
 		o.Fail("phase", cards.CodeState, strings.TrimPrefix(err.Error(), "president: invalid state: "))
 		return View{}, o.Err()
 	}
-	v = like.View(v.seat)
+	v = sample.View(v.seat)
 	o.Agree(wire.Marshal(v, View.write), "top", "turn", "skipped", "worst", "partner", "result")
 	return v, o.Err()
 }

@@ -29,8 +29,8 @@ func (s *State) check(a Action) Reason {
 	case KindReturn:
 		return s.checkReturn(a.seat, a.cards)
 	case KindPlay, KindPass:
-		if why := s.checkTurn(a.seat); why != 0 {
-			return why
+		if reason := s.checkTurn(a.seat); reason != 0 {
+			return reason
 		}
 		if a.kind == KindPass {
 			return s.checkPass(a.cards)
@@ -71,11 +71,11 @@ func (s *State) checkReturn(seat cards.Seat, set cards.Set) Reason { // P24
 		return ErrNotReturner
 	case !set.Valid():
 		return ErrNotCards
-	case set.Len() != s.due(seat) && !s.house.has(houseExchangeOne):
+	case set.Len() != s.returnSize(seat) && !s.house.has(houseExchangeOne):
 		return ErrReturnSize
 	case set&^s.table.hand(seat) != 0:
 		return ErrNotHeld
-	case set.Len() != s.due(seat): // H6
+	case set.Len() != s.returnSize(seat): // H6
 		return ErrReturnOne
 	}
 	return 0
@@ -136,8 +136,8 @@ func (b *board) checkPlay(set, hand cards.Set) Reason {
 // Legal yields every legal action of a seat, in the order of [State.AppendLegal].
 func (s State) Legal(seat cards.Seat) iter.Seq[Action] {
 	return func(yield func(Action) bool) {
-		var room [maxLegal]Action
-		for _, a := range s.AppendLegal(room[:0], seat) {
+		var buf [maxLegal]Action
+		for _, a := range s.AppendLegal(buf[:0], seat) {
 			if !yield(a) {
 				return
 			}
@@ -242,13 +242,13 @@ func appendFollows(dst []Action, seat cards.Seat, hand cards.Set, k int) []Actio
 }
 
 // appendReturns appends a seat's legal returns of one or two cards. If short is set, it keeps only those with the lowest suits.
-func (s State) appendReturns(dst []Action, seat cards.Seat, short bool) []Action { // P24
+func (s State) appendReturns(dst []Action, seat cards.Seat, distinct bool) []Action { // P24
 	if !s.player(seat) || s.owes&bit(seat) == 0 {
 		return dst
 	}
 	hand := s.table.hand(seat)
-	for set := range choices(hand, s.due(seat)) {
-		if !short || lowestSuits(hand, set) {
+	for set := range combinations(hand, s.returnSize(seat)) {
+		if !distinct || lowestSuits(hand, set) {
 			dst = append(dst, Action{KindReturn, seat, set})
 		}
 	}

@@ -10,9 +10,9 @@ import (
 	"github.com/cardverse/rules/cards/notation"
 )
 
-// version names the text forms of this package. Each value is written in one text. Parsers read whatever else leaves no
+// notationVersion names the text forms of this package. Each value is written in one text. Parsers read whatever else leaves no
 // doubt: see package cards/notation.
-const version = "president/1"
+const notationVersion = "president/1"
 
 // appendSet appends the cards of a set with nothing between them.
 func appendSet(dst []byte, set cards.Set) []byte { return set.Append(dst, "") }
@@ -20,7 +20,7 @@ func appendSet(dst []byte, set cards.Set) []byte { return set.Append(dst, "") }
 // parseSet reads cards in any order.
 func parseSet(text string) (cards.Set, error) {
 	if text == "" {
-		return 0, fault(0, cards.CodeEnd, "expected cards, or - for none")
+		return 0, parseError(0, cards.CodeEnd, "expected cards, or - for none")
 	}
 	return cards.ParseSet(text, "")
 }
@@ -62,17 +62,17 @@ func ParseAction(text string) (Action, error) {
 }
 
 func parseAction(text string) (Action, error) {
-	seat, kind, what, err := notation.ReadAction(text, KindDeal, KindReturn)
-	at := len(text) - len(what)
+	seat, kind, arg, err := notation.ReadAction(text, KindDeal, KindReturn)
+	at := len(text) - len(arg)
 	switch {
 	case err != nil:
 		return Action{}, err
-	case kind == KindPass && what == "":
+	case kind == KindPass && arg == "":
 		return Pass(seat), nil
 	case kind == KindPass:
-		return Action{}, fault(at, cards.CodeTrailing, "a pass has no cards")
+		return Action{}, parseError(at, cards.CodeTrailing, "a pass has no cards")
 	}
-	set, err := parseSet(what)
+	set, err := parseSet(arg)
 	if err != nil {
 		return Action{}, notation.ShiftOffset(err, at)
 	}
@@ -87,7 +87,7 @@ func appendNumber(dst []byte, n int) []byte {
 	return strconv.AppendInt(dst, int64(n), 10)
 }
 
-func truth(b bool) int {
+func boolToInt(b bool) int {
 	if b {
 		return 1
 	}
@@ -103,15 +103,15 @@ func (p Places) MarshalText() ([]byte, error) { return p.append(nil), nil }
 
 // UnmarshalText parses the output of MarshalText. The error is a *[ParseError].
 func (p *Places) UnmarshalText(text []byte) error {
-	anybody := State{board: board{players: MaxPlayers}}
-	return notation.UnmarshalText(p, text, anybody.placeList)
+	fullTable := State{board: board{players: MaxPlayers}}
+	return notation.UnmarshalText(p, text, fullTable.parsePlaces)
 }
 
 func (p Places) append(dst []byte) []byte {
 	if p.n == 0 {
 		return append(dst, '-')
 	}
-	for place, last := 1, p.last(); place <= last; place++ {
+	for place, last := 1, p.worst(); place <= last; place++ {
 		if seat := p.At(place); seat != cards.Nobody {
 			dst = append(dst, '0'+byte(seat))
 		} else {

@@ -30,7 +30,7 @@ func (s State) Notation() string { return string(s.AppendNotation(nil)) }
 func (s State) AppendNotation(dst []byte) []byte {
 	dst = s.appendHead(dst)
 	for seat := range cards.Seat(s.players) {
-		dst = appendSet(slash(dst, seat), s.table.hand(seat))
+		dst = appendSet(appendSlash(dst, seat), s.table.hand(seat))
 	}
 	dst = s.appendTrick(dst, &s.table)
 	if s.exchange == (exchange{}) {
@@ -53,7 +53,7 @@ func (s State) AppendNotation(dst []byte) []byte {
 func (v View) String() string {
 	dst := v.appendHead(nil)
 	for seat := range cards.Seat(v.players) {
-		dst = slash(dst, seat)
+		dst = appendSlash(dst, seat)
 		if seat == v.seat {
 			dst = appendSet(dst, v.hand)
 		} else {
@@ -72,11 +72,11 @@ func (v View) MarshalText() ([]byte, error) { return []byte(v.String()), nil }
 
 // UnmarshalText returns an error: see [View.UnmarshalJSON].
 func (v *View) UnmarshalText([]byte) error {
-	return fault(0, cards.CodeType, "a view can only be parsed from JSON")
+	return parseError(0, cards.CodeType, "a view can only be parsed from JSON")
 }
 
-// slash separates the values of the seats.
-func slash(dst []byte, seat cards.Seat) []byte {
+// appendSlash separates the values of the seats.
+func appendSlash(dst []byte, seat cards.Seat) []byte {
 	if seat > 0 {
 		dst = append(dst, '/')
 	}
@@ -85,7 +85,7 @@ func slash(dst []byte, seat cards.Seat) []byte {
 
 // appendHead appends the version, rules and round fields, each followed by a space.
 func (b *board) appendHead(dst []byte) []byte {
-	dst = b.Rules().append(append(dst, version+" "...))
+	dst = b.Rules().append(append(dst, notationVersion+" "...))
 	dst = appendNumber(append(dst, ' '), int(b.round))
 	dst = append(append(dst, ':'), b.phase.String()...)
 	return append(dst, ' ')
@@ -98,7 +98,7 @@ func (b *board) appendTrick(dst []byte, open *table) []byte {
 		dst = append(dst, '-')
 	} else {
 		for seat := range cards.Seat(b.players) {
-			dst = appendSet(slash(dst, seat), open.shown(seat))
+			dst = appendSet(appendSlash(dst, seat), open.shown(seat))
 		}
 	}
 	dst = append(dst, ' ')
@@ -124,13 +124,13 @@ func (b *board) appendTrick(dst []byte, open *table) []byte {
 	if b.skipped != 0 { // H3
 		dst = appendNumber(append(dst, 'x'), int(b.Skipped()))
 	}
-	dst = append(dst, ' ', "nr"[truth(b.reversed)], ' ')
+	dst = append(dst, ' ', "nr"[boolToInt(b.reversed)], ' ')
 	dst = b.places.append(dst)
 	dst = append(dst, ' ')
 	dst = b.previous.append(dst)
 	dst = append(dst, ' ')
 	for seat := range cards.Seat(b.players) {
-		dst = appendNumber(slash(dst, seat), int(b.points[seat]))
+		dst = appendNumber(appendSlash(dst, seat), int(b.points[seat]))
 	}
 	return append(dst, ' ')
 }

@@ -16,7 +16,7 @@ func ParseState(text string) (State, error) {
 // parseState parses the fields in order. It rejects a field that contains more than a State can store, which would be
 // lost or contradict the other fields.
 func parseState(text string) (State, error) {
-	fields, offsets, err := notation.ReadFields(text, version, 13)
+	fields, offsets, err := notation.ReadFields(text, notationVersion, 13)
 	if err != nil {
 		return State{}, err
 	}
@@ -28,7 +28,7 @@ func parseState(text string) (State, error) {
 	}
 	s.derive()
 	if err := s.Validate(); err != nil {
-		return State{}, fault(0, cards.CodeState, strings.TrimPrefix(err.Error(), "president: "))
+		return State{}, parseError(0, cards.CodeState, strings.TrimPrefix(err.Error(), "president: "))
 	}
 	return s, nil
 }
@@ -37,7 +37,7 @@ func parseState(text string) (State, error) {
 func (s *State) parseField(i int, text string) (err error) {
 	switch i {
 	case 1:
-		err = parseOptions(s, text)
+		err = parseRulesField(s, text)
 	case 2:
 		err = parseRound(s, text)
 	case 3:
@@ -53,9 +53,9 @@ func (s *State) parseField(i int, text string) (err error) {
 	case 8:
 		err = parseOrder(s, text)
 	case 9:
-		s.places, err = s.placeList(text)
+		s.places, err = s.parsePlaces(text)
 	case 10:
-		s.previous, err = s.placeList(text)
+		s.previous, err = s.parsePlaces(text)
 	case 11:
 		err = parsePoints(s, text)
 	case 12:
@@ -77,7 +77,7 @@ func (s *State) derive() {
 	}
 	switch s.phase {
 	case Playing:
-		s.beats = s.answers(s.table.played)
+		s.beats = s.playable(s.table.played)
 	case Returning:
 		for _, p := range s.pairs() {
 			if p.giver != cards.Nobody && s.exchange.back(p) == 0 {
@@ -87,7 +87,7 @@ func (s *State) derive() {
 	}
 }
 
-func parseOptions(s *State, text string) error {
+func parseRulesField(s *State, text string) error {
 	r, err := parseRules(text)
 	if err != nil {
 		return err
@@ -99,7 +99,7 @@ func parseOptions(s *State, text string) error {
 func parseRound(s *State, text string) error {
 	round, phase, ok := cut(text, ':')
 	if !ok {
-		return fault(len(text), cards.CodeSyntax, "expected a round and phase such as 2:playing")
+		return parseError(len(text), cards.CodeSyntax, "expected a round and phase such as 2:playing")
 	}
 	n, err := notation.ParseNumber(round, 0, MaxRounds)
 	if err != nil {
@@ -110,13 +110,13 @@ func parseRound(s *State, text string) error {
 	return notation.ShiftOffset(err, len(round)+1)
 }
 
-// eachSeat reads a value for each seat of the match.
-func eachSeat(s *State, text string, parse func(seat cards.Seat, word string) error) error {
+// parsePerSeat reads a value for each seat of the match.
+func parsePerSeat(s *State, text string, parse func(seat cards.Seat, word string) error) error {
 	rest, more := text, true
 	for seat := range cards.Seat(s.players) {
 		at := len(text) - len(rest)
 		if !more {
-			return fault(len(text), cards.CodeEnd, "expected one value for each seat")
+			return parseError(len(text), cards.CodeEnd, "expected one value for each seat")
 		}
 		word, end := rest, strings.IndexByte(rest, '/') // faster than cut on a hand
 		if more = end >= 0; more {
@@ -129,7 +129,7 @@ func eachSeat(s *State, text string, parse func(seat cards.Seat, word string) er
 		}
 	}
 	if more {
-		return fault(len(text)-len(rest)-1, cards.CodeTrailing, "expected one value for each seat")
+		return parseError(len(text)-len(rest)-1, cards.CodeTrailing, "expected one value for each seat")
 	}
 	return nil
 }
@@ -141,14 +141,14 @@ func (s *State) parseCards(seat cards.Seat, word string) (cards.Set, error) {
 		return 0, err
 	}
 	if set&^s.table.undealt() != 0 {
-		return 0, fault(0, cards.CodeTwice, "duplicate card")
+		return 0, parseError(0, cards.CodeTwice, "duplicate card")
 	}
 	s.table.move(set, seat)
 	return set, nil
 }
 
 func parseHands(s *State, text string) error {
-	return eachSeat(s, text, func(seat cards.Seat, word string) error {
+	return parsePerSeat(s, text, func(seat cards.Seat, word string) error {
 		_, err := s.parseCards(seat, word)
 		return err
 	})
@@ -158,7 +158,7 @@ func parseShown(s *State, text string) error {
 	if text == "-" {
 		return nil
 	}
-	return eachSeat(s, text, func(seat cards.Seat, word string) error {
+	return parsePerSeat(s, text, func(seat cards.Seat, word string) error {
 		set, err := s.parseCards(seat, word)
 		s.table.played |= set
 		return err
@@ -177,7 +177,7 @@ func parseTop(s *State, text string) error {
 	}
 	owner, set, ok := cut(text, '=')
 	if !ok {
-		return fault(len(text), cards.CodeSyntax, "expected a seat and its set such as 1=5c5d")
+		return parseError(len(text), cards.CodeSyntax, "expected a seat and its set such as 1=5c5d")
 	}
 	var err error
 	if s.owner, err = s.parsePlayer(owner); err != nil {
@@ -187,7 +187,7 @@ func parseTop(s *State, text string) error {
 		return notation.ShiftOffset(err, len(owner)+1)
 	}
 	if s.top == 0 {
-		return fault(len(owner)+1, cards.CodeState, "the set on the table cannot be empty")
+		return parseError(len(owner)+1, cards.CodeState, "the set on the table cannot be empty")
 	}
 	return nil
 }
@@ -197,19 +197,19 @@ func parseTurn(s *State, text string) (err error) {
 		s.turn, err = s.parsePlayer(text)
 	}
 	if err == nil && (text == "-") == (s.phase == Playing) {
-		err = fault(0, cards.CodeState, "the turn must be a seat in the playing phase and - otherwise")
+		err = parseError(0, cards.CodeState, "the turn must be a seat in the playing phase and - otherwise")
 	}
 	return err
 }
 
-// seatList parses a list of distinct players and returns them as a set and as places in list order. If dots is true, a
+// parseSeats parses a list of distinct players and returns them as a set and as places in list order. If dots is true, a
 // dot leaves a place free.
-func (s *State) seatList(text string, dots bool) (seats seatBits, places Places, err error) {
+func (s *State) parseSeats(text string, dots bool) (seats seatBits, places Places, err error) {
 	if text == "-" {
 		return 0, Places{}, nil
 	}
 	if text == "" {
-		return 0, Places{}, fault(0, cards.CodeEnd, "expected seats, or - for none")
+		return 0, Places{}, parseError(0, cards.CodeEnd, "expected seats, or - for none")
 	}
 	for i := range len(text) {
 		if dots && text[i] == '.' {
@@ -220,7 +220,7 @@ func (s *State) seatList(text string, dots bool) (seats seatBits, places Places,
 			return 0, Places{}, notation.ShiftOffset(err, i)
 		}
 		if seats&bit(seat) != 0 {
-			return 0, Places{}, fault(i, cards.CodeSeat, "duplicate seat")
+			return 0, Places{}, parseError(i, cards.CodeSeat, "duplicate seat")
 		}
 		seats, places = seats|bit(seat), places.with(seat, i+1)
 	}
@@ -238,25 +238,25 @@ func parsePassed(s *State, text string) (err error) {
 		}
 		text = text[:at]
 	}
-	s.passed, _, err = s.seatList(text, false)
+	s.passed, _, err = s.parseSeats(text, false)
 	return err
 }
 
 func parseOrder(s *State, text string) error {
 	s.reversed = text == "r" || text == "R"
 	if !s.reversed && text != "n" && text != "N" {
-		return fault(0, cards.CodeUnknown, "expected the rank order n (normal) or r (reversed)")
+		return parseError(0, cards.CodeUnknown, "expected the rank order n (normal) or r (reversed)")
 	}
 	return nil
 }
 
-func (s *State) placeList(text string) (Places, error) {
-	_, places, err := s.seatList(text, true)
+func (s *State) parsePlaces(text string) (Places, error) {
+	_, places, err := s.parseSeats(text, true)
 	return places, err
 }
 
 func parsePoints(s *State, text string) error {
-	return eachSeat(s, text, func(seat cards.Seat, word string) error {
+	return parsePerSeat(s, text, func(seat cards.Seat, word string) error {
 		n, err := notation.ParseNumber(word, 0, MaxRounds*MaxPlayers)
 		s.points[seat] = uint16(n)
 		return err
@@ -271,12 +271,12 @@ func parseExchange(s *State, text string) error {
 		at := len(text) - len(rest)
 		list := s.pairs()
 		if i == len(list) || list[i].giver == cards.Nobody {
-			return fault(at, cards.CodeState, "no pair of seats makes this exchange")
+			return parseError(at, cards.CodeState, "no pair of seats makes this exchange")
 		}
 		word, after, more := cut(rest, ',')
 		gift, back, ok := cut(word, '>')
 		if !ok {
-			return fault(at+len(word), cards.CodeSyntax, "expected an exchange such as 2s2h>3d4c")
+			return parseError(at+len(word), cards.CodeSyntax, "expected an exchange such as 2s2h>3d4c")
 		}
 		given, err := parseSet(gift)
 		if err != nil {
@@ -287,10 +287,10 @@ func parseExchange(s *State, text string) error {
 			return notation.ShiftOffset(err, at+len(gift)+1)
 		}
 		if given.Len() != list[i].size || returned != 0 && returned.Len() != list[i].size {
-			return fault(at, cards.CodeState, "the exchange has the wrong number of cards")
+			return parseError(at, cards.CodeState, "the exchange has the wrong number of cards")
 		}
-		keep(&s.exchange.gifts, list[i], given)
-		keep(&s.exchange.backs, list[i], returned)
+		storeCards(&s.exchange.gifts, list[i], given)
+		storeCards(&s.exchange.backs, list[i], returned)
 		if !more {
 			return nil
 		}

@@ -16,7 +16,7 @@ func (r Rules) String() string { return string(r.append(nil)) }
 func (r Rules) append(dst []byte) []byte {
 	dst = appendNumber(dst, r.Players)
 	dst = appendNumber(append(dst, 'x'), r.Rounds)
-	dst = append(dst, "+-"[truth(!r.Revolution)])
+	dst = append(dst, "+-"[boolToInt(!r.Revolution)])
 	dst = append(dst, r.Leader.String()...)
 	h := houseOf(r)
 	if h == 0 {
@@ -25,7 +25,7 @@ func (r Rules) append(dst []byte) []byte {
 	for i := range options {
 		if o := &options[i]; h.has(o.bits) {
 			dst = append(append(dst, ','), o.name...)
-			if o.valued() {
+			if o.hasValue() {
 				dst = append(append(dst, '='), o.value(h)...)
 			}
 		}
@@ -50,7 +50,7 @@ func ParseRules(text string) (Rules, error) { return notation.Read(text, "rules"
 func parseRules(text string) (Rules, error) {
 	cross := indexEither(text, 'x', 'X')
 	if cross < 0 || indexEither(text[cross:], '+', '-') < 0 {
-		return Rules{}, fault(0, cards.CodeSyntax, "expected rules such as 4x3+last")
+		return Rules{}, parseError(0, cards.CodeSyntax, "expected rules such as 4x3+last")
 	}
 	players, rest := text[:cross], text[cross+1:]
 	at := indexEither(rest, '+', '-')
@@ -72,7 +72,7 @@ func parseRules(text string) (Rules, error) {
 		if err != nil {
 			return Rules{}, notation.ShiftOffset(err, len(text)-len(house))
 		}
-		h.addTo(&r)
+		h.unpack(&r)
 	}
 	return r, nil
 }
@@ -84,7 +84,7 @@ type option struct {
 	names []string // of its values; none for ranks, and for a rule without values
 }
 
-func (o *option) valued() bool { return o.names != nil || o.bits == houseEnders }
+func (o *option) hasValue() bool { return o.names != nil || o.bits == houseEnders }
 
 // value returns the value of an option that has one.
 func (o *option) value(h house) string {
@@ -111,7 +111,7 @@ func parseHouse(text string) (h house, err error) {
 		start += notation.Skip(word, 0)
 		o, value, err := parseOption(strings.TrimSpace(word))
 		if err == nil && seen.has(o.bits) {
-			err = fault(0, cards.CodeRepeated, "duplicate house rule")
+			err = parseError(0, cards.CodeRepeated, "duplicate house rule")
 		}
 		if err != nil {
 			return 0, notation.ShiftOffset(err, start)
@@ -126,8 +126,8 @@ func parseHouse(text string) (h house, err error) {
 // the rule.
 func cutOption(text string) (word, rest string, more bool) {
 	word, rest, more = cut(text, ',')
-	name, _, valued := cut(word, '=')
-	if !valued || strings.ToLower(strings.TrimSpace(name)) != "enders" {
+	name, _, hasValue := cut(word, '=')
+	if !hasValue || strings.ToLower(strings.TrimSpace(name)) != "enders" {
 		return word, rest, more
 	}
 	for more {
@@ -142,25 +142,25 @@ func cutOption(text string) (word, rest string, more bool) {
 
 // parseOption reads a house rule.
 func parseOption(text string) (o *option, h house, err error) {
-	name, value, valued := cut(text, '=')
+	name, value, hasValue := cut(text, '=')
 	known := ""
 	for i := range options {
 		o = &options[i]
-		if o.valued() == valued && o.name == strings.ToLower(name) {
+		if o.hasValue() == hasValue && o.name == strings.ToLower(name) {
 			h, err = o.parse(value)
 			return o, h, notation.ShiftOffset(err, len(text)-len(value))
 		}
 		known += ", " + o.name
-		if o.valued() {
+		if o.hasValue() {
 			known += "="
 		}
 	}
-	return nil, 0, fault(0, cards.CodeUnknown, "expected one of "+known[2:])
+	return nil, 0, parseError(0, cards.CodeUnknown, "expected one of "+known[2:])
 }
 
 // parse reads the value of an option in any letter case.
 func (o *option) parse(value string) (house, error) {
-	if !o.valued() {
+	if !o.hasValue() {
 		return o.bits, nil
 	}
 	if o.bits == houseEnders {
@@ -172,5 +172,5 @@ func (o *option) parse(value string) (house, error) {
 			return o.bits.with(n), nil
 		}
 	}
-	return 0, fault(0, cards.CodeUnknown, o.expected())
+	return 0, parseError(0, cards.CodeUnknown, o.expected())
 }

@@ -38,10 +38,10 @@ func (p Places) Len() int {
 	return bits.OnesCount32((n | n>>2) & 0x111111)
 }
 
-// first counts the places taken from the first on: all but those that are worse than a free one.
-func (p Places) first() int {
+// prefixLen counts the places taken from the first on: all but those that are worse than a free one.
+func (p Places) prefixLen() int {
 	n := p.Len()
-	if p.last() == n { // as without penalties
+	if p.worst() == n { // as without penalties
 		return n
 	}
 	for n = 0; p.At(n+1) != cards.Nobody; n++ {
@@ -49,8 +49,8 @@ func (p Places) first() int {
 	return n
 }
 
-// last returns the worst place taken, or 0 if there is none.
-func (p Places) last() int {
+// worst returns the worst place taken, or 0 if there is none.
+func (p Places) worst() int {
 	last := 0
 	for rest := p.n & (1<<(4*MaxPlayers) - 1); rest != 0; rest >>= 4 {
 		last = max(last, int(rest&15))

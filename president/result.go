@@ -45,9 +45,9 @@ func resultOf(players int, places Places, points [MaxPlayers]uint16) Result {
 	return r
 }
 
-// possible reports whether a match can end like this.
-func (r Result) possible() bool {
-	if r.Players < MinPlayers || !r.Places.permutation(r.Players) {
+// reachable reports whether a match can end like this.
+func (r Result) reachable() bool {
+	if r.Players < MinPlayers || !r.Places.isPermutation(r.Players) {
 		return false
 	}
 	s, sum := State{board: board{players: uint8(r.Players), places: r.Places, turnState: turnState{phase: Over}}}, 0

@@ -27,11 +27,11 @@ func (v View) Sample(pick func(n int) int) State {
 		return s
 	}
 	if p, ok := v.pairOf(v.seat); ok {
-		keep(&s.exchange.gifts, p, v.gift)
-		keep(&s.exchange.backs, p, v.back)
+		storeCards(&s.exchange.gifts, p, v.gift)
+		storeCards(&s.exchange.backs, p, v.back)
 		if p.taker == v.seat && p.giver != cards.Nobody { // P22: what the giver kept is worse than what it gave. First, as it has least choice.
 			below := unseen & (1<<v.gift.Lowest() - 1)
-			unseen &^= s.take(below, p.giver, need[p.giver], pick)
+			unseen &^= s.moveRandom(below, p.giver, need[p.giver], pick)
 			need[p.giver] = 0
 		}
 	}
@@ -41,10 +41,10 @@ func (v View) Sample(pick func(n int) int) State {
 		case p.giver == cards.Nobody || p.giver == v.seat || p.taker == v.seat:
 		case p.taker == cards.Nobody: // in a malformed view that is being decoded
 		case v.owes&bit(p.taker) != 0: // P22, as it happened: the giver's dealt hand first, then its best cards move
-			dealt := s.take(unseen, p.giver, need[p.giver]+p.size, pick)
+			dealt := s.moveRandom(unseen, p.giver, need[p.giver]+p.size, pick)
 			unseen &^= dealt
 			gift := best(dealt, p.size)
-			keep(&s.exchange.gifts, p, gift)
+			storeCards(&s.exchange.gifts, p, gift)
 			s.table.move(gift, p.taker)
 			need[p.giver] = 0
 			need[p.taker] -= p.size
@@ -59,8 +59,8 @@ func (v View) Sample(pick func(n int) int) State {
 	return s
 }
 
-// take moves n random cards of a set to a seat and returns them.
-func (s *State) take(from cards.Set, to cards.Seat, n int, pick func(n int) int) cards.Set {
+// moveRandom moves n random cards of a set to a seat and returns them.
+func (s *State) moveRandom(from cards.Set, to cards.Seat, n int, pick func(n int) int) cards.Set {
 	var need [MaxPlayers]int
 	need[to] = n
 	return s.fill(from, need, pick)
@@ -68,8 +68,8 @@ func (s *State) take(from cards.Set, to cards.Seat, n int, pick func(n int) int)
 
 // fill moves random cards of a set to the seats that need some and returns those moved.
 func (s *State) fill(from cards.Set, need [MaxPlayers]int, pick func(n int) int) cards.Set {
-	var room [deckSize]cards.Card
-	deck := room[:0]
+	var buf [deckSize]cards.Card
+	deck := buf[:0]
 	for rest := from & cards.Deck; rest != 0; rest &= rest - 1 {
 		deck = append(deck, rest.Lowest())
 	}
@@ -99,20 +99,20 @@ func (s *State) sampleExchange(p pair, pick func(n int) int) {
 		return (taken | back) &^ (1<<(kept.Highest()+1) - 1) // P22
 	}
 	ways := 0
-	for back := range choices(given, p.size) {
-		ways += numChoices(gifts(back), p.size)
+	for back := range combinations(given, p.size) {
+		ways += numCombinations(gifts(back), p.size)
 	}
 	k := cards.Pick(pick, ways)
-	for back := range choices(given, p.size) {
-		n := numChoices(gifts(back), p.size)
+	for back := range combinations(given, p.size) {
+		n := numCombinations(gifts(back), p.size)
 		if k >= n {
 			k -= n
 			continue
 		}
-		for gift := range choices(gifts(back), p.size) {
+		for gift := range combinations(gifts(back), p.size) {
 			if k == 0 {
-				keep(&s.exchange.gifts, p, gift)
-				keep(&s.exchange.backs, p, back)
+				storeCards(&s.exchange.gifts, p, gift)
+				storeCards(&s.exchange.backs, p, back)
 				return
 			}
 			k--
@@ -120,8 +120,8 @@ func (s *State) sampleExchange(p pair, pick func(n int) int) {
 	}
 }
 
-// numChoices counts the subsets of a set of one card or two.
-func numChoices(set cards.Set, size int) int {
+// numCombinations counts the subsets of a set of one card or two.
+func numCombinations(set cards.Set, size int) int {
 	n := set.Len()
 	if size == 1 {
 		return n
@@ -129,8 +129,8 @@ func numChoices(set cards.Set, size int) int {
 	return n * (n - 1) / 2
 }
 
-// choices yields the subsets of a set of one card or two, the lowest cards first.
-func choices(set cards.Set, size int) iter.Seq[cards.Set] {
+// combinations yields the subsets of a set of one card or two, the lowest cards first.
+func combinations(set cards.Set, size int) iter.Seq[cards.Set] {
 	return func(yield func(cards.Set) bool) {
 		for first := set; first != 0; first &= first - 1 {
 			one := first & -first

@@ -124,7 +124,7 @@ func (b *board) player(seat cards.Seat) bool { return uint8(seat) < b.players }
 func (b board) Rules() Rules {
 	r := Rules{Players: int(b.players), Rounds: int(b.rounds), Revolution: b.revolution, Leader: b.leader}
 	if b.house != 0 {
-		b.house.addTo(&r)
+		b.house.unpack(&r)
 	}
 	return r
 }
@@ -176,11 +176,11 @@ func (b board) Places() Places { return b.places }
 // Role returns the role that a seat earned in the last completed round (P19). In the first round nobody has
 // one.
 func (b board) Role(seat cards.Seat) Role {
-	return RoleOf(b.ended().Of(seat), int(b.players))
+	return RoleOf(b.completedPlaces().Of(seat), int(b.players))
 }
 
-// ended returns the places of the last completed round. They are empty during the first round.
-func (b *board) ended() Places {
+// completedPlaces returns the places of the last completed round. They are empty during the first round.
+func (b *board) completedPlaces() Places {
 	if b.places.Len() == int(b.players) {
 		return b.places
 	}

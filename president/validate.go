@@ -34,36 +34,36 @@ func (s State) Validate() error {
 		return err
 	}
 	// Each check relies on the earlier ones. A table of functions would move s to the heap.
-	clause, broken := checkRound(&s)
+	clause, invariant := checkRound(&s)
 	if clause == 0 {
-		clause, broken = checkCards(&s)
+		clause, invariant = checkCards(&s)
 	}
 	if clause == 0 {
-		clause, broken = checkPlaces(&s)
+		clause, invariant = checkPlaces(&s)
 	}
 	if clause == 0 {
-		clause, broken = checkPoints(&s)
+		clause, invariant = checkPoints(&s)
 	}
 	if clause == 0 {
-		clause, broken = checkTrick(&s)
+		clause, invariant = checkTrick(&s)
 	}
 	if clause == 0 {
-		clause, broken = checkStart(&s)
+		clause, invariant = checkStart(&s)
 	}
 	if clause == 0 {
-		clause, broken = checkExchange(&s)
+		clause, invariant = checkExchange(&s)
 	}
 	if clause == 0 {
-		clause, broken = checkBeats(&s)
+		clause, invariant = checkBeats(&s)
 	}
 	if clause != 0 {
-		return &InvalidError{clause, broken}
+		return &InvalidError{clause, invariant}
 	}
 	return nil
 }
 
-// between reports whether a round has ended and the next one is not being dealt.
-func (s *State) between() bool { return s.phase == Over || s.phase == Dealing && s.dealt == 0 }
+// betweenRounds reports whether a round has ended and the next one is not being dealt.
+func (s *State) betweenRounds() bool { return s.phase == Over || s.phase == Dealing && s.dealt == 0 }
 
 func checkRound(s *State) (Clause, string) {
 	switch {
@@ -91,16 +91,16 @@ func checkCards(s *State) (Clause, string) {
 	if !all.Valid() || t.played&t.undealt() != 0 {
 		return P2, "a card is not in the deck or was played without being dealt"
 	}
-	fresh := s.round == 0
+	undealt := s.round == 0
 	each, extra := deckSize/s.players, deckSize%s.players // as in Rules.HandSize
 	var dealt cards.Set
 	for seat := range cards.Seat(s.players) {
-		size := int(each) + truth(uint8(seat) < extra)
-		if fresh || s.dealt > 0 && seat >= cards.Seat(s.dealt) {
+		size := int(each) + boolToInt(uint8(seat) < extra)
+		if undealt || s.dealt > 0 && seat >= cards.Seat(s.dealt) {
 			size = 0
 		}
 		if s.phase == Returning {
-			size += s.gifted(seat)
+			size += s.handSizeChange(seat)
 		}
 		has := t.dealtTo(seat)
 		if has.Len() != size {
@@ -117,8 +117,8 @@ func checkCards(s *State) (Clause, string) {
 	return 0, ""
 }
 
-// gifted returns the number of cards by which a hand differs from the dealt one while returns are due.
-func (s *State) gifted(seat cards.Seat) int {
+// handSizeChange returns the number of cards by which a hand differs from the dealt one while returns are due.
+func (s *State) handSizeChange(seat cards.Seat) int {
 	p, ok := s.pairOf(seat)
 	switch {
 	case !ok || s.owes&bit(p.taker) == 0:
@@ -129,8 +129,8 @@ func (s *State) gifted(seat cards.Seat) int {
 	return -p.size
 }
 
-// permutation reports whether the places are those of a whole round.
-func (p Places) permutation(players int) bool {
+// isPermutation reports whether the places are those of a whole round.
+func (p Places) isPermutation(players int) bool {
 	var seen uint
 	for seat := range cards.Seat(players) {
 		seen |= 1 << p.Of(seat)
@@ -141,15 +141,15 @@ func (p Places) permutation(players int) bool {
 func checkPlaces(s *State) (Clause, string) {
 	n := int(s.players)
 	if s.round > 1 {
-		if !s.previous.permutation(n) {
+		if !s.previous.isPermutation(n) {
 			return P19, "the previous round's places are incomplete"
 		}
 	} else if s.previous != (Places{}) {
 		return P19, "previous places are set before the second round"
 	}
 	switch left, last := 0, false; {
-	case s.between() && s.round > 0:
-		if !s.places.permutation(n) {
+	case s.betweenRounds() && s.round > 0:
+		if !s.places.isPermutation(n) {
 			return P18, "the round ended with places unassigned"
 		}
 		for seat := range cards.Seat(n) {
@@ -174,7 +174,7 @@ func checkPlaces(s *State) (Clause, string) {
 		switch {
 		case s.active != in:
 			return P17, "the active seats differ from the seats with cards"
-		case s.places.Len() != out || !s.inOrder(seen&^1, out) || s.places.n>>(4*n) != 0:
+		case s.places.Len() != out || !s.placesInOrder(seen&^1, out) || s.places.n>>(4*n) != 0:
 			return P17, "places were not assigned in order"
 		case out > n-2:
 			return P18, "the round continues with fewer than two seats"
@@ -193,9 +193,9 @@ func checkPlaces(s *State) (Clause, string) {
 	return 0, ""
 }
 
-// inOrder reports whether the places taken, a bit for each, are those from the first on or, with the penalty, some from
+// placesInOrder reports whether the places taken, a bit for each, are those from the first on or, with the penalty, some from
 // the first on and the others from the last on.
-func (s *State) inOrder(taken uint, n int) bool { // P17, H5
+func (s *State) placesInOrder(taken uint, n int) bool { // P17, H5
 	best := bits.TrailingZeros(^(taken >> 1))
 	worst := uint(1)<<(n-best) - 1
 	return taken>>1 == 1<<best-1|worst<<(int(s.players)-(n-best)) && (best == n || s.house.has(housePenalty))
@@ -204,7 +204,7 @@ func (s *State) inOrder(taken uint, n int) bool { // P17, H5
 func checkPoints(s *State) (Clause, string) {
 	n := int(s.players)
 	rounds := int(s.round) // ended, and not known by their places
-	if !s.between() {
+	if !s.betweenRounds() {
 		rounds--
 	}
 	left := s.points
@@ -233,15 +233,15 @@ func checkPoints(s *State) (Clause, string) {
 			left[j], left[j-1] = left[j-1], left[j]
 		}
 	}
-	sum, most := 0, 0
+	sum, limit := 0, 0
 	for i, points := range left[:n] {
 		sum += int(points)
-		most += rounds * PointsOf(i+1, n)
-		if sum > most || rounds == 1 && int(points) != PointsOf(i+1, n) {
+		limit += rounds * PointsOf(i+1, n)
+		if sum > limit || rounds == 1 && int(points) != PointsOf(i+1, n) {
 			return P20, "the completed rounds cannot produce these points"
 		}
 	}
-	if sum != most {
+	if sum != limit {
 		return P20, "the total points do not match the completed rounds"
 	}
 	return 0, ""
@@ -276,23 +276,23 @@ func checkTrick(s *State) (Clause, string) {
 		return P7, "the last set has mixed ranks or was not played by its owner"
 	case s.top != 0 && s.active&bit(s.owner) == 0 && !s.wentOutLast():
 		return P17, "the seat that went out on the last set has the wrong place"
-	case s.ends(s.top):
+	case s.endsTrick(s.top):
 		return H4, "the last set should have ended the trick"
 	}
-	if clause, broken := checkSkip(s); clause != 0 {
-		return clause, broken
+	if clause, invariant := checkSkip(s); clause != 0 {
+		return clause, invariant
 	}
-	if clause, broken := checkTurn(s); clause != 0 {
-		return clause, broken
+	if clause, invariant := checkTurn(s); clause != 0 {
+		return clause, invariant
 	}
 	if s.reversed {
-		whole := false
+		hasFour := false
 		for seat := range cards.Seat(s.players) {
 			for rest := s.table.shown(seat); rest != 0; rest &^= laneOf(rest) {
-				whole = whole || rest&laneOf(rest) == laneOf(rest)
+				hasFour = hasFour || rest&laneOf(rest) == laneOf(rest)
 			}
 		}
-		if !s.revolution || !whole {
+		if !s.revolution || !hasFour {
 			return P13, "the rank order is reversed without a revolution"
 		}
 	}
@@ -379,14 +379,14 @@ func checkExchange(s *State) (Clause, string) {
 		return 0, ""
 	}
 	var owes seatBits
-	var again exchange
+	var rebuilt exchange
 	for _, p := range s.pairs() {
 		if p.giver == cards.Nobody {
 			continue
 		}
 		gift, back := s.exchange.gift(p), s.exchange.back(p)
-		keep(&again.gifts, p, gift)
-		keep(&again.backs, p, back)
+		storeCards(&rebuilt.gifts, p, gift)
+		storeCards(&rebuilt.backs, p, back)
 		if back == 0 {
 			owes |= bit(p.taker)
 		}
@@ -401,7 +401,7 @@ func checkExchange(s *State) (Clause, string) {
 		}
 	}
 	switch {
-	case s.exchange != again:
+	case s.exchange != rebuilt:
 		return P22, "exchanged cards have no giver or are out of order"
 	case s.owes != owes || (owes != 0) != (s.phase == Returning):
 		return P24, "the pending returns do not match the exchange"
@@ -413,7 +413,7 @@ func checkExchange(s *State) (Clause, string) {
 func checkBeats(s *State) (Clause, string) {
 	var beats cards.Set
 	if s.phase == Playing {
-		beats = s.answers(s.table.played)
+		beats = s.playable(s.table.played)
 	}
 	if s.beats != beats {
 		return P8, "the cached playable cards do not match the last set"

@@ -18,12 +18,12 @@ import (
 
 // randomMatch yields the states of a random match. With wild, the deck is hardly shuffled and large sets are played
 // first, which makes revolutions, answers to them and short rounds likely.
-func randomMatch(t testing.TB, random *rand.Rand, r Rules, wild bool, yield func(State)) {
+func randomMatch(t testing.TB, random *rand.Rand, r Rules, biased bool, yield func(State)) {
 	t.Helper()
 	s, err := New(r)
 	require.NoError(t, err)
 	pick := random.IntN
-	if wild {
+	if biased {
 		pick = func(n int) int { return max(random.IntN(n), min(random.IntN(8), 1)*(n-1)) } // n-1 leaves a card in place
 	}
 	for yield(s); s.Phase() != Over; yield(s) {
@@ -39,7 +39,7 @@ func randomMatch(t testing.TB, random *rand.Rand, r Rules, wild bool, yield func
 			choices = s.AppendDistinct(nil, seat)
 		}
 		i := random.IntN(len(choices))
-		if wild && s.top == 0 {
+		if biased && s.top == 0 {
 			i = len(choices) - 1 - i/4
 		}
 		s, err = s.Next(choices[i])
@@ -47,8 +47,8 @@ func randomMatch(t testing.TB, random *rand.Rand, r Rules, wild bool, yield func
 	}
 }
 
-// found returns a state with a property, of a random match.
-func found(t testing.TB, players int, property func(State) bool) (wanted State) {
+// findState returns a state with a property, of a random match.
+func findState(t testing.TB, players int, property func(State) bool) (wanted State) {
 	t.Helper()
 	random := rand.New(rand.NewPCG(5, uint64(players)))
 	for n := 0; wanted == (State{}) && n < 200; n++ {
@@ -63,16 +63,16 @@ func found(t testing.TB, players int, property func(State) bool) (wanted State) 
 	return wanted
 }
 
-// card returns the nth card of a set, from 0.
-func card(set cards.Set, n int) cards.Set {
+// nthCard returns the nth card of a set, from 0.
+func nthCard(set cards.Set, n int) cards.Set {
 	for range n {
 		set &= set - 1
 	}
 	return set & -set
 }
 
-// without returns the lowest player that is in none of the sets.
-func without(s State, sets ...seatBits) cards.Seat {
+// firstSeatNotIn returns the lowest player that is in none of the sets.
+func firstSeatNotIn(s State, sets ...seatBits) cards.Seat {
 	for seat := range cards.Seat(s.players) {
 		if !slices.ContainsFunc(sets, func(b seatBits) bool { return b&bit(seat) != 0 }) {
 			return seat
@@ -83,31 +83,31 @@ func without(s State, sets ...seatBits) cards.Seat {
 
 // For each invariant in the comment of Validate, states that break it, and the clause that the error names.
 func TestValidate_NamesTheInvariant(t *testing.T) {
-	fresh, err := New(Rules{Players: 4, Rounds: 3, Revolution: true})
+	initial, err := New(Rules{Players: 4, Rounds: 3, Revolution: true})
 	require.NoError(t, err)
-	dealing := found(t, 4, func(s State) bool { return s.dealt == 2 && s.round == 1 })
-	dealing2 := found(t, 4, func(s State) bool { return s.dealt == 2 && s.round == 2 })
-	lead := found(t, 4, func(s State) bool { return s.phase == Playing && s.table.played == 0 })
-	lead2 := found(t, 4, func(s State) bool { // after an exchange in which no gift came back, nor a better card
+	dealing := findState(t, 4, func(s State) bool { return s.dealt == 2 && s.round == 1 })
+	dealing2 := findState(t, 4, func(s State) bool { return s.dealt == 2 && s.round == 2 })
+	lead := findState(t, 4, func(s State) bool { return s.phase == Playing && s.table.played == 0 })
+	lead2 := findState(t, 4, func(s State) bool { // after an exchange in which no gift came back, nor a better card
 		first, x := s.pairs()[0], s.exchange
 		return s.phase == Playing && s.table.played == 0 && s.round == 2 &&
 			x.gift(first)&x.back(first) == 0 && x.backs[2] < x.gifts[2]
 	})
 	// In tricks and leads, one seat is out at least, and another has passed or could.
-	trick := found(t, 5, func(s State) bool {
+	trick := findState(t, 5, func(s State) bool {
 		return s.top != 0 && s.places.Len() == 1 && s.passed != 0 && s.active&bit(s.owner) != 0 && !s.reversed && s.round == 2
 	})
-	out2 := found(t, 5, func(s State) bool { return s.top != 0 && s.places.Len() == 2 && s.active&bit(s.owner) == 0 })
-	later := found(t, 5, func(s State) bool { return s.phase == Playing && s.top == 0 && s.places.Len() == 1 })
-	first := found(t, 5, func(s State) bool { return s.top != 0 && s.table.played == s.top && s.passed == 0 })
-	four := found(t, 4, func(s State) bool { return s.top.Len() == 4 && s.table.played == s.top })
-	reversed := found(t, 4, func(s State) bool { return s.reversed && s.round == 1 })
-	between := found(t, 4, func(s State) bool { return s.between() && s.round == 1 })
-	between2 := found(t, 4, func(s State) bool { return s.between() && s.round == 2 })
-	returning := found(t, 4, func(s State) bool { return bits.OnesCount8(uint8(s.owes)) == 2 && s.round == 2 })
-	returned := found(t, 4, func(s State) bool { return s.phase == Returning && bits.OnesCount8(uint8(s.owes)) == 1 })
-	three := found(t, 3, func(s State) bool { return s.phase == Returning })
-	over := found(t, 4, func(s State) bool { return s.phase == Over })
+	out2 := findState(t, 5, func(s State) bool { return s.top != 0 && s.places.Len() == 2 && s.active&bit(s.owner) == 0 })
+	later := findState(t, 5, func(s State) bool { return s.phase == Playing && s.top == 0 && s.places.Len() == 1 })
+	first := findState(t, 5, func(s State) bool { return s.top != 0 && s.table.played == s.top && s.passed == 0 })
+	four := findState(t, 4, func(s State) bool { return s.top.Len() == 4 && s.table.played == s.top })
+	reversed := findState(t, 4, func(s State) bool { return s.reversed && s.round == 1 })
+	between := findState(t, 4, func(s State) bool { return s.betweenRounds() && s.round == 1 })
+	between2 := findState(t, 4, func(s State) bool { return s.betweenRounds() && s.round == 2 })
+	returning := findState(t, 4, func(s State) bool { return bits.OnesCount8(uint8(s.owes)) == 2 && s.round == 2 })
+	returned := findState(t, 4, func(s State) bool { return s.phase == Returning && bits.OnesCount8(uint8(s.owes)) == 1 })
+	three := findState(t, 3, func(s State) bool { return s.phase == Returning })
+	over := findState(t, 4, func(s State) bool { return s.phase == Over })
 	giver := func(s State) cards.Seat { return s.previous.At(int(s.players)) }
 	taker := func(s State) cards.Seat { return s.previous.At(1) }
 
@@ -120,17 +120,17 @@ func TestValidate_NamesTheInvariant(t *testing.T) {
 		{"a bit below the deck", lead, func(s *State) { s.table.planes[0] |= 1 }, P2},
 		{"a bit above the deck", lead, func(s *State) { s.table.planes[2] |= 1 << 63 }, P2},
 		{"no card is played", trick, func(s *State) { s.table.played |= 1 << 60 }, P2},
-		{"a card that is not dealt is played", dealing, func(s *State) { s.table.played |= card(s.table.undealt(), 0) }, P2},
-		{"a card outside the table", dealing, func(s *State) { s.table.move(card(s.table.undealt(), 0), 5) }, P2},
+		{"a card that is not dealt is played", dealing, func(s *State) { s.table.played |= nthCard(s.table.undealt(), 0) }, P2},
+		{"a card outside the table", dealing, func(s *State) { s.table.move(nthCard(s.table.undealt(), 0), 5) }, P2},
 
-		{"a card is missing", lead, func(s *State) { s.table.move(card(s.table.hand(1), 0), -1) }, P3},
-		{"a card of another", lead, func(s *State) { s.table.move(card(s.table.hand(1), 0), 2) }, P3},
-		{"a card of another after the exchange", lead2, func(s *State) { s.table.move(card(s.table.hand(3), 5), 0) }, P3},
-		{"a card that another has played", trick, func(s *State) { s.table.move(card(s.table.shown(1), 0), 2) }, P3},
-		{"a card outside the hands", between, func(s *State) { s.table.move(card(s.table.shown(1), 0), 5) }, P3},
-		{"a hand that is not dealt yet", dealing, func(s *State) { s.table.move(card(s.table.undealt(), 0), 3) }, P3},
-		{"a card played in the deal", dealing, func(s *State) { s.table.played |= card(s.table.hand(0), 0) }, P3},
-		{"a card played in the exchange", returning, func(s *State) { s.table.played |= card(s.table.hand(0), 0) }, P3},
+		{"a card is missing", lead, func(s *State) { s.table.move(nthCard(s.table.hand(1), 0), -1) }, P3},
+		{"a card of another", lead, func(s *State) { s.table.move(nthCard(s.table.hand(1), 0), 2) }, P3},
+		{"a card of another after the exchange", lead2, func(s *State) { s.table.move(nthCard(s.table.hand(3), 5), 0) }, P3},
+		{"a card that another has played", trick, func(s *State) { s.table.move(nthCard(s.table.shown(1), 0), 2) }, P3},
+		{"a card outside the hands", between, func(s *State) { s.table.move(nthCard(s.table.shown(1), 0), 5) }, P3},
+		{"a hand that is not dealt yet", dealing, func(s *State) { s.table.move(nthCard(s.table.undealt(), 0), 3) }, P3},
+		{"a card played in the deal", dealing, func(s *State) { s.table.played |= nthCard(s.table.hand(0), 0) }, P3},
+		{"a card played in the exchange", returning, func(s *State) { s.table.played |= nthCard(s.table.hand(0), 0) }, P3},
 		{"one hand more is dealt", dealing, func(s *State) { s.dealt++ }, P3},
 		{"one hand less is dealt", dealing, func(s *State) { s.dealt-- }, P3},
 		{"all hands are dealt and more", dealing, func(s *State) { s.dealt = 4 }, P3},
@@ -138,19 +138,19 @@ func TestValidate_NamesTheInvariant(t *testing.T) {
 			s.phase, s.dealt, s.active, s.turn = Dealing, 4, 0, 0
 		}, P3},
 		{"hands are dealt in a trick", trick, func(s *State) { s.dealt = 1 }, P3},
-		{"cards before the first deal", fresh, func(s *State) { s.table.move(cards.Deck&(1<<17-1), 0) }, P3},
+		{"cards before the first deal", initial, func(s *State) { s.table.move(cards.Deck&(1<<17-1), 0) }, P3},
 
 		{"another first leader", lead, func(s *State) { s.turn = 1 }, P4},
 		{"another first leader in round 2", lead2, func(s *State) { s.turn = (s.turn + 1) % 4 }, P5},
 		{"the other option of leader", lead2, func(s *State) { s.leader = LeaderPresident - s.leader&1 }, P5},
 
 		{"a set of two ranks", trick, func(s *State) {
-			s.top |= card(s.table.shown(s.owner)&^laneOf(s.top), 0)
+			s.top |= nthCard(s.table.shown(s.owner)&^laneOf(s.top), 0)
 		}, P7},
-		{"a set out of the hand", trick, func(s *State) { s.top = card(s.table.hand(s.owner), 0) }, P7},
-		{"the set of another", trick, func(s *State) { s.owner = without(*s, bit(s.owner), bit(s.turn), s.passed) }, P7},
+		{"a set out of the hand", trick, func(s *State) { s.top = nthCard(s.table.hand(s.owner), 0) }, P7},
+		{"the set of another", trick, func(s *State) { s.owner = firstSeatNotIn(*s, bit(s.owner), bit(s.turn), s.passed) }, P7},
 		{"a set of no cards", trick, func(s *State) { s.top |= 1 }, P7},
-		{"a set before the first play", lead, func(s *State) { s.top = card(s.table.hand(3), 0); s.owner = 3 }, P7},
+		{"a set before the first play", lead, func(s *State) { s.top = nthCard(s.table.hand(3), 0); s.owner = 3 }, P7},
 
 		{"the turn of the owner", trick, func(s *State) { s.turn = s.owner }, P8},
 		{"the turn of one who has passed", trick, func(s *State) { s.turn = s.passed.next(0) }, P8},
@@ -168,13 +168,13 @@ func TestValidate_NamesTheInvariant(t *testing.T) {
 
 		{"passes without a set", trick, func(s *State) { s.top, s.owner = 0, 0 }, P10},
 		{"an owner without a set", trick, func(s *State) { s.top, s.passed, s.owner = 0, 0, 1 }, P10},
-		{"a pass before a lead", later, func(s *State) { s.passed = bit(without(*s, bit(s.turn), ^s.active)) }, P10},
+		{"a pass before a lead", later, func(s *State) { s.passed = bit(firstSeatNotIn(*s, bit(s.turn), ^s.active)) }, P10},
 
 		{"reversed without a set", lead, func(s *State) { s.reversed = true }, P13},
 		{"reversed without a set of four", first, func(s *State) { s.reversed, s.beats = true, 0; s.beats = s.higher() }, P13},
 		{"not reversed after a set of four", four, func(s *State) { s.reversed = false }, P13},
 		{"reversed without revolution", reversed, func(s *State) { s.revolution = false }, P13},
-		{"reversed before the deal", fresh, func(s *State) { s.reversed = true }, P15},
+		{"reversed before the deal", initial, func(s *State) { s.reversed = true }, P15},
 		{"reversed after the round", between, func(s *State) { s.reversed = true }, P15},
 		{"reversed in the exchange", returning, func(s *State) { s.reversed = true }, P15},
 		{"reversed after the end", over, func(s *State) { s.reversed = true }, P15},
@@ -206,14 +206,14 @@ func TestValidate_NamesTheInvariant(t *testing.T) {
 		}, P18},
 		{"a round that ended without places", over, func(s *State) { s.places = Places{} }, P18},
 		{"cards left with another", between, func(s *State) {
-			s.table.played &^= card(s.table.shown(s.places.At(2)), 0)
+			s.table.played &^= nthCard(s.table.shown(s.places.At(2)), 0)
 		}, P18},
 		{"no cards left", between, func(s *State) { s.table.played = cards.Deck }, P18},
 		{"a card beats the set that does not", trick, func(s *State) { s.beats |= s.top }, P8},
 		{"a card does not beat the set that does", trick, func(s *State) { s.beats &= s.beats - 1 }, P8},
 		{"a card does not beat no set", lead, func(s *State) { s.beats = 0 }, P8},
 		{"a card beats something after the round", between, func(s *State) { s.beats = cards.Deck }, P8},
-		{"a set after the round", between, func(s *State) { s.top = card(s.table.shown(1), 0); s.owner = 1 }, P18},
+		{"a set after the round", between, func(s *State) { s.top = nthCard(s.table.shown(1), 0); s.owner = 1 }, P18},
 		{"a pass in the exchange", returning, func(s *State) { s.passed = 1 }, P18},
 		{"a turn in the deal", dealing, func(s *State) { s.turn = 1 }, P18},
 		{"an owner after the end", over, func(s *State) { s.owner = 2 }, P18},
@@ -239,7 +239,7 @@ func TestValidate_NamesTheInvariant(t *testing.T) {
 		{"the round number exceeds the number of rounds", trick, func(s *State) { s.rounds = 1 }, P21},
 		{"over before the last round", between, func(s *State) { s.phase = Over }, P21},
 		{"dealing after the last round", over, func(s *State) { s.phase = Dealing }, P21},
-		{"over before the first round", fresh, func(s *State) { s.phase = Over }, P21},
+		{"over before the first round", initial, func(s *State) { s.phase = Over }, P21},
 		{"a trick in no round", lead, func(s *State) { s.round = 0 }, P21},
 		{"no phase", lead, func(s *State) { s.phase = 0 }, P21},
 		{"an unknown phase", lead, func(s *State) { s.phase = 5 }, P21},
@@ -265,11 +265,11 @@ func TestValidate_NamesTheInvariant(t *testing.T) {
 			other := cards.SetOf(kept.Highest())
 			s.table.move(worst, giver(*s))
 			s.table.move(other, taker(*s))
-			keep(&s.exchange.gifts, s.pairs()[0], gift&^worst|other)
+			storeCards(&s.exchange.gifts, s.pairs()[0], gift&^worst|other)
 		}, P23},
 
 		{"a gift that is not with the taker", lead2, func(s *State) {
-			gift, other := card(s.exchange.gift(s.pairs()[0]), 0), card(s.table.hand(s.previous.At(2)), 0)
+			gift, other := nthCard(s.exchange.gift(s.pairs()[0]), 0), nthCard(s.table.hand(s.previous.At(2)), 0)
 			s.table.move(gift, s.previous.At(2))
 			s.table.move(other, taker(*s))
 		}, P24},
@@ -303,7 +303,7 @@ func TestValidate_NamesTheInvariant(t *testing.T) {
 
 // In an unknown phase nobody may act, chance included.
 func TestValidate_NothingIsLegalInAnUnknownPhase(t *testing.T) {
-	s := found(t, 4, func(s State) bool { return s.phase == Dealing && s.dealt == 1 })
+	s := findState(t, 4, func(s State) bool { return s.phase == Dealing && s.dealt == 1 })
 	for n := range 256 {
 		if s.phase = Phase(n); s.phase >= Dealing && s.phase <= Over {
 			continue
@@ -316,7 +316,7 @@ func TestValidate_NothingIsLegalInAnUnknownPhase(t *testing.T) {
 
 func TestValidate_RulesAndTheZeroState(t *testing.T) {
 	require.Equal(t, error(ErrInvalid), State{}.Validate())
-	s := found(t, 4, func(s State) bool { return s.phase == Playing })
+	s := findState(t, 4, func(s State) bool { return s.phase == Playing })
 	for n := range 256 {
 		bad := s
 		if bad.players = uint8(n); n < 3 || n > 6 {
@@ -334,16 +334,16 @@ func TestValidate_RulesAndTheZeroState(t *testing.T) {
 	}
 }
 
-// leaves returns every number that a State is made of, wherever it stands: a field that somebody adds is found.
-func leaves(v reflect.Value) (list []reflect.Value) {
+// scalarFields returns every number that a State is made of, wherever it stands: a field that somebody adds is found.
+func scalarFields(v reflect.Value) (list []reflect.Value) {
 	switch v.Kind() {
 	case reflect.Struct:
 		for i := range v.NumField() {
-			list = append(list, leaves(v.Field(i))...)
+			list = append(list, scalarFields(v.Field(i))...)
 		}
 	case reflect.Array:
 		for i := range v.Len() {
-			list = append(list, leaves(v.Index(i))...)
+			list = append(list, scalarFields(v.Index(i))...)
 		}
 	default:
 		list = append(list, reflect.NewAt(v.Type(), unsafe.Pointer(v.UnsafeAddr())).Elem())
@@ -363,7 +363,7 @@ func TestValidate_EveryBit(t *testing.T) {
 				return
 			}
 			bad := s
-			for _, leaf := range leaves(reflect.ValueOf(&bad).Elem()) {
+			for _, leaf := range scalarFields(reflect.ValueOf(&bad).Elem()) {
 				for bit := range 8 * leaf.Type().Size() {
 					switch {
 					case leaf.Kind() == reflect.Bool:
@@ -395,7 +395,7 @@ func TestValidate_EveryBit(t *testing.T) {
 func TestValidate_PointsOfTheRounds(t *testing.T) {
 	orders := [][3]uint16{{1, 2, 3}, {1, 3, 2}, {2, 1, 3}, {2, 3, 1}, {3, 1, 2}, {3, 2, 1}}
 	randomMatch(t, rand.New(rand.NewPCG(7, 8)), Rules{Players: 3, Rounds: 5}, true, func(s State) {
-		if !s.between() && (s.phase != Playing || s.table.played != 0) {
+		if !s.betweenRounds() && (s.phase != Playing || s.table.played != 0) {
 			return // the start and the end of each round are enough
 		}
 		var known [3]uint16 // from the rounds whose places are in the state

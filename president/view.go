@@ -86,7 +86,7 @@ func (v View) Known(seat cards.Seat) cards.Set {
 	switch {
 	case seat == v.seat:
 		return v.hand
-	case seat == v.turn && v.opens(v.open.played):
+	case seat == v.turn && v.mustOpenWithThree(v.open.played):
 		return threeOfClubs
 	}
 	if p, ok := v.pairOf(v.seat); ok {
@@ -125,7 +125,7 @@ func (v View) Check(a Action) error {
 	if a.By() != v.seat || v.seat < 0 {
 		return ErrNotYours
 	}
-	return v.own().Check(a)
+	return v.ownState().Check(a)
 }
 
 // Legal yields the legal actions of the viewer, in the order of [State.AppendLegal].
@@ -141,14 +141,14 @@ func (v View) Legal() iter.Seq[Action] {
 }
 
 // AppendLegal appends the legal actions of the viewer to dst, like [State.AppendLegal].
-func (v View) AppendLegal(dst []Action) []Action { return v.own().AppendLegal(dst, v.seat) }
+func (v View) AppendLegal(dst []Action) []Action { return v.ownState().AppendLegal(dst, v.seat) }
 
 // AppendDistinct appends the viewer's legal actions to dst, omitting suit variants like [State.AppendDistinct].
-func (v View) AppendDistinct(dst []Action) []Action { return v.own().AppendDistinct(dst, v.seat) }
+func (v View) AppendDistinct(dst []Action) []Action { return v.ownState().AppendDistinct(dst, v.seat) }
 
-// own returns a State in which only the viewer holds cards. It allows the viewer what the real one does, and no answer
+// ownState returns a State in which only the viewer holds cards. It allows the viewer what the real one does, and no answer
 // can depend on what others hold.
-func (v View) own() State {
+func (v View) ownState() State {
 	s := State{board: v.board, table: v.open}
 	s.table.move(v.hand, v.seat)
 	return s
