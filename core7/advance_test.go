@@ -18,10 +18,10 @@ func TestAdvance(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		record := drawMatch(t)
 		for seat := cards.Spectator; int(seat) < core7.NumSeats; seat++ {
-			view := start(t, record.Rules).View(seat)
+			view := initialState(t, record.Rules).View(seat)
 			for step, err := range record.Replay() {
 				require.NoError(t, err)
-				observations := observed(step.Events, seat)
+				observations := observationsFor(step.Events, seat)
 				for n := 1; n < len(observations); n++ {
 					if same, err := view.Advance(observations[:n]...); err != cardgame.ErrObservation || same != view {
 						t.Fatalf("%v accepts the first %d of %v", view, n, observations)
@@ -41,11 +41,11 @@ func TestAdvance(t *testing.T) {
 // Whatever Advance accepts leads to a view that a match can have.
 func TestAdvance_Corrupted(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		record, pick := drawMatch(t), drawing(t)
+		record, pick := drawMatch(t), rapidPick(t)
 		seat := cards.Seat(pick(core7.NumSeats+1) - 1)
-		view := start(t, record.Rules).View(seat)
+		view := initialState(t, record.Rules).View(seat)
 		for step := range record.Replay() {
-			observations := observed(step.Events, seat)
+			observations := observationsFor(step.Events, seat)
 			switch o := &observations[pick(len(observations))]; pick(3) {
 			case 0:
 				o.Seat = cards.Seat(pick(12) - 3)
@@ -93,7 +93,7 @@ func TestEvent_Public(t *testing.T) {
 
 func TestAppendApply(t *testing.T) {
 	record := core7test.Random(core7.Default(), nil)
-	state, list := start(t, record.Rules), make([]core7.Event, 1, 8)
+	state, list := initialState(t, record.Rules), make([]core7.Event, 1, 8)
 	for _, a := range record.Actions {
 		want, events, err := state.Apply(a)
 		require.NoError(t, err)

@@ -24,11 +24,11 @@ func BenchmarkPlayout(b *testing.B) {
 	b.ReportAllocs()
 	random := rand.NewPCG(1, 2)
 	start, _ := core7.New(core7.Default())
-	var room [120]core7.Action
+	var buf [120]core7.Action
 	s, actions, matches := start, 0, 0
 	for b.Loop() {
 		for s = start; s.Phase() != core7.Over; actions++ {
-			legal := s.AppendLegal(room[:0], s.Pending().First())
+			legal := s.AppendLegal(buf[:0], s.Pending().First())
 			k, _ := bits.Mul64(random.Uint64(), uint64(len(legal)))
 			s, _ = s.Next(legal[k])
 		}
@@ -39,22 +39,22 @@ func BenchmarkPlayout(b *testing.B) {
 	b.ReportMetric(float64(actions)/float64(matches), "actions/match")
 }
 
-// moment is a state with a legal action.
-type moment struct {
+// transition is a state with a legal action.
+type transition struct {
 	state  core7.State
 	action core7.Action
 }
 
-// moments returns the moments of a hundred random matches, in a random order, so that no branch is learned.
-func moments(b *testing.B) []moment {
+// randomTransitions returns the moments of a hundred random matches, in a random order, so that no branch is learned.
+func randomTransitions(b *testing.B) []transition {
 	random := rand.New(rand.NewPCG(3, 4))
-	var list []moment
+	var list []transition
 	for range 100 {
 		s, _ := core7.New(core7.Default())
 		for s.Phase() != core7.Over {
 			legal := s.AppendLegal(nil, s.Pending().First())
 			a := legal[random.IntN(len(legal))]
-			list = append(list, moment{s, a})
+			list = append(list, transition{s, a})
 			s, _ = s.Next(a)
 		}
 	}
@@ -64,7 +64,7 @@ func moments(b *testing.B) []moment {
 }
 
 func BenchmarkNext(b *testing.B) {
-	list, i := moments(b), 0
+	list, i := randomTransitions(b), 0
 	for b.Loop() {
 		m := &list[i%len(list)]
 		sinkState, _ = m.state.Next(m.action)
@@ -73,7 +73,7 @@ func BenchmarkNext(b *testing.B) {
 }
 
 func BenchmarkAppendApply(b *testing.B) {
-	list, i := moments(b), 0
+	list, i := randomTransitions(b), 0
 	for b.Loop() {
 		m := &list[i%len(list)]
 		sinkState, sinkEvents, _ = m.state.AppendApply(sinkEvents[:0], m.action)
@@ -92,7 +92,7 @@ func BenchmarkRecordHost(b *testing.B) {
 }
 
 func BenchmarkApply(b *testing.B) {
-	list, i := moments(b), 0
+	list, i := randomTransitions(b), 0
 	for b.Loop() {
 		m := &list[i%len(list)]
 		sinkState, sinkEvents, _ = m.state.Apply(m.action)
@@ -101,7 +101,7 @@ func BenchmarkApply(b *testing.B) {
 }
 
 func BenchmarkLegal(b *testing.B) {
-	list, i := moments(b), 0
+	list, i := randomTransitions(b), 0
 	sinkList = make([]core7.Action, 0, 120)
 	for b.Loop() {
 		m := &list[i%len(list)]
@@ -111,7 +111,7 @@ func BenchmarkLegal(b *testing.B) {
 }
 
 func BenchmarkView(b *testing.B) {
-	list, i := moments(b), 0
+	list, i := randomTransitions(b), 0
 	for b.Loop() {
 		m := &list[i%len(list)]
 		sinkView = m.state.View(m.action.Seat())
@@ -120,7 +120,7 @@ func BenchmarkView(b *testing.B) {
 }
 
 func BenchmarkWriteView(b *testing.B) {
-	list, i := moments(b), 0
+	list, i := randomTransitions(b), 0
 	for b.Loop() {
 		m := &list[i%len(list)]
 		sinkText, _ = m.state.View(m.action.Seat()).MarshalJSON()
@@ -129,7 +129,7 @@ func BenchmarkWriteView(b *testing.B) {
 }
 
 func BenchmarkReadView(b *testing.B) {
-	list, i := moments(b), 0
+	list, i := randomTransitions(b), 0
 	texts := make([][]byte, len(list))
 	for i, m := range list {
 		texts[i], _ = m.state.View(m.action.Seat()).MarshalJSON()
@@ -141,7 +141,7 @@ func BenchmarkReadView(b *testing.B) {
 }
 
 func BenchmarkSample(b *testing.B) {
-	list, i := moments(b), 0
+	list, i := randomTransitions(b), 0
 	views := make([]core7.View, len(list))
 	for i, m := range list {
 		views[i] = m.state.View(m.action.Seat())
@@ -154,7 +154,7 @@ func BenchmarkSample(b *testing.B) {
 }
 
 func BenchmarkParseState(b *testing.B) {
-	list, i := moments(b), 0
+	list, i := randomTransitions(b), 0
 	texts := make([]string, len(list))
 	for i, m := range list {
 		texts[i] = m.state.Notation()

@@ -26,7 +26,7 @@ func TestLegalListAndCheckAgree(t *testing.T) {
 	} {
 		var s core7.State
 		if text != "" {
-			s = position(t, text)
+			s = parseState(t, text)
 		}
 		for _, trial := range trials {
 			requireLegality(t, s, trial)
@@ -35,9 +35,9 @@ func TestLegalListAndCheckAgree(t *testing.T) {
 	require.Equal(t, core7.View{}, core7.State{}.View(0))
 }
 
-// odd are arguments and values of the game's types, most of them bad.
-var odd = func() (list []any) {
-	full := core7.HandOf(slices.Repeat(letters, 20)...)
+// edgeValues are arguments and values of the game's types, most of them bad.
+var edgeValues = func() (list []any) {
+	full := core7.HandOf(slices.Repeat(allColors, 20)...)
 	for n := -128; n <= 127; n++ {
 		seat := cards.Seat(n)
 		list = append(list, core7.Choose(seat, full), core7.Choose(seat, core7.HandOf(1, 1, 2, 2, 3, 3, 4)), core7.Lock(seat, core7.Red),
@@ -61,14 +61,14 @@ var odd = func() (list []any) {
 // Every exported call answers, whatever it is given: unknown seats, colors and kinds, picks out of range, the zero
 // values of everything.
 func TestNothingPanics(t *testing.T) {
-	values := slices.DeleteFunc(slices.Clone(odd), func(x any) bool { return path.Base(reflect.TypeOf(x).PkgPath()) != "core7" })
+	values := slices.DeleteFunc(slices.Clone(edgeValues), func(x any) bool { return path.Base(reflect.TypeOf(x).PkgPath()) != "core7" })
 	for _, text := range []string{
 		"core7/1 RGB -/- -/- -", oneChosen, allChosen, oneLocked, discardDue, matchIsOver, "core7/1 RBG -/- -/- RR,RR,RR,RR,RR,RR,RR",
 	} {
-		s := position(t, text)
+		s := parseState(t, text)
 		values = append(values, s, s.View(0), s.View(1), s.View(cards.Spectator))
 	}
-	_, events := playedEvents(t, fresh(t), "0:choose=RRRRGBX 1:choose=GGGGGGG 0:lock=R 1:lock=G 1:discard=G")
+	_, events := applyActions(t, newState(t), "0:choose=RRRRGBX 1:choose=GGGGGGG 0:lock=R 1:lock=G 1:discard=G")
 	for _, e := range events {
 		values = append(values, e, e.For(0))
 	}
@@ -77,7 +77,7 @@ func TestNothingPanics(t *testing.T) {
 		core7.Choose, core7.Default, core7.Discard, core7.HandOf, core7.Hands, core7.Lock, core7.New, core7.NewHost, core7.ParseAction,
 		core7.ParseColor, core7.ParseCycle, core7.ParseHand, core7.ParseReason, core7.ParseRecord, core7.ParseRules, core7.ParseState,
 		core7.Reasons, core7.ReadRecords, core7.RecordOf, core7.Revisions)
-	gametest.Calls(t, append([]any{strings.NewReader("[{")}, odd...), values...)
+	gametest.Calls(t, append([]any{strings.NewReader("[{")}, edgeValues...), values...)
 	require.Empty(t, gametest.Uncalled(t, ".", values...))
 	for _, size := range []int{math.MinInt, -1, 8, math.MaxInt} {
 		require.Empty(t, slices.Collect(core7.Hands(size)))
@@ -85,7 +85,7 @@ func TestNothingPanics(t *testing.T) {
 }
 
 // The list of reasons belongs to the receiver.
-func TestReasonsAreTheReceivers(t *testing.T) {
+func TestReasonsReturnsACopy(t *testing.T) {
 	clear(core7.Reasons())
 	require.Len(t, core7.Reasons(), int(core7.ErrNotHeld))
 	require.Equal(t, core7.ErrCycle, core7.Reasons()[0])

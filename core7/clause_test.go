@@ -30,8 +30,8 @@ func requireEnd(t testing.TB, s core7.State, winner cards.Seat, by core7.Clause,
 	require.Zero(t, s.Pending())
 }
 
-// requireGoesOn asserts that the match has not ended, and that the seats may act.
-func requireGoesOn(t testing.TB, s core7.State, phase core7.Phase, pending ...cards.Seat) {
+// requirePending asserts that the match has not ended, and that the seats may act.
+func requirePending(t testing.TB, s core7.State, phase core7.Phase, pending ...cards.Seat) {
 	t.Helper()
 	_, over := s.Result()
 	require.False(t, over, "the match is over: %v", s.Notation())
@@ -42,12 +42,12 @@ func requireGoesOn(t testing.TB, s core7.State, phase core7.Phase, pending ...ca
 // ---- C1
 
 func TestC1_TwoSeats(t *testing.T) {
-	s := fresh(t)
+	s := newState(t)
 	require.Equal(t, 2, core7.NumSeats)
-	requireGoesOn(t, s, core7.Choosing, 0, 1)
+	requirePending(t, s, core7.Choosing, 0, 1)
 
-	hand := handOf(t, "RRGGBBX")
-	locking := position(t, "core7/1 RGB RRGGBBX/RRGGBBX -/- -")
+	hand := parseHand(t, "RRGGBBX")
+	locking := parseState(t, "core7/1 RGB RRGGBBX/RRGGBBX -/- -")
 	for n := -128; n <= 127; n++ {
 		seat := cards.Seat(n)
 		if n == 0 || n == 1 {
@@ -57,8 +57,8 @@ func TestC1_TwoSeats(t *testing.T) {
 		}
 		require.Equal(t, core7.ErrSeat, s.Check(core7.Choose(seat, hand)), "seat %d", n)
 		require.Equal(t, core7.ErrSeat, locking.Check(core7.Lock(seat, core7.Red)), "seat %d", n)
-		require.Empty(t, legal(s, seat), "seat %d", n)
-		require.Empty(t, legal(locking, seat), "seat %d", n)
+		require.Empty(t, legalStrings(s, seat), "seat %d", n)
+		require.Empty(t, legalStrings(locking, seat), "seat %d", n)
 		v := locking.View(0)
 		require.Zero(t, locking.Hand(seat).Len()+int(locking.Lock(seat))+locking.Wins(seat)+v.Wins(seat)+v.Count(seat))
 		require.False(t, v.Chosen(seat) || v.Locked(seat))
@@ -66,7 +66,7 @@ func TestC1_TwoSeats(t *testing.T) {
 }
 
 func TestC1_FourColors(t *testing.T) {
-	s := position(t, "core7/1 RGB RRGGBBX/RRGGBBX -/- -")
+	s := parseState(t, "core7/1 RGB RRGGBBX/RRGGBBX -/- -")
 	names := map[core7.Color]string{1: "red", 2: "green", 3: "blue", 4: "gray"}
 	for n := range 256 {
 		c := core7.Color(n)
@@ -89,8 +89,8 @@ func TestC1_FourColors(t *testing.T) {
 // requireBeats asserts which pairs win, and that no other pair does.
 func requireBeats(t *testing.T, r core7.Rules, winning ...string) {
 	t.Helper()
-	for _, a := range letters {
-		for _, b := range letters {
+	for _, a := range allColors {
+		for _, b := range allColors {
 			pair := string([]byte{a.Letter(), b.Letter()})
 			require.Equal(t, slices.Contains(winning, pair), r.Beats(a, b), "%v: %v", r.Cycle, pair)
 		}
@@ -114,7 +114,7 @@ func TestC2_OtherCycle(t *testing.T) {
 // ---- C3
 
 func TestC3_SevenOfAnyMix(t *testing.T) {
-	s := fresh(t)
+	s := newState(t)
 	for seat := range cards.Seat(2) {
 		list := s.AppendLegal(nil, seat)
 		require.Len(t, list, 120)
@@ -126,32 +126,32 @@ func TestC3_SevenOfAnyMix(t *testing.T) {
 			require.Equal(t, a.Hand(), next.View(seat).Hand(), "its owner sees it from the start")
 		}
 		for _, hand := range []string{"-", "RRGGBB", "RRGGBBXX"} {
-			require.Equal(t, core7.ErrHandSize, s.Check(core7.Choose(seat, handOf(t, hand))))
+			require.Equal(t, core7.ErrHandSize, s.Check(core7.Choose(seat, parseHand(t, hand))))
 		}
 	}
 }
 
 func TestC3_InEitherOrder(t *testing.T) {
-	s := fresh(t)
-	one, other := played(t, s, "0:choose=RRRGGBX"), played(t, s, "1:choose=GBBBXXX")
-	requireGoesOn(t, one, core7.Choosing, 1)
-	requireGoesOn(t, other, core7.Choosing, 0)
+	s := newState(t)
+	one, other := afterActions(t, s, "0:choose=RRRGGBX"), afterActions(t, s, "1:choose=GBBBXXX")
+	requirePending(t, one, core7.Choosing, 1)
+	requirePending(t, other, core7.Choosing, 0)
 	require.Equal(t, core7.ErrNotChosen, one.Check(core7.Lock(0, core7.Red)), "nobody locks before both have chosen")
 
-	one, other = played(t, one, "1:choose=GBBBXXX"), played(t, other, "0:choose=RRRGGBX")
+	one, other = afterActions(t, one, "1:choose=GBBBXXX"), afterActions(t, other, "0:choose=RRRGGBX")
 	require.Equal(t, one, other)
-	requireGoesOn(t, one, core7.Locking, 0, 1)
+	requirePending(t, one, core7.Locking, 0, 1)
 	require.Equal(t, "core7/1 RGB RRRGGBX/GBBBXXX -/- -", one.Notation())
 }
 
 // There is no second choice: not before the other has chosen, not in a round, not when a discard is due.
-func TestC3_AChoiceStands(t *testing.T) {
-	one := played(t, fresh(t), "0:choose=RRRGGBX")
-	locking := played(t, one, "1:choose=GGGGGGG")
-	due := played(t, locking, "0:lock=R 1:lock=G")
+func TestC3_AChoiceIsFinal(t *testing.T) {
+	one := afterActions(t, newState(t), "0:choose=RRRGGBX")
+	locking := afterActions(t, one, "1:choose=GGGGGGG")
+	due := afterActions(t, locking, "0:lock=R 1:lock=G")
 	for _, s := range []core7.State{one, locking, due} {
 		for _, hand := range []string{"RRRGGBX", "GGGGGGG"} {
-			next, err := s.Next(core7.Choose(0, handOf(t, hand)))
+			next, err := s.Next(core7.Choose(0, parseHand(t, hand)))
 			require.Equal(t, core7.ErrChosen, err)
 			require.Equal(t, s, next)
 		}
@@ -161,20 +161,20 @@ func TestC3_AChoiceStands(t *testing.T) {
 // ---- C4
 
 func TestC4_InEitherOrder(t *testing.T) {
-	s := position(t, "core7/1 RGB RRGGBBX/RRGGBBX -/- -")
-	requireGoesOn(t, s, core7.Locking, 0, 1)
-	one, other := played(t, s, "0:lock=R"), played(t, s, "1:lock=G")
-	requireGoesOn(t, one, core7.Locking, 1)
-	requireGoesOn(t, other, core7.Locking, 0)
-	require.Equal(t, played(t, one, "1:lock=G"), played(t, other, "0:lock=R"))
+	s := parseState(t, "core7/1 RGB RRGGBBX/RRGGBBX -/- -")
+	requirePending(t, s, core7.Locking, 0, 1)
+	one, other := afterActions(t, s, "0:lock=R"), afterActions(t, s, "1:lock=G")
+	requirePending(t, one, core7.Locking, 1)
+	requirePending(t, other, core7.Locking, 0)
+	require.Equal(t, afterActions(t, one, "1:lock=G"), afterActions(t, other, "0:lock=R"))
 }
 
 // A locked card stays in the hand until the reveal, and no other can be locked.
-func TestC4_ALockStands(t *testing.T) {
+func TestC4_ALockIsFinal(t *testing.T) {
 	for _, text := range []string{"core7/1 RGB RRGGBBX/RRGGBBX -/- -", "core7/1 RGB R/G -/- XX,XX,XX,XX,XX,XX"} {
-		before := position(t, text)
-		s := played(t, before, "0:lock=R")
-		for _, c := range letters {
+		before := parseState(t, text)
+		s := afterActions(t, before, "0:lock=R")
+		for _, c := range allColors {
 			next, err := s.Next(core7.Lock(0, c))
 			require.Equal(t, core7.ErrLocked, err)
 			require.Equal(t, s, next)
@@ -182,28 +182,28 @@ func TestC4_ALockStands(t *testing.T) {
 		require.Equal(t, core7.Red, s.Lock(0))
 		require.Equal(t, before.Hand(0), s.Hand(0))
 		require.Equal(t, before.Hand(0).Len(), s.View(1).Count(0))
-		require.Equal(t, pile(before), pile(s))
-		require.Empty(t, legal(s, 0))
+		require.Equal(t, roundsOf(before), roundsOf(s))
+		require.Empty(t, legalStrings(s, 0))
 	}
 }
 
-func TestC4_OnlyACardOfTheHand(t *testing.T) {
-	s := position(t, "core7/1 RGB RRRRBBX/GGGGGGG -/- -")
+func TestC4_OnlyAHeldCard(t *testing.T) {
+	s := parseState(t, "core7/1 RGB RRRRBBX/GGGGGGG -/- -")
 	require.Equal(t, core7.ErrNotHeld, s.Check(core7.Lock(0, core7.Green)), "seat 1 has green, seat 0 has not")
 	require.Equal(t, core7.ErrNotHeld, s.Check(core7.Lock(1, core7.Red)))
-	require.Equal(t, []string{"0:lock=R", "0:lock=B", "0:lock=X"}, legal(s, 0))
-	require.Equal(t, []string{"1:lock=G"}, legal(s, 1))
+	require.Equal(t, []string{"0:lock=R", "0:lock=B", "0:lock=X"}, legalStrings(s, 0))
+	require.Equal(t, []string{"1:lock=G"}, legalStrings(s, 1))
 }
 
 func TestC4_BothAreRevealedAtOnce(t *testing.T) {
-	s := position(t, "core7/1 RGB RRGGBBX/RRGGBBX -/- -")
-	one, events := playedEvents(t, s, "1:lock=G")
-	require.Equal(t, []string{"1:locked"}, seen(events, 0))
-	require.Empty(t, pile(one))
+	s := parseState(t, "core7/1 RGB RRGGBBX/RRGGBBX -/- -")
+	one, events := applyActions(t, s, "1:lock=G")
+	require.Equal(t, []string{"1:locked"}, observationStrings(events, 0))
+	require.Empty(t, roundsOf(one))
 
-	both, events := playedEvents(t, one, "0:lock=R")
-	require.Equal(t, []string{"0:locked=R", "revealed=RG"}, seen(events, 0))
-	require.Equal(t, []string{"0:locked", "revealed=RG"}, seen(events, 1))
+	both, events := applyActions(t, one, "0:lock=R")
+	require.Equal(t, []string{"0:locked=R", "revealed=RG"}, observationStrings(events, 0))
+	require.Equal(t, []string{"0:locked", "revealed=RG"}, observationStrings(events, 1))
 	require.Equal(t, "core7/1 RGB RGGBBX/RRGBBX -/- RG", both.Notation())
 }
 
@@ -216,12 +216,12 @@ func TestC5_AllPairs(t *testing.T) {
 		"RBG": {"-10-", "0-1-", "10--", "----"},
 	}
 	for _, cycle := range []string{"RGB", "RBG"} {
-		s := position(t, "core7/1 "+cycle+" RRGGBBX/RRGGBBX -/- -")
-		for i, a := range letters {
-			for j, b := range letters {
-				next := played(t, s, fmt.Sprintf("0:lock=%c 1:lock=%c", a.Letter(), b.Letter()))
+		s := parseState(t, "core7/1 "+cycle+" RRGGBBX/RRGGBBX -/- -")
+		for i, a := range allColors {
+			for j, b := range allColors {
+				next := afterActions(t, s, fmt.Sprintf("0:lock=%c 1:lock=%c", a.Letter(), b.Letter()))
 				want := map[byte]cards.Seat{'0': 0, '1': 1, '-': cards.Nobody}[outcomes[cycle][i][j]]
-				require.Equal(t, want, pile(next)[0].Winner, "%v: %v against %v", cycle, a, b)
+				require.Equal(t, want, roundsOf(next)[0].Winner, "%v: %v against %v", cycle, a, b)
 				for seat := range cards.Seat(2) {
 					require.Equal(t, want == seat, next.Wins(seat) == 1, "%v: %v against %v", cycle, a, b)
 				}
@@ -235,61 +235,61 @@ func TestC5_AllPairs(t *testing.T) {
 
 // The pile keeps every card played, round by round, and by whom; a discard lies with its round (C8).
 func TestC6_PlayedCardsMoveToThePile(t *testing.T) {
-	s := position(t, "core7/1 RGB RRGGBBX/RRGGBBX -/- -")
-	s = played(t, s, "0:lock=X 1:lock=B 0:lock=G 1:lock=R 0:discard=B")
+	s := parseState(t, "core7/1 RGB RRGGBBX/RRGGBBX -/- -")
+	s = afterActions(t, s, "0:lock=X 1:lock=B 0:lock=G 1:lock=R 0:discard=B")
 	require.Equal(t, "core7/1 RGB RRGB/RGGBX -/- XB,GR:B", s.Notation())
 	require.Equal(t, []core7.Round{
 		{Played: [2]core7.Color{core7.Gray, core7.Blue}, Winner: cards.Nobody},
 		{Played: [2]core7.Color{core7.Green, core7.Red}, Winner: 1, Discarded: core7.Blue},
-	}, pile(s))
-	require.Equal(t, pile(s), slices.Collect(s.View(cards.Spectator).Rounds()), "face up")
+	}, roundsOf(s))
+	require.Equal(t, roundsOf(s), slices.Collect(s.View(cards.Spectator).Rounds()), "face up")
 }
 
 // ---- C7
 
 func TestC7_TheWinnerScoresAtTheReveal(t *testing.T) {
-	s := position(t, "core7/1 RGB RRGGBBX/RRGGBBX -/- -")
-	first := played(t, s, "0:lock=R 1:lock=G")
-	requireGoesOn(t, first, core7.Discarding, 1)
+	s := parseState(t, "core7/1 RGB RRGGBBX/RRGGBBX -/- -")
+	first := afterActions(t, s, "0:lock=R 1:lock=G")
+	requirePending(t, first, core7.Discarding, 1)
 	require.Equal(t, []int{1, 0}, []int{first.Wins(0), first.Wins(1)}, "before the discard")
 
-	second := played(t, first, "1:discard=X 0:lock=G 1:lock=R")
+	second := afterActions(t, first, "1:discard=X 0:lock=G 1:lock=R")
 	require.Equal(t, []int{1, 1}, []int{second.Wins(0), second.Wins(1)})
 }
 
 func TestC7_TheWinnerLosesOnlyThePlayedCard(t *testing.T) {
-	s := played(t, position(t, "core7/1 RGB RRGGBBX/RRGGBBX -/- -"), "0:lock=R 1:lock=G")
+	s := afterActions(t, parseState(t, "core7/1 RGB RRGGBBX/RRGGBBX -/- -"), "0:lock=R 1:lock=G")
 	require.Equal(t, "RGGBBX", s.Hand(0).String())
-	require.Empty(t, legal(s, 0))
-	for _, c := range letters {
+	require.Empty(t, legalStrings(s, 0))
+	for _, c := range allColors {
 		require.Equal(t, core7.ErrWinner, s.Check(core7.Discard(0, c)))
 	}
-	require.Equal(t, "RGGBBX", played(t, s, "1:discard=G").Hand(0).String())
+	require.Equal(t, "RGGBBX", afterActions(t, s, "1:discard=G").Hand(0).String())
 }
 
 // ---- C8
 
 func TestC8_TheLoserDiscardsOneMore(t *testing.T) {
-	s := played(t, position(t, "core7/1 RGB RRGGGGX/RRGGGGX -/- -"), "0:lock=R 1:lock=G")
-	requireGoesOn(t, s, core7.Discarding, 1)
-	require.Equal(t, []string{"1:discard=R", "1:discard=G", "1:discard=X"}, legal(s, 1), "a card of its choice")
+	s := afterActions(t, parseState(t, "core7/1 RGB RRGGGGX/RRGGGGX -/- -"), "0:lock=R 1:lock=G")
+	requirePending(t, s, core7.Discarding, 1)
+	require.Equal(t, []string{"1:discard=R", "1:discard=G", "1:discard=X"}, legalStrings(s, 1), "a card of its choice")
 	require.Equal(t, core7.ErrNotHeld, s.Check(core7.Discard(1, core7.Blue)), "a card of its hand")
 	for _, seat := range []cards.Seat{0, 1} {
 		require.Equal(t, core7.ErrDiscardDue, s.Check(core7.Lock(seat, core7.Red)), "the next round waits for it")
 	}
-	next, events := playedEvents(t, s, "1:discard=X")
+	next, events := applyActions(t, s, "1:discard=X")
 	require.Equal(t, "core7/1 RGB RGGGGX/RRGGG -/- RG:X", next.Notation())
-	require.Equal(t, []string{"1:discarded=X"}, seen(events, cards.Spectator), "face up")
-	requireGoesOn(t, next, core7.Locking, 0, 1)
+	require.Equal(t, []string{"1:discarded=X"}, observationStrings(events, cards.Spectator), "face up")
+	requirePending(t, next, core7.Locking, 0, 1)
 	require.Equal(t, core7.ErrNoDiscard, next.Check(core7.Discard(1, core7.Red)), "one card, not two")
 }
 
 // A loser without cards has nothing to discard: the round is complete at once.
 func TestC8_AnEmptyHandDiscardsNothing(t *testing.T) {
-	s := played(t, position(t, "core7/1 RGB G/RX -/- XX,XX,XX,XX,GR:B"), "0:lock=G 1:lock=R")
+	s := afterActions(t, parseState(t, "core7/1 RGB G/RX -/- XX,XX,XX,XX,GR:B"), "0:lock=G 1:lock=R")
 	require.Equal(t, "core7/1 RGB -/X -/- XX,XX,XX,XX,GR:B,GR", s.Notation())
 	requireEnd(t, s, 1, core7.C11, 0, 2)
-	s = played(t, position(t, "core7/1 RGB R/G -/- RG:X,GR:X,XX,XX,XX"), "0:lock=R 1:lock=G")
+	s = afterActions(t, parseState(t, "core7/1 RGB R/G -/- RG:X,GR:X,XX,XX,XX"), "0:lock=R 1:lock=G")
 	requireEnd(t, s, 0, core7.C13, 2, 1)
 }
 
@@ -298,9 +298,9 @@ func TestC8_ASingleChoiceIsStillAnAction(t *testing.T) {
 	for text, only := range map[string]string{
 		"core7/1 RGB RX/GB -/- XX,XX,XX,XX,XX": "1:discard=B", "core7/1 RGB RRRRRRR/GGGGGGG -/- -": "1:discard=G",
 	} {
-		s := played(t, position(t, text), "0:lock=R 1:lock=G")
-		requireGoesOn(t, s, core7.Discarding, 1)
-		require.Equal(t, []string{only}, legal(s, 1))
+		s := afterActions(t, parseState(t, text), "0:lock=R 1:lock=G")
+		requirePending(t, s, core7.Discarding, 1)
+		require.Equal(t, []string{only}, legalStrings(s, 1))
 	}
 }
 
@@ -308,9 +308,9 @@ func TestC8_ASingleChoiceIsStillAnAction(t *testing.T) {
 
 func TestC9_ATieCostsThePlayedCardsOnly(t *testing.T) {
 	for _, pair := range []string{"RR", "GG", "BB", "XX", "RX", "GX", "BX"} {
-		s := position(t, "core7/1 RGB RRGGBBX/RRGGBBX -/- -")
-		s = played(t, s, fmt.Sprintf("0:lock=%c 1:lock=%c", pair[0], pair[1]))
-		requireGoesOn(t, s, core7.Locking, 0, 1)
+		s := parseState(t, "core7/1 RGB RRGGBBX/RRGGBBX -/- -")
+		s = afterActions(t, s, fmt.Sprintf("0:lock=%c 1:lock=%c", pair[0], pair[1]))
+		requirePending(t, s, core7.Locking, 0, 1)
 		require.Equal(t, []int{6, 6, 0, 0}, []int{s.Hand(0).Len(), s.Hand(1).Len(), s.Wins(0), s.Wins(1)}, pair)
 		require.Equal(t, core7.ErrNoDiscard, s.Check(core7.Discard(0, core7.Red)), pair)
 	}
@@ -320,33 +320,33 @@ func TestC9_ATieCostsThePlayedCardsOnly(t *testing.T) {
 
 // The third Round Win ends the match at once, however many the other has won, and the loser discards nothing.
 func TestC10_TheThirdWinEndsAtOnce(t *testing.T) {
-	s, events := playedEvents(t, position(t, "core7/1 RGB RXXXX/GXX -/- RG:X,RG:X"), "0:lock=R 1:lock=G")
+	s, events := applyActions(t, parseState(t, "core7/1 RGB RXXXX/GXX -/- RG:X,RG:X"), "0:lock=R 1:lock=G")
 	requireEnd(t, s, 0, core7.C10, 3, 0)
 	require.Equal(t, "core7/1 RGB XXXX/XX -/- RG:X,RG:X,RG", s.Notation())
-	require.Equal(t, []string{"0:locked", "1:locked", "revealed=RG", "ended=C10"}, seen(events, cards.Spectator))
+	require.Equal(t, []string{"0:locked", "1:locked", "revealed=RG", "ended=C10"}, observationStrings(events, cards.Spectator))
 	require.Equal(t, core7.ErrOver, s.Check(core7.Discard(1, core7.Gray)))
 
-	s = played(t, position(t, "core7/1 RGB RXX/GX -/- RG:X,RG:X,GR:X"), "0:lock=R 1:lock=G")
+	s = afterActions(t, parseState(t, "core7/1 RGB RXX/GX -/- RG:X,RG:X,GR:X"), "0:lock=R 1:lock=G")
 	requireEnd(t, s, 0, core7.C10, 3, 1)
 
-	s = played(t, position(t, "core7/1 RGB RXXXX/GXXX -/- RG:X,XX"), "0:lock=R 1:lock=G 1:discard=X")
-	requireGoesOn(t, s, core7.Locking, 0, 1) // two wins and a tie are not enough
+	s = afterActions(t, parseState(t, "core7/1 RGB RXXXX/GXXX -/- RG:X,XX"), "0:lock=R 1:lock=G 1:discard=X")
+	requirePending(t, s, core7.Locking, 0, 1) // two wins and a tie are not enough
 }
 
 // It is checked first: before C11 (one hand is empty too) and before the tiebreak (both are).
 func TestC10_IsCheckedFirst(t *testing.T) {
-	s := played(t, position(t, "core7/1 RGB RXX/G -/- RG:X,RG:X,XX,XX"), "0:lock=R 1:lock=G")
+	s := afterActions(t, parseState(t, "core7/1 RGB RXX/G -/- RG:X,RG:X,XX,XX"), "0:lock=R 1:lock=G")
 	require.Zero(t, s.Hand(1).Len())
 	requireEnd(t, s, 0, core7.C10, 3, 0)
 
-	s = played(t, position(t, "core7/1 RGB R/G -/- RG:X,RG:X,GR:X,GR:X"), "0:lock=R 1:lock=G")
+	s = afterActions(t, parseState(t, "core7/1 RGB R/G -/- RG:X,RG:X,GR:X,GR:X"), "0:lock=R 1:lock=G")
 	require.Zero(t, s.Hand(0).Len()+s.Hand(1).Len())
 	requireEnd(t, s, 0, core7.C10, 3, 2)
 }
 
 // ---- C11
 
-func TestC11_TheOneWithCardsWins(t *testing.T) {
+func TestC11_TheSeatWithCardsWins(t *testing.T) {
 	for _, c := range []struct {
 		why, text, actions string
 		wins               [2]int
@@ -356,19 +356,19 @@ func TestC11_TheOneWithCardsWins(t *testing.T) {
 		{"a discard takes it", "core7/1 RGB GB/RXX -/- XX,XX,XX,GR:B", "0:lock=G 1:lock=R 0:discard=B", [2]int{0, 2}},
 		{"it wins its round", "core7/1 RGB R/GBX -/- XX,XX,GR:X,GR:X", "0:lock=R 1:lock=G 1:discard=B", [2]int{1, 2}},
 	} {
-		requireEnd(t, played(t, position(t, c.text), c.actions), 1, core7.C11, c.wins[0], c.wins[1])
+		requireEnd(t, afterActions(t, parseState(t, c.text), c.actions), 1, core7.C11, c.wins[0], c.wins[1])
 	}
-	s := played(t, position(t, "core7/1 RGB RX/RGB -/- XX,XX,XX,GR:B"), "0:lock=R 1:lock=R")
-	requireGoesOn(t, s, core7.Locking, 0, 1) // both have cards
+	s := afterActions(t, parseState(t, "core7/1 RGB RX/RGB -/- XX,XX,XX,GR:B"), "0:lock=R 1:lock=R")
+	requirePending(t, s, core7.Locking, 0, 1) // both have cards
 }
 
 // It is checked when the round is complete, discard included: the last card of seat 0 beats one of two cards of
 // seat 1, the discard empties both hands, and C13 gives the match to the winner of the round.
 func TestC11_IsCheckedAfterTheDiscard(t *testing.T) {
-	s := played(t, position(t, "core7/1 RGB R/GB -/- RG:X,GR:X,GR:X,XX"), "0:lock=R 1:lock=G")
+	s := afterActions(t, parseState(t, "core7/1 RGB R/GB -/- RG:X,GR:X,GR:X,XX"), "0:lock=R 1:lock=G")
 	require.Equal(t, []int{0, 1}, []int{s.Hand(0).Len(), s.Hand(1).Len()})
-	requireGoesOn(t, s, core7.Discarding, 1)
-	requireEnd(t, played(t, s, "1:discard=B"), 0, core7.C13, 2, 2)
+	requirePending(t, s, core7.Discarding, 1)
+	requireEnd(t, afterActions(t, s, "1:discard=B"), 0, core7.C13, 2, 2)
 }
 
 // ---- C12
@@ -391,7 +391,7 @@ func TestC12_TheOrderOfTheTiebreak(t *testing.T) {
 		// No round had a winner.
 		{"core7/1 RGB R/R -/- XX,XX,XX,XX,XX,XX", "RR", cards.Nobody, core7.C16, [2]int{0, 0}},
 	} {
-		s := played(t, position(t, c.text), fmt.Sprintf("0:lock=%c 1:lock=%c", c.last[0], c.last[1]))
+		s := afterActions(t, parseState(t, c.text), fmt.Sprintf("0:lock=%c 1:lock=%c", c.last[0], c.last[1]))
 		requireEnd(t, s, c.winner, c.by, c.wins[0], c.wins[1])
 	}
 }
@@ -402,7 +402,7 @@ func TestC13_TheFinalColorWinnerWins(t *testing.T) {
 	for before, wins := range map[string]int{
 		"XX,XX,XX,XX,XX,XX": 0, "RG:X,GR:X,XX,XX,XX": 1, "GR:X,RG:X,XX,XX,XX": 1,
 	} {
-		s := played(t, position(t, "core7/1 RGB R/G -/- "+before), "0:lock=R 1:lock=G")
+		s := afterActions(t, parseState(t, "core7/1 RGB R/G -/- "+before), "0:lock=R 1:lock=G")
 		requireEnd(t, s, 0, core7.C13, wins+1, wins)
 	}
 }
@@ -415,18 +415,18 @@ func TestC14_FinalGrayLoses(t *testing.T) {
 	for before, wins := range map[string]int{
 		"XX,XX,XX,XX,XX,XX": 0, "RG:X,GR:X,XX,XX,XX": 1, "GR:X,RG:X,XX,XX,XX": 1, "RG:X,RG:X,GR:X,GR:X": 2,
 	} {
-		s := played(t, position(t, "core7/1 RGB R/X -/- "+before), "0:lock=R 1:lock=X")
+		s := afterActions(t, parseState(t, "core7/1 RGB R/X -/- "+before), "0:lock=R 1:lock=X")
 		requireEnd(t, s, 0, core7.C14, wins, wins)
-		require.Equal(t, cards.Nobody, pile(s)[s.NumRounds()-1].Winner)
+		require.Equal(t, cards.Nobody, roundsOf(s)[s.NumRounds()-1].Winner)
 	}
 }
 
 // It has to be the last card of both: with cards left on either side gray is an ordinary tie.
 func TestC14_OnlyForTheLastCardOfBoth(t *testing.T) {
-	s := played(t, position(t, "core7/1 RGB R/GX -/- XX,XX,XX,XX,GR:B"), "0:lock=R 1:lock=X")
+	s := afterActions(t, parseState(t, "core7/1 RGB R/GX -/- XX,XX,XX,XX,GR:B"), "0:lock=R 1:lock=X")
 	requireEnd(t, s, 1, core7.C11, 0, 1)
-	s = played(t, position(t, "core7/1 RGB RX/GX -/- XX,XX,XX,XX,XX"), "0:lock=R 1:lock=X")
-	requireGoesOn(t, s, core7.Locking, 0, 1)
+	s = afterActions(t, parseState(t, "core7/1 RGB RX/GX -/- XX,XX,XX,XX,XX"), "0:lock=R 1:lock=X")
+	requirePending(t, s, core7.Locking, 0, 1)
 }
 
 // ---- C15
@@ -446,8 +446,8 @@ func TestC15_TheNewestDecisiveRoundDecides(t *testing.T) {
 			{"RG:X,RG:X,GR:X,GR:X", 1, 2},
 			{"RG:X,GR:X,GR:X,RG:X", 0, 2},
 		} {
-			s := position(t, "core7/1 RGB "+c+"/"+c+" -/- "+before.pile)
-			s = played(t, s, "0:lock="+c+" 1:lock="+c)
+			s := parseState(t, "core7/1 RGB "+c+"/"+c+" -/- "+before.pile)
+			s = afterActions(t, s, "0:lock="+c+" 1:lock="+c)
 			requireEnd(t, s, before.winner, core7.C15, before.wins, before.wins)
 		}
 	}
@@ -458,14 +458,14 @@ func TestC15_TheNewestDecisiveRoundDecides(t *testing.T) {
 // Every round was a tie: a draw, which is a result and not an error.
 func TestC16_ADraw(t *testing.T) {
 	for _, text := range []string{"core7/1 RGB R/R -/- XX,XX,XX,XX,XX,XX", "core7/1 RGB X/X -/- RR,GG,BB,XR,GX,XX"} {
-		s := position(t, text)
+		s := parseState(t, text)
 		c := s.Hand(0).String()
-		s, events := playedEvents(t, s, "0:lock="+c+" 1:lock="+c)
+		s, events := applyActions(t, s, "0:lock="+c+" 1:lock="+c)
 		requireEnd(t, s, cards.Nobody, core7.C16, 0, 0)
 		result, _ := s.Result()
 		require.True(t, result.Draw())
 		require.Equal(t, []int{1, 1}, []int{result.Standing(0), result.Standing(1)})
-		require.Equal(t, "ended=C16", seen(events, 0)[len(events)-1])
+		require.Equal(t, "ended=C16", observationStrings(events, 0)[len(events)-1])
 	}
 }
 
@@ -476,14 +476,14 @@ func TestC16_ADraw(t *testing.T) {
 func TestC17_SwappingTheSeatsSwapsTheResult(t *testing.T) {
 	for _, m := range wholeMatches {
 		for _, y := range symmetries() {
-			y.follow(t, start(t, core7.Rules{Cycle: m.cycle}), actions(t, m.actions))
+			y.requireEquivalent(t, initialState(t, core7.Rules{Cycle: m.cycle}), parseActions(t, m.actions))
 		}
 	}
 	rapid.Check(t, symmetryOfMatches)
 }
 
 // Equal actions give equal states, whoever plays and whenever: names, dates and the like reach no rule.
-func TestC17_NothingButColorsEnters(t *testing.T) {
+func TestC17_TagsDoNotAffectPlay(t *testing.T) {
 	record := wholeMatches[0].record(t)
 	anonymous, err := record.State()
 	require.NoError(t, err)
@@ -506,7 +506,7 @@ func TestC18_InARound(t *testing.T) {
 		{"RRGBXX/GBXXX R/- RG:X", "6/5 */- RG:X", "RRGBXX/5 R/- RG:X", "6/GBXXX */- RG:X"},
 		{"BBXX/XX -/- RG:X,RG:X,RG", "4/2 -/- RG:X,RG:X,RG", "BBXX/2 -/- RG:X,RG:X,RG", "4/XX -/- RG:X,RG:X,RG"},
 	} {
-		s := position(t, "core7/1 RGB "+c.state)
+		s := parseState(t, "core7/1 RGB "+c.state)
 		require.Equal(t, "core7/1 RGB "+c.spectator, s.View(cards.Spectator).String())
 		require.Equal(t, "core7/1 RGB "+c.seat0, s.View(0).String())
 		require.Equal(t, "core7/1 RGB "+c.seat1, s.View(1).String())
@@ -515,7 +515,7 @@ func TestC18_InARound(t *testing.T) {
 
 // Whoever is no player sees what a spectator sees: of a position, of what happens, and of a whole match.
 func TestC18_UnknownSeatsAreSpectators(t *testing.T) {
-	s := position(t, "core7/1 RGB RRGBXX/GBXXX R/- RG:X")
+	s := parseState(t, "core7/1 RGB RRGBXX/GBXXX R/- RG:X")
 	record := wholeMatches[0].record(t)
 	public, err := record.For(cards.Spectator)
 	require.NoError(t, err)
@@ -532,22 +532,22 @@ func TestC18_UnknownSeatsAreSpectators(t *testing.T) {
 }
 
 // Everything that happens is seen by everybody, but for the other's hand and lock.
-func TestC18_WhatHappens(t *testing.T) {
-	_, events := playedEvents(t, fresh(t),
+func TestC18_Observations(t *testing.T) {
+	_, events := applyActions(t, newState(t),
 		"0:choose=RRRGBXX 1:choose=RGGGBXX 1:lock=G 0:lock=R 1:discard=B 0:lock=R 1:lock=G 1:discard=X 0:lock=R 1:lock=G")
 	public := []string{
 		"0:chosen", "1:chosen", "1:locked", "0:locked", "revealed=RG", "1:discarded=B",
 		"0:locked", "1:locked", "revealed=RG", "1:discarded=X", "0:locked", "1:locked", "revealed=RG", "ended=C10",
 	}
-	require.Equal(t, public, seen(events, cards.Spectator))
+	require.Equal(t, public, observationStrings(events, cards.Spectator))
 
 	own := slices.Clone(public)
 	own[0], own[3], own[6], own[10] = "0:chosen=RRRGBXX", "0:locked=R", "0:locked=R", "0:locked=R"
-	require.Equal(t, own, seen(events, 0))
+	require.Equal(t, own, observationStrings(events, 0))
 
 	own = slices.Clone(public)
 	own[1], own[2], own[7], own[11] = "1:chosen=RGGGBXX", "1:locked=G", "1:locked=G", "1:locked=G"
-	require.Equal(t, own, seen(events, 1))
+	require.Equal(t, own, observationStrings(events, 1))
 }
 
 // A transcript is the observations of the seat and its last view, and nothing else of the record.
@@ -567,7 +567,7 @@ func TestC18_TheTranscript(t *testing.T) {
 		for _, o := range transcript.Observations {
 			texts = append(texts, o.String())
 		}
-		require.Equal(t, seen(events, viewer), texts)
+		require.Equal(t, observationStrings(events, viewer), texts)
 		require.Equal(t, last.View(viewer), transcript.View)
 	}
 }
@@ -577,7 +577,7 @@ func TestC18_TheTranscript(t *testing.T) {
 // Computer players are no part of this package; what they get of a match is the View, and its legal actions are
 // all that they need to play to the end.
 func TestC19_AViewIsEnoughToPlay(t *testing.T) {
-	s := fresh(t)
+	s := newState(t)
 	for s.Phase() != core7.Over {
 		seat := s.Pending().First()
 		offered := s.View(seat).AppendLegal(nil)

@@ -50,7 +50,7 @@ func TestCompat_Names(t *testing.T) {
 		line("clause", uint8(c), c)
 	}
 	for r := range core7.ErrNotHeld + 2 {
-		line("reason", uint8(r), document(t, r), r.Clause(), r)
+		line("reason", uint8(r), marshalJSON(t, r), r.Clause(), r)
 	}
 	line("reasons", len(core7.Reasons()))
 	for size := -1; size <= core7.HandSize+1; size++ {
@@ -76,7 +76,7 @@ func storedRecord(t *testing.T) core7.Record {
 	require.NoError(t, err)
 	record, err := core7.ParseRecord(string(text))
 	require.NoError(t, err, "records are read for ever")
-	require.Equal(t, string(data), document(t, record)+"\n")
+	require.Equal(t, string(data), marshalJSON(t, record)+"\n")
 	return record
 }
 
@@ -84,7 +84,7 @@ func storedRecord(t *testing.T) core7.Record {
 // events in the same order. The model agrees with it, so the file cannot hold what the rules do not say.
 func TestCompat_Match(t *testing.T) {
 	record := storedRecord(t)
-	match := worldOf(t, record).match()
+	match := historyOf(t, record).match()
 	game.Play(t, match)
 	requireFrozen(t, "match.txt", record.Notation()+game.Playthrough(t, match))
 }
@@ -93,7 +93,7 @@ func TestCompat_Match(t *testing.T) {
 func TestCompat_Documents(t *testing.T) {
 	record := storedRecord(t)
 	var out strings.Builder
-	line := func(name string, x any) { fmt.Fprintf(&out, "%s %s\n", name, document(t, x)) }
+	line := func(name string, x any) { fmt.Fprintf(&out, "%s %s\n", name, marshalJSON(t, x)) }
 	line("rules", record.Rules)
 	kinds := map[core7.Kind]bool{}
 	for _, a := range record.Actions {
@@ -121,11 +121,11 @@ func TestCompat_Documents(t *testing.T) {
 	}
 	require.Len(t, phases, int(core7.Over))
 	for _, viewer := range []cards.Seat{0, 1, cards.Spectator} {
-		told, err := record.For(viewer)
+		transcript, err := record.For(viewer)
 		require.NoError(t, err)
-		line("transcript", told)
+		line("transcript", transcript)
 	}
-	draw := position(t, "core7/1 RBG -/- -/- XX,XX,XX,XX,XX,XX,XX")
+	draw := parseState(t, "core7/1 RBG -/- -/- XX,XX,XX,XX,XX,XX,XX")
 	result, over := draw.Result()
 	require.True(t, over)
 	line("result", result)

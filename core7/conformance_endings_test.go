@@ -152,7 +152,7 @@ func fairnessVectors(t *testing.T) (list []vector) {
 			{"reversed", "Green and blue change names and the cycle is reversed: the same result, by %v.", all[3]},
 		} {
 			words := []string{}
-			for _, a := range setupOf(t, core7.Default(), vector{setup: m.setup}) {
+			for _, a := range parseSetup(t, core7.Default(), vector{setup: m.setup}) {
 				words = append(words, again.action(a).String())
 			}
 			last := len(words) - 1

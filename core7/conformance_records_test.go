@@ -30,7 +30,7 @@ func matches(t *testing.T) (list []match) {
 	cut := first.Clone()
 	cut.Tags.Finished, cut.Actions = false, cut.Actions[:3]
 	wrong := cut.Clone()
-	wrong.Actions = append(wrong.Actions, actions(t, "1:lock=X 1:lock=G")...)
+	wrong.Actions = append(wrong.Actions, parseActions(t, "1:lock=X 1:lock=G")...)
 	return append(list,
 		match{"tags", "C17", "The first match again, with tags, which change nothing: how they are quoted in text.", tagged},
 		match{"nothing done yet", "C3", "A record without actions.", core7.Record{}},
@@ -81,6 +81,6 @@ var wholeMatches = []wholeMatch{
 
 func (m wholeMatch) record(t testing.TB) core7.Record {
 	return core7.Record{
-		Tags: core7.Tags{Finished: true}, Rules: core7.Rules{Cycle: m.cycle}, Actions: actions(t, m.actions),
+		Tags: core7.Tags{Finished: true}, Rules: core7.Rules{Cycle: m.cycle}, Actions: parseActions(t, m.actions),
 	}
 }

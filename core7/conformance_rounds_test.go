@@ -45,17 +45,17 @@ func roundVectors(*testing.T) []vector {
 	// All sixteen pairs: six are won, ten are ties.
 	for first := core7.Red; first <= core7.Gray; first++ {
 		for second := core7.Red; second <= core7.Gray; second++ {
-			why := "A tie: gray wins and loses against nothing."
+			reason := "A tie: gray wins and loses against nothing."
 			switch {
 			case core7.Default().Beats(first, second):
-				why = fmt.Sprintf("%v beats %v: seat 0 wins the round.", first, second)
+				reason = fmt.Sprintf("%v beats %v: seat 0 wins the round.", first, second)
 			case core7.Default().Beats(second, first):
-				why = fmt.Sprintf("%v beats %v: seat 1 wins the round.", second, first)
+				reason = fmt.Sprintf("%v beats %v: seat 1 wins the round.", second, first)
 			case first == second:
-				why = "A tie: the same color."
+				reason = "A tie: the same color."
 			}
 			list = append(list, vector{
-				name: fmt.Sprintf("%v against %v", first, second), clauses: "C5", why: why,
+				name: fmt.Sprintf("%v against %v", first, second), clauses: "C5", why: reason,
 				setup: fmt.Sprintf("RRGGBBX/RRGGBBX 0:lock=%c", first.Letter()),
 				do:    fmt.Sprintf("1:lock=%c", second.Letter()),
 			})

@@ -41,15 +41,15 @@ var conformance = gametest.Conformance[core7.State, core7.View, core7.Action, co
 	Game: game, Name: "core7", Long: 120,
 	Start: func(raw json.RawMessage) (core7.State, int, error, error) {
 		var rules core7.Rules
-		unreadable := rules.UnmarshalJSON(raw)
-		if unreadable != nil {
+		parseErr := rules.UnmarshalJSON(raw)
+		if parseErr != nil {
 			rules.Cycle = 255
 		}
 		start, err := core7.New(rules)
-		return start, core7.NumSeats, unreadable, err
+		return start, core7.NumSeats, parseErr, err
 	},
-	Action: func(raw json.RawMessage) (a core7.Action, unreadable error) {
-		if unreadable = a.UnmarshalJSON(raw); unreadable != nil { // a color or a kind that there is not
+	Action: func(raw json.RawMessage) (a core7.Action, parseErr error) {
+		if parseErr = a.UnmarshalJSON(raw); parseErr != nil { // a color or a kind that there is not
 			var w struct {
 				Type string
 				Seat cards.Seat
@@ -62,12 +62,12 @@ var conformance = gametest.Conformance[core7.State, core7.View, core7.Action, co
 				a = core7.Discard(w.Seat, 0)
 			}
 		}
-		return a, unreadable
+		return a, parseErr
 	},
 	Reason: func(err error) (code, clause string) {
-		var why core7.Reason
-		errors.As(err, &why)
-		return why.Code(), why.Clause().String()
+		var reason core7.Reason
+		errors.As(err, &reason)
+		return reason.Code(), reason.Clause().String()
 	},
 	Result: func(s core7.State) any {
 		if result, over := s.Result(); over {
@@ -81,8 +81,8 @@ var conformance = gametest.Conformance[core7.State, core7.View, core7.Action, co
 		return record.Notation(), func(actions int, seat cards.Seat) any {
 			part := record
 			part.Actions = record.Actions[:actions]
-			told, _ := part.For(seat)
-			return told
+			transcript, _ := part.For(seat)
+			return transcript
 		}
 	},
 }
@@ -90,9 +90,9 @@ var conformance = gametest.Conformance[core7.State, core7.View, core7.Action, co
 // TestConformanceCases compares the cases with the files, once engine and model agree on them.
 func TestConformanceCases(t *testing.T) {
 	files := []gametest.CaseFile[core7.Action]{
-		{Name: "setup", Cases: cases(t, setupVectors(t))}, {Name: "rounds", Cases: cases(t, roundVectors(t))},
-		{Name: "endings", Cases: cases(t, endingVectors(t))}, {Name: "fairness", Cases: cases(t, fairnessVectors(t))},
-		{Name: "knowledge", Cases: cases(t, knowledgeVectors(t))},
+		{Name: "setup", Cases: buildCases(t, setupVectors(t))}, {Name: "rounds", Cases: buildCases(t, roundVectors(t))},
+		{Name: "endings", Cases: buildCases(t, endingVectors(t))}, {Name: "fairness", Cases: buildCases(t, fairnessVectors(t))},
+		{Name: "knowledge", Cases: buildCases(t, knowledgeVectors(t))},
 	}
 	documents, report := conformance.Cases(t, files, reasons, "C", int(core7.C19))
 	t.Log(report)
@@ -101,8 +101,8 @@ func TestConformanceCases(t *testing.T) {
 	}
 }
 
-// cases reads a list of vectors.
-func cases(t *testing.T, list []vector) (read []gametest.Case[core7.Action]) {
+// buildCases reads a list of vectors.
+func buildCases(t *testing.T, list []vector) (read []gametest.Case[core7.Action]) {
 	for _, v := range list {
 		rules := core7.Rules{Cycle: v.cycle}
 		c := gametest.Case[core7.Action]{
@@ -113,7 +113,7 @@ func cases(t *testing.T, list []vector) (read []gametest.Case[core7.Action]) {
 			read = append(read, c)
 			continue
 		}
-		c.Setup = setupOf(t, rules, v)
+		c.Setup = parseSetup(t, rules, v)
 		switch {
 		case strings.HasSuffix(v.do, "=?"): // a color that there is not
 			seat, kind, _ := strings.Cut(strings.TrimSuffix(v.do, "=?"), ":")
@@ -121,16 +121,16 @@ func cases(t *testing.T, list []vector) (read []gametest.Case[core7.Action]) {
 		case v.do == "0:resign":
 			c.Action = json.RawMessage(`{"type":"resign","seat":0}`)
 		default:
-			c.Action = actions(t, v.do)[0]
+			c.Action = parseActions(t, v.do)[0]
 		}
 		read = append(read, c)
 	}
 	return read
 }
 
-// setupOf reads a setup: hands to choose, as RRGGBBX/RRGGBBX; rounds as they lie in the pile afterwards, as RG:B;
+// parseSetup reads a setup: hands to choose, as RRGGBBX/RRGGBBX; rounds as they lie in the pile afterwards, as RG:B;
 // and actions. A first word auto makes up the hands: the cards that are used, filled up to seven with gray cards.
-func setupOf(t *testing.T, r core7.Rules, v vector) (list []core7.Action) {
+func parseSetup(t *testing.T, r core7.Rules, v vector) (list []core7.Action) {
 	t.Helper()
 	words := strings.Fields(v.setup)
 	auto := len(words) > 0 && words[0] == "auto"
@@ -142,18 +142,18 @@ func setupOf(t *testing.T, r core7.Rules, v vector) (list []core7.Action) {
 		hands, second, both := strings.Cut(word, "/")
 		switch {
 		case both:
-			list = append(list, core7.Choose(0, handOf(t, hands)), core7.Choose(1, handOf(t, second)))
+			list = append(list, core7.Choose(0, parseHand(t, hands)), core7.Choose(1, parseHand(t, second)))
 		case round.MatchString(word):
-			list = append(list, roundOf(t, r, word)...)
+			list = append(list, parseRound(t, r, word)...)
 		default:
-			list = append(list, actions(t, word)...)
+			list = append(list, parseActions(t, word)...)
 		}
 	}
 	if auto {
 		var hands [2]core7.Hand
 		used := slices.Clone(list)
 		if v.code == "" {
-			used = append(used, actions(t, v.do)...)
+			used = append(used, parseActions(t, v.do)...)
 		}
 		for _, a := range used {
 			hands[a.Seat()] = hands[a.Seat()].With(a.Color())
@@ -169,9 +169,9 @@ func setupOf(t *testing.T, r core7.Rules, v vector) (list []core7.Action) {
 	return list
 }
 
-// roundOf reads a round as it lies in the pile, as RG:B: both locks, and the discard of the loser.
-func roundOf(t *testing.T, r core7.Rules, word string) []core7.Action {
-	locks := actions(t, fmt.Sprintf("0:lock=%c 1:lock=%c", word[0], word[1]))
+// parseRound reads a round as it lies in the pile, as RG:B: both locks, and the discard of the loser.
+func parseRound(t *testing.T, r core7.Rules, word string) []core7.Action {
+	locks := parseActions(t, fmt.Sprintf("0:lock=%c 1:lock=%c", word[0], word[1]))
 	if len(word) < len("RG:B") {
 		return locks
 	}
@@ -179,7 +179,7 @@ func roundOf(t *testing.T, r core7.Rules, word string) []core7.Action {
 	if r.Beats(locks[0].Color(), locks[1].Color()) {
 		loser = 1
 	}
-	return append(locks, actions(t, fmt.Sprintf("%d:discard=%c", loser, word[3]))...)
+	return append(locks, parseActions(t, fmt.Sprintf("%d:discard=%c", loser, word[3]))...)
 }
 
 // TestConformanceREADME asserts that the description of the format has every reason, event, code and file.
@@ -195,8 +195,8 @@ func TestConformanceREADME(t *testing.T) {
 }
 
 var reasons = func() (list []gametest.Refusal) {
-	for _, why := range core7.Reasons() {
-		list = append(list, gametest.Refusal{Code: why.Code(), Clause: why.Clause().String()})
+	for _, reason := range core7.Reasons() {
+		list = append(list, gametest.Refusal{Code: reason.Code(), Clause: reason.Clause().String()})
 	}
 	return list
 }()

@@ -16,7 +16,7 @@ import (
 )
 
 // The clause index in the README lists every clause in order, with a function that cites it and a test.
-func TestDoc_TheClauseTable(t *testing.T) {
+func TestDoc_ClauseIndex(t *testing.T) {
 	gametest.Clauses(t, ".", "C", int(core7.C19), "C17", "C19")
 	require.Equal(t, "-", (core7.C19 + 1).String(), "there is no other clause")
 }

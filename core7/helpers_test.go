@@ -19,39 +19,39 @@ import (
 
 // This file contains the helpers and fixtures that several test files share.
 
-// position reads a state.
-func position(t testing.TB, text string) core7.State {
+// parseState reads a state.
+func parseState(t testing.TB, text string) core7.State {
 	t.Helper()
 	s, err := core7.ParseState(text)
 	require.NoError(t, err, text)
 	return s
 }
 
-// fresh is a match in which nobody has chosen yet, under the default rules.
-func fresh(t testing.TB) core7.State {
+// newState is a match in which nobody has chosen yet, under the default rules.
+func newState(t testing.TB) core7.State {
 	t.Helper()
 	s, err := core7.New(core7.Default())
 	require.NoError(t, err)
 	return s
 }
 
-// start is a match in which nobody has chosen.
-func start(t require.TestingT, r core7.Rules) core7.State {
+// initialState is a match in which nobody has chosen.
+func initialState(t require.TestingT, r core7.Rules) core7.State {
 	s, err := core7.New(r)
 	require.NoError(t, err)
 	return s
 }
 
-// handOf reads a hand.
-func handOf(t testing.TB, text string) core7.Hand {
+// parseHand reads a hand.
+func parseHand(t testing.TB, text string) core7.Hand {
 	t.Helper()
 	h, err := core7.ParseHand(text)
 	require.NoError(t, err, text)
 	return h
 }
 
-// actions reads actions, separated by spaces.
-func actions(t testing.TB, text string) (list []core7.Action) {
+// parseActions reads actions, separated by spaces.
+func parseActions(t testing.TB, text string) (list []core7.Action) {
 	t.Helper()
 	for word := range strings.FieldsSeq(text) {
 		a, err := core7.ParseAction(word)
@@ -61,20 +61,20 @@ func actions(t testing.TB, text string) (list []core7.Action) {
 	return list
 }
 
-// played plays actions, separated by spaces. Each of them must be legal.
-func played(t testing.TB, s core7.State, text string) core7.State {
+// afterActions plays actions, separated by spaces. Each of them must be legal.
+func afterActions(t testing.TB, s core7.State, text string) core7.State {
 	t.Helper()
-	s, _ = playedEvents(t, s, text)
+	s, _ = applyActions(t, s, text)
 	return s
 }
 
-// playedEvents is played, with what happened on the way. The match goes the same way under all its other names
+// applyActions is played, with what happened on the way. The match goes the same way under all its other names
 // (C17): so what a test says of seat 0 and of red holds for seat 1, for green and blue, and in the other cycle.
-func playedEvents(t testing.TB, s core7.State, text string) (core7.State, []core7.Event) {
+func applyActions(t testing.TB, s core7.State, text string) (core7.State, []core7.Event) {
 	t.Helper()
-	list := actions(t, text)
+	list := parseActions(t, text)
 	for _, y := range symmetries() {
-		y.follow(t, s, list)
+		y.requireEquivalent(t, s, list)
 	}
 	var all []core7.Event
 	for _, a := range list {
@@ -87,7 +87,7 @@ func playedEvents(t testing.TB, s core7.State, text string) (core7.State, []core
 
 // statesOf returns the states of a match: the first, and that after each action. All actions must be legal.
 func statesOf(t require.TestingT, r core7.Record) []core7.State {
-	list := []core7.State{start(t, r.Rules)}
+	list := []core7.State{initialState(t, r.Rules)}
 	for _, a := range r.Actions {
 		next, err := list[len(list)-1].Next(a)
 		require.NoError(t, err, "%v at %v", a, list[len(list)-1].Notation())
@@ -105,87 +105,87 @@ const (
 	matchIsOver = "core7/1 RGB RXXX/XX -/- RG:B,RG:B,RG"
 )
 
-var someTags = core7.Tags{
+var sampleTags = core7.Tags{
 	Players: []string{"Ann", "\"Bo\"\n\u0e01"}, Date: "2026-11-30", Event: "Test", Finished: true,
 	Extra: []cards.Tag{{Name: "Place", Value: "here"}, {Name: "b_2", Value: ""}},
 }
 
-var letters = []core7.Color{core7.Red, core7.Green, core7.Blue, core7.Gray}
+var allColors = []core7.Color{core7.Red, core7.Green, core7.Blue, core7.Gray}
 
 // viewers are all who may watch: both players, the spectator, and numbers that are nobody's and get what it gets.
 var viewers = []cards.Seat{0, 1, cards.Spectator, cards.Chance, cards.Nobody, 2, 9, 127, -128}
 
-// seen returns the observations of a seat as texts.
-func seen(events []core7.Event, seat cards.Seat) (list []string) {
+// observationStrings returns the observations of a seat as texts.
+func observationStrings(events []core7.Event, seat cards.Seat) (list []string) {
 	for _, e := range events {
 		list = append(list, e.For(seat).String())
 	}
 	return list
 }
 
-func observed(events []core7.Event, seat cards.Seat) (list []core7.Observation) {
+func observationsFor(events []core7.Event, seat cards.Seat) (list []core7.Observation) {
 	for _, e := range events {
 		list = append(list, e.For(seat))
 	}
 	return list
 }
 
-// legal returns the legal actions of a seat as texts.
-func legal(s core7.State, seat cards.Seat) (list []string) {
+// legalStrings returns the legal actions of a seat as texts.
+func legalStrings(s core7.State, seat cards.Seat) (list []string) {
 	for a := range s.Legal(seat) {
 		list = append(list, a.String())
 	}
 	return list
 }
 
-// pile returns the face-up pile.
-func pile(s core7.State) []core7.Round { return slices.Collect(s.Rounds()) }
+// roundsOf returns the face-up pile.
+func roundsOf(s core7.State) []core7.Round { return slices.Collect(s.Rounds()) }
 
-func document(t require.TestingT, x any) string {
+func marshalJSON(t require.TestingT, x any) string {
 	data, err := json.Marshal(x)
 	require.NoError(t, err)
 	return string(data)
 }
 
-// ofKind returns the action another kind, one that no constructor makes.
-func ofKind(kind core7.Kind, a core7.Action) core7.Action {
+// withKind returns the action another kind, one that no constructor makes.
+func withKind(kind core7.Kind, a core7.Action) core7.Action {
 	field, _ := reflect.TypeFor[core7.Action]().FieldByName("kind")
 	*(*core7.Kind)(unsafe.Add(unsafe.Pointer(&a), field.Offset)) = kind
 	return a
 }
 
-func chooses(a core7.Action) bool { return a.Kind() == core7.KindChoose }
+func isChoose(a core7.Action) bool { return a.Kind() == core7.KindChoose }
 
-func locks(a core7.Action) bool { return a.Kind() == core7.KindLock }
+func isLock(a core7.Action) bool { return a.Kind() == core7.KindLock }
 
-func discards(a core7.Action) bool { return a.Kind() == core7.KindDiscard }
+func isDiscard(a core7.Action) bool { return a.Kind() == core7.KindDiscard }
 
-// world is a match up to now.
-type world struct {
+// history is a match up to now.
+type history struct {
 	record core7.Record
 	states []core7.State
 }
 
-func worldOf(t require.TestingT, r core7.Record) world { return world{r, statesOf(t, r)} }
+func historyOf(t require.TestingT, r core7.Record) history { return history{r, statesOf(t, r)} }
 
 // match is the world as the suite takes it.
-func (w world) match() gametest.Match[core7.State, core7.Action] {
+func (w history) match() gametest.Match[core7.State, core7.Action] {
 	return gametest.Match[core7.State, core7.Action]{Start: w.states[0], Players: core7.NumSeats, Actions: w.record.Actions}
 }
 
-// now is the last state.
-func (w world) now() core7.State { return w.states[len(w.states)-1] }
+// last is the last state.
+func (w history) last() core7.State { return w.states[len(w.states)-1] }
 
-// play adds an action.
-func (w *world) play(t require.TestingT, a core7.Action) {
-	next, err := w.now().Next(a)
-	require.NoError(t, err, "%v at %v", a, w.now().Notation())
+// apply adds an action.
+func (w *history) apply(t require.TestingT, a core7.Action) {
+	next, err := w.last().Next(a)
+	require.NoError(t, err, "%v at %v", a, w.last().Notation())
 	w.record.Actions = append(slices.Clone(w.record.Actions), a)
 	w.states = append(slices.Clone(w.states), next)
 }
 
-// drawing is a source of choices that rapid can shrink.
-func drawing(t *rapid.T) func(n int) int {
+// rapidPick is a source of choices that rapid can shrink.
+func rapidPick(t *rapid.T) func(n int) int {
 	return func(n int) int { return rapid.IntRange(0, n-1).Draw(t, "pick") }
 }
 
@@ -195,13 +195,13 @@ func drawRules(t *rapid.T) core7.Rules {
 
 // drawMatch draws a match that runs to its end, rare endings as often as common ones.
 func drawMatch(t *rapid.T) core7.Record {
-	return core7test.Match(drawRules(t), drawing(t))
+	return core7test.Match(drawRules(t), rapidPick(t))
 }
 
 // requireState asserts that two states are equal, and shows them whole if they are not.
-func requireState(t require.TestingT, want, got core7.State, about ...any) {
+func requireState(t require.TestingT, want, got core7.State, context ...any) {
 	if want != got {
-		require.Equal(t, want.Notation(), got.Notation(), about...)
+		require.Equal(t, want.Notation(), got.Notation(), context...)
 		require.Fail(t, "states of the same notation are not equal", want.Notation())
 	}
 }

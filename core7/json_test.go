@@ -18,11 +18,11 @@ import (
 )
 
 // Every action that a text can hold is read back from its text and its JSON. Any other has neither.
-func TestActionsAreReadBack(t *testing.T) {
+func TestActionRoundTrip(t *testing.T) {
 	for _, trial := range trials {
 		for _, a := range trial.actions {
-			fit := chooses(a) || (locks(a) || discards(a)) && a.Color().Valid()
-			gametest.RoundTrip(t, a, fit && a.Seat() >= 0 && a.Seat() <= cards.MaxSeat)
+			valid := isChoose(a) || (isLock(a) || isDiscard(a)) && a.Color().Valid()
+			gametest.RoundTrip(t, a, valid && a.Seat() >= 0 && a.Seat() <= cards.MaxSeat)
 		}
 	}
 }
@@ -30,7 +30,7 @@ func TestActionsAreReadBack(t *testing.T) {
 // Programs in other languages, editors and databases write the same record in other forms.
 func TestReadableRecords(t *testing.T) {
 	want := core7.Record{
-		Tags: core7.Tags{Event: "cup"}, Actions: actions(t, "0:choose=RRGGBBX 1:choose=RGBXXXX 1:lock=R"),
+		Tags: core7.Tags{Event: "cup"}, Actions: parseActions(t, "0:choose=RRGGBBX 1:choose=RGBXXXX 1:lock=R"),
 	}
 	files, err := filepath.Glob("testdata/readable/*.json")
 	require.NoError(t, err)
@@ -45,7 +45,7 @@ func TestReadableRecords(t *testing.T) {
 }
 
 // What could not be read back is not written.
-func TestWhatIsNotWritten(t *testing.T) {
+func TestUnreadableValuesAreNotEncoded(t *testing.T) {
 	bad := core7.Rules{Cycle: 2}
 	gametest.RoundTrip(t, bad, false)
 	for _, r := range []core7.Record{
@@ -62,14 +62,14 @@ func TestWhatIsNotWritten(t *testing.T) {
 }
 
 // These are read within others, or never.
-func TestWhatIsNotRead(t *testing.T) {
+func TestEmptyObjectIsRejected(t *testing.T) {
 	for _, into := range []any{new(core7.State), new(core7.Event), new(core7.Hand), new(core7.Round)} {
 		require.Error(t, json.Unmarshal([]byte("{}"), into), "%T", into)
 	}
 }
 
 func TestBadViews(t *testing.T) {
-	readers.Sent(t, "json view", document(t, position(t, oneChosen).View(0)), nil)
+	readers.Sent(t, "json view", marshalJSON(t, parseState(t, oneChosen).View(0)), nil)
 	const good = `{"v":1,"game":"core7","rules":{"cycle":"red-green-blue"},"seat":0,"phase":"locking",` +
 		`"hand":["red","red","green","blue","gray","gray"],"lock":"red","counts":[6,5],"chosen":[true,true],` +
 		`"locked":[true,false],"wins":[1,0],"rounds":[{"played":["red","green"],"winner":0,"discarded":"blue"}],` +
@@ -122,7 +122,7 @@ func TestBadObservations(t *testing.T) {
 }
 
 // A result is read exactly if a match can end like that: one of those that were played, of every kind, did.
-func TestResultsThatAreRead(t *testing.T) {
+func TestResultJSON_AcceptsOnlyReachable(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 2)).IntN
 	ends, read := map[core7.Result]bool{}, map[core7.Result]bool{}
 	for by := core7.C10; by <= core7.C16; by++ {
@@ -138,7 +138,7 @@ func TestResultsThatAreRead(t *testing.T) {
 		}
 		for n := range 3 * 5 * 5 {
 			result := core7.Result{Winner: []cards.Seat{0, 1, cards.Nobody}[n%3], By: by, Wins: [2]int{n / 3 % 5, n / 15}}
-			if json.Unmarshal([]byte(document(t, result)), new(core7.Result)) == nil {
+			if json.Unmarshal([]byte(marshalJSON(t, result)), new(core7.Result)) == nil {
 				read[result] = true
 			}
 		}
@@ -147,10 +147,10 @@ func TestResultsThatAreRead(t *testing.T) {
 }
 
 func TestBadTranscripts(t *testing.T) {
-	record := core7.Record{Actions: actions(t, "1:choose=RRRGGBX 0:choose=RRGGBBX")}
-	told, err := record.For(0)
+	record := core7.Record{Actions: parseActions(t, "1:choose=RRRGGBX 0:choose=RRGGBBX")}
+	transcript, err := record.For(0)
 	require.NoError(t, err)
-	good := document(t, told)
+	good := marshalJSON(t, transcript)
 	readers.Sent(t, "json transcript", good, gametest.Flaws{
 		cards.CodeVersion: {{`"revision":"1.0.0"`, `"revision":^"2.0.0"`}},
 		cards.CodeState: {
@@ -162,23 +162,23 @@ func TestBadTranscripts(t *testing.T) {
 		},
 	})
 
-	told.Observations = slices.Repeat(told.Observations[:1], 3*record.Rules.MaxActions())
-	require.NoError(t, json.Unmarshal([]byte(document(t, told)), new(core7.Transcript)))
-	told.Observations = append(told.Observations, told.Observations[0])
-	var fault *cards.ParseError
-	require.ErrorAs(t, json.Unmarshal([]byte(document(t, told)), new(core7.Transcript)), &fault)
-	require.Equal(t, cards.CodeRange, fault.Code)
-	require.Equal(t, strings.LastIndex(document(t, told), `{"type":"chosen"`), fault.Offset)
+	transcript.Observations = slices.Repeat(transcript.Observations[:1], 3*record.Rules.MaxActions())
+	require.NoError(t, json.Unmarshal([]byte(marshalJSON(t, transcript)), new(core7.Transcript)))
+	transcript.Observations = append(transcript.Observations, transcript.Observations[0])
+	var parseErr *cards.ParseError
+	require.ErrorAs(t, json.Unmarshal([]byte(marshalJSON(t, transcript)), new(core7.Transcript)), &parseErr)
+	require.Equal(t, cards.CodeRange, parseErr.Code)
+	require.Equal(t, strings.LastIndex(marshalJSON(t, transcript), `{"type":"chosen"`), parseErr.Offset)
 }
 
 // A refusal goes back to whoever sent the action, with all that it needs to say why, and is read there.
-func TestRefusals(t *testing.T) {
+func TestIllegalErrorJSON(t *testing.T) {
 	for _, a := range []core7.Action{core7.Lock(1, core7.Red), {}} {
-		_, _, err := fresh(t).Apply(a)
+		_, _, err := newState(t).Apply(a)
 		var read core7.IllegalError
-		require.NoError(t, json.Unmarshal([]byte(document(t, err)), &read))
+		require.NoError(t, json.Unmarshal([]byte(marshalJSON(t, err)), &read))
 		require.Equal(t, err, &read)
-		require.Equal(t, document(t, err), document(t, read), "by value as well")
+		require.Equal(t, marshalJSON(t, err), marshalJSON(t, read), "by value as well")
 	}
 	readers.Sent(t, "json refusal", `{"v":1,"type":"refused","action":{"type":"lock","seat":1,"color":"red"},`+
 		`"reason":"not_all_chosen","clause":"C3","message":"in other words","pending":[0,1]}`, gametest.Flaws{
@@ -190,7 +190,7 @@ func TestRefusals(t *testing.T) {
 }
 
 // Numbers that have names are written by them in the JSON, the logs and the flags of others, and only a name is read.
-func TestNames(t *testing.T) {
+func TestEnumNames(t *testing.T) {
 	gametest.Names(t, core7.Gray)
 	gametest.Names(t, core7.RedBlueGreen)
 	gametest.Names(t, core7.Over)

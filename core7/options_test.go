@@ -20,21 +20,21 @@ func TestOptions(t *testing.T) {
 		drawn[rapid.Custom(drawRules).Example(seed)] = true
 	}
 	for name, r := range gametest.Options(core7.Default()) {
-		knows := func(who string, rules core7.Rules) { assert.Equal(t, r, rules, "%s: %s", name, who) }
-		s := start(t, r)
-		knows("State", s.Rules())
-		knows("View", s.View(0).Rules())
+		check := func(source string, rules core7.Rules) { assert.Equal(t, r, rules, "%s: %s", name, source) }
+		s := initialState(t, r)
+		check("State", s.Rules())
+		check("View", s.View(0).Rules())
 
 		rules, _ := core7.ParseRules(r.String())
-		knows("the text of Rules", rules)
+		check("the text of Rules", rules)
 		position, _ := core7.ParseState(s.Notation())
-		knows("the text of a State", position.Rules())
+		check("the text of a State", position.Rules())
 
 		var read core7.Rules
 		var view core7.View
-		_, _ = json.Unmarshal([]byte(document(t, r)), &read), json.Unmarshal([]byte(document(t, s.View(0))), &view)
-		knows("the JSON of Rules", read)
-		knows("the JSON of a View", view.Rules())
+		_, _ = json.Unmarshal([]byte(marshalJSON(t, r)), &read), json.Unmarshal([]byte(marshalJSON(t, s.View(0))), &view)
+		check("the JSON of Rules", read)
+		check("the JSON of a View", view.Rules())
 
 		model, err := core7test.NewModel(r)
 		require.NoError(t, err)

@@ -15,19 +15,19 @@ import (
 // These properties hold for every legal match. Each is one function, tried on random matches by rapid and on whatever
 // the fuzzer makes of its bytes.
 
-func TestEventsTellWhatChanged(t *testing.T) { rapid.Check(t, eventsTellWhatChanged) }
-func FuzzEventsTellWhatChanged(f *testing.F) {
-	rapidtest.Fuzz(f, rapid.MakeFuzz(eventsTellWhatChanged))
+func TestEventsMatchStateChanges(t *testing.T) { rapid.Check(t, eventsMatchStateChanges) }
+func FuzzEventsMatchStateChanges(f *testing.F) {
+	rapidtest.Fuzz(f, rapid.MakeFuzz(eventsMatchStateChanges))
 }
-func TestViewsTellWhatIsPublic(t *testing.T) { rapid.Check(t, viewsTellWhatIsPublic) }
-func FuzzViewsTellWhatIsPublic(f *testing.F) {
-	rapidtest.Fuzz(f, rapid.MakeFuzz(viewsTellWhatIsPublic))
+func TestViewsMatchState(t *testing.T) { rapid.Check(t, viewsMatchState) }
+func FuzzViewsMatchState(f *testing.F) {
+	rapidtest.Fuzz(f, rapid.MakeFuzz(viewsMatchState))
 }
 func TestAppendLegalAppends(t *testing.T) { rapid.Check(t, appendLegalAppends) }
 
-// eventsTellWhatChanged: the events of an action are the action itself, the round that it reveals and the end, if any.
+// eventsMatchStateChanges: the events of an action are the action itself, the round that it reveals and the end, if any.
 // Only its owner sees a chosen hand or a locked card (C18).
-func eventsTellWhatChanged(t *rapid.T) {
+func eventsMatchStateChanges(t *rapid.T) {
 	record := drawMatch(t)
 	states := statesOf(t, record)
 	for i, a := range record.Actions {
@@ -35,7 +35,7 @@ func eventsTellWhatChanged(t *rapid.T) {
 		kind := [...]core7.EventKind{core7.KindChoose: core7.Chosen, core7.KindLock: core7.Locked, core7.KindDiscard: core7.Discarded}
 		want := []core7.Observation{{Kind: kind[a.Kind()], Seat: a.Seat(), Hand: a.Hand(), Color: a.Color()}}
 		if n := next.NumRounds(); n > s.NumRounds() {
-			want = append(want, core7.Observation{Kind: core7.Revealed, Seat: cards.Nobody, Number: n, Round: pile(next)[n-1]})
+			want = append(want, core7.Observation{Kind: core7.Revealed, Seat: cards.Nobody, Number: n, Round: roundsOf(next)[n-1]})
 		}
 		if result, over := next.Result(); over {
 			want = append(want, core7.Observation{Kind: core7.Ended, Seat: cards.Nobody, Result: result})
@@ -62,8 +62,8 @@ func eventsTellWhatChanged(t *rapid.T) {
 	}
 }
 
-// viewsTellWhatIsPublic: a View answers as the State does, but for the hands and locks of others (C18).
-func viewsTellWhatIsPublic(t *rapid.T) {
+// viewsMatchState: a View answers as the State does, but for the hands and locks of others (C18).
+func viewsMatchState(t *rapid.T) {
 	for _, s := range statesOf(t, drawMatch(t)) {
 		for _, viewer := range viewers[:3] {
 			v := s.View(viewer)
@@ -73,7 +73,7 @@ func viewsTellWhatIsPublic(t *rapid.T) {
 			require.Equal(t, s.Rules(), v.Rules())
 			require.Equal(t, s.Phase(), v.Phase())
 			require.Equal(t, s.Pending(), v.Pending())
-			require.Equal(t, pile(s), slices.Collect(v.Rounds()))
+			require.Equal(t, roundsOf(s), slices.Collect(v.Rounds()))
 			want, over := s.Result()
 			got, ended := v.Result()
 			require.True(t, got == want && ended == over, "%v, not %v", got, want)

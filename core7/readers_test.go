@@ -30,10 +30,10 @@ var readers = gametest.Readers{
 	"json refusal":     gametest.Document[core7.IllegalError],
 }
 
-// specimens use all of the grammar.
-func specimens(t testing.TB) map[string][]string {
-	record := core7.Record{Tags: someTags, Rules: core7.Rules{Cycle: core7.RedBlueGreen}}
-	record.Actions = actions(t, "0:choose=RRGGBBX 0:lock=R 1:discard=X")
+// sampleInputs use all of the grammar.
+func sampleInputs(t testing.TB) map[string][]string {
+	record := core7.Record{Tags: sampleTags, Rules: core7.Rules{Cycle: core7.RedBlueGreen}}
+	record.Actions = parseActions(t, "0:choose=RRGGBBX 0:lock=R 1:discard=X")
 	return map[string][]string{
 		"text hand":   {"-", "RGBX", "RRGGBBX"},
 		"text action": {"0:choose=RRGGBBX", "1:lock=R", "14:discard=X", "0:choose=-"},
@@ -42,21 +42,21 @@ func specimens(t testing.TB) map[string][]string {
 			"core7/1 RGB R/- -/- RR,GG,BB,XX,RG:R,GG", "core7/1 RGB RRRR/GG -/- RG:G,RG:G,RG",
 		},
 		"text record": {textHead + "\n", record.Notation()},
-		"json action": {document(t, record.Actions[0]), document(t, record.Actions[1])},
-		"json rules":  {document(t, record.Rules)},
-		"json record": {document(t, record)},
+		"json action": {marshalJSON(t, record.Actions[0]), marshalJSON(t, record.Actions[1])},
+		"json rules":  {marshalJSON(t, record.Rules)},
+		"json record": {marshalJSON(t, record)},
 	}
 }
 
 func TestNearMisses(t *testing.T) {
-	for name, texts := range specimens(t) {
+	for name, texts := range sampleInputs(t) {
 		readers.NearMisses(t, name, texts...)
 	}
 }
 
 // Text is read in whatever form leaves no doubt: the first one of a line is what is written.
-func TestOtherForms(t *testing.T) {
-	for name, texts := range specimens(t) {
+func TestAlternativeSpellings(t *testing.T) {
+	for name, texts := range sampleInputs(t) {
 		for _, text := range texts {
 			if strings.HasPrefix(name, "text ") {
 				readers.Untidy(t, name, text)
@@ -99,14 +99,14 @@ func TestBadNotation(t *testing.T) {
 }
 
 // An error says what is expected, and does not name the package.
-func TestMessagesOfFaults(t *testing.T) {
-	for text, says := range map[string]string{
+func TestParseErrorMessages(t *testing.T) {
+	for text, want := range map[string]string{
 		"core7/1 unknown -/- -/- -":         "line 1, column 9: expected one of RGB, RBG (unknown_value)",
 		"core7/1 RGB RRGGBBB/RRGGBBX X/- -": "impossible lock: the hand holds no card of that color (impossible_state)",
 		"core7/1 RGB RRRRR/GGGGG -/- RG,RG": "impossible round: the loser of the round must discard first (impossible_state)",
 	} {
 		_, err := core7.ParseState(text)
-		require.ErrorContains(t, err, says)
+		require.ErrorContains(t, err, want)
 	}
 }
 
@@ -134,15 +134,15 @@ func TestStoredDocuments(t *testing.T) {
 
 // FuzzReaders reads whatever the fuzzer makes of good inputs.
 func FuzzReaders(f *testing.F) {
-	for _, texts := range specimens(f) {
+	for _, texts := range sampleInputs(f) {
 		for _, text := range texts {
 			f.Add(text)
 		}
 	}
-	told, err := core7.Record{Rules: core7.Default()}.For(0)
+	transcript, err := core7.Record{Rules: core7.Default()}.For(0)
 	require.NoError(f, err)
-	f.Add(document(f, told))
-	f.Add(document(f, position(f, oneLocked).View(0)))
+	f.Add(marshalJSON(f, transcript))
+	f.Add(marshalJSON(f, parseState(f, oneLocked).View(0)))
 	f.Fuzz(func(t *testing.T, text string) {
 		for name := range readers {
 			readers.Try(t, name, text)

@@ -10,8 +10,8 @@ import (
 	"github.com/cardverse/rules/core7"
 )
 
-// tied returns the record of a longest match: seven rounds that are all ties.
-func tied() core7.Record {
+// allTiesRecord returns the record of a longest match: seven rounds that are all ties.
+func allTiesRecord() core7.Record {
 	record := core7.Record{Rules: core7.Default()}
 	for seat := range cards.Seat(core7.NumSeats) {
 		record.Actions = append(record.Actions, core7.Choose(seat, core7.HandOf(1, 1, 1, 1, 1, 1, 1)))
@@ -23,7 +23,7 @@ func tied() core7.Record {
 }
 
 func TestMaxActions(t *testing.T) {
-	record := tied()
+	record := allTiesRecord()
 	end, err := record.State()
 	require.NoError(t, err)
 	require.Equal(t, core7.Over, end.Phase())
@@ -31,8 +31,8 @@ func TestMaxActions(t *testing.T) {
 }
 
 // A step prints what a spectator may know, which a locked color is not.
-func TestStepPrints(t *testing.T) {
-	record := tied()
+func TestStepFormat(t *testing.T) {
+	record := allTiesRecord()
 	record.Actions = record.Actions[:3]
 	var last core7.Step
 	for last = range record.Replay() {
@@ -45,6 +45,6 @@ func TestStepPrints(t *testing.T) {
 
 // A record with names for another number of players is not valid.
 func TestRecordValidate_Tags(t *testing.T) {
-	var fault *core7.ParseError
-	require.ErrorAs(t, core7.Record{Tags: core7.Tags{Players: make([]string, 3)}}.Validate(), &fault)
+	var parseErr *core7.ParseError
+	require.ErrorAs(t, core7.Record{Tags: core7.Tags{Players: make([]string, 3)}}.Validate(), &parseErr)
 }

@@ -56,7 +56,7 @@ var trials = func() (list []trial) {
 		for n := range 256 {
 			if kind := core7.Kind(n); kind < core7.KindChoose || kind > core7.KindDiscard {
 				trial.actions = append(trial.actions,
-					ofKind(kind, core7.Lock(seat, core7.Red)), ofKind(kind, core7.Choose(seat, hands[0])))
+					withKind(kind, core7.Lock(seat, core7.Red)), withKind(kind, core7.Choose(seat, hands[0])))
 			}
 		}
 		for _, make := range []func(cards.Seat, core7.Color) core7.Action{core7.Lock, core7.Discard} {
@@ -69,38 +69,38 @@ var trials = func() (list []trial) {
 	return list
 }()
 
-// reasonsBy says of each reason of a refused action when it fits, from the words of its sentence and nothing else.
-var reasonsBy = map[core7.Reason]func(s core7.State, a core7.Action) bool{
+// reasonApplies says of each reason of a refused action when it fits, from the words of its sentence and nothing else.
+var reasonApplies = map[core7.Reason]func(s core7.State, a core7.Action) bool{
 	core7.ErrInvalid: func(s core7.State, _ core7.Action) bool { return s == core7.State{} },
 	core7.ErrOver:    func(s core7.State, _ core7.Action) bool { return s.Phase() == core7.Over },
 	core7.ErrSeat:    func(_ core7.State, a core7.Action) bool { return a.Seat() != 0 && a.Seat() != 1 },
-	core7.ErrKind:    func(_ core7.State, a core7.Action) bool { return !chooses(a) && !locks(a) && !discards(a) },
-	core7.ErrChosen:  func(s core7.State, a core7.Action) bool { return chooses(a) && s.View(a.Seat()).Chosen(a.Seat()) },
+	core7.ErrKind:    func(_ core7.State, a core7.Action) bool { return !isChoose(a) && !isLock(a) && !isDiscard(a) },
+	core7.ErrChosen:  func(s core7.State, a core7.Action) bool { return isChoose(a) && s.View(a.Seat()).Chosen(a.Seat()) },
 	core7.ErrNotChosen: func(s core7.State, a core7.Action) bool {
-		return locks(a) && s.Phase() == core7.Choosing
+		return isLock(a) && s.Phase() == core7.Choosing
 	},
-	core7.ErrDiscardDue: func(s core7.State, a core7.Action) bool { return locks(a) && s.Phase() == core7.Discarding },
-	core7.ErrLocked:     func(s core7.State, a core7.Action) bool { return locks(a) && s.Lock(a.Seat()) != 0 },
-	core7.ErrNoDiscard:  func(s core7.State, a core7.Action) bool { return discards(a) && s.Phase() != core7.Discarding },
+	core7.ErrDiscardDue: func(s core7.State, a core7.Action) bool { return isLock(a) && s.Phase() == core7.Discarding },
+	core7.ErrLocked:     func(s core7.State, a core7.Action) bool { return isLock(a) && s.Lock(a.Seat()) != 0 },
+	core7.ErrNoDiscard:  func(s core7.State, a core7.Action) bool { return isDiscard(a) && s.Phase() != core7.Discarding },
 	core7.ErrWinner: func(s core7.State, a core7.Action) bool {
 		rounds := slices.Collect(s.Rounds())
-		return discards(a) && len(rounds) > 0 && rounds[len(rounds)-1].Winner == a.Seat()
+		return isDiscard(a) && len(rounds) > 0 && rounds[len(rounds)-1].Winner == a.Seat()
 	},
-	core7.ErrHandSize: func(_ core7.State, a core7.Action) bool { return chooses(a) && a.Hand().Len() != 7 },
+	core7.ErrHandSize: func(_ core7.State, a core7.Action) bool { return isChoose(a) && a.Hand().Len() != 7 },
 	core7.ErrColor: func(_ core7.State, a core7.Action) bool {
-		return !chooses(a) && (a.Color() < core7.Red || a.Color() > core7.Gray)
+		return !isChoose(a) && (a.Color() < core7.Red || a.Color() > core7.Gray)
 	},
 	core7.ErrNotHeld: func(s core7.State, a core7.Action) bool {
-		return !chooses(a) && s.Hand(a.Seat()).Count(a.Color()) == 0
+		return !isChoose(a) && s.Hand(a.Seat()).Count(a.Color()) == 0
 	},
 }
 
-// whyNot finds the reason that a refusal must have: of those that fit, the one declared first. It is 0 for a legal
+// expectedReason finds the reason that a refusal must have: of those that fit, the one declared first. It is 0 for a legal
 // action.
-func whyNot(s core7.State, a core7.Action) core7.Reason {
-	for _, why := range core7.Reasons() {
-		if fits := reasonsBy[why]; fits != nil && fits(s, a) {
-			return why
+func expectedReason(s core7.State, a core7.Action) core7.Reason {
+	for _, reason := range core7.Reasons() {
+		if applies := reasonApplies[reason]; applies != nil && applies(s, a) {
+			return reason
 		}
 	}
 	return 0
@@ -118,16 +118,16 @@ func requireLegality(t require.TestingT, s core7.State, trial trial) {
 
 	var accepted []core7.Action
 	for _, a := range trial.actions {
-		want := whyNot(s, a)
+		want := expectedReason(s, a)
 		next, events, err := s.Apply(a)
-		same, why := s.Next(a)
-		illegal, refused := err.(*core7.IllegalError)
+		same, reason := s.Next(a)
+		illegal, rejected := err.(*core7.IllegalError)
 		switch {
-		case same != next || why != s.Check(a):
+		case same != next || reason != s.Check(a):
 			require.Fail(t, "Check, Next and Apply disagree", "%v at %v", a, s.Notation())
-		case want == 0 && (why != nil || err != nil || next == s || len(events) == 0):
+		case want == 0 && (reason != nil || err != nil || next == s || len(events) == 0):
 			require.Fail(t, "a legal action is refused or changes nothing", "%v at %v: %v", a, s.Notation(), err)
-		case want != 0 && (why != want || !refused || *illegal != core7.IllegalError{Action: a, Reason: want, Pending: s.Pending()}):
+		case want != 0 && (reason != want || !rejected || *illegal != core7.IllegalError{Action: a, Reason: want, Pending: s.Pending()}):
 			require.Fail(t, "refused for another reason", "%v at %v: %v, not %v", a, s.Notation(), err, want)
 		case want != 0 && (next != s || events != nil):
 			require.Fail(t, "an illegal action changes something", "%v at %v", a, s.Notation())
@@ -136,7 +136,7 @@ func requireLegality(t require.TestingT, s core7.State, trial trial) {
 			accepted = append(accepted, a)
 		}
 		for _, viewer := range viewers[:3] {
-			want := why
+			want := reason
 			if viewer != seat || viewer == cards.Spectator {
 				want = core7.ErrNotYours
 			}
@@ -148,10 +148,10 @@ func requireLegality(t require.TestingT, s core7.State, trial trial) {
 	require.Equal(t, accepted, list, "seat %v at %v", seat, s.Notation())
 }
 
-func TestRefuse_TheTextOfAnIllegalError(t *testing.T) {
-	_, _, err := position(t, discardDue).Apply(core7.Lock(0, core7.Red))
+func TestIllegalErrorMessage(t *testing.T) {
+	_, _, err := parseState(t, discardDue).Apply(core7.Lock(0, core7.Red))
 	require.EqualError(t, err, "core7: the loser of the round must discard first (0:lock=R), C8; to act: 1")
-	_, _, err = position(t, matchIsOver).Apply(core7.Action{})
+	_, _, err = parseState(t, matchIsOver).Apply(core7.Action{})
 	require.EqualError(t, err, "core7: the match is over (0:none), C10; to act: -")
 	_, _, err = core7.State{}.Apply(core7.Lock(9, 0))
 	require.EqualError(t, err, "core7: the state is uninitialized; start a match with New (9:lock=?); to act: -")

@@ -51,10 +51,10 @@ func FuzzRecordRoundTrip(f *testing.F) { rapidtest.Fuzz(f, rapid.MakeFuzz(record
 // recordRoundTrip checks that any prefix of a match round-trips with its tags, and that any stretch keeps its start
 // position, counters, comments and termination.
 func recordRoundTrip(t *rapid.T) {
-	record, pick := drawMatch(t), drawing(t)
+	record, pick := drawMatch(t), rapidPick(t)
 	from := pick(len(record.Actions))
 	actions := record.Actions[from:min(from+1+pick(30), len(record.Actions))]
-	tagged := core7.Record{Tags: someTags, Rules: record.Rules, Actions: slices.Clip(record.Actions[:from+len(actions)])}
+	tagged := core7.Record{Tags: sampleTags, Rules: record.Rules, Actions: slices.Clip(record.Actions[:from+len(actions)])}
 	gametest.RoundTrip(t, tagged, true)
 	gametest.RoundTrip(t, record.Rules, true)
 

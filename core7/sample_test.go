@@ -15,34 +15,34 @@ import (
 	"github.com/cardverse/rules/core7"
 )
 
-func TestSamplesLookTheSame(t *testing.T) { rapid.Check(t, samplesLookTheSame) }
-func FuzzSamplesLookTheSame(f *testing.F) { rapidtest.Fuzz(f, rapid.MakeFuzz(samplesLookTheSame)) }
+func TestSamplesMatchView(t *testing.T) { rapid.Check(t, samplesMatchView) }
+func FuzzSamplesMatchView(f *testing.F) { rapidtest.Fuzz(f, rapid.MakeFuzz(samplesMatchView)) }
 
-// samplesLookTheSame: at every state of a match, every viewer's sample is a state that a match can reach and that the
+// samplesMatchView: at every state of a match, every viewer's sample is a state that a match can reach and that the
 // viewer cannot tell from the real one. It can be played on, and prints as the real one does.
-func samplesLookTheSame(t *rapid.T) {
-	pick := drawing(t)
+func samplesMatchView(t *rapid.T) {
+	pick := rapidPick(t)
 	for _, s := range statesOf(t, drawMatch(t)) {
 		for _, viewer := range viewers {
 			v := s.View(viewer)
 			w := v.Sample(pick)
-			about := fmt.Sprintf("seat %v at %v: %v", viewer, s.Notation(), w.Notation())
-			require.NoError(t, w.Validate(), about)
+			context := fmt.Sprintf("seat %v at %v: %v", viewer, s.Notation(), w.Notation())
+			require.NoError(t, w.Validate(), context)
 			if w.View(viewer) != v {
-				require.Fail(t, "the sample looks different", about)
+				require.Fail(t, "the sample looks different", context)
 			}
 			if again, err := core7.ParseState(w.Notation()); err != nil || again != w {
-				require.Fail(t, "no match leads to the sample", "%v: %v", about, err)
+				require.Fail(t, "no match leads to the sample", "%v: %v", context, err)
 			}
-			require.Equal(t, s.String(), w.String(), about)
-			require.Equal(t, s.AppendLegal(nil, viewer), w.AppendLegal(nil, viewer), about)
+			require.Equal(t, s.String(), w.String(), context)
+			require.Equal(t, s.AppendLegal(nil, viewer), w.AppendLegal(nil, viewer), context)
 		}
 	}
 }
 
-// worldsOf finds all states that look the same to a viewer by trying, as text, every pair of hands and of locks that
+// determinizations finds all states that look the same to a viewer by trying, as text, every pair of hands and of locks that
 // there is: those count which ParseState takes for a position of a match and which have the same view.
-func worldsOf(t *testing.T, s core7.State, viewer cards.Seat) (list []core7.State) {
+func determinizations(t *testing.T, s core7.State, viewer cards.Seat) (list []core7.State) {
 	v := s.View(viewer)
 	var hands, locks [2][]string
 	for seat := range cards.Seat(2) {
@@ -75,7 +75,7 @@ func worldsOf(t *testing.T, s core7.State, viewer cards.Seat) (list []core7.Stat
 // answer every time. The numbers of worlds are worked out by hand: a hand of n cards can be chosen in
 // (n+1)(n+2)(n+3)/6 ways, one with a locked card in four times as many as a hand of n-1.
 func TestSamplesAreUniform(t *testing.T) {
-	for _, at := range []struct {
+	for _, c := range []struct {
 		text   string
 		worlds [3]int // for seat 0, for seat 1, for the spectator
 	}{
@@ -93,40 +93,40 @@ func TestSamplesAreUniform(t *testing.T) {
 		{"core7/1 RGB X/- -/- RR,RR,RR,RR,RG:G,XG", [3]int{1, 4, 4}},
 		{"core7/1 RGB -/X -/- RR,RR,RR,RR,GR:G,GX", [3]int{4, 1, 4}},
 	} {
-		s, err := core7.ParseState(at.text)
-		require.NoError(t, err, at.text)
+		s, err := core7.ParseState(c.text)
+		require.NoError(t, err, c.text)
 		for i, viewer := range []cards.Seat{0, 1, cards.Spectator} {
-			if at.worlds[i] > 1000 {
+			if c.worlds[i] > 1000 {
 				continue // too many to count; the seats themselves have fewer
 			}
-			worlds := worldsOf(t, s, viewer)
-			require.Len(t, worlds, at.worlds[i], "seat %v at %v", viewer, at.text)
-			requireUniform(t, s.View(viewer), worlds)
+			candidates := determinizations(t, s, viewer)
+			require.Len(t, candidates, c.worlds[i], "seat %v at %v", viewer, c.text)
+			requireUniform(t, s.View(viewer), candidates)
 		}
 	}
 }
 
-func requireUniform(t *testing.T, v core7.View, worlds []core7.State) {
+func requireUniform(t *testing.T, v core7.View, candidates []core7.State) {
 	const expected = 120 // samples of each world
-	pick := rand.New(rand.NewPCG(uint64(len(worlds)), 7)).IntN
-	counts := make(map[core7.State]int, len(worlds))
-	for range expected * len(worlds) {
+	pick := rand.New(rand.NewPCG(uint64(len(candidates)), 7)).IntN
+	counts := make(map[core7.State]int, len(candidates))
+	for range expected * len(candidates) {
 		counts[v.Sample(pick)]++
 	}
-	square := 0.0
-	for _, w := range worlds {
+	chiSquare := 0.0
+	for _, w := range candidates {
 		off := float64(counts[w] - expected)
-		square += off * off / expected
+		chiSquare += off * off / expected
 		delete(counts, w)
 	}
 	require.Empty(t, counts, "samples that are no world")
-	if len(worlds) == 1 {
-		require.Zero(t, square)
+	if len(candidates) == 1 {
+		require.Zero(t, chiSquare)
 		return
 	}
 	// Chi-square with k degrees of freedom has mean k and variance 2k.
-	k := float64(len(worlds) - 1)
-	require.Less(t, math.Abs(square-k)/math.Sqrt(2*k), 4.0, "%v: chi-square %.1f of %v worlds", v, square, len(worlds))
+	k := float64(len(candidates) - 1)
+	require.Less(t, math.Abs(chiSquare-k)/math.Sqrt(2*k), 4.0, "%v: chi-square %.1f of %v worlds", v, chiSquare, len(candidates))
 }
 
 // A source that answers out of range counts as the nearest number in range, and none as 0: samples stay worlds.

@@ -20,13 +20,13 @@ import (
 func TestNonInterference(t *testing.T) { rapid.Check(t, nonInterference) }
 func FuzzNonInterference(f *testing.F) { rapidtest.Fuzz(f, rapid.MakeFuzz(nonInterference)) }
 
-// disguise returns a match of the same public part in which everybody but the viewer has other cards left now, if there
+// withOtherHiddenCards returns a match of the same public part in which everybody but the viewer has other cards left now, if there
 // are any. Cards that lie in the pile were in both hands, so only the rest of what was chosen can differ.
-func disguise(t require.TestingT, w world, viewer cards.Seat, pick func(n int) int) world {
+func withOtherHiddenCards(t require.TestingT, w history, viewer cards.Seat, pick func(n int) int) history {
 	record := w.record.Clone()
 	record.Tags.Finished = false
 	for seat := range cards.Seat(2) {
-		left, lock := w.now().Hand(seat), w.now().Lock(seat)
+		left, lock := w.last().Hand(seat), w.last().Lock(seat)
 		if seat == viewer || left.Len() == 0 {
 			continue
 		}
@@ -36,7 +36,7 @@ func disguise(t require.TestingT, w world, viewer cards.Seat, pick func(n int) i
 			other = hands[cards.Pick(pick, len(hands))]
 		}
 		for i, a := range record.Actions {
-			if chooses(a) && a.Seat() == seat {
+			if isChoose(a) && a.Seat() == seat {
 				chosen := a.Hand()
 				for c := range left.All() {
 					chosen = chosen.Without(c)
@@ -50,80 +50,80 @@ func disguise(t require.TestingT, w world, viewer cards.Seat, pick func(n int) i
 		if lock != 0 && !(other.Has(lock) && cards.Pick(pick, 2) == 0) {
 			held := slices.Collect(other.All())
 			for i, a := range slices.Backward(record.Actions) {
-				if locks(a) && a.Seat() == seat {
+				if isLock(a) && a.Seat() == seat {
 					record.Actions[i] = core7.Lock(seat, held[cards.Pick(pick, len(held))])
 					break
 				}
 			}
 		}
 	}
-	return worldOf(t, record)
+	return historyOf(t, record)
 }
 
-// goOn plays both worlds further, to the end if it can be, with one public part. Who is hidden from the viewer does the
+// continueBoth plays both worlds further, to the end if it can be, with one public part. Who is hidden from the viewer does the
 // same where that becomes public, and where it does not, whatever it can.
-func goOn(t require.TestingT, viewer cards.Seat, a, b *world, pick func(n int) int) {
-	for a.now().Phase() != core7.Over {
-		pending := slices.Collect(a.now().Pending().All())
+func continueBoth(t require.TestingT, viewer cards.Seat, a, b *history, pick func(n int) int) {
+	for a.last().Phase() != core7.Over {
+		pending := slices.Collect(a.last().Pending().All())
 		seat := pending[cards.Pick(pick, len(pending))]
-		mine, yours := a.now().AppendLegal(nil, seat), b.now().AppendLegal(nil, seat)
-		if seat != viewer && (a.now().Phase() == core7.Choosing || a.now().Phase() == core7.Locking && cards.Pick(pick, 6) == 0) {
-			first, second := mine[cards.Pick(pick, len(mine))], yours[cards.Pick(pick, len(yours))]
-			if reveals := locks(first) && len(pending) == 1; !reveals {
-				a.play(t, first)
-				b.play(t, second)
+		legalA, legalB := a.last().AppendLegal(nil, seat), b.last().AppendLegal(nil, seat)
+		if seat != viewer && (a.last().Phase() == core7.Choosing || a.last().Phase() == core7.Locking && cards.Pick(pick, 6) == 0) {
+			first, second := legalA[cards.Pick(pick, len(legalA))], legalB[cards.Pick(pick, len(legalB))]
+			if reveals := isLock(first) && len(pending) == 1; !reveals {
+				a.apply(t, first)
+				b.apply(t, second)
 				continue
 			}
 		}
-		if a.now().Lock(1-seat) != b.now().Lock(1-seat) {
+		if a.last().Lock(1-seat) != b.last().Lock(1-seat) {
 			return // The reveal would be the first difference that the viewer may see.
 		}
-		common := slices.DeleteFunc(mine, func(x core7.Action) bool { return !slices.Contains(yours, x) })
+		common := slices.DeleteFunc(legalA, func(x core7.Action) bool { return !slices.Contains(legalB, x) })
 		if len(common) == 0 {
 			return
 		}
 		x := common[cards.Pick(pick, len(common))]
-		a.play(t, x)
-		b.play(t, x)
+		a.apply(t, x)
+		b.apply(t, x)
 	}
 }
 
 // nonInterference: from any moment of a match, for every viewer.
 func nonInterference(t *rapid.T) {
 	record := drawMatch(t)
-	pick := drawing(t)
+	pick := rapidPick(t)
 	record.Actions = record.Actions[:pick(len(record.Actions)+1)]
-	strange := viewers[3+pick(len(viewers)-3)]
-	for _, viewer := range append(slices.Clone(viewers[:3]), strange) {
-		a := worldOf(t, record)
-		b := disguise(t, a, viewer, pick)
+	nonPlayer := viewers[3+pick(len(viewers)-3)]
+	for _, viewer := range append(slices.Clone(viewers[:3]), nonPlayer) {
+		a := historyOf(t, record)
+		b := withOtherHiddenCards(t, a, viewer, pick)
 		for seat := range cards.Seat(2) {
-			hidden := seat != viewer && a.now().Hand(seat).Len() > 0
-			require.Equal(t, hidden, a.now().Hand(seat) != b.now().Hand(seat), "what is hidden differs")
+			hidden := seat != viewer && a.last().Hand(seat).Len() > 0
+			require.Equal(t, hidden, a.last().Hand(seat) != b.last().Hand(seat), "what is hidden differs")
 		}
 		game.Alike(t, viewer, a.match(), b.match()) // at the moment where they differ
 		if viewer == cards.Spectator {
 			game.Discreet(t, a.match(), b.match())
 		}
-		goOn(t, viewer, &a, &b, pick)
+		continueBoth(t, viewer, &a, &b, pick)
 		game.Alike(t, viewer, a.match(), b.match())
 	}
 }
 
-// TestBrokenRecordTellsNoAction: a transcript that ends where its record breaks says why to the seat that acted alone:
+// TestTranscriptHidesIllegalAction: a transcript that ends where its record breaks says why to the seat that acted alone:
 // what was tried, and why it failed, may tell of a card that the other holds.
-func TestBrokenRecordTellsNoAction(t *testing.T) {
+func TestTranscriptHidesIllegalAction(t *testing.T) {
 	texts := map[string]bool{}
 	for c := core7.Red; c <= core7.Gray; c++ {
 		record := core7.Record{Actions: []core7.Action{
 			core7.Choose(0, core7.HandOf(slices.Repeat([]core7.Color{c}, 7)...)), core7.Lock(0, c),
 		}}
 		for _, viewer := range []cards.Seat{1, cards.Spectator} {
-			told, err := record.For(viewer)
+			transcript, err := record.For(viewer)
 			require.ErrorIs(t, err, core7.ErrNotYours)
 			require.NotContains(t, err.Error(), "lock=")
-			require.Len(t, told.Observations, 1)
-			texts[fmt.Sprintf("%+v %#v", err, err)+document(t, told.Observations)] = true
+			require.Len(t, transcript.Observations, 1)
+			texts[fmt.Sprintf("%+v %#v", err, err)+marshalJSON(t, transcript.Observations)] = true
 		}
 		_, err := record.For(0)
 		require.ErrorIs(t, err, core7.ErrNotChosen)

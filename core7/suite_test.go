@@ -20,18 +20,18 @@ var game = gametest.Game[core7.State, core7.View, core7.Action, core7.Event, cor
 		model, _ := core7test.NewModel(start.Rules())
 		return model
 	},
-	Tries: func(core7.State) []core7.Action { return tries },
+	Tries: func(core7.State) []core7.Action { return suiteActions },
 	Told: func(m gametest.Match[core7.State, core7.Action], seat cards.Seat) any {
-		told, err := core7.Record{Rules: m.Start.Rules(), Actions: m.Actions}.For(seat)
-		return []any{told, err}
+		transcript, err := core7.Record{Rules: m.Start.Rules(), Actions: m.Actions}.For(seat)
+		return []any{transcript, err}
 	},
 }
 
-// tries are a few actions of each kind and seat, of colors that are and are not.
-var tries = func() (list []core7.Action) {
+// suiteActions are a few actions of each kind and seat, of colors that are and are not.
+var suiteActions = func() (list []core7.Action) {
 	for seat := cards.Spectator; seat <= core7.NumSeats; seat++ {
 		for color := range core7.Gray + 2 {
-			list = append(list, core7.Lock(seat, color), core7.Discard(seat, color), ofKind(0, core7.Lock(seat, color)))
+			list = append(list, core7.Lock(seat, color), core7.Discard(seat, color), withKind(0, core7.Lock(seat, color)))
 		}
 		list = append(list, core7.Choose(seat, core7.HandOf(core7.Red)))
 	}
@@ -43,7 +43,7 @@ func FuzzSuite(f *testing.F) { rapidtest.Fuzz(f, rapid.MakeFuzz(suite)) }
 
 // suite checks the invariants that all games share.
 func suite(t *rapid.T) {
-	w := worldOf(t, drawMatch(t))
+	w := historyOf(t, drawMatch(t))
 	game.Play(t, w.match())
 	for _, s := range w.states {
 		require.NoError(t, s.Validate(), s.Notation())
@@ -53,7 +53,7 @@ func suite(t *rapid.T) {
 func TestRecords(t *testing.T) {
 	for _, m := range wholeMatches {
 		record := m.record(t)
-		record.Tags = someTags
+		record.Tags = sampleTags
 		gametest.Records(t, record, core7.Lock(9, core7.Red), core7.Rules{Cycle: 9}, core7.RecordOf)
 	}
 }

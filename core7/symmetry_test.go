@@ -17,8 +17,8 @@ import (
 // of a match is the match under those names. Whatever can be asked, the twin's answer must be the answer under the
 // names of the symmetry.
 type symmetry struct {
-	swap  bool
-	names [5]core7.Color // by the old color; no color stays none, gray stays gray
+	swap   bool
+	colors [5]core7.Color // by the old color; no color stays none, gray stays gray
 }
 
 // symmetries lists all twelve: two ways to seat the players, six to name the cycle colors.
@@ -37,7 +37,7 @@ func symmetries() (list []symmetry) {
 
 func (y symmetry) String() string {
 	text := ""
-	for _, c := range y.names[1:] {
+	for _, c := range y.colors[1:] {
 		text += string(c.Letter())
 	}
 	if y.swap {
@@ -56,17 +56,17 @@ func (y symmetry) seat(seat cards.Seat) cards.Seat {
 // rules: names that run against the cycle turn it round, so that whatever beat something still beats it.
 func (y symmetry) rules(r core7.Rules) core7.Rules {
 	after := [...]core7.Color{core7.Red: core7.Green, core7.Green: core7.Blue, core7.Blue: core7.Red}
-	if y.names[core7.Green] != after[y.names[core7.Red]] {
+	if y.colors[core7.Green] != after[y.colors[core7.Red]] {
 		return core7.Rules{Cycle: core7.RedBlueGreen - r.Cycle}
 	}
 	return r
 }
 
-func (y symmetry) hand(h core7.Hand) (twin core7.Hand) {
+func (y symmetry) hand(h core7.Hand) (image core7.Hand) {
 	for c := range h.All() {
-		twin = twin.With(y.names[c])
+		image = image.With(y.colors[c])
 	}
-	return twin
+	return image
 }
 
 func (y symmetry) action(a core7.Action) core7.Action {
@@ -74,17 +74,17 @@ func (y symmetry) action(a core7.Action) core7.Action {
 	case core7.KindChoose:
 		return core7.Choose(y.seat(a.Seat()), y.hand(a.Hand()))
 	case core7.KindLock:
-		return core7.Lock(y.seat(a.Seat()), y.names[a.Color()])
+		return core7.Lock(y.seat(a.Seat()), y.colors[a.Color()])
 	}
-	return core7.Discard(y.seat(a.Seat()), y.names[a.Color()])
+	return core7.Discard(y.seat(a.Seat()), y.colors[a.Color()])
 }
 
 func (y symmetry) round(r core7.Round) core7.Round {
-	twin := core7.Round{Winner: y.seat(r.Winner), Discarded: y.names[r.Discarded]}
+	image := core7.Round{Winner: y.seat(r.Winner), Discarded: y.colors[r.Discarded]}
 	for seat, c := range r.Played {
-		twin.Played[y.seat(cards.Seat(seat))] = y.names[c]
+		image.Played[y.seat(cards.Seat(seat))] = y.colors[c]
 	}
-	return twin
+	return image
 }
 
 func (y symmetry) result(r core7.Result) core7.Result {
@@ -101,18 +101,18 @@ func (y symmetry) result(r core7.Result) core7.Result {
 func (y symmetry) state(t require.TestingT, s core7.State) core7.State {
 	var hands, locks [2]string
 	for seat := range cards.Seat(2) {
-		twin := y.seat(seat)
-		hands[twin], locks[twin] = y.hand(s.Hand(seat)).String(), "-"
+		image := y.seat(seat)
+		hands[image], locks[image] = y.hand(s.Hand(seat)).String(), "-"
 		if lock := s.Lock(seat); lock != 0 {
-			locks[twin] = string(y.names[lock].Letter())
+			locks[image] = string(y.colors[lock].Letter())
 		}
 	}
 	var rounds []string
 	for r := range s.Rounds() {
-		twin := y.round(r)
-		text := string([]byte{twin.Played[0].Letter(), twin.Played[1].Letter()})
-		if twin.Discarded != 0 {
-			text += ":" + string(twin.Discarded.Letter())
+		image := y.round(r)
+		text := string([]byte{image.Played[0].Letter(), image.Played[1].Letter()})
+		if image.Discarded != 0 {
+			text += ":" + string(image.Discarded.Letter())
 		}
 		rounds = append(rounds, text)
 	}
@@ -121,9 +121,9 @@ func (y symmetry) state(t require.TestingT, s core7.State) core7.State {
 	}
 	cycle := map[core7.Cycle]string{core7.RedGreenBlue: "RGB", core7.RedBlueGreen: "RBG"}[y.rules(s.Rules()).Cycle]
 	text := fmt.Sprintf("core7/1 %v %v/%v %v/%v %v", cycle, hands[0], hands[1], locks[0], locks[1], strings.Join(rounds, ","))
-	twin, err := core7.ParseState(text)
+	image, err := core7.ParseState(text)
 	require.NoError(t, err, "%v under %v: %v", s.Notation(), y, text)
-	return twin
+	return image
 }
 
 func FuzzSymmetries(f *testing.F) { rapidtest.Fuzz(f, rapid.MakeFuzz(symmetryOfMatches)) }
@@ -132,22 +132,22 @@ func FuzzSymmetries(f *testing.F) { rapidtest.Fuzz(f, rapid.MakeFuzz(symmetryOfM
 func symmetryOfMatches(t *rapid.T) {
 	record := drawMatch(t)
 	for _, y := range symmetries() {
-		y.follow(t, start(t, record.Rules), record.Actions)
+		y.requireEquivalent(t, initialState(t, record.Rules), record.Actions)
 	}
 }
 
-// follow plays a match on from a state, and its twin beside it.
-func (y symmetry) follow(t require.TestingT, s core7.State, list []core7.Action) {
-	twin := y.state(t, s)
+// requireEquivalent plays a match on from a state, and its twin beside it.
+func (y symmetry) requireEquivalent(t require.TestingT, s core7.State, list []core7.Action) {
+	image := y.state(t, s)
 	for _, a := range list {
 		next, err := s.Next(a)
 		require.NoError(t, err, "%v at %v", a, s.Notation())
-		twin, err = twin.Next(y.action(a))
+		image, err = image.Next(y.action(a))
 		require.NoError(t, err, "%v at %v under %v", a, s.Notation(), y)
 		s = next
-		requireState(t, y.state(t, s), twin, "under %v", y)
+		requireState(t, y.state(t, s), image, "under %v", y)
 		result, _ := s.Result()
-		twinResult, _ := twin.Result()
-		require.Equal(t, y.result(result), twinResult, "%v under %v", s.Notation(), y)
+		imageResult, _ := image.Result()
+		require.Equal(t, y.result(result), imageResult, "%v under %v", s.Notation(), y)
 	}
 }

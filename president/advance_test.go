@@ -17,10 +17,10 @@ func TestAdvance(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		record := drawMatch(t)
 		for seat := cards.Spectator; int(seat) < record.Rules.Players; seat++ {
-			view := start(t, record.Rules).View(seat)
+			view := initialState(t, record.Rules).View(seat)
 			for step, err := range record.Replay() {
 				require.NoError(t, err)
-				observations := observed(step.Events, seat)
+				observations := observationsFor(step.Events, seat)
 				for n := 1; n < len(observations); n++ {
 					if same, err := view.Advance(observations[:n]...); err != cardgame.ErrObservation || same != view {
 						t.Fatalf("%v accepts the first %d of %v", view, n, observations)
@@ -40,11 +40,11 @@ func TestAdvance(t *testing.T) {
 // Whatever Advance accepts leads to a view that a match can have.
 func TestAdvance_Corrupted(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		record, pick := drawMatch(t), drawing(t)
+		record, pick := drawMatch(t), rapidPick(t)
 		seat := cards.Seat(pick(record.Rules.Players+1) - 1)
-		view := start(t, record.Rules).View(seat)
+		view := initialState(t, record.Rules).View(seat)
 		for step := range record.Replay() {
-			observations := observed(step.Events, seat)
+			observations := observationsFor(step.Events, seat)
 			switch o := &observations[pick(len(observations))]; pick(3) {
 			case 0:
 				o.Seat = cards.Seat(pick(12) - 3)
@@ -63,7 +63,7 @@ func TestAdvance_Corrupted(t *testing.T) {
 }
 
 func TestTranscript_ReplayDetectsGaps(t *testing.T) {
-	transcript, err := whole(t).For(1)
+	transcript, err := completeRecord(t).For(1)
 	require.NoError(t, err)
 	all := transcript.Observations
 	for i := range all {
@@ -91,8 +91,8 @@ func TestEvent_Public(t *testing.T) {
 }
 
 func TestAppendApply(t *testing.T) {
-	record := whole(t)
-	state, list := start(t, record.Rules), make([]president.Event, 1, 8)
+	record := completeRecord(t)
+	state, list := initialState(t, record.Rules), make([]president.Event, 1, 8)
 	for _, a := range record.Actions {
 		want, events, err := state.Apply(a)
 		require.NoError(t, err)

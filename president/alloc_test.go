@@ -10,8 +10,8 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// kept keeps results alive, so that no call is optimised away.
-var kept struct {
+// sink keeps results alive, so that no call is optimised away.
+var sink struct {
 	state   president.State
 	view    president.View
 	actions []president.Action
@@ -26,56 +26,56 @@ var kept struct {
 // What a program does many times does not allocate, in whatever phase, for whatever seat. Apply has its events, or its
 // error, to make: one allocation.
 func TestAlloc_NothingOnTheHotPath(t *testing.T) {
-	m := momentsOf4(t)
+	m := newPhaseFixtures(t)
 	states := map[string]president.State{
 		"zero": {}, "start": m.start, "dealing": m.dealing, "returning": m.returning, "one returned": m.returned0,
 		"returning of three": m.three, "leading": m.leading, "in a trick": m.trick, "reversed": m.reversed, "over": m.over,
-		"last deal": played(t, m.dealing, "2:deal="+suit("h")), "between rounds": ended(t, "4x2+last", "2013"),
-		"last deal of a later round": played(t, ended(t, "4x2+last", "2013"),
-			"0:deal="+suit("c")+" 1:deal="+suit("d")+" 2:deal="+suit("h")),
-		"after an exchange": played(t, m.returned0, "2:return=3h4h"),
-		"first lead":        dealt(t, fresh(t, "6x1+last"), "*/*/*/*/*/*"),
-		"a round ends":      played(t, late(t, "3x2+last 4c/5c/6c 0"), "0:play=4c"),
-		"a match ends":      played(t, late(t, "3x1+last 4c4d4h4s/5c/6c 0"), "0:play=4c4d4h4s 1:pass 2:pass"),
-		"a revolution":      late(t, "4x1+last 4c4d4h4s7c/5c5d5h5s/6c/7d 0"),
-		"a trick ends":      played(t, late(t, "4x1+last 4c8h/3cRc/3dDc/6h 0"), "0:play=4c 1:pass 2:pass 3:play=6h"),
+		"last deal": afterActions(t, m.dealing, "2:deal="+wholeSuit("h")), "between rounds": afterRounds(t, "4x2+last", "2013"),
+		"last deal of a later round": afterActions(t, afterRounds(t, "4x2+last", "2013"),
+			"0:deal="+wholeSuit("c")+" 1:deal="+wholeSuit("d")+" 2:deal="+wholeSuit("h")),
+		"after an exchange": afterActions(t, m.returned0, "2:return=3h4h"),
+		"first lead":        afterDeal(t, newState(t, "6x1+last"), "*/*/*/*/*/*"),
+		"a round ends":      afterActions(t, endgame(t, "3x2+last 4c/5c/6c 0"), "0:play=4c"),
+		"a match ends":      afterActions(t, endgame(t, "3x1+last 4c4d4h4s/5c/6c 0"), "0:play=4c4d4h4s 1:pass 2:pass"),
+		"a revolution":      endgame(t, "4x1+last 4c4d4h4s7c/5c5d5h5s/6c/7d 0"),
+		"a trick ends":      afterActions(t, endgame(t, "4x1+last 4c8h/3cRc/3dDc/6h 0"), "0:play=4c 1:pass 2:pass 3:play=6h"),
 	}
-	actionRoom, textRoom := make([]president.Action, 0, 200), make([]byte, 0, 512)
+	actionBuf, textBuf := make([]president.Action, 0, 200), make([]byte, 0, 512)
 	n := 0
 	pick := func(size int) int { n++; return n % size }
 
 	for name, s := range states {
-		allocs := func(most float64, what string, f func()) {
+		allocs := func(limit float64, what string, f func()) {
 			t.Helper()
-			require.LessOrEqual(t, testing.AllocsPerRun(5, f), most, "%v, %v", what, name)
+			require.LessOrEqual(t, testing.AllocsPerRun(5, f), limit, "%v, %v", what, name)
 		}
-		allocs(0, "Pending", func() { kept.seats = s.Pending() })
-		allocs(0, "Result", func() { kept.result, _ = s.Result() })
-		allocs(0, "AppendNotation", func() { kept.text = s.AppendNotation(textRoom) })
+		allocs(0, "Pending", func() { sink.seats = s.Pending() })
+		allocs(0, "Result", func() { sink.result, _ = s.Result() })
+		allocs(0, "AppendNotation", func() { sink.text = s.AppendNotation(textBuf) })
 		next := president.Deal(0, 0)
 		if list := s.Shuffled(pick); len(list) > 0 {
 			next = list[0]
 		}
 		for _, seat := range []cards.Seat{0, 1, 2, 3, cards.Spectator, 99} {
 			v := s.View(seat)
-			allocs(0, "View", func() { kept.view = s.View(seat) })
-			allocs(0, "AppendLegal", func() { kept.actions = s.AppendLegal(actionRoom, seat) })
-			allocs(0, "AppendDistinct", func() { kept.actions = s.AppendDistinct(actionRoom, seat) })
-			allocs(0, "View.AppendLegal", func() { kept.actions = v.AppendLegal(actionRoom) })
-			allocs(0, "View.AppendDistinct", func() { kept.actions = v.AppendDistinct(actionRoom) })
-			allocs(0, "View.Pending", func() { kept.seats = v.Pending() })
-			allocs(0, "View.Result", func() { kept.result, _ = v.Result() })
-			allocs(0, "View.Unseen and Known", func() { kept.set = v.Unseen() | v.Known(2) | v.Gave() | v.Got() })
-			allocs(1, "View.MarshalJSON", func() { kept.text, kept.err = v.MarshalJSON() })
-			allocs(0, "Sample", func() { kept.state = v.Sample(pick) })
+			allocs(0, "View", func() { sink.view = s.View(seat) })
+			allocs(0, "AppendLegal", func() { sink.actions = s.AppendLegal(actionBuf, seat) })
+			allocs(0, "AppendDistinct", func() { sink.actions = s.AppendDistinct(actionBuf, seat) })
+			allocs(0, "View.AppendLegal", func() { sink.actions = v.AppendLegal(actionBuf) })
+			allocs(0, "View.AppendDistinct", func() { sink.actions = v.AppendDistinct(actionBuf) })
+			allocs(0, "View.Pending", func() { sink.seats = v.Pending() })
+			allocs(0, "View.Result", func() { sink.result, _ = v.Result() })
+			allocs(0, "View.Unseen and Known", func() { sink.set = v.Unseen() | v.Known(2) | v.Gave() | v.Got() })
+			allocs(1, "View.MarshalJSON", func() { sink.text, sink.err = v.MarshalJSON() })
+			allocs(0, "Sample", func() { sink.state = v.Sample(pick) })
 
 			// Some of what is legal, of each number of cards, and actions that are illegal in one phase or another.
 			tries := []president.Action{
 				next, {}, president.Pass(seat), president.Play(seat, 0), president.Play(seat, 1<<63),
-				president.Play(seat, set(t, "3c")), president.Play(seat, set(t, "3c4c")), president.Play(seat, s.Hand(seat)),
-				president.Play(seat, set(t, "9d9h")), president.Play(seat, set(t, "4c4d4h4s")), president.Return(seat, 0),
-				president.Return(seat, set(t, "3c")), president.Return(seat, set(t, "3c4c")),
-				president.Return(seat, set(t, "AcAd")), president.Deal(seat, 0), president.Deal(seat, set(t, suit("h"))),
+				president.Play(seat, parseSet(t, "3c")), president.Play(seat, parseSet(t, "3c4c")), president.Play(seat, s.Hand(seat)),
+				president.Play(seat, parseSet(t, "9d9h")), president.Play(seat, parseSet(t, "4c4d4h4s")), president.Return(seat, 0),
+				president.Return(seat, parseSet(t, "3c")), president.Return(seat, parseSet(t, "3c4c")),
+				president.Return(seat, parseSet(t, "AcAd")), president.Deal(seat, 0), president.Deal(seat, parseSet(t, wholeSuit("h"))),
 				president.Deal(seat, cards.Deck),
 			}
 			all := s.AppendLegal(nil, seat)
@@ -84,10 +84,10 @@ func TestAlloc_NothingOnTheHotPath(t *testing.T) {
 			}
 			for _, a := range tries {
 				what := a.String()
-				allocs(0, "Check of "+what, func() { kept.err = s.Check(a) })
-				allocs(0, "View.Check of "+what, func() { kept.err = v.Check(a) })
-				allocs(0, "Next of "+what, func() { kept.state, kept.err = s.Next(a) })
-				allocs(1, "Apply of "+what, func() { kept.state, kept.events, kept.err = s.Apply(a) })
+				allocs(0, "Check of "+what, func() { sink.err = s.Check(a) })
+				allocs(0, "View.Check of "+what, func() { sink.err = v.Check(a) })
+				allocs(0, "Next of "+what, func() { sink.state, sink.err = s.Next(a) })
+				allocs(1, "Apply of "+what, func() { sink.state, sink.events, sink.err = s.Apply(a) })
 			}
 		}
 	}
@@ -95,9 +95,9 @@ func TestAlloc_NothingOnTheHotPath(t *testing.T) {
 
 // The longest text of a state there is fits into the room that AppendNotation speaks of, and the longest list into
 // that of AppendLegal.
-func TestAlloc_RoomIsEnough(t *testing.T) {
+func TestAlloc_DocumentedCapacities(t *testing.T) {
 	// Every seat has a separator in every field, every number its most digits, and both exchanges are there.
-	s := assembled(t, "6x1-president", "1:playing", "3s/5s/6s/7s/8s/9s", "0 - n -")
+	s := buildState(t, "6x1-president", "1:playing", "3s/5s/6s/7s/8s/9s", "0 - n -")
 	longest := len(s.Notation())
 	for _, text := range []string{
 		"1000", "1000", "2h2s>3c3d,2d>3h", "5=10c10d10h10s", "012345", "01234", "6000/6000/6000/6000/6000/6000",
@@ -106,16 +106,16 @@ func TestAlloc_RoomIsEnough(t *testing.T) {
 	}
 	require.LessOrEqual(t, longest, 512)
 
-	most := 0
+	limit := 0
 	for _, hands := range []string{
-		"3c3d3h3s4c4d4h4s5c5d5h5s6c6d6h6s7c7d/*/*", suit("c") + "3d4d5d6d7d/*/*", suit("c") + "3d3h3s4d4h/*/*",
+		"3c3d3h3s4c4d4h4s5c5d5h5s6c6d6h6s7c7d/*/*", wholeSuit("c") + "3d4d5d6d7d/*/*", wholeSuit("c") + "3d3h3s4d4h/*/*",
 	} {
-		s := dealt(t, fresh(t, "3x1+last"), hands)
-		most = max(most, len(s.AppendLegal(nil, 0)))
-		s = dealt(t, ended(t, "3x2+last", "012"), hands)
-		most = max(most, len(s.AppendLegal(nil, 0)))
+		s := afterDeal(t, newState(t, "3x1+last"), hands)
+		limit = max(limit, len(s.AppendLegal(nil, 0)))
+		s = afterDeal(t, afterRounds(t, "3x2+last", "012"), hands)
+		limit = max(limit, len(s.AppendLegal(nil, 0)))
 	}
-	require.Equal(t, 20*19/2, most, "a president of three chooses two of twenty cards")
+	require.Equal(t, 20*19/2, limit, "a president of three chooses two of twenty cards")
 }
 
 func TestAlloc_Sizes(t *testing.T) {

@@ -19,8 +19,8 @@ var (
 	sinkText   []byte
 )
 
-// source returns fast random numbers.
-func source(seed uint64) func(n int) int {
+// fastPick returns fast random numbers.
+func fastPick(seed uint64) func(n int) int {
 	random := rand.NewPCG(seed, 2)
 	return func(n int) int {
 		k, _ := bits.Mul64(random.Uint64(), uint64(n))
@@ -28,8 +28,8 @@ func source(seed uint64) func(n int) int {
 	}
 }
 
-// deal deals the coming round.
-func deal(s president.State, pick func(n int) int) president.State {
+// afterRandomDeal deals the coming round.
+func afterRandomDeal(s president.State, pick func(n int) int) president.State {
 	for _, a := range s.Shuffled(pick) {
 		s, _ = s.Next(a)
 	}
@@ -42,17 +42,17 @@ func BenchmarkPlayout(b *testing.B) {
 	for _, players := range []int{3, 4, 6} {
 		b.Run(fmt.Sprint("players=", players), func(b *testing.B) {
 			b.ReportAllocs()
-			pick := source(1)
+			pick := fastPick(1)
 			start, _ := president.New(president.Default(players))
 			var deals [256]president.State
 			for i := range deals {
-				deals[i] = deal(start, pick)
+				deals[i] = afterRandomDeal(start, pick)
 			}
-			var room [200]president.Action
+			var buf [200]president.Action
 			s, actions, matches := start, 0, 0
 			for b.Loop() {
 				for s = deals[matches%len(deals)]; s.Phase() != president.Over; actions++ {
-					legal := s.AppendDistinct(room[:0], s.Turn())
+					legal := s.AppendDistinct(buf[:0], s.Turn())
 					s, _ = s.Next(legal[pick(len(legal))])
 				}
 				matches++
@@ -69,13 +69,13 @@ func BenchmarkMatch(b *testing.B) {
 	for _, players := range []int{3, 4, 6} {
 		b.Run(fmt.Sprint("players=", players), func(b *testing.B) {
 			b.ReportAllocs()
-			pick := source(1)
+			pick := fastPick(1)
 			start, _ := president.New(president.Default(players))
-			var room [200]president.Action
+			var buf [200]president.Action
 			for b.Loop() {
-				s := deal(start, pick)
+				s := afterRandomDeal(start, pick)
 				for s.Phase() != president.Over {
-					legal := s.AppendDistinct(room[:0], s.Turn())
+					legal := s.AppendDistinct(buf[:0], s.Turn())
 					s, _ = s.Next(legal[pick(len(legal))])
 				}
 				sinkState = s
@@ -84,29 +84,29 @@ func BenchmarkMatch(b *testing.B) {
 	}
 }
 
-// moment is a state with a legal action.
-type moment struct {
+// transition is a state with a legal action.
+type transition struct {
 	state  president.State
 	action president.Action
 }
 
-// moments returns the moments of play of a hundred random matches with four seats and two rounds, in a random order, so
+// randomTransitions returns the moments of play of a hundred random matches with four seats and two rounds, in a random order, so
 // that no branch is learned.
-func moments(b *testing.B) []moment {
-	pick := source(3)
+func randomTransitions(b *testing.B) []transition {
+	pick := fastPick(3)
 	rules := president.Default(4)
 	rules.Rounds = 2
-	var list []moment
+	var list []transition
 	for range 100 {
 		s, _ := president.New(rules)
 		for s.Phase() != president.Over {
 			if s.Phase() == president.Dealing {
-				s = deal(s, pick)
+				s = afterRandomDeal(s, pick)
 				continue
 			}
 			legal := s.AppendDistinct(nil, s.Pending().First())
 			a := legal[pick(len(legal))]
-			list = append(list, moment{s, a})
+			list = append(list, transition{s, a})
 			s, _ = s.Next(a)
 		}
 	}
@@ -116,7 +116,7 @@ func moments(b *testing.B) []moment {
 }
 
 func BenchmarkNext(b *testing.B) {
-	list, i := moments(b), 0
+	list, i := randomTransitions(b), 0
 	for b.Loop() {
 		m := &list[i%len(list)]
 		sinkState, _ = m.state.Next(m.action)
@@ -125,7 +125,7 @@ func BenchmarkNext(b *testing.B) {
 }
 
 func BenchmarkAppendApply(b *testing.B) {
-	list, i := moments(b), 0
+	list, i := randomTransitions(b), 0
 	for b.Loop() {
 		m := &list[i%len(list)]
 		sinkState, sinkEvents, _ = m.state.AppendApply(sinkEvents[:0], m.action)
@@ -144,7 +144,7 @@ func BenchmarkRecordHost(b *testing.B) {
 }
 
 func BenchmarkApply(b *testing.B) {
-	list, i := moments(b), 0
+	list, i := randomTransitions(b), 0
 	for b.Loop() {
 		m := &list[i%len(list)]
 		sinkState, sinkEvents, _ = m.state.Apply(m.action)
@@ -153,7 +153,7 @@ func BenchmarkApply(b *testing.B) {
 }
 
 func BenchmarkLegal(b *testing.B) {
-	list, i := moments(b), 0
+	list, i := randomTransitions(b), 0
 	sinkList = make([]president.Action, 0, 200)
 	for b.Loop() {
 		m := &list[i%len(list)]
@@ -162,8 +162,8 @@ func BenchmarkLegal(b *testing.B) {
 	}
 }
 
-func BenchmarkPlays(b *testing.B) {
-	list, i := moments(b), 0
+func BenchmarkDistinct(b *testing.B) {
+	list, i := randomTransitions(b), 0
 	sinkList = make([]president.Action, 0, 200)
 	for b.Loop() {
 		m := &list[i%len(list)]
@@ -173,7 +173,7 @@ func BenchmarkPlays(b *testing.B) {
 }
 
 func BenchmarkView(b *testing.B) {
-	list, i := moments(b), 0
+	list, i := randomTransitions(b), 0
 	for b.Loop() {
 		m := &list[i%len(list)]
 		sinkView = m.state.View(m.action.Seat())
@@ -182,7 +182,7 @@ func BenchmarkView(b *testing.B) {
 }
 
 func BenchmarkWriteView(b *testing.B) {
-	list, i := moments(b), 0
+	list, i := randomTransitions(b), 0
 	for b.Loop() {
 		m := &list[i%len(list)]
 		sinkText, _ = m.state.View(m.action.Seat()).MarshalJSON()
@@ -191,7 +191,7 @@ func BenchmarkWriteView(b *testing.B) {
 }
 
 func BenchmarkReadView(b *testing.B) {
-	list, i := moments(b), 0
+	list, i := randomTransitions(b), 0
 	texts := make([][]byte, len(list))
 	for i, m := range list {
 		texts[i], _ = m.state.View(m.action.Seat()).MarshalJSON()
@@ -203,12 +203,12 @@ func BenchmarkReadView(b *testing.B) {
 }
 
 func BenchmarkSample(b *testing.B) {
-	list, i := moments(b), 0
+	list, i := randomTransitions(b), 0
 	views := make([]president.View, len(list))
 	for i, m := range list {
 		views[i] = m.state.View(m.action.Seat())
 	}
-	pick := source(5)
+	pick := fastPick(5)
 	for b.Loop() {
 		sinkState = views[i%len(views)].Sample(pick)
 		i++
@@ -216,7 +216,7 @@ func BenchmarkSample(b *testing.B) {
 }
 
 func BenchmarkParseState(b *testing.B) {
-	list, i := moments(b), 0
+	list, i := randomTransitions(b), 0
 	texts := make([]string, len(list))
 	for i, m := range list {
 		texts[i] = m.state.Notation()

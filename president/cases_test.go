@@ -20,14 +20,14 @@ import (
 // Situations that other projects of this kind got wrong, each with the rest of its kind, unless a test of a clause or a
 // conformance vector has it.
 
-// odd are arguments and values of the game's types, most of them bad.
-var odd = func() (list []any) {
+// edgeValues are arguments and values of the game's types, most of them bad.
+var edgeValues = func() (list []any) {
 	for n := -128; n <= 127; n++ {
-		seat, tall := cards.Seat(n), int(uint8(n))
+		seat, unsigned := cards.Seat(n), int(uint8(n))
 		list = append(list, president.Deal(seat, 1<<4|1<<9), president.Deal(seat, ^cards.Set(0)), president.Play(seat, 0),
 			president.Play(seat, 1<<8), president.Play(seat, 1<<63), president.Pass(seat), president.Return(seat, 1<<6|1<<10),
 			president.Kind(n), president.EventKind(n), president.Phase(n), president.Leader(n), president.Opener(n), president.Equal(n), president.Exchange(n), president.Role(n), president.Clause(n),
-			president.Reason(n), president.Rules{Players: tall, Rounds: tall * tall, Leader: president.Leader(n), Enders: cards.Ranks(tall * tall)})
+			president.Reason(n), president.Rules{Players: unsigned, Rounds: unsigned * unsigned, Leader: president.Leader(n), Enders: cards.Ranks(unsigned * unsigned)})
 	}
 	return append(list, cards.Set(0), cards.Deck, ^cards.Set(0), (*president.Host)(nil), new(president.Host), president.Action{}, []president.Action(nil), make([]president.Action, 1),
 		president.State{}, []president.Event(nil), []president.Observation(nil), []president.Observation{{}, {Kind: 99, Seat: -128}},
@@ -47,13 +47,13 @@ var odd = func() (list []any) {
 // Every exported call answers, whatever it is given: unknown seats, bits that are no cards, unknown kinds, picks out of
 // range, the zero values of everything.
 func TestNothingPanics(t *testing.T) {
-	values := slices.DeleteFunc(slices.Clone(odd), func(x any) bool { return path.Base(reflect.TypeOf(x).PkgPath()) != "president" })
-	for _, s := range append(momentsOf4(t).all(), ended(t, "6x2-seat0", "501234")) {
+	values := slices.DeleteFunc(slices.Clone(edgeValues), func(x any) bool { return path.Base(reflect.TypeOf(x).PkgPath()) != "president" })
+	for _, s := range append(newPhaseFixtures(t).all(), afterRounds(t, "6x2-seat0", "501234")) {
 		values = append(values, s, s.View(0), s.View(2), s.View(cards.Spectator), s.Places())
 	}
-	s, events := dealtEvents(t, ended(t, "4x2+last", "2013"), suits)
-	_, more := playedEvents(t, s, exchanged)
-	_, last := playedEvents(t, late(t, "3x1+last 7c7d7h7sRc/5c6c/6d8c9c 0"),
+	s, events := applyDeal(t, afterRounds(t, "4x2+last", "2013"), suitPerSeat)
+	_, more := applyActions(t, s, bothReturns)
+	_, last := applyActions(t, endgame(t, "3x1+last 7c7d7h7sRc/5c6c/6d8c9c 0"),
 		"0:play=7c7d7h7s 1:pass 2:pass 0:play=Rc 1:play=6c 2:pass 1:play=5c")
 	kinds := map[president.EventKind]bool{}
 	for _, e := range slices.Concat(events, more, last) {
@@ -61,19 +61,19 @@ func TestNothingPanics(t *testing.T) {
 		kinds[e.Kind()] = true
 	}
 	require.Len(t, kinds, int(president.Ended)) // all but Skipped
-	deal := president.Record{Rules: president.Default(3), Actions: fresh(t, "3x1+last").Shuffled(nil)}
+	deal := president.Record{Rules: president.Default(3), Actions: newState(t, "3x1+last").Shuffled(nil)}
 	values = append(values, (*president.IllegalError)(nil), (*president.InvalidError)(nil),
 		(*president.ReplayError)(nil), president.State{}, president.Step{}, deal,
 		president.Deal, president.Default, president.New, president.NewHost, president.ParseAction, president.ParseLeader, president.ParseReason,
 		president.ParseRecord, president.ParseRules, president.ParseState, president.Pass, president.Play, president.PointsOf,
 		president.Reasons, president.ReadRecords, president.RecordOf, president.Revisions, president.Return, president.RoleOf)
-	gametest.Calls(t, append([]any{strings.NewReader("[{")}, odd...), values...)
+	gametest.Calls(t, append([]any{strings.NewReader("[{")}, edgeValues...), values...)
 	require.Empty(t, gametest.Uncalled(t, ".", values...))
 }
 
 // The lists that only this game has, and that of reasons, belong to the receiver.
-func TestListsAreTheReceivers(t *testing.T) {
-	for _, s := range momentsOf4(t).all() {
+func TestReturnedSlicesAreCopies(t *testing.T) {
+	for _, s := range newPhaseFixtures(t).all() {
 		for seat := cards.Chance; seat < 4; seat++ {
 			distinct, deals := s.AppendDistinct(nil, seat), s.Shuffled(nil)
 			want := slices.Concat(distinct, deals)
@@ -88,19 +88,19 @@ func TestListsAreTheReceivers(t *testing.T) {
 
 // A copy, and what comes back from the text, is the position itself. Neither the order of returns leaves a trace, nor
 // which of the cards played lay together.
-func TestCopiesAreEqual(t *testing.T) {
-	lead := played(t, late(t, "3x1+last 9c4c/3cRc/3d4d 0"), "0:play=9c 1:pass 2:pass")
+func TestStateEquality(t *testing.T) {
+	lead := afterActions(t, endgame(t, "3x1+last 9c4c/3cRc/3d4d 0"), "0:play=9c 1:pass 2:pass")
 	requireLead(t, lead, 0)
-	m := momentsOf4(t)
+	m := newPhaseFixtures(t)
 	for _, s := range append(m.all(), lead) {
-		requireState(t, s, position(t, s.Notation()))
+		requireState(t, s, parseState(t, s.Notation()))
 	}
-	requireState(t, played(t, m.returning, "0:return=2d 2:return=3h4h"), played(t, m.returning, "2:return=3h4h 0:return=2d"))
-	s := late(t, "3x1+last 9c9d4c/3cRc/3d4d 0")
-	requireState(t, played(t, s, "0:play=9d 1:pass 2:pass 0:play=9c 1:pass 2:pass"), played(t, s, "0:play=9c9d 1:pass 2:pass"))
+	requireState(t, afterActions(t, m.returning, "0:return=2d 2:return=3h4h"), afterActions(t, m.returning, "2:return=3h4h 0:return=2d"))
+	s := endgame(t, "3x1+last 9c9d4c/3cRc/3d4d 0")
+	requireState(t, afterActions(t, s, "0:play=9d 1:pass 2:pass 0:play=9c 1:pass 2:pass"), afterActions(t, s, "0:play=9c9d 1:pass 2:pass"))
 }
 
 // At no moment a seat gets a card that it cannot know, in anything that it can read.
-func TestNoCardThatASeatCannotKnow(t *testing.T) {
-	rapid.Check(rapidtest.Checks(t, 20), readOutsHoldNoForeignCard)
+func TestOutputHasNoHiddenCards(t *testing.T) {
+	rapid.Check(rapidtest.Checks(t, 20), outputHasNoHiddenCards)
 }

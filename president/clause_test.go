@@ -29,15 +29,15 @@ func TestP1_ThreeToSixPlayers(t *testing.T) {
 		}
 		require.NoError(t, err, "%d players", n)
 		require.Equal(t, n, s.Rules().Players)
-		require.Equal(t, fresh(t, fmt.Sprintf("%dx1+last", n)), s)
+		require.Equal(t, newState(t, fmt.Sprintf("%dx1+last", n)), s)
 	}
 	require.Equal(t, []int{3, 6}, []int{president.MinPlayers, president.MaxPlayers})
 }
 
 func TestP1_SeatsFrom0(t *testing.T) {
 	for n := 3; n <= 6; n++ {
-		dealing := fresh(t, fmt.Sprintf("%dx1+last", n))
-		playing := dealt(t, dealing, each(n, "*"))
+		dealing := newState(t, fmt.Sprintf("%dx1+last", n))
+		playing := afterDeal(t, dealing, perSeat(n, "*"))
 		for number := -128; number <= 127; number++ {
 			seat := cards.Seat(number)
 			plays := number >= 0 && number < n
@@ -53,9 +53,9 @@ func TestP1_SeatsFrom0(t *testing.T) {
 // There is no joker and no other card: what is not in the deck can be dealt, played and returned by nobody.
 func TestP2_NoOtherCards(t *testing.T) {
 	require.Equal(t, 52, cards.Deck.Len())
-	dealing := fresh(t, "4x1+last")
-	playing := dealt(t, dealing, "*/*/*/*")
-	returning := dealt(t, ended(t, "4x2+last", "0123"), "*/*/*/*")
+	dealing := newState(t, "4x1+last")
+	playing := afterDeal(t, dealing, "*/*/*/*")
+	returning := afterDeal(t, afterRounds(t, "4x2+last", "0123"), "*/*/*/*")
 	for n := range 64 {
 		if other := cards.Set(1) << n; !other.Valid() {
 			require.Equal(t, error(president.ErrNotCards), dealing.Check(president.Deal(0, other)), "bit %d", n)
@@ -69,35 +69,35 @@ func TestP2_NoOtherCards(t *testing.T) {
 // list has the lowest suits only: to lead, to follow, to return.
 func TestP2_SuitsNeverMatter(t *testing.T) {
 	for _, hands := range []string{"9cRc/9s10cRd/3c", "9sRc/9c10cRd/3c"} {
-		s := played(t, late(t, "3x1+last "+hands+" 0"), "0:play="+hands[:2])
-		require.Equal(t, []string{"1:play=10c", "1:play=Rd", "1:pass"}, legal(s, 1))
+		s := afterActions(t, endgame(t, "3x1+last "+hands+" 0"), "0:play="+hands[:2])
+		require.Equal(t, []string{"1:play=10c", "1:play=Rd", "1:pass"}, legalStrings(s, 1))
 	}
 
-	s := late(t, "3x1+last 4d4h4s9s/5d5h5s6c6s7s/3c 0")
+	s := endgame(t, "3x1+last 4d4h4s9s/5d5h5s6c6s7s/3c 0")
 	require.Equal(t, "[0:play=4d 0:play=9s 0:play=4d4h 0:play=4d4h4s]", fmt.Sprint(s.AppendDistinct(nil, 0)))
 	for lead, want := range map[string]string{
 		"4h": "[1:play=5d 1:play=6c 1:play=7s 1:pass]", "4d4s": "[1:play=5d5h 1:play=6c6s 1:pass]",
 		"4d4h4s": "[1:play=5d5h5s 1:pass]", "9s": "[1:pass]",
 	} {
-		require.Equal(t, want, fmt.Sprint(played(t, s, "0:play="+lead).AppendDistinct(nil, 1)), "on %v", lead)
+		require.Equal(t, want, fmt.Sprint(afterActions(t, s, "0:play="+lead).AppendDistinct(nil, 1)), "on %v", lead)
 	}
-	s = dealt(t, ended(t, "4x2+last", "2013"), suits)
+	s = afterDeal(t, afterRounds(t, "4x2+last", "2013"), suitPerSeat)
 	require.Len(t, s.AppendDistinct(nil, 0), 13, "thirteen ranks of clubs, 2d is as good as 2c")
 	require.Len(t, s.AppendDistinct(nil, 2), 13*12/2+2, "any two of thirteen ranks of hearts, or two aces, or two 2s")
 }
 
 // ---- P3
 
-func TestP3_Sizes(t *testing.T) {
+func TestP3_HandSizes(t *testing.T) {
 	for n, want := range map[int][]int{
 		3: {18, 17, 17}, 4: {13, 13, 13, 13}, 5: {11, 11, 10, 10, 10}, 6: {9, 9, 9, 9, 8, 8},
 	} {
-		s := fresh(t, fmt.Sprintf("%dx1+last", n))
-		require.Equal(t, want, sizes(s.Rules()))
+		s := newState(t, fmt.Sprintf("%dx1+last", n))
+		require.Equal(t, want, handSizes(s.Rules()))
 		for seat, a := range s.Shuffled(func(n int) int { return n / 2 }) {
 			require.Equal(t, cards.Seat(seat), a.Seat(), "from seat 0 on")
 			require.Equal(t, want[seat], a.Cards().Len())
-			s = played(t, s, a.String())
+			s = afterActions(t, s, a.String())
 		}
 		require.Equal(t, president.Playing, s.Phase())
 	}
@@ -105,13 +105,13 @@ func TestP3_Sizes(t *testing.T) {
 
 // While the hands are dealt, chance alone may act.
 func TestP3_NobodyPlaysBeforeTheDeal(t *testing.T) {
-	s := fresh(t, "4x1+last")
+	s := newState(t, "4x1+last")
 	for range 4 {
 		require.Equal(t, cards.SeatsOf(cards.Chance), s.Pending())
 		for _, text := range []string{"0:play=3c", "0:pass", "0:return=3c"} {
-			requireRefused(t, s, text, president.ErrDealing)
+			requireRejected(t, s, text, president.ErrDealing)
 		}
-		s = played(t, s, s.Shuffled(nil)[0].String())
+		s = afterActions(t, s, s.Shuffled(nil)[0].String())
 	}
 	require.Equal(t, cards.SeatsOf(0), s.Pending())
 }
@@ -121,7 +121,7 @@ func TestP3_NobodyPlaysBeforeTheDeal(t *testing.T) {
 func TestP3_EveryWrongDeal(t *testing.T) {
 	for n := 3; n <= 6; n++ {
 		for _, s := range []president.State{
-			fresh(t, fmt.Sprintf("%dx2+last", n)), ended(t, fmt.Sprintf("%dx2+last", n), "012345"[:n]),
+			newState(t, fmt.Sprintf("%dx2+last", n)), afterRounds(t, fmt.Sprintf("%dx2+last", n), "012345"[:n]),
 		} {
 			var before cards.Set // what is dealt already
 			for _, good := range s.Shuffled(func(n int) int { return n / 3 }) {
@@ -138,7 +138,7 @@ func TestP3_EveryWrongDeal(t *testing.T) {
 				for c := range before.All() {
 					require.Equal(t, error(president.ErrDealt), s.Check(president.Deal(seat, less.With(c))), "%v", c)
 				}
-				s, before = played(t, s, good.String()), before|hand
+				s, before = afterActions(t, s, good.String()), before|hand
 			}
 			require.Equal(t, cards.Deck, before)
 			require.Equal(t, error(president.ErrNoDeal), s.Check(president.Deal(0, s.Hand(0))))
@@ -151,9 +151,9 @@ func TestP3_EveryWrongDeal(t *testing.T) {
 func TestP4_Seat0LeadsTheFirstRound(t *testing.T) {
 	for n := 3; n <= 6; n++ {
 		for _, leader := range []string{"last", "president", "seat0"} {
-			hands := strings.Split(each(n, "*"), "/")
+			hands := strings.Split(perSeat(n, "*"), "/")
 			hands[n-1] = "3c*" // whoever holds it
-			s, events := dealtEvents(t, fresh(t, fmt.Sprintf("%dx3+%v", n, leader)), strings.Join(hands, "/"))
+			s, events := applyDeal(t, newState(t, fmt.Sprintf("%dx3+%v", n, leader)), strings.Join(hands, "/"))
 			requireLead(t, s, 0)
 			require.Equal(t, "0:began=1", events[n].String())
 		}
@@ -161,18 +161,18 @@ func TestP4_Seat0LeadsTheFirstRound(t *testing.T) {
 }
 
 // Nobody is obliged to play the 3 of clubs: seat 0 leads with any rank, whether it holds that card or not.
-func TestP4_WithAnyRank(t *testing.T) {
-	for _, hands := range []string{suit("c") + "/*/*/*", suit("s") + "/3c*/*/*"} {
-		s := dealt(t, fresh(t, "4x1+last"), hands)
-		require.Len(t, legal(s, 0), 13)
-		require.Contains(t, legal(played(t, s, legal(s, 0)[8]), 1), "1:pass", "nor to follow with it")
+func TestP4_AnyRankMayLead(t *testing.T) {
+	for _, hands := range []string{wholeSuit("c") + "/*/*/*", wholeSuit("s") + "/3c*/*/*"} {
+		s := afterDeal(t, newState(t, "4x1+last"), hands)
+		require.Len(t, legalStrings(s, 0), 13)
+		require.Contains(t, legalStrings(afterActions(t, s, legalStrings(s, 0)[8]), 1), "1:pass", "nor to follow with it")
 	}
 }
 
 // ---- P5
 
 // Rounds whose first and last place are neither seat 0 nor next to each other, and who leads the round after them.
-var leaders = []struct {
+var leaderCases = []struct {
 	places string
 	by     map[string]cards.Seat
 }{
@@ -183,10 +183,10 @@ var leaders = []struct {
 }
 
 func testLeader(t *testing.T, option string) {
-	for _, l := range leaders {
+	for _, l := range leaderCases {
 		n := len(l.places)
-		s := dealt(t, ended(t, fmt.Sprintf("%dx3+%v", n, option), "012345"[:n], l.places), each(n, "*"))
-		s, events := returnedEvents(t, s) // after the exchange
+		s := afterDeal(t, afterRounds(t, fmt.Sprintf("%dx3+%v", n, option), "012345"[:n], l.places), perSeat(n, "*"))
+		s, events := applyReturns(t, s) // after the exchange
 		requireLead(t, s, l.by[option])
 		require.Equal(t, fmt.Sprintf("%v:began=3", l.by[option]), events[len(events)-1].String())
 	}
@@ -215,30 +215,30 @@ func requireOrder(t *testing.T, s president.State, order []string) {
 		for _, higher := range order[low+1:] {
 			want = append(want, "1:play="+higher+"d")
 		}
-		require.ElementsMatch(t, want, legal(played(t, s, "0:play="+rank+"c"), 1), "on %v", rank)
+		require.ElementsMatch(t, want, legalStrings(afterActions(t, s, "0:play="+rank+"c"), 1), "on %v", rank)
 	}
 }
 
 func TestP6_NormalOrder(t *testing.T) {
-	requireOrder(t, late(t, "3x1+last "+suit("c")+"/"+suit("d")+"/"+suit("h")+" 0"), ranks)
+	requireOrder(t, endgame(t, "3x1+last "+wholeSuit("c")+"/"+wholeSuit("d")+"/"+wholeSuit("h")+" 0"), ranks)
 }
 
-func TestP6_InForceAtTheStartOfEveryRound(t *testing.T) {
-	s := fresh(t, "3x3+seat0")
+func TestP6_EveryRoundStartsInNormalOrder(t *testing.T) {
+	s := newState(t, "3x3+seat0")
 	for round := 1; round <= 3; round++ {
-		s = dealt(t, s, "3c3d3h3sAcAdAhAs2c*/2d*/2h2s*") // the exchange of round 2 moves 2h and 2s
-		s = returned(t, s)
+		s = afterDeal(t, s, "3c3d3h3sAcAdAhAs2c*/2d*/2h2s*") // the exchange of round 2 moves 2h and 2s
+		s = afterReturns(t, s)
 		require.Equal(t, round, s.Round())
 		require.False(t, s.Reversed())
 		if round < 3 {
-			s = endedReversed(t, s)
+			s = afterReversedRound(t, s)
 		}
 	}
 }
 
-// endedReversed plays a round to its end in such a way that the order is reversed when it ends: the first set of four
+// afterReversedRound plays a round to its end in such a way that the order is reversed when it ends: the first set of four
 // is led as soon as there is one, from then on the lowest card, and everybody passes.
-func endedReversed(t testing.TB, s president.State) president.State {
+func afterReversedRound(t testing.TB, s president.State) president.State {
 	t.Helper()
 	reversed := false
 	for round := s.Round(); s.Phase() == president.Playing && s.Round() == round; {
@@ -250,7 +250,7 @@ func endedReversed(t testing.TB, s president.State) president.State {
 		} else if reversed {
 			a = choices[0]
 		}
-		s = played(t, s, a.String())
+		s = afterActions(t, s, a.String())
 	}
 	require.True(t, reversed, "the last trick was played in the reversed order")
 	return s
@@ -260,49 +260,49 @@ func endedReversed(t testing.TB, s president.State) president.State {
 
 // The leader plays one to four cards of one rank: any rank, any of its cards of it.
 func TestP7_TheLeaderPlaysASetOfOneRank(t *testing.T) {
-	s := late(t, "3x1+last 3c3d3h3s5c5dRh/4c/4d 0")
+	s := endgame(t, "3x1+last 3c3d3h3s5c5dRh/4c/4d 0")
 	require.Equal(t, []string{
 		"0:play=3c", "0:play=3d", "0:play=3h", "0:play=3s", "0:play=5c", "0:play=5d", "0:play=Rh",
 		"0:play=3c3d", "0:play=3c3h", "0:play=3d3h", "0:play=3c3s", "0:play=3d3s", "0:play=3h3s", "0:play=5c5d",
 		"0:play=3c3d3h", "0:play=3c3d3s", "0:play=3c3h3s", "0:play=3d3h3s",
 		"0:play=3c3d3h3s",
-	}, legal(s, 0))
-	requireRefused(t, s, "0:play=3c5c", president.ErrMixed)
-	requireRefused(t, s, "0:play=3c3d3h3s5c", president.ErrMixed)
-	requireRefused(t, s, "0:play=-", president.ErrNoCards)
-	requireRefused(t, s, "0:play=5c5h", president.ErrNotHeld)
+	}, legalStrings(s, 0))
+	requireRejected(t, s, "0:play=3c5c", president.ErrMixed)
+	requireRejected(t, s, "0:play=3c3d3h3s5c", president.ErrMixed)
+	requireRejected(t, s, "0:play=-", president.ErrNoCards)
+	requireRejected(t, s, "0:play=5c5h", president.ErrNotHeld)
 }
 
 // The leader cannot pass: not of the first trick, nor of a later one.
 func TestP7_TheLeaderCannotPass(t *testing.T) {
-	s := dealt(t, fresh(t, "3x1+last"), "*/*/*")
-	requireRefused(t, s, "0:pass", president.ErrLeadPass)
-	s = played(t, late(t, "3x1+last 9c4c/3c4d/3d4h 0"), "0:play=9c 1:pass 2:pass")
+	s := afterDeal(t, newState(t, "3x1+last"), "*/*/*")
+	requireRejected(t, s, "0:pass", president.ErrLeadPass)
+	s = afterActions(t, endgame(t, "3x1+last 9c4c/3c4d/3d4h 0"), "0:play=9c 1:pass 2:pass")
 	requireLead(t, s, 0)
-	requireRefused(t, s, "0:pass", president.ErrLeadPass)
-	require.Equal(t, []string{"0:play=4c"}, legal(s, 0))
+	requireRejected(t, s, "0:pass", president.ErrLeadPass)
+	require.Equal(t, []string{"0:play=4c"}, legalStrings(s, 0))
 }
 
 // ---- P8
 
 // A follower plays the same number of cards, of one rank, strictly higher.
-func TestP8_TheSameNumberAndHigher(t *testing.T) {
-	position := late(t, "3x1+last 7c7d7h9c9dAcAd/8c8d9h9s10c10d10hRc2c2d2h2s/3c 0")
+func TestP8_SameSizeAndHigherRank(t *testing.T) {
+	position := endgame(t, "3x1+last 7c7d7h9c9dAcAd/8c8d9h9s10c10d10hRc2c2d2h2s/3c 0")
 	for lead, want := range map[string]string{
 		"9c":     "10c 10d 10h Rc 2c 2d 2h 2s pass",
 		"9c9d":   "10c10d 10c10h 10d10h 2c2d 2c2h 2d2h 2c2s 2d2s 2h2s pass",
 		"7c7d7h": "10c10d10h 2c2d2h 2c2d2s 2c2h2s 2d2h2s pass",
 		"Ac":     "2c 2d 2h 2s pass",
 	} {
-		list := strings.Join(legal(played(t, position, "0:play="+lead), 1), " ")
+		list := strings.Join(legalStrings(afterActions(t, position, "0:play="+lead), 1), " ")
 		require.Equal(t, want, strings.NewReplacer("1:play=", "", "1:", "").Replace(list), "on %v", lead)
 	}
-	s := played(t, position, "0:play=9c9d")
-	for cards, why := range map[string]president.Reason{
+	s := afterActions(t, position, "0:play=9c9d")
+	for cards, reason := range map[string]president.Reason{
 		"10c": president.ErrCount, "10c10d10h": president.ErrCount, "2c2d2h2s": president.ErrCount,
 		"9h9s": president.ErrEqual, "8c8d": president.ErrTooLow, "10cRc": president.ErrMixed,
 	} {
-		requireRefused(t, s, "1:play="+cards, why)
+		requireRejected(t, s, "1:play="+cards, reason)
 	}
 }
 
@@ -310,35 +310,35 @@ func TestP8_TheSameNumberAndHigher(t *testing.T) {
 func TestP8_EqualNeverBeats(t *testing.T) {
 	for _, order := range []string{"", "r"} {
 		for _, lead := range []string{"9c", "9c9d"} {
-			s := played(t, late(t, "3x1+last 9c9d3c/9h9s/5c 0 "+order), "0:play="+lead)
-			require.Equal(t, []string{"1:pass"}, legal(s, 1))
-			requireRefused(t, s, "1:play="+[]string{"9h", "9h9s"}[len(lead)/2-1], president.ErrEqual)
+			s := afterActions(t, endgame(t, "3x1+last 9c9d3c/9h9s/5c 0 "+order), "0:play="+lead)
+			require.Equal(t, []string{"1:pass"}, legalStrings(s, 1))
+			requireRejected(t, s, "1:play="+[]string{"9h", "9h9s"}[len(lead)/2-1], president.ErrEqual)
 		}
 	}
 }
 
 // Passing is always allowed to a follower, also when it could play.
 func TestP8_AFollowerMayPass(t *testing.T) {
-	s := played(t, late(t, "3x1+last 9cRc/10c2c/3c3d 0"), "0:play=9c")
-	require.Equal(t, []string{"1:play=10c", "1:play=2c", "1:pass"}, legal(s, 1))
-	s = played(t, s, "1:pass")
+	s := afterActions(t, endgame(t, "3x1+last 9cRc/10c2c/3c3d 0"), "0:play=9c")
+	require.Equal(t, []string{"1:play=10c", "1:play=2c", "1:pass"}, legalStrings(s, 1))
+	s = afterActions(t, s, "1:pass")
 	require.Equal(t, cards.SeatsOf(1), s.Passed())
-	require.Equal(t, set(t, "10c2c"), s.Hand(1))
-	require.Equal(t, []string{"2:pass"}, legal(s, 2), "and it is an action also where it is the only one")
+	require.Equal(t, parseSet(t, "10c2c"), s.Hand(1))
+	require.Equal(t, []string{"2:pass"}, legalStrings(s, 2), "and it is an action also where it is the only one")
 }
 
 // The turn goes to the next seat, from the last one to seat 0; nobody acts out of turn.
-func TestP8_SeatAfterSeat(t *testing.T) {
+func TestP8_TurnOrder(t *testing.T) {
 	for n := 3; n <= 6; n++ {
 		hands := strings.Split("3c9c/4c9d/5c9h/6c9s/7c10c/8c10d", "/")[:n]
-		s := late(t, fmt.Sprintf("%dx1+last %v %d", n, strings.Join(hands, "/"), n-1))
-		s = played(t, s, fmt.Sprintf("%d:play=%v", n-1, hands[n-1][:2]))
+		s := endgame(t, fmt.Sprintf("%dx1+last %v %d", n, strings.Join(hands, "/"), n-1))
+		s = afterActions(t, s, fmt.Sprintf("%d:play=%v", n-1, hands[n-1][:2]))
 		for seat := range cards.Seat(n - 1) {
 			requireTurn(t, s, seat)
 			for other := seat + 1; int(other) < n; other++ {
-				requireRefused(t, s, fmt.Sprintf("%v:pass", other), president.ErrTurn)
+				requireRejected(t, s, fmt.Sprintf("%v:pass", other), president.ErrTurn)
 			}
-			s = played(t, s, fmt.Sprintf("%v:pass", seat))
+			s = afterActions(t, s, fmt.Sprintf("%v:pass", seat))
 		}
 		requireLead(t, s, cards.Seat(n-1))
 	}
@@ -347,30 +347,30 @@ func TestP8_SeatAfterSeat(t *testing.T) {
 // ---- P9
 
 func TestP9_APassIsFinal(t *testing.T) {
-	s := late(t, "4x1+last 5c7c9cVc/3cAcRc/6d8d10d4c/3d4d2d 0")
-	s = played(t, s, "0:play=5c 1:pass 2:play=6d 3:pass")
+	s := endgame(t, "4x1+last 5c7c9cVc/3cAcRc/6d8d10d4c/3d4d2d 0")
+	s = afterActions(t, s, "0:play=5c 1:pass 2:play=6d 3:pass")
 	requireTurn(t, s, 0)
 	require.Equal(t, cards.SeatsOf(1, 3), s.Passed())
 	for _, text := range []string{"1:play=Ac", "1:pass", "3:play=2d", "3:pass"} {
-		requireRefused(t, s, text, president.ErrPassed)
+		requireRejected(t, s, text, president.ErrPassed)
 	}
-	require.Empty(t, legal(s, 1))
+	require.Empty(t, legalStrings(s, 1))
 
-	s = played(t, s, "0:play=7c")
+	s = afterActions(t, s, "0:play=7c")
 	requireTurn(t, s, 2) // seat 1 is skipped
-	s = played(t, s, "2:play=8d")
+	s = afterActions(t, s, "2:play=8d")
 	requireTurn(t, s, 0) // seat 3 is skipped
-	s = played(t, s, "0:play=9c 2:play=10d")
+	s = afterActions(t, s, "0:play=9c 2:play=10d")
 	require.Equal(t, cards.SeatsOf(1, 3), s.Passed(), "the plays of others change nothing")
 }
 
-func TestP9_UntilTheTrickIsReset(t *testing.T) {
-	s := late(t, "4x1+last 5c7c9c/3cAcRc/6d8d10d/3d4d2d 0")
-	s = played(t, s, "0:play=5c 1:pass 2:pass 3:pass")
+func TestP9_APassEndsWithTheTrick(t *testing.T) {
+	s := endgame(t, "4x1+last 5c7c9c/3cAcRc/6d8d10d/3d4d2d 0")
+	s = afterActions(t, s, "0:play=5c 1:pass 2:pass 3:pass")
 	requireLead(t, s, 0)
-	s = played(t, s, "0:play=7c")
+	s = afterActions(t, s, "0:play=7c")
 	requireTurn(t, s, 1)
-	s = played(t, s, "1:play=Rc 2:pass 3:play=2d")
+	s = afterActions(t, s, "1:play=Rc 2:pass 3:play=2d")
 	require.Equal(t, cards.SeatsOf(2), s.Passed())
 }
 
@@ -378,41 +378,41 @@ func TestP9_UntilTheTrickIsReset(t *testing.T) {
 
 // On a pass, the usual case: as soon as every other seat with cards has passed, and not before.
 func TestP10_TheTrickEndsOnAPass(t *testing.T) {
-	s := played(t, late(t, "5x1+last 3c9c/4c9d/-/6c9s/7c10c 3 2"), "3:play=6c 4:pass 0:pass")
+	s := afterActions(t, endgame(t, "5x1+last 3c9c/4c9d/-/6c9s/7c10c 3 2"), "3:play=6c 4:pass 0:pass")
 	requireTurn(t, s, 1)
-	s, events := playedEvents(t, s, "1:pass")
+	s, events := applyActions(t, s, "1:pass")
 	requireLead(t, s, 3)
-	require.Equal(t, []string{"1:passed", "3:trick_ended>3"}, seen(events, cards.Spectator))
+	require.Equal(t, []string{"1:passed", "3:trick_ended>3"}, observationStrings(events, cards.Spectator))
 }
 
 // On a play: the only opponent left in the trick goes out, and is then beaten. Nobody is left to answer, although the
 // last to act did not pass.
 func TestP10_TheTrickEndsOnAPlay(t *testing.T) {
-	s := played(t, late(t, "4x1+last 4c8hRs/3cRc/3dDc/6h 0"), "0:play=4c 1:pass 2:pass 3:play=6h")
+	s := afterActions(t, endgame(t, "4x1+last 4c8hRs/3cRc/3dDc/6h 0"), "0:play=4c 1:pass 2:pass 3:play=6h")
 	requireTurn(t, s, 0)
-	s, events := playedEvents(t, s, "0:play=8h")
+	s, events := applyActions(t, s, "0:play=8h")
 	requireLead(t, s, 0)
-	require.Equal(t, []string{"0:played=8h", "0:trick_ended>0"}, seen(events, cards.Spectator))
+	require.Equal(t, []string{"0:played=8h", "0:trick_ended>0"}, observationStrings(events, cards.Spectator))
 }
 
 // The winner leads next with a free choice: of rank, lower ones included, and of number.
 func TestP10_TheWinnerLeadsFreely(t *testing.T) {
-	s := late(t, "3x1+last 9c9d/3c3dVcAs/8h 0")
-	s = played(t, s, "0:play=9c 1:play=As 2:pass 0:pass")
+	s := endgame(t, "3x1+last 9c9d/3c3dVcAs/8h 0")
+	s = afterActions(t, s, "0:play=9c 1:play=As 2:pass 0:pass")
 	requireLead(t, s, 1)
-	require.Equal(t, []string{"1:play=3c", "1:play=3d", "1:play=Vc", "1:play=3c3d"}, legal(s, 1))
+	require.Equal(t, []string{"1:play=3c", "1:play=3d", "1:play=Vc", "1:play=3c3d"}, legalStrings(s, 1))
 	for a := range s.Legal(1) {
-		requireTurn(t, played(t, s, a.String()), 2)
+		requireTurn(t, afterActions(t, s, a.String()), 2)
 	}
 }
 
 func TestP10_AllPassesAreCleared(t *testing.T) {
 	for _, text := range []string{"0:play=4c 1:pass 2:pass 3:pass", "0:play=4c 1:pass 2:pass 3:play=6h 0:play=8h"} {
-		s := played(t, late(t, "4x1+last 4c8hRs9c/3cRc/3dDc/6h 0"), text)
+		s := afterActions(t, endgame(t, "4x1+last 4c8hRs9c/3cRc/3dDc/6h 0"), text)
 		require.Zero(t, s.Passed())
-		s = played(t, s, "0:play=9c")
+		s = afterActions(t, s, "0:play=9c")
 		requireTurn(t, s, 1)
-		require.Contains(t, legal(s, 1), "1:play=Rc")
+		require.Contains(t, legalStrings(s, 1), "1:play=Rc")
 	}
 }
 
@@ -432,7 +432,7 @@ func TestP11_TheSeatAfterTheWinnerLeads(t *testing.T) {
 		{"5x1+last 4c8h/3cRc/3d4d/6h/3h4s 0", "0:play=4c 1:pass 2:pass 3:play=6h 4:pass 0:play=8h", 1},
 		{"5x1+last 4cRd/3cRc/5d8h/3d4d/6h 0", "0:play=4c 1:pass 2:play=5d 3:pass 4:play=6h 0:pass 2:play=8h", 3},
 	} {
-		s, events := playedEvents(t, late(t, c.late), c.trick)
+		s, events := applyActions(t, endgame(t, c.late), c.trick)
 		requireLead(t, s, c.leads)
 		last := events[len(events)-1]
 		require.Equal(t, []any{president.TrickEnded, c.leads}, []any{last.Kind(), last.To()}, c.trick)
@@ -441,12 +441,12 @@ func TestP11_TheSeatAfterTheWinnerLeads(t *testing.T) {
 }
 
 // Also when that seat had passed: with the lead it may play again.
-func TestP11_EvenIfThatSeatHadPassed(t *testing.T) {
-	s := late(t, "4x1+last 4c8h/3cRc/3dDc/6h 0")
-	s, events := playedEvents(t, s, "0:play=4c 1:pass 2:pass 3:play=6h 0:play=8h")
+func TestP11_ASeatThatPassedCanLead(t *testing.T) {
+	s := endgame(t, "4x1+last 4c8h/3cRc/3dDc/6h 0")
+	s, events := applyActions(t, s, "0:play=4c 1:pass 2:pass 3:play=6h 0:play=8h")
 	requireLead(t, s, 1)
-	require.Equal(t, []string{"0:played=8h", "0:went_out=2", "0:trick_ended>1"}, seen(events[len(events)-3:], 2))
-	require.Equal(t, []string{"1:play=3c", "1:play=Rc"}, legal(s, 1))
+	require.Equal(t, []string{"0:played=8h", "0:went_out=2", "0:trick_ended>1"}, observationStrings(events[len(events)-3:], 2))
+	require.Equal(t, []string{"1:play=3c", "1:play=Rc"}, legalStrings(s, 1))
 }
 
 // ---- P12
@@ -463,11 +463,11 @@ func TestP12_NoAutomaticEnd(t *testing.T) {
 		{"4x1+last 9c4c/3c4d/3d4h/3h4s 0", "9c"},                 // nobody has a higher card
 		{"4x1+last 9c/3c4d/3d4h/3h4s 0", "9c"},                   // and its owner has gone out
 	} {
-		s := played(t, late(t, c.late), "0:play="+c.lead)
+		s := afterActions(t, endgame(t, c.late), "0:play="+c.lead)
 		for seat := cards.Seat(1); seat < 4; seat++ {
 			requireTurn(t, s, seat)
-			require.Equal(t, []string{fmt.Sprintf("%v:pass", seat)}, legal(s, seat), c.late)
-			s = played(t, s, fmt.Sprintf("%v:pass", seat))
+			require.Equal(t, []string{fmt.Sprintf("%v:pass", seat)}, legalStrings(s, seat), c.late)
+			s = afterActions(t, s, fmt.Sprintf("%v:pass", seat))
 		}
 		top, _ := s.Top()
 		require.Zero(t, top, c.late)
@@ -477,34 +477,34 @@ func TestP12_NoAutomaticEnd(t *testing.T) {
 // ---- P13
 
 func TestP13_ReversedOrder(t *testing.T) {
-	s := late(t, "3x1+last 3d3h3s"+suit("c")+"/"+strings.TrimPrefix(suit("d"), "3d")+"/5h 0")
-	requireOrder(t, played(t, s, "0:play=3c3d3h3s 1:pass 2:pass"), strings.Split("2 A R D V 10 9 8 7 6 5 4", " "))
+	s := endgame(t, "3x1+last 3d3h3s"+wholeSuit("c")+"/"+strings.TrimPrefix(wholeSuit("d"), "3d")+"/5h 0")
+	requireOrder(t, afterActions(t, s, "0:play=3c3d3h3s 1:pass 2:pass"), strings.Split("2 A R D V 10 9 8 7 6 5 4", " "))
 }
 
 // The very next answer is compared in the new order, when a set of four leads.
-func TestP13_AtOnceByALead(t *testing.T) {
-	s := late(t, "3x1+last 7c7d7h7s5cRc/6c6d6h6s8c8d8h8sAc/9c9d9h9sDc 0")
-	s, events := playedEvents(t, s, "0:play=7c7d7h7s")
+func TestP13_ALeadReversesImmediately(t *testing.T) {
+	s := endgame(t, "3x1+last 7c7d7h7s5cRc/6c6d6h6s8c8d8h8sAc/9c9d9h9sDc 0")
+	s, events := applyActions(t, s, "0:play=7c7d7h7s")
 	require.True(t, s.Reversed())
 	requireTurn(t, s, 1) // the trick does not end by itself
-	require.Equal(t, []string{"0:played=7c7d7h7s", "0:revolution"}, seen(events, cards.Spectator))
+	require.Equal(t, []string{"0:played=7c7d7h7s", "0:revolution"}, observationStrings(events, cards.Spectator))
 	require.True(t, events[1].Reversed())
 	require.True(t, events[1].For(2).Reversed)
-	requireRefused(t, s, "1:play=8c8d8h8s", president.ErrTooLow)
-	require.Equal(t, []string{"1:play=6c6d6h6s", "1:pass"}, legal(s, 1))
+	requireRejected(t, s, "1:play=8c8d8h8s", president.ErrTooLow)
+	require.Equal(t, []string{"1:play=6c6d6h6s", "1:pass"}, legalStrings(s, 1))
 }
 
 // And when it answers.
-func TestP13_AtOnceByAnAnswer(t *testing.T) {
-	s := late(t, "3x1+last 4c4d4h4s7c/6c6d6h6s9c/3c3d3h3s8c8d8h8s 0 r")
-	s = played(t, s, "0:play=4c4d4h4s")
+func TestP13_AFollowReversesImmediately(t *testing.T) {
+	s := endgame(t, "3x1+last 4c4d4h4s7c/6c6d6h6s9c/3c3d3h3s8c8d8h8s 0 r")
+	s = afterActions(t, s, "0:play=4c4d4h4s")
 	require.False(t, s.Reversed(), "from reversed to normal, too")
-	s, events := playedEvents(t, s, "1:play=6c6d6h6s")
+	s, events := applyActions(t, s, "1:play=6c6d6h6s")
 	require.True(t, s.Reversed())
 	requireTurn(t, s, 2)
-	require.Equal(t, []string{"1:played=6c6d6h6s", "1:revolution"}, seen(events, 0))
-	requireRefused(t, s, "2:play=8c8d8h8s", president.ErrTooLow)
-	require.Equal(t, []string{"2:play=3c3d3h3s", "2:pass"}, legal(s, 2))
+	require.Equal(t, []string{"1:played=6c6d6h6s", "1:revolution"}, observationStrings(events, 0))
+	requireRejected(t, s, "2:play=8c8d8h8s", president.ErrTooLow)
+	require.Equal(t, []string{"2:play=3c3d3h3s", "2:pass"}, legalStrings(s, 2))
 }
 
 // requireFour plays actions, of which the last is a set of four, and asserts what happens then, which order is in
@@ -512,14 +512,14 @@ func TestP13_AtOnceByAnAnswer(t *testing.T) {
 func requireFour(t *testing.T, position, plays string, reversed bool, want string) {
 	t.Helper()
 	i := strings.LastIndex(plays, " ") + 1
-	s, events := playedEvents(t, played(t, late(t, position), plays[:i]), plays[i:])
-	require.Equal(t, strings.Fields(want), seen(events, cards.Spectator)[1:], plays)
+	s, events := applyActions(t, afterActions(t, endgame(t, position), plays[:i]), plays[i:])
+	require.Equal(t, strings.Fields(want), observationStrings(events, cards.Spectator)[1:], plays)
 	require.Equal(t, reversed, s.Reversed(), plays)
 }
 
 // It reverses the order whatever else it does: with the last cards, when it ends the trick on a play (P10) or the round
 // (P18), and also when the order was reversed before (P14).
-func TestP13_WhateverElseItDoes(t *testing.T) {
+func TestP13_CombinedWithOtherEffects(t *testing.T) {
 	const lead, four = "3x1+last 7c7d7h7s/6c8c/6d9c 0", "4x1+last 8c8d8h8s9c9d9h9sDc/3cRc/3dRd/6c6d6h6s 0"
 	requireFour(t, lead, "0:play=7c7d7h7s", true, "0:revolution 0:went_out=1")
 	requireFour(t, four, "0:play=9c9d9h9s 1:pass 2:pass 3:play=6c6d6h6s 0:play=8c8d8h8s", true,
@@ -535,49 +535,49 @@ func TestP13_WhateverElseItDoes(t *testing.T) {
 // ---- P14
 
 // Another set of four reverses the order again: as an answer in the same trick, and once more.
-func TestP14_ByAnAnswer(t *testing.T) {
-	s := late(t, "3x1+last 5cRc7c7d7h7s/6c6d6h6s8c8d8h8sAc/9c9d9h9sDc 0")
-	s = played(t, s, "0:play=7c7d7h7s 1:play=6c6d6h6s")
+func TestP14_AFollowReversesAgain(t *testing.T) {
+	s := endgame(t, "3x1+last 5cRc7c7d7h7s/6c6d6h6s8c8d8h8sAc/9c9d9h9sDc 0")
+	s = afterActions(t, s, "0:play=7c7d7h7s 1:play=6c6d6h6s")
 	require.False(t, s.Reversed())
-	require.Equal(t, []string{"2:play=9c9d9h9s", "2:pass"}, legal(s, 2), "compared in the normal order")
-	require.True(t, played(t, s, "2:play=9c9d9h9s").Reversed())
+	require.Equal(t, []string{"2:play=9c9d9h9s", "2:pass"}, legalStrings(s, 2), "compared in the normal order")
+	require.True(t, afterActions(t, s, "2:play=9c9d9h9s").Reversed())
 }
 
 // By leading a later trick.
-func TestP14_ByALead(t *testing.T) {
-	s := late(t, "3x1+last 7c7d7h7s8c8d8h8s5c/6c9c/6d9d 0")
-	s = played(t, s, "0:play=7c7d7h7s 1:pass 2:pass")
+func TestP14_ALeadReversesAgain(t *testing.T) {
+	s := endgame(t, "3x1+last 7c7d7h7s8c8d8h8s5c/6c9c/6d9d 0")
+	s = afterActions(t, s, "0:play=7c7d7h7s 1:pass 2:pass")
 	requireLead(t, s, 0)
 	require.True(t, s.Reversed())
-	s = played(t, s, "0:play=8c8d8h8s")
+	s = afterActions(t, s, "0:play=8c8d8h8s")
 	require.False(t, s.Reversed())
-	s = played(t, s, "1:pass 2:pass 0:play=5c")
-	require.Equal(t, []string{"1:play=6c", "1:play=9c", "1:pass"}, legal(s, 1))
+	s = afterActions(t, s, "1:pass 2:pass 0:play=5c")
+	require.Equal(t, []string{"1:play=6c", "1:play=9c", "1:pass"}, legalStrings(s, 1))
 }
 
 // ---- P15
 
 func TestP15_TheOrderStaysAcrossTricks(t *testing.T) {
-	s := late(t, "3x1+last 7c7d7h7sRc9c9d/6c10cRd/6dVdAd 0")
-	s = played(t, s, "0:play=7c7d7h7s 1:pass 2:pass")
+	s := endgame(t, "3x1+last 7c7d7h7sRc9c9d/6c10cRd/6dVdAd 0")
+	s = afterActions(t, s, "0:play=7c7d7h7s 1:pass 2:pass")
 	require.True(t, s.Reversed())
-	s = played(t, s, "0:play=Rc 1:play=10c 2:pass 0:play=9c")
+	s = afterActions(t, s, "0:play=Rc 1:play=10c 2:pass 0:play=9c")
 	require.True(t, s.Reversed())
-	require.Equal(t, []string{"1:play=6c", "1:pass"}, legal(s, 1))
-	s = played(t, s, "1:play=6c 0:pass 1:play=Rd")
+	require.Equal(t, []string{"1:play=6c", "1:pass"}, legalStrings(s, 1))
+	s = afterActions(t, s, "1:play=6c 0:pass 1:play=Rd")
 	require.True(t, s.Reversed(), "led by another seat, and after one has gone out")
-	require.Equal(t, []string{"2:play=6d", "2:play=Vd", "2:pass"}, legal(s, 2))
+	require.Equal(t, []string{"2:play=6d", "2:play=Vd", "2:pass"}, legalStrings(s, 2))
 }
 
 // It is normal again from the moment at which the round ends, also when the set of four itself ends it.
 func TestP15_NormalAgainWhenTheRoundEnds(t *testing.T) {
-	s := played(t, late(t, "3x2+last 7c7d7h7s/6c/6d9c 0"), "0:play=7c7d7h7s 1:pass 2:pass")
+	s := afterActions(t, endgame(t, "3x2+last 7c7d7h7s/6c/6d9c 0"), "0:play=7c7d7h7s 1:pass 2:pass")
 	require.True(t, s.Reversed())
-	requireRoundEnd(t, played(t, s, "1:play=6c"), "012")
+	requireRoundEnd(t, afterActions(t, s, "1:play=6c"), "012")
 
-	s, events := playedEvents(t, late(t, "3x2+last -/7c7d7h7s/6d9c 1 0"), "1:play=7c7d7h7s")
+	s, events := applyActions(t, endgame(t, "3x2+last -/7c7d7h7s/6d9c 1 0"), "1:play=7c7d7h7s")
 	requireRoundEnd(t, s, "012")
-	require.Equal(t, []string{"1:played=7c7d7h7s", "1:revolution", "1:went_out=2", "round_ended=012"}, seen(events, 0))
+	require.Equal(t, []string{"1:played=7c7d7h7s", "1:revolution", "1:went_out=2", "round_ended=012"}, observationStrings(events, 0))
 }
 
 // ---- P16
@@ -585,8 +585,8 @@ func TestP15_NormalAgainWhenTheRoundEnds(t *testing.T) {
 func TestP16_WithoutRevolution(t *testing.T) {
 	require.True(t, president.Default(3).Revolution, "the default is with")
 	const hands = "3x1-last 7c7d7h7s5cRc/6c6d6h6s8c8d8h8s/9c9d9h9sDc 0"
-	s := played(t, late(t, hands), "0:play=7c7d7h7s")
-	requireRefused(t, s, "1:play=6c6d6h6s", president.ErrTooLow)
+	s := afterActions(t, endgame(t, hands), "0:play=7c7d7h7s")
+	requireRejected(t, s, "1:play=6c6d6h6s", president.ErrTooLow)
 	requireFour(t, hands, "0:play=7c7d7h7s", false, "")
 	requireFour(t, hands, "0:play=7c7d7h7s 1:play=8c8d8h8s 2:play=9c9d9h9s", false, "")
 	requireFour(t, "3x1-last 7c7d7h7s/6c/6dRd 0", "0:play=7c7d7h7s", false, "0:went_out=1")
@@ -595,56 +595,56 @@ func TestP16_WithoutRevolution(t *testing.T) {
 // Ties, jokers and runs do not exist in any setting.
 func TestP16_NoTiesJokersRuns(t *testing.T) {
 	for _, rules := range []string{"3x1+last", "3x1-last"} {
-		s := late(t, rules+" 3c4c5c6c4d5d6d/8c9c10c3d/9d10dVd 0")
+		s := endgame(t, rules+" 3c4c5c6c4d5d6d/8c9c10c3d/9d10dVd 0")
 		for _, mixed := range []string{"3c4c5c", "3c4c5c6c", "4c4d5c5d", "4c4d5c5d6c6d"} {
-			requireRefused(t, s, "0:play="+mixed, president.ErrMixed)
+			requireRejected(t, s, "0:play="+mixed, president.ErrMixed)
 		}
-		requireRefused(t, played(t, s, "0:play=3c"), "1:play=3d", president.ErrEqual)
-		require.Equal(t, error(president.ErrNotCards), s.Check(president.Play(0, 1<<60|set(t, "3c"))))
+		requireRejected(t, afterActions(t, s, "0:play=3c"), "1:play=3d", president.ErrEqual)
+		require.Equal(t, error(president.ErrNotCards), s.Check(president.Play(0, 1<<60|parseSet(t, "3c"))))
 	}
 }
 
 // ---- P17
 
 // The last card takes the best place still free, the first one the first.
-func TestP17_TheBestPlaceStillFree(t *testing.T) {
-	s := late(t, "5x1+last 3c/4c/5c/6c9c/3d7c 0")
+func TestP17_TakesTheBestFreePlace(t *testing.T) {
+	s := endgame(t, "5x1+last 3c/4c/5c/6c9c/3d7c 0")
 	for i, text := range []string{"0:play=3c", "1:play=4c", "2:play=5c"} {
 		seat := cards.Seat(i)
 		require.Zero(t, s.Places().Of(seat))
 		var events []president.Event
-		s, events = playedEvents(t, s, text)
+		s, events = applyActions(t, s, text)
 		require.Equal(t, i+1, s.Places().Of(seat))
 		require.Equal(t, seat, s.Places().At(i+1))
 		require.Equal(t, i+1, s.Places().Len())
 		require.Equal(t, fmt.Sprintf("%v:went_out=%d", seat, i+1), events[1].String())
 		require.Equal(t, i+1, events[1].For(4).Number)
 	}
-	s = played(t, s, "3:play=9c 4:pass 3:play=6c")
+	s = afterActions(t, s, "3:play=9c 4:pass 3:play=6c")
 	requireRoundEnd(t, s, "01234")
 }
 
 // Who is out leaves the round: it is not asked any more.
-func TestP17_AndLeavesTheRound(t *testing.T) {
-	s := played(t, late(t, "4x1+last 3c9c/4c/5dRc/6dRd 0"), "0:play=3c 1:play=4c")
+func TestP17_ASeatThatIsOutHasNoTurn(t *testing.T) {
+	s := afterActions(t, endgame(t, "4x1+last 3c9c/4c/5dRc/6dRd 0"), "0:play=3c 1:play=4c")
 	requireTurn(t, s, 2)
 	for _, text := range []string{"1:pass", "1:play=4c"} {
-		requireRefused(t, s, text, president.ErrOut)
+		requireRejected(t, s, text, president.ErrOut)
 	}
-	require.Empty(t, legal(s, 1))
-	s = played(t, s, "2:pass 3:pass")
+	require.Empty(t, legalStrings(s, 1))
+	s = afterActions(t, s, "2:pass 3:pass")
 	requireTurn(t, s, 0)
-	s = played(t, s, "0:pass 2:play=5d 3:play=6d")
+	s = afterActions(t, s, "0:pass 2:play=5d 3:play=6d")
 	requireTurn(t, s, 0) // and not seat 1, in the next trick, either
 }
 
 // Those who still hold cards may beat the last set of a seat that went out.
-func TestP17_ItsLastSetMayBeBeaten(t *testing.T) {
-	s := played(t, late(t, "4x1+last 9c/3cRc/3dAc/4d2c 0"), "0:play=9c")
+func TestP17_TheLastSetMayBeBeaten(t *testing.T) {
+	s := afterActions(t, endgame(t, "4x1+last 9c/3cRc/3dAc/4d2c 0"), "0:play=9c")
 	top, owner := s.Top()
-	require.Equal(t, set(t, "9c"), top)
+	require.Equal(t, parseSet(t, "9c"), top)
 	require.EqualValues(t, 0, owner)
-	s = played(t, s, "1:play=Rc 2:play=Ac 3:pass 1:pass")
+	s = afterActions(t, s, "1:play=Rc 2:play=Ac 3:pass 1:pass")
 	requireLead(t, s, 2)
 }
 
@@ -655,23 +655,23 @@ func TestP18_TheRoundEndsAtOnce(t *testing.T) {
 	for n := 3; n <= 6; n++ {
 		hands := strings.Split("3c/4c/5c/6c/7c/8c", "/")[:n]
 		hands[n-1] += "9c"
-		s := late(t, fmt.Sprintf("%dx1+last %v 0", n, strings.Join(hands, "/")))
+		s := endgame(t, fmt.Sprintf("%dx1+last %v 0", n, strings.Join(hands, "/")))
 		for seat := range n - 1 {
 			require.Equal(t, president.Playing, s.Phase())
-			s = played(t, s, fmt.Sprintf("%d:play=%v", seat, hands[seat]))
+			s = afterActions(t, s, fmt.Sprintf("%d:play=%v", seat, hands[seat]))
 		}
 		requireRoundEnd(t, s, "012345"[:n])
 		require.Equal(t, n, s.Places().Of(cards.Seat(n-1)), "the one left takes the last place")
-		require.Equal(t, set(t, hands[n-1]), s.Hand(cards.Seat(n-1)), "and keeps its cards unplayed")
+		require.Equal(t, parseSet(t, hands[n-1]), s.Hand(cards.Seat(n-1)), "and keeps its cards unplayed")
 	}
 }
 
 // No trick end is announced for the trick then in progress, and passes are cleared.
 func TestP18_NoTrickEndAndNoPasses(t *testing.T) {
-	s := played(t, late(t, "4x2+last 4cDc/-/RcVc/3s4s 0 1"), "0:play=4c 2:play=Vc 3:pass 0:play=Dc")
+	s := afterActions(t, endgame(t, "4x2+last 4cDc/-/RcVc/3s4s 0 1"), "0:play=4c 2:play=Vc 3:pass 0:play=Dc")
 	require.Equal(t, cards.SeatsOf(3), s.Passed())
-	s, events := playedEvents(t, s, "2:play=Rc")
-	require.Equal(t, []string{"2:played=Rc", "2:went_out=3", "round_ended=1023"}, seen(events, cards.Spectator))
+	s, events := applyActions(t, s, "2:play=Rc")
+	require.Equal(t, []string{"2:played=Rc", "2:went_out=3", "round_ended=1023"}, observationStrings(events, cards.Spectator))
 	requireRoundEnd(t, s, "1023")
 	require.Zero(t, s.Passed())
 	top, owner := s.Top()
@@ -681,13 +681,13 @@ func TestP18_NoTrickEndAndNoPasses(t *testing.T) {
 
 // Hands, places and roles stay readable until the next deal.
 func TestP18_ReadableUntilTheNextDeal(t *testing.T) {
-	s := played(t, late(t, "4x2+last 4c/-/Rc/3s4s 0 1"), "0:play=4c 2:play=Rc")
+	s := afterActions(t, endgame(t, "4x2+last 4c/-/Rc/3s4s 0 1"), "0:play=4c 2:play=Rc")
 	requireRoundEnd(t, s, "1023")
 	require.Equal(t, president.Ass, s.Role(3))
 	require.Equal(t, 13, s.Shown(2).Len())
-	require.Equal(t, set(t, "3s4s"), s.Hand(3))
+	require.Equal(t, parseSet(t, "3s4s"), s.Hand(3))
 
-	s = played(t, s, s.Shuffled(nil)[0].String())
+	s = afterActions(t, s, s.Shuffled(nil)[0].String())
 	require.Equal(t, "-", s.Places().String())
 	require.Zero(t, s.Hand(3)|s.Shown(2))
 	require.Equal(t, president.Ass, s.Role(3), "roles last until the next round ends")
@@ -702,7 +702,7 @@ func TestP19_PlacesGiveRoles(t *testing.T) {
 		"30142":  "president vice-president neutral vice-ass ass",
 		"430512": "president vice-president neutral neutral vice-ass ass",
 	} {
-		s := ended(t, fmt.Sprintf("%dx1+last", len(places)), places)
+		s := afterRounds(t, fmt.Sprintf("%dx1+last", len(places)), places)
 		result, _ := s.Result()
 		for i, role := range strings.Fields(want) {
 			seat := cards.Seat(places[i] - '0')
@@ -710,39 +710,39 @@ func TestP19_PlacesGiveRoles(t *testing.T) {
 			require.Equal(t, role, result.Role(seat).String(), "place %d of %v", i+1, places)
 		}
 	}
-	require.Zero(t, late(t, "4x1+last 3c/4c/-/5c 0 2").Role(2), "in the first round nobody has a role")
+	require.Zero(t, endgame(t, "4x1+last 3c/4c/-/5c 0 2").Role(2), "in the first round nobody has a role")
 }
 
 // ---- P20
 
 func TestP20_PointsOfAPlace(t *testing.T) {
-	s := played(t, late(t, "4x1+last 4c/-/Rc/3s4s 0 1"), "0:play=4c")
-	require.Equal(t, []int{0, 0, 0, 0}, points(s), "not before the round ends")
-	s = played(t, s, "2:play=Rc")
+	s := afterActions(t, endgame(t, "4x1+last 4c/-/Rc/3s4s 0 1"), "0:play=4c")
+	require.Equal(t, []int{0, 0, 0, 0}, pointsBySeat(s), "not before the round ends")
+	s = afterActions(t, s, "2:play=Rc")
 	requireRoundEnd(t, s, "1023")
-	require.Equal(t, []int{3, 4, 2, 1}, points(s))
+	require.Equal(t, []int{3, 4, 2, 1}, pointsBySeat(s))
 	require.Equal(t, []int{6, 1, 0, 0}, []int{
 		president.PointsOf(1, 6), president.PointsOf(6, 6), president.PointsOf(0, 6), president.PointsOf(7, 6),
 	})
 }
 
-// points returns the points by seat.
-func points(s president.State) (list []int) {
+// pointsBySeat returns the points by seat.
+func pointsBySeat(s president.State) (list []int) {
 	for seat := range cards.Seat(s.Rules().Players) {
 		list = append(list, s.Points(seat))
 	}
 	return list
 }
 
-// passing plays a round to its end: everybody passes whenever it may, and leads its lowest card.
-func passing(t testing.TB, s president.State) president.State {
+// afterPassiveRound plays a round to its end: everybody passes whenever it may, and leads its lowest card.
+func afterPassiveRound(t testing.TB, s president.State) president.State {
 	t.Helper()
-	var room [200]president.Action
-	s = returned(t, s)
+	var buf [200]president.Action
+	s = afterReturns(t, s)
 	for s.Phase() == president.Playing {
 		a := president.Pass(s.Turn())
 		if s.Check(a) != nil {
-			a = s.AppendDistinct(room[:0], s.Turn())[0]
+			a = s.AppendDistinct(buf[:0], s.Turn())[0]
 		}
 		s, _ = s.Next(a)
 	}
@@ -751,16 +751,16 @@ func passing(t testing.TB, s president.State) president.State {
 
 func TestP20_PointsAddUp(t *testing.T) {
 	for n := 3; n <= 6; n++ {
-		s := fresh(t, fmt.Sprintf("%dx3+last", n))
+		s := newState(t, fmt.Sprintf("%dx3+last", n))
 		want := make([]int, n)
 		for round := 1; round <= 3; round++ {
-			s = dealt(t, s, each(n, "*"))
-			require.Equal(t, want, points(s), "while the round goes on")
-			s = passing(t, s)
+			s = afterDeal(t, s, perSeat(n, "*"))
+			require.Equal(t, want, pointsBySeat(s), "while the round goes on")
+			s = afterPassiveRound(t, s)
 			for seat := range want {
 				want[seat] += n + 1 - s.Places().Of(cards.Seat(seat))
 			}
-			require.Equal(t, want, points(s))
+			require.Equal(t, want, pointsBySeat(s))
 		}
 	}
 }
@@ -774,11 +774,11 @@ func TestP20_OverAThousandRounds(t *testing.T) {
 		for _, a := range s.Shuffled(nil) {
 			s, _ = s.Next(a)
 		}
-		s = passing(t, s)
-		require.Equal(t, []int{6 * round, 5 * round, 4 * round, 3 * round, 2 * round, round}, points(s))
+		s = afterPassiveRound(t, s)
+		require.Equal(t, []int{6 * round, 5 * round, 4 * round, 3 * round, 2 * round, round}, pointsBySeat(s))
 	}
 	require.Equal(t, president.Over, s.Phase())
-	requireState(t, s, position(t, s.Notation()))
+	requireState(t, s, parseState(t, s.Notation()))
 }
 
 // ---- P21
@@ -786,16 +786,16 @@ func TestP20_OverAThousandRounds(t *testing.T) {
 func TestP21_AfterTheConfiguredRounds(t *testing.T) {
 	require.Equal(t, 1, president.Default(5).Rounds, "the default")
 	for rounds := 1; rounds <= 4; rounds++ {
-		s := fresh(t, fmt.Sprintf("3x%d+last", rounds))
+		s := newState(t, fmt.Sprintf("3x%d+last", rounds))
 		for round := 1; round <= rounds; round++ {
 			require.Equal(t, president.Dealing, s.Phase())
 			require.Equal(t, round-1, s.Round(), "the round number counts the rounds dealt")
-			s = played(t, s, s.Shuffled(nil)[0].String())
+			s = afterActions(t, s, s.Shuffled(nil)[0].String())
 			require.Equal(t, round, s.Round(), "the one being dealt included")
 			for _, a := range s.Shuffled(nil) {
-				s = played(t, s, a.String())
+				s = afterActions(t, s, a.String())
 			}
-			s = passing(t, s)
+			s = afterPassiveRound(t, s)
 		}
 		require.Equal(t, president.Over, s.Phase())
 		require.Zero(t, s.Pending())
@@ -804,10 +804,10 @@ func TestP21_AfterTheConfiguredRounds(t *testing.T) {
 }
 
 // The report has the places and roles of the last round and the points of all.
-func TestP21_TheReport(t *testing.T) {
-	s := assembled(t, "4x2+last", "2:playing", "4c/-/Rc/3s4s", "0 - n 1", "0123")
+func TestP21_Result(t *testing.T) {
+	s := buildState(t, "4x2+last", "2:playing", "4c/-/Rc/3s4s", "0 - n 1", "0123")
 	require.Equal(t, 2, s.Round())
-	s, events := playedEvents(t, s, "0:play=4c 2:play=Rc")
+	s, events := applyActions(t, s, "0:play=4c 2:play=Rc")
 	result, over := s.Result()
 	require.True(t, over)
 	require.Equal(t, president.Result{
@@ -827,8 +827,8 @@ func TestP21_TheReport(t *testing.T) {
 	}
 }
 
-// standings returns the standings by seat.
-func standings(r president.Result) (list []int) {
+// standingsBySeat returns the standings by seat.
+func standingsBySeat(r president.Result) (list []int) {
 	for seat := range cards.Seat(r.Players) {
 		list = append(list, r.Standing(seat))
 	}
@@ -849,9 +849,9 @@ func TestP21_SharedStandings(t *testing.T) {
 		{"4x1+last", []string{"2013"}, []int{2, 3, 1, 4}},
 		{"6x2+last", []string{"012345", "102354"}, []int{1, 1, 3, 4, 5, 5}},
 	} {
-		result, over := ended(t, c.rules, c.rounds...).Result()
+		result, over := afterRounds(t, c.rules, c.rounds...).Result()
 		require.True(t, over)
-		require.Equal(t, c.want, standings(result), "after %v, with points %v", c.rounds, result.Points)
+		require.Equal(t, c.want, standingsBySeat(result), "after %v, with points %v", c.rounds, result.Points)
 		for _, other := range []cards.Seat{-128, -1, cards.Seat(len(c.want)), 6, 127} {
 			require.Zero(t, result.Standing(other))
 		}
@@ -877,23 +877,23 @@ func TestP21_NumberOfRounds(t *testing.T) {
 // After the deal the last place gives its two best cards to the president, and with four players or more the
 // vice-ass its best one to the vice-president: without any action of theirs.
 func TestP22_TheBestCardsAreGiven(t *testing.T) {
-	s, events := dealtEvents(t, ended(t, "4x2+last", "2013"), suits)
+	s, events := applyDeal(t, afterRounds(t, "4x2+last", "2013"), suitPerSeat)
 	require.Equal(t, president.Returning, s.Phase())
-	require.Equal(t, set(t, suit("h")+"As2s"), s.Hand(2))
-	require.Equal(t, set(t, suit("s"))&^set(t, "As2s"), s.Hand(3))
-	require.Equal(t, set(t, suit("c")+"2d"), s.Hand(0))
-	require.Equal(t, set(t, suit("d"))&^set(t, "2d"), s.Hand(1))
-	require.Equal(t, []string{"3:gave(2)>2", "1:gave(1)>0"}, seen(events[4:], cards.Spectator))
-	require.Equal(t, set(t, "As2s"), events[4].Cards())
-	require.Equal(t, set(t, "2d"), events[5].Cards())
+	require.Equal(t, parseSet(t, wholeSuit("h")+"As2s"), s.Hand(2))
+	require.Equal(t, parseSet(t, wholeSuit("s"))&^parseSet(t, "As2s"), s.Hand(3))
+	require.Equal(t, parseSet(t, wholeSuit("c")+"2d"), s.Hand(0))
+	require.Equal(t, parseSet(t, wholeSuit("d"))&^parseSet(t, "2d"), s.Hand(1))
+	require.Equal(t, []string{"3:gave(2)>2", "1:gave(1)>0"}, observationStrings(events[4:], cards.Spectator))
+	require.Equal(t, parseSet(t, "As2s"), events[4].Cards())
+	require.Equal(t, parseSet(t, "2d"), events[5].Cards())
 }
 
 // With three players there is one pair: the middle seat gives and gets nothing.
 func TestP22_WithThreePlayers(t *testing.T) {
-	s, events := dealtEvents(t, ended(t, "3x2+last", "102"),
+	s, events := applyDeal(t, afterRounds(t, "3x2+last", "102"),
 		"3c3d3h3s4c4d4h4s5c5d5h5s6c6d6h6s7c2c/*/10d10h10sVcVdVhVsDcDdDhDsRcRdRhRsAdAh")
-	require.Equal(t, []string{"2:gave(2)>1"}, seen(events[3:], cards.Spectator))
-	require.Equal(t, set(t, "AdAh"), events[3].Cards())
+	require.Equal(t, []string{"2:gave(2)>1"}, observationStrings(events[3:], cards.Spectator))
+	require.Equal(t, parseSet(t, "AdAh"), events[3].Cards())
 	require.Equal(t, 18, s.Hand(0).Len())
 	require.True(t, s.Hand(0).Has(cards.CardOf(cards.Two, cards.Clubs)))
 	require.Equal(t, 19, s.Hand(1).Len())
@@ -902,41 +902,41 @@ func TestP22_WithThreePlayers(t *testing.T) {
 }
 
 // Roles are those of the round before, not of an earlier one; and in the first round there is no exchange.
-func TestP22_ByTheRoundBefore(t *testing.T) {
-	_, events := dealtEvents(t, ended(t, "4x3+last", "0123", "2013"), suits)
-	require.Equal(t, []string{"3:gave(2)>2", "1:gave(1)>0"}, seen(events[4:], cards.Spectator))
-	_, events = dealtEvents(t, ended(t, "4x3+last", "2013", "0123"), suits)
-	require.Equal(t, []string{"3:gave(2)>0", "2:gave(1)>1"}, seen(events[4:], cards.Spectator))
+func TestP22_RolesComeFromThePreviousRound(t *testing.T) {
+	_, events := applyDeal(t, afterRounds(t, "4x3+last", "0123", "2013"), suitPerSeat)
+	require.Equal(t, []string{"3:gave(2)>2", "1:gave(1)>0"}, observationStrings(events[4:], cards.Spectator))
+	_, events = applyDeal(t, afterRounds(t, "4x3+last", "2013", "0123"), suitPerSeat)
+	require.Equal(t, []string{"3:gave(2)>0", "2:gave(1)>1"}, observationStrings(events[4:], cards.Spectator))
 
-	s, events := dealtEvents(t, fresh(t, "4x3+last"), suits)
+	s, events := applyDeal(t, newState(t, "4x3+last"), suitPerSeat)
 	require.Equal(t, "0:began=1", events[4].String())
 	require.Equal(t, president.Playing, s.Phase())
-	require.Equal(t, set(t, suit("s")), s.Hand(3))
+	require.Equal(t, parseSet(t, wholeSuit("s")), s.Hand(3))
 }
 
 // ---- P23
 
-// given deals a round of four seats after 2013, so that seat 3 is the ass and seat 1 the vice-ass, and tells what the
+// giftsFrom deals a round of four seats after 2013, so that seat 3 is the ass and seat 1 the vice-ass, and tells what the
 // two gave.
-func given(t testing.TB, hand1, hand3 string) (one, two string) {
+func giftsFrom(t testing.TB, hand1, hand3 string) (one, two string) {
 	t.Helper()
-	_, events := dealtEvents(t, ended(t, "4x2+last", "2013"), "*/"+hand1+"/*/"+hand3)
-	return text(events[5].Cards()), text(events[4].Cards())
+	_, events := applyDeal(t, afterRounds(t, "4x2+last", "2013"), "*/"+hand1+"/*/"+hand3)
+	return formatSet(events[5].Cards()), formatSet(events[4].Cards())
 }
 
 // Best is by normal order: 2s before aces before kings, and 3s last.
 func TestP23_BestByNormalOrder(t *testing.T) {
-	one, two := given(t, "3d4d5d6d7d8d9d10dVdDdRd3h4h", "3c4c5c6c7c8c9c10cVcDcRcAc2c")
+	one, two := giftsFrom(t, "3d4d5d6d7d8d9d10dVdDdRd3h4h", "3c4c5c6c7c8c9c10cVcDcRcAc2c")
 	require.Equal(t, "Rd", one)
 	require.Equal(t, "Ac2c", two)
 
 	// Also after a round that ended in the reversed order.
-	s := endedReversed(t, dealt(t, fresh(t, "3x2+seat0"), "3c3d3h3sAcAdAhAs2c*/*/*"))
+	s := afterReversedRound(t, afterDeal(t, newState(t, "3x2+seat0"), "3c3d3h3sAcAdAhAs2c*/*/*"))
 	ass := s.Places().At(3)
-	hands := strings.Split(each(3, "2d2h2sAdAhAs*"), "/")
+	hands := strings.Split(perSeat(3, "2d2h2sAdAhAs*"), "/")
 	hands[ass], hands[s.Places().At(2)] = "3c3d2cAc*", "*"
-	_, events := dealtEvents(t, s, strings.Join(hands, "/"))
-	require.Equal(t, "Ac2c", text(events[3].Cards()))
+	_, events := applyDeal(t, s, strings.Join(hands, "/"))
+	require.Equal(t, "Ac2c", formatSet(events[3].Cards()))
 }
 
 // Between equal ranks the suit decides: spades, hearts, diamonds, clubs, best first.
@@ -949,7 +949,7 @@ func TestP23_TiesBySuit(t *testing.T) {
 		{"5d5h5s6c6d6h6s7c7d7h7s8cRc", "Rc", low + "Vd2c2h2d", "2d2h"},
 	} {
 		for range 2 {
-			one, two := given(t, c.hand1, c.hand3)
+			one, two := giftsFrom(t, c.hand1, c.hand3)
 			require.Equal(t, []string{c.one, c.two}, []string{one, two})
 		}
 	}
@@ -960,58 +960,58 @@ func TestP23_TiesBySuit(t *testing.T) {
 // The president gives any two cards of its hand to the last place, the vice-president any one to the vice-ass: those
 // just received included.
 func TestP24_AnyCardsAreReturned(t *testing.T) {
-	s := dealt(t, ended(t, "4x2+last", "2013"), suits)
-	require.Len(t, legal(s, 2), 15*14/2)
-	require.Len(t, legal(s, 0), 14)
-	next := played(t, s, "2:return=As2s 0:return=Rc")
-	require.Equal(t, set(t, suit("h")), next.Hand(2))
-	require.Equal(t, set(t, suit("s")), next.Hand(3))
-	require.Equal(t, set(t, suit("d")+"Rc")&^set(t, "2d"), next.Hand(1))
-	for text, why := range map[string]president.Reason{
+	s := afterDeal(t, afterRounds(t, "4x2+last", "2013"), suitPerSeat)
+	require.Len(t, legalStrings(s, 2), 15*14/2)
+	require.Len(t, legalStrings(s, 0), 14)
+	next := afterActions(t, s, "2:return=As2s 0:return=Rc")
+	require.Equal(t, parseSet(t, wholeSuit("h")), next.Hand(2))
+	require.Equal(t, parseSet(t, wholeSuit("s")), next.Hand(3))
+	require.Equal(t, parseSet(t, wholeSuit("d")+"Rc")&^parseSet(t, "2d"), next.Hand(1))
+	for text, reason := range map[string]president.Reason{
 		"2:return=3h": president.ErrReturnSize, "0:return=3c4c": president.ErrReturnSize,
 		"2:return=3c3h": president.ErrNotHeld, "0:return=3d": president.ErrNotHeld,
 		"1:return=3d": president.ErrNotReturner, "3:return=3s4s": president.ErrNotReturner,
 	} {
-		requireRefused(t, s, text, why)
+		requireRejected(t, s, text, reason)
 	}
 }
 
 // In either order, with the same result; what the one chooses neither helps nor hinders the other.
 func TestP24_InEitherOrder(t *testing.T) {
-	s := dealt(t, ended(t, "4x2+last", "2013"), suits)
+	s := afterDeal(t, afterRounds(t, "4x2+last", "2013"), suitPerSeat)
 	require.Equal(t, cards.SeatsOf(0, 2), s.Pending())
-	one, other := played(t, s, "2:return=3h4h"), played(t, s, "0:return=Rc")
+	one, other := afterActions(t, s, "2:return=3h4h"), afterActions(t, s, "0:return=Rc")
 	require.Equal(t, cards.SeatsOf(0), one.Pending())
 	require.Equal(t, cards.SeatsOf(2), other.Pending())
-	require.Equal(t, legal(s, 0), legal(one, 0))
-	require.Equal(t, legal(s, 2), legal(other, 2))
-	requireRefused(t, one, "2:return=5h6h", president.ErrReturned)
+	require.Equal(t, legalStrings(s, 0), legalStrings(one, 0))
+	require.Equal(t, legalStrings(s, 2), legalStrings(other, 2))
+	requireRejected(t, one, "2:return=5h6h", president.ErrReturned)
 
-	one, events := playedEvents(t, one, "0:return=Rc")
-	require.Equal(t, []string{"0:returned(1)>1", "3:began=2"}, seen(events, cards.Spectator))
-	require.True(t, one == played(t, other, "2:return=3h4h"))
+	one, events := applyActions(t, one, "0:return=Rc")
+	require.Equal(t, []string{"0:returned(1)>1", "3:began=2"}, observationStrings(events, cards.Spectator))
+	require.True(t, one == afterActions(t, other, "2:return=3h4h"))
 	requireLead(t, one, 3)
 }
 
 // Until both have chosen, nobody can play, not even the one who has.
-func TestP24_NobodyPlaysBefore(t *testing.T) {
-	s := dealt(t, ended(t, "4x2+last", "2013"), suits)
+func TestP24_PlayWaitsForAllReturns(t *testing.T) {
+	s := afterDeal(t, afterRounds(t, "4x2+last", "2013"), suitPerSeat)
 	for _, text := range []string{"", "2:return=3h4h", "0:return=Rc"} {
-		now := played(t, s, text)
+		now := afterActions(t, s, text)
 		for seat, letter := range []string{"c", "d", "h", "s"} {
-			requireRefused(t, now, fmt.Sprintf("%d:play=6%v", seat, letter), president.ErrReturning)
-			requireRefused(t, now, fmt.Sprintf("%d:pass", seat), president.ErrReturning)
+			requireRejected(t, now, fmt.Sprintf("%d:play=6%v", seat, letter), president.ErrReturning)
+			requireRejected(t, now, fmt.Sprintf("%d:pass", seat), president.ErrReturning)
 		}
 	}
-	requireRefused(t, played(t, s, "2:return=3h4h 0:return=Rc"), "2:return=5h6h", president.ErrNoReturn)
+	requireRejected(t, afterActions(t, s, "2:return=3h4h 0:return=Rc"), "2:return=5h6h", president.ErrNoReturn)
 }
 
 // ---- P25
 
 func TestP25_AsManyCardsAsDealt(t *testing.T) {
-	for _, l := range leaders {
+	for _, l := range leaderCases {
 		n := len(l.places)
-		s := returned(t, dealt(t, ended(t, fmt.Sprintf("%dx2+last", n), l.places), each(n, "*")))
+		s := afterReturns(t, afterDeal(t, afterRounds(t, fmt.Sprintf("%dx2+last", n), l.places), perSeat(n, "*")))
 		for seat := range cards.Seat(n) {
 			require.Equal(t, s.Rules().HandSize(seat), s.Hand(seat).Len(), "seat %v of %d", seat, n)
 		}
@@ -1021,9 +1021,9 @@ func TestP25_AsManyCardsAsDealt(t *testing.T) {
 // ---- P26
 
 // Its giver and its receiver know what was exchanged, the others how many cards moved.
-func TestP26_WhatHappens(t *testing.T) {
-	s, events := dealtEvents(t, ended(t, "4x3+last", "2013"), suits)
-	_, more := playedEvents(t, s, exchanged)
+func TestP26_Observations(t *testing.T) {
+	s, events := applyDeal(t, afterRounds(t, "4x3+last", "2013"), suitPerSeat)
+	_, more := applyActions(t, s, bothReturns)
 	events = append(events[4:], more[:2]...)
 	public := []string{"3:gave(2)>2", "1:gave(1)>0", "2:returned(2)>3", "0:returned(1)>1"}
 	first := []string{"3:gave=As2s>2", "1:gave(1)>0", "2:returned=3h4h>3", "0:returned(1)>1"}
@@ -1031,75 +1031,75 @@ func TestP26_WhatHappens(t *testing.T) {
 	for viewer, want := range map[cards.Seat][]string{
 		0: second, 1: second, 2: first, 3: first, 4: public, cards.Spectator: public, cards.Chance: public, -128: public,
 	} {
-		require.Equal(t, want, seen(events, viewer), "seat %v", viewer)
+		require.Equal(t, want, observationStrings(events, viewer), "seat %v", viewer)
 	}
 }
 
-// dealings is what a View tells of the exchange.
-type dealings struct {
+// exchangeInfo is what a View tells of the exchange.
+type exchangeInfo struct {
 	partner                        cards.Seat
 	gave, got                      string
 	known0, known1, known2, known3 string
 	text                           string // the last field of View.String
 }
 
-func dealingsOf(v president.View) dealings {
+func exchangeInfoOf(v president.View) exchangeInfo {
 	fields := strings.Fields(v.String())
-	return dealings{
-		v.Partner(), text(v.Gave()), text(v.Got()),
-		text(v.Known(0)), text(v.Known(1)), text(v.Known(2)), text(v.Known(3)), fields[len(fields)-1],
+	return exchangeInfo{
+		v.Partner(), formatSet(v.Gave()), formatSet(v.Got()),
+		formatSet(v.Known(0)), formatSet(v.Known(1)), formatSet(v.Known(2)), formatSet(v.Known(3)), fields[len(fields)-1],
 	}
 }
 
 // What each View tells, from the gifts on.
-func TestP26_WhatViewsTell(t *testing.T) {
-	s := dealt(t, ended(t, "4x3+last", "2013"), suits)
-	hand := func(seat cards.Seat) string { return text(s.Hand(seat)) }
-	nothing := dealings{cards.Nobody, "-", "-", "-", "-", "-", "-", "-"}
+func TestP26_Views(t *testing.T) {
+	s := afterDeal(t, afterRounds(t, "4x3+last", "2013"), suitPerSeat)
+	hand := func(seat cards.Seat) string { return formatSet(s.Hand(seat)) }
+	nothing := exchangeInfo{cards.Nobody, "-", "-", "-", "-", "-", "-", "-"}
 
 	// While returns are due.
-	require.Equal(t, dealings{1, "-", "2d", hand(0), "-", "-", "-", "2d>-"}, dealingsOf(s.View(0)))
-	require.Equal(t, dealings{0, "2d", "-", "2d", hand(1), "-", "-", "2d>-"}, dealingsOf(s.View(1)))
-	require.Equal(t, dealings{3, "-", "As2s", "-", "-", hand(2), "-", "As2s>-"}, dealingsOf(s.View(2)))
-	require.Equal(t, dealings{2, "As2s", "-", "-", "-", "As2s", hand(3), "As2s>-"}, dealingsOf(s.View(3)))
-	require.Equal(t, nothing, dealingsOf(s.View(cards.Spectator)))
+	require.Equal(t, exchangeInfo{1, "-", "2d", hand(0), "-", "-", "-", "2d>-"}, exchangeInfoOf(s.View(0)))
+	require.Equal(t, exchangeInfo{0, "2d", "-", "2d", hand(1), "-", "-", "2d>-"}, exchangeInfoOf(s.View(1)))
+	require.Equal(t, exchangeInfo{3, "-", "As2s", "-", "-", hand(2), "-", "As2s>-"}, exchangeInfoOf(s.View(2)))
+	require.Equal(t, exchangeInfo{2, "As2s", "-", "-", "-", "As2s", hand(3), "As2s>-"}, exchangeInfoOf(s.View(3)))
+	require.Equal(t, nothing, exchangeInfoOf(s.View(cards.Spectator)))
 
 	// The one has returned: the other pair sees no more than that.
-	s = played(t, s, "2:return=3h4h")
-	require.Equal(t, dealings{1, "-", "2d", hand(0), "-", "-", "-", "2d>-"}, dealingsOf(s.View(0)))
-	require.Equal(t, dealings{3, "3h4h", "As2s", "-", "-", hand(2), "3h4h", "As2s>3h4h"}, dealingsOf(s.View(2)))
+	s = afterActions(t, s, "2:return=3h4h")
+	require.Equal(t, exchangeInfo{1, "-", "2d", hand(0), "-", "-", "-", "2d>-"}, exchangeInfoOf(s.View(0)))
+	require.Equal(t, exchangeInfo{3, "3h4h", "As2s", "-", "-", hand(2), "3h4h", "As2s>3h4h"}, exchangeInfoOf(s.View(2)))
 
 	// Both have: seat 0 gave back what it got.
-	s = played(t, s, "0:return=2d")
-	require.Equal(t, dealings{1, "2d", "2d", hand(0), "2d", "-", "-", "2d>2d"}, dealingsOf(s.View(0)))
-	require.Equal(t, dealings{0, "2d", "2d", "-", hand(1), "-", "-", "2d>2d"}, dealingsOf(s.View(1)))
-	require.Equal(t, dealings{3, "3h4h", "As2s", "-", "-", hand(2), "3h4h", "As2s>3h4h"}, dealingsOf(s.View(2)))
-	require.Equal(t, dealings{2, "As2s", "3h4h", "-", "-", "As2s", hand(3), "As2s>3h4h"}, dealingsOf(s.View(3)))
-	require.Equal(t, nothing, dealingsOf(s.View(cards.Spectator)))
+	s = afterActions(t, s, "0:return=2d")
+	require.Equal(t, exchangeInfo{1, "2d", "2d", hand(0), "2d", "-", "-", "2d>2d"}, exchangeInfoOf(s.View(0)))
+	require.Equal(t, exchangeInfo{0, "2d", "2d", "-", hand(1), "-", "-", "2d>2d"}, exchangeInfoOf(s.View(1)))
+	require.Equal(t, exchangeInfo{3, "3h4h", "As2s", "-", "-", hand(2), "3h4h", "As2s>3h4h"}, exchangeInfoOf(s.View(2)))
+	require.Equal(t, exchangeInfo{2, "As2s", "3h4h", "-", "-", "As2s", hand(3), "As2s>3h4h"}, exchangeInfoOf(s.View(3)))
+	require.Equal(t, nothing, exchangeInfoOf(s.View(cards.Spectator)))
 
 	// A card that was exchanged is played: everybody sees it, and nobody sees that it had been exchanged.
-	s = played(t, s, "3:play=3h 0:pass")
-	require.Equal(t, dealings{3, "3h4h", "As2s", "-", "-", hand(2), "4h", "As2s>3h4h"}, dealingsOf(s.View(2)))
-	require.Equal(t, dealings{1, "2d", "2d", hand(0), "2d", "-", "-", "2d>2d"}, dealingsOf(s.View(0)))
-	s = played(t, s, "1:play=2d")
-	require.Equal(t, dealings{1, "2d", "2d", hand(0), "-", "-", "-", "2d>2d"}, dealingsOf(s.View(0)))
-	s = played(t, s, "2:pass 3:pass 1:play=3d 2:play=2s")
-	require.Equal(t, dealings{2, "As2s", "3h4h", "-", "-", "As", hand(3), "As2s>3h4h"}, dealingsOf(s.View(3)))
-	require.Equal(t, nothing, dealingsOf(s.View(cards.Spectator)))
+	s = afterActions(t, s, "3:play=3h 0:pass")
+	require.Equal(t, exchangeInfo{3, "3h4h", "As2s", "-", "-", hand(2), "4h", "As2s>3h4h"}, exchangeInfoOf(s.View(2)))
+	require.Equal(t, exchangeInfo{1, "2d", "2d", hand(0), "2d", "-", "-", "2d>2d"}, exchangeInfoOf(s.View(0)))
+	s = afterActions(t, s, "1:play=2d")
+	require.Equal(t, exchangeInfo{1, "2d", "2d", hand(0), "-", "-", "-", "2d>2d"}, exchangeInfoOf(s.View(0)))
+	s = afterActions(t, s, "2:pass 3:pass 1:play=3d 2:play=2s")
+	require.Equal(t, exchangeInfo{2, "As2s", "3h4h", "-", "-", "As", hand(3), "As2s>3h4h"}, exchangeInfoOf(s.View(3)))
+	require.Equal(t, nothing, exchangeInfoOf(s.View(cards.Spectator)))
 }
 
 // It holds after the end of the match, too; and the next deal makes an end of what was known.
 func TestP26_AfterTheEndAndInLaterRounds(t *testing.T) {
 	for _, rules := range []string{"4x2+last", "4x3+last"} {
-		s := passing(t, played(t, dealt(t, ended(t, rules, "2013"), suits), exchanged))
+		s := afterPassiveRound(t, afterActions(t, afterDeal(t, afterRounds(t, rules, "2013"), suitPerSeat), bothReturns))
 		for viewer, want := range map[cards.Seat][2]string{
 			0: {"2d", "2d"}, 1: {"2d", "2d"}, 2: {"3h4h", "As2s"}, 3: {"As2s", "3h4h"}, cards.Spectator: {"-", "-"},
 		} {
 			v := s.View(viewer)
-			require.Equal(t, want, [2]string{text(v.Gave()), text(v.Got())}, "seat %v", viewer)
+			require.Equal(t, want, [2]string{formatSet(v.Gave()), formatSet(v.Got())}, "seat %v", viewer)
 		}
 		if s.Phase() == president.Dealing {
-			s = played(t, s, s.Shuffled(nil)[0].String())
+			s = afterActions(t, s, s.Shuffled(nil)[0].String())
 			for viewer := range cards.Seat(4) {
 				v := s.View(viewer)
 				require.Zero(t, v.Gave()|v.Got()|v.Known((viewer+1)%4)|v.Known((viewer+3)%4))
@@ -1116,15 +1116,15 @@ func requireViews(t *testing.T, s president.State, want map[cards.Seat][2]string
 	t.Helper()
 	for viewer, want := range want {
 		v := s.View(viewer)
-		require.Equal(t, want, [2]string{v.String(), text(v.Unseen())}, "seat %v", viewer)
+		require.Equal(t, want, [2]string{v.String(), formatSet(v.Unseen())}, "seat %v", viewer)
 	}
 }
 
 // In a trick: seat 1 has passed, seat 3 is out and sees what a spectator sees, and it is the turn of seat 0.
 func TestP27_InATrick(t *testing.T) {
-	s := played(t, late(t, "4x3+last 4c9cRc/3cDc/3dVc3h/- 0 3"), "0:play=4c 1:pass 2:play=Vc")
+	s := afterActions(t, endgame(t, "4x3+last 4c9cRc/3cDc/3dVc3h/- 0 3"), "0:play=4c 1:pass 2:play=Vc")
 	tail := fmt.Sprintf(" %v/%v/%v/%v 2=Vc 0 1 n 3 - 0/0/0/0 -",
-		text(s.Shown(0)), text(s.Shown(1)), text(s.Shown(2)), text(s.Shown(3)))
+		formatSet(s.Shown(0)), formatSet(s.Shown(1)), formatSet(s.Shown(2)), formatSet(s.Shown(3)))
 	requireViews(t, s, map[cards.Seat][2]string{
 		cards.Spectator: {"president/1 4x3+last 1:playing 2/2/2/0" + tail, "3c3d3h9cDcRc"},
 		0:               {"president/1 4x3+last 1:playing 9cRc/2/2/0" + tail, "3c3d3hDc"},
@@ -1136,21 +1136,21 @@ func TestP27_InATrick(t *testing.T) {
 
 // In a second round, while seat 2 has still to return cards: besides the exchange (P26), everybody sees the same.
 func TestP27_WhileCardsAreReturned(t *testing.T) {
-	s := played(t, dealt(t, ended(t, "4x3-president", "2013"), suits), "0:return=2c")
+	s := afterActions(t, afterDeal(t, afterRounds(t, "4x3-president", "2013"), suitPerSeat), "0:return=2c")
 	const head, tail = "president/1 4x3-president 2:returning ", " - - - - n - 2013 3/2/4/1 "
-	hand0, hand3 := strings.TrimSuffix(suit("c"), "2c")+"2d", strings.TrimSuffix(suit("s"), "As2s")
+	hand0, hand3 := strings.TrimSuffix(wholeSuit("c"), "2c")+"2d", strings.TrimSuffix(wholeSuit("s"), "As2s")
 	requireViews(t, s, map[cards.Seat][2]string{
-		cards.Spectator: {head + "13/13/15/11" + tail + "-", text(cards.Deck)},
-		0:               {head + text(set(t, hand0)) + "/13/15/11" + tail + "2d>2c", text(cards.Deck &^ set(t, hand0+"2c"))},
-		2:               {head + "13/13/" + text(s.Hand(2)) + "/11" + tail + "As2s>-", text(cards.Deck &^ s.Hand(2))},
-		3:               {head + "13/13/15/" + hand3 + tail + "As2s>-", text(cards.Deck &^ set(t, suit("s")))},
+		cards.Spectator: {head + "13/13/15/11" + tail + "-", formatSet(cards.Deck)},
+		0:               {head + formatSet(parseSet(t, hand0)) + "/13/15/11" + tail + "2d>2c", formatSet(cards.Deck &^ parseSet(t, hand0+"2c"))},
+		2:               {head + "13/13/" + formatSet(s.Hand(2)) + "/11" + tail + "As2s>-", formatSet(cards.Deck &^ s.Hand(2))},
+		3:               {head + "13/13/15/" + hand3 + tail + "As2s>-", formatSet(cards.Deck &^ parseSet(t, wholeSuit("s")))},
 	})
 }
 
 // Cards left in the last hand when the match ends stay hidden.
 func TestP27_AfterTheEnd(t *testing.T) {
-	s := played(t, late(t, "3x1+last 7c7d7h7s/6c/6d9c 0"), "0:play=7c7d7h7s 1:pass 2:pass 1:play=6c")
-	tail := fmt.Sprintf(" %v/%v/%v - - - n 012 - 3/2/1 -", text(s.Shown(0)), text(s.Shown(1)), text(s.Shown(2)))
+	s := afterActions(t, endgame(t, "3x1+last 7c7d7h7s/6c/6d9c 0"), "0:play=7c7d7h7s 1:pass 2:pass 1:play=6c")
+	tail := fmt.Sprintf(" %v/%v/%v - - - n 012 - 3/2/1 -", formatSet(s.Shown(0)), formatSet(s.Shown(1)), formatSet(s.Shown(2)))
 	requireViews(t, s, map[cards.Seat][2]string{
 		cards.Spectator: {"president/1 3x1+last 1:over 0/0/2" + tail, "6d9c"},
 		1:               {"president/1 3x1+last 1:over 0/-/2" + tail, "6d9c"},
@@ -1160,7 +1160,7 @@ func TestP27_AfterTheEnd(t *testing.T) {
 
 // Whoever is no player sees what a spectator sees: of positions, events and records.
 func TestP27_UnknownSeatsAreSpectators(t *testing.T) {
-	record := whole(t)
+	record := completeRecord(t)
 	public, err := record.For(cards.Spectator)
 	require.NoError(t, err)
 	for n := -128; n <= 127; n++ {
@@ -1172,17 +1172,17 @@ func TestP27_UnknownSeatsAreSpectators(t *testing.T) {
 }
 
 // Everything that happens is seen by everybody, but for the hands that others are dealt.
-func TestP27_WhatHappens(t *testing.T) {
-	_, events := dealtEvents(t, fresh(t, "4x1+last"), suits)
-	require.Equal(t, []string{"0:dealt(13)", "1:dealt(13)", "2:dealt=" + suit("h"), "3:dealt(13)", "0:began=1"}, seen(events, 2))
+func TestP27_Observations(t *testing.T) {
+	_, events := applyDeal(t, newState(t, "4x1+last"), suitPerSeat)
+	require.Equal(t, []string{"0:dealt(13)", "1:dealt(13)", "2:dealt=" + wholeSuit("h"), "3:dealt(13)", "0:began=1"}, observationStrings(events, 2))
 	require.Equal(t, "2:dealt(13)", events[2].For(cards.Spectator).String())
 
-	s := late(t, "3x1+last 7c7d7h7sRc/5c6c/6d8c9c 0")
-	_, events = playedEvents(t, s, "0:play=7c7d7h7s 1:pass 2:pass 0:play=Rc 1:play=6c 2:pass 1:play=5c")
+	s := endgame(t, "3x1+last 7c7d7h7sRc/5c6c/6d8c9c 0")
+	_, events = applyActions(t, s, "0:play=7c7d7h7s 1:pass 2:pass 0:play=Rc 1:play=6c 2:pass 1:play=5c")
 	for viewer := cards.Seat(-3); viewer < 4; viewer++ {
 		require.Equal(t, "0:played=7c7d7h7s 0:revolution 1:passed 2:passed 0:trick_ended>0 0:played=Rc 0:went_out=1 "+
 			"1:played=6c 2:passed 1:trick_ended>1 1:played=5c 1:went_out=2 round_ended=012 ended",
-			strings.Join(seen(events, viewer), " "))
+			strings.Join(observationStrings(events, viewer), " "))
 	}
 }
 
@@ -1191,14 +1191,14 @@ func TestP27_WhatHappens(t *testing.T) {
 // Computer players are no part of this package; what they get of a match is the View, and its legal actions are all
 // that they need to play to the end.
 func TestP28_AViewIsEnoughToPlay(t *testing.T) {
-	s := fresh(t, "5x3+president")
+	s := newState(t, "5x3+president")
 	for i := 0; s.Phase() != president.Over; i++ {
 		seat := s.Pending().First()
 		if seat == cards.Chance {
-			s = played(t, s, s.Shuffled(nil)[0].String())
+			s = afterActions(t, s, s.Shuffled(nil)[0].String())
 			continue
 		}
 		offered := s.View(seat).AppendLegal(nil)
-		s = played(t, s, offered[i%len(offered)].String())
+		s = afterActions(t, s, offered[i%len(offered)].String())
 	}
 }

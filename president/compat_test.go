@@ -59,7 +59,7 @@ func TestCompat_Names(t *testing.T) {
 		line("clause", uint8(c), c)
 	}
 	for r := range president.ErrReturnOne + 1 {
-		line("reason", uint8(r), document(t, r), r.Clause(), r)
+		line("reason", uint8(r), marshalJSON(t, r), r.Clause(), r)
 	}
 	for _, r := range []president.Rules{
 		president.Default(3), president.Default(6),
@@ -69,7 +69,7 @@ func TestCompat_Names(t *testing.T) {
 			Enders: cards.RanksOf(cards.Eight, cards.Two), Penalty: true, Exchange: president.ExchangeNone},
 		{Players: 4, Rounds: 2, Equal: president.EqualAnswers, Exchange: president.ExchangeOne},
 	} {
-		line("rules", r, document(t, r))
+		line("rules", r, marshalJSON(t, r))
 	}
 	for n, r := range president.Revisions() {
 		line("revision", n, r)
@@ -87,7 +87,7 @@ func storedRecord(t *testing.T) president.Record {
 	require.NoError(t, err)
 	record, err := president.ParseRecord(string(text))
 	require.NoError(t, err, "records are read for ever")
-	require.Equal(t, string(data), document(t, record)+"\n")
+	require.Equal(t, string(data), marshalJSON(t, record)+"\n")
 	return record
 }
 
@@ -95,7 +95,7 @@ func storedRecord(t *testing.T) president.Record {
 // events in the same order. The model agrees with it, so the file cannot hold what the rules do not say.
 func TestCompat_Match(t *testing.T) {
 	record := storedRecord(t)
-	match := worldOf(t, record).match()
+	match := historyOf(t, record).match()
 	game.Play(t, match)
 	requireFrozen(t, "match.txt", record.Notation()+game.Playthrough(t, match))
 }
@@ -105,7 +105,7 @@ func TestCompat_Shuffled(t *testing.T) {
 	var out strings.Builder
 	for players := president.MinPlayers; players <= president.MaxPlayers; players++ {
 		state := uint64(players) // of the generator that cards/testdata/shuffle.txt describes
-		s := start(t, president.Default(players))
+		s := initialState(t, president.Default(players))
 		for i, a := range s.Shuffled(func(n int) int {
 			state = state * 16807 % 2147483647
 			return int(state % uint64(n))
@@ -125,7 +125,7 @@ func TestCompat_Shuffled(t *testing.T) {
 func TestCompat_Documents(t *testing.T) {
 	record := storedRecord(t)
 	var out strings.Builder
-	line := func(name string, x any) { fmt.Fprintf(&out, "%s %s\n", name, document(t, x)) }
+	line := func(name string, x any) { fmt.Fprintf(&out, "%s %s\n", name, marshalJSON(t, x)) }
 	line("rules", record.Rules)
 	kinds := map[president.Kind]bool{}
 	for _, a := range record.Actions {
@@ -152,9 +152,9 @@ func TestCompat_Documents(t *testing.T) {
 	}
 	require.Len(t, phases, int(president.Over))
 	for _, viewer := range viewers {
-		told, err := record.For(viewer)
+		transcript, err := record.For(viewer)
 		require.NoError(t, err)
-		line("transcript", told)
+		line("transcript", transcript)
 	}
 	requireFrozen(t, "documents.txt", out.String())
 }

@@ -74,7 +74,7 @@ func endingVectors(*testing.T) []vector {
 		{name: "no role in a first round", clauses: "P19", setup: "late=4c/5c5d/6c6d/7c7d@0", do: "0:play=4c",
 			why: "Seat 0 has the first place, and nobody has a role before the round has ended."},
 		{name: "roles carry over", clauses: "P19", rules: "4x2+last",
-			setup: "round=2013 deal=" + suits + " 2:return=3h4h 0:return=2d", do: "3:play=3h",
+			setup: "round=2013 deal=" + suitPerSeat + " 2:return=3h4h 0:return=2d", do: "3:play=3h",
 			why: "In round 2 everybody has the role of round 1 until round 2 ends."},
 		{name: "roles change with the round's end", clauses: "P19 P5", rules: "4x2+last",
 			setup: "round=2013 round=1302", do: "last", why: "Now the roles are those of round 2."},

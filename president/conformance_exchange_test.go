@@ -5,7 +5,7 @@ import "testing"
 // exchangeVectors are about the exchange: P22 to P26. In most of them seat 2 is President, seat 0 Vice-President,
 // seat 1 Vice-Ass and seat 3 Ass, and each seat is dealt a suit.
 func exchangeVectors(*testing.T) []vector {
-	deal := "round=2013 deal=" + suits
+	deal := "round=2013 deal=" + suitPerSeat
 	// Of five, seat 2 is President, 0 Vice-President, 4 Neutral, 1 Vice-Ass and 3 Ass.
 	const five = "round=20413 deal=3c2c*/4c2d*/5c*/6c2s2h*/7c*"
 	const toSpades = "round=2013 deal=*/AcAdAhAs*/2c*/2d2h2s*"
@@ -25,10 +25,10 @@ func exchangeVectors(*testing.T) []vector {
 		{name: "six players", clauses: "P22", rules: "6x2+last",
 			setup: "round=501234 deal=3c*/4c*/5c*/6c2d*/7c2s2h*/8c8d*", do: "last",
 			why: "Seat 4 gives to seat 5, seat 3 to seat 0; seats 1 and 2 are Neutral."},
-		{name: "no exchange in the first round", clauses: "P22", rules: "4x2+last", setup: "deal=" + suits,
+		{name: "no exchange in the first round", clauses: "P22", rules: "4x2+last", setup: "deal=" + suitPerSeat,
 			do: "last", why: "Nobody has a role: the play begins."},
 		{name: "the roles of the round before", clauses: "P22", rules: "4x3+last",
-			setup: "round=2013 round=1302 deal=" + suits, do: "last",
+			setup: "round=2013 round=1302 deal=" + suitPerSeat, do: "last",
 			why: "In round 3 seat 2 is Ass and gives to seat 1, seat 0 is Vice-Ass and gives to seat 3."},
 		{name: "the giver chooses nothing", clauses: "P22 P24", rules: "4x2+last", setup: deal,
 			do: "3:return=3s4s", code: "not_returner",
@@ -92,7 +92,7 @@ func exchangeVectors(*testing.T) []vector {
 			why: "The President has not chosen."},
 		{name: "no pass in the exchange", clauses: "P24", rules: "4x2+last", setup: deal, do: "1:pass",
 			code: "still_returning", why: "There is no trick."},
-		{name: "no return in a first round", clauses: "P24 P22", setup: "deal=" + suits, do: "0:return=3c",
+		{name: "no return in a first round", clauses: "P24 P22", setup: "deal=" + suitPerSeat, do: "0:return=3c",
 			code: "no_return_due", why: "No exchange."},
 		{name: "no return in play", clauses: "P24", rules: "4x2+last",
 			setup: deal + " 0:return=3c 2:return=3h4h", do: "2:return=5h6h", code: "no_return_due",

@@ -4,7 +4,7 @@ import "testing"
 
 // knowledgeVectors are about who knows what: P27.
 func knowledgeVectors(*testing.T) []vector {
-	deal := "round=2013 deal=" + suits
+	deal := "round=2013 deal=" + suitPerSeat
 	return []vector{
 		{name: "a hand is private", clauses: "P27 P3", do: "0:deal=3c4c5c6c7c8c9c10cVcDcRcAc2c",
 			why: "Seat 0 sees its hand, all others the number of its cards."},

@@ -48,10 +48,10 @@ func TestConformanceSpellings(t *testing.T) {
 const (
 	recordHead = `{"v":1,"game":"president","revision":"1.1.0","tags":{"players":[],"date":"","event":"","finished":false,` +
 		`"extra":[]},"rules":{"players":4,"rounds":1,"revolution":true,"leader":"last"},`
-	textHead = "[Game \"president/1\"]\n[Revision \"1.1.0\"]\n[Rules \"4x1+last\"]\n"
-	sheet    = `{"players":4,"rounds":1,"revolution":true,"leader":"last"`
-	freshly  = "president/1 4x1+last 0:dealing -/-/-/- - - - - n - - 0/0/0/0 -"
-	trick    = "president/1 3x1+last 1:playing 3c/4d5d/Ac "
+	textHead          = "[Game \"president/1\"]\n[Revision \"1.1.0\"]\n[Rules \"4x1+last\"]\n"
+	officialRulesJSON = `{"players":4,"rounds":1,"revolution":true,"leader":"last"`
+	initialPosition   = "president/1 4x1+last 0:dealing -/-/-/- - - - - n - - 0/0/0/0 -"
+	trickPrefix       = "president/1 3x1+last 1:playing 3c/4d5d/Ac "
 )
 
 type reading gametest.Reading
@@ -104,7 +104,7 @@ var readings = []reading{
 	{"not well-formed", "", "Not JSON.", "action", "json", `{'type':"pass","seat":1}`},
 	{"no document", "", "Nothing is there.", "action", "json", ``},
 	{"a document in UTF-16", "", "Every second byte is zero.", "action", "json", "\x00{\x00}"},
-	{"a position for an action", "", "A reader of JSON says what it was given.", "action", "json", freshly},
+	{"a position for an action", "", "A reader of JSON says what it was given.", "action", "json", initialPosition},
 
 	{"rules", "P1", "All options are told.", "rules", "json",
 		`{"players":6,"rounds":1000,"revolution":false,"leader":"seat0"}`},
@@ -122,17 +122,17 @@ var readings = []reading{
 		`{"players":4,"rounds":1,"revolution":true,"leader":"last","jokers":2}`},
 
 	{"house rules", "H1", "Each can be left out.", "rules", "json",
-		sheet + `,"exchange":"one","penalty":true,"enders":["2","8"],"equal":"skips","reenter":true,"opener":"3c"}`},
+		officialRulesJSON + `,"exchange":"one","penalty":true,"enders":["2","8"],"equal":"skips","reenter":true,"opener":"3c"}`},
 	{"house rules that are those of the sheet", "H1", "They may be named, and are not written.", "rules", "json",
-		sheet + `,"opener":"seat0","reenter":false,"equal":"never","enders":[],"penalty":false,"exchange":"two"}`},
+		officialRulesJSON + `,"opener":"seat0","reenter":false,"equal":"never","enders":[],"penalty":false,"exchange":"two"}`},
 	{"house rules that are null", "H1", "null stands for what is left out.", "rules", "json",
-		sheet + `,"opener":null,"reenter":null,"equal":null,"enders":null,"penalty":null,"exchange":null}`},
-	{"another opener", "H1", "seat0 or 3c.", "rules", "json", sheet + `,"opener":"3d"}`},
-	{"a rank twice", "H4", "The offset is that of the second.", "rules", "json", sheet + `,"enders":["8","2","8"]}`},
-	{"ranks as one text", "H4", "Ranks are a list.", "rules", "json", sheet + `,"enders":"82"}`},
-	{"a penalty that is no truth", "H5", "true or false.", "rules", "json", sheet + `,"penalty":1}`},
+		officialRulesJSON + `,"opener":null,"reenter":null,"equal":null,"enders":null,"penalty":null,"exchange":null}`},
+	{"another opener", "H1", "seat0 or 3c.", "rules", "json", officialRulesJSON + `,"opener":"3d"}`},
+	{"a rank twice", "H4", "The offset is that of the second.", "rules", "json", officialRulesJSON + `,"enders":["8","2","8"]}`},
+	{"ranks as one text", "H4", "Ranks are a list.", "rules", "json", officialRulesJSON + `,"enders":"82"}`},
+	{"a penalty that is no truth", "H5", "true or false.", "rules", "json", officialRulesJSON + `,"penalty":1}`},
 	{"two faults in house rules", "H6", "They are read in the order in which they are written.", "rules", "json",
-		sheet + `,"exchange":"three","penalty":1,"equal":"burns"}`},
+		officialRulesJSON + `,"exchange":"three","penalty":1,"equal":"burns"}`},
 
 	{"a record", "", "Rules and actions.", "record", "json", recordHead + `"actions":[{"type":"pass","seat":0}]}`},
 	{"a record without tags", "", "Tags that are left out are empty.", "record", "json",
@@ -171,13 +171,13 @@ var readings = []reading{
 	{"another kind in text", "", "There are four kinds of action.", "action", "text", "1:fold"},
 	{"a seat with a sign", "P1", "Plain numbers.", "action", "text", "+1:pass"},
 	{"the deck", "P2", "52 cards, by rank from 3 to 2 and by suit c d h s.", "cards", "text",
-		strings.Join(everyCard(), "")},
+		strings.Join(cardNames(), "")},
 	{"no cards in text", "P2", "- is no cards.", "cards", "text", "-"},
 	{"an eleven", "P2", "There is no such rank.", "cards", "text", "11c"},
 
-	{"nothing dealt", "P3", "The start of a match.", "state", "text", freshly},
+	{"nothing dealt", "P3", "The start of a match.", "state", "text", initialPosition},
 	{"a trick", "P8", "The reader derives who is in the round.", "state", "text",
-		trick + "4c4h4s5c5h5s6c6d6h6s7c7d7h7s8c8d8h/3d3h3s8s9c9d9h9s10c10d10h10sVcVdVh/VsDcDdDhDsRcRdRhRsAdAhAs2c2d2h2s - 0 - n - - 0/0/0 -"},
+		trickPrefix + "4c4h4s5c5h5s6c6d6h6s7c7d7h7s8c8d8h/3d3h3s8s9c9d9h9s10c10d10h10sVcVdVh/VsDcDdDhDsRcRdRhRsAdAhAs2c2d2h2s - 0 - n - - 0/0/0 -"},
 	{"a card in two hands", "P2", "Each card is in one place.", "state", "text",
 		"president/1 3x1+last 1:playing 3c/3c/4c - - 0 - n - - 0/0/0 -"},
 	{"a card missing", "P2", "Each card is in one place.", "state", "text",
@@ -188,28 +188,28 @@ var readings = []reading{
 		"president/1 3x1+last 0:dealing -/-/-/- - - - - n - - 0/0/0 -"},
 	{"a state with a hand too few", "P1", "A hand for each seat.", "state", "text",
 		"president/1 3x1+last 0:dealing -/- - - - - n - - 0/0/0 -"},
-	{"another order", "P13", "n or r.", "state", "text", strings.Replace(freshly, " n ", " x ", 1)},
+	{"another order", "P13", "n or r.", "state", "text", strings.Replace(initialPosition, " n ", " x ", 1)},
 	{"a seat twice", "P17", "A seat takes one place.", "state", "text",
-		strings.Replace(freshly, "n - -", "n 11 -", 1)},
+		strings.Replace(initialPosition, "n - -", "n 11 -", 1)},
 	{"a reversed order before the play", "P15", "It is normal when a round begins.", "state", "text",
-		strings.Replace(freshly, " n ", " r ", 1)},
+		strings.Replace(initialPosition, " n ", " r ", 1)},
 	{"another phase", "", "dealing, returning, playing, over.", "state", "text",
-		strings.Replace(freshly, "dealing", "waiting", 1)},
+		strings.Replace(initialPosition, "dealing", "waiting", 1)},
 	{"a zero in front", "", "Numbers are plain.", "state", "text",
-		strings.Replace(freshly, "0:dealing", "00:dealing", 1)},
-	{"a state in capitals", "", "Letter case means nothing in text.", "state", "text", strings.ToUpper(freshly)},
+		strings.Replace(initialPosition, "0:dealing", "00:dealing", 1)},
+	{"a state in capitals", "", "Letter case means nothing in text.", "state", "text", strings.ToUpper(initialPosition)},
 	{"a state on two lines", "", "Any blanks may stand between two fields, as where a line was wrapped.", "state", "text",
-		strings.Replace(strings.Replace(freshly, " ", "\r\n", 2), " ", "\u00a0\t", 1) + "\n"},
+		strings.Replace(strings.Replace(initialPosition, " ", "\r\n", 2), " ", "\u00a0\t", 1) + "\n"},
 	{"nothing shown by each seat", "P7", "The same as nothing shown by anybody.", "state", "text",
-		strings.Replace(freshly, "-/-/-/- -", "-/-/-/- -/-/-/-", 1)},
-	{"a turn before the play", "P8", "It would be lost.", "state", "text", strings.Replace(freshly, " - - - - n", " - - 0 - n", 1)},
-	{"an empty set on the table", "P7", "It would be lost.", "state", "text", strings.Replace(freshly, " - - - - n", " - 0=- - - n", 1)},
+		strings.Replace(initialPosition, "-/-/-/- -", "-/-/-/- -/-/-/-", 1)},
+	{"a turn before the play", "P8", "It would be lost.", "state", "text", strings.Replace(initialPosition, " - - - - n", " - - 0 - n", 1)},
+	{"an empty set on the table", "P7", "It would be lost.", "state", "text", strings.Replace(initialPosition, " - - - - n", " - 0=- - - n", 1)},
 	{"a state of another game", "", "The error names the game.", "state", "text", "core7/1 RGB -/- -/- -"},
 	{"an action for a state", "", "The error names what the text is.", "state", "text", "0:pass"},
-	{"twelve fields", "", "Thirteen fields.", "state", "text", strings.TrimSuffix(freshly, " -")},
-	{"fourteen fields", "", "Thirteen fields.", "state", "text", freshly + " -"},
+	{"twelve fields", "", "Thirteen fields.", "state", "text", strings.TrimSuffix(initialPosition, " -")},
+	{"fourteen fields", "", "Thirteen fields.", "state", "text", initialPosition + " -"},
 	{"a state of another version", "", "A state names its version.", "state", "text",
-		strings.Replace(freshly, "/1", "/2", 1)},
+		strings.Replace(initialPosition, "/1", "/2", 1)},
 
 	{"a record in text", "", "Tags, an empty line, actions.", "record", "text",
 		textHead + "\n0:deal=3c\n1:pass\n"},
@@ -244,7 +244,7 @@ var readings = []reading{
 	{"a record by house rules", "H5", "They are part of the rules.", "record", "text",
 		strings.Replace(textHead, "last", "last,penalty,enders=2", 1) + "\n"},
 	{"a state by house rules", "H5", "They are part of the rules.", "state", "text",
-		strings.Replace(freshly, "last", "last,enders=82,penalty", 1)},
+		strings.Replace(initialPosition, "last", "last,enders=82,penalty", 1)},
 	{"a state with an outdated set", "P17", "Other seats went out after seat 2, so its set cannot be on the table.", "state", "text",
 		"president/1 6x1+last 1:playing 4h6c/-/-/-/-/8c 3h9sVhDdRhAs2c/3d4c5c5d7c8sDcDhRs/4d7d8d8h10hVdVs2d2h/" +
 			"4s6h6s7s10c10sVcAh2s/3s5s6d7h9dDsRcAd/3c5h9c9h10dRdAc 2=2d 0 5 n 2341 - 0/0/0/0/0/0 -"},
@@ -273,8 +273,8 @@ var readings = []reading{
 	{"a record in UTF-16", "", "Zeros between the characters.", "record", "text", "[\x00G\x00a\x00m\x00e\x00"},
 }
 
-// everyCard lists the texts of the deck.
-func everyCard() (list []string) {
+// cardNames lists the texts of the deck.
+func cardNames() (list []string) {
 	for c := range cards.Deck.All() {
 		list = append(list, c.String())
 	}

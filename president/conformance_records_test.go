@@ -42,7 +42,7 @@ func matches(t *testing.T) (list []match) {
 		{"three rounds", "P20 P21", "Points and roles over three rounds.", "3x3+last",
 			presidenttest.OutOnSingle, 307},
 	} {
-		record, err := presidenttest.Situated(rulesIn(t, of.rules), of.what, row(of.seed))
+		record, err := presidenttest.Situated(parseRules(t, of.rules), of.what, lcgPick(of.seed))
 		require.NoError(t, err)
 		list = append(list, match{of.name, of.clauses, of.why, record})
 	}
@@ -55,19 +55,19 @@ func matches(t *testing.T) (list []match) {
 		{"house rules of six players", "H3 H5 H6", "Equal sets answer, and nothing is exchanged.",
 			"6x2+president,equal=answers,enders=32,penalty,exchange=none", 1},
 	} {
-		list = append(list, match{of.name, of.clauses, of.why, presidenttest.Match(rulesIn(t, of.rules), row(of.seed))})
+		list = append(list, match{of.name, of.clauses, of.why, presidenttest.Match(parseRules(t, of.rules), lcgPick(of.seed))})
 	}
-	tagged := president.Record{Rules: rulesIn(t, "3x1-last"), Tags: president.Tags{
+	tagged := president.Record{Rules: parseRules(t, "3x1-last"), Tags: president.Tags{
 		Players: []string{"Ann \"A\"", "บี", ""}, Date: "2026-11-30", Event: "a\\b",
 		Extra: []cards.Tag{{Name: "Table", Value: "7"}, {Name: "Note", Value: "two\nlines, \x01\x7f"}},
 	}}
 	told := func(rules, words string) president.Record {
-		r := rulesIn(t, rules)
-		return president.Record{Rules: r, Actions: newStory(t, r).told(words)}
+		r := parseRules(t, rules)
+		return president.Record{Rules: r, Actions: newSetupBuilder(t, r).run(words)}
 	}
-	cut := told("4x2+last", "round=2013 deal="+suits+" 2:return=3h4h")
-	wrong := told("4x1+last", "deal="+suits+" 0:play=5c")
-	wrong.Actions = append(wrong.Actions, deed(t, "1:play=5d"), deed(t, "1:pass"))
+	cut := told("4x2+last", "round=2013 deal="+suitPerSeat+" 2:return=3h4h")
+	wrong := told("4x1+last", "deal="+suitPerSeat+" 0:play=5c")
+	wrong.Actions = append(wrong.Actions, parseVectorAction(t, "1:play=5d"), parseVectorAction(t, "1:pass"))
 	return append(list,
 		match{"tags", "P1", "A record with tags and without actions: how they are quoted in text.", tagged},
 		match{"cut in an exchange", "P26", "The match is not over: each transcript has what its seat may know.", cut},

@@ -18,8 +18,8 @@ type shuffleJSON struct {
 	Deals   []president.Action `json:"deals"`
 }
 
-// row returns numbers that look like ones by chance, the same in every version of Go.
-func row(seed uint32) func(n int) int {
+// lcgPick returns numbers that look like ones by chance, the same in every version of Go.
+func lcgPick(seed uint32) func(n int) int {
 	return func(n int) int {
 		seed = seed*1664525 + 1013904223
 		return int(seed>>16) % n
@@ -41,17 +41,17 @@ var shuffles = []struct{ name, why, rules, setup string }{
 func TestConformanceShuffle(t *testing.T) {
 	var list []shuffleJSON
 	for _, of := range shuffles {
-		rules := rulesIn(t, of.rules)
-		b := newStory(t, rules)
+		rules := parseRules(t, of.rules)
+		b := newSetupBuilder(t, rules)
 		c := shuffleJSON{Name: of.name, Clauses: []string{"P3"}, Why: of.why, Rules: rules, Picks: []int{}}
-		c.Setup = append([]president.Action{}, b.told(of.setup)...)
-		pick := row(1)
+		c.Setup = append([]president.Action{}, b.run(of.setup)...)
+		pick := lcgPick(1)
 		c.Deals = append([]president.Action{}, b.s.Shuffled(func(n int) int {
 			c.Picks = append(c.Picks, pick(n))
 			return c.Picks[len(c.Picks)-1]
 		})...)
 		for _, a := range c.Deals {
-			b.do(a)
+			b.apply(a)
 		}
 		list = append(list, c)
 	}

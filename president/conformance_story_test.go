@@ -10,27 +10,27 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// story writes the actions that lead from the start of a match to a position.
-type story struct {
+// setupBuilder writes the actions that lead from the start of a match to a position.
+type setupBuilder struct {
 	t    *testing.T
 	s    president.State
 	list []president.Action
 }
 
-func newStory(t *testing.T, rules president.Rules) *story {
+func newSetupBuilder(t *testing.T, rules president.Rules) *setupBuilder {
 	s, err := president.New(rules)
 	require.NoError(t, err)
-	return &story{t: t, s: s}
+	return &setupBuilder{t: t, s: s}
 }
 
-func (b *story) do(a president.Action) {
+func (b *setupBuilder) apply(a president.Action) {
 	b.t.Helper()
 	next, err := b.s.Next(a)
 	require.NoError(b.t, err, "%v in %v", a, b.s.Notation())
 	b.s, b.list = next, append(b.list, a)
 }
 
-// told returns the actions that words stand for:
+// run returns the actions that words stand for:
 //
 //	deal=3c*/*/2s*/*      deals a round; a * fills up a hand with the lowest cards that nobody names
 //	round=2013            plays a whole round that ends with these places
@@ -39,15 +39,15 @@ func (b *story) do(a president.Action) {
 //	passes                passes until the trick has ended
 //
 // and everything else is an action in notation, with cards in any order.
-func (b *story) told(words string) []president.Action {
+func (b *setupBuilder) run(words string) []president.Action {
 	b.t.Helper()
 	for word := range strings.FieldsSeq(words) {
 		name, what, _ := strings.Cut(word, "=")
 		switch name {
 		case "deal":
-			hands := filled(b.t, 0, sizes(b.s.Rules()), strings.Split(what, "/")...)
+			hands := fillHands(b.t, 0, handSizes(b.s.Rules()), strings.Split(what, "/")...)
 			for seat, hand := range hands {
-				b.do(president.Deal(cards.Seat(seat), hand))
+				b.apply(president.Deal(cards.Seat(seat), hand))
 			}
 		case "round":
 			b.round(what)
@@ -56,27 +56,27 @@ func (b *story) told(words string) []president.Action {
 		case "passes":
 			b.passes()
 		default:
-			b.do(deed(b.t, word))
+			b.apply(parseVectorAction(b.t, word))
 		}
 	}
 	return b.list
 }
 
 // passes lets everybody pass until the trick has ended.
-func (b *story) passes() {
+func (b *setupBuilder) passes() {
 	for top, _ := b.s.Top(); top != 0; top, _ = b.s.Top() {
-		b.do(president.Pass(b.s.Turn()))
+		b.apply(president.Pass(b.s.Turn()))
 	}
 }
 
-// visit is the time during which one seat has the lead.
-type visit struct {
+// leadRun is the time during which one seat has the lead.
+type leadRun struct {
 	seat cards.Seat
 	sets cards.Set // what it plays then
 }
 
 // round plays a round with the given places: each seat in turn leads until it is out.
-func (b *story) round(places string) {
+func (b *setupBuilder) round(places string) {
 	n := len(places)
 	last := cards.Seat(places[n-1] - '0')
 	hands := make([]cards.Set, n)
@@ -95,9 +95,9 @@ func (b *story) round(places string) {
 }
 
 // late plays a round until some hands are left.
-func (b *story) late(what string) {
+func (b *setupBuilder) late(what string) {
 	words, lead, _ := strings.Cut(what, "@")
-	hands := filled(b.t, 0, sizes(b.s.Rules()), strings.Split(words, "/")...)
+	hands := fillHands(b.t, 0, handSizes(b.s.Rules()), strings.Split(words, "/")...)
 	last := cards.Seat(lead[0] - '0')
 	order, with := []cards.Seat{}, []cards.Seat{}
 	for seat, hand := range hands {
@@ -126,7 +126,7 @@ func (b *story) late(what string) {
 }
 
 // leader returns who is to lead the coming round.
-func (b *story) leader() cards.Seat {
+func (b *setupBuilder) leader() cards.Seat {
 	places, n := b.s.Places(), b.s.Rules().Players
 	switch leader := b.s.Rules().Leader; {
 	case b.s.Round() == 0 || leader == president.LeaderSeat0:
@@ -140,7 +140,7 @@ func (b *story) leader() cards.Seat {
 // play deals a round and plays it so that the hands are left: the seats get the lead in the order given and play
 // what they do not keep; the last of them plays the four at the end, if there is one. Gifts of an exchange come
 // back.
-func (b *story) play(keep []cards.Set, first cards.Seat, order []cards.Seat, four cards.Set) {
+func (b *setupBuilder) play(keep []cards.Set, first cards.Seat, order []cards.Seat, four cards.Set) {
 	b.t.Helper()
 	rules := b.s.Rules()
 	rest := cards.Deck &^ four
@@ -151,9 +151,9 @@ func (b *story) play(keep []cards.Set, first cards.Seat, order []cards.Seat, fou
 	}
 	last := order[len(order)-1]
 	need[last] -= four.Len()
-	visits := []visit{}
+	visits := []leadRun{}
 	add := func(seat cards.Seat, n int) {
-		v := visit{seat: seat}
+		v := leadRun{seat: seat}
 		for ; n > 0; n-- {
 			v.sets, rest = v.sets.With(rest.Lowest()), rest.Without(rest.Lowest())
 			need[seat]--
@@ -175,11 +175,11 @@ func (b *story) play(keep []cards.Set, first cards.Seat, order []cards.Seat, fou
 		hands[v.seat] |= v.sets
 	}
 	for seat, hand := range hands {
-		b.do(president.Deal(cards.Seat(seat), hand))
+		b.apply(president.Deal(cards.Seat(seat), hand))
 	}
 	for seat := range b.s.Pending().All() {
 		if b.s.Phase() == president.Returning {
-			b.do(president.Return(seat, b.s.View(seat).Got()))
+			b.apply(president.Return(seat, b.s.View(seat).Got()))
 		}
 	}
 	for i := range visits {
@@ -194,20 +194,20 @@ func (b *story) play(keep []cards.Set, first cards.Seat, order []cards.Seat, fou
 				}
 			}
 			sets &^= one
-			b.do(president.Play(v.seat, one))
+			b.apply(president.Play(v.seat, one))
 			b.passes()
 		}
-		b.do(president.Play(v.seat, cards.SetOf(handover)))
+		b.apply(president.Play(v.seat, cards.SetOf(handover)))
 		if i == len(visits)-1 {
 			break
 		}
 		next := &visits[i+1]
 		for b.s.Turn() != next.seat {
-			b.do(president.Pass(b.s.Turn()))
+			b.apply(president.Pass(b.s.Turn()))
 		}
 		for c := range next.sets.All() {
 			if c.Rank() > handover.Rank() {
-				b.do(president.Play(next.seat, cards.SetOf(c)))
+				b.apply(president.Play(next.seat, cards.SetOf(c)))
 				next.sets = next.sets.Without(c)
 				break
 			}
@@ -217,16 +217,16 @@ func (b *story) play(keep []cards.Set, first cards.Seat, order []cards.Seat, fou
 	}
 	b.passes()
 	if four != 0 {
-		b.do(president.Play(last, four))
+		b.apply(president.Play(last, four))
 		b.passes()
 	}
 }
 
-// deed reads an action with its cards in any order.
-func deed(t *testing.T, word string) president.Action {
+// parseVectorAction reads an action with its cards in any order.
+func parseVectorAction(t *testing.T, word string) president.Action {
 	t.Helper()
 	if kind, what, ok := strings.Cut(word, "="); ok {
-		word = kind + "=" + text(set(t, what))
+		word = kind + "=" + formatSet(parseSet(t, what))
 	}
-	return action(t, word)
+	return parseAction(t, word)
 }

@@ -35,8 +35,8 @@ var conformance = gametest.Conformance[president.State, president.View, presiden
 	Game: game, Name: "president",
 	Start: func(raw json.RawMessage) (president.State, int, error, error) {
 		var rules president.Rules
-		unreadable := rules.UnmarshalJSON(raw)
-		if unreadable != nil {
+		parseErr := rules.UnmarshalJSON(raw)
+		if parseErr != nil {
 			var w struct {
 				Players, Rounds int
 				Revolution      bool
@@ -63,10 +63,10 @@ var conformance = gametest.Conformance[president.State, president.View, presiden
 			}
 		}
 		start, err := president.New(rules)
-		return start, rules.Players, unreadable, err
+		return start, rules.Players, parseErr, err
 	},
-	Action: func(raw json.RawMessage) (a president.Action, unreadable error) {
-		if unreadable = a.UnmarshalJSON(raw); unreadable != nil { // a card or a kind that there is not
+	Action: func(raw json.RawMessage) (a president.Action, parseErr error) {
+		if parseErr = a.UnmarshalJSON(raw); parseErr != nil { // a card or a kind that there is not
 			var w struct {
 				Type string
 				Seat cards.Seat
@@ -82,12 +82,12 @@ var conformance = gametest.Conformance[president.State, president.View, presiden
 				a = president.Return(w.Seat, beyond)
 			}
 		}
-		return a, unreadable
+		return a, parseErr
 	},
 	Reason: func(err error) (code, clause string) {
-		var why president.Reason
-		errors.As(err, &why)
-		return why.Code(), why.Clause().String()
+		var reason president.Reason
+		errors.As(err, &reason)
+		return reason.Code(), reason.Clause().String()
 	},
 	Result: func(s president.State) any {
 		if result, over := s.Result(); over {
@@ -102,8 +102,8 @@ var conformance = gametest.Conformance[president.State, president.View, presiden
 		return record.Notation(), func(actions int, seat cards.Seat) any {
 			part := record
 			part.Actions = record.Actions[:actions]
-			told, _ := part.For(seat)
-			return told
+			transcript, _ := part.For(seat)
+			return transcript
 		}
 	},
 }
@@ -111,13 +111,13 @@ var conformance = gametest.Conformance[president.State, president.View, presiden
 // TestConformanceCases compares the cases with the files, once engine and model agree on them.
 func TestConformanceCases(t *testing.T) {
 	files := []gametest.CaseFile[president.Action]{
-		{Name: "setup", Cases: cases(t, setupVectors(t))},
-		{Name: "tricks", Cases: cases(t, trickVectors(t))},
-		{Name: "revolution", Cases: cases(t, revolutionVectors(t))},
-		{Name: "endings", Cases: cases(t, endingVectors(t))},
-		{Name: "exchange", Cases: cases(t, exchangeVectors(t))},
-		{Name: "knowledge", Cases: cases(t, knowledgeVectors(t))},
-		{Name: "house", Cases: cases(t, houseVectors(t))},
+		{Name: "setup", Cases: buildCases(t, setupVectors(t))},
+		{Name: "tricks", Cases: buildCases(t, trickVectors(t))},
+		{Name: "revolution", Cases: buildCases(t, revolutionVectors(t))},
+		{Name: "endings", Cases: buildCases(t, endingVectors(t))},
+		{Name: "exchange", Cases: buildCases(t, exchangeVectors(t))},
+		{Name: "knowledge", Cases: buildCases(t, knowledgeVectors(t))},
+		{Name: "house", Cases: buildCases(t, houseVectors(t))},
 	}
 	documents, report := conformance.Cases(t, files, reasons, "P", int(president.P27))
 	_, houses := conformance.Cases(t, files[6:], nil, "H", int(president.H6-president.P31))
@@ -127,8 +127,8 @@ func TestConformanceCases(t *testing.T) {
 	}
 }
 
-// cases reads a list of vectors.
-func cases(t *testing.T, list []vector) (read []gametest.Case[president.Action]) {
+// buildCases reads a list of vectors.
+func buildCases(t *testing.T, list []vector) (read []gametest.Case[president.Action]) {
 	for _, v := range list {
 		c := gametest.Case[president.Action]{Name: v.name, Clauses: v.clauses, Why: v.why, Code: v.code, Asked: v.asked}
 		if strings.HasPrefix(v.rules, "{") {
@@ -136,8 +136,8 @@ func cases(t *testing.T, list []vector) (read []gametest.Case[president.Action])
 			read = append(read, c)
 			continue
 		}
-		rules := rulesIn(t, v.rules)
-		c.Rules, c.Setup = rules, newStory(t, rules).told(v.setup)
+		rules := parseRules(t, v.rules)
+		c.Rules, c.Setup = rules, newSetupBuilder(t, rules).run(v.setup)
 		switch {
 		case v.do == "last":
 			last := len(c.Setup) - 1
@@ -148,20 +148,20 @@ func cases(t *testing.T, list []vector) (read []gametest.Case[president.Action])
 		case v.do == "0:resign":
 			c.Action = json.RawMessage(`{"type":"resign","seat":0}`)
 		default:
-			c.Action = deed(t, v.do)
+			c.Action = parseVectorAction(t, v.do)
 		}
 		read = append(read, c)
 	}
 	return read
 }
 
-// rulesIn reads rules in notation.
-func rulesIn(t *testing.T, text string) president.Rules {
+// parseRules reads rules in notation.
+func parseRules(t *testing.T, text string) president.Rules {
 	t.Helper()
 	if text == "" {
 		text = "4x1+last"
 	}
-	return fresh(t, text).Rules()
+	return newState(t, text).Rules()
 }
 
 // TestConformanceREADME asserts that the description of the format has every reason, event and file.
@@ -174,8 +174,8 @@ func TestConformanceREADME(t *testing.T) {
 }
 
 var reasons = func() (list []gametest.Refusal) {
-	for _, why := range president.Reasons() {
-		list = append(list, gametest.Refusal{Code: why.Code(), Clause: why.Clause().String()})
+	for _, reason := range president.Reasons() {
+		list = append(list, gametest.Refusal{Code: reason.Code(), Clause: reason.Clause().String()})
 	}
 	return list
 }()

@@ -16,7 +16,7 @@ import (
 )
 
 // The clause index in the README lists every clause in order, with a function that cites it and a test.
-func TestDoc_TheClauseTable(t *testing.T) {
+func TestDoc_ClauseIndex(t *testing.T) {
 	gametest.Clauses(t, ".", "P", int(president.P31), "P28", "P29", "P30", "P31")
 	gametest.Clauses(t, ".", "H", int(president.H6-president.P31))
 	require.Equal(t, "-", (president.H6 + 1).String(), "there is no other clause")

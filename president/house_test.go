@@ -12,9 +12,9 @@ import (
 	"github.com/cardverse/rules/president/presidenttest"
 )
 
-// everyHouse returns every combination of the house rules, with a few sets of trick-ending ranks. The other options
+// houseCombinations returns every combination of the house rules, with a few sets of trick-ending ranks. The other options
 // vary between them.
-func everyHouse(pick func(n int) int) (list []president.Rules) {
+func houseCombinations(pick func(n int) int) (list []president.Rules) {
 	var r president.Rules
 	for _, r.Opener = range []president.Opener{president.OpenerSeat0, president.OpenerThree} {
 		for _, r.Reenter = range []bool{false, true} {
@@ -42,7 +42,7 @@ func TestHouse_EveryCombination(t *testing.T) {
 	}}
 	random := rand.New(rand.NewPCG(6, 6))
 	houses, others := map[president.Rules]bool{}, map[president.Rules]bool{}
-	for _, r := range everyHouse(random.IntN) {
+	for _, r := range houseCombinations(random.IntN) {
 		houses[president.Rules{Opener: r.Opener, Reenter: r.Reenter, Equal: r.Equal, Enders: r.Enders, Penalty: r.Penalty, Exchange: r.Exchange}] = true
 		others[president.Rules{Players: r.Players, Revolution: r.Revolution, Leader: r.Leader}] = true
 		record := presidenttest.Match(r, random.IntN)
@@ -51,7 +51,7 @@ func TestHouse_EveryCombination(t *testing.T) {
 		require.LessOrEqual(t, len(record.Actions), r.MaxActions(), r)
 		for _, s := range statesOf(t, record) {
 			requireBeats(t, s, s.AppendLegal(nil, s.Turn()))
-			requireState(t, s, position(t, s.Notation())) // parsing also validates
+			requireState(t, s, parseState(t, s.Notation())) // parsing also validates
 		}
 	}
 	require.Len(t, houses, 2*2*3*5*2*3)

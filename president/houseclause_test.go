@@ -14,128 +14,128 @@ import (
 // that are in force: 3x1+last,reenter is a match in which a pass holds until the next set only.
 
 func TestH1_TheHolderOfThe3OfClubsOpens(t *testing.T) {
-	s := dealt(t, fresh(t, "4x2+last,opener=3c"), "*/*/3c3d3h3s9d*/*")
+	s := afterDeal(t, newState(t, "4x2+last,opener=3c"), "*/*/3c3d3h3s9d*/*")
 	requireLead(t, s, 2)
 	require.Equal(t, []string{"2:play=3c", "2:play=3c3d", "2:play=3c3h", "2:play=3c3s", "2:play=3c3d3h", "2:play=3c3d3s",
-		"2:play=3c3h3s", "2:play=3c3d3h3s"}, legal(s, 2))
-	requireRefused(t, s, "2:play=3h", president.ErrOpening)
-	requireRefused(t, s, "2:play=9d", president.ErrOpening)
-	requireRefused(t, s, "0:play=4c", president.ErrTurn)
-	require.True(t, played(t, s, "2:play=3c3d3h3s").Reversed())
-	require.Equal(t, "3 acts", stands(played(t, s, "2:play=3c3h")))
-	require.Equal(t, set(t, "3c"), s.View(0).Known(2), "everybody knows who holds it")
-	require.Equal(t, set(t, "3c"), s.View(cards.Spectator).Known(2))
+		"2:play=3c3h3s", "2:play=3c3d3h3s"}, legalStrings(s, 2))
+	requireRejected(t, s, "2:play=3h", president.ErrOpening)
+	requireRejected(t, s, "2:play=9d", president.ErrOpening)
+	requireRejected(t, s, "0:play=4c", president.ErrTurn)
+	require.True(t, afterActions(t, s, "2:play=3c3d3h3s").Reversed())
+	require.Equal(t, "3 acts", roundStatus(afterActions(t, s, "2:play=3c3h")))
+	require.Equal(t, parseSet(t, "3c"), s.View(0).Known(2), "everybody knows who holds it")
+	require.Equal(t, parseSet(t, "3c"), s.View(cards.Spectator).Known(2))
 
-	s = played(t, dealt(t, fresh(t, "4x2+last,opener=3c,enders=3"), "*/*/3c3d3h3s9d*/*"), "2:play=3c")
+	s = afterActions(t, afterDeal(t, newState(t, "4x2+last,opener=3c,enders=3"), "*/*/3c3d3h3s9d*/*"), "2:play=3c")
 	requireLead(t, s, 2)
-	require.NoError(t, s.Check(action(t, "2:play=9d")), "only the first set has to contain it")
+	require.NoError(t, s.Check(parseAction(t, "2:play=9d")), "only the first set has to contain it")
 }
 
 func TestH1_OnlyTheFirstRound(t *testing.T) {
-	s := dealt(t, ended(t, "4x2+last,opener=3c,exchange=none", "2013"), "3c*/*/*/9s*")
+	s := afterDeal(t, afterRounds(t, "4x2+last,opener=3c,exchange=none", "2013"), "3c*/*/*/9s*")
 	requireLead(t, s, 3)
-	require.NoError(t, s.Check(action(t, "3:play=9s")))
+	require.NoError(t, s.Check(parseAction(t, "3:play=9s")))
 }
 
-func TestH2_APassHoldsUntilTheNextSet(t *testing.T) {
+func TestH2_APassLastsUntilTheNextSet(t *testing.T) {
 	const three, four = "3x1+last,reenter 5cRcRd/4c4d9h/6c6d7d 0", "4x1+last,reenter 5cRcRd/6c6d/7d/8c8d 0"
-	s := requireCourse(t, three, "0:play=5c 1:pass 2:play=7d 0:pass", "1 acts")
+	s := requireStatus(t, three, "0:play=5c 1:pass 2:play=7d 0:pass", "1 acts")
 	require.Equal(t, cards.SeatsOf(0), s.Passed())
-	requireCourse(t, three, "0:play=5c 1:pass 2:play=7d 0:pass 1:play=9h 2:pass 0:pass", "1 leads")
-	requireCourse(t, four, "0:play=5c 1:pass 2:play=7d 3:pass 0:pass", "1 acts places 2")
-	requireCourse(t, four, "0:play=5c 1:pass 2:play=7d 3:pass 0:pass 1:pass", "3 leads places 2")
+	requireStatus(t, three, "0:play=5c 1:pass 2:play=7d 0:pass 1:play=9h 2:pass 0:pass", "1 leads")
+	requireStatus(t, four, "0:play=5c 1:pass 2:play=7d 3:pass 0:pass", "1 acts places 2")
+	requireStatus(t, four, "0:play=5c 1:pass 2:play=7d 3:pass 0:pass 1:pass", "3 leads places 2")
 }
 
-func TestH3_AnEqualSetAnswers(t *testing.T) {
+func TestH3_AnEqualSetMayFollow(t *testing.T) {
 	for _, order := range []string{"", " r"} {
-		s := requireCourse(t, "3x1+last,equal=answers 6c6d4c/6h6s4d/9c9d 0"+order, "0:play=6c6d 1:play=6h6s", "2 acts")
-		require.Equal(t, order == "", s.Check(action(t, "2:play=9c9d")) == nil)
+		s := requireStatus(t, "3x1+last,equal=answers 6c6d4c/6h6s4d/9c9d 0"+order, "0:play=6c6d 1:play=6h6s", "2 acts")
+		require.Equal(t, order == "", s.Check(parseAction(t, "2:play=9c9d")) == nil)
 	}
 }
 
-func TestH3_AndSkipsTheNextSeat(t *testing.T) {
+func TestH3_AnEqualSetSkipsTheNextSeat(t *testing.T) {
 	const four = "4x1+last,equal=skips 5cRcRd/5d4c4d/6c6d/5h7c8c 0"
-	requireCourse(t, four, "0:play=5c 1:play=5d", "3 acts skipped 2")
-	requireCourse(t, four, "0:play=5c 1:play=5d 3:play=7c 0:pass 1:pass", "2 acts")
-	requireCourse(t, four, "0:play=5c 1:play=5d 3:pass 0:pass", "1 leads")
-	requireCourse(t, four, "0:play=5c 1:play=5d 3:play=5h", "1 acts skipped 0")
-	requireCourse(t, four, "0:play=5c 1:play=5d 3:play=5h 1:pass 2:pass", "3 leads")
+	requireStatus(t, four, "0:play=5c 1:play=5d", "3 acts skipped 2")
+	requireStatus(t, four, "0:play=5c 1:play=5d 3:play=7c 0:pass 1:pass", "2 acts")
+	requireStatus(t, four, "0:play=5c 1:play=5d 3:pass 0:pass", "1 leads")
+	requireStatus(t, four, "0:play=5c 1:play=5d 3:play=5h", "1 acts skipped 0")
+	requireStatus(t, four, "0:play=5c 1:play=5d 3:play=5h 1:pass 2:pass", "3 leads")
 
 	const three = " 5c9cRcRd/4c4d9d/5d6c6d 0"
-	requireCourse(t, "3x1+last,equal=skips"+three, "0:play=5c 1:pass 2:play=5d", "2 leads")
-	requireCourse(t, "3x1+last,reenter,equal=skips"+three, "0:play=5c 1:pass 2:play=5d", "1 acts skipped 0")
+	requireStatus(t, "3x1+last,equal=skips"+three, "0:play=5c 1:pass 2:play=5d", "2 leads")
+	requireStatus(t, "3x1+last,reenter,equal=skips"+three, "0:play=5c 1:pass 2:play=5d", "1 acts skipped 0")
 	const out = "3x1+last,equal=skips 9cRc/9d/5d6c 0"
-	requireCourse(t, out, "0:play=9c 1:play=9d", "0 acts skipped 2 places 1")
-	requireCourse(t, out, "0:play=9c 1:play=9d 0:pass", "2 leads places 1")
+	requireStatus(t, out, "0:play=9c 1:play=9d", "0 acts skipped 2 places 1")
+	requireStatus(t, out, "0:play=9c 1:play=9d 0:pass", "2 leads places 1")
 }
 
-func TestH3_WhatIsTold(t *testing.T) {
-	_, events := playedEvents(t, late(t, "3x1+last,equal=skips 5cRc/4c9d/5d6c 0"), "0:play=5c 1:pass 2:play=5d")
-	require.Equal(t, []string{"0:played=5c", "1:passed", "2:played=5d", "0:skipped", "2:trick_ended>2"}, seen(events, 1))
+func TestH3_Observations(t *testing.T) {
+	_, events := applyActions(t, endgame(t, "3x1+last,equal=skips 5cRc/4c9d/5d6c 0"), "0:play=5c 1:pass 2:play=5d")
+	require.Equal(t, []string{"0:played=5c", "1:passed", "2:played=5d", "0:skipped", "2:trick_ended>2"}, observationStrings(events, 1))
 }
 
 func TestH4_SomeRanksEndTheTrick(t *testing.T) {
 	const eights = "3x1+last,enders=8 9s4c4d/8c8d8h8s5c/6c6d7c7d 0"
-	requireRefused(t, played(t, late(t, eights), "0:play=9s"), "1:play=8s", president.ErrTooLow)
-	requireCourse(t, eights+" r", "0:play=9s 1:play=8s", "1 leads")
-	s := requireCourse(t, "3x1+last,enders=8 9s4c4d/8c8d8h8s5c/6c6d7c7d 1", "1:play=8c8d8h8s", "1 leads")
+	requireRejected(t, afterActions(t, endgame(t, eights), "0:play=9s"), "1:play=8s", president.ErrTooLow)
+	requireStatus(t, eights+" r", "0:play=9s 1:play=8s", "1 leads")
+	s := requireStatus(t, "3x1+last,enders=8 9s4c4d/8c8d8h8s5c/6c6d7c7d 1", "1:play=8c8d8h8s", "1 leads")
 	require.True(t, s.Reversed())
 
-	s = requireCourse(t, "3x1+last,equal=skips,enders=2 5cRc2d/4c4d/2c6d 0", "0:play=5c 1:pass 2:play=2c", "2 leads")
-	requireRefused(t, s, "0:play=2d", president.ErrTurn)
-	requireCourse(t, "4x1+last,enders=2 5c2h/4c4d/7c6d/8c8d 0", "0:play=5c 1:pass 2:play=7c 3:pass 0:play=2h", "1 leads places 0")
+	s = requireStatus(t, "3x1+last,equal=skips,enders=2 5cRc2d/4c4d/2c6d 0", "0:play=5c 1:pass 2:play=2c", "2 leads")
+	requireRejected(t, s, "0:play=2d", president.ErrTurn)
+	requireStatus(t, "4x1+last,enders=2 5c2h/4c4d/7c6d/8c8d 0", "0:play=5c 1:pass 2:play=7c 3:pass 0:play=2h", "1 leads places 0")
 }
 
-func TestH4_WhatIsTold(t *testing.T) {
-	_, events := playedEvents(t, late(t, "3x1+last,enders=2 2cRc/4c9d/5d6c 0"), "0:play=2c 0:play=Rc 1:pass 2:pass")
+func TestH4_Observations(t *testing.T) {
+	_, events := applyActions(t, endgame(t, "3x1+last,enders=2 2cRc/4c9d/5d6c 0"), "0:play=2c 0:play=Rc 1:pass 2:pass")
 	require.Equal(t, []string{"0:played=2c", "0:trick_ended=2c>0", "0:played=Rc", "0:went_out=1", "1:passed", "2:passed",
-		"0:trick_ended>1"}, seen(events, 1))
+		"0:trick_ended>1"}, observationStrings(events, 1))
 }
 
-func TestH5_TheHighestAsTheLastCards(t *testing.T) {
-	s := requireCourse(t, "4x2+last,penalty 2c/9d4c/2d4d/5c5d 0", "0:play=2c", "1 acts places ...0")
-	s = played(t, s, "1:pass 2:pass 3:pass 1:play=4c 2:pass 3:pass 1:play=9d")
-	require.Equal(t, "2 acts places 1..0", stands(s))
-	s = played(t, s, "2:pass 3:pass 2:play=4d 3:pass 2:play=2d")
+func TestH5_GoingOutOnTheHighestRank(t *testing.T) {
+	s := requireStatus(t, "4x2+last,penalty 2c/9d4c/2d4d/5c5d 0", "0:play=2c", "1 acts places ...0")
+	s = afterActions(t, s, "1:pass 2:pass 3:pass 1:play=4c 2:pass 3:pass 1:play=9d")
+	require.Equal(t, "2 acts places 1..0", roundStatus(s))
+	s = afterActions(t, s, "2:pass 3:pass 2:play=4d 3:pass 2:play=2d")
 	requireRoundEnd(t, s, "1320")
 	require.Equal(t, []int{1, 4, 2, 3}, []int{s.Points(0), s.Points(1), s.Points(2), s.Points(3)})
-	s, events := dealtEvents(t, s, suits)
-	require.Equal(t, []string{"0:gave(2)>1", "2:gave(1)>3"}, seen(events, cards.Spectator)[4:])
-	requireLead(t, played(t, s, "1:return=3d4d 3:return=3s"), 0)
+	s, events := applyDeal(t, s, suitPerSeat)
+	require.Equal(t, []string{"0:gave(2)>1", "2:gave(1)>3"}, observationStrings(events, cards.Spectator)[4:])
+	requireLead(t, afterActions(t, s, "1:return=3d4d 3:return=3s"), 0)
 
-	requireRoundEnd(t, played(t, late(t, "4x1+last,penalty -/-/2s/5c5d 2 01"), "2:play=2s"), "0132")
-	requireRoundEnd(t, played(t, late(t, "3x1+last,penalty 2c/2d/5c5d 0"), "0:play=2c 1:pass 2:pass 1:play=2d"), "210")
+	requireRoundEnd(t, afterActions(t, endgame(t, "4x1+last,penalty -/-/2s/5c5d 2 01"), "2:play=2s"), "0132")
+	requireRoundEnd(t, afterActions(t, endgame(t, "3x1+last,penalty 2c/2d/5c5d 0"), "0:play=2c 1:pass 2:pass 1:play=2d"), "210")
 }
 
-func TestH5_InTheOrderInForce(t *testing.T) {
+func TestH5_UsesTheCurrentOrder(t *testing.T) {
 	for _, c := range []struct{ hand, order, places string }{
 		{"2c", "", "...0"}, {"2c2d2h2s", "", "...0"}, {"3c", "", "0"}, {"3c3d3h3s", "", "0"}, {"Ac", "", "0"},
 		{"2c", " r", "0"}, {"2c2d2h2s", " r", "0"}, {"3c", " r", "...0"}, {"3c3d3h3s", " r", "...0"},
 	} {
-		requireCourse(t, "4x1+last,penalty "+c.hand+"/4c9d/5d6c/8c8d 0"+c.order, "0:play="+c.hand, "1 acts places "+c.places)
+		requireStatus(t, "4x1+last,penalty "+c.hand+"/4c9d/5d6c/8c8d 0"+c.order, "0:play="+c.hand, "1 acts places "+c.places)
 	}
 	const enders = "4x1+last,enders=2,penalty "
-	requireCourse(t, enders+"2h/4c9d/5d6c/8c8d 0 r", "0:play=2h", "1 leads places ...0")
-	requireCourse(t, enders+"3h/4c9d/5d6c/8c8d 0 r", "0:play=3h", "1 acts places ...0")
+	requireStatus(t, enders+"2h/4c9d/5d6c/8c8d 0 r", "0:play=2h", "1 leads places ...0")
+	requireStatus(t, enders+"3h/4c9d/5d6c/8c8d 0 r", "0:play=3h", "1 acts places ...0")
 
-	_, events := playedEvents(t, late(t, "3x1+last,enders=2,penalty -/2c/5c5d 1 0"), "1:play=2c")
-	require.Equal(t, []string{"1:played=2c", "1:went_out=3", "round_ended=021", "ended"}, seen(events, 0), "no end of a trick")
+	_, events := applyActions(t, endgame(t, "3x1+last,enders=2,penalty -/2c/5c5d 1 0"), "1:play=2c")
+	require.Equal(t, []string{"1:played=2c", "1:went_out=3", "round_ended=021", "ended"}, observationStrings(events, 0), "no end of a trick")
 }
 
 func TestH6_OneCard(t *testing.T) {
-	s, events := dealtEvents(t, ended(t, "4x2+last,exchange=one", "2013"), suits)
-	require.Equal(t, []string{"3:gave(1)>2"}, seen(events, 0)[4:])
-	require.Equal(t, set(t, "2s"), s.View(2).Got())
+	s, events := applyDeal(t, afterRounds(t, "4x2+last,exchange=one", "2013"), suitPerSeat)
+	require.Equal(t, []string{"3:gave(1)>2"}, observationStrings(events, 0)[4:])
+	require.Equal(t, parseSet(t, "2s"), s.View(2).Got())
 	require.Equal(t, cards.SeatsOf(2), s.Pending())
-	requireRefused(t, s, "2:return=3h4h", president.ErrReturnOne)
-	requireRefused(t, s, "2:return=3c4c", president.ErrNotHeld)
-	requireRefused(t, s, "0:return=3c", president.ErrNotReturner)
-	requireLead(t, played(t, s, "2:return=5h"), 3)
+	requireRejected(t, s, "2:return=3h4h", president.ErrReturnOne)
+	requireRejected(t, s, "2:return=3c4c", president.ErrNotHeld)
+	requireRejected(t, s, "0:return=3c", president.ErrNotReturner)
+	requireLead(t, afterActions(t, s, "2:return=5h"), 3)
 }
 
-func TestH6_NoCard(t *testing.T) {
-	s, events := dealtEvents(t, ended(t, "4x2+last,opener=3c,exchange=none", "2013"), suits)
-	require.Equal(t, []string{"3:began=2"}, seen(events, 0)[4:])
+func TestH6_NoExchange(t *testing.T) {
+	s, events := applyDeal(t, afterRounds(t, "4x2+last,opener=3c,exchange=none", "2013"), suitPerSeat)
+	require.Equal(t, []string{"3:began=2"}, observationStrings(events, 0)[4:])
 	requireLead(t, s, 3)
 	require.Equal(t, president.President, s.Role(2), "roles stay")
 	for seat := range cards.Seat(4) {
@@ -147,15 +147,15 @@ func TestH6_NoCard(t *testing.T) {
 
 // House rules are read in any order and letter case, and written in one.
 func TestHouse_Text(t *testing.T) {
-	const sheet, all = "4x2+last,", "opener=3c,reenter,equal=skips,enders=82,penalty,exchange=none"
-	want := fresh(t, sheet+all).Rules()
-	require.Equal(t, sheet+all, want.String())
+	const base, all = "4x2+last,", "opener=3c,reenter,equal=skips,enders=82,penalty,exchange=none"
+	want := newState(t, base+all).Rules()
+	require.Equal(t, base+all, want.String())
 	for _, text := range []string{"Exchange=None, enders=28,PENALTY,equal=skips , opener=3C,reenter", all + "\n"} {
-		r, err := president.ParseRules(sheet + text)
+		r, err := president.ParseRules(base + text)
 		require.NoError(t, err)
 		require.Equal(t, want, r)
 	}
-	for text, flaw := range map[string]struct {
+	for text, wantErr := range map[string]struct {
 		at   int
 		code cards.Code
 	}{
@@ -163,11 +163,11 @@ func TestHouse_Text(t *testing.T) {
 		"reenter=": {0, cards.CodeUnknown}, "equal=burns": {6, cards.CodeUnknown}, "penalty,enders=81": {16, cards.CodeUnknown},
 		"enders=88": {8, cards.CodeTwice}, "": {0, cards.CodeUnknown}, "reenter,opener=3d": {15, cards.CodeUnknown},
 	} {
-		_, err := president.ParseRules(sheet + text)
+		_, err := president.ParseRules(base + text)
 		var p *cards.ParseError
 		require.ErrorAs(t, err, &p, text)
-		require.Equal(t, flaw.code, p.Code, text)
-		require.Equal(t, len(sheet)+flaw.at, p.Offset, text)
+		require.Equal(t, wantErr.code, p.Code, text)
+		require.Equal(t, len(base)+wantErr.at, p.Offset, text)
 	}
 }
 
@@ -182,8 +182,8 @@ func TestHouse_Positions(t *testing.T) {
 		{"equal=skips", "0:play=4c 1:play=5d", " 2 - ", " 3 x2 ", "causes no skip (H3)"},
 		{"enders=2", "0:play=4c", "enders=2", "enders=4", "ended the trick (H4)"},
 	} {
-		s := dealt(t, fresh(t, strings.TrimSuffix("4x1+last,"+c.rules, ",")), deal)
-		text := strings.Replace(played(t, s, c.play).Notation(), c.from, c.to, 1)
+		s := afterDeal(t, newState(t, strings.TrimSuffix("4x1+last,"+c.rules, ",")), deal)
+		text := strings.Replace(afterActions(t, s, c.play).Notation(), c.from, c.to, 1)
 		_, err := president.ParseState(text)
 		if c.want == "" {
 			require.NoError(t, err, text)
@@ -191,16 +191,16 @@ func TestHouse_Positions(t *testing.T) {
 		}
 		require.ErrorContains(t, err, c.want, text)
 	}
-	leader := dealt(t, fresh(t, "4x1+last"), "4c*/3c*/*/*").Notation()
+	leader := afterDeal(t, newState(t, "4x1+last"), "4c*/3c*/*/*").Notation()
 	_, err := president.ParseState(strings.Replace(leader, "+last", "+last,opener=3c", 1))
 	require.ErrorContains(t, err, "first leader does not hold the 3 of clubs (H1)")
 
-	skipped := played(t, late(t, "4x1+last,equal=skips 5cRc/5d4c/6c/7c 0"), "0:play=5c 1:play=5d").Notation()
+	skipped := afterActions(t, endgame(t, "4x1+last,equal=skips 5cRc/5d4c/6c/7c 0"), "0:play=5c 1:play=5d").Notation()
 	for from, to := range map[string]string{" 3 x2 ": " 3 x0 ", "equal=skips": "equal=answers"} {
 		_, err := president.ParseState(strings.Replace(skipped, from, to, 1))
 		require.ErrorContains(t, err, "(H3)", to)
 	}
-	out := played(t, late(t, "4x1+last,penalty 2c/5d4c/6c/7c 0"), "0:play=2c").Notation()
+	out := afterActions(t, endgame(t, "4x1+last,penalty 2c/5d4c/6c/7c 0"), "0:play=2c").Notation()
 	for from, to := range map[string]string{" ...0 ": " 0 ", ",penalty": "", " ...0": " .0"} {
 		_, err := president.ParseState(strings.Replace(out, from, to, 1))
 		require.ErrorContains(t, err, "(P17)", to)

@@ -17,10 +17,10 @@ import (
 )
 
 // Every action that a text can hold is read back from its text and its JSON. Any other has neither.
-func TestActionsAreReadBack(t *testing.T) {
-	s := start(t, president.Default(4))
+func TestActionRoundTrip(t *testing.T) {
+	s := initialState(t, president.Default(4))
 	for _, seat := range []cards.Seat{-128, -1, 0, 3, 14, 15} {
-		for _, a := range append(trialsOf(s, seat), president.Pass(seat)) {
+		for _, a := range append(candidateActions(s, seat), president.Pass(seat)) {
 			if a.Kind() == president.KindPass && a != president.Pass(seat) {
 				continue // cards that no constructor puts there are not written
 			}
@@ -34,7 +34,7 @@ func TestActionsAreReadBack(t *testing.T) {
 func TestReadableRecords(t *testing.T) {
 	want := president.Record{
 		Tags: president.Tags{Players: []string{"Ann", "Bo", "Zoë"}}, Rules: president.Rules{Players: 3, Rounds: 10, Revolution: true},
-		Actions: actions(t, "2:play=10c10d 0:pass"),
+		Actions: parseActions(t, "2:play=10c10d 0:pass"),
 	}
 	files, err := filepath.Glob("testdata/readable/*.json")
 	require.NoError(t, err)
@@ -49,7 +49,7 @@ func TestReadableRecords(t *testing.T) {
 }
 
 // What could not be read back is not written.
-func TestWhatIsNotWritten(t *testing.T) {
+func TestUnreadableValuesAreNotEncoded(t *testing.T) {
 	good, bad := president.Default(3), president.Rules{Players: 3, Rounds: 1, Leader: 9}
 	gametest.RoundTrip(t, bad, false)
 	for _, r := range []president.Record{
@@ -66,14 +66,14 @@ func TestWhatIsNotWritten(t *testing.T) {
 }
 
 // These are read within others, or never.
-func TestWhatIsNotRead(t *testing.T) {
+func TestEmptyObjectIsRejected(t *testing.T) {
 	for _, into := range []any{new(president.State), new(president.Event), new(president.Places)} {
 		require.Error(t, json.Unmarshal([]byte("{}"), into), "%T", into)
 	}
 }
 
 func TestBadViews(t *testing.T) {
-	readers.Sent(t, "json view", document(t, ended(t, "4x2+last", "2013").View(0)), nil)
+	readers.Sent(t, "json view", marshalJSON(t, afterRounds(t, "4x2+last", "2013").View(0)), nil)
 	const good = `{"v":1,"game":"president","rules":{"players":3,"rounds":2,"revolution":true,"leader":"last"},"seat":2,` +
 		`"phase":"playing","round":2,"hand":["3c","3d","3s","4s","5c","5s","6c","6h","7s","9d","10h","Dc","Ds"],` +
 		`"counts":[11,11,13],"shown":[["10d","Vc","Vd","Vs","Rc","Ad","2c"],["6s","7d","Rh","Ac","As","2s"],` +
@@ -109,8 +109,8 @@ func TestBadViews(t *testing.T) {
 
 // What house rules add to a view: who is skipped, and who has taken the worst places.
 func TestBadViews_HouseRules(t *testing.T) {
-	s := played(t, late(t, "4x1+last,equal=skips,penalty 2c4h/2d/4d5h/5c5d 0"), "0:play=2c 1:play=2d")
-	good := document(t, s.View(0))
+	s := afterActions(t, endgame(t, "4x1+last,equal=skips,penalty 2c4h/2d/4d5h/5c5d 0"), "0:play=2c 1:play=2d")
+	good := marshalJSON(t, s.View(0))
 	require.Contains(t, good, `"places":[],"worst":[1],`)
 	readers.Sent(t, "json view", good, gametest.Flaws{
 		cards.CodeRange: {{`"skipped":2`, `"skipped":^4`}, {`"worst":[1]`, `"worst":[^4]`}},
@@ -162,11 +162,11 @@ func TestBadObservations(t *testing.T) {
 }
 
 func TestBadTranscripts(t *testing.T) {
-	s := start(t, president.Default(3))
+	s := initialState(t, president.Default(3))
 	record := president.Record{Rules: s.Rules(), Actions: s.Shuffled(nil)[:2]}
-	told, err := record.For(0)
+	transcript, err := record.For(0)
 	require.NoError(t, err)
-	good := document(t, told)
+	good := marshalJSON(t, transcript)
 	readers.Sent(t, "json transcript", good, gametest.Flaws{
 		cards.CodeVersion: {{`"revision":"1.1.0"`, `"revision":^"2.0.0"`}},
 		cards.CodeState: {
@@ -175,7 +175,7 @@ func TestBadTranscripts(t *testing.T) {
 			{`"phase":"dealing"`, `"phase":^"over"`},
 		},
 	})
-	for seen, fits := range map[string]bool{
+	for seen, valid := range map[string]bool{
 		`{"type":"dealt","seat":1,"count":17}`:                                     true,
 		`{"type":"dealt","seat":1,"count":18}`:                                     false,
 		`{"type":"began","seat":0,"round":1}`:                                      true,
@@ -189,27 +189,27 @@ func TestBadTranscripts(t *testing.T) {
 		`{"type":"ended","result":{"by":"P21","places":[2,0,1],"points":[2,1,3]}}`: false, // the view goes on
 	} {
 		text := strings.Replace(good, `{"type":"dealt","seat":1,"count":17}`, seen, 1)
-		require.Equal(t, fits, json.Unmarshal([]byte(text), new(president.Transcript)) == nil, seen)
+		require.Equal(t, valid, json.Unmarshal([]byte(text), new(president.Transcript)) == nil, seen)
 	}
 	require.Error(t, json.Unmarshal([]byte(`{"v":1,"type":"gave","seat":1,"to":1,"count":1}`), new(president.Observation)))
 
-	told.Observations = slices.Repeat(told.Observations[:1], 5*s.Rules().MaxActions())
-	require.NoError(t, json.Unmarshal([]byte(document(t, told)), new(president.Transcript)))
-	told.Observations = append(told.Observations, told.Observations[0])
-	var fault *cards.ParseError
-	require.ErrorAs(t, json.Unmarshal([]byte(document(t, told)), new(president.Transcript)), &fault)
-	require.Equal(t, cards.CodeRange, fault.Code)
-	require.Equal(t, strings.LastIndex(document(t, told), `{"type":"dealt"`), fault.Offset)
+	transcript.Observations = slices.Repeat(transcript.Observations[:1], 5*s.Rules().MaxActions())
+	require.NoError(t, json.Unmarshal([]byte(marshalJSON(t, transcript)), new(president.Transcript)))
+	transcript.Observations = append(transcript.Observations, transcript.Observations[0])
+	var parseErr *cards.ParseError
+	require.ErrorAs(t, json.Unmarshal([]byte(marshalJSON(t, transcript)), new(president.Transcript)), &parseErr)
+	require.Equal(t, cards.CodeRange, parseErr.Code)
+	require.Equal(t, strings.LastIndex(marshalJSON(t, transcript), `{"type":"dealt"`), parseErr.Offset)
 }
 
 // A refusal goes back to whoever sent the action, with all that it needs to say why, and is read there.
-func TestRefusals(t *testing.T) {
+func TestIllegalErrorJSON(t *testing.T) {
 	for _, a := range []president.Action{president.Pass(1), {}} {
-		_, _, err := fresh(t, "4x1+last").Apply(a)
+		_, _, err := newState(t, "4x1+last").Apply(a)
 		var read president.IllegalError
-		require.NoError(t, json.Unmarshal([]byte(document(t, err)), &read))
+		require.NoError(t, json.Unmarshal([]byte(marshalJSON(t, err)), &read))
 		require.Equal(t, err, &read)
-		require.Equal(t, document(t, err), document(t, read), "by value as well")
+		require.Equal(t, marshalJSON(t, err), marshalJSON(t, read), "by value as well")
 	}
 	readers.Sent(t, "json refusal", `{"v":1,"type":"refused","action":{"type":"pass","seat":1},"reason":"still_dealing",`+
 		`"clause":"P3","message":"in other words","pending":[-2]}`, gametest.Flaws{
@@ -221,7 +221,7 @@ func TestRefusals(t *testing.T) {
 }
 
 // Numbers that have names are written by them in the JSON, the logs and the flags of others, and only a name is read.
-func TestNames(t *testing.T) {
+func TestEnumNames(t *testing.T) {
 	gametest.Names(t, president.LeaderSeat0)
 	gametest.Names(t, president.Ass)
 	gametest.Names(t, president.Over)
@@ -236,7 +236,7 @@ func TestNames(t *testing.T) {
 }
 
 // A result that is read has as many points as some number of rounds gives.
-func TestResult_ReadsWhatAMatchGives(t *testing.T) {
+func TestResultJSON_RoundCount(t *testing.T) {
 	for rounds, possible := range map[int]bool{0: false, 1: true, president.MaxRounds: true, president.MaxRounds + 1: false} {
 		var r president.Result
 		text := fmt.Sprintf(`{"by":"P21","places":[0,1,2],"roles":["president","vice-president","ass"],"points":[%d,%d,%d],`+

@@ -28,24 +28,24 @@ func TestOptions(t *testing.T) {
 			drawn[valueOf(r, name)] = true
 		}
 	}
-	usual := president.Default(4)
-	usual.Rounds = 2 // in one round, not all options matter
-	for name, r := range gametest.Options(usual) {
-		knows := func(who string, rules president.Rules) { assert.Equal(t, r, rules, "%s: %s", name, who) }
-		s := start(t, r)
-		knows("State", s.Rules())
-		knows("View", s.View(0).Rules())
+	defaults := president.Default(4)
+	defaults.Rounds = 2 // in one round, not all options matter
+	for name, r := range gametest.Options(defaults) {
+		check := func(source string, rules president.Rules) { assert.Equal(t, r, rules, "%s: %s", name, source) }
+		s := initialState(t, r)
+		check("State", s.Rules())
+		check("View", s.View(0).Rules())
 
 		rules, _ := president.ParseRules(r.String())
-		knows("the text of Rules", rules)
+		check("the text of Rules", rules)
 		position, _ := president.ParseState(s.Notation())
-		knows("the text of a State", position.Rules())
+		check("the text of a State", position.Rules())
 
 		var read president.Rules
 		var view president.View
-		_, _ = json.Unmarshal([]byte(document(t, r)), &read), json.Unmarshal([]byte(document(t, s.View(0))), &view)
-		knows("the JSON of Rules", read)
-		knows("the JSON of a View", view.Rules())
+		_, _ = json.Unmarshal([]byte(marshalJSON(t, r)), &read), json.Unmarshal([]byte(marshalJSON(t, s.View(0))), &view)
+		check("the JSON of Rules", read)
+		check("the JSON of a View", view.Rules())
 
 		model, err := presidenttest.NewModel(r)
 		require.NoError(t, err)
@@ -58,14 +58,14 @@ func TestOptions(t *testing.T) {
 
 // TestRules_With tells rules by what is not as usual, and takes it back.
 func TestRules_With(t *testing.T) {
-	usual := president.Default(4)
-	for name, r := range gametest.Options(usual) {
-		var told, known map[string]any
-		require.NoError(t, json.Unmarshal([]byte(document(t, r)), &told))
-		require.NoError(t, json.Unmarshal([]byte(document(t, usual)), &known))
-		maps.DeleteFunc(told, func(name string, value any) bool { return reflect.DeepEqual(value, known[name]) })
-		require.Len(t, told, 1, name)
-		read, err := usual.With([]byte(document(t, told)))
+	defaults := president.Default(4)
+	for name, r := range gametest.Options(defaults) {
+		var changed, known map[string]any
+		require.NoError(t, json.Unmarshal([]byte(marshalJSON(t, r)), &changed))
+		require.NoError(t, json.Unmarshal([]byte(marshalJSON(t, defaults)), &known))
+		maps.DeleteFunc(changed, func(name string, value any) bool { return reflect.DeepEqual(value, known[name]) })
+		require.Len(t, changed, 1, name)
+		read, err := defaults.With([]byte(marshalJSON(t, changed)))
 		require.NoError(t, err, name)
 		require.Equal(t, r, read, name)
 		read, err = r.With([]byte(`{"leader":null,"opener":null}`))
@@ -74,11 +74,11 @@ func TestRules_With(t *testing.T) {
 		read, err = r.With([]byte(`{"players":4,"rounds":1,"revolution":true,"leader":"last",` +
 			`"opener":"seat0","reenter":false,"equal":"never","enders":[],"penalty":false,"exchange":"two"}`))
 		require.NoError(t, err, name)
-		require.Equal(t, usual, read, name)
+		require.Equal(t, defaults, read, name)
 	}
 	for _, wrong := range []string{``, `[]`, `{"rounds":0}`, `{"Rounds":2}`, `{"cycle":"red-green-blue"}`, `{"rounds":2,"rounds":2}`} {
-		read, err := usual.With([]byte(wrong))
+		read, err := defaults.With([]byte(wrong))
 		require.ErrorAs(t, err, new(*president.ParseError), wrong)
-		require.Equal(t, usual, read, wrong)
+		require.Equal(t, defaults, read, wrong)
 	}
 }

@@ -16,38 +16,38 @@ import (
 // The properties of this file hold for every legal match. Each is one function, tried on random matches by rapid and
 // on whatever the fuzzer makes of its bytes.
 
-func TestEveryActionIsJudged(t *testing.T) { rapid.Check(t, everyActionIsJudged) }
-func FuzzEveryActionIsJudged(f *testing.F) {
-	rapidtest.FuzzLong(f, rapid.MakeFuzz(everyActionIsJudged))
+func TestLegalityMatchesOracle(t *testing.T) { rapid.Check(t, legalityMatchesOracle) }
+func FuzzLegalityMatchesOracle(f *testing.F) {
+	rapidtest.FuzzLong(f, rapid.MakeFuzz(legalityMatchesOracle))
 }
-func TestEventsTellWhatHappened(t *testing.T) { rapid.Check(t, eventsTellWhatHappened) }
-func FuzzEventsTellWhatHappened(f *testing.F) {
-	rapidtest.FuzzLong(f, rapid.MakeFuzz(eventsTellWhatHappened))
+func TestEventsMatchStateChanges(t *testing.T) { rapid.Check(t, eventsMatchStateChanges) }
+func FuzzEventsMatchStateChanges(f *testing.F) {
+	rapidtest.FuzzLong(f, rapid.MakeFuzz(eventsMatchStateChanges))
 }
 
-// everyActionIsJudged: of everything that can be tried at a state, what no reason speaks against is accepted, and nothing
+// legalityMatchesOracle: of everything that can be tried at a state, what no reason speaks against is accepted, and nothing
 // else. The model deals the same hands; game.Play compares the lists of everything else.
-func everyActionIsJudged(t *rapid.T) {
+func legalityMatchesOracle(t *rapid.T) {
 	record := drawMatch(t)
 	states := statesOf(t, record)
-	n := momentOf(states, drawing(t))
+	n := pickStateIndex(states, rapidPick(t))
 	model, err := presidenttest.NewModel(record.Rules)
 	require.NoError(t, err)
 	for _, a := range record.Actions[:n] {
 		require.True(t, model.Apply(a))
 	}
-	for _, seat := range append(viewersOf(record.Rules), strangers...) {
+	for _, seat := range append(viewersOf(record.Rules), nonPlayerSeats...) {
 		requireLegality(t, states[n], seat)
-		for _, a := range trialsOf(states[n], seat) {
-			if deals(a) && model.Clone().Apply(a) != (states[n].Check(a) == nil) {
+		for _, a := range candidateActions(states[n], seat) {
+			if isDeal(a) && model.Clone().Apply(a) != (states[n].Check(a) == nil) {
 				require.Fail(t, "the model deals otherwise", "%v at %v", a, states[n].Notation())
 			}
 		}
 	}
 }
 
-// account is a match as its events tell it.
-type account struct {
+// eventModel is a match as its events tell it.
+type eventModel struct {
 	rules        president.Rules
 	hands, shown [president.MaxPlayers]cards.Set
 	points       [president.MaxPlayers]int
@@ -56,19 +56,19 @@ type account struct {
 	passed       cards.Seats
 	skipped      cards.Seat
 	reversed     bool
-	out          string // the seats by their places
+	places       string // the seats by their places
 	round        int
 	result       president.Result
 }
 
-// add takes in an event.
-func (c *account) add(t require.TestingT, e president.Event) {
+// apply takes in an event.
+func (c *eventModel) apply(t require.TestingT, e president.Event) {
 	seat, to, set := e.Seat(), e.To(), e.Cards()
 	want := president.Observation{Kind: e.Kind(), Seat: seat, To: cards.Nobody} // but for what the kind has
 	switch e.Kind() {
 	case president.Dealt:
 		if seat == 0 {
-			*c = account{rules: c.rules, points: c.points, round: c.round, owner: cards.Nobody, skipped: cards.Nobody}
+			*c = eventModel{rules: c.rules, points: c.points, round: c.round, owner: cards.Nobody, skipped: cards.Nobody}
 		}
 		c.hands[seat], want.Cards = set, set
 	case president.Gave, president.Returned:
@@ -95,10 +95,10 @@ func (c *account) add(t require.TestingT, e president.Event) {
 		want.Reversed = c.reversed
 	case president.WentOut:
 		want.Number = e.Number()
-		row := []byte(c.out + strings.Repeat(".", max(want.Number-len(c.out), 0)))
+		row := []byte(c.places + strings.Repeat(".", max(want.Number-len(c.places), 0)))
 		require.EqualValues(t, '.', row[want.Number-1], "the place is free")
 		row[want.Number-1] = seat.String()[0]
-		c.out = string(row)
+		c.places = string(row)
 	case president.Skipped:
 		c.skipped = seat
 	case president.TrickEnded:
@@ -108,9 +108,9 @@ func (c *account) add(t require.TestingT, e president.Event) {
 		}
 		c.top, c.owner, c.passed, c.skipped, c.turn, want.To = 0, cards.Nobody, 0, cards.Nobody, to, to
 	case president.RoundEnded:
-		c.out = e.Places().String()
-		for place, digit := range c.out {
-			c.points[digit-'0'] += len(c.out) - place
+		c.places = e.Places().String()
+		for place, digit := range c.places {
+			c.points[digit-'0'] += len(c.places) - place
 		}
 		c.top, c.owner, c.passed, c.skipped, c.reversed = 0, cards.Nobody, 0, cards.Nobody, false
 		want.Seat, want.Number, want.Places = cards.Nobody, c.round, e.Places()
@@ -126,33 +126,33 @@ func (c *account) add(t require.TestingT, e president.Event) {
 	require.Equal(t, want, e.For(viewer), "an event tells what its kind has, and no more")
 }
 
-// eventsTellWhatHappened: whoever has all events and never sees a state knows every state.
-func eventsTellWhatHappened(t *rapid.T) {
+// eventsMatchStateChanges: whoever has all events and never sees a state knows every state.
+func eventsMatchStateChanges(t *rapid.T) {
 	record := drawMatch(t)
-	s := start(t, record.Rules)
-	told := account{rules: record.Rules, owner: cards.Nobody, skipped: cards.Nobody}
+	s := initialState(t, record.Rules)
+	model := eventModel{rules: record.Rules, owner: cards.Nobody, skipped: cards.Nobody}
 	for _, a := range record.Actions {
 		next, events, err := s.Apply(a)
 		require.NoError(t, err)
 		for _, e := range events {
-			told.add(t, e)
+			model.apply(t, e)
 		}
-		is := account{
-			reversed: next.Reversed(), passed: next.Passed(), out: strings.Trim(next.Places().String(), "-"),
-			round: told.round, turn: told.turn, skipped: next.Skipped(), rules: next.Rules(),
+		want := eventModel{
+			reversed: next.Reversed(), passed: next.Passed(), places: strings.Trim(next.Places().String(), "-"),
+			round: model.round, turn: model.turn, skipped: next.Skipped(), rules: next.Rules(),
 		}
-		is.top, is.owner = next.Top()
-		is.result, _ = next.Result()
+		want.top, want.owner = next.Top()
+		want.result, _ = next.Result()
 		for seat := range cards.Seat(record.Rules.Players) {
-			is.hands[seat], is.shown[seat], is.points[seat] = next.Hand(seat), next.Shown(seat), next.Points(seat)
+			want.hands[seat], want.shown[seat], want.points[seat] = next.Hand(seat), next.Shown(seat), next.Points(seat)
 		}
 		if next.Phase() == president.Playing {
-			is.round = next.Round()
-			if is.top == 0 {
-				is.turn = next.Turn()
+			want.round = next.Round()
+			if want.top == 0 {
+				want.turn = next.Turn()
 			}
 		}
-		require.Equal(t, is, told, next.Notation())
+		require.Equal(t, want, model, next.Notation())
 		s = next
 	}
 }

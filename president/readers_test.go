@@ -33,33 +33,33 @@ var readers = gametest.Readers{
 	"json refusal":     gametest.Document[president.IllegalError],
 }
 
-// specimens use all of the grammar.
-func specimens(t testing.TB) map[string][]string {
-	record := president.Record{Tags: someTags, Rules: president.Rules{Players: 4, Rounds: 2, Leader: president.LeaderSeat0}}
-	record.Actions = actions(t, "2:deal=3c9h10sVdDcRhAs2d 0:play=3c3d 14:pass 2:return=10hVs 1:play=-")
+// sampleInputs use all of the grammar.
+func sampleInputs(t testing.TB) map[string][]string {
+	record := president.Record{Tags: sampleTags, Rules: president.Rules{Players: 4, Rounds: 2, Leader: president.LeaderSeat0}}
+	record.Actions = parseActions(t, "2:deal=3c9h10sVdDcRhAs2d 0:play=3c3d 14:pass 2:return=10hVs 1:play=-")
 	return map[string][]string{
 		"text action": {"0:deal=3c9h10sVdDcRhAs2d", "1:play=5c5d", "14:pass", "0:return=3c4d", "0:play=-"},
 		"text state": {
 			"president/1 4x1+last 0:dealing -/-/-/- - - - - n - - 0/0/0/0 -",
 			"president/1 3x2-president 1:dealing 3c3d3h3s4c4d4h4s5c5d5h5s6c6d6h6s7c7d/-/- - - - - n - - 0/0/0 -",
-			tight,
+			tightPosition,
 		},
 		"text record": {textHead + "\n", record.Notation()},
-		"json action": {document(t, record.Actions[0]), document(t, record.Actions[2])},
-		"json rules":  {document(t, record.Rules)},
-		"json record": {document(t, record)},
+		"json action": {marshalJSON(t, record.Actions[0]), marshalJSON(t, record.Actions[2])},
+		"json rules":  {marshalJSON(t, record.Rules)},
+		"json record": {marshalJSON(t, record)},
 	}
 }
 
 func TestNearMisses(t *testing.T) {
-	for name, texts := range specimens(t) {
+	for name, texts := range sampleInputs(t) {
 		readers.NearMisses(t, name, texts...)
 	}
 }
 
 // Text is read in whatever form leaves no doubt: the first one of a line is what is written.
-func TestOtherForms(t *testing.T) {
-	for name, texts := range specimens(t) {
+func TestAlternativeSpellings(t *testing.T) {
+	for name, texts := range sampleInputs(t) {
 		for _, text := range texts {
 			if strings.HasPrefix(name, "text ") {
 				readers.Untidy(t, name, text)
@@ -70,7 +70,7 @@ func TestOtherForms(t *testing.T) {
 	readers.Same(t, "text rules", "4x3+president", "4X3+President", " 4x3+president\n")
 	readers.Same(t, "text action", "2:play=5c5d", "2:play=5d5c", "2: Play = 5D 5C", "2:play=5c\n5d")
 	readers.Same(t, "text action", "1:pass", "1:PASS", " 1: pass\r\n")
-	readers.Same(t, "text state", tight, strings.ToUpper(tight), strings.ToLower(tight), strings.Replace(tight, "2d2s>", "2s2d>", 1))
+	readers.Same(t, "text state", tightPosition, strings.ToUpper(tightPosition), strings.ToLower(tightPosition), strings.Replace(tightPosition, "2d2s>", "2s2d>", 1))
 	readers.Same(t, "text record", textHead+"[Event \"E\"]\n\n0:deal=3c10h\n1:pass\n0:return=DdDh\n",
 		strings.ToUpper(textHead)+"[event \"E\"]\n0:deal=10h 3c 1:pass 0:return=QhQd",
 		"[Event \"E\"]\n"+textHead+"\n\n0:deal=3c\n10h\n\n1:Pass\n0:return=dhdd")
@@ -102,14 +102,14 @@ func TestBadNotation(t *testing.T) {
 }
 
 // An error says what is expected, in text and in JSON the same, and does not name the package.
-func TestMessagesOfFaults(t *testing.T) {
-	for text, says := range map[string]string{
+func TestParseErrorMessages(t *testing.T) {
+	for text, want := range map[string]string{
 		"president/1 2x1+last" + strings.Repeat(" -", 11):            "line 1, column 13: a whole number from 3 to 6 is expected (out_of_range)",
 		"president/1 3x1+king" + strings.Repeat(" -", 11):            `line 1, column 17: unknown value "king": expected one of last, president, seat0 (unknown_value)`,
 		"president/1 3x1+last 0:dealing -/-/- - - - - r - - 0/0/0 -": "line 1, column 1: invalid state: ",
 	} {
 		_, err := president.ParseState(text)
-		require.ErrorContains(t, err, says)
+		require.ErrorContains(t, err, want)
 	}
 }
 
@@ -119,7 +119,7 @@ func TestLongInputs(t *testing.T) {
 	for name, inputs := range map[string][]string{
 		"text action": {"^1^:pass", "0:play=^3c^", "0:^pass^"},
 		"text state": {
-			"president/1^ ^", strings.Replace(tight, "6c6d", "^6c^", 1), strings.Replace(tight, ",6c>-", "^,6c>-^", 1),
+			"president/1^ ^", strings.Replace(tightPosition, "6c6d", "^6c^", 1), strings.Replace(tightPosition, ",6c>-", "^,6c>-^", 1),
 		},
 		"text record": {
 			textHead + "[Date \"^x^\"]\n\n", textHead + "^[T# \"x\"]\n^\n", textHead + "^[Seat# \"x\"]\n^\n", textHead + "\n^0:pass\n^",
@@ -138,15 +138,15 @@ func TestStoredDocuments(t *testing.T) {
 
 // FuzzReaders reads whatever the fuzzer makes of good inputs.
 func FuzzReaders(f *testing.F) {
-	for _, texts := range specimens(f) {
+	for _, texts := range sampleInputs(f) {
 		for _, text := range texts {
 			f.Add(text)
 		}
 	}
-	told, err := president.Record{Rules: president.Default(3)}.For(0)
+	transcript, err := president.Record{Rules: president.Default(3)}.For(0)
 	require.NoError(f, err)
-	f.Add(document(f, told))
-	f.Add(document(f, momentsOf4(f).trick.View(0)))
+	f.Add(marshalJSON(f, transcript))
+	f.Add(marshalJSON(f, newPhaseFixtures(f).trick.View(0)))
 	f.Add(`[Revision "` + strings.Repeat("\x03", 20) + `"]`) // escaping makes the quoted text four times as long
 	f.Fuzz(func(t *testing.T, text string) {
 		for name := range readers {

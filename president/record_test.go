@@ -64,22 +64,22 @@ func TestMaxActions(t *testing.T) {
 // longestRound returns the largest number of plays and passes in a round in which any set may follow any other, and a
 // seat that has passed may play again: no real round is longer.
 func longestRound(r president.Rules) int {
-	type moment struct {
+	type node struct {
 		left    [president.MaxPlayers]int8
 		owner   int8 // who played last
 		answers bool // there was a play before it in the trick
 	}
-	known := map[moment]int{}
-	var after func(m moment) int
-	play := func(m moment, seat int8, answers bool) (most int) {
-		m.owner, m.answers = seat, answers
+	known := map[node]int{}
+	var after func(m node) int
+	play := func(m node, seat int8, follows bool) (most int) {
+		m.owner, m.answers = seat, follows
 		for range min(4, m.left[seat]) {
 			m.left[seat]--
 			most = max(most, 1+after(m))
 		}
 		return most
 	}
-	after = func(m moment) int {
+	after = func(m node) int {
 		if most, ok := known[m]; ok {
 			return most
 		}
@@ -111,7 +111,7 @@ func longestRound(r president.Rules) int {
 		known[m] = most
 		return most
 	}
-	var start moment
+	var start node
 	for seat := range r.Players {
 		start.left[seat] = int8(r.HandSize(cards.Seat(seat)))
 	}
@@ -119,7 +119,7 @@ func longestRound(r president.Rules) int {
 }
 
 // A step prints what a spectator may know, which the cards of a deal are not.
-func TestStepPrints(t *testing.T) {
+func TestStepFormat(t *testing.T) {
 	record := longMatch(t, 3, 1)
 	record.Actions = record.Actions[:1]
 	var last president.Step
@@ -134,6 +134,6 @@ func TestStepPrints(t *testing.T) {
 
 // A record with names for another number of players is not valid.
 func TestRecordValidate_Tags(t *testing.T) {
-	var fault *president.ParseError
-	require.ErrorAs(t, president.Record{Rules: president.Default(3), Tags: president.Tags{Players: make([]string, 4)}}.Validate(), &fault)
+	var parseErr *president.ParseError
+	require.ErrorAs(t, president.Record{Rules: president.Default(3), Tags: president.Tags{Players: make([]string, 4)}}.Validate(), &parseErr)
 }

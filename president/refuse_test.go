@@ -12,80 +12,80 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// reasonsBy says of each reason of a refused action when it fits, from the words of its sentence and nothing else.
-var reasonsBy = map[president.Reason]func(s president.State, a president.Action) bool{
+// reasonApplies says of each reason of a refused action when it fits, from the words of its sentence and nothing else.
+var reasonApplies = map[president.Reason]func(s president.State, a president.Action) bool{
 	president.ErrInvalid: func(s president.State, _ president.Action) bool { return s == president.State{} },
 	president.ErrOver:    func(s president.State, _ president.Action) bool { return s.Phase() == president.Over },
 	president.ErrSeat: func(s president.State, a president.Action) bool {
 		return a.Seat() < 0 || int(a.Seat()) >= s.Rules().Players
 	},
 	president.ErrKind: func(_ president.State, a president.Action) bool {
-		return !deals(a) && !plays(a) && !passes(a) && !returns(a)
+		return !isDeal(a) && !isPlay(a) && !isPass(a) && !isReturn(a)
 	},
 	president.ErrDealing: func(s president.State, a president.Action) bool {
-		return !deals(a) && s.Phase() == president.Dealing
+		return !isDeal(a) && s.Phase() == president.Dealing
 	},
 	president.ErrReturning: func(s president.State, a president.Action) bool {
-		return (plays(a) || passes(a)) && s.Phase() == president.Returning
+		return (isPlay(a) || isPass(a)) && s.Phase() == president.Returning
 	},
 	president.ErrNoDeal: func(s president.State, a president.Action) bool {
-		return deals(a) && s.Phase() != president.Dealing
+		return isDeal(a) && s.Phase() != president.Dealing
 	},
 	president.ErrNoReturn: func(s president.State, a president.Action) bool {
-		return returns(a) && s.Phase() != president.Returning
+		return isReturn(a) && s.Phase() != president.Returning
 	},
 	president.ErrReturned: func(s president.State, a president.Action) bool {
-		return returns(a) && toReturn(s, a.Seat()) > 0 && !s.Pending().Has(a.Seat())
+		return isReturn(a) && returnSize(s, a.Seat()) > 0 && !s.Pending().Has(a.Seat())
 	},
 	president.ErrNotReturner: func(s president.State, a president.Action) bool {
-		return returns(a) && toReturn(s, a.Seat()) == 0
+		return isReturn(a) && returnSize(s, a.Seat()) == 0
 	},
 	president.ErrDealOrder: func(s president.State, a president.Action) bool {
-		return deals(a) && a.Seat() != s.Shuffled(nil)[0].Seat()
+		return isDeal(a) && a.Seat() != s.Shuffled(nil)[0].Seat()
 	},
 	president.ErrOut: func(s president.State, a president.Action) bool {
-		return (plays(a) || passes(a)) && s.Hand(a.Seat()) == 0
+		return (isPlay(a) || isPass(a)) && s.Hand(a.Seat()) == 0
 	},
 	president.ErrPassed: func(s president.State, a president.Action) bool {
-		return (plays(a) || passes(a)) && s.Passed().Has(a.Seat()) && !s.Rules().Reenter
+		return (isPlay(a) || isPass(a)) && s.Passed().Has(a.Seat()) && !s.Rules().Reenter
 	},
 	president.ErrTurn: func(s president.State, a president.Action) bool {
-		return (plays(a) || passes(a)) && s.Turn() != a.Seat()
+		return (isPlay(a) || isPass(a)) && s.Turn() != a.Seat()
 	},
 	president.ErrNotCards: func(_ president.State, a president.Action) bool {
-		return a.Cards()&^cards.Deck != 0 || passes(a) && a.Cards() != 0
+		return a.Cards()&^cards.Deck != 0 || isPass(a) && a.Cards() != 0
 	},
-	president.ErrNoCards:  func(_ president.State, a president.Action) bool { return plays(a) && a.Cards() == 0 },
-	president.ErrLeadPass: func(s president.State, a president.Action) bool { return passes(a) && topOf(s) == 0 },
+	president.ErrNoCards:  func(_ president.State, a president.Action) bool { return isPlay(a) && a.Cards() == 0 },
+	president.ErrLeadPass: func(s president.State, a president.Action) bool { return isPass(a) && topOf(s) == 0 },
 	president.ErrDealSize: func(s president.State, a president.Action) bool {
-		return deals(a) && a.Cards().Len() != dealtSize(a.Seat(), s.Rules().Players)
+		return isDeal(a) && a.Cards().Len() != dealtSize(a.Seat(), s.Rules().Players)
 	},
 	president.ErrReturnSize: func(s president.State, a president.Action) bool {
-		return returns(a) && a.Cards().Len() != toReturn(s, a.Seat()) && s.Rules().Exchange != president.ExchangeOne
+		return isReturn(a) && a.Cards().Len() != returnSize(s, a.Seat()) && s.Rules().Exchange != president.ExchangeOne
 	},
 	president.ErrMixed: func(_ president.State, a president.Action) bool {
-		return plays(a) && a.Cards().Lowest().Rank() != a.Cards().Highest().Rank()
+		return isPlay(a) && a.Cards().Lowest().Rank() != a.Cards().Highest().Rank()
 	},
 	president.ErrCount: func(s president.State, a president.Action) bool {
-		return plays(a) && topOf(s) != 0 && a.Cards().Len() != topOf(s).Len()
+		return isPlay(a) && topOf(s) != 0 && a.Cards().Len() != topOf(s).Len()
 	},
-	president.ErrDealt: func(s president.State, a president.Action) bool { return deals(a) && a.Cards()&^undealt(s) != 0 },
+	president.ErrDealt: func(s president.State, a president.Action) bool { return isDeal(a) && a.Cards()&^undealtCards(s) != 0 },
 	president.ErrNotHeld: func(s president.State, a president.Action) bool {
-		return !deals(a) && a.Cards()&^s.Hand(a.Seat()) != 0
+		return !isDeal(a) && a.Cards()&^s.Hand(a.Seat()) != 0
 	},
 	president.ErrEqual: func(s president.State, a president.Action) bool {
-		return plays(a) && equals(s, a) && s.Rules().Equal == president.EqualNever
+		return isPlay(a) && hasTopRank(s, a) && s.Rules().Equal == president.EqualNever
 	},
 	president.ErrTooLow: func(s president.State, a president.Action) bool {
-		return plays(a) && topOf(s) != 0 && !equals(s, a) &&
+		return isPlay(a) && topOf(s) != 0 && !hasTopRank(s, a) &&
 			a.Cards().Lowest().Rank() < topOf(s).Lowest().Rank() != s.Reversed()
 	},
 	president.ErrOpening: func(s president.State, a president.Action) bool {
-		return plays(a) && s.Rules().Opener == president.OpenerThree && s.Round() == 1 && unplayed(s) &&
+		return isPlay(a) && s.Rules().Opener == president.OpenerThree && s.Round() == 1 && nothingPlayed(s) &&
 			!a.Cards().Has(cards.CardOf(cards.Three, cards.Clubs))
 	},
 	president.ErrReturnOne: func(s president.State, a president.Action) bool {
-		return returns(a) && a.Cards().Len() != 1 && s.Rules().Exchange == president.ExchangeOne
+		return isReturn(a) && a.Cards().Len() != 1 && s.Rules().Exchange == president.ExchangeOne
 	},
 }
 
@@ -94,8 +94,8 @@ func topOf(s president.State) cards.Set {
 	return top
 }
 
-// unplayed reports whether no card lies open.
-func unplayed(s president.State) bool {
+// nothingPlayed reports whether no card lies open.
+func nothingPlayed(s president.State) bool {
 	shown := cards.Set(0)
 	for seat := range cards.Seat(s.Rules().Players) {
 		shown |= s.Shown(seat)
@@ -103,12 +103,12 @@ func unplayed(s president.State) bool {
 	return shown == 0
 }
 
-func equals(s president.State, a president.Action) bool {
+func hasTopRank(s president.State, a president.Action) bool {
 	return topOf(s) != 0 && a.Cards().Lowest().Rank() == topOf(s).Lowest().Rank()
 }
 
-// toReturn is the number of cards that a seat returns in the exchange (P22, P24).
-func toReturn(s president.State, seat cards.Seat) int {
+// returnSize is the number of cards that a seat returns in the exchange (P22, P24).
+func returnSize(s president.State, seat cards.Seat) int {
 	switch {
 	case s.Role(seat) == president.President && s.Rules().Exchange == president.ExchangeTwo:
 		return 2
@@ -120,12 +120,12 @@ func toReturn(s president.State, seat cards.Seat) int {
 	return 0
 }
 
-// whyNot finds the reason that a refusal must have: of those that fit, the one declared first. It is 0 for a legal
+// expectedReason finds the reason that a refusal must have: of those that fit, the one declared first. It is 0 for a legal
 // action.
-func whyNot(s president.State, a president.Action) president.Reason {
-	for _, why := range president.Reasons() {
-		if fits := reasonsBy[why]; fits != nil && fits(s, a) {
-			return why
+func expectedReason(s president.State, a president.Action) president.Reason {
+	for _, reason := range president.Reasons() {
+		if applies := reasonApplies[reason]; applies != nil && applies(s, a) {
+			return reason
 		}
 	}
 	return 0
@@ -134,60 +134,60 @@ func whyNot(s president.State, a president.Action) president.Reason {
 // requireLegality asserts that of all actions tried for a seat exactly those that it may do are accepted. The others are
 // refused, for the same reason everywhere, and change nothing. It returns the reasons.
 func requireLegality(t require.TestingT, s president.State, seat cards.Seat) map[president.Reason]bool {
-	legal, met := map[president.Action]bool{}, map[president.Reason]bool{}
+	legal, reached := map[president.Action]bool{}, map[president.Reason]bool{}
 	for a := range s.Legal(seat) {
 		legal[a] = true
 	}
 	view, other := s.View(seat), s.View((seat+1)&3)
-	for _, a := range trialsOf(s, seat) {
-		want := whyNot(s, a)
-		met[want] = true
+	for _, a := range candidateActions(s, seat) {
+		want := expectedReason(s, a)
+		reached[want] = true
 		next, events, err := s.Apply(a)
-		same, why := s.Next(a)
-		illegal, refused := err.(*president.IllegalError)
+		same, reason := s.Next(a)
+		illegal, rejected := err.(*president.IllegalError)
 		switch {
-		case same != next || why != s.Check(a):
+		case same != next || reason != s.Check(a):
 			require.Fail(t, "Check, Next and Apply disagree", "%v at %v", a, s.Notation())
-		case want == 0 && (why != nil || err != nil || next == s || len(events) == 0 || !deals(a) && !legal[a]):
+		case want == 0 && (reason != nil || err != nil || next == s || len(events) == 0 || !isDeal(a) && !legal[a]):
 			require.Fail(t, "a legal action is refused, not listed or changes nothing", "%v at %v: %v", a, s.Notation(), err)
-		case want != 0 && (why != want || !refused || legal[a] ||
+		case want != 0 && (reason != want || !rejected || legal[a] ||
 			*illegal != president.IllegalError{Action: a, Reason: want, Pending: s.Pending()}):
 			require.Fail(t, "refused for another reason", "%v at %v: %v, not %v", a, s.Notation(), err, want)
 		case want != 0 && (next != s || events != nil):
 			require.Fail(t, "an illegal action changes something", "%v at %v", a, s.Notation())
 		}
 		if a.By() != seat || view.Seat() != seat || seat < 0 {
-			why = president.ErrNotYours
+			reason = president.ErrNotYours
 		}
-		if view.Check(a) != why || other.Check(a) != president.ErrNotYours {
-			require.Fail(t, "a view judges otherwise", "%v at %v: %v, not %v", a, s.Notation(), view.Check(a), why)
+		if view.Check(a) != reason || other.Check(a) != president.ErrNotYours {
+			require.Fail(t, "a view judges otherwise", "%v at %v: %v, not %v", a, s.Notation(), view.Check(a), reason)
 		}
 	}
-	return met
+	return reached
 }
 
 // The legal list and Check agree in every phase, and every reason is met.
-func TestRefuse_EveryReason(t *testing.T) {
-	met := map[president.Reason]bool{}
-	for _, s := range append(momentsOf4(t).all(), president.State{}, ended(t, "4x2+last", "2013"),
-		dealt(t, fresh(t, "4x1+last,opener=3c"), "*/*/3c3h*/*"), dealt(t, ended(t, "4x2+last,exchange=one", "2013"), suits)) {
+func TestReject_EveryReason(t *testing.T) {
+	reached := map[president.Reason]bool{}
+	for _, s := range append(newPhaseFixtures(t).all(), president.State{}, afterRounds(t, "4x2+last", "2013"),
+		afterDeal(t, newState(t, "4x1+last,opener=3c"), "*/*/3c3h*/*"), afterDeal(t, afterRounds(t, "4x2+last,exchange=one", "2013"), suitPerSeat)) {
 		for seat := cards.Spectator; seat <= president.MaxPlayers; seat++ {
-			maps.Copy(met, requireLegality(t, s, seat))
+			maps.Copy(reached, requireLegality(t, s, seat))
 		}
 	}
-	for why := range reasonsBy {
-		require.True(t, met[why], "%v is met at none of these positions", why.Code())
+	for reason := range reasonApplies {
+		require.True(t, reached[reason], "%v is met at none of these positions", reason.Code())
 	}
-	require.Len(t, reasonsBy, len(president.Reasons())-8, "all but those of rules and of views")
+	require.Len(t, reasonApplies, len(president.Reasons())-8, "all but those of rules and of views")
 }
 
-func TestRefuse_TheTextOfAnIllegalError(t *testing.T) {
-	m := momentsOf4(t)
-	_, _, err := m.trick.Apply(action(t, "0:play=9d9h"))
+func TestIllegalErrorMessage(t *testing.T) {
+	m := newPhaseFixtures(t)
+	_, _, err := m.trick.Apply(parseAction(t, "0:play=9d9h"))
 	require.EqualError(t, err, "president: this match does not allow following with an equal rank (0:play=9d9h), P8; to act: 0")
-	_, _, err = m.returning.Apply(action(t, "3:play=3s"))
+	_, _, err = m.returning.Apply(parseAction(t, "3:play=3s"))
 	require.EqualError(t, err, "president: the card exchange must be completed first (3:play=3s), P24; to act: 0 2")
-	_, _, err = m.start.Apply(action(t, "1:pass"))
+	_, _, err = m.start.Apply(parseAction(t, "1:pass"))
 	require.EqualError(t, err, "president: the chance seat must deal all hands first (1:pass), P3; to act: chance")
 	_, _, err = m.over.Apply(president.Action{})
 	require.EqualError(t, err, "president: the match is over (0:none), P21; to act: -")
@@ -196,8 +196,8 @@ func TestRefuse_TheTextOfAnIllegalError(t *testing.T) {
 }
 
 // A number that is no player's seat has no cards, points or role.
-func TestRefuse_EverySeatNumber(t *testing.T) {
-	m := momentsOf4(t)
+func TestReject_EverySeatNumber(t *testing.T) {
+	m := newPhaseFixtures(t)
 	for _, s := range m.all() {
 		for n := -128; n <= 127; n++ {
 			seat := cards.Seat(n)
@@ -226,7 +226,7 @@ func TestRefuse_EverySeatNumber(t *testing.T) {
 }
 
 // The zero State and the zero View are no match, and say so.
-func TestRefuse_ZeroValues(t *testing.T) {
+func TestReject_ZeroValues(t *testing.T) {
 	var s president.State
 	require.Equal(t, error(president.ErrInvalid), s.Validate())
 	require.Equal(t, "invalid", s.Phase().String())
@@ -264,8 +264,8 @@ func TestRefuse_ZeroValues(t *testing.T) {
 }
 
 // Every function answers, whatever it is given: numbers out of range, unknown seats, bad picks.
-func TestRefuse_FunctionsWithGarbage(t *testing.T) {
-	places := ended(t, "4x1+last", "2013").Places()
+func TestReject_OutOfRangeArguments(t *testing.T) {
+	places := afterRounds(t, "4x1+last", "2013").Places()
 	numbers := []int{math.MinInt, -1 << 16, -1, 0, 5, 6, 7, 15, 16, 256, 1 << 16, math.MaxInt}
 	for _, n := range numbers {
 		require.Equal(t, cards.Nobody, places.At(n), "place %d", n)
@@ -291,9 +291,9 @@ func TestRefuse_FunctionsWithGarbage(t *testing.T) {
 	}
 	for _, pick := range picks {
 		for n := 3; n <= 6; n++ {
-			s := fresh(t, president.Default(n).String())
+			s := newState(t, president.Default(n).String())
 			for _, a := range s.Shuffled(pick) {
-				s = played(t, s, a.String())
+				s = afterActions(t, s, a.String())
 			}
 			require.Equal(t, president.Playing, s.Phase())
 		}

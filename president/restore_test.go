@@ -49,11 +49,11 @@ func FuzzRecordRoundTrip(f *testing.F) { rapidtest.FuzzLong(f, rapid.MakeFuzz(re
 // recordRoundTrip checks that any prefix of a match round-trips with its tags, and that any stretch keeps its start
 // position, counters, comments and termination.
 func recordRoundTrip(t *rapid.T) {
-	record, pick := drawMatch(t), drawing(t)
+	record, pick := drawMatch(t), rapidPick(t)
 	from := pick(len(record.Actions))
 	actions := record.Actions[from:min(from+1+pick(30), len(record.Actions))]
-	tagged := president.Record{Tags: someTags, Rules: record.Rules, Actions: slices.Clip(record.Actions[:from+len(actions)])}
-	tagged.Tags.Players = slices.Repeat(someTags.Players[:1], record.Rules.Players)
+	tagged := president.Record{Tags: sampleTags, Rules: record.Rules, Actions: slices.Clip(record.Actions[:from+len(actions)])}
+	tagged.Tags.Players = slices.Repeat(sampleTags.Players[:1], record.Rules.Players)
 	gametest.RoundTrip(t, tagged, true)
 	gametest.RoundTrip(t, record.Rules, true)
 
@@ -88,7 +88,7 @@ func recordRoundTrip(t *rapid.T) {
 
 // An early end is possible only between rounds, and gives the regular result (P21).
 func TestRecord_EndedEarly(t *testing.T) {
-	record := whole(t)
+	record := completeRecord(t)
 	record.Rules.Rounds++
 	host, err := president.NewHost(record.Rules)
 	require.NoError(t, err)

@@ -17,34 +17,34 @@ import (
 	"github.com/cardverse/rules/president/presidenttest"
 )
 
-func TestSamplesLookTheSame(t *testing.T) { rapid.Check(rapidtest.Checks(t, 50), samplesLookTheSame) }
-func FuzzSamplesLookTheSame(f *testing.F) { rapidtest.FuzzLong(f, rapid.MakeFuzz(samplesLookTheSame)) }
+func TestSamplesMatchView(t *testing.T) { rapid.Check(rapidtest.Checks(t, 50), samplesMatchView) }
+func FuzzSamplesMatchView(f *testing.F) { rapidtest.FuzzLong(f, rapid.MakeFuzz(samplesMatchView)) }
 
-// samplesLookTheSame: at every state of a match, every viewer's sample is a state that a match can reach and that the
+// samplesMatchView: at every state of a match, every viewer's sample is a state that a match can reach and that the
 // viewer cannot tell from the real one, and prints as the real one does.
-func samplesLookTheSame(t *rapid.T) {
-	pick := drawing(t)
+func samplesMatchView(t *rapid.T) {
+	pick := rapidPick(t)
 	record := drawMatch(t)
-	for _, s := range someOf(t, statesOf(t, record), 12) {
-		for _, viewer := range append(viewersOf(record.Rules), strangers[0]) {
-			requireWorld(t, s, viewer, s.View(viewer).Sample(pick))
+	for _, s := range drawStates(t, statesOf(t, record), 12) {
+		for _, viewer := range append(viewersOf(record.Rules), nonPlayerSeats[0]) {
+			requireDeterminization(t, s, viewer, s.View(viewer).Sample(pick))
 		}
 	}
 }
 
-// requireWorld asserts that a state is a world of a viewer's. It looks at the hands of givers by itself (P22).
-func requireWorld(t require.TestingT, s president.State, viewer cards.Seat, w president.State) {
-	about := fmt.Sprintf("seat %v at %v: %v", viewer, s.Notation(), w.Notation())
-	require.NoError(t, w.Validate(), about)
+// requireDeterminization asserts that a state is a world of a viewer's. It looks at the hands of givers by itself (P22).
+func requireDeterminization(t require.TestingT, s president.State, viewer cards.Seat, w president.State) {
+	context := fmt.Sprintf("seat %v at %v: %v", viewer, s.Notation(), w.Notation())
+	require.NoError(t, w.Validate(), context)
 	if w.View(viewer) != s.View(viewer) {
-		require.Fail(t, "the sample looks different", about)
+		require.Fail(t, "the sample looks different", context)
 	}
 	again, err := president.ParseState(w.Notation())
 	if err != nil || again != w {
-		require.Fail(t, "no match leads to the sample", "%v: %v", about, err)
+		require.Fail(t, "no match leads to the sample", "%v: %v", context, err)
 	}
-	require.Equal(t, s.String(), w.String(), about)
-	require.Equal(t, s.AppendLegal(nil, viewer), w.AppendLegal(nil, viewer), about)
+	require.Equal(t, s.String(), w.String(), context)
+	require.Equal(t, s.AppendLegal(nil, viewer), w.AppendLegal(nil, viewer), context)
 	n := s.Rules().Players
 	for seat := range cards.Seat(n) {
 		v := w.View(seat)
@@ -52,26 +52,26 @@ func requireWorld(t require.TestingT, s president.State, viewer cards.Seat, w pr
 		if partner == cards.Nobody {
 			continue
 		}
-		require.Equal(t, v.Gave(), w.View(partner).Got(), about)
-		dealt := dealtIn(w, seat)
+		require.Equal(t, v.Gave(), w.View(partner).Got(), context)
+		dealt := dealtHand(w, seat)
 		if w.Phase() == president.Returning && w.Role(seat) != president.Ass && w.Role(seat) != president.ViceAss {
 			continue // a receiver
 		}
 		before := strings.Fields(w.Notation())[10]
-		if at := strings.Index(before, seat.String()); at < n/2 || n == 3 && at < 2 {
+		if c := strings.Index(before, seat.String()); c < n/2 || n == 3 && c < 2 {
 			continue // a receiver, by the places of the round before
 		}
-		require.Equal(t, v.Gave(), v.Gave()&dealt, about)
-		require.Less(t, (dealt &^ v.Gave()).Highest(), v.Gave().Lowest(), "the giver kept better cards: %v", about)
+		require.Equal(t, v.Gave(), v.Gave()&dealt, context)
+		require.Less(t, (dealt &^ v.Gave()).Highest(), v.Gave().Lowest(), "the giver kept better cards: %v", context)
 	}
 }
 
 func TestSampleOfATightPosition(t *testing.T) {
-	s := position(t, tight)
+	s := parseState(t, tightPosition)
 	pick := rand.New(rand.NewPCG(22, 1)).IntN
 	for _, viewer := range viewersOf(s.Rules()) {
 		for range 300 {
-			requireWorld(t, s, viewer, s.View(viewer).Sample(pick))
+			requireDeterminization(t, s, viewer, s.View(viewer).Sample(pick))
 		}
 	}
 	for range 300 {
@@ -80,10 +80,10 @@ func TestSampleOfATightPosition(t *testing.T) {
 }
 
 // requireShare asserts that so many of some samples are about as many as chance makes them.
-func requireShare(t *testing.T, count, samples int, p float64, about ...any) {
+func requireShare(t *testing.T, count, samples int, p float64, context ...any) {
 	t.Helper()
 	n := float64(samples)
-	require.Less(t, math.Abs(float64(count)-n*p)/math.Sqrt(n*p*(1-p)), 4.5, append(about, count)...)
+	require.Less(t, math.Abs(float64(count)-n*p)/math.Sqrt(n*p*(1-p)), 4.5, append(context, count)...)
 }
 
 // TestSampleWhileReturnsArePending: all deals that can have led to the position are equally likely. To seat 1 the hand
@@ -91,7 +91,7 @@ func requireShare(t *testing.T, count, samples int, p float64, about ...any) {
 // gave 2h2s as often as it was dealt both. Seat 0 knows that nobody else was dealt a card above Dc.
 func TestSampleWhileReturnsArePending(t *testing.T) {
 	const samples = 20000
-	for _, at := range []struct {
+	for _, c := range []struct {
 		returns       string
 		viewer, giver cards.Seat
 		dealt         float64 // the share of each card that the viewer cannot place, in the hand dealt to the giver
@@ -108,33 +108,33 @@ func TestSampleWhileReturnsArePending(t *testing.T) {
 		{"0:return=DdDh", cards.Spectator, 2, 13.0 / 52, "2s", 13.0 / 52},
 		{"1:return=9d", 2, 3, 13.0 / 38, "2h2s", 13.0 / 38 * 12 / 37},
 	} {
-		v := played(t, position(t, tight), at.returns).View(at.viewer)
+		v := afterActions(t, parseState(t, tightPosition), c.returns).View(c.viewer)
 		unseen := v.Unseen()
 		pick := rand.New(rand.NewPCG(22, 2)).IntN
 		var counts [64]int
 		gave := 0
 		for range samples {
 			w := v.Sample(pick)
-			for card := range dealtIn(w, at.giver).All() {
+			for card := range dealtHand(w, c.giver).All() {
 				counts[card]++
 			}
-			if w.View(at.giver).Gave() == set(t, at.gift) {
+			if w.View(c.giver).Gave() == parseSet(t, c.gift) {
 				gave++
 			}
 		}
 		for card := range unseen.All() {
-			if at.viewer == 1 && set(t, "3c3d3h3s4c4d4h4s5c5d5h5s").Has(card) {
+			if c.viewer == 1 && parseSet(t, "3c3d3h3s4c4d4h4s5c5d5h5s").Has(card) {
 				continue // seat 2 has those
 			}
-			requireShare(t, counts[card], samples, at.dealt, "%v: %v dealt to seat %v, %v times", v, card, at.giver)
+			requireShare(t, counts[card], samples, c.dealt, "%v: %v dealt to seat %v, %v times", v, card, c.giver)
 		}
-		requireShare(t, gave, samples, at.gave, "%v: seat %v gave %v %v times", v, at.giver, at.gift)
+		requireShare(t, gave, samples, c.gave, "%v: seat %v gave %v %v times", v, c.giver, c.gift)
 	}
 }
 
-// worldsOf finds all states that look the same to a viewer by trying, as text, every way to hand out the cards that the
+// determinizations finds all states that look the same to a viewer by trying, as text, every way to hand out the cards that the
 // viewer does not see: those count which ParseState takes for a position and which have the same view.
-func worldsOf(t *testing.T, s president.State, viewer cards.Seat) (list []president.State) {
+func determinizations(t *testing.T, s president.State, viewer cards.Seat) (list []president.State) {
 	v := s.View(viewer)
 	n := s.Rules().Players
 	fields := strings.Fields(s.Notation())
@@ -162,7 +162,7 @@ func worldsOf(t *testing.T, s president.State, viewer cards.Seat) (list []presid
 		}
 		var words []string
 		for seat := range n {
-			words = append(words, text(hands[seat]))
+			words = append(words, formatSet(hands[seat]))
 		}
 		fields[3] = strings.Join(words, "/")
 		if w, err := president.ParseState(strings.Join(fields, " ")); err == nil && w.View(viewer) == v {
@@ -178,7 +178,7 @@ func worldsOf(t *testing.T, s president.State, viewer cards.Seat) (list []presid
 // is to be led, and in the middle of one. The source of choices is fixed, so the test gives the same answer every
 // time. The numbers of worlds are worked out by hand.
 func TestSamplesAreUniform(t *testing.T) {
-	for _, at := range []struct {
+	for _, c := range []struct {
 		late, trick string
 		worlds      []int // for each seat, then for the spectator
 	}{
@@ -194,11 +194,11 @@ func TestSamplesAreUniform(t *testing.T) {
 		{"3x1+last 9c9dRc/4c4d7h/5c6d 0 r", "0:play=9c9d 1:play=4c4d", []int{3, 3, 2, 12}},
 		{"3x1+last 9c9d9h9sRc/4c7h/5c6d 0", "0:play=9c9d9h9s 1:pass", []int{6, 3, 3, 30}},
 	} {
-		s := played(t, late(t, at.late), at.trick)
+		s := afterActions(t, endgame(t, c.late), c.trick)
 		for i, viewer := range viewersOf(s.Rules()) {
-			worlds := worldsOf(t, s, viewer)
-			require.Len(t, worlds, at.worlds[i], "seat %v at %v", viewer, at)
-			requireUniform(t, s.View(viewer), worlds, func(w president.State) president.State { return w })
+			candidates := determinizations(t, s, viewer)
+			require.Len(t, candidates, c.worlds[i], "seat %v at %v", viewer, c)
+			requireUniform(t, s.View(viewer), candidates, func(w president.State) president.State { return w })
 		}
 	}
 }
@@ -206,17 +206,17 @@ func TestSamplesAreUniform(t *testing.T) {
 // To the president of three, who got 7c7d and has not returned anything, the last place holds 15 of the 16 lower cards
 // that it does not see: 16 worlds.
 func TestSamplesAreUniformWhileOwnReturnIsDue(t *testing.T) {
-	s := position(t, "president/1 3x2+last 2:returning 7c7d7h7s8c8d8h8s9c9d9h9s10c10d10h10sVcVdVhVs/"+
+	s := parseState(t, "president/1 3x2+last 2:returning 7c7d7h7s8c8d8h8s9c9d9h9s10c10d10h10sVcVdVhVs/"+
 		"6sDcDdDhDsRcRdRhRsAcAdAhAs2c2d2h2s/3c3d3h3s4c4d4h4s5c5d5h5s6c6d6h - - - - n - 012 3/2/1 7c7d>-")
-	var worlds []president.State
-	for kept := range set(t, "3c3d3h3s4c4d4h4s5c5d5h5s6c6d6h6s").All() {
-		low := set(t, "3c3d3h3s4c4d4h4s5c5d5h5s6c6d6h6s").Without(kept)
+	var candidates []president.State
+	for kept := range parseSet(t, "3c3d3h3s4c4d4h4s5c5d5h5s6c6d6h6s").All() {
+		low := parseSet(t, "3c3d3h3s4c4d4h4s5c5d5h5s6c6d6h6s").Without(kept)
 		fields := strings.Fields(s.Notation())
-		fields[3] = strings.Join([]string{text(s.Hand(0)), text(s.Hand(1).Without(s.Hand(1).Lowest()).With(kept)), text(low)}, "/")
-		worlds = append(worlds, position(t, strings.Join(fields, " ")))
-		require.True(t, worlds[len(worlds)-1].View(0) == s.View(0))
+		fields[3] = strings.Join([]string{formatSet(s.Hand(0)), formatSet(s.Hand(1).Without(s.Hand(1).Lowest()).With(kept)), formatSet(low)}, "/")
+		candidates = append(candidates, parseState(t, strings.Join(fields, " ")))
+		require.True(t, candidates[len(candidates)-1].View(0) == s.View(0))
 	}
-	requireUniform(t, s.View(0), worlds, func(w president.State) president.State { return w })
+	requireUniform(t, s.View(0), candidates, func(w president.State) president.State { return w })
 }
 
 // After an exchange between others all hands are equally likely: to seat 1, who was not part of it, those of seats
@@ -225,23 +225,23 @@ func TestSamplesAreUniformWhileOwnReturnIsDue(t *testing.T) {
 func TestSampledHandsAreUniformAfterAnExchange(t *testing.T) {
 	start, err := presidenttest.Position{
 		Rules: president.Rules{Players: 3, Rounds: 2, Revolution: true},
-		Hands: []cards.Set{set(t, "3cAd"), set(t, "4c5c"), set(t, "6h7s2s")}, Turn: 2, Before: []cards.Seat{0, 1, 2},
+		Hands: []cards.Set{parseSet(t, "3cAd"), parseSet(t, "4c5c"), parseSet(t, "6h7s2s")}, Turn: 2, Before: []cards.Seat{0, 1, 2},
 	}.State()
 	require.NoError(t, err)
 	type pairOfHands [2]cards.Set
 	key := func(w president.State) pairOfHands { return pairOfHands{w.Hand(0), w.Hand(2)} }
 	for trick, number := range map[string]int{"": 10, "2:play=6h": 6, "2:play=7s 0:pass": 6} {
-		s := played(t, start, trick)
+		s := afterActions(t, start, trick)
 		all := s.Hand(0) | s.Hand(2)
-		var worlds []pairOfHands
+		var candidates []pairOfHands
 		for hand := range pairsOf(all) {
-			worlds = append(worlds, pairOfHands{hand, all &^ hand})
+			candidates = append(candidates, pairOfHands{hand, all &^ hand})
 		}
-		require.Len(t, worlds, number)
-		requireUniform(t, s.View(1), worlds, key)
+		require.Len(t, candidates, number)
+		requireUniform(t, s.View(1), candidates, key)
 		for _, party := range []cards.Seat{0, 2} {
-			worlds := worldsOf(t, s, party)
-			requireUniform(t, s.View(party), worlds, func(w president.State) president.State { return w })
+			candidates := determinizations(t, s, party)
+			requireUniform(t, s.View(party), candidates, func(w president.State) president.State { return w })
 		}
 	}
 }
@@ -250,42 +250,42 @@ func TestSampledHandsAreUniformAfterAnExchange(t *testing.T) {
 // Seat 2 ended up with 2s, which it must have got back: with it one of 15 low cards, for two of Ah As 2s, or Ad, for
 // any two of the 20 cards that are better than what it kept then.
 func TestSampledExchangesAreUniformGivenTheHands(t *testing.T) {
-	s := position(t, "president/1 3x2+last 2:over -/-/3c 6s7c7d7h7s8c8d8h8s9c9d9h9s10c10d10hAhAs/"+
+	s := parseState(t, "president/1 3x2+last 2:over -/-/3c 6s7c7d7h7s8c8d8h8s9c9d9h9s10c10d10hAhAs/"+
 		"10sVcVdVhVsDcDdDhDsRcRdRhRsAc2c2d2h/3d3h3s4c4d4h4s5c5d5h5s6c6d6hAd2s - - - n 012 012 6/4/2 AhAs>3c2s")
-	var worlds []string
+	var candidates []string
 	fields := strings.Fields(s.Notation())
 	for back := range pairsOf(s.Hand(2) | s.Shown(2)) {
 		for gift := range pairsOf(s.Shown(0) | back) {
-			fields[len(fields)-1] = text(gift) + ">" + text(back)
+			fields[len(fields)-1] = formatSet(gift) + ">" + formatSet(back)
 			if w, err := president.ParseState(strings.Join(fields, " ")); err == nil {
 				require.True(t, w.View(1) == s.View(1))
-				worlds = append(worlds, w.Notation())
+				candidates = append(candidates, w.Notation())
 			}
 		}
 	}
-	require.Len(t, worlds, 15*3+190)
-	requireUniform(t, s.View(1), worlds, president.State.Notation)
+	require.Len(t, candidates, 15*3+190)
+	requireUniform(t, s.View(1), candidates, president.State.Notation)
 }
 
 // The same of an exchange of one card, between the second and the third of four, as the first sees it at the end.
 // If any of its 12 lower cards came back to seat 2, it had kept As, and gave one of 2c 2d 2h. If As came back, the
 // best that it had kept is Dh, and it gave As itself or one of Ds Rc 2c 2d 2h.
 func TestSampledExchangesOfOneCardAreUniformGivenTheHands(t *testing.T) {
-	s := position(t, "president/1 4x2+last 2:over -/-/-/7s VcVdVhVsDcDdRdRhRsAcAdAh2s/5s6c6d6h6s7c7d7hDsRc2c2d2h/"+
+	s := parseState(t, "president/1 4x2+last 2:over -/-/-/7s VcVdVhVsDcDdRdRhRsAcAdAh2s/5s6c6d6h6s7c7d7hDsRc2c2d2h/"+
 		"3c3d3h3s4c4d4h4s5c5d5hDhAs/8c8d8h8s9c9d9h9s10c10d10h10s - - - n 0123 0123 8/6/4/2 Ah2s>10h10s,2h>3c")
-	var worlds []string
+	var candidates []string
 	fields := strings.Fields(s.Notation())
 	for back := range s.Shown(2).All() {
 		for gift := range s.Shown(1).With(back).All() {
 			fields[len(fields)-1] = fmt.Sprintf("Ah2s>10h10s,%v>%v", gift, back)
 			if w, err := president.ParseState(strings.Join(fields, " ")); err == nil {
 				require.True(t, w.View(0) == s.View(0))
-				worlds = append(worlds, w.Notation())
+				candidates = append(candidates, w.Notation())
 			}
 		}
 	}
-	require.Len(t, worlds, 12*3+1+5)
-	requireUniform(t, s.View(0), worlds, president.State.Notation)
+	require.Len(t, candidates, 12*3+1+5)
+	requireUniform(t, s.View(0), candidates, president.State.Notation)
 }
 
 // pairsOf yields all sets of two cards out of a set.
@@ -302,27 +302,27 @@ func pairsOf(set cards.Set) iter.Seq[cards.Set] {
 }
 
 // requireUniform asserts that samples are spread evenly over the worlds, and that there are no others.
-func requireUniform[K comparable](t *testing.T, v president.View, worlds []K, key func(president.State) K) {
+func requireUniform[K comparable](t *testing.T, v president.View, candidates []K, key func(president.State) K) {
 	const expected = 100 // samples of each world
-	pick := rand.New(rand.NewPCG(uint64(len(worlds)), 7)).IntN
-	counts := make(map[K]int, len(worlds))
-	for range expected * len(worlds) {
+	pick := rand.New(rand.NewPCG(uint64(len(candidates)), 7)).IntN
+	counts := make(map[K]int, len(candidates))
+	for range expected * len(candidates) {
 		counts[key(v.Sample(pick))]++
 	}
-	square := 0.0
-	for _, w := range worlds {
+	chiSquare := 0.0
+	for _, w := range candidates {
 		off := float64(counts[w] - expected)
-		square += off * off / expected
+		chiSquare += off * off / expected
 		delete(counts, w)
 	}
 	require.Empty(t, counts, "samples that are no world")
-	if len(worlds) == 1 {
-		require.Zero(t, square)
+	if len(candidates) == 1 {
+		require.Zero(t, chiSquare)
 		return
 	}
 	// Chi-square with k degrees of freedom has mean k and variance 2k.
-	k := float64(len(worlds) - 1)
-	require.Less(t, math.Abs(square-k)/math.Sqrt(2*k), 4.0, "%v: chi-square %.1f of %v worlds", v, square, len(worlds))
+	k := float64(len(candidates) - 1)
+	require.Less(t, math.Abs(chiSquare-k)/math.Sqrt(2*k), 4.0, "%v: chi-square %.1f of %v worlds", v, chiSquare, len(candidates))
 }
 
 // A source that answers out of range counts as the nearest number in range, and none as 0: samples stay worlds.
@@ -330,7 +330,7 @@ func TestSampleWithBadPicks(t *testing.T) {
 	lowest, highest := func(int) int { return 0 }, func(n int) int { return n - 1 }
 	random := rand.New(rand.NewPCG(4, 4))
 	record := presidenttest.Random(president.Rules{Players: 4, Rounds: 2, Revolution: true}, random.IntN)
-	states := []president.State{position(t, tight)}
+	states := []president.State{parseState(t, tightPosition)}
 	for i, s := range statesOf(t, record) {
 		if i%20 == 0 || s.Phase() != president.Playing {
 			states = append(states, s)

@@ -22,19 +22,19 @@ import (
 
 func TestNonInterference(t *testing.T) { rapid.Check(rapidtest.Checks(t, 25), nonInterference) }
 func FuzzNonInterference(f *testing.F) { rapidtest.FuzzLong(f, rapid.MakeFuzz(nonInterference)) }
-func FuzzReadOutsHoldNoForeignCard(f *testing.F) {
-	rapidtest.FuzzLong(f, rapid.MakeFuzz(readOutsHoldNoForeignCard))
+func FuzzOutputHasNoHiddenCards(f *testing.F) {
+	rapidtest.FuzzLong(f, rapid.MakeFuzz(outputHasNoHiddenCards))
 }
 
-// disguise returns a match of the same public part in which everybody but the viewer has other cards. For each round it
+// withOtherHiddenCards returns a match of the same public part in which everybody but the viewer has other cards. For each round it
 // takes a world of the viewer's at the end of that round, or now, and makes the deals and returns that lead there. The
 // plays are public, so they stay.
-func disguise(t require.TestingT, w world, viewer cards.Seat, pick func(n int) int) world {
+func withOtherHiddenCards(t require.TestingT, w history, viewer cards.Seat, pick func(n int) int) history {
 	record := w.record.Clone()
 	record.Tags.Finished = w.record.Tags.Finished
 	for first := 0; first < len(record.Actions); {
 		last := first // the last state of the round that begins with the action first
-		for last < len(record.Actions) && (last == first || !opens(w.states[last])) {
+		for last < len(record.Actions) && (last == first || !startsRound(w.states[last])) {
 			last++
 		}
 		end := w.states[last].View(viewer).Sample(pick)
@@ -42,92 +42,94 @@ func disguise(t require.TestingT, w world, viewer cards.Seat, pick func(n int) i
 		for i := first; i < last; i++ {
 			switch a := record.Actions[i]; a.Kind() {
 			case president.KindDeal:
-				record.Actions[i] = president.Deal(a.Seat(), dealtIn(end, a.Seat()))
+				record.Actions[i] = president.Deal(a.Seat(), dealtHand(end, a.Seat()))
 			case president.KindReturn:
 				record.Actions[i] = president.Return(a.Seat(), end.View(a.Seat()).Gave())
 			}
 		}
 		first = last
 	}
-	return worldOf(t, record)
+	return historyOf(t, record)
 }
 
-// opens reports whether the first hand of a round is to be dealt.
-func opens(s president.State) bool { return s.Phase() == president.Dealing && undealt(s) == cards.Deck }
+// startsRound reports whether the first hand of a round is to be dealt.
+func startsRound(s president.State) bool {
+	return s.Phase() == president.Dealing && undealtCards(s) == cards.Deck
+}
 
-// goOn plays both worlds further, as far as it can with one public part. Who is hidden from the viewer does the same
+// continueBoth plays both worlds further, as far as it can with one public part. Who is hidden from the viewer does the same
 // where that becomes public, and where it does not, whatever it can.
-func goOn(t require.TestingT, viewer cards.Seat, a, b *world, steps int, pick func(n int) int) {
+func continueBoth(t require.TestingT, viewer cards.Seat, a, b *history, steps int, pick func(n int) int) {
 	for range steps {
-		if a.now().Phase() == president.Over {
+		if a.last().Phase() == president.Over {
 			return
 		}
-		if a.now().Phase() == president.Dealing {
-			deal := a.now().Shuffled(pick)[0]
-			if !opens(a.now()) && b.now().Check(deal) != nil {
+		if a.last().Phase() == president.Dealing {
+			deal := a.last().Shuffled(pick)[0]
+			if !startsRound(a.last()) && b.last().Check(deal) != nil {
 				return // hands that were dealt already differ, so the rest does
 			}
-			a.play(t, deal)
-			b.play(t, deal)
+			a.apply(t, deal)
+			b.apply(t, deal)
 			continue
 		}
-		pending := slices.Collect(a.now().Pending().All())
+		pending := slices.Collect(a.last().Pending().All())
 		seat := pending[cards.Pick(pick, len(pending))]
-		mine, yours := a.now().AppendLegal(nil, seat), b.now().AppendLegal(nil, seat)
-		if a.now().Phase() == president.Returning && seat != viewer && a.now().View(viewer).Partner() != seat {
-			a.play(t, mine[cards.Pick(pick, len(mine))])
-			b.play(t, yours[cards.Pick(pick, len(yours))])
+		legalA, legalB := a.last().AppendLegal(nil, seat), b.last().AppendLegal(nil, seat)
+		if a.last().Phase() == president.Returning && seat != viewer && a.last().View(viewer).Partner() != seat {
+			a.apply(t, legalA[cards.Pick(pick, len(legalA))])
+			b.apply(t, legalB[cards.Pick(pick, len(legalB))])
 			continue
 		}
-		common := slices.DeleteFunc(mine, func(x president.Action) bool { return !slices.Contains(yours, x) })
+		common := slices.DeleteFunc(legalA, func(x president.Action) bool { return !slices.Contains(legalB, x) })
 		if len(common) == 0 {
 			return // what comes now would be the first difference that the viewer may see
 		}
 		x := common[cards.Pick(pick, len(common))]
-		a.play(t, x)
-		b.play(t, x)
+		a.apply(t, x)
+		b.apply(t, x)
 	}
 }
 
 // nonInterference: from any moment of a match, for every viewer.
 func nonInterference(t *rapid.T) {
 	record := drawMatch(t)
-	pick := drawing(t)
-	record.Actions = record.Actions[:momentOf(statesOf(t, record), pick)]
-	whole := worldOf(t, record)
-	for _, viewer := range append(viewersOf(record.Rules), strangers[pick(len(strangers))]) {
+	pick := rapidPick(t)
+	record.Actions = record.Actions[:pickStateIndex(statesOf(t, record), pick)]
+	whole := historyOf(t, record)
+	for _, viewer := range append(viewersOf(record.Rules), nonPlayerSeats[pick(len(nonPlayerSeats))]) {
 		a := whole.clone()
-		b := disguise(t, a, viewer, pick)
+		b := withOtherHiddenCards(t, a, viewer, pick)
 		if viewer == cards.Spectator {
 			game.Discreet(t, a.match(), b.match())
 		}
-		goOn(t, viewer, &a, &b, 60, pick)
+		continueBoth(t, viewer, &a, &b, 60, pick)
 		game.Alike(t, viewer, a.match(), b.match())
 	}
 }
 
-// TestDisguisesDiffer: the two worlds of nonInterference really are two, in every phase: hands differ, and so does what
+// TestNonInterferenceIsNotVacuous: the two worlds of nonInterference really are two, in every phase: hands differ, and so does what
 // others have exchanged. Otherwise that property would prove nothing.
-func TestDisguisesDiffer(t *testing.T) {
+func TestNonInterferenceIsNotVacuous(t *testing.T) {
 	random := rand.New(rand.NewPCG(5, 29))
 	differ, gifts, returns := map[president.Phase]int{}, 0, 0
 	for range 60 {
 		r := president.Rules{Players: 3 + random.IntN(4), Rounds: 2, Revolution: true}
 		record := presidenttest.Match(r, random.IntN)
-		w := worldOf(t, record)
+		w := historyOf(t, record)
 		for range 5 {
-			cut := momentOf(w.states, random.IntN)
-			a := world{record, w.states[:cut+1]}
+			cut := pickStateIndex(w.states, random.IntN)
+			a := history{record, w.states[:cut+1]}
 			a.record.Actions = record.Actions[:cut]
 			viewer := viewersOf(r)[random.IntN(r.Players+1)]
-			b := disguise(t, a, viewer, random.IntN)
-			if a.now() != b.now() {
-				differ[a.now().Phase()]++
+			b := withOtherHiddenCards(t, a, viewer, random.IntN)
+			if a.last() != b.last() {
+				differ[a.last().Phase()]++
 			}
 			for seat := range cards.Seat(r.Players) {
-				v, w := a.now().View(seat), b.now().View(seat)
-				if a.now().Phase() == president.Playing && v.Partner() != cards.Nobody && v.Gave() != w.Gave() {
-					if seat == a.now().View(v.Partner()).Partner() && dealtIn(a.now(), seat)&v.Gave() != 0 {
+				v, w := a.last().View(seat), b.last().View(seat)
+				if a.last().Phase() == president.Playing && v.Partner() != cards.Nobody && v.Gave() != w.Gave() {
+					if seat == a.last().View(v.Partner()).Partner() && dealtHand(a.last(), seat)&v.Gave() != 0 {
 						gifts++
 					}
 					if v.Got() != w.Got() {
@@ -144,11 +146,11 @@ func TestDisguisesDiffer(t *testing.T) {
 	require.Greater(t, returns, 20)
 }
 
-var aCard = regexp.MustCompile(`(?:10|[3-9VDRA2])[cdhs]`)
+var cardPattern = regexp.MustCompile(`(?:10|[3-9VDRA2])[cdhs]`)
 
 // cardsIn returns the cards that a text names.
 func cardsIn(text string) (set cards.Set) {
-	for _, name := range aCard.FindAllString(text, -1) {
+	for _, name := range cardPattern.FindAllString(text, -1) {
 		card, _ := cards.ParseCard(name)
 		set = set.With(card)
 	}
@@ -160,8 +162,8 @@ func cardsIn(text string) (set cards.Set) {
 func TestExchangesAndDealsPrintAlike(t *testing.T) {
 	random := rand.New(rand.NewPCG(41, 3))
 	record := presidenttest.Random(president.Rules{Players: 5, Rounds: 2, Revolution: true}, random.IntN)
-	a := worldOf(t, record)
-	b := disguise(t, a, cards.Spectator, random.IntN)
+	a := historyOf(t, record)
+	b := withOtherHiddenCards(t, a, cards.Spectator, random.IntN)
 	gave, returned := 0, 0
 	for i, action := range record.Actions {
 		if kind := action.Kind(); kind != president.KindDeal && kind != president.KindReturn {
@@ -183,16 +185,16 @@ func TestExchangesAndDealsPrintAlike(t *testing.T) {
 	require.Equal(t, []int{2, 2}, []int{gave, returned})
 }
 
-// readOutsHoldNoForeignCard: whatever a viewer gets to read at any moment names only cards that it holds or held in the
+// outputHasNoHiddenCards: whatever a viewer gets to read at any moment names only cards that it holds or held in the
 // round, that were played, or that it gave or got in the exchange.
-func readOutsHoldNoForeignCard(t *rapid.T) {
+func outputHasNoHiddenCards(t *rapid.T) {
 	record := drawMatch(t)
-	pick := drawing(t)
+	pick := rapidPick(t)
 	states := statesOf(t, record)
-	for _, viewer := range append(viewersOf(record.Rules), strangers[pick(len(strangers))]) {
+	for _, viewer := range append(viewersOf(record.Rules), nonPlayerSeats[pick(len(nonPlayerSeats))]) {
 		own := cards.Set(0) // what the viewer has had in the round
 		for i, s := range states {
-			if opens(s) {
+			if startsRound(s) {
 				own = 0
 			}
 			if i > 0 {
@@ -207,11 +209,11 @@ func readOutsHoldNoForeignCard(t *rapid.T) {
 				require.NoError(t, err)
 				for _, e := range events {
 					o := e.For(viewer)
-					mine := viewer >= 0 && (e.Seat() == viewer || e.To() == viewer)
-					if e.Kind() == president.Played || e.Kind() == president.TrickEnded || mine {
+					legalA := viewer >= 0 && (e.Seat() == viewer || e.To() == viewer)
+					if e.Kind() == president.Played || e.Kind() == president.TrickEnded || legalA {
 						continue
 					}
-					if cardsIn(o.String()+document(t, o)+e.String()) != 0 || o.Cards != 0 {
+					if cardsIn(o.String()+marshalJSON(t, o)+e.String()) != 0 || o.Cards != 0 {
 						require.Fail(t, "an observation names a card", "seat %v: %v", viewer, o)
 					}
 				}
@@ -227,7 +229,7 @@ func readOutsHoldNoForeignCard(t *rapid.T) {
 				known |= s.Shown(seat)
 			}
 			v := s.View(viewer)
-			read := v.String() + document(t, v) + s.String() + fmt.Sprintf("%#v", s)
+			read := v.String() + marshalJSON(t, v) + s.String() + fmt.Sprintf("%#v", s)
 			if foreign := cardsIn(read) &^ known; foreign != 0 {
 				require.Fail(t, "a view names a card", "seat %v at %v: %v", viewer, s.Notation(), foreign)
 			}
@@ -238,9 +240,9 @@ func readOutsHoldNoForeignCard(t *rapid.T) {
 	}
 }
 
-// TestExchangeStaysBetweenTheTwo: of every exchange, giver and receiver see the cards, everybody else their number, in
+// TestExchangeIsPrivate: of every exchange, giver and receiver see the cards, everybody else their number, in
 // events, transcripts and documents, also when the match is over.
-func TestExchangeStaysBetweenTheTwo(t *testing.T) {
+func TestExchangeIsPrivate(t *testing.T) {
 	random := rand.New(rand.NewPCG(26, 1))
 	for n := president.MinPlayers; n <= president.MaxPlayers; n++ {
 		record := presidenttest.Random(president.Rules{Players: n, Rounds: 3, Revolution: true}, random.IntN)
@@ -250,24 +252,24 @@ func TestExchangeStaysBetweenTheTwo(t *testing.T) {
 			require.NoError(t, err)
 			all = append(all, step.Events...)
 		}
-		for _, viewer := range append(viewersOf(record.Rules), strangers...) {
-			told, err := record.For(viewer)
+		for _, viewer := range append(viewersOf(record.Rules), nonPlayerSeats...) {
+			transcript, err := record.For(viewer)
 			require.NoError(t, err)
-			require.Len(t, told.Observations, len(all))
+			require.Len(t, transcript.Observations, len(all))
 			for i, e := range all {
 				if e.Kind() != president.Gave && e.Kind() != president.Returned {
 					continue
 				}
 				exchanges++
-				o := told.Observations[i]
+				o := transcript.Observations[i]
 				require.Equal(t, []cards.Seat{e.Seat(), e.To()}, []cards.Seat{o.Seat, o.To})
 				require.Equal(t, e.Cards().Len(), o.Count)
 				if viewer >= 0 && (viewer == e.Seat() || viewer == e.To()) {
 					require.Equal(t, e.Cards(), o.Cards)
-					require.Equal(t, e.Cards(), cardsIn(document(t, o)))
+					require.Equal(t, e.Cards(), cardsIn(marshalJSON(t, o)))
 				} else {
 					require.Zero(t, o.Cards)
-					require.NotContains(t, document(t, o), "cards")
+					require.NotContains(t, marshalJSON(t, o), "cards")
 				}
 			}
 		}
@@ -275,13 +277,13 @@ func TestExchangeStaysBetweenTheTwo(t *testing.T) {
 		if n == 3 {
 			pairs = 1
 		}
-		require.Equal(t, 2*pairs*2*(n+1+len(strangers)), exchanges)
+		require.Equal(t, 2*pairs*2*(n+1+len(nonPlayerSeats)), exchanges)
 	}
 }
 
-// TestBrokenRecordTellsNoAction: a transcript that ends where its record breaks says why to the seat that acted alone:
+// TestTranscriptHidesIllegalAction: a transcript that ends where its record breaks says why to the seat that acted alone:
 // what was tried, and why it failed, may tell of a card that the seat holds or does not hold.
-func TestBrokenRecordTellsNoAction(t *testing.T) {
+func TestTranscriptHidesIllegalAction(t *testing.T) {
 	random := rand.New(rand.NewPCG(2, 71))
 	record := presidenttest.Random(president.Default(4), random.IntN)
 	record.Actions = slices.Clip(record.Actions[:4])
@@ -290,11 +292,11 @@ func TestBrokenRecordTellsNoAction(t *testing.T) {
 		for _, set := range playSets[:195] {
 			broken := record
 			broken.Actions = append(record.Actions, president.Play(0, set), president.Play(0, set))
-			told, err := broken.For(viewer)
+			transcript, err := broken.For(viewer)
 			require.ErrorIs(t, err, president.ErrNotYours)
 			require.Zero(t, cardsIn(err.Error()))
-			if len(told.Observations) == 5 { // the first play was refused
-				texts[fmt.Sprintf("%+v %#v", err, err)+document(t, told.Observations)] = true
+			if len(transcript.Observations) == 5 { // the first play was refused
+				texts[fmt.Sprintf("%+v %#v", err, err)+marshalJSON(t, transcript.Observations)] = true
 			}
 		}
 		require.Len(t, texts, 1)
@@ -321,7 +323,7 @@ func TestLeftoverCardsStayHidden(t *testing.T) {
 			if viewer != last {
 				require.Zero(t, v.Hand()&s.Hand(last))
 				exchanged := v.Gave() | v.Got()
-				require.Zero(t, cardsIn(v.String()+document(t, v))&s.Hand(last)&^exchanged)
+				require.Zero(t, cardsIn(v.String()+marshalJSON(t, v))&s.Hand(last)&^exchanged)
 			}
 		}
 	}

@@ -21,20 +21,20 @@ var game = gametest.Game[president.State, president.View, president.Action, pres
 		model, _ := presidenttest.NewModel(start.Rules())
 		return model
 	},
-	Tries: func(president.State) []president.Action { return tries },
+	Tries: func(president.State) []president.Action { return suiteActions },
 	Told: func(m gametest.Match[president.State, president.Action], seat cards.Seat) any {
-		told, err := president.Record{Rules: m.Start.Rules(), Actions: m.Actions}.For(seat)
-		return []any{told, err}
+		transcript, err := president.Record{Rules: m.Start.Rules(), Actions: m.Actions}.For(seat)
+		return []any{transcript, err}
 	},
 }
 
-// tries are a few actions of each kind and seat, with cards that are and are not.
-var tries = func() (list []president.Action) {
+// suiteActions are a few actions of each kind and seat, with cards that are and are not.
+var suiteActions = func() (list []president.Action) {
 	for seat := cards.Spectator; seat <= president.MaxPlayers; seat++ {
 		for _, set := range []cards.Set{0, 1, 2, 3, 1 << 20, 3 << 20, 7 << 20, 15 << 20, 1 << 51, 3 << 50, 1<<51 | 1, 1 << 52} {
 			list = append(list, president.Play(seat, set), president.Return(seat, set))
 		}
-		list = append(list, president.Pass(seat), ofKind(0, president.Pass(seat)))
+		list = append(list, president.Pass(seat), withKind(0, president.Pass(seat)))
 	}
 	return list
 }()
@@ -45,11 +45,11 @@ func FuzzSuite(f *testing.F) { rapidtest.FuzzLong(f, rapid.MakeFuzz(suite)) }
 // suite checks the invariants that all games share, and that a view lists the same distinct actions as the state.
 func suite(t *rapid.T) {
 	record := drawMatch(t)
-	w := worldOf(t, record)
+	w := historyOf(t, record)
 	game.Play(t, w.match())
 	for _, s := range w.states {
 		require.NoError(t, s.Validate(), s.Notation())
-		for _, seat := range append(viewersOf(record.Rules), strangers...) {
+		for _, seat := range append(viewersOf(record.Rules), nonPlayerSeats...) {
 			want, got := s.AppendDistinct(nil, seat), s.View(seat).AppendDistinct(nil)
 			require.True(t, slices.Equal(want, got) && (len(got) == 0 || s.Pending().Has(seat)), "seat %v at %v", seat, s.Notation())
 		}
@@ -57,7 +57,7 @@ func suite(t *rapid.T) {
 }
 
 func TestRecords(t *testing.T) {
-	record := whole(t)
-	record.Tags = someTags
+	record := completeRecord(t)
+	record.Tags = sampleTags
 	gametest.Records(t, record, president.Pass(9), president.Rules{Players: 9}, president.RecordOf)
 }
