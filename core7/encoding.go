@@ -1,7 +1,7 @@
 package core7
 
-// This file has the methods that gob and third-party libraries look for. Without them, a type with no exported fields
-// is written as an empty object. The module examples/storage tests them against the libraries.
+// This file contains the methods that gob and third-party libraries look for. Without them, a type with no exported
+// fields is written as an empty object. The module examples/storage tests them against the libraries.
 //
 // Two constraints keep stored data readable. MessagePack prefers UnmarshalBinary to UnmarshalText, so the former must
 // accept the text. Types that gob encodes field by field, such as Rules, must not gain a MarshalBinary method.

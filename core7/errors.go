@@ -65,7 +65,7 @@ func (r Reason) orZero() Reason {
 	return r
 }
 
-// err returns the reason as an error, nil for none.
+// err returns the reason as an error, or nil for the zero Reason.
 func (r Reason) err() error {
 	if r == 0 {
 		return nil

@@ -95,7 +95,7 @@ func (e Event) For(seat cards.Seat) (o Observation) {
 // Public reports whether every seat observes the event as a spectator does (C18), so one observation can be broadcast.
 func (e Event) Public() bool { return e.kind != Chosen && e.kind != Locked }
 
-// maxEvents is the most that happens by one action: a lock can end a round, and with it the match.
+// maxEvents is the maximum number of events per action. The last lock of a match produces Locked, Revealed and Ended.
 const maxEvents = 3
 
 // appendEvents appends the events of the action a, which led from s to next.

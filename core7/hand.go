@@ -5,13 +5,13 @@ import "iter"
 // Hand is a multiset of cards: it counts how many there are of each color. It is comparable. The zero Hand is empty. A
 // Hand holds at most 15 cards of a color, far more than a match has.
 type Hand struct {
-	// n has a count of 4 bits for each color, red lowest: all counts are read and changed at once.
+	// n packs a 4-bit count for each color, with red in the lowest bits, so one operation can process all counts.
 	n uint16
 }
 
 const maxCount = 15
 
-// one returns the hand of one card of the color, empty if there is no such color.
+// one returns the bits of a hand with a single card of the color, or 0 for an invalid color.
 func (c Color) one() uint16 {
 	if !c.Valid() {
 		return 0
@@ -48,7 +48,7 @@ func (h Hand) Len() int {
 	return int(pairs&0xff + pairs>>8)
 }
 
-// colorMask has the lowest bit of each color of which the hand holds a card.
+// colorMask returns a mask in which the lowest bit of each nonzero count is set.
 func (h Hand) colorMask() uint16 { return (h.n | h.n>>1 | h.n>>2 | h.n>>3) & 0x1111 }
 
 // With returns the hand with one more card of the color. It ignores a value that is not a color, and a 16th card of a
@@ -81,9 +81,8 @@ func (h Hand) All() iter.Seq[Color] {
 	}
 }
 
-// Hands yields every hand of size cards sorted by notation, with R before G, G before
-// B and B before X. There are (size+1)(size+2)(size+3)/6 of them, 120 of 7 cards; none for a size below 0 or above
-// [HandSize].
+// Hands yields every hand of the given size, sorted by notation with the letters in the order R, G, B, X. There are
+// (size+1)(size+2)(size+3)/6 of them, which is 120 for 7 cards. It yields none for a size below 0 or above [HandSize].
 func Hands(size int) iter.Seq[Hand] {
 	return func(yield func(Hand) bool) {
 		for k := range numHands(size) {
@@ -94,10 +93,10 @@ func Hands(size int) iter.Seq[Hand] {
 	}
 }
 
-// hands lists the hands of 0 cards, then those of 1, up to those of HandSize.
+// hands lists all hands of up to HandSize cards, ordered by size.
 var hands = listHands()
 
-// numHands is the number of hands of a size: the ways to share it among four colors.
+// numHands returns the number of distinct hands of a size.
 func numHands(size int) int {
 	if size < 0 || size > HandSize {
 		return 0
@@ -105,7 +104,7 @@ func numHands(size int) int {
 	return (size + 1) * (size + 2) * (size + 3) / 6
 }
 
-// firstHand is the place in the list where the hands of a size start: all the smaller ones come before.
+// firstHand returns the index in hands of the first hand of a size.
 func firstHand(size int) int { return size * (size + 1) * (size + 2) * (size + 3) / 24 }
 
 func listHands() (list [330]Hand) {

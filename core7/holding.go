@@ -2,13 +2,13 @@ package core7
 
 import "github.com/cardverse/rules/cards"
 
-// holding is what both seats hide: 32 bits for each seat, the lowest 16 its hand and the next 3 the card of it
-// that is locked. A State is a few machine words, so that it stays in registers from one action to the next.
+// holding packs the hidden cards of both seats, in 32 bits each: the low 16 are the hand and the next 3 the locked
+// color. The packing keeps a State small enough to be passed in registers.
 type holding uint64
 
 const lockBit = 16
 
-// shift returns the place of a player's bits.
+// shift returns the offset of a player's bits in a holding.
 func shift(seat cards.Seat) uint { return uint(seat) & 1 * 32 }
 
 // hand returns the cards of a player, a locked one included.

@@ -13,9 +13,10 @@ import (
 	"github.com/cardverse/rules/cards/wire"
 )
 
-// jsonVersion is the field v of every document. It rises when a field is removed or changes its meaning. Engine output
-// (views, observations, results, errors) may gain fields, which readers ignore. Readers reject an unknown field in input
-// (rules, actions, records), so write a new one there only when its feature is used.
+// jsonVersion is the value of the field "v" in every versioned document. It increases when a field is removed or
+// changes its meaning. Engine output (views, observations, results, errors) may gain fields, which readers ignore.
+// Readers reject an unknown field in input (rules, actions, records), so write a new one there only when its feature is
+// used.
 const jsonVersion = 1
 
 func (r Rules) write(w *wire.Writer) {
@@ -154,7 +155,7 @@ func (h *Hand) UnmarshalJSON(data []byte) error {
 	return wire.Form[Hand]{Name: "a hand", List: true, Read: read, Text: (*Hand).UnmarshalText}.Unmarshal(h, data)
 }
 
-// bothSeats are the seats of a match.
+// bothSeats is the set of the two players.
 const bothSeats cards.Seats = 1<<NumSeats - 1
 
 func readPlayer(o *wire.Object, name string) cards.Seat {

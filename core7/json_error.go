@@ -18,7 +18,8 @@ func (e IllegalError) MarshalJSON() ([]byte, error) {
 	return wire.Marshal(e.Reason.message(), e.write), nil
 }
 
-// write writes the refusal with a message, whose words may change.
+// write writes the error with the given message. The decoder passes the message that it read, because the wording may
+// differ between releases.
 func (e IllegalError) write(message string, w *wire.Writer) {
 	w.Open()
 	w.Version(jsonVersion)

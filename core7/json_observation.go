@@ -58,7 +58,7 @@ func readObservation(doc *wire.Object) (Observation, error) {
 		}
 	case Revealed:
 		o.Number, o.Round = doc.Int("round", 1, HandSize), Round{Played: readPlayed(doc), Winner: cards.Nobody}
-		if a, b := o.Round.Played[0], o.Round.Played[1]; a != b && a != Gray && b != Gray { // C5, whatever the cycle
+		if a, b := o.Round.Played[0], o.Round.Played[1]; a != b && a != Gray && b != Gray { // C5: under either cycle, such a round has a winner
 			o.Round.Winner = readPlayer(doc, "winner")
 		}
 	case Ended:

@@ -17,7 +17,7 @@ func (r Round) write(w *wire.Writer) {
 	w.Close()
 }
 
-// writePlayed writes who played what, and who won.
+// writePlayed writes each seat's card and the winner.
 func (r Round) writePlayed(w *wire.Writer) {
 	w.Name("played").List(NumSeats, func(seat int) { w.String(r.Played[seat].String()) })
 	w.Somebody("winner", r.Winner)

@@ -10,7 +10,7 @@ import (
 func (v View) write(w *wire.Writer) {
 	var buf [maxLegal]Action
 	legal := v.AppendLegal(buf[:0])
-	w.Grow(640 + 96*len(legal)) // as long as it can be
+	w.Grow(640 + 96*len(legal)) // enough for the whole document
 	w.Open()
 	w.Version(jsonVersion)
 	w.Name("game").String(gameName)
@@ -51,14 +51,14 @@ func (v *View) UnmarshalJSON(data []byte) error {
 	return wire.Form[View]{Name: "a view", Read: read}.Unmarshal(v, data)
 }
 
-// readView reads what a match looks like, samples a match that does, and returns the view of that. So no document can
-// make a View that no State has.
+// readView decodes a view, samples a state that is consistent with it, validates that state and returns its view. A
+// document therefore cannot produce a View that belongs to no valid State.
 func readView(o *wire.Object) (View, error) {
 	if o.String("game") != gameName {
 		o.Fail("game", cards.CodeVersion, "wrong game: expected "+gameName)
 	}
 	v := View{seat: cards.Seat(o.Int("seat", int(cards.Spectator), NumSeats-1))}
-	if v.phase = wire.Name(o, "phase", 0, Over); v.phase == 0 { // of the zero State
+	if v.phase = wire.Name(o, "phase", 0, Over); v.phase == 0 { // the view of the zero State
 		o.Agree(wire.Marshal(v, View.write), "lock", "result")
 		return v, o.Err()
 	}

@@ -8,8 +8,8 @@ import (
 	"github.com/cardverse/rules/cards/notation"
 )
 
-// notationVersion names the text forms of this package. Each value is written in one text. Parsers read whatever else leaves no
-// doubt: see package cards/notation.
+// notationVersion identifies the text formats of this package. Each value has one canonical text, but parsers accept
+// any unambiguous spelling; see package cards/notation.
 const notationVersion = "core7/1"
 
 // String returns the hand in notation: a letter for each card, red, green, blue and gray ones in this order, as in

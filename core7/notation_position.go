@@ -69,7 +69,7 @@ func (v *View) UnmarshalText([]byte) error {
 
 func (b board) appendHead(dst []byte) []byte {
 	dst = append(dst, notationVersion+" "...)
-	if b.phase == 0 { // the zero State is not to be read as the start of a match
+	if b.phase == 0 { // keep the zero State from parsing as the start of a match
 		return append(dst, "? "...)
 	}
 	return append(append(dst, b.rules.String()...), ' ')

@@ -13,8 +13,8 @@ type Round struct {
 	Discarded Color           // what the loser discarded, 0 if nothing or not yet
 }
 
-// pile is the face-up pile with its order: 9 bits for each round, the oldest lowest. They are the colors played by
-// seat 0 and by seat 1 and the one discarded, 3 bits each. Who won follows from the colors.
+// pile packs the face-up pile in 9 bits per round, with the oldest in the lowest bits. A round consists of three 3-bit
+// colors: seat 0's card, seat 1's card and the discard. The winner is derived from the colors.
 type pile uint64
 
 const roundBits = 9

@@ -39,7 +39,7 @@ func (e Event) MarshalJSON() ([]byte, error) { return nil, errHiddenCards }
 // MarshalXML returns an error, as MarshalJSON does.
 func (e Event) MarshalXML(*xml.Encoder, xml.StartElement) error { return errHiddenCards }
 
-// UnmarshalJSON returns an error: only Apply makes events.
+// UnmarshalJSON returns an error: only the engine creates events.
 func (e *Event) UnmarshalJSON([]byte) error { return errNoUnmarshal }
 
 // Format prints the step's index, public events and spectator's view, for all verbs and flags. It omits the action.

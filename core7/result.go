@@ -65,8 +65,8 @@ func (b board) tiebreak() (winner cards.Seat, by Clause) {
 	return cards.Nobody, C16
 }
 
-// reachable reports whether a match can end like this: each loser of a round discards, so who has won more has more
-// cards.
+// reachable reports whether a match can end with this result. The loser of each round discards, so the seat with more
+// wins has more cards left.
 func (r Result) reachable() bool {
 	if r.Draw() {
 		return r == Result{cards.Nobody, C16, [NumSeats]int{}}
@@ -77,7 +77,7 @@ func (r Result) reachable() bool {
 		return won == winsNeeded && lost < winsNeeded
 	case C11:
 		return won < winsNeeded && won > lost
-	case C13: // the last discard may have had no card
+	case C13: // the loser of the final round may have had nothing to discard
 		return won < winsNeeded && won > 0 && (won == lost || won == lost+1)
 	case C14:
 		return won < winsNeeded && won == lost

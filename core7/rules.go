@@ -11,9 +11,9 @@ import (
 // calls them 1.0.0.
 const Revision = "1.0.0"
 
-// revisions lists all released revisions of the rules text, oldest first. Records of every one stay readable, and each
-// plays by its own rules: whatever a later revision changes becomes a field of [Rules] whose zero value is the rule as
-// it was.
+// revisions lists all released revisions of the rules text, oldest first. Records of every revision must stay readable
+// and replay under their own rules, so a change in a later revision becomes a field of [Rules] whose zero value selects
+// the earlier behavior.
 var revisions = []string{Revision}
 
 // Revisions returns a new slice of all supported revisions of the official rules, oldest first. Use it to check whether
@@ -100,7 +100,7 @@ func (r Rules) loser(played [NumSeats]Color) cards.Seat {
 	return winners[r.Cycle&1][played[1]&7][played[0]&7]
 }
 
-// winners is the winner of a round by cycle and by the colors of both seats, worked out once from Beats.
+// winners is a lookup table, built from Beats, of the winner of a round by cycle and by both seats' colors.
 var winners = listWinners()
 
 func listWinners() (list [numCycles][8][8]cards.Seat) {

@@ -17,8 +17,8 @@ func (v View) Sample(pick func(n int) int) State {
 	return s
 }
 
-// sample returns a possible hand and lock of a seat that is not the viewer's. A lock can be any color and the cards
-// beside it any hand, and each pair of these is one world; so no world is likelier than another.
+// sample returns a random hand and lock for a seat other than the viewer. Each combination of a locked color and a
+// remaining hand is a distinct determinization, so choosing the two independently is uniform.
 func (v View) sample(seat cards.Seat, pick func(n int) int) (Hand, Color) {
 	size := int(v.sizes[seat])
 	if !v.Locked(seat) {
@@ -28,7 +28,7 @@ func (v View) sample(seat cards.Seat, pick func(n int) int) (Hand, Color) {
 	return sampleHand(size-1, pick).With(lock), lock
 }
 
-// sampleHand returns any hand of the size.
+// sampleHand returns a random hand of the given size.
 func sampleHand(size int, pick func(n int) int) Hand {
 	if size < 0 || size > HandSize {
 		return Hand{}

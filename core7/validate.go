@@ -52,7 +52,7 @@ func (s State) Validate() error {
 	return nil
 }
 
-// phaseClause returns the clause behind what the match waits for, or how it ended.
+// phaseClause returns the clause that governs the current phase or, if the match is over, the one that decided it.
 func (s State) phaseClause() Clause {
 	switch s.phase {
 	case Choosing:
@@ -94,12 +94,12 @@ func rebuild(r Rules, h holding, p pile) (s State, at int, reason Reason) {
 	}
 	for i := range rounds {
 		played, discarded := p.round(i)
-		if s.phase != Locking { // the only possible objection: the chosen hands include every card played
+		if s.phase != Locking { // only the phase can be wrong: the chosen hands include every card played
 			return s, i, s.check(Lock(0, played[0]))
 		}
 		s.holding = s.holding.withLock(0, played[0]).withLock(1, played[1])
 		s = s.reveal()
-		if discarded != 0 { // of a tie, too: step refuses it
+		if discarded != 0 { // step rejects a discard after a tie
 			if s, reason = s.step(Discard(max(r.loser(played), 0), discarded)); reason != 0 {
 				return s, i, reason
 			}

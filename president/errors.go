@@ -46,7 +46,7 @@ const (
 	ErrEqual                         // a play of the rank of the last set
 	ErrTooLow                        // a play of a rank below that of the last set, in the current rank order
 
-	// Reasons specific to house rules. None of them applies together with another reason.
+	// Reasons specific to house rules. They are checked after those above.
 
 	ErrOpener    // the rules name an unknown opener
 	ErrEquals    // Rules.Equal has an unknown value
@@ -108,7 +108,7 @@ func (r Reason) orZero() Reason {
 	return r
 }
 
-// err returns the reason as an error, nil for none.
+// err returns the reason as an error, or nil for the zero Reason.
 func (r Reason) err() error {
 	if r == 0 {
 		return nil

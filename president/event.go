@@ -124,7 +124,7 @@ func (e Event) For(seat cards.Seat) (o Observation) {
 	return o
 }
 
-// endedEvent returns the event of the end of the match.
+// endedEvent returns the Ended event of a match that is over.
 func (s *State) endedEvent() Event {
 	return Event{
 		kind: Ended, seat: cards.Nobody, to: cards.Nobody, players: uint16(s.players), places: s.places, points: s.points,
@@ -134,7 +134,8 @@ func (s *State) endedEvent() Event {
 // Public reports whether every seat observes the event as a spectator does (P26, P27), so one observation can be broadcast.
 func (e Event) Public() bool { return e.kind != Dealt && e.kind != Gave && e.kind != Returned }
 
-// maxEvents is the most that happens by one action: the last play of a match can be a revolution.
+// maxEvents is the maximum number of events per action. The last play of a match can produce Played, Revolution,
+// WentOut, RoundEnded and Ended.
 const maxEvents = 5
 
 // appendEvents appends the events of the action a, which led from s to next.

@@ -2,22 +2,23 @@ package president
 
 import "github.com/cardverse/rules/cards"
 
-// exchange is what went from hand to hand in this round: by pair, the last place's and the president's first, then
-// the vice-ass's and the vice-president's. It is kept until the next deal, because giver and receiver know where
-// these cards lie (P26, P27).
+// exchange records the cards exchanged in this round: first those of the last place and the president, then those of
+// the vice-ass and the vice-president. It is kept until the next deal, because both partners know who holds these cards
+// (P26, P27).
 type exchange struct {
-	gifts [3]cards.Card // two of the last place, one of the vice-ass (P22)
-	backs [3]cards.Card // what came back for them (P24)
+	gifts [3]cards.Card // two from the last place, one from the vice-ass (P22)
+	backs [3]cards.Card // the cards returned (P24)
 }
 
 // pair is two seats that exchange cards.
 type pair struct {
-	giver, taker cards.Seat // by the places of the previous round, cards.Nobody if there is no such pair
-	first, size  int        // which cards of the exchange are theirs
+	giver, taker cards.Seat // cards.Nobody if the pair does not exchange in this round
+	first, size  int        // the pair's range in exchange.gifts and exchange.backs
 }
 
-// pairs returns who exchanges with whom in this round, by the places of the one before. There is none in the first round,
-// and no second one with three players. House rules can leave one card of the first pair, or nothing.
+// pairs returns the pairs that exchange cards in this round, based on the previous round's places. The first round has
+// no pairs, and a match of three players has only the first. House rules can reduce the exchange to one card in the
+// first pair, or remove it.
 func (b *board) pairs() [2]pair { // P22, H6
 	before := b.previous
 	n := before.Len()
@@ -33,7 +34,8 @@ func (b *board) pairs() [2]pair { // P22, H6
 	return list
 }
 
-// pairOf returns the pair of a seat in the exchange of this round; false if it has none, or no cards have been given.
+// pairOf returns the pair to which a seat belongs in this round. It reports false if there is none or the deal is
+// incomplete.
 func (b *board) pairOf(seat cards.Seat) (pair, bool) {
 	if b.dealt == 0 && seat >= 0 {
 		for _, p := range b.pairs() {
@@ -45,13 +47,13 @@ func (b *board) pairOf(seat cards.Seat) (pair, bool) {
 	return pair{}, false
 }
 
-// returnSize returns the number of cards that a seat is to return: as many as it got (P25).
+// returnSize returns the number of cards that a seat must return, which equals the number that it received (P25).
 func (b *board) returnSize(seat cards.Seat) int { // P24
 	p, _ := b.pairOf(seat)
 	return p.size
 }
 
-// partner returns the other seat of a pair, Nobody if the seat has none.
+// partner returns the seat's exchange partner, or cards.Nobody.
 func (b *board) partner(seat cards.Seat) cards.Seat {
 	switch p, ok := b.pairOf(seat); {
 	case !ok:
@@ -63,7 +65,7 @@ func (b *board) partner(seat cards.Seat) cards.Seat {
 	}
 }
 
-// best returns the best cards of a hand, n of them.
+// best returns the n highest cards of a hand.
 func best(hand cards.Set, n int) cards.Set { // P23
 	var set cards.Set
 	for range n {
@@ -75,10 +77,10 @@ func best(hand cards.Set, n int) cards.Set { // P23
 // gift returns the cards that the giver of a pair gave.
 func (x *exchange) gift(p pair) cards.Set { return cards.SetOf(x.gifts[p.first : p.first+p.size]...) }
 
-// back returns the cards that came back, none if they are still to be chosen.
+// back returns the cards that the taker of a pair returned. The set is empty while the return is pending.
 func (x *exchange) back(p pair) cards.Set { return cards.SetOf(x.backs[p.first : p.first+p.size]...) }
 
-// storeCards puts the cards of a set, lowest first, into the places of a pair.
+// storeCards stores a set in the pair's range of list, in ascending order.
 func storeCards(list *[3]cards.Card, p pair, set cards.Set) {
 	for i := range p.size {
 		list[p.first+i] = set.Lowest()

@@ -81,7 +81,8 @@ func (b *board) endsTrick(set cards.Set) bool { // H4
 	return b.house != 0 && b.house>>(set.Lowest().Rank()-1)&1 != 0
 }
 
-// skips reports whether the set on the table skips a seat. answered is the set that it followed, or 0 after a lead.
+// skips reports whether the set on the table skips a seat. followed is the previous set of the trick, or 0 after a
+// lead.
 func (b *board) skips(followed cards.Set) bool { // H3
 	return b.house.has(houseSkip) && followed&laneOf(b.top) != 0
 }

@@ -13,9 +13,10 @@ import (
 	"github.com/cardverse/rules/cards/wire"
 )
 
-// jsonVersion is the field v of every document. It rises when a field is removed or changes its meaning. Engine output
-// (views, observations, results, errors) may gain fields, which readers ignore. Readers reject an unknown field in input
-// (rules, actions, records), so write a new one there only when its feature is used.
+// jsonVersion is the value of the field "v" in every versioned document. It increases when a field is removed or
+// changes its meaning. Engine output (views, observations, results, errors) may gain fields, which readers ignore.
+// Readers reject an unknown field in input (rules, actions, records), so write a new one there only when its feature is
+// used.
 const jsonVersion = 1
 
 func (r Rules) write(w *wire.Writer) {
@@ -66,7 +67,7 @@ func (r Rules) With(options []byte) (Rules, error) {
 	return r, err
 }
 
-// read reads what differs from r, or rules that are told in full.
+// read returns r overridden by the fields of o. If full is set, all fields other than house rules are required.
 func (r Rules) read(o *wire.Object, full bool) (Rules, error) {
 	if full || o.Has("players") {
 		r.Players = o.Int("players", MinPlayers, MaxPlayers)

@@ -90,7 +90,7 @@ func readObservation(doc *wire.Object) (Observation, error) {
 	return o, doc.Err()
 }
 
-// readCards reads the number of cards, and which they are if the document says so.
+// readCards reads the number of cards and, unless they are redacted, the cards themselves.
 func (o *Observation) readCards(doc *wire.Object, minCount, maxCount int) {
 	o.Count = doc.Int("count", minCount, maxCount)
 	if !doc.Has("cards") {

@@ -105,7 +105,8 @@ func readTranscript(o *wire.Object) (Transcript, error) {
 	return t, o.Err()
 }
 
-// allows reports whether a match under the rules can have the observation, which is possible under some rules.
+// allows reports whether an observation can occur under r. The observation must already be known to be possible under
+// some rules.
 func (r Rules) allows(o Observation) bool {
 	if int(max(o.Seat, o.To)) >= r.Players {
 		return false

@@ -20,7 +20,7 @@ func (p Places) write(w *wire.Writer) {
 	w.List(p.worst(), func(i int) { w.Int(int(max(p.At(i+1), freePlace))) })
 }
 
-// freePlace stands in JSON for a place that is free while a worse one is taken (H5).
+// freePlace marks, in JSON, a place that is still free while a worse one is taken (H5).
 const freePlace = -1
 
 // MarshalJSON writes the seats in the order of their places, first to last, and -1 for a place that is free while a worse
@@ -34,7 +34,7 @@ func (p *Places) UnmarshalJSON(data []byte) error {
 	return wire.Form[Places]{Name: "places", List: true, Read: read, Text: (*Places).UnmarshalText}.Unmarshal(p, data)
 }
 
-// readPlaces reads seats of a number of players in the order of their places.
+// readPlaces reads a list of seats in finishing order, for a match with the given number of players.
 func readPlaces(o *wire.Object, name string, players int) (p Places) {
 	list, taken := o.Ints(name, players, freePlace, players-1), 0
 	for i, seat := range list {

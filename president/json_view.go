@@ -12,10 +12,10 @@ func (v View) write(w *wire.Writer) {
 	v.writeLegal(v.AppendDistinct(buf[:0]), w)
 }
 
-// writeLegal writes the view with a list of legal actions.
+// writeLegal writes the view, with legal as its list of legal actions.
 func (v View) writeLegal(legal []Action, w *wire.Writer) {
 	players := int(v.players)
-	w.Grow(1024 + 64*len(legal)) // as long as it can be
+	w.Grow(1024 + 64*len(legal)) // enough for the whole document
 	w.Open()
 	w.Version(jsonVersion)
 	w.Name("game").String(gameName)
@@ -79,14 +79,14 @@ func (v *View) UnmarshalJSON(data []byte) error {
 	return wire.Form[View]{Name: "a view", Read: read}.Unmarshal(v, data)
 }
 
-// readView reads what a match looks like, samples a match that does, and returns the view of that. So no document can
-// make a View that no State has.
+// readView decodes a view, samples a state that is consistent with it, validates that state and returns its view. A
+// document therefore cannot produce a View that belongs to no valid State.
 func readView(o *wire.Object) (View, error) {
 	if o.String("game") != gameName {
 		o.Fail("game", cards.CodeVersion, "wrong game: expected "+gameName)
 	}
 	phase := wire.Name(o, "phase", 0, Over)
-	if phase == 0 { // of the zero State
+	if phase == 0 { // the view of the zero State
 		v := View{seat: cards.Seat(o.Int("seat", int(cards.Spectator), 0))}
 		o.Agree(wire.Marshal(v, View.write), "top", "turn", "skipped", "worst", "partner", "result")
 		return v, o.Err()
@@ -155,7 +155,7 @@ func readView(o *wire.Object) (View, error) {
 	return v, o.Err()
 }
 
-// readShown reads the cards that lie open, by seat.
+// readShown reads the cards that each seat has played.
 func (v *View) readShown(o *wire.Object) {
 	seat := cards.Seat(0)
 	for item := range o.List("shown") {

@@ -241,7 +241,8 @@ func appendFollows(dst []Action, seat cards.Seat, hand cards.Set, k int) []Actio
 	return dst
 }
 
-// appendReturns appends a seat's legal returns of one or two cards. If short is set, it keeps only those with the lowest suits.
+// appendReturns appends a seat's legal returns of one or two cards. If distinct is set, it keeps only those with the
+// lowest suits.
 func (s State) appendReturns(dst []Action, seat cards.Seat, distinct bool) []Action { // P24
 	if !s.player(seat) || s.owes&bit(seat) == 0 {
 		return dst

@@ -10,11 +10,11 @@ import (
 	"github.com/cardverse/rules/cards/notation"
 )
 
-// notationVersion names the text forms of this package. Each value is written in one text. Parsers read whatever else leaves no
-// doubt: see package cards/notation.
+// notationVersion identifies the text formats of this package. Each value has one canonical text, but parsers accept
+// any unambiguous spelling; see package cards/notation.
 const notationVersion = "president/1"
 
-// appendSet appends the cards of a set with nothing between them.
+// appendSet appends the cards of a set without separators.
 func appendSet(dst []byte, set cards.Set) []byte { return set.Append(dst, "") }
 
 // parseSet reads cards in any order.
@@ -35,7 +35,7 @@ func (a Action) Append(dst []byte) []byte {
 	dst = append(dst, ':')
 	dst = append(dst, a.kind.String()...)
 	switch {
-	case a.kind == KindPass || a.kind-1 >= KindReturn: // no kind at all has no cards
+	case a.kind == KindPass || a.kind-1 >= KindReturn: // a pass and an invalid kind have no cards
 		return dst
 	case !a.cards.Valid():
 		return append(dst, "=?"...)

@@ -75,7 +75,7 @@ func (v *View) UnmarshalText([]byte) error {
 	return parseError(0, cards.CodeType, "a view can only be parsed from JSON")
 }
 
-// appendSlash separates the values of the seats.
+// appendSlash appends the separator that precedes the value of every seat but the first.
 func appendSlash(dst []byte, seat cards.Seat) []byte {
 	if seat > 0 {
 		dst = append(dst, '/')
@@ -91,7 +91,7 @@ func (b *board) appendHead(dst []byte) []byte {
 	return append(dst, ' ')
 }
 
-// appendTrick appends all fields from shown to points, with spaces around.
+// appendTrick appends the fields from shown to points, with a leading and a trailing space.
 func (b *board) appendTrick(dst []byte, open *table) []byte {
 	dst = append(dst, ' ')
 	if open.played == 0 {

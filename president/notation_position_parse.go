@@ -13,8 +13,8 @@ func ParseState(text string) (State, error) {
 	return notation.Read(text, notation.Position, parseState)
 }
 
-// parseState parses the fields in order. It rejects a field that contains more than a State can store, which would be
-// lost or contradict the other fields.
+// parseState parses the fields in order. It rejects a field with information that a State cannot store, since that
+// would be lost or would contradict the other fields.
 func parseState(text string) (State, error) {
 	fields, offsets, err := notation.ReadFields(text, notationVersion, 13)
 	if err != nil {
@@ -64,7 +64,7 @@ func (s *State) parseField(i int, text string) (err error) {
 	return err
 }
 
-// derive fills in what the text does not say because it follows from the rest.
+// derive computes the fields that the notation omits: active, dealt, beats and owes.
 func (s *State) derive() {
 	for seat := range cards.Seat(s.players) {
 		has := s.table.hand(seat) != 0
@@ -110,7 +110,7 @@ func parseRound(s *State, text string) error {
 	return notation.ShiftOffset(err, len(round)+1)
 }
 
-// parsePerSeat reads a value for each seat of the match.
+// parsePerSeat splits text at slashes and calls parse with each seat's value.
 func parsePerSeat(s *State, text string, parse func(seat cards.Seat, word string) error) error {
 	rest, more := text, true
 	for seat := range cards.Seat(s.players) {
@@ -134,7 +134,7 @@ func parsePerSeat(s *State, text string, parse func(seat cards.Seat, word string
 	return nil
 }
 
-// parseCards reads cards that lie at a seat and nowhere else.
+// parseCards parses a set of cards and assigns them to a seat. It rejects a card that is already assigned.
 func (s *State) parseCards(seat cards.Seat, word string) (cards.Set, error) {
 	set, err := parseSet(word)
 	if err != nil {

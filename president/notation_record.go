@@ -23,7 +23,7 @@ func (r Record) AppendText(dst []byte) ([]byte, error) {
 	return r.AppendNotation(dst), nil
 }
 
-// checkEncodable reports why the record could not be read back from its text or its JSON.
+// checkEncodable returns an error if the encoded record could not be decoded again.
 func (r Record) checkEncodable() error {
 	if _, err := r.start(); err != nil {
 		return err
@@ -52,8 +52,7 @@ func (r *Record) UnmarshalText(text []byte) error {
 
 // ParseRecord reads a record in notation: its tags in any order, then its actions separated by whitespace. It stops at
 // the first error and rejects more than [Rules.MaxActions] actions. It does not check whether the actions are legal:
-// see
-// [Record.Replay]. The error is a *[ParseError].
+// see [Record.Replay]. The error is a *[ParseError].
 func ParseRecord(text string) (Record, error) {
 	return notation.Read(text, notation.Record, parseRecord)
 }

@@ -77,16 +77,16 @@ func parseRules(text string) (Rules, error) {
 	return r, nil
 }
 
-// option is a house rule as text and JSON have it: a name and, unless it is only in force or not, a value.
+// option describes how a house rule is written in text and JSON: as a name and, unless the rule is boolean, a value.
 type option struct {
 	name  string
 	bits  house
-	names []string // of its values; none for ranks, and for a rule without values
+	names []string // the names of its values; nil for enders and for a boolean rule
 }
 
 func (o *option) hasValue() bool { return o.names != nil || o.bits == houseEnders }
 
-// value returns the value of an option that has one.
+// value returns the text of the option's value in h. The option must not be boolean.
 func (o *option) value(h house) string {
 	n := h.value(o.bits)
 	switch {
@@ -98,10 +98,10 @@ func (o *option) value(h house) string {
 	return "unknown"
 }
 
-// expected says which values an option has.
+// expected returns the error message that lists the option's valid values.
 func (o *option) expected() string { return "expected one of " + strings.Join(o.names, ", ") }
 
-// parseHouse reads house rules with commas between them.
+// parseHouse parses a comma-separated list of house rules.
 func parseHouse(text string) (h house, err error) {
 	var seen house
 	for rest, more := text, true; more; {

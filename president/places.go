@@ -38,10 +38,11 @@ func (p Places) Len() int {
 	return bits.OnesCount32((n | n>>2) & 0x111111)
 }
 
-// prefixLen counts the places taken from the first on: all but those that are worse than a free one.
+// prefixLen returns the number of consecutive places taken, starting with the first. It excludes the worst places,
+// taken by penalty (H5).
 func (p Places) prefixLen() int {
 	n := p.Len()
-	if p.worst() == n { // as without penalties
+	if p.worst() == n { // no gaps
 		return n
 	}
 	for n = 0; p.At(n+1) != cards.Nobody; n++ {
@@ -58,7 +59,7 @@ func (p Places) worst() int {
 	return last
 }
 
-// with returns the places with one more, for a seat that has none.
+// with returns p with a place assigned to a seat that has none yet.
 func (p Places) with(seat cards.Seat, place int) Places { return Places{p.n | uint32(place)<<(4*seat)} }
 
 // Role is the title that a seat earns by its place and keeps until the next round ends (P19). The zero Role means none.

@@ -45,7 +45,7 @@ func resultOf(players int, places Places, points [MaxPlayers]uint16) Result {
 	return r
 }
 
-// reachable reports whether a match can end like this.
+// reachable reports whether the places are complete and some number of rounds can produce the points.
 func (r Result) reachable() bool {
 	if r.Players < MinPlayers || !r.Places.isPermutation(r.Players) {
 		return false
@@ -55,7 +55,7 @@ func (r Result) reachable() bool {
 		s.points[seat] = uint16(n)
 		sum += n
 	}
-	s.round = uint16(sum / (r.Players * (r.Players + 1) / 2)) // P20: as many points in each round
+	s.round = uint16(sum / (r.Players * (r.Players + 1) / 2)) // P20: every round awards the same total
 	clause, _ := checkPoints(&s)
 	return clause == 0 && s.round > 0 && s.round <= MaxRounds
 }

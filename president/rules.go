@@ -10,9 +10,9 @@ import (
 // Revision is the version of the official rules that this package implements.
 const Revision = "1.1.0"
 
-// revisions lists all released revisions of the rules text, oldest first. Records of every one stay readable, and each
-// plays by its own rules: whatever a later revision changes becomes a field of [Rules] whose zero value is the rule as
-// it was.
+// revisions lists all released revisions of the rules text, oldest first. Records of every revision must stay readable
+// and replay under their own rules, so a change in a later revision becomes a field of [Rules] whose zero value selects
+// the earlier behavior.
 var revisions = []string{Revision}
 
 // Revisions returns a new slice of all supported revisions of the official rules, oldest first. Use it to check whether

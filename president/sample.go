@@ -29,7 +29,7 @@ func (v View) Sample(pick func(n int) int) State {
 	if p, ok := v.pairOf(v.seat); ok {
 		storeCards(&s.exchange.gifts, p, v.gift)
 		storeCards(&s.exchange.backs, p, v.back)
-		if p.taker == v.seat && p.giver != cards.Nobody { // P22: what the giver kept is worse than what it gave. First, as it has least choice.
+		if p.taker == v.seat && p.giver != cards.Nobody { // P22: the giver kept only lower cards; this hand is the most constrained
 			below := unseen & (1<<v.gift.Lowest() - 1)
 			unseen &^= s.moveRandom(below, p.giver, need[p.giver], pick)
 			need[p.giver] = 0
@@ -40,7 +40,7 @@ func (v View) Sample(pick func(n int) int) State {
 		switch {
 		case p.giver == cards.Nobody || p.giver == v.seat || p.taker == v.seat:
 		case p.taker == cards.Nobody: // in a malformed view that is being decoded
-		case v.owes&bit(p.taker) != 0: // P22, as it happened: the giver's dealt hand first, then its best cards move
+		case v.owes&bit(p.taker) != 0: // P22: sample the giver's dealt hand, then move its best cards
 			dealt := s.moveRandom(unseen, p.giver, need[p.giver]+p.size, pick)
 			unseen &^= dealt
 			gift := best(dealt, p.size)
@@ -66,7 +66,7 @@ func (s *State) moveRandom(from cards.Set, to cards.Seat, n int, pick func(n int
 	return s.fill(from, need, pick)
 }
 
-// fill moves random cards of a set to the seats that need some and returns those moved.
+// fill moves need[seat] random cards of a set to each seat, and returns all the cards moved.
 func (s *State) fill(from cards.Set, need [MaxPlayers]int, pick func(n int) int) cards.Set {
 	var buf [deckSize]cards.Card
 	deck := buf[:0]
@@ -89,12 +89,11 @@ func (s *State) fill(from cards.Set, need [MaxPlayers]int, pick func(n int) int)
 	return moved
 }
 
-// sampleExchange finds what the seats of a pair can have given each other to end up with the cards that they have or
-// have played, every possible choice equally likely. To have given and got back the giver's best cards is always
-// possible.
+// sampleExchange chooses uniformly among the gifts and returns that are consistent with the cards that a pair holds or
+// has played. At least one exists: the giver may have given its best cards and received them back.
 func (s *State) sampleExchange(p pair, pick func(n int) int) {
 	given, taken := s.table.dealtTo(p.giver), s.table.dealtTo(p.taker)
-	gifts := func(back cards.Set) cards.Set { // what the gift can be of
+	gifts := func(back cards.Set) cards.Set { // the cards that the gift may contain
 		kept := given &^ back
 		return (taken | back) &^ (1<<(kept.Highest()+1) - 1) // P22
 	}
@@ -120,7 +119,7 @@ func (s *State) sampleExchange(p pair, pick func(n int) int) {
 	}
 }
 
-// numCombinations counts the subsets of a set of one card or two.
+// numCombinations returns the number of subsets of the given size, which must be 1 or 2.
 func numCombinations(set cards.Set, size int) int {
 	n := set.Len()
 	if size == 1 {
@@ -129,7 +128,7 @@ func numCombinations(set cards.Set, size int) int {
 	return n * (n - 1) / 2
 }
 
-// combinations yields the subsets of a set of one card or two, the lowest cards first.
+// combinations yields the subsets of the given size, which must be 1 or 2, lowest cards first.
 func combinations(set cards.Set, size int) iter.Seq[cards.Set] {
 	return func(yield func(cards.Set) bool) {
 		for first := set; first != 0; first &= first - 1 {

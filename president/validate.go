@@ -62,7 +62,7 @@ func (s State) Validate() error {
 	return nil
 }
 
-// betweenRounds reports whether a round has ended and the next one is not being dealt.
+// betweenRounds reports whether no round is in progress: the match is over, or the next deal has not begun.
 func (s *State) betweenRounds() bool { return s.phase == Over || s.phase == Dealing && s.dealt == 0 }
 
 func checkRound(s *State) (Clause, string) {
@@ -117,7 +117,8 @@ func checkCards(s *State) (Clause, string) {
 	return 0, ""
 }
 
-// handSizeChange returns the number of cards by which a hand differs from the dealt one while returns are due.
+// handSizeChange returns the number of cards that a seat has gained or, if negative, lost through a gift whose return
+// is pending.
 func (s *State) handSizeChange(seat cards.Seat) int {
 	p, ok := s.pairOf(seat)
 	switch {
@@ -129,7 +130,7 @@ func (s *State) handSizeChange(seat cards.Seat) int {
 	return -p.size
 }
 
-// isPermutation reports whether the places are those of a whole round.
+// isPermutation reports whether the players have taken the places 1 to players, one each.
 func (p Places) isPermutation(players int) bool {
 	var seen uint
 	for seat := range cards.Seat(players) {
@@ -193,8 +194,8 @@ func checkPlaces(s *State) (Clause, string) {
 	return 0, ""
 }
 
-// placesInOrder reports whether the places taken, a bit for each, are those from the first on or, with the penalty, some from
-// the first on and the others from the last on.
+// placesInOrder reports whether the n places in the bit set taken are consecutive from first place. With the penalty
+// (H5), some may instead be consecutive from last place.
 func (s *State) placesInOrder(taken uint, n int) bool { // P17, H5
 	best := bits.TrailingZeros(^(taken >> 1))
 	worst := uint(1)<<(n-best) - 1
@@ -203,7 +204,7 @@ func (s *State) placesInOrder(taken uint, n int) bool { // P17, H5
 
 func checkPoints(s *State) (Clause, string) {
 	n := int(s.players)
-	rounds := int(s.round) // ended, and not known by their places
+	rounds := int(s.round) // completed rounds whose points are not yet accounted for
 	if !s.betweenRounds() {
 		rounds--
 	}
@@ -221,8 +222,9 @@ func checkPoints(s *State) (Clause, string) {
 			left[seat] -= points
 		}
 	}
-	// What is left is the sum of that many rounds whose places nobody knows: each gives n, n-1, ... 1 points to some
-	// order of the seats. The best k seats have at most what the best k places give, all seats exactly that.
+	// The remaining points come from rounds whose places are not stored. Each such round awards n, n-1, ..., 1 points
+	// in some order. So for every k, the k highest totals sum to at most what the k best places award, with equality
+	// for k = n.
 	for _, points := range left[n:] {
 		if points != 0 {
 			return P20, "points belong to a seat that is not in the match"
@@ -299,14 +301,16 @@ func checkTrick(s *State) (Clause, string) {
 	return 0, ""
 }
 
-// wentOutLast reports whether the owner of the set on the table, who is out, can be the last who went out, and with it.
+// wentOutLast reports whether the owner of the set on the table, who is out, has the place that going out with that set
+// would give.
 func (s *State) wentOutLast() bool { // P17, H5
 	before := *s
 	before.places.n &^= 15 << (4 * s.owner)
 	return s.places.Of(s.owner) == before.place(s.top, s.reversed != s.reverses(s.top))
 }
 
-// checkSkip checks who is skipped: the first seat after the owner of a set that can do that.
+// checkSkip checks that a skipped seat is the first eligible one after the owner of the last set, and that the set can
+// cause a skip.
 func checkSkip(s *State) (Clause, string) { // H3
 	if s.skipped == 0 {
 		return 0, ""
@@ -325,12 +329,13 @@ func checkSkip(s *State) (Clause, string) { // H3
 	return 0, ""
 }
 
-// checkTurn checks how the turn came to its seat.
+// checkTurn checks that the turn and the passes are consistent with play in seat order, and that an opening set of four
+// reversed the order.
 func checkTurn(s *State) (Clause, string) {
 	if s.top == 0 {
 		return 0, ""
 	}
-	between := true // the owner and the turn, going round
+	between := true // seat lies after the owner and before the turn
 	all := seatBits(1)<<s.players - 1
 	for seat := all.next(s.owner); seat != s.owner; seat = all.next(seat) {
 		switch {
@@ -409,7 +414,7 @@ func checkExchange(s *State) (Clause, string) {
 	return 0, ""
 }
 
-// checkBeats checks what is kept only because it makes questions cheap.
+// checkBeats checks the cached set of playable cards.
 func checkBeats(s *State) (Clause, string) {
 	var beats cards.Set
 	if s.phase == Playing {
