@@ -38,7 +38,7 @@ func TestAdvance(t *testing.T) {
 	})
 }
 
-// Whatever Advance accepts leads to a view that a match can have.
+// Given corrupted observations, Advance either fails or returns the view of a valid state.
 func TestAdvance_Corrupted(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		record, pick := drawMatch(t), rapidPick(t)

@@ -10,7 +10,7 @@ import (
 	"github.com/cardverse/rules/core7"
 )
 
-// sink keeps results alive, so that no call is optimised away.
+// sink receives results, so that the compiler cannot eliminate a measured call.
 var sink struct {
 	state   core7.State
 	view    core7.View
@@ -22,8 +22,8 @@ var sink struct {
 	result  core7.Result
 }
 
-// What a program does many times does not allocate, in whatever phase, for whatever seat. Apply has its events, or
-// its error, to make: one allocation.
+// Frequently called methods do not allocate, in any phase or for any seat. Apply allocates once, for its events or its
+// error, and so does View.MarshalJSON.
 func TestAlloc_NothingOnTheHotPath(t *testing.T) {
 	states := map[string]core7.State{
 		"zero": {}, "choosing": newState(t), "one chosen": parseState(t, oneChosen), "locking": parseState(t, allChosen),
@@ -54,7 +54,7 @@ func TestAlloc_NothingOnTheHotPath(t *testing.T) {
 			allocs(1, "View.MarshalJSON", func() { sink.text, sink.err = v.MarshalJSON() })
 			allocs(0, "Sample", func() { sink.state = v.Sample(pick) })
 
-			// Everything that is legal, and actions that are illegal in one phase or another, with every reason.
+			// Try all legal actions, and actions that are illegal for various reasons.
 			tries := append(s.AppendLegal(nil, seat), core7.Action{},
 				core7.Choose(seat, parseHand(t, "RRRRRRR")), core7.Choose(seat, parseHand(t, "RR")),
 				core7.Lock(seat, core7.Red), core7.Lock(seat, core7.Gray), core7.Lock(seat, 0), core7.Lock(seat, 200),
@@ -70,7 +70,7 @@ func TestAlloc_NothingOnTheHotPath(t *testing.T) {
 	}
 }
 
-// The longest text of a state there is fits into the room that AppendNotation speaks of.
+// Every position of the sample matches fits into the capacity that AppendNotation documents.
 func TestAlloc_NotationCapacity(t *testing.T) {
 	longest := 0
 	for _, m := range wholeMatches {

@@ -9,7 +9,7 @@ import (
 	"github.com/cardverse/rules/core7/core7test"
 )
 
-// Results go here, so that no measured call can be left out.
+// These variables receive results, so that the compiler cannot eliminate a measured call.
 var (
 	sinkState  core7.State
 	sinkView   core7.View
@@ -18,8 +18,7 @@ var (
 	sinkText   []byte
 )
 
-// BenchmarkPlayout plays random legal matches from the choice of hands to the end: legal list, random choice and
-// Next for each action.
+// BenchmarkPlayout plays whole random matches. Each action costs AppendLegal, a random choice and Next.
 func BenchmarkPlayout(b *testing.B) {
 	b.ReportAllocs()
 	random := rand.NewPCG(1, 2)
@@ -45,7 +44,7 @@ type transition struct {
 	action core7.Action
 }
 
-// randomTransitions returns the moments of a hundred random matches, in a random order, so that no branch is learned.
+// randomTransitions returns the transitions of 100 random matches. They are shuffled to defeat branch prediction.
 func randomTransitions(b *testing.B) []transition {
 	random := rand.New(rand.NewPCG(3, 4))
 	var list []transition

@@ -15,10 +15,10 @@ import (
 	"github.com/cardverse/rules/core7"
 )
 
-// Situations that other projects of this kind got wrong, each with the rest of its kind, unless a test of a clause or a
-// conformance vector has it.
+// These tests cover classes of bugs that are common in card game engines, where no clause test or conformance vector
+// does.
 
-// The legal list and Check agree on every action there is, in every phase, for states and for views.
+// The legal list and Check agree on every action in trials, in every phase, for states and for views.
 func TestLegalListAndCheckAgree(t *testing.T) {
 	for _, text := range []string{
 		"", "core7/1 RGB -/- -/- -", oneChosen, allChosen, oneLocked, discardDue, matchIsOver,
@@ -35,7 +35,7 @@ func TestLegalListAndCheckAgree(t *testing.T) {
 	require.Equal(t, core7.View{}, core7.State{}.View(0))
 }
 
-// edgeValues are arguments and values of the game's types, most of them bad.
+// edgeValues are values of the game's types for use as receivers and arguments. Most are invalid.
 var edgeValues = func() (list []any) {
 	full := core7.HandOf(slices.Repeat(allColors, 20)...)
 	for n := -128; n <= 127; n++ {
@@ -58,8 +58,7 @@ var edgeValues = func() (list []any) {
 		core7.InvalidError{Clause: 200}, core7.ReplayError{Index: -99, Err: core7.ErrOver}, core7.ParseError{})
 }()
 
-// Every exported call answers, whatever it is given: unknown seats, colors and kinds, picks out of range, the zero
-// values of everything.
+// No exported function or method panics on unknown seats, colors or kinds, out-of-range picks or zero values.
 func TestNothingPanics(t *testing.T) {
 	values := slices.DeleteFunc(slices.Clone(edgeValues), func(x any) bool { return path.Base(reflect.TypeOf(x).PkgPath()) != "core7" })
 	for _, text := range []string{
@@ -84,7 +83,7 @@ func TestNothingPanics(t *testing.T) {
 	}
 }
 
-// The list of reasons belongs to the receiver.
+// The caller may modify the slice that Reasons returns.
 func TestReasonsReturnsACopy(t *testing.T) {
 	clear(core7.Reasons())
 	require.Len(t, core7.Reasons(), int(core7.ErrNotHeld))

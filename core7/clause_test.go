@@ -13,15 +13,15 @@ import (
 	"github.com/cardverse/rules/core7/core7test"
 )
 
-// Each test is named after the clause that it checks; README.md has the index. Positions and actions are in notation (see
-// core7.ParseState), so a test can be compared with the rules by eye. X is gray. Unless a test is about the cycle, red
-// beats green, green beats blue, and blue beats red.
+// Each test is named after the clause that it checks; README.md has the index. Positions and actions are written in
+// notation (see core7.ParseState), so that a test can be compared directly with the rules. X is gray. Unless a test is
+// about the cycle, red beats green, green beats blue, and blue beats red.
 
-// requireEnd asserts that the match has ended, and how.
+// requireEnd asserts that the match has ended with the given result.
 func requireEnd(t testing.TB, s core7.State, winner cards.Seat, by core7.Clause, wins0, wins1 int) {
 	t.Helper()
 	result, over := s.Result()
-	require.True(t, over, "the match goes on: %v", s.Notation())
+	require.True(t, over, "the match is not over: %v", s.Notation())
 	require.Equal(t, core7.Result{Winner: winner, By: by, Wins: [2]int{wins0, wins1}}, result, s.Notation())
 	if winner != cards.Nobody {
 		require.Equal(t, []int{1, 2, 0}, []int{result.Standing(winner), result.Standing(1 - winner), result.Standing(2)})
@@ -30,7 +30,7 @@ func requireEnd(t testing.TB, s core7.State, winner cards.Seat, by core7.Clause,
 	require.Zero(t, s.Pending())
 }
 
-// requirePending asserts that the match has not ended, and that the seats may act.
+// requirePending asserts that the match is in the given phase, with exactly the given seats pending.
 func requirePending(t testing.TB, s core7.State, phase core7.Phase, pending ...cards.Seat) {
 	t.Helper()
 	_, over := s.Result()
@@ -81,12 +81,12 @@ func TestC1_FourColors(t *testing.T) {
 	}
 	one := core7.HandOf(core7.Gray, core7.Red, core7.Green, core7.Red)
 	other := core7.HandOf(core7.Red, core7.Red, core7.Gray, core7.Green)
-	require.Equal(t, one, other, "the order of the cards is no part of a hand")
+	require.Equal(t, one, other, "hands are unordered")
 }
 
 // ---- C2
 
-// requireBeats asserts which pairs win, and that no other pair does.
+// requireBeats asserts that the first color beats the second in exactly the given pairs.
 func requireBeats(t *testing.T, r core7.Rules, winning ...string) {
 	t.Helper()
 	for _, a := range allColors {
@@ -104,7 +104,7 @@ func TestC2_DefaultCycle(t *testing.T) {
 
 func TestC2_OtherCycle(t *testing.T) {
 	requireBeats(t, core7.Rules{Cycle: core7.RedBlueGreen}, "RB", "BG", "GR")
-	for n := 2; n < 256; n++ { // there is no third one
+	for n := 2; n < 256; n++ { // no other cycle is valid
 		s, err := core7.New(core7.Rules{Cycle: core7.Cycle(n)})
 		require.Equal(t, core7.ErrCycle, err, "cycle %d", n)
 		require.Equal(t, core7.State{}, s)
@@ -122,7 +122,7 @@ func TestC3_SevenOfAnyMix(t *testing.T) {
 		for _, a := range list {
 			next, err := s.Next(a)
 			require.NoError(t, err, "%v", a)
-			require.Equal(t, a.Hand(), next.Hand(seat), "the hand is the one chosen: nothing is dealt or drawn")
+			require.Equal(t, a.Hand(), next.Hand(seat), "the hand must be exactly the one chosen")
 			require.Equal(t, a.Hand(), next.View(seat).Hand(), "its owner sees it from the start")
 		}
 		for _, hand := range []string{"-", "RRGGBB", "RRGGBBXX"} {
@@ -144,7 +144,8 @@ func TestC3_InEitherOrder(t *testing.T) {
 	require.Equal(t, "core7/1 RGB RRRGGBX/GBBBXXX -/- -", one.Notation())
 }
 
-// There is no second choice: not before the other has chosen, not in a round, not when a discard is due.
+// A second choice is rejected in every phase: while the opponent is choosing, during a round, and when a discard is
+// due.
 func TestC3_AChoiceIsFinal(t *testing.T) {
 	one := afterActions(t, newState(t), "0:choose=RRRGGBX")
 	locking := afterActions(t, one, "1:choose=GGGGGGG")
@@ -189,7 +190,7 @@ func TestC4_ALockIsFinal(t *testing.T) {
 
 func TestC4_OnlyAHeldCard(t *testing.T) {
 	s := parseState(t, "core7/1 RGB RRRRBBX/GGGGGGG -/- -")
-	require.Equal(t, core7.ErrNotHeld, s.Check(core7.Lock(0, core7.Green)), "seat 1 has green, seat 0 has not")
+	require.Equal(t, core7.ErrNotHeld, s.Check(core7.Lock(0, core7.Green)), "only seat 1 holds green")
 	require.Equal(t, core7.ErrNotHeld, s.Check(core7.Lock(1, core7.Red)))
 	require.Equal(t, []string{"0:lock=R", "0:lock=B", "0:lock=X"}, legalStrings(s, 0))
 	require.Equal(t, []string{"1:lock=G"}, legalStrings(s, 1))
@@ -209,7 +210,8 @@ func TestC4_BothAreRevealedAtOnce(t *testing.T) {
 
 // ---- C5
 
-// What seat 0 plays (rows) against what seat 1 plays (columns), both in the order R G B X: who wins, - for a tie.
+// Each outcome table has a row for seat 0's color and a column for seat 1's, in the order R, G, B, X. An entry is the
+// winner, or - for a tie.
 func TestC5_AllPairs(t *testing.T) {
 	outcomes := map[string][4]string{
 		"RGB": {"-01-", "1-0-", "01--", "----"},
@@ -233,7 +235,7 @@ func TestC5_AllPairs(t *testing.T) {
 
 // ---- C6
 
-// The pile keeps every card played, round by round, and by whom; a discard lies with its round (C8).
+// The pile records each round's cards by seat, along with its discard (C8).
 func TestC6_PlayedCardsMoveToThePile(t *testing.T) {
 	s := parseState(t, "core7/1 RGB RRGGBBX/RRGGBBX -/- -")
 	s = afterActions(t, s, "0:lock=X 1:lock=B 0:lock=G 1:lock=R 0:discard=B")
@@ -272,10 +274,10 @@ func TestC7_TheWinnerLosesOnlyThePlayedCard(t *testing.T) {
 func TestC8_TheLoserDiscardsOneMore(t *testing.T) {
 	s := afterActions(t, parseState(t, "core7/1 RGB RRGGGGX/RRGGGGX -/- -"), "0:lock=R 1:lock=G")
 	requirePending(t, s, core7.Discarding, 1)
-	require.Equal(t, []string{"1:discard=R", "1:discard=G", "1:discard=X"}, legalStrings(s, 1), "a card of its choice")
-	require.Equal(t, core7.ErrNotHeld, s.Check(core7.Discard(1, core7.Blue)), "a card of its hand")
+	require.Equal(t, []string{"1:discard=R", "1:discard=G", "1:discard=X"}, legalStrings(s, 1), "any held color may be discarded")
+	require.Equal(t, core7.ErrNotHeld, s.Check(core7.Discard(1, core7.Blue)), "the discard must come from the hand")
 	for _, seat := range []cards.Seat{0, 1} {
-		require.Equal(t, core7.ErrDiscardDue, s.Check(core7.Lock(seat, core7.Red)), "the next round waits for it")
+		require.Equal(t, core7.ErrDiscardDue, s.Check(core7.Lock(seat, core7.Red)), "the next round waits for the discard")
 	}
 	next, events := applyActions(t, s, "1:discard=X")
 	require.Equal(t, "core7/1 RGB RGGGGX/RRGGG -/- RG:X", next.Notation())
@@ -293,7 +295,7 @@ func TestC8_AnEmptyHandDiscardsNothing(t *testing.T) {
 	requireEnd(t, s, 0, core7.C13, 2, 1)
 }
 
-// A discard with a single choice is still an action of the player: of one card, or of one color.
+// The loser must discard explicitly even if it holds only one card or one color.
 func TestC8_ASingleChoiceIsStillAnAction(t *testing.T) {
 	for text, only := range map[string]string{
 		"core7/1 RGB RX/GB -/- XX,XX,XX,XX,XX": "1:discard=B", "core7/1 RGB RRRRRRR/GGGGGGG -/- -": "1:discard=G",
@@ -333,7 +335,7 @@ func TestC10_TheThirdWinEndsAtOnce(t *testing.T) {
 	requirePending(t, s, core7.Locking, 0, 1) // two wins and a tie are not enough
 }
 
-// It is checked first: before C11 (one hand is empty too) and before the tiebreak (both are).
+// Three wins take precedence over C11 (one empty hand) and over the tiebreak (two empty hands).
 func TestC10_IsCheckedFirst(t *testing.T) {
 	s := afterActions(t, parseState(t, "core7/1 RGB RXX/G -/- RG:X,RG:X,XX,XX"), "0:lock=R 1:lock=G")
 	require.Zero(t, s.Hand(1).Len())
@@ -351,10 +353,10 @@ func TestC11_TheSeatWithCardsWins(t *testing.T) {
 		why, text, actions string
 		wins               [2]int
 	}{
-		{"a tie takes the last card of seat 0", "core7/1 RGB R/RG -/- XX,XX,XX,XX,GR:B", "0:lock=R 1:lock=R", [2]int{0, 1}},
-		{"a lost round takes it", "core7/1 RGB G/RX -/- XX,XX,XX,XX,GR:B", "0:lock=G 1:lock=R", [2]int{0, 2}},
-		{"a discard takes it", "core7/1 RGB GB/RXX -/- XX,XX,XX,GR:B", "0:lock=G 1:lock=R 0:discard=B", [2]int{0, 2}},
-		{"it wins its round", "core7/1 RGB R/GBX -/- XX,XX,GR:X,GR:X", "0:lock=R 1:lock=G 1:discard=B", [2]int{1, 2}},
+		{"seat 0 ties with its last card", "core7/1 RGB R/RG -/- XX,XX,XX,XX,GR:B", "0:lock=R 1:lock=R", [2]int{0, 1}},
+		{"seat 0 loses with its last card", "core7/1 RGB G/RX -/- XX,XX,XX,XX,GR:B", "0:lock=G 1:lock=R", [2]int{0, 2}},
+		{"seat 0 discards its last card", "core7/1 RGB GB/RXX -/- XX,XX,XX,GR:B", "0:lock=G 1:lock=R 0:discard=B", [2]int{0, 2}},
+		{"seat 0 wins a round with its last card", "core7/1 RGB R/GBX -/- XX,XX,GR:X,GR:X", "0:lock=R 1:lock=G 1:discard=B", [2]int{1, 2}},
 	} {
 		requireEnd(t, afterActions(t, parseState(t, c.text), c.actions), 1, core7.C11, c.wins[0], c.wins[1])
 	}
@@ -362,8 +364,8 @@ func TestC11_TheSeatWithCardsWins(t *testing.T) {
 	requirePending(t, s, core7.Locking, 0, 1) // both have cards
 }
 
-// It is checked when the round is complete, discard included: the last card of seat 0 beats one of two cards of
-// seat 1, the discard empties both hands, and C13 gives the match to the winner of the round.
+// Empty hands are checked only after the discard. Here seat 0 wins a round with its last card, the discard empties seat
+// 1's hand too, and C13 awards the match to the winner of the round.
 func TestC11_IsCheckedAfterTheDiscard(t *testing.T) {
 	s := afterActions(t, parseState(t, "core7/1 RGB R/GB -/- RG:X,GR:X,GR:X,XX"), "0:lock=R 1:lock=G")
 	require.Equal(t, []int{0, 1}, []int{s.Hand(0).Len(), s.Hand(1).Len()})
@@ -373,7 +375,7 @@ func TestC11_IsCheckedAfterTheDiscard(t *testing.T) {
 
 // ---- C12
 
-// Both hands are empty, and two of C13 to C16 would fit: the first of them decides.
+// When both hands are empty and several of C13 to C16 could apply, the first one decides.
 func TestC12_TheOrderOfTheTiebreak(t *testing.T) {
 	for _, c := range []struct {
 		text, last string
@@ -381,12 +383,12 @@ func TestC12_TheOrderOfTheTiebreak(t *testing.T) {
 		by         core7.Clause
 		wins       [2]int
 	}{
-		// Final color winner, although the look back past this round would find seat 1.
+		// The final round has a winner (C13), although the previous decisive round went to seat 1.
 		{"core7/1 RGB R/G -/- RG:X,GR:X,XX,XX,XX", "RG", 0, core7.C13, [2]int{2, 1}},
-		// Final Gray, although the look back would find seat 1, or that every round was a tie.
+		// Final Gray (C14), although C15 would select seat 1 in the first case and C16 a draw in the second.
 		{"core7/1 RGB R/X -/- RG:X,GR:X,XX,XX,XX", "RX", 0, core7.C14, [2]int{1, 1}},
 		{"core7/1 RGB R/X -/- XX,XX,XX,XX,XX,XX", "RX", 0, core7.C14, [2]int{0, 0}},
-		// The look back, although the final round was a tie.
+		// The final round is a tie, so the last decisive round counts (C15).
 		{"core7/1 RGB R/R -/- RG:X,GR:X,XX,XX,XX", "RR", 1, core7.C15, [2]int{1, 1}},
 		// No round had a winner.
 		{"core7/1 RGB R/R -/- XX,XX,XX,XX,XX,XX", "RR", cards.Nobody, core7.C16, [2]int{0, 0}},
@@ -409,8 +411,8 @@ func TestC13_TheFinalColorWinnerWins(t *testing.T) {
 
 // ---- C14
 
-// The one that is not gray wins the match. The round itself stays a tie: it scores no Round Win, even where that would
-// be the third.
+// If exactly one final card is gray, the other seat wins the match. The round itself is still a tie and scores no Round
+// Win, even where that would be the third.
 func TestC14_FinalGrayLoses(t *testing.T) {
 	for before, wins := range map[string]int{
 		"XX,XX,XX,XX,XX,XX": 0, "RG:X,GR:X,XX,XX,XX": 1, "GR:X,RG:X,XX,XX,XX": 1, "RG:X,RG:X,GR:X,GR:X": 2,
@@ -421,7 +423,7 @@ func TestC14_FinalGrayLoses(t *testing.T) {
 	}
 }
 
-// It has to be the last card of both: with cards left on either side gray is an ordinary tie.
+// Final Gray applies only if both seats play their last card. Otherwise gray is an ordinary tie.
 func TestC14_OnlyForTheLastCardOfBoth(t *testing.T) {
 	s := afterActions(t, parseState(t, "core7/1 RGB R/GX -/- XX,XX,XX,XX,GR:B"), "0:lock=R 1:lock=X")
 	requireEnd(t, s, 1, core7.C11, 0, 1)
@@ -431,8 +433,7 @@ func TestC14_OnlyForTheLastCardOfBoth(t *testing.T) {
 
 // ---- C15
 
-// The final round was of one color, gray against gray included: the newest decisive round decides, and ties on
-// the way back are skipped.
+// If both final cards have the same color, including gray, the most recent round that was not a tie decides.
 func TestC15_TheNewestDecisiveRoundDecides(t *testing.T) {
 	for _, c := range []string{"R", "X"} {
 		for _, before := range []struct {
@@ -455,7 +456,7 @@ func TestC15_TheNewestDecisiveRoundDecides(t *testing.T) {
 
 // ---- C16
 
-// Every round was a tie: a draw, which is a result and not an error.
+// If every round is a tie, the match ends in a draw.
 func TestC16_ADraw(t *testing.T) {
 	for _, text := range []string{"core7/1 RGB R/R -/- XX,XX,XX,XX,XX,XX", "core7/1 RGB X/X -/- RR,GG,BB,XR,GX,XX"} {
 		s := parseState(t, text)
@@ -471,8 +472,8 @@ func TestC16_ADraw(t *testing.T) {
 
 // ---- C17
 
-// Swapping the seats swaps the result. Renaming the colors along the cycle changes nothing, and renaming them against
-// it is the other cycle.
+// Swapping the seats swaps the result. Rotating the colors along the cycle changes nothing, and swapping two of them
+// selects the other cycle.
 func TestC17_SwappingTheSeatsSwapsTheResult(t *testing.T) {
 	for _, m := range wholeMatches {
 		for _, y := range symmetries() {
@@ -482,7 +483,7 @@ func TestC17_SwappingTheSeatsSwapsTheResult(t *testing.T) {
 	rapid.Check(t, symmetryOfMatches)
 }
 
-// Equal actions give equal states, whoever plays and whenever: names, dates and the like reach no rule.
+// The state depends only on the rules and the actions, not on player names, dates or other tags.
 func TestC17_TagsDoNotAffectPlay(t *testing.T) {
 	record := wholeMatches[0].record(t)
 	anonymous, err := record.State()
@@ -498,8 +499,8 @@ func TestC17_TagsDoNotAffectPlay(t *testing.T) {
 
 // ---- C18
 
-// Everybody sees the pile, how many cards are left, who has chosen and who has locked; only its owner sees a hand or a
-// lock, after the end too.
+// Every seat sees the pile, the hand sizes, and which seats have chosen or locked. Only the owner sees a hand or a
+// lock, even after the match ends.
 func TestC18_InARound(t *testing.T) {
 	for _, c := range []struct{ state, spectator, seat0, seat1 string }{
 		{"RRGGBBX/- -/- -", "7/- -/- -", "RRGGBBX/- -/- -", "7/- -/- -"},
@@ -513,7 +514,7 @@ func TestC18_InARound(t *testing.T) {
 	}
 }
 
-// Whoever is no player sees what a spectator sees: of a position, of what happens, and of a whole match.
+// A seat that is not a player gets the spectator's views and observations.
 func TestC18_UnknownSeatsAreSpectators(t *testing.T) {
 	s := parseState(t, "core7/1 RGB RRGBXX/GBXXX R/- RG:X")
 	record := wholeMatches[0].record(t)
@@ -531,7 +532,7 @@ func TestC18_UnknownSeatsAreSpectators(t *testing.T) {
 	}
 }
 
-// Everything that happens is seen by everybody, but for the other's hand and lock.
+// Every seat observes all events in full, except for the opponent's hand and lock.
 func TestC18_Observations(t *testing.T) {
 	_, events := applyActions(t, newState(t),
 		"0:choose=RRRGBXX 1:choose=RGGGBXX 1:lock=G 0:lock=R 1:discard=B 0:lock=R 1:lock=G 1:discard=X 0:lock=R 1:lock=G")
@@ -550,7 +551,7 @@ func TestC18_Observations(t *testing.T) {
 	require.Equal(t, own, observationStrings(events, 1))
 }
 
-// A transcript is the observations of the seat and its last view, and nothing else of the record.
+// A transcript contains the seat's observations and its final view.
 func TestC18_TheTranscript(t *testing.T) {
 	record := wholeMatches[0].record(t)
 	last, err := record.State()
@@ -574,8 +575,7 @@ func TestC18_TheTranscript(t *testing.T) {
 
 // ---- C19
 
-// Computer players are no part of this package; what they get of a match is the View, and its legal actions are
-// all that they need to play to the end.
+// Bots are outside this package and get only a View. Its legal actions are enough to play a match to the end.
 func TestC19_AViewIsEnoughToPlay(t *testing.T) {
 	s := newState(t)
 	for s.Phase() != core7.Over {

@@ -8,7 +8,7 @@ import (
 	"github.com/cardverse/rules/core7"
 )
 
-// endingVectors are about how a match ends: C10 to C16.
+// endingVectors returns the cases for the end of a match (C10 to C16).
 func endingVectors(*testing.T) []vector {
 	return []vector{
 		{name: "a third win ends at once", clauses: "C10", setup: "auto RG:X RG:X 0:lock=R", do: "1:lock=G",
@@ -128,7 +128,7 @@ func endingVectors(*testing.T) []vector {
 	}
 }
 
-// fairnessVectors play matches again with the seats swapped, and with the cycle colors renamed (C17).
+// fairnessVectors returns matches replayed with the seats swapped and with the cycle colors permuted (C17).
 func fairnessVectors(t *testing.T) (list []vector) {
 	all := symmetries()
 	for _, m := range []struct {

@@ -2,7 +2,7 @@ package core7_test
 
 import "testing"
 
-// knowledgeVectors are about who knows what: C18, and C19, which follows from it.
+// knowledgeVectors returns the cases for hidden information (C18) and bot inputs (C19).
 func knowledgeVectors(*testing.T) []vector {
 	return []vector{
 		{name: "the first choice is secret", clauses: "C18 C3", do: "0:choose=RRRRGBX", whole: true,

@@ -9,12 +9,12 @@ import (
 	"github.com/cardverse/rules/cards"
 )
 
-// TestConformanceReading compares what the parsers say with reading.json.
+// TestConformanceReading compares the parsers' results with reading.json.
 func TestConformanceReading(t *testing.T) {
 	codes := slices.DeleteFunc(slices.Clone(parseCodes), func(code cards.Code) bool {
-		return code == cards.CodeTwice || code == cards.CodeSeat || // CORE7 has no such cards and no lists of seats
-			code == cards.CodeOrder || // readers take any order
-			code == cards.CodeUTF8 // nor can a document hold an input that is no UTF-8
+		return code == cards.CodeTwice || code == cards.CodeSeat || // CORE7 has no unique cards or lists of seats
+			code == cards.CodeOrder || // the parsers accept any order
+			code == cards.CodeUTF8 // a JSON vector cannot contain invalid UTF-8
 	})
 	var list []gametest.Reading
 	for _, r := range readings {
@@ -46,7 +46,7 @@ const (
 
 type reading gametest.Reading
 
-// readings are inputs of every parser, good ones and at least one for each fault.
+// readings contains valid inputs for every parser, and at least one invalid input for each error code.
 var readings = []reading{
 	{"a choice", "C3", "The hand is a list of seven colors.", "action", "json",
 		`{"type":"choose","seat":0,"hand":["red","red","green","green","blue","blue","gray"]}`},

@@ -7,7 +7,7 @@ import (
 	"github.com/cardverse/rules/core7"
 )
 
-// roundVectors are about a round: C4 to C9.
+// roundVectors returns the cases for rounds (C4 to C9).
 func roundVectors(*testing.T) []vector {
 	list := []vector{
 		{name: "a lock is secret", clauses: "C4 C18", setup: "RRGGBBX/RRGGBBX", do: "0:lock=R",

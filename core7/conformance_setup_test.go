@@ -6,7 +6,7 @@ import (
 	"github.com/cardverse/rules/core7"
 )
 
-// setupVectors are about what comes before the first round: C1 to C3.
+// setupVectors returns the cases for the players, the cycle and the choice of hands (C1 to C3).
 func setupVectors(*testing.T) []vector {
 	return []vector{
 		{name: "both seats may choose", clauses: "C1 C3", do: "0:choose=RRGGBBX",

@@ -16,23 +16,23 @@ import (
 	"github.com/cardverse/rules/core7"
 )
 
-// The conformance vectors are for people who write CORE7 in another language: named cases of every clause, and
-// whole matches, as JSON. Their format is described in testdata/conformance/README.md. The lists in the files
-// conformance_*_test.go are their only source: -update writes the JSON from them.
+// The conformance vectors are for ports of CORE7 to other languages: named cases for every clause, and whole matches,
+// as JSON. testdata/conformance/README.md describes the format. The -update flag generates the JSON from the lists in
+// conformance_*_test.go.
 
-// vector is one case as it stands in a list. Its text is in notation; see setupOf for the setup.
+// vector is the source of one conformance case, in notation. See parseSetup for the syntax of the setup.
 type vector struct {
-	name    string // the clause is put in front of it
-	clauses string // what it is about, the clause that it counts for first
+	name    string // prefixed with the first clause in the output
+	clauses string // the clauses covered, the main one first
 	why     string
 	setup   string
-	do      string // the action; none if the rules are the point
-	code    string // the reason if it is refused
+	do      string // the action; empty if the case tests invalid rules
+	code    string // the reason code, if the action is rejected
 
 	cycle core7.Cycle
-	rules string // if not empty, the document of rules that no match can have
-	asked string // the seat whose View is asked, if it is not the State
-	whole bool   // write lists of 120 hands, too
+	rules string // invalid rules as JSON, if not empty
+	asked string // the seat whose View checks the action; empty for the State
+	whole bool   // also write out the legal lists of 120 hands
 }
 
 const conformanceDir = "testdata/conformance/"
@@ -49,7 +49,7 @@ var conformance = gametest.Conformance[core7.State, core7.View, core7.Action, co
 		return start, core7.NumSeats, parseErr, err
 	},
 	Action: func(raw json.RawMessage) (a core7.Action, parseErr error) {
-		if parseErr = a.UnmarshalJSON(raw); parseErr != nil { // a color or a kind that there is not
+		if parseErr = a.UnmarshalJSON(raw); parseErr != nil { // an unknown color or kind
 			var w struct {
 				Type string
 				Seat cards.Seat
@@ -87,7 +87,8 @@ var conformance = gametest.Conformance[core7.State, core7.View, core7.Action, co
 	},
 }
 
-// TestConformanceCases compares the cases with the files, once engine and model agree on them.
+// TestConformanceCases checks that the engine and the model agree on every case, then compares the cases with the
+// golden files.
 func TestConformanceCases(t *testing.T) {
 	files := []gametest.CaseFile[core7.Action]{
 		{Name: "setup", Cases: buildCases(t, setupVectors(t))}, {Name: "rounds", Cases: buildCases(t, roundVectors(t))},
@@ -101,7 +102,7 @@ func TestConformanceCases(t *testing.T) {
 	}
 }
 
-// buildCases reads a list of vectors.
+// buildCases converts vectors to conformance cases.
 func buildCases(t *testing.T, list []vector) (read []gametest.Case[core7.Action]) {
 	for _, v := range list {
 		rules := core7.Rules{Cycle: v.cycle}
@@ -115,7 +116,7 @@ func buildCases(t *testing.T, list []vector) (read []gametest.Case[core7.Action]
 		}
 		c.Setup = parseSetup(t, rules, v)
 		switch {
-		case strings.HasSuffix(v.do, "=?"): // a color that there is not
+		case strings.HasSuffix(v.do, "=?"): // an unknown color
 			seat, kind, _ := strings.Cut(strings.TrimSuffix(v.do, "=?"), ":")
 			c.Action = json.RawMessage(fmt.Sprintf(`{"type":"%v","seat":%v,"color":"purple"}`, kind, seat))
 		case v.do == "0:resign":
@@ -128,8 +129,9 @@ func buildCases(t *testing.T, list []vector) (read []gametest.Case[core7.Action]
 	return read
 }
 
-// parseSetup reads a setup: hands to choose, as RRGGBBX/RRGGBBX; rounds as they lie in the pile afterwards, as RG:B;
-// and actions. A first word auto makes up the hands: the cards that are used, filled up to seven with gray cards.
+// parseSetup returns the actions of a vector's setup. Each word is a pair of hands to choose (RRGGBBX/RRGGBBX), a round
+// in pile notation (RG:B), or an action. If the first word is auto, each hand consists of the cards that the seat uses,
+// padded to seven with gray cards.
 func parseSetup(t *testing.T, r core7.Rules, v vector) (list []core7.Action) {
 	t.Helper()
 	words := strings.Fields(v.setup)
@@ -169,7 +171,7 @@ func parseSetup(t *testing.T, r core7.Rules, v vector) (list []core7.Action) {
 	return list
 }
 
-// parseRound reads a round as it lies in the pile, as RG:B: both locks, and the discard of the loser.
+// parseRound returns the actions of a round in pile notation, such as RG:B: both locks, then any discard by the loser.
 func parseRound(t *testing.T, r core7.Rules, word string) []core7.Action {
 	locks := parseActions(t, fmt.Sprintf("0:lock=%c 1:lock=%c", word[0], word[1]))
 	if len(word) < len("RG:B") {
@@ -182,7 +184,7 @@ func parseRound(t *testing.T, r core7.Rules, word string) []core7.Action {
 	return append(locks, parseActions(t, fmt.Sprintf("%d:discard=%c", loser, word[3]))...)
 }
 
-// TestConformanceREADME asserts that the description of the format has every reason, event, code and file.
+// TestConformanceREADME checks that the vectors' README mentions every reason, event, parse error code and file.
 func TestConformanceREADME(t *testing.T) {
 	var words []string
 	for kind := core7.Chosen; kind <= core7.Ended; kind++ {

@@ -9,7 +9,7 @@ import (
 	"github.com/cardverse/rules/core7"
 )
 
-// A color holds 15 cards at most: one more changes nothing, the counts of the other colors least of all.
+// A Hand holds at most 15 cards of a color. A 16th is ignored and does not overflow into the next color.
 func TestHand_NoSixteenthCardOfAColor(t *testing.T) {
 	for c := core7.Red; c <= core7.Gray; c++ {
 		full := core7.HandOf(slices.Repeat([]core7.Color{c}, 15)...)

@@ -19,7 +19,7 @@ import (
 
 // This file contains the helpers and fixtures that several test files share.
 
-// parseState reads a state.
+// parseState returns the state for a position in notation.
 func parseState(t testing.TB, text string) core7.State {
 	t.Helper()
 	s, err := core7.ParseState(text)
@@ -27,7 +27,7 @@ func parseState(t testing.TB, text string) core7.State {
 	return s
 }
 
-// newState is a match in which nobody has chosen yet, under the default rules.
+// newState returns the initial state under the default rules.
 func newState(t testing.TB) core7.State {
 	t.Helper()
 	s, err := core7.New(core7.Default())
@@ -35,14 +35,14 @@ func newState(t testing.TB) core7.State {
 	return s
 }
 
-// initialState is a match in which nobody has chosen.
+// initialState returns the initial state for the given rules.
 func initialState(t require.TestingT, r core7.Rules) core7.State {
 	s, err := core7.New(r)
 	require.NoError(t, err)
 	return s
 }
 
-// parseHand reads a hand.
+// parseHand returns the hand for its notation.
 func parseHand(t testing.TB, text string) core7.Hand {
 	t.Helper()
 	h, err := core7.ParseHand(text)
@@ -50,7 +50,7 @@ func parseHand(t testing.TB, text string) core7.Hand {
 	return h
 }
 
-// parseActions reads actions, separated by spaces.
+// parseActions parses actions separated by spaces.
 func parseActions(t testing.TB, text string) (list []core7.Action) {
 	t.Helper()
 	for word := range strings.FieldsSeq(text) {
@@ -61,15 +61,15 @@ func parseActions(t testing.TB, text string) (list []core7.Action) {
 	return list
 }
 
-// afterActions plays actions, separated by spaces. Each of them must be legal.
+// afterActions returns the state after the actions, which are separated by spaces and must be legal.
 func afterActions(t testing.TB, s core7.State, text string) core7.State {
 	t.Helper()
 	s, _ = applyActions(t, s, text)
 	return s
 }
 
-// applyActions is played, with what happened on the way. The match goes the same way under all its other names
-// (C17): so what a test says of seat 0 and of red holds for seat 1, for green and blue, and in the other cycle.
+// applyActions is like afterActions but also returns the events. It also replays the actions under every symmetry
+// (C17), so a test written for seat 0 and red covers seat 1, the other colors and the other cycle as well.
 func applyActions(t testing.TB, s core7.State, text string) (core7.State, []core7.Event) {
 	t.Helper()
 	list := parseActions(t, text)
@@ -85,7 +85,7 @@ func applyActions(t testing.TB, s core7.State, text string) (core7.State, []core
 	return s, all
 }
 
-// statesOf returns the states of a match: the first, and that after each action. All actions must be legal.
+// statesOf returns the initial state of a record and the state after each action. All actions must be legal.
 func statesOf(t require.TestingT, r core7.Record) []core7.State {
 	list := []core7.State{initialState(t, r.Rules)}
 	for _, a := range r.Actions {
@@ -96,7 +96,7 @@ func statesOf(t require.TestingT, r core7.Record) []core7.State {
 	return list
 }
 
-// Positions for what is refused, one for each phase and more.
+// These positions cover every phase.
 const (
 	oneChosen   = "core7/1 RGB RRRGBBX/- -/- -"
 	allChosen   = "core7/1 RGB RRRGBBX/GGGGBBX -/- -"
@@ -112,10 +112,10 @@ var sampleTags = core7.Tags{
 
 var allColors = []core7.Color{core7.Red, core7.Green, core7.Blue, core7.Gray}
 
-// viewers are all who may watch: both players, the spectator, and numbers that are nobody's and get what it gets.
+// viewers lists both players, the spectator, and then seat numbers that must be treated as spectators.
 var viewers = []cards.Seat{0, 1, cards.Spectator, cards.Chance, cards.Nobody, 2, 9, 127, -128}
 
-// observationStrings returns the observations of a seat as texts.
+// observationStrings returns a seat's observations of the events, in notation.
 func observationStrings(events []core7.Event, seat cards.Seat) (list []string) {
 	for _, e := range events {
 		list = append(list, e.For(seat).String())
@@ -130,7 +130,7 @@ func observationsFor(events []core7.Event, seat cards.Seat) (list []core7.Observ
 	return list
 }
 
-// legalStrings returns the legal actions of a seat as texts.
+// legalStrings returns a seat's legal actions, in notation.
 func legalStrings(s core7.State, seat cards.Seat) (list []string) {
 	for a := range s.Legal(seat) {
 		list = append(list, a.String())
@@ -147,7 +147,7 @@ func marshalJSON(t require.TestingT, x any) string {
 	return string(data)
 }
 
-// withKind returns the action another kind, one that no constructor makes.
+// withKind overwrites the kind of an action, to build values that no constructor returns.
 func withKind(kind core7.Kind, a core7.Action) core7.Action {
 	field, _ := reflect.TypeFor[core7.Action]().FieldByName("kind")
 	*(*core7.Kind)(unsafe.Add(unsafe.Pointer(&a), field.Offset)) = kind
@@ -160,7 +160,7 @@ func isLock(a core7.Action) bool { return a.Kind() == core7.KindLock }
 
 func isDiscard(a core7.Action) bool { return a.Kind() == core7.KindDiscard }
 
-// history is a match up to now.
+// history is the record of a match so far, with all its states.
 type history struct {
 	record core7.Record
 	states []core7.State
@@ -168,15 +168,15 @@ type history struct {
 
 func historyOf(t require.TestingT, r core7.Record) history { return history{r, statesOf(t, r)} }
 
-// match is the world as the suite takes it.
+// match converts the history for package gametest.
 func (w history) match() gametest.Match[core7.State, core7.Action] {
 	return gametest.Match[core7.State, core7.Action]{Start: w.states[0], Players: core7.NumSeats, Actions: w.record.Actions}
 }
 
-// last is the last state.
+// last returns the current state.
 func (w history) last() core7.State { return w.states[len(w.states)-1] }
 
-// apply adds an action.
+// apply appends a legal action.
 func (w *history) apply(t require.TestingT, a core7.Action) {
 	next, err := w.last().Next(a)
 	require.NoError(t, err, "%v at %v", a, w.last().Notation())
@@ -184,7 +184,7 @@ func (w *history) apply(t require.TestingT, a core7.Action) {
 	w.states = append(slices.Clone(w.states), next)
 }
 
-// rapidPick is a source of choices that rapid can shrink.
+// rapidPick returns a pick function whose choices rapid can shrink.
 func rapidPick(t *rapid.T) func(n int) int {
 	return func(n int) int { return rapid.IntRange(0, n-1).Draw(t, "pick") }
 }
@@ -193,15 +193,15 @@ func drawRules(t *rapid.T) core7.Rules {
 	return core7.Rules{Cycle: core7.Cycle(rapid.IntRange(0, 1).Draw(t, "cycle"))}
 }
 
-// drawMatch draws a match that runs to its end, rare endings as often as common ones.
+// drawMatch draws a complete match, biased toward rare endings.
 func drawMatch(t *rapid.T) core7.Record {
 	return core7test.Match(drawRules(t), rapidPick(t))
 }
 
-// requireState asserts that two states are equal, and shows them whole if they are not.
+// requireState asserts that two states are equal. On failure it prints their notation, including hidden cards.
 func requireState(t require.TestingT, want, got core7.State, context ...any) {
 	if want != got {
 		require.Equal(t, want.Notation(), got.Notation(), context...)
-		require.Fail(t, "states of the same notation are not equal", want.Notation())
+		require.Fail(t, "states differ but have the same notation", want.Notation())
 	}
 }

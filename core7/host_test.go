@@ -8,7 +8,7 @@ import (
 	"github.com/cardverse/rules/core7"
 )
 
-// TestRecords has the Host of a record.
+// TestRecords covers Record.Host.
 func TestNewHost(t *testing.T) {
 	h, err := core7.NewHost(core7.Rules{Cycle: 9})
 	require.Nil(t, h)

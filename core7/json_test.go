@@ -17,7 +17,7 @@ import (
 	"github.com/cardverse/rules/core7/core7test"
 )
 
-// Every action that a text can hold is read back from its text and its JSON. Any other has neither.
+// Every well-formed action round-trips through text and JSON. Encoding any other action fails.
 func TestActionRoundTrip(t *testing.T) {
 	for _, trial := range trials {
 		for _, a := range trial.actions {
@@ -27,7 +27,7 @@ func TestActionRoundTrip(t *testing.T) {
 	}
 }
 
-// Programs in other languages, editors and databases write the same record in other forms.
+// The JSON decoder accepts a record as other languages, editors and databases rewrite it.
 func TestReadableRecords(t *testing.T) {
 	want := core7.Record{
 		Tags: core7.Tags{Event: "cup"}, Actions: parseActions(t, "0:choose=RRGGBBX 1:choose=RGBXXXX 1:lock=R"),
@@ -44,7 +44,7 @@ func TestReadableRecords(t *testing.T) {
 	}
 }
 
-// What could not be read back is not written.
+// Encoding fails for a value that could not be decoded again.
 func TestUnreadableValuesAreNotEncoded(t *testing.T) {
 	bad := core7.Rules{Cycle: 2}
 	gametest.RoundTrip(t, bad, false)
@@ -61,7 +61,7 @@ func TestUnreadableValuesAreNotEncoded(t *testing.T) {
 	gametest.RoundTrip(t, core7.Record{Actions: longest}, true)
 }
 
-// These are read within others, or never.
+// An empty JSON object is not a valid encoding of these types.
 func TestEmptyObjectIsRejected(t *testing.T) {
 	for _, into := range []any{new(core7.State), new(core7.Event), new(core7.Hand), new(core7.Round)} {
 		require.Error(t, json.Unmarshal([]byte("{}"), into), "%T", into)
@@ -121,14 +121,14 @@ func TestBadObservations(t *testing.T) {
 	})
 }
 
-// A result is read exactly if a match can end like that: one of those that were played, of every kind, did.
+// The results that the decoder accepts are exactly those that occur in random matches with every kind of ending.
 func TestResultJSON_AcceptsOnlyReachable(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 2)).IntN
 	ends, read := map[core7.Result]bool{}, map[core7.Result]bool{}
 	for by := core7.C10; by <= core7.C16; by++ {
 		for range 500 {
 			record, err := core7test.Ending(core7.Default(), by, random)
-			if err != nil { // C12 ends nothing by itself
+			if err != nil { // no match ends by C12 itself
 				break
 			}
 			s, err := record.State()
@@ -171,14 +171,14 @@ func TestBadTranscripts(t *testing.T) {
 	require.Equal(t, strings.LastIndex(marshalJSON(t, transcript), `{"type":"chosen"`), parseErr.Offset)
 }
 
-// A refusal goes back to whoever sent the action, with all that it needs to say why, and is read there.
+// An IllegalError round-trips through JSON, so a server can return it to the client that sent the action.
 func TestIllegalErrorJSON(t *testing.T) {
 	for _, a := range []core7.Action{core7.Lock(1, core7.Red), {}} {
 		_, _, err := newState(t).Apply(a)
 		var read core7.IllegalError
 		require.NoError(t, json.Unmarshal([]byte(marshalJSON(t, err)), &read))
 		require.Equal(t, err, &read)
-		require.Equal(t, marshalJSON(t, err), marshalJSON(t, read), "by value as well")
+		require.Equal(t, marshalJSON(t, err), marshalJSON(t, read), "a value must encode like a pointer")
 	}
 	readers.Sent(t, "json refusal", `{"v":1,"type":"refused","action":{"type":"lock","seat":1,"color":"red"},`+
 		`"reason":"not_all_chosen","clause":"C3","message":"in other words","pending":[0,1]}`, gametest.Flaws{
@@ -189,7 +189,7 @@ func TestIllegalErrorJSON(t *testing.T) {
 	})
 }
 
-// Numbers that have names are written by them in the JSON, the logs and the flags of others, and only a name is read.
+// Enumerations are encoded by name in JSON, logs and flags, and only names are decoded.
 func TestEnumNames(t *testing.T) {
 	gametest.Names(t, core7.Gray)
 	gametest.Names(t, core7.RedBlueGreen)

@@ -40,12 +40,12 @@ func TestOptions(t *testing.T) {
 		require.NoError(t, err)
 		assert.Equal(t, s.Notation(), model.Notation(), "%s: the Model", name)
 
-		assert.True(t, drawn[r], "%s: drawRules, from which all properties are tried", name)
+		assert.True(t, drawn[r], "%s: drawRules, which generates the rules for all property tests", name)
 		assert.Empty(t, gametest.Undocumented(t, ".", name, r), name)
 	}
 }
 
-// TestRules_With tells rules by what is not as usual.
+// Rules.With overrides exactly the fields present, ignores null, and rejects unknown fields.
 func TestRules_With(t *testing.T) {
 	other := core7.Rules{Cycle: core7.RedBlueGreen}
 	for text, want := range map[string]core7.Rules{

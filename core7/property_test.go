@@ -12,8 +12,7 @@ import (
 	"github.com/cardverse/rules/core7"
 )
 
-// These properties hold for every legal match. Each is one function, tried on random matches by rapid and on whatever
-// the fuzzer makes of its bytes.
+// These properties hold for every legal match. Each is one function that rapid runs; most are also fuzz targets.
 
 func TestEventsMatchStateChanges(t *testing.T) { rapid.Check(t, eventsMatchStateChanges) }
 func FuzzEventsMatchStateChanges(f *testing.F) {
@@ -25,8 +24,8 @@ func FuzzViewsMatchState(f *testing.F) {
 }
 func TestAppendLegalAppends(t *testing.T) { rapid.Check(t, appendLegalAppends) }
 
-// eventsMatchStateChanges: the events of an action are the action itself, the round that it reveals and the end, if any.
-// Only its owner sees a chosen hand or a locked card (C18).
+// eventsMatchStateChanges checks that the events of an action describe the action, then any round that it reveals, then
+// the end of the match if it ends. Only the owner observes a chosen hand or a locked card (C18).
 func eventsMatchStateChanges(t *rapid.T) {
 	record := drawMatch(t)
 	states := statesOf(t, record)
@@ -62,7 +61,7 @@ func eventsMatchStateChanges(t *rapid.T) {
 	}
 }
 
-// viewsMatchState: a View answers as the State does, but for the hands and locks of others (C18).
+// viewsMatchState checks that a View's accessors agree with the State's, apart from the opponent's hand and lock (C18).
 func viewsMatchState(t *rapid.T) {
 	for _, s := range statesOf(t, drawMatch(t)) {
 		for _, viewer := range viewers[:3] {
@@ -87,9 +86,10 @@ func viewsMatchState(t *rapid.T) {
 	}
 }
 
-// appendLegalAppends: what the list held stays, and so does what its array holds behind the actions.
+// appendLegalAppends checks that AppendLegal overwrites neither the elements of dst nor the spare capacity beyond the
+// appended actions.
 func appendLegalAppends(t *rapid.T) {
-	foreign := core7.Discard(9, core7.Gray) // nobody's legal action
+	foreign := core7.Discard(9, core7.Gray) // never legal
 	for _, s := range statesOf(t, drawMatch(t)) {
 		for seat := range cards.Seat(3) {
 			list := s.AppendLegal(nil, seat)

@@ -30,7 +30,7 @@ var readers = gametest.Readers{
 	"json refusal":     gametest.Document[core7.IllegalError],
 }
 
-// sampleInputs use all of the grammar.
+// sampleInputs returns valid inputs that exercise the whole grammar, keyed by parser name.
 func sampleInputs(t testing.TB) map[string][]string {
 	record := core7.Record{Tags: sampleTags, Rules: core7.Rules{Cycle: core7.RedBlueGreen}}
 	record.Actions = parseActions(t, "0:choose=RRGGBBX 0:lock=R 1:discard=X")
@@ -54,7 +54,7 @@ func TestNearMisses(t *testing.T) {
 	}
 }
 
-// Text is read in whatever form leaves no doubt: the first one of a line is what is written.
+// The text parsers accept any unambiguous spelling. In each call to Same, the first text is the canonical one.
 func TestAlternativeSpellings(t *testing.T) {
 	for name, texts := range sampleInputs(t) {
 		for _, text := range texts {
@@ -73,8 +73,8 @@ func TestAlternativeSpellings(t *testing.T) {
 		strings.ToLower(textHead)+"[seat0 “Zoë”]\n[SEAT1 “Ben”]\n[status “Finished”]\n\n0:lock=\nr\n\n1:lock=x")
 }
 
-// A position that says more than its State would, or contradicts itself, is refused, even if each of its fields is written
-// so in another position of the match.
+// TestMixedStates replaces single fields of a position with those of another position in the same match. ParseState
+// must either reject the result or preserve all of it.
 func TestMixedStates(t *testing.T) { rapid.Check(rapidtest.Checks(t, 30), mixedStates) }
 
 func mixedStates(t *rapid.T) {
@@ -98,7 +98,7 @@ func TestBadNotation(t *testing.T) {
 	readers.BadTexts(t, "testdata/bad_notation.txt", strings.NewReplacer("{head}", textHead, "15R", strings.Repeat("R", 15)))
 }
 
-// An error says what is expected, and does not name the package.
+// A parse error gives the position and the expected input, without the package name.
 func TestParseErrorMessages(t *testing.T) {
 	for text, want := range map[string]string{
 		"core7/1 unknown -/- -/- -":         "line 1, column 9: expected one of RGB, RBG (unknown_value)",
@@ -110,8 +110,7 @@ func TestParseErrorMessages(t *testing.T) {
 	}
 }
 
-// What somebody has blown up takes memory in proportion to its length. See also the tests of cards/notation and
-// cards/wire.
+// Parsing oversized input uses memory proportional to its length. See also the tests of cards/notation and cards/wire.
 func TestLongInputs(t *testing.T) {
 	for name, inputs := range map[string][]string{
 		"text hand":   {"^R^"},
@@ -127,12 +126,12 @@ func TestLongInputs(t *testing.T) {
 	}
 }
 
-// Documents that somebody stored are read for ever, also when new ones have more members.
+// Stored documents stay readable, even after the format gains fields.
 func TestStoredDocuments(t *testing.T) {
 	readers.Stored(t, "testdata/compat/documents.txt")
 }
 
-// FuzzReaders reads whatever the fuzzer makes of good inputs.
+// FuzzReaders runs every parser on mutations of valid inputs.
 func FuzzReaders(f *testing.F) {
 	for _, texts := range sampleInputs(f) {
 		for _, text := range texts {
@@ -148,7 +147,7 @@ func FuzzReaders(f *testing.F) {
 			readers.Try(t, name, text)
 		}
 		if r, err := core7.ParseRecord(text); err == nil {
-			_, _ = r.For(0) // whatever it holds, it can be replayed as far as it is a match
+			_, _ = r.For(0) // replaying any parsed record must not panic
 		}
 	})
 }

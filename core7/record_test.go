@@ -10,7 +10,7 @@ import (
 	"github.com/cardverse/rules/core7"
 )
 
-// allTiesRecord returns the record of a longest match: seven rounds that are all ties.
+// allTiesRecord returns a match of maximum length: seven rounds that are all ties.
 func allTiesRecord() core7.Record {
 	record := core7.Record{Rules: core7.Default()}
 	for seat := range cards.Seat(core7.NumSeats) {
@@ -30,7 +30,7 @@ func TestMaxActions(t *testing.T) {
 	require.Len(t, record.Actions, record.Rules.MaxActions())
 }
 
-// A step prints what a spectator may know, which a locked color is not.
+// A Step prints only public information, with every verb.
 func TestStepFormat(t *testing.T) {
 	record := allTiesRecord()
 	record.Actions = record.Actions[:3]
@@ -43,7 +43,7 @@ func TestStepFormat(t *testing.T) {
 	}
 }
 
-// A record with names for another number of players is not valid.
+// A record is invalid if the number of player names does not match the number of players.
 func TestRecordValidate_Tags(t *testing.T) {
 	var parseErr *core7.ParseError
 	require.ErrorAs(t, core7.Record{Tags: core7.Tags{Players: make([]string, 3)}}.Validate(), &parseErr)

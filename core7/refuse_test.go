@@ -11,15 +11,15 @@ import (
 	"github.com/cardverse/rules/core7/core7test"
 )
 
-// trial is all actions that are tried on a state for one seat, most of them never legal. Those of a kind stand in the
-// order in which legal ones must be listed.
+// trial contains the actions to try for one seat, most of which are never legal. Actions of each kind appear in the
+// order in which AppendLegal must list them.
 type trial struct {
 	seat    cards.Seat
 	actions []core7.Action
 }
 
-// trials is the whole action space: every kind, also of a number that is none; colors that are and are not; all 120
-// hands of seven and near misses; seats that play and seats that do not.
+// trials covers the action space: valid and invalid kinds, colors and seats, all 120 hands of seven cards, and hands of
+// other sizes.
 var trials = func() (list []trial) {
 	seats := []cards.Seat{-128, 15, 16, 32, 126, 127} // some of these look like players if only low bits are read
 	for seat := cards.Seat(-3); seat <= 9; seat++ {
@@ -34,7 +34,7 @@ var trials = func() (list []trial) {
 		hands = append(hands, hand.With(core7.Gray))
 	}
 	hands = append(slices.AppendSeq(hands, core7.Hands(6)), core7.Hand{})
-	for n := range 16 { // up to 60 cards, 23 among them: seven if only four bits of the sum are read
+	for n := range 16 { // 8 to 39 cards; 23 and 39 look like 7 if the sum is truncated to four bits
 		var hand core7.Hand
 		for range n {
 			hand = hand.With(core7.Red).With(core7.Gray)
@@ -69,7 +69,8 @@ var trials = func() (list []trial) {
 	return list
 }()
 
-// reasonApplies says of each reason of a refused action when it fits, from the words of its sentence and nothing else.
+// reasonApplies is an oracle, written from the reasons' messages and independent of the engine's checks. Each predicate
+// reports whether its reason applies, given that no earlier one does.
 var reasonApplies = map[core7.Reason]func(s core7.State, a core7.Action) bool{
 	core7.ErrInvalid: func(s core7.State, _ core7.Action) bool { return s == core7.State{} },
 	core7.ErrOver:    func(s core7.State, _ core7.Action) bool { return s.Phase() == core7.Over },
@@ -95,8 +96,7 @@ var reasonApplies = map[core7.Reason]func(s core7.State, a core7.Action) bool{
 	},
 }
 
-// expectedReason finds the reason that a refusal must have: of those that fit, the one declared first. It is 0 for a legal
-// action.
+// expectedReason returns the first declared reason that applies to an action, or 0 if the action is legal.
 func expectedReason(s core7.State, a core7.Action) core7.Reason {
 	for _, reason := range core7.Reasons() {
 		if applies := reasonApplies[reason]; applies != nil && applies(s, a) {
@@ -106,8 +106,8 @@ func expectedReason(s core7.State, a core7.Action) core7.Reason {
 	return 0
 }
 
-// requireLegality asserts that of all actions tried for a seat exactly those that it may do, in their order, are
-// accepted. The others are refused, for the same reason everywhere, and change nothing.
+// requireLegality asserts that the engine accepts exactly the legal actions of a trial, and lists them in the same
+// order. Every method must reject the others for the expected reason and leave the state unchanged.
 func requireLegality(t require.TestingT, s core7.State, trial trial) {
 	seat, view := trial.seat, s.View(trial.seat)
 	list := s.AppendLegal(nil, seat)
@@ -126,11 +126,11 @@ func requireLegality(t require.TestingT, s core7.State, trial trial) {
 		case same != next || reason != s.Check(a):
 			require.Fail(t, "Check, Next and Apply disagree", "%v at %v", a, s.Notation())
 		case want == 0 && (reason != nil || err != nil || next == s || len(events) == 0):
-			require.Fail(t, "a legal action is refused or changes nothing", "%v at %v: %v", a, s.Notation(), err)
+			require.Fail(t, "a legal action is rejected or has no effect", "%v at %v: %v", a, s.Notation(), err)
 		case want != 0 && (reason != want || !rejected || *illegal != core7.IllegalError{Action: a, Reason: want, Pending: s.Pending()}):
-			require.Fail(t, "refused for another reason", "%v at %v: %v, not %v", a, s.Notation(), err, want)
+			require.Fail(t, "wrong reason for an illegal action", "%v at %v: %v, not %v", a, s.Notation(), err, want)
 		case want != 0 && (next != s || events != nil):
-			require.Fail(t, "an illegal action changes something", "%v at %v", a, s.Notation())
+			require.Fail(t, "an illegal action changes the state or produces events", "%v at %v", a, s.Notation())
 		}
 		if want == 0 {
 			accepted = append(accepted, a)

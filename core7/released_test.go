@@ -12,7 +12,7 @@ import (
 	"github.com/cardverse/rules/core7"
 )
 
-// What released versions have stored is read for ever, as it was meant.
+// Data written by released versions stays readable and keeps its meaning.
 func TestReleased(t *testing.T) {
 	gametest.Released(t, "testdata/released/*/*.told", core7.ParseState, core7.ParseRecord)
 	files, err := filepath.Glob("testdata/released/*/documents.txt")

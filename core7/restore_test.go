@@ -127,7 +127,7 @@ func TestRecord_CommentOnMissingAction(t *testing.T) {
 	require.Equal(t, record.Comments[:1], host.Comments())
 }
 
-// Older records may use the obvious names as custom tags.
+// Stored records may use natural names such as Start and Comment for custom tags, which must stay custom.
 func TestRecord_CustomTagsStayCustom(t *testing.T) {
 	record := core7.Record{Rules: core7.Default()}
 	for _, name := range []string{"Start", "Position", "Termination", "Comment", "status"} {

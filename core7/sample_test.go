@@ -18,8 +18,8 @@ import (
 func TestSamplesMatchView(t *testing.T) { rapid.Check(t, samplesMatchView) }
 func FuzzSamplesMatchView(f *testing.F) { rapidtest.Fuzz(f, rapid.MakeFuzz(samplesMatchView)) }
 
-// samplesMatchView: at every state of a match, every viewer's sample is a state that a match can reach and that the
-// viewer cannot tell from the real one. It can be played on, and prints as the real one does.
+// samplesMatchView checks, at every state of a match, that each viewer's sample is a reachable state that the viewer
+// cannot distinguish from the real one.
 func samplesMatchView(t *rapid.T) {
 	pick := rapidPick(t)
 	for _, s := range statesOf(t, drawMatch(t)) {
@@ -29,10 +29,10 @@ func samplesMatchView(t *rapid.T) {
 			context := fmt.Sprintf("seat %v at %v: %v", viewer, s.Notation(), w.Notation())
 			require.NoError(t, w.Validate(), context)
 			if w.View(viewer) != v {
-				require.Fail(t, "the sample looks different", context)
+				require.Fail(t, "the sample has a different view", context)
 			}
 			if again, err := core7.ParseState(w.Notation()); err != nil || again != w {
-				require.Fail(t, "no match leads to the sample", "%v: %v", context, err)
+				require.Fail(t, "the sample does not round-trip through its notation", "%v: %v", context, err)
 			}
 			require.Equal(t, s.String(), w.String(), context)
 			require.Equal(t, s.AppendLegal(nil, viewer), w.AppendLegal(nil, viewer), context)
@@ -40,15 +40,15 @@ func samplesMatchView(t *rapid.T) {
 	}
 }
 
-// determinizations finds all states that look the same to a viewer by trying, as text, every pair of hands and of locks that
-// there is: those count which ParseState takes for a position of a match and which have the same view.
+// determinizations returns all states with the same view as s. It tries every pair of hands and locks in notation, and
+// keeps those that ParseState accepts.
 func determinizations(t *testing.T, s core7.State, viewer cards.Seat) (list []core7.State) {
 	v := s.View(viewer)
 	var hands, locks [2][]string
 	for seat := range cards.Seat(2) {
 		for size := range 8 {
 			for hand := range core7.Hands(size) {
-				// The view shows at once that other sizes, and other hands of the viewer, are not it.
+				// Skip the hands that the view rules out directly.
 				if hand.Len() == v.Count(seat) && (seat != viewer || hand == v.Hand()) {
 					for _, lock := range "-RGBX" {
 						hands[seat], locks[seat] = append(hands[seat], hand.String()), append(locks[seat], string(lock))
@@ -70,10 +70,9 @@ func determinizations(t *testing.T, s core7.State, viewer cards.Seat) (list []co
 	return list
 }
 
-// TestSamplesAreUniform: a chi-square test on positions with few worlds; a hidden hand of each size, with a locked
-// card and without, of either seat, is among them. The source of choices is fixed, so the test gives the same
-// answer every time. The numbers of worlds are worked out by hand: a hand of n cards can be chosen in
-// (n+1)(n+2)(n+3)/6 ways, one with a locked card in four times as many as a hand of n-1.
+// TestSamplesAreUniform runs a chi-square test on positions with few determinizations, with hidden hands of various
+// sizes, with and without a lock. The seed is fixed, so the test is deterministic. There are (n+1)(n+2)(n+3)/6 hands of
+// n cards; with a lock, there are four times as many as hands of n-1 cards.
 func TestSamplesAreUniform(t *testing.T) {
 	for _, c := range []struct {
 		text   string
@@ -97,7 +96,7 @@ func TestSamplesAreUniform(t *testing.T) {
 		require.NoError(t, err, c.text)
 		for i, viewer := range []cards.Seat{0, 1, cards.Spectator} {
 			if c.worlds[i] > 1000 {
-				continue // too many to count; the seats themselves have fewer
+				continue // too slow to enumerate; the players' views have fewer
 			}
 			candidates := determinizations(t, s, viewer)
 			require.Len(t, candidates, c.worlds[i], "seat %v at %v", viewer, c.text)
@@ -107,7 +106,7 @@ func TestSamplesAreUniform(t *testing.T) {
 }
 
 func requireUniform(t *testing.T, v core7.View, candidates []core7.State) {
-	const expected = 120 // samples of each world
+	const expected = 120 // samples per candidate
 	pick := rand.New(rand.NewPCG(uint64(len(candidates)), 7)).IntN
 	counts := make(map[core7.State]int, len(candidates))
 	for range expected * len(candidates) {
@@ -119,17 +118,17 @@ func requireUniform(t *testing.T, v core7.View, candidates []core7.State) {
 		chiSquare += off * off / expected
 		delete(counts, w)
 	}
-	require.Empty(t, counts, "samples that are no world")
+	require.Empty(t, counts, "samples outside the candidates")
 	if len(candidates) == 1 {
 		require.Zero(t, chiSquare)
 		return
 	}
 	// Chi-square with k degrees of freedom has mean k and variance 2k.
 	k := float64(len(candidates) - 1)
-	require.Less(t, math.Abs(chiSquare-k)/math.Sqrt(2*k), 4.0, "%v: chi-square %.1f of %v worlds", v, chiSquare, len(candidates))
+	require.Less(t, math.Abs(chiSquare-k)/math.Sqrt(2*k), 4.0, "%v: chi-square %.1f over %v candidates", v, chiSquare, len(candidates))
 }
 
-// A source that answers out of range counts as the nearest number in range, and none as 0: samples stay worlds.
+// An out-of-range pick is clamped, and a nil pick function counts as 0, so the sample is still valid.
 func TestSampleWithBadPicks(t *testing.T) {
 	lowest, highest := func(int) int { return 0 }, func(n int) int { return n - 1 }
 	for _, text := range []string{

@@ -13,15 +13,16 @@ import (
 	"github.com/cardverse/rules/core7"
 )
 
-// Secrecy is tested as non-interference: two matches that differ only in what a viewer cannot know must give that
-// viewer the same answer to every question. The two matches are records of the same public part. In the second one,
-// others chose other hands, and a card that they have locked and not revealed is another.
+// Secrecy is tested as non-interference: two matches that differ only in information hidden from a viewer must produce
+// identical output for that viewer. The two records have the same public actions, but in the second one the other seats
+// choose different hands and may have locked different unrevealed cards.
 
 func TestNonInterference(t *testing.T) { rapid.Check(t, nonInterference) }
 func FuzzNonInterference(f *testing.F) { rapidtest.Fuzz(f, rapid.MakeFuzz(nonInterference)) }
 
-// withOtherHiddenCards returns a match of the same public part in which everybody but the viewer has other cards left now, if there
-// are any. Cards that lie in the pile were in both hands, so only the rest of what was chosen can differ.
+// withOtherHiddenCards returns a match with the same public actions, in which every seat but the viewer has a different
+// remaining hand, unless that hand is empty. The cards in the pile are public, so only the rest of each chosen hand
+// changes.
 func withOtherHiddenCards(t require.TestingT, w history, viewer cards.Seat, pick func(n int) int) history {
 	record := w.record.Clone()
 	record.Tags.Finished = false
@@ -60,8 +61,8 @@ func withOtherHiddenCards(t require.TestingT, w history, viewer cards.Seat, pick
 	return historyOf(t, record)
 }
 
-// continueBoth plays both worlds further, to the end if it can be, with one public part. Who is hidden from the viewer does the
-// same where that becomes public, and where it does not, whatever it can.
+// continueBoth extends both matches for as long as they can look the same to the viewer. Visible actions are the same
+// in both; hidden choices and locks may differ.
 func continueBoth(t require.TestingT, viewer cards.Seat, a, b *history, pick func(n int) int) {
 	for a.last().Phase() != core7.Over {
 		pending := slices.Collect(a.last().Pending().All())
@@ -76,7 +77,7 @@ func continueBoth(t require.TestingT, viewer cards.Seat, a, b *history, pick fun
 			}
 		}
 		if a.last().Lock(1-seat) != b.last().Lock(1-seat) {
-			return // The reveal would be the first difference that the viewer may see.
+			return // the reveal would show a difference
 		}
 		common := slices.DeleteFunc(legalA, func(x core7.Action) bool { return !slices.Contains(legalB, x) })
 		if len(common) == 0 {
@@ -88,7 +89,7 @@ func continueBoth(t require.TestingT, viewer cards.Seat, a, b *history, pick fun
 	}
 }
 
-// nonInterference: from any moment of a match, for every viewer.
+// nonInterference checks the property for every viewer, starting at a random point of a match.
 func nonInterference(t *rapid.T) {
 	record := drawMatch(t)
 	pick := rapidPick(t)
@@ -99,9 +100,9 @@ func nonInterference(t *rapid.T) {
 		b := withOtherHiddenCards(t, a, viewer, pick)
 		for seat := range cards.Seat(2) {
 			hidden := seat != viewer && a.last().Hand(seat).Len() > 0
-			require.Equal(t, hidden, a.last().Hand(seat) != b.last().Hand(seat), "what is hidden differs")
+			require.Equal(t, hidden, a.last().Hand(seat) != b.last().Hand(seat), "exactly the hidden hands must differ")
 		}
-		game.Alike(t, viewer, a.match(), b.match()) // at the moment where they differ
+		game.Alike(t, viewer, a.match(), b.match()) // while the hidden hands differ
 		if viewer == cards.Spectator {
 			game.Discreet(t, a.match(), b.match())
 		}
@@ -110,8 +111,8 @@ func nonInterference(t *rapid.T) {
 	}
 }
 
-// TestTranscriptHidesIllegalAction: a transcript that ends where its record breaks says why to the seat that acted alone:
-// what was tried, and why it failed, may tell of a card that the other holds.
+// If a record contains an illegal action, only the acting seat learns the reason. The action and the reason could
+// reveal which cards that seat holds.
 func TestTranscriptHidesIllegalAction(t *testing.T) {
 	texts := map[string]bool{}
 	for c := core7.Red; c <= core7.Gray; c++ {

@@ -13,7 +13,7 @@ import (
 	"github.com/cardverse/rules/core7/core7test"
 )
 
-// game is CORE7 as the suite for all games takes it.
+// game adapts this package to the shared test suite in gametest.
 var game = gametest.Game[core7.State, core7.View, core7.Action, core7.Event, core7.Observation]{
 	Notation: core7.State.Notation, Parse: core7.ParseState,
 	Model: func(start core7.State) gametest.Model[core7.Action] {
@@ -27,7 +27,7 @@ var game = gametest.Game[core7.State, core7.View, core7.Action, core7.Event, cor
 	},
 }
 
-// suiteActions are a few actions of each kind and seat, of colors that are and are not.
+// suiteActions contains a few actions of each kind for each seat, with valid and invalid colors.
 var suiteActions = func() (list []core7.Action) {
 	for seat := cards.Spectator; seat <= core7.NumSeats; seat++ {
 		for color := range core7.Gray + 2 {

@@ -13,21 +13,20 @@ import (
 	"github.com/cardverse/rules/core7"
 )
 
-// A symmetry gives a match other names (C17): its seats are swapped or not, and each color is called another. The twin
-// of a match is the match under those names. Whatever can be asked, the twin's answer must be the answer under the
-// names of the symmetry.
+// A symmetry relabels a match (C17): it permutes the cycle colors and may swap the seats. Applying the relabeled
+// actions must yield the relabeled states and result.
 type symmetry struct {
 	swap   bool
-	colors [5]core7.Color // by the old color; no color stays none, gray stays gray
+	colors [5]core7.Color // indexed by the original color; 0 and gray map to themselves
 }
 
-// symmetries lists all twelve: two ways to seat the players, six to name the cycle colors.
+// symmetries returns all twelve symmetries: two seat orders times six color permutations.
 func symmetries() (list []symmetry) {
 	const r, g, b, x = core7.Red, core7.Green, core7.Blue, core7.Gray
 	for _, swap := range []bool{false, true} {
 		for _, names := range [][5]core7.Color{
-			{0, r, g, b, x}, {0, g, b, r, x}, {0, b, r, g, x}, // along the cycle
-			{0, r, b, g, x}, {0, g, r, b, x}, {0, b, g, r, x}, // against it
+			{0, r, g, b, x}, {0, g, b, r, x}, {0, b, r, g, x}, // rotations
+			{0, r, b, g, x}, {0, g, r, b, x}, {0, b, g, r, x}, // reflections
 		} {
 			list = append(list, symmetry{swap, names})
 		}
@@ -53,7 +52,8 @@ func (y symmetry) seat(seat cards.Seat) cards.Seat {
 	return seat
 }
 
-// rules: names that run against the cycle turn it round, so that whatever beat something still beats it.
+// rules returns the relabeled rules. A reflection of the colors reverses the cycle, which preserves the winner of every
+// round.
 func (y symmetry) rules(r core7.Rules) core7.Rules {
 	after := [...]core7.Color{core7.Red: core7.Green, core7.Green: core7.Blue, core7.Blue: core7.Red}
 	if y.colors[core7.Green] != after[y.colors[core7.Red]] {
@@ -97,7 +97,7 @@ func (y symmetry) result(r core7.Result) core7.Result {
 	return r
 }
 
-// state builds the twin of a state from its notation.
+// state returns the relabeled state, which it builds from notation.
 func (y symmetry) state(t require.TestingT, s core7.State) core7.State {
 	var hands, locks [2]string
 	for seat := range cards.Seat(2) {
@@ -128,7 +128,7 @@ func (y symmetry) state(t require.TestingT, s core7.State) core7.State {
 
 func FuzzSymmetries(f *testing.F) { rapidtest.Fuzz(f, rapid.MakeFuzz(symmetryOfMatches)) }
 
-// symmetryOfMatches: the twin of a match, under all twelve symmetries, goes the same way.
+// symmetryOfMatches checks a random match under all twelve symmetries.
 func symmetryOfMatches(t *rapid.T) {
 	record := drawMatch(t)
 	for _, y := range symmetries() {
@@ -136,7 +136,8 @@ func symmetryOfMatches(t *rapid.T) {
 	}
 }
 
-// requireEquivalent plays a match on from a state, and its twin beside it.
+// requireEquivalent applies the actions to s and the relabeled actions to the relabeled state, and asserts that the two
+// correspond after every action.
 func (y symmetry) requireEquivalent(t require.TestingT, s core7.State, list []core7.Action) {
 	image := y.state(t, s)
 	for _, a := range list {

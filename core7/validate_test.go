@@ -11,13 +11,12 @@ import (
 	"github.com/cardverse/rules/cards"
 )
 
-// The tests of this file write into fields of a State, as memory faults and careless casts do; so they stand inside
-// the package.
+// These tests corrupt the unexported fields of a State, so they are inside the package.
 
-// reachable decides in another way than Validate whether a match can reach a state, with exported calls only. The
-// hands chosen can only be what each seat holds, has played and has discarded; with them, the pile says every
-// action, and the order in which two seats act does not matter (C3, C4). So there is one match to try, and the
-// state is reachable exactly if that match leads to it, bit by bit.
+// reachable reports whether a match can reach s, independently of Validate and using only exported methods. Each chosen
+// hand must consist of the cards that the seat holds, has played and has discarded. The pile then determines every
+// action, and the order in which the two seats act does not matter (C3, C4). So there is one candidate match, and s is
+// reachable exactly if that match leads to it.
 func reachable(s State) bool {
 	chosen := [NumSeats]Hand{s.Hand(0), s.Hand(1)}
 	var actions []Action
@@ -70,7 +69,7 @@ func withRound(s State, i int, first, second, discarded Color) State {
 	return s
 }
 
-// For each invariant in the comment of Validate, states that break it, and the clause that the error names.
+// For each invariant that Validate documents, a state that violates it is rejected with the right clause.
 func TestValidate_NamesTheInvariant(t *testing.T) {
 	const (
 		chosenByOne = "core7/1 RGB RRRGBBX/- -/- -"
@@ -104,7 +103,7 @@ func TestValidate_NamesTheInvariant(t *testing.T) {
 		{"a lock after the end", over, func(s State) State { return withLock(s, 0, Red) }, C4},
 		{"two locks", locked, func(s State) State { return withLock(s, 1, Green) }, C4},
 		{"a lock of a color not held", locking, func(s State) State { return withLock(s, 1, Red) }, C4},
-		{"a lock of no color", locking, func(s State) State { return withLock(s, 1, 5) }, C4},
+		{"a lock of an invalid color", locking, func(s State) State { return withLock(s, 1, 5) }, C4},
 		{"bits beside the lock", locking, func(s State) State { s.holding |= 1 << (lockBit + 3); return s }, C4},
 
 		{"an eighth round", drawn, func(s State) State { s.pile |= 1 << (7 * roundBits); return s }, C6},
@@ -127,7 +126,7 @@ func TestValidate_NamesTheInvariant(t *testing.T) {
 		{"no discard, but a next round", later,
 			func(s State) State { return withHand(withRound(s, 0, Red, Green, 0), 1, s.Hand(1).With(Blue)) }, C8},
 		{"a discard after a tie", later, func(s State) State { return withRound(s, 1, Gray, Gray, Blue) }, C8},
-		{"a discard of no color", later,
+		{"a discard of an invalid color", later,
 			func(s State) State { return withHand(withRound(s, 0, Red, Green, 6), 1, s.Hand(1).With(Blue)) }, C8},
 
 		{"a discard after the third win", over,
@@ -138,12 +137,12 @@ func TestValidate_NamesTheInvariant(t *testing.T) {
 			}, C10},
 		{"locking while hands are chosen", chosenByOne, func(s State) State { s.phase = Locking; return s }, C3},
 		{"choosing when both have chosen", locking, func(s State) State { s.phase = Choosing; return s }, C4},
-		{"a discard due after none", later, func(s State) State { s.phase = Discarding; return s }, C4},
+		{"a discard due after a tie", later, func(s State) State { s.phase = Discarding; return s }, C4},
 		{"no discard due after a loss", due, func(s State) State { s.phase = Locking; return s }, C8},
 		{"over while both have cards", later, func(s State) State { s.phase = Over; return s }, C4},
-		{"going on after the third win", over, func(s State) State { s.phase = Locking; return s }, C10},
-		{"going on without cards", drawn, func(s State) State { s.phase = Locking; return s }, C16},
-		{"going on with cards against none", alone, func(s State) State { s.phase = Locking; return s }, C11},
+		{"locking after the third win", over, func(s State) State { s.phase = Locking; return s }, C10},
+		{"locking with two empty hands", drawn, func(s State) State { s.phase = Locking; return s }, C16},
+		{"locking with one empty hand", alone, func(s State) State { s.phase = Locking; return s }, C11},
 		{"a discard after the last round", tied, func(s State) State { s.phase = Discarding; return s }, C15},
 		{"locking while a discard is due", due,
 			func(s State) State { s.phase = Locking; return withLock(s, 0, Red) }, C8},
@@ -176,7 +175,8 @@ func TestValidate_RulesAndTheZeroState(t *testing.T) {
 	require.Equal(t, error(ErrInvalid), s.Check(Lock(0, Red)))
 }
 
-// scalarFields returns every number that a State is made of, wherever it stands: a field that somebody adds is found.
+// scalarFields returns all scalar fields of v, recursively and in settable form, so a new field of State is tested
+// automatically.
 func scalarFields(v reflect.Value) (list []reflect.Value) {
 	switch v.Kind() {
 	case reflect.Struct:
@@ -193,15 +193,15 @@ func scalarFields(v reflect.Value) (list []reflect.Value) {
 	return list
 }
 
-// forEachCorruption calls try with every state that differs from s in one number: a small one gets every other value; in
-// a large one, every change of up to four neighbouring bits is made, which covers each count, color and lock on
-// its own. Beyond that, each hand is changed into every other hand, and each round into every other bit pattern.
+// forEachCorruption calls try with states that differ from s in one field. A byte takes every value. In a wider field,
+// every pattern of up to four adjacent bits is flipped, which covers each count, color and lock. In addition, each hand
+// is replaced by every hand, and each round by every bit pattern.
 func forEachCorruption(t testing.TB, s State, try func(State)) {
 	t.Helper()
 	bad := s
 	for _, leaf := range scalarFields(reflect.ValueOf(&bad).Elem()) {
 		if !leaf.CanUint() {
-			require.Fail(t, "a kind of number that nobody corrupts", "%v", leaf.Type())
+			require.Fail(t, "unsupported field type", "%v", leaf.Type())
 		}
 		old := leaf.Uint()
 		if leaf.Type().Bits() == 8 {
@@ -233,8 +233,8 @@ func forEachCorruption(t testing.TB, s State, try func(State)) {
 	}
 }
 
-// One number of a reachable state is changed, in every way: then Validate accepts exactly what a match can reach
-// after all, as decided in two other ways.
+// After one field of a reachable state is corrupted, Validate and ParseState accept the result exactly if it is still
+// reachable.
 func TestValidate_RejectsEveryCorruption(t *testing.T) {
 	s, err := New(Default())
 	require.NoError(t, err)

@@ -10,7 +10,7 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// sink keeps results alive, so that no call is optimised away.
+// sink receives results, so that the compiler cannot eliminate a measured call.
 var sink struct {
 	state   president.State
 	view    president.View
@@ -23,8 +23,8 @@ var sink struct {
 	result  president.Result
 }
 
-// What a program does many times does not allocate, in whatever phase, for whatever seat. Apply has its events, or its
-// error, to make: one allocation.
+// Frequently called methods do not allocate, in any phase or for any seat. Apply allocates once, for its events or its
+// error, and so does View.MarshalJSON.
 func TestAlloc_NothingOnTheHotPath(t *testing.T) {
 	m := newPhaseFixtures(t)
 	states := map[string]president.State{
@@ -69,7 +69,7 @@ func TestAlloc_NothingOnTheHotPath(t *testing.T) {
 			allocs(1, "View.MarshalJSON", func() { sink.text, sink.err = v.MarshalJSON() })
 			allocs(0, "Sample", func() { sink.state = v.Sample(pick) })
 
-			// Some of what is legal, of each number of cards, and actions that are illegal in one phase or another.
+			// Try a sample of the legal actions, and actions that are illegal in some phase.
 			tries := []president.Action{
 				next, {}, president.Pass(seat), president.Play(seat, 0), president.Play(seat, 1<<63),
 				president.Play(seat, parseSet(t, "3c")), president.Play(seat, parseSet(t, "3c4c")), president.Play(seat, s.Hand(seat)),
@@ -93,10 +93,10 @@ func TestAlloc_NothingOnTheHotPath(t *testing.T) {
 	}
 }
 
-// The longest text of a state there is fits into the room that AppendNotation speaks of, and the longest list into
-// that of AppendLegal.
+// The capacities that AppendNotation and AppendLegal document are enough for the longest notation and the longest list.
 func TestAlloc_DocumentedCapacities(t *testing.T) {
-	// Every seat has a separator in every field, every number its most digits, and both exchanges are there.
+	// Bound the length by adding the longest value of each variable field to a six-player position that lists all
+	// cards.
 	s := buildState(t, "6x1-president", "1:playing", "3s/5s/6s/7s/8s/9s", "0 - n -")
 	longest := len(s.Notation())
 	for _, text := range []string{

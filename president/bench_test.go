@@ -10,7 +10,7 @@ import (
 	"github.com/cardverse/rules/president/presidenttest"
 )
 
-// Results go here, so that no measured call can be left out.
+// These variables receive results, so that the compiler cannot eliminate a measured call.
 var (
 	sinkState  president.State
 	sinkView   president.View
@@ -19,7 +19,7 @@ var (
 	sinkText   []byte
 )
 
-// fastPick returns fast random numbers.
+// fastPick returns a seeded pick function that is cheap enough not to distort a benchmark.
 func fastPick(seed uint64) func(n int) int {
 	random := rand.NewPCG(seed, 2)
 	return func(n int) int {
@@ -28,7 +28,7 @@ func fastPick(seed uint64) func(n int) int {
 	}
 }
 
-// afterRandomDeal deals the coming round.
+// afterRandomDeal returns the state after dealing the next round.
 func afterRandomDeal(s president.State, pick func(n int) int) president.State {
 	for _, a := range s.Shuffled(pick) {
 		s, _ = s.Next(a)
@@ -36,8 +36,8 @@ func afterRandomDeal(s president.State, pick func(n int) int) president.State {
 	return s
 }
 
-// BenchmarkPlayout plays random rounds from the dealt hands to the end: short list, random choice and Next for each
-// action.
+// BenchmarkPlayout plays random rounds from pre-dealt hands. Each action costs AppendDistinct, a random choice and
+// Next.
 func BenchmarkPlayout(b *testing.B) {
 	for _, players := range []int{3, 4, 6} {
 		b.Run(fmt.Sprint("players=", players), func(b *testing.B) {
@@ -90,8 +90,8 @@ type transition struct {
 	action president.Action
 }
 
-// randomTransitions returns the moments of play of a hundred random matches with four seats and two rounds, in a random order, so
-// that no branch is learned.
+// randomTransitions returns the players' transitions in 100 random matches with four seats and two rounds. They are
+// shuffled to defeat branch prediction.
 func randomTransitions(b *testing.B) []transition {
 	pick := fastPick(3)
 	rules := president.Default(4)

@@ -15,7 +15,7 @@ func (r Record) AppendBinary(dst []byte) ([]byte, error) {
 	if r.Start != (State{}) {
 		h.Start = r.Start.Notation()
 	}
-	start, _ := r.start() // checked by writable
+	start, _ := r.start() // checked by checkEncodable
 	return binaryCodec().Append(dst, h, start, r.Actions), nil
 }
 

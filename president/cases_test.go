@@ -17,10 +17,10 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// Situations that other projects of this kind got wrong, each with the rest of its kind, unless a test of a clause or a
-// conformance vector has it.
+// These tests cover classes of bugs that are common in card game engines, where no clause test or conformance vector
+// does.
 
-// edgeValues are arguments and values of the game's types, most of them bad.
+// edgeValues are values of the game's types for use as receivers and arguments. Most are invalid.
 var edgeValues = func() (list []any) {
 	for n := -128; n <= 127; n++ {
 		seat, unsigned := cards.Seat(n), int(uint8(n))
@@ -44,8 +44,8 @@ var edgeValues = func() (list []any) {
 		president.InvalidError{Clause: 200}, president.ReplayError{Index: -99, Err: president.ErrOver}, president.ParseError{})
 }()
 
-// Every exported call answers, whatever it is given: unknown seats, bits that are no cards, unknown kinds, picks out of
-// range, the zero values of everything.
+// No exported function or method panics on unknown seats or kinds, invalid card bits, out-of-range picks or zero
+// values.
 func TestNothingPanics(t *testing.T) {
 	values := slices.DeleteFunc(slices.Clone(edgeValues), func(x any) bool { return path.Base(reflect.TypeOf(x).PkgPath()) != "president" })
 	for _, s := range append(newPhaseFixtures(t).all(), afterRounds(t, "6x2-seat0", "501234")) {
@@ -71,7 +71,7 @@ func TestNothingPanics(t *testing.T) {
 	require.Empty(t, gametest.Uncalled(t, ".", values...))
 }
 
-// The lists that only this game has, and that of reasons, belong to the receiver.
+// The caller may modify the slices that AppendDistinct, Shuffled and Reasons return.
 func TestReturnedSlicesAreCopies(t *testing.T) {
 	for _, s := range newPhaseFixtures(t).all() {
 		for seat := cards.Chance; seat < 4; seat++ {
@@ -86,8 +86,8 @@ func TestReturnedSlicesAreCopies(t *testing.T) {
 	require.Equal(t, president.ErrPlayers, president.Reasons()[0])
 }
 
-// A copy, and what comes back from the text, is the position itself. Neither the order of returns leaves a trace, nor
-// which of the cards played lay together.
+// A state equals the one parsed from its notation. Equality does not depend on the order of returns or on how the
+// played cards were grouped.
 func TestStateEquality(t *testing.T) {
 	lead := afterActions(t, endgame(t, "3x1+last 9c4c/3cRc/3d4d 0"), "0:play=9c 1:pass 2:pass")
 	requireLead(t, lead, 0)
@@ -100,7 +100,6 @@ func TestStateEquality(t *testing.T) {
 	requireState(t, afterActions(t, s, "0:play=9d 1:pass 2:pass 0:play=9c 1:pass 2:pass"), afterActions(t, s, "0:play=9c9d 1:pass 2:pass"))
 }
 
-// At no moment a seat gets a card that it cannot know, in anything that it can read.
 func TestOutputHasNoHiddenCards(t *testing.T) {
 	rapid.Check(rapidtest.Checks(t, 20), outputHasNoHiddenCards)
 }

@@ -13,9 +13,10 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// Each test is named after the clause that it checks; README.md has the index. Positions and actions are in notation (see
-// president.ParseState), so a test can be compared with the rules by eye: 4x1+last is a match of 4 seats and 1 round with
-// revolution, in which the last place leads the next round; 3c10hVs is a set of cards.
+// Each test is named after the clause that it checks; README.md has the index. Positions and actions are written in
+// notation (see president.ParseState), so that a test can be compared directly with the rules. For example, 4x1+last is
+// a match of 4 seats and 1 round with revolution, in which the last place leads the next round, and 3c10hVs is a set of
+// cards. The helpers that build positions are in helpers_test.go.
 
 // ---- P1
 
@@ -50,7 +51,7 @@ func TestP1_SeatsFrom0(t *testing.T) {
 
 // ---- P2
 
-// There is no joker and no other card: what is not in the deck can be dealt, played and returned by nobody.
+// A card that is not in the deck, such as a joker, cannot be dealt, played or returned.
 func TestP2_NoOtherCards(t *testing.T) {
 	require.Equal(t, 52, cards.Deck.Len())
 	dealing := newState(t, "4x1+last")
@@ -65,8 +66,8 @@ func TestP2_NoOtherCards(t *testing.T) {
 	}
 }
 
-// The highest suit of a rank does not beat the lowest, and the lowest of the next rank beats the highest. So the short
-// list has the lowest suits only: to lead, to follow, to return.
+// The highest suit of a rank does not beat the lowest, and any suit of the next rank beats both. AppendDistinct
+// therefore lists only the lowest suits, for leads, follows and returns.
 func TestP2_SuitsNeverMatter(t *testing.T) {
 	for _, hands := range []string{"9cRc/9s10cRd/3c", "9sRc/9c10cRd/3c"} {
 		s := afterActions(t, endgame(t, "3x1+last "+hands+" 0"), "0:play="+hands[:2])
@@ -82,7 +83,7 @@ func TestP2_SuitsNeverMatter(t *testing.T) {
 		require.Equal(t, want, fmt.Sprint(afterActions(t, s, "0:play="+lead).AppendDistinct(nil, 1)), "on %v", lead)
 	}
 	s = afterDeal(t, afterRounds(t, "4x2+last", "2013"), suitPerSeat)
-	require.Len(t, s.AppendDistinct(nil, 0), 13, "thirteen ranks of clubs, 2d is as good as 2c")
+	require.Len(t, s.AppendDistinct(nil, 0), 13, "one return per rank; 2d is equivalent to 2c")
 	require.Len(t, s.AppendDistinct(nil, 2), 13*12/2+2, "any two of thirteen ranks of hearts, or two aces, or two 2s")
 }
 
@@ -95,7 +96,7 @@ func TestP3_HandSizes(t *testing.T) {
 		s := newState(t, fmt.Sprintf("%dx1+last", n))
 		require.Equal(t, want, handSizes(s.Rules()))
 		for seat, a := range s.Shuffled(func(n int) int { return n / 2 }) {
-			require.Equal(t, cards.Seat(seat), a.Seat(), "from seat 0 on")
+			require.Equal(t, cards.Seat(seat), a.Seat(), "hands are dealt in seat order")
 			require.Equal(t, want[seat], a.Cards().Len())
 			s = afterActions(t, s, a.String())
 		}
@@ -103,7 +104,7 @@ func TestP3_HandSizes(t *testing.T) {
 	}
 }
 
-// While the hands are dealt, chance alone may act.
+// Only the chance seat may act during the deal.
 func TestP3_NobodyPlaysBeforeTheDeal(t *testing.T) {
 	s := newState(t, "4x1+last")
 	for range 4 {
@@ -116,14 +117,14 @@ func TestP3_NobodyPlaysBeforeTheDeal(t *testing.T) {
 	require.Equal(t, cards.SeatsOf(0), s.Pending())
 }
 
-// Every wrong deal: of another size, of a card that is dealt already, to another seat, and when no deal is due; in the
-// first round and in a later one.
+// A deal is rejected if it has the wrong size, repeats a card, goes to the wrong seat or is not due, both in the first
+// round and in a later one.
 func TestP3_EveryWrongDeal(t *testing.T) {
 	for n := 3; n <= 6; n++ {
 		for _, s := range []president.State{
 			newState(t, fmt.Sprintf("%dx2+last", n)), afterRounds(t, fmt.Sprintf("%dx2+last", n), "012345"[:n]),
 		} {
-			var before cards.Set // what is dealt already
+			var before cards.Set // the cards dealt so far
 			for _, good := range s.Shuffled(func(n int) int { return n / 3 }) {
 				seat, hand := good.Seat(), good.Cards()
 				less := hand.Without(hand.Lowest())
@@ -152,7 +153,7 @@ func TestP4_Seat0LeadsTheFirstRound(t *testing.T) {
 	for n := 3; n <= 6; n++ {
 		for _, leader := range []string{"last", "president", "seat0"} {
 			hands := strings.Split(perSeat(n, "*"), "/")
-			hands[n-1] = "3c*" // whoever holds it
+			hands[n-1] = "3c*" // holding the 3 of clubs does not give the lead
 			s, events := applyDeal(t, newState(t, fmt.Sprintf("%dx3+%v", n, leader)), strings.Join(hands, "/"))
 			requireLead(t, s, 0)
 			require.Equal(t, "0:began=1", events[n].String())
@@ -160,18 +161,19 @@ func TestP4_Seat0LeadsTheFirstRound(t *testing.T) {
 	}
 }
 
-// Nobody is obliged to play the 3 of clubs: seat 0 leads with any rank, whether it holds that card or not.
+// The 3 of clubs is not special: seat 0 may lead any rank, whether or not it holds that card.
 func TestP4_AnyRankMayLead(t *testing.T) {
 	for _, hands := range []string{wholeSuit("c") + "/*/*/*", wholeSuit("s") + "/3c*/*/*"} {
 		s := afterDeal(t, newState(t, "4x1+last"), hands)
 		require.Len(t, legalStrings(s, 0), 13)
-		require.Contains(t, legalStrings(afterActions(t, s, legalStrings(s, 0)[8]), 1), "1:pass", "nor to follow with it")
+		require.Contains(t, legalStrings(afterActions(t, s, legalStrings(s, 0)[8]), 1), "1:pass", "the follower need not play the 3 of clubs")
 	}
 }
 
 // ---- P5
 
-// Rounds whose first and last place are neither seat 0 nor next to each other, and who leads the round after them.
+// leaderCases lists finishing orders and the seat that leads the next round under each option. Seat 0 is never first or
+// last, so the three options select different seats.
 var leaderCases = []struct {
 	places string
 	by     map[string]cards.Seat
@@ -203,11 +205,11 @@ func TestP5_OptionSeat0Leads(t *testing.T) { testLeader(t, "seat0") }
 
 // ---- P6
 
-// ranks returns the ranks from 3 to 2.
+// ranks lists the ranks from 3 to 2.
 var ranks = strings.Split("3 4 5 6 7 8 9 10 V D R A 2", " ")
 
-// requireOrder asserts of a position in which seat 0 leads with all clubs of some ranks and seat 1 has the diamonds,
-// that each rank is beaten by those behind it in the order and by no other.
+// requireOrder asserts that each rank in order is beaten by exactly the ranks after it. Seat 0 must have the lead and
+// the clubs of these ranks, and seat 1 the diamonds.
 func requireOrder(t *testing.T, s president.State, order []string) {
 	t.Helper()
 	for low, rank := range order {
@@ -236,8 +238,8 @@ func TestP6_EveryRoundStartsInNormalOrder(t *testing.T) {
 	}
 }
 
-// afterReversedRound plays a round to its end in such a way that the order is reversed when it ends: the first set of four
-// is led as soon as there is one, from then on the lowest card, and everybody passes.
+// afterReversedRound plays out a round so that it ends in the reversed order. The leader plays its largest set until
+// that causes a revolution, and from then on its lowest card. All followers pass.
 func afterReversedRound(t testing.TB, s president.State) president.State {
 	t.Helper()
 	reversed := false
@@ -258,7 +260,7 @@ func afterReversedRound(t testing.TB, s president.State) president.State {
 
 // ---- P7
 
-// The leader plays one to four cards of one rank: any rank, any of its cards of it.
+// The leader may play any one to four of its cards of a single rank.
 func TestP7_TheLeaderPlaysASetOfOneRank(t *testing.T) {
 	s := endgame(t, "3x1+last 3c3d3h3s5c5dRh/4c/4d 0")
 	require.Equal(t, []string{
@@ -273,7 +275,7 @@ func TestP7_TheLeaderPlaysASetOfOneRank(t *testing.T) {
 	requireRejected(t, s, "0:play=5c5h", president.ErrNotHeld)
 }
 
-// The leader cannot pass: not of the first trick, nor of a later one.
+// The leader cannot pass, in the first trick or in a later one.
 func TestP7_TheLeaderCannotPass(t *testing.T) {
 	s := afterDeal(t, newState(t, "3x1+last"), "*/*/*")
 	requireRejected(t, s, "0:pass", president.ErrLeadPass)
@@ -317,17 +319,17 @@ func TestP8_EqualNeverBeats(t *testing.T) {
 	}
 }
 
-// Passing is always allowed to a follower, also when it could play.
+// A follower may always pass, even if it could play.
 func TestP8_AFollowerMayPass(t *testing.T) {
 	s := afterActions(t, endgame(t, "3x1+last 9cRc/10c2c/3c3d 0"), "0:play=9c")
 	require.Equal(t, []string{"1:play=10c", "1:play=2c", "1:pass"}, legalStrings(s, 1))
 	s = afterActions(t, s, "1:pass")
 	require.Equal(t, cards.SeatsOf(1), s.Passed())
 	require.Equal(t, parseSet(t, "10c2c"), s.Hand(1))
-	require.Equal(t, []string{"2:pass"}, legalStrings(s, 2), "and it is an action also where it is the only one")
+	require.Equal(t, []string{"2:pass"}, legalStrings(s, 2), "a forced pass is still an action")
 }
 
-// The turn goes to the next seat, from the last one to seat 0; nobody acts out of turn.
+// The turn advances in seat order and wraps around to seat 0. No seat may act out of turn.
 func TestP8_TurnOrder(t *testing.T) {
 	for n := 3; n <= 6; n++ {
 		hands := strings.Split("3c9c/4c9d/5c9h/6c9s/7c10c/8c10d", "/")[:n]
@@ -361,7 +363,7 @@ func TestP9_APassIsFinal(t *testing.T) {
 	s = afterActions(t, s, "2:play=8d")
 	requireTurn(t, s, 0) // seat 3 is skipped
 	s = afterActions(t, s, "0:play=9c 2:play=10d")
-	require.Equal(t, cards.SeatsOf(1, 3), s.Passed(), "the plays of others change nothing")
+	require.Equal(t, cards.SeatsOf(1, 3), s.Passed(), "later plays must not clear passes")
 }
 
 func TestP9_APassEndsWithTheTrick(t *testing.T) {
@@ -376,7 +378,7 @@ func TestP9_APassEndsWithTheTrick(t *testing.T) {
 
 // ---- P10
 
-// On a pass, the usual case: as soon as every other seat with cards has passed, and not before.
+// A trick usually ends on a pass: as soon as every other seat with cards has passed, and not before.
 func TestP10_TheTrickEndsOnAPass(t *testing.T) {
 	s := afterActions(t, endgame(t, "5x1+last 3c9c/4c9d/-/6c9s/7c10c 3 2"), "3:play=6c 4:pass 0:pass")
 	requireTurn(t, s, 1)
@@ -385,8 +387,8 @@ func TestP10_TheTrickEndsOnAPass(t *testing.T) {
 	require.Equal(t, []string{"1:passed", "3:trick_ended>3"}, observationStrings(events, cards.Spectator))
 }
 
-// On a play: the only opponent left in the trick goes out, and is then beaten. Nobody is left to answer, although the
-// last to act did not pass.
+// A trick can also end on a play: the only opponent left in the trick goes out and is then beaten, so no seat is
+// eligible to follow.
 func TestP10_TheTrickEndsOnAPlay(t *testing.T) {
 	s := afterActions(t, endgame(t, "4x1+last 4c8hRs/3cRc/3dDc/6h 0"), "0:play=4c 1:pass 2:pass 3:play=6h")
 	requireTurn(t, s, 0)
@@ -395,7 +397,7 @@ func TestP10_TheTrickEndsOnAPlay(t *testing.T) {
 	require.Equal(t, []string{"0:played=8h", "0:trick_ended>0"}, observationStrings(events, cards.Spectator))
 }
 
-// The winner leads next with a free choice: of rank, lower ones included, and of number.
+// The winner leads the next trick with a set of any rank and size.
 func TestP10_TheWinnerLeadsFreely(t *testing.T) {
 	s := endgame(t, "3x1+last 9c9d/3c3dVcAs/8h 0")
 	s = afterActions(t, s, "0:play=9c 1:play=As 2:pass 0:pass")
@@ -418,7 +420,8 @@ func TestP10_AllPassesAreCleared(t *testing.T) {
 
 // ---- P11
 
-// The winner has no cards left: the next seat after the winner leads, not the next one after the last to pass.
+// If the winner has no cards left, the lead goes to the seat after the winner, not to the seat after the last one to
+// pass.
 func TestP11_TheSeatAfterTheWinnerLeads(t *testing.T) {
 	for _, c := range []struct {
 		late, trick string
@@ -426,9 +429,9 @@ func TestP11_TheSeatAfterTheWinnerLeads(t *testing.T) {
 	}{
 		{"4x1+last 9c/3cRc/3dDc/3h4h 0", "0:play=9c 1:pass 2:pass 3:pass", 1},
 		{"4x1+last 4c9d/3c4d/Rc/3h4h 0", "0:play=4c 1:pass 2:play=Rc 3:pass 0:pass", 3}, // and not seat 1
-		{"4x1+last 4c8h/3cRc/3dDc/6h 0", "0:play=4c 1:pass 2:pass 3:play=6h 0:pass", 0}, // round the table
+		{"4x1+last 4c8h/3cRc/3dDc/6h 0", "0:play=4c 1:pass 2:pass 3:play=6h 0:pass", 0}, // wraps around
 		{"6x1+last 4c9d/3c4d/3d5d/Rc/-/- 0 45", "0:play=4c 1:pass 2:pass 3:play=Rc 0:pass", 0},
-		// The trick ends on a play, over the set of a seat that went out elsewhere.
+		// The winner goes out by beating the set of a seat that is also out, which ends the trick.
 		{"5x1+last 4c8h/3cRc/3d4d/6h/3h4s 0", "0:play=4c 1:pass 2:pass 3:play=6h 4:pass 0:play=8h", 1},
 		{"5x1+last 4cRd/3cRc/5d8h/3d4d/6h 0", "0:play=4c 1:pass 2:play=5d 3:pass 4:play=6h 0:pass 2:play=8h", 3},
 	} {
@@ -440,7 +443,7 @@ func TestP11_TheSeatAfterTheWinnerLeads(t *testing.T) {
 	}
 }
 
-// Also when that seat had passed: with the lead it may play again.
+// The seat after the winner leads even if it passed in the previous trick.
 func TestP11_ASeatThatPassedCanLead(t *testing.T) {
 	s := endgame(t, "4x1+last 4c8h/3cRc/3dDc/6h 0")
 	s, events := applyActions(t, s, "0:play=4c 1:pass 2:pass 3:play=6h 0:play=8h")
@@ -451,7 +454,7 @@ func TestP11_ASeatThatPassedCanLead(t *testing.T) {
 
 // ---- P12
 
-// There is no automatic end: a set that nothing can beat has to be passed by each follower in turn.
+// A trick never ends automatically: each follower must pass in turn, even on a set that cannot be beaten.
 func TestP12_NoAutomaticEnd(t *testing.T) {
 	for _, c := range []struct{ late, lead string }{
 		{"4x1+last 2c4c/3cRc/3dDc/3h4h 0", "2c"},                 // the highest rank
@@ -481,12 +484,12 @@ func TestP13_ReversedOrder(t *testing.T) {
 	requireOrder(t, afterActions(t, s, "0:play=3c3d3h3s 1:pass 2:pass"), strings.Split("2 A R D V 10 9 8 7 6 5 4", " "))
 }
 
-// The very next answer is compared in the new order, when a set of four leads.
+// After a set of four is led, the very next follow is compared in the new order.
 func TestP13_ALeadReversesImmediately(t *testing.T) {
 	s := endgame(t, "3x1+last 7c7d7h7s5cRc/6c6d6h6s8c8d8h8sAc/9c9d9h9sDc 0")
 	s, events := applyActions(t, s, "0:play=7c7d7h7s")
 	require.True(t, s.Reversed())
-	requireTurn(t, s, 1) // the trick does not end by itself
+	requireTurn(t, s, 1) // the revolution does not end the trick
 	require.Equal(t, []string{"0:played=7c7d7h7s", "0:revolution"}, observationStrings(events, cards.Spectator))
 	require.True(t, events[1].Reversed())
 	require.True(t, events[1].For(2).Reversed)
@@ -494,11 +497,11 @@ func TestP13_ALeadReversesImmediately(t *testing.T) {
 	require.Equal(t, []string{"1:play=6c6d6h6s", "1:pass"}, legalStrings(s, 1))
 }
 
-// And when it answers.
+// A set of four that follows also reverses the order immediately.
 func TestP13_AFollowReversesImmediately(t *testing.T) {
 	s := endgame(t, "3x1+last 4c4d4h4s7c/6c6d6h6s9c/3c3d3h3s8c8d8h8s 0 r")
 	s = afterActions(t, s, "0:play=4c4d4h4s")
-	require.False(t, s.Reversed(), "from reversed to normal, too")
+	require.False(t, s.Reversed(), "a set of four restores the normal order")
 	s, events := applyActions(t, s, "1:play=6c6d6h6s")
 	require.True(t, s.Reversed())
 	requireTurn(t, s, 2)
@@ -507,8 +510,8 @@ func TestP13_AFollowReversesImmediately(t *testing.T) {
 	require.Equal(t, []string{"2:play=3c3d3h3s", "2:pass"}, legalStrings(s, 2))
 }
 
-// requireFour plays actions, of which the last is a set of four, and asserts what happens then, which order is in
-// force after it, and the winner's next lead, if any.
+// requireFour applies plays to an endgame position; the last play must be a set of four. It asserts the resulting
+// order, and the events that follow that play's Played event.
 func requireFour(t *testing.T, position, plays string, reversed bool, want string) {
 	t.Helper()
 	i := strings.LastIndex(plays, " ") + 1
@@ -517,8 +520,8 @@ func requireFour(t *testing.T, position, plays string, reversed bool, want strin
 	require.Equal(t, reversed, s.Reversed(), plays)
 }
 
-// It reverses the order whatever else it does: with the last cards, when it ends the trick on a play (P10) or the round
-// (P18), and also when the order was reversed before (P14).
+// A set of four also reverses the order when it is the seat's last cards, when it ends the trick (P10) or the round
+// (P18), and when the order is already reversed (P14).
 func TestP13_CombinedWithOtherEffects(t *testing.T) {
 	const lead, four = "3x1+last 7c7d7h7s/6c8c/6d9c 0", "4x1+last 8c8d8h8s9c9d9h9sDc/3cRc/3dRd/6c6d6h6s 0"
 	requireFour(t, lead, "0:play=7c7d7h7s", true, "0:revolution 0:went_out=1")
@@ -534,7 +537,7 @@ func TestP13_CombinedWithOtherEffects(t *testing.T) {
 
 // ---- P14
 
-// Another set of four reverses the order again: as an answer in the same trick, and once more.
+// Each further set of four in the same trick reverses the order again.
 func TestP14_AFollowReversesAgain(t *testing.T) {
 	s := endgame(t, "3x1+last 5cRc7c7d7h7s/6c6d6h6s8c8d8h8sAc/9c9d9h9sDc 0")
 	s = afterActions(t, s, "0:play=7c7d7h7s 1:play=6c6d6h6s")
@@ -543,7 +546,7 @@ func TestP14_AFollowReversesAgain(t *testing.T) {
 	require.True(t, afterActions(t, s, "2:play=9c9d9h9s").Reversed())
 }
 
-// By leading a later trick.
+// A set of four that leads a later trick reverses the order again.
 func TestP14_ALeadReversesAgain(t *testing.T) {
 	s := endgame(t, "3x1+last 7c7d7h7s8c8d8h8s5c/6c9c/6d9d 0")
 	s = afterActions(t, s, "0:play=7c7d7h7s 1:pass 2:pass")
@@ -565,11 +568,11 @@ func TestP15_TheOrderStaysAcrossTricks(t *testing.T) {
 	require.True(t, s.Reversed())
 	require.Equal(t, []string{"1:play=6c", "1:pass"}, legalStrings(s, 1))
 	s = afterActions(t, s, "1:play=6c 0:pass 1:play=Rd")
-	require.True(t, s.Reversed(), "led by another seat, and after one has gone out")
+	require.True(t, s.Reversed(), "the order outlasts a seat going out and a new leader")
 	require.Equal(t, []string{"2:play=6d", "2:play=Vd", "2:pass"}, legalStrings(s, 2))
 }
 
-// It is normal again from the moment at which the round ends, also when the set of four itself ends it.
+// The order is reset as soon as the round ends, even if a set of four ends it.
 func TestP15_NormalAgainWhenTheRoundEnds(t *testing.T) {
 	s := afterActions(t, endgame(t, "3x2+last 7c7d7h7s/6c/6d9c 0"), "0:play=7c7d7h7s 1:pass 2:pass")
 	require.True(t, s.Reversed())
@@ -583,7 +586,7 @@ func TestP15_NormalAgainWhenTheRoundEnds(t *testing.T) {
 // ---- P16
 
 func TestP16_WithoutRevolution(t *testing.T) {
-	require.True(t, president.Default(3).Revolution, "the default is with")
+	require.True(t, president.Default(3).Revolution, "revolution is on by default")
 	const hands = "3x1-last 7c7d7h7s5cRc/6c6d6h6s8c8d8h8s/9c9d9h9sDc 0"
 	s := afterActions(t, endgame(t, hands), "0:play=7c7d7h7s")
 	requireRejected(t, s, "1:play=6c6d6h6s", president.ErrTooLow)
@@ -606,7 +609,7 @@ func TestP16_NoTiesJokersRuns(t *testing.T) {
 
 // ---- P17
 
-// The last card takes the best place still free, the first one the first.
+// A seat that plays its last card takes the best free place.
 func TestP17_TakesTheBestFreePlace(t *testing.T) {
 	s := endgame(t, "5x1+last 3c/4c/5c/6c9c/3d7c 0")
 	for i, text := range []string{"0:play=3c", "1:play=4c", "2:play=5c"} {
@@ -624,7 +627,7 @@ func TestP17_TakesTheBestFreePlace(t *testing.T) {
 	requireRoundEnd(t, s, "01234")
 }
 
-// Who is out leaves the round: it is not asked any more.
+// A seat that has gone out gets no further turn in the round.
 func TestP17_ASeatThatIsOutHasNoTurn(t *testing.T) {
 	s := afterActions(t, endgame(t, "4x1+last 3c9c/4c/5dRc/6dRd 0"), "0:play=3c 1:play=4c")
 	requireTurn(t, s, 2)
@@ -635,10 +638,10 @@ func TestP17_ASeatThatIsOutHasNoTurn(t *testing.T) {
 	s = afterActions(t, s, "2:pass 3:pass")
 	requireTurn(t, s, 0)
 	s = afterActions(t, s, "0:pass 2:play=5d 3:play=6d")
-	requireTurn(t, s, 0) // and not seat 1, in the next trick, either
+	requireTurn(t, s, 0) // seat 1 gets no turn in the next trick either
 }
 
-// Those who still hold cards may beat the last set of a seat that went out.
+// The last set of a seat that went out can still be beaten.
 func TestP17_TheLastSetMayBeBeaten(t *testing.T) {
 	s := afterActions(t, endgame(t, "4x1+last 9c/3cRc/3dAc/4d2c 0"), "0:play=9c")
 	top, owner := s.Top()
@@ -650,7 +653,7 @@ func TestP17_TheLastSetMayBeBeaten(t *testing.T) {
 
 // ---- P18
 
-// All seats but one are out: the round ends at once, on the play of the last but one, whatever the trick.
+// The round ends as soon as all seats but one are out, even in the middle of a trick.
 func TestP18_TheRoundEndsAtOnce(t *testing.T) {
 	for n := 3; n <= 6; n++ {
 		hands := strings.Split("3c/4c/5c/6c/7c/8c", "/")[:n]
@@ -661,12 +664,12 @@ func TestP18_TheRoundEndsAtOnce(t *testing.T) {
 			s = afterActions(t, s, fmt.Sprintf("%d:play=%v", seat, hands[seat]))
 		}
 		requireRoundEnd(t, s, "012345"[:n])
-		require.Equal(t, n, s.Places().Of(cards.Seat(n-1)), "the one left takes the last place")
-		require.Equal(t, parseSet(t, hands[n-1]), s.Hand(cards.Seat(n-1)), "and keeps its cards unplayed")
+		require.Equal(t, n, s.Places().Of(cards.Seat(n-1)), "the remaining seat takes the last place")
+		require.Equal(t, parseSet(t, hands[n-1]), s.Hand(cards.Seat(n-1)), "the remaining seat keeps its cards")
 	}
 }
 
-// No trick end is announced for the trick then in progress, and passes are cleared.
+// The interrupted trick produces no TrickEnded event, and its passes are cleared.
 func TestP18_NoTrickEndAndNoPasses(t *testing.T) {
 	s := afterActions(t, endgame(t, "4x2+last 4cDc/-/RcVc/3s4s 0 1"), "0:play=4c 2:play=Vc 3:pass 0:play=Dc")
 	require.Equal(t, cards.SeatsOf(3), s.Passed())
@@ -697,7 +700,7 @@ func TestP18_ReadableUntilTheNextDeal(t *testing.T) {
 
 func TestP19_PlacesGiveRoles(t *testing.T) {
 	for places, want := range map[string]string{
-		"102":    "president vice-president ass", // checked in that order: the middle seat of three is Vice-President
+		"102":    "president vice-president ass", // with three players, the middle seat is Vice-President
 		"2013":   "president vice-president vice-ass ass",
 		"30142":  "president vice-president neutral vice-ass ass",
 		"430512": "president vice-president neutral neutral vice-ass ass",
@@ -717,7 +720,7 @@ func TestP19_PlacesGiveRoles(t *testing.T) {
 
 func TestP20_PointsOfAPlace(t *testing.T) {
 	s := afterActions(t, endgame(t, "4x1+last 4c/-/Rc/3s4s 0 1"), "0:play=4c")
-	require.Equal(t, []int{0, 0, 0, 0}, pointsBySeat(s), "not before the round ends")
+	require.Equal(t, []int{0, 0, 0, 0}, pointsBySeat(s), "no points are awarded before the round ends")
 	s = afterActions(t, s, "2:play=Rc")
 	requireRoundEnd(t, s, "1023")
 	require.Equal(t, []int{3, 4, 2, 1}, pointsBySeat(s))
@@ -726,7 +729,7 @@ func TestP20_PointsOfAPlace(t *testing.T) {
 	})
 }
 
-// pointsBySeat returns the points by seat.
+// pointsBySeat returns each seat's points.
 func pointsBySeat(s president.State) (list []int) {
 	for seat := range cards.Seat(s.Rules().Players) {
 		list = append(list, s.Points(seat))
@@ -734,7 +737,7 @@ func pointsBySeat(s president.State) (list []int) {
 	return list
 }
 
-// afterPassiveRound plays a round to its end: everybody passes whenever it may, and leads its lowest card.
+// afterPassiveRound plays out a round in which every leader plays its lowest card and every follower passes.
 func afterPassiveRound(t testing.TB, s president.State) president.State {
 	t.Helper()
 	var buf [200]president.Action
@@ -755,7 +758,7 @@ func TestP20_PointsAddUp(t *testing.T) {
 		want := make([]int, n)
 		for round := 1; round <= 3; round++ {
 			s = afterDeal(t, s, perSeat(n, "*"))
-			require.Equal(t, want, pointsBySeat(s), "while the round goes on")
+			require.Equal(t, want, pointsBySeat(s), "points must not change during a round")
 			s = afterPassiveRound(t, s)
 			for seat := range want {
 				want[seat] += n + 1 - s.Places().Of(cards.Seat(seat))
@@ -765,8 +768,8 @@ func TestP20_PointsAddUp(t *testing.T) {
 	}
 }
 
-// The largest sums there are: everybody passes whenever it may, so in each of a thousand rounds the seats go out round
-// the table from seat 0, which leads.
+// Points do not overflow in the longest match. Seat 0 leads every round and all followers pass, so the seats always
+// finish in seat order.
 func TestP20_OverAThousandRounds(t *testing.T) {
 	s, err := president.New(president.Rules{Players: 6, Rounds: president.MaxRounds, Leader: president.LeaderSeat0})
 	require.NoError(t, err)
@@ -791,7 +794,7 @@ func TestP21_AfterTheConfiguredRounds(t *testing.T) {
 			require.Equal(t, president.Dealing, s.Phase())
 			require.Equal(t, round-1, s.Round(), "the round number counts the rounds dealt")
 			s = afterActions(t, s, s.Shuffled(nil)[0].String())
-			require.Equal(t, round, s.Round(), "the one being dealt included")
+			require.Equal(t, round, s.Round(), "the round number increases with the first hand dealt")
 			for _, a := range s.Shuffled(nil) {
 				s = afterActions(t, s, a.String())
 			}
@@ -803,7 +806,7 @@ func TestP21_AfterTheConfiguredRounds(t *testing.T) {
 	}
 }
 
-// The report has the places and roles of the last round and the points of all.
+// The result contains the places and roles of the last round and the points of all rounds.
 func TestP21_Result(t *testing.T) {
 	s := buildState(t, "4x2+last", "2:playing", "4c/-/Rc/3s4s", "0 - n 1", "0123")
 	require.Equal(t, 2, s.Round())
@@ -827,7 +830,7 @@ func TestP21_Result(t *testing.T) {
 	}
 }
 
-// standingsBySeat returns the standings by seat.
+// standingsBySeat returns each seat's standing.
 func standingsBySeat(r president.Result) (list []int) {
 	for seat := range cards.Seat(r.Players) {
 		list = append(list, r.Standing(seat))
@@ -874,8 +877,8 @@ func TestP21_NumberOfRounds(t *testing.T) {
 
 // ---- P22
 
-// After the deal the last place gives its two best cards to the president, and with four players or more the
-// vice-ass its best one to the vice-president: without any action of theirs.
+// After the deal, the last place automatically gives its two best cards to the president. With four or more players,
+// the vice-ass also gives its best card to the vice-president.
 func TestP22_TheBestCardsAreGiven(t *testing.T) {
 	s, events := applyDeal(t, afterRounds(t, "4x2+last", "2013"), suitPerSeat)
 	require.Equal(t, president.Returning, s.Phase())
@@ -888,7 +891,7 @@ func TestP22_TheBestCardsAreGiven(t *testing.T) {
 	require.Equal(t, parseSet(t, "2d"), events[5].Cards())
 }
 
-// With three players there is one pair: the middle seat gives and gets nothing.
+// With three players there is only one pair, and the middle seat does not exchange.
 func TestP22_WithThreePlayers(t *testing.T) {
 	s, events := applyDeal(t, afterRounds(t, "3x2+last", "102"),
 		"3c3d3h3s4c4d4h4s5c5d5h5s6c6d6h6s7c2c/*/10d10h10sVcVdVhVsDcDdDhDsRcRdRhRsAdAh")
@@ -901,7 +904,7 @@ func TestP22_WithThreePlayers(t *testing.T) {
 	require.Equal(t, cards.SeatsOf(1), s.Pending())
 }
 
-// Roles are those of the round before, not of an earlier one; and in the first round there is no exchange.
+// The exchange uses the roles of the previous round only. The first round has no exchange.
 func TestP22_RolesComeFromThePreviousRound(t *testing.T) {
 	_, events := applyDeal(t, afterRounds(t, "4x3+last", "0123", "2013"), suitPerSeat)
 	require.Equal(t, []string{"3:gave(2)>2", "1:gave(1)>0"}, observationStrings(events[4:], cards.Spectator))
@@ -916,21 +919,21 @@ func TestP22_RolesComeFromThePreviousRound(t *testing.T) {
 
 // ---- P23
 
-// giftsFrom deals a round of four seats after 2013, so that seat 3 is the ass and seat 1 the vice-ass, and tells what the
-// two gave.
+// giftsFrom deals the given hands to the vice-ass (seat 1) and the ass (seat 3) of a four-player round, and returns the
+// cards that each gives.
 func giftsFrom(t testing.TB, hand1, hand3 string) (one, two string) {
 	t.Helper()
 	_, events := applyDeal(t, afterRounds(t, "4x2+last", "2013"), "*/"+hand1+"/*/"+hand3)
 	return formatSet(events[5].Cards()), formatSet(events[4].Cards())
 }
 
-// Best is by normal order: 2s before aces before kings, and 3s last.
+// The best cards are chosen in the normal order: 2s, then aces, then kings, and 3s last.
 func TestP23_BestByNormalOrder(t *testing.T) {
 	one, two := giftsFrom(t, "3d4d5d6d7d8d9d10dVdDdRd3h4h", "3c4c5c6c7c8c9c10cVcDcRcAc2c")
 	require.Equal(t, "Rd", one)
 	require.Equal(t, "Ac2c", two)
 
-	// Also after a round that ended in the reversed order.
+	// This holds even after a round that ended in the reversed order.
 	s := afterReversedRound(t, afterDeal(t, newState(t, "3x2+seat0"), "3c3d3h3sAcAdAhAs2c*/*/*"))
 	ass := s.Places().At(3)
 	hands := strings.Split(perSeat(3, "2d2h2sAdAhAs*"), "/")
@@ -957,8 +960,8 @@ func TestP23_TiesBySuit(t *testing.T) {
 
 // ---- P24
 
-// The president gives any two cards of its hand to the last place, the vice-president any one to the vice-ass: those
-// just received included.
+// The president returns any two cards to the last place, and the vice-president any one card to the vice-ass. They may
+// return the cards just received.
 func TestP24_AnyCardsAreReturned(t *testing.T) {
 	s := afterDeal(t, afterRounds(t, "4x2+last", "2013"), suitPerSeat)
 	require.Len(t, legalStrings(s, 2), 15*14/2)
@@ -976,7 +979,7 @@ func TestP24_AnyCardsAreReturned(t *testing.T) {
 	}
 }
 
-// In either order, with the same result; what the one chooses neither helps nor hinders the other.
+// The two returns may come in either order, with the same result, and neither affects the other's choices.
 func TestP24_InEitherOrder(t *testing.T) {
 	s := afterDeal(t, afterRounds(t, "4x2+last", "2013"), suitPerSeat)
 	require.Equal(t, cards.SeatsOf(0, 2), s.Pending())
@@ -993,7 +996,7 @@ func TestP24_InEitherOrder(t *testing.T) {
 	requireLead(t, one, 3)
 }
 
-// Until both have chosen, nobody can play, not even the one who has.
+// No seat may play until both returns are made, not even one that has made its own.
 func TestP24_PlayWaitsForAllReturns(t *testing.T) {
 	s := afterDeal(t, afterRounds(t, "4x2+last", "2013"), suitPerSeat)
 	for _, text := range []string{"", "2:return=3h4h", "0:return=Rc"} {
@@ -1020,7 +1023,7 @@ func TestP25_AsManyCardsAsDealt(t *testing.T) {
 
 // ---- P26
 
-// Its giver and its receiver know what was exchanged, the others how many cards moved.
+// The giver and the receiver see the exchanged cards; all others see only their number.
 func TestP26_Observations(t *testing.T) {
 	s, events := applyDeal(t, afterRounds(t, "4x3+last", "2013"), suitPerSeat)
 	_, more := applyActions(t, s, bothReturns)
@@ -1035,7 +1038,7 @@ func TestP26_Observations(t *testing.T) {
 	}
 }
 
-// exchangeInfo is what a View tells of the exchange.
+// exchangeInfo is the information that a View exposes about the exchange.
 type exchangeInfo struct {
 	partner                        cards.Seat
 	gave, got                      string
@@ -1051,7 +1054,7 @@ func exchangeInfoOf(v president.View) exchangeInfo {
 	}
 }
 
-// What each View tells, from the gifts on.
+// Each View exposes only its own side of the exchange, from the gifts until the cards are played.
 func TestP26_Views(t *testing.T) {
 	s := afterDeal(t, afterRounds(t, "4x3+last", "2013"), suitPerSeat)
 	hand := func(seat cards.Seat) string { return formatSet(s.Hand(seat)) }
@@ -1064,12 +1067,12 @@ func TestP26_Views(t *testing.T) {
 	require.Equal(t, exchangeInfo{2, "As2s", "-", "-", "-", "As2s", hand(3), "As2s>-"}, exchangeInfoOf(s.View(3)))
 	require.Equal(t, nothing, exchangeInfoOf(s.View(cards.Spectator)))
 
-	// The one has returned: the other pair sees no more than that.
+	// Seat 2 has returned its cards, which the other pair does not see.
 	s = afterActions(t, s, "2:return=3h4h")
 	require.Equal(t, exchangeInfo{1, "-", "2d", hand(0), "-", "-", "-", "2d>-"}, exchangeInfoOf(s.View(0)))
 	require.Equal(t, exchangeInfo{3, "3h4h", "As2s", "-", "-", hand(2), "3h4h", "As2s>3h4h"}, exchangeInfoOf(s.View(2)))
 
-	// Both have: seat 0 gave back what it got.
+	// Both seats have returned cards. Seat 0 returned the card that it received.
 	s = afterActions(t, s, "0:return=2d")
 	require.Equal(t, exchangeInfo{1, "2d", "2d", hand(0), "2d", "-", "-", "2d>2d"}, exchangeInfoOf(s.View(0)))
 	require.Equal(t, exchangeInfo{0, "2d", "2d", "-", hand(1), "-", "-", "2d>2d"}, exchangeInfoOf(s.View(1)))
@@ -1077,7 +1080,7 @@ func TestP26_Views(t *testing.T) {
 	require.Equal(t, exchangeInfo{2, "As2s", "3h4h", "-", "-", "As2s", hand(3), "As2s>3h4h"}, exchangeInfoOf(s.View(3)))
 	require.Equal(t, nothing, exchangeInfoOf(s.View(cards.Spectator)))
 
-	// A card that was exchanged is played: everybody sees it, and nobody sees that it had been exchanged.
+	// When an exchanged card is played, other seats do not learn that it was exchanged.
 	s = afterActions(t, s, "3:play=3h 0:pass")
 	require.Equal(t, exchangeInfo{3, "3h4h", "As2s", "-", "-", hand(2), "4h", "As2s>3h4h"}, exchangeInfoOf(s.View(2)))
 	require.Equal(t, exchangeInfo{1, "2d", "2d", hand(0), "2d", "-", "-", "2d>2d"}, exchangeInfoOf(s.View(0)))
@@ -1088,7 +1091,7 @@ func TestP26_Views(t *testing.T) {
 	require.Equal(t, nothing, exchangeInfoOf(s.View(cards.Spectator)))
 }
 
-// It holds after the end of the match, too; and the next deal makes an end of what was known.
+// The exchange stays private after the round or the match ends. The next deal clears it from the views.
 func TestP26_AfterTheEndAndInLaterRounds(t *testing.T) {
 	for _, rules := range []string{"4x2+last", "4x3+last"} {
 		s := afterPassiveRound(t, afterActions(t, afterDeal(t, afterRounds(t, rules, "2013"), suitPerSeat), bothReturns))
@@ -1111,7 +1114,7 @@ func TestP26_AfterTheEndAndInLaterRounds(t *testing.T) {
 
 // ---- P27
 
-// requireViews asserts what the views of a position tell: their text, and the cards that they cannot place.
+// requireViews asserts each viewer's View.String and View.Unseen.
 func requireViews(t *testing.T, s president.State, want map[cards.Seat][2]string) {
 	t.Helper()
 	for viewer, want := range want {
@@ -1120,7 +1123,7 @@ func requireViews(t *testing.T, s president.State, want map[cards.Seat][2]string
 	}
 }
 
-// In a trick: seat 1 has passed, seat 3 is out and sees what a spectator sees, and it is the turn of seat 0.
+// Seat 1 has passed, and it is seat 0's turn. Seat 3 is out and sees no more than a spectator.
 func TestP27_InATrick(t *testing.T) {
 	s := afterActions(t, endgame(t, "4x3+last 4c9cRc/3cDc/3dVc3h/- 0 3"), "0:play=4c 1:pass 2:play=Vc")
 	tail := fmt.Sprintf(" %v/%v/%v/%v 2=Vc 0 1 n 3 - 0/0/0/0 -",
@@ -1134,7 +1137,7 @@ func TestP27_InATrick(t *testing.T) {
 	require.Equal(t, []int{2, 2, 2, 0}, []int{s.View(1).Count(0), s.View(1).Count(1), s.View(1).Count(2), s.View(1).Count(3)})
 }
 
-// In a second round, while seat 2 has still to return cards: besides the exchange (P26), everybody sees the same.
+// Seat 2 has yet to return cards. Apart from their own hands and exchanges (P26), all seats see the same.
 func TestP27_WhileCardsAreReturned(t *testing.T) {
 	s := afterActions(t, afterDeal(t, afterRounds(t, "4x3-president", "2013"), suitPerSeat), "0:return=2c")
 	const head, tail = "president/1 4x3-president 2:returning ", " - - - - n - 2013 3/2/4/1 "
@@ -1158,7 +1161,7 @@ func TestP27_AfterTheEnd(t *testing.T) {
 	})
 }
 
-// Whoever is no player sees what a spectator sees: of positions, events and records.
+// A seat that is not a player gets the spectator's views and observations.
 func TestP27_UnknownSeatsAreSpectators(t *testing.T) {
 	record := completeRecord(t)
 	public, err := record.For(cards.Spectator)
@@ -1171,7 +1174,7 @@ func TestP27_UnknownSeatsAreSpectators(t *testing.T) {
 	}
 }
 
-// Everything that happens is seen by everybody, but for the hands that others are dealt.
+// Every seat observes all events in full, except for the hands dealt to others.
 func TestP27_Observations(t *testing.T) {
 	_, events := applyDeal(t, newState(t, "4x1+last"), suitPerSeat)
 	require.Equal(t, []string{"0:dealt(13)", "1:dealt(13)", "2:dealt=" + wholeSuit("h"), "3:dealt(13)", "0:began=1"}, observationStrings(events, 2))
@@ -1188,8 +1191,7 @@ func TestP27_Observations(t *testing.T) {
 
 // ---- P28
 
-// Computer players are no part of this package; what they get of a match is the View, and its legal actions are all
-// that they need to play to the end.
+// Bots are outside this package and get only a View. Its legal actions are enough to play a match to the end.
 func TestP28_AViewIsEnoughToPlay(t *testing.T) {
 	s := newState(t, "5x3+president")
 	for i := 0; s.Phase() != president.Over; i++ {

@@ -18,16 +18,16 @@ import (
 // legal actions and events. The API check pins the constants. TestBadNotation and testdata/conformance/reading.json pin
 // the codes and positions of parse errors.
 
-var update = flag.Bool("update", false, "write the golden files of testdata anew")
-var breakCompat = flag.Bool("break-compat", false, "write the golden files of testdata/compat anew")
+var update = flag.Bool("update", false, "rewrite the golden files in testdata")
+var breakCompat = flag.Bool("break-compat", false, "rewrite the golden files in testdata/compat, even if that breaks compatibility")
 
-// requireFrozen asserts that what a file of testdata/compat holds still holds.
+// requireFrozen compares text with a frozen file in testdata/compat; see gametest.Frozen.
 func requireFrozen(t *testing.T, name, text string) {
 	t.Helper()
 	gametest.Frozen(t, "testdata/compat/"+name, text, *update, *breakCompat)
 }
 
-// Every number of an enumeration has its names; so has the one behind the last, where none can come.
+// The numbers and names of all enumerations are frozen. For some, so is the name of the first invalid value.
 func TestCompat_Names(t *testing.T) {
 	var out strings.Builder
 	line := func(words ...any) { fmt.Fprintln(&out, words...) }
@@ -77,8 +77,8 @@ func TestCompat_Names(t *testing.T) {
 	requireFrozen(t, "names.txt", out.String())
 }
 
-// storedRecord reads the record of testdata/compat. No flag writes it, in text or in JSON: these two files are what
-// somebody stored when version 1 of both forms was new.
+// storedRecord returns the record in testdata/compat. Its text and JSON files represent data that users have stored in
+// version 1 of the formats, so no flag rewrites them.
 func storedRecord(t *testing.T) president.Record {
 	t.Helper()
 	text, err := os.ReadFile("testdata/compat/record.txt")
@@ -86,13 +86,13 @@ func storedRecord(t *testing.T) president.Record {
 	data, err := os.ReadFile("testdata/compat/record.json")
 	require.NoError(t, err)
 	record, err := president.ParseRecord(string(text))
-	require.NoError(t, err, "records are read for ever")
+	require.NoError(t, err, "stored records must stay readable")
 	require.Equal(t, string(data), marshalJSON(t, record)+"\n")
 	return record
 }
 
-// A stored record is read and replayed for ever: the same positions, legal actions in the same order, and the same
-// events in the same order. The model agrees with it, so the file cannot hold what the rules do not say.
+// A stored record must always replay to the same positions, legal actions and events, in the same order. The model
+// checks the match too, so the golden file cannot contradict the rules.
 func TestCompat_Match(t *testing.T) {
 	record := storedRecord(t)
 	match := historyOf(t, record).match()
@@ -100,18 +100,18 @@ func TestCompat_Match(t *testing.T) {
 	requireFrozen(t, "match.txt", record.Notation()+game.Playthrough(t, match))
 }
 
-// The deal of a round follows from the answers of a source of chance alone.
+// A deal depends only on the values that pick returns.
 func TestCompat_Shuffled(t *testing.T) {
 	var out strings.Builder
 	for players := president.MinPlayers; players <= president.MaxPlayers; players++ {
-		state := uint64(players) // of the generator that cards/testdata/shuffle.txt describes
+		state := uint64(players) // the seed of the generator that cards/testdata/shuffle.txt describes
 		s := initialState(t, president.Default(players))
 		for i, a := range s.Shuffled(func(n int) int {
 			state = state * 16807 % 2147483647
 			return int(state % uint64(n))
 		}) {
 			fmt.Fprintln(&out, a)
-			if i == 0 { // the rest of the deck to the others
+			if i == 0 { // also freeze the completion of a partial deal
 				next, err := s.Next(a)
 				require.NoError(t, err)
 				fmt.Fprintln(&out, next.Shuffled(func(n int) int { return n / 2 }))
@@ -121,7 +121,7 @@ func TestCompat_Shuffled(t *testing.T) {
 	requireFrozen(t, "shuffled.txt", out.String())
 }
 
-// Every kind of document has its members, in their order.
+// The fields of every kind of document, and their order, are frozen.
 func TestCompat_Documents(t *testing.T) {
 	record := storedRecord(t)
 	var out strings.Builder
@@ -134,7 +134,7 @@ func TestCompat_Documents(t *testing.T) {
 			line("action", a)
 		}
 	}
-	require.Len(t, kinds, int(president.KindReturn), "of every kind")
+	require.Len(t, kinds, int(president.KindReturn), "the record must contain every kind of action")
 	phases := map[president.Phase]int{}
 	viewers := viewersOf(record.Rules)
 	for i, s := range statesOf(t, record) {

@@ -2,7 +2,7 @@ package president_test
 
 import "testing"
 
-// endingVectors are about going out, the end of a round and that of a match: P17 to P21.
+// endingVectors returns the cases for going out and for the end of a round and of a match (P17 to P21).
 func endingVectors(*testing.T) []vector {
 	const (
 		five  = "late=4c/5c/6c/7c/8c@0 0:play=4c 1:play=5c 2:play=6c"

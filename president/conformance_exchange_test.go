@@ -2,11 +2,11 @@ package president_test
 
 import "testing"
 
-// exchangeVectors are about the exchange: P22 to P26. In most of them seat 2 is President, seat 0 Vice-President,
-// seat 1 Vice-Ass and seat 3 Ass, and each seat is dealt a suit.
+// exchangeVectors returns the cases for the exchange (P22 to P26). In most of them seat 2 is President, seat 0
+// Vice-President, seat 1 Vice-Ass and seat 3 Ass, and each seat is dealt one suit.
 func exchangeVectors(*testing.T) []vector {
 	deal := "round=2013 deal=" + suitPerSeat
-	// Of five, seat 2 is President, 0 Vice-President, 4 Neutral, 1 Vice-Ass and 3 Ass.
+	// With five players, seat 2 is President, 0 Vice-President, 4 Neutral, 1 Vice-Ass and 3 Ass.
 	const five = "round=20413 deal=3c2c*/4c2d*/5c*/6c2s2h*/7c*"
 	const toSpades = "round=2013 deal=*/AcAdAhAs*/2c*/2d2h2s*"
 	return []vector{

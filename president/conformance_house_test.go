@@ -2,7 +2,7 @@ package president_test
 
 import "testing"
 
-// houseVectors are about the house rules: H1 to H6.
+// houseVectors returns the cases for the house rules (H1 to H6).
 func houseVectors(*testing.T) []vector {
 	bad := func(member string) string {
 		return `{"players":4,"rounds":2,"revolution":true,"leader":"last",` + member + `}`

@@ -2,7 +2,7 @@ package president_test
 
 import "testing"
 
-// knowledgeVectors are about who knows what: P27.
+// knowledgeVectors returns the cases for hidden information (P27).
 func knowledgeVectors(*testing.T) []vector {
 	deal := "round=2013 deal=" + suitPerSeat
 	return []vector{

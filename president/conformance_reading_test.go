@@ -9,15 +9,15 @@ import (
 	"github.com/cardverse/rules/cards"
 )
 
-// TestConformanceReading compares what the parsers say with reading.json.
+// TestConformanceReading compares the parsers' results with reading.json.
 func TestConformanceReading(t *testing.T) {
 	var list []gametest.Reading
 	for _, r := range readings {
 		list = append(list, gametest.Reading(r))
 	}
 	codes := slices.DeleteFunc(slices.Clone(parseCodes), func(code cards.Code) bool {
-		return code == cards.CodeOrder || // readers take any order
-			code == cards.CodeUTF8 // a document cannot hold an input that is no UTF-8
+		return code == cards.CodeOrder || // the parsers accept any order
+			code == cards.CodeUTF8 // a JSON vector cannot contain invalid UTF-8
 	})
 	gametest.Golden(t, conformanceDir+"reading.json", conformance.Readings(t, list, readers, codes), *update)
 }
@@ -56,7 +56,7 @@ const (
 
 type reading gametest.Reading
 
-// readings are inputs of every parser, good ones and at least one for each fault.
+// readings contains valid inputs for every parser, and at least one invalid input for each error code.
 var readings = []reading{
 	{"a play", "P7", "The cards are a list.", "action", "json", `{"type":"play","seat":2,"cards":["5c","5d"]}`},
 	{"cards in any order", "P2", "Cards and members may come in any order; one order is written.", "action",
@@ -273,7 +273,7 @@ var readings = []reading{
 	{"a record in UTF-16", "", "Zeros between the characters.", "record", "text", "[\x00G\x00a\x00m\x00e\x00"},
 }
 
-// cardNames lists the texts of the deck.
+// cardNames returns the notation of every card in the deck.
 func cardNames() (list []string) {
 	for c := range cards.Deck.All() {
 		list = append(list, c.String())

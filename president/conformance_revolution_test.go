@@ -2,7 +2,7 @@ package president_test
 
 import "testing"
 
-// revolutionVectors are about sets of four: P13 to P16.
+// revolutionVectors returns the cases for revolutions (P13 to P16).
 func revolutionVectors(*testing.T) []vector {
 	const fours = "late=7c7d7h7s5cRc/6c6d6h6s8c8d8h8sAc/9c9d9h9sDc@0"
 	return []vector{

@@ -2,7 +2,7 @@ package president_test
 
 import "testing"
 
-// setupVectors are about what comes before the first trick: P1 to P6.
+// setupVectors returns the cases for the players, the deal, the first lead and the rank order (P1 to P6).
 func setupVectors(*testing.T) []vector {
 	return []vector{
 		{name: "two players", clauses: "P1", rules: `{"players":2,"rounds":1,"revolution":true,"leader":"last"}`,

@@ -7,7 +7,7 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// The JSON form of shuffle.json, member by member as the README describes it.
+// shuffleJSON is one case of shuffle.json, with the fields that the README describes.
 type shuffleJSON struct {
 	Name    string             `json:"name"`
 	Clauses []string           `json:"clauses"`
@@ -18,7 +18,8 @@ type shuffleJSON struct {
 	Deals   []president.Action `json:"deals"`
 }
 
-// lcgPick returns numbers that look like ones by chance, the same in every version of Go.
+// lcgPick returns a pick function based on a linear congruential generator, so its output is the same in every version
+// of Go.
 func lcgPick(seed uint32) func(n int) int {
 	return func(n int) int {
 		seed = seed*1664525 + 1013904223
@@ -26,7 +27,7 @@ func lcgPick(seed uint32) func(n int) int {
 	}
 }
 
-// shuffles are deals of the coming round.
+// shuffles lists the positions whose next deal shuffle.json records.
 var shuffles = []struct{ name, why, rules, setup string }{
 	{"four players", "A whole deck: 51 numbers are asked for, of 52, of 51, and so on down to 2.", "4x1+last", ""},
 	{"three players", "The same numbers, cut into 18, 17 and 17 cards.", "3x1+last", ""},

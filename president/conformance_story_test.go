@@ -10,7 +10,7 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// setupBuilder writes the actions that lead from the start of a match to a position.
+// setupBuilder generates the actions that lead from the start of a match to a position.
 type setupBuilder struct {
 	t    *testing.T
 	s    president.State
@@ -30,15 +30,15 @@ func (b *setupBuilder) apply(a president.Action) {
 	b.s, b.list = next, append(b.list, a)
 }
 
-// run returns the actions that words stand for:
+// run applies a setup and returns its actions. A setup consists of these words:
 //
-//	deal=3c*/*/2s*/*      deals a round; a * fills up a hand with the lowest cards that nobody names
+//	deal=3c*/*/2s*/*      deals a round; a * pads a hand with the lowest unused cards
 //	round=2013            plays a whole round that ends with these places
 //	late=4c8h/3cRc/6h@0   plays a round until these hands are left and seat 0 leads; seats without cards have gone out,
-//	                      by number; @0r ends in the reversed order
+//	                      in seat order; @0r ends in the reversed order
 //	passes                passes until the trick has ended
 //
-// and everything else is an action in notation, with cards in any order.
+// Any other word is an action in notation, with cards in any order.
 func (b *setupBuilder) run(words string) []president.Action {
 	b.t.Helper()
 	for word := range strings.FieldsSeq(words) {
@@ -62,17 +62,17 @@ func (b *setupBuilder) run(words string) []president.Action {
 	return b.list
 }
 
-// passes lets everybody pass until the trick has ended.
+// passes makes every follower pass until the trick ends.
 func (b *setupBuilder) passes() {
 	for top, _ := b.s.Top(); top != 0; top, _ = b.s.Top() {
 		b.apply(president.Pass(b.s.Turn()))
 	}
 }
 
-// leadRun is the time during which one seat has the lead.
+// leadRun is a run of tricks that one seat leads.
 type leadRun struct {
 	seat cards.Seat
-	sets cards.Set // what it plays then
+	sets cards.Set // the cards that it plays in them
 }
 
 // round plays a round with the given places: each seat in turn leads until it is out.
@@ -84,7 +84,7 @@ func (b *setupBuilder) round(places string) {
 		hands[last] = hands[last].With(rest.Highest())
 	}
 	first := b.leader()
-	if last == first { // it has to lead once
+	if last == first { // it must lead once
 		hands[last] = hands[last].Without(hands[last].Highest())
 	}
 	order := []cards.Seat{}
@@ -117,7 +117,7 @@ func (b *setupBuilder) late(what string) {
 		}
 		for rank := cards.Three; rank <= cards.Two; rank++ {
 			if set := rest.OfRank(rank); set.Len() == 4 {
-				four = set // the highest that lies open as a whole
+				four = set // the highest rank whose four cards are all played
 			}
 		}
 		require.NotZero(b.t, four)
@@ -125,7 +125,7 @@ func (b *setupBuilder) late(what string) {
 	b.play(hands, b.leader(), append(append(order, with...), last), four)
 }
 
-// leader returns who is to lead the coming round.
+// leader returns the seat that will lead the next round.
 func (b *setupBuilder) leader() cards.Seat {
 	places, n := b.s.Places(), b.s.Rules().Players
 	switch leader := b.s.Rules().Leader; {
@@ -137,9 +137,9 @@ func (b *setupBuilder) leader() cards.Seat {
 	return places.At(n)
 }
 
-// play deals a round and plays it so that the hands are left: the seats get the lead in the order given and play
-// what they do not keep; the last of them plays the four at the end, if there is one. Gifts of an exchange come
-// back.
+// play deals a round and plays until each seat holds only its cards in keep. The seats take the lead in the given order
+// and play all their other cards. If four is not empty, the last seat then plays it to reverse the order. In an
+// exchange, each taker returns the cards that it received.
 func (b *setupBuilder) play(keep []cards.Set, first cards.Seat, order []cards.Seat, four cards.Set) {
 	b.t.Helper()
 	rules := b.s.Rules()
@@ -168,7 +168,7 @@ func (b *setupBuilder) play(keep []cards.Set, first cards.Seat, order []cards.Se
 	for _, seat := range order {
 		add(seat, need[seat])
 	}
-	require.Zero(b.t, rest, "some cards are with nobody: %v", rest)
+	require.Zero(b.t, rest, "unassigned cards: %v", rest)
 	hands := append([]cards.Set{}, keep...)
 	hands[last] |= four
 	for _, v := range visits {
@@ -184,7 +184,7 @@ func (b *setupBuilder) play(keep []cards.Set, first cards.Seat, order []cards.Se
 	}
 	for i := range visits {
 		v := &visits[i]
-		handover := v.sets.Lowest() // kept for the end, when the next one takes the lead
+		handover := v.sets.Lowest() // led last, so that the next seat can beat it
 		sets := v.sets.Without(handover)
 		for sets != 0 && b.s.Phase() == president.Playing {
 			one, most := cards.Set(0), 3 // a set of four would be a revolution
@@ -213,7 +213,7 @@ func (b *setupBuilder) play(keep []cards.Set, first cards.Seat, order []cards.Se
 			}
 		}
 		b.passes()
-		require.True(b.t, next.sets != 0 && b.s.Turn() == next.seat, "the lead does not come to %v", next.seat)
+		require.True(b.t, next.sets != 0 && b.s.Turn() == next.seat, "seat %v cannot take the lead", next.seat)
 	}
 	b.passes()
 	if four != 0 {
@@ -222,7 +222,7 @@ func (b *setupBuilder) play(keep []cards.Set, first cards.Seat, order []cards.Se
 	}
 }
 
-// parseVectorAction reads an action with its cards in any order.
+// parseVectorAction parses an action whose cards may be in any order.
 func parseVectorAction(t *testing.T, word string) president.Action {
 	t.Helper()
 	if kind, what, ok := strings.Cut(word, "="); ok {

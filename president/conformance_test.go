@@ -12,21 +12,21 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// The conformance vectors are for people who write President in another language: named cases of every clause, and
-// whole matches, as JSON. Their format is described in testdata/conformance/README.md. The lists in the files
-// conformance_*_test.go are their only source: -update writes the JSON from them.
+// The conformance vectors are for ports of President to other languages: named cases for every clause, and whole
+// matches, as JSON. testdata/conformance/README.md describes the format. The -update flag generates the JSON from the
+// lists in conformance_*_test.go.
 
-// vector is one case as it stands in a list. Its text is in notation; see story.told for the setup.
+// vector is the source of one conformance case, in notation. See setupBuilder.run for the syntax of the setup.
 type vector struct {
-	name    string // the clause is put in front of it
-	clauses string // what it is about, the clause that it counts for first
+	name    string // prefixed with the first clause in the output
+	clauses string // the clauses covered, the main one first
 	why     string
 	setup   string
-	do      string // the action; none if the rules are the point
-	code    string // the reason if it is refused
+	do      string // the action; empty if the case tests invalid rules
+	code    string // the reason code, if the action is rejected
 
-	rules string // of the match, in notation; 4x1+last if empty; a document of rules that no match can have
-	asked string // the seat whose View is asked, if it is not the State
+	rules string // in notation, or as JSON for invalid rules; the default is 4x1+last
+	asked string // the seat whose View checks the action; empty for the State
 }
 
 const conformanceDir = "testdata/conformance/"
@@ -66,7 +66,7 @@ var conformance = gametest.Conformance[president.State, president.View, presiden
 		return start, rules.Players, parseErr, err
 	},
 	Action: func(raw json.RawMessage) (a president.Action, parseErr error) {
-		if parseErr = a.UnmarshalJSON(raw); parseErr != nil { // a card or a kind that there is not
+		if parseErr = a.UnmarshalJSON(raw); parseErr != nil { // an unknown card or kind
 			var w struct {
 				Type string
 				Seat cards.Seat
@@ -108,7 +108,8 @@ var conformance = gametest.Conformance[president.State, president.View, presiden
 	},
 }
 
-// TestConformanceCases compares the cases with the files, once engine and model agree on them.
+// TestConformanceCases checks that the engine and the model agree on every case, then compares the cases with the
+// golden files.
 func TestConformanceCases(t *testing.T) {
 	files := []gametest.CaseFile[president.Action]{
 		{Name: "setup", Cases: buildCases(t, setupVectors(t))},
@@ -127,7 +128,7 @@ func TestConformanceCases(t *testing.T) {
 	}
 }
 
-// buildCases reads a list of vectors.
+// buildCases converts vectors to conformance cases.
 func buildCases(t *testing.T, list []vector) (read []gametest.Case[president.Action]) {
 	for _, v := range list {
 		c := gametest.Case[president.Action]{Name: v.name, Clauses: v.clauses, Why: v.why, Code: v.code, Asked: v.asked}
@@ -142,7 +143,7 @@ func buildCases(t *testing.T, list []vector) (read []gametest.Case[president.Act
 		case v.do == "last":
 			last := len(c.Setup) - 1
 			c.Action, c.Setup = c.Setup[last], c.Setup[:last]
-		case strings.HasSuffix(v.do, "=?"): // a card that there is not
+		case strings.HasSuffix(v.do, "=?"): // an unknown card
 			seat, kind, _ := strings.Cut(strings.TrimSuffix(v.do, "=?"), ":")
 			c.Action = json.RawMessage(fmt.Sprintf(`{"type":"%v","seat":%v,"cards":["1c"]}`, kind, seat))
 		case v.do == "0:resign":
@@ -155,7 +156,7 @@ func buildCases(t *testing.T, list []vector) (read []gametest.Case[president.Act
 	return read
 }
 
-// parseRules reads rules in notation.
+// parseRules parses rules in notation. The empty string means 4x1+last.
 func parseRules(t *testing.T, text string) president.Rules {
 	t.Helper()
 	if text == "" {
@@ -164,7 +165,7 @@ func parseRules(t *testing.T, text string) president.Rules {
 	return newState(t, text).Rules()
 }
 
-// TestConformanceREADME asserts that the description of the format has every reason, event and file.
+// TestConformanceREADME checks that the vectors' README mentions every reason, event and file.
 func TestConformanceREADME(t *testing.T) {
 	var words []string
 	for kind := president.Dealt; kind <= president.Skipped; kind++ {

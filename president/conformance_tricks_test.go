@@ -2,13 +2,13 @@ package president_test
 
 import "testing"
 
-// Positions late in a first round, in the words of story.told.
+// These setups lead to endgames of the first round; see setupBuilder.run.
 const (
 	lateFour  = "late=4c8h/3cRc/3dDc/6h@0"
 	latePairs = "late=5c5d9c9dRc/6c7d7hVc/8c8dDs3s/10c10d4h@0"
 )
 
-// trickVectors are about a trick: P7 to P12.
+// trickVectors returns the cases for tricks (P7 to P12).
 func trickVectors(*testing.T) []vector {
 	return []vector{
 		{name: "a single leads", clauses: "P7", setup: latePairs, do: "0:play=Rc", why: "One card of any rank."},

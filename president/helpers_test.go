@@ -21,7 +21,7 @@ import (
 
 // This file contains the helpers and fixtures that several test files share.
 
-// parseState reads a state.
+// parseState returns the state for a position in notation.
 func parseState(t testing.TB, text string) president.State {
 	t.Helper()
 	s, err := president.ParseState(text)
@@ -29,21 +29,21 @@ func parseState(t testing.TB, text string) president.State {
 	return s
 }
 
-// newState is a match under those rules of which nothing is dealt yet.
+// newState returns the initial state for rules in notation.
 func newState(t testing.TB, rules string) president.State {
 	t.Helper()
 	n := int(rules[0] - '0')
 	return parseState(t, fmt.Sprintf("president/1 %v 0:dealing %v - - - - n - - %v -", rules, perSeat(n, "-"), perSeat(n, "0")))
 }
 
-// initialState is a match of which nothing is dealt.
+// initialState returns the initial state for the given rules.
 func initialState(t require.TestingT, r president.Rules) president.State {
 	s, err := president.New(r)
 	require.NoError(t, err)
 	return s
 }
 
-// parseSet reads cards, in any order.
+// parseSet returns the cards that text lists, in any order.
 func parseSet(t testing.TB, text string) cards.Set {
 	t.Helper()
 	c, err := cards.ParseSet(text, "")
@@ -51,16 +51,16 @@ func parseSet(t testing.TB, text string) cards.Set {
 	return c
 }
 
-// formatSet returns cards as they stand in notation.
+// formatSet returns a set in notation.
 func formatSet(c cards.Set) string { return string(c.Append(nil, "")) }
 
-// parseAction reads an action.
+// parseAction parses a single action.
 func parseAction(t testing.TB, text string) president.Action {
 	t.Helper()
 	return parseActions(t, text)[0]
 }
 
-// parseActions reads actions, separated by spaces.
+// parseActions parses actions separated by spaces.
 func parseActions(t testing.TB, text string) (list []president.Action) {
 	t.Helper()
 	for word := range strings.FieldsSeq(text) {
@@ -71,18 +71,18 @@ func parseActions(t testing.TB, text string) (list []president.Action) {
 	return list
 }
 
-// perSeat returns a value for each of n seats.
+// perSeat returns n copies of value, separated by slashes.
 func perSeat(n int, value string) string { return strings.Join(slices.Repeat([]string{value}, n), "/") }
 
-// wholeSuit returns the thirteen cards of a suit, as c for clubs.
+// wholeSuit returns the thirteen cards of a suit in notation. The letter is c, d, h or s.
 func wholeSuit(letter string) string {
 	return strings.Join(strings.Split("3 4 5 6 7 8 9 10 V D R A 2", " "), letter) + letter
 }
 
-// suitPerSeat deals each of four seats a suit.
+// suitPerSeat is a deal in which each of four seats gets one whole suit.
 var suitPerSeat = wholeSuit("c") + "/" + wholeSuit("d") + "/" + wholeSuit("h") + "/" + wholeSuit("s")
 
-// handSizes returns the numbers of cards that the seats are dealt.
+// handSizes returns the number of cards dealt to each seat.
 func handSizes(r president.Rules) (list []int) {
 	for seat := range cards.Seat(r.Players) {
 		list = append(list, r.HandSize(seat))
@@ -90,24 +90,24 @@ func handSizes(r president.Rules) (list []int) {
 	return list
 }
 
-// dealtSize is the number of cards that a seat is dealt (P3).
+// dealtSize returns the number of cards that a seat is dealt (P3), independently of Rules.HandSize.
 func dealtSize(seat cards.Seat, players int) int {
 	return map[int][]int{
 		3: {18, 17, 17}, 4: {13, 13, 13, 13}, 5: {11, 11, 10, 10, 10}, 6: {9, 9, 9, 9, 8, 8},
 	}[players][seat]
 }
 
-// fillHands returns a set for each seat, all different. A * behind a set stands for as many cards more as make it the size
-// of its seat, the lowest of those that nobody names and taken has not, from seat 0 on.
+// fillHands parses one set for each seat; the sets must be disjoint from each other and from taken. A trailing * pads a
+// set to the seat's size with the lowest unused cards, starting with seat 0.
 func fillHands(t testing.TB, taken cards.Set, sizes []int, words ...string) (sets []cards.Set) {
 	t.Helper()
-	require.Len(t, words, len(sizes), "a set for each seat")
+	require.Len(t, words, len(sizes), "want one set for each seat")
 	for _, word := range words {
 		named := cards.Set(0)
 		if word = strings.TrimSuffix(word, "*"); word != "" {
 			named = parseSet(t, word)
 		}
-		require.Zero(t, named&taken, "%v of %v stand twice", named&taken, words)
+		require.Zero(t, named&taken, "duplicate cards %v in %v", named&taken, words)
 		sets, taken = append(sets, named), taken|named
 	}
 	for seat, word := range words {
@@ -119,9 +119,9 @@ func fillHands(t testing.TB, taken cards.Set, sizes []int, words ...string) (set
 	return sets
 }
 
-// endgame is a position late in a first round: the rules, the hands that are left, who leads the next trick. All other
-// cards have been played. Behind that may stand r for the reversed order, and the seats that are out, in the order of
-// their places.
+// endgame returns a position between two tricks of the first round. The line lists the rules, the remaining hands and
+// the seat that leads; all other cards have been played. Two optional words may follow: r for the reversed order, and
+// the seats that are out, in finishing order. For example, "4x1+last 4c/-/Rc/3s4s 0 r 1".
 func endgame(t testing.TB, line string) president.State {
 	t.Helper()
 	words := append(strings.Fields(line), "", "")
@@ -139,8 +139,8 @@ func endgame(t testing.TB, line string) president.State {
 	return buildState(t, words[0], "1:playing", words[1], fmt.Sprintf("%v - %v %v", words[2], order, out))
 }
 
-// afterRounds is a match of which the last round so far has just ended. For each round it is given the seats in the order of
-// their places, as in 2013.
+// afterRounds returns the state just after the given rounds have ended. Each round lists the seats in finishing order,
+// as in 2013.
 func afterRounds(t testing.TB, rules string, rounds ...string) president.State {
 	t.Helper()
 	phase, last := "dealing", rounds[len(rounds)-1]
@@ -153,9 +153,9 @@ func afterRounds(t testing.TB, rules string, rounds ...string) president.State {
 	return buildState(t, rules, round, strings.Join(hands, "/"), "- - n "+last, rounds...)
 }
 
-// buildState is a position in which all cards but those in the hands have been played, after the rounds that have ended.
-// In a later round than the first, the best cards of the deck have gone to the president (to the vice-president) and
-// the worst have come back.
+// buildState returns a position in which every card outside the given hands has been played. The argument trick
+// contains the notation fields from turn to places, and rounds lists the finishing order of each completed round. After
+// the first round, the exchange gave the highest cards of the deck and returned the lowest.
 func buildState(t testing.TB, rules, round, hands, trick string, rounds ...string) president.State {
 	t.Helper()
 	r := newState(t, rules).Rules()
@@ -188,14 +188,15 @@ func buildState(t testing.TB, rules, round, hands, trick string, rounds ...strin
 		strings.Join(shown, "/"), trick, before, strings.Join(sums, "/"), exchange))
 }
 
-// afterDeal deals the coming round: the hands, with a / between them. A * behind a hand fills it up with low cards.
+// afterDeal returns the state after dealing the given hands, which are separated by slashes. A trailing * pads a hand
+// with low cards.
 func afterDeal(t testing.TB, s president.State, hands string) president.State {
 	t.Helper()
 	s, _ = applyDeal(t, s, hands)
 	return s
 }
 
-// applyDeal is dealt, with what happened on the way.
+// applyDeal is like afterDeal but also returns the events.
 func applyDeal(t testing.TB, s president.State, hands string) (president.State, []president.Event) {
 	t.Helper()
 	var all []president.Event
@@ -207,14 +208,14 @@ func applyDeal(t testing.TB, s president.State, hands string) (president.State, 
 	return s, all
 }
 
-// afterActions plays actions, separated by spaces. Each of them must be legal.
+// afterActions returns the state after the actions, which are separated by spaces and must be legal.
 func afterActions(t testing.TB, s president.State, text string) president.State {
 	t.Helper()
 	s, _ = applyActions(t, s, text)
 	return s
 }
 
-// applyActions is played, with what happened on the way.
+// applyActions is like afterActions but also returns the events.
 func applyActions(t testing.TB, s president.State, text string) (president.State, []president.Event) {
 	t.Helper()
 	var all []president.Event
@@ -226,14 +227,14 @@ func applyActions(t testing.TB, s president.State, text string) (president.State
 	return s, all
 }
 
-// afterReturns makes whatever returns are due, of the lowest cards.
+// afterReturns returns the state after each pending seat has returned its lowest cards.
 func afterReturns(t testing.TB, s president.State) president.State {
 	t.Helper()
 	s, _ = applyReturns(t, s)
 	return s
 }
 
-// applyReturns is returned, with what happened on the way.
+// applyReturns is like afterReturns but also returns the events.
 func applyReturns(t testing.TB, s president.State) (president.State, []president.Event) {
 	t.Helper()
 	var all []president.Event
@@ -244,11 +245,11 @@ func applyReturns(t testing.TB, s president.State) (president.State, []president
 	return s, all
 }
 
-// bothReturns is an exchange between the last place (3) and the president (2), and the vice-ass (1) and the
-// vice-president (0).
+// bothReturns completes the exchange after a round that finished 2013: the president (2) returns cards to the last
+// place (3), and the vice-president (0) to the vice-ass (1).
 const bothReturns = "2:return=3h4h 0:return=2d"
 
-// completeRecord is a whole match of four seats and two rounds.
+// completeRecord returns the record of a complete match with four seats and two rounds.
 func completeRecord(t testing.TB) president.Record {
 	t.Helper()
 	s := newState(t, "4x2+last")
@@ -266,7 +267,7 @@ func completeRecord(t testing.TB) president.Record {
 	return record
 }
 
-// statesOf returns the states of a match: the first, and that after each action. All actions must be legal.
+// statesOf returns the initial state of a record and the state after each action. All actions must be legal.
 func statesOf(t require.TestingT, r president.Record) []president.State {
 	list := []president.State{initialState(t, r.Rules)}
 	for _, a := range r.Actions {
@@ -279,13 +280,13 @@ func statesOf(t require.TestingT, r president.Record) []president.State {
 	return list
 }
 
-// Positions for what is refused, one for each phase and more.
+// phaseFixtures contains at least one position for each phase. They have four players, except for three and over.
 type phaseFixtures struct {
 	start     president.State // nothing is dealt
 	dealing   president.State // seats 0 and 1 are dealt
 	returning president.State // seats 0 (one card) and 2 (two) are to return
-	returned0 president.State // seat 2 alone is
-	three     president.State // of three seats: seat 1 is to return two, seat 0 is the middle seat
+	returned0 president.State // seat 0 has returned; seat 2 is still to return
+	three     president.State // three players: seat 1 is to return two cards, and seat 0 is the middle seat
 	leading   president.State // seat 0 leads
 	trick     president.State // seat 3 is out, 1 has passed, 0 is to beat the pair of 9s of seat 2
 	reversed  president.State // the same in the reversed order
@@ -314,8 +315,9 @@ func (m phaseFixtures) all() []president.State {
 	}
 }
 
-// tightPosition is a position in which the order of filling hands matters: seat 1 got 6c from seat 2, whose twelve other cards
-// are lower, so it holds all cards of the three lowest ranks, and seat 3 can have none of them.
+// tightPosition is a position in which the order of sampling the hands matters. Seat 1 received 6c from seat 2, so it
+// knows that seat 2's twelve other cards are lower: they are all the cards of the three lowest ranks, and seat 3 can
+// hold none of them.
 const tightPosition = "president/1 4x2+last 2:returning DdDhDsRcRdRhRsAcAdAhAs2c2d2h2s/6c6d6h6s7c7d7h7s8c8d8h8s9c9d/" +
 	"3c3d3h3s4c4d4h4s5c5d5h5s/9h9s10c10d10h10sVcVdVhVsDc - - - - n - 0123 4/3/2/1 2d2s>-,6c>-"
 
@@ -324,7 +326,7 @@ var sampleTags = president.Tags{
 	Extra: []cards.Tag{{Name: "Place", Value: "here"}, {Name: "b_2", Value: ""}},
 }
 
-// observationStrings returns the observations of a seat as texts.
+// observationStrings returns a seat's observations of the events, in notation.
 func observationStrings(events []president.Event, seat cards.Seat) (list []string) {
 	for _, e := range events {
 		list = append(list, e.For(seat).String())
@@ -339,7 +341,7 @@ func observationsFor(events []president.Event, seat cards.Seat) (list []presiden
 	return list
 }
 
-// legalStrings returns the legal actions of a seat as texts.
+// legalStrings returns a seat's legal actions, in notation.
 func legalStrings(s president.State, seat cards.Seat) (list []string) {
 	for a := range s.Legal(seat) {
 		list = append(list, a.String())
@@ -353,11 +355,11 @@ func marshalJSON(t require.TestingT, x any) string {
 	return string(data)
 }
 
-// undealtCards returns the cards that have not been dealt in the round that is due or going on.
+// undealtCards returns the cards not yet dealt in the current round or, between rounds, in the next one.
 func undealtCards(s president.State) cards.Set {
 	left := cards.Deck
 	if s.Phase() == president.Dealing && s.Places().Len() == s.Rules().Players {
-		return left // of the round before everything is still to be seen
+		return left // the state still shows the previous round's cards
 	}
 	for seat := range cards.Seat(s.Rules().Players) {
 		left &^= s.Hand(seat) | s.Shown(seat)
@@ -365,20 +367,20 @@ func undealtCards(s president.State) cards.Set {
 	return left
 }
 
-// dealtHand returns the hand that a seat was dealt in this round, before it gave and got anything.
+// dealtHand returns the hand that a seat was dealt in this round, before the exchange.
 func dealtHand(s president.State, seat cards.Seat) cards.Set {
 	v := s.View(seat)
 	has := s.Hand(seat) | s.Shown(seat)
 	if taker := (has | v.Gave()) &^ v.Got(); taker.Len() == dealtSize(seat, s.Rules().Players) {
-		return taker // it got first and gave then, the same cards perhaps
+		return taker // a taker receives first, and may return the same cards
 	}
 	return has&^v.Got() | v.Gave()
 }
 
-// nonPlayerSeats are numbers that are nobody's seat: they get what a spectator gets.
+// nonPlayerSeats are seat numbers that belong to no player. They are treated as spectators.
 var nonPlayerSeats = []cards.Seat{cards.Chance, cards.Nobody, 6, 9, 14, 127, -128}
 
-// viewersOf returns all who may watch a match: its players and the spectator.
+// viewersOf returns the players of a match and the spectator.
 func viewersOf(r president.Rules) (list []cards.Seat) {
 	for seat := range cards.Seat(r.Players) {
 		list = append(list, seat)
@@ -386,15 +388,15 @@ func viewersOf(r president.Rules) (list []cards.Seat) {
 	return append(list, cards.Spectator)
 }
 
-// withKind returns the action with another kind, one that no constructor makes.
+// withKind overwrites the kind of an action, to build values that no constructor returns.
 func withKind(kind president.Kind, a president.Action) president.Action {
 	field, _ := reflect.TypeFor[president.Action]().FieldByName("kind")
 	*(*president.Kind)(unsafe.Add(unsafe.Pointer(&a), field.Offset)) = kind
 	return a
 }
 
-// playSets are sets to try as plays and returns: first all of one rank, then all pairs of cards, then some that are
-// never legal.
+// playSets are candidate plays and returns: the 195 sets of one rank, then all pairs of different ranks, then random,
+// empty and invalid sets.
 var playSets = func() (list []cards.Set) {
 	for rank := cards.Three; rank <= cards.Two; rank++ {
 		for lane := cards.Set(1); lane < 16; lane++ {
@@ -415,7 +417,8 @@ var playSets = func() (list []cards.Set) {
 	return append(list, 0, cards.Deck, ^cards.Set(0), 1, 1<<60, 1|1<<4, 1<<60|1<<4)
 }()
 
-// candidateActions lists actions to try for a seat, most of them illegal: every kind, with all sets, and deals of all sizes.
+// candidateActions returns actions to try for a seat, most of them illegal: plays and returns of all playSets, deals of
+// every size, passes and invalid kinds.
 func candidateActions(s president.State, seat cards.Seat) (list []president.Action) {
 	for _, set := range playSets {
 		list = append(list, president.Play(seat, set), president.Return(seat, set))
@@ -441,7 +444,7 @@ func isPass(a president.Action) bool { return a.Kind() == president.KindPass }
 
 func isReturn(a president.Action) bool { return a.Kind() == president.KindReturn }
 
-// history is a match up to now.
+// history is the record of a match so far, with all its states.
 type history struct {
 	record president.Record
 	states []president.State
@@ -449,17 +452,17 @@ type history struct {
 
 func historyOf(t require.TestingT, r president.Record) history { return history{r, statesOf(t, r)} }
 
-// match is the world as the suite takes it.
+// match converts the history for package gametest.
 func (w history) match() gametest.Match[president.State, president.Action] {
 	return gametest.Match[president.State, president.Action]{
 		Start: w.states[0], Players: w.record.Rules.Players, Actions: w.record.Actions,
 	}
 }
 
-// last is the last state.
+// last returns the current state.
 func (w history) last() president.State { return w.states[len(w.states)-1] }
 
-// apply adds an action.
+// apply appends a legal action.
 func (w *history) apply(t require.TestingT, a president.Action) {
 	next, err := w.last().Next(a)
 	require.NoError(t, err, "%v at %v", a, w.last().Notation())
@@ -467,24 +470,24 @@ func (w *history) apply(t require.TestingT, a president.Action) {
 	w.states = append(w.states, next)
 }
 
-// clone returns a copy that can be played on by itself.
+// clone returns a copy that can be continued independently.
 func (w history) clone() history {
 	return history{w.record.Clone(), slices.Clone(w.states)}
 }
 
-// rapidPick is a source of choices that rapid can shrink.
+// rapidPick returns a pick function whose choices rapid can shrink.
 func rapidPick(t *rapid.T) func(n int) int {
 	return func(n int) int { return rapid.IntRange(0, n-1).Draw(t, "pick") }
 }
 
 func drawRules(t *rapid.T) president.Rules { return presidenttest.Rules(rapidPick(t)) }
 
-// drawMatch draws a match that runs to its end, what is rare as often as what is common.
+// drawMatch draws a complete match, biased toward rare situations.
 func drawMatch(t *rapid.T) president.Record {
 	return presidenttest.Match(drawRules(t), rapidPick(t))
 }
 
-// drawStates returns at most n states of a match, the first of each phase it has among them.
+// drawStates draws one state from each phase that occurs, then further states until it has n.
 func drawStates(t *rapid.T, states []president.State, n int) (list []president.State) {
 	byPhase := map[president.Phase][]president.State{}
 	for _, s := range states {
@@ -502,7 +505,8 @@ func drawStates(t *rapid.T, states []president.State, n int) (list []president.S
 	return list
 }
 
-// pickStateIndex returns a moment of a match, each phase equally often: the number of actions until then.
+// pickStateIndex returns a random index into states. It picks the phase first, so that short phases are well
+// represented.
 func pickStateIndex(states []president.State, pick func(n int) int) int {
 	var byPhase [president.Over + 1][]int
 	for i, s := range states {
@@ -518,21 +522,22 @@ func pickStateIndex(states []president.State, pick func(n int) int) int {
 	}
 }
 
-// requireState asserts that two states are equal, and shows them whole if they are not.
+// requireState asserts that two states are equal. On failure it prints their notation, including hidden cards.
 func requireState(t require.TestingT, want, got president.State, context ...any) {
 	if want != got {
 		require.Equal(t, want.Notation(), got.Notation(), context...)
-		require.Fail(t, "states of the same notation are not equal", want.Notation())
+		require.Fail(t, "states differ but have the same notation", want.Notation())
 	}
 }
 
-// requireRejected asserts that an action is refused, and why. TestEveryActionIsJudged has the other ways to ask.
+// requireRejected asserts that Check rejects an action for the given reason. TestLegalityMatchesOracle checks that
+// Apply, Next and View.Check agree with Check.
 func requireRejected(t testing.TB, s president.State, text string, reason president.Reason) {
 	t.Helper()
 	require.Equal(t, error(reason), s.Check(parseAction(t, text)), "%v in %v", text, s.Notation())
 }
 
-// requireTurn asserts that a trick goes on, and whose turn it is.
+// requireTurn asserts that a trick is in progress and that it is the seat's turn.
 func requireTurn(t testing.TB, s president.State, seat cards.Seat) {
 	t.Helper()
 	top, _ := s.Top()
@@ -541,7 +546,7 @@ func requireTurn(t testing.TB, s president.State, seat cards.Seat) {
 	require.Equal(t, cards.SeatsOf(seat), s.Pending(), s.Notation())
 }
 
-// requireLead asserts that a trick is to be led, and by whom.
+// requireLead asserts that the seat is to lead a new trick.
 func requireLead(t testing.TB, s president.State, seat cards.Seat) {
 	t.Helper()
 	top, owner := s.Top()
@@ -552,7 +557,7 @@ func requireLead(t testing.TB, s president.State, seat cards.Seat) {
 	require.Equal(t, cards.SeatsOf(seat), s.Pending(), s.Notation())
 }
 
-// requireRoundEnd asserts that the round has just ended, with the seats in the order of their places.
+// requireRoundEnd asserts that the round has just ended, with the given finishing order.
 func requireRoundEnd(t testing.TB, s president.State, places string) {
 	t.Helper()
 	require.Equal(t, places, s.Places().String(), s.Notation())
@@ -562,7 +567,8 @@ func requireRoundEnd(t testing.TB, s president.State, places string) {
 	require.False(t, s.Reversed())
 }
 
-// roundStatus says how a round goes on: who leads or is to act, who is skipped, and the places that are taken.
+// roundStatus summarizes a round: the seat that leads or acts, the skipped seat and the places taken, as in "3 acts
+// skipped 2 places 1".
 func roundStatus(s president.State) string {
 	words := []string{s.Turn().String(), "acts"}
 	switch top, _ := s.Top(); {
@@ -580,7 +586,8 @@ func roundStatus(s president.State) string {
 	return strings.Join(words, " ")
 }
 
-// requireStatus asserts how the round stands after some actions from a position late in a round (see late).
+// requireStatus applies actions to the position that line describes (see endgame), asserts its roundStatus and returns
+// it.
 func requireStatus(t *testing.T, line, actions, want string) president.State {
 	t.Helper()
 	s := afterActions(t, endgame(t, line), actions)

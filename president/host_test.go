@@ -8,7 +8,7 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// TestRecords has the Host of a record.
+// TestRecords covers Record.Host.
 func TestNewHost(t *testing.T) {
 	h, err := president.NewHost(president.Rules{Players: 9})
 	require.Nil(t, h)

@@ -58,8 +58,8 @@ func TestHouse_EveryCombination(t *testing.T) {
 	require.Len(t, others, 4*2*3)
 }
 
-// requireBeats holds Beats against what a seat may do: a set of cards can be played exactly if it is of the right size and
-// one of its cards is among them.
+// requireBeats checks State.Beats against the legal actions: a held set of the right size is legal exactly if Beats
+// contains one of its cards.
 func requireBeats(t *testing.T, s president.State, legal []president.Action) {
 	top, _ := s.Top()
 	for rank := cards.Three; rank <= cards.Two; rank++ {

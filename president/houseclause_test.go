@@ -10,8 +10,8 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// The tests of this file stand beside the clauses of the house rules, H1 to H6. The rules of each position name those
-// that are in force: 3x1+last,reenter is a match in which a pass holds until the next set only.
+// These tests check the house rules, H1 to H6. Each position names the house rules in effect: in 3x1+last,reenter a
+// pass lasts only until the next set.
 
 func TestH1_TheHolderOfThe3OfClubsOpens(t *testing.T) {
 	s := afterDeal(t, newState(t, "4x2+last,opener=3c"), "*/*/3c3d3h3s9d*/*")
@@ -23,12 +23,12 @@ func TestH1_TheHolderOfThe3OfClubsOpens(t *testing.T) {
 	requireRejected(t, s, "0:play=4c", president.ErrTurn)
 	require.True(t, afterActions(t, s, "2:play=3c3d3h3s").Reversed())
 	require.Equal(t, "3 acts", roundStatus(afterActions(t, s, "2:play=3c3h")))
-	require.Equal(t, parseSet(t, "3c"), s.View(0).Known(2), "everybody knows who holds it")
+	require.Equal(t, parseSet(t, "3c"), s.View(0).Known(2), "the holder of the 3 of clubs is public")
 	require.Equal(t, parseSet(t, "3c"), s.View(cards.Spectator).Known(2))
 
 	s = afterActions(t, afterDeal(t, newState(t, "4x2+last,opener=3c,enders=3"), "*/*/3c3d3h3s9d*/*"), "2:play=3c")
 	requireLead(t, s, 2)
-	require.NoError(t, s.Check(parseAction(t, "2:play=9d")), "only the first set has to contain it")
+	require.NoError(t, s.Check(parseAction(t, "2:play=9d")), "only the first set must contain the 3 of clubs")
 }
 
 func TestH1_OnlyTheFirstRound(t *testing.T) {
@@ -119,7 +119,8 @@ func TestH5_UsesTheCurrentOrder(t *testing.T) {
 	requireStatus(t, enders+"3h/4c9d/5d6c/8c8d 0 r", "0:play=3h", "1 acts places ...0")
 
 	_, events := applyActions(t, endgame(t, "3x1+last,enders=2,penalty -/2c/5c5d 1 0"), "1:play=2c")
-	require.Equal(t, []string{"1:played=2c", "1:went_out=3", "round_ended=021", "ended"}, observationStrings(events, 0), "no end of a trick")
+	require.Equal(t, []string{"1:played=2c", "1:went_out=3", "round_ended=021", "ended"}, observationStrings(events, 0),
+		"the end of the round produces no TrickEnded event")
 }
 
 func TestH6_OneCard(t *testing.T) {
@@ -137,7 +138,7 @@ func TestH6_NoExchange(t *testing.T) {
 	s, events := applyDeal(t, afterRounds(t, "4x2+last,opener=3c,exchange=none", "2013"), suitPerSeat)
 	require.Equal(t, []string{"3:began=2"}, observationStrings(events, 0)[4:])
 	requireLead(t, s, 3)
-	require.Equal(t, president.President, s.Role(2), "roles stay")
+	require.Equal(t, president.President, s.Role(2), "roles are assigned even without an exchange")
 	for seat := range cards.Seat(4) {
 		v := s.View(seat)
 		require.Equal(t, cards.Nobody, v.Partner())
@@ -145,7 +146,7 @@ func TestH6_NoExchange(t *testing.T) {
 	}
 }
 
-// House rules are read in any order and letter case, and written in one.
+// House rules are parsed in any order and letter case, and written in canonical form.
 func TestHouse_Text(t *testing.T) {
 	const base, all = "4x2+last,", "opener=3c,reenter,equal=skips,enders=82,penalty,exchange=none"
 	want := newState(t, base+all).Rules()
@@ -171,7 +172,7 @@ func TestHouse_Text(t *testing.T) {
 	}
 }
 
-// What house rules do not allow is no position: a text of one is refused, with the clause.
+// ParseState rejects a position that contradicts its house rules, and names the violated clause.
 func TestHouse_Positions(t *testing.T) {
 	const deal = "3c4c*/5d6c*/*/*"
 	for _, c := range []struct{ rules, play, from, to, want string }{

@@ -16,13 +16,13 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// Every action that a text can hold is read back from its text and its JSON. Any other has neither.
+// Every well-formed action round-trips through text and JSON. Encoding any other action fails.
 func TestActionRoundTrip(t *testing.T) {
 	s := initialState(t, president.Default(4))
 	for _, seat := range []cards.Seat{-128, -1, 0, 3, 14, 15} {
 		for _, a := range append(candidateActions(s, seat), president.Pass(seat)) {
 			if a.Kind() == president.KindPass && a != president.Pass(seat) {
-				continue // cards that no constructor puts there are not written
+				continue // a pass with cards cannot be constructed, and its cards are not encoded
 			}
 			known := a.Kind() >= president.KindDeal && a.Kind() <= president.KindReturn
 			gametest.RoundTrip(t, a, known && a.Cards().Valid() && seat >= 0 && seat <= cards.MaxSeat)
@@ -30,7 +30,7 @@ func TestActionRoundTrip(t *testing.T) {
 	}
 }
 
-// Programs in other languages, editors and databases write the same record in other forms.
+// The JSON decoder accepts a record as other languages, editors and databases rewrite it.
 func TestReadableRecords(t *testing.T) {
 	want := president.Record{
 		Tags: president.Tags{Players: []string{"Ann", "Bo", "Zoë"}}, Rules: president.Rules{Players: 3, Rounds: 10, Revolution: true},
@@ -48,7 +48,7 @@ func TestReadableRecords(t *testing.T) {
 	}
 }
 
-// What could not be read back is not written.
+// Encoding fails for a value that could not be decoded again.
 func TestUnreadableValuesAreNotEncoded(t *testing.T) {
 	good, bad := president.Default(3), president.Rules{Players: 3, Rounds: 1, Leader: 9}
 	gametest.RoundTrip(t, bad, false)
@@ -65,7 +65,7 @@ func TestUnreadableValuesAreNotEncoded(t *testing.T) {
 	gametest.RoundTrip(t, president.Record{Rules: good, Actions: longest}, true)
 }
 
-// These are read within others, or never.
+// An empty JSON object is not a valid encoding of these types.
 func TestEmptyObjectIsRejected(t *testing.T) {
 	for _, into := range []any{new(president.State), new(president.Event), new(president.Places)} {
 		require.Error(t, json.Unmarshal([]byte("{}"), into), "%T", into)
@@ -107,7 +107,7 @@ func TestBadViews(t *testing.T) {
 	})
 }
 
-// What house rules add to a view: who is skipped, and who has taken the worst places.
+// The decoder validates the fields that house rules add to a view: the skipped seat and the worst places.
 func TestBadViews_HouseRules(t *testing.T) {
 	s := afterActions(t, endgame(t, "4x1+last,equal=skips,penalty 2c4h/2d/4d5h/5c5d 0"), "0:play=2c 1:play=2d")
 	good := marshalJSON(t, s.View(0))
@@ -124,7 +124,7 @@ func TestBadViews_HouseRules(t *testing.T) {
 		readers.Refused(t, "json view", strings.Replace(marked, old, other, 1), cards.CodeState)
 	}
 	other := strings.Replace(good, `"places":[],"worst":[1]`, `"places":^[-1,-1,-1,1]`, 1)
-	readers.Refused(t, "json view", other, cards.CodeState) // as Places by themselves are written
+	readers.Refused(t, "json view", other, cards.CodeState) // the encoding of a standalone Places is not valid in a view
 }
 
 func TestBadObservations(t *testing.T) {
@@ -180,13 +180,13 @@ func TestBadTranscripts(t *testing.T) {
 		`{"type":"dealt","seat":1,"count":18}`:                                     false,
 		`{"type":"began","seat":0,"round":1}`:                                      true,
 		`{"type":"began","seat":0,"round":2}`:                                      false,
-		`{"type":"gave","seat":1,"to":2,"count":1}`:                                false, // in one round
+		`{"type":"gave","seat":1,"to":2,"count":1}`:                                false, // a one-round match has no exchange
 		`{"type":"went_out","seat":1,"place":2}`:                                   true,
 		`{"type":"went_out","seat":1,"place":3}`:                                   false,
 		`{"type":"round_ended","round":1,"places":[2,0,1]}`:                        true,
 		`{"type":"round_ended","round":2,"places":[2,0,1]}`:                        false,
 		`{"type":"round_ended","round":1,"places":[2,0,1,3]}`:                      false,
-		`{"type":"ended","result":{"by":"P21","places":[2,0,1],"points":[2,1,3]}}`: false, // the view goes on
+		`{"type":"ended","result":{"by":"P21","places":[2,0,1],"points":[2,1,3]}}`: false, // the view's match is not over
 	} {
 		text := strings.Replace(good, `{"type":"dealt","seat":1,"count":17}`, seen, 1)
 		require.Equal(t, valid, json.Unmarshal([]byte(text), new(president.Transcript)) == nil, seen)
@@ -202,14 +202,14 @@ func TestBadTranscripts(t *testing.T) {
 	require.Equal(t, strings.LastIndex(marshalJSON(t, transcript), `{"type":"dealt"`), parseErr.Offset)
 }
 
-// A refusal goes back to whoever sent the action, with all that it needs to say why, and is read there.
+// An IllegalError round-trips through JSON, so a server can return it to the client that sent the action.
 func TestIllegalErrorJSON(t *testing.T) {
 	for _, a := range []president.Action{president.Pass(1), {}} {
 		_, _, err := newState(t, "4x1+last").Apply(a)
 		var read president.IllegalError
 		require.NoError(t, json.Unmarshal([]byte(marshalJSON(t, err)), &read))
 		require.Equal(t, err, &read)
-		require.Equal(t, marshalJSON(t, err), marshalJSON(t, read), "by value as well")
+		require.Equal(t, marshalJSON(t, err), marshalJSON(t, read), "a value must encode like a pointer")
 	}
 	readers.Sent(t, "json refusal", `{"v":1,"type":"refused","action":{"type":"pass","seat":1},"reason":"still_dealing",`+
 		`"clause":"P3","message":"in other words","pending":[-2]}`, gametest.Flaws{
@@ -220,7 +220,7 @@ func TestIllegalErrorJSON(t *testing.T) {
 	})
 }
 
-// Numbers that have names are written by them in the JSON, the logs and the flags of others, and only a name is read.
+// Enumerations are encoded by name in JSON, logs and flags, and only names are decoded.
 func TestEnumNames(t *testing.T) {
 	gametest.Names(t, president.LeaderSeat0)
 	gametest.Names(t, president.Ass)
@@ -235,7 +235,7 @@ func TestEnumNames(t *testing.T) {
 	require.Error(t, err)
 }
 
-// A result that is read has as many points as some number of rounds gives.
+// A result is decoded only if its points correspond to a valid number of rounds.
 func TestResultJSON_RoundCount(t *testing.T) {
 	for rounds, possible := range map[int]bool{0: false, 1: true, president.MaxRounds: true, president.MaxRounds + 1: false} {
 		var r president.Result

@@ -29,7 +29,7 @@ func TestOptions(t *testing.T) {
 		}
 	}
 	defaults := president.Default(4)
-	defaults.Rounds = 2 // in one round, not all options matter
+	defaults.Rounds = 2 // some options have no effect in a single round
 	for name, r := range gametest.Options(defaults) {
 		check := func(source string, rules president.Rules) { assert.Equal(t, r, rules, "%s: %s", name, source) }
 		s := initialState(t, r)
@@ -51,12 +51,12 @@ func TestOptions(t *testing.T) {
 		require.NoError(t, err)
 		assert.Equal(t, s.Notation(), model.Notation(), "%s: the Model", name)
 
-		assert.True(t, drawn[valueOf(r, name)], "%s: drawRules, from which all properties are tried", name)
+		assert.True(t, drawn[valueOf(r, name)], "%s: drawRules, which generates the rules for all property tests", name)
 		assert.Empty(t, gametest.Undocumented(t, ".", name, r), name)
 	}
 }
 
-// TestRules_With tells rules by what is not as usual, and takes it back.
+// Rules.With overrides exactly the fields present, ignores null, and can restore the defaults.
 func TestRules_With(t *testing.T) {
 	defaults := president.Default(4)
 	for name, r := range gametest.Options(defaults) {

@@ -13,8 +13,7 @@ import (
 	"github.com/cardverse/rules/president/presidenttest"
 )
 
-// The properties of this file hold for every legal match. Each is one function, tried on random matches by rapid and
-// on whatever the fuzzer makes of its bytes.
+// These properties hold for every legal match. Each is one function, which runs both under rapid and as a fuzz target.
 
 func TestLegalityMatchesOracle(t *testing.T) { rapid.Check(t, legalityMatchesOracle) }
 func FuzzLegalityMatchesOracle(f *testing.F) {
@@ -25,8 +24,9 @@ func FuzzEventsMatchStateChanges(f *testing.F) {
 	rapidtest.FuzzLong(f, rapid.MakeFuzz(eventsMatchStateChanges))
 }
 
-// legalityMatchesOracle: of everything that can be tried at a state, what no reason speaks against is accepted, and nothing
-// else. The model deals the same hands; game.Play compares the lists of everything else.
+// legalityMatchesOracle checks at a random state that the engine accepts exactly the actions to which no reason applies
+// (see expectedReason). It also checks that the model accepts the same deals; game.Play compares the legal lists for
+// the other kinds of action.
 func legalityMatchesOracle(t *rapid.T) {
 	record := drawMatch(t)
 	states := statesOf(t, record)
@@ -40,31 +40,31 @@ func legalityMatchesOracle(t *rapid.T) {
 		requireLegality(t, states[n], seat)
 		for _, a := range candidateActions(states[n], seat) {
 			if isDeal(a) && model.Clone().Apply(a) != (states[n].Check(a) == nil) {
-				require.Fail(t, "the model deals otherwise", "%v at %v", a, states[n].Notation())
+				require.Fail(t, "the model and the engine disagree on a deal", "%v at %v", a, states[n].Notation())
 			}
 		}
 	}
 }
 
-// eventModel is a match as its events tell it.
+// eventModel is the state of a match, reconstructed from its events alone.
 type eventModel struct {
 	rules        president.Rules
 	hands, shown [president.MaxPlayers]cards.Set
 	points       [president.MaxPlayers]int
 	top          cards.Set
-	owner, turn  cards.Seat // the turn only when a trick is to be led
+	owner, turn  cards.Seat // turn is tracked only for a lead
 	passed       cards.Seats
 	skipped      cards.Seat
 	reversed     bool
-	places       string // the seats by their places
+	places       string // the seats in finishing order
 	round        int
 	result       president.Result
 }
 
-// apply takes in an event.
+// apply updates the model with an event, and checks that the event has exactly the fields of its kind.
 func (c *eventModel) apply(t require.TestingT, e president.Event) {
 	seat, to, set := e.Seat(), e.To(), e.Cards()
-	want := president.Observation{Kind: e.Kind(), Seat: seat, To: cards.Nobody} // but for what the kind has
+	want := president.Observation{Kind: e.Kind(), Seat: seat, To: cards.Nobody} // each case adds the fields of its kind
 	switch e.Kind() {
 	case president.Dealt:
 		if seat == 0 {
@@ -123,10 +123,10 @@ func (c *eventModel) apply(t require.TestingT, e president.Event) {
 	if viewer == cards.Nobody {
 		viewer = 0
 	}
-	require.Equal(t, want, e.For(viewer), "an event tells what its kind has, and no more")
+	require.Equal(t, want, e.For(viewer), "an observation must have exactly the fields of its kind")
 }
 
-// eventsMatchStateChanges: whoever has all events and never sees a state knows every state.
+// eventsMatchStateChanges checks that the events are enough to reconstruct every state.
 func eventsMatchStateChanges(t *rapid.T) {
 	record := drawMatch(t)
 	s := initialState(t, record.Rules)

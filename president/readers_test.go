@@ -33,7 +33,7 @@ var readers = gametest.Readers{
 	"json refusal":     gametest.Document[president.IllegalError],
 }
 
-// sampleInputs use all of the grammar.
+// sampleInputs returns valid inputs that exercise the whole grammar, keyed by parser name.
 func sampleInputs(t testing.TB) map[string][]string {
 	record := president.Record{Tags: sampleTags, Rules: president.Rules{Players: 4, Rounds: 2, Leader: president.LeaderSeat0}}
 	record.Actions = parseActions(t, "2:deal=3c9h10sVdDcRhAs2d 0:play=3c3d 14:pass 2:return=10hVs 1:play=-")
@@ -57,7 +57,7 @@ func TestNearMisses(t *testing.T) {
 	}
 }
 
-// Text is read in whatever form leaves no doubt: the first one of a line is what is written.
+// The text parsers accept any unambiguous spelling. In each call to Same, the first text is the canonical one.
 func TestAlternativeSpellings(t *testing.T) {
 	for name, texts := range sampleInputs(t) {
 		for _, text := range texts {
@@ -76,8 +76,8 @@ func TestAlternativeSpellings(t *testing.T) {
 		"[Event \"E\"]\n"+textHead+"\n\n0:deal=3c\n10h\n\n1:Pass\n0:return=dhdd")
 }
 
-// A position that says more than its State would, or contradicts itself, is refused, even if each of its fields is written
-// so in another position of the match.
+// TestMixedStates replaces single fields of a position with those of another position in the same match. ParseState
+// must either reject the result or preserve all of it.
 func TestMixedStates(t *testing.T) { rapid.Check(rapidtest.Checks(t, 30), mixedStates) }
 
 func mixedStates(t *rapid.T) {
@@ -101,7 +101,7 @@ func TestBadNotation(t *testing.T) {
 	readers.BadTexts(t, "testdata/bad_notation.txt", strings.NewReplacer("{head}", textHead))
 }
 
-// An error says what is expected, in text and in JSON the same, and does not name the package.
+// A parse error gives the position and the expected input, without the package name.
 func TestParseErrorMessages(t *testing.T) {
 	for text, want := range map[string]string{
 		"president/1 2x1+last" + strings.Repeat(" -", 11):            "line 1, column 13: a whole number from 3 to 6 is expected (out_of_range)",
@@ -113,8 +113,7 @@ func TestParseErrorMessages(t *testing.T) {
 	}
 }
 
-// What somebody has blown up takes memory in proportion to its length. See also the tests of cards/notation and
-// cards/wire.
+// Parsing oversized input uses memory proportional to its length. See also the tests of cards/notation and cards/wire.
 func TestLongInputs(t *testing.T) {
 	for name, inputs := range map[string][]string{
 		"text action": {"^1^:pass", "0:play=^3c^", "0:^pass^"},
@@ -131,12 +130,12 @@ func TestLongInputs(t *testing.T) {
 	}
 }
 
-// Documents that somebody stored are read for ever, also when new ones have more members.
+// Stored documents stay readable, even after the format gains fields.
 func TestStoredDocuments(t *testing.T) {
 	readers.Stored(t, "testdata/compat/documents.txt")
 }
 
-// FuzzReaders reads whatever the fuzzer makes of good inputs.
+// FuzzReaders runs every parser on mutations of valid inputs.
 func FuzzReaders(f *testing.F) {
 	for _, texts := range sampleInputs(f) {
 		for _, text := range texts {
@@ -153,7 +152,7 @@ func FuzzReaders(f *testing.F) {
 			readers.Try(t, name, text)
 		}
 		if r, err := president.ParseRecord(text); err == nil {
-			_, _ = r.For(0) // whatever it holds, it can be replayed as far as it is a match
+			_, _ = r.For(0) // replaying any parsed record must not panic
 		}
 	})
 }

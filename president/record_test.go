@@ -10,8 +10,8 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// longMatch plays a longest match. Each seat in turn leads its cards one by one, which all others pass; when it has one
-// left, the next seat takes the lead over. At last the seats play the cards that they have kept.
+// longMatch returns a match of maximum length. Each seat in turn leads its cards one at a time while all others pass.
+// When it has one card left, the next seat takes the lead. Finally the seats play their remaining cards.
 func longMatch(t *testing.T, players, rounds int) president.Record {
 	record := president.Record{Rules: president.Rules{Players: players, Rounds: rounds, Leader: president.LeaderSeat0}}
 	s, err := president.New(record.Rules)
@@ -30,7 +30,7 @@ func longMatch(t *testing.T, players, rounds int) president.Record {
 				hand, deck = hand.With(deck.Lowest()), deck.Without(deck.Lowest())
 			}
 			a = president.Deal(seat, hand)
-		case s.Phase() == president.Returning: // what it was given
+		case s.Phase() == president.Returning: // return the cards received
 			a = president.Return(seat, s.View(seat).Got())
 		case top == 0:
 			a = president.Play(seat, cards.SetOf(s.Hand(seat).Lowest()))
@@ -46,7 +46,8 @@ func longMatch(t *testing.T, players, rounds int) president.Record {
 	return record
 }
 
-// TestMaxActions finds a match as long as it may be, and that by counting cards alone there is none longer.
+// TestMaxActions checks that a match of MaxActions actions exists and, for three and four players, that a search over
+// card counts finds no longer round.
 func TestMaxActions(t *testing.T) {
 	for players := president.MinPlayers; players <= president.MaxPlayers; players++ {
 		for rounds := 1; rounds <= 3; rounds++ {
@@ -118,7 +119,7 @@ func longestRound(r president.Rules) int {
 	return play(start, 0, false)
 }
 
-// A step prints what a spectator may know, which the cards of a deal are not.
+// A Step prints only public information, with every verb.
 func TestStepFormat(t *testing.T) {
 	record := longMatch(t, 3, 1)
 	record.Actions = record.Actions[:1]
@@ -132,7 +133,7 @@ func TestStepFormat(t *testing.T) {
 	}
 }
 
-// A record with names for another number of players is not valid.
+// A record is invalid if the number of player names does not match the number of players.
 func TestRecordValidate_Tags(t *testing.T) {
 	var parseErr *president.ParseError
 	require.ErrorAs(t, president.Record{Rules: president.Default(3), Tags: president.Tags{Players: make([]string, 4)}}.Validate(), &parseErr)

@@ -12,7 +12,8 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// reasonApplies says of each reason of a refused action when it fits, from the words of its sentence and nothing else.
+// reasonApplies is an oracle, written from the reasons' messages and independent of the engine's checks. Each predicate
+// reports whether its reason applies, given that no earlier one does.
 var reasonApplies = map[president.Reason]func(s president.State, a president.Action) bool{
 	president.ErrInvalid: func(s president.State, _ president.Action) bool { return s == president.State{} },
 	president.ErrOver:    func(s president.State, _ president.Action) bool { return s.Phase() == president.Over },
@@ -94,7 +95,7 @@ func topOf(s president.State) cards.Set {
 	return top
 }
 
-// nothingPlayed reports whether no card lies open.
+// nothingPlayed reports whether no card has been played in this round.
 func nothingPlayed(s president.State) bool {
 	shown := cards.Set(0)
 	for seat := range cards.Seat(s.Rules().Players) {
@@ -107,7 +108,7 @@ func hasTopRank(s president.State, a president.Action) bool {
 	return topOf(s) != 0 && a.Cards().Lowest().Rank() == topOf(s).Lowest().Rank()
 }
 
-// returnSize is the number of cards that a seat returns in the exchange (P22, P24).
+// returnSize returns the number of cards that a seat must return in the exchange (P22, P24).
 func returnSize(s president.State, seat cards.Seat) int {
 	switch {
 	case s.Role(seat) == president.President && s.Rules().Exchange == president.ExchangeTwo:
@@ -120,8 +121,7 @@ func returnSize(s president.State, seat cards.Seat) int {
 	return 0
 }
 
-// expectedReason finds the reason that a refusal must have: of those that fit, the one declared first. It is 0 for a legal
-// action.
+// expectedReason returns the first declared reason that applies to an action, or 0 if the action is legal.
 func expectedReason(s president.State, a president.Action) president.Reason {
 	for _, reason := range president.Reasons() {
 		if applies := reasonApplies[reason]; applies != nil && applies(s, a) {
@@ -131,8 +131,9 @@ func expectedReason(s president.State, a president.Action) president.Reason {
 	return 0
 }
 
-// requireLegality asserts that of all actions tried for a seat exactly those that it may do are accepted. The others are
-// refused, for the same reason everywhere, and change nothing. It returns the reasons.
+// requireLegality asserts that the engine accepts exactly the legal actions among a seat's candidates. Every method
+// must reject the others for the expected reason and leave the state unchanged. It returns the set of reasons
+// encountered.
 func requireLegality(t require.TestingT, s president.State, seat cards.Seat) map[president.Reason]bool {
 	legal, reached := map[president.Action]bool{}, map[president.Reason]bool{}
 	for a := range s.Legal(seat) {
@@ -149,24 +150,24 @@ func requireLegality(t require.TestingT, s president.State, seat cards.Seat) map
 		case same != next || reason != s.Check(a):
 			require.Fail(t, "Check, Next and Apply disagree", "%v at %v", a, s.Notation())
 		case want == 0 && (reason != nil || err != nil || next == s || len(events) == 0 || !isDeal(a) && !legal[a]):
-			require.Fail(t, "a legal action is refused, not listed or changes nothing", "%v at %v: %v", a, s.Notation(), err)
+			require.Fail(t, "a legal action is rejected, is not listed or has no effect", "%v at %v: %v", a, s.Notation(), err)
 		case want != 0 && (reason != want || !rejected || legal[a] ||
 			*illegal != president.IllegalError{Action: a, Reason: want, Pending: s.Pending()}):
-			require.Fail(t, "refused for another reason", "%v at %v: %v, not %v", a, s.Notation(), err, want)
+			require.Fail(t, "wrong reason for an illegal action", "%v at %v: %v, not %v", a, s.Notation(), err, want)
 		case want != 0 && (next != s || events != nil):
-			require.Fail(t, "an illegal action changes something", "%v at %v", a, s.Notation())
+			require.Fail(t, "an illegal action changes the state or produces events", "%v at %v", a, s.Notation())
 		}
 		if a.By() != seat || view.Seat() != seat || seat < 0 {
 			reason = president.ErrNotYours
 		}
 		if view.Check(a) != reason || other.Check(a) != president.ErrNotYours {
-			require.Fail(t, "a view judges otherwise", "%v at %v: %v, not %v", a, s.Notation(), view.Check(a), reason)
+			require.Fail(t, "View.Check disagrees", "%v at %v: %v, not %v", a, s.Notation(), view.Check(a), reason)
 		}
 	}
 	return reached
 }
 
-// The legal list and Check agree in every phase, and every reason is met.
+// The legal list and Check agree in every phase, and the fixtures trigger every reason.
 func TestReject_EveryReason(t *testing.T) {
 	reached := map[president.Reason]bool{}
 	for _, s := range append(newPhaseFixtures(t).all(), president.State{}, afterRounds(t, "4x2+last", "2013"),
@@ -176,9 +177,9 @@ func TestReject_EveryReason(t *testing.T) {
 		}
 	}
 	for reason := range reasonApplies {
-		require.True(t, reached[reason], "%v is met at none of these positions", reason.Code())
+		require.True(t, reached[reason], "no position triggers %v", reason.Code())
 	}
-	require.Len(t, reasonApplies, len(president.Reasons())-8, "all but those of rules and of views")
+	require.Len(t, reasonApplies, len(president.Reasons())-8, "the oracle must cover all reasons except ErrNotYours and those for invalid rules")
 }
 
 func TestIllegalErrorMessage(t *testing.T) {
@@ -195,7 +196,7 @@ func TestIllegalErrorMessage(t *testing.T) {
 	require.EqualError(t, err, "president: the state is uninitialized; start a match with New (9:play=?); to act: -")
 }
 
-// A number that is no player's seat has no cards, points or role.
+// A seat that is not a player has no cards, points or role.
 func TestReject_EverySeatNumber(t *testing.T) {
 	m := newPhaseFixtures(t)
 	for _, s := range m.all() {
@@ -225,7 +226,7 @@ func TestReject_EverySeatNumber(t *testing.T) {
 	}
 }
 
-// The zero State and the zero View are no match, and say so.
+// The zero State is invalid, and the accessors of zero values return empty results.
 func TestReject_ZeroValues(t *testing.T) {
 	var s president.State
 	require.Equal(t, error(president.ErrInvalid), s.Validate())
@@ -263,7 +264,7 @@ func TestReject_ZeroValues(t *testing.T) {
 	require.Zero(t, r.Standing(0))
 }
 
-// Every function answers, whatever it is given: numbers out of range, unknown seats, bad picks.
+// Out-of-range numbers and unknown seats yield zero results, and out-of-range picks still yield a legal deal.
 func TestReject_OutOfRangeArguments(t *testing.T) {
 	places := afterRounds(t, "4x1+last", "2013").Places()
 	numbers := []int{math.MinInt, -1 << 16, -1, 0, 5, 6, 7, 15, 16, 256, 1 << 16, math.MaxInt}

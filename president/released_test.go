@@ -12,7 +12,7 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// What released versions have stored is read for ever, as it was meant.
+// Data written by released versions stays readable and keeps its meaning.
 func TestReleased(t *testing.T) {
 	gametest.Released(t, "testdata/released/*/*.told", president.ParseState, president.ParseRecord)
 	files, err := filepath.Glob("testdata/released/*/documents.txt")

@@ -20,8 +20,8 @@ import (
 func TestSamplesMatchView(t *testing.T) { rapid.Check(rapidtest.Checks(t, 50), samplesMatchView) }
 func FuzzSamplesMatchView(f *testing.F) { rapidtest.FuzzLong(f, rapid.MakeFuzz(samplesMatchView)) }
 
-// samplesMatchView: at every state of a match, every viewer's sample is a state that a match can reach and that the
-// viewer cannot tell from the real one, and prints as the real one does.
+// samplesMatchView checks, at random states of a match, that each viewer's sample is a valid state that the viewer
+// cannot distinguish from the real one.
 func samplesMatchView(t *rapid.T) {
 	pick := rapidPick(t)
 	record := drawMatch(t)
@@ -32,16 +32,17 @@ func samplesMatchView(t *rapid.T) {
 	}
 }
 
-// requireDeterminization asserts that a state is a world of a viewer's. It looks at the hands of givers by itself (P22).
+// requireDeterminization asserts that w is a valid state that the viewer cannot distinguish from s. It also checks,
+// independently of Validate, that each giver gave its best cards (P22).
 func requireDeterminization(t require.TestingT, s president.State, viewer cards.Seat, w president.State) {
 	context := fmt.Sprintf("seat %v at %v: %v", viewer, s.Notation(), w.Notation())
 	require.NoError(t, w.Validate(), context)
 	if w.View(viewer) != s.View(viewer) {
-		require.Fail(t, "the sample looks different", context)
+		require.Fail(t, "the sample has a different view", context)
 	}
 	again, err := president.ParseState(w.Notation())
 	if err != nil || again != w {
-		require.Fail(t, "no match leads to the sample", "%v: %v", context, err)
+		require.Fail(t, "the sample does not round-trip through its notation", "%v: %v", context, err)
 	}
 	require.Equal(t, s.String(), w.String(), context)
 	require.Equal(t, s.AppendLegal(nil, viewer), w.AppendLegal(nil, viewer), context)
@@ -55,11 +56,11 @@ func requireDeterminization(t require.TestingT, s president.State, viewer cards.
 		require.Equal(t, v.Gave(), w.View(partner).Got(), context)
 		dealt := dealtHand(w, seat)
 		if w.Phase() == president.Returning && w.Role(seat) != president.Ass && w.Role(seat) != president.ViceAss {
-			continue // a receiver
+			continue // a taker
 		}
 		before := strings.Fields(w.Notation())[10]
 		if c := strings.Index(before, seat.String()); c < n/2 || n == 3 && c < 2 {
-			continue // a receiver, by the places of the round before
+			continue // a taker, according to the previous round's places
 		}
 		require.Equal(t, v.Gave(), v.Gave()&dealt, context)
 		require.Less(t, (dealt &^ v.Gave()).Highest(), v.Gave().Lowest(), "the giver kept better cards: %v", context)
@@ -79,22 +80,23 @@ func TestSampleOfATightPosition(t *testing.T) {
 	}
 }
 
-// requireShare asserts that so many of some samples are about as many as chance makes them.
+// requireShare asserts that count is within 4.5 standard deviations of the binomial mean for the given samples and
+// probability p.
 func requireShare(t *testing.T, count, samples int, p float64, context ...any) {
 	t.Helper()
 	n := float64(samples)
 	require.Less(t, math.Abs(float64(count)-n*p)/math.Sqrt(n*p*(1-p)), 4.5, append(context, count)...)
 }
 
-// TestSampleWhileReturnsArePending: all deals that can have led to the position are equally likely. To seat 1 the hand
-// dealt to seat 3 is any 13 of the 26 cards that it cannot place, so each of them is in it half of the time, and seat 3
-// gave 2h2s as often as it was dealt both. Seat 0 knows that nobody else was dealt a card above Dc.
+// While returns are pending, all deals consistent with the view are equally likely. For seat 1, the hand dealt to seat
+// 3 is any 13 of the 26 cards that neither it nor seat 2 holds. Each of those cards is therefore in that hand half of
+// the time, and seat 3 gave 2h2s whenever it was dealt both.
 func TestSampleWhileReturnsArePending(t *testing.T) {
 	const samples = 20000
 	for _, c := range []struct {
 		returns       string
 		viewer, giver cards.Seat
-		dealt         float64 // the share of each card that the viewer cannot place, in the hand dealt to the giver
+		dealt         float64 // the probability that a given unseen card was dealt to the giver
 		gift          string
 		gave          float64
 	}{
@@ -124,7 +126,7 @@ func TestSampleWhileReturnsArePending(t *testing.T) {
 		}
 		for card := range unseen.All() {
 			if c.viewer == 1 && parseSet(t, "3c3d3h3s4c4d4h4s5c5d5h5s").Has(card) {
-				continue // seat 2 has those
+				continue // seat 2 must hold these
 			}
 			requireShare(t, counts[card], samples, c.dealt, "%v: %v dealt to seat %v, %v times", v, card, c.giver)
 		}
@@ -132,8 +134,8 @@ func TestSampleWhileReturnsArePending(t *testing.T) {
 	}
 }
 
-// determinizations finds all states that look the same to a viewer by trying, as text, every way to hand out the cards that the
-// viewer does not see: those count which ParseState takes for a position and which have the same view.
+// determinizations returns all states with the same view as s and the same exchange. It tries every distribution of the
+// hidden cards in notation, and keeps those that ParseState accepts.
 func determinizations(t *testing.T, s president.State, viewer cards.Seat) (list []president.State) {
 	v := s.View(viewer)
 	n := s.Rules().Players
@@ -174,9 +176,9 @@ func determinizations(t *testing.T, s president.State, viewer cards.Seat) (list 
 	return list
 }
 
-// TestSamplesAreUniform: a chi-square test on positions with few worlds, late ones without exchange: when a trick
-// is to be led, and in the middle of one. The source of choices is fixed, so the test gives the same answer every
-// time. The numbers of worlds are worked out by hand.
+// TestSamplesAreUniform runs a chi-square test on endgames without an exchange, both before and during a trick. The
+// seed is fixed, so the test is deterministic. The expected numbers of determinizations are multinomial coefficients of
+// the hidden hand sizes.
 func TestSamplesAreUniform(t *testing.T) {
 	for _, c := range []struct {
 		late, trick string
@@ -203,8 +205,8 @@ func TestSamplesAreUniform(t *testing.T) {
 	}
 }
 
-// To the president of three, who got 7c7d and has not returned anything, the last place holds 15 of the 16 lower cards
-// that it does not see: 16 worlds.
+// The president of three players has received 7c7d and has yet to return cards. It knows that the last place holds 15
+// of the 16 lower unseen cards, which gives 16 determinizations.
 func TestSamplesAreUniformWhileOwnReturnIsDue(t *testing.T) {
 	s := parseState(t, "president/1 3x2+last 2:returning 7c7d7h7s8c8d8h8s9c9d9h9s10c10d10h10sVcVdVhVs/"+
 		"6sDcDdDhDsRcRdRhRsAcAdAhAs2c2d2h2s/3c3d3h3s4c4d4h4s5c5d5h5s6c6d6h - - - - n - 012 3/2/1 7c7d>-")
@@ -219,9 +221,9 @@ func TestSamplesAreUniformWhileOwnReturnIsDue(t *testing.T) {
 	requireUniform(t, s.View(0), candidates, func(w president.State) president.State { return w })
 }
 
-// After an exchange between others all hands are equally likely: to seat 1, who was not part of it, those of seats
-// 0 and 2 are any two and two of four cards, and in a trick any two and one of three. To those who were part of
-// it, all worlds are.
+// After an exchange between other seats, all distributions of their cards are equally likely. For seat 1, seat 0 holds
+// any two of the five hidden cards or, after a play, of the remaining four. For the two partners, all determinizations
+// are equally likely.
 func TestSampledHandsAreUniformAfterAnExchange(t *testing.T) {
 	start, err := presidenttest.Position{
 		Rules: president.Rules{Players: 3, Rounds: 2, Revolution: true},
@@ -246,9 +248,9 @@ func TestSampledHandsAreUniformAfterAnExchange(t *testing.T) {
 	}
 }
 
-// Given the hands, here known from the end of the round, every exchange that can have led to them is equally likely.
-// Seat 2 ended up with 2s, which it must have got back: with it one of 15 low cards, for two of Ah As 2s, or Ad, for
-// any two of the 20 cards that are better than what it kept then.
+// Given the hands, which the end of the round reveals here, every consistent exchange is equally likely. Seat 2 ended
+// up with 2s, so that card was returned to it. If the other returned card is one of its 15 low cards, the gift was two
+// of Ah, As and 2s. If it is Ad, the gift was any two of the 20 cards above those that seat 2 kept.
 func TestSampledExchangesAreUniformGivenTheHands(t *testing.T) {
 	s := parseState(t, "president/1 3x2+last 2:over -/-/3c 6s7c7d7h7s8c8d8h8s9c9d9h9s10c10d10hAhAs/"+
 		"10sVcVdVhVsDcDdDhDsRcRdRhRsAc2c2d2h/3d3h3s4c4d4h4s5c5d5h5s6c6d6hAd2s - - - n 012 012 6/4/2 AhAs>3c2s")
@@ -267,9 +269,9 @@ func TestSampledExchangesAreUniformGivenTheHands(t *testing.T) {
 	requireUniform(t, s.View(1), candidates, president.State.Notation)
 }
 
-// The same of an exchange of one card, between the second and the third of four, as the first sees it at the end.
-// If any of its 12 lower cards came back to seat 2, it had kept As, and gave one of 2c 2d 2h. If As came back, the
-// best that it had kept is Dh, and it gave As itself or one of Ds Rc 2c 2d 2h.
+// The one-card exchange between seats 1 and 2 is uniform too, as seat 0 sees it at the end of the match. If one of seat
+// 2's 12 lower cards was returned, it had kept As and gave 2c, 2d or 2h. If As was returned, the best card that it kept
+// is Dh, and it gave As, Ds, Rc, 2c, 2d or 2h.
 func TestSampledExchangesOfOneCardAreUniformGivenTheHands(t *testing.T) {
 	s := parseState(t, "president/1 4x2+last 2:over -/-/-/7s VcVdVhVsDcDdRdRhRsAcAdAh2s/5s6c6d6h6s7c7d7hDsRc2c2d2h/"+
 		"3c3d3h3s4c4d4h4s5c5d5hDhAs/8c8d8h8s9c9d9h9s10c10d10h10s - - - n 0123 0123 8/6/4/2 Ah2s>10h10s,2h>3c")
@@ -288,7 +290,7 @@ func TestSampledExchangesOfOneCardAreUniformGivenTheHands(t *testing.T) {
 	requireUniform(t, s.View(0), candidates, president.State.Notation)
 }
 
-// pairsOf yields all sets of two cards out of a set.
+// pairsOf yields all two-card subsets of a set.
 func pairsOf(set cards.Set) iter.Seq[cards.Set] {
 	return func(yield func(cards.Set) bool) {
 		for first := range set.All() {
@@ -301,9 +303,10 @@ func pairsOf(set cards.Set) iter.Seq[cards.Set] {
 	}
 }
 
-// requireUniform asserts that samples are spread evenly over the worlds, and that there are no others.
+// requireUniform asserts that the samples of v are distributed uniformly over the candidates, and that no other state
+// is sampled.
 func requireUniform[K comparable](t *testing.T, v president.View, candidates []K, key func(president.State) K) {
-	const expected = 100 // samples of each world
+	const expected = 100 // samples per candidate
 	pick := rand.New(rand.NewPCG(uint64(len(candidates)), 7)).IntN
 	counts := make(map[K]int, len(candidates))
 	for range expected * len(candidates) {
@@ -315,17 +318,17 @@ func requireUniform[K comparable](t *testing.T, v president.View, candidates []K
 		chiSquare += off * off / expected
 		delete(counts, w)
 	}
-	require.Empty(t, counts, "samples that are no world")
+	require.Empty(t, counts, "samples outside the candidates")
 	if len(candidates) == 1 {
 		require.Zero(t, chiSquare)
 		return
 	}
 	// Chi-square with k degrees of freedom has mean k and variance 2k.
 	k := float64(len(candidates) - 1)
-	require.Less(t, math.Abs(chiSquare-k)/math.Sqrt(2*k), 4.0, "%v: chi-square %.1f of %v worlds", v, chiSquare, len(candidates))
+	require.Less(t, math.Abs(chiSquare-k)/math.Sqrt(2*k), 4.0, "%v: chi-square %.1f over %v candidates", v, chiSquare, len(candidates))
 }
 
-// A source that answers out of range counts as the nearest number in range, and none as 0: samples stay worlds.
+// An out-of-range pick is clamped, and a nil pick function counts as 0, so the sample is still valid.
 func TestSampleWithBadPicks(t *testing.T) {
 	lowest, highest := func(int) int { return 0 }, func(n int) int { return n - 1 }
 	random := rand.New(rand.NewPCG(4, 4))
@@ -358,7 +361,7 @@ func TestSampleWithBadPicks(t *testing.T) {
 	}
 }
 
-// The zero View is that of no match; so is its sample.
+// The sample of the zero View is the zero State.
 func TestSampleOfZeroView(t *testing.T) {
 	pick := rand.New(rand.NewPCG(1, 2)).IntN
 	for range 10 {

@@ -16,9 +16,9 @@ import (
 	"github.com/cardverse/rules/president/presidenttest"
 )
 
-// Secrecy is tested as non-interference: two matches that differ only in what a viewer cannot know must give that
-// viewer the same answer to every question. The two matches are records of the same public part. In the second one,
-// others were dealt other hands, in every round, and exchanged other cards.
+// Secrecy is tested as non-interference: two matches that differ only in information hidden from a viewer must produce
+// identical output for that viewer. The two records have the same public actions, but in the second one the other seats
+// are dealt different hands and exchange different cards in every round.
 
 func TestNonInterference(t *testing.T) { rapid.Check(rapidtest.Checks(t, 25), nonInterference) }
 func FuzzNonInterference(f *testing.F) { rapidtest.FuzzLong(f, rapid.MakeFuzz(nonInterference)) }
@@ -26,14 +26,14 @@ func FuzzOutputHasNoHiddenCards(f *testing.F) {
 	rapidtest.FuzzLong(f, rapid.MakeFuzz(outputHasNoHiddenCards))
 }
 
-// withOtherHiddenCards returns a match of the same public part in which everybody but the viewer has other cards. For each round it
-// takes a world of the viewer's at the end of that round, or now, and makes the deals and returns that lead there. The
-// plays are public, so they stay.
+// withOtherHiddenCards returns a match with the same public actions, in which the cards hidden from the viewer are
+// resampled. For each round, it samples a determinization of the round's last state and rewrites the deals and returns
+// to match it.
 func withOtherHiddenCards(t require.TestingT, w history, viewer cards.Seat, pick func(n int) int) history {
 	record := w.record.Clone()
 	record.Tags.Finished = w.record.Tags.Finished
 	for first := 0; first < len(record.Actions); {
-		last := first // the last state of the round that begins with the action first
+		last := first // the index of the last state of the round that starts at action first
 		for last < len(record.Actions) && (last == first || !startsRound(w.states[last])) {
 			last++
 		}
@@ -52,13 +52,13 @@ func withOtherHiddenCards(t require.TestingT, w history, viewer cards.Seat, pick
 	return historyOf(t, record)
 }
 
-// startsRound reports whether the first hand of a round is to be dealt.
+// startsRound reports whether the next action deals the first hand of a round.
 func startsRound(s president.State) bool {
 	return s.Phase() == president.Dealing && undealtCards(s) == cards.Deck
 }
 
-// continueBoth plays both worlds further, as far as it can with one public part. Who is hidden from the viewer does the same
-// where that becomes public, and where it does not, whatever it can.
+// continueBoth extends both matches by up to steps actions, for as long as they can look the same to the viewer. Deals
+// and visible actions are the same in both; returns hidden from the viewer are chosen independently.
 func continueBoth(t require.TestingT, viewer cards.Seat, a, b *history, steps int, pick func(n int) int) {
 	for range steps {
 		if a.last().Phase() == president.Over {
@@ -67,7 +67,7 @@ func continueBoth(t require.TestingT, viewer cards.Seat, a, b *history, steps in
 		if a.last().Phase() == president.Dealing {
 			deal := a.last().Shuffled(pick)[0]
 			if !startsRound(a.last()) && b.last().Check(deal) != nil {
-				return // hands that were dealt already differ, so the rest does
+				return // the hands already dealt differ, so the same deal does not fit both
 			}
 			a.apply(t, deal)
 			b.apply(t, deal)
@@ -83,7 +83,7 @@ func continueBoth(t require.TestingT, viewer cards.Seat, a, b *history, steps in
 		}
 		common := slices.DeleteFunc(legalA, func(x president.Action) bool { return !slices.Contains(legalB, x) })
 		if len(common) == 0 {
-			return // what comes now would be the first difference that the viewer may see
+			return // any further action would reveal a difference
 		}
 		x := common[cards.Pick(pick, len(common))]
 		a.apply(t, x)
@@ -91,7 +91,7 @@ func continueBoth(t require.TestingT, viewer cards.Seat, a, b *history, steps in
 	}
 }
 
-// nonInterference: from any moment of a match, for every viewer.
+// nonInterference checks the property for every viewer, starting at a random point of a match.
 func nonInterference(t *rapid.T) {
 	record := drawMatch(t)
 	pick := rapidPick(t)
@@ -108,8 +108,8 @@ func nonInterference(t *rapid.T) {
 	}
 }
 
-// TestNonInterferenceIsNotVacuous: the two worlds of nonInterference really are two, in every phase: hands differ, and so does what
-// others have exchanged. Otherwise that property would prove nothing.
+// The two matches that nonInterference compares really differ, in every phase, both in their hands and in their
+// exchanges. Otherwise the property would hold trivially.
 func TestNonInterferenceIsNotVacuous(t *testing.T) {
 	random := rand.New(rand.NewPCG(5, 29))
 	differ, gifts, returns := map[president.Phase]int{}, 0, 0
@@ -157,8 +157,8 @@ func cardsIn(text string) (set cards.Set) {
 	return set
 }
 
-// TestExchangesAndDealsPrintAlike: the events that hide something, and the states with an exchange, one by one; random
-// moments seldom are these.
+// Printing leaks nothing after any deal or return. Random states seldom fall on these actions, so this test visits each
+// one.
 func TestExchangesAndDealsPrintAlike(t *testing.T) {
 	random := rand.New(rand.NewPCG(41, 3))
 	record := presidenttest.Random(president.Rules{Players: 5, Rounds: 2, Revolution: true}, random.IntN)
@@ -185,14 +185,14 @@ func TestExchangesAndDealsPrintAlike(t *testing.T) {
 	require.Equal(t, []int{2, 2}, []int{gave, returned})
 }
 
-// outputHasNoHiddenCards: whatever a viewer gets to read at any moment names only cards that it holds or held in the
-// round, that were played, or that it gave or got in the exchange.
+// outputHasNoHiddenCards checks that a viewer's views and observations name only cards that it has held in the round,
+// that were played, or that it exchanged.
 func outputHasNoHiddenCards(t *rapid.T) {
 	record := drawMatch(t)
 	pick := rapidPick(t)
 	states := statesOf(t, record)
 	for _, viewer := range append(viewersOf(record.Rules), nonPlayerSeats[pick(len(nonPlayerSeats))]) {
-		own := cards.Set(0) // what the viewer has had in the round
+		own := cards.Set(0) // the cards that the viewer has held in this round
 		for i, s := range states {
 			if startsRound(s) {
 				own = 0
@@ -214,7 +214,7 @@ func outputHasNoHiddenCards(t *rapid.T) {
 						continue
 					}
 					if cardsIn(o.String()+marshalJSON(t, o)+e.String()) != 0 || o.Cards != 0 {
-						require.Fail(t, "an observation names a card", "seat %v: %v", viewer, o)
+						require.Fail(t, "an observation names a hidden card", "seat %v: %v", viewer, o)
 					}
 				}
 			}
@@ -231,17 +231,17 @@ func outputHasNoHiddenCards(t *rapid.T) {
 			v := s.View(viewer)
 			read := v.String() + marshalJSON(t, v) + s.String() + fmt.Sprintf("%#v", s)
 			if foreign := cardsIn(read) &^ known; foreign != 0 {
-				require.Fail(t, "a view names a card", "seat %v at %v: %v", viewer, s.Notation(), foreign)
+				require.Fail(t, "a view names a hidden card", "seat %v at %v: %v", viewer, s.Notation(), foreign)
 			}
-			for seat := range cards.Seat(record.Rules.Players) { // what is known to lie somewhere lies there
+			for seat := range cards.Seat(record.Rules.Players) { // View.Known must be true of the real state
 				require.Zero(t, v.Known(seat)&^s.Hand(seat), "seat %v of %v at %v", viewer, seat, s.Notation())
 			}
 		}
 	}
 }
 
-// TestExchangeIsPrivate: of every exchange, giver and receiver see the cards, everybody else their number, in
-// events, transcripts and documents, also when the match is over.
+// In transcripts and their JSON, the two partners of an exchange see its cards and all others see only their number,
+// even after the match ends.
 func TestExchangeIsPrivate(t *testing.T) {
 	random := rand.New(rand.NewPCG(26, 1))
 	for n := president.MinPlayers; n <= president.MaxPlayers; n++ {
@@ -281,8 +281,8 @@ func TestExchangeIsPrivate(t *testing.T) {
 	}
 }
 
-// TestTranscriptHidesIllegalAction: a transcript that ends where its record breaks says why to the seat that acted alone:
-// what was tried, and why it failed, may tell of a card that the seat holds or does not hold.
+// If a record contains an illegal action, only the acting seat learns the reason. The action and the reason could
+// reveal which cards that seat holds.
 func TestTranscriptHidesIllegalAction(t *testing.T) {
 	random := rand.New(rand.NewPCG(2, 71))
 	record := presidenttest.Random(president.Default(4), random.IntN)
@@ -295,7 +295,7 @@ func TestTranscriptHidesIllegalAction(t *testing.T) {
 			transcript, err := broken.For(viewer)
 			require.ErrorIs(t, err, president.ErrNotYours)
 			require.Zero(t, cardsIn(err.Error()))
-			if len(transcript.Observations) == 5 { // the first play was refused
+			if len(transcript.Observations) == 5 { // the first play was rejected
 				texts[fmt.Sprintf("%+v %#v", err, err)+marshalJSON(t, transcript.Observations)] = true
 			}
 		}
@@ -307,8 +307,7 @@ func TestTranscriptHidesIllegalAction(t *testing.T) {
 	require.ErrorIs(t, err, president.ErrLeadPass)
 }
 
-// TestLeftoverCardsStayHidden: the last place keeps cards that nobody else sees, after the end too (P18, P26). Worlds
-// with other cards left look the same to the others.
+// The cards left in the last place's hand stay hidden from the others after the match ends (P18, P27).
 func TestLeftoverCardsStayHidden(t *testing.T) {
 	random := rand.New(rand.NewPCG(18, 5))
 	for n := president.MinPlayers; n <= president.MaxPlayers; n++ {

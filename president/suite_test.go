@@ -14,7 +14,7 @@ import (
 	"github.com/cardverse/rules/president/presidenttest"
 )
 
-// game is President as the suite for all games takes it.
+// game adapts this package to the shared test suite in gametest.
 var game = gametest.Game[president.State, president.View, president.Action, president.Event, president.Observation]{
 	Notation: president.State.Notation, Parse: president.ParseState,
 	Model: func(start president.State) gametest.Model[president.Action] {
@@ -28,7 +28,7 @@ var game = gametest.Game[president.State, president.View, president.Action, pres
 	},
 }
 
-// suiteActions are a few actions of each kind and seat, with cards that are and are not.
+// suiteActions contains plays, returns, passes and an invalid kind for each seat, with valid and invalid cards.
 var suiteActions = func() (list []president.Action) {
 	for seat := cards.Spectator; seat <= president.MaxPlayers; seat++ {
 		for _, set := range []cards.Set{0, 1, 2, 3, 1 << 20, 3 << 20, 7 << 20, 15 << 20, 1 << 51, 3 << 50, 1<<51 | 1, 1 << 52} {

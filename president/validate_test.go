@@ -13,11 +13,10 @@ import (
 	"github.com/cardverse/rules/cards"
 )
 
-// The tests of this file write into fields of a State, as memory faults and careless casts do; so they stand inside
-// the package.
+// These tests corrupt the unexported fields of a State, so they are inside the package.
 
-// randomMatch yields the states of a random match. With wild, the deck is hardly shuffled and large sets are played
-// first, which makes revolutions, answers to them and short rounds likely.
+// randomMatch yields the states of a random match. If biased is set, the deck is barely shuffled and leaders prefer
+// large sets, which makes revolutions, counter-revolutions and short rounds likely.
 func randomMatch(t testing.TB, random *rand.Rand, r Rules, biased bool, yield func(State)) {
 	t.Helper()
 	s, err := New(r)
@@ -47,7 +46,7 @@ func randomMatch(t testing.TB, random *rand.Rand, r Rules, biased bool, yield fu
 	}
 }
 
-// findState returns a state with a property, of a random match.
+// findState searches random matches for a state that has the property.
 func findState(t testing.TB, players int, property func(State) bool) (wanted State) {
 	t.Helper()
 	random := rand.New(rand.NewPCG(5, uint64(players)))
@@ -63,7 +62,7 @@ func findState(t testing.TB, players int, property func(State) bool) (wanted Sta
 	return wanted
 }
 
-// nthCard returns the nth card of a set, from 0.
+// nthCard returns the nth lowest card of a set, counting from 0.
 func nthCard(set cards.Set, n int) cards.Set {
 	for range n {
 		set &= set - 1
@@ -81,7 +80,7 @@ func firstSeatNotIn(s State, sets ...seatBits) cards.Seat {
 	return cards.Nobody
 }
 
-// For each invariant in the comment of Validate, states that break it, and the clause that the error names.
+// For each invariant that Validate documents, a state that violates it is rejected with the right clause.
 func TestValidate_NamesTheInvariant(t *testing.T) {
 	initial, err := New(Rules{Players: 4, Rounds: 3, Revolution: true})
 	require.NoError(t, err)
@@ -93,7 +92,7 @@ func TestValidate_NamesTheInvariant(t *testing.T) {
 		return s.phase == Playing && s.table.played == 0 && s.round == 2 &&
 			x.gift(first)&x.back(first) == 0 && x.backs[2] < x.gifts[2]
 	})
-	// In tricks and leads, one seat is out at least, and another has passed or could.
+	// The positions trick, out2 and later have at least one seat that is out.
 	trick := findState(t, 5, func(s State) bool {
 		return s.top != 0 && s.places.Len() == 1 && s.passed != 0 && s.active&bit(s.owner) != 0 && !s.reversed && s.round == 2
 	})
@@ -119,49 +118,49 @@ func TestValidate_NamesTheInvariant(t *testing.T) {
 	}{
 		{"a bit below the deck", lead, func(s *State) { s.table.planes[0] |= 1 }, P2},
 		{"a bit above the deck", lead, func(s *State) { s.table.planes[2] |= 1 << 63 }, P2},
-		{"no card is played", trick, func(s *State) { s.table.played |= 1 << 60 }, P2},
+		{"an invalid card is played", trick, func(s *State) { s.table.played |= 1 << 60 }, P2},
 		{"a card that is not dealt is played", dealing, func(s *State) { s.table.played |= nthCard(s.table.undealt(), 0) }, P2},
-		{"a card outside the table", dealing, func(s *State) { s.table.move(nthCard(s.table.undealt(), 0), 5) }, P2},
+		{"a card dealt to an unknown seat", dealing, func(s *State) { s.table.move(nthCard(s.table.undealt(), 0), 5) }, P2},
 
 		{"a card is missing", lead, func(s *State) { s.table.move(nthCard(s.table.hand(1), 0), -1) }, P3},
-		{"a card of another", lead, func(s *State) { s.table.move(nthCard(s.table.hand(1), 0), 2) }, P3},
-		{"a card of another after the exchange", lead2, func(s *State) { s.table.move(nthCard(s.table.hand(3), 5), 0) }, P3},
-		{"a card that another has played", trick, func(s *State) { s.table.move(nthCard(s.table.shown(1), 0), 2) }, P3},
-		{"a card outside the hands", between, func(s *State) { s.table.move(nthCard(s.table.shown(1), 0), 5) }, P3},
+		{"a card in the wrong hand", lead, func(s *State) { s.table.move(nthCard(s.table.hand(1), 0), 2) }, P3},
+		{"a card in the wrong hand after the exchange", lead2, func(s *State) { s.table.move(nthCard(s.table.hand(3), 5), 0) }, P3},
+		{"a played card at the wrong seat", trick, func(s *State) { s.table.move(nthCard(s.table.shown(1), 0), 2) }, P3},
+		{"a played card at an unknown seat", between, func(s *State) { s.table.move(nthCard(s.table.shown(1), 0), 5) }, P3},
 		{"a hand that is not dealt yet", dealing, func(s *State) { s.table.move(nthCard(s.table.undealt(), 0), 3) }, P3},
 		{"a card played in the deal", dealing, func(s *State) { s.table.played |= nthCard(s.table.hand(0), 0) }, P3},
 		{"a card played in the exchange", returning, func(s *State) { s.table.played |= nthCard(s.table.hand(0), 0) }, P3},
 		{"one hand more is dealt", dealing, func(s *State) { s.dealt++ }, P3},
 		{"one hand less is dealt", dealing, func(s *State) { s.dealt-- }, P3},
-		{"all hands are dealt and more", dealing, func(s *State) { s.dealt = 4 }, P3},
+		{"the deal counter reaches the number of players", dealing, func(s *State) { s.dealt = 4 }, P3},
 		{"all hands are dealt and nobody plays", lead, func(s *State) {
 			s.phase, s.dealt, s.active, s.turn = Dealing, 4, 0, 0
 		}, P3},
 		{"hands are dealt in a trick", trick, func(s *State) { s.dealt = 1 }, P3},
 		{"cards before the first deal", initial, func(s *State) { s.table.move(cards.Deck&(1<<17-1), 0) }, P3},
 
-		{"another first leader", lead, func(s *State) { s.turn = 1 }, P4},
-		{"another first leader in round 2", lead2, func(s *State) { s.turn = (s.turn + 1) % 4 }, P5},
-		{"the other option of leader", lead2, func(s *State) { s.leader = LeaderPresident - s.leader&1 }, P5},
+		{"the wrong first leader", lead, func(s *State) { s.turn = 1 }, P4},
+		{"the wrong first leader in round 2", lead2, func(s *State) { s.turn = (s.turn + 1) % 4 }, P5},
+		{"a different leader option", lead2, func(s *State) { s.leader = LeaderPresident - s.leader&1 }, P5},
 
 		{"a set of two ranks", trick, func(s *State) {
 			s.top |= nthCard(s.table.shown(s.owner)&^laneOf(s.top), 0)
 		}, P7},
-		{"a set out of the hand", trick, func(s *State) { s.top = nthCard(s.table.hand(s.owner), 0) }, P7},
-		{"the set of another", trick, func(s *State) { s.owner = firstSeatNotIn(*s, bit(s.owner), bit(s.turn), s.passed) }, P7},
-		{"a set of no cards", trick, func(s *State) { s.top |= 1 }, P7},
+		{"a top set that is still in the hand", trick, func(s *State) { s.top = nthCard(s.table.hand(s.owner), 0) }, P7},
+		{"a top set with the wrong owner", trick, func(s *State) { s.owner = firstSeatNotIn(*s, bit(s.owner), bit(s.turn), s.passed) }, P7},
+		{"a top set with an invalid card", trick, func(s *State) { s.top |= 1 }, P7},
 		{"a set before the first play", lead, func(s *State) { s.top = nthCard(s.table.hand(3), 0); s.owner = 3 }, P7},
 
 		{"the turn of the owner", trick, func(s *State) { s.turn = s.owner }, P8},
-		{"the turn of one who has passed", trick, func(s *State) { s.turn = s.passed.next(0) }, P8},
-		{"the turn of one who is out", trick, func(s *State) { s.turn = s.places.At(1) }, P8},
+		{"the turn of a seat that has passed", trick, func(s *State) { s.turn = s.passed.next(0) }, P8},
+		{"the turn of a seat that is out", trick, func(s *State) { s.turn = s.places.At(1) }, P8},
 		{"the turn of nobody", trick, func(s *State) { s.turn = cards.Nobody }, P8},
 		{"the turn of an unknown seat", later, func(s *State) { s.turn = 5 }, P8},
 
-		{"the turn has left out a seat", first, func(s *State) { s.turn = (s.owner + 2) % 5 }, P8},
-		{"a pass of one who was not asked", first, func(s *State) { s.passed = bit((s.owner + 4) % 5) }, P8},
+		{"the turn bypasses a seat", first, func(s *State) { s.turn = (s.owner + 2) % 5 }, P8},
+		{"a pass before the seat's turn", first, func(s *State) { s.passed = bit((s.owner + 4) % 5) }, P8},
 
-		{"a pass of one who is out", trick, func(s *State) { s.passed |= bit(s.places.At(1)) }, P9},
+		{"a pass of a seat that is out", trick, func(s *State) { s.passed |= bit(s.places.At(1)) }, P9},
 		{"a pass of an unknown seat", trick, func(s *State) { s.passed |= 1 << 5 }, P9},
 		{"a pass of the owner", trick, func(s *State) { s.passed |= bit(s.owner) }, P9},
 		{"the set of an unknown seat", trick, func(s *State) { s.owner = -1 }, P9},
@@ -179,21 +178,21 @@ func TestValidate_NamesTheInvariant(t *testing.T) {
 		{"reversed in the exchange", returning, func(s *State) { s.reversed = true }, P15},
 		{"reversed after the end", over, func(s *State) { s.reversed = true }, P15},
 
-		{"a seat with cards is not in", trick, func(s *State) { s.active &^= bit(s.turn) }, P17},
-		{"a seat without cards is in", trick, func(s *State) { s.active |= bit(s.places.At(1)) }, P17},
-		{"somebody is in after the round", between, func(s *State) { s.active = 1 }, P17},
-		{"somebody is in in the exchange", returning, func(s *State) { s.active = 15 }, P17},
+		{"a seat with cards is inactive", trick, func(s *State) { s.active &^= bit(s.turn) }, P17},
+		{"a seat without cards is active", trick, func(s *State) { s.active |= bit(s.places.At(1)) }, P17},
+		{"an active seat after the round", between, func(s *State) { s.active = 1 }, P17},
+		{"an active seat in the exchange", returning, func(s *State) { s.active = 15 }, P17},
 		{"the second place is taken before the first", trick, func(s *State) { s.places.n *= 2 }, P17},
-		{"the place of one who has cards", trick, func(s *State) {
+		{"a place for a seat with cards", trick, func(s *State) {
 			place := s.places.n >> (4 * s.places.At(1)) & 15
 			s.places = Places{place << (4 * s.turn)}
 		}, P17},
-		{"no place for one who is out", trick, func(s *State) { s.places = Places{} }, P17},
-		{"two seats of one place", out2, func(s *State) {
+		{"no place for a seat that is out", trick, func(s *State) { s.places = Places{} }, P17},
+		{"two seats share a place", out2, func(s *State) {
 			s.places = Places{}.with(s.places.At(1), 1).with(s.places.At(2), 1)
 		}, P17},
 		{"the place of an unknown seat", later, func(s *State) { s.places = s.places.with(5, 2) }, P17},
-		{"somebody went out after the last set", out2, func(s *State) {
+		{"another seat went out after the last set", out2, func(s *State) {
 			s.places = Places{}.with(s.places.At(1), 2).with(s.places.At(2), 1)
 		}, P17},
 
@@ -205,14 +204,14 @@ func TestValidate_NamesTheInvariant(t *testing.T) {
 			s.places.n &^= 15 << (4 * s.places.At(4))
 		}, P18},
 		{"a round that ended without places", over, func(s *State) { s.places = Places{} }, P18},
-		{"cards left with another", between, func(s *State) {
+		{"a second seat has cards left", between, func(s *State) {
 			s.table.played &^= nthCard(s.table.shown(s.places.At(2)), 0)
 		}, P18},
 		{"no cards left", between, func(s *State) { s.table.played = cards.Deck }, P18},
-		{"a card beats the set that does not", trick, func(s *State) { s.beats |= s.top }, P8},
-		{"a card does not beat the set that does", trick, func(s *State) { s.beats &= s.beats - 1 }, P8},
-		{"a card does not beat no set", lead, func(s *State) { s.beats = 0 }, P8},
-		{"a card beats something after the round", between, func(s *State) { s.beats = cards.Deck }, P8},
+		{"beats has an extra card", trick, func(s *State) { s.beats |= s.top }, P8},
+		{"beats lacks a card", trick, func(s *State) { s.beats &= s.beats - 1 }, P8},
+		{"beats is empty on a lead", lead, func(s *State) { s.beats = 0 }, P8},
+		{"beats is set after the round", between, func(s *State) { s.beats = cards.Deck }, P8},
 		{"a set after the round", between, func(s *State) { s.top = nthCard(s.table.shown(1), 0); s.owner = 1 }, P18},
 		{"a pass in the exchange", returning, func(s *State) { s.passed = 1 }, P18},
 		{"a turn in the deal", dealing, func(s *State) { s.turn = 1 }, P18},
@@ -221,9 +220,9 @@ func TestValidate_NamesTheInvariant(t *testing.T) {
 		{"places in the exchange", returning, func(s *State) { s.places = Places{}.with(3, 1) }, P18},
 
 		{"the previous round's places are incomplete", lead2, func(s *State) { s.previous = Places{} }, P19},
-		{"two last places before", dealing2, func(s *State) { s.previous.n |= 15 }, P19},
+		{"an invalid previous place", dealing2, func(s *State) { s.previous.n |= 15 }, P19},
 		{"places before the first round", lead, func(s *State) { s.previous = Places{}.with(0, 1) }, P19},
-		{"places of an unknown seat before", dealing2, func(s *State) { s.previous = s.previous.with(6, 5) }, P19},
+		{"a previous place for an unknown seat", dealing2, func(s *State) { s.previous = s.previous.with(6, 5) }, P19},
 
 		{"a point too many", between, func(s *State) { s.points[2]++ }, P20},
 		{"a point too few", lead2, func(s *State) { s.points[s.previous.At(1)]-- }, P20},
@@ -240,7 +239,7 @@ func TestValidate_NamesTheInvariant(t *testing.T) {
 		{"over before the last round", between, func(s *State) { s.phase = Over }, P21},
 		{"dealing after the last round", over, func(s *State) { s.phase = Dealing }, P21},
 		{"over before the first round", initial, func(s *State) { s.phase = Over }, P21},
-		{"a trick in no round", lead, func(s *State) { s.round = 0 }, P21},
+		{"a trick in round 0", lead, func(s *State) { s.round = 0 }, P21},
 		{"no phase", lead, func(s *State) { s.phase = 0 }, P21},
 		{"an unknown phase", lead, func(s *State) { s.phase = 5 }, P21},
 		{"another unknown phase", lead, func(s *State) { s.phase = 255 }, P21},
@@ -249,7 +248,7 @@ func TestValidate_NamesTheInvariant(t *testing.T) {
 		{"gifts in the first round", lead, func(s *State) { s.exchange.gifts[0] = 10 }, P22},
 		{"gifts before the deal is done", dealing2, func(s *State) { s.exchange.gifts[0] = 10 }, P22},
 		{"one gift instead of two", lead2, func(s *State) { s.exchange.gifts[0] = 0 }, P22},
-		{"a gift that is no card", returning, func(s *State) { s.exchange.gifts[2] = 250 }, P22},
+		{"a gift of an invalid card", returning, func(s *State) { s.exchange.gifts[2] = 250 }, P22},
 		{"one return instead of two", lead2, func(s *State) { s.exchange.backs[1] = 0 }, P22},
 		{"gifts out of order", returning, func(s *State) {
 			g := &s.exchange.gifts
@@ -334,7 +333,8 @@ func TestValidate_RulesAndTheZeroState(t *testing.T) {
 	}
 }
 
-// scalarFields returns every number that a State is made of, wherever it stands: a field that somebody adds is found.
+// scalarFields returns all scalar fields of v, recursively and in settable form, so a new field of State is tested
+// automatically.
 func scalarFields(v reflect.Value) (list []reflect.Value) {
 	switch v.Kind() {
 	case reflect.Struct:
@@ -351,8 +351,8 @@ func scalarFields(v reflect.Value) (list []reflect.Value) {
 	return list
 }
 
-// Flip any bit of a state that a match reaches: either Validate refuses what comes out, or it has a text from which
-// ParseState reads just that. So no part of a State can contradict the others unnoticed.
+// After any single bit of a reachable state is flipped, either Validate rejects the result or it round-trips through
+// its notation. So no field of a State can contradict the others unnoticed.
 func TestValidate_EveryBit(t *testing.T) {
 	random := rand.New(rand.NewPCG(3, 4))
 	accepted, refused := 0, 0
@@ -377,7 +377,7 @@ func TestValidate_EveryBit(t *testing.T) {
 						refused++
 					} else if again, err := ParseState(bad.Notation()); again != bad {
 						require.NoError(t, err, "%v was changed to %v", s.Notation(), bad.Notation())
-						require.Fail(t, "read as another state", "%v", bad.Notation())
+						require.Fail(t, "the notation parses to a different state", "%v", bad.Notation())
 					} else if bad.Rules() == s.Rules() {
 						accepted++
 					}
@@ -386,12 +386,12 @@ func TestValidate_EveryBit(t *testing.T) {
 			}
 		})
 	}
-	require.Greater(t, accepted, 1000, "some changes lead from one position to another")
+	require.Greater(t, accepted, 1000, "some bit flips must yield another valid state")
 	require.Greater(t, refused, 10*accepted)
 }
 
-// The points of three seats are accepted if some places in each of the rounds that have ended give them: all
-// distributions are compared with all places.
+// With three players, Validate accepts exactly the points that some finishing orders of the completed rounds produce.
+// The test tries every total from 0 to 15 for each seat.
 func TestValidate_PointsOfTheRounds(t *testing.T) {
 	orders := [][3]uint16{{1, 2, 3}, {1, 3, 2}, {2, 1, 3}, {2, 3, 1}, {3, 1, 2}, {3, 2, 1}}
 	randomMatch(t, rand.New(rand.NewPCG(7, 8)), Rules{Players: 3, Rounds: 5}, true, func(s State) {
