@@ -42,7 +42,7 @@ var trials = func() (list []trial) {
 		for range 8 {
 			hand = hand.With(core7.Green)
 		}
-		hands = append(hands, hand)
+		hands = append(hands, hand, hand.With(core7.Blue))
 	}
 	for _, seat := range seats {
 		trial := trial{seat: seat}

@@ -101,6 +101,7 @@ func TestAlloc_DocumentedCapacities(t *testing.T) {
 	longest := len(s.Notation())
 	for _, text := range []string{
 		"1000", "1000", "2h2s>3c3d,2d>3h", "5=10c10d10h10s", "012345", "01234", "6000/6000/6000/6000/6000/6000",
+		",opener=3c,reenter,equal=answers,enders=345678910VDRA2,penalty,exchange=none",
 	} {
 		longest += len(text)
 	}
