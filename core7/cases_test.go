@@ -1,6 +1,7 @@
 package core7_test
 
 import (
+	"encoding/xml"
 	"math"
 	"path"
 	"reflect"
@@ -47,7 +48,7 @@ var edgeValues = func() (list []any) {
 	for _, c := range []core7.Color{0, 1, 2, 3, 4, 5, 8, 127, 128, 255} {
 		list = append(list, c)
 	}
-	return append(list, full, core7.Hand{}, core7.Action{}, []core7.Color{1, 4, 200}, (*core7.Host)(nil), new(core7.Host), []core7.Action(nil), make([]core7.Action, 1),
+	return append(list, full, core7.Hand{}, core7.Action{}, []core7.Color{1, 4, 200}, (*core7.Host)(nil), new(core7.Host), xml.Name{}, []core7.Action(nil), make([]core7.Action, 1),
 		core7.State{}, []core7.Event(nil), []core7.Observation(nil), []core7.Observation{{}, {Kind: 99, Seat: -128}},
 		core7.View{}, core7.Event{}, core7.Observation{}, core7.Result{}, core7.Record{}, core7.Transcript{},
 		core7.Observation{Kind: 99, Seat: -128, Hand: full, Color: 99, Number: -1},

@@ -11,7 +11,7 @@ import (
 
 type match gametest.Recorded
 
-// matches are the whole matches, and some for what a record can hold besides.
+// matches lists the complete matches, and records that exercise the other fields.
 func matches(t *testing.T) (list []match) {
 	for _, of := range wholeMatches {
 		record := of.record(t)
@@ -38,7 +38,7 @@ func matches(t *testing.T) (list []match) {
 		match{"broken", "C4", "The action with index 3 is not legal: what comes before it is a match.", wrong})
 }
 
-// TestConformanceRecords compares whole matches with records.json, once the model has played them, too.
+// TestConformanceRecords checks whole matches against the model and compares them with records.json.
 func TestConformanceRecords(t *testing.T) {
 	var list []gametest.Recorded
 	for _, m := range matches(t) {
@@ -47,14 +47,14 @@ func TestConformanceRecords(t *testing.T) {
 	gametest.Golden(t, conformanceDir+"records.json", conformance.Matches(t, list), *update)
 }
 
-// wholeMatch is a match to its end.
+// wholeMatch is a finished match.
 type wholeMatch struct {
 	name    string
 	cycle   core7.Cycle
 	actions string
 }
 
-// wholeMatches has a match for each clause that can decide one, which its name says, with both cycles, and with hands
+// wholeMatches contains a match for each deciding clause, named after that clause, with both cycles, and with hands
 // chosen and cards locked in either order.
 var wholeMatches = []wholeMatch{
 	{"c10", core7.RedGreenBlue, `0:choose=RRRRGGX 1:choose=GGGGGGB 0:lock=R 1:lock=G 1:discard=B
@@ -63,7 +63,7 @@ var wholeMatches = []wholeMatch{
 		0:lock=B 1:lock=G 1:discard=G 0:lock=G 1:lock=B 0:discard=B 0:lock=G 1:lock=B 0:discard=X 1:lock=B 0:lock=G`},
 	{"c11", core7.RedGreenBlue, `0:choose=RRRGGGX 1:choose=RRRRRRB 1:lock=B 0:lock=X 1:lock=R 0:lock=R
 		1:lock=R 0:lock=G 0:discard=R 1:lock=R 0:lock=R 1:lock=R 0:lock=G 0:discard=G`},
-	// The last card of seat 0 wins its round, and seat 1, who still has one after its discard, the match.
+	// Seat 0 wins a round with its last card, but seat 1 has a card left after discarding, and wins the match.
 	{"c11_lost_round", core7.RedGreenBlue, `0:choose=RGGBBXX 1:choose=RRGGBXX 0:lock=G 1:lock=R 0:discard=B
 		0:lock=G 1:lock=R 0:discard=B 0:lock=X 1:lock=X 1:lock=X 0:lock=X 0:lock=R 1:lock=G 1:discard=G`},
 	{"c13", core7.RedGreenBlue, `0:choose=RRRRGGX 1:choose=GGGGGGB 0:lock=R 1:lock=G 1:discard=G 1:lock=B

@@ -157,6 +157,9 @@ func (r Record) MarshalXML(e *xml.Encoder, start xml.StartElement) error {
 	if err != nil {
 		return err
 	}
+	if e == nil {
+		return errors.New("core7: MarshalXML needs an encoder")
+	}
 	return e.EncodeElement(attr.Value, start)
 }
 

@@ -92,8 +92,8 @@ func (v View) Legal() iter.Seq[Action] {
 // AppendLegal appends the legal actions of the viewer to dst, like [State.AppendLegal].
 func (v View) AppendLegal(dst []Action) []Action { return v.ownState().AppendLegal(dst, v.seat) }
 
-// ownState returns a State in which only the viewer holds cards. It allows the viewer what the real one does, and no answer
-// can depend on what the other holds.
+// ownState returns a State in which only the viewer holds cards. The viewer has the same legal actions there as in the
+// real state, and no result can depend on the other hand.
 func (v View) ownState() State {
 	return State{board: v.board, holding: holding(0).withHand(v.seat, v.hand).withLock(v.seat, v.lock)}
 }

@@ -56,7 +56,7 @@ func (v View) simulate(observations []Observation) (View, []Event) {
 // simulateDeal applies an observed deal. The last deal of a round reveals cards in the observations that follow it.
 func (v View) simulateDeal(deal Observation, following []Observation) (State, []Event) {
 	size := v.Rules().HandSize(deal.Seat)
-	s, hand := State{board: v.board}, deal.Cards
+	s, hand := State{progress: v.progress, board: v.board}, deal.Cards
 	if v.dealt > 0 {
 		var holds [MaxPlayers]cards.Set
 		holds[deal.Seat] = deal.Cards
@@ -86,7 +86,7 @@ func (v View) simulateDeal(deal Observation, following []Observation) (State, []
 // determinize returns a state with view v in which each seat holds the given cards, or the zero State if they do not
 // fit. The weakest seat gets the lowest of the remaining cards, so that it has none above its gift (P22).
 func (v View) determinize(holds [MaxPlayers]cards.Set, weakest cards.Seat) State {
-	s, free := State{board: v.board, table: v.open}, v.Unseen()
+	s, free := State{progress: v.progress, board: v.board, table: v.open}, v.Unseen()
 	if p, ok := v.pairOf(v.seat); ok {
 		storeCards(&s.exchange.gifts, p, v.gift)
 		storeCards(&s.exchange.backs, p, v.back)

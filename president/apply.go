@@ -122,32 +122,32 @@ func (s *State) play(seat cards.Seat, set cards.Set, last bool) (effects outcome
 }
 
 // clearSkipAndPasses clears the skip (H3) and, with re-entry, all passes (H2). It runs whenever a set is played.
-func (b *board) clearSkipAndPasses() { // H2, H3
-	b.skipped = 0
-	if b.house.has(houseReenter) {
-		b.passed = 0
+func (s *State) clearSkipAndPasses() { // H2, H3
+	s.skipped = 0
+	if s.house.has(houseReenter) {
+		s.passed = 0
 	}
 }
 
 // playable returns the cards of all playable ranks, given the cards played in this round: the higher ranks, plus the equal
 // one under H3. When the 3 of clubs must open the match, it returns only that card.
-func (b *board) playable(played cards.Set) cards.Set { // H1, H3
+func (s *State) playable(played cards.Set) cards.Set { // H1, H3
 	switch {
-	case b.mustOpenWithThree(played):
+	case s.mustOpenWithThree(s.phase, played):
 		return threeOfClubs
-	case b.top != 0 && b.house.has(houseEqual):
-		return b.higher() | laneOf(b.top)
+	case s.top != 0 && s.house.has(houseEqual):
+		return s.higher() | laneOf(s.top)
 	}
-	return b.higher()
+	return s.higher()
 }
 
 // higher returns the cards of all ranks that beat the set on the table in the current order. On a lead that is the deck.
-func (b *board) higher() cards.Set { // P6, P7, P8, P13
-	if b.top == 0 {
+func (p *progress) higher() cards.Set { // P6, P7, P8, P13
+	if p.top == 0 {
 		return cards.Deck
 	}
-	lane := bits.TrailingZeros64(uint64(b.top)) &^ 3
-	if b.reversed {
+	lane := bits.TrailingZeros64(uint64(p.top)) &^ 3
+	if p.reversed {
 		return cards.Deck & (1<<lane - 1)
 	}
 	return cards.Deck &^ (1<<(lane+4) - 1)
@@ -175,9 +175,9 @@ func (s *State) advanceTurn(seat cards.Seat) (winner cards.Seat, won bool) {
 }
 
 // beginTrick starts a trick, in which the leader may play any set.
-func (b *board) beginTrick(leader cards.Seat) { // P7, P9, P10
-	b.top, b.owner, b.passed, b.skipped, b.beats = 0, 0, 0, 0, cards.Deck
-	b.turn = leader
+func (p *progress) beginTrick(leader cards.Seat) { // P7, P9, P10
+	p.top, p.owner, p.passed, p.skipped, p.beats = 0, 0, 0, 0, cards.Deck
+	p.turn = leader
 }
 
 // endRound gives the remaining seat the remaining place, which is last unless a penalty took that, and adds the round's
@@ -265,8 +265,8 @@ func (b *board) firstLeader() cards.Seat { // P5
 }
 
 // beginRound starts the first trick of a round. The order is normal (P6), because endRound resets it.
-func (b *board) beginRound(leader cards.Seat) {
-	b.phase, b.active = Playing, 1<<b.players-1
-	b.beginTrick(leader)
-	b.beats = b.playable(0)
+func (s *State) beginRound(leader cards.Seat) {
+	s.phase, s.active = Playing, 1<<s.players-1
+	s.beginTrick(leader)
+	s.beats = s.playable(0)
 }

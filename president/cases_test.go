@@ -1,6 +1,7 @@
 package president_test
 
 import (
+	"encoding/xml"
 	"math"
 	"path"
 	"reflect"
@@ -29,7 +30,7 @@ var edgeValues = func() (list []any) {
 			president.Kind(n), president.EventKind(n), president.Phase(n), president.Leader(n), president.Opener(n), president.Equal(n), president.Exchange(n), president.Role(n), president.Clause(n),
 			president.Reason(n), president.Rules{Players: unsigned, Rounds: unsigned * unsigned, Leader: president.Leader(n), Enders: cards.Ranks(unsigned * unsigned)})
 	}
-	return append(list, cards.Set(0), cards.Deck, ^cards.Set(0), (*president.Host)(nil), new(president.Host), president.Action{}, []president.Action(nil), make([]president.Action, 1),
+	return append(list, cards.Set(0), cards.Deck, ^cards.Set(0), (*president.Host)(nil), new(president.Host), xml.Name{}, president.Action{}, []president.Action(nil), make([]president.Action, 1),
 		president.State{}, []president.Event(nil), []president.Observation(nil), []president.Observation{{}, {Kind: 99, Seat: -128}},
 		president.View{}, president.Event{}, president.Observation{}, president.Places{}, president.Result{}, president.Record{},
 		president.Transcript{}, president.Rules{Players: math.MinInt, Rounds: math.MaxInt, Leader: 77},

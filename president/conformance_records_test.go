@@ -13,7 +13,7 @@ import (
 
 type match gametest.Recorded
 
-// matches are short matches in which something happens, and some for what a record can hold besides.
+// matches lists short, eventful matches, and records that exercise the other fields.
 func matches(t *testing.T) (list []match) {
 	for _, of := range []struct {
 		name, clauses, why, rules string
@@ -48,7 +48,7 @@ func matches(t *testing.T) (list []match) {
 	}
 	for _, of := range []struct {
 		name, clauses, why, rules string
-		seed                      uint32 // of a match in which much happens
+		seed                      uint32 // of a match with many kinds of event
 	}{
 		{"house rules", "H1 H2 H3 H4 H5 H6", "Two rounds of four by all house rules.",
 			"4x2+last,opener=3c,reenter,equal=skips,enders=8,penalty,exchange=one", 1},
@@ -74,7 +74,7 @@ func matches(t *testing.T) (list []match) {
 		match{"broken", "P8", "The action with index 5 is not legal: what comes before it is a match.", wrong})
 }
 
-// TestConformanceRecords compares whole matches with records.json, once the model has played them, too.
+// TestConformanceRecords checks whole matches against the model and compares them with records.json.
 func TestConformanceRecords(t *testing.T) {
 	var list []gametest.Recorded
 	for _, m := range matches(t) {

@@ -159,6 +159,9 @@ func (r Record) MarshalXML(e *xml.Encoder, start xml.StartElement) error {
 	if err != nil {
 		return err
 	}
+	if e == nil {
+		return errors.New("president: MarshalXML needs an encoder")
+	}
 	return e.EncodeElement(attr.Value, start)
 }
 

@@ -72,8 +72,8 @@ func (h house) with(value int) house {
 const threeOfClubs cards.Set = 1 << 4
 
 // mustOpenWithThree reports whether the next set opens the match and must contain the 3 of clubs.
-func (b *board) mustOpenWithThree(played cards.Set) bool { // H1
-	return b.house.has(houseOpener) && b.round == 1 && b.phase == Playing && played == 0
+func (b *board) mustOpenWithThree(phase Phase, played cards.Set) bool { // H1
+	return b.house.has(houseOpener) && b.round == 1 && phase == Playing && played == 0
 }
 
 // endsTrick reports whether a set ends the trick at once.
@@ -83,18 +83,18 @@ func (b *board) endsTrick(set cards.Set) bool { // H4
 
 // skips reports whether the set on the table skips a seat. followed is the previous set of the trick, or 0 after a
 // lead.
-func (b *board) skips(followed cards.Set) bool { // H3
-	return b.house.has(houseSkip) && followed&laneOf(b.top) != 0
+func (s *State) skips(followed cards.Set) bool { // H3
+	return s.house.has(houseSkip) && followed&laneOf(s.top) != 0
 }
 
 // skip marks and returns the next eligible seat if the set on the table skips it. Otherwise it returns 0.
-func (b *board) skip(followed cards.Set) seatBits { // H3
-	left := b.active &^ b.passed &^ bit(b.owner)
-	if left == 0 || !b.skips(followed) {
+func (s *State) skip(followed cards.Set) seatBits { // H3
+	left := s.active &^ s.passed &^ bit(s.owner)
+	if left == 0 || !s.skips(followed) {
 		return 0
 	}
-	b.skipped = bit(left.next(b.owner))
-	return b.skipped
+	s.skipped = bit(left.next(s.owner))
+	return s.skipped
 }
 
 // place returns the place of a seat that goes out with a set: the best free one, unless a penalty applies.

@@ -134,7 +134,7 @@ func readView(o *wire.Object) (View, error) {
 	pending := o.Seats("pending", players.With(cards.Chance))
 	switch v.phase {
 	case Playing:
-		v.beats = v.playable(v.open.played)
+		v.beats = new(v.ownState()).playable(v.open.played)
 	case Returning:
 		v.owes = seatBits(pending)
 	}

@@ -82,35 +82,35 @@ func (s *State) checkReturn(seat cards.Seat, set cards.Set) Reason { // P24
 }
 
 // checkTurn checks that a seat may play or pass now.
-func (b *board) checkTurn(seat cards.Seat) Reason {
+func (s *State) checkTurn(seat cards.Seat) Reason {
 	switch {
-	case b.phase == Playing && b.turn == seat:
+	case s.phase == Playing && s.turn == seat:
 		return 0
-	case b.phase == Dealing: // P3
+	case s.phase == Dealing: // P3
 		return ErrDealing
-	case b.phase == Returning: // P24
+	case s.phase == Returning: // P24
 		return ErrReturning
-	case b.active&bit(seat) == 0: // P17
+	case s.active&bit(seat) == 0: // P17
 		return ErrOut
-	case b.passed&bit(seat) != 0 && !b.house.has(houseReenter): // P9, H2
+	case s.passed&bit(seat) != 0 && !s.house.has(houseReenter): // P9, H2
 		return ErrPassed
 	}
 	return ErrTurn // P8
 }
 
 // checkPass checks a pass by the seat whose turn it is.
-func (b *board) checkPass(set cards.Set) Reason {
+func (p *progress) checkPass(set cards.Set) Reason {
 	switch {
 	case set != 0:
 		return ErrNotCards
-	case b.top == 0: // P7
+	case p.top == 0: // P7
 		return ErrLeadPass
 	}
 	return 0
 }
 
 // checkPlay checks a play from hand by the seat whose turn it is.
-func (b *board) checkPlay(set, hand cards.Set) Reason {
+func (p *progress) checkPlay(set, hand cards.Set) Reason {
 	lane := laneOf(set)
 	switch {
 	case !set.Valid():
@@ -119,15 +119,15 @@ func (b *board) checkPlay(set, hand cards.Set) Reason {
 		return ErrNoCards
 	case set&^lane != 0: // P7, P8, P16
 		return ErrMixed
-	case b.top != 0 && set.Len() != b.top.Len(): // P8
+	case p.top != 0 && set.Len() != p.top.Len(): // P8
 		return ErrCount
 	case set&^hand != 0:
 		return ErrNotHeld
-	case set&b.beats != 0: // P6, P7, P8, P13, H1, H3
+	case set&p.beats != 0: // P6, P7, P8, P13, H1, H3
 		return 0
-	case b.top == 0: // H1
+	case p.top == 0: // H1
 		return ErrOpening
-	case lane&b.top != 0: // P8
+	case lane&p.top != 0: // P8
 		return ErrEqual
 	}
 	return ErrTooLow

@@ -28,11 +28,11 @@ func (s State) Notation() string { return string(s.AppendNotation(nil)) }
 // AppendNotation appends the notation of the state to dst. It does not allocate if dst has room: 512 bytes are always
 // enough.
 func (s State) AppendNotation(dst []byte) []byte {
-	dst = s.appendHead(dst)
+	dst = s.appendHead(dst, s.phase)
 	for seat := range cards.Seat(s.players) {
 		dst = appendSet(appendSlash(dst, seat), s.table.hand(seat))
 	}
-	dst = s.appendTrick(dst, &s.table)
+	dst = s.appendTrick(dst, s.progress, &s.table)
 	if s.exchange == (exchange{}) {
 		return append(dst, '-')
 	}
@@ -51,7 +51,7 @@ func (s State) AppendNotation(dst []byte) []byte {
 // String returns the view in position notation, with hidden hands replaced by their sizes and only the viewer's own
 // exchange.
 func (v View) String() string {
-	dst := v.appendHead(nil)
+	dst := v.appendHead(nil, v.phase)
 	for seat := range cards.Seat(v.players) {
 		dst = appendSlash(dst, seat)
 		if seat == v.seat {
@@ -60,7 +60,7 @@ func (v View) String() string {
 			dst = appendNumber(dst, v.Count(seat))
 		}
 	}
-	dst = v.appendTrick(dst, &v.open)
+	dst = v.appendTrick(dst, v.progress, &v.open)
 	if v.gift == 0 {
 		return string(append(dst, '-'))
 	}
@@ -84,15 +84,15 @@ func appendSlash(dst []byte, seat cards.Seat) []byte {
 }
 
 // appendHead appends the version, rules and round fields, each followed by a space.
-func (b *board) appendHead(dst []byte) []byte {
+func (b *board) appendHead(dst []byte, phase Phase) []byte {
 	dst = b.Rules().append(append(dst, notationVersion+" "...))
 	dst = appendNumber(append(dst, ' '), int(b.round))
-	dst = append(append(dst, ':'), b.phase.String()...)
+	dst = append(append(dst, ':'), phase.String()...)
 	return append(dst, ' ')
 }
 
 // appendTrick appends the fields from shown to points, with a leading and a trailing space.
-func (b *board) appendTrick(dst []byte, open *table) []byte {
+func (b *board) appendTrick(dst []byte, p progress, open *table) []byte {
 	dst = append(dst, ' ')
 	if open.played == 0 {
 		dst = append(dst, '-')
@@ -102,29 +102,29 @@ func (b *board) appendTrick(dst []byte, open *table) []byte {
 		}
 	}
 	dst = append(dst, ' ')
-	if b.top == 0 {
+	if p.top == 0 {
 		dst = append(dst, '-')
 	} else {
-		dst = append(appendNumber(dst, int(b.owner)), '=')
-		dst = appendSet(dst, b.top)
+		dst = append(appendNumber(dst, int(p.owner)), '=')
+		dst = appendSet(dst, p.top)
 	}
 	dst = append(dst, ' ')
-	if b.phase == Playing {
-		dst = appendNumber(dst, int(b.turn))
+	if p.phase == Playing {
+		dst = appendNumber(dst, int(p.turn))
 	} else {
 		dst = append(dst, '-')
 	}
 	dst = append(dst, ' ')
-	if b.passed|b.skipped == 0 {
+	if p.passed|p.skipped == 0 {
 		dst = append(dst, '-')
 	}
-	for rest := b.passed; rest != 0; rest &= rest - 1 {
+	for rest := p.passed; rest != 0; rest &= rest - 1 {
 		dst = appendNumber(dst, int(rest.next(-1)))
 	}
-	if b.skipped != 0 { // H3
-		dst = appendNumber(append(dst, 'x'), int(b.Skipped()))
+	if p.skipped != 0 { // H3
+		dst = appendNumber(append(dst, 'x'), int(p.Skipped()))
 	}
-	dst = append(dst, ' ', "nr"[boolToInt(b.reversed)], ' ')
+	dst = append(dst, ' ', "nr"[boolToInt(p.reversed)], ' ')
 	dst = b.places.append(dst)
 	dst = append(dst, ' ')
 	dst = b.previous.append(dst)

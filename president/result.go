@@ -30,8 +30,13 @@ func (r Result) Standing(seat cards.Seat) int { // P21
 }
 
 // Result returns how the match ended, or false if it has not.
-func (b board) Result() (Result, bool) {
-	if b.phase != Over {
+func (s State) Result() (Result, bool) { return s.result(s.phase) }
+
+// Result returns how the match ended, or false if it has not.
+func (v View) Result() (Result, bool) { return v.result(v.phase) }
+
+func (b *board) result(phase Phase) (Result, bool) {
+	if phase != Over {
 		return Result{}, false
 	}
 	return resultOf(int(b.players), b.places, b.points), true
@@ -50,7 +55,8 @@ func (r Result) reachable() bool {
 	if r.Players < MinPlayers || !r.Places.isPermutation(r.Players) {
 		return false
 	}
-	s, sum := State{board: board{players: uint8(r.Players), places: r.Places, turnState: turnState{phase: Over}}}, 0
+	s, sum := State{board: board{players: uint8(r.Players), places: r.Places}}, 0
+	s.phase = Over
 	for seat, n := range r.Points {
 		s.points[seat] = uint16(n)
 		sum += n

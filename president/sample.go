@@ -14,7 +14,7 @@ import (
 // between other seats awaits its return. After such an exchange, all consistent hands are equally likely and, given the
 // hands, so are all exchanges that could have produced them. Sample infers nothing from the players' decisions.
 func (v View) Sample(pick func(n int) int) State {
-	s := State{board: v.board, table: v.open}
+	s := State{progress: v.progress, board: v.board, table: v.open}
 	unseen := v.Unseen()
 	var need [MaxPlayers]int
 	for seat := range cards.Seat(v.players) {

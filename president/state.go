@@ -18,15 +18,17 @@ import (
 // Package fmt bypasses this protection for a State in an unexported struct field, so use an exported field or a
 // pointer, or give the struct a String method. Diffs from testify and go-cmp always show hidden cards.
 type State struct {
+	progress
 	board
 	table    table
 	exchange exchange
 }
 
-// board is the public part of a match (P27), shared by State and View. The fields active, turn, owes and beats are derived
-// from the others, and stored to keep queries fast.
+// board and progress are the public part of a match (P27), shared by State and View. Both embed them directly, because
+// go/doc omits methods that are promoted through two unexported types.
+
+// board contains the rules, the round number and the results so far.
 type board struct {
-	trick
 	points     [MaxPlayers]uint16 // totals of the completed rounds
 	places     Places             // of this round; kept until the next deal
 	previous   Places             // of the previous round; empty in the first
@@ -37,12 +39,16 @@ type board struct {
 	leader     Leader             // Rules.Leader
 	revolution bool               // Rules.Revolution
 	dealt      uint8              // the number of hands dealt so far, while dealing
+}
+
+// progress is the state of play within a round. The fields active, turn, owes and beats are derived from the rest of the
+// state, and stored to keep queries fast. Its fields are grouped into structs of at most four, which the compiler keeps in
+// registers, so its accessors copy nothing.
+type progress struct {
+	trick
 	trickSeats
 	turnState
 }
-
-// The fields that callers query before each action are grouped into structs of at most four fields. The compiler keeps
-// those in registers, so their accessors do not copy the whole board.
 
 // trick is the set to beat.
 type trick struct {
@@ -130,44 +136,44 @@ func (b board) Rules() Rules {
 }
 
 // Phase returns the current phase.
-func (t turnState) Phase() Phase { return t.phase }
+func (p progress) Phase() Phase { return p.phase }
 
 // Round returns the round number (P21). It starts at 0 and increases with the first Deal of each round.
 func (b board) Round() int { return int(b.round) }
 
 // Reversed reports whether the order of ranks is reversed (P13 to P15).
-func (t turnState) Reversed() bool { return t.reversed }
+func (p progress) Reversed() bool { return p.reversed }
 
 // Top returns the set of cards to beat and who played it; no cards and cards.Nobody when a trick is to be led.
-func (b board) Top() (cards.Set, cards.Seat) {
-	if b.top == 0 {
+func (p progress) Top() (cards.Set, cards.Seat) {
+	if p.top == 0 {
 		return 0, cards.Nobody
 	}
-	return b.top, b.owner
+	return p.top, p.owner
 }
 
 // Beats returns all cards of the currently playable ranks, regardless of who holds them. This is the whole deck on a
 // lead, only the 3 of clubs when it must open the match (H1), and empty outside the Playing phase.
-func (t trick) Beats() cards.Set { return t.beats }
+func (p progress) Beats() cards.Set { return p.beats }
 
 // Turn returns the seat that is to play, or cards.Nobody in phases other than Playing.
-func (t turnState) Turn() cards.Seat {
-	if t.phase != Playing {
+func (p progress) Turn() cards.Seat {
+	if p.phase != Playing {
 		return cards.Nobody
 	}
-	return t.turn
+	return p.turn
 }
 
 // Passed returns the seats that have passed in the trick (P9); with Rules.Reenter, since the last set was played (H2).
-func (a trickSeats) Passed() cards.Seats { return cards.Seats(a.passed) }
+func (p progress) Passed() cards.Seats { return cards.Seats(p.passed) }
 
 // Skipped returns the seat that was skipped after a play of equal rank (H3), or
 // cards.Nobody.
-func (a trickSeats) Skipped() cards.Seat {
-	if a.skipped == 0 {
+func (p progress) Skipped() cards.Seat {
+	if p.skipped == 0 {
 		return cards.Nobody
 	}
-	return a.skipped.next(0) // skipped contains one seat
+	return p.skipped.next(0) // skipped contains one seat
 }
 
 // Places returns the places taken so far in this round or, between rounds, in the round just ended (P18).
@@ -197,14 +203,14 @@ func (b board) Points(seat cards.Seat) int {
 
 // Pending returns the seats that may act: the chance seat during the deal (see [State.Shuffled]), the seats that must
 // return cards during the exchange (P24), or the seat whose turn it is. It is empty when the match is over.
-func (t turnState) Pending() cards.Seats {
-	switch t.phase {
+func (p progress) Pending() cards.Seats {
+	switch p.phase {
 	case Dealing: // P3
 		return cards.Seats(0).With(cards.Chance)
 	case Returning: // P24
-		return cards.Seats(t.owes)
+		return cards.Seats(p.owes)
 	case Playing:
-		return cards.Seats(bit(t.turn))
+		return cards.Seats(bit(p.turn))
 	}
 	return 0
 }

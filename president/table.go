@@ -2,10 +2,9 @@ package president
 
 import "github.com/cardverse/rules/cards"
 
-// table says where each of the 52 cards is, in exactly one place by construction (P2). Card by card, three bit planes
-// give the number, plus 1, of the seat that holds the card or has played it, 0 for a card that is not dealt; played
-// has the cards that lie open. So all hands and all that is shown take four machine words, a play changes one of
-// them, and a hand is found without a loop.
+// table records the location of each of the 52 cards, which is unique by construction (P2). For each card, the three bit
+// planes encode the seat that holds or has played it, plus 1, or 0 if it is not dealt; played contains the face-up cards.
+// So all hands and plays fit in four machine words, a play changes one word, and a hand is computed without a loop.
 type table struct {
 	planes [3]cards.Set
 	played cards.Set
@@ -29,7 +28,7 @@ func (t *table) hand(seat cards.Seat) cards.Set { return t.dealtTo(seat) &^ t.pl
 // shown returns the cards that a player has played.
 func (t *table) shown(seat cards.Seat) cards.Set { return t.dealtTo(seat) & t.played }
 
-// move makes cards those of a player, wherever they were.
+// move assigns cards to a seat, whichever seat had them before. Seat -1 makes them undealt.
 func (t *table) move(set cards.Set, to cards.Seat) {
 	for i := range t.planes {
 		t.planes[i] &^= set
@@ -39,7 +38,7 @@ func (t *table) move(set cards.Set, to cards.Seat) {
 	}
 }
 
-// open returns the cards that lie open and nothing else.
+// open returns a table that contains only the face-up cards.
 func (t *table) open() table {
 	open := table{played: t.played}
 	for i := range t.planes {

@@ -13,11 +13,12 @@ import (
 //
 // Do not embed it in a struct that is marshaled as JSON: the other fields would be dropped. See [View.MarshalJSON].
 type View struct {
+	progress
 	board
-	open   table // the cards that lie open, nothing else
+	open   table // only the cards that were played
 	hand   cards.Set
-	gift   cards.Set // what went from giver to taker in the exchange, if the viewer is one of them
-	back   cards.Set // what came back
+	gift   cards.Set // the giver's cards in the exchange, if the viewer is the giver or the taker
+	back   cards.Set // the cards that the taker returned
 	seat   cards.Seat
 	counts [MaxPlayers]uint8
 }
@@ -27,10 +28,10 @@ type View struct {
 // This is the only place where states are redacted: any field that it does not copy stays hidden.
 func (s State) View(seat cards.Seat) View { // P26, P27
 	v := View{
+		progress: progress{trick: s.trick, trickSeats: s.trickSeats, turnState: s.turnState},
 		board: board{
-			trick: s.trick, points: s.points, places: s.places, previous: s.previous, rounds: s.rounds, round: s.round,
-			players: s.players, leader: s.leader, revolution: s.revolution, dealt: s.dealt, trickSeats: s.trickSeats, turnState: s.turnState,
-			house: s.house,
+			points: s.points, places: s.places, previous: s.previous, rounds: s.rounds, round: s.round,
+			players: s.players, leader: s.leader, revolution: s.revolution, dealt: s.dealt, house: s.house,
 		},
 		open: s.table.open(),
 		seat: cards.Spectator,
@@ -86,7 +87,7 @@ func (v View) Known(seat cards.Seat) cards.Set {
 	switch {
 	case seat == v.seat:
 		return v.hand
-	case seat == v.turn && v.mustOpenWithThree(v.open.played):
+	case seat == v.turn && v.mustOpenWithThree(v.phase, v.open.played):
 		return threeOfClubs
 	}
 	if p, ok := v.pairOf(v.seat); ok {
@@ -146,10 +147,10 @@ func (v View) AppendLegal(dst []Action) []Action { return v.ownState().AppendLeg
 // AppendDistinct appends the viewer's legal actions to dst, omitting suit variants like [State.AppendDistinct].
 func (v View) AppendDistinct(dst []Action) []Action { return v.ownState().AppendDistinct(dst, v.seat) }
 
-// ownState returns a State in which only the viewer holds cards. It allows the viewer what the real one does, and no answer
-// can depend on what others hold.
+// ownState returns a State in which only the viewer holds cards. The viewer has the same legal actions there as in the
+// real state, and no result can depend on another hand.
 func (v View) ownState() State {
-	s := State{board: v.board, table: v.open}
+	s := State{progress: v.progress, board: v.board, table: v.open}
 	s.table.move(v.hand, v.seat)
 	return s
 }

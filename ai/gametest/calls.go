@@ -49,20 +49,20 @@ const maxCalls = 20_000
 
 // Calls asserts that no input causes a panic. It calls each function in values,
 // and every exported method of each value, with combinations of built-in edge
-// cases and the arguments in odd (at most 20,000 per function). Returned
+// cases and the arguments in extra (at most 20,000 per function). Returned
 // iterators are both drained and stopped early.
 //
-// The odd list must contain a value for each game-specific parameter type, or
+// The extra list must contain a value for each game-specific parameter type, or
 // Calls fails and names the function. A nil entry is used for interface
 // parameters. For a nil pointer in values, only pointer-receiver methods other
 // than Unmarshal methods are called. Use [Uncalled] to find omissions.
-func Calls(t T, odd []any, values ...any) {
+func Calls(t T, extra []any, values ...any) {
 	t.Helper()
-	odd = slices.Concat(odd, edgeCases)
+	extra = slices.Concat(extra, edgeCases)
 	for _, value := range values {
 		v := reflect.ValueOf(value)
 		if v.Kind() == reflect.Func && !v.IsNil() {
-			callWithCombinations(t, odd, nameOfValue(v), func() reflect.Value { return v })
+			callWithCombinations(t, extra, nameOfValue(v), func() reflect.Value { return v })
 		}
 		receiver := func() reflect.Value { return v }
 		if v.Kind() != reflect.Pointer {
@@ -80,19 +80,19 @@ func Calls(t T, odd []any, values ...any) {
 					continue
 				}
 			}
-			callWithCombinations(t, odd, fmt.Sprintf("%v.%s", kind, name), func() reflect.Value { return receiver().Method(i) })
+			callWithCombinations(t, extra, fmt.Sprintf("%v.%s", kind, name), func() reflect.Value { return receiver().Method(i) })
 		}
 	}
 }
 
 // callWithCombinations calls a function with combinations of the available arguments. It obtains the function again for
 // each call, so that a method always gets an unmodified receiver.
-func callWithCombinations(t T, odd []any, name string, function func() reflect.Value) {
+func callWithCombinations(t T, extra []any, name string, function func() reflect.Value) {
 	t.Helper()
 	kind, total := function().Type(), 1
 	choices, args := make([][]reflect.Value, kind.NumIn()), make([]reflect.Value, kind.NumIn())
 	for i := range choices {
-		for _, x := range odd {
+		for _, x := range extra {
 			if x == nil {
 				if kind.In(i).Kind() == reflect.Interface && kind.In(i) != reflect.TypeFor[fmt.State]() { // fmt never passes nil
 					choices[i] = append(choices[i], reflect.Zero(kind.In(i)))
@@ -102,7 +102,7 @@ func callWithCombinations(t T, odd []any, name string, function func() reflect.V
 			}
 		}
 		if len(choices[i]) == 0 {
-			t.Fatalf("no arguments for %s: add a %v to odd", name, kind.In(i))
+			t.Fatalf("no arguments for %s: add a %v to extra", name, kind.In(i))
 			return
 		}
 		total = min(total*len(choices[i]), maxCalls+1)
