@@ -1,10 +1,12 @@
 package narrate_test
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/cards/game"
 	"github.com/cardverse/rules/core7"
 	"github.com/cardverse/rules/examples/narrate"
@@ -39,6 +41,18 @@ func TestRefusalsAreSaid(t *testing.T) {
 		}
 		require.Len(t, seen, 5)
 		require.Equal(t, l.Refusal(""), l.Refusal("later"))
+	}
+}
+
+func TestTerminationsAreSaid(t *testing.T) {
+	for _, l := range narrate.Languages() {
+		seen := map[string]bool{l.Termination(cards.Termination{Cause: "unknown"}): true}
+		for _, cause := range []cards.Cause{"", cards.Resigned, cards.TimedOut, cards.Abandoned, cards.EndedEarly, cards.Canceled} {
+			sentence := l.Termination(cards.Termination{Cause: cause}, "Ann", "Ben")
+			require.False(t, seen[sentence], "%s: %s", l, cause)
+			require.Equal(t, cause.HasSeat(), strings.Contains(sentence, "Ann"), sentence)
+			seen[sentence] = true
+		}
 	}
 }
 

@@ -72,6 +72,22 @@ func TestBinaryLink(t *testing.T) {
 	b.until(`document.querySelector("#notice").textContent.includes("incomplete")`)
 }
 
+// TestCanceledRecord opens a canceled match whose record also has a misspelled Status tag.
+func TestCanceledRecord(t *testing.T) {
+	t.Parallel()
+	record := presidenttest.Random(president.Default(3), rand.New(rand.NewPCG(1, 2)).IntN)
+	record.Actions = record.Actions[:5]
+	record.Tags = cards.Tags{
+		Termination: cards.Termination{Cause: cards.Canceled}, Extra: []cards.Tag{{Name: "status", Value: "resigned 1"}},
+	}
+	data, err := record.MarshalBinary()
+	require.NoError(t, err)
+	b := newProfile(t, phone, *seed).tab("/#record=2." + base64.RawURLEncoding.EncodeToString(data) + "A")
+	require.Equal(t, "The tag status has no effect. The standard tag is spelled Status.", b.text(".record-notes"))
+	b.key(kb.End)
+	b.until(`document.querySelector(".record-notes")?.textContent === "The match was called off."`)
+}
+
 // TestBinaryFile opens a file whose record starts after one seat has gone out. Of the next two, one is penalized (H5).
 func TestBinaryFile(t *testing.T) {
 	t.Parallel()

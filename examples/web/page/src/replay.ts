@@ -8,6 +8,12 @@ import { type Action, type Moment, type Step, momentsOf } from "./source.js";
 import { boardOf, drawHand, drawTable, fly } from "./table.js";
 import type { Words } from "./words.js";
 
+/** Returns the standard tag that a custom tag resembles, as Tags.Warnings does in Go. */
+function standardSpelling(name: string): string | undefined {
+  const letters = (tag: string) => tag.replace(/[-_]/g, "").toLowerCase();
+  return ["Status", "Start-Position", "Start-Counters"].find((standard) => letters(standard) === letters(name));
+}
+
 export class Replay {
   private at = 0;
   private seat = 0;
@@ -29,7 +35,12 @@ export class Replay {
     private readonly share: (match: Match) => void,
     at?: number,
   ) {
-    this.at = at ?? (written.record.start ? 0 : Math.max(this.actions.findIndex(({ type }) => type !== "deal"), 0)); // when there is something to see
+    this.at = at ?? this.firstStep;
+  }
+
+  /** The step at which a record opens: after the first deal, when there is something to see. */
+  private get firstStep(): number {
+    return this.written.record.start ? 0 : Math.max(this.actions.findIndex(({ type }) => type !== "deal"), 0);
   }
 
   get title(): string {
@@ -150,14 +161,18 @@ export class Replay {
       h("div", { key: "dock", class: "dock" }, this.row(words), this.steps(words)));
   }
 
-  /** Draws the record's notes on this step: the start position, the comment on the last action, and the termination. */
+  /** Draws the record's notes on this step: misspelled tags, the start position, the comment on the last action, and the termination. */
   private notes(words: Words): Child {
-    const { start, comments, tags: { termination } } = this.written.record;
+    const { start, comments, tags: { termination, extra } } = this.written.record;
     const end = this.at === this.actions.length ? termination : undefined;
     const notes = [
+      ...(this.at <= this.firstStep ? extra : []).map(({ name }) => {
+        const standard = standardSpelling(name);
+        return standard && words.misspelledTag(name, standard);
+      }),
       this.at === 0 && start && words.startPosition,
       comments?.find(({ action }) => action === this.at - 1)?.text,
-      end && (end.cause === "early" ? words.endedEarly : words.terminated[end.cause](this.names[end.seat]!)),
+      end && ("seat" in end ? words.terminated[end.cause](this.names[end.seat]!) : words.stopped[end.cause]),
     ].filter((note) => typeof note === "string");
     return notes.length > 0 && h("div", { key: "notes", class: "record-notes", role: "status", tabindex: 0 }, notes.map((note) => h("p", null, note)));
   }

@@ -5,7 +5,9 @@ import type { Game } from "cardverse-rules";
 export const english = {
   first: "First move", back: "Previous", on: "Next", last: "Last move", run: "Watch", stop: "Stop", step: (n: number, of: number) => `Step ${n} of ${of}`,
   looking: "You are viewing earlier moves.", now: "Back to the match", eyes: "View as", outside: "Spectator",
-  startPosition: "This record starts from a saved position.", endedEarly: "The match ended early.",
+  startPosition: "This record starts from a saved position.",
+  stopped: { early: "The match ended early.", canceled: "The match was called off." },
+  misspelledTag: (name: string, standard: string) => `The tag ${name} has no effect. The standard tag is spelled ${standard}.`,
   terminated: {
     resigned: (name: string) => `${name} resigned.`, timeout: (name: string) => `${name} ran out of time.`, abandoned: (name: string) => `${name} left the match.`,
   },
@@ -20,7 +22,9 @@ export const english = {
 export const thai: typeof english = {
   first: "ไปต้นเกม", back: "ย้อน", on: "ถัดไป", last: "ไปท้ายเกม", run: "ดูต่อเนื่อง", stop: "หยุด", step: (n, of) => `ขั้นที่ ${n} จาก ${of}`,
   looking: "คุณกำลังดูย้อนหลัง", now: "กลับไปเล่น", eyes: "มุมมองของ", outside: "ผู้ชม",
-  startPosition: "บันทึกนี้เริ่มจากกลางเกม", endedEarly: "เกมจบก่อนกำหนด",
+  startPosition: "บันทึกนี้เริ่มจากกลางเกม",
+  stopped: { early: "เกมจบก่อนกำหนด", canceled: "เกมถูกยกเลิก" },
+  misspelledTag: (name, standard) => `แท็ก ${name} ไม่มีผล แท็กมาตรฐานสะกดว่า ${standard}`,
   terminated: { resigned: (name) => `${name} ยอมแพ้`, timeout: (name) => `${name} หมดเวลา`, abandoned: (name) => `${name} ออกจากเกม` },
   analysis: "วิเคราะห์การเล่นทีละจังหวะ", analyse: "วิเคราะห์", analysed: (n, of) => `${n} จาก ${of}`,
   costs: {
