@@ -1,6 +1,6 @@
 //go:build !goexperiment.jsonv2
 
-package wire
+package wire_test
 
 import (
 	"bytes"

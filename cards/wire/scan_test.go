@@ -1,4 +1,4 @@
-package wire
+package wire_test
 
 import (
 	"bytes"
@@ -20,24 +20,26 @@ import (
 func requireScan(t require.TestingT, data []byte) {
 	s := jsontext.Scanner{Data: data, At: jsontext.Mark(data)}
 	start, end := s.Whole()
-	err := scanError(&s)
+	var p *cards.ParseError
+	if at, code, msg := s.Fault(); code != "" {
+		p = &cards.ParseError{Offset: at, Code: cards.Code(code), Msg: msg}
+	}
 	s.Space()
 	if rest, ok := bytes.CutPrefix(data, []byte("\ufeff")); ok {
 		data = append([]byte("   "), rest...) // encoding/json rejects a byte order mark; spaces keep the offsets
 	}
-	whole := err == nil && s.At == len(data)
+	whole := p == nil && s.At == len(data)
 	if whole != (json.Valid(data) && utf8.Valid(data)) || whole != (jsontext.Value(data) != nil) {
-		require.Fail(t, "encoding/json differs", "%q: %v", s.Data, err)
+		require.Fail(t, "encoding/json differs", "%q: %v", s.Data, p)
 	}
-	if err == nil {
+	if p == nil {
 		if !json.Valid(data[start:end]) {
 			require.Fail(t, "not a value", "%q", data[start:end])
 		}
 		return
 	}
-	p, correct := err.(*cards.ParseError)
+	var correct bool
 	switch {
-	case !correct:
 	case looksLikeUTF16(data):
 		correct = p.Code == cards.CodeUTF16 && p.Offset == 0
 	case len(bytes.TrimLeft(data, " \t\r\n")) == 0:
@@ -48,7 +50,7 @@ func requireScan(t require.TestingT, data []byte) {
 		correct = p.Offset < len(data) && utf8.Valid(data[:p.Offset]) && (p.Code == cards.CodeSyntax || p.Code == cards.CodeUTF8)
 	}
 	if !correct {
-		require.Fail(t, "wrong code or offset", "%q: %v", s.Data, err)
+		require.Fail(t, "wrong code or offset", "%q: %v", s.Data, p)
 	}
 	if utf8.Valid(data) && p.Code != cards.CodeUTF16 { // UTF-16 is reported at the first byte; the decoder may stop at the second
 		requireSameAsDecoder(t, data, p)
