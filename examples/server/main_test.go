@@ -22,6 +22,7 @@ func TestMain(m *testing.M) {
 
 // Every command prints its usage for -h and exits with status 0.
 func TestHelp(t *testing.T) {
+	t.Setenv("GORACE", "atexit_sleep_ms=0") // the race detector would wait a second for goroutines, and -h starts none
 	for _, name := range []string{"", "verify", "bench", "league", "backup", "restore", "remove", "page"} {
 		text, err := command(t, strings.Fields(name+" -h")...).Output()
 		require.NoError(t, err, name)
