@@ -103,7 +103,7 @@ func (t *Table[S, V, A, E, O]) Step(ctx context.Context, match *game.Host[S, V, 
 
 // deal applies the chance seat's actions.
 func (t *Table[S, V, A, E, O]) deal(match *game.Host[S, V, A, E, O]) error {
-	list, err := t.dealt(match.State())
+	list, err := t.callDeal(match.State())
 	if err != nil {
 		return err
 	}
@@ -115,8 +115,8 @@ func (t *Table[S, V, A, E, O]) deal(match *game.Host[S, V, A, E, O]) error {
 	return nil
 }
 
-// dealt calls Deal and recovers from a panic.
-func (t *Table[S, V, A, E, O]) dealt(state S) (list []A, err error) {
+// callDeal calls Deal and recovers from a panic.
+func (t *Table[S, V, A, E, O]) callDeal(state S) (list []A, err error) {
 	defer func() {
 		if p := recover(); p != nil {
 			err = &BotError{cards.Chance, panicked(p)}
@@ -167,7 +167,7 @@ func (t *Table[S, V, A, E, O]) choose(ctx context.Context, view V, past []O) (A,
 // never returns.
 func (t *Table[S, V, A, E, O]) ask(ctx context.Context, bot Bot[V, O, A], view V, past []O) (A, error) {
 	if t.Limit <= 0 {
-		return answer(ctx, bot, view, past)
+		return callBot(ctx, bot, view, past)
 	}
 	type reply struct {
 		action A
@@ -177,7 +177,7 @@ func (t *Table[S, V, A, E, O]) ask(ctx context.Context, bot Bot[V, O, A], view V
 	defer cancel()
 	replies := make(chan reply, 1)
 	go func() {
-		a, err := answer(limited, bot, view, past)
+		a, err := callBot(limited, bot, view, past)
 		replies <- reply{a, err}
 	}()
 	timeout := time.NewTimer(2 * t.Limit)
@@ -191,8 +191,8 @@ func (t *Table[S, V, A, E, O]) ask(ctx context.Context, bot Bot[V, O, A], view V
 	}
 }
 
-// answer calls a bot, turns a panic into an error, and checks the action.
-func answer[V game.View[A], O, A any](ctx context.Context, bot Bot[V, O, A], view V, past []O) (a A, err error) {
+// callBot calls a bot, turns a panic into an error, and checks the action.
+func callBot[V game.View[A], O, A any](ctx context.Context, bot Bot[V, O, A], view V, past []O) (a A, err error) {
 	defer func() {
 		if p := recover(); p != nil {
 			err = panicked(p)

@@ -24,7 +24,7 @@ func (v View) Advance(observations ...Observation) (View, error) {
 // are not implemented a second time. It returns no events if there is no such state.
 func (v View) simulate(observations []Observation) (View, []Event) {
 	o := observations[0]
-	if !player(o.Seat) {
+	if !isPlayer(o.Seat) {
 		return v, nil
 	}
 	// Hidden cards can have any color (C3), so give each hidden hand only the color that it is about to show.

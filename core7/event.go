@@ -73,7 +73,7 @@ type Observation struct {
 // This is the only place where events are redacted: any field that it does not copy stays hidden.
 func (e Event) For(seat cards.Seat) (o Observation) {
 	o.Kind, o.Seat = e.kind, e.seat
-	switch own := player(seat) && seat == e.seat; e.kind {
+	switch own := isPlayer(seat) && seat == e.seat; e.kind {
 	case Chosen:
 		if own {
 			o.Hand = e.hand

@@ -169,19 +169,19 @@ type history struct {
 func historyOf(t require.TestingT, r core7.Record) history { return history{r, statesOf(t, r)} }
 
 // match converts the history for package gametest.
-func (w history) match() gametest.Match[core7.State, core7.Action] {
-	return gametest.Match[core7.State, core7.Action]{Start: w.states[0], Players: core7.NumSeats, Actions: w.record.Actions}
+func (h history) match() gametest.Match[core7.State, core7.Action] {
+	return gametest.Match[core7.State, core7.Action]{Start: h.states[0], Players: core7.NumSeats, Actions: h.record.Actions}
 }
 
 // last returns the current state.
-func (w history) last() core7.State { return w.states[len(w.states)-1] }
+func (h history) last() core7.State { return h.states[len(h.states)-1] }
 
 // apply appends a legal action.
-func (w *history) apply(t require.TestingT, a core7.Action) {
-	next, err := w.last().Next(a)
-	require.NoError(t, err, "%v at %v", a, w.last().Notation())
-	w.record.Actions = append(slices.Clone(w.record.Actions), a)
-	w.states = append(slices.Clone(w.states), next)
+func (h *history) apply(t require.TestingT, a core7.Action) {
+	next, err := h.last().Next(a)
+	require.NoError(t, err, "%v at %v", a, h.last().Notation())
+	h.record.Actions = append(slices.Clone(h.record.Actions), a)
+	h.states = append(slices.Clone(h.states), next)
 }
 
 // rapidPick returns a pick function whose choices rapid can shrink.

@@ -19,7 +19,7 @@ func (s State) check(a Action) Reason {
 		return ErrInvalid
 	case s.phase == Over: // C10, C11, C12
 		return ErrOver
-	case !player(a.seat): // C1
+	case !isPlayer(a.seat): // C1
 		return ErrSeat
 	}
 	hand := s.holding.hand(a.seat)
@@ -76,7 +76,7 @@ func (s State) Legal(seat cards.Seat) iter.Seq[Action] {
 // lock or discard in the order red, green, blue, gray. There are at most 120; none for a seat that may not act.
 // It does not allocate if dst has room.
 func (s State) AppendLegal(dst []Action, seat cards.Seat) []Action {
-	if !player(seat) {
+	if !isPlayer(seat) {
 		return dst
 	}
 	kind, hand := KindLock, s.holding.hand(seat)

@@ -16,7 +16,7 @@ func (r Result) Draw() bool { return r.Winner == cards.Nobody }
 // Standing returns the place of a seat, 1 or 2. In a draw both are first. An unknown seat has place 0.
 func (r Result) Standing(seat cards.Seat) int {
 	switch {
-	case !player(seat):
+	case !isPlayer(seat):
 		return 0
 	case r.Draw() || r.Winner == seat:
 		return 1

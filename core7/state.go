@@ -67,8 +67,8 @@ func New(r Rules) (State, error) {
 	return State{board: board{rules: r, phase: Choosing}}, nil
 }
 
-// player reports whether a seat is one of the two players.
-func player(seat cards.Seat) bool { return uint8(seat) < NumSeats }
+// isPlayer reports whether a seat is one of the two players.
+func isPlayer(seat cards.Seat) bool { return uint8(seat) < NumSeats }
 
 // Rules returns the rules of the match.
 func (b board) Rules() Rules { return b.rules }
@@ -78,7 +78,7 @@ func (b board) Phase() Phase { return b.phase }
 
 // Wins returns the number of Round Wins of a seat, 0 to 3 (C7); an unknown seat has none.
 func (b board) Wins(seat cards.Seat) int {
-	if !player(seat) {
+	if !isPlayer(seat) {
 		return 0
 	}
 	return b.wins.of(seat)
@@ -139,7 +139,7 @@ func (s State) Pending() cards.Seats { return s.pending(s.done()) }
 // Hand returns the cards of a seat, a locked one included (C4). It is empty for an unknown seat and before the
 // seat has chosen.
 func (s State) Hand(seat cards.Seat) Hand {
-	if !player(seat) {
+	if !isPlayer(seat) {
 		return Hand{}
 	}
 	return s.holding.hand(seat)
@@ -147,7 +147,7 @@ func (s State) Hand(seat cards.Seat) Hand {
 
 // Lock returns the card that a seat has locked, 0 if none.
 func (s State) Lock(seat cards.Seat) Color {
-	if !player(seat) {
+	if !isPlayer(seat) {
 		return 0
 	}
 	return s.holding.lock(seat)

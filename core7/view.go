@@ -31,7 +31,7 @@ func (s State) View(seat cards.Seat) View { // C18
 		sizes: [NumSeats]uint8{uint8(s.holding.hand(0).Len()), uint8(s.holding.hand(1).Len())},
 		done:  s.done(),
 	}
-	if player(seat) {
+	if isPlayer(seat) {
 		v.seat, v.hand, v.lock = seat, s.holding.hand(seat), s.holding.lock(seat)
 	}
 	return v
@@ -48,7 +48,7 @@ func (v View) Lock() Color { return v.lock }
 
 // Count returns the number of cards in a seat's hand, a locked one included. It is 0 for an unknown seat.
 func (v View) Count(seat cards.Seat) int {
-	if !player(seat) {
+	if !isPlayer(seat) {
 		return 0
 	}
 	return int(v.sizes[seat])
@@ -56,7 +56,7 @@ func (v View) Count(seat cards.Seat) int {
 
 // Chosen reports whether a seat has chosen its hand.
 func (v View) Chosen(seat cards.Seat) bool {
-	return player(seat) && (v.phase > Choosing || v.phase == Choosing && v.done.Has(seat))
+	return isPlayer(seat) && (v.phase > Choosing || v.phase == Choosing && v.done.Has(seat))
 }
 
 // Locked reports whether a seat has locked a card. Only the seat itself knows which.

@@ -29,7 +29,7 @@ func (v View) simulate(observations []Observation) (View, []Event) {
 	switch {
 	case o.Kind == Ended:
 		next, events = v.Sample(nil).Finish()
-	case !v.player(o.Seat):
+	case !v.isPlayer(o.Seat):
 	case o.Kind == Dealt:
 		next, events = v.simulateDeal(o, observations[1:])
 	case o.Kind == Passed:
@@ -62,7 +62,7 @@ func (v View) simulateDeal(deal Observation, following []Observation) (State, []
 		holds[deal.Seat] = deal.Cards
 		giver := cards.Nobody
 		for _, o := range following {
-			if o.Kind != Gave && o.Kind != Began || !v.player(o.Seat) {
+			if o.Kind != Gave && o.Kind != Began || !v.isPlayer(o.Seat) {
 				break
 			}
 			if o.Kind == Gave && o.To == v.seat { // P22
@@ -89,7 +89,7 @@ func (v View) determinize(holds [MaxPlayers]cards.Set, weakest cards.Seat) State
 	s, free := State{progress: v.progress, board: v.board, table: v.open}, v.Unseen()
 	if p, ok := v.pairOf(v.seat); ok {
 		storeCards(&s.exchange.gifts, p, v.gift)
-		storeCards(&s.exchange.backs, p, v.back)
+		storeCards(&s.exchange.returns, p, v.returned)
 	}
 	for seat := range cards.Seat(v.players) {
 		known := v.Known(seat)

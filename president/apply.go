@@ -48,8 +48,8 @@ func (s State) Finish() (State, []Event) {
 	return s, []Event{s.endedEvent()}
 }
 
-// outcome records the effects of an action that the resulting state does not show. Events are built from it.
-type outcome struct {
+// actionEffects records the effects of an action that the resulting state does not show. Events are built from it.
+type actionEffects struct {
 	revolution bool       // the order was reversed, even if the end of the round then reset it
 	trickEnded bool       // a trick ended
 	skipped    seatBits   // the skipped seat, even if the skip ended the trick
@@ -57,7 +57,7 @@ type outcome struct {
 }
 
 // step applies a legal action in place. For an illegal one it returns the reason and leaves s unchanged.
-func (s *State) step(a Action) (effects outcome, reason Reason) {
+func (s *State) step(a Action) (effects actionEffects, reason Reason) {
 	if s.phase == Playing && s.turn == a.seat { // the common case skips the general checks
 		switch a.kind {
 		case KindPlay:
@@ -86,22 +86,22 @@ func (s *State) step(a Action) (effects outcome, reason Reason) {
 }
 
 // pass takes a seat out of the current trick.
-func (s *State) pass(seat cards.Seat) (effects outcome) {
+func (s *State) pass(seat cards.Seat) (effects actionEffects) {
 	s.passed |= bit(seat) // P9
 	effects.winner, effects.trickEnded = s.advanceTurn(seat)
 	return effects
 }
 
 // play puts a set of cards on the table (P7, P8). If last is set, they are the seat's last cards and it goes out.
-func (s *State) play(seat cards.Seat, set cards.Set, last bool) (effects outcome) {
-	followed := s.top
+func (s *State) play(seat cards.Seat, set cards.Set, goesOut bool) (effects actionEffects) {
+	previousTop := s.top
 	s.table.played |= set
 	s.top, s.owner = set, seat
 	if effects.revolution = s.reverses(set); effects.revolution {
 		s.reversed = !s.reversed
 	}
 	s.beats = s.higher()
-	if last { // P17
+	if goesOut { // P17
 		s.places = s.places.with(seat, s.place(set, s.reversed != effects.revolution))
 		s.active &^= bit(seat)
 		if s.active&(s.active-1) == 0 { // P18
@@ -115,7 +115,7 @@ func (s *State) play(seat cards.Seat, set cards.Set, last bool) (effects outcome
 		if s.endsTrick(set) {
 			s.passed = s.active // nobody is eligible to follow
 		}
-		effects.skipped = s.skip(followed)
+		effects.skipped = s.applySkip(previousTop)
 	}
 	effects.winner, effects.trickEnded = s.advanceTurn(seat)
 	return effects
@@ -234,7 +234,7 @@ func (s *State) deal(to cards.Seat, hand cards.Set) {
 func (s *State) giveBack(seat cards.Seat, set cards.Set) {
 	for _, p := range s.pairs() {
 		if p.taker == seat {
-			storeCards(&s.exchange.backs, p, set)
+			storeCards(&s.exchange.returns, p, set)
 			s.table.move(set, p.giver)
 		}
 	}

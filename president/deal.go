@@ -23,7 +23,7 @@ func (s State) Shuffled(pick func(n int) int) []Action {
 	cards.Shuffle(deck, pick)
 	rules := s.Rules()
 	list := make([]Action, 0, s.players-s.dealt)
-	for seat := cards.Seat(s.dealt); s.player(seat); seat++ {
+	for seat := cards.Seat(s.dealt); s.isPlayer(seat); seat++ {
 		size := rules.HandSize(seat)
 		list = append(list, Deal(seat, cards.SetOf(deck[:size]...)))
 		deck = deck[size:]

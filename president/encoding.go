@@ -195,7 +195,7 @@ func readLegacyRules(o *wire.Object) (Rules, error) {
 		switch {
 		case !o.Has(option.name):
 		case option.hasValue():
-			h |= option.bits.with(o.Int(option.name, 0, option.bits.value(option.bits)))
+			h |= packField(option.bits, o.Int(option.name, 0, option.bits.value(option.bits)))
 		case o.Bool(option.name):
 			h |= option.bits
 		}

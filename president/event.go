@@ -139,7 +139,7 @@ func (e Event) Public() bool { return e.kind != Dealt && e.kind != Gave && e.kin
 const maxEvents = 5
 
 // appendEvents appends the events of the action a, which led from s to next.
-func (s *State) appendEvents(list []Event, a Action, effects outcome, next *State) []Event {
+func (s *State) appendEvents(list []Event, a Action, effects actionEffects, next *State) []Event {
 	switch a.kind {
 	case KindDeal:
 		list = append(list, Event{kind: Dealt, seat: a.seat, to: cards.Nobody, cards: a.cards})

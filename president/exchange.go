@@ -6,8 +6,8 @@ import "github.com/cardverse/rules/cards"
 // the vice-ass and the vice-president. It is kept until the next deal, because both partners know who holds these cards
 // (P26, P27).
 type exchange struct {
-	gifts [3]cards.Card // two from the last place, one from the vice-ass (P22)
-	backs [3]cards.Card // the cards returned (P24)
+	gifts   [3]cards.Card // two from the last place, one from the vice-ass (P22)
+	returns [3]cards.Card // the cards returned (P24)
 }
 
 // pair is two seats that exchange cards.
@@ -77,8 +77,10 @@ func best(hand cards.Set, n int) cards.Set { // P23
 // gift returns the cards that the giver of a pair gave.
 func (x *exchange) gift(p pair) cards.Set { return cards.SetOf(x.gifts[p.first : p.first+p.size]...) }
 
-// back returns the cards that the taker of a pair returned. The set is empty while the return is pending.
-func (x *exchange) back(p pair) cards.Set { return cards.SetOf(x.backs[p.first : p.first+p.size]...) }
+// returned returns the cards that the taker of a pair returned. The set is empty while the return is pending.
+func (x *exchange) returned(p pair) cards.Set {
+	return cards.SetOf(x.returns[p.first : p.first+p.size]...)
+}
 
 // storeCards stores a set in the pair's range of list, in ascending order.
 func storeCards(list *[3]cards.Card, p pair, set cards.Set) {

@@ -453,26 +453,26 @@ type history struct {
 func historyOf(t require.TestingT, r president.Record) history { return history{r, statesOf(t, r)} }
 
 // match converts the history for package gametest.
-func (w history) match() gametest.Match[president.State, president.Action] {
+func (h history) match() gametest.Match[president.State, president.Action] {
 	return gametest.Match[president.State, president.Action]{
-		Start: w.states[0], Players: w.record.Rules.Players, Actions: w.record.Actions,
+		Start: h.states[0], Players: h.record.Rules.Players, Actions: h.record.Actions,
 	}
 }
 
 // last returns the current state.
-func (w history) last() president.State { return w.states[len(w.states)-1] }
+func (h history) last() president.State { return h.states[len(h.states)-1] }
 
 // apply appends a legal action.
-func (w *history) apply(t require.TestingT, a president.Action) {
-	next, err := w.last().Next(a)
-	require.NoError(t, err, "%v at %v", a, w.last().Notation())
-	w.record.Actions = append(w.record.Actions, a)
-	w.states = append(w.states, next)
+func (h *history) apply(t require.TestingT, a president.Action) {
+	next, err := h.last().Next(a)
+	require.NoError(t, err, "%v at %v", a, h.last().Notation())
+	h.record.Actions = append(h.record.Actions, a)
+	h.states = append(h.states, next)
 }
 
 // clone returns a copy that can be continued independently.
-func (w history) clone() history {
-	return history{w.record.Clone(), slices.Clone(w.states)}
+func (h history) clone() history {
+	return history{h.record.Clone(), slices.Clone(h.states)}
 }
 
 // rapidPick returns a pick function whose choices rapid can shrink.

@@ -37,11 +37,11 @@ var options = [...]option{
 // houseOf packs the house rules of r.
 func houseOf(r Rules) house {
 	return house(r.Enders) |
-		houseOpener.with(int(r.Opener)) |
-		houseReenter.with(boolToInt(r.Reenter)) |
-		houseEqual.with(int(r.Equal)) |
-		housePenalty.with(boolToInt(r.Penalty)) |
-		houseExchange.with(int(r.Exchange))
+		packField(houseOpener, int(r.Opener)) |
+		packField(houseReenter, boolToInt(r.Reenter)) |
+		packField(houseEqual, int(r.Equal)) |
+		packField(housePenalty, boolToInt(r.Penalty)) |
+		packField(houseExchange, int(r.Exchange))
 }
 
 // unpack unpacks the house rules into r.
@@ -55,17 +55,17 @@ func (h house) unpack(r *Rules) {
 }
 
 // has reports whether any bit of an option's mask is set.
-func (h house) has(option house) bool { return h&option != 0 }
+func (h house) has(mask house) bool { return h&mask != 0 }
 
 // value returns the number in an option's field.
-func (h house) value(option house) int {
-	return int(h & option >> bits.TrailingZeros32(uint32(option)))
+func (h house) value(mask house) int {
+	return int(h & mask >> bits.TrailingZeros32(uint32(mask)))
 }
 
-// with shifts a value into the field whose mask is h. A value that is too large saturates to the spare, invalid one.
-func (h house) with(value int) house {
-	low := bits.TrailingZeros32(uint32(h))
-	return house(min(value, int(h>>low))) << low
+// packField shifts a value into the field with the given mask. A value that is too large becomes the invalid one.
+func packField(mask house, value int) house {
+	low := bits.TrailingZeros32(uint32(mask))
+	return house(min(value, int(mask>>low))) << low
 }
 
 // threeOfClubs, the lowest card, opens a match with [OpenerThree].
@@ -81,16 +81,16 @@ func (b *board) endsTrick(set cards.Set) bool { // H4
 	return b.house != 0 && b.house>>(set.Lowest().Rank()-1)&1 != 0
 }
 
-// skips reports whether the set on the table skips a seat. followed is the previous set of the trick, or 0 after a
+// causesSkip reports whether the set on the table skips a seat. followed is the previous set of the trick, or 0 after a
 // lead.
-func (s *State) skips(followed cards.Set) bool { // H3
-	return s.house.has(houseSkip) && followed&laneOf(s.top) != 0
+func (s *State) causesSkip(previousTop cards.Set) bool { // H3
+	return s.house.has(houseSkip) && previousTop&laneOf(s.top) != 0
 }
 
-// skip marks and returns the next eligible seat if the set on the table skips it. Otherwise it returns 0.
-func (s *State) skip(followed cards.Set) seatBits { // H3
+// applySkip marks and returns the next eligible seat if the set on the table skips it. Otherwise it returns 0.
+func (s *State) applySkip(previousTop cards.Set) seatBits { // H3
 	left := s.active &^ s.passed &^ bit(s.owner)
-	if left == 0 || !s.skips(followed) {
+	if left == 0 || !s.causesSkip(previousTop) {
 		return 0
 	}
 	s.skipped = bit(left.next(s.owner))
@@ -100,14 +100,14 @@ func (s *State) skip(followed cards.Set) seatBits { // H3
 // place returns the place of a seat that goes out with a set: the best free one, unless a penalty applies.
 func (b *board) place(set cards.Set, reversed bool) int { // P17
 	if b.house.has(housePenalty) {
-		return b.penalty(set, reversed)
+		return b.placeWithPenalty(set, reversed)
 	}
 	return b.places.Len() + 1
 }
 
-// penalty returns the worst free place for a set of the highest rank or of a rank that ends tricks, and otherwise the best.
+// placeWithPenalty returns the worst free place for a set of the highest rank or of a rank that ends tricks, and otherwise the best.
 // reversed is the order before the set was played.
-func (b *board) penalty(set cards.Set, reversed bool) int { // H5
+func (b *board) placeWithPenalty(set cards.Set, reversed bool) int { // H5
 	highest := cards.Two
 	if reversed {
 		highest = cards.Three

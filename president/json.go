@@ -107,7 +107,7 @@ func (o *option) readJSON(doc *wire.Object) (h house) {
 		if n < 0 {
 			doc.Fail(o.name, cards.CodeUnknown, o.expected())
 		}
-		h = o.bits.with(max(n, 0))
+		h = packField(o.bits, max(n, 0))
 	case doc.Bool(o.name):
 		h = o.bits
 	}

@@ -138,9 +138,9 @@ func readView(o *wire.Object) (View, error) {
 	case Returning:
 		v.owes = seatBits(pending)
 	}
-	v.gift, v.back = o.Cards("gave"), o.Cards("got")
+	v.gift, v.returned = o.Cards("gave"), o.Cards("got")
 	if p, ok := v.pairOf(v.seat); ok && p.taker == v.seat {
-		v.gift, v.back = v.back, v.gift
+		v.gift, v.returned = v.returned, v.gift
 	}
 	if o.Err() != nil {
 		return View{}, o.Err()
@@ -161,7 +161,7 @@ func (v *View) readShown(o *wire.Object) {
 	for item := range o.List("shown") {
 		set := o.CardsAt(item)
 		switch {
-		case !v.player(seat):
+		case !v.isPlayer(seat):
 			o.FailAt(item, cards.CodeRange, "cards belong to a seat that is not in the match")
 		case set&(v.open.played|v.hand) != 0:
 			o.FailAt(item, cards.CodeTwice, "duplicate card")

@@ -20,7 +20,7 @@ func (s *State) check(a Action) Reason {
 		return ErrInvalid
 	case s.phase == Over: // P21
 		return ErrOver
-	case !s.player(a.seat): // P1
+	case !s.isPlayer(a.seat): // P1
 		return ErrSeat
 	}
 	switch a.kind {
@@ -244,7 +244,7 @@ func appendFollows(dst []Action, seat cards.Seat, hand cards.Set, k int) []Actio
 // appendReturns appends a seat's legal returns of one or two cards. If distinct is set, it keeps only those with the
 // lowest suits.
 func (s State) appendReturns(dst []Action, seat cards.Seat, distinct bool) []Action { // P24
-	if !s.player(seat) || s.owes&bit(seat) == 0 {
+	if !s.isPlayer(seat) || s.owes&bit(seat) == 0 {
 		return dst
 	}
 	hand := s.table.hand(seat)

@@ -42,7 +42,7 @@ func (s State) AppendNotation(dst []byte) []byte {
 				dst = append(dst, ',')
 			}
 			dst = appendSet(dst, s.exchange.gift(p))
-			dst = appendSet(append(dst, '>'), s.exchange.back(p))
+			dst = appendSet(append(dst, '>'), s.exchange.returned(p))
 		}
 	}
 	return dst
@@ -64,7 +64,7 @@ func (v View) String() string {
 	if v.gift == 0 {
 		return string(append(dst, '-'))
 	}
-	return string(appendSet(append(appendSet(dst, v.gift), '>'), v.back))
+	return string(appendSet(append(appendSet(dst, v.gift), '>'), v.returned))
 }
 
 // MarshalText returns the text of String. Only the JSON of a view can be read back.

@@ -80,7 +80,7 @@ func (s *State) derive() {
 		s.beats = s.playable(s.table.played)
 	case Returning:
 		for _, p := range s.pairs() {
-			if p.giver != cards.Nobody && s.exchange.back(p) == 0 {
+			if p.giver != cards.Nobody && s.exchange.returned(p) == 0 {
 				s.owes |= bit(p.taker)
 			}
 		}
@@ -274,7 +274,7 @@ func parseExchange(s *State, text string) error {
 			return parseError(at, cards.CodeState, "no pair of seats makes this exchange")
 		}
 		word, after, more := cut(rest, ',')
-		gift, back, ok := cut(word, '>')
+		gift, returnedText, ok := cut(word, '>')
 		if !ok {
 			return parseError(at+len(word), cards.CodeSyntax, "expected an exchange such as 2s2h>3d4c")
 		}
@@ -282,7 +282,7 @@ func parseExchange(s *State, text string) error {
 		if err != nil {
 			return notation.ShiftOffset(err, at)
 		}
-		returned, err := parseSet(back)
+		returned, err := parseSet(returnedText)
 		if err != nil {
 			return notation.ShiftOffset(err, at+len(gift)+1)
 		}
@@ -290,7 +290,7 @@ func parseExchange(s *State, text string) error {
 			return parseError(at, cards.CodeState, "the exchange has the wrong number of cards")
 		}
 		storeCards(&s.exchange.gifts, list[i], given)
-		storeCards(&s.exchange.backs, list[i], returned)
+		storeCards(&s.exchange.returns, list[i], returned)
 		if !more {
 			return nil
 		}

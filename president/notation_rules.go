@@ -169,7 +169,7 @@ func (o *option) parse(value string) (house, error) {
 	}
 	for n, name := range o.names {
 		if len(name) == len(value) && strings.EqualFold(name, value) {
-			return o.bits.with(n), nil
+			return packField(o.bits, n), nil
 		}
 	}
 	return 0, parseError(0, cards.CodeUnknown, o.expected())

@@ -62,61 +62,61 @@ type eventModel struct {
 }
 
 // apply updates the model with an event, and checks that the event has exactly the fields of its kind.
-func (c *eventModel) apply(t require.TestingT, e president.Event) {
+func (m *eventModel) apply(t require.TestingT, e president.Event) {
 	seat, to, set := e.Seat(), e.To(), e.Cards()
 	want := president.Observation{Kind: e.Kind(), Seat: seat, To: cards.Nobody} // each case adds the fields of its kind
 	switch e.Kind() {
 	case president.Dealt:
 		if seat == 0 {
-			*c = eventModel{rules: c.rules, points: c.points, round: c.round, owner: cards.Nobody, skipped: cards.Nobody}
+			*m = eventModel{rules: m.rules, points: m.points, round: m.round, owner: cards.Nobody, skipped: cards.Nobody}
 		}
-		c.hands[seat], want.Cards = set, set
+		m.hands[seat], want.Cards = set, set
 	case president.Gave, president.Returned:
-		require.Equal(t, set, c.hands[seat]&set)
-		c.hands[seat] &^= set
-		c.hands[to] |= set
+		require.Equal(t, set, m.hands[seat]&set)
+		m.hands[seat] &^= set
+		m.hands[to] |= set
 		want.To, want.Cards = to, set
 	case president.Began:
-		c.round++
-		c.turn, want.Number = seat, c.round
+		m.round++
+		m.turn, want.Number = seat, m.round
 	case president.Played:
-		require.Equal(t, set, c.hands[seat]&set)
-		c.hands[seat] &^= set
-		c.shown[seat] |= set
-		c.top, c.owner, want.Cards = set, seat, set
-		c.skipped = cards.Nobody // H3
-		if c.rules.Reenter {     // H2
-			c.passed = 0
+		require.Equal(t, set, m.hands[seat]&set)
+		m.hands[seat] &^= set
+		m.shown[seat] |= set
+		m.top, m.owner, want.Cards = set, seat, set
+		m.skipped = cards.Nobody // H3
+		if m.rules.Reenter {     // H2
+			m.passed = 0
 		}
 	case president.Passed:
-		c.passed = c.passed.With(seat)
+		m.passed = m.passed.With(seat)
 	case president.Revolution:
-		c.reversed = !c.reversed
-		want.Reversed = c.reversed
+		m.reversed = !m.reversed
+		want.Reversed = m.reversed
 	case president.WentOut:
 		want.Number = e.Number()
-		row := []byte(c.places + strings.Repeat(".", max(want.Number-len(c.places), 0)))
+		row := []byte(m.places + strings.Repeat(".", max(want.Number-len(m.places), 0)))
 		require.EqualValues(t, '.', row[want.Number-1], "the place is free")
 		row[want.Number-1] = seat.String()[0]
-		c.places = string(row)
+		m.places = string(row)
 	case president.Skipped:
-		c.skipped = seat
+		m.skipped = seat
 	case president.TrickEnded:
-		require.Equal(t, c.owner, seat)
-		if c.rules.Enders.Has(c.top.Lowest().Rank()) { // H4
-			want.Cards = c.top
+		require.Equal(t, m.owner, seat)
+		if m.rules.Enders.Has(m.top.Lowest().Rank()) { // H4
+			want.Cards = m.top
 		}
-		c.top, c.owner, c.passed, c.skipped, c.turn, want.To = 0, cards.Nobody, 0, cards.Nobody, to, to
+		m.top, m.owner, m.passed, m.skipped, m.turn, want.To = 0, cards.Nobody, 0, cards.Nobody, to, to
 	case president.RoundEnded:
-		c.places = e.Places().String()
-		for place, digit := range c.places {
-			c.points[digit-'0'] += len(c.places) - place
+		m.places = e.Places().String()
+		for place, digit := range m.places {
+			m.points[digit-'0'] += len(m.places) - place
 		}
-		c.top, c.owner, c.passed, c.skipped, c.reversed = 0, cards.Nobody, 0, cards.Nobody, false
-		want.Seat, want.Number, want.Places = cards.Nobody, c.round, e.Places()
+		m.top, m.owner, m.passed, m.skipped, m.reversed = 0, cards.Nobody, 0, cards.Nobody, false
+		want.Seat, want.Number, want.Places = cards.Nobody, m.round, e.Places()
 	case president.Ended:
-		c.result = e.Result()
-		want.Seat, want.Result = cards.Nobody, c.result
+		m.result = e.Result()
+		want.Seat, want.Result = cards.Nobody, m.result
 	}
 	want.Count = want.Cards.Len()
 	viewer := seat

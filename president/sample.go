@@ -28,7 +28,7 @@ func (v View) Sample(pick func(n int) int) State {
 	}
 	if p, ok := v.pairOf(v.seat); ok {
 		storeCards(&s.exchange.gifts, p, v.gift)
-		storeCards(&s.exchange.backs, p, v.back)
+		storeCards(&s.exchange.returns, p, v.returned)
 		if p.taker == v.seat && p.giver != cards.Nobody { // P22: the giver kept only lower cards; this hand is the most constrained
 			below := unseen & (1<<v.gift.Lowest() - 1)
 			unseen &^= s.moveRandom(below, p.giver, need[p.giver], pick)
@@ -93,25 +93,25 @@ func (s *State) fill(from cards.Set, need [MaxPlayers]int, pick func(n int) int)
 // has played. At least one exists: the giver may have given its best cards and received them back.
 func (s *State) sampleExchange(p pair, pick func(n int) int) {
 	given, taken := s.table.dealtTo(p.giver), s.table.dealtTo(p.taker)
-	gifts := func(back cards.Set) cards.Set { // the cards that the gift may contain
-		kept := given &^ back
-		return (taken | back) &^ (1<<(kept.Highest()+1) - 1) // P22
+	gifts := func(returned cards.Set) cards.Set { // the cards that the gift may contain
+		kept := given &^ returned
+		return (taken | returned) &^ (1<<(kept.Highest()+1) - 1) // P22
 	}
 	ways := 0
-	for back := range combinations(given, p.size) {
-		ways += numCombinations(gifts(back), p.size)
+	for returned := range combinations(given, p.size) {
+		ways += numCombinations(gifts(returned), p.size)
 	}
 	k := cards.Pick(pick, ways)
-	for back := range combinations(given, p.size) {
-		n := numCombinations(gifts(back), p.size)
+	for returned := range combinations(given, p.size) {
+		n := numCombinations(gifts(returned), p.size)
 		if k >= n {
 			k -= n
 			continue
 		}
-		for gift := range combinations(gifts(back), p.size) {
+		for gift := range combinations(gifts(returned), p.size) {
 			if k == 0 {
 				storeCards(&s.exchange.gifts, p, gift)
-				storeCards(&s.exchange.backs, p, back)
+				storeCards(&s.exchange.returns, p, returned)
 				return
 			}
 			k--

@@ -123,8 +123,8 @@ func boardOf(r Rules) board {
 	}
 }
 
-// player reports whether a seat is one of the match's players.
-func (b *board) player(seat cards.Seat) bool { return uint8(seat) < b.players }
+// isPlayer reports whether a seat is one of the match's players.
+func (b *board) isPlayer(seat cards.Seat) bool { return uint8(seat) < b.players }
 
 // Rules returns the rules of the match.
 func (b board) Rules() Rules {
@@ -195,7 +195,7 @@ func (b *board) completedPlaces() Places {
 
 // Points returns the points of a seat over the rounds that have ended (P20).
 func (b board) Points(seat cards.Seat) int {
-	if !b.player(seat) {
+	if !b.isPlayer(seat) {
 		return 0
 	}
 	return int(b.points[seat])
@@ -217,7 +217,7 @@ func (p progress) Pending() cards.Seats {
 
 // Hand returns the cards of a seat. When a round has ended, the last place keeps its cards until the next deal (P18).
 func (s State) Hand(seat cards.Seat) cards.Set {
-	if !s.player(seat) {
+	if !s.isPlayer(seat) {
 		return 0
 	}
 	return s.table.hand(seat)
@@ -225,7 +225,7 @@ func (s State) Hand(seat cards.Seat) cards.Set {
 
 // Shown returns the cards that a seat has played in this round or, between rounds, in the round just ended.
 func (s State) Shown(seat cards.Seat) cards.Set {
-	if !s.player(seat) {
+	if !s.isPlayer(seat) {
 		return 0
 	}
 	return s.table.shown(seat)

@@ -264,7 +264,7 @@ func checkTrick(s *State) (Clause, string) {
 		left &^= bit(s.owner)
 	}
 	switch {
-	case !s.player(s.turn) || left&bit(s.turn) == 0:
+	case !s.isPlayer(s.turn) || left&bit(s.turn) == 0:
 		return P8, "the seat to act is not in the trick"
 	case s.passed&^s.active != 0:
 		return P9, "a seat without cards is marked as passed"
@@ -272,7 +272,7 @@ func checkTrick(s *State) (Clause, string) {
 		return P7, "a set is on the table but no cards were played"
 	case s.top == 0 && (s.owner != 0 || s.passed != 0 || s.skipped != 0):
 		return P10, "the previous trick was not cleared"
-	case s.top != 0 && (!s.player(s.owner) || s.passed&bit(s.owner) != 0):
+	case s.top != 0 && (!s.isPlayer(s.owner) || s.passed&bit(s.owner) != 0):
 		return P9, "the owner of the last set has passed or is not in the match"
 	case s.top != 0 && (s.top&laneOf(s.top) != s.top || s.top&^s.table.shown(s.owner) != 0):
 		return P7, "the last set has mixed ranks or was not played by its owner"
@@ -323,7 +323,7 @@ func checkSkip(s *State) (Clause, string) { // H3
 	switch {
 	case s.skipped&(s.skipped-1) != 0 || s.skipped&between == 0 || between.next(s.owner) != s.Skipped():
 		return H3, "the skipped seat is not the next one in the trick"
-	case !s.skips(equal):
+	case !s.causesSkip(equal):
 		return H3, "a seat is skipped but the last set causes no skip"
 	}
 	return 0, ""
@@ -389,19 +389,19 @@ func checkExchange(s *State) (Clause, string) {
 		if p.giver == cards.Nobody {
 			continue
 		}
-		gift, back := s.exchange.gift(p), s.exchange.back(p)
+		gift, returned := s.exchange.gift(p), s.exchange.returned(p)
 		storeCards(&rebuilt.gifts, p, gift)
-		storeCards(&rebuilt.backs, p, back)
-		if back == 0 {
+		storeCards(&rebuilt.returns, p, returned)
+		if returned == 0 {
 			owes |= bit(p.taker)
 		}
 		given, taken := s.table.dealtTo(p.giver), s.table.dealtTo(p.taker)
 		switch {
-		case gift.Len() != p.size || back != 0 && back.Len() != p.size:
+		case gift.Len() != p.size || returned != 0 && returned.Len() != p.size:
 			return P22, "the exchange has the wrong number of cards"
-		case back&^given != 0 || gift&^(taken|back) != 0:
+		case returned&^given != 0 || gift&^(taken|returned) != 0:
 			return P24, "exchanged cards are not with their receiver"
-		case gift.Lowest() < (given &^ back).Highest():
+		case gift.Lowest() < (given &^ returned).Highest():
 			return P23, "a seat did not give its best cards"
 		}
 	}

@@ -90,7 +90,7 @@ func TestValidate_NamesTheInvariant(t *testing.T) {
 	lead2 := findState(t, 4, func(s State) bool { // after an exchange in which no gift came back, nor a better card
 		first, x := s.pairs()[0], s.exchange
 		return s.phase == Playing && s.table.played == 0 && s.round == 2 &&
-			x.gift(first)&x.back(first) == 0 && x.backs[2] < x.gifts[2]
+			x.gift(first)&x.returned(first) == 0 && x.returns[2] < x.gifts[2]
 	})
 	// The positions trick, out2 and later have at least one seat that is out.
 	trick := findState(t, 5, func(s State) bool {
@@ -249,7 +249,7 @@ func TestValidate_NamesTheInvariant(t *testing.T) {
 		{"gifts before the deal is done", dealing2, func(s *State) { s.exchange.gifts[0] = 10 }, P22},
 		{"one gift instead of two", lead2, func(s *State) { s.exchange.gifts[0] = 0 }, P22},
 		{"a gift of an invalid card", returning, func(s *State) { s.exchange.gifts[2] = 250 }, P22},
-		{"one return instead of two", lead2, func(s *State) { s.exchange.backs[1] = 0 }, P22},
+		{"one return instead of two", lead2, func(s *State) { s.exchange.returns[1] = 0 }, P22},
 		{"gifts out of order", returning, func(s *State) {
 			g := &s.exchange.gifts
 			g[0], g[1] = g[1], g[0]
@@ -260,7 +260,7 @@ func TestValidate_NamesTheInvariant(t *testing.T) {
 			// The best card of the giver and the worst of its gifts change places.
 			gift := s.exchange.gift(s.pairs()[0])
 			worst := cards.SetOf(gift.Lowest())
-			kept := s.table.hand(giver(*s)) &^ s.exchange.back(s.pairs()[0]) &^ gift
+			kept := s.table.hand(giver(*s)) &^ s.exchange.returned(s.pairs()[0]) &^ gift
 			other := cards.SetOf(kept.Highest())
 			s.table.move(worst, giver(*s))
 			s.table.move(other, taker(*s))
@@ -273,12 +273,12 @@ func TestValidate_NamesTheInvariant(t *testing.T) {
 			s.table.move(other, taker(*s))
 		}, P24},
 		{"a return that is not with the giver", lead2, func(s *State) {
-			s.exchange.backs[2] = s.table.hand(taker(*s)).Lowest()
+			s.exchange.returns[2] = s.table.hand(taker(*s)).Lowest()
 		}, P24},
 		{"a return is due in the first round", lead, func(s *State) { s.owes = 1 }, P24},
 		{"a return is due in a trick", trick, func(s *State) { s.owes = 1 }, P24},
 		{"a return is missing in a trick", lead2, func(s *State) {
-			s.exchange.backs[2], s.owes = 0, bit(s.previous.At(2))
+			s.exchange.returns[2], s.owes = 0, bit(s.previous.At(2))
 		}, P24},
 		{"nothing is due in the exchange", lead2, func(s *State) { s.phase, s.active, s.turn = Returning, 0, 0 }, P24},
 		{"a return is due of a giver", returned, func(s *State) { s.owes |= bit(giver(*s)) }, P24},

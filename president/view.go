@@ -15,12 +15,12 @@ import (
 type View struct {
 	progress
 	board
-	open   table // only the cards that were played
-	hand   cards.Set
-	gift   cards.Set // the giver's cards in the exchange, if the viewer is the giver or the taker
-	back   cards.Set // the cards that the taker returned
-	seat   cards.Seat
-	counts [MaxPlayers]uint8
+	open     table // only the cards that were played
+	hand     cards.Set
+	gift     cards.Set // the giver's cards in the exchange, if the viewer is the giver or the taker
+	returned cards.Set // the cards that the taker returned
+	seat     cards.Seat
+	counts   [MaxPlayers]uint8
 }
 
 // View returns what a seat may know. An unknown seat is a spectator. It does not allocate.
@@ -39,10 +39,10 @@ func (s State) View(seat cards.Seat) View { // P26, P27
 	for other := range cards.Seat(s.players) {
 		v.counts[other] = uint8(s.table.hand(other).Len())
 	}
-	if s.player(seat) {
+	if s.isPlayer(seat) {
 		v.seat, v.hand = seat, s.table.hand(seat)
 		if p, ok := s.pairOf(seat); ok {
-			v.gift, v.back = s.exchange.gift(p), s.exchange.back(p)
+			v.gift, v.returned = s.exchange.gift(p), s.exchange.returned(p)
 		}
 	}
 	return v
@@ -56,7 +56,7 @@ func (v View) Hand() cards.Set { return v.hand }
 
 // Count returns the number of cards in a seat's hand. It is 0 for an unknown seat.
 func (v View) Count(seat cards.Seat) int {
-	if !v.player(seat) {
+	if !v.isPlayer(seat) {
 		return 0
 	}
 	return int(v.counts[seat])
@@ -64,7 +64,7 @@ func (v View) Count(seat cards.Seat) int {
 
 // Shown returns the cards that a seat has played in this round or, between rounds, in the round just ended.
 func (v View) Shown(seat cards.Seat) cards.Set {
-	if !v.player(seat) {
+	if !v.isPlayer(seat) {
 		return 0
 	}
 	return v.open.shown(seat)
@@ -93,9 +93,9 @@ func (v View) Known(seat cards.Seat) cards.Set {
 	if p, ok := v.pairOf(v.seat); ok {
 		switch seat {
 		case p.taker:
-			return v.gift &^ v.back &^ v.open.played
+			return v.gift &^ v.returned &^ v.open.played
 		case p.giver:
-			return v.back &^ v.open.played
+			return v.returned &^ v.open.played
 		}
 	}
 	return 0
@@ -104,7 +104,7 @@ func (v View) Known(seat cards.Seat) cards.Set {
 // Gave returns the cards that the viewer gave away in this round's exchange (P26).
 func (v View) Gave() cards.Set {
 	if p, ok := v.pairOf(v.seat); ok && p.taker == v.seat {
-		return v.back
+		return v.returned
 	}
 	return v.gift
 }
@@ -114,7 +114,7 @@ func (v View) Got() cards.Set {
 	if p, ok := v.pairOf(v.seat); ok && p.taker == v.seat {
 		return v.gift
 	}
-	return v.back
+	return v.returned
 }
 
 // Partner returns the seat with which the viewer exchanges cards in this round, or cards.Nobody.

@@ -211,10 +211,10 @@ type timedBot[V, O, A any] struct {
 	took      time.Duration
 }
 
-func (c *timedBot[V, O, A]) Choose(ctx context.Context, view V, past []O) (A, error) {
+func (b *timedBot[V, O, A]) Choose(ctx context.Context, view V, past []O) (A, error) {
 	start := time.Now()
-	action, err := c.bot.Choose(ctx, view, past)
-	c.took += time.Since(start)
-	c.decisions++
+	action, err := b.bot.Choose(ctx, view, past)
+	b.took += time.Since(start)
+	b.decisions++
 	return action, err
 }

@@ -124,7 +124,7 @@ func (c *Conformance[S, V, A, E, O]) Cases(
 			raw := compact(t, vector)
 			var decoded caseJSON
 			decodeStrict(t, raw, &decoded)
-			if again := compact(t, c.compute(t, decoded, decoded.Before.long(c.Long))); string(again) != string(raw) {
+			if again := compact(t, c.compute(t, decoded, decoded.Before.hasLongLegalList(c.Long))); string(again) != string(raw) {
 				t.Fatalf("%s: recomputed from its JSON, got\n%s\nwant\n%s", vector.Name, again, raw)
 			}
 			list = append(list, raw)
@@ -221,7 +221,7 @@ func (c *Conformance[S, V, A, E, O]) compute(t T, vector caseJSON, whole bool) c
 	}
 	vector.Seen = map[string]json.RawMessage{}
 	for _, viewer := range (Match[S, A]{Players: players}).Viewers() {
-		vector.Seen[keyOf(viewer)] = compactWithoutNull(t, observed(events, viewer))
+		vector.Seen[keyOf(viewer)] = compactWithoutNull(t, observationsOf(events, viewer))
 	}
 	return vector
 }
@@ -264,8 +264,8 @@ func (c *Conformance[S, V, A, E, O]) position(t T, s S, players int, model Model
 	return p
 }
 
-// long reports whether a position has legal-action lists that are omitted by default.
-func (p *positionJSON) long(length int) bool {
+// hasLongLegalList reports whether a position has legal-action lists that are omitted by default.
+func (p *positionJSON) hasLongLegalList(length int) bool {
 	if p != nil && length > 0 {
 		for _, list := range p.Legal {
 			if len(list) >= length {

@@ -112,12 +112,12 @@ func Records[R interface {
 	_, untold := bad.For(0)
 	host, unhosted := bad.Host()
 	for _, err := range []error{err, untold, unhosted, bad.Validate()} {
-		if why == nil || !broken(err, -1, why) || host != nil {
+		if why == nil || !isReplayError(err, -1, why) || host != nil {
 			t.Fatalf("invalid rules: want a replay error at index -1, got %v", err)
 		}
 	}
 	for p, err := range bad.Replay() {
-		if !broken(err, -1, why) || !reflect.DeepEqual(stepOf[S, A, E](p), stepOf[S, A, E]{Index: -1}) {
+		if !isReplayError(err, -1, why) || !reflect.DeepEqual(stepOf[S, A, E](p), stepOf[S, A, E]{Index: -1}) {
 			t.Fatalf("invalid rules: want a replay error at index -1, got %v, %v", p, err)
 		}
 	}
@@ -142,19 +142,19 @@ func Records[R interface {
 			i := 0
 			for p, err := range r.Replay() {
 				step := stepOf[S, A, E](p)
-				if i == len(want) || !reflect.DeepEqual(step, want[i]) || i < n && err != nil || i == n && !broken(err, n, why) {
+				if i == len(want) || !reflect.DeepEqual(step, want[i]) || i < n && err != nil || i == n && !isReplayError(err, n, why) {
 					t.Fatalf("step %d of %d is %v, %v", i, n, p, err)
 					return
 				}
-				scribble(step.Events)
+				overwrite(step.Events)
 				i++
 			}
 			last, err := r.State()
-			if i != len(want) || !reflect.DeepEqual(last, s) || !broken(err, n, why) {
+			if i != len(want) || !reflect.DeepEqual(last, s) || !isReplayError(err, n, why) {
 				t.Fatalf("%d actions lead to %v by %d steps, %v", n, last, i, err)
 			}
 			host, err := r.Host()
-			if !broken(err, n, why) || makeRecord(host).Notation() != part(n == len(all), n).Notation() {
+			if !isReplayError(err, n, why) || makeRecord(host).Notation() != part(n == len(all), n).Notation() {
 				t.Fatalf("the host after %d actions has the record %v, %v", n, makeRecord(host), err)
 			}
 			for seat := cards.Spectator; int(seat) < host.Players(); seat++ {
@@ -163,30 +163,30 @@ func Records[R interface {
 				if why != nil {
 					hint = s.View(seat).Check(refused)
 				}
-				if !broken(err, n, hint) || !reflect.DeepEqual(told.View, s.View(seat)) ||
+				if !isReplayError(err, n, hint) || !reflect.DeepEqual(told.View, s.View(seat)) ||
 					!reflect.DeepEqual(append([]O{}, told.Observations...), append([]O{}, host.Observations(seat, 0)...)) {
 					t.Fatalf("after %d actions seat %v has the wrong transcript %v, error %v", n, seat, x, err)
 				}
 				legal := told.View.AppendLegal(nil)
 				again := slices.Clone(legal)
-				scribble(legal)
+				overwrite(legal)
 				if !slices.Equal(again, told.View.AppendLegal(nil)) {
 					t.Fatalf("after %d actions, AppendLegal for seat %v returns shared memory", n, seat)
 				}
-				scribble(told.Observations)
-				scribble(told.Tags.Players)
-				scribble(told.Tags.Extra)
+				overwrite(told.Observations)
+				overwrite(told.Tags.Players)
+				overwrite(told.Tags.Extra)
 			}
-			if _, unwritten := r.MarshalText(); !broken(r.Validate(), n, why) || why == nil && unwritten != nil {
+			if _, unwritten := r.MarshalText(); !isReplayError(r.Validate(), n, why) || why == nil && unwritten != nil {
 				t.Fatalf("after %d actions: %v, %v", n, r.Validate(), unwritten)
 			}
-			prints(t, r, fmt.Sprint(len(convert[recordOf[U, A]](r).Actions), s))
+			checkPrintsAs(t, r, fmt.Sprint(len(convert[recordOf[U, A]](r).Actions), s))
 			copied := convert[recordOf[U, A]](r.Clone())
-			scribble(copied.Actions)
-			scribble(copied.Tags.Players)
-			scribble(copied.Tags.Extra)
+			overwrite(copied.Actions)
+			overwrite(copied.Tags.Players)
+			overwrite(copied.Tags.Extra)
 		}
-		if err := part(n != len(all), n).Validate(); err == nil || !broken(err, n, errors.Unwrap(err)) {
+		if err := part(n != len(all), n).Validate(); err == nil || !isReplayError(err, n, errors.Unwrap(err)) {
 			t.Fatalf("after %d actions, Validate must reject a wrong Finished tag, got %v", n, err)
 		}
 		if whole.Notation() != text {
@@ -204,8 +204,8 @@ func Records[R interface {
 	}
 }
 
-// broken reports whether err is a replay error with the given index and reason. If why is nil, err must be nil.
-func broken(err error, index int, why error) bool {
+// isReplayError reports whether err is a replay error with the given index and reason. If why is nil, err must be nil.
+func isReplayError(err error, index int, why error) bool {
 	if err == nil || why == nil {
 		return err == nil && why == nil
 	}
@@ -213,15 +213,15 @@ func broken(err error, index int, why error) bool {
 	return at.IsValid() && at.Int() == int64(index) && reflect.DeepEqual(errors.Unwrap(err), why)
 }
 
-// scribble overwrites a slice up to its capacity, to expose aliasing.
-func scribble[X any](list []X) {
+// overwrite overwrites a slice up to its capacity, to expose aliasing.
+func overwrite[X any](list []X) {
 	list = list[:cap(list)]
 	slices.Reverse(list)
 	clear(list)
 }
 
-// prints asserts that x prints as text with every verb, inside any container and in logs.
-func prints[X any](t T, x X, text string) {
+// checkPrintsAs asserts that x prints as text with every verb, inside any container and in logs.
+func checkPrintsAs[X any](t T, x X, text string) {
 	t.Helper()
 	for _, format := range []string{"%v", "%+v", "%#v", "%s", "%q", "%d", "%x"} {
 		if one, other := fmt.Sprintf(format, x), fmt.Sprintf(format, &x); one != text || other != text {

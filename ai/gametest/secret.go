@@ -29,7 +29,7 @@ func (g Game[S, V, A, E, O]) Alike(t T, seat cards.Seat, a, b Match[S, A]) {
 	}
 	s, u := a.Start, b.Start
 	for i := 0; ; i++ {
-		if fault := g.differs(s, u, seat); fault != "" {
+		if fault := g.difference(s, u, seat); fault != "" {
 			t.Fatalf("seat %v can tell %s from %s: %s", seat, g.Notation(s), g.Notation(u), fault)
 			return
 		}
@@ -42,8 +42,8 @@ func (g Game[S, V, A, E, O]) Alike(t T, seat cards.Seat, a, b Match[S, A]) {
 			t.Fatalf("an action is refused: %v at %s, %v at %s", err, g.Notation(s), wrong, g.Notation(u))
 			return
 		}
-		seen, unseen := observed(events, seat), observed(others, seat)
-		if !reflect.DeepEqual(seen, unseen) || written(seen) != written(unseen) {
+		seen, unseen := observationsOf(events, seat), observationsOf(others, seat)
+		if !reflect.DeepEqual(seen, unseen) || textAndJSON(seen) != textAndJSON(unseen) {
 			t.Fatalf("information leak: seat %v observes %v in one match and %v in the other", seat, seen, unseen)
 			return
 		}
@@ -54,7 +54,7 @@ func (g Game[S, V, A, E, O]) Alike(t T, seat cards.Seat, a, b Match[S, A]) {
 		return
 	}
 	if g.Told != nil {
-		if told, other := written(g.Told(a, seat)), written(g.Told(b, seat)); told != other {
+		if told, other := textAndJSON(g.Told(a, seat)), textAndJSON(g.Told(b, seat)); told != other {
 			t.Fatalf("information leak: the transcripts of seat %v differ: %s and %s", seat, told, other)
 		}
 	}
@@ -72,15 +72,15 @@ func (g Game[S, V, A, E, O]) updates(m Match[S, A], seat cards.Seat) (list []gam
 	return append(list, host.Update(seat, list[len(list)/4].Cursor))
 }
 
-// differs describes how a seat can distinguish two positions, or returns "" if it cannot.
-func (g Game[S, V, A, E, O]) differs(s, u S, seat cards.Seat) string {
+// difference describes how a seat can distinguish two positions, or returns "" if it cannot.
+func (g Game[S, V, A, E, O]) difference(s, u S, seat cards.Seat) string {
 	v, w := s.View(seat), u.View(seat)
 	switch {
 	case reflect.DeepEqual(s, u):
 		return ""
 	case !reflect.DeepEqual(v, w):
 		return fmt.Sprintf("the views are %v and %v", v, w)
-	case written(v) != written(w):
+	case textAndJSON(v) != textAndJSON(w):
 		return "the views are written differently"
 	case !reflect.DeepEqual(v.AppendLegal(nil), w.AppendLegal(nil)):
 		return "the legal actions differ"
@@ -93,7 +93,7 @@ func (g Game[S, V, A, E, O]) differs(s, u S, seat cards.Seat) string {
 		}
 		_, _, err := s.Apply(a)
 		_, _, other := u.Apply(a)
-		if fmt.Sprint(err) != fmt.Sprint(other) || written(err) != written(other) ||
+		if fmt.Sprint(err) != fmt.Sprint(other) || textAndJSON(err) != textAndJSON(other) ||
 			fmt.Sprint(v.Check(a)) != fmt.Sprint(w.Check(a)) {
 			return fmt.Sprintf("%v: %v and %v", a, err, other)
 		}
@@ -101,8 +101,8 @@ func (g Game[S, V, A, E, O]) differs(s, u S, seat cards.Seat) string {
 	return ""
 }
 
-// observed returns a seat's observations of events.
-func observed[E interface{ For(cards.Seat) O }, O any](events []E, seat cards.Seat) []O {
+// observationsOf returns a seat's observations of events.
+func observationsOf[E interface{ For(cards.Seat) O }, O any](events []E, seat cards.Seat) []O {
 	list := make([]O, len(events))
 	for i, e := range events {
 		list[i] = e.For(seat)
@@ -110,8 +110,8 @@ func observed[E interface{ For(cards.Seat) O }, O any](events []E, seat cards.Se
 	return list
 }
 
-// written formats a value as text and as JSON.
-func written(x any) string {
+// textAndJSON formats a value as text and as JSON.
+func textAndJSON(x any) string {
 	data, err := json.Marshal(x)
 	return fmt.Sprintf("%v %+v %#v %s %d %s %v", x, x, x, x, x, data, err)
 }
@@ -133,13 +133,13 @@ func (g Game[S, V, A, E, O]) Discreet(t T, a, b Match[S, A]) {
 		s, events, _ = s.Apply(a.Actions[i])
 		u, others, _ = u.Apply(b.Actions[i])
 	}
-	discreet(t, s, u, fmt.Sprint(s.View(cards.Spectator)))
+	checkPrinting(t, s, u, fmt.Sprint(s.View(cards.Spectator)))
 	for i, e := range events {
-		discreet(t, e, others[i], fmt.Sprint(e.For(cards.Spectator)))
+		checkPrinting(t, e, others[i], fmt.Sprint(e.For(cards.Spectator)))
 	}
 }
 
-func discreet[X any](t T, x, y X, spectator string) {
+func checkPrinting[X any](t T, x, y X, spectator string) {
 	t.Helper()
 	for _, format := range []string{"%v", "%+v", "%#v", "%s", "%q", "%x", "%08b"} {
 		if text := fmt.Sprintf(format, &x); text != spectator {
@@ -149,7 +149,7 @@ func discreet[X any](t T, x, y X, spectator string) {
 	if data, err := json.Marshal(x); err == nil {
 		t.Fatalf("json.Marshal must fail for a value with hidden information, got %s", data)
 	}
-	xs, ys := wrapped(x), wrapped(y)
+	xs, ys := inContainers(x), inContainers(y)
 	for i := range xs {
 		for _, print := range printers {
 			if one, other := print(xs[i]), print(ys[i]); one != other {
@@ -160,8 +160,8 @@ func discreet[X any](t T, x, y X, spectator string) {
 	}
 }
 
-// wrapped returns x inside various containers.
-func wrapped[X any](x X) []any {
+// inContainers returns x inside various containers.
+func inContainers[X any](x X) []any {
 	type holder struct{ Value X }
 	type deep struct {
 		Holder  holder
@@ -189,7 +189,7 @@ func listPrinters() (list []func(x any) string) {
 		func(x any) string {
 			var out bytes.Buffer
 			log.New(&out, "", 0).Printf("%v %+v", x, x)
-			for _, handler := range []slog.Handler{slog.NewTextHandler(&out, timeless), slog.NewJSONHandler(&out, timeless)} {
+			for _, handler := range []slog.Handler{slog.NewTextHandler(&out, omitTime), slog.NewJSONHandler(&out, omitTime)} {
 				slog.New(handler).With("with", x).WithGroup("group").Info("message", "value", x, slog.Group("in", "deeper", x))
 			}
 			return out.String()
@@ -209,8 +209,8 @@ func listPrinters() (list []func(x any) string) {
 	)
 }
 
-// timeless omits the time from log records.
-var timeless = &slog.HandlerOptions{ReplaceAttr: func(_ []string, a slog.Attr) slog.Attr {
+// omitTime omits the time from log records.
+var omitTime = &slog.HandlerOptions{ReplaceAttr: func(_ []string, a slog.Attr) slog.Attr {
 	if a.Key == slog.TimeKey {
 		return slog.Attr{}
 	}

@@ -25,11 +25,11 @@ type Host[S State[S, V, A, E], V View[A], A Action, E Event[O], O any] struct {
 }
 
 type match[S State[S, V, A, E], V View[A], A Action, E Event[O], O any] struct {
-	state   S
-	actions []A
-	seen    []int   // for each action, the observations before it
-	made    [][]int // for each seat, which actions are its own
-	past    [][]O   // for each seat, then for spectators, what it has observed
+	state          S
+	actions        []A
+	observedBefore []int   // for each action, the observations before it
+	moves          [][]int // for each seat, which actions are its own
+	observations   [][]O   // for each seat, then for spectators, what it has observed
 
 	checkpoints []S // the state after every checkpointInterval actions
 
@@ -58,10 +58,10 @@ func (h *Host[S, V, A, E, O]) match() *match[S, V, A, E, O] {
 // Record{Rules: start.Rules(), Start: start}.Host().
 func NewHost[S State[S, V, A, E], V View[A], A Action, E Event[O], O any](start S, players int) *Host[S, V, A, E, O] {
 	players = min(max(players, 0), int(cards.MaxSeat)+1)
-	m := &match[S, V, A, E, O]{state: start, start: start, made: make([][]int, players), past: make([][]O, players+1)}
+	m := &match[S, V, A, E, O]{state: start, start: start, moves: make([][]int, players), observations: make([][]O, players+1)}
 	m.prior.Made = make([]int, players)
-	for i := range m.past {
-		m.past[i] = []O{} // not nil, which would be null in JSON
+	for i := range m.observations {
+		m.observations[i] = []O{} // not nil, which would be null in JSON
 	}
 	return &Host[S, V, A, E, O]{&m}
 }
@@ -93,33 +93,33 @@ func (h *Host[S, V, A, E, O]) Apply(actions ...A) ([]E, error) {
 		h = new(Host[S, V, A, E, O])
 	}
 	m := h.match()
-	var happened []E
+	var events []E
 	for _, a := range actions {
 		if m.terminated() {
 			return nil, ErrEnded
 		}
 		var err error
-		n := len(happened)
-		if happened, err = appendApply(&m.state, happened, a); err != nil {
-			return happened, err
+		n := len(events)
+		if events, err = appendApply(&m.state, events, a); err != nil {
+			return events, err
 		}
-		m.remember(a, m.observed())
-		m.observe(happened[n:])
+		m.recordAction(a, m.observed())
+		m.observe(events[n:])
 		if h.m == nil {
 			h.m = new(m)
 		}
 	}
-	return happened, nil
+	return events, nil
 }
 
-// remember records an action that followed the given number of observations and led to m.state.
-func (m *match[S, V, A, E, O]) remember(a A, seen int) {
-	m.seen = append(m.seen, seen)
-	if by := a.By(); m.sits(by) {
-		if m.made[by] == nil {
-			m.made[by] = make([]int, 0, 16)
+// recordAction records an action that followed the given number of observations and led to m.state.
+func (m *match[S, V, A, E, O]) recordAction(a A, seen int) {
+	m.observedBefore = append(m.observedBefore, seen)
+	if by := a.By(); m.isPlayer(by) {
+		if m.moves[by] == nil {
+			m.moves[by] = make([]int, 0, 16)
 		}
-		m.made[by] = append(m.made[by], len(m.actions))
+		m.moves[by] = append(m.moves[by], len(m.actions))
 	}
 	m.actions = append(m.actions, a)
 	if len(m.actions)%checkpointInterval == 0 {
@@ -147,18 +147,18 @@ func (m *match[S, V, A, E, O]) stateAfter(n int) S {
 
 // observe appends events to each seat's observations.
 func (m *match[S, V, A, E, O]) observe(events []E) {
-	if len(m.past) == 0 {
+	if len(m.observations) == 0 {
 		return
 	}
 	from := m.observed()
-	for i, past := range m.past {
+	for i, past := range m.observations {
 		if from+len(events) > cap(past) {
 			past = slices.Grow(past, from+len(events)) // doubled: append would copy a long past more often
 		}
-		m.past[i] = past[:from+len(events)]
+		m.observations[i] = past[:from+len(events)]
 	}
 	// Most events look the same to everyone, and copying the spectator's observations is much cheaper than For.
-	players, spectator := m.past[:len(m.made)], m.past[len(m.made)][from:]
+	players, spectator := m.observations[:len(m.moves)], m.observations[len(m.moves)][from:]
 	for i := range events {
 		spectator[i] = events[i].For(cards.Spectator)
 	}
@@ -179,15 +179,15 @@ func (m *match[S, V, A, E, O]) observe(events []E) {
 
 // observed returns the number of observations that each seat has made.
 func (m *match[S, V, A, E, O]) observed() int {
-	if len(m.past) == 0 {
+	if len(m.observations) == 0 {
 		return 0
 	}
-	return len(m.past[0])
+	return len(m.observations[0])
 }
 
-// sits reports whether a seat is a player's.
-func (m *match[S, V, A, E, O]) sits(seat cards.Seat) bool {
-	return seat >= 0 && int(seat) < len(m.made)
+// isPlayer reports whether a seat is a player's.
+func (m *match[S, V, A, E, O]) isPlayer(seat cards.Seat) bool {
+	return seat >= 0 && int(seat) < len(m.moves)
 }
 
 // Receipt describes an accepted submission.
@@ -227,7 +227,7 @@ func (h *Host[S, V, A, E, O]) Submit(seat cards.Seat, made int, a A) (Receipt, e
 // write-ahead log.
 func (h *Host[S, V, A, E, O]) Check(seat cards.Seat, made int, a A) (Receipt, error) {
 	m := h.match()
-	if !m.sits(seat) || a.By() != seat {
+	if !m.isPlayer(seat) || a.By() != seat {
 		return Receipt{}, ErrSeat
 	}
 	index, err := m.findMove(seat, made)
@@ -237,7 +237,7 @@ func (h *Host[S, V, A, E, O]) Check(seat cards.Seat, made int, a A) (Receipt, er
 	case index < len(m.actions) && m.actions[index] != a:
 		return Receipt{}, ErrStale
 	case index < len(m.actions):
-		return Receipt{index, m.prior.Observed + m.seen[index], true}, nil
+		return Receipt{index, m.prior.Observed + m.observedBefore[index], true}, nil
 	}
 	if _, err := m.state.Next(a); err != nil {
 		_, _, err = m.state.Apply(a) // Apply's error has more detail
@@ -248,7 +248,7 @@ func (h *Host[S, V, A, E, O]) Check(seat cards.Seat, made int, a A) (Receipt, er
 
 // findMove returns the index of a player's action with the given sequence number, or len(m.actions) if it is the next.
 func (m *match[S, V, A, E, O]) findMove(seat cards.Seat, made int) (int, error) {
-	own, before := m.made[seat], m.prior.Made[seat]
+	own, before := m.moves[seat], m.prior.Made[seat]
 	switch n := made - before; {
 	case made < before:
 		return 0, ErrStale
@@ -263,7 +263,7 @@ func (m *match[S, V, A, E, O]) findMove(seat cards.Seat, made int) (int, error) 
 }
 
 // Players returns the number of players.
-func (h *Host[S, V, A, E, O]) Players() int { return len(h.match().made) }
+func (h *Host[S, V, A, E, O]) Players() int { return len(h.match().moves) }
 
 // State returns the current position, including hidden cards. Never send it to
 // a player.
@@ -297,12 +297,12 @@ func (h *Host[S, V, A, E, O]) Observed() int {
 // be modified.
 func (h *Host[S, V, A, E, O]) Observations(seat cards.Seat, from int) []O {
 	m := h.match()
-	if len(m.past) == 0 {
+	if len(m.observations) == 0 {
 		return nil
 	}
-	past := m.past[len(m.made)]
-	if m.sits(seat) {
-		past = m.past[seat]
+	past := m.observations[len(m.moves)]
+	if m.isPlayer(seat) {
+		past = m.observations[seat]
 	}
 	from = max(from, 0) - m.prior.Observed
 	return slices.Clip(past[min(max(from, 0), len(past)):])
@@ -312,10 +312,10 @@ func (h *Host[S, V, A, E, O]) Observations(seat cards.Seat, from int) []O {
 // actions that the seat has made. It returns 0 for an unknown seat.
 func (h *Host[S, V, A, E, O]) Made(seat cards.Seat) int {
 	m := h.match()
-	if !m.sits(seat) {
+	if !m.isPlayer(seat) {
 		return 0
 	}
-	return m.prior.Made[seat] + len(m.made[seat])
+	return m.prior.Made[seat] + len(m.moves[seat])
 }
 
 // Actions returns all actions so far. With the rules they form the match

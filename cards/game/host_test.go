@@ -28,26 +28,26 @@ type transcript[V, O any] struct {
 
 // match is a game as these tests need it.
 type match[S game.State[S, V, A, E], V game.View[A], A game.Action, E game.Event[O], O any] struct {
-	host   func(*rapid.T) *game.Host[S, V, A, E, O]
-	chance func(S, func(int) int) []A
-	resume func(*game.Host[S, V, A, E, O]) (*game.Host[S, V, A, E, O], error)
-	told   func(*game.Host[S, V, A, E, O], cards.Seat) (transcript[V, O], error)
+	host         func(*rapid.T) *game.Host[S, V, A, E, O]
+	chance       func(S, func(int) int) []A
+	resume       func(*game.Host[S, V, A, E, O]) (*game.Host[S, V, A, E, O], error)
+	transcriptOf func(*game.Host[S, V, A, E, O], cards.Seat) (transcript[V, O], error)
 }
 
-var duel = match[core7.State, core7.View, core7.Action, core7.Event, core7.Observation]{
+var core7Match = match[core7.State, core7.View, core7.Action, core7.Event, core7.Observation]{
 	host: func(t *rapid.T) *core7.Host {
 		h, err := core7.NewHost(core7.Rules{Cycle: rapid.SampledFrom([]core7.Cycle{core7.RedGreenBlue, core7.RedBlueGreen}).Draw(t, "cycle")})
 		require.NoError(t, err)
 		return h
 	},
 	resume: func(h *core7.Host) (*core7.Host, error) { return core7.RecordOf(h).Host() },
-	told: func(h *core7.Host, seat cards.Seat) (transcript[core7.View, core7.Observation], error) {
+	transcriptOf: func(h *core7.Host, seat cards.Seat) (transcript[core7.View, core7.Observation], error) {
 		t, err := core7.RecordOf(h).For(seat)
 		return transcript[core7.View, core7.Observation]{t.Observations, t.View}, err
 	},
 }
 
-var table = match[president.State, president.View, president.Action, president.Event, president.Observation]{
+var presidentMatch = match[president.State, president.View, president.Action, president.Event, president.Observation]{
 	host: func(t *rapid.T) *president.Host {
 		rules := president.Default(rapid.IntRange(3, 6).Draw(t, "players"))
 		rules.Rounds = rapid.IntRange(1, 2).Draw(t, "rounds")
@@ -57,25 +57,25 @@ var table = match[president.State, president.View, president.Action, president.E
 	},
 	chance: president.State.Shuffled,
 	resume: func(h *president.Host) (*president.Host, error) { return president.RecordOf(h).Host() },
-	told: func(h *president.Host, seat cards.Seat) (transcript[president.View, president.Observation], error) {
+	transcriptOf: func(h *president.Host, seat cards.Seat) (transcript[president.View, president.Observation], error) {
 		t, err := president.RecordOf(h).For(seat)
 		return transcript[president.View, president.Observation]{t.Observations, t.View}, err
 	},
 }
 
-func draw(t *rapid.T) func(int) int {
+func rapidPick(t *rapid.T) func(int) int {
 	return func(n int) int { return rapid.IntRange(0, n-1).Draw(t, "pick") }
 }
 
 // A Host tells each seat what the Record would, at any moment, and a match taken up from its record goes on as the
 // one that was never left. What was handed out before does not change.
-func TestHost_Remembers(t *testing.T) {
-	t.Run("core7", rapid.MakeCheck(duel.remembers))
-	t.Run("president", rapid.MakeCheck(table.remembers))
+func TestHost_MatchesRecord(t *testing.T) {
+	t.Run("core7", rapid.MakeCheck(core7Match.matchesRecord))
+	t.Run("president", rapid.MakeCheck(presidentMatch.matchesRecord))
 }
 
-func (m match[S, V, A, E, O]) remembers(t *rapid.T) {
-	pick, h := draw(t), m.host(t)
+func (m match[S, V, A, E, O]) matchesRecord(t *rapid.T) {
+	pick, h := rapidPick(t), m.host(t)
 	h.SetTags(cards.Tags{Players: make([]string, h.Players()), Event: "here"})
 	seats := []cards.Seat{cards.Spectator, cards.Nobody, cards.Seat(h.Players())}
 	for seat := range cards.Seat(h.Players()) {
@@ -109,7 +109,7 @@ func (m match[S, V, A, E, O]) remembers(t *rapid.T) {
 	require.NoError(t, err)
 	require.Equal(t, h, again)
 	for i, seat := range seats {
-		want, err := m.told(h, seat)
+		want, err := m.transcriptOf(h, seat)
 		require.NoError(t, err)
 		require.Equal(t, want.view, h.View(seat))
 		seen := h.Observations(seat, 0)
@@ -127,8 +127,8 @@ func (m match[S, V, A, E, O]) remembers(t *rapid.T) {
 // A Host that starts in the middle and is told the counts answers as the one that has run from the start, but for what
 // happened before.
 func TestHost_CountFrom(t *testing.T) {
-	t.Run("core7", rapid.MakeCheck(duel.countsFrom))
-	t.Run("president", rapid.MakeCheck(table.countsFrom))
+	t.Run("core7", rapid.MakeCheck(core7Match.countsFrom))
+	t.Run("president", rapid.MakeCheck(presidentMatch.countsFrom))
 }
 
 func (m match[S, V, A, E, O]) countsFrom(t *rapid.T) {
@@ -139,7 +139,7 @@ func (m match[S, V, A, E, O]) countsFrom(t *rapid.T) {
 	}
 	var early, since []sent
 	var late *game.Host[S, V, A, E, O]
-	pick, h := draw(t), m.host(t)
+	pick, h := rapidPick(t), m.host(t)
 	start := pick(100) // the actions before late starts
 	for stop := start + pick(60); h.Pending() != 0 && len(h.Actions()) < stop; {
 		if late == nil && len(h.Actions()) >= start {
@@ -268,8 +268,8 @@ func TestHost_KeepsTags(t *testing.T) {
 
 // A submission is applied once however often it comes; whatever is refused changes nothing.
 func TestHost_Submit(t *testing.T) {
-	t.Run("core7", rapid.MakeCheck(duel.submits))
-	t.Run("president", rapid.MakeCheck(table.submits))
+	t.Run("core7", rapid.MakeCheck(core7Match.submits))
+	t.Run("president", rapid.MakeCheck(presidentMatch.submits))
 }
 
 func (m match[S, V, A, E, O]) submits(t *rapid.T) {
@@ -280,7 +280,7 @@ func (m match[S, V, A, E, O]) submits(t *rapid.T) {
 		receipt game.Receipt
 	}
 	var accepted []sent
-	pick, h := draw(t), m.host(t)
+	pick, h := rapidPick(t), m.host(t)
 	refused := func(err error) { require.Error(t, err) }
 	for stop := pick(100); h.Pending() != 0 && len(accepted) < stop; {
 		if h.Pending().Has(cards.Chance) {
@@ -349,7 +349,7 @@ func (m match[S, V, A, E, O]) submits(t *rapid.T) {
 }
 
 // A record that breaks gives the match as far as it is good.
-func TestHost_BrokenRecords(t *testing.T) {
+func TestHost_IllegalRecords(t *testing.T) {
 	hand, err := core7.ParseHand("RRGGBBX")
 	require.NoError(t, err)
 	good := []core7.Action{core7.Choose(0, hand), core7.Choose(1, hand)}

@@ -16,7 +16,7 @@ var errNoMoves = errors.New("game: the game's View has no ParseMove method")
 // ParseMove.
 func (h *Host[S, V, A, E, O]) SubmitText(seat cards.Seat, made int, text string) (Receipt, error) {
 	m := h.match()
-	if !m.sits(seat) {
+	if !m.isPlayer(seat) {
 		return Receipt{}, ErrSeat
 	}
 	index, err := m.findMove(seat, made)

@@ -30,18 +30,18 @@ func Load[S State[S, V, A, E], V View[A], A Action, E Event[O], O any](
 
 	// Collecting all events first lets observe allocate each seat's observations once.
 	events := make([]E, 0, len(actions)*3/2+1)
-	m.actions, m.seen = slices.Grow(m.actions, len(actions)), slices.Grow(m.seen, len(actions))
+	m.actions, m.observedBefore = slices.Grow(m.actions, len(actions)), slices.Grow(m.observedBefore, len(actions))
 	var err error
 	for _, a := range actions {
 		seen := len(events)
 		if events, err = appendApply(&m.state, events, a); err != nil {
 			break
 		}
-		m.remember(a, seen)
+		m.recordAction(a, seen)
 	}
 	m.observe(events)
 	if len(m.actions) == 0 {
-		m.actions, m.seen = nil, nil
+		m.actions, m.observedBefore = nil, nil
 	}
 
 	legal := len(m.actions)

@@ -83,7 +83,7 @@ func (h *Host[S, V, A, E, O]) Update(seat cards.Seat, from string) Update[V, O] 
 	}
 	then := view
 	if client.observed < now.observed {
-		actions, _ := slices.BinarySearch(m.seen, client.observed-m.prior.Observed)
+		actions, _ := slices.BinarySearch(m.observedBefore, client.observed-m.prior.Observed)
 		then = m.stateAfter(actions).View(seat)
 	}
 	if hashOf(then) != client.hash {

@@ -81,15 +81,15 @@ func formOf(text string) Form {
 		return Record
 	case text[0] == '[', text[0] == '{' && strings.Trim(inner[:min(1, len(inner))], `"}`) == "":
 		return "JSON"
-	case hasColon && number(seat):
+	case hasColon && isNumber(seat):
 		return Action
-	case versioned && number(version) && cards.ValidName(game):
+	case versioned && isNumber(version) && cards.ValidName(game):
 		return Position
 	}
 	return ""
 }
 
-func number(text string) bool { return text != "" && strings.Trim(text, "0123456789") == "" }
+func isNumber(text string) bool { return text != "" && strings.Trim(text, "0123456789") == "" }
 
 // versionMismatch returns the message for a game or version mismatch.
 func versionMismatch(have, want string) string {

@@ -166,7 +166,7 @@ func ReadAction[K Named](text string, first, last K) (seat cards.Seat, kind K, w
 	const form = "an action is written as seat:kind=what"
 	digits, _, ok := strings.Cut(text, ":")
 	switch {
-	case !ok && number(text):
+	case !ok && isNumber(text):
 		return 0, 0, "", fault(len(text), cards.CodeEnd, form)
 	case !ok:
 		return 0, 0, "", fault(0, cards.CodeSyntax, form)

@@ -41,7 +41,7 @@ func readCounters(value string, seats int) (cards.Counters, error) {
 	var numbers []int
 	for _, word := range wordsOf(value) {
 		n, err := strconv.Atoi(word)
-		if err != nil || !number(word) {
+		if err != nil || !isNumber(word) {
 			n = -1 // rejected below
 		}
 		numbers = append(numbers, n)

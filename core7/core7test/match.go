@@ -130,25 +130,25 @@ func positionOf(s core7.State) position {
 
 // reaches reports whether the target ending is reachable from a state with both hands chosen. Only the lowest pending
 // seat acts, because the order of the locks does not matter (C4).
-func (f *search) reaches(s core7.State) bool {
+func (sr *search) reaches(s core7.State) bool {
 	if result, over := s.Result(); over {
-		return result.By == f.by
+		return result.By == sr.by
 	}
-	if f.by == core7.C16 && s.Wins(0)+s.Wins(1) > 0 { // a draw requires that all rounds are ties
+	if sr.by == core7.C16 && s.Wins(0)+s.Wins(1) > 0 { // a draw requires that all rounds are ties
 		return false
 	}
 	p := positionOf(s)
-	if found, ok := f.known[p]; ok {
+	if found, ok := sr.known[p]; ok {
 		return found
 	}
 	found := false
 	for a := range s.Legal(s.Pending().First()) {
-		if next, err := s.Next(a); err == nil && f.reaches(next) {
+		if next, err := s.Next(a); err == nil && sr.reaches(next) {
 			found = true
 			break
 		}
 	}
-	f.known[p] = found
+	sr.known[p] = found
 	return found
 }
 
@@ -157,7 +157,7 @@ func (f *search) reaches(s core7.State) bool {
 const maxTries = 12
 
 // pickHands returns actions that choose two hands from which the ending is reachable.
-func (f *search) pickHands(start core7.State, pick func(n int) int) []core7.Action {
+func (sr *search) pickHands(start core7.State, pick func(n int) int) []core7.Action {
 	for range maxTries {
 		pair := make([]core7.Action, 0, core7.NumSeats)
 		s := start
@@ -167,7 +167,7 @@ func (f *search) pickHands(start core7.State, pick func(n int) int) []core7.Acti
 			pair = append(pair, a)
 			s, _ = s.Next(a)
 		}
-		if f.reaches(s) {
+		if sr.reaches(s) {
 			return pair
 		}
 	}

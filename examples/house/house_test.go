@@ -89,7 +89,7 @@ func TestREADME(t *testing.T) {
 }
 
 // Who can do nothing else may do what is forbidden: a match never stands still.
-func TestSomebodyHasToAct(t *testing.T) {
+func TestForbiddenActionIsLegalIfForced(t *testing.T) {
 	s, err := presidenttest.Late(president.Default(3), []cards.Set{cards.SetOf(two), cards.SetOf(four, jack), cards.SetOf(six)}, 0)
 	require.NoError(t, err)
 	next, err := house.State[noLastTwo]{Engine: s}.Next(president.Play(0, cards.SetOf(two)))

@@ -124,7 +124,7 @@ func Define[S game.State[S, V, A, E], V view[A], A action, E game.Event[O], O Do
 	if d.WithComments == nil {
 		k.WithComments = withBuiltInComments
 	}
-	k.readAll, k.lost = k.readDefined, k.lostDefined
+	k.readAll, k.lostPart = k.readDefined, k.lostDefined
 	return k
 }
 
@@ -133,8 +133,8 @@ type kind[S game.State[S, V, A, E], V view[A], A action, E game.Event[O], O Docu
 	Definition[S, V, A, E, O]
 
 	// These are fields so that one built-in game does not link the other.
-	readAll func(record []byte) (history[S, A], error) // Read, with the comments
-	lost    func(Record, history[S, A]) string         // nil if Write is known to store everything
+	readAll  func(record []byte) (history[S, A], error) // Read, with the comments
+	lostPart func(Record, history[S, A]) string         // nil if Write is known to store everything
 }
 
 func (k *kind[S, V, A, E, O]) Name() string { return k.Definition.Name }
@@ -170,11 +170,11 @@ func (k *kind[S, V, A, E, O]) from(start S, err error) (Match, error) {
 
 func (k *kind[S, V, A, E, O]) read(record []byte) (Match, error) {
 	if k.Read == nil {
-		return nil, &strangeGame{"this game has no records"}
+		return nil, &gameError{"this game has no records"}
 	}
 	h, err := k.readAll(record)
 	if err != nil {
-		return k.readable(record, err)
+		return k.readPrefix(record, err)
 	}
 	m, err := k.load(h)
 	switch n := len(m.loaded().actions); {
@@ -188,13 +188,13 @@ func (k *kind[S, V, A, E, O]) read(record []byte) (Match, error) {
 	return m, nil
 }
 
-// readable recovers the part of a record before an unparsable action. If it cannot, it returns nil and err.
-func (k *kind[S, V, A, E, O]) readable(record []byte, err error) (Match, error) {
-	unread := newUnreadable(k, record, err)
-	if unread == nil {
+// readPrefix recovers the part of a record before an unparsable action. If it cannot, it returns nil and err.
+func (k *kind[S, V, A, E, O]) readPrefix(record []byte, err error) (Match, error) {
+	parseFault := newParseFault(k, record, err)
+	if parseFault == nil {
 		return nil, err
 	}
-	h, fault := k.readAll(record[:unread.Offset])
+	h, fault := k.readAll(record[:parseFault.Offset])
 	if fault != nil {
 		return nil, err
 	}
@@ -203,7 +203,7 @@ func (k *kind[S, V, A, E, O]) readable(record []byte, err error) (Match, error) 
 	if fault != nil {
 		return nil, err
 	}
-	return m, unread
+	return m, parseFault
 }
 
 func (k *kind[S, V, A, E, O]) Restore(position string, observed int, made ...int) (Match, error) {
@@ -223,7 +223,7 @@ func (k *kind[S, V, A, E, O]) Action(document []byte) (Action, error) {
 	if text, ok := any(&a).(encoding.TextUnmarshaler); ok && isNotation(document) {
 		err = text.UnmarshalText(document)
 	} else {
-		a, err = read[A](document)
+		a, err = unmarshal[A](document)
 	}
 	if err != nil {
 		return nil, err
@@ -232,18 +232,18 @@ func (k *kind[S, V, A, E, O]) Action(document []byte) (Action, error) {
 }
 
 func (k *kind[S, V, A, E, O]) Look(document []byte) (Look, error) {
-	v, err := read[V](document)
+	v, err := unmarshal[V](document)
 	if err != nil {
 		return nil, err
 	}
 	return &look[S, V, A, E, O]{kind: k, view: v}, nil
 }
 
-// read calls T's UnmarshalJSON and converts other errors, such as those of encoding/json, to a ParseError.
-func read[T any](document []byte) (value T, err error) {
+// unmarshal calls T's UnmarshalJSON and converts other errors, such as those of encoding/json, to a ParseError.
+func unmarshal[T any](document []byte) (value T, err error) {
 	reader, ok := any(&value).(interface{ UnmarshalJSON([]byte) error })
 	if !ok {
-		return value, &strangeGame{"this game cannot parse this type of document"}
+		return value, &gameError{"this game cannot parse this type of document"}
 	}
 	var fault *cards.ParseError
 	if err = reader.UnmarshalJSON(document); err != nil && !errors.As(err, &fault) {

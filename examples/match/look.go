@@ -129,15 +129,15 @@ func (l *look[S, V, A, E, O]) Choices() []Action {
 		return []Action{}
 	}
 	if l.kind.Distinct != nil {
-		return general(l.kind.Distinct(l.view))
+		return toActions(l.kind.Distinct(l.view))
 	}
-	return general(l.view.AppendLegal(nil))
+	return toActions(l.view.AppendLegal(nil))
 }
 
 func (l *look[S, V, A, E, O]) Check(a Action) error {
 	own, ok := a.(A)
 	if !ok {
-		return foreign(a)
+		return wrongGameError(a)
 	}
 	if l.terminated {
 		return game.ErrEnded

@@ -116,7 +116,7 @@ func (m *match[S, V, A, E, O]) terminated() bool {
 func (m *match[S, V, A, E, O]) Submit(seat cards.Seat, made int, a Action) (game.Receipt, error) {
 	own, ok := a.(A)
 	if !ok {
-		return game.Receipt{}, foreign(a)
+		return game.Receipt{}, wrongGameError(a)
 	}
 	return m.host().Submit(seat, made, own)
 }
@@ -124,7 +124,7 @@ func (m *match[S, V, A, E, O]) Submit(seat cards.Seat, made int, a Action) (game
 func (m *match[S, V, A, E, O]) Check(seat cards.Seat, made int, a Action) (game.Receipt, error) {
 	own, ok := a.(A)
 	if !ok {
-		return game.Receipt{}, foreign(a)
+		return game.Receipt{}, wrongGameError(a)
 	}
 	return m.host().Check(seat, made, own)
 }
@@ -156,7 +156,7 @@ func (m *match[S, V, A, E, O]) try(actions []Action) (list []A, state S, err err
 	for _, a := range actions {
 		own, ok := a.(A)
 		if !ok {
-			return nil, state, foreign(a)
+			return nil, state, wrongGameError(a)
 		}
 		list = append(list, own)
 		next, err := state.Next(own)
@@ -172,7 +172,7 @@ func (m *match[S, V, A, E, O]) Deal(pick func(n int) int) []Action {
 	if m.kind.Definition.Deal == nil || !m.Pending().Has(cards.Chance) {
 		return nil
 	}
-	return general(m.kind.Definition.Deal(m.current().State(), pick))
+	return toActions(m.kind.Definition.Deal(m.current().State(), pick))
 }
 
 func (m *match[S, V, A, E, O]) Position() string {
@@ -180,10 +180,10 @@ func (m *match[S, V, A, E, O]) Position() string {
 	return position
 }
 
-func (m *match[S, V, A, E, O]) Actions() []Action { return general(m.history().actions) }
+func (m *match[S, V, A, E, O]) Actions() []Action { return toActions(m.history().actions) }
 
-// general converts a []A to a []Action.
-func general[A action](actions []A) []Action {
+// toActions converts a []A to a []Action.
+func toActions[A action](actions []A) []Action {
 	list := make([]Action, len(actions))
 	for i, a := range actions {
 		list[i] = a
@@ -199,10 +199,10 @@ func (m *match[S, V, A, E, O]) At(n int) Match {
 func (m *match[S, V, A, E, O]) Tags() cards.Tags     { return m.current().Tags() }
 func (m *match[S, V, A, E, O]) SetTags(t cards.Tags) { m.host().SetTags(t) }
 
-// foreign returns the error for a nil action or an action of another game.
-func foreign(a Action) error {
+// wrongGameError returns the error for a nil action or an action of another game.
+func wrongGameError(a Action) error {
 	if a == nil {
-		return &strangeGame{"match: nil action"}
+		return &gameError{"match: nil action"}
 	}
 	return ErrGame
 }

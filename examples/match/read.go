@@ -25,7 +25,7 @@ import (
 // match. JSON and the binary form detect every truncation.
 func Read(record []byte, games ...Game) (Match, error) {
 	if len(games) == 0 {
-		return nil, &strangeGame{"match: Read needs at least one game, such as match.Core7()"}
+		return nil, &gameError{"match: Read needs at least one game, such as match.Core7()"}
 	}
 	name, offered := NameOf(record), ""
 	for i, g := range games {
@@ -40,14 +40,14 @@ func Read(record []byte, games ...Game) (Match, error) {
 		}
 		offered += g.Name()
 	}
-	return nil, &strangeGame{"a record of " + strconv.Quote(name) + ", but " + offered + " is expected"}
+	return nil, &gameError{"a record of " + strconv.Quote(name) + ", but " + offered + " is expected"}
 }
 
-// strangeGame wraps ErrGame with a specific message.
-type strangeGame struct{ text string }
+// gameError wraps ErrGame with a specific message.
+type gameError struct{ text string }
 
-func (e *strangeGame) Error() string { return e.text }
-func (e *strangeGame) Unwrap() error { return ErrGame }
+func (e *gameError) Error() string { return e.text }
+func (e *gameError) Unwrap() error { return ErrGame }
 
 // NameOf returns the game named in a record or a JSON view, or "" if there is none.
 func NameOf(document []byte) string {
@@ -120,47 +120,47 @@ func (f *Fault) Say(lang narrate.Language) string {
 	if f == nil || f.Err == nil {
 		return "<nil>"
 	}
-	why := f.Err.Error()
+	cause := f.Err.Error()
 	if f.Refused == nil || f.game == nil {
-		return why
+		return cause
 	}
 	if refusal, ok := f.game.Explain(f.Err, lang); ok {
-		why = refusal.Sentence + " (" + refusal.Clause + ")"
+		cause = refusal.Sentence + " (" + refusal.Clause + ")"
 	}
-	why = "action " + strconv.Itoa(f.Action) + ", " + f.Refused.String() + ": " + why
+	cause = "action " + strconv.Itoa(f.Action) + ", " + f.Refused.String() + ": " + cause
 	if f.Line == 0 {
-		return why
+		return cause
 	}
-	return "line " + strconv.Itoa(f.Line) + ", column " + strconv.Itoa(f.Column) + ", " + why
+	return "line " + strconv.Itoa(f.Line) + ", column " + strconv.Itoa(f.Column) + ", " + cause
 }
 
 func newFault(g Game, record []byte, number int, refused Action, err error) *Fault {
 	if isBinary(record) {
 		return &Fault{Action: number, Refused: refused, Err: err, game: g}
 	}
-	place := cards.ParseError{Offset: placeOf(record, number)}.In(string(record))
-	return &Fault{number, refused, place.Offset, place.Line, place.Column, err, g}
+	position := cards.ParseError{Offset: offsetOf(record, number)}.In(string(record))
+	return &Fault{number, refused, position.Offset, position.Line, position.Column, err, g}
 }
 
-// newUnreadable returns the Fault for an unparsable action in notation, or nil for any other error.
-func newUnreadable(g Game, record []byte, err error) *Fault {
-	var unread *cards.ParseError
-	if isJSON(record) || isBinary(record) || !errors.As(err, &unread) || unread.Offset < placeOf(record, 1) {
+// newParseFault returns the Fault for an unparsable action in notation, or nil for any other error.
+func newParseFault(g Game, record []byte, err error) *Fault {
+	var parseErr *cards.ParseError
+	if isJSON(record) || isBinary(record) || !errors.As(err, &parseErr) || parseErr.Offset < offsetOf(record, 1) {
 		return nil
 	}
-	at := min(unread.Offset, len(record)-1) // an unexpected end belongs to the last action
-	number := sort.Search(len(record), func(n int) bool { return placeOf(record, n+1) > at })
+	at := min(parseErr.Offset, len(record)-1) // an unexpected end belongs to the last action
+	number := sort.Search(len(record), func(n int) bool { return offsetOf(record, n+1) > at })
 	fault := newFault(g, record, max(number, 1), nil, err)
 	if i := bytes.Index(record[fault.Offset:max(fault.Offset, at+1)], []byte(" [")); i > 0 {
 		// The action is complete, and the error is in its comment.
-		place := cards.ParseError{Offset: fault.Offset + i + 1}.In(string(record))
-		fault.Offset, fault.Line, fault.Column = place.Offset, place.Line, place.Column
+		position := cards.ParseError{Offset: fault.Offset + i + 1}.In(string(record))
+		fault.Offset, fault.Line, fault.Column = position.Offset, position.Line, position.Column
 	}
 	return fault
 }
 
-// placeOf returns the byte offset of the action with the given 1-based index.
-func placeOf(record []byte, number int) int {
+// offsetOf returns the byte offset of the action with the given 1-based index.
+func offsetOf(record []byte, number int) int {
 	if isJSON(record) {
 		list := slices.Collect(wire.Document(record).List("actions"))
 		if number < 1 || number > len(list) {

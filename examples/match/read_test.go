@@ -12,9 +12,9 @@ import (
 	"github.com/cardverse/rules/examples/narrate"
 )
 
-// TestRead_AsFarAsItGoes: a file that is cut in the middle of a word, or has a word that is none, gives the match up to
+// TestRead_ValidPrefix: a file that is cut in the middle of a word, or has a word that is none, gives the match up to
 // there.
-func TestRead_AsFarAsItGoes(t *testing.T) {
+func TestRead_ValidPrefix(t *testing.T) {
 	const good = "[Game \"core7/1\"]\n[Revision \"1.0.0\"]\n[Rules \"RGB\"]\n[Status \"finished\"]\n\n0:choose=RRRGGBB\n1:choose=GGGGBBX\n0:lock=R\n1:lock=G\n"
 	for _, c := range []struct {
 		old, new     string

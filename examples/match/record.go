@@ -17,8 +17,8 @@ func (m *match[S, V, A, E, O]) Record() Record {
 	h, tags := m.history(), m.Tags()
 	tags.Finished = m.Pending() == 0 && !m.terminated()
 	r := m.kind.Write(h.start, tags, slices.Clone(h.actions))
-	if m.kind.lost != nil {
-		if lost := m.kind.lost(r, h); lost != "" {
+	if m.kind.lostPart != nil {
+		if lost := m.kind.lostPart(r, h); lost != "" {
 			return lossyRecord{cannotStore(lost)}
 		}
 	}
@@ -42,7 +42,7 @@ func (m *match[S, V, A, E, O]) SetComment(action int, text string) error {
 }
 
 func cannotStore(part string) error {
-	return &strangeGame{"match: this game's records cannot store " + part}
+	return &gameError{"match: this game's records cannot store " + part}
 }
 
 // lostDefined reads a record back and names the part of h that it lacks, if any. The counters of a restored match

@@ -8,7 +8,7 @@ import (
 // Package border calls these methods through an interface. Adding them to Look would break other implementations.
 
 // Legal returns every legal action, including equivalent ones.
-func (l *look[S, V, A, E, O]) Legal() []Action { return general(l.view.AppendLegal(nil)) }
+func (l *look[S, V, A, E, O]) Legal() []Action { return toActions(l.view.AppendLegal(nil)) }
 
 // LookOf returns the Look of a view of this game, without a history, or nil for any other view.
 func (k *kind[S, V, A, E, O]) LookOf(view View) Look {
@@ -37,7 +37,7 @@ func (l *look[S, V, A, E, O]) AdvanceView(documents []wire.Value) (View, error) 
 	observations := make([]O, len(documents))
 	for i, d := range documents {
 		var err error
-		if observations[i], err = read[O](d.Raw()); err != nil {
+		if observations[i], err = unmarshal[O](d.Raw()); err != nil {
 			return nil, notation.ShiftOffset(err, d.Offset())
 		}
 	}

@@ -61,8 +61,8 @@ func playIn(path string) error {
 	return err
 }
 
-// other starts another program that plays in a file, with a limit for the size of files if a shell is to set one.
-func other(t *testing.T, path, limit string) (*exec.Cmd, *bufio.Scanner) {
+// startChild starts another program that plays in a file, with a limit for the size of files if a shell is to set one.
+func startChild(t *testing.T, path, limit string) (*exec.Cmd, *bufio.Scanner) {
 	t.Helper()
 	self, err := os.Executable()
 	require.NoError(t, err)
@@ -78,8 +78,8 @@ func other(t *testing.T, path, limit string) (*exec.Cmd, *bufio.Scanner) {
 	return cmd, bufio.NewScanner(out)
 }
 
-// saved reads lines of another program until it has saved so many actions, and returns where.
-func saved(t *testing.T, lines *bufio.Scanner, actions int) (path string) {
+// waitForSaves reads lines of another program until it has saved so many actions, and returns where.
+func waitForSaves(t *testing.T, lines *bufio.Scanner, actions int) (path string) {
 	t.Helper()
 	for n := 0; n < actions; {
 		require.True(t, lines.Scan())
@@ -92,8 +92,8 @@ func saved(t *testing.T, lines *bufio.Scanner, actions int) (path string) {
 // TestPlay_Killed: a program that is killed leaves the match as it was after the last action, and its name to others.
 func TestPlay_Killed(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "match.txt")
-	cmd, lines := other(t, path, "")
-	require.Equal(t, path, saved(t, lines, 30))
+	cmd, lines := startChild(t, path, "")
+	require.Equal(t, path, waitForSaves(t, lines, 30))
 	_, err := records.Open(path)
 	require.ErrorIs(t, err, records.ErrTaken)
 	require.NoError(t, cmd.Process.Kill())
@@ -116,13 +116,13 @@ func TestPlay_Killed(t *testing.T) {
 	require.NoError(t, err)
 }
 
-// TestPlay_Together: programs that play at the same time, and matches that are kept, get a file each.
-func TestPlay_Together(t *testing.T) {
+// TestPlay_Concurrent: programs that play at the same time, and matches that are kept, get a file each.
+func TestPlay_Concurrent(t *testing.T) {
 	dir := t.TempDir()
 	path := filepath.Join(dir, "match.json")
-	_, first := other(t, path, "")
-	_, second := other(t, path, "")
-	names := []string{saved(t, first, 5), saved(t, second, 5)}
+	_, first := startChild(t, path, "")
+	_, second := startChild(t, path, "")
+	names := []string{waitForSaves(t, first, 5), waitForSaves(t, second, 5)}
 	require.ElementsMatch(t, []string{path, filepath.Join(dir, "match-1.json")}, names)
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "match-2.json"), []byte("kept"), 0o600))
 	p, err := records.OpenFree(path)
@@ -147,7 +147,7 @@ func TestPlay_Full(t *testing.T) {
 	}
 	dir := t.TempDir()
 	path := filepath.Join(dir, "match.txt")
-	cmd, lines := other(t, path, "ulimit -f 1")
+	cmd, lines := startChild(t, path, "ulimit -f 1")
 	last, n := "", 0
 	for lines.Scan() {
 		last = lines.Text()

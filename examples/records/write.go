@@ -26,9 +26,9 @@ func Writable(path string) error {
 			}
 		}
 	}
-	file, err := os.CreateTemp(filepath.Dir(path), pattern)
+	file, err := os.CreateTemp(filepath.Dir(path), tempPattern)
 	if err != nil {
-		return fault(path, err)
+		return pathError(path, err)
 	}
 	file.Close()
 	return os.Remove(file.Name())
@@ -41,8 +41,8 @@ func Write(path string, r match.Record) error {
 	if err != nil {
 		return err
 	}
-	if err := keep(path); err != nil {
-		return fault(path, err)
+	if err := backUp(path); err != nil {
+		return pathError(path, err)
 	}
 	return replace(path, data)
 }
@@ -59,8 +59,8 @@ func encode(path string, r match.Record) ([]byte, error) {
 	return append(data, '\n'), err
 }
 
-// keep backs up an existing file as path + "~".
-func keep(path string) error {
+// backUp backs up an existing file as path + "~".
+func backUp(path string) error {
 	old := path + "~"
 	if _, err := os.Lstat(path); errors.Is(err, fs.ErrNotExist) {
 		return nil
@@ -84,14 +84,14 @@ func keep(path string) error {
 	return errors.Join(err, to.Close())
 }
 
-// pattern is the name pattern of temporary files.
-const pattern = ".record-*"
+// tempPattern is the name pattern of temporary files.
+const tempPattern = ".record-*"
 
 // replace atomically replaces a file. On failure the old file is unchanged.
 func replace(path string, data []byte) error {
-	file, err := os.CreateTemp(filepath.Dir(path), pattern) // mode 0600
+	file, err := os.CreateTemp(filepath.Dir(path), tempPattern) // mode 0600
 	if err != nil {
-		return fault(path, err)
+		return pathError(path, err)
 	}
 	defer os.Remove(file.Name()) // no effect after the rename
 	_, err = file.Write(data)
@@ -105,13 +105,13 @@ func replace(path string, data []byte) error {
 		err = os.Rename(file.Name(), path)
 	}
 	if err != nil {
-		return fault(path, err)
+		return pathError(path, err)
 	}
 	return nil
 }
 
-// fault rewrites an error to name path instead of a temporary file.
-func fault(path string, err error) error {
+// pathError rewrites an error to name path instead of a temporary file.
+func pathError(path string, err error) error {
 	var at *fs.PathError
 	var link *os.LinkError
 	switch {

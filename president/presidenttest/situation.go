@@ -36,11 +36,11 @@ var situationName = [numSituations]string{"none", "revolution", "counter-revolut
 	"four of a kind", "out on a lead", "out on an answer"}
 
 // String returns the name of the situation, as in "out on a four".
-func (w Situation) String() string {
-	if w >= numSituations {
+func (sit Situation) String() string {
+	if sit >= numSituations {
 		return situationName[0]
 	}
-	return situationName[w]
+	return situationName[sit]
 }
 
 // Situations lists all situations in the order of their declaration.
@@ -168,16 +168,16 @@ var wholeRankStrategies = [...][]preference{
 }
 
 // isOutOnSet reports whether the situation is going out on a set of a particular size.
-func (w Situation) isOutOnSet() bool { return w >= OutOnSingle && w <= OutOnFour }
+func (sit Situation) isOutOnSet() bool { return sit >= OutOnSingle && sit <= OutOnFour }
 
 // occurs reports whether action a produces the situation.
-func (w Situation) occurs(before, after president.State, a president.Action) bool {
+func (sit Situation) occurs(before, after president.State, a president.Action) bool {
 	seat, size := a.Seat(), a.Cards().Len()
 	if a.Kind() != president.KindPlay && a.Kind() != president.KindPass {
 		return false
 	}
 	top, owner := before.Top()
-	switch w {
+	switch sit {
 	case Revolution, FourOfAKind:
 		return size == 4
 	case CounterRevolution:
@@ -185,9 +185,9 @@ func (w Situation) occurs(before, after president.State, a president.Action) boo
 	case ReversedExchange:
 		return after.Phase() != president.Playing && before.Reversed() != (size == 4)
 	case OutOnSingle, OutOnPair, OutOnTriple, OutOnFour:
-		return before.Hand(seat) == a.Cards() && size == int(w-OutOnSingle)+1
+		return before.Hand(seat) == a.Cards() && size == int(sit-OutOnSingle)+1
 	case OutOnLead, OutOnAnswer:
-		return before.Hand(seat) == a.Cards() && (top == 0) == (w == OutOnLead)
+		return before.Hand(seat) == a.Cards() && (top == 0) == (sit == OutOnLead)
 	case TrickEndsOnPlay:
 		set, _ := after.Top()
 		return size > 0 && after.Phase() == president.Playing && set == 0

@@ -79,7 +79,7 @@ type Encoder struct {
 }
 
 // Features returns the features of the position before the move.
-func (s *Encoder) Features() []Feature { return s.features[:s.n] }
+func (enc *Encoder) Features() []Feature { return enc.features[:enc.n] }
 
 // Encoder returns the Baseline's encoder for the acting seat. It reads no other seat's cards.
 func (r *Round) Encoder() (s Encoder) {
@@ -87,35 +87,35 @@ func (r *Round) Encoder() (s Encoder) {
 	return s
 }
 
-func (s *Encoder) init(r *Round, full bool) {
+func (enc *Encoder) init(r *Round, full bool) {
 	me := r.Turn
-	*s = Encoder{
+	*enc = Encoder{
 		full: full,
 		hand: r.Hand[me], unseen: r.Left - r.Hand[me], top: r.Top, ownerSize: r.Size[r.Owner], revolution: r.Revolution,
 	}
-	s.follow = r.Active &^ r.Passed &^ (1 << me)
+	enc.follow = r.Active &^ r.Passed &^ (1 << me)
 	if !r.House.Official() {
-		s.applyHouse(r)
+		enc.applyHouse(r)
 	}
-	s.smallest = 5
+	enc.smallest = 5
 	minHand := uint8(52)
 	for others := r.Active &^ (1 << me); others != 0; {
 		seat := next(others, me)
 		others &^= 1 << seat
 		size := r.Size[seat]
-		s.maxHand = max(s.maxHand, size)
+		enc.maxHand = max(enc.maxHand, size)
 		minHand = min(minHand, size)
 		if seat == r.Owner {
-			s.ownerOrder = uint8(s.n)
+			enc.ownerOrder = uint8(enc.n)
 		}
-		s.features[s.n] = Feature(seatAt + (s.n*2+int(r.Passed>>seat&1))*12 + int(min(size, 12)) - 1)
-		s.n++
-		if s.follow>>seat&1 == 0 {
+		enc.features[enc.n] = Feature(seatAt + (enc.n*2+int(r.Passed>>seat&1))*12 + int(min(size, 12)) - 1)
+		enc.n++
+		if enc.follow>>seat&1 == 0 {
 			continue
 		}
-		s.smallest = min(s.smallest, size)
+		enc.smallest = min(enc.smallest, size)
 		for k := uint8(1); k <= 4 && k <= size; k++ {
-			s.sizes[k] |= 1 << seat
+			enc.sizes[k] |= 1 << seat
 		}
 	}
 	stage := 2
@@ -128,48 +128,48 @@ func (s *Encoder) init(r *Round, full bool) {
 	if minHand <= 3 {
 		stage += 3
 	}
-	s.Table = (bits.OnesCount8(r.Active)-2)*stages + stage
+	enc.Table = (bits.OnesCount8(r.Active)-2)*stages + stage
 	if r.Revolution {
-		s.features[s.n] = revolutionAt
-		s.n++
+		enc.features[enc.n] = revolutionAt
+		enc.n++
 	}
 	if full {
-		s.addRules(r)
+		enc.addRules(r)
 	}
-	s.features[s.n] = Feature(tableAt + s.Table) // must be last, because WithHand replaces it
-	s.seats = s.n + 1
-	s.addCardFeatures()
+	enc.features[enc.n] = Feature(tableAt + enc.Table) // must be last, because WithHand replaces it
+	enc.seats = enc.n + 1
+	enc.addCardFeatures()
 }
 
 // applyHouse applies the house rules that affect who may follow and which ranks end the trick.
-func (s *Encoder) applyHouse(r *Round) {
+func (enc *Encoder) applyHouse(r *Round) {
 	if r.House.Reenter { // H2
-		s.follow = r.Active &^ (1 << r.Turn)
+		enc.follow = r.Active &^ (1 << r.Turn)
 	}
 	for rank := range r.House.Enders.All() { // H4
-		s.enders |= rankCounts(uint8(rank), 15)
+		enc.enders |= rankCounts(uint8(rank), 15)
 	}
 	if r.Reversed {
-		s.enders = s.enders.Flip()
+		enc.enders = enc.enders.Flip()
 	}
-	s.penalty = r.House.Penalty
+	enc.penalty = r.House.Penalty
 	if r.House.Equal != president.EqualNever { // H3
-		s.equal = 1
+		enc.equal = 1
 	}
 }
 
 // beaters counts the ranks with which other seats might beat k cards of rank.
-func (s *Encoder) beaters(rank, k uint8) int {
-	return min(s.beat[k].above(rank-s.equal).numRanks(), 12) // the network's maximum
+func (enc *Encoder) beaters(rank, k uint8) int {
+	return min(enc.beat[k].above(rank-enc.equal).numRanks(), 12) // the network's maximum
 }
 
 // penaltyRanks returns the ranks that are penalized as a last play.
-func (s *Encoder) penaltyRanks() Counts { return s.enders | rankCounts(13, 15) } // H5
+func (enc *Encoder) penaltyRanks() Counts { return enc.enders | rankCounts(13, 15) } // H5
 
 // Flipped returns s with the rank order reversed.
-func (s *Encoder) Flipped() Encoder {
-	t := *s
-	t.hand, t.unseen, t.enders = s.hand.Flip(), s.unseen.Flip(), s.enders.Flip()
+func (enc *Encoder) Flipped() Encoder {
+	t := *enc
+	t.hand, t.unseen, t.enders = enc.hand.Flip(), enc.unseen.Flip(), enc.enders.Flip()
 	if t.top.N != 0 {
 		t.top.Rank = 14 - t.top.Rank
 	}
@@ -178,46 +178,46 @@ func (s *Encoder) Flipped() Encoder {
 }
 
 // WithHand returns a copy of s for a seat that holds hand after the exchange.
-func (s *Encoder) WithHand(hand Counts) Encoder {
-	t := *s
+func (enc *Encoder) WithHand(hand Counts) Encoder {
+	t := *enc
 	t.hand, t.Table, t.features[t.seats-1] = hand, exchange, tableAt+exchange
 	t.addCardFeatures()
 	return t
 }
 
 // addCardFeatures appends the card features to the seat features.
-func (s *Encoder) addCardFeatures() {
-	n := s.seats
-	for left := s.unseen; left != 0; {
+func (enc *Encoder) addCardFeatures() {
+	n := enc.seats
+	for left := enc.unseen; left != 0; {
 		rank := left.lowest()
-		s.features[n] = Feature(unseenAt + int(left.Of(rank)-1)*13 + int(rank) - 1)
+		enc.features[n] = Feature(unseenAt + int(left.Of(rank)-1)*13 + int(rank) - 1)
 		n++
 		left = left.above(rank)
 	}
 	for k := uint8(1); k <= 4; k++ {
-		s.beat[k] = 0
-		if k <= s.maxHand {
-			s.beat[k] = s.unseen.atLeast(k)
+		enc.beat[k] = 0
+		if k <= enc.maxHand {
+			enc.beat[k] = enc.unseen.atLeast(k)
 		}
 	}
-	s.beatable, s.unbeatable, s.fours = 0, 0, s.hand.atLeast(4).numRanks()
-	for left := s.hand; left != 0; {
+	enc.beatable, enc.unbeatable, enc.fours = 0, 0, enc.hand.atLeast(4).numRanks()
+	for left := enc.hand; left != 0; {
 		rank := left.lowest()
-		beaten := s.group(rank, left.Of(rank), (*[2]Feature)(s.features[n:]))
-		s.beatable += beaten
-		s.unbeatable += 1 - beaten
+		beaten := enc.group(rank, left.Of(rank), (*[2]Feature)(enc.features[n:]))
+		enc.beatable += beaten
+		enc.unbeatable += 1 - beaten
 		n += 2
 		left = left.above(rank)
 	}
-	if s.n = n; s.full && s.enders != 0 {
-		s.addEnders()
+	if enc.n = n; enc.full && enc.enders != 0 {
+		enc.addEnders()
 	}
 }
 
 // group lists the features of a rank group in hand, and returns 1 if it can be beaten.
-func (s *Encoder) group(rank, k uint8, list *[2]Feature) int {
-	ranks := s.beaters(rank, k)
-	if s.full && s.enders.Of(rank) != 0 {
+func (enc *Encoder) group(rank, k uint8, list *[2]Feature) int {
+	ranks := enc.beaters(rank, k)
+	if enc.full && enc.enders.Of(rank) != 0 {
 		ranks = 0
 	}
 	list[0] = Feature(groupAt + int(k-1)*13 + ranks)
@@ -226,7 +226,7 @@ func (s *Encoder) group(rank, k uint8, list *[2]Feature) int {
 }
 
 // Flips reports whether a move reverses the order.
-func (s *Encoder) Flips(m Move) bool { return m.N == 4 && s.revolution }
+func (enc *Encoder) Flips(m Move) bool { return m.N == 4 && enc.revolution }
 
 // Change is the difference that a move makes to a position's features.
 type Change struct {
@@ -248,28 +248,28 @@ func (c *Change) add(t int) {
 
 // Change sets c to the effect of m. If m reverses the order, call it on the result of Flipped. A pass with no set to
 // beat evaluates the hand alone.
-func (s *Encoder) Change(m Move, c *Change) {
+func (enc *Encoder) Change(m Move, c *Change) {
 	c.removed, c.n, c.Certain = 0, 0, 0
-	beatable, unbeatable, fours, size, won := s.beatable, s.unbeatable, s.fours, s.hand.Len()-int(m.N), 0
+	beatable, unbeatable, fours, size, won := enc.beatable, enc.unbeatable, enc.fours, enc.hand.Len()-int(m.N), 0
 	switch {
-	case m.N == 0 && s.top.N == 0:
+	case m.N == 0 && enc.top.N == 0:
 	case m.N == 0:
-		c.add(passAt + int(s.top.N-1)*13 + s.beaters(s.top.Rank, s.top.N))
-		c.add(leaveAt + min(int(s.ownerSize), 4)*6 + bits.OnesCount8(s.follow))
-		c.add(ownerAt + int(s.ownerOrder)*6 + min(int(s.ownerSize), 5))
+		c.add(passAt + int(enc.top.N-1)*13 + enc.beaters(enc.top.Rank, enc.top.N))
+		c.add(leaveAt + min(int(enc.ownerSize), 4)*6 + bits.OnesCount8(enc.follow))
+		c.add(ownerAt + int(enc.ownerOrder)*6 + min(int(enc.ownerSize), 5))
 	case size == 0:
-		if c.Certain = Certain; s.full && s.penalty && s.hand&^s.penaltyRanks() == 0 { // H5
+		if c.Certain = Certain; enc.full && enc.penalty && enc.hand&^enc.penaltyRanks() == 0 { // H5
 			c.Certain = -Certain / 2
 		}
 		return
 	default:
-		k := s.hand.Of(m.Rank)
-		beaten := s.group(m.Rank, k, (*[2]Feature)(c.list[:]))
+		k := enc.hand.Of(m.Rank)
+		beaten := enc.group(m.Rank, k, (*[2]Feature)(c.list[:]))
 		beatable -= beaten
 		unbeatable -= 1 - beaten
 		c.removed, c.n = 2, 2
 		if k > m.N {
-			beaten = s.group(m.Rank, k-m.N, (*[2]Feature)(c.list[2:]))
+			beaten = enc.group(m.Rank, k-m.N, (*[2]Feature)(c.list[2:]))
 			beatable += beaten
 			unbeatable += 1 - beaten
 			c.n = 4
@@ -277,31 +277,31 @@ func (s *Encoder) Change(m Move, c *Change) {
 		if k == 4 {
 			fours--
 		}
-		beaters, can := s.beaters(m.Rank, m.N), 1
-		followers := bits.OnesCount8(s.sizes[m.N])
-		if m == s.top {
-			followers = bits.OnesCount8(s.sizes[m.N] &^ s.skipped)
+		beaters, can := enc.beaters(m.Rank, m.N), 1
+		followers := bits.OnesCount8(enc.sizes[m.N])
+		if m == enc.top {
+			followers = bits.OnesCount8(enc.sizes[m.N] &^ enc.skipped)
 		}
-		if followers == 0 || beaters == 0 || s.enders.Of(m.Rank) != 0 {
+		if followers == 0 || beaters == 0 || enc.enders.Of(m.Rank) != 0 {
 			beaters, can, won = 0, 0, 8*4
 		}
 		k = m.N - 1
 		c.add(playAt + int(k)*13 + beaters)
 		c.add(highAt + int(k)*13 + int(m.Rank) - 1)
 		c.add(holdAt + followers*13 + beaters)
-		c.add(dangerAt + (int(k)*5+int(s.smallest-1))*2 + can)
+		c.add(dangerAt + (int(k)*5+int(enc.smallest-1))*2 + can)
 	}
-	if won != 0 && beatable <= 1 && (fours == 0 || !s.revolution) && (!s.penalty || s.canFinish(s.hand-rankCounts(m.Rank, m.N))) {
+	if won != 0 && beatable <= 1 && (fours == 0 || !enc.revolution) && (!enc.penalty || enc.canFinish(enc.hand-rankCounts(m.Rank, m.N))) {
 		c.Certain = Certain - size // prefer the faster win
 		return
 	}
 	c.add(planAt + won + min(beatable, 7)*4 + min(unbeatable, 3))
 	c.add(sizeAt + min(size, 17))
-	if fours > 0 && s.revolution {
+	if fours > 0 && enc.revolution {
 		c.add(fourAt)
 	}
-	if s.full {
-		s.addEffects(m, c)
+	if enc.full {
+		enc.addEffects(m, c)
 	}
 }
 

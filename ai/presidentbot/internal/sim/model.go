@@ -14,8 +14,8 @@ const (
 )
 
 // Play returns the acting seat's move.
-func (w Model) Play(r *Round) Move {
-	switch w {
+func (m Model) Play(r *Round) Move {
+	switch m {
 	case Easy:
 		return r.Easy()
 	case Normal:
@@ -33,19 +33,19 @@ var AllHard = Models{Hard, Hard, Hard, Hard, Hard, Hard}
 
 // Rollout plays until the searching seat has its points. That seat uses Strong, which predicts its later moves better
 // than Fast.
-func (w *Models) Rollout(r *Round, seat uint8) {
+func (models *Models) Rollout(r *Round, seat uint8) {
 	for r.Active>>seat&1 != 0 && !r.Over() {
 		if r.Turn == seat {
 			r.Do(Strong.Play(r))
 		} else {
-			r.Do(w[r.Turn].Play(r))
+			r.Do(models[r.Turn].Play(r))
 		}
 	}
 }
 
 // Finish plays a round to its end.
-func (w *Models) Finish(r *Round) {
+func (models *Models) Finish(r *Round) {
 	for !r.Over() {
-		r.Do(w[r.Turn].Play(r))
+		r.Do(models[r.Turn].Play(r))
 	}
 }

@@ -67,38 +67,38 @@ func reluDot(x uint64, out *[4]int16) int {
 }
 
 // Scores computes the value of each move of a decision, in thousandths of a point.
-func (s *Encoder) Scores(moves []Move, n *Net, scores *[len(Moves{})]int) {
-	before := n.add(Lanes{}, s.Features())
+func (enc *Encoder) Scores(moves []Move, n *Net, scores *[len(Moves{})]int) {
+	before := n.add(Lanes{}, enc.Features())
 	for i, m := range moves {
 		switch {
-		case s.penalty && int(m.N) == s.hand.Len() && s.hand&^s.penaltyRanks() == 0: // H5
+		case enc.penalty && int(m.N) == enc.hand.Len() && enc.hand&^enc.penaltyRanks() == 0: // H5
 			scores[i] = -Certain / 2
-		case s.Flips(m):
-			t := s.Flipped()
+		case enc.Flips(m):
+			t := enc.Flipped()
 			scores[i] = t.score(Move{14 - m.Rank, 4}, n, n.add(Lanes{}, t.Features()))
 		default:
-			scores[i] = s.score(m, n, before)
+			scores[i] = enc.score(m, n, before)
 		}
 	}
 }
 
-func (s *Encoder) score(m Move, n *Net, before Lanes) int {
+func (enc *Encoder) score(m Move, n *Net, before Lanes) int {
 	var c Change
-	if s.Change(m, &c); c.Certain > 0 {
+	if enc.Change(m, &c); c.Certain > 0 {
 		return c.Certain
 	}
-	return n.output(n.add(n.sub(before, c.Removed()), c.Added()), s.Table)
+	return n.output(n.add(n.sub(before, c.Removed()), c.Added()), enc.Table)
 }
 
 // Score is like Scores for a single move.
-func (s *Encoder) Score(m Move, n *Net) int {
+func (enc *Encoder) Score(m Move, n *Net) int {
 	var scores [len(Moves{})]int
-	s.Scores([]Move{m}, n, &scores)
+	enc.Scores([]Move{m}, n, &scores)
 	return scores[0]
 }
 
 // HandValue returns the value of holding hand, in normal order, after the exchange.
-func (s *Encoder) HandValue(hand Counts, n *Net) int {
-	t := s.WithHand(hand)
+func (enc *Encoder) HandValue(hand Counts, n *Net) int {
+	t := enc.WithHand(hand)
 	return t.score(Move{}, n, n.add(Lanes{}, t.Features()))
 }

@@ -42,7 +42,7 @@ func FromState(s president.State) Round {
 		hand := s.Hand(cards.Seat(seat))
 		r.setHand(seat, CountsOf(hand), hand.Len())
 		r.Left += r.Hand[seat]
-		if exchanged(rules, s.Round()) {
+		if hasExchange(rules, s.Round()) {
 			r.Roles[seat] = s.Role(cards.Seat(seat))
 		}
 	}
@@ -64,7 +64,7 @@ func FromView(v president.View) Round {
 		}
 		r.setHand(seat, CountsOf(hand), v.Count(cards.Seat(seat)))
 		r.Left -= CountsOf(v.Shown(cards.Seat(seat)))
-		if exchanged(rules, v.Round()) {
+		if hasExchange(rules, v.Round()) {
 			r.Roles[seat] = v.Role(cards.Seat(seat))
 		}
 	}
@@ -76,7 +76,7 @@ func FromView(v president.View) Round {
 	return r
 }
 
-func exchanged(rules president.Rules, round int) bool {
+func hasExchange(rules president.Rules, round int) bool {
 	return round > 1 && rules.Exchange != president.ExchangeNone
 }
 
