@@ -92,9 +92,9 @@ func (s *State) pass(seat cards.Seat) (effects actionEffects) {
 	return effects
 }
 
-// play puts a set of cards on the table (P7, P8). If last is set, they are the seat's last cards and it goes out.
+// play makes a set the one to beat (P7, P8). goesOut is set if the set empties the seat's hand.
 func (s *State) play(seat cards.Seat, set cards.Set, goesOut bool) (effects actionEffects) {
-	previousTop := s.top
+	previousTop, wasReversed := s.top, s.reversed
 	s.table.played |= set
 	s.top, s.owner = set, seat
 	if effects.revolution = s.reverses(set); effects.revolution {
@@ -102,7 +102,7 @@ func (s *State) play(seat cards.Seat, set cards.Set, goesOut bool) (effects acti
 	}
 	s.beats = s.higher()
 	if goesOut { // P17
-		s.places = s.places.with(seat, s.place(set, s.reversed != effects.revolution))
+		s.places = s.places.with(seat, s.place(set, wasReversed))
 		s.active &^= bit(seat)
 		if s.active&(s.active-1) == 0 { // P18
 			s.endRound()
@@ -141,7 +141,7 @@ func (s *State) playable(played cards.Set) cards.Set { // H1, H3
 	return s.higher()
 }
 
-// higher returns the cards of all ranks that beat the set on the table in the current order. On a lead that is the deck.
+// higher returns the cards of all ranks that beat the last set in the current order. On a lead that is the deck.
 func (p *progress) higher() cards.Set { // P6, P7, P8, P13
 	if p.top == 0 {
 		return cards.Deck
@@ -180,11 +180,11 @@ func (p *progress) beginTrick(leader cards.Seat) { // P7, P9, P10
 	p.turn = leader
 }
 
-// endRound gives the remaining seat the remaining place, which is last unless a penalty took that, and adds the round's
-// points (P18, P20). Then the next deal is due, or the match is over (P21).
+// endRound gives the seat that still holds cards the only free place (last, unless a seat was penalized under H5) and
+// adds the round's points (P18, P20). Then the next deal is due, or the match is over (P21).
 func (s *State) endRound() {
 	n := int(s.players)
-	s.places = s.places.with(s.active.next(0), s.place(0, false)) // active contains one seat
+	s.places = s.places.with(s.active.next(0), s.place(0, false)) // active contains one seat; no set, so no penalty
 	for seat := range cards.Seat(n) {
 		s.points[seat] += uint16(PointsOf(s.places.Of(seat), n)) // P20
 	}

@@ -557,7 +557,7 @@ func requireLead(t testing.TB, s president.State, seat cards.Seat) {
 	require.Equal(t, cards.SeatsOf(seat), s.Pending(), s.Notation())
 }
 
-// requireRoundEnd asserts that the round has just ended, with the given finishing order.
+// requireRoundEnd asserts that the round has just ended, with the given seats by place.
 func requireRoundEnd(t testing.TB, s president.State, places string) {
 	t.Helper()
 	require.Equal(t, places, s.Places().String(), s.Notation())

@@ -10,10 +10,10 @@ import (
 // skips all house-rule code.
 type house uint32
 
-// These masks select the field of each house rule; 0 is the official rule. An enumerated field has one spare value, which
-// represents any invalid setting.
+// These constants are the mask of each house rule's field and, for houseSkip, houseExchangeOne and houseExchangeNone, a
+// value within a field. A zero field is the official rule. In an enumerated field, the largest value is invalid.
 const (
-	houseEnders       house = 1<<16 - 1
+	houseEnders       house = 1<<16 - 1 // Rules.Enders: bit r-1 is set if rank r ends a trick
 	houseOpener       house = 3 << 16
 	houseReenter      house = 1 << 18
 	houseEqual        house = 3 << 19 // a set of equal rank may follow
@@ -54,10 +54,10 @@ func (h house) unpack(r *Rules) {
 	r.Exchange = Exchange(h.value(houseExchange))
 }
 
-// has reports whether any bit of an option's mask is set.
+// has reports whether any bit of a mask is set.
 func (h house) has(mask house) bool { return h&mask != 0 }
 
-// value returns the number in an option's field.
+// value returns the number in the field with the given mask.
 func (h house) value(mask house) int {
 	return int(h & mask >> bits.TrailingZeros32(uint32(mask)))
 }
@@ -81,13 +81,12 @@ func (b *board) endsTrick(set cards.Set) bool { // H4
 	return b.house != 0 && b.house>>(set.Lowest().Rank()-1)&1 != 0
 }
 
-// causesSkip reports whether the set on the table skips a seat. followed is the previous set of the trick, or 0 after a
-// lead.
+// causesSkip reports whether the last set skips a seat. previousTop is the set before it, or 0 if it led the trick.
 func (s *State) causesSkip(previousTop cards.Set) bool { // H3
 	return s.house.has(houseSkip) && previousTop&laneOf(s.top) != 0
 }
 
-// applySkip marks and returns the next eligible seat if the set on the table skips it. Otherwise it returns 0.
+// applySkip marks and returns the next eligible seat if the last set skips it. Otherwise it returns 0.
 func (s *State) applySkip(previousTop cards.Set) seatBits { // H3
 	left := s.active &^ s.passed &^ bit(s.owner)
 	if left == 0 || !s.causesSkip(previousTop) {
@@ -105,8 +104,8 @@ func (b *board) place(set cards.Set, reversed bool) int { // P17
 	return b.places.Len() + 1
 }
 
-// placeWithPenalty returns the worst free place for a set of the highest rank or of a rank that ends tricks, and otherwise the best.
-// reversed is the order before the set was played.
+// placeWithPenalty returns the worst free place if set has the highest rank or a rank that ends tricks. Otherwise it
+// returns the best free place. reversed is the order before the set was played.
 func (b *board) placeWithPenalty(set cards.Set, reversed bool) int { // H5
 	highest := cards.Two
 	if reversed {

@@ -34,7 +34,7 @@ func (p *Places) UnmarshalJSON(data []byte) error {
 	return wire.Form[Places]{Name: "places", List: true, Read: read, Text: (*Places).UnmarshalText}.Unmarshal(p, data)
 }
 
-// readPlaces reads a list of seats in finishing order, for a match with the given number of players.
+// readPlaces reads a list of seats by place, for a match with the given number of players.
 func readPlaces(o *wire.Object, name string, players int) (p Places) {
 	list, taken := o.Ints(name, players, freePlace, players-1), 0
 	for i, seat := range list {

@@ -24,9 +24,8 @@ func FuzzEventsMatchStateChanges(f *testing.F) {
 	rapidtest.FuzzLong(f, rapid.MakeFuzz(eventsMatchStateChanges))
 }
 
-// legalityMatchesOracle checks at a random state that the engine accepts exactly the actions to which no reason applies
-// (see expectedReason). It also checks that the model accepts the same deals; game.Play compares the legal lists for
-// the other kinds of action.
+// legalityMatchesOracle checks, at a random state, that the engine accepts an action exactly when expectedReason returns
+// 0. It also checks that presidenttest.Model accepts the same deals; TestSuite compares the other kinds of action.
 func legalityMatchesOracle(t *rapid.T) {
 	record := drawMatch(t)
 	states := statesOf(t, record)
@@ -56,7 +55,7 @@ type eventModel struct {
 	passed       cards.Seats
 	skipped      cards.Seat
 	reversed     bool
-	places       string // the seats in finishing order
+	places       string // the seats by place, as in Places.String; a dot is a free place (H5)
 	round        int
 	result       president.Result
 }
@@ -109,8 +108,8 @@ func (m *eventModel) apply(t require.TestingT, e president.Event) {
 		m.top, m.owner, m.passed, m.skipped, m.turn, want.To = 0, cards.Nobody, 0, cards.Nobody, to, to
 	case president.RoundEnded:
 		m.places = e.Places().String()
-		for place, digit := range m.places {
-			m.points[digit-'0'] += len(m.places) - place
+		for i, digit := range m.places {
+			m.points[digit-'0'] += len(m.places) - i // P20, for place i+1
 		}
 		m.top, m.owner, m.passed, m.skipped, m.reversed = 0, cards.Nobody, 0, cards.Nobody, false
 		want.Seat, want.Number, want.Places = cards.Nobody, m.round, e.Places()

@@ -52,10 +52,10 @@ func (r Record) finished(last State) bool {
 
 // Step is one replayed action and its outcome. It contains hidden cards but prints only public information.
 type Step struct {
-	Index  int     // which action of the record, from 0
+	Index  int     // the action's index in the record
 	State  State   // the state after the action; if it is illegal, the state before it
 	Action Action  // the action
-	Events []Event // what happened, see [State.Apply]; none if it was refused
+	Events []Event // as from [State.Apply]; none if the action is illegal
 }
 
 // Replay yields a step for each action, in order. If an action is not legal, the last step has its index and the state

@@ -41,16 +41,16 @@ type board struct {
 	dealt      uint8              // the number of hands dealt so far, while dealing
 }
 
-// progress is the state of play within a round. The fields active, turn, owes and beats are derived from the rest of the
-// state, and stored to keep queries fast. Its fields are grouped into structs of at most four, which the compiler keeps in
-// registers, so its accessors copy nothing.
+// progress is the state of play within a round. The fields active, owes and beats are derived from the rest of the
+// state, as is turn except on a lead; they are stored to keep queries fast. The fields are grouped into structs of at
+// most four, which the compiler keeps in registers, so value receivers copy nothing.
 type progress struct {
 	trick
 	trickSeats
 	turnState
 }
 
-// trick is the set to beat.
+// trick contains the set to beat and the ranks that may be played.
 type trick struct {
 	top   cards.Set // 0 on a lead
 	beats cards.Set // the cards of all playable ranks; 0 outside the Playing phase
@@ -64,7 +64,7 @@ type trickSeats struct {
 	skipped seatBits   // at most one seat, skipped until the next set is played (H3)
 }
 
-// turnState identifies the pending seats and the kind of action due.
+// turnState contains the phase, the pending seats and the rank order.
 type turnState struct {
 	phase    Phase
 	turn     cards.Seat // the seat to play; 0 outside the Playing phase
@@ -144,7 +144,7 @@ func (b board) Round() int { return int(b.round) }
 // Reversed reports whether the order of ranks is reversed (P13 to P15).
 func (p progress) Reversed() bool { return p.reversed }
 
-// Top returns the set of cards to beat and who played it; no cards and cards.Nobody when a trick is to be led.
+// Top returns the set to beat and the seat that played it. If there is none, it returns the empty set and cards.Nobody.
 func (p progress) Top() (cards.Set, cards.Seat) {
 	if p.top == 0 {
 		return 0, cards.Nobody
@@ -167,8 +167,7 @@ func (p progress) Turn() cards.Seat {
 // Passed returns the seats that have passed in the trick (P9); with Rules.Reenter, since the last set was played (H2).
 func (p progress) Passed() cards.Seats { return cards.Seats(p.passed) }
 
-// Skipped returns the seat that was skipped after a play of equal rank (H3), or
-// cards.Nobody.
+// Skipped returns the seat that was skipped after a play of equal rank (H3), or cards.Nobody.
 func (p progress) Skipped() cards.Seat {
 	if p.skipped == 0 {
 		return cards.Nobody
@@ -215,7 +214,8 @@ func (p progress) Pending() cards.Seats {
 	return 0
 }
 
-// Hand returns the cards of a seat. When a round has ended, the last place keeps its cards until the next deal (P18).
+// Hand returns the cards of a seat. When a round has ended, the seat that did not go out keeps its cards until the next
+// deal (P18).
 func (s State) Hand(seat cards.Seat) cards.Set {
 	if !s.isPlayer(seat) {
 		return 0

@@ -14,7 +14,7 @@ import (
 	"github.com/cardverse/rules/cards/game"
 )
 
-// The fields that the records, steps and transcripts of all games have.
+// These types contain the fields that the records, steps and transcripts of all games share.
 type (
 	recordOf[U, A any] struct {
 		Tags    cards.Tags
@@ -213,7 +213,7 @@ func isReplayError(err error, index int, why error) bool {
 	return at.IsValid() && at.Int() == int64(index) && reflect.DeepEqual(errors.Unwrap(err), why)
 }
 
-// overwrite overwrites a slice up to its capacity, to expose aliasing.
+// overwrite modifies a slice up to its capacity, to expose aliasing.
 func overwrite[X any](list []X) {
 	list = list[:cap(list)]
 	slices.Reverse(list)

@@ -27,9 +27,9 @@ type Host[S State[S, V, A, E], V View[A], A Action, E Event[O], O any] struct {
 type match[S State[S, V, A, E], V View[A], A Action, E Event[O], O any] struct {
 	state          S
 	actions        []A
-	observedBefore []int   // for each action, the observations before it
-	moves          [][]int // for each seat, which actions are its own
-	observations   [][]O   // for each seat, then for spectators, what it has observed
+	observedBefore []int   // for each action, the number of observations before it
+	moves          [][]int // for each seat, the indexes of its actions
+	observations   [][]O   // by seat, followed by those of the spectator
 
 	checkpoints []S // the state after every checkpointInterval actions
 
@@ -153,7 +153,7 @@ func (m *match[S, V, A, E, O]) observe(events []E) {
 	from := m.observed()
 	for i, past := range m.observations {
 		if from+len(events) > cap(past) {
-			past = slices.Grow(past, from+len(events)) // doubled: append would copy a long past more often
+			past = slices.Grow(past, from+len(events)) // doubled: append would copy a long history more often
 		}
 		m.observations[i] = past[:from+len(events)]
 	}
@@ -185,7 +185,7 @@ func (m *match[S, V, A, E, O]) observed() int {
 	return len(m.observations[0])
 }
 
-// isPlayer reports whether a seat is a player's.
+// isPlayer reports whether a seat is one of the match's players.
 func (m *match[S, V, A, E, O]) isPlayer(seat cards.Seat) bool {
 	return seat >= 0 && int(seat) < len(m.moves)
 }

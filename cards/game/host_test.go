@@ -20,13 +20,13 @@ import (
 	"github.com/cardverse/rules/president/presidenttest"
 )
 
-// transcript is what the Record of a game says that a seat has seen.
+// transcript contains a seat's observations and view, computed from the Record.
 type transcript[V, O any] struct {
 	seen []O
 	view V
 }
 
-// match is a game as these tests need it.
+// match adapts a game to these tests.
 type match[S game.State[S, V, A, E], V game.View[A], A game.Action, E game.Event[O], O any] struct {
 	host         func(*rapid.T) *game.Host[S, V, A, E, O]
 	chance       func(S, func(int) int) []A
@@ -67,8 +67,8 @@ func rapidPick(t *rapid.T) func(int) int {
 	return func(n int) int { return rapid.IntRange(0, n-1).Draw(t, "pick") }
 }
 
-// A Host tells each seat what the Record would, at any moment, and a match taken up from its record goes on as the
-// one that was never left. What was handed out before does not change.
+// A Host's views and observations always match its Record, and a resumed match continues like an uninterrupted one.
+// Values returned earlier do not change.
 func TestHost_MatchesRecord(t *testing.T) {
 	t.Run("core7", rapid.MakeCheck(core7Match.matchesRecord))
 	t.Run("president", rapid.MakeCheck(presidentMatch.matchesRecord))
@@ -124,8 +124,8 @@ func (m match[S, V, A, E, O]) matchesRecord(t *rapid.T) {
 	}
 }
 
-// A Host that starts in the middle and is told the counts answers as the one that has run from the start, but for what
-// happened before.
+// A Host started mid-match with CountFrom behaves like one that ran from the start, except that it lacks the earlier
+// history.
 func TestHost_CountFrom(t *testing.T) {
 	t.Run("core7", rapid.MakeCheck(core7Match.countsFrom))
 	t.Run("president", rapid.MakeCheck(presidentMatch.countsFrom))
@@ -202,12 +202,11 @@ func (m match[S, V, A, E, O]) countsFrom(t *rapid.T) {
 	}
 	for _, s := range early {
 		_, err := late.Submit(s.seat, s.made, s.action)
-		require.Equal(t, game.ErrStale, err, "it does not know what it was")
+		require.Equal(t, game.ErrStale, err, "a snapshot has no earlier actions to compare")
 	}
 }
 
-// Whatever a record says of whose match it was comes back when the match is resumed and stored again. It is the same for
-// a Host that is made by hand.
+// Tags survive resuming and storing a match, also for a Host constructed directly.
 func TestHost_KeepsTags(t *testing.T) {
 	all := cards.Tags{
 		Players: []string{"Ann", "Bo"}, Date: "2026-11-30", Event: "League", Finished: true,
@@ -233,7 +232,7 @@ func TestHost_KeepsTags(t *testing.T) {
 		require.NoError(t, err)
 		require.Equal(t, record, core7.RecordOf(own))
 
-		// Each has its own, and a match that goes on is not finished, whatever its tags say.
+		// The Host and its records do not share tags. An unfinished match is never tagged Finished.
 		core7.RecordOf(h).Tags.Players[0] = "Cy"
 		record.Tags.Players[1] = "Cy"
 		require.Equal(t, all, core7.RecordOf(h).Tags)
@@ -266,7 +265,7 @@ func TestHost_KeepsTags(t *testing.T) {
 	})
 }
 
-// A submission is applied once however often it comes; whatever is refused changes nothing.
+// Submit is idempotent, and a rejected submission changes nothing.
 func TestHost_Submit(t *testing.T) {
 	t.Run("core7", rapid.MakeCheck(core7Match.submits))
 	t.Run("president", rapid.MakeCheck(presidentMatch.submits))
@@ -281,18 +280,17 @@ func (m match[S, V, A, E, O]) submits(t *rapid.T) {
 	}
 	var accepted []sent
 	pick, h := rapidPick(t), m.host(t)
-	refused := func(err error) { require.Error(t, err) }
 	for stop := pick(100); h.Pending() != 0 && len(accepted) < stop; {
 		if h.Pending().Has(cards.Chance) {
 			for _, a := range m.chance(h.State(), pick) {
 				_, err := h.Submit(cards.Chance, 0, a)
-				require.Equal(t, game.ErrSeat, err) // chance is the authority's
+				require.Equal(t, game.ErrSeat, err) // clients cannot submit chance actions
 				_, err = h.Apply(a)
 				require.NoError(t, err)
 			}
 			continue
 		}
-		// All who may act decide now, on the same numbers, and their submissions come in any order.
+		// All pending seats choose from the same state, and their submissions arrive in any order.
 		var now []sent
 		for seat := range h.Pending().All() {
 			legal := h.View(seat).AppendLegal(nil)
@@ -305,12 +303,12 @@ func (m match[S, V, A, E, O]) submits(t *rapid.T) {
 			number, seen := len(h.Actions()), h.Observed()
 			checked, err := h.Check(s.seat, s.made, s.action)
 			require.NoError(t, err)
-			require.Len(t, h.Actions(), number, "nothing is carried out")
+			require.Len(t, h.Actions(), number, "Check applies nothing")
 			s.receipt, err = h.Submit(s.seat, s.made, s.action)
-			require.NoError(t, err, "submission %d of those who decided together", i)
+			require.NoError(t, err, "simultaneous submission %d", i)
 			require.Equal(t, checked, s.receipt)
 			require.Equal(t, game.Receipt{Action: number, Seen: seen}, s.receipt)
-			require.Less(t, seen, h.Observed(), "an action is seen")
+			require.Less(t, seen, h.Observed(), "every action produces an observation")
 			require.Equal(t, s.action, h.Actions()[number])
 			accepted = append(accepted, s)
 		}
@@ -321,7 +319,7 @@ func (m match[S, V, A, E, O]) submits(t *rapid.T) {
 		s.receipt.Repeated = true
 		require.Equal(t, s.receipt, again)
 
-		// Another action of the seat under that number.
+		// A different action with the same sequence number is stale.
 		for _, other := range accepted {
 			if other.seat == s.seat && other.action != s.action {
 				_, err = h.Submit(s.seat, s.made, other.action)
@@ -340,7 +338,7 @@ func (m match[S, V, A, E, O]) submits(t *rapid.T) {
 		var nothing A
 		_, checked := h.Check(s.seat, h.Made(s.seat), nothing)
 		_, err = h.Submit(s.seat, h.Made(s.seat), nothing)
-		refused(err)
+		require.Error(t, err)
 		require.Equal(t, err, checked)
 		require.Equal(t, state, h.State())
 		require.Len(t, h.Actions(), actions)
@@ -348,7 +346,7 @@ func (m match[S, V, A, E, O]) submits(t *rapid.T) {
 	}
 }
 
-// A record that breaks gives the match as far as it is good.
+// A record with an illegal action yields the match up to that action.
 func TestHost_IllegalRecords(t *testing.T) {
 	hand, err := core7.ParseHand("RRGGBBX")
 	require.NoError(t, err)
@@ -376,7 +374,7 @@ func TestHost_IllegalRecords(t *testing.T) {
 	require.Error(t, err)
 }
 
-// What prints a Host shows what a spectator may see, by value too, and nothing else writes it.
+// A Host, or a pointer to one, prints only the spectator's view and cannot be marshaled.
 func TestHost_Prints(t *testing.T) {
 	h, err := core7.NewHost(core7.Default())
 	require.NoError(t, err)
@@ -389,13 +387,13 @@ func TestHost_Prints(t *testing.T) {
 		require.Equal(t, want, fmt.Sprintf(verb, h))
 		require.Equal(t, want, fmt.Sprintf(verb, *h))
 	}
-	// For these fmt does not ask the Host.
+	// For these verbs, fmt bypasses the Host's formatting.
 	for _, verb := range []string{"%p", "%w"} {
 		for _, printed := range []string{fmt.Sprintf(verb, h), fmt.Sprintf(verb, *h)} {
 			require.Regexp(t, `^0x[0-9a-f]+$|=&?\{0x[0-9a-f]+\}\)$`, printed)
 		}
 	}
-	// Nor for one in an unexported field. An address is one word.
+	// It also does so in an unexported field. The output must be only an address, so it has no spaces.
 	type byValue struct{ match core7.Host }
 	type byPointer struct{ match *core7.Host }
 	for _, verb := range []string{"%v", "%+v", "%#v", "%s", "%d", "%x", "%q", "%t"} {
@@ -409,7 +407,7 @@ func TestHost_Prints(t *testing.T) {
 	require.Error(t, json.Unmarshal([]byte("{}"), h))
 }
 
-// What Submit refuses goes back to whoever sent it, and is read there.
+// A Refusal round-trips through JSON.
 func TestRefusals(t *testing.T) {
 	for _, err := range []game.Refusal{game.ErrStale, game.ErrAhead, game.ErrSeat} {
 		text, fault := json.Marshal(err)
@@ -430,7 +428,7 @@ func TestRefusals(t *testing.T) {
 	}
 }
 
-// The zero Host is one of no match, and answers; so does none.
+// Methods of a zero or nil Host do not panic.
 func TestHost_Zero(t *testing.T) {
 	for _, h := range []*president.Host{new(president.Host), nil} {
 		require.Zero(t, h.Pending())

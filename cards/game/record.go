@@ -132,7 +132,7 @@ func (h *Host[S, V, A, E, O]) SetComment(action int, text string) error {
 	if text == "" {
 		replacement = nil
 	}
-	// The other comments are valid, so only an excess in total needs a look at them.
+	// The other comments are valid, so they are checked again only if the total size is exceeded.
 	if size > cards.MaxTextBytes {
 		return slices.Replace(h.Comments(), i, end, replacement...).Validate(len(m.actions))
 	}

@@ -9,9 +9,9 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// The patch of the README goes onto the sources of today, and with it the tests of the package know the new rule. If this
-// fails, make the change by hand in a clone, as the README says, and put what `git diff -U1` prints into the patch, without
-// the files that -update writes.
+// TestFork applies the README's patch to the current sources and runs the package's tests with the new rule. If it
+// fails, make the change by hand in a clone, as the README describes, and replace the patch with the output of `git diff
+// -U1`, omitting the files that -update writes.
 func TestFork(t *testing.T) {
 	const root = "../.."
 	for _, program := range []string{"go", "git"} {

@@ -18,8 +18,8 @@ import (
 	"github.com/cardverse/rules/president/presidenttest"
 )
 
-// Bots of all levels keep to the rule, the match ends early, and every document tells it as it is. Its record replays by the
-// same rule; to the plain engine, the match ended early.
+// Bots of all levels obey the rule, and every document reports the early end. The record replays under the same rule;
+// the unmodified engine reads it as ended early.
 func TestGame(t *testing.T) {
 	type state = house.State[noLastTwo]
 	game := house.Game[noLastTwo]()
@@ -88,7 +88,7 @@ func TestREADME(t *testing.T) {
 	require.True(t, strings.Contains(string(readme), strings.TrimSpace(rule)), "it shows another rule than example_test.go has")
 }
 
-// Who can do nothing else may do what is forbidden: a match never stands still.
+// A forbidden action is legal if the seat has no other, so a match cannot stall.
 func TestForbiddenActionIsLegalIfForced(t *testing.T) {
 	s, err := presidenttest.Late(president.Default(3), []cards.Set{cards.SetOf(two), cards.SetOf(four, jack), cards.SetOf(six)}, 0)
 	require.NoError(t, err)

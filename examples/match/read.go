@@ -32,7 +32,7 @@ func Read(record []byte, games ...Game) (Match, error) {
 		if g == nil {
 			continue
 		}
-		if g.Name() == name || name == "" { // without a name, any parser knows what is wrong
+		if g.Name() == name || name == "" { // without a name, any game's parser can report the error
 			return g.read(record)
 		}
 		if i > 0 {
@@ -107,7 +107,7 @@ var ErrCut = errors.New("the record is truncated: it is marked finished, but the
 // Error returns the position and the cause on one line.
 func (f *Fault) Error() string { return f.Say(narrate.English) }
 
-// Unwrap returns the reason.
+// Unwrap returns f.Err.
 func (f *Fault) Unwrap() error {
 	if f == nil {
 		return nil

@@ -12,8 +12,7 @@ import (
 	"github.com/cardverse/rules/examples/narrate"
 )
 
-// TestRead_ValidPrefix: a file that is cut in the middle of a word, or has a word that is none, gives the match up to
-// there.
+// Read returns the match up to a truncated or invalid action.
 func TestRead_ValidPrefix(t *testing.T) {
 	const good = "[Game \"core7/1\"]\n[Revision \"1.0.0\"]\n[Rules \"RGB\"]\n[Status \"finished\"]\n\n0:choose=RRRGGBB\n1:choose=GGGGBBX\n0:lock=R\n1:lock=G\n"
 	for _, c := range []struct {
@@ -48,7 +47,7 @@ func TestRead_ValidPrefix(t *testing.T) {
 	require.ErrorContains(t, err, "match.Core7()")
 }
 
-// TestGame_Action reads both forms.
+// Game.Action parses both notation and JSON.
 func TestGame_Action(t *testing.T) {
 	for _, text := range []string{"0:lock=R", " 0: LOCK = r\n", `{"type":"lock","seat":0,"color":"red"}`, `"0:lock=R"`} {
 		a, err := match.Core7().Action([]byte(text))
@@ -62,7 +61,7 @@ func TestGame_Action(t *testing.T) {
 	}
 }
 
-// TestLook_Hand: a seat is told its own cards, and a spectator none.
+// Look.Hand returns the seat's own cards, and none for a spectator.
 func TestLook_Hand(t *testing.T) {
 	m, err := match.NewCore7(core7.Default())
 	require.NoError(t, err)

@@ -21,7 +21,7 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// TestMain is another program, too, where a test starts it as one: it plays in a file and says how far it is.
+// TestMain runs as a child process if PLAY_IN is set: it plays a match, saves it to that file and prints its progress.
 func TestMain(m *testing.M) {
 	if path := os.Getenv("PLAY_IN"); path != "" {
 		if err := playIn(path); err != nil {
@@ -61,7 +61,8 @@ func playIn(path string) error {
 	return err
 }
 
-// startChild starts another program that plays in a file, with a limit for the size of files if a shell is to set one.
+// startChild starts a child process that saves a match to path. limit, if not empty, is a shell command that limits the
+// file size.
 func startChild(t *testing.T, path, limit string) (*exec.Cmd, *bufio.Scanner) {
 	t.Helper()
 	self, err := os.Executable()
@@ -78,7 +79,7 @@ func startChild(t *testing.T, path, limit string) (*exec.Cmd, *bufio.Scanner) {
 	return cmd, bufio.NewScanner(out)
 }
 
-// waitForSaves reads lines of another program until it has saved so many actions, and returns where.
+// waitForSaves reads the child's output until it has saved the given number of actions, and returns the path.
 func waitForSaves(t *testing.T, lines *bufio.Scanner, actions int) (path string) {
 	t.Helper()
 	for n := 0; n < actions; {
@@ -89,7 +90,7 @@ func waitForSaves(t *testing.T, lines *bufio.Scanner, actions int) (path string)
 	return path
 }
 
-// TestPlay_Killed: a program that is killed leaves the match as it was after the last action, and its name to others.
+// A killed process leaves its last saved match intact and releases the file.
 func TestPlay_Killed(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "match.txt")
 	cmd, lines := startChild(t, path, "")
@@ -116,7 +117,7 @@ func TestPlay_Killed(t *testing.T) {
 	require.NoError(t, err)
 }
 
-// TestPlay_Concurrent: programs that play at the same time, and matches that are kept, get a file each.
+// Concurrent processes and retained matches each get their own file.
 func TestPlay_Concurrent(t *testing.T) {
 	dir := t.TempDir()
 	path := filepath.Join(dir, "match.json")
@@ -140,7 +141,7 @@ func TestPlay_Concurrent(t *testing.T) {
 	}
 }
 
-// TestPlay_Full: where a record has no room, the file keeps what it had.
+// If a record does not fit, the file keeps its previous contents.
 func TestPlay_Full(t *testing.T) {
 	if runtime.GOOS == "windows" {
 		t.Skip("no shell sets limits there")
@@ -164,7 +165,7 @@ func TestPlay_Full(t *testing.T) {
 	require.Empty(t, left)
 }
 
-// TestPlay_ReadOnly: a folder in which nothing can be written is an error before the match, and no endless search.
+// Opening a file in an unwritable directory fails immediately.
 func TestPlay_ReadOnly(t *testing.T) {
 	dir := t.TempDir()
 	require.NoError(t, os.Chmod(dir, 0o500))
@@ -184,7 +185,7 @@ func TestPlay_ReadOnly(t *testing.T) {
 	}
 }
 
-// TestWrite keeps what was there, and follows the name for the form.
+// Write keeps the previous file as a backup and selects the format by extension.
 func TestWrite(t *testing.T) {
 	m, err := match.NewPresident(president.Default(3))
 	require.NoError(t, err)

@@ -15,7 +15,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// coreImports is all that the core may import: nothing that does I/O, tells time, draws random numbers, locks,
+// coreImports lists the packages that the core may import. None does I/O, reads the clock, draws random numbers, locks,
 // reflects or formats.
 var coreImports = []string{
 	"bytes", "cmp", "errors", "iter", "math/bits", "slices", "strconv", "strings", "unicode/utf16", "unicode/utf8",
@@ -44,7 +44,7 @@ var moreImports = map[string][]string{
 	"archive.go":  {modulePath + "/cards/archive", modulePath + "/cards/wire", "io"},
 }
 
-// TestPurity lists, with file and line, whatever the pure state machines of the core have no use for: see impure.
+// TestPurity reports impure constructs in the core packages, with file and line; see impure.
 func TestPurity(t *testing.T) {
 	s := load(t)
 	for _, name := range []string{
@@ -60,7 +60,7 @@ func TestPurity(t *testing.T) {
 	}
 }
 
-// TestImportersCompileNoTestLibrary: what is needed for tests only, no other file imports.
+// Only test files may import testify or rapid.
 func TestImportersCompileNoTestLibrary(t *testing.T) {
 	for _, files := range load(t).files {
 		for _, file := range files {
@@ -71,7 +71,7 @@ func TestImportersCompileNoTestLibrary(t *testing.T) {
 	}
 }
 
-// impure lists what is wrong with a file of the core:
+// impure lists the violations in a file of the core:
 //
 //   - an import that is not on the list
 //   - a goroutine, a panic, the built-in print and println
@@ -118,7 +118,7 @@ func (s *source) impure(file *ast.File) (faults []string) {
 	return faults
 }
 
-// TestPurityFinds proves that each kind of fault is found, in the line in which it stands, and nothing else is.
+// TestPurityFinds checks that each kind of violation is reported on the right line, with no false positives.
 func TestPurityFinds(t *testing.T) {
 	const head = `package core
 import "strings"
@@ -160,7 +160,8 @@ func f(n int, list []int, own map[int]int) {
 	}
 }
 
-// requireFault asserts what is found in a file: faults of one line that name something, or none.
+// requireFault asserts that code has violations only on the given line, each containing fault, or none if fault is
+// empty.
 func requireFault(t *testing.T, name, code string, line int, fault string) {
 	t.Helper()
 	s := newSource()
