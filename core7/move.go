@@ -14,7 +14,8 @@ import (
 //	lock red, discard red   the same with a verb: choose, lock or discard; play, or no verb, is the action that is due
 //	0:lock=R                notation, as for [ParseAction]
 //
-// The error is a *[ParseError] if the text is not a move, and an *[IllegalError] if the move is not legal.
+// The error is a *[ParseError] if the text is not a move, and an *[IllegalError] if the move is not legal. Show the
+// player its Msg or its Reason, respectively.
 //
 // After a move, the same text can mean another action. To retry, send the same Action again, or use Host.SubmitText.
 func (v View) ParseMove(text string) (Action, error) {
@@ -70,7 +71,7 @@ func readColors(words []notation.Word) (Hand, error) {
 		}
 		colors := colorsOf(words[i])
 		if colors == nil {
-			return Hand{}, words[i].Fail(cards.CodeUnknown, "is not a color: write red, green, blue or gray, or the letters R, G, B and X")
+			return Hand{}, words[i].Fail(cards.CodeUnknown, "is not a color: write red, green, blue or gray (R, G, B or X), with any count first, as in 4 red")
 		}
 		for range count {
 			for _, color := range colors {
@@ -83,11 +84,10 @@ func readColors(words []notation.Word) (Hand, error) {
 
 // colorsOf returns the color that a word names or the colors of its letters, or nil.
 func colorsOf(word notation.Word) (colors []Color) {
-	if word.Is("grey") {
-		return []Color{Gray}
-	}
-	if color, err := notation.ReadName(word.Text, Red, Gray); err == nil {
-		return []Color{color}
+	for color := Red; color <= Gray; color++ {
+		if word.Is(color.String(), color.String()+"s") || color == Gray && word.Is("grey", "greys") {
+			return []Color{color}
+		}
 	}
 	for _, letter := range []byte(word.Text) {
 		if colorOf[letter] == 0 {

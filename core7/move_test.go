@@ -36,7 +36,7 @@ func TestParseMove(t *testing.T) {
 	}{
 		{map[string]string{
 			"RRGGBBX": "1:choose=RRGGBBX", "xbgrbgr": "1:choose=RRGGBBX", "choose=RRRRRRR": "1:choose=RRRRRRR",
-			"4 red, 3 Grey": "1:choose=RRRRXXX", "red red gg 3 b": "1:choose=RRGGBBB", "ＲＲＲＲＲＲＸ": "1:choose=RRRRRRX",
+			"4 reds, 3 Grey": "1:choose=RRRRXXX", "red red gg 3 b": "1:choose=RRGGBBB", "ＲＲＲＲＲＲＸ": "1:choose=RRRRRRX",
 			"red": "hand_size", "23 red": "hand_size", "lock red": "not_all_chosen", "7": "unknown_value", "": "empty",
 		}, []string{"", "3 red 4 green"}},
 		{map[string]string{"red": "not_all_chosen", "7 red": "already_chosen"}, []string{"7 red"}},

@@ -12,14 +12,15 @@ import (
 //
 //	pass
 //	5c 5d, 5♣,5♦, 5c5d  cards, spelled as for [cards.ParseCard]
-//	5 5, kk, 10 10      ranks, which select the lowest suits held
+//	5 5, kk, 10, jack   ranks, which select the lowest suits held
 //	play 5 5, return 3 4  the same with a verb; without one, cards are returned in the exchange and played otherwise
 //	0:play=5c5d         notation, as for [ParseAction]
 //
 // Case is ignored, with one exception: D is both the queen and diamonds, so Dd is the queen of diamonds, while dd and
 // DD are that card or two queens, whichever is legal. If both are, the text is rejected as ambiguous.
 //
-// The error is a *[ParseError] if the text is not a move, and an *[IllegalError] if the move is not legal.
+// The error is a *[ParseError] if the text is not a move, and an *[IllegalError] if the move is not legal. Show the
+// player its Msg or its Reason, respectively.
 //
 // After a move, the same text can mean other cards. To retry, send the same Action again, or use Host.SubmitText.
 func (v View) ParseMove(text string) (Action, error) {
@@ -73,6 +74,9 @@ func (v View) selectCards(words []notation.Word, twoQueens bool) (cards.Set, err
 	var counts [cards.NumRanks + 1]int // by rank, with or without a suit
 	for _, word := range words {
 		rest := word.Text
+		if word.Is("jack", "queen", "king", "ace") { // otherwise jack would be J, Ac and K
+			rest = rest[:1]
+		}
 		if strings.Trim(rest, "dD") == "" && (len(rest) != 2 || twoQueens && rest != "Dd") {
 			rest = strings.Repeat("Q", len(rest))
 		}

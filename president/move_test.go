@@ -49,6 +49,7 @@ func TestParseMove(t *testing.T) {
 		"tt": "0:play=10c10h", "5h,5s": "0:play=5h5s", " PLAY 5H 5S\n": "0:play=5h5s", "play=5h5s": "0:play=5h5s",
 		"5♥️ 5♠️": "0:play=5h5s", "５　５": "0:play=5d5h", "🔟": "0:play=10c", "as": "0:play=As", "0:play=5s": "0:play=5s",
 		"Dd": "0:play=Dd", "d": "0:play=Dc", "d d": "0:play=DcDd", "ddd": "0:play=DcDdDs", "qq": "0:play=DcDd",
+		"King king": "0:play=RcRd", "queen": "0:play=Dc", "ace": "0:play=As", "jack": "not_held",
 
 		"dd": "unknown_value", "DD": "unknown_value", "aces": "unknown_value", "1": "unknown_value", "5x": "unknown_value",
 		"": "empty", " , ": "empty", "5d 5d": "card_twice", "55555": "out_of_range", "pass 5": "trailing_data",

@@ -23,7 +23,7 @@ import (
 func main() {
 	m, err := match.NewPresident(president.Default(4))
 	intro, example := "You are Ann. V, D and R are jack, queen and king.", "5 5, kk, play 5 or pass"
-	if len(os.Args) > 1 && os.Args[1] == "core7" {
+	if len(os.Args) > 1 && strings.EqualFold(os.Args[1], "core7") {
 		m, err = match.NewCore7(core7.Default())
 		intro, example = "You are Ann.", "RRGGBBX or red"
 	}
@@ -78,7 +78,7 @@ func choose(me match.Look, line string) (match.Action, error) {
 	if choices := me.Choices(); n >= 1 && n <= len(choices) {
 		return choices[n-1], nil
 	}
-	return nil, errors.New("no choice has that number")
+	return nil, errors.New("no choice has that number; to play by rank, write play first, as in play 10")
 }
 
 // explain tells the player why a move was rejected.
