@@ -161,8 +161,8 @@ func (b *board) reverses(set cards.Set) bool { // P13, P14, P16
 // advanceTurn advances the turn after a seat has played or passed. If no seat is eligible to follow the last set, it ends the
 // trick, starts the next one and returns the winner.
 func (s *State) advanceTurn(seat cards.Seat) (winner cards.Seat, won bool) {
-	if left := s.active &^ s.passed &^ s.skipped &^ bit(s.owner); left != 0 { // P8, P9, P12
-		s.turn = left.next(seat)
+	if eligible := s.active &^ s.passed &^ s.skipped &^ bit(s.owner); eligible != 0 { // P8, P9, P12
+		s.turn = eligible.next(seat)
 		return 0, false
 	}
 	winner = s.owner // P10

@@ -175,8 +175,8 @@ func TestP4_AnyRankMayLead(t *testing.T) {
 // leaderCases lists finishing orders and the seat that leads the next round under each option. Seat 0 is never first or
 // last, so the three options select different seats.
 var leaderCases = []struct {
-	places string
-	by     map[string]cards.Seat
+	places         string
+	leaderByOption map[string]cards.Seat
 }{
 	{"102", map[string]cards.Seat{"last": 2, "president": 1, "seat0": 0}},
 	{"2013", map[string]cards.Seat{"last": 3, "president": 2, "seat0": 0}},
@@ -189,8 +189,8 @@ func testLeader(t *testing.T, option string) {
 		n := len(l.places)
 		s := afterDeal(t, afterRounds(t, fmt.Sprintf("%dx3+%v", n, option), "012345"[:n], l.places), perSeat(n, "*"))
 		s, events := applyReturns(t, s) // after the exchange
-		requireLead(t, s, l.by[option])
-		require.Equal(t, fmt.Sprintf("%v:began=3", l.by[option]), events[len(events)-1].String())
+		requireLead(t, s, l.leaderByOption[option])
+		require.Equal(t, fmt.Sprintf("%v:began=3", l.leaderByOption[option]), events[len(events)-1].String())
 	}
 }
 
@@ -300,11 +300,11 @@ func TestP8_SameSizeAndHigherRank(t *testing.T) {
 		require.Equal(t, want, strings.NewReplacer("1:play=", "", "1:", "").Replace(list), "on %v", lead)
 	}
 	s := afterActions(t, position, "0:play=9c9d")
-	for cards, reason := range map[string]president.Reason{
+	for set, reason := range map[string]president.Reason{
 		"10c": president.ErrCount, "10c10d10h": president.ErrCount, "2c2d2h2s": president.ErrCount,
 		"9h9s": president.ErrEqual, "8c8d": president.ErrTooLow, "10cRc": president.ErrMixed,
 	} {
-		requireRejected(t, s, "1:play="+cards, reason)
+		requireRejected(t, s, "1:play="+set, reason)
 	}
 }
 
@@ -424,8 +424,8 @@ func TestP10_AllPassesAreCleared(t *testing.T) {
 // pass.
 func TestP11_TheSeatAfterTheWinnerLeads(t *testing.T) {
 	for _, c := range []struct {
-		late, trick string
-		leads       cards.Seat
+		position, trick string
+		leads           cards.Seat
 	}{
 		{"4x1+last 9c/3cRc/3dDc/3h4h 0", "0:play=9c 1:pass 2:pass 3:pass", 1},
 		{"4x1+last 4c9d/3c4d/Rc/3h4h 0", "0:play=4c 1:pass 2:play=Rc 3:pass 0:pass", 3}, // and not seat 1
@@ -435,7 +435,7 @@ func TestP11_TheSeatAfterTheWinnerLeads(t *testing.T) {
 		{"5x1+last 4c8h/3cRc/3d4d/6h/3h4s 0", "0:play=4c 1:pass 2:pass 3:play=6h 4:pass 0:play=8h", 1},
 		{"5x1+last 4cRd/3cRc/5d8h/3d4d/6h 0", "0:play=4c 1:pass 2:play=5d 3:pass 4:play=6h 0:pass 2:play=8h", 3},
 	} {
-		s, events := applyActions(t, endgame(t, c.late), c.trick)
+		s, events := applyActions(t, endgame(t, c.position), c.trick)
 		requireLead(t, s, c.leads)
 		last := events[len(events)-1]
 		require.Equal(t, []any{president.TrickEnded, c.leads}, []any{last.Kind(), last.To()}, c.trick)
@@ -456,7 +456,7 @@ func TestP11_ASeatThatPassedCanLead(t *testing.T) {
 
 // A trick never ends automatically: each follower must pass in turn, even on a set that cannot be beaten.
 func TestP12_NoAutomaticEnd(t *testing.T) {
-	for _, c := range []struct{ late, lead string }{
+	for _, c := range []struct{ position, lead string }{
 		{"4x1+last 2c4c/3cRc/3dDc/3h4h 0", "2c"},                 // the highest rank
 		{"4x1+last 3c4c/2cRc/2dDc/2h4h 0 r", "3c"},               // in the reversed order, too
 		{"4x1+last 2c2d2h4c/3cRc/3dDc/3h4h 0", "2c2d2h"},         // more cards than the others hold
@@ -466,14 +466,14 @@ func TestP12_NoAutomaticEnd(t *testing.T) {
 		{"4x1+last 9c4c/3c4d/3d4h/3h4s 0", "9c"},                 // nobody has a higher card
 		{"4x1+last 9c/3c4d/3d4h/3h4s 0", "9c"},                   // and its owner has gone out
 	} {
-		s := afterActions(t, endgame(t, c.late), "0:play="+c.lead)
+		s := afterActions(t, endgame(t, c.position), "0:play="+c.lead)
 		for seat := cards.Seat(1); seat < 4; seat++ {
 			requireTurn(t, s, seat)
-			require.Equal(t, []string{fmt.Sprintf("%v:pass", seat)}, legalStrings(s, seat), c.late)
+			require.Equal(t, []string{fmt.Sprintf("%v:pass", seat)}, legalStrings(s, seat), c.position)
 			s = afterActions(t, s, fmt.Sprintf("%v:pass", seat))
 		}
 		top, _ := s.Top()
-		require.Zero(t, top, c.late)
+		require.Zero(t, top, c.position)
 	}
 }
 
@@ -587,11 +587,11 @@ func TestP15_NormalAgainWhenTheRoundEnds(t *testing.T) {
 
 func TestP16_WithoutRevolution(t *testing.T) {
 	require.True(t, president.Default(3).Revolution, "revolution is on by default")
-	const hands = "3x1-last 7c7d7h7s5cRc/6c6d6h6s8c8d8h8s/9c9d9h9sDc 0"
-	s := afterActions(t, endgame(t, hands), "0:play=7c7d7h7s")
+	const position = "3x1-last 7c7d7h7s5cRc/6c6d6h6s8c8d8h8s/9c9d9h9sDc 0"
+	s := afterActions(t, endgame(t, position), "0:play=7c7d7h7s")
 	requireRejected(t, s, "1:play=6c6d6h6s", president.ErrTooLow)
-	requireFour(t, hands, "0:play=7c7d7h7s", false, "")
-	requireFour(t, hands, "0:play=7c7d7h7s 1:play=8c8d8h8s 2:play=9c9d9h9s", false, "")
+	requireFour(t, position, "0:play=7c7d7h7s", false, "")
+	requireFour(t, position, "0:play=7c7d7h7s 1:play=8c8d8h8s 2:play=9c9d9h9s", false, "")
 	requireFour(t, "3x1-last 7c7d7h7s/6c/6dRd 0", "0:play=7c7d7h7s", false, "0:went_out=1")
 }
 
@@ -921,7 +921,7 @@ func TestP22_RolesComeFromThePreviousRound(t *testing.T) {
 
 // giftsFrom deals the given hands to the vice-ass (seat 1) and the ass (seat 3) of a four-player round, and returns the
 // cards that each gives.
-func giftsFrom(t testing.TB, hand1, hand3 string) (one, two string) {
+func giftsFrom(t testing.TB, hand1, hand3 string) (viceAssGift, assGift string) {
 	t.Helper()
 	_, events := applyDeal(t, afterRounds(t, "4x2+last", "2013"), "*/"+hand1+"/*/"+hand3)
 	return formatSet(events[5].Cards()), formatSet(events[4].Cards())
@@ -929,9 +929,9 @@ func giftsFrom(t testing.TB, hand1, hand3 string) (one, two string) {
 
 // The best cards are chosen in the normal order: 2s, then aces, then kings, and 3s last.
 func TestP23_BestByNormalOrder(t *testing.T) {
-	one, two := giftsFrom(t, "3d4d5d6d7d8d9d10dVdDdRd3h4h", "3c4c5c6c7c8c9c10cVcDcRcAc2c")
-	require.Equal(t, "Rd", one)
-	require.Equal(t, "Ac2c", two)
+	viceAssGift, assGift := giftsFrom(t, "3d4d5d6d7d8d9d10dVdDdRd3h4h", "3c4c5c6c7c8c9c10cVcDcRcAc2c")
+	require.Equal(t, "Rd", viceAssGift)
+	require.Equal(t, "Ac2c", assGift)
 
 	// This holds even after a round that ended in the reversed order.
 	s := afterReversedRound(t, afterDeal(t, newState(t, "3x2+seat0"), "3c3d3h3sAcAdAhAs2c*/*/*"))

@@ -181,8 +181,8 @@ func buildState(t testing.TB, rules, round, hands, trick string, rounds ...strin
 		}
 	}
 	sums := make([]string, r.Players)
-	for seat, cards := range fillHands(t, held, rest, shown...) {
-		shown[seat], sums[seat] = formatSet(cards), fmt.Sprint(points[seat])
+	for seat, set := range fillHands(t, held, rest, shown...) {
+		shown[seat], sums[seat] = formatSet(set), fmt.Sprint(points[seat])
 	}
 	return parseState(t, fmt.Sprintf("president/1 %v %v %v %v - %v %v %v %v", rules, round, strings.Join(inHand, "/"),
 		strings.Join(shown, "/"), trick, before, strings.Join(sums, "/"), exchange))

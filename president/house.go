@@ -88,11 +88,11 @@ func (s *State) causesSkip(previousTop cards.Set) bool { // H3
 
 // applySkip marks and returns the next eligible seat if the last set skips it. Otherwise it returns 0.
 func (s *State) applySkip(previousTop cards.Set) seatBits { // H3
-	left := s.active &^ s.passed &^ bit(s.owner)
-	if left == 0 || !s.causesSkip(previousTop) {
+	eligible := s.active &^ s.passed &^ bit(s.owner)
+	if eligible == 0 || !s.causesSkip(previousTop) {
 		return 0
 	}
-	s.skipped = bit(left.next(s.owner))
+	s.skipped = bit(eligible.next(s.owner))
 	return s.skipped
 }
 

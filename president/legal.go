@@ -201,8 +201,8 @@ func laneOf(set cards.Set) cards.Set { return 0xf << (bits.TrailingZeros64(uint6
 // lowestOfEach returns the lowest card of each rank of a set, by computing x & -x in all lanes at once.
 // The negation is ^x + 1, with the top bit of each lane added separately so that no carry crosses into the next lane.
 func lowestOfEach(set cards.Set) cards.Set {
-	minus := (^set&^laneTops + laneOnes) ^ ^set&laneTops
-	return set & minus
+	negated := (^set&^laneTops + laneOnes) ^ ^set&laneTops
+	return set & negated
 }
 
 // appendLeads appends one set per rank and size, which makes one per card. It peels the hand in layers: the lowest card of
@@ -249,17 +249,17 @@ func (s State) appendReturns(dst []Action, seat cards.Seat, distinct bool) []Act
 	}
 	hand := s.table.hand(seat)
 	for set := range combinations(hand, s.returnSize(seat)) {
-		if !distinct || lowestSuits(hand, set) {
+		if !distinct || usesLowestSuits(hand, set) {
 			dst = append(dst, Action{KindReturn, seat, set})
 		}
 	}
 	return dst
 }
 
-// lowestSuits reports whether a set uses the lowest suits in hand for each of its ranks.
-func lowestSuits(hand, set cards.Set) bool {
-	for left := hand &^ set; set != 0; set &= set - 1 {
-		if lane := laneOf(set); left&lane&(set&-set-1) != 0 {
+// usesLowestSuits reports whether a set uses the lowest suits in hand for each of its ranks.
+func usesLowestSuits(hand, set cards.Set) bool {
+	for unused := hand &^ set; set != 0; set &= set - 1 {
+		if lane := laneOf(set); unused&lane&(set&-set-1) != 0 {
 			return false
 		}
 	}
@@ -270,7 +270,7 @@ func lowestSuits(hand, set cards.Set) bool {
 // subsets[ofSize[k-1]:ofSize[k]].
 var (
 	subsets = [15]cards.Set{1, 2, 4, 8, 3, 5, 6, 9, 10, 12, 7, 11, 13, 14, 15}
-	ofSize  = [5]int{0, 4, 10, 14, 15}
+	sizeEnd = [5]int{0, 4, 10, 14, 15}
 )
 
 // appendSets appends every set of k cards of one rank.
@@ -280,9 +280,9 @@ func appendSets(dst []Action, seat cards.Seat, hand cards.Set, k int) []Action {
 		if bits.OnesCount64(uint64(have)) < k {
 			continue
 		}
-		for _, lane := range subsets[ofSize[k-1]:ofSize[k]] {
-			if lane&^have == 0 {
-				dst = append(dst, Action{KindPlay, seat, lane << (4 * r)})
+		for _, suits := range subsets[sizeEnd[k-1]:sizeEnd[k]] {
+			if suits&^have == 0 {
+				dst = append(dst, Action{KindPlay, seat, suits << (4 * r)})
 			}
 		}
 	}

@@ -92,17 +92,17 @@ func (s *State) fill(from cards.Set, need [MaxPlayers]int, pick func(n int) int)
 // sampleExchange chooses uniformly among the gifts and returns that are consistent with the cards that a pair holds or
 // has played. At least one exists: the giver may have given its best cards and received them back.
 func (s *State) sampleExchange(p pair, pick func(n int) int) {
-	given, taken := s.table.dealtTo(p.giver), s.table.dealtTo(p.taker)
+	giverCards, takerCards := s.table.dealtTo(p.giver), s.table.dealtTo(p.taker)
 	gifts := func(returned cards.Set) cards.Set { // the cards that the gift may contain
-		kept := given &^ returned
-		return (taken | returned) &^ (1<<(kept.Highest()+1) - 1) // P22
+		kept := giverCards &^ returned
+		return (takerCards | returned) &^ (1<<(kept.Highest()+1) - 1) // P22
 	}
 	ways := 0
-	for returned := range combinations(given, p.size) {
+	for returned := range combinations(giverCards, p.size) {
 		ways += numCombinations(gifts(returned), p.size)
 	}
 	k := cards.Pick(pick, ways)
-	for returned := range combinations(given, p.size) {
+	for returned := range combinations(giverCards, p.size) {
 		n := numCombinations(gifts(returned), p.size)
 		if k >= n {
 			k -= n

@@ -91,12 +91,12 @@ func checkCards(s *State) (Clause, string) {
 	if !all.Valid() || t.played&t.undealt() != 0 {
 		return P2, "a card is not in the deck or was played without being dealt"
 	}
-	undealt := s.round == 0
+	beforeFirstDeal := s.round == 0
 	each, extra := deckSize/s.players, deckSize%s.players // as in Rules.HandSize
 	var dealt cards.Set
 	for seat := range cards.Seat(s.players) {
 		size := int(each) + boolToInt(uint8(seat) < extra)
-		if undealt || s.dealt > 0 && seat >= cards.Seat(s.dealt) {
+		if beforeFirstDeal || s.dealt > 0 && seat >= cards.Seat(s.dealt) {
 			size = 0
 		}
 		if s.phase == Returning {
@@ -148,18 +148,18 @@ func checkPlaces(s *State) (Clause, string) {
 	} else if s.previous != (Places{}) {
 		return P19, "previous places are set before the second round"
 	}
-	switch left, last := 0, false; {
+	switch seatsWithCards, placeOK := 0, false; {
 	case s.betweenRounds() && s.round > 0:
 		if !s.places.isPermutation(n) {
 			return P18, "the round ended with places unassigned"
 		}
 		for seat := range cards.Seat(n) {
 			if s.table.hand(seat) != 0 {
-				left++
-				last = s.places.Of(seat) == n || s.house.has(housePenalty)
+				seatsWithCards++
+				placeOK = s.places.Of(seat) == n || s.house.has(housePenalty)
 			}
 		}
-		if left != 1 || !last {
+		if seatsWithCards != 1 || !placeOK {
 			return P18, "exactly one seat, the last to get a place, must have cards left"
 		}
 	case s.phase == Playing:
@@ -197,9 +197,9 @@ func checkPlaces(s *State) (Clause, string) {
 // placesInOrder reports whether the n places in the bit set taken are consecutive from first place. With the penalty
 // (H5), some may instead be consecutive from last place.
 func (s *State) placesInOrder(taken uint, n int) bool { // P17, H5
-	best := bits.TrailingZeros(^(taken >> 1))
-	worst := uint(1)<<(n-best) - 1
-	return taken>>1 == 1<<best-1|worst<<(int(s.players)-(n-best)) && (best == n || s.house.has(housePenalty))
+	numBest := bits.TrailingZeros(^(taken >> 1))
+	worstMask := uint(1)<<(n-numBest) - 1
+	return taken>>1 == 1<<numBest-1|worstMask<<(int(s.players)-(n-numBest)) && (numBest == n || s.house.has(housePenalty))
 }
 
 func checkPoints(s *State) (Clause, string) {
@@ -259,12 +259,12 @@ func checkTrick(s *State) (Clause, string) {
 		}
 		return 0, ""
 	}
-	left := s.active &^ s.passed &^ s.skipped
+	eligible := s.active &^ s.passed &^ s.skipped
 	if s.top != 0 {
-		left &^= bit(s.owner)
+		eligible &^= bit(s.owner)
 	}
 	switch {
-	case !s.isPlayer(s.turn) || left&bit(s.turn) == 0:
+	case !s.isPlayer(s.turn) || eligible&bit(s.turn) == 0:
 		return P8, "the seat to act is not in the trick"
 	case s.passed&^s.active != 0:
 		return P9, "a seat without cards is marked as passed"
@@ -276,7 +276,7 @@ func checkTrick(s *State) (Clause, string) {
 		return P9, "the owner of the last set has passed or is not in the match"
 	case s.top != 0 && (s.top&laneOf(s.top) != s.top || s.top&^s.table.shown(s.owner) != 0):
 		return P7, "the last set has mixed ranks or was not played by its owner"
-	case s.top != 0 && s.active&bit(s.owner) == 0 && !s.wentOutLast():
+	case s.top != 0 && s.active&bit(s.owner) == 0 && !s.ownerPlaceMatchesTop():
 		return P17, "the seat that went out on the last set has the wrong place"
 	case s.endsTrick(s.top):
 		return H4, "the last set should have ended the trick"
@@ -301,9 +301,9 @@ func checkTrick(s *State) (Clause, string) {
 	return 0, ""
 }
 
-// wentOutLast reports whether the owner of the set on the table, who is out, has the place that going out with that set
+// ownerPlaceMatchesTop reports whether the owner of the set on the table, who is out, has the place that going out with that set
 // would give.
-func (s *State) wentOutLast() bool { // P17, H5
+func (s *State) ownerPlaceMatchesTop() bool { // P17, H5
 	before := *s
 	before.places.n &^= 15 << (4 * s.owner)
 	return s.places.Of(s.owner) == before.place(s.top, s.reversed != s.reverses(s.top))
@@ -315,15 +315,15 @@ func checkSkip(s *State) (Clause, string) { // H3
 	if s.skipped == 0 {
 		return 0, ""
 	}
-	between := s.active &^ s.passed &^ bit(s.owner)
-	equal := s.table.played & laneOf(s.top) &^ s.top
-	if equal.Len() < s.top.Len() { // not enough for a set
-		equal = 0
+	eligible := s.active &^ s.passed &^ bit(s.owner)
+	earlierOfRank := s.table.played & laneOf(s.top) &^ s.top
+	if earlierOfRank.Len() < s.top.Len() { // not enough for a set
+		earlierOfRank = 0
 	}
 	switch {
-	case s.skipped&(s.skipped-1) != 0 || s.skipped&between == 0 || between.next(s.owner) != s.Skipped():
+	case s.skipped&(s.skipped-1) != 0 || s.skipped&eligible == 0 || eligible.next(s.owner) != s.Skipped():
 		return H3, "the skipped seat is not the next one in the trick"
-	case !s.causesSkip(equal):
+	case !s.causesSkip(earlierOfRank):
 		return H3, "a seat is skipped but the last set causes no skip"
 	}
 	return 0, ""
@@ -395,13 +395,13 @@ func checkExchange(s *State) (Clause, string) {
 		if returned == 0 {
 			owes |= bit(p.taker)
 		}
-		given, taken := s.table.dealtTo(p.giver), s.table.dealtTo(p.taker)
+		giverCards, takerCards := s.table.dealtTo(p.giver), s.table.dealtTo(p.taker)
 		switch {
 		case gift.Len() != p.size || returned != 0 && returned.Len() != p.size:
 			return P22, "the exchange has the wrong number of cards"
-		case returned&^given != 0 || gift&^(taken|returned) != 0:
+		case returned&^giverCards != 0 || gift&^(takerCards|returned) != 0:
 			return P24, "exchanged cards are not with their receiver"
-		case gift.Lowest() < (given &^ returned).Highest():
+		case gift.Lowest() < (giverCards &^ returned).Highest():
 			return P23, "a seat did not give its best cards"
 		}
 	}

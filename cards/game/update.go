@@ -76,24 +76,24 @@ func advance[V, O any](view V, observations []O) (V, bool) {
 // President, for them to omit the view.
 func (h *Host[S, V, A, E, O]) Update(seat cards.Seat, from string) Update[V, O] {
 	m, view, client := h.match(), h.View(seat), parseCursor(from)
-	now := cursor{client.serial + 1, h.Observed(), hashOf(view)}
-	u := Update[V, O]{From: from, Cursor: now.String(), Made: h.Made(seat), Termination: m.termination, View: &view}
-	if client.hash == 0 || client.observed < m.prior.Observed || client.observed > now.observed {
+	current := cursor{client.serial + 1, h.Observed(), hashOf(view)}
+	u := Update[V, O]{From: from, Cursor: current.String(), Made: h.Made(seat), Termination: m.termination, View: &view}
+	if client.hash == 0 || client.observed < m.prior.Observed || client.observed > current.observed {
 		return u
 	}
-	then := view
-	if client.observed < now.observed {
-		actions, _ := slices.BinarySearch(m.observedBefore, client.observed-m.prior.Observed)
-		then = m.stateAfter(actions).View(seat)
+	clientView := view
+	if client.observed < current.observed {
+		numActions, _ := slices.BinarySearch(m.observedBefore, client.observed-m.prior.Observed)
+		clientView = m.stateAfter(numActions).View(seat)
 	}
-	if hashOf(then) != client.hash {
+	if hashOf(clientView) != client.hash {
 		return u
 	}
-	if client.observed < now.observed {
+	if client.observed < current.observed {
 		u.Observations = h.Observations(seat, client.observed)
 	}
 	// A variant can reuse a View whose Advance knows only the base rules, so check the client's computation.
-	if next, ok := advance(then, u.Observations); ok && hashOf(next) == now.hash {
+	if next, ok := advance(clientView, u.Observations); ok && hashOf(next) == current.hash {
 		u.View = nil
 	}
 	return u

@@ -192,8 +192,8 @@ func toActions[A action](actions []A) []Action {
 }
 
 func (m *match[S, V, A, E, O]) At(n int) Match {
-	then, _ := m.kind.load(m.history().prefix(n)) // already known to be valid
-	return then
+	earlier, _ := m.kind.load(m.history().prefix(n)) // already known to be valid
+	return earlier
 }
 
 func (m *match[S, V, A, E, O]) Tags() cards.Tags     { return m.current().Tags() }

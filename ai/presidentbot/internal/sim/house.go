@@ -45,15 +45,15 @@ func (r *Round) playable(hand Counts) Counts {
 }
 
 // ends reports whether a set of a rank ends the trick.
-func (r *Round) ends(rank uint8) bool { return r.House.Enders.Has(r.named(rank)) } // H4
+func (r *Round) ends(rank uint8) bool { return r.House.Enders.Has(r.engineRank(rank)) } // H4
 
 // skips reports whether the set just played skips a seat. equal is true if it has the rank of the previous set.
 func (r *Round) skips(equal bool) bool { // H3
 	return equal && r.House.Equal == president.EqualSkips
 }
 
-// named converts a rank in the current order to the engine's rank.
-func (r *Round) named(rank uint8) cards.Rank {
+// engineRank converts a rank in the current order to the engine's rank.
+func (r *Round) engineRank(rank uint8) cards.Rank {
 	if r.Reversed {
 		rank = 14 - rank
 	}
@@ -82,9 +82,9 @@ func (r *Round) afterPlay(equal, ends bool) bool {
 	if r.House.Reenter { // H2
 		r.Passed = 0
 	}
-	left := r.Active &^ r.Passed &^ (1 << r.Owner)
-	if left != 0 && !ends && r.skips(equal) {
-		r.Skipped = 1 << next(left, r.Owner)
+	eligible := r.Active &^ r.Passed &^ (1 << r.Owner)
+	if eligible != 0 && !ends && r.skips(equal) {
+		r.Skipped = 1 << next(eligible, r.Owner)
 	}
 	return ends
 }

@@ -129,7 +129,7 @@ func (r *Round) Action(m Move, seat cards.Seat, hand cards.Set) president.Action
 		return president.Pass(seat)
 	}
 	var set cards.Set
-	for own := hand.OfRank(r.named(m.Rank)); set.Len() < int(m.N) && own != 0; own &= own - 1 {
+	for own := hand.OfRank(r.engineRank(m.Rank)); set.Len() < int(m.N) && own != 0; own &= own - 1 {
 		set |= own & -own
 	}
 	return president.Play(seat, set)
@@ -204,10 +204,10 @@ func (r *Round) Do(m Move) {
 			}
 			r.Active &^= 1 << seat
 			if r.Over() { // P18
-				left := bits.TrailingZeros8(r.Active)
-				if r.Points[left] = 1; r.House.Penalty {
-					r.Points[left] = 0
-					r.Points[left] = r.pointsForOut(0)
+				lastSeat := bits.TrailingZeros8(r.Active)
+				if r.Points[lastSeat] = 1; r.House.Penalty {
+					r.Points[lastSeat] = 0
+					r.Points[lastSeat] = r.pointsForOut(0)
 				}
 				return
 			}
@@ -217,8 +217,8 @@ func (r *Round) Do(m Move) {
 			return
 		}
 	}
-	if left := r.Active &^ r.Passed &^ r.Skipped &^ (1 << r.Owner); left != 0 { // P8
-		r.Turn = next(left, seat)
+	if eligible := r.Active &^ r.Passed &^ r.Skipped &^ (1 << r.Owner); eligible != 0 { // P8
+		r.Turn = next(eligible, seat)
 		return
 	}
 	r.endTrick()
