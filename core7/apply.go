@@ -60,7 +60,8 @@ func (s State) step(a Action) (State, Reason) {
 	return s.endRound(), 0
 }
 
-// reveal turns both locked cards face up simultaneously (C4), and moves them to the pile (C6).
+// reveal turns both locked cards face up simultaneously (C4), moves them to the pile (C6) and scores the round. It then
+// ends the match, ends the round or waits for the loser's discard.
 func (s State) reveal() State {
 	played := [NumSeats]Color{s.holding.lock(0), s.holding.lock(1)}
 	s.holding = s.holding.unlocked().without(0, played[0]).without(1, played[1]) // C7, C8, C9
@@ -72,7 +73,7 @@ func (s State) reveal() State {
 	}
 	s.wins = s.wins.plus(winner) // C7
 	switch {
-	case s.wins.of(winner) == winsNeeded: // C10: at once, without a discard
+	case s.wins.of(winner) == winsNeeded: // C10: the match ends immediately, without a discard
 		s.phase = Over
 	case s.holding.hand(other(winner)) == (Hand{}): // C8: nothing to discard
 		return s.endRound()

@@ -71,7 +71,7 @@ func Example_table() {
 	// 0 1 <nil>
 	// 0 1 game: the sequence number was already used
 	// 0 2 core7: that seat has already locked a card (0:lock=X), C4; to act: 1
-	// 1 1 line 1, column 1: "pink" is not a color: write red, green, blue or gray, or the letters R, G, B and X (unknown_value)
+	// 1 1 line 1, column 1: "pink" is not a color: write red, green, blue or gray (R, G, B or X), with any count first, as in 4 red (unknown_value)
 	// 1 1 <nil>
 	// <nil>
 	// {"v":1,"from":"1.0.dd5ih7od","cursor":"2.5.474qc5q1","made":2,"termination":{"cause":"canceled"},"observations":[{"v":1,"type":"chosen","seat":0},{"v":1,"type":"chosen","seat":1,"hand":["red","green","green","blue","blue","blue","gray"]},{"v":1,"type":"locked","seat":0},{"v":1,"type":"locked","seat":1,"color":"green"},{"v":1,"type":"revealed","round":1,"played":["red","green"],"winner":0}]} <nil>

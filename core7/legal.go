@@ -12,10 +12,10 @@ import (
 // the one declared first. It does not allocate.
 func (s State) Check(a Action) error { return s.check(a).err() }
 
-// check returns why an action is illegal, or 0. It reads only the acting seat's hand and lock.
+// check returns why an action is illegal, or 0. The only hidden cards that it reads are the acting seat's hand and lock.
 func (s State) check(a Action) Reason {
 	switch {
-	case s.phase-1 >= Over:
+	case s.phase-1 >= Over: // zero (which wraps around) or greater than Over
 		return ErrInvalid
 	case s.phase == Over: // C10, C11, C12
 		return ErrOver
@@ -73,8 +73,8 @@ func (s State) Legal(seat cards.Seat) iter.Seq[Action] {
 }
 
 // AppendLegal appends every legal action of a seat to dst: hands to choose in the order of [Hands], cards to
-// lock or discard in the order red, green, blue, gray. There are at most 120; none for a seat that may not act.
-// It does not allocate if dst has room.
+// lock or discard in the order red, green, blue, gray. It appends at most 120 actions, and none for a seat that may not
+// act. It does not allocate if dst has enough capacity.
 func (s State) AppendLegal(dst []Action, seat cards.Seat) []Action {
 	if !isPlayer(seat) {
 		return dst
@@ -107,6 +107,7 @@ func (s State) AppendLegal(dst []Action, seat cards.Seat) []Action {
 	return dst
 }
 
+// maxLegal is the maximum number of legal actions, which is the number of seven-card hands.
 const maxLegal = 120
 
 // chooseActions holds the 120 hands that each seat may choose, as actions.

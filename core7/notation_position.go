@@ -20,7 +20,7 @@ import (
 //	rounds    oldest first: what seat 0 and seat 1 played, after a colon what the loser discarded; - for no rounds
 func (s State) Notation() string { return string(s.AppendNotation(nil)) }
 
-// AppendNotation appends the notation of the state to dst. It does not allocate if dst has room: 64 bytes are
+// AppendNotation appends the notation of the state to dst. It does not allocate if dst has enough capacity: 64 bytes are
 // always enough.
 func (s State) AppendNotation(dst []byte) []byte {
 	dst = s.appendHead(dst)

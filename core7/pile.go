@@ -8,9 +8,9 @@ import (
 
 // Round is one revealed round, as recorded in the face-up pile (C6).
 type Round struct {
-	Played    [NumSeats]Color // what each seat played
-	Winner    cards.Seat      // who won by color, cards.Nobody for a tie
-	Discarded Color           // what the loser discarded, 0 if nothing or not yet
+	Played    [NumSeats]Color // the color that each seat played
+	Winner    cards.Seat      // the seat whose color won, or cards.Nobody for a tie
+	Discarded Color           // the color that the loser discarded, or 0 if there has been no discard
 }
 
 // pile packs the face-up pile in 9 bits per round, with the oldest in the lowest bits. A round consists of three 3-bit

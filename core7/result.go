@@ -5,7 +5,7 @@ import "github.com/cardverse/rules/cards"
 // Result is the outcome of a match. If By is 0, the match is not over and Winner is meaningless. Package
 // examples/narrate describes a Result in words.
 type Result struct {
-	Winner cards.Seat // who won the match, cards.Nobody for a draw (C16)
+	Winner cards.Seat // the winner of the match, or cards.Nobody for a draw (C16)
 	By     Clause     // the clause that decided: C10, C11, C13, C14, C15 or C16; 0 while nothing is decided
 	Wins   [NumSeats]int
 }

@@ -239,7 +239,7 @@ func TestP6_EveryRoundStartsInNormalOrder(t *testing.T) {
 }
 
 // afterReversedRound plays out a round so that it ends in the reversed order. The leader plays its largest set until
-// that causes a revolution, and from then on its lowest card. All followers pass.
+// that causes a revolution, and from then on its lowest card in the normal order. All followers pass.
 func afterReversedRound(t testing.TB, s president.State) president.State {
 	t.Helper()
 	reversed := false
@@ -308,7 +308,7 @@ func TestP8_SameSizeAndHigherRank(t *testing.T) {
 	}
 }
 
-// Equal never beats, in either order, whatever the size of the set.
+// A set of equal rank does not beat the last set, in either rank order and at any size.
 func TestP8_EqualNeverBeats(t *testing.T) {
 	for _, order := range []string{"", "r"} {
 		for _, lead := range []string{"9c", "9c9d"} {
@@ -359,9 +359,9 @@ func TestP9_APassIsFinal(t *testing.T) {
 	require.Empty(t, legalStrings(s, 1))
 
 	s = afterActions(t, s, "0:play=7c")
-	requireTurn(t, s, 2) // seat 1 is skipped
+	requireTurn(t, s, 2) // seat 1 has passed
 	s = afterActions(t, s, "2:play=8d")
-	requireTurn(t, s, 0) // seat 3 is skipped
+	requireTurn(t, s, 0) // seat 3 has passed
 	s = afterActions(t, s, "0:play=9c 2:play=10d")
 	require.Equal(t, cards.SeatsOf(1, 3), s.Passed(), "later plays must not clear passes")
 }
@@ -595,7 +595,7 @@ func TestP16_WithoutRevolution(t *testing.T) {
 	requireFour(t, "3x1-last 7c7d7h7s/6c/6dRd 0", "0:play=7c7d7h7s", false, "0:went_out=1")
 }
 
-// Ties, jokers and runs do not exist in any setting.
+// With revolution on or off, the official rules have no equal-rank plays, jokers or runs.
 func TestP16_NoTiesJokersRuns(t *testing.T) {
 	for _, rules := range []string{"3x1+last", "3x1-last"} {
 		s := endgame(t, rules+" 3c4c5c6c4d5d6d/8c9c10c3d/9d10dVd 0")
@@ -638,7 +638,7 @@ func TestP17_ASeatThatIsOutHasNoTurn(t *testing.T) {
 	s = afterActions(t, s, "2:pass 3:pass")
 	requireTurn(t, s, 0)
 	s = afterActions(t, s, "0:pass 2:play=5d 3:play=6d")
-	requireTurn(t, s, 0) // seat 1 gets no turn in the next trick either
+	requireTurn(t, afterActions(t, s, "0:pass"), 2) // seat 1 gets no turn in the next trick either
 }
 
 // The last set of a seat that went out can still be beaten.
@@ -737,7 +737,8 @@ func pointsBySeat(s president.State) (list []int) {
 	return list
 }
 
-// afterPassiveRound plays out a round in which every leader plays its lowest card and every follower passes.
+// afterPassiveRound makes any pending returns, then plays out a round in which every leader plays its lowest card and
+// every follower passes.
 func afterPassiveRound(t testing.TB, s president.State) president.State {
 	t.Helper()
 	var buf [200]president.Action
@@ -1054,7 +1055,8 @@ func exchangeInfoOf(v president.View) exchangeInfo {
 	}
 }
 
-// Each View exposes only its own side of the exchange, from the gifts until the cards are played.
+// A View exposes only the exchange between the viewer and its partner. A card leaves Known when it is played, but stays
+// in Gave and Got.
 func TestP26_Views(t *testing.T) {
 	s := afterDeal(t, afterRounds(t, "4x3+last", "2013"), suitPerSeat)
 	hand := func(seat cards.Seat) string { return formatSet(s.Hand(seat)) }
@@ -1150,7 +1152,7 @@ func TestP27_WhileCardsAreReturned(t *testing.T) {
 	})
 }
 
-// Cards left in the last hand when the match ends stay hidden.
+// After the match, other viewers see only the size of the last hand, although they can deduce its cards from Unseen.
 func TestP27_AfterTheEnd(t *testing.T) {
 	s := afterActions(t, endgame(t, "3x1+last 7c7d7h7s/6c/6d9c 0"), "0:play=7c7d7h7s 1:pass 2:pass 1:play=6c")
 	tail := fmt.Sprintf(" %v/%v/%v - - - n 012 - 3/2/1 -", formatSet(s.Shown(0)), formatSet(s.Shown(1)), formatSet(s.Shown(2)))
@@ -1174,7 +1176,7 @@ func TestP27_UnknownSeatsAreSpectators(t *testing.T) {
 	}
 }
 
-// Every seat observes all events in full, except for the hands dealt to others.
+// In a round without an exchange, every seat observes all events in full, except for the hands dealt to others.
 func TestP27_Observations(t *testing.T) {
 	_, events := applyDeal(t, newState(t, "4x1+last"), suitPerSeat)
 	require.Equal(t, []string{"0:dealt(13)", "1:dealt(13)", "2:dealt=" + wholeSuit("h"), "3:dealt(13)", "0:began=1"}, observationStrings(events, 2))

@@ -18,7 +18,7 @@ func matches(t *testing.T) (list []match) {
 	for _, of := range []struct {
 		name, clauses, why, rules string
 		what                      presidenttest.Situation
-		seed                      uint32 // of a short match
+		seed                      uint32 // generates a short match
 	}{
 		{"three players", "P1 P11", "A whole match of three, in which a trick is won by a seat that is out.",
 			"3x1+last", presidenttest.LeadAfterWinnerOut, 956},
@@ -48,7 +48,7 @@ func matches(t *testing.T) (list []match) {
 	}
 	for _, of := range []struct {
 		name, clauses, why, rules string
-		seed                      uint32 // of a match with many kinds of event
+		seed                      uint32 // generates a match with many kinds of event
 	}{
 		{"house rules", "H1 H2 H3 H4 H5 H6", "Two rounds of four by all house rules.",
 			"4x2+last,opener=3c,reenter,equal=skips,enders=8,penalty,exchange=one", 1},

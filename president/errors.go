@@ -160,7 +160,7 @@ func Reasons() []Reason {
 type IllegalError struct {
 	Action  Action
 	Reason  Reason
-	Pending cards.Seats // who may act
+	Pending cards.Seats // the seats that may act
 }
 
 // Error returns the action, the reason, its clause and the seats that may act.

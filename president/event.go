@@ -51,11 +51,12 @@ type Event struct {
 // Kind returns the kind of the event.
 func (e Event) Kind() EventKind { return e.kind }
 
-// Seat returns the seat that the event is about: who was dealt to, gave, returned, leads the round, played, passed,
-// reversed the order, went out, won the trick or is skipped. Otherwise it is cards.Nobody.
+// Seat returns the seat that the event is about: the receiver for Dealt, the leader for Began, the winner for
+// TrickEnded, the skipped seat for Skipped, and cards.Nobody for RoundEnded and Ended. For other kinds it returns the
+// seat that gave, returned, played or passed.
 func (e Event) Seat() cards.Seat { return e.seat }
 
-// To returns the seat that received the cards given or returned, or that leads after the trick, or cards.Nobody.
+// To returns the receiver for Gave and Returned, the next leader for TrickEnded, and cards.Nobody for other kinds.
 func (e Event) To() cards.Seat { return e.to }
 
 // Cards returns the cards dealt, given, returned or played, or the set whose rank ended the trick (H4), if any.
@@ -82,9 +83,9 @@ func (e Event) Result() Result {
 // its seat fields. It is comparable.
 type Observation struct {
 	Kind     EventKind
-	Seat     cards.Seat // who: see Event.Seat
-	To       cards.Seat // Gave, Returned: to whom; TrickEnded: who leads next
-	Cards    cards.Set  // Dealt: for the seat only; Gave, Returned: for giver and receiver only; Played; TrickEnded: the trick-ending set, if any (H4)
+	Seat     cards.Seat // the seat that the event is about; see Event.Seat
+	To       cards.Seat // Gave, Returned: the receiver; TrickEnded: the next leader
+	Cards    cards.Set  // see Event.Cards; empty for a deal or exchange in which the observer took no part
 	Count    int        // the number of cards, even if Cards is redacted
 	Number   int        // Began, RoundEnded: the number of the round, from 1; WentOut: the place
 	Reversed bool       // Revolution: the order is now reversed

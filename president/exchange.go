@@ -13,7 +13,7 @@ type exchange struct {
 // pair is two seats that exchange cards.
 type pair struct {
 	giver, taker cards.Seat // cards.Nobody if the pair does not exchange in this round
-	first, size  int        // the pair's range in exchange.gifts and exchange.backs
+	first, size  int        // the pair's range in exchange.gifts and exchange.returns
 }
 
 // pairs returns the pairs that exchange cards in this round, based on the previous round's places. The first round has

@@ -12,11 +12,11 @@ import (
 // the one declared first. It does not allocate.
 func (s State) Check(a Action) error { return s.check(a).err() }
 
-// check returns why an action is illegal, or 0, as do the functions below. The only hand that it reads for a player's
-// action is that player's own.
+// check returns the reason that an action is illegal, or 0 if it is legal. The check methods below use the same
+// convention. For a player's action, check reads no other player's hand.
 func (s *State) check(a Action) Reason {
 	switch {
-	case s.phase-1 >= Over:
+	case s.phase-1 >= Over: // zero (which wraps around) or greater than Over
 		return ErrInvalid
 	case s.phase == Over: // P21
 		return ErrOver
@@ -187,12 +187,13 @@ func (s State) AppendDistinct(dst []Action, seat cards.Seat) []Action {
 	return appendFollows(dst, seat, hand&s.beats, bits.OnesCount64(uint64(s.top))) // P8
 }
 
+// maxLegal is an upper bound on the number of legal actions. The maximum is 190: returning two of 20 cards.
 const maxLegal = 200
 
 // A lane is the four bits of one rank in a Set, one per suit.
 const (
 	laneOnes cards.Set = 0x0011_1111_1111_1110 // the lowest bit of each lane
-	laneTops cards.Set = laneOnes << 3         // the highest
+	laneTops cards.Set = laneOnes << 3         // the highest bit of each lane
 )
 
 // laneOf returns the lane of the rank of the lowest card of a set.
@@ -205,8 +206,9 @@ func lowestOfEach(set cards.Set) cards.Set {
 	return set & negated
 }
 
-// appendLeads appends one set per rank and size, which makes one per card. It peels the hand in layers: the lowest card of
-// each rank, then the second lowest, and so on. Each card of layer k completes a set of size k.
+// appendLeads appends one set per rank and size, so it appends as many sets as the hand has cards. It splits the hand
+// into layers: the lowest card of each rank, then the second lowest, and so on. Each card of layer k completes a set of
+// size k.
 func appendLeads(dst []Action, seat cards.Seat, hand cards.Set) []Action {
 	n := len(dst)
 	dst = slices.Grow(dst, hand.Len())[:n+hand.Len()]
@@ -266,8 +268,8 @@ func usesLowestSuits(hand, set cards.Set) bool {
 	return true
 }
 
-// subsets lists the sets of cards of one rank as bits of a lane, by size and then in order; those of size k are
-// subsets[ofSize[k-1]:ofSize[k]].
+// subsets lists the nonempty sets of suits as four-bit masks, ordered by size and then by value. Those of size k are
+// subsets[sizeEnd[k-1]:sizeEnd[k]].
 var (
 	subsets = [15]cards.Set{1, 2, 4, 8, 3, 5, 6, 9, 10, 12, 7, 11, 13, 14, 15}
 	sizeEnd = [5]int{0, 4, 10, 14, 15}

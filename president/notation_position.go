@@ -25,8 +25,8 @@ import "github.com/cardverse/rules/cards"
 //	          vice-ass; - for no exchange
 func (s State) Notation() string { return string(s.AppendNotation(nil)) }
 
-// AppendNotation appends the notation of the state to dst. It does not allocate if dst has room: 512 bytes are always
-// enough.
+// AppendNotation appends the notation of the state to dst. It does not allocate if dst has enough capacity: 512 bytes
+// are always enough.
 func (s State) AppendNotation(dst []byte) []byte {
 	dst = s.appendHead(dst, s.phase)
 	for seat := range cards.Seat(s.players) {

@@ -67,7 +67,7 @@ func TestMaxActions(t *testing.T) {
 func longestRound(r president.Rules) int {
 	type node struct {
 		left    [president.MaxPlayers]int8
-		owner   int8 // who played last
+		owner   int8 // the seat that played last
 		answers bool // there was a play before it in the trick
 	}
 	known := map[node]int{}

@@ -7,7 +7,7 @@ import "github.com/cardverse/rules/cards"
 type Result struct {
 	By      Clause // the clause that ended it: P21; 0 while nothing is decided
 	Players int
-	Places  Places          // of the last round
+	Places  Places          // the places of the last round
 	Points  [MaxPlayers]int // by seat, over all rounds
 }
 

@@ -30,8 +30,8 @@ type State struct {
 // board contains the rules, the round number and the results so far.
 type board struct {
 	points     [MaxPlayers]uint16 // totals of the completed rounds
-	places     Places             // of this round; kept until the next deal
-	previous   Places             // of the previous round; empty in the first
+	places     Places             // the places of this round; kept until the next deal
+	previous   Places             // the places of the previous round; empty in the first
 	house      house              // 0 under the official rules
 	rounds     uint16             // Rules.Rounds
 	round      uint16             // the current round; it increases with the first hand dealt

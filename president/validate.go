@@ -13,7 +13,7 @@ import (
 //   - P3, P25: each seat's held and played cards total its deal, allowing for an unfinished exchange; during the deal,
 //     hands are filled in seat order and no card has been played
 //   - P4, P5: while nothing has been played in a round, the seat that is to lead has the turn
-//   - P7: the set on the table is of one rank and was played by its owner
+//   - P7: the set to beat is of one rank and was played by its owner
 //   - P8 to P11: if there is a set to beat, the turn belongs to the first eligible seat after the one that played it;
 //     only other seats that have cards and could have had a turn have passed; the playable ranks match the set and the
 //     rank order
@@ -21,9 +21,10 @@ import (
 //     of a rank; with revolution on, it must be reversed if the only play so far is a set of four
 //   - P17, P18: places are taken in order, by the seats without cards; after a round, every seat has a place and the
 //     seat with cards left is last
+//   - P19: the previous round's places are complete from the second round on, and empty before it
 //   - P20: points are consistent with the number of completed rounds and the recorded places
 //   - P21: the match is over exactly after the last round; the phase matches the position
-//   - P22 to P24: exchanged cards are with their recipients, each giver gave its best cards, and outstanding returns
+//   - P22 to P24: exchanged cards are with their receivers, each giver gave its best cards, and outstanding returns
 //     are pending
 //   - H1 to H6: house rules modify these invariants as their clauses specify; a seat is skipped only under H3
 func (s State) Validate() error {
@@ -67,7 +68,7 @@ func (s *State) betweenRounds() bool { return s.phase == Over || s.phase == Deal
 
 func checkRound(s *State) (Clause, string) {
 	switch {
-	case s.phase-1 >= Over:
+	case s.phase-1 >= Over: // zero (which wraps around) or greater than Over
 		return P21, "unknown phase"
 	case s.house != houseOf(s.Rules()):
 		return H3, "unknown house rules"
@@ -130,7 +131,7 @@ func (s *State) handSizeChange(seat cards.Seat) int {
 	return -p.size
 }
 
-// isPermutation reports whether the players have taken the places 1 to players, one each.
+// isPermutation reports whether p assigns each place from 1 to players to exactly one seat, and no place to an unused seat.
 func (p Places) isPermutation(players int) bool {
 	var seen uint
 	for seat := range cards.Seat(players) {
@@ -223,8 +224,8 @@ func checkPoints(s *State) (Clause, string) {
 		}
 	}
 	// The remaining points come from rounds whose places are not stored. Each such round awards n, n-1, ..., 1 points
-	// in some order. So for every k, the k highest totals sum to at most what the k best places award, with equality
-	// for k = n.
+	// in some order. So for every k, the k highest remaining totals sum to at most the points of the k best places in that
+	// many rounds, with equality for k = n.
 	for _, points := range left[n:] {
 		if points != 0 {
 			return P20, "points belong to a seat that is not in the match"
@@ -301,7 +302,7 @@ func checkTrick(s *State) (Clause, string) {
 	return 0, ""
 }
 
-// ownerPlaceMatchesTop reports whether the owner of the set on the table, who is out, has the place that going out with that set
+// ownerPlaceMatchesTop reports whether the owner of the last set, who is out, has the place that going out with that set
 // would give.
 func (s *State) ownerPlaceMatchesTop() bool { // P17, H5
 	before := *s
@@ -353,7 +354,7 @@ func checkTurn(s *State) (Clause, string) {
 	return 0, ""
 }
 
-// checkStart checks who leads the first trick.
+// checkStart checks the leader of a round's first trick and, under H1, that the first round opened with the 3 of clubs.
 func checkStart(s *State) (Clause, string) {
 	switch {
 	case s.phase != Playing:

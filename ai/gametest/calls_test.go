@@ -56,7 +56,7 @@ var packages = map[string]struct {
 		cards.CardOf, cards.ParseCard, cards.ParseSeat, cards.SeatsOf, cards.SetOf, cards.ParseSet, cards.ParseSorted, cards.Pick, cards.Shuffle,
 		cards.ParseRanks, cards.RanksOf, cards.Ranks(0), ^cards.Ranks(0), cards.ValidName, cards.Card(0), cards.Card(5), cards.Card(255), cards.Set(0), cards.Deck, ^cards.Set(0), cards.Seats(0), ^cards.Seats(0),
 		cards.Rank(0), cards.Ace, cards.Rank(255), cards.Suit(0), cards.Suit(255), cards.Seat(-128), cards.Chance, cards.Seat(127),
-		cards.Termination{}, cards.Termination{Cause: cards.Resigned, Seat: -9}, cards.Comments{{Action: -1}},
+		cards.Canceled, cards.Cause("?"), cards.Termination{}, cards.Termination{Cause: cards.Resigned, Seat: -9}, cards.Comments{{Action: -1}},
 		cards.ParseError{}, cards.ParseError{Offset: math.MinInt, Line: -1}, cards.Tags{}, cards.Tags{Players: []string{"\xff"}, Extra: make([]cards.Tag, 2)},
 	}},
 	"cards/archive": {values: []any{archive.Split, archive.Read[core7.Record], archive.Decode[core7.Record], archive.Entry{}}},
@@ -66,6 +66,7 @@ var packages = map[string]struct {
 		game.NewHost[state, view, action, goofspiel.Event, seen], game.Resume[state, view, action, goofspiel.Event, seen], game.ErrAhead, game.Refusal(""),
 		game.Load[state, view, action, goofspiel.Event, seen], game.Replay[state, view, action, goofspiel.Event], game.Views[view, goofspiel.Event, seen],
 		host{}, game.NewHost(goofspiel.New(), 2), game.NewHost(goofspiel.New(), math.MinInt), game.NewHost(state{}, math.MaxInt),
+		game.Client[view, seen]{}, game.Update[view, seen]{}, game.Update[view, seen]{Cursor: "1", View: new(view), Observations: make([]seen, 2)},
 	}},
 	"cards/notation": {values: []any{
 		notation.AppendHead, notation.CutHead, notation.ParseName[cards.Rank], notation.MarshalName[cards.Rank], notation.UnmarshalName[cards.Rank],
@@ -73,6 +74,7 @@ var packages = map[string]struct {
 		notation.AppendTag, notation.CutTag, notation.AppendText[cards.Card], notation.UnmarshalText[cards.Card],
 		notation.GameOf, notation.PlaceOf, notation.Read[cards.Card], notation.ReadAction[cards.Rank], notation.ReadActions[cards.Card], notation.ReadFields,
 		notation.AppendRecord[core7.Action], notation.ReadRecord[cards.Card], notation.ReadHead, notation.ReadName[cards.Rank], notation.Skip,
+		notation.ReadMove[core7.Action], notation.Word{},
 	}},
 	"cards/wire": {values: []any{
 		//lint:ignore SA1019 deprecated functions must not panic either
@@ -121,7 +123,7 @@ var packages = map[string]struct {
 		house.State[house.Sheet]{}, house.View[house.Sheet]{}, matchOf(house.Game[house.Sheet]().New(3, nil)),
 	}},
 	"examples/match": {values: []any{
-		match.NewCore7, match.NewPresident, match.Core7, match.President, match.PresidentDefinition, match.Read, match.NameOf, match.Define[state, view, action, goofspiel.Event, seen],
+		match.NewCore7, match.NewPresident, match.Core7, match.President, match.PresidentDefinition, match.Read, match.NameOf, match.ParseMove, match.Define[state, view, action, goofspiel.Event, seen],
 		match.Bots{}, match.League{}, match.Question{}, match.Hint{}, match.Choice{}, match.Refusal{}, match.Fault{}, match.Core7(), goofspiel.Game(),
 		match.Definition[state, view, action, goofspiel.Event, seen]{}, matchOf(match.NewCore7(core7.Default())), matchOf(goofspiel.Game().New(2, nil)),
 		matchOf(match.NewPresident(president.Default(3))), matchOf(match.NewCore7(core7.Default())).Look(0), matchOf(goofspiel.Game().New(2, nil)).Look(5),
@@ -172,6 +174,8 @@ func edgeCaseArguments(t *testing.T) []any {
 		cards.Termination{Cause: cards.Resigned, Seat: -9}, (func(goofspiel.Event))(nil), (func(view, []seen) (view, []goofspiel.Event))(nil),
 		strings.NewReader("[{"), archive.Entry{}, archive.Entry{Data: []byte("{"), Line: -1}, compact.Header{}, president.Event{},
 		(func(compact.Header) (core7.State, int, int, error))(nil),
+		core7.ParseAction, (func(string) (core7.Action, error))(nil), (func([]notation.Word) (core7.Action, error))(nil),
+		func([]notation.Word) (core7.Action, error) { return core7.Action{}, errors.New("no") },
 		make([]core7.Action, 1), (func(string) (int, int, error))(nil), (func(string) error)(nil),
 
 		core7.State{}, core7State, core7.View{}, core7State.View(0), chosen.View(1), core7.Action{}, core7.Lock(0, 1), core7.Choose(1, hand), core7.Rules{}, core7.Rules{Cycle: 99},
@@ -183,10 +187,12 @@ func edgeCaseArguments(t *testing.T) []any {
 		president.Role(200), presidenttest.Situation(1), presidenttest.Situation(99), presidentbot.Budget{}, presidentbot.Budget{Worlds: 3, Nodes: 5},
 
 		state{}, goofspiel.New(), view{}, goofspiel.New().View(0), action{}, goofspiel.Bid(1, 2), []action(nil), []action{goofspiel.Bid(0, 1), goofspiel.Bid(9, 9)}, goofspiel.Event{}, seen{}, []seen(nil), make([]seen, 1),
+		game.Update[view, seen]{}, game.Update[view, seen]{Cursor: "1"}, game.Update[view, seen]{Cursor: "1", View: new(view), Observations: make([]seen, 2)},
 		(*host)(nil), game.NewHost(goofspiel.New(), 2), game.ErrAhead, game.Refusal("x"), ai.Level(0), ai.Easy, ai.Level(200), arena.Report{}, arena.Report{Lines: make([]arena.Line, 1)},
 		(func() func(int) int)(nil), func() func(int) int { return nil }, func() func(int) int { return func(n int) int { return n } },
 
 		[]match.Game(nil), []match.Game{match.Core7(), nil}, []match.Action{core7.Lock(0, 1)}, match.Bots{}, match.Bots{Levels: []ai.Level{ai.Easy, 200}},
+		matchOf(match.NewCore7(core7.Default())).Look(0), matchOf(goofspiel.Game().New(2, nil)).Look(5),
 		match.League{}, match.League{Levels: []ai.Level{ai.Easy, ai.Easy}, Deals: 1}, match.Question{}, match.Question{Against: 200, Worlds: -1}, narrate.Thai,
 		match.Definition[state, view, action, goofspiel.Event, seen]{},
 

@@ -12,7 +12,7 @@ import (
 // Difference is the first point at which an engine under test disagrees with this module's.
 type Difference struct {
 	Field   string // the function of the engine under test, such as Turn or Apply, or "panic"
-	Message string // what it returned, and what it should have
+	Message string // the actual and expected results
 	Clause  string // the rule that applies, such as P8, if there is one
 	Record  string // the text of a legal record that ends at the difference
 }

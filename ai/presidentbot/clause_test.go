@@ -59,7 +59,7 @@ const (
 	diamonds = "6d 7d 9d 10d Vd Dd"
 )
 
-// Easy follows with the lowest legal set in the order in force, even if that breaks a pair. It leads all cards of its
+// Easy follows with the lowest legal set in the current rank order, even if that breaks a pair. It leads all cards of its
 // lowest rank.
 func TestP29_LowestSet(t *testing.T) {
 	for _, s := range []situation{

@@ -9,7 +9,7 @@ import (
 	"github.com/cardverse/rules/cards"
 )
 
-// Client is one seat's copy of a match on a server. The zero Client knows nothing yet. To bring it up to date, send
+// Client is one seat's copy of a match on a server. The zero Client has received no updates. To bring it up to date, send
 // its Cursor to the server, which calls [Host.Update], and pass the response to [Client.Apply].
 //
 // Treat the fields as read-only. A client that loses or changes any of them must start again from the zero Client.
@@ -27,10 +27,10 @@ type Update[V, O any] struct {
 	Made        int               // as in Client
 	Termination cards.Termination // as in Client
 
-	// Observations are all that the seat has observed since From. There are none if the Host cannot tell: for a new
-	// client, after an undo, or if the Host was restored from a later snapshot.
+	// Observations contains the seat's observations since From. It is empty if the client's view is not in the Host's
+	// history: the client is new, an undo removed its position, or the Host was restored from a later snapshot.
 	Observations []O
-	// View is the seat's whole view. It is nil if Observations lead to it.
+	// View is the seat's whole view. It is nil if the client can compute it from its previous view and Observations.
 	View *V
 }
 
@@ -55,7 +55,7 @@ func (c Client[V, O]) Apply(u Update[V, O]) (Client[V, O], error) {
 	return next, nil
 }
 
-// advance returns the view after some observations. It fails if they cannot follow or V has no Advance method.
+// advance returns the view after some observations. It reports false if V has no Advance method or Advance rejects them.
 func advance[V, O any](view V, observations []O) (V, bool) {
 	v, ok := any(view).(interface{ Advance(...O) (V, error) })
 	if !ok {
@@ -72,8 +72,8 @@ func advance[V, O any](view V, observations []O) (V, bool) {
 // The Host keeps no state for its clients. A server that pushes updates remembers the Cursor of the last one that it
 // sent on each connection, and replaces it with the client's when the client reports [ErrResync].
 //
-// A game of your own needs MarshalJSON on its view for updates to contain observations, and Advance, as in CORE7 and
-// President, for them to omit the view.
+// For a custom game, updates contain observations only if the view has a MarshalJSON method. They omit the view only if
+// it also has an Advance method, as in CORE7 and President.
 func (h *Host[S, V, A, E, O]) Update(seat cards.Seat, from string) Update[V, O] {
 	m, view, client := h.match(), h.View(seat), parseCursor(from)
 	current := cursor{client.serial + 1, h.Observed(), hashOf(view)}
@@ -99,11 +99,12 @@ func (h *Host[S, V, A, E, O]) Update(seat cards.Seat, from string) Update[V, O] 
 	return u
 }
 
-// cursor is the content of Client.Cursor. All of it derives from the seat's view and the client's previous cursor.
+// cursor is the content of Client.Cursor. It derives from the seat's view, the public number of observations and the
+// client's previous cursor.
 type cursor struct {
 	serial   uint64 // the number of updates applied, which keeps a cursor from recurring after an undo
 	observed int    // Host.Observed
-	hash     uint64 // of the view; 0 if there is none
+	hash     uint64 // the hash of the view; 0 for a new client or a view that cannot be marshaled
 }
 
 const cursorBase = 36
@@ -113,7 +114,7 @@ func (c cursor) String() string {
 		strconv.FormatUint(c.hash, cursorBase)
 }
 
-// parseCursor returns the zero cursor for malformed text.
+// parseCursor parses the output of cursor.String. It returns the zero cursor for malformed text.
 func parseCursor(text string) cursor {
 	parts := strings.SplitN(text, ".", 3)
 	if len(parts) != 3 {
@@ -128,9 +129,9 @@ func parseCursor(text string) cursor {
 	return cursor{serial, int(observed), hash}
 }
 
-// hashOf returns the FNV-1a hash of a view's JSON, or 0 if it has none. It keeps 41 bits, which are eight digits of a
-// cursor: two views collide once in 2*10^12 comparisons. The hash need not resist forgery, because a client that lies
-// about its view misleads only itself.
+// hashOf returns the FNV-1a hash of a view's JSON, or 0 if the view cannot be marshaled. It keeps 41 bits, which fit in
+// eight base-36 digits: two views collide once in 2*10^12 comparisons. The hash need not resist forgery, because a
+// client that lies about its view misleads only itself.
 func hashOf(view any) uint64 {
 	data, err := marshalJSON(view)
 	if err != nil {

@@ -1,6 +1,7 @@
 package notation
 
 import (
+	"errors"
 	"strings"
 
 	"github.com/cardverse/rules/cards"
@@ -10,7 +11,7 @@ import (
 // Word is one word of a move that a player typed.
 type Word struct {
 	Text   string // with full-width characters as ASCII, and without emoji modifiers
-	Offset int    // of the word in the move, in bytes
+	Offset int    // the byte offset of the word in the move
 }
 
 // Is reports whether the word is one of the given ones, ignoring case.
@@ -36,6 +37,9 @@ const maxMoveBytes = 1024
 // least one, to move. It adds the line and column to a resulting *[cards.ParseError].
 func ReadMove[A any](text string, action func(string) (A, error), move func([]Word) (A, error)) (A, error) {
 	var none A
+	if action == nil || move == nil {
+		return none, errors.New("notation: ReadMove needs both parsers")
+	}
 	if len(text) > maxMoveBytes {
 		return none, Locate(fault(0, cards.CodeRange, "the text is too long for a move"), text)
 	}

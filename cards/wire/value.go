@@ -47,7 +47,7 @@ func (v Value) Raw() []byte { return v.raw }
 // builds without inlining.
 type cursor struct {
 	scanner jsontext.Scanner
-	offset  int   // of the array in the document
+	offset  int   // the offset of the array in the document
 	item    Value // the current element
 }
 

@@ -222,7 +222,7 @@ func (m *Model) reveal() {
 		return
 	}
 	if m.roundWins(winner) == 3 {
-		m.end(winner, core7.C10) // C10: at once, nobody discards
+		m.end(winner, core7.C10) // C10: the match ends immediately, without a discard
 		return
 	}
 	loser := 1 - winner

@@ -10,7 +10,7 @@ import (
 
 // League configures a series of matches between bots. Fields other than Levels are as in [arena.Arena].
 type League struct {
-	Levels       []ai.Level // of each seat
+	Levels       []ai.Level // the bot level of each seat
 	First, Deals int
 	Seed         uint64
 	Workers      int

@@ -33,8 +33,8 @@ type options struct {
 	lang     narrate.Language
 	seat     cards.Seat      // viewpoint
 	comments bool            // show the comments of a replayed record
-	core7    core7.Rules     // of CORE7
-	rules    president.Rules // of President
+	core7    core7.Rules     // the rules for CORE7
+	rules    president.Rules // the rules for President
 	bots     []ai.Level      // by seat, repeated as needed; empty for random players
 	record   string          // a file to write, or ""
 	replay   string          // a file to read, or ""

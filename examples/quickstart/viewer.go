@@ -11,8 +11,8 @@ type viewer struct {
 	*screen
 	common *words
 	seat   cards.Seat
-	names  []string   // of the players, by seat
-	levels []ai.Level // of the bots, if they play
+	names  []string   // the players' names, by seat
+	levels []ai.Level // the bots' levels, if any bots play
 }
 
 // name returns the name of a player.

@@ -144,7 +144,7 @@ func (m *Model) reversed() bool {
 	return reversed
 }
 
-// order lists the ranks from low to high in the order now in force (P6, P13).
+// order lists the ranks from low to high in the current rank order (P6, P13).
 func (m *Model) order() []cards.Rank {
 	list := slices.Clone(ranks)
 	if m.reversed() {
@@ -310,7 +310,7 @@ func (m *Model) Apply(a president.Action) bool {
 		m.returnCards(seat, listOf(a.Cards()))
 	case president.KindPlay:
 		m.play(seat, listOf(a.Cards()))
-	case president.KindPass: // P9: the seat is skipped until the trick ends
+	case president.KindPass: // P9: the seat takes no further turn in this trick (under H2, until the next set)
 		m.log = append(m.log, modelMove{seat, nil})
 		m.advanceTurn(seat)
 	}

@@ -14,7 +14,7 @@ const (
 	workers        = 2  // fixed, so that the weights do not depend on the machine
 	roundsPerBatch = 48 // per worker
 
-	lambda       = 0.5 // of the expected-SARSA returns
+	lambda       = 0.5 // the trace decay of the expected-SARSA returns
 	residualGain = 0.2 // how much the actor follows sampled returns rather than the critic
 	// The entropy bonus, in points, falls from the first to the last.
 	firstTemperature, lastTemperature = 0.04, 0.01

@@ -65,11 +65,11 @@ type Encoder struct {
 	ownerOrder uint8 // the owner's position in turn order
 	revolution bool
 	enders     Counts // the ranks that end the trick (H4)
-	penalty    bool   // going out on the highest rank takes the worst place (H5)
+	penalty    bool   // going out on the highest or a trick-ending rank takes the worst free place (H5)
 	equal      uint8  // 1 if an equal rank may follow (H3)
 	full       bool   // for a Policy rather than the Baseline
 	reenter    bool
-	skipped    uint8 // the seat that an equal set would skip, if full
+	skipped    uint8 // the bit of the seat that an equal set would skip; set only if full is true
 
 	beatable, unbeatable, fours int // rank groups in hand: beatable, unbeatable, of four cards
 

@@ -12,7 +12,7 @@ type House struct {
 	Enders  cards.Ranks     // in normal order
 	Equal   president.Equal // the effect of a set of equal rank
 	Reenter bool            // a pass lasts only until the next set
-	Penalty bool            // going out on the highest rank takes the worst place
+	Penalty bool            // going out on the highest or a trick-ending rank takes the worst free place
 	Opens   bool            // the next set opens the match and must contain the 3 of clubs
 }
 
@@ -61,7 +61,7 @@ func (r *Round) engineRank(rank uint8) cards.Rank {
 }
 
 // pointsForOut returns the points for going out on rank: those of the best free place, or of the worst if the rank is
-// penalized. The rank is in the order in force when it was played, and is 0 for the last remaining seat.
+// penalized. The rank is numbered in the rank order before the play, and is 0 for the last remaining seat.
 func (r *Round) pointsForOut(rank uint8) uint8 { // H5
 	free := uint8(1)<<r.Players - 1
 	for _, points := range r.Points[:r.Players] {

@@ -2,7 +2,8 @@ package sim
 
 import "math/bits"
 
-// Normal saves the highest rank in force and its fours for control, and avoids breaking pairs and triples (P30).
+// Normal saves the highest rank in the current order and its sets of four to regain the lead, and avoids breaking pairs
+// and triples (P30).
 func (r *Round) Normal() Move {
 	hand := r.Hand[r.Turn]
 	keep := rankCounts(13, 15)

@@ -7,7 +7,7 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// Round is a position within a round. Ranks are numbered in the order in force, so rank 13 is always the highest: a
+// Round is a position within a round. Ranks are numbered in the current rank order, so rank 13 is always the highest: a
 // revolution flips all counts, and other code can ignore the order. Rounds are comparable.
 //
 // A Round made from a View contains only the viewer's hand. Other hands are known by their sizes (Size) and their union
@@ -16,17 +16,17 @@ type Round struct {
 	Hand       [president.MaxPlayers]Counts
 	Left       Counts // all cards that have not been played
 	Size       [president.MaxPlayers]uint8
-	Points     [president.MaxPlayers]uint8          // of the seats that are out (P20)
+	Points     [president.MaxPlayers]uint8          // the points of each seat that has a place (P20); 0 for the others
 	Roles      [president.MaxPlayers]president.Role // zero in a round without an exchange
 	Players    uint8
 	Active     uint8 // the seats that hold cards, one bit each
-	Passed     uint8 // the seats that have passed in this trick
-	Skipped    uint8 // the seat that may not follow Top (H3)
+	Passed     uint8 // the seats that have passed in this trick (with House.Reenter, since the last set), one bit each
+	Skipped    uint8 // the bit of the seat that may not follow Top (H3), or 0
 	Turn       uint8 // the seat to act
 	Owner      uint8 // the seat that played Top, if any
 	Top        Move  // the set to beat, zero when a trick is to be led
 	Revolution bool  // sets of four reverse the order
-	Reversed   bool  // ranks are counted from the other end
+	Reversed   bool  // the order is reversed: rank 1 is the 2 and rank 13 is the 3
 	House      House // deviations from the official rules
 }
 
@@ -80,7 +80,7 @@ func hasExchange(rules president.Rules, round int) bool {
 	return round > 1 && rules.Exchange != president.ExchangeNone
 }
 
-// fullDeck counts the cards of the whole deck.
+// fullDeck is the Counts of the whole deck: four cards of each rank.
 const fullDeck = 4 * lanes
 
 func publicRound(
@@ -112,7 +112,7 @@ func (r *Round) setHand(seat uint8, hand Counts, size int) {
 	}
 }
 
-// setTop puts the set to beat on the table.
+// setTop records the set to beat.
 func (r *Round) setTop(top cards.Set, owner cards.Seat) {
 	if top == 0 {
 		return
@@ -206,7 +206,7 @@ func (r *Round) Do(m Move) {
 			if r.Over() { // P18
 				lastSeat := bits.TrailingZeros8(r.Active)
 				if r.Points[lastSeat] = 1; r.House.Penalty {
-					r.Points[lastSeat] = 0
+					r.Points[lastSeat] = 0 // free the last place, so that pointsForOut sees only the places taken
 					r.Points[lastSeat] = r.pointsForOut(0)
 				}
 				return
@@ -224,7 +224,7 @@ func (r *Round) Do(m Move) {
 	r.endTrick()
 }
 
-// endTrick lets the winner of the trick lead, or the next seat with cards.
+// endTrick clears the trick and gives the lead to its winner or, if the winner is out, to the next seat with cards.
 func (r *Round) endTrick() {
 	r.Turn = r.Owner // P10
 	if r.Active>>r.Owner&1 == 0 {
