@@ -108,11 +108,11 @@ export const core7Faults: readonly core7.Fault[] = [
 ];
 
 export const core7Updates: readonly core7.Update[] = [
-  {"v":1,"from":"1.9.3oqisrofx2r7z","cursor":"2.b.37forl4h5o7wv","made":2,"termination":{"cause":"canceled"},"observations":[{"v":1,"type":"discarded","seat":0,"color":"gray"},{"v":1,"type":"locked","seat":1}]},
-  {"v":1,"from":"1.9.3oqisrofx2r7z","cursor":"2.b.37forl4h5o7wv","made":2,"termination":{"cause":"timeout","seat":0},"observations":[{"v":1,"type":"discarded","seat":0,"color":"gray"},{"v":1,"type":"locked","seat":1}]},
-  {"v":1,"from":"1.9.3oqisrofx2r7z","cursor":"2.b.37forl4h5o7wv","made":2,"termination":{"cause":"resigned","seat":1},"observations":[{"v":1,"type":"discarded","seat":0,"color":"gray"},{"v":1,"type":"locked","seat":1}]},
-  {"v":1,"from":"1.9.3oqisrofx2r7z","cursor":"2.b.37forl4h5o7wv","made":2,"termination":{"cause":"abandoned","seat":1},"observations":[{"v":1,"type":"discarded","seat":0,"color":"gray"},{"v":1,"type":"locked","seat":1}]},
-  {"v":1,"from":"","cursor":"1.9.37ltle6cbejpz","made":1,"view":{"v":1,"game":"core7","rules":{"cycle":"red-green-blue"},"seat":0,"phase":"locking","hand":["red","gray","gray","gray"],"lock":"gray","counts":[4,5],"chosen":[true,true],"locked":[true,false],"wins":[0,1],"rounds":[{"played":["blue","gray"]},{"played":["red","blue"],"winner":1,"discarded":"red"}],"pending":[1],"legal":[]}},
+  {"v":1,"from":"1.9.qks7iew1","cursor":"2.b.n42ql479","made":2,"termination":{"cause":"canceled"},"observations":[{"v":1,"type":"discarded","seat":0,"color":"gray"},{"v":1,"type":"locked","seat":1}]},
+  {"v":1,"from":"1.9.qks7iew1","cursor":"2.b.n42ql479","made":2,"termination":{"cause":"timeout","seat":0},"observations":[{"v":1,"type":"discarded","seat":0,"color":"gray"},{"v":1,"type":"locked","seat":1}]},
+  {"v":1,"from":"1.9.qks7iew1","cursor":"2.b.n42ql479","made":2,"termination":{"cause":"resigned","seat":1},"observations":[{"v":1,"type":"discarded","seat":0,"color":"gray"},{"v":1,"type":"locked","seat":1}]},
+  {"v":1,"from":"1.9.qks7iew1","cursor":"2.b.n42ql479","made":2,"termination":{"cause":"abandoned","seat":1},"observations":[{"v":1,"type":"discarded","seat":0,"color":"gray"},{"v":1,"type":"locked","seat":1}]},
+  {"v":1,"from":"","cursor":"1.9.n5ayccw2","made":1,"view":{"v":1,"game":"core7","rules":{"cycle":"red-green-blue"},"seat":0,"phase":"locking","hand":["red","gray","gray","gray"],"lock":"gray","counts":[4,5],"chosen":[true,true],"locked":[true,false],"wins":[0,1],"rounds":[{"played":["blue","gray"]},{"played":["red","blue"],"winner":1,"discarded":"red"}],"pending":[1],"legal":[]}},
 ];
 
 export const presidentActions: readonly president.Action[] = [
@@ -303,11 +303,11 @@ export const presidentFaults: readonly president.Fault[] = [
 ];
 
 export const presidentUpdates: readonly president.Update[] = [
-  {"v":1,"from":"1.9.pfeifhck97r0","cursor":"2.b.esrxiutrj185","made":2,"termination":{"cause":"canceled"},"observations":[{"v":1,"type":"passed","seat":3},{"v":1,"type":"passed","seat":0}]},
-  {"v":1,"from":"1.9.pfeifhck97r0","cursor":"2.b.esrxiutrj185","made":2,"termination":{"cause":"timeout","seat":0},"observations":[{"v":1,"type":"passed","seat":3},{"v":1,"type":"passed","seat":0}]},
-  {"v":1,"from":"1.9.pfeifhck97r0","cursor":"2.b.esrxiutrj185","made":2,"termination":{"cause":"resigned","seat":1},"observations":[{"v":1,"type":"passed","seat":3},{"v":1,"type":"passed","seat":0}]},
-  {"v":1,"from":"1.9.pfeifhck97r0","cursor":"2.b.esrxiutrj185","made":2,"termination":{"cause":"abandoned","seat":1},"observations":[{"v":1,"type":"passed","seat":3},{"v":1,"type":"passed","seat":0}]},
-  {"v":1,"from":"","cursor":"1.9.1m1o75g1k79ac","made":1,"view":{"v":1,"game":"president","rules":{"players":4,"rounds":2,"revolution":true,"leader":"president"},"seat":0,"phase":"dealing","round":2,"hand":["4d","8c","8d","8h","8s","Vh","Dc","Dd","Dh","Ds","Rc","Ad","2d"],"counts":[13,13,0,0],"shown":[[],[],[],[]],"passed":[],"reversed":false,"places":[],"previous":[1,3,0,2],"roles":["vice-ass","president","ass","vice-president"],"points":[2,4,1,3],"gave":[],"got":[],"pending":[-2],"legal":[]}},
+  {"v":1,"from":"1.9.ac51yx0","cursor":"2.b.au7z8m3m","made":2,"termination":{"cause":"canceled"},"observations":[{"v":1,"type":"passed","seat":0},{"v":1,"type":"passed","seat":1}]},
+  {"v":1,"from":"1.9.ac51yx0","cursor":"2.b.au7z8m3m","made":2,"termination":{"cause":"timeout","seat":0},"observations":[{"v":1,"type":"passed","seat":0},{"v":1,"type":"passed","seat":1}]},
+  {"v":1,"from":"1.9.ac51yx0","cursor":"2.b.au7z8m3m","made":2,"termination":{"cause":"resigned","seat":1},"observations":[{"v":1,"type":"passed","seat":0},{"v":1,"type":"passed","seat":1}]},
+  {"v":1,"from":"1.9.ac51yx0","cursor":"2.b.au7z8m3m","made":2,"termination":{"cause":"abandoned","seat":1},"observations":[{"v":1,"type":"passed","seat":0},{"v":1,"type":"passed","seat":1}]},
+  {"v":1,"from":"","cursor":"1.9.bmemmk6z","made":1,"view":{"v":1,"game":"president","rules":{"players":4,"rounds":2,"revolution":true,"leader":"president"},"seat":0,"phase":"dealing","round":2,"hand":["4d","8c","8d","8h","8s","Vh","Dc","Dd","Dh","Ds","Rc","Ad","2d"],"counts":[13,13,0,0],"shown":[[],[],[],[]],"passed":[],"reversed":false,"places":[],"previous":[1,3,0,2],"roles":["vice-ass","president","ass","vice-president"],"points":[2,4,1,3],"gave":[],"got":[],"pending":[-2],"legal":[]}},
 ];
 
 export const borderRequests: readonly border.Request[] = [

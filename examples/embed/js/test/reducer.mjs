@@ -49,7 +49,7 @@ function checkMatch(m) {
 
 function checkLoad(l) {
   for (const record of [l.text, l.record, Buffer.from(l.binary, "hex").toString("base64url")]) {
-    if (l.record.tags.termination?.seat === undefined) assert.equal(rules.resume(record), l.match.notation, l.name);
+    if ([undefined, "early"].includes(l.record.tags.termination?.cause)) assert.equal(rules.resume(record), l.match.notation, l.name);
     else rejects(() => rules.resume(record), "ended", l.name); // a state cannot express it
     const { state, termination } = rules.load(record);
     assert.deepEqual([state, termination], [l.match.notation, l.record.tags.termination], l.name);

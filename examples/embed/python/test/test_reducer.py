@@ -80,7 +80,7 @@ class Reducer(unittest.TestCase):
         self.assertGreater(len(loads), 20)
         for load in loads:
             for record in load["text"], load["record"], base64.urlsafe_b64encode(bytes.fromhex(load["binary"])).decode():
-                if "seat" in load["record"]["tags"].get("termination", {}):  # a state cannot express it
+                if load["record"]["tags"].get("termination", {}).get("cause") not in (None, "early"):  # a state cannot express it
                     self.rejects("ended", reducer.resume, record)
                 else:
                     self.assertEqual(reducer.resume(record).position, load["match"]["notation"])
