@@ -34,6 +34,8 @@ func TestAdministration(t *testing.T) {
 		"replace under the same name":       testReplace,
 		"mistyped directory":                testMistypedDirectory,
 		"mistyped directory of one replica": testMistypedDirectoryOfOneReplica,
+		"outdated directory":                testOutdatedDirectory,
+		"backup over another log":           testBackupOverAnotherLog,
 		"change replicas":                   testChangeReplicas,
 		"backup instead of restore":         testBackupInsteadOfRestore,
 		"external NATS 2.10":                testRefusedNATS,
@@ -241,7 +243,7 @@ func testReplace(t *testing.T) {
 	s.kill(0, 1)
 	file, restored := filepath.Join(s.dir, "backup"), filepath.Join(s.dir, "restored")
 	s.must("backup", "-data", s.data(2), file)
-	require.GreaterOrEqual(t, lastSequences(file)["KEPT"], uint64(records+1))
+	require.GreaterOrEqual(t, streamStates(file)["KEPT"].LastSeq, uint64(records+1))
 	s.must("restore", "-data", restored, file)
 	s.start(2, "-data", restored, "-peers", "")
 	s.requireAll(items, 2)
@@ -264,6 +266,29 @@ func testMistypedDirectory(t *testing.T) {
 	s.requireUnavailable(items, 12*time.Second, 1, 2)
 	s.start(0)
 	s.requireAll(items, 0, 1, 2)
+	s.awaitReplicas(2, 3, 3)
+	s.kill(0)
+	s.requireAll(items, 1, 2)
+}
+
+// A node returns to a directory that its running peers have already replaced. It logs the remedy, which works.
+func testOutdatedDirectory(t *testing.T) {
+	s := newNodes(t, 3)
+	s.startCluster()
+	items := s.fill()
+	s.stop(2)
+	s.start(2, "-data", filepath.Join(s.dir, "typo"))
+	s.wait(2)
+	s.awaitReplicas(2, 3, 3)
+	require.NotContains(t, s.log(2), "is outdated")
+	maps.Copy(items, s.fill())
+	s.stop(2)
+	s.start(2)
+	s.awaitLog(2, "this data directory is outdated")
+	s.requireAll(items, 0, 1)
+	s.stop(2)
+	s.start(2, "-data", filepath.Join(s.dir, "empty"))
+	s.wait(2)
 	s.awaitReplicas(2, 3, 3)
 	s.kill(0)
 	s.requireAll(items, 1, 2)
@@ -324,4 +349,51 @@ func testBackupInsteadOfRestore(t *testing.T) {
 	s.must("restore", "-data", s.data(1), kept[0])
 	s.start(1, "-peers", "", "-name", "renamed") // harmless for a single node
 	s.requireAll(items, 1)
+}
+
+// The backup of another log is kept even if the new one has more entries in every stream.
+func testBackupOverAnotherLog(t *testing.T) {
+	s := newNodes(t, 3)
+	file, longer := filepath.Join(s.dir, "backup"), filepath.Join(s.dir, "longer")
+	items := s.fillAlone(0)
+	s.must("backup", "-data", s.data(0), file)
+	require.Contains(t, s.log(0), "-name without -peers")
+	for n, isLonger := 0, false; n < 2 || !isLonger; n++ {
+		require.Less(t, n, 30)
+		s.fillAlone(1)
+		require.Empty(t, s.must("backup", "-data", s.data(1), longer), "a later backup of the same log replaces the file")
+		isLonger = true
+		for stream, state := range streamStates(file) {
+			isLonger = isLonger && streamStates(longer)[stream].LastSeq >= state.LastSeq
+		}
+	}
+	require.Contains(t, s.must("backup", "-data", s.data(1), file), "a backup of another log")
+	kept, _ := filepath.Glob(file + ".kept-*")
+	require.Len(t, kept, 1)
+	restored := filepath.Join(s.dir, "restored")
+	s.must("restore", "-data", restored, kept[0])
+	s.start(0, "-data", restored, "-peers", "")
+	s.requireAll(items, 0)
+}
+
+// Once old entries have expired, only the timestamps distinguish a later backup from that of another log.
+func TestContinues(t *testing.T) {
+	state := func(first, last uint64, firstHour, lastHour int64) jetstream.StreamState {
+		return jetstream.StreamState{
+			Msgs: last + 1 - first, FirstSeq: first, LastSeq: last, FirstTime: time.Unix(3600*firstHour, 0), LastTime: time.Unix(3600*lastHour, 0),
+		}
+	}
+	earlier := state(10, 20, 1, 3)
+	for later, want := range map[*jetstream.StreamState]bool{
+		&earlier:                  true,
+		new(state(10, 19, 1, 3)):  false,
+		new(state(10, 30, 2, 5)):  false,
+		new(state(15, 30, 2, 5)):  true,
+		new(state(15, 30, 4, 5)):  false,
+		new(state(25, 30, 4, 5)):  true,
+		new(state(25, 30, 2, 5)):  false,
+		new(state(31, 30, -9, 5)): true, // every entry has expired
+	} {
+		require.Equal(t, want, continues(*later, earlier), "%+v", *later)
+	}
 }

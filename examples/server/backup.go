@@ -135,37 +135,54 @@ func openStopped(data, scratch string) (nc *nats.Conn, stop func(), err error) {
 	return journal.Start(journal.Node{Dir: scratch, Log: slog.New(slog.NewTextHandler(os.Stderr, nil))})
 }
 
-// supersedes reports whether a backup can replace the file old without losing a stream's later messages, or the content
-// of a file that is not a backup.
+// supersedes reports whether a backup can replace the file old without losing a stream's later messages, another log, or
+// the content of a file that is not a backup.
 func supersedes(backup, old string) bool {
-	now, before := lastSequences(backup), lastSequences(old)
-	if info, err := os.Stat(old); err == nil && info.Mode().IsRegular() && info.Size() > 0 && len(before) == 0 {
+	newStates, oldStates := streamStates(backup), streamStates(old)
+	if info, err := os.Stat(old); err == nil && info.Mode().IsRegular() && info.Size() > 0 && len(oldStates) == 0 {
 		return false
 	}
-	for stream, last := range before {
-		if now[stream] < last {
+	for stream, oldState := range oldStates {
+		if !continues(newStates[stream], oldState) {
 			return false
 		}
 	}
 	return true
 }
 
-// lastSequences returns the last sequence of each stream in a backup, as far as the file can be read.
-func lastSequences(backup string) map[string]uint64 {
-	last := map[string]uint64{}
+// continues reports whether later can be a later state of the same stream. A log has no ID, so it checks that the first
+// message of later has a time that fits its sequence number in earlier.
+func continues(later, earlier jetstream.StreamState) bool {
+	const clockSkew = time.Minute // between the nodes that have led the stream
+	switch {
+	case later.LastSeq < earlier.LastSeq:
+		return false
+	case later.Msgs == 0 || earlier.Msgs == 0:
+		return true
+	case later.FirstSeq == earlier.FirstSeq:
+		return later.FirstTime.Equal(earlier.FirstTime)
+	case later.FirstSeq <= earlier.LastSeq:
+		return later.FirstTime.Before(earlier.LastTime.Add(clockSkew))
+	}
+	return later.FirstTime.After(earlier.LastTime.Add(-clockSkew))
+}
+
+// streamStates returns the state of each stream in a backup, as far as the file can be read.
+func streamStates(backup string) map[string]jetstream.StreamState {
+	states := map[string]jetstream.StreamState{}
 	file, err := os.Open(backup)
 	if err != nil {
-		return last
+		return states
 	}
 	defer file.Close()
 	for archive := tar.NewReader(file); ; {
 		header, err := archive.Next()
 		if err != nil {
-			return last
+			return states
 		}
 		var about struct{ State jetstream.StreamState }
 		if stream, ok := strings.CutSuffix(header.Name, "/about.json"); ok && json.NewDecoder(archive).Decode(&about) == nil {
-			last[stream] = about.State.LastSeq
+			states[stream] = about.State
 		}
 	}
 }

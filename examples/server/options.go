@@ -123,6 +123,9 @@ func (o *options) warn(log *slog.Logger) {
 	if _, err := os.Stat(filepath.Join(other, datadir.Store)); err == nil && o.nats == "" {
 		log.Warn("the data directory also contains a separate log, which is served only "+flag, "directory", other)
 	}
+	if _, err := os.Stat(filepath.Join(o.data, datadir.Store)); err != nil && o.name != "" && o.peers == "" && o.nats == "" && o.nodes <= 1 {
+		log.Warn("-name without -peers starts a single server with a new log of its own; to join a cluster, add -peers and use an empty directory")
+	}
 	if o.most < 0 {
 		log.Warn("a negative -most means no size limit; write -most 0")
 	}

@@ -13,9 +13,16 @@ import (
 // replacePredecessors removes the members that ran under this node's name with other data directories, so that their
 // replicas move here. It returns when none is left.
 func (e *embeddedNode) replacePredecessors(ctx context.Context, nc *nats.Conn) {
-	for logAt := time.Now().Add(15 * time.Second); ; {
+	for logAt := time.Now().Add(10 * time.Second); ; {
 		members, err := membership.Members(ctx, e.system)
-		if err == nil && slices.ContainsFunc(members, func(m membership.Member) bool { return m.Running && m.ID == e.peerID() }) {
+		switch self := slices.IndexFunc(members, func(m membership.Member) bool { return m.ID == e.peerID() }); {
+		case err != nil:
+		case self < 0 && !e.joining() && time.Now().After(logAt):
+			e.Log.Warn("this data directory is outdated: the node was removed, or has run with another directory since. " +
+				"The cluster discards its replicas and admits it again five minutes after the removal. " +
+				"To avoid the wait, restart with an empty directory")
+			logAt = time.Now().Add(time.Minute)
+		case self >= 0 && members[self].Running:
 			old := membership.Stopped(members, e.Name)
 			if len(old) == 0 {
 				e.replaced.Store(true)
