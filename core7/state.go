@@ -106,8 +106,8 @@ func (b board) round(i int) Round {
 
 // loser returns the seat that lost the last round, or Nobody for a tie. At least one round must have been played.
 func (b board) loser() cards.Seat {
-	played, _ := b.pile.round(b.pile.count() - 1)
-	return b.rules.loser(played)
+	first, second, _ := b.pile.colors(b.pile.count() - 1) // pile.round would exceed the inlining budget
+	return b.rules.loser([NumSeats]Color{first, second})
 }
 
 // pending returns the seats that may act, given the seats that have already chosen or locked.
