@@ -156,6 +156,8 @@ func (c *loadCases) terminations(start, over, first fragment) {
 	c.both(breaks, "early end of a new match", "There is no result yet.", early)
 	c.both(cards.CodeRange, "termination by an absent seat", "The seat must be in the match.", stop("timeout", c.seats))
 	c.both(cards.CodeUnknown, "unknown cause", "There are five causes.", stop("bored", 0))
+	c.both(cards.CodeUnknown, "unknown cause without a seat", "The error is the cause, not the missing seat.",
+		fragment{text: `[Status "cancelled"]`, tag: `"termination":{"cause":"cancelled"}`})
 	c.text(parses, "cause in upper case", "Text ignores case.", stop("RESIGNED", 1))
 	c.json(cards.CodeUnknown, "cause in upper case", "JSON is case-sensitive.", stop("RESIGNED", 1))
 	c.json(cards.CodeUnknown, "empty cause", "Omit the termination instead.", stop("", 0))

@@ -66,6 +66,7 @@ func readTermination(o *Object) (cards.Termination, error) {
 	switch {
 	case t.Cause == "":
 		o.Fail("cause", cards.CodeUnknown, "a termination needs a cause")
+	case !o.Has("seat") && (cards.Tags{Termination: t}).Validate(1) != nil: // validation reports the unknown cause
 	case t.Cause.HasSeat():
 		t.Seat = cards.Seat(o.Int("seat", 0, int(cards.MaxSeat)))
 	default:

@@ -302,6 +302,7 @@ function readComments(o, actions) {
 function readTermination(o) {
   const cause = o.string('cause');
   if (cause === '') o.fail('cause', 'unknown_value');
+  if (!o.has('seat') && !['resigned', 'timeout', 'abandoned'].includes(cause)) return { cause };
   if (cause !== 'early' && cause !== 'canceled') return { cause, seat: o.int('seat', 0, 14) };
   o.without('seat');
   return { cause };

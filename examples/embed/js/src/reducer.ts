@@ -19,6 +19,7 @@ function bareView(view: unknown): unknown {
 
 /** Returns a record, which may still be inside the result of record(). */
 function bareRecord(record: unknown): unknown {
+  if (ArrayBuffer.isView(record)) throw new TypeError('record: expected text or an object, got bytes; read the file as "utf8"');
   return typeof record === "object" && record !== null && "record" in record ? record.record : record;
 }
 

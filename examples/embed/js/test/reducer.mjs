@@ -63,6 +63,7 @@ assert(cases.length > 50 && matches.length > 0 && loads.length > 0);
 cases.forEach(checkCase);
 matches.forEach(checkMatch);
 loads.forEach(checkLoad);
+assert.throws(() => rules.load(Buffer.from(loads[0].text)), /got bytes/);
 assert.throws(() => rules.create({ players: Number.NaN }), RangeError);
 assert.throws(() => rules.observe([]), RangeError);
 await assert.rejects(reducer("chess"), EngineError);
