@@ -92,8 +92,11 @@ func (r Rules) Beats(a, b Color) bool { // C2, C5
 
 // winner returns the seat that wins a round by color, or Nobody for a tie.
 func (r Rules) winner(played [NumSeats]Color) cards.Seat { // C5
-	return winners[r.Cycle&1][played[0]&7][played[1]&7]
+	return r.winnerOf(played[0], played[1])
 }
+
+// winnerOf is like winner, but its arguments stay in registers, which an array does not.
+func (r Rules) winnerOf(first, second Color) cards.Seat { return winners[r.Cycle&1][first&7][second&7] }
 
 // loser returns the seat that loses a round by color, or Nobody for a tie.
 func (r Rules) loser(played [NumSeats]Color) cards.Seat {

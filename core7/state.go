@@ -101,7 +101,7 @@ func (b board) Rounds() iter.Seq[Round] {
 // round returns the round with index i, including its winner.
 func (b board) round(i int) Round {
 	first, second, discarded := b.pile.colors(i)
-	return Round{[NumSeats]Color{first, second}, winners[b.rules.Cycle&1][first][second], discarded}
+	return Round{[NumSeats]Color{first, second}, b.rules.winnerOf(first, second), discarded}
 }
 
 // loser returns the seat that lost the last round, or Nobody for a tie. At least one round must have been played.
