@@ -8,6 +8,7 @@ require (
 	github.com/cardverse/rules/examples/web v0.0.0-20261226073444-f19bb42b3089
 	github.com/chromedp/cdproto v0.161.6
 	github.com/chromedp/chromedp v0.24.2
+	github.com/gofrs/flock v0.13.2
 	github.com/minio/highwayhash v1.0.4
 	github.com/nats-io/nats-server/v2 v2.15.3
 	github.com/nats-io/nats.go v1.56.0
