@@ -23,7 +23,7 @@ func TestReleased(t *testing.T) {
 	}
 }
 
-// TestReleasedAnnotations checks that all three forms of a record of v1.2 keep its comments, termination and start
+// TestReleasedAnnotations checks that all three forms of a released record keep its comments, termination and start
 // position. The snapshots of TestReleased do not contain comments.
 func TestReleasedAnnotations(t *testing.T) {
 	comments := cards.Comments{{Action: 0, Text: "เปิดเกม 😀"}, {Action: 2, Text: "two\nlines, \"quotes\", {braces} and \\"}}
@@ -31,16 +31,17 @@ func TestReleasedAnnotations(t *testing.T) {
 		termination cards.Termination
 		restored    bool
 	}{
-		"finished":  {},
-		"restored":  {restored: true},
-		"resigned":  {termination: cards.Termination{Cause: cards.Resigned, Seat: 1}, restored: true},
-		"timeout":   {termination: cards.Termination{Cause: cards.TimedOut, Seat: 0}},
-		"abandoned": {termination: cards.Termination{Cause: cards.Abandoned, Seat: 1}},
-		"early":     {termination: cards.Termination{Cause: cards.EndedEarly}},
+		"v1.2/finished":  {},
+		"v1.2/restored":  {restored: true},
+		"v1.2/resigned":  {termination: cards.Termination{Cause: cards.Resigned, Seat: 1}, restored: true},
+		"v1.2/timeout":   {termination: cards.Termination{Cause: cards.TimedOut, Seat: 0}},
+		"v1.2/abandoned": {termination: cards.Termination{Cause: cards.Abandoned, Seat: 1}},
+		"v1.2/early":     {termination: cards.Termination{Cause: cards.EndedEarly}},
+		"v1.3/canceled":  {termination: cards.Termination{Cause: cards.Canceled}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			load := func(ext string, unmarshal func(*president.Record, []byte) error) (r president.Record) {
-				data, err := os.ReadFile("testdata/released/v1.2/" + name + ext)
+				data, err := os.ReadFile("testdata/released/" + name + ext)
 				require.NoError(t, err)
 				require.NoError(t, unmarshal(&r, data), ext)
 				return r
