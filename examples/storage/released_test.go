@@ -16,6 +16,8 @@ import (
 	"github.com/google/go-cmp/cmp/cmpopts"
 	"github.com/stretchr/testify/require"
 
+	"github.com/cardverse/rules/cards"
+	"github.com/cardverse/rules/cards/game"
 	"github.com/cardverse/rules/cards/sqljson"
 	"github.com/cardverse/rules/core7"
 	"github.com/cardverse/rules/president"
@@ -28,8 +30,25 @@ func equal(a, b any) bool {
 	return cmp.Equal(a, b, cmpopts.EquateEmpty(), cmp.Exporter(func(reflect.Type) bool { return true }))
 }
 
-// TestReleasedData loads everything that round-tripped in releases v1.1 (dcb2cb0) and v1.2. Each release wrote its
-// samples with writeSamples. Never rewrite them.
+// canceled returns the canceled matches that the samples of v1.3 come from.
+func canceled() (core7.Record, president.Record) {
+	const file = "/testdata/released/v1.3/canceled.txt"
+	return must(core7.ParseRecord(string(must(os.ReadFile("../../core7" + file))))),
+		must(president.ParseRecord(string(must(os.ReadFile("../../president" + file)))))
+}
+
+// canceledValues returns the records and transcripts that v1.3 stored, by name.
+func canceledValues() map[string]any {
+	d, r := canceled()
+	all := map[string]any{}
+	for name, v := range byType(d, r, must(d.For(1)), must(r.For(1))) {
+		all[name+"/canceled"] = v
+	}
+	return all
+}
+
+// TestReleasedData loads everything that round-tripped in releases v1.1 (dcb2cb0) and v1.2, and the canceled matches of
+// v1.3. Each release wrote its samples with writeSamples. Never rewrite them.
 func TestReleasedData(t *testing.T) {
 	values := values()
 	if *samples != "" {
@@ -37,6 +56,7 @@ func TestReleasedData(t *testing.T) {
 	}
 	t.Run("v1.1", func(t *testing.T) { loadSamples(t, "testdata/dcb2cb0.txt", values) })
 	t.Run("v1.2", func(t *testing.T) { loadSamples(t, "testdata/released/v1.2/values.txt", values) })
+	t.Run("v1.3", func(t *testing.T) { loadSamples(t, "testdata/released/v1.3/values.txt", canceledValues()) })
 }
 
 func loadSamples(t *testing.T, file string, values map[string]any) {
@@ -54,10 +74,46 @@ func loadSamples(t *testing.T, file string, values map[string]any) {
 	}
 }
 
-// TestReleasedSQLite reads every row of a database that release v1.2 wrote.
+// TestReleasedClients checks that a Client stored by v1.3 applies both its stored Update and the one that the current Host
+// makes for its cursor. Cursors are opaque, so it does not compare them with current ones.
+func TestReleasedClients(t *testing.T) {
+	d, r := canceled()
+	dHost, rHost := must(d.Host()), must(r.Host())
+	for _, c := range codecs {
+		if slices.Contains([]string{"pelletier", "burntsushi", "xml"}, c.name) { // these cannot read a Client
+			continue
+		}
+		t.Run("core7/"+c.name, func(t *testing.T) { resumeClient(t, c, "core7", dHost.Update) })
+		t.Run("president/"+c.name, func(t *testing.T) { resumeClient(t, c, "president", rHost.Update) })
+	}
+}
+
+func resumeClient[V, O any](t *testing.T, c codec, name string, update func(cards.Seat, string) game.Update[V, O]) {
+	text := string(must(os.ReadFile("testdata/released/v1.3/clients.txt")))
+	var client struct{ V game.Client[V, O] }
+	var first, next struct{ V game.Update[V, O] }
+	for suffix, v := range map[string]any{".Client": &client, ".Update/first": &first, ".Update/next": &next} {
+		_, rest, _ := strings.Cut(text, name+suffix+" "+c.name+" ")
+		require.NoError(t, c.unmarshal([]byte(must(strconv.Unquote(must(strconv.QuotedPrefix(rest))))), v), suffix)
+	}
+	require.Equal(t, client.V, must(game.Client[V, O]{}.Apply(first.V)))
+
+	want := must(game.Client[V, O]{}.Apply(update(1, "")))
+	for _, u := range []game.Update[V, O]{next.V, update(1, client.V.Cursor)} {
+		want.Cursor = u.Cursor
+		require.Equal(t, want, must(client.V.Apply(u)))
+	}
+}
+
+// TestReleasedSQLite reads every row of the databases that the releases wrote.
 func TestReleasedSQLite(t *testing.T) {
+	t.Run("v1.2", func(t *testing.T) { loadDatabase(t, "testdata/released/v1.2", values(), 14) })
+	t.Run("v1.3", func(t *testing.T) { loadDatabase(t, "testdata/released/v1.3", canceledValues(), 4) })
+}
+
+func loadDatabase(t *testing.T, release string, values map[string]any, wantRows int) {
 	dir := t.TempDir()
-	require.NoError(t, os.CopyFS(dir, os.DirFS("testdata/released/v1.2")))
+	require.NoError(t, os.CopyFS(dir, os.DirFS(release)))
 	db := must(sql.Open("sqlite", filepath.Join(dir, "matches.db")))
 	defer db.Close()
 	scanners := map[string]func(*sql.Rows) (any, error){
@@ -67,7 +123,7 @@ func TestReleasedSQLite(t *testing.T) {
 		"core7.View": scanColumn[core7.View], "president.View": scanColumn[president.View],
 		"core7.Transcript": scanColumn[core7.Transcript], "president.Transcript": scanColumn[president.Transcript],
 	}
-	values, count := values(), 0
+	count := 0
 	rows := must(db.Query(`SELECT name, value FROM data`))
 	defer rows.Close()
 	for ; rows.Next(); count++ {
@@ -79,7 +135,7 @@ func TestReleasedSQLite(t *testing.T) {
 		require.True(t, equal(values[name], got), "%s: got %v, want %v", name, got, values[name])
 	}
 	require.NoError(t, rows.Err())
-	require.Equal(t, 14, count)
+	require.Equal(t, wantRows, count)
 }
 
 // scanColumn returns the second column of the current row as a T.
