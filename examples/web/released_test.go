@@ -56,15 +56,17 @@ func TestReleased(t *testing.T) {
 	}
 }
 
-// sample returns a file written by release v1.1.
-func sample(t *testing.T, name string) string {
-	text, err := os.ReadFile(filepath.Join("testdata/released/v1.1", name))
+// sample returns a file written by a release.
+func sample(t *testing.T, version, name string) string {
+	text, err := os.ReadFile(filepath.Join("testdata/released", version, name))
 	require.NoError(t, err)
 	return string(text)
 }
 
-// A release describes what the client of v1.1 stored and displayed.
+// A release describes what the client of one version stored and displayed.
 type release struct {
+	version string
+
 	Databases map[string]struct {
 		Stores map[string]struct{ Rows []storedMatch }
 	}
@@ -79,9 +81,10 @@ type release struct {
 var reworded = strings.NewReplacer("share the first place", "tie for first place", "What you have done", "Your results",
 	"Won in a row", "Win streak", "Your best", "Longest streak")
 
-func readRelease(t *testing.T) (r release) {
-	require.NoError(t, json.Unmarshal([]byte(sample(t, "browser.json")), &r))
-	require.NoError(t, json.Unmarshal([]byte(reworded.Replace(sample(t, "shown.json"))), &r))
+func readRelease(t *testing.T, version string) release {
+	r := release{version: version}
+	require.NoError(t, json.Unmarshal([]byte(sample(t, version, "browser.json")), &r))
+	require.NoError(t, json.Unmarshal([]byte(reworded.Replace(sample(t, version, "shown.json"))), &r))
 	require.Len(t, r.Matches, 6)
 	return r
 }
@@ -107,7 +110,7 @@ func (r release) checkResults(b *browser) {
 	require.Contains(b, b.text(".offer"), "2 days in a row")
 	b.click(".scores summary")
 	b.click(".scores .buttons button")
-	require.JSONEq(b, sample(b.T, "results.json"), ask[string](b, `saved.text()`))
+	require.JSONEq(b, sample(b.T, r.version, "results.json"), ask[string](b, `saved.text()`))
 }
 
 // checkMatch opens the named match and compares it with what the release displayed.
@@ -130,10 +133,15 @@ func (b *browser) visit(fragment string) {
 	})`, fragment))
 }
 
-// TestReleasedStorage restores the storage of v1.1, including its schema, before the current client first runs.
+// TestReleasedStorage restores the storage of each release, including its schema, before the current client first runs.
 func TestReleasedStorage(t *testing.T) {
 	t.Parallel()
-	r := readRelease(t)
+	for _, version := range []string{"v1.1", "v1.3"} {
+		t.Run(version, func(t *testing.T) { testStorage(t, readRelease(t, version)) })
+	}
+}
+
+func testStorage(t *testing.T, r release) {
 	b := newProfile(t, phone, *seed).tab("/icon.svg", captureDownloads)
 	ask[any](b, `(async (sample) => {
 		Object.assign(localStorage, sample.localStorage);
@@ -148,7 +156,7 @@ func TestReleasedStorage(t *testing.T) {
 			await new Promise((onsuccess, onerror) => Object.assign(request, { onsuccess, onerror }));
 			request.result.close();
 		}
-	})(`+sample(t, "browser.json")+`)`)
+	})(`+sample(t, r.version, "browser.json")+`)`)
 	b.do(chromedp.Navigate(b.server.URL))
 	r.checkResults(b)
 	require.Equal(t, []string{"President", "CORE7", "President"}, b.texts(".kept li b"))
@@ -181,9 +189,9 @@ func TestReleasedStorage(t *testing.T) {
 // TestReleasedResults imports the results file of v1.1 into an empty profile.
 func TestReleasedResults(t *testing.T) {
 	t.Parallel()
-	r := readRelease(t)
+	r := readRelease(t, "v1.1")
 	b := open(t, phone, captureDownloads)
-	b.importResults(sample(t, "results.json"))
+	b.importResults(sample(t, r.version, "results.json"))
 	r.checkResults(b)
 	for _, game := range releasedGames {
 		r.checkMatch(b, game+" finished")
@@ -193,9 +201,9 @@ func TestReleasedResults(t *testing.T) {
 // TestReleasedLinks opens the share links of v1.1 in an empty profile.
 func TestReleasedLinks(t *testing.T) {
 	t.Parallel()
-	r := readRelease(t)
+	r := readRelease(t, "v1.1")
 	var links map[string]string
-	require.NoError(t, json.Unmarshal([]byte(sample(t, "links.json")), &links))
+	require.NoError(t, json.Unmarshal([]byte(sample(t, r.version, "links.json")), &links))
 	b := newProfile(t, phone, *seed).tab("/"+links["puzzle"], captureDownloads)
 	require.Contains(t, b.text(".puzzle header"), "December 14")
 	for _, game := range releasedGames {
@@ -209,17 +217,17 @@ func TestReleasedLinks(t *testing.T) {
 	}
 }
 
-// TestReleasedBinaryLinks opens each share link of v1.2 in an empty profile.
+// TestReleasedBinaryLinks opens each share link of v1.2 and v1.3 in an empty profile.
 func TestReleasedBinaryLinks(t *testing.T) {
 	t.Parallel()
-	text, err := os.ReadFile("testdata/released/v1.2/links.json")
-	require.NoError(t, err)
 	var links map[string]struct {
 		Link, Record string
 		Names        []string
 	}
-	require.NoError(t, json.Unmarshal(text, &links))
-	require.Len(t, links, 6)
+	for _, version := range []string{"v1.2", "v1.3"} {
+		require.NoError(t, json.Unmarshal([]byte(sample(t, version, "links.json")), &links))
+	}
+	require.Len(t, links, 8)
 	for name, want := range links {
 		t.Run(name, func(t *testing.T) {
 			b := newProfile(t, phone, *seed).tab("/"+want.Link, captureDownloads)
