@@ -58,7 +58,7 @@ func TestReleased(t *testing.T) {
 }
 
 // TestReleasedCluster starts three processes on the directories of a released cluster. The nodes keep their names, but
-// get new addresses. Although the directories have no identity yet, wrong flags are refused, and one can be backed up.
+// get new addresses. With or without an identity file, wrong flags are refused, and a directory can be backed up.
 func TestReleasedCluster(t *testing.T) {
 	t.Parallel()
 	clusters, err := filepath.Glob("testdata/released/*/cluster")
@@ -68,7 +68,11 @@ func TestReleasedCluster(t *testing.T) {
 		t.Run(filepath.Base(filepath.Dir(sample)), func(t *testing.T) {
 			s := newNodes(t, 3)
 			unpack(t, filepath.Join(sample, "data.tar.gz"), s.dir)
-			s.refused(0, `not named "other"`, "-name", "other")
+			wrongName := `belongs to the node "node0", not "other"`
+			if _, err := os.Stat(filepath.Join(s.data(0), "identity")); err != nil { // before v1.3
+				wrongName = `not named "other"`
+			}
+			s.refused(0, wrongName, "-name", "other")
 			s.refused(0, "belongs to a cluster node", "-peers", "")
 			file := filepath.Join(s.dir, "backup")
 			s.must("backup", "-data", s.data(1), file)
@@ -94,6 +98,21 @@ func TestReleasedGrow(t *testing.T) {
 			unpack(t, filepath.Join(release, "data.tar.gz"), s.dir)
 			require.NoError(t, os.Rename(filepath.Join(s.dir, "data"), s.data(0)))
 			s.copyData(0, 1, 2)
+			s.startCluster()
+			s.resume(filepath.Join(release, "answers.json"))
+		}
+	}
+	runConcurrently(t, tests)
+}
+
+// TestReleasedImport starts a cluster from a log that v1.3 restored, and from one that it was killed while importing.
+func TestReleasedImport(t *testing.T) {
+	const release = "testdata/released/v1.3"
+	tests := map[string]func(*testing.T){}
+	for _, sample := range []string{"restored", "importing"} {
+		tests[sample] = func(t *testing.T) {
+			s := newNodes(t, 3)
+			unpack(t, filepath.Join(release, sample, "data.tar.gz"), s.dir)
 			s.startCluster()
 			s.resume(filepath.Join(release, "answers.json"))
 		}

@@ -8,9 +8,11 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/cardverse/rules/cards/wire"
 )
 
-// The exports of all releases verify, with a warning that they do not say who played.
+// The exports of all releases verify. Those without seats get a warning that they do not say who played.
 func TestVerify_Released(t *testing.T) {
 	answers, err := filepath.Glob("testdata/released/*/answers.json")
 	require.NoError(t, err)
@@ -28,8 +30,16 @@ func TestVerify_Released(t *testing.T) {
 		require.NoError(t, os.WriteFile(file, export, 0o600))
 		output, err := command(t, "verify", file).CombinedOutput()
 		require.NoError(t, err, "%s: %s", name, output)
-		require.Contains(t, string(output), "a bot may have played for any name")
+		warned := bytes.Contains(output, []byte("a bot may have played for any name"))
+		require.Equal(t, !wire.Document(export).Has("seats"), warned, "%s: %s", name, output)
 	}
+}
+
+// An export of v1.3 reports who played each seat.
+func TestVerify_ReleasedSeats(t *testing.T) {
+	output, err := command(t, "verify", "testdata/released/v1.3/export.json").CombinedOutput()
+	require.NoError(t, err, "%s", output)
+	require.Contains(t, string(output), "Ann made 1 of the seat's 8 actions, and a bot made the rest; Ann left, which counts as a loss.")
 }
 
 // Control characters in a file or its name do not reach the terminal.
