@@ -3,7 +3,6 @@
 package main
 
 import (
-	"fmt"
 	"maps"
 	"net/http"
 	"os"
@@ -28,6 +27,9 @@ func TestAdministration(t *testing.T) {
 		"grow from one directory":           testGrowFromOne,
 		"grow from different logs":          testGrowFromDifferentLogs,
 		"grow with crashes":                 testGrowWithCrashes,
+		"grow with a stalled node":          testGrowWithStall,
+		"two nodes become three":            testTwoBecomeThree,
+		"replace with two replicas":         testReplaceWithTwoReplicas,
 		"wrong flags":                       testWrongFlags,
 		"lose two nodes":                    testLoseTwo,
 		"replace under another name":        testReplaceUnderNewName,
@@ -140,6 +142,72 @@ func testGrowWithCrashes(t *testing.T) {
 	s.awaitReplicas(0, 3, 3)
 }
 
+// The node that receives a stream is paused for about as long as an election takes.
+func testGrowWithStall(t *testing.T) {
+	s := newNodes(t, 3)
+	s.start(0, "-peers", "")
+	items := s.fill()
+	s.storeRecords(0, 20)
+	s.stop(0)
+	s.copyData(0)
+	for i := range 3 {
+		s.start(i)
+	}
+	for i, end := 0, time.Now().Add(2*time.Minute); ; i = (i + 1) % 3 {
+		_, moved := os.Stat(filepath.Join(s.data(0), "original"))
+		blocks, _ := filepath.Glob(filepath.Join(s.data(i), "jetstream/$G/streams/KEPT/msgs/*.blk"))
+		if moved == nil && slices.ContainsFunc(blocks, func(name string) bool { info, err := os.Stat(name); return err == nil && info.Size() > 0 }) {
+			s.pause(4800*time.Millisecond, func() {}, i)
+			break
+		}
+		require.True(t, time.Now().Before(end), "no node receives the records")
+		time.Sleep(time.Millisecond)
+	}
+	s.awaitLog(0, "you may delete the original")
+	s.awaitReplicas(0, 3, 3)
+	s.lose(0)
+	s.requireAll(items, 1, 2)
+}
+
+// A cluster of two nodes survives the replacement of one. With a third, it gets three replicas and survives a failure.
+func testTwoBecomeThree(t *testing.T) {
+	s := newNodes(t, 3)
+	s.start(0, "-peers", s.list(0, 1))
+	s.start(1, "-peers", s.list(1, 0))
+	s.awaitReplicas(0, 2, 2)
+	items := s.fill()
+	s.lose(1)
+	s.start(1, "-peers", s.list(1, 0))
+	s.requireAll(items, 0, 1)
+	s.awaitReplicas(1, 2, 2)
+	s.start(2)
+	s.awaitReplicas(2, 3, 3)
+	s.kill(0)
+	s.requireAll(items, 1, 2)
+}
+
+// A cluster that was told to keep two replicas keeps two when it grows, and replaces a node under either name.
+func testReplaceWithTwoReplicas(t *testing.T) {
+	s := newNodes(t, 4)
+	s.start(0, "-peers", s.list(0, 1), "-replicas", "2")
+	s.start(1, "-peers", s.list(1, 0))
+	s.awaitReplicas(0, 2, 2)
+	items := s.fill()
+	s.start(2)
+	s.awaitReplicas(2, 2, 2)
+	s.lose(1)
+	s.start(1)
+	s.awaitLog(1, "taking over")
+	s.awaitReplicas(1, 2, 2)
+	s.requireAll(items, 0, 1, 2)
+	s.lose(0)
+	s.start(3, "-peers", s.list(3, 1, 2))
+	s.until("the node is removed", func() bool { return command(t, "remove", "-data", s.data(1), "node0").Run() == nil })
+	s.awaitReplicas(3, 2, 2)
+	s.requireAll(items, 1, 2, 3)
+	s.must("backup", "-data", s.data(3), filepath.Join(s.dir, "backup"))
+}
+
 func testWrongFlags(t *testing.T) {
 	s, other := newNodes(t, 4), newNodes(t, 3)
 	s.startCluster()
@@ -216,18 +284,8 @@ func testReplace(t *testing.T) {
 	s := newNodes(t, 3)
 	s.startCluster()
 	items := s.fill()
-	nc, err := connect(s.data(0))
-	require.NoError(t, err)
-	defer nc.Close()
-	js, err := jetstream.New(nc)
-	require.NoError(t, err)
-	const records, size = 50, 500 << 10 // few messages that take a while to copy
-	for n := range records {
-		s.until("a record is stored", func() bool {
-			_, err := js.Publish(t.Context(), fmt.Sprint("record.large.", n), make([]byte, size))
-			return err == nil
-		})
-	}
+	const records = 50
+	s.storeRecords(0, records)
 	s.lose(2)
 	s.awaitReplicas(0, 2, 3)
 	s.start(2)

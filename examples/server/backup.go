@@ -1,13 +1,14 @@
 package main
 
 import (
-	"archive/tar"
 	"context"
 	"crypto/rand"
-	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
+	"io/fs"
 	"log/slog"
+	"math"
 	"os"
 	"path/filepath"
 	"strings"
@@ -17,8 +18,10 @@ import (
 	"github.com/nats-io/nats.go/jetstream"
 
 	"github.com/cardverse/rules/examples/narrate"
+	"github.com/cardverse/rules/examples/server/internal/backupfile"
 	"github.com/cardverse/rules/examples/server/internal/datadir"
 	"github.com/cardverse/rules/examples/server/internal/dirlock"
+	"github.com/cardverse/rules/examples/server/internal/fsync"
 	"github.com/cardverse/rules/examples/server/journal"
 )
 
@@ -47,52 +50,96 @@ func backup(ctx context.Context, args []string, restore bool) (err error) {
 		}
 		return nil
 	}
-	return backupFile(ctx, o, path)
+	if err := backupFile(ctx, o, path); err != nil {
+		return fmt.Errorf("backup: %w", err)
+	}
+	return nil
 }
 
+// backupFile writes a backup in a scratch directory and then renames it, so that path always refers to a whole one.
 func backupFile(ctx context.Context, o options, path string) error {
+	scratch, remove, err := newScratch(path)
+	if err != nil {
+		return err
+	}
+	defer remove()
 	var nc *nats.Conn
-	var err error
 	if o.nats != "" {
-		nc, err = nats.Connect(o.nats)
+		nc, err = connectExternal(o.nats)
 	} else if nc, err = connect(o.data); err != nil {
 		var stop func()
-		scratch := path + ".copy-" + rand.Text() // next to the backup, where there is room for the log
-		defer os.RemoveAll(scratch)
-		if nc, stop, err = openStopped(o.data, scratch); err == nil {
+		data := filepath.Join(scratch, "data")
+		if nc, stop, err = openStopped(o.data, data); err == nil {
 			defer stop()
 		}
-		o.data = scratch
+		o.data = data
 	}
 	if err != nil {
-		return fmt.Errorf("backup: %w", err)
+		return err
 	}
 	defer nc.Close()
 	if _, err := os.Stat(filepath.Join(o.data, datadir.Damaged)); err == nil && o.nats == "" {
 		if _, err := os.Stat(path); err == nil {
-			return fmt.Errorf("backup: the event log is damaged, and %s may be the last good copy; choose another file", path)
+			return fmt.Errorf("the event log is damaged, and %s may be the last good copy; choose another file", path)
 		}
 		warn("the event log is damaged, so this backup may lack data")
 	}
-	part := path + ".part" // so that the final name always refers to a complete file
-	file, err := os.OpenFile(part, os.O_CREATE|os.O_TRUNC|os.O_WRONLY, 0o600)
+	part := filepath.Join(scratch, partFile)
+	file, err := os.OpenFile(part, os.O_WRONLY, 0)
 	if err != nil {
 		return err
 	}
-	if err = errors.Join(journal.Backup(ctx, nc, file), file.Sync(), file.Close()); err != nil {
-		return errors.Join(fmt.Errorf("backup: %w", err), os.Remove(part))
+	if err := errors.Join(journal.Backup(ctx, nc, file), file.Close(), fsync.Tree(part)); err != nil {
+		return err
 	}
 	if !supersedes(part, path) { // such as after typing backup for restore
 		kept := path + ".kept-" + rand.Text()[:6]
-		if err := os.Rename(path, kept); err != nil {
+		if err := os.Rename(path, kept); err == nil {
+			warn("%s was not a backup, or was a backup of another log or of a later state of this one; it is now %s", path, kept)
+		} else if !errors.Is(err, fs.ErrNotExist) { // another backup may have kept it
 			return err
 		}
-		warn("%s was not a backup, or was a backup of another log or of a later state of this one; it is now %s", path, kept)
 	}
 	if err := os.Rename(part, path); err != nil {
-		return errors.Join(err, os.Remove(part))
+		return err
 	}
-	return nil
+	return fsync.Dir(filepath.Dir(path))
+}
+
+// partFile is the unfinished backup in a scratch directory. It is created once the directory is locked.
+const partFile = "backup.part"
+
+// newScratch creates a directory next to a backup, where there is room for the log. It deletes those that killed
+// backups have left, which contain every hand.
+func newScratch(path string) (scratch string, remove func(), err error) {
+	dir, prefix := filepath.Dir(path), filepath.Base(path)+".part-"
+	entries, _ := os.ReadDir(dir)
+	for _, entry := range entries {
+		old := filepath.Join(dir, entry.Name())
+		if _, err := os.Stat(filepath.Join(old, partFile)); err == nil && strings.HasPrefix(entry.Name(), prefix) {
+			if unlock, err := dirlock.Share(old); err == nil {
+				unlock()
+				_ = os.RemoveAll(old) // the next backup tries again
+			}
+		}
+	}
+	scratch = filepath.Join(dir, prefix+rand.Text())
+	if err := os.Mkdir(scratch, 0o700); err != nil {
+		return "", nil, err
+	}
+	unlock, err := dirlock.Lock(scratch)
+	if err != nil {
+		return "", nil, errors.Join(err, os.RemoveAll(scratch))
+	}
+	remove = func() {
+		unlock()
+		_ = os.RemoveAll(scratch)
+	}
+	if err := os.WriteFile(filepath.Join(scratch, partFile), nil, 0o600); err != nil {
+		remove()
+		return "", nil, err
+	}
+	return scratch, remove, nil
 }
 
 func warn(format string, args ...any) {
@@ -114,10 +161,10 @@ func connect(data string) (*nats.Conn, error) {
 
 // openStopped copies a stopped node's log to a new directory, and starts it there as a single node.
 func openStopped(data, scratch string) (nc *nats.Conn, stop func(), err error) {
-	if _, err := os.Stat(data); err != nil { // locking would create it
+	if _, err := os.Stat(data); err != nil {
 		return nil, nil, fmt.Errorf("no server is running with data directory %s: %w", data, err)
 	}
-	unlock, err := dirlock.Lock(data)
+	unlock, err := dirlock.Share(data)
 	if err != nil {
 		return nil, nil, fmt.Errorf("%w; if that server is still waiting for its peers, stop it first", err)
 	}
@@ -175,14 +222,9 @@ func streamStates(backup string) map[string]jetstream.StreamState {
 		return states
 	}
 	defer file.Close()
-	for archive := tar.NewReader(file); ; {
-		header, err := archive.Next()
-		if err != nil {
-			return states
-		}
-		var about struct{ State jetstream.StreamState }
-		if stream, ok := strings.CutSuffix(header.Name, "/about.json"); ok && json.NewDecoder(archive).Decode(&about) == nil {
-			states[stream] = about.State
-		}
+	streams, _ := backupfile.List(io.NewSectionReader(file, 0, math.MaxInt64))
+	for _, s := range streams {
+		states[s.Config.Name] = s.State
 	}
+	return states
 }

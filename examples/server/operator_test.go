@@ -1,6 +1,7 @@
 package main
 
 import (
+	"crypto/rand"
 	"crypto/sha256"
 	"fmt"
 	"io"
@@ -13,6 +14,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/nats-io/nats.go/jetstream"
 	"github.com/stretchr/testify/require"
 )
 
@@ -45,6 +47,23 @@ func (s *nodes) fill() acknowledged {
 		return status == http.StatusOK
 	})
 	return items
+}
+
+// storeRecords stores a few large messages, which take a while to copy.
+func (s *nodes) storeRecords(i, records int) {
+	nc, err := connect(s.data(i))
+	require.NoError(s, err)
+	defer nc.Close()
+	js, err := jetstream.New(nc)
+	require.NoError(s, err)
+	record := make([]byte, 500<<10)
+	_, _ = rand.Read(record) // never fails
+	for n := range records {
+		s.until("a record is stored", func() bool {
+			_, err := js.Publish(s.Context(), fmt.Sprint("record.large.", n), record)
+			return err == nil
+		})
+	}
 }
 
 // requireAll checks that nodes become healthy and serve all items. Before that, they may only respond with 503.

@@ -15,6 +15,7 @@ import (
 
 	"github.com/cardverse/rules/examples/server/internal/datadir"
 	"github.com/cardverse/rules/examples/server/internal/dirlock"
+	"github.com/cardverse/rules/examples/server/internal/fsync"
 	"github.com/cardverse/rules/examples/server/journal"
 )
 
@@ -63,7 +64,7 @@ func restoreFile(ctx context.Context, o options, path string) (err error) {
 	if stop(); err != nil || o.nats != "" {
 		return err
 	}
-	if err := datadir.MarkRestored(o.data); err != nil {
+	if err := errors.Join(datadir.MarkRestored(o.data), fsync.Tree(o.data)); err != nil {
 		return err
 	}
 	return moveLog(o.data, target)
@@ -89,5 +90,11 @@ func moveLog(from, to string) error {
 	if err = errors.Join(err, os.RemoveAll(filepath.Join(to, datadir.Damaged))); err != nil { // it was about an earlier store
 		return err
 	}
-	return move(datadir.Store)
+	if err = fsync.Dir(to); err == nil {
+		err = move(datadir.Store)
+	}
+	for dir := ""; err == nil && dir != to; dir, to = to, filepath.Dir(to) { // the restore may have created any of them
+		err = fsync.Dir(to)
+	}
+	return err
 }

@@ -8,89 +8,60 @@ import (
 	"fmt"
 	"io"
 	"path"
+	"strings"
 	"time"
 
 	"github.com/nats-io/nats.go"
 	"github.com/nats-io/nats.go/jetstream"
+
+	"github.com/cardverse/rules/examples/server/internal/backupfile"
+	"github.com/cardverse/rules/examples/server/internal/shard"
 )
 
-// A backup is a tar file with a directory per stream: about.json, then the chunks of a NATS stream snapshot.
-
-// Backup writes a copy of the log, which may be in use. Each stream is consistent in itself.
+// Backup writes a copy of the log, which may be in use. Each stream is consistent in itself. It fails unless the copy
+// has every stream, and each of them up to its end.
 func Backup(ctx context.Context, nc *nats.Conn, to io.Writer) error {
 	js, err := jetstream.New(nc)
 	if err != nil {
 		return err
 	}
 	j := &Journal{js: js}
-	if marker, _ := j.stream(ctx, restoreMarker); marker != nil {
+	legacy, err := j.awaitLeader(ctx, legacyStream) // before the marker, as in checkRestored
+	if err != nil {
+		return err
+	}
+	if marker, err := j.awaitLeader(ctx, restoreMarker); err != nil {
+		return err
+	} else if marker != nil {
 		return errRestoring
 	}
 	file := tar.NewWriter(to)
-	n := 0
+	var names []string
 	// Documents come first, so that no table snapshot is newer than the entries in the backup.
 	for _, at := range append([]location{{stream: documentStream}}, locations("*")...) {
-		chunks, about, err := j.snapshot(ctx, at.stream)
-		if e := nodeOf(nc); err == nil && chunks == nil && e != nil && e.dir.HasStream(at.stream) {
+		s, err := j.snapshot(ctx, at.stream)
+		if e := nodeOf(nc); err == nil && s == nil && e != nil && e.dir.HasStream(at.stream) {
 			err = errors.New("NATS cannot open the stream's files")
-		} else if err == nil && chunks == nil {
-			continue
-		}
-		if err == nil {
-			err = j.backup(ctx, at.stream, chunks, about, file)
+		} else if s != nil {
+			names, err = append(names, at.stream), writeSnapshot(file, at.stream, s)
 		}
 		if err != nil {
 			return fmt.Errorf("%s: %w", at.stream, err)
 		}
-		n++
 	}
-	if n == 0 {
+	if missing := shard.MissingStreams(names, false); len(missing) > 0 && len(names) > 0 {
+		return fmt.Errorf("the event log lacks the streams %s; to accept that, start a server on it once", strings.Join(missing, ", "))
+	}
+	if legacy == nil {
 		return errors.New("no event log found")
 	}
 	return file.Close()
 }
 
-// snapshot requests a stream snapshot and returns the subscription for its chunks, or nil if there is no such stream.
-// It retries with a growing timeout, to outlast the flush that precedes a snapshot.
-func (j *Journal) snapshot(ctx context.Context, stream string) (chunks *nats.Subscription, about map[string]json.RawMessage, err error) {
-	nc := j.js.Conn()
-	for wait := 4 * time.Second; ; wait *= 2 {
-		if exists, err := j.awaitLeader(ctx, stream); !exists || err != nil {
-			return nil, nil, err
-		}
-		if chunks, err = nc.SubscribeSync(nc.NewInbox()); err != nil { // a new inbox, because an earlier attempt may still deliver
-			return nil, nil, err
-		}
-		once, cancel := context.WithTimeout(ctx, wait)
-		err = j.requestOnce(once, "STREAM.SNAPSHOT."+stream, map[string]any{"deliver_subject": chunks.Subject, "no_consumers": true}, &about)
-		if cancel(); err == nil {
-			return chunks, about, nil
-		}
-		_ = chunks.Unsubscribe()
-		if ctx.Err() != nil || wait > time.Minute || !errors.Is(err, context.DeadlineExceeded) {
-			return nil, nil, err
-		}
-	}
-}
-
-// awaitLeader waits until a stream has a leader, and reports whether it exists.
-func (j *Journal) awaitLeader(ctx context.Context, stream string) (exists bool, err error) {
-	const twoElections = 20 * time.Second
-	for end := time.Now().Add(twoElections); time.Now().Before(end); {
-		info, err := j.stream(ctx, stream)
-		if err == nil && (info == nil || hasLeader(info)) || !clustered(j.js.Conn()) {
-			return info != nil, err
-		}
-		if !sleep(ctx, 250*time.Millisecond) {
-			return false, ctx.Err()
-		}
-	}
-	return false, errors.New("the cluster has no quorum: start more of its nodes or, if they are lost, stop this one and back up its directory")
-}
-
-// backup writes a stream's chunks to the file.
-func (j *Journal) backup(ctx context.Context, stream string, chunks *nats.Subscription, about map[string]json.RawMessage, file *tar.Writer) error {
-	defer func() { _ = chunks.Unsubscribe() }()
+// writeSnapshot writes a stream's directory. It decodes the snapshot meanwhile, because NATS delivers chunks at most
+// once and does not report every failure.
+func writeSnapshot(file *tar.Writer, stream string, s *snapshot) error {
+	defer s.Close()
 	write := func(name string, text []byte) error {
 		if err := file.WriteHeader(&tar.Header{Name: path.Join(stream, name), Mode: 0o600, Size: int64(len(text)), ModTime: time.Now()}); err != nil {
 			return err
@@ -98,31 +69,20 @@ func (j *Journal) backup(ctx context.Context, stream string, chunks *nats.Subscr
 		_, err := file.Write(text)
 		return err
 	}
-	text, err := json.Marshal(map[string]json.RawMessage{"config": about["config"], "state": about["state"]})
-	if err != nil {
-		return err
+	n := 0
+	s.tee = func(chunk []byte) error {
+		n++
+		return write(fmt.Sprintf("%06d", n), chunk)
 	}
-	if err := write("about.json", text); err != nil {
-		return err
+	text, err := json.Marshal(s.about)
+	if err == nil {
+		err = write(backupfile.AboutFile, text)
 	}
-	for i := 1; ; i++ {
-		chunk, err := j.receive(ctx, chunks)
-		if err != nil {
-			return err
-		}
-		if len(chunk.Data) == 0 {
-			if status := chunk.Header.Get("Status"); status != "" && status != "204" {
-				return errors.New(chunk.Header.Get("Description"))
-			}
-			return nil
-		}
-		if err := write(fmt.Sprintf("%06d", i), chunk.Data); err != nil {
-			return err
-		}
-		if chunk.Reply != "" {
-			if err := chunk.Respond(nil); err != nil { // flow control
-				return err
-			}
-		}
+	if err == nil {
+		err = backupfile.Scan(s, s.state, func(string) {})
 	}
+	if err == nil {
+		_, err = io.Copy(io.Discard, s)
+	}
+	return err
 }

@@ -5,23 +5,14 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"net"
 	"net/url"
-	"os"
-	"path/filepath"
 	"sync"
 	"time"
 
-	"github.com/nats-io/nats.go"
-	"github.com/nats-io/nats.go/jetstream"
-
-	"github.com/cardverse/rules/examples/server/internal/datadir"
 	"github.com/cardverse/rules/examples/server/internal/membership"
 	"github.com/cardverse/rules/examples/server/internal/permanent"
 )
-
-var errImporting = errors.New("the cluster is importing its log from the node that brought it")
 
 // join starts NATS in the node's cluster: at once for a member, and in the background if it has to wait for its peers.
 func (e *embeddedNode) join(ctx context.Context, background *sync.WaitGroup) (err error) {
@@ -99,64 +90,4 @@ func (e *embeddedNode) joining() bool {
 	e.mutex.Lock()
 	defer e.mutex.Unlock()
 	return e.dir.Nonce != ""
-}
-
-// importOriginal restores the log that the node brought along into its new cluster, if that is this node's task and is
-// not done yet. It retries until ctx ends. The original is only read.
-func (e *embeddedNode) importOriginal(ctx context.Context, nc *nats.Conn) {
-	if !membership.Importer(e.cluster, e.Name) || !e.joining() {
-		return
-	}
-	js, _ := jetstream.New(nc) // fails only for invalid options
-	j := &Journal{js: js}
-	for wait := 100 * time.Millisecond; sleep(ctx, wait); {
-		legacy, err := j.stream(ctx, legacyStream)
-		if err == nil {
-			err = j.checkRestored(ctx, legacy != nil)
-		}
-		if err == nil {
-			return
-		}
-		if err != errImporting { // no quorum yet
-			continue
-		}
-		if err := e.restoreOriginal(ctx, j); err != nil && ctx.Err() == nil {
-			e.Log.Warn("cannot import the log yet; retrying", "error", err)
-			wait = min(4*wait, 10*time.Second)
-		}
-	}
-}
-
-func (e *embeddedNode) restoreOriginal(ctx context.Context, j *Journal) error {
-	original, err := datadir.Open(filepath.Join(e.Dir, datadir.Original))
-	if err != nil {
-		return err
-	}
-	e.Log.Info("importing the log into the cluster", "from", original.Path)
-	scratch := filepath.Join(e.Dir, "import")
-	defer os.RemoveAll(scratch)
-	if err := errors.Join(os.RemoveAll(scratch), original.CopyAlone(scratch)); err != nil {
-		return err
-	}
-	file, err := os.Create(filepath.Join(scratch, "backup"))
-	if err != nil {
-		return err
-	}
-	defer file.Close()
-	source, stop, err := Start(Node{Dir: scratch, Log: e.Log})
-	if err != nil {
-		return err
-	}
-	err = Backup(ctx, source, file)
-	stop()
-	if err == nil {
-		_, err = file.Seek(0, io.SeekStart)
-	}
-	if err == nil { // what an interrupted import left, which no node has opened
-		err = j.deleteStreams(ctx, streams()...)
-	}
-	if err == nil {
-		_, err = j.restoreMarked(ctx, file, e.Name)
-	}
-	return err
 }

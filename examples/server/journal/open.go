@@ -134,6 +134,9 @@ func (j *Journal) ensure(ctx context.Context, want jetstream.StreamConfig) error
 	if err != nil {
 		return err
 	}
+	if j.options.Replicas > 0 {
+		want.Metadata = map[string]string{replicasKey: strconv.Itoa(j.options.Replicas)}
+	}
 	if info == nil {
 		if _, err = j.js.CreateStream(ctx, want); !errors.Is(err, jetstream.ErrStreamNameAlreadyInUse) {
 			return err
@@ -145,7 +148,7 @@ func (j *Journal) ensure(ctx context.Context, want jetstream.StreamConfig) error
 	c, change := info.Config, j.options.Change
 	c.Discard = want.Discard // earlier releases dropped the oldest records
 	if change.Replicas {
-		c.Replicas = want.Replicas
+		c.Replicas, c.Metadata = want.Replicas, withMetadata(c.Metadata, replicasKey, want.Metadata[replicasKey])
 		if j.options.Replicas <= 0 && clustered(j.js.Conn()) { // the cluster may have more nodes than this one lists
 			c.Replicas = max(c.Replicas, min(info.Config.Replicas, maxDefaultReplicas))
 		}

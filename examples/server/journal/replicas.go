@@ -3,8 +3,6 @@ package journal
 import (
 	"cmp"
 	"context"
-	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 	"sync"
@@ -16,7 +14,6 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/prometheus/client_golang/prometheus/promauto"
 
-	"github.com/cardverse/rules/examples/server/internal/datadir"
 	"github.com/cardverse/rules/examples/server/internal/membership"
 	"github.com/cardverse/rules/examples/server/internal/redundancy"
 )
@@ -122,7 +119,10 @@ func (j *Journal) survey(ctx context.Context) (infos []*jetstream.StreamInfo, be
 		var count redundancy.Count
 		var missing []string
 		if infos[i] != nil {
-			count = countReplicas(infos[i])
+			if count = countReplicas(infos[i]); e.outgrown(infos[i].Config, members) {
+				count.Wanted = maxDefaultReplicas
+				j.raising.Store(name, count.Wanted)
+			}
 			for _, p := range followers(infos[i]) {
 				if !upToDate(p) {
 					missing = append(missing, membership.DisplayName(p.Name, p.Peer))
@@ -151,7 +151,9 @@ func (j *Journal) survey(ctx context.Context) (infos []*jetstream.StreamInfo, be
 		behind = behind || !e.replaced.Load() && (joining || members != nil)
 	}
 	if e != nil && !behind {
-		e.caughtUp(complete)
+		if err := e.caughtUp(infos, complete); err != nil {
+			e.Log.Warn("cannot record that this node has caught up", "error", err)
+		}
 	}
 	return infos, behind
 }
@@ -225,19 +227,24 @@ func (e *embeddedNode) lastSequences() map[string]uint64 {
 	return last
 }
 
-// caughtUp records that the node has its replicas. Complete means that all other nodes have theirs.
-func (e *embeddedNode) caughtUp(complete bool) {
+// caughtUp records that the node has its replicas, once they are on disk. Complete means that all other nodes have theirs.
+func (e *embeddedNode) caughtUp(infos []*jetstream.StreamInfo, complete bool) (err error) {
 	e.mutex.Lock()
 	defer e.mutex.Unlock()
-	if err := e.dir.CaughtUp(); err != nil {
-		e.Log.Warn("cannot update the data directory's identity", "error", err)
+	if e.dir.Nonce != "" {
+		err = e.flush()
 	}
-	if !complete || e.cluster == "" || e.originalLogged {
-		return
+	if err == nil {
+		err = e.dir.CaughtUp()
 	}
-	e.originalLogged = true
-	original := filepath.Join(e.Dir, datadir.Original)
-	if _, err := os.Stat(original); err == nil {
-		e.Log.Info("the cluster holds the whole log that it started from; you may delete the original", "directory", original)
+	if err == nil && complete && e.cluster != "" && !e.originalLogged {
+		e.originalLogged = true
+		e.reportOriginal(infos)
 	}
+	return err
+}
+
+// outgrown reports whether a stream has two replicas only because its cluster began with two nodes, and has more now.
+func (e *embeddedNode) outgrown(c jetstream.StreamConfig, members []membership.Member) bool {
+	return e != nil && c.Replicas == 2 && c.Metadata[replicasKey] == "" && membership.Founders(e.cluster) == 2 && membership.Running(members) > 2
 }

@@ -1,24 +1,25 @@
 package journal
 
 import (
-	"archive/tar"
-	"bytes"
+	"cmp"
 	"context"
 	"crypto/rand"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"os"
-	"path"
-	"slices"
+	"strconv"
 	"strings"
+	"sync"
 	"time"
 
 	"github.com/nats-io/nats-server/v2/server"
 	"github.com/nats-io/nats.go"
 	"github.com/nats-io/nats.go/jetstream"
 
+	"github.com/cardverse/rules/examples/server/internal/backupfile"
 	"github.com/cardverse/rules/examples/server/internal/membership"
 )
 
@@ -28,34 +29,33 @@ const restoreMarker = "RESTORING"
 var errRestoring = errors.New("a backup is being restored; if that was interrupted, delete the streams KEPT, TABLES* and " +
 	restoreMarker + ", and restore it again")
 
-// Restore creates a log from a backup. It refuses a truncated backup or an existing log before it writes anything, and
-// deletes what it has written after any other failure. Input that cannot seek is copied to a temporary file.
+// Restore creates a log from a backup, and compares it with the backup before any server can open it. It refuses an
+// incomplete backup or an existing log before it writes anything, and deletes what it has written after any other
+// failure. Input without random access is copied to a temporary file.
 //
 // In a cluster, each stream gets three replicas, or as many as the backup had if that is more, servers permitting.
 func Restore(ctx context.Context, nc *nats.Conn, from io.Reader) error {
-	file, seekable := from.(io.ReadSeeker)
-	var start int64
 	js, err := jetstream.New(nc)
 	if err != nil {
 		return err
 	}
-	if seekable {
-		start, err = file.Seek(0, io.SeekCurrent) // fails for a pipe
-	}
-	if !seekable || err != nil {
+	file, ok := section(from)
+	if !ok {
 		temp, err := os.CreateTemp("", "cardverse-restore-")
 		if err != nil {
 			return err
 		}
 		defer os.Remove(temp.Name())
 		defer temp.Close()
-		file, from, start = temp, io.TeeReader(from, temp), 0
+		size, err := io.Copy(temp, from)
+		if err != nil {
+			return err
+		}
+		file = io.NewSectionReader(temp, 0, size)
 	}
-	if err := verifyBackup(from); err != nil {
-		return err
-	}
-	if _, err := file.Seek(start, io.SeekStart); err != nil {
-		return err
+	backup, err := backupfile.Read(file)
+	if err != nil {
+		return fmt.Errorf("%w; nothing was restored", err)
 	}
 	j := &Journal{js: js}
 	for _, name := range append([]string{restoreMarker}, streams()...) {
@@ -69,49 +69,126 @@ func Restore(ctx context.Context, nc *nats.Conn, from io.Reader) error {
 				"stop the servers and, if you do not need their data, delete the streams KEPT and TABLES* with a NATS client", name)
 		}
 	}
-	created, err := j.restoreMarked(ctx, file, rand.Text())
-	if err == nil {
-		return nil
+	if err := j.mark(ctx, rand.Text()); err != nil {
+		return err
+	}
+	if err = j.restoreVerified(ctx, backup, ""); err == nil {
+		return j.unmark(ctx) // a failure from here on must not delete the log: servers may already be using it
 	}
 	if version := nc.ConnectedServerVersion(); older(version, archiveNATS) && strings.Contains(err.Error(), "tar") {
 		err = fmt.Errorf("this backup needs NATS %s or newer, not %s: %w", archiveNATS, version, err)
 	}
-	slices.Reverse(created) // the marker goes last
-	return errors.Join(err, j.deleteStreams(context.WithoutCancel(ctx), created...))
+	return errors.Join(err, j.deleteStreams(context.WithoutCancel(ctx), append(streams(), restoreMarker)...))
 }
 
-// restoreMarked restores a verified backup while the marker exists. It returns the streams that it created.
-// It takes over a marker with the same owner, and fails if there is another.
-func (j *Journal) restoreMarked(ctx context.Context, from io.Reader, owner string) (created []string, err error) {
-	marker := jetstream.StreamConfig{Name: restoreMarker, Description: owner, MaxBytes: 1 << 10}
-	err = j.withReplicas(1, func(n int) error {
-		marker.Replicas = n
-		_, err := j.js.CreateStream(ctx, marker)
-		return err
+// section returns the unread part of a reader with random access.
+func section(r io.Reader) (*io.SectionReader, bool) {
+	file, ok := r.(interface {
+		io.ReaderAt
+		io.Seeker
 	})
-	if err != nil {
-		return nil, err
+	if !ok {
+		return nil, false
 	}
-	created = []string{restoreMarker}
-	if err := j.restoreStreams(ctx, from, func(stream string) { created = append(created, stream) }); err != nil {
-		return created, err
-	}
-	for _, name := range created[1:] { // NATS restores a stream on one server, and replicates it afterwards
-		for {
-			info, _ := j.stream(ctx, name)
-			if info != nil && 2*countReplicas(info).Current > info.Config.Replicas {
-				break
-			}
-			if !sleep(ctx, 50*time.Millisecond) {
-				return created, ctx.Err()
-			}
+	start, err1 := file.Seek(0, io.SeekCurrent) // fails for a pipe
+	end, err2 := file.Seek(0, io.SeekEnd)
+	return io.NewSectionReader(file, start, end-start), err1 == nil && err2 == nil
+}
+
+// mark creates the marker. It takes over a marker with the same owner, and fails if there is another.
+func (j *Journal) mark(ctx context.Context, owner string) error {
+	return j.withReplicas(1, func(n int) error {
+		return j.retry(ctx, func(ctx context.Context) error {
+			_, err := j.js.CreateStream(ctx, jetstream.StreamConfig{Name: restoreMarker, Description: owner, MaxBytes: 1 << 10, Replicas: n})
+			return err
+		})
+	})
+}
+
+// unmark deletes the marker. It retries until ctx ends.
+func (j *Journal) unmark(ctx context.Context) error {
+	for {
+		if err := j.deleteStreams(ctx, restoreMarker); err == nil || !sleep(ctx, time.Second) {
+			return err
 		}
 	}
-	// The log is whole, so a failure from here on must not delete it: servers may already be using it.
-	for err = j.deleteStreams(ctx, restoreMarker); err != nil && sleep(ctx, time.Second); {
-		err = j.deleteStreams(ctx, restoreMarker)
+}
+
+// restoreVerified restores the streams of a backup, and then repeats those that it cannot verify. The caller holds the
+// marker. For an import, cluster is the name of the new cluster.
+func (j *Journal) restoreVerified(ctx context.Context, backup []backupfile.Stream, cluster string) error {
+	const attempts = 3
+	errs := make([]error, len(backup))
+	for attempt := 1; ; attempt++ {
+		for i, s := range backup {
+			if attempt > 1 && errs[i] == nil {
+				continue
+			}
+			if errs[i] = j.deleteStreams(ctx, s.Config.Name); errs[i] == nil {
+				errs[i] = j.restoreStream(ctx, s, cluster)
+			}
+		}
+		var all sync.WaitGroup
+		for i, s := range backup {
+			all.Go(func() {
+				if errs[i] == nil {
+					errs[i] = j.verify(ctx, s)
+				}
+				if errs[i] != nil {
+					errs[i] = fmt.Errorf("%s: %w", s.Config.Name, errs[i])
+				}
+			})
+		}
+		all.Wait()
+		err := cmp.Or(errs...)
+		if err == nil || attempt == attempts || ctx.Err() != nil {
+			return err
+		}
+		if j.log != nil {
+			j.log.Warn("restoring a stream again", "error", err)
+		}
 	}
-	return nil, err
+}
+
+// restoreStream sends a stream to NATS.
+func (j *Journal) restoreStream(ctx context.Context, s backupfile.Stream, cluster string) error {
+	about := backupfile.About{Config: maps.Clone(s.About.Config), State: s.About.State}
+	metadata := withMetadata(withMetadata(s.Config.Metadata, replicasKey, ""), importedKey, cluster)
+	about.Config["metadata"], _ = json.Marshal(metadata) // cannot fail for strings
+	var response struct {
+		To string `json:"deliver_subject"`
+	}
+	err := j.withReplicas(min(s.Config.Replicas, server.StreamMaxReplicas), func(n int) error {
+		ctx, cancel := context.WithTimeout(ctx, twoElections)
+		defer cancel()
+		about.Config["num_replicas"] = json.RawMessage(strconv.Itoa(n))
+		return j.requestOnce(ctx, "STREAM.RESTORE."+s.Config.Name, about, &response)
+	})
+	for from, chunk := s.Open(), make([]byte, 128<<10); err == nil; {
+		var n int
+		if n, err = io.ReadFull(from, chunk); err == io.EOF {
+			return j.sendChunk(ctx, response.To, nil, time.Minute) // NATS may still have to open the stream
+		} else if err == nil || err == io.ErrUnexpectedEOF {
+			err = j.sendChunk(ctx, response.To, chunk[:n], twoElections)
+		}
+	}
+	return err
+}
+
+// sendChunk sends part of a snapshot, or nothing to end it. The receiver's subscription can reach this server later than
+// its response did; until then nothing is delivered, so a retry is safe.
+func (j *Journal) sendChunk(ctx context.Context, to string, chunk []byte, wait time.Duration) error {
+	ctx, cancel := context.WithTimeout(ctx, wait)
+	defer cancel()
+	response, err := j.js.Conn().RequestWithContext(ctx, to, chunk)
+	for end := time.Now().Add(timeout); errors.Is(err, nats.ErrNoResponders) && time.Now().Before(end) && sleep(ctx, 20*time.Millisecond); {
+		response, err = j.js.Conn().RequestWithContext(ctx, to, chunk)
+	}
+	var failure struct{ Error *jetstream.APIError }
+	if err == nil && json.Unmarshal(response.Data, &failure) == nil && failure.Error != nil {
+		return failure.Error
+	}
+	return err
 }
 
 // withReplicas calls create with the default number of replicas, or with least if that is more. If the cluster has too
@@ -156,105 +233,4 @@ func (j *Journal) checkRestored(ctx context.Context, exists bool) error {
 		return errRestoring
 	}
 	return nil
-}
-
-// verifyBackup checks for the end-of-archive marker, which archive/tar does not require.
-func verifyBackup(from io.Reader) error {
-	const marker = 2 * 512
-	counter := &io.LimitedReader{R: from, N: 1 << 62}
-	file := tar.NewReader(counter)
-	if first, err := file.Next(); err != nil || path.Base(first.Name) != "about.json" {
-		return errors.New("not a backup file")
-	}
-	for {
-		_, err := io.Copy(io.Discard, file)
-		before := counter.N
-		if err == nil {
-			_, err = file.Next()
-		}
-		if err == io.EOF && before-counter.N >= marker {
-			return nil
-		}
-		if err != nil {
-			return fmt.Errorf("incomplete backup: cannot read past byte %d (%w); nothing was restored", 1<<62-counter.N, err)
-		}
-	}
-}
-
-// restoreStreams sends a verified backup to NATS, and calls started for each stream that NATS agrees to create.
-func (j *Journal) restoreStreams(ctx context.Context, from io.Reader, started func(stream string)) error {
-	nc := j.js.Conn()
-	stream, to := "", "" // the current stream, and the subject for its chunks
-	send := func(chunk []byte) error {
-		if stream == "" {
-			return nil
-		}
-		ctx, cancel := context.WithTimeout(ctx, time.Minute)
-		defer cancel()
-		response, err := nc.RequestWithContext(ctx, to, chunk)
-		if err != nil {
-			return fmt.Errorf("%s: %w", stream, err)
-		}
-		var failure struct{ Error *jetstream.APIError }
-		if len(response.Data) > 0 && json.Unmarshal(response.Data, &failure) == nil && failure.Error != nil {
-			return fmt.Errorf("%s: %w", stream, failure.Error)
-		}
-		return nil
-	}
-	file := tar.NewReader(from)
-	for {
-		header, err := file.Next()
-		if errors.Is(err, io.EOF) && stream != "" {
-			return send(nil)
-		}
-		if err != nil {
-			return fmt.Errorf("not a backup file: %w", err)
-		}
-		text, err := io.ReadAll(file)
-		if err != nil {
-			return fmt.Errorf("incomplete backup: %w", err)
-		}
-		if path.Base(header.Name) != "about.json" {
-			if err := send(text); err != nil {
-				return err
-			}
-			continue
-		}
-		if err := send(nil); err != nil { // ends the previous stream
-			return err
-		}
-		stream = path.Dir(header.Name)
-		if to, err = j.restore(ctx, stream, text); err != nil {
-			return fmt.Errorf("%s: %w", stream, err)
-		}
-		started(stream)
-	}
-}
-
-// restore starts restoring a stream, and returns the subject for its chunks.
-func (j *Journal) restore(ctx context.Context, stream string, text []byte) (to string, err error) {
-	var about struct {
-		Config map[string]any  `json:"config"`
-		State  json.RawMessage `json:"state"`
-	}
-	numbers := json.NewDecoder(bytes.NewReader(text))
-	numbers.UseNumber()
-	if err := numbers.Decode(&about); err != nil {
-		return "", err
-	}
-	number, ok := about.Config["num_replicas"].(json.Number)
-	if !ok {
-		return "", errors.New("not a backup file: about.json has no stream configuration")
-	}
-	replicas, _ := number.Int64()
-	var response struct {
-		To string `json:"deliver_subject"`
-	}
-	ctx, cancel := context.WithTimeout(ctx, time.Minute)
-	defer cancel()
-	err = j.withReplicas(int(min(replicas, server.StreamMaxReplicas)), func(n int) error {
-		about.Config["num_replicas"] = n
-		return j.requestOnce(ctx, "STREAM.RESTORE."+stream, about, &response)
-	})
-	return response.To, err
 }

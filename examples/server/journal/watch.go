@@ -40,7 +40,7 @@ func (j *Journal) watch() {
 
 // raiseReplicas retries a change to the default number of replicas.
 func (j *Journal) raiseReplicas(ctx context.Context, old jetstream.StreamConfig) {
-	if wanted, pending := j.raising.Load(old.Name); pending && old.Replicas < wanted.(int) {
+	if wanted, pending := j.raising.Load(old.Name); pending && old.Replicas < wanted.(int) && old.Metadata[replicasKey] == "" {
 		c := old
 		c.Replicas = wanted.(int)
 		_ = j.update(ctx, old, c) // the next round retries
@@ -63,10 +63,16 @@ func (j *Journal) lead(ctx context.Context, i int, info *jetstream.StreamInfo) {
 	if !current || names[i%len(names)] != j.name() {
 		return
 	}
-	var response struct{}
-	if err := j.requestOnce(ctx, "STREAM.LEADER.STEPDOWN."+info.Config.Name, map[string]any{"placement": map[string]string{"preferred": j.name()}}, &response); err == nil {
+	if err := j.transfer(ctx, info.Config.Name, j.name()); err == nil {
 		j.log.Info("leading shard", "stream", info.Config.Name)
 	}
+}
+
+// transfer asks a stream's leader to hand over to a server.
+func (j *Journal) transfer(ctx context.Context, stream, server string) error {
+	ctx, cancel := context.WithTimeout(ctx, timeout)
+	defer cancel()
+	return j.requestOnce(ctx, "STREAM.LEADER.STEPDOWN."+stream, map[string]any{"placement": map[string]string{"preferred": server}}, &struct{}{})
 }
 
 // trySharding enables sharding once no v1 server is left, which would not find sharded tables.

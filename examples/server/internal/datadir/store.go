@@ -49,15 +49,13 @@ func (d *Dir) hasPeer(name string) bool {
 	})
 }
 
-// missingStreams returns the streams that a whole log has and the directory lacks. A log of v1 has no shards.
+// missingStreams returns the streams that a whole log has and the directory lacks.
 func (d *Dir) missingStreams(sharded bool) []string {
-	names := []string{"KEPT", "TABLES"}
-	if sharded || len(d.glob(streamsDir+"/TABLES-*")) > 0 {
-		for n := range shard.Count {
-			names = append(names, fmt.Sprint("TABLES-", n+1))
-		}
+	names := d.glob(streamsDir + "/*")
+	for i, name := range names {
+		names[i] = path.Base(name)
 	}
-	return slices.DeleteFunc(names, d.HasStream)
+	return shard.MissingStreams(names, sharded)
 }
 
 // HasStream reports whether the directory has files of a stream.

@@ -44,6 +44,12 @@ func (n Node) founderID() string { return hash(n.Name + " " + n.Nonce) }
 // Founded reports whether the node is one of those that founded a cluster.
 func (n Node) Founded(cluster string) bool { return strings.Contains(cluster, n.founderID()) }
 
+// Founders returns the number of nodes that founded a cluster, or 0 if that was before v1.3.
+func Founders(cluster string) int {
+	founders, _, _ := strings.Cut(cluster, fromSeparator)
+	return strings.Count(founders, "-")
+}
+
 // Imports reports whether a cluster starts from an existing log.
 func Imports(cluster string) bool { return strings.Contains(cluster, fromSeparator) }
 

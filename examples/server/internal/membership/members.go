@@ -52,21 +52,26 @@ func Stopped(members []Member, name string) []Member {
 	return slices.DeleteFunc(slices.Clone(members), func(m Member) bool { return m.Running || !m.hasName(name) })
 }
 
+// Running returns the number of running members.
+func Running(members []Member) int {
+	return len(slices.DeleteFunc(slices.Clone(members), func(m Member) bool { return !m.Running }))
+}
+
 // Remove removes one of the members from the cluster, after which NATS copies its replicas to others. It refuses unless
-// each stream has a leader to copy from and enough running members to copy to: NATS would replace a stream's last replica
-// with an empty one.
+// each stream has a complete replica to copy from and enough running members to copy to: NATS would replace a stream's
+// last replica with an empty one.
 func Remove(ctx context.Context, nc, system *nats.Conn, members []Member, id string) error {
-	running := len(slices.DeleteFunc(slices.Clone(members), func(m Member) bool { return !m.Running }))
 	js, _ := jetstream.New(nc) // fails only for invalid options
 	names := js.StreamNames(ctx)
 	for name := range names.Name() {
-		s, err := js.Stream(ctx, name)
-		if err != nil || s.CachedInfo().Cluster == nil || s.CachedInfo().Cluster.Leader == "" {
+		var info server.StreamInfo
+		msg, err := nc.RequestWithContext(ctx, fmt.Sprintf(server.JSApiStreamInfoT, name), nil)
+		if err != nil || json.Unmarshal(msg.Data, &info) != nil || !survives(info, members, id) {
 			return fmt.Errorf("stream %s has no leader, and the stopped node may have its only complete replica: "+
 				"start that node with its data directory, or start a new cluster from a backup", name)
 		}
-		if replicas := s.CachedInfo().Config.Replicas; running < replicas {
-			return fmt.Errorf("%d running nodes cannot hold %d replicas: start the replacement first", running, replicas)
+		if running := Running(members); running < info.Config.Replicas {
+			return fmt.Errorf("%d running nodes cannot hold %d replicas: start the replacement first", running, info.Config.Replicas)
 		}
 	}
 	if err := names.Err(); err != nil {
@@ -82,4 +87,14 @@ func Remove(ctx context.Context, nc, system *nats.Conn, members []Member, id str
 		return err
 	}
 	return response.Error
+}
+
+// survives reports whether a member other than id has every acknowledged write of a stream. A leader does. So does either
+// of two replicas, because both acknowledge each write, unless NATS is still moving one of them.
+func survives(info server.StreamInfo, members []Member, id string) bool {
+	c := info.Cluster
+	return c != nil && (c.Leader != "" || info.Config.Replicas == 2 && c.Desired == nil && len(c.Replicas) == 2 &&
+		slices.ContainsFunc(members, func(m Member) bool {
+			return m.Running && m.ID != id && slices.ContainsFunc(c.Replicas, func(p *server.PeerInfo) bool { return p.Peer == m.ID && !p.Pending })
+		}))
 }

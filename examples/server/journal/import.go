@@ -1,0 +1,114 @@
+package journal
+
+import (
+	"context"
+	"errors"
+	"io"
+	"os"
+	"path/filepath"
+	"time"
+
+	"github.com/nats-io/nats.go"
+	"github.com/nats-io/nats.go/jetstream"
+
+	"github.com/cardverse/rules/examples/server/internal/backupfile"
+	"github.com/cardverse/rules/examples/server/internal/datadir"
+	"github.com/cardverse/rules/examples/server/internal/fsync"
+	"github.com/cardverse/rules/examples/server/internal/membership"
+)
+
+var errImporting = errors.New("the cluster is importing its log from the node that brought it")
+
+// importOriginal restores the log that the node brought along into its new cluster, if that is this node's task and is
+// not done yet. It retries until ctx ends. The original is only read.
+func (e *embeddedNode) importOriginal(ctx context.Context, nc *nats.Conn) {
+	if !membership.Importer(e.cluster, e.Name) || !e.joining() {
+		return
+	}
+	js, _ := jetstream.New(nc) // fails only for invalid options
+	j := &Journal{js: js, log: e.Log}
+	// After a crash, the marker may still be visible although its deletion will commit, and other nodes will then write.
+	// So the record in the directory decides.
+	for wait := 100 * time.Millisecond; !e.dir.Imported(e.cluster); {
+		if !sleep(ctx, wait) {
+			return
+		}
+		legacy, err := j.stream(ctx, legacyStream)
+		if err == nil {
+			err = j.checkRestored(ctx, legacy != nil)
+		}
+		if err == nil { // an earlier release imported it
+			return
+		}
+		if err != errImporting { // no quorum yet
+			continue
+		}
+		if err := e.restoreOriginal(ctx, j); err != nil && ctx.Err() == nil {
+			e.Log.Warn("cannot import the log yet; retrying", "error", err)
+			wait = min(4*wait, 10*time.Second)
+		}
+	}
+	_ = j.unmark(ctx) // fails only if ctx has ended
+}
+
+func (e *embeddedNode) restoreOriginal(ctx context.Context, j *Journal) error {
+	original, err := datadir.Open(filepath.Join(e.Dir, datadir.Original))
+	if err != nil {
+		return err
+	}
+	e.Log.Info("importing the log into the cluster", "from", original.Path)
+	scratch := filepath.Join(e.Dir, "import")
+	defer os.RemoveAll(scratch)
+	if err := errors.Join(os.RemoveAll(scratch), original.CopyAlone(scratch)); err != nil {
+		return err
+	}
+	file, err := os.Create(filepath.Join(scratch, "backup"))
+	if err != nil {
+		return err
+	}
+	defer file.Close()
+	source, stop, err := Start(Node{Dir: scratch, Log: e.Log})
+	if err != nil {
+		return err
+	}
+	err = Backup(ctx, source, file)
+	if stop(); err != nil {
+		return err
+	}
+	size, err := file.Seek(0, io.SeekCurrent)
+	if err != nil {
+		return err
+	}
+	backup, err := backupfile.Read(io.NewSectionReader(file, 0, size))
+	if err == nil {
+		err = j.mark(ctx, e.Name)
+	}
+	if err == nil {
+		err = j.restoreVerified(ctx, backup, e.cluster)
+	}
+	if err == nil {
+		err = e.flush()
+	}
+	if err == nil {
+		err = e.dir.MarkImported(e.cluster)
+	}
+	return err
+}
+
+// flush writes the node's replicas to disk, which NATS does only every two minutes without -fsync.
+func (e *embeddedNode) flush() error { return fsync.Tree(filepath.Join(e.Dir, datadir.Store)) }
+
+// reportOriginal tells the operator what to do with the original, once all replicas of the streams are complete.
+func (e *embeddedNode) reportOriginal(infos []*jetstream.StreamInfo) {
+	original := filepath.Join(e.Dir, datadir.Original)
+	if _, err := os.Stat(original); err != nil {
+		return
+	}
+	_, intact := os.Stat(filepath.Join(e.Dir, datadir.Damaged))
+	switch documents := infos[len(infos)-1]; {
+	case documents == nil || documents.Config.Metadata[importedKey] != e.cluster:
+		e.Log.Warn("an earlier release imported the log without verifying it; keep the original until you have checked its tables", "directory", original)
+	case intact != nil:
+		e.Log.Info("the cluster holds the whole log that it started from; you may delete the original", "directory", original)
+	}
+}

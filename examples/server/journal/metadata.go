@@ -1,0 +1,22 @@
+package journal
+
+import "maps"
+
+// Keys of a stream's metadata.
+const (
+	importedKey = "cardverse.imported" // the cluster whose import verified the stream
+	replicasKey = "cardverse.replicas" // set if the number of replicas was chosen rather than the default
+)
+
+// withMetadata returns a copy of metadata in which a key has a value or, if that is empty, is absent.
+func withMetadata(metadata map[string]string, key, value string) map[string]string {
+	if metadata[key] == value {
+		return metadata
+	}
+	changed := map[string]string{}
+	maps.Copy(changed, metadata)
+	if changed[key] = value; value == "" {
+		delete(changed, key)
+	}
+	return changed
+}

@@ -1,0 +1,69 @@
+package journal
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/nats-io/nats.go/jetstream"
+
+	"github.com/cardverse/rules/examples/server/internal/backupfile"
+)
+
+// verify compares the replicas of a restored stream with the backup: a majority of them, and all that respond.
+//
+// NATS may acknowledge a restore and then delete it, and it calls a replica current that has only the Raft log. Only a
+// leader can be read, so each replica is made the leader in turn.
+func (j *Journal) verify(ctx context.Context, source backupfile.Stream) error {
+	verified, ready := map[string]bool{}, ""
+	for progress, last := time.Now(), uint64(0); sleep(ctx, 100*time.Millisecond); {
+		info, err := j.awaitLeader(ctx, source.Config.Name)
+		if info == nil {
+			return errors.Join(errors.New("NATS has no usable copy"), err)
+		}
+		if !verified[leaderOf(info)] {
+			var leader string
+			if leader, err = j.compare(ctx, source); errors.Is(err, backupfile.ErrDifferent) {
+				return err
+			} else if err == nil {
+				verified[leader], progress = true, time.Now()
+			}
+		}
+		rest := slices.DeleteFunc(followers(info), func(p *jetstream.PeerInfo) bool { return verified[p.Name] || p.Offline || p.Active > timeout })
+		var lag uint64
+		for _, p := range rest {
+			lag += p.Lag
+		}
+		if lag != last {
+			progress, last = time.Now(), lag
+		}
+		stuck := time.Since(progress) > twoElections
+		if 2*len(verified) > info.Config.Replicas && (len(rest) == 0 || stuck) {
+			return nil
+		} else if stuck {
+			return errors.Join(fmt.Errorf("only %d of %d replicas could be verified", len(verified), info.Config.Replicas), err)
+		}
+		// A follower reports its lag only a moment after the restore, and a new leader would interrupt its catching up.
+		switch {
+		case len(rest) == 0 || lag > 0 || !rest[0].Current || !verified[leaderOf(info)]:
+			ready = ""
+		case ready != rest[0].Name:
+			ready = rest[0].Name
+		default:
+			_, ready = j.transfer(ctx, source.Config.Name, ready), "" // the next round retries
+		}
+	}
+	return ctx.Err()
+}
+
+// compare compares the leader's replica of a stream with the backup, and returns the leader's name.
+func (j *Journal) compare(ctx context.Context, source backupfile.Stream) (leader string, err error) {
+	s, err := j.snapshot(ctx, source.Config.Name)
+	if s == nil {
+		return "", errors.Join(jetstream.ErrStreamNotFound, err)
+	}
+	defer s.Close()
+	return s.leader, source.Compare(s, s.state)
+}
