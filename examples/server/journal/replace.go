@@ -1,6 +1,7 @@
 package journal
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"time"
@@ -13,20 +14,26 @@ import (
 // replacePredecessors removes the members that ran under this node's name with other data directories, so that their
 // replicas move here. It returns when none is left.
 func (e *embeddedNode) replacePredecessors(ctx context.Context, nc *nats.Conn) {
+	var admitted time.Time // since when the cluster has listed this node without interruption
 	for logAt := time.Now().Add(10 * time.Second); ; {
 		members, err := membership.Members(ctx, e.system)
 		switch self := slices.IndexFunc(members, func(m membership.Member) bool { return m.ID == e.peerID() }); {
 		case err != nil:
+			admitted = time.Time{}
 		case self < 0 && !e.joining() && time.Now().After(logAt):
 			e.Log.Warn("this data directory is outdated: the node was removed, or has run with another directory since. " +
 				"The cluster discards its replicas and admits it again five minutes after the removal. " +
 				"To avoid the wait, restart with an empty directory")
 			logAt = time.Now().Add(time.Minute)
 		case self >= 0 && members[self].Running:
+			admitted = cmp.Or(admitted, time.Now())
 			old := membership.Stopped(members, e.Name)
-			if len(old) == 0 {
+			// A new leader takes every member for running at first, so a namesake gets time to turn out stopped.
+			if len(old) == 0 && (len(membership.Named(members, e.Name)) == 1 || time.Since(admitted) > twoElections) {
 				e.replaced.Store(true)
 				return
+			} else if len(old) == 0 {
+				break
 			}
 			try, cancel := context.WithTimeout(ctx, timeout)
 			err = membership.Remove(try, nc, e.system, members, old[0].ID)

@@ -47,9 +47,14 @@ func Members(ctx context.Context, system *nats.Conn) ([]Member, error) {
 	return members, nil
 }
 
-// Stopped returns the members of the named node that are not running. The name may also be an ID.
+// Named returns the members of the named node. The name may also be an ID.
+func Named(members []Member, name string) []Member {
+	return slices.DeleteFunc(slices.Clone(members), func(m Member) bool { return !m.hasName(name) })
+}
+
+// Stopped is like Named, without the running members.
 func Stopped(members []Member, name string) []Member {
-	return slices.DeleteFunc(slices.Clone(members), func(m Member) bool { return m.Running || !m.hasName(name) })
+	return slices.DeleteFunc(Named(members, name), func(m Member) bool { return m.Running })
 }
 
 // Running returns the number of running members.
