@@ -1,4 +1,4 @@
-name: Fuzz
+name: Scheduled
 
 on:
   schedule:
@@ -6,7 +6,7 @@ on:
   workflow_dispatch:
     inputs:
       time:
-        description: Time for each target
+        description: Fuzzing time for each target
         default: 5m
 
 permissions:
@@ -41,3 +41,16 @@ jobs:
         with:
           name: corpus-${{ strategy.job-index }}
           path: "**/testdata/fuzz/"
+
+  operator:
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-go@v5
+        with:
+          go-version-file: examples/go.work
+          cache-dependency-path: "**/go.sum"
+      - run: .ci/run operator
+        env:
+          OPERATOR_SEED: ${{ github.run_number }}00
