@@ -19,19 +19,22 @@ func cluster(ctx context.Context, o options) error {
 		return err
 	}
 	o.warn(slog.New(slog.NewTextHandler(os.Stderr, nil)))
-	peers := make([]string, o.nodes)
-	for i := range peers {
-		if peers[i], err = freeAddr(); err != nil {
-			return err
-		}
-	}
-	host, port, err := net.SplitHostPort(o.addr)
-	if err != nil {
-		return err
-	}
+	host, port, _ := net.SplitHostPort(o.addr)
 	var first int
 	if _, err := fmt.Sscan(port, &first); err != nil {
-		return err
+		return fmt.Errorf("invalid -addr %q: with -nodes, want host:port with the first node's port number", o.addr)
+	}
+	var addrs, peers []string
+	for i := range o.nodes {
+		addr := net.JoinHostPort(host, fmt.Sprint(first+i))
+		if err := canListen(addr); err != nil { // or the other nodes would write their directories and wait forever
+			return fmt.Errorf("-addr: -nodes %d needs that many consecutive ports: %w", o.nodes, err)
+		}
+		peer, err := freeAddr()
+		if err != nil {
+			return err
+		}
+		addrs, peers = append(addrs, addr), append(peers, peer)
 	}
 	remove, err := o.site() // once for all
 	if err != nil {
@@ -43,7 +46,7 @@ func cluster(ctx context.Context, o options) error {
 		name := fmt.Sprintf("node%d", i+1)
 		mine := append(append([]string{}, peers[i:]...), peers[:i]...)
 		cmd := exec.CommandContext(ctx, program, "-name", name, "-data", filepath.Join(o.data, name), "-peers", strings.Join(mine, ","),
-			"-addr", net.JoinHostPort(host, fmt.Sprint(first+i)), "-page", o.page)
+			"-addr", addrs[i], "-page", o.page)
 		for flag, value := range map[string]any{"replicas": o.replicas, "keep": o.keep, "most": o.most, "bots": o.bots, "fsync": o.fsync, "proxies": &o.proxies} {
 			if o.given[flag] {
 				cmd.Args = append(cmd.Args, fmt.Sprintf("-%s=%v", flag, value))

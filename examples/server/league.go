@@ -10,7 +10,9 @@ import (
 	"os"
 	"strings"
 	"time"
+	"unicode/utf8"
 
+	"github.com/nats-io/nats-server/v2/server"
 	"github.com/nats-io/nats.go"
 	"github.com/nats-io/nats.go/jetstream"
 
@@ -82,7 +84,7 @@ func league(ctx context.Context, args []string) error {
 		}
 		p.Levels = append(p.Levels, level)
 	}
-	if *deals < 1 || p.Deals < 1 || *name == "" || strings.ContainsAny(*name, ".*> /\\") {
+	if *deals < 1 || p.Deals < 1 || *name == "" || strings.ContainsAny(*name, ".*>/\\ \t\r\n\f") || !utf8.ValidString(*name) {
 		return errors.New("league: -deals and -part must be at least 1, and -run must be a name without spaces or any of .*>/\\")
 	}
 	if *work && o.nats == "" {
@@ -91,6 +93,10 @@ func league(ctx context.Context, args []string) error {
 	m, err := p.match()
 	if err != nil { // validate before queueing
 		return err
+	}
+	queue := queueName(*name, m.Game().BotRevision())
+	if excess := len("LEAGUE-"+queue+"-RESULTS") - server.JSMaxNameLen; excess > 0 {
+		return fmt.Errorf("league: -run has %d bytes, want at most %d", len(*name), len(*name)-excess)
 	}
 	if o.data == "" {
 		dir, err := os.MkdirTemp("", "cardverse-league-")
@@ -105,7 +111,7 @@ func league(ctx context.Context, args []string) error {
 		return err
 	}
 	defer stop()
-	q, err := openQueue(ctx, nc, queueName(*name, m.Game().BotRevision()))
+	q, err := openQueue(ctx, nc, queue)
 	if err != nil {
 		return err
 	}

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"encoding/json"
 	"errors"
 	"flag"
 	"fmt"
@@ -8,13 +9,22 @@ import (
 	"net"
 	"os"
 	"path/filepath"
+	"strconv"
 	"strings"
 	"time"
+	"unicode/utf8"
 
+	"github.com/nats-io/nats-server/v2/server"
 	"github.com/nats-io/nats.go"
 
 	"github.com/cardverse/rules/examples/server/internal/datadir"
 	"github.com/cardverse/rules/examples/server/journal"
+)
+
+// Limits of the embedded log.
+const (
+	maxName = 3500    // bytes of JSON; the name is part of a protocol line, which NATS limits to 4096
+	maxMost = 1 << 59 // half of what journal.Start lets NATS reserve
 )
 
 // options are the server's flags.
@@ -75,23 +85,30 @@ func secret(value *string, name string) error {
 	if path := os.Getenv(name + "_FILE"); *value == "" && path != "" {
 		text, err := os.ReadFile(path)
 		if err != nil {
-			return fmt.Errorf("%s_FILE: %w", name, err)
+			return fmt.Errorf("read the file named by $%s_FILE: %w", name, errors.Unwrap(err)) // the name may be the secret itself
 		}
 		*value = strings.TrimSpace(string(text))
 	}
 	return nil
 }
 
-// check validates the options.
+// check validates the options. It rejects what NATS would reject later, when the data directory has been written.
 func (o *options) check() error {
 	peers := strings.Split(o.peers, ",")
-	switch host, _, _ := net.SplitHostPort(peers[0]); {
+	name, _ := json.Marshal(o.name)
+	switch {
 	case o.nodes < 1 || o.nodes > 1 && (o.nats != "" || o.peers != ""):
 		return fmt.Errorf("invalid -nodes %d: want at least 1, and more than 1 only without -nats and -peers", o.nodes)
 	case o.keep != 0 && o.keep < time.Second:
 		return fmt.Errorf("invalid -keep %v: want at least 1s, or 0 to keep records forever", o.keep)
 	case o.most > 0 && o.most < 1<<20:
 		return fmt.Errorf("invalid -most %d: want at least 1048576 bytes, or 0 for no limit", o.most)
+	case o.most > maxMost && o.nats == "":
+		return fmt.Errorf("invalid -most %d: want at most %d bytes, or 0 for no limit", o.most, int64(maxMost))
+	case o.replicas > server.StreamMaxReplicas:
+		return fmt.Errorf("invalid -replicas %d: want at most %d", o.replicas, server.StreamMaxReplicas)
+	case o.nats == "" && o.nodes == 1 && (strings.Contains(o.name, " ") || len(name) > maxName || o.peers != "" && !utf8.ValidString(o.name)):
+		return fmt.Errorf("invalid -name %.100q: want a short name in UTF-8, without spaces", o.name)
 	case o.bots < 1:
 		return fmt.Errorf("invalid -bots %d: want at least 1 action per second", o.bots)
 	case o.nats != "" && o.peers != "":
@@ -104,7 +121,20 @@ func (o *options) check() error {
 		return nil
 	case len(peers) < 2 || o.name == "":
 		return errors.New("a cluster needs a -name for each server and three or more addresses in -peers")
-	case o.secret == "" && !net.ParseIP(host).IsLoopback():
+	case strings.Contains(o.peers, "@"):
+		return errors.New("invalid -peers: want host:port addresses without credentials; the cluster's password is -secret")
+	}
+	for i, peer := range peers {
+		host, port, _ := net.SplitHostPort(peer)
+		if n, err := strconv.ParseUint(port, 10, 16); err == nil && n > 0 && !strings.ContainsAny(host, " /") {
+			continue
+		}
+		// A member of a cluster needs only its own address, and earlier releases started it whatever the others were.
+		if dir, err := datadir.Open(o.data); i == 0 || err != nil || dir.Cluster == "" {
+			return fmt.Errorf("invalid address %q in -peers: want host:port, with a port from 1 to 65535", peer)
+		}
+	}
+	if host, _, _ := net.SplitHostPort(peers[0]); o.secret == "" && !net.ParseIP(host).IsLoopback() {
 		return errors.New("a cluster needs a -secret: anyone who joins its event log can read every hand")
 	}
 	return nil
@@ -137,7 +167,7 @@ func (o *options) warn(log *slog.Logger) {
 // log connects to the external log, or starts the embedded one.
 func (o *options) log(log *slog.Logger) (*nats.Conn, func(), error) {
 	if o.nats != "" {
-		nc, err := nats.Connect(o.nats, nats.Name(o.name), nats.MaxReconnects(-1), nats.ReconnectWait(250*time.Millisecond),
+		nc, err := connectExternal(o.nats, nats.Name(o.name), nats.MaxReconnects(-1), nats.ReconnectWait(250*time.Millisecond),
 			nats.PingInterval(2*time.Second), nats.MaxPingsOutstanding(2), // detects a hung server
 			nats.DisconnectErrHandler(func(_ *nats.Conn, err error) {
 				if err != nil {
@@ -145,10 +175,10 @@ func (o *options) log(log *slog.Logger) (*nats.Conn, func(), error) {
 				}
 			}),
 			nats.ReconnectHandler(func(nc *nats.Conn) {
-				log.Info("reconnected to NATS", "at", nc.ConnectedUrlRedacted())
+				log.Info("reconnected to NATS", "at", nc.ConnectedAddr()) // even the redacted URL contains a token
 			}))
 		if err != nil {
-			return nil, nil, fmt.Errorf("-nats: %w", err)
+			return nil, nil, err
 		}
 		return nc, nc.Close, nil
 	}

@@ -39,14 +39,14 @@ func serve(ctx context.Context, o options, ready func(addr string)) error {
 	}
 	defer listener.Close()
 	o.warn(log)
-	nc, stop, err := o.log(log)
-	if err != nil {
-		return err
-	}
-	defer stop()
 	if o.metrics != "" {
 		if err := serveMetrics(ctx, o.metrics, log); err != nil {
 			return err
+		}
+	}
+	if own := o.node(log).Listen; own != "" {
+		if err := canListen(own); err != nil {
+			return fmt.Errorf("-peers: the first peer address must be this server's own: %w", err)
 		}
 	}
 	gate := newGate()
@@ -58,6 +58,17 @@ func serve(ctx context.Context, o options, ready func(addr string)) error {
 	defer server.Close()
 	ended := make(chan error, 1)
 	go func() { ended <- server.Serve(listener) }()
+	remove, err := o.site()
+	if err != nil {
+		return err
+	}
+	defer remove()
+	nc, stop, err := o.log(log) // the first step that writes to the data directory, so every flag has been tried by now
+	if err != nil {
+		return err
+	}
+	defer stop()
+	defer server.Close() // before the log stops
 	j, err := o.openLog(ctx, nc, log, gate)
 	if ctx.Err() != nil {
 		return nil
@@ -80,11 +91,6 @@ func serve(ctx context.Context, o options, ready func(addr string)) error {
 	if o.metrics == "" {
 		mux.Handle("/metrics", handler)
 	}
-	remove, err := o.site()
-	if err != nil {
-		return err
-	}
-	defer remove()
 	if o.page != "none" {
 		mux.Handle("/", page.Handler(o.page))
 	}
@@ -103,6 +109,15 @@ func serve(ctx context.Context, o options, ready func(addr string)) error {
 	last, cancel := context.WithTimeout(context.Background(), 10*time.Second)
 	defer cancel()
 	return server.Shutdown(last)
+}
+
+// canListen returns the error, if any, that listening on an address would cause.
+func canListen(addr string) error {
+	listener, err := net.Listen("tcp", addr)
+	if err != nil {
+		return err
+	}
+	return listener.Close()
 }
 
 // serveMetrics serves /metrics on a separate address until ctx ends.

@@ -35,7 +35,7 @@ func TestServe_Mistakes(t *testing.T) {
 		"is in use by another server":     {"-page", "none", "-addr", "127.0.0.1:0", "-data", data},
 		`unexpected argument "verfy"`:     {"-page", "none", "-addr", "127.0.0.1:0", "-data", t.TempDir(), "verfy"},
 		"a cluster needs a -secret":       {"-page", "none", "-addr", "127.0.0.1:0", "-data", t.TempDir(), "-peers", "0.0.0.0:1,127.0.0.1:2", "-name", "a"},
-		"contains a single-server log":    {"-page", "none", "-addr", "127.0.0.1:0", "-data", alone, "-peers", "127.0.0.1:1,127.0.0.1:2", "-name", "a"},
+		"contains a single-server log":    {"-page", "none", "-addr", "127.0.0.1:0", "-data", alone, "-peers", reserveAddr() + ",127.0.0.1:2", "-name", "a"},
 		"-replicas 3 needs":               {"-replicas", "3"},
 		"without -nats":                   {"-nodes", "2", "-nats", "nats://127.0.0.1:1"},
 		"a -name for each server":         {"-peers", "127.0.0.1:1,127.0.0.1:2"},
