@@ -30,14 +30,15 @@ var ErrDamaged = errors.New("event log storage is damaged; see the server's log"
 
 var damaged = promauto.NewGauge(prometheus.GaugeOpts{Name: "cardverse_log_damaged", Help: "1 if stored data may have been lost."})
 
-// manifest describes the files at a clean shutdown.
+// manifest describes the files at a clean shutdown. Until then it contains only the inventory.
 type manifest struct {
+	inventory
 	Indexes map[string]uint32 // checksums of NATS's own indexes by directory; they change if another version runs
 	Blocks  map[string]int64  // sizes by path
 }
 
 func scanFiles(dir fs.FS) manifest {
-	m := manifest{Indexes: map[string]uint32{}, Blocks: map[string]int64{}}
+	m := manifest{takeInventory(dir), map[string]uint32{}, map[string]int64{}}
 	indexes, _ := fs.Glob(dir, messageDirs+"index.db")
 	for _, name := range indexes {
 		data, _ := fs.ReadFile(dir, name)
@@ -52,35 +53,61 @@ func scanFiles(dir fs.FS) manifest {
 	return m
 }
 
-func (n Node) writeManifest() {
-	text, _ := json.Marshal(scanFiles(os.DirFS(n.Dir)))
-	_ = os.WriteFile(filepath.Join(n.Dir, manifestFile), text, 0o600) // the next start can do without it
+// writeManifest replaces the manifest. If that fails it deletes the old one, because the next start can do without.
+func (n Node) writeManifest(m manifest) error {
+	text, _ := json.Marshal(m)
+	name := filepath.Join(n.Dir, manifestFile)
+	err := os.WriteFile(name+".part", text, 0o600)
+	if err == nil {
+		err = os.Rename(name+".part", name)
+	}
+	if err != nil {
+		_ = os.Remove(name)
+	}
+	return err
 }
 
-// checkFiles looks for block files that have shrunk since a clean shutdown or that end within a message.
-func (n Node) checkFiles() error {
+// checkFiles refuses a stream that lacks a part. It records streams that are missing, and block files that have shrunk
+// since a clean shutdown or that end within a message.
+func (e *embeddedNode) checkFiles() error {
 	var before manifest
-	dir, finding := os.DirFS(n.Dir), ""
+	dir := os.DirFS(e.Dir)
 	now := scanFiles(dir)
-	if text, _ := fs.ReadFile(dir, manifestFile); json.Unmarshal(text, &before) == nil {
-		for name, size := range before.Blocks {
-			index, exists := now.Indexes[path.Dir(name)]
-			if rewritten := exists && index != before.Indexes[path.Dir(name)]; !rewritten && now.Blocks[name] < size {
-				finding += fmt.Sprintf("%s has %d of %d bytes\n", name, now.Blocks[name], size)
+	if text, _ := fs.ReadFile(dir, manifestFile); json.Unmarshal(text, &before) != nil {
+		before = manifest{}
+	}
+	finding, err := e.checkStreams(dir, before)
+	if err != nil {
+		return err
+	}
+	for name, size := range before.Blocks {
+		index, indexed := now.Indexes[path.Dir(name)]
+		if rewritten := indexed && index != before.Indexes[path.Dir(name)]; !rewritten && now.Blocks[name] < size {
+			if !exists(dir, name) && exists(dir, path.Dir(name)) {
+				return e.incomplete(name)
 			}
+			finding += fmt.Sprintf("%s has %d of %d bytes\n", name, now.Blocks[name], size)
 		}
 	}
 	for name := range now.Blocks {
-		if data, err := fs.ReadFile(dir, name); err != nil || torn(data) {
-			finding += name + " is truncated or unreadable\n"
+		if data, err := fs.ReadFile(dir, name); err != nil {
+			return e.incomplete(name)
+		} else if torn(data) {
+			finding += name + " is truncated\n"
 		}
 	}
 	if finding != "" {
-		if err := os.WriteFile(filepath.Join(n.Dir, damageFile), []byte(finding), 0o600); err != nil {
+		if err := os.WriteFile(filepath.Join(e.Dir, damageFile), []byte(finding), 0o600); err != nil {
 			return err
 		}
 	}
-	return os.RemoveAll(filepath.Join(n.Dir, manifestFile))
+	for stream := range now.Newest {
+		now.Newest[stream] = 0 // NATS may number the blocks from 1 again if all messages have expired
+	}
+	if e.writeManifest(manifest{inventory: now.inventory}) == nil {
+		e.inventory = now.inventory
+	}
+	return nil
 }
 
 // torn reports whether a block ends within a message. Each message starts with its length in 31 bits.

@@ -49,6 +49,7 @@ type embeddedNode struct {
 	mutex          sync.Mutex
 	dir            *datadir.Dir
 	originalLogged bool
+	inventory      inventory // as in the manifest
 }
 
 // embedded maps the connection of each embedded log to its *embeddedNode.
@@ -64,8 +65,9 @@ func nodeOf(nc *nats.Conn) *embeddedNode {
 // Start starts an embedded NATS server and connects to it. Stop closes both after flushing to disk. Meanwhile, local
 // programs can connect through [Client].
 //
-// Start refuses a directory that belongs to another node or cluster, and changes no data in it. It does not wait for
-// other nodes. A node that is new to a cluster connects once its peers are running; until then, [Open] returns the reason.
+// Start refuses a directory that belongs to another node or cluster, or in which a stream lacks a file, and changes no data
+// in it. It does not wait for other nodes. A node that is new to a cluster connects once its peers are running; until then,
+// [Open] returns the reason.
 func Start(n Node) (nc *nats.Conn, stop func(), err error) {
 	if n.Log == nil {
 		n.Log = slog.New(slog.DiscardHandler)
@@ -119,6 +121,7 @@ func Start(n Node) (nc *nats.Conn, stop func(), err error) {
 	background.Go(func() {
 		for failed := false; sleep(ctx, time.Second); {
 			if ns := e.server.Load(); ns != nil {
+				e.recordStreams()
 				if failed = e.storageFailed(ns, failed); failed {
 					e.recoverStorage(ns, e.config)
 				}
@@ -188,7 +191,7 @@ func (e *embeddedNode) shutDown() {
 	e.handOver(ns)
 	ns.Shutdown()
 	ns.WaitForShutdown()
-	e.writeManifest()
+	_ = e.writeManifest(scanFiles(os.DirFS(e.Dir)))
 }
 
 // localAuth admits clients that know the token. Sent as a password, it opens the system account, which manages members.
@@ -245,7 +248,7 @@ func Client(dir string) (string, error) {
 func (n Node) options() (*server.Options, error) {
 	o := &server.Options{
 		ServerName: n.Name, JetStream: true, StoreDir: n.Dir, NoSigs: true, NoLog: true, DisableJetStreamBanner: true,
-		JetStreamMaxMemory: 1 << 30, JetStreamMaxStore: 1 << 40, SyncAlways: n.Sync,
+		JetStreamMaxMemory: 1 << 30, JetStreamMaxStore: 1 << 60, SyncAlways: n.Sync,
 		// Routes need a client listener, so there is one, on loopback and with a token.
 		Host: "127.0.0.1", Port: server.RANDOM_PORT, Authorization: rand.Text(),
 	}

@@ -11,8 +11,6 @@ import (
 
 	"github.com/nats-io/nats.go"
 	"github.com/nats-io/nats.go/jetstream"
-
-	"github.com/cardverse/rules/examples/server/internal/permanent"
 )
 
 // Options configure a new log.
@@ -31,13 +29,13 @@ type Options struct {
 type Change struct{ Replicas, Keep, Most bool }
 
 // Open opens the log, creating it if necessary. It fails while a cluster has no quorum or is still receiving its log, so
-// callers retry. An external server must be NATS 2.11.7 or newer.
+// callers retry. Every server of an external cluster must be NATS 2.11.7 or newer.
 func Open(ctx context.Context, nc *nats.Conn, o Options) (*Journal, error) {
 	if err := nodeOf(nc).started(); err != nil {
 		return nil, err
 	}
-	if version := nc.ConnectedServerVersion(); older(version, minimumNATS) {
-		return nil, permanent.Errorf("NATS %s does not check all conditional writes: upgrade every server to NATS %s or newer", version, minimumNATS)
+	if err := checkServers(ctx, nc); err != nil {
+		return nil, err
 	}
 	js, err := jetstream.New(nc)
 	if err != nil {
@@ -54,11 +52,18 @@ func Open(ctx context.Context, nc *nats.Conn, o Options) (*Journal, error) {
 	if err := j.checkRestored(ctx, legacy != nil); err != nil {
 		return nil, err
 	}
-	shard, err := j.stream(ctx, locateIn("1", "*").stream)
-	if err != nil {
-		return nil, err
+	var shard *jetstream.StreamInfo
+	for i := 1; i <= shards && shard == nil; i++ { // a damaged log may lack the first
+		if shard, err = j.stream(ctx, locateIn(strconv.Itoa(i), "*").stream); err != nil {
+			return nil, err
+		}
 	}
 	if err := j.configure(ctx, legacy == nil || shard != nil); err != nil { // otherwise a v1 server may be running
+		return nil, err
+	}
+	if e := nodeOf(nc); e != nil {
+		e.recordStreams() // before the first write
+	} else if err := j.checkLeaders(ctx); err != nil {
 		return nil, err
 	}
 	_ = j.checkDamage() // logs it at once

@@ -1,0 +1,138 @@
+package journal
+
+import (
+	"crypto/sha256"
+	"encoding/hex"
+	"encoding/json"
+	"fmt"
+	"io/fs"
+	"os"
+	"path"
+	"path/filepath"
+	"reflect"
+	"slices"
+	"strings"
+
+	"github.com/minio/highwayhash"
+
+	"github.com/cardverse/rules/examples/server/internal/datadir"
+)
+
+const streamsDir = datadir.Store + "/$G/streams/"
+
+// inventory contains the facts about a store that rarely change, so that a running node can keep them on disk in case it
+// crashes. Older blocks are not among them, because NATS deletes those at any time and leaves no trace.
+type inventory struct {
+	Newest map[string]int // the number of each stream's newest block
+	Groups []string       // the directories of the streams' Raft groups
+}
+
+func takeInventory(dir fs.FS) inventory {
+	v := inventory{Newest: map[string]int{}}
+	v.Groups, _ = fs.Glob(dir, datadir.Store+"/$SYS/_js_/S-*")
+	for _, stream := range streams() {
+		if exists(dir, streamsDir+stream+"/meta.sum") { // which NATS creates last
+			v.Newest[stream], _ = scanBlocks(dir, stream)
+		}
+	}
+	return v
+}
+
+// lostGroup reports whether a Raft group is gone. NATS deletes a replica's group first, and then the replica.
+func (v inventory) lostGroup(dir fs.FS) bool {
+	return slices.ContainsFunc(v.Groups, func(group string) bool { return !exists(dir, group) })
+}
+
+// recordStreams updates the inventory in the manifest. While a replica may be on its way out, that waits for the next call.
+func (e *embeddedNode) recordStreams() {
+	e.mutex.Lock()
+	defer e.mutex.Unlock()
+	dir := os.DirFS(e.Dir)
+	before, now := e.inventory, takeInventory(dir)
+	if before.lostGroup(dir) {
+		e.inventory = inventory{}
+	} else if !reflect.DeepEqual(before, now) && e.writeManifest(manifest{inventory: now}) == nil {
+		e.inventory = now
+	}
+}
+
+func exists(dir fs.FS, name string) bool {
+	_, err := fs.Stat(dir, name)
+	return err == nil
+}
+
+// scanBlocks returns the number of a stream's newest block, or 0, and reports whether anything was written to it.
+func scanBlocks(dir fs.FS, stream string) (newest int, used bool) {
+	blocks, _ := fs.Glob(dir, streamsDir+stream+"/msgs/*.blk")
+	for _, name := range blocks {
+		var n int
+		_, _ = fmt.Sscanf(path.Base(name), "%d.blk", &n)
+		if newest = max(newest, n); !used {
+			info, err := fs.Stat(dir, name)
+			used = err == nil && info.Size() > 0
+		}
+	}
+	return newest, used
+}
+
+// checkStreams returns an error if a stream lacks a part, because NATS would delete or overwrite the others. It describes
+// the streams of which nothing is left in finding.
+func (e *embeddedNode) checkStreams(dir fs.FS, before manifest) (finding string, err error) {
+	member := e.dir.Cluster != ""
+	if member && (e.joining() || before.lostGroup(dir)) || exists(dir, streamsDir+restoreMarker+"/meta.inf") {
+		return "", nil // NATS was creating or deleting streams, and the log is elsewhere
+	}
+	usedStreams := slices.DeleteFunc(streams(), func(stream string) bool { _, used := scanBlocks(dir, stream); return !used })
+	isShard := func(stream string) bool { return strings.HasPrefix(stream, legacyStream+"-") }
+	replicated := member && len(takeInventory(dir).Groups) > 0
+	for _, stream := range streams() {
+		at := streamsDir + stream
+		newest, used := scanBlocks(dir, stream)
+		recorded, known := before.Newest[stream]
+		// A single node writes only once it has all streams, except that a log of v1 has no shards.
+		known = known || !member && len(usedStreams) > 0 && (!isShard(stream) || slices.ContainsFunc(usedStreams, isShard))
+		part := ""
+		switch meta := badMeta(dir, stream, replicated && before.Blocks == nil); {
+		case !exists(dir, at):
+			if known {
+				finding += at + " is missing\n"
+			}
+		case !known && !used && meta != "": // NATS was creating it
+		case meta != "":
+			part = meta
+		case exists(dir, at+"/__new_msgs__"): // NATS was replacing msgs, and will finish that
+		case newest == 0:
+			part = "msgs/*.blk"
+		case newest < recorded && len(before.Groups) == 0: // Raft may truncate a replica, and fills it again
+			part = fmt.Sprintf("msgs/%d.blk", recorded)
+		}
+		if part != "" {
+			return "", e.incomplete(at + "/" + part)
+		}
+	}
+	return finding, nil
+}
+
+// badMeta returns the name of the file for which NATS would ignore a stream, or "". NATS updates the configuration and then
+// its checksum, so after a crash they may differ; that is harmless if the stream can be copied from other nodes.
+func badMeta(dir fs.FS, stream string, mayDiffer bool) string {
+	config, err := fs.ReadFile(dir, streamsDir+stream+"/meta.inf")
+	if err != nil || !json.Valid(config) {
+		return "meta.inf"
+	}
+	key := sha256.Sum256([]byte(stream))
+	hash, _ := highwayhash.New64(key[:]) // fails only for another key length
+	hash.Write(config)
+	want := hex.EncodeToString(hash.Sum(nil))
+	if sum, _ := fs.ReadFile(dir, streamsDir+stream+"/meta.sum"); len(sum) != len(want) || string(sum) != want && !mayDiffer {
+		return "meta.sum"
+	}
+	return ""
+}
+
+// incomplete returns the error for a file of a stream that is missing or unreadable.
+func (n Node) incomplete(name string) error {
+	return fmt.Errorf("the event log is damaged: %s is missing or unreadable. Put it back, restore a backup or, in a cluster, start this "+
+		"node with an empty directory. To start without that stream's data, move its directory out of %s",
+		filepath.Join(n.Dir, name), filepath.Join(n.Dir, streamsDir))
+}

@@ -1,0 +1,202 @@
+package journal
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/cardverse/rules/examples/server/internal/datadir"
+)
+
+const testStream = "jetstream/$G/streams/TABLES-1"
+
+// storedLogs returns directories of one log, whose stream testStream has several blocks, by the way that it ended.
+func storedLogs(t *testing.T) map[string]string {
+	dir := t.TempDir()
+	nc, stop, err := Start(Node{Dir: dir})
+	require.NoError(t, err)
+	o := Options{Most: 500 << 10} // a small limit makes blocks small
+	j, err := Open(t.Context(), nc, o)
+	require.NoError(t, err)
+	for i := range 3 {
+		_, err := j.Append(t.Context(), fmt.Sprintf("1%032d", i), 0, bytes.Repeat([]byte("x"), 20<<10))
+		require.NoError(t, err)
+	}
+	_, err = j.Append(t.Context(), fmt.Sprintf("2%032d", 0), 0, []byte("entry")) // without a manifest, only other data shows that the log was whole
+	require.NoError(t, err)
+	_, err = Open(t.Context(), nc, o) // instead of waiting for the next inventory
+	require.NoError(t, err)
+	dirs := map[string]string{"shutdown": dir, "crash": copyDir(t, dir), "crash of an earlier release": copyDir(t, dir)}
+	stop()
+	require.NoError(t, os.RemoveAll(filepath.Join(dirs["crash of an earlier release"], manifestFile)))
+	require.FileExists(t, filepath.Join(dir, testStream, "msgs/3.blk"))
+	return dirs
+}
+
+func copyDir(t *testing.T, from string) string {
+	to := t.TempDir()
+	require.NoError(t, os.CopyFS(to, os.DirFS(from)))
+	return to
+}
+
+func readTree(dir string) map[string]string {
+	files := map[string]string{}
+	_ = fs.WalkDir(os.DirFS(dir), ".", func(name string, _ fs.DirEntry, _ error) error {
+		if data, err := os.ReadFile(filepath.Join(dir, name)); err == nil {
+			files[name] = string(data)
+		}
+		return nil
+	})
+	return files
+}
+
+// startOn starts a single node, and returns the number of entries in testStream and the first error.
+func startOn(t *testing.T, dir string) (entries int, err error) {
+	nc, stop, err := Start(Node{Dir: dir})
+	if err != nil {
+		return 0, err
+	}
+	defer stop()
+	j, err := Open(t.Context(), nc, Options{})
+	require.NoError(t, err)
+	info, err := j.stream(t.Context(), "TABLES-1")
+	require.NoError(t, err)
+	if info != nil {
+		entries = int(info.State.Msgs)
+	}
+	return entries, j.checkDamage()
+}
+
+// Whichever parts of a stream are missing, nothing is lost silently, and the other parts stay as they are.
+func TestMissingParts(t *testing.T) {
+	for ending, source := range storedLogs(t) {
+		messages := []string{"", "msgs", "msgs/index.db", "msgs/1.blk msgs/2.blk msgs/3.blk", "."}
+		if ending != "crash of an earlier release" {
+			messages = append(messages, "msgs/3.blk", "msgs/3.blk msgs/index.db")
+		}
+		if ending == "shutdown" { // NATS itself deletes older blocks, at any time
+			messages = append(messages, "msgs/1.blk", "msgs/2.blk msgs/index.db")
+		}
+		for _, meta := range []string{"", "meta.inf", "meta.sum", "meta.inf meta.sum"} {
+			for _, message := range messages {
+				parts, dir := strings.Fields(meta+" "+message), copyDir(t, source)
+				for _, part := range parts {
+					require.NoError(t, os.RemoveAll(filepath.Join(dir, testStream, part)))
+				}
+				before := readTree(filepath.Join(dir, testStream))
+				entries, err := startOn(t, dir)
+				if len(parts) == 0 || slices.Equal(parts, []string{"msgs/index.db"}) {
+					require.NoError(t, err, "%s, without %s", ending, parts)
+					require.Equal(t, 3, entries)
+					continue
+				}
+				require.Error(t, err, "%s, without %s: %d entries", ending, parts, entries)
+				if len(before) > 0 || !errors.Is(err, ErrDamaged) {
+					require.ErrorContains(t, err, "TABLES-1", "%s, without %s", ending, parts)
+					require.True(t, fmt.Sprint(before) == fmt.Sprint(readTree(filepath.Join(dir, testStream))), "%s, without %s", ending, parts)
+				}
+			}
+		}
+	}
+}
+
+func TestUnreadableParts(t *testing.T) {
+	for ending, source := range storedLogs(t) {
+		for _, part := range []string{"meta.inf", "meta.sum", "msgs", "msgs/2.blk"} {
+			dir := copyDir(t, source)
+			path := filepath.Join(dir, testStream, part)
+			require.NoError(t, os.RemoveAll(path))
+			if part == "msgs/2.blk" {
+				require.NoError(t, os.Mkdir(path, 0o700)) // permissions would not stop root
+			} else {
+				require.NoError(t, os.WriteFile(path, []byte("{}"), 0o600))
+			}
+			_, err := startOn(t, dir)
+			require.ErrorContains(t, err, "TABLES-1", "%s, %s", ending, part)
+		}
+	}
+}
+
+// The README's remedies for a refused start.
+func TestMissingParts_Remedies(t *testing.T) {
+	source, empty := storedLogs(t)["shutdown"], t.TempDir()
+	_, err := startOn(t, empty)
+	require.NoError(t, err)
+	for _, c := range []struct {
+		missing string
+		remedy  func(stream string) error
+		entries int
+		err     error
+	}{
+		{"meta.inf", func(stream string) error {
+			files := readTree(filepath.Join(empty, testStream))
+			return errors.Join(os.WriteFile(stream+"/meta.inf", []byte(files["meta.inf"]), 0o600), os.WriteFile(stream+"/meta.sum", []byte(files["meta.sum"]), 0o600))
+		}, 3, nil},
+		{"msgs/2.blk", func(stream string) error { return os.WriteFile(stream+"/msgs/2.blk", nil, 0o600) }, 2, ErrDamaged},
+		{"msgs/3.blk", func(stream string) error { return os.WriteFile(stream+"/msgs/3.blk", nil, 0o600) }, 2, ErrDamaged},
+		{"msgs", os.RemoveAll, 0, ErrDamaged},
+	} {
+		dir := copyDir(t, source)
+		require.NoError(t, os.RemoveAll(filepath.Join(dir, testStream, c.missing)))
+		_, err := startOn(t, dir)
+		require.ErrorContains(t, err, c.missing)
+		require.NoError(t, c.remedy(filepath.Join(dir, testStream)))
+		entries, err := startOn(t, dir)
+		require.Equal(t, c.err, err, c.missing)
+		require.Equal(t, c.entries, entries, c.missing)
+		require.NoError(t, os.RemoveAll(filepath.Join(dir, damageFile)))
+		_, err = startOn(t, dir)
+		require.NoError(t, err, c.missing)
+	}
+}
+
+// What NATS leaves when it is killed in the middle of its own work is not damage.
+func TestInterruptedWork(t *testing.T) {
+	const group = "jetstream/$SYS/_js_/S-R3F-test"
+	source := storedLogs(t)["crash"]
+	for name, c := range map[string]struct {
+		joining, unrecorded bool
+		remove, create      string // relative to testStream
+		alarm               bool
+	}{
+		"creating":                {unrecorded: true, remove: "meta.sum msgs", create: "msgs/1.blk"},
+		"not yet created":         {unrecorded: true, remove: "."},
+		"importing":               {joining: true, remove: "meta.inf"},
+		"import starting again":   {joining: true, remove: "."},
+		"restoring":               {remove: ".", create: "../RESTORING/meta.inf"},
+		"purging":                 {remove: "msgs", create: "__new_msgs__/4.blk"},
+		"truncating":              {remove: "msgs/3.blk"},
+		"moving away":             {remove: "../../../../" + group + " meta.inf"},
+		"moved away":              {remove: "../../../../" + group + " ."},
+		"lost":                    {remove: ".", alarm: true},
+		"lost its configuration":  {remove: "meta.inf", alarm: true},
+		"lost it before a record": {unrecorded: true, remove: "meta.inf", alarm: true},
+	} {
+		dir := copyDir(t, source)
+		require.NoError(t, os.MkdirAll(filepath.Join(dir, group), 0o700))
+		e := &embeddedNode{Node: Node{Dir: dir, Listen: "127.0.0.1:1"}, dir: &datadir.Dir{Identity: datadir.Identity{Cluster: "test"}}}
+		if e.recordStreams(); c.unrecorded {
+			require.NoError(t, os.Remove(filepath.Join(dir, manifestFile)))
+		}
+		if c.joining {
+			e.dir.Nonce = "nonce"
+		}
+		for part := range strings.FieldsSeq(c.remove) {
+			require.NoError(t, os.RemoveAll(filepath.Join(dir, testStream, part)))
+		}
+		if path := filepath.Join(dir, testStream, c.create); c.create != "" {
+			require.NoError(t, errors.Join(os.MkdirAll(filepath.Dir(path), 0o700), os.WriteFile(path, nil, 0o600)))
+		}
+		err := e.checkFiles()
+		_, unmarked := os.Stat(filepath.Join(dir, damageFile))
+		require.Equal(t, c.alarm, err != nil || unmarked == nil, "%s: %v", name, err)
+	}
+}
