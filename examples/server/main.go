@@ -21,7 +21,10 @@ import (
 	"io"
 	"os"
 	"os/signal"
+	"regexp"
 	"runtime/debug"
+	"slices"
+	"strings"
 	"syscall"
 
 	"github.com/cardverse/rules/examples/narrate"
@@ -113,6 +116,24 @@ func parseFlags(flags *flag.FlagSet, args []string) error {
 	if errors.Is(err, flag.ErrHelp) {
 		flags.SetOutput(os.Stdout)
 		flags.Usage()
+	} else if err != nil {
+		i := len(args) - flags.NArg() // the flag package consumes the offending argument, unless its syntax is bad
+		if !strings.HasPrefix(err.Error(), "bad flag syntax") {
+			i--
+		}
+		return withoutSecret(err, args, i)
+	}
+	return err
+}
+
+var secretArgument = regexp.MustCompile(`^-+(secret|nats)|@|://`)
+
+// withoutSecret returns err, which quotes args[i], or another error if that argument may be part of a secret. The shell
+// splits an unquoted secret at its spaces, so the two preceding arguments count too.
+func withoutSecret(err error, args []string, i int) error {
+	if slices.ContainsFunc(args[max(0, i-2):i+1], secretArgument.MatchString) {
+		return fmt.Errorf("invalid argument %d, which is not shown because it may contain a secret: "+
+			"quote values that have spaces, and run server -h for the commands and flags", i+1)
 	}
 	return err
 }
@@ -121,7 +142,8 @@ func parseFlags(flags *flag.FlagSet, args []string) error {
 func parse(flags *flag.FlagSet, args []string) error {
 	err := parseFlags(flags, args)
 	if err == nil && flags.NArg() > 0 {
-		return fmt.Errorf("unexpected argument %q: run server -h for the commands and flags", flags.Arg(0))
+		err = fmt.Errorf("unexpected argument %q: run server -h for the commands and flags", flags.Arg(0))
+		return withoutSecret(err, args, len(args)-flags.NArg())
 	}
 	return err
 }
