@@ -152,7 +152,7 @@ func connect(data string) (*nats.Conn, error) {
 	if err != nil {
 		return nil, err
 	}
-	nc, err := nats.Connect(url)
+	nc, err := nats.Connect(url, nats.NoReconnect()) // each node has its own token
 	if err != nil {
 		return nil, fmt.Errorf("no server is running with data directory %s: %w", data, err)
 	}

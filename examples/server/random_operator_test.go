@@ -20,6 +20,8 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/cardverse/rules/examples/server/internal/shard"
 )
 
 var (
@@ -36,7 +38,7 @@ func TestRandomOperator(t *testing.T) {
 		t.Skip("needs -operator-runs")
 	}
 	var all sync.WaitGroup
-	slots := make(chan bool, 6) // a run mostly waits
+	slots := make(chan bool, 10) // a run mostly waits
 	for n := range uint64(*operatorRuns) {
 		slots <- true
 		all.Go(func() {
@@ -68,6 +70,7 @@ func operate(t *testing.T, seed uint64) {
 	o.start(0, "-peers", "")
 	o.wait(0)
 	o.storeRecords(0, o.random.IntN(20))
+	defer o.describe()
 	stop := o.load()
 	defer stop()
 	if o.random.IntN(4) == 0 {
@@ -82,6 +85,18 @@ func operate(t *testing.T, seed uint64) {
 	o.requireAll(o.items, o.members...)
 	require.Greater(t, len(o.items), 20, "the load was too low")
 	t.Logf("%d tables and records are present", len(o.items))
+}
+
+// describe logs what NATS knows about the streams, if the run has failed.
+func (o *operator) describe() {
+	if nc, err := connect(o.data(o.members[0])); err == nil {
+		defer nc.Close()
+		for _, stream := range shard.MissingStreams(nil, true) {
+			if info, err := nc.Request("$JS.API.STREAM.INFO."+stream, nil, time.Second); err == nil && o.Failed() {
+				o.Logf("%s", info.Data)
+			}
+		}
+	}
 }
 
 // load opens tables and publishes records until stop is called, and collects those that were acknowledged.
@@ -161,6 +176,10 @@ func (o *operator) disturb(window time.Duration, command *os.Process, nodes ...i
 		o.kill(nodes[choice])
 		time.Sleep(outage)
 		o.startMember(nodes[choice])
+		o.until("the node has its directory, which a backup could take", func() bool {
+			status, _, _ := o.send(nodes[choice], "GET", "/healthz", "", nil)
+			return status != 0
+		})
 	}
 }
 

@@ -33,15 +33,14 @@ func restoreFile(ctx context.Context, o options, path string) (err error) {
 		if failed != nil {
 			return failed
 		}
-		defer unlock()
-		if _, err := os.Stat(filepath.Join(target, datadir.Store)); err == nil {
-			return fmt.Errorf("%s already contains an event log; choose a new -data directory", target)
-		}
 		defer func() {
-			if err != nil && missing != nil {
+			if unlock(); err != nil && missing != nil {
 				_, _ = os.Remove(filepath.Join(target, dirlock.File)), os.Remove(target)
 			}
 		}()
+		if _, err := os.Stat(filepath.Join(target, datadir.Store)); err == nil {
+			return fmt.Errorf("%s already contains an event log; choose a new -data directory", target)
+		}
 		interrupted, _ := fs.Glob(os.DirFS(target), datadir.Staging+"*/"+dirlock.File)
 		for _, lock := range interrupted {
 			defer func() { // until then, it keeps a server from starting here

@@ -106,7 +106,7 @@ func (e *embeddedNode) reportOriginal(infos []*jetstream.StreamInfo) {
 	}
 	_, intact := os.Stat(filepath.Join(e.Dir, datadir.Damaged))
 	switch documents := infos[len(infos)-1]; {
-	case documents == nil || documents.Config.Metadata[importedKey] != e.cluster:
+	case documents == nil || documents.Config.Metadata[verifiedKey] != e.cluster:
 		e.Log.Warn("an earlier release imported the log without verifying it; keep the original until you have checked its tables", "directory", original)
 	case intact != nil:
 		e.Log.Info("the cluster holds the whole log that it started from; you may delete the original", "directory", original)

@@ -4,7 +4,7 @@ import "maps"
 
 // Keys of a stream's metadata.
 const (
-	importedKey = "cardverse.imported" // the cluster whose import verified the stream
+	verifiedKey = "cardverse.verified" // the cluster into which the stream was imported, or "restored"
 	replicasKey = "cardverse.replicas" // set if the number of replicas was chosen rather than the default
 )
 

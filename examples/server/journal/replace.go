@@ -6,7 +6,9 @@ import (
 	"slices"
 	"time"
 
+	"github.com/nats-io/nats-server/v2/server"
 	"github.com/nats-io/nats.go"
+	"github.com/nats-io/nats.go/jetstream"
 
 	"github.com/cardverse/rules/examples/server/internal/membership"
 )
@@ -45,6 +47,33 @@ func (e *embeddedNode) replacePredecessors(ctx context.Context, nc *nats.Conn) {
 			}
 		}
 		if !sleep(ctx, 250*time.Millisecond) {
+			return
+		}
+	}
+}
+
+// refill makes NATS assign the replicas that it did not place when it removed a member. If the successor had only just
+// connected, NATS tries again only after an election, so the cluster's leader steps down. A stream's leader that still
+// lists the removed member has ignored the change (see markVerified), so it hands over.
+func (j *Journal) refill(ctx context.Context, infos []*jetstream.StreamInfo) {
+	e := nodeOf(j.js.Conn())
+	if e == nil || e.cluster == "" || !e.server.Load().JetStreamIsLeader() {
+		return
+	}
+	members, _ := membership.Members(ctx, e.system)
+	for _, info := range infos {
+		if info == nil || !hasLeader(info) || membership.Running(members) < info.Config.Replicas {
+			continue
+		}
+		remaining := slices.DeleteFunc(slices.Clone(followers(info)), func(p *jetstream.PeerInfo) bool {
+			return !slices.ContainsFunc(members, func(m membership.Member) bool { return m.ID == p.Peer })
+		})
+		// The next round retries either request.
+		if 0 < len(remaining) && len(remaining) < len(followers(info)) && remaining[0].Current {
+			_ = j.transfer(ctx, info.Config.Name, remaining[0].Name)
+		} else if 1+len(remaining) < info.Config.Replicas {
+			j.log.Info("stepping down, so that the next leader assigns the missing replicas", "stream", info.Config.Name)
+			_, _ = e.system.RequestWithContext(ctx, server.JSApiLeaderStepDown, nil)
 			return
 		}
 	}

@@ -72,7 +72,7 @@ func Restore(ctx context.Context, nc *nats.Conn, from io.Reader) error {
 	if err := j.mark(ctx, rand.Text()); err != nil {
 		return err
 	}
-	if err = j.restoreVerified(ctx, backup, ""); err == nil {
+	if err = j.restoreVerified(ctx, backup, "restored"); err == nil {
 		return j.unmark(ctx) // a failure from here on must not delete the log: servers may already be using it
 	}
 	if version := nc.ConnectedServerVersion(); older(version, archiveNATS) && strings.Contains(err.Error(), "tar") {
@@ -115,7 +115,7 @@ func (j *Journal) unmark(ctx context.Context) error {
 }
 
 // restoreVerified restores the streams of a backup, and then repeats those that it cannot verify. The caller holds the
-// marker. For an import, cluster is the name of the new cluster.
+// marker. The argument cluster names the target for markVerified.
 func (j *Journal) restoreVerified(ctx context.Context, backup []backupfile.Stream, cluster string) error {
 	const attempts = 3
 	errs := make([]error, len(backup))
@@ -125,7 +125,7 @@ func (j *Journal) restoreVerified(ctx context.Context, backup []backupfile.Strea
 				continue
 			}
 			if errs[i] = j.deleteStreams(ctx, s.Config.Name); errs[i] == nil {
-				errs[i] = j.restoreStream(ctx, s, cluster)
+				errs[i] = j.restoreStream(ctx, s)
 			}
 		}
 		var all sync.WaitGroup
@@ -133,6 +133,9 @@ func (j *Journal) restoreVerified(ctx context.Context, backup []backupfile.Strea
 			all.Go(func() {
 				if errs[i] == nil {
 					errs[i] = j.verify(ctx, s)
+				}
+				if errs[i] == nil {
+					errs[i] = j.markVerified(ctx, s.Config.Name, cluster)
 				}
 				if errs[i] != nil {
 					errs[i] = fmt.Errorf("%s: %w", s.Config.Name, errs[i])
@@ -151,10 +154,9 @@ func (j *Journal) restoreVerified(ctx context.Context, backup []backupfile.Strea
 }
 
 // restoreStream sends a stream to NATS.
-func (j *Journal) restoreStream(ctx context.Context, s backupfile.Stream, cluster string) error {
+func (j *Journal) restoreStream(ctx context.Context, s backupfile.Stream) error {
 	about := backupfile.About{Config: maps.Clone(s.About.Config), State: s.About.State}
-	metadata := withMetadata(withMetadata(s.Config.Metadata, replicasKey, ""), importedKey, cluster)
-	about.Config["metadata"], _ = json.Marshal(metadata) // cannot fail for strings
+	delete(about.Config, "metadata") // it describes the source's cluster
 	var response struct {
 		To string `json:"deliver_subject"`
 	}

@@ -28,6 +28,7 @@ func (j *Journal) watch() {
 				j.raiseReplicas(ctx, info.Config)
 			}
 		}
+		j.refill(ctx, infos)
 		_, _ = j.checkDocuments(infos[len(infos)-1]), j.checkDamage() // for their metrics and log lines
 		cancel()
 		select {

@@ -46,7 +46,7 @@ func lock(dir string, flag int, try func(*flock.Flock) (bool, error)) (unlock fu
 	case locked, flag == os.O_RDONLY && errors.Is(err, fs.ErrNotExist):
 		return unlock, nil
 	case err == nil:
-		err = fmt.Errorf("data directory %s is in use by another server", dir)
+		err = fmt.Errorf("data directory %s is in use by another server or command", dir)
 	case failed != nil && failed.Op == "open":
 		err = fmt.Errorf("lock data directory: %w", err)
 	default:
