@@ -156,7 +156,7 @@ func (j *Journal) restoreVerified(ctx context.Context, backup []backupfile.Strea
 // restoreStream sends a stream to NATS.
 func (j *Journal) restoreStream(ctx context.Context, s backupfile.Stream) error {
 	about := backupfile.About{Config: maps.Clone(s.About.Config), State: s.About.State}
-	delete(about.Config, "metadata") // it describes the source's cluster
+	about.Config["metadata"], _ = json.Marshal(withMetadata(s.Config.Metadata, replicasKey, "")) // cannot fail for strings
 	var response struct {
 		To string `json:"deliver_subject"`
 	}
