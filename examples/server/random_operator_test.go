@@ -235,7 +235,7 @@ func (o *operator) found() {
 	for _, i := range o.members {
 		o.startMember(i)
 	}
-	for end := time.Now().Add(2 * time.Minute); !strings.Contains(o.log(importer)[logged:], "importing the log"); time.Sleep(5 * time.Millisecond) {
+	for end := time.Now().Add(2 * time.Minute); !strings.Contains(o.log(importer)[logged:], "importing the log"); time.Sleep(25 * time.Millisecond) {
 		require.True(o, time.Now().Before(end), "the import does not start")
 	}
 	o.disturb(3*time.Second, nil, o.members...)

@@ -52,9 +52,9 @@ func (e *embeddedNode) replacePredecessors(ctx context.Context, nc *nats.Conn) {
 	}
 }
 
-// refill makes NATS assign the replicas that it did not place when it removed a member. If the successor had only just
-// connected, NATS tries again only after an election, so the cluster's leader steps down. A stream's leader that still
-// lists the removed member has ignored the change (see markVerified), so it hands over.
+// refill makes NATS assign the replicas that it did not place when it removed a member. If the successor was unreachable
+// then, NATS tries again only after an election, so the cluster's leader steps down. A stream's leader that still lists
+// the removed member has ignored the change (see markVerified), so it hands over.
 func (j *Journal) refill(ctx context.Context, infos []*jetstream.StreamInfo) {
 	e := nodeOf(j.js.Conn())
 	if e == nil || e.cluster == "" || !e.server.Load().JetStreamIsLeader() {

@@ -66,6 +66,12 @@ func Running(members []Member) int {
 // each stream has a complete replica to copy from and enough running members to copy to: NATS would replace a stream's
 // last replica with an empty one.
 func Remove(ctx context.Context, nc, system *nats.Conn, members []Member, id string) error {
+	// The leader places replicas only on servers whose statistics it has, and may have missed those of a new one. A ping
+	// without a reply subject makes every server broadcast them.
+	if err := system.Publish("$SYS.REQ.SERVER.PING.STATSZ", nil); err != nil {
+		return err
+	}
+	time.Sleep(500 * time.Millisecond)
 	js, _ := jetstream.New(nc) // fails only for invalid options
 	names := js.StreamNames(ctx)
 	for name := range names.Name() {
