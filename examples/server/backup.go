@@ -44,6 +44,9 @@ func backup(ctx context.Context, args []string, restore bool) (err error) {
 	if path == "" {
 		return fmt.Errorf("missing file name (usage: %s)", flags.Name())
 	}
+	if strings.Contains(path, "://") {
+		return fmt.Errorf("got a URL in place of the file name; put it after -nats (usage: %s)", flags.Name()) // it may contain a password
+	}
 	if restore {
 		if err := restoreFile(ctx, o, path); err != nil {
 			return fmt.Errorf("restore %s: %w", path, err)
@@ -58,6 +61,9 @@ func backup(ctx context.Context, args []string, restore bool) (err error) {
 
 // backupFile writes a backup in a scratch directory and then renames it, so that path always refers to a whole one.
 func backupFile(ctx context.Context, o options, path string) error {
+	if info, err := os.Stat(path); err == nil && !info.Mode().IsRegular() {
+		return fmt.Errorf("%s is not a regular file", path)
+	}
 	scratch, remove, err := newScratch(path)
 	if err != nil {
 		return err
@@ -69,9 +75,10 @@ func backupFile(ctx context.Context, o options, path string) error {
 	} else if nc, err = connect(o.data); err != nil {
 		var stop func()
 		data := filepath.Join(scratch, "data")
-		if nc, stop, err = openStopped(o.data, data); err == nil {
-			defer stop()
+		if nc, stop, err = openStopped(o.data, data); err != nil {
+			return errors.New(strings.ReplaceAll(err.Error(), data, o.data)) // name the operator's files, not their copies
 		}
+		defer stop()
 		o.data = data
 	}
 	if err != nil {
@@ -165,7 +172,9 @@ func openStopped(data, scratch string) (nc *nats.Conn, stop func(), err error) {
 		return nil, nil, fmt.Errorf("no server is running with data directory %s: %w", data, err)
 	}
 	unlock, err := dirlock.Share(data)
-	if err != nil {
+	if errors.Is(err, fs.ErrPermission) {
+		return nil, nil, err
+	} else if err != nil {
 		return nil, nil, fmt.Errorf("%w; if that server is still waiting for its peers, stop it first", err)
 	}
 	defer unlock()
@@ -186,7 +195,7 @@ func openStopped(data, scratch string) (nc *nats.Conn, stop func(), err error) {
 // the content of a file that is not a backup.
 func supersedes(backup, old string) bool {
 	newStates, oldStates := streamStates(backup), streamStates(old)
-	if info, err := os.Stat(old); err == nil && info.Mode().IsRegular() && info.Size() > 0 && len(oldStates) == 0 {
+	if info, err := os.Stat(old); err == nil && info.Size() > 0 && len(oldStates) == 0 {
 		return false
 	}
 	for stream, oldState := range oldStates {

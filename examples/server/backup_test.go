@@ -45,6 +45,8 @@ func TestBackup(t *testing.T) {
 	require.ErrorContains(t, backup(t.Context(), []string{"-data", filepath.Join(dir, "typo"), file}, false), "no server is running")
 	require.NoDirExists(t, filepath.Join(dir, "typo"))
 	require.ErrorContains(t, backup(t.Context(), []string{"-data", filepath.Join(dir, "old"), file}, true), "already contains an event log")
+	require.ErrorContains(t, backup(t.Context(), []string{"-data", filepath.Join(dir, "old"), dir}, false), "not a regular file")
+	require.NotContains(t, backup(t.Context(), []string{"nats://user:hunter2@127.0.0.1:1"}, true).Error(), "hunter2")
 	other := filepath.Join(dir, "other")
 	require.NoError(t, os.WriteFile(other, []byte("text"), 0o600))
 	require.ErrorContains(t, backup(t.Context(), []string{"-data", filepath.Join(dir, "new"), other}, true), "not a backup")

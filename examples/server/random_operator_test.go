@@ -38,7 +38,7 @@ func TestRandomOperator(t *testing.T) {
 		t.Skip("needs -operator-runs")
 	}
 	var all sync.WaitGroup
-	slots := make(chan bool, 10) // a run mostly waits
+	slots := make(chan bool, 8) // a run mostly waits
 	for n := range uint64(*operatorRuns) {
 		slots <- true
 		all.Go(func() {

@@ -1,6 +1,7 @@
 package journal
 
 import (
+	"crypto/sha256"
 	"encoding/binary"
 	"encoding/json"
 	"errors"
@@ -10,7 +11,9 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"strings"
 
+	"github.com/minio/highwayhash"
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/prometheus/client_golang/prometheus/promauto"
 
@@ -68,7 +71,7 @@ func (n Node) writeManifest(m manifest) error {
 }
 
 // checkFiles refuses a stream that lacks a part. It records streams that are missing, and block files that have shrunk
-// since a clean shutdown or that end within a message.
+// since a clean shutdown or that contain a partial or corrupt message.
 func (e *embeddedNode) checkFiles() error {
 	var before manifest
 	dir := os.DirFS(e.Dir)
@@ -92,8 +95,8 @@ func (e *embeddedNode) checkFiles() error {
 	for name := range now.Blocks {
 		if data, err := fs.ReadFile(dir, name); err != nil {
 			return e.incomplete(name)
-		} else if torn(data) {
-			finding += name + " is truncated\n"
+		} else if fault := checkBlock(name, data); fault != "" && (e.dir.Cluster == "" || !e.joining()) { // or it gets the log again
+			finding += name + " " + fault + "\n"
 		}
 	}
 	if finding != "" {
@@ -110,16 +113,32 @@ func (e *embeddedNode) checkFiles() error {
 	return nil
 }
 
-// torn reports whether a block ends within a message. Each message starts with its length in 31 bits.
-func torn(block []byte) bool {
-	for len(block) >= 4 {
-		length := int(binary.LittleEndian.Uint32(block) &^ (1 << 31))
-		if length == 0 || length > len(block) {
+// checkBlock returns what is wrong with a block file, or "". A message consists of its length in 31 bits and a flag for
+// headers, its sequence and time, the length of its subject, the subject, any length of headers, the data and a hash.
+func checkBlock(name string, block []byte) string {
+	const subjectAt, hashSize, hasHeaders = 22, 8, 1 << 31
+	key := sha256.Sum256([]byte(path.Base(path.Dir(path.Dir(name))) + "-" + strings.TrimSuffix(path.Base(name), ".blk")))
+	hash, _ := highwayhash.New64(key[:]) // fails only for another key length
+	for len(block) >= subjectAt {
+		first := binary.LittleEndian.Uint32(block)
+		length, subjectEnd := int(first&^hasHeaders), subjectAt+int(binary.LittleEndian.Uint16(block[subjectAt-2:]))
+		dataAt := subjectEnd + 4*int(first/hasHeaders)
+		if length > len(block) || length < dataAt+hashSize {
 			break
+		}
+		hash.Reset()
+		for _, part := range [][]byte{block[4 : subjectAt-2], block[subjectAt:subjectEnd], block[dataAt : length-hashSize]} {
+			hash.Write(part)
+		}
+		if hash.Sum64() != binary.LittleEndian.Uint64(block[length-hashSize:]) {
+			return "is corrupt"
 		}
 		block = block[length:]
 	}
-	return len(block) > 0
+	if len(block) > 0 {
+		return "is truncated"
+	}
+	return ""
 }
 
 // checkDamage returns ErrDamaged while an embedded log has a damage file.

@@ -1,6 +1,7 @@
 package journal
 
 import (
+	"errors"
 	"fmt"
 	"log/slog"
 	"os"
@@ -9,6 +10,8 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus/testutil"
 	"github.com/stretchr/testify/require"
+
+	"github.com/cardverse/rules/examples/server/internal/datadir"
 )
 
 // A truncated block is reported until the operator accepts the loss. A crash alone is not damage.
@@ -72,4 +75,35 @@ func TestDamage(t *testing.T) {
 			require.NotContains(t, run(func(j *Journal) { require.NoError(t, j.Healthy(t.Context())) }), "ERROR")
 		})
 	}
+}
+
+// A changed byte of a block is detected. A node that is still receiving the log is not damaged by a partial write.
+func TestDamage_Corrupt(t *testing.T) {
+	const name = streamsDir + "TABLES-1/msgs/1.blk"
+	dir, table := t.TempDir(), fmt.Sprintf("1%032d", 0)
+	nc, stop, err := Start(Node{Dir: dir})
+	require.NoError(t, err)
+	j, err := Open(t.Context(), nc, Options{})
+	require.NoError(t, err)
+	_, err = j.js.Publish(t.Context(), locate(table).subject, []byte("without headers"))
+	require.NoError(t, errors.Join(err, j.Confirm(t.Context(), table, 1), j.Forget(t.Context(), table)))
+	stop()
+	block, err := os.ReadFile(filepath.Join(dir, name))
+	require.NoError(t, err)
+	require.NotEmpty(t, block)
+	require.Empty(t, checkBlock(name, block))
+	undetected := 0
+	for i := range block {
+		block[i] ^= 1
+		if checkBlock(name, block) == "" {
+			undetected++
+		}
+		block[i] ^= 1
+	}
+	require.Equal(t, 4+1, undetected, "NATS's hash misses only the length of headers, and where a subject ends without them")
+
+	require.NoError(t, errors.Join(os.WriteFile(filepath.Join(dir, name), block[:len(block)-1], 0o600), os.Remove(filepath.Join(dir, manifestFile))))
+	joining := &embeddedNode{Node: Node{Dir: dir}, dir: &datadir.Dir{Path: dir, Identity: datadir.Identity{Cluster: "c", Nonce: "n"}}}
+	require.NoError(t, joining.checkFiles())
+	require.NoFileExists(t, filepath.Join(dir, damageFile))
 }

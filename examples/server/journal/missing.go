@@ -101,9 +101,9 @@ func (e *embeddedNode) checkStreams(dir fs.FS, before manifest) (finding string,
 		case meta != "":
 			part = meta
 		case exists(dir, at+"/__new_msgs__"): // NATS was replacing msgs, and will finish that
-		case newest == 0:
+		case newest == 0 && recorded == 0:
 			part = "msgs/*.blk"
-		case newest < recorded && len(before.Groups) == 0: // Raft may truncate a replica, and fills it again
+		case newest == 0, newest < recorded && len(before.Groups) == 0: // Raft may truncate a replica, and fills it again
 			part = fmt.Sprintf("msgs/%d.blk", recorded)
 		}
 		if part != "" {

@@ -79,7 +79,8 @@ func Remove(ctx context.Context, nc, system *nats.Conn, members []Member, id str
 		msg, err := nc.RequestWithContext(ctx, fmt.Sprintf(server.JSApiStreamInfoT, name), nil)
 		if err != nil || json.Unmarshal(msg.Data, &info) != nil || !survives(info, members, id) {
 			return fmt.Errorf("stream %s has no leader, and the stopped node may have its only complete replica: "+
-				"start that node with its data directory, or start a new cluster from a backup", name)
+				"try again in half a minute; if that does not help, start that node with its data directory, "+
+				"or start a new cluster from a backup", name)
 		}
 		if running := Running(members); running < info.Config.Replicas {
 			return fmt.Errorf("%d running nodes cannot hold %d replicas: start the replacement first", running, info.Config.Replicas)
