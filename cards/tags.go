@@ -25,6 +25,7 @@ type Tags struct {
 	Termination Termination `json:",omitzero"`
 	// Prior counts what happened before the record's start position, so that
 	// clients keep their sequence numbers when a restored match is reloaded.
+	// Host.Undo also raises it.
 	Prior Counters `json:",omitzero"`
 }
 

@@ -16,6 +16,7 @@ import (
 //	Update(seat, cursor)          the message that brings the seat's Client up to date
 //	View(seat)                    the current position, redacted for the seat
 //	Observations(seat, from)      the seat's observations, starting at an index
+//	Undo(n)                       takes back the last n actions
 //	Terminate(termination)        stops the match on a resignation, timeout, abandonment or cancellation
 //	SetTags(tags)                 sets the record's metadata
 //

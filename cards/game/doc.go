@@ -14,6 +14,7 @@
 //	match.Submit(seat, made, action)                 // a client's action; safe to retry
 //	match.SubmitText(seat, made, "5 5")              // the same for a typed move
 //	match.Update(seat, cursor)                       // send this to a player; see Client
+//	match.Undo(n)                                    // take back the last n actions
 //	president.RecordOf(match)                        // store this; Record.Host resumes it
 //
 // The Table examples in both games are small servers. To run bots on a Host,

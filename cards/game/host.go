@@ -16,8 +16,8 @@ import (
 // spectator's view, and marshaling it as JSON or XML fails.
 //
 // A Host is not safe for concurrent use without a lock: Apply, Submit, SubmitText,
-// Terminate, CountFrom, SetTags and SetComment need exclusive access. The other
-// methods only read and may run concurrently with each other.
+// Undo, Terminate, CountFrom, SetTags and SetComment need exclusive access. The
+// other methods only read and may run concurrently with each other.
 //
 // Create a Host with [NewHost], [Resume] or [Load]. A zero or nil Host has no match.
 type Host[S State[S, V, A, E], V View[A], A Action, E Event[O], O any] struct {
@@ -50,8 +50,7 @@ func (h *Host[S, V, A, E, O]) match() *match[S, V, A, E, O] {
 }
 
 // NewHost returns a Host for a match that begins at start, with seats 0 to
-// players-1. Its history is empty. To restore a snapshot of a match in
-// progress, also call [Host.CountFrom].
+// players-1. Its history is empty.
 //
 // NewHost cannot check players against start, and a seat that is left out can
 // never submit. For CORE7 and President, prefer the checked form
@@ -201,7 +200,7 @@ type Receipt struct {
 // have authenticated. It is idempotent and safe to retry: after a successful
 // call, another with the same seat, made and action changes nothing and returns
 // the original [Receipt] with Repeated set, even if the match has moved on.
-// (See [Host.CountFrom] for retries across a snapshot.)
+// After [Host.Undo] or [Host.Snapshot], an earlier submission gets [ErrStale].
 //
 // The argument made is a per-seat sequence number: the value of [Host.Made]
 // when the player chose the action. Other seats' actions do not advance it, so
@@ -309,7 +308,8 @@ func (h *Host[S, V, A, E, O]) Observations(seat cards.Seat, from int) []O {
 }
 
 // Made returns the sequence number for seat's next [Host.Submit]: the number of
-// actions that the seat has made. It returns 0 for an unknown seat.
+// actions that the seat has made, plus those skipped by [Host.Undo]. It returns 0
+// for an unknown seat.
 func (h *Host[S, V, A, E, O]) Made(seat cards.Seat) int {
 	m := h.match()
 	if !m.isPlayer(seat) {

@@ -75,7 +75,8 @@ func (h *Host[S, V, A, E, O]) SetTags(t cards.Tags) {
 }
 
 // Tags returns a copy of the tags set by [Host.SetTags], with the Termination
-// set by [Host.Terminate] and the Prior counters set by [Host.CountFrom].
+// set by [Host.Terminate] and the Prior counters set by [Host.CountFrom]
+// or [Host.Undo].
 func (h *Host[S, V, A, E, O]) Tags() cards.Tags {
 	m := h.match()
 	t := m.tags

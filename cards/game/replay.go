@@ -31,7 +31,10 @@ func appendApply[S State[S, V, A, E], V, A, E any](s *S, dst []E, a A) ([]E, err
 	return append(dst, events...), nil
 }
 
-var errEarly = errors.New("game: the match cannot end early in this position")
+var (
+	errEarly    = errors.New("game: the match cannot end early in this position")
+	errNoFinish = errors.New("game: a match of this game cannot end early")
+)
 
 // terminate returns the state after a termination, and its events. Only an early end changes the state.
 func terminate[S State[S, V, A, E], V, A, E any](s S, cause cards.Cause) (S, []E, error) {
@@ -43,10 +46,12 @@ func terminate[S State[S, V, A, E], V, A, E any](s S, cause cards.Cause) (S, []E
 	case cause != cards.EndedEarly:
 		return s, nil, nil
 	}
-	if finisher, ok := any(s).(interface{ Finish() (S, []E) }); ok {
-		if next, events := finisher.Finish(); next.Pending() == 0 {
-			return next, events, nil
-		}
+	finisher, ok := any(s).(interface{ Finish() (S, []E) })
+	if !ok {
+		return s, nil, errNoFinish
+	}
+	if next, events := finisher.Finish(); next.Pending() == 0 {
+		return next, events, nil
 	}
 	return s, nil, errEarly
 }

@@ -76,7 +76,7 @@ func advance[V, O any](view V, observations []O) (V, bool) {
 // it also has an Advance method, as in CORE7 and President.
 func (h *Host[S, V, A, E, O]) Update(seat cards.Seat, from string) Update[V, O] {
 	m, view, client := h.match(), h.View(seat), parseCursor(from)
-	current := cursor{client.serial + 1, h.Observed(), hashOf(view)}
+	current := h.cursor(seat, view, client.serial+1)
 	u := Update[V, O]{From: from, Cursor: current.String(), Made: h.Made(seat), Termination: m.termination, View: &view}
 	if client.hash == 0 || client.observed < m.prior.Observed || client.observed > current.observed {
 		return u
@@ -99,38 +99,74 @@ func (h *Host[S, V, A, E, O]) Update(seat cards.Seat, from string) Update[V, O] 
 	return u
 }
 
-// cursor is the content of Client.Cursor. It derives from the seat's view, the public number of observations and the
-// client's previous cursor.
+// UpToDate reports whether a seat's [Client] with the given cursor has the current view, observations, sequence number
+// and termination. A long-polling server holds a request until this is false, and then responds with [Host.Update].
+//
+// It reports false for a view without a MarshalJSON method, and for a cursor from release v1.3.
+func (h *Host[S, V, A, E, O]) UpToDate(seat cards.Seat, from string) bool {
+	client := parseCursor(from)
+	return client.hash != 0 && client == h.cursor(seat, h.View(seat), client.serial)
+}
+
+// cursor is the content of Client.Cursor. It derives from what the seat may know and from the client's previous cursor.
 type cursor struct {
 	serial   uint64 // the number of updates applied, which keeps a cursor from recurring after an undo
 	observed int    // Host.Observed
 	hash     uint64 // the hash of the view; 0 for a new client or a view that cannot be marshaled
+	status   string // the sequence number and any termination; empty in a cursor of v1.3
 }
 
-const cursorBase = 36
+// Every update contains two cursors, so they are short: serial~observed.HASHstatus. In v1.3 they were serial.observed.hash,
+// all in base 36.
+const (
+	cursorBase   = 36
+	hashAlphabet = "0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ-_"
+	hashDigits   = 7
+)
+
+// cursor returns the cursor of a client that is up to date with a seat's view.
+func (h *Host[S, V, A, E, O]) cursor(seat cards.Seat, view V, serial uint64) cursor {
+	status := strconv.FormatInt(int64(h.Made(seat)), cursorBase)
+	if end := h.match().termination; end.Cause != "" {
+		status += "." + string(end.Cause) + end.Seat.String()
+	}
+	return cursor{serial, h.Observed(), hashOf(view), status}
+}
 
 func (c cursor) String() string {
-	return strconv.FormatUint(c.serial, cursorBase) + "." + strconv.FormatInt(int64(c.observed), cursorBase) + "." +
-		strconv.FormatUint(c.hash, cursorBase)
+	var hash [hashDigits]byte
+	for i := range hash {
+		hash[i] = hashAlphabet[c.hash>>(6*i)&63]
+	}
+	return strconv.FormatUint(c.serial, cursorBase) + "~" + strconv.FormatInt(int64(c.observed), cursorBase) + "." + string(hash[:]) + c.status
 }
 
-// parseCursor parses the output of cursor.String. It returns the zero cursor for malformed text.
-func parseCursor(text string) cursor {
-	parts := strings.SplitN(text, ".", 3)
-	if len(parts) != 3 {
+// parseCursor parses a cursor of any release. It returns the zero cursor for malformed text.
+func parseCursor(text string) (c cursor) {
+	serialText, rest, current := strings.Cut(text, "~")
+	if !current {
+		serialText, rest, _ = strings.Cut(text, ".")
+	}
+	observedText, rest, _ := strings.Cut(rest, ".")
+	serial, serialErr := strconv.ParseUint(serialText, cursorBase, 64)
+	observed, observedErr := strconv.ParseInt(observedText, cursorBase, 0)
+	if serialErr != nil || observedErr != nil || current && len(rest) < hashDigits {
 		return cursor{}
 	}
-	serial, serialErr := strconv.ParseUint(parts[0], cursorBase, 64)
-	observed, observedErr := strconv.ParseInt(parts[1], cursorBase, 0)
-	hash, hashErr := strconv.ParseUint(parts[2], cursorBase, 64)
-	if serialErr != nil || observedErr != nil || hashErr != nil {
-		return cursor{}
+	// A malformed hash matches no view.
+	if c.serial, c.observed = serial, int(observed); !current {
+		c.hash, _ = strconv.ParseUint(rest, cursorBase, 64)
+		return c
 	}
-	return cursor{serial, int(observed), hash}
+	for i := range hashDigits {
+		c.hash |= uint64(strings.IndexByte(hashAlphabet, rest[i])) << (6 * i)
+	}
+	c.status = rest[hashDigits:]
+	return c
 }
 
 // hashOf returns the FNV-1a hash of a view's JSON, or 0 if the view cannot be marshaled. It keeps 41 bits, which fit in
-// eight base-36 digits: two views collide once in 2*10^12 comparisons. The hash need not resist forgery, because a
+// hashDigits: two views collide once in 2*10^12 comparisons. The hash need not resist forgery, because a
 // client that lies about its view misleads only itself.
 func hashOf(view any) uint64 {
 	data, err := marshalJSON(view)

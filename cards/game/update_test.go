@@ -39,6 +39,7 @@ type network[S game.State[S, V, A, E], V comparableView[A], A game.Action, E gam
 type link[V, O any] struct {
 	seat     cards.Seat
 	client   game.Client[V, O]
+	observed int    // Host.Observed when the client's last update was sent
 	applied  []int  // the IDs of the updates that the client accepted
 	pushed   string // the cursor of the last update sent
 	inFlight []packet[V, O]
@@ -48,6 +49,7 @@ type link[V, O any] struct {
 type packet[V, O any] struct {
 	data []byte
 	id   int
+	seen int
 	want game.Client[V, O]
 }
 
@@ -56,7 +58,7 @@ func (n *network[S, V, A, E, O]) send(l *link[V, O], cursor string) packet[V, O]
 	data, err := json.Marshal(u)
 	require.NoError(n.t, err)
 	n.sent, l.pushed = n.sent+1, u.Cursor
-	return packet[V, O]{data, n.sent, game.Client[V, O]{
+	return packet[V, O]{data, n.sent, n.host.Observed(), game.Client[V, O]{
 		View: n.host.View(l.seat), Made: n.host.Made(l.seat), Termination: n.host.Tags().Termination, Cursor: u.Cursor,
 	}}
 }
@@ -75,7 +77,7 @@ func (n *network[S, V, A, E, O]) deliver(l *link[V, O], p packet[V, O]) bool {
 	}
 	require.True(n.t, next == p.want, "the client has %v, but the server had %v", next, p.want)
 	require.NotContains(n.t, l.applied, p.id, "an update was applied twice")
-	l.client, l.applied = next, append(l.applied, p.id)
+	l.client, l.observed, l.applied = next, p.seen, append(l.applied, p.id)
 	switch {
 	case u.View != nil && u.From != "":
 		n.counts["whole view for a known client"]++
@@ -88,23 +90,37 @@ func (n *network[S, V, A, E, O]) deliver(l *link[V, O], p packet[V, O]) bool {
 	return true
 }
 
+// checkUpToDate checks that a server waits exactly when an update would tell the client nothing.
+func (n *network[S, V, A, E, O]) checkUpToDate(l *link[V, O]) {
+	same := l.client.View == n.host.View(l.seat) && l.observed == n.host.Observed()
+	made, end := l.client.Made == n.host.Made(l.seat), l.client.Termination == n.host.Tags().Termination
+	require.Equal(n.t, same && made && end, n.host.UpToDate(l.seat, l.client.Cursor))
+	switch {
+	case same && made && end:
+		n.counts["up to date"]++
+	case same && made:
+		n.counts["only the termination differs"]++
+	case same && end:
+		n.counts["only the sequence number differs"]++
+	}
+}
+
 // changeMatch applies an action or, less often, restores a snapshot, undoes actions, restarts or terminates.
 func (n *network[S, V, A, E, O]) changeMatch() {
 	h, pick, err := n.host, n.random.IntN, error(nil)
 	switch tags, roll := h.Tags(), pick(100); {
 	case roll < 3 && h.Pending() != 0:
-		n.host = game.NewHost(h.State(), h.Players())
-		if pick(3) > 0 { // some servers forget the counters
-			made := make([]int, h.Players())
-			for seat := range made {
-				made[seat] = h.Made(cards.Seat(seat))
-			}
-			n.host.CountFrom(h.Observed(), made)
+		if n.host = h.Snapshot(); pick(3) == 0 { // some servers forget the counters
+			n.host.CountFrom(0, nil)
 		}
 		n.counts["snapshot"]++
 	case roll < 8 || h.Pending() == 0 && roll < 30:
-		tags.Termination = cards.Termination{}
-		n.host, err = game.Load(h.Start(), h.Players(), h.Actions()[:max(len(h.Actions())-1-pick(3), 0)], tags, nil)
+		if undone := min(pick(4), len(h.Actions())); pick(2) == 0 {
+			err = h.Undo(undone)
+		} else { // by editing the record
+			tags.Termination = cards.Termination{}
+			n.host, err = game.Load(h.Start(), h.Players(), h.Actions()[:len(h.Actions())-undone], tags, nil)
+		}
 		n.counts["undo"]++
 	case roll < 10:
 		n.host, err = game.Load(h.Start(), h.Players(), h.Actions(), tags, nil)
@@ -129,6 +145,7 @@ func (n *network[S, V, A, E, O]) run(steps int) {
 	}
 	for range steps {
 		l := &n.links[n.random.IntN(len(n.links))]
+		n.checkUpToDate(l)
 		switch roll := n.random.IntN(10); {
 		case roll < 4:
 			n.changeMatch()
@@ -144,7 +161,8 @@ func (n *network[S, V, A, E, O]) run(steps int) {
 }
 
 func TestUpdate_UnreliableNetwork(t *testing.T) {
-	situations := []string{"rejected", "whole view for a known client", "observations", "snapshot", "undo", "canceled", "resigned"}
+	situations := []string{"rejected", "whole view for a known client", "observations", "snapshot", "undo", "canceled", "resigned",
+		"up to date", "only the termination differs", "only the sequence number differs"}
 	requireCovered := func(counts map[string]int, situations ...string) {
 		for _, name := range situations {
 			require.GreaterOrEqual(t, counts[name], 5, name)
@@ -208,7 +226,7 @@ func TestUpdate_MalformedCursor(t *testing.T) {
 	host, err := core7test.Random(core7.Default(), nil).Host()
 	require.NoError(t, err)
 	valid := host.Update(0, "").Cursor
-	for _, cursor := range []string{"x", "..", "1.-1.1", "1.zzzzzzzzzzzzzzzz.1", "1.0.0", valid + ".", host.Update(1, "").Cursor} {
+	for _, cursor := range []string{"x", "..", "1.-1.1", "1.zzzzzzzzzzzzzzzz.1", "1.0.0", "1~0.", "1~0.+++++++0", valid[:len(valid)-2], host.Update(1, "").Cursor} {
 		client, err := core7.Client{Cursor: cursor}.Apply(host.Update(0, cursor))
 		require.NoError(t, err, cursor)
 		require.Equal(t, host.View(0), client.View, cursor)
