@@ -134,7 +134,7 @@ type kind[S game.State[S, V, A, E], V view[A], A action, E game.Event[O], O Docu
 
 	// These are fields so that one built-in game does not link the other.
 	readAll  func(record []byte) (history[S, A], error) // Read, with the comments
-	lostPart func(Record, history[S, A]) string         // nil if Write is known to store everything
+	lostPart func(Record, history[S, A], bool) string   // nil if Write is known to store everything
 }
 
 func (k *kind[S, V, A, E, O]) Name() string { return k.Definition.Name }

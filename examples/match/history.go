@@ -32,7 +32,8 @@ func (h history[S, A]) prefix(n int) history[S, A] {
 // A Host stores every observation for every seat and is many times larger than its record, so it is built on first use.
 type match[S game.State[S, V, A, E], V view[A], A action, E game.Event[O], O Document] struct {
 	kind    *kind[S, V, A, E, O]
-	prelude []O // see preludeOf
+	prelude []O  // see preludeOf
+	undone  bool // Undo has raised the counters, so a record must keep them
 
 	loaded func() history[S, A]             // a function, so that fmt cannot print the hidden cards
 	last   *game.Host[S, V, A, E, O]        // the final position and tags of loaded, without the history

@@ -11,8 +11,8 @@ import (
 // Match is a match of any game. It contains every hidden card, so only trusted code should hold it. Create one with
 // [NewCore7], [NewPresident], [Read] or a [Game].
 //
-// Concurrent reads are safe, but Step, Submit, Apply, Terminate, SetTags and SetComment need exclusive access. A [Look]
-// taken earlier is unaffected and needs no locking.
+// Concurrent reads are safe, but Step, Submit, SubmitText, Apply, Undo, Terminate, SetTags and SetComment need exclusive
+// access. A [Look] taken earlier is unaffected and needs no locking.
 type Match interface {
 	// Game returns the game being played.
 	Game() Game
@@ -32,11 +32,18 @@ type Match interface {
 	// sequence number: the value of [Look.Made] when the player chose the action. An error leaves the match unchanged; see
 	// [game.Host.Submit].
 	Submit(seat cards.Seat, made int, a Action) (game.Receipt, error)
+	// SubmitText is Submit for a move as a player types it; see [game.Host.SubmitText]. It returns [ErrGame] if the game's
+	// view has no ParseMove method.
+	SubmitText(seat cards.Seat, made int, text string) (game.Receipt, error)
 	// Apply applies actions from a trusted source, such as an event log. It is atomic: on error, none is applied.
 	Apply(actions ...Action) error
 	// Terminate stops the match; see [game.Host.Terminate]. Afterward Tags reports the termination, new Looks offer no
 	// choices, Step does nothing and new actions fail with [game.ErrEnded]. Only [cards.EndedEarly] produces scores.
 	Terminate(t cards.Termination) error
+	// Undo takes back the last n actions and any termination; see [game.Host.Undo].
+	Undo(n int) error
+	// Update returns the [game.Update] for a seat's client, and reports whether the client was up to date without it.
+	Update(seat cards.Seat, cursor string) (update Document, upToDate bool)
 
 	// Actions returns all actions since the match was started or restored.
 	Actions() []Action
@@ -53,7 +60,8 @@ type Match interface {
 	// [ErrGame] if the game's records cannot store comments.
 	SetComment(action int, text string) error
 	// Record returns the record so far, with the Finished tag set automatically, or nil if the game has no records.
-	// If the game cannot store the start position, counters or termination, marshaling the record fails with [ErrGame].
+	// If the game cannot store the start position, the termination, or the counters after an Undo, marshaling the record
+	// fails with [ErrGame].
 	Record() Record
 
 	// The remaining methods are for servers with a write-ahead log.
@@ -108,6 +116,17 @@ func (m *match[S, V, A, E, O]) Look(seat cards.Seat) Look {
 }
 
 func (m *match[S, V, A, E, O]) Terminate(t cards.Termination) error { return m.host().Terminate(t) }
+
+func (m *match[S, V, A, E, O]) Undo(n int) error {
+	made := m.host().Made(0)
+	err := m.host().Undo(n)
+	m.undone = m.undone || m.host().Made(0) != made
+	return err
+}
+
+func (m *match[S, V, A, E, O]) Update(seat cards.Seat, cursor string) (Document, bool) {
+	return m.host().Update(seat, cursor), m.host().UpToDate(seat, cursor)
+}
 
 func (m *match[S, V, A, E, O]) terminated() bool {
 	return m.Pending() == 0 && m.Tags().Termination.Cause != ""
@@ -193,6 +212,7 @@ func toActions[A action](actions []A) []Action {
 
 func (m *match[S, V, A, E, O]) At(n int) Match {
 	earlier, _ := m.kind.load(m.history().prefix(n)) // already known to be valid
+	earlier.undone = m.undone
 	return earlier
 }
 

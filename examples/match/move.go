@@ -1,10 +1,15 @@
 package match
 
+import (
+	"github.com/cardverse/rules/cards"
+	"github.com/cardverse/rules/cards/game"
+)
+
 // ParseMove returns the legal action for a move as a player types it, such as "5 5" or "red". It calls the ParseMove
 // method of the Look's view, and returns its error, game.ErrEnded for a terminated match, or [ErrGame] if the view has
 // no such method.
 //
-// After a move, the same text can mean another action. To retry [Match.Submit], keep the Action and [Look.Made].
+// After a move, the same text can mean another action. To retry, use [Match.SubmitText].
 func ParseMove(l Look, text string) (Action, error) {
 	parser, ok := l.(interface{ parseMove(string) (Action, error) })
 	if !ok {
@@ -13,8 +18,18 @@ func ParseMove(l Look, text string) (Action, error) {
 	return parser.parseMove(text)
 }
 
+// moveParser is a view that accepts typed moves.
+type moveParser[A any] interface{ ParseMove(string) (A, error) }
+
+func (m *match[S, V, A, E, O]) SubmitText(seat cards.Seat, made int, text string) (game.Receipt, error) {
+	if _, ok := any(m.current().View(seat)).(moveParser[A]); !ok {
+		return game.Receipt{}, ErrGame
+	}
+	return m.host().SubmitText(seat, made, text)
+}
+
 func (l *look[S, V, A, E, O]) parseMove(text string) (Action, error) {
-	view, ok := any(l.view).(interface{ ParseMove(string) (A, error) })
+	view, ok := any(l.view).(moveParser[A])
 	if !ok {
 		return nil, ErrGame
 	}

@@ -18,7 +18,7 @@ func (m *match[S, V, A, E, O]) Record() Record {
 	tags.Finished = m.Pending() == 0 && !m.terminated()
 	r := m.kind.Write(h.start, tags, slices.Clone(h.actions))
 	if m.kind.lostPart != nil {
-		if lost := m.kind.lostPart(r, h); lost != "" {
+		if lost := m.kind.lostPart(r, h, m.undone); lost != "" {
 			return lossyRecord{cannotStore(lost)}
 		}
 	}
@@ -45,9 +45,9 @@ func cannotStore(part string) error {
 	return &gameError{"match: this game's records cannot store " + part}
 }
 
-// lostDefined reads a record back and names the part of h that it lacks, if any. The counters of a restored match
-// are optional: a format that predates them still stores the same match.
-func (k *kind[S, V, A, E, O]) lostDefined(r Record, h history[S, A]) string {
+// lostDefined reads a record back and names the part of h that it lacks, if any. The counters matter only after
+// an undo: without them, a late move could be confirmed falsely. A restored match is the same match without them.
+func (k *kind[S, V, A, E, O]) lostDefined(r Record, h history[S, A], undone bool) string {
 	if r == nil || k.Read == nil {
 		return ""
 	}
@@ -62,6 +62,8 @@ func (k *kind[S, V, A, E, O]) lostDefined(r Record, h history[S, A]) string {
 		return "a start position"
 	case tags.Termination != h.tags.Termination:
 		return "a termination"
+	case undone && !slices.Equal(tags.Prior.Made, h.tags.Prior.Made):
+		return "the sequence numbers after an undo (Tags.Prior)"
 	}
 	return ""
 }

@@ -195,8 +195,10 @@ func TestLossyWriteIsAnError(t *testing.T) {
 	counted, err := g.Restore(m.At(0).Position(), 7)
 	require.NoError(t, err)
 	require.Equal(t, m.At(0).Record().Notation(), counted.Record().Notation(), "formats written for v1.1 have no counters")
+	undone := m.At(len(m.Actions()))
+	require.NoError(t, undone.Undo(1))
 	require.NoError(t, m.Terminate(cards.Termination{Cause: cards.Resigned}))
-	for _, m := range []match.Match{m, restored} {
+	for _, m := range []match.Match{m, restored, undone, undone.At(5)} {
 		_, err = m.Record().MarshalText()
 		require.ErrorIs(t, err, match.ErrGame)
 		_, err = m.Record().MarshalJSON()

@@ -80,6 +80,9 @@ func borderMatch(pick func(n int) int) iter.Seq[Document] {
 			break
 		}
 		t.turn(match, seats)
+		if turn == 2 {
+			t.interrupt(match)
+		}
 		if turn == 3 {
 			record := t.ask("record", fields{"match": match, "binary": true})
 			again := fields{"record": record[[]string{"record", "text", "binary"}[pick(3)]], "seats": seats}
@@ -130,6 +133,17 @@ func (t *talk) turn(match any, seats []string) {
 		act["made"] = 1 + t.pick(2)
 		t.ask("act", act)
 	}
+}
+
+// interrupt terminates a match and takes that back, while a client follows it.
+func (t *talk) interrupt(match any) {
+	first := t.ask("update", fields{"match": match, "seat": 0})["update"].(fields)
+	t.ask("terminate", fields{"match": match, "termination": fields{"cause": "resigned", "seat": 0}})
+	t.ask("view", fields{"match": match, "seat": 0})
+	t.ask("update", fields{"match": match, "seat": 0, "cursor": first["cursor"]})
+	t.ask("undo", fields{"match": match, "actions": t.pick(2)})
+	t.ask("observations", fields{"match": match, "seat": 0, "from": 1, "undos": 0})
+	t.ask("act", fields{"match": match, "seat": 0, "made": first["made"], "text": "pass"})
 }
 
 // troubles adds the error responses that a correct client never receives.

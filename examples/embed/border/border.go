@@ -84,6 +84,9 @@ var kinds = [...]kind{
 	{name: "view", match: (*table).view},
 	{name: "observations", match: (*table).observations},
 	{name: "act", match: (*table).act},
+	{name: "terminate", match: (*table).terminate},
+	{name: "undo", match: (*table).undo},
+	{name: "update", match: (*table).update},
 	{name: "run", match: (*table).run, long: true},
 	{name: "hint", match: (*table).hint, long: true},
 	{name: "record", match: (*table).record},
@@ -93,6 +96,7 @@ var kinds = [...]kind{
 var members = []string{
 	"language", "game", "seats", "rules", "names", "seed", "record", "match", "seat", "at", "from", "made", "action", "most",
 	"task", "against", "view", "binary", "state", "distinct", "observations", "level", "terminated", "actions", "tags",
+	textField, "termination", "cursor", "undos",
 }
 
 // Call handles one request. It returns a JSON response for any input, never panics, and does not retain text.

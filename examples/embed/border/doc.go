@@ -19,8 +19,11 @@
 //	resume        record, seats, [seed]                  opened
 //	replay        record                                 opened: a read-only match
 //	view          match, seat, [at]                      view: what the seat may know, enough to draw the table
-//	observations  match, seat, [from]                    observations: the events as the seat saw them
-//	act           match, seat, made, action              acted
+//	observations  match, seat, [from], [undos]           observations: the events as the seat saw them
+//	update        match, seat, [cursor]                  update: the message for a remote client
+//	act           match, seat, made, action or text      acted
+//	undo          match, actions                         undone
+//	terminate     match, termination                     terminated
 //	run           match, [most], [task]                  ran: after dealing and bot actions
 //	hint          match, seat, [at], [against], [task]   hint: the expected value of each action
 //	check         view, action                           legal
@@ -62,16 +65,26 @@
 // A record keeps its start position, counters, comments and termination. Observations from before the start position
 // are not available, so the from field of a response can be greater than that of the request.
 //
-// A terminated match, such as a resigned one, waits for nobody and refuses act with the reason "ended". Unless it ended
-// early with a result, its views still show the last position; the cause is in the record's tags.termination.
-//
 // # Playing
 //
 // After open, resume or act, send run. It deals and lets bots act until only human players can act or the match ends. With
 // "most":1 it returns after one bot action or one deal, so that a client can animate each.
 //
 // In act, made is the per-seat sequence number from the view response on which the player decided. It makes act
-// idempotent: a retried action is applied only once.
+// idempotent: a retried action is applied only once. In place of action, text is a move as a player types it, such as
+// "5 5". If it is not a move, the message of the unreadable response is for that player.
+//
+// Terminate stops a match, as in {"cause":"resigned","seat":1}. The match then waits for nobody and refuses act with the
+// reason "ended". Its view responses have the termination and a sentence, and still show the last position unless it
+// ended early with a result.
+//
+// Undo takes back a number of actions and any termination. It is not idempotent. Every seat's made changes, so a move
+// that was chosen earlier is refused as "stale". To avoid undoing part of a deal, go back to a player's move: subtract the
+// at of its acted response from the actions of a view response. Observations are taken back too. A reader that passes the
+// undos of its previous observations response, or 0 if that had none, gets a lower from in that case.
+//
+// Update returns the [game.Update] for a client's cursor. If up_to_date is true, it has no news, and a long-polling server
+// can wait for the next change of the match.
 //
 // # Hidden information
 //

@@ -100,11 +100,10 @@ func (b *Border) load(r *request) ([]byte, error) {
 	case !terminated || end.Cause == "" || m.Position() == "":
 		return stateResponse(m.Position())
 	}
-	record, err := m.Record().MarshalJSON()
 	return answer("state", func(w *wire.Writer) {
 		w.Name("state").String(m.Position())
-		w.Name("termination").Raw(wire.Document(wire.Document(record).Value("tags").Raw()).Value("termination").Raw())
-	}), err
+		w.Termination(end)
+	}), nil
 }
 
 // save writes the record of a new match with the given actions and tags.
@@ -131,10 +130,13 @@ func (b *Border) save(r *request) ([]byte, error) {
 		}
 		r.Join(notation.ShiftOffset(err, v.Offset()))
 	}
-	if r.Err() == nil && tags.Termination.Cause != "" && m.Terminate(tags.Termination) != nil {
-		r.Fail("tags", cards.CodeState, "a finished match has no termination")
+	var err error
+	if r.Err() == nil && tags.Termination.Cause != "" {
+		if err = m.Terminate(tags.Termination); err == game.ErrEnded {
+			err = errors.New("a finished match has no termination")
+		}
 	}
-	if err := r.Err(); err != nil {
+	if err := r.failWith("tags", err); err != nil {
 		return nil, err
 	}
 	return (&table{match: m}).record(r)

@@ -17,7 +17,7 @@ func (b *Border) refusal(err error, lang narrate.Language) []byte {
 	var failure Failure
 	switch {
 	case errors.As(err, &fault):
-		if fault.Member != "" {
+		if fault.Member != "" && fault.Member != textField { // the message for a typed move is shown to the player
 			named := *fault
 			named.Msg = fault.Member + ": " + fault.Msg
 			fault = &named

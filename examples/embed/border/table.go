@@ -11,7 +11,6 @@ import (
 
 	"github.com/cardverse/rules/ai"
 	"github.com/cardverse/rules/cards"
-	"github.com/cardverse/rules/cards/game"
 	"github.com/cardverse/rules/cards/wire"
 	"github.com/cardverse/rules/examples/embed/internal/seed"
 	"github.com/cardverse/rules/examples/match"
@@ -24,6 +23,7 @@ type table struct {
 
 	mutex sync.Mutex
 	match match.Match
+	undos []int // for each undo, the number of observations that it kept
 }
 
 // person marks a human player in the seats field.
@@ -101,6 +101,10 @@ func (t *table) view(r *request) ([]byte, error) {
 		w.Name("actions").Int(now.Acted())
 		w.Name("observed").Int(then.Observed())
 		w.Name("made").Int(then.Made())
+		if tags := t.match.Tags(); tags.Termination.Cause != "" && then.Acted() == now.Acted() {
+			w.Termination(tags.Termination)
+			w.Name("sentence").String(r.lang.Termination(tags.Termination, tags.Players...))
+		}
 	}), r.Close()
 }
 
@@ -111,8 +115,13 @@ func (t *table) observations(r *request) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	from := 0
-	if r.Has("from") {
+	from, missed := 0, []int(nil)
+	if r.Has("undos") {
+		missed = t.undos[r.Int("undos", 0, len(t.undos)):]
+	}
+	if r.Has("from") && len(missed) > 0 {
+		from = min(r.Int("from", 0, 1<<30), slices.Min(missed))
+	} else if r.Has("from") {
 		from = r.Int("from", 0, now.Observed())
 	}
 	seen, sentences := now.Observations(from), now.Sentences(from, r.lang, t.match.Tags().Players...)
@@ -121,26 +130,10 @@ func (t *table) observations(r *request) ([]byte, error) {
 		w.Name("observations").List(len(seen), func(i int) { write(w, seen[i]) })
 		w.Name("sentences").List(len(sentences), func(i int) { w.String(sentences[i]) })
 		w.Name("over").Bool(t.over())
+		if len(t.undos) > 0 {
+			w.Name("undos").Int(len(t.undos))
+		}
 	}), r.Close()
-}
-
-func (t *table) act(r *request) ([]byte, error) {
-	t.mutex.Lock()
-	defer t.mutex.Unlock()
-	seat, made := cards.Seat(r.Int("seat", 0, int(cards.MaxSeat))), r.Int("made", 0, 1<<30)
-	action := read(r, "action", t.match.Game().Action)
-	if err := r.Close(); err != nil {
-		return nil, err
-	}
-	if int(seat) >= len(t.levels) || t.levels[seat] != 0 {
-		return nil, game.ErrSeat
-	}
-	receipt, err := t.match.Submit(seat, made, action)
-	return answer("acted", func(w *wire.Writer) {
-		w.Name("at").Int(receipt.Action)
-		w.Name("observed").Int(receipt.Seen)
-		w.Name("repeated").Bool(receipt.Repeated)
-	}), err
 }
 
 // maxRun is the maximum number of actions per run. No match is that long.

@@ -6,14 +6,14 @@ import (
 )
 
 // dropLines clears the file and line tables. They are a tenth of the compressed engine and serve only stack traces.
-// It also drops other details of stack traces; see names.go.
+// It also drops other details of stack traces; see names.go. It returns the names of all functions, in order.
 //
 // The layout is that of pcHeader, _func and pcvalue in the runtime of Go 1.20 to 1.26. Other layouts are left
 // unchanged.
-func dropLines(memory []byte) {
+func dropLines(memory []byte) (all []string) {
 	start := bytes.Index(memory, []byte{0xf1, 0xff, 0xff, 0xff, 0, 0, 1, 8})
 	if start < 0 {
-		return
+		return nil
 	}
 	memory = memory[start:]
 	head := func(i int) int { return int(binary.LittleEndian.Uint64(memory[8+8*i:])) }
@@ -26,8 +26,10 @@ func dropLines(memory []byte) {
 		fileEnd, files := follow(tables, file)
 		lineEnd, lines := follow(tables, line)
 		if word(f) != word(8*i) || files != lines {
-			return
+			return nil
 		}
+		name, _, _ := bytes.Cut(memory[head(3)+word(f+4):], []byte{0})
+		all = append(all, string(name))
 		spare[file], spare[line], needed[word(f+16)] = fileEnd, lineEnd, true
 		for n := range word(f + 28) {
 			table := word(f + 44 + 4*n)
@@ -53,6 +55,7 @@ func dropLines(memory []byte) {
 		}
 	}
 	clear(memory[units:head(6)])
+	return all
 }
 
 // dropArguments clears a function's references to tables that WebAssembly does not need: those for printing arguments in

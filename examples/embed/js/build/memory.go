@@ -10,25 +10,32 @@ import (
 // The linker starts a new data segment after each run of eight zeros. Segment addresses compress poorly and zeros
 // compress well, so small merges the segments into a few long ones.
 func small(program []byte) []byte {
-	for at := len("\x00asm\x01\x00\x00\x00"); at < len(program); {
-		kind := program[at]
-		size, n := binary.Uvarint(program[at+1:])
-		data := program[at+1+n:][:size]
-		if kind == dataSection {
-			memory := memoryOf(data)
-			dropLines(memory)
-			dropShapes(memory)
-			coarsenIndex(memory)
-			segments := segmentsOf(memory)
-			return bytes.Join([][]byte{program[:at+1], binary.AppendUvarint(nil, uint64(len(segments))), segments, program[at+1+n+len(data):]}, nil)
-		}
-		at += 1 + n + len(data)
+	const header = len("\x00asm\x01\x00\x00\x00")
+	var kinds []byte
+	var sections [][]byte
+	for rest := program[header:]; len(rest) > 0; {
+		size, n := binary.Uvarint(rest[1:])
+		kinds, sections, rest = append(kinds, rest[0]), append(sections, rest[1+n:][:size]), rest[1+n+int(size):]
 	}
-	return program
+	code, data := bytes.IndexByte(kinds, codeSection), bytes.IndexByte(kinds, dataSection)
+	if code < 0 || data < 0 {
+		return program
+	}
+	memory := memoryOf(sections[data])
+	sections[code] = dropUnused(sections[code], dropLines(memory))
+	dropShapes(memory)
+	coarsenIndex(memory)
+	sections[data] = segmentsOf(memory)
+	smaller := bytes.Clone(program[:header])
+	for i, section := range sections {
+		smaller = append(binary.AppendUvarint(append(smaller, kinds[i]), uint64(len(section))), section...)
+	}
+	return smaller
 }
 
 // The parts of a program that fill its memory when it starts. A segment is a 0, an instruction for its address, and bytes.
 const (
+	codeSection = 10
 	dataSection = 11
 	constant    = 0x41
 	end         = 0x0b

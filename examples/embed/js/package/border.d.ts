@@ -9,14 +9,14 @@ import type * as president from "./president.js";
 /** A request to the engine. */
 export type Request =
   | AboutRequest | RulesRequest | OpenRequest | ResumeRequest | ReplayRequest | ViewRequest | ObservationsRequest
-  | ActRequest | RunRequest | HintRequest | CheckRequest | RecordRequest | CloseRequest | StopRequest
-  | CreateRequest | LoadRequest | SaveRequest | DealRequest | ApplyRequest | StatusRequest | ActionsRequest
-  | LookRequest | AdvanceRequest | SampleRequest | ChooseRequest;
+  | UpdateRequest | ActRequest | UndoRequest | TerminateRequest | RunRequest | HintRequest | CheckRequest
+  | RecordRequest | CloseRequest | StopRequest | CreateRequest | LoadRequest | SaveRequest | DealRequest
+  | ApplyRequest | StatusRequest | ActionsRequest | LookRequest | AdvanceRequest | SampleRequest | ChooseRequest;
 
 /** A response from the engine. */
 export type Answer =
-  | About | RuleTexts | Opened | Seen | Observed | Acted | Ran | Hint | Legal | Written | Closed | Stopped
-  | Refused | Unreadable | Failed | State | Applied | Status | Actions | Look;
+  | About | RuleTexts | Opened | Seen | Observed | Updated | Undone | Terminated | Acted | Ran | Hint | Legal
+  | Written | Closed | Stopped | Refused | Unreadable | Failed | State | Applied | Status | Actions | Look;
 
 /** List the games, bot levels, languages and limits. */
 export interface AboutRequest {
@@ -124,6 +124,27 @@ export interface ObservationsRequest {
   readonly seat: number;
   /** The index of the first observation to return. Defaults to 0. */
   readonly from?: number;
+  /**
+   * The undos of the previous response, or 0 if it had none. After a later undo, the response starts at the first
+   * observation that was taken back, if that is before from.
+   */
+  readonly undos?: number;
+  /** The language of text for players in the response. Defaults to English. */
+  readonly language?: Language;
+}
+
+/** Get the message that brings a seat's remote client up to date. */
+export interface UpdateRequest {
+  /** The format version. */
+  readonly v: 1;
+  /** The request type. */
+  readonly type: "update";
+  /** The match ID. */
+  readonly match: number;
+  /** The viewpoint: a seat, or -1 for a spectator. */
+  readonly seat: number;
+  /** The client's cursor. Defaults to that of a new client. */
+  readonly cursor?: string;
   /** The language of text for players in the response. Defaults to English. */
   readonly language?: Language;
 }
@@ -140,8 +161,44 @@ export interface ActRequest {
   readonly seat: number;
   /** The per-seat sequence number, from the view response on which the player decided. */
   readonly made: number;
-  /** The action. */
-  readonly action: core7.Action | president.Action;
+  /** The action. Send either this or text. */
+  readonly action?: core7.Action | president.Action;
+  /**
+   * The move as the player typed it, such as 5 5 or red. If it is not a move, the message of the unreadable
+   * response is for the player.
+   */
+  readonly text?: string;
+  /** The language of text for players in the response. Defaults to English. */
+  readonly language?: Language;
+}
+
+/**
+ * Take back the last actions and any termination. Moves that were chosen earlier become stale. The request is not
+ * idempotent.
+ */
+export interface UndoRequest {
+  /** The format version. */
+  readonly v: 1;
+  /** The request type. */
+  readonly type: "undo";
+  /** The match ID. */
+  readonly match: number;
+  /** The number of actions; 0 removes only a termination. */
+  readonly actions: number;
+  /** The language of text for players in the response. Defaults to English. */
+  readonly language?: Language;
+}
+
+/** Stop a match, as for a resignation. The request is idempotent. */
+export interface TerminateRequest {
+  /** The format version. */
+  readonly v: 1;
+  /** The request type. */
+  readonly type: "terminate";
+  /** The match ID. */
+  readonly match: number;
+  /** Why the match stops. */
+  readonly termination: core7.Termination | president.Termination;
   /** The language of text for players in the response. Defaults to English. */
   readonly language?: Language;
 }
@@ -469,8 +526,15 @@ export interface Seen {
   readonly actions: number;
   /** The number of observations before this view. */
   readonly observed: number;
-  /** The per-seat sequence number to send with act: the number of actions that the seat had made. */
+  /**
+   * The per-seat sequence number to send with act: the number of actions that the seat had made, plus those
+   * skipped by an undo.
+   */
   readonly made: number;
+  /** Why the match was stopped, if it was. An earlier view has none. */
+  readonly termination?: core7.Termination | president.Termination;
+  /** The termination in words. */
+  readonly sentence?: string;
 }
 
 /** A seat's observations. */
@@ -487,6 +551,42 @@ export interface Observed {
   readonly sentences: readonly string[];
   /** The match is over or is a replay. */
   readonly over: boolean;
+  /** The number of undo requests so far, if any. */
+  readonly undos?: number;
+}
+
+/** The message for a seat's remote client. */
+export interface Updated {
+  /** The format version. */
+  readonly v: 1;
+  /** The response type. */
+  readonly type: "update";
+  /** The message. It contains only what the seat may know. */
+  readonly update: core7.Update | president.Update;
+  /** The client has the current view, sequence number and termination, so a long poll can wait. */
+  readonly up_to_date: boolean;
+}
+
+/** The actions were taken back. */
+export interface Undone {
+  /** The format version. */
+  readonly v: 1;
+  /** The response type. */
+  readonly type: "undone";
+  /** The number of actions that remain. */
+  readonly actions: number;
+  /** The number of observations that remain. */
+  readonly observed: number;
+}
+
+/** The match was stopped. */
+export interface Terminated {
+  /** The format version. */
+  readonly v: 1;
+  /** The response type. */
+  readonly type: "terminated";
+  /** The termination in words. */
+  readonly sentence: string;
 }
 
 /** The action was applied. */

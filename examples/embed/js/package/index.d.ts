@@ -14,6 +14,7 @@ export interface Games {
     readonly view: core7.View;
     readonly observation: core7.Observation;
     readonly record: core7.Record;
+    readonly update: core7.Update;
   };
   readonly president: {
     readonly rules: president.Rules;
@@ -21,6 +22,7 @@ export interface Games {
     readonly view: president.View;
     readonly observation: president.Observation;
     readonly record: president.Record;
+    readonly update: president.Update;
   };
 }
 
@@ -155,6 +157,13 @@ export interface Match<G extends Game = Game> {
    * listens to observations has heard of all of it before.
    */
   run(options?: { readonly most?: number; readonly signal?: Signal }): Promise<border.Ran>;
+  /** Stops the match, as in { cause: "resigned", seat: 1 }. */
+  terminate(termination: border.TerminateRequest["termination"]): Promise<border.Terminated>;
+  /**
+   * Takes back a number of actions and any termination. Moves that were chosen earlier are then refused as stale. To avoid
+   * undoing part of a deal, go back to a player's move: subtract the at of its response from the actions of a view.
+   */
+  undo(actions: number): Promise<border.Undone>;
   /** The record so far, with everything that is hidden. The option binary adds the compact form, in base64url. */
   record(options?: { readonly binary?: boolean }): Promise<Written<G>>;
   /** Forgets the match. */
@@ -167,6 +176,10 @@ export interface Seat<G extends Game = Game> {
   view(at?: number): Promise<Seen<G>>;
   /** Carries out an action. The player decided after made actions of its own: see view. */
   act(action: Games[G]["action"], made: number): Promise<border.Acted | border.Refused>;
+  /** Like act, for a move as a player types it, such as "5 5". If it is not a move, show the player the message. */
+  actText(text: string, made: number): Promise<border.Acted | border.Refused | border.Unreadable>;
+  /** Returns the message for a remote client with that cursor, or for a new one. While up_to_date is true, a long poll can wait. */
+  update(cursor?: string): Promise<Updated<G>>;
   /** What each action is worth. */
   hint(options?: {
     readonly at?: number;
@@ -175,13 +188,17 @@ export interface Seat<G extends Game = Game> {
   }): Promise<Hint<G>>;
   /**
    * All that the seat observes, from number from on, one by one as it happens, also while bots think. What others do through
-   * ports of their own comes with the next run or act here. It ends with the match.
+   * ports of their own comes with the next run or act here. It ends with the match. After an undo it rewinds, so the
+   * next number can be lower; one that has ended stays ended.
    */
   observations(from?: number): AsyncIterableIterator<Moment<G>>;
 }
 
 /** How a match stands. */
 export type Seen<G extends Game> = border.Seen & { readonly view: Games[G]["view"] };
+
+/** The message for a remote client. */
+export type Updated<G extends Game> = border.Updated & { readonly update: Games[G]["update"] };
 
 /** What the actions of a seat are worth, the best first. */
 export type Hint<G extends Game> = Omit<border.Hint, "choices"> & {

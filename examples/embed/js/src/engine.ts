@@ -1,5 +1,5 @@
 import type {
-  Engine, Game, Games, Hint, Match, Moment, Player, Seat, Seen, Signal, Written, border,
+  Engine, Game, Games, Hint, Match, Moment, Player, Seat, Seen, Signal, Updated, Written, border,
 } from "../package/index.js";
 import { Listener } from "./listener.js";
 
@@ -106,6 +106,18 @@ class RemoteMatch<G extends Game> implements Match<G> {
     }
   }
 
+  async terminate(termination: border.TerminateRequest["termination"]): Promise<border.Terminated> {
+    const answer = await this.ask({ type: "terminate", match: this.number, termination }, "terminated");
+    await this.changed();
+    return answer;
+  }
+
+  async undo(actions: number): Promise<border.Undone> {
+    const answer = await this.ask({ type: "undo", match: this.number, actions }, "undone");
+    await this.changed();
+    return answer;
+  }
+
   async record({ binary }: { binary?: boolean } = {}): Promise<Written<G>> {
     return (await this.ask({ type: "record", match: this.number, ...(binary && { binary }) }, "record")) as Written<G>;
   }
@@ -162,12 +174,14 @@ class RemoteMatch<G extends Game> implements Match<G> {
   }
 
   async *listen(seat: number, from: number): AsyncGenerator<Moment<G>, void, void> {
+    let undos: number | undefined;
     const listener = new Listener<Moment<G>>(async () => {
-      const request = { type: "observations", match: this.number, seat, from } as const;
+      const request = { type: "observations", match: this.number, seat, from, ...(undos !== undefined && { undos }) } as const;
       const seen = await this.ask(request, "observations").catch((error: unknown) => {
         if (!this.ended) throw error;
       });
-      from = seen?.from ?? from; // a record with a start position can begin later
+      from = seen?.from ?? from; // later in a record with a start position, and earlier after an undo
+      undos = seen?.undos ?? 0;
       const news = (seen?.observations ?? []).map((observation, i) => ({
         number: from + i, observation, sentence: seen!.sentences[i]!,
       }) as Moment<G>);
@@ -202,6 +216,18 @@ class RemoteSeat<G extends Game> implements Seat<G> {
     const answer = await this.match.ask(request, "acted", "refused");
     await this.match.changed();
     return answer;
+  }
+
+  async actText(text: string, made: number): Promise<border.Acted | border.Refused | border.Unreadable> {
+    const request = { type: "act", match: this.match.number, seat: this.seat, made, text } as const;
+    const answer = await this.match.ask(request, "acted", "refused", "unreadable");
+    if (answer.type === "unreadable" && answer.member !== "text") throw new EngineError(answer);
+    await this.match.changed();
+    return answer;
+  }
+
+  async update(cursor = ""): Promise<Updated<G>> {
+    return (await this.match.ask({ type: "update", match: this.match.number, seat: this.seat, cursor }, "update")) as Updated<G>;
   }
 
   async hint({ at, against, signal }: { at?: number; against?: border.Level; signal?: Signal } = {}): Promise<Hint<G>> {

@@ -174,12 +174,37 @@ async function shares(engine: Engine): Promise<void> {
   must(started, "a port was not started");
 }
 
+/** A host takes typed moves, undoes them and records a resignation. Iterators rewind, also after an undo by request. */
+async function hosts(engine: Engine): Promise<void> {
+  const match = await engine.open({ game: "core7", seats: ["person", "person"], names: ["Ann", "Ben"] });
+  const ann = match.seat(0);
+  const numbers: number[] = [];
+  const listening = (async () => {
+    for await (const { number } of ann.observations()) numbers.push(number);
+  })();
+  must((await ann.actText("pink", 0)).type === "unreadable", "pink is a color");
+  must((await ann.actText("7 red", 0)).type === "acted", "a typed move was not applied");
+  const { update } = await ann.update();
+  must(update.view?.hand.length === 7 && (await ann.update(update.cursor)).up_to_date, "a new client lacks something");
+  await match.undo(1);
+  const late = await ann.actText("7 red", 0);
+  must(late.type === "refused" && late.refusal.reason === "stale", "a move survived its undo");
+  await ann.actText("7 blue", (await ann.view()).made);
+  await engine.call({ v: 1, type: "undo", match: match.number, actions: 1 });
+  await ann.actText("7 gray", (await ann.view()).made);
+  await match.terminate({ cause: "resigned", seat: 1 });
+  await listening;
+  must(numbers.join() === "0,0,0", `observations ${numbers}`);
+  must((await ann.view()).sentence === "Ben resigns.", "no sentence for a resignation");
+}
+
 for (const worker of [false, true]) {
   const engine = await start({ worker });
   console.log(`${await both(engine)} matches, ${worker ? "in a worker" : "in this thread"}`);
   await hints(engine);
   await stops(engine);
   await news(engine);
+  await hosts(engine);
   await mistakes(engine);
   await shares(engine);
   await ends(engine);

@@ -13,7 +13,7 @@ A match against bots:
 What there is:
 
     open, resume, replay   return a Match
-    Match                  run, view, act, observations, sentences, hint, record, close
+    Match                  run, view, act, act_text, undo, terminate, update, observations, sentences, hint, record, close
     GAMES, LEVELS          the names of games, and of the levels of bots
     Error                  what is raised when something cannot be done; its answer says why
     ask                    any request, as a dictionary; nothing is raised
@@ -174,6 +174,28 @@ class Match:
         if made is None:
             made = self.view(seat)["made"]
         return _done(type="act", match=self.number, seat=seat, made=made, action=action)
+
+    def act_text(self, seat: int, text: str, made: int | None = None) -> Document:
+        """Like act, for a move as a player types it, such as "5 5" or "red". The text of an Error is for that player."""
+        if made is None:
+            made = self.view(seat)["made"]
+        return _done(type="act", match=self.number, seat=seat, made=made, text=text)
+
+    def undo(self, actions: int) -> Document:
+        """Take back a number of actions and any termination. Moves that were chosen earlier are then refused as stale.
+
+        To avoid undoing part of a deal, go back to a player's move: subtract the "at" of its response from view(-1)["actions"].
+        """
+        return _done(type="undo", match=self.number, actions=actions)
+
+    def terminate(self, cause: str, seat: int | None = None) -> Document:
+        """Stop the match. The causes resigned, timeout and abandoned need a seat; canceled and early take none."""
+        termination: Document = {"cause": cause} if seat is None else {"cause": cause, "seat": seat}
+        return _done(type="terminate", match=self.number, termination=termination)
+
+    def update(self, seat: int, cursor: str = "") -> Document:
+        """Return a response whose "update" is the message for a remote client. While "up_to_date" is true, a long poll can wait."""
+        return _done(type="update", match=self.number, seat=seat, cursor=cursor)
 
     def observations(self, seat: int, start: int = 0) -> list[Document]:
         """Return what a seat has observed, from the observation with the number start on."""

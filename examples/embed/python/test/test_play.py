@@ -47,6 +47,22 @@ class Play(unittest.TestCase):
         self.assertIn("Ben", " ".join(cardverse.replay(match.record()).sentences(1)))
         self.assertEqual(play(5), play("5"))
 
+    def test_host(self):
+        match = cardverse.open("core7", ["person", "person"], names=["Ann", "Ben"])
+        with self.assertRaisesRegex(cardverse.Error, '^"pink"'):
+            match.act_text(0, "pink")
+        match.act_text(0, "7 red")
+        cursor = match.update(1)["update"]["cursor"]
+        self.assertTrue(match.update(1, cursor)["up_to_date"])
+        match.terminate("resigned", 0)
+        self.assertEqual(match.update(1, cursor)["update"]["termination"], {"cause": "resigned", "seat": 0})
+        match.undo(1)
+        match = cardverse.resume(match.record(), ["person", "person"])
+        with self.assertRaises(cardverse.Error) as raised:
+            match.act_text(0, "7 red", 0)
+        self.assertEqual(raised.exception.code, "stale")
+        self.assertEqual(match.terminate("canceled")["sentence"], match.view(0)["sentence"])
+
     def test_errors(self):
         """What cannot be done raises, and names what is wrong."""
         for member, call in {

@@ -1,0 +1,124 @@
+package border
+
+// This file has the requests that change a match or follow it on behalf of a player, as the methods of game.Host do.
+
+import (
+	"errors"
+	"strings"
+
+	"github.com/cardverse/rules/cards"
+	"github.com/cardverse/rules/cards/game"
+	"github.com/cardverse/rules/cards/wire"
+	"github.com/cardverse/rules/examples/match"
+)
+
+// textField is the field of an act request that contains a typed move.
+const textField = "text"
+
+func (t *table) act(r *request) ([]byte, error) {
+	t.mutex.Lock()
+	defer t.mutex.Unlock()
+	seat, made := cards.Seat(r.Int("seat", 0, int(cards.MaxSeat))), r.Int("made", 0, 1<<30)
+	var action match.Action
+	var text string
+	if r.Has("action") || !r.Has(textField) {
+		action = read(r, "action", t.match.Game().Action)
+		if r.Has(textField) {
+			r.Fail(textField, cards.CodeMember, "send either action or text, not both")
+		}
+	} else {
+		text = r.String(textField)
+	}
+	if err := r.Close(); err != nil {
+		return nil, err
+	}
+	if int(seat) >= len(t.levels) || t.levels[seat] != 0 {
+		return nil, game.ErrSeat
+	}
+	var receipt game.Receipt
+	var err error
+	if action != nil {
+		receipt, err = t.match.Submit(seat, made, action)
+	} else if receipt, err = t.match.SubmitText(seat, made, text); errors.Is(err, match.ErrGame) {
+		err = ErrNone
+	}
+	if _, unreadable := errors.AsType[*cards.ParseError](err); unreadable {
+		err = r.failWith(textField, err)
+	}
+	return answer("acted", func(w *wire.Writer) {
+		w.Name("at").Int(receipt.Action)
+		w.Name("observed").Int(receipt.Seen)
+		w.Name("repeated").Bool(receipt.Repeated)
+	}), err
+}
+
+// closeWritable finishes reading a request that changes the match, which a replay does not allow.
+func (t *table) closeWritable(r *request) error {
+	if t.levels == nil {
+		r.Fail("match", cards.CodeState, "a replay is read-only; resume its record instead")
+	}
+	return r.Close()
+}
+
+// failWith records an error of the match as a parse error at the field that caused it.
+func (r *request) failWith(member string, err error) error {
+	if invalid, ok := errors.AsType[*cards.ParseError](err); ok {
+		r.Fail(member, invalid.Code, invalid.Msg)
+	} else if err != nil {
+		r.Fail(member, cards.CodeState, strings.TrimPrefix(err.Error(), "game: "))
+	}
+	return r.Err()
+}
+
+func (t *table) terminate(r *request) ([]byte, error) {
+	t.mutex.Lock()
+	defer t.mutex.Unlock()
+	r.Value("termination") // reports it if it is missing
+	end := r.Termination()
+	if err := t.closeWritable(r); err != nil {
+		return nil, err
+	}
+	err := t.match.Terminate(end)
+	if err != game.ErrEnded {
+		err = r.failWith("termination", err)
+	}
+	return answer("terminated", func(w *wire.Writer) {
+		w.Name("sentence").String(r.lang.Termination(end, t.match.Tags().Players...))
+	}), err
+}
+
+func (t *table) undo(r *request) ([]byte, error) {
+	t.mutex.Lock()
+	defer t.mutex.Unlock()
+	n := r.Int("actions", 0, t.match.Look(cards.Spectator).Acted())
+	if err := t.closeWritable(r); err != nil {
+		return nil, err
+	}
+	if err := t.match.Undo(n); err != nil {
+		return nil, r.failWith("actions", err)
+	}
+	now := t.match.Look(cards.Spectator)
+	t.undos = append(t.undos, now.Observed())
+	return answer("undone", func(w *wire.Writer) {
+		w.Name("actions").Int(now.Acted())
+		w.Name("observed").Int(now.Observed())
+	}), nil
+}
+
+func (t *table) update(r *request) ([]byte, error) {
+	t.mutex.Lock()
+	defer t.mutex.Unlock()
+	now, err := t.look(r)
+	if err != nil {
+		return nil, err
+	}
+	cursor := ""
+	if r.Has("cursor") {
+		cursor = r.String("cursor")
+	}
+	update, upToDate := t.match.Update(now.View().Seat(), cursor)
+	return answer("update", func(w *wire.Writer) {
+		write(w.Name("update"), update)
+		w.Name("up_to_date").Bool(upToDate)
+	}), r.Close()
+}

@@ -1,0 +1,106 @@
+package border_test
+
+import (
+	"encoding/json"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	"pgregory.net/rapid"
+)
+
+// An undo leaves a match that continues as if the actions had never happened, in which earlier moves are stale, and whose
+// followers rewind. A client is up to date exactly until something changes.
+func TestUndo(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		b, open := newBorder(), drawMatch(t)
+		for seat := range open["seats"].([]string) {
+			open["seats"].([]string)[seat] = []string{"person", "easy"}[min(seat, 1)]
+		}
+		id := ask(t, b, open)["match"]
+		on := func(kind string, fields object) object {
+			fields["type"], fields["match"] = kind, id
+			return ask(t, b, fields)
+		}
+		var cursor any = ""
+		requireNews := func(news bool) {
+			response := on("update", object{"seat": 0, "cursor": cursor})
+			require.Equal(t, !news, response["up_to_date"])
+			cursor = response["update"].(object)["cursor"]
+		}
+		on("run", object{})
+		seen := on("view", object{"seat": 0})
+		move := func(made any) object {
+			return on("act", object{"seat": 0, "made": made, "action": seen["view"].(object)["legal"].([]any)[0]})
+		}
+		acted := move(seen["made"])
+		on("run", object{})
+		after := on("view", object{"seat": 0})
+		requireNews(true)
+		requireNews(false)
+		if rapid.Bool().Draw(t, "resign") {
+			end := object{"cause": "resigned", "seat": 0.0}
+			sentence := on("terminate", object{"termination": end})["sentence"]
+			ended := on("view", object{"seat": -1})
+			require.Equal(t, []any{end, sentence}, []any{ended["termination"], ended["sentence"]})
+			require.Contains(t, sentence, "resigns")
+			require.NotContains(t, on("view", object{"seat": 0, "at": acted["at"]}), "termination")
+			requireNews(true)
+		}
+
+		undone := on("undo", object{"actions": after["actions"].(float64) - acted["at"].(float64)})
+		require.Equal(t, []any{seen["actions"], seen["observed"]}, []any{undone["actions"], undone["observed"]})
+		requireNews(true)
+		if rapid.Bool().Draw(t, "restart") {
+			id = ask(t, b, object{"type": "resume", "record": on("record", object{})["text"], "seats": open["seats"], "seed": open["seed"]})["match"]
+		} else {
+			defer func() {
+				require.Equal(t, seen["observed"], on("observations", object{"seat": 0, "from": after["observed"], "undos": 0})["from"])
+				require.Equal(t, after["observed"], on("observations", object{"seat": 0, "from": after["observed"], "undos": 1})["from"])
+			}()
+		}
+		requireNews(false)
+		require.Equal(t, "stale", move(seen["made"])["refusal"].(object)["reason"])
+		require.Equal(t, acted, move(on("view", object{"seat": 0})["made"]))
+		on("run", object{})
+		require.Equal(t, after["view"], on("view", object{"seat": 0})["view"])
+	})
+}
+
+func TestHost_Errors(t *testing.T) {
+	b := newBorder()
+	ask(t, b, object{"type": "open", "game": "core7", "seats": []string{"person", "easy"}})
+	ask(t, b, object{"type": "open", "game": "president", "seats": []string{"person", "easy", "easy"}})
+	ask(t, b, object{"type": "run", "match": 2})
+	record := ask(t, b, object{"type": "record", "match": 2})["record"].(object)
+	ask(t, b, object{"type": "replay", "record": record})
+	early := object{"cause": "early"}
+	for _, c := range []struct {
+		request object
+		want    string // the reason, code or message
+	}{
+		{object{"type": "act", "match": 1, "seat": 0, "made": 0, "text": "red"}, "hand_size"},
+		{object{"type": "act", "match": 1, "seat": 0, "made": 0, "text": "7 red"}, "acted"},
+		{object{"type": "act", "match": 1, "seat": 0, "made": 0, "text": "7 red"}, `"repeated":true`},
+		{object{"type": "act", "match": 1, "seat": 1, "made": 0, "text": "7 red"}, "not_your_seat"},
+		{object{"type": "act", "match": 1, "seat": 0, "made": 1, "text": "pink"}, `"message":"\"pink\"`},
+		{object{"type": "act", "match": 1, "seat": 0, "made": 1}, "missing_member"},
+		{object{"type": "act", "match": 2, "seat": 0, "made": 0, "text": "pass", "action": object{"type": "pass", "seat": 0}}, "not both"},
+		{object{"type": "update", "match": 1, "seat": 1}, "hidden"},
+		{object{"type": "undo", "match": 1, "actions": 2}, "out_of_range"},
+		{object{"type": "undo", "match": 3, "actions": 1}, "read-only"},
+		{object{"type": "terminate", "match": 3, "termination": object{"cause": "canceled"}}, "read-only"},
+		{object{"type": "terminate", "match": 1}, "missing_member"},
+		{object{"type": "terminate", "match": 1, "termination": object{"cause": "resigned", "seat": 2}}, "not in the match"},
+		{object{"type": "terminate", "match": 1, "termination": early}, "this game cannot end early"},
+		{object{"type": "terminate", "match": 2, "termination": early}, "cannot end early in this position"},
+		{object{"type": "save", "game": "president", "rules": record["rules"], "actions": record["actions"], "tags": object{"termination": early}}, "in this position"},
+		{object{"type": "terminate", "match": 2, "termination": object{"cause": "canceled"}}, "called off"},
+		{object{"type": "terminate", "match": 2, "termination": object{"cause": "canceled"}}, "called off"},
+		{object{"type": "terminate", "match": 2, "termination": early}, `"reason":"ended"`},
+	} {
+		c.request["v"] = 1
+		request, err := json.Marshal(c.request)
+		require.NoError(t, err)
+		require.Contains(t, string(b.Call(t.Context(), request)), c.want, "%s", request)
+	}
+}
