@@ -10,7 +10,8 @@
 // there is one. Text has no end marker, so a truncated record can read as a shorter match; Record.Validate detects this
 // if the record is tagged finished.
 //
-// A title, a rule such as ----- or a Markdown fence between records is an entry of its own, which decodes to an error.
+// After an empty line, text that contains no action or well-formed tag and precedes a record or the end, such as a title,
+// is an entry of its own, which decodes to an error. A rule such as ----- or a Markdown fence needs no empty line.
 package archive
 
 import (
@@ -94,9 +95,9 @@ func Read[R any, P Unmarshaler[R]](r io.Reader) iter.Seq2[R, error] {
 	}
 }
 
-// Split yields the entries of an archive. It skips only whitespace, commas and the brackets of arrays. An oversized
-// record or an unclosed array is a *[cards.ParseError], and reading continues. An error from r is yielded unchanged, in
-// place of the record that it interrupts, and ends the sequence.
+// Split yields the entries of an archive. It skips only whitespace, commas, the brackets of arrays and a Ctrl-Z that
+// ends a file. An oversized record or an unclosed array is a *[cards.ParseError], and reading continues. An error from r
+// is yielded unchanged, in place of the record that it interrupts, and ends the sequence.
 //
 // The sequence is single-use and reads ahead in r.
 func Split(r io.Reader) iter.Seq2[Entry, error] { return split(r, MaxRecordBytes) }

@@ -52,11 +52,32 @@ func (s *scanner) beginsRecord(at int) bool {
 	return false
 }
 
+// beginsObject reports whether a brace and a field name are at an offset.
+func (s *scanner) beginsObject(at int) bool {
+	if s.peek(at) != '{' {
+		return false
+	}
+	at = s.skipSpace(at + 1)
+	end := s.skipName(at + 1)
+	return s.peek(at) == '"' && s.peek(end) == '"' && s.peek(s.skipSpace(end+1)) == ':'
+}
+
 // beginsArray reports whether an array of objects, possibly empty, begins at an offset.
 func (s *scanner) beginsArray(at int) bool {
 	if s.peek(at) != '[' {
 		return false
 	}
-	c := s.peek(s.skipSpace(at + 1))
-	return c == '{' || c == ']'
+	at = s.skipSpace(at + 1)
+	switch s.peek(at) {
+	case '{':
+		c := s.peek(s.skipSpace(at + 1))
+		return c == '"' || c == '}' || c == eof
+	case ']': // unless it is a check box, before text on the same line
+		for end := at + maxLookahead; at < end && s.peek(at+1) == ' '; {
+			at++
+		}
+		c := s.peek(at + 1)
+		return c < ' ' || c == ',' || c == '[' || c == '{'
+	}
+	return false
 }

@@ -29,6 +29,8 @@ type scanner struct {
 	limit     int
 	oversized bool // part of the current record was discarded
 	inArray   bool
+	afterJSON bool // no empty line follows the last entry, which is JSON
+	searched  int  // the archive offset before which endOfProse finds nothing
 }
 
 // next returns the next entry. At the end of the input, it returns neither data nor an error.
@@ -42,9 +44,12 @@ func (s *scanner) next() (Entry, error) {
 		return entry, entry.locate(cards.ParseError{Code: cards.CodeEnd, Msg: "missing ] at the end of the array of records"})
 	case c == eof:
 		return entry, nil
-	case c == '{':
+	case !s.inArray && !s.afterJSON && !s.beginsObject(0):
+		end = s.endOfProse(0, "", true)
+	}
+	if s.afterJSON = end == 0 && s.peek(0) == '{'; s.afterJSON {
 		end = s.endOfJSON()
-	default:
+	} else if end == 0 {
 		end = s.endOfText()
 	}
 	data := s.buf[:end]
@@ -56,11 +61,12 @@ func (s *scanner) next() (Entry, error) {
 }
 
 func (s *scanner) skipSeparators() {
-	for {
+	for line := s.start.Line; ; {
+		s.afterJSON = s.afterJSON && s.start.Line < line+2
 		switch c, n := s.peek(0), s.space(0); {
 		case n > 0:
 			s.discard(n)
-		case c == ',':
+		case c == ',', s.isEndMark(0):
 			s.discard(1)
 		case s.inArray && c == ']', !s.inArray && s.beginsArray(0):
 			s.inArray = !s.inArray
@@ -69,6 +75,16 @@ func (s *scanner) skipSeparators() {
 			return
 		}
 	}
+}
+
+// isEndMark reports whether a Ctrl-Z at an offset ends a file, as in DOS. Another file may have been appended.
+func (s *scanner) isEndMark(at int) bool {
+	const ctrlZ = 0x1a
+	if s.peek(at) != ctrlZ {
+		return false
+	}
+	c := s.peek(s.skipSpace(at + 1))
+	return c == eof || c == ctrlZ || c == '[' || c == '{'
 }
 
 // peek returns the byte at an offset, or eof.

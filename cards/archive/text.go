@@ -5,7 +5,6 @@ package archive
 import (
 	"slices"
 	"strings"
-	"unicode/utf8"
 
 	"github.com/cardverse/rules/cards"
 )
@@ -22,7 +21,6 @@ type textRecord struct {
 	seen   [len(required)]string // the required tags so far, as they were spelled
 	body   bool                  // the header has ended
 	broken bool                  // the current line has a malformed header tag
-	stray  bool                  // the record has a line that is neither an action nor a separator
 	breaks int                   // line breaks since the last other text
 	cut    int                   // the offset of a tag that may turn out to begin the next record, or 0
 }
@@ -45,7 +43,9 @@ func (s *scanner) endOfText() int {
 			continue
 		}
 		switch c := s.peek(at); {
-		case c == eof, c == '{' && s.beginsRecord(at), r.breaks > 0 && s.beginsArray(at),
+		case c == eof, c == '{' && s.beginsRecord(at), r.breaks > 0 && s.beginsArray(at), s.isEndMark(at),
+			r.breaks > 1 && !s.isCutAction(at, r) && s.endOfProse(at, r.first, true) > at,
+			r.breaks == 1 && r.complete() && beginsRule(c) && s.endOfProse(at, r.first, false) > at,
 			c == '{' && r.breaks > 0 && r.first == "",                     // after a stray line among JSON records
 			c == 'G' && r.breaks > 0 && r.complete() && s.beginsTag(at-1), // a Game tag that lost its bracket
 			c == ']' && s.inArray && s.peek(s.skipSpace(at+1)) == eof:
@@ -65,42 +65,13 @@ func (s *scanner) endOfText() int {
 			}
 			at, r.broken, r.body, r.cut = at+1, !r.body, true, 0
 		default:
-			if r.breaks > 0 && r.complete() && !r.stray && beginsProse(c, r.breaks > 1) {
-				if s.separates(at, r.first) {
-					return at
-				}
-				r.stray = true // one lookahead per record keeps the time linear
-			}
 			at, r.body, r.cut = at+1, true, 0
 		}
 		r.breaks = 0
 	}
 }
 
-// beginsProse reports whether a line that starts with c may be a rule, a fence or a title. A line that was wrapped can
-// start with a letter too, but does not follow an empty line.
-func beginsProse(c int, afterEmptyLine bool) bool {
-	return strings.IndexByte("-=`~#*_", byte(c)) >= 0 || afterEmptyLine && (isLetter(c) || c >= utf8.RuneSelf)
-}
-
 func isLetter(c int) bool { return 'a' <= c|0x20 && c|0x20 <= 'z' }
-
-// separates reports whether the text at an offset is a separator: the next record or the end of input follows it before
-// any action, or any tag that cannot begin a header.
-func (s *scanner) separates(at int, firstTag string) bool {
-	for end := at + maxLookahead; at < end; at++ {
-		switch c := s.peek(at); {
-		case c == eof, c == '{' && s.beginsRecord(at):
-			return true
-		case c == ':' && isLetter(s.peek(at+1)):
-			return false
-		case c == '[' && s.beginsTag(at):
-			name, _ := s.tagName(at)
-			return name == firstTag || strings.EqualFold(name, required[0])
-		}
-	}
-	return false
-}
 
 // boundary records a tag. It returns the offset of the next record if the tag reveals where that begins, and otherwise
 // 0.

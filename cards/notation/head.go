@@ -57,6 +57,8 @@ func readHead(
 	case err != nil:
 	case named == nil && strings.Contains(text[h.end:], "["+tagGame+" "):
 		err = fault(h.end, cards.CodeMissing, "unexpected text before the tag "+tagGame+": remove any title or Markdown fence")
+	case named == nil && len(h.tags) == 0 && strings.Contains(text, `"game":`):
+		err = fault(h.end, cards.CodeMissing, "unexpected text before a JSON record: remove any title or Markdown fence")
 	case named == nil:
 		err = fault(h.end, cards.CodeMissing, "the tag "+tagGame+" is missing from the record header")
 	case revision == nil:

@@ -8,6 +8,7 @@ import (
 	"strconv"
 
 	"github.com/cardverse/rules/cards"
+	"github.com/cardverse/rules/cards/archive"
 	"github.com/cardverse/rules/cards/compact"
 	"github.com/cardverse/rules/cards/notation"
 	"github.com/cardverse/rules/cards/wire"
@@ -27,13 +28,20 @@ func Read(record []byte, games ...Game) (Match, error) {
 	if len(games) == 0 {
 		return nil, &gameError{"match: Read needs at least one game, such as match.Core7()"}
 	}
+	if !isBinary(record) {
+		record = bytes.TrimRight(record, "\x1a") // the end-of-file mark of DOS
+	}
 	name, offered := NameOf(record), ""
 	for i, g := range games {
 		if g == nil {
 			continue
 		}
-		if g.Name() == name || name == "" { // without a name, any game's parser can report the error
+		if g.Name() == name {
 			return g.read(record)
+		}
+		if name == "" { // any game's parser can report the error
+			m, err := g.read(record)
+			return m, explainWrapping(record, err)
 		}
 		if i > 0 {
 			offered += " or "
@@ -41,6 +49,38 @@ func Read(record []byte, games ...Game) (Match, error) {
 		offered += g.Name()
 	}
 	return nil, &gameError{"a record of " + strconv.Quote(name) + ", but " + offered + " is expected"}
+}
+
+// explainWrapping replaces the message of a parse error if the document has a record inside something else.
+func explainWrapping(document []byte, err error) error {
+	p, ok := err.(*cards.ParseError)
+	if !ok || p.Code == cards.CodeUTF8 || p.Code == cards.CodeUTF16 {
+		return err
+	}
+	start := notation.Skip(string(document), 0)
+	text, msg := document[start:], ""
+	for entry := range archive.Split(bytes.NewReader(document)) {
+		if entry.Game() == "" {
+			continue
+		}
+		switch before := text[:max(bytes.Index(text, entry.Data), 0)]; {
+		case len(before) == 0:
+		case string(bytes.TrimSpace(before)) == "[":
+			msg = "this is an array of records, not one record: read it with package archive, or take one element"
+		case bytes.IndexAny(before, "[{") != 0 || !bytes.Contains(before, []byte(`"`)):
+			msg = "unexpected text before the record: remove any title, comment or Markdown fence"
+		case isJSON(entry.Data):
+			msg = "the record is inside another JSON value: pass the record alone"
+		} // otherwise the first tag is mistyped, as err says
+		break
+	}
+	if value := bytes.TrimLeft(text, "[ \t\r\n"); msg == "" && bytes.HasPrefix(value, []byte(`"`)) && bytes.Contains(value, []byte(`\"`)) {
+		msg = "this is a JSON string, not a record: decode the string first"
+	}
+	if msg == "" {
+		return err
+	}
+	return cards.ParseError{Offset: start, Code: p.Code, Msg: msg}.In(string(document))
 }
 
 // gameError wraps ErrGame with a specific message.

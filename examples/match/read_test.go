@@ -1,6 +1,7 @@
 package match_test
 
 import (
+	"strconv"
 	"strings"
 	"testing"
 
@@ -68,4 +69,40 @@ func TestLook_Hand(t *testing.T) {
 	require.NoError(t, m.Apply(core7.Choose(0, core7.HandOf(1, 1, 1, 2, 2, 3, 4))))
 	require.Equal(t, "3 red, 2 green, 1 blue, 1 gray", m.Look(0).Hand(narrate.English))
 	require.NotContains(t, m.Look(1).Hand(narrate.English)+m.Look(cards.Spectator).Hand(narrate.English), "red")
+}
+
+// The error for a record inside something else names that, rather than a symptom.
+func TestRead_WrappedRecord(t *testing.T) {
+	record := core7.Record{Rules: core7.Default()}
+	data, err := record.MarshalJSON()
+	require.NoError(t, err)
+	object, text := string(data), record.Notation()
+	for input, cause := range map[string]string{
+		"```json\n" + object + "\n```":    "Markdown fence",
+		"```\n[" + object + "]\n```":      "Markdown fence",
+		"`" + object + "`":                "Markdown fence",
+		"Final\n\n" + object:              "title",
+		"[Match 2]\n" + object:            "title",
+		"[2]\n" + text:                    "title",
+		"12:30\n" + text:                  "title",
+		"{Final}\n" + text:                "title",
+		"[" + object + "," + object + "]": "array of records",
+		"\ufeff[\n  " + object + "\n]":    "array of records",
+		`{"record":` + object + "}":       "inside another JSON value",
+		strconv.Quote(object):             "JSON string",
+		strconv.Quote(text):               "JSON string",
+		"[" + strconv.Quote(text) + "]":   "JSON string",
+		object + "\n" + object:            "another record",
+		"[Event \"a\"b\"]\n" + text:       "quotation mark",
+		"Final\n":                         "Game is missing",
+	} {
+		m, err := match.Read([]byte(input), match.Core7())
+		require.Nil(t, m)
+		require.ErrorAs(t, err, new(*cards.ParseError), input)
+		require.ErrorContains(t, err, cause, input)
+	}
+	for _, input := range []string{object, text} {
+		_, err := match.Read([]byte(input+"\x1a"), match.Core7())
+		require.NoError(t, err, "a final Ctrl-Z")
+	}
 }
