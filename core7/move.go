@@ -1,25 +1,28 @@
 package core7
 
 import (
-	"strconv"
-
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/cards/notation"
 )
 
 // ParseMove returns the viewer's legal action for a move as a player types it, in any letter case:
 //
-//	red, r                  a color to lock or discard; gray is also grey and X
+//	red, r, 🔴, สีแดง        a color to lock or discard; gray is also grey and X
 //	RRGGBBX, 4 red 3 gray   a hand to choose, as letters or names, each with an optional count
+//	red x4, gray three      the same with the counts last
 //	lock red, discard red   the same with a verb: choose, lock or discard; play, or no verb, is the action that is due
 //	0:lock=R                notation, as for [ParseAction]
+//
+// Text is never read as another move. If it has several legal readings, as red 2 green 2 blue 2 gray does, it is
+// rejected as ambiguous, with [cards.CodeUnknown] and a message that shows how to write each. See
+// [notation.ResolveMove] for punctuation and emoji.
 //
 // The error is a *[ParseError] if the text is not a move, and an *[IllegalError] if the move is not legal. Show the
 // player its Msg or its Reason, respectively.
 //
 // After a move, the same text can mean another action. To retry, send the same Action again, or use Host.SubmitText.
 func (v View) ParseMove(text string) (Action, error) {
-	a, err := notation.ReadMove(text, ParseAction, v.readMove)
+	a, err := notation.ResolveMove(text, ParseAction, v.readMove, v.Check, spellMove)
 	if err != nil {
 		return Action{}, err
 	}
@@ -29,71 +32,43 @@ func (v View) ParseMove(text string) (Action, error) {
 	return a, nil
 }
 
-// readMove returns the action that some words name, which may be illegal.
-func (v View) readMove(words []notation.Word) (Action, error) {
+// spellMove returns a text that has no other reading than the action.
+func spellMove(a Action) string { return a.hand.With(a.color).String() }
+
+// readMove returns the actions that some words can name, which may be illegal. The first is the closest to legal.
+func (v View) readMove(words []notation.Word) (list []Action, err error) {
 	first := words[0]
-	kind, _ := notation.ReadName(first.Text, KindChoose, KindDiscard) // 0 if the move has no verb
-	if kind != 0 || first.Is("play") {
+	verb, _ := notation.ReadName(first.Text, KindChoose, KindDiscard) // 0 if the move has no verb
+	if verb != 0 || first.Is("play") {
 		words = words[1:]
 	}
-	hand, err := readColors(words)
-	switch {
-	case err != nil:
-		return Action{}, err
-	case kind != 0:
-	case hand.Len() == HandSize || v.phase == Choosing && !v.Chosen(v.seat):
-		kind = KindChoose
-	case v.phase == Discarding:
-		kind = KindDiscard
-	default:
-		kind = KindLock
+	readings, err := readCards(words)
+	if err != nil {
+		return nil, err
 	}
-	if kind == KindChoose {
-		return Choose(v.seat, hand), nil
-	}
-	for color := Red; color <= Gray; color++ {
-		if hand == HandOf(color) {
-			return Action{kind: kind, seat: v.seat, color: color}, nil
+	for _, hand := range readings {
+		kind := verb
+		switch {
+		case kind != 0:
+		case hand.Len() == HandSize || v.phase == Choosing && !v.Chosen(v.seat):
+			kind = KindChoose
+		case v.phase == Discarding:
+			kind = KindDiscard
+		default:
+			kind = KindLock
 		}
-	}
-	return Action{}, parseError(first.Offset, cards.CodeRange, "a "+kind.String()+" takes one card: red, green, blue or gray")
-}
-
-// readColors returns the cards that some words name. A number repeats the word after it.
-func readColors(words []notation.Word) (Hand, error) {
-	var hand Hand
-	for i := 0; i < len(words); i++ {
-		count, err := strconv.ParseUint(words[i].Text, 10, 8)
-		if err == nil && i+1 < len(words) {
-			i++
-		} else {
-			count = 1
-		}
-		colors := colorsOf(words[i])
-		if colors == nil {
-			return Hand{}, words[i].Fail(cards.CodeUnknown, "is not a color: write red, green, blue or gray (R, G, B or X), with any count first, as in 4 red")
-		}
-		for range count {
-			for _, color := range colors {
-				hand = hand.With(color)
+		if kind == KindChoose {
+			list = append(list, Choose(v.seat, hand))
+		} else if hand.Len() == 1 {
+			for color := range hand.All() {
+				list = append(list, Action{kind: kind, seat: v.seat, color: color})
 			}
+		} else {
+			err = parseError(first.Offset, cards.CodeRange, "a "+kind.String()+" takes one card: red, green, blue or gray")
 		}
 	}
-	return hand, nil
-}
-
-// colorsOf returns the color that a word names or the colors of its letters, or nil.
-func colorsOf(word notation.Word) (colors []Color) {
-	for color := Red; color <= Gray; color++ {
-		if word.Is(color.String(), color.String()+"s") || color == Gray && word.Is("grey", "greys") {
-			return []Color{color}
-		}
+	if len(list) == 0 {
+		return nil, err
 	}
-	for _, letter := range []byte(word.Text) {
-		if colorOf[letter] == 0 {
-			return nil
-		}
-		colors = append(colors, colorOf[letter])
-	}
-	return colors
+	return list, nil
 }

@@ -38,12 +38,21 @@ func TestParseMove(t *testing.T) {
 			"RRGGBBX": "1:choose=RRGGBBX", "xbgrbgr": "1:choose=RRGGBBX", "choose=RRRRRRR": "1:choose=RRRRRRR",
 			"4 reds, 3 Grey": "1:choose=RRRRXXX", "red red gg 3 b": "1:choose=RRGGBBB", "ＲＲＲＲＲＲＸ": "1:choose=RRRRRRX",
 			"red": "hand_size", "23 red": "hand_size", "lock red": "not_all_chosen", "7": "unknown_value", "": "empty",
+
+			"red 2, green 2, blue 2, gray": "unknown_value", "2 red, green 2, blue 2, gray": "unknown_value", "R2G2B2X": "unknown_value",
+			"red, 2 green, 2 blue, 2 gray": "1:choose=RGGBBXX", "3 red green 2 blue gray": "1:choose=RRRGBBX", "3r2g1b1x": "1:choose=RRRGGBX",
+			"red x3, green x3, blue": "1:choose=RRRGGGB", "r x6": "1:choose=RXXXXXX", "red: 3, blue: 4": "1:choose=RRRBBBB",
+			"3 red 🔴 4 🟢 green": "1:choose=RRRGGGG", "2 rgb x": "1:choose=RRGGBBX", "r g b 5 x": "hand_size", "rrr 2 g": "hand_size",
+			"2 r 4 x g b": "hand_size", "4 g, x, 2 b, x": "hand_size",
 		}, []string{"", "3 red 4 green"}},
 		{map[string]string{"red": "not_all_chosen", "7 red": "already_chosen"}, []string{"7 red"}},
 		{map[string]string{
 			"red": "1:lock=R", "G": "1:lock=G", "play green": "1:lock=G", "LOCK red": "1:lock=R", "lock=R": "1:lock=R", "1:lock=G": "1:lock=G",
 			"blue": "not_held", "discard red": "no_discard_due", "0:lock=R": "not_your_seat",
 			"red green": "out_of_range", "lock": "out_of_range", "pink": "unknown_value", "pass": "unknown_value",
+
+			"Red!": "1:lock=R", "a red card": "1:lock=R", "red x1": "1:lock=R", "red?": "unknown_value", "not red": "unknown_value",
+			":x": "unknown_value", ":x:": "unknown_value", "grab": "unknown_value",
 		}, []string{"red", "green"}},
 		{map[string]string{"red": "1:discard=R", "discard g": "1:discard=G", "lock red": "discard_due", "x": "not_held"}, nil},
 	} {

@@ -1,8 +1,8 @@
 package president
 
 import (
+	"slices"
 	"strings"
-	"unicode/utf8"
 
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/cards/notation"
@@ -10,21 +10,29 @@ import (
 
 // ParseMove returns the viewer's legal action for a move as a player types it:
 //
-//	pass
-//	5c 5d, 5♣,5♦, 5c5d  cards, spelled as for [cards.ParseCard]
-//	5 5, kk, 10, jack   ranks, which select the lowest suits held
-//	play 5 5, return 3 4  the same with a verb; without one, cards are returned in the exchange and played otherwise
-//	0:play=5c5d         notation, as for [ParseAction]
+//	pass, ผ่าน
+//	5c 5d, 5♣,5♦, 5c5d        cards, spelled as for [cards.ParseCard]
+//	♣5, 5 of clubs            a card with its suit first or apart
+//	5 5, kk, 10, ten, a jack  ranks, which select the lowest suits held
+//	2 5s, 5 x2, pair of 5s    a rank with a count
+//	jacks                     a rank with any count above one
+//	play 5 5, return 3 4      the same with a verb; without one, cards are returned in the exchange and played otherwise
+//	0:play=5c5d               notation, as for [ParseAction]
 //
-// Case is ignored, with one exception: D is both the queen and diamonds, so Dd is the queen of diamonds, while dd and
-// DD are that card or two queens, whichever is legal. If both are, the text is rejected as ambiguous.
+// Text is never read as another move. If it has several legal readings that differ in more than unnamed suits, it is
+// rejected as ambiguous, with [cards.CodeUnknown] and a message that shows how to write each. For example, 4 4s is a
+// pair or all four, and Q d or dd is the queen of diamonds or two queens. Text that has only cards, or only ranks from
+// one alphabet (J Q K or V D R), is read literally: 4 4 is a pair, and 5s is the five of spades.
 //
-// The error is a *[ParseError] if the text is not a move, and an *[IllegalError] if the move is not legal. Show the
-// player its Msg or its Reason, respectively.
+// Case is ignored, except that Dd is always one card, and that a capital A is an article only before a name such as
+// king. See [notation.ResolveMove] for punctuation and emoji.
+//
+// The error is a *[ParseError] if the text is not a move, and an *[IllegalError], for the reading that is closest to
+// legal, if the move is not legal. Show the player its Msg or its Reason, respectively. Both can name the player's cards.
 //
 // After a move, the same text can mean other cards. To retry, send the same Action again, or use Host.SubmitText.
 func (v View) ParseMove(text string) (Action, error) {
-	a, err := notation.ReadMove(text, ParseAction, v.readMove)
+	a, err := notation.ResolveMove(text, ParseAction, v.readMove, v.Check, spellMove)
 	if err != nil {
 		return Action{}, err
 	}
@@ -34,86 +42,61 @@ func (v View) ParseMove(text string) (Action, error) {
 	return a, nil
 }
 
-// readMove returns the action that some words name, which may be illegal.
-func (v View) readMove(words []notation.Word) (Action, error) {
-	kind, verb := KindPlay, words[0]
+// spellMove returns a text that has no other reading than the action.
+func spellMove(a Action) string {
+	text := ""
+	for card := range a.cards.All() {
+		text += " " + strings.ReplaceAll(card.String(), "D", "Q") // in lower case, Dd would be ambiguous
+	}
+	return strings.TrimSpace(text)
+}
+
+// readMove returns the actions that some words can name, which may be illegal. The first is the closest to legal.
+func (v View) readMove(words []notation.Word) ([]Action, error) {
+	kind, verb, hasVerb := KindPlay, words[0], true
 	switch {
-	case verb.Is("pass") && len(words) > 1:
-		return Action{}, words[1].Fail(cards.CodeTrailing, "follows a pass, which has no cards")
-	case verb.Is("pass"):
-		return Pass(v.seat), nil
-	case verb.Is("play"):
+	case verb.Is("pass", "ผ่าน") && len(words) > 1:
+		return nil, words[len(words)-1].Fail(cards.CodeTrailing, "follows a pass, which has no cards")
+	case verb.Is("pass", "ผ่าน"):
+		return []Action{Pass(v.seat)}, nil
+	case verb.Is("play", "ลง"):
 		words = words[1:]
-	case verb.Is("return", "give"):
+	case verb.Is("return", "give", "คืน"):
 		kind, words = KindReturn, words[1:]
-	case v.phase == Returning:
-		kind = KindReturn
-	}
-	set, err := v.selectCards(words, false)
-	a := Action{kind, v.seat, set}
-	for _, word := range words {
-		if !word.Is("dd") || word.Text == "Dd" {
-			continue
-		}
-		set, pairErr := v.selectCards(words, true)
-		switch pair := (Action{kind, v.seat, set}); {
-		case pairErr != nil || v.Check(pair) != nil:
-			return a, err
-		case err == nil && v.Check(a) == nil:
-			return Action{}, word.Fail(cards.CodeUnknown, "is ambiguous: write Qd for the queen of diamonds or QQ for two queens")
-		default:
-			return pair, nil
+	default:
+		if hasVerb = false; v.phase == Returning {
+			kind = KindReturn
 		}
 	}
-	return a, err
-}
-
-// selectCards returns the cards that some words name. If twoQueens is set, the word dd is two ranks, not one card.
-func (v View) selectCards(words []notation.Word, twoQueens bool) (cards.Set, error) {
-	var named cards.Set
-	var counts [cards.NumRanks + 1]int // by rank, with or without a suit
-	for _, word := range words {
-		rest := word.Text
-		if word.Is("jack", "queen", "king", "ace") { // otherwise jack would be J, Ac and K
-			rest = rest[:1]
-		}
-		if strings.Trim(rest, "dD") == "" && (len(rest) != 2 || twoQueens && rest != "Dd") {
-			rest = strings.Repeat("Q", len(rest))
-		}
-		for rest != "" {
-			var rank cards.Rank
-			var card cards.Card
-			switch rank, card, rest = cutTypedCard(rest); {
-			case rank == 0:
-				return 0, word.Fail(cards.CodeUnknown, "is not a card or a rank: write a move as 5c 5d, 5 5, K or pass")
-			case named.Has(card):
-				return 0, word.Fail(cards.CodeTwice, "repeats a card")
-			case counts[rank] == cards.NumSuits:
-				return 0, word.Fail(cards.CodeRange, "makes five cards of one rank")
+	readings, err := readCards(words, hasVerb, false)
+	if slices.ContainsFunc(words, func(w notation.Word) bool { return w.Is("dd") }) {
+		pairs, _ := readCards(words, hasVerb, true)
+		readings = append(readings, pairs...)
+	}
+	if len(readings) == 0 {
+		return nil, err
+	}
+	var list []Action
+	closest := Reason(0)
+	for _, r := range readings {
+		a := Action{kind, v.seat, r.selectCards(v.hand)}
+		// A reading that differs only in naming more suits satisfies both: 2 2s is a pair that includes the spade.
+		for _, other := range readings {
+			b := Action{kind, v.seat, other.selectCards(v.hand)}
+			if other.counts == r.counts && r.named&^other.named == 0 && other.named&^a.cards != 0 && v.Check(b) == nil {
+				a, r = b, other
 			}
-			named = named.With(card)
-			counts[rank]++
+		}
+		list = append(list, a)
+		// Reasons are declared in the order in which they are checked.
+		if reason, illegal := v.Check(a).(Reason); !illegal {
+			closest = numReasons
+		} else if reason > closest {
+			closest, list[0], list[len(list)-1] = reason, a, list[0]
 		}
 	}
-	for rank := cards.Three; rank <= cards.Two; rank++ {
-		// Cards that are not held make up any shortfall, so that Check finds the first reason that applies.
-		for _, source := range [...]cards.Set{v.hand, cards.Deck} {
-			named |= lowest(source.OfRank(rank)&^named, counts[rank]-named.OfRank(rank).Len())
-		}
+	if set := list[0].cards; err != nil && ErrReturnSize <= closest && closest < numReasons && set&^laneOf(set) != 0 {
+		return nil, err
 	}
-	return named, nil
-}
-
-// cutTypedCard reads the rank at the start of text and, if a suit follows, the card. Each is 0 if there is none.
-func cutTypedCard(text string) (rank cards.Rank, card cards.Card, rest string) {
-	_, size := utf8.DecodeRuneInString(text)
-	if strings.HasPrefix(text, "10") {
-		size = len("10")
-	}
-	_, suitSize := utf8.DecodeRuneInString(text[size:])
-	if card, err := cards.ParseCard(text[:size+suitSize]); err == nil {
-		return card.Rank(), card, text[size+suitSize:]
-	}
-	club, _ := cards.ParseCard(text[:size] + cards.Clubs.String()) // 0 on error
-	return club.Rank(), 0, text[size:]
+	return list, nil
 }

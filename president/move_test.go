@@ -2,6 +2,7 @@ package president_test
 
 import (
 	"errors"
+	"slices"
 	"strings"
 	"testing"
 
@@ -49,9 +50,9 @@ func TestParseMove(t *testing.T) {
 		"tt": "0:play=10c10h", "5h,5s": "0:play=5h5s", " PLAY 5H 5S\n": "0:play=5h5s", "play=5h5s": "0:play=5h5s",
 		"5♥️ 5♠️": "0:play=5h5s", "５　５": "0:play=5d5h", "🔟": "0:play=10c", "as": "0:play=As", "0:play=5s": "0:play=5s",
 		"Dd": "0:play=Dd", "d": "0:play=Dc", "d d": "0:play=DcDd", "ddd": "0:play=DcDdDs", "qq": "0:play=DcDd",
-		"King king": "0:play=RcRd", "queen": "0:play=Dc", "ace": "0:play=As", "jack": "not_held",
+		"King king": "0:play=RcRd", "queen": "0:play=Dc", "ace": "0:play=As", "jack": "not_held", "aces": "not_held",
 
-		"dd": "unknown_value", "DD": "unknown_value", "aces": "unknown_value", "1": "unknown_value", "5x": "unknown_value",
+		"dd": "unknown_value", "DD": "unknown_value", "1": "unknown_value", "5x": "unknown_value",
 		"": "empty", " , ": "empty", "5d 5d": "card_twice", "55555": "out_of_range", "pass 5": "trailing_data",
 		strings.Repeat(" ", 2000): "out_of_range",
 
@@ -64,6 +65,90 @@ func TestParseMove(t *testing.T) {
 	require.Equal(t, "not_your_seat", typed(t, s.View(cards.Spectator), "pass"))
 	require.Equal(t, "0:play=Dd", typed(t, leadingWith(t, "Qd").View(0), "dd"))
 	require.Equal(t, "0:play=DcDs", typed(t, leadingWith(t, "Qc Qs").View(0), "dd"))
+}
+
+func TestParseMove_Readings(t *testing.T) {
+	const fours, exchange = "4c 4d 4h 4s", "3c 5c 5h 5s 6c 6h Qc Kc Kd As 2c"
+	for _, c := range []struct{ hand, text, want string }{
+		{fours, "4 4s", "4c 4s | 4c 4d 4h 4s"},
+		{fours, "four fours", "0:play=4c4d4h4s"},
+		{fours, "fours", "4c 4d | 4c 4d 4h | 4c 4d 4h 4s"},
+		{fours, "the 4s", "4s | 4c 4d | 4c 4d 4h | 4c 4d 4h 4s"},
+		{fours, "4 4", "0:play=4c4d"},
+		{fours, "4, 4s", "0:play=4c4s"},
+		{fours, "4s", "0:play=4s"},
+		{fours, "44 hs", "0:play=4h4s"},
+		{fours, "4:spades:", "0:play=4s"},
+		{fours, "play a 4", "0:play=4c"},
+		{fours, "2 4", "mixed_ranks"},
+		{fours, "jacks", "not_held"},
+		{fours, "five 4's", "out_of_range"},
+		{fours, "Pass.", "leader_passes"},
+		{fours, "`0:pass`\u034f", "leader_passes"},
+		{"4c 4s", "4 4s", "0:play=4c4s"},
+		{"3c 3d 3h 3s", "3 3 3s", "0:play=3c3d3s"},
+		{"2c 2d 2s", "2 2s", "0:play=2c2s"},
+		{"2c 2d 2s 3c", "3 x2", "not_held"},
+		{"Qc Qd Qh", "Q d", "Qc Qd | Qd"},
+		{"Qc Qd Qh", "Qhd", "0:play=DdDh"},
+		{"Qc Qd Qh", "D d", "0:play=DcDd"},
+		{"Qc Qh", "Q d", "0:play=DcDh"},
+		{"10c Kc", "ten", "0:play=10c"},
+		{"10c Kc", "2 kings", "not_held"},
+		{exchange, "give 2 5s", "5s 2c | 5c 5h"},
+		{exchange, "king 2", "Rc 2c | Rc Rd"},
+		{exchange, "5 D♣", "0:return=5cDc"},
+		{exchange, "give a 2", "0:return=As2c"},
+		{exchange, "give 2 5", "0:return=5c2c"},
+		{exchange, "give 2 and 5s", "0:return=5s2c"},
+		{exchange, "give 2 5h", "0:return=5h2c"},
+		{exchange, "5 and 6 of hearts", "0:return=5h6h"},
+		{exchange, "a 5 and a 6", "return_size"},
+		{exchange, "give a 5 and a 6", "0:return=5c6c"},
+	} {
+		var v president.View
+		if c.hand == exchange {
+			v = returningWith(t, c.hand)
+		} else {
+			v = leadingWith(t, c.hand).View(0)
+		}
+		got := typed(t, v, c.text)
+		if _, err := v.ParseMove(c.text); suggestions(err) != nil {
+			got = strings.Join(suggestions(err), " | ")
+		}
+		require.Equal(t, c.want, got, "%q", c.text)
+	}
+	v := leadingWith(t, "5c 5d 10c Jc Qc Qd Ac Ah As 2c").View(0)
+	for _, text := range []string{
+		"pass?", "5?", "don't pass", "not 5", "ไม่ผ่าน", "~~5~~", "Q :D", "5 xD", ":v:", ":tada:", "ha", "cat", "attack", "12", "2 cards",
+		"a spade", "5-5", "hearts", "pair", "5 (2)",
+	} {
+		require.Equal(t, "unknown_value", typed(t, v, text), "%q", text)
+	}
+}
+
+// returningWith returns a view in which seat 0 has the given cards, among others, and returns two.
+func returningWith(t *testing.T, text string) president.View {
+	hand, err := cards.ParseSet(text, " ")
+	require.NoError(t, err)
+	rules := president.Default(3)
+	rules.Rounds = 2
+	s, err := presidenttest.Position{Rules: rules, Hands: []cards.Set{hand.OfRank(cards.Three), hand.OfRank(cards.Ace), hand.OfRank(cards.Two)}}.State()
+	require.NoError(t, err)
+	for s.Phase() == president.Playing { // each seat goes out in turn
+		s, _, err = s.Apply(s.AppendLegal(nil, s.Turn())[0])
+		require.NoError(t, err)
+	}
+	rest := slices.Collect((cards.Deck &^ hand).All())
+	for seat := range cards.Seat(rules.Players) {
+		for hand.Len() < rules.HandSize(seat) {
+			hand, rest = hand.With(rest[0]), rest[1:]
+		}
+		s, _, err = s.Apply(president.Deal(seat, hand))
+		require.NoError(t, err)
+		hand = 0
+	}
+	return s.View(0)
 }
 
 // In every phase, each legal action can be typed as its cards, and each distinct one as its ranks.
@@ -90,7 +175,7 @@ func TestParseMove_EveryLegalAction(t *testing.T) {
 
 func FuzzParseMove(f *testing.F) {
 	v := leadingWith(f, "5d 5h Qc Qd").View(0)
-	for _, seed := range []string{"play 5 5d", "dd", "0:pass", "5♦️,\xff"} {
+	for _, seed := range []string{"play 5 5d", "dd", "0:pass", "5♦️,\xff", "2x q's of :hearts: d"} {
 		f.Add(seed)
 	}
 	f.Fuzz(func(t *testing.T, text string) { typed(t, v, text) })

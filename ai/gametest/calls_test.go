@@ -74,7 +74,7 @@ var packages = map[string]struct {
 		notation.AppendTag, notation.CutTag, notation.AppendText[cards.Card], notation.UnmarshalText[cards.Card],
 		notation.GameOf, notation.PlaceOf, notation.Read[cards.Card], notation.ReadAction[cards.Rank], notation.ReadActions[cards.Card], notation.ReadFields,
 		notation.AppendRecord[core7.Action], notation.ReadRecord[cards.Card], notation.ReadHead, notation.ReadName[cards.Rank], notation.Skip,
-		notation.ReadMove[core7.Action], notation.Word{},
+		notation.ReadMove[core7.Action], notation.ResolveMove[core7.Action], notation.Word{},
 	}},
 	"cards/wire": {values: []any{
 		//lint:ignore SA1019 deprecated functions must not panic either
@@ -175,6 +175,7 @@ func edgeCaseArguments(t *testing.T) []any {
 		strings.NewReader("[{"), archive.Entry{}, archive.Entry{Data: []byte("{"), Line: -1}, compact.Header{}, president.Event{},
 		(func(compact.Header) (core7.State, int, int, error))(nil),
 		core7.ParseAction, (func(string) (core7.Action, error))(nil), (func([]notation.Word) (core7.Action, error))(nil),
+		func([]notation.Word) ([]core7.Action, error) { return nil, nil }, core7.View{}.Check, core7.Action.String,
 		func([]notation.Word) (core7.Action, error) { return core7.Action{}, errors.New("no") },
 		make([]core7.Action, 1), (func(string) (int, int, error))(nil), (func(string) error)(nil),
 

@@ -32,16 +32,20 @@ func (w Word) Fail(code cards.Code, msg string) error {
 // maxMoveBytes is far more than any move needs. It bounds the work that a chat message can cause.
 const maxMoveBytes = 1024
 
+const moveTooLong = "the text is too long for a move"
+
 // ReadMove parses a move that a player typed. It passes an action in notation, which has a colon after its seat, to
 // action. It splits any other text at whitespace, commas and equals signs, and passes the words, of which there is at
 // least one, to move. It adds the line and column to a resulting *[cards.ParseError].
+//
+// If words can be read in more than one way, use [ResolveMove].
 func ReadMove[A any](text string, action func(string) (A, error), move func([]Word) (A, error)) (A, error) {
 	var none A
 	if action == nil || move == nil {
 		return none, errors.New("notation: ReadMove needs both parsers")
 	}
 	if len(text) > maxMoveBytes {
-		return none, Locate(fault(0, cards.CodeRange, "the text is too long for a move"), text)
+		return none, Locate(fault(0, cards.CodeRange, moveTooLong), text)
 	}
 	if formOf(text[plain.Skip(text, 0):]) == Action {
 		return action(text)
