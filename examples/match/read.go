@@ -8,7 +8,6 @@ import (
 	"strconv"
 
 	"github.com/cardverse/rules/cards"
-	"github.com/cardverse/rules/cards/archive"
 	"github.com/cardverse/rules/cards/compact"
 	"github.com/cardverse/rules/cards/notation"
 	"github.com/cardverse/rules/cards/wire"
@@ -59,21 +58,15 @@ func explainWrapping(document []byte, err error) error {
 	}
 	start := notation.Skip(string(document), 0)
 	text, msg := document[start:], ""
-	for entry := range archive.Split(bytes.NewReader(document)) {
-		if entry.Game() == "" {
-			continue
-		}
-		switch before := text[:max(bytes.Index(text, entry.Data), 0)]; {
-		case len(before) == 0:
-		case string(bytes.TrimSpace(before)) == "[":
-			msg = "this is an array of records, not one record: read it with package archive, or take one element"
-		case bytes.IndexAny(before, "[{") != 0 || !bytes.Contains(before, []byte(`"`)):
-			msg = "unexpected text before the record: remove any title, comment or Markdown fence"
-		case isJSON(entry.Data):
-			msg = "the record is inside another JSON value: pass the record alone"
-		} // otherwise the first tag is mistyped, as err says
-		break
-	}
+	switch before := text[:firstRecord(text)]; {
+	case len(before) == 0:
+	case string(bytes.TrimSpace(before)) == "[":
+		msg = "this is an array of records, not one record: read it with package archive, or take one element"
+	case before[0] != '[' && before[0] != '{' || bytes.IndexByte(before, '"') < 0:
+		msg = "unexpected text before the record: remove any title, comment or Markdown fence"
+	case isJSON(text[len(before):]):
+		msg = "the record is inside another JSON value: pass the record alone"
+	} // otherwise the first tag is mistyped, as err says
 	if value := bytes.TrimLeft(text, "[ \t\r\n"); msg == "" && bytes.HasPrefix(value, []byte(`"`)) && bytes.Contains(value, []byte(`\"`)) {
 		msg = "this is a JSON string, not a record: decode the string first"
 	}
@@ -81,6 +74,25 @@ func explainWrapping(document []byte, err error) error {
 		return err
 	}
 	return cards.ParseError{Offset: start, Code: p.Code, Msg: msg}.In(string(document))
+}
+
+// firstRecord returns the offset of the first Game tag or JSON object with a game field, or 0 if there is none. Package
+// archive would be more exact, but would add 20 KB to the WebAssembly engine.
+func firstRecord(text []byte) int {
+	var objects []int // the offsets of the open ones
+	for i := range text {
+		switch rest := text[i:]; {
+		case bytes.HasPrefix(rest, []byte(`[Game "`)):
+			return i
+		case len(objects) > 0 && bytes.HasPrefix(rest, []byte(`"game"`)):
+			return objects[len(objects)-1]
+		case rest[0] == '{':
+			objects = append(objects, i)
+		case len(objects) > 0 && rest[0] == '}':
+			objects = objects[:len(objects)-1]
+		}
+	}
+	return 0
 }
 
 // gameError wraps ErrGame with a specific message.
