@@ -18,8 +18,8 @@ var errCounters = errors.New("game: cannot undo: the sequence numbers would exce
 // undo, even one that was kept. The record stores this in Tags.Prior. [Host.Observed] goes back, so a match whose
 // randomness depends on it continues as if the actions had never happened. Slices returned earlier stay valid.
 //
-// A deal is several actions. To avoid undoing part of one, go back to a player's move: n is
-// len(h.Actions()) - receipt.Action for the [Receipt] of that move.
+// A deal is several actions. To avoid undoing part of one, go back to a player's move: count back in
+// [Host.Actions] to one that is not by cards.Chance, or to the Action of that move's [Receipt].
 func (h *Host[S, V, A, E, O]) Undo(n int) error {
 	m := h.match()
 	switch {

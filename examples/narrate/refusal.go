@@ -15,14 +15,14 @@ var refusalTables = [numLanguages]refusalTable{
 	English: {
 		refusal: "That cannot be done.",
 		seat:    "That is not your seat.",
-		stale:   "The match has moved on: that seat has already acted.",
+		stale:   "The match has moved on since that move was chosen.",
 		ahead:   "The match has not reached that point yet.",
 		ended:   "The match has ended.",
 	},
 	Thai: {
 		refusal: "ทำแบบนั้นไม่ได้",
 		seat:    "คุณไม่ได้เล่นในที่นั่งนี้",
-		stale:   "เกมเดินต่อไปแล้ว ที่นั่งนี้เล่นไปแล้ว",
+		stale:   "เกมเดินต่อไปแล้วหลังจากเลือกตานี้",
 		ahead:   "เกมยังไม่ถึงจังหวะนั้น",
 		ended:   "เกมจบแล้ว",
 	},
