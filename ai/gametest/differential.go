@@ -3,46 +3,28 @@ package gametest
 import (
 	"errors"
 	"fmt"
-	"path"
-	"runtime"
-	"slices"
+	"maps"
+	"sort"
 	"strings"
+	"time"
 )
-
-// Difference is the first point at which an engine under test disagrees with this module's.
-type Difference struct {
-	Field   string // the function of the engine under test, such as Turn or Apply, or "panic"
-	Message string // the actual and expected results
-	Clause  string // the rule that applies, such as P8, if there is one
-	Record  string // the text of a legal record that ends at the difference
-}
-
-// Error returns the message, the clause and the record, on several lines.
-func (d *Difference) Error() string {
-	if d == nil {
-		return "<nil>"
-	}
-	text := d.Message
-	if d.Clause != "" {
-		text += " (" + d.Clause + ")"
-	}
-	return text + ", at the end of this record:\n" + d.Record
-}
 
 // Output is a value that an engine under test reports, with the right one.
 type Output struct {
 	Field string
 	Arg   any // the argument of that function, such as a seat, or nil
-	// Got and Want are comparable values, or slices of legal actions in any order.
+	// Got and Want are comparable values, or slices of legal actions.
 	Got, Want any
 	Clause    string
+	// Slices may be in any order unless Ordered is set, and may repeat an action unless Ordered or Unique is.
+	Ordered, Unique bool
 }
 
 // Differential compares another engine with a game's State. The test kits of both games build their comparisons on it.
-// All fields are required.
+// The first five fields are required.
 type Differential[S interface{ Next(A) (S, error) }, A comparable] struct {
 	// Start starts the other engine in a position. Its outputs function is called in that position and after each action,
-	// with the state before the action, the action and the current state. At the start, both states are the same.
+	// with the state before the action, the action and the current state. Without a new action, both states are the same.
 	Start func(start S) (apply func(A) bool, outputs func(before S, last A, s S) []Output)
 	// Probes lists illegal actions to try in a position.
 	Probes func(S) []A
@@ -52,6 +34,18 @@ type Differential[S interface{ Next(A) (S, error) }, A comparable] struct {
 	Minimize func(m Match[S, A], fails func(Match[S, A]) bool) Match[S, A]
 	// Record writes a match as text.
 	Record func(Match[S, A]) string
+
+	// Layout, Describe and Name write a match, a position and an action for people. By default a report shows the Record,
+	// no position, and actions as fmt prints them.
+	Layout   func(Match[S, A]) string
+	Describe func(S) string
+	Name     func(A) string
+	// Recheck compares the outputs again after the probes of each position.
+	Recheck bool
+	// Timeout, if positive, limits each call of the other engine, which then runs on another goroutine.
+	Timeout time.Duration
+	// Passed, if it has actions, is a match that the other engine has passed. If it fails later, the engine is unreliable.
+	Passed Match[S, A]
 }
 
 // Check plays a legal match on the other engine. In every position it compares the outputs and tries the probes. It
@@ -60,120 +54,128 @@ func (d Differential[S, A]) Check(m Match[S, A]) error {
 	if d.Start == nil || d.Probes == nil || d.Clause == nil || d.Minimize == nil || d.Record == nil {
 		return errors.New("gametest: a Differential needs all its functions")
 	}
-	first := d.play(m)
+	if d.Name == nil {
+		d.Name = func(a A) string { return fmt.Sprint(a) }
+	}
+	first := d.play(m, nil)
 	switch {
-	case first.checks < 0:
+	case first.diff == nil && first.apply == nil:
 		return errors.New("gametest: the engine under test has no Apply function")
-	case first.checks == 0:
+	case first.diff == nil && first.comparisons == 0:
 		return errors.New("gametest: nothing to compare, because the match has not begun")
 	case first.diff == nil:
 		return nil
 	}
 	m.Actions = m.Actions[:first.applied]
+	small, last := d.shrink(m, first)
+	if last.kind != first.kind {
+		return d.report(m, first, nil, true)
+	}
+	last, needed := d.attribute(small, last)
+	small.Actions = small.Actions[:last.applied]
+	same := func(a, b *trial[S, A]) bool { return a.kind == b.kind && a.applied == b.applied }
+	// What one match leaves behind shows when the next one differs, so the failure is repeated after several.
+	reliable := first.kind == timedOut || same(d.play(m, nil), first) && same(d.play(small, needed), last) &&
+		(len(d.Passed.Actions) == 0 || d.play(d.Passed, nil).diff == nil)
+	for i := 0; i < 5 && reliable && first.kind != timedOut && (i == 0 || len(small.Actions) < longMatch); i++ {
+		reliable = same(d.play(small, needed), last)
+	}
+	return d.report(small, last, needed, !reliable)
+}
+
+// shrink minimizes a failing match, and plays the result.
+func (d Differential[S, A]) shrink(m Match[S, A], first *trial[S, A]) (Match[S, A], *trial[S, A]) {
+	if first.kind == timedOut { // each attempt would wait, and leave a goroutine behind
+		return m, first
+	}
+	hangs := 0
 	small := d.Minimize(m, func(c Match[S, A]) bool {
+		if hangs == 3 {
+			return false
+		}
+		p := d.play(c, nil)
+		if p.kind == timedOut {
+			hangs++
+		}
 		// A position that is wrong before any action indicates a bug in the adapter, unless it is about legality.
-		r := d.play(c)
-		return r.kind == first.kind && (r.applied > 0 || r.legality)
+		return p.kind == first.kind && (p.applied > 0 || p.legality)
 	})
-	last := d.play(small)
-	if last.diff == nil { // the other engine is not deterministic
-		small, last = m, first
+	return small, d.play(small, nil)
+}
+
+// attribute finds the checks without which a match would pass: the one that fails, and earlier ones that change the engine.
+// It returns them with their trial.
+func (d Differential[S, A]) attribute(m Match[S, A], p *trial[S, A]) (*trial[S, A], map[check]bool) {
+	const maxCauses = 8
+	needed, candidates := map[check]bool{}, p.checks
+	if n := len(candidates); p.inCheck {
+		needed[candidates[n-1]], candidates = true, candidates[:n-1]
 	}
-	last.diff.Record = d.Record(small)
-	return last.diff
+	with := func(more []check) map[check]bool {
+		set := maps.Clone(needed)
+		for _, c := range more {
+			set[c] = true
+		}
+		return set
+	}
+	fails := func(n int) bool {
+		next := d.play(m, with(candidates[:n]))
+		if next.diff != nil {
+			p = next
+		}
+		return next.diff != nil
+	}
+	for len(candidates) > 0 && !fails(0) {
+		if len(needed) > maxCauses {
+			return p, with(candidates)
+		}
+		n := sort.Search(len(candidates)-1, func(i int) bool { return fails(i + 1) })
+		needed[candidates[n]], candidates = true, candidates[:n]
+	}
+	return p, needed
 }
 
-// playResult is the result of playing a match on the other engine.
-type playResult struct {
-	checks, applied int
-	diff            *Difference
-	kind            string // distinguishes differences, so that minimizing does not drift to another bug
-	legality        bool
-}
-
-func (d Differential[S, A]) play(m Match[S, A]) (v playResult) {
-	var applying *A
-	defer func() {
-		if p := recover(); p != nil {
-			v.checks++
-			v.diff, v.kind = &Difference{Field: "panic", Message: fmt.Sprintf("panic at %s: %v", panicSite(), p)}, "panic"
-			if v.legality = applying != nil; v.legality {
-				v.diff.Message = fmt.Sprintf("Apply(%v): %s", *applying, v.diff.Message)
+// report completes the difference of a trial. Needed is nil if the cause is unknown.
+func (d Differential[S, A]) report(m Match[S, A], p *trial[S, A], needed map[check]bool, unreliable bool) *Difference {
+	diff, position, s := p.diff, m.Start, m.Start
+	diff.Record, diff.Unreliable = d.Record(m), unreliable
+	var calls, causes []string
+	blame := func(a A) {
+		if calls = append(calls, d.Name(a)); len(causes) == 0 {
+			diff.Cause, position = d.Name(a), s
+		}
+	}
+	checks := p.checks
+	for step := 0; ; step++ {
+		for ; len(checks) > 0 && checks[0].step == step; checks = checks[1:] {
+			c, failed := checks[0], p.inCheck && len(checks) == 1
+			when := fmt.Sprintf("after %d of the record's %d actions", step, len(m.Actions))
+			if !needed[c] && !failed {
+				continue
+			}
+			if c.probe >= 0 {
+				blame(d.Probes(s)[c.probe])
+			}
+			if c.probe >= 0 && !failed {
+				causes = append(causes, "rejecting "+calls[len(calls)-1]+" "+when)
+			} else if !failed {
+				causes = append(causes, "reporting its state "+when)
 			}
 		}
-	}()
-	apply, outputs := d.Start(m.Start)
-	if apply == nil {
-		return playResult{checks: -1}
+		if step == len(m.Actions) {
+			break
+		}
+		blame(m.Actions[step])
+		s, _ = s.Next(m.Actions[step])
 	}
-	try := func(s S, a A, legal bool) bool {
-		v.checks, applying = v.checks+1, &a
-		accepted := apply(a)
-		if applying = nil; accepted != legal {
-			v.diff = &Difference{Field: "Apply", Message: fmt.Sprintf("Apply(%v) = %v, want %v", a, !legal, legal), Clause: d.Clause(s, a)}
-			v.kind, v.legality = fmt.Sprint("Apply ", legal), true
-		}
-		return v.diff == nil
+	if diff.Calls = strings.Join(calls, "\n"); len(causes) > 0 && !unreliable {
+		diff.explanation = "The engine was changed by " + strings.Join(causes[:min(len(causes), 3)], ", and by ") + ".\n"
 	}
-	var last A
-	for before, s := m.Start, m.Start; ; {
-		for _, o := range outputs(before, last, s) {
-			if v.checks++; !d.agree(s, o, &v) {
-				return v
-			}
-		}
-		for _, a := range d.Probes(s) {
-			if !try(s, a, false) {
-				return v
-			}
-		}
-		if v.applied == len(m.Actions) {
-			return v
-		}
-		before, last = s, m.Actions[v.applied]
-		s, _ = s.Next(last)
-		if v.applied++; !try(before, last, true) {
-			return v
-		}
+	if d.Describe != nil {
+		diff.Position = d.Describe(position)
 	}
-}
-
-// panicSite returns the file and line of a panic. It must be called by the deferred function.
-func panicSite() string {
-	for skip := 2; ; skip++ {
-		pc, file, line, ok := runtime.Caller(skip)
-		if f := runtime.FuncForPC(pc); !ok || f == nil || !strings.HasPrefix(f.Name(), "runtime.") {
-			return fmt.Sprintf("%s:%d", path.Base(file), line)
-		}
+	if d.Layout != nil {
+		diff.layout = d.Layout(m)
 	}
-}
-
-// agree reports whether an output is right, and otherwise describes it in v.
-func (d Differential[S, A]) agree(s S, o Output, v *playResult) bool {
-	problem, clause := "", o.Clause
-	if want, actions := o.Want.([]A); !actions {
-		if o.Got == o.Want {
-			return true
-		}
-		problem, v.kind = fmt.Sprintf("= %v, want %v", o.Got, o.Want), o.Field
-	} else {
-		got, _ := o.Got.([]A)
-		if slices.Equal(got, want) {
-			return true
-		}
-		if i := slices.IndexFunc(got, func(a A) bool { return !slices.Contains(want, a) }); i >= 0 {
-			problem, clause, v.kind = fmt.Sprintf("has %v, which is illegal", got[i]), d.Clause(s, got[i]), o.Field+" has"
-		} else if i := slices.IndexFunc(want, func(a A) bool { return !slices.Contains(got, a) }); i >= 0 {
-			problem, clause, v.kind = fmt.Sprintf("lacks %v", want[i]), d.Clause(s, want[i]), o.Field+" lacks"
-		} else {
-			return true
-		}
-		v.legality = true
-	}
-	arg := ""
-	if o.Arg != nil {
-		arg = fmt.Sprint(o.Arg)
-	}
-	v.diff = &Difference{Field: o.Field, Message: fmt.Sprintf("%s(%s) %s", o.Field, arg, problem), Clause: clause}
-	return false
+	return diff
 }

@@ -9,6 +9,10 @@ import (
 // tries no others. Counting actions rather than time keeps the result deterministic.
 const minimizeBudget = 50_000
 
+// longMatch is the number of actions beyond which Minimize takes only the steps that need few attempts, and adds a budget
+// for them in proportion to the length.
+const longMatch = 2000
+
 // Minimize returns a small legal match for which fails is still true, or m if it finds none. It cuts off the actions
 // after the failure, replaces those before it with a start position unless keepStart is set, and deletes others.
 //
@@ -18,8 +22,14 @@ func Minimize[S interface{ Next(A) (S, error) }, A any](
 	m Match[S, A], keepStart bool, fails func(Match[S, A]) bool, simplify func(m Match[S, A], try func(Match[S, A]) bool),
 ) Match[S, A] {
 	budget, improved := minimizeBudget, true
+	if len(m.Actions) > longMatch {
+		budget += 32 * len(m.Actions)
+	}
 	try := func(c Match[S, A]) bool {
-		if _, legal := stateAfter(c.Start, c.Actions); budget < 0 || !legal {
+		if budget < 0 {
+			return false
+		}
+		if _, legal := stateAfter(c.Start, c.Actions); !legal {
 			return false
 		}
 		if budget -= 1 + len(c.Actions); !fails(c) {
@@ -41,7 +51,7 @@ func Minimize[S interface{ Next(A) (S, error) }, A any](
 		if simplify != nil {
 			simplify(m, try)
 		}
-		for size := 1; size <= 8; size++ {
+		for size := 1; size <= 8 && len(m.Actions) <= longMatch && budget >= 0; size++ {
 			for i := len(m.Actions) - size; i >= 0; i = min(i-1, len(m.Actions)-size) {
 				try(Match[S, A]{m.Start, m.Players, slices.Concat(m.Actions[:i], m.Actions[i+size:])})
 			}

@@ -4,6 +4,8 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"sync/atomic"
+	"time"
 
 	"github.com/cardverse/rules/ai/gametest"
 	"github.com/cardverse/rules/cards"
@@ -25,6 +27,13 @@ type Engine struct {
 	Result   func() core7.Result // called when the match is over
 	Notation func() string       // as core7.State.Notation
 
+	// Sees returns the cards that a seat is shown of its opponent's hand, including a locked one: in its view, and in its
+	// messages about the last action. There must be none (C18).
+	Sees func(cards.Seat) core7.Hand
+	// Events returns any of the events that the last action caused, in any order. Each needs its Kind and Seat; Color, Number,
+	// Round and Result are compared unless they are zero.
+	Events func() []core7.Observation
+
 	// Strict is for complete ports. Apply then also gets seats and colors that do not exist, and Legal must equal
 	// AppendLegal, including its order.
 	Strict bool
@@ -40,8 +49,17 @@ type Comparison struct {
 	FromBeginning bool
 	// Rules, if set, replaces generated rules with ones that the engine supports. It must return those unchanged.
 	Rules func(core7.Rules) core7.Rules
-	// Ignore, if set, selects illegal actions that are not to be tried, because the engine is known to allow them.
+	// Ignore, if set, selects illegal actions that the engine is known to allow. They are not tried, and may be listed as legal.
 	Ignore func(s core7.State, a core7.Action) bool
+	// Probes, if set, lists more illegal actions to try in a position. It must depend only on that position.
+	Probes func(core7.State) []core7.Action
+
+	// Thorough is recommended. It compares the engine again after the illegal actions, which then include those of seats
+	// that do not exist. Legal must be empty for a seat that is waiting, and must not repeat an action.
+	Thorough bool
+	// Timeout, if positive, limits each call of the engine, which then runs on another goroutine. A call that hangs is
+	// reported without minimizing, and keeps running.
+	Timeout time.Duration
 }
 
 // Run checks a number of matches from [Case]. It returns nil or the first *[gametest.Difference], on a minimized record.
@@ -53,20 +71,25 @@ func (c Comparison) Run(cases int, pick func(n int) int) error {
 	if pick == nil && cases > 1 {
 		return errors.New("core7test: without a pick function, all cases would be the same")
 	}
+	var passed match
 	for range cases {
 		r := restrictedCase(c.Rules, pick)
 		if err := r.Rules.Validate(); err != nil {
 			return fmt.Errorf("core7test: Comparison.Rules returned invalid rules: %w", err)
 		}
-		if err := c.Check(r); err != nil {
+		if err := c.check(r, passed); err != nil {
 			return err
 		}
+		passed, _ = matchOf(r)
 	}
 	return nil
 }
 
 // Check is like Run for one record, such as that of an earlier difference.
-func (c Comparison) Check(r core7.Record) error {
+func (c Comparison) Check(r core7.Record) error { return c.check(r, match{}) }
+
+// check checks a record on an engine that has passed another match, if that is not zero.
+func (c Comparison) check(r core7.Record, passed match) error {
 	m, err := matchOf(r)
 	switch {
 	case err != nil:
@@ -78,14 +101,24 @@ func (c Comparison) Check(r core7.Record) error {
 	case c.FromBeginning && !recordOf(m).Start.IsZero():
 		return errors.New("core7test: the record has a start position, but Comparison.FromBeginning is set")
 	}
-	var e Engine // the engine that was started last
+	var strict atomic.Bool // of the engine that was started last
 	return gametest.Differential[core7.State, core7.Action]{
 		Start: func(start core7.State) (func(core7.Action) bool, func(core7.State, core7.Action, core7.State) []gametest.Output) {
-			e = c.Start(start)
-			return e.Apply, e.outputs
+			e := c.Start(start)
+			strict.Store(e.Strict)
+			return e.Apply, func(before core7.State, last core7.Action, s core7.State) []gametest.Output {
+				return append(e.outputs(before, last, s), c.lists(e, s)...)
+			}
 		},
 		Probes: func(s core7.State) []core7.Action {
-			return slices.DeleteFunc(probes(s, e.Strict), func(a core7.Action) bool { return c.Ignore != nil && c.Ignore(s, a) })
+			list := probes(s, strict.Load())
+			if strict.Load() || c.Thorough {
+				list = append(list, wrappedSeats(s)...)
+			}
+			if c.Probes != nil {
+				list = append(list, c.Probes(s)...)
+			}
+			return slices.DeleteFunc(list, func(a core7.Action) bool { return s.Check(a) == nil || c.Ignore != nil && c.Ignore(s, a) })
 		},
 		Clause: clauseOf,
 		Minimize: func(m match, fails func(match) bool) match {
@@ -95,11 +128,12 @@ func (c Comparison) Check(r core7.Record) error {
 			})
 		},
 		Record: func(m match) string { return recordOf(m).Notation() },
+		Layout: layout, Describe: describe, Recheck: c.Thorough, Timeout: c.Timeout, Passed: passed,
 	}.Check(m)
 }
 
 // outputs lists what the engine reports in the state s, causes before their consequences.
-func (e Engine) outputs(_ core7.State, last core7.Action, s core7.State) (list []gametest.Output) {
+func (e Engine) outputs(before core7.State, last core7.Action, s core7.State) (list []gametest.Output) {
 	add := func(field string, arg, got, want any, clause core7.Clause) {
 		o := gametest.Output{Field: field, Arg: arg, Got: got, Want: want}
 		if clause != 0 {
@@ -119,6 +153,9 @@ func (e Engine) outputs(_ core7.State, last core7.Action, s core7.State) (list [
 			if e.Wins != nil {
 				add("Wins", seat, e.Wins(seat), s.Wins(seat), core7.C5)
 			}
+			if e.Sees != nil {
+				add("Sees", seat, e.Sees(seat), core7.Hand{}, core7.C18)
+			}
 			if e.Hand != nil {
 				add("Hand", seat, e.Hand(seat), s.Hand(seat), step)
 			}
@@ -135,16 +172,56 @@ func (e Engine) outputs(_ core7.State, last core7.Action, s core7.State) (list [
 		if e.Result != nil && over {
 			add("Result", nil, e.Result(), result, step)
 		}
+		if e.Events != nil && before != s {
+			_, events, _ := before.Apply(last)
+			if got, want := unexpectedEvent(e.Events(), events); got != want {
+				add("Events", nil, got, want, 0)
+			}
+		}
 	}
 	if e.Notation != nil {
 		add("Notation", nil, e.Notation(), s.Notation(), 0)
 	}
-	for seat := range s.Pending().All() {
-		if e.Legal != nil {
-			got, want := e.Legal(seat), s.AppendLegal(nil, seat)
-			if add("Legal", seat, got, want, 0); e.Strict && !slices.Equal(got, want) {
-				add("Legal", seat, fmt.Sprint(got), fmt.Sprint(want), 0)
-			}
+	return list
+}
+
+// lists lists the legal actions that the engine reports in the state s.
+func (c Comparison) lists(e Engine, s core7.State) (list []gametest.Output) {
+	for seat := range cards.Seat(core7.NumSeats) {
+		if e.Legal != nil && (s.Pending().Has(seat) || c.Thorough) {
+			got := slices.DeleteFunc(slices.Clone(e.Legal(seat)), func(a core7.Action) bool { return c.Ignore != nil && s.Check(a) != nil && c.Ignore(s, a) })
+			list = append(list, gametest.Output{Field: "Legal", Arg: seat, Got: got, Want: s.AppendLegal(nil, seat), Ordered: e.Strict, Unique: c.Thorough})
+		}
+	}
+	return list
+}
+
+// unexpectedEvent describes the first announced event that did not happen, and those that did. Otherwise it returns equal
+// strings.
+func unexpectedEvent(announced []core7.Observation, events []core7.Event) (got, want string) {
+	rest := slices.Clone(events)
+	for _, o := range announced {
+		i := slices.IndexFunc(rest, func(e core7.Event) bool {
+			number, round := e.Round()
+			return o.Kind == e.Kind() && (o.Seat == e.Seat() || e.Seat() == cards.Nobody) && (o.Color == 0 || o.Color == e.Color()) &&
+				(o.Number == 0 || o.Number == number) && (o.Round == core7.Round{} || o.Round == round) && (o.Result == core7.Result{} || o.Result == e.Result())
+		})
+		if i < 0 {
+			return fmt.Sprint("a list with ", o), fmt.Sprint("some of ", events)
+		}
+		rest = slices.Delete(rest, i, i+1)
+	}
+	return "", ""
+}
+
+// wrappedSeats lists legal actions under seat numbers that equal the right one modulo the number of seats.
+func wrappedSeats(s core7.State) (list []core7.Action) {
+	for pending := range s.Pending().All() {
+		a := s.AppendLegal(nil, pending)[0]
+		for _, seat := range []cards.Seat{pending + core7.NumSeats, pending - core7.NumSeats} {
+			list = append(list, [...]core7.Action{
+				core7.KindChoose: core7.Choose(seat, a.Hand()), core7.KindLock: core7.Lock(seat, a.Color()), core7.KindDiscard: core7.Discard(seat, a.Color()),
+			}[a.Kind()])
 		}
 	}
 	return list

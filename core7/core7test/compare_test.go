@@ -13,7 +13,7 @@ import (
 )
 
 // modelComparison tests the Model. It clones the model after each legal action, so that Clone is tested too.
-var modelComparison = core7test.Comparison{FromBeginning: true, Start: func(s core7.State) core7test.Engine {
+var modelComparison = core7test.Comparison{FromBeginning: true, Thorough: true, Start: func(s core7.State) core7test.Engine {
 	m, _ := core7test.NewModel(s.Rules())
 	return core7test.Engine{
 		Strict: true,
@@ -110,4 +110,60 @@ func TestComparison_Setup(t *testing.T) {
 	other.Cycle = 9
 	require.ErrorIs(t, c.Run(1, pick), core7.ErrCycle)
 	require.ErrorContains(t, core7test.Comparison{}.Run(1, pick), "Start is nil")
+}
+
+// Thorough and the hooks find the faults of a mutable engine, and the report names the action that caused each.
+func TestComparison_MutableEngines(t *testing.T) {
+	for want, plant := range map[string]func(*core7.State, *core7test.Engine){
+		`changed by rejecting \d:discard`: func(s *core7.State, e *core7test.Engine) {
+			apply := e.Apply
+			e.Apply = func(a core7.Action) bool {
+				if s.Check(a) == core7.ErrNoDiscard {
+					apply(core7.Lock(a.Seat(), a.Color()))
+					return false
+				}
+				return apply(a)
+			}
+		},
+		`Apply\([23]:\w+=\w+\) = true`: func(s *core7.State, e *core7test.Engine) {
+			apply := e.Apply
+			e.Apply = func(a core7.Action) bool {
+				return apply(a) || a.Kind() == core7.KindLock && a.Seat() > 1 && apply(core7.Lock(a.Seat()%2, a.Color()))
+			}
+		},
+		`Legal\(1\) has 0:`: func(s *core7.State, e *core7test.Engine) {
+			e.Legal = func(seat cards.Seat) []core7.Action {
+				if !s.Pending().Has(seat) {
+					seat = min(seat, s.Pending().First())
+				}
+				return s.AppendLegal(nil, seat)
+			}
+		},
+		`Sees\(\d\) = \w, want`: func(s *core7.State, e *core7test.Engine) {
+			e.Sees = func(seat cards.Seat) core7.Hand { return core7.HandOf(s.Lock(1 - seat)) }
+		},
+		`Events\(\) = a list with \d:discarded`: func(s *core7.State, e *core7test.Engine) {
+			var list []core7.Observation
+			e.Events = func() []core7.Observation { return list }
+			e.Apply = func(a core7.Action) bool {
+				next, events, err := s.Apply(a)
+				if *s = next; err == nil {
+					list = []core7.Observation{events[0].For(0), events[len(events)-1].For(1)}[:min(len(events), 2)]
+				}
+				if err == nil && a.Kind() == core7.KindDiscard {
+					list[0].Seat = 1 - a.Seat()
+				}
+				return err == nil
+			}
+		},
+	} {
+		c := core7test.Comparison{Thorough: true, Start: func(s core7.State) core7test.Engine {
+			e := stateEngine(&s)
+			plant(&s, &e)
+			return e
+		}}
+		err := c.Run(20, rand.New(rand.NewPCG(3, 4)).IntN)
+		require.Regexp(t, want, err)
+		require.NotContains(t, err.Error(), "may not reproduce")
+	}
 }

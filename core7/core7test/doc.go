@@ -15,7 +15,8 @@
 //
 // To test another engine, in Go or not:
 //
-//   - [Comparison] plays cases on it, tries illegal actions, and returns the first difference, minimized
+//   - [Comparison] plays cases on it, tries illegal actions, and returns the first difference, minimized; the command
+//     examples/compare runs it on an engine in any language
 //   - [Vectors] writes fresh cases as JSON, for an engine in another language
 //   - [Model] is a simple reference implementation, written directly from the clauses
 //   - [Perft] counts action sequences, for comparing move generators; testdata/perft.txt has tables

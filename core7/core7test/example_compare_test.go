@@ -28,13 +28,18 @@ func (p *port) winner() cards.Seat {
 // An adapter converts positions and actions, and sets the functions for whatever its engine can report.
 func ExampleComparison() {
 	// If your engine cannot load a position, set FromBeginning and read only start.Rules().
-	comparison := core7test.Comparison{Start: func(start core7.State) core7test.Engine {
+	comparison := core7test.Comparison{Thorough: true, Start: func(start core7.State) core7test.Engine {
 		p := &port{start}
 		return core7test.Engine{Apply: p.apply, Winner: p.winner}
 	}}
 	fmt.Println(comparison.Run(100, rand.New(rand.NewPCG(1, 2)).IntN))
 	// Output:
-	// Winner() = nobody, want 1 (C14), at the end of this record:
+	// Winner() = nobody, want 1 (C14)
+	// Before 0:lock=X:
+	//   locking, with 6 rounds revealed
+	//   seat 0: X, 0 Round Wins (to act)
+	//   seat 1: R, 0 Round Wins (locked red)
+	// The difference is at the end of this record:
 	// [Game "core7/1"]
 	// [Revision "1.0.0"]
 	// [Rules "RGB"]

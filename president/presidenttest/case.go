@@ -37,6 +37,14 @@ func restrictedCase(restrict func(president.Rules) president.Rules, pick func(n 
 	return g.record()
 }
 
+// longCase generates a match in which even the average seat's points exceed a byte, unless restrict shortens it.
+func longCase(rules president.Rules, restrict func(president.Rules) president.Rules, pick func(n int) int) president.Record {
+	if rules.Rounds = 2*256/(max(rules.Players, 0)+1) + 1; restrict != nil {
+		rules = restrict(rules)
+	}
+	return Random(rules, rand.New(rand.NewPCG(uint64(cards.Pick(pick, 256)), 0)).IntN)
+}
+
 // caseRules generates rules. A house rule replaces an official clause, so one case in eight has no house rules.
 func caseRules(pick func(n int) int) president.Rules {
 	r := president.Rules{

@@ -4,6 +4,8 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"sync/atomic"
+	"time"
 
 	"github.com/cardverse/rules/ai/gametest"
 	"github.com/cardverse/rules/cards"
@@ -29,6 +31,13 @@ type Engine struct {
 	Standing func(cards.Seat) int // by points; called when the match is over
 	Notation func() string        // as president.State.Notation
 
+	// Sees returns every card in what a seat is shown: its view, and its messages about the last action or the whole deal.
+	// None may be hidden from that seat (P26, P27).
+	Sees func(cards.Seat) cards.Set
+	// Events returns any of the events that the last action or deal caused, in any order. Each needs its Kind and Seat; To,
+	// Cards, Number and Places are compared unless they are zero.
+	Events func() []president.Observation
+
 	// Strict is for complete ports. Apply then also gets invalid deals, actions during a deal, and seats and cards that do
 	// not exist. Legal and Distinct must equal AppendLegal and AppendDistinct, including their order.
 	Strict bool
@@ -45,9 +54,23 @@ type Comparison struct {
 	FromBeginning bool
 	// Rules, if set, replaces generated rules with similar ones that the engine supports. It must return those unchanged.
 	Rules func(president.Rules) president.Rules
-	// Ignore, if set, selects illegal actions that are not to be tried, because the engine is known to allow them.
+	// Ignore, if set, selects illegal actions that the engine is known to allow. They are not tried, and may be listed as legal.
 	Ignore func(s president.State, a president.Action) bool
+	// Probes, if set, lists more illegal actions to try in a position. It must depend only on that position.
+	Probes func(president.State) []president.Action
+
+	// Thorough is recommended. It compares the engine again after the illegal actions, which then include those of seats
+	// that do not exist. Legal must be empty for a seat that is waiting, and must not repeat an action. Run adds a match
+	// in which the points exceed 255, unless Rules shortens it.
+	Thorough bool
+	// Timeout, if positive, limits each call of the engine, which then runs on another goroutine. A call that hangs is
+	// reported without minimizing, and keeps running.
+	Timeout time.Duration
 }
+
+// probedRounds is the number of rounds before the last in which Thorough tries illegal actions. A long match would
+// otherwise take as long as a hundred cases.
+const probedRounds = 5
 
 // Run checks a number of matches from [Case]. It returns nil or the first *[gametest.Difference], on a minimized record.
 // A panic in the engine is a difference too. Any other error means that the Comparison is set up wrongly.
@@ -58,20 +81,28 @@ func (c Comparison) Run(cases int, pick func(n int) int) error {
 	if pick == nil && cases > 1 {
 		return errors.New("presidenttest: without a pick function, all cases would be the same")
 	}
-	for range cases {
+	var passed match
+	for i := 0; i < cases || i == cases && c.Thorough; i++ {
 		r := restrictedCase(c.Rules, pick)
+		if i == cases {
+			r = longCase(r.Rules, c.Rules, pick)
+		}
 		if err := r.Rules.Validate(); err != nil {
 			return fmt.Errorf("presidenttest: Comparison.Rules returned invalid rules: %w", err)
 		}
-		if err := c.Check(r); err != nil {
+		if err := c.check(r, passed); err != nil {
 			return err
 		}
+		passed, _ = matchOf(r)
 	}
 	return nil
 }
 
 // Check is like Run for one record, such as that of an earlier difference.
-func (c Comparison) Check(r president.Record) error {
+func (c Comparison) Check(r president.Record) error { return c.check(r, match{}) }
+
+// check checks a record on an engine that has passed another match, if that is not zero.
+func (c Comparison) check(r president.Record, passed match) error {
 	m, err := matchOf(r)
 	switch {
 	case err != nil:
@@ -83,14 +114,27 @@ func (c Comparison) Check(r president.Record) error {
 	case c.FromBeginning && m.Start.Round() > 0:
 		return errors.New("presidenttest: the record has a start position, but Comparison.FromBeginning is set")
 	}
-	var e Engine // the engine that was started last
+	var strict atomic.Bool // of the engine that was started last
 	return gametest.Differential[president.State, president.Action]{
 		Start: func(start president.State) (func(president.Action) bool, func(president.State, president.Action, president.State) []gametest.Output) {
-			e = c.Start(start)
-			return e.Apply, e.outputs
+			e := c.Start(start)
+			strict.Store(e.Strict)
+			return e.Apply, func(before president.State, last president.Action, s president.State) []gametest.Output {
+				return append(e.outputs(before, last, s), c.lists(e, s)...)
+			}
 		},
 		Probes: func(s president.State) []president.Action {
-			return slices.DeleteFunc(probes(s, e.Strict), func(a president.Action) bool { return c.Ignore != nil && c.Ignore(s, a) })
+			if c.Thorough && probedRounds < s.Round() && s.Round() < s.Rules().Rounds {
+				return nil
+			}
+			list := probes(s, strict.Load())
+			if strict.Load() || c.Thorough {
+				list = append(list, wrappedSeats(s, strict.Load())...)
+			}
+			if c.Probes != nil {
+				list = append(list, c.Probes(s)...)
+			}
+			return slices.DeleteFunc(list, func(a president.Action) bool { return s.Check(a) == nil || c.Ignore != nil && c.Ignore(s, a) })
 		},
 		Clause: clauseOf,
 		Minimize: func(m match, fails func(match) bool) match {
@@ -100,6 +144,7 @@ func (c Comparison) Check(r president.Record) error {
 			})
 		},
 		Record: func(m match) string { return recordOf(m).Notation() },
+		Layout: layout, Describe: describe, Name: nameOf, Recheck: c.Thorough, Timeout: c.Timeout, Passed: passed,
 	}.Check(m)
 }
 
@@ -126,6 +171,11 @@ func (e Engine) outputs(before president.State, last president.Action, s preside
 			if e.Hand != nil && !ended {
 				add("Hand", seat, e.Hand(seat), s.Hand(seat), handClause(caused, last))
 			}
+			if e.Sees != nil && !ended {
+				if seen := e.Sees(seat) & hiddenFrom(seat, s); seen != 0 {
+					add("Sees", seat, "a set with "+seen.String(), "no hidden card", president.P27)
+				}
+			}
 			if e.Place != nil {
 				add("Place", seat, e.Place(seat), s.Places().Of(seat), caused.clause(outOnHighest|outOnLowest|outOnEnder|afterPenalty|endsRound, president.P17))
 			}
@@ -149,27 +199,72 @@ func (e Engine) outputs(before president.State, last president.Action, s preside
 			}
 		}
 	}
+	if e.Events != nil && before != s && (phase != president.Dealing || ended) {
+		_, events, _ := before.Apply(last)
+		if got, want := unexpectedEvent(e.Events(), events); got != want {
+			add("Events", nil, got, want, 0)
+		}
+	}
 	if e.Notation != nil {
 		add("Notation", nil, e.Notation(), s.Notation(), 0)
 	}
-	addActions := func(field string, seat cards.Seat, got, want []president.Action) {
-		if add(field, seat, got, want, 0); e.Strict && !slices.Equal(got, want) {
-			add(field, seat, fmt.Sprint(got), fmt.Sprint(want), 0)
-		}
+	return list
+}
+
+// lists lists the legal actions that the engine reports in the state s.
+func (c Comparison) lists(e Engine, s president.State) (list []gametest.Output) {
+	add := func(field string, seat cards.Seat, got, want []president.Action, unique bool) {
+		got = slices.DeleteFunc(slices.Clone(got), func(a president.Action) bool { return c.Ignore != nil && s.Check(a) != nil && c.Ignore(s, a) })
+		list = append(list, gametest.Output{Field: field, Arg: seat, Got: got, Want: want, Ordered: e.Strict, Unique: unique})
 	}
-	for seat := range s.Pending().Without(cards.Chance).All() {
+	for seat := range cards.Seat(s.Rules().Players) {
+		if s.Phase() == president.Dealing && s.Places().Len() == 0 || !s.Pending().Has(seat) && !c.Thorough {
+			continue
+		}
 		if e.Legal != nil {
-			addActions("Legal", seat, e.Legal(seat), s.AppendLegal(nil, seat))
+			add("Legal", seat, e.Legal(seat), s.AppendLegal(nil, seat), c.Thorough)
 		}
 		if e.Distinct != nil {
-			got := slices.Clone(e.Distinct(seat))
-			for i := 0; i < len(got) && !e.Strict; i++ {
-				got[i] = withLowestSuits(&s, got[i])
+			// Any suits will do, so only an action that was listed twice as it stands counts as a repetition.
+			listed, got := e.Distinct(seat), []president.Action(nil)
+			for i, a := range listed {
+				if lowest := withLowestSuits(&s, a); e.Strict {
+					got = append(got, a)
+				} else if !slices.Contains(got, lowest) || slices.Index(listed, a) < i {
+					got = append(got, lowest)
+				}
 			}
-			addActions("Distinct", seat, got, s.AppendDistinct(nil, seat))
+			add("Distinct", seat, got, s.AppendDistinct(nil, seat), c.Thorough)
 		}
 	}
 	return list
+}
+
+// hiddenFrom returns the cards in other hands that a seat has not seen.
+func hiddenFrom(seat cards.Seat, s president.State) (hidden cards.Set) {
+	v := s.View(seat)
+	for other := range cards.Seat(s.Rules().Players) {
+		hidden |= s.Hand(other) &^ v.Known(other)
+	}
+	return hidden &^ v.Gave() &^ v.Got()
+}
+
+// unexpectedEvent describes the first announced event that did not happen, and those that did. Otherwise it returns equal
+// strings. It ignores Dealt, because the announcements cover a whole deal.
+func unexpectedEvent(announced []president.Observation, events []president.Event) (got, want string) {
+	rest := slices.Clone(events)
+	for _, o := range announced {
+		i := slices.IndexFunc(rest, func(e president.Event) bool {
+			return o.Kind == e.Kind() && (o.Seat == e.Seat() || e.Seat() == cards.Nobody) && (o.To <= 0 || o.To == e.To()) &&
+				(o.Cards == 0 || o.Cards == e.Cards()) && (o.Number == 0 || o.Number == e.Number()) && (o.Places.Len() == 0 || o.Places == e.Places())
+		})
+		if i >= 0 {
+			rest = slices.Delete(rest, i, i+1)
+		} else if o.Kind != president.Dealt {
+			return fmt.Sprint("a list with ", o), fmt.Sprint("some of ", events)
+		}
+	}
+	return "", ""
 }
 
 // withLowestSuits returns the action of AppendDistinct that is equivalent to a legal one.

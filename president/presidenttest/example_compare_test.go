@@ -21,6 +21,7 @@ func (p *port) apply(a president.Action) bool {
 // An adapter converts positions and actions, and sets the functions for whatever its engine can report.
 func ExampleComparison() {
 	comparison := presidenttest.Comparison{
+		Thorough: true,
 		// The port has no house rules. Without this function, it would be tested under all of them.
 		Rules: func(r president.Rules) president.Rules {
 			return president.Rules{Players: r.Players, Rounds: r.Rounds, Revolution: r.Revolution, Leader: r.Leader}
@@ -37,7 +38,13 @@ func ExampleComparison() {
 	}
 	fmt.Println(comparison.Run(100, rand.New(rand.NewPCG(1, 2)).IntN))
 	// Output:
-	// Apply(1:play=8c) = true, want false (P8), at the end of this record:
+	// Apply(1:play=8c) = true, want false (P8)
+	// Before 1:play=8c:
+	//   round 1, normal order (2 is high), seat 1 must beat 8s of seat 0
+	//   seat 0: 4h
+	//   seat 1: 8c
+	//   seat 2: 5d
+	// The difference is at the end of this record:
 	// [Game "president/1"]
 	// [Revision "1.1.0"]
 	// [Rules "3x1+last"]

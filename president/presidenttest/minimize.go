@@ -19,7 +19,7 @@ type match = gametest.Match[president.State, president.Action]
 
 // Minimize returns a small valid record for which fails is still true, usually a start position and one action. It cuts
 // off the actions after the failure, replaces those before it with a position, and removes options, earlier rounds,
-// seats and cards. The same record and predicate give the same result.
+// seats and cards. The same record and predicate give the same result, in a time roughly proportional to its length.
 //
 // The result has no tags, termination or comments. If r does not fail without them, or has an illegal action, Minimize
 // returns r.
@@ -186,7 +186,8 @@ func reseat(actions []president.Action, renumber func(cards.Seat) cards.Seat) (m
 
 // removePlays deletes runs of actions of decreasing length, and repairs the rest.
 func (s *shrinker) removePlays() {
-	for size := len(s.Actions) / 2; size > 0; size /= 2 {
+	// Each attempt takes time in proportion to the match, so a long one gets only a few.
+	for size := len(s.Actions) / 2; size > 0 && (len(s.Actions) <= 2000 || size > len(s.Actions)/8); size /= 2 {
 		for i := len(s.Actions) - 1 - size; i >= 0; i = min(i-size, len(s.Actions)-1-size) {
 			s.replace(s.Start, slices.Concat(s.Actions[:i], s.Actions[i+size:]))
 		}

@@ -74,3 +74,19 @@ func TestMinimize(t *testing.T) {
 		require.LessOrEqual(t, lengths[len(lengths)/2], c.maxMedian, c.kinds)
 	}
 }
+
+// The predicate sees a number of actions in proportion to the length of the match.
+func TestMinimize_Long(t *testing.T) {
+	rules := president.Default(3)
+	rules.Rounds = 1000
+	whole := presidenttest.Random(rules, rand.New(rand.NewPCG(1, 2)).IntN)
+	for _, options := range [][]presidenttest.Option{nil, {presidenttest.FromBeginning}} {
+		seen := 0
+		small := presidenttest.Minimize(whole, func(r president.Record) bool {
+			seen += len(r.Actions)
+			return r.Tags.Finished
+		}, options...)
+		require.Less(t, len(small.Actions), 100*len(options)+1)
+		require.Less(t, seen, 35*len(whole.Actions))
+	}
+}

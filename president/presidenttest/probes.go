@@ -114,3 +114,25 @@ func nearDeals(s *president.State) (list []president.Action) {
 	}
 	return list
 }
+
+// wrappedSeats lists legal actions under seat numbers that equal the right one modulo the number of players.
+func wrappedSeats(s president.State, deals bool) (list []president.Action) {
+	var legal []president.Action
+	for seat := range s.Pending().Without(cards.Chance).All() {
+		all := s.AppendDistinct(nil, seat)
+		legal = append(legal, all[0], all[len(all)-1])
+	}
+	if next := s.Shuffled(nil); deals && len(next) > 0 {
+		legal = append(legal, next[0])
+	}
+	n := cards.Seat(s.Rules().Players)
+	for _, a := range slices.Compact(legal) {
+		for _, seat := range []cards.Seat{a.Seat() + n, a.Seat() - n} {
+			list = append(list, [...]president.Action{
+				president.KindDeal: president.Deal(seat, a.Cards()), president.KindPlay: president.Play(seat, a.Cards()),
+				president.KindPass: president.Pass(seat), president.KindReturn: president.Return(seat, a.Cards()),
+			}[a.Kind()])
+		}
+	}
+	return list
+}

@@ -1,0 +1,207 @@
+package gametest
+
+// This file plays one match on an engine under test, for a Differential.
+
+import (
+	"fmt"
+	"path"
+	"runtime"
+	"slices"
+	"strings"
+	"time"
+)
+
+// check identifies a call that a match could be played without: a probe, or a reading of the outputs.
+type check struct {
+	step  int // the number of actions before it
+	probe int // an index into Probes, or one of the constants
+}
+
+const (
+	outputsFirst = -1
+	outputsAgain = -2
+
+	timedOut = "timeout"
+)
+
+// trial is one match on the other engine, up to the first difference.
+type trial[S interface{ Next(A) (S, error) }, A comparable] struct {
+	Differential[S, A]
+	apply   func(A) bool
+	outputs func(S, A, S) []Output
+
+	applied     int // the number of legal actions, including one that failed
+	comparisons int
+	checks      []check
+	inCheck     bool // the last of checks failed, rather than a legal action
+
+	diff     *Difference
+	kind     string // distinguishes differences, so that minimizing does not drift to another bug
+	legality bool
+}
+
+// play plays a match with the given checks, or with all if only is nil.
+func (d Differential[S, A]) play(m Match[S, A], only map[check]bool) *trial[S, A] {
+	t := &trial[S, A]{Differential: d}
+	if message := protect(func() { t.run(m, only) }); message != "" { // in a function of the caller, such as Probes
+		t.fail("panic", "panic", message, "")
+	}
+	return t
+}
+
+func (t *trial[S, A]) run(m Match[S, A], only map[check]bool) {
+	var apply func(A) bool
+	var outputs func(S, A, S) []Output
+	if !t.call("Start", func() { apply, outputs = t.Start(m.Start) }) || apply == nil {
+		return
+	}
+	t.apply, t.outputs = apply, outputs
+	fails := func(probe int, passes func() bool) bool {
+		if c := (check{t.applied, probe}); only == nil || only[c] {
+			t.checks = append(t.checks, c)
+			t.inCheck = !passes()
+		}
+		return t.inCheck
+	}
+	var last, none A
+	for before, s := m.Start, m.Start; ; {
+		if fails(outputsFirst, func() bool { return t.compare(before, last, s) }) {
+			return
+		}
+		probes := t.Probes(s)
+		for i, a := range probes {
+			if fails(i, func() bool { return t.try(s, a, false) }) {
+				return
+			}
+		}
+		if t.Recheck && len(probes) > 0 && fails(outputsAgain, func() bool { return t.compare(s, none, s) }) {
+			t.legality = true
+			return
+		}
+		if t.applied == len(m.Actions) {
+			return
+		}
+		before, last = s, m.Actions[t.applied]
+		s, _ = s.Next(last)
+		if t.applied++; !t.try(before, last, true) {
+			return
+		}
+	}
+}
+
+func (t *trial[S, A]) fail(field, kind, message, clause string) bool {
+	t.diff, t.kind = &Difference{Field: field, Message: message, Clause: clause}, kind
+	return false
+}
+
+// call calls the other engine, and reports whether it returned. After a timeout f may still run, so it must write only to
+// variables that are not used again.
+func (t *trial[S, A]) call(name string, f func()) bool {
+	var message string
+	if t.Timeout <= 0 {
+		message = protect(f)
+	} else {
+		done, timer := make(chan string, 1), time.NewTimer(t.Timeout)
+		defer timer.Stop()
+		go func() {
+			message := "the engine called runtime.Goexit"
+			defer func() { done <- message }()
+			message = protect(f)
+		}()
+		select {
+		case message = <-done:
+		case <-timer.C:
+			return t.fail(timedOut, timedOut, fmt.Sprintf("%s did not return within %v", name, t.Timeout), "")
+		}
+	}
+	return message == "" || t.fail("panic", "panic", message, "")
+}
+
+// protect calls f, and describes a panic.
+func protect(f func()) (message string) {
+	defer func() {
+		if p := recover(); p != nil {
+			message = fmt.Sprintf("panic at %s: %v", panicSite(), p)
+		}
+	}()
+	f()
+	return ""
+}
+
+// panicSite returns the file and line of a panic. It must be called by the deferred function.
+func panicSite() string {
+	for skip := 2; ; skip++ {
+		pc, file, line, ok := runtime.Caller(skip)
+		if f := runtime.FuncForPC(pc); !ok || f == nil || !strings.HasPrefix(f.Name(), "runtime.") {
+			return fmt.Sprintf("%s:%d", path.Base(file), line)
+		}
+	}
+}
+
+// try applies an action, and reports whether the engine agrees about its legality.
+func (t *trial[S, A]) try(s S, a A, legal bool) bool {
+	var accepted bool
+	t.comparisons++
+	switch {
+	case !t.call("it", func() { accepted = t.apply(a) }):
+		t.diff.Message = fmt.Sprintf("Apply(%s): %s", t.Name(a), t.diff.Message)
+	case accepted != legal:
+		t.fail("Apply", fmt.Sprint("Apply ", legal), fmt.Sprintf("Apply(%s) = %v, want %v", t.Name(a), accepted, legal), t.Clause(s, a))
+	default:
+		return true
+	}
+	t.legality = true
+	return false
+}
+
+// compare reports whether all outputs are right.
+func (t *trial[S, A]) compare(before S, last A, s S) bool {
+	var outputs []Output
+	if !t.call("a function other than Apply", func() { outputs = t.outputs(before, last, s) }) {
+		return false
+	}
+	for _, o := range outputs {
+		t.comparisons++
+		if kind, problem, clause := t.differ(s, o); problem != "" {
+			arg := ""
+			if o.Arg != nil {
+				arg = fmt.Sprint(o.Arg)
+			}
+			t.legality = kind != ""
+			return t.fail(o.Field, o.Field+kind, fmt.Sprintf("%s(%s) %s", o.Field, arg, problem), clause)
+		}
+	}
+	return true
+}
+
+// differ describes what is wrong with an output, if anything. The kind is set if that concerns the legal actions.
+func (t *trial[S, A]) differ(s S, o Output) (kind, problem, clause string) {
+	want, isList := o.Want.([]A)
+	got, _ := o.Got.([]A)
+	switch {
+	case !isList && o.Got != o.Want:
+		return "", fmt.Sprintf("= %v, want %v", o.Got, o.Want), o.Clause
+	case !isList || slices.Equal(got, want):
+		return "", "", ""
+	}
+	if i := slices.IndexFunc(got, func(a A) bool { return !slices.Contains(want, a) }); i >= 0 {
+		if _, err := s.Next(got[i]); err == nil {
+			return " has", fmt.Sprintf("has %s, which does not belong in this list", t.Name(got[i])), ""
+		}
+		return " has", fmt.Sprintf("has %s, which is illegal", t.Name(got[i])), t.Clause(s, got[i])
+	}
+	if i := slices.IndexFunc(want, func(a A) bool { return !slices.Contains(got, a) }); i >= 0 {
+		return " lacks", "lacks " + t.Name(want[i]), t.Clause(s, want[i])
+	}
+	for i, a := range got {
+		if (o.Unique || o.Ordered) && slices.Index(got, a) < i {
+			return " twice", "has " + t.Name(a) + " twice", ""
+		}
+	}
+	for i, a := range got {
+		if o.Ordered && a != want[i] {
+			return "", fmt.Sprintf("is in the wrong order: index %d is %s, want %s", i, t.Name(a), t.Name(want[i])), ""
+		}
+	}
+	return "", "", ""
+}
