@@ -38,6 +38,7 @@ func TestReadme_Snippets(t *testing.T) {
 			text, err := cmd.CombinedOutput()
 			require.Error(t, err, "the README shows a failure")
 			require.Contains(t, regexp.MustCompile(`(?m)^ +`).ReplaceAllString(string(text), ""), output)
+			require.Contains(t, string(text), "-rapid.seed=")
 			require.LessOrEqual(t, strings.Count(string(text), "\n"), 25, "%s", text)
 		}
 	}

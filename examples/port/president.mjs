@@ -372,9 +372,10 @@ export function legal(s, seat) {
     return choices(hand, exchangeOf(s, seat).gift.length).map((cards) => ({ type: 'return', seat, cards }));
   }
   const list = [];
-  for (const size of [1, 2, 3, 4]) {
-    for (const rank of range(13)) {
-      const same = hand.filter((card) => rankOf(card) === rank);
+  const byRank = ranks.map(() => []);
+  for (const card of hand) byRank[rankOf(card)].push(card);
+  for (const size of s.top ? [s.top.cards.length] : [1, 2, 3, 4]) {
+    for (const same of byRank.filter((same) => same.length >= size)) {
       // of sets of one rank the one whose highest card that the other lacks is lower comes first
       const sets = choices([...same].reverse(), size)
         .reverse()

@@ -1,0 +1,88 @@
+package main
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+
+	"github.com/cardverse/rules/cards"
+	"github.com/cardverse/rules/core7"
+	"github.com/cardverse/rules/core7/core7test"
+)
+
+func core7Suite(e *engine, o options) (suite, error) {
+	rules, rulesErr := restriction(e.about.Rules, core7.Default())
+	ignore, ignoreErr := ignored[core7.Reason](o.ignore)
+	c := core7test.Comparison{
+		Thorough: true, Timeout: o.timeout, FromBeginning: !e.about.Positions, Rules: rules, Probes: malformedChoices,
+		Ignore: func(s core7.State, a core7.Action) bool {
+			reason, _ := s.Check(a).(core7.Reason)
+			return ignore[reason]
+		},
+		Start: func(s core7.State) core7test.Engine {
+			position := ""
+			if initial, _ := core7.New(s.Rules()); s != initial {
+				position = s.Notation()
+			}
+			return core7Engine(e.start(s.Rules(), position), s)
+		},
+	}
+	return suite{c.Run, func(text string) error {
+		r, err := core7.ParseRecord(text)
+		if err != nil {
+			return err
+		}
+		return c.Check(r)
+	}}, cmp.Or(rulesErr, ignoreErr, e.checkReports("pending", "hands", "legal", "wins", "over", "winner", "result", "position", "sees", "events"))
+}
+
+func core7Engine(m *match, start core7.State) core7test.Engine {
+	if m == nil {
+		return core7test.Engine{}
+	}
+	return core7test.Engine{
+		Strict:  m.about.Strict,
+		Apply:   applier(m, start, core7Action),
+		Pending: whole[cards.Seats](m, "pending"),
+		Hand:    perSeat[core7.Hand](m, "hands"),
+		Legal:   perSeat[[]core7.Action](m, "legal"),
+		Wins:    perSeat[int](m, "wins"),
+		Over:    whole[bool](m, "over"),
+		Winner: converted(whole[*int8](m, "winner"), func(seat *int8) cards.Seat {
+			if seat == nil {
+				return cards.Nobody
+			}
+			return cards.Seat(*seat)
+		}),
+		Result:   whole[core7.Result](m, "result"),
+		Notation: whole[string](m, "position"),
+		Sees:     perSeat[core7.Hand](m, "sees"),
+		Events: converted(whole[[]json.RawMessage](m, "events"), observations(func(kind core7.EventKind, seat cards.Seat) core7.Observation {
+			return core7.Observation{Kind: kind, Seat: seat}
+		})),
+	}
+}
+
+// core7Action writes an action in JSON. Unlike MarshalJSON, it accepts seats and colors that do not exist.
+func core7Action(a core7.Action) string {
+	argument := fmt.Sprintf(`"color":"%v"`, a.Color())
+	if a.Kind() == core7.KindChoose {
+		hand := []string{}
+		for color := core7.Red; color <= core7.Gray; color++ {
+			for range a.Hand().Count(color) {
+				hand = append(hand, color.String())
+			}
+		}
+		argument = `"hand":` + string(must(json.Marshal(hand)))
+	}
+	return fmt.Sprintf(`{"type":"%v","seat":%d,%s}`, a.Kind(), int(a.Seat()), argument)
+}
+
+// malformedChoices lists hands with too many cards and with none, and a color that does not exist.
+func malformedChoices(s core7.State) (list []core7.Action) {
+	eight := core7.HandOf(core7.Red, core7.Red, core7.Green, core7.Green, core7.Blue, core7.Blue, core7.Gray, core7.Gray)
+	for seat := range s.Pending().All() {
+		list = append(list, core7.Choose(seat, eight), core7.Choose(seat, core7.Hand{}), core7.Lock(seat, 0), core7.Discard(seat, 0))
+	}
+	return list
+}

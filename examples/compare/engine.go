@@ -1,0 +1,230 @@
+package main
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/cardverse/rules/cards"
+)
+
+// engine is the engine under test. It starts a new process whenever the previous one has failed.
+type engine struct {
+	ctx context.Context
+	options
+	about struct {
+		V                 int
+		Rules             json.RawMessage
+		Reports           []string
+		Positions, Strict bool
+	}
+
+	// A round trip takes longer than most requests. So a first run sends actions without waiting, and only finds out
+	// whether there is a difference.
+	pipelined  bool
+	unfinished atomic.Bool // the last match was not played to its end
+
+	mutex     sync.Mutex // a call that has timed out may still be running
+	process   *process
+	lastLines string // of the process that was stopped last
+}
+
+// stop kills the current process, if any.
+func (e *engine) stop() {
+	e.mutex.Lock()
+	defer e.mutex.Unlock()
+	if e.process != nil {
+		e.process.kill()
+		e.process, e.lastLines = nil, e.process.stderr.String()
+	}
+}
+
+// connect returns a process that is ready for a request and, if that is new, its response to about.
+func (e *engine) connect() (p *process, about map[string]json.RawMessage, err error) {
+	e.mutex.Lock()
+	p = e.process
+	e.mutex.Unlock()
+	if p != nil && !p.busy.Load() && len(p.queued) == 0 {
+		return p, nil, nil
+	}
+	e.stop()
+	if p, err = startProcess(e.ctx, e.command); err != nil {
+		return nil, nil, err
+	}
+	e.mutex.Lock()
+	e.process = p
+	e.mutex.Unlock()
+	timer := time.AfterFunc(e.timeout, p.kill)
+	if about, err = p.ask("about", `,"game":"`+e.game+`"`); !timer.Stop() {
+		err = fmt.Errorf("the engine did not respond to about within %v; flush standard output after each line", e.timeout)
+	}
+	return p, about, err
+}
+
+// greet starts the engine and reads what it supports.
+func (e *engine) greet() error {
+	_, about, err := e.connect()
+	if err != nil {
+		e.stop()
+		return err
+	}
+	text, _ := json.Marshal(about)
+	strict := json.NewDecoder(bytes.NewReader(text))
+	strict.DisallowUnknownFields()
+	if err := strict.Decode(&e.about); err != nil {
+		return fmt.Errorf("the engine's response to about: %w", err)
+	}
+	if e.about.V > 1 {
+		return fmt.Errorf("the engine speaks version %d of the protocol, and this command version 1", e.about.V)
+	}
+	return nil
+}
+
+// checkReports returns an error unless the game knows everything that the engine reports.
+func (e *engine) checkReports(known ...string) error {
+	for _, name := range e.about.Reports {
+		if !slices.Contains(known, name) {
+			return fmt.Errorf("the engine reports %q, but %s has only %s", name, e.game, strings.Join(known, ", "))
+		}
+	}
+	return nil
+}
+
+// match is one match on the engine. Its functions panic if the engine fails, which a Comparison reports as a difference.
+type match struct {
+	*engine
+	running *process
+	report  map[string]json.RawMessage // nil until it is needed
+}
+
+func must[T any](value T, err error) T {
+	if err != nil {
+		panic(err)
+	}
+	return value
+}
+
+// start starts a match under some rules, in a position unless that is empty. It returns nil once a pipelined run has
+// abandoned a match, because the Comparison is then minimizing, which is left to the next run.
+func (e *engine) start(rules json.Marshaler, position string) *match {
+	if e.unfinished.Swap(true) && e.pipelined {
+		return nil
+	}
+	p, _, err := e.connect()
+	fields := fmt.Sprintf(`,"game":%q,"rules":%s`, e.game, must(rules.MarshalJSON()))
+	if position != "" {
+		fields += fmt.Sprintf(`,"position":%q`, position)
+	}
+	must(must(p, err).ask("start", fields))
+	return &match{engine: e, running: p}
+}
+
+// applier returns the Apply function of a match that starts at s. Write returns an action's JSON.
+func applier[S interface {
+	Next(A) (S, error)
+	Pending() cards.Seats
+}, A any](m *match, s S, write func(A) string) func(A) bool {
+	const maxQueued = 64 // so that neither pipe fills up
+	pipelined := m.pipelined
+	return func(a A) bool {
+		next, err := s.Next(a)
+		if s, m.report = next, nil; pipelined && s.Pending() != 0 && len(m.running.queued) < maxQueued {
+			m.running.assume(write(a), err == nil)
+			return err == nil
+		}
+		legal := decode[bool]("legal", must(m.running.ask("apply", `,"action":`+write(a), "legal"))["legal"])
+		m.unfinished.Store(s.Pending() != 0 || legal != (err == nil))
+		return legal
+	}
+}
+
+func (m *match) field(name string) json.RawMessage {
+	if m.report == nil {
+		m.report = must(m.running.ask("report", "", m.about.Reports...))
+	}
+	return m.report[name]
+}
+
+func decode[T any](name string, text json.RawMessage) (value T) {
+	if err := json.Unmarshal(text, &value); err != nil {
+		panic(fmt.Sprintf("the engine's %s is %.80q: %v", name, text, err))
+	}
+	return value
+}
+
+// whole returns the function that reads a field of the report, or nil if the engine does not report it.
+func whole[T any](m *match, name string) func() T {
+	if !slices.Contains(m.about.Reports, name) {
+		return nil
+	}
+	read := decoder[T](name)
+	return func() T { return read(m.field(name)) }
+}
+
+// decoder returns a function like decode that remembers its last result, because an action changes little.
+func decoder[T any](name string) func(json.RawMessage) T {
+	var last json.RawMessage
+	var value T
+	return func(text json.RawMessage) T {
+		if !bytes.Equal(text, last) {
+			value, last = decode[T](name, text), text
+		}
+		return value
+	}
+}
+
+// perSeat is like whole for a field that is a list by seat.
+func perSeat[T any](m *match, name string) func(cards.Seat) T {
+	list, readers := whole[[]json.RawMessage](m, name), map[cards.Seat]func(json.RawMessage) T{}
+	if list == nil {
+		return nil
+	}
+	return func(seat cards.Seat) T {
+		if readers[seat] == nil {
+			readers[seat] = decoder[T](name)
+		}
+		if int(seat) >= len(list()) {
+			panic(fmt.Sprintf("the engine's %s has no entry for seat %v", name, seat))
+		}
+		return readers[seat](list()[seat])
+	}
+}
+
+// converted returns f with its result converted, or nil if f is nil.
+func converted[T, U any](f func() T, convert func(T) U) func() U {
+	if f == nil {
+		return nil
+	}
+	return func() U { return convert(f()) }
+}
+
+// observations reads events: whole observation documents, or objects with only a type and a seat.
+func observations[O any, K interface {
+	~uint8
+	fmt.Stringer
+}](short func(K, cards.Seat) O) func([]json.RawMessage) []O {
+	return func(documents []json.RawMessage) (list []O) {
+		for _, text := range documents {
+			var o O
+			if json.Unmarshal(text, &o) != nil {
+				event := decode[struct {
+					Type string
+					Seat int8
+				}]("events", text)
+				kind := K(1)
+				for kind != 0 && kind.String() != event.Type {
+					kind++
+				}
+				o = short(kind, cards.Seat(event.Seat))
+			}
+			list = append(list, o)
+		}
+		return list
+	}
+}

@@ -1,0 +1,140 @@
+package main
+
+import (
+	"bufio"
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/cardverse/rules/cards"
+	"github.com/cardverse/rules/president"
+)
+
+// TestMain makes the test binary act as an engine if its first argument is "engine".
+func TestMain(m *testing.M) {
+	if len(os.Args) == 4 && os.Args[1] == "engine" {
+		serve(os.Args[2], os.Args[3])
+		return
+	}
+	m.Run()
+}
+
+// serve is an engine with a fault.
+func serve(fault, about string) {
+	var s president.State
+	matches := 0
+	for lines := bufio.NewScanner(os.Stdin); lines.Scan(); {
+		var request struct {
+			Type, Position string
+			Rules          president.Rules
+			Action         json.RawMessage
+		}
+		_ = json.Unmarshal(lines.Bytes(), &request)
+		var response any
+		switch request.Type {
+		case "about":
+			response = json.RawMessage(about)
+		case "start":
+			if s, _ = president.New(request.Rules); request.Position != "" {
+				s, _ = president.ParseState(request.Position)
+			}
+			matches, response = matches+1, struct{}{}
+			if fault == "rules" && (request.Rules.Players > 4 || request.Rules.Penalty || !request.Rules.Reenter) {
+				response = map[string]string{"error": "unsupported rules"}
+			}
+		case "report":
+			sees := slices.Repeat([]any{nil}, s.Rules().Players)
+			if fault == "sees" {
+				sees[1] = map[string]any{"debug": []any{s.Hand(0)}}
+			}
+			response = map[string]any{"turn": int(s.Turn()), "reversed": s.Reversed() != (fault == "leak" && matches > 1), "sees": sees}
+		case "apply":
+			var loose struct{ Cards []cards.Card }
+			var a president.Action
+			err := json.Unmarshal(request.Action, &a)
+			if _ = json.Unmarshal(request.Action, &loose); fault == "twice" && len(loose.Cards) > 1 && loose.Cards[0] == loose.Cards[1] {
+				err = json.Unmarshal(bytes.Replace(request.Action, []byte(`"`+loose.Cards[0].String()+`",`), nil, 1), &a)
+			}
+			if err == nil {
+				s, err = s.Next(a)
+			}
+			if err == president.ErrLeadPass {
+				fmt.Fprintln(os.Stderr, "the leader passes")
+				switch fault {
+				case "crash":
+					os.Exit(3)
+				case "hang":
+					time.Sleep(time.Hour)
+				case "stray":
+					fmt.Println("debug")
+				case "lax":
+					err = nil
+				case "changed":
+					s, _ = s.Next(s.AppendLegal(nil, s.Turn())[0])
+				}
+			}
+			response = map[string]bool{"legal": err == nil}
+		}
+		_ = json.NewEncoder(os.Stdout).Encode(response)
+	}
+}
+
+func TestCompare(t *testing.T) {
+	const all = `{"positions":true,"reports":["turn","reversed","sees"]}`
+	program, err := os.Executable()
+	require.NoError(t, err)
+	for _, c := range []struct {
+		fault, about, flags string
+		status              int
+		want                string
+	}{
+		{"", `{}`, "", 0, "No difference in legality"},
+		{"rules", `{"rules":{"players":[3,4],"reenter":[true],"equal":"any","enders":[[],["8"]],"opener":["seat0","3c"]}}`, "-n 8", 0, "No difference"},
+		{"rules", `{"rules":"any"}`, "", 1, "unsupported rules"},
+		{"lax", all, "", 1, `^The engine's last lines(?s).*Apply\(\d:pass\) = true, want false \(P7\)`},
+		{"lax", all, "-ignore leader_passes", 0, "No difference in legality, turn"},
+		{"lax", all, "-ignore p7", 0, "No difference"},
+		{"changed", all, "", 1, `changed by rejecting \d:pass`},
+		{"twice", all, "", 1, `Apply\(\d:play=\w+ with its first card twice\) = true`},
+		{"twice", all, "-ignore card_twice", 0, "No difference"},
+		{"sees", all, "", 1, `Sees\(1\) = a set with`},
+		{"leak", all, "", 1, "may not reproduce"},
+		{"crash", all, "", 1, `\| the leader passes\nApply\(\d:pass\): the engine ended \(exit status 3\)`},
+		{"hang", all, "-timeout 3s", 1, `\| the leader passes\nApply\(\d:pass\): it did not return within 3s`},
+		{"stray", all, "", 1, `Apply\(\d:pass\): the engine printed "debug"`},
+		{"", `[]`, "", 2, "instead of a JSON object"},
+		{"", `{"v":2}`, "", 2, "version 2"},
+		{"", `{"report":[]}`, "", 2, `unknown field "report"`},
+		{"", `{"reports":["hand"]}`, "", 2, `reports "hand", but president has only`},
+		{"", `{"rules":{"jokers":"any"}}`, "", 2, "rules.jokers"},
+		{"", `{"rules":{"players":[7]}}`, "", 2, "rules.players"},
+		{"", `{}`, "-ignore typo", 2, `unknown -ignore "typo"`},
+		{"", `{}`, "-check missing.txt", 2, "missing.txt"},
+	} {
+		t.Run(c.fault+" "+c.flags, func(t *testing.T) {
+			t.Parallel()
+			compare := func(flags ...string) (int, string) {
+				var out bytes.Buffer
+				args := slices.Concat([]string{"-n", "2"}, strings.Fields(c.flags), flags, []string{"--", program, "engine", c.fault, c.about})
+				return run(t.Context(), args, &out, &out), out.String()
+			}
+			status, report := compare()
+			require.Equal(t, c.status, status, report)
+			require.Regexp(t, c.want, report)
+			if status == 1 && c.fault != "hang" { // a saved report fails again, unless it says that it may not
+				saved := filepath.Join(t.TempDir(), "report.txt")
+				require.NoError(t, os.WriteFile(saved, []byte(report), 0o600))
+				status, again := compare("-check", saved)
+				require.Equal(t, strings.Contains(report, "may not reproduce"), status == 0, "%s\n%s", report, again)
+			}
+		})
+	}
+}

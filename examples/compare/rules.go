@@ -1,0 +1,80 @@
+package main
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"hash/crc32"
+	"slices"
+
+	"github.com/cardverse/rules/cards"
+)
+
+// anyValue stands for all rules, or for all values of an option.
+const anyValue = `"any"`
+
+// restriction returns the function that replaces rules with those that the engine supports. The engine lists the values
+// of each option, and supports only the default of any other.
+func restriction[R interface{ Validate() error }](supported json.RawMessage, defaults R) (func(R) R, error) {
+	if string(supported) == anyValue {
+		return nil, nil
+	}
+	var declared map[string]json.RawMessage
+	if supported != nil && json.Unmarshal(supported, &declared) != nil {
+		return nil, fmt.Errorf("the engine's rules are %.80q: want %s or an object", supported, anyValue)
+	}
+	values := map[string][]string{} // by option, as optionsOf has them
+	for name, text := range declared {
+		list := []json.RawMessage{json.RawMessage("0")}
+		if string(text) != anyValue && (json.Unmarshal(text, &list) != nil || len(list) == 0) {
+			return nil, fmt.Errorf("the engine's rules.%s is %.80q: want %s or a list of values", name, text, anyValue)
+		}
+		for _, value := range list {
+			options := optionsOf(defaults)
+			options[name] = string(value)
+			rules, err := rulesOf[R](options)
+			if invalid, _ := errors.AsType[*cards.ParseError](err); string(text) == anyValue && (invalid == nil || invalid.Code != cards.CodeMember) {
+				break // only the name was checked
+			} else if err != nil {
+				return nil, fmt.Errorf("the engine's rules.%s has %s: %w", name, text, err)
+			}
+			values[name] = append(values[name], optionsOf(rules)[name])
+		}
+	}
+	return func(r R) R {
+		wanted, options := optionsOf(r), optionsOf(defaults)
+		for name := range declared {
+			if options[name] = wanted[name]; values[name] != nil && !slices.Contains(values[name], wanted[name]) {
+				options[name] = values[name][crc32.ChecksumIEEE([]byte(wanted[name]))%uint32(len(values[name]))]
+			}
+		}
+		r, _ = rulesOf[R](options) // a Comparison reports invalid rules
+		return r
+	}, nil
+}
+
+// optionsOf returns the JSON of each option. A house rule that is off has none.
+func optionsOf(rules any) map[string]string {
+	var raw map[string]json.RawMessage
+	text, _ := json.Marshal(rules)
+	_ = json.Unmarshal(text, &raw)
+	options := map[string]string{}
+	for name, value := range raw {
+		options[name] = string(value)
+	}
+	return options
+}
+
+func rulesOf[R interface{ Validate() error }](options map[string]string) (rules R, err error) {
+	raw := map[string]json.RawMessage{}
+	for name, value := range options {
+		if value != "" {
+			raw[name] = json.RawMessage(value)
+		}
+	}
+	text, _ := json.Marshal(raw)
+	if err := json.Unmarshal(text, &rules); err != nil {
+		return rules, err
+	}
+	return rules, rules.Validate()
+}
