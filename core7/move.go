@@ -13,9 +13,12 @@ import (
 //	lock red, discard red   the same with a verb: choose, lock or discard; play, or no verb, is the action that is due
 //	0:lock=R                notation, as for [ParseAction]
 //
-// Text is never read as another move. If it has several legal readings, as red 2 green 2 blue 2 gray does, it is
-// rejected as ambiguous, with [cards.CodeUnknown] and a message that shows how to write each. See
-// [notation.ResolveMove] for punctuation and emoji.
+// If the text has several legal readings, as red 2 green 2 blue 2 gray does, it is rejected as ambiguous, with
+// [cards.CodeUnknown] and a message that shows how to write each. See [notation.ResolveMove] for punctuation and emoji.
+//
+// An x next to a count is a multiplication sign if it can be one: red x6 and R 6X are six red cards, which is not a
+// hand. It is gray in 3r 4x, where it has nothing to multiply, and in 2r 3x g b, where other letters have counts without
+// it. It can also be gray if the text has only English colors and letters, with separate numbers before them: 6 x red.
 //
 // The error is a *[ParseError] if the text is not a move, and an *[IllegalError] if the move is not legal. Show the
 // player its Msg or its Reason, respectively.

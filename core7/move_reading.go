@@ -31,7 +31,11 @@ type term struct {
 	letters              bool
 }
 
-const moveAdvice = "write red, green, blue or gray (R, G, B or X), with any count first, as in 4 red"
+const (
+	moveAdvice = "write red, green, blue or gray (R, G, B or X), with any count first, as in 4 red"
+	digits     = "0123456789"
+	alphabet   = "abcdefghijklmnopqrstuvwxyz"
+)
 
 // names lists the spellings of each color, and then of the multiplication sign. There are no gray circles or squares.
 var names = [...]string{
@@ -44,13 +48,13 @@ var countNames = []string{"zero", "one", "two", "three", "four", "five", "six", 
 
 // cutTerm reads the term at the start of text. If there is none, rest is text.
 func cutTerm(text string) (t term, rest string) {
-	if rest = strings.TrimLeft(text, "0123456789"); rest != text {
+	if rest = strings.TrimLeft(text, digits); rest != text {
 		if n, err := strconv.ParseUint(text[:len(text)-len(rest)], 10, 8); err == nil {
 			return term{count: int(n), isCount: true}, rest
 		}
 		return t, text
 	}
-	rest = strings.TrimLeft(text, "abcdefghijklmnopqrstuvwxyz")
+	rest = strings.TrimLeft(text, alphabet)
 	name := text[:len(text)-len(rest)]
 	if t.icon = len(text) > 2 && text[0] == ':' && text[len(text)-1] == ':'; t.icon {
 		name, rest = strings.Replace(strings.Trim(text, ":"), "large_", "", 1), ""
@@ -136,7 +140,8 @@ func joinTimes(terms []term, side int) []term {
 			continue
 		}
 		count, first, second := &terms[at], terms[min(i, at)], terms[max(i, at)]
-		if count.isCount && !count.times && first.after < gapComma && min(first.before, second.after) < gapComma {
+		if count.isCount && !count.times && first.after < gapComma && min(first.before, second.after) < gapComma &&
+			(!t.letters || first.after <= min(count.before, count.after)) { // in x 6r, the count belongs to red
 			count.before, count.after, count.times = first.before, second.after, true
 			terms, i = slices.Delete(terms, i, i+1), i-1
 		}
@@ -172,6 +177,15 @@ func readCards(words []notation.Word) (readings []Hand, err error) {
 	if err != nil {
 		return nil, err
 	}
+	// In plain text, which has only whole numbers before names or letters, an x can always be gray.
+	plain, fewest := len(terms) > 0 && !terms[len(terms)-1].isCount, len(terms)
+	for _, t := range terms {
+		chars := alphabet
+		if t.isCount {
+			chars = digits
+		}
+		plain = plain && strings.Trim(strings.ToLower(t.word.Text), chars) == ""
+	}
 	for _, terms := range [...][]term{terms, joinTimes(terms, 1), joinTimes(terms, -1)} {
 		// A count belongs to the nearer color. Where both are as near, a player puts all counts on the same side.
 		for _, isAfter := range [...]func(term) bool{
@@ -179,9 +193,16 @@ func readCards(words []notation.Word) (readings []Hand, err error) {
 			func(t term) bool { return t.before < t.after },
 			func(t term) bool { return t.before < t.after || t.before == t.after && (t.times || !terms[0].isCount) },
 		} {
-			if hand, ok := pairCounts(terms, isAfter); ok && hand.Len() == HandSize {
+			hand, ok := pairCounts(terms, isAfter)
+			if !ok || len(terms) > fewest {
+				continue
+			}
+			if !plain && len(terms) < fewest { // otherwise, as many as possible are multiplication signs
+				readings, fewest = nil, len(terms)
+			}
+			if hand.Len() == HandSize {
 				readings = slices.Insert(readings, 0, hand)
-			} else if ok {
+			} else {
 				readings = append(readings, hand)
 			}
 		}

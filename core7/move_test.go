@@ -41,9 +41,13 @@ func TestParseMove(t *testing.T) {
 
 			"red 2, green 2, blue 2, gray": "unknown_value", "2 red, green 2, blue 2, gray": "unknown_value", "R2G2B2X": "unknown_value",
 			"red, 2 green, 2 blue, 2 gray": "1:choose=RGGBBXX", "3 red green 2 blue gray": "1:choose=RRRGBBX", "3r2g1b1x": "1:choose=RRRGGBX",
-			"red x3, green x3, blue": "1:choose=RRRGGGB", "r x6": "1:choose=RXXXXXX", "red: 3, blue: 4": "1:choose=RRRBBBB",
+			"red x3, green x3, blue": "1:choose=RRRGGGB", "r x6": "hand_size", "red: 3, blue: 4": "1:choose=RRRBBBB",
 			"3 red 🔴 4 🟢 green": "1:choose=RRRGGGG", "2 rgb x": "1:choose=RRGGBBX", "r g b 5 x": "hand_size", "rrr 2 g": "hand_size",
 			"2 r 4 x g b": "hand_size", "4 g, x, 2 b, x": "hand_size",
+
+			"3x red, 2x blue": "hand_size", "red x3, blue x2": "hand_size", "🔴x3 🔵x2": "hand_size", "red x6": "hand_size",
+			"6x red": "hand_size", "gray x6": "hand_size", "red x 6": "hand_size", "R 6X": "hand_size", "x 6r": "1:choose=RRRRRRX",
+			"6 x red": "1:choose=RXXXXXX", "3r 4x": "1:choose=RRRXXXX", "2r 3x g b": "1:choose=RRGBXXX",
 		}, []string{"", "3 red 4 green"}},
 		{map[string]string{"red": "not_all_chosen", "7 red": "already_chosen"}, []string{"7 red"}},
 		{map[string]string{

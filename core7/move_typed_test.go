@@ -3,6 +3,7 @@ package core7_test
 import (
 	"errors"
 	"math/rand/v2"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -21,6 +22,9 @@ import (
 type typist struct {
 	pick   func(n int) int
 	habits map[string]int // how often each habit was used
+
+	body    string // the last text, without its verb and decoration
+	letterX bool   // the last text has gray as X, and no multiplication sign
 }
 
 func (w *typist) oneOf(list ...string) string { return list[w.pick(len(list))] }
@@ -29,7 +33,7 @@ func (w *typist) oneOf(list ...string) string { return list[w.pick(len(list))] }
 func (w *typist) group(color string, n int, habit string) string {
 	w.habits[habit]++
 	count, gap := strconv.Itoa(n), w.oneOf("", " ")
-	word := []string{1: "one", "two", "three", "four", "five", "six", "seven"}[n]
+	word := []string{1: "one", "two", "three", "four", "five", "six", "seven", "eight", "nine"}[n]
 	switch {
 	case habit == "repeated", n == 1 && w.pick(2) == 0:
 		return strings.TrimSpace(strings.Repeat(color+" ", n))
@@ -60,7 +64,8 @@ func (w *typist) write(a core7.Action) string {
 			groups = slices.Insert(groups, w.pick(len(groups)+1), w.group(colors[c-1], hand.Count(c), habit))
 		}
 	}
-	text := w.oneOf("", "play ", a.Kind().String()+" ") + strings.Join(groups, separator)
+	w.body, w.letterX = strings.Join(groups, separator), colors[0] == "R" && hand.Has(core7.Gray) && strings.HasPrefix(habit, "count")
+	text := w.oneOf("", "play ", a.Kind().String()+" ") + w.body
 	text = w.oneOf(text, text, strings.ToLower(text), strings.ToUpper(text))
 	return w.oneOf(text, text, text+".", text+"!", text+" please", "*"+text+"*", "`"+text+"`", text+"\u034f", "\u200e"+text+" \U000e0000")
 }
@@ -75,12 +80,19 @@ func suggestions(err error) []string {
 	return nil
 }
 
+var (
+	// releasedSyntax matches the texts that version 1.3 read, which keep their meaning.
+	releasedSyntax = regexp.MustCompile(`(?i)^((\d+ +)?((red|green|blue|gr[ae]y)s?|[rgbx]+) +)+$`)
+	// timesOrGray matches text whose only count is next to an X, which is read as a multiplication sign: R X6.
+	timesOrGray = regexp.MustCompile(`^[RGB ,+\nand]*(X ?[^RGBX ,]+|[^RGBX ,]+ ?X)[RGB ,+\nand]*$`)
+)
+
 // Text becomes the move that the player meant, or is refused without a false reason.
 func TestParseMove_NeverAnotherMove(t *testing.T) {
 	seen := map[string]int{}
 	rapid.Check(rapidtest.Checks(t, 200), func(t *rapid.T) {
 		pick := rand.New(rand.NewPCG(rapid.Uint64().Draw(t, "seed"), 0)).IntN
-		w := typist{pick, seen}
+		w := typist{pick: pick, habits: seen}
 		for step, err := range core7test.Random(core7.Default(), pick).Replay() {
 			require.NoError(t, err)
 			for seat := range cards.Seat(core7.NumSeats) {
@@ -90,7 +102,7 @@ func TestParseMove_NeverAnotherMove(t *testing.T) {
 					want := legal[pick(len(legal))]
 					text := w.write(want)
 					got, err := v.ParseMove(text)
-					ok := got == want
+					ok := got == want || w.letterX && timesOrGray.MatchString(w.body) && errors.Is(err, core7.ErrHandSize)
 					for _, spelling := range suggestions(err) {
 						seen["ambiguous"]++
 						a, err := v.ParseMove(spelling)
@@ -110,4 +122,46 @@ func TestParseMove_NeverAnotherMove(t *testing.T) {
 	} {
 		require.Positive(t, seen[want], want)
 	}
+}
+
+// An illegal move is refused, even if its text has a far-fetched reading that is legal.
+func TestParseMove_IllegalMoveIsRefused(t *testing.T) {
+	seen := map[core7.Kind]int{}
+	plain := strings.NewReplacer("\ufe0f", "", "\u20e3", "", " and ", " ", "+", " ", ",", " ", "\n", " ")
+	rapid.Check(rapidtest.Checks(t, 200), func(t *rapid.T) {
+		pick := rand.New(rand.NewPCG(rapid.Uint64().Draw(t, "seed"), 0)).IntN
+		w := typist{pick: pick, habits: map[string]int{}}
+		for step, err := range core7test.Random(core7.Default(), pick).Replay() {
+			require.NoError(t, err)
+			for seat := range cards.Seat(core7.NumSeats) {
+				v := step.State.View(seat)
+				legal := v.AppendLegal(nil)
+				for range len(legal) {
+					var hand core7.Hand
+					color := core7.Red + core7.Color(pick(4))
+					want := core7.Lock(seat, color)
+					switch legal[0].Kind() {
+					case core7.KindDiscard:
+						want = core7.Discard(seat, color)
+					case core7.KindChoose:
+						for range 1 + pick(9) {
+							if hand = hand.With(color); pick(3) == 0 {
+								color = core7.Red + core7.Color(pick(4))
+							}
+						}
+						want = core7.Choose(seat, hand)
+					}
+					text := w.write(want)
+					if v.Check(want) == nil || releasedSyntax.MatchString(plain.Replace(w.body)+" ") || w.letterX && timesOrGray.MatchString(w.body) {
+						continue
+					}
+					if got, err := v.ParseMove(text); err == nil {
+						t.Fatalf("%q for the illegal %v: got %v", text, want, got)
+					}
+					seen[want.Kind()]++
+				}
+			}
+		}
+	})
+	require.Len(t, seen, 3)
 }

@@ -34,6 +34,9 @@ type term struct {
 	bound         bool // it is attached to a rank, as the d in Qd is
 }
 
+// isName reports whether the term is a word or a shortcode, rather than a character or 10.
+func (t term) isName() bool { return len(t.text) > 2 && t.text[0] < utf8.RuneSelf }
+
 const (
 	moveAdvice = "write a move as 5c 5d, 5 5, K or pass"
 	notCard    = "is not a card or a rank: " + moveAdvice
@@ -111,6 +114,9 @@ func readTerms(words []notation.Word, twoQueens bool) (terms []term, err error) 
 			t.word, t.before, t.after = word, before, gapComma
 			if n := len(terms); n > 0 {
 				last := &terms[n-1]
+				if last.rank != 0 && word.Is("d") && words[i-1].Is("of") { // 3 of d has no queen
+					t.rank = 0
+				}
 				last.after, t.bound = before, before == gapNone && t.suit != 0 && last.rank != 0 && !last.bound
 				switch {
 				case before == gapNone && strings.Trim(last.text+t.text, "0123456789") == "": // 12 is not one 2
@@ -140,22 +146,22 @@ func isSpelled(word notation.Word, t term) bool {
 	return len(t.text) == 1 && !t.times && len(word.Text) > 2 && strings.Trim(strings.ToLower(word.Text), letters) == ""
 }
 
-// isLiteral reports whether the terms are all of the words, and only cards or only ranks from one alphabet.
-func isLiteral(words []notation.Word, terms []term) bool {
-	bound, english, french := 0, false, false
+// classify reports whether the words are plain, that is, only cards, ranks and the names jack to ace, and whether they
+// are also literal: only cards, or only ranks from one alphabet.
+func classify(words []notation.Word, terms []term) (plain, literal bool) {
+	bound, english, french, names := 0, false, false, false
 	for _, t := range terms {
 		if t.bound {
 			bound++
-		} else if t.rank == 0 {
-			return false
 		}
-		if len(t.text) > 2 && t.text[0] < utf8.RuneSelf { // a name
-			return false
+		names = names || t.isName()
+		if t.rank == 0 && !t.bound || t.isName() && !t.word.Is("jack", "queen", "king", "ace") {
+			return false, false
 		}
 		english, french = english || strings.ContainsAny(t.word.Text, "JQKjqk"), french || strings.ContainsAny(t.word.Text, "VDRvdr")
 	}
-	hasArticle := slices.ContainsFunc(words, func(w notation.Word) bool { return w.Is("the", "my", "of") })
-	return !hasArticle && (2*bound == len(terms) || bound == 0 && !(english && french))
+	plain = !slices.ContainsFunc(words, func(w notation.Word) bool { return w.Is("the", "my", "of") })
+	return plain, plain && !names && (2*bound == len(terms) || bound == 0 && !(english && french))
 }
 
 // role is the meaning of a term. Up to countAfter, the roles are in their order within a group.
@@ -177,10 +183,11 @@ type reading struct {
 	counts    [cards.NumRanks + 1]int // by rank, with or without a suit
 	size      int
 	named     cards.Set // the cards with a suit
-	preferred cards.Set // the suits that stand apart, which may be meant for all ranks, as in 5 and 6 of hearts
+	preferred cards.Set // the suits that are spelled out, which may be meant for all ranks, as in 5 and 6 of hearts
 	counted   cards.Set // the ranks that have a count, and so cannot occur again
 	group     group     // not yet included above
 	needCount bool
+	doubt     notation.Word // a word that is read in its less likely role, if any
 }
 
 type group struct {
@@ -229,10 +236,27 @@ func (r *reading) add(t term, as role) error {
 	if r.needCount = as == timesBeforeCount; as <= countAfter {
 		g.last = as
 	}
-	if as == suitBefore && t.after != gapNone || as == suitAfter && t.before != gapNone {
+	if len(t.text) > len("♠") && t.text[0] != ':' {
 		r.preferred |= t.suit
 	}
 	return nil
+}
+
+// isUnlikely reports whether a player would rarely mean a term in a role, if the text has another reading.
+func (r *reading) isUnlikely(t term, as role, plain, exchange bool) bool {
+	last := r.group.last
+	switch as {
+	case theRank: // in two k, two is a count; in seven d, d is a suit
+		return !plain && last != countBefore &&
+			(t.after == gapSpace && 0 < t.count && t.count <= cards.NumSuits || t.suit != 0)
+	case suitBefore: // in 6 ♥ 10, the heart is the 6
+		return last == theRank && !r.group.suitFirst && t.before <= t.after
+	case thePlural: // in seven s, s is a suit
+		return t.before != gapNone
+	case suitAfter: // in 6 ♥10, it is the 10
+		return t.before > t.after
+	}
+	return as == countAfter && exchange && !r.needCount // king two is two ranks
 }
 
 // endGroup adds the cards of the current group.
@@ -242,7 +266,7 @@ func (r *reading) endGroup() error {
 	named := lane & g.suits
 	switch {
 	case g.last < theRank, g.plural && max(g.count, named.Len()) < 2, g.count > 0 && named != 0 && named.Len() != g.count,
-		r.counted&lane != 0, g.count > 1 && r.counts[rank] > 0:
+		r.counted&lane != 0, g.count > 1 && r.counts[rank] > 0, g.count > cards.NumSuits && !g.plural:
 		return errUnclear
 	case r.named&named != 0:
 		return g.rank.word.Fail(cards.CodeTwice, "repeats a card")
@@ -260,7 +284,7 @@ func (r *reading) endGroup() error {
 
 // readCards returns the readings of some words, the most literal first. The error applies if there are none, or if
 // none is legal and the closest mixes ranks.
-func readCards(words []notation.Word, hasVerb, twoQueens bool) (readings []reading, err error) {
+func readCards(words []notation.Word, hasVerb, exchange, twoQueens bool) (readings []reading, err error) {
 	terms, err := readTerms(words, twoQueens)
 	if err != nil {
 		return nil, err
@@ -273,8 +297,14 @@ func readCards(words []notation.Word, hasVerb, twoQueens bool) (readings []readi
 		return nil, terms[0].word.Fail(cards.CodeUnknown, notCard)
 	}
 	readings = []reading{{}}
-	literal := isLiteral(words, terms)
-	article := hasVerb && len(words) > 1 && words[0].Text == "a" && words[1].Text[0] < 'a' // play a 5, but not play a k
+	plain, literal := classify(words, terms)
+	// In literal text, either every card has an article or none does: a 3 and a K, but neither a 3 5 nor a k.
+	articles := 0
+	for i, word := range words[1:] {
+		if words[i].Text == "a" && word.Text[0] < 'a' && !word.Is(",", "a") {
+			articles++
+		}
+	}
 	if last := terms[len(terms)-1]; !literal && last.plural &&
 		(len(terms) == 1 || len(terms) == 2 && terms[0].rank != 0 && (last.before == gapNone || terms[0].text[0] == ':')) {
 		for n := 2; n <= cards.NumSuits; n++ { // a plural without a count
@@ -292,14 +322,17 @@ func readCards(words []notation.Word, hasVerb, twoQueens bool) (readings []readi
 		}
 		return list
 	}
-	for _, t := range terms {
+	for i, t := range terms {
 		if !literal && prose == nil && isSpelled(t.word, t) { // "attack" is not meant as mixed ranks
 			prose = t.word.Fail(cards.CodeUnknown, notCard)
+		}
+		if literal && t.word.Text == "a" && t.after == gapSpace && terms[i+1].text != "a" && 2*articles != len(terms) {
+			prose = t.word.Fail(cards.CodeUnknown, "can be an article or an ace: "+moveAdvice)
 		}
 		roles := []role{theRank, suitAfter, countBefore, suitBefore, thePlural, countAfter, timesAfterCount, timesBeforeCount}
 		if literal && t.bound {
 			roles = roles[1:2]
-		} else if literal && article && t.text == "a" {
+		} else if literal && 2*articles == len(terms) && t.text == "a" {
 			roles = []role{theRank, countBefore}
 		} else if literal {
 			roles = roles[:1]
@@ -309,6 +342,9 @@ func readCards(words []notation.Word, hasVerb, twoQueens bool) (readings []readi
 			for _, as := range roles {
 				longer := r
 				err := longer.add(t, as)
+				if r.isUnlikely(t, as, plain, exchange) {
+					longer.doubt = t.word
+				}
 				next = keep(next, longer, err)
 			}
 		}

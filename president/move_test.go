@@ -69,6 +69,7 @@ func TestParseMove(t *testing.T) {
 
 func TestParseMove_Readings(t *testing.T) {
 	const fours, exchange = "4c 4d 4h 4s", "3c 5c 5h 5s 6c 6h Qc Kc Kd As 2c"
+	const tens, lead = "3c 3d 3s 5c 5s 7c 10c 10h 10s Qd Kh Ac 2c 2h 2s", "3c 3d 4c 4d 4h 4s 6h 6s Jc Js Qd 2c 2s"
 	for _, c := range []struct{ hand, text, want string }{
 		{fours, "4 4s", "4c 4s | 4c 4d 4h 4s"},
 		{fours, "four fours", "0:play=4c4d4h4s"},
@@ -103,11 +104,31 @@ func TestParseMove_Readings(t *testing.T) {
 		{exchange, "give 2 and 5s", "0:return=5s2c"},
 		{exchange, "give 2 5h", "0:return=5h2c"},
 		{exchange, "5 and 6 of hearts", "0:return=5h6h"},
-		{exchange, "a 5 and a 6", "return_size"},
+		{exchange, "a 5 and a 6", "0:return=5c6c"},
 		{exchange, "give a 5 and a 6", "0:return=5c6c"},
+		{exchange, "give a 5 6", "unknown_value"},
+		{tens, "return a three", "3c Ac"}, // refused, with this advice
+		{tens, "give a ten", "10c Ac"},
+		{tens, "a queen", "0:return=DdAc"},
+		{tens, "give a king", "0:return=RhAc"},
+		{tens, "3 of d", "return_size"},
+		{tens, "the 3 of d", "return_size"},
+		{tens, "three 10s", "3c 10s"},
+		{tens, "two k", "Rh 2c"},
+		{tens, "3, 10 ♠", "0:return=3c10s"},
+		{lead, "four 3", "4c 4d 4h"},
+		{lead, "four three", "4c 4d 4h"},
+		{lead, "4 of 3", "4c 4d 4h"},
+		{lead, "three 2", "3c 3d"},
+		{lead, "4 of 2", "4c 4d"},
+		{lead, "a 6", "0:play=6h"},
+		{lead, "a J", "0:play=Vc"},
+		{lead, "a j", "unknown_value"},
+		{lead, "5 5*", "unknown_value"},
+		{lead, "two 5s of spades", "unknown_value"},
 	} {
 		var v president.View
-		if c.hand == exchange {
+		if c.hand == exchange || c.hand == tens {
 			v = returningWith(t, c.hand)
 		} else {
 			v = leadingWith(t, c.hand).View(0)
@@ -119,6 +140,10 @@ func TestParseMove_Readings(t *testing.T) {
 		require.Equal(t, c.want, got, "%q", c.text)
 	}
 	v := leadingWith(t, "5c 5d 10c Jc Qc Qd Ac Ah As 2c").View(0)
+	for _, text := range []string{"pass 3 5", "pass, 3 5"} {
+		_, err := v.ParseMove(text)
+		require.ErrorContains(t, err, `"3" follows a pass`)
+	}
 	for _, text := range []string{
 		"pass?", "5?", "don't pass", "not 5", "ไม่ผ่าน", "~~5~~", "Q :D", "5 xD", ":v:", ":tada:", "ha", "cat", "attack", "12", "2 cards",
 		"a spade", "5-5", "hearts", "pair", "5 (2)",
@@ -133,7 +158,8 @@ func returningWith(t *testing.T, text string) president.View {
 	require.NoError(t, err)
 	rules := president.Default(3)
 	rules.Rounds = 2
-	s, err := presidenttest.Position{Rules: rules, Hands: []cards.Set{hand.OfRank(cards.Three), hand.OfRank(cards.Ace), hand.OfRank(cards.Two)}}.State()
+	first := func(r cards.Rank) cards.Set { return cards.Set(0).With(hand.OfRank(r).Lowest()) }
+	s, err := presidenttest.Position{Rules: rules, Hands: []cards.Set{first(cards.Three), first(cards.Ace), first(cards.Two)}}.State()
 	require.NoError(t, err)
 	for s.Phase() == president.Playing { // each seat goes out in turn
 		s, _, err = s.Apply(s.AppendLegal(nil, s.Turn())[0])

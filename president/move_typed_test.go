@@ -3,6 +3,7 @@ package president_test
 import (
 	"errors"
 	"math/rand/v2"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -24,6 +25,8 @@ type typist struct {
 
 	named cards.Set // the cards whose suits the last text names
 	kept  bool      // the last text could be mistaken for plain ranks or full cards, which keep their meaning
+	body  string    // the last text, without its verb and decoration
+	used  []string  // the habits in the last text
 }
 
 func (w *typist) oneOf(list ...string) string { return list[w.pick(len(list))] }
@@ -69,6 +72,7 @@ func (w *typist) group(set cards.Set, rankStyle, suitStyle int) string {
 	}
 	habit := w.oneOf("count before", "count after", "times", "article", "plural", "repeated", "suit first", "suit last", "suit list")
 	w.habits[habit]++
+	w.used = append(w.used, habit)
 	switch habit {
 	case "count before":
 		return count + " " + w.oneOf(plural, plural, rank)
@@ -96,7 +100,7 @@ func (w *typist) group(set cards.Set, rankStyle, suitStyle int) string {
 }
 
 func (w *typist) write(a president.Action) string {
-	w.named = 0
+	w.named, w.used = 0, nil
 	var groups []string
 	rankStyle, suitStyle := w.pick(5), w.pick(4)
 	for r := cards.Three; r <= cards.Two; r++ {
@@ -105,6 +109,7 @@ func (w *typist) write(a president.Action) string {
 		}
 	}
 	text := strings.Join(groups, w.oneOf(" ", ", ", " and ", " + "))
+	w.body = text
 	w.kept = keepsMeaning(text) || text == "hA" // "ha" is refused on purpose
 	switch a.Kind() {
 	case president.KindPass:
@@ -118,6 +123,16 @@ func (w *typist) write(a president.Action) string {
 		text = w.oneOf(text, text, strings.ToLower(text), strings.ToUpper(text))
 	}
 	return w.oneOf(text, text, text+".", text+"!", text+" please", "*"+text+"*", "`"+text+"`", text+"\u034f", "\u200e"+text+" \U000e0000")
+}
+
+// meant reports whether a differs from want, the last action written, only in suits that the text does not name.
+func (w *typist) meant(want, a president.Action) bool {
+	for r := cards.Three; r <= cards.Two; r++ {
+		if a.Cards().OfRank(r).Len() != want.Cards().OfRank(r).Len() {
+			return false
+		}
+	}
+	return a.Kind() == want.Kind() && w.named&^a.Cards() == 0
 }
 
 // keepsMeaning reports whether a text has only full cards, or only ranks from one alphabet.
@@ -137,6 +152,9 @@ func suggestions(err error) []string {
 	if p, ok := errors.AsType[*president.ParseError](err); ok && p.Code == cards.CodeUnknown {
 		if _, list, found := strings.Cut(p.Msg, "ambiguous: write "); found {
 			return strings.Split(strings.ReplaceAll(list, `"`, ""), " or ")
+		}
+		if _, spelling, found := strings.Cut(p.Msg, "has several meanings: if you mean "); found {
+			return []string{strings.TrimSuffix(spelling, ", write that")}
 		}
 	}
 	return nil
@@ -161,21 +179,13 @@ func TestParseMove_NeverAnotherMove(t *testing.T) {
 					if w.kept && want.Kind() != president.KindPass {
 						continue
 					}
-					meant := func(a president.Action) bool {
-						for r := cards.Three; r <= cards.Two; r++ {
-							if a.Cards().OfRank(r).Len() != want.Cards().OfRank(r).Len() {
-								return false
-							}
-						}
-						return a.Kind() == want.Kind() && w.named&^a.Cards() == 0
-					}
 					got, err := v.ParseMove(text)
-					ok := err == nil && meant(got)
+					ok := err == nil && w.meant(want, got)
 					for _, spelling := range suggestions(err) {
 						seen["ambiguous"]++
 						a, err := v.ParseMove(spelling)
 						require.NoError(t, err, "%q suggests %q", text, spelling)
-						ok = ok || meant(a)
+						ok = ok || w.meant(want, a)
 					}
 					if !ok {
 						t.Fatalf("%q for %v, holding %v: got %v, %v", text, want, v.Hand(), got, err)
@@ -189,6 +199,67 @@ func TestParseMove_NeverAnotherMove(t *testing.T) {
 		"count before", "count after", "times", "article", "plural", "repeated", "suit first", "suit last", "suit list", "emoji",
 		"ambiguous", "pass0", "play1", "play2", "play3", "play4", "return1", "return2",
 	} {
+		require.Positive(t, seen[want], want)
+	}
+}
+
+var (
+	// releasedSyntax matches the cards, ranks and names that version 1.3 read, which keep their meaning.
+	releasedSyntax = regexp.MustCompile(`(?i)^((jack|queen|king|ace|((10|[2-9tjqkavdr])[cdhs♣♦♥♠]?)+) +)+$`)
+	// countFirst matches text in which a rank can be the count of the next one.
+	countFirst = regexp.MustCompile(`(?i)\b([2-4a]|two|three|four):? ([x×*] )?:?[0-9a-z]`)
+	// countLast matches text in which the rank before a count can be a suit or a spade: d three, 4s four.
+	countLast = regexp.MustCompile(`(?i)^(d|([2-4]|:[a-z]+:)s) `)
+)
+
+// An illegal move is refused, even if its text has a far-fetched reading that is legal.
+func TestParseMove_IllegalMoveIsRefused(t *testing.T) {
+	seen := map[string]int{}
+	plain := strings.NewReplacer("\ufe0f", "", "\u20e3", "", " and ", ", ", " + ", ", ", " of ", "_")
+	rapid.Check(rapidtest.Checks(t, 20), func(t *rapid.T) {
+		pick := rand.New(rand.NewPCG(rapid.Uint64().Draw(t, "seed"), 0)).IntN
+		w := typist{pick: pick, habits: map[string]int{}}
+		rules := president.Default(3 + pick(2))
+		rules.Rounds = 2
+		for step, err := range presidenttest.Match(rules, pick).Replay() {
+			require.NoError(t, err)
+			for seat := range cards.Seat(rules.Players) {
+				v := step.State.View(seat)
+				legal := v.AppendLegal(nil)
+				for range min(2*len(legal), 300) {
+					// The move has any cards of one rank or, in the exchange, one card each of two ranks.
+					ofRank := func(n int) (set cards.Set) {
+						lane := slices.Collect(cards.Deck.OfRank(cards.Three + cards.Rank(pick(cards.NumRanks))).All())
+						for set.Len() < n {
+							set = set.With(lane[pick(len(lane))])
+						}
+						return set
+					}
+					want := president.Play(seat, ofRank(1+pick(4)))
+					if step.State.Phase() == president.Returning {
+						want = president.Return(seat, []cards.Set{want.Cards(), ofRank(1) | ofRank(1)}[pick(2)])
+					}
+					text := w.write(want)
+					body := plain.Replace(w.body)
+					got, err := v.ParseMove(text)
+					switch {
+					case slices.ContainsFunc(legal, func(a president.Action) bool { return w.meant(want, a) }):
+					case w.kept, releasedSyntax.MatchString(strings.ReplaceAll(body, ",", " ") + " "):
+					case slices.Contains(w.used, "plural"): // the text has no count
+					// In the next three cases, the likeliest reading is not the intended one: 2 king, king two, 6 ♥ 10.
+					case countFirst.MatchString(body) && (len(w.used) > 1 || w.used[0] != "count before" && w.used[0] != "article"):
+					case slices.Contains(w.used, "count after") && (want.Kind() == president.KindReturn || countLast.MatchString(body)):
+					case len(w.used) > 1 && slices.Contains(w.used, "suit first") && !strings.Contains(body, ","):
+					case err == nil:
+						t.Fatalf("%q for the illegal %v, holding %v: got %v", text, want, v.Hand(), got)
+					default:
+						seen[v.Check(want).(president.Reason).Code()]++
+					}
+				}
+			}
+		}
+	})
+	for _, want := range []string{"not_held", "wrong_count", "too_low", "return_size"} {
 		require.Positive(t, seen[want], want)
 	}
 }
