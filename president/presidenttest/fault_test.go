@@ -201,7 +201,9 @@ func TestComparison_MutableEngines(t *testing.T) {
 		"invalid card": {func(s *president.State, e *presidenttest.Engine) {
 			apply := e.Apply
 			e.Strict, e.Distinct = true, nil
-			e.Apply = func(a president.Action) bool { return apply(president.Deal(a.Seat(), a.Cards()&cards.Deck)) || apply(a) }
+			e.Apply = func(a president.Action) bool {
+				return apply(president.Deal(a.Seat(), a.Cards()&cards.Deck)) || apply(a)
+			}
 		}, `Apply\(0:deal=\w+ plus 1 invalid card\) = true`, false},
 	} {
 		comparison := presidenttest.Comparison{Thorough: true, Start: func(s president.State) presidenttest.Engine {
