@@ -6,9 +6,12 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
+	"maps"
 	"net/http"
 	"os"
 	"path/filepath"
+	"runtime"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -20,11 +23,16 @@ import (
 
 // This file has the steps of an operator, for tests on real processes.
 
-// runConcurrently runs subtests at the same time. They mostly wait, and t.Parallel would allow only one per core.
+// runConcurrently runs subtests concurrently. They mostly wait, and t.Parallel would allow only one per core.
 func runConcurrently(t *testing.T, tests map[string]func(*testing.T)) {
 	var all sync.WaitGroup
-	for name, test := range tests {
-		all.Go(func() { t.Run(name, test) })
+	slots := make(chan struct{}, 3*runtime.NumCPU()) // each runs a cluster, which cannot elect a leader without CPU time
+	for _, name := range slices.Sorted(maps.Keys(tests)) {
+		slots <- struct{}{}
+		all.Go(func() {
+			defer func() { <-slots }()
+			t.Run(name, tests[name])
+		})
 	}
 	all.Wait()
 }

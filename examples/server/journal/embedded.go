@@ -171,7 +171,8 @@ func (e *embeddedNode) startNATS(prepare func() error) error {
 		err = os.WriteFile(filepath.Join(e.Dir, client), []byte("nats://"+e.config.Authorization+"@"+ns.Addr().String()+"\n"), 0o600)
 	}
 	if err == nil && e.cluster != "" {
-		e.system, err = nats.Connect("", nats.InProcessServer(ns), nats.UserInfo("system", e.config.Authorization), nats.MaxReconnects(-1))
+		e.system, err = nats.Connect("", nats.InProcessServer(ns), nats.UserInfo("system", e.config.Authorization), nats.MaxReconnects(-1),
+			nats.RetryOnFailedConnect(true)) // a busy machine can miss the handshake's timeout
 	}
 	if err != nil {
 		ns.Shutdown()
