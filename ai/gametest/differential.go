@@ -42,7 +42,8 @@ type Differential[S interface{ Next(A) (S, error) }, A comparable] struct {
 	Name     func(A) string
 	// Recheck compares the outputs again after the probes of each position.
 	Recheck bool
-	// Timeout, if positive, limits each call of the other engine, which then runs on another goroutine.
+	// Timeout, if positive, limits each call of the other engine, which then runs on another goroutine. Minimizing
+	// then also stops after 20 seconds.
 	Timeout time.Duration
 	// Passed, if it has actions, is a match that the other engine has passed. If it fails later, the engine is unreliable.
 	Passed Match[S, A]
@@ -88,9 +89,10 @@ func (d Differential[S, A]) shrink(m Match[S, A], first *trial[S, A]) (Match[S, 
 	if first.kind == timedOut { // each attempt would wait, and leave a goroutine behind
 		return m, first
 	}
-	hangs := 0
+	const timeLimit = 20 * time.Second
+	hangs, begin := 0, time.Now()
 	small := d.Minimize(m, func(c Match[S, A]) bool {
-		if hangs == 3 {
+		if hangs == 3 || d.Timeout > 0 && time.Since(begin) > timeLimit {
 			return false
 		}
 		p := d.play(c, nil)
@@ -154,7 +156,7 @@ func (d Differential[S, A]) report(m Match[S, A], p *trial[S, A], needed map[che
 				continue
 			}
 			if c.probe >= 0 {
-				blame(d.Probes(s)[c.probe])
+				blame(p.probed[len(p.checks)-len(checks)])
 			}
 			if c.probe >= 0 && !failed {
 				causes = append(causes, "rejecting "+calls[len(calls)-1]+" "+when)

@@ -33,6 +33,7 @@ type trial[S interface{ Next(A) (S, error) }, A comparable] struct {
 	applied     int // the number of legal actions, including one that failed
 	comparisons int
 	checks      []check
+	probed      []A  // by check; Probes may give another list after the next Start
 	inCheck     bool // the last of checks failed, rather than a legal action
 
 	diff     *Difference
@@ -56,25 +57,25 @@ func (t *trial[S, A]) run(m Match[S, A], only map[check]bool) {
 		return
 	}
 	t.apply, t.outputs = apply, outputs
-	fails := func(probe int, passes func() bool) bool {
+	fails := func(probe int, a A, passes func() bool) bool {
 		if c := (check{t.applied, probe}); only == nil || only[c] {
-			t.checks = append(t.checks, c)
+			t.checks, t.probed = append(t.checks, c), append(t.probed, a)
 			t.inCheck = !passes()
 		}
 		return t.inCheck
 	}
 	var last, none A
 	for before, s := m.Start, m.Start; ; {
-		if fails(outputsFirst, func() bool { return t.compare(before, last, s) }) {
+		if fails(outputsFirst, none, func() bool { return t.compare(before, last, s) }) {
 			return
 		}
 		probes := t.Probes(s)
 		for i, a := range probes {
-			if fails(i, func() bool { return t.try(s, a, false) }) {
+			if fails(i, a, func() bool { return t.try(s, a, false) }) {
 				return
 			}
 		}
-		if t.Recheck && len(probes) > 0 && fails(outputsAgain, func() bool { return t.compare(s, none, s) }) {
+		if t.Recheck && len(probes) > 0 && fails(outputsAgain, none, func() bool { return t.compare(s, none, s) }) {
 			t.legality = true
 			return
 		}

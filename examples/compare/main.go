@@ -77,7 +77,7 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 	o.command = flags.Args()
 	e := &engine{ctx: ctx, options: o}
 	defer e.stop()
-	err := compare(e, o)
+	err := compare(e, o, stderr)
 	diff, different := errors.AsType[*gametest.Difference](err)
 	switch {
 	case ctx.Err() != nil:
@@ -95,7 +95,7 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 }
 
 // compare returns nil, a *gametest.Difference, or a mistake in the setup.
-func compare(e *engine, o options) error {
+func compare(e *engine, o options, progress io.Writer) error {
 	switch {
 	case games[o.game] == nil:
 		return fmt.Errorf("unknown -game %q: want president or core7", o.game)
@@ -116,6 +116,9 @@ func compare(e *engine, o options) error {
 	} else if err == nil {
 		e.pipelined = true
 		if err = s.run(o.cases, rand.New(rand.NewPCG(o.seed, 0)).IntN); err != nil {
+			if _, different := errors.AsType[*gametest.Difference](err); different {
+				fmt.Fprintln(progress, "compare: found a difference; minimizing it")
+			}
 			e.stop()
 			e.pipelined = false
 			err = cmp.Or(s.run(o.cases, rand.New(rand.NewPCG(o.seed, 0)).IntN), err)

@@ -66,6 +66,9 @@ func serve(fault, about string) {
 			if err == nil {
 				s, err = s.Next(a)
 			}
+			if fault == "late hang" && err == nil && s.Places().Len() > 0 { // after many probes, which only a strict engine gets
+				time.Sleep(time.Hour)
+			}
 			if err == president.ErrLeadPass {
 				fmt.Fprintln(os.Stderr, "the leader passes")
 				switch fault {
@@ -99,7 +102,7 @@ func TestCompare(t *testing.T) {
 		{"", `{}`, "", 0, "No difference in legality"},
 		{"rules", `{"rules":{"players":[3,4],"reenter":[true],"equal":"any","enders":[[],["8"]],"opener":["seat0","3c"]}}`, "-n 8", 0, "No difference"},
 		{"rules", `{"rules":"any"}`, "", 1, "unsupported rules"},
-		{"lax", all, "", 1, `^The engine's last lines(?s).*Apply\(\d:pass\) = true, want false \(P7\)`},
+		{"lax", all, "", 1, `^compare: found a difference; minimizing it\nThe engine's last lines(?s).*Apply\(\d:pass\) = true, want false \(P7\)`},
 		{"lax", all, "-ignore leader_passes", 0, "No difference in legality, turn"},
 		{"lax", all, "-ignore p7", 0, "No difference"},
 		{"changed", all, "", 1, `changed by rejecting \d:pass`},
@@ -109,6 +112,7 @@ func TestCompare(t *testing.T) {
 		{"leak", all, "", 1, "may not reproduce"},
 		{"crash", all, "", 1, `\| the leader passes\nApply\(\d:pass\): the engine ended \(exit status 3\)`},
 		{"hang", all, "-timeout 3s", 1, `\| the leader passes\nApply\(\d:pass\): it did not return within 3s`},
+		{"late hang", `{"strict":true}`, "-timeout 3s", 1, `it did not return within 3s`},
 		{"stray", all, "", 1, `Apply\(\d:pass\): the engine printed "debug"`},
 		{"", `[]`, "", 2, "instead of a JSON object"},
 		{"", `{"v":2}`, "", 2, "version 2"},
@@ -129,7 +133,7 @@ func TestCompare(t *testing.T) {
 			status, report := compare()
 			require.Equal(t, c.status, status, report)
 			require.Regexp(t, c.want, report)
-			if status == 1 && c.fault != "hang" { // a saved report fails again, unless it says that it may not
+			if status == 1 && !strings.HasSuffix(c.fault, "hang") { // a saved report fails again, unless it says that it may not
 				saved := filepath.Join(t.TempDir(), "report.txt")
 				require.NoError(t, os.WriteFile(saved, []byte(report), 0o600))
 				status, again := compare("-check", saved)

@@ -11,6 +11,7 @@ function respond(request) {
   }
   if (request.type === 'start') {
     state = request.position ? game.parseState(request.position) : game.start(request.rules);
+    events = [];
     return {};
   }
   if (request.type === 'apply') {
