@@ -9,6 +9,7 @@ raises cardverse.Error.
 
 from __future__ import annotations
 
+import numbers
 import operator
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
@@ -108,6 +109,7 @@ class State(_Cache):
 
         The list is empty for CHANCE; use deal.
         """
+        seat = _plain(seat)
         parsed = self._parse() if type(seat) is int and -1 <= seat < 6 and type(distinct) is bool else None
         if parsed and (actions := _fast.legal(parsed, seat, distinct)) is not None:
             return actions
@@ -115,6 +117,7 @@ class State(_Cache):
 
     def view(self, seat: int) -> Document:
         """Return what a seat may know. Seat -1 is a spectator."""
+        seat = _plain(seat)
         parsed = self._parse() if type(seat) is int and -1 <= seat < 6 else None
         return dict((parsed and _fast.view(parsed, seat)) or self._call("look", seat=seat)["view"])
 
@@ -165,6 +168,12 @@ def record(game: str, rules: Document | None, actions: Iterable[Document], tags:
         raise TypeError("actions: expected a list of actions, got a dictionary; the rules come first")
     response = _done(type="save", game=game, rules=rules, actions=list(actions), tags=tags)
     return {"record": response["record"], "text": response["text"]}
+
+
+def _plain(seat: int) -> int:
+    """Convert an integer of another type, such as NumPy's. Anything else is left for the engine to judge."""
+    foreign = type(seat) not in (int, bool) and isinstance(seat, numbers.Integral)
+    return operator.index(seat) if foreign else seat
 
 
 def observe(events: Iterable[Document], seat: int) -> list[Document]:

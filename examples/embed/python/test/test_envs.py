@@ -7,6 +7,7 @@ import subprocess
 import sys
 import types
 import unittest
+import unittest.mock
 import warnings
 
 import gymnasium
@@ -14,6 +15,7 @@ import numpy as np
 
 import cardverse
 import cardverse.gymnasium
+import cardverse.reducer
 
 try:
     import pettingzoo
@@ -71,6 +73,15 @@ def plain(mask):
     while action % 4 and mask[action + 1]:
         action += 1
     return action
+
+
+class Reducer(unittest.TestCase):
+    def test_numpy_seat_takes_the_fast_path(self):
+        state = cardverse.reducer.create("president").deal(1).state
+        want = state.legal(0), state.view(0)
+        with unittest.mock.patch.object(cardverse.reducer.State, "_call", side_effect=AssertionError("the slow path")):
+            for kind in np.int8, np.int64, np.uint32:
+                self.assertEqual((state.legal(kind(0)), state.view(kind(0))), want)
 
 
 class Gymnasium(unittest.TestCase):
