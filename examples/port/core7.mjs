@@ -82,7 +82,8 @@ function without(hand, color) {
 
 // apply carries out a legal action.
 export function apply(state, a) {
-  const s = structuredClone(state);
+  const { hands, chosen, locks, rounds } = state;
+  const s = { ...state, hands: [...hands], chosen: [...chosen], locks: [...locks], rounds: rounds.map((r) => ({ ...r })) };
   const events = [];
   if (a.type === 'choose') {
     s.hands[a.seat] = sorted(a.hand);
@@ -112,7 +113,7 @@ function reveal(s, events) {
   s.rounds.push(round);
   s.hands = s.hands.map((hand, seat) => without(hand, s.locks[seat])); // C6, C7, C9
   s.locks = [null, null];
-  events.push({ type: 'revealed', round: s.rounds.length, ...structuredClone(round) });
+  events.push({ type: 'revealed', round: s.rounds.length, ...round });
   if (winner !== null && wins(s, winner) === 3)
     s.phase = 'over'; // C10
   else if (winner !== null && s.hands[other(winner)].length > 0)

@@ -1,67 +1,13 @@
 // The format of the conformance vectors, checked member by member: what is not described here is a fault.
 
+import * as clauses from './clauses.mjs';
+
 const clause = (letters) => (x) => new RegExp(`^[${letters}]\\d+$`).test(x);
 
 // codes gives the reasons of each game with their clauses, and the faults of readers.
 export const codes = {
-  core7: {
-    reasons: {
-      unknown_cycle: 'C2',
-      not_your_seat: 'C18',
-      invalid_state: '-',
-      match_over: 'C10',
-      no_such_seat: 'C1',
-      no_such_action: '-',
-      already_chosen: 'C3',
-      not_all_chosen: 'C3',
-      discard_due: 'C8',
-      already_locked: 'C4',
-      no_discard_due: 'C8',
-      winner_keeps: 'C7',
-      hand_size: 'C3',
-      unknown_color: 'C1',
-      not_held: 'C4',
-    },
-  },
-  president: {
-    reasons: {
-      player_count: 'P1',
-      round_count: 'P21',
-      unknown_leader: 'P5',
-      not_your_seat: 'P27',
-      invalid_state: '-',
-      match_over: 'P21',
-      no_such_seat: 'P1',
-      no_such_action: '-',
-      still_dealing: 'P3',
-      still_returning: 'P24',
-      no_deal_due: 'P3',
-      no_return_due: 'P24',
-      already_returned: 'P24',
-      not_returner: 'P24',
-      deal_order: 'P3',
-      gone_out: 'P17',
-      already_passed: 'P9',
-      not_your_turn: 'P8',
-      not_cards: 'P2',
-      no_cards: 'P7',
-      leader_passes: 'P7',
-      hand_size: 'P3',
-      return_size: 'P24',
-      mixed_ranks: 'P7',
-      wrong_count: 'P8',
-      already_dealt: 'P3',
-      not_held: 'P7',
-      equal_rank: 'P8',
-      too_low: 'P8',
-      unknown_opener: 'H1',
-      unknown_equal: 'H3',
-      unknown_enders: 'H4',
-      unknown_exchange: 'H6',
-      opening_set: 'H1',
-      return_one: 'H6',
-    },
-  },
+  core7: { reasons: clauses.core7 },
+  president: { reasons: clauses.president },
   faults: [
     'syntax',
     'unexpected_end',

@@ -10,9 +10,10 @@ export const clauses = { P: 27, H: 6 };
 const ranks = ['3', '4', '5', '6', '7', '8', '9', '10', 'V', 'D', 'R', 'A', '2']; // P2, P6
 const suits = ['c', 'd', 'h', 's']; // P23: spades are the best
 const deck = ranks.flatMap((rank) => suits.map((suit) => rank + suit)); // the best card last
-const rankOf = (card) => ranks.indexOf(card.slice(0, -1));
-const sorted = (cards) => deck.filter((card) => cards.includes(card));
-const range = (n) => [...Array(n).keys()];
+const order = new Map(deck.map((card, i) => [card, i]));
+const rankOf = (card) => order.get(card) >> 2;
+const sorted = (cards) => (cards.length < 2 ? [...cards] : [...cards].sort((a, b) => order.get(a) - order.get(b)));
+const range = (n) => [0, 1, 2, 3, 4, 5].slice(0, n); // of seats
 const leaders = ['last', 'president', 'seat0'];
 
 // The values of the house rules, in the order in which they are written. The first one is the rule of the sheet, which is
@@ -130,7 +131,7 @@ export function check(s, a) {
   if (s.phase === 'over') return 'match_over'; // P21
   if (!seats(s.rules).includes(a.seat)) return 'no_such_seat'; // P1
   const cards = a.cards ?? [];
-  const unknown = cards.some((card) => !deck.includes(card)); // P2
+  const unknown = cards.some((card) => !order.has(card)); // P2
   const missing = () => cards.some((card) => !s.hands[a.seat].includes(card));
   switch (a.type) {
     case 'deal': // P3
@@ -176,7 +177,11 @@ export function check(s, a) {
 
 // apply carries out a legal action.
 export function apply(state, a) {
-  const s = structuredClone(state);
+  // Lists of cards are replaced and never changed, so the states can share them.
+  const { hands, shown, places, points, exchange } = state;
+  const s = Object.assign({}, state); // V8 gives each spread copy of a copy a new hidden class
+  [s.hands, s.shown, s.places, s.points] = [[...hands], [...shown], [...places], [...points]];
+  s.exchange = exchange.map((x) => ({ ...x }));
   const events = [];
   const cards = sorted(a.cards ?? []);
   switch (a.type) {
@@ -360,7 +365,7 @@ export function result(s) {
 
 // choices lists the ways to choose n of a list, those with its first items first.
 function choices(list, n) {
-  if (n === 0) return [[]];
+  if (n === 1) return list.map((item) => [item]);
   return list.flatMap((item, i) => choices(list.slice(i + 1), n - 1).map((rest) => [item, ...rest]));
 }
 
@@ -372,8 +377,16 @@ export function legal(s, seat) {
     return choices(hand, exchangeOf(s, seat).gift.length).map((cards) => ({ type: 'return', seat, cards }));
   }
   const list = [];
-  const byRank = ranks.map(() => []);
-  for (const card of hand) byRank[rankOf(card)].push(card);
+  const byRank = []; // the hand is sorted
+  const top = s.top && rankOf(s.top.cards[0]);
+  let last;
+  for (const card of hand) {
+    const rank = rankOf(card);
+    if (s.top && higher(s, top, rank)) continue;
+    if (rank === last) byRank.at(-1).push(card);
+    else byRank.push([card]);
+    last = rank;
+  }
   for (const size of s.top ? [s.top.cards.length] : [1, 2, 3, 4]) {
     for (const same of byRank.filter((same) => same.length >= size)) {
       // of sets of one rank the one whose highest card that the other lacks is lower comes first
@@ -474,32 +487,36 @@ export function shuffled(s, pick) {
 
 // ---- text
 
-const text = (cards) => cards.join('') || '-';
-const list = (numbers) => numbers.join('') || '-';
+// joined is Array's join, which is slow on short lists.
+const joined = (items, gap) => items.reduce((all, item, i) => (i > 0 ? all + gap : all) + item, '');
+const text = (cards) => joined(cards, '') || '-';
+const list = (numbers) => joined(numbers, '') || '-';
 
 export function rulesText(r) {
-  const options = Object.keys(house)
-    .filter((name) => name in r)
-    .map((name) => ',' + name + (r[name] === true ? '' : '=' + [r[name]].flat().join('')));
-  return `${r.players}x${r.rounds}${r.revolution ? '+' : '-'}${r.leader}${options.join('')}`;
+  let all = `${r.players}x${r.rounds}${r.revolution ? '+' : '-'}${r.leader}`;
+  for (const name in house) {
+    if (name in r) all += ',' + name + (r[name] === true ? '' : '=' + [r[name]].flat().join(''));
+  }
+  return all;
 }
 
 export function notation(s) {
-  return [
+  const fields = [
     'president/1',
     rulesText(s.rules),
     `${s.round}:${s.phase}`,
-    s.hands.map(text).join('/'),
-    s.shown.some((cards) => cards.length > 0) ? s.shown.map(text).join('/') : '-',
+    joined(s.hands.map(text), '/'),
+    s.shown.some((cards) => cards.length > 0) ? joined(s.shown.map(text), '/') : '-',
     s.top ? `${s.top.seat}=${text(s.top.cards)}` : '-',
     s.turn ?? '-',
     list(s.skipped === null ? s.passed : [...s.passed, 'x', s.skipped]),
     s.reversed ? 'r' : 'n',
     list(s.places.map((seat) => (seat === free ? '.' : seat))),
     list(s.before),
-    s.points.join('/'),
+    joined(s.points, '/'),
     s.exchange.map((x) => text(x.gift) + '>' + text(x.back)).join(',') || '-',
-  ].join(' ');
+  ];
+  return joined(fields, ' ');
 }
 
 export const revision = '1.1.0';

@@ -3,10 +3,8 @@ package main
 import (
 	"bufio"
 	"bytes"
-	"compress/gzip"
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"os"
 	"os/exec"
@@ -87,6 +85,9 @@ func TestPackage(t *testing.T) {
 		require.Contains(t, node("use.mjs"), "all is well")
 	})
 	t.Run("alone", func(t *testing.T) { node("alone.mjs") })
+	t.Run("loading", func(t *testing.T) { node("loading.mjs") })
+	t.Run("plain", func(t *testing.T) { testPlainBundle(t, dir) })
+	t.Run("runtimes", func(t *testing.T) { testRuntimes(t, dir) })
 	for _, runtime := range [][]string{{"bun"}, {"deno", "run", "--allow-read"}} {
 		t.Run(runtime[0], func(t *testing.T) {
 			ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute) // the failure is a process that never exits
@@ -125,7 +126,7 @@ func TestPackage(t *testing.T) {
 		})
 	}
 	t.Run("README", func(t *testing.T) {
-		for _, program := range programs[:2] { // the comment after each console.log is its output
+		for _, program := range programs[:3] { // the comment after each console.log is its output
 			want := ""
 			for _, line := range regexp.MustCompile(`console\.log.* // (.*\n)`).FindAllStringSubmatch(program, -1) {
 				want += line[1]
@@ -133,7 +134,7 @@ func TestPackage(t *testing.T) {
 			write(t, dir, "play.mjs", program)
 			require.Equal(t, want, node("play.mjs"))
 		}
-		write(t, dir, "table.mjs", programs[2])
+		write(t, dir, "table.mjs", programs[3])
 		table(t, dir)
 		run(t, dir, "1\n", "node", "table.mjs") // somebody who leaves the table
 	})
@@ -174,7 +175,7 @@ func readmes(t *testing.T) (programs []string) {
 			programs = append(programs, program[1])
 		}
 	}
-	require.Len(t, programs, 3)
+	require.Len(t, programs, 4)
 	return programs
 }
 
@@ -237,12 +238,12 @@ func TestPackage_OneGame(t *testing.T) {
 		require.NoError(t, build.Package(pkg, game))
 		engine, err := os.ReadFile(filepath.Join(pkg, "engine.wasm"))
 		require.NoError(t, err)
+		require.NoError(t, build.Package(pkg, game))
+		again, err := os.ReadFile(filepath.Join(pkg, "engine.wasm"))
+		require.NoError(t, err)
+		require.True(t, bytes.Equal(engine, again), "a second build in the same directory differs")
 		require.False(t, bytes.Contains(engine, []byte("(BADINDEX)")), "something links package fmt, a twentieth of the engine")
-		var zipped bytes.Buffer
-		zip := gzip.NewWriter(&zipped)
-		_, err = zip.Write(engine)
-		require.NoError(t, errors.Join(err, zip.Close()))
-		sizes[game] = zipped.Len()
+		sizes[game] = gzipped(t, engine)
 	}
 	require.Less(t, sizes[""], 1_250_000, "build/lines.go may not know this version of Go, or something large is linked")
 	require.Less(t, sizes["core7"], sizes[""])

@@ -4,8 +4,10 @@ package build
 
 import (
 	"bytes"
+	"crypto/sha256"
 	"errors"
 	"fmt"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"strings"
@@ -31,21 +33,39 @@ func Package(out, game string) error {
 	if err := errors.Join(os.MkdirAll(out, 0o755), spare(out)); err != nil {
 		return err
 	}
-	here, err := source.Go(nil, "list", "-f", "{{.Dir}}", module+"/js/build")
+	dirs, err := source.Go(nil, "list", "-f", "{{.Dir}}", module+"/js/build", rules+"cards")
 	if err != nil {
 		return err
 	}
-	root, err := source.Go(nil, "env", "GOROOT")
+	env, err := source.Go(nil, "env", "GOROOT", "GOVERSION")
 	if err != nil {
 		return err
 	}
-	js := filepath.Dir(here)
+	here, cards, _ := strings.Cut(dirs, "\n")
+	root, version, _ := strings.Cut(env, "\n")
+	js, exec := filepath.Dir(here), filepath.Join(root, "lib/wasm/wasm_exec.js")
+	id, err := buildID(exec, filepath.Join(js, "src"), filepath.Join(js, "package"))
 	return errors.Join(
-		bundle(filepath.Join(js, "src"), filepath.Join(root, "lib/wasm/wasm_exec.js"), out),
+		err,
+		bundle(filepath.Join(js, "src"), exec, out, id),
+		bundlePlain(filepath.Join(js, "src"), filepath.Join(cards, "../examples/port"), out),
 		copyFiles(out, filepath.Join(js, "package"), "*.json", "*.md", "*.d.ts"),
 		copyFiles(out, filepath.Join(js, "../python/licenses"), "LICENSE*"),
-		compile(filepath.Join(out, "engine.wasm"), game),
+		compile(filepath.Join(out, "engine.wasm"), game, version, id),
 	)
+}
+
+// buildID returns a hash of what an engine.wasm must agree with: Go's glue script and the TypeScript in some directories.
+func buildID(exec string, dirs ...string) (string, error) {
+	text, err := os.ReadFile(exec)
+	for _, dir := range dirs {
+		names, _ := fs.Glob(os.DirFS(dir), "*.ts")
+		for _, name := range names {
+			more, fault := os.ReadFile(filepath.Join(dir, name))
+			text, err = append(text, more...), errors.Join(err, fault)
+		}
+	}
+	return fmt.Sprintf("%.8x", sha256.Sum256(text)), err
 }
 
 // spare returns an error if the package would replace the files of another project.
@@ -66,11 +86,12 @@ func spare(out string) error {
 // copyFiles copies the files whose names fit a pattern. Declarations are written once more, for require.
 func copyFiles(to, from string, patterns ...string) (err error) {
 	for _, pattern := range patterns {
-		paths, fault := filepath.Glob(filepath.Join(from, pattern))
-		err = errors.Join(err, fault)
-		for _, path := range paths {
-			name := filepath.Base(path)
-			data, fault := os.ReadFile(path)
+		names, _ := fs.Glob(os.DirFS(from), pattern) // from may contain the special characters of a pattern
+		if len(names) == 0 {
+			err = errors.Join(err, fmt.Errorf("%s contains no %s", from, pattern))
+		}
+		for _, name := range names {
+			data, fault := os.ReadFile(filepath.Join(from, name))
 			err = errors.Join(err, fault, os.WriteFile(filepath.Join(to, name), data, 0o644))
 			if name, typed := strings.CutSuffix(name, ".d.ts"); typed {
 				data = bytes.ReplaceAll(data, []byte(`.js"`), []byte(`.cjs"`))

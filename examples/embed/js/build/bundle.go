@@ -4,26 +4,49 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
+	"strconv"
 
 	"github.com/evanw/esbuild/pkg/api"
 )
 
 // bundle compiles the TypeScript to ES modules and to a CommonJS module.
-func bundle(src, exec, out string) error {
+func bundle(src, exec, out, id string) error {
 	modules := api.BuildOptions{
 		EntryPoints: []string{filepath.Join(src, "index.ts"), filepath.Join(src, "worker.ts")},
 		Outdir:      out, Bundle: true, Splitting: true, Write: true,
 		Format: api.FormatESModule, Target: api.ES2022, Platform: api.PlatformNeutral,
 		Plugins: []api.Plugin{glue(exec)}, External: []string{"node:*"},
-		ChunkNames: "engine", Charset: api.CharsetUTF8,
+		ChunkNames: "engine", Charset: api.CharsetUTF8, Define: map[string]string{"BUILD": strconv.Quote(id)},
 	}
 	required := modules
 	required.EntryPoints, required.OutExtension = modules.EntryPoints[:1], map[string]string{".js": ".cjs"}
 	required.Format, required.Splitting = api.FormatCommonJS, false
 	required.Supported = map[string]bool{"dynamic-import": false} // Jest has none
-	required.Define = map[string]string{"import.meta.url": "address"}
+	required.Define = map[string]string{"import.meta.url": "address", "BUILD": strconv.Quote(id)}
 	required.Banner = map[string]string{"js": `const address = require("node:url").pathToFileURL(__filename).href;`}
 	return errors.Join(result(api.Build(modules)), result(api.Build(required)))
+}
+
+// bundlePlain compiles the reducers in plain JavaScript, with the port that contains their rules. As ES modules, each game
+// is a file that imports what they share.
+func bundlePlain(src, port, out string) error {
+	entry := func(input, output string) api.EntryPoint {
+		return api.EntryPoint{InputPath: filepath.Join(src, input), OutputPath: output}
+	}
+	parts := api.BuildOptions{
+		EntryPointsAdvanced: []api.EntryPoint{entry("plain/core7.ts", "plain-core7"), entry("plain/president.ts", "plain-president"), entry("error.ts", "plain-error")},
+		Outdir:              out, Bundle: true, Splitting: true, Write: true, ChunkNames: "plain-[hash]", Charset: api.CharsetUTF8,
+		Format: api.FormatESModule, Target: api.ES2020, Platform: api.PlatformNeutral, Alias: map[string]string{"port": port},
+		MinifyWhitespace: true, // or comments would name the directories of this machine, and change the hashes
+	}
+	required := parts
+	required.EntryPointsAdvanced, required.OutExtension = []api.EntryPoint{entry("plain/index.ts", "plain")}, map[string]string{".js": ".cjs"}
+	required.Format, required.Splitting = api.FormatCommonJS, false
+	const index = `export { core7 } from "./plain-core7.js";
+export { EngineError } from "./plain-error.js";
+export { president } from "./plain-president.js";
+`
+	return errors.Join(result(api.Build(parts)), result(api.Build(required)), os.WriteFile(filepath.Join(out, "plain.js"), []byte(index), 0o644))
 }
 
 func result(r api.BuildResult) error {
@@ -35,7 +58,7 @@ func result(r api.BuildResult) error {
 }
 
 // glue wraps Go's wasm_exec.js in a function. Unwrapped, it defines Node.js globals, which makes other packages mistake
-// the browser for Node.js.
+// the browser for Node.js. The script prints the runtime's messages through one of them, fs.
 func glue(exec string) api.Plugin {
 	return api.Plugin{Name: "glue", Setup: func(b api.PluginBuild) {
 		b.OnResolve(api.OnResolveOptions{Filter: "^wasm_exec$"}, func(api.OnResolveArgs) (api.OnResolveResult, error) {
@@ -43,7 +66,7 @@ func glue(exec string) api.Plugin {
 		})
 		b.OnLoad(api.OnLoadOptions{Filter: `wasm_exec\.js$`}, func(api.OnLoadArgs) (api.OnLoadResult, error) {
 			script, err := os.ReadFile(exec)
-			text := "export function define(globalThis) {\n" + string(script) + "\nreturn globalThis.Go;\n}"
+			text := "export function define(globalThis) {\n" + string(script) + "\nconst fs = globalThis.fs;\nreturn globalThis.Go;\n}"
 			return api.OnLoadResult{Contents: &text}, err
 		})
 	}}

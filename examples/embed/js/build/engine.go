@@ -3,6 +3,7 @@ package build
 import (
 	"os"
 	"path/filepath"
+	"regexp"
 
 	"github.com/cardverse/rules/examples/embed/internal/source"
 )
@@ -10,12 +11,17 @@ import (
 // rules is the module of the games.
 const rules = "github.com/cardverse/rules/"
 
-// compile builds the engine for WebAssembly, and makes it small.
-func compile(out, game string) error {
-	path, err := filepath.Abs(out)
+// testedGo matches the releases of Go whose runtime tables have been edited and tested. Others get an unedited engine.
+var testedGo = regexp.MustCompile(`^go1\.2[67]\b`)
+
+// compile builds the engine for WebAssembly with a version of Go, makes it small, and appends a section with the ID.
+func compile(out, game, version, id string) error {
+	dir, err := os.MkdirTemp("", "cardverse") // at out, go build would take an edited engine for up to date
 	if err != nil {
 		return err
 	}
+	defer os.RemoveAll(dir)
+	path := filepath.Join(dir, "engine.wasm")
 	args := []string{"build", "-tags", game, "-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-o", path}
 	for _, cold := range []string{"cards/wire", "cards/notation", "cards/compact", "cards/game", "cards/internal/...", "examples/..."} { // bots think elsewhere
 		args = append(args, "-gcflags="+rules+cold+"=-l")
@@ -27,5 +33,10 @@ func compile(out, game string) error {
 	if err != nil {
 		return err
 	}
-	return os.WriteFile(path, small(program), 0o644)
+	if testedGo.MatchString(version) {
+		program = small(program)
+	}
+	const customSection, name = 0, "cardverse"
+	program = append(program, customSection, byte(1+len(name)+len(id)), byte(len(name)))
+	return os.WriteFile(out, append(program, name+id...), 0o644)
 }

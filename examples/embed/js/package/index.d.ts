@@ -96,8 +96,8 @@ export function start(options?: StartOptions): Promise<Engine>;
 export interface StartOptions {
   /** Run in a worker of its own, so that bots never block this thread. */
   readonly worker?: boolean;
-  /** The URL of engine.wasm, its bytes, or a Response with them. Without it, the file beside this module. */
-  readonly wasm?: string | { readonly href: string } | Uint8Array | ArrayBuffer | { arrayBuffer(): Promise<ArrayBuffer> };
+  /** The URL of engine.wasm, its bytes, a Response with them, or a WebAssembly.Module. Without it, the file beside this module. */
+  readonly wasm?: string | { readonly href: string } | Uint8Array | ArrayBuffer | { arrayBuffer(): Promise<ArrayBuffer> } | object;
   /** The language of sentences; English if it is left out. */
   readonly language?: border.Language;
 }

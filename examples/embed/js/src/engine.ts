@@ -1,21 +1,12 @@
 import type {
   Engine, Game, Games, Hint, Match, Moment, Player, Seat, Seen, Signal, Updated, Written, border,
 } from "../package/index.js";
+import { EngineError } from "./error.js";
 import { Listener } from "./listener.js";
 
 type Answers = { [A in border.Answer as A["type"]]: A };
 type Fields<T> = T extends unknown ? Omit<T, "v"> : never;
 type Ask = <K extends keyof Answers>(request: Fields<border.Request>, ...kinds: K[]) => Promise<Answers[K]>;
-
-export class EngineError extends Error {
-  override readonly name = "EngineError";
-  readonly answer: border.Refused | border.Unreadable | border.Failed;
-
-  constructor(answer: border.Refused | border.Unreadable | border.Failed) {
-    super(answer.type === "refused" ? answer.sentence : answer.message);
-    this.answer = answer;
-  }
-}
 
 export class RemoteEngine implements Engine {
   language: border.Language;

@@ -1,5 +1,6 @@
 import type { Engine, StartOptions } from "../package/index.js";
-import { EngineError, RemoteEngine } from "./engine.js";
+import { RemoteEngine } from "./engine.js";
+import { EngineError } from "./error.js";
 import { load } from "./load.js";
 import { connect, serve } from "./port.js";
 import { startWorker } from "./thread.js";

@@ -1,7 +1,8 @@
 import type { Game, Reducer, StartOptions, State, Step, border } from "../package/index.js";
-import { EngineError } from "./engine.js";
-import { type Exports, FastPath } from "./fast.js";
+import { EngineError } from "./error.js";
+import { FastPath } from "./fast.js";
 import { load } from "./load.js";
+import { observe } from "./observe.js";
 
 /** JSON would turn NaN and Infinity into null, which means "the default". */
 function rejectNaN(name: string, value: unknown): unknown {
@@ -47,7 +48,7 @@ function plainJSON(value: unknown): string | undefined {
 
 export async function reducer<G extends Game>(game: G, { wasm, language }: Omit<StartOptions, "worker"> = {}): Promise<Reducer<G>> {
   const { ask, exports } = await load(wasm);
-  const fast = new FastPath(exports as unknown as Exports, game);
+  const fast = new FastPath(exports, game);
 
   /** Sends a stateless request. No bot runs in the background of this instance, so the callback fires before ask returns. */
   function call<T>(type: border.Request["type"], fields: object): T {
@@ -88,11 +89,7 @@ export async function reducer<G extends Game>(game: G, { wasm, language }: Omit<
     },
     result: (state) => (fast.result(state) ?? call<{ result: unknown }>("status", { state })).result as Returns<"result">,
     view: (state, seat) => (fast.view(state, seat) ?? call<{ view: unknown }>("look", { state, seat }).view) as Returns<"view">,
-    observe: (events, seat) => {
-      if (typeof events?.map !== "function") throw new TypeError("events: expected an array, such as step.events");
-      if (!Number.isInteger(seat)) throw new RangeError(`seat: expected an integer, got ${typeof seat === "number" ? seat : typeof seat}`);
-      return events.map((event) => event.private.find((own) => own.seat === seat)?.observation ?? event.public);
-    },
+    observe,
     advance: (view, observations) =>
       (fast.advance(plainJSON(bareView(view)), plainJSON(observations)) ?? call<{ view: unknown }>("advance", { view, observations }).view) as Returns<"view">,
     sample: (view, seed) => (fast.sample(plainJSON(bareView(view)), seed) ?? call<{ state: unknown }>("sample", { view, seed }).state) as State<G>,

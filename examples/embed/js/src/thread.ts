@@ -1,5 +1,5 @@
 import type { Port } from "../package/index.js";
-import { type Source, bytesOf } from "./load.js";
+import { type Source, bytesOf, isModule } from "./load.js";
 import { node } from "./node.js";
 import { elsewhere, explained } from "./place.js";
 
@@ -16,7 +16,7 @@ export async function startWorker(source: Source | undefined): Promise<Thread> {
     source = bytes;
   } else if (typeof source === "object" && "arrayBuffer" in source) {
     source = new Uint8Array(await source.arrayBuffer());
-  } else if (source !== undefined) {
+  } else if (source !== undefined && !isModule(source)) {
     source = new URL(typeof source === "string" ? source : (source as URL).href, globalThis.location?.href).href; // a worker may be somewhere else
   }
   const thread = await newWorker();

@@ -1,6 +1,7 @@
 // It compiles in every mode, without the types of a page or of Node.js. The test copies it to .mts and .cts.
 
 import { type Engine, type president, reducer, start } from "cardverse-rules";
+import * as plain from "cardverse-rules/plain";
 
 type IsAny<T> = 0 extends 1 & T ? true : false;
 export const known: IsAny<typeof start> = false;
@@ -17,6 +18,9 @@ export async function play(engine: Engine): Promise<void> {
   views.push((await (await engine.replay(record)).seat(0).view()).view);
   const [rules, other] = [await reducer("president"), await reducer("core7")];
   views.push(rules.view(rules.apply(rules.resume(record), pass).state, 0));
+  views.push(plain.president.view(plain.president.apply(rules.create(), pass).state, 0));
+  // @ts-expect-error: a state of another game
+  plain.core7.pending(plain.president.create());
   // @ts-expect-error: a state of another game
   rules.apply(other.create(), pass);
   // @ts-expect-error: an action of another game

@@ -1,4 +1,4 @@
-// Runs measure.mjs in Node.js and in Chromium: node main.mjs DIR, where DIR has the packages current/js and baseline/js.
+// Runs measure.mjs in Node.js and in Chromium: node main.mjs DIR, where DIR/js is the package.
 
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -7,11 +7,10 @@ import { createServer } from "node:http";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { fileURLToPath, pathToFileURL } from "node:url";
-import { gzipSync } from "node:zlib";
 import { build } from "esbuild";
 
 const dir = process.argv[2];
-const head = (title) => `\n| ${title} | µs | other, µs | ratio |\n| --- | --: | --: | --: |`;
+const head = (title) => `\n| ${title} | µs | boardgame.io, µs | ratio |\n| --- | --: | --: | --: |`;
 await build({
   entryPoints: [fileURLToPath(new URL("measure.mjs", import.meta.url))], outfile: join(dir, "measure.mjs"), bundle: true, format: "esm",
   define: { "process.env.NODE_ENV": '"production"' }, // boardgame.io then skips its serializability checks
@@ -20,14 +19,14 @@ await build({
 const load = (path) => import(pathToFileURL(join(dir, path)));
 const cpu = () => Object.values(process.cpuUsage()).reduce((user, system) => user + system);
 console.log(head(`Node.js ${process.version}`));
-console.log(await (await load("measure.mjs")).measure(await load("current/js/index.js"), await load("baseline/js/index.js"), cpu));
+console.log(await (await load("measure.mjs")).measure(await load("js/index.js"), await load("js/plain.js"), cpu));
 
 // A page has no CPU clock, so these are elapsed times.
 const page = `<script type="module">
   import { measure } from "./measure.mjs";
-  import * as current from "./current/js/index.js";
-  import * as baseline from "./baseline/js/index.js";
-  fetch("/", { method: "POST", body: await measure(current, baseline, () => 1000 * performance.now()).catch(String) });
+  import * as engine from "./js/index.js";
+  import * as plain from "./js/plain.js";
+  fetch("/", { method: "POST", body: await measure(engine, plain, () => 1000 * performance.now()).catch(String) });
 </script>`;
 const server = createServer(async (request, response) => {
   const type = { js: "text/javascript", mjs: "text/javascript", wasm: "application/wasm" }[request.url.split(".").at(-1)];
@@ -44,7 +43,4 @@ const browser = spawn("chromium", [
 console.log(`${head("Chromium")}\n${(await once(server, "rows"))[0]}`);
 process.kill(-browser.pid, "SIGKILL");
 await once(browser, "exit");
-
-const size = (build) => gzipSync(readFileSync(join(dir, build, "js/engine.wasm")), { level: 9 }).length;
-console.log(`\nengine.wasm, gzipped: ${size("current")} bytes; baseline ${size("baseline")}`);
 process.exit();
