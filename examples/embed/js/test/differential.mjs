@@ -85,7 +85,7 @@ const choose = (view, level, seed) => same((r) => r.choose(view, level, seed), "
 const SEEDS = ["", "7", "a\nb", '"\\', "\0", "ไพ่", "\ud800", "x".repeat(40_000), 7, null];
 const SEATS = [-3, -2, -1, 0, 1, 3, 5, 6, 8, 256, 2 ** 32, 0.5, -0, "0", true, null, undefined];
 const OFF = [{ reenter: false }, { equal: "never" }, { enders: [] }, { enders: ["2", "8"] }, { enders: ["8", "8"] }, { enders: ["J"] }, { penalty: 1 }];
-const OPTIONS = [undefined, {}, { distinct: true }, { distinct: 1 }, { distinct: null }, { unknown: true }];
+const OPTIONS = [undefined, {}, { distinct: true }, { distinct: 1 }, { distinct: null }, { unknown: true }, Object.create({ distinct: true })];
 
 /** Returns a document with one odd change, which may or may not be valid. */
 function odd(value) {
@@ -122,6 +122,12 @@ async function probe(state, seat, action, events, earlier) {
   await legal(state, oneOf(SEATS), oneOf(OPTIONS));
   await deal(state, oneOf(SEEDS));
   await apply(state, odd(action));
+  await apply(state, Object.assign(Object.create(action), { type: action.type, seat, valueOf: 1 }));
+  const plain = game === "core7" ? plainGames.core7 : plainGames.president;
+  assert.throws(() => plain.apply(state, { ...action, seat: -1 }), (error) => error.answer.code === "out_of_range");
+  const before = JSON.stringify(events);
+  ruin(plain.observe(events, seat));
+  assert.equal(JSON.stringify(events), before);
   await apply(oneOf([` ${state}`, state.toLowerCase(), state.slice(0, -3), `${state}é`, state.repeat(400), "", 1, null]), action);
   const [view, seen] = [await look(state, seat), rules.observe(events, seat)];
   for (const v of [view, odd(view)]) {

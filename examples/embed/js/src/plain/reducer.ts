@@ -20,6 +20,8 @@ export interface Definition {
 }
 
 const RECENT = 16;
+const MAX_SEAT = 14; // in the JSON of an action
+const EXPECTED_ACTION = "expected one action, as legal returns it";
 
 function unreadable(member: string, message: string, code = "unknown_value"): EngineError {
   return new EngineError({ v: 1, type: "unreadable", code, offset: 0, member, message: `${member}: ${message}` } as border.Unreadable);
@@ -75,16 +77,15 @@ export function plainReducer<G extends Game>({ port, clauses, defaults, off = {}
     return seat + 0; // not -0
   }
 
-  function actionOf(given: unknown): PortAction {
-    const fields = Object(given) as Record<string, unknown>;
+  function actionOf(given: object): PortAction {
+    const fields = Object.assign({}, given) as Record<string, unknown>; // its own fields, as in JSON
     const { type, seat } = fields;
-    const rest = argument(fields);
-    const action = Object.assign({ type, seat: (seat as number) + 0 }, rest) as PortAction;
-    const keys = Object.keys(fields);
-    if (!rest || !Number.isInteger(seat) || keys.length !== Object.keys(action).length || !keys.every((key) => key in action)) {
-      throw unreadable("action", "expected one action, as legal returns it");
+    const rest = typeof given === "object" && !Array.isArray(given) && argument(fields);
+    if (!rest || "toJSON" in given || !Number.isInteger(seat) || Object.keys(fields).length !== 2 + Object.keys(rest).length) {
+      throw unreadable("action", EXPECTED_ACTION);
     }
-    return action;
+    if ((seat as number) < 0 || (seat as number) > MAX_SEAT) throw unreadable("action", "invalid seat", "out_of_range");
+    return Object.assign({ type, seat: (seat as number) + 0 }, rest) as PortAction;
   }
 
   /** Applies legal actions. */
@@ -133,14 +134,15 @@ export function plainReducer<G extends Game>({ port, clauses, defaults, off = {}
     pending: (text: string) => port.pending(stateOf(text)),
     legal(text: string, seat: number, options?: Parameters<Reducer<G>["legal"]>[2]) {
       const state = stateOf(text);
-      const { distinct = false, ...others } = options ?? {};
+      const { distinct = false, ...others } = { ...options };
       if (typeof distinct !== "boolean" || Object.keys(others).length > 0) throw unreadable("distinct", "expected only this option, as a boolean");
       return (distinct ? port.plays : port.legal)(state, seatOf(state, seat, -2));
     },
-    apply(text: string, given: unknown) {
+    apply(text: string, given: object) {
       const [state, action] = [stateOf(text), actionOf(given)];
       const reason = port.check(state, action);
       if (reason === "") return step(state, [action]);
+      if (reason === "not_cards" || reason === "no_such_action") throw unreadable("action", EXPECTED_ACTION);
       const message = `${reason} (${clauses[reason]})`;
       const refusal = { v: 1, type: "refused", action, reason, clause: clauses[reason], message, pending: port.pending(state) };
       throw new EngineError({ v: 1, type: "refused", refusal, sentence: message } as border.Refused);
@@ -149,7 +151,7 @@ export function plainReducer<G extends Game>({ port, clauses, defaults, off = {}
       const state = stateOf(text);
       return copy(port.view(state, seatOf(state, seat, -1)));
     },
-    observe,
+    observe: (...args: Parameters<typeof observe>) => copy(observe(...args)),
     result: (text: string) => copy(port.result(stateOf(text))) ?? undefined,
   };
   return reducer as unknown as PlainReducer<G>;
