@@ -27,7 +27,6 @@ func TestAdministration(t *testing.T) {
 		"grow from one directory":           testGrowFromOne,
 		"grow from different logs":          testGrowFromDifferentLogs,
 		"grow with crashes":                 testGrowWithCrashes,
-		"grow with a stalled node":          testGrowWithStall,
 		"two nodes become three":            testTwoBecomeThree,
 		"replace with two replicas":         testReplaceWithTwoReplicas,
 		"wrong flags":                       testWrongFlags,
@@ -142,8 +141,9 @@ func testGrowWithCrashes(t *testing.T) {
 	s.awaitReplicas(0, 3, 3)
 }
 
-// The node that receives a stream is paused for about as long as an election takes.
-func testGrowWithStall(t *testing.T) {
+// The node that receives a stream is paused for about as long as an election takes. The test runs alone, because
+// restoring and verifying its 10 MB under the race detector needs most of a small machine.
+func TestGrowWithStall(t *testing.T) {
 	s := newNodes(t, 3)
 	s.start(0, "-peers", "")
 	items := s.fill()
