@@ -25,7 +25,7 @@ func TestPackageState(t *testing.T) {
 // fields, parameters and results, across packages, but not through function values or interfaces.
 type stateChecker struct {
 	*source
-	aliases  map[types.Object]bool // the objects that may refer to the memory of a package-level variable
+	aliases  map[types.Object]bool // the objects that may refer to the memory of a package-level variable, and types that use sync
 	changed  bool                  // the current pass has added an alias
 	findings []string
 }
@@ -38,6 +38,15 @@ func (s *stateChecker) find() []string {
 			for _, declaration := range file.Decls {
 				function, _ := declaration.(*ast.FuncDecl)
 				ast.Inspect(declaration, func(n ast.Node) bool {
+					if spec, ok := n.(*ast.TypeSpec); ok && function == nil {
+						ast.Inspect(spec.Type, func(n ast.Node) bool {
+							if syncPackage(s.info, n) != "" {
+								s.mark(s.info.Defs[spec.Name])
+							}
+							return true
+						})
+						return false
+					}
 					if function == nil {
 						s.checkLazyInit(n)
 					}
@@ -55,13 +64,43 @@ func (s *stateChecker) report(at ast.Node, what string) {
 	s.findings = append(s.findings, s.fset.Position(at.Pos()).String()+": "+what)
 }
 
-// checkLazyInit reports uses of sync and sync/atomic in package-level declarations, which imply later writes.
+// checkLazyInit reports uses of sync and sync/atomic in package-level variables and their types, which imply later writes.
 func (s *stateChecker) checkLazyInit(n ast.Node) {
+	if name := syncPackage(s.info, n); name != "" {
+		s.report(n, "package state that uses "+name+" is written after initialization")
+	}
 	if name, ok := n.(*ast.Ident); ok {
-		if pkg, ok := s.info.Uses[name].(*types.PkgName); ok && strings.HasPrefix(pkg.Imported().Path(), "sync") {
-			s.report(n, "package state that uses "+name.Name+" is written after initialization")
+		if v, ok := s.info.Defs[name].(*types.Var); ok && s.usesSync(v.Type(), map[types.Type]bool{}) {
+			s.report(n, "package state whose type uses sync is written after initialization")
 		}
 	}
+}
+
+// syncPackage returns the name of the package sync or sync/atomic if n refers to one.
+func syncPackage(info *types.Info, n ast.Node) string {
+	if name, ok := n.(*ast.Ident); ok {
+		if pkg, ok := info.Uses[name].(*types.PkgName); ok && strings.HasPrefix(pkg.Imported().Path(), "sync") {
+			return name.Name
+		}
+	}
+	return ""
+}
+
+// usesSync reports whether a value of the type contains or refers to one of a type that was declared with sync.
+func (s *stateChecker) usesSync(t types.Type, seen map[types.Type]bool) bool {
+	if seen[t] {
+		return false
+	}
+	seen[t] = true
+	switch t := t.(type) {
+	case interface{ Obj() *types.TypeName }:
+		return s.aliases[t.Obj()] || s.usesSync(t.Obj().Type().Underlying(), seen)
+	case interface{ Elem() types.Type }:
+		return s.usesSync(t.Elem(), seen)
+	case *types.Struct:
+		return slices.ContainsFunc(slices.Collect(t.Fields()), func(field *types.Var) bool { return s.usesSync(field.Type(), seen) })
+	}
+	return false
 }
 
 // checkWrites reports any write to package state by n.
@@ -311,7 +350,10 @@ func f(b box, list []int, own map[int]int, m *memo) {
 		`}; func (m memo) at(n int) { m.known[n] = 1 }; var memos = memo{table}; func h() { memos.at(1)`: "m.known[n]",
 		`}; var late = sync.OnceValue(made.size); func h() {`:                                            "sync",
 		`}; var once sync.Once; func h() {`:                                                              "sync",
+		`}; type lock struct{ m sync.Mutex }; var locks = []struct{ l *lock }{}; func h() {`:             "sync",
+		`}; type lock struct{ m sync.Mutex }; func g() *lock { return nil }; var l = g(); func h() {`:    "sync",
 
+		`}; type lock struct{ m sync.Mutex }; func h() { var l lock; _ = l`:                   "",
 		`b = kept; b.n = kept.size() + table[1] + len(word[1:]) + made.n; b.grow()`:           "",
 		`list = append(list, kept.list[1:]...); for _, n := range kept.list[:2] { b.n += n }`: "",
 		`kept := b; kept.n = 1; p := &kept; p.size()`:                                         "",
