@@ -237,7 +237,8 @@ func TestParseMove_IllegalMoveIsRefused(t *testing.T) {
 					}
 					want := president.Play(seat, ofRank(1+pick(4)))
 					if step.State.Phase() == president.Returning {
-						want = president.Return(seat, []cards.Set{want.Cards(), ofRank(1) | ofRank(1)}[pick(2)])
+						first, second := ofRank(1), ofRank(1)
+						want = president.Return(seat, []cards.Set{want.Cards(), first | second}[pick(2)])
 					}
 					text := w.write(want)
 					body := plain.Replace(w.body)

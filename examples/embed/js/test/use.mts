@@ -176,6 +176,7 @@ async function shares(engine: Engine): Promise<void> {
 
 /** A host takes typed moves, undoes them and records a resignation. Iterators rewind, also after an undo by request. */
 async function hosts(engine: Engine): Promise<void> {
+  engine.language = "en";
   const match = await engine.open({ game: "core7", seats: ["person", "person"], names: ["Ann", "Ben"] });
   const ann = match.seat(0);
   const numbers: number[] = [];
