@@ -74,6 +74,6 @@ func Example_table() {
 	// 1 1 line 1, column 1: "pink" is not a color: write red, green, blue or gray (R, G, B or X), with any count first, as in 4 red (unknown_value)
 	// 1 1 <nil>
 	// <nil>
-	// {"v":1,"from":"1.0.dd5ih7od","cursor":"2.5.474qc5q1","made":2,"termination":{"cause":"canceled"},"observations":[{"v":1,"type":"chosen","seat":0},{"v":1,"type":"chosen","seat":1,"hand":["red","green","green","blue","blue","blue","gray"]},{"v":1,"type":"locked","seat":0},{"v":1,"type":"locked","seat":1,"color":"green"},{"v":1,"type":"revealed","round":1,"played":["red","green"],"winner":0}]} <nil>
+	// {"v":1,"from":"1~0.tsZSrff0","cursor":"2~5.V70MoO42.canceled0","made":2,"termination":{"cause":"canceled"},"observations":[{"v":1,"type":"chosen","seat":0},{"v":1,"type":"chosen","seat":1,"hand":["red","green","green","blue","blue","blue","gray"]},{"v":1,"type":"locked","seat":0},{"v":1,"type":"locked","seat":1,"color":"green"},{"v":1,"type":"revealed","round":1,"played":["red","green"],"winner":0}]} <nil>
 	// true 2 canceled
 }

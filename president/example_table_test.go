@@ -71,7 +71,7 @@ func Example_table() {
 		{0, 0, "pass"},
 		{2, 0, "pass"},
 		{1, 0, "5 5"},
-		{1, 0, "aces"},
+		{1, 0, "jokers"},
 		{1, 0, "Ac, Ad"},
 	} {
 		fmt.Println(m.seat, m.made, s.submit(m.seat, m.made, m.text))
@@ -85,9 +85,9 @@ func Example_table() {
 	// 0 0 game: the sequence number was already used
 	// 2 0 president: it is another seat's turn (2:pass), P8; to act: 1
 	// 1 0 president: the play is weaker than the last set in the current rank order (1:play=5d5h), P8; to act: 1
-	// 1 0 line 1, column 1: "aces" is not a card or a rank: write a move as 5c 5d, 5 5, K or pass (unknown_value)
+	// 1 0 line 1, column 1: "jokers" is not a card or a rank: write a move as 5c 5d, 5 5, K or pass (unknown_value)
 	// 1 0 <nil>
 	// <nil>
-	// {"v":1,"from":"1.4.1dskkyte","cursor":"2.6.43huvdl6","made":1,"termination":{"cause":"canceled"},"observations":[{"v":1,"type":"played","seat":0,"cards":["Vd","Vh"],"count":2},{"v":1,"type":"played","seat":1,"cards":["Ac","Ad"],"count":2}]} <nil>
+	// {"v":1,"from":"1~4.25UyYA10","cursor":"2~6.ayA41H41.canceled0","made":1,"termination":{"cause":"canceled"},"observations":[{"v":1,"type":"played","seat":0,"cards":["Vd","Vh"],"count":2},{"v":1,"type":"played","seat":1,"cards":["Ac","Ad"],"count":2}]} <nil>
 	// true 1 canceled
 }
