@@ -44,7 +44,8 @@ type suite struct {
 var games = map[string]func(*engine, options) (suite, error){"president": presidentSuite, "core7": core7Suite}
 
 func main() {
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
+	const hangUp = syscall.Signal(1) // SIGHUP, which WebAssembly does not define
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM, hangUp)
 	status := run(ctx, os.Args[1:], os.Stdout, os.Stderr)
 	stop()
 	os.Exit(status)
