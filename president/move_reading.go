@@ -249,11 +249,11 @@ func (r *reading) isUnlikely(t term, as role, plain, exchange bool) bool {
 	case theRank: // in two k, two is a count; in seven d, d is a suit
 		return !plain && last != countBefore &&
 			(t.after == gapSpace && 0 < t.count && t.count <= cards.NumSuits || t.suit != 0)
-	case suitBefore: // in 6 ♥ 10, the heart is the 6
+	case suitBefore: // in 6 ♥ 10, the heart belongs to the 6
 		return last == theRank && !r.group.suitFirst && t.before <= t.after
 	case thePlural: // in seven s, s is a suit
 		return t.before != gapNone
-	case suitAfter: // in 6 ♥10, it is the 10
+	case suitAfter: // in 6 ♥10, it belongs to the 10
 		return t.before > t.after
 	}
 	return as == countAfter && exchange && !r.needCount // king two is two ranks

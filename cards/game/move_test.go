@@ -2,6 +2,7 @@ package game_test
 
 import (
 	"math/rand/v2"
+	"slices"
 	"strings"
 	"testing"
 
@@ -10,6 +11,7 @@ import (
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/cards/game"
 	"github.com/cardverse/rules/president"
+	"github.com/cardverse/rules/president/presidenttest"
 )
 
 // Every move of a match is typed as bare ranks, and retried at once, at the end and after a restart.
@@ -55,4 +57,27 @@ func TestSubmitText_Retries(t *testing.T) {
 	}
 	_, err = host.SubmitText(cards.Spectator, 0, "pass")
 	require.Equal(t, game.ErrSeat, err)
+}
+
+// Programs written for v1.3 undo by editing a record. After that too, no move that was chosen earlier changes the match.
+func TestUndo_SkipsSequenceNumbers(t *testing.T) {
+	whole := presidenttest.Random(president.Default(3), nil)
+	whole.Actions, whole.Tags.Finished = whole.Actions[:12], false
+	before, err := whole.Host()
+	require.NoError(t, err)
+	for undone := 1; undone <= 5; undone++ {
+		record := whole.Clone()
+		record.Actions = record.Actions[:len(record.Actions)-undone]
+		record.Tags.Prior.Made = slices.Repeat([]int{undone + 1}, 3)
+		require.NoError(t, record.Validate())
+		host, err := record.Host()
+		require.NoError(t, err)
+		next := whole.Actions[len(record.Actions)]
+		for made := range before.Made(next.By()) + 1 {
+			_, _ = host.Submit(next.By(), made, next)
+			require.Equal(t, record.Actions, host.Actions())
+		}
+		_, err = host.Submit(next.By(), host.Made(next.By()), next)
+		require.NoError(t, err)
+	}
 }

@@ -68,7 +68,7 @@ type Comparison struct {
 	Timeout time.Duration
 }
 
-// probedRounds is the number of rounds before the last in which Thorough tries illegal actions. A long match would
+// probedRounds is the number of opening rounds in which Thorough tries illegal actions, besides the last. A long match would
 // otherwise take as long as a hundred cases.
 const probedRounds = 5
 
