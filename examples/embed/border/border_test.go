@@ -13,10 +13,10 @@ import (
 	"github.com/cardverse/rules/examples/embed/border"
 )
 
-// object is a JSON object of any kind.
+// object is an arbitrary JSON object.
 type object = map[string]any
 
-// ask sends a request, with its version, and returns the answer.
+// ask adds the version to a request, sends it and returns the response.
 func ask(t require.TestingT, b *border.Border, request object) object {
 	request["v"] = 1
 	text, err := json.Marshal(request)
@@ -52,7 +52,7 @@ func (e *seededEntropy) Read(p []byte) (int, error) {
 	return e.source.Read(p)
 }
 
-// drawMatch returns a request that opens a match of any kind.
+// drawMatch generates an open request with a random game, rules, seats and seed.
 func drawMatch(t *rapid.T) object {
 	levels := []string{"person", "random", "easy", "normal", "hard"}
 	r := object{"type": "open", "seed": rapid.String().Draw(t, "seed")}
@@ -70,7 +70,7 @@ func drawMatch(t *rapid.T) object {
 	return r
 }
 
-// people returns the seats of a request where a person sits.
+// people returns the human seats of an open request.
 func people(open object) (seats []int) {
 	for seat, kind := range open["seats"].([]string) {
 		if kind == "person" {
@@ -80,7 +80,7 @@ func people(open object) (seats []int) {
 	return seats
 }
 
-// turn lets bots act, then a person, who takes the legal action that pick names. It reports whether the match goes on.
+// turn runs the bots, then plays the legal action chosen by pick for one human. It returns false if the match is over.
 func turn(t require.TestingT, b *border.Border, match any, people []int, pick func(n int) int) bool {
 	ran := ask(t, b, object{"type": "run", "match": match})
 	require.Equal(t, "ran", ran["type"], "%v", ran)
@@ -105,11 +105,11 @@ func turn(t require.TestingT, b *border.Border, match any, people []int, pick fu
 		require.True(t, ask(t, b, act)["repeated"].(bool))
 		return true
 	}
-	require.Fail(t, "nobody can act")
+	require.Fail(t, "no human seat has a legal action")
 	return false
 }
 
-// everything returns what people, spectators and the authority can have of a match.
+// everything returns the record of a match, and the views and observations of the given seats and the spectator.
 func everything(t require.TestingT, b *border.Border, match any, seats []int) []object {
 	list := []object{ask(t, b, object{"type": "record", "match": match})}
 	for _, seat := range append(seats, -1) {
@@ -120,8 +120,8 @@ func everything(t require.TestingT, b *border.Border, match any, seats []int) []
 	return list
 }
 
-// Any match can be played to its end. What happens follows from the seed and the actions: a match that is taken up again
-// goes on in the same way, and hints change nothing.
+// Any match can be played to the end. Play depends only on the seed and the actions: a resumed match continues identically,
+// and hints have no effect.
 func TestMatches(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		b, open := newBorder(), drawMatch(t)
@@ -155,7 +155,7 @@ func TestMatches(t *testing.T) {
 	})
 }
 
-// A match by all house rules of President is played by requests, and told as the others.
+// A President match with every house rule can be played, observed and resumed through the API.
 func TestHouseRules(t *testing.T) {
 	b, told := newBorder(), map[any]int{}
 	for _, exchange := range []string{"one", "none"} {
@@ -167,7 +167,7 @@ func TestHouseRules(t *testing.T) {
 		opened := ask(t, b, object{"type": "open", "game": "president", "rules": rules, "seats": seats, "seed": "7"})
 		require.Equal(t, "opened", opened["type"], "%v", opened)
 		match, people := opened["match"], []int{0, 2}
-		for turn(t, b, match, people, func(int) int { return 0 }) { // the lowest cards first: the highest are the last ones
+		for turn(t, b, match, people, func(int) int { return 0 }) { // lowest first, so the highest cards are played last
 			view := ask(t, b, object{"type": "view", "match": match, "seat": -1})["view"].(object)
 			if view["worst"] != nil {
 				told["worst"]++
@@ -185,7 +185,7 @@ func TestHouseRules(t *testing.T) {
 		again := ask(t, b, object{"type": "resume", "record": record["text"], "seats": seats, "seed": "7"})["match"]
 		require.Equal(t, everything(t, b, match, people), everything(t, b, again, people))
 	}
-	require.Equal(t, 2, told["gave"], "one card, in two rounds of three")
+	require.Equal(t, 2, told["gave"], "one card is given in two of the three rounds")
 	for _, what := range []string{"skipped", "worst", "ender", "ended"} {
 		require.NotZero(t, told[what], what)
 	}
@@ -194,7 +194,7 @@ func TestHouseRules(t *testing.T) {
 	require.Equal(t, []any{"unknown_value", "rules.equal"}, []any{fault["code"], fault["member"]}, "%v", fault)
 }
 
-// replays checks that the record of a match shows at each step what the seats saw when they played.
+// replays checks that a replay of the match's record shows the same views as the live match, at random points.
 func replays(t *rapid.T, b *border.Border, match any, seats []int) {
 	record := ask(t, b, object{"type": "record", "match": match})
 	replay := ask(t, b, object{"type": "replay", "record": record["record"]})["match"]

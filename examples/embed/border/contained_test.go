@@ -18,7 +18,7 @@ import (
 
 const opening = `{"v":1,"type":"open","game":"core7","rules":{"cycle":"red-green-blue"},"seats":["easy","easy"],"seed":"1"}`
 
-// A panic, of a bot or of anything else, is an answer that says no more than that. The border works on.
+// A panic in a bot or elsewhere yields a generic failure that omits the panic value. The Border remains usable.
 func TestCall_Panics(t *testing.T) {
 	broken := true
 	b := New(match.Define(match.Definition[goofspiel.State, goofspiel.View, goofspiel.Action, goofspiel.Event, goofspiel.Observation]{
@@ -52,7 +52,7 @@ func TestCall_Panics(t *testing.T) {
 	require.Contains(t, call(`{"v":1,"type":"observations","match":1,"seat":-1}`), "A bid.")
 }
 
-// Closing a match frees what it holds, and only so many can be open.
+// At most MaxMatches can be open. Closing a match frees its slot and its memory.
 func TestClose(t *testing.T) {
 	b := New(Core7())
 	freed := make(chan bool, 1)
@@ -68,12 +68,12 @@ func TestClose(t *testing.T) {
 	select {
 	case <-freed:
 	case <-time.After(time.Minute):
-		t.Fatal("a closed match is still held")
+		t.Fatal("a closed match was not garbage collected")
 	}
 	require.Empty(t, b.work)
 }
 
-// FuzzCall sends anything. There is always one document as an answer, and the border never breaks.
+// FuzzCall checks that any input gets a response document and that none causes an internal error.
 func FuzzCall(f *testing.F) {
 	for _, request := range []string{
 		opening, `{"v":1,"type":"view","match":1,"seat":-1,"at":3}`, `{"v":1,"type":"record","match":1}`,

@@ -88,7 +88,7 @@ func (b *Border) recorded(r *request) match.Match {
 			return m, nil
 		case !unreadable && errors.As(err, &partial) && partial.Refused == nil: // an impossible termination
 			err = &cards.ParseError{Code: cards.CodeState, Msg: err.Error()}
-		case unreadable && binary: // which has no lines
+		case unreadable && binary: // the binary form has no lines
 			err = &cards.ParseError{Code: fault.Code, Msg: fault.Msg}
 		case unreadable && inText:
 			err = &cards.ParseError{Code: fault.Code, Msg: strings.TrimSuffix(fault.In(text).Error(), " ("+string(fault.Code)+")")}

@@ -13,8 +13,8 @@ import (
 	"github.com/cardverse/rules/examples/goofspiel"
 )
 
-// A game of somebody else is played like the others. What it does not have is a failure, and what it refuses a refusal.
-func TestOwnGame(t *testing.T) {
+// A custom game is played like the built-in ones. Unsupported features are failures, and illegal actions are refusals.
+func TestCustomGame(t *testing.T) {
 	b := border.New(border.Core7(), goofspiel.Game())
 	open := object{"type": "open", "game": "goofspiel", "seats": []string{"person", "easy"}, "names": []string{"Ann", "Ben"}, "seed": "1"}
 	match := ask(t, b, open)["match"]
@@ -41,7 +41,7 @@ func TestOwnGame(t *testing.T) {
 	require.Equal(t, "unknown_value", ask(t, b, object{"type": "replay", "record": object{"v": 1, "game": "goofspiel"}})["code"])
 }
 
-// recordOf returns the record of a match of bots, as a document and as text.
+// recordOf plays a match between bots and returns its record as JSON and as notation.
 func recordOf(t *testing.T, b *border.Border, names ...string) (document object, text string) {
 	open := object{"type": "open", "game": "core7", "seats": []string{"easy", "hard"}, "seed": "1", "names": names}
 	match := ask(t, b, open)["match"]
@@ -50,19 +50,19 @@ func recordOf(t *testing.T, b *border.Border, names ...string) (document object,
 	return record["record"].(object), record["text"].(string)
 }
 
-// forms returns a record in all forms that a request can have it in.
+// forms returns the JSON and notation variants of a record that a request must accept.
 func forms(t *testing.T, document object, text string) map[string]any {
 	written, err := json.MarshalIndent(document, "", "\t")
 	require.NoError(t, err)
 	return map[string]any{
-		"document": document, "text": text, "a document as text": string(written),
-		"a document from Windows": "\ufeff" + strings.ReplaceAll(string(written), "\n", "\r\n"),
-		"text from Windows":       "\ufeff" + strings.ReplaceAll(text, "\n", "\r\n"),
-		"text from a mail":        "\n  " + strings.ReplaceAll(strings.TrimSpace(text), "\n", "  \n  "),
+		"document": document, "text": text, "JSON as a string": string(written),
+		"JSON with BOM and CRLF": "\ufeff" + strings.ReplaceAll(string(written), "\n", "\r\n"),
+		"text with BOM and CRLF": "\ufeff" + strings.ReplaceAll(text, "\n", "\r\n"),
+		"indented text":          "\n  " + strings.ReplaceAll(strings.TrimSpace(text), "\n", "  \n  "),
 	}
 }
 
-// A record is taken in every form that a file can have it in, and its match is the same.
+// Every variant of a record file is accepted and yields the same match.
 func TestRecords(t *testing.T) {
 	b := newBorder()
 	document, text := recordOf(t, b, "Ann", "Zoë")
@@ -76,8 +76,8 @@ func TestRecords(t *testing.T) {
 	}
 }
 
-// A name has the same longest length wherever it stands.
-func TestNames(t *testing.T) {
+// MaxName applies to names in open requests and in every variant of a record.
+func TestNameLengthLimit(t *testing.T) {
 	b := newBorder()
 	good := strings.Repeat("ก", border.MaxName)
 	document, text := recordOf(t, b, good, good)
@@ -97,7 +97,7 @@ func TestNames(t *testing.T) {
 	require.Equal(t, "out_of_range", ask(t, b, open)["code"])
 }
 
-// Rules name only what is not as usual, and nothing that belongs to another game.
+// Omitted rule options take their defaults, and options of another game are rejected.
 func TestRules(t *testing.T) {
 	b := newBorder()
 	for _, c := range []struct {
@@ -126,8 +126,8 @@ func TestRules(t *testing.T) {
 	}
 }
 
-// An error names the member at fault and its place, both in the whole request. The sign ^ marks the place.
-func TestFaults(t *testing.T) {
+// A parse error gives the field and its position, both relative to the whole request. ^ marks the expected position.
+func TestParseErrorLocation(t *testing.T) {
 	b := newBorder()
 	document, text := recordOf(t, b, "Ann", "Ben")
 	record, err := json.Marshal(document)

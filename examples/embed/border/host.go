@@ -1,6 +1,6 @@
 package border
 
-// This file has the requests that change a match or follow it on behalf of a player, as the methods of game.Host do.
+// This file handles the requests that change or follow a match on behalf of a player, like the methods of game.Host.
 
 import (
 	"errors"
@@ -73,7 +73,7 @@ func (r *request) failWith(member string, err error) error {
 func (t *table) terminate(r *request) ([]byte, error) {
 	t.mutex.Lock()
 	defer t.mutex.Unlock()
-	r.Value("termination") // reports it if it is missing
+	r.Value("termination") // records a parse error if the field is missing
 	end := r.Termination()
 	if err := t.closeWritable(r); err != nil {
 		return nil, err

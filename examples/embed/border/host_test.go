@@ -8,8 +8,8 @@ import (
 	"pgregory.net/rapid"
 )
 
-// An undo leaves a match that continues as if the actions had never happened, in which earlier moves are stale, and whose
-// followers rewind. A client is up to date exactly until something changes.
+// After an undo, the match continues as if the actions had never happened, earlier moves are stale, and observers rewind. A
+// client is up to date until the next change, and no longer.
 func TestUndo(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		b, open := newBorder(), drawMatch(t)

@@ -22,7 +22,7 @@ func (b *Border) refusal(err error, lang narrate.Language) []byte {
 			named.Msg = fault.Member + ": " + fault.Msg
 			fault = &named
 		}
-		text, _ := fault.MarshalJSON() // which never fails
+		text, _ := fault.MarshalJSON() // never fails
 		return text
 	case errors.As(err, &failure):
 		return fail(failure)

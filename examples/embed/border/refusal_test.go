@@ -11,7 +11,7 @@ import (
 	"github.com/cardverse/rules/examples/embed/border"
 )
 
-// Whatever cannot be done has its answer, and the match goes on.
+// Each invalid request gets the expected error response and leaves the match unchanged.
 func TestRefusals(t *testing.T) {
 	b := newBorder()
 	open := `{"v":1,"type":"open","game":"core7","rules":{"cycle":"red-green-blue"},"seats":["person","easy"],"seed":"1"}`
@@ -79,7 +79,7 @@ type noEntropy struct{}
 
 func (noEntropy) Read([]byte) (int, error) { return 0, errors.New("none") }
 
-// Without random numbers of the host there are matches with a seed only.
+// If the entropy source fails, opening a match requires a seed.
 func TestEntropy(t *testing.T) {
 	b := newBorder()
 	b.Entropy = noEntropy{}

@@ -13,8 +13,8 @@ import (
 	"github.com/cardverse/rules/ai/gametest"
 )
 
-// Matches go on that were played with released versions, from either form of their records. Every answer has all that
-// it had then, but for the sentences, which may be better now.
+// Matches recorded by released versions resume from both JSON and notation. Each response must contain everything it did in
+// that release, except the sentences, whose wording may change.
 func TestReleased(t *testing.T) {
 	files, err := filepath.Glob("testdata/released/*/*.txt")
 	require.NoError(t, err)

@@ -29,7 +29,7 @@ type table struct {
 // person marks a human player in the seats field.
 const person = "person"
 
-// seatsTag is the tag of a record that says who plays: person or a level for each seat.
+// seatsTag names the record tag that lists the player of each seat: person or a bot level.
 const seatsTag = "Players_Are"
 
 // sit parses the seats and seed fields.
@@ -169,7 +169,7 @@ func (t *table) step(ctx context.Context, bots match.Bots) (acted bool, err erro
 	return t.match.Step(ctx, bots)
 }
 
-// pick returns the random numbers of what happens next.
+// pick returns the random source for the next deal or bot action.
 func (t *table) pick(by cards.Seat) func(n int) int {
 	return t.seed.Pick(by, t.match.Look(cards.Spectator).Observed())
 }

@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// long opens a match of bots that would think for hours.
+// long returns an open request for a bot match that would run for hours, and the test's name.
 func long(t *testing.T) (object, string) {
 	return object{
 		"type": "open", "game": "president", "seats": []string{"expert", "expert", "expert"},
@@ -17,7 +17,7 @@ func long(t *testing.T) (object, string) {
 	}, t.Name()
 }
 
-// Work ends early when its task is stopped, its match is closed, or the host has enough. What was done stays.
+// A run ends early if its task is stopped, its match is closed or its context is canceled. Applied actions are kept.
 func TestStop(t *testing.T) {
 	for name, stop := range map[string]object{
 		"task": {"type": "stop", "task": "thinking"}, "close": {"type": "close", "match": 1}, "host": nil,
@@ -52,7 +52,7 @@ func TestStop(t *testing.T) {
 	}
 }
 
-// A hint that is stopped has no answer, since what was found by then says little.
+// A stopped hint fails, because a partial result would be unreliable.
 func TestStop_Hint(t *testing.T) {
 	b := newBorder()
 	open, _ := long(t)
@@ -66,7 +66,7 @@ func TestStop_Hint(t *testing.T) {
 	require.Equal(t, "hint", ask(t, b, hint)["type"])
 }
 
-// hurried is a context that does something before work begins.
+// hurried is a context that calls first from Done, that is, while a request is being registered for cancellation.
 type hurried struct {
 	context.Context
 	first func()
@@ -77,7 +77,7 @@ func (h hurried) Done() <-chan struct{} {
 	return h.Context.Done()
 }
 
-// A match that is closed while somebody asks for work on it is not worked on: nobody could end that.
+// A run must not start on a match that is closed concurrently, because closing could no longer cancel it.
 func TestClose_BeforeWork(t *testing.T) {
 	b := newBorder()
 	open, _ := long(t)
@@ -87,8 +87,8 @@ func TestClose_BeforeWork(t *testing.T) {
 	require.Contains(t, ran, `"no_such_match"`)
 }
 
-// Many can play at once, and each match is as if it were alone.
-func TestCall_AtOnce(t *testing.T) {
+// Concurrent matches do not affect each other.
+func TestCall_Concurrent(t *testing.T) {
 	play := func(b interface {
 		Call(context.Context, []byte) []byte
 	}, seed int) string {
