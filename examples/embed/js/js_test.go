@@ -24,7 +24,7 @@ import (
 // presidentResult matches the last sentence of a President match.
 const presidentResult = `(wins the match|tie for first place) with \d+ points`
 
-// run runs a program in a folder and returns what it prints.
+// run runs a program in dir and returns its combined output.
 func run(t *testing.T, dir, input, name string, args ...string) string {
 	t.Helper()
 	cmd := exec.Command(name, args...)
@@ -34,20 +34,19 @@ func run(t *testing.T, dir, input, name string, args ...string) string {
 	return string(text)
 }
 
-// needs skips a test on a machine that lacks a program. Where everything is to be tested, that is a failure.
+// needs skips the test if a program is not installed. In CI it fails the test instead.
 func needs(t *testing.T, programs ...string) {
 	for _, name := range programs {
 		if _, err := exec.LookPath(name); err != nil {
 			if os.Getenv("CI") != "" {
 				t.Fatalf("%s is missing", name)
 			}
-			t.Skipf("left out: %s is missing", name)
+			t.Skipf("%s is missing", name)
 		}
 	}
 }
 
-// TestPackage does what a stranger does: it installs the package in a project, type-checks programs against it, and runs
-// them.
+// TestPackage installs the package in a new project as a user would, then type-checks and runs programs against it.
 func TestPackage(t *testing.T) {
 	needs(t, "node", "npm")
 	dir := project(t)
@@ -63,7 +62,7 @@ func TestPackage(t *testing.T) {
 		require.NoError(t, err)
 		tsc("-p", sources, "--typeRoots", filepath.Join(dir, "node_modules/@types"))
 	})
-	t.Run("types", func(t *testing.T) { // of a module and of a script, by the rules of Node.js and of bundlers
+	t.Run("types", func(t *testing.T) { // as ESM and CommonJS, with Node.js and bundler module resolution
 		source, err := os.ReadFile("test/types.ts")
 		require.NoError(t, err)
 		write(t, dir, "types.mts", string(source))
@@ -72,7 +71,7 @@ func TestPackage(t *testing.T) {
 		tsc(append(strict, "node16", "types.mts", "types.cts")...)
 		tsc(append(strict, "esnext", "--moduleResolution", "bundler", "types.ts")...)
 	})
-	t.Run("page", func(t *testing.T) { // what bundlers do: modules of Node are not there, and a worker is a script
+	t.Run("browser bundle", func(t *testing.T) { // Node.js modules are unavailable, and a worker is a classic script
 		pkg := filepath.Join(dir, "node_modules/cardverse-rules")
 		result := api.Build(api.BuildOptions{
 			EntryPoints: []string{filepath.Join(pkg, "index.js"), filepath.Join(pkg, "worker.js")},
@@ -119,7 +118,7 @@ func TestPackage(t *testing.T) {
 		node("vite.mjs")
 	})
 	for _, game := range []string{"core7", "president"} {
-		t.Run("vectors of "+game, func(t *testing.T) {
+		t.Run(game+" vectors", func(t *testing.T) {
 			vectors, err := filepath.Abs("../../../" + game + "/testdata/conformance")
 			require.NoError(t, err)
 			t.Log(node("vectors.mjs", vectors), node("reducer.mjs", game, vectors), node("--expose-gc", "differential.mjs", game, vectors))
@@ -136,18 +135,18 @@ func TestPackage(t *testing.T) {
 		}
 		write(t, dir, "table.mjs", programs[3])
 		table(t, dir)
-		run(t, dir, "1\n", "node", "table.mjs") // somebody who leaves the table
+		run(t, dir, "1\n", "node", "table.mjs") // input ends in the middle of the match
 	})
 	t.Run("speed", func(t *testing.T) {
 		measured, record, _ := strings.Cut(node("speed.mjs"), "[Game")
 		begin := time.Now()
 		native, actions := experts(t)
-		t.Logf("\n%sExpert as a program for this machine: %d ms", measured, time.Since(begin).Milliseconds()/int64(actions))
+		t.Logf("\n%sExpert in native code: %d ms", measured, time.Since(begin).Milliseconds()/int64(actions))
 		require.Equal(t, native, "[Game"+strings.TrimSuffix(record, "\n"))
 	})
 }
 
-// project returns a new project with the package and all that the tests need.
+// project creates an npm project with the package, the test files and their dependencies, and returns its directory.
 func project(t *testing.T) string {
 	dir := t.TempDir()
 	require.NoError(t, build.Package(filepath.Join(dir, "cardverse-rules.tgz"), ""))
@@ -166,7 +165,7 @@ func write(t *testing.T, dir, name, text string) {
 	require.NoError(t, os.WriteFile(filepath.Join(dir, name), []byte(text), 0o644))
 }
 
-// readmes returns the programs of the manuals.
+// readmes returns the JavaScript examples in the READMEs.
 func readmes(t *testing.T) (programs []string) {
 	for _, page := range []string{"../README.md", "package/README.md"} {
 		text, err := os.ReadFile(page)
@@ -179,8 +178,8 @@ func readmes(t *testing.T) (programs []string) {
 	return programs
 }
 
-// table plays at the table of the manual as a person does, who reads before he types. It ends when the match does, though the
-// keyboard is still there.
+// table plays the README's interactive example, waiting for each prompt before it types. The program must exit when the match
+// ends, even though its standard input is still open.
 func table(t *testing.T, dir string) {
 	cmd := exec.Command("node", "table.mjs")
 	cmd.Dir = dir
@@ -199,7 +198,7 @@ func table(t *testing.T, dir string) {
 	}
 	require.NoError(t, cmd.Wait())
 	require.Regexp(t, presidentResult, told[len(told)-1])
-	// Whatever happens stands before the next cards of the person, so nothing but the choices follows on them.
+	// All events are printed before the player's hand, so only the choices follow it.
 	for i, line := range told {
 		if strings.HasPrefix(line, "Your cards: ") {
 			require.Empty(t, told[i-1])
@@ -224,7 +223,7 @@ func experts(t *testing.T) (record string, actions int) {
 	return answer.Text, answer.Actions
 }
 
-// TestPackage_OneGame leaves out what a program does not need.
+// TestPackage_OneGame checks that builds are reproducible and that omitting a game makes the engine smaller.
 func TestPackage_OneGame(t *testing.T) {
 	require.ErrorContains(t, build.Package(t.TempDir(), "chess"), "unknown game")
 	for _, name := range []string{"package.json", "README.md"} {
@@ -242,10 +241,10 @@ func TestPackage_OneGame(t *testing.T) {
 		again, err := os.ReadFile(filepath.Join(pkg, "engine.wasm"))
 		require.NoError(t, err)
 		require.True(t, bytes.Equal(engine, again), "a second build in the same directory differs")
-		require.False(t, bytes.Contains(engine, []byte("(BADINDEX)")), "something links package fmt, a twentieth of the engine")
+		require.False(t, bytes.Contains(engine, []byte("(BADINDEX)")), "package fmt is linked, which adds about 5% to the engine")
 		sizes[game] = gzipped(t, engine)
 	}
-	require.Less(t, sizes[""], 1_250_000, "build/lines.go may not know this version of Go, or something large is linked")
+	require.Less(t, sizes[""], 1_250_000, "build/lines.go may not support this Go version, or something large is linked")
 	require.Less(t, sizes["core7"], sizes[""])
 	require.Less(t, sizes["president"], sizes[""])
 }

@@ -12,8 +12,8 @@ import (
 	"github.com/cardverse/rules/examples/match"
 )
 
-// A client usually passes back a view that it has just received. src/fast.ts knows the JSON of the recent ones, and this
-// file keeps them parsed. Like package fast, it serves valid requests only.
+// A client usually passes back a view that it has just received. src/fast.ts remembers the JSON of recent views, and this
+// file caches their parsed form. Like package fast, it serves valid requests only.
 
 type look interface {
 	match.Look
@@ -28,7 +28,7 @@ type recentView struct {
 
 var (
 	views [16]recentView
-	// served lists the games like fastGames.
+	// served lists the games in the same order as fastGames.
 	served = [2]match.Game{games()[0], games()[len(games())-1]}
 )
 
@@ -41,12 +41,12 @@ const (
 	choose           // likewise, and to is the level
 )
 
-// useView performs an operation on views[from]. If that takes a text, arg is its length. It replaces the text with the
-// result and returns the length of that, or 0 if the request is not valid.
+// useView performs an operation on views[from]. If the operation takes text, arg is its length. useView replaces the text
+// with the result and returns the result's length, or 0 if the request is invalid.
 //
 //go:wasmexport useView
 func useView(game, op uint32, arg int32, from, to uint32) uint32 {
-	defer func() { _ = recover() }() // the JSON API reports it
+	defer func() { _ = recover() }() // the fallback to the JSON API reports the error
 	if op == stateView {
 		return keep(game, fastGames[game].View(&shared.states[from], arg), to)
 	}
