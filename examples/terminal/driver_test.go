@@ -17,7 +17,7 @@ import (
 	"github.com/cardverse/rules/examples/terminal/table"
 )
 
-// driver is a terminal for a screen: it sends keys, runs commands as the framework does, and looks at what is drawn.
+// driver simulates a terminal for a model: it sends keys, runs commands as Bubble Tea does, and captures the screen.
 type driver struct {
 	t     *testing.T
 	model tea.Model
@@ -37,7 +37,7 @@ func drive(t *testing.T, m tea.Model, pen paint.Pen, wide, high int) *driver {
 	return d
 }
 
-// run runs a command in a goroutine of its own.
+// run runs cmd in a new goroutine and queues the resulting message.
 func (d *driver) run(cmd tea.Cmd) {
 	if cmd == nil {
 		return
@@ -58,7 +58,7 @@ func (d *driver) run(cmd tea.Cmd) {
 	}()
 }
 
-// send hands a message to the screen and checks what it then draws: so many lines of so many columns.
+// send passes a message to the model and checks that the rendered screen has exactly the terminal's size.
 func (d *driver) send(msg tea.Msg) {
 	d.t.Helper()
 	if _, ok := msg.(tea.QuitMsg); ok {
@@ -88,7 +88,7 @@ var codes = map[string]rune{
 	"esc": tea.KeyEscape, "tab": tea.KeyTab, "home": tea.KeyHome, "end": tea.KeyEnd, "backspace": tea.KeyBackspace,
 }
 
-// keys presses keys, by their names.
+// keys presses the named keys.
 func (d *driver) keys(names ...string) {
 	d.t.Helper()
 	for _, name := range names {
@@ -106,7 +106,7 @@ func (d *driver) keys(names ...string) {
 	}
 }
 
-// until lets messages come in until something is so.
+// until delivers queued messages until so returns true or the model quits.
 func (d *driver) until(what string, so func() bool) {
 	d.t.Helper()
 	patience := time.After(30 * time.Second)
@@ -115,14 +115,14 @@ func (d *driver) until(what string, so func() bool) {
 		case msg := <-d.msgs:
 			d.send(msg)
 		case <-patience:
-			require.Fail(d.t, "never happens", "%s:\n%s", what, d.text())
+			require.Fail(d.t, "timed out", "%s:\n%s", what, d.text())
 		}
 	}
 }
 
 func (d *driver) text() string { return strings.Join(d.lines, "\n") }
 
-// settings makes options for a match of a game that does not wait.
+// settings parses args into match options, by default with a fixed seed and no delay between steps.
 func settings(t *testing.T, lang narrate.Language, args ...string) *options {
 	t.Helper()
 	var o options
@@ -139,14 +139,14 @@ func settings(t *testing.T, lang narrate.Language, args ...string) *options {
 	return &o
 }
 
-// core7Player sits somebody down at CORE7, on seat 1. The function ends the match and returns it.
+// core7Player starts CORE7 with the human player on seat 1. The returned function stops the table and returns the match.
 func core7Player(t *testing.T, o *options, before ...match.Action) (*player, func() match.Match) {
 	t.Helper()
 	o.game, o.seat = core7Game, 1
 	return sit(t, o, before)
 }
 
-// presidentPlayer does the same at President, on seat 0.
+// presidentPlayer is like core7Player, but for President and seat 0.
 func presidentPlayer(t *testing.T, o *options, before ...match.Action) (*player, func() match.Match) {
 	t.Helper()
 	o.seat = 0

@@ -39,7 +39,7 @@ func TestMain(m *testing.M) {
 	m.Run()
 }
 
-// command makes a command that runs the program without a terminal, with its own directory of configuration.
+// newCommand returns a command that runs the program without a terminal, with config as its configuration directory.
 func newCommand(t *testing.T, config string, args ...string) *exec.Cmd {
 	t.Helper()
 	path, err := os.Executable()
@@ -50,7 +50,7 @@ func newCommand(t *testing.T, config string, args ...string) *exec.Cmd {
 	return cmd
 }
 
-// pipe runs the program with lines on its input.
+// pipe runs the program with input on its standard input.
 func pipe(t *testing.T, config, input string, args ...string) (stdout, stderr string, code int) {
 	t.Helper()
 	cmd := newCommand(t, config, args...)
@@ -64,7 +64,7 @@ func pipe(t *testing.T, config, input string, args ...string) (stdout, stderr st
 	return out.String(), errs.String(), cmd.ProcessState.ExitCode()
 }
 
-// TestUsage expects one clear line and exit code 2 for whatever cannot be done.
+// TestUsage checks that an invalid command line produces a one-line error and exit code 2.
 func TestUsage(t *testing.T) {
 	dir := t.TempDir()
 	for line, want := range map[string]string{
@@ -120,7 +120,7 @@ func TestUsage(t *testing.T) {
 	require.Contains(t, errs, "missing command")
 }
 
-// TestPlain_Play plays without a terminal: a match is left and saved, resumed, played to its end and seen again.
+// TestPlain_Play saves, resumes, finishes and replays a match without a terminal.
 func TestPlain_Play(t *testing.T) {
 	config := t.TempDir()
 	save := filepath.Join(config, "cardverse-rules", "president.txt")
@@ -140,7 +140,7 @@ func TestPlain_Play(t *testing.T) {
 	require.Equal(t, []string{person, "hard", "hard"}, kindsOf(record.Tags, 3))
 
 	_, errs, code = pipe(t, config, "", "play")
-	require.Equal(t, 2, code, "nobody answers")
+	require.Equal(t, 2, code, "the resume prompt got no input")
 	require.Contains(t, errs, "answer y or n")
 	again, err := os.ReadFile(save)
 	require.NoError(t, err)
@@ -162,7 +162,7 @@ func TestPlain_Play(t *testing.T) {
 	require.Zero(t, code, errs)
 	require.Contains(t, out, "P21:")
 
-	// A finished match is no reason to ask; the files of matches before are kept.
+	// A finished match causes no resume prompt. Earlier matches are kept under numbered names.
 	out, _, code = pipe(t, config, "1\n", "play", "-seed", "8")
 	require.Zero(t, code)
 	require.Contains(t, out, "president-1.txt")
@@ -174,7 +174,7 @@ func TestPlain_Play(t *testing.T) {
 	require.Contains(t, out, "president-2.txt")
 	require.FileExists(t, filepath.Join(config, "cardverse-rules", "president-2.txt"))
 
-	// So is a record that play has not made, over or not.
+	// A record that the play command did not write is left unchanged, even if it is finished.
 	watched := filepath.Join(config, "watched.txt")
 	_, errs, code = pipe(t, config, "", "watch", "-seed", "8", "-speed", "max", "-save", watched)
 	require.Zero(t, code, errs)
@@ -188,8 +188,8 @@ func TestPlain_Play(t *testing.T) {
 	require.Equal(t, before, after)
 }
 
-// TestOutput_Lost: output that cannot be written is a failure, and a match is saved all the same.
-func TestOutput_Lost(t *testing.T) {
+// TestOutput_BrokenPipe checks that a write error fails the command, and that play still saves the match.
+func TestOutput_BrokenPipe(t *testing.T) {
 	config := t.TempDir()
 	for _, args := range [][]string{
 		{"league", "-deals", "2", "-bots", "easy,easy,easy,normal"}, {"play", "-seed", "3"}, {"watch", "-speed", "max"},
@@ -209,7 +209,7 @@ func TestOutput_Lost(t *testing.T) {
 	require.FileExists(t, filepath.Join(config, "cardverse-rules", "president.txt"))
 }
 
-// TestPlain_Core7 plays CORE7 by notation, in Thai, and saves as JSON.
+// TestPlain_Core7 plays CORE7 in Thai with moves typed in notation, and saves it as JSON.
 func TestPlain_Core7(t *testing.T) {
 	config := t.TempDir()
 	save := filepath.Join(config, "match.json")
@@ -224,7 +224,7 @@ func TestPlain_Core7(t *testing.T) {
 	require.NoError(t, json.Unmarshal(data, &record))
 	require.Greater(t, len(record.Actions), 4)
 
-	// What is no match of this program is never overwritten.
+	// A file that play cannot resume is never overwritten.
 	m, err := load(core7Record, narrate.English)
 	require.NoError(t, err)
 	m.SetTags(cards.Tags{Players: []string{"Ann", "Ben"}, Extra: []cards.Tag{{Name: kindsTag, Value: "person person"}}})
@@ -238,7 +238,7 @@ func TestPlain_Core7(t *testing.T) {
 	}
 }
 
-// TestPlain_Interrupt leaves a match while a line is waited for; it is saved.
+// TestPlain_Interrupt checks that SIGINT at the prompt saves the match.
 func TestPlain_Interrupt(t *testing.T) {
 	save := filepath.Join(t.TempDir(), "match.txt")
 	cmd := newCommand(t, t.TempDir(), "play", "-save", save)
@@ -256,7 +256,7 @@ func TestPlain_Interrupt(t *testing.T) {
 	require.Len(t, m.Actions(), 4, "the hands are dealt")
 }
 
-// TestPlay_Killed: a match is on the disk whatever happens to the program. Meanwhile, another program leaves it alone.
+// TestPlay_Killed checks that a match survives SIGKILL, and that other processes do not write to a save file in use.
 func TestPlay_Killed(t *testing.T) {
 	dir := t.TempDir()
 	save, beside := filepath.Join(dir, "match.txt"), filepath.Join(dir, "match-1.txt")
@@ -290,16 +290,16 @@ func TestPlay_Killed(t *testing.T) {
 	require.Contains(t, again, "An unfinished match is saved ("+save+", round ")
 	files, err := filepath.Glob(filepath.Join(dir, ".*"))
 	require.NoError(t, err)
-	require.Empty(t, files, "whoever plays on tidies up")
+	require.Empty(t, files, "resuming must remove the killed process's hidden files")
 }
 
-// TestPlain_Hand: a number takes only what was listed, and a hand can be typed as it is shown.
+// TestPlain_Hand checks that unlisted hands cannot be selected by number, and that a hand can be typed as displayed.
 func TestPlain_Hand(t *testing.T) {
 	for typed, want := range map[string]string{"RRGGBBX": "RRGGBBX", "xbgrbgr": "RRGGBBX", "choose=RRRRRRR": "RRRRRRR", "4 red, 3 grey": "RRRRXXX"} {
 		save := filepath.Join(t.TempDir(), "m.txt")
 		out, errs, code := pipe(t, t.TempDir(), "7\n0\n"+typed+"\nq\n", "play", "-game", "core7", "-seed", "1", "-save", save)
 		require.Zero(t, code, errs)
-		require.Equal(t, 3, strings.Count(out, "Type seven letters (R red, G green, B blue, X gray), such as RGGGGBX"), "the question is asked again")
+		require.Equal(t, 3, strings.Count(out, "Type seven letters (R red, G green, B blue, X gray), such as RGGGGBX"), "the prompt must be repeated")
 		m, err := load(save, narrate.English)
 		require.NoError(t, err)
 		require.Contains(t, m.Record().Notation(), "\n0:choose="+want+"\n")
@@ -321,7 +321,7 @@ func TestMisspelledTagWarning(t *testing.T) {
 	}
 }
 
-// TestPlain_Watch tells a match, and writes its record.
+// TestPlain_Watch checks that watch narrates a match and writes its record.
 func TestPlain_Watch(t *testing.T) {
 	for _, game := range []string{core7Game, presidentGame} {
 		save := filepath.Join(t.TempDir(), "match.txt")
@@ -334,7 +334,7 @@ func TestPlain_Watch(t *testing.T) {
 		require.Zero(t, m.Pending())
 		require.NoFileExists(t, save+"~")
 		again, _, _ := pipe(t, t.TempDir(), "", args...)
-		require.Equal(t, out, again, "the seed decides everything")
+		require.Equal(t, out, again, "the same seed must give the same output")
 		require.FileExists(t, save+"~", "the old file is kept")
 		plain, _, _ := pipe(t, t.TempDir(), "", append(args, "-ascii")...)
 		for _, r := range plain {
@@ -343,7 +343,7 @@ func TestPlain_Watch(t *testing.T) {
 	}
 }
 
-// TestReplay_Corrupt reports line, column and reason, for text and JSON, faults of form and of play.
+// TestReplay_Corrupt checks the position and reason reported for parse errors and illegal actions, in text and JSON.
 func TestReplay_Corrupt(t *testing.T) {
 	m, err := load(presidentRecord, narrate.English)
 	require.NoError(t, err)
@@ -377,8 +377,8 @@ func TestReplay_Corrupt(t *testing.T) {
 	require.Contains(t, errs, ": line "+itoa(line)+", column 1, action "+itoa(line-5)+", 1:play=2c: Play the same number of cards as the last set. (P8)")
 }
 
-// TestReplay_Cut: a record that says that it is finished, and stops before, is told as far as it goes, with a warning.
-func TestReplay_Cut(t *testing.T) {
+// TestReplay_Truncated checks that a truncated record marked as finished is shown up to its last action, with a warning.
+func TestReplay_Truncated(t *testing.T) {
 	for _, file := range []string{core7Record, presidentRecord} {
 		m, err := load(file, narrate.English)
 		require.NoError(t, err)
@@ -394,8 +394,8 @@ func TestReplay_Cut(t *testing.T) {
 	}
 }
 
-// TestNames: no control character of a name, a tag or the name of a file gets out.
-func TestNames(t *testing.T) {
+// TestControlCharactersAreNotPrinted covers player names, tags and file names.
+func TestControlCharactersAreNotPrinted(t *testing.T) {
 	for _, file := range []string{core7Record, presidentRecord} {
 		m, err := load(file, narrate.English)
 		require.NoError(t, err)
@@ -420,7 +420,7 @@ func TestNames(t *testing.T) {
 	}
 }
 
-// TestAnalyse_Width: the tables fit the smallest terminal, and there are blanks between their heads.
+// TestAnalyse_Width checks that the tables fit the smallest terminal and that spaces separate their column headings.
 func TestAnalyse_Width(t *testing.T) {
 	for _, lang := range narrate.Languages() {
 		w := words.In(lang)
@@ -442,7 +442,7 @@ func TestLeague(t *testing.T) {
 	svg := filepath.Join(dir, "l.svg")
 	out, errs, code := pipe(t, dir, "", "league", "-deals", "5", "-seed", "1", "-plot", svg)
 	require.Zero(t, code)
-	require.Empty(t, errs, "no progress where nobody looks")
+	require.Empty(t, errs, "no progress bar without a terminal")
 	for _, name := range []string{"random", "easy", "normal", "hard", "5 deals, 20 matches"} {
 		require.Contains(t, out, name)
 	}
@@ -480,7 +480,7 @@ func TestLeague(t *testing.T) {
 	require.Contains(t, out, `"width": null`)
 }
 
-// TestLeague_Interrupt prints what was measured by then.
+// TestLeague_Interrupt checks that an interrupted league prints its partial results.
 func TestLeague_Interrupt(t *testing.T) {
 	cmd := newCommand(t, t.TempDir(), "league", "-deals", "1000000")
 	var out, errs bytes.Buffer
@@ -524,8 +524,8 @@ func TestAnalyse(t *testing.T) {
 	require.Contains(t, out, "ระดับ ปกติ")
 }
 
-// TestPTY runs the program on a terminal of its own: it draws, takes keys, is interrupted by ctrl-C, restores the
-// terminal, and saves the match.
+// TestPTY runs the program on a pseudo-terminal. It must draw the screen and handle keys, and on Ctrl-C restore the
+// terminal and save the match.
 func TestPTY(t *testing.T) {
 	for _, game := range []string{presidentGame, core7Game} {
 		config := t.TempDir()
@@ -555,7 +555,7 @@ func TestPTY(t *testing.T) {
 	}
 }
 
-// tape keeps what was written; it may be read meanwhile.
+// tape is an output buffer that is safe for concurrent use.
 type tape struct {
 	mutex sync.Mutex
 	text  bytes.Buffer

@@ -15,8 +15,8 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// TestPlay_President plays a match to its end with the keys, in both languages and without Unicode, and compares the
-// end with the record of the table.
+// TestPlay_President plays a whole match by keyboard, in both languages and in ASCII mode, and compares the player's
+// final view with the table's match.
 func TestPlay_President(t *testing.T) {
 	for _, c := range []struct {
 		lang narrate.Language
@@ -59,7 +59,7 @@ func TestPlay_President(t *testing.T) {
 				sent := p.tape.End()
 				d.keys(key)
 				require.True(t, p.sent, "%v", a)
-				d.until("the answer", func() bool { return p.tape.End() > sent })
+				d.until("the next step", func() bool { return p.tape.End() > sent })
 			}
 			d.until("the end", func() bool { return p.closed })
 			require.Contains(t, d.text(), p.words().Over)
@@ -73,7 +73,7 @@ func TestPlay_President(t *testing.T) {
 	}
 }
 
-// TestPlay_Core7 builds a hand, then plays it to the end, discards included.
+// TestPlay_Core7 chooses a hand, then plays the whole match, including discards.
 func TestPlay_Core7(t *testing.T) {
 	for _, lang := range narrate.Languages() {
 		o := settings(t, lang, "-bots", "random")
@@ -81,7 +81,7 @@ func TestPlay_Core7(t *testing.T) {
 		d := drive(t, p, p.style.Pen, 80, 24)
 		d.keys("up", "up", "right", "up", "up", "right", "up", "up", "up", "down", "right")
 		d.keys("enter")
-		require.Contains(t, d.text(), p.style.Lang.Core7Reason(core7.ErrHandSize)+" (C3)", "six cards are refused, and why")
+		require.Contains(t, d.text(), p.style.Lang.Core7Reason(core7.ErrHandSize)+" (C3)", "six cards are rejected with a reason")
 		require.False(t, p.sent)
 		d.keys("up", "enter")
 		require.True(t, p.sent)
@@ -95,7 +95,7 @@ func TestPlay_Core7(t *testing.T) {
 		d.until("the end", func() bool { return p.closed })
 		end, _ := p.me.View().(core7.View).Result()
 		d.keys("x")
-		require.Contains(t, d.text(), end.By.String()+": ", "the ending is explained by its clause")
+		require.Contains(t, d.text(), end.By.String()+": ", "the result is explained by its clause")
 		d.keys("x")
 		m := stop()
 		require.Equal(t, m.Look(1), p.me)
@@ -112,8 +112,8 @@ func TestPlay_Core7(t *testing.T) {
 	}
 }
 
-// TestPlay_Secret compares two matches that differ in the other's hand and lock only: the screens are the same.
-func TestPlay_Secret(t *testing.T) {
+// TestPlay_OpponentHandIsHidden checks that two matches that differ only in the opponent's hand render the same screen.
+func TestPlay_OpponentHandIsHidden(t *testing.T) {
 	screen := func(other string) []string {
 		o := settings(t, narrate.English, "-game", core7Game)
 		hand, err := core7.ParseHand(other)
@@ -125,7 +125,7 @@ func TestPlay_Secret(t *testing.T) {
 	require.Equal(t, screen("RRRRRBX"), screen("GGBBXXX"))
 }
 
-// TestPlay_Hint asks for a hint in both games, stops one, and goes on playing.
+// TestPlay_Hint requests a hint in both games, cancels a search, and checks that keys work during one.
 func TestPlay_Hint(t *testing.T) {
 	p, _ := presidentPlayer(t, settings(t, narrate.English))
 	d := drive(t, p, p.style.Pen, 80, 24)
@@ -172,14 +172,14 @@ func TestPlay_HintOverflow(t *testing.T) {
 	requireHint(4)
 }
 
-// TestPlay_Keys looks back, opens the help, raises and lowers cards, and leaves.
+// TestPlay_Keys covers the help, the history, card selection, resizing and quitting.
 func TestPlay_Keys(t *testing.T) {
 	p, _ := presidentPlayer(t, settings(t, narrate.English))
 	d := drive(t, p, p.style.Pen, 80, 24)
 	d.until("a turn", p.toAct)
 	d.keys("?")
 	require.Contains(t, d.text(), "look back through the match")
-	var rules string // on as many pages as they need
+	var rules string // the text of all rule pages
 	for range 3 {
 		d.keys("right")
 		rules += d.text()
@@ -191,7 +191,7 @@ func TestPlay_Keys(t *testing.T) {
 	d.keys("esc", "u", "left", "left")
 	require.Contains(t, d.text(), "History: step 2 of 4")
 	d.keys("enter")
-	require.False(t, p.sent, "nobody plays while looking back")
+	require.False(t, p.sent, "Enter must not play in the history view")
 	d.keys("x")
 	require.Contains(t, d.text(), "P3: ", "the deal is explained")
 	d.keys("x", "home")
@@ -205,14 +205,14 @@ func TestPlay_Keys(t *testing.T) {
 	require.Equal(t, president.Play(0, cards.SetOf(hand.Lowest())), a)
 	d.keys("down", "space", "space")
 	all, _ := p.picker.Choice()
-	require.Equal(t, president.Play(0, hand.OfRank(hand.Lowest().Rank())), all, "no card is raised: all of the rank")
+	require.Equal(t, president.Play(0, hand.OfRank(hand.Lowest().Rank())), all, "with no card raised, the whole rank is played")
 	d.keys("p")
 	require.Contains(t, d.text(), "You cannot pass when you lead. (P7)")
 
 	d.resize(60, 10)
 	require.Contains(t, d.text(), "enlarge the terminal to 80 x 24")
 	d.keys("enter", "space", "u", "?")
-	require.False(t, p.sent || p.looking || p.help > 0, "nothing is played that nobody sees")
+	require.False(t, p.sent || p.looking || p.help > 0, "keys are ignored while the terminal is too small")
 	d.resize(200, 60)
 	require.Contains(t, d.text(), "Your turn")
 	d.resize(1, 1)
@@ -220,13 +220,13 @@ func TestPlay_Keys(t *testing.T) {
 	d.keys("ย") // p, on a Thai keyboard
 	require.Contains(t, d.text(), "You cannot pass when you lead. (P7)")
 	d.keys("left", "P")
-	require.Contains(t, d.text(), "You cannot pass when you lead. (P7)", "capitals are keys, too")
+	require.Contains(t, d.text(), "You cannot pass when you lead. (P7)", "keys are case-insensitive")
 	d.resize(79, 24)
 	d.keys("Q")
 	d.until("the end", func() bool { return d.quit })
 }
 
-// TestPlay_Revolution turns the arrow around.
+// TestPlay_Revolution checks that a revolution reverses the rank order arrow.
 func TestPlay_Revolution(t *testing.T) {
 	hands := make([]cards.Set, 4)
 	hands[0] = cards.Deck.OfRank(cards.Three)

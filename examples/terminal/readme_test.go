@@ -14,9 +14,9 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-var update = flag.Bool("update", false, "write the screens of the README anew")
+var update = flag.Bool("update", false, "regenerate the screens in the README")
 
-// TestReadme_Screens plays up to the screens that the README shows, and compares them.
+// TestReadme_Screens reproduces the screens shown in the README.
 func TestReadme_Screens(t *testing.T) {
 	p, _ := presidentPlayer(t, settings(t, narrate.English, "-bots", "easy", "-seed", "12"))
 	d := drive(t, p, p.style.Pen, 80, 24)
@@ -38,7 +38,7 @@ func TestReadme_Screens(t *testing.T) {
 	compareScreen(t, "core7", d)
 }
 
-// compareScreen compares the screen with the block of the README that has its name.
+// compareScreen compares the screen with the named block of the README, or rewrites the block if -update is set.
 func compareScreen(t *testing.T, name string, d *driver) {
 	t.Helper()
 	var lines []string
@@ -60,7 +60,7 @@ func compareScreen(t *testing.T, name string, d *driver) {
 	require.Equal(t, screen, block)
 }
 
-// TestReadme_Commands finds every flag and command that the README names.
+// TestReadme_Commands checks that every President option has a flag, and that the README documents every command and flag.
 func TestReadme_Commands(t *testing.T) {
 	readme, err := os.ReadFile("README.md")
 	require.NoError(t, err)

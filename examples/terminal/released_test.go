@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// TestReleased opens the files that released versions have written. Those of play go on where they stood.
+// TestReleased checks that records written by released versions can be replayed, and those saved by play resumed.
 func TestReleased(t *testing.T) {
 	files, err := filepath.Glob("testdata/released/*/*-*.*")
 	require.NoError(t, err)
@@ -38,7 +38,7 @@ func TestReleased(t *testing.T) {
 	}
 }
 
-// TestReleased_Reports: what is printed for programs has all members that it had.
+// TestReleased_Reports checks that the JSON reports keep every field that released versions printed.
 func TestReleased_Reports(t *testing.T) {
 	member := regexp.MustCompile(`"\w+": `)
 	for name, args := range map[string][]string{

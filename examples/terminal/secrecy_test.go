@@ -12,8 +12,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// TestSecrecyByType looks into the files that make a screen: none of them names the types that hold every hidden card.
-// What they are given is Views and Observations.
+// TestSecrecyByType checks that the rendering code never refers to a type or function that exposes hidden cards.
+// That code receives only Views and Observations.
 func TestSecrecyByType(t *testing.T) {
 	files, err := filepath.Glob("board/*.go")
 	require.NoError(t, err)

@@ -20,7 +20,7 @@ const (
 	presidentRecord = "testdata/president.txt"
 )
 
-// open opens a record with all cards open.
+// open returns a paused viewer for a record, with all hands shown.
 func open(t *testing.T, path string, lang narrate.Language) *viewer {
 	t.Helper()
 	o := &options{lang: lang}
@@ -43,7 +43,7 @@ func TestReplay_President(t *testing.T) {
 		for _, eye := range []string{"s", "0", "1", "2", "3", "o"} {
 			d.keys(eye, "x")
 			require.Contains(t, d.text(), "P21:")
-			require.Contains(t, d.lines[23], v.words().KeysReplay[1], "the keys are always there")
+			require.Contains(t, d.lines[23], v.words().KeysReplay[1], "the key bar is always visible")
 			d.keys("x")
 		}
 		require.True(t, v.atEnd())
@@ -58,14 +58,14 @@ func TestReplay_President(t *testing.T) {
 		require.Contains(t, d.text(), "P21:")
 		d.keys("x")
 
-		// Whose eyes: a seat sees its own cards, a spectator nobody's, on an open table all are seen.
+		// Viewpoints: a seat sees its own hand, a spectator sees none, and open mode shows all.
 		d.keys("g", "2", "backspace", "2", "enter", "right")
 		hand := func(seat int) string {
 			return v.style.Lang.PresidentCards(v.tape.View(seat + 1).(president.View).Hand())
 		}
 		require.Contains(t, d.text(), hand(1))
 		require.Contains(t, d.text(), hand(0))
-		require.Contains(t, strings.Join(v.tell(v.tape.At()), " "), hand(1), "on an open table a deal is told with its cards")
+		require.Contains(t, strings.Join(v.tell(v.tape.At()), " "), hand(1), "open mode narrates the dealt cards")
 		d.keys("1")
 		require.NotContains(t, d.text(), hand(0))
 		require.Contains(t, d.text(), lang.Player(1))
@@ -88,14 +88,14 @@ func TestReplay_Core7(t *testing.T) {
 		result, _ := v.view().(core7.View).Result()
 		require.Equal(t, core7.C15, result.By)
 		d.keys("x")
-		require.Contains(t, d.text(), "C15:", "the ending is explained by its clause")
-		d.keys("x", "home", "space") // it plays by itself
+		require.Contains(t, d.text(), "C15:", "the result is explained by its clause")
+		d.keys("x", "home", "space") // start automatic playback
 		d.until("the end", func() bool { return v.atEnd() && v.paused })
 		require.Contains(t, d.text(), v.words().Over)
 	}
 }
 
-// TestWatch follows a match that is being played, stops it, looks back, and goes on.
+// TestWatch follows a live match, pauses it, steps back and resumes.
 func TestWatch(t *testing.T) {
 	o := settings(t, narrate.Thai, "-game", core7Game)
 	require.NoError(t, o.check(false))
@@ -124,10 +124,10 @@ func TestWatch(t *testing.T) {
 	require.NoError(t, served.Stop())
 	require.Len(t, m.Actions(), v.tape.End())
 	d.keys("q")
-	d.until("it is left", func() bool { return d.quit })
+	d.until("quit", func() bool { return d.quit })
 }
 
-// TestResume asks and takes one key.
+// TestResume checks that the resume prompt exits on y, n or q and ignores an unbound key.
 func TestResume(t *testing.T) {
 	for _, key := range []string{"y", "n", "q"} {
 		q := &question{text: "ask", choices: "y n q"}

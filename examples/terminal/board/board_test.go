@@ -18,11 +18,11 @@ import (
 	"github.com/cardverse/rules/president/presidenttest"
 )
 
-// lines is what the smallest terminal has for a drawing: beside it stand two lines of what to do and one of keys, and
-// at least two that tell what has happened.
+// lines is the height available for the board on the smallest terminal. The rest is reserved for the prompt (two lines),
+// the key bar (one) and the log (at least two).
 const lines = paint.MinHeight - 5
 
-// fits checks a drawing against the smallest terminal.
+// fits checks that parts, stacked vertically, fit the smallest terminal.
 func fits(t *testing.T, pen paint.Pen, parts ...[]string) {
 	t.Helper()
 	n := 0
@@ -91,8 +91,8 @@ func TestPresident_Fits(t *testing.T) {
 	}
 }
 
-// TestPicker presses keys at random. Whatever is picked is an action of the player's, and one that the View accepts is
-// found for everything that can be done.
+// TestPicker presses random keys. Both pickers must submit legal as well as illegal actions and keep a constant height.
+// President's actions must belong to the player's seat.
 func TestPicker(t *testing.T) {
 	random := rand.New(rand.NewPCG(5, 6))
 	keys := []string{"left", "right", "right", "up", "down", "space", "enter", "esc", "p", "x", ""}
@@ -139,8 +139,8 @@ func TestPicker(t *testing.T) {
 	require.Positive(t, refused)
 }
 
-// TestPicker_Forced passes with enter where nothing can be played, and leads all cards of the rank.
-func TestPicker_Forced(t *testing.T) {
+// TestPicker_DefaultChoice checks that Enter passes only if nothing is playable, and leads all cards of the lowest rank.
+func TestPicker_DefaultChoice(t *testing.T) {
 	g := board.President{Style: style(narrate.English, 4)}
 	passes, leads := 0, 0
 	for step := range presidenttest.Random(president.Default(4), rand.New(rand.NewPCG(3, 3)).IntN).Replay() {
@@ -153,7 +153,7 @@ func TestPicker_Forced(t *testing.T) {
 			p.Look(v)
 			a, ok := p.Choice()
 			require.True(t, ok)
-			require.NoError(t, v.Check(a.(president.Action)), "what enter does at first is always legal")
+			require.NoError(t, v.Check(a.(president.Action)), "the default choice must be legal")
 			top, _ := v.Top()
 			played := a.(president.Action)
 			switch {

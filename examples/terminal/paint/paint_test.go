@@ -9,8 +9,8 @@ import (
 	"github.com/cardverse/rules/examples/terminal/paint"
 )
 
-// TestWidth_Thai measures as a terminal does: vowels above and below and tone marks take no column, SARA AM takes one,
-// also behind a tone mark.
+// TestWidth_Thai checks that widths match a terminal's: tone marks and vowels above or below take no column, and SARA AM
+// takes one, even after a tone mark.
 func TestWidth_Thai(t *testing.T) {
 	pen := paint.Pen{}
 	for text, width := range map[string]int{
@@ -22,7 +22,7 @@ func TestWidth_Thai(t *testing.T) {
 	require.Equal(t, 1, paint.Pen{Clusters: true}.Width("กำ"))
 }
 
-// TestFit cuts and pads to the exact width and never parts a vowel or tone mark from its letter.
+// TestFit checks that text is truncated or padded to the exact width, without splitting a vowel or tone mark from its letter.
 func TestFit(t *testing.T) {
 	pen := paint.Pen{}
 	for _, text := range []string{"น้ำเงิน", "ผู้เล่น 0 ชนะ", "plain", "", pen.Ink(paint.RedCard, "สีน้ำเงิน"), "♣♦♥♠"} {
@@ -48,7 +48,7 @@ func TestWrap(t *testing.T) {
 	require.Equal(t, []string{"one"}, pen.Wrap("one", 30, 3))
 }
 
-// TestRender keeps top and bottom, and the newest lines between them.
+// TestRender checks that Top and Bottom are kept and that the last lines of Middle fill the remaining space.
 func TestRender(t *testing.T) {
 	page := paint.Page{Top: []string{"top"}, Middle: []string{"1", "2", "3", "4"}, Bottom: []string{"bottom"}}
 	pen := paint.Pen{}
@@ -84,7 +84,7 @@ func TestFan(t *testing.T) {
 	list[0].Sign, list[2].Sign = "·", "▲"
 	require.Equal(t, "  ·       ▲ ", pen.FanSigns(list))
 
-	var many []paint.FanCard // as many as the president of three has before it gives two back
+	var many []paint.FanCard // the largest hand: the president's, with three players, before returning two cards
 	for range 20 {
 		many = append(many, paint.FanCard{Face: "2♠", Sign: "·"})
 	}
@@ -100,7 +100,7 @@ func trimmed(lines []string) []string {
 	return lines
 }
 
-// TestFinish leaves nothing but ASCII, of the same width.
+// TestFinish checks that ASCII mode produces only ASCII and preserves the width.
 func TestFinish(t *testing.T) {
 	pen := paint.Pen{ASCII: true}
 	const text = "╭─│╰╯╮▶◀▲▼●○·▒▮━…—–±×←→↑↓ 3♣ 4♦ 5♥ 6♠ é"

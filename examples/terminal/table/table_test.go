@@ -17,15 +17,15 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// serve lets a bot on seat 0 play against a person on seat 1, whose eyes are the only ones.
+// serve starts a match between a bot on seat 0 and a human player on seat 1. The tape has only seat 1's viewpoint.
 func serve(t *testing.T, m match.Match, done func()) (*table.Table, *table.Tape) {
 	t.Helper()
 	tape := table.NewTape(m, func(match.View) int { return 1 }, 1)
 	return table.Serve(t.Context(), m, []ai.Level{ai.Hard, 0}, rand.New(rand.NewPCG(1, 2)).IntN, done), tape
 }
 
-// TestServe plays a match with a person who first sends what is another's to do, and checks that the person sees what
-// its seat may know and no more, and that each action is told after it is done.
+// TestServe plays a match in which the human player sends an action for the other seat before each legal one. It checks
+// that the player receives only its own seat's view, and that done is called after each action is applied.
 func TestServe(t *testing.T) {
 	m, err := match.NewCore7(core7.Default())
 	require.NoError(t, err)
@@ -49,7 +49,7 @@ func TestServe(t *testing.T) {
 	require.Equal(t, m.Look(1), last)
 }
 
-// TestStop ends a match in the middle; it can be taken up where it was.
+// TestStop checks that a match stopped midway can be resumed from the same position.
 func TestStop(t *testing.T) {
 	m, err := match.NewCore7(core7.Default())
 	require.NoError(t, err)
@@ -64,7 +64,7 @@ func TestStop(t *testing.T) {
 	require.Equal(t, []match.Document{core7.Observation{Kind: core7.Chosen, Seat: 0}}, tape.Seen(0, 1))
 }
 
-// TestTape goes back and forth while a match goes on, and sees at each step what the seats saw then.
+// TestTape seeks at random during a live match, then checks that sampled steps show what each seat saw at the time.
 func TestTape(t *testing.T) {
 	rules := president.Default(3)
 	rules.Rounds = 40
@@ -78,7 +78,7 @@ func TestTape(t *testing.T) {
 		at, follow := tape.At(), random.IntN(3) > 0
 		tape.Add(step, follow)
 		if !follow {
-			require.Equal(t, at, tape.At(), "it stays where it is")
+			require.Equal(t, at, tape.At(), "Add must not seek unless follow is set")
 		}
 		if random.IntN(20) == 0 {
 			tape.Show(random.IntN(tape.End()+3) - 1)
@@ -108,8 +108,8 @@ func TestTape(t *testing.T) {
 	}
 }
 
-// TestTape_Long: a step takes some bytes, and not what every seat knew.
-func TestTape_Long(t *testing.T) {
+// TestTape_MemoryPerStep checks that a step costs under 400 bytes, which rules out storing every seat's view.
+func TestTape_MemoryPerStep(t *testing.T) {
 	rules := president.Default(6)
 	rules.Rounds = 100
 	m, err := match.NewPresident(rules)

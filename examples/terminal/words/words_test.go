@@ -16,8 +16,8 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// TestComplete compares each language with English, text by text: nothing is empty, and formats take the same values
-// in the same order.
+// TestComplete compares each language with English: no text is empty, and each format has the same verbs in the
+// same order.
 func TestComplete(t *testing.T) {
 	english := reflect.ValueOf(*words.In(narrate.English))
 	for _, lang := range narrate.Languages() {
@@ -38,7 +38,7 @@ var verb = regexp.MustCompile(`%(\[\d+\])?[a-z]`)
 
 func verbs(text string) []string { return verb.FindAllString(strings.ReplaceAll(text, "%%", ""), -1) }
 
-// texts lists all texts of a value by where they stand.
+// texts returns every string in v, keyed by its path.
 func texts(t *testing.T, v reflect.Value) map[string]string {
 	list := map[string]string{}
 	var walk func(at string, v reflect.Value)
@@ -59,14 +59,14 @@ func texts(t *testing.T, v reflect.Value) map[string]string {
 				walk(at+"."+v.Type().Field(i).Name, v.Field(i))
 			}
 		default:
-			require.Fail(t, "no text", "%v", v.Kind())
+			require.Fail(t, "unexpected kind", "%v", v.Kind())
 		}
 	}
 	walk("", v)
 	return list
 }
 
-// TestRules finds each clause of both games once.
+// TestRules checks that each official clause of both games is cited exactly once.
 func TestRules(t *testing.T) {
 	for _, lang := range narrate.Languages() {
 		w := words.In(lang)
@@ -91,7 +91,7 @@ func TestRules(t *testing.T) {
 	}
 }
 
-// TestWidths measures what has to fit on the smallest terminal.
+// TestWidths checks that color names, key bars and help lines fit the smallest terminal.
 func TestWidths(t *testing.T) {
 	pen := paint.Pen{}
 	for _, lang := range narrate.Languages() {
