@@ -14,7 +14,7 @@ import (
 // notes holds the public parts of a record that no observation reports.
 type notes struct {
 	restored    bool             // the record has a start position
-	places      president.Places // taken before that position
+	places      president.Places // the places already taken in that position
 	termination cards.Termination
 }
 

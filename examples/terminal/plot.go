@@ -67,7 +67,7 @@ func drawReport(all draw.Canvas, game string, r arena.Report) error {
 	return nil
 }
 
-// meanPoints are the points of a chart with their bounds.
+// meanPoints holds the mean scores and their error bars.
 type meanPoints struct {
 	plotter.XYs
 	plotter.YErrors

@@ -45,7 +45,7 @@ func newViewer(ctx context.Context, style *board.Style, game board.Game, tape *t
 	return &viewer{stage: stage{ctx: ctx, style: style, game: game, tape: tape, eye: int(max(seat, cards.Spectator)) + 1, open: open}, pace: pace}
 }
 
-// Init starts the clock.
+// Init starts playback, unless the viewer is paused.
 func (v *viewer) Init() tea.Cmd {
 	if v.paused {
 		return nil
@@ -53,7 +53,7 @@ func (v *viewer) Init() tea.Cmd {
 	return v.forward()
 }
 
-// clock waits for the display time of a step.
+// clock starts a timer for the current step's display time, superseding any earlier timer.
 func (v *viewer) clock() tea.Cmd {
 	v.beat++
 	beat, pace := v.beat, v.pace

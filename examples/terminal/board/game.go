@@ -89,7 +89,7 @@ func (s *Style) words() *words.Words { return words.In(s.Lang) }
 // Name returns the name of a player.
 func (s *Style) Name(seat cards.Seat) string { return s.Lang.Player(seat, s.Names...) }
 
-// kind returns a seat's kind, in brackets.
+// kind returns a seat's kind in parentheses, or "" if it is unknown.
 func (s *Style) kind(seat cards.Seat) string {
 	if seat < 0 || int(seat) >= len(s.Kinds) || s.Kinds[seat] == "" {
 		return ""

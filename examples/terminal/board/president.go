@@ -74,7 +74,7 @@ func (b President) player(l Look, seat cards.Seat, width int) string {
 		points := "  " + fmt.Sprintf(w.Points, v.Points(seat))
 		switch over := b.Pen.Width(line) - width; {
 		case over > 0:
-			return mark + name + cards // twenty cards, in the exchange
+			return mark + name + cards // a hand of twenty cards, during the exchange, needs the whole line
 		case over+b.Pen.Width(points) > 0:
 			return line
 		}

@@ -31,7 +31,7 @@ type Step struct {
 func Serve(ctx context.Context, m match.Match, levels []ai.Level, pick func(n int) int, done func()) *Table {
 	t := &Table{steps: make(chan Step), acts: make(chan match.Action)}
 	t.ctx, t.cancel = context.WithCancel(ctx)
-	person := cards.Seat(slices.Index(levels, 0)) // or a spectator
+	person := cards.Seat(slices.Index(levels, 0)) // -1, which is cards.Spectator, if all seats are bots
 	go func() {
 		defer close(t.steps)
 		for m.Pending() != 0 {

@@ -32,13 +32,13 @@ type Words struct {
 	Hand, Empty          string
 	Tie                  string // legend of the color cycle
 	Low, High, Reversed  string
-	OnTable, By, NoTrick string
+	OnTable, By, NoTrick string // By: name
 	Passed, Skipped      string
-	Points               string
+	Points               string // number
 	Place                string // number
 
 	// Playing.
-	YourTurn, Wait, Over  string
+	YourTurn, Wait, Over  string // Wait: name
 	Restored              string
 	Comment               string // action number, text
 	Choose, Lock, Discard string // CORE7 prompts
@@ -63,7 +63,7 @@ type Words struct {
 	Jump               string // the typed text
 	HintNone           string
 	Back               string // step, total
-	Speed              string
+	Speed              string // duration
 	Paused             string
 	Open, Spect        string
 	Eyes               string // name
@@ -115,7 +115,7 @@ type Words struct {
 	Worst      string
 	PerMove    string
 	MeansP     string
-	MeansC     string
+	MeansC     string // bot level
 
 	HintMore    string // number of choices that do not fit
 	ResumeFlags string // the flags that a resumed match ignores
