@@ -17,7 +17,7 @@ import (
 // presidentResult matches the last sentence of a President match.
 const presidentResult = `(wins the match|tie for first place) with \d+ points`
 
-// run runs a program in a folder and returns what it prints.
+// run runs a program in dir and returns its combined output.
 func run(t *testing.T, dir, input, name string, args ...string) string {
 	t.Helper()
 	cmd := exec.Command(name, args...)
@@ -28,15 +28,15 @@ func run(t *testing.T, dir, input, name string, args ...string) string {
 	return string(text)
 }
 
-// leaveOut skips a test on a machine that lacks something. Where everything is to be tested, that is a failure.
+// leaveOut skips the test because a prerequisite is missing. In CI it fails the test instead.
 func leaveOut(t *testing.T, what string) {
 	if os.Getenv("CI") != "" {
 		t.Fatal(what)
 	}
-	t.Skip("left out: " + what)
+	t.Skip(what)
 }
 
-// TestLibrary does what a stranger does: it builds the library, compiles programs against it, and runs them.
+// TestLibrary builds the library as a user would, then compiles and runs programs against it.
 func TestLibrary(t *testing.T) {
 	cc, err := compiler()
 	if err != nil {
@@ -101,7 +101,7 @@ func TestLibrary(t *testing.T) {
 		} {
 			t.Run(test, func(t *testing.T) {
 				if exec.Command(python, "-c", "import "+needs).Run() != nil {
-					leaveOut(t, needs+" is missing: conda-forge has it. PYTHON names the python to use")
+					leaveOut(t, needs+" is missing: install it from conda-forge, or set PYTHON to another interpreter")
 				}
 				run(t, dir, "", python, filepath.Join(tests, "../../python/test/test_"+test+".py"))
 				if test == "gymnasium" {
@@ -131,10 +131,10 @@ func startServer(t *testing.T) string {
 	return url
 }
 
-// TestBuild_Compiler says what is missing.
-func TestBuild_Compiler(t *testing.T) {
+// The error must name the missing prerequisite.
+func TestBuild_MissingCompiler(t *testing.T) {
 	if runtime.GOOS == "windows" {
-		t.Skip("left out: no shell")
+		t.Skip("requires a POSIX shell")
 	}
 	t.Setenv("CC", "no-such-compiler")
 	require.ErrorContains(t, build(t.TempDir()), "no C compiler found")

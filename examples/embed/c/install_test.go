@@ -17,8 +17,8 @@ import (
 	"github.com/cardverse/rules/examples/embed/internal/source"
 )
 
-// TestInstall installs the library and types the commands of the README. Programs run from any folder, find the library when
-// it has moved, and live with signals.
+// TestInstall installs the library and runs the README's commands. Programs must run from any directory, find the library
+// after it has moved, and tolerate signals.
 func TestInstall(t *testing.T) {
 	cc, err := compiler()
 	if err != nil {
@@ -28,7 +28,7 @@ func TestInstall(t *testing.T) {
 		leaveOut(t, "pkg-config is missing")
 	}
 	if runtime.GOOS != "linux" {
-		t.Skip("left out: other systems have other formats")
+		t.Skip("requires Linux, because it inspects ELF files")
 	}
 	home, dir := t.TempDir(), t.TempDir()
 	prefix := filepath.Join(home, ".local")
@@ -62,7 +62,7 @@ func TestInstall(t *testing.T) {
 	}
 }
 
-// TestInstall_Staged installs as a distribution's packager does.
+// TestInstall_Staged installs with DESTDIR and a custom library directory, as a distribution's packager does.
 func TestInstall_Staged(t *testing.T) {
 	cc, err := compiler()
 	if err != nil {
@@ -94,7 +94,7 @@ echo "$arguments" >"$2"
 // TestInstall_Target checks that the library is named for GOOS, not for the system that builds it.
 func TestInstall_Target(t *testing.T) {
 	if runtime.GOOS == "windows" {
-		t.Skip("left out: no shell")
+		t.Skip("requires a POSIX shell")
 	}
 	realGo, err := exec.LookPath("go")
 	require.NoError(t, err)
@@ -126,7 +126,7 @@ func TestInstall_Target(t *testing.T) {
 	}
 }
 
-// All packages have one version, and ship current copies of the licences.
+// All packages have the same version and ship current copies of the licences.
 func TestMetadata(t *testing.T) {
 	read := func(path string) string {
 		text, err := os.ReadFile(path)

@@ -44,7 +44,7 @@ func main() {
 	}
 }
 
-// build writes the library, its header and the package for Python to a folder.
+// build writes the library, its header and the Python package to the directory out.
 func build(out string) error {
 	if err := compile(out); err != nil {
 		return err
@@ -52,7 +52,7 @@ func build(out string) error {
 	return errors.Join(os.WriteFile(filepath.Join(out, "cardverse.h"), header, 0o644), write(python.Files, out))
 }
 
-// write writes files into a folder, over those of an earlier build.
+// write copies files to the directory out, overwriting those of an earlier build.
 func write(files fs.FS, out string) error {
 	return fs.WalkDir(files, ".", func(name string, entry fs.DirEntry, err error) error {
 		path := filepath.Join(out, filepath.FromSlash(name))
