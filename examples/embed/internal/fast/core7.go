@@ -8,9 +8,9 @@ import (
 	"github.com/cardverse/rules/examples/embed/internal/seed"
 )
 
-const _ = unsafe.Sizeof(State{}) - unsafe.Sizeof(core7.State{}) // does not compile unless it fits
+const _ = unsafe.Sizeof(State{}) - unsafe.Sizeof(core7.State{}) // compile-time check that core7.State fits in State
 
-// Core7 returns the game of that name.
+// Core7 returns the Game for CORE7.
 func Core7() Game {
 	return &game[core7.State, core7.Action, core7.Event]{
 		parse: core7.ParseState,
@@ -42,7 +42,7 @@ func Core7() Game {
 	}
 }
 
-// cardsCode identifies a hand and a color.
+// cardsCode encodes a hand or, if the hand is empty, a color.
 func cardsCode(hand core7.Hand, color core7.Color) uint32 {
 	if hand.IsZero() {
 		return uint32(color)

@@ -1,9 +1,9 @@
-// Package fast is the short path from the JavaScript and Python reducers to the rules. It serves valid requests only.
+// Package fast is the fast path from the JavaScript and Python reducers to the rules. It serves valid requests only.
 // For any other, the binding repeats the request through package border, which has the error messages.
 //
-// The package keeps no state. A binding holds each [State] as opaque bytes, which saves parsing its notation. Actions and
-// common events cross as 32-bit codes. A binding knows nothing about their JSON: it asks for that once per code, and
-// from then on copies the document that it has cached.
+// The package keeps no state. A binding holds each [State] as opaque bytes, which avoids parsing its notation. Actions and
+// common events are passed as 32-bit codes. A binding does not construct their JSON: it requests it once per code, and then
+// copies the cached document.
 //
 // This protocol is private to the bindings of one build, and may change at any time.
 package fast
@@ -22,14 +22,14 @@ type State [12]uint64
 
 // Buffer carries the text of a request, and then its result.
 type Buffer struct {
-	State    State  // after Load, Apply and Deal, like Pending
+	State    State  // set by Load, Apply and Deal, as is Pending
 	Pending  uint32 // a bit for each seat that may act, or Chance
 	Position uint32 // after Apply and Deal: the length of the notation, at the start of Text
 	Action   uint32 // after Apply with a text: its code, or 0 if it has none
 	JSON     uint32 // the length of the document that follows the notation
-	Count    uint32 // of Codes
+	Count    uint32 // the number of valid entries in Codes
 	_        uint32
-	Codes    [200]uint32 // of the legal actions or the events
+	Codes    [200]uint32 // the codes of the legal actions or the events
 	Text     [1 << 15]byte
 }
 
@@ -47,8 +47,8 @@ const (
 	View             // arg is a seat
 	Result           // there is no document until the match is over
 
-	// Verbose makes Legal, Distinct and Apply write the documents of their codes. Apply does that anyway for an event
-	// that has no code, which is then 0.
+	// Verbose makes Legal, Distinct and Apply also write the documents for their codes. Apply always does so if an event has
+	// no code, which it reports as code 0.
 	Verbose = 1 << 4
 )
 
@@ -80,11 +80,11 @@ type game[S state[S, A, E], A document, E any] struct {
 	view       func(*S, cards.Seat) document
 	result     func(*S) (document, bool)
 	observe    func(*E, cards.Seat) document
-	seesMore   func(*E, cards.Seat) bool // than a spectator
-	actionCode func(A) uint32            // of a legal action, with the seat in its lowest three bits; 0 for a deal
+	seesMore   func(*E, cards.Seat) bool // whether the seat sees more than a spectator
+	actionCode func(A) uint32            // for a legal action; the low three bits are the seat; 0 for a deal
 	eventCode  func(*E) uint32
 
-	scratch sync.Pool // of *lists; slices that pass through the functions above cannot stay on the stack
+	scratch sync.Pool // of *lists; slices passed to the functions above escape to the heap
 }
 
 type lists[A, E any] struct {
@@ -240,7 +240,7 @@ func appendJSON(dst []byte, d document) []byte {
 // rest returns the empty part of Text after the notation.
 func (b *Buffer) rest() []byte { return b.Text[b.Position:b.Position] }
 
-// write records a document that was appended to rest, and reports whether it fitted.
+// write records a document that was appended to rest, and reports whether it fits in Text.
 func (b *Buffer) write(text []byte) bool {
 	b.JSON = uint32(len(text))
 	return len(text) <= len(b.Text)-int(b.Position)

@@ -9,9 +9,9 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-const _ = unsafe.Sizeof(State{}) - unsafe.Sizeof(president.State{}) // does not compile unless it fits
+const _ = unsafe.Sizeof(State{}) - unsafe.Sizeof(president.State{}) // compile-time check that president.State fits in State
 
-// President returns the game of that name.
+// President returns the Game for President.
 func President() Game {
 	return &game[president.State, president.Action, president.Event]{
 		parse: president.ParseState,
@@ -49,8 +49,8 @@ func President() Game {
 	}
 }
 
-// setCode identifies up to four cards of one rank, or any two cards, in 16 bits: the lowest, the highest and the suits of
-// the lowest rank.
+// setCode encodes up to four cards of one rank, or any two cards, in 16 bits: the lowest card, the highest card and the suits
+// of the lowest rank.
 func setCode(set cards.Set) uint32 {
 	low := uint32(bits.TrailingZeros64(uint64(set))) & 63
 	return uint32(set>>(low&^3))&15<<12 | uint32(bits.Len64(uint64(set)))<<6 | low

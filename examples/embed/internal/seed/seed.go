@@ -1,4 +1,4 @@
-// Package seed derives the randomness of a match from a text.
+// Package seed derives the randomness of a match from a string.
 package seed
 
 import (
@@ -11,8 +11,8 @@ import (
 // Key is the ChaCha8 key from which all randomness in a match is derived.
 type Key [32]byte
 
-// Of spreads a text over a key: the 128-bit FNV-1a hashes of "a" and of "b", each followed by the text. Nobody sees the
-// key, so this need not be hard to invert. Package hash/fnv is several times slower in WebAssembly.
+// Of derives a key from text: the 128-bit FNV-1a hashes of "a" and of "b", each followed by the text. The key is never
+// exposed, so the hash need not be hard to invert. Package hash/fnv is several times slower in WebAssembly.
 func Of(text string) (k Key) {
 	for half := range 2 {
 		high, low, c := uint64(0x6c62272e07bb0142), uint64(0x62b821756295c58d), 'a'+byte(half)

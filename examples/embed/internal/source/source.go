@@ -28,17 +28,17 @@ func Go(env []string, args ...string) (string, error) {
 	return output(cmd)
 }
 
-// installed returns the folder of the module that the running program was installed from, "" if it was not.
+// installed returns the directory of the module from which the running program was installed, or "" if there is none.
 var installed = sync.OnceValues(func() (string, error) {
 	if _, err := exec.LookPath("go"); err != nil {
 		return "", fmt.Errorf("the engine is built with the go command: install Go from https://go.dev/dl/ (%w)", err)
 	}
 	info, ok := debug.ReadBuildInfo()
-	if !ok || info.Main.Sum == "" { // only what comes from the module cache has a checksum
+	if !ok || info.Main.Sum == "" { // only modules from the module cache have a checksum
 		return "", nil
 	}
 	cmd := exec.Command("go", "mod", "download", "-json", info.Main.Path+"@"+info.Main.Version)
-	cmd.Dir, cmd.Env = os.TempDir(), append(os.Environ(), "GOWORK=off") // whatever module the current folder is in
+	cmd.Dir, cmd.Env = os.TempDir(), append(os.Environ(), "GOWORK=off") // ignore the module of the current directory
 	text, err := output(cmd)
 	var module struct{ Dir, Error string }
 	if json.Unmarshal([]byte(text), &module) == nil && module.Error != "" {

@@ -6,7 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// TestGo_Missing says what is needed on a machine without Go.
+// If Go is not installed, the error must explain how to install it.
 func TestGo_Missing(t *testing.T) {
 	t.Setenv("PATH", t.TempDir())
 	_, err := Go(nil, "version")
