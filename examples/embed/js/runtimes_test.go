@@ -12,7 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// bundled returns a program of the project as a minified ES module.
+// bundled bundles a program, with imports resolved in dir, and returns it as a minified ES module.
 func bundled(t *testing.T, dir, program string) string {
 	result := api.Build(api.BuildOptions{
 		Stdin:  &api.StdinOptions{Contents: program, ResolveDir: dir},
@@ -31,7 +31,7 @@ func gzipped(t *testing.T, data []byte) int {
 	return zipped.Len()
 }
 
-// testPlainBundle checks what a bundler makes of the plain reducers.
+// testPlainBundle checks the bundled plain reducers: their size, their use of globals and tree shaking of the unused game.
 func testPlainBundle(t *testing.T, dir string) {
 	both := bundled(t, dir, `export * from "cardverse-rules/plain"`)
 	require.LessOrEqual(t, gzipped(t, []byte(both)), 13_000)

@@ -55,7 +55,7 @@ func Package(out, game string) error {
 	)
 }
 
-// buildID returns a hash of what an engine.wasm must agree with: Go's glue script and the TypeScript in some directories.
+// buildID hashes the sources that engine.wasm must match: Go's glue script and the TypeScript files in dirs.
 func buildID(exec string, dirs ...string) (string, error) {
 	text, err := os.ReadFile(exec)
 	for _, dir := range dirs {
@@ -83,10 +83,10 @@ func spare(out string) error {
 	return nil
 }
 
-// copyFiles copies the files whose names fit a pattern. Declarations are written once more, for require.
+// copyFiles copies the files that match the patterns. Each .d.ts file is also written as .d.cts, for CommonJS.
 func copyFiles(to, from string, patterns ...string) (err error) {
 	for _, pattern := range patterns {
-		names, _ := fs.Glob(os.DirFS(from), pattern) // from may contain the special characters of a pattern
+		names, _ := fs.Glob(os.DirFS(from), pattern) // from may contain glob metacharacters
 		if len(names) == 0 {
 			err = errors.Join(err, fmt.Errorf("%s contains no %s", from, pattern))
 		}

@@ -21,14 +21,14 @@ func bundle(src, exec, out, id string) error {
 	required := modules
 	required.EntryPoints, required.OutExtension = modules.EntryPoints[:1], map[string]string{".js": ".cjs"}
 	required.Format, required.Splitting = api.FormatCommonJS, false
-	required.Supported = map[string]bool{"dynamic-import": false} // Jest has none
+	required.Supported = map[string]bool{"dynamic-import": false} // Jest does not support it
 	required.Define = map[string]string{"import.meta.url": "address", "BUILD": strconv.Quote(id)}
 	required.Banner = map[string]string{"js": `const address = require("node:url").pathToFileURL(__filename).href;`}
 	return errors.Join(result(api.Build(modules)), result(api.Build(required)))
 }
 
-// bundlePlain compiles the reducers in plain JavaScript, with the port that contains their rules. As ES modules, each game
-// is a file that imports what they share.
+// bundlePlain compiles the plain JavaScript reducers, with the port that implements their rules. In the ES module build, each
+// game is a separate file that imports the shared code.
 func bundlePlain(src, port, out string) error {
 	entry := func(input, output string) api.EntryPoint {
 		return api.EntryPoint{InputPath: filepath.Join(src, input), OutputPath: output}
@@ -37,7 +37,7 @@ func bundlePlain(src, port, out string) error {
 		EntryPointsAdvanced: []api.EntryPoint{entry("plain/core7.ts", "plain-core7"), entry("plain/president.ts", "plain-president"), entry("error.ts", "plain-error")},
 		Outdir:              out, Bundle: true, Splitting: true, Write: true, ChunkNames: "plain-[hash]", Charset: api.CharsetUTF8,
 		Format: api.FormatESModule, Target: api.ES2020, Platform: api.PlatformNeutral, Alias: map[string]string{"port": port},
-		MinifyWhitespace: true, // or comments would name the directories of this machine, and change the hashes
+		MinifyWhitespace: true, // otherwise comments would contain local paths and change the hashes
 	}
 	required := parts
 	required.EntryPointsAdvanced, required.OutExtension = []api.EntryPoint{entry("plain/index.ts", "plain")}, map[string]string{".js": ".cjs"}

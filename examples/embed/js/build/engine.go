@@ -8,22 +8,22 @@ import (
 	"github.com/cardverse/rules/examples/embed/internal/source"
 )
 
-// rules is the module of the games.
+// rules is the import path prefix of the root module.
 const rules = "github.com/cardverse/rules/"
 
-// testedGo matches the releases of Go whose runtime tables have been edited and tested. Others get an unedited engine.
+// testedGo matches the Go releases on which editing the runtime tables has been tested. Others get an unedited engine.
 var testedGo = regexp.MustCompile(`^go1\.2[67]\b`)
 
-// compile builds the engine for WebAssembly with a version of Go, makes it small, and appends a section with the ID.
+// compile builds the WebAssembly engine, shrinks it if the Go version allows, and appends a custom section with the ID.
 func compile(out, game, version, id string) error {
-	dir, err := os.MkdirTemp("", "cardverse") // at out, go build would take an edited engine for up to date
+	dir, err := os.MkdirTemp("", "cardverse") // at out, go build would consider an edited engine up to date
 	if err != nil {
 		return err
 	}
 	defer os.RemoveAll(dir)
 	path := filepath.Join(dir, "engine.wasm")
 	args := []string{"build", "-tags", game, "-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-o", path}
-	for _, cold := range []string{"cards/wire", "cards/notation", "cards/compact", "cards/game", "cards/internal/...", "examples/..."} { // bots think elsewhere
+	for _, cold := range []string{"cards/wire", "cards/notation", "cards/compact", "cards/game", "cards/internal/...", "examples/..."} { // not hot in bot search
 		args = append(args, "-gcflags="+rules+cold+"=-l")
 	}
 	if _, err := source.Go([]string{"GOOS=js", "GOARCH=wasm"}, append(args, module+"/js/wasm")...); err != nil {

@@ -19,7 +19,7 @@ func dropLines(memory []byte) (all []string) {
 	head := func(i int) int { return int(binary.LittleEndian.Uint64(memory[8+8*i:])) }
 	functions, units, tables, list := head(0), head(4), memory[head(6):head(7)], memory[head(7):]
 	word := func(at int) int { return int(binary.LittleEndian.Uint32(list[at:])) }
-	needed, spare := map[int]bool{}, map[int]int{} // where tables begin; of those that can go also where they end
+	needed, spare := map[int]bool{}, map[int]int{} // keyed by table offset; spare maps removable tables to their ends
 	for i := range functions {
 		f := word(8*i + 4)
 		file, line := word(f+20), word(f+24)
@@ -46,8 +46,8 @@ func dropLines(memory []byte) (all []string) {
 		for n := range word(f + 28) {
 			needed[word(f+44+4*n)] = true
 		}
-		clear(list[f+20 : f+28]) // 0 stands for no table
-		clear(list[f+32 : f+40]) // where the names of files are, and the first line
+		clear(list[f+20 : f+28]) // 0 means no table
+		clear(list[f+32 : f+40]) // cuOffset and startLine
 	}
 	for at, end := range spare {
 		if !needed[at] {
@@ -73,8 +73,8 @@ func dropArguments(offsets []byte, pcdata, funcdata int) {
 	}
 }
 
-// follow returns where a table ends, and how many instructions it covers. It has pairs of numbers: by how much the value
-// changes, and for how many instructions it stands. A change by 0 is the end, but for the first one.
+// follow returns the end offset of a table and the number of instructions it covers. A table is a sequence of varint pairs: a
+// value delta and an instruction count. A delta of 0 ends it, except in the first pair.
 func follow(tables []byte, at int) (end, covered int) {
 	for first := true; 0 < at && at < len(tables); first = false {
 		change, n := binary.Uvarint(tables[at:])

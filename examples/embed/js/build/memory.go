@@ -33,7 +33,7 @@ func small(program []byte) []byte {
 	return smaller
 }
 
-// The parts of a program that fill its memory when it starts. A segment is a 0, an instruction for its address, and bytes.
+// Section IDs and opcodes of the WebAssembly binary format. A data segment is a 0, an address expression and its bytes.
 const (
 	codeSection = 10
 	dataSection = 11
@@ -41,7 +41,7 @@ const (
 	end         = 0x0b
 )
 
-// memoryOf returns the memory that segments fill.
+// memoryOf decodes a data section into the initial memory image.
 func memoryOf(segments []byte) (memory []byte) {
 	next := func() int {
 		x, n := binary.Uvarint(segments)
@@ -60,10 +60,10 @@ func memoryOf(segments []byte) (memory []byte) {
 	return memory
 }
 
-// gap is how many zeros are left out between two segments.
+// gap is the minimum run of zeros that separates two segments.
 const gap = 64
 
-// segmentsOf returns segments that fill the memory.
+// segmentsOf encodes a memory image as a data section.
 func segmentsOf(memory []byte) []byte {
 	count, segments, zeros := 0, []byte(nil), make([]byte, gap)
 	for at := 0; at < len(memory); at++ {
@@ -75,7 +75,7 @@ func segmentsOf(memory []byte) []byte {
 			part = part[:n]
 		}
 		segments = binary.AppendUvarint(append(segments, 0, constant), uint64(at))
-		if last := len(segments) - 1; segments[last]&0x40 != 0 { // an address is a signed number
+		if last := len(segments) - 1; segments[last]&0x40 != 0 { // addresses are signed LEB128
 			segments[last] |= 0x80
 			segments = append(segments, 0)
 		}

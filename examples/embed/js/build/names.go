@@ -24,7 +24,7 @@ func shareWrapperNames(names, list []byte, functions int) {
 	}
 }
 
-// dropInlining clears the lists of inlined calls, and the names that no function has. Wrappers and the runtime's special
+// dropInlining clears the lists of inlined calls, and the names that no function uses. Wrappers and the runtime's special
 // functions keep their lists, without names, because recover counts the calls that are inlined into a wrapper.
 //
 // The layout is that of inlinedCall in Go 1.26, where the funcdata follows the list of functions. If any entry does
@@ -37,7 +37,7 @@ func dropInlining(names, tables, list []byte, functions int) {
 	listEnd := last + 44 + 4*(word(last+28)+int(list[last+43]))
 
 	var calls []int        // offsets in the funcdata
-	var ordinary []int     // functions whose lists can go
+	var ordinary []int     // functions whose lists can be dropped
 	keep := map[int]bool{} // by call
 	used := map[int]bool{}
 	for i := range functions {
@@ -68,7 +68,7 @@ func dropInlining(names, tables, list []byte, functions int) {
 		}
 	}
 	for _, call := range calls {
-		clear(list[funcdata+call+4:][:4]) // 0 stands for no name
+		clear(list[funcdata+call+4:][:4]) // 0 means no name
 		if !keep[call] {
 			clear(list[funcdata+call:][:callSize])
 		}
@@ -113,8 +113,8 @@ func dropTypeArguments(names []byte) {
 	}
 }
 
-// dropShapes overwrites the type arguments in the names of types. Only the messages of panics show these names. Each one
-// follows its length, and ends before the flags of the next.
+// dropShapes overwrites the type arguments in type names, which appear only in panic messages. Each name is preceded by its
+// length and followed by the flags of the next name.
 func dropShapes(memory []byte) {
 	const longest = 1 << 13
 	for {

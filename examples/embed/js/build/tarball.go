@@ -7,7 +7,7 @@ import (
 	"os"
 )
 
-// pack writes the package as a file that npm can install.
+// pack writes the package as a tarball that npm can install.
 func pack(out, game string) error {
 	dir, err := os.MkdirTemp("", "cardverse-")
 	if err != nil {
@@ -21,7 +21,7 @@ func pack(out, game string) error {
 	if err != nil {
 		return err
 	}
-	zip, _ := gzip.NewWriterLevel(file, gzip.BestCompression) // which is a level
+	zip, _ := gzip.NewWriterLevel(file, gzip.BestCompression) // fails only for an invalid level
 	archive := tar.NewWriter(zip)
 	names, err := os.ReadDir(dir)
 	for _, entry := range names {

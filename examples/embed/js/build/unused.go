@@ -7,7 +7,7 @@ import (
 
 // unused matches functions that the linker keeps although the engine never runs them.
 var unused = regexp.MustCompile(`^(` +
-	// Dates as text: context.Context mentions time.Time, whose methods have the names of those that the engine calls.
+	// Time formatting and parsing: context.Context refers to time.Time, whose methods share names with ones the engine calls.
 	`time\.(parse|Parse|append|nextStdChunk|quote|atoi|getnum|skip|tz|Date|FixedZone|initLocal|\(\*(Location|ParseError)\)|` +
 	`(Time|\(\*Time\))\.(String|Format|[aA]ppend|Marshal|Unmarshal)|Duration\.format)` +
 	// The execution tracer, metrics and bisection: nothing starts them, and the engine has no GODEBUG.

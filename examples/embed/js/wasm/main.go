@@ -12,10 +12,10 @@ import (
 	"github.com/cardverse/rules/examples/embed/border"
 )
 
-// breath is how long bots think before the event loop gets its turn, so that a message such as a stop can arrive.
+// breath is how long bots search before yielding to the event loop, so that a message such as a stop can arrive.
 const breath = 30 * time.Millisecond
 
-// entropy is the random source of JavaScript. That of Go would need 32 MB of memory.
+// entropy reads from JavaScript's random source. Go's crypto/rand would need 32 MB of memory.
 type entropy struct{}
 
 func (entropy) Read(p []byte) (int, error) {
@@ -28,7 +28,7 @@ func main() {
 	ctx, cancel := context.WithCancel(context.Background())
 	b := border.New(games()...)
 	b.Entropy = entropy{}
-	// Bots that think together wait for each other here: as long as one of them is busy, JavaScript has no turn.
+	// Concurrent bots must all block here, because JavaScript cannot run while any goroutine is runnable.
 	var thinking sync.Mutex
 	last, turn := time.Now(), make(chan bool, 1)
 	had := js.FuncOf(func(js.Value, []js.Value) any {
@@ -44,7 +44,7 @@ func main() {
 			last = time.Now()
 		}
 	}
-	// The first argument is a request; the second is called with the answer. Short requests have it before the call returns.
+	// The arguments are a request and a callback for the response. Short requests invoke the callback before returning.
 	ask := js.FuncOf(func(_ js.Value, args []js.Value) any {
 		go func() { args[1].Invoke(string(b.Call(ctx, []byte(args[0].String())))) }()
 		return nil
@@ -54,5 +54,5 @@ func main() {
 		return nil
 	})
 	js.Global().Get("cardverse").Invoke(ask, end)
-	select {} // a program that returns breaks the timers that JavaScript still has for it
+	select {} // exiting would make the program's pending JavaScript timers fail
 }
