@@ -10,7 +10,7 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// BenchmarkStep measures a step of one match with the choice of a random action, and the engine's own random playout.
+// BenchmarkStep measures Sample plus Step per row, with a random playout on the bare engine as the baseline.
 func BenchmarkStep(b *testing.B) {
 	for _, rows := range []int{64, 1024, 4096} {
 		b.Run(fmt.Sprint("rows=", rows), func(b *testing.B) {

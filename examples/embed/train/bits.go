@@ -20,7 +20,7 @@ func (s set) has(n int64) bool {
 
 func (s set) len() int { return bits.OnesCount64(s.low) + bits.OnesCount64(s.high) }
 
-// at returns the number in the set that has n smaller ones.
+// at returns the nth smallest element, counting from 0.
 func (s set) at(n int) int64 {
 	first, word := int64(0), s.low
 	if below := bits.OnesCount64(word); n >= below {
@@ -32,7 +32,7 @@ func (s set) at(n int) int64 {
 	return first + int64(bits.TrailingZeros64(word))
 }
 
-// spread has a byte for each bit of its index.
+// spread expands each bit of its index to a byte.
 var spread = func() (list [256]uint64) {
 	for i := range list {
 		for bit := range 8 {
@@ -42,10 +42,10 @@ var spread = func() (list [256]uint64) {
 	return list
 }()
 
-// put writes eight bytes.
+// put writes x in little-endian order.
 func put(row *[8]byte, x uint64) { binary.LittleEndian.PutUint64(row[:], x) }
 
-// put52 writes 52 bits as bytes, and four more.
+// put52 writes 52 bits as one byte each, followed by four excess bytes.
 func put52(row *[56]byte, x uint64) {
 	binary.LittleEndian.PutUint64(row[0:], spread[uint8(x)])
 	binary.LittleEndian.PutUint64(row[8:], spread[uint8(x>>8)])
@@ -56,20 +56,19 @@ func put52(row *[56]byte, x uint64) {
 	binary.LittleEndian.PutUint64(row[48:], spread[x>>48&15])
 }
 
-// ranks has a number of 8 bits for each rank.
+// ranks packs an 8-bit counter for each rank.
 type ranks [2]uint64
 
-// add adds to the number of a rank, which counts from 0.
+// add adds n to the counter of a zero-based rank.
 func (r *ranks) add(rank, n uint8) { r[rank>>3&1] += uint64(n) << (8 * (rank & 7)) }
 
-// put writes thirteen numbers, and three more.
+// put writes the 13 counters, followed by three excess bytes.
 func (r *ranks) put(row *[16]byte) {
 	binary.LittleEndian.PutUint64(row[0:], r[0])
 	binary.LittleEndian.PutUint64(row[8:], r[1])
 }
 
-// put writes the set as a row of zeros and ones. It is made for President, in most of whose sets only the lowest bits are
-// set.
+// put writes the set as a row of zeros and ones. It has a fast path for President, where usually only the low bits are set.
 func (s set) put(row []byte) {
 	if len(row) == 105 && s.high|s.low>>56 == 0 {
 		row := (*[105]byte)(row)

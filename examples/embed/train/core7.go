@@ -12,7 +12,7 @@ import (
 
 // The actions of CORE7, by number. See the package documentation.
 const (
-	choosing     = 0              // + place of the hand in core7.Hands
+	choosing     = 0              // + index of the hand in core7.Hands
 	locking      = choosing + 120 // + color, from 0
 	discarding   = locking + 4    // + color
 	core7Actions = discarding + 4
@@ -42,12 +42,12 @@ func NewCore7(r core7.Rules, o Options) (*Matches, error) {
 	})
 }
 
-// core7Table is a match of CORE7. Rounds are kept as each seat sees them.
+// core7Table is a CORE7 match. It caches the revealed rounds, encoded from each seat's viewpoint.
 type core7Table struct {
 	state   core7.State
-	seat    cards.Seat            // who is to act
+	seat    cards.Seat            // the acting seat
 	count   uint8                 // revealed rounds
-	wins    [core7.NumSeats]uint8 // in them
+	wins    [core7.NumSeats]uint8 // Round Wins in the revealed rounds
 	tail    tail
 	rounds  [core7.NumSeats][core7.HandSize * roundSize]uint8
 	stories stories
@@ -84,7 +84,7 @@ func (t *core7Table) act(n int) cards.Seat {
 	return t.apply(core7.Discard(t.seat, core7.Red+core7.Color(n-discarding)))
 }
 
-// hands lists those that can be chosen.
+// hands lists the hands that a player can choose, indexed by action number.
 var hands = slices.Collect(core7.Hands(core7.HandSize))
 
 // apply applies a legal action and records what it reveals.
@@ -189,7 +189,7 @@ func (t *core7Table) rewards(row []float32) {
 }
 
 func (t *core7Table) decide(ctx context.Context, level ai.Level) cards.Seat {
-	bot, err := core7bot.New(level, t.chance.deal) // CORE7 has no deals, and released seeds keep their matches
+	bot, err := core7bot.New(level, t.chance.deal) // CORE7 has no deals; using pick would change released seeds' matches
 	if err != nil {
 		panic(err) // levels have been checked
 	}

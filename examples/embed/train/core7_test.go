@@ -11,7 +11,7 @@ import (
 	"github.com/cardverse/rules/core7"
 )
 
-// core7Row writes the observation of a view once more, field by field.
+// core7Row is a reference encoder that builds a view's observation field by field.
 func core7Row(v core7.View) (row []uint8) {
 	flag := func(on bool) {
 		if on {
@@ -69,8 +69,8 @@ func core7Mask(v core7.View) []uint8 {
 	return row
 }
 
-// TestCore7_Arrays plays random matches, and holds each observation, of both seats, each mask and the rewards against the
-// View and the Result of the engine.
+// TestCore7_Arrays plays random matches, and compares both seats' observations, the masks and the rewards with the engine's
+// View and Result.
 func TestCore7_Arrays(t *testing.T) {
 	for cycle := range core7.Cycle(2) {
 		const rows = 50
@@ -116,7 +116,7 @@ func TestCore7_Arrays(t *testing.T) {
 	}
 }
 
-// TestCore7_Draw: two players with seven reds each lock all of them, and nobody gets anything.
+// Two players who each choose and lock seven reds draw, and both get a reward of 0.
 func TestCore7_Draw(t *testing.T) {
 	m, err := NewCore7(core7.Default(), Options{Rows: 1})
 	require.NoError(t, err)

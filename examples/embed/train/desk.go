@@ -179,7 +179,7 @@ func Failed(err error) []byte {
 			named.Msg = named.Member + ": " + named.Msg
 			fault = &named
 		}
-		text, _ := fault.MarshalJSON() // which never fails
+		text, _ := fault.MarshalJSON() // never fails
 		return text
 	}
 	return answer("failed", func(w *wire.Writer) { w.Name("message").String(err.Error()) })

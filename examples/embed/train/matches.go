@@ -116,28 +116,28 @@ type Matches struct {
 // due is the pending decision of a match.
 type due struct {
 	legal set
-	seat  cards.Seat // a learner; Nobody if there is none who ever gets to act
+	seat  cards.Seat // a learner, or Nobody if no learner ever gets a turn
 }
 
 // table is one match and its game-specific cached state.
 type table interface {
 	// keep takes a snapshot and returns a function that restores it.
 	keep() (restore func())
-	// begin starts the next match and returns who is to act. The record of the one before is kept, unless it is skipped.
+	// begin starts the next match and returns the acting seat. It keeps the previous match's record unless skip is set.
 	begin(skip bool) cards.Seat
 	// act applies a legal action for the acting seat. It returns the next seat, or Nobody if the match is over.
 	act(number int) cards.Seat
-	// decide lets a bot act for the seat that is to act.
+	// decide lets a bot play for the acting seat, and returns the next seat.
 	decide(ctx context.Context, level ai.Level) cards.Seat
-	// legal returns what the seat that is to act may do.
+	// legal returns the acting seat's legal actions.
 	legal() set
-	// observe writes what a seat may know.
+	// observe writes a seat's observation.
 	observe(seat cards.Seat, row []byte)
 	// rewards writes each seat's reward.
 	rewards(row []float32)
 	// set loads a position or the end of a record.
 	set(text string) (cards.Seat, error)
-	// resume is set for a table that has been reset, and for text that is valid or empty.
+	// resume is like set, but the table must have been reset and the text must be valid or empty.
 	resume(text string) cards.Seat
 	// history flushes and returns the stories, and returns the random sources.
 	history() (*stories, *chance)
@@ -145,11 +145,11 @@ type table interface {
 	replay(savedStory) (cards.Seat, bool)
 	// position returns the position as text.
 	position() string
-	// record returns the record of the match, or of the last one that has ended.
+	// record returns the record of the current match, or of the previous one if last is true.
 	record(last bool) (string, error)
 }
 
-// newMatches starts matches of a game. Its tables are of type T.
+// newMatches creates a batch whose tables have type T.
 func newMatches[T any, P interface {
 	*T
 	table
@@ -353,13 +353,13 @@ func (m *Matches) sample(from, to int) {
 	}
 }
 
-// choose returns a random action of a row.
+// choose returns a random legal action for a row.
 func (m *Matches) choose(row int) int64 {
 	legal := m.due[row].legal
 	return legal.at(below(mix(m.seed+m.sampled<<32+uint64(row)), legal.len()))
 }
 
-// mix spreads a number over 64 bits, as SplitMix64 does.
+// mix is the SplitMix64 bit mixer.
 func mix(x uint64) uint64 {
 	x *= 0x9e37_79b9_7f4a_7c15
 	x = (x ^ x>>30) * 0xbf58_476d_1ce4_e5b9
@@ -367,7 +367,7 @@ func mix(x uint64) uint64 {
 	return x ^ x>>31
 }
 
-// at finds the match of a row.
+// at returns the table of a row, or ErrNoRow.
 func (m *Matches) at(row int) (table, error) {
 	if row < 0 || row >= len(m.tables) {
 		return nil, ErrNoRow

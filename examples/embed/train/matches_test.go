@@ -19,7 +19,7 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// arraysOf makes arrays for matches.
+// arraysOf allocates the output arrays for a batch.
 func arraysOf(m *Matches) Arrays {
 	s := m.Shape()
 	return Arrays{
@@ -35,8 +35,8 @@ func (a Arrays) clone() Arrays {
 	}
 }
 
-// dealt is a deal in which seats 0 to 3 take places 1 to 4 if the leader plays all cards of its lowest rank and everybody
-// else passes. That takes 35 actions.
+// dealt is a deal in which seats 0 to 3 take places 1 to 4 if the leader plays all cards of its lowest rank and every other
+// seat passes. That takes 35 actions.
 const dealt = `[Game "president/1"]
 [Revision "1.1.0"]
 [Rules "4x1+last"]
@@ -47,7 +47,7 @@ const dealt = `[Game "president/1"]
 3:deal=DsRcRdRhRsAcAdAhAs2c2d2h2s
 `
 
-// plain is the action of that way of playing.
+// plain returns the action of the strategy described at dealt.
 func plain(mask []uint8) int64 {
 	n := slices.Index(mask, 1)
 	for n > 0 && n%4 != 0 && mask[n+1] == 1 { // one more card of the rank
@@ -64,9 +64,9 @@ func fourPlayers(t *testing.T, o Options) (*Matches, Arrays) {
 	return m, a
 }
 
-// TestStep_TheEnd: the step that ends a match pays every seat, also those that went out long ago, and shows how it ended and
-// the first position of the next match, for which the next action is. Beside it another match goes on.
-func TestStep_TheEnd(t *testing.T) {
+// The step that ends a match rewards every seat, including those that went out earlier, and returns the first position of the
+// next match, to which the next action applies. A second row plays at the same time.
+func TestStep_EndOfMatch(t *testing.T) {
 	m, a := fourPlayers(t, Options{Rows: 2, Seed: 1})
 	require.NoError(t, m.Set(0, dealt))
 	require.NoError(t, m.Look(a))
@@ -103,12 +103,12 @@ func TestStep_TheEnd(t *testing.T) {
 	require.Equal(t, []float32{0, 0, 0, 0}, part(a.Rewards, 0, 4))
 	require.Zero(t, a.Over[0])
 	after, _ := replayed(t, m, 0)
-	require.NotZero(t, after.Shown(0), "the action after the end was played")
+	require.NotZero(t, after.Shown(0), "the next action must apply to the new match")
 }
 
-// TestStep_TwoCards: who returns two cards acts twice running. Only that seat sees the first choice, the order makes no
-// difference, and the record has one return of both.
-func TestStep_TwoCards(t *testing.T) {
+// A seat that returns two cards acts twice in a row. Only that seat sees the first choice, the order does not matter, and the
+// record contains a single return of both cards.
+func TestStep_TwoCardReturn(t *testing.T) {
 	rules := president.Default(4)
 	rules.Rounds = 2
 	m, err := NewPresident(rules, Options{Rows: 2})
@@ -143,7 +143,7 @@ func TestStep_TwoCards(t *testing.T) {
 		return list
 	}
 	before := seen(0)
-	require.NoError(t, m.Step(context.Background(), []int64{returning, returning + 4}, a)) // 3c here, 4c there
+	require.NoError(t, m.Step(context.Background(), []int64{returning, returning + 4}, a)) // 3c in row 0, 4c in row 1
 	require.Equal(t, []int8{0, 0}, a.Seats)
 	require.Equal(t, 14, sum(part(a.Masks, 0, 105)))
 	require.Zero(t, part(a.Masks, 0, 105)[returning])
@@ -166,8 +166,8 @@ func sum(row []uint8) (n int) {
 	return n
 }
 
-// TestStep_Refused: one action that is not legal stops the step of all rows, and nothing has changed.
-func TestStep_Refused(t *testing.T) {
+// One illegal action fails the step for all rows and changes nothing.
+func TestStep_IllegalAction(t *testing.T) {
 	m, a := fourPlayers(t, Options{Rows: 1000, Seed: 3})
 	actions := make([]int64, 1000)
 	require.NoError(t, m.Sample(actions))
@@ -189,8 +189,8 @@ func TestStep_Refused(t *testing.T) {
 	require.NoError(t, m.Step(context.Background(), actions, Arrays{Over: a.Over}))
 }
 
-// TestObserve_Hidden puts worlds that a seat cannot tell from the real one in its place, in all phases: the seat sees the
-// same bytes, and is asked for the same actions.
+// TestObserve_Hidden replaces the state with determinizations of a seat's view, in every phase. The seat's observation and
+// legal actions must not change.
 func TestObserve_Hidden(t *testing.T) {
 	rules := president.Default(4)
 	rules.Rounds = 2
@@ -219,9 +219,9 @@ func TestObserve_Hidden(t *testing.T) {
 			}
 		}
 	}
-	require.Equal(t, 3, phases[president.Returning], "two cards of the president, one of the vice-president")
+	require.Equal(t, 3, phases[president.Returning], "the president returns two cards and the vice-president one")
 
-	// In CORE7 it is the choice of a hand and of a card that the other must not see.
+	// In CORE7, the opponent must not see the chosen hand or the locked card.
 	duel, err := NewCore7(core7.Default(), Options{Rows: 4, Seed: 8})
 	require.NoError(t, err)
 	a := arraysOf(duel)
@@ -240,8 +240,8 @@ func TestObserve_Hidden(t *testing.T) {
 	}
 }
 
-// TestStep_Same: the same seed and actions lead to the same arrays, whatever the machine and the number of threads.
-func TestStep_Same(t *testing.T) {
+// The same seed and actions produce the same arrays on any machine and with any number of threads.
+func TestStep_Deterministic(t *testing.T) {
 	for _, threads := range []int{1, 8} {
 		m, a := fourPlayers(t, Options{Rows: 1024, Seed: 7, Threads: threads})
 		digest, actions := sha256.New(), make([]int64, 1024)
@@ -259,7 +259,7 @@ func TestStep_Same(t *testing.T) {
 	}
 }
 
-// TestBots lets bots of all levels sit beside learners: they act within the same step, as they would at any table.
+// TestBots seats Easy, Random and Hard bots with a learner. They act within the learner's step, and Hard outscores Easy.
 func TestBots(t *testing.T) {
 	m, a := fourPlayers(t, Options{Rows: 200, Seed: 2, Seats: []ai.Level{ai.Easy, ai.Random, 0, ai.Hard}})
 	actions, ended, points := make([]int64, 200), 0, [4]float32{}
@@ -280,13 +280,13 @@ func TestBots(t *testing.T) {
 	_, err := NewPresident(president.Default(4), Options{Rows: 1, Seats: []ai.Level{1, 1, 1, 1}})
 	require.ErrorIs(t, err, ErrSeats)
 	all := president.Default(4)
-	all.Enders = 1<<cards.NumRanks - 1 // whoever leads goes out, so seat 3 never acts
+	all.Enders = 1<<cards.NumRanks - 1 // the leader always goes out, so seat 3 never acts
 	_, err = NewPresident(all, Options{Rows: 1, Seats: []ai.Level{2, 2, 2, 0}})
 	require.ErrorIs(t, err, ErrSeats)
 }
 
-// TestStep_Stopped: a step in which Expert thinks can be stopped, and then no match has moved.
-func TestStep_Stopped(t *testing.T) {
+// A step with Expert bots can be canceled, which rolls back every match.
+func TestStep_Canceled(t *testing.T) {
 	m, a := fourPlayers(t, Options{Rows: 64, Seed: 2, Seats: []ai.Level{0, ai.Expert, ai.Expert, ai.Expert}})
 	actions := make([]int64, 64)
 	require.NoError(t, m.Sample(actions))
@@ -298,7 +298,7 @@ func TestStep_Stopped(t *testing.T) {
 	require.Equal(t, before, a)
 }
 
-// TestSet resumes matches from positions and records, and refuses what does not fit.
+// TestSet loads positions and records, and checks that invalid ones are rejected and leave the row unchanged.
 func TestSet(t *testing.T) {
 	m, a := fourPlayers(t, Options{Rows: 1, Seed: 2})
 	actions := make([]int64, 1)
@@ -372,7 +372,7 @@ func TestSet_StartAndTermination(t *testing.T) {
 	}
 }
 
-// TestStep_Allocations: a step allocates nothing but for deals.
+// A step allocates only for deals.
 func TestStep_Allocations(t *testing.T) {
 	m, a := fourPlayers(t, Options{Rows: 64, Threads: 1})
 	require.NoError(t, m.Set(0, dealt))
@@ -383,5 +383,5 @@ func TestStep_Allocations(t *testing.T) {
 			t.Fatal(err)
 		}
 	})
-	require.LessOrEqual(t, perStep, 2.0, "64 matches deal less than once in a step")
+	require.LessOrEqual(t, perStep, 2.0, "64 matches average less than one deal per step")
 }

@@ -22,13 +22,13 @@ var (
 
 func firstPick(int) int { return 0 }
 
-// decision is a table that waits for the seat of a view.
+// decision is a table at which the view's seat is to act.
 type decision struct {
 	table
 	seat    cards.Seat
 	actions int
 	fields  []Field
-	taken   func() match.Document // the action so far, or nil
+	taken   func() match.Document // returns the completed action, or nil
 }
 
 func firstOf[A match.Document](told *[]A) func() match.Document {

@@ -18,7 +18,7 @@ const (
 	presidentActions = returning + 4*cards.NumRanks
 )
 
-// presidentFields are the parts of an observation for n seats.
+// presidentFields returns the fields of an observation for n seats.
 func presidentFields(n int) []Field {
 	largestHand := uint8(18)
 	if n == 3 {
@@ -45,7 +45,7 @@ func presidentFields(n int) []Field {
 // about packs one seat's observation values, one byte each, little-endian: 16 for the seats field and 8 for declined.
 type about [3]uint64
 
-// The first numbers of a seat. Those of the ranks follow.
+// Byte offsets in about. The per-rank counts of played cards start at seatShown.
 const (
 	seatCards = 0
 	seatPlace = 1
@@ -55,10 +55,10 @@ const (
 
 func (a *about) number(at uint8) uint8 { return uint8(a[at>>3] >> (at & 7 * 8)) }
 
-// add adds to a number, which must not leave its 8 bits.
+// add adds n to the value at an offset. The result must fit in 8 bits.
 func (a *about) add(at uint8, n int) { a[at>>3] += uint64(n) << (at & 7 * 8) }
 
-// set changes a number.
+// set replaces the value at an offset.
 func (a *about) set(at uint8, n int) { a.add(at, n-int(a.number(at))) }
 
 // NewPresident creates a batch of President matches. It returns [ErrRows], [ErrSeats] or an error from [president.New].
@@ -80,32 +80,32 @@ type presidentTable struct {
 	state     president.State
 	played    cards.Set  // all cards played
 	chosen    cards.Set  // the first card of a two-card return
-	steps     uint64     // its hand as the field hand has it, a bit for each number
-	points    uint64     // the field, from seat 0 on, 8 bits for each
-	rounds    uint32     // the field table, without what changes within a round
-	seat      cards.Seat // who is to act
-	owner     cards.Seat // who played the set to beat
-	size      uint8      // of the set to beat, 0 if there is none
-	rank      uint8      // its rank, from 0
+	steps     uint64     // the acting seat's hand field, one bit per value
+	points    uint64     // the points field, 8 bits per seat, starting with seat 0
+	rounds    uint32     // the part of the table field that is constant within a round
+	seat      cards.Seat // the acting seat
+	owner     cards.Seat // the seat that played the set to beat
+	size      uint8      // size of the set to beat, or 0 if there is none
+	rank      uint8      // its zero-based rank
 	reversed  uint8
 	players   uint8
 	skips     bool // an equal set skips a seat (H3)
-	later     bool // there was a round before this one
+	later     bool // this is not the first round
 	replaying bool // told is set; testing that instead would load another cache line for every action
 	*presidentRest
-	hands [president.MaxPlayers]cards.Set // with what has been played
+	hands [president.MaxPlayers]cards.Set // including the cards already played
 	seats [president.MaxPlayers]about
 	tail  tail // of the current story
 }
 
 type presidentRest struct {
-	given, taken [president.MaxPlayers]cards.Set // what the fields had when the exchange ended
+	given, taken [president.MaxPlayers]cards.Set // these observation fields at the end of the exchange
 	stories      stories
 	fresh        *president.State
 	chance       *chance
 	// Used during a replay:
 	told   *[]president.Action
-	script []cards.Set // the deals to come
+	script []cards.Set // the remaining recorded deals
 }
 
 func (t *presidentTable) begin(skip bool) cards.Seat {
@@ -143,7 +143,7 @@ func (t *presidentTable) act(n int) cards.Seat {
 	return t.follow()
 }
 
-// number returns the number of a play or a pass.
+// number returns the action number of a play or a pass.
 func number(a president.Action) int {
 	if a.Kind() == president.KindPass {
 		return passing
@@ -189,7 +189,7 @@ func (t *presidentTable) apply(a president.Action) {
 	}
 }
 
-// decline notes that the seat that is to act has passed on the set to beat.
+// decline records that the acting seat passed on the set to beat.
 func (t *presidentTable) decline() {
 	at, ranks := 16+t.size-1, cards.NumRanks-t.rank
 	if t.reversed != 0 {
@@ -254,7 +254,7 @@ func (t *presidentTable) recall() {
 	t.exchange()
 }
 
-// rate finds places and roles.
+// rate caches each seat's place and role.
 func (t *presidentTable) rate() {
 	for seat := range cards.Seat(t.players) {
 		t.seats[seat].set(seatPlace, t.state.Places().Of(seat))
@@ -262,7 +262,7 @@ func (t *presidentTable) rate() {
 	}
 }
 
-// exchange finds what the seats hold, and what they know of the exchange.
+// exchange caches each seat's hand and the cards that it knows from the exchange.
 func (t *presidentTable) exchange() {
 	for seat := range cards.Seat(t.players) {
 		hand := t.state.Hand(seat)
@@ -284,7 +284,7 @@ func (t *presidentTable) legal() set {
 		hand := uint64(t.hand()) >> 4
 		return set{hand << returning, hand >> (64 - returning)}
 	}
-	can := t.steps & (uint64(t.state.Beats()) >> 4 & ones * 15) // all of the ranks that can be played
+	can := t.steps & (uint64(t.state.Beats()) >> 4 & ones * 15) // only the playable ranks
 	if t.size == 0 {
 		return set{can << playing, 0}
 	}
@@ -312,7 +312,7 @@ func (t *presidentTable) observe(seat cards.Seat, row []byte) {
 	}
 	put((*[8]byte)(head[91:]), table)
 
-	// What follows has a part for each seat, that of the viewer first.
+	// The remaining fields are per seat, starting with the viewer.
 	var turn, owner, skipped uint16
 	if t.seat >= 0 {
 		turn = 1 << t.seat
@@ -333,7 +333,7 @@ func (t *presidentTable) observe(seat cards.Seat, row []byte) {
 	put((*[8]byte)(row[4*n:]), t.points>>(8*first)|t.points<<(8*(uint8(n)-first)))
 	row, last := row[5*n:], row[21*n:]
 	for i := int(seat) - n; i < int(seat); i++ {
-		part := &t.seats[i+n&(i>>8)] // going round the table without a branch, which nobody could predict
+		part := &t.seats[i+n&(i>>8)] // wraps around without an unpredictable branch
 		put((*[8]byte)(row), part[0])
 		put((*[8]byte)(row[8:]), part[1])
 		put((*[8]byte)(last), part[2])
@@ -450,13 +450,13 @@ func (t *presidentTable) set(text string) (cards.Seat, error) {
 	return t.resume(text), nil
 }
 
-// ones has the lowest of the four bits that each rank has in a set, without the bits below the first card.
+// ones has the lowest bit of each rank's four bits, in a set shifted so that the first card is bit 0.
 const ones = 0x1_1111_1111_1111
 
-// ladder has for each rank as many of its lowest bits as the set has cards of it.
+// ladder returns a unary count per rank: for k cards of a rank, the lowest k of its four bits are set.
 func ladder(of cards.Set) uint64 {
 	x := uint64(of) >> 4
-	some, both := (x|x>>1)&(5*ones), x&(x>>1)&(5*ones) // of the two lower cards, and of the two higher ones
+	some, both := (x|x>>1)&(5*ones), x&(x>>1)&(5*ones) // per pair of suits: at least one card, both cards
 	low1, low2, high1, high2 := some&ones, both&ones, some>>2&ones, both>>2&ones
 	return low1 | high1 | (low2|high2|low1&high1)<<1 | (low2&high1|low1&high2)<<2 | low2&high2<<3
 }
@@ -469,7 +469,7 @@ func countsOf(set cards.Set) (list ranks) {
 	return list
 }
 
-// lowest has the lowest cards of each choice of suits: one of them, two, three, four.
+// lowest maps a mask of suits to its lowest one, two, three and four suits.
 var lowest = func() (list [16][4]cards.Set) {
 	for suits := range cards.Set(16) {
 		var set cards.Set

@@ -12,8 +12,8 @@ import (
 	"github.com/cardverse/rules/president/presidenttest"
 )
 
-// presidentRow writes the observation of a view once more, field by field from what the seat may know, as a reader would do
-// it who has only the list of fields.
+// presidentRow is a reference encoder. It builds an observation field by field from the seat's view and observations, using
+// only the field descriptions.
 func presidentRow(v president.View, past []president.Observation, chosen cards.Set) (row []uint8) {
 	rules := v.Rules()
 	n := rules.Players
@@ -64,7 +64,7 @@ func presidentRow(v president.View, past []president.Observation, chosen cards.S
 		ranks(func(r cards.Rank) { number(v.Shown(s).OfRank(r).Len()) })
 	})
 
-	// What seats have declined is in no view: it has to be told.
+	// The view has no pass history, so rebuild it from the observations.
 	declined := map[cards.Seat]*[8]int{}
 	seats(func(s cards.Seat) { declined[s] = new([8]int) })
 	reversed, beat := false, cards.Set(0)
@@ -93,7 +93,7 @@ func presidentRow(v president.View, past []president.Observation, chosen cards.S
 	return row
 }
 
-// pointsOfRound returns what a seat got for the round that has just ended, as long as its cards are still shown.
+// pointsOfRound returns a seat's points for the final round if the match is over, and 0 otherwise.
 func pointsOfRound(v president.View, seat cards.Seat) int {
 	if v.Phase() != president.Over {
 		return 0
@@ -101,7 +101,7 @@ func pointsOfRound(v president.View, seat cards.Seat) int {
 	return president.PointsOf(v.Places().Of(seat), v.Rules().Players)
 }
 
-// presidentMask lists what a view may do, by the table of the package documentation.
+// presidentMask builds a view's action mask from the table in the package documentation.
 func presidentMask(v president.View, chosen cards.Set) []uint8 {
 	row := make([]uint8, 105)
 	if v.Phase() == president.Returning {
@@ -120,8 +120,8 @@ func presidentMask(v president.View, chosen cards.Set) []uint8 {
 	return row
 }
 
-// TestPresident_Arrays plays random matches by rules of all kinds, and holds each observation, of every seat, and each
-// mask against the View and the Observations of the engine.
+// TestPresident_Arrays plays random matches under random rules, and compares every seat's observation and each mask with the
+// engine's View and Observations.
 func TestPresident_Arrays(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 1))
 	covered, longer := map[any]bool{}, 0
@@ -151,7 +151,7 @@ func TestPresident_Arrays(t *testing.T) {
 			require.NoError(t, m.Look(Arrays{Observations: a.Observations, Masks: a.Masks, Seats: a.Seats}))
 			for row := range 2 {
 				if (step+row)%4 != 0 && m.tables[row].(*presidentTable).state.Phase() == president.Playing {
-					continue // to follow a record up to here takes long
+					continue // replaying the record at every step is slow
 				}
 				table := m.tables[row].(*presidentTable)
 				state, past := replayed(t, m, row)
@@ -191,7 +191,7 @@ func TestPresident_Arrays(t *testing.T) {
 			}
 		}
 	}
-	require.Len(t, covered, 4+2+3+3+3+4, "every value of every option")
+	require.Len(t, covered, 4+2+3+3+3+4, "every value of every option must be covered")
 }
 
 // replayed returns the state of a row and what each seat has observed, from the record of the match.

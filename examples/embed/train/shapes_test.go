@@ -14,7 +14,7 @@ import (
 
 var update = flag.Bool("update", false, "write the file with the shapes")
 
-// TestShapes: the file from which the Python package knows what rows look like, before the engine is loaded, is right.
+// TestShapes checks that shapes.json is current. The Python package reads the array layout from it before loading the engine.
 func TestShapes(t *testing.T) {
 	const file = "../python/cardverse/shapes.json"
 	type field struct {
@@ -50,5 +50,5 @@ func TestShapes(t *testing.T) {
 	}
 	is, err := os.ReadFile(file)
 	require.NoError(t, err)
-	require.Equal(t, string(text)+"\n", string(is), "go test ./train -run Shapes -update writes it")
+	require.Equal(t, string(text)+"\n", string(is), "to regenerate it, run go test ./train -run Shapes -update")
 }

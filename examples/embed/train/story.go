@@ -8,9 +8,9 @@ import (
 
 // story is a compact match history, from which the record is rebuilt on demand.
 type story struct {
-	actions []uint8     // by number
-	deals   []cards.Set // the hands that chance has dealt, in order
-	before  string      // the record or the position that the match was set from, "" if it was not
+	actions []uint8     // action numbers
+	deals   []cards.Set // the dealt hands, in order
+	before  string      // the record or position that the match was loaded from, if any
 }
 
 // tail buffers the latest actions of a story. It is stored in the table for cache locality.
@@ -19,7 +19,7 @@ type tail struct {
 	actions [100]uint8
 }
 
-// add notes the number of an action.
+// add appends an action number, and flushes the buffer when it is full.
 func (t *tail) add(n int, s *stories) {
 	t.actions[t.length] = uint8(n)
 	if t.length++; int(t.length) == len(t.actions) {
@@ -36,7 +36,7 @@ func (t *tail) move(s *stories) {
 // stories holds the histories of the current and previous matches.
 type stories struct {
 	now, last story
-	ended     bool // there is a last one
+	ended     bool // last is valid
 	keep      bool // a step may be rolled back, so buffers are not reused
 }
 
@@ -64,5 +64,5 @@ func (s *stories) of(last bool) (*story, error) {
 	return told, nil
 }
 
-// isRecord reports whether a text is that of a record, and not of a position, which is one line.
+// isRecord reports whether text is a record rather than a one-line position.
 func isRecord(text string) bool { return strings.HasPrefix(strings.TrimSpace(text), "[") }

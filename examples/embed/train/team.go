@@ -12,7 +12,7 @@ type team struct {
 	rows, size, chunk int
 	member            func()
 	task              func(from, to int)
-	taken             atomic.Int64 // chunks
+	taken             atomic.Int64 // chunks claimed so far
 	busy              sync.WaitGroup
 }
 
@@ -26,7 +26,7 @@ func (t *team) gather(rows, least, threads int) {
 		threads = runtime.GOMAXPROCS(0)
 	}
 	t.rows, t.size = rows, max(1, min(threads, rows/least))
-	t.chunk = (rows + 8*t.size - 1) / (8 * t.size) // some are slower than others
+	t.chunk = (rows + 8*t.size - 1) / (8 * t.size) // several per goroutine, to balance the load
 	if t.size == 1 {
 		t.chunk = rows
 	}
@@ -36,7 +36,7 @@ func (t *team) gather(rows, least, threads int) {
 	}
 }
 
-// work does a task in all rows.
+// work runs task over all rows and waits for it to finish.
 func (t *team) work(task func(from, to int)) {
 	t.task = task
 	t.taken.Store(0)
@@ -48,7 +48,7 @@ func (t *team) work(task func(from, to int)) {
 	t.busy.Wait()
 }
 
-// take takes chunks as long as there are any.
+// take claims and runs chunks until none are left.
 func (t *team) take() {
 	for {
 		from := int(t.taken.Add(1)-1) * t.chunk
@@ -59,7 +59,7 @@ func (t *team) take() {
 	}
 }
 
-// each is a task that does the same in each row.
+// each returns a task that calls do for every row in its range.
 func each(do func(row int)) func(from, to int) {
 	return func(from, to int) {
 		for row := from; row < to; row++ {
