@@ -377,11 +377,8 @@ func shape(t Type, object map[string]any) *Object {
 	case Versioned:
 		return shape(t.Of, object)
 	case Union:
-		for _, d := range t.Of {
-			branch := d.Type.(*Object)
-			if branch.member(t.Tag).walk("", object[t.Tag], func(string) {}) == nil {
-				return branch
-			}
+		if d := t.variant(object); d != nil {
+			return d.Type.(*Object)
 		}
 	}
 	return &Object{}

@@ -117,6 +117,8 @@ var count = Whole{0, 1 << 30}
 func (p borderParts) requests() *Definition {
 	match := must("match", count, "The match ID.")
 	seat := must("seat", Whole{int(cards.Spectator), int(cards.MaxSeat)}, "The viewpoint: a seat, or -1 for a spectator.")
+	actor := must("seat", Whole{0, int(cards.MaxSeat)}, "The acting seat.")
+	made := must("made", count, "The per-seat sequence number, from the view response on which the player decided.")
 	at := may("at", count, "A point in the match, as a number of actions. Defaults to the current state.")
 	task := may("task", Text{}, "A name by which a stop request can cancel this request.")
 	seats := must("seats", List{Of: Either{Const{"person"}, p.level}, Max: president.MaxPlayers}, "The player in each seat: person for a human, or a bot level.")
@@ -158,11 +160,10 @@ func (p borderParts) requests() *Definition {
 				"the first observation that was taken back, if that is before from.")),
 		p.request("Update", "update", "Get the message that brings a seat's remote client up to date.", match, seat,
 			may("cursor", Text{}, "The client's cursor. Defaults to that of a new client.")),
-		p.request("Act", "act", "Apply a human player's action. The request is idempotent, so it is safe to retry.", match,
-			must("seat", Whole{0, int(cards.MaxSeat)}, "The acting seat."),
-			must("made", count, "The per-seat sequence number, from the view response on which the player decided."),
-			may("action", p.of("Action"), "The action. Send either this or text."),
-			may("text", Text{}, "The move as the player typed it, such as 5 5 or red. If it is not a move, the message of the unreadable "+
+		p.request("Act", "act", "Apply a human player's action. The request is idempotent, so it is safe to retry.", match, actor, made,
+			must("action", p.of("Action"), "The action.")),
+		p.request("ActText", "act", "Apply a human player's typed move. The request is idempotent, so it is safe to retry.", match, actor, made,
+			must("text", Text{}, "The move as the player typed it, such as 5 5 or red. If it is not a move, the message of the unreadable "+
 				"response is for the player.")),
 		p.request("Undo", "undo", "Take back the last actions and any termination. Moves that were chosen earlier become stale. "+
 			"The request is not idempotent.", match, must("actions", count, "The number of actions; 0 removes only a termination.")),

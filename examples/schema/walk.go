@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"slices"
@@ -160,13 +161,25 @@ func (o *Object) walk(at string, value any, seen func(string)) error {
 
 func (t Union) walk(at string, value any, seen func(string)) error {
 	object, _ := value.(map[string]any)
-	for _, d := range t.Of {
-		tag := d.Type.(*Object).member(t.Tag)
-		if tag.walk("", object[t.Tag], func(string) {}) == nil {
-			return d.walk(at, value, seen)
-		}
+	if d := t.variant(object); d != nil {
+		return d.walk(at, value, seen)
 	}
 	return wrong(at, value)
+}
+
+// variant returns the definition with the object's tag, or nil. If several share the tag, their fields decide.
+func (t Union) variant(object map[string]any) (found *Definition) {
+	for _, d := range t.Of {
+		o := d.Type.(*Object)
+		foreign := slices.ContainsFunc(o.Absent, func(name string) bool { return object[name] != nil })
+		if o.member(t.Tag).walk("", object[t.Tag], func(string) {}) == nil {
+			if !foreign {
+				return d
+			}
+			found = cmp.Or(found, d)
+		}
+	}
+	return found
 }
 
 func (t Either) walk(at string, value any, seen func(string)) error {

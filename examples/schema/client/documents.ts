@@ -371,6 +371,7 @@ export const borderRequests: readonly border.Request[] = [
   {"game":"core7","language":"en","seat":0,"state":"core7/1 RGB -/- -/- -","type":"actions","v":1},
   {"distinct":true,"game":"core7","seat":-1,"state":"core7/1 RGB -/- -/- -","type":"actions","v":1},
   {"game":"core7","rules":{"cycle":"red-green-blue"},"seats":["person","hard"],"type":"open","v":1},
+  {"action":{"seat":0,"type":"pass"},"language":"th","made":3,"match":2,"seat":0,"type":"act","v":1},
   {"game":"core7","names":["Anna",""],"seats":["person","hard"],"seed":"any text","type":"open","v":1},
   {"actions":[],"binary":true,"game":"core7","tags":{"termination":{"cause":"resigned","seat":0}},"type":"save","v":1},
   {"record":"-AEBAwUoARtQbGF5ZXJzX0FyZRtwZXJzb24gaGFyZAACBAQG9KFMALYC6w","seats":["person","hard"],"type":"resume","v":1},

@@ -9,9 +9,10 @@ import type * as president from "./president.js";
 /** A request to the engine. */
 export type Request =
   | AboutRequest | RulesRequest | OpenRequest | ResumeRequest | ReplayRequest | ViewRequest | ObservationsRequest
-  | UpdateRequest | ActRequest | UndoRequest | TerminateRequest | RunRequest | HintRequest | CheckRequest
-  | RecordRequest | CloseRequest | StopRequest | CreateRequest | LoadRequest | SaveRequest | DealRequest
-  | ApplyRequest | StatusRequest | ActionsRequest | LookRequest | AdvanceRequest | SampleRequest | ChooseRequest;
+  | UpdateRequest | ActRequest | ActTextRequest | UndoRequest | TerminateRequest | RunRequest | HintRequest
+  | CheckRequest | RecordRequest | CloseRequest | StopRequest | CreateRequest | LoadRequest | SaveRequest
+  | DealRequest | ApplyRequest | StatusRequest | ActionsRequest | LookRequest | AdvanceRequest | SampleRequest
+  | ChooseRequest;
 
 /** A response from the engine. */
 export type Answer =
@@ -161,13 +162,29 @@ export interface ActRequest {
   readonly seat: number;
   /** The per-seat sequence number, from the view response on which the player decided. */
   readonly made: number;
-  /** The action. Send either this or text. */
-  readonly action?: core7.Action | president.Action;
+  /** The action. */
+  readonly action: core7.Action | president.Action;
+  /** The language of text for players in the response. Defaults to English. */
+  readonly language?: Language;
+}
+
+/** Apply a human player's typed move. The request is idempotent, so it is safe to retry. */
+export interface ActTextRequest {
+  /** The format version. */
+  readonly v: 1;
+  /** The request type. */
+  readonly type: "act";
+  /** The match ID. */
+  readonly match: number;
+  /** The acting seat. */
+  readonly seat: number;
+  /** The per-seat sequence number, from the view response on which the player decided. */
+  readonly made: number;
   /**
    * The move as the player typed it, such as 5 5 or red. If it is not a move, the message of the unreadable
    * response is for the player.
    */
-  readonly text?: string;
+  readonly text: string;
   /** The language of text for players in the response. Defaults to English. */
   readonly language?: Language;
 }
