@@ -61,7 +61,8 @@ type Comparison struct {
 
 	// Thorough is recommended. It compares the engine again after the illegal actions, which then include those of seats
 	// that do not exist. Legal must be empty for a seat that is waiting, and must not repeat an action. Run adds a match
-	// in which the points exceed 255, unless Rules shortens it.
+	// in which the points exceed 255, unless Rules shortens it. Illegal actions are tried only in the first five rounds of a
+	// match and in the last.
 	Thorough bool
 	// Timeout, if positive, limits each call of the engine, which then runs on another goroutine. A call that hangs is
 	// reported without minimizing, and keeps running.

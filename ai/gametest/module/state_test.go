@@ -38,7 +38,8 @@ func (s *stateChecker) find() []string {
 			for _, declaration := range file.Decls {
 				function, _ := declaration.(*ast.FuncDecl)
 				ast.Inspect(declaration, func(n ast.Node) bool {
-					if spec, ok := n.(*ast.TypeSpec); ok && function == nil {
+					// A command may declare types with locks, as long as no package-level variable has one. A library may not.
+					if spec, ok := n.(*ast.TypeSpec); ok && function == nil && file.Name.Name == "main" {
 						ast.Inspect(spec.Type, func(n ast.Node) bool {
 							if syncPackage(s.info, n) != "" {
 								s.mark(s.info.Defs[spec.Name])
@@ -309,7 +310,7 @@ func mutable(t types.Type) bool {
 
 // The checker reports each kind of write on the right line, and has no false positives on similar code.
 func TestStateChecker(t *testing.T) {
-	const head = `package core
+	const head = `
 import "slices"
 import "sync"
 type box struct{ n int; list [3]int; more []int }
@@ -350,10 +351,11 @@ func f(b box, list []int, own map[int]int, m *memo) {
 		`}; func (m memo) at(n int) { m.known[n] = 1 }; var memos = memo{table}; func h() { memos.at(1)`: "m.known[n]",
 		`}; var late = sync.OnceValue(made.size); func h() {`:                                            "sync",
 		`}; var once sync.Once; func h() {`:                                                              "sync",
-		`}; type lock struct{ m sync.Mutex }; var locks = []struct{ l *lock }{}; func h() {`:             "sync",
-		`}; type lock struct{ m sync.Mutex }; func g() *lock { return nil }; var l = g(); func h() {`:    "sync",
+		`}; type lock struct{ m sync.Mutex }; func h() {`:                                                "sync",
+		`}; type lock struct{ m sync.Mutex }; var locks = []struct{ l *lock }{}; func main() {`:          "sync",
+		`}; type lock struct{ m sync.Mutex }; func g() *lock { return nil }; var l = g(); func main() {`: "sync",
 
-		`}; type lock struct{ m sync.Mutex }; func h() { var l lock; _ = l`:                   "",
+		`}; type lock struct{ m sync.Mutex }; func main() { var l lock; _ = l`:                "",
 		`b = kept; b.n = kept.size() + table[1] + len(word[1:]) + made.n; b.grow()`:           "",
 		`list = append(list, kept.list[1:]...); for _, n := range kept.list[:2] { b.n += n }`: "",
 		`kept := b; kept.n = 1; p := &kept; p.size()`:                                         "",
@@ -362,7 +364,11 @@ func f(b box, list []int, own map[int]int, m *memo) {
 		`var once sync.Once; once.Do(func() {}); slices.Contains(all, 1)`:                     "",
 	} {
 		s := &stateChecker{source: newSource(), aliases: map[types.Object]bool{}}
-		file, err := parser.ParseFile(s.fset, "code.go", head+code+"\n}\n", parser.SkipObjectResolution)
+		clause := "package core"
+		if strings.Contains(code, "func main") {
+			clause = "package main"
+		}
+		file, err := parser.ParseFile(s.fset, "code.go", clause+head+code+"\n}\n", parser.SkipObjectResolution)
 		require.NoError(t, err, code)
 		s.check("core", []*ast.File{file})
 		findings := s.find()
