@@ -27,13 +27,7 @@ func core7Suite(e *engine, o options) (suite, error) {
 			return core7Engine(e.start(s.Rules(), position), s)
 		},
 	}
-	return suite{c.Run, func(text string) error {
-		r, err := core7.ParseRecord(text)
-		if err != nil {
-			return err
-		}
-		return c.Check(r)
-	}}, cmp.Or(rulesErr, ignoreErr, e.checkReports("pending", "hands", "legal", "wins", "over", "winner", "result", "position", "sees", "events"))
+	return newSuite(c.Run, c.Check, core7.ParseRecord, core7.ParseAction), cmp.Or(rulesErr, ignoreErr, e.checkReports("pending", "hands", "legal", "wins", "over", "winner", "result", "position", "sees", "events"))
 }
 
 func core7Engine(m *match, start core7.State) core7test.Engine {

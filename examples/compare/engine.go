@@ -28,6 +28,7 @@ type engine struct {
 	// A round trip takes longer than most requests. So a first run sends actions without waiting, and only finds out
 	// whether there is a difference.
 	pipelined  bool
+	found      string      // the record in which that run found a difference
 	unfinished atomic.Bool // the last match was not played to its end
 
 	mutex     sync.Mutex // a call that has timed out may still be running

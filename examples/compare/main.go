@@ -39,6 +39,7 @@ type options struct {
 type suite struct {
 	run   func(cases int, pick func(n int) int) error
 	check func(record string) error
+	code  func(record, action string) string // the error code of an action at the end of a record, or ""
 }
 
 var games = map[string]func(*engine, options) (suite, error){"president": presidentSuite, "core7": core7Suite}
@@ -63,7 +64,7 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 	flags.StringVar(&o.game, "game", "president", "`name` of the game: president or core7")
 	flags.IntVar(&o.cases, "n", 100, "number of cases")
 	flags.Uint64Var(&o.seed, "seed", 1, "random seed; the same flags give the same cases")
-	flags.StringVar(&o.report, "check", "", "check only the record in this `file`, such as a saved report")
+	flags.StringVar(&o.report, "check", "", "check only the record in this `file`, such as a saved report, and minimize it again if it fails")
 	flags.DurationVar(&o.timeout, "timeout", 10*time.Second, "time limit for each response")
 	flags.Func("ignore", "comma-separated error `codes` or clauses, such as leader_passes or P9, of illegal actions that the engine allows",
 		func(list string) error {
@@ -78,15 +79,23 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 	o.command = flags.Args()
 	e := &engine{ctx: ctx, options: o}
 	defer e.stop()
-	err := compare(e, o, stderr)
+	code, err := compare(e, o, stderr)
 	diff, different := errors.AsType[*gametest.Difference](err)
 	switch {
+	case ctx.Err() != nil && e.found != "":
+		fmt.Fprintln(stderr, "compare: interrupted while minimizing; -check shows the difference in the record that was printed")
+		fmt.Fprint(stdout, e.found)
+		return 1
 	case ctx.Err() != nil:
 		fmt.Fprintln(stderr, "compare: interrupted")
 	case err == nil:
-		fmt.Fprintf(stdout, "No difference in %s.\n", strings.Join(append([]string{"legality"}, e.about.Reports...), ", "))
+		fmt.Fprintf(stdout, "No difference in %s (%s).\n", strings.Join(append([]string{"legality"}, e.about.Reports...), ", "),
+			cmp.Or(o.report, fmt.Sprintf("-n %d -seed %d", o.cases, o.seed)))
 		return 0
 	case different:
+		if code != "" {
+			fmt.Fprintf(stderr, "compare: if the engine allows this action on purpose, use -ignore %s\n", code)
+		}
 		fmt.Fprint(stdout, reword(e.lastLines+diff.Error()))
 		return 1
 	default:
@@ -95,18 +104,19 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 	return 2
 }
 
-// compare returns nil, a *gametest.Difference, or a mistake in the setup.
-func compare(e *engine, o options, progress io.Writer) error {
+// compare returns nil, a *gametest.Difference, or a mistake in the setup. If the engine accepted an illegal action, it
+// also returns that action's error code.
+func compare(e *engine, o options, progress io.Writer) (code string, err error) {
 	switch {
 	case games[o.game] == nil:
-		return fmt.Errorf("unknown -game %q: want president or core7", o.game)
+		return "", fmt.Errorf("unknown -game %q: want president or core7", o.game)
 	case len(o.command) == 0:
-		return errors.New("missing the engine's command, as in: compare -- node my-engine.js")
+		return "", errors.New("missing the engine's command, as in: compare -- node my-engine.js")
 	case o.timeout <= 0:
-		return fmt.Errorf("invalid -timeout %v: want a positive duration", o.timeout)
+		return "", fmt.Errorf("invalid -timeout %v: want a positive duration", o.timeout)
 	}
 	if err := e.greet(); err != nil {
-		return err
+		return "", err
 	}
 	s, err := games[o.game](e, o)
 	if err == nil && o.report != "" {
@@ -117,7 +127,8 @@ func compare(e *engine, o options, progress io.Writer) error {
 	} else if err == nil {
 		e.pipelined = true
 		if err = s.run(o.cases, rand.New(rand.NewPCG(o.seed, 0)).IntN); err != nil {
-			if _, different := errors.AsType[*gametest.Difference](err); different {
+			if diff, ok := errors.AsType[*gametest.Difference](err); ok && e.ctx.Err() == nil {
+				e.found = diff.Record
 				fmt.Fprintln(progress, "compare: found a difference; minimizing it")
 			}
 			e.stop()
@@ -131,9 +142,36 @@ func compare(e *engine, o options, progress io.Writer) error {
 		// A saved report is checked in a fresh process, which has nothing left from other matches.
 		diff.Unreliable = diff.Unreliable || diff.Field != "timeout" && s.check(diff.Record) == nil
 		e.stop()
-		e.lastLines = lines
+		if e.lastLines = lines; diff.Field == "Apply" {
+			code = s.code(diff.Record, diff.Cause)
+		}
 	}
-	return err
+	return code, err
+}
+
+// newSuite returns the suite of a game with the given Comparison methods and parsers.
+func newSuite[R interface{ State() (S, error) }, S interface{ Check(A) error }, A any](
+	run func(int, func(int) int) error, check func(R) error, parseRecord func(string) (R, error), parseAction func(string) (A, error),
+) suite {
+	return suite{
+		run: run,
+		check: func(text string) error {
+			r, err := parseRecord(text)
+			if err != nil {
+				return err
+			}
+			return check(r)
+		},
+		code: func(text, action string) string {
+			r, _ := parseRecord(text)
+			s, _ := r.State()
+			a, err := parseAction(action)
+			if reason, illegal := s.Check(a).(interface{ Code() string }); illegal && err == nil {
+				return reason.Code()
+			}
+			return ""
+		},
+	}
 }
 
 // recordIn returns the record at the end of a report, or all of the text if it has only a record.

@@ -3,6 +3,7 @@ package main
 import (
 	"bufio"
 	"bytes"
+	"context"
 	"encoding/json"
 	"fmt"
 	"os"
@@ -99,10 +100,10 @@ func TestCompare(t *testing.T) {
 		status              int
 		want                string
 	}{
-		{"", `{}`, "", 0, "No difference in legality"},
+		{"", `{}`, "", 0, `No difference in legality \(-n 2 -seed 1\)`},
 		{"rules", `{"rules":{"players":[3,4],"reenter":[true],"equal":"any","enders":[[],["8"]],"opener":["seat0","3c"]}}`, "-n 8", 0, "No difference"},
 		{"rules", `{"rules":"any"}`, "", 1, "unsupported rules"},
-		{"lax", all, "", 1, `^compare: found a difference; minimizing it\nThe engine's last lines(?s).*Apply\(\d:pass\) = true, want false \(P7\)`},
+		{"lax", all, "", 1, `^compare: found a difference; minimizing it\n.* -ignore leader_passes\nThe engine's last lines(?s).*Apply\(\d:pass\) = true, want false \(P7\)`},
 		{"lax", all, "-ignore leader_passes", 0, "No difference in legality, turn"},
 		{"lax", all, "-ignore p7", 0, "No difference"},
 		{"changed", all, "", 1, `changed by rejecting \d:pass`},
@@ -138,7 +139,30 @@ func TestCompare(t *testing.T) {
 				require.NoError(t, os.WriteFile(saved, []byte(report), 0o600))
 				status, again := compare("-check", saved)
 				require.Equal(t, strings.Contains(report, "may not reproduce"), status == 0, "%s\n%s", report, again)
+				require.NotEqual(t, 2, status, again)
 			}
 		})
 	}
+}
+
+// cancelOnWrite cancels a context when the command reports progress.
+type cancelOnWrite func()
+
+func (cancel cancelOnWrite) Write(text []byte) (int, error) {
+	cancel()
+	return len(text), nil
+}
+
+func TestCompare_InterruptKeepsFinding(t *testing.T) {
+	program, err := os.Executable()
+	require.NoError(t, err)
+	engine := []string{"--", program, "engine", "lax", "{}"}
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	var record, report bytes.Buffer
+	require.Equal(t, 1, run(ctx, engine, &record, cancelOnWrite(cancel)))
+	saved := filepath.Join(t.TempDir(), "report.txt")
+	require.NoError(t, os.WriteFile(saved, record.Bytes(), 0o600))
+	require.Equal(t, 1, run(t.Context(), append([]string{"-check", saved}, engine...), &report, &report))
+	require.Contains(t, report.String(), "(P7)")
 }

@@ -36,14 +36,8 @@ func presidentSuite(e *engine, o options) (suite, error) {
 			return presidentEngine(e.start(s.Rules(), position), s)
 		},
 	}
-	return suite{c.Run, func(text string) error {
-			r, err := president.ParseRecord(text)
-			if err != nil {
-				return err
-			}
-			return c.Check(r)
-		}}, cmp.Or(rulesErr, ignoreErr, e.checkReports(
-			"turn", "hands", "legal", "distinct", "reversed", "places", "roles", "points", "over", "standings", "position", "sees", "events"))
+	return newSuite(c.Run, c.Check, president.ParseRecord, president.ParseAction), cmp.Or(rulesErr, ignoreErr, e.checkReports(
+		"turn", "hands", "legal", "distinct", "reversed", "places", "roles", "points", "over", "standings", "position", "sees", "events"))
 }
 
 func presidentEngine(m *match, start president.State) presidenttest.Engine {
