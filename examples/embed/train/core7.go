@@ -221,7 +221,7 @@ func (t *core7Table) record(last bool) (string, error) {
 	for _, n := range s.actions {
 		again.act(int(n))
 	}
-	return core7.Record{Rules: t.fresh.Rules(), Actions: told, Tags: cards.Tags{Finished: last}}.Notation(), nil
+	return core7.Record{Rules: t.fresh.Rules(), Actions: told, Tags: cards.Tags{Finished: last && again.state.Pending() == 0}}.Notation(), nil
 }
 
 func (t *core7Table) history() (*stories, *chance) {

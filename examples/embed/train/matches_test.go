@@ -16,6 +16,7 @@ import (
 	"github.com/cardverse/rules/ai"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/core7"
+	"github.com/cardverse/rules/examples/match"
 	"github.com/cardverse/rules/president"
 )
 
@@ -104,6 +105,21 @@ func TestStep_EndOfMatch(t *testing.T) {
 	require.Zero(t, a.Over[0])
 	after, _ := replayed(t, m, 0)
 	require.NotZero(t, after.Shown(0), "the next action must apply to the new match")
+}
+
+// The record of an abandoned match is not marked finished.
+func TestReset_Record(t *testing.T) {
+	duel, err := NewCore7(core7.Default(), Options{Rows: 1})
+	require.NoError(t, err)
+	table, err := NewPresident(president.Default(4), Options{Rows: 1})
+	require.NoError(t, err)
+	for _, m := range []*Matches{duel, table} {
+		require.NoError(t, m.Reset(0))
+		text, err := m.Record(0, true)
+		require.NoError(t, err)
+		_, err = match.Read([]byte(text), match.Core7(), match.President())
+		require.NoError(t, err)
+	}
 }
 
 // A seat that returns two cards acts twice in a row. Only that seat sees the first choice, the order does not matter, and the

@@ -381,7 +381,10 @@ func (t *presidentTable) record(last bool) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	return president.Record{Rules: t.fresh.Rules(), Actions: t.tell(s), Tags: cards.Tags{Finished: last}}.Notation(), nil
+	r := president.Record{Rules: t.fresh.Rules(), Actions: t.tell(s)}
+	end, err := r.State()
+	r.Tags.Finished = last && end.Pending() == 0 // Reset may have abandoned the match
+	return r.Notation(), err
 }
 
 func (t *presidentTable) history() (*stories, *chance) {
