@@ -2,6 +2,7 @@ package gametest_test
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 	"math/rand/v2"
 	"testing"
@@ -80,13 +81,13 @@ func Example() {
 	// search wins 7.4 of 10 points, <nil>
 }
 
-// positionText formats a position.
-func positionText(s state) string { return fmt.Sprintf("%+v", s) }
+// positionText formats a position. The State itself prints no hidden bid.
+func positionText(s state) string { return fmt.Sprint(s.View(0), s.View(1)) }
 
 // drawMatch generates a possibly unfinished match. It picks indices into the legal actions, so that a failing match
 // shrinks.
 func drawMatch(pick func(n int) int) gametest.Match[state, action] {
-	m := gametest.Match[state, action]{Start: goofspiel.New(), Players: 2}
+	m := gametest.Match[state, action]{Start: goofspiel.New()}
 	s := m.Start
 	for range pick(9) {
 		seat := s.Pending().First()
@@ -101,7 +102,7 @@ func drawMatch(pick func(n int) int) gametest.Match[state, action] {
 	return m
 }
 
-// TestGoofspiel checks the state machine invariants and that bids stay hidden.
+// TestGoofspiel checks the state machine invariants, the updates of a client, and that bids stay hidden.
 func TestGoofspiel(t *testing.T) {
 	all := suite{
 		Notation: positionText,
@@ -118,6 +119,18 @@ func TestGoofspiel(t *testing.T) {
 		pick := func(n int) int { return rapid.IntRange(0, n-1).Draw(t, "pick") }
 		m := drawMatch(pick)
 		all.Play(t, m)
+		host, client := game.NewHost(m.Start, 2), game.Client[view, seen]{}
+		for _, a := range m.Actions { // a client follows the match over JSON
+			_, err := host.Apply(a)
+			require.NoError(t, err)
+			sent, err := json.Marshal(host.Update(0, client.Cursor))
+			require.NoError(t, err)
+			var update game.Update[view, seen]
+			require.NoError(t, json.Unmarshal(sent, &update))
+			client, err = client.Apply(update)
+			require.NoError(t, err)
+			require.Equal(t, host.View(0), client.View)
+		}
 		if n := len(m.Actions); n%2 == 1 { // one bid is hidden: replace it
 			other := m
 			other.Actions = append([]action{}, m.Actions...)
@@ -130,6 +143,7 @@ func TestGoofspiel(t *testing.T) {
 			*last = legal[pick(len(legal))]
 			all.Alike(t, 1-last.By(), m, other)
 			all.Alike(t, cards.Spectator, m, other)
+			all.Discreet(t, m, other)
 		}
 	})
 	require.Equal(t, cards.Seats(0).With(0).With(1), goofspiel.New().Pending())

@@ -18,7 +18,7 @@ type T interface {
 // unfinished.
 type Match[S, A any] struct {
 	Start   S
-	Players int // seats are numbered from 0
+	Players int // seats are numbered from 0; if it is not set, a [Game] infers it
 	Actions []A
 }
 
@@ -57,6 +57,25 @@ func (m Match[S, A]) Viewers() []cards.Seat {
 	return append(list, cards.Spectator)
 }
 
+// withPlayers returns m with Players set. The players are the seats that have a view of their own, and any that become pending.
+func (Game[S, V, A, E, O]) withPlayers(m Match[S, A]) Match[S, A] {
+	if m.Players > 0 {
+		return m
+	}
+	s := m.Start
+	pending := s.Pending()
+	for _, a := range m.Actions {
+		s, _ = s.Next(a)
+		pending |= s.Pending()
+	}
+	for seat := range cards.MaxSeat + 1 {
+		if pending.Has(seat) || m.Start.View(seat).Seat() == seat {
+			m.Players = int(seat) + 1
+		}
+	}
+	return m
+}
+
 // nonPlayers are seat numbers that no player can have.
 var nonPlayers = [...]cards.Seat{cards.Chance, cards.Nobody, cards.MaxSeat + 1, 127, -128}
 
@@ -71,6 +90,7 @@ var nonPlayers = [...]cards.Seat{cards.Chance, cards.Nobody, cards.MaxSeat + 1, 
 //   - the notation round-trips through Parse, if set
 func (g Game[S, V, A, E, O]) Play(t T, m Match[S, A]) {
 	t.Helper()
+	m = g.withPlayers(m)
 	var model Model[A]
 	if g.Model != nil {
 		model = g.Model(m.Start)

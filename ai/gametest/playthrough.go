@@ -13,6 +13,7 @@ import (
 // once, and views are omitted when only one player is to act.
 func (g Game[S, V, A, E, O]) Playthrough(t T, m Match[S, A]) string {
 	t.Helper()
+	m = g.withPlayers(m)
 	var out strings.Builder
 	s := m.Start
 	for i := 0; ; i++ {

@@ -27,6 +27,7 @@ func (g Game[S, V, A, E, O]) Alike(t T, seat cards.Seat, a, b Match[S, A]) {
 		t.Fatalf("the matches must have equal length, got %d and %d actions", len(a.Actions), len(b.Actions))
 		return
 	}
+	a, b = g.withPlayers(a), g.withPlayers(b)
 	s, u := a.Start, b.Start
 	for i := 0; ; i++ {
 		if fault := g.difference(s, u, seat); fault != "" {

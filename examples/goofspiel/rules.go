@@ -1,6 +1,6 @@
 // Package goofspiel is a minimal game without records, intended as a template for your own. The file rules.go implements
-// the interfaces of package cards/game, which is enough for the generic bots, the arena and the test suite. The file
-// match.go adds JSON encoding and narration, for programs built on package examples/match.
+// the interfaces of package cards/game, which is enough for a Host, the generic bots and the arena. The other files add
+// safe printing, JSON and narration. See "Adding a game" in examples/README.md.
 //
 // Two players each hold the cards 1 to 4. In round n, both secretly bid a card. The higher bid wins n points, a tie
 // scores nothing, and both cards are discarded.
@@ -29,6 +29,15 @@ type hand [rounds]bool
 
 func (h hand) has(card int) bool { return card >= 1 && card <= len(h) && h[card-1] }
 
+func (h hand) size() (n int) {
+	for _, left := range h {
+		if left {
+			n++
+		}
+	}
+	return n
+}
+
 // New returns the initial state.
 func New() State {
 	return State{hands: [seats]hand{{true, true, true, true}, {true, true, true, true}}}
@@ -43,15 +52,7 @@ func (s State) Points(seat cards.Seat) int {
 }
 
 // round counts from 1; it is 5 when the match is over.
-func (s State) round() int {
-	n := 1
-	for _, left := range s.hands[0] {
-		if !left {
-			n++
-		}
-	}
-	return n
-}
+func (s State) round() int { return rounds + 1 - s.hands[0].size() }
 
 // Action is a bid.
 type Action struct {
