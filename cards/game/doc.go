@@ -24,6 +24,5 @@
 //
 // A game consists of types that implement [State], [View], [Action] and
 // [Event], plus an observation type: the part of an event that one seat sees.
-// There is no registration step. Host and the packages ai, ai/arena and
-// ai/gametest work with any such game.
+// The other interfaces are optional. See "Adding a game" in examples/README.md.
 package game

@@ -5,9 +5,6 @@ import "github.com/cardverse/rules/cards"
 // State is a complete position, including hidden cards, so only trusted code
 // should see it. It is immutable and therefore safe for concurrent use. Its
 // methods must accept any argument without panicking.
-//
-// Two more methods are optional. A Host uses AppendApply(dst []E, a A) (S, []E, error) instead of Apply to avoid
-// allocations, and Finish() (S, []E) to end a match early.
 type State[S, V, A, E any] interface {
 	// Apply returns the state after an action and the events it caused. If the
 	// action is illegal, it returns the unchanged state and an error.
@@ -42,9 +39,6 @@ type Action interface {
 
 // Event is one consequence of an action. It may contain hidden cards, so only
 // trusted code should see it.
-//
-// If the State has AppendApply, a Host also uses the optional method Public() bool, which reports whether For returns
-// the same for every seat.
 type Event[O any] interface {
 	// For returns a seat's observation of the event, with hidden information
 	// removed. An unknown seat is treated as a spectator.

@@ -165,9 +165,9 @@ func (m *match[S, V, A, E, O]) observe(events []E) {
 		copy(past[from:], spectator)
 	}
 	// An event that embeds another inherits its Public method, so Public counts only if the State opts in.
-	_, optedIn := any(&m.state).(appender[S, A, E])
+	_, optedIn := any(&m.state).(Appender[S, A, E])
 	for i := range events {
-		if e, ok := any(&events[i]).(interface{ Public() bool }); optedIn && ok && e.Public() {
+		if e, ok := any(&events[i]).(PublicEvent); optedIn && ok && e.Public() {
 			continue
 		}
 		for seat, past := range players {

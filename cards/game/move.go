@@ -6,7 +6,7 @@ import (
 	"github.com/cardverse/rules/cards"
 )
 
-var errNoMoves = errors.New("game: the game's View has no ParseMove method")
+var errNoMoves = errors.New("game: this game does not supply View.ParseMove")
 
 // SubmitText is [Host.Submit] for a move as a player types it, such as "5 5" or "red"; see ParseMove of the game's
 // View. It is safe to retry with the same made.
@@ -23,7 +23,7 @@ func (h *Host[S, V, A, E, O]) SubmitText(seat cards.Seat, made int, text string)
 	if err != nil {
 		return Receipt{}, err
 	}
-	view, ok := any(m.stateAfter(index).View(seat)).(interface{ ParseMove(string) (A, error) })
+	view, ok := any(m.stateAfter(index).View(seat)).(MoveParser[A])
 	if !ok {
 		return Receipt{}, errNoMoves
 	}

@@ -8,14 +8,9 @@ import (
 	"github.com/cardverse/rules/cards"
 )
 
-// appender is a State with the optional method AppendApply.
-type appender[S, A, E any] interface {
-	AppendApply([]E, A) (S, []E, error)
-}
-
 // appendApply applies an action to *s in place and appends its events to dst. On error it changes neither.
 func appendApply[S State[S, V, A, E], V, A, E any](s *S, dst []E, a A) ([]E, error) {
-	if fast, ok := any(s).(appender[S, A, E]); ok {
+	if fast, ok := any(s).(Appender[S, A, E]); ok {
 		next, events, err := fast.AppendApply(dst, a)
 		if err != nil {
 			return dst, err
@@ -33,7 +28,7 @@ func appendApply[S State[S, V, A, E], V, A, E any](s *S, dst []E, a A) ([]E, err
 
 var (
 	errEarly    = errors.New("game: the match cannot end early in this position")
-	errNoFinish = errors.New("game: a match of this game cannot end early")
+	errNoFinish = errors.New("game: a match of this game cannot end early, because it does not supply State.Finish")
 )
 
 // terminate returns the state after a termination, and its events. Only an early end changes the state.
@@ -46,7 +41,7 @@ func terminate[S State[S, V, A, E], V, A, E any](s S, cause cards.Cause) (S, []E
 	case cause != cards.EndedEarly:
 		return s, nil, nil
 	}
-	finisher, ok := any(s).(interface{ Finish() (S, []E) })
+	finisher, ok := any(s).(Finisher[S, E])
 	if !ok {
 		return s, nil, errNoFinish
 	}

@@ -57,7 +57,7 @@ func (c Client[V, O]) Apply(u Update[V, O]) (Client[V, O], error) {
 
 // advance returns the view after some observations. It reports false if V has no Advance method or Advance rejects them.
 func advance[V, O any](view V, observations []O) (V, bool) {
-	v, ok := any(view).(interface{ Advance(...O) (V, error) })
+	v, ok := any(view).(Advancer[V, O])
 	if !ok {
 		return view, false
 	}
@@ -73,7 +73,7 @@ func advance[V, O any](view V, observations []O) (V, bool) {
 // sent on each connection, and replaces it with the client's when the client reports [ErrResync].
 //
 // For a custom game, updates contain observations only if the view has a MarshalJSON method. They omit the view only if
-// it also has an Advance method, as in CORE7 and President.
+// it is also an [Advancer], as in CORE7 and President.
 func (h *Host[S, V, A, E, O]) Update(seat cards.Seat, from string) Update[V, O] {
 	m, view, client := h.match(), h.View(seat), parseCursor(from)
 	current := h.cursor(seat, view, client.serial+1)
@@ -102,7 +102,7 @@ func (h *Host[S, V, A, E, O]) Update(seat cards.Seat, from string) Update[V, O] 
 // UpToDate reports whether a seat's [Client] with the given cursor has the current view, observations, sequence number
 // and termination. A long-polling server holds a request until this is false, and then responds with [Host.Update].
 //
-// It reports false for a view without a MarshalJSON method, and for a cursor from release v1.3.
+// It reports false for a view without a MarshalJSON method.
 func (h *Host[S, V, A, E, O]) UpToDate(seat cards.Seat, from string) bool {
 	client := parseCursor(from)
 	return client.hash != 0 && client == h.cursor(seat, h.View(seat), client.serial)

@@ -5,7 +5,15 @@ import (
 	"slices"
 
 	"github.com/cardverse/rules/cards"
+	"github.com/cardverse/rules/cards/game"
 	"github.com/cardverse/rules/president"
+)
+
+// The optional capabilities that a variant keeps.
+var (
+	_ game.Finisher[State[Sheet], president.Event] = State[Sheet]{}
+	_ game.MoveParser[president.Action]            = View[Sheet]{}
+	_ game.RoundCounter                            = View[Sheet]{}
 )
 
 // State is the state of a President match with the custom rule R. Engine is a named field because embedding it would
@@ -66,6 +74,9 @@ type View[R Rule] struct{ Engine president.View }
 
 // Seat returns the viewer's seat.
 func (v View[R]) Seat() cards.Seat { return v.Engine.Seat() }
+
+// Round returns the number of rounds begun, so that one seed deals other cards in each; see [game.RoundCounter].
+func (v View[R]) Round() int { return v.Engine.Round() }
 
 // Places returns the places taken in the round. Package match needs them to narrate a restored match.
 func (v View[R]) Places() president.Places { return v.Engine.Places() }

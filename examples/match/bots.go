@@ -41,7 +41,10 @@ func (m *match[S, V, A, E, O]) Step(ctx context.Context, b Bots) (acted bool, er
 	if b.Watch != nil {
 		t.Watch = func(move ai.Move[S, A, E]) { b.Watch(move.By) }
 	}
-	return t.Step(ctx, m.host())
+	if acted, err = t.Step(ctx, m.host()); m.Pending().Has(cards.Chance) {
+		err = m.kind.withCause(err)
+	}
+	return acted, err
 }
 
 // choose returns a bot's action. If ctx is canceled, it returns an error even if the bot has a partial result.

@@ -3,6 +3,7 @@ package match
 import (
 	"cmp"
 	"context"
+	"encoding"
 	"errors"
 
 	"github.com/cardverse/rules/ai"
@@ -10,8 +11,23 @@ import (
 	"github.com/cardverse/rules/ai/core7bot"
 	"github.com/cardverse/rules/ai/core7bot/exploit"
 	"github.com/cardverse/rules/cards"
+	"github.com/cardverse/rules/cards/game"
 	"github.com/cardverse/rules/core7"
 	"github.com/cardverse/rules/examples/narrate"
+)
+
+// The optional capabilities of CORE7.
+var (
+	_ game.Appender[core7.State, core7.Action, core7.Event] = core7.State{}
+	_ game.PublicEvent                                      = core7.Event{}
+	_ game.MoveParser[core7.Action]                         = core7.View{}
+	_ game.Advancer[core7.View, core7.Observation]          = core7.View{}
+	_ ai.Hidden[core7.State, core7.Action]                  = core7.View{}
+	_ encoding.TextUnmarshaler                              = (*core7.Action)(nil)
+	_ encoding.BinaryMarshaler                              = core7.Record{}
+	_ unmarshaler                                           = (*core7.View)(nil)
+	_ unmarshaler                                           = (*core7.Action)(nil)
+	_ unmarshaler                                           = (*core7.Observation)(nil)
 )
 
 // NewCore7 starts a match of CORE7. The error is that of [core7.New].

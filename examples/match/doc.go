@@ -14,11 +14,8 @@
 // Views, actions and observations keep their concrete types. Game-specific code, such as a renderer, uses a type
 // assertion: me.View().(president.View).
 //
-// Test errors with errors.Is and errors.As. Error codes are stable; message text is for people and may change.
-//
-// # Adding a game
+// Test errors with errors.Is and errors.As.
 //
 // [Core7] and [President] each return a [Game], which creates matches and parses that game's documents. [Define] builds
-// a Game from your own types. Package examples/goofspiel defines a new game, and examples/house adds a custom rule to
-// President.
+// a Game from your own types; see "Adding a game" in examples/README.md.
 package match

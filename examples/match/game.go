@@ -30,7 +30,8 @@ type Game interface {
 	// are the values of [Look.Observed] and [Look.Made] at that time. Earlier actions and observations are not
 	// restored, so the record of the match starts at the position.
 	Restore(position string, observed int, made ...int) (Match, error)
-	// Action parses an action from JSON or notation. A parse error is a *[cards.ParseError].
+	// Action parses an action from JSON, or from notation, which begins with a seat number. A parse error is a
+	// *[cards.ParseError]. For notation, a custom game's action needs an UnmarshalText method, whose errors are not converted.
 	Action(document []byte) (Action, error)
 	// Look parses a JSON view, for a client without access to the Match. The Look has no observations.
 	Look(view []byte) (Look, error)
@@ -48,14 +49,11 @@ type Refusal struct {
 	Clause   string // the violated clause, if any
 }
 
-// ErrGame is returned for an action or document of the wrong game, and for an operation that a game does not support.
-var ErrGame = errors.New("match: wrong or unsupported game")
-
 // Definition holds the functions from which [Define] builds a [Game]. Start and Players are required; the other
 // functions may be nil. Matches share the functions, so they must have no side effects.
 //
 // The type parameters are the state, view, action, event and observation types described in package cards/game. In
-// addition, V, A and O need MarshalJSON, and A needs String. [Game.Look] and [Game.Action] also need UnmarshalJSON.
+// addition, V, A and O need MarshalJSON, and A needs String. "Adding a game" in examples/README.md lists the optional methods.
 type Definition[S game.State[S, V, A, E], V view[A], A action, E game.Event[O], O Document] struct {
 	Name      string          // as in Game
 	Revisions func() []string // as in Game
@@ -112,11 +110,6 @@ type Positions[S any] interface {
 
 // Define returns the Game that d describes. If d lacks Start or Players, creating a match fails with [ErrGame].
 func Define[S game.State[S, V, A, E], V view[A], A action, E game.Event[O], O Document](d Definition[S, V, A, E, O]) Game {
-	if d.Start == nil || d.Players == nil {
-		d.Start = func(int, []byte) (start S, err error) { return start, ErrGame }
-		d.Players = func(S) int { return 0 }
-		d.Read, d.Positions = nil, nil
-	}
 	k := &kind[S, V, A, E, O]{Definition: d}
 	if d.ReadComments == nil {
 		k.ReadComments = k.readStandardComments
@@ -157,7 +150,21 @@ func (k *kind[S, V, A, E, O]) Revision() string {
 }
 
 func (k *kind[S, V, A, E, O]) New(players int, rules []byte) (Match, error) {
+	if err := k.require("Definition.Start", k.Start != nil); err != nil {
+		return nil, err
+	}
 	return k.from(k.Start(players, rules))
+}
+
+// require returns an error unless the game can create matches and supplies the named part.
+func (k *kind[S, V, A, E, O]) require(name string, supplied bool) error {
+	switch {
+	case k.Start == nil || k.Players == nil:
+		return lacks("both Definition.Start and Definition.Players")
+	case !supplied:
+		return lacks(name)
+	}
+	return nil
 }
 
 // from returns a match that begins at start, or nil and err if err is not nil.
@@ -169,8 +176,8 @@ func (k *kind[S, V, A, E, O]) from(start S, err error) (Match, error) {
 }
 
 func (k *kind[S, V, A, E, O]) read(record []byte) (Match, error) {
-	if k.Read == nil {
-		return nil, &gameError{"this game has no records"}
+	if err := k.require("Definition.Read", k.Read != nil); err != nil {
+		return nil, err
 	}
 	h, err := k.readAll(record)
 	if err != nil {
@@ -207,8 +214,8 @@ func (k *kind[S, V, A, E, O]) readPrefix(record []byte, err error) (Match, error
 }
 
 func (k *kind[S, V, A, E, O]) Restore(position string, observed int, made ...int) (Match, error) {
-	if k.Positions == nil {
-		return nil, ErrGame
+	if err := k.require("Definition.Positions", k.Positions != nil); err != nil {
+		return nil, err
 	}
 	start, err := k.Positions.Parse(position)
 	if err != nil {
@@ -222,8 +229,8 @@ func (k *kind[S, V, A, E, O]) Action(document []byte) (Action, error) {
 	var err error
 	if text, ok := any(&a).(encoding.TextUnmarshaler); ok && isNotation(document) {
 		err = text.UnmarshalText(document)
-	} else {
-		a, err = unmarshal[A](document)
+	} else if a, err = unmarshal[A](document, "Action"); err != nil && isNotation(document) {
+		err = &causedError{&cards.ParseError{Code: cards.CodeSyntax, Msg: "this game does not supply Action.UnmarshalText; send JSON"}, err}
 	}
 	if err != nil {
 		return nil, err
@@ -232,18 +239,21 @@ func (k *kind[S, V, A, E, O]) Action(document []byte) (Action, error) {
 }
 
 func (k *kind[S, V, A, E, O]) Look(document []byte) (Look, error) {
-	v, err := unmarshal[V](document)
+	v, err := unmarshal[V](document, "View")
 	if err != nil {
 		return nil, err
 	}
 	return &look[S, V, A, E, O]{kind: k, view: v}, nil
 }
 
+// unmarshaler is json.Unmarshaler, whose package this one does not link.
+type unmarshaler interface{ UnmarshalJSON([]byte) error }
+
 // unmarshal calls T's UnmarshalJSON and converts other errors, such as those of encoding/json, to a ParseError.
-func unmarshal[T any](document []byte) (value T, err error) {
-	reader, ok := any(&value).(interface{ UnmarshalJSON([]byte) error })
+func unmarshal[T any](document []byte, role string) (value T, err error) {
+	reader, ok := any(&value).(unmarshaler)
 	if !ok {
-		return value, &gameError{"this game cannot parse this type of document"}
+		return value, lacks(role + ".UnmarshalJSON")
 	}
 	var fault *cards.ParseError
 	if err = reader.UnmarshalJSON(document); err != nil && !errors.As(err, &fault) {

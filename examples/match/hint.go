@@ -34,4 +34,4 @@ type Choice struct {
 }
 
 // ErrUnknown is returned by [Look.Hint] for a game without hints.
-var ErrUnknown = errors.New("match: this game does not support hints")
+var ErrUnknown = errors.New("match: this game has no hints, because it does not supply Definition.Assess")

@@ -40,5 +40,9 @@ func (m *match[S, V, A, E, O]) league(ctx context.Context, l League) (arena.Repo
 			return bot
 		}})
 	}
-	return a.Run(ctx)
+	report, err := a.Run(ctx)
+	if len(l.Levels) == m.Players() {
+		err = m.kind.withCause(err)
+	}
+	return report, err
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/core7"
 	"github.com/cardverse/rules/examples/goofspiel"
+	"github.com/cardverse/rules/examples/house"
 	"github.com/cardverse/rules/examples/match"
 )
 
@@ -26,19 +27,35 @@ func TestLook_Check(t *testing.T) {
 	require.NoError(t, m.Look(0).Check(m.Look(0).Choices()[0]))
 }
 
-// Match.At(Acted()) returns the match as it was when the Look was taken.
+// games lists the games of the general tests: the built-in ones, a house rule and the template.
+var games = map[string]match.Game{
+	"core7": match.Core7(), "president": match.President(), "house": house.Game[noTriples](), "goofspiel": goofspiel.Game(),
+}
+
+// Match.At(Acted()) returns the match as it was when the Look was taken, and views and actions survive JSON.
 func TestLook_Acted(t *testing.T) {
-	m, err := match.NewCore7(core7.Default())
-	require.NoError(t, err)
-	random := rand.New(rand.NewPCG(1, 2)).IntN
-	bots := match.Bots{Levels: []ai.Level{ai.Easy, ai.Easy}, Pick: func(cards.Seat) func(int) int { return random }}
-	for m.Pending() != 0 {
-		before := m.Look(1)
-		require.Len(t, m.Actions(), before.Acted())
-		acted, err := m.Step(t.Context(), bots)
-		require.True(t, acted)
+	for name, g := range games {
+		m, err := g.New(3, nil)
 		require.NoError(t, err)
-		require.Equal(t, before.View(), m.At(before.Acted()).Look(1).View())
+		random := rand.New(rand.NewPCG(1, 2)).IntN
+		bots := match.Bots{Levels: []ai.Level{ai.Easy, ai.Easy, ai.Easy}, Pick: func(cards.Seat) func(int) int { return random }}
+		for m.Pending() != 0 {
+			before := m.Look(1)
+			require.Len(t, m.Actions(), before.Acted())
+			acted, err := m.Step(t.Context(), bots)
+			require.True(t, acted)
+			require.NoError(t, err)
+			require.Equal(t, before.View(), m.At(before.Acted()).Look(1).View())
+			view, _ := before.View().MarshalJSON()
+			remote, err := g.Look(view)
+			require.NoError(t, err, name)
+			require.Equal(t, before.View(), remote.View())
+			action, _ := m.Actions()[before.Acted()].MarshalJSON()
+			parsed, err := g.Action(action)
+			require.NoError(t, err, name)
+			require.Equal(t, m.Actions()[before.Acted()], parsed)
+		}
+		require.Len(t, m.Look(0).Scores(), m.Players(), name)
 	}
 }
 
@@ -55,13 +72,26 @@ func TestLook_Hint(t *testing.T) {
 	require.True(t, h.Choices[0].Exact)
 }
 
-// An invalid action is a ParseError in every game, including one that uses encoding/json. A game that cannot parse
-// views returns ErrGame.
+// An invalid action is a ParseError in every game, including one that uses encoding/json.
 func TestGame_Documents(t *testing.T) {
-	for _, g := range []match.Game{match.Core7(), match.President(), goofspiel.Game()} {
+	for _, g := range games {
 		_, err := g.Action([]byte(`{"seat":"x"}`))
 		require.ErrorAs(t, err, new(*cards.ParseError), g.Name())
 	}
-	_, err := goofspiel.Game().Look([]byte(`{}`))
-	require.ErrorIs(t, err, match.ErrGame)
+	_, err := goofspiel.Game().Action([]byte("0:bid=1"))
+	require.ErrorAs(t, err, new(*cards.ParseError))
+	require.ErrorContains(t, err, "Action.UnmarshalText")
+}
+
+// A league names the function that a game lacks.
+func TestLeague_Missing(t *testing.T) {
+	noDeal, noScore := match.PresidentDefinition(), match.PresidentDefinition()
+	noDeal.Deal, noScore.Score = nil, nil
+	for name, g := range map[string]match.Game{"Definition.Deal": match.Define(noDeal), "Definition.Score": match.Define(noScore)} {
+		m, err := g.New(3, nil)
+		require.NoError(t, err)
+		_, err = match.League{Levels: []ai.Level{ai.Easy, ai.Easy, ai.Easy}, Deals: 1}.Play(t.Context(), m)
+		require.ErrorIs(t, err, match.ErrGame)
+		require.ErrorContains(t, err, name)
+	}
 }

@@ -18,20 +18,17 @@ func ParseMove(l Look, text string) (Action, error) {
 	return parser.parseMove(text)
 }
 
-// moveParser is a view that accepts typed moves.
-type moveParser[A any] interface{ ParseMove(string) (A, error) }
-
 func (m *match[S, V, A, E, O]) SubmitText(seat cards.Seat, made int, text string) (game.Receipt, error) {
-	if _, ok := any(m.current().View(seat)).(moveParser[A]); !ok {
-		return game.Receipt{}, ErrGame
+	if _, ok := any(m.current().View(seat)).(game.MoveParser[A]); !ok {
+		return game.Receipt{}, lacks("View.ParseMove")
 	}
 	return m.host().SubmitText(seat, made, text)
 }
 
 func (l *look[S, V, A, E, O]) parseMove(text string) (Action, error) {
-	view, ok := any(l.view).(moveParser[A])
+	view, ok := any(l.view).(game.MoveParser[A])
 	if !ok {
-		return nil, ErrGame
+		return nil, lacks("View.ParseMove")
 	}
 	a, err := view.ParseMove(text)
 	if err == nil {

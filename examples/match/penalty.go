@@ -22,10 +22,13 @@ func markPenalty[O any](prelude, past []O, i int) O {
 	return o
 }
 
+// placesView is a view of President or of a variant.
+type placesView interface{ Places() president.Places }
+
 // preludeOf synthesizes the observations that markPenalty needs and a restored match of President lacks: the start of
 // the round and the places taken. It returns nil for a view without places.
 func preludeOf[O any](start View) []O {
-	v, ok := start.(interface{ Places() president.Places })
+	v, ok := start.(placesView)
 	if !ok {
 		return nil
 	}

@@ -2,14 +2,33 @@ package match
 
 import (
 	"context"
+	"encoding"
 	"errors"
 
 	"github.com/cardverse/rules/ai"
 	"github.com/cardverse/rules/ai/arena"
 	"github.com/cardverse/rules/ai/presidentbot"
 	"github.com/cardverse/rules/cards"
+	"github.com/cardverse/rules/cards/game"
 	"github.com/cardverse/rules/examples/narrate"
 	"github.com/cardverse/rules/president"
+)
+
+// The optional capabilities of President.
+var (
+	_ game.Appender[president.State, president.Action, president.Event] = president.State{}
+	_ game.Finisher[president.State, president.Event]                   = president.State{}
+	_ game.PublicEvent                                                  = president.Event{}
+	_ game.MoveParser[president.Action]                                 = president.View{}
+	_ game.Advancer[president.View, president.Observation]              = president.View{}
+	_ game.RoundCounter                                                 = president.View{}
+	_ ai.Hidden[president.State, president.Action]                      = president.View{}
+	_ placesView                                                        = president.View{}
+	_ encoding.TextUnmarshaler                                          = (*president.Action)(nil)
+	_ encoding.BinaryMarshaler                                          = president.Record{}
+	_ unmarshaler                                                       = (*president.View)(nil)
+	_ unmarshaler                                                       = (*president.Action)(nil)
+	_ unmarshaler                                                       = (*president.Observation)(nil)
 )
 
 // NewPresident starts a match of President. The error is that of [president.New].

@@ -95,12 +95,6 @@ func firstRecord(text []byte) int {
 	return 0
 }
 
-// gameError wraps ErrGame with a specific message.
-type gameError struct{ text string }
-
-func (e *gameError) Error() string { return e.text }
-func (e *gameError) Unwrap() error { return ErrGame }
-
 // NameOf returns the game named in a record or a JSON view, or "" if there is none.
 func NameOf(document []byte) string {
 	if name := compact.GameOf(document); name != "" {

@@ -24,7 +24,7 @@ func (m *match[S, V, A, E, O]) Record() Record {
 	}
 	if len(h.comments) > 0 {
 		if r = m.kind.WithComments(r, slices.Clone(h.comments)); r == nil {
-			return lossyRecord{cannotStore("comments")}
+			return lossyRecord{cannotStore(commentsPart)}
 		}
 	}
 	return r
@@ -36,10 +36,12 @@ func (m *match[S, V, A, E, O]) Comments() cards.Comments {
 
 func (m *match[S, V, A, E, O]) SetComment(action int, text string) error {
 	if k := m.kind; text != "" && k.Write != nil && k.WithComments(k.Write(m.loaded().start, cards.Tags{}, nil), nil) == nil {
-		return cannotStore("comments")
+		return cannotStore(commentsPart)
 	}
 	return m.host().SetComment(action, text)
 }
+
+const commentsPart = "comments without Definition.WithComments"
 
 func cannotStore(part string) error {
 	return &gameError{"match: this game's records cannot store " + part}

@@ -54,6 +54,10 @@ func requireSame(t require.TestingT, want, got match.Match, from int) {
 
 func requireReloads(t require.TestingT, m match.Match) {
 	r := m.Record()
+	if m.Game().Name() == "goofspiel" {
+		require.Nil(t, r)
+		return
+	}
 	for _, marshal := range []func() ([]byte, error){r.MarshalText, r.MarshalJSON, r.(encoding.BinaryMarshaler).MarshalBinary} {
 		data, err := marshal()
 		require.NoError(t, err)
@@ -68,11 +72,11 @@ func requireReloads(t require.TestingT, m match.Match) {
 }
 
 func TestRestoredMatchEqualsOriginal(t *testing.T) {
-	for name, g := range map[string]match.Game{"core7": match.Core7(), "president": match.President(), "house": house.Game[noTriples]()} {
+	for name, g := range games {
 		t.Run(name, rapid.MakeCheck(func(t *rapid.T) {
 			pick := rand.New(rand.NewPCG(rapid.Uint64().Draw(t, "seed"), 0)).IntN
 			var rules []byte
-			if name != "core7" {
+			if g.Name() == "president" {
 				rules = []byte(`{"rounds":2,"penalty":true}`)
 			}
 			whole, err := g.New(3+pick(4), rules)
@@ -89,7 +93,12 @@ func TestRestoredMatchEqualsOriginal(t *testing.T) {
 				made[seat] = original.Look(cards.Seat(seat)).Made()
 			}
 			m, err := g.Restore(original.Position(), observed, made...)
-			require.NoError(t, err)
+			if original.Position() == "" { // the template has neither positions nor records
+				require.ErrorContains(t, err, "Definition.Positions")
+				m, first, observed = whole.At(0), 0, 0
+			} else {
+				require.NoError(t, err)
+			}
 			for i, a := range actions[first:last] {
 				require.NoError(t, m.Apply(a))
 				require.NoError(t, m.SetComment(i, `"`+a.String()+"]\n"))
@@ -108,7 +117,7 @@ func TestRestoredMatchEqualsOriginal(t *testing.T) {
 				a, err := me.Choose(t.Context(), ai.Levels()[pick(4)], pick)
 				require.NoError(t, err)
 				require.NoError(t, me.Check(a))
-				if name != "core7" { // whose hints are slow and ignore the past
+				if g.Name() == "president" { // the hints of CORE7 are slow and ignore the past
 					hint, err := me.Hint(t.Context(), match.Question{Worlds: 2, Pick: pick})
 					require.NoError(t, err)
 					require.NoError(t, me.Check(hint.Choices[0].Action))
@@ -131,7 +140,7 @@ func TestRestoredMatchEqualsOriginal(t *testing.T) {
 			_, err = me.Choose(t.Context(), ai.Easy, pick)
 			require.ErrorIs(t, err, ai.ErrNothing)
 			_, err = me.Hint(t.Context(), match.Question{})
-			require.ErrorIs(t, err, ai.ErrNothing)
+			require.ErrorIs(t, err, map[bool]error{false: ai.ErrNothing, true: match.ErrUnknown}[name == "goofspiel"])
 		}))
 	}
 }

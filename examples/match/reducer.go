@@ -1,6 +1,8 @@
 package match
 
 import (
+	"github.com/cardverse/rules/ai"
+	"github.com/cardverse/rules/cards/game"
 	"github.com/cardverse/rules/cards/notation"
 	"github.com/cardverse/rules/cards/wire"
 )
@@ -21,7 +23,7 @@ func (k *kind[S, V, A, E, O]) LookOf(view View) Look {
 
 // SamplePosition returns a random position that is consistent with the view, or "" if the game cannot sample.
 func (l *look[S, V, A, E, O]) SamplePosition(pick func(n int) int) string {
-	v, ok := any(l.view).(interface{ Sample(func(int) int) S })
+	v, ok := any(l.view).(ai.Hidden[S, A])
 	if !ok || l.kind.Positions == nil {
 		return ""
 	}
@@ -30,14 +32,14 @@ func (l *look[S, V, A, E, O]) SamplePosition(pick func(n int) int) string {
 
 // AdvanceView returns the view after some JSON observations, or nil if the game cannot advance views.
 func (l *look[S, V, A, E, O]) AdvanceView(documents []wire.Value) (View, error) {
-	v, ok := any(l.view).(interface{ Advance(...O) (V, error) })
+	v, ok := any(l.view).(game.Advancer[V, O])
 	if !ok {
 		return nil, nil
 	}
 	observations := make([]O, len(documents))
 	for i, d := range documents {
 		var err error
-		if observations[i], err = unmarshal[O](d.Raw()); err != nil {
+		if observations[i], err = unmarshal[O](d.Raw(), "Observation"); err != nil {
 			return nil, notation.ShiftOffset(err, d.Offset())
 		}
 	}

@@ -14,7 +14,7 @@ import (
 func encodeBinary(record match.Record) (string, error) {
 	marshaler, ok := record.(encoding.BinaryMarshaler)
 	if !ok {
-		return "", ErrNone
+		return "", missing("Record.MarshalBinary")
 	}
 	data, err := marshaler.MarshalBinary()
 	return base64.RawURLEncoding.EncodeToString(data), err

@@ -49,8 +49,9 @@ func New(games ...Game) *Border {
 // request is a request that is being read.
 type request struct {
 	*wire.Object
-	ctx  context.Context
-	lang narrate.Language
+	border *Border
+	ctx    context.Context
+	lang   narrate.Language
 }
 
 // kind is a request type with its handler, which operates on either the Border or one match.
@@ -104,13 +105,16 @@ var members = []string{
 func (b *Border) Call(ctx context.Context, text []byte) (answer []byte) {
 	defer func() {
 		if recover() != nil { // the value could name cards
-			answer = fail(ErrBroken)
+			answer = fail(ErrBroken, ErrBroken)
 		}
 	}()
-	r := &request{ctx: ctx}
+	r := &request{border: b, ctx: ctx}
 	answer, err := b.answer(r, text)
 	if err != nil {
-		return b.refusal(wire.Locate(err, text), r.lang)
+		answer = b.refusal(wire.Locate(err, text), r.lang)
+	}
+	if answer == nil { // the message could name cards
+		return fail(ErrBroken, ErrBroken)
 	}
 	return answer
 }
@@ -290,7 +294,7 @@ func (b *Border) check(r *request) ([]byte, error) {
 	if err := r.Close(); err != nil {
 		return nil, err
 	}
-	return answer("legal", nil), look.Check(action)
+	return answer("legal", nil), asIllegal(look.Check(action))
 }
 
 func (b *Border) stop(r *request) ([]byte, error) {

@@ -11,6 +11,8 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/cardverse/rules/examples/embed/border"
+	"github.com/cardverse/rules/examples/goofspiel"
+	"github.com/cardverse/rules/examples/house"
 )
 
 // object is an arbitrary JSON object.
@@ -52,22 +54,24 @@ func (e *seededEntropy) Read(p []byte) (int, error) {
 	return e.source.Read(p)
 }
 
-// drawMatch generates an open request with a random game, rules, seats and seed.
-func drawMatch(t *rapid.T) object {
+// drawMatch generates a Border, which may offer a house rule, and an open request with a random game, rules, seats and seed.
+func drawMatch(t *rapid.T) (*border.Border, object) {
+	b := border.New(border.Core7(), goofspiel.Game(), rapid.SampledFrom([]border.Game{border.President(), house.Game[noTriples]()}).Draw(t, "variant"))
 	levels := []string{"person", "random", "easy", "normal", "hard"}
 	r := object{"type": "open", "seed": rapid.String().Draw(t, "seed")}
 	players := 2
-	if rapid.Bool().Draw(t, "core7") {
-		r["game"], r["rules"] = "core7", object{"cycle": rapid.SampledFrom([]string{"red-green-blue", "red-blue-green"}).Draw(t, "cycle")}
-	} else {
+	switch r["game"] = rapid.SampledFrom([]string{"core7", "president", "goofspiel"}).Draw(t, "game"); r["game"] {
+	case "core7":
+		r["rules"] = object{"cycle": rapid.SampledFrom([]string{"red-green-blue", "red-blue-green"}).Draw(t, "cycle")}
+	case "president":
 		players = rapid.IntRange(3, 6).Draw(t, "players")
-		r["game"], r["rules"] = "president", object{
+		r["rules"] = object{
 			"players": players, "rounds": rapid.IntRange(1, 3).Draw(t, "rounds"), "revolution": rapid.Bool().Draw(t, "revolution"),
 			"leader": rapid.SampledFrom([]string{"last", "president"}).Draw(t, "leader"),
 		}
 	}
 	r["seats"] = rapid.SliceOfN(rapid.SampledFrom(levels), players, players).Draw(t, "seats")
-	return r
+	return b, r
 }
 
 // people returns the human seats of an open request.
@@ -124,7 +128,7 @@ func everything(t require.TestingT, b *border.Border, match any, seats []int) []
 // and hints have no effect.
 func TestMatches(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		b, open := newBorder(), drawMatch(t)
+		b, open := drawMatch(t)
 		opened := ask(t, b, open)
 		require.Equal(t, "opened", opened["type"], "%v", opened)
 		match, seats := opened["match"], people(open)
@@ -140,8 +144,11 @@ func TestMatches(t *testing.T) {
 		if rapid.Bool().Draw(t, "notation") {
 			again["record"] = record["text"]
 		}
-		resumed := ask(t, b, again)["match"]
 		left := len(choices)
+		if open["game"] == "goofspiel" { // which has no records, so play it again from the start
+			again, left = open, 0
+		}
+		resumed := ask(t, b, again)["match"]
 		for turn(t, b, match, seats, pick) {
 			if len(seats) > 0 && open["game"] == "president" && len(choices)%16 == 0 {
 				hint := ask(t, b, object{"type": "hint", "match": match, "seat": seats[0]})
@@ -151,7 +158,9 @@ func TestMatches(t *testing.T) {
 		for turn(t, b, resumed, seats, func(int) int { left++; return choices[left-1] }) {
 		}
 		require.Equal(t, everything(t, b, match, seats), everything(t, b, resumed, seats))
-		replays(t, b, match, seats)
+		if open["game"] != "goofspiel" {
+			replays(t, b, match, seats)
+		}
 	})
 }
 

@@ -8,7 +8,7 @@ const (
 	ErrNoSeat   Failure = "no_such_seat"  // the match has no such seat
 	ErrHidden   Failure = "hidden"        // the seat is a bot's, so its cards are hidden
 	ErrIdle     Failure = "nothing_to_do" // a hint or choice for a seat that has no action
-	ErrNone     Failure = "not_in_game"   // the game does not support records, hints or rule text
+	ErrNone     Failure = "not_in_game"   // the request needs something that the game does not supply
 	ErrTooLarge Failure = "too_large"     // the request is longer than MaxRequest
 	ErrTooMany  Failure = "too_many"      // MaxMatches are open
 	ErrStopped  Failure = "stopped"       // the request was canceled
@@ -54,4 +54,4 @@ func (f Failure) Error() string {
 // MarshalJSON encodes the failure as a response:
 //
 //	{"v":1,"type":"failed","code":"no_such_match","message":"no such match is open"}
-func (f Failure) MarshalJSON() ([]byte, error) { return fail(f), nil }
+func (f Failure) MarshalJSON() ([]byte, error) { return fail(f, f), nil }

@@ -47,7 +47,7 @@ func (r *request) newMatch(g Game, players int) match.Match {
 		return read(r, "rules", func(rules []byte) (match.Match, error) { return g.New(players, rules) })
 	}
 	m, err := g.New(players, nil)
-	r.Join(err)
+	r.reject("game", err)
 	return m
 }
 
@@ -88,6 +88,8 @@ func (b *Border) recorded(r *request) match.Match {
 			return m, nil
 		case !unreadable && errors.As(err, &partial) && partial.Refused == nil: // an impossible termination
 			err = &cards.ParseError{Code: cards.CodeState, Msg: err.Error()}
+		case partial != nil && !unreadable:
+			err = asIllegal(err)
 		case unreadable && binary: // the binary form has no lines
 			err = &cards.ParseError{Code: fault.Code, Msg: fault.Msg}
 		case unreadable && inText:
@@ -108,11 +110,21 @@ func read[T any](r *request, member string, document func([]byte) (T, error)) (v
 		return value
 	}
 	value, err := document(v.Raw())
-	if errors.Is(err, match.ErrGame) {
-		r.Fail(member, cards.CodeUnknown, err.Error())
-	}
-	r.Join(notation.ShiftOffset(err, v.Offset()))
+	r.reject(member, notation.ShiftOffset(err, v.Offset()))
 	return value
+}
+
+// reject records a game's error about a field. One that has no response of its own becomes a parse error.
+func (r *request) reject(member string, err error) {
+	_, located := errors.AsType[*cards.ParseError](err)
+	switch {
+	case err == nil || located:
+	case errors.Is(err, match.ErrGame):
+		r.Fail(member, cards.CodeUnknown, strings.TrimPrefix(err.Error(), "match: "))
+	case r.border.refusal(err, r.lang) == nil:
+		r.Fail(member, cards.CodeSyntax, err.Error())
+	}
+	r.Join(err)
 }
 
 // viewpoint parses the seat field as a seat or the spectator. It accepts the seats of any match, but its parse error gives

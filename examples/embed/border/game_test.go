@@ -31,7 +31,7 @@ func TestCustomGame(t *testing.T) {
 		view := ask(t, b, object{"type": "view", "match": match, "seat": 0})["view"].(object)
 		act["action"] = view["legal"].([]any)[0]
 		require.Equal(t, "acted", ask(t, b, act)["type"])
-		require.Equal(t, "unknown_value", ask(t, b, object{"type": "check", "view": view, "action": bid})["code"])
+		require.Equal(t, "legal", ask(t, b, object{"type": "check", "view": view, "action": act["action"]})["type"])
 	}
 	require.Equal(t, "nobody", ask(t, b, object{"type": "run", "match": match})["waits"])
 	seen := ask(t, b, object{"type": "observations", "match": match, "seat": 0})

@@ -39,8 +39,8 @@ func (t *table) act(r *request) ([]byte, error) {
 	var err error
 	if action != nil {
 		receipt, err = t.match.Submit(seat, made, action)
-	} else if receipt, err = t.match.SubmitText(seat, made, text); errors.Is(err, match.ErrGame) {
-		err = ErrNone
+	} else {
+		receipt, err = t.match.SubmitText(seat, made, text)
 	}
 	if _, unreadable := errors.AsType[*cards.ParseError](err); unreadable {
 		err = r.failWith(textField, err)
@@ -49,7 +49,7 @@ func (t *table) act(r *request) ([]byte, error) {
 		w.Name("at").Int(receipt.Action)
 		w.Name("observed").Int(receipt.Seen)
 		w.Name("repeated").Bool(receipt.Repeated)
-	}), err
+	}), asIllegal(err)
 }
 
 // closeWritable finishes reading a request that changes the match, which a replay does not allow.

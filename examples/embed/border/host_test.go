@@ -12,7 +12,7 @@ import (
 // client is up to date until the next change, and no longer.
 func TestUndo(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		b, open := newBorder(), drawMatch(t)
+		b, open := drawMatch(t)
 		for seat := range open["seats"].([]string) {
 			open["seats"].([]string)[seat] = []string{"person", "easy"}[min(seat, 1)]
 		}
@@ -50,7 +50,7 @@ func TestUndo(t *testing.T) {
 		undone := on("undo", object{"actions": after["actions"].(float64) - acted["at"].(float64)})
 		require.Equal(t, []any{seen["actions"], seen["observed"]}, []any{undone["actions"], undone["observed"]})
 		requireNews(true)
-		if rapid.Bool().Draw(t, "restart") {
+		if open["game"] != "goofspiel" && rapid.Bool().Draw(t, "restart") {
 			id = ask(t, b, object{"type": "resume", "record": on("record", object{})["text"], "seats": open["seats"], "seed": open["seed"]})["match"]
 		} else {
 			defer func() {

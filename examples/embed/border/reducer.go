@@ -60,7 +60,7 @@ func (b *Border) viewLook(r *request) (fullLook, error) {
 
 func stateResponse(position string) ([]byte, error) {
 	if position == "" {
-		return nil, ErrNone
+		return nil, missing("Definition.Positions")
 	}
 	return answer("state", func(w *wire.Writer) { w.Name("state").String(position) }), nil
 }
@@ -124,7 +124,7 @@ func (b *Border) save(r *request) ([]byte, error) {
 		a, err := m.Game().Action(v.Raw())
 		if err == nil {
 			if err = m.Apply(a); err != nil { // a refusal would not say which action it is about
-				why := wire.Document(b.refusal(err, r.lang)).String("sentence")
+				why := wire.Document(b.refusal(asIllegal(err), r.lang)).String("sentence")
 				err = &cards.ParseError{Code: cards.CodeState, Msg: "illegal after the earlier actions, under these rules: " + why}
 			}
 		}
@@ -148,10 +148,14 @@ func (b *Border) deal(r *request) ([]byte, error) {
 		return nil, err
 	}
 	round := 0 // so that one seed serves a whole match
-	if v, ok := m.Look(cards.Spectator).View().(interface{ Round() int }); ok {
+	if v, ok := m.Look(cards.Spectator).View().(game.RoundCounter); ok {
 		round = v.Round()
 	}
-	return transition(m, true, m.Deal(key.Pick(cards.Chance, round))...)
+	actions := m.Deal(key.Pick(cards.Chance, round))
+	if len(actions) == 0 && m.Pending().Has(cards.Chance) {
+		return nil, missing("Definition.Deal")
+	}
+	return transition(m, true, actions...)
 }
 
 func (b *Border) apply(r *request) ([]byte, error) {
@@ -167,7 +171,7 @@ func (b *Border) apply(r *request) ([]byte, error) {
 // the seats that see more. If the caller does not know the actions, the response lists them.
 func transition(m match.Match, list bool, actions ...match.Action) ([]byte, error) {
 	if err := m.Apply(actions...); err != nil {
-		return nil, err
+		return nil, asIllegal(err)
 	}
 	public, seen := m.Look(cards.Spectator).Observations(0), make([][]match.Document, m.Players())
 	for seat := range seen {
@@ -246,17 +250,17 @@ func (b *Border) advance(r *request) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	switch view, err := look.AdvanceView(observations); {
-	case errors.Is(err, game.ErrObservation):
-		r.Fail("observations", cards.CodeState, "these cannot follow the view")
-		return nil, r.Err()
-	case err != nil:
-		return nil, err
-	case view == nil:
-		return nil, ErrNone
-	default:
+	view, err := look.AdvanceView(observations)
+	switch _, unreadable := errors.AsType[*cards.ParseError](err); {
+	case err == nil && view == nil:
+		return nil, missing("View.Advance")
+	case err == nil:
 		return viewResponse(view), nil
+	case unreadable || errors.Is(err, match.ErrGame):
+		return nil, err
 	}
+	r.Fail("observations", cards.CodeState, "these cannot follow the view")
+	return nil, r.Err()
 }
 
 func (b *Border) sample(r *request) ([]byte, error) {
@@ -265,7 +269,11 @@ func (b *Border) sample(r *request) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	return stateResponse(look.SamplePosition(pick))
+	position := look.SamplePosition(pick)
+	if position == "" {
+		return nil, missing("both View.Sample and Definition.Positions")
+	}
+	return stateResponse(position)
 }
 
 func (b *Border) choose(r *request) ([]byte, error) {

@@ -3,6 +3,7 @@ package border
 import (
 	"errors"
 	"strconv"
+	"strings"
 
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/cards/game"
@@ -11,7 +12,7 @@ import (
 	"github.com/cardverse/rules/examples/narrate"
 )
 
-// refusal converts an error to a response.
+// refusal converts an error to a response. It returns nil for an error that the API does not know.
 func (b *Border) refusal(err error, lang narrate.Language) []byte {
 	var fault *cards.ParseError
 	var failure Failure
@@ -25,7 +26,9 @@ func (b *Border) refusal(err error, lang narrate.Language) []byte {
 		text, _ := fault.MarshalJSON() // never fails
 		return text
 	case errors.As(err, &failure):
-		return fail(failure)
+		return fail(failure, failure)
+	case errors.Is(err, match.ErrGame) || errors.Is(err, match.ErrUnknown):
+		return fail(ErrNone, err)
 	}
 	if host := game.Refusal(""); errors.As(err, &host) {
 		return refuse(host, lang.Refusal(host))
@@ -35,8 +38,36 @@ func (b *Border) refusal(err error, lang narrate.Language) []byte {
 			return refuse(why.Document, why.Sentence)
 		}
 	}
-	return fail(ErrBroken)
+	if illegal, ok := errors.AsType[illegalAction](err); ok {
+		return refuse(illegal, illegal.Error())
+	}
+	return nil
 }
+
+// illegalAction is a game's reason to reject the caller's action. It is the refusal of a game that does not explain it.
+type illegalAction struct{ error }
+
+func asIllegal(err error) error {
+	if err == nil {
+		return nil
+	}
+	return illegalAction{err}
+}
+
+func (e illegalAction) Unwrap() error { return e.error }
+
+func (e illegalAction) MarshalJSON() ([]byte, error) {
+	return answer("refused", func(w *wire.Writer) {
+		w.Name("reason").String("illegal")
+		w.Name("message").String(e.Error())
+	}), nil
+}
+
+// missing is an optional function or method that a request needs.
+type missing string
+
+func (m missing) Error() string { return "this game does not supply " + string(m) }
+func (m missing) Unwrap() error { return match.ErrGame }
 
 // refuse wraps the engine's refusal in a response, with a sentence for the player.
 func refuse(refusal match.Document, sentence string) []byte {
@@ -55,9 +86,9 @@ func quote(value string) string {
 	return strconv.Quote(value)
 }
 
-func fail(f Failure) []byte {
+func fail(f Failure, cause error) []byte {
 	return answer("failed", func(w *wire.Writer) {
 		w.Name("code").String(string(f))
-		w.Name("message").String(f.Error())
+		w.Name("message").String(strings.TrimPrefix(cause.Error(), "match: "))
 	})
 }

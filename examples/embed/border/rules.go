@@ -25,7 +25,7 @@ func (b *Border) rules(r *request) ([]byte, error) {
 		list = look.RuleTexts(r.lang)
 	}
 	if list == nil {
-		return nil, ErrNone
+		return nil, missing("rule text, which only the built-in games have")
 	}
 	return answer("rules", func(w *wire.Writer) {
 		w.Name("rules").List(len(list), func(i int) {

@@ -197,11 +197,8 @@ func (t *table) hint(r *request) ([]byte, error) {
 		return nil, err
 	}
 	h, err := look.Hint(r.ctx, question)
-	switch {
-	case r.ctx.Err() != nil:
+	if r.ctx.Err() != nil {
 		err = ErrStopped
-	case errors.Is(err, match.ErrUnknown):
-		err = ErrNone
 	}
 	return answer("hint", func(w *wire.Writer) {
 		w.Name("choices").List(len(h.Choices), func(i int) {
@@ -260,12 +257,9 @@ func (t *table) record(r *request) ([]byte, error) {
 	}
 	record := t.match.Record()
 	if record == nil {
-		return nil, ErrNone
+		return nil, missing("Definition.Write")
 	}
 	document, err := record.MarshalJSON()
-	if errors.Is(err, match.ErrGame) { // a custom format cannot store this match
-		err = ErrNone
-	}
 	if err != nil {
 		return nil, err
 	}
