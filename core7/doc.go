@@ -44,7 +44,7 @@
 //
 // [ParseState], [ParseAction] and [ParseRecord] parse the text notation. Parsers accept unambiguous variations
 // (whitespace and letter case in text; 1.0 for 1 and null for an omitted field in JSON) and otherwise return a
-// *[ParseError]. Error codes are stable; message text is for people and may change.
+// *[ParseError].
 //
 // Package core7/core7test generates matches for tests, ai/core7bot provides bots, and examples/narrate describes events
 // in English and Thai.

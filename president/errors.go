@@ -224,7 +224,7 @@ func (e *ReplayError) Unwrap() error {
 	return e.Err
 }
 
-// ParseError is returned by all text and JSON parsers. Its codes are stable; its message text may change.
+// ParseError is returned by all text and JSON parsers.
 type ParseError = cards.ParseError
 
 func parseError(offset int, code cards.Code, msg string) error {

@@ -1,7 +1,5 @@
 // Package api is the server's HTTP layer: JSON requests, Server-Sent Events and rate limits, as specified in
 // openapi.json. During a match, a seat receives game data only from the engine's View and Observations for that seat.
-//
-// Error codes are stable. Message text is for people and may change.
 package api
 
 import (

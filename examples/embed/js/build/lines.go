@@ -8,7 +8,7 @@ import (
 // dropLines clears the file and line tables. They are a tenth of the compressed engine and serve only stack traces.
 // It also drops other details of stack traces; see names.go. It returns the names of all functions, in order.
 //
-// The layout is that of pcHeader, _func and pcvalue in the runtime of Go 1.20 to 1.26. Other layouts are left
+// The layout is that of pcHeader, _func and pcvalue in the runtime of Go 1.20 to 1.27. Other layouts are left
 // unchanged.
 func dropLines(memory []byte) (all []string) {
 	start := bytes.Index(memory, []byte{0xf1, 0xff, 0xff, 0xff, 0, 0, 1, 8})

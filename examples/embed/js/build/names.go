@@ -27,7 +27,7 @@ func shareWrapperNames(names, list []byte, functions int) {
 // dropInlining clears the lists of inlined calls, and the names that no function uses. Wrappers and the runtime's special
 // functions keep their lists, without names, because recover counts the calls that are inlined into a wrapper.
 //
-// The layout is that of inlinedCall in Go 1.26, where the funcdata follows the list of functions. If any entry does
+// The layout is that of inlinedCall in Go 1.26 and 1.27, where the funcdata follows the list of functions. If any entry does
 // not fit that layout, nothing is changed.
 func dropInlining(names, tables, list []byte, functions int) {
 	const indexTable, treeData, callSize = 2, 3, 16 // PCDATA_InlTreeIndex, FUNCDATA_InlTree
