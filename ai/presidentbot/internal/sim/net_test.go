@@ -1,6 +1,8 @@
 package sim
 
 import (
+	"crypto/sha256"
+	"fmt"
 	"math/rand/v2"
 	"slices"
 	"testing"
@@ -19,6 +21,11 @@ func dealtRound(t testing.TB, rules president.Rules, random *rand.Rand) Round {
 		require.NoError(t, err)
 	}
 	return FromState(s)
+}
+
+func TestBaselineNeverChanges(t *testing.T) {
+	require.Equal(t, "ccf34abfc3409dc07d0866b48921312057a1eeafe406beef60056b1f7d8a9741",
+		fmt.Sprintf("%x", sha256.Sum256(fmt.Append(nil, Baseline))))
 }
 
 // TestScores compares Scores with referenceScore, for random weights and for the Baseline. It checks that a Change

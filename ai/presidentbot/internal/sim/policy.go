@@ -27,18 +27,32 @@ var Strong, Fast = Decode(weights)
 func Decode(data string) (strong, fast Policy) {
 	blocks := make(Policy, StrongBlocks+1)
 	for b := range blocks {
-		for i := range blocks[b].In {
-			var row [Hidden]int16
-			for j := range row {
-				row[j] = int16(int8(data[j]))
-			}
-			blocks[b].In[i], data = Pack(row), data[Hidden:]
-		}
-		for i := range Tables * Hidden {
-			blocks[b].Out[i/Hidden][i%Hidden], data = int16(data[0])|int16(data[1])<<8, data[2:]
-		}
+		data = blocks[b].decode(data, 1)
 	}
 	return blocks[:StrongBlocks], blocks[StrongBlocks:]
+}
+
+// decode reads a block whose first-layer weights have size bytes each, and returns the rest of data.
+func (n *Net) decode(data string, size int) string {
+	for i := range n.In {
+		var row [Hidden]int16
+		for j := range row {
+			row[j], data = readInt(data, size)
+		}
+		n.In[i] = Pack(row)
+	}
+	for i := range Tables * Hidden {
+		n.Out[i/Hidden][i%Hidden], data = readInt(data, 2)
+	}
+	return data
+}
+
+// readInt reads a signed little-endian integer of one or two bytes.
+func readInt(data string, size int) (value int16, rest string) {
+	if size == 1 {
+		return int16(int8(data[0])), data[1:]
+	}
+	return int16(data[0]) | int16(data[1])<<8, data[2:]
 }
 
 // Scores holds one score for each move of a decision. Only their differences matter.
