@@ -163,9 +163,10 @@ func (r Report) Difference(a, b int) (mean, width float64) {
 	}
 	x, y := r.Lines[a], r.Lines[b]
 	// In each deal, n times a's points minus m times b's points is an integer.
+	times := func(factor float64, sum int) float64 { return float64(factor * float64(sum)) } // never fused with an addition
 	mean, width = r.average(
-		n*float64(x.Points)-m*float64(y.Points),
-		n*n*float64(at(x.Products, a))-2*m*n*float64(at(x.Products, b))+m*m*float64(at(y.Products, b)),
+		times(n, x.Points)-times(m, y.Points),
+		times(n*n, at(x.Products, a))-times(2*m*n, at(x.Products, b))+times(m*m, at(y.Products, b)),
 	)
 	return mean / (m * n), width / (m * n)
 }

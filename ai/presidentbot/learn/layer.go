@@ -27,7 +27,7 @@ func newLayer(random *rand.Rand, rows, units int, spread, rate float64) *layer {
 func (l *layer) update(worker int, schedule float64) {
 	rate, rows := l.rate*schedule, len(l.weights)
 	for i := worker * rows / workers; i < (worker+1)*rows/workers; i++ {
-		kernel.adam(&l.weights[i], &l.mean[i], &l.square[i], &l.gradient[0][i], &l.gradient[1][i], float32(rate), float32(1-rate*l.decay))
+		kernel.adam(&l.weights[i], &l.mean[i], &l.square[i], &l.gradient[0][i], &l.gradient[1][i], float32(rate), float32(1-float64(rate*l.decay)))
 	}
 }
 

@@ -1,6 +1,9 @@
 package main
 
 import (
+	"encoding/binary"
+	"fmt"
+	"hash/fnv"
 	"io"
 	"math/rand/v2"
 	"os"
@@ -11,17 +14,25 @@ import (
 	"github.com/cardverse/rules/ai/presidentbot/internal/sim"
 )
 
-// A seed determines the weights. With GOEXPERIMENT=simd, this also compares the two sets of kernels.
+// A seed determines the weights, with any compiler and either set of kernels. The checksum is taken before quantization,
+// which would hide a difference in rounding until much later in training.
 func TestReproducible(t *testing.T) {
-	weights := func(seed uint64) []byte { return train(seed, 200, io.Discard).encode() }
-	first := weights(1)
-	require.NotEqual(t, first, weights(2))
+	checksum := func(trained *trainer) string {
+		hash := fnv.New64a()
+		for _, l := range trained.layers() {
+			require.NoError(t, binary.Write(hash, binary.LittleEndian, l.weights))
+		}
+		return fmt.Sprintf("%x", hash.Sum(nil))
+	}
+	first := train(1, 200, io.Discard)
+	require.Equal(t, "5820bc129dfc16cd", checksum(first), "Training changed. If intended, update the checksum and train the weights again.")
+	require.NotEqual(t, first.encode(), train(2, 200, io.Discard).encode())
 	defer func(k kernels) { kernel = k }(kernel)
 	kernel = portable
-	require.Equal(t, first, weights(1))
+	require.Equal(t, checksum(first), checksum(train(1, 200, io.Discard)))
 	shipped, err := os.ReadFile("../internal/sim/weights.bin")
 	require.NoError(t, err)
-	require.Len(t, shipped, len(first))
+	require.Len(t, shipped, len(first.encode()))
 }
 
 // Training improves both policies, and their quantized forms, which see one hand, agree with them.

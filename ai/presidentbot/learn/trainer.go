@@ -49,6 +49,10 @@ func newTrainer(seed uint64) *trainer {
 // encode returns the weights file.
 func (t *trainer) encode() []byte { return t.student.appendTo(t.actor.appendTo(nil)) }
 
+func (t *trainer) layers() []*layer {
+	return []*layer{t.actor.in, t.actor.out, t.student.in, t.student.out, t.critic.in[0], t.critic.in[1], t.critic.middle, t.critic.out}
+}
+
 func (t *trainer) parallel(f func(*worker)) {
 	var all sync.WaitGroup
 	for _, w := range t.workers {
@@ -61,13 +65,13 @@ func (t *trainer) parallel(f func(*worker)) {
 func (t *trainer) step(progress float64) {
 	t.parallel(func(w *worker) {
 		for range roundsPerBatch {
-			w.playRound(float32(firstTemperature + progress*(lastTemperature-firstTemperature)))
+			w.playRound(float32(firstTemperature + float64(progress*(lastTemperature-firstTemperature))))
 		}
 	})
 	t.steps, t.decisions = t.steps+1, t.workers[0].count+t.workers[1].count
 	schedule := (1 - progress) * math.Sqrt(1-math.Pow(1-squareRate, float64(t.steps))) // includes Adam's bias correction
 	t.parallel(func(w *worker) {
-		for _, l := range []*layer{t.actor.in, t.actor.out, t.student.in, t.student.out, t.critic.in[0], t.critic.in[1], t.critic.middle, t.critic.out} {
+		for _, l := range t.layers() {
 			l.update(w.index, schedule)
 		}
 	})
@@ -124,19 +128,19 @@ func (w *worker) decide(d *decision) {
 }
 
 // learn accumulates the gradients for a decision whose return is target, and returns the target of the seat's previous
-// decision. The actor ascends Σ π (Q − temperature·log π) over all options.
+// decision. The actor ascends Σ π (Q − temperature·log π) over all options. The conversions forbid fused multiply-add.
 func (w *worker) learn(d *decision, target, temperature float32) float32 {
 	t, s, residual := w.trainer, &w.scratch, target-d.value[d.chosen]
 	t.critic.backward(w.index, d, residual, s)
 	var expected, meanLogit float32
 	for i, p := range d.actor.chance[:d.n] {
-		expected, meanLogit = expected+p*d.value[i], meanLogit+p*d.actor.logit[i]
+		expected, meanLogit = expected+float32(p*d.value[i]), meanLogit+float32(p*d.actor.logit[i])
 	}
 	for i, p := range d.actor.chance[:d.n] {
-		advantage := d.value[i] - expected - temperature*(d.actor.logit[i]-meanLogit)
-		s.slopes[i] = term{int32(i), p * (advantage - residualGain*residual)}
+		advantage := d.value[i] - expected - float32(temperature*(d.actor.logit[i]-meanLogit))
+		s.slopes[i] = term{int32(i), p * (advantage - float32(residualGain*residual))}
 	}
-	s.slopes[d.chosen].value += residualGain * residual
+	s.slopes[d.chosen].value += float32(residualGain * residual)
 	t.actor.backward(w.index, d, &d.actor, s.slopes[:d.n], s)
-	return expected + lambda*residual
+	return expected + float32(lambda*residual)
 }

@@ -2,7 +2,10 @@
 
 package main
 
-import "simd/archsimd"
+import (
+	"simd/archsimd"
+	"unsafe"
+)
 
 var kernel = func() kernels {
 	if !archsimd.X86.AVX2() {
@@ -11,10 +14,13 @@ var kernel = func() kernels {
 	return kernels{gatherAVX, scatterAVX, gateAVX, dotAVX, adamAVX}
 }()
 
-func (v *vector) load(i int) archsimd.Float32x8 {
-	return archsimd.LoadFloat32x8((*[8]float32)(v[8*i:]))
+// registers reinterprets v, because archsimd's loads and stores have different names in Go 1.26 and 1.27.
+func (v *vector) registers() *[8]archsimd.Float32x8 {
+	return (*[8]archsimd.Float32x8)(unsafe.Pointer(v))
 }
-func (v *vector) store(i int, x archsimd.Float32x8) { x.Store((*[8]float32)(v[8*i:])) }
+
+func (v *vector) load(i int) archsimd.Float32x8     { return v.registers()[i] }
+func (v *vector) store(i int, x archsimd.Float32x8) { v.registers()[i] = x }
 
 func gatherAVX(dst, base *vector, rows []vector, terms []term) {
 	a, b, c, d := base.load(0), base.load(1), base.load(2), base.load(3)
@@ -67,7 +73,7 @@ func dotAVX(a, b *vector) float32 {
 	for i := range 8 {
 		total = total.Add(a.load(i).Mul(b.load(i)))
 	}
-	total.Store(&lanes)
+	*(*archsimd.Float32x8)(unsafe.Pointer(&lanes)) = total
 	archsimd.ClearAVXUpperBits()
 	return sum(&lanes)
 }
