@@ -23,9 +23,10 @@ func bundled(t *testing.T, dir, program string) string {
 	return string(result.OutputFiles[0].Contents)
 }
 
+// gzipped returns the size of data at the best compression. The lower levels differ by several percent between Go versions.
 func gzipped(t *testing.T, data []byte) int {
 	var zipped bytes.Buffer
-	zip := gzip.NewWriter(&zipped)
+	zip, _ := gzip.NewWriterLevel(&zipped, gzip.BestCompression) // fails only for an invalid level
 	_, err := zip.Write(data)
 	require.NoError(t, errors.Join(err, zip.Close()))
 	return zipped.Len()
