@@ -91,6 +91,32 @@ func TestTurn_Outage(t *testing.T) {
 	}
 }
 
+// Watchers count down on their own, so they are woken during an outage and after it, but not otherwise.
+func TestTurn_OutageWatchers(t *testing.T) {
+	withCluster(t, 1, func(w *cluster) {
+		id := w.seated(limited(), "Ann", "Ben")[0].Table
+		woken := func(d time.Duration) bool {
+			_, changed, err := w.houses[0].Look(w.Context(), id, Place{})
+			require.NoError(w, err)
+			w.after(d)
+			select {
+			case <-changed:
+				return true
+			default:
+				return false
+			}
+		}
+		require.False(w, woken(2500*time.Millisecond))
+		w.conns[0].down.Store(true)
+		require.True(w, woken(4*time.Second))
+		require.True(w, woken(time.Second))
+		w.conns[0].down.Store(false)
+		require.True(w, woken(time.Second))
+		w.after(2 * time.Second)
+		require.False(w, woken(3*time.Second))
+	})
+}
+
 // A wrong clock, on another node or on this one, does not change the length of a turn.
 func TestTurn_WrongClock(t *testing.T) {
 	for _, offset := range []time.Duration{-100_000 * time.Hour, 100_000 * time.Hour} {

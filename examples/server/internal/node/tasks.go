@@ -138,12 +138,16 @@ func (n *Node) propose(t *Table, e table.Entry) error {
 	return err
 }
 
-// trackUptime probes each shard in which turn timers run, and shares the results.
+// trackUptime probes each shard in which turn timers run, and shares the results. Clients count down on their own, so
+// it also wakes the watchers of timers that an outage has stopped, until just after it ends.
 func (n *Node) trackUptime() {
 	shards := map[string]bool{}
 	for _, t := range n.Tables() {
 		if t.timed.Load() {
 			shards[shard.Of(t.ID)] = true
+			if time.Since(n.Uptime.Resumed(shard.Of(t.ID))) < 2*time.Second {
+				n.background("timers "+t.ID, func() { n.visit(t.ID, n.notify) })
+			}
 		}
 	}
 	for number := range shards {

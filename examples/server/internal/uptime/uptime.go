@@ -59,6 +59,19 @@ func (r *Record) Since(shard string, start time.Time) (up time.Duration) {
 	return up
 }
 
+// Resumed returns when a shard's latest outage ended, the current time if it has not, or the zero time if there was none.
+func (r *Record) Resumed(shard string) time.Time {
+	r.mutex.Lock()
+	defer r.mutex.Unlock()
+	switch spans := r.shards[shard]; {
+	case len(spans) > 0 && time.Since(spans[len(spans)-1].To) > maxGap:
+		return time.Now()
+	case len(spans) > 1:
+		return spans[len(spans)-1].From
+	}
+	return time.Time{}
+}
+
 // Encode returns the record as a document.
 func (r *Record) Encode() []byte {
 	r.mutex.Lock()
