@@ -17,6 +17,7 @@ const probe = `(() => {
 	let holding;
 	globalThis.probe = {
 		sent: { act: 0 },
+		timers,
 		idle: () => timers.size === 0 && pending.size === 0,
 		awaits: (...types) => [...pending.values()].some((type) => types.includes(type)),
 		hold(type) { holding = type; },

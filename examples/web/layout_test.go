@@ -2,6 +2,7 @@ package main
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -33,7 +34,7 @@ func TestLayout(t *testing.T) {
 			top.Len() == 1 && top.Lowest().Rank() == cards.Two && !s.Reversed()
 	})
 	for _, l := range []look{
-		{1280, 800, "en", "light", true, 1}, {1366, 650, "th", "dark", true, 1}, {390, 844, "th", "light", true, 1},
+		{1280, 800, "en", "light", true, 1}, {1366, 650, "th", "dark", true, 1}, {390, 844, "th", "light", true, 1}, {360, 740, "en", "dark", true, 1}, shortPhone,
 	} {
 		name := fmt.Sprintf("%dx%d-%s", l.width, l.height, l.language)
 		t.Run(name, func(t *testing.T) {
@@ -56,6 +57,12 @@ func TestLayout(t *testing.T) {
 			require.Equal(t, b.texts(".hand .got"), ask[[]string](b, blueCards))
 			require.NotContains(t, b.text(".middle"), opener)
 			require.Contains(t, b.text(".middle"), leader)
+			require.Regexp(t, `^Maximiliana .*[♣♦♥♠] .*[♣♦♥♠]`, strings.Join(b.texts(".gave"), ""))
+			b.screenshot(name + "-given-tip")
+			b.visible(".gave", ".guide", ".story p:last-child")
+			if l.width < 960 {
+				b.visible(".pile .set:last-of-type")
+			}
 			b.click(".guide button")
 			check("given", ".pile .set:last-of-type", ".hand .card")
 

@@ -302,6 +302,30 @@ func TestOnline_LateEvent(t *testing.T) {
 	s.tell(28)
 	ask[any](s.browser, `void (reachable = true)`)
 	s.until(`document.querySelector(".me .clock").textContent === "0:28"`)
+
+	// During an outage of its log, the server repeats the remaining time every second.
+	*s.elapsed += 1000
+	ask[any](s.browser, `later(1)`)
+	s.until(`document.querySelector(".me .clock").textContent === "0:27"`)
+	s.tell(28)
+	s.until(`document.querySelector(".me .clock").textContent === "0:28"`)
+}
+
+// An action is not retried after the player has left, because it would reclaim the seat.
+func TestOnline_LeaveUnsent(t *testing.T) {
+	t.Parallel()
+	s := watchTable(t)
+	s.tell(30)
+	s.click(".hand .can")
+	ask[any](s.browser, `void (reachable = false)`)
+	s.click(".at-play")
+	s.text(".prompt.why")
+	s.click("#bar button")
+	s.click("dialog .buttons .main")
+	s.text(".start")
+	ask[any](s.browser, `void (reachable = true)`)
+	s.settle()
+	require.NotContains(t, ask[[]string](s.browser, asks), "POST actions")
 }
 
 // A player who left is not credited with the bot's win, at the end of the match or in its replay.

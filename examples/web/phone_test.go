@@ -112,7 +112,7 @@ func TestShortPhone(t *testing.T) {
 			b.click(".start")
 			texts = language.Core7Rules(core7.Rules{})
 			b.checkTip(texts, "cycle", ".cycle")
-			require.Equal(t, map[string][]string{"en": {"Player", " (you)"}, "th": {"คุณ"}}[code], b.texts(".me .name, .me .you"))
+			require.Equal(t, map[string][]string{"en": {"You"}, "th": {"คุณ"}}[code], b.texts(".me .name, .me .you"))
 			b.act()
 			b.checkTip(texts, "gray", ".duel")
 			b.act()

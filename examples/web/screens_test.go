@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/require"
 
 	"github.com/cardverse/rules/cards"
@@ -27,6 +28,7 @@ func TestScreens(t *testing.T) {
 			shoot := func(what string) { b.shoot(name + "-" + string(n) + "-" + what); n++ }
 			b.loaded()
 			shoot("home")
+			require.Equal(t, 1, ask[int](b, `{ const text = new Range(); text.selectNodeContents(document.querySelector(".offer b")); text.getClientRects().length }`), "the puzzle's title wraps")
 			b.click("[aria-keyshortcuts='?']")
 			b.text("dialog .rules")
 			shoot("rules")
@@ -46,6 +48,7 @@ func TestScreens(t *testing.T) {
 			b.click(".start")
 			b.until(`document.querySelector(".me .turn")`)
 			shoot("lead")
+			b.visible(".guide", ".story p:last-child")
 			b.playUntil(`document.querySelector(".pile .set") && document.querySelector(".hand .cannot")`)
 			shoot("follow")
 			b.click(".hand .cannot")
@@ -87,13 +90,21 @@ func TestScreens(t *testing.T) {
 			b.click("[aria-keyshortcuts=H]")
 			b.until(`document.querySelector(".hints:not(.guide)")`)
 			shoot("duel")
+			require.Contains(t, b.text(".cycle"), map[string]string{"en": "beats", "th": "ชนะ"}[l.language])
 			b.finish()
 			shoot("won")
+			require.NotRegexp(t, `Player|[Yy]ou (wins|plays)`, b.text("#page"))
 			b.click(".result button:not(.main)")
 			b.until(`document.querySelector(".controls")`)
 			b.click(".analysis button")
 			b.until(`document.querySelector(".decision")`)
 			shoot("studied")
+			if l.width > 960 {
+				b.key(kb.End)
+				b.text(".result")
+				shoot("last-step")
+				b.visible(".controls label", ".controls button")
+			}
 		})
 	}
 }

@@ -45,12 +45,32 @@ func TestLeft(t *testing.T) {
 	b.finish()
 	b.click(".result button:not(.main)")
 	b.until(`document.querySelector(".controls")`)
-	b.click(".steps .main")
+	require.Contains(t, b.texts(".controls option"), "You")
+	// Watch, Stop, Watch leaves one loop, with one timer.
+	for range 3 {
+		ask[any](b, `document.querySelector(".steps .main").click()`)
+		b.until(`!probe.awaits("view")`)
+	}
 	b.until(`document.querySelector(".controls input").value > 0`)
+	require.LessOrEqual(t, ask[int](b, `probe.timers.size`), 1)
 	b.do(chromedp.NavigateBack())
 	b.until(`document.querySelector(".start")`)
 	b.settle()
 	require.True(t, ask[bool](b, `document.querySelector(".start") !== null`))
+}
+
+// A record that finishes loading after the player has moved on does not replace the screen.
+func TestLeft_Loading(t *testing.T) {
+	t.Parallel()
+	b := open(t, phone)
+	ask[any](b, `probe.hold("replay")`)
+	b.click(".open summary")
+	b.do(chromedp.SetValue("textarea", find(t, 3, func(s president.State) bool { return s.Turn() == 0 }).Notation()))
+	b.click(".open [type=submit]")
+	b.click(".offer")
+	ask[any](b, `probe.release()`)
+	b.settle()
+	require.NotEmpty(t, b.texts(".puzzle"))
 }
 
 // tops has where the button to play was in each frame.

@@ -71,7 +71,7 @@ export const core7Board: Board<View> = {
     const sides = [1 - me, me];
     return [
       h("ul", { class: "cycle", "aria-label": words.cycle }, cycle(view.rules).map(([a, b]) =>
-        h("li", { "aria-label": words.beats(words.colors[a]!, words.colors[b]!) }, shape(a), h("span", { "aria-hidden": "true" }, "▸"), shape(b)))),
+        h("li", { "aria-label": words.beats(words.colors[a]!, words.colors[b]!) }, shape(a), h("span", { "aria-hidden": "true" }, words.beats("", "")), shape(b)))),
       h("p", { class: "quiet" }, words.ties),
       view.phase !== "choosing" && h("div", { key: `round ${view.rounds.length} ${open ? "open" : ""}`, class: `duel${open ? " open" : ""}` },
         spot(s, 1 - me, open?.played[1 - me], view.locked[1 - me]!, winner === 1 - me),

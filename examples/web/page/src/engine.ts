@@ -43,6 +43,7 @@ export function startEngine(hear: (news: News) => void): PageEngine {
   };
   const taken = (answer: OwnAnswer) => (answer.type === "taken" ? { match: engine.match(answer.match), kept: answer.kept } : undefined);
   return Object.assign(engine, {
+    close: () => worker.terminate(), // pending requests never settle, so nothing reports an error
     async rest() {
       const answer = await ask({ type: "rest" });
       return answer.type === "waiting" ? answer.list : [];

@@ -11,7 +11,7 @@ export async function takeLane(end: AbortSignal): Promise<boolean> {
     const taken = await new Promise<boolean>((tell) => {
       const keep = (lock: Lock | null): Promise<unknown> | undefined => {
         tell(lock !== null);
-        return lock ? new Promise((resolve) => end.addEventListener("abort", resolve)) : undefined;
+        return lock && !end.aborted ? new Promise((resolve) => end.addEventListener("abort", resolve)) : undefined;
       };
       navigator.locks.request(`cardverse stream ${lane}`, { ifAvailable: true }, keep).catch(() => tell(true));
     });

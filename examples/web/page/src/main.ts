@@ -185,6 +185,14 @@ addEventListener("popstate", () => {
   else go();
 });
 
+// The back/forward cache suspends a worker with its locks and downloads, which blocks the next visit. So a hidden page
+// releases everything, and starts again from its URL if it is restored.
+addEventListener("pagehide", () => {
+  part?.leave();
+  engine.close();
+  addEventListener("pageshow", () => location.reload());
+});
+
 /** Says something over the page, until the button is pressed. */
 function say(text: string, button = words.close, press = () => {}): void {
   show(notice, h("p", { role: "alert" }, text, " ", h("button", { type: "button", onclick: () => (show(notice), press()) }, button)));
@@ -204,8 +212,9 @@ function start(opening: Opening): void {
 }
 
 async function resume(id: string): Promise<void> {
+  const from = page;
   const taken = await engine.take(id);
-  if (location.hash !== addressOf(id)) return; // the person has gone on
+  if (page !== from) return; // the player has moved on
   history.replaceState(history.state, "", taken ? addressOf(taken.kept.id) : location.pathname);
   if (taken) sit(taken.kept, Promise.resolve(taken.match));
   else go();
@@ -263,7 +272,7 @@ function sit(kept: Pick<Kept, "id" | "game" | "seats" | "names">, match: Promise
           start({ game, seats: seats.map((player) => (player === "person" ? player : next)), rules });
         } }, words.results.next(words.levels[next]));
       },
-      replay: async (at) => watch((await (await source.match).record()).text, at),
+      replay: async (at) => watch((await (await source.match).record()).text, at, true),
       share: async () => shareMatch(await source.match),
       turn: () => turn,
     });
@@ -338,12 +347,15 @@ function playOut(record: string, names: readonly string[], rival: number): void 
   begin();
 }
 
-async function watch(record: border.Written["record"] | string, at?: number): Promise<void> {
+/** Opens a replay. If own is set, the user played seat 0. */
+async function watch(record: border.Written["record"] | string, at?: number, own = false): Promise<void> {
+  const from = page;
   const match = await engine.replay(record);
   const written = await match.record();
+  if (page !== from) return match.close(); // the player has moved on
   if (!part && !location.hash) visit(""); // a link to the record stays
   enter(() => {
-    const replay = new Replay(page, engine, match, written, () => words, shareMatch, at);
+    const replay = new Replay(page, engine, match, written, () => words, shareMatch, own, at);
     void replay.see(0);
     return replay;
   });

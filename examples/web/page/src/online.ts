@@ -53,8 +53,6 @@ export class Online {
 
   private readonly gone = new AbortController();
   private stream = new AbortController();
-  /** Until the person comes back: browsers keep a page that was left, and its stream would stay open. */
-  private pause: Promise<unknown> | undefined;
   private language: border.Language | undefined; // of the stream
   private last = ""; // what it has told
   private missing: ReturnType<typeof setTimeout> | undefined;
@@ -76,11 +74,6 @@ export class Online {
     private readonly watch: (record: border.Written["record"]) => Promise<void>,
   ) {
     document.body.append(this.ear);
-    addEventListener("pagehide", () => {
-      this.pause = new Promise((resolve) => addEventListener("pageshow", resolve, { once: true }));
-      this.came = true;
-      this.stream.abort();
-    }, { signal: this.gone.signal });
     // After a freeze, Chromium may never deliver the rest of a stream, and events of older servers do not reveal their age.
     document.addEventListener("resume", () => this.stream.abort(), { signal: this.gone.signal });
     runClocks(this.gone.signal, () => this.warn());
@@ -121,6 +114,7 @@ export class Online {
 
   leave(): void {
     this.gone.abort();
+    this.told?.close();
     this.ear.remove();
     clearTimeout(this.missing);
   }
@@ -135,8 +129,8 @@ export class Online {
     let lane = false;
     let wasLate = false;
     for (let wait = 0; !gone.aborted; ) {
-      await this.pause;
       lane ||= await takeLane(gone);
+      if (gone.aborted) return;
       this.missing ??= setTimeout(() => {
         this.lost = true;
         this.say();

@@ -12,7 +12,7 @@ import { decide, pressed, shortcut, slid } from "./press.js";
 import { chosen } from "./settings.js";
 import { give } from "./signs.js";
 import type { Action, Moment, Source, Step, View } from "./source.js";
-import { boardOf, drawHand, drawTable, fly } from "./table.js";
+import { addressed, boardOf, drawHand, drawTable, fly } from "./table.js";
 import type { Words } from "./words.js";
 
 export class Play implements Hands {
@@ -237,10 +237,11 @@ export class Play implements Hands {
     const now = this.looking === undefined;
     const busy = this.awaited !== undefined;
     const { own, source } = this;
-    const sight: Sight = {
+    const named: Sight = {
       words, names: source.names, seats: source.seats, people: now ? source.people : undefined, view: step.view, past: this.past.slice(0, step.observed),
       hands: now && source.seat >= 0 && !busy && !own?.bot ? this : undefined, sent: now && busy ? this.picked : undefined, ruleTexts: this.ruleTexts,
     };
+    const sight = source.people ? named : addressed(named); // an online table shows everyone the same names
     const focused = this.page.contains(document.activeElement);
     const roundOver = now && !this.over && !busy && sight.past.at(-1)?.observation.type === "round_ended";
     decide(own?.bot ? "" : [step.made, step.view.phase, step.view.legal.length, step.view.hand, roundOver].join());

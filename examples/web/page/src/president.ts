@@ -43,6 +43,12 @@ function trick(s: Sight<View>): { seat: number; cards: readonly Card[] }[] {
   return sets.length === 0 && s.view.phase === "playing" && s.view.top ? [s.view.top] : sets;
 }
 
+/** Draws the cards that the viewer had to give up in this round's exchange, until the viewer has played. */
+function drawGave({ past, view }: Sight<View>): Child {
+  const last = past.findLast(({ observation: o }) => o.type === "dealt" || (o.type === "gave" && o.seat === view.seat));
+  return last?.observation.type === "gave" && view.shown[view.seat]?.length === 0 && h("p", { key: "gave", class: "gave" }, shown(last.sentence));
+}
+
 /** The sentence that announced each last-card penalty (H5) of the current round, by seat. */
 function penalties({ past, view }: Sight<View>): Map<number, string> {
   const found = new Map<number, string>();
@@ -103,7 +109,7 @@ export const presidentBoard: Board<View> = {
     const going = view.phase === "playing" || view.phase === "returning";
     const house = houseRules(words, view.rules, view.reversed, view.round);
     return [
-      going && view.rules.rounds > 1 && h("p", { class: "quiet" }, words.round(view.round, view.rules.rounds)),
+      going && (drawGave(s) || (view.rules.rounds > 1 && h("p", { class: "quiet" }, words.round(view.round, view.rules.rounds)))),
       going && house.length > 0 && h("p", { class: "quiet" }, house.map(([short]) => short).join(" · ")),
       going && h("div", { class: `order${view.reversed ? " reversed" : ""}`, role: "img", "aria-label": `${words.order}: ${order.map(shownRank).join(" ")}. ${view.reversed ? words.reversed : ""}` },
         h("span", { class: "end" }, words.low),

@@ -2,10 +2,12 @@
 
 import type { Game, Games, Match, border } from "cardverse-rules";
 import { type Decision, assess, decisionsOf } from "./analysis.js";
+import type { Sight } from "./board.js";
 import { type Child, download, h, show, svg } from "./dom.js";
 import type { PageEngine } from "./engine.js";
 import { type Action, type Moment, type Step, momentsOf } from "./source.js";
-import { boardOf, drawHand, drawTable, fly } from "./table.js";
+import { addressed, boardOf, drawHand, drawTable, fly } from "./table.js";
+import { rest } from "./told.js";
 import type { Words } from "./words.js";
 
 /** Returns the standard tag that a custom tag resembles, as Tags.Warnings does in Go. */
@@ -20,7 +22,7 @@ export class Replay {
   private step: Step | undefined;
   private past: readonly Moment[] = [];
   private heard: Words | undefined;
-  private playing = false;
+  private playing: AbortController | undefined;
   private decisions: Decision[] = [];
   private analysing: AbortController | undefined;
   private analysed = 0;
@@ -33,6 +35,8 @@ export class Replay {
     private readonly words: () => Words,
     /** Offers a match that is over to others. */
     private readonly share: (match: Match) => void,
+    /** The user played seat 0. */
+    private readonly own: boolean,
     at?: number,
   ) {
     this.at = at ?? this.firstStep;
@@ -93,18 +97,20 @@ export class Replay {
   }
 
   async run(): Promise<void> {
-    this.playing = !this.playing;
+    this.playing?.abort();
+    const playing = (this.playing = this.playing ? undefined : new AbortController());
     this.draw();
-    while (this.playing && this.at < this.actions.length) {
+    while (playing && this.at < this.actions.length) {
       await this.go(this.at + 1);
-      await new Promise((resolve) => setTimeout(resolve, 700));
+      await rest(700, playing.signal);
+      if (playing.signal.aborted) return;
     }
-    this.playing = false;
+    this.playing = undefined;
     this.draw();
   }
 
   leave(): void {
-    this.playing = false;
+    this.playing?.abort();
     this.stopAnalysis();
     void this.match.close();
   }
@@ -149,14 +155,15 @@ export class Replay {
     if (this.heard !== words) void this.listen().then(() => this.draw());
     const { view, observed } = this.step;
     const earlier = this.written.record.tags.prior?.observed ?? 0;
-    const sight = { words, names: this.names, view, past: this.past.slice(0, observed - earlier) };
+    const named = { words, names: this.names, view, past: this.past.slice(0, observed - earlier) };
+    const sight = this.own ? addressed(named) : named;
     show(this.page,
       drawTable(sight, [
         this.notes(words),
         view.phase === "over" && h("div", { key: "result", class: "result" }, h("h2", null, words.over), boardOf(view.game).result(sight)),
       ]),
       view.seat >= 0 && h("section", { class: "mine looked-at", "aria-label": words.hand }, drawHand(sight)),
-      this.controls(words),
+      this.controls(sight),
       this.analysis(words),
       h("div", { key: "dock", class: "dock" }, this.row(words), this.steps(words)));
   }
@@ -187,7 +194,7 @@ export class Replay {
       button(this.at + 1, "▸", words.on), button(last, "▸|", words.last));
   }
 
-  private controls(words: Words): Child {
+  private controls({ words, names }: Sight): Child {
     const last = this.actions.length;
     const { finished, termination } = this.written.record.tags;
     return h("div", { class: "controls", role: "group", "aria-label": words.look },
@@ -196,7 +203,7 @@ export class Replay {
       h("p", null, words.step(this.at, last)),
       h("div", { class: "buttons" }, h("label", null, words.eyes, " ",
         h("select", { onchange: (event) => void this.see(Number((event.target as HTMLSelectElement).value)) },
-          this.names.map((name, seat) => h("option", { value: seat, selected: seat === this.seat }, name)),
+          names.map((name, seat) => h("option", { value: seat, selected: seat === this.seat }, name)),
           h("option", { value: -1, selected: this.seat === -1 }, words.outside))),
       h("button", { type: "button", onclick: () => save(this.written) }, words.save),
       (finished || termination) && h("button", { type: "button", onclick: () => this.share(this.match) }, words.share)));

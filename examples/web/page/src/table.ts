@@ -8,11 +8,19 @@ import { shown } from "./letters.js";
 import { presidentBoard } from "./president.js";
 import { finger } from "./press.js";
 import { moves } from "./signs.js";
+import { wordsOf } from "./words.js";
 
 const boards: Record<Game, Board<never>> = { core7: core7Board, president: presidentBoard };
 
 export function boardOf(game: Game): Board {
   return boards[game] as Board;
+}
+
+/** Addresses the player of seat 0 in the second person, if that seat has a default name. Records keep the name. */
+export function addressed(sight: Sight): Sight {
+  const { words, names: [name, ...others], past } = sight;
+  if (name !== wordsOf("en").names[0] && name !== wordsOf("th").names[0]) return sight;
+  return { ...sight, names: [words.you, ...others], past: past.map((moment) => ({ ...moment, sentence: words.secondPerson(moment.sentence, name!) })) };
 }
 
 /** Draws the players, the middle of the table and the last sentences. */

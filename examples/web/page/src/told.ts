@@ -93,10 +93,10 @@ export class Told implements Source {
     this.people = seats.map((guest, seat) => {
       const hurry = guest.left ?? (seat === this.seat && view!.legal.length > 0 ? left : 0);
       const before = this.people[seat]?.until ?? Infinity, until = sent + hurry * 1000;
-      // The server tells whole seconds. What it has told before can be more exact.
+      // The server tells whole seconds. An earlier deadline within that second is more exact.
       return {
         away: guest.person && !guest.here, bot: guest.bot ?? !guest.here, uncredited: guest.person && (guest.counts === "loss" || guest.acted === 0),
-        until: hurry === 0 ? undefined : Math.abs(before - until) < 1500 ? Math.min(before, until) : until,
+        until: hurry === 0 ? undefined : before > until - 1000 ? Math.min(before, until) : until,
       };
     });
   }

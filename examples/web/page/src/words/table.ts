@@ -2,7 +2,16 @@
 
 import type { core7, president } from "cardverse-rules";
 
+/** Rewrites one of the engine's English sentences so that it calls the named player "you". */
+function secondPerson(sentence: string, name: string): string {
+  const verb = (word: string) => ({ is: "are", has: "have" })[word] ?? word.replace(/(?<=ss|o)es$|s$/, "");
+  const subject = sentence.startsWith(`${name} `) ? `${name}|\\b(?:and|but)` : name; // as in "goes out and drops"
+  return sentence.replace(new RegExp(`(?<=(?:${subject})(?: also| still)? )[a-z]+s\\b`, "g"), verb)
+    .replaceAll(`${name}'s`, "your").replaceAll(name, "you").replace(/^you/, "You");
+}
+
 export const english = {
+  secondPerson,
   round: (n: number, of: number) => `Round ${n} of ${of}`,
   cards: (n: number) => (n === 1 ? "1 card" : `${n} cards`),
   points: (n: number) => (n === 1 ? "1 point" : `${n} points`),
@@ -11,7 +20,7 @@ export const english = {
   passed: "passed", out: (place: number) => ["1st", "2nd", "3rd"][place - 1] ?? `${place}th`, thinks: "to play", yours: "your turn", chosen: "ready", locked: "locked",
   table: "Table", others: "Players", hand: "Your cards", story: "Match log",
   low: "weak", high: "strong", reversed: "Revolution: low cards beat high ones", order: "Rank order, from weak to strong",
-  fresh: "New trick", by: (name: string) => `by ${name}`,
+  fresh: "New trick", by: (name: string) => `by ${name === "You" ? "you" : name}`,
   ranks: { V: "jack", D: "queen", R: "king", A: "ace" } as Record<string, string>,
   suits: { c: "clubs", d: "diamonds", h: "hearts", s: "spades" } as Record<string, string>,
   card: (rank: string, suit: string) => `${rank} of ${suit}`,
@@ -27,11 +36,12 @@ export const english = {
   lockCard: (color: string) => `Lock ${color}`, discardCard: (color: string) => `Discard ${color}`,
   waitLock: "Your card is locked.", done: "Ready", clear: "Clear", pick: (color: string, n: number) => `Add ${color}, ${n} chosen`, drop: (color: string) => `Remove ${color}`,
   colors: { red: "red", green: "green", blue: "blue", gray: "gray" } as Record<core7.Color, string>,
-  beats: (a: string, b: string) => `${a} beats ${b}`, ties: "Left beats right. Gray ties the round.",
-  pile: "Rounds so far", tie: "tie", won: (name: string) => `${name} wins`, discarded: (color: string) => `discarded: ${color}`, roundShort: "Round",
+  beats: (a: string, b: string) => `${a} beats ${b}`, ties: "Gray ties the round.",
+  pile: "Rounds so far", tie: "tie", won: (name: string): string => (name === "You" ? "You win" : `${name} wins`), discarded: (color: string) => `discarded: ${color}`, roundShort: "Round",
 };
 
 export const thai: typeof english = {
+  secondPerson: (sentence, name) => sentence.replaceAll(name, "คุณ"),
   round: (n, of) => `รอบที่ ${n} จาก ${of}`,
   cards: (n) => `${n} ใบ`,
   points: (n) => `${n} คะแนน`,
@@ -56,6 +66,6 @@ export const thai: typeof english = {
   lockCard: (color) => `ล็อก${color}`, discardCard: (color) => `ทิ้ง${color}`,
   waitLock: "ล็อกการ์ดแล้ว", done: "พร้อม", clear: "ล้าง", pick: (color, n) => `${color}: เลือกแล้ว ${n} ใบ เพิ่มอีกหนึ่ง`, drop: (color) => `เอา${color}ออก`,
   colors: { red: "สีแดง", green: "สีเขียว", blue: "สีน้ำเงิน", gray: "สีเทา" },
-  beats: (a, b) => `${a}ชนะ${b}`, ties: "สีซ้ายชนะสีขวา ลงสีเทารอบนั้นเสมอ",
+  beats: (a, b) => `${a}ชนะ${b}`, ties: "ลงสีเทารอบนั้นเสมอ",
   pile: "รอบที่ผ่านมา", tie: "เสมอ", won: (name) => `${name} ชนะ`, discarded: (color) => `ทิ้ง: ${color}`, roundShort: "รอบ",
 };
