@@ -142,14 +142,24 @@ func TestFileErrors(t *testing.T) {
 	require.Len(t, left, 1, "only the oversized file remains")
 }
 
+// symlink creates a symbolic link and returns its name. On Windows that needs a privilege, without which it skips the test.
+func symlink(t *testing.T, target, name string) string {
+	t.Helper()
+	err := os.Symlink(target, name)
+	if err != nil && runtime.GOOS == "windows" {
+		t.Skip(err)
+	}
+	require.NoError(t, err)
+	return name
+}
+
 // -record refuses a device, a directory, and the file behind standard output under any name. The device is checked only
 // with records.Writable, because a faulty program run as root would replace it.
 func TestRecordsReplaceRegularFilesOnly(t *testing.T) {
 	out, err := os.Create(filepath.Join(t.TempDir(), "out"))
 	require.NoError(t, err)
 	defer out.Close()
-	link := filepath.Join(t.TempDir(), "stdout")
-	require.NoError(t, os.Symlink(out.Name(), link))
+	link := symlink(t, out.Name(), filepath.Join(t.TempDir(), "stdout"))
 	stdout := os.Stdout
 	os.Stdout = out
 	defer func() { os.Stdout = stdout }()
@@ -167,11 +177,9 @@ func TestRecordsReplaceRegularFilesOnly(t *testing.T) {
 func TestARecordIsANewFile(t *testing.T) {
 	dir := t.TempDir()
 	old, alias := filepath.Join(dir, "r.txt"), filepath.Join(dir, "alias")
-	link, dangling := filepath.Join(dir, "link"), filepath.Join(dir, "lost")
 	require.NoError(t, os.WriteFile(old, []byte("before"), 0o644))
 	require.NoError(t, os.Link(old, alias))
-	require.NoError(t, os.Symlink(alias, link))
-	require.NoError(t, os.Symlink(filepath.Join(dir, "nothing"), dangling))
+	link, dangling := symlink(t, alias, filepath.Join(dir, "link")), symlink(t, "nothing", filepath.Join(dir, "lost"))
 	for _, path := range []string{old, link, dangling} {
 		mustRun(t, "-game", "core7", "-seed", "7", "-record", path)
 		info, err := os.Lstat(path)
@@ -193,6 +201,9 @@ func TestARecordIsANewFile(t *testing.T) {
 	data, err = os.ReadFile(old + "~")
 	require.NoError(t, err)
 	require.Equal(t, "before", string(data))
+	target, err := os.Readlink(dangling + "~")
+	require.NoError(t, err)
+	require.Equal(t, "nothing", target)
 }
 
 // Every prefix of a record is narrated and reported as unfinished.

@@ -68,6 +68,10 @@ func backUp(path string) error {
 	if err := os.Remove(old); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
+	// On macOS, Link would follow a symbolic link, and fail if its target is missing.
+	if target, err := os.Readlink(path); err == nil && os.Symlink(target, old) == nil {
+		return nil
+	}
 	if os.Link(path, old) == nil {
 		return nil
 	}
