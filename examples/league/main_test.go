@@ -10,7 +10,9 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"runtime"
 	"strings"
+	"syscall"
 	"testing"
 	"time"
 	"unicode/utf8"
@@ -185,7 +187,7 @@ func TestMerge(t *testing.T) {
 		"a": "deal 0 of seed 1 is in", "b": fmt.Sprintf("deal %d of seed 1 is in", done), "all": "of seed 1 is in",
 		"rounds": "levels differ", "order": "levels differ", "core7": "levels differ",
 		"text": "invalid character", "nothing": "unknown game", "short": "lines[0].products is missing", "more": "incomplete or inconsistent",
-		"none": "no such file",
+		"none": syscall.ENOENT.Error(),
 	} {
 		code, out, text := runLeague(t, "-merge", "-json", file("bad"), file("all"), file(name))
 		require.Equal(t, 1, code, name)
@@ -204,6 +206,9 @@ func TestMerge(t *testing.T) {
 // not printed.
 func TestMerge_Missing(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "\x1b[2J\u009b.json")
+	if runtime.GOOS == "windows" { // forbids ASCII control characters in names
+		path = strings.ReplaceAll(path, "\x1b", "")
+	}
 	code, _, text := runLeague(t, "-levels", "easy,hard,hard", "-deals", "2", "-json", path)
 	require.Zero(t, code, text)
 	whole, err := os.ReadFile(path)

@@ -21,6 +21,9 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
+// progress is the format of a child's output: the path and the number of actions saved.
+const progress = "%q %d"
+
 // TestMain runs as a child process if PLAY_IN is set: it plays a match, saves it to that file and prints its progress.
 func TestMain(m *testing.M) {
 	if path := os.Getenv("PLAY_IN"); path != "" {
@@ -50,7 +53,7 @@ func playIn(path string) error {
 	bots := match.Bots{Levels: []ai.Level{ai.Easy, ai.Easy, ai.Easy, ai.Easy}, Pick: seeded()}
 	bots.Watch = func(cards.Seat) {
 		if err = p.Save(m.Record()); err == nil {
-			fmt.Println(p.Path(), len(m.Actions()))
+			fmt.Printf(progress+"\n", p.Path(), len(m.Actions()))
 		}
 	}
 	for err == nil && m.Pending() != 0 {
@@ -75,7 +78,7 @@ func startChild(t *testing.T, path, limit string) (*exec.Cmd, *bufio.Scanner) {
 	out, err := cmd.StdoutPipe()
 	require.NoError(t, err)
 	require.NoError(t, cmd.Start())
-	t.Cleanup(func() { _ = cmd.Process.Kill() })
+	t.Cleanup(func() { _ = cmd.Wait() }) // t.Context has killed it
 	return cmd, bufio.NewScanner(out)
 }
 
@@ -84,7 +87,7 @@ func waitForSaves(t *testing.T, lines *bufio.Scanner, actions int) (path string)
 	t.Helper()
 	for n := 0; n < actions; {
 		require.True(t, lines.Scan())
-		_, err := fmt.Sscan(lines.Text(), &path, &n)
+		_, err := fmt.Sscanf(lines.Text(), progress, &path, &n)
 		require.NoError(t, err, lines.Text())
 	}
 	return path
@@ -100,7 +103,7 @@ func TestPlay_Killed(t *testing.T) {
 	require.NoError(t, cmd.Process.Kill())
 	told := 30
 	for lines.Scan() {
-		_, err := fmt.Sscan(lines.Text(), new(string), &told)
+		_, err := fmt.Sscanf(lines.Text(), progress, new(string), &told)
 		require.NoError(t, err)
 	}
 	require.Error(t, cmd.Wait())
@@ -113,16 +116,17 @@ func TestPlay_Killed(t *testing.T) {
 	require.Equal(t, path, p.Path())
 	require.NoError(t, p.Save(m.Record()))
 	p.Close()
-	_, err = records.Open(path)
+	p, err = records.Open(path)
 	require.NoError(t, err)
+	p.Close()
 }
 
 // Concurrent processes and retained matches each get their own file.
 func TestPlay_Concurrent(t *testing.T) {
 	dir := t.TempDir()
 	path := filepath.Join(dir, "match.json")
-	_, first := startChild(t, path, "")
-	_, second := startChild(t, path, "")
+	a, first := startChild(t, path, "")
+	b, second := startChild(t, path, "")
 	names := []string{waitForSaves(t, first, 5), waitForSaves(t, second, 5)}
 	require.ElementsMatch(t, []string{path, filepath.Join(dir, "match-1.json")}, names)
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "match-2.json"), []byte("kept"), 0o600))
@@ -135,6 +139,9 @@ func TestPlay_Concurrent(t *testing.T) {
 	require.Equal(t, filepath.Join(dir, "match-4.json"), again.Path(), "nor by the same program")
 	p.Close()
 	again.Close()
+	if runtime.GOOS == "windows" { // cannot open a file while it is being replaced
+		_, _, _, _ = a.Process.Kill(), b.Process.Kill(), a.Wait(), b.Wait()
+	}
 	for _, name := range names {
 		_, err := records.Load(name, match.President())
 		require.NoError(t, err)
@@ -152,7 +159,7 @@ func TestPlay_Full(t *testing.T) {
 	last, n := "", 0
 	for lines.Scan() {
 		last = lines.Text()
-		_, _ = fmt.Sscan(last, new(string), &n)
+		_, _ = fmt.Sscanf(last, progress, new(string), &n)
 	}
 	require.NoError(t, cmd.Wait())
 	require.True(t, strings.HasPrefix(last, "write "+path+": "), last)

@@ -10,6 +10,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"runtime"
 	"strings"
 	"sync"
 	"syscall"
@@ -45,9 +46,23 @@ func newCommand(t *testing.T, config string, args ...string) *exec.Cmd {
 	path, err := os.Executable()
 	require.NoError(t, err)
 	cmd := exec.CommandContext(t.Context(), path, args...)
-	cmd.Env = append(os.Environ(), "XDG_CONFIG_HOME="+config, "HOME="+config, "LANG=C", "LC_ALL=", "LC_MESSAGES=", "TERM=xterm-256color",
-		runMain+"=1", "GORACE=halt_on_error=1 atexit_sleep_ms=0")
+	cmd.Env = append(os.Environ(), "XDG_CONFIG_HOME="+config, "HOME="+config, "AppData="+config,
+		"LANG=C", "LC_ALL=", "LC_MESSAGES=", "TERM=xterm-256color", runMain+"=1", "GORACE=halt_on_error=1 atexit_sleep_ms=0")
 	return cmd
+}
+
+// savePath returns the path of a file in the default save directory of a command from newCommand.
+func savePath(config, name string) string {
+	if runtime.GOOS == "darwin" {
+		config = filepath.Join(config, "Library", "Application Support")
+	}
+	return filepath.Join(config, "cardverse-rules", name)
+}
+
+func skipOnWindows(t *testing.T) {
+	if runtime.GOOS == "windows" {
+		t.Skip("requires Unix signals or a pseudo-terminal")
+	}
 }
 
 // pipe runs the program with input on its standard input.
@@ -83,10 +98,10 @@ func TestUsage(t *testing.T) {
 		"play -seat spectator":                   "see watch",
 		"play -lang fr":                          "en or th",
 		"play -ascii -lang th":                   "Thai needs Unicode",
-		"play -save " + dir:                      "cannot be written: is a directory",
-		"play -save " + dir + "/no/m.txt":        "cannot be written",
-		"watch -save " + dir + "/no/m.txt":       "cannot be written",
-		"league -plot " + dir + "/no/p.svg":      "cannot be written",
+		"play -save DIR":                         "cannot be written: is a directory",
+		"play -save DIR/no/m.txt":                "cannot be written",
+		"watch -save DIR/no/m.txt":               "cannot be written",
+		"league -plot DIR/no/p.svg":              "cannot be written",
 		"league -deals 0":                        "at least one deal",
 		"league -csv -json":                      "cannot be combined",
 		"watch -speed warp":                      "slow, normal, fast, max",
@@ -99,7 +114,9 @@ func TestUsage(t *testing.T) {
 		"play -name \x1b[31m":                    "all printable",
 		"play -name " + strings.Repeat("n", 21):  "up to 20 characters",
 	} {
-		out, errs, code := pipe(t, dir, "", strings.Fields(line)...)
+		args := strings.Fields(line)
+		args[len(args)-1] = strings.Replace(args[len(args)-1], "DIR", dir, 1)
+		out, errs, code := pipe(t, dir, "", args...)
 		require.Equal(t, 2, code, line)
 		require.Empty(t, out, line)
 		require.Equal(t, 1, strings.Count(errs, "\n"), "%s: %s", line, errs)
@@ -123,7 +140,7 @@ func TestUsage(t *testing.T) {
 // TestPlain_Play saves, resumes, finishes and replays a match without a terminal.
 func TestPlain_Play(t *testing.T) {
 	config := t.TempDir()
-	save := filepath.Join(config, "cardverse-rules", "president.txt")
+	save := savePath(config, "president.txt")
 	out, errs, code := pipe(t, config, "99\nplay=3c\nplay=zz\nh\n?\n1\nq\n", "play", "-seed", "7", "-players", "3")
 	require.Zero(t, code, errs)
 	require.Contains(t, out, "Your turn. To lead")
@@ -138,6 +155,8 @@ func TestPlain_Play(t *testing.T) {
 	require.NoError(t, err)
 	require.False(t, record.Tags.Finished)
 	require.Equal(t, []string{person, "hard", "hard"}, kindsOf(record.Tags, 3))
+	saved := record.Actions
+	require.Greater(t, len(saved), 3, "the deal and at least one play")
 
 	_, errs, code = pipe(t, config, "", "play")
 	require.Equal(t, 2, code, "the resume prompt got no input")
@@ -156,7 +175,8 @@ func TestPlain_Play(t *testing.T) {
 	record, err = president.ParseRecord(string(text))
 	require.NoError(t, err)
 	require.True(t, record.Tags.Finished)
-	require.Equal(t, record.Actions[:len(record.Actions)], record.Actions)
+	require.Greater(t, len(record.Actions), len(saved))
+	require.Equal(t, saved, record.Actions[:len(saved)], "resuming keeps the saved actions")
 
 	out, errs, code = pipe(t, config, "", "replay", save)
 	require.Zero(t, code, errs)
@@ -166,13 +186,13 @@ func TestPlain_Play(t *testing.T) {
 	out, _, code = pipe(t, config, "1\n", "play", "-seed", "8")
 	require.Zero(t, code)
 	require.Contains(t, out, "president-1.txt")
-	kept, err := os.ReadFile(filepath.Join(config, "cardverse-rules", "president-1.txt"))
+	kept, err := os.ReadFile(savePath(config, "president-1.txt"))
 	require.NoError(t, err)
 	require.Equal(t, string(text), string(kept))
 	out, _, code = pipe(t, config, "n\n", "play", "-seed", "9")
 	require.Zero(t, code)
 	require.Contains(t, out, "president-2.txt")
-	require.FileExists(t, filepath.Join(config, "cardverse-rules", "president-2.txt"))
+	require.FileExists(t, savePath(config, "president-2.txt"))
 
 	// A record that the play command did not write is left unchanged, even if it is finished.
 	watched := filepath.Join(config, "watched.txt")
@@ -198,15 +218,17 @@ func TestOutput_BrokenPipe(t *testing.T) {
 		reader, writer, err := os.Pipe()
 		require.NoError(t, err)
 		require.NoError(t, reader.Close())
+		_, broken := writer.WriteString("x")
+		require.Error(t, broken)
 		cmd := newCommand(t, config, args...)
 		var errs bytes.Buffer
 		cmd.Stdin, cmd.Stdout, cmd.Stderr = strings.NewReader("1\n1\n"), writer, &errs
 		require.Error(t, cmd.Run(), args)
 		require.NoError(t, writer.Close())
 		require.Equal(t, 1, cmd.ProcessState.ExitCode(), args)
-		require.Contains(t, errs.String(), "broken pipe", args)
+		require.Contains(t, errs.String(), errors.Unwrap(broken).Error(), args)
 	}
-	require.FileExists(t, filepath.Join(config, "cardverse-rules", "president.txt"))
+	require.FileExists(t, savePath(config, "president.txt"))
 }
 
 // TestPlain_Core7 plays CORE7 in Thai with moves typed in notation, and saves it as JSON.
@@ -240,6 +262,7 @@ func TestPlain_Core7(t *testing.T) {
 
 // TestPlain_Interrupt checks that SIGINT at the prompt saves the match.
 func TestPlain_Interrupt(t *testing.T) {
+	skipOnWindows(t)
 	save := filepath.Join(t.TempDir(), "match.txt")
 	cmd := newCommand(t, t.TempDir(), "play", "-save", save)
 	in, err := cmd.StdinPipe()
@@ -258,7 +281,7 @@ func TestPlain_Interrupt(t *testing.T) {
 
 // TestPlay_Killed checks that a match survives SIGKILL, and that other processes do not write to a save file in use.
 func TestPlay_Killed(t *testing.T) {
-	dir := t.TempDir()
+	dir := followed(t.TempDir()) // on macOS, its path contains a symbolic link
 	save, beside := filepath.Join(dir, "match.txt"), filepath.Join(dir, "match-1.txt")
 	cmd := newCommand(t, dir, "play", "-game", "core7", "-seed", "3", "-save", save)
 	in, err := cmd.StdinPipe()
@@ -405,6 +428,9 @@ func TestControlCharactersAreNotPrinted(t *testing.T) {
 		})
 		dir := t.TempDir()
 		path := filepath.Join(dir, "a\x1b[2Jb\n")
+		if runtime.GOOS == "windows" { // forbids ASCII control characters in names
+			path = filepath.Join(dir, "a\u009b2Jb")
+		}
 		require.NoError(t, os.WriteFile(path, []byte(m.Record().Notation()), 0o600))
 		for _, args := range [][]string{{"replay", path}, {"analyse", "-worlds", "1", path}, {"play", "-save", path}} {
 			out, errs, _ := pipe(t, dir, "", args...)
@@ -482,6 +508,7 @@ func TestLeague(t *testing.T) {
 
 // TestLeague_Interrupt checks that an interrupted league prints its partial results.
 func TestLeague_Interrupt(t *testing.T) {
+	skipOnWindows(t)
 	cmd := newCommand(t, t.TempDir(), "league", "-deals", "1000000")
 	var out, errs bytes.Buffer
 	cmd.Stdout, cmd.Stderr = &out, &errs
@@ -527,6 +554,7 @@ func TestAnalyse(t *testing.T) {
 // TestPTY runs the program on a pseudo-terminal. It must draw the screen and handle keys, and on Ctrl-C restore the
 // terminal and save the match.
 func TestPTY(t *testing.T) {
+	skipOnWindows(t)
 	for _, game := range []string{presidentGame, core7Game} {
 		config := t.TempDir()
 		cmd := newCommand(t, config, "play", "-game", game, "-speed", "max")
@@ -551,7 +579,7 @@ func TestPTY(t *testing.T) {
 		last := strings.LastIndex(text, "\x1b[?1049l")
 		require.Greater(t, last, 0, "the terminal is restored")
 		require.Contains(t, text[last:], "The match is saved in")
-		require.FileExists(t, filepath.Join(config, "cardverse-rules", game+".txt"))
+		require.FileExists(t, savePath(config, game+".txt"))
 	}
 }
 
