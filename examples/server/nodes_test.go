@@ -153,7 +153,9 @@ func (s *nodes) signal(signal os.Signal, nodes []int) {
 	defer s.mutex.Unlock()
 	for _, i := range nodes {
 		if p := s.processes[i]; p != nil {
-			_ = p.Process.Signal(signal)
+			if p.Process.Signal(signal) != nil { // Windows can only kill
+				_ = p.Process.Kill()
+			}
 			defer func() { <-p.exited }()
 		}
 	}

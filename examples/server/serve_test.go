@@ -3,7 +3,9 @@ package main
 import (
 	"bytes"
 	"context"
+	"errors"
 	"io"
+	"net"
 	"net/http"
 	"os"
 	"os/exec"
@@ -26,12 +28,14 @@ func TestServe_Mistakes(t *testing.T) {
 		ended <- serve(ctx, options{addr: "127.0.0.1:0", data: data, name: "one", page: "none", most: -1}, func(a string) { addr <- a })
 	}()
 	used := <-addr
+	_, inUse := net.Listen("tcp", used)
+	require.Error(t, inUse)
 	alone := t.TempDir()
 	_, end, err := journal.Start(journal.Node{Dir: alone})
 	require.NoError(t, err)
 	end()
 	for want, args := range map[string][]string{
-		"address already in use":          {"-page", "none", "-addr", used, "-data", t.TempDir()},
+		errors.Unwrap(inUse).Error():      {"-page", "none", "-addr", used, "-data", t.TempDir()},
 		"is in use by another server":     {"-page", "none", "-addr", "127.0.0.1:0", "-data", data},
 		`unexpected argument "verfy"`:     {"-page", "none", "-addr", "127.0.0.1:0", "-data", t.TempDir(), "verfy"},
 		"a cluster needs a -secret":       {"-page", "none", "-addr", "127.0.0.1:0", "-data", t.TempDir(), "-peers", "0.0.0.0:1,127.0.0.1:2", "-name", "a"},

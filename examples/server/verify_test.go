@@ -5,6 +5,8 @@ import (
 	"encoding/json"
 	"os"
 	"path/filepath"
+	"runtime"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -45,6 +47,9 @@ func TestVerify_ReleasedSeats(t *testing.T) {
 // Control characters in a file or its name do not reach the terminal.
 func TestVerify_Printable(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "\x1b[2J.json")
+	if runtime.GOOS == "windows" { // forbids ASCII control characters in names
+		file = strings.ReplaceAll(file, "\x1b", "\u009b")
+	}
 	require.NoError(t, os.WriteFile(file, []byte(`{"v":1,"record":{"v":1,"game":"\u001b[2J"},"deals":[]}`), 0o600))
 	text, err := command(t, "verify", file).CombinedOutput()
 	require.Error(t, err)
