@@ -9,6 +9,4 @@ var baselineWeights string
 
 // Baseline is a small network that chooses returns in the exchange. It is also a fixed opponent in training and
 // measurement, so it must never change.
-var Baseline Net
-
-func init() { Baseline.decode(baselineWeights, 2) }
+var Baseline, _ = decodeBlock(baselineWeights, 2)

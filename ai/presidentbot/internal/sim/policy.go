@@ -27,13 +27,13 @@ var Strong, Fast = Decode(weights)
 func Decode(data string) (strong, fast Policy) {
 	blocks := make(Policy, StrongBlocks+1)
 	for b := range blocks {
-		data = blocks[b].decode(data, 1)
+		blocks[b], data = decodeBlock(data, 1)
 	}
 	return blocks[:StrongBlocks], blocks[StrongBlocks:]
 }
 
-// decode reads a block whose first-layer weights have size bytes each, and returns the rest of data.
-func (n *Net) decode(data string, size int) string {
+// decodeBlock reads a block whose first-layer weights have size bytes each.
+func decodeBlock(data string, size int) (n Net, rest string) {
 	for i := range n.In {
 		var row [Hidden]int16
 		for j := range row {
@@ -44,7 +44,7 @@ func (n *Net) decode(data string, size int) string {
 	for i := range Tables * Hidden {
 		n.Out[i/Hidden][i%Hidden], data = readInt(data, 2)
 	}
-	return data
+	return n, data
 }
 
 // readInt reads a signed little-endian integer of one or two bytes.
