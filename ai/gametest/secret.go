@@ -144,7 +144,7 @@ func checkPrinting[X any](t T, x, y X, spectator string) {
 	t.Helper()
 	for _, format := range []string{"%v", "%+v", "%#v", "%s", "%q", "%x", "%08b"} {
 		if text := fmt.Sprintf(format, &x); text != spectator {
-			t.Fatalf("%s prints %s, not %s", format, text, spectator)
+			t.Fatalf("%s prints %s, not %s; give %T a Format method that prints what a spectator sees", format, text, spectator, x)
 		}
 	}
 	if data, err := json.Marshal(x); err == nil {

@@ -206,7 +206,7 @@ type Receipt struct {
 // when the player chose the action. Other seats' actions do not advance it, so
 // simultaneous moves are accepted in either order.
 //
-// On error the match is unchanged. The error is safe to send to the player as
+// On error the match is unchanged. In the built-in games, the error is safe to send to the player as
 // JSON, and is one of:
 //   - [ErrSeat] if seat is not a player's seat or the action is another seat's
 //   - [ErrStale] if made is negative or was already used for a different action

@@ -22,7 +22,8 @@ type PublicEvent interface {
 
 // MoveParser is a [View] that accepts typed moves; see [Host.SubmitText].
 type MoveParser[A any] interface {
-	// ParseMove returns the legal action that the viewer typed, or an error to show to that player.
+	// ParseMove returns the legal action that the viewer typed, or an error to show to that player: a *cards.ParseError
+	// if the text is not a move.
 	ParseMove(text string) (A, error)
 }
 

@@ -1,6 +1,7 @@
 package match
 
 import (
+	"bytes"
 	"context"
 	"encoding"
 	"errors"
@@ -30,8 +31,8 @@ type Game interface {
 	// are the values of [Look.Observed] and [Look.Made] at that time. Earlier actions and observations are not
 	// restored, so the record of the match starts at the position.
 	Restore(position string, observed int, made ...int) (Match, error)
-	// Action parses an action from JSON, or from notation, which begins with a seat number. A parse error is a
-	// *[cards.ParseError]. For notation, a custom game's action needs an UnmarshalText method, whose errors are not converted.
+	// Action parses an action from JSON or notation. A parse error is a *[cards.ParseError]. For notation, a custom game's
+	// action needs an UnmarshalText method, whose errors are not converted.
 	Action(document []byte) (Action, error)
 	// Look parses a JSON view, for a client without access to the Match. The Look has no observations.
 	Look(view []byte) (Look, error)
@@ -44,7 +45,7 @@ type Game interface {
 
 // Refusal describes a rule violation.
 type Refusal struct {
-	Document Document // the JSON response for the sender
+	Document Document // the JSON response for the sender; if it is nil, the JSON API sends the reason "illegal"
 	Sentence string
 	Clause   string // the violated clause, if any
 }
@@ -227,15 +228,21 @@ func (k *kind[S, V, A, E, O]) Restore(position string, observed int, made ...int
 func (k *kind[S, V, A, E, O]) Action(document []byte) (Action, error) {
 	var a A
 	var err error
-	if text, ok := any(&a).(encoding.TextUnmarshaler); ok && isNotation(document) {
+	text, hasNotation := any(&a).(encoding.TextUnmarshaler)
+	if hasNotation && isNotation(document) {
 		err = text.UnmarshalText(document)
-	} else if a, err = unmarshal[A](document, "Action"); err != nil && isNotation(document) {
+	} else {
+		a, err = unmarshal[A](document, "Action")
+	}
+	switch {
+	case err == nil:
+		return a, nil
+	case !hasNotation && isNotation(document) && len(bytes.Trim(document, "0123456789.")) > 0: // not a JSON number
 		err = &causedError{&cards.ParseError{Code: cards.CodeSyntax, Msg: "this game does not supply Action.UnmarshalText; send JSON"}, err}
+	case hasNotation && !isNotation(document) && !isJSON(document) && text.UnmarshalText(document) == nil: // it has no seat number
+		return a, nil
 	}
-	if err != nil {
-		return nil, err
-	}
-	return a, nil
+	return nil, err
 }
 
 func (k *kind[S, V, A, E, O]) Look(document []byte) (Look, error) {

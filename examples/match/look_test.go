@@ -8,6 +8,7 @@ import (
 
 	"github.com/cardverse/rules/ai"
 	"github.com/cardverse/rules/cards"
+	"github.com/cardverse/rules/cards/game"
 	"github.com/cardverse/rules/core7"
 	"github.com/cardverse/rules/examples/goofspiel"
 	"github.com/cardverse/rules/examples/house"
@@ -81,6 +82,37 @@ func TestGame_Documents(t *testing.T) {
 	_, err := goofspiel.Game().Action([]byte("0:bid=1"))
 	require.ErrorAs(t, err, new(*cards.ParseError))
 	require.ErrorContains(t, err, "Action.UnmarshalText")
+}
+
+// wordState and wordView only complete the type parameters for wordAction.
+type (
+	wordState interface {
+		game.State[wordState, wordView, wordAction, goofspiel.Event]
+	}
+	wordView interface {
+		game.View[wordAction]
+		match.Document
+	}
+)
+
+// wordAction is a bid whose notation has no seat number.
+type wordAction struct{ goofspiel.Action }
+
+func (a *wordAction) UnmarshalText(text []byte) error {
+	if a.Action = goofspiel.Bid(0, 1); string(text) != "low" {
+		return goofspiel.ErrBid
+	}
+	return nil
+}
+
+// Notation need not begin with a seat number, which the chance seat lacks.
+func TestGame_ActionWithoutSeat(t *testing.T) {
+	g := match.Define(match.Definition[wordState, wordView, wordAction, goofspiel.Event, goofspiel.Observation]{})
+	a, err := g.Action([]byte("low"))
+	require.NoError(t, err)
+	require.Equal(t, wordAction{goofspiel.Bid(0, 1)}, a)
+	_, err = g.Action([]byte("high"))
+	require.ErrorAs(t, err, new(*cards.ParseError))
 }
 
 // A league names the function that a game lacks.

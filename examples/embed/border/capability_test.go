@@ -17,6 +17,7 @@ import (
 	"github.com/cardverse/rules/examples/embed/border"
 	"github.com/cardverse/rules/examples/house"
 	"github.com/cardverse/rules/examples/match"
+	"github.com/cardverse/rules/examples/narrate"
 	"github.com/cardverse/rules/president"
 )
 
@@ -105,6 +106,12 @@ func drawDefinition[S any](t *rapid.T, d any, w wrapper[S]) (missing []string) {
 		"Write": func(s S, tags cards.Tags, actions []president.Action) match.Record {
 			return struct{ match.Record }{engine.Write(w.unwrap(s), tags, actions)}
 		},
+	}
+	if rapid.Bool().Draw(t, "sentence only") {
+		fields["Why"] = func(err error, lang narrate.Language) (match.Refusal, bool) {
+			why, ok := engine.Why(err, lang)
+			return match.Refusal{Sentence: why.Sentence}, ok
+		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(fields)) {
 		if name != "Name" && name != "Revisions" && rapid.IntRange(0, 4).Draw(t, name) == 2 {

@@ -35,6 +35,9 @@ func (b *Border) refusal(err error, lang narrate.Language) []byte {
 	}
 	for _, g := range b.games {
 		if why, ok := g.Explain(err, lang); ok {
+			if why.Document == nil {
+				why.Document = illegalAction{err}
+			}
 			return refuse(why.Document, why.Sentence)
 		}
 	}
