@@ -54,3 +54,20 @@ jobs:
       - run: .ci/run operator
         env:
           OPERATOR_SEED: ${{ github.run_number }}00
+
+  portability:
+    runs-on: ubuntu-latest
+    container:
+      image: node:20-bookworm
+      options: --init --privileged --shm-size 1g # for the browsers' sandboxes and shared memory
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-go@v5
+        with:
+          go-version-file: examples/go.work
+          cache-dependency-path: "**/go.sum"
+      - uses: mamba-org/setup-micromamba@v2
+      - run: git config --global --add safe.directory '*' && .ci/run portability
+        env:
+          HOME: /root # Firefox refuses to run as root in a home directory that another user owns
