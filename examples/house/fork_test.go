@@ -41,7 +41,7 @@ func TestFork(t *testing.T) {
 		require.NoError(t, err, "%v:\n%s", c, out)
 		return string(out)
 	}
-	run("git", "apply", patch)
+	run("git", "-c", "core.autocrlf=false", "apply", patch)
 	said := run("go", "test", "-vet=off", "-v", "-run", "^(TestFives|TestConformanceCases|TestOptions)$", "./president", "-update")
 	for _, test := range []string{"TestFives", "TestConformanceCases", "TestOptions"} {
 		require.Contains(t, said, "--- PASS: "+test)
