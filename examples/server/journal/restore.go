@@ -10,7 +10,6 @@ import (
 	"io"
 	"maps"
 	"os"
-	"strconv"
 	"strings"
 	"sync"
 	"time"
@@ -127,6 +126,9 @@ func (j *Journal) restoreVerified(ctx context.Context, backup []backupfile.Strea
 			if errs[i] = j.deleteStreams(ctx, s.Config.Name); errs[i] == nil {
 				errs[i] = j.restoreStream(ctx, s)
 			}
+			if errs[i] == nil {
+				errs[i] = j.replicate(ctx, s)
+			}
 		}
 		var all sync.WaitGroup
 		for i, s := range backup {
@@ -153,19 +155,33 @@ func (j *Journal) restoreVerified(ctx context.Context, backup []backupfile.Strea
 	}
 }
 
-// restoreStream sends a stream to NATS.
+// replicate gives a restored stream all its replicas.
+func (j *Journal) replicate(ctx context.Context, s backupfile.Stream) error {
+	info, err := j.awaitLeader(ctx, s.Config.Name)
+	if info == nil {
+		return errors.Join(jetstream.ErrStreamNotFound, err)
+	}
+	return j.withReplicas(min(s.Config.Replicas, server.StreamMaxReplicas), func(n int) error {
+		info.Config.Replicas = n
+		return j.retry(ctx, func(ctx context.Context) error {
+			_, err := j.js.UpdateStream(ctx, info.Config)
+			return err
+		})
+	})
+}
+
+// restoreStream sends a stream to NATS, as a single replica. With more, the empty followers elect a leader if the receiver
+// stalls, and that leader's snapshot crashes the receiver in NATS 2.15.3.
 func (j *Journal) restoreStream(ctx context.Context, s backupfile.Stream) error {
 	about := backupfile.About{Config: maps.Clone(s.About.Config), State: s.About.State}
 	about.Config["metadata"], _ = json.Marshal(withMetadata(s.Config.Metadata, replicasKey, "")) // cannot fail for strings
 	var response struct {
 		To string `json:"deliver_subject"`
 	}
-	err := j.withReplicas(min(s.Config.Replicas, server.StreamMaxReplicas), func(n int) error {
-		ctx, cancel := context.WithTimeout(ctx, twoElections)
-		defer cancel()
-		about.Config["num_replicas"] = json.RawMessage(strconv.Itoa(n))
-		return j.requestOnce(ctx, "STREAM.RESTORE."+s.Config.Name, about, &response)
-	})
+	about.Config["num_replicas"] = json.RawMessage("1")
+	request, cancel := context.WithTimeout(ctx, twoElections)
+	defer cancel()
+	err := j.requestOnce(request, "STREAM.RESTORE."+s.Config.Name, about, &response)
 	for from, chunk := s.Open(), make([]byte, 128<<10); err == nil; {
 		var n int
 		if n, err = io.ReadFull(from, chunk); err == io.EOF {
