@@ -113,6 +113,8 @@ func TestGame_ActionWithoutSeat(t *testing.T) {
 	require.Equal(t, wordAction{goofspiel.Bid(0, 1)}, a)
 	_, err = g.Action([]byte("high"))
 	require.ErrorAs(t, err, new(*cards.ParseError))
+	_, err = g.Look([]byte(`{}`))
+	require.ErrorIs(t, err, match.ErrGame, "the view has no UnmarshalJSON")
 }
 
 // A league names the function that a game lacks.

@@ -93,7 +93,7 @@ func TestRestoredMatchEqualsOriginal(t *testing.T) {
 				made[seat] = original.Look(cards.Seat(seat)).Made()
 			}
 			m, err := g.Restore(original.Position(), observed, made...)
-			if original.Position() == "" { // the template has neither positions nor records
+			if name == "goofspiel" { // which has neither positions nor records
 				require.ErrorContains(t, err, "Definition.Positions")
 				m, first, observed = whole.At(0), 0, 0
 			} else {

@@ -203,6 +203,9 @@ func TestCapabilities(t *testing.T) {
 				if i := slices.IndexFunc(missing, func(name string) bool { return strings.Contains(message, name) }); i >= 0 {
 					named[missing[i]] = true
 					require.NotEqual(t, "broken", got["code"])
+					if missing[i] == "View.UnmarshalJSON" {
+						require.Equal(t, "unknown_value", got["code"])
+					}
 					break
 				}
 				want := ask(t, builtIn, request)
