@@ -27,6 +27,7 @@ func TestAdministration(t *testing.T) {
 		"grow from one directory":           testGrowFromOne,
 		"grow from different logs":          testGrowFromDifferentLogs,
 		"grow with crashes":                 testGrowWithCrashes,
+		"grow and lose a receiver":          testGrowAndLoseReceiver,
 		"two nodes become three":            testTwoBecomeThree,
 		"replace with two replicas":         testReplaceWithTwoReplicas,
 		"wrong flags":                       testWrongFlags,
@@ -141,6 +142,39 @@ func testGrowWithCrashes(t *testing.T) {
 	s.awaitReplicas(0, 3, 3)
 }
 
+// A machine is lost while it receives a stream, of which the cluster has no other replica yet, and is then replaced.
+func testGrowAndLoseReceiver(t *testing.T) {
+	s := newNodes(t, 3)
+	items := s.fillAlone(0)
+	s.copyData(0)
+	for i := range 3 {
+		s.start(i)
+	}
+	receiver := s.awaitReceiver("[KT]*", 1, 2)
+	s.lose(receiver)
+	s.requireUnavailable(items, 0, 0, 3-receiver)
+	s.start(receiver)
+	s.awaitLog(0, "you may delete the original")
+	s.awaitReplicas(0, 3, 3)
+	s.lose(0)
+	s.requireAll(items, 1, 2)
+}
+
+// awaitReceiver returns the first of the nodes to store data of a stream that matches the pattern, while node 0 imports.
+func (s *nodes) awaitReceiver(pattern string, nodes ...int) int {
+	written := func(name string) bool { info, err := os.Stat(name); return err == nil && info.Size() > 0 }
+	for end := time.Now().Add(2 * time.Minute); ; time.Sleep(time.Millisecond) {
+		for _, i := range nodes {
+			_, moved := os.Stat(filepath.Join(s.data(0), "original"))
+			blocks, _ := filepath.Glob(filepath.Join(s.data(i), "jetstream/$G/streams", pattern, "msgs/*.blk"))
+			if moved == nil && slices.ContainsFunc(blocks, written) {
+				return i
+			}
+		}
+		require.True(s, time.Now().Before(end), "no node receives %s", pattern)
+	}
+}
+
 // The node that receives a stream is paused for about as long as an election takes. The test runs alone, because
 // restoring and verifying its 10 MB under the race detector needs most of a small machine.
 func TestGrowWithStall(t *testing.T) {
@@ -153,16 +187,7 @@ func TestGrowWithStall(t *testing.T) {
 	for i := range 3 {
 		s.start(i)
 	}
-	for i, end := 0, time.Now().Add(2*time.Minute); ; i = (i + 1) % 3 {
-		_, moved := os.Stat(filepath.Join(s.data(0), "original"))
-		blocks, _ := filepath.Glob(filepath.Join(s.data(i), "jetstream/$G/streams/KEPT/msgs/*.blk"))
-		if moved == nil && slices.ContainsFunc(blocks, func(name string) bool { info, err := os.Stat(name); return err == nil && info.Size() > 0 }) {
-			s.pause(4800*time.Millisecond, func() {}, i)
-			break
-		}
-		require.True(t, time.Now().Before(end), "no node receives the records")
-		time.Sleep(time.Millisecond)
-	}
+	s.pause(4800*time.Millisecond, func() {}, s.awaitReceiver("KEPT", 0, 1, 2))
 	s.awaitLog(0, "you may delete the original")
 	s.awaitReplicas(0, 3, 3)
 	s.lose(0)
