@@ -15,8 +15,12 @@ import (
 	"time"
 
 	"github.com/nats-io/nats.go"
+	"github.com/nats-io/nats.go/jetstream"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/cardverse/rules/examples/server/internal/datadir"
+	"github.com/cardverse/rules/examples/server/internal/redundancy"
 )
 
 // cluster is a few nodes in this process.
@@ -211,6 +215,38 @@ func TestCluster(t *testing.T) {
 	text, err := j.Kept(t.Context(), "snapshot."+table)
 	require.NoError(t, err)
 	require.Equal(t, "snapshot", string(text))
+}
+
+// A new node may crash once the cluster has counted it, and before it has stored anything. Under another server name it
+// would be counted twice, and with its predecessor the cluster would lose its quorum. A node that has had data and lost
+// it must be a new member.
+func TestCluster_ServerName(t *testing.T) {
+	c := newCluster(t, 3)
+	c.stop(2)
+	dir := filepath.Join(c.dir, "node2")
+	startEmpty := func() string {
+		require.NoError(t, errors.Join(os.RemoveAll(filepath.Join(dir, datadir.Store)), os.Remove(filepath.Join(dir, datadir.Manifest))))
+		nc, stop, err := Start(Node{Name: "node2", Dir: dir, Listen: c.peers[2], Routes: c.peers[:2]})
+		require.NoError(t, err)
+		defer stop()
+		c.until(func(context.Context) bool { return nc.IsConnected() })
+		return nc.ConnectedServerName()
+	}
+	name := startEmpty()
+	require.NotEqual(t, "node2", name)
+	require.Equal(t, name, startEmpty())
+	c.start(2)
+}
+
+// A stream is not complete while NATS changes its members: if it loses one then, the other may lack writes.
+func TestCountReplicas_Reconfiguring(t *testing.T) {
+	info := &jetstream.StreamInfo{
+		Config:  jetstream.StreamConfig{Replicas: 2},
+		Cluster: &jetstream.ClusterInfo{Leader: "node0", Replicas: []*jetstream.PeerInfo{{Name: "node1", Current: true}}},
+	}
+	require.Equal(t, redundancy.Count{Current: 2, Wanted: 2}, countReplicas(info))
+	info.Cluster.Desired = new(jetstream.DesiredClusterInfo)
+	require.Equal(t, redundancy.Count{Current: 1, Wanted: 2}, countReplicas(info))
 }
 
 // The number of replicas can be changed on an existing log, and a node that does not ask for a change keeps it.

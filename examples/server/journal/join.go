@@ -42,7 +42,7 @@ func (e *embeddedNode) join(ctx context.Context, background *sync.WaitGroup) (er
 			case self.Cluster != "":
 				e.config.ServerName = cmp.Or(e.dir.Server, e.Name)
 			case !self.Founded(cluster) && len(others) > 1: // one of two nodes has no quorum to admit a new member
-				e.config.ServerName = membership.NewServerName(e.Name)
+				e.config.ServerName = self.NewServerName()
 			}
 			if err = e.startInCluster(cluster, others); err != nil {
 				err = permanent.Errorf("%w", err)

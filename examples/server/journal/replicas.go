@@ -85,6 +85,10 @@ func countReplicas(info *jetstream.StreamInfo) redundancy.Count {
 				count.Current++
 			}
 		}
+		// Until NATS has finished changing the members, it may not recover from the loss of one.
+		if info.Cluster != nil && info.Cluster.Desired != nil {
+			count.Current = min(count.Current, max(1, count.Wanted-1))
+		}
 	}
 	return count
 }

@@ -3,12 +3,11 @@ package membership
 import (
 	"crypto/sha256"
 	"fmt"
-	"math/rand/v2"
 	"regexp"
 )
 
 // Raft is safe only if a member never forgets what it has acknowledged. So an empty directory that replaces a node joins
-// as a new member, whose server name is the node's name with a random suffix, and then removes its predecessor. Should
+// as a new member, whose server name is the node's name with a suffix, and then removes its predecessor. Should
 // that directory come back, it is not mistaken for its successor.
 const suffixes = 1 << 16
 
@@ -16,8 +15,12 @@ var suffix = regexp.MustCompile(`~[0-9a-f]{4}$`)
 
 func withSuffix(name string, n int) string { return fmt.Sprintf("%s~%04x", name, n) }
 
-// NewServerName returns the server name for a node that joins a running cluster.
-func NewServerName(name string) string { return withSuffix(name, rand.IntN(suffixes)) }
+// NewServerName returns the server name under which the node joins a running cluster. It depends on the directory and
+// not on the process, because the cluster may count a node that crashes before it has stored anything.
+func (n Node) NewServerName() string {
+	sum := sha256.Sum256([]byte(n.Nonce))
+	return withSuffix(n.Name, int(sum[0])<<8|int(sum[1]))
+}
 
 // NodeName returns the name of the node that has a server name.
 func NodeName(server string) string { return suffix.ReplaceAllString(server, "") }
