@@ -151,21 +151,26 @@ func (k *kind[S, V, A, E, O]) Revision() string {
 }
 
 func (k *kind[S, V, A, E, O]) New(players int, rules []byte) (Match, error) {
-	if err := k.require("Definition.Start", k.Start != nil); err != nil {
+	if err := k.requireBasics(); err != nil {
 		return nil, err
 	}
 	return k.from(k.Start(players, rules))
 }
 
-// require returns an error unless the game can create matches and supplies the named part.
-func (k *kind[S, V, A, E, O]) require(name string, supplied bool) error {
-	switch {
-	case k.Start == nil || k.Players == nil:
+// requireBasics returns an error unless the game can create matches.
+func (k *kind[S, V, A, E, O]) requireBasics() error {
+	if k.Start == nil || k.Players == nil {
 		return lacks("both Definition.Start and Definition.Players")
-	case !supplied:
-		return lacks(name)
 	}
 	return nil
+}
+
+// require is like requireBasics, and also requires the named part.
+func (k *kind[S, V, A, E, O]) require(name string, supplied bool) error {
+	if err := k.requireBasics(); err != nil || supplied {
+		return err
+	}
+	return lacks(name)
 }
 
 // from returns a match that begins at start, or nil and err if err is not nil.
