@@ -12,8 +12,21 @@ const suits = ['c', 'd', 'h', 's']; // P23: spades are the best
 const deck = ranks.flatMap((rank) => suits.map((suit) => rank + suit)); // the best card last
 const order = new Map(deck.map((card, i) => [card, i]));
 const rankOf = (card) => order.get(card) >> 2;
-const sorted = (cards) => (cards.length < 2 ? [...cards] : [...cards].sort((a, b) => order.get(a) - order.get(b)));
-const range = (n) => [0, 1, 2, 3, 4, 5].slice(0, n); // of seats
+const ranges = [0, 1, 2, 3, 4, 5, 6].map((n) => [0, 1, 2, 3, 4, 5].slice(0, n));
+const range = (n) => ranges[n]; // of seats
+
+// merged returns a sorted list with more cards. Array's sort is slow on short lists.
+function merged(list, cards) {
+  const all = list.slice();
+  for (const card of cards) {
+    let i = all.length;
+    for (const place = order.get(card); i > 0 && order.get(all[i - 1]) > place; i--) all[i] = all[i - 1];
+    all[i] = card;
+  }
+  return all;
+}
+
+const sorted = (cards) => merged([], cards);
 const leaders = ['last', 'president', 'seat0'];
 
 // The values of the house rules, in the order in which they are written. The first one is the rule of the sheet, which is
@@ -175,13 +188,20 @@ export function check(s, a) {
   return 'no_such_action';
 }
 
+// copy returns a state that apply may change. Lists of cards are replaced and never changed, so the states can share
+// them. Naming each field is several times faster than spreading the state.
+function copy({ rules, phase, round, dealt, hands, shown, top, turn, passed, skipped, reversed, places, before, points, exchange }) {
+  hands = hands.slice();
+  shown = shown.slice();
+  places = places.slice();
+  points = points.slice();
+  exchange = exchange.map((x) => ({ ...x }));
+  return { rules, phase, round, dealt, hands, shown, top, turn, passed, skipped, reversed, places, before, points, exchange };
+}
+
 // apply carries out a legal action.
 export function apply(state, a) {
-  // Lists of cards are replaced and never changed, so the states can share them.
-  const { hands, shown, places, points, exchange } = state;
-  const s = Object.assign({}, state); // V8 gives each spread copy of a copy a new hidden class
-  [s.hands, s.shown, s.places, s.points] = [[...hands], [...shown], [...places], [...points]];
-  s.exchange = exchange.map((x) => ({ ...x }));
+  const s = copy(state);
   const events = [];
   const cards = sorted(a.cards ?? []);
   switch (a.type) {
@@ -242,7 +262,7 @@ function give(s, giver, taker, n, events) {
 
 function move(s, cards, from, to) {
   s.hands[from] = s.hands[from].filter((card) => !cards.includes(card));
-  s.hands[to] = sorted([...s.hands[to], ...cards]);
+  s.hands[to] = merged(s.hands[to], cards);
 }
 
 function firstLeader(s) {
@@ -260,7 +280,7 @@ function begin(s, leader, events) {
 function play(s, seat, cards, events) {
   // P7, P8
   s.hands[seat] = s.hands[seat].filter((card) => !cards.includes(card));
-  s.shown[seat] = sorted([...s.shown[seat], ...cards]);
+  s.shown[seat] = merged(s.shown[seat], cards);
   const skips = equal(s, cards) === 'skips';
   const place = placeFor(s, cards);
   s.top = { seat, cards };
@@ -279,8 +299,8 @@ function play(s, seat, cards, events) {
     if (seats(s.rules).filter((other) => holds(s, other)).length === 1) return endRound(s, events); // P18
   }
   if (ends(s, cards)) return endTrick(s, { cards }, events); // H4
-  const [next] = left(s, seat);
-  if (skips && next !== undefined) {
+  const next = skips ? left(s, seat)[0] : undefined;
+  if (next !== undefined) {
     // H3
     s.skipped = next;
     events.push({ type: 'skipped', seat: next });
@@ -366,6 +386,7 @@ export function result(s) {
 // choices lists the ways to choose n of a list, those with its first items first.
 function choices(list, n) {
   if (n === 1) return list.map((item) => [item]);
+  if (n === list.length) return [list.slice()];
   return list.flatMap((item, i) => choices(list.slice(i + 1), n - 1).map((rest) => [item, ...rest]));
 }
 
@@ -388,12 +409,11 @@ export function legal(s, seat) {
     last = rank;
   }
   for (const size of s.top ? [s.top.cards.length] : [1, 2, 3, 4]) {
-    for (const same of byRank.filter((same) => same.length >= size)) {
+    for (const same of byRank) {
+      if (same.length < size) continue;
       // of sets of one rank the one whose highest card that the other lacks is lower comes first
-      const sets = choices([...same].reverse(), size)
-        .reverse()
-        .map(sorted);
-      for (const cards of sets) list.push({ type: 'play', seat, cards });
+      const sets = choices(same.slice().reverse(), size).reverse();
+      for (const cards of sets) list.push({ type: 'play', seat, cards: cards.reverse() });
     }
   }
   if (s.top) list.push({ type: 'pass', seat });
@@ -488,8 +508,18 @@ export function shuffled(s, pick) {
 // ---- text
 
 // joined is Array's join, which is slow on short lists.
-const joined = (items, gap) => items.reduce((all, item, i) => (i > 0 ? all + gap : all) + item, '');
-const text = (cards) => joined(cards, '') || '-';
+function joined(items, gap) {
+  let all = '';
+  for (let i = 0; i < items.length; i++) all += i > 0 ? gap + items[i] : items[i];
+  return all;
+}
+
+function text(cards) {
+  let all = '';
+  for (const card of cards) all += card;
+  return all || '-';
+}
+
 const list = (numbers) => joined(numbers, '') || '-';
 
 export function rulesText(r) {

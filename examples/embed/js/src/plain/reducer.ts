@@ -40,7 +40,7 @@ function copy<T>(value: T): T {
   if (typeof value !== "object" || value === null) return value;
   if (Array.isArray(value)) return value.map(copy) as T;
   const result = Object.assign({}, value);
-  for (const key in result) result[key] = copy(result[key]);
+  for (const key in result) if (typeof result[key] === "object") result[key] = copy(result[key]);
   return result;
 }
 
@@ -57,7 +57,8 @@ export function plainReducer<G extends Game>({ port, clauses, defaults, off = {}
   function keep(state: PortState): State<G> {
     const text = port.notation(state);
     newest = (newest + 1) % RECENT;
-    [texts[newest], states[newest]] = [text, state];
+    texts[newest] = text;
+    states[newest] = state;
     return text as State<G>;
   }
 
@@ -134,12 +135,14 @@ export function plainReducer<G extends Game>({ port, clauses, defaults, off = {}
     pending: (text: string) => port.pending(stateOf(text)),
     legal(text: string, seat: number, options?: Parameters<Reducer<G>["legal"]>[2]) {
       const state = stateOf(text);
+      if (options === undefined) return port.legal(state, seatOf(state, seat, -2));
       const { distinct = false, ...others } = { ...options };
       if (typeof distinct !== "boolean" || Object.keys(others).length > 0) throw unreadable("distinct", "expected only this option, as a boolean");
       return (distinct ? port.plays : port.legal)(state, seatOf(state, seat, -2));
     },
     apply(text: string, given: object) {
-      const [state, action] = [stateOf(text), actionOf(given)];
+      const state = stateOf(text);
+      const action = actionOf(given);
       const reason = port.check(state, action);
       if (reason === "") return step(state, [action]);
       if (reason === "not_cards" || reason === "no_such_action") throw unreadable("action", EXPECTED_ACTION);
