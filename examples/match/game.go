@@ -77,7 +77,7 @@ type Definition[S game.State[S, V, A, E], V view[A], A action, E game.Event[O], 
 	WithComments func(r Record, comments cards.Comments) Record
 	// Positions converts states to and from text. If nil, Game.Restore is unsupported.
 	Positions Positions[S]
-	// Deal returns the next actions of the chance seat. Nil for a game without randomness.
+	// Deal returns all the remaining actions of the deal that is due. Nil for a game without randomness.
 	Deal func(s S, pick func(n int) int) []A
 	// Bot returns a bot of the given level. If nil, every level plays a random legal action.
 	Bot func(level ai.Level, pick func(n int) int) (ai.Bot[V, O, A], error)
