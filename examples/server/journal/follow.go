@@ -17,26 +17,44 @@ type follower struct {
 	f func(table string, e Entry)
 
 	mutex   sync.Mutex
-	heard   map[string]uint64 // by stream: the newest entry notified
+	heard   map[string]uint64 // by stream: the newest entry that was notified or precedes Follow
 	lost    map[string]uint64 // the sequence after which notifications may be missing
 	pending map[string]uint64 // the first unnotified entry at the previous check
 	wake    chan struct{}
 }
 
 // Follow calls f for each later entry of any table, possibly more than once. If a notification was lost, the entry
-// arrives late, without Text and with Last equal to Seq; the caller must then read the table.
+// arrives late, without Text and with Last equal to Seq; the caller must then read the table. Earlier entries may
+// arrive in that form too.
 func (j *Journal) Follow(f func(table string, e Entry)) (stop func() error, err error) {
 	w := &follower{Journal: j, f: f, heard: map[string]uint64{}, lost: map[string]uint64{}, pending: map[string]uint64{}, wake: make(chan struct{}, 1)}
+	w.readTails()
 	sub, err := j.js.Conn().Subscribe("told.>", w.receiveEntry)
 	if err != nil {
 		return nil, err
 	}
 	ctx, cancel := context.WithCancel(context.Background())
-	go w.run(ctx)
+	go w.run(ctx, j.js.Conn().StatusChanged(nats.CONNECTED))
 	return func() error {
 		cancel()
 		return sub.Unsubscribe()
 	}, sub.SetPendingLimits(1<<18, 1<<28)
+}
+
+// readTails finds where each stream ends. It must finish before the caller reads a table: a later response could include
+// entries whose notifications were lost. A stream that is missing or unavailable is followed from its beginning.
+func (w *follower) readTails() {
+	var reads sync.WaitGroup
+	for _, at := range locations("*") {
+		reads.Go(func() {
+			if info, _ := w.stream(context.Background(), at.stream); info != nil {
+				w.mutex.Lock()
+				defer w.mutex.Unlock()
+				w.heard[at.stream] = info.State.LastSeq
+			}
+		})
+	}
+	reads.Wait()
 }
 
 func (w *follower) receiveEntry(msg *nats.Msg) {
@@ -47,9 +65,9 @@ func (w *follower) receiveEntry(msg *nats.Msg) {
 	seq, _ := strconv.ParseUint(msg.Header.Get(jetstream.SequenceHeader), 10, 64)
 	last, _ := strconv.ParseUint(msg.Header.Get(jetstream.LastSequenceHeader), 10, 64)
 	w.mutex.Lock()
-	before, known := w.heard[stream]
+	before := w.heard[stream]
 	w.heard[stream] = max(before, seq)
-	if known && seq > before+1 { // usually just a confirmation
+	if seq > before+1 { // usually just a confirmation
 		w.miss(stream, before)
 	}
 	w.mutex.Unlock()
@@ -70,9 +88,8 @@ func (w *follower) miss(stream string, after uint64) {
 
 // run fills gaps until ctx ends. No gap reveals the loss of the last notification, so it also checks periodically and
 // after a reconnection.
-func (w *follower) run(ctx context.Context) {
-	back := w.js.Conn().StatusChanged(nats.CONNECTED)
-	defer w.js.Conn().RemoveStatusListener(back)
+func (w *follower) run(ctx context.Context, reconnected chan nats.Status) {
+	defer w.js.Conn().RemoveStatusListener(reconnected)
 	now := time.NewTicker(watchInterval / 2)
 	defer now.Stop()
 	for {
@@ -85,13 +102,13 @@ func (w *follower) run(ctx context.Context) {
 			case <-w.wake:
 				w.fillGaps(ctx)
 				again = true
-			case _, open := <-back:
+			case _, open := <-reconnected:
 				if !open {
 					return
 				}
 				w.mutex.Lock()
-				for stream, seq := range w.heard {
-					w.miss(stream, seq)
+				for _, at := range locations("*") {
+					w.miss(at.stream, w.heard[at.stream])
 				}
 				w.mutex.Unlock()
 				again = true
@@ -105,19 +122,11 @@ func (w *follower) run(ctx context.Context) {
 func (w *follower) checkTails(ctx context.Context) {
 	for _, at := range locations("*") {
 		w.mutex.Lock()
-		seq, known := w.heard[at.stream]
-		if first := w.pending[at.stream]; known && first > seq {
+		seq := w.heard[at.stream]
+		if w.pending[at.stream] > seq {
 			w.miss(at.stream, seq)
 		}
 		w.mutex.Unlock()
-		if !known {
-			if info, err := w.stream(ctx, at.stream); info != nil && err == nil {
-				w.mutex.Lock()
-				w.heard[at.stream] = max(w.heard[at.stream], info.State.LastSeq)
-				w.mutex.Unlock()
-			}
-			continue
-		}
 		first := uint64(0)
 		_, _ = w.next(ctx, at.stream, at.subject, seq, func(_ string, seq uint64, _ nats.Header, _ []byte) { first = seq })
 		w.mutex.Lock()
