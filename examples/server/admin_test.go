@@ -142,7 +142,7 @@ func testGrowWithCrashes(t *testing.T) {
 	s.awaitReplicas(0, 3, 3)
 }
 
-// A machine is lost while it receives a stream, of which the cluster has no other replica yet, and is then replaced.
+// A machine is lost while it receives a stream, as the only replica or as a follower, and is then replaced.
 func testGrowAndLoseReceiver(t *testing.T) {
 	s := newNodes(t, 3)
 	items := s.fillAlone(0)

@@ -157,16 +157,21 @@ func (j *Journal) restoreVerified(ctx context.Context, backup []backupfile.Strea
 
 // replicate gives a restored stream all its replicas.
 func (j *Journal) replicate(ctx context.Context, s backupfile.Stream) error {
-	info, err := j.awaitLeader(ctx, s.Config.Name)
+	return j.withReplicas(min(s.Config.Replicas, server.StreamMaxReplicas), func(n int) error {
+		return j.reconfigure(ctx, s.Config.Name, func(c *jetstream.StreamConfig) { c.Replicas = n })
+	})
+}
+
+// reconfigure changes a stream's configuration once the stream has a leader.
+func (j *Journal) reconfigure(ctx context.Context, stream string, change func(*jetstream.StreamConfig)) error {
+	info, err := j.awaitLeader(ctx, stream)
 	if info == nil {
 		return errors.Join(jetstream.ErrStreamNotFound, err)
 	}
-	return j.withReplicas(min(s.Config.Replicas, server.StreamMaxReplicas), func(n int) error {
-		info.Config.Replicas = n
-		return j.retry(ctx, func(ctx context.Context) error {
-			_, err := j.js.UpdateStream(ctx, info.Config)
-			return err
-		})
+	change(&info.Config)
+	return j.retry(ctx, func(ctx context.Context) error {
+		_, err := j.js.UpdateStream(ctx, info.Config)
+		return err
 	})
 }
 

@@ -71,13 +71,5 @@ func (j *Journal) compare(ctx context.Context, source backupfile.Stream) (leader
 // markVerified records in a stream that it was verified in a cluster. The update also ends the restore in NATS's metadata.
 // Without one, the server that received the stream may ignore a later change of its members.
 func (j *Journal) markVerified(ctx context.Context, stream, cluster string) error {
-	info, err := j.awaitLeader(ctx, stream)
-	if info == nil {
-		return errors.Join(jetstream.ErrStreamNotFound, err)
-	}
-	info.Config.Metadata = withMetadata(info.Config.Metadata, verifiedKey, cluster)
-	return j.retry(ctx, func(ctx context.Context) error {
-		_, err := j.js.UpdateStream(ctx, info.Config)
-		return err
-	})
+	return j.reconfigure(ctx, stream, func(c *jetstream.StreamConfig) { c.Metadata = withMetadata(c.Metadata, verifiedKey, cluster) })
 }
