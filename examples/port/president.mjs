@@ -13,7 +13,7 @@ const deck = ranks.flatMap((rank) => suits.map((suit) => rank + suit)); // the b
 const order = new Map(deck.map((card, i) => [card, i]));
 const rankOf = (card) => order.get(card) >> 2;
 const ranges = [0, 1, 2, 3, 4, 5, 6].map((n) => [0, 1, 2, 3, 4, 5].slice(0, n));
-const range = (n) => ranges[n]; // of seats
+const range = (n) => ranges[n]; // of seats; shared, so it must not reach a caller
 
 // merged returns a sorted list with more cards. Array's sort is slow on short lists.
 function merged(list, cards) {
@@ -40,7 +40,7 @@ const house = {
   exchange: ['two', 'one', 'none'],
 };
 
-export const seats = (rules) => range(rules.players);
+export const seats = (rules) => [...Array(rules.players).keys()];
 export const viewers = (rules) => [...seats(rules), -1];
 export const chance = -2;
 
@@ -107,7 +107,7 @@ const ends = (s, cards) => (s.rules.enders ?? []).includes(ranks[rankOf(cards[0]
 function placeFor(s, cards) {
   const highest = s.reversed ? '3' : '2';
   const worst = s.rules.penalty && (ranks[rankOf(cards[0])] === highest || ends(s, cards));
-  const places = seats(s.rules).filter((i) => (s.places[i] ?? free) === free);
+  const places = range(s.rules.players).filter((i) => (s.places[i] ?? free) === free);
   return worst ? places.at(-1) : places[0];
 }
 
@@ -127,7 +127,7 @@ export function pending(s) {
     case 'dealing':
       return [chance]; // P3
     case 'returning':
-      return seats(s.rules).filter((seat) => owes(s, seat)); // P24
+      return range(s.rules.players).filter((seat) => owes(s, seat)); // P24
     case 'playing':
       return [s.turn];
   }
@@ -142,7 +142,7 @@ const higher = (s, a, b) => (s.reversed ? a < b : a > b);
 // check gives the code of the first reason against an action, '' if it is legal.
 export function check(s, a) {
   if (s.phase === 'over') return 'match_over'; // P21
-  if (!seats(s.rules).includes(a.seat)) return 'no_such_seat'; // P1
+  if (!range(s.rules.players).includes(a.seat)) return 'no_such_seat'; // P1
   const cards = a.cards ?? [];
   const unknown = cards.some((card) => !order.has(card)); // P2
   const missing = () => cards.some((card) => !s.hands[a.seat].includes(card));
@@ -189,7 +189,7 @@ export function check(s, a) {
 }
 
 // copy returns a state that apply may change. Lists of cards are replaced and never changed, so the states can share
-// them. Naming each field is several times faster than spreading the state.
+// them. Naming each field is faster than spreading the state.
 function copy({ rules, phase, round, dealt, hands, shown, top, turn, passed, skipped, reversed, places, before, points, exchange }) {
   hands = hands.slice();
   shown = shown.slice();
@@ -296,7 +296,7 @@ function play(s, seat, cards, events) {
     // P17
     take(s, place, seat);
     events.push({ type: 'went_out', seat, place: place + 1 });
-    if (seats(s.rules).filter((other) => holds(s, other)).length === 1) return endRound(s, events); // P18
+    if (range(s.rules.players).filter((other) => holds(s, other)).length === 1) return endRound(s, events); // P18
   }
   if (ends(s, cards)) return endTrick(s, { cards }, events); // H4
   const next = skips ? left(s, seat)[0] : undefined;
@@ -342,8 +342,8 @@ function clear(s) {
 
 function endRound(s, events) {
   // P18
-  const last = seats(s.rules).find((seat) => holds(s, seat));
-  take(s, seats(s.rules).find((i) => (s.places[i] ?? free) === free), last);
+  const last = range(s.rules.players).find((seat) => holds(s, seat));
+  take(s, range(s.rules.players).find((i) => (s.places[i] ?? free) === free), last);
   s.places.forEach((seat, i) => {
     s.points[seat] += s.rules.players - i;
   }); // P20
@@ -373,7 +373,7 @@ function roleOf(place, players) {
 function roles(s) {
   // by the last round that has ended
   const ended = s.phase === 'over' || (s.phase === 'dealing' && s.dealt === 0) ? s.places : s.before;
-  return seats(s.rules).map((seat) => (ended.length ? roleOf(ended.indexOf(seat) + 1, s.rules.players) : 'none'));
+  return range(s.rules.players).map((seat) => (ended.length ? roleOf(ended.indexOf(seat) + 1, s.rules.players) : 'none'));
 }
 
 // result says how the match ended, null while it goes on.
@@ -435,7 +435,7 @@ export function plays(s, seat) {
 
 // view gives what a seat may know (P26, P27); -1 is a spectator.
 export function view(s, seat) {
-  const own = seats(s.rules).includes(seat);
+  const own = range(s.rules.players).includes(seat);
   const x = own && exchangeOf(s, seat);
   const end = result(s);
   const gives = x && x.giver === seat;
@@ -500,7 +500,7 @@ export function shuffled(s, pick) {
     const j = pick(i + 1);
     [rest[i], rest[j]] = [rest[j], rest[i]];
   }
-  return seats(s.rules)
+  return range(s.rules.players)
     .slice(s.dealt)
     .map((seat) => ({ type: 'deal', seat, cards: sorted(rest.splice(0, handSize(s.rules, seat))) }));
 }
@@ -799,7 +799,7 @@ function parseSeats(s, field, gaps) {
 
 function parseBySeat(s, field, parse) {
   let rest = field;
-  const values = seats(s.rules).map(() => {
+  const values = range(s.rules.players).map(() => {
     if (!rest) throw fault('unexpected_end', field.at + field.text.length);
     const [first, others] = cut(rest, '/');
     rest = others;
@@ -820,7 +820,7 @@ function parseExchange(field, [due, ...others]) {
 
 // ---- the invariants of a position, as documented for State.Validate
 
-const active = (s) => seats(s.rules).filter((seat) => holds(s, seat));
+const active = (s) => range(s.rules.players).filter((seat) => holds(s, seat));
 const owned = (s, seat) => [...s.hands[seat], ...s.shown[seat]];
 const complete = (s, places) => places.length === s.rules.players && !places.includes(free);
 const betweenRounds = (s) => s.phase === 'over' || (s.phase === 'dealing' && s.dealt === 0);
@@ -862,7 +862,7 @@ function validExchange(s) {
 // P3, P25
 function validCards(s) {
   if ((s.dealt > 0 || s.phase === 'returning') && s.shown.flat().length > 0) return false;
-  return seats(s.rules).every((seat) => {
+  return range(s.rules.players).every((seat) => {
     const x = exchangeOf(s, seat);
     const gained = x ? (x.gift.length - x.back.length) * (seat === x.taker ? 1 : -1) : 0;
     const waiting = s.round === 0 || (s.dealt > 0 && seat >= s.dealt);
