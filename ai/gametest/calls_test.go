@@ -109,7 +109,7 @@ var packages = map[string]struct {
 	"ai/gametest": {values: []any{
 		gametest.Holds, gametest.Options[core7.Rules], gametest.Text[cards.Card], gametest.Match[state, action]{}, gametest.Match[state, action]{Players: math.MaxInt},
 		gametest.Match[state, action]{Players: math.MinInt}, gametest.WalkError[action]{},
-		gametest.Minimize[state, action], gametest.Differential[state, action]{}, gametest.Difference{},
+		gametest.Minimize[state, action], gametest.Differential[state, action]{}, gametest.Difference{}, gametest.EventsOutput[int, int],
 	}, uncalled: []string{ // most of these take a T and report failures to it
 		"Calls", "Clauses", "Conformance", "Constants", "Document", "Frozen", "Game", "Golden", "Names", "Readers", "Records", "Released", "RoundTrip", "Uncalled", "Undocumented",
 		"Walk", // called through core7test and presidenttest below
@@ -190,6 +190,7 @@ func edgeCaseArguments(t *testing.T) []any {
 		state{}, goofspiel.New(), view{}, goofspiel.New().View(0), action{}, goofspiel.Bid(1, 2), []action(nil), []action{goofspiel.Bid(0, 1), goofspiel.Bid(9, 9)}, goofspiel.Event{}, seen{}, []seen(nil), make([]seen, 1),
 		game.Update[view, seen]{}, game.Update[view, seen]{Cursor: "1"}, game.Update[view, seen]{Cursor: "1", View: new(view), Observations: make([]seen, 2)},
 		(*host)(nil), game.NewHost(goofspiel.New(), 2), game.ErrAhead, game.Refusal("x"), ai.Level(0), ai.Easy, ai.Level(200), arena.Report{}, arena.Report{Lines: make([]arena.Line, 1)},
+		func(a, b int) bool { return a == b },
 		(func() func(int) int)(nil), func() func(int) int { return nil }, func() func(int) int { return func(n int) int { return n } },
 
 		[]match.Game(nil), []match.Game{match.Core7(), nil}, []match.Action{core7.Lock(0, 1)}, match.Bots{}, match.Bots{Levels: []ai.Level{ai.Easy, 200}},

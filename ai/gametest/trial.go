@@ -24,9 +24,15 @@ const (
 	timedOut = "timeout"
 )
 
+func (c check) isReading() bool { return c.probe < 0 }
+
+func allChecks(check) bool { return true }
+func noChecks(check) bool  { return false }
+
 // trial is one match on the other engine, up to the first difference.
 type trial[S interface{ Next(A) (S, error) }, A comparable] struct {
 	Differential[S, A]
+	only    func(check) bool
 	apply   func(A) bool
 	outputs func(S, A, S) []Output
 
@@ -41,16 +47,16 @@ type trial[S interface{ Next(A) (S, error) }, A comparable] struct {
 	legality bool
 }
 
-// play plays a match with the given checks, or with all if only is nil.
-func (d Differential[S, A]) play(m Match[S, A], only map[check]bool) *trial[S, A] {
-	t := &trial[S, A]{Differential: d}
-	if message := protect(func() { t.run(m, only) }); message != "" { // in a function of the caller, such as Probes
+// play plays a match with the selected checks.
+func (d Differential[S, A]) play(m Match[S, A], only func(check) bool) *trial[S, A] {
+	t := &trial[S, A]{Differential: d, only: only}
+	if message := protect(func() { t.run(m) }); message != "" { // in a function of the caller, such as Probes
 		t.fail("panic", "panic", message, "")
 	}
 	return t
 }
 
-func (t *trial[S, A]) run(m Match[S, A], only map[check]bool) {
+func (t *trial[S, A]) run(m Match[S, A]) {
 	var apply func(A) bool
 	var outputs func(S, A, S) []Output
 	if !t.call("Start", func() { apply, outputs = t.Start(m.Start) }) || apply == nil {
@@ -58,7 +64,7 @@ func (t *trial[S, A]) run(m Match[S, A], only map[check]bool) {
 	}
 	t.apply, t.outputs = apply, outputs
 	fails := func(probe int, a A, passes func() bool) bool {
-		if c := (check{t.applied, probe}); only == nil || only[c] {
+		if c := (check{t.applied, probe}); t.only(c) {
 			t.checks, t.probed = append(t.checks, c), append(t.probed, a)
 			t.inCheck = !passes()
 		}
@@ -69,13 +75,13 @@ func (t *trial[S, A]) run(m Match[S, A], only map[check]bool) {
 		if fails(outputsFirst, none, func() bool { return t.compare(before, last, s) }) {
 			return
 		}
-		probes := t.Probes(s)
+		probes := slices.DeleteFunc(slices.Clone(t.Probes(s)), func(a A) bool { return isLegal(s, a) || t.Ignore(s, a) })
 		for i, a := range probes {
 			if fails(i, a, func() bool { return t.try(s, a, false) }) {
 				return
 			}
 		}
-		if t.Recheck && len(probes) > 0 && fails(outputsAgain, none, func() bool { return t.compare(s, none, s) }) {
+		if t.Thorough && len(probes) > 0 && fails(outputsAgain, none, func() bool { return t.compare(s, none, s) }) {
 			t.legality = true
 			return
 		}
@@ -88,6 +94,11 @@ func (t *trial[S, A]) run(m Match[S, A], only map[check]bool) {
 			return
 		}
 	}
+}
+
+func isLegal[S interface{ Next(A) (S, error) }, A any](s S, a A) bool {
+	_, err := s.Next(a)
+	return err == nil
 }
 
 func (t *trial[S, A]) fail(field, kind, message, clause string) bool {
@@ -169,7 +180,9 @@ func (t *trial[S, A]) compare(before S, last A, s S) bool {
 				arg = fmt.Sprint(o.Arg)
 			}
 			t.legality = kind != ""
-			return t.fail(o.Field, o.Field+kind, fmt.Sprintf("%s(%s) %s", o.Field, arg, problem), clause)
+			t.fail(o.Field, o.Field+kind, fmt.Sprintf("%s(%s) %s", o.Field, arg, problem), clause)
+			t.diff.explanation = o.differingPart()
+			return false
 		}
 	}
 	return true
@@ -185,8 +198,9 @@ func (t *trial[S, A]) differ(s S, o Output) (kind, problem, clause string) {
 	case !isList || slices.Equal(got, want):
 		return "", "", ""
 	}
+	got = slices.DeleteFunc(slices.Clone(got), func(a A) bool { return !isLegal(s, a) && t.Ignore(s, a) })
 	if i := slices.IndexFunc(got, func(a A) bool { return !slices.Contains(want, a) }); i >= 0 {
-		if _, err := s.Next(got[i]); err == nil {
+		if isLegal(s, got[i]) {
 			return " has", fmt.Sprintf("has %s, which does not belong in this list", t.Name(got[i])), ""
 		}
 		return " has", fmt.Sprintf("has %s, which is illegal", t.Name(got[i])), t.Clause(s, got[i])

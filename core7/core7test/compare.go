@@ -55,12 +55,17 @@ type Comparison struct {
 	Probes func(core7.State) []core7.Action
 
 	// Thorough is recommended. It compares the engine again after the illegal actions, which then include those of seats
-	// that do not exist. Legal must be empty for a seat that is waiting, and must not repeat an action.
+	// that do not exist. Legal must be empty for a seat that is waiting, and must not repeat an action. Run abandons some
+	// matches.
 	Thorough bool
 	// Timeout, if positive, limits each call of the engine, which then runs on another goroutine. A call that hangs is
 	// reported without minimizing, and keeps running.
 	Timeout time.Duration
+	// Found, if set, gets a difference as soon as it is found, and reports whether to minimize it and search for its cause.
+	Found func(*gametest.Difference) bool
 }
+
+const notationFields = "version cycle hands locks rounds"
 
 // Run checks a number of matches from [Case]. It returns nil or the first *[gametest.Difference], on a minimized record.
 // A panic in the engine is a difference too. Any other error means that the Comparison is set up wrongly.
@@ -118,7 +123,7 @@ func (c Comparison) check(r core7.Record, passed match) error {
 			if c.Probes != nil {
 				list = append(list, c.Probes(s)...)
 			}
-			return slices.DeleteFunc(list, func(a core7.Action) bool { return s.Check(a) == nil || c.Ignore != nil && c.Ignore(s, a) })
+			return list
 		},
 		Clause: clauseOf,
 		Minimize: func(m match, fails func(match) bool) match {
@@ -128,7 +133,7 @@ func (c Comparison) check(r core7.Record, passed match) error {
 			})
 		},
 		Record: func(m match) string { return recordOf(m).Notation() },
-		Layout: layout, Describe: describe, Recheck: c.Thorough, Timeout: c.Timeout, Passed: passed,
+		Layout: layout, Describe: describe, Ignore: c.Ignore, Found: c.Found, Thorough: c.Thorough, Timeout: c.Timeout, Passed: passed,
 	}.Check(m)
 }
 
@@ -174,13 +179,11 @@ func (e Engine) outputs(before core7.State, last core7.Action, s core7.State) (l
 		}
 		if e.Events != nil && before != s {
 			_, events, _ := before.Apply(last)
-			if got, want := unexpectedEvent(e.Events(), events); got != want {
-				add("Events", nil, got, want, 0)
-			}
+			list = append(list, gametest.EventsOutput(e.Events(), events, announces))
 		}
 	}
 	if e.Notation != nil {
-		add("Notation", nil, e.Notation(), s.Notation(), 0)
+		list = append(list, gametest.Output{Field: "Notation", Got: e.Notation(), Want: s.Notation(), Parts: notationFields})
 	}
 	return list
 }
@@ -189,29 +192,17 @@ func (e Engine) outputs(before core7.State, last core7.Action, s core7.State) (l
 func (c Comparison) lists(e Engine, s core7.State) (list []gametest.Output) {
 	for seat := range cards.Seat(core7.NumSeats) {
 		if e.Legal != nil && (s.Pending().Has(seat) || c.Thorough) {
-			got := slices.DeleteFunc(slices.Clone(e.Legal(seat)), func(a core7.Action) bool { return c.Ignore != nil && s.Check(a) != nil && c.Ignore(s, a) })
-			list = append(list, gametest.Output{Field: "Legal", Arg: seat, Got: got, Want: s.AppendLegal(nil, seat), Ordered: e.Strict, Unique: c.Thorough})
+			list = append(list, gametest.Output{Field: "Legal", Arg: seat, Got: e.Legal(seat), Want: s.AppendLegal(nil, seat), Ordered: e.Strict, Unique: c.Thorough})
 		}
 	}
 	return list
 }
 
-// unexpectedEvent describes the first announced event that did not happen, and those that did. Otherwise it returns equal
-// strings.
-func unexpectedEvent(announced []core7.Observation, events []core7.Event) (got, want string) {
-	rest := slices.Clone(events)
-	for _, o := range announced {
-		i := slices.IndexFunc(rest, func(e core7.Event) bool {
-			number, round := e.Round()
-			return o.Kind == e.Kind() && (o.Seat == e.Seat() || e.Seat() == cards.Nobody) && (o.Color == 0 || o.Color == e.Color()) &&
-				(o.Number == 0 || o.Number == number) && (o.Round == core7.Round{} || o.Round == round) && (o.Result == core7.Result{} || o.Result == e.Result())
-		})
-		if i < 0 {
-			return fmt.Sprint("a list with ", o), fmt.Sprint("some of ", events)
-		}
-		rest = slices.Delete(rest, i, i+1)
-	}
-	return "", ""
+// announces reports whether an observation, of which only the kind and seat are required, describes an event.
+func announces(o core7.Observation, e core7.Event) bool {
+	number, round := e.Round()
+	return o.Kind == e.Kind() && (o.Seat == e.Seat() || e.Seat() == cards.Nobody) && (o.Color == 0 || o.Color == e.Color()) &&
+		(o.Number == 0 || o.Number == number) && (o.Round == core7.Round{} || o.Round == round) && (o.Result == core7.Result{} || o.Result == e.Result())
 }
 
 // wrappedSeats lists legal actions under seat numbers that equal the right one modulo the number of seats.

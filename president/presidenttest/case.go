@@ -37,12 +37,25 @@ func restrictedCase(restrict func(president.Rules) president.Rules, pick func(n 
 	return g.record()
 }
 
-// longCase generates a match in which even the average seat's points exceed a byte, unless restrict shortens it.
-func longCase(rules president.Rules, restrict func(president.Rules) president.Rules, pick func(n int) int) president.Record {
-	if rules.Rounds = 2*256/(max(rules.Players, 0)+1) + 1; restrict != nil {
-		rules = restrict(rules)
+// longCase generates a match of many rounds. The first are random. To save time, the others are dealt and played in sets.
+func longCase(rules president.Rules, pick func(n int) int) president.Record {
+	const randomRounds = 20
+	g, err := newGame(rules, rand.New(rand.NewPCG(uint64(cards.Pick(pick, 256)), 0)).IntN)
+	if err != nil {
+		return president.Record{Rules: rules}
 	}
-	return Random(rules, rand.New(rand.NewPCG(uint64(cards.Pick(pick, 256)), 0)).IntN)
+	var brief strategies
+	for seat := range brief {
+		brief[seat] = []preference{preferWholeRank, preferPass}
+	}
+	for g.inProgress() {
+		if g.state.Round() < randomRounds {
+			g.playRound(g.state.Shuffled(g.pick), strategies{}, nil)
+		} else {
+			g.playRound(g.dealSets(4), brief, nil)
+		}
+	}
+	return g.record()
 }
 
 // caseRules generates rules. A house rule replaces an official clause, so one case in eight has no house rules.

@@ -60,18 +60,25 @@ type Comparison struct {
 	Probes func(president.State) []president.Action
 
 	// Thorough is recommended. It compares the engine again after the illegal actions, which then include those of seats
-	// that do not exist. Legal must be empty for a seat that is waiting, and must not repeat an action. Run adds a match
-	// in which the points exceed 255, unless Rules shortens it. Illegal actions are tried only in the first five rounds of a
-	// match and in the last.
+	// that do not exist. Legal must be empty for a seat that is waiting, and must not repeat an action. Run abandons
+	// some matches, extends every eighth case to five rounds, and adds a match of 257, in which the points and the round
+	// exceed a byte. Rules may shorten these. Illegal actions are tried in the first five rounds of a match and in the last.
 	Thorough bool
 	// Timeout, if positive, limits each call of the engine, which then runs on another goroutine. A call that hangs is
 	// reported without minimizing, and keeps running.
 	Timeout time.Duration
+	// Found, if set, gets a difference as soon as it is found, and reports whether to minimize it and search for its cause.
+	Found func(*gametest.Difference) bool
 }
 
-// probedRounds is the number of opening rounds in which Thorough tries illegal actions, besides the last. A long match would
-// otherwise take as long as a hundred cases.
-const probedRounds = 5
+const (
+	// probedRounds is the number of opening rounds in which Thorough tries illegal actions, besides the last. The long
+	// match would otherwise take as long as a hundred cases.
+	probedRounds = 5
+	longRounds   = 257
+
+	notationFields = "version rules round hands shown top turn passed order places before points exchange"
+)
 
 // Run checks a number of matches from [Case]. It returns nil or the first *[gametest.Difference], on a minimized record.
 // A panic in the engine is a difference too. Any other error means that the Comparison is set up wrongly.
@@ -84,9 +91,14 @@ func (c Comparison) Run(cases int, pick func(n int) int) error {
 	}
 	var passed match
 	for i := 0; i < cases || i == cases && c.Thorough; i++ {
-		r := restrictedCase(c.Rules, pick)
-		if i == cases {
-			r = longCase(r.Rules, c.Rules, pick)
+		var r president.Record
+		switch {
+		case i == cases:
+			r = longCase(c.restrict(president.Default(passed.Players), longRounds), pick)
+		case c.Thorough && i%8 == 7:
+			r = restrictedCase(func(r president.Rules) president.Rules { return c.restrict(r, probedRounds) }, pick)
+		default:
+			r = restrictedCase(c.Rules, pick)
 		}
 		if err := r.Rules.Validate(); err != nil {
 			return fmt.Errorf("presidenttest: Comparison.Rules returned invalid rules: %w", err)
@@ -97,6 +109,14 @@ func (c Comparison) Run(cases int, pick func(n int) int) error {
 		passed, _ = matchOf(r)
 	}
 	return nil
+}
+
+// restrict returns rules with a number of rounds, or similar ones that the engine supports.
+func (c Comparison) restrict(r president.Rules, rounds int) president.Rules {
+	if r.Rounds = rounds; c.Rules != nil {
+		return c.Rules(r)
+	}
+	return r
 }
 
 // Check is like Run for one record, such as that of an earlier difference.
@@ -135,7 +155,7 @@ func (c Comparison) check(r president.Record, passed match) error {
 			if c.Probes != nil {
 				list = append(list, c.Probes(s)...)
 			}
-			return slices.DeleteFunc(list, func(a president.Action) bool { return s.Check(a) == nil || c.Ignore != nil && c.Ignore(s, a) })
+			return list
 		},
 		Clause: clauseOf,
 		Minimize: func(m match, fails func(match) bool) match {
@@ -145,7 +165,7 @@ func (c Comparison) check(r president.Record, passed match) error {
 			})
 		},
 		Record: func(m match) string { return recordOf(m).Notation() },
-		Layout: layout, Describe: describe, Name: nameOf, Recheck: c.Thorough, Timeout: c.Timeout, Passed: passed,
+		Layout: layout, Describe: describe, Name: nameOf, Ignore: c.Ignore, Found: c.Found, Thorough: c.Thorough, Timeout: c.Timeout, Passed: passed,
 	}.Check(m)
 }
 
@@ -202,28 +222,27 @@ func (e Engine) outputs(before president.State, last president.Action, s preside
 	}
 	if e.Events != nil && before != s && (phase != president.Dealing || ended) {
 		_, events, _ := before.Apply(last)
-		if got, want := unexpectedEvent(e.Events(), events); got != want {
-			add("Events", nil, got, want, 0)
-		}
+		// The announcements cover a whole deal, and the events only its last action.
+		announced := slices.DeleteFunc(slices.Clone(e.Events()), func(o president.Observation) bool { return o.Kind == president.Dealt })
+		list = append(list, gametest.EventsOutput(announced, events, announces))
 	}
 	if e.Notation != nil {
-		add("Notation", nil, e.Notation(), s.Notation(), 0)
+		list = append(list, gametest.Output{Field: "Notation", Got: e.Notation(), Want: s.Notation(), Parts: notationFields})
 	}
 	return list
 }
 
 // lists lists the legal actions that the engine reports in the state s.
 func (c Comparison) lists(e Engine, s president.State) (list []gametest.Output) {
-	add := func(field string, seat cards.Seat, got, want []president.Action, unique bool) {
-		got = slices.DeleteFunc(slices.Clone(got), func(a president.Action) bool { return c.Ignore != nil && s.Check(a) != nil && c.Ignore(s, a) })
-		list = append(list, gametest.Output{Field: field, Arg: seat, Got: got, Want: want, Ordered: e.Strict, Unique: unique})
+	add := func(field string, seat cards.Seat, got, want []president.Action) {
+		list = append(list, gametest.Output{Field: field, Arg: seat, Got: got, Want: want, Ordered: e.Strict, Unique: c.Thorough})
 	}
 	for seat := range cards.Seat(s.Rules().Players) {
 		if s.Phase() == president.Dealing && s.Places().Len() == 0 || !s.Pending().Has(seat) && !c.Thorough {
 			continue
 		}
 		if e.Legal != nil {
-			add("Legal", seat, e.Legal(seat), s.AppendLegal(nil, seat), c.Thorough)
+			add("Legal", seat, e.Legal(seat), s.AppendLegal(nil, seat))
 		}
 		if e.Distinct != nil {
 			// Any suits will do, so only an action that was listed twice as it stands counts as a repetition.
@@ -235,7 +254,7 @@ func (c Comparison) lists(e Engine, s president.State) (list []gametest.Output) 
 					got = append(got, lowest)
 				}
 			}
-			add("Distinct", seat, got, s.AppendDistinct(nil, seat), c.Thorough)
+			add("Distinct", seat, got, s.AppendDistinct(nil, seat))
 		}
 	}
 	return list
@@ -250,22 +269,10 @@ func hiddenFrom(seat cards.Seat, s president.State) (hidden cards.Set) {
 	return hidden &^ v.Gave() &^ v.Got()
 }
 
-// unexpectedEvent describes the first announced event that did not happen, and those that did. Otherwise it returns equal
-// strings. It ignores Dealt, because the announcements cover a whole deal.
-func unexpectedEvent(announced []president.Observation, events []president.Event) (got, want string) {
-	rest := slices.Clone(events)
-	for _, o := range announced {
-		i := slices.IndexFunc(rest, func(e president.Event) bool {
-			return o.Kind == e.Kind() && (o.Seat == e.Seat() || e.Seat() == cards.Nobody) && (o.To <= 0 || o.To == e.To()) &&
-				(o.Cards == 0 || o.Cards == e.Cards()) && (o.Number == 0 || o.Number == e.Number()) && (o.Places.Len() == 0 || o.Places == e.Places())
-		})
-		if i >= 0 {
-			rest = slices.Delete(rest, i, i+1)
-		} else if o.Kind != president.Dealt {
-			return fmt.Sprint("a list with ", o), fmt.Sprint("some of ", events)
-		}
-	}
-	return "", ""
+// announces reports whether an observation, of which only the kind and seat are required, describes an event.
+func announces(o president.Observation, e president.Event) bool {
+	return o.Kind == e.Kind() && (o.Seat == e.Seat() || e.Seat() == cards.Nobody) && (o.To <= 0 || o.To == e.To()) &&
+		(o.Cards == 0 || o.Cards == e.Cards()) && (o.Number == 0 || o.Number == e.Number()) && (o.Places.Len() == 0 || o.Places == e.Places())
 }
 
 // withLowestSuits returns the action of AppendDistinct that is equivalent to a legal one.

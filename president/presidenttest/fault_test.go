@@ -21,6 +21,7 @@ import (
 type mutable struct {
 	state    president.State
 	events   []president.Event
+	queues   bool // events are kept until they are read, rather than until the next action
 	triggers func(president.State, president.Action) bool
 	delay    int    // the legal actions until the fault shows
 	cause    string // the action that set it off
@@ -35,10 +36,22 @@ func (m *mutable) apply(a president.Action) bool {
 	} else if m.cause != "" && err == nil {
 		m.delay--
 	}
-	if m.state = next; err == nil {
+	if m.state = next; m.queues {
+		m.events = append(m.events, events...)
+	} else if err == nil {
 		m.events = events
 	}
 	return err == nil
+}
+
+func (m *mutable) announce() (list []president.Observation) {
+	for _, event := range m.events {
+		list = append(list, event.For(0))
+	}
+	if m.queues {
+		m.events = nil
+	}
+	return list
 }
 
 // symptoms are the ways in which a broken engine goes wrong, by the Field that reports them.
@@ -71,17 +84,20 @@ var symptoms = map[string]func(*mutable, *presidenttest.Engine){
 		}
 	},
 	"Events": func(m *mutable, e *presidenttest.Engine) {
-		e.Events = func() (list []president.Observation) {
-			for _, event := range m.events {
-				list = append(list, event.For(0))
-			}
+		e.Events = func() []president.Observation {
 			if m.broken() {
-				list = append(list, president.Observation{Kind: president.TrickEnded, Seat: 7})
+				return append(m.announce(), president.Observation{Kind: president.TrickEnded, Seat: 7})
 			}
-			return list
+			return m.announce()
 		}
 	},
+	"Notation": func(m *mutable, e *presidenttest.Engine) {
+		e.Notation = func() string { return m.state.Notation() + map[bool]string{true: "?"}[m.broken()] }
+	},
 }
+
+// explanations are what the reports of some symptoms must contain.
+var explanations = map[string]string{"Events": "a list with 7:trick_ended", "Notation": "The field exchange is "}
 
 // Each symptom is combined with random places: an accepted or a rejected action of some kind, seat and round. A report
 // always names the action that set the fault off, and its calls break a fresh engine.
@@ -95,14 +111,15 @@ func TestComparison_NamesCause(t *testing.T) {
 			if reason != nil {
 				delay = random.IntN(3)
 			}
+			queues := random.IntN(2) == 0
 			fresh := func(s president.State) *mutable {
-				return &mutable{state: s, delay: delay, triggers: func(s president.State, a president.Action) bool {
+				return &mutable{state: s, queues: queues, delay: delay, triggers: func(s president.State, a president.Action) bool {
 					return s.Check(a) == reason && s.Turn() == seat && s.Round() >= round && s.Hand(seat).Len() < 9
 				}}
 			}
 			c := presidenttest.Comparison{Thorough: true, FromBeginning: random.IntN(2) == 0, Start: func(s president.State) presidenttest.Engine {
 				m := fresh(s)
-				e := presidenttest.Engine{Apply: m.apply}
+				e := presidenttest.Engine{Apply: m.apply, Events: m.announce}
 				symptoms[field](m, &e)
 				return e
 			}}
@@ -110,6 +127,8 @@ func TestComparison_NamesCause(t *testing.T) {
 			require.ErrorAs(t, c.Run(20, random.IntN), &diff, field)
 			require.Equal(t, field, diff.Field, "%v", diff)
 			require.False(t, diff.Unreliable, "%v", diff)
+			require.Contains(t, diff.Error(), explanations[field])
+			require.NotContains(t, diff.Error(), "reporting its state")
 
 			_, printed, _ := strings.Cut(diff.Error(), "this record:\n")
 			r, err := president.ParseRecord(printed)
@@ -139,6 +158,58 @@ func TestComparison_NamesCause(t *testing.T) {
 	slices.Sort(lines)
 	t.Logf("reports from the first deal have a median of %d lines", lines[len(lines)/2])
 	require.LessOrEqual(t, lines[len(lines)/2], 30)
+}
+
+// A fault that needs a later round is found: under any house rule in the fourth round, and under the official rules up to
+// the round that overflows a byte. Explaining it takes a few replays of the match, however long that is.
+func TestComparison_LateFaults(t *testing.T) {
+	for name, triggers := range map[string]func(president.Rules, int) bool{
+		"4, re-entry":    func(r president.Rules, round int) bool { return round >= 4 && r.Reenter },
+		"4, penalty":     func(r president.Rules, round int) bool { return round >= 4 && r.Penalty },
+		"4, no exchange": func(r president.Rules, round int) bool { return round >= 4 && r.Exchange == president.ExchangeNone },
+		"12":             func(r president.Rules, round int) bool { return round >= 12 && r.Exchange == president.ExchangeTwo },
+		"256":            func(_ president.Rules, round int) bool { return round >= 256 },
+	} {
+		for _, fromBeginning := range []bool{false, true} {
+			var m *mutable
+			reads, firstReads := 0, 0 // since the first match with the fault started, and in that match
+			c := presidenttest.Comparison{Thorough: true, FromBeginning: fromBeginning, Start: func(s president.State) presidenttest.Engine {
+				if firstReads == 0 && m != nil && m.broken() {
+					firstReads = reads
+				} else if firstReads == 0 {
+					reads = 0
+				}
+				m = &mutable{state: s, triggers: func(s president.State, a president.Action) bool {
+					return a.Kind() == president.KindPass && s.Check(a) == nil && triggers(s.Rules(), s.Round())
+				}}
+				return presidenttest.Engine{Apply: m.apply, Over: func() bool { reads++; return m.broken() || m.state.Pending() == 0 }}
+			}}
+			var diff *gametest.Difference
+			cases := map[bool]int{true: 100, false: 1}[strings.HasPrefix(name, "4")] // every run has the long match
+			require.ErrorAs(t, c.Run(cases, rand.New(rand.NewPCG(5, 6)).IntN), &diff, name)
+			require.Regexp(t, `^\d:pass$`, diff.Cause, name)
+			require.False(t, diff.Unreliable, name)
+			require.Less(t, reads, 30*firstReads, name)
+		}
+	}
+}
+
+// What an unfinished match leaves behind is found, whichever part of the state that is.
+func TestComparison_AbandonedMatch(t *testing.T) {
+	for name, leaves := range map[string]func(president.State) bool{
+		"order":  president.State.Reversed,
+		"passes": func(s president.State) bool { return s.Passed() != 0 },
+		"top":    func(s president.State) bool { top, _ := s.Top(); return top.Len() > 1 },
+		"places": func(s president.State) bool { return s.Phase() == president.Playing && s.Places().Len() > 0 },
+	} {
+		var state president.State
+		c := presidenttest.Comparison{Thorough: true, FromBeginning: true, Start: func(s president.State) presidenttest.Engine {
+			leaked := leaves(state)
+			state = s
+			return presidenttest.Engine{Apply: stateEngine(&state).Apply, Reversed: func() bool { return state.Reversed() != leaked }}
+		}}
+		require.ErrorContains(t, c.Run(100, rand.New(rand.NewPCG(5, 6)).IntN), "may not reproduce", name)
+	}
 }
 
 // parseCall is like ParseAction, but accepts any seat.
@@ -198,6 +269,10 @@ func TestComparison_MutableEngines(t *testing.T) {
 				return legal
 			}
 		}, "is in the wrong order: index 0", false},
+		"repeated event": {func(s *president.State, e *presidenttest.Engine) {
+			m := &mutable{state: *s, triggers: func(president.State, president.Action) bool { return false }}
+			*e = presidenttest.Engine{Apply: m.apply, Events: func() []president.Observation { return slices.Repeat(m.announce(), 2) }}
+		}, `Events\(\) = a list with \S+ twice`, false},
 		"invalid card": {func(s *president.State, e *presidenttest.Engine) {
 			apply := e.Apply
 			e.Strict, e.Distinct = true, nil
