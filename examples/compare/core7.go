@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 
+	"github.com/cardverse/rules/ai/gametest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/core7"
 	"github.com/cardverse/rules/core7/core7test"
@@ -15,10 +16,8 @@ func core7Suite(e *engine, o options) (suite, error) {
 	ignore, ignoreErr := ignored[core7.Reason](o.ignore)
 	c := core7test.Comparison{
 		Thorough: true, Timeout: o.timeout, FromBeginning: !e.about.Positions, Rules: rules, Probes: malformedChoices,
-		Ignore: func(s core7.State, a core7.Action) bool {
-			reason, _ := s.Check(a).(core7.Reason)
-			return ignore[reason]
-		},
+		Found:  func(diff *gametest.Difference) bool { return e.found(diff) },
+		Ignore: func(s core7.State, a core7.Action) bool { return ignore[core7Code(s, a)] },
 		Start: func(s core7.State) core7test.Engine {
 			position := ""
 			if initial, _ := core7.New(s.Rules()); s != initial {
@@ -27,13 +26,22 @@ func core7Suite(e *engine, o options) (suite, error) {
 			return core7Engine(e.start(s.Rules(), position), s)
 		},
 	}
-	return newSuite(c.Run, c.Check, core7.ParseRecord, core7.ParseAction), cmp.Or(rulesErr, ignoreErr, e.checkReports("pending", "hands", "legal", "wins", "over", "winner", "result", "position", "sees", "events"))
+	run := func(cases int, pick func(int) int) error {
+		c := c
+		c.Timeout = e.callTimeout()
+		return c.Run(cases, pick)
+	}
+	return newSuite(run, c.Check, core7.ParseRecord, core7.ParseAction, core7Code), cmp.Or(rulesErr, ignoreErr, e.checkReports(
+		"pending", "hands", "legal", "wins", "over", "winner", "result", "position", "sees", "events"))
+}
+
+// core7Code returns the error code of an illegal action.
+func core7Code(s core7.State, a core7.Action) string {
+	reason, _ := s.Check(a).(core7.Reason)
+	return reason.Code()
 }
 
 func core7Engine(m *match, start core7.State) core7test.Engine {
-	if m == nil {
-		return core7test.Engine{}
-	}
 	return core7test.Engine{
 		Strict:  m.about.Strict,
 		Apply:   applier(m, start, core7Action),

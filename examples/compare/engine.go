@@ -8,9 +8,9 @@ import (
 	"slices"
 	"strings"
 	"sync"
-	"sync/atomic"
 	"time"
 
+	"github.com/cardverse/rules/ai/gametest"
 	"github.com/cardverse/rules/cards"
 )
 
@@ -25,11 +25,10 @@ type engine struct {
 		Positions, Strict bool
 	}
 
-	// A round trip takes longer than most requests. So a first run sends actions without waiting, and only finds out
-	// whether there is a difference.
-	pipelined  bool
-	found      string      // the record in which that run found a difference
-	unfinished atomic.Bool // the last match was not played to its end
+	// A round trip takes longer than most requests. So a first run sends actions without waiting, and only finds a match
+	// with a difference. It times round trips instead of calls, which saves a goroutine for each.
+	pipelined bool
+	found     func(*gametest.Difference) bool // as in a Comparison
 
 	mutex     sync.Mutex // a call that has timed out may still be running
 	process   *process
@@ -51,7 +50,7 @@ func (e *engine) connect() (p *process, about map[string]json.RawMessage, err er
 	e.mutex.Lock()
 	p = e.process
 	e.mutex.Unlock()
-	if p != nil && !p.busy.Load() && len(p.queued) == 0 {
+	if p != nil && !p.busy.Load() {
 		return p, nil, nil
 	}
 	e.stop()
@@ -61,11 +60,19 @@ func (e *engine) connect() (p *process, about map[string]json.RawMessage, err er
 	e.mutex.Lock()
 	e.process = p
 	e.mutex.Unlock()
-	timer := time.AfterFunc(e.timeout, p.kill)
-	if about, err = p.ask("about", `,"game":"`+e.game+`"`); !timer.Stop() {
-		err = fmt.Errorf("the engine did not respond to about within %v; flush standard output after each line", e.timeout)
+	p.timeout = e.timeout
+	if about, err = p.ask("about", `,"game":"`+e.game+`"`); !e.pipelined {
+		p.timeout = 0 // the Comparison has the timer, and names the call
 	}
 	return p, about, err
+}
+
+// callTimeout returns the Timeout for a Comparison.
+func (e *engine) callTimeout() time.Duration {
+	if e.pipelined {
+		return 0
+	}
+	return e.timeout
 }
 
 // greet starts the engine and reads what it supports.
@@ -111,12 +118,8 @@ func must[T any](value T, err error) T {
 	return value
 }
 
-// start starts a match under some rules, in a position unless that is empty. It returns nil once a pipelined run has
-// abandoned a match, because the Comparison is then minimizing, which is left to the next run.
+// start starts a match under some rules, in a position unless that is empty.
 func (e *engine) start(rules json.Marshaler, position string) *match {
-	if e.unfinished.Swap(true) && e.pipelined {
-		return nil
-	}
 	p, _, err := e.connect()
 	fields := fmt.Sprintf(`,"game":%q,"rules":%s`, e.game, must(rules.MarshalJSON()))
 	if position != "" {
@@ -139,9 +142,7 @@ func applier[S interface {
 			m.running.assume(write(a), err == nil)
 			return err == nil
 		}
-		legal := decode[bool]("legal", must(m.running.ask("apply", `,"action":`+write(a), "legal"))["legal"])
-		m.unfinished.Store(s.Pending() != 0 || legal != (err == nil))
-		return legal
+		return decode[bool]("legal", must(m.running.ask("apply", `,"action":`+write(a), "legal"))["legal"])
 	}
 }
 

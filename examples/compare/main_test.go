@@ -53,8 +53,15 @@ func serve(fault, about string) {
 			}
 		case "report":
 			sees := slices.Repeat([]any{nil}, s.Rules().Players)
-			if fault == "sees" {
+			switch fault {
+			case "sees":
 				sees[1] = map[string]any{"debug": []any{s.Hand(0)}}
+			case "sentence":
+				sees[1] = fmt.Sprintf("Seat 0 holds %v.", s.Hand(0).Lowest())
+			case "views":
+				for seat := range sees {
+					sees[seat] = []any{s.View(cards.Seat(seat)), "As you know, 3c4d-5h is the table of " + s.Rules().String()}
+				}
 			}
 			response = map[string]any{"turn": int(s.Turn()), "reversed": s.Reversed() != (fault == "leak" && matches > 1), "sees": sees}
 		case "apply":
@@ -67,8 +74,14 @@ func serve(fault, about string) {
 			if err == nil {
 				s, err = s.Next(a)
 			}
+			if n := len(loose.Cards); fault == "ends" && err == president.ErrMixed && loose.Cards[0].Rank() == loose.Cards[n-1].Rank() {
+				err = nil
+			}
 			if fault == "late hang" && err == nil && s.Places().Len() > 0 { // after many probes, which only a strict engine gets
 				time.Sleep(time.Hour)
+			}
+			if fault == "refuses" && a.Kind() == president.KindDeal && a.Seat() == 1 {
+				err = president.ErrSeat
 			}
 			if err == president.ErrLeadPass {
 				fmt.Fprintln(os.Stderr, "the leader passes")
@@ -107,9 +120,15 @@ func TestCompare(t *testing.T) {
 		{"lax", all, "-ignore leader_passes", 0, "No difference in legality, turn"},
 		{"lax", all, "-ignore p7", 0, "No difference"},
 		{"changed", all, "", 1, `changed by rejecting \d:pass`},
-		{"twice", all, "", 1, `Apply\(\d:play=\w+ with its first card twice\) = true`},
+		{"changed", `{}`, "", 1, `changed by rejecting \d:pass`},
+		{"refuses", all, "", 1, `Apply\(1:deal=\w+\) = false, want true`},
+		{"twice", all, "", 1, `-ignore card_twice\n(?s).*Apply\(\d:play=\w+ with its first card twice\) = true`},
 		{"twice", all, "-ignore card_twice", 0, "No difference"},
+		{"ends", all, "", 1, `-ignore mixed_ranks\n(?s).*Apply\(\d:play=\w+ with its last card second\) = true`},
+		{"ends", all, "-ignore mixed_ranks", 0, "No difference"},
 		{"sees", all, "", 1, `Sees\(1\) = a set with`},
+		{"sentence", all, "", 1, `Sees\(1\) = a set with`},
+		{"views", `{"rules":{"opener":["3c"],"rounds":[2]},"reports":["sees"]}`, "", 0, "No difference"},
 		{"leak", all, "", 1, "may not reproduce"},
 		{"crash", all, "", 1, `\| the leader passes\nApply\(\d:pass\): the engine ended \(exit status 3\)`},
 		{"hang", all, "-timeout 3s", 1, `\| the leader passes\nApply\(\d:pass\): it did not return within 3s`},
@@ -134,6 +153,7 @@ func TestCompare(t *testing.T) {
 			status, report := compare()
 			require.Equal(t, c.status, status, report)
 			require.Regexp(t, c.want, report)
+			require.Equal(t, strings.Contains(c.want, "-ignore"), strings.Contains(report, "-ignore"), report)
 			if status == 1 && !strings.HasSuffix(c.fault, "hang") { // a saved report fails again, unless it says that it may not
 				saved := filepath.Join(t.TempDir(), "report.txt")
 				require.NoError(t, os.WriteFile(saved, []byte(report), 0o600))
@@ -161,6 +181,7 @@ func TestCompare_InterruptKeepsFinding(t *testing.T) {
 	defer cancel()
 	var record, report bytes.Buffer
 	require.Equal(t, 1, run(ctx, engine, &record, cancelOnWrite(cancel)))
+	require.Regexp(t, `Apply\(\d:pass\) = true, want false \(P7\)`, record.String())
 	saved := filepath.Join(t.TempDir(), "report.txt")
 	require.NoError(t, os.WriteFile(saved, record.Bytes(), 0o600))
 	require.Equal(t, 1, run(t.Context(), append([]string{"-check", saved}, engine...), &report, &report))

@@ -3,31 +3,58 @@ package main
 import (
 	"cmp"
 	"encoding/json"
-	"fmt"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
+	"github.com/cardverse/rules/ai/gametest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/president"
 	"github.com/cardverse/rules/president/presidenttest"
 )
 
-// repeatedCard marks a set whose first card is sent twice. It consists of two bits that are not cards.
-const repeatedCard cards.Set = 0b11
+// A cards.Set can neither repeat a card nor have an order. Bits that are not cards mark the sets to send that way.
+const (
+	firstTwice cards.Set = 0b011
+	lastSecond cards.Set = 0b111
+)
+
+// describeMarks rewrites a report, which counts the bits of a mark as invalid cards.
+var describeMarks = strings.NewReplacer("plus 2 invalid cards", "with its first card twice", "plus 3 invalid cards", "with its last card second")
+
+// parseMarked parses an action as a report names it, which may have a mark or an invalid card.
+func parseMarked(name string) (president.Action, error) {
+	text, invalid, _ := strings.Cut(name, " plus ")
+	a, err := president.ParseAction(text)
+	if invalid == "" {
+		return a, err
+	}
+	if mark := map[string]cards.Set{"2 invalid cards": firstTwice, "3 invalid cards": lastSecond}[invalid]; mark != 0 {
+		return president.Play(a.Seat(), a.Cards()|mark), err
+	}
+	return president.ParseAction(name)
+}
+
+// presidentCode returns the error code of an illegal action.
+func presidentCode(s president.State, a president.Action) string {
+	switch a.Cards() &^ cards.Deck {
+	case firstTwice:
+		return string(cards.CodeTwice)
+	case lastSecond:
+		a = president.Play(a.Seat(), a.Cards()&cards.Deck)
+	}
+	reason, _ := s.Check(a).(president.Reason)
+	return reason.Code()
+}
 
 func presidentSuite(e *engine, o options) (suite, error) {
 	rules, rulesErr := restriction(e.about.Rules, president.Default(4))
 	ignore, ignoreErr := ignored[president.Reason](o.ignore, string(cards.CodeTwice))
 	c := presidenttest.Comparison{
-		Thorough: true, Timeout: o.timeout, FromBeginning: !e.about.Positions, Rules: rules, Probes: repeatedCards,
-		Ignore: func(s president.State, a president.Action) bool {
-			if a.Cards()&repeatedCard == repeatedCard {
-				return slices.Contains(o.ignore, string(cards.CodeTwice))
-			}
-			reason, _ := s.Check(a).(president.Reason)
-			return ignore[reason]
-		},
+		Thorough: true, Timeout: o.timeout, FromBeginning: !e.about.Positions, Rules: rules, Probes: malformedSets,
+		Found:  func(diff *gametest.Difference) bool { return e.found(diff) },
+		Ignore: func(s president.State, a president.Action) bool { return ignore[presidentCode(s, a)] },
 		Start: func(s president.State) presidenttest.Engine {
 			position := ""
 			if s.Round() > 0 {
@@ -36,14 +63,16 @@ func presidentSuite(e *engine, o options) (suite, error) {
 			return presidentEngine(e.start(s.Rules(), position), s)
 		},
 	}
-	return newSuite(c.Run, c.Check, president.ParseRecord, president.ParseAction), cmp.Or(rulesErr, ignoreErr, e.checkReports(
+	run := func(cases int, pick func(int) int) error {
+		c := c
+		c.Timeout = e.callTimeout()
+		return c.Run(cases, pick)
+	}
+	return newSuite(run, c.Check, president.ParseRecord, parseMarked, presidentCode), cmp.Or(rulesErr, ignoreErr, e.checkReports(
 		"turn", "hands", "legal", "distinct", "reversed", "places", "roles", "points", "over", "standings", "position", "sees", "events"))
 }
 
 func presidentEngine(m *match, start president.State) presidenttest.Engine {
-	if m == nil {
-		return presidenttest.Engine{}
-	}
 	e := presidenttest.Engine{
 		Strict:   m.about.Strict,
 		Apply:    applier(m, start, presidentAction),
@@ -62,31 +91,46 @@ func presidentEngine(m *match, start president.State) presidenttest.Engine {
 			return president.Observation{Kind: kind, Seat: seat, To: cards.Nobody}
 		})),
 	}
-	if sees := perSeat[any](m, "sees"); sees != nil {
-		e.Sees = func(seat cards.Seat) cards.Set { return cardsIn(sees(seat)) }
+	if sees := perSeat[seenCards](m, "sees"); sees != nil {
+		e.Sees = func(seat cards.Seat) cards.Set { return cards.Set(sees(seat)) }
 	}
 	return e
 }
 
 // presidentAction writes an action in JSON. Unlike MarshalJSON, it accepts seats and cards that do not exist.
 func presidentAction(a president.Action) string {
+	head := `{"type":"` + a.Kind().String() + `","seat":` + strconv.Itoa(int(a.Seat()))
 	if a.Kind() == president.KindPass {
-		return fmt.Sprintf(`{"type":"pass","seat":%d}`, int(a.Seat()))
+		return head + "}"
 	}
-	var list []string
+	list := make([]string, 0, a.Cards().Len()+1)
 	for card := range (a.Cards() & cards.Deck).All() {
-		list = append(list, strconv.Quote(card.String()))
+		list = append(list, `"`+card.String()+`"`)
 	}
-	if a.Cards()&repeatedCard == repeatedCard {
+	switch last := len(list) - 1; a.Cards() &^ cards.Deck {
+	case 0:
+	case firstTwice:
 		list = slices.Insert(list, 0, list[0])
-	} else if !a.Cards().Valid() {
+	case lastSecond:
+		list = slices.Concat(list[:1], list[last:], list[1:last])
+	default:
 		list = append(list, `"1x"`)
 	}
-	return fmt.Sprintf(`{"type":"%v","seat":%d,"cards":[%s]}`, a.Kind(), int(a.Seat()), strings.Join(list, ","))
+	return head + `,"cards":[` + strings.Join(list, ",") + "]}"
 }
 
-// repeatedCards lists actions that would be legal if a repeated card counted as two, or as one.
-func repeatedCards(s president.State) (list []president.Action) {
+// malformedSets lists actions that would be legal if a repeated card counted as two or as one, or if only the first and
+// last cards of a set needed the same rank.
+func malformedSets(s president.State) (list []president.Action) {
+	if top, _ := s.Top(); s.Phase() == president.Playing && (top == 0 || top.Len() > 2) {
+		hand, size := s.Hand(s.Turn()), max(top.Len(), 3)
+		for card := range (hand & s.Beats()).All() {
+			if same := hand.OfRank(card.Rank()); same.Len() == size-1 && hand.Highest() > same.Highest() {
+				list = []president.Action{president.Play(s.Turn(), same.With(hand.Highest())|lastSecond)}
+				break
+			}
+		}
+	}
 	for seat := range s.Pending().Without(cards.Chance).All() {
 		act := president.Play
 		if s.Phase() == president.Returning {
@@ -95,28 +139,56 @@ func repeatedCards(s president.State) (list []president.Action) {
 		legal := s.AppendDistinct(nil, seat)
 		if i := slices.IndexFunc(legal, func(a president.Action) bool { return a.Cards() != 0 }); i >= 0 {
 			set := legal[i].Cards()
-			if list = append(list, act(seat, set|repeatedCard)); set.Len() > 1 {
-				list = append(list, act(seat, set.Without(set.Highest())|repeatedCard))
+			if list = append(list, act(seat, set|firstTwice)); set.Len() > 1 {
+				list = append(list, act(seat, set.Without(set.Highest())|firstTwice))
 			}
 		}
 	}
 	return list
 }
 
-// cardsIn returns the strings within a JSON value that are cards.
+// seenCards contains the cards that a JSON value names.
+type seenCards cards.Set
+
+// UnmarshalJSON accepts any value.
+func (s *seenCards) UnmarshalJSON(text []byte) error {
+	var value any
+	err := json.Unmarshal(text, &value)
+	*s = seenCards(cardsIn(value))
+	return err
+}
+
+// A card within a longer string must be a word in the usual case. Hyphens join words, as in an ID, and "As" is no card
+// where it starts a sentence.
+var (
+	separators = regexp.MustCompile(`(^|[.!?] )As |opener=3c|[\s.,:;=!?'"()\[\]/>]`)
+	cardsWord  = regexp.MustCompile(`^((10|[2-9VDRAJQK])[cdhs♣♦♥♠]\x{fe0f}?)+$`)
+)
+
+// cardsIn returns the cards within a JSON value, apart from those of its rules.
 func cardsIn(value any) (set cards.Set) {
 	switch value := value.(type) {
 	case string:
+		if len(value) > len("10c") && strings.Trim(value, "abcdefghijklmnopqrstuvwxyz_") == "" { // a name, as most are
+			return 0
+		}
 		if card, err := cards.ParseCard(value); err == nil {
-			set = set.With(card)
+			return set.With(card)
+		}
+		for _, word := range separators.Split(value, -1) {
+			if named, _ := cards.ParseSet(word, ""); cardsWord.MatchString(word) {
+				set |= named
+			}
 		}
 	case []any:
 		for _, item := range value {
 			set |= cardsIn(item)
 		}
 	case map[string]any:
-		for _, item := range value {
-			set |= cardsIn(item)
+		for name, item := range value {
+			if name != "rules" && name != "opener" {
+				set |= cardsIn(item)
+			}
 		}
 	}
 	return set

@@ -18,17 +18,26 @@ import (
 
 // process is a running engine.
 type process struct {
-	cmd    *exec.Cmd
-	stdin  *bufio.Writer
-	stdout *bufio.Scanner
-	stderr tail
-	wait   func() error
-	busy   atomic.Bool // a request has had no valid response
-	queued []assumption
+	cmd     *exec.Cmd
+	stdin   *bufio.Writer
+	stdout  *bufio.Scanner
+	stderr  tail
+	wait    func() error
+	busy    atomic.Bool // a request has had no valid response
+	queued  []assumption
+	timeout time.Duration // for each ask, if positive
+
+	// Most responses equal the previous one of their kind, and need not be parsed again.
+	previous map[string]parsedLine
+}
+
+type parsedLine struct {
+	text   string
+	fields map[string]json.RawMessage
 }
 
 func startProcess(ctx context.Context, command []string) (*process, error) {
-	p := &process{cmd: exec.CommandContext(ctx, command[0], command[1:]...)}
+	p := &process{cmd: exec.CommandContext(ctx, command[0], command[1:]...), previous: map[string]parsedLine{}}
 	isolate(p.cmd)
 	p.cmd.Stderr, p.cmd.WaitDelay, p.wait = &p.stderr, time.Second, sync.OnceValue(p.cmd.Wait)
 	stdout, err := p.cmd.StdoutPipe()
@@ -68,6 +77,14 @@ func (p *process) assume(action string, legal bool) {
 
 // ask sends a request with the given fields, and returns the fields of the response, which must have the required ones.
 func (p *process) ask(kind, fields string, required ...string) (response map[string]json.RawMessage, err error) {
+	if p.timeout > 0 {
+		timer := time.AfterFunc(p.timeout, p.kill)
+		defer func() {
+			if !timer.Stop() {
+				err = fmt.Errorf("the engine did not respond to %s within %v; flush standard output after each line", kind, p.timeout)
+			}
+		}()
+	}
 	p.busy.Store(true)
 	p.send(kind, fields)
 	_ = p.stdin.Flush()
@@ -84,8 +101,6 @@ func (p *process) ask(kind, fields string, required ...string) (response map[str
 	return response, err
 }
 
-var rejected = map[string]json.RawMessage{"legal": []byte("false")}
-
 func (p *process) receive(kind string, required ...string) (response map[string]json.RawMessage, err error) {
 	if !p.stdout.Scan() && p.stdout.Err() == bufio.ErrTooLong {
 		return nil, fmt.Errorf("the engine's response to %s exceeds 16 MiB", kind)
@@ -95,8 +110,8 @@ func (p *process) receive(kind string, required ...string) (response map[string]
 		_ = p.wait()
 		return nil, fmt.Errorf("the engine ended (%v) instead of responding to %s", p.cmd.ProcessState, kind)
 	}
-	if kind == "apply" && string(line) == `{"legal":false}` { // nine responses in ten
-		return rejected, nil
+	if last, ok := p.previous[kind]; ok && last.text == string(line) {
+		return last.fields, nil
 	}
 	if json.Unmarshal(bytes.TrimPrefix(line, []byte("\ufeff")), &response) != nil || response == nil {
 		return nil, fmt.Errorf("the engine printed %.80q instead of a JSON object; log to standard error", line)
@@ -109,6 +124,7 @@ func (p *process) receive(kind string, required ...string) (response map[string]
 			return nil, fmt.Errorf("the engine's response to %s lacks the field %s: %.80q", kind, name, line)
 		}
 	}
+	p.previous[kind] = parsedLine{string(line), response}
 	return response, nil
 }
 

@@ -1,11 +1,14 @@
 package main
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"hash/crc32"
+	"math"
 	"slices"
+	"strconv"
 
 	"github.com/cardverse/rules/cards"
 )
@@ -45,12 +48,29 @@ func restriction[R interface{ Validate() error }](supported json.RawMessage, def
 		wanted, options := optionsOf(r), optionsOf(defaults)
 		for name := range declared {
 			if options[name] = wanted[name]; values[name] != nil && !slices.Contains(values[name], wanted[name]) {
-				options[name] = values[name][crc32.ChecksumIEEE([]byte(wanted[name]))%uint32(len(values[name]))]
+				options[name] = substitute(wanted[name], values[name])
 			}
 		}
 		r, _ = rulesOf[R](options) // a Comparison reports invalid rules
 		return r
 	}, nil
+}
+
+// substitute returns the supported value to use for another. A number is rounded up if possible, so that a long match
+// stays long.
+func substitute(wanted string, supported []string) string {
+	n, err := strconv.Atoi(wanted)
+	if err != nil {
+		return supported[crc32.ChecksumIEEE([]byte(wanted))%uint32(len(supported))]
+	}
+	distance := func(value string) uint {
+		m, _ := strconv.Atoi(value)
+		if m < n {
+			return math.MaxUint - uint(m)
+		}
+		return uint(m - n)
+	}
+	return slices.MinFunc(supported, func(a, b string) int { return cmp.Compare(distance(a), distance(b)) })
 }
 
 // optionsOf returns the JSON of each option. A house rule that is off has none.

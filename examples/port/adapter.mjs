@@ -6,7 +6,7 @@ let [game, state, events] = /** @type {[any, any, any[]]} */ ([null, null, []]);
 function respond(request) {
   if (request.type === 'about') {
     game = games[request.game === 'president' ? 0 : 1];
-    const reports = ['hands', 'legal', 'position', 'events', ...(request.game === 'president' ? ['sees'] : [])];
+    const reports = ['hands', 'legal', 'position', 'events', ...(request.game === 'president' ? ['sees', 'standings'] : [])];
     return { rules: 'any', positions: true, strict: true, reports };
   }
   if (request.type === 'start') {
@@ -25,6 +25,7 @@ function respond(request) {
     hands: state.hands,
     legal: seats.map((seat) => game.legal(state, seat)),
     position: game.notation(state),
+    standings: game.result(state)?.standings ?? null,
     events: events.map((event) => game.observe(event, -1)),
     sees: seats.map((seat) => events.map((event) => game.observe(event, seat))),
   };
