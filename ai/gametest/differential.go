@@ -71,8 +71,10 @@ func (d Differential[S, A]) Check(m Match[S, A]) error {
 		return nil
 	}
 	m.Actions = m.Actions[:first.applied]
-	if diff := d.report(m, first, nil, false); d.Found != nil && !d.Found(diff) {
-		return diff
+	if d.Found != nil {
+		if diff := d.report(m, first, nil, false); !d.Found(diff) {
+			return diff
+		}
 	}
 	small, last := d.shrink(m, first)
 	if last.kind != first.kind {

@@ -30,8 +30,8 @@ type Engine struct {
 	// Sees returns the cards that a seat is shown of its opponent's hand, including a locked one: in its view, and in its
 	// messages about the last action. There must be none (C18).
 	Sees func(cards.Seat) core7.Hand
-	// Events returns any of the events that the last action caused, in any order. Each needs its Kind and Seat; Color, Number,
-	// Round and Result are compared unless they are zero.
+	// Events returns any of the events that the last action or both choices caused, in any order. Each needs its Kind and Seat;
+	// Color, Number, Round and Result are compared unless they are zero.
 	Events func() []core7.Observation
 
 	// Strict is for complete ports. Apply then also gets seats and colors that do not exist, and Legal must equal
@@ -179,7 +179,11 @@ func (e Engine) outputs(before core7.State, last core7.Action, s core7.State) (l
 		}
 		if e.Events != nil && before != s {
 			_, events, _ := before.Apply(last)
-			list = append(list, gametest.EventsOutput(e.Events(), events, announces))
+			// The announcements may cover both choices, and the events only the second.
+			announced := slices.DeleteFunc(slices.Clone(e.Events()), func(o core7.Observation) bool {
+				return o.Kind == core7.Chosen && last.Kind() == core7.KindChoose && o.Seat != last.Seat()
+			})
+			list = append(list, gametest.EventsOutput(announced, events, announces))
 		}
 	}
 	if e.Notation != nil {

@@ -167,3 +167,22 @@ func TestComparison_MutableEngines(t *testing.T) {
 		require.NotContains(t, err.Error(), "may not reproduce")
 	}
 }
+
+// An engine may queue its events until they are read, which is not between the two choices.
+func TestComparison_QueuedEvents(t *testing.T) {
+	c := core7test.Comparison{Thorough: true, Start: func(s core7.State) core7test.Engine {
+		var queue []core7.Observation
+		return core7test.Engine{
+			Apply: func(a core7.Action) bool {
+				next, events, err := s.Apply(a)
+				for _, e := range events {
+					queue = append(queue, e.For(0))
+				}
+				s = next
+				return err == nil
+			},
+			Events: func() (list []core7.Observation) { list, queue = queue, nil; return list },
+		}
+	}}
+	require.NoError(t, c.Run(20, rand.New(rand.NewPCG(3, 4)).IntN))
+}
