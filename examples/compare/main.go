@@ -30,6 +30,7 @@ type options struct {
 	seed    uint64
 	ignore  []string
 	report  string // the file to check again
+	record  string // the record in that file
 	timeout time.Duration
 	command []string
 }
@@ -100,6 +101,11 @@ var ownPanic = regexp.MustCompile(`panic at (engine|process)\.go:\d+: `)
 
 // setUp checks the options, starts the engine and returns the game's suite.
 func (e *engine) setUp() (suite, error) {
+	if e.report != "" {
+		if err := e.readReport(); err != nil {
+			return suite{}, err
+		}
+	}
 	switch {
 	case games[e.game] == nil:
 		return suite{}, fmt.Errorf("unknown -game %q: want president or core7", e.game)
@@ -112,6 +118,21 @@ func (e *engine) setUp() (suite, error) {
 		return suite{}, err
 	}
 	return games[e.game](e, e.options)
+}
+
+// readReport reads the record at the end of a report, or a file with only a record, and selects its game.
+func (o *options) readReport() error {
+	text, err := os.ReadFile(o.report)
+	o.record = string(text)
+	if _, record, isReport := strings.Cut(o.record, "at the end of this record:"); isReport {
+		o.record = record
+	}
+	for name := range games {
+		if strings.Contains(o.record, `[Game "`+name+"/") {
+			o.game = name
+		}
+	}
+	return err
 }
 
 // reason is a game's Reason.

@@ -16,6 +16,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/cardverse/rules/cards"
+	"github.com/cardverse/rules/core7"
 	"github.com/cardverse/rules/president"
 )
 
@@ -60,7 +61,7 @@ func serve(fault, about string) {
 				sees[1] = fmt.Sprintf("Seat 0 holds %v.", s.Hand(0).Lowest())
 			case "views":
 				for seat := range sees {
-					sees[seat] = []any{s.View(cards.Seat(seat)), "As you know, 3c4d-5h is the table of " + s.Rules().String()}
+					sees[seat] = []any{s.View(cards.Seat(seat)), "As you know, after a pair of 6s, 3c4d-5h is the table of " + s.Rules().String()}
 				}
 			}
 			response = map[string]any{"turn": int(s.Turn()), "reversed": s.Reversed() != (fault == "leak" && matches > 1), "sees": sees}
@@ -124,7 +125,7 @@ func TestCompare(t *testing.T) {
 		{"refuses", all, "", 1, `Apply\(1:deal=\w+\) = false, want true`},
 		{"twice", all, "", 1, `-ignore card_twice\n(?s).*Apply\(\d:play=\w+ with its first card twice\) = true`},
 		{"twice", all, "-ignore card_twice", 0, "No difference"},
-		{"ends", all, "", 1, `-ignore mixed_ranks\n(?s).*Apply\(\d:play=\w+ with its last card second\) = true`},
+		{"ends", all, "", 1, `-ignore mixed_ranks\n(?s).*Apply\(\d:play=\w+ with its last card second\) = true, want false \(P7\)`},
 		{"ends", all, "-ignore mixed_ranks", 0, "No difference"},
 		{"sees", all, "", 1, `Sees\(1\) = a set with`},
 		{"sentence", all, "", 1, `Sees\(1\) = a set with`},
@@ -171,6 +172,16 @@ type cancelOnWrite func()
 func (cancel cancelOnWrite) Write(text []byte) (int, error) {
 	cancel()
 	return len(text), nil
+}
+
+func TestCompare_CheckReadsGame(t *testing.T) {
+	program, err := os.Executable()
+	require.NoError(t, err)
+	saved := filepath.Join(t.TempDir(), "report.txt")
+	require.NoError(t, os.WriteFile(saved, []byte(core7.Record{Rules: core7.Default()}.Notation()), 0o600))
+	var report bytes.Buffer
+	require.Equal(t, 2, run(t.Context(), []string{"-check", saved, "--", program, "engine", "", `{"reports":["turn"]}`}, &report, &report))
+	require.Contains(t, report.String(), "but core7 has only")
 }
 
 func TestCompare_InterruptKeepsFinding(t *testing.T) {

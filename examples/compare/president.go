@@ -20,8 +20,12 @@ const (
 	lastSecond cards.Set = 0b111
 )
 
-// describeMarks rewrites a report, which counts the bits of a mark as invalid cards.
-var describeMarks = strings.NewReplacer("plus 2 invalid cards", "with its first card twice", "plus 3 invalid cards", "with its last card second")
+// describeMarks rewrites a report, which takes the bits of a mark for invalid cards (P2).
+var describeMarks = strings.NewReplacer(
+	"plus 3 invalid cards) = true, want false (P2)", "with its last card second) = true, want false ("+president.ErrMixed.Clause().String()+")",
+	"plus 3 invalid cards", "with its last card second",
+	"plus 2 invalid cards", "with its first card twice",
+)
 
 // parseMarked parses an action as a report names it, which may have a mark or an invalid card.
 func parseMarked(name string) (president.Action, error) {
@@ -158,10 +162,10 @@ func (s *seenCards) UnmarshalJSON(text []byte) error {
 	return err
 }
 
-// A card within a longer string must be a word in the usual case. Hyphens join words, as in an ID, and "As" is no card
-// where it starts a sentence.
+// A card within a longer string must be a word in the usual case. Hyphens join words, as in an ID. A single spade does not
+// count, because "6s" and "As" are English words too.
 var (
-	separators = regexp.MustCompile(`(^|[.!?] )As |opener=3c|[\s.,:;=!?'"()\[\]/>]`)
+	separators = regexp.MustCompile(`opener=3c|[\s.,:;=!?'"()\[\]/>]`)
 	cardsWord  = regexp.MustCompile(`^((10|[2-9VDRAJQK])[cdhs♣♦♥♠]\x{fe0f}?)+$`)
 )
 
@@ -176,7 +180,7 @@ func cardsIn(value any) (set cards.Set) {
 			return set.With(card)
 		}
 		for _, word := range separators.Split(value, -1) {
-			if named, _ := cards.ParseSet(word, ""); cardsWord.MatchString(word) {
+			if named, _ := cards.ParseSet(word, ""); cardsWord.MatchString(word) && (named.Len() > 1 || !strings.HasSuffix(word, "s")) {
 				set |= named
 			}
 		}

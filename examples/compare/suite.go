@@ -6,8 +6,6 @@ import (
 	"fmt"
 	"io"
 	"math/rand/v2"
-	"os"
-	"strings"
 
 	"github.com/cardverse/rules/ai/gametest"
 )
@@ -48,14 +46,7 @@ func newSuite[R interface{ State() (S, error) }, S, A any](
 // find returns nil, a *gametest.Difference, or another error. It leaves the matching standard error in e.lastLines.
 func (s suite) find(e *engine, progress io.Writer) error {
 	if e.report != "" {
-		text, err := os.ReadFile(e.report)
-		if err != nil {
-			return err
-		}
-		if _, record, isReport := strings.Cut(string(text), "at the end of this record:"); isReport {
-			return s.explain(e, record, progress)
-		}
-		return s.explain(e, string(text), progress)
+		return s.explain(e, e.record, progress)
 	}
 	run := func() error { return s.run(e.cases, rand.New(rand.NewPCG(e.seed, 0)).IntN) }
 	e.stop()
