@@ -116,7 +116,7 @@ func (j *Journal) unmark(ctx context.Context) error {
 // restoreVerified restores the streams of a backup, and then repeats those that it cannot verify. The caller holds the
 // marker. The argument cluster names the target for markVerified.
 func (j *Journal) restoreVerified(ctx context.Context, backup []backupfile.Stream, cluster string) error {
-	const attempts = 3
+	const attempts = 5
 	errs := make([]error, len(backup))
 	for attempt := 1; ; attempt++ {
 		for i, s := range backup {
@@ -151,6 +151,10 @@ func (j *Journal) restoreVerified(ctx context.Context, backup []backupfile.Strea
 		}
 		if j.log != nil {
 			j.log.Warn("restoring a stream again", "error", err)
+		}
+		// NATS removes a failed copy in the background. Until then, another restore fails or is removed with it.
+		if !sleep(ctx, time.Second) {
+			return errors.Join(err, ctx.Err())
 		}
 	}
 }

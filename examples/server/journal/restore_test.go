@@ -148,6 +148,25 @@ func TestRestore_Failed(t *testing.T) {
 	require.Zero(t, ns.GlobalAccount().JetStreamUsage().Streams)
 }
 
+// A restore outlasts the removal of an earlier copy, during which NATS refuses the stream's name.
+func TestRestore_NameInUse(t *testing.T) {
+	const request = "$JS.API.STREAM.RESTORE.TABLES-3"
+	file, err := os.ReadFile("../testdata/released/v1.2/backup")
+	require.NoError(t, err)
+	ns := newNATS(t, 1<<40)
+	nc := connect(t, ns)
+	require.NoError(t, ns.GlobalAccount().AddMapping(request, "refused"))
+	var refusals atomic.Int32
+	_, err = nc.Subscribe("refused", func(msg *nats.Msg) {
+		refusals.Add(1)
+		time.AfterFunc(2*time.Second, func() { ns.GlobalAccount().RemoveMapping(request) })
+		_ = msg.Respond([]byte(`{"error":{"code":400,"err_code":10130,"description":"stream name already in use, cannot restore"}}`))
+	})
+	require.NoError(t, err)
+	require.NoError(t, Restore(t.Context(), nc, bytes.NewReader(file)))
+	require.Positive(t, refusals.Load())
+}
+
 // A chunk that arrives before its receiver has subscribed is sent again, without starting over.
 func TestRestore_NoResponders(t *testing.T) {
 	const chunks = "$JS.SNAPSHOT.RESTORE.>"
