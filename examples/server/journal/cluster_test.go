@@ -307,3 +307,26 @@ func TestCluster_Grow(t *testing.T) {
 		}
 	}
 }
+
+// When several servers create a log at once, the options that one of them selects apply to every stream.
+func TestCluster_ConcurrentCreation(t *testing.T) {
+	c := newCluster(t, 2)
+	for range 5 {
+		c.until(func(ctx context.Context) bool { return c.nodes[0].deleteStreams(ctx, streams()...) == nil })
+		var opens sync.WaitGroup
+		for i, o := range []Options{{Replicas: 2, Change: Change{Replicas: true}}, {}} {
+			opens.Go(func() {
+				c.until(func(ctx context.Context) bool { _, err := Open(ctx, c.nodes[i].js.Conn(), o); return err == nil })
+			})
+		}
+		opens.Wait()
+		for _, name := range streams() {
+			var info *jetstream.StreamInfo
+			c.until(func(ctx context.Context) bool {
+				info, _ = c.nodes[0].stream(ctx, name)
+				return info != nil && hasLeader(info)
+			})
+			require.Equal(t, "2", info.Config.Metadata[replicasKey], name)
+		}
+	}
+}

@@ -58,7 +58,11 @@ func Open(ctx context.Context, nc *nats.Conn, o Options) (*Journal, error) {
 			return nil, err
 		}
 	}
-	if err := j.configure(ctx, legacy == nil || shard != nil); err != nil { // otherwise a v1 server may be running
+	err = j.configure(ctx, legacy == nil || shard != nil) // otherwise a v1 server may be running
+	if err == nil && legacy == nil && o.Change != (Change{}) {
+		err = j.configure(ctx, true) // a server that created a stream at the same time may have replaced its options
+	}
+	if err != nil {
 		return nil, err
 	}
 	if e := nodeOf(nc); e != nil {
@@ -124,7 +128,7 @@ func (j *Journal) configure(ctx context.Context, sharded bool) error {
 			return fmt.Errorf("configure stream %s: %w", c.Name, err)
 		}
 	}
-	if j.sharded.Store(sharded); sharded {
+	if !j.sharded.Swap(sharded) && sharded {
 		j.log.Info("sharding enabled for new tables")
 	}
 	return nil
@@ -146,7 +150,11 @@ func (j *Journal) ensure(ctx context.Context, want jetstream.StreamConfig) error
 		if _, err = j.js.CreateStream(ctx, want); !errors.Is(err, jetstream.ErrStreamNameAlreadyInUse) {
 			return err
 		}
-		if info, err = j.stream(ctx, want.Name); info == nil { // another server created it, with its own options
+		info, err = j.stream(ctx, want.Name) // another server created it, with its own options
+		if info == nil && err == nil && j.options.Change != (Change{}) {
+			err = errors.New("another server is creating it")
+		}
+		if info == nil {
 			return err
 		}
 	}
