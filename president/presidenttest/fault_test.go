@@ -160,8 +160,8 @@ func TestComparison_NamesCause(t *testing.T) {
 	require.LessOrEqual(t, lines[len(lines)/2], 30)
 }
 
-// A fault that needs a later round is found: under any house rule in the fourth round, and under the official rules up to
-// the round that overflows a byte. Explaining it takes a few replays of the match, however long that is.
+// A fault that needs a later round is found: under three of the house rules in the fourth round, and under the official
+// rules up to the round that overflows a byte. Explaining it reads the engine less often than 30 replays of the match would.
 func TestComparison_LateFaults(t *testing.T) {
 	for name, triggers := range map[string]func(president.Rules, int) bool{
 		"4, re-entry":    func(r president.Rules, round int) bool { return round >= 4 && r.Reenter },

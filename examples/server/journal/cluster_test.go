@@ -311,7 +311,7 @@ func TestCluster_Grow(t *testing.T) {
 // When several servers create a log at once, the options that one of them selects apply to every stream.
 func TestCluster_ConcurrentCreation(t *testing.T) {
 	c := newCluster(t, 2)
-	for range 5 {
+	for range 10 {
 		c.until(func(ctx context.Context) bool { return c.nodes[0].deleteStreams(ctx, streams()...) == nil })
 		var opens sync.WaitGroup
 		for i, o := range []Options{{Replicas: 2, Change: Change{Replicas: true}}, {}} {
