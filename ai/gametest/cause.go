@@ -75,10 +75,12 @@ func (d Differential[S, A]) attribute(m Match[S, A], t *trial[S, A]) (*trial[S, 
 		fails := func(n int) bool {
 			set := with(candidates[:n])
 			next := d.play(m, func(c check) bool { return set[c] || kept(c) })
-			if next.diff != nil {
-				t = next
+			// An earlier failure does not count: the other probes hide it, so its shorter record would pass Check.
+			if next.diff == nil || next.applied < t.applied {
+				return false
 			}
-			return next.diff != nil
+			t = next
+			return true
 		}
 		for len(candidates) > 0 && !fails(0) {
 			if len(needed) > maxCauses {

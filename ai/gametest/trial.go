@@ -208,9 +208,12 @@ func (t *trial[S, A]) differ(s S, o Output) (kind, problem, clause string) {
 	if i := slices.IndexFunc(want, func(a A) bool { return !slices.Contains(got, a) }); i >= 0 {
 		return " lacks", "lacks " + t.Name(want[i]), t.Clause(s, want[i])
 	}
+	if o.Unique { // otherwise a duplicate is minimized like a wrong order, which keeps the released records
+		kind = " twice"
+	}
 	for i, a := range got {
 		if (o.Unique || o.Ordered) && slices.Index(got, a) < i {
-			return " twice", "has " + t.Name(a) + " twice", ""
+			return kind, "has " + t.Name(a) + " twice", ""
 		}
 	}
 	for i, a := range got {
