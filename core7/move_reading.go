@@ -21,12 +21,24 @@ const (
 	gapComma // or either end of the text
 )
 
+// style is a way to write a count, or a set of them.
+type style uint8
+
+const (
+	countAttached style = 1 << iota // 2red
+	countApart                      // 2 red
+	signFirst                       // x2
+	signLast                        // 2x
+	allStyles     = 1<<iota - 1
+)
+
 // term is a count, some cards or a multiplication sign. The letter x is both of the latter.
 type term struct {
 	word                 notation.Word
 	before, after        gap
 	hand                 Hand
 	count                int
+	style                style // of a count
 	isCount, times, icon bool
 	letters              bool
 }
@@ -84,7 +96,7 @@ func cutTerm(text string) (t term, rest string) {
 
 // readTerms splits words into terms.
 func readTerms(words []notation.Word) (terms []term, err error) {
-	before := gapComma
+	before, colon := gapComma, false
 	for _, word := range words {
 		if word.Is(",") {
 			before = gapComma
@@ -96,7 +108,8 @@ func readTerms(words []notation.Word) (terms []term, err error) {
 			if next == rest || rest == text && rest[0] == ':' && next != "" { // :x is a smiley
 				return nil, word.Fail(cards.CodeUnknown, "is not a color: "+moveAdvice)
 			}
-			if rest = next; t == (term{}) {
+			afterColon := colon
+			if colon, rest = rest == ":"+next, next; t == (term{}) {
 				continue
 			}
 			t.word, t.before, t.after, before = word, before, gapComma, gapNone
@@ -109,21 +122,35 @@ func readTerms(words []notation.Word) (terms []term, err error) {
 				if t.hand == last.hand && t.hand.Len() == 1 && t.icon != last.icon && !t.times && !last.times && t.before < gapComma { // 🔴 red is one card
 					continue
 				}
+				if afterColon && t.isCount && t.before < gapComma { // gray: 2 is like gray2
+					t.before, last.times = gapNone, false
+				}
 				last.after = t.before
 			}
 			terms = append(terms, t)
 		}
 		before = max(before, gapSpace)
 	}
+	for i, t := range terms {
+		if t.isCount && min(t.before, t.after) == gapNone {
+			terms[i].style = countAttached
+		} else if t.isCount {
+			terms[i].style = countApart
+		}
+	}
 	return terms, nil
 }
 
-// joinTimes merges each multiplication sign into the count on one side of it: 1 for x2, or -1 for 2x.
-func joinTimes(terms []term, side int) []term {
+// joinTimes merges each multiplication sign into the count next to it, if that gives the style signFirst or signLast.
+func joinTimes(terms []term, as style) []term {
+	side := 1
+	if as == signLast {
+		side = -1
+	}
 	var letters, signs, counts int
 	for _, t := range terms {
 		switch {
-		case t.times:
+		case t.times, t.style >= signFirst, t.letters && t.hand == HandOf(Gray):
 			signs++
 		case t.letters:
 			letters++
@@ -140,9 +167,9 @@ func joinTimes(terms []term, side int) []term {
 			continue
 		}
 		count, first, second := &terms[at], terms[min(i, at)], terms[max(i, at)]
-		if count.isCount && !count.times && first.after < gapComma && min(first.before, second.after) < gapComma &&
+		if count.isCount && count.style < signFirst && first.after < gapComma && min(first.before, second.after) < gapComma &&
 			(!t.letters || first.after <= min(count.before, count.after)) { // in x 6r, the count belongs to red
-			count.before, count.after, count.times = first.before, second.after, true
+			count.before, count.after, count.style = first.before, second.after, as
 			terms, i = slices.Delete(terms, i, i+1), i-1
 		}
 	}
@@ -178,7 +205,8 @@ func readCards(words []notation.Word) (readings []Hand, err error) {
 		return nil, err
 	}
 	// In plain text, which has only whole numbers before names or letters, an x can always be gray.
-	plain, fewest := len(terms) > 0 && !terms[len(terms)-1].isCount, len(terms)
+	_, plain := pairCounts(terms, func(term) bool { return false })
+	fewest := len(terms)
 	for _, t := range terms {
 		chars := alphabet
 		if t.isCount {
@@ -186,23 +214,28 @@ func readCards(words []notation.Word) (readings []Hand, err error) {
 		}
 		plain = plain && strings.Trim(strings.ToLower(t.word.Text), chars) == ""
 	}
-	for _, terms := range [...][]term{terms, joinTimes(terms, 1), joinTimes(terms, -1)} {
-		// A count belongs to the nearer color. Where both are as near, a player puts all counts on the same side.
-		for _, isAfter := range [...]func(term) bool{
-			func(t term) bool { return t.times && t.before < t.after }, // commas can be stray, so a number can cross one
-			func(t term) bool { return t.before < t.after },
-			func(t term) bool { return t.before < t.after || t.before == t.after && (t.times || !terms[0].isCount) },
-		} {
-			hand, ok := pairCounts(terms, isAfter)
+	first, last := joinTimes(terms, signFirst), joinTimes(terms, signLast)
+	for _, terms := range [...][]term{terms, first, last, joinTimes(first, signLast), joinTimes(last, signFirst)} {
+		// A count belongs to the nearer color. Where both are as near, a player puts all counts of one style on the same
+		// side. The last reading takes commas for stray ones, which a number can cross.
+		for after := range style(allStyles + 2) {
+			hand, ok := pairCounts(terms, func(t term) bool {
+				if t.before == t.after {
+					return after&t.style != 0 && (t.style >= signFirst || t.style != terms[0].style)
+				}
+				return t.before < t.after && (after <= allStyles || t.style >= signFirst)
+			})
 			if !ok || len(terms) > fewest {
 				continue
 			}
 			if !plain && len(terms) < fewest { // otherwise, as many as possible are multiplication signs
 				readings, fewest = nil, len(terms)
 			}
-			if hand.Len() == HandSize {
+			switch {
+			case slices.Contains(readings, hand):
+			case hand.Len() == HandSize:
 				readings = slices.Insert(readings, 0, hand)
-			} else {
+			default:
 				readings = append(readings, hand)
 			}
 		}

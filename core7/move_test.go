@@ -47,6 +47,8 @@ func TestParseMove(t *testing.T) {
 
 			"3x red, 2x blue": "hand_size", "red x3, blue x2": "hand_size", "🔴x3 🔵x2": "hand_size", "red x6": "hand_size",
 			"6x red": "hand_size", "gray x6": "hand_size", "red x 6": "hand_size", "R 6X": "hand_size", "x 6r": "1:choose=RRRRRRX",
+			"red x2 5x blue": "1:choose=RRBBBBB", "red x6 5x blue": "hand_size", "4green gray 2 blue": "unknown_value",
+			"x: 2, 5x r": "1:choose=RRRRRXX", "r x2, 5x b": "1:choose=RRBBBBB",
 			"6 x red": "1:choose=RXXXXXX", "3r 4x": "1:choose=RRRXXXX", "2r 3x g b": "1:choose=RRGBXXX",
 		}, []string{"", "3 red 4 green"}},
 		{map[string]string{"red": "not_all_chosen", "7 red": "already_chosen"}, []string{"7 red"}},

@@ -165,3 +165,40 @@ func TestParseMove_IllegalMoveIsRefused(t *testing.T) {
 	})
 	require.Len(t, seen, 3)
 }
+
+// A player may write each color in another way, provided that it shows which color a count belongs to.
+func TestParseMove_MixedStyles(t *testing.T) {
+	s, err := core7.New(core7.Default())
+	require.NoError(t, err)
+	attached := []string{"C", "NC", "CN", "C: N", "C:N", "C xN", "Nx C", "C ×N", "N× C"}
+	apart := []string{"N C", "C N", "N x C", "C x N", "C Nx", "xN C"}
+	seen := map[string]bool{}
+	rapid.Check(rapidtest.Checks(t, 20_000), func(t *rapid.T) {
+		w := typist{pick: rand.New(rand.NewPCG(rapid.Uint64().Draw(t, "seed"), 0)).IntN}
+		var hand core7.Hand
+		for range []int{7, 7, 1 + w.pick(12)}[w.pick(3)] {
+			hand = hand.With(core7.Red + core7.Color(w.pick(4)))
+		}
+		colors, separator, styles := strings.Fields(w.oneOf("red green blue gray", "🔴 🟢 🔵 ⚪")), w.oneOf(" ", ", "), attached
+		if separator != " " {
+			styles = slices.Concat(attached, apart)
+		}
+		var groups []string
+		for i, color := range colors {
+			if n, style := hand.Count(core7.Red+core7.Color(i)), w.oneOf(styles...); n > 0 {
+				if seen[style] = true; style == "C" {
+					style += strings.Repeat(" C", n-1)
+				}
+				groups = slices.Insert(groups, w.pick(len(groups)+1), strings.NewReplacer("C", color, "N", strconv.Itoa(n)).Replace(style))
+			}
+		}
+		text := strings.Join(groups, separator)
+		got, err := s.View(0).ParseMove(text)
+		if hand.Len() == core7.HandSize {
+			require.True(t, got.Hand() == hand || slices.Contains(suggestions(err), hand.String()), "%q: got %v, %v", text, got, err)
+		} else if !releasedSyntax.MatchString(strings.ReplaceAll(text, ",", "") + " ") {
+			require.Error(t, err, "%q: got %v", text, got)
+		}
+	})
+	require.Len(t, seen, len(attached)+len(apart))
+}
