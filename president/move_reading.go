@@ -126,6 +126,8 @@ func readTerms(words []notation.Word, twoQueens bool) (terms []term, err error) 
 						last.suit = 0
 					}
 				case last.text != "a" || before == gapComma:
+				case before == gapSpace && words[i-1].Is("of"): // a of spades is the ace
+					last.count = 0
 				case t.rank == 0 && t.count > 1, t.text == "single": // a pair
 					t.before, terms = last.before, terms[:n-1]
 				case len(t.text) <= 2 && (last.word.Text != "a" || word.Text == "a"): // A 5h has no article
@@ -196,7 +198,7 @@ type group struct {
 	suits             cards.Set
 	count             int
 	plural, suitFirst bool
-	attached          bool // a suit is attached to the rank
+	attached          string // the suit that is attached to the rank, if any
 }
 
 var errUnclear = &ParseError{Code: cards.CodeUnknown, Msg: "the cards are unclear: " + moveAdvice}
@@ -221,8 +223,12 @@ func (r *reading) add(t term, as role) error {
 	case thePlural:
 		ok, g.plural = t.plural && t.rank == 0 && g.last == theRank && joined, true
 	case suitAfter:
-		ok = t.suit&^g.suits != 0 && theRank <= g.last && g.last <= suitAfter && !g.suitFirst && (!g.attached || t.before == gapNone)
-		g.suits, g.attached = g.suits|t.suit, g.attached || t.bound
+		// A list of suits is written in one way: 4s h d has a spade, and 4s of hearts and clubs has none.
+		listed := g.attached == "" || t.before == gapNone || len(t.text) == len(g.attached)
+		ok = t.suit&^g.suits != 0 && theRank <= g.last && g.last <= suitAfter && !g.suitFirst && listed
+		if g.suits |= t.suit; t.bound {
+			g.attached = t.text
+		}
 	case countAfter:
 		ok, g.count = t.count > 0 && t.text[0] != 'a' && g.last >= theRank && g.count == 0 && joined, t.count
 	case timesAfterCount:
@@ -245,16 +251,19 @@ func (r *reading) add(t term, as role) error {
 // isUnlikely reports whether a player would rarely mean a term in a role, if the text has another reading.
 func (r *reading) isUnlikely(t term, as role, plain, exchange bool) bool {
 	last := r.group.last
+	queen := exchange && t.rank != 0 && t.before != gapNone // where ranks can differ, a lone d is no more likely a suit
 	switch as {
-	case theRank: // in two k, two is a count; in seven d, d is a suit
-		return !plain && last != countBefore &&
-			(t.after == gapSpace && 0 < t.count && t.count <= cards.NumSuits || t.suit != 0)
-	case suitBefore: // in 6 ♥ 10, the heart belongs to the 6
-		return last == theRank && !r.group.suitFirst && t.before <= t.after
+	case theRank: // in two k, two is a count; in three d, d is a suit
+		if last == countBefore {
+			return !plain && t.suit != 0 && t.after != gapNone
+		}
+		return !plain && (t.suit != 0 || t.after == gapSpace && 0 < t.count && t.count <= cards.NumSuits)
+	case suitBefore: // in 6 ♥ 10, the heart belongs to the 6; in a ♥ 10, to the ace
+		return queen || t.before <= t.after && (last == theRank && !r.group.suitFirst || last == countBefore && r.group.count == 1)
 	case thePlural: // in seven s, s is a suit
 		return t.before != gapNone
-	case suitAfter: // in 6 ♥10, it belongs to the 10
-		return t.before > t.after
+	case suitAfter: // in 6 ♥10, it belongs to the 10; in 5h d, d is a queen
+		return queen || t.before > t.after || plain && r.group.attached != "" && t.before != gapNone
 	}
 	return as == countAfter && exchange && !r.needCount // king two is two ranks
 }
@@ -342,7 +351,7 @@ func readCards(words []notation.Word, hasVerb, exchange, twoQueens bool) (readin
 			for _, as := range roles {
 				longer := r
 				err := longer.add(t, as)
-				if r.isUnlikely(t, as, plain, exchange) {
+				if r.isUnlikely(t, as, plain, exchange) || twoQueens && !plain && t.word.Is("dd") {
 					longer.doubt = t.word
 				}
 				next = keep(next, longer, err)

@@ -93,7 +93,7 @@ func (w *typist) group(set cards.Set, rankStyle, suitStyle int) string {
 	case "suit first":
 		return each(func(suit string) string { return suit + gap + rank })
 	case "suit list":
-		return rank + " " + each(func(suit string) string { return suit })
+		return rank + gap + each(func(suit string) string { return suit })
 	}
 	gap = w.oneOf(gap, gap, " of ")
 	return each(func(suit string) string { return rank + gap + suit })
