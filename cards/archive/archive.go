@@ -12,6 +12,7 @@
 //
 // After an empty line, text that contains no action or well-formed tag and precedes a record or the end, such as a title,
 // is an entry of its own, which decodes to an error. A rule such as ----- or a Markdown fence needs no empty line.
+// Actions are recognized by their form, so a line such as 2:rematch counts as a damaged action of the preceding record.
 package archive
 
 import (

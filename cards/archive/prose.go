@@ -81,8 +81,9 @@ func (s *scanner) isAction(seat []byte, at int, lineStart bool) bool {
 	if !isLetter(s.peek(start)) || start > at && !lineStart {
 		return false
 	}
-	kind := string(s.buf[start:end])
-	return s.peek(s.skipSpace(end)) == '=' || strings.EqualFold(kind, "pass") ||
+	kind, next := string(s.buf[start:end]), s.skipSpace(end)
+	underlined := next > end && s.peek(next+1) == '='
+	return s.peek(next) == '=' && !underlined || strings.EqualFold(kind, "pass") ||
 		isNumber && lineStart && start == at && (kind == strings.ToLower(kind) || kind == strings.ToUpper(kind))
 }
 

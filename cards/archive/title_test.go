@@ -22,6 +22,7 @@ var titleLines = []string{
 	"{Match 2}", "{", "}", "{{title}}", "(rematch)", "<h2>Final</h2>", `"Final"`, `"`, "“Final”", "'", "> quoted", "| a | b |",
 	"https://example.com:8080/m?id=2", "mailto:ann@example.com", "Re:match", "Game 2: rematch", "Round 1: score=5", `C:\games`, "Game over",
 	"🏆", ":trophy:", "นัดที่ 2", "-----", "```", "# Next", "// next", "; next", "% next", "+1", "@ann", "$5", "...", "!", "\\",
+	"2: Final\n========", "3: Bo == Cem ==",
 	strings.Repeat("A long report. ", 200),
 }
 
