@@ -10,10 +10,10 @@ import (
 	"time"
 )
 
-// shrink minimizes a match that fails at its end, and plays the result.
-func (d Differential[S, A]) shrink(m Match[S, A], first *trial[S, A]) (Match[S, A], *trial[S, A]) {
+// shrink minimizes a match that fails at its end, and plays the result. It also reports whether time ran out.
+func (d Differential[S, A]) shrink(m Match[S, A], first *trial[S, A]) (small Match[S, A], last *trial[S, A], expired bool) {
 	if first.kind == timedOut { // each attempt would wait, and leave a goroutine behind
-		return m, first
+		return m, first, false
 	}
 	const timeLimit = 20 * time.Second
 	hangs, begin := 0, time.Now()
@@ -35,12 +35,12 @@ func (d Differential[S, A]) shrink(m Match[S, A], first *trial[S, A]) (Match[S, 
 		window *= 8
 	}
 	smallest := m // cut off after its failure
-	small := d.Minimize(m, func(c Match[S, A]) bool {
+	small = d.Minimize(m, func(c Match[S, A]) bool {
 		n := min(len(c.Actions), len(smallest.Actions))
 		if slices.Equal(c.Actions[:n], smallest.Actions[:n]) && reflect.DeepEqual(c.Start, smallest.Start) {
 			return n == len(smallest.Actions)
 		}
-		if hangs >= 3 || d.Timeout > 0 && time.Since(begin) > timeLimit || !failsAtEnd(c) {
+		if expired = d.Timeout > 0 && time.Since(begin) > timeLimit; hangs >= 3 || expired || !failsAtEnd(c) {
 			return false
 		}
 		// A position that is wrong before any action indicates a bug in the adapter, unless it is about legality.
@@ -51,7 +51,7 @@ func (d Differential[S, A]) shrink(m Match[S, A], first *trial[S, A]) (Match[S, 
 		smallest = Match[S, A]{c.Start, c.Players, c.Actions[:t.applied]}
 		return true
 	})
-	return small, d.play(small, allChecks)
+	return small, d.play(small, allChecks), expired
 }
 
 // attribute finds the checks without which a match would pass: the one that fails, and earlier ones that change the engine.

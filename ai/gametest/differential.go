@@ -76,7 +76,7 @@ func (d Differential[S, A]) Check(m Match[S, A]) error {
 			return diff
 		}
 	}
-	small, last := d.shrink(m, first)
+	small, last, expired := d.shrink(m, first)
 	if last.kind != first.kind {
 		return d.report(m, first, nil, true)
 	}
@@ -89,7 +89,11 @@ func (d Differential[S, A]) Check(m Match[S, A]) error {
 	for i := 0; i < 5 && reliable && first.kind != timedOut && (i == 0 || len(small.Actions) < longMatch); i++ {
 		reliable = same(d.play(small, last.only), last)
 	}
-	return d.report(small, last, needed, !reliable)
+	diff := d.report(small, last, needed, !reliable)
+	if expired {
+		diff.explanation += "Minimizing reached its time limit; checking this record again may shorten it.\n"
+	}
+	return diff
 }
 
 // report completes the difference of a trial. Needed is nil if the cause is unknown.

@@ -32,6 +32,8 @@ func EventsOutput[O, E any](announced []O, happened []E, matches func(O, E) bool
 		got := fmt.Sprint("a list with ", o)
 		if slices.ContainsFunc(happened, same) {
 			got += " twice"
+		} else if slices.ContainsFunc(happened, func(e E) bool { return fmt.Sprint(e) == fmt.Sprint(o) }) {
+			got += ", whose winner, round or other details are wrong"
 		}
 		return Output{Field: "Events", Got: got, Want: fmt.Sprint("some of ", happened)}
 	}

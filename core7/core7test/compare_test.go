@@ -3,6 +3,8 @@ package core7test_test
 import (
 	"math/rand/v2"
 	"testing"
+	"testing/synctest"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -185,4 +187,17 @@ func TestComparison_QueuedEvents(t *testing.T) {
 		}
 	}}
 	require.NoError(t, c.Run(20, rand.New(rand.NewPCG(3, 4)).IntN))
+}
+
+// A report says so if a slow engine left too little time to minimize it.
+func TestComparison_TimeLimit(t *testing.T) {
+	for delay, check := range map[time.Duration]require.ComparisonAssertionFunc{0: require.NotContains, time.Minute: require.Contains} {
+		synctest.Test(t, func(t *testing.T) {
+			c := core7test.Comparison{Timeout: time.Hour, Start: func(s core7.State) core7test.Engine {
+				time.Sleep(delay)
+				return faultyEngine(s, "rejects", func(s core7.State) bool { return s.NumRounds() == 2 })
+			}}
+			check(t, c.Run(20, rand.New(rand.NewPCG(3, 4)).IntN).Error(), "Minimizing reached its time limit")
+		})
+	}
 }

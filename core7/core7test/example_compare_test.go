@@ -36,7 +36,7 @@ func ExampleComparison() {
 	// Output:
 	// Winner() = nobody, want 1 (C14)
 	// Before 0:lock=X:
-	//   locking, with 6 rounds revealed
+	//   locking; rounds revealed: 6
 	//   seat 0: X, 0 Round Wins (to act)
 	//   seat 1: R, 0 Round Wins (locked red)
 	// The difference is at the end of this record:

@@ -12,7 +12,7 @@ import (
 
 // describe returns a position as a player would describe it, in indented lines.
 func describe(s core7.State) string {
-	text := fmt.Sprintf("  %v, with %d rounds revealed", s.Phase(), s.NumRounds())
+	text := fmt.Sprintf("  %v; rounds revealed: %d", s.Phase(), s.NumRounds())
 	for seat := range cards.Seat(core7.NumSeats) {
 		text += fmt.Sprintf("\n  seat %v: %v, %d Round Wins", seat, s.Hand(seat), s.Wins(seat))
 		if s.Pending().Has(seat) {

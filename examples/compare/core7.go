@@ -43,25 +43,18 @@ func core7Code(s core7.State, a core7.Action) string {
 
 func core7Engine(m *match, start core7.State) core7test.Engine {
 	return core7test.Engine{
-		Strict:  m.about.Strict,
-		Apply:   applier(m, start, core7Action),
-		Pending: whole[cards.Seats](m, "pending"),
-		Hand:    perSeat[core7.Hand](m, "hands"),
-		Legal:   perSeat[[]core7.Action](m, "legal"),
-		Wins:    perSeat[int](m, "wins"),
-		Over:    whole[bool](m, "over"),
-		Winner: converted(whole[*int8](m, "winner"), func(seat *int8) cards.Seat {
-			if seat == nil {
-				return cards.Nobody
-			}
-			return cards.Seat(*seat)
-		}),
+		Strict:   m.about.Strict,
+		Apply:    applier(m, start, core7Action),
+		Pending:  whole[cards.Seats](m, "pending"),
+		Hand:     perSeat[core7.Hand](m, "hands"),
+		Legal:    perSeat[[]core7.Action](m, "legal"),
+		Wins:     perSeat[int](m, "wins"),
+		Over:     whole[bool](m, "over"),
+		Winner:   converted(whole[*int8](m, "winner"), optionalSeat),
 		Result:   whole[core7.Result](m, "result"),
 		Notation: whole[string](m, "position"),
 		Sees:     perSeat[core7.Hand](m, "sees"),
-		Events: converted(whole[[]json.RawMessage](m, "events"), observations(func(kind core7.EventKind, seat cards.Seat) core7.Observation {
-			return core7.Observation{Kind: kind, Seat: seat}
-		})),
+		Events:   converted(whole[[]json.RawMessage](m, "events"), observations(core7Event.observation)),
 	}
 }
 

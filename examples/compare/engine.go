@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -33,6 +34,7 @@ type engine struct {
 	mutex     sync.Mutex // a call that has timed out may still be running
 	process   *process
 	lastLines string // of the process that was stopped last
+	mistake   error  // likewise
 }
 
 // stop kills the current process, if any.
@@ -41,7 +43,11 @@ func (e *engine) stop() {
 	defer e.mutex.Unlock()
 	if e.process != nil {
 		e.process.kill()
-		e.process, e.lastLines = nil, e.process.stderr.String()
+		e.lastLines, e.mistake = e.process.stderr.String(), nil
+		if mistake := e.process.mistake.Load(); mistake != nil {
+			e.mistake = *mistake
+		}
+		e.process = nil
 	}
 }
 
@@ -155,6 +161,9 @@ func (m *match) field(name string) json.RawMessage {
 
 func decode[T any](name string, text json.RawMessage) (value T) {
 	if err := json.Unmarshal(text, &value); err != nil {
+		if wrong, ok := errors.AsType[*json.UnmarshalTypeError](err); ok { // its message names Go types
+			err = errors.New("unexpected " + wrong.Value)
+		}
 		panic(fmt.Sprintf("the engine's %s is %.80q: %v", name, text, err))
 	}
 	return value
@@ -204,29 +213,4 @@ func converted[T, U any](f func() T, convert func(T) U) func() U {
 		return nil
 	}
 	return func() U { return convert(f()) }
-}
-
-// observations reads events: whole observation documents, or objects with only a type and a seat.
-func observations[O any, K interface {
-	~uint8
-	fmt.Stringer
-}](short func(K, cards.Seat) O) func([]json.RawMessage) []O {
-	return func(documents []json.RawMessage) (list []O) {
-		for _, text := range documents {
-			var o O
-			if json.Unmarshal(text, &o) != nil {
-				event := decode[struct {
-					Type string
-					Seat int8
-				}]("events", text)
-				kind := K(1)
-				for kind != 0 && kind.String() != event.Type {
-					kind++
-				}
-				o = short(kind, cards.Seat(event.Seat))
-			}
-			list = append(list, o)
-		}
-		return list
-	}
 }

@@ -25,14 +25,15 @@ import (
 )
 
 type options struct {
-	game    string
-	cases   int
-	seed    uint64
-	ignore  []string
-	report  string // the file to check again
-	record  string // the record in that file
-	timeout time.Duration
-	command []string
+	game       string
+	cases      int
+	seed       uint64
+	ignore     []string
+	report     string // the file to check again
+	record     string // the record in that file
+	unreliable bool   // that file warns that it may not reproduce
+	timeout    time.Duration
+	command    []string
 }
 
 var games = map[string]func(*engine, options) (suite, error){"president": presidentSuite, "core7": core7Suite}
@@ -87,6 +88,9 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 	case ctx.Err() != nil:
 		fmt.Fprintln(stderr, "compare: interrupted")
 	case err == nil:
+		if e.unreliable {
+			fmt.Fprintln(stderr, "compare: this record can pass without a fix; repeat the run that reported it")
+		}
 		fmt.Fprintf(stdout, "No difference in %s (%s).\n", strings.Join(append([]string{"legality"}, e.about.Reports...), ", "),
 			cmp.Or(o.report, fmt.Sprintf("-n %d -seed %d", o.cases, o.seed)))
 		return 0
@@ -97,7 +101,7 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 }
 
 // The engine's failures reach the Comparison as panics, whose location would only confuse.
-var ownPanic = regexp.MustCompile(`panic at (engine|process)\.go:\d+: `)
+var ownPanic = regexp.MustCompile(`panic at (engine|events|process)\.go:\d+: `)
 
 // setUp checks the options, starts the engine and returns the game's suite.
 func (e *engine) setUp() (suite, error) {
@@ -124,8 +128,8 @@ func (e *engine) setUp() (suite, error) {
 func (o *options) readReport() error {
 	text, err := os.ReadFile(o.report)
 	o.record = string(text)
-	if _, record, isReport := strings.Cut(o.record, "at the end of this record:"); isReport {
-		o.record = record
+	if head, record, isReport := strings.Cut(o.record, "at the end of this record:"); isReport {
+		o.record, o.unreliable = record, strings.Contains(head, "may not reproduce")
 	}
 	for name := range games {
 		if strings.Contains(o.record, `[Game "`+name+"/") {

@@ -136,6 +136,7 @@ func TestCompare(t *testing.T) {
 		{"late hang", `{"strict":true}`, "-timeout 3s", 1, `it did not return within 3s`},
 		{"stray", all, "", 1, `Apply\(\d:pass\): the engine printed "debug"`},
 		{"", `[]`, "", 2, "instead of a JSON object"},
+		{"", `{"reports":["position"]}`, "", 2, "lacks the field position"},
 		{"", `{"v":2}`, "", 2, "version 2"},
 		{"", `{"report":[]}`, "", 2, `unknown field "report"`},
 		{"", `{"reports":["hand"]}`, "", 2, `reports "hand", but president has only`},
@@ -160,6 +161,7 @@ func TestCompare(t *testing.T) {
 				require.NoError(t, os.WriteFile(saved, []byte(report), 0o600))
 				status, again := compare("-check", saved)
 				require.Equal(t, strings.Contains(report, "may not reproduce"), status == 0, "%s\n%s", report, again)
+				require.Equal(t, status == 0, strings.Contains(again, "repeat the run"), again)
 				require.NotEqual(t, 2, status, again)
 			}
 		})

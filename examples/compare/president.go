@@ -91,9 +91,7 @@ func presidentEngine(m *match, start president.State) presidenttest.Engine {
 		Over:     whole[bool](m, "over"),
 		Standing: perSeat[int](m, "standings"),
 		Notation: whole[string](m, "position"),
-		Events: converted(whole[[]json.RawMessage](m, "events"), observations(func(kind president.EventKind, seat cards.Seat) president.Observation {
-			return president.Observation{Kind: kind, Seat: seat, To: cards.Nobody}
-		})),
+		Events:   converted(whole[[]json.RawMessage](m, "events"), observations(presidentEvent.observation)),
 	}
 	if sees := perSeat[seenCards](m, "sees"); sees != nil {
 		e.Sees = func(seat cards.Seat) cards.Set { return cards.Set(sees(seat)) }

@@ -23,7 +23,8 @@ type process struct {
 	stdout  *bufio.Scanner
 	stderr  tail
 	wait    func() error
-	busy    atomic.Bool // a request has had no valid response
+	busy    atomic.Bool           // a request has had no valid response
+	mistake atomic.Pointer[error] // the first response of some kind lacked a field, so the adapter is incomplete
 	queued  []assumption
 	timeout time.Duration // for each ask, if positive
 
@@ -121,7 +122,11 @@ func (p *process) receive(kind string, required ...string) (response map[string]
 	}
 	for _, name := range required {
 		if response[name] == nil {
-			return nil, fmt.Errorf("the engine's response to %s lacks the field %s: %.80q", kind, name, line)
+			err := fmt.Errorf("the engine's response to %s lacks the field %s: %.80q", kind, name, line)
+			if _, worked := p.previous[kind]; !worked {
+				p.mistake.Store(&err)
+			}
+			return nil, err
 		}
 	}
 	p.previous[kind] = parsedLine{string(line), response}

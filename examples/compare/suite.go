@@ -52,8 +52,8 @@ func (s suite) find(e *engine, progress io.Writer) error {
 	e.stop()
 	e.pipelined = true
 	diff, err := e.attempt(run)
-	if e.pipelined = false; diff == nil {
-		return err
+	if e.pipelined = false; diff == nil || e.mistake != nil {
+		return cmp.Or(err, e.mistake)
 	}
 	lines := e.lastLines
 	if err := s.explain(e, diff.Record, progress); e.ctx.Err() != nil || errors.As(err, new(*gametest.Difference)) {
