@@ -31,7 +31,7 @@ type Engine struct {
 	// messages about the last action. There must be none (C18).
 	Sees func(cards.Seat) core7.Hand
 	// Events returns any of the events that the last action or both choices caused, in any order. Each needs its Kind and Seat;
-	// the other fields, and the cards of a Round, are compared unless they are zero.
+	// Color, Number, Round and Result are compared unless they are zero.
 	Events func() []core7.Observation
 
 	// Strict is for complete ports. Apply then also gets seats and colors that do not exist, and Legal must equal
@@ -205,11 +205,7 @@ func (c Comparison) lists(e Engine, s core7.State) (list []gametest.Output) {
 // announces reports whether an observation, of which only the kind and seat are required, describes an event.
 func announces(o core7.Observation, e core7.Event) bool {
 	number, round := e.Round()
-	if o.Round.Played == [core7.NumSeats]core7.Color{} {
-		round.Played = o.Round.Played
-	}
-	return o.Kind == e.Kind() && (o.Seat == e.Seat() || e.Seat() == cards.Nobody) &&
-		(o.Hand == core7.Hand{} || o.Hand == e.Hand()) && (o.Color == 0 || o.Color == e.Color()) &&
+	return o.Kind == e.Kind() && (o.Seat == e.Seat() || e.Seat() == cards.Nobody) && (o.Color == 0 || o.Color == e.Color()) &&
 		(o.Number == 0 || o.Number == number) && (o.Round == core7.Round{} || o.Round == round) && (o.Result == core7.Result{} || o.Result == e.Result())
 }
 

@@ -201,3 +201,22 @@ func TestComparison_TimeLimit(t *testing.T) {
 		})
 	}
 }
+
+// The text of an event omits some fields, so the report says that the difference is in those.
+func TestComparison_EventDetails(t *testing.T) {
+	c := core7test.Comparison{Start: func(s core7.State) core7test.Engine {
+		var last core7.Observation
+		return core7test.Engine{
+			Apply: func(a core7.Action) bool {
+				next, events, err := s.Apply(a)
+				if s = next; err == nil {
+					last = events[len(events)-1].For(0)
+					last.Number *= 2
+				}
+				return err == nil
+			},
+			Events: func() []core7.Observation { return []core7.Observation{last} },
+		}
+	}}
+	require.Regexp(t, `revealed=\w\w, whose winner, round or other details are wrong`, c.Run(1, rand.New(rand.NewPCG(3, 4)).IntN))
+}

@@ -42,9 +42,10 @@ func core7Code(s core7.State, a core7.Action) string {
 }
 
 func core7Engine(m *match, start core7.State) core7test.Engine {
+	var events []core7.Event
 	return core7test.Engine{
 		Strict:   m.about.Strict,
-		Apply:    applier(m, start, core7Action),
+		Apply:    applier(m, start, core7Action, &events),
 		Pending:  whole[cards.Seats](m, "pending"),
 		Hand:     perSeat[core7.Hand](m, "hands"),
 		Legal:    perSeat[[]core7.Action](m, "legal"),
@@ -54,8 +55,12 @@ func core7Engine(m *match, start core7.State) core7test.Engine {
 		Result:   whole[core7.Result](m, "result"),
 		Notation: whole[string](m, "position"),
 		Sees:     perSeat[core7.Hand](m, "sees"),
-		Events:   converted(whole[[]json.RawMessage](m, "events"), observations(core7Event.observation)),
+		Events:   converted(whole[[]json.RawMessage](m, "events"), observations(&events, core7Observation)),
 	}
+}
+
+func core7Observation(kind core7.EventKind, seat cards.Seat) core7.Observation {
+	return core7.Observation{Kind: kind, Seat: seat}
 }
 
 // core7Action writes an action in JSON. Unlike MarshalJSON, it accepts seats and colors that do not exist.

@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -135,15 +136,20 @@ func (e *engine) start(rules json.Marshaler, position string) *match {
 	return &match{engine: e, running: p}
 }
 
-// applier returns the Apply function of a match that starts at s. Write returns an action's JSON.
+// applier returns the Apply function of a match that starts at s. Write returns an action's JSON. The function keeps the
+// events of the last legal action in last.
 func applier[S interface {
 	Next(A) (S, error)
+	Apply(A) (S, []E, error)
 	Pending() cards.Seats
-}, A any](m *match, s S, write func(A) string) func(A) bool {
+}, A, E any](m *match, s S, write func(A) string, last *[]E) func(A) bool {
 	const maxQueued = 64 // so that neither pipe fills up
 	pipelined := m.pipelined
 	return func(a A) bool {
 		next, err := s.Next(a)
+		if err == nil {
+			_, *last, _ = s.Apply(a)
+		}
 		if s, m.report = next, nil; pipelined && s.Pending() != 0 && len(m.running.queued) < maxQueued {
 			m.running.assume(write(a), err == nil)
 			return err == nil
@@ -159,8 +165,21 @@ func (m *match) field(name string) json.RawMessage {
 	return m.report[name]
 }
 
+// englishCard matches a string that is a jack, queen or king. The JSON documents accept only V, D and R.
+var englishCard = regexp.MustCompile(`"[JQK][cdhs]"`)
+
+// canonicalCards returns JSON text with its cards spelled as in the documents.
+func canonicalCards(text []byte) []byte {
+	if !bytes.ContainsAny(text, "JQK") {
+		return text
+	}
+	return englishCard.ReplaceAllFunc(text, func(card []byte) []byte {
+		return []byte{'"', "VDR"[strings.IndexByte("JQK", card[1])], card[2], '"'}
+	})
+}
+
 func decode[T any](name string, text json.RawMessage) (value T) {
-	if err := json.Unmarshal(text, &value); err != nil {
+	if err := json.Unmarshal(canonicalCards(text), &value); err != nil {
 		if wrong, ok := errors.AsType[*json.UnmarshalTypeError](err); ok { // its message names Go types
 			err = errors.New("unexpected " + wrong.Value)
 		}

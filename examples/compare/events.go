@@ -1,32 +1,91 @@
 package main
 
-// This file reads the events that an engine announces. Unlike an observation, an event may omit any field but its type
-// and seat, and may be impossible.
+// This file checks the details of the events that an engine announces. A Comparison cannot tell a field that is omitted
+// from one that is 0 or false, so they are compared as JSON.
 
 import (
+	"bytes"
 	"encoding/json"
 	"fmt"
+	"maps"
+	"reflect"
+	"slices"
+	"strings"
 
 	"github.com/cardverse/rules/cards"
-	"github.com/cardverse/rules/core7"
-	"github.com/cardverse/rules/president"
+	"github.com/cardverse/rules/examples/narrate"
 )
 
-// observations returns a function that decodes and converts a list of events.
-func observations[E, O any](convert func(E) O) func([]json.RawMessage) []O {
-	return func(events []json.RawMessage) (list []O) {
-		for _, text := range events {
-			list = append(list, convert(decode[E]("event", text)))
+// fields is a JSON object.
+type fields = map[string]any
+
+// eventKind is a game's EventKind.
+type eventKind interface {
+	~uint8
+	fmt.Stringer
+}
+
+// event is a game's Event.
+type event[K, O any] interface {
+	Kind() K
+	Seat() cards.Seat
+	For(cards.Seat) O
+}
+
+// observations returns a function that compares the details of announced events with those of the last action. It leaves
+// their kinds and seats to the Comparison, for which short makes observations.
+func observations[E event[K, O], K eventKind, O json.Marshaler](last *[]E, short func(K, cards.Seat) O) func([]json.RawMessage) []O {
+	return func(announced []json.RawMessage) (list []O) {
+		for _, text := range announced {
+			head := decode[struct {
+				Type string
+				Seat *int8
+			}]("event", text)
+			kind, seat := kindOf[K](head.Type), optionalSeat(head.Seat)
+			for _, e := range *last {
+				if e.Kind() != kind || e.Seat() != seat && e.Seat() != cards.Nobody {
+					continue
+				}
+				if want := must(e.For(e.Seat()).MarshalJSON()); !bytes.Equal(text, want) {
+					checkFields(head.Type, decode[fields]("event", text), decode[fields]("event", want))
+				}
+			}
+			list = append(list, short(kind, seat))
 		}
 		return list
 	}
 }
 
+// checkFields panics unless got agrees with want in every field that both have.
+func checkFields(path string, got, want fields) {
+	if want["winner"] == nil && (want["played"] != nil || want["wins"] != nil) {
+		want["winner"] = nil // CORE7 omits it in a tie
+	}
+	for _, name := range slices.Sorted(maps.Keys(want)) {
+		value, given := got[name]
+		if !given || value == nil && name != "winner" {
+			continue
+		}
+		gotObject, _ := value.(fields)
+		if wantObject, _ := want[name].(fields); gotObject != nil && wantObject != nil {
+			checkFields(path+"."+name, gotObject, wantObject)
+		} else if !reflect.DeepEqual(normalized(name, value), normalized(name, want[name])) {
+			text := narrate.Printable(string(must(json.Marshal(value))))
+			panic(fmt.Sprintf("the event field %s.%s is %.200s, want %s", path, name, text, must(json.Marshal(want[name]))))
+		}
+	}
+}
+
+// normalized sorts the value of a field whose order does not matter.
+func normalized(name string, value any) any {
+	if list, ok := value.([]any); ok && (name == "cards" || name == "hand") {
+		return slices.SortedFunc(slices.Values(list), func(a, b any) int { return strings.Compare(fmt.Sprint(a), fmt.Sprint(b)) })
+	}
+	return value
+}
+
 // kindOf returns the kind of event with the given name.
-func kindOf[K interface {
-	~uint8
-	fmt.Stringer
-}](name string) K {
+func kindOf[K eventKind](name string) K {
 	for kind := K(1); kind != 0; kind++ {
 		if kind.String() == name {
 			return kind
@@ -41,52 +100,4 @@ func optionalSeat(seat *int8) cards.Seat {
 		return cards.Nobody
 	}
 	return cards.Seat(*seat)
-}
-
-type presidentEvent struct {
-	Type                string
-	Seat, To            *int8
-	Cards               cards.Set
-	Count, Round, Place int
-	Reversed            bool
-	Places              president.Places
-	Result              president.Result
-}
-
-func (e presidentEvent) observation() president.Observation {
-	o := president.Observation{
-		Kind: kindOf[president.EventKind](e.Type), Seat: optionalSeat(e.Seat), To: optionalSeat(e.To),
-		Cards: e.Cards, Count: e.Count, Places: e.Places, Result: e.Result,
-	}
-	switch o.Kind { // an engine may put the round or the order in every event
-	case president.Began, president.RoundEnded:
-		o.Number = e.Round
-	case president.WentOut:
-		o.Number = e.Place
-	case president.Revolution:
-		o.Reversed = e.Reversed
-	}
-	return o
-}
-
-type core7Event struct {
-	Type         string
-	Seat, Winner *int8
-	Hand         core7.Hand
-	Color        core7.Color
-	Round        int
-	Played       *[core7.NumSeats]core7.Color
-	Result       core7.Result
-}
-
-func (e core7Event) observation() core7.Observation {
-	o := core7.Observation{Kind: kindOf[core7.EventKind](e.Type), Seat: optionalSeat(e.Seat), Hand: e.Hand, Color: e.Color, Result: e.Result}
-	if o.Kind == core7.Revealed {
-		if o.Number = e.Round; e.Played != nil {
-			o.Round = core7.Round{Played: *e.Played, Winner: optionalSeat(e.Winner)}
-		} else if e.Winner != nil {
-			o.Round.Winner = optionalSeat(e.Winner)
-		}
-	}
-	return o
 }

@@ -2,37 +2,41 @@ package main
 
 import (
 	"encoding/json"
+	"maps"
 	"math/rand/v2"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/core7"
 	"github.com/cardverse/rules/core7/core7test"
 	"github.com/cardverse/rules/president"
 	"github.com/cardverse/rules/president/presidenttest"
 )
 
-type fields = map[string]any
-
 // announcer returns the Apply and Events functions of an engine that edits the JSON of its events.
-func announcer[S, A, E, O, J any](
-	s S, apply func(S, A) (S, []E, error), observe func(E) O, convert func(J) O, edit func(fields),
+func announcer[S, A any, E event[K, O], K eventKind, O json.Marshaler](
+	s S, apply func(S, A) (S, []E, error), short func(K, cards.Seat) O, edit func(fields),
 ) (func(A) bool, func() []O) {
 	var queue []json.RawMessage
+	var last []E
 	accept := func(a A) bool {
 		next, events, err := apply(s, a)
 		for _, e := range events {
-			event := decode[fields]("event", must(json.Marshal(observe(e))))
+			event := decode[fields]("event", must(json.Marshal(e.For(e.Seat()))))
 			edit(event)
 			queue = append(queue, must(json.Marshal(event)))
 		}
-		s = next
+		if err == nil {
+			s, last = next, events
+		}
 		return err == nil
 	}
 	return accept, func() []O {
 		defer func() { queue = nil }()
-		return observations(convert)(queue)
+		return observations(&last, short)(queue)
 	}
 }
 
@@ -41,46 +45,50 @@ func TestEvents_EachFieldIsCompared(t *testing.T) {
 	games := map[string]func(edit func(fields)) error{
 		"president": func(edit func(fields)) error {
 			return presidenttest.Comparison{Start: func(s president.State) (e presidenttest.Engine) {
-				observe := func(e president.Event) president.Observation { return e.For(e.Seat()) }
-				e.Apply, e.Events = announcer(s, president.State.Apply, observe, presidentEvent.observation, edit)
+				e.Apply, e.Events = announcer(s, president.State.Apply, presidentObservation, edit)
 				return e
 			}}.Run(10, rand.New(rand.NewPCG(1, 2)).IntN)
 		},
 		"core7": func(edit func(fields)) error {
 			return core7test.Comparison{Start: func(s core7.State) (e core7test.Engine) {
-				observe := func(e core7.Event) core7.Observation { return e.For(e.Seat()) }
-				e.Apply, e.Events = announcer(s, core7.State.Apply, observe, core7Event.observation, edit)
+				e.Apply, e.Events = announcer(s, core7.State.Apply, core7Observation, edit)
 				return e
 			}}.Run(10, rand.New(rand.NewPCG(1, 2)).IntN)
 		},
 	}
-	for game, names := range map[string][]string{
-		"president": {"seat", "to", "cards", "count", "round", "place", "reversed", "places", "result"},
-		"core7":     {"seat", "hand", "color", "round", "played", "winner", "result"},
+	for game, wrong := range map[string]fields{
+		"president": {
+			"to": 0, "cards": []any{}, "count": 0, "round": 1, "place": 0, "reversed": false, "places": []int{0, 1, 2},
+			"result": fields{"points": []int{}},
+		},
+		"core7": {"hand": []any{}, "color": "red", "round": 0, "played": []any{"red", "red"}, "winner": 0, "result": fields{"winner": nil}},
 	} {
-		require.NoError(t, games[game](func(fields) {}))
-		require.ErrorContains(t, games[game](func(e fields) { e["type"] = "trickEnded" }), `unknown type "trickEnded"`)
-		for _, name := range names {
-			var first any // the first value other than 0, which stands for an omitted field in Go
-			require.NoError(t, games[game](func(e fields) {
-				if keepOnly(e, name); first == nil && e[name] != 0.0 {
-					first = e[name]
-				}
-			}), name)
-			require.ErrorContains(t, games[game](func(e fields) {
-				if keepOnly(e, name); e[name] != nil {
-					e[name] = first
-				}
-			}), "Events() = a list with", "%s: %s is always %v", game, name, first)
+		run := games[game]
+		require.ErrorContains(t, run(func(e fields) { e["type"] = "trickEnded" }), `unknown type "trickEnded"`)
+		require.ErrorContains(t, run(func(e fields) { e["seat"] = 5 }), "Events() = a list with 5:")
+		for name, value := range wrong {
+			require.NoError(t, run(func(e fields) { keepOnly(e, name) }), name)
+			require.ErrorContains(t, run(func(e fields) { keepOnly(e, name); e[name] = value }), "."+name, game)
 		}
+		require.NoError(t, run(func(e fields) { // none of these changes what an event says
+			for _, name := range []string{"cards", "hand"} {
+				list, _ := e[name].([]any)
+				slices.Reverse(list)
+				e[name] = list
+			}
+			result, _ := e["result"].(fields)
+			delete(result, "by")
+			e["count"], e["time"] = nil, 1
+		}))
 	}
+	require.ErrorContains(t, games["core7"](func(e fields) {
+		if e["winner"] == nil {
+			e["winner"] = 1
+		}
+	}), "revealed.winner is 1, want null")
 }
 
 // keepOnly deletes the optional fields of an event, except for one.
-func keepOnly(event fields, name string) {
-	for other := range event {
-		if other != name && other != "type" && other != "seat" && (other != "winner" || name != "played") {
-			delete(event, other)
-		}
-	}
+func keepOnly(e fields, name string) {
+	maps.DeleteFunc(e, func(other string, _ any) bool { return other != name && other != "type" && other != "seat" })
 }

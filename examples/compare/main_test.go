@@ -65,6 +65,14 @@ func serve(fault, about string) {
 				}
 			}
 			response = map[string]any{"turn": int(s.Turn()), "reversed": s.Reversed() != (fault == "leak" && matches > 1), "sees": sees}
+			if fault == "english" {
+				var hands, legal []any
+				for seat := range cards.Seat(len(sees)) {
+					hands, legal = append(hands, s.Hand(seat)), append(legal, s.AppendLegal(nil, seat))
+				}
+				text := string(must(json.Marshal(fields{"hands": hands, "legal": legal})))
+				response = json.RawMessage(strings.NewReplacer("V", "J", "D", "Q", "R", "K").Replace(text))
+			}
 		case "apply":
 			var loose struct{ Cards []cards.Card }
 			var a president.Action
@@ -130,6 +138,7 @@ func TestCompare(t *testing.T) {
 		{"sees", all, "", 1, `Sees\(1\) = a set with`},
 		{"sentence", all, "", 1, `Sees\(1\) = a set with`},
 		{"views", `{"rules":{"opener":["3c"],"rounds":[2]},"reports":["sees"]}`, "", 0, "No difference"},
+		{"english", `{"reports":["hands","legal"]}`, "", 0, "No difference"},
 		{"leak", all, "", 1, "may not reproduce"},
 		{"crash", all, "", 1, `\| the leader passes\nApply\(\d:pass\): the engine ended \(exit status 3\)`},
 		{"hang", all, "-timeout 3s", 1, `\| the leader passes\nApply\(\d:pass\): it did not return within 3s`},

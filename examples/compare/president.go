@@ -77,9 +77,10 @@ func presidentSuite(e *engine, o options) (suite, error) {
 }
 
 func presidentEngine(m *match, start president.State) presidenttest.Engine {
+	var events []president.Event
 	e := presidenttest.Engine{
 		Strict:   m.about.Strict,
-		Apply:    applier(m, start, presidentAction),
+		Apply:    applier(m, start, presidentAction, &events),
 		Turn:     converted(whole[int8](m, "turn"), func(seat int8) cards.Seat { return cards.Seat(seat) }),
 		Hand:     perSeat[cards.Set](m, "hands"),
 		Legal:    perSeat[[]president.Action](m, "legal"),
@@ -91,12 +92,16 @@ func presidentEngine(m *match, start president.State) presidenttest.Engine {
 		Over:     whole[bool](m, "over"),
 		Standing: perSeat[int](m, "standings"),
 		Notation: whole[string](m, "position"),
-		Events:   converted(whole[[]json.RawMessage](m, "events"), observations(presidentEvent.observation)),
+		Events:   converted(whole[[]json.RawMessage](m, "events"), observations(&events, presidentObservation)),
 	}
 	if sees := perSeat[seenCards](m, "sees"); sees != nil {
 		e.Sees = func(seat cards.Seat) cards.Set { return cards.Set(sees(seat)) }
 	}
 	return e
+}
+
+func presidentObservation(kind president.EventKind, seat cards.Seat) president.Observation {
+	return president.Observation{Kind: kind, Seat: seat, To: cards.Nobody}
 }
 
 // presidentAction writes an action in JSON. Unlike MarshalJSON, it accepts seats and cards that do not exist.

@@ -34,8 +34,8 @@ type Engine struct {
 	// Sees returns every card in what a seat is shown: its view, and its messages about the last action or the whole deal.
 	// None may be hidden from that seat (P26, P27). It is called during the exchange and play.
 	Sees func(cards.Seat) cards.Set
-	// Events returns any of the events that the last action or deal caused, in any order. Each needs its Kind and Seat; the
-	// other fields are compared unless they are zero.
+	// Events returns any of the events that the last action or deal caused, in any order. Each needs its Kind and Seat; To,
+	// Cards, Number and Places are compared unless they are zero.
 	Events func() []president.Observation
 
 	// Strict is for complete ports. Apply then also gets invalid deals, actions during a deal, and seats and cards that do
@@ -272,8 +272,7 @@ func hiddenFrom(seat cards.Seat, s president.State) (hidden cards.Set) {
 // announces reports whether an observation, of which only the kind and seat are required, describes an event.
 func announces(o president.Observation, e president.Event) bool {
 	return o.Kind == e.Kind() && (o.Seat == e.Seat() || e.Seat() == cards.Nobody) && (o.To <= 0 || o.To == e.To()) &&
-		(o.Cards == 0 || o.Cards == e.Cards()) && (o.Number == 0 || o.Number == e.Number()) && (o.Places.Len() == 0 || o.Places == e.Places()) &&
-		(o.Count == 0 || o.Count == e.Cards().Len()) && (!o.Reversed || e.Reversed()) && (o.Result == president.Result{} || o.Result == e.Result())
+		(o.Cards == 0 || o.Cards == e.Cards()) && (o.Number == 0 || o.Number == e.Number()) && (o.Places.Len() == 0 || o.Places == e.Places())
 }
 
 // withLowestSuits returns the action of AppendDistinct that is equivalent to a legal one.
