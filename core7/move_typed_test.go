@@ -173,8 +173,7 @@ func TestParseMove_MixedStyles(t *testing.T) {
 	attached := []string{"C", "NC", "CN", "C: N", "C:N", "C xN", "Nx C", "C ×N", "N× C"}
 	apart := []string{"N C", "C N", "N x C", "C x N", "C Nx", "xN C"}
 	seen := map[string]bool{}
-	rapid.Check(rapidtest.Checks(t, 20_000), func(t *rapid.T) {
-		w := typist{pick: rand.New(rand.NewPCG(rapid.Uint64().Draw(t, "seed"), 0)).IntN}
+	check := func(t *rapid.T, w typist) {
 		var hand core7.Hand
 		for range []int{7, 7, 1 + w.pick(12)}[w.pick(3)] {
 			hand = hand.With(core7.Red + core7.Color(w.pick(4)))
@@ -198,6 +197,12 @@ func TestParseMove_MixedStyles(t *testing.T) {
 			require.True(t, got.Hand() == hand || slices.Contains(suggestions(err), hand.String()), "%q: got %v, %v", text, got, err)
 		} else if !releasedSyntax.MatchString(strings.ReplaceAll(text, ",", "") + " ") {
 			require.Error(t, err, "%q: got %v", text, got)
+		}
+	}
+	rapid.Check(t, func(t *rapid.T) {
+		pick := rand.New(rand.NewPCG(rapid.Uint64().Draw(t, "seed"), 0)).IntN
+		for range 200 {
+			check(t, typist{pick: pick})
 		}
 	})
 	require.Len(t, seen, len(attached)+len(apart))
