@@ -217,6 +217,35 @@ func TestCluster(t *testing.T) {
 	require.Equal(t, "snapshot", string(text))
 }
 
+// A shard has no leader for a moment whenever it is handed over, which a reader must not notice.
+func TestCluster_ReadDuringHandover(t *testing.T) {
+	c := newCluster(t, 3)
+	j, table := c.nodes[0], fmt.Sprintf("1%032d", 0)
+	c.until(func(ctx context.Context) bool {
+		_, err := j.Append(ctx, table, 0, []byte("first"))
+		return err == nil || errors.Is(err, ErrMoved)
+	})
+	time.Sleep(10 * time.Second) // until then, NATS ignores such a request instead of refusing it
+	var done atomic.Bool
+	var readers sync.WaitGroup
+	defer readers.Wait()
+	defer done.Store(true)
+	for _, j := range c.nodes {
+		readers.Go(func() {
+			for !done.Load() && assert.NoError(t, j.Read(t.Context(), table, 0, func(Entry) {})) {
+				time.Sleep(time.Millisecond)
+			}
+		})
+	}
+	for range 5 {
+		time.Sleep(600 * time.Millisecond) // a reader whose request was lost has resent it
+		c.until(func(ctx context.Context) bool {
+			info, _ := j.stream(ctx, locate(table).stream)
+			return info != nil && countReplicas(info).Current == 3 && j.transfer(ctx, info.Config.Name, followers(info)[0].Name) == nil
+		})
+	}
+}
+
 // A new node may crash once the cluster has counted it, and before it has stored anything. Under another server name it
 // would be counted twice, and with its predecessor the cluster would lose its quorum. A node that has had data and lost
 // it must be a new member.

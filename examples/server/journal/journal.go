@@ -60,6 +60,7 @@ const (
 	timeout = 3 * time.Second // for one operation, including retries
 
 	codeNoPeers     jetstream.ErrorCode = 10005 // too few servers for that many replicas
+	codeNoLeader    jetstream.ErrorCode = 10008
 	codeStoreFailed jetstream.ErrorCode = 10077
 	// codeInFlight means that another write to the table, possibly an earlier copy of this one, awaits a quorum.
 	codeInFlight = jetstream.JSErrCodeStreamWrongLastSequenceConstant
@@ -162,9 +163,15 @@ func (j *Journal) receive(ctx context.Context, from *nats.Subscription) (*nats.M
 	return from.NextMsgWithContext(ctx)
 }
 
-// request calls the JetStream API, with retries.
+// request calls the JetStream API, with retries. It waits for a leader long enough for a handover, but not for an election.
 func (j *Journal) request(ctx context.Context, what string, request, response any) error {
-	return j.retry(ctx, func(ctx context.Context) error { return j.requestOnce(ctx, what, request, response) })
+	return j.retry(ctx, func(ctx context.Context) error {
+		err := j.requestOnce(ctx, what, request, response)
+		for errorCode(err) == codeNoLeader && sleep(ctx, 20*time.Millisecond) {
+			err = j.requestOnce(ctx, what, request, response)
+		}
+		return err
+	})
 }
 
 func (j *Journal) requestOnce(ctx context.Context, what string, request, response any) error {
