@@ -1,0 +1,194 @@
+package main
+
+// This file contains the engines that the tests start as child processes.
+
+import (
+	"bufio"
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"os"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/cardverse/rules/cards"
+	"github.com/cardverse/rules/core7"
+	"github.com/cardverse/rules/president"
+)
+
+// withPositions is the response to about of a President engine that loads positions.
+const withPositions = `{"positions":true,"reports":["turn","reversed","sees"]}`
+
+// TestMain makes the test binary act as an engine if its first argument names one.
+func TestMain(m *testing.M) {
+	engines := map[string]func(string, string){"president": servePresident, "core7": serveCore7, "transcript": serveTranscript}
+	if len(os.Args) == 4 && engines[os.Args[1]] != nil {
+		engines[os.Args[1]](os.Args[2], os.Args[3])
+		return
+	}
+	m.Run()
+}
+
+// compare runs the command on an engine of TestMain, and returns the exit status and all output.
+func compare(t *testing.T, flags []string, engine ...string) (int, string) {
+	program, err := os.Executable()
+	require.NoError(t, err)
+	var out bytes.Buffer
+	status := run(t.Context(), slices.Concat(flags, []string{"--", program}, engine), &out, &out)
+	return status, out.String()
+}
+
+// request is a request for a game whose rules have the type R.
+type request[R any] struct {
+	Type, Position string
+	Rules          R
+	Action         json.RawMessage
+}
+
+// requests yields the requests on standard input.
+func requests[R any](yield func(request[R]) bool) {
+	for lines := bufio.NewScanner(os.Stdin); lines.Scan(); {
+		var r request[R]
+		_ = json.Unmarshal(lines.Bytes(), &r)
+		if !yield(r) {
+			return
+		}
+	}
+}
+
+func respond(response any) { _ = json.NewEncoder(os.Stdout).Encode(response) }
+
+// serveCore7 is an engine of CORE7 with a fault, unless that is empty.
+func serveCore7(fault, about string) {
+	var s core7.State
+	for r := range requests[core7.Rules] {
+		switch r.Type {
+		case "about":
+			respond(json.RawMessage(about))
+		case "start":
+			s, _ = core7.New(r.Rules)
+			respond(fields{})
+		case "apply":
+			var a core7.Action
+			err := json.Unmarshal(r.Action, &a)
+			if err == nil {
+				s, err = s.Next(a)
+			}
+			if fault == "colorless" && s.NumRounds() > 0 && bytes.Contains(r.Action, []byte(`"none"`)) {
+				err = nil
+			}
+			respond(fields{"legal": err == nil})
+		}
+	}
+}
+
+// faultyPresident is an engine of President with a fault, unless that is empty.
+type faultyPresident struct {
+	fault   string
+	state   president.State
+	matches int
+}
+
+func servePresident(fault, about string) {
+	e := faultyPresident{fault: fault}
+	for r := range requests[president.Rules] {
+		switch r.Type {
+		case "about":
+			respond(json.RawMessage(about))
+		case "start":
+			respond(e.start(r))
+		case "report":
+			respond(e.report())
+		case "apply":
+			err := e.apply(r.Action)
+			respond(fields{"legal": err == nil})
+		}
+	}
+}
+
+func (e *faultyPresident) start(r request[president.Rules]) fields {
+	e.matches++
+	e.state, _ = president.New(r.Rules)
+	if r.Position != "" {
+		e.state, _ = president.ParseState(r.Position)
+	}
+	if e.fault == "rules" && (r.Rules.Players > 4 || r.Rules.Penalty || !r.Rules.Reenter) {
+		return fields{"error": "unsupported rules"}
+	}
+	return fields{}
+}
+
+func (e *faultyPresident) report() any {
+	s := e.state
+	sees := make([]any, s.Rules().Players)
+	switch e.fault {
+	case "sees":
+		sees[1] = fields{"debug": []any{s.Hand(0)}}
+	case "sentence":
+		sees[1] = fmt.Sprintf("Seat 0 holds %v.", s.Hand(0).Lowest())
+	case "views":
+		for seat := range sees {
+			sees[seat] = []any{s.View(cards.Seat(seat)), "As you know, after a pair of 6s, 3c4d-5h is the table of " + s.Rules().String()}
+		}
+	case "english":
+		var hands, legal []any
+		for seat := range cards.Seat(len(sees)) {
+			hands, legal = append(hands, s.Hand(seat)), append(legal, s.AppendLegal(nil, seat))
+		}
+		text := string(must(json.Marshal(fields{"hands": hands, "legal": legal})))
+		return json.RawMessage(strings.NewReplacer("V", "J", "D", "Q", "R", "K").Replace(text))
+	}
+	return fields{"turn": int(s.Turn()), "reversed": s.Reversed() != (e.fault == "leak" && e.matches > 1), "sees": sees}
+}
+
+func (e *faultyPresident) apply(action []byte) error {
+	var loose struct{ Cards []cards.Card }
+	_ = json.Unmarshal(action, &loose)
+	list := loose.Cards
+	repeats := len(list) > 1 && list[0] == list[1]
+	if e.fault == "twice" && repeats {
+		action = bytes.Replace(action, []byte(`"`+list[0].String()+`",`), nil, 1)
+	}
+	var a president.Action
+	err := json.Unmarshal(action, &a)
+	if err == nil {
+		e.state, err = e.state.Next(a)
+	}
+	switch {
+	case e.fault == "ends" && err == president.ErrMixed && list[0].Rank() == list[len(list)-1].Rank():
+		return nil
+	case e.fault == "late hang" && err == nil && e.state.Places().Len() > 0: // after many probes, which only a strict engine gets
+		time.Sleep(time.Hour)
+	case e.fault == "refuses" && a.Kind() == president.KindDeal && a.Seat() == 1:
+		return president.ErrSeat
+	case err == president.ErrLeadPass:
+		return e.leaderPasses()
+	}
+	return err
+}
+
+func (e *faultyPresident) leaderPasses() error {
+	fmt.Fprintln(os.Stderr, "the leader passes")
+	switch e.fault {
+	case "crash":
+		os.Exit(3)
+	case "hang":
+		time.Sleep(time.Hour)
+	case "stray":
+		fmt.Println("debug")
+	case "lax":
+		return nil
+	case "changed":
+		e.move()
+	}
+	return president.ErrLeadPass
+}
+
+// move applies some legal action.
+func (e *faultyPresident) move() {
+	e.state, _ = e.state.Next(e.state.AppendLegal(nil, e.state.Pending().First())[0])
+}
