@@ -82,6 +82,6 @@ func TestAlloc_NotationCapacity(t *testing.T) {
 }
 
 func TestAlloc_Sizes(t *testing.T) {
-	require.LessOrEqual(t, unsafe.Sizeof(core7.State{}), uintptr(64))
+	require.LessOrEqual(t, unsafe.Sizeof(core7.State{}), uintptr(24))
 	require.LessOrEqual(t, unsafe.Sizeof(core7.Action{}), uintptr(16))
 }

@@ -38,22 +38,22 @@ func BenchmarkPlayout(b *testing.B) {
 	b.ReportMetric(float64(actions)/float64(matches), "actions/match")
 }
 
-// transition is a state with a legal action.
-type transition struct {
+// benchStep is a state with a legal action.
+type benchStep struct {
 	state  core7.State
 	action core7.Action
 }
 
-// randomTransitions returns the transitions of 100 random matches. They are shuffled to defeat branch prediction.
-func randomTransitions(b *testing.B) []transition {
+// randomSteps returns the steps of 100 random matches. They are shuffled to defeat branch prediction.
+func randomSteps(b *testing.B) []benchStep {
 	random := rand.New(rand.NewPCG(3, 4))
-	var list []transition
+	var list []benchStep
 	for range 100 {
 		s, _ := core7.New(core7.Default())
 		for s.Phase() != core7.Over {
 			legal := s.AppendLegal(nil, s.Pending().First())
 			a := legal[random.IntN(len(legal))]
-			list = append(list, transition{s, a})
+			list = append(list, benchStep{s, a})
 			s, _ = s.Next(a)
 		}
 	}
@@ -63,7 +63,7 @@ func randomTransitions(b *testing.B) []transition {
 }
 
 func BenchmarkNext(b *testing.B) {
-	list, i := randomTransitions(b), 0
+	list, i := randomSteps(b), 0
 	for b.Loop() {
 		m := &list[i%len(list)]
 		sinkState, _ = m.state.Next(m.action)
@@ -72,7 +72,7 @@ func BenchmarkNext(b *testing.B) {
 }
 
 func BenchmarkAppendApply(b *testing.B) {
-	list, i := randomTransitions(b), 0
+	list, i := randomSteps(b), 0
 	for b.Loop() {
 		m := &list[i%len(list)]
 		sinkState, sinkEvents, _ = m.state.AppendApply(sinkEvents[:0], m.action)
@@ -91,7 +91,7 @@ func BenchmarkRecordHost(b *testing.B) {
 }
 
 func BenchmarkApply(b *testing.B) {
-	list, i := randomTransitions(b), 0
+	list, i := randomSteps(b), 0
 	for b.Loop() {
 		m := &list[i%len(list)]
 		sinkState, sinkEvents, _ = m.state.Apply(m.action)
@@ -100,7 +100,7 @@ func BenchmarkApply(b *testing.B) {
 }
 
 func BenchmarkLegal(b *testing.B) {
-	list, i := randomTransitions(b), 0
+	list, i := randomSteps(b), 0
 	sinkList = make([]core7.Action, 0, 120)
 	for b.Loop() {
 		m := &list[i%len(list)]
@@ -110,7 +110,7 @@ func BenchmarkLegal(b *testing.B) {
 }
 
 func BenchmarkView(b *testing.B) {
-	list, i := randomTransitions(b), 0
+	list, i := randomSteps(b), 0
 	for b.Loop() {
 		m := &list[i%len(list)]
 		sinkView = m.state.View(m.action.Seat())
@@ -119,7 +119,7 @@ func BenchmarkView(b *testing.B) {
 }
 
 func BenchmarkWriteView(b *testing.B) {
-	list, i := randomTransitions(b), 0
+	list, i := randomSteps(b), 0
 	for b.Loop() {
 		m := &list[i%len(list)]
 		sinkText, _ = m.state.View(m.action.Seat()).MarshalJSON()
@@ -128,7 +128,7 @@ func BenchmarkWriteView(b *testing.B) {
 }
 
 func BenchmarkReadView(b *testing.B) {
-	list, i := randomTransitions(b), 0
+	list, i := randomSteps(b), 0
 	texts := make([][]byte, len(list))
 	for i, m := range list {
 		texts[i], _ = m.state.View(m.action.Seat()).MarshalJSON()
@@ -140,7 +140,7 @@ func BenchmarkReadView(b *testing.B) {
 }
 
 func BenchmarkSample(b *testing.B) {
-	list, i := randomTransitions(b), 0
+	list, i := randomSteps(b), 0
 	views := make([]core7.View, len(list))
 	for i, m := range list {
 		views[i] = m.state.View(m.action.Seat())
@@ -153,7 +153,7 @@ func BenchmarkSample(b *testing.B) {
 }
 
 func BenchmarkParseState(b *testing.B) {
-	list, i := randomTransitions(b), 0
+	list, i := randomSteps(b), 0
 	texts := make([]string, len(list))
 	for i, m := range list {
 		texts[i] = m.state.Notation()

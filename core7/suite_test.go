@@ -45,8 +45,30 @@ func FuzzSuite(f *testing.F) { rapidtest.Fuzz(f, rapid.MakeFuzz(suite)) }
 func suite(t *rapid.T) {
 	w := historyOf(t, drawMatch(t))
 	game.Play(t, w.match())
+	requireModelResults(t, w.record)
+	// Comparing results is cheap, so each check also covers every clause of the tiebreak.
+	for clause := core7.C13; clause <= core7.C16; clause++ {
+		record, err := core7test.Ending(w.record.Rules, clause, rapidPick(t))
+		require.NoError(t, err)
+		requireModelResults(t, record)
+	}
 	for _, s := range w.states {
 		require.NoError(t, s.Validate(), s.Notation())
+	}
+}
+
+// requireModelResults compares the engine's result with the model's after each action. Play compares their notation,
+// which contains no result.
+func requireModelResults(t require.TestingT, record core7.Record) {
+	model, err := core7test.NewModel(record.Rules)
+	require.NoError(t, err)
+	for step, err := range record.Replay() {
+		require.NoError(t, err)
+		require.True(t, model.Apply(step.Action))
+		want, wantOver := model.Result()
+		got, over := step.State.Result()
+		require.Equal(t, want, got, step.State.Notation())
+		require.Equal(t, wantOver, over)
 	}
 }
 

@@ -84,19 +84,19 @@ func BenchmarkMatch(b *testing.B) {
 	}
 }
 
-// transition is a state with a legal action.
-type transition struct {
+// benchStep is a state with a legal action.
+type benchStep struct {
 	state  president.State
 	action president.Action
 }
 
-// randomTransitions returns the players' transitions in 100 random matches with four seats and two rounds. They are
+// randomSteps returns the players' steps in 100 random matches with four seats and two rounds. They are
 // shuffled to defeat branch prediction.
-func randomTransitions(b *testing.B) []transition {
+func randomSteps(b *testing.B) []benchStep {
 	pick := fastPick(3)
 	rules := president.Default(4)
 	rules.Rounds = 2
-	var list []transition
+	var list []benchStep
 	for range 100 {
 		s, _ := president.New(rules)
 		for s.Phase() != president.Over {
@@ -106,7 +106,7 @@ func randomTransitions(b *testing.B) []transition {
 			}
 			legal := s.AppendDistinct(nil, s.Pending().First())
 			a := legal[pick(len(legal))]
-			list = append(list, transition{s, a})
+			list = append(list, benchStep{s, a})
 			s, _ = s.Next(a)
 		}
 	}
@@ -116,7 +116,7 @@ func randomTransitions(b *testing.B) []transition {
 }
 
 func BenchmarkNext(b *testing.B) {
-	list, i := randomTransitions(b), 0
+	list, i := randomSteps(b), 0
 	for b.Loop() {
 		m := &list[i%len(list)]
 		sinkState, _ = m.state.Next(m.action)
@@ -125,7 +125,7 @@ func BenchmarkNext(b *testing.B) {
 }
 
 func BenchmarkAppendApply(b *testing.B) {
-	list, i := randomTransitions(b), 0
+	list, i := randomSteps(b), 0
 	for b.Loop() {
 		m := &list[i%len(list)]
 		sinkState, sinkEvents, _ = m.state.AppendApply(sinkEvents[:0], m.action)
@@ -144,7 +144,7 @@ func BenchmarkRecordHost(b *testing.B) {
 }
 
 func BenchmarkApply(b *testing.B) {
-	list, i := randomTransitions(b), 0
+	list, i := randomSteps(b), 0
 	for b.Loop() {
 		m := &list[i%len(list)]
 		sinkState, sinkEvents, _ = m.state.Apply(m.action)
@@ -153,7 +153,7 @@ func BenchmarkApply(b *testing.B) {
 }
 
 func BenchmarkLegal(b *testing.B) {
-	list, i := randomTransitions(b), 0
+	list, i := randomSteps(b), 0
 	sinkList = make([]president.Action, 0, 200)
 	for b.Loop() {
 		m := &list[i%len(list)]
@@ -163,7 +163,7 @@ func BenchmarkLegal(b *testing.B) {
 }
 
 func BenchmarkDistinct(b *testing.B) {
-	list, i := randomTransitions(b), 0
+	list, i := randomSteps(b), 0
 	sinkList = make([]president.Action, 0, 200)
 	for b.Loop() {
 		m := &list[i%len(list)]
@@ -173,7 +173,7 @@ func BenchmarkDistinct(b *testing.B) {
 }
 
 func BenchmarkView(b *testing.B) {
-	list, i := randomTransitions(b), 0
+	list, i := randomSteps(b), 0
 	for b.Loop() {
 		m := &list[i%len(list)]
 		sinkView = m.state.View(m.action.Seat())
@@ -182,7 +182,7 @@ func BenchmarkView(b *testing.B) {
 }
 
 func BenchmarkWriteView(b *testing.B) {
-	list, i := randomTransitions(b), 0
+	list, i := randomSteps(b), 0
 	for b.Loop() {
 		m := &list[i%len(list)]
 		sinkText, _ = m.state.View(m.action.Seat()).MarshalJSON()
@@ -191,7 +191,7 @@ func BenchmarkWriteView(b *testing.B) {
 }
 
 func BenchmarkReadView(b *testing.B) {
-	list, i := randomTransitions(b), 0
+	list, i := randomSteps(b), 0
 	texts := make([][]byte, len(list))
 	for i, m := range list {
 		texts[i], _ = m.state.View(m.action.Seat()).MarshalJSON()
@@ -203,7 +203,7 @@ func BenchmarkReadView(b *testing.B) {
 }
 
 func BenchmarkSample(b *testing.B) {
-	list, i := randomTransitions(b), 0
+	list, i := randomSteps(b), 0
 	views := make([]president.View, len(list))
 	for i, m := range list {
 		views[i] = m.state.View(m.action.Seat())
@@ -216,7 +216,7 @@ func BenchmarkSample(b *testing.B) {
 }
 
 func BenchmarkParseState(b *testing.B) {
-	list, i := randomTransitions(b), 0
+	list, i := randomSteps(b), 0
 	texts := make([]string, len(list))
 	for i, m := range list {
 		texts[i] = m.state.Notation()

@@ -47,12 +47,34 @@ func suite(t *rapid.T) {
 	record := drawMatch(t)
 	w := historyOf(t, record)
 	game.Play(t, w.match())
+	requireModelResults(t, record)
 	for _, s := range w.states {
 		require.NoError(t, s.Validate(), s.Notation())
 		for _, seat := range append(viewersOf(record.Rules), nonPlayerSeats...) {
 			want, got := s.AppendDistinct(nil, seat), s.View(seat).AppendDistinct(nil)
 			require.True(t, slices.Equal(want, got) && (len(got) == 0 || s.Pending().Has(seat)), "seat %v at %v", seat, s.Notation())
 		}
+	}
+}
+
+// requireModelResults checks that the engine has a result exactly when the model's match is over, with the model's places
+// and points. Play compares their notation, which does not go through Result.
+func requireModelResults(t require.TestingT, record president.Record) {
+	model, err := presidenttest.NewModel(record.Rules)
+	require.NoError(t, err)
+	for step, err := range record.Replay() {
+		require.NoError(t, err)
+		require.True(t, model.Apply(step.Action))
+		var want president.Result
+		if model.Over() {
+			end, err := president.ParseState(model.Notation())
+			require.NoError(t, err)
+			want = president.Result{By: president.P21, Players: record.Rules.Players, Places: end.Places()}
+			copy(want.Points[:], bySeat(want.Players, end.Points))
+		}
+		got, over := step.State.Result()
+		require.Equal(t, want, got, "after %v", step.Action)
+		require.Equal(t, model.Over(), over)
 	}
 }
 
