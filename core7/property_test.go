@@ -140,6 +140,21 @@ func onlySeat(seat0, seat1 bool) cards.Seat {
 	return 1
 }
 
+// The winner stands first and the loser second. In a draw (C16), both are first.
+func TestProperty_Standings(t *testing.T) {
+	checkMatches(t, func(t *rapid.T, record core7.Record) {
+		end, err := record.State()
+		require.NoError(t, err)
+		result, _ := end.Result()
+		want := []int{1, 1}
+		if result.By != core7.C16 {
+			want[1-result.Winner] = 2
+		}
+		require.Equal(t, want, []int{result.Standing(0), result.Standing(1)})
+		require.Equal(t, result.By == core7.C16, result.Draw())
+	})
+}
+
 // Apply is deterministic: equal states and actions give equal states and events, and a later call does not change the
 // events of an earlier one.
 func TestProperty_Deterministic(t *testing.T) {
