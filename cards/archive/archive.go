@@ -4,15 +4,11 @@
 // An archive is UTF-8 and contains text records, JSON records (one per line, concatenated or indented), JSON arrays of
 // records, or any mix of these. To write one, append each record's text or JSON and a newline.
 //
-// A text record ends where the next header begins. An optional tag between the two belongs to that header only if it
-// follows an empty line or both headers start with it; otherwise it is an error in the first record, unless it is a
-// comment. A record without actions ends when its Game, Revision or Rules tag repeats, at the preceding empty line if
-// there is one. Text has no end marker, so a truncated record can read as a shorter match; Record.Validate detects this
-// if the record is tagged finished.
+// A damaged record decodes to an error, and reading continues with the next one. So does text between records, such as
+// a title. Put an empty line before such text, or it is taken for part of the preceding record.
 //
-// After an empty line, text that contains no action or well-formed tag and precedes a record or the end, such as a title,
-// is an entry of its own, which decodes to an error. A rule such as ----- or a Markdown fence needs no empty line.
-// Actions are recognized by their form, so a line such as 2:rematch counts as a damaged action of the preceding record.
+// A text record has no end marker: it ends where the next one begins. One that was cut off between two actions therefore
+// reads as a shorter match. Record.Validate detects this if the record is tagged finished.
 package archive
 
 import (

@@ -10,6 +10,7 @@ import (
 
 const (
 	eof           = -1
+	ctrlZ         = 0x1a
 	blockSize     = 32 << 10
 	maxEmptyReads = 100
 	maxLookahead  = 1024 // for whitespace or a name, so that hostile input cannot make the buffer grow
@@ -45,7 +46,7 @@ func (s *scanner) next() (Entry, error) {
 	case c == eof:
 		return entry, nil
 	case !s.inArray && !s.afterJSON && !s.beginsObject(0):
-		end = s.endOfProse(0, "", true)
+		end = s.endOfProse(prose{})
 	}
 	if s.afterJSON = end == 0 && s.peek(0) == '{'; s.afterJSON {
 		end = s.endOfJSON()
@@ -79,7 +80,6 @@ func (s *scanner) skipSeparators() {
 
 // isEndMark reports whether a Ctrl-Z at an offset ends a file, as in DOS. Another file may have been appended.
 func (s *scanner) isEndMark(at int) bool {
-	const ctrlZ = 0x1a
 	if s.peek(at) != ctrlZ {
 		return false
 	}

@@ -3,6 +3,7 @@ package archive
 // This file finds the end of a text record.
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -25,7 +26,8 @@ type textRecord struct {
 	cut    int                   // the offset of a tag that may turn out to begin the next record, or 0
 }
 
-// endOfText returns the end of the text record at offset 0.
+// endOfText returns the end of the text record at offset 0. Text has no end marker, so a record ends where something else
+// begins.
 func (s *scanner) endOfText() int {
 	var r textRecord
 	for at := 0; ; {
@@ -34,79 +36,155 @@ func (s *scanner) endOfText() int {
 		}
 		if n := s.space(at); n > 0 {
 			if s.endsLine(at) {
-				if r.broken && (s.buf[at-1] == ']' || at > 1 && s.buf[at-2] == ']') {
-					r.body = false // the tag is mistyped rather than truncated, so its header continues
-				}
-				r.breaks, r.broken = r.breaks+1, false
+				r.addLineBreak(s.buf[:at])
 			}
 			at += n
 			continue
 		}
 		switch c := s.peek(at); {
-		case c == eof, c == '{' && s.beginsRecord(at), r.breaks > 0 && s.beginsArray(at), s.isEndMark(at),
-			r.breaks > 1 && !s.isCutAction(at, r) && s.endOfProse(at, r.first, true) > at,
-			r.breaks == 1 && r.complete() && beginsRule(c) && s.endOfProse(at, r.first, false) > at,
-			c == '{' && r.breaks > 0 && r.first == "",                     // after a stray line among JSON records
-			c == 'G' && r.breaks > 0 && r.complete() && s.beginsTag(at-1), // a Game tag that lost its bracket
-			c == ']' && s.inArray && s.peek(s.skipSpace(at+1)) == eof:
+		case s.endsAnyText(at, c), r.breaks > 0 && s.lineBeginsNextEntry(at, &r):
 			return at
 		case c == '[' && (at == 0 || r.breaks > 0 || s.beginsTag(at)):
-			name, quote := s.tagName(at)
-			end := s.endOfTag(name, quote)
-			if next := r.boundary(name, at, end > 0); next > 0 {
+			next, ended := s.scanTag(at, &r)
+			if ended {
 				return next
 			}
-			if end > 0 {
-				at = end
-				break
-			}
-			if !r.body && r.breaks > 1 && r.complete() {
-				return at // do not blame a record without actions for the damaged one after it
-			}
-			at, r.broken, r.body, r.cut = at+1, !r.body, true, 0
+			at = next
 		default:
-			at, r.body, r.cut = at+1, true, 0
+			r.addBodyText()
+			at++
 		}
 		r.breaks = 0
 	}
 }
 
-func isLetter(c int) bool { return 'a' <= c|0x20 && c|0x20 <= 'z' }
+// endsAnyText reports whether the byte c at an offset ends a record even within a line: it ends the file or the
+// enclosing array, or begins a JSON record.
+func (s *scanner) endsAnyText(at, c int) bool {
+	switch c {
+	case ctrlZ:
+		return s.isEndMark(at)
+	case ']':
+		return s.inArray && s.peek(s.skipSpace(at+1)) == eof
+	case '{':
+		return s.beginsRecord(at)
+	}
+	return c == eof
+}
 
-// boundary records a tag. It returns the offset of the next record if the tag reveals where that begins, and otherwise
-// 0.
-func (r *textRecord) boundary(name string, at int, wellFormed bool) int {
-	if r.breaks > 1 || !r.body && r.cut == 0 && name == r.first {
+// lineBeginsNextEntry reports whether the line at an offset is not part of r. For a tag, scanTag has further criteria.
+func (s *scanner) lineBeginsNextEntry(at int, r *textRecord) bool {
+	if s.beginsArray(at) || s.beginsProse(at, r) {
+		return true
+	}
+	switch s.peek(at) {
+	case '{':
+		return r.first == "" // r is only a stray line among JSON records
+	case 'G':
+		return r.complete() && s.beginsTag(at-1) // a Game tag that lost its bracket
+	}
+	return false
+}
+
+// beginsProse reports whether the line at an offset begins a title or other text after r. That takes an empty line
+// before it, except for a rule such as ----- or a Markdown fence.
+func (s *scanner) beginsProse(at int, r *textRecord) bool {
+	if r.afterEmptyLine() {
+		return !s.isCutAction(at, r) && s.endOfProse(prose{from: at, firstTag: r.first}) > at
+	}
+	return r.complete() && beginsRule(s.peek(at)) && s.endOfProse(prose{from: at, firstTag: r.first, adjacent: true}) > at
+}
+
+// scanTag reads what may be a tag at an offset. It returns the offset at which to continue or, if the tag belongs to the
+// next record, the end of r.
+func (s *scanner) scanTag(at int, r *textRecord) (next int, ended bool) {
+	name, quote := s.tagName(at)
+	end := s.endOfTag(name, quote)
+	wellFormed := end > 0
+
+	if r.mayBeginNextHeader(name) {
 		r.cut = at
 	}
 	if at == 0 {
 		r.first = name
 	}
-	// An optional tag after the actions stays with them, as an error, unless a header follows. Otherwise a misplaced
-	// resignation or a misspelled comment would silently move to the next match.
-	isRequired := slices.ContainsFunc(required[:], func(tag string) bool { return strings.EqualFold(name, tag) })
-	next := r.body && !strings.EqualFold(name, "Comment") && (isRequired || name == r.first || !wellFormed || !r.complete())
-	for i, tag := range required {
-		switch {
-		case !strings.EqualFold(name, tag):
-		case r.seen[i] == "":
-			if r.seen[i] = name; !r.body {
-				r.cut = 0
-			}
-		case r.seen[i] == name, r.cut > 0 && r.complete(): // within one header, another spelling is a custom tag
-			next = true
-		}
+	if r.isHeaderTagAfterActions(name, wellFormed) || r.repeatsRequiredTag(name) {
+		return cmp.Or(r.cut, at), true
 	}
+	r.addTag(name)
 	switch {
-	case !next:
-		return 0
-	case r.cut > 0:
-		return r.cut
+	case wellFormed:
+		return end, false
+	case !r.body && r.afterEmptyLine() && r.complete():
+		return at, true // do not blame a record without actions for the damaged one after it
 	}
-	return at
+	r.broken = !r.body
+	r.addBodyText()
+	return at + 1, false
 }
 
+// mayBeginNextHeader reports whether a tag begins the next record, should a required tag of that record follow. An
+// optional tag does so only after an empty line, or if both headers start with it.
+func (r *textRecord) mayBeginNextHeader(name string) bool {
+	return r.afterEmptyLine() || !r.body && r.cut == 0 && name == r.first
+}
+
+// isHeaderTagAfterActions reports whether a tag after the actions shows that the next header has begun. An ordinary
+// optional tag does not: unless a header follows, it stays with the actions, as an error. Otherwise a misplaced resignation
+// or a misspelled comment would silently move to the next match.
+func (r *textRecord) isHeaderTagAfterActions(name string, wellFormed bool) bool {
+	if !r.body || isComment(name) {
+		return false
+	}
+	return requiredIndex(name) >= 0 || name == r.first || !wellFormed || !r.complete()
+}
+
+// repeatsRequiredTag reports whether a tag is a second Game, Revision or Rules, which ends a record without actions.
+// Within one header, another spelling, such as GAME, is a custom tag.
+func (r *textRecord) repeatsRequiredTag(name string) bool {
+	i := requiredIndex(name)
+	return i >= 0 && (r.seen[i] == name || r.cut > 0 && r.complete())
+}
+
+// addTag records a tag of r. A required one shows that the tags before it belong to r as well.
+func (r *textRecord) addTag(name string) {
+	if i := requiredIndex(name); i >= 0 && r.seen[i] == "" {
+		r.seen[i] = name
+		r.cut = 0
+	}
+}
+
+// addBodyText records text that is not a tag. It ends the header, and the tags before it belong to r.
+func (r *textRecord) addBodyText() {
+	r.body = true
+	r.cut = 0
+}
+
+// addLineBreak records the end of a line, given the text before it.
+func (r *textRecord) addLineBreak(before []byte) {
+	if r.broken && endsInBracket(before) {
+		r.body = false // the tag is mistyped rather than truncated, so its header continues
+	}
+	r.broken = false
+	r.breaks++
+}
+
+// endsInBracket reports whether a line ends in "]" and at most one more byte, such as a carriage return.
+func endsInBracket(line []byte) bool { return slices.Contains(line[max(len(line)-2, 0):], ']') }
+
+func (r *textRecord) afterEmptyLine() bool { return r.breaks > 1 }
+
+// complete reports whether r has all required tags.
 func (r *textRecord) complete() bool { return !slices.Contains(r.seen[:], "") }
+
+// requiredIndex returns the index of a tag in required, or -1.
+func requiredIndex(name string) int {
+	return slices.IndexFunc(required[:], func(tag string) bool { return strings.EqualFold(name, tag) })
+}
+
+func isComment(name string) bool { return strings.EqualFold(name, "Comment") }
+
+func isLetter(c int) bool { return 'a' <= c|0x20 && c|0x20 <= 'z' }
 
 // tagName returns the name after the bracket at an offset, and the offset at which a quotation mark should follow.
 func (s *scanner) tagName(at int) (name string, quote int) {
