@@ -140,57 +140,72 @@ func (p Places) isPermutation(players int) bool {
 	return p.n>>(4*players) == 0 && seen == 1<<(players+1)-2
 }
 
+// checkPlaces checks the places of this round and the previous one.
 func checkPlaces(s *State) (Clause, string) {
-	n := int(s.players)
-	if s.round > 1 {
-		if !s.previous.isPermutation(n) {
-			return P19, "the previous round's places are incomplete"
-		}
-	} else if s.previous != (Places{}) {
+	switch {
+	case s.round > 1 && !s.previous.isPermutation(int(s.players)):
+		return P19, "the previous round's places are incomplete"
+	case s.round <= 1 && s.previous != (Places{}):
 		return P19, "previous places are set before the second round"
-	}
-	switch seatsWithCards, placeOK := 0, false; {
-	case s.betweenRounds() && s.round > 0:
-		if !s.places.isPermutation(n) {
-			return P18, "the round ended with places unassigned"
-		}
-		for seat := range cards.Seat(n) {
-			if s.table.hand(seat) != 0 {
-				seatsWithCards++
-				placeOK = s.places.Of(seat) == n || s.house.has(housePenalty)
-			}
-		}
-		if seatsWithCards != 1 || !placeOK {
-			return P18, "exactly one seat, the last to get a place, must have cards left"
-		}
 	case s.phase == Playing:
-		var in seatBits
-		var seen uint
-		for seat := range cards.Seat(n) {
-			if s.table.hand(seat) != 0 {
-				in |= bit(seat)
-			}
-			seen |= 1 << s.places.Of(seat)
-		}
-		out := n - bits.OnesCount8(uint8(in))
-		switch {
-		case s.active != in:
-			return P17, "the active seats differ from the seats with cards"
-		case s.places.Len() != out || !s.placesInOrder(seen&^1, out) || s.places.n>>(4*n) != 0:
-			return P17, "places were not assigned in order"
-		case out > n-2:
-			return P18, "the round continues with fewer than two seats"
-		}
-		for seat := range cards.Seat(n) {
-			if s.places.Of(seat) != 0 != (in&bit(seat) == 0) {
-				return P17, "a seat must have a place exactly when its hand is empty"
-			}
+		return checkPlacesInPlay(s)
+	case s.betweenRounds() && s.round > 0:
+		if clause, invariant := checkFinalPlaces(s); clause != 0 {
+			return clause, invariant
 		}
 	case s.places != (Places{}):
 		return P18, "places are assigned before play has begun"
 	}
-	if s.phase != Playing && s.active != 0 {
+	if s.active != 0 {
 		return P17, "seats are active outside the playing phase"
+	}
+	return 0, ""
+}
+
+// seatsWithCards returns the seats whose hands are not empty.
+func (s *State) seatsWithCards() (seats seatBits) {
+	for seat := range cards.Seat(s.players) {
+		if s.table.hand(seat) != 0 {
+			seats |= bit(seat)
+		}
+	}
+	return seats
+}
+
+// checkFinalPlaces checks the places of a round that has ended.
+func checkFinalPlaces(s *State) (Clause, string) {
+	n, holders := int(s.players), s.seatsWithCards()
+	switch {
+	case !s.places.isPermutation(n):
+		return P18, "the round ended with places unassigned"
+	case bits.OnesCount8(uint8(holders)) != 1, holders != bit(s.places.At(n)) && !s.house.has(housePenalty):
+		return P18, "exactly one seat, the last to get a place, must have cards left"
+	}
+	return 0, ""
+}
+
+// checkPlacesInPlay checks that the seats without cards have taken places in order.
+func checkPlacesInPlay(s *State) (Clause, string) {
+	n, holders := int(s.players), s.seatsWithCards()
+	var taken uint // a bit for each place
+	var unplaced seatBits
+	for seat := range cards.Seat(n) {
+		if place := s.places.Of(seat); place != 0 {
+			taken |= 1 << place
+		} else {
+			unplaced |= bit(seat)
+		}
+	}
+	out := n - bits.OnesCount8(uint8(holders))
+	switch {
+	case s.active != holders:
+		return P17, "the active seats differ from the seats with cards"
+	case s.places.Len() != out || !s.placesInOrder(taken, out) || s.places.n>>(4*n) != 0:
+		return P17, "places were not assigned in order"
+	case out > n-2:
+		return P18, "the round continues with fewer than two seats"
+	case unplaced != holders:
+		return P17, "a seat must have a place exactly when its hand is empty"
 	}
 	return 0, ""
 }
@@ -250,16 +265,45 @@ func checkPoints(s *State) (Clause, string) {
 	return 0, ""
 }
 
+// checkTrick checks the trick in progress, or that there is none.
 func checkTrick(s *State) (Clause, string) {
 	if s.phase != Playing {
-		switch {
-		case s.top != 0 || s.owner != 0 || s.passed != 0 || s.skipped != 0 || s.turn != 0:
-			return P18, "a trick is in progress outside the playing phase"
-		case s.reversed:
-			return P15, "the rank order is reversed outside the playing phase"
-		}
-		return 0, ""
+		return checkNoTrick(s)
 	}
+	clause, invariant := checkTrickSeats(s)
+	if clause == 0 {
+		clause, invariant = checkTop(s)
+	}
+	if clause == 0 {
+		clause, invariant = checkSkip(s)
+	}
+	if clause == 0 {
+		clause, invariant = checkTurn(s)
+	}
+	if clause == 0 {
+		clause, invariant = checkOrder(s)
+	}
+	return clause, invariant
+}
+
+// checkNoTrick checks that nothing of a trick remains outside the playing phase.
+func checkNoTrick(s *State) (Clause, string) {
+	switch {
+	case !s.trickIsCleared() || s.turn != 0:
+		return P18, "a trick is in progress outside the playing phase"
+	case s.reversed:
+		return P15, "the rank order is reversed outside the playing phase"
+	}
+	return 0, ""
+}
+
+// trickIsCleared reports whether there is no set, pass or skip.
+func (s *State) trickIsCleared() bool {
+	return s.top == 0 && s.owner == 0 && s.passed == 0 && s.skipped == 0
+}
+
+// checkTrickSeats checks that the seat to act is eligible, and that only seats with cards have passed.
+func checkTrickSeats(s *State) (Clause, string) {
 	eligible := s.active &^ s.passed &^ s.skipped
 	if s.top != 0 {
 		eligible &^= bit(s.owner)
@@ -269,35 +313,26 @@ func checkTrick(s *State) (Clause, string) {
 		return P8, "the seat to act is not in the trick"
 	case s.passed&^s.active != 0:
 		return P9, "a seat without cards is marked as passed"
-	case s.top != 0 && s.table.played == 0:
-		return P7, "a set is on the table but no cards were played"
-	case s.top == 0 && (s.owner != 0 || s.passed != 0 || s.skipped != 0):
+	}
+	return 0, ""
+}
+
+// checkTop checks the set to beat and its owner.
+func checkTop(s *State) (Clause, string) {
+	switch {
+	case s.trickIsCleared(): // a lead
+	case s.top == 0:
 		return P10, "the previous trick was not cleared"
-	case s.top != 0 && (!s.isPlayer(s.owner) || s.passed&bit(s.owner) != 0):
+	case s.table.played == 0:
+		return P7, "a set is on the table but no cards were played"
+	case !s.isPlayer(s.owner) || s.passed&bit(s.owner) != 0:
 		return P9, "the owner of the last set has passed or is not in the match"
-	case s.top != 0 && (s.top&laneOf(s.top) != s.top || s.top&^s.table.shown(s.owner) != 0):
+	case s.top&laneOf(s.top) != s.top || s.top&^s.table.shown(s.owner) != 0:
 		return P7, "the last set has mixed ranks or was not played by its owner"
-	case s.top != 0 && s.active&bit(s.owner) == 0 && !s.ownerPlaceMatchesTop():
+	case s.active&bit(s.owner) == 0 && !s.ownerPlaceMatchesTop():
 		return P17, "the seat that went out on the last set has the wrong place"
 	case s.endsTrick(s.top):
 		return H4, "the last set should have ended the trick"
-	}
-	if clause, invariant := checkSkip(s); clause != 0 {
-		return clause, invariant
-	}
-	if clause, invariant := checkTurn(s); clause != 0 {
-		return clause, invariant
-	}
-	if s.reversed {
-		hasFour := false
-		for seat := range cards.Seat(s.players) {
-			for rest := s.table.shown(seat); rest != 0; rest &^= laneOf(rest) {
-				hasFour = hasFour || rest&laneOf(rest) == laneOf(rest)
-			}
-		}
-		if !s.revolution || !hasFour {
-			return P13, "the rank order is reversed without a revolution"
-		}
 	}
 	return 0, ""
 }
@@ -330,8 +365,7 @@ func checkSkip(s *State) (Clause, string) { // H3
 	return 0, ""
 }
 
-// checkTurn checks that the turn and the passes are consistent with play in seat order, and that an opening set of four
-// reversed the order.
+// checkTurn checks that the turn and the passes are consistent with play in seat order.
 func checkTurn(s *State) (Clause, string) {
 	if s.top == 0 {
 		return 0, ""
@@ -348,10 +382,30 @@ func checkTurn(s *State) (Clause, string) {
 			return P8, "a seat passed before its turn"
 		}
 	}
-	if s.table.played == s.top && s.reverses(s.top) && !s.reversed {
+	return 0, ""
+}
+
+// checkOrder checks that an opening set of four reversed the order, and that a reversed order has a possible cause.
+func checkOrder(s *State) (Clause, string) {
+	switch {
+	case !s.reversed && s.table.played == s.top && s.reverses(s.top):
 		return P13, "a set of four did not reverse the rank order"
+	case s.reversed && (!s.revolution || !s.wholeRankPlayed()):
+		return P13, "the rank order is reversed without a revolution"
 	}
 	return 0, ""
+}
+
+// wholeRankPlayed reports whether one seat has played all four cards of a rank.
+func (s *State) wholeRankPlayed() bool {
+	for seat := range cards.Seat(s.players) {
+		for rest := s.table.shown(seat); rest != 0; rest &^= laneOf(rest) {
+			if rest&laneOf(rest) == laneOf(rest) {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // checkStart checks the leader of a round's first trick and, under H1, that the first round opened with the 3 of clubs.
