@@ -151,7 +151,17 @@ func (e *InvalidError) Error() string {
 	if e == nil {
 		return "<nil>"
 	}
-	return "core7: invalid state: " + e.Invariant + " (" + e.Clause.String() + ")"
+	return "core7: invalid state: " + e.violation()
+}
+
+func (e *InvalidError) violation() string { return e.Invariant + " (" + e.Clause.String() + ")" }
+
+// violationOf describes an error of [State.Validate] for the message of a ParseError.
+func violationOf(err error) string {
+	if invalid, ok := err.(*InvalidError); ok {
+		return invalid.violation()
+	}
+	return err.Error()
 }
 
 // ReplayError reports why a record cannot be replayed. Index is the zero-based index of the illegal action, or -1 for

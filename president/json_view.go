@@ -1,8 +1,6 @@
 package president
 
 import (
-	"strings"
-
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/cards/wire"
 )
@@ -147,7 +145,7 @@ func readView(o *wire.Object) (View, error) {
 	}
 	sample := v.Sample(nil)
 	if err := sample.Validate(); err != nil {
-		o.Fail("phase", cards.CodeState, strings.TrimPrefix(err.Error(), "president: invalid state: "))
+		o.Fail("phase", cards.CodeState, violationOf(err))
 		return View{}, o.Err()
 	}
 	v = sample.View(v.seat)

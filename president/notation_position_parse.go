@@ -28,7 +28,7 @@ func parseState(text string) (State, error) {
 	}
 	s.derive()
 	if err := s.Validate(); err != nil {
-		return State{}, parseError(0, cards.CodeState, strings.TrimPrefix(err.Error(), "president: "))
+		return State{}, parseError(0, cards.CodeState, "invalid state: "+violationOf(err))
 	}
 	return s, nil
 }
