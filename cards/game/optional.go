@@ -14,7 +14,8 @@ type Finisher[S, E any] interface {
 	Finish() (S, []E)
 }
 
-// PublicEvent is an [Event] that a [Host] stores once instead of once per seat, if the State is an [Appender].
+// PublicEvent is an [Event] that can report that it hides nothing. If the State is an [Appender], a [Host] then calls For
+// once and copies the observation to every seat, which saves time but no memory.
 type PublicEvent interface {
 	// Public reports whether For returns the same for every seat.
 	Public() bool

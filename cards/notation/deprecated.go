@@ -10,7 +10,7 @@ import (
 
 // CutHead is [ReadHead] for a game that has had one revision of its rules text.
 //
-// Deprecated: use [ReadHead].
+// Deprecated: use [ReadRecord].
 func CutHead(text, game, revision string, parse func(rules string) (seats int, err error)) (cards.Tags, string, error) {
 	return ReadHead(text, game, []string{revision}, parse)
 }
@@ -40,7 +40,7 @@ func CutFields(text, version string, n int) (fields []string, offsets []int, err
 // ParseActions parses a record's actions, one per line; most is the maximum
 // number allowed. The error is a *[cards.ParseError].
 //
-// Deprecated: use [ReadActions], which accepts any whitespace.
+// Deprecated: use [ReadRecord], which accepts any whitespace.
 func ParseActions[A any](text string, most int, parse func(string) (A, error)) (list []A, err error) {
 	most = max(most, 0)
 	list = slices.Grow(list, min(most, strings.Count(text, "\n")))

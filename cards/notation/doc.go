@@ -7,7 +7,7 @@
 // tags or set elements in any order. Ambiguous input is rejected with a
 // *[cards.ParseError].
 //
-// Wrap each exported parser in [Read]. Inside it, use [ReadHead] and
-// [ReadActions] for a record, [ReadAction] for an action and [ReadFields] for a
-// position. All functions are safe for concurrent use.
+// Wrap each exported parser in [Read]. Inside it, use [ReadRecord] for a record,
+// [ReadAction] for an action and [ReadFields] for a position. All functions are
+// safe for concurrent use.
 package notation

@@ -27,16 +27,12 @@ func appendHead(dst []byte, game, revision, rules, start string, tags cards.Tags
 	return append(appendTags(dst, tags), '\n')
 }
 
-// ReadHead parses the record header at the start of text and returns its tags
-// and the remaining text. Besides the output of [AppendHead], it accepts tags
-// in any order, extra whitespace and standard tag names in any case. The
-// exception is Status: in another case, any value but "finished" is a custom
-// tag, because stored records rely on that. An empty Date, Event or Status tag
-// is treated as absent.
+// ReadHead parses the record header at the start of text, as [ReadRecord] does,
+// and returns its tags and the remaining text. It passes the Rules tag to
+// parse, which returns the number of seats. The error is a *[cards.ParseError]
+// with an offset relative to text.
 //
-// The header must name game and one of the supported rules revisions. ReadHead
-// passes the Rules tag to parse, which returns the number of seats. The error
-// is a *[cards.ParseError] with an offset relative to text.
+// Deprecated: ReadHead rejects start positions. Use [ReadRecord].
 func ReadHead(
 	text, game string, revisions []string, parse func(rules string) (seats int, err error),
 ) (tags cards.Tags, rest string, err error) {

@@ -30,9 +30,18 @@ func AppendRecord[A interface{ Append([]byte) []byte }](
 	return dst
 }
 
-// ReadRecord parses what [AppendRecord] writes, as leniently as [ReadHead] and
-// [ReadActions]. It calls rules, then start if there is a start position, then
-// action for each action. The error is a *[cards.ParseError].
+// ReadRecord parses what [AppendRecord] writes. It calls rules, then start if
+// there is a start position, then action for each action. The error is a
+// *[cards.ParseError].
+//
+// The header must name game and one of the supported rules revisions. It may
+// have tags in any order, extra whitespace and standard tag names in any case.
+// The exception is Status: in another case, any value but "finished" is a custom
+// tag, because stored records rely on that. An empty Date, Event or Status tag
+// is treated as absent.
+//
+// Actions are separated by whitespace. An action is a word containing a colon
+// plus any following words without one.
 func ReadRecord[A any](
 	text, game string, revisions []string,
 	rules func(string) (seats, maxActions int, err error), start func(string) error, action func(string) (A, error),
@@ -64,9 +73,10 @@ func ReadRecord[A any](
 	return tags, actions, comments, nil
 }
 
-// ReadActions parses a record's whitespace-separated actions; most is the
-// maximum number allowed. An action is a word containing a colon plus any
-// following words without one. The error is a *[cards.ParseError].
+// ReadActions parses a record's actions, as [ReadRecord] does; most is the
+// maximum number allowed. The error is a *[cards.ParseError].
+//
+// Deprecated: ReadActions rejects comments. Use [ReadRecord].
 func ReadActions[A any](text string, most int, parse func(string) (A, error)) (list []A, err error) {
 	return readActions(text, most, parse, nil)
 }
@@ -101,7 +111,7 @@ func readActions[A any](text string, maxActions int, parse func(string) (A, erro
 }
 
 // PlaceOf returns the byte offset of an action in record, counting actions from
-// 1, or len(record) if there are fewer. It splits actions as [ReadActions]
+// 1, or len(record) if there are fewer. It splits actions as [ReadRecord]
 // does.
 func PlaceOf(record string, action int) int {
 	h, _ := cutHead(record)

@@ -90,7 +90,7 @@ func appendQuoted(dst []byte, text string) []byte {
 	return append(dst, '"')
 }
 
-// CutTag parses the tag at the start of text, in any form that [ReadHead] accepts. It returns the text after the tag,
+// CutTag parses the tag at the start of text, in any form that [ReadRecord] accepts. It returns the text after the tag,
 // starting on the next line if only whitespace follows on the same one. The error is a *[cards.ParseError].
 func CutTag(text string) (tag cards.Tag, rest string, err error) {
 	t, end, err := cutTag(text, plain.Skip(text, 0))
