@@ -13,6 +13,7 @@ import (
 
 	"github.com/cardverse/rules/ai/gametest"
 	"github.com/cardverse/rules/cards"
+	"github.com/cardverse/rules/examples/internal/ruleflags"
 	"github.com/cardverse/rules/president"
 )
 
@@ -76,14 +77,14 @@ func TestFlagsSetRules(t *testing.T) {
 	}
 }
 
-// Every President option has a flag that is listed in presidentFlags, and a story's flags reproduce its rules.
+// Every President option has a flag that is listed in ruleflags.PresidentNames, and a story's flags reproduce its rules.
 func TestEveryRuleHasAFlag(t *testing.T) {
 	for name, rules := range gametest.Options(president.Default(defaultPlayers)) {
 		args := newPresidentStory(&screen{}, rules).rules
 		o, err := parseOptions(args, io.Discard)
 		require.NoError(t, err)
 		require.Equal(t, rules, o.rules, name)
-		require.Contains(t, presidentFlags, strings.ToLower(name))
+		require.Contains(t, ruleflags.PresidentNames, strings.ToLower(name))
 	}
 }
 

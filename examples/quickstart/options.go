@@ -1,16 +1,18 @@
 package main
 
 import (
+	"cmp"
 	"errors"
 	"flag"
 	"fmt"
 	"io"
+	"slices"
 	"strconv"
-	"strings"
 
 	"github.com/cardverse/rules/ai"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/core7"
+	"github.com/cardverse/rules/examples/internal/ruleflags"
 	"github.com/cardverse/rules/examples/narrate"
 	"github.com/cardverse/rules/president"
 )
@@ -60,11 +62,6 @@ type usageError struct{ error }
 
 func usagef(format string, values ...any) error { return &usageError{fmt.Errorf(format, values...)} }
 
-// presidentFlags are the flags that apply only to President.
-var presidentFlags = []string{
-	"players", "rounds", "revolution", "leader", "opener", "reenter", "equal", "enders", "penalty", "exchange",
-}
-
 // parseOptions parses the command line. If help is requested, it writes the text to help and returns flag.ErrHelp. Any
 // other error is a *usageError.
 func parseOptions(args []string, help io.Writer) (options, error) {
@@ -90,37 +87,9 @@ func parseOptions(args []string, help io.Writer) (options, error) {
 	flags.StringVar(&o.record, "record", "", "write the record of the match to `file`, as JSON if its name ends in .json; it holds every hidden card (needs -game core7 or -game president)")
 	flags.StringVar(&o.replay, "replay", "", "validate and narrate the record in `file` (text, JSON or binary) instead of playing")
 	flags.BoolVar(&o.comments, "comments", false, "with -replay: show the record's comments, which may name hidden cards")
-	flags.IntVar(&o.rules.Players, "players", o.rules.Players, "President: play with `N` players, 3 to 6")
-	flags.IntVar(&o.rules.Rounds, "rounds", o.rules.Rounds, "President: play `N` rounds, 1 to 1000")
-	flags.BoolVar(&o.rules.Revolution, "revolution", o.rules.Revolution, "President: four of a kind reverses the order; -revolution=false turns it off")
-	flags.Func("leader", "President: who leads from the second round on: `last|president|seat0` (default last)", func(text string) (err error) {
-		o.rules.Leader, err = parseNamed(text, president.LeaderLast, president.LeaderPresident, president.LeaderSeat0)
-		return err
-	})
-	flags.Func("opener", "President: who opens the match: `seat0|3c`; 3c is the holder of the 3 of clubs (default seat0)", func(text string) (err error) {
-		o.rules.Opener, err = parseNamed(text, president.OpenerSeat0, president.OpenerThree)
-		return err
-	})
-	flags.BoolVar(&o.rules.Reenter, "reenter", false, "President: a player who passed may play again after the next set")
-	flags.Func("equal", "President: following with an equal rank: `never|answers|skips`; answers allows it, skips also skips the next player (default never)", func(text string) (err error) {
-		o.rules.Equal, err = parseNamed(text, president.EqualNever, president.EqualAnswers, president.EqualSkips)
-		return err
-	})
-	flags.Func("enders", "President: comma-separated `ranks` that end the trick at once, such as 8,2; V, D, R are jack, queen, king (default: none)", func(text string) (err error) {
-		if o.rules.Enders, err = cards.ParseRanks(text); err != nil {
-			return errors.New("want comma-separated ranks, such as 8,2")
-		}
-		return nil
-	})
-	flags.BoolVar(&o.rules.Penalty, "penalty", false, "President: going out on the highest rank, or on one of -enders, takes the worst free place")
-	flags.Func("exchange", "President: cards exchanged between first and last place: `two|one|none` (default two)", func(text string) (err error) {
-		o.rules.Exchange, err = parseNamed(text, president.ExchangeTwo, president.ExchangeOne, president.ExchangeNone)
-		return err
-	})
-	flags.Func("cycle", "CORE7: the color cycle, in which each color beats the next: `red-green-blue|red-blue-green` (default red-green-blue)", func(text string) (err error) {
-		o.core7.Cycle, err = parseNamed(text, core7.RedGreenBlue, core7.RedBlueGreen)
-		return err
-	})
+	rules := ruleflags.Set{FlagSet: flags, Separator: ", "}
+	rules.DefinePresident(&o.rules)
+	rules.DefineCore7(&o.core7)
 
 	if err := flags.Parse(args); err != nil {
 		if errors.Is(err, flag.ErrHelp) {
@@ -138,23 +107,53 @@ func parseOptions(args []string, help io.Writer) (options, error) {
 
 // check rejects positional arguments and flags that conflict with each other or with the game.
 func (o options) check(rest []string, given map[string]bool) error {
+	if err := cmp.Or(checkNoArguments(rest, given), o.checkMatches(), o.checkFileNames(given)); err != nil {
+		return err
+	}
+	if given["replay"] {
+		return o.checkReplay(given)
+	}
+	return cmp.Or(o.checkPlay(given), o.checkRules(given), o.checkSeats())
+}
+
+// checkNoArguments rejects positional arguments, with advice for the common mistake "-revolution false".
+func checkNoArguments(rest []string, given map[string]bool) error {
 	switch {
-	case len(rest) > 0 && given["revolution"] && isBool(rest[0]):
+	case len(rest) == 0:
+		return nil
+	case given["revolution"] && isBool(rest[0]):
 		return usagef("unexpected argument %q: write -revolution=%s", rest[0], rest[0])
-	case len(rest) > 0:
-		return usagef("unexpected argument %q", rest[0])
+	}
+	return usagef("unexpected argument %q", rest[0])
+}
+
+// checkMatches checks that -game and -matches select at least one match.
+func (o options) checkMatches() error {
+	switch {
 	case !o.plays(core7Game) && !o.plays(presidentGame):
 		return usagef("unknown game %q: want core7, president or both", o.game)
 	case o.matches < 1:
 		return usagef("-matches %d: want at least one match", o.matches)
+	}
+	return nil
+}
+
+// checkFileNames checks that at most one of -record and -replay is given, with a file name.
+func (o options) checkFileNames(given map[string]bool) error {
+	switch {
 	case given["record"] && given["replay"]:
 		return usagef("-record and -replay cannot be combined: a replay records nothing new")
 	case given["record"] && o.record == "":
 		return usagef("-record: missing file name")
 	case given["replay"] && o.replay == "":
 		return usagef("-replay: missing file name")
-	case given["replay"]:
-		return o.checkReplay(given)
+	}
+	return nil
+}
+
+// checkPlay rejects flags that conflict with playing or recording new matches.
+func (o options) checkPlay(given map[string]bool) error {
+	switch {
 	case given["comments"]:
 		return usagef("-comments needs -replay: only a record has comments")
 	case given["record"] && o.matches > 1:
@@ -162,36 +161,31 @@ func (o options) check(rest []string, given map[string]bool) error {
 	case given["record"] && o.game == bothGames:
 		return usagef("-record holds one match: add -game core7 or -game president")
 	}
-	if given["cycle"] && !o.plays(core7Game) {
-		return usagef("-cycle is a rule of CORE7 and cannot be used with -game %s", o.game)
-	}
-	if !o.plays(presidentGame) {
-		for _, name := range presidentFlags {
-			if given[name] {
-				return usagef("-%s is a rule of President and cannot be used with -game %s", name, o.game)
-			}
-		}
-	}
-	switch err := o.rules.Validate(); {
-	case errors.Is(err, president.ErrPlayers):
-		return usagef("-players %d: want 3 to 6 players", o.rules.Players)
-	case errors.Is(err, president.ErrRounds):
-		return usagef("-rounds %d: want 1 to 1000 rounds", o.rules.Rounds)
-	case err != nil:
+	return nil
+}
+
+// checkRules checks that the rule flags are valid and belong to a selected game.
+func (o options) checkRules(given map[string]bool) error {
+	if err := cmp.Or(ruleflags.CheckGame(o.game, given), ruleflags.CheckPresident(o.rules)); err != nil {
 		return &usageError{err}
 	}
+	return nil
+}
+
+// checkSeats checks that each selected game has the seats that -seat and -bots need.
+func (o options) checkSeats() error {
 	if o.plays(core7Game) {
 		if err := o.checkSeat("CORE7", core7.NumSeats); err != nil {
 			return err
 		}
 	}
-	if o.plays(presidentGame) {
-		if len(o.bots) > o.rules.Players {
-			return usagef("-bots names %d levels: President with %d players has %[2]d seats", len(o.bots), o.rules.Players)
-		}
-		return o.checkSeat("President", o.rules.Players)
+	if !o.plays(presidentGame) {
+		return nil
 	}
-	return nil
+	if len(o.bots) > o.rules.Players {
+		return usagef("-bots names %d levels: President with %d players has %[2]d seats", len(o.bots), o.rules.Players)
+	}
+	return o.checkSeat("President", o.rules.Players)
 }
 
 // checkReplay rejects flags that conflict with -replay.
@@ -206,7 +200,7 @@ func (o options) checkReplay(given map[string]bool) error {
 	case given["game"]:
 		return usagef("-replay and -game cannot be combined: the record says which game it is")
 	}
-	for _, name := range append([]string{"cycle"}, presidentFlags...) {
+	for _, name := range slices.Concat(ruleflags.Core7Names, ruleflags.PresidentNames) {
 		if given[name] {
 			return usagef("-replay and -%s cannot be combined: the record holds the rules", name)
 		}
@@ -235,17 +229,4 @@ func parseViewer(text string) (cards.Seat, error) {
 		}
 	}
 	return 0, errors.New("want 0 to 5 or spectator")
-}
-
-// parseNamed returns the value whose name is text.
-func parseNamed[T fmt.Stringer](text string, values ...T) (none T, err error) {
-	var names []string
-	for _, v := range values {
-		if text == v.String() {
-			return v, nil
-		}
-		names = append(names, v.String())
-	}
-	last := len(names) - 1
-	return none, fmt.Errorf("want %s or %s", strings.Join(names[:last], ", "), names[last])
 }

@@ -16,6 +16,7 @@ import (
 	"github.com/cardverse/rules/ai"
 	"github.com/cardverse/rules/ai/presidentbot"
 	"github.com/cardverse/rules/cards"
+	"github.com/cardverse/rules/examples/internal/ruleflags"
 	"github.com/cardverse/rules/examples/match"
 	"github.com/cardverse/rules/examples/terminal/board"
 	"github.com/cardverse/rules/examples/terminal/paint"
@@ -34,7 +35,7 @@ func runAnalyse(ctx context.Context, c *console, args []string) error {
 	flags := o.flagSet(c, "analyse")
 	flags.IntVar(&o.worlds, "worlds", 200, "President: maximum `number` of determinizations (samples of the hidden cards) per decision, 1 to 1000000")
 	flags.Func("against", "CORE7: assumed opponent: `easy|normal|hard|expert`; easy plays any legal card (default easy)", func(text string) (err error) {
-		o.against, err = named(text, ai.Easy, ai.Normal, ai.Hard, ai.Expert)
+		o.against, err = ruleflags.ParseChoice(text, choiceSeparator, ai.Easy, ai.Normal, ai.Hard, ai.Expert)
 		return err
 	})
 	flags.Uint64Var(&o.seed, "seed", 1, "random seed `N` for Expert's search")

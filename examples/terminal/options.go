@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"errors"
 	"flag"
 	"fmt"
@@ -16,6 +17,7 @@ import (
 	"github.com/cardverse/rules/ai"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/core7"
+	"github.com/cardverse/rules/examples/internal/ruleflags"
 	"github.com/cardverse/rules/examples/match"
 	"github.com/cardverse/rules/examples/narrate"
 	"github.com/cardverse/rules/examples/records"
@@ -30,6 +32,9 @@ const (
 	core7Game     = "core7"
 	presidentGame = "president"
 )
+
+// choiceSeparator joins the valid values of a flag in an error.
+const choiceSeparator = " or "
 
 // options holds the flags shared by the subcommands.
 type options struct {
@@ -80,37 +85,9 @@ func (o *options) matchFlags(flags *flag.FlagSet, bots string) {
 	o.rules = president.Default(4)
 	flags.StringVar(&o.game, "game", presidentGame, "game to play: `president|core7`")
 	flags.StringVar(&o.botNames, "bots", bots, "comma-separated bot `levels` in seat order (random, easy, normal, hard, expert); a single level applies to every bot")
-	flags.IntVar(&o.players, "players", 4, "President: `number` of players, 3 to 6")
-	flags.IntVar(&o.rules.Rounds, "rounds", 1, "President: `number` of rounds, 1 to 1000")
-	flags.BoolVar(&o.rules.Revolution, "revolution", true, "President: four of a kind reverses the order")
-	flags.Func("leader", "President: who leads from the second round on: `last|president|seat0` (default last)", func(text string) (err error) {
-		o.rules.Leader, err = named(text, president.LeaderLast, president.LeaderPresident, president.LeaderSeat0)
-		return err
-	})
-	flags.Func("opener", "President: who opens the match: `seat0|3c`; 3c is the holder of the 3 of clubs (default seat0)", func(text string) (err error) {
-		o.rules.Opener, err = named(text, president.OpenerSeat0, president.OpenerThree)
-		return err
-	})
-	flags.BoolVar(&o.rules.Reenter, "reenter", false, "President: a player who passed may play again after the next set")
-	flags.Func("equal", "President: following with an equal rank: `never|answers|skips`; answers allows it, skips also skips the next player (default never)", func(text string) (err error) {
-		o.rules.Equal, err = named(text, president.EqualNever, president.EqualAnswers, president.EqualSkips)
-		return err
-	})
-	flags.Func("enders", "President: comma-separated `ranks` that end the trick at once, such as 8,2; V, D, R are jack, queen, king (default: none)", func(text string) (err error) {
-		if o.rules.Enders, err = cards.ParseRanks(text); err != nil {
-			return errors.New("want comma-separated ranks, such as 8,2")
-		}
-		return nil
-	})
-	flags.BoolVar(&o.rules.Penalty, "penalty", false, "President: going out on the highest rank, or on one of -enders, takes the worst free place")
-	flags.Func("exchange", "President: cards exchanged between first and last place: `two|one|none` (default two)", func(text string) (err error) {
-		o.rules.Exchange, err = named(text, president.ExchangeTwo, president.ExchangeOne, president.ExchangeNone)
-		return err
-	})
-	flags.Func("cycle", "CORE7: the color cycle, in which each color beats the next: `red-green-blue|red-blue-green` (default red-green-blue)", func(text string) (err error) {
-		o.core7.Cycle, err = named(text, core7.RedGreenBlue, core7.RedBlueGreen)
-		return err
-	})
+	rules := ruleflags.Set{FlagSet: flags, Separator: choiceSeparator}
+	rules.DefinePresident(&o.rules)
+	rules.DefineCore7(&o.core7)
 	flags.Uint64Var(&o.seed, "seed", 0, "random seed `N` for deals and bots; 0 picks one")
 }
 
@@ -187,67 +164,105 @@ func (o *options) parse(c *console, flags *flag.FlagSet, args []string, files in
 	return rest, nil
 }
 
-// presidentFlags are the flags that set rules of President.
-var presidentFlags = []string{"players", "rounds", "revolution", "leader", "opener", "reenter", "equal", "enders", "penalty", "exchange"}
-
-// check validates the match options and assigns a level to every bot. If person is set, one seat is left for the
-// player.
+// check validates the match options, and derives the number of players, every bot's level and the seed. If person is
+// set, one seat is left for the player.
 func (o *options) check(person bool) error {
-	switch o.game {
-	case core7Game:
-		for _, name := range presidentFlags {
-			if o.given[name] {
-				return usageErrorf("-%s is a rule of President and cannot be used with -game core7", name)
-			}
-		}
-		o.players = core7.NumSeats
-	case presidentGame:
-		if o.given["cycle"] {
-			return usageErrorf("-cycle is a rule of CORE7 and cannot be used with -game president")
-		}
-	default:
-		return usageErrorf("unknown game %q: want core7 or president", o.game)
-	}
-	for name := range strings.SplitSeq(o.botNames, ",") {
-		level, err := ai.ParseLevel(name)
-		if err != nil {
-			return usageErrorf("unknown bot %q: want random, easy, normal, hard or expert", name)
-		}
-		o.bots = append(o.bots, level)
-	}
 	people := 0
 	if person {
 		people = 1
 	}
-	if n := len(o.bots); n > 1 && !o.given["players"] && o.game == presidentGame {
-		o.players = n + people
+	if err := o.checkGame(); err != nil {
+		return err
 	}
+	levels, err := parseLevels(o.botNames)
+	if err != nil {
+		return err
+	}
+	o.players = o.countPlayers(len(levels), people)
 	o.rules.Players = o.players
-	switch err := o.rules.Validate(); {
-	case o.game == core7Game:
-	case errors.Is(err, president.ErrPlayers):
-		return usageErrorf("%d players: President is for 3 to 6", o.players)
-	case errors.Is(err, president.ErrRounds):
-		return usageErrorf("-rounds %d: want 1 to 1000 rounds", o.rules.Rounds)
-	case err != nil:
-		return &usageError{err}
+	if err := o.checkRules(); err != nil {
+		return err
 	}
-	if len(o.bots) == 1 {
-		for len(o.bots) < o.players-people {
-			o.bots = append(o.bots, o.bots[0])
-		}
-	}
-	if n := len(o.bots); n != o.players-people {
-		return usageErrorf("-bots names %d levels: a match of %d players needs %d bots", n, o.players, o.players-people)
-	}
-	if int(o.seat) >= o.players {
-		return usageErrorf("-seat %v: a match of %d players has seats 0 to %d", o.seat, o.players, o.players-1)
-	}
-	if strings.ContainsFunc(o.name, func(r rune) bool { return !unicode.IsPrint(r) }) || utf8.RuneCountInString(o.name) > maxName {
-		return usageErrorf("-name %q: want up to %d characters, all printable", o.name, maxName)
+	if o.bots, err = o.levelOfEachBot(levels, people); err != nil {
+		return err
 	}
 	if o.seed == 0 {
 		o.seed = rand.Uint64()
+	}
+	return cmp.Or(o.checkSeat(), o.checkName())
+}
+
+// checkGame checks that the game exists, and that no rule of the other game is given.
+func (o *options) checkGame() error {
+	if o.game != core7Game && o.game != presidentGame {
+		return usageErrorf("unknown game %q: want core7 or president", o.game)
+	}
+	if err := ruleflags.CheckGame(o.game, o.given); err != nil {
+		return &usageError{err}
+	}
+	return nil
+}
+
+// parseLevels parses the value of -bots.
+func parseLevels(text string) (levels []ai.Level, err error) {
+	for name := range strings.SplitSeq(text, ",") {
+		level, err := ai.ParseLevel(name)
+		if err != nil {
+			return nil, usageErrorf("unknown bot %q: want random, easy, normal, hard or expert", name)
+		}
+		levels = append(levels, level)
+	}
+	return levels, nil
+}
+
+// countPlayers returns the number of players. Without -players, a list of several bot levels determines it.
+func (o *options) countPlayers(levels, people int) int {
+	switch {
+	case o.game == core7Game:
+		return core7.NumSeats
+	case levels > 1 && !o.given["players"]:
+		return levels + people
+	}
+	return o.rules.Players
+}
+
+// checkRules validates President's rules. CORE7's flags cannot select invalid ones.
+func (o *options) checkRules() error {
+	if o.game != presidentGame {
+		return nil
+	}
+	if errors.Is(o.rules.Validate(), president.ErrPlayers) { // the cause may be -bots rather than -players
+		return usageErrorf("%d players: President is for 3 to 6", o.players)
+	}
+	if err := ruleflags.CheckPresident(o.rules); err != nil {
+		return &usageError{err}
+	}
+	return nil
+}
+
+// levelOfEachBot returns a level for each seat without a person. A single level applies to all.
+func (o *options) levelOfEachBot(levels []ai.Level, people int) ([]ai.Level, error) {
+	bots := o.players - people
+	switch len(levels) {
+	case 1:
+		return slices.Repeat(levels, bots), nil
+	case bots:
+		return levels, nil
+	}
+	return nil, usageErrorf("-bots names %d levels: a match of %d players needs %d bots", len(levels), o.players, bots)
+}
+
+func (o *options) checkSeat() error {
+	if int(o.seat) >= o.players {
+		return usageErrorf("-seat %v: a match of %d players has seats 0 to %d", o.seat, o.players, o.players-1)
+	}
+	return nil
+}
+
+func (o *options) checkName() error {
+	unprintable := strings.ContainsFunc(o.name, func(r rune) bool { return !unicode.IsPrint(r) })
+	if unprintable || utf8.RuneCountInString(o.name) > maxName {
+		return usageErrorf("-name %q: want up to %d characters, all printable", o.name, maxName)
 	}
 	return nil
 }
@@ -324,17 +339,4 @@ func (o *options) start(who cards.Seat) (m match.Match, err error) {
 func (o *options) style(m match.Match, plain bool) *board.Style {
 	tags := m.Tags()
 	return &board.Style{Pen: o.pen(plain), Lang: o.lang, Names: tags.Players, Kinds: kindsOf(tags, m.Players())}
-}
-
-// named returns the option value whose name is text.
-func named[T fmt.Stringer](text string, values ...T) (T, error) {
-	var names []string
-	for _, v := range values {
-		if v.String() == text {
-			return v, nil
-		}
-		names = append(names, v.String())
-	}
-	var none T
-	return none, fmt.Errorf("want %s", strings.Join(names, " or "))
 }

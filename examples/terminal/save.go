@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/cardverse/rules/examples/internal/ruleflags"
 	"github.com/cardverse/rules/examples/match"
 	"github.com/cardverse/rules/examples/narrate"
 	"github.com/cardverse/rules/examples/records"
@@ -88,7 +89,7 @@ var errLeft = errors.New("left")
 
 // newMatchFlags returns the given flags that a resumed match does not use, because its record has those settings.
 func (o *options) newMatchFlags() (flags []string) {
-	for _, name := range slices.Concat([]string{"bots", "seat", "name", "cycle"}, presidentFlags) {
+	for _, name := range slices.Concat([]string{"bots", "seat", "name"}, ruleflags.Core7Names, ruleflags.PresidentNames) {
 		if o.given[name] {
 			flags = append(flags, "-"+name)
 		}
