@@ -163,3 +163,12 @@ func BenchmarkParseState(b *testing.B) {
 		i++
 	}
 }
+
+func BenchmarkParseMove(b *testing.B) {
+	view, texts := newState(b).View(0), []string{"RRGGBBX", "4 red 3 gray", "red x4, gray x3"}
+	for i := 0; b.Loop(); i++ {
+		if _, err := view.ParseMove(texts[i%len(texts)]); err != nil {
+			b.Fatal(err)
+		}
+	}
+}

@@ -1,11 +1,14 @@
 package core7
 
 import (
+	"slices"
+
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/cards/notation"
+	"github.com/cardverse/rules/core7/internal/movetext"
 )
 
-// ParseMove returns the viewer's legal action for a move as a player types it, in any letter case:
+// ParseMove returns the viewer's legal action for a move as a player types it:
 //
 //	red, r, 🔴, สีแดง        a color to lock or discard; gray is also grey and X
 //	RRGGBBX, 4 red 3 gray   a hand to choose, as letters or names, each with an optional count
@@ -13,12 +16,14 @@ import (
 //	lock red, discard red   the same with a verb: choose, lock or discard; play, or no verb, is the action that is due
 //	0:lock=R                notation, as for [ParseAction]
 //
-// If the text has several legal readings, as red 2 green 2 blue 2 gray does, it is rejected as ambiguous, with
-// [cards.CodeUnknown] and a message that shows how to write each. See [notation.ResolveMove] for punctuation and emoji.
+// Letter case does not matter. See [notation.ResolveMove] for punctuation and emoji.
 //
-// An x next to a count is a multiplication sign if it can be one: red x6 and R 6X are six red cards, which is not a
-// hand. It is gray in 3r 4x, where it has nothing to multiply, and in 2r 3x g b, where other letters have counts without
-// it. It can also be gray if the text has only English colors and letters, with separate numbers before them: 6 x red.
+// A text can have several meanings: in "red 2 green 2 blue 2 gray", each count may belong to the color before it or
+// after it. If more than one is legal, the text is refused with [cards.CodeUnknown] and a message that shows what to write.
+//
+// The letter x is both gray and a multiplication sign: "red x6" is six red cards, but "6 x red" is six gray ones and a
+// red one, since that makes a hand. A text that puts counts on both sides can also be misread. Show the player the
+// action, so that such a misunderstanding is noticed.
 //
 // The error is a *[ParseError] if the text is not a move, and an *[IllegalError] if the move is not legal. Show the
 // player its Msg or its Reason, respectively.
@@ -38,40 +43,56 @@ func (v View) ParseMove(text string) (Action, error) {
 // spellMove returns a text that has no other reading than the action.
 func spellMove(a Action) string { return a.hand.With(a.color).String() }
 
-// readMove returns the actions that some words can name, which may be illegal. The first is the closest to legal.
-func (v View) readMove(words []notation.Word) (list []Action, err error) {
-	first := words[0]
-	verb, _ := notation.ReadName(first.Text, KindChoose, KindDiscard) // 0 if the move has no verb
-	if verb != 0 || first.Is("play") {
-		words = words[1:]
-	}
-	readings, err := readCards(words)
+// readMove returns the actions that some words can mean, the closest to legal first. ResolveMove accepts the text if
+// exactly one is legal.
+func (v View) readMove(words []notation.Word) (actions []Action, err error) {
+	move, err := movetext.Parse(words)
 	if err != nil {
 		return nil, err
 	}
-	for _, hand := range readings {
-		kind := verb
+	var kind Kind
+	for _, reading := range move.Readings {
+		hand := handFor(reading)
+		kind = v.kindFor(move.Verb, hand)
 		switch {
-		case kind != 0:
-		case hand.Len() == HandSize || v.phase == Choosing && !v.Chosen(v.seat):
-			kind = KindChoose
-		case v.phase == Discarding:
-			kind = KindDiscard
-		default:
-			kind = KindLock
-		}
-		if kind == KindChoose {
-			list = append(list, Choose(v.seat, hand))
-		} else if hand.Len() == 1 {
+		case kind == KindChoose && hand.Len() == HandSize:
+			actions = slices.Insert(actions, 0, Choose(v.seat, hand))
+		case kind == KindChoose:
+			actions = append(actions, Choose(v.seat, hand))
+		case hand.Len() == 1:
 			for color := range hand.All() {
-				list = append(list, Action{kind: kind, seat: v.seat, color: color})
+				actions = append(actions, Action{kind: kind, seat: v.seat, color: color})
 			}
-		} else {
-			err = parseError(first.Offset, cards.CodeRange, "a "+kind.String()+" takes one card: red, green, blue or gray")
 		}
 	}
-	if len(list) == 0 {
-		return nil, err
+	if len(actions) == 0 {
+		return nil, parseError(words[0].Offset, cards.CodeRange, "a "+kind.String()+" takes one card: red, green, blue or gray")
 	}
-	return list, nil
+	return actions, nil
+}
+
+// handFor returns the cards of a reading.
+func handFor(reading movetext.Counts) (hand Hand) {
+	for i, count := range reading {
+		for range count {
+			hand = hand.With(Red + Color(i))
+		}
+	}
+	return hand
+}
+
+var kindOfVerb = [...]Kind{movetext.Choose: KindChoose, movetext.Lock: KindLock, movetext.Discard: KindDiscard}
+
+// kindFor returns the kind of action that a verb and some cards mean. Without a specific verb, that is the kind that is
+// due, except that seven cards are always a choice: a second "7 red" is refused as already chosen.
+func (v View) kindFor(verb movetext.Verb, hand Hand) Kind {
+	switch {
+	case verb != movetext.Play:
+		return kindOfVerb[verb]
+	case hand.Len() == HandSize, v.phase == Choosing && !v.Chosen(v.seat):
+		return KindChoose
+	case v.phase == Discarding:
+		return KindDiscard
+	}
+	return KindLock
 }

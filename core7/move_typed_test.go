@@ -87,8 +87,9 @@ var (
 	timesOrGray = regexp.MustCompile(`^[RGB ,+\nand]*(X ?[^RGBX ,]+|[^RGBX ,]+ ?X)[RGB ,+\nand]*$`)
 )
 
-// Text becomes the move that the player meant, or is refused without a false reason.
-func TestParseMove_NeverAnotherMove(t *testing.T) {
+// A legal move that is written in one style is read as intended, or is refused: with a suggestion that is the intended
+// move, or for its size if a gray X looks like a multiplication sign.
+func TestParseMove_IntendedOrRefusedInOneStyle(t *testing.T) {
 	seen := map[string]int{}
 	rapid.Check(rapidtest.Checks(t, 200), func(t *rapid.T) {
 		pick := rand.New(rand.NewPCG(rapid.Uint64().Draw(t, "seed"), 0)).IntN

@@ -226,3 +226,12 @@ func BenchmarkParseState(b *testing.B) {
 		i++
 	}
 }
+
+func BenchmarkParseMove(b *testing.B) {
+	view, texts := leadingWith(b, "5c 5d Jc Jd Kc").View(0), []string{"k", "5 5", "5c 5d", "two jacks"}
+	for i := 0; b.Loop(); i++ {
+		if _, err := view.ParseMove(texts[i%len(texts)]); err != nil {
+			b.Fatal(err)
+		}
+	}
+}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/cards/notation"
+	"github.com/cardverse/rules/president/internal/movetext"
 )
 
 // ParseMove returns the viewer's legal action for a move as a player types it:
@@ -19,21 +20,17 @@ import (
 //	play 5 5, return 3 4      the same with a verb; without one, cards are returned in the exchange and played otherwise
 //	0:play=5c5d               notation, as for [ParseAction]
 //
-// If the text has several legal readings that differ in more than unnamed suits, it is rejected as ambiguous, with
-// [cards.CodeUnknown] and a message that shows how to write each. For example, 4 4s is a pair or all four, and Q d or dd
-// is the queen of diamonds or two queens. It is rejected in the same way if its only legal reading is an unlikely one,
-// such as three 4s for four 3, or an ace and a ten for a ten.
+// Letter case rarely matters. See [notation.ResolveMove] for punctuation and emoji.
 //
-// Text that has only cards, or only ranks from one alphabet (J Q K or V D R), is read literally: 4 4 is a pair, and 5s is
-// the five of spades. The exception is an article before each rank, as in a 6, if the literal reading is illegal. If the
-// text has only cards, ranks and the names jack, queen, king and ace, one card for each is never an unlikely reading: in
-// an exchange of two cards, a king is an ace and a king.
+// A text can have several meanings: "4 4s" is a four and the four of spades, or all four fours. If more than one is
+// legal, or only a far-fetched one, the text is refused with [cards.CodeUnknown] and a message that shows what to write.
 //
-// Case is ignored, except that Dd is always one card, that a capital A is an article only before a name such as king,
-// and that a J can be one jack, while a j cannot. See [notation.ResolveMove] for punctuation and emoji.
+// A text that looks like a list of cards is read as one, even if the player meant English. "Ks" is the king of spades,
+// not several kings, and in an exchange of two cards "give a king" gives an ace and a king. Show the player the action,
+// so that such a misunderstanding is noticed.
 //
-// The error is a *[ParseError] if the text is not a move, and an *[IllegalError], for the reading that is closest to
-// legal, if the move is not legal. Show the player its Msg or its Reason, respectively. Both can name the player's cards.
+// The error is a *[ParseError] if the text is not a move, and an *[IllegalError] if the move is not legal. Show the
+// player its Msg or its Reason, respectively. Both can name the player's cards.
 //
 // After a move, the same text can mean other cards. To retry, send the same Action again, or use Host.SubmitText.
 func (v View) ParseMove(text string) (Action, error) {
@@ -49,70 +46,116 @@ func (v View) ParseMove(text string) (Action, error) {
 
 // spellMove returns a text that has no other reading than the action.
 func spellMove(a Action) string {
-	text := ""
-	for card := range a.cards.All() {
-		text += " " + strings.ReplaceAll(card.String(), "D", "Q") // in lower case, Dd would be ambiguous
-	}
-	return strings.TrimSpace(text)
+	return strings.ReplaceAll(a.cards.String(), "D", "Q") // in lower case, Dd would be ambiguous
 }
 
-// readMove returns the actions that some words can name, which may be illegal. The first is the closest to legal.
+var kindOfVerb = [...]Kind{movetext.Play: KindPlay, movetext.Pass: KindPass, movetext.Return: KindReturn}
+
+// candidate is the action for one reading of a text.
+type candidate struct {
+	action Action
+	reason Reason         // 0 if the action is legal
+	doubt  *notation.Word // the word that makes the reading unlikely, or nil
+}
+
+// readMove chooses among the readings of some words. It returns the legal actions that they can mean, of which
+// ResolveMove accepts only one. If there are none, it returns the action that is closest to legal.
 func (v View) readMove(words []notation.Word) ([]Action, error) {
-	kind, verb, hasVerb := KindPlay, words[0], true
-	switch {
-	case verb.Is("pass", "ผ่าน") && len(words) > 1:
-		if words[1].Is(",") {
-			words = words[1:]
-		}
-		return nil, words[1].Fail(cards.CodeTrailing, "follows a pass, which has no cards")
-	case verb.Is("pass", "ผ่าน"):
-		return []Action{Pass(v.seat)}, nil
-	case verb.Is("play", "ลง"):
-		words = words[1:]
-	case verb.Is("return", "give", "คืน"):
-		kind, words = KindReturn, words[1:]
-	default:
-		if hasVerb = false; v.phase == Returning {
-			kind = KindReturn
-		}
+	due := movetext.Play
+	if v.phase == Returning {
+		due = movetext.Return
 	}
-	readings, err := readCards(words, hasVerb, kind == KindReturn, false)
-	if slices.ContainsFunc(words, func(w notation.Word) bool { return w.Is("dd") }) {
-		pairs, _ := readCards(words, hasVerb, kind == KindReturn, true)
-		readings = append(readings, pairs...)
-	}
-	if len(readings) == 0 {
+	move, err := movetext.Parse(words, due)
+	if err != nil {
 		return nil, err
 	}
-	var list []Action
-	var legal Action
-	var doubt notation.Word
-	closest, likely := Reason(0), false // likely is set if a legal reading has no doubt, or if several are legal
-	for _, r := range readings {
-		word := r.doubt
-		a := Action{kind, v.seat, r.selectCards(v.hand)}
-		// A reading that differs only in naming more suits satisfies both: 2 2s is a pair that includes the spade.
-		for _, other := range readings {
-			b := Action{kind, v.seat, other.selectCards(v.hand)}
-			if other.counts == r.counts && r.named&^other.named == 0 && other.named&^a.cards != 0 && v.Check(b) == nil {
-				a, r = b, other
-			}
+	legal, illegal := v.candidates(move)
+	if len(legal) == 0 {
+		closest := closestToLegal(illegal)
+		if move.Unclear != nil && closest.isRefusedForMixedCards() {
+			return nil, move.Unclear
 		}
-		list = append(list, a)
-		// Reasons are declared in the order in which they are checked.
-		if reason, illegal := v.Check(a).(Reason); !illegal {
-			likely = likely || word.Text == "" || closest == numReasons && a != legal
-			closest, legal, doubt = numReasons, a, word
-		} else if reason > closest {
-			closest, list[0], list[len(list)-1] = reason, a, list[0]
+		return []Action{closest.action}, nil
+	}
+	if len(illegal) > 0 && isOneUnlikelyAction(legal) {
+		c := legal[len(legal)-1]
+		return nil, c.doubt.Fail(cards.CodeUnknown, "has several meanings: if you mean "+spellMove(c.action)+", write that")
+	}
+	actions := make([]Action, len(legal))
+	for i, c := range legal {
+		actions[i] = c.action
+	}
+	return actions, nil
+}
+
+// candidates returns a candidate for each reading of a move.
+func (v View) candidates(move movetext.Move) (legal, illegal []candidate) {
+	for _, reading := range move.Readings {
+		c := candidate{action: v.mostSpecificAction(move, reading), doubt: reading.Doubt}
+		c.reason, _ = v.Check(c.action).(Reason)
+		if c.reason == 0 {
+			legal = append(legal, c)
+		} else {
+			illegal = append(illegal, c)
 		}
 	}
-	// An unlikely reading can make a text ambiguous, but it cannot replace a reading that is illegal.
-	if closest == numReasons && !likely && slices.ContainsFunc(list, func(a Action) bool { return a != legal }) {
-		return nil, doubt.Fail(cards.CodeUnknown, "has several meanings: if you mean "+spellMove(legal)+", write that")
+	return legal, illegal
+}
+
+// mostSpecificAction returns the action for a reading or, if it is legal, for another that only names more suits, since
+// that action satisfies both. "2 2s" is any pair of 2s or a pair with the spade, so it is played with the spade.
+func (v View) mostSpecificAction(move movetext.Move, reading movetext.Reading) Action {
+	action := v.actionFor(move.Verb, reading)
+	for _, other := range move.Readings {
+		satisfiesReading := other.Counts == reading.Counts && reading.Named&^other.Named == 0
+		needsOtherSuits := other.Named&^action.cards != 0
+		if !satisfiesReading || !needsOtherSuits {
+			continue
+		}
+		if specific := v.actionFor(move.Verb, other); v.Check(specific) == nil {
+			action, reading = specific, other
+		}
 	}
-	if set := list[0].cards; err != nil && ErrReturnSize <= closest && closest < numReasons && set&^laneOf(set) != 0 {
-		return nil, err
+	return action
+}
+
+// actionFor selects the cards of a reading: the named ones, then held cards of the preferred suits, then the lowest
+// held. Cards that are not held make up any shortfall, so that Check finds the first reason that applies.
+func (v View) actionFor(verb movetext.Verb, reading movetext.Reading) Action {
+	set := reading.Named
+	for rank := cards.Three; rank <= cards.Two; rank++ {
+		if reading.Counts[rank] == 0 {
+			continue
+		}
+		for _, source := range [...]cards.Set{v.hand & reading.Preferred, v.hand, cards.Deck} {
+			missing := int(reading.Counts[rank]) - set.OfRank(rank).Len()
+			set |= lowest(source.OfRank(rank)&^set, missing)
+		}
 	}
-	return list, nil
+	return Action{kindOfVerb[verb], v.seat, set}
+}
+
+// closestToLegal returns the first of the candidates that pass the most checks. Reasons are declared in the order in
+// which they are checked, so "2 king" without a king is refused as not held, rather than as a 2 mixed with a king.
+func closestToLegal(illegal []candidate) candidate {
+	closest := illegal[0]
+	for _, c := range illegal[1:] {
+		if c.reason > closest.reason {
+			closest = c
+		}
+	}
+	return closest
+}
+
+// isRefusedForMixedCards reports whether the candidate has several ranks, as the letters of "attack" do, and is refused
+// for its cards rather than for the turn or the phase.
+func (c candidate) isRefusedForMixedCards() bool {
+	set := c.action.cards
+	return c.reason >= ErrReturnSize && set&^laneOf(set) != 0
+}
+
+// isOneUnlikelyAction reports whether the legal candidates are all the same action, and all unlikely. A player who
+// types "four 3" without holding four 3s hardly wants to play three 4s.
+func isOneUnlikelyAction(legal []candidate) bool {
+	return !slices.ContainsFunc(legal, func(c candidate) bool { return c.doubt == nil || c.action != legal[0].action })
 }

@@ -105,6 +105,8 @@ func TestParseMove_Readings(t *testing.T) {
 		{"Qc Qh", "Q d", "0:play=DcDh"},
 		{"10c Kc", "ten", "0:play=10c"},
 		{"10c Kc", "2 kings", "not_held"},
+		{"10c Kc", "2 king", "not_held"},
+		{"Kc Kd Ks", "Ks", "0:play=Rs"},
 		{exchange, "give 2 5s", "5s 2c | 5c 5h"},
 		{exchange, "king 2", "Rc 2c | Rc Rd"},
 		{exchange, "5 D♣", "0:return=5cDc"},

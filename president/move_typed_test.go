@@ -160,8 +160,9 @@ func suggestions(err error) []string {
 	return nil
 }
 
-// Text becomes the move that the player meant, or is refused without a false reason.
-func TestParseMove_NeverAnotherMove(t *testing.T) {
+// A legal move in one of the typist's styles is read as intended, or is refused with a suggestion that is. The exception is
+// a text that is also a list of cards or ranks, such as "Ks" for several kings, which is read literally.
+func TestParseMove_IntendedOrRefusedUnlessLiteral(t *testing.T) {
 	seen := map[string]int{}
 	rapid.Check(rapidtest.Checks(t, 40), func(t *rapid.T) {
 		pick := rand.New(rand.NewPCG(rapid.Uint64().Draw(t, "seed"), 0)).IntN

@@ -42,6 +42,9 @@ var moreImports = map[string][]string{
 	"encoding.go": {modulePath + "/cards/wire", "encoding/xml", "fmt"},
 	"binary.go":   {modulePath + "/cards/compact"},
 	"archive.go":  {modulePath + "/cards/archive", modulePath + "/cards/wire", "io"},
+
+	"core7/move.go":     {modulePath + "/core7/internal/movetext"},
+	"president/move.go": {modulePath + "/president/internal/movetext"},
 }
 
 // TestPurity reports impure constructs in the core packages, with file and line; see impure.
@@ -49,7 +52,7 @@ func TestPurity(t *testing.T) {
 	s := load(t)
 	for _, name := range []string{
 		"cards", "cards/game", "cards/internal/jsontext", "cards/internal/plain", "cards/notation", "cards/wire",
-		"cards/archive", "cards/compact", "core7", "president",
+		"cards/archive", "cards/compact", "core7", "core7/internal/movetext", "president", "president/internal/movetext",
 	} {
 		require.NotEmpty(t, s.files[modulePath+"/"+name], name)
 		for _, file := range s.files[modulePath+"/"+name] {

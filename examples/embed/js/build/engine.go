@@ -14,6 +14,12 @@ const rules = "github.com/cardverse/rules/"
 // testedGo matches the Go releases on which editing the runtime tables has been tested. Others get an unedited engine.
 var testedGo = regexp.MustCompile(`^go1\.2[67]\b`)
 
+// coldPackages are compiled without inlining, which makes them smaller. The bots' search does not use them.
+var coldPackages = []string{
+	"cards/wire", "cards/notation", "cards/compact", "cards/game", "cards/internal/...", "core7/internal/movetext",
+	"president/internal/movetext", "examples/...",
+}
+
 // compile builds the WebAssembly engine, shrinks it if the Go version allows, and appends a custom section with the ID.
 func compile(out, game, version, id string) error {
 	dir, err := os.MkdirTemp("", "cardverse") // at out, go build would consider an edited engine up to date
@@ -23,7 +29,7 @@ func compile(out, game, version, id string) error {
 	defer os.RemoveAll(dir)
 	path := filepath.Join(dir, "engine.wasm")
 	args := []string{"build", "-tags", game, "-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-o", path}
-	for _, cold := range []string{"cards/wire", "cards/notation", "cards/compact", "cards/game", "cards/internal/...", "examples/..."} { // not hot in bot search
+	for _, cold := range coldPackages {
 		args = append(args, "-gcflags="+rules+cold+"=-l")
 	}
 	if _, err := source.Go([]string{"GOOS=js", "GOARCH=wasm"}, append(args, module+"/js/wasm")...); err != nil {
