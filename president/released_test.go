@@ -38,6 +38,7 @@ func TestReleasedAnnotations(t *testing.T) {
 		"v1.2/abandoned": {termination: cards.Termination{Cause: cards.Abandoned, Seat: 1}},
 		"v1.2/early":     {termination: cards.Termination{Cause: cards.EndedEarly}},
 		"v1.3/canceled":  {termination: cards.Termination{Cause: cards.Canceled}},
+		"v1.4/undone":    {},
 	} {
 		t.Run(name, func(t *testing.T) {
 			load := func(ext string, unmarshal func(*president.Record, []byte) error) (r president.Record) {
@@ -55,5 +56,18 @@ func TestReleasedAnnotations(t *testing.T) {
 			require.Equal(t, want.restored, !record.Start.IsZero(), "start position")
 			require.Equal(t, want.restored, record.Tags.Prior.Observed > 0, "prior counters")
 		})
+	}
+}
+
+// TestReleasedUndo checks that a match stored after an undo resumes with the sequence numbers that its clients have.
+func TestReleasedUndo(t *testing.T) {
+	text, err := os.ReadFile("testdata/released/v1.4/undone.txt")
+	require.NoError(t, err)
+	record, err := president.ParseRecord(string(text))
+	require.NoError(t, err)
+	host, err := record.Host()
+	require.NoError(t, err)
+	for seat, want := range []int{9, 6, 8} { // as reported by the Host of v1.4
+		require.Equal(t, want, host.Made(cards.Seat(seat)), "seat %d", seat)
 	}
 }

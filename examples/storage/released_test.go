@@ -30,25 +30,28 @@ func equal(a, b any) bool {
 	return cmp.Equal(a, b, cmpopts.EquateEmpty(), cmp.Exporter(func(reflect.Type) bool { return true }))
 }
 
-// canceled returns the canceled matches that the samples of v1.3 come from.
-func canceled() (core7.Record, president.Record) {
-	const file = "/testdata/released/v1.3/canceled.txt"
+// sampleMatches names the match in each game's testdata that a release's samples come from.
+var sampleMatches = map[string]string{"v1.3": "canceled", "v1.4": "undone"}
+
+// sampleRecords returns the matches that the samples of a release come from.
+func sampleRecords(release string) (core7.Record, president.Record) {
+	file := "/testdata/released/" + release + "/" + sampleMatches[release] + ".txt"
 	return must(core7.ParseRecord(string(must(os.ReadFile("../../core7" + file))))),
 		must(president.ParseRecord(string(must(os.ReadFile("../../president" + file)))))
 }
 
-// canceledValues returns the records and transcripts that v1.3 stored, by name.
-func canceledValues() map[string]any {
-	d, r := canceled()
+// sampleValues returns the records and transcripts that a release stored, by name.
+func sampleValues(release string) map[string]any {
+	d, r := sampleRecords(release)
 	all := map[string]any{}
 	for name, v := range byType(d, r, must(d.For(1)), must(r.For(1))) {
-		all[name+"/canceled"] = v
+		all[name+"/"+sampleMatches[release]] = v
 	}
 	return all
 }
 
-// TestReleasedData loads everything that round-tripped in releases v1.1 (dcb2cb0) and v1.2, and the canceled matches of
-// v1.3. Each release wrote its samples with writeSamples. Never rewrite them.
+// TestReleasedData loads everything that round-tripped in releases v1.1 (dcb2cb0) and v1.2, and the sample matches of
+// later releases. Each release wrote its samples with writeSamples. Never rewrite them.
 func TestReleasedData(t *testing.T) {
 	values := values()
 	if *samples != "" {
@@ -56,7 +59,11 @@ func TestReleasedData(t *testing.T) {
 	}
 	t.Run("v1.1", func(t *testing.T) { loadSamples(t, "testdata/dcb2cb0.txt", values) })
 	t.Run("v1.2", func(t *testing.T) { loadSamples(t, "testdata/released/v1.2/values.txt", values) })
-	t.Run("v1.3", func(t *testing.T) { loadSamples(t, "testdata/released/v1.3/values.txt", canceledValues()) })
+	for release := range sampleMatches {
+		t.Run(release, func(t *testing.T) {
+			loadSamples(t, "testdata/released/"+release+"/values.txt", sampleValues(release))
+		})
+	}
 }
 
 func loadSamples(t *testing.T, file string, values map[string]any) {
@@ -74,22 +81,30 @@ func loadSamples(t *testing.T, file string, values map[string]any) {
 	}
 }
 
-// TestReleasedClients checks that a Client stored by v1.3 applies both its stored Update and the one that the current Host
-// makes for its cursor. Cursors are opaque, so it does not compare them with current ones.
+// TestReleasedClients checks that a Client stored by a release applies both its stored Update and the one that the current
+// Host makes for its cursor. Cursors are opaque, so it does not compare them with current ones.
 func TestReleasedClients(t *testing.T) {
-	d, r := canceled()
-	dHost, rHost := must(d.Host()), must(r.Host())
-	for _, c := range codecs {
-		if slices.Contains([]string{"pelletier", "burntsushi", "xml"}, c.name) { // these cannot read a Client
-			continue
+	for release := range sampleMatches {
+		d, r := sampleRecords(release)
+		dHost, rHost := must(d.Host()), must(r.Host())
+		for _, c := range codecs {
+			if slices.Contains([]string{"pelletier", "burntsushi", "xml"}, c.name) { // these cannot read a Client
+				continue
+			}
+			t.Run(release+"/core7/"+c.name, func(t *testing.T) { resumeClient(t, c, release, "core7", dHost) })
+			t.Run(release+"/president/"+c.name, func(t *testing.T) { resumeClient(t, c, release, "president", rHost) })
 		}
-		t.Run("core7/"+c.name, func(t *testing.T) { resumeClient(t, c, "core7", dHost.Update) })
-		t.Run("president/"+c.name, func(t *testing.T) { resumeClient(t, c, "president", rHost.Update) })
 	}
 }
 
-func resumeClient[V, O any](t *testing.T, c codec, name string, update func(cards.Seat, string) game.Update[V, O]) {
-	text := string(must(os.ReadFile("testdata/released/v1.3/clients.txt")))
+// updater is the part of a Host that serves clients.
+type updater[V, O any] interface {
+	Update(seat cards.Seat, from string) game.Update[V, O]
+	UpToDate(seat cards.Seat, from string) bool
+}
+
+func resumeClient[V, O any](t *testing.T, c codec, release, name string, host updater[V, O]) {
+	text := string(must(os.ReadFile("testdata/released/" + release + "/clients.txt")))
 	var client struct{ V game.Client[V, O] }
 	var first, next struct{ V game.Update[V, O] }
 	for suffix, v := range map[string]any{".Client": &client, ".Update/first": &first, ".Update/next": &next} {
@@ -98,17 +113,24 @@ func resumeClient[V, O any](t *testing.T, c codec, name string, update func(card
 	}
 	require.Equal(t, client.V, must(game.Client[V, O]{}.Apply(first.V)))
 
-	want := must(game.Client[V, O]{}.Apply(update(1, "")))
-	for _, u := range []game.Update[V, O]{next.V, update(1, client.V.Cursor)} {
+	want := must(game.Client[V, O]{}.Apply(host.Update(1, "")))
+	for _, u := range []game.Update[V, O]{next.V, host.Update(1, client.V.Cursor)} {
 		want.Cursor = u.Cursor
 		require.Equal(t, want, must(client.V.Apply(u)))
+		require.Nil(t, u.View, "the Host sends a whole view only if it does not recognize the cursor")
+	}
+	require.False(t, host.UpToDate(1, client.V.Cursor))
+	if release != "v1.3" { // its cursors lack the sequence number
+		require.True(t, host.UpToDate(1, next.V.Cursor))
 	}
 }
 
 // TestReleasedSQLite reads every row of the databases that the releases wrote.
 func TestReleasedSQLite(t *testing.T) {
 	t.Run("v1.2", func(t *testing.T) { loadDatabase(t, "testdata/released/v1.2", values(), 14) })
-	t.Run("v1.3", func(t *testing.T) { loadDatabase(t, "testdata/released/v1.3", canceledValues(), 4) })
+	for release := range sampleMatches {
+		t.Run(release, func(t *testing.T) { loadDatabase(t, "testdata/released/"+release, sampleValues(release), 4) })
+	}
 }
 
 func loadDatabase(t *testing.T, release string, values map[string]any, wantRows int) {
