@@ -3,6 +3,7 @@ package cards
 import (
 	"iter"
 	"math/bits"
+	"strconv"
 	"strings"
 	"unicode/utf8"
 
@@ -10,7 +11,7 @@ import (
 )
 
 // Set is a set of cards, bit c for [Card] c. Union, intersection and difference are the operators |, & and &^. Any bit
-// pattern is safe: all methods but [Set.Valid] ignore bits that represent no card.
+// pattern is safe: all methods but [Set.Valid] and [Set.GoString] ignore bits that represent no card.
 type Set uint64
 
 // Deck is the set of all 52 cards (P2).
@@ -79,6 +80,16 @@ func (s Set) All() iter.Seq[Card] {
 // is "-".
 func (s Set) String() string {
 	return string(s.Append(nil, " "))
+}
+
+// GoString returns the text that %#v prints, as in cards.Set(3c 10h). Bits that represent no card follow in hexadecimal,
+// as in cards.Set(3c | 0x1), so unequal sets print differently.
+func (s Set) GoString() string {
+	text := s.String()
+	if !s.Valid() {
+		text += " | 0x" + strconv.FormatUint(uint64(s&^Deck), 16)
+	}
+	return "cards.Set(" + text + ")"
 }
 
 // Append appends the cards to dst in ascending order, separated by sep, or "-" for the empty set.

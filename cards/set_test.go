@@ -233,3 +233,21 @@ func referenceParseSet(text, sep string) (s cards.Set, ok bool) {
 func TestSetFormat(t *testing.T) {
 	require.Equal(t, "3c 10h [3c 10h] -", fmt.Sprintf("%v %v %v", cards.SetOf(4, 34), []cards.Card{4, 34}, cards.Set(1)))
 }
+
+func TestSet_GoString(t *testing.T) {
+	set, err := cards.ParseSet("10h 3c", " ")
+	require.NoError(t, err)
+	require.Equal(t, "cards.Set(-) cards.Set(3c 10h) cards.Set(3c 10h | 0x1)", fmt.Sprintf("%#v %#v %#v", cards.Set(0), set, set|1))
+}
+
+// Every bit changes the text in its own way, whether or not it represents a card.
+func TestSet_GoStringDistinguishes(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		set := cards.Set(rapid.Uint64().Draw(t, "set"))
+		texts := map[string]bool{set.GoString(): true}
+		for bit := range 64 {
+			texts[(set ^ 1<<bit).GoString()] = true
+		}
+		require.Len(t, texts, 1+64)
+	})
+}

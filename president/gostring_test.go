@@ -1,0 +1,41 @@
+package president_test
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	"pgregory.net/rapid"
+
+	"github.com/cardverse/rules/ai/gametest/testdata/rapidtest"
+	"github.com/cardverse/rules/cards"
+	"github.com/cardverse/rules/president"
+)
+
+func TestObservation_GoString(t *testing.T) {
+	for want, o := range map[string]president.Observation{
+		"{Kind:none, Seat:0, To:0}":                          {},
+		"{Kind:99, Seat:-9, To:0, Cards:cards.Set(- | 0x1)}": {Kind: 99, Seat: -9, Cards: 1},
+		"{Kind:played, Seat:1, To:nobody, Cards:cards.Set(5c 5d), Count:2}": {
+			Kind: president.Played, Seat: 1, To: cards.Nobody, Cards: parseSet(t, "5c5d"), Count: 2,
+		},
+	} {
+		require.Equal(t, "president.Observation"+want, fmt.Sprintf("%#v", o))
+	}
+}
+
+// The secrecy tests compare observations under %#v, so they would miss a leak that GoString does not print.
+func TestObservation_GoStringDistinguishes(t *testing.T) {
+	places := rapid.Custom(func(t *rapid.T) (p president.Places) {
+		seats := rapid.Permutation([]byte("012345..............")).Draw(t, "seats")
+		if p.UnmarshalText(seats[:rapid.IntRange(1, len(seats)).Draw(t, "length")]) != nil {
+			return president.Places{}
+		}
+		return p
+	})
+	rapid.Check(t, func(t *rapid.T) {
+		drawBits := func() uint64 { return rapid.Uint64().Draw(t, "bits") }
+		drawPlaces := func() president.Places { return places.Draw(t, "places") }
+		require.NoError(t, rapidtest.CheckGoString[president.Observation](drawBits, drawPlaces))
+	})
+}
