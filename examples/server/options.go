@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"flag"
@@ -94,11 +95,19 @@ func secret(value *string, name string) error {
 
 // check validates the options. It rejects what NATS would reject later, when the data directory has been written.
 func (o *options) check() error {
-	peers := strings.Split(o.peers, ",")
-	name, _ := json.Marshal(o.name)
-	switch {
-	case o.nodes < 1 || o.nodes > 1 && (o.nats != "" || o.peers != ""):
+	return cmp.Or(o.checkNodes(), o.checkLogLimits(), o.checkName(), o.checkBots(), o.checkLogKind(), o.checkCluster())
+}
+
+func (o *options) checkNodes() error {
+	if o.nodes < 1 || o.nodes > 1 && (o.nats != "" || o.peers != "") {
 		return fmt.Errorf("invalid -nodes %d: want at least 1, and more than 1 only without -nats and -peers", o.nodes)
+	}
+	return nil
+}
+
+// checkLogLimits checks the ranges of the options that are stored in the log.
+func (o *options) checkLogLimits() error {
+	switch {
 	case o.keep != 0 && o.keep < time.Second:
 		return fmt.Errorf("invalid -keep %v: want at least 1s, or 0 to keep records forever", o.keep)
 	case o.most > 0 && o.most < 1<<20:
@@ -107,16 +116,48 @@ func (o *options) check() error {
 		return fmt.Errorf("invalid -most %d: want at most %d bytes, or 0 for no limit", o.most, int64(maxMost))
 	case o.replicas > server.StreamMaxReplicas:
 		return fmt.Errorf("invalid -replicas %d: want at most %d", o.replicas, server.StreamMaxReplicas)
-	case o.nats == "" && o.nodes == 1 && (strings.Contains(o.name, " ") || len(name) > maxName || o.peers != "" && !utf8.ValidString(o.name)):
+	}
+	return nil
+}
+
+// checkName checks -name if it becomes the name of an embedded NATS server.
+func (o *options) checkName() error {
+	if o.nats != "" || o.nodes != 1 {
+		return nil
+	}
+	encoded, _ := json.Marshal(o.name)
+	garbledForPeers := o.peers != "" && !utf8.ValidString(o.name)
+	if strings.Contains(o.name, " ") || len(encoded) > maxName || garbledForPeers {
 		return fmt.Errorf("invalid -name %.100q: want a short name in UTF-8, without spaces", o.name)
-	case o.bots < 1:
+	}
+	return nil
+}
+
+func (o *options) checkBots() error {
+	if o.bots < 1 {
 		return fmt.Errorf("invalid -bots %d: want at least 1 action per second", o.bots)
-	case o.nats != "" && o.peers != "":
+	}
+	return nil
+}
+
+// checkLogKind rejects options that the selected log, external or embedded, cannot honor.
+func (o *options) checkLogKind() error {
+	external := o.nats != ""
+	switch {
+	case external && o.peers != "":
 		return errors.New("-nats and -peers cannot be combined: use either an external or an embedded event log")
-	case o.nats != "" && o.fsync && o.given["fsync"]:
+	case external && o.fsync && o.given["fsync"]:
 		return errors.New("-fsync applies to the embedded event log; with -nats, set sync_interval: always in NATS")
-	case o.nats == "" && o.replicas > max(o.nodes, len(peers)):
+	case !external && o.replicas > max(o.nodes, len(strings.Split(o.peers, ","))):
 		return fmt.Errorf("-replicas %d needs at least that many servers in -peers or -nodes", o.replicas)
+	}
+	return nil
+}
+
+// checkCluster checks -peers and the options that it requires.
+func (o *options) checkCluster() error {
+	peers := strings.Split(o.peers, ",")
+	switch {
 	case o.peers == "":
 		return nil
 	case len(peers) < 2 || o.name == "":
@@ -125,12 +166,8 @@ func (o *options) check() error {
 		return errors.New("invalid -peers: want host:port addresses without credentials; the cluster's password is -secret")
 	}
 	for i, peer := range peers {
-		host, port, _ := net.SplitHostPort(peer)
-		if n, err := strconv.ParseUint(port, 10, 16); err == nil && n > 0 && !strings.ContainsAny(host, " /") {
-			continue
-		}
 		// A member of a cluster needs only its own address, and earlier releases started it whatever the others were.
-		if dir, err := datadir.Open(o.data); i == 0 || err != nil || dir.Cluster == "" {
+		if !isHostPort(peer) && (i == 0 || !isClusterMember(o.data)) {
 			return fmt.Errorf("invalid address %q in -peers: want host:port, with a port from 1 to 65535", peer)
 		}
 	}
@@ -138,6 +175,18 @@ func (o *options) check() error {
 		return errors.New("a cluster needs a -secret: anyone who joins its event log can read every hand")
 	}
 	return nil
+}
+
+func isHostPort(address string) bool {
+	host, port, _ := net.SplitHostPort(address)
+	n, err := strconv.ParseUint(port, 10, 16)
+	return err == nil && n > 0 && !strings.ContainsAny(host, " /")
+}
+
+// isClusterMember reports whether a data directory already belongs to a cluster.
+func isClusterMember(data string) bool {
+	dir, err := datadir.Open(data)
+	return err == nil && dir.Cluster != ""
 }
 
 // warn logs valid but risky settings.

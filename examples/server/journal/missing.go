@@ -78,39 +78,81 @@ func scanBlocks(dir fs.FS, stream string) (newest int, used bool) {
 // checkStreams returns an error if a stream lacks a part, because NATS would delete or overwrite the others. It describes
 // the streams of which nothing is left in finding.
 func (e *embeddedNode) checkStreams(dir fs.FS, before manifest) (finding string, err error) {
-	member := e.dir.Cluster != ""
-	if member && (e.joining() || before.lostGroup(dir)) || exists(dir, streamsDir+restoreMarker+"/meta.inf") {
+	c := streamCheck{dir: dir, before: before, member: e.dir.Cluster != ""}
+	receivingReplicas := c.member && (e.joining() || before.lostGroup(dir))
+	restoring := exists(dir, streamsDir+restoreMarker+"/meta.inf")
+	if receivingReplicas || restoring {
 		return "", nil // NATS was creating or deleting streams, and the log is elsewhere
 	}
-	usedStreams := slices.DeleteFunc(streams(), func(stream string) bool { _, used := scanBlocks(dir, stream); return !used })
-	isShard := func(stream string) bool { return strings.HasPrefix(stream, legacyStream+"-") }
-	replicated := member && len(takeInventory(dir).Groups) > 0
 	for _, stream := range streams() {
 		at := streamsDir + stream
-		newest, used := scanBlocks(dir, stream)
-		recorded, known := before.Newest[stream]
-		// A single node writes only once it has all streams, except that a log of v1 has no shards.
-		known = known || !member && len(usedStreams) > 0 && (!isShard(stream) || slices.ContainsFunc(usedStreams, isShard))
-		part := ""
-		switch meta := badMeta(dir, stream, replicated && before.Blocks == nil); {
-		case !exists(dir, at):
-			if known {
-				finding += at + " is missing\n"
+		if exists(dir, at) {
+			if part := c.missingPart(stream); part != "" {
+				return "", e.incomplete(at + "/" + part)
 			}
-		case !known && !used && meta != "": // NATS was creating it
-		case meta != "":
-			part = meta
-		case exists(dir, at+"/__new_msgs__"): // NATS was replacing msgs, and will finish that
-		case newest == 0 && recorded == 0:
-			part = "msgs/*.blk"
-		case newest == 0, newest < recorded && len(before.Groups) == 0: // Raft may truncate a replica, and fills it again
-			part = fmt.Sprintf("msgs/%d.blk", recorded)
-		}
-		if part != "" {
-			return "", e.incomplete(at + "/" + part)
+		} else if c.existedBefore(stream) {
+			finding += at + " is missing\n"
 		}
 	}
 	return finding, nil
+}
+
+// streamCheck compares the streams in a data directory with the manifest of its previous run.
+type streamCheck struct {
+	dir    fs.FS
+	before manifest
+	member bool // the directory belongs to a cluster
+}
+
+// existedBefore reports whether a stream is known to have been complete. The manifest may list it. Also, a single node
+// writes only once it has all streams, except that a log of v1 has no shards.
+func (c streamCheck) existedBefore(stream string) bool {
+	if _, listed := c.before.Newest[stream]; listed {
+		return true
+	}
+	return !c.member && slices.ContainsFunc(streams(), func(other string) bool {
+		return c.hasEntries(other) && (isShard(other) || !isShard(stream))
+	})
+}
+
+func isShard(stream string) bool { return strings.HasPrefix(stream, legacyStream+"-") }
+
+func (c streamCheck) hasEntries(stream string) bool {
+	_, used := scanBlocks(c.dir, stream)
+	return used
+}
+
+// missingPart returns the name of a missing or unreadable file in a stream's directory, or "".
+func (c streamCheck) missingPart(stream string) string {
+	meta := badMeta(c.dir, stream, c.isCrashedReplica())
+	switch {
+	case meta == "":
+		return c.missingBlock(stream)
+	case c.existedBefore(stream) || c.hasEntries(stream):
+		return meta
+	}
+	return "" // NATS was creating the stream
+}
+
+// isCrashedReplica reports whether the node did not stop cleanly, and other nodes have copies of its streams.
+func (c streamCheck) isCrashedReplica() bool {
+	return c.member && c.before.Blocks == nil && len(takeInventory(c.dir).Groups) > 0
+}
+
+// missingBlock returns the name of a stream's newest block if that is missing, and otherwise "".
+func (c streamCheck) missingBlock(stream string) string {
+	newest, _ := scanBlocks(c.dir, stream)
+	recorded := c.before.Newest[stream]
+	replicated := len(c.before.Groups) > 0 // Raft may truncate a replica, and fills it again
+	switch {
+	case exists(c.dir, streamsDir+stream+"/__new_msgs__"): // NATS was replacing msgs, and will finish that
+		return ""
+	case newest == 0 && recorded == 0:
+		return "msgs/*.blk"
+	case newest == 0, newest < recorded && !replicated:
+		return fmt.Sprintf("msgs/%d.blk", recorded)
+	}
+	return ""
 }
 
 // badMeta returns the name of the file for which NATS would ignore a stream, or "". NATS updates the configuration and then

@@ -137,52 +137,89 @@ func (j *Journal) configure(ctx context.Context, sharded bool) error {
 // ensure creates a stream, or applies the selected options to an existing one.
 func (j *Journal) ensure(ctx context.Context, want jetstream.StreamConfig) error {
 	info, err := j.stream(ctx, want.Name)
-	if err == nil {
-		want.Replicas, err = j.wantedReplicas(ctx)
-	}
 	if err != nil {
+		return err
+	}
+	if want.Replicas, err = j.wantedReplicas(ctx); err != nil {
 		return err
 	}
 	if j.options.Replicas > 0 {
 		want.Metadata = map[string]string{replicasKey: strconv.Itoa(j.options.Replicas)}
 	}
 	if info == nil {
-		if _, err = j.js.CreateStream(ctx, want); !errors.Is(err, jetstream.ErrStreamNameAlreadyInUse) {
-			return err
-		}
-		info, err = j.stream(ctx, want.Name) // another server created it, with its own options
-		if info == nil && err == nil && j.options.Change != (Change{}) {
-			err = errors.New("another server is creating it")
-		}
-		if info == nil {
-			return err
-		}
+		return j.create(ctx, want)
 	}
+	return j.applyOptions(ctx, info, want)
+}
+
+// create creates a stream. If another server has just done so with its own options, it applies the selected ones.
+func (j *Journal) create(ctx context.Context, want jetstream.StreamConfig) error {
+	if _, err := j.js.CreateStream(ctx, want); !errors.Is(err, jetstream.ErrStreamNameAlreadyInUse) {
+		return err
+	}
+	switch info, err := j.stream(ctx, want.Name); {
+	case err != nil:
+		return err
+	case info != nil:
+		return j.applyOptions(ctx, info, want)
+	case j.options.Change != Change{}:
+		return errors.New("another server is creating it")
+	}
+	return nil
+}
+
+// applyOptions applies the options that Options.Change selects to an existing stream.
+func (j *Journal) applyOptions(ctx context.Context, info *jetstream.StreamInfo, want jetstream.StreamConfig) error {
 	c, change := info.Config, j.options.Change
 	c.Discard = want.Discard // earlier releases dropped the oldest records
 	if change.Replicas {
-		c.Replicas, c.Metadata = want.Replicas, withMetadata(c.Metadata, replicasKey, want.Metadata[replicasKey])
-		if j.options.Replicas <= 0 && clustered(j.js.Conn()) { // the cluster may have more nodes than this one lists
-			c.Replicas = max(c.Replicas, min(info.Config.Replicas, maxDefaultReplicas))
-		}
+		c.Replicas = j.changedReplicas(c.Replicas, want.Replicas)
+		c.Metadata = withMetadata(c.Metadata, replicasKey, want.Metadata[replicasKey])
 	}
 	if change.Keep && c.MaxAge != want.MaxAge {
-		c.MaxAge, c.Duplicates = want.MaxAge, 0 // NATS chooses a deduplication window that fits
+		c.MaxAge = want.MaxAge
+		c.Duplicates = 0 // NATS chooses a deduplication window that fits
 	}
-	if used := int64(info.State.Bytes); c.Name == legacyStream && want.MaxBytes > 0 && 2*used > want.MaxBytes {
-		// v1 gave this stream the whole limit, and its matches need room to finish.
-		room := used + want.MaxBytes
-		if c.MaxBytes > 0 {
-			room = min(room, c.MaxBytes)
-		}
-		want.MaxBytes = max(want.MaxBytes, room)
-	}
-	if change.Most && j.wouldTruncate(info, want.MaxBytes) {
-		j.log.Warn("size limit not lowered: NATS before 2.15 could delete data", "stream", c.Name, "bytes", info.State.Bytes)
-	} else if change.Most {
-		c.MaxBytes = want.MaxBytes
+	if change.Most {
+		c.MaxBytes = j.changedSizeLimit(info, want.MaxBytes)
 	}
 	return j.update(ctx, info.Config, c)
+}
+
+// changedReplicas returns a stream's new number of replicas. The default removes none of the first three, because the
+// cluster may have more nodes than this one lists.
+func (j *Journal) changedReplicas(current, wanted int) int {
+	if j.options.Replicas <= 0 && clustered(j.js.Conn()) {
+		return max(wanted, min(current, maxDefaultReplicas))
+	}
+	return wanted
+}
+
+// changedSizeLimit returns a stream's new size limit, given its share of the total.
+func (j *Journal) changedSizeLimit(info *jetstream.StreamInfo, share int64) int64 {
+	limit := share
+	if info.Config.Name == legacyStream {
+		limit = legacySizeLimit(info, share)
+	}
+	if j.wouldTruncate(info, limit) {
+		j.log.Warn("size limit not lowered: NATS before 2.15 could delete data", "stream", info.Config.Name, "bytes", info.State.Bytes)
+		return info.Config.MaxBytes
+	}
+	return limit
+}
+
+// legacySizeLimit returns more than the legacy stream's share if over half of that is used. v1 gave this stream the whole
+// limit, and its matches need room to finish.
+func legacySizeLimit(info *jetstream.StreamInfo, share int64) int64 {
+	used := int64(info.State.Bytes)
+	if share <= 0 || 2*used <= share {
+		return share
+	}
+	room := used + share
+	if info.Config.MaxBytes > 0 {
+		room = min(room, info.Config.MaxBytes)
+	}
+	return max(share, room)
 }
 
 // update changes a stream's configuration, and logs the changes that delete data or copies of it.

@@ -96,70 +96,125 @@ func countReplicas(info *jetstream.StreamInfo) redundancy.Count {
 // survey returns the state of each of streams(), or nil where there is none, and reports whether a replica on this
 // server is catching up. It publishes the replica counts to the metrics, the log and the report in ctx.
 func (j *Journal) survey(ctx context.Context) (infos []*jetstream.StreamInfo, behind bool) {
-	names := streams()
-	infos, errs := make([]*jetstream.StreamInfo, len(names)), make([]error, len(names))
-	var wait sync.WaitGroup
-	for i, name := range names {
-		wait.Go(func() { infos[i], errs[i] = j.stream(ctx, name) })
+	c, ok := j.takeCensus(ctx)
+	if !ok {
+		return c.infos, false
 	}
-	e := nodeOf(j.js.Conn())
-	var members []membership.Member
-	if e != nil && e.cluster != "" {
-		members, _ = membership.Members(ctx, e.system)
-	}
-	wait.Wait()
-	if ctx.Err() != nil || j.js.Conn().IsClosed() { // that says nothing about the replicas
-		return infos, false
-	}
-	local, joining := e.lastSequences(), e != nil && e.joining()
-	report, complete := redundancy.FromContext(ctx), true
+	report := redundancy.FromContext(ctx)
+	complete := true // every stream has all its replicas
 
 	j.mutex.Lock()
 	defer j.mutex.Unlock()
-	for i, name := range names {
-		if infos[i] == nil && errs[i] == nil { // a shard that does not exist yet
+	for i, name := range streams() {
+		info := c.infos[i]
+		if info == nil && c.errs[i] == nil { // a shard that does not exist yet
 			continue
 		}
-		var count redundancy.Count
-		var missing []string
-		if infos[i] != nil {
-			if count = countReplicas(infos[i]); e.outgrown(infos[i].Config, members) {
-				count.Wanted = maxDefaultReplicas
-				j.raising.Store(name, count.Wanted)
-			}
-			for _, p := range followers(infos[i]) {
-				if !upToDate(p) {
-					missing = append(missing, membership.DisplayName(p.Name, p.Peer))
-				}
-			}
-		}
+		count, missing := j.countStream(c, info)
 		status := j.publishCount(name, count, missing, report)
-		complete = complete && status.Current > 0 && status.Current >= status.Wanted
-		if infos[i] != nil && hasLeader(infos[i]) {
-			// NATS assigns a new node its replicas a moment after the previous holder has been removed.
-			behind = status.behind(infos[i], j.name(), local) || joining && 1+len(followers(infos[i])) < count.Wanted || behind
-		} else { // without a leader to compare with, only a node that has had the data before is ready
-			behind = behind || joining && !status.caughtUp
+		if status.Current == 0 || status.Current < status.Wanted {
+			complete = false
+		}
+		if c.lacksReplica(status, info) {
+			behind = true
 		}
 	}
-	if e != nil && e.cluster != "" {
-		count, missing := redundancy.Count{Wanted: len(members)}, []string(nil)
-		for _, m := range members {
-			if m.Running {
-				count.Current++
-			} else {
-				missing = append(missing, m.Name)
-			}
-		}
+	if c.node.inCluster() {
+		count, missing := countMembers(c.members)
 		j.publishCount(membersKey, count, missing, report)
-		behind = behind || !e.replaced.Load() && (joining || members != nil)
+		behind = behind || c.mayHavePredecessor()
 	}
-	if e != nil && !behind {
-		if err := e.caughtUp(infos, complete); err != nil {
-			e.Log.Warn("cannot record that this node has caught up", "error", err)
+	if c.node != nil && !behind {
+		if err := c.node.caughtUp(c.infos, complete); err != nil {
+			c.node.Log.Warn("cannot record that this node has caught up", "error", err)
 		}
 	}
-	return infos, behind
+	return c.infos, behind
+}
+
+// census contains the responses on which one survey is based.
+type census struct {
+	infos   []*jetstream.StreamInfo // for each of streams(); nil if the stream does not exist or did not respond
+	errs    []error                 // why it did not respond
+	members []membership.Member     // of an embedded cluster; nil if they are unknown
+
+	server  string            // the name of this server
+	node    *embeddedNode     // nil for an external log
+	local   map[string]uint64 // the node's lastSequences
+	joining bool              // the node has never caught up
+}
+
+// takeCensus queries the streams and the members concurrently. It reports false if it was interrupted, since missing
+// responses then reveal nothing about the replicas.
+func (j *Journal) takeCensus(ctx context.Context) (c *census, ok bool) {
+	names := streams()
+	c = &census{infos: make([]*jetstream.StreamInfo, len(names)), errs: make([]error, len(names)), node: nodeOf(j.js.Conn())}
+	var wait sync.WaitGroup
+	for i, name := range names {
+		wait.Go(func() { c.infos[i], c.errs[i] = j.stream(ctx, name) })
+	}
+	if c.node.inCluster() {
+		c.members, _ = membership.Members(ctx, c.node.system)
+	}
+	wait.Wait()
+	if ctx.Err() != nil || j.js.Conn().IsClosed() {
+		return c, false
+	}
+	c.server = j.name()
+	c.local = c.node.lastSequences()
+	c.joining = c.node != nil && c.node.joining()
+	return c, true
+}
+
+// inCluster reports whether e, which is nil for an external log, is a node of an embedded cluster.
+func (e *embeddedNode) inCluster() bool { return e != nil && e.cluster != "" }
+
+// countStream counts the replicas of a stream, and names the nodes that lag. If the cluster has outgrown the stream, it
+// also schedules another replica.
+func (j *Journal) countStream(c *census, info *jetstream.StreamInfo) (count redundancy.Count, missing []string) {
+	if info == nil {
+		return count, nil
+	}
+	count = countReplicas(info)
+	if c.node.outgrown(info.Config, c.members) {
+		count.Wanted = maxDefaultReplicas
+		j.raising.Store(info.Config.Name, count.Wanted)
+	}
+	for _, p := range followers(info) {
+		if !upToDate(p) {
+			missing = append(missing, membership.DisplayName(p.Name, p.Peer))
+		}
+	}
+	return count, missing
+}
+
+// countMembers counts the running members, and names the others.
+func countMembers(members []membership.Member) (count redundancy.Count, missing []string) {
+	count.Wanted = len(members)
+	for _, m := range members {
+		if m.Running {
+			count.Current++
+		} else {
+			missing = append(missing, m.Name)
+		}
+	}
+	return count, missing
+}
+
+// lacksReplica reports whether this server is still waiting for its copy of a stream.
+func (c *census) lacksReplica(status *replicaStatus, info *jetstream.StreamInfo) bool {
+	if info == nil || !hasLeader(info) { // with nothing to compare with, only a node that has had the data before is ready
+		return c.joining && !status.caughtUp
+	}
+	// NATS assigns a new node its replicas a moment after the previous holder has been removed.
+	awaitsAssignment := c.joining && 1+len(followers(info)) < status.Wanted
+	return status.behind(info, c.server, c.local) || awaitsAssignment
+}
+
+// mayHavePredecessor reports whether another member may still hold replicas under this node's name. An established node
+// does not wait for that to be settled while the members are unknown.
+func (c *census) mayHavePredecessor() bool {
+	return !c.node.replaced.Load() && (c.joining || c.members != nil)
 }
 
 // behind reports whether the replica on the named server lacks messages. The leader's view of a follower can be stale or
@@ -218,7 +273,7 @@ func (j *Journal) publishCount(name string, count redundancy.Count, missing []st
 
 // lastSequences returns the last sequence of each stream that an embedded node stores, or nil for an external log.
 func (e *embeddedNode) lastSequences() map[string]uint64 {
-	if e == nil || e.cluster == "" {
+	if !e.inCluster() {
 		return nil
 	}
 	last := map[string]uint64{}
