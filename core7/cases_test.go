@@ -90,3 +90,13 @@ func TestReasonsReturnsACopy(t *testing.T) {
 	require.Len(t, core7.Reasons(), int(core7.ErrNotHeld))
 	require.Equal(t, core7.ErrCycle, core7.Reasons()[0])
 }
+
+// A Hand holds at most 15 cards of a color. A 16th is ignored and does not overflow into the next color.
+func TestHand_NoSixteenthCardOfAColor(t *testing.T) {
+	for c := core7.Red; c <= core7.Gray; c++ {
+		full := core7.HandOf(slices.Repeat([]core7.Color{c}, 15)...)
+		require.Equal(t, 15, full.Count(c))
+		require.Equal(t, full, full.With(c), "%v", c)
+		require.Equal(t, 15, full.Len())
+	}
+}

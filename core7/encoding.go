@@ -151,6 +151,11 @@ func (r *Record) UnmarshalBSON(data []byte) error {
 	return wire.Form[Record]{Name: "a record", Text: (*Record).UnmarshalText, Read: readLegacyRecord}.UnmarshalBSON(r, data)
 }
 
+// MarshalXML returns an error: encoding/xml would panic on an array of colors.
+func (r Round) MarshalXML(*xml.Encoder, xml.StartElement) error {
+	return errors.New("core7: cannot marshal a Round as XML; use JSON")
+}
+
 // MarshalXML writes the notation of r, including every hidden card.
 func (r Record) MarshalXML(e *xml.Encoder, start xml.StartElement) error {
 	attr, err := r.MarshalXMLAttr(start.Name)

@@ -7,6 +7,7 @@ package core7
 // them to offsets in the whole document.
 
 import (
+	"errors"
 	"strings"
 
 	"github.com/cardverse/rules/cards"
@@ -160,4 +161,264 @@ const bothSeats cards.Seats = 1<<NumSeats - 1
 
 func readPlayer(o *wire.Object, name string) cards.Seat {
 	return cards.Seat(o.Int(name, 0, NumSeats-1))
+}
+
+func (r Round) write(w *wire.Writer) {
+	w.Open()
+	r.writePlayed(w)
+	if r.Discarded != 0 {
+		w.Name("discarded").String(r.Discarded.String())
+	}
+	w.Close()
+}
+
+// writePlayed writes each seat's card and the winner.
+func (r Round) writePlayed(w *wire.Writer) {
+	w.Name("played").List(NumSeats, func(seat int) { w.String(r.Played[seat].String()) })
+	w.Somebody("winner", r.Winner)
+}
+
+// MarshalJSON encodes the round in the format used by a View.
+func (r Round) MarshalJSON() ([]byte, error) { return wire.Marshal(r, Round.write), nil }
+
+// UnmarshalJSON decodes a round without checking its winner against a cycle. On failure it returns a *[ParseError] and
+// leaves r unchanged.
+func (r *Round) UnmarshalJSON(data []byte) error {
+	return wire.Form[Round]{Name: "a round", Read: readRound, Write: Round.write}.Unmarshal(r, data)
+}
+
+func readRound(o *wire.Object) (Round, error) {
+	r := Round{Played: readPlayed(o), Winner: cards.Nobody}
+	if o.Has("winner") {
+		r.Winner = readPlayer(o, "winner")
+	}
+	if o.Has("discarded") {
+		r.Discarded = wire.Name(o, "discarded", Red, Gray)
+	}
+	return r, o.Err()
+}
+
+func (r Result) write(w *wire.Writer) {
+	w.Open()
+	w.Somebody("winner", r.Winner)
+	w.Name("by").String(r.By.String())
+	w.Name("wins").List(NumSeats, func(seat int) { w.Int(r.Wins[seat]) })
+	w.Close()
+}
+
+// MarshalJSON writes the result, as in {"winner":0,"by":"C10","wins":[3,1]}; a draw has no winner.
+func (r Result) MarshalJSON() ([]byte, error) { return wire.Marshal(r, Result.write), nil }
+
+// UnmarshalJSON decodes a result and rejects impossible ones. On failure it returns a *[ParseError] and leaves r
+// unchanged.
+func (r *Result) UnmarshalJSON(data []byte) error {
+	return wire.Form[Result]{Name: "a result", Read: readResult, Write: Result.write}.Unmarshal(r, data)
+}
+
+func readResult(o *wire.Object) (Result, error) {
+	r := Result{Winner: cards.Nobody, By: wire.Name(o, "by", C10, C16)}
+	if o.Has("winner") {
+		r.Winner = readPlayer(o, "winner")
+	}
+	for seat, n := range o.Ints("wins", NumSeats, 0, winsNeeded) {
+		r.Wins[seat] = n
+	}
+	if !r.reachable() {
+		o.Fail("by", cards.CodeState, "impossible match result")
+	}
+	o.Agree(wire.Marshal(r, Result.write), "winner")
+	return r, o.Err()
+}
+
+// readPlayed reads the cards of a round by seat.
+func readPlayed(o *wire.Object) (played [NumSeats]Color) {
+	n := 0
+	for v := range o.List("played") {
+		if n == NumSeats {
+			o.FailAt(v, cards.CodeUnknown, "expected two colors")
+			break
+		}
+		played[n] = wire.NameAt(o, v, Red, Gray)
+		n++
+	}
+	if n < NumSeats {
+		o.Fail("played", cards.CodeRange, "expected two colors")
+	}
+	return played
+}
+
+var errCauseLost = errors.New("core7: the cause of the error was not preserved in JSON")
+
+// MarshalJSON encodes the error for the sender of the action:
+//
+//	{"v":1,"type":"refused","action":{"type":"lock","seat":0,"color":"red"},"reason":"already_locked","clause":"C4","message":"...","pending":[1]}
+//
+// The action is omitted if it has no JSON form, and the clause if the reason has none.
+func (e IllegalError) MarshalJSON() ([]byte, error) {
+	return wire.Marshal(e.Reason.message(), e.write), nil
+}
+
+// write writes the error with the given message. The decoder passes the message that it read, because the wording may
+// differ between releases.
+func (e IllegalError) write(message string, w *wire.Writer) {
+	w.Open()
+	w.Version(jsonVersion)
+	w.Name("type").String("refused")
+	if _, err := e.Action.AppendText(nil); err == nil {
+		e.Action.write(w.Name("action"))
+	}
+	w.Name("reason").String(e.Reason.Code())
+	if c := e.Reason.Clause(); c != 0 {
+		w.Name("clause").String(c.String())
+	}
+	w.Name("message").String(message)
+	w.Name("pending").Seats(e.Pending)
+	w.Close()
+}
+
+// UnmarshalJSON decodes the error, ignoring the wording of its message. On failure it returns a *[ParseError] and
+// leaves e unchanged.
+func (e *IllegalError) UnmarshalJSON(data []byte) error {
+	return wire.Form[IllegalError]{Name: "a refusal", Read: readIllegalError}.Unmarshal(e, data)
+}
+
+func readIllegalError(o *wire.Object) (IllegalError, error) {
+	if o.Version(jsonVersion); o.String("type") != "refused" {
+		o.Fail("type", cards.CodeUnknown, "expected the type refused")
+	}
+	e := IllegalError{Pending: o.Seats("pending", bothSeats)}
+	if o.Has("action") {
+		e.Action = wire.Member(o, "action", readAction)
+	}
+	e.Reason = readReason(o, "reason")
+	o.Agree(wire.Marshal(o.String("message"), e.write), "action", "clause")
+	return e, o.Err()
+}
+
+func readReason(o *wire.Object, name string) Reason {
+	code := o.String(name)
+	reason, _ := ParseReason(code)
+	if reason.Code() != code {
+		o.Fail(name, cards.CodeUnknown, "unknown reason code")
+	}
+	return reason
+}
+
+// UnmarshalJSON decodes the error as encoding/json writes it. It restores Index, and Err if that was a [Reason], an
+// *[IllegalError] or nil; other causes are not preserved. On failure it returns a *[ParseError] and leaves e unchanged.
+func (e *ReplayError) UnmarshalJSON(data []byte) error {
+	return wire.Form[ReplayError]{Name: "a replay error", Read: readReplayError}.Unmarshal(e, data)
+}
+
+func readReplayError(o *wire.Object) (ReplayError, error) {
+	e := ReplayError{Index: o.Int("Index", -1, 1<<30)}
+	if !o.Has("Err") {
+		return e, o.Err()
+	}
+	switch v := o.Value("Err"); {
+	case string(v.Raw()) == "{}":
+		e.Err = errCauseLost
+	case v.Raw() != nil && v.Raw()[0] == '"':
+		e.Err = readReason(o, "Err")
+	default:
+		illegal := wire.Member(o, "Err", readIllegalError)
+		e.Err = &illegal
+	}
+	return e, o.Err()
+}
+
+// MarshalJSON writes the record with every hidden card, for trusted code only. [Record.For] returns what a seat may
+// know.
+func (r Record) MarshalJSON() ([]byte, error) {
+	if err := r.checkEncodable(); err != nil {
+		return nil, err
+	}
+	return wire.Marshal(r, Record.write), nil
+}
+
+func (r Record) write(w *wire.Writer) {
+	w.Open()
+	w.Head(jsonVersion, gameName, Revision, r.Tags)
+	r.Rules.write(w.Name("rules"))
+	if r.Start != (State{}) {
+		w.Name("start").String(r.Start.Notation())
+	}
+	w.Name("actions").List(len(r.Actions), func(i int) { r.Actions[i].write(w) })
+	w.Comments(r.Comments)
+	w.Close()
+}
+
+// UnmarshalJSON reads a record, or a string with its text. It does not check whether the actions are legal: see
+// [Record.Replay]. On failure it returns a *[ParseError] and leaves r unchanged.
+func (r *Record) UnmarshalJSON(data []byte) error {
+	return wire.Form[Record]{Name: "a record", Read: readRecord, Text: (*Record).UnmarshalText}.Unmarshal(r, data)
+}
+
+func readRecord(o *wire.Object) (Record, error) {
+	o.Head(jsonVersion, gameName, revisions)
+	r := Record{Tags: o.Tags(NumSeats), Rules: wire.Member(o, "rules", readRules)}
+	r.Actions = wire.Actions(o, r.Rules.MaxActions(), readAction)
+	if o.Has("start") {
+		if invalid, ok := errors.AsType[*ParseError](r.parseStart(o.String("start"))); ok {
+			o.Fail("start", invalid.Code, invalid.Msg)
+		}
+	}
+	r.Comments = o.Comments(len(r.Actions))
+	return r, o.Close()
+}
+
+func (t Transcript) write(w *wire.Writer) {
+	w.Open()
+	w.Head(jsonVersion, gameName, Revision, t.Tags)
+	t.Rules.write(w.Name("rules"))
+	if t.Start != (View{}) {
+		t.Start.write(w.Name("start"))
+	}
+	w.Name("observations").List(len(t.Observations), func(i int) { t.Observations[i].write(w) })
+	t.View.write(w.Name("view"))
+	w.Close()
+}
+
+// MarshalJSON writes the transcript as an object.
+func (t Transcript) MarshalJSON() ([]byte, error) { return wire.Marshal(t, Transcript.write), nil }
+
+// UnmarshalJSON decodes a transcript. Each observation must be possible under the rules and visible to the view's seat.
+// Apart from the result, it does not verify that the observations lead to the view. On failure it returns a
+// *[ParseError] and leaves t unchanged.
+func (t *Transcript) UnmarshalJSON(data []byte) error {
+	return wire.Form[Transcript]{Name: "a transcript", Read: readTranscript, Write: Transcript.write}.Unmarshal(t, data)
+}
+
+func readTranscript(o *wire.Object) (Transcript, error) {
+	o.Head(jsonVersion, gameName, revisions)
+	t := Transcript{
+		Tags: o.Tags(NumSeats), Rules: wire.Member(o, "rules", readRules), View: wire.Member(o, "view", readView),
+	}
+	if t.Rules != t.View.Rules() {
+		o.Fail("rules", cards.CodeState, "the rules differ from the view's rules")
+	}
+	if o.Has("start") {
+		if t.Start = wire.Member(o, "start", readView); t.Start.seat != t.View.seat || t.Start.Rules() != t.Rules {
+			o.Fail("start", cards.CodeState, "the start view has a different seat or different rules")
+		}
+	}
+	result, _ := t.View.Result()
+	for v := range o.List("observations") {
+		if len(t.Observations) == maxEvents*t.Rules.MaxActions() {
+			o.FailAt(v, cards.CodeRange, "too many observations for these rules")
+			break
+		}
+		observation, err := readObservation(v.Object())
+		o.Join(err)
+		hidden := observation.Hand != (Hand{}) || observation.Kind == Locked && observation.Color != 0
+		switch {
+		case hidden && observation.Seat != t.View.seat:
+			o.FailAt(v, cards.CodeState, "the observation contains information hidden from this seat")
+		case observation.Kind == Revealed && observation.Round.Winner != t.Rules.winner(observation.Round.Played),
+			observation.Kind == Ended && observation.Result != result:
+			o.FailAt(v, cards.CodeState, "the observation is impossible in this match")
+		}
+		t.Observations = append(t.Observations, observation)
+	}
+	return t, o.Err()
 }

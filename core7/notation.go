@@ -4,6 +4,8 @@ package core7
 // actions and observations.
 
 import (
+	"strings"
+
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/cards/notation"
 )
@@ -167,4 +169,152 @@ func (o Observation) String() string {
 		dst = append(append(dst, '='), o.Result.By.String()...)
 	}
 	return string(dst)
+}
+
+// Enumerations are written and read by name, in JSON, logs and flags. A number without a name is an error; an unknown
+// name is a *[ParseError].
+
+// MarshalText returns the name, as in red; none for the zero Color.
+func (c Color) MarshalText() ([]byte, error) { return notation.MarshalName(c, 0, Gray) }
+
+// UnmarshalText parses the output of MarshalText. The error is a *[ParseError].
+func (c *Color) UnmarshalText(text []byte) error { return notation.UnmarshalName(c, text, 0, Gray) }
+
+// MarshalText returns the name, as in red-green-blue.
+func (c Cycle) MarshalText() ([]byte, error) { return notation.MarshalName(c, 0, numCycles-1) }
+
+// UnmarshalText parses the output of MarshalText. The error is a *[ParseError].
+func (c *Cycle) UnmarshalText(text []byte) error {
+	return notation.UnmarshalName(c, text, 0, numCycles-1)
+}
+
+// MarshalText returns the name, as in choosing.
+func (p Phase) MarshalText() ([]byte, error) { return notation.MarshalName(p, 0, Over) }
+
+// UnmarshalText parses the output of MarshalText. The error is a *[ParseError].
+func (p *Phase) UnmarshalText(text []byte) error { return notation.UnmarshalName(p, text, 0, Over) }
+
+// MarshalText returns the name, as in lock.
+func (k Kind) MarshalText() ([]byte, error) { return notation.MarshalName(k, 0, KindDiscard) }
+
+// UnmarshalText parses the output of MarshalText. The error is a *[ParseError].
+func (k *Kind) UnmarshalText(text []byte) error {
+	return notation.UnmarshalName(k, text, 0, KindDiscard)
+}
+
+// MarshalText returns the name, as in revealed.
+func (k EventKind) MarshalText() ([]byte, error) { return notation.MarshalName(k, 0, Ended) }
+
+// UnmarshalText parses the output of MarshalText. The error is a *[ParseError].
+func (k *EventKind) UnmarshalText(text []byte) error {
+	return notation.UnmarshalName(k, text, 0, Ended)
+}
+
+// MarshalText returns the name, as in C7; - for none.
+func (c Clause) MarshalText() ([]byte, error) { return notation.MarshalName(c, 0, C19) }
+
+// UnmarshalText parses the output of MarshalText. The error is a *[ParseError].
+func (c *Clause) UnmarshalText(text []byte) error { return notation.UnmarshalName(c, text, 0, C19) }
+
+// String returns the rules in notation: the cycle as RGB or RBG, each color beats the next.
+func (r Rules) String() string {
+	if r.Cycle >= numCycles {
+		return "?"
+	}
+	return cycleText[r.Cycle]
+}
+
+// AppendText appends the rules in notation to dst. Rules that Validate refuses are an error.
+func (r Rules) AppendText(dst []byte) ([]byte, error) {
+	return notation.AppendText(dst, r.String(), ParseRules)
+}
+
+// MarshalText returns the rules in notation, for flags, XML, YAML and map keys (but not in encoding/json/v2).
+func (r Rules) MarshalText() ([]byte, error) { return r.AppendText(nil) }
+
+// UnmarshalText is [ParseRules].
+func (r *Rules) UnmarshalText(text []byte) error { return notation.UnmarshalText(r, text, ParseRules) }
+
+// ParseRules reads rules in notation: RGB or RBG. The error is a *[ParseError].
+func ParseRules(text string) (Rules, error) { return notation.Read(text, "rules", parseRules) }
+
+func parseRules(text string) (Rules, error) {
+	for c := range numCycles {
+		if text == cycleText[c] || strings.EqualFold(text, cycleText[c]) {
+			return Rules{c}, nil
+		}
+	}
+	return Rules{}, parseError(0, cards.CodeUnknown, "expected one of RGB, RBG")
+}
+
+// Notation returns the record as text: lines of tags, an empty line, then a line for each action. It holds every hidden
+// card, so it is for trusted code only. [ParseRecord] reads it back, unless MarshalText returns an error.
+func (r Record) Notation() string { return string(r.AppendNotation(nil)) }
+
+// AppendNotation appends the notation of the record to dst.
+func (r Record) AppendNotation(dst []byte) []byte {
+	start := ""
+	if r.Start != (State{}) {
+		start = r.Start.Notation()
+	}
+	return notation.AppendRecord(dst, notationVersion, Revision, r.Rules.String(), start, r.Tags, r.Actions, r.Comments)
+}
+
+// AppendText is like AppendNotation but returns an error if the result could not be parsed back.
+func (r Record) AppendText(dst []byte) ([]byte, error) {
+	if err := r.checkEncodable(); err != nil {
+		return dst, err
+	}
+	return r.AppendNotation(dst), nil
+}
+
+// checkEncodable returns an error if the encoded record could not be decoded again.
+func (r Record) checkEncodable() error {
+	if _, err := r.start(); err != nil {
+		return err
+	}
+	if limit := r.Rules.MaxActions(); len(r.Actions) > limit {
+		return notation.TooMany(0, limit)
+	}
+	for _, a := range r.Actions {
+		if _, err := a.AppendText(nil); err != nil {
+			return err
+		}
+	}
+	if err := r.Comments.Validate(len(r.Actions)); err != nil {
+		return err
+	}
+	return r.Tags.Validate(NumSeats)
+}
+
+// MarshalText returns the record in notation, for XML, YAML and database text columns.
+func (r Record) MarshalText() ([]byte, error) { return r.AppendText(nil) }
+
+// UnmarshalText is [ParseRecord].
+func (r *Record) UnmarshalText(text []byte) error {
+	return notation.UnmarshalText(r, text, ParseRecord)
+}
+
+// ParseRecord reads a record in notation: its tags in any order, then its actions separated by whitespace. It stops at
+// the first error and rejects more than [Rules.MaxActions] actions. It does not check whether the actions are legal:
+// see [Record.Replay]. The error is a *[ParseError].
+func ParseRecord(text string) (Record, error) {
+	return notation.Read(text, notation.Record, parseRecord)
+}
+
+func parseRecord(text string) (r Record, err error) {
+	rules := func(text string) (seats, maxActions int, err error) {
+		r.Rules, err = parseRules(text)
+		return NumSeats, r.Rules.MaxActions(), err
+	}
+	r.Tags, r.Actions, r.Comments, err = notation.ReadRecord(text, notationVersion, revisions, rules, r.parseStart, parseAction)
+	return r, err
+}
+
+// parseStart sets the start position of a record whose rules are known.
+func (r *Record) parseStart(text string) (err error) {
+	if r.Start, err = ParseState(text); err == nil {
+		_, err = r.start()
+	}
+	return err
 }

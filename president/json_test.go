@@ -1,10 +1,13 @@
 package president_test
 
 import (
+	"bytes"
 	"encoding/json"
 	"fmt"
+	"math/rand/v2"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -14,6 +17,7 @@ import (
 	"github.com/cardverse/rules/ai/gametest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/president"
+	"github.com/cardverse/rules/president/presidenttest"
 )
 
 // Every well-formed action round-trips through text and JSON. Encoding any other action fails.
@@ -245,5 +249,29 @@ func TestResultJSON_RoundCount(t *testing.T) {
 			text = strings.Replace(text, "[1,2,3]", "[1,1,1]", 1)
 		}
 		require.Equal(t, possible, r.UnmarshalJSON([]byte(text)) == nil, "%d rounds", rounds)
+	}
+}
+
+// A free place in the previous round leaves an exchange without a giver or a taker.
+func TestViewJSONRejectsFreePreviousPlace(t *testing.T) {
+	rules := president.Default(4)
+	rules.Rounds = 2
+	s, err := president.New(rules)
+	require.NoError(t, err)
+	for _, a := range presidenttest.Random(rules, rand.New(rand.NewPCG(1, 2)).IntN).Actions {
+		if s, _ = s.Next(a); s.Phase() == president.Returning {
+			break
+		}
+	}
+	for seat := range cards.Seat(rules.Players) {
+		valid, err := s.View(seat).MarshalJSON()
+		require.NoError(t, err)
+		places := regexp.MustCompile(`"previous":\[(\d),(\d),(\d),(\d)\]`).FindSubmatchIndex(valid)
+		for place := 1; place <= rules.Players; place++ {
+			at := places[2*place]
+			data := bytes.Join([][]byte{valid[:at], valid[at+1:]}, []byte("-1"))
+			var invalid *president.ParseError
+			require.ErrorAs(t, new(president.View).UnmarshalJSON(data), &invalid, "%s", data)
+		}
 	}
 }

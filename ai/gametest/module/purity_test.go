@@ -27,12 +27,8 @@ var coreImports = []string{
 // io and encoding/xml are for methods that only fmt and encoding/xml call, so a program that uses neither does not link
 // them. No file needs encoding/json.
 var moreImports = map[string][]string{
-	"json.go":             {modulePath + "/cards/wire"},
-	"json_error.go":       {modulePath + "/cards/wire"},
-	"json_observation.go": {modulePath + "/cards/wire"},
-	"json_record.go":      {modulePath + "/cards/wire"},
-	"json_result.go":      {modulePath + "/cards/wire", "encoding/xml"},
-	"json_view.go":        {modulePath + "/cards/wire"},
+	"json.go":      {modulePath + "/cards/wire"},
+	"json_view.go": {modulePath + "/cards/wire"},
 
 	"game/json.go": {"encoding/xml", "fmt"},
 	"redact.go":    {"encoding/xml", "fmt", "io"},
