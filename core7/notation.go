@@ -1,7 +1,7 @@
 package core7
 
-// The notation*.go files implement the text formats. This one contains the shared helpers and the small values, such as
-// actions and observations.
+// This file implements the text of actions, observations, enumerations, rules and records. Positions are in
+// notation_position.go.
 
 import (
 	"strings"

@@ -17,7 +17,7 @@ import (
 
 // The conformance vectors are for ports of President to other languages: named cases for every clause, and whole
 // matches, as JSON. testdata/conformance/README.md describes the format. The -update flag generates the JSON from the
-// lists in conformance_*_test.go.
+// lists in conformance_cases_test.go.
 
 // vector is the source of one conformance case, in notation. See setupBuilder.run for the syntax of the setup.
 type vector struct {
