@@ -19,6 +19,8 @@ type Difference struct {
 	Position string
 	// Unreliable is set if the engine did not fail the same way each time, so that Record may pass on a fresh one.
 	Unreliable bool
+	// Panic is the value that the engine panicked with, if it did. An adapter can use it to pass on an error of its own.
+	Panic any `json:"-"`
 
 	explanation string // why the record alone does not fail
 	layout      string // Record in fewer lines

@@ -50,8 +50,8 @@ type trial[S interface{ Next(A) (S, error) }, A comparable] struct {
 // play plays a match with the selected checks.
 func (d Differential[S, A]) play(m Match[S, A], only func(check) bool) *trial[S, A] {
 	t := &trial[S, A]{Differential: d, only: only}
-	if message := protect(func() { t.run(m) }); message != "" { // in a function of the caller, such as Probes
-		t.fail("panic", "panic", message, "")
+	if p := protect(func() { t.run(m) }); p != nil { // in a function of the caller, such as Probes
+		t.failPanic(p)
 	}
 	return t
 }
@@ -109,35 +109,56 @@ func (t *trial[S, A]) fail(field, kind, message, clause string) bool {
 // call calls the other engine, and reports whether it returned. After a timeout f may still run, so it must write only to
 // variables that are not used again.
 func (t *trial[S, A]) call(name string, f func()) bool {
-	var message string
+	var p *recovered
 	if t.Timeout <= 0 {
-		message = protect(f)
+		p = protect(f)
 	} else {
-		done, timer := make(chan string, 1), time.NewTimer(t.Timeout)
+		timer := time.NewTimer(t.Timeout)
 		defer timer.Stop()
-		go func() {
-			message := "the engine called runtime.Goexit"
-			defer func() { done <- message }()
-			message = protect(f)
-		}()
 		select {
-		case message = <-done:
+		case p = <-protectInBackground(f):
 		case <-timer.C:
 			return t.fail(timedOut, timedOut, fmt.Sprintf("%s did not return within %v", name, t.Timeout), "")
 		}
 	}
-	return message == "" || t.fail("panic", "panic", message, "")
+	if p != nil {
+		t.failPanic(p)
+	}
+	return p == nil
 }
 
-// protect calls f, and describes a panic.
-func protect(f func()) (message string) {
+// failPanic ends the trial with a panic as its difference.
+func (t *trial[S, A]) failPanic(p *recovered) {
+	t.fail("panic", "panic", p.message, "")
+	t.diff.Panic = p.value
+}
+
+// recovered is a panic of the other engine.
+type recovered struct {
+	value   any
+	message string
+}
+
+// protect calls f, and returns its panic or nil.
+func protect(f func()) (p *recovered) {
 	defer func() {
-		if p := recover(); p != nil {
-			message = fmt.Sprintf("panic at %s: %v", panicSite(), p)
+		if value := recover(); value != nil {
+			p = &recovered{value, fmt.Sprintf("panic at %s: %v", panicSite(), value)}
 		}
 	}()
 	f()
-	return ""
+	return nil
+}
+
+// protectInBackground is like protect, on another goroutine.
+func protectInBackground(f func()) <-chan *recovered {
+	done := make(chan *recovered, 1)
+	go func() {
+		p := &recovered{message: "the engine called runtime.Goexit"} // unless protect returns
+		defer func() { done <- p }()
+		p = protect(f)
+	}()
+	return done
 }
 
 // panicSite returns the file and line of a panic. It must be called by the deferred function.

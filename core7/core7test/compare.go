@@ -41,6 +41,9 @@ type Engine struct {
 
 // Comparison is a differential test of another engine. In each position of a match it compares what that engine
 // reports, and tries illegal actions that are close to legal ones.
+//
+// All matches run in one process, so it may miss global state that leaks from one match into another. It plays them one
+// after another, and so does not test matches that overlap.
 type Comparison struct {
 	// Start starts a match on the engine under test. It gets the state before hands are chosen or, while a difference is
 	// minimized, a position in any phase. For one that the engine cannot load, return the zero Engine.

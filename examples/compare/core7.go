@@ -5,18 +5,16 @@ import (
 	"encoding/json"
 	"fmt"
 
-	"github.com/cardverse/rules/ai/gametest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/core7"
 	"github.com/cardverse/rules/core7/core7test"
 )
 
-func core7Suite(e *engine, o options) (suite, error) {
+func core7Suite(e *engine) (suite, error) {
 	rules, rulesErr := restriction(e.about.Rules, core7.Default())
-	ignore, ignoreErr := ignored[core7.Reason](o.ignore)
+	ignore, ignoreErr := ignored[core7.Reason](e.ignore)
 	c := core7test.Comparison{
-		Thorough: true, Timeout: o.timeout, FromBeginning: !e.about.Positions, Rules: rules, Probes: malformedChoices,
-		Found:  func(diff *gametest.Difference) bool { return e.found(diff) },
+		Thorough: true, FromBeginning: !e.about.Positions, Rules: rules, Probes: malformedChoices,
 		Ignore: func(s core7.State, a core7.Action) bool { return ignore[core7Code(s, a)] },
 		Start: func(s core7.State) core7test.Engine {
 			position := ""
@@ -26,12 +24,11 @@ func core7Suite(e *engine, o options) (suite, error) {
 			return core7Engine(e.start(s.Rules(), position), s)
 		},
 	}
-	run := func(cases int, pick func(int) int) error {
-		c := c
-		c.Timeout = e.callTimeout()
-		return c.Run(cases, pick)
+	configure := func(found foundFunc) comparison[core7.Record] {
+		c.Timeout, c.Found = e.callTimeout(), found
+		return c
 	}
-	return newSuite(run, c.Check, core7.ParseRecord, core7.ParseAction, core7Code), cmp.Or(rulesErr, ignoreErr, e.checkReports(
+	return newSuite(configure, core7.ParseRecord), cmp.Or(rulesErr, ignoreErr, e.checkReports(
 		"pending", "hands", "legal", "wins", "over", "winner", "result", "position", "sees", "events"))
 }
 
@@ -45,7 +42,7 @@ func core7Engine(m *match, start core7.State) core7test.Engine {
 	var events []core7.Event
 	return core7test.Engine{
 		Strict:   m.about.Strict,
-		Apply:    applier(m, start, core7Action, &events),
+		Apply:    applier(m, start, core7Action, core7Code, &events),
 		Pending:  whole[cards.Seats](m, "pending"),
 		Hand:     perSeat[core7.Hand](m, "hands"),
 		Legal:    perSeat[[]core7.Action](m, "legal"),

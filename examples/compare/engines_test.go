@@ -82,6 +82,9 @@ func serveCore7(fault, about string) {
 				err = nil
 			}
 			respond(fields{"legal": err == nil})
+			if fault == "crash after discard" && err == nil && a.Kind() == core7.KindDiscard {
+				panic("broken log")
+			}
 		}
 	}
 }
@@ -94,6 +97,9 @@ type faultyPresident struct {
 }
 
 func servePresident(fault, about string) {
+	if fault == "slow start" {
+		time.Sleep(time.Hour)
+	}
 	e := faultyPresident{fault: fault}
 	for r := range requests[president.Rules] {
 		switch r.Type {
@@ -106,7 +112,32 @@ func servePresident(fault, about string) {
 		case "apply":
 			err := e.apply(r.Action)
 			respond(fields{"legal": err == nil})
+			e.afterResponse(r.Action, err)
 		}
+	}
+	e.afterInput()
+}
+
+// afterResponse runs when the engine has responded to an action.
+func (e *faultyPresident) afterResponse(action []byte, err error) {
+	passed := err == nil && bytes.Contains(action, []byte("pass"))
+	switch {
+	case e.fault == "crash after pass" && passed,
+		e.fault == "crash after rejection" && err == president.ErrLeadPass,
+		e.fault == "crash after empty" && bytes.Contains(action, []byte("[]")):
+		panic("broken log")
+	}
+}
+
+// afterInput runs when standard input is closed.
+func (e *faultyPresident) afterInput() {
+	switch e.fault {
+	case "coverage":
+		_ = os.WriteFile(os.Getenv("COVERAGE_FILE"), fmt.Append(nil, e.matches), 0o600) // the test reads it
+	case "crash at end":
+		panic("unexpected end of input")
+	case "stays":
+		time.Sleep(time.Hour)
 	}
 }
 
@@ -130,6 +161,12 @@ func (e *faultyPresident) report() any {
 		sees[1] = fields{"debug": []any{s.Hand(0)}}
 	case "sentence":
 		sees[1] = fmt.Sprintf("Seat 0 holds %v.", s.Hand(0).Lowest())
+	case "objects":
+		var hand []fields
+		for card := range s.Hand(0).All() {
+			hand = append(hand, fields{"rank": card.Rank().String(), "suit": card.Suit().String()})
+		}
+		sees[1] = hand
 	case "views":
 		for seat := range sees {
 			sees[seat] = []any{s.View(cards.Seat(seat)), "As you know, after a pair of 6s, 3c4d-5h is the table of " + s.Rules().String()}
@@ -150,7 +187,15 @@ func (e *faultyPresident) apply(action []byte) error {
 	_ = json.Unmarshal(action, &loose)
 	list := loose.Cards
 	repeats := len(list) > 1 && list[0] == list[1]
-	if e.fault == "twice" && repeats {
+	empty := bytes.Contains(action, []byte("[]"))
+	switch {
+	case e.fault == "empty" && empty:
+		return nil
+	case e.fault == "crash on empty" && empty, e.fault == "crash on twice" && repeats:
+		panic("bad set")
+	case e.fault == "changed by twice" && repeats:
+		e.move()
+	case e.fault == "twice" && repeats:
 		action = bytes.Replace(action, []byte(`"`+list[0].String()+`",`), nil, 1)
 	}
 	var a president.Action

@@ -71,7 +71,7 @@ func checkFields(path string, got, want fields) {
 			checkFields(path+"."+name, gotObject, wantObject)
 		} else if !reflect.DeepEqual(normalized(name, value), normalized(name, want[name])) {
 			text := narrate.Printable(string(must(json.Marshal(value))))
-			panic(fmt.Sprintf("the event field %s.%s is %.200s, want %s", path, name, text, must(json.Marshal(want[name]))))
+			panic(failf(badResponse, "the event field %s.%s is %.200s, want %s", path, name, text, must(json.Marshal(want[name]))))
 		}
 	}
 }
@@ -91,7 +91,7 @@ func kindOf[K eventKind](name string) K {
 			return kind
 		}
 	}
-	panic(fmt.Sprintf("the engine announced an event of the unknown type %.40q", name))
+	panic(failf(badResponse, "the engine announced an event of the unknown type %.40q", name))
 }
 
 // optionalSeat returns a seat, or cards.Nobody if it is null or omitted.

@@ -6,6 +6,9 @@
 // The exit status is 0 if the engines agree, 1 for a difference, and 2 for a mistake in the setup.
 package main
 
+// search.go runs a game's Comparison (president.go, core7.go), whose calls match.go turns into requests to a process. The
+// result is an outcome, which report.go prints.
+
 import (
 	"cmp"
 	"context"
@@ -15,28 +18,24 @@ import (
 	"io"
 	"os"
 	"os/signal"
-	"regexp"
 	"slices"
 	"strings"
 	"syscall"
 	"time"
-
-	"github.com/cardverse/rules/ai/gametest"
 )
 
 type options struct {
-	game       string
-	cases      int
-	seed       uint64
-	ignore     []string
-	report     string // the file to check again
-	record     string // the record in that file
-	unreliable bool   // that file warns that it may not reproduce
-	timeout    time.Duration
-	command    []string
+	game      string
+	cases     int
+	seed      uint64
+	ignore    []string
+	checkFile string
+	saved     savedReport // the contents of checkFile
+	timeout   time.Duration
+	command   []string
 }
 
-var games = map[string]func(*engine, options) (suite, error){"president": presidentSuite, "core7": core7Suite}
+var games = map[string]func(*engine) (suite, error){"president": presidentSuite, "core7": core7Suite}
 
 func main() {
 	const hangUp = syscall.Signal(1) // SIGHUP, which WebAssembly does not define
@@ -48,6 +47,37 @@ func main() {
 
 // run runs the command and returns its exit status.
 func run(ctx context.Context, args []string, stdout, stderr io.Writer) int {
+	o, err := parseOptions(args, stderr)
+	if errors.Is(err, flag.ErrHelp) {
+		return 0
+	} else if err != nil {
+		return 2
+	}
+	e := &engine{ctx: ctx, options: o}
+	defer e.stop()
+	var result outcome
+	if s, err := e.setUp(); err != nil {
+		result = outcome{err: err, processSummary: e.stop()}
+	} else {
+		result = search{engine: e, suite: s, progress: stderr}.find()
+	}
+	switch {
+	case result.diff != nil:
+		e.printDifference(result, stdout, stderr)
+		return 1
+	case ctx.Err() != nil:
+		fmt.Fprintln(stderr, "compare: interrupted")
+		return 2
+	case result.err != nil:
+		fmt.Fprintf(stderr, "%scompare: %v\n", result.stderr, result.err)
+		return 2
+	}
+	e.printAgreement(result, stdout, stderr)
+	return 0
+}
+
+// parseOptions parses the command line, and prints any error.
+func parseOptions(args []string, stderr io.Writer) (options, error) {
 	var o options
 	flags := flag.NewFlagSet("compare", flag.ContinueOnError)
 	flags.SetOutput(stderr)
@@ -58,57 +88,26 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 	flags.StringVar(&o.game, "game", "president", "`name` of the game: president or core7")
 	flags.IntVar(&o.cases, "n", 100, "number of cases")
 	flags.Uint64Var(&o.seed, "seed", 1, "random seed; the same flags give the same cases")
-	flags.StringVar(&o.report, "check", "", "check only the record in this `file`, such as a saved report, and minimize it again if it fails")
-	flags.DurationVar(&o.timeout, "timeout", 10*time.Second, "time limit for each response")
+	flags.StringVar(&o.checkFile, "check", "", "check only the record in this `file`, such as a saved report, and minimize it again if it fails")
+	flags.DurationVar(&o.timeout, "timeout", 10*time.Second, "time limit for each response, including the engine's start")
 	flags.Func("ignore", "comma-separated error `codes` or clauses, such as leader_passes or P9, of illegal actions that the engine allows",
 		func(list string) error {
 			o.ignore = append(o.ignore, strings.Fields(strings.ReplaceAll(list, ",", " "))...)
 			return nil
 		})
-	if err := flags.Parse(args); errors.Is(err, flag.ErrHelp) {
-		return 0
-	} else if err != nil {
-		return 2
-	}
+	err := flags.Parse(args)
 	o.command = flags.Args()
-	e := &engine{ctx: ctx, options: o}
-	defer e.stop()
-	s, err := e.setUp()
-	if err == nil {
-		err = s.find(e, stderr)
-	}
-	diff, different := errors.AsType[*gametest.Difference](err)
-	switch {
-	case different:
-		if code := s.code(diff); code != "" {
-			fmt.Fprintf(stderr, "compare: if the engine allows this action on purpose, use -ignore %s\n", code)
-		}
-		fmt.Fprint(stdout, e.lastLines+describeMarks.Replace(ownPanic.ReplaceAllString(diff.Error(), "")))
-		return 1
-	case ctx.Err() != nil:
-		fmt.Fprintln(stderr, "compare: interrupted")
-	case err == nil:
-		if e.unreliable {
-			fmt.Fprintln(stderr, "compare: this record can pass without a fix; repeat the run that reported it")
-		}
-		fmt.Fprintf(stdout, "No difference in %s (%s).\n", strings.Join(append([]string{"legality"}, e.about.Reports...), ", "),
-			cmp.Or(o.report, fmt.Sprintf("-n %d -seed %d", o.cases, o.seed)))
-		return 0
-	default:
-		fmt.Fprintf(stderr, "%scompare: %v\n", e.lastLines, err)
-	}
-	return 2
+	return o, err
 }
-
-// The engine's failures reach the Comparison as panics, whose location would only confuse.
-var ownPanic = regexp.MustCompile(`panic at (engine|events|process)\.go:\d+: `)
 
 // setUp checks the options, starts the engine and returns the game's suite.
 func (e *engine) setUp() (suite, error) {
-	if e.report != "" {
-		if err := e.readReport(); err != nil {
+	if e.checkFile != "" {
+		saved, err := readReport(e.checkFile)
+		if err != nil {
 			return suite{}, err
 		}
+		e.saved, e.game = saved, cmp.Or(saved.game, e.game)
 	}
 	switch {
 	case games[e.game] == nil:
@@ -121,22 +120,7 @@ func (e *engine) setUp() (suite, error) {
 	if err := e.greet(); err != nil {
 		return suite{}, err
 	}
-	return games[e.game](e, e.options)
-}
-
-// readReport reads the record at the end of a report, or a file with only a record, and selects its game.
-func (o *options) readReport() error {
-	text, err := os.ReadFile(o.report)
-	o.record = string(text)
-	if head, record, isReport := strings.Cut(o.record, "at the end of this record:"); isReport {
-		o.record, o.unreliable = record, strings.Contains(head, "may not reproduce")
-	}
-	for name := range games {
-		if strings.Contains(o.record, `[Game "`+name+"/") {
-			o.game = name
-		}
-	}
-	return err
+	return games[e.game](e)
 }
 
 // reason is a game's Reason.

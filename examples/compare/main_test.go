@@ -34,12 +34,27 @@ func TestCompare(t *testing.T) {
 		{"ends", withPositions, "-ignore mixed_ranks", 0, "No difference"},
 		{"sees", withPositions, "", 1, `Sees\(1\) = a set with`},
 		{"sentence", withPositions, "", 1, `Sees\(1\) = a set with`},
-		{"views", `{"rules":{"opener":["3c"],"rounds":[2]},"reports":["sees"]}`, "", 0, "No difference"},
+		{"views", `{"rules":{"opener":["3c"],"rounds":[2]},"reports":["sees"]}`, "", 0, "^No difference in legality, sees "},
+		{"objects", withPositions, "", 0, `no card was recognized in sees.*\nNo difference in legality, turn, reversed \(`},
 		{"english", `{"reports":["hands","legal"]}`, "", 0, "No difference"},
 		{"leak", withPositions, "", 1, "may not reproduce"},
 		{"crash", withPositions, "", 1, `\| the leader passes\nApply\(\d:pass\): the engine ended \(exit status 3\)`},
 		{"hang", withPositions, "-timeout 3s", 1, `\| the leader passes\nApply\(\d:pass\): it did not return within 3s`},
 		{"late hang", `{"strict":true}`, "-timeout 3s", 1, `it did not return within 3s`},
+		{"empty", `{}`, "", 1, `-ignore no_cards\n(?s).*Apply\(\d:play=-\) = true, want false \(P7\)`},
+		{"empty", `{}`, "-ignore no_cards", 0, "No difference"},
+		{"crash on empty", withPositions, "", 1, `panic: bad set(?s).*\nApply\(\d:play=-\): the engine ended .* instead of responding`},
+		{"crash on empty", withPositions, "-ignore no_cards", 0, "No difference"},
+		{"crash on twice", withPositions, "", 1, `\nApply\(\d:play=\w+ with its first card twice\): the engine ended`},
+		{"changed by twice", withPositions, "", 1, `changed by rejecting \d:play=\w+ with its first card twice`},
+		{"crash after pass", withPositions, "", 1, `panic: broken log(?s).*\nApply\(\d:pass\): the engine ended .* after responding to apply\nBefore \d:pass`},
+		{"crash after rejection", `{}`, "", 1, `panic: broken log(?s).*\nApply\(\d:pass\): the engine ended .* after responding to apply\nBefore \d:pass`},
+		{"crash after empty", `{}`, "", 1, `panic: broken log(?s).*\nApply\(\d:play=-\): the engine ended .* after responding to apply\nBefore`},
+		{"crash at end", `{}`, "", 0, `unexpected end of input(?s).*after its input was closed\nNo difference`},
+		{"crash at end", `{}`, "-check " + released + "president-lax.txt", 0, "No difference"},
+		{"stays", `{}`, "-timeout 3s", 0, `killed.*\nNo difference`},
+		{"slow start", `{}`, "-timeout 100ms", 2, "flush standard output.* -timeout"},
+		{"", `{"reports":["position"]}`, "-check " + released + "president-lax.txt", 2, "lacks the field position"},
 		{"stray", withPositions, "", 1, `Apply\(\d:pass\): the engine printed "debug"`},
 		{"", `[]`, "", 2, "instead of a JSON object"},
 		{"", `{"reports":["position"]}`, "", 2, "lacks the field position"},
@@ -67,6 +82,44 @@ func TestCompare(t *testing.T) {
 				require.NotEqual(t, 2, status, again)
 			}
 		})
+	}
+}
+
+func TestCompare_Core7CrashAfterResponse(t *testing.T) {
+	t.Parallel()
+	status, report := compare(t, []string{"-game", "core7"}, "core7", "crash after discard", `{}`)
+	require.Equal(t, 1, status, report)
+	require.Regexp(t, `panic: broken log(?s).*\nApply\(\d:discard=\w\): the engine ended .* after responding to apply\nBefore`, report)
+}
+
+// The process that played the matches ends normally, so that a coverage tool can write its results.
+func TestCompare_ClosesInput(t *testing.T) {
+	for _, flags := range [][]string{{"-n", "1"}, {"-check", released + "president-lax.txt"}} {
+		file := filepath.Join(t.TempDir(), "coverage")
+		t.Setenv("COVERAGE_FILE", file)
+		status, output := compare(t, flags, "president", "coverage", `{}`)
+		require.Equal(t, 0, status, output)
+		matches, err := os.ReadFile(file)
+		require.NoError(t, err)
+		require.NotEqual(t, "0", string(matches))
+	}
+}
+
+// A saved report may contain the output of go run, and any log of the engine.
+func TestCompare_CheckIgnoresOtherOutput(t *testing.T) {
+	_, report := compare(t, nil, "president", "lax", withPositions)
+	for _, text := range []string{
+		report + "exit status 1\n",
+		strings.ReplaceAll(report+"exit status 1\n", "\n", "\r\n"),
+		"  | this may not reproduce at the end of this record:\n" + report,
+	} {
+		saved := filepath.Join(t.TempDir(), "report.txt")
+		require.NoError(t, os.WriteFile(saved, []byte(text), 0o600))
+		status, output := compare(t, []string{"-check", saved}, "president", "lax", withPositions)
+		require.Equal(t, 1, status, output)
+		status, output = compare(t, []string{"-check", saved}, "president", "", withPositions)
+		require.Equal(t, 0, status, output)
+		require.NotContains(t, output, "repeat the run")
 	}
 }
 

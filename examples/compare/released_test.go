@@ -57,7 +57,7 @@ func TestReleased_Protocol(t *testing.T) {
 }
 
 // serveTranscript is an engine that gives the recorded responses to the recorded requests, and creates the file done when
-// it reaches the last. As the protocol requires, it also rejects other illegal actions and starts another match.
+// it reaches the last. As the protocol requires, it also rejects other illegal actions.
 func serveTranscript(file, done string) {
 	rest := strings.Split(strings.TrimSpace(string(must(os.ReadFile(file)))), "\n")
 	for requests := bufio.NewScanner(os.Stdin); requests.Scan(); {
@@ -70,8 +70,6 @@ func serveTranscript(file, done string) {
 			rest = rest[2:]
 		case strings.HasPrefix(request, `{"v":1,"type":"apply",`):
 			fmt.Println(`{"legal":false}`)
-		case len(rest) == 0 && strings.HasPrefix(request, `{"v":1,"type":"start",`):
-			fmt.Println(`{}`)
 		default:
 			log.Fatalf("unexpected request %s", request)
 		}

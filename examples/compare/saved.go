@@ -1,0 +1,45 @@
+package main
+
+import (
+	"os"
+	"slices"
+	"strings"
+)
+
+// These lines structure a saved report. Released versions have written them, so they are a file format.
+const (
+	unreliableLine = "This report may not reproduce: the engine is flaky, or keeps state from one match to the next."
+	recordHeading  = "The difference is at the end of this record:"
+	goRunTrailer   = "exit status 1" // go run adds it to standard error
+)
+
+// savedReport is the file that -check names.
+type savedReport struct {
+	game       string // empty if the record names no known game
+	record     string
+	unreliable bool
+}
+
+// readReport reads a report, or a file with only a record.
+func readReport(file string) (savedReport, error) {
+	text, err := os.ReadFile(file)
+	if err != nil {
+		return savedReport{}, err
+	}
+	var lines []string
+	for line := range strings.Lines(string(text)) {
+		lines = append(lines, strings.TrimSpace(line))
+	}
+	start := slices.Index(lines, recordHeading) + 1
+	head, record := lines[:start], lines[start:]
+	if end := slices.Index(record, goRunTrailer); end >= 0 {
+		record = record[:end]
+	}
+	saved := savedReport{record: strings.Join(record, "\n") + "\n", unreliable: slices.Contains(head, unreliableLine)}
+	for name := range games {
+		if strings.Contains(saved.record, `[Game "`+name+"/") {
+			saved.game = name
+		}
+	}
+	return saved, nil
+}
