@@ -2,6 +2,7 @@ package ai
 
 import (
 	"errors"
+	"runtime"
 
 	"github.com/cardverse/rules/cards"
 )
@@ -33,6 +34,15 @@ func (e *BotError) Unwrap() error {
 	return e.Err
 }
 
+// Stack returns the stack trace of a panic, or "" if the failure is of another kind. It is for the server's log, not for
+// players: the arguments in it can reveal hidden cards.
+func (e *BotError) Stack() string {
+	if p, ok := e.Unwrap().(*panicError); ok {
+		return p.stack
+	}
+	return ""
+}
+
 var (
 	// ErrStalled means that a bot did not return within twice [Table.Limit].
 	ErrStalled = errors.New("timed out")
@@ -41,27 +51,38 @@ var (
 )
 
 // panicError is a panic as an error.
-type panicError struct{ text string }
+type panicError struct{ text, stack string }
 
-func (e panicError) Error() string { return ErrPanic.Error() + ": " + e.text }
+func (e *panicError) Error() string { return ErrPanic.Error() + ": " + e.text }
 
-func (e panicError) Unwrap() error { return ErrPanic }
+func (e *panicError) Unwrap() error { return ErrPanic }
 
-// panicked converts a panic value to an error. It avoids fmt to keep
-// WebAssembly builds small.
-func panicked(value any) (err error) {
+// maxStackBytes is enough for the 100 frames to which the runtime limits a trace.
+const maxStackBytes = 64 << 10
+
+// panicked converts a panic value to an error. The deferred function that recovers must call it, while the stack still
+// contains the origin of the panic. It avoids fmt and runtime/debug to keep WebAssembly builds small.
+func panicked(value any) error {
+	stack := make([]byte, maxStackBytes)
+	n := runtime.Stack(stack, false)
+	return &panicError{text: panicText(value), stack: string(stack[:n])}
+}
+
+// panicText returns the text of a panic value.
+func panicText(value any) (text string) {
+	const none = "no text"
 	defer func() {
 		if recover() != nil { // its Error or String method panicked
-			err = panicError{"no text"}
+			text = none
 		}
 	}()
 	switch value := value.(type) {
 	case error:
-		return panicError{value.Error()}
+		return value.Error()
 	case interface{ String() string }:
-		return panicError{value.String()}
+		return value.String()
 	case string:
-		return panicError{value}
+		return value
 	}
-	return panicError{"no text"}
+	return none
 }

@@ -44,6 +44,7 @@ var edgeCaseCalls = map[string]func(ctx context.Context, pick func(int) int){
 	},
 	"ai.BotError.Error":  func(context.Context, func(int) int) { _ = new(ai.BotError).Error() },
 	"ai.BotError.Unwrap": func(context.Context, func(int) int) { _ = new(ai.BotError).Unwrap() },
+	"ai.BotError.Stack":  func(context.Context, func(int) int) { _ = new(ai.BotError).Stack() },
 	"ai.BotError.UnmarshalYAML": func(context.Context, func(int) int) {
 		_ = new(ai.BotError).UnmarshalYAML(func(any) error { return nil })
 	},

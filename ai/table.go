@@ -3,6 +3,7 @@ package ai
 import (
 	"context"
 	"errors"
+	"math"
 	"time"
 
 	"github.com/cardverse/rules/cards"
@@ -68,6 +69,11 @@ func (t *Table[S, V, A, E, O]) Play(ctx context.Context, match *game.Host[S, V, 
 //
 // Simultaneous moves are applied one at a time but stay hidden until the rules
 // reveal them.
+//
+// If ctx is canceled while a bot thinks, Step applies nothing and returns
+// [context.Canceled]. If its deadline passes, the move that the bot then returns
+// is still played, so a deadline can serve as thinking time. In both cases Step
+// waits for a bot that ignores its context, for up to twice Limit if that is set.
 func (t *Table[S, V, A, E, O]) Step(ctx context.Context, match *game.Host[S, V, A, E, O]) (bool, error) {
 	if match == nil {
 		return false, ErrMatch
@@ -91,14 +97,23 @@ func (t *Table[S, V, A, E, O]) Step(ctx context.Context, match *game.Host[S, V, 
 	}
 	for seat := range pending.All() {
 		if int(seat) < len(t.Bots) && t.Bots[seat] != nil {
-			a, err := t.choose(ctx, match.View(seat), match.Observations(seat, 0))
-			if err == nil {
-				err = t.apply(match, seat, a)
-			}
+			err := t.move(ctx, match, seat)
 			return err == nil, err
 		}
 	}
 	return false, nil
+}
+
+// move applies the action of a seat's bot.
+func (t *Table[S, V, A, E, O]) move(ctx context.Context, match *game.Host[S, V, A, E, O], seat cards.Seat) error {
+	a, err := t.choose(ctx, match.View(seat), match.Observations(seat, 0))
+	switch {
+	case ctx.Err() == context.Canceled: // an interrupted search returns its best move so far, without an error
+		return context.Canceled
+	case err != nil:
+		return err
+	}
+	return t.apply(match, seat, a)
 }
 
 // deal applies the chance seat's actions.
@@ -180,7 +195,7 @@ func (t *Table[S, V, A, E, O]) ask(ctx context.Context, bot Bot[V, O, A], view V
 		a, err := callBot(limited, bot, view, past)
 		replies <- reply{a, err}
 	}()
-	timeout := time.NewTimer(2 * t.Limit)
+	timeout := time.NewTimer(2 * min(t.Limit, math.MaxInt64/2))
 	defer timeout.Stop()
 	select {
 	case r := <-replies:

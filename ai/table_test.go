@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"math"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -249,6 +250,87 @@ func TestPlay_CanceledAfterLastAction(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, president.Over, state.Phase())
 	require.Error(t, ctx.Err())
+}
+
+// dealtMatch returns a table of random bots, and a match in which seat 0 is to lead.
+func dealtMatch(t *testing.T) (presidentTable, *president.Host) {
+	table, start := newPresidentTable(t, 1)
+	match := game.NewHost(start, 4)
+	_, err := table.Step(t.Context(), match)
+	require.NoError(t, err)
+	return table, match
+}
+
+// Expert returns its best move so far when its context ends. A deadline is thinking time, but a cancellation is not.
+func TestStep_ContextEndsDuringSearch(t *testing.T) {
+	for _, c := range []struct {
+		name       string
+		limit      time.Duration
+		asFallback bool
+		want       error // also selects a cancellation before the deadline
+	}{
+		{name: "canceled", want: context.Canceled},
+		{name: "canceled with a limit", limit: time.Hour, want: context.Canceled},
+		{name: "canceled in the fallback", asFallback: true, want: context.Canceled},
+		{name: "deadline"},
+		{name: "deadline in the fallback", asFallback: true},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+			defer cancel()
+			if c.want != nil {
+				time.AfterFunc(time.Second, cancel)
+			}
+			pick := seededPick(1)
+			expert, err := presidentbot.New(ai.Expert, func(n int) int {
+				<-ctx.Done() // the search has begun
+				return pick(n)
+			})
+			require.NoError(t, err)
+			table, match := dealtMatch(t)
+			table.Bots[0], table.Limit = expert, c.limit
+			if c.asFallback {
+				table.Bots[0], table.Fallback = presidentFunc(panickingBot), expert
+			}
+			moved, err := table.Step(ctx, match)
+			require.Error(t, ctx.Err(), c.name)
+			require.Equal(t, c.want, err, c.name)
+			require.Equal(t, c.want == nil, moved, c.name)
+			require.Equal(t, moved, match.Made(0) == 1, c.name)
+		})
+	}
+}
+
+func panickingBot(context.Context, president.View, []president.Observation) (president.Action, error) {
+	panic("no cards")
+}
+
+func TestBotError_Stack(t *testing.T) {
+	for _, limit := range []time.Duration{0, time.Hour} {
+		table, match := dealtMatch(t)
+		table.Bots[0], table.Limit = presidentFunc(panickingBot), limit
+		var failure *ai.BotError
+		require.ErrorAs(t, table.Play(t.Context(), match), &failure)
+		require.EqualError(t, failure, "ai: the bot on seat 0: panic: no cards")
+		require.Regexp(t, `panickingBot\(.*\n.*table_test.go:\d+`, failure.Stack())
+	}
+	require.Empty(t, (&ai.BotError{Err: ai.ErrStalled}).Stack())
+	require.Empty(t, (*ai.BotError)(nil).Stack())
+}
+
+func TestStep_HugeLimit(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		for _, limit := range []time.Duration{math.MaxInt64, math.MaxInt64/2 + 1} {
+			table, match := dealtMatch(t)
+			table.Limit = limit
+			table.Bots[0] = presidentFunc(func(ctx context.Context, v president.View, _ []president.Observation) (president.Action, error) {
+				time.Sleep(time.Hour)
+				return firstDistinct(v), ctx.Err()
+			})
+			_, err := table.Step(t.Context(), match)
+			require.NoError(t, err)
+		}
+	})
 }
 
 func TestPlay_MissingBotOrDeal(t *testing.T) {
