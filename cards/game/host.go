@@ -126,8 +126,9 @@ func (m *match[S, V, A, E, O]) recordAction(a A, seen int) {
 	}
 }
 
-// checkpointInterval bounds the number of actions that stateAfter replays.
-const checkpointInterval = 256
+// checkpointInterval bounds the number of actions that stateAfter replays, which most updates need. A state for so
+// many actions takes little memory beside their observations.
+const checkpointInterval = 16
 
 // stateAfter returns the state after the first n actions, before any termination.
 func (m *match[S, V, A, E, O]) stateAfter(n int) S {
@@ -191,7 +192,7 @@ func (m *match[S, V, A, E, O]) isPlayer(seat cards.Seat) bool {
 
 // Receipt describes an accepted submission.
 type Receipt struct {
-	Action   int  // the action's index in [Host.Actions]
+	Action   int  // the action's index in [Host.Actions], which restarts at 0 in a [Host.Snapshot]
 	Seen     int  // the number of observations before it, for [Host.Observations]
 	Repeated bool // this was a retry, and changed nothing
 }

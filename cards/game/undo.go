@@ -12,7 +12,7 @@ var errCounters = errors.New("game: cannot undo: the sequence numbers would exce
 
 // Undo takes back the last n actions with their comments, and any termination. Undo(0) removes only a termination, and
 // does nothing without one. It fails if n exceeds the length of [Host.Actions] or if a sequence number would exceed
-// 2^30, and then changes nothing.
+// 2^30, and then changes nothing. It replays the actions that remain, so its cost grows with the length of the match.
 //
 // Every seat's [Host.Made] jumps ahead, so [Host.Submit] returns [ErrStale] for any move that was chosen before the
 // undo, even one that was kept. The record stores this in Tags.Prior. [Host.Observed] goes back, so a match whose
@@ -50,7 +50,8 @@ func (h *Host[S, V, A, E, O]) Undo(n int) error {
 // the history and its comments. Its record is a start position, whatever the length of the match.
 //
 // Clients keep their cursors and sequence numbers. Retrying an action from before the snapshot returns [ErrStale], and
-// those actions cannot be undone.
+// those actions cannot be undone. Receipt.Action counts from 0 again. Bots lose the earlier observations too, from which
+// President's Expert infers the hands, so it is best to take snapshots between rounds.
 func (h *Host[S, V, A, E, O]) Snapshot() *Host[S, V, A, E, O] {
 	m, tags := h.match(), h.Tags()
 	start := m.stateAfter(len(m.actions))

@@ -67,40 +67,58 @@ func advance[V, O any](view V, observations []O) (V, bool) {
 
 // Update returns the update for a seat's [Client] with the given cursor, which is "" for a new client. It accepts any
 // string, and the result always applies to the client with that cursor: if the client's view is not part of this Host's
-// history, the update contains the whole view. An unknown seat is a spectator.
+// history, the update contains the whole view. An unknown seat is a spectator. The caller may modify the update.
+//
+// Save the match before sending updates, or a crash can take back moves and deals that players have already seen.
 //
 // The Host keeps no state for its clients. A server that pushes updates remembers the Cursor of the last one that it
 // sent on each connection, and replaces it with the client's when the client reports [ErrResync].
 //
 // For a custom game, updates contain observations only if the view has a MarshalJSON method. They omit the view only if
-// it is also an [Advancer], as in CORE7 and President.
+// it is also an [Advancer], as in CORE7 and President. A method Equal(V) bool makes them faster; views that it calls equal
+// must have the same JSON.
 func (h *Host[S, V, A, E, O]) Update(seat cards.Seat, from string) Update[V, O] {
-	m, view, client := h.match(), h.View(seat), parseCursor(from)
+	view, client := h.View(seat), parseCursor(from)
 	current := h.cursor(seat, view, client.serial+1)
-	u := Update[V, O]{From: from, Cursor: current.String(), Made: h.Made(seat), Termination: m.termination, View: &view}
-	if client.hash == 0 || client.observed < m.prior.Observed || client.observed > current.observed {
-		return u
+	u := Update[V, O]{From: from, Cursor: current.String(), Made: h.Made(seat), Termination: h.match().termination}
+	clientView, known := view, client.hash != 0 && client.hash == current.hash
+	if client.observed != current.observed {
+		if clientView, known = h.match().earlierView(seat, client); known {
+			u.Observations = slices.Clone(h.Observations(seat, client.observed))
+		}
 	}
-	clientView := view
-	if client.observed < current.observed {
-		numActions, _ := slices.BinarySearch(m.observedBefore, client.observed-m.prior.Observed)
-		clientView = m.stateAfter(numActions).View(seat)
-	}
-	if hashOf(clientView) != client.hash {
-		return u
-	}
-	if client.observed < current.observed {
-		u.Observations = h.Observations(seat, client.observed)
-	}
-	// A variant can reuse a View whose Advance knows only the base rules, so check the client's computation.
-	if next, ok := advance(clientView, u.Observations); ok && hashOf(next) == current.hash {
-		u.View = nil
+	if !known || !advancesTo(clientView, u.Observations, view, current.hash) {
+		u.View = new(view)
 	}
 	return u
 }
 
-// UpToDate reports whether a seat's [Client] with the given cursor has the current view, observations, sequence number
-// and termination. A long-polling server holds a request until this is false, and then responds with [Host.Update].
+// earlierView returns the view of a client that is behind, and reports whether that view is in the history.
+func (m *match[S, V, A, E, O]) earlierView(seat cards.Seat, client cursor) (view V, known bool) {
+	if client.hash == 0 || client.observed < m.prior.Observed || client.observed > m.prior.Observed+m.observed() {
+		return view, false
+	}
+	numActions, _ := slices.BinarySearch(m.observedBefore, client.observed-m.prior.Observed)
+	view = m.stateAfter(numActions).View(seat)
+	return view, hashOf(view) == client.hash
+}
+
+// advancesTo reports whether a client can compute the view want, whose hash is given, from its own view and the
+// observations. That can fail in a variant that reuses a View whose Advance knows only the base rules.
+func advancesTo[V, O any](view V, observations []O, want V, wantHash uint64) bool {
+	next, ok := advance(view, observations)
+	if !ok {
+		return false
+	}
+	if v, ok := any(next).(interface{ Equal(V) bool }); ok && v.Equal(want) { // much cheaper than a hash
+		return true
+	}
+	return hashOf(next) == wantHash
+}
+
+// UpToDate reports whether a seat's [Client] with the given cursor has the current view, sequence number and termination,
+// and the current number of observations; it does not compare their content. A long-polling server holds a request until
+// this is false, and then responds with [Host.Update].
 //
 // It reports false for a view without a MarshalJSON method.
 func (h *Host[S, V, A, E, O]) UpToDate(seat cards.Seat, from string) bool {

@@ -267,3 +267,19 @@ func TestUpdate_JSONErrors(t *testing.T) {
 		require.Equal(t, before, u)
 	}
 }
+
+func TestUpdate_CallerOwnsObservations(t *testing.T) {
+	record := core7test.Random(core7.Default(), nil)
+	host, err := core7.NewHost(record.Rules)
+	require.NoError(t, err)
+	cursor := host.Update(0, "").Cursor
+	_, err = host.Apply(record.Actions...)
+	require.NoError(t, err)
+
+	history := slices.Clone(host.Observations(0, 0))
+	update := host.Update(0, cursor)
+	require.Equal(t, history, update.Observations)
+	slices.Reverse(update.Observations)
+	require.Equal(t, history, host.Observations(0, 0))
+	require.Zero(t, testing.AllocsPerRun(10, func() { host.Observations(0, 0) }))
+}
