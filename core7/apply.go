@@ -1,10 +1,6 @@
 package core7
 
-import (
-	"slices"
-
-	"github.com/cardverse/rules/cards"
-)
+import "github.com/cardverse/rules/cards"
 
 // Apply applies an action and returns the new state and the resulting events, in order. If the action is illegal, it
 // returns s unchanged, no events and an *[IllegalError]. It never panics.
@@ -15,8 +11,7 @@ func (s State) Apply(a Action) (State, []Event, error) {
 	if reason != 0 {
 		return s, nil, &IllegalError{a, reason, s.Pending()}
 	}
-	var buf [maxEvents]Event
-	return next, slices.Clone(s.appendEvents(buf[:0], a, next)), nil
+	return next, s.appendEvents(make([]Event, 0, s.numEvents(next)), a, next), nil
 }
 
 // AppendApply is Apply with the events appended to dst, which it returns unchanged on error. For a legal action it does

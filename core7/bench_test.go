@@ -1,9 +1,12 @@
 package core7_test
 
 import (
+	"encoding/json"
 	"math/bits"
 	"math/rand/v2"
 	"testing"
+
+	"github.com/stretchr/testify/require"
 
 	"github.com/cardverse/rules/core7"
 	"github.com/cardverse/rules/core7/core7test"
@@ -81,7 +84,7 @@ func BenchmarkAppendApply(b *testing.B) {
 }
 
 func BenchmarkRecordHost(b *testing.B) {
-	record := core7test.Random(core7.Default(), rand.New(rand.NewPCG(1, 2)).IntN)
+	record := randomRecord()
 	b.ReportAllocs()
 	for b.Loop() {
 		if _, err := record.Host(); err != nil {
@@ -170,5 +173,82 @@ func BenchmarkParseMove(b *testing.B) {
 		if _, err := view.ParseMove(texts[i%len(texts)]); err != nil {
 			b.Fatal(err)
 		}
+	}
+}
+
+// randomRecord returns a match under the default rules.
+func randomRecord() core7.Record {
+	return core7test.Random(core7.Default(), rand.New(rand.NewPCG(1, 2)).IntN)
+}
+
+// BenchmarkUpdate measures an update at each point of a match, for a client that is one action behind and for one that
+// is up to date.
+func BenchmarkUpdate(b *testing.B) {
+	record := randomRecord()
+	var hosts []*core7.Host
+	var cursors []string
+	for n := range len(record.Actions) + 1 {
+		host, err := core7.Record{Rules: record.Rules, Actions: record.Actions[:n]}.Host()
+		require.NoError(b, err)
+		hosts = append(hosts, host)
+		cursors = append(cursors, host.Update(0, "").Cursor)
+	}
+	for behind, name := range []string{"nothing new", "one action"} {
+		b.Run(name, func(b *testing.B) {
+			b.ReportAllocs()
+			for i := 0; b.Loop(); i++ {
+				n := 1 + i%len(record.Actions)
+				hosts[n].Update(0, cursors[n-behind])
+			}
+		})
+	}
+}
+
+// plainRecord has the JSON of a Record without any methods, as a baseline for encoding/json.
+type plainRecord struct {
+	V        int    `json:"v"`
+	Game     string `json:"game"`
+	Revision string `json:"revision"`
+	Tags     struct {
+		Players  []string `json:"players"`
+		Date     string   `json:"date"`
+		Event    string   `json:"event"`
+		Finished bool     `json:"finished"`
+		Extra    []string `json:"extra"`
+	} `json:"tags"`
+	Rules struct {
+		Cycle string `json:"cycle"`
+	} `json:"rules"`
+	Actions []struct {
+		Type  string   `json:"type"`
+		Seat  int      `json:"seat"`
+		Hand  []string `json:"hand,omitempty"`
+		Color string   `json:"color,omitempty"`
+	} `json:"actions"`
+}
+
+func BenchmarkWriteRecord(b *testing.B) {
+	record := randomRecord()
+	var plain plainRecord
+	require.NoError(b, json.Unmarshal([]byte(marshalJSON(b, record)), &plain))
+	require.Equal(b, marshalJSON(b, record), marshalJSON(b, plain))
+	for _, form := range []struct {
+		name    string
+		marshal func() ([]byte, error)
+	}{
+		{"MarshalText", record.MarshalText},
+		{"MarshalBinary", record.MarshalBinary},
+		{"MarshalJSON", record.MarshalJSON},
+		{"json.Marshal", func() ([]byte, error) { return json.Marshal(&record) }},
+		{"plain struct", func() ([]byte, error) { return json.Marshal(&plain) }},
+	} {
+		b.Run(form.name, func(b *testing.B) {
+			b.ReportAllocs()
+			for b.Loop() {
+				if _, err := form.marshal(); err != nil {
+					b.Fatal(err)
+				}
+			}
+		})
 	}
 }

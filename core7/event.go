@@ -98,6 +98,15 @@ func (e Event) Public() bool { return e.kind != Chosen && e.kind != Locked }
 // maxEvents is the maximum number of events per action. The last lock of a match produces Locked, Revealed and Ended.
 const maxEvents = 3
 
+// numEvents returns the number of events that appendEvents appends for an action that led from s to next.
+func (s State) numEvents(next State) int {
+	n := 1 + next.pile.count() - s.pile.count()
+	if next.phase == Over {
+		n++
+	}
+	return n
+}
+
 // appendEvents appends the events of the action a, which led from s to next.
 func (s State) appendEvents(list []Event, a Action, next State) []Event {
 	switch a.kind {
@@ -111,7 +120,8 @@ func (s State) appendEvents(list []Event, a Action, next State) []Event {
 	if n := next.pile.count(); n > s.pile.count() {
 		list = append(list, Event{kind: Revealed, seat: cards.Nobody, number: uint8(n), round: next.round(n - 1)})
 	}
-	if result, over := next.Result(); over {
+	if next.phase == Over {
+		result, _ := next.Result()
 		list = append(list, Event{kind: Ended, seat: cards.Nobody, result: result})
 	}
 	return list

@@ -93,7 +93,25 @@ func (a Action) Append(dst []byte) []byte {
 
 // AppendText is like Append but returns an error if the result could not be parsed back.
 func (a Action) AppendText(dst []byte) ([]byte, error) {
-	return notation.AppendText(dst, a.String(), ParseAction)
+	if err := a.checkEncodable(); err != nil {
+		return dst, err
+	}
+	return a.Append(dst), nil
+}
+
+// checkEncodable returns the parser's error if the encoded action could not be decoded again.
+func (a Action) checkEncodable() error {
+	if a.wellFormed() {
+		return nil
+	}
+	_, err := ParseAction(a.String())
+	return err
+}
+
+// wellFormed reports whether all parts of the action are in range, in which case it can be read back.
+func (a Action) wellFormed() bool {
+	return 0 <= a.seat && a.seat <= cards.MaxSeat &&
+		(a.kind == KindChoose || (a.kind == KindLock || a.kind == KindDiscard) && a.color.Valid())
 }
 
 // MarshalText returns the action in notation, for flags, XML, YAML and map keys (but not in encoding/json/v2).
@@ -277,7 +295,7 @@ func (r Record) checkEncodable() error {
 		return notation.TooMany(0, limit)
 	}
 	for _, a := range r.Actions {
-		if _, err := a.AppendText(nil); err != nil {
+		if err := a.checkEncodable(); err != nil {
 			return err
 		}
 	}

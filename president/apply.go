@@ -2,7 +2,6 @@ package president
 
 import (
 	"math/bits"
-	"slices"
 
 	"github.com/cardverse/rules/cards"
 )
@@ -18,7 +17,10 @@ func (s State) Apply(a Action) (State, []Event, error) {
 		return s, nil, &IllegalError{a, reason, s.Pending()}
 	}
 	var buf [maxEvents]Event
-	return next, slices.Clone(s.appendEvents(buf[:0], a, effects, &next)), nil
+	buffered := s.appendEvents(buf[:0], a, effects, &next)
+	events := make([]Event, len(buffered)) // faster than slices.Clone, which goes through append
+	copy(events, buffered)
+	return next, events, nil
 }
 
 // AppendApply is Apply with the events appended to dst, which it returns unchanged on error. For a legal action it does

@@ -1,10 +1,13 @@
 package president_test
 
 import (
+	"encoding/json"
 	"fmt"
 	"math/bits"
 	"math/rand/v2"
 	"testing"
+
+	"github.com/stretchr/testify/require"
 
 	"github.com/cardverse/rules/president"
 	"github.com/cardverse/rules/president/presidenttest"
@@ -134,7 +137,7 @@ func BenchmarkAppendApply(b *testing.B) {
 }
 
 func BenchmarkRecordHost(b *testing.B) {
-	record := presidenttest.Random(president.Default(4), rand.New(rand.NewPCG(1, 2)).IntN)
+	record := randomRecord()
 	b.ReportAllocs()
 	for b.Loop() {
 		if _, err := record.Host(); err != nil {
@@ -233,5 +236,84 @@ func BenchmarkParseMove(b *testing.B) {
 		if _, err := view.ParseMove(texts[i%len(texts)]); err != nil {
 			b.Fatal(err)
 		}
+	}
+}
+
+// randomRecord returns a match under the default rules.
+func randomRecord() president.Record {
+	return presidenttest.Random(president.Default(4), rand.New(rand.NewPCG(1, 2)).IntN)
+}
+
+// BenchmarkUpdate measures an update at each point of a match, for a client that is one action behind and for one that
+// is up to date.
+func BenchmarkUpdate(b *testing.B) {
+	record := randomRecord()
+	var hosts []*president.Host
+	var cursors []string
+	for n := range len(record.Actions) + 1 {
+		host, err := president.Record{Rules: record.Rules, Actions: record.Actions[:n]}.Host()
+		require.NoError(b, err)
+		hosts = append(hosts, host)
+		cursors = append(cursors, host.Update(0, "").Cursor)
+	}
+	for behind, name := range []string{"nothing new", "one action"} {
+		b.Run(name, func(b *testing.B) {
+			b.ReportAllocs()
+			for i := 0; b.Loop(); i++ {
+				n := 1 + i%len(record.Actions)
+				hosts[n].Update(0, cursors[n-behind])
+			}
+		})
+	}
+}
+
+// plainRecord has the JSON of a Record without any methods, as a baseline for encoding/json.
+type plainRecord struct {
+	V        int    `json:"v"`
+	Game     string `json:"game"`
+	Revision string `json:"revision"`
+	Tags     struct {
+		Players  []string `json:"players"`
+		Date     string   `json:"date"`
+		Event    string   `json:"event"`
+		Finished bool     `json:"finished"`
+		Extra    []string `json:"extra"`
+	} `json:"tags"`
+	Rules struct {
+		Players    int    `json:"players"`
+		Rounds     int    `json:"rounds"`
+		Revolution bool   `json:"revolution"`
+		Leader     string `json:"leader"`
+	} `json:"rules"`
+	Actions []struct {
+		Type  string   `json:"type"`
+		Seat  int      `json:"seat"`
+		Cards []string `json:"cards,omitempty"`
+	} `json:"actions"`
+}
+
+func BenchmarkWriteRecord(b *testing.B) {
+	record := randomRecord()
+	var plain plainRecord
+	require.NoError(b, json.Unmarshal([]byte(marshalJSON(b, record)), &plain))
+	require.Equal(b, marshalJSON(b, record), marshalJSON(b, plain))
+	for _, form := range []struct {
+		name    string
+		marshal func() ([]byte, error)
+	}{
+		{"MarshalText", record.MarshalText},
+		{"MarshalBinary", record.MarshalBinary},
+		{"MarshalJSON", record.MarshalJSON},
+		{"json.Marshal", func() ([]byte, error) { return json.Marshal(&record) }},
+		{"plain struct", func() ([]byte, error) { return json.Marshal(&plain) }},
+	} {
+		b.Run(form.name, func(b *testing.B) {
+			b.ReportAllocs()
+			for b.Loop() {
+				if _, err := form.marshal(); err != nil {
+					b.Fatal(err)
+				}
+			}
+		})
 	}
 }

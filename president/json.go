@@ -134,17 +134,10 @@ func (a Action) write(w *wire.Writer) {
 //
 // An action that could not be read back (no kind, invalid card bits, a seat out of range) is an error.
 func (a Action) MarshalJSON() ([]byte, error) {
-	if !a.wellFormed() {
-		if _, err := a.AppendText(nil); err != nil {
-			return nil, err
-		}
+	if err := a.checkEncodable(); err != nil {
+		return nil, err
 	}
 	return wire.Marshal(a, Action.write), nil
-}
-
-// wellFormed reports whether all parts of the action are in range, in which case it can be read back.
-func (a Action) wellFormed() bool {
-	return 0 <= a.seat && a.seat <= cards.MaxSeat && KindDeal <= a.kind && a.kind <= KindReturn && a.cards.Valid()
 }
 
 // UnmarshalJSON reads an action, or a string with its text; cards may come in any order. It does not check whether the
@@ -329,6 +322,7 @@ func (r Record) MarshalJSON() ([]byte, error) {
 }
 
 func (r Record) write(w *wire.Writer) {
+	w.Grow(512 + 40*len(r.Actions)) // enough for a typical record
 	w.Open()
 	w.Head(jsonVersion, gameName, Revision, r.Tags)
 	r.Rules.write(w.Name("rules"))

@@ -18,6 +18,9 @@ import (
 func AppendRecord[A interface{ Append([]byte) []byte }](
 	dst []byte, game, revision, rules, start string, tags cards.Tags, actions []A, comments cards.Comments,
 ) []byte {
+	if dst == nil {
+		dst = make([]byte, 0, 256+12*len(actions)) // enough for a typical record
+	}
 	dst = appendHead(dst, game, revision, rules, start, tags)
 	for i, a := range actions {
 		if dst = a.Append(dst); len(comments) == 0 || comments[0].Action != i {
