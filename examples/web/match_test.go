@@ -78,3 +78,33 @@ func TestReveal(t *testing.T) {
 	b.until(`document.querySelector(".seats .state").textContent === "locked" || document.querySelector(".prompt").textContent.includes("discard")`)
 	require.Equal(t, 2, ask[int](b, `document.querySelectorAll(".duel.open .color").length`))
 }
+
+// The result appears even if the player ends the match while the page is still asking whether a bot has to act.
+func TestLastLockDuringRun(t *testing.T) {
+	t.Parallel()
+	b := open(t, phone)
+	b.loaded()
+	b.click("input[value=core7]")
+	b.click(".start")
+	b.next()
+	for range 7 {
+		b.click(".stock [data-card=gray]") // every round is then a tie, so the match ends with a lock
+	}
+	b.playUntil(`probe.sent.act === 6`)
+	lock := func() {
+		for sent := ask[int](b, `probe.sent.act`); ask[int](b, `probe.sent.act`) == sent; {
+			b.click(".hand .can")
+		}
+		b.until(`!probe.awaits("act") && probe.awaits("run")`)
+	}
+	ask[any](b, `probe.hold("run")`)
+	lock()
+
+	// One request locks the bot's last card. The next is held until the player has locked too.
+	runs := ask[int](b, `(probe.release(), probe.hold("run"), probe.sent.run)`)
+	b.until(fmt.Sprintf(`probe.sent.run > %d`, runs))
+	lock()
+	ask[any](b, `probe.release()`)
+	b.settle()
+	require.Len(t, b.texts(".result.over"), 1)
+}

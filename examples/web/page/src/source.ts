@@ -116,10 +116,16 @@ export class LocalMatch implements Source {
     while (!this.acted && !this.undoing.signal.aborted) {
       const { actions, waits } = await (await this.match).run({ most: 1, signal: this.undoing.signal });
       if (actions > 0) break;
-      if (waits === "nobody") return false;
+      if (waits === "nobody") return this.hasNews(); // the person may have made the last move meanwhile
       if (!this.acted && !this.undoing.signal.aborted) await this.rest(); // for the person
     }
     return true;
+  }
+
+  /** Reports whether the match has moved on since the last step that was shown. */
+  private async hasNews(): Promise<boolean> {
+    const { observed } = await (await this.match).seat(this.seat).view();
+    return observed > this.told;
   }
 
   /** Waits until the person does something, or for some milliseconds. */
