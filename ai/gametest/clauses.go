@@ -34,23 +34,8 @@ func Clauses(t T, folder, prefix string, last int, bare ...string) {
 		t.Fatalf("%v", err)
 		return
 	}
-	functions, tests, table := map[string]string{}, map[string]bool{}, ""
-	for name, file := range files {
-		for _, decl := range file.Decls {
-			f, ok := decl.(*ast.FuncDecl)
-			switch {
-			case !ok:
-			case strings.HasSuffix(name, "_test.go"):
-				tests[f.Name.Name] = true
-			default:
-				functions[nameOf(f)] = textOf(file, f)
-			}
-		}
-		if !strings.HasSuffix(name, "_test.go") && file.Doc != nil {
-			table += file.Doc.Text()
-		}
-	}
-	rows := commentRows(table, prefix)
+	source := indexSource(files)
+	rows := commentRows(source.comment, prefix)
 	if len(rows) == 0 {
 		readme, err := fs.ReadFile(os.DirFS(folder), "README.md")
 		if err != nil && last > 0 {
@@ -69,22 +54,57 @@ func Clauses(t T, folder, prefix string, last int, bare ...string) {
 		if clause == fmt.Sprint(prefix, next) {
 			next++
 		}
-		exempt := slices.Contains(bare, clause)
-		text, known := functions[function]
-		switch {
-		case clause != fmt.Sprint(prefix, next-1):
+		if clause != fmt.Sprint(prefix, next-1) {
 			t.Fatalf("%s is out of order: expected %s%d", clause, prefix, next)
-		case function == "-" && !exempt:
-			t.Fatalf("%s has no function", clause)
-		case function != "-" && (!known || !regexp.MustCompile(`\b`+clause+`\b`).MatchString(text)):
-			t.Fatalf("function %s does not exist or does not mention %s", function, clause)
-		case (test != "-" || !exempt) && (!tests[test] || !strings.HasPrefix(test, "Test"+clause+"_")):
-			t.Fatalf("test %s does not exist or is not named after %s", test, clause)
+		} else if err := source.checkRow(clause, function, test, slices.Contains(bare, clause)); err != nil {
+			t.Fatalf("%v", err)
 		}
 	}
 	if next != last+1 {
 		t.Fatalf("the table ends before %s%d", prefix, next)
 	}
+}
+
+// sourceIndex contains the parts of a package that a clause index refers to.
+type sourceIndex struct {
+	functions map[string]string // the comments and identifiers of each function
+	tests     map[string]bool
+	comment   string // the package comment
+}
+
+func indexSource(files map[string]*ast.File) sourceIndex {
+	source := sourceIndex{functions: map[string]string{}, tests: map[string]bool{}}
+	for name, file := range files {
+		for _, decl := range file.Decls {
+			f, ok := decl.(*ast.FuncDecl)
+			switch {
+			case !ok:
+			case strings.HasSuffix(name, "_test.go"):
+				source.tests[f.Name.Name] = true
+			default:
+				source.functions[nameOf(f)] = textOf(file, f)
+			}
+		}
+		if !strings.HasSuffix(name, "_test.go") && file.Doc != nil {
+			source.comment += file.Doc.Text()
+		}
+	}
+	return source
+}
+
+// checkRow returns an error unless a function and a test belong to a clause. An exempt clause may have - for either.
+func (s sourceIndex) checkRow(clause, function, test string, exempt bool) error {
+	switch {
+	case function == "-" && !exempt:
+		return fmt.Errorf("%s has no function", clause)
+	case function != "-" && !regexp.MustCompile(`\b`+clause+`\b`).MatchString(s.functions[function]):
+		return fmt.Errorf("function %s does not exist or does not mention %s", function, clause)
+	case test == "-" && exempt:
+		return nil
+	case !s.tests[test] || !strings.HasPrefix(test, "Test"+clause+"_"):
+		return fmt.Errorf("test %s does not exist or is not named after %s", test, clause)
+	}
+	return nil
 }
 
 // commentRows returns the cells of the indented lines of a doc comment that start with a clause.

@@ -1,9 +1,16 @@
 package gametest
 
+// A kit's Comparison.Run generates matches, and passes each to Differential.Check. A difference then takes these steps:
+//
+//  1. play (trial.go) finds it.
+//  2. shrink (cause.go) minimizes the match.
+//  3. attribute (cause.go) finds the probes and readings that cause it.
+//  4. reproduces tests whether it recurs.
+//  5. report (difference.go) completes the Difference, whose Error method writes the text.
+
 import (
 	"errors"
 	"fmt"
-	"strings"
 	"time"
 )
 
@@ -53,13 +60,8 @@ func (d Differential[S, A]) Check(m Match[S, A]) error {
 	if d.Ignore == nil {
 		d.Ignore = func(S, A) bool { return false }
 	}
-	// A finished match and an unfinished one leave different state behind, so each precedes half of the matches.
-	if prior := d.Passed; d.Thorough && len(prior.Actions) > 0 && len(m.Actions)%2 == 0 {
-		const prime = 7919 // spreads the cuts over the match
-		prior.Actions = prior.Actions[:len(m.Actions)*prime%len(prior.Actions)]
-		if t := d.play(prior, noChecks); t.diff != nil {
-			return d.report(prior, t, nil, true)
-		}
+	if diff := d.abandonMatchBefore(m); diff != nil {
+		return diff
 	}
 	first := d.play(m, allChecks)
 	switch {
@@ -71,76 +73,58 @@ func (d Differential[S, A]) Check(m Match[S, A]) error {
 		return nil
 	}
 	m.Actions = m.Actions[:first.applied]
+	return d.investigate(m, first)
+}
+
+// abandonMatchBefore replays a part of Passed before half of the matches, because a finished match and an unfinished one
+// leave different state behind. It returns a difference if the engine now fails that part.
+func (d Differential[S, A]) abandonMatchBefore(next Match[S, A]) *Difference {
+	part := d.Passed
+	if !d.Thorough || len(part.Actions) == 0 || len(next.Actions)%2 != 0 {
+		return nil
+	}
+	const prime = 7919 // spreads the cuts over the match
+	part.Actions = part.Actions[:len(next.Actions)*prime%len(part.Actions)]
+	if t := d.play(part, noChecks); t.diff != nil {
+		return d.report(part, t, diagnosis{unreliable: true})
+	}
+	return nil
+}
+
+// investigate minimizes and explains the difference that the first trial found at the end of a match.
+func (d Differential[S, A]) investigate(m Match[S, A], first *trial[S, A]) *Difference {
 	if d.Found != nil {
-		if diff := d.report(m, first, nil, false); !d.Found(diff) {
+		if diff := d.report(m, first, diagnosis{}); !d.Found(diff) {
 			return diff
 		}
 	}
 	small, last, expired := d.shrink(m, first)
 	if last.kind != first.kind {
-		return d.report(m, first, nil, true)
+		return d.report(m, first, diagnosis{unreliable: true})
 	}
 	last, needed := d.attribute(small, last)
 	small.Actions = small.Actions[:last.applied]
-	same := func(a, b *trial[S, A]) bool { return a.kind == b.kind && a.applied == b.applied }
-	// What one match leaves behind shows when the next one differs, so the failure is repeated after several.
-	reliable := first.kind == timedOut || same(d.play(m, allChecks), first) && same(d.play(small, last.only), last) &&
-		(len(d.Passed.Actions) == 0 || d.play(d.Passed, allChecks).diff == nil)
-	for i := 0; i < 5 && reliable && first.kind != timedOut && (i == 0 || len(small.Actions) < longMatch); i++ {
-		reliable = same(d.play(small, last.only), last)
-	}
-	diff := d.report(small, last, needed, !reliable)
-	if expired {
-		diff.explanation += "Minimizing reached its time limit; checking this record again may shorten it.\n"
-	}
-	return diff
+	reliable := first.kind == timedOut || d.reproduces(m, first, small, last)
+	return d.report(small, last, diagnosis{needed: needed, unreliable: !reliable, expired: expired})
 }
 
-// report completes the difference of a trial. Needed is nil if the cause is unknown.
-func (d Differential[S, A]) report(m Match[S, A], p *trial[S, A], needed map[check]bool, unreliable bool) *Difference {
-	diff, position, s := new(*p.diff), m.Start, m.Start
-	m.Actions = m.Actions[:p.applied]
-	diff.Record, diff.Unreliable = d.Record(m), unreliable
-	var calls, causes []string
-	blame := func(a A) {
-		if calls = append(calls, d.Name(a)); len(causes) == 0 {
-			diff.Cause, position = d.Name(a), s
+// reproduces reports whether the whole match and the small one fail again as in their trials, and Passed still passes.
+// State that one match leaves behind shows when the next one differs, so the small match follows each of the three.
+func (d Differential[S, A]) reproduces(whole Match[S, A], first *trial[S, A], small Match[S, A], last *trial[S, A]) bool {
+	if !d.play(whole, allChecks).failsLike(first) || !d.play(small, last.only).failsLike(last) {
+		return false
+	}
+	if len(d.Passed.Actions) > 0 && d.play(d.Passed, allChecks).diff != nil {
+		return false
+	}
+	repeats := 5
+	if len(small.Actions) >= longMatch {
+		repeats = 1
+	}
+	for range repeats {
+		if !d.play(small, last.only).failsLike(last) {
+			return false
 		}
 	}
-	checks := p.checks
-	for step := 0; ; step++ {
-		for ; len(checks) > 0 && checks[0].step == step; checks = checks[1:] {
-			c, failed := checks[0], p.inCheck && len(checks) == 1
-			if !needed[c] && !failed {
-				continue
-			}
-			when := "at the end of the record"
-			if step < len(m.Actions) {
-				when = fmt.Sprintf("after %d of the record's %d actions", step, len(m.Actions))
-			}
-			if !c.isReading() {
-				blame(p.probed[len(p.checks)-len(checks)])
-			}
-			if !c.isReading() && !failed {
-				causes = append(causes, "rejecting "+calls[len(calls)-1]+" "+when)
-			} else if !failed {
-				causes = append(causes, "reporting its state "+when)
-			}
-		}
-		if step == len(m.Actions) {
-			break
-		}
-		blame(m.Actions[step])
-		s, _ = s.Next(m.Actions[step])
-	}
-	if diff.Calls = strings.Join(calls, "\n"); len(causes) > 0 && !unreliable {
-		diff.explanation += "The engine was changed by " + strings.Join(causes[:min(len(causes), 3)], ", and by ") + ".\n"
-	}
-	if d.Describe != nil {
-		diff.Position = d.Describe(position)
-	}
-	if d.Layout != nil {
-		diff.layout = d.Layout(m)
-	}
-	return diff
+	return true
 }

@@ -100,12 +100,58 @@ func Records[R interface {
 	t T, whole R, refused A, wrong U, makeRecord func(*game.Host[S, V, A, E, O]) R,
 ) {
 	t.Helper()
-	text, all := whole.Notation(), convert[recordOf[U, A]](whole).Actions
-	part := func(finished bool, n int, more ...A) R {
-		r := convert[recordOf[U, A]](whole.Clone())
-		r.Tags.Finished, r.Actions = finished, append(r.Actions[:n:n], more...)
-		return convert[R](r)
+	c := recordTest[R, P, X, U, S, V, A, E, O]{t: t, whole: whole, makeRecord: makeRecord}
+	c.text, c.actions = whole.Notation(), convert[recordOf[U, A]](whole).Actions
+	c.checkInvalidRules(wrong)
+	for range whole.Replay() { // the caller may stop early
+		break
 	}
+	c.checkPrefixes(refused)
+}
+
+// recordMethods contains the methods that Records tests.
+type recordMethods[R, P, X, S, H any] interface {
+	Replay() iter.Seq2[P, error]
+	State() (S, error)
+	For(cards.Seat) (X, error)
+	Host() (H, error)
+	Validate() error
+	MarshalText() ([]byte, error)
+	Notation() string
+	Clone() R
+}
+
+// recordTest walks through the prefixes of a record of the type R, whose steps have the type P, transcripts X and rules U.
+// In its methods, r is the current prefix. If why is not nil, r continues with an action that is illegal for that reason.
+type recordTest[
+	R recordMethods[R, P, X, S, *game.Host[S, V, A, E, O]], P, X, U any,
+	S game.State[S, V, A, E], V game.View[A], A game.Action, E game.Event[O], O any,
+] struct {
+	t          T
+	makeRecord func(*game.Host[S, V, A, E, O]) R
+	whole      R
+	text       string // the notation of whole before the test
+	actions    []A    // of whole
+
+	steps []stepOf[S, A, E] // of the current prefix
+	state S                 // after those steps
+}
+
+// finished reports whether the current prefix is the whole match.
+func (c *recordTest[R, P, X, U, S, V, A, E, O]) finished() bool {
+	return len(c.steps) == len(c.actions)
+}
+
+// prefix returns the record of the current prefix, with the given Finished tag and further actions.
+func (c *recordTest[R, P, X, U, S, V, A, E, O]) prefix(finished bool, more ...A) R {
+	r, n := convert[recordOf[U, A]](c.whole.Clone()), len(c.steps)
+	r.Tags.Finished, r.Actions = finished, append(r.Actions[:n:n], more...)
+	return convert[R](r)
+}
+
+// checkInvalidRules asserts that every method reports invalid rules at index -1.
+func (c *recordTest[R, P, X, U, S, V, A, E, O]) checkInvalidRules(wrong U) {
+	c.t.Helper()
 	bad := convert[R](recordOf[U, A]{Rules: wrong})
 	_, err := bad.State()
 	why := errors.Unwrap(err)
@@ -113,95 +159,124 @@ func Records[R interface {
 	host, unhosted := bad.Host()
 	for _, err := range []error{err, untold, unhosted, bad.Validate()} {
 		if why == nil || !isReplayError(err, -1, why) || host != nil {
-			t.Fatalf("invalid rules: want a replay error at index -1, got %v", err)
+			c.t.Fatalf("invalid rules: want a replay error at index -1, got %v", err)
 		}
 	}
 	for p, err := range bad.Replay() {
-		if !isReplayError(err, -1, why) || !reflect.DeepEqual(stepOf[S, A, E](p), stepOf[S, A, E]{Index: -1}) {
-			t.Fatalf("invalid rules: want a replay error at index -1, got %v, %v", p, err)
+		if !isReplayError(err, -1, why) || !reflect.DeepEqual(convert[stepOf[S, A, E]](p), stepOf[S, A, E]{Index: -1}) {
+			c.t.Fatalf("invalid rules: want a replay error at index -1, got %v, %v", p, err)
 		}
 	}
-	for range whole.Replay() { // the caller may stop early
-		break
-	}
+}
 
-	s, err := part(false, 0).State()
-	if err != nil {
-		t.Fatalf("the match does not start: %v", err)
+// checkPrefixes checks each prefix, alone and followed by an illegal action.
+func (c *recordTest[R, P, X, U, S, V, A, E, O]) checkPrefixes(refused A) {
+	c.t.Helper()
+	var err error
+	if c.state, err = c.prefix(false).State(); err != nil {
+		c.t.Fatalf("the match does not start: %v", err)
 		return
 	}
-	var steps []stepOf[S, A, E]
 	for n := 0; ; n++ {
-		_, _, why := s.Apply(refused)
-		for _, why := range []error{nil, why} {
-			r, want := part(n == len(all), n), steps
-			if why != nil {
-				r = part(n == len(all), n, refused, refused)
-				want = append(steps[:n:n], stepOf[S, A, E]{Index: n, State: s, Action: refused})
-			}
-			i := 0
-			for p, err := range r.Replay() {
-				step := stepOf[S, A, E](p)
-				if i == len(want) || !reflect.DeepEqual(step, want[i]) || i < n && err != nil || i == n && !isReplayError(err, n, why) {
-					t.Fatalf("step %d of %d is %v, %v", i, n, p, err)
-					return
-				}
-				overwrite(step.Events)
-				i++
-			}
-			last, err := r.State()
-			if i != len(want) || !reflect.DeepEqual(last, s) || !isReplayError(err, n, why) {
-				t.Fatalf("%d actions lead to %v by %d steps, %v", n, last, i, err)
-			}
-			host, err := r.Host()
-			if !isReplayError(err, n, why) || makeRecord(host).Notation() != part(n == len(all), n).Notation() {
-				t.Fatalf("the host after %d actions has the record %v, %v", n, makeRecord(host), err)
-			}
-			for seat := cards.Spectator; int(seat) < host.Players(); seat++ {
-				x, err := r.For(seat)
-				told, hint := convert[toldOf[U, O, V]](x), why
-				if why != nil {
-					hint = s.View(seat).Check(refused)
-				}
-				if !isReplayError(err, n, hint) || !reflect.DeepEqual(told.View, s.View(seat)) ||
-					!reflect.DeepEqual(append([]O{}, told.Observations...), append([]O{}, host.Observations(seat, 0)...)) {
-					t.Fatalf("after %d actions seat %v has the wrong transcript %v, error %v", n, seat, x, err)
-				}
-				legal := told.View.AppendLegal(nil)
-				again := slices.Clone(legal)
-				overwrite(legal)
-				if !slices.Equal(again, told.View.AppendLegal(nil)) {
-					t.Fatalf("after %d actions, AppendLegal for seat %v returns shared memory", n, seat)
-				}
-				overwrite(told.Observations)
-				overwrite(told.Tags.Players)
-				overwrite(told.Tags.Extra)
-			}
-			if _, unwritten := r.MarshalText(); !isReplayError(r.Validate(), n, why) || why == nil && unwritten != nil {
-				t.Fatalf("after %d actions: %v, %v", n, r.Validate(), unwritten)
-			}
-			checkPrintsAs(t, r, fmt.Sprint(len(convert[recordOf[U, A]](r).Actions), s))
-			copied := convert[recordOf[U, A]](r.Clone())
-			overwrite(copied.Actions)
-			overwrite(copied.Tags.Players)
-			overwrite(copied.Tags.Extra)
-		}
-		if err := part(n != len(all), n).Validate(); err == nil || !isReplayError(err, n, errors.Unwrap(err)) {
-			t.Fatalf("after %d actions, Validate must reject a wrong Finished tag, got %v", n, err)
-		}
-		if whole.Notation() != text {
-			t.Fatalf("the record has changed to %s", whole.Notation())
-		}
-		if n == len(all) {
+		if !c.checkRecord(c.prefix(c.finished()), refused, nil) {
 			return
 		}
-		next, events, err := s.Apply(all[n])
+		if _, _, why := c.state.Apply(refused); why != nil && !c.checkRecord(c.prefix(c.finished(), refused, refused), refused, why) {
+			return
+		}
+		if err := c.prefix(!c.finished()).Validate(); err == nil || !isReplayError(err, n, errors.Unwrap(err)) {
+			c.t.Fatalf("after %d actions, Validate must reject a wrong Finished tag, got %v", n, err)
+		}
+		if c.whole.Notation() != c.text {
+			c.t.Fatalf("the record has changed to %s", c.whole.Notation())
+		}
+		if c.finished() {
+			return
+		}
+		next, events, err := c.state.Apply(c.actions[n])
 		if err != nil {
-			t.Fatalf("action %d: %v", n, err)
+			c.t.Fatalf("action %d: %v", n, err)
 			return
 		}
-		steps, s = append(steps, stepOf[S, A, E]{n, next, all[n], events}), next
+		c.steps, c.state = append(c.steps, stepOf[S, A, E]{n, next, c.actions[n], events}), next
 	}
+}
+
+// checkRecord checks every method of a record, and reports whether the test can continue.
+func (c *recordTest[R, P, X, U, S, V, A, E, O]) checkRecord(r R, refused A, why error) bool {
+	c.t.Helper()
+	if !c.checkReplay(r, refused, why) {
+		return false
+	}
+	n := len(c.steps)
+	host, err := r.Host()
+	if !isReplayError(err, n, why) || c.makeRecord(host).Notation() != c.prefix(c.finished()).Notation() {
+		c.t.Fatalf("the host after %d actions has the record %v, %v", n, c.makeRecord(host), err)
+	}
+	for seat := cards.Spectator; int(seat) < host.Players(); seat++ {
+		var known error // the reason, as far as the seat may know it
+		if why != nil {
+			known = c.state.View(seat).Check(refused)
+		}
+		c.checkTranscript(r, seat, host.Observations(seat, 0), known)
+	}
+	if _, unwritten := r.MarshalText(); !isReplayError(r.Validate(), n, why) || why == nil && unwritten != nil {
+		c.t.Fatalf("after %d actions: %v, %v", n, r.Validate(), unwritten)
+	}
+	checkPrintsAs(c.t, r, fmt.Sprint(len(convert[recordOf[U, A]](r).Actions), c.state))
+	copied := convert[recordOf[U, A]](r.Clone())
+	overwrite(copied.Actions)
+	overwrite(copied.Tags.Players)
+	overwrite(copied.Tags.Extra)
+	return true
+}
+
+// checkReplay checks Replay and State, and reports whether the test can continue.
+func (c *recordTest[R, P, X, U, S, V, A, E, O]) checkReplay(r R, refused A, why error) bool {
+	c.t.Helper()
+	want, n := c.steps, len(c.steps)
+	if why != nil {
+		want = append(want[:n:n], stepOf[S, A, E]{Index: n, State: c.state, Action: refused})
+	}
+	i := 0
+	for p, err := range r.Replay() {
+		var reason error
+		if i == n {
+			reason = why
+		}
+		step := convert[stepOf[S, A, E]](p)
+		if i == len(want) || !reflect.DeepEqual(step, want[i]) || !isReplayError(err, n, reason) {
+			c.t.Fatalf("step %d of %d is %v, %v", i, n, p, err)
+			return false
+		}
+		overwrite(step.Events)
+		i++
+	}
+	last, err := r.State()
+	if i != len(want) || !reflect.DeepEqual(last, c.state) || !isReplayError(err, n, why) {
+		c.t.Fatalf("%d actions lead to %v by %d steps, %v", n, last, i, err)
+	}
+	return true
+}
+
+// checkTranscript asserts that For returns a seat's view and the wanted observations.
+func (c *recordTest[R, P, X, U, S, V, A, E, O]) checkTranscript(r R, seat cards.Seat, want []O, why error) {
+	c.t.Helper()
+	x, err := r.For(seat)
+	got, n := convert[toldOf[U, O, V]](x), len(c.steps)
+	sameObservations := slices.EqualFunc(got.Observations, want, func(a, b O) bool { return reflect.DeepEqual(a, b) })
+	if !isReplayError(err, n, why) || !reflect.DeepEqual(got.View, c.state.View(seat)) || !sameObservations {
+		c.t.Fatalf("after %d actions seat %v has the wrong transcript %v, error %v", n, seat, x, err)
+	}
+	legal := got.View.AppendLegal(nil)
+	again := slices.Clone(legal)
+	overwrite(legal)
+	if !slices.Equal(again, got.View.AppendLegal(nil)) {
+		c.t.Fatalf("after %d actions, AppendLegal for seat %v returns shared memory", n, seat)
+	}
+	overwrite(got.Observations)
+	overwrite(got.Tags.Players)
+	overwrite(got.Tags.Extra)
 }
 
 // isReplayError reports whether err is a replay error with the given index and reason. If why is nil, err must be nil.

@@ -20,8 +20,29 @@ type check struct {
 const (
 	outputsFirst = -1
 	outputsAgain = -2
+)
 
-	timedOut = "timeout"
+// differenceKind distinguishes differences, so that minimizing does not drift to another bug.
+type differenceKind struct {
+	field    string // as in Difference
+	legality legalityFault
+}
+
+// legalityFault is the way in which an engine is wrong about the legal actions.
+type legalityFault int
+
+const (
+	notLegality legalityFault = iota
+	acceptsIllegal
+	rejectsLegal
+	listsExtra
+	omitsLegal
+	listsTwice
+)
+
+var (
+	timedOut = differenceKind{field: "timeout"}
+	panicked = differenceKind{field: "panic"}
 )
 
 func (c check) isReading() bool { return c.probe < 0 }
@@ -42,9 +63,14 @@ type trial[S interface{ Next(A) (S, error) }, A comparable] struct {
 	probed      []A  // by check; Probes may give another list after the next Start
 	inCheck     bool // the last of checks failed, rather than a legal action
 
-	diff     *Difference
-	kind     string // distinguishes differences, so that minimizing does not drift to another bug
-	legality bool
+	diff         *Difference
+	kind         differenceKind
+	aboutActions bool // the difference is in applying or listing actions, rather than in the position
+}
+
+// failsLike reports whether two trials found the same kind of difference after the same number of actions.
+func (t *trial[S, A]) failsLike(other *trial[S, A]) bool {
+	return t.kind == other.kind && t.applied == other.applied
 }
 
 // play plays a match with the selected checks.
@@ -63,37 +89,44 @@ func (t *trial[S, A]) run(m Match[S, A]) {
 		return
 	}
 	t.apply, t.outputs = apply, outputs
-	fails := func(probe int, a A, passes func() bool) bool {
-		if c := (check{t.applied, probe}); t.only(c) {
-			t.checks, t.probed = append(t.checks, c), append(t.probed, a)
-			t.inCheck = !passes()
-		}
-		return t.inCheck
-	}
-	var last, none A
-	for before, s := m.Start, m.Start; ; {
-		if fails(outputsFirst, none, func() bool { return t.compare(before, last, s) }) {
-			return
-		}
-		probes := slices.DeleteFunc(slices.Clone(t.Probes(s)), func(a A) bool { return isLegal(s, a) || t.Ignore(s, a) })
-		for i, a := range probes {
-			if fails(i, a, func() bool { return t.try(s, a, false) }) {
-				return
-			}
-		}
-		if t.Thorough && len(probes) > 0 && fails(outputsAgain, none, func() bool { return t.compare(s, none, s) }) {
-			t.legality = true
-			return
-		}
-		if t.applied == len(m.Actions) {
-			return
-		}
+	var last A
+	before, s := m.Start, m.Start
+	for t.checkPosition(before, last, s) && t.applied < len(m.Actions) {
 		before, last = s, m.Actions[t.applied]
 		s, _ = s.Next(last)
-		if t.applied++; !t.try(before, last, true) {
+		t.applied++
+		if !t.try(before, last, true) {
 			return
 		}
 	}
+}
+
+// checkPosition compares the outputs and tries the probes in the position s. It reports whether the engine passes.
+func (t *trial[S, A]) checkPosition(before S, last A, s S) bool {
+	var none A
+	if t.failsCheck(outputsFirst, none, func() bool { return t.compare(before, last, s) }) {
+		return false
+	}
+	probes := slices.DeleteFunc(slices.Clone(t.Probes(s)), func(a A) bool { return isLegal(s, a) || t.Ignore(s, a) })
+	for i, a := range probes {
+		if t.failsCheck(i, a, func() bool { return t.try(s, a, false) }) {
+			return false
+		}
+	}
+	if t.Thorough && len(probes) > 0 && t.failsCheck(outputsAgain, none, func() bool { return t.compare(s, none, s) }) {
+		t.aboutActions = true
+		return false
+	}
+	return true
+}
+
+// failsCheck runs and records a check if it is selected, and reports whether it fails.
+func (t *trial[S, A]) failsCheck(probe int, a A, passes func() bool) bool {
+	if c := (check{t.applied, probe}); t.only(c) {
+		t.checks, t.probed = append(t.checks, c), append(t.probed, a)
+		t.inCheck = !passes()
+	}
+	return t.inCheck
 }
 
 func isLegal[S interface{ Next(A) (S, error) }, A any](s S, a A) bool {
@@ -101,9 +134,9 @@ func isLegal[S interface{ Next(A) (S, error) }, A any](s S, a A) bool {
 	return err == nil
 }
 
-func (t *trial[S, A]) fail(field, kind, message, clause string) bool {
-	t.diff, t.kind = &Difference{Field: field, Message: message, Clause: clause}, kind
-	return false
+// fail records the trial's difference.
+func (t *trial[S, A]) fail(kind differenceKind, message, clause string) {
+	t.diff, t.kind = &Difference{Field: kind.field, Message: message, Clause: clause}, kind
 }
 
 // call calls the other engine, and reports whether it returned. After a timeout f may still run, so it must write only to
@@ -118,7 +151,8 @@ func (t *trial[S, A]) call(name string, f func()) bool {
 		select {
 		case p = <-protectInBackground(f):
 		case <-timer.C:
-			return t.fail(timedOut, timedOut, fmt.Sprintf("%s did not return within %v", name, t.Timeout), "")
+			t.fail(timedOut, fmt.Sprintf("%s did not return within %v", name, t.Timeout), "")
+			return false
 		}
 	}
 	if p != nil {
@@ -129,7 +163,7 @@ func (t *trial[S, A]) call(name string, f func()) bool {
 
 // failPanic ends the trial with a panic as its difference.
 func (t *trial[S, A]) failPanic(p *recovered) {
-	t.fail("panic", "panic", p.message, "")
+	t.fail(panicked, p.message, "")
 	t.diff.Panic = p.value
 }
 
@@ -178,12 +212,14 @@ func (t *trial[S, A]) try(s S, a A, legal bool) bool {
 	switch {
 	case !t.call("it", func() { accepted = t.apply(a) }):
 		t.diff.Message = fmt.Sprintf("Apply(%s): %s", t.Name(a), t.diff.Message)
-	case accepted != legal:
-		t.fail("Apply", fmt.Sprint("Apply ", legal), fmt.Sprintf("Apply(%s) = %v, want %v", t.Name(a), accepted, legal), t.Clause(s, a))
+	case accepted && !legal:
+		t.fail(differenceKind{"Apply", acceptsIllegal}, fmt.Sprintf("Apply(%s) = true, want false", t.Name(a)), t.Clause(s, a))
+	case !accepted && legal:
+		t.fail(differenceKind{"Apply", rejectsLegal}, fmt.Sprintf("Apply(%s) = false, want true", t.Name(a)), t.Clause(s, a))
 	default:
 		return true
 	}
-	t.legality = true
+	t.aboutActions = true
 	return false
 }
 
@@ -195,13 +231,13 @@ func (t *trial[S, A]) compare(before S, last A, s S) bool {
 	}
 	for _, o := range outputs {
 		t.comparisons++
-		if kind, problem, clause := t.differ(s, o); problem != "" {
+		if fault, problem, clause := t.differ(s, o); problem != "" {
 			arg := ""
 			if o.Arg != nil {
 				arg = fmt.Sprint(o.Arg)
 			}
-			t.legality = kind != ""
-			t.fail(o.Field, o.Field+kind, fmt.Sprintf("%s(%s) %s", o.Field, arg, problem), clause)
+			t.aboutActions = fault != notLegality
+			t.fail(differenceKind{o.Field, fault}, fmt.Sprintf("%s(%s) %s", o.Field, arg, problem), clause)
 			t.diff.explanation = o.differingPart()
 			return false
 		}
@@ -209,38 +245,38 @@ func (t *trial[S, A]) compare(before S, last A, s S) bool {
 	return true
 }
 
-// differ describes what is wrong with an output, if anything. The kind is set if that concerns the legal actions.
-func (t *trial[S, A]) differ(s S, o Output) (kind, problem, clause string) {
+// differ describes what is wrong with an output, if anything.
+func (t *trial[S, A]) differ(s S, o Output) (fault legalityFault, problem, clause string) {
 	want, isList := o.Want.([]A)
 	got, _ := o.Got.([]A)
 	switch {
 	case !isList && o.Got != o.Want:
-		return "", fmt.Sprintf("= %v, want %v", o.Got, o.Want), o.Clause
+		return notLegality, fmt.Sprintf("= %v, want %v", o.Got, o.Want), o.Clause
 	case !isList || slices.Equal(got, want):
-		return "", "", ""
+		return notLegality, "", ""
 	}
 	got = slices.DeleteFunc(slices.Clone(got), func(a A) bool { return !isLegal(s, a) && t.Ignore(s, a) })
 	if i := slices.IndexFunc(got, func(a A) bool { return !slices.Contains(want, a) }); i >= 0 {
 		if isLegal(s, got[i]) {
-			return " has", fmt.Sprintf("has %s, which does not belong in this list", t.Name(got[i])), ""
+			return listsExtra, fmt.Sprintf("has %s, which does not belong in this list", t.Name(got[i])), ""
 		}
-		return " has", fmt.Sprintf("has %s, which is illegal", t.Name(got[i])), t.Clause(s, got[i])
+		return listsExtra, fmt.Sprintf("has %s, which is illegal", t.Name(got[i])), t.Clause(s, got[i])
 	}
 	if i := slices.IndexFunc(want, func(a A) bool { return !slices.Contains(got, a) }); i >= 0 {
-		return " lacks", "lacks " + t.Name(want[i]), t.Clause(s, want[i])
+		return omitsLegal, "lacks " + t.Name(want[i]), t.Clause(s, want[i])
 	}
 	if o.Unique { // otherwise a duplicate is minimized like a wrong order, which keeps the released records
-		kind = " twice"
+		fault = listsTwice
 	}
 	for i, a := range got {
 		if (o.Unique || o.Ordered) && slices.Index(got, a) < i {
-			return kind, "has " + t.Name(a) + " twice", ""
+			return fault, "has " + t.Name(a) + " twice", ""
 		}
 	}
 	for i, a := range got {
 		if o.Ordered && a != want[i] {
-			return "", fmt.Sprintf("is in the wrong order: index %d is %s, want %s", i, t.Name(a), t.Name(want[i])), ""
+			return notLegality, fmt.Sprintf("is in the wrong order: index %d is %s, want %s", i, t.Name(a), t.Name(want[i])), ""
 		}
 	}
-	return "", "", ""
+	return notLegality, "", ""
 }
