@@ -109,6 +109,12 @@ func (c Comparison) check(r core7.Record, passed match) error {
 	case c.FromBeginning && !recordOf(m).Start.IsZero():
 		return errors.New("core7test: the record has a start position, but Comparison.FromBeginning is set")
 	}
+	return c.differential(passed).Check(m)
+}
+
+// differential connects the engine and this game's probes, clauses and minimizer to a Differential, whose Check finds and
+// reports a difference.
+func (c Comparison) differential(passed match) gametest.Differential[core7.State, core7.Action] {
 	var strict atomic.Bool // of the engine that was started last
 	return gametest.Differential[core7.State, core7.Action]{
 		Start: func(start core7.State) (func(core7.Action) bool, func(core7.State, core7.Action, core7.State) []gametest.Output) {
@@ -137,62 +143,88 @@ func (c Comparison) check(r core7.Record, passed match) error {
 		},
 		Record: func(m match) string { return recordOf(m).Notation() },
 		Layout: layout, Describe: describe, Ignore: c.Ignore, Found: c.Found, Thorough: c.Thorough, Timeout: c.Timeout, Passed: passed,
-	}.Check(m)
+	}
 }
 
 // outputs lists what the engine reports in the state s, causes before their consequences.
 func (e Engine) outputs(before core7.State, last core7.Action, s core7.State) (list []gametest.Output) {
-	add := func(field string, arg, got, want any, clause core7.Clause) {
-		o := gametest.Output{Field: field, Arg: arg, Got: got, Want: want}
-		if clause != 0 {
-			o.Clause = clause.String()
-		}
-		list = append(list, o)
-	}
-	if result, over := s.Result(); s.Phase() != core7.Choosing {
-		step := core7.C4
-		if s.Phase() == core7.Discarding || last.Kind() == core7.KindDiscard {
-			step = core7.C8
-		}
-		if over {
-			step = result.By
-		}
-		for seat := range cards.Seat(core7.NumSeats) {
-			if e.Wins != nil {
-				add("Wins", seat, e.Wins(seat), s.Wins(seat), core7.C5)
-			}
-			if e.Sees != nil {
-				add("Sees", seat, e.Sees(seat), core7.Hand{}, core7.C18)
-			}
-			if e.Hand != nil {
-				add("Hand", seat, e.Hand(seat), s.Hand(seat), step)
-			}
-		}
-		if e.Over != nil {
-			add("Over", nil, e.Over(), over, step)
-		}
-		if e.Pending != nil {
-			add("Pending", nil, e.Pending(), s.Pending(), step)
-		}
-		if e.Winner != nil && over {
-			add("Winner", nil, e.Winner(), result.Winner, step)
-		}
-		if e.Result != nil && over {
-			add("Result", nil, e.Result(), result, step)
-		}
+	if s.Phase() != core7.Choosing {
+		clause := stepClause(last, s)
+		list = append(e.seatOutputs(s, clause), e.matchOutputs(s, clause)...)
 		if e.Events != nil && before != s {
-			_, events, _ := before.Apply(last)
-			// The announcements may cover both choices, and the events only the second.
-			announced := slices.DeleteFunc(slices.Clone(e.Events()), func(o core7.Observation) bool {
-				return o.Kind == core7.Chosen && last.Kind() == core7.KindChoose && o.Seat != last.Seat()
-			})
-			list = append(list, gametest.EventsOutput(announced, events, announces))
+			list = append(list, e.eventsOutput(before, last))
 		}
 	}
 	if e.Notation != nil {
 		list = append(list, gametest.Output{Field: "Notation", Got: e.Notation(), Want: s.Notation(), Parts: notationFields})
 	}
 	return list
+}
+
+// outputList collects the values that an engine reports, with the right ones.
+type outputList []gametest.Output
+
+func (l *outputList) add(field string, arg, got, want any, clause core7.Clause) {
+	o := gametest.Output{Field: field, Arg: arg, Got: got, Want: want}
+	if clause != 0 {
+		o.Clause = clause.String()
+	}
+	*l = append(*l, o)
+}
+
+// stepClause returns the clause that led to the state s.
+func stepClause(last core7.Action, s core7.State) core7.Clause {
+	if result, over := s.Result(); over {
+		return result.By
+	}
+	if s.Phase() == core7.Discarding || last.Kind() == core7.KindDiscard {
+		return core7.C8
+	}
+	return core7.C4
+}
+
+// seatOutputs lists each seat's Round Wins and cards.
+func (e Engine) seatOutputs(s core7.State, clause core7.Clause) (list outputList) {
+	for seat := range cards.Seat(core7.NumSeats) {
+		if e.Wins != nil {
+			list.add("Wins", seat, e.Wins(seat), s.Wins(seat), core7.C5)
+		}
+		if e.Sees != nil {
+			list.add("Sees", seat, e.Sees(seat), core7.Hand{}, core7.C18)
+		}
+		if e.Hand != nil {
+			list.add("Hand", seat, e.Hand(seat), s.Hand(seat), clause)
+		}
+	}
+	return list
+}
+
+// matchOutputs lists the seats to act and the result.
+func (e Engine) matchOutputs(s core7.State, clause core7.Clause) (list outputList) {
+	result, over := s.Result()
+	if e.Over != nil {
+		list.add("Over", nil, e.Over(), over, clause)
+	}
+	if e.Pending != nil {
+		list.add("Pending", nil, e.Pending(), s.Pending(), clause)
+	}
+	if e.Winner != nil && over {
+		list.add("Winner", nil, e.Winner(), result.Winner, clause)
+	}
+	if e.Result != nil && over {
+		list.add("Result", nil, e.Result(), result, clause)
+	}
+	return list
+}
+
+// eventsOutput compares the events that the engine announces with those of the last action.
+func (e Engine) eventsOutput(before core7.State, last core7.Action) gametest.Output {
+	_, events, _ := before.Apply(last)
+	// The announcements may cover both choices, and the events only the second.
+	announced := slices.DeleteFunc(slices.Clone(e.Events()), func(o core7.Observation) bool {
+		return o.Kind == core7.Chosen && last.Kind() == core7.KindChoose && o.Seat != last.Seat()
+	})
+	return gametest.EventsOutput(announced, events, announces)
 }
 
 // lists lists the legal actions that the engine reports in the state s.

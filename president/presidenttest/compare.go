@@ -138,6 +138,12 @@ func (c Comparison) check(r president.Record, passed match) error {
 	case c.FromBeginning && m.Start.Round() > 0:
 		return errors.New("presidenttest: the record has a start position, but Comparison.FromBeginning is set")
 	}
+	return c.differential(passed).Check(m)
+}
+
+// differential connects the engine and this game's probes, clauses and minimizer to a Differential, whose Check finds and
+// reports a difference.
+func (c Comparison) differential(passed match) gametest.Differential[president.State, president.Action] {
 	var strict atomic.Bool // of the engine that was started last
 	return gametest.Differential[president.State, president.Action]{
 		Start: func(start president.State) (func(president.Action) bool, func(president.State, president.Action, president.State) []gametest.Output) {
@@ -169,70 +175,96 @@ func (c Comparison) check(r president.Record, passed match) error {
 		},
 		Record: func(m match) string { return recordOf(m).Notation() },
 		Layout: layout, Describe: describe, Name: nameOf, Ignore: c.Ignore, Found: c.Found, Thorough: c.Thorough, Timeout: c.Timeout, Passed: passed,
-	}.Check(m)
+	}
 }
 
 // outputs lists what the engine reports in the state s, causes before their consequences.
 func (e Engine) outputs(before president.State, last president.Action, s president.State) (list []gametest.Output) {
-	rules, phase := s.Rules(), s.Phase()
-	var caused effects
-	if before != s {
-		caused = effectsOf(&rules, &before, last, &s)
-	}
-	add := func(field string, arg, got, want any, clause president.Clause) {
-		o := gametest.Output{Field: field, Arg: arg, Got: got, Want: want}
-		if clause != 0 {
-			o.Clause = clause.String()
+	if s.Phase() != president.Dealing || roundEnded(s) {
+		var caused effects
+		if before != s {
+			caused = effectsOf(new(s.Rules()), &before, last, &s)
 		}
-		list = append(list, o)
-	}
-	ended := s.Places().Len() == rules.Players
-	if phase != president.Dealing || ended {
-		if e.Reversed != nil && phase == president.Playing {
-			add("Reversed", nil, e.Reversed(), s.Reversed(), caused.clause(reverses|playsFour, president.P15))
+		list = slices.Concat(e.roundOutputs(caused, last, s), e.turnOutputs(caused, last, s), e.scoreOutputs(s))
+		if e.Events != nil && before != s {
+			list = append(list, e.eventsOutput(before, last))
 		}
-		for seat := range cards.Seat(rules.Players) {
-			if e.Hand != nil && !ended {
-				add("Hand", seat, e.Hand(seat), s.Hand(seat), handClause(caused, last))
-			}
-			if e.Sees != nil && !ended {
-				if seen := e.Sees(seat) & hiddenFrom(seat, s); seen != 0 {
-					add("Sees", seat, "a set with "+seen.String(), "no hidden card", president.P27)
-				}
-			}
-			if e.Place != nil {
-				add("Place", seat, e.Place(seat), s.Places().Of(seat), caused.clause(outOnHighest|outOnLowest|outOnEnder|afterPenalty|endsRound, president.P17))
-			}
-		}
-		if e.Over != nil {
-			add("Over", nil, e.Over(), phase == president.Over, president.P21)
-		}
-		if e.Turn != nil && phase == president.Playing {
-			add("Turn", nil, e.Turn(), s.Turn(), turnClause(caused, last, &s))
-		}
-		result, over := s.Result()
-		for seat := range cards.Seat(rules.Players) {
-			if e.Role != nil && s.Role(seat) != 0 {
-				add("Role", seat, e.Role(seat), s.Role(seat), president.P19)
-			}
-			if e.Points != nil {
-				add("Points", seat, e.Points(seat), s.Points(seat), president.P20)
-			}
-			if e.Standing != nil && over {
-				add("Standing", seat, e.Standing(seat), result.Standing(seat), president.P21)
-			}
-		}
-	}
-	if e.Events != nil && before != s && (phase != president.Dealing || ended) {
-		_, events, _ := before.Apply(last)
-		// The announcements cover a whole deal, and the events only its last action.
-		announced := slices.DeleteFunc(slices.Clone(e.Events()), func(o president.Observation) bool { return o.Kind == president.Dealt })
-		list = append(list, gametest.EventsOutput(announced, events, announces))
 	}
 	if e.Notation != nil {
 		list = append(list, gametest.Output{Field: "Notation", Got: e.Notation(), Want: s.Notation(), Parts: notationFields})
 	}
 	return list
+}
+
+// roundEnded reports whether every seat has a place, which holds until the next deal begins.
+func roundEnded(s president.State) bool { return s.Places().Len() == s.Rules().Players }
+
+// outputList collects the values that an engine reports, with the right ones.
+type outputList []gametest.Output
+
+func (l *outputList) add(field string, arg, got, want any, clause president.Clause) {
+	o := gametest.Output{Field: field, Arg: arg, Got: got, Want: want}
+	if clause != 0 {
+		o.Clause = clause.String()
+	}
+	*l = append(*l, o)
+}
+
+// roundOutputs lists the order of ranks, and each seat's cards and place.
+func (e Engine) roundOutputs(caused effects, last president.Action, s president.State) (list outputList) {
+	if e.Reversed != nil && s.Phase() == president.Playing {
+		list.add("Reversed", nil, e.Reversed(), s.Reversed(), caused.clause(reverses|playsFour, president.P15))
+	}
+	for seat := range cards.Seat(s.Rules().Players) {
+		if e.Hand != nil && !roundEnded(s) {
+			list.add("Hand", seat, e.Hand(seat), s.Hand(seat), handClause(caused, last))
+		}
+		if e.Sees != nil && !roundEnded(s) {
+			if seen := e.Sees(seat) & hiddenFrom(seat, s); seen != 0 {
+				list.add("Sees", seat, "a set with "+seen.String(), "no hidden card", president.P27)
+			}
+		}
+		if e.Place != nil {
+			list.add("Place", seat, e.Place(seat), s.Places().Of(seat), caused.clause(outOnHighest|outOnLowest|outOnEnder|afterPenalty|endsRound, president.P17))
+		}
+	}
+	return list
+}
+
+// turnOutputs lists whether the match is over, and the seat to play.
+func (e Engine) turnOutputs(caused effects, last president.Action, s president.State) (list outputList) {
+	if e.Over != nil {
+		list.add("Over", nil, e.Over(), s.Phase() == president.Over, president.P21)
+	}
+	if e.Turn != nil && s.Phase() == president.Playing {
+		list.add("Turn", nil, e.Turn(), s.Turn(), turnClause(caused, last, &s))
+	}
+	return list
+}
+
+// scoreOutputs lists each seat's role, points and standing.
+func (e Engine) scoreOutputs(s president.State) (list outputList) {
+	result, over := s.Result()
+	for seat := range cards.Seat(s.Rules().Players) {
+		if e.Role != nil && s.Role(seat) != 0 {
+			list.add("Role", seat, e.Role(seat), s.Role(seat), president.P19)
+		}
+		if e.Points != nil {
+			list.add("Points", seat, e.Points(seat), s.Points(seat), president.P20)
+		}
+		if e.Standing != nil && over {
+			list.add("Standing", seat, e.Standing(seat), result.Standing(seat), president.P21)
+		}
+	}
+	return list
+}
+
+// eventsOutput compares the events that the engine announces with those of the last action.
+func (e Engine) eventsOutput(before president.State, last president.Action) gametest.Output {
+	_, events, _ := before.Apply(last)
+	// The announcements cover a whole deal, and the events only its last action.
+	announced := slices.DeleteFunc(slices.Clone(e.Events()), func(o president.Observation) bool { return o.Kind == president.Dealt })
+	return gametest.EventsOutput(announced, events, announces)
 }
 
 // lists lists the legal actions that the engine reports in the state s.

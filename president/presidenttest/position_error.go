@@ -56,7 +56,7 @@ func (p Position) outOfRange() string {
 // explain converts the parse error for a position's notation into an error that names its fields. All fields must be in
 // range.
 func (p Position) explain(err error) error {
-	problem := cmp.Or(p.cardProblem(), p.seatProblem())
+	problem := cmp.Or(p.cardProblem(), p.roundProblem(), p.houseRuleProblem(), p.trickProblem(), p.seatProblem())
 	if parse, ok := errors.AsType[*president.ParseError](err); ok && problem == "" {
 		problem = strings.TrimPrefix(parse.Msg, "invalid state: ")
 		if _, clause, ok := strings.Cut(problem, " ("); ok {
@@ -106,9 +106,8 @@ func (p Position) cardProblem() string {
 	return ""
 }
 
-// seatProblem describes the first inconsistency in the round and the lists of seats, or returns "".
-func (p Position) seatProblem() string {
-	waiting, placed := slices.Concat(p.Passed, p.Skipped), slices.Concat(p.out(), p.Penalized)
+// roundProblem describes a conflict between the round and Before, or returns "".
+func (p Position) roundProblem() string {
 	switch {
 	case p.Round > 1 && len(p.Before) == 0:
 		return fmt.Sprintf("Round is %d, so Before must list the places of the previous round", p.Round)
@@ -116,10 +115,25 @@ func (p Position) seatProblem() string {
 		return "Before is set, but Round is 1"
 	case len(p.Before) > 0 && p.Rules.Rounds == 1:
 		return "Before is set, so this is round 2, but Rules.Rounds is 1"
+	}
+	return ""
+}
+
+// houseRuleProblem describes a field that needs a house rule that is off, or returns "".
+func (p Position) houseRuleProblem() string {
+	switch {
 	case len(p.Penalized) > 0 && !p.Rules.Penalty:
 		return "Penalized needs Rules.Penalty (H5)"
 	case len(p.Skipped) > 0 && p.Rules.Equal != president.EqualSkips:
 		return "Skipped needs Rules.Equal to be EqualSkips (H3)"
+	}
+	return ""
+}
+
+// trickProblem describes the first conflict among Top, Owner, Turn, Passed and Skipped, or returns "".
+func (p Position) trickProblem() string {
+	waiting := slices.Concat(p.Passed, p.Skipped)
+	switch {
 	case p.Top == 0 && len(waiting) > 0:
 		return fmt.Sprintf("Passed or Skipped names seat %v, but Top is empty", waiting[0])
 	case p.Top != 0 && slices.Contains(waiting, p.Owner):
@@ -129,6 +143,12 @@ func (p Position) seatProblem() string {
 	case p.Top != 0 && p.Turn == p.Owner:
 		return fmt.Sprintf("Turn is seat %v, which is the Owner of Top", p.Turn)
 	}
+	return ""
+}
+
+// seatProblem describes the first seat that is missing from a list or does not belong in it, or returns "".
+func (p Position) seatProblem() string {
+	waiting, placed := slices.Concat(p.Passed, p.Skipped), slices.Concat(p.out(), p.Penalized)
 	for i, hand := range p.Hands {
 		switch seat := cards.Seat(i); {
 		case hand == 0 && (seat == p.Turn || slices.Contains(waiting, seat)):
