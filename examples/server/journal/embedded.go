@@ -243,7 +243,11 @@ func Client(dir string) (string, error) {
 	if err != nil {
 		return "", fmt.Errorf("no server is running with data directory %s: %w", dir, err)
 	}
-	return strings.TrimSpace(string(text)), nil
+	address := strings.TrimSpace(string(text))
+	if address == "" { // the NATS client would dial its default address, where another log may be
+		return "", fmt.Errorf("%s is empty; the disk may have been full when the server started", filepath.Join(dir, client))
+	}
+	return address, nil
 }
 
 func (n Node) options() (*server.Options, error) {
