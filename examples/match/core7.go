@@ -74,9 +74,10 @@ var core7Game = kind[core7.State, core7.View, core7.Action, core7.Event, core7.O
 		}
 		return &core7.IllegalError{Action: a, Reason: reason, Pending: v.Pending()}
 	},
-	Hand:  func(v core7.View, lang narrate.Language) string { return lang.Core7Hand(v.Hand()) },
-	Tell:  narrate.Language.Core7,
-	rules: func(v core7.View, lang narrate.Language) []narrate.RuleText { return lang.Core7Rules(v.Rules()) },
+	Hand:   func(v core7.View, lang narrate.Language) string { return lang.Core7Hand(v.Hand()) },
+	Tell:   narrate.Language.Core7,
+	rules:  func(v core7.View, lang narrate.Language) []narrate.RuleText { return lang.Core7Rules(v.Rules()) },
+	advice: narrate.Language.Core7Advice,
 	Why: func(err error, lang narrate.Language) (Refusal, bool) {
 		var reason core7.Reason
 		if !errors.As(err, &reason) {

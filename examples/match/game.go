@@ -101,6 +101,8 @@ type Definition[S game.State[S, V, A, E], V view[A], A action, E game.Event[O], 
 
 	// rules returns the rule text for the options in a view. Only the built-in games set it.
 	rules func(v V, lang narrate.Language) []narrate.RuleText
+	// advice words an error of the view's ParseMove for the player. Only the built-in games set it.
+	advice func(narrate.Language, *cards.ParseError) string
 }
 
 // Positions converts states to and from text. It is an interface so that the linker can drop an unused parser.

@@ -87,6 +87,7 @@ var presidentGame = kind[president.State, president.View, president.Action, pres
 	rules: func(v president.View, lang narrate.Language) []narrate.RuleText {
 		return lang.PresidentRules(v.Rules())
 	},
+	advice: narrate.Language.PresidentAdvice,
 	Why: func(err error, lang narrate.Language) (Refusal, bool) {
 		var reason president.Reason
 		if !errors.As(err, &reason) {

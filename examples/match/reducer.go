@@ -2,12 +2,15 @@ package match
 
 import (
 	"github.com/cardverse/rules/ai"
+	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/cards/game"
 	"github.com/cardverse/rules/cards/notation"
 	"github.com/cardverse/rules/cards/wire"
+	"github.com/cardverse/rules/examples/narrate"
 )
 
-// Package border calls these methods through an interface. Adding them to Look would break other implementations.
+// Package border calls these methods through an interface. Adding them to Look, Game or Match would break other
+// implementations.
 
 // Legal returns every legal action, including equivalent ones.
 func (l *look[S, V, A, E, O]) Legal() []Action { return toActions(l.view.AppendLegal(nil)) }
@@ -44,4 +47,20 @@ func (l *look[S, V, A, E, O]) AdvanceView(documents []wire.Value) (View, error) 
 		}
 	}
 	return v.Advance(observations...)
+}
+
+// UpdateWithView is like Update, but the update always contains the whole view.
+func (m *match[S, V, A, E, O]) UpdateWithView(seat cards.Seat, cursor string) (Document, bool) {
+	host := m.host()
+	update := host.Update(seat, cursor)
+	update.View = new(host.View(seat))
+	return update, host.UpToDate(seat, cursor)
+}
+
+// Advice words an error of SubmitText for the player. A custom game has only the error's own message.
+func (m *match[S, V, A, E, O]) Advice(err *cards.ParseError, lang narrate.Language) string {
+	if m.kind.advice == nil {
+		return err.Msg
+	}
+	return m.kind.advice(lang, err)
 }

@@ -49,6 +49,7 @@ func New(games ...Game) *Border {
 // request is a request that is being read.
 type request struct {
 	*wire.Object
+	text   []byte // the whole request
 	border *Border
 	ctx    context.Context
 	lang   narrate.Language
@@ -97,7 +98,7 @@ var kinds = [...]kind{
 var members = []string{
 	"language", "game", "seats", "rules", "names", "seed", "record", "match", "seat", "at", "from", "made", "action", "most",
 	"task", "against", "view", "binary", "state", "distinct", "observations", "level", "terminated", "actions", "tags",
-	textField, "termination", "cursor", "undos",
+	textField, "termination", "cursor", "undos", "to",
 }
 
 // Call handles one request. It returns a JSON response for any input, never panics, and does not retain text.
@@ -108,8 +109,8 @@ func (b *Border) Call(ctx context.Context, text []byte) (answer []byte) {
 			answer = fail(ErrBroken, ErrBroken)
 		}
 	}()
-	r := &request{border: b, ctx: ctx}
-	answer, err := b.answer(r, text)
+	r := &request{text: text, border: b, ctx: ctx}
+	answer, err := b.answer(r)
 	if err != nil {
 		answer = b.refusal(wire.Locate(err, text), r.lang)
 	}
@@ -119,11 +120,11 @@ func (b *Border) Call(ctx context.Context, text []byte) (answer []byte) {
 	return answer
 }
 
-func (b *Border) answer(r *request, text []byte) ([]byte, error) {
-	if len(text) > MaxRequest {
+func (b *Border) answer(r *request) ([]byte, error) {
+	if len(r.text) > MaxRequest {
 		return nil, ErrTooLarge
 	}
-	r.Object = wire.Document(text)
+	r.Object = wire.Document(r.text)
 	r.Version(version)
 	name := r.String("type")
 	i := slices.IndexFunc(kinds[:], func(k kind) bool { return k.name == name })

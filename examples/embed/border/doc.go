@@ -20,9 +20,9 @@
 //	replay        record                                 opened: a read-only match
 //	view          match, seat, [at]                      view: what the seat may know, enough to draw the table
 //	observations  match, seat, [from], [undos]           observations: the events as the seat saw them
-//	update        match, seat, [cursor]                  update: the message for a remote client
+//	update        match, seat, [cursor], [view]          update: the message for a remote client
 //	act           match, seat, made, action or text      acted
-//	undo          match, actions                         undone
+//	undo          match, to or actions                   undone
 //	terminate     match, termination                     terminated
 //	run           match, [most], [task]                  ran: after dealing and bot actions
 //	hint          match, seat, [at], [against], [task]   hint: the expected value of each action
@@ -72,19 +72,24 @@
 //
 // In act, made is the per-seat sequence number from the view response on which the player decided. It makes act
 // idempotent: a retried action is applied only once. In place of action, text is a move as a player types it, such as
-// "5 5". If it is not a move, the message of the unreadable response is for that player.
+// "5 5". If it is not a move, the unreadable response has a sentence for that player, in the requested language.
 //
 // Terminate stops a match, as in {"cause":"resigned","seat":1}. The match then waits for nobody and refuses act with the
 // reason "ended". Its view responses have the termination and a sentence, and still show the last position unless it
 // ended early with a result.
 //
-// Undo takes back a number of actions and any termination. It is not idempotent. Every seat's made changes, so a move
-// that was chosen earlier is refused as "stale". To avoid undoing part of a deal, go back to a player's move: subtract the
-// at of its acted response from the actions of a view response. Observations are taken back too. A reader that passes the
-// undos of its previous observations response, or 0 if that had none, gets a lower from in that case.
+// Undo with to keeps exactly that many actions, and takes back the rest and any termination. Pass the at of a move's acted
+// response to take back that move. The request is atomic, and fails if the match has fewer actions; a run in progress
+// continues from the new position. In place of to, actions is the number to take back, which is reliable only while
+// nothing else acts. Neither form is idempotent. Every seat's made changes, so a move that was chosen earlier is refused
+// as "stale".
 //
-// Update returns the [game.Update] for a client's cursor. If up_to_date is true, it has no news, and a long-polling server
-// can wait for the next change of the match.
+// An undo takes back observations too. A reader that passes the undos of its previous observations response, or 0 if that
+// had none, gets a lower from in that case. The count of undos restarts at 0 in a resumed match.
+//
+// Update returns the [game.Update] for a client's cursor. With "view":true it always contains the whole view beside the
+// observations, so the client needs no advance. If up_to_date is true, it has no news, and a long-polling server can wait
+// for the next change of the match. Save the record before sending updates, or a crash can take back what players have seen.
 //
 // # Hidden information
 //

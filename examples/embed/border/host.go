@@ -10,10 +10,17 @@ import (
 	"github.com/cardverse/rules/cards/game"
 	"github.com/cardverse/rules/cards/wire"
 	"github.com/cardverse/rules/examples/match"
+	"github.com/cardverse/rules/examples/narrate"
 )
 
 // textField is the field of an act request that contains a typed move.
 const textField = "text"
+
+// fullMatch is implemented by the Matches of package match.
+type fullMatch interface {
+	UpdateWithView(seat cards.Seat, cursor string) (update match.Document, upToDate bool)
+	Advice(*cards.ParseError, narrate.Language) string
+}
 
 func (t *table) act(r *request) ([]byte, error) {
 	t.mutex.Lock()
@@ -42,14 +49,24 @@ func (t *table) act(r *request) ([]byte, error) {
 	} else {
 		receipt, err = t.match.SubmitText(seat, made, text)
 	}
-	if _, unreadable := errors.AsType[*cards.ParseError](err); unreadable {
-		err = r.failWith(textField, err)
+	if cause, unreadable := errors.AsType[*cards.ParseError](err); unreadable {
+		return t.unreadableMove(r, cause), nil
 	}
 	return answer("acted", func(w *wire.Writer) {
 		w.Name("at").Int(receipt.Action)
 		w.Name("observed").Int(receipt.Seen)
 		w.Name("repeated").Bool(receipt.Repeated)
 	}), asIllegal(err)
+}
+
+// unreadableMove returns the response to a text that is not a move: the parse error, with a sentence for the player.
+func (t *table) unreadableMove(r *request, cause *cards.ParseError) []byte {
+	sentence := cause.Msg
+	if m, ok := t.match.(fullMatch); ok {
+		sentence = m.Advice(cause, r.lang)
+	}
+	located := wire.Locate(r.failWith(textField, cause), r.text)
+	return withSentence(r.border.refusal(located, r.lang), sentence)
 }
 
 // closeWritable finishes reading a request that changes the match, which a replay does not allow.
@@ -87,15 +104,27 @@ func (t *table) terminate(r *request) ([]byte, error) {
 	}), err
 }
 
+// undoCount returns the number of actions that an undo request takes back from a total, and the field that gives it.
+func (r *request) undoCount(total int) (n int, field string) {
+	if !r.Has("to") {
+		return r.Int("actions", 0, total), "actions"
+	}
+	if r.Has("actions") {
+		r.Fail("to", cards.CodeMember, "send either actions or to, not both")
+	}
+	return total - r.Int("to", 0, total), "to"
+}
+
+// undo counts the actions and takes them back under one lock, so that no bot can act in between.
 func (t *table) undo(r *request) ([]byte, error) {
 	t.mutex.Lock()
 	defer t.mutex.Unlock()
-	n := r.Int("actions", 0, t.match.Look(cards.Spectator).Acted())
+	n, field := r.undoCount(t.match.Look(cards.Spectator).Acted())
 	if err := t.closeWritable(r); err != nil {
 		return nil, err
 	}
 	if err := t.match.Undo(n); err != nil {
-		return nil, r.failWith("actions", err)
+		return nil, r.failWith(field, err)
 	}
 	now := t.match.Look(cards.Spectator)
 	t.undos = append(t.undos, now.Observed())
@@ -116,7 +145,15 @@ func (t *table) update(r *request) ([]byte, error) {
 	if r.Has("cursor") {
 		cursor = r.String("cursor")
 	}
-	update, upToDate := t.match.Update(now.View().Seat(), cursor)
+	makeUpdate := t.match.Update
+	if r.Has("view") && r.Bool("view") {
+		m, ok := t.match.(fullMatch)
+		if !ok {
+			return nil, missing("updates with the whole view")
+		}
+		makeUpdate = m.UpdateWithView
+	}
+	update, upToDate := makeUpdate(now.View().Seat(), cursor)
 	return answer("update", func(w *wire.Writer) {
 		write(w.Name("update"), update)
 		w.Name("up_to_date").Bool(upToDate)

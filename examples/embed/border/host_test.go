@@ -2,6 +2,7 @@ package border_test
 
 import (
 	"encoding/json"
+	"regexp"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -25,6 +26,8 @@ func TestUndo(t *testing.T) {
 		requireNews := func(news bool) {
 			response := on("update", object{"seat": 0, "cursor": cursor})
 			require.Equal(t, !news, response["up_to_date"])
+			response["update"].(object)["view"] = on("view", object{"seat": 0})["view"]
+			require.Equal(t, response, on("update", object{"seat": 0, "cursor": cursor, "view": true}), "asking for the view changes nothing else")
 			cursor = response["update"].(object)["cursor"]
 		}
 		on("run", object{})
@@ -47,7 +50,11 @@ func TestUndo(t *testing.T) {
 			requireNews(true)
 		}
 
-		undone := on("undo", object{"actions": after["actions"].(float64) - acted["at"].(float64)})
+		undo := object{"to": acted["at"]}
+		if rapid.Bool().Draw(t, "by count") {
+			undo = object{"actions": after["actions"].(float64) - acted["at"].(float64)}
+		}
+		undone := on("undo", undo)
 		require.Equal(t, []any{seen["actions"], seen["observed"]}, []any{undone["actions"], undone["observed"]})
 		requireNews(true)
 		if open["game"] != "goofspiel" && rapid.Bool().Draw(t, "restart") {
@@ -64,6 +71,30 @@ func TestUndo(t *testing.T) {
 		on("run", object{})
 		require.Equal(t, after["view"], on("view", object{"seat": 0})["view"])
 	})
+}
+
+// A text that is no move gets a sentence in the player's language, and the examples in that sentence can be typed.
+func TestActText_Sentence(t *testing.T) {
+	for game, seats := range map[string][]string{"core7": {"person", "easy"}, "president": {"person", "easy", "easy"}} {
+		send := func(text, language string) object {
+			b := newBorder()
+			ask(t, b, object{"type": "open", "game": game, "seats": seats})
+			ask(t, b, object{"type": "run", "match": 1})
+			return ask(t, b, object{"type": "act", "match": 1, "seat": 0, "made": 0, "text": text, "language": language})
+		}
+		for _, text := range []string{"สวัสดี", "pink", ""} {
+			english, thai := send(text, "en"), send(text, "th")
+			require.Subset(t, english, object{"type": "unreadable", "member": "text", "sentence": english["message"]})
+			require.Contains(t, thai["sentence"], "ให้พิมพ์")
+			thai["sentence"] = english["sentence"]
+			require.Equal(t, english, thai)
+		}
+		examples := regexp.MustCompile(`"(.*?)"`).FindAllStringSubmatch(send("pink", "th")["sentence"].(string), -1)
+		require.NotEmpty(t, examples)
+		for _, example := range examples {
+			require.Contains(t, []any{"acted", "refused"}, send(example[1], "th")["type"], example[1])
+		}
+	}
 }
 
 func TestHost_Errors(t *testing.T) {
@@ -87,6 +118,12 @@ func TestHost_Errors(t *testing.T) {
 		{object{"type": "act", "match": 2, "seat": 0, "made": 0, "text": "pass", "action": object{"type": "pass", "seat": 0}}, "not both"},
 		{object{"type": "update", "match": 1, "seat": 1}, "hidden"},
 		{object{"type": "undo", "match": 1, "actions": 2}, "out_of_range"},
+		{object{"type": "undo", "match": 1, "to": 2}, "out_of_range"},
+		{object{"type": "undo", "match": 1, "to": -1}, "out_of_range"},
+		{object{"type": "undo", "match": 1, "to": 0, "actions": 1}, "not both"},
+		{object{"type": "undo", "match": 1, "to": 1, "actions": nil}, `"actions":1`},
+		{object{"type": "undo", "match": 1}, "missing_member"},
+		{object{"type": "undo", "match": 3, "to": 0}, "read-only"},
 		{object{"type": "undo", "match": 3, "actions": 1}, "read-only"},
 		{object{"type": "terminate", "match": 3, "termination": object{"cause": "canceled"}}, "read-only"},
 		{object{"type": "terminate", "match": 1}, "missing_member"},

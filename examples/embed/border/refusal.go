@@ -1,7 +1,9 @@
 package border
 
 import (
+	"bytes"
 	"errors"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -78,6 +80,12 @@ func refuse(refusal match.Document, sentence string) []byte {
 		write(w.Name("refusal"), refusal)
 		w.Name("sentence").String(sentence)
 	})
+}
+
+// withSentence adds the field sentence to an encoded response.
+func withSentence(response []byte, sentence string) []byte {
+	value := wire.Marshal(sentence, func(sentence string, w *wire.Writer) { w.String(sentence) })
+	return slices.Concat(bytes.TrimSuffix(response, []byte("}")), []byte(`,"sentence":`), value, []byte("}"))
 }
 
 // quote quotes a value from a request for an error message, truncating a long one.
