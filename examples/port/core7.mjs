@@ -73,7 +73,7 @@ export function check(s, a) {
   return s.hands[a.seat].includes(a.color) ? '' : 'not_held';
 }
 
-const sorted = (hand) => colors.flatMap((c) => hand.filter((d) => d === c));
+export const sorted = (hand) => colors.flatMap((c) => hand.filter((d) => d === c));
 
 function without(hand, color) {
   const i = hand.indexOf(color);
@@ -184,6 +184,18 @@ export function view(s, seat) {
     ...(end ? { result: end } : {}),
     legal: own ? plays(s, seat) : [],
   };
+}
+
+// checkView is check for a client that has only a view, and may ask only about its own actions (C18).
+export function checkView(v, a) {
+  return v.seat < 0 || asker(a) !== v.seat ? 'not_your_seat' : check(ownState(v), a);
+}
+
+// ownState returns the part of a state that check reads for the viewer's actions. Only the viewer holds cards in it.
+function ownState(v) {
+  const hands = players.map((seat) => (seat === v.seat ? v.hand : []));
+  const locks = players.map((seat) => (seat === v.seat ? (v.lock ?? null) : null));
+  return { ...v, hands, locks };
 }
 
 // observe gives what a seat learns of an event (C18).

@@ -26,7 +26,7 @@ function merged(list, cards) {
   return all;
 }
 
-const sorted = (cards) => merged([], cards);
+export const sorted = (cards) => merged([], cards);
 const leaders = ['last', 'president', 'seat0'];
 
 // The values of the house rules, in the order in which they are written. The first one is the rule of the sheet, which is
@@ -468,6 +468,19 @@ export function view(s, seat) {
     ...(end ? { result: end } : {}),
     legal: own ? plays(s, seat) : [],
   };
+}
+
+// checkView is check for a client that has only a view, and may ask only about its own actions (P27).
+export function checkView(v, a) {
+  return v.seat < 0 || asker(a) !== v.seat ? 'not_your_seat' : check(ownState(v), a);
+}
+
+// ownState returns the part of a state that check reads for the viewer's actions. Only the viewer holds cards in it.
+function ownState(v) {
+  const hands = v.counts.map((_, seat) => (seat === v.seat ? v.hand : []));
+  const takes = gifts({ rules: v.rules, before: v.previous }).some(([, taker]) => taker === v.seat);
+  const exchange = takes ? [{ giver: v.partner, taker: v.seat, gift: v.got, back: v.gave }] : [];
+  return { ...v, hands, exchange };
 }
 
 // observe gives what a seat learns of an event (P26, P27).

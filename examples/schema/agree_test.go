@@ -84,7 +84,7 @@ func TestAgreement(t *testing.T) {
 }
 
 // inconsistent reports whether a record that fits the schema has an optional field that contradicts another field.
-// The README lists these cases.
+// The comment of JSONSchema lists these cases.
 func inconsistent(t *testing.T, g Game, document []byte) bool {
 	var r struct {
 		Tags     cards.Tags
@@ -231,7 +231,7 @@ func spoilObject(v map[string]any, names []string, pick func(n int) int) {
 	}
 }
 
-// TestBeyond: what the readers refuse and no schema can say. The README lists it.
+// TestBeyond: what the readers refuse and no schema can say. The comment of JSONSchema lists it.
 func TestBeyond(t *testing.T) {
 	const record = `{"v":1,"game":"president","revision":"1.1.0","tags":{"players":[],"date":"","event":"","finished":false,` +
 		`"extra":[]},"rules":{"players":3,"rounds":1,"revolution":true,"leader":"last"},"actions":[]}`

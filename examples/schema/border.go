@@ -159,14 +159,18 @@ func (p borderParts) requests() *Definition {
 			may("undos", count, "The undos of the previous response, or 0 if it had none. After a later undo, the response starts at "+
 				"the first observation that was taken back, if that is before from.")),
 		p.request("Update", "update", "Get the message that brings a seat's remote client up to date.", match, seat,
-			may("cursor", Text{}, "The client's cursor. Defaults to that of a new client.")),
+			may("cursor", Text{}, "The client's cursor. Defaults to that of a new client."),
+			may("view", Flag{}, "Always include the whole view beside the observations, for a client that cannot advance a view.")),
 		p.request("Act", "act", "Apply a human player's action. The request is idempotent, so it is safe to retry.", match, actor, made,
 			must("action", p.of("Action"), "The action.")),
 		p.request("ActText", "act", "Apply a human player's typed move. The request is idempotent, so it is safe to retry.", match, actor, made,
-			must("text", Text{}, "The move as the player typed it, such as 5 5 or red. If it is not a move, the message of the unreadable "+
+			must("text", Text{}, "The move as the player typed it, such as 5 5 or red. If it is not a move, the sentence of the unreadable "+
 				"response is for the player.")),
 		p.request("Undo", "undo", "Take back the last actions and any termination. Moves that were chosen earlier become stale. "+
 			"The request is not idempotent.", match, must("actions", count, "The number of actions; 0 removes only a termination.")),
+		p.request("UndoTo", "undo", "Keep exactly the first actions, and take back the rest and any termination. The request is atomic, "+
+			"so it is safe while bots act. Moves that were chosen earlier become stale.", match,
+			must("to", count, "The number of actions to keep. The at of an acted response takes back that move.")),
 		p.request("Terminate", "terminate", "Stop a match, as for a resignation. The request is idempotent.", match,
 			must("termination", p.of("Termination"), "Why the match stops.")),
 		p.request("Run", "run", "Deal and let bots act until only human players can act or the match ends.", match,
@@ -273,6 +277,7 @@ func (p borderParts) answers() *Definition {
 			must("offset", count, "The byte offset of the error in the request. For a record passed as a string, this is the offset of the "+
 				"string, and the message gives the line and column within it."),
 			must("message", Text{}, "An English message for people. The wording may change."),
+			may("sentence", Text{}, "For a typed text that is not a move: advice for the player, in the requested language."),
 			may("member", Text{}, "The path of the offending field, if any."),
 			may("line", count, "The 1-based line of the error, if known."),
 			may("column", count, "The 1-based column of the error in characters, if known.")),

@@ -23,7 +23,7 @@ type File struct {
 
 // Files generates all files.
 func Files() ([]File, error) {
-	var list []File
+	list := plainFiles()
 	for _, g := range All() {
 		schema, err := g.JSONSchema()
 		if err != nil {

@@ -15,7 +15,7 @@ import (
 func TestFiles(t *testing.T) {
 	files, err := Files()
 	require.NoError(t, err)
-	require.Len(t, files, 7)
+	require.Len(t, files, 10)
 	for _, f := range files {
 		there, err := os.ReadFile(f.Path)
 		require.NoError(t, err)

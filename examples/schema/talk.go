@@ -141,9 +141,13 @@ func (t *talk) interrupt(match any) {
 	t.ask("terminate", fields{"match": match, "termination": fields{"cause": "resigned", "seat": 0}})
 	t.ask("view", fields{"match": match, "seat": 0})
 	t.ask("update", fields{"match": match, "seat": 0, "cursor": first["cursor"]})
-	t.ask("undo", fields{"match": match, "actions": t.pick(2)})
+	t.ask("update", fields{"match": match, "seat": 0, "cursor": first["cursor"], "view": true})
+	undone := t.ask("undo", fields{"match": match, "actions": t.pick(2)})
+	t.ask("undo", fields{"match": match, "to": undone["actions"]})
 	t.ask("observations", fields{"match": match, "seat": 0, "from": 1, "undos": 0})
 	t.ask("act", fields{"match": match, "seat": 0, "made": first["made"], "text": "pass"})
+	made := t.ask("view", fields{"match": match, "seat": 0})["made"]
+	t.ask("act", fields{"match": match, "seat": 0, "made": made, "text": "hello"})
 }
 
 // troubles adds the error responses that a correct client never receives.

@@ -12,6 +12,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/cardverse/rules/examples/embed/internal/checktest"
 )
 
 // presidentResult matches the last sentence of a President match.
@@ -96,8 +98,12 @@ func TestLibrary(t *testing.T) {
 		}
 		examples(t, "../README.md", 2)
 		require.Contains(t, run(t, dir, "", python, filepath.Join(tests, "threads.py")), "40 matches")
+		t.Run("check", func(t *testing.T) {
+			run(t, dir, "", python, filepath.Join(tests, "../../python/test/check.py"), checktest.WriteFile(t))
+		})
 		for test, needs := range map[string]string{
-			"play": "json", "reducer": "json", "packaging": "pip", "train": "numpy", "policy": "numpy", "envs": "gymnasium", "gymnasium": "gymnasium",
+			"play": "json", "reducer": "json", "differential": "json", "packaging": "pip",
+			"train": "numpy", "policy": "numpy", "envs": "gymnasium", "gymnasium": "gymnasium",
 		} {
 			t.Run(test, func(t *testing.T) {
 				if exec.Command(python, "-c", "import "+needs).Run() != nil {
@@ -106,7 +112,7 @@ func TestLibrary(t *testing.T) {
 				run(t, dir, "", python, filepath.Join(tests, "../../python/test/test_"+test+".py"))
 				if test == "gymnasium" {
 					run(t, dir, "", python, "-m", "cardverse.learn", "--minutes", "0.01", "--hidden", "16", "--save", "network.npz")
-					examples(t, "../python/README.md", 6)
+					examples(t, "../python/README.md", 7)
 					url := startServer(t)
 					require.Regexp(t, presidentResult, run(t, dir, "", python, "-m", "cardverse.online", "network.npz", url))
 					run(t, dir, "", python, filepath.Join(tests, "../../python/test/online.py"), "network.npz", url)

@@ -18,6 +18,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/cardverse/rules/examples/embed/border"
+	"github.com/cardverse/rules/examples/embed/internal/checktest"
 	"github.com/cardverse/rules/examples/embed/js/build"
 )
 
@@ -84,6 +85,8 @@ func TestPackage(t *testing.T) {
 		require.Contains(t, node("use.mjs"), "all is well")
 	})
 	t.Run("alone", func(t *testing.T) { node("alone.mjs") })
+	t.Run("undo", func(t *testing.T) { node("undo.mjs") })
+	t.Run("check", func(t *testing.T) { t.Log(node("check.mjs", checktest.WriteFile(t))) })
 	t.Run("loading", func(t *testing.T) { node("loading.mjs") })
 	t.Run("plain", func(t *testing.T) { testPlainBundle(t, dir) })
 	t.Run("runtimes", func(t *testing.T) { testRuntimes(t, dir) })
@@ -106,6 +109,13 @@ func TestPackage(t *testing.T) {
 		write(t, dir, "Game.tsx", string(source))
 		tsc("--noEmit", "--strict", "--skipLibCheck", "--jsx", "react-jsx", "--module", "nodenext", "Game.tsx")
 		node("react.mjs")
+	})
+	t.Run("online client", func(t *testing.T) {
+		text, err := os.ReadFile("package/README.md")
+		require.NoError(t, err)
+		write(t, dir, "hand.mts", string(regexp.MustCompile("(?s)```ts\n(.*?)```").FindSubmatch(text)[1]))
+		tsc("--strict", "--typeRoots", "none", "--module", "nodenext", "hand.mts")
+		node("client.mjs")
 	})
 	t.Run("licences", func(t *testing.T) {
 		for _, name := range []string{"LICENSE", "LICENSE-Go"} {

@@ -58,7 +58,8 @@ func result(r api.BuildResult) error {
 }
 
 // glue wraps Go's wasm_exec.js in a function. Unwrapped, it defines Node.js globals, which makes other packages mistake
-// the browser for Node.js. The script prints the runtime's messages through one of them, fs.
+// the browser for Node.js. The script prints the runtime's messages through one of them, fs. It takes the text encoding
+// classes from the function's argument too, because they are not global everywhere.
 func glue(exec string) api.Plugin {
 	return api.Plugin{Name: "glue", Setup: func(b api.PluginBuild) {
 		b.OnResolve(api.OnResolveOptions{Filter: "^wasm_exec$"}, func(api.OnResolveArgs) (api.OnResolveResult, error) {
@@ -66,7 +67,8 @@ func glue(exec string) api.Plugin {
 		})
 		b.OnLoad(api.OnLoadOptions{Filter: `wasm_exec\.js$`}, func(api.OnLoadArgs) (api.OnLoadResult, error) {
 			script, err := os.ReadFile(exec)
-			text := "export function define(globalThis) {\n" + string(script) + "\nconst fs = globalThis.fs;\nreturn globalThis.Go;\n}"
+			text := "export function define(globalThis) {\nconst { TextEncoder, TextDecoder } = globalThis;\n" +
+				string(script) + "\nconst fs = globalThis.fs;\nreturn globalThis.Go;\n}"
 			return api.OnLoadResult{Contents: &text}, err
 		})
 	}}

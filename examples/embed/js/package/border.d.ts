@@ -9,10 +9,10 @@ import type * as president from "./president.js";
 /** A request to the engine. */
 export type Request =
   | AboutRequest | RulesRequest | OpenRequest | ResumeRequest | ReplayRequest | ViewRequest | ObservationsRequest
-  | UpdateRequest | ActRequest | ActTextRequest | UndoRequest | TerminateRequest | RunRequest | HintRequest
-  | CheckRequest | RecordRequest | CloseRequest | StopRequest | CreateRequest | LoadRequest | SaveRequest
-  | DealRequest | ApplyRequest | StatusRequest | ActionsRequest | LookRequest | AdvanceRequest | SampleRequest
-  | ChooseRequest;
+  | UpdateRequest | ActRequest | ActTextRequest | UndoRequest | UndoToRequest | TerminateRequest | RunRequest
+  | HintRequest | CheckRequest | RecordRequest | CloseRequest | StopRequest | CreateRequest | LoadRequest
+  | SaveRequest | DealRequest | ApplyRequest | StatusRequest | ActionsRequest | LookRequest | AdvanceRequest
+  | SampleRequest | ChooseRequest;
 
 /** A response from the engine. */
 export type Answer =
@@ -146,6 +146,8 @@ export interface UpdateRequest {
   readonly seat: number;
   /** The client's cursor. Defaults to that of a new client. */
   readonly cursor?: string;
+  /** Always include the whole view beside the observations, for a client that cannot advance a view. */
+  readonly view?: boolean;
   /** The language of text for players in the response. Defaults to English. */
   readonly language?: Language;
 }
@@ -181,7 +183,7 @@ export interface ActTextRequest {
   /** The per-seat sequence number, from the view response on which the player decided. */
   readonly made: number;
   /**
-   * The move as the player typed it, such as 5 5 or red. If it is not a move, the message of the unreadable
+   * The move as the player typed it, such as 5 5 or red. If it is not a move, the sentence of the unreadable
    * response is for the player.
    */
   readonly text: string;
@@ -202,6 +204,23 @@ export interface UndoRequest {
   readonly match: number;
   /** The number of actions; 0 removes only a termination. */
   readonly actions: number;
+  /** The language of text for players in the response. Defaults to English. */
+  readonly language?: Language;
+}
+
+/**
+ * Keep exactly the first actions, and take back the rest and any termination. The request is atomic, so it is safe
+ * while bots act. Moves that were chosen earlier become stale.
+ */
+export interface UndoToRequest {
+  /** The format version. */
+  readonly v: 1;
+  /** The request type. */
+  readonly type: "undo";
+  /** The match ID. */
+  readonly match: number;
+  /** The number of actions to keep. The at of an acted response takes back that move. */
+  readonly to: number;
   /** The language of text for players in the response. Defaults to English. */
   readonly language?: Language;
 }
@@ -711,6 +730,8 @@ export interface Unreadable {
   readonly offset: number;
   /** An English message for people. The wording may change. */
   readonly message: string;
+  /** For a typed text that is not a move: advice for the player, in the requested language. */
+  readonly sentence?: string;
   /** The path of the offending field, if any. */
   readonly member?: string;
   /** The 1-based line of the error, if known. */

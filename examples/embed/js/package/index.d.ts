@@ -15,6 +15,7 @@ export interface Games {
     readonly observation: core7.Observation;
     readonly record: core7.Record;
     readonly update: core7.Update;
+    readonly refusal: core7.Refusal;
   };
   readonly president: {
     readonly rules: president.Rules;
@@ -23,6 +24,7 @@ export interface Games {
     readonly observation: president.Observation;
     readonly record: president.Record;
     readonly update: president.Update;
+    readonly refusal: president.Refusal;
   };
 }
 
@@ -52,22 +54,35 @@ export interface Step<G extends Game> {
   readonly events: readonly Event<G>[];
 }
 
+/** Why an action is illegal: a stable reason and its clause for programs, and a sentence for the player. */
+export type Refusal<G extends Game> = Games[G]["refusal"] & { readonly sentence: string };
+
 /** Loads the rules of a game. There is nothing to close. */
 export function reducer<G extends Game>(game: G, options?: Omit<StartOptions, "worker">): Promise<Reducer<G>>;
 
-/** The rules of a game as pure, synchronous functions. They throw an EngineError for invalid input. */
+/**
+ * The rules of a game as pure, synchronous functions. They throw an EngineError for invalid input. The last 16 states stay
+ * parsed, which never changes a result.
+ *
+ * A stack overflow inside a call crashes the WebAssembly engine: later calls say so unless their result is cached, and
+ * reducer() or start() loads another.
+ */
 export interface Reducer<G extends Game> {
   /** Returns the initial state. Omitted rules take their defaults. */
   create(rules?: Partial<Games[G]["rules"]>): State<G>;
-  /** Returns the state at the end of a record. It throws for any termination but an early end; see load. */
+  /** Returns the state at the end of a record. A state cannot express a termination other than an early end, so it throws for those; see load. */
   resume(record: Games[G]["record"] | string): State<G>;
-  /** Returns the state at the end of any record, with its termination if the match was stopped. */
+  /** Returns the state at the end of any record, with its termination if the match was stopped. The state may still have pending seats. */
   load(record: Games[G]["record"] | string): { readonly state: State<G>; readonly termination?: Games[G]["record"]["tags"]["termination"] };
-  /** Returns the record of a match from create(rules) and its actions, including those of each deal, as JSON and as text. */
+  /**
+   * Returns the record of a match from create(rules) and its actions, including those of each deal, as JSON and as text.
+   * Tags are, for example, { players: ["Ann", "Ben"], termination: { cause: "resigned", seat: 1 } }. The causes "canceled"
+   * and "early" have no seat.
+   */
   record(
     rules: Partial<Games[G]["rules"]> | undefined, actions: readonly Games[G]["action"][], tags?: Partial<Games[G]["record"]["tags"]>,
   ): { readonly record: Games[G]["record"]; readonly text: string };
-  /** Deals the next round, or changes nothing if no deal is due. One seed gives different cards in each round. */
+  /** Deals the next round, or changes nothing if no deal is due, as always in CORE7. One seed gives different cards in each round. */
   deal(state: State<G>, seed: string): Step<G> & { readonly actions: readonly Games[G]["action"][] };
   deal(state: State<G>, seed: string): Step<G>;
   /** Returns the seats that may act. It is [-2] when a deal is due, and empty when the match is over. */
@@ -76,7 +91,12 @@ export interface Reducer<G extends Game> {
   legal(state: State<G>, seat: number, options?: { readonly distinct?: boolean }): readonly Games[G]["action"][];
   /** Applies an action, or throws if it is illegal. */
   apply(state: State<G>, action: Games[G]["action"]): Step<G>;
-  /** Returns the result, or undefined until the match is over. */
+  /**
+   * Returns undefined if the viewer may take the action, and otherwise the refusal. The cards may be in any order. An action
+   * of another seat is refused as not_your_seat. A view does not show a termination, so test that separately.
+   */
+  check(view: Games[G]["view"], action: Games[G]["action"]): Refusal<G> | undefined;
+  /** Returns the result, or undefined until the match is over. A draw in CORE7 has no winner, so test "winner" in result first. */
   result(state: State<G>): (G extends "core7" ? core7.Result : president.Result) | undefined;
   /** Returns what a seat may know. Seat -1 is a spectator. */
   view(state: State<G>, seat: number): Games[G]["view"];
@@ -154,17 +174,22 @@ export interface Match<G extends Game = Game> {
   seat(seat: number): Seat<G>;
   /**
    * Lets chance and bots act, until a person is to act or so many have acted. When it is stopped, what is done stays. Whoever
-   * listens to observations has heard of all of it before.
+   * listens to observations has heard of all of it before. A deal is always completed, even if that exceeds most.
    */
   run(options?: { readonly most?: number; readonly signal?: Signal }): Promise<border.Ran>;
   /** Stops the match, as in { cause: "resigned", seat: 1 }. */
   terminate(termination: border.TerminateRequest["termination"]): Promise<border.Terminated>;
   /**
-   * Takes back a number of actions and any termination. Moves that were chosen earlier are then refused as stale. To avoid
-   * undoing part of a deal, go back to a player's move: subtract the at of its response from the actions of a view.
+   * Keeps exactly the first at actions, and takes back the rest and any termination. To take back a move, pass the at of its
+   * response, or its index in the record. Moves that were chosen earlier are then refused as stale.
+   *
+   * It is atomic, so it is safe while bots think; a run in progress continues from the new position. It throws if the match
+   * has fewer actions.
    */
+  undoTo(at: number): Promise<border.Undone>;
+  /** Like undoTo, but takes back a number of actions. A deal is several, and a count is out of date once a bot acts. */
   undo(actions: number): Promise<border.Undone>;
-  /** The record so far, with everything that is hidden. The option binary adds the compact form, in base64url. */
+  /** The record so far, with everything that is hidden. The option binary adds the compact form, in base64url, which resume and replay accept. */
   record(options?: { readonly binary?: boolean }): Promise<Written<G>>;
   /** Forgets the match. */
   close(): Promise<void>;
@@ -176,10 +201,12 @@ export interface Seat<G extends Game = Game> {
   view(at?: number): Promise<Seen<G>>;
   /** Carries out an action. The player decided after made actions of its own: see view. */
   act(action: Games[G]["action"], made: number): Promise<border.Acted | border.Refused>;
-  /** Like act, for a move as a player types it, such as "5 5". If it is not a move, show the player the message. */
+  /** Like act, for a move as a player types it, such as "5 5". If it is not a move, show the player the sentence. */
   actText(text: string, made: number): Promise<border.Acted | border.Refused | border.Unreadable>;
+  /** Returns the message for a remote client, with the whole view beside the observations, so the client needs no advance. */
+  update(cursor: string | undefined, options: { readonly view: true }): Promise<UpdatedWithView<G>>;
   /** Returns the message for a remote client with that cursor, or for a new one. While up_to_date is true, a long poll can wait. */
-  update(cursor?: string): Promise<Updated<G>>;
+  update(cursor?: string, options?: { readonly view?: boolean }): Promise<Updated<G>>;
   /** What each action is worth. */
   hint(options?: {
     readonly at?: number;
@@ -199,6 +226,9 @@ export type Seen<G extends Game> = border.Seen & { readonly view: Games[G]["view
 
 /** The message for a remote client. */
 export type Updated<G extends Game> = border.Updated & { readonly update: Games[G]["update"] };
+
+/** The message for a remote client that asked for the whole view. */
+export type UpdatedWithView<G extends Game> = Updated<G> & { readonly update: { readonly view: Games[G]["view"] } };
 
 /** What the actions of a seat are worth, the best first. */
 export type Hint<G extends Game> = Omit<border.Hint, "choices"> & {

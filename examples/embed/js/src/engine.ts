@@ -1,5 +1,5 @@
 import type {
-  Engine, Game, Games, Hint, Match, Moment, Player, Seat, Seen, Signal, Updated, Written, border,
+  Engine, Game, Games, Hint, Match, Moment, Player, Seat, Seen, Signal, UpdatedWithView, Written, border,
 } from "../package/index.js";
 import { EngineError } from "./error.js";
 import { Listener } from "./listener.js";
@@ -105,6 +105,12 @@ class RemoteMatch<G extends Game> implements Match<G> {
 
   async undo(actions: number): Promise<border.Undone> {
     const answer = await this.ask({ type: "undo", match: this.number, actions }, "undone");
+    await this.changed();
+    return answer;
+  }
+
+  async undoTo(to: number): Promise<border.Undone> {
+    const answer = await this.ask({ type: "undo", match: this.number, to }, "undone");
     await this.changed();
     return answer;
   }
@@ -217,8 +223,9 @@ class RemoteSeat<G extends Game> implements Seat<G> {
     return answer;
   }
 
-  async update(cursor = ""): Promise<Updated<G>> {
-    return (await this.match.ask({ type: "update", match: this.match.number, seat: this.seat, cursor }, "update")) as Updated<G>;
+  async update(cursor = "", { view }: { view?: boolean } = {}): Promise<UpdatedWithView<G>> {
+    const request = { type: "update", match: this.match.number, seat: this.seat, cursor, ...(view && { view }) } as const;
+    return (await this.match.ask(request, "update")) as UpdatedWithView<G>; // Seat promises the view only on request
   }
 
   async hint({ at, against, signal }: { at?: number; against?: border.Level; signal?: Signal } = {}): Promise<Hint<G>> {

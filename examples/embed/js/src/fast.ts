@@ -2,6 +2,7 @@
 // that it cannot serve, which the caller then repeats through the JSON API.
 
 import type { Game } from "../package/index.js";
+import type { Encoding } from "./encoding.js";
 
 /** The functions of wasm/exports.go and wasm/views.go. */
 export interface Exports {
@@ -41,8 +42,8 @@ function copierOf(value: object): Copier {
 }
 
 export class FastPath {
-  private readonly encoder = new TextEncoder();
-  private readonly decoder = new TextDecoder();
+  private readonly encoder: TextEncoder;
+  private readonly decoder: TextDecoder;
   private words = new Int32Array(0);
   private text = new Uint8Array(0);
 
@@ -63,7 +64,10 @@ export class FastPath {
   constructor(
     private readonly wasm: Exports,
     game: Game,
+    encoding: Encoding,
   ) {
+    this.encoder = new encoding.TextEncoder();
+    this.decoder = new encoding.TextDecoder();
     this.game = game === "core7" ? 0 : 1;
     this.attach();
   }

@@ -2,6 +2,7 @@ import { define } from "wasm_exec";
 
 import type { Engine, StartOptions, border } from "../package/index.js";
 import { calls } from "./calls.js";
+import { type Encoding, loadEncoding } from "./encoding.js";
 import type { Exports } from "./fast.js";
 import { node } from "./node.js";
 import { elsewhere, explained } from "./place.js";
@@ -27,18 +28,19 @@ function crashGuard(): <A extends unknown[], R>(call: (...args: A) => R) => (...
 }
 
 /** Starts the engine in this thread. */
-export async function load(source?: Source): Promise<Pick<Engine, "call" | "close"> & { ask: (request: string, answer: (text: string) => void) => void; exports: Exports }> {
+export async function load(source?: Source): Promise<Pick<Engine, "call" | "close"> & { ask: (request: string, answer: (text: string) => void) => void; exports: Exports; encoding: Encoding }> {
+  const encoding = await loadEncoding();
   let ask: (request: string, answer: (text: string) => void) => void;
   let end: () => void;
   // All that the program sees of JavaScript. It may write there.
   const realm = {
-    Object, Array, Uint8Array, Date, TextEncoder, TextDecoder, crypto, performance,
+    Object, Array, Uint8Array, Date, ...encoding, crypto, performance,
     setTimeout: (then: () => void) => void setTimeout(then),
     cardverse: (a: typeof ask, e: typeof end) => void ([ask, end] = [a, e]), // called before run returns
   };
   const go = new (define(realm))();
   const module = await compile(source);
-  if (new TextDecoder().decode(WebAssembly.Module.customSections(module, "cardverse")[0]) !== BUILD) {
+  if (new encoding.TextDecoder().decode(WebAssembly.Module.customSections(module, "cardverse")[0]) !== BUILD) {
     throw new Error("engine.wasm and the JavaScript of cardverse-rules are from different builds; copy engine.wasm from the package again");
   }
   const instance = await WebAssembly.instantiate(module, go.importObject);
@@ -53,6 +55,7 @@ export async function load(source?: Source): Promise<Pick<Engine, "call" | "clos
   return {
     ask: guardedAsk,
     exports: { ...exports, reduce: guard(exports.reduce), useView: guard(exports.useView) },
+    encoding,
     call: engine.call,
     close: () => {
       engine.end(); // first: bots that are told to stop still answer

@@ -1,4 +1,4 @@
-import type { Game, Reducer, StartOptions, State, Step, border } from "../package/index.js";
+import type { Game, Reducer, Refusal, StartOptions, State, Step, border } from "../package/index.js";
 import { EngineError } from "./error.js";
 import { FastPath } from "./fast.js";
 import { load } from "./load.js";
@@ -47,19 +47,29 @@ function plainJSON(value: unknown): string | undefined {
 }
 
 export async function reducer<G extends Game>(game: G, { wasm, language }: Omit<StartOptions, "worker"> = {}): Promise<Reducer<G>> {
-  const { ask, exports } = await load(wasm);
-  const fast = new FastPath(exports, game);
+  const { ask, exports, encoding } = await load(wasm);
+  const fast = new FastPath(exports, game, encoding);
 
   /** Sends a stateless request. No bot runs in the background of this instance, so the callback fires before ask returns. */
-  function call<T>(type: border.Request["type"], fields: object): T {
-    const request = { ...fields, v: 1, type, game, language };
+  function send(request: object): border.Answer {
     let text = "";
     ask(JSON.stringify(request, rejectNaN), (response) => {
       text = response;
     });
-    const response = JSON.parse(text) as border.Answer;
+    return JSON.parse(text) as border.Answer;
+  }
+
+  /** Sends a request about this game, and throws an error response. */
+  function call<T>(type: border.Request["type"], fields: object): T {
+    const response = send({ ...fields, v: 1, type, game, language });
     if (response.type === "refused" || response.type === "unreadable" || response.type === "failed") throw new EngineError(response);
     return response as T;
+  }
+
+  function check(view: unknown, action: unknown): Refusal<G> | undefined {
+    const response = send({ view: bareView(view), action: oneAction(action), v: 1, type: "check", language });
+    if (response.type === "unreadable" || response.type === "failed") throw new EngineError(response);
+    return response.type === "refused" ? ({ ...response.refusal, sentence: response.sentence } as Refusal<G>) : undefined;
   }
 
   type Returns<K extends keyof Reducer<G>> = ReturnType<Reducer<G>[K]>;
@@ -90,6 +100,7 @@ export async function reducer<G extends Game>(game: G, { wasm, language }: Omit<
     result: (state) => (fast.result(state) ?? call<{ result: unknown }>("status", { state })).result as Returns<"result">,
     view: (state, seat) => (fast.view(state, seat) ?? call<{ view: unknown }>("look", { state, seat }).view) as Returns<"view">,
     observe,
+    check,
     advance: (view, observations) =>
       (fast.advance(plainJSON(bareView(view)), plainJSON(observations)) ?? call<{ view: unknown }>("advance", { view, observations }).view) as Returns<"view">,
     sample: (view, seed) => (fast.sample(plainJSON(bareView(view)), seed) ?? call<{ state: unknown }>("sample", { view, seed }).state) as State<G>,

@@ -26,3 +26,13 @@ export async function play(engine: Engine): Promise<void> {
   // @ts-expect-error: an action of another game
   other.apply(other.create(), pass);
 }
+
+export async function check(engine: Engine, action: plain.president.Action): Promise<plain.president.Reason | undefined> {
+  const seat = engine.match<"president">(1).seat(0);
+  const view: plain.president.View = (await seat.update("", { view: true })).update.view;
+  // @ts-expect-error: without the option, an update may have no view
+  plain.president.check((await seat.update("")).update.view, action);
+  // @ts-expect-error: a reason of another game
+  "too_low" satisfies plain.core7.Reason;
+  return plain.president.check(view, action)?.reason;
+}

@@ -13,7 +13,8 @@ A match against bots:
 What there is:
 
     open, resume, replay   return a Match
-    Match                  run, view, act, act_text, undo, terminate, update, observations, sentences, hint, record, close
+    Match                  run, view, act, act_text, undo_to, undo, terminate, update, observations, sentences,
+                           hint, record, close
     GAMES, LEVELS          the names of games, and of the levels of bots
     Error                  what is raised when something cannot be done; its answer says why
     ask                    any request, as a dictionary; nothing is raised
@@ -175,17 +176,26 @@ class Match:
             made = self.view(seat)["made"]
         return _done(type="act", match=self.number, seat=seat, made=made, action=action)
 
-    def act_text(self, seat: int, text: str, made: int | None = None) -> Document:
-        """Like act, for a move as a player types it, such as "5 5" or "red". The text of an Error is for that player."""
+    def act_text(self, seat: int, text: str, made: int | None = None, language: str = "en") -> Document:
+        """Like act, for a move as a player types it, such as "5 5" or "red".
+
+        The text of an Error is for that player, in English (en) or Thai (th).
+        """
         if made is None:
             made = self.view(seat)["made"]
-        return _done(type="act", match=self.number, seat=seat, made=made, text=text)
+        return _done(type="act", match=self.number, seat=seat, made=made, text=text, language=language)
+
+    def undo_to(self, at: int) -> Document:
+        """Keep exactly the first at actions, and take back the rest and any termination.
+
+        To take back a move, pass the "at" of its response. Moves that were chosen earlier are then refused as stale.
+        The call is atomic, so it is safe while bots think; a run in another thread continues from the new position.
+        It raises Error if the match has fewer actions.
+        """
+        return _done(type="undo", match=self.number, to=at)
 
     def undo(self, actions: int) -> Document:
-        """Take back a number of actions and any termination. Moves that were chosen earlier are then refused as stale.
-
-        To avoid undoing part of a deal, go back to a player's move: subtract the "at" of its response from view(-1)["actions"].
-        """
+        """Like undo_to, but take back a number of actions. A deal is several, and a count is out of date once a bot acts."""
         return _done(type="undo", match=self.number, actions=actions)
 
     def terminate(self, cause: str, seat: int | None = None) -> Document:
@@ -193,16 +203,22 @@ class Match:
         termination: Document = {"cause": cause} if seat is None else {"cause": cause, "seat": seat}
         return _done(type="terminate", match=self.number, termination=termination)
 
-    def update(self, seat: int, cursor: str = "") -> Document:
-        """Return a response whose "update" is the message for a remote client. While "up_to_date" is true, a long poll can wait."""
-        return _done(type="update", match=self.number, seat=seat, cursor=cursor)
+    def update(self, seat: int, cursor: str = "", *, view: bool = False) -> Document:
+        """Return a response whose "update" is the message for a remote client. While "up_to_date" is true, a long poll can wait.
+
+        With view, the message always has the whole view beside the observations, so the client needs no advance.
+        """
+        return _done(type="update", match=self.number, seat=seat, cursor=cursor, view=view or None)
 
     def observations(self, seat: int, start: int = 0) -> list[Document]:
         """Return what a seat has observed, from the observation with the number start on."""
         return _done(type="observations", match=self.number, seat=seat, **{"from": start})["observations"]
 
     def sentences(self, seat: int, start: int = 0, language: str = "en") -> list[str]:
-        """Return the same as sentences, in English (en) or Thai (th)."""
+        """Return the same as sentences, in English (en) or Thai (th).
+
+        After an undo, start must not exceed the "observed" of its response: the later sentences were taken back.
+        """
         return _done(type="observations", match=self.number, seat=seat, language=language, **{"from": start})["sentences"]
 
     def hint(self, seat: int, against: str | None = None) -> list[Document]:

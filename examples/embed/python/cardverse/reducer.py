@@ -15,11 +15,12 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
-from . import Document, _done, _fast
+from . import Document, Error, _done, _fast, ask
 from ._arguments import bare_view
 
 __all__ = [
-    "CHANCE", "Dealt", "Loaded", "State", "Step", "advance", "choose", "create", "load", "observe", "record", "resume", "sample",
+    "CHANCE", "Dealt", "Loaded", "State", "Step", "advance", "check", "choose", "create", "load", "observe", "record",
+    "resume", "sample",
 ]  # fmt: skip
 
 CHANCE = -2
@@ -95,9 +96,7 @@ class State(_Cache):
             state.__dict__["position"] = result[0]
             object.__setattr__(state, "_parsed", result[1])
             return tuple.__new__(Step, (state, result[2]))
-        if not isinstance(action, Mapping):
-            raise TypeError(f"action: expected one action, such as state.legal(seat)[0], got {type(action).__name__}")
-        return _step(self._call("apply", action=action))
+        return _step(self._call("apply", action=_one_action(action)))
 
     def pending(self) -> list[int]:
         """Return the seats that may act: [CHANCE] when a deal is due, and none when the match is over."""
@@ -128,6 +127,12 @@ class State(_Cache):
 
 def _step(response: Document) -> Step:
     return Step(State(response["state"]), response["events"])
+
+
+def _one_action(action: Document) -> Document:
+    if not isinstance(action, Mapping):
+        raise TypeError(f"action: expected one action, such as state.legal(seat)[0], got {type(action).__name__}")
+    return action
 
 
 def _call_with_view(kind: str, view: Document, **fields: Any) -> Document:
@@ -162,7 +167,8 @@ def load(record: str | Document) -> Loaded:
 def record(game: str, rules: Document | None, actions: Iterable[Document], tags: Document | None = None) -> Document:
     """Return {"record": ..., "text": ...}, the JSON and text forms of a match from create(game, rules) and its actions.
 
-    The actions include those of each deal. Tags such as {"players": ["Ann", "Ben"]} are optional.
+    The actions include those of each deal. Tags are optional, such as {"players": ["Ann", "Ben"]} or
+    {"termination": {"cause": "resigned", "seat": 1}}. The causes canceled and early have no seat.
     """
     if isinstance(actions, Mapping):
         raise TypeError("actions: expected a list of actions, got a dictionary; the rules come first")
@@ -180,6 +186,20 @@ def observe(events: Iterable[Document], seat: int) -> list[Document]:
     """Return events as a seat sees them. An unknown seat is a spectator."""
     seat = operator.index(seat)
     return [next((own["observation"] for own in event["private"] if own["seat"] == seat), event["public"]) for event in events]
+
+
+def check(view: Document, action: Document, language: str = "en") -> Document | None:
+    """Return None if the viewer may take the action, and otherwise the refusal.
+
+    A refusal has a stable "reason", its "clause", and a "sentence" for the player in English (en) or Thai (th). An action of
+    another seat is refused as not_your_seat. A view does not show a termination, so test that separately.
+    """
+    response = ask(type="check", view=bare_view(view), action=_one_action(action), language=language)
+    if response["type"] == "legal":
+        return None
+    if response["type"] != "refused":
+        raise Error(response)
+    return {**response["refusal"], "sentence": response["sentence"]}
 
 
 def advance(view: Document, observations: Iterable[Document]) -> Document:

@@ -180,7 +180,11 @@ class Matches:
         self.__dict__.update(state, _own=copy.deepcopy(state["_own"]))
 
     def arrays(self) -> Arrays:
-        """Return new arrays for look and step."""
+        """Return new arrays for look and step.
+
+        A read-only output array raises ValueError and leaves every match unchanged. An array cannot be resized in place once
+        it has been used for output.
+        """
         return Arrays(**{name: np.zeros(shape, kind) for name, (shape, kind) in self._shapes.items()})
 
     def look(self, into: Arrays | None = None) -> Arrays:
@@ -232,7 +236,10 @@ class Matches:
         return observation
 
     def reset(self, row: int) -> None:
-        """Begin the next match in a row."""
+        """Begin the next match in a row.
+
+        A row's sequence of deals depends only on the seed, so resetting a match before its last round shifts its later deals.
+        """
         _train(type="reset", matches=self._open(), row=row)
 
     def set(self, row: int, text: str) -> None:

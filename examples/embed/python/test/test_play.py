@@ -1,5 +1,6 @@
 """Matches as a program plays them. Nothing but Python is needed."""
 
+import concurrent.futures
 import multiprocessing
 import os
 import signal
@@ -51,9 +52,13 @@ class Play(unittest.TestCase):
         match = cardverse.open("core7", ["person", "person"], names=["Ann", "Ben"])
         with self.assertRaisesRegex(cardverse.Error, '^"pink"'):
             match.act_text(0, "pink")
+        with self.assertRaisesRegex(cardverse.Error, "ให้พิมพ์"):
+            match.act_text(0, "pink", language="th")
         match.act_text(0, "7 red")
         cursor = match.update(1)["update"]["cursor"]
         self.assertTrue(match.update(1, cursor)["up_to_date"])
+        self.assertNotIn("view", match.update(1, cursor)["update"])
+        self.assertEqual(match.update(1, cursor, view=True)["update"]["view"], match.view(1)["view"])
         match.terminate("resigned", 0)
         self.assertEqual(match.update(1, cursor)["update"]["termination"], {"cause": "resigned", "seat": 0})
         match.undo(1)
@@ -62,6 +67,23 @@ class Play(unittest.TestCase):
             match.act_text(0, "7 red", 0)
         self.assertEqual(raised.exception.code, "stale")
         self.assertEqual(match.terminate("canceled")["sentence"], match.view(0)["sentence"])
+
+    def test_undo_to(self):
+        """Overlapping calls take back the same move while bots think in another thread."""
+        match = cardverse.open("president", ["person", "expert", "expert", "expert"], seed=1)
+        match.run()
+        before = match.view(0)["view"]
+        with concurrent.futures.ThreadPoolExecutor(3) as pool:
+            for action in before["legal"][:3]:
+                at = match.act(0, action)["at"]
+                running = pool.submit(match.run)
+                while match.view(0)["actions"] == at + 1 and not running.done():
+                    pass  # until the first bot has acted
+                self.assertEqual([undone["actions"] for undone in pool.map(match.undo_to, [at, at])], [at, at])
+                self.assertEqual(running.result(), "person")
+                self.assertEqual(match.view(0)["view"], before)
+        self.assertRaisesRegex(cardverse.Error, "^to", match.undo_to, at + 1)
+        self.assertEqual(match.undo_to(0)["actions"], 0)
 
     def test_errors(self):
         """What cannot be done raises, and names what is wrong."""

@@ -23,6 +23,7 @@ interface Port {
   plays(state: PortState, seat: number): PortAction[];
   /** Returns the code of the reason against an action, or "". */
   check(state: PortState, action: PortAction): string;
+  checkView(view: object, action: PortAction): string;
   apply(state: PortState, action: PortAction): { state: PortState; events: object[] };
   view(state: PortState, seat: number): object;
   observe(event: object, seat: number): object;
@@ -30,15 +31,12 @@ interface Port {
 }
 
 declare module "port/president.mjs" {
-  export const { parseRules, rulesText, start, parseState, notation, seats, pending, legal, plays, check, apply, view, observe, result }: Port;
+  export const { parseRules, rulesText, start, parseState, notation, seats, pending, legal, plays, check, checkView, apply, view, observe, result }: Port;
+  export function sorted(cards: string[]): string[];
   export function shuffled(state: PortState, pick: (n: number) => number): PortAction[];
 }
 
 declare module "port/core7.mjs" {
-  export const { parseRules, rulesText, start, parseState, notation, seats, pending, legal, plays, check, apply, view, observe, result }: Port;
-}
-
-declare module "port/clauses.mjs" {
-  export const core7: Record<string, string>;
-  export const president: Record<string, string>;
+  export const { parseRules, rulesText, start, parseState, notation, seats, pending, legal, plays, check, checkView, apply, view, observe, result }: Port;
+  export function sorted(cards: string[]): string[];
 }

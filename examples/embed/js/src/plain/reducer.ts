@@ -1,16 +1,17 @@
 // Wraps a game of the JavaScript port as a reducer. The port trusts its arguments and shares parts of its states, so this
 // file accepts only canonical input, and returns copies.
 
-import type { Game, Reducer, State, border } from "../../package/index.js";
+import type { Game, Games, Reducer, State, border } from "../../package/index.js";
 import type { PlainReducer } from "../../package/plain.js";
 import { EngineError } from "../error.js";
 import { observe } from "../observe.js";
 
 /** What the wrapper needs to know about a game. */
 export interface Definition {
+  readonly game: Game;
   readonly port: Port;
-  /** The clause of each reason. */
-  readonly clauses: Readonly<Record<string, string>>;
+  /** The reasons to refuse an action, by code. */
+  readonly reasons: Readonly<Record<string, readonly [clause: string, sentence: string]>>;
   /** The default rules, and the values with which house rules are off and omitted. */
   readonly defaults: object;
   readonly off?: Readonly<Record<string, unknown>>;
@@ -27,7 +28,7 @@ function unreadable(member: string, message: string, code = "unknown_value"): En
   return new EngineError({ v: 1, type: "unreadable", code, offset: 0, member, message: `${member}: ${message}` } as border.Unreadable);
 }
 
-/** Returns what a parser of the port returns. It throws its faults as plain objects. */
+/** Returns the result of a call that passes input to the port, whose parsers throw their errors as plain objects. */
 function read<T>(member: string, parse: () => T): T {
   try {
     return parse();
@@ -35,6 +36,18 @@ function read<T>(member: string, parse: () => T): T {
     throw unreadable(member, "invalid value", (fault as { code?: string }).code);
   }
 }
+
+/** Returns a seat that is within the bounds, or throws an error that names its field. */
+function seatBetween(member: string, seat: unknown, lowest: number, highest: number): number {
+  if (typeof seat !== "number") throw unreadable(member, `expected a number, got ${typeof seat}`, "wrong_type");
+  if (!Number.isInteger(seat) || seat < lowest || seat > highest) {
+    throw unreadable(member, `expected ${lowest} to ${highest}, got ${seat}`, "out_of_range");
+  }
+  return seat + 0; // not -0
+}
+
+/** Reports whether a value is an object literal, of any realm. */
+const isPlainObject = (value: unknown): boolean => value !== null && Object.getPrototypeOf(Object.getPrototypeOf(value) ?? {}) === null;
 
 function copy<T>(value: T): T {
   if (typeof value !== "object" || value === null) return value;
@@ -48,7 +61,7 @@ function copy<T>(value: T): T {
 const sameOption = (a: unknown, b: unknown): boolean =>
   Array.isArray(a) && Array.isArray(b) ? a.length === b.length && b.every((rank) => a.includes(rank)) : a === b;
 
-export function plainReducer<G extends Game>({ port, clauses, defaults, off = {}, argument, deal }: Definition): PlainReducer<G> {
+export function plainReducer<G extends Game>({ game, port, reasons, defaults, off = {}, argument, deal }: Definition): PlainReducer<G> {
   const texts: string[] = [];
   const states: PortState[] = [];
   let newest = 0;
@@ -72,21 +85,34 @@ export function plainReducer<G extends Game>({ port, clauses, defaults, off = {}
   }
 
   function seatOf(state: PortState, seat: number, lowest: number): number {
-    if (!Number.isInteger(seat) || seat < lowest || seat >= port.seats(state.rules).length) {
-      throw unreadable("seat", "the match has no such seat", "out_of_range");
-    }
-    return seat + 0; // not -0
+    return seatBetween("seat", seat, lowest, port.seats(state.rules).length - 1);
   }
 
   function actionOf(given: object): PortAction {
     const fields = Object.assign({}, given) as Record<string, unknown>; // its own fields, as in JSON
-    const { type, seat } = fields;
     const rest = typeof given === "object" && !Array.isArray(given) && argument(fields);
-    if (!rest || "toJSON" in given || !Number.isInteger(seat) || Object.keys(fields).length !== 2 + Object.keys(rest).length) {
-      throw unreadable("action", EXPECTED_ACTION);
-    }
-    if ((seat as number) < 0 || (seat as number) > MAX_SEAT) throw unreadable("action", "invalid seat", "out_of_range");
-    return Object.assign({ type, seat: (seat as number) + 0 }, rest) as PortAction;
+    if (!rest || "toJSON" in given) throw unreadable("action", EXPECTED_ACTION);
+    const seat = seatBetween("action.seat", fields.seat, 0, MAX_SEAT);
+    if (Object.keys(fields).length !== 2 + Object.keys(rest).length) throw unreadable("action", EXPECTED_ACTION);
+    return Object.assign({ type: fields.type, seat }, rest) as PortAction;
+  }
+
+  /** Returns rules with one option set. A value is valid if it survives the port's notation unchanged. */
+  function withOption(rules: object, [name, value]: [string, unknown]): object {
+    if (value === undefined || sameOption(value, off[name])) return rules;
+    const member = `rules.${name}`;
+    if (!(name in defaults || name in off)) throw unreadable(member, "unknown option", "unknown_member");
+    const parsed = read(member, () => port.parseRules(port.rulesText({ ...rules, [name]: value }))) as Record<string, unknown>;
+    if (!sameOption(value, parsed[name])) throw unreadable(member, "invalid value");
+    return parsed;
+  }
+
+  /** Returns the refusal for a reason of the port. It throws if the reason is that the action is malformed. */
+  function refusalOf(action: PortAction, reason: string, pending: readonly number[]) {
+    const known = reasons[reason];
+    if (!known || reason === "not_cards") throw unreadable("action", EXPECTED_ACTION);
+    const [clause, message] = known;
+    return { v: 1, type: "refused", action, reason, clause, message, pending };
   }
 
   /** Applies legal actions. */
@@ -116,14 +142,8 @@ export function plainReducer<G extends Game>({ port, clauses, defaults, off = {}
 
   const reducer: Record<keyof PlainReducer<G>, (...args: never[]) => unknown> = {
     create(given: object = {}) {
-      const options = Object.entries(given).filter(([, value]) => value !== undefined);
-      const wanted = { ...defaults, ...Object.fromEntries(options.filter(([name, value]) => !sameOption(value, off[name]))) };
-      const rules = read("rules", () => port.parseRules(port.rulesText(wanted))) as Record<string, unknown>;
-      const [wrong] = options.find(([name, value]) => !sameOption(value, rules[name] ?? off[name])) ?? [];
-      if (wrong !== undefined || Object.getPrototypeOf(Object.getPrototypeOf(given) ?? {}) !== null) {
-        throw unreadable("rules", `invalid option ${wrong}`);
-      }
-      return keep(port.start(rules));
+      if (!isPlainObject(given)) throw unreadable("rules", "expected an object", "wrong_type");
+      return keep(port.start(Object.entries(given).reduce(withOption, defaults)));
     },
     deal(text: string, seed: string) {
       const state = stateOf(text);
@@ -145,10 +165,16 @@ export function plainReducer<G extends Game>({ port, clauses, defaults, off = {}
       const action = actionOf(given);
       const reason = port.check(state, action);
       if (reason === "") return step(state, [action]);
-      if (reason === "not_cards" || reason === "no_such_action") throw unreadable("action", EXPECTED_ACTION);
-      const message = `${reason} (${clauses[reason]})`;
-      const refusal = { v: 1, type: "refused", action, reason, clause: clauses[reason], message, pending: port.pending(state) };
-      throw new EngineError({ v: 1, type: "refused", refusal, sentence: message } as border.Refused);
+      const refusal = refusalOf(action, reason, port.pending(state));
+      throw new EngineError({ v: 1, type: "refused", refusal, sentence: refusal.message } as border.Refused);
+    },
+    check(view: Games[G]["view"], given: object) {
+      if (view?.game !== game || !Array.isArray(view.pending)) throw unreadable("view", `expected a view of ${game}, such as update.view`);
+      const action = actionOf(given);
+      const reason = read("view", () => port.checkView(view, action));
+      if (reason === "") return undefined;
+      const refusal = refusalOf(action, reason, [...view.pending]);
+      return { ...refusal, sentence: refusal.message };
     },
     view(text: string, seat: number) {
       const state = stateOf(text);
