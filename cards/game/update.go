@@ -75,8 +75,7 @@ func advance[V, O any](view V, observations []O) (V, bool) {
 // sent on each connection, and replaces it with the client's when the client reports [ErrResync].
 //
 // For a custom game, updates contain observations only if the view has a MarshalJSON method. They omit the view only if
-// it is also an [Advancer], as in CORE7 and President. A method Equal(V) bool makes them faster; views that it calls equal
-// must have the same JSON.
+// it is also an [Advancer], as in CORE7 and President.
 func (h *Host[S, V, A, E, O]) Update(seat cards.Seat, from string) Update[V, O] {
 	view, client := h.View(seat), parseCursor(from)
 	current := h.cursor(seat, view, client.serial+1)
@@ -107,13 +106,14 @@ func (m *match[S, V, A, E, O]) earlierView(seat cards.Seat, client cursor) (view
 // observations. That can fail in a variant that reuses a View whose Advance knows only the base rules.
 func advancesTo[V, O any](view V, observations []O, want V, wantHash uint64) bool {
 	next, ok := advance(view, observations)
-	if !ok {
-		return false
-	}
-	if v, ok := any(next).(interface{ Equal(V) bool }); ok && v.Equal(want) { // much cheaper than a hash
-		return true
-	}
-	return hashOf(next) == wantHash
+	return ok && (identical(next, want) || hashOf(next) == wantHash)
+}
+
+// identical reports whether a == b, which is much cheaper than hashing. It reports false if their type is not comparable.
+// Calling an Equal method instead would link much of package reflect into WebAssembly builds.
+func identical(a, b any) (same bool) {
+	defer func() { _ = recover() }()
+	return a == b
 }
 
 // UpToDate reports whether a seat's [Client] with the given cursor has the current view, sequence number and termination,

@@ -283,3 +283,42 @@ func TestUpdate_CallerOwnsObservations(t *testing.T) {
 	require.Equal(t, history, host.Observations(0, 0))
 	require.Zero(t, testing.AllocsPerRun(10, func() { host.Observations(0, 0) }))
 }
+
+// uncomparableState is CORE7 with a view on which == panics.
+type uncomparableState struct{ core7.State }
+
+type uncomparableView struct {
+	core7.View
+	_ []int
+}
+
+func (s uncomparableState) View(seat cards.Seat) uncomparableView {
+	return uncomparableView{View: s.State.View(seat)}
+}
+
+func (s uncomparableState) Apply(a core7.Action) (uncomparableState, []core7.Event, error) {
+	next, events, err := s.State.Apply(a)
+	return uncomparableState{next}, events, err
+}
+
+func (s uncomparableState) Next(a core7.Action) (uncomparableState, error) {
+	next, err := s.State.Next(a)
+	return uncomparableState{next}, err
+}
+
+func (v uncomparableView) Advance(observations ...core7.Observation) (uncomparableView, error) {
+	next, err := v.View.Advance(observations...)
+	return uncomparableView{View: next}, err
+}
+
+func TestUpdate_UncomparableView(t *testing.T) {
+	start, err := core7.New(core7.Default())
+	require.NoError(t, err)
+	host := game.NewHost(uncomparableState{start}, core7.NumSeats)
+	cursor := host.Update(0, "").Cursor
+	_, err = host.Apply(start.AppendLegal(nil, 0)[0])
+	require.NoError(t, err)
+	update := host.Update(0, cursor)
+	require.Len(t, update.Observations, 1)
+	require.Nil(t, update.View)
+}
