@@ -7,22 +7,18 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
-	"log/slog"
 	"math"
 	"os"
 	"path/filepath"
 	"strings"
 	"time"
 
-	"github.com/nats-io/nats.go"
 	"github.com/nats-io/nats.go/jetstream"
 
 	"github.com/cardverse/rules/examples/narrate"
 	"github.com/cardverse/rules/examples/server/internal/backupfile"
-	"github.com/cardverse/rules/examples/server/internal/datadir"
 	"github.com/cardverse/rules/examples/server/internal/dirlock"
 	"github.com/cardverse/rules/examples/server/internal/fsync"
-	"github.com/cardverse/rules/examples/server/journal"
 )
 
 // backup runs the backup or restore command.
@@ -69,36 +65,26 @@ func backupFile(ctx context.Context, o options, path string) error {
 		return err
 	}
 	defer remove()
-	var nc *nats.Conn
-	if o.nats != "" {
-		nc, err = connectExternal(o.nats)
-	} else if nc, err = connect(o.data); err != nil {
-		var stop func()
-		data := filepath.Join(scratch, "data")
-		if nc, stop, err = openStopped(o.data, data); err != nil {
-			return errors.New(strings.ReplaceAll(err.Error(), data, o.data)) // name the operator's files, not their copies
-		}
-		defer stop()
-		o.data = data
-	}
+	source, err := openSource(o, filepath.Join(scratch, "data"))
 	if err != nil {
 		return err
 	}
-	defer nc.Close()
-	if _, err := os.Stat(filepath.Join(o.data, datadir.Damaged)); err == nil && o.nats == "" {
-		if _, err := os.Stat(path); err == nil {
-			return fmt.Errorf("the event log is damaged, and %s may be the last good copy; choose another file", path)
-		}
-		warn("the event log is damaged, so this backup may lack data")
-	}
+	defer source.close()
 	part := filepath.Join(scratch, partFile)
-	file, err := os.OpenFile(part, os.O_WRONLY, 0)
-	if err != nil {
+	if err := source.backUp(ctx, part); err != nil {
 		return err
 	}
-	if err := errors.Join(journal.Backup(ctx, nc, file), file.Close(), fsync.Tree(part)); err != nil {
-		return err
+	if source.damage != "" {
+		if _, err := os.Stat(path); err == nil {
+			return fmt.Errorf("the event log is damaged (%s), and %s may be the last good copy; choose another file", source.damage, path)
+		}
+		warn("the event log is damaged (%s), so this backup may lack data", source.damage)
 	}
+	return replaceBackup(part, path)
+}
+
+// replaceBackup renames a finished backup to path. It keeps a file there that the backup does not supersede.
+func replaceBackup(part, path string) error {
 	if !supersedes(part, path) { // such as after typing backup for restore
 		kept := path + ".kept-" + rand.Text()[:6]
 		if err := os.Rename(path, kept); err == nil {
@@ -151,44 +137,6 @@ func newScratch(path string) (scratch string, remove func(), err error) {
 
 func warn(format string, args ...any) {
 	fmt.Fprintln(os.Stderr, "server: warning:", narrate.Printable(fmt.Sprintf(format, args...)))
-}
-
-// connect connects to the embedded log of the server that is running in a directory.
-func connect(data string) (*nats.Conn, error) {
-	url, err := journal.Client(data)
-	if err != nil {
-		return nil, err
-	}
-	nc, err := nats.Connect(url, nats.NoReconnect()) // each node has its own token
-	if err != nil {
-		return nil, fmt.Errorf("no server is running with data directory %s: %w", data, err)
-	}
-	return nc, nil
-}
-
-// openStopped copies a stopped node's log to a new directory, and starts it there as a single node.
-func openStopped(data, scratch string) (nc *nats.Conn, stop func(), err error) {
-	if _, err := os.Stat(data); err != nil {
-		return nil, nil, fmt.Errorf("no server is running with data directory %s: %w", data, err)
-	}
-	unlock, err := dirlock.Share(data)
-	if errors.Is(err, fs.ErrPermission) {
-		return nil, nil, err
-	} else if err != nil {
-		return nil, nil, fmt.Errorf("%w; if that server is still waiting for its peers, stop it first", err)
-	}
-	defer unlock()
-	dir, err := datadir.Open(data)
-	if err == nil {
-		err = dir.CopyAlone(scratch)
-	}
-	if err != nil {
-		return nil, nil, err
-	}
-	if dir.Cluster != "" {
-		warn("this is one node's replica, last written at %s; it lacks whatever the cluster accepted without it", dir.Modified().Format(time.RFC3339))
-	}
-	return journal.Start(journal.Node{Dir: scratch, Log: slog.New(slog.NewTextHandler(os.Stderr, nil))})
 }
 
 // supersedes reports whether a backup can replace the file old without losing a stream's later messages, another log, or

@@ -63,7 +63,7 @@ func restoreFile(ctx context.Context, o options, path string) (err error) {
 	if stop(); err != nil || o.nats != "" {
 		return err
 	}
-	if err := errors.Join(datadir.MarkRestored(o.data), fsync.Tree(o.data)); err != nil {
+	if err := errors.Join(datadir.RemoveDeletedStreams(o.data), datadir.MarkRestored(o.data), fsync.Tree(o.data)); err != nil {
 		return err
 	}
 	return moveLog(o.data, target)
@@ -86,7 +86,7 @@ func moveLog(from, to string) error {
 			err = errors.Join(err, move(entry.Name()))
 		}
 	}
-	if err = errors.Join(err, os.RemoveAll(filepath.Join(to, datadir.Damaged))); err != nil { // it was about an earlier store
+	if err = errors.Join(err, datadir.ForgetDamage(to)); err != nil {
 		return err
 	}
 	if err = fsync.Dir(to); err == nil {

@@ -15,17 +15,34 @@ import (
 	"github.com/nats-io/nats.go/jetstream"
 
 	"github.com/cardverse/rules/examples/server/internal/backupfile"
+	"github.com/cardverse/rules/examples/server/internal/membership"
 	"github.com/cardverse/rules/examples/server/internal/shard"
 )
 
 // Backup writes a copy of the log, which may be in use. Each stream is consistent in itself. It fails unless the copy
 // has every stream, and each of them up to its end.
+//
+// If NATS can no longer read some messages, Backup writes all others and returns an error that matches [ErrDamaged]. That
+// copy can be restored.
 func Backup(ctx context.Context, nc *nats.Conn, to io.Writer) error {
 	js, err := jetstream.New(nc)
 	if err != nil {
 		return err
 	}
-	j := &Journal{js: js}
+	var loss backupfile.LossError
+	switch err := (&Journal{js: js}).backup(ctx, to, &loss); {
+	case err != nil && nc.FlushTimeout(timeout) != nil:
+		return fmt.Errorf("the server stopped or is unreachable: %w", err)
+	case err != nil:
+		return err
+	case len(loss.Lost) > 0:
+		return errors.Join(ErrDamaged, &loss)
+	}
+	return nil
+}
+
+// backup writes all streams, and adds their unreadable messages to loss.
+func (j *Journal) backup(ctx context.Context, to io.Writer, loss *backupfile.LossError) error {
 	legacy, err := j.awaitLeader(ctx, legacyStream) // before the marker, as in checkRestored
 	if err != nil {
 		return err
@@ -38,15 +55,15 @@ func Backup(ctx context.Context, nc *nats.Conn, to io.Writer) error {
 	file := tar.NewWriter(to)
 	var names []string
 	// Documents come first, so that no table snapshot is newer than the entries in the backup.
-	for _, at := range append([]location{{stream: documentStream}}, locations("*")...) {
-		s, err := j.snapshot(ctx, at.stream)
-		if e := nodeOf(nc); err == nil && s == nil && e != nil && e.dir.HasStream(at.stream) {
-			err = errors.New("NATS cannot open the stream's files")
-		} else if s != nil {
-			names, err = append(names, at.stream), writeSnapshot(file, at.stream, s)
-		}
+	for _, at := range append([]location{{stream: documentStream, subject: "snapshot.*"}}, locations("*")...) {
+		found, err := j.backupStream(ctx, file, at, loss)
 		if err != nil {
 			return fmt.Errorf("%s: %w", at.stream, err)
+		}
+		if found {
+			names = append(names, at.stream)
+		} else if e := nodeOf(j.js.Conn()); e != nil && e.dir.HasStream(at.stream) {
+			return fmt.Errorf("%s: NATS cannot open the stream's files", at.stream)
 		}
 	}
 	if missing := shard.MissingStreams(names, false); len(missing) > 0 && len(names) > 0 {
@@ -58,9 +75,37 @@ func Backup(ctx context.Context, nc *nats.Conn, to io.Writer) error {
 	return file.Close()
 }
 
-// writeSnapshot writes a stream's directory. It decodes the snapshot meanwhile, because NATS delivers chunks at most
-// once and does not report every failure.
-func writeSnapshot(file *tar.Writer, stream string, s *snapshot) error {
+// backupStream writes a stream if it exists, and adds its unreadable messages to loss.
+func (j *Journal) backupStream(ctx context.Context, file *tar.Writer, at location, loss *backupfile.LossError) (found bool, err error) {
+	info, err := j.awaitLeader(ctx, at.stream)
+	if info == nil {
+		return false, err
+	}
+	listed, err := j.listSubjects(ctx, info, at.subject)
+	if err != nil {
+		return false, err
+	}
+	s, err := j.snapshot(ctx, at.stream)
+	if s == nil {
+		return false, err
+	}
+	counts := &tally{listed: listed, seen: map[string]uint64{}}
+	if opaque, err := writeSnapshot(file, at.stream, s, counts.see); opaque || err != nil {
+		return true, err
+	}
+	lost, err := j.lostSubjects(ctx, counts, s)
+	for _, subject := range lost {
+		loss.Lost = append(loss.Lost, at.stream+" "+subject)
+	}
+	if nc := j.js.Conn(); len(lost) > 0 && clustered(nc) && s.leader != nc.ConnectedServerName() {
+		loss.Node = membership.NodeName(s.leader)
+	}
+	return true, err
+}
+
+// writeSnapshot writes a stream's directory. It decodes the snapshot meanwhile with [backupfile.Scan], because NATS
+// delivers chunks at most once and does not report every failure.
+func writeSnapshot(file *tar.Writer, stream string, s *snapshot, visit func(subject string, seq uint64)) (opaque bool, err error) {
 	defer s.Close()
 	write := func(name string, text []byte) error {
 		if err := file.WriteHeader(&tar.Header{Name: path.Join(stream, name), Mode: 0o600, Size: int64(len(text)), ModTime: time.Now()}); err != nil {
@@ -79,10 +124,10 @@ func writeSnapshot(file *tar.Writer, stream string, s *snapshot) error {
 		err = write(backupfile.AboutFile, text)
 	}
 	if err == nil {
-		err = backupfile.Scan(s, s.state, func(string) {})
+		opaque, err = backupfile.Scan(s, s.state, visit)
 	}
 	if err == nil {
 		_, err = io.Copy(io.Discard, s)
 	}
-	return err
+	return opaque, s.cause(err)
 }

@@ -232,7 +232,12 @@ func TestCluster_ReadDuringHandover(t *testing.T) {
 	defer done.Store(true)
 	for _, j := range c.nodes {
 		readers.Go(func() {
-			for !done.Load() && assert.NoError(t, j.Read(t.Context(), table, 0, func(Entry) {})) {
+			for !done.Load() {
+				var texts []string
+				err := j.Read(t.Context(), table, 0, func(e Entry) { texts = append(texts, string(e.Text)) })
+				if !assert.NoError(t, err) || !assert.Equal(t, []string{"first"}, texts) {
+					return
+				}
 				time.Sleep(time.Millisecond)
 			}
 		})

@@ -33,15 +33,47 @@ var ErrDamaged = errors.New("event log storage is damaged; see the server's log"
 
 var damaged = promauto.NewGauge(prometheus.GaugeOpts{Name: "cardverse_log_damaged", Help: "1 if stored data may have been lost."})
 
-// manifest describes the files at a clean shutdown. Until then it contains only the inventory.
+// manifest describes the files at a clean shutdown. While the node starts or runs, it has no indexes and blocks.
 type manifest struct {
 	inventory
 	Indexes map[string]uint32 // checksums of NATS's own indexes by directory; they change if another version runs
 	Blocks  map[string]int64  // sizes by path
+	Empty   []string          `json:",omitempty"` // during a start, the streams that were never written to
+}
+
+// startManifest returns the manifest for the time until Open has finished. Its block numbers are 0, because NATS may number
+// the blocks from 1 again if all messages have expired.
+func startManifest(dir fs.FS) manifest {
+	m := manifest{inventory: takeInventory(dir)}
+	for stream := range m.Newest {
+		m.Newest[stream] = 0
+		if _, used := scanBlocks(dir, stream); !used {
+			m.Empty = append(m.Empty, stream)
+		}
+	}
+	return m
+}
+
+// isUnfinishedStart reports whether m is a startManifest, so that the node was killed while it started.
+func (m manifest) isUnfinishedStart() bool {
+	for _, newest := range m.Newest {
+		if newest != 0 {
+			return false
+		}
+	}
+	return m.Newest != nil && m.Blocks == nil
+}
+
+// readManifest returns the manifest of the previous run, which is empty if that left none.
+func readManifest(dir fs.FS) (m manifest) {
+	if text, _ := fs.ReadFile(dir, manifestFile); json.Unmarshal(text, &m) != nil {
+		return manifest{}
+	}
+	return m
 }
 
 func scanFiles(dir fs.FS) manifest {
-	m := manifest{takeInventory(dir), map[string]uint32{}, map[string]int64{}}
+	m := manifest{inventory: takeInventory(dir), Indexes: map[string]uint32{}, Blocks: map[string]int64{}}
 	indexes, _ := fs.Glob(dir, messageDirs+"index.db")
 	for _, name := range indexes {
 		data, _ := fs.ReadFile(dir, name)
@@ -60,64 +92,114 @@ func scanFiles(dir fs.FS) manifest {
 func (n Node) writeManifest(m manifest) error {
 	text, _ := json.Marshal(m)
 	name := filepath.Join(n.Dir, manifestFile)
-	err := os.WriteFile(name+".part", text, 0o600)
-	if err == nil {
-		err = os.Rename(name+".part", name)
-	}
+	err := replaceFile(name, text)
 	if err != nil {
 		_ = os.Remove(name)
 	}
 	return err
 }
 
-// checkFiles refuses a stream that lacks a part. It records streams that are missing, and block files that have shrunk
-// since a clean shutdown or that contain a partial or corrupt message.
-func (e *embeddedNode) checkFiles() error {
-	var before manifest
-	dir := os.DirFS(e.Dir)
-	now := scanFiles(dir)
-	if text, _ := fs.ReadFile(dir, manifestFile); json.Unmarshal(text, &before) != nil {
-		before = manifest{}
-	}
-	finding, err := e.checkStreams(dir, before)
-	if err != nil {
+// replaceFile writes a file so that no reader sees a part of it.
+func replaceFile(name string, data []byte) error {
+	if err := os.WriteFile(name+".part", data, 0o600); err != nil {
 		return err
 	}
-	for name, size := range before.Blocks {
-		index, indexed := now.Indexes[path.Dir(name)]
-		if rewritten := indexed && index != before.Indexes[path.Dir(name)]; !rewritten && now.Blocks[name] < size {
-			if !exists(dir, name) && exists(dir, path.Dir(name)) {
-				return e.incomplete(name)
-			}
-			finding += fmt.Sprintf("%s has %d of %d bytes\n", name, now.Blocks[name], size)
-		}
-	}
-	for name := range now.Blocks {
-		if data, err := fs.ReadFile(dir, name); err != nil {
-			return e.incomplete(name)
-		} else if fault := checkBlock(name, data); fault != "" && (e.dir.Cluster == "" || !e.joining()) { // or it gets the log again
-			finding += name + " " + fault + "\n"
-		}
-	}
-	if finding != "" {
-		if err := os.WriteFile(filepath.Join(e.Dir, damageFile), []byte(finding), 0o600); err != nil {
+	return os.Rename(name+".part", name)
+}
+
+// checkFiles refuses a stream that lacks a part. It records streams that are missing, and block files that have shrunk or
+// appeared since a clean shutdown or that contain a partial or corrupt message.
+func (e *embeddedNode) checkFiles() error {
+	dir := os.DirFS(e.Dir)
+	before, now := readManifest(dir), scanFiles(dir)
+	if before.isUnfinishedStart() && e.dir.Cluster == "" { // a cluster node gets such a stream from the others
+		if err := e.finishMetaWrites(dir); err != nil {
 			return err
 		}
 	}
-	for stream := range now.Newest {
-		now.Newest[stream] = 0 // NATS may number the blocks from 1 again if all messages have expired
+	missing, err := e.checkStreams(dir, before)
+	if err != nil {
+		return err
 	}
-	if e.writeManifest(manifest{inventory: now.inventory}) == nil {
-		e.inventory = now.inventory
+	shrunk, err := e.shrunkBlocks(dir, before, now)
+	if err != nil {
+		return err
+	}
+	corrupt, err := e.corruptBlocks(dir, now)
+	if err != nil {
+		return err
+	}
+	if finding := missing + shrunk + extraBlocks(before, now) + corrupt; finding != "" {
+		if err := replaceFile(filepath.Join(e.Dir, damageFile), []byte(finding)); err != nil {
+			return err
+		}
+	}
+	if start := startManifest(dir); e.writeManifest(start) == nil {
+		e.inventory = start.inventory
 	}
 	return nil
+}
+
+// isRewritten reports whether the index beside a block has changed since the manifest before. A release that keeps no
+// manifest has then run, so the list of blocks is outdated.
+func isRewritten(block string, before, now manifest) bool {
+	index, indexed := now.Indexes[path.Dir(block)]
+	return indexed && index != before.Indexes[path.Dir(block)]
+}
+
+// shrunkBlocks describes the blocks that are smaller than at the last clean shutdown. A single missing one is an error.
+func (e *embeddedNode) shrunkBlocks(dir fs.FS, before, now manifest) (finding string, err error) {
+	for name, size := range before.Blocks {
+		if isRewritten(name, before, now) || now.Blocks[name] >= size {
+			continue
+		}
+		if !exists(dir, name) && exists(dir, path.Dir(name)) {
+			return "", e.incomplete(name)
+		}
+		finding += fmt.Sprintf("%s has %d of %d bytes\n", name, now.Blocks[name], size)
+	}
+	return finding, nil
+}
+
+// extraBlocks describes the blocks that a stream has gained since the last clean shutdown. They are left when a directory
+// is copied over another, and NATS would mix their messages and deletions with the right ones.
+func extraBlocks(before, now manifest) (finding string) {
+	if before.Blocks == nil {
+		return ""
+	}
+	for name, size := range now.Blocks {
+		_, listed := before.Blocks[name]
+		_, streamListed := before.Newest[streamOf(name)]
+		if streamListed && !listed && size > 0 && !isRewritten(name, before, now) {
+			finding += name + " was not there at the last shutdown; copy a log only into an empty directory\n"
+		}
+	}
+	return finding
+}
+
+// streamOf returns the stream to which a block file belongs.
+func streamOf(block string) string { return path.Base(path.Dir(path.Dir(block))) }
+
+// corruptBlocks describes the blocks that contain a partial or corrupt message. An unreadable one is an error.
+func (e *embeddedNode) corruptBlocks(dir fs.FS, now manifest) (finding string, err error) {
+	getsLogAgain := e.dir.Cluster != "" && e.joining()
+	for name := range now.Blocks {
+		data, err := fs.ReadFile(dir, name)
+		if err != nil {
+			return "", e.incomplete(name)
+		}
+		if fault := checkBlock(name, data); fault != "" && !getsLogAgain {
+			finding += name + " " + fault + "\n"
+		}
+	}
+	return finding, nil
 }
 
 // checkBlock returns what is wrong with a block file, or "". A message consists of its length in 31 bits and a flag for
 // headers, its sequence and time, the length of its subject, the subject, any length of headers, the data and a hash.
 func checkBlock(name string, block []byte) string {
 	const subjectAt, hashSize, hasHeaders = 22, 8, 1 << 31
-	key := sha256.Sum256([]byte(path.Base(path.Dir(path.Dir(name))) + "-" + strings.TrimSuffix(path.Base(name), ".blk")))
+	key := sha256.Sum256([]byte(streamOf(name) + "-" + strings.TrimSuffix(path.Base(name), ".blk")))
 	hash, _ := highwayhash.New64(key[:]) // fails only for another key length
 	for len(block) >= subjectAt {
 		first := binary.LittleEndian.Uint32(block)
@@ -149,7 +231,7 @@ func (j *Journal) checkDamage() error {
 	}
 	path := filepath.Join(e.Dir, damageFile)
 	finding, err := os.ReadFile(path)
-	if err != nil {
+	if err != nil && !errors.Is(err, fs.ErrPermission) { // a backup may have written it as another user
 		damaged.Set(0)
 		j.damageLogged.Store(false)
 		return nil

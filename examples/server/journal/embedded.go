@@ -46,6 +46,9 @@ type embeddedNode struct {
 	system   *nats.Conn  // to the system account of a cluster
 	replaced atomic.Bool // no other member has this node's name
 
+	opened      atomic.Bool // Open has configured the streams, which finishes the start
+	lacksClient atomic.Bool // the client file could not be written
+
 	mutex          sync.Mutex
 	dir            *datadir.Dir
 	originalLogged bool
@@ -77,6 +80,7 @@ func Start(n Node) (nc *nats.Conn, stop func(), err error) {
 		return nil, nil, err
 	}
 	e := &embeddedNode{Node: n}
+	e.removeClient() // in a copied directory, it leads to another node
 	ctx, cancel := context.WithCancel(context.Background())
 	var background sync.WaitGroup
 	var conn *nats.Conn
@@ -120,15 +124,29 @@ func Start(n Node) (nc *nats.Conn, stop func(), err error) {
 	})
 	background.Go(func() {
 		for failed := false; sleep(ctx, time.Second); {
-			if ns := e.server.Load(); ns != nil {
-				e.recordStreams()
-				if failed = e.storageFailed(ns, failed); failed {
-					e.recoverStorage(ns, e.config)
-				}
-			}
+			failed = e.maintain(failed)
 		}
 	})
 	return conn, stop, nil
+}
+
+// maintain keeps the manifest current and recovers from a full disk. It returns the result of storageFailed, for the next
+// call.
+func (e *embeddedNode) maintain(failedBefore bool) (failed bool) {
+	ns := e.server.Load()
+	if ns == nil {
+		return false
+	}
+	if e.opened.Load() || e.inCluster() { // a cluster node receives entries even before Open
+		e.recordStreams()
+	}
+	if failed = e.storageFailed(ns, failedBefore); failed {
+		e.recoverStorage(ns, e.config)
+	}
+	if e.lacksClient.Load() {
+		e.writeClient(ns)
+	}
+	return failed
 }
 
 // sleep waits for d, and reports whether ctx is still active.
@@ -168,7 +186,7 @@ func (e *embeddedNode) startNATS(prepare func() error) error {
 	if !ns.ReadyForConnections(30 * time.Second) {
 		err = errors.New("cannot start the event log; check that its address is free and belongs to this machine: " + e.Listen)
 	} else {
-		err = os.WriteFile(filepath.Join(e.Dir, client), []byte("nats://"+e.config.Authorization+"@"+ns.Addr().String()+"\n"), 0o600)
+		e.writeClient(ns)
 	}
 	if err == nil && e.cluster != "" {
 		e.system, err = nats.Connect("", nats.InProcessServer(ns), nats.UserInfo("system", e.config.Authorization), nats.MaxReconnects(-1),
@@ -187,7 +205,7 @@ func (e *embeddedNode) shutDown() {
 	if ns == nil {
 		return
 	}
-	_ = os.Remove(filepath.Join(e.Dir, client))
+	e.removeClient()
 	e.system.Close()
 	e.handOver(ns)
 	ns.Shutdown()
@@ -232,22 +250,6 @@ func (n Node) handOver(ns *server.Server) {
 			return
 		}
 	}
-}
-
-// client is the file that contains the URL, including its access token.
-const client = "client"
-
-// Client returns the URL of the embedded server that is running in a directory.
-func Client(dir string) (string, error) {
-	text, err := os.ReadFile(filepath.Join(dir, client))
-	if err != nil {
-		return "", fmt.Errorf("no server is running with data directory %s: %w", dir, err)
-	}
-	address := strings.TrimSpace(string(text))
-	if address == "" { // the NATS client would dial its default address, where another log may be
-		return "", fmt.Errorf("%s is empty; the disk may have been full when the server started", filepath.Join(dir, client))
-	}
-	return address, nil
 }
 
 func (n Node) options() (*server.Options, error) {

@@ -102,6 +102,9 @@ func (j *Journal) Healthy(ctx context.Context) error {
 	if err := j.checkDamage(); err != nil {
 		return err
 	}
+	if e := nodeOf(j.js.Conn()); e != nil && e.lacksClient.Load() {
+		return ErrAway // the disk is full, even if a probe would still fit into a block's last page
+	}
 	all := locations("")
 	if !j.sharded.Load() {
 		all = all[:1]

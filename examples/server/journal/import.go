@@ -72,7 +72,11 @@ func (e *embeddedNode) restoreOriginal(ctx context.Context, j *Journal) error {
 		return err
 	}
 	err = Backup(ctx, source, file)
-	if stop(); err != nil {
+	stop()
+	if loss, ok := errors.AsType[*backupfile.LossError](err); ok { // as with other damage, the node serves what is left
+		_, err = datadir.ReportLoss(e.Dir, loss.Error(), loss.Lost)
+	}
+	if err != nil {
 		return err
 	}
 	size, err := file.Seek(0, io.SeekCurrent)

@@ -76,9 +76,25 @@ func errorCode(err error) jetstream.ErrorCode {
 // retry repeats an operation until it has a definite result or times out. It resends early, because a request to a
 // deposed leader gets no response. Without a connection it fails at once, so that the client buffers nothing.
 func (j *Journal) retry(ctx context.Context, try func(context.Context) error) error {
-	ctx, cancel := context.WithTimeout(ctx, timeout)
+	return j.retryWithin(ctx, timeout, timeout/6, try)
+}
+
+// retryLong is like retry, for an operation that may process every message of a stream in that state.
+func (j *Journal) retryLong(ctx context.Context, state jetstream.StreamState, try func(context.Context) error) error {
+	return j.retryWithin(ctx, twoElections+workTime(state), timeout/6+workTime(state)/6, try)
+}
+
+// workTime returns ample time for NATS to process every message of a stream, even on a slow disk.
+func workTime(state jetstream.StreamState) time.Duration {
+	const perMessage, perMegabyte = 500 * time.Microsecond, 200 * time.Millisecond
+	return time.Duration(state.Msgs)*perMessage + time.Duration(state.Bytes>>20)*perMegabyte
+}
+
+// retryWithin implements retry with a total timeout, and a timeout for the first attempt that then doubles.
+func (j *Journal) retryWithin(ctx context.Context, total, first time.Duration, try func(context.Context) error) error {
+	ctx, cancel := context.WithTimeout(ctx, total)
 	defer cancel()
-	for wait, backoff := timeout/6, time.Millisecond; j.js.Conn().IsConnected(); {
+	for wait, backoff := first, time.Millisecond; j.js.Conn().IsConnected(); {
 		attempt, cancel := context.WithTimeout(ctx, wait)
 		err := try(attempt)
 		cancel()

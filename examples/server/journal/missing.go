@@ -1,8 +1,6 @@
 package journal
 
 import (
-	"crypto/sha256"
-	"encoding/hex"
 	"encoding/json"
 	"fmt"
 	"io/fs"
@@ -12,8 +10,6 @@ import (
 	"reflect"
 	"slices"
 	"strings"
-
-	"github.com/minio/highwayhash"
 
 	"github.com/cardverse/rules/examples/server/internal/datadir"
 )
@@ -110,6 +106,9 @@ func (c streamCheck) existedBefore(stream string) bool {
 	if _, listed := c.before.Newest[stream]; listed {
 		return true
 	}
+	if c.before.isUnfinishedStart() { // that start listed all streams, and may have been creating the others
+		return false
+	}
 	return !c.member && slices.ContainsFunc(streams(), func(other string) bool {
 		return c.hasEntries(other) && (isShard(other) || !isShard(stream))
 	})
@@ -147,12 +146,37 @@ func (c streamCheck) missingBlock(stream string) string {
 	switch {
 	case exists(c.dir, streamsDir+stream+"/__new_msgs__"): // NATS was replacing msgs, and will finish that
 		return ""
+	case newest == 0 && c.wasReplacingLastBlock(stream):
+		return ""
 	case newest == 0 && recorded == 0:
 		return "msgs/*.blk"
 	case newest == 0, newest < recorded && !replicated:
 		return fmt.Sprintf("msgs/%d.blk", recorded)
 	}
 	return ""
+}
+
+// wasReplacingLastBlock reports whether a killed start explains why a stream has no block. NATS deletes the blocks that are
+// empty or have expired, and only then creates a new one. Only documents expire.
+func (c streamCheck) wasReplacingLastBlock(stream string) bool {
+	mayDeleteAll := stream == documentStream || slices.Contains(c.before.Empty, stream)
+	return c.before.isUnfinishedStart() && mayDeleteAll && exists(c.dir, streamsDir+stream+"/msgs")
+}
+
+// finishMetaWrites writes the checksum of each configuration that a killed start has created or changed. NATS replaces
+// the two files atomically, but one after the other.
+func (n Node) finishMetaWrites(dir fs.FS) error {
+	for _, stream := range streams() {
+		var config struct{ Name string }
+		text, _ := fs.ReadFile(dir, streamsDir+stream+"/meta.inf")
+		if json.Unmarshal(text, &config) != nil || config.Name != stream || badMeta(dir, stream, false) == "" {
+			continue
+		}
+		if err := replaceFile(filepath.Join(n.Dir, streamsDir, stream, "meta.sum"), datadir.MetaSum(stream, text)); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // badMeta returns the name of the file for which NATS would ignore a stream, or "". NATS updates the configuration and then
@@ -162,10 +186,7 @@ func badMeta(dir fs.FS, stream string, mayDiffer bool) string {
 	if err != nil || !json.Valid(config) {
 		return "meta.inf"
 	}
-	key := sha256.Sum256([]byte(stream))
-	hash, _ := highwayhash.New64(key[:]) // fails only for another key length
-	hash.Write(config)
-	want := hex.EncodeToString(hash.Sum(nil))
+	want := string(datadir.MetaSum(stream, config))
 	if sum, _ := fs.ReadFile(dir, streamsDir+stream+"/meta.sum"); len(sum) != len(want) || string(sum) != want && !mayDiffer {
 		return "meta.sum"
 	}

@@ -200,3 +200,90 @@ func TestInterruptedWork(t *testing.T) {
 		require.Equal(t, c.alarm, err != nil || unmarked == nil, "%s: %v", name, err)
 	}
 }
+
+// A start that is killed can leave a stream without blocks or without a matching checksum. The same files are damage if
+// the last start had finished.
+func TestInterruptedStart(t *testing.T) {
+	remove := func(name string) func(string) error {
+		return func(dir string) error { return os.Remove(filepath.Join(dir, streamsDir, name)) }
+	}
+	source := storedLogs(t)["shutdown"]
+	withLog(t, source, func(j *Journal) error { return j.Keep(t.Context(), "record.a.1", []byte("record")) })
+	for name, c := range map[string]struct {
+		change   func(dir string) error
+		isDamage bool
+	}{
+		"last expired block deleted": {change: remove("KEPT/msgs/1.blk")},
+		"empty block deleted":        {change: remove("TABLES-3/msgs/1.blk")},
+		"checksum not yet created":   {change: remove("TABLES-3/meta.sum")},
+		"checksum not yet updated": {change: func(dir string) error {
+			config := readTree(filepath.Join(dir, testStream))["meta.inf"]
+			config = strings.Replace(config, `"max_bytes":`, `"max_bytes":1`, 1)
+			return os.WriteFile(filepath.Join(dir, testStream, "meta.inf"), []byte(config), 0o600)
+		}},
+		"entries deleted": {isDamage: true, change: remove("TABLES-2/msgs/1.blk")},
+		"configuration destroyed": {isDamage: true, change: func(dir string) error {
+			return os.WriteFile(filepath.Join(dir, testStream, "meta.inf"), []byte("{}"), 0o600)
+		}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			dir := copyDir(t, source)
+			nc, stop, err := Start(Node{Dir: dir})
+			require.NoError(t, err)
+			defer stop()
+			nodeOf(nc).maintain(false) // as if a second had passed
+			unfinished := copyDir(t, dir)
+			_, err = Open(t.Context(), nc, Options{})
+			require.NoError(t, err)
+			finished := copyDir(t, dir)
+			require.NoError(t, errors.Join(c.change(unfinished), c.change(finished)))
+
+			_, err = startOn(t, finished)
+			require.ErrorContains(t, err, "missing or unreadable")
+			for range 2 {
+				entries, err := startOn(t, unfinished)
+				if c.isDamage {
+					require.ErrorContains(t, err, "missing or unreadable")
+				} else {
+					require.NoError(t, err)
+					require.Equal(t, 3, entries)
+				}
+			}
+		})
+	}
+}
+
+// withLog runs a single node while it calls f.
+func withLog(t *testing.T, dir string, f func(*Journal) error) {
+	nc, stop, err := Start(Node{Dir: dir})
+	require.NoError(t, err)
+	defer stop()
+	j, err := Open(t.Context(), nc, Options{})
+	require.NoError(t, err)
+	require.NoError(t, f(j))
+}
+
+// Copying a directory over another state of the same log leaves blocks that the copy does not have.
+func TestExtraBlocks(t *testing.T) {
+	older := storedLogs(t)["shutdown"]
+	newer := copyDir(t, older)
+	withLog(t, newer, func(j *Journal) error {
+		_, err := j.Append(t.Context(), fmt.Sprintf("1%032d", 3), 0, make([]byte, 20<<10))
+		return errors.Join(err, j.Forget(t.Context(), fmt.Sprintf("1%032d", 0)))
+	})
+	for extra, dirs := range map[string][2]string{"1.blk": {older, newer}, "4.blk": {newer, older}} {
+		target := copyDir(t, dirs[0])
+		for name, data := range readTree(dirs[1]) {
+			require.NoError(t, os.WriteFile(filepath.Join(target, name), []byte(data), 0o600))
+		}
+		_, err := startOn(t, target)
+		require.ErrorIs(t, err, ErrDamaged)
+		require.Contains(t, readTree(target)[damageFile], "TABLES-1/msgs/"+extra)
+	}
+
+	// A release that keeps no manifest adds blocks too, but also rewrites the index.
+	require.NoError(t, os.WriteFile(filepath.Join(newer, manifestFile), []byte(readTree(older)[manifestFile]), 0o600))
+	entries, err := startOn(t, newer)
+	require.NoError(t, err)
+	require.Equal(t, 3, entries)
+}

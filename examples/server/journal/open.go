@@ -66,6 +66,7 @@ func Open(ctx context.Context, nc *nats.Conn, o Options) (*Journal, error) {
 		return nil, err
 	}
 	if e := nodeOf(nc); e != nil {
+		e.opened.Store(true)
 		e.recordStreams() // before the first write
 	} else if err := j.checkLeaders(ctx); err != nil {
 		return nil, err

@@ -10,7 +10,7 @@ import (
 	"io"
 	"maps"
 	"os"
-	"strings"
+	"slices"
 	"sync"
 	"time"
 
@@ -74,7 +74,7 @@ func Restore(ctx context.Context, nc *nats.Conn, from io.Reader) error {
 	if err = j.restoreVerified(ctx, backup, "restored"); err == nil {
 		return j.unmark(ctx) // a failure from here on must not delete the log: servers may already be using it
 	}
-	if version := nc.ConnectedServerVersion(); older(version, archiveNATS) && strings.Contains(err.Error(), "tar") {
+	if version := nc.ConnectedServerVersion(); older(version, archiveNATS) && slices.ContainsFunc(backup, backupfile.Stream.IsArchive) {
 		err = fmt.Errorf("this backup needs NATS %s or newer, not %s: %w", archiveNATS, version, err)
 	}
 	return errors.Join(err, j.deleteStreams(context.WithoutCancel(ctx), append(streams(), restoreMarker)...))
@@ -166,14 +166,15 @@ func (j *Journal) replicate(ctx context.Context, s backupfile.Stream) error {
 	})
 }
 
-// reconfigure changes a stream's configuration once the stream has a leader.
+// reconfigure changes a stream's configuration once the stream has a leader. NATS deletes all expired messages before it
+// responds.
 func (j *Journal) reconfigure(ctx context.Context, stream string, change func(*jetstream.StreamConfig)) error {
 	info, err := j.awaitLeader(ctx, stream)
 	if info == nil {
 		return errors.Join(jetstream.ErrStreamNotFound, err)
 	}
 	change(&info.Config)
-	return j.retry(ctx, func(ctx context.Context) error {
+	return j.retryLong(ctx, info.State, func(ctx context.Context) error {
 		_, err := j.js.UpdateStream(ctx, info.Config)
 		return err
 	})
@@ -194,7 +195,7 @@ func (j *Journal) restoreStream(ctx context.Context, s backupfile.Stream) error 
 	for from, chunk := s.Open(), make([]byte, 128<<10); err == nil; {
 		var n int
 		if n, err = io.ReadFull(from, chunk); err == io.EOF {
-			return j.sendChunk(ctx, response.To, nil, time.Minute) // NATS may still have to open the stream
+			return j.sendChunk(ctx, response.To, nil, time.Minute+workTime(s.State)) // NATS may still have to open the stream
 		} else if err == nil || err == io.ErrUnexpectedEOF {
 			err = j.sendChunk(ctx, response.To, chunk[:n], twoElections)
 		}

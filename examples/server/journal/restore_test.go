@@ -165,6 +165,7 @@ func TestRestore_NameInUse(t *testing.T) {
 	require.NoError(t, err)
 	require.NoError(t, Restore(t.Context(), nc, bytes.NewReader(file)))
 	require.Positive(t, refusals.Load())
+	requireRestored(t, nc, file)
 }
 
 // A chunk that arrives before its receiver has subscribed is sent again, without starting over.
@@ -183,6 +184,52 @@ func TestRestore_NoResponders(t *testing.T) {
 	require.NoError(t, err)
 	require.NoError(t, Restore(t.Context(), nc, bytes.NewReader(file)))
 	require.EqualValues(t, len(streams()), restores.Load())
+	requireRestored(t, nc, file)
+}
+
+// requireRestored checks that the log opens, and that every table has as many entries as in the backup.
+func requireRestored(t *testing.T, nc *nats.Conn, file []byte) {
+	backup, err := backupfile.Read(io.NewSectionReader(bytes.NewReader(file), 0, int64(len(file))))
+	require.NoError(t, err)
+	want, got := map[string]int{}, map[string]int{}
+	for _, s := range backup {
+		_, err := backupfile.Scan(s.Open(), s.State, func(subject string, _ uint64) {
+			if strings.HasPrefix(subject, "table.") {
+				want[subject]++
+			}
+		})
+		require.NoError(t, err)
+	}
+	j, err := Open(t.Context(), nc, Options{})
+	require.NoError(t, err)
+	tables, err := j.Tables(t.Context())
+	require.NoError(t, err)
+	require.NotEmpty(t, tables)
+	for _, table := range tables {
+		require.NoError(t, j.Read(t.Context(), table, 0, func(Entry) { got[locate(table).subject]++ }))
+	}
+	require.Equal(t, want, got)
+}
+
+// The first update of a restored stream deletes its expired records, and no update is answered until that is done.
+func TestRestore_SlowUpdate(t *testing.T) {
+	const update = "$JS.API.STREAM.UPDATE." + documentStream
+	file, err := os.ReadFile("../testdata/released/v1.2/backup")
+	require.NoError(t, err)
+	ns := newNATS(t, 1<<40)
+	nc := connect(t, ns)
+	require.NoError(t, ns.GlobalAccount().AddMapping(update, "busy"))
+	_, err = nc.Subscribe("busy", func(*nats.Msg) {
+		time.AfterFunc(timeout, func() { ns.GlobalAccount().RemoveMapping(update) })
+	})
+	require.NoError(t, err)
+	var restores atomic.Int32
+	_, err = nc.Subscribe("$JS.API.STREAM.RESTORE."+documentStream, func(*nats.Msg) { restores.Add(1) })
+	require.NoError(t, err)
+
+	require.NoError(t, Restore(t.Context(), nc, bytes.NewReader(file)))
+	require.EqualValues(t, 1, restores.Load(), "another attempt would have the same records to delete")
+	requireRestored(t, nc, file)
 }
 
 // Records that expire after the backup are not missed, and a snapshot that loses a chunk fails the backup.
@@ -198,14 +245,19 @@ func TestBackup_Verified(t *testing.T) {
 	var file bytes.Buffer
 	require.NoError(t, Backup(t.Context(), nc, &file))
 	time.Sleep(time.Second)
-	require.NoError(t, Restore(t.Context(), connect(t, newNATS(t, 1<<40)), &file))
-
+	restored := restoreLog(t, &file)
 	tables, err := j.Tables(t.Context())
 	require.NoError(t, err)
+	newest, err := restored.Newest(t.Context(), tables[0])
+	require.NoError(t, err)
+	require.True(t, bytes.Equal(record, newest.Text))
+	require.Eventually(t, func() bool { return kept(t, restored, "record.a.1") == nil }, time.Minute, 10*time.Millisecond)
+
 	s, err := j.snapshot(t.Context(), locate(tables[0]).stream)
 	require.NoError(t, err)
 	s.unread, s.err = s.receive()
 	_, err = s.receive()
 	require.NoError(t, err)
-	require.Error(t, writeSnapshot(tar.NewWriter(io.Discard), "TABLES", s))
+	_, err = writeSnapshot(tar.NewWriter(io.Discard), "TABLES", s, func(string, uint64) {})
+	require.Error(t, err)
 }

@@ -96,10 +96,16 @@ func (s *snapshot) receive() ([]byte, error) {
 	ctx, cancel := context.WithTimeout(s.ctx, timeout)
 	defer cancel()
 	chunk, err := s.chunks.NextMsgWithContext(ctx)
-	if err != nil {
+	if errors.Is(err, context.DeadlineExceeded) {
+		return nil, fmt.Errorf("the server stopped sending its snapshot: %w", err)
+	} else if err != nil {
 		return nil, fmt.Errorf("receive snapshot: %w", err)
 	}
-	if status := chunk.Header.Get("Status"); status != "" && status != "204" {
+	switch chunk.Header.Get("Status") {
+	case "", "204":
+	case "408":
+		return nil, fmt.Errorf("NATS abandoned the snapshot, because this program or its disk stalled (%s); try again", chunk.Header.Get("Description"))
+	default:
 		return nil, fmt.Errorf("receive snapshot: %s", chunk.Header.Get("Description"))
 	}
 	if len(chunk.Data) == 0 {
@@ -115,6 +121,18 @@ func (s *snapshot) receive() ([]byte, error) {
 		return nil, err
 	}
 	return chunk.Data, nil
+}
+
+// cause returns the failure behind an error of decoding the snapshot. NATS's decoder reports every error of its input as
+// an invalid archive.
+func (s *snapshot) cause(err error) error {
+	switch {
+	case err == nil, s.err == nil, errors.Is(err, backupfile.ErrDifferent):
+		return err
+	case s.err == io.EOF:
+		return errors.New("NATS ended the snapshot early; see the server's log")
+	}
+	return s.err
 }
 
 func (s *snapshot) Close() error { return s.chunks.Unsubscribe() }

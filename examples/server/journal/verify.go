@@ -25,7 +25,7 @@ func (j *Journal) verify(ctx context.Context, source backupfile.Stream) error {
 		}
 		if !verified[leaderOf(info)] {
 			var leader string
-			if leader, err = j.compare(ctx, source); errors.Is(err, backupfile.ErrDifferent) {
+			if leader, err = j.compare(ctx, source, info.State.FirstSeq); errors.Is(err, backupfile.ErrDifferent) {
 				return err
 			} else if err == nil {
 				verified[leader], progress = true, time.Now()
@@ -58,14 +58,19 @@ func (j *Journal) verify(ctx context.Context, source backupfile.Stream) error {
 	return ctx.Err()
 }
 
-// compare compares the leader's replica of a stream with the backup, and returns the leader's name.
-func (j *Journal) compare(ctx context.Context, source backupfile.Stream) (leader string, err error) {
+// compare compares the leader's replica of a stream, which begins at the sequence first, with the backup. It returns the
+// leader's name.
+func (j *Journal) compare(ctx context.Context, source backupfile.Stream, first uint64) (leader string, err error) {
+	comparison, err := source.StartComparison(first)
+	if err != nil {
+		return "", err
+	}
 	s, err := j.snapshot(ctx, source.Config.Name)
 	if s == nil {
 		return "", errors.Join(jetstream.ErrStreamNotFound, err)
 	}
 	defer s.Close()
-	return s.leader, source.Compare(s, s.state)
+	return s.leader, s.cause(comparison.Finish(s, s.state))
 }
 
 // markVerified records in a stream that it was verified in a cluster. The update also ends the restore in NATS's metadata.

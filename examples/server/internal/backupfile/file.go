@@ -96,7 +96,7 @@ func Read(file *io.SectionReader) ([]Stream, error) {
 	sharded := false // v1.3 could omit all shards, which only the IDs in the record store reveal
 	for _, s := range streams {
 		names = append(names, s.Config.Name)
-		err := Scan(s.Open(), s.State, func(subject string) {
+		_, err := Scan(s.Open(), s.State, func(subject string, _ uint64) {
 			sharded = sharded || slices.ContainsFunc(strings.Split(subject, "."), func(id string) bool { return len(shard.Of(id)) == 1 })
 		})
 		if err != nil {

@@ -3,20 +3,14 @@ package backupfile
 import (
 	"archive/tar"
 	"bufio"
-	"bytes"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"io"
-	"time"
 
 	"github.com/klauspost/compress/s2"
 	"github.com/nats-io/nats-server/v2/server/archive"
 	"github.com/nats-io/nats.go/jetstream"
 )
-
-// ErrDifferent means that a copy differs from its backup.
-var ErrDifferent = errors.New("the copy differs from its source")
 
 // snapshot reads the messages of a stream snapshot. Before 2.15, NATS sent its block files instead, which are opaque.
 // Both formats are compressed in frames with checksums.
@@ -70,60 +64,43 @@ func unexpected(err error) error {
 	return err
 }
 
-// Scan checks that a snapshot of a stream in that state is whole, and calls visit with each subject that it can read.
-// It does not count messages, because those that were replaced or deleted during the snapshot are absent.
-func Scan(from io.Reader, state jetstream.StreamState, visit func(subject string)) error {
-	s, err := openSnapshot(from, state)
-	for err == nil && s.blocks != nil {
-		var header *tar.Header
-		if header, err = s.blocks.Next(); err == io.EOF {
-			return nil
-		} else if err == nil && header.Name == "errors.txt" {
-			text, _ := io.ReadAll(s.blocks)
-			err = fmt.Errorf("NATS could not finish the snapshot: %s", text)
-		}
-	}
-	for err == nil {
-		var m message
-		if m, err = s.next(); m.Name == "" {
-			break
-		}
-		visit(m.Name)
-	}
-	return err
+// IsArchive reports whether the stream's snapshot has the format of NATS 2.15 and newer.
+func (s Stream) IsArchive() bool {
+	opened, _ := openSnapshot(s.Open(), s.State)
+	return opened.messages != nil
 }
 
-// Compare compares the stream with the snapshot of a copy in that state, which may lack expired messages. Block files
-// are compared only by the state that was recorded with them. A difference is reported as [ErrDifferent].
-func (s Stream) Compare(copied io.Reader, state jetstream.StreamState) error {
-	const clockSkew = time.Minute // between this machine and NATS
-	source, err := openSnapshot(s.Open(), s.State)
+// Scan checks that a snapshot of a stream in that state is whole. It calls visit for each message, unless
+// the snapshot is opaque. It does not count messages, because those that were replaced or deleted during the snapshot are
+// absent.
+func Scan(from io.Reader, state jetstream.StreamState, visit func(subject string, seq uint64)) (opaque bool, err error) {
+	s, err := openSnapshot(from, state)
 	if err != nil {
-		return err
+		return false, err
 	}
-	// Block files were read after the state, so they may contain later messages.
-	later := source.blocks != nil && state.LastSeq > s.State.LastSeq
-	if !later && (state.LastSeq != s.State.LastSeq || source.blocks != nil && s.Config.MaxAge == 0 && state.Msgs != s.State.Msgs) {
-		return fmt.Errorf("%w: it has %d messages up to %d, want %d up to %d", ErrDifferent, state.Msgs, state.LastSeq, s.State.Msgs, s.State.LastSeq)
+	if s.blocks != nil {
+		return true, s.scanBlocks()
 	}
-	target, err := openSnapshot(copied, state)
-	if err != nil || source.blocks != nil || target.blocks != nil {
-		return err
+	for {
+		m, err := s.next()
+		if err != nil || m.Name == "" {
+			return false, err
+		}
+		visit(m.Name, m.Sequence)
 	}
-	got, err := target.next()
-	for err == nil {
-		var want message
-		switch want, err = source.next(); {
-		case err != nil:
-		case want.Sequence == 0 && got.Sequence == 0:
+}
+
+// scanBlocks checks that an opaque snapshot is whole.
+func (s snapshot) scanBlocks() error {
+	for {
+		switch header, err := s.blocks.Next(); {
+		case err == io.EOF:
 			return nil
-		case want.Header == got.Header && bytes.Equal(want.data, got.data):
-			got, err = target.next()
-		case want.Sequence == 0 || got.Sequence != 0 && got.Sequence <= want.Sequence:
-			return fmt.Errorf("%w in message %d", ErrDifferent, got.Sequence)
-		case s.Config.MaxAge == 0 || time.Since(time.Unix(0, want.Timestamp)) < s.Config.MaxAge-min(clockSkew, s.Config.MaxAge/10):
-			return fmt.Errorf("%w: it lacks message %d", ErrDifferent, want.Sequence)
+		case err != nil:
+			return err
+		case header.Name == "errors.txt":
+			text, _ := io.ReadAll(s.blocks)
+			return fmt.Errorf("NATS could not finish the snapshot: %s", text)
 		}
 	}
-	return err
 }

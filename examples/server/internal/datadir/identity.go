@@ -19,7 +19,7 @@ const (
 	Store    = "jetstream" // everything that NATS writes
 	Original = "original"  // a data directory with the log that this node brought into its cluster
 	Staging  = "restore-"  // the prefix of a directory that a restore is writing
-	Damaged  = "damaged"   // describes damage found at startup, until the operator deletes it
+	Damaged  = "damaged"   // describes damage found at startup or by a backup, until the operator deletes it
 	Manifest = "manifest"  // describes the store at a clean shutdown
 
 	identityFile = "identity"

@@ -33,6 +33,16 @@ func (d *Dir) glob(pattern string) []string {
 // hasStreams ignores names that start with a dot, which NATS gives to streams that it is deleting.
 func (d *Dir) hasStreams() bool { return len(d.glob(streamsDir+"/[^.]*")) > 0 }
 
+// RemoveDeletedStreams finishes the removal of deleted streams, which NATS continues in the background even after it has
+// stopped.
+func RemoveDeletedStreams(path string) (err error) {
+	d := &Dir{Path: path}
+	for _, name := range d.glob(streamsDir + "/.*") {
+		err = errors.Join(err, os.RemoveAll(d.file(name)))
+	}
+	return err
+}
+
 // HasRaftLog reports whether the node has received anything from a cluster. Merely starting with peers leaves no entry.
 func (d *Dir) HasRaftLog() bool {
 	return slices.ContainsFunc(append(d.glob(raftDir+"/_meta_/msgs/*.blk"), d.glob(raftDir+"/_meta_/snapshots/*")...), func(name string) bool {
@@ -72,15 +82,20 @@ func (d *Dir) unreplicate() error {
 		config["num_replicas"] = json.RawMessage("1")
 		text, _ = json.Marshal(config)
 		dir := path.Dir(name)
-		key := sha256.Sum256([]byte(path.Base(dir)))
-		sum, _ := highwayhash.New64(key[:]) // fails only for another key length
-		sum.Write(text)
 		if err := errors.Join(os.WriteFile(d.file(name), text, 0o600),
-			os.WriteFile(d.file(dir, "meta.sum"), hex.AppendEncode(nil, sum.Sum(nil)), 0o600)); err != nil {
+			os.WriteFile(d.file(dir, "meta.sum"), MetaSum(path.Base(dir), text), 0o600)); err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+// MetaSum returns the content of a stream's meta.sum, given that of its meta.inf.
+func MetaSum(stream string, config []byte) []byte {
+	key := sha256.Sum256([]byte(stream))
+	sum, _ := highwayhash.New64(key[:]) // fails only for another key length
+	sum.Write(config)
+	return hex.AppendEncode(nil, sum.Sum(nil))
 }
 
 // Digest returns a hash of the stored messages, which is equal for copies of one log, or "" if there is no log.

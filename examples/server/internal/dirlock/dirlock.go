@@ -1,6 +1,6 @@
 // Package dirlock keeps two processes from using one data directory, which would corrupt it.
 //
-// If the platform or the file system has no locks, its functions log a warning to the default logger and succeed.
+// If the platform or the file system has no locks, Lock and Share log a warning to the default logger and succeed.
 package dirlock
 
 import (
@@ -31,6 +31,18 @@ func Share(dir string) (unlock func(), err error) {
 		return nil, err
 	}
 	return lock(dir, os.O_RDONLY, (*flock.Flock).TryRLock)
+}
+
+// IsFree reports whether it is certain that no process holds a directory with Lock. Without locks, that is never certain.
+func IsFree(dir string) bool {
+	path := filepath.Join(dir, File)
+	if _, err := os.Stat(path); err != nil { // a copy may omit it
+		path = dir
+	}
+	probe := flock.New(path, flock.SetFlag(os.O_RDONLY))
+	defer probe.Unlock()
+	free, _ := probe.TryRLock()
+	return free
 }
 
 // lock locks the lock file, as every release does. A reader cannot create that file, so lock also locks the directory

@@ -60,6 +60,19 @@ func TestReleasedLock(t *testing.T) {
 	require.False(t, locked)
 }
 
+func TestIsFree(t *testing.T) {
+	dir := t.TempDir()
+	unlock, err := Lock(dir)
+	require.NoError(t, err)
+	require.False(t, IsFree(dir))
+	unlock()
+	unlock, err = Share(dir)
+	require.NoError(t, err)
+	defer unlock()
+	require.True(t, IsFree(dir), "a backup is not a server")
+	require.False(t, IsFree(filepath.Join(dir, "missing")), "a failure to lock proves nothing")
+}
+
 func TestShareWritesNothing(t *testing.T) {
 	dir := t.TempDir()
 	_, err := Share(filepath.Join(dir, "missing"))
