@@ -1,8 +1,10 @@
 package core7_test
 
 import (
+	"fmt"
 	"math/rand/v2"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -57,10 +59,10 @@ func TestProperty_CardConservation(t *testing.T) {
 					round.Discarded = color
 				}
 			}
-			require.Equal(t, pile, slices.Collect(step.after.Rounds()), "the pile after %v", step.action)
+			require.Equal(t, pile, slices.Collect(step.after.Rounds()), "the pile after %v", step)
 			for seat := range cards.Seat(2) {
-				require.ElementsMatch(t, hands[seat], slices.Collect(step.after.Hand(seat).All()), "hand %v after %v", seat, step.action)
-				require.Equal(t, locked[seat], step.after.Lock(seat), "lock %v after %v", seat, step.action)
+				require.ElementsMatch(t, hands[seat], slices.Collect(step.after.Hand(seat).All()), "hand %v after %v", seat, step)
+				require.Equal(t, locked[seat], step.after.Lock(seat), "lock %v after %v", seat, step)
 			}
 		}
 	})
@@ -72,12 +74,13 @@ func TestProperty_TiebreakOrder(t *testing.T) {
 		for _, step := range transitions(t, record) {
 			want := firstClauseThatApplies(step.after)
 			got, over := step.after.Result()
-			require.Equal(t, want, got, "at %s", step.after.Notation())
+			require.Equal(t, want, got, "want %v, got %v, at %s", want.By, got.By, step.after.Notation())
 			require.Equal(t, want.By != 0, over)
 
 			seen, _ := step.after.View(cards.Spectator).Result()
 			require.Equal(t, want, seen, "the view's result")
 			require.Equal(t, want, step.events[len(step.events)-1].Result(), "the last event's result")
+			require.Equal(t, step.index == len(record.Actions)-1, over, "the generator must reach its ending")
 		}
 	})
 }
@@ -239,7 +242,7 @@ func checkGenerated(t *testing.T, name string, generate generator, property func
 		pick := rand.New(rand.NewPCG(rapid.Uint64().Draw(t, "seed"), 0)).IntN
 		record, err := generate(pick)
 		require.NoError(t, err)
-		t.Log(record.Notation())
+		t.Log(strings.ReplaceAll(record.Notation(), "\n", " ")) // one line, which ParseRecord reads
 		property(t, record)
 	}))
 }
@@ -249,19 +252,22 @@ type generator func(pick func(n int) int) (core7.Record, error)
 
 // transition is one call of Apply.
 type transition struct {
+	index         int
 	before, after core7.State
 	action        core7.Action
 	events        []core7.Event
 }
 
+func (step transition) String() string { return fmt.Sprintf("action %d (%v)", step.index, step.action) }
+
 // transitions applies the actions of a record to a new match.
 func transitions(t *rapid.T, record core7.Record) (list []transition) {
 	state, err := core7.New(record.Rules)
 	require.NoError(t, err)
-	for _, action := range record.Actions {
+	for i, action := range record.Actions {
 		after, events, err := state.Apply(action)
 		require.NoError(t, err)
-		list = append(list, transition{before: state, after: after, action: action, events: events})
+		list = append(list, transition{index: i, before: state, after: after, action: action, events: events})
 		state = after
 	}
 	return list

@@ -1,6 +1,7 @@
 package president_test
 
 import (
+	"fmt"
 	"math/rand/v2"
 	"slices"
 	"strings"
@@ -31,7 +32,13 @@ func TestProperty_CardConservation(t *testing.T) {
 			for _, event := range step.events {
 				want.apply(t, event)
 			}
-			require.Equal(t, want, layoutOf(step.after), "after %v", step.action)
+			for seat := range cards.Seat(president.MaxPlayers) {
+				hand, played := step.after.Hand(seat), step.after.Shown(seat)
+				if hand != want.Hands[seat] || played != want.Played[seat] {
+					t.Fatalf("after %v, seat %v holds [%v] and has played [%v]; want [%v] and [%v]",
+						step, seat, hand, played, want.Hands[seat], want.Played[seat])
+				}
+			}
 		}
 	}, presidenttest.TiesAmongBest, presidenttest.GiftsComeBack, presidenttest.OutOnFour)
 }
@@ -41,16 +48,6 @@ func TestProperty_CardConservation(t *testing.T) {
 type layout struct {
 	Undealt       cards.Set
 	Hands, Played [president.MaxPlayers]cards.Set
-}
-
-// layoutOf returns the places of the cards in a state.
-func layoutOf(s president.State) layout {
-	l := layout{Undealt: cards.Deck}
-	for seat := range cards.Seat(president.MaxPlayers) {
-		l.Hands[seat], l.Played[seat] = s.Hand(seat), s.Shown(seat)
-		l.Undealt &^= s.Hand(seat) | s.Shown(seat)
-	}
-	return l
 }
 
 // apply moves the cards that an event names.
@@ -68,6 +65,7 @@ func (l *layout) apply(t require.TestingT, event president.Event) {
 		}
 		move(&l.Undealt, &l.Hands[seat])
 	case president.Gave, president.Returned:
+		require.NotEqual(t, cards.Nobody, event.To(), "%v has no receiver", event)
 		move(&l.Hands[seat], &l.Hands[event.To()])
 	case president.Played:
 		move(&l.Hands[seat], &l.Played[seat])
@@ -86,7 +84,7 @@ func TestProperty_ExchangeKeepsHandSizes(t *testing.T) {
 			}
 			if step.has(president.Began) {
 				for seat := range cards.Seat(record.Rules.Players) {
-					require.Equal(t, dealt[seat], step.after.Hand(seat).Len(), "seat %v after %v", seat, step.action)
+					require.Equal(t, dealt[seat], step.after.Hand(seat).Len(), "seat %v after %v", seat, step)
 				}
 			}
 		}
@@ -148,14 +146,14 @@ func TestProperty_FoursDetermineOrder(t *testing.T) {
 		fours := 0
 		for _, step := range transitions(t, record) {
 			isFour := step.action.Kind() == president.KindPlay && step.action.Cards().Len() == 4
-			require.Equal(t, record.Rules.Revolution && isFour, step.has(president.Revolution), "the events of %v", step.action)
+			require.Equal(t, record.Rules.Revolution && isFour, step.has(president.Revolution), "the events of %v", step)
 			if isFour {
 				fours++
 			}
 			if step.has(president.RoundEnded) {
 				fours = 0
 			}
-			require.Equal(t, record.Rules.Revolution && fours%2 == 1, step.after.Reversed(), "reversed after %v", step.action)
+			require.Equal(t, record.Rules.Revolution && fours%2 == 1, step.after.Reversed(), "reversed after %v", step)
 		}
 	}, presidenttest.CounterRevolution, presidenttest.ReversedExchange, presidenttest.OutOnFour)
 }
@@ -180,11 +178,11 @@ func TestProperty_PlacesArePermutation(t *testing.T) {
 				places[seat] = best
 				best++
 			}
-			require.Equal(t, best == worst, step.has(president.RoundEnded), "the round ends with %v", step.action)
+			require.Equal(t, best == worst, step.has(president.RoundEnded), "the round ends with %v", step)
 			if best == worst {
 				places[slices.Index(places, 0)] = best
 			}
-			require.Equal(t, places, bySeat(players, step.after.Places().Of), "after %v", step.action)
+			require.Equal(t, places, bySeat(players, step.after.Places().Of), "after %v", step)
 		}
 	}, presidenttest.OutOnFour, presidenttest.TrickEndsOnPlay)
 }
@@ -210,7 +208,7 @@ func TestProperty_PointsAndStandings(t *testing.T) {
 					points[step.after.Places().At(place)] += players - place + 1
 				}
 			}
-			require.Equal(t, points, bySeat(players, step.after.Points), "after %v", step.action)
+			require.Equal(t, points, bySeat(players, step.after.Points), "after %v", step)
 		}
 		require.Equal(t, record.Rules.Rounds, rounds)
 
@@ -255,13 +253,14 @@ func TestProperty_IllegalActionChangesNothing(t *testing.T) {
 			state := step.after
 			for seat := cards.Spectator; int(seat) <= record.Rules.Players; seat++ {
 				legal, hand := state.AppendLegal(nil, seat), state.Hand(seat)
+				notHeld := (cards.Deck &^ hand).Highest()
 				attempts := []president.Action{president.Pass(seat), president.Deal(seat, cards.Deck)}
 				if seat > 0 { // only a deal to seat 0 starts a round, which frees the cards
 					attempts = append(attempts, president.Deal(seat, state.Hand(0)))
 				}
 				for _, set := range []cards.Set{
 					0, step.action.Cards(), hand.OfRank(hand.Lowest().Rank()), cards.SetOf(hand.Lowest(), hand.Highest()),
-					cards.SetOf((cards.Deck &^ hand).Highest()),
+					cards.SetOf(notHeld), cards.SetOf(hand.Lowest(), notHeld), cards.Deck.OfRank(hand.Lowest().Rank()),
 				} {
 					attempts = append(attempts, president.Play(seat, set), president.Return(seat, set))
 				}
@@ -325,7 +324,7 @@ func checkGenerated(t *testing.T, name string, generate generator, property func
 		pick := rand.New(rand.NewPCG(rapid.Uint64().Draw(t, "seed"), 0)).IntN
 		record, err := generate(pick)
 		require.NoError(t, err)
-		t.Log(record.Notation())
+		t.Log(strings.ReplaceAll(record.Notation(), "\n", " ")) // one line, which ParseRecord reads
 		property(t, record)
 	}))
 }
@@ -335,6 +334,7 @@ type generator func(pick func(n int) int) (president.Record, error)
 
 // transition is one call of Apply.
 type transition struct {
+	index         int
 	before, after president.State
 	action        president.Action
 	events        []president.Event
@@ -345,14 +345,16 @@ func (step transition) has(kind president.EventKind) bool {
 	return slices.ContainsFunc(step.events, func(e president.Event) bool { return e.Kind() == kind })
 }
 
+func (step transition) String() string { return fmt.Sprintf("action %d (%v)", step.index, step.action) }
+
 // transitions applies the actions of a record to a new match.
 func transitions(t *rapid.T, record president.Record) (list []transition) {
 	state, err := president.New(record.Rules)
 	require.NoError(t, err)
-	for _, action := range record.Actions {
+	for i, action := range record.Actions {
 		after, events, err := state.Apply(action)
 		require.NoError(t, err)
-		list = append(list, transition{before: state, after: after, action: action, events: events})
+		list = append(list, transition{index: i, before: state, after: after, action: action, events: events})
 		state = after
 	}
 	return list
@@ -463,6 +465,16 @@ func (m *eventModel) apply(t require.TestingT, e president.Event) {
 		viewer = 0
 	}
 	require.Equal(t, want, e.For(viewer), "an observation must have exactly the fields of its kind")
+}
+
+// layoutOf returns the places of the cards in a state.
+func layoutOf(s president.State) layout {
+	l := layout{Undealt: cards.Deck}
+	for seat := range cards.Seat(president.MaxPlayers) {
+		l.Hands[seat], l.Played[seat] = s.Hand(seat), s.Shown(seat)
+		l.Undealt &^= s.Hand(seat) | s.Shown(seat)
+	}
+	return l
 }
 
 // eventsMatchStateChanges checks that the events are enough to reconstruct every state.

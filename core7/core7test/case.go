@@ -71,7 +71,7 @@ func playCandidate(s core7.State, pick func(n int) int) core7.Record {
 			spent[1-seat] = append(spent[1-seat], colors[pick(len(colors))])
 		}
 	}
-	for s.Phase() != core7.Over {
+	for inProgress(s, r) {
 		seat := pickSeat(s.Pending(), pick)
 		a := core7.Choose(seat, core7.HandOf(spent[seat][:core7.HandSize]...))
 		switch next := spent[seat][(core7.HandSize-s.Hand(seat).Len())%core7.HandSize]; s.Phase() {

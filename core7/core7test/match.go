@@ -60,7 +60,7 @@ func Match(r core7.Rules, pick func(n int) int) core7.Record {
 // not nil, every other action must lead to a state for which it returns true.
 func play(s core7.State, first []core7.Action, pick func(n int) int, accept func(core7.State) bool) core7.Record {
 	record := core7.Record{Tags: core7.Tags{Finished: true}, Rules: s.Rules()}
-	for s.Phase() != core7.Over {
+	for inProgress(s, record) {
 		seat := pickSeat(s.Pending(), pick)
 		list := s.AppendLegal(nil, seat)
 		switch {
@@ -69,11 +69,20 @@ func play(s core7.State, first []core7.Action, pick func(n int) int, accept func
 		case accept != nil:
 			list = filter(list, s, accept)
 		}
+		if len(list) == 0 { // only in a broken engine
+			break
+		}
 		a := list[cards.Pick(pick, len(list))]
 		record.Actions = append(record.Actions, a)
 		s, _ = s.Next(a)
 	}
 	return record
+}
+
+// inProgress reports whether a generated match continues. The bound lets a test fail instead of hanging if a change to the
+// engine keeps a match from ending.
+func inProgress(s core7.State, r core7.Record) bool {
+	return s.Pending() != 0 && len(r.Actions) <= r.Rules.MaxActions()
 }
 
 // pickSeat picks one of the seats.

@@ -3,6 +3,7 @@ package presidenttest
 import (
 	"errors"
 	"fmt"
+	"math"
 	"slices"
 	"sync/atomic"
 	"time"
@@ -93,7 +94,11 @@ func (c Comparison) Run(cases int, pick func(n int) int) error {
 		return errors.New("presidenttest: without a pick function, all cases would be the same")
 	}
 	var passed match
-	for i := 0; i < cases || i == cases && c.Thorough; i++ {
+	total := cases
+	if c.Thorough && cases < math.MaxInt {
+		total++ // a long match comes last
+	}
+	for i := range total {
 		var r president.Record
 		switch {
 		case i == cases:

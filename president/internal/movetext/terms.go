@@ -152,7 +152,7 @@ func (s *splitter) lastMayStartSuitList() bool {
 	if last.before != gapSpace || s.terms[n-2].text == "d" { // only a later term can follow a space
 		return false
 	}
-	return slices.Contains([]string{"dc", "dh", "ds", "DC", "DH", "DS"}, last.word.Text)
+	return slices.Contains(queenOrTwoSuits, last.word.Text)
 }
 
 // linkArticle decides whether the last term, the letter a, is an ace or an article, if the next term shows that.

@@ -73,6 +73,10 @@ var symbols = map[string]meaning{
 	"x": {times: true}, "×": {times: true}, "*": {times: true}, "✖": {times: true},
 }
 
+// queenOrTwoSuits lists the words that are either a queen with its suit, or diamonds and another suit. In mixed case, as
+// in Dh, the capital marks a rank.
+var queenOrTwoSuits = []string{"dc", "dh", "ds", "DC", "DH", "DS"}
+
 // verbOf returns the verb that a word names, or 0.
 func verbOf(word notation.Word) Verb {
 	switch {
