@@ -169,7 +169,7 @@ func (e *faultyPresident) report() any {
 		sees[1] = hand
 	case "views":
 		for seat := range sees {
-			sees[seat] = []any{s.View(cards.Seat(seat)), "As you know, after a pair of 6s, 3c4d-5h is the table of " + s.Rules().String()}
+			sees[seat] = []any{s.View(cards.Seat(seat)), "th", "As you know, after a pair of 6s, 3c4d-5h is the table of " + s.Rules().String()}
 		}
 	case "english":
 		var hands, legal []any

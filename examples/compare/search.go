@@ -30,7 +30,7 @@ func newSuite[R any](configure func(foundFunc) comparison[R], parseRecord func(s
 		check: func(text string, found foundFunc) error {
 			r, err := parseRecord(text)
 			if err != nil {
-				return err
+				return fmt.Errorf("read the record, which must end the report: %w", err)
 			}
 			return configure(found).Check(r)
 		},

@@ -35,7 +35,7 @@ func cardsIn(value any) (set cards.Set) {
 		if len(value) > len("10c") && strings.Trim(value, "abcdefghijklmnopqrstuvwxyz_") == "" { // a name, as most are
 			return 0
 		}
-		if card, err := cards.ParseCard(value); err == nil {
+		if card, err := cards.ParseCard(value); err == nil && value != "th" { // Thai's language code is not the ten of hearts
 			return set.With(card)
 		}
 		for _, word := range separators.Split(value, -1) {
