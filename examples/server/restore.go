@@ -9,6 +9,7 @@ import (
 	"log/slog"
 	"os"
 	"path/filepath"
+	"runtime/debug"
 
 	"github.com/nats-io/nats.go"
 	"github.com/nats-io/nats.go/jetstream"
@@ -52,6 +53,8 @@ func restoreFile(ctx context.Context, o options, path string) (err error) {
 		o.data = filepath.Join(target, datadir.Staging+rand.Text())
 		defer os.RemoveAll(o.data)
 	}
+	// NATS caches the blocks that it has just written. By default, the heap could grow to twice their size before a collection.
+	defer debug.SetGCPercent(debug.SetGCPercent(30))
 	nc, stop, err := o.log(slog.New(slog.NewTextHandler(os.Stderr, nil)))
 	if err != nil {
 		return err
