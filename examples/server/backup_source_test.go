@@ -130,6 +130,50 @@ func TestBackup_DamageWhileRunning(t *testing.T) {
 	}
 }
 
+// At a restart, NATS can forget what it has lost, so that no backup could notice. The node must remember it.
+func TestBackup_DamageBeforeRestart(t *testing.T) {
+	zero := func(block string) error { return os.WriteFile(block, make([]byte, len(readFile(t, block))), 0o600) }
+	empty := func(block string) error { return os.Truncate(block, 0) }
+	for name, c := range map[string]struct {
+		block       string
+		damage      func(block string) error
+		read, crash bool
+	}{
+		"zeroed":             {block: "KEPT/msgs/2.blk", damage: zero, read: true},
+		"zeroed, then crash": {block: "KEPT/msgs/2.blk", damage: zero, read: true, crash: true},
+		"newest zeroed":      {block: "TABLES-1/msgs/3.blk", damage: zero, read: true},
+		"emptied":            {block: "KEPT/msgs/2.blk", damage: empty, read: true},
+		"deleted":            {block: "KEPT/msgs/2.blk", damage: os.Remove},
+		"deleted and read":   {block: "TABLES-1/msgs/2.blk", damage: os.Remove, read: true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			data, file := sampleLog(t), filepath.Join(t.TempDir(), "backup")
+			backUp := func() error { return run(t.Context(), []string{"backup", "-data", data, file}) }
+			require.NoError(t, backUp())
+
+			j, stop := startLog(t, data)
+			runtime.GC() // empties NATS's block caches
+			require.NoError(t, c.damage(filepath.Join(data, "jetstream/$G/streams", c.block)))
+			if c.read {
+				require.Less(t, countSample(t, j), 2*sampleSize)
+			}
+			require.NoError(t, j.Keep(t.Context(), "record.b.1", sampleText)) // makes NATS save its index
+			if c.crash {
+				crashed := t.TempDir()
+				require.NoError(t, os.CopyFS(crashed, os.DirFS(data)))
+				data = crashed
+			}
+			stop()
+			require.ErrorContains(t, backUp(), "last good copy", "stopped")
+
+			j, stop = startLog(t, data)
+			defer stop()
+			require.ErrorContains(t, backUp(), "last good copy", "restarted")
+			require.ErrorIs(t, j.Healthy(t.Context()), journal.ErrDamaged)
+		})
+	}
+}
+
 // A copy of a running node's directory contains that node's URL.
 func TestBackup_CopyOfRunningNode(t *testing.T) {
 	data, copied, file := sampleLog(t), t.TempDir(), filepath.Join(t.TempDir(), "backup")

@@ -112,6 +112,7 @@ func replaceFile(name string, data []byte) error {
 func (e *embeddedNode) checkFiles() error {
 	dir := os.DirFS(e.Dir)
 	before, now := readManifest(dir), scanFiles(dir)
+	e.wasStopped = before.Blocks != nil
 	if before.isUnfinishedStart() && e.dir.Cluster == "" { // a cluster node gets such a stream from the others
 		if err := e.finishMetaWrites(dir); err != nil {
 			return err
@@ -221,6 +222,31 @@ func checkBlock(name string, block []byte) string {
 		return "is truncated"
 	}
 	return ""
+}
+
+// markLoggedLoss writes the damage file if a warning shows that a single node's NATS has dropped messages. NATS then
+// repairs its files and, at a restart, its counts, so the warning may be the only evidence.
+func (e *embeddedNode) markLoggedLoss(warning string) {
+	if e.Listen != "" || !e.reportsLoss(warning) {
+		return
+	}
+	if err := datadir.MarkDamaged(e.Dir, "NATS dropped entries: "+warning); err != nil {
+		e.Log.Error("cannot mark the data directory as damaged", "error", err)
+	}
+}
+
+// reportsLoss reports whether a warning means a new loss. NATS has no other interface for this, so
+// TestBackup_DamageBeforeRestart checks the texts against the embedded version.
+func (e *embeddedNode) reportsLoss(warning string) bool {
+	switch {
+	case strings.Contains(warning, "corrupt record state"): // it truncates the block there
+		return true
+	case strings.Contains(warning, "could not locate msg block"): // after a crash, the index may list expired blocks
+		return e.wasStopped && e.server.Load() == nil
+	case strings.Contains(warning, "skew in subject-based total"): // it resets the counts on which backups rely
+		return !datadir.HasReportedLoss(e.Dir)
+	}
+	return false
 }
 
 // checkDamage returns ErrDamaged while an embedded log has a damage file.

@@ -46,6 +46,7 @@ type embeddedNode struct {
 	system   *nats.Conn  // to the system account of a cluster
 	replaced atomic.Bool // no other member has this node's name
 
+	wasStopped  bool        // the previous run ended with a clean shutdown; set before NATS starts
 	opened      atomic.Bool // Open has configured the streams, which finishes the start
 	lacksClient atomic.Bool // the client file could not be written
 
@@ -181,7 +182,7 @@ func (e *embeddedNode) startNATS(prepare func() error) error {
 		return err
 	}
 	e.config.CustomClientAuthentication.(*localAuth).server = ns
-	ns.SetLogger(natsLog{e.Log, &sync.Map{}}, false, false)
+	ns.SetLogger(natsLog{e.Log, &sync.Map{}, e.markLoggedLoss}, false, false)
 	ns.Start()
 	if !ns.ReadyForConnections(30 * time.Second) {
 		err = errors.New("cannot start the event log; check that its address is free and belongs to this machine: " + e.Listen)

@@ -1,7 +1,8 @@
 package journal
 
 // NATS omits from a snapshot the messages that it cannot read, and reports no error. Its total falls as if they had been
-// deleted, but its count per subject does not, even after a clean restart. So a backup is compared with those counts.
+// deleted, but its count per subject does not, so a backup is compared with those counts. A restart can reset them;
+// markLoggedLoss covers that case.
 
 import (
 	"cmp"

@@ -11,7 +11,8 @@ import (
 // natsLog forwards the warnings and errors of NATS, each at most once a minute: a full disk causes one per write.
 type natsLog struct {
 	*slog.Logger
-	logged *sync.Map // when, by text
+	logged  *sync.Map            // when, by text
+	inspect func(warning string) // receives every warning
 }
 
 // variable matches the numbers that differ between repetitions of a message.
@@ -19,6 +20,7 @@ var variable = regexp.MustCompile(`(:|attempt |seq |sequence |took |after |long:
 
 func (l natsLog) warn(format string, v []any) {
 	text, now := fmt.Sprintf(format, v...), time.Now()
+	l.inspect(text)
 	same := variable.ReplaceAllString(text, "")
 	if before, _ := l.logged.Load(same); before != nil && now.Sub(before.(time.Time)) < time.Minute {
 		return

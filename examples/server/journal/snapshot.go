@@ -127,6 +127,8 @@ func (s *snapshot) receive() ([]byte, error) {
 // an invalid archive.
 func (s *snapshot) cause(err error) error {
 	switch {
+	case s.err == nil && backupfile.IsCorrupt(err):
+		return fmt.Errorf("the snapshot arrived incomplete or corrupt; try again (%w)", err)
 	case err == nil, s.err == nil, errors.Is(err, backupfile.ErrDifferent):
 		return err
 	case s.err == io.EOF:

@@ -4,6 +4,7 @@ import (
 	"archive/tar"
 	"bufio"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 
@@ -62,6 +63,11 @@ func unexpected(err error) error {
 		return io.ErrUnexpectedEOF
 	}
 	return err
+}
+
+// IsCorrupt reports whether an error means that the bytes of a snapshot could not be decoded.
+func IsCorrupt(err error) bool {
+	return errors.Is(err, archive.ErrInvalidArchive) || errors.Is(err, s2.ErrCorrupt) || errors.Is(err, s2.ErrCRC)
 }
 
 // IsArchive reports whether the stream's snapshot has the format of NATS 2.15 and newer.

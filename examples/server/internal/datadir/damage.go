@@ -24,6 +24,14 @@ func Damage(path string) string {
 	return cmp.Or(finding, "it has the file "+Damaged)
 }
 
+// MarkDamaged adds a finding to the Damaged marker.
+func MarkDamaged(path, finding string) error {
+	return appendLine(filepath.Join(path, Damaged), finding)
+}
+
+// HasReportedLoss reports whether a backup has found unreadable entries in a data directory.
+func HasReportedLoss(path string) bool { return (&Dir{Path: path}).has(lostFile) }
+
 // ReportLoss adds a finding to the Damaged marker, unless all lost items were reported before. isNew is valid even after
 // an error.
 func ReportLoss(path, finding string, lost []string) (isNew bool, err error) {
@@ -38,7 +46,7 @@ func ReportLoss(path, finding string, lost []string) (isNew bool, err error) {
 		return false, nil
 	}
 	// The marker comes first, because a listed loss without a marker counts as accepted.
-	if err := appendLine(filepath.Join(path, Damaged), finding+"; the file "+lostFile+" lists them"); err != nil {
+	if err := MarkDamaged(path, finding+"; the file "+lostFile+" lists them"); err != nil {
 		return true, err
 	}
 	return true, appendLine(list, strings.Join(lost, "\n"))
