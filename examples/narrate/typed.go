@@ -8,7 +8,7 @@ import (
 
 // General advice on typing a move. English needs none, because the parsers' own messages are more specific.
 var (
-	core7Advice     = [numLanguages]string{Thai: `ไม่เข้าใจข้อความนี้ ให้พิมพ์ชื่อสี เช่น "แดง" หรือถ้ากำลังเลือกไพ่ ให้ใส่จำนวนไว้หน้าสี เช่น "4 แดง 3 เขียว"`}
+	core7Advice     = [numLanguages]string{Thai: `ไม่เข้าใจข้อความนี้ ให้พิมพ์ชื่อสี เช่น "แดง" หรือถ้ากำลังเลือกการ์ด ให้ใส่จำนวนไว้หน้าสี เช่น "4 แดง 3 เขียว"`}
 	presidentAdvice = [numLanguages]string{Thai: `ไม่เข้าใจข้อความนี้ ให้พิมพ์ไพ่ที่ต้องการ เช่น "5c 5d" หรือ "5 5" หรือพิมพ์ "ผ่าน"`}
 )
 

@@ -50,6 +50,16 @@ for (const [member, call] of [
     assert.throws(() => call(rules), (error) => error instanceof type && error.answer.member === member && error.message.startsWith(member));
   }
 }
+// The plain reducer keeps the codes of its first release.
+for (const [code, call] of [
+  ["out_of_range", () => president.view(state, "0")],
+  ["unknown_value", () => president.apply(state, { ...pass, seat: "0" })],
+  ["unknown_value", () => president.apply(state, { ...pass, seat: 0.5 })],
+  ["unknown_value", () => president.create([])],
+  ["unknown_value", () => president.create({ player: 4 })],
+]) {
+  assert.throws(call, (error) => error.answer.code === code);
+}
 assert.throws(() => core7.create({ cycle: "red" }), /rules\.cycle/);
 for (const rules of [president, wasm.president]) {
   for (const wrong of [undefined, state, { view }, { game: "president" }]) assert.throws(() => rules.check(wrong, pass), /view/);

@@ -37,12 +37,11 @@ function read<T>(member: string, parse: () => T): T {
   }
 }
 
-/** Returns a seat that is within the bounds, or throws an error that names its field. */
-function seatBetween(member: string, seat: unknown, lowest: number, highest: number): number {
-  if (typeof seat !== "number") throw unreadable(member, `expected a number, got ${typeof seat}`, "wrong_type");
-  if (!Number.isInteger(seat) || seat < lowest || seat > highest) {
-    throw unreadable(member, `expected ${lowest} to ${highest}, got ${seat}`, "out_of_range");
-  }
+/** Returns a seat that is within the bounds, or throws an error that names its field. notInteger is the code for another type. */
+function seatBetween(member: string, seat: unknown, lowest: number, highest: number, notInteger: string): number {
+  if (typeof seat !== "number") throw unreadable(member, `expected a number, got ${typeof seat}`, notInteger);
+  if (!Number.isInteger(seat)) throw unreadable(member, `expected an integer, got ${seat}`, notInteger);
+  if (seat < lowest || seat > highest) throw unreadable(member, `expected ${lowest} to ${highest}, got ${seat}`, "out_of_range");
   return seat + 0; // not -0
 }
 
@@ -85,14 +84,14 @@ export function plainReducer<G extends Game>({ game, port, reasons, defaults, of
   }
 
   function seatOf(state: PortState, seat: number, lowest: number): number {
-    return seatBetween("seat", seat, lowest, port.seats(state.rules).length - 1);
+    return seatBetween("seat", seat, lowest, port.seats(state.rules).length - 1, "out_of_range");
   }
 
   function actionOf(given: object): PortAction {
     const fields = Object.assign({}, given) as Record<string, unknown>; // its own fields, as in JSON
     const rest = typeof given === "object" && !Array.isArray(given) && argument(fields);
     if (!rest || "toJSON" in given) throw unreadable("action", EXPECTED_ACTION);
-    const seat = seatBetween("action.seat", fields.seat, 0, MAX_SEAT);
+    const seat = seatBetween("action.seat", fields.seat, 0, MAX_SEAT, "unknown_value");
     if (Object.keys(fields).length !== 2 + Object.keys(rest).length) throw unreadable("action", EXPECTED_ACTION);
     return Object.assign({ type: fields.type, seat }, rest) as PortAction;
   }
@@ -101,7 +100,7 @@ export function plainReducer<G extends Game>({ game, port, reasons, defaults, of
   function withOption(rules: object, [name, value]: [string, unknown]): object {
     if (value === undefined || sameOption(value, off[name])) return rules;
     const member = `rules.${name}`;
-    if (!(name in defaults || name in off)) throw unreadable(member, "unknown option", "unknown_member");
+    if (!(name in defaults || name in off)) throw unreadable(member, "unknown option");
     const parsed = read(member, () => port.parseRules(port.rulesText({ ...rules, [name]: value }))) as Record<string, unknown>;
     if (!sameOption(value, parsed[name])) throw unreadable(member, "invalid value");
     return parsed;
@@ -142,7 +141,7 @@ export function plainReducer<G extends Game>({ game, port, reasons, defaults, of
 
   const reducer: Record<keyof PlainReducer<G>, (...args: never[]) => unknown> = {
     create(given: object = {}) {
-      if (!isPlainObject(given)) throw unreadable("rules", "expected an object", "wrong_type");
+      if (!isPlainObject(given)) throw unreadable("rules", "expected an object");
       return keep(port.start(Object.entries(given).reduce(withOption, defaults)));
     },
     deal(text: string, seed: string) {
