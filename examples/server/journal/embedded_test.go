@@ -14,7 +14,7 @@ import (
 func TestNatsLog(t *testing.T) {
 	t.Parallel()
 	var text bytes.Buffer
-	l := natsLog{slog.New(slog.NewTextHandler(&text, nil)), &sync.Map{}}
+	l := natsLog{slog.New(slog.NewTextHandler(&text, nil)), &sync.Map{}, func(string) {}}
 	for attempt := range 3 {
 		for _, peer := range []string{"10.0.0.1", "10.0.0.2"} {
 			l.Errorf("Error trying to connect to route (attempt %d): dial tcp %s:7000", attempt, peer)
