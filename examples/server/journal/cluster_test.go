@@ -98,10 +98,14 @@ func (c *cluster) stop(i int) {
 	c.stops[i] = nil
 }
 
-// leaders returns the leader of each shard.
+// leaders returns the leader of each shard, or "" during an election.
 func (c *cluster) leaders(i int) (names []string) {
 	for _, at := range locations("*")[1:] {
 		info, err := c.nodes[i].stream(c.Context(), at.stream)
+		if errors.Is(err, context.DeadlineExceeded) { // for its first ten seconds, NATS does not respond without a leader
+			names = append(names, "")
+			continue
+		}
 		require.NoError(c, err)
 		names = append(names, info.Cluster.Leader)
 	}
