@@ -75,7 +75,7 @@ async function download(): Promise<Response> {
   return new Response(unpacked, { headers: { "Content-Type": "application/wasm" } });
 }
 
-async function answer(request: Exclude<border.Request, border.UndoRequest> | OwnRequest): Promise<border.Answer | OwnAnswer> {
+async function answer(request: Exclude<border.Request, border.UndoRequest | border.UndoToRequest> | OwnRequest): Promise<border.Answer | OwnAnswer> {
   switch (request.type) {
     case "rest":
       await putDown();
