@@ -33,7 +33,18 @@ type Event struct {
 	hand   Hand
 	number uint8
 	round  Round
-	result Result
+	result packedResult
+}
+
+// packedResult is a Result in three bytes. It keeps Events small, since allocating them is most of Apply's time.
+type packedResult struct {
+	winner cards.Seat
+	by     Clause
+	wins   wins
+}
+
+func (r packedResult) unpack() Result {
+	return Result{Winner: r.winner, By: r.by, Wins: [NumSeats]int{r.wins.of(0), r.wins.of(1)}}
 }
 
 // Kind returns the kind of the event.
@@ -53,7 +64,7 @@ func (e Event) Hand() Hand { return e.hand }
 func (e Event) Round() (number int, r Round) { return int(e.number), e.round }
 
 // Result returns the result of an Ended event, or the zero Result for other kinds.
-func (e Event) Result() Result { return e.result }
+func (e Event) Result() Result { return e.result.unpack() }
 
 // Observation is an [Event] redacted for one seat. Fields that do not apply to its Kind are zero, or cards.Nobody for
 // its seat fields. It is comparable.
@@ -87,7 +98,7 @@ func (e Event) For(seat cards.Seat) (o Observation) {
 	case Discarded:
 		o.Color = e.color
 	case Ended:
-		o.Result = e.result
+		o.Result = e.result.unpack()
 	}
 	return o
 }
@@ -122,7 +133,7 @@ func (s State) appendEvents(list []Event, a Action, next State) []Event {
 	}
 	if next.phase == Over {
 		result, _ := next.Result()
-		list = append(list, Event{kind: Ended, seat: cards.Nobody, result: result})
+		list = append(list, Event{kind: Ended, seat: cards.Nobody, result: packedResult{result.Winner, result.By, next.wins}})
 	}
 	return list
 }
