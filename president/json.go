@@ -115,10 +115,20 @@ func (o *option) readJSON(doc *wire.Object) (h house) {
 	return h
 }
 
+// actionPrefixes contains the JSON of each kind of action up to its seat. Records and views consist mostly of actions, so
+// Action.write copies this part at once.
+var actionPrefixes = listActionPrefixes()
+
+func listActionPrefixes() (prefixes [len(kindName)][]byte) {
+	for kind, name := range kindName {
+		prefixes[kind] = []byte(`{"type":"` + name + `","seat":`)
+	}
+	return prefixes
+}
+
 func (a Action) write(w *wire.Writer) {
-	w.Open()
-	w.Name("type").String(a.kind.String())
-	w.Name("seat").Int(int(a.seat))
+	w.Raw(actionPrefixes[a.kind])
+	w.Int(int(a.seat))
 	if a.kind != KindPass {
 		w.Name("cards").Cards(a.cards)
 	}
