@@ -203,9 +203,10 @@ export interface Seat<G extends Game = Game> {
   act(action: Games[G]["action"], made: number): Promise<border.Acted | border.Refused>;
   /** Like act, for a move as a player types it, such as "5 5". If it is not a move, show the player the sentence. */
   actText(text: string, made: number): Promise<border.Acted | border.Refused | border.Unreadable>;
-  /** Returns the message for a remote client, with the whole view beside the observations, so the client needs no advance. */
-  update(cursor: string | undefined, options: { readonly view: true }): Promise<UpdatedWithView<G>>;
-  /** Returns the message for a remote client with that cursor, or for a new one. While up_to_date is true, a long poll can wait. */
+  /**
+   * Returns the message for a remote client with that cursor, or for a new one. While up_to_date is true, a long poll can wait.
+   * With { view: true }, it always has the whole view beside the observations, so the client needs no advance.
+   */
   update(cursor?: string, options?: { readonly view?: boolean }): Promise<Updated<G>>;
   /** What each action is worth. */
   hint(options?: {
@@ -226,9 +227,6 @@ export type Seen<G extends Game> = border.Seen & { readonly view: Games[G]["view
 
 /** The message for a remote client. */
 export type Updated<G extends Game> = border.Updated & { readonly update: Games[G]["update"] };
-
-/** The message for a remote client that asked for the whole view. */
-export type UpdatedWithView<G extends Game> = Updated<G> & { readonly update: { readonly view: Games[G]["view"] } };
 
 /** What the actions of a seat are worth, the best first. */
 export type Hint<G extends Game> = Omit<border.Hint, "choices"> & {

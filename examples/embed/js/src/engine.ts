@@ -1,5 +1,5 @@
 import type {
-  Engine, Game, Games, Hint, Match, Moment, Player, Seat, Seen, Signal, UpdatedWithView, Written, border,
+  Engine, Game, Games, Hint, Match, Moment, Player, Seat, Seen, Signal, Updated, Written, border,
 } from "../package/index.js";
 import { EngineError } from "./error.js";
 import { Listener } from "./listener.js";
@@ -223,9 +223,9 @@ class RemoteSeat<G extends Game> implements Seat<G> {
     return answer;
   }
 
-  async update(cursor = "", { view }: { view?: boolean } = {}): Promise<UpdatedWithView<G>> {
+  async update(cursor = "", { view }: { view?: boolean } = {}): Promise<Updated<G>> {
     const request = { type: "update", match: this.match.number, seat: this.seat, cursor, ...(view && { view }) } as const;
-    return (await this.match.ask(request, "update")) as UpdatedWithView<G>; // Seat promises the view only on request
+    return (await this.match.ask(request, "update")) as Updated<G>;
   }
 
   async hint({ at, against, signal }: { at?: number; against?: border.Level; signal?: Signal } = {}): Promise<Hint<G>> {

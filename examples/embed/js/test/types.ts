@@ -1,6 +1,6 @@
 // It compiles in every mode, without the types of a page or of Node.js. The test copies it to .mts and .cts.
 
-import { type Engine, type president, reducer, start } from "cardverse-rules";
+import { type Engine, type Seat, type president, reducer, start } from "cardverse-rules";
 import * as plain from "cardverse-rules/plain";
 
 type IsAny<T> = 0 extends 1 & T ? true : false;
@@ -29,10 +29,11 @@ export async function play(engine: Engine): Promise<void> {
 
 export async function check(engine: Engine, action: plain.president.Action): Promise<plain.president.Reason | undefined> {
   const seat = engine.match<"president">(1).seat(0);
-  const view: plain.president.View = (await seat.update("", { view: true })).update.view;
-  // @ts-expect-error: without the option, an update may have no view
-  plain.president.check((await seat.update("")).update.view, action);
+  const view: plain.president.View | undefined = (await seat.update("", { view: true })).update.view;
   // @ts-expect-error: a reason of another game
   "too_low" satisfies plain.core7.Reason;
-  return plain.president.check(view, action)?.reason;
+  return view && plain.president.check(view, action)?.reason;
 }
+
+// A wrapper that was written before update had options still compiles.
+export const wrap = (seat: Seat): Seat => ({ ...seat, update: (cursor?: string) => seat.update(cursor) });
