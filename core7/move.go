@@ -21,9 +21,10 @@ import (
 // A text can have several meanings: in "red 2 green 2 blue 2 gray", each count may belong to the color before it or
 // after it. If more than one is legal, the text is refused with [cards.CodeUnknown] and a message that shows what to write.
 //
-// The letter x is both gray and a multiplication sign: "red x6" is six red cards, but "6 x red" is six gray ones and a
-// red one, since that makes a hand. A text that puts counts on both sides can also be misread. Show the player the
-// action, so that such a misunderstanding is noticed.
+// The letter x is both gray and a multiplication sign. It usually multiplies where it can, so "red x6" is six red cards.
+// If every count is a separate number before its color, both meanings are tried: "7 x red" is seven red cards, and
+// "6 x red" is six gray ones and a red one. A text that puts counts on both sides can also be misread. Show the player
+// the action, so that such a misunderstanding is noticed.
 //
 // The error is a *[ParseError] if the text is not a move, and an *[IllegalError] if the move is not legal. Show the
 // player its Msg or its Reason, respectively.

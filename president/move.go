@@ -23,7 +23,8 @@ import (
 // Letter case rarely matters. See [notation.ResolveMove] for punctuation and emoji.
 //
 // A text can have several meanings: "4 4s" is a four and the four of spades, or all four fours. If more than one is
-// legal, or only a far-fetched one, the text is refused with [cards.CodeUnknown] and a message that shows what to write.
+// legal, the text is refused with [cards.CodeUnknown] and a message that shows what to write. So is a text with several
+// meanings of which only an unlikely one is legal.
 //
 // A text that looks like a list of cards is read as one, even if the player meant English. "Ks" is the king of spades,
 // not several kings, and in an exchange of two cards "give a king" gives an ace and a king. Show the player the action,
@@ -102,8 +103,9 @@ func (v View) candidates(move movetext.Move) (legal, illegal []candidate) {
 	return legal, illegal
 }
 
-// mostSpecificAction returns the action for a reading or, if it is legal, for another that only names more suits, since
-// that action satisfies both. "2 2s" is any pair of 2s or a pair with the spade, so it is played with the spade.
+// mostSpecificAction returns the action for a reading. If another reading has the same ranks, names more suits and is
+// legal, it returns that one's action, which satisfies both. "2 2s" is any pair of 2s or a pair with the spade, so it is
+// played with the spade.
 func (v View) mostSpecificAction(move movetext.Move, reading movetext.Reading) Action {
 	action := v.actionFor(move.Verb, reading)
 	for _, other := range move.Readings {
@@ -151,7 +153,9 @@ func closestToLegal(illegal []candidate) candidate {
 // for its cards rather than for the turn or the phase.
 func (c candidate) isRefusedForMixedCards() bool {
 	set := c.action.cards
-	return c.reason >= ErrReturnSize && set&^laneOf(set) != 0
+	refusedForCards := c.reason >= ErrReturnSize // the turn and the phase are checked earlier
+	severalRanks := set&^laneOf(set) != 0
+	return refusedForCards && severalRanks
 }
 
 // isOneUnlikelyAction reports whether the legal candidates are all the same action, and all unlikely. A player who

@@ -13,7 +13,7 @@ import (
 	"github.com/cardverse/rules/core7/internal/movetext"
 )
 
-// Each row shows the effect of the function that it names.
+// Each row shows the effect of the function that it names. Readings are separated by "|", and X is gray.
 func TestHeuristics(t *testing.T) {
 	for _, c := range []struct{ function, text, want string }{
 		{"firstToken", "สีแดง2ใบ", "RR"},
@@ -36,6 +36,7 @@ func TestHeuristics(t *testing.T) {
 		{"isPlausible", "red x2", "RR"},
 		{"hasNothingToMultiply", "red, 6x", "RXXXXXX"},
 		{"countBelongsToOtherSide", "x 6r", "RRRRRRX"},
+		{"hasLoneXAmongLetters", "r g 5x", "RGXXXXX"},
 		{"hasLoneXAmongLetters", "2 r 4 x g b", "RRGBXXXX"},
 
 		{"readCards", "red x6", "RRRRRR"},

@@ -5,7 +5,8 @@ import "slices"
 // readCards returns the distinct readings of some terms.
 //
 // An x next to a count is a multiplication sign if it can be one: "red x6" is six red cards, and not also a red and six
-// gray ones. So only the readable variants with the fewest terms count, unless the text is plain.
+// gray ones. So among the variants that have a reading, only those that merge the most signs are used. A plain text uses
+// all of them.
 func readCards(terms []term) (readings []Counts) {
 	keepAll := isPlainText(terms)
 	fewest := len(terms)
@@ -50,7 +51,7 @@ func appendPairings(readings []Counts, terms []term) []Counts {
 
 // stylesThatMayTrail returns the styles of the counts that the player may write after their color. A count without a
 // sign at the start shows the opposite: in "3 red green 2 blue gray", the 2 belongs to blue.
-func stylesThatMayTrail(terms []term) (styles style) {
+func stylesThatMayTrail(terms []term) (styles countStyle) {
 	for _, t := range terms {
 		styles |= t.style()
 	}
@@ -62,8 +63,8 @@ func stylesThatMayTrail(terms []term) (styles style) {
 
 // habit is a player's way of placing counts. All counts of one style are on the same side of their colors.
 type habit struct {
-	trailing    style // the styles of the counts that follow their color
-	strayCommas bool  // counts without a sign precede their color whatever the gaps are, as in "red 2, green"
+	trailing    countStyle // the styles of the counts that follow their color
+	strayCommas bool       // counts without a sign precede their color whatever the gaps are, as in "red 2, green"
 }
 
 // followsColor reports whether a count belongs to the color before it. The nearer color wins, as in "red 2green", and

@@ -16,26 +16,26 @@ const (
 	gapComma // or either end of the text
 )
 
-// term is a count, some cards or a multiplication sign at its place in the text. The letter x is both of the latter.
+// term is a count, some cards or a multiplication sign at its place in the text. An x is both a gray card and a sign.
 type term struct {
 	meaning
 	before, after gap
-	sign          style // signFirst or signLast for a count with a multiplication sign; otherwise 0
-	isPlain       bool  // its word has only digits, for a count, or only English letters
+	sign          countStyle // signFirst or signLast for a count with a multiplication sign; otherwise 0
+	isPlain       bool       // its word has only digits, for a count, or only English letters
 }
 
-// style is a way to write a count, or a set of them.
-type style uint8
+// countStyle is a way to write a count, or a set of them.
+type countStyle uint8
 
 const (
-	countAttached style = 1 << iota // 2red
-	countApart                      // 2 red
-	signFirst                       // x2
-	signLast                        // 2x
+	countAttached countStyle = 1 << iota // 2red
+	countApart                           // 2 red
+	signFirst                            // x2
+	signLast                             // 2x
 )
 
 // style returns the style of a count, and 0 for other terms.
-func (t term) style() style {
+func (t term) style() countStyle {
 	switch {
 	case !t.isCount:
 		return 0

@@ -2,8 +2,9 @@ package movetext
 
 import "slices"
 
-// signVariants returns the ways to read the multiplication signs: none as a sign, as many as possible in one style, and
-// then the remaining ones in the other style. An x that is not merged into a count is a gray card.
+// signVariants returns the ways to read the multiplication signs: with none merged into a count, with those like "x2"
+// merged, with those like "2x" merged, and with both kinds merged in either order, as "red x2 5x blue" needs. An x that
+// is not merged is a gray card.
 func signVariants(terms []term) [][]term {
 	if !slices.ContainsFunc(terms, func(t term) bool { return t.isTimes }) {
 		return [][]term{terms}
@@ -14,7 +15,7 @@ func signVariants(terms []term) [][]term {
 
 // mergeSigns returns the terms with each multiplication sign merged into the count after it (signFirst) or before it
 // (signLast), where that is plausible.
-func mergeSigns(terms []term, as style) []term {
+func mergeSigns(terms []term, as countStyle) []term {
 	xIsGray := hasLoneXAmongLetters(terms)
 	merged := append(make([]term, 0, len(terms)), terms[0])
 	for _, right := range terms[1:] {
@@ -59,8 +60,8 @@ func (p product) countBelongsToOtherSide() bool {
 	return min(p.count.before, p.count.after) < p.between
 }
 
-// hasLoneXAmongLetters reports whether the only x is one of several letters, and either it ends the text or several
-// counts lack a sign. In "2 r 4 x g b", one card too many is likelier than four green ones.
+// hasLoneXAmongLetters reports whether the only x is one of several letters, and so is gray. It must end the text, as in
+// "r g 5x", or the text must have several counts, as in "2 r 4 x g b": a player who multiplies would write a sign at each.
 func hasLoneXAmongLetters(terms []term) bool {
 	var signs, otherLetters, counts int
 	for _, t := range terms {

@@ -75,7 +75,7 @@ var verbs = [...]string{Play: "play", Choose: "choose", Lock: "lock", Discard: "
 // verbOf returns the verb that a word names, if any.
 func verbOf(word notation.Word) (Verb, bool) {
 	for verb, name := range verbs {
-		if len(word.Text) == len(name) && word.Is(name) { // the length excludes letters that merely fold to ASCII
+		if len(word.Text) == len(name) && word.Is(name) { // Is alone would accept the Kelvin sign as the k of "lock"
 			return Verb(verb), true
 		}
 	}

@@ -46,11 +46,11 @@ func (r *reader) suitMayBeReturnedQueen(t *term) bool {
 }
 
 // suitBelongsToPreviousRank reports whether a suit is like the heart in "6 ♥ 10", which belongs to the 6, or in
-// "a ♥ 10", where it belongs to the ace.
+// "a ♥ 10", where the a may be its rank.
 func (g *group) suitBelongsToPreviousRank(t *term) bool {
 	afterBareRank := g.last == theRank && !g.suitFirst
-	afterArticle := g.last == countBefore && g.count == 1
-	return t.before <= t.after && (afterBareRank || afterArticle)
+	afterCountOfOne := g.last == countBefore && g.count == 1
+	return t.before <= t.after && (afterBareRank || afterCountOfOne)
 }
 
 // suitBelongsToNextRank reports whether a suit is like the heart in "6 ♥10".

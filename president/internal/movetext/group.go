@@ -54,9 +54,9 @@ func (g *group) accepts(t *term, as role) bool {
 	case countAfter:
 		return g.acceptsCountAfter(t)
 	case timesAfterCount:
-		return t.times && g.last.isCount() && t.before <= t.after
+		return g.acceptsTimesAfterCount(t)
 	default: // timesBeforeCount
-		return t.times && t.after <= t.before
+		return mayBeTimesBeforeCount(t)
 	}
 }
 
@@ -77,6 +77,16 @@ func (g *group) continuesSuitList(t *term) bool {
 func (g *group) acceptsCountAfter(t *term) bool {
 	return t.count > 0 && !t.isArticle() && g.hasRank() && g.count == 0 && t.before != gapComma
 }
+
+// acceptsTimesAfterCount reports whether a term can be the sign of the count before it, as in "2x king". In "2 x3" it
+// cannot, because it is nearer to the 3.
+func (g *group) acceptsTimesAfterCount(t *term) bool {
+	return t.times && g.last.isCount() && t.before <= t.after
+}
+
+// mayBeTimesBeforeCount reports whether a term can be the sign of the count after it, as in "king x2". In "2x 3" it
+// cannot, because it is nearer to the 2.
+func mayBeTimesBeforeCount(t *term) bool { return t.times && t.after <= t.before }
 
 // releasesSuit reports whether a suit may start the next group. One that is attached to this group's rank may do so
 // only if all suits come first, as the ♥ in "♣5♥5" does.

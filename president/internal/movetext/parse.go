@@ -37,8 +37,8 @@ const (
 type Move struct {
 	Verb     Verb
 	Readings []Reading // at least one, the most literal first
-	// Unclear is set if the text may well not mean these cards, as "attack" does not. It explains a refusal better than
-	// "mixed ranks" would.
+	// Unclear is set if the text may be ordinary English, such as "attack", whose letters happen to spell cards. If no
+	// reading is legal, it is a better error than "mixed ranks".
 	Unclear error
 }
 

@@ -13,7 +13,8 @@ import (
 	"github.com/cardverse/rules/president/internal/movetext"
 )
 
-// Each row shows the effect of the function that it names.
+// Each row shows the effect of the function that it names. Readings are separated by "|", an unlikely one ends in "?", and
+// "unclear" means that Move.Unclear is set. V, D and R are jack, queen and king.
 func TestHeuristics(t *testing.T) {
 	for _, c := range []struct{ function, text, want string }{
 		{"firstToken", "1010", "10 10"},
@@ -33,6 +34,7 @@ func TestHeuristics(t *testing.T) {
 		{"isOneCard", "5dh", "5d 5h"},
 		{"lastMayStartSuitList", "5 dh", "5 Dh | 5d 5h?"},
 		{"lastMayStartSuitList", "5 Dh", "5 Dh"},
+		{"lastMayStartSuitList", "d dh", "Dh D"},
 		{"isAceOf", "a of spades 5", "5 As | 5s A?"},
 		{"isCountNoun", "a pair of kings", "R R"},
 		{"isAceInNotation", "A 5h", "5h A"},
@@ -47,6 +49,7 @@ func TestHeuristics(t *testing.T) {
 		{"mixesAlphabets", "Q d", "D D | Dd"},
 		{"mixesAlphabets", "D d", "D D"},
 		{"everyRankHasArticle", "a K", "R A | R"},
+		{"everyRankHasArticle", "a 3 5", "3 5 A | unclear"},
 		{"articleError", "a k", "R A | unclear"},
 		{"proseError", "tack", "10 R Ac | unclear"},
 
@@ -56,6 +59,10 @@ func TestHeuristics(t *testing.T) {
 		{"acceptsCountAfter", "king 2", "R 2 | R R"},
 		{"acceptsCountAfter", "king, 2", "R 2"},
 		{"acceptsCountAfter", "king a", "R A"},
+		{"acceptsTimesAfterCount", "2x king", "R R"},
+		{"acceptsTimesAfterCount", "2 x3", "2 2 2?"},
+		{"mayBeTimesBeforeCount", "king x2", "R R"},
+		{"mayBeTimesBeforeCount", "2x 3", "3 3"},
 		{"releasesSuit", "♣5♥5", "5c 5h"},
 		{"releasesSuit", "5♥6", "5h 6"},
 		{"isConsistent", "one kings", "unknown_value"},
@@ -64,6 +71,7 @@ func TestHeuristics(t *testing.T) {
 		{"isConsistent", "five king", "5 R"},
 
 		{"isBarePlural", "jacks", "V V | V V V | V V V V"},
+		{"isBarePlural", "5's", "5 5 | 5 5 5 | 5 5 5 5"},
 		{"appendUseful", "3 4 5 6 7 8", "3 4 5 6 7 8"},
 		{"endGroup", "5 5 h s", "5h 5s"},
 		{"endGroup", "5h 5h", "card_twice"},

@@ -14,8 +14,8 @@ type style uint8
 const (
 	// A literal text has only cards ("5c 5s"), or only ranks from one alphabet ("4 4"). It has no counts or plurals.
 	literal style = iota
-	// A plain text has only cards, ranks and the names jack to ace ("4 4s"). It may have counts and plurals, but one card
-	// for each rank is never unlikely.
+	// A plain text has only cards, ranks and the names jack to ace ("4 4s"). It may have counts and plurals, but reading
+	// a term as a rank is never unlikely: "2 king" may well be a 2 and a king.
 	plain
 	// A free text is any other ("two 5s").
 	free

@@ -149,7 +149,7 @@ func isOneCard(last, t *term) bool {
 func (s *splitter) lastMayStartSuitList() bool {
 	n := len(s.terms)
 	last := s.terms[n-1]
-	if last.before != gapSpace || s.terms[n-2].text == "d" { // only a later term can follow a space
+	if last.before != gapSpace || s.terms[n-2].text == "d" { // the first term has gapComma, so n is at least 2
 		return false
 	}
 	return slices.Contains(queenOrTwoSuits, last.word.Text)

@@ -46,7 +46,7 @@ var names = map[string]meaning{
 }
 
 // symbols are the spellings of one or two characters, which can be written without spaces, as in 5c5d. They include
-// those of [cards.ParseCard].
+// those of [cards.ParseCard]. V, D and R are the French jack, queen and king, so d is both a queen and diamonds.
 var symbols = map[string]meaning{
 	"1": {count: 1},
 	"2": {rank: cards.Two, count: 2},
