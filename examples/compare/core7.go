@@ -39,20 +39,20 @@ func core7Code(s core7.State, a core7.Action) string {
 }
 
 func core7Engine(m *match, start core7.State) core7test.Engine {
-	var events []core7.Event
+	ref := &reference[core7.State, core7.Event]{state: start}
 	return core7test.Engine{
 		Strict:   m.about.Strict,
-		Apply:    applier(m, start, core7Action, core7Code, &events),
-		Pending:  whole[cards.Seats](m, "pending"),
+		Apply:    applier(m, ref, core7Action, core7Code),
+		Pending:  reported[cards.Seats](m, "pending"),
 		Hand:     perSeat[core7.Hand](m, "hands"),
 		Legal:    perSeat[[]core7.Action](m, "legal"),
 		Wins:     perSeat[int](m, "wins"),
-		Over:     whole[bool](m, "over"),
-		Winner:   converted(whole[*int8](m, "winner"), optionalSeat),
-		Result:   whole[core7.Result](m, "result"),
-		Notation: whole[string](m, "position"),
+		Over:     reported[bool](m, "over"),
+		Winner:   converted(reported[*int8](m, "winner"), optionalSeat),
+		Result:   reported[core7.Result](m, "result"),
+		Notation: reported[string](m, "position"),
 		Sees:     perSeat[core7.Hand](m, "sees"),
-		Events:   converted(whole[[]json.RawMessage](m, "events"), observations(&events, core7Observation)),
+		Events:   converted(reported[[]json.RawMessage](m, "events"), observations(&ref.events, core7Observation)),
 	}
 }
 

@@ -8,7 +8,6 @@ import (
 	"slices"
 	"strings"
 	"sync"
-	"sync/atomic"
 	"time"
 )
 
@@ -23,8 +22,9 @@ type engine struct {
 		Positions, Strict bool
 	}
 
-	probes  probeTable  // of President
-	sawCard atomic.Bool // President's sees contained a card
+	probes      probeTable   // of President
+	sees        seesCoverage // of President
+	implemented sync.Map     // the types of request that have had a complete response, from any process
 
 	mutex   sync.Mutex // guards the fields below, because a call that has timed out may still be running
 	process *process
@@ -98,7 +98,7 @@ func (e *engine) restart() (*process, response, *failure) {
 	}
 	e.mutex.Lock()
 	e.process = p
-	p.mode, p.timeout = e.mode, e.timeout
+	p.mode, p.timeout, p.implemented = e.mode, e.timeout, &e.implemented
 	e.mutex.Unlock()
 	about, f := p.ask("about", `,"game":"`+e.game+`"`)
 	return p, about, f

@@ -23,6 +23,9 @@ import (
 // withPositions is the response to about of a President engine that loads positions.
 const withPositions = `{"positions":true,"reports":["turn","reversed","sees"]}`
 
+// withExchange is the response to about of a President engine that plays a second round.
+const withExchange = `{"positions":true,"rules":{"rounds":[2]}}`
+
 // TestMain makes the test binary act as an engine if its first argument names one.
 func TestMain(m *testing.M) {
 	engines := map[string]func(string, string){"president": servePresident, "core7": serveCore7, "transcript": serveTranscript}
@@ -66,6 +69,10 @@ func respond(response any) { _ = json.NewEncoder(os.Stdout).Encode(response) }
 func serveCore7(fault, about string) {
 	var s core7.State
 	for r := range requests[core7.Rules] {
+		if fault == "no "+r.Type {
+			respond(fields{"error": "unknown request"})
+			continue
+		}
 		switch r.Type {
 		case "about":
 			respond(json.RawMessage(about))
@@ -102,6 +109,10 @@ func servePresident(fault, about string) {
 	}
 	e := faultyPresident{fault: fault}
 	for r := range requests[president.Rules] {
+		if fault == "no "+r.Type {
+			respond(fields{"error": "unknown request"})
+			continue
+		}
 		switch r.Type {
 		case "about":
 			respond(json.RawMessage(about))
@@ -142,6 +153,9 @@ func (e *faultyPresident) afterInput() {
 }
 
 func (e *faultyPresident) start(r request[president.Rules]) fields {
+	if e.fault == "crash on start" {
+		panic("no table")
+	}
 	e.matches++
 	e.state, _ = president.New(r.Rules)
 	if r.Position != "" {
@@ -162,11 +176,24 @@ func (e *faultyPresident) report() any {
 	case "sentence":
 		sees[1] = fmt.Sprintf("Seat 0 holds %v.", s.Hand(0).Lowest())
 	case "objects":
-		var hand []fields
-		for card := range s.Hand(0).All() {
-			hand = append(hand, fields{"rank": card.Rank().String(), "suit": card.Suit().String()})
+		sees[1] = cardObjects(s.Hand(0))
+	case "some objects":
+		sees[1] = fields{"mine": s.Hand(1), "theirs": cardObjects(s.Hand(0))}
+	case "labeled objects":
+		if hand := s.Hand(1); hand != 0 {
+			sees[1] = []fields{{"suit": hand.Lowest().Suit().String(), "id": hand.Lowest()}, {"suit": nil}}
 		}
-		sees[1] = hand
+	case "numbers":
+		top, _ := s.Top()
+		sees[1] = fields{"top": top, "hands": []uint64{uint64(s.Hand(0)), uint64(s.Hand(1))}}
+	case "late error":
+		if s.Places().Len() > 0 {
+			return fields{"error": "empty hand"}
+		}
+	case "error for three":
+		if s.Rules().Players == 3 {
+			return fields{"error": "no fourth seat"}
+		}
 	case "views":
 		for seat := range sees {
 			sees[seat] = []any{s.View(cards.Seat(seat)), "th", "As you know, after a pair of 6s, 3c4d-5h is the table of " + s.Rules().String()}
@@ -182,6 +209,13 @@ func (e *faultyPresident) report() any {
 	return fields{"turn": int(s.Turn()), "reversed": s.Reversed() != (e.fault == "leak" && e.matches > 1), "sees": sees}
 }
 
+func cardObjects(set cards.Set) (list []fields) {
+	for card := range set.All() {
+		list = append(list, fields{"rank": card.Rank().String(), "suit": card.Suit().String()})
+	}
+	return list
+}
+
 func (e *faultyPresident) apply(action []byte) error {
 	var loose struct{ Cards []cards.Card }
 	_ = json.Unmarshal(action, &loose)
@@ -189,7 +223,7 @@ func (e *faultyPresident) apply(action []byte) error {
 	repeats := len(list) > 1 && list[0] == list[1]
 	empty := bytes.Contains(action, []byte("[]"))
 	switch {
-	case e.fault == "empty" && empty:
+	case e.fault == "empty" && empty, e.fault == "empty return" && empty && e.state.Phase() == president.Returning:
 		return nil
 	case e.fault == "crash on empty" && empty, e.fault == "crash on twice" && repeats:
 		panic("bad set")

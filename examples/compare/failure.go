@@ -16,7 +16,7 @@ type failureKind int
 
 const (
 	badResponse        failureKind = iota // the response is malformed or wrong
-	incompleteAdapter                     // the first response of its type lacks a field, which is a mistake in the setup
+	incompleteAdapter                     // no request of this type has had a complete response: a mistake in the setup
 	notStarted                            // the process could not be started
 	killed                                // the command stopped waiting, and killed the process
 	ended                                 // the process ended while the command waited for a response

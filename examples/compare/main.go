@@ -16,6 +16,7 @@ import (
 	"flag"
 	"fmt"
 	"io"
+	"math"
 	"os"
 	"os/signal"
 	"slices"
@@ -130,20 +131,31 @@ type reason[C fmt.Stringer] interface {
 	Clause() C
 }
 
-// ignored returns the error codes that -ignore names. The reasons of a game are numbered from 1.
+// ignored returns the error codes that -ignore names, among those of a game's reasons and some others.
 func ignored[R reason[C], C fmt.Stringer](names []string, otherCodes ...string) (map[string]bool, error) {
-	codes := map[string]bool{}
+	ignore := map[string]bool{}
 	for _, name := range names {
-		known := slices.Contains(otherCodes, name)
-		codes[name] = known || codes[name]
-		for r := R(1); r != 0; r++ {
-			if r.Code() != R(0).Code() && (name == r.Code() || strings.EqualFold(name, r.Clause().String())) {
-				codes[r.Code()], known = true, true
-			}
+		codes := reasonCodes[R](name)
+		if slices.Contains(otherCodes, name) {
+			codes = append(codes, name)
 		}
-		if !known {
+		if len(codes) == 0 {
 			return nil, fmt.Errorf("unknown -ignore %q: want the code or clause of an illegal action", name)
 		}
+		for _, code := range codes {
+			ignore[code] = true
+		}
 	}
-	return codes, nil
+	return ignore, nil
+}
+
+// reasonCodes returns the codes of the reasons that have the given code or clause.
+func reasonCodes[R reason[C], C fmt.Stringer](name string) (codes []string) {
+	undefined := R(0).Code()
+	for r := range R(math.MaxUint8) {
+		if r.Code() != undefined && (name == r.Code() || strings.EqualFold(name, r.Clause().String())) {
+			codes = append(codes, r.Code())
+		}
+	}
+	return codes
 }

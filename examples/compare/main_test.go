@@ -36,6 +36,9 @@ func TestCompare(t *testing.T) {
 		{"sentence", withPositions, "", 1, `Sees\(1\) = a set with`},
 		{"views", `{"rules":{"opener":["3c"],"rounds":[2]},"reports":["sees"]}`, "", 0, "^No difference in legality, sees "},
 		{"objects", withPositions, "", 0, `no card was recognized in sees.*\nNo difference in legality, turn, reversed \(`},
+		{"some objects", withPositions, "", 0, `cards as objects.*\nNo difference in legality, turn, reversed \(`},
+		{"numbers", withPositions, "", 0, `own hand.*\nNo difference in legality, turn, reversed \(`},
+		{"labeled objects", withPositions, "", 0, "^No difference in legality, turn, reversed, sees "},
 		{"english", `{"reports":["hands","legal"]}`, "", 0, "No difference"},
 		{"leak", withPositions, "", 1, "may not reproduce"},
 		{"crash", withPositions, "", 1, `\| the leader passes\nApply\(\d:pass\): the engine ended \(exit status 3\)`},
@@ -45,6 +48,9 @@ func TestCompare(t *testing.T) {
 		{"empty", `{}`, "-ignore no_cards", 0, "No difference"},
 		{"crash on empty", withPositions, "", 1, `panic: bad set(?s).*\nApply\(\d:play=-\): the engine ended .* instead of responding`},
 		{"crash on empty", withPositions, "-ignore no_cards", 0, "No difference"},
+		{"empty return", withExchange, "", 1, `-ignore return_size\n(?s).*Apply\(\d:return=-\) = true, want false \(P24\)`},
+		{"empty return", withExchange, "-ignore return_size", 0, "No difference"},
+		{"empty return", withExchange, "-ignore no_cards", 0, "No difference"},
 		{"crash on twice", withPositions, "", 1, `\nApply\(\d:play=\w+ with its first card twice\): the engine ended`},
 		{"changed by twice", withPositions, "", 1, `changed by rejecting \d:play=\w+ with its first card twice`},
 		{"crash after pass", withPositions, "", 1, `panic: broken log(?s).*\nApply\(\d:pass\): the engine ended .* after responding to apply\nBefore \d:pass`},
@@ -55,6 +61,8 @@ func TestCompare(t *testing.T) {
 		{"stays", `{}`, "-timeout 3s", 0, `killed.*\nNo difference`},
 		{"slow start", `{}`, "-timeout 100ms", 2, "flush standard output.* -timeout"},
 		{"", `{"reports":["position"]}`, "-check " + released + "president-lax.txt", 2, "lacks the field position"},
+		{"late error", withPositions, "", 1, `report with the error "empty hand"`},
+		{"error for three", `{"rules":{"players":"any"},"reports":["turn"]}`, "-n 20", 1, `report with the error "no fourth seat"`},
 		{"stray", withPositions, "", 1, `Apply\(\d:pass\): the engine printed "debug"`},
 		{"", `[]`, "", 2, "instead of a JSON object"},
 		{"", `{"reports":["position"]}`, "", 2, "lacks the field position"},
@@ -90,6 +98,33 @@ func TestCompare_Core7CrashAfterResponse(t *testing.T) {
 	status, report := compare(t, []string{"-game", "core7"}, "core7", "crash after discard", `{}`)
 	require.Equal(t, 1, status, report)
 	require.Regexp(t, `panic: broken log(?s).*\nApply\(\d:discard=\w\): the engine ended .* after responding to apply\nBefore`, report)
+}
+
+// An adapter that does not implement a request is a mistake in the setup, also with -check.
+func TestCompare_UnimplementedRequest(t *testing.T) {
+	t.Parallel()
+	for game, saved := range map[string]string{"president": "president-lax.txt", "core7": "core7-colorless.txt"} {
+		for request, about := range map[string]string{"apply": `{}`, "report": `{"reports":["hands"]}`} {
+			for _, flags := range [][]string{{"-game", game}, {"-check", released + saved}} {
+				status, output := compare(t, flags, game, "no "+request, about)
+				require.Equal(t, 2, status, output)
+				require.Regexp(t, `^compare: .*responded to `+request+` with the error "unknown request"\n$`, output)
+			}
+		}
+	}
+}
+
+// The report of a crash before the first action has a record without actions.
+func TestCompare_CheckEmptyRecord(t *testing.T) {
+	t.Parallel()
+	_, report := compare(t, nil, "president", "crash on start", `{}`)
+	saved := filepath.Join(t.TempDir(), "report.txt")
+	require.NoError(t, os.WriteFile(saved, []byte(report), 0o600))
+	for fault, want := range map[string]int{"crash on start": 1, "": 0} {
+		status, output := compare(t, []string{"-check", saved}, "president", fault, `{}`)
+		require.Equal(t, want, status, output)
+		require.NotContains(t, output, "deal=")
+	}
 }
 
 // The process that played the matches ends normally, so that a coverage tool can write its results.

@@ -52,17 +52,23 @@ type state[S, A, E any] interface {
 	Pending() cards.Seats
 }
 
-// applier returns the Apply function of a match that starts at s. Encode returns an action's JSON, and code the error code
-// of an illegal one. The function keeps the events of the last legal action in last.
-func applier[S state[S, A, E], A, E any](m *match, s S, encode func(A) string, code func(S, A) string, last *[]E) func(A) bool {
+// reference is a match on this module's engine, which follows the match under test.
+type reference[S, E any] struct {
+	state  S
+	events []E // of the last legal action
+}
+
+// applier returns the Apply function of a match, which also advances ref. Encode returns an action's JSON, and code the
+// error code of an illegal one.
+func applier[S state[S, A, E], A, E any](m *match, ref *reference[S, E], encode func(A) string, code func(S, A) string) func(A) bool {
 	return func(a A) bool {
 		m.report = nil
-		_, err := s.Next(a)
+		_, err := ref.state.Next(a)
 		legal := err == nil
 		if legal {
-			s, *last, _ = s.Apply(a)
+			ref.state, ref.events, _ = ref.state.Apply(a)
 		}
-		if s.Pending() != 0 && m.running.canAssume() {
+		if ref.state.Pending() != 0 && m.running.canAssume() { // at the end of a match, all responses must be read
 			m.running.assume(encode(a), legal)
 			return legal
 		}
@@ -72,7 +78,7 @@ func applier[S state[S, A, E], A, E any](m *match, s S, encode func(A) string, c
 			panic(f)
 		}
 		if accepted && !legal {
-			m.running.accepted.Store(new(code(s, a)))
+			m.running.accepted.Store(new(code(ref.state, a)))
 		}
 		return accepted
 	}
@@ -133,8 +139,8 @@ func decode[T any](name string, text json.RawMessage) T {
 	return value
 }
 
-// whole returns the function that reads a field of the report, or nil if the engine does not report it.
-func whole[T any](m *match, name string) func() T {
+// reported returns the function that reads a field of the report, or nil if the engine does not report it.
+func reported[T any](m *match, name string) func() T {
 	if !slices.Contains(m.about.Reports, name) {
 		return nil
 	}
@@ -154,9 +160,9 @@ func decoder[T any](name string) func(json.RawMessage) T {
 	}
 }
 
-// perSeat is like whole for a field that is a list by seat.
+// perSeat is like reported for a field that is a list by seat.
 func perSeat[T any](m *match, name string) func(cards.Seat) T {
-	list, readers := whole[[]json.RawMessage](m, name), map[cards.Seat]func(json.RawMessage) T{}
+	list, readers := reported[[]json.RawMessage](m, name), map[cards.Seat]func(json.RawMessage) T{}
 	if list == nil {
 		return nil
 	}

@@ -22,7 +22,10 @@ func presidentSuite(e *engine) (suite, error) {
 	ignore, ignoreErr := ignored[president.Reason](e.ignore, string(cards.CodeTwice))
 	c := presidenttest.Comparison{
 		Thorough: true, FromBeginning: !e.about.Positions, Rules: rules, Probes: e.probes.list,
-		Ignore: func(s president.State, a president.Action) bool { return ignore[e.probes.code(s, a)] },
+		Ignore: func(s president.State, a president.Action) bool {
+			emptyReturn := a == president.Return(a.Seat(), 0) // its own code is that of any wrong number of cards
+			return ignore[e.probes.code(s, a)] || emptyReturn && ignore[president.ErrNoCards.Code()]
+		},
 		Start: func(s president.State) presidenttest.Engine {
 			position := ""
 			if s.Round() > 0 {
@@ -35,35 +38,47 @@ func presidentSuite(e *engine) (suite, error) {
 		c.Timeout, c.Found = e.callTimeout(), found
 		return c
 	}
-	return newSuite(configure, president.ParseRecord), cmp.Or(rulesErr, ignoreErr, e.checkReports(
+	return newSuite(configure, parsePresidentRecord), cmp.Or(rulesErr, ignoreErr, e.checkReports(
 		"turn", "hands", "legal", "distinct", "reversed", "places", "roles", "points", "over", "standings", "position", "sees", "events"))
 }
 
+// parsePresidentRecord parses a record to check. An engine that fails on start leaves a record without actions, in which a
+// Comparison would have nothing to compare, so such a record gets a deal.
+func parsePresidentRecord(text string) (president.Record, error) {
+	r, err := president.ParseRecord(text)
+	if err != nil || len(r.Actions) > 0 {
+		return r, err
+	}
+	s, err := r.State()
+	if deals := s.Shuffled(nil); len(deals) > 0 {
+		r.Actions = deals[:1]
+	}
+	return r, err
+}
+
 func presidentEngine(m *match, start president.State) presidenttest.Engine {
-	var events []president.Event
+	ref := &reference[president.State, president.Event]{state: start}
 	e := presidenttest.Engine{
 		Strict:   m.about.Strict,
-		Apply:    applier(m, start, m.probes.encode, m.probes.code, &events),
-		Turn:     converted(whole[int8](m, "turn"), func(seat int8) cards.Seat { return cards.Seat(seat) }),
+		Apply:    applier(m, ref, m.probes.encode, m.probes.code),
+		Turn:     converted(reported[int8](m, "turn"), func(seat int8) cards.Seat { return cards.Seat(seat) }),
 		Hand:     perSeat[cards.Set](m, "hands"),
 		Legal:    perSeat[[]president.Action](m, "legal"),
 		Distinct: perSeat[[]president.Action](m, "distinct"),
-		Reversed: whole[bool](m, "reversed"),
+		Reversed: reported[bool](m, "reversed"),
 		Place:    perSeat[int](m, "places"),
 		Role:     perSeat[president.Role](m, "roles"),
 		Points:   perSeat[int](m, "points"),
-		Over:     whole[bool](m, "over"),
+		Over:     reported[bool](m, "over"),
 		Standing: perSeat[int](m, "standings"),
-		Notation: whole[string](m, "position"),
-		Events:   converted(whole[[]json.RawMessage](m, "events"), observations(&events, presidentObservation)),
+		Notation: reported[string](m, "position"),
+		Events:   converted(reported[[]json.RawMessage](m, "events"), observations(&ref.events, presidentObservation)),
 	}
 	if sees := perSeat[seenCards](m, "sees"); sees != nil {
 		e.Sees = func(seat cards.Seat) cards.Set {
-			seen := cards.Set(sees(seat))
-			if seen != 0 {
-				m.sawCard.Store(true)
-			}
-			return seen
+			seen := sees(seat)
+			m.sees.add(seen, ref.state.Hand(seat))
+			return seen.set
 		}
 	}
 	return e

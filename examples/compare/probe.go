@@ -54,12 +54,16 @@ func mixedMiddle(s president.State) []probe {
 	return nil
 }
 
+// playOrReturn returns the action with which a seat gives up cards in the current phase.
+func playOrReturn(s president.State, seat cards.Seat, set cards.Set) president.Action {
+	if s.Phase() == president.Returning {
+		return president.Return(seat, set)
+	}
+	return president.Play(seat, set)
+}
+
 // repeatedCards lists actions that would be legal if a repeated card counted as one, or as two.
 func repeatedCards(s president.State) (list []probe) {
-	act := president.Play
-	if s.Phase() == president.Returning {
-		act = president.Return
-	}
 	for seat := range s.Pending().Without(cards.Chance).All() {
 		legal := s.AppendDistinct(nil, seat)
 		i := slices.IndexFunc(legal, func(a president.Action) bool { return a.Cards() != 0 })
@@ -69,7 +73,7 @@ func repeatedCards(s president.State) (list []probe) {
 		full := legal[i].Cards()
 		for _, set := range []cards.Set{full, full.Without(full.Highest())} {
 			if set != 0 {
-				list = append(list, probe{act(seat, set), firstTwice, string(cards.CodeTwice), president.P2})
+				list = append(list, probe{playOrReturn(s, seat, set), firstTwice, string(cards.CodeTwice), president.P2})
 			}
 		}
 	}
@@ -89,8 +93,8 @@ func (t *probeTable) list(s president.State) (list []president.Action) {
 	for _, p := range slices.Concat(mixedMiddle(s), repeatedCards(s)) {
 		list = append(list, t.handle(p))
 	}
-	if s.Phase() == president.Playing {
-		list = append(list, president.Play(s.Turn(), 0))
+	for seat := range s.Pending().Without(cards.Chance).All() {
+		list = append(list, playOrReturn(s, seat, 0)) // an action of no cards needs no handle
 	}
 	return list
 }

@@ -1,5 +1,7 @@
 package main
 
+// This file exchanges lines of JSON with one child process.
+
 import (
 	"bufio"
 	"bytes"
@@ -26,9 +28,10 @@ type process struct {
 	stderr tail
 	wait   func() error
 
-	mode    mode
-	timeout time.Duration // for each ask, if positive
-	queued  []assumption
+	mode        mode
+	timeout     time.Duration // for each ask, if positive
+	queued      []assumption
+	implemented *sync.Map // the engine's
 	// Most responses equal the previous one of their kind, and need not be parsed again.
 	previous map[string]parsedLine
 
@@ -36,11 +39,26 @@ type process struct {
 	busy      atomic.Bool // a request has had no valid response, so the process must not be reused
 	killed    atomic.Bool
 	responses atomic.Int64
-	accepted  atomic.Pointer[string]
+	accepted  atomic.Pointer[string] // as in processSummary
 }
 
 // response contains the fields of an engine's response.
 type response map[string]json.RawMessage
+
+// isError reports whether the response has an error, other than the reason for rejecting an action.
+func (r response) isError() bool {
+	return r["error"] != nil && string(r["error"]) != "null" && string(r["legal"]) != "false"
+}
+
+// firstMissing returns the first of the named fields that the response lacks, or "".
+func (r response) firstMissing(names []string) string {
+	for _, name := range names {
+		if r[name] == nil {
+			return name
+		}
+	}
+	return ""
+}
 
 type parsedLine struct {
 	text   string
@@ -189,31 +207,30 @@ func (p *process) checkAssumptions() *failure {
 }
 
 // receive reads a response, which must have the required fields.
-func (p *process) receive(kind string, required ...string) (r response, f *failure) {
+func (p *process) receive(kind string, required ...string) (response, *failure) {
 	if !p.stdout.Scan() {
 		return nil, p.readFailure(kind)
 	}
 	p.responses.Add(1)
 	line := p.stdout.Bytes()
-	last, hasWorked := p.previous[kind]
-	if hasWorked && last.text == string(line) {
+	if last, ok := p.previous[kind]; ok && last.text == string(line) {
 		return last.fields, nil
 	}
+	var r response
 	if json.Unmarshal(bytes.TrimPrefix(line, []byte("\ufeff")), &r) != nil || r == nil {
 		return nil, failf(badResponse, "the engine printed %.80q instead of a JSON object; log to standard error", line)
 	}
-	if text, failed := r["error"]; failed && string(text) != "null" && string(r["legal"]) != "false" {
-		return nil, failf(badResponse, "the engine responded to %s with the error %.200s", kind, narrate.Printable(string(text)))
+	fault, missing := badResponse, r.firstMissing(required)
+	if _, implemented := p.implemented.Load(kind); missing != "" && !implemented {
+		fault = incompleteAdapter
 	}
-	for _, name := range required {
-		if r[name] == nil {
-			f := failf(badResponse, "the engine's response to %s lacks the field %s: %.80q", kind, name, line)
-			if !hasWorked {
-				f.kind = incompleteAdapter
-			}
-			return nil, f
-		}
+	switch {
+	case r.isError():
+		return nil, failf(fault, "the engine responded to %s with the error %.200s", kind, narrate.Printable(string(r["error"])))
+	case missing != "":
+		return nil, failf(fault, "the engine's response to %s lacks the field %s: %.80q", kind, missing, line)
 	}
+	p.implemented.LoadOrStore(kind, true)
 	p.previous[kind] = parsedLine{string(line), r}
 	return r, nil
 }

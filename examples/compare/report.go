@@ -23,26 +23,37 @@ func (e *engine) printDifference(o outcome, stdout, stderr io.Writer) {
 
 // describe returns the text of a difference, in terms of the failure and the probes that the Comparison does not know.
 func describe(o outcome, probes *probeTable) string {
-	diff := *o.diff
-	calls := strings.Split(diff.Calls, "\n")
-	last := calls[len(calls)-1]
-	if f := o.failure(); f != nil {
-		diff.Message = f.message
-		if f.inApply {
-			diff.Message = fmt.Sprintf("Apply(%s): %s", last, f.message)
-		}
+	diff, byName := *o.diff, probes.byName()
+	if o.failure() != nil {
+		diff.Message = o.failureWithAction().Error()
 	}
-	byName := probes.byName()
-	if p, ok := byName[last]; ok && diff.Field == "Apply" {
+	if p, ok := byName[o.lastCall()]; ok && diff.Field == "Apply" {
 		diff.Clause = p.clause.String()
 	}
+	// A Comparison has no hook to name an action, and the sentence on actions that changed the engine is not a field that
+	// can be set. So the names of handles are replaced in the finished text, whatever its wording.
 	text := diff.Error()
-	for _, call := range calls {
+	for call := range strings.SplitSeq(diff.Calls, "\n") {
 		if p, ok := byName[call]; ok {
 			text = strings.ReplaceAll(text, call, p.String())
 		}
 	}
 	return text
+}
+
+// lastCall returns the name of the last action, legal or not, that leads to the difference.
+func (o outcome) lastCall() string {
+	calls := strings.Split(o.diff.Calls, "\n")
+	return calls[len(calls)-1]
+}
+
+// failureWithAction returns the outcome's failure, preceded by the action that was being applied, if any.
+func (o outcome) failureWithAction() error {
+	f := o.failure()
+	if f.inApply {
+		return fmt.Errorf("Apply(%s): %w", o.lastCall(), f)
+	}
+	return f
 }
 
 // printAgreement lists what was checked, after any warnings.
@@ -54,8 +65,9 @@ func (e *engine) printAgreement(o outcome, stdout, stderr io.Writer) {
 		fmt.Fprintln(stderr, "compare: this record can pass without a fix; repeat the run that reported it")
 	}
 	checked := append([]string{"legality"}, e.about.Reports...)
-	if e.game == "president" && slices.Contains(checked, "sees") && !e.sawCard.Load() { // in CORE7, sees lists only leaks
-		fmt.Fprintln(stderr, `compare: warning: no card was recognized in sees, so leaks were not checked; write cards as strings, such as "10h"`)
+	needsCards := e.game == "president" && slices.Contains(checked, "sees") // in CORE7, sees lists only leaks
+	if gap := e.sees.gap(); needsCards && gap != "" {
+		fmt.Fprintf(stderr, "compare: warning: %s; write cards as strings, such as \"10h\"\n", gap)
 		checked = slices.DeleteFunc(checked, func(name string) bool { return name == "sees" })
 	}
 	scope := cmp.Or(e.checkFile, fmt.Sprintf("-n %d -seed %d", e.cases, e.seed))

@@ -26,29 +26,20 @@ func restriction[R interface{ Validate() error }](supported json.RawMessage, def
 	if supported != nil && json.Unmarshal(supported, &declared) != nil {
 		return nil, fmt.Errorf("the engine's rules are %.80q: want %s or an object", supported, anyValue)
 	}
-	values := map[string][]string{} // by option, as optionsOf has them
+	values := map[string][]string{} // by option; nil allows any value
 	for name, text := range declared {
-		list := []json.RawMessage{json.RawMessage("0")}
-		if string(text) != anyValue && (json.Unmarshal(text, &list) != nil || len(list) == 0) {
-			return nil, fmt.Errorf("the engine's rules.%s is %.80q: want %s or a list of values", name, text, anyValue)
+		list, err := supportedValues(defaults, name, text)
+		if err != nil {
+			return nil, err
 		}
-		for _, value := range list {
-			options := optionsOf(defaults)
-			options[name] = string(value)
-			rules, err := rulesOf[R](options)
-			if invalid, _ := errors.AsType[*cards.ParseError](err); string(text) == anyValue && (invalid == nil || invalid.Code != cards.CodeMember) {
-				break // only the name was checked
-			} else if err != nil {
-				return nil, fmt.Errorf("the engine's rules.%s has %s: %w", name, text, err)
-			}
-			values[name] = append(values[name], optionsOf(rules)[name])
-		}
+		values[name] = list
 	}
 	return func(r R) R {
 		wanted, options := optionsOf(r), optionsOf(defaults)
-		for name := range declared {
-			if options[name] = wanted[name]; values[name] != nil && !slices.Contains(values[name], wanted[name]) {
-				options[name] = substitute(wanted[name], values[name])
+		for name, list := range values {
+			options[name] = wanted[name]
+			if list != nil && !slices.Contains(list, wanted[name]) {
+				options[name] = substitute(wanted[name], list)
 			}
 		}
 		r, _ = rulesOf[R](options) // a Comparison reports invalid rules
@@ -56,11 +47,42 @@ func restriction[R interface{ Validate() error }](supported json.RawMessage, def
 	}, nil
 }
 
+// supportedValues checks the engine's declaration of an option. It returns the values as optionsOf writes them, or nil if
+// the engine supports all.
+func supportedValues[R interface{ Validate() error }](defaults R, name string, text json.RawMessage) (values []string, err error) {
+	if string(text) == anyValue {
+		_, err := withOption(defaults, name, "0") // an arbitrary value, to check the name
+		if invalid, ok := errors.AsType[*cards.ParseError](err); ok && invalid.Code == cards.CodeMember {
+			return nil, fmt.Errorf("the engine's rules.%s has %s: %w", name, text, err)
+		}
+		return nil, nil
+	}
+	var list []json.RawMessage
+	if json.Unmarshal(text, &list) != nil || len(list) == 0 {
+		return nil, fmt.Errorf("the engine's rules.%s is %.80q: want %s or a list of values", name, text, anyValue)
+	}
+	for _, value := range list {
+		rules, err := withOption(defaults, name, string(value))
+		if err != nil {
+			return nil, fmt.Errorf("the engine's rules.%s has %s: %w", name, text, err)
+		}
+		values = append(values, optionsOf(rules)[name])
+	}
+	return values, nil
+}
+
+// withOption returns rules with one option set to a JSON value.
+func withOption[R interface{ Validate() error }](rules R, name, value string) (R, error) {
+	options := optionsOf(rules)
+	options[name] = value
+	return rulesOf[R](options)
+}
+
 // substitute returns the supported value to use for another. A number is rounded up if possible, so that a long match
 // stays long.
 func substitute(wanted string, supported []string) string {
 	n, err := strconv.Atoi(wanted)
-	if err != nil {
+	if err != nil { // not a number: choose arbitrarily, but the same way each time
 		return supported[crc32.ChecksumIEEE([]byte(wanted))%uint32(len(supported))]
 	}
 	distance := func(value string) uint {
@@ -85,6 +107,7 @@ func optionsOf(rules any) map[string]string {
 	return options
 }
 
+// rulesOf is the inverse of optionsOf. It returns an error if the rules are invalid.
 func rulesOf[R interface{ Validate() error }](options map[string]string) (rules R, err error) {
 	raw := map[string]json.RawMessage{}
 	for name, value := range options {

@@ -1,6 +1,11 @@
 package main
 
-// This file finds a difference, minimizes it and confirms it. Each step runs a Comparison on a fresh process.
+// This file searches for a difference. Each step runs a Comparison on a fresh process:
+//
+//  1. find plays the generated cases quickly, up to a match that differs.
+//  2. explain replays that match one request at a time, and minimizes it.
+//  3. confirm checks the minimized record.
+//  4. If the process crashed, locateCrash finds the request that caused it.
 
 import (
 	"errors"
@@ -72,18 +77,33 @@ type search struct {
 // find checks the saved report or the generated cases.
 func (s search) find() outcome {
 	if s.checkFile != "" {
-		return s.explain(s.saved.record)
+		return s.checkSaved()
 	}
-	first := s.attempt(s.allCases, mode{pipelined: true})
+	first := s.attempt(s.generated(s.cases), mode{pipelined: true})
 	if first.diff == nil {
 		return first
 	}
 	if explained := s.explain(first.diff.Record); !explained.agrees() {
 		return explained
 	}
-	// The match passes on a fresh process. A pipelined run notices failures late, so it is repeated to find the action.
-	if first.failure() != nil {
-		if exact := s.attemptExactly(s.allCases); exact.diff != nil {
+	return s.explainAcrossMatches(first)
+}
+
+// checkSaved checks the record of a saved report.
+func (s search) checkSaved() outcome {
+	o := s.explain(s.saved.record)
+	if f, _ := errors.AsType[*failure](o.err); !f.is(incompleteAdapter) {
+		return o
+	}
+	// The engine may fail only on this record. A generated case lets it show that it implements the request.
+	s.attempt(s.generated(1), mode{pipelined: true})
+	return s.explain(s.saved.record)
+}
+
+// explainAcrossMatches explains a difference of the pipelined run whose match passes on a fresh process.
+func (s search) explainAcrossMatches(first outcome) outcome {
+	if first.failure() != nil { // a pipelined run notices failures late, so it is repeated to find the action
+		if exact := s.attemptExactly(s.generated(s.cases)); exact.diff != nil {
 			first = exact
 		}
 	}
@@ -96,9 +116,9 @@ func (s search) find() outcome {
 	return first
 }
 
-// allCases compares the generated cases, without minimizing.
-func (s search) allCases() error {
-	return s.run(s.cases, rand.New(rand.NewPCG(s.seed, 0)).IntN, skipMinimizing)
+// generated returns a function that compares a number of generated cases, without minimizing.
+func (s search) generated(cases int) func() error {
+	return func() error { return s.run(cases, rand.New(rand.NewPCG(s.seed, 0)).IntN, skipMinimizing) }
 }
 
 // oneRecord returns a function that compares a record, without minimizing.
@@ -122,7 +142,7 @@ func (s search) explain(record string) outcome {
 	switch {
 	case whole.err != nil:
 		return whole
-	case whole.diff == nil:
+	case whole.diff == nil: // the process may still have crashed after its last response
 		return s.locateCrash(s.oneRecord(record), small)
 	}
 	result := s.confirm(small, whole)
@@ -204,8 +224,8 @@ func (s search) conclude(err error) outcome {
 	switch {
 	case s.ctx.Err() != nil:
 		return outcome{err: s.ctx.Err()}
-	case o.failure().is(incompleteAdapter):
-		return outcome{err: o.failure(), processSummary: o.processSummary}
+	case o.failure().is(incompleteAdapter) && !s.currentMode().pipelined: // a pipelined run does not know the action
+		return outcome{err: o.failureWithAction(), processSummary: o.processSummary}
 	case o.diff == nil:
 		o.err = err
 	}
