@@ -16,7 +16,7 @@ func (d Differential[S, A]) shrink(m Match[S, A], first *trial[S, A]) (small Mat
 		return m, first, false
 	}
 	s := shrinker[S, A]{d: d, kind: first.kind, smallest: m, window: 2, begin: time.Now()}
-	for !s.mayFail(m) {
+	for !s.mayFail(m) { // widen the window until it shows the known failure
 		s.window *= 8
 	}
 	small = d.Minimize(m, s.fails)

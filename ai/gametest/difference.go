@@ -26,7 +26,7 @@ type Difference struct {
 	// Panic is the value that the engine panicked with, if it did. An adapter can use it to pass on an error of its own.
 	Panic any `json:"-"`
 
-	explanation string // why the record alone does not fail
+	explanation string // lines after the message, such as the rejected actions that changed the engine
 	layout      string // Record in fewer lines
 }
 

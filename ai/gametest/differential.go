@@ -4,7 +4,7 @@ package gametest
 //
 //  1. play (trial.go) finds it.
 //  2. shrink (cause.go) minimizes the match.
-//  3. attribute (cause.go) finds the illegal actions and queries that cause it.
+//  3. attribute (cause.go) finds the checks (probes, and readings of the outputs) that cause it.
 //  4. reproduces tests whether it recurs.
 //  5. report (difference.go) completes the Difference, whose Error method writes the text.
 

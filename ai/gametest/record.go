@@ -27,7 +27,7 @@ type (
 		Action A
 		Events []E
 	}
-	toldOf[U, O, V any] struct {
+	transcriptOf[U, O, V any] struct {
 		Tags         cards.Tags
 		Rules        U
 		Observations []O
@@ -155,9 +155,9 @@ func (c *recordTest[R, P, X, U, S, V, A, E, O]) checkInvalidRules(wrong U) {
 	bad := convert[R](recordOf[U, A]{Rules: wrong})
 	_, err := bad.State()
 	why := errors.Unwrap(err)
-	_, untold := bad.For(0)
-	host, unhosted := bad.Host()
-	for _, err := range []error{err, untold, unhosted, bad.Validate()} {
+	_, forErr := bad.For(0)
+	host, hostErr := bad.Host()
+	for _, err := range []error{err, forErr, hostErr, bad.Validate()} {
 		if why == nil || !isReplayError(err, -1, why) || host != nil {
 			c.t.Fatalf("invalid rules: want a replay error at index -1, got %v", err)
 		}
@@ -220,8 +220,8 @@ func (c *recordTest[R, P, X, U, S, V, A, E, O]) checkRecord(r R, refused A, why 
 		}
 		c.checkTranscript(r, seat, host.Observations(seat, 0), known)
 	}
-	if _, unwritten := r.MarshalText(); !isReplayError(r.Validate(), n, why) || why == nil && unwritten != nil {
-		c.t.Fatalf("after %d actions: %v, %v", n, r.Validate(), unwritten)
+	if _, marshalErr := r.MarshalText(); !isReplayError(r.Validate(), n, why) || why == nil && marshalErr != nil {
+		c.t.Fatalf("after %d actions: %v, %v", n, r.Validate(), marshalErr)
 	}
 	checkPrintsAs(c.t, r, fmt.Sprint(len(convert[recordOf[U, A]](r).Actions), c.state))
 	copied := convert[recordOf[U, A]](r.Clone())
@@ -263,7 +263,7 @@ func (c *recordTest[R, P, X, U, S, V, A, E, O]) checkReplay(r R, refused A, why 
 func (c *recordTest[R, P, X, U, S, V, A, E, O]) checkTranscript(r R, seat cards.Seat, want []O, why error) {
 	c.t.Helper()
 	x, err := r.For(seat)
-	got, n := convert[toldOf[U, O, V]](x), len(c.steps)
+	got, n := convert[transcriptOf[U, O, V]](x), len(c.steps)
 	sameObservations := slices.EqualFunc(got.Observations, want, func(a, b O) bool { return reflect.DeepEqual(a, b) })
 	if !isReplayError(err, n, why) || !reflect.DeepEqual(got.View, c.state.View(seat)) || !sameObservations {
 		c.t.Fatalf("after %d actions seat %v has the wrong transcript %v, error %v", n, seat, x, err)

@@ -18,9 +18,14 @@ type check struct {
 }
 
 const (
-	outputsFirst = -1
-	outputsAgain = -2
+	outputsFirst = -1 // the reading before the probes of a position
+	outputsAgain = -2 // the reading after them, with Thorough
 )
+
+func (c check) isReading() bool { return c.probe < 0 }
+
+func allChecks(check) bool { return true }
+func noChecks(check) bool  { return false }
 
 // differenceKind distinguishes differences, so that minimizing does not drift to another bug.
 type differenceKind struct {
@@ -45,23 +50,18 @@ var (
 	panicked = differenceKind{field: "panic"}
 )
 
-func (c check) isReading() bool { return c.probe < 0 }
-
-func allChecks(check) bool { return true }
-func noChecks(check) bool  { return false }
-
 // trial is one match on the other engine, up to the first difference.
 type trial[S interface{ Next(A) (S, error) }, A comparable] struct {
 	Differential[S, A]
-	only    func(check) bool
+	only    func(check) bool // selects the checks to run
 	apply   func(A) bool
 	outputs func(S, A, S) []Output
 
 	applied     int // the number of legal actions, including one that failed
 	comparisons int
-	checks      []check
-	probed      []A  // by check; Probes may give another list after the next Start
-	inCheck     bool // the last of checks failed, rather than a legal action
+	checks      []check // those that have run
+	probed      []A     // the action of each check, kept because Probes may give another list after the next Start
+	inCheck     bool    // the last of checks failed, rather than a legal action
 
 	diff         *Difference
 	kind         differenceKind
@@ -82,6 +82,7 @@ func (d Differential[S, A]) play(m Match[S, A], only func(check) bool) *trial[S,
 	return t
 }
 
+// run starts the engine, and then checks each position and applies each action until one fails.
 func (t *trial[S, A]) run(m Match[S, A]) {
 	var apply func(A) bool
 	var outputs func(S, A, S) []Output
@@ -210,7 +211,7 @@ func (t *trial[S, A]) try(s S, a A, legal bool) bool {
 	var accepted bool
 	t.comparisons++
 	switch {
-	case !t.call("it", func() { accepted = t.apply(a) }):
+	case !t.call("it", func() { accepted = t.apply(a) }): // as in "Apply(0:pass): it did not return within 1s"
 		t.diff.Message = fmt.Sprintf("Apply(%s): %s", t.Name(a), t.diff.Message)
 	case accepted && !legal:
 		t.fail(differenceKind{"Apply", acceptsIllegal}, fmt.Sprintf("Apply(%s) = true, want false", t.Name(a)), t.Clause(s, a))
@@ -255,6 +256,11 @@ func (t *trial[S, A]) differ(s S, o Output) (fault legalityFault, problem, claus
 	case !isList || slices.Equal(got, want):
 		return notLegality, "", ""
 	}
+	return t.differInActions(s, o, got, want)
+}
+
+// differInActions is like differ for an output that lists actions.
+func (t *trial[S, A]) differInActions(s S, o Output, got, want []A) (fault legalityFault, problem, clause string) {
 	got = slices.DeleteFunc(slices.Clone(got), func(a A) bool { return !isLegal(s, a) && t.Ignore(s, a) })
 	if i := slices.IndexFunc(got, func(a A) bool { return !slices.Contains(want, a) }); i >= 0 {
 		if isLegal(s, got[i]) {

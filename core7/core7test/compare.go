@@ -121,7 +121,7 @@ func (c Comparison) differential(passed match) gametest.Differential[core7.State
 			e := c.Start(start)
 			strict.Store(e.Strict)
 			return e.Apply, func(before core7.State, last core7.Action, s core7.State) []gametest.Output {
-				return append(e.outputs(before, last, s), c.lists(e, s)...)
+				return append(e.outputs(before, last, s), c.legalOutputs(e, s)...)
 			}
 		},
 		Probes: func(s core7.State) []core7.Action {
@@ -227,8 +227,8 @@ func (e Engine) eventsOutput(before core7.State, last core7.Action) gametest.Out
 	return gametest.EventsOutput(announced, events, announces)
 }
 
-// lists lists the legal actions that the engine reports in the state s.
-func (c Comparison) lists(e Engine, s core7.State) (list []gametest.Output) {
+// legalOutputs lists the legal actions that the engine reports in the state s.
+func (c Comparison) legalOutputs(e Engine, s core7.State) (list []gametest.Output) {
 	for seat := range cards.Seat(core7.NumSeats) {
 		if e.Legal != nil && (s.Pending().Has(seat) || c.Thorough) {
 			list = append(list, gametest.Output{Field: "Legal", Arg: seat, Got: e.Legal(seat), Want: s.AppendLegal(nil, seat), Ordered: e.Strict, Unique: c.Thorough})

@@ -121,7 +121,8 @@ func (c Comparison) Run(cases int, pick func(n int) int) error {
 
 // restrict returns rules with a number of rounds, or similar ones that the engine supports.
 func (c Comparison) restrict(r president.Rules, rounds int) president.Rules {
-	if r.Rounds = rounds; c.Rules != nil {
+	r.Rounds = rounds
+	if c.Rules != nil {
 		return c.Rules(r)
 	}
 	return r
@@ -155,7 +156,7 @@ func (c Comparison) differential(passed match) gametest.Differential[president.S
 			e := c.Start(start)
 			strict.Store(e.Strict)
 			return e.Apply, func(before president.State, last president.Action, s president.State) []gametest.Output {
-				return append(e.outputs(before, last, s), c.lists(e, s)...)
+				return append(e.outputs(before, last, s), c.legalOutputs(e, s)...)
 			}
 		},
 		Probes: func(s president.State) []president.Action {
@@ -272,29 +273,39 @@ func (e Engine) eventsOutput(before president.State, last president.Action) game
 	return gametest.EventsOutput(announced, events, announces)
 }
 
-// lists lists the legal actions that the engine reports in the state s.
-func (c Comparison) lists(e Engine, s president.State) (list []gametest.Output) {
+// legalOutputs lists the legal actions that the engine reports in the state s.
+func (c Comparison) legalOutputs(e Engine, s president.State) (list []gametest.Output) {
 	add := func(field string, seat cards.Seat, got, want []president.Action) {
 		list = append(list, gametest.Output{Field: field, Arg: seat, Got: got, Want: want, Ordered: e.Strict, Unique: c.Thorough})
 	}
+	if s.Phase() == president.Dealing && !roundEnded(s) {
+		return nil
+	}
 	for seat := range cards.Seat(s.Rules().Players) {
-		if s.Phase() == president.Dealing && s.Places().Len() == 0 || !s.Pending().Has(seat) && !c.Thorough {
+		if !s.Pending().Has(seat) && !c.Thorough {
 			continue
 		}
 		if e.Legal != nil {
 			add("Legal", seat, e.Legal(seat), s.AppendLegal(nil, seat))
 		}
 		if e.Distinct != nil {
-			// Any suits will do, so only an action that was listed twice as it stands counts as a repetition.
-			listed, got := e.Distinct(seat), []president.Action(nil)
-			for i, a := range listed {
-				if lowest := withLowestSuits(&s, a); e.Strict {
-					got = append(got, a)
-				} else if !slices.Contains(got, lowest) || slices.Index(listed, a) < i {
-					got = append(got, lowest)
-				}
-			}
-			add("Distinct", seat, got, s.AppendDistinct(nil, seat))
+			add("Distinct", seat, e.normalizedDistinct(&s, seat), s.AppendDistinct(nil, seat))
+		}
+	}
+	return list
+}
+
+// normalizedDistinct returns the engine's Distinct list with the suits that AppendDistinct chooses, unless the engine is
+// Strict. Actions that differ only in suits merge into one, but an exact repetition stays, so that it is reported.
+func (e Engine) normalizedDistinct(s *president.State, seat cards.Seat) (list []president.Action) {
+	listed := e.Distinct(seat)
+	if e.Strict {
+		return slices.Clone(listed) // the engine may reuse its slice for the next seat
+	}
+	for i, a := range listed {
+		normalized, repeated := withLowestSuits(s, a), slices.Contains(listed[:i], a)
+		if repeated || !slices.Contains(list, normalized) {
+			list = append(list, normalized)
 		}
 	}
 	return list

@@ -58,14 +58,22 @@ func (p Position) outOfRange() string {
 func (p Position) explain(err error) error {
 	problem := cmp.Or(p.cardProblem(), p.roundProblem(), p.houseRuleProblem(), p.trickProblem(), p.seatProblem())
 	if parse, ok := errors.AsType[*president.ParseError](err); ok && problem == "" {
-		problem = strings.TrimPrefix(parse.Msg, "invalid state: ")
-		if _, clause, ok := strings.Cut(problem, " ("); ok {
-			problem = cmp.Or(clauseFields[strings.TrimSuffix(clause, ")")], "Hands") + ": " + problem
-		} else {
-			problem = "Points: " + problem // the one field whose numbers can be too large to parse
-		}
+		problem = parserProblem(parse)
 	}
 	return &positionError{problem, err}
+}
+
+// parserProblem describes a problem that only the parser has found, after the fields that may cause it.
+//
+// It has to read the message, "invalid state: invariant (clause)". A ParseError does not wrap the InvalidError, and no
+// exported function returns an invalid State on which to call Validate.
+func parserProblem(parse *president.ParseError) string {
+	violation, ok := strings.CutPrefix(parse.Msg, "invalid state: ")
+	if !ok {
+		return "Points: " + parse.Msg // the one field whose numbers can be too large to parse
+	}
+	_, clause, _ := strings.Cut(strings.TrimSuffix(violation, ")"), " (")
+	return cmp.Or(clauseFields[clause], "Hands") + ": " + violation
 }
 
 // clauseFields maps a clause to the Position fields that its invariants constrain.

@@ -47,7 +47,11 @@ func nameOf(a president.Action) string {
 		return a.String()
 	}
 	valid := strings.ReplaceAll((a.Cards() & cards.Deck).String(), " ", "")
-	return fmt.Sprintf("%v:%v=%s plus %d invalid card%s", a.Seat(), a.Kind(), valid, invalid, "s"[:min(invalid-1, 1)])
+	name := fmt.Sprintf("%v:%v=%s plus %d invalid card", a.Seat(), a.Kind(), valid, invalid)
+	if invalid > 1 {
+		name += "s"
+	}
+	return name
 }
 
 // layout returns a record with each deal and each trick on one line.
