@@ -38,8 +38,9 @@ type Differential[S interface{ Next(A) (S, error) }, A comparable] struct {
 	Ignore func(S, A) bool
 	// Found, if set, gets a difference before it is minimized and its cause is searched for, and reports whether to do so.
 	Found func(*Difference) bool
-	// Thorough compares the outputs again after the probes of each position, and abandons a replay of Passed before
-	// some matches. It also minimizes with fewer calls, to a record that may differ.
+	// Thorough compares the outputs again after the probes of each position. Before some matches it replays only a part
+	// of Passed, to detect state that an unfinished match leaves behind. It also minimizes with fewer calls, to a record
+	// that may differ.
 	Thorough bool
 	// Timeout, if positive, limits each call of the other engine, which then runs on another goroutine. Minimizing
 	// then also stops after 20 seconds.
