@@ -98,11 +98,13 @@ func (c *cluster) stop(i int) {
 	c.stops[i] = nil
 }
 
-// leaders returns the leader of each shard, or "" during an election.
+// leaders returns the leader of each shard, or "" if none responds, so callers poll. In its first ten seconds, NATS ignores
+// requests for a stream without a leader, and a failed handover can outlast the retries. On an overloaded machine, even a
+// leader can miss the timeout, or respond after a node that reports an election of the cluster's leader.
 func (c *cluster) leaders(i int) (names []string) {
 	for _, at := range locations("*")[1:] {
 		info, err := c.nodes[i].stream(c.Context(), at.stream)
-		if errors.Is(err, context.DeadlineExceeded) { // for its first ten seconds, NATS does not respond without a leader
+		if errors.Is(err, context.DeadlineExceeded) || errorCode(err) == codeNoLeader {
 			names = append(names, "")
 			continue
 		}
