@@ -97,7 +97,7 @@ func openStopped(data, scratch string) (nc *nats.Conn, stop func(), err error) {
 	if errors.Is(err, fs.ErrPermission) {
 		return nil, nil, err
 	} else if err != nil {
-		return nil, nil, fmt.Errorf("%w, but its file client leads to no event log: if the disk is full, free some space; "+
+		return nil, nil, fmt.Errorf("%w, but the URL of its event log is missing or unreachable: if the disk is full, free some space; "+
 			"if that server is still waiting for its peers, stop it first", err)
 	}
 	defer unlock()

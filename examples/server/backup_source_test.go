@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"runtime"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -172,6 +173,24 @@ func TestBackup_DamageBeforeRestart(t *testing.T) {
 			require.ErrorIs(t, j.Healthy(t.Context()), journal.ErrDamaged)
 		})
 	}
+}
+
+// NATS cannot take a snapshot past a deleted block. The node reports that at once, and a restart makes the rest readable.
+func TestBackup_DeletedBlock(t *testing.T) {
+	data, file := sampleLog(t), filepath.Join(t.TempDir(), "backup")
+	backUp := func() error { return run(t.Context(), []string{"backup", "-data", data, file}) }
+	j, stop := startLog(t, data)
+	defer func() { stop() }()
+	runtime.GC() // empties NATS's block caches
+	require.NoError(t, os.Remove(filepath.Join(data, "jetstream/$G/streams/TABLES-1/msgs/2.blk")))
+	require.ErrorContains(t, backUp(), "block data missing")
+	require.Eventually(t, func() bool { return datadir.Damage(data) != "" }, 20*time.Second, 10*time.Millisecond)
+	require.ErrorIs(t, j.Healthy(t.Context()), journal.ErrDamaged)
+
+	stop()
+	j, stop = startLog(t, data)
+	require.NoError(t, backUp())
+	require.Equal(t, countSample(t, j), countRestored(t, file))
 }
 
 // A copy of a running node's directory contains that node's URL.

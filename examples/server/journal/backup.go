@@ -55,7 +55,7 @@ func (j *Journal) backup(ctx context.Context, to io.Writer, loss *backupfile.Los
 	file := tar.NewWriter(to)
 	var names []string
 	// Documents come first, so that no table snapshot is newer than the entries in the backup.
-	for _, at := range append([]location{{stream: documentStream, subject: "snapshot.*"}}, locations("*")...) {
+	for _, at := range append([]location{{stream: documentStream, subject: snapshotSubjects}}, locations("*")...) {
 		found, err := j.backupStream(ctx, file, at, loss)
 		if err != nil {
 			return fmt.Errorf("%s: %w", at.stream, err)
@@ -89,11 +89,11 @@ func (j *Journal) backupStream(ctx context.Context, file *tar.Writer, at locatio
 	if s == nil {
 		return false, err
 	}
-	counts := &tally{listed: listed, seen: map[string]uint64{}}
-	if opaque, err := writeSnapshot(file, at.stream, s, counts.see); opaque || err != nil {
+	seen := tally{}
+	if opaque, err := writeSnapshot(file, at.stream, s, seen.add); opaque || err != nil {
 		return true, err
 	}
-	lost, err := j.lostSubjects(ctx, counts, s)
+	lost, err := j.lostSubjects(ctx, listed, seen, s)
 	for _, subject := range lost {
 		loss.Lost = append(loss.Lost, at.stream+" "+subject)
 	}

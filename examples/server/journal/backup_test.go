@@ -107,3 +107,98 @@ func kept(t *testing.T, j *Journal, name string) []byte {
 	require.NoError(t, err)
 	return text
 }
+
+// A node that has recovered from a write failure sends each snapshot once. Two would arrive interleaved.
+func TestBackup_AfterRecovery(t *testing.T) {
+	for name, start := range map[string]func(*testing.T) *Journal{
+		"cluster": func(t *testing.T) *Journal { return newCluster(t, 3).nodes[0] },
+		"single node": func(t *testing.T) *Journal {
+			nc, stop, err := Start(Node{Dir: t.TempDir()})
+			require.NoError(t, err)
+			t.Cleanup(stop)
+			j, err := Open(t.Context(), nc, Options{})
+			require.NoError(t, err)
+			return j
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			j, ctx := start(t), t.Context()
+			e := nodeOf(j.js.Conn())
+			until := func(done func() bool) { require.Eventually(t, done, time.Minute, 50*time.Millisecond) }
+			snapshotHandlers := func() int {
+				found, err := e.server.Load().Subsz(&server.SubszOptions{
+					Subscriptions: true, Account: server.DEFAULT_SYSTEM_ACCOUNT, Test: "$JS.API.STREAM.SNAPSHOT.KEPT",
+				})
+				require.NoError(t, err)
+				return len(found.Subs)
+			}
+			until(func() bool { return j.Keep(ctx, "record.a.1", []byte("record")) == nil })
+			require.Equal(t, 1, snapshotHandlers())
+
+			require.NoError(t, e.server.Load().ShutdownJetStream()) // as NATS does on a full disk
+			until(func() bool { return e.server.Load().JetStreamEnabled() && j.Healthy(ctx) == nil })
+			require.Equal(t, 1, snapshotHandlers())
+
+			address, err := Client(e.Dir)
+			require.NoError(t, err)
+			nc, err := nats.Connect(address)
+			require.NoError(t, err)
+			defer nc.Close()
+			var file bytes.Buffer
+			require.NoError(t, Backup(ctx, nc, &file))
+			require.Equal(t, "record", string(kept(t, restoreLog(t, &file), "record.a.1")))
+		})
+	}
+}
+
+// Records expire and arrive during the backup of a busy server. That is no reason to list them all, and hides no loss.
+func TestLacksRecords(t *testing.T) {
+	ctx := t.Context()
+	j, err := Open(ctx, connect(t, newNATS(t, 1<<40)), Options{})
+	require.NoError(t, err)
+	const snapshotEnd = 5
+	names := []string{"record.a.1", "record.a.2", "snapshot.a", "record.a.3", "record.a.4", "record.a.5", "snapshot.b", "record.a.4"}
+	for _, name := range names {
+		require.NoError(t, j.Keep(ctx, name, []byte("text")))
+	}
+	stream, err := j.js.Stream(ctx, documentStream)
+	require.NoError(t, err)
+	require.NoError(t, stream.Purge(ctx, jetstream.WithPurgeSequence(3))) // the first two expire
+
+	for name, c := range map[string]struct {
+		read  []uint64
+		lacks bool
+	}{
+		"expired after they were read":  {read: []uint64{1, 2, 3, 4, 5}},
+		"expired before they were read": {read: []uint64{3, 4, 5}},
+		"replaced before it was read":   {read: []uint64{3, 4}},
+		"unreadable":                    {read: []uint64{1, 2, 3, 5}, lacks: true},
+	} {
+		seen := tally{}
+		for _, seq := range c.read {
+			seen.add(names[seq-1], seq)
+		}
+		lacks, err := j.lacksRecords(ctx, stream.CachedInfo(), seen, snapshotEnd)
+		require.NoError(t, err)
+		require.Equal(t, c.lacks, lacks, name)
+	}
+}
+
+// A table's snapshot can expire during a backup, and be stored again while the backup looks for it.
+func TestWasRemoved_StoredAgain(t *testing.T) {
+	const name = "snapshot.a"
+	ctx := t.Context()
+	j, err := Open(ctx, connect(t, newNATS(t, 1<<40)), Options{})
+	require.NoError(t, err)
+	require.NoError(t, j.Keep(ctx, name, []byte("old")))
+	listed, err := j.stream(ctx, documentStream, jetstream.WithSubjectFilter(name))
+	require.NoError(t, err)
+	require.NoError(t, j.Forget(ctx, "a"))
+
+	storeBeforeCount := func(string, []byte) { require.NoError(t, j.Keep(ctx, name, []byte("new"))) }
+	traced, err := jetstream.New(j.js.Conn(), jetstream.WithClientTrace(&jetstream.ClientTrace{RequestSent: storeBeforeCount}))
+	require.NoError(t, err)
+	removed, err := (&Journal{js: traced}).wasRemoved(ctx, listed, &snapshot{state: listed.State, leader: leaderOf(listed)}, name)
+	require.NoError(t, err)
+	require.True(t, removed)
+}

@@ -112,7 +112,7 @@ func replaceFile(name string, data []byte) error {
 func (e *embeddedNode) checkFiles() error {
 	dir := os.DirFS(e.Dir)
 	before, now := readManifest(dir), scanFiles(dir)
-	e.wasStopped = before.Blocks != nil
+	e.wasStopped.Store(before.Blocks != nil)
 	if before.isUnfinishedStart() && e.dir.Cluster == "" { // a cluster node gets such a stream from the others
 		if err := e.finishMetaWrites(dir); err != nil {
 			return err
@@ -135,6 +135,8 @@ func (e *embeddedNode) checkFiles() error {
 			return err
 		}
 	}
+	e.mutex.Lock()
+	defer e.mutex.Unlock()
 	if start := startManifest(dir); e.writeManifest(start) == nil {
 		e.inventory = start.inventory
 	}
@@ -236,15 +238,17 @@ func (e *embeddedNode) markLoggedLoss(warning string) {
 }
 
 // reportsLoss reports whether a warning means a new loss. NATS has no other interface for this, so
-// TestBackup_DamageBeforeRestart checks the texts against the embedded version.
+// TestBackup_DamageBeforeRestart and TestBackup_DeletedBlock check the texts against the embedded version.
 func (e *embeddedNode) reportsLoss(warning string) bool {
 	switch {
 	case strings.Contains(warning, "corrupt record state"): // it truncates the block there
 		return true
 	case strings.Contains(warning, "could not locate msg block"): // after a crash, the index may list expired blocks
-		return e.wasStopped && e.server.Load() == nil
+		return e.wasStopped.Load()
+	case strings.Contains(warning, "block data missing"): // a snapshot or write failed; a mere read may have raced with expiry
+		return !strings.Contains(warning, "loadBlock error")
 	case strings.Contains(warning, "skew in subject-based total"): // it resets the counts on which backups rely
-		return !datadir.HasReportedLoss(e.Dir)
+		return !datadir.HasReportedLoss(e.Dir) // a loss that the operator has accepted causes this too
 	}
 	return false
 }

@@ -38,15 +38,16 @@ type Node struct {
 // embeddedNode is a Node from Start until it stops.
 type embeddedNode struct {
 	Node
-	server   atomic.Pointer[server.Server] // nil until NATS has started
+	server   atomic.Pointer[server.Server] // nil until NATS has started; recoverStorage replaces it
 	waiting  atomic.Pointer[error]         // why it has not
 	cluster  string                        // set before server, like size
 	size     int                           // the number of listed nodes
 	config   *server.Options
 	system   *nats.Conn  // to the system account of a cluster
 	replaced atomic.Bool // no other member has this node's name
+	logged   sync.Map    // for natsLog, across restarts
 
-	wasStopped  bool        // the previous run ended with a clean shutdown; set before NATS starts
+	wasStopped  atomic.Bool // the previous run ended with a clean shutdown; set before NATS starts
 	opened      atomic.Bool // Open has configured the streams, which finishes the start
 	lacksClient atomic.Bool // the client file could not be written
 
@@ -104,8 +105,7 @@ func Start(n Node) (nc *nats.Conn, stop func(), err error) {
 		}
 	}
 	if err == nil {
-		conn, err = nats.Connect("", nats.InProcessServer(e), nats.Name(n.Name), nats.Token(e.config.Authorization),
-			nats.RetryOnFailedConnect(true), nats.MaxReconnects(-1), nats.ReconnectWait(20*time.Millisecond))
+		conn, err = e.connect(nats.Name(n.Name), nats.Token(e.config.Authorization))
 	}
 	if err != nil {
 		stop()
@@ -138,13 +138,12 @@ func (e *embeddedNode) maintain(failedBefore bool) (failed bool) {
 	if ns == nil {
 		return false
 	}
-	if e.opened.Load() || e.inCluster() { // a cluster node receives entries even before Open
+	if ns.Running() && (e.opened.Load() || e.inCluster()) { // a cluster node receives entries even before Open
 		e.recordStreams()
 	}
 	if failed = e.storageFailed(ns, failedBefore); failed {
-		e.recoverStorage(ns, e.config)
-	}
-	if e.lacksClient.Load() {
+		e.recoverStorage(ns)
+	} else if e.lacksClient.Load() {
 		e.writeClient(ns)
 	}
 	return failed
@@ -177,21 +176,22 @@ func (e *embeddedNode) startNATS(prepare func() error) error {
 	if err != nil {
 		return err
 	}
-	ns, err := server.NewServer(e.config)
+	auth, config := &localAuth{token: e.config.Authorization}, e.config.Clone() // a server changes its options
+	config.CustomClientAuthentication = auth
+	ns, err := server.NewServer(config)
 	if err != nil {
 		return err
 	}
-	e.config.CustomClientAuthentication.(*localAuth).server = ns
-	ns.SetLogger(natsLog{e.Log, &sync.Map{}, e.markLoggedLoss}, false, false)
+	auth.server = ns
+	ns.SetLogger(natsLog{e.Log, &e.logged, e.markLoggedLoss}, false, false)
 	ns.Start()
 	if !ns.ReadyForConnections(30 * time.Second) {
 		err = errors.New("cannot start the event log; check that its address is free and belongs to this machine: " + e.Listen)
 	} else {
 		e.writeClient(ns)
 	}
-	if err == nil && e.cluster != "" {
-		e.system, err = nats.Connect("", nats.InProcessServer(ns), nats.UserInfo("system", e.config.Authorization), nats.MaxReconnects(-1),
-			nats.RetryOnFailedConnect(true)) // a busy machine can miss the handshake's timeout
+	if err == nil && e.cluster != "" && e.system == nil {
+		e.system, err = e.connect(nats.UserInfo("system", e.config.Authorization))
 	}
 	if err != nil {
 		ns.Shutdown()
@@ -201,6 +201,12 @@ func (e *embeddedNode) startNATS(prepare func() error) error {
 	return nil
 }
 
+// connect returns an in-process connection that waits for NATS to start, and outlives its restarts.
+func (e *embeddedNode) connect(options ...nats.Option) (*nats.Conn, error) {
+	return nats.Connect("", append(options, nats.InProcessServer(e),
+		nats.RetryOnFailedConnect(true), nats.MaxReconnects(-1), nats.ReconnectWait(20*time.Millisecond))...)
+}
+
 func (e *embeddedNode) shutDown() {
 	ns := e.server.Load()
 	if ns == nil {
@@ -208,6 +214,9 @@ func (e *embeddedNode) shutDown() {
 	}
 	e.removeClient()
 	e.system.Close()
+	if !ns.Running() { // recoverStorage failed, and a new manifest could hide the reason from the next start
+		return
+	}
 	e.handOver(ns)
 	ns.Shutdown()
 	ns.WaitForShutdown()
@@ -260,7 +269,6 @@ func (n Node) options() (*server.Options, error) {
 		// Routes need a client listener, so there is one, on loopback and with a token.
 		Host: "127.0.0.1", Port: server.RANDOM_PORT, Authorization: rand.Text(),
 	}
-	o.CustomClientAuthentication = &localAuth{token: o.Authorization}
 	if n.Listen == "" {
 		return o, nil
 	}
@@ -289,15 +297,19 @@ func (n Node) storageFailed(ns *server.Server, failedBefore bool) bool {
 	})
 }
 
-// recoverStorage restarts JetStream once there is space on the disk. Acknowledged writes survive.
-func (n Node) recoverStorage(ns *server.Server, o *server.Options) {
-	path := filepath.Join(n.Dir, "room")
+// recoverStorage replaces the NATS server once there is space on the disk. Acknowledged writes survive.
+//
+// Restarting only JetStream would leave its old API subscription in place. NATS would then handle each request twice, and
+// send a backup two interleaved snapshots.
+func (e *embeddedNode) recoverStorage(ns *server.Server) {
+	path := filepath.Join(e.Dir, "room")
 	err := os.WriteFile(path, make([]byte, 1<<20), 0o600)
 	if _ = os.Remove(path); err != nil {
 		return
 	}
-	if err = ns.ShutdownJetStream(); err == nil {
-		err = ns.ReloadOptions(o.Clone())
-	}
-	n.Log.Warn("restarting the event log after a write failure", "error", err)
+	e.removeClient()
+	ns.Shutdown()
+	ns.WaitForShutdown()
+	err = e.startNATS(nil) // after a failure, maintain tries again
+	e.Log.Warn("restarting the event log after a write failure", "error", err)
 }

@@ -14,11 +14,16 @@ import (
 	"github.com/nats-io/nats.go/jetstream"
 )
 
-// tally counts the messages of a stream's snapshot.
-type tally struct {
-	listed  *jetstream.StreamInfo // with NATS's counts of the subjects to check
-	seen    map[string]uint64     // the snapshot's counts
-	records uint64                // the snapshot's records that were stored before the listing
+// tally describes the messages of a stream's snapshot, by subject.
+type tally map[string]subjectTally
+
+type subjectTally struct{ count, lastSeq uint64 }
+
+func (t tally) add(subject string, seq uint64) { t[subject] = subjectTally{t[subject].count + 1, seq} }
+
+// hasRecord reports whether the subject is that of a record in the snapshot, at the sequence first or later.
+func (t tally) hasRecord(subject string, first uint64) bool {
+	return strings.HasPrefix(subject, "record.") && t[subject].lastSeq >= first
 }
 
 // listSubjects returns a stream's current state, with the count of each subject that matches a filter.
@@ -33,31 +38,45 @@ func (j *Journal) listSubjects(ctx context.Context, stream *jetstream.StreamInfo
 	return info, err
 }
 
-// see counts a message of the snapshot.
-func (t *tally) see(subject string, seq uint64) {
-	t.seen[subject]++
-	if strings.HasPrefix(subject, "record.") && seq <= t.listed.State.LastSeq {
-		t.records++
+// lacksRecords reports whether NATS counts more records than are in a snapshot of the documents or were stored after its
+// last sequence, end. It does not list the records: there can be millions, and NATS accepts no write while it lists them.
+func (j *Journal) lacksRecords(ctx context.Context, documents *jetstream.StreamInfo, seen tally, end uint64) (bool, error) {
+	now, err := j.listSubjects(ctx, documents, snapshotSubjects)
+	if err != nil {
+		return false, err
 	}
+	first, last := now.State.FirstSeq, now.State.LastSeq // earlier records have expired
+	missing := int(now.State.NumSubjects) - len(now.State.Subjects)
+	for subject := range seen {
+		if seen.hasRecord(subject, first) {
+			missing--
+		}
+	}
+	for after, found := end, true; found && after < last; {
+		found, err = j.next(ctx, documentStream, recordSubjects, after, func(subject string, seq uint64, _ nats.Header, _ []byte) {
+			after = seq
+			if seq <= last && !seen.hasRecord(subject, first) {
+				missing--
+			}
+		})
+	}
+	return missing > 0, err
 }
 
-// lacksRecords reports whether the snapshot of the documents has fewer records than the stream had. They are the subjects
-// that were not listed: there can be millions, and NATS accepts no write while it lists them.
-func (t *tally) lacksRecords() bool {
-	state := t.listed.State
-	return t.listed.Config.Name == documentStream && t.records+uint64(len(state.Subjects)) < state.NumSubjects
-}
-
-// lostSubjects returns the subjects that the snapshot lacks messages of, although those were never removed.
-func (j *Journal) lostSubjects(ctx context.Context, t *tally, s *snapshot) (lost []string, err error) {
-	listed := t.listed
-	if t.lacksRecords() { // find out which; they may only have expired
-		if listed, err = j.listSubjects(ctx, listed, ">"); err != nil {
+// lostSubjects returns the subjects that the snapshot lacks messages of, although those were never removed. The argument
+// listed has NATS's counts from before the snapshot, except those of records.
+func (j *Journal) lostSubjects(ctx context.Context, listed *jetstream.StreamInfo, seen tally, s *snapshot) (lost []string, err error) {
+	if listed.Config.Name == documentStream {
+		lacks, err := j.lacksRecords(ctx, listed, seen, s.state.LastSeq)
+		if err == nil && lacks { // find out which
+			listed, err = j.listSubjects(ctx, listed, ">")
+		}
+		if err != nil {
 			return nil, err
 		}
 	}
 	for subject, count := range listed.State.Subjects {
-		if t.seen[subject] >= count {
+		if seen[subject].count >= count {
 			continue
 		}
 		if removed, err := j.wasRemoved(ctx, listed, s, subject); err != nil {
@@ -73,11 +92,8 @@ func (j *Journal) lostSubjects(ctx context.Context, t *tally, s *snapshot) (lost
 // wasRemoved reports whether a subject was rewritten after the snapshot, or was purged or expired after its listing.
 func (j *Journal) wasRemoved(ctx context.Context, listed *jetstream.StreamInfo, s *snapshot, subject string) (bool, error) {
 	stream := listed.Config.Name
-	if stream == documentStream { // a table's entries are never replaced
-		replaced, err := j.next(ctx, stream, subject, s.state.LastSeq, func(string, uint64, nats.Header, []byte) {})
-		if replaced || err != nil {
-			return replaced, err
-		}
+	if rewritten, err := j.wasRewritten(ctx, stream, subject, s); rewritten || err != nil {
+		return rewritten, err
 	}
 	switch now, err := j.stream(ctx, stream, jetstream.WithSubjectFilter(subject)); {
 	case now == nil:
@@ -87,5 +103,13 @@ func (j *Journal) wasRemoved(ctx context.Context, listed *jetstream.StreamInfo, 
 	case leaderOf(now) != s.leader || leaderOf(listed) != s.leader: // the counts are those of another replica
 		return false, errNewLeader
 	}
-	return false, nil
+	return j.wasRewritten(ctx, stream, subject, s) // it may have been absent at first, and stored again before the count
+}
+
+// wasRewritten reports whether a subject is that of a document that was stored after the snapshot.
+func (j *Journal) wasRewritten(ctx context.Context, stream, subject string, s *snapshot) (bool, error) {
+	if stream != documentStream { // a table's entries are never replaced
+		return false, nil
+	}
+	return j.next(ctx, stream, subject, s.state.LastSeq, func(string, uint64, nats.Header, []byte) {})
 }

@@ -116,7 +116,7 @@ func (j *Journal) configure(ctx context.Context, sharded bool) error {
 		configs = append(configs, j.tables(locateIn(n, "*"), "told."+n+".{{wildcard(1)}}"))
 	}
 	configs = append(configs, jetstream.StreamConfig{
-		Name: documentStream, Subjects: []string{"snapshot.*", "record.*.*"}, MaxMsgsPerSubject: 1, MaxAge: j.options.Keep,
+		Name: documentStream, Subjects: []string{snapshotSubjects, recordSubjects}, MaxMsgsPerSubject: 1, MaxAge: j.options.Keep,
 	}, j.tables(locations("*")[0], "told.{{wildcard(1)}}"))
 	for _, c := range configs {
 		if c.MaxBytes = share; j.options.Most <= 0 {

@@ -25,6 +25,9 @@ type location struct {
 const (
 	legacyStream   = "TABLES" // the only stream of entries in v1
 	documentStream = "KEPT"   // snapshot.ID, the newest, and record.ID.N of each match
+
+	snapshotSubjects = "snapshot.*"
+	recordSubjects   = "record.*.*"
 )
 
 func locate(table string) location {
