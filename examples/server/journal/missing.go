@@ -45,6 +45,11 @@ func (e *embeddedNode) recordStreams() {
 	defer e.mutex.Unlock()
 	dir := os.DirFS(e.Dir)
 	before, now := e.inventory, takeInventory(dir)
+	if !e.inCluster() { // only Raft truncates a stream, so a lower number means that a block was lost
+		for stream, newest := range now.Newest {
+			now.Newest[stream] = max(newest, before.Newest[stream])
+		}
+	}
 	if before.lostGroup(dir) {
 		e.inventory = inventory{}
 	} else if !reflect.DeepEqual(before, now) && e.writeManifest(manifest{inventory: now}) == nil {

@@ -287,3 +287,16 @@ func TestExtraBlocks(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, 3, entries)
 }
+
+// A running node does not forget its newest block when that is deleted, so the start after a crash is refused.
+func TestNewestBlockDeletedBeforeCrash(t *testing.T) {
+	dir, crashed := storedLogs(t)["shutdown"], ""
+	withLog(t, dir, func(j *Journal) error {
+		require.NoError(t, os.Remove(filepath.Join(dir, testStream, "msgs/3.blk")))
+		nodeOf(j.js.Conn()).recordStreams()
+		crashed = copyDir(t, dir)
+		return nil
+	})
+	_, err := startOn(t, crashed)
+	require.ErrorContains(t, err, "3.blk is missing")
+}
