@@ -36,7 +36,7 @@ type Event struct {
 	result packedResult
 }
 
-// packedResult is a Result in three bytes. It keeps Events small, since allocating them is most of Apply's time.
+// packedResult is a Result in three bytes. It keeps Events small, since allocating them is much of Apply's time.
 type packedResult struct {
 	winner cards.Seat
 	by     Clause
