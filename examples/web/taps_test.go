@@ -45,6 +45,14 @@ func (b *browser) tap(selector string) {
 	b.touch("touchEnd")
 }
 
+// slide moves the finger to an element and waits for the event, which Chrome may acknowledge before it delivers it.
+func (b *browser) slide(selector string) {
+	b.Helper()
+	ask[any](b, `void (globalThis.moved = new Promise((done) => addEventListener("pointermove", () => done(), { once: true })))`)
+	b.touch("touchMove", b.middle(selector))
+	ask[any](b, `moved`)
+}
+
 const (
 	// places says where all buttons and cards are that a player can touch.
 	places = `JSON.stringify([...document.querySelectorAll(".mine .buttons button, .hand .card:not([aria-pressed=true])")].map((button) => {
@@ -81,9 +89,9 @@ func TestTaps(t *testing.T) {
 		require.Contains(t, ask[[]string](b, picked), card)
 	}
 	b.touch("touchStart", b.middle(".hand .card"))
-	b.touch("touchMove", b.middle(".hand .card:last-child"))
+	b.slide(".hand .card:last-child")
 	require.True(t, ask[bool](b, `document.querySelector(".lens .face").isEqualNode(document.querySelector(".hand .card:last-child .face"))`), "it shows what it would take")
-	b.touch("touchMove", b.middle(".hand .card:nth-child(9)"))
+	b.slide(".hand .card:nth-child(9)")
 	b.touch("touchEnd")
 	require.Contains(t, ask[[]string](b, picked), all[8])
 	require.NotContains(t, ask[[]string](b, picked), all[0])
@@ -91,8 +99,8 @@ func TestTaps(t *testing.T) {
 	// A slide that ends on the selected card does not play it, even if it started there.
 	for _, from := range []string{".hand .card", ".hand .card:nth-child(9)"} {
 		b.touch("touchStart", b.middle(from))
-		b.touch("touchMove", b.middle(".hand .card:last-child"))
-		b.touch("touchMove", b.middle(".hand .card:nth-child(9)"))
+		b.slide(".hand .card:last-child")
+		b.slide(".hand .card:nth-child(9)")
 		b.touch("touchEnd")
 		b.settle()
 		require.Zero(t, ask[int](b, acts))
