@@ -154,8 +154,11 @@ func testGrowAndLoseReceiver(t *testing.T) {
 	s.lose(receiver)
 	s.requireUnavailable(items, 0, 0, 3-receiver)
 	s.start(receiver)
-	s.awaitLog(0, "you may delete the original")
+	s.wait(receiver)
 	s.awaitReplicas(0, 3, 3)
+	s.awaitLog(0, "you may delete the original")
+	before, _, _ := strings.Cut(s.log(0), "you may delete the original")
+	require.Contains(t, before, "stream=cluster current=3 wanted=3", "the original is needed while the lost member counts toward the quorum")
 	s.lose(0)
 	s.requireAll(items, 1, 2)
 }

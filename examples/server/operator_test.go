@@ -117,6 +117,7 @@ func (s *nodes) requireUnavailable(items acknowledged, d time.Duration, nodes ..
 }
 
 // awaitReplicas waits until a node is healthy and reports these numbers for every stream, in /healthz and in /metrics.
+// If they are equal, no member may be missing either, which is the README's condition for stopping a node.
 func (s *nodes) awaitReplicas(i, current, wanted int) {
 	s.Helper()
 	s.until(fmt.Sprintf("node %d reports %d of %d replicas", i, current, wanted), func() bool {
@@ -130,6 +131,9 @@ func (s *nodes) awaitReplicas(i, current, wanted int) {
 		metrics, _ := io.ReadAll(response.Body)
 		for stream, count := range health["replicas"].(object) {
 			if stream == "cluster" {
+				if current == wanted && count.(object)["current"] != count.(object)["wanted"] {
+					return false
+				}
 				continue
 			}
 			if count.(object)["current"] != float64(current) || count.(object)["wanted"] != float64(wanted) ||

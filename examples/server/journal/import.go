@@ -102,7 +102,7 @@ func (e *embeddedNode) restoreOriginal(ctx context.Context, j *Journal) error {
 // flush writes the node's replicas to disk, which NATS does only every two minutes without -fsync.
 func (e *embeddedNode) flush() error { return fsync.Tree(filepath.Join(e.Dir, datadir.Store)) }
 
-// reportOriginal tells the operator what to do with the original, once all replicas of the streams are complete.
+// reportOriginal tells the operator what to do with the original, once no replica and no member is missing.
 func (e *embeddedNode) reportOriginal(infos []*jetstream.StreamInfo) {
 	original := filepath.Join(e.Dir, datadir.Original)
 	if _, err := os.Stat(original); err != nil {

@@ -101,7 +101,7 @@ func (j *Journal) survey(ctx context.Context) (infos []*jetstream.StreamInfo, be
 		return c.infos, false
 	}
 	report := redundancy.FromContext(ctx)
-	complete := true // every stream has all its replicas
+	complete := true // no replica and no member is missing
 
 	j.mutex.Lock()
 	defer j.mutex.Unlock()
@@ -112,9 +112,7 @@ func (j *Journal) survey(ctx context.Context) (infos []*jetstream.StreamInfo, be
 		}
 		count, missing := j.countStream(c, info)
 		status := j.publishCount(name, count, missing, report)
-		if status.Current == 0 || status.Current < status.Wanted {
-			complete = false
-		}
+		complete = complete && status.Complete()
 		if c.lacksReplica(status, info) {
 			behind = true
 		}
@@ -122,6 +120,7 @@ func (j *Journal) survey(ctx context.Context) (infos []*jetstream.StreamInfo, be
 	if c.node.inCluster() {
 		count, missing := countMembers(c.members)
 		j.publishCount(membersKey, count, missing, report)
+		complete = complete && count.Complete()
 		behind = behind || c.mayHavePredecessor()
 	}
 	if c.node != nil && !behind {
@@ -188,11 +187,14 @@ func (j *Journal) countStream(c *census, info *jetstream.StreamInfo) (count redu
 	return count, missing
 }
 
-// countMembers counts the running members, and names the others.
+// countMembers counts the running members, and names the others. A node counts once, because a new leader takes its
+// predecessor for running at first.
 func countMembers(members []membership.Member) (count redundancy.Count, missing []string) {
 	count.Wanted = len(members)
+	counted := map[string]bool{}
 	for _, m := range members {
-		if m.Running {
+		if m.Running && !counted[m.Name] {
+			counted[m.Name] = true
 			count.Current++
 		} else {
 			missing = append(missing, m.Name)
@@ -286,7 +288,8 @@ func (e *embeddedNode) lastSequences() map[string]uint64 {
 	return last
 }
 
-// caughtUp records that the node has its replicas, once they are on disk. Complete means that all other nodes have theirs.
+// caughtUp records that the node has its replicas, once they are on disk. Complete means that all other members are
+// running and have theirs.
 func (e *embeddedNode) caughtUp(infos []*jetstream.StreamInfo, complete bool) (err error) {
 	e.mutex.Lock()
 	defer e.mutex.Unlock()

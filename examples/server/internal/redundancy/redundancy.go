@@ -10,6 +10,9 @@ type Count struct {
 	Wanted  int `json:"wanted"`
 }
 
+// Complete reports whether a leader has confirmed every replica.
+func (c Count) Complete() bool { return c.Current > 0 && c.Current >= c.Wanted }
+
 // Report contains a Count for each stream.
 type Report map[string]Count
 

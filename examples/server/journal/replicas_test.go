@@ -1,0 +1,24 @@
+package journal
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/cardverse/rules/examples/server/internal/membership"
+	"github.com/cardverse/rules/examples/server/internal/redundancy"
+)
+
+// A predecessor is missing until it is removed, even while a new leader reports it as running.
+func TestCountMembersWithPredecessor(t *testing.T) {
+	for _, reportedRunning := range []bool{false, true} {
+		count, missing := countMembers([]membership.Member{
+			{ID: "a", Name: "node0", Running: true},
+			{ID: "b", Name: "node1", Running: reportedRunning},
+			{ID: "c", Name: "node1", Running: true},
+			{ID: "d", Name: "node2", Running: true},
+		})
+		require.Equal(t, redundancy.Count{Current: 3, Wanted: 4}, count)
+		require.Equal(t, []string{"node1"}, missing)
+	}
+}
