@@ -65,9 +65,7 @@ func (j *Journal) refill(ctx context.Context, infos []*jetstream.StreamInfo) {
 		if info == nil || !hasLeader(info) || membership.Running(members) < info.Config.Replicas {
 			continue
 		}
-		remaining := slices.DeleteFunc(slices.Clone(followers(info)), func(p *jetstream.PeerInfo) bool {
-			return !slices.ContainsFunc(members, func(m membership.Member) bool { return m.ID == p.Peer })
-		})
+		remaining := remainingFollowers(info, members)
 		// The next round retries either request.
 		if 0 < len(remaining) && len(remaining) < len(followers(info)) && remaining[0].Current {
 			_ = j.transfer(ctx, info.Config.Name, remaining[0].Name)

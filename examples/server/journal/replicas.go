@@ -76,6 +76,13 @@ func followers(info *jetstream.StreamInfo) []*jetstream.PeerInfo {
 	return info.Cluster.Replicas
 }
 
+// remainingFollowers returns the followers that are members. A stream's leader may still list one that was removed.
+func remainingFollowers(info *jetstream.StreamInfo, members []membership.Member) []*jetstream.PeerInfo {
+	return slices.DeleteFunc(slices.Clone(followers(info)), func(p *jetstream.PeerInfo) bool {
+		return !slices.ContainsFunc(members, func(m membership.Member) bool { return m.ID == p.Peer })
+	})
+}
+
 func countReplicas(info *jetstream.StreamInfo) redundancy.Count {
 	count := redundancy.Count{Wanted: info.Config.Replicas}
 	if hasLeader(info) {
@@ -137,10 +144,11 @@ type census struct {
 	errs    []error                 // why it did not respond
 	members []membership.Member     // of an embedded cluster; nil if they are unknown
 
-	server  string            // the name of this server
-	node    *embeddedNode     // nil for an external log
-	local   map[string]uint64 // the node's lastSequences
-	joining bool              // the node has never caught up
+	server   string            // the name of this server
+	node     *embeddedNode     // nil for an external log
+	local    map[string]uint64 // the node's lastSequences
+	joining  bool              // the node has never caught up
+	replaced bool              // its predecessors were removed before the members were listed
 }
 
 // takeCensus queries the streams and the members concurrently. It reports false if it was interrupted, since missing
@@ -153,6 +161,7 @@ func (j *Journal) takeCensus(ctx context.Context) (c *census, ok bool) {
 		wait.Go(func() { c.infos[i], c.errs[i] = j.stream(ctx, name) })
 	}
 	if c.node.inCluster() {
+		c.replaced = c.node.replaced.Load()
 		c.members, _ = membership.Members(ctx, c.node.system)
 	}
 	wait.Wait()
@@ -209,14 +218,14 @@ func (c *census) lacksReplica(status *replicaStatus, info *jetstream.StreamInfo)
 		return c.joining && !status.caughtUp
 	}
 	// NATS assigns a new node its replicas a moment after the previous holder has been removed.
-	awaitsAssignment := c.joining && 1+len(followers(info)) < status.Wanted
+	awaitsAssignment := c.joining && 1+len(remainingFollowers(info, c.members)) < status.Wanted
 	return status.behind(info, c.server, c.local) || awaitsAssignment
 }
 
 // mayHavePredecessor reports whether another member may still hold replicas under this node's name. An established node
 // does not wait for that to be settled while the members are unknown.
 func (c *census) mayHavePredecessor() bool {
-	return !c.node.replaced.Load() && (c.joining || c.members != nil)
+	return !c.replaced && (c.joining || c.members != nil)
 }
 
 // behind reports whether the replica on the named server lacks messages. The leader's view of a follower can be stale or
