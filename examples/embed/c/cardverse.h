@@ -16,7 +16,7 @@
 
 #include <stdint.h>
 
-#define CARDVERSE_VERSION "1.5.0"
+#define CARDVERSE_VERSION "1.6.0"
 
 #ifdef __cplusplus
 extern "C" {
