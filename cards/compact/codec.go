@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/cardverse/rules/cards"
+	"github.com/cardverse/rules/cards/internal/plain"
 )
 
 // State is the part of a game's position that a [Codec] needs. The order of its legal actions must never change, and
@@ -23,13 +24,17 @@ type Action interface {
 // Codec describes a game to the binary form.
 type Codec[S State[S, A], A Action] struct {
 	Game        string   // the name that GameOf returns; see cards.ValidName
-	Revisions   []string // the supported revisions of the rules; the last one is written
+	Revisions   []string // the supported revisions of the rules; without RevisionOf, the last one is written
 	ParseAction func(string) (A, error)
 
 	// A game with a chance seat sets all three of these functions.
 	Undealt func(S) (deck cards.Set, size int) // the source and size of the next hand; size is 0 if no deal is due
 	Deal    func(S, cards.Set) A               // the action that deals the next hand
 	Hand    func(A) cards.Set                  // the cards of a deal
+
+	// RevisionOf, if set, returns the revision of a position's rules. A record is written with that revision, and is
+	// rejected if it names another.
+	RevisionOf func(S) string
 }
 
 // Append appends a record to dst. start is the position before the first action. The actions may be illegal, but the
@@ -41,7 +46,8 @@ func (c Codec[S, A]) Append(dst []byte, h Header, start S, actions []A) []byte {
 		illegal = append(illegal, a.String())
 	}
 	s := stream{data: append(dst, marker)}
-	s.identity(c.Game, c.Revisions)
+	revision := c.revisionToWrite(start)
+	s.identity(c.Game, &revision, c.Revisions)
 	s.header(&h, &illegal)
 	s.int(&count)
 	s.data = append(s.data, choices...)
@@ -49,15 +55,26 @@ func (c Codec[S, A]) Append(dst []byte, h Header, start S, actions []A) []byte {
 	return append(s.data, sum[:]...)
 }
 
+func (c Codec[S, A]) revisionToWrite(start S) string {
+	switch {
+	case c.RevisionOf != nil:
+		return c.RevisionOf(start)
+	case len(c.Revisions) > 0:
+		return c.Revisions[len(c.Revisions)-1]
+	}
+	return ""
+}
+
 // Parse reads what [Codec.Append] writes. It calls begin to parse the header's rules and start position. The result
 // shares no memory with data, and the error is a *[cards.ParseError].
 func (c Codec[S, A]) Parse(data []byte, begin func(Header) (start S, seats, maxActions int, err error)) (Header, []A, error) {
 	var (
-		h       Header
-		illegal []string
+		h        Header
+		revision string
+		illegal  []string
 	)
 	s := open(data)
-	s.identity(c.Game, c.Revisions)
+	s.identity(c.Game, &revision, c.Revisions)
 	if s.header(&h, &illegal); begin == nil || c.ParseAction == nil {
 		s.fail(cards.CodeMissing, "the codec needs ParseAction and a begin function")
 	}
@@ -65,7 +82,9 @@ func (c Codec[S, A]) Parse(data []byte, begin func(Header) (start S, seats, maxA
 		return Header{}, nil, s.err
 	}
 	start, seats, maxActions, err := begin(h)
-	s.check(err)
+	if s.check(err) && c.RevisionOf != nil && revision != c.RevisionOf(start) {
+		s.fail(cards.CodeVersion, plain.RevisionMismatch(revision, c.RevisionOf(start)))
+	}
 	count := s.number(0, maxActions-len(illegal))
 	if !s.check(h.Tags.Validate(seats)) || !s.check(h.Comments.Validate(count+len(illegal))) {
 		return Header{}, nil, s.err

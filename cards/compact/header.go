@@ -49,21 +49,18 @@ func open(data []byte) *stream {
 	return s
 }
 
-// identity reads or writes the game, the format version and the rules revision.
-func (s *stream) identity(game string, revisions []string) {
+// identity reads or writes the game, the format version and the rules revision, which must be a supported one.
+func (s *stream) identity(game string, revision *string, supported []string) {
 	const unsupported = " is not supported: a newer version of this program is needed"
-	named, revision := game, ""
+	named := game
 	if s.string(&named); named != game {
 		s.fail(cards.CodeVersion, "wrong game "+plain.Quote(named)+": expected "+game)
 	}
 	if n := s.number(version, maxNumber); n != version {
 		s.fail(cards.CodeVersion, "version "+strconv.Itoa(n)+" of the binary form"+unsupported)
 	}
-	if len(revisions) > 0 {
-		revision = revisions[len(revisions)-1]
-	}
-	if s.string(&revision); !slices.Contains(revisions, revision) {
-		s.fail(cards.CodeVersion, "revision "+plain.Quote(revision)+" of the rules"+unsupported)
+	if s.string(revision); !slices.Contains(supported, *revision) {
+		s.fail(cards.CodeVersion, "revision "+plain.Quote(*revision)+" of the rules"+unsupported)
 	}
 }
 

@@ -36,12 +36,21 @@ func appendHead(dst []byte, game, revision, rules, start string, tags cards.Tags
 func ReadHead(
 	text, game string, revisions []string, parse func(rules string) (seats int, err error),
 ) (tags cards.Tags, rest string, err error) {
-	return readHead(text, game, revisions, parse, nil)
+	return readHead(text, game, revisions, func(rules string) (seats int, _ string, err error) {
+		if parse != nil {
+			seats, err = parse(rules)
+		}
+		return seats, anyRevision, err
+	}, nil)
 }
+
+// anyRevision is the revision of rules that are valid under every supported revision.
+const anyRevision = ""
 
 // readHead is ReadHead with a parser for the start position. Without one, that tag is an error.
 func readHead(
-	text, game string, revisions []string, parse func(string) (int, error), parseStart func(string) error,
+	text, game string, revisions []string,
+	parseRules func(string) (seats int, revision string, err error), parseStart func(string) error,
 ) (tags cards.Tags, rest string, err error) {
 	h, err := cutHead(text)
 	named, revision, rules := h.take(tagGame, anyValue), h.take(tagRevision, anyValue), h.take(tagRules, anyValue)
@@ -65,11 +74,12 @@ func readHead(
 	if err != nil {
 		return cards.Tags{}, "", err
 	}
-	seats := 0
-	if parse != nil {
-		if seats, err = parse(rules.Value); err != nil {
-			return cards.Tags{}, "", rules.shift(text, err)
-		}
+	seats, want, err := parseRules(rules.Value)
+	if err != nil {
+		return cards.Tags{}, "", rules.shift(text, err)
+	}
+	if want != anyRevision && revision.Value != want {
+		return cards.Tags{}, "", fault(revision.at, cards.CodeVersion, plain.RevisionMismatch(revision.Value, want))
 	}
 	if parseStart != nil {
 		if start := h.take(tagStart, nonEmpty); start != nil {

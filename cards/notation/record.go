@@ -49,12 +49,27 @@ func ReadRecord[A any](
 	text, game string, revisions []string,
 	rules func(string) (seats, maxActions int, err error), start func(string) error, action func(string) (A, error),
 ) (tags cards.Tags, actions []A, comments cards.Comments, err error) {
-	maxActions := 0
-	tags, rest, err := readHead(text, game, revisions, func(value string) (seats int, err error) {
+	return ReadRecordWithRevision(text, game, revisions, func(value string) (seats, maxActions int, _ string, err error) {
 		if rules != nil {
 			seats, maxActions, err = rules(value)
 		}
-		return seats, err
+		return seats, maxActions, anyRevision, err
+	}, start, action)
+}
+
+// ReadRecordWithRevision is like [ReadRecord] for a game whose rules determine
+// the revision. The header must name the revision that rules returns, unless
+// that is empty.
+func ReadRecordWithRevision[A any](
+	text, game string, revisions []string,
+	rules func(string) (seats, maxActions int, revision string, err error), start func(string) error, action func(string) (A, error),
+) (tags cards.Tags, actions []A, comments cards.Comments, err error) {
+	maxActions := 0
+	tags, rest, err := readHead(text, game, revisions, func(value string) (seats int, revision string, err error) {
+		if rules != nil {
+			seats, maxActions, revision, err = rules(value)
+		}
+		return seats, revision, err
 	}, start)
 	if err != nil {
 		return cards.Tags{}, nil, nil, err

@@ -399,6 +399,14 @@ func (o *Object) Head(v int, game string, revisions []string) {
 	}
 }
 
+// Revision checks that the field "revision" is want, the revision of the document's rules. Call it after [Object.Head],
+// which reports a revision that is not supported at all.
+func (o *Object) Revision(want string) {
+	if have := o.String("revision"); have != want {
+		o.Fail("revision", cards.CodeVersion, plain.RevisionMismatch(have, want))
+	}
+}
+
 // Head checks the fields "v", "game" and "revision" for a game with a single revision.
 //
 // Deprecated: use [Object.Head], which reads documents of older revisions as well.
