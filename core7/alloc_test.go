@@ -28,6 +28,7 @@ func TestAlloc_NothingOnTheHotPath(t *testing.T) {
 	states := map[string]core7.State{
 		"zero": {}, "choosing": newState(t), "one chosen": parseState(t, oneChosen), "locking": parseState(t, allChosen),
 		"one locked": parseState(t, oneLocked), "discarding": parseState(t, discardDue), "over": parseState(t, matchIsOver),
+		"fewer grays":    parseState(t, "core7/1 RGB,fewergrays R/R R/- XR,XR,XR,XR,XR,XR"),
 		"reversed cycle": parseState(t, "core7/1 RBG RRGGBX/RRGBBX -/- BG"),
 		"last cards":     parseState(t, "core7/1 RGB R/R -/R RG:X,GR:X,XX,XX,XX"),
 		"tiebreak":       parseState(t, "core7/1 RGB -/- -/- RG:X,GR:X,XX,XX,XX,RR"),

@@ -51,5 +51,6 @@ func (r *Record) parseHeader(h compact.Header) (start State, seats, maxActions i
 func binaryCodec() compact.Codec[State, Action] {
 	return compact.Codec[State, Action]{
 		Game: gameName, Revisions: revisions, ParseAction: ParseAction,
+		RevisionOf: func(s State) string { return s.Rules().Revision() },
 	}
 }

@@ -454,6 +454,19 @@ func TestC15_TheNewestDecisiveRoundDecides(t *testing.T) {
 	}
 }
 
+// With FewerGrays, a match that would be a draw goes to the seat that chose fewer grays. Every other clause comes first.
+func TestC15_FewerGraysWin(t *testing.T) {
+	end := func(position, actions string) core7.State {
+		return afterActions(t, parseState(t, "core7/1 "+position), actions)
+	}
+	requireEnd(t, end("RGB R/R -/- XR,XR,XR,XR,XR,XR", "0:lock=R 1:lock=R"), cards.Nobody, core7.C16, 0, 0)
+	requireEnd(t, end("RGB,fewergrays R/R -/- XR,XR,XR,XR,XR,XR", "0:lock=R 1:lock=R"), 1, core7.C15, 0, 0)
+	requireEnd(t, end("RGB,fewergrays X/X -/- RX,XX,XX,XX,XX,XX", "0:lock=X 1:lock=X"), 0, core7.C15, 0, 0)
+	requireEnd(t, end("RGB,fewergrays R/R -/- XR,GX,BB,XX,XX,XX", "0:lock=R 1:lock=R"), cards.Nobody, core7.C16, 0, 0)
+	requireEnd(t, end("RGB,fewergrays R/X -/- XR,XR,XR,XR,XR,XR", "0:lock=R 1:lock=X"), 0, core7.C14, 0, 0)
+	requireEnd(t, end("RGB,fewergrays R/R -/- GR:X,RG:R,XR,XR,XR", "0:lock=R 1:lock=R"), 0, core7.C15, 1, 1)
+}
+
 // ---- C16
 
 // If every round is a tie, the match ends in a draw.

@@ -437,3 +437,24 @@ func knowledgeVectors(*testing.T) []vector {
 			do: "1:discard=R", code: "not_your_seat", why: "A computer player decides for its own seat."},
 	}
 }
+
+// fewerGraysVectors returns the cases for Rules.FewerGrays. They have a file of their own, which a port of the rules 1.0.0
+// can skip.
+func fewerGraysVectors() []vector {
+	list := []vector{
+		{name: "fewer grays win", clauses: "C15", setup: "RXXXXXX/RRRRRRR XR XR XR XR XR XR 0:lock=R", do: "1:lock=R",
+			why: "Every round was a tie, and seat 1 chose fewer grays. It wins by C15, with no Round Wins."},
+		{name: "one gray fewer", clauses: "C15", cycle: core7.RedBlueGreen, setup: "auto BX XX XX XX XX XX 1:lock=X", do: "0:lock=X",
+			why: "Six grays against seven: seat 0 wins."},
+		{name: "equal grays draw", clauses: "C16 C15", setup: "auto RX XG BB XX RR GG 0:lock=B", do: "1:lock=B",
+			why: "Both seats chose two grays."},
+		{name: "Final Gray comes before fewer grays", clauses: "C14 C15", setup: "auto XR XR XR XR XR XR 0:lock=R", do: "1:lock=X",
+			why: "Seat 1 chose fewer grays, but played its gray last."},
+		{name: "a decisive round comes before fewer grays", clauses: "C15", setup: "auto GR:X RG:R XR XR XR 0:lock=R", do: "1:lock=R",
+			why: "Seat 1 chose fewer grays, but seat 0 won the newest decisive round."},
+	}
+	for i := range list {
+		list[i].fewerGrays = true
+	}
+	return list
+}

@@ -261,3 +261,34 @@ var readings = []reading{
 	{"a record in text with a bad action", "C1", "Offsets count from the start of the text.", "record", "text",
 		textHead + "\n0:lock=R\n1:lock=Y\n"},
 }
+
+// TestConformanceRevisions checks the text and JSON of FewerGrays, and that a record names the revision of its rules.
+func TestConformanceRevisions(t *testing.T) {
+	text := func(revision, rules string) string {
+		return strings.NewReplacer("1.0.0", revision, "RGB", rules).Replace(textHead)
+	}
+	document := func(revision, options string) string {
+		return strings.NewReplacer("1.0.0", revision, `-blue"`, `-blue"`+options).Replace(recordHead) + `"actions":[]}`
+	}
+	const on, off = `,"fewergrays":true`, `,"fewergrays":false`
+	const why = "A record names the oldest revision that can express its rules."
+	var list []gametest.Reading
+	for _, r := range []reading{
+		{"the option in a position", "C15", "It follows the cycle.", "state", "text", "core7/1 RBG,fewergrays -/- -/- -"},
+		{"an unknown option", "", "There is one option.", "state", "text", "core7/1 RGB,moregrays -/- -/- -"},
+		{"an empty option", "", "A comma needs an option.", "state", "text", "core7/1 RGB, -/- -/- -"},
+		{"the option twice", "", "An option appears once.", "state", "text", "core7/1 RGB,fewergrays,fewergrays -/- -/- -"},
+		{"the option as a number", "", "It is a boolean.", "rules", "json", `{"cycle":"red-green-blue","fewergrays":1}`},
+		{"spaces and capitals", "C15", "They are accepted.", "record", "text", text("1.1.0", "rgb , FewerGrays")},
+		{"1.1.0 with the option in text", "C15", why, "record", "text", text("1.1.0", "RGB,fewergrays")},
+		{"1.0.0 with the option in text", "", why, "record", "text", text("1.0.0", "RGB,fewergrays")},
+		{"1.1.0 without the option in text", "", why, "record", "text", text("1.1.0", "RGB")},
+		{"1.1.0 with the option", "C15", why, "record", "json", document("1.1.0", on)},
+		{"1.0.0 with the option", "", why, "record", "json", document("1.0.0", on)},
+		{"1.1.0 without the option", "", why, "record", "json", document("1.1.0", off)},
+		{"the option turned off", "", "It is written only when set.", "record", "json", document("1.0.0", off)},
+	} {
+		list = append(list, gametest.Reading(r))
+	}
+	gametest.Golden(t, conformanceDir+"extended/revisions.json", conformance.Readings(t, list, readers, nil), *update)
+}

@@ -29,10 +29,11 @@ type vector struct {
 	do      string // the action; empty if the case tests invalid rules
 	code    string // the reason code, if the action is rejected
 
-	cycle core7.Cycle
-	rules string // invalid rules as JSON, if not empty
-	asked string // the seat whose View checks the action; empty for the State
-	whole bool   // also write out the legal lists of 120 hands
+	cycle      core7.Cycle
+	fewerGrays bool
+	rules      string // invalid rules as JSON, if not empty
+	asked      string // the seat whose View checks the action; empty for the State
+	whole      bool   // also write out the legal lists of 120 hands
 }
 
 const conformanceDir = "testdata/conformance/"
@@ -93,7 +94,7 @@ func TestConformanceCases(t *testing.T) {
 	files := []gametest.CaseFile[core7.Action]{
 		{Name: "setup", Cases: buildCases(t, setupVectors(t))}, {Name: "rounds", Cases: buildCases(t, roundVectors(t))},
 		{Name: "endings", Cases: buildCases(t, endingVectors(t))}, {Name: "fairness", Cases: buildCases(t, fairnessVectors(t))},
-		{Name: "knowledge", Cases: buildCases(t, knowledgeVectors(t))},
+		{Name: "knowledge", Cases: buildCases(t, knowledgeVectors(t))}, {Name: "fewergrays", Cases: buildCases(t, fewerGraysVectors())},
 	}
 	documents, report := conformance.Cases(t, files, reasons, "C", int(core7.C19))
 	t.Log(report)
@@ -105,7 +106,7 @@ func TestConformanceCases(t *testing.T) {
 // buildCases converts vectors to conformance cases.
 func buildCases(t *testing.T, list []vector) (read []gametest.Case[core7.Action]) {
 	for _, v := range list {
-		rules := core7.Rules{Cycle: v.cycle}
+		rules := core7.Rules{Cycle: v.cycle, FewerGrays: v.fewerGrays}
 		c := gametest.Case[core7.Action]{
 			Name: v.name, Clauses: v.clauses, Why: v.why, Rules: rules, Code: v.code, Asked: v.asked, Whole: v.whole,
 		}

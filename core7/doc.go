@@ -3,8 +3,8 @@
 // the round. A player wins by taking three rounds, by outlasting the opponent's hand, or by a tiebreak.
 //
 // The engine performs no I/O and has no clock or random number generator. README.md in this directory states the rules
-// as numbered clauses (C1 to C19), which comments and errors cite. The only option is Rules.Cycle, which selects which
-// color beats which.
+// as numbered clauses (C1 to C19), which comments and errors cite. There are two options: Rules.Cycle selects which
+// color beats which, and Rules.FewerGrays adds the tiebreak of the official rules 1.1.0.
 //
 // # Playing
 //

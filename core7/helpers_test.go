@@ -12,6 +12,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/cardverse/rules/ai/gametest"
+	"github.com/cardverse/rules/ai/gametest/testdata/optiontest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/core7"
 	"github.com/cardverse/rules/core7/core7test"
@@ -189,9 +190,12 @@ func rapidPick(t *rapid.T) func(n int) int {
 	return func(n int) int { return rapid.IntRange(0, n-1).Draw(t, "pick") }
 }
 
-func drawRules(t *rapid.T) core7.Rules {
-	return core7.Rules{Cycle: core7.Cycle(rapid.IntRange(0, 1).Draw(t, "cycle"))}
+// pickRules generates rules with any options, including those that the kit never draws.
+func pickRules(pick func(n int) int) core7.Rules {
+	return optiontest.Draw(core7.Rules{Cycle: core7.Cycle(pick(2))}, pick)
 }
+
+func drawRules(t *rapid.T) core7.Rules { return pickRules(rapidPick(t)) }
 
 // drawMatch draws a complete match, biased toward rare endings.
 func drawMatch(t *rapid.T) core7.Record {

@@ -23,10 +23,14 @@ const jsonVersion = 1
 func (r Rules) write(w *wire.Writer) {
 	w.Open()
 	w.Name("cycle").String(r.Cycle.String())
+	if r.FewerGrays {
+		w.Name(fewerGraysName).Bool(true)
+	}
 	w.Close()
 }
 
-// MarshalJSON writes {"cycle":"red-green-blue"}. Rules that Validate refuses are an error.
+// MarshalJSON writes {"cycle":"red-green-blue"}, with "fewergrays":true if that option is set. Rules that Validate
+// refuses are an error.
 func (r Rules) MarshalJSON() ([]byte, error) {
 	if err := r.Validate(); err != nil {
 		return nil, err
@@ -39,21 +43,25 @@ func (r *Rules) UnmarshalJSON(data []byte) error {
 	return wire.Form[Rules]{Name: "rules", Read: readRules, Text: (*Rules).UnmarshalText}.Unmarshal(r, data)
 }
 
-func readRules(o *wire.Object) (Rules, error) {
-	return Rules{Cycle: wire.Name(o, "cycle", RedGreenBlue, numCycles-1)}, o.Close()
-}
+func readRules(o *wire.Object) (Rules, error) { return Rules{}.read(o, true) }
 
 // With returns a copy of the rules, overridden by the fields present in a JSON object. Use Default().With to parse a
 // partial configuration. The error is a *[ParseError].
 func (r Rules) With(options []byte) (Rules, error) {
-	read := func(o *wire.Object) (Rules, error) {
-		if !o.Has("cycle") {
-			return r, o.Close()
-		}
-		return readRules(o)
-	}
+	read := func(o *wire.Object) (Rules, error) { return r.read(o, false) }
 	err := wire.Form[Rules]{Name: "rules", Read: read, Text: (*Rules).UnmarshalText}.Unmarshal(&r, options)
 	return r, err
+}
+
+// read returns r overridden by the fields of o. If full is set, the cycle is required.
+func (r Rules) read(o *wire.Object, full bool) (Rules, error) {
+	if full || o.Has("cycle") {
+		r.Cycle = wire.Name(o, "cycle", RedGreenBlue, numCycles-1)
+	}
+	if o.Has(fewerGraysName) {
+		r.FewerGrays = o.Bool(fewerGraysName)
+	}
+	return r, o.Close()
 }
 
 // actionPrefixes contains the JSON of each kind of action up to its seat. Records and views consist mostly of actions, so
@@ -341,7 +349,7 @@ func (r Record) MarshalJSON() ([]byte, error) {
 func (r Record) write(w *wire.Writer) {
 	w.Grow(384 + 44*len(r.Actions)) // enough for a typical record
 	w.Open()
-	w.Head(jsonVersion, gameName, Revision, r.Tags)
+	w.Head(jsonVersion, gameName, r.Rules.Revision(), r.Tags)
 	r.Rules.write(w.Name("rules"))
 	if r.Start != (State{}) {
 		w.Name("start").String(r.Start.Notation())
@@ -359,7 +367,7 @@ func (r *Record) UnmarshalJSON(data []byte) error {
 
 func readRecord(o *wire.Object) (Record, error) {
 	o.Head(jsonVersion, gameName, revisions)
-	r := Record{Tags: o.Tags(NumSeats), Rules: wire.Member(o, "rules", readRules)}
+	r := Record{Tags: o.Tags(NumSeats), Rules: readRecordRules(o)}
 	r.Actions = wire.Actions(o, r.Rules.MaxActions(), readAction)
 	if o.Has("start") {
 		if invalid, ok := errors.AsType[*ParseError](r.parseStart(o.String("start"))); ok {
@@ -370,9 +378,16 @@ func readRecord(o *wire.Object) (Record, error) {
 	return r, o.Close()
 }
 
+// readRecordRules reads the rules of a record or transcript, and checks that the document names their revision.
+func readRecordRules(o *wire.Object) Rules {
+	r := wire.Member(o, "rules", readRules)
+	o.Revision(r.Revision())
+	return r
+}
+
 func (t Transcript) write(w *wire.Writer) {
 	w.Open()
-	w.Head(jsonVersion, gameName, Revision, t.Tags)
+	w.Head(jsonVersion, gameName, t.Rules.Revision(), t.Tags)
 	t.Rules.write(w.Name("rules"))
 	if t.Start != (View{}) {
 		t.Start.write(w.Name("start"))
@@ -395,7 +410,7 @@ func (t *Transcript) UnmarshalJSON(data []byte) error {
 func readTranscript(o *wire.Object) (Transcript, error) {
 	o.Head(jsonVersion, gameName, revisions)
 	t := Transcript{
-		Tags: o.Tags(NumSeats), Rules: wire.Member(o, "rules", readRules), View: wire.Member(o, "view", readView),
+		Tags: o.Tags(NumSeats), Rules: readRecordRules(o), View: wire.Member(o, "view", readView),
 	}
 	if t.Rules != t.View.Rules() {
 		o.Fail("rules", cards.CodeState, "the rules differ from the view's rules")
@@ -417,7 +432,7 @@ func readTranscript(o *wire.Object) (Transcript, error) {
 		switch {
 		case hidden && observation.Seat != t.View.seat:
 			o.FailAt(v, cards.CodeState, "the observation contains information hidden from this seat")
-		case observation.Kind == Revealed && observation.Round.Winner != t.Rules.winner(observation.Round.Played),
+		case observation.Kind == Revealed && observation.Round.Winner != t.View.rules.winner(observation.Round.Played),
 			observation.Kind == Ended && observation.Result != result:
 			o.FailAt(v, cards.CodeState, "the observation is impossible in this match")
 		}

@@ -127,7 +127,7 @@ func TestResultJSON_AcceptsOnlyReachable(t *testing.T) {
 	ends, read := map[core7.Result]bool{}, map[core7.Result]bool{}
 	for by := core7.C10; by <= core7.C16; by++ {
 		for range 500 {
-			record, err := core7test.Ending(core7.Default(), by, random)
+			record, err := core7test.Ending(pickRules(random), by, random)
 			if err != nil { // no match ends by C12 itself
 				break
 			}

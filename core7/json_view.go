@@ -12,7 +12,7 @@ func (v View) write(w *wire.Writer) {
 	w.Open()
 	w.Version(jsonVersion)
 	w.Name("game").String(gameName)
-	v.rules.write(w.Name("rules"))
+	v.Rules().write(w.Name("rules"))
 	w.Name("seat").Int(int(v.seat))
 	w.Name("phase").String(v.phase.String())
 	v.hand.write(w.Name("hand"))
@@ -60,7 +60,7 @@ func readView(o *wire.Object) (View, error) {
 		o.Agree(wire.Marshal(v, View.write), "lock", "result")
 		return v, o.Err()
 	}
-	v.rules, v.hand = wire.Member(o, "rules", readRules), readHand(o, "hand")
+	v.rules, v.hand = wire.Member(o, "rules", readRules).pack(), readHand(o, "hand")
 	if o.Has("lock") {
 		v.lock = wire.Name(o, "lock", Red, Gray)
 	}

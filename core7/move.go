@@ -10,7 +10,7 @@ import (
 
 // ParseMove returns the viewer's legal action for a move as a player types it:
 //
-//	red, r, 🔴, สีแดง        a color to lock or discard; gray is also grey and X
+//	red, r, 🔴, สีแดง        a color to lock or discard; gray is also grey, silver and X
 //	RRGGBBX, 4 red 3 gray   a hand to choose, as letters or names, each with an optional count
 //	red x4, gray three      the same with the counts last
 //	lock red, discard red   the same with a verb: choose, lock or discard; play, or no verb, is the action that is due

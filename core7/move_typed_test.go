@@ -51,6 +51,7 @@ func (w *typist) write(a core7.Action) string {
 	hand := a.Hand().With(a.Color())
 	colors := strings.Fields(w.oneOf(
 		"red green blue gray", "reds greens blues greys", "R G B X", "🔴 🟢 🔵 ⚪\ufe0f", "🟥 🟩 🟦 ⬜", "สีแดง สีเขียว สีน้ำเงิน สีเทา",
+		"red green blue silver", "แดง เขียว ฟ้า เงิน", "สีแดง สีเขียว สีน้ำเงิน สีเงิน",
 		":red_circle: :large_green_circle: :large_blue_circle: :white_circle:",
 	))
 	habits := []string{"repeated", "count before", "count after", "times before", "times after"}

@@ -234,12 +234,31 @@ func (c Clause) MarshalText() ([]byte, error) { return notation.MarshalName(c, 0
 // UnmarshalText parses the output of MarshalText. The error is a *[ParseError].
 func (c *Clause) UnmarshalText(text []byte) error { return notation.UnmarshalName(c, text, 0, C19) }
 
-// String returns the rules in notation: the cycle as RGB or RBG, each color beats the next.
+// fewerGraysName is the name of Rules.FewerGrays in text and JSON.
+const fewerGraysName = "fewergrays"
+
+// String returns the rules in notation: the cycle as RGB or RBG, in which each color beats the next. FewerGrays follows if
+// it is set, as in RGB,fewergrays.
 func (r Rules) String() string {
-	if r.Cycle >= numCycles {
+	if r == (Rules{Cycle: r.Cycle}) { // the usual case needs no allocation
+		return r.Cycle.notation()
+	}
+	return string(r.append(nil))
+}
+
+func (r Rules) append(dst []byte) []byte {
+	dst = append(dst, r.Cycle.notation()...)
+	if r.FewerGrays {
+		dst = append(dst, ","+fewerGraysName...)
+	}
+	return dst
+}
+
+func (c Cycle) notation() string {
+	if c >= numCycles {
 		return "?"
 	}
-	return cycleText[r.Cycle]
+	return cycleText[c]
 }
 
 // AppendText appends the rules in notation to dst. Rules that Validate refuses are an error.
@@ -253,16 +272,46 @@ func (r Rules) MarshalText() ([]byte, error) { return r.AppendText(nil) }
 // UnmarshalText is [ParseRules].
 func (r *Rules) UnmarshalText(text []byte) error { return notation.UnmarshalText(r, text, ParseRules) }
 
-// ParseRules reads rules in notation: RGB or RBG. The error is a *[ParseError].
+// ParseRules reads rules in notation, as in RGB, RBG or RGB,fewergrays. The error is a *[ParseError].
 func ParseRules(text string) (Rules, error) { return notation.Read(text, "rules", parseRules) }
 
-func parseRules(text string) (Rules, error) {
-	for c := range numCycles {
-		if text == cycleText[c] || strings.EqualFold(text, cycleText[c]) {
-			return Rules{c}, nil
+func parseRules(text string) (r Rules, err error) {
+	word, rest, more := cut(text, ',')
+	if more {
+		word = strings.TrimSpace(word)
+	}
+	if r.Cycle, err = parseCycleNotation(word); err != nil {
+		return Rules{}, err
+	}
+	for more {
+		start := notation.Skip(text, len(text)-len(rest))
+		word, rest, more = cut(text[start:], ',')
+		if err := r.setOption(strings.TrimSpace(word)); err != nil {
+			return Rules{}, notation.ShiftOffset(err, start)
 		}
 	}
-	return Rules{}, parseError(0, cards.CodeUnknown, "expected one of RGB, RBG")
+	return r, nil
+}
+
+func parseCycleNotation(text string) (Cycle, error) {
+	for c := range numCycles {
+		if text == cycleText[c] || strings.EqualFold(text, cycleText[c]) {
+			return c, nil
+		}
+	}
+	return 0, parseError(0, cards.CodeUnknown, "expected one of RGB, RBG")
+}
+
+// setOption turns on the option with the given name, in any letter case.
+func (r *Rules) setOption(name string) error {
+	switch {
+	case strings.ToLower(name) != fewerGraysName:
+		return parseError(0, cards.CodeUnknown, "expected the option "+fewerGraysName)
+	case r.FewerGrays:
+		return parseError(0, cards.CodeRepeated, "duplicate option")
+	}
+	r.FewerGrays = true
+	return nil
 }
 
 // Notation returns the record as text: lines of tags, an empty line, then a line for each action. It holds every hidden
@@ -275,7 +324,7 @@ func (r Record) AppendNotation(dst []byte) []byte {
 	if r.Start != (State{}) {
 		start = r.Start.Notation()
 	}
-	return notation.AppendRecord(dst, notationVersion, Revision, r.Rules.String(), start, r.Tags, r.Actions, r.Comments)
+	return notation.AppendRecord(dst, notationVersion, r.Rules.Revision(), r.Rules.String(), start, r.Tags, r.Actions, r.Comments)
 }
 
 // AppendText is like AppendNotation but returns an error if the result could not be parsed back.
@@ -321,11 +370,11 @@ func ParseRecord(text string) (Record, error) {
 }
 
 func parseRecord(text string) (r Record, err error) {
-	rules := func(text string) (seats, maxActions int, err error) {
+	rules := func(text string) (seats, maxActions int, revision string, err error) {
 		r.Rules, err = parseRules(text)
-		return NumSeats, r.Rules.MaxActions(), err
+		return NumSeats, r.Rules.MaxActions(), r.Rules.Revision(), err
 	}
-	r.Tags, r.Actions, r.Comments, err = notation.ReadRecord(text, notationVersion, revisions, rules, r.parseStart, parseAction)
+	r.Tags, r.Actions, r.Comments, err = notation.ReadRecordWithRevision(text, notationVersion, revisions, rules, r.parseStart, parseAction)
 	return r, err
 }
 

@@ -15,7 +15,7 @@ import (
 // It has five fields separated by spaces; everything else follows from them:
 //
 //	version   core7/1
-//	cycle     RGB or RBG, each color beats the next
+//	rules     as [Rules.String] writes them
 //	hands     of seat 0 and seat 1, locked cards included, as [Hand.String] writes them; - for an empty one
 //	locks     the colors that seat 0 and seat 1 have locked, - for none
 //	rounds    oldest first: what seat 0 and seat 1 played, after a colon what the loser discarded; - for no rounds
@@ -73,7 +73,7 @@ func (b board) appendHead(dst []byte) []byte {
 	if b.phase == 0 { // keep the zero State from parsing as the start of a match
 		return append(dst, "? "...)
 	}
-	return append(append(dst, b.rules.String()...), ' ')
+	return append(b.Rules().append(dst), ' ')
 }
 
 func appendLock(dst []byte, c Color) []byte {
@@ -149,7 +149,7 @@ func stateOf(r Rules, h holding, p pile) (s State, field int, err error) {
 	if h.hand(0).Len() > HandSize || h.hand(1).Len() > HandSize {
 		return s, handsField, parseError(0, cards.CodeState, "a hand has more than seven cards")
 	}
-	s, at, reason := rebuild(r, h, p)
+	s, at, reason := rebuild(r.pack(), h, p)
 	switch {
 	case reason != 0 && at < 0:
 		return s, handsField, parseError(0, cards.CodeState, "each hand and its cards in the pile must add up to seven")

@@ -50,12 +50,16 @@ func TestRules_With(t *testing.T) {
 	other := core7.Rules{Cycle: core7.RedBlueGreen}
 	for text, want := range map[string]core7.Rules{
 		`{}`: other, `{"cycle":null}`: other, `{"cycle":"red-green-blue"}`: core7.Default(),
+		`{"fewergrays":false}`: other, `{"fewergrays":true}`: {Cycle: other.Cycle, FewerGrays: true},
 	} {
 		read, err := other.With([]byte(text))
 		require.NoError(t, err, text)
 		require.Equal(t, want, read, text)
 	}
-	read, err := other.With([]byte(`{"rounds":1}`))
+	read, err := core7.Rules{FewerGrays: true}.With([]byte(`{"cycle":"red-blue-green"}`))
+	require.NoError(t, err)
+	require.Equal(t, "RBG,fewergrays", read.String())
+	read, err = other.With([]byte(`{"rounds":1}`))
 	require.ErrorAs(t, err, new(*core7.ParseError))
 	require.Equal(t, other, read)
 }

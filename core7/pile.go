@@ -34,6 +34,16 @@ func (p pile) colors(i int) (first, second, discarded Color) {
 	return Color(p & 7), Color(p >> 3 & 7), Color(p >> 6 & 7)
 }
 
+// graysPlayed returns the number of rounds in which a player played gray.
+func (p pile) graysPlayed(seat cards.Seat) (n int) {
+	for i := range p.count() {
+		if played, _ := p.round(i); played[seat] == Gray {
+			n++
+		}
+	}
+	return n
+}
+
 // roundOf returns a pile of one round.
 func roundOf(first, second, discarded Color) pile {
 	return pile(first) | pile(second)<<3 | pile(discarded)<<6

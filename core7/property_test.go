@@ -90,13 +90,18 @@ func firstClauseThatApplies(s core7.State) core7.Result {
 	if s.NumRounds() == 0 {
 		return core7.Result{}
 	}
-	var wins [2]int
+	var wins, grays [2]int
 	var final core7.Round
 	latestWinner := cards.Nobody // of the newest round that was no tie
 	for final = range s.Rounds() {
 		if winner := winnerByColor(s.Rules(), final.Played); winner != cards.Nobody {
 			wins[winner]++
 			latestWinner = winner
+		}
+		for seat, color := range final.Played {
+			if color == core7.Gray {
+				grays[seat]++
+			}
 		}
 	}
 	finalWinner := winnerByColor(s.Rules(), final.Played)
@@ -106,6 +111,7 @@ func firstClauseThatApplies(s core7.State) core7.Result {
 	threeWins := onlySeat(wins[0] == 3, wins[1] == 3)
 	onlyHolder := onlySeat(hasCards[0], hasCards[1])
 	notGray := onlySeat(final.Played[0] != core7.Gray, final.Played[1] != core7.Gray)
+	fewerGrays := onlySeat(grays[0] < grays[1], grays[1] < grays[0])
 	switch {
 	case threeWins != cards.Nobody:
 		return core7.Result{By: core7.C10, Winner: threeWins, Wins: wins}
@@ -119,6 +125,8 @@ func firstClauseThatApplies(s core7.State) core7.Result {
 		return core7.Result{By: core7.C14, Winner: notGray, Wins: wins}
 	case latestWinner != cards.Nobody:
 		return core7.Result{By: core7.C15, Winner: latestWinner, Wins: wins}
+	case s.Rules().FewerGrays && fewerGrays != cards.Nobody: // after seven ties, every chosen card has been played
+		return core7.Result{By: core7.C15, Winner: fewerGrays, Wins: wins}
 	}
 	return core7.Result{By: core7.C16, Winner: cards.Nobody, Wins: wins}
 }
@@ -230,7 +238,7 @@ func checkMatches(t *testing.T, property func(*rapid.T, core7.Record)) {
 	checkGenerated(t, "Case", func(pick func(int) int) (core7.Record, error) { return core7test.Case(pick), nil }, property)
 	for _, clause := range []core7.Clause{core7.C10, core7.C11, core7.C13, core7.C14, core7.C15, core7.C16} {
 		checkGenerated(t, clause.String(), func(pick func(int) int) (core7.Record, error) {
-			return core7test.Ending(core7.Rules{Cycle: core7.Cycle(pick(2))}, clause, pick)
+			return core7test.Ending(pickRules(pick), clause, pick)
 		}, property)
 	}
 }

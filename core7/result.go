@@ -4,6 +4,8 @@ import "github.com/cardverse/rules/cards"
 
 // Result is the outcome of a match. If By is 0, the match is not over and Winner is meaningless. Package
 // examples/narrate describes a Result in words.
+//
+// A win by Rules.FewerGrays is reported as C15 with no Round Wins, which is impossible otherwise.
 type Result struct {
 	Winner cards.Seat // the winner of the match, or cards.Nobody for a draw (C16)
 	By     Clause     // the clause that decided: C10, C11, C13, C14, C15 or C16; 0 while nothing is decided
@@ -62,11 +64,29 @@ func (b board) tiebreak() (winner cards.Seat, by Clause) {
 			return w, C15
 		}
 	}
+	if w := b.winnerByFewerGrays(); w != cards.Nobody {
+		return w, C15
+	}
 	return cards.Nobody, C16
 }
 
-// reachable reports whether a match can end with this result. The loser of each round discards, so the seat with more
-// wins has more cards left.
+// winnerByFewerGrays returns the seat that chose fewer grays, or Nobody if the numbers are equal or the option is off.
+// Every round must have been a tie, so that each seat has played all the cards that it chose.
+func (b board) winnerByFewerGrays() cards.Seat { // C15
+	if !b.Rules().FewerGrays {
+		return cards.Nobody
+	}
+	switch grays0, grays1 := b.pile.graysPlayed(0), b.pile.graysPlayed(1); {
+	case grays0 < grays1:
+		return 0
+	case grays1 < grays0:
+		return 1
+	}
+	return cards.Nobody
+}
+
+// reachable reports whether a match can end with this result under some rules. The loser of each round discards, so the
+// seat with more wins has more cards left.
 func (r Result) reachable() bool {
 	if r.Draw() {
 		return r == Result{cards.Nobody, C16, [NumSeats]int{}}
@@ -79,10 +99,8 @@ func (r Result) reachable() bool {
 		return won < winsNeeded && won > lost
 	case C13: // the loser of the final round may have had nothing to discard
 		return won < winsNeeded && won > 0 && (won == lost || won == lost+1)
-	case C14:
+	case C14, C15:
 		return won < winsNeeded && won == lost
-	case C15:
-		return won < winsNeeded && won == lost && won > 0
 	}
 	return false
 }

@@ -1,24 +1,9 @@
 package core7
 
 import (
-	"slices"
-
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/cards/notation"
 )
-
-// Revision is the version of the official rules that this package implements. They are unnumbered, so this project
-// calls them 1.0.0.
-const Revision = "1.0.0"
-
-// revisions lists all released revisions of the rules text, oldest first. Records of every revision must stay readable
-// and replay under their own rules, so a change in a later revision becomes a field of [Rules] whose zero value selects
-// the earlier behavior.
-var revisions = []string{Revision}
-
-// Revisions returns a new slice of all supported revisions of the official rules, oldest first. Use it to check whether
-// a stored match can be replayed.
-func Revisions() []string { return slices.Clone(revisions) }
 
 // NumSeats is the number of players: seats 0 and 1 (C1).
 const NumSeats = 2
@@ -32,14 +17,17 @@ const winsNeeded = 3
 // Rules are the options of a match. The zero Rules are the default ones.
 type Rules struct {
 	Cycle Cycle // which cycle color beats which
+
+	// FewerGrays adds the tiebreak of the official rules 1.1.0: a match that would be a draw goes to the seat that chose
+	// fewer grays (C15).
+	FewerGrays bool
 }
 
-// Cycle is the direction in which the cycle colors beat each other (C2). The official rules do not specify it. It works
-// with flag.TextVar.
+// Cycle is the direction in which the cycle colors beat each other (C2). It works with flag.TextVar.
 type Cycle uint8
 
 const (
-	// RedGreenBlue, the default: red beats green, green beats blue, blue beats red.
+	// RedGreenBlue, the default and the official cycle: red beats green, green beats blue, blue beats red.
 	RedGreenBlue Cycle = iota
 	// RedBlueGreen: red beats blue, blue beats green, green beats red.
 	RedBlueGreen
@@ -66,7 +54,7 @@ func ParseCycle(name string) (Cycle, error) {
 	return c, notation.Locate(err, name)
 }
 
-// Default returns the default rules: [RedGreenBlue].
+// Default returns the default rules, which are the official rules 1.0.0: [RedGreenBlue], without FewerGrays.
 func Default() Rules { return Rules{} }
 
 // Validate reports [ErrCycle] for an unknown cycle.
@@ -88,39 +76,6 @@ func (r Rules) Beats(a, b Color) bool { // C2, C5
 		a, b = b, a
 	}
 	return a != Gray && b != Gray && a.Valid() && b.Valid() && (a%3)+1 == b
-}
-
-// winner returns the seat that wins a round by color, or Nobody for a tie.
-func (r Rules) winner(played [NumSeats]Color) cards.Seat { // C5
-	return r.winnerOf(played[0], played[1])
-}
-
-// winnerOf is like winner, but its arguments stay in registers, which an array does not.
-func (r Rules) winnerOf(first, second Color) cards.Seat { return winners[r.Cycle&1][first&7][second&7] }
-
-// loser returns the seat that loses a round by color, or Nobody for a tie.
-func (r Rules) loser(played [NumSeats]Color) cards.Seat {
-	return winners[r.Cycle&1][played[1]&7][played[0]&7]
-}
-
-// winners is a lookup table, built from Beats, of the winner of a round by cycle and by both seats' colors.
-var winners = listWinners()
-
-func listWinners() (list [numCycles][8][8]cards.Seat) {
-	for cycle := range numCycles {
-		for first := range Color(8) {
-			for second := range Color(8) {
-				list[cycle][first][second] = cards.Nobody
-				if (Rules{cycle}).Beats(first, second) {
-					list[cycle][first][second] = 0
-				}
-				if (Rules{cycle}).Beats(second, first) {
-					list[cycle][first][second] = 1
-				}
-			}
-		}
-	}
-	return list
 }
 
 // other returns the opponent's seat.

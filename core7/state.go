@@ -25,7 +25,7 @@ type State struct {
 // state, and stored to keep queries fast.
 type board struct {
 	pile  pile
-	rules Rules
+	rules packedRules
 	phase Phase
 	wins  wins
 }
@@ -64,14 +64,14 @@ func New(r Rules) (State, error) {
 	if err := r.Validate(); err != nil {
 		return State{}, err
 	}
-	return State{board: board{rules: r, phase: Choosing}}, nil
+	return State{board: board{rules: r.pack(), phase: Choosing}}, nil
 }
 
 // isPlayer reports whether a seat is one of the two players.
 func isPlayer(seat cards.Seat) bool { return uint8(seat) < NumSeats }
 
 // Rules returns the rules of the match.
-func (b board) Rules() Rules { return b.rules }
+func (b board) Rules() Rules { return b.rules.unpack() }
 
 // Phase returns the current phase.
 func (b board) Phase() Phase { return b.phase }

@@ -57,7 +57,7 @@ func (y symmetry) seat(seat cards.Seat) cards.Seat {
 func (y symmetry) rules(r core7.Rules) core7.Rules {
 	after := [...]core7.Color{core7.Red: core7.Green, core7.Green: core7.Blue, core7.Blue: core7.Red}
 	if y.colors[core7.Green] != after[y.colors[core7.Red]] {
-		return core7.Rules{Cycle: core7.RedBlueGreen - r.Cycle}
+		r.Cycle = core7.RedBlueGreen - r.Cycle
 	}
 	return r
 }
@@ -119,8 +119,7 @@ func (y symmetry) state(t require.TestingT, s core7.State) core7.State {
 	if rounds == nil {
 		rounds = []string{"-"}
 	}
-	cycle := map[core7.Cycle]string{core7.RedGreenBlue: "RGB", core7.RedBlueGreen: "RBG"}[y.rules(s.Rules()).Cycle]
-	text := fmt.Sprintf("core7/1 %v %v/%v %v/%v %v", cycle, hands[0], hands[1], locks[0], locks[1], strings.Join(rounds, ","))
+	text := fmt.Sprintf("core7/1 %v %v/%v %v/%v %v", y.rules(s.Rules()), hands[0], hands[1], locks[0], locks[1], strings.Join(rounds, ","))
 	image, err := core7.ParseState(text)
 	require.NoError(t, err, "%v under %v: %v", s.Notation(), y, text)
 	return image

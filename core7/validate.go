@@ -16,7 +16,7 @@ func (s State) Validate() error {
 	if s == (State{}) {
 		return ErrInvalid
 	}
-	if err := s.rules.Validate(); err != nil {
+	if err := s.Rules().Validate(); err != nil {
 		return err
 	}
 	for seat := range cards.Seat(NumSeats) {
@@ -69,7 +69,7 @@ func (s State) phaseClause() Clause {
 // rebuild replays the match that led to these hands, locks and rounds. If there is none, it returns the reason and the
 // index of the offending round: -1 for the hands, or the number of rounds for the locks. The colors played must be
 // valid.
-func rebuild(r Rules, h holding, p pile) (s State, at int, reason Reason) {
+func rebuild(r packedRules, h holding, p pile) (s State, at int, reason Reason) {
 	s = State{board: board{rules: r, phase: Choosing}}
 	rounds := min(p.count(), HandSize)
 	var spent [NumSeats]Hand // at most two cards per round, so no count overflows

@@ -168,7 +168,10 @@ func TestValidate_RulesAndTheZeroState(t *testing.T) {
 	s, err := ParseState("core7/1 RGB RRRGBBX/GGGGBBX -/- -")
 	require.NoError(t, err)
 	for n := 2; n < 256; n++ {
-		s.rules.Cycle = Cycle(n)
+		s.rules = packedRules(n)
+		if s.rules&cycleBits < packedRules(numCycles) {
+			continue // a valid cycle with an option
+		}
 		require.Equal(t, error(ErrCycle), s.Validate())
 	}
 	s.phase = Over + 1

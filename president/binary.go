@@ -52,6 +52,7 @@ func (r *Record) parseHeader(h compact.Header) (start State, seats, maxActions i
 func binaryCodec() compact.Codec[State, Action] {
 	return compact.Codec[State, Action]{
 		Game: gameName, Revisions: revisions, ParseAction: ParseAction,
+		RevisionOf: func(s State) string { return s.Rules().Revision() },
 		Undealt: func(s State) (cards.Set, int) {
 			switch {
 			case s.phase != Dealing:

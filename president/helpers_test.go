@@ -14,6 +14,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/cardverse/rules/ai/gametest"
+	"github.com/cardverse/rules/ai/gametest/testdata/optiontest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/president"
 	"github.com/cardverse/rules/president/presidenttest"
@@ -480,7 +481,12 @@ func rapidPick(t *rapid.T) func(n int) int {
 	return func(n int) int { return rapid.IntRange(0, n-1).Draw(t, "pick") }
 }
 
-func drawRules(t *rapid.T) president.Rules { return presidenttest.Rules(rapidPick(t)) }
+// pickRules generates rules with any options, including those that the kit never draws.
+func pickRules(pick func(n int) int) president.Rules {
+	return optiontest.Draw(presidenttest.Rules(pick), pick)
+}
+
+func drawRules(t *rapid.T) president.Rules { return pickRules(rapidPick(t)) }
 
 // drawMatch draws a complete match, biased toward rare situations.
 func drawMatch(t *rapid.T) president.Record {

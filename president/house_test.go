@@ -8,6 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/cardverse/rules/ai/gametest/testdata/optiontest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/president"
 	"github.com/cardverse/rules/president/presidenttest"
@@ -229,7 +230,7 @@ func houseCombinations(pick func(n int) int) (list []president.Rules) {
 			}
 		}
 	}
-	return list
+	return optiontest.Combinations(list...)
 }
 
 // Under every combination of the house rules, the engine agrees with the model, each position is valid and round-trips

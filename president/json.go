@@ -334,7 +334,7 @@ func (r Record) MarshalJSON() ([]byte, error) {
 func (r Record) write(w *wire.Writer) {
 	w.Grow(512 + 40*len(r.Actions)) // enough for a typical record
 	w.Open()
-	w.Head(jsonVersion, gameName, Revision, r.Tags)
+	w.Head(jsonVersion, gameName, r.Rules.Revision(), r.Tags)
 	r.Rules.write(w.Name("rules"))
 	if r.Start != (State{}) {
 		w.Name("start").String(r.Start.Notation())
@@ -352,7 +352,7 @@ func (r *Record) UnmarshalJSON(data []byte) error {
 
 func readRecord(o *wire.Object) (Record, error) {
 	o.Head(jsonVersion, gameName, revisions)
-	r := Record{Rules: wire.Member(o, "rules", readRules)}
+	r := Record{Rules: readRecordRules(o)}
 	r.Tags, r.Actions = o.Tags(r.Rules.Players), wire.Actions(o, r.Rules.MaxActions(), readAction)
 	if o.Has("start") {
 		if invalid, ok := errors.AsType[*ParseError](r.parseStart(o.String("start"))); ok {
@@ -363,9 +363,16 @@ func readRecord(o *wire.Object) (Record, error) {
 	return r, o.Close()
 }
 
+// readRecordRules reads the rules of a record or transcript, and checks that the document names their revision.
+func readRecordRules(o *wire.Object) Rules {
+	r := wire.Member(o, "rules", readRules)
+	o.Revision(r.Revision())
+	return r
+}
+
 func (t Transcript) write(w *wire.Writer) {
 	w.Open()
-	w.Head(jsonVersion, gameName, Revision, t.Tags)
+	w.Head(jsonVersion, gameName, t.Rules.Revision(), t.Tags)
 	t.Rules.write(w.Name("rules"))
 	if t.Start != (View{}) {
 		t.Start.write(w.Name("start"))
@@ -387,7 +394,7 @@ func (t *Transcript) UnmarshalJSON(data []byte) error {
 
 func readTranscript(o *wire.Object) (Transcript, error) {
 	o.Head(jsonVersion, gameName, revisions)
-	t := Transcript{Rules: wire.Member(o, "rules", readRules), View: wire.Member(o, "view", readView)}
+	t := Transcript{Rules: readRecordRules(o), View: wire.Member(o, "view", readView)}
 	t.Tags = o.Tags(t.Rules.Players)
 	played := t.Rules
 	if t.Tags.Termination.Cause == cards.EndedEarly { // State.Finish lowers the number of rounds

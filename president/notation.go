@@ -431,7 +431,7 @@ func (r Record) AppendNotation(dst []byte) []byte {
 	if r.Start != (State{}) {
 		start = r.Start.Notation()
 	}
-	return notation.AppendRecord(dst, notationVersion, Revision, r.Rules.String(), start, r.Tags, r.Actions, r.Comments)
+	return notation.AppendRecord(dst, notationVersion, r.Rules.Revision(), r.Rules.String(), start, r.Tags, r.Actions, r.Comments)
 }
 
 // AppendText is like AppendNotation but returns an error if the result could not be parsed back.
@@ -477,11 +477,11 @@ func ParseRecord(text string) (Record, error) {
 }
 
 func parseRecord(text string) (r Record, err error) {
-	rules := func(text string) (seats, maxActions int, err error) {
+	rules := func(text string) (seats, maxActions int, revision string, err error) {
 		r.Rules, err = parseRules(text)
-		return r.Rules.Players, r.Rules.MaxActions(), err
+		return r.Rules.Players, r.Rules.MaxActions(), r.Rules.Revision(), err
 	}
-	r.Tags, r.Actions, r.Comments, err = notation.ReadRecord(text, notationVersion, revisions, rules, r.parseStart, parseAction)
+	r.Tags, r.Actions, r.Comments, err = notation.ReadRecordWithRevision(text, notationVersion, revisions, rules, r.parseStart, parseAction)
 	return r, err
 }
 

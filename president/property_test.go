@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"github.com/cardverse/rules/ai/gametest/testdata/optiontest"
 	"github.com/cardverse/rules/ai/gametest/testdata/rapidtest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/president"
@@ -310,6 +311,11 @@ func TestProperty_EndsWithinBound(t *testing.T) {
 // of the situations, which random play rarely reaches, has a subtest of its own under the official rules.
 func checkMatches(t *testing.T, property func(*rapid.T, president.Record), situations ...presidenttest.Situation) {
 	checkGenerated(t, "Case", func(pick func(int) int) (president.Record, error) { return presidenttest.Case(pick), nil }, property)
+	if len(optiontest.Combinations(president.Default(4))) > 1 {
+		checkGenerated(t, "LaterOptions", func(pick func(int) int) (president.Record, error) {
+			return presidenttest.Match(pickRules(pick), pick), nil
+		}, property)
+	}
 	for _, situation := range situations {
 		checkGenerated(t, situation.String(), func(pick func(int) int) (president.Record, error) {
 			return presidenttest.Situated(president.Rules{Players: 3 + pick(4), Rounds: 2, Revolution: true}, situation, pick)

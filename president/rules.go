@@ -1,23 +1,9 @@
 package president
 
 import (
-	"slices"
-
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/cards/notation"
 )
-
-// Revision is the version of the official rules that this package implements.
-const Revision = "1.1.0"
-
-// revisions lists all released revisions of the rules text, oldest first. Records of every revision must stay readable
-// and replay under their own rules, so a change in a later revision becomes a field of [Rules] whose zero value selects
-// the earlier behavior.
-var revisions = []string{Revision}
-
-// Revisions returns a new slice of all supported revisions of the official rules, oldest first. Use it to check whether
-// a stored match can be replayed.
-func Revisions() []string { return slices.Clone(revisions) }
 
 const (
 	// MinPlayers is the smallest number of players (P1).

@@ -157,6 +157,13 @@ func TestConformanceLoadingCore7(t *testing.T) {
 	c.text(loads, "whole match", "The binary form keeps the tags and the order of simultaneous actions.",
 		fragment{text: `[Seat0 "Zoë"] [Seat1 ""] [Date "2026"] [Status "finished"] [Seed "7"]`},
 		moves("1:choose=GGGBBXX 0:choose=RRRXXXX 0:lock=R 1:lock=G 1:discard=B 1:lock=G 0:lock=R 1:discard=X 1:lock=G 0:lock=R"))
+	empty := func(revision, rules string) string {
+		return withChecksum("\xf8" + literal(c.game) + "\x01" + literal(revision) + literal(rules) + "\x00\x00\x00")
+	}
+	const why = "A record names the oldest revision that can express its rules."
+	c.add(loads, "1.1.0 with fewergrays", why, "binary", empty("1.1.0", "RGB,fewergrays"))
+	c.add(cards.CodeVersion, "1.0.0 with fewergrays", why, "binary", empty("1.0.0", "RGB,fewergrays"))
+	c.add(cards.CodeVersion, "1.1.0 without fewergrays", why, "binary", empty("1.1.0", "RGB"))
 	checkLoading(t, c.game, core7.ParseRecord, next, c.vectors)
 }
 

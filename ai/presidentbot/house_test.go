@@ -10,6 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/cardverse/rules/ai"
+	"github.com/cardverse/rules/ai/gametest/testdata/optiontest"
 	"github.com/cardverse/rules/ai/presidentbot"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/president"
@@ -36,8 +37,8 @@ func chosenAction(t require.TestingT, level ai.Level, seed uint64, v president.V
 func TestH5_KeepsASafeCard(t *testing.T) {
 	require.Equal(t, "0:pass", chosenAction(t, ai.Hard, 1, savedView(t, 1)).String())
 	tempted := 0
-	withPenalty := func(n int, pick func(int) int) president.Rules {
-		r := randomRules(n, pick)
+	withPenalty := func(_ int, pick func(int) int) president.Rules {
+		r := optiontest.Draw(presidenttest.Rules(pick), pick)
 		r.Penalty, r.Revolution = true, false
 		return r
 	}
@@ -117,7 +118,7 @@ func TestEndgames(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		random := rand.New(rand.NewPCG(rapid.Uint64().Draw(t, "seed"), 0))
 		for checked := 0; checked < 10; {
-			rules := presidenttest.Rules(random.IntN)
+			rules := optiontest.Draw(presidenttest.Rules(random.IntN), random.IntN)
 			rules.Rounds = 1
 			s, _ := president.New(rules)
 			for _, a := range s.Shuffled(random.IntN) {

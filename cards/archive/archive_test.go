@@ -16,6 +16,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"github.com/cardverse/rules/ai/gametest/testdata/optiontest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/cards/archive"
 	"github.com/cardverse/rules/core7"
@@ -110,7 +111,7 @@ func TestRoundTrip(t *testing.T) {
 		var want, got []president.Record
 		text := ""
 		for range 4 {
-			r := presidenttest.Random(presidenttest.Rules(pick), pick)
+			r := presidenttest.Random(optiontest.Draw(presidenttest.Rules(pick), pick), pick)
 			r.Actions, r.Comments = r.Actions[:9], cards.Comments{{Action: 7 + pick(2), Text: tricky.Draw(t, "comment")}}
 			if pick(3) == 0 {
 				r.Actions, r.Comments = nil, nil

@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"github.com/cardverse/rules/ai/gametest/testdata/optiontest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/core7"
 	"github.com/cardverse/rules/core7/core7test"
@@ -61,7 +62,7 @@ func TestRoundTrip(t *testing.T) {
 		core7Record.Actions[0], core7Record.Actions[1] = core7Record.Actions[1], core7Record.Actions[0]
 		roundTrip(t, core7Record)
 
-		r := presidenttest.Match(presidenttest.Rules(pick), pick)
+		r := presidenttest.Match(optiontest.Draw(presidenttest.Rules(pick), pick), pick)
 		r.Tags.Event = rapid.String().Draw(t, "event")
 		roundTrip(t, r)
 		n := rapid.IntRange(0, len(r.Actions)-1).Draw(t, "start")

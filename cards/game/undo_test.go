@@ -8,6 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/cardverse/rules/ai/gametest/testdata/optiontest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/cards/game"
 	"github.com/cardverse/rules/core7"
@@ -141,7 +142,7 @@ func TestUndo_Submissions(t *testing.T) {
 		})
 	}
 	for range 60 {
-		rules := presidenttest.Rules(pick)
+		rules := optiontest.Draw(presidenttest.Rules(pick), pick)
 		rules.Rounds = 2
 		h, err := presidenttest.Random(rules, pick).Host()
 		require.NoError(t, err)

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/cardverse/rules/ai/gametest/testdata/optiontest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/cards/game"
 	"github.com/cardverse/rules/core7"
@@ -170,7 +171,7 @@ func TestUpdate_UnreliableNetwork(t *testing.T) {
 	}
 	random, counts := rand.New(rand.NewPCG(1, 2)), map[string]int{}
 	for range 60 {
-		host, err := core7.NewHost(core7.Rules{Cycle: core7.Cycle(random.IntN(2))})
+		host, err := core7.NewHost(optiontest.Draw(core7.Rules{Cycle: core7.Cycle(random.IntN(2))}, random.IntN))
 		require.NoError(t, err)
 		n := network[core7.State, core7.View, core7.Action, core7.Event, core7.Observation]{t: t, random: random, host: host, counts: counts}
 		n.run(100)
@@ -179,7 +180,7 @@ func TestUpdate_UnreliableNetwork(t *testing.T) {
 
 	clear(counts)
 	for range 30 {
-		rules := presidenttest.Rules(random.IntN)
+		rules := optiontest.Draw(presidenttest.Rules(random.IntN), random.IntN)
 		rules.Rounds = 3
 		host, err := president.NewHost(rules)
 		require.NoError(t, err)

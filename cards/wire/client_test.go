@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"github.com/cardverse/rules/ai/gametest/testdata/optiontest"
 	"github.com/cardverse/rules/ai/gametest/testdata/rapidtest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/cards/game"
@@ -156,7 +157,7 @@ func slotsIn(x any, put func(any)) []slot {
 
 var (
 	core7Client = clientProperty(func(t *rapid.T) (*core7.Host, func(cards.Seat) (core7.Transcript, error)) {
-		rules := core7.Rules{Cycle: core7.Cycle(rapid.IntRange(0, 1).Draw(t, "cycle"))}
+		rules := rapid.SampledFrom(optiontest.Combinations(core7.Default(), core7.Rules{Cycle: core7.RedBlueGreen})).Draw(t, "rules")
 		record := core7test.Match(rules, func(n int) int { return rapid.IntRange(0, n-1).Draw(t, "pick") })
 		record.Actions = record.Actions[:rapid.IntRange(0, len(record.Actions)).Draw(t, "moment")]
 		h, err := record.Host()

@@ -13,6 +13,7 @@ import (
 // each such pair with a probability of at least 95%.
 //
 // Case calls pick four times, so a testing library has few draws to print. Shrink a failing case with [Minimize].
+// It never sets FewerGrays; pass rules with that option to [Match] or [Ending].
 func Case(pick func(n int) int) core7.Record { return restrictedCase(nil, pick) }
 
 // candidates is the number of matches generated for each case, of which one is kept.

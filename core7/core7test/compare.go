@@ -28,7 +28,7 @@ type Engine struct {
 	Notation func() string       // as core7.State.Notation
 
 	// Sees returns the cards that a seat is shown of its opponent's hand, including a locked one: in its view, and in its
-	// messages about the last action. There must be none (C18).
+	// messages about the last action. There must be none (C18). It is not called once the match is over.
 	Sees func(cards.Seat) core7.Hand
 	// Events returns any of the events that the last action or both choices caused, in any order. Each needs its Kind and Seat;
 	// Color, Number, Round and Result are compared unless they are zero.
@@ -51,6 +51,7 @@ type Comparison struct {
 	// FromBeginning makes Start get only states before hands are chosen, so that it needs nothing but their Rules.
 	FromBeginning bool
 	// Rules, if set, replaces generated rules with ones that the engine supports. It must return those unchanged.
+	// Generated rules never have FewerGrays; to test that option, set it here.
 	Rules func(core7.Rules) core7.Rules
 	// Ignore, if set, selects illegal actions that the engine is known to allow. They are not tried, and may be listed as legal.
 	Ignore func(s core7.State, a core7.Action) bool
@@ -189,7 +190,7 @@ func (e Engine) seatOutputs(s core7.State, clause core7.Clause) (list outputList
 		if e.Wins != nil {
 			list.add("Wins", seat, e.Wins(seat), s.Wins(seat), core7.C5)
 		}
-		if e.Sees != nil {
+		if e.Sees != nil && s.Phase() != core7.Over {
 			list.add("Sees", seat, e.Sees(seat), core7.Hand{}, core7.C18)
 		}
 		if e.Hand != nil {

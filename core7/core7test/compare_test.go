@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/cardverse/rules/ai/gametest"
+	"github.com/cardverse/rules/ai/gametest/testdata/optiontest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/core7"
 	"github.com/cardverse/rules/core7/core7test"
@@ -34,7 +35,14 @@ var modelComparison = core7test.Comparison{FromBeginning: true, Thorough: true, 
 }}
 
 func TestModel_Comparison(t *testing.T) {
-	require.NoError(t, modelComparison.Run(100, rand.New(rand.NewPCG(1, 2)).IntN))
+	for _, later := range optiontest.Combinations(core7.Default()) {
+		c := modelComparison
+		c.Rules = func(r core7.Rules) core7.Rules {
+			later.Cycle = r.Cycle
+			return later
+		}
+		require.NoError(t, c.Run(100, rand.New(rand.NewPCG(1, 2)).IntN))
+	}
 }
 
 // stateEngine returns an Engine backed by s.
@@ -219,4 +227,19 @@ func TestComparison_EventDetails(t *testing.T) {
 		}
 	}}
 	require.Regexp(t, `revealed=\w\w, whose winner, round or other details are wrong`, c.Run(1, rand.New(rand.NewPCG(3, 4)).IntN))
+}
+
+// An engine may show both hands once the match is over, as the original does.
+func TestComparison_SeesAfterTheMatch(t *testing.T) {
+	c := core7test.Comparison{Start: func(s core7.State) core7test.Engine {
+		e := stateEngine(&s)
+		e.Sees = func(seat cards.Seat) core7.Hand {
+			if s.Phase() == core7.Over {
+				return s.Hand(1 - seat)
+			}
+			return core7.Hand{}
+		}
+		return e
+	}}
+	require.NoError(t, c.Run(20, rand.New(rand.NewPCG(1, 2)).IntN))
 }

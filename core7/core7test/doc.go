@@ -28,10 +28,11 @@
 //
 //	go test ./core7/core7test -run '^TestExhaustive$' -exhaustive
 //
-// walks all 843,185,689 nodes and 239,500,096 matches of the default cycle, with the lower seat acting first. It checks
+// walks all 843,185,689 nodes and 239,500,096 matches of the default rules, with the lower seat acting first. It checks
 // card conservation at every node, the result of every match against an independent statement of C10 to C16, and the
 // number of matches that each clause decides against a combinatorial count. With or without the flag, it checks the
-// 991,552 matches of each cycle that open with two rounds of gray against gray; with -short, those that open with three.
+// 991,552 matches that open with two rounds of gray against gray, under the default rules and under each option; with
+// -short, those that open with three.
 //
 // # Choices
 //

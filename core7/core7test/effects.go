@@ -29,6 +29,11 @@ const (
 	loserWonFirst                      // C15: the loser of the match won the first such round
 	onlyTiesBefore                     // C16: the match ends, and all earlier rounds were ties
 
+	// These occur only under FewerGrays.
+	graysDecide    // C15: the seat with fewer grays wins
+	equalGrays     // C16: the match is still a draw
+	graysOverruled // C14, C15: the seat with fewer grays loses after a final tie
+
 	numEffects = iota
 )
 
@@ -36,7 +41,7 @@ var effectName = [numEffects]string{
 	"the other cycle", "seat 1 locks first", "seat 0 wins the round", "seat 1 wins the round", "a tie of one color", "one gray card",
 	"two gray cards", "a discard", "a third Round Win", "the round's winner has no cards", "the round's loser has no cards",
 	"one empty hand", "two empty hands", "the match's loser won the latest earlier round", "the match's loser won the first round",
-	"only ties before",
+	"only ties before", "fewer grays win", "equally many grays", "the match's loser chose fewer grays",
 }
 
 // when returns e if the condition holds, and otherwise no effects.
@@ -71,8 +76,24 @@ func effectsOf(before core7.State, a core7.Action, after core7.State) effects {
 	}
 	if result, over := after.Result(); over {
 		e |= onlyTiesBefore.when(latest == cards.Nobody) | (loserWonLatest.when(latest != result.Winner) | loserWonFirst.when(first != result.Winner)).when(latest != cards.Nobody)
+		e |= fewerGraysEffect(after, result)
 	}
 	return e
+}
+
+// fewerGraysEffect returns the part that Rules.FewerGrays had in the result of a match.
+func fewerGraysEffect(end core7.State, result core7.Result) effects {
+	switch {
+	case !end.Rules().FewerGrays || result.By < core7.C14:
+		return 0
+	case result.Draw():
+		return equalGrays
+	case result.By == core7.C15 && end.Wins(result.Winner) == 0:
+		return graysDecide
+	case result.Winner == 0:
+		return graysOverruled.when(extraGrays(end) > 0)
+	}
+	return graysOverruled.when(extraGrays(end) < 0)
 }
 
 // names lists the names of the effects.

@@ -32,8 +32,9 @@ func TestExhaustive(t *testing.T) {
 	if testing.Short() {
 		ties = 3
 	}
-	for cycle := range beats {
-		verifyMatches(t, core7.Rules{Cycle: core7.Cycle(cycle)}, ties)
+	verifyMatches(t, core7.Default(), ties)
+	for _, rules := range gametest.Options(core7.Default()) {
+		verifyMatches(t, rules, ties)
 	}
 	if *exhaustive {
 		nodes, matches := verifyMatches(t, core7.Default(), 0)
@@ -59,7 +60,7 @@ func verifyMatches(t *testing.T, rules core7.Rules, ties int) (nodes, matches ui
 			return nil
 		}
 		got, _ := s.Result()
-		if want, extra := referee(&beats[rules.Cycle], path[2:]); got != want || extra != 0 {
+		if want, extra := referee(rules, path[:2], path[2:]); got != want || extra != 0 {
 			return fmt.Errorf("got result %+v, want %+v after action %d", got, want, len(path)-extra)
 		}
 		shards[colorCounts(path[1].Hand())%uint64(len(shards))][got.By].Add(1)
@@ -75,6 +76,10 @@ func verifyMatches(t *testing.T, rules core7.Rules, ties int) (nodes, matches ui
 		}
 	}
 	_, want := countFromRules(core7.HandSize - ties)
+	if rules.FewerGrays {
+		draws := countEqualGrayDraws(core7.HandSize - ties)
+		want[core7.C15], want[core7.C16] = want[core7.C15]+want[core7.C16]-draws, draws
+	}
 	require.Equal(t, want, got)
 	t.Logf("%v, %d opening ties: %d nodes, %d matches", rules, ties, nodes, matches)
 	return nodes, matches
@@ -112,7 +117,9 @@ var beats = [2][core7.Gray + 1]core7.Color{
 
 // referee implements C5 to C16 without using the engine. It returns the result of a sequence of locks and discards, or the
 // zero Result if the match is undecided, and the number of actions that follow the end of the match.
-func referee(beats *[core7.Gray + 1]core7.Color, actions []core7.Action) (result core7.Result, extra int) {
+func referee(rules core7.Rules, choices, actions []core7.Action) (result core7.Result, extra int) {
+	beats := &beats[rules.Cycle]
+	grays0, grays1 := choices[0].Hand().Count(core7.Gray), choices[1].Hand().Count(core7.Gray)
 	left, wins, lastWinner := [2]int{7, 7}, [2]int{}, cards.Nobody
 	for i := 0; i+2 <= len(actions); {
 		a, b := actions[i].Color(), actions[i+1].Color()
@@ -138,6 +145,8 @@ func referee(beats *[core7.Gray + 1]core7.Color, actions []core7.Action) (result
 			result.By, result.Winner = core7.C14, seat0If(b == core7.Gray)
 		case lastWinner != cards.Nobody:
 			result.By, result.Winner = core7.C15, lastWinner
+		case rules.FewerGrays && grays0 != grays1:
+			result.By, result.Winner = core7.C15, seat0If(grays0 < grays1)
 		default:
 			result.By, result.Winner = core7.C16, cards.Nobody
 		}
@@ -193,4 +202,20 @@ func countFromRules(size int) (nodes uint64, matches byClause) {
 	nodes = 1 + hands(size) + hands(size)*hands(size)
 	round(1, [2]int{size, size}, [2]int{})
 	return nodes, matches
+}
+
+// countEqualGrayDraws counts the sequences of ties that end with a round of one color, and in which both seats play
+// equally many grays. Of the ten tied pairs of colors, four are of one color, and three give each seat the only gray.
+func countEqualGrayDraws(rounds int) uint64 {
+	ways := map[int]uint64{0: 1} // by the difference in grays
+	for range rounds - 1 {
+		next := map[int]uint64{}
+		for difference, n := range ways {
+			next[difference-1] += 3 * n
+			next[difference] += 4 * n
+			next[difference+1] += 3 * n
+		}
+		ways = next
+	}
+	return 4 * ways[0]
 }

@@ -121,6 +121,8 @@ type position struct {
 	wins  [core7.NumSeats]int
 	last  cards.Seat // the winner of the last decisive round, or Nobody (C8, C15)
 	phase core7.Phase
+
+	extraGrays int // as extraGrays returns it, while that can decide the match (C15)
 }
 
 // positionOf returns the position of a state.
@@ -134,7 +136,22 @@ func positionOf(s core7.State) position {
 			p.last = round.Winner
 		}
 	}
+	if s.Rules().FewerGrays && p.last == cards.Nobody {
+		p.extraGrays = extraGrays(s)
+	}
 	return p
+}
+
+// extraGrays returns the number of grays that seat 0 chose, minus the number that seat 1 chose.
+func extraGrays(s core7.State) int {
+	chosen := [...]core7.Hand{s.Hand(0), s.Hand(1)}
+	for round := range s.Rounds() {
+		chosen[0], chosen[1] = chosen[0].With(round.Played[0]), chosen[1].With(round.Played[1])
+		if round.Discarded != 0 {
+			chosen[1-round.Winner] = chosen[1-round.Winner].With(round.Discarded)
+		}
+	}
+	return chosen[0].Count(core7.Gray) - chosen[1].Count(core7.Gray)
 }
 
 // reaches reports whether the target ending is reachable from a state with both hands chosen. Only the lowest pending
@@ -147,6 +164,9 @@ func (sr *search) reaches(s core7.State) bool {
 		return false
 	}
 	p := positionOf(s)
+	if sr.by == core7.C16 && p.extraGrays != 0 { // and, with FewerGrays, equally many grays
+		return false
+	}
 	if found, ok := sr.known[p]; ok {
 		return found
 	}
@@ -162,7 +182,7 @@ func (sr *search) reaches(s core7.State) bool {
 }
 
 // maxTries is the number of attempts to pick hands before falling back to a fixed pair that allows every ending. With
-// uniform picks, fewer than 1 in 300 calls fall back, for any ending.
+// uniform picks, fewer than 1 in 300 calls fall back, for any ending but a draw under FewerGrays, which needs equal grays.
 const maxTries = 12
 
 // pickHands returns actions that choose two hands from which the ending is reachable.

@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/cardverse/rules/ai/gametest/testdata/optiontest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/core7"
 	"github.com/cardverse/rules/core7/core7test"
@@ -15,7 +16,7 @@ import (
 // Ending reaches every ending with any pick function, and calls it a bounded number of times.
 func TestEnding(t *testing.T) {
 	for _, p := range pickers() {
-		for _, r := range cycles {
+		for _, r := range optiontest.Combinations(cycles...) {
 			for range p.runs {
 				requireFinished(t, r, core7test.Random(r, p.pick))
 				for _, by := range endings {

@@ -17,7 +17,7 @@ const FromBeginning Option = 1
 type match = gametest.Match[core7.State, core7.Action]
 
 // Minimize returns a small valid record for which fails is still true, usually a start position and one action. It cuts
-// off the actions after the failure, replaces those before it with a position, and prefers the default cycle. The same
+// off the actions after the failure, replaces those before it with a position, and prefers the default rules. The same
 // record and predicate give the same result.
 //
 // The result has no tags, termination or comments. If r does not fail without them, or has an illegal action, Minimize
@@ -54,17 +54,34 @@ func recordOf(m match) core7.Record {
 
 func minimize(m match, fromBeginning bool, fails func(match) bool) match {
 	return gametest.Minimize(m, fromBeginning, fails, func(m match, try func(match) bool) {
-		if m.Start.Rules() == core7.Default() {
-			return
+		for _, removeOption := range []func(match) match{withDefaultCycle, withoutFewerGrays} {
+			if simpler := removeOption(m); simpler.Start != m.Start && try(simpler) {
+				m = simpler
+			}
 		}
-		// Swapping green and blue turns one cycle into the other, and keeps every outcome (C17).
-		swap := strings.NewReplacer("G", "B", "B", "G").Replace
-		start, _ := core7.ParseState(swap(m.Start.Notation()))
-		c := match{Start: start, Players: m.Players}
-		for _, a := range m.Actions {
-			swapped, _ := core7.ParseAction(swap(a.String()))
-			c.Actions = append(c.Actions, swapped)
-		}
-		try(c)
 	})
+}
+
+// withDefaultCycle returns an equivalent match under the default cycle. Swapping green and blue turns one cycle into the
+// other, and keeps every outcome (C17).
+func withDefaultCycle(m match) match {
+	if m.Start.Rules().Cycle == core7.RedGreenBlue {
+		return m
+	}
+	swap := strings.NewReplacer("G", "B", "B", "G").Replace
+	start, _ := core7.ParseState(swap(m.Start.Notation()))
+	swapped := match{Start: start, Players: m.Players}
+	for _, a := range m.Actions {
+		a, _ = core7.ParseAction(swap(a.String()))
+		swapped.Actions = append(swapped.Actions, a)
+	}
+	return swapped
+}
+
+// withoutFewerGrays returns the same actions without that option, which changes only the result.
+func withoutFewerGrays(m match) match {
+	rules := m.Start.Rules()
+	rules.FewerGrays = false
+	m.Start, _ = core7.ParseState(strings.Replace(m.Start.Notation(), m.Start.Rules().String(), rules.String(), 1))
+	return m
 }

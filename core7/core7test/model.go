@@ -19,6 +19,7 @@ import (
 type Model struct {
 	rules  core7.Rules
 	chosen [2]bool          // whether each seat has chosen a hand (C3)
+	grays  [2]int           // the number of grays that each seat chose (C15)
 	hands  [2][]core7.Color // including a locked card, in the order red, green, blue, gray (C4)
 	locked [2][]core7.Color // the card locked for the coming round, if any (C4)
 	log    []modelRound     // all rounds, oldest first (C6)
@@ -74,9 +75,12 @@ func (m *Model) Notation() string {
 	if m == nil {
 		return ""
 	}
-	cycle := "RGB"
+	rules := "RGB"
 	if m.rules.Cycle == core7.RedBlueGreen {
-		cycle = "RBG"
+		rules = "RBG"
+	}
+	if m.rules.FewerGrays {
+		rules += ",fewergrays"
 	}
 	var rounds []string
 	for _, round := range m.log {
@@ -89,7 +93,7 @@ func (m *Model) Notation() string {
 	if len(rounds) == 0 {
 		rounds = []string{"-"}
 	}
-	return "core7/1 " + cycle + " " + letters(m.hands[0]) + "/" + letters(m.hands[1]) + " " +
+	return "core7/1 " + rules + " " + letters(m.hands[0]) + "/" + letters(m.hands[1]) + " " +
 		letters(m.locked[0]) + "/" + letters(m.locked[1]) + " " + strings.Join(rounds, ",")
 }
 
@@ -176,6 +180,7 @@ func (m *Model) Apply(a core7.Action) bool {
 	switch a.Kind() {
 	case core7.KindChoose: // C3
 		m.chosen[seat] = true
+		m.grays[seat] = a.Hand().Count(core7.Gray)
 		for _, color := range colors {
 			for range a.Hand().Count(color) {
 				m.hands[seat] = append(m.hands[seat], color)
@@ -278,6 +283,14 @@ func (m *Model) tiebreak() {
 			m.end(m.log[i].winner, core7.C15)
 			return
 		}
+	}
+	if m.rules.FewerGrays && m.grays[0] < m.grays[1] {
+		m.end(0, core7.C15) // C15: no round was decisive, and the seat chose fewer grays
+		return
+	}
+	if m.rules.FewerGrays && m.grays[1] < m.grays[0] {
+		m.end(1, core7.C15) // C15
+		return
 	}
 	m.end(cards.Nobody, core7.C16) // C16: every round was a tie
 }

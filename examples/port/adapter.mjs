@@ -7,7 +7,8 @@ function respond(request) {
   if (request.type === 'about') {
     game = games[request.game === 'president' ? 0 : 1];
     const reports = ['hands', 'legal', 'position', 'events', ...(request.game === 'president' ? ['sees', 'standings'] : [])];
-    return { rules: 'any', positions: true, strict: true, reports };
+    const rules = request.game === 'president' ? 'any' : { cycle: 'any', fewergrays: 'any' };
+    return { rules, positions: true, strict: true, reports };
   }
   if (request.type === 'start') {
     state = request.position ? game.parseState(request.position) : game.start(request.rules);

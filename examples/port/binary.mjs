@@ -15,7 +15,8 @@ import { RangeDecoder, RangeEncoder } from './range.mjs';
 /**
  * @typedef {object} GameFormat
  * @property {string} gameName
- * @property {string} revision
+ * @property {string[]} revisions
+ * @property {(rules: object) => string} revisionOf
  * @property {(rules: object) => string} rulesText
  * @property {(text: string) => object} parseRules
  * @property {(action: Action) => string} actionText
@@ -79,8 +80,9 @@ export function decodeRecord(game, notation, data) {
   if (data[0] !== marker) throw r.fault('another_form');
   if (!checksum(r.data).equals(data.subarray(-4))) throw r.fault('syntax');
   r.take(1);
-  if (r.string() !== game.gameName || r.number() !== version || r.string() !== game.revision)
-    throw r.fault('wrong_version');
+  if (r.string() !== game.gameName || r.number() !== version) throw r.fault('wrong_version');
+  const revision = r.string();
+  if (!game.revisions.includes(revision)) throw r.fault('wrong_version');
   const rulesText = r.string();
   const sections = r.number(511);
   const tags = decodeTags(r, sections);
@@ -90,6 +92,7 @@ export function decodeRecord(game, notation, data) {
 
   const rules = notation.readText(rulesText, 'rules', game.parseRules);
   const position = start && notation.parseStart(game, rules, start, () => r.at);
+  if (revision !== game.revisionOf(rules)) throw r.fault('wrong_version');
   const count = r.number(game.mostActions(rules) - illegal.length);
   notation.checkTags(tags, game.seats(rules).length, r.at);
   notation.checkComments(comments, count + illegal.length, r.at);
@@ -98,7 +101,7 @@ export function decodeRecord(game, notation, data) {
   return {
     v: 1,
     game: game.gameName,
-    revision: game.revision,
+    revision,
     tags,
     rules,
     ...(position ? { start: position } : {}),

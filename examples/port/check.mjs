@@ -137,7 +137,7 @@ function checkMatch(game, m) {
       {
         v: 1,
         game: game.gameName,
-        revision: game.revision,
+        revision: game.revisionOf(record.rules),
         tags: record.tags,
         rules: record.rules,
         observations: list.map(inner),

@@ -3,7 +3,7 @@
 
 import { fault } from './fault.mjs';
 import { nameOf } from './json.mjs';
-import { cutAction, cutFields, halfWidth, same, skip } from './text.mjs';
+import { cutAction, cutFields, halfWidth, same, skip, trimEnd } from './text.mjs';
 
 export const clauses = { C: 19 };
 
@@ -141,7 +141,11 @@ export function result(s) {
   const [gray0, gray1] = last.played.map((c) => c === 'gray');
   if (gray0 !== gray1) return won(gray0 ? 1 : 0, 'C14');
   const decisive = s.rounds.filter((r) => r.winner !== undefined).at(-1);
-  return decisive ? won(decisive.winner, 'C15') : won(null, 'C16');
+  if (decisive) return won(decisive.winner, 'C15');
+  // After seven ties, every chosen card has been played.
+  const [grays0, grays1] = players.map((seat) => s.rounds.filter((r) => r.played[seat] === 'gray').length);
+  if (s.rules.fewergrays && grays0 !== grays1) return won(grays0 < grays1 ? 0 : 1, 'C15');
+  return won(null, 'C16');
 }
 
 // legal lists the actions of a seat in their order; plays, the short list, is the same in this game.
@@ -219,15 +223,17 @@ export function notation(s) {
   );
   return [
     'core7/1',
-    cycles[s.rules.cycle],
+    rulesText(s.rules),
     s.hands.map(handText).join('/'),
     s.locks.map(lockText).join('/'),
     rounds.join(',') || '-',
   ].join(' ');
 }
 
-export const revision = '1.0.0';
-export const rulesText = (rules) => cycles[rules.cycle];
+export const revision = '1.0.0'; // of the default rules
+export const revisions = [revision, '1.1.0'];
+export const revisionOf = (rules) => (rules.fewergrays ? '1.1.0' : revision); // the oldest that can express the rules
+export const rulesText = (rules) => cycles[rules.cycle] + (rules.fewergrays ? ',fewergrays' : '');
 export const actionText = (a) =>
   `${a.seat}:${a.type}=` + (a.type === 'choose' ? handText(sorted(a.hand)) : letters[a.color]);
 
@@ -238,7 +244,11 @@ export const recordOrder = ['tags', 'rules']; // in which a record is read
 export const playersOf = () => 2;
 export const mostActions = () => 16; // C3: two choices, then one for each card
 
-export const readRules = (o) => ({ cycle: o.name('cycle', Object.keys(cycles)) });
+export function readRules(o) {
+  const rules = { cycle: o.name('cycle', Object.keys(cycles)) };
+  if (o.has('fewergrays') && o.bool('fewergrays')) rules.fewergrays = true;
+  return rules;
+}
 
 const types = ['choose', 'lock', 'discard'];
 
@@ -294,9 +304,19 @@ export function parseAction(text, at = 0) {
 }
 
 export function parseRules(text, at = 0) {
-  const cycle = Object.keys(cycles).find((name) => same(cycles[name], text));
-  if (!cycle) throw fault('unknown_value', at);
-  return { cycle };
+  const [first, ...options] = text.split(',');
+  const word = options.length > 0 ? trimEnd(first) : first;
+  const rules = { cycle: Object.keys(cycles).find((name) => same(cycles[name], word)) };
+  if (!rules.cycle) throw fault('unknown_value', at);
+  let place = at + first.length + 1;
+  for (const option of options) {
+    const start = skip(option, 0);
+    if (!same('fewergrays', trimEnd(option.slice(start)))) throw fault('unknown_value', place + start);
+    if (rules.fewergrays) throw fault('repeated_member', place + start);
+    rules.fewergrays = true;
+    place += option.length + 1;
+  }
+  return rules;
 }
 
 // parseState accepts exactly the positions that a match can reach: it plays the match again.

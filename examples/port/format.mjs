@@ -53,7 +53,7 @@ function typesOf(game) {
   const card = (x) => /^(3|4|5|6|7|8|9|10|V|D|R|A|2)[cdhs]$/.test(x);
   const cards = [card];
   const rules = c7
-    ? { cycle: oneOf('red-green-blue', 'red-blue-green') }
+    ? { cycle: oneOf('red-green-blue', 'red-blue-green'), 'fewergrays?': oneOf(true) }
     : {
         players: number(3, 6),
         rounds: number(1, 1000),

@@ -270,14 +270,18 @@ function formAt(input, at) {
 
 // readRecord reads a record of a game.
 export const readRecord = (game) => (o) => {
-  const record = { v: 1, game: game.gameName, revision: game.revision };
+  const record = { v: 1, game: game.gameName };
   for (const [name, want] of Object.entries(record)) {
     const got = name === 'v' ? o.int(name, 0, 2 ** 30) : o.string(name);
     if (got !== want) o.fail(name, 'wrong_version');
   }
+  record.revision = o.string('revision');
+  if (!game.revisions.includes(record.revision)) o.fail('revision', 'wrong_version');
   for (const name of game.recordOrder) {
-    if (name === 'rules') record.rules = o.object(name, game.readRules);
-    else record.tags = readTags(o, game.playersOf(record.rules));
+    if (name === 'rules') {
+      record.rules = o.object(name, game.readRules);
+      if (record.revision !== game.revisionOf(record.rules)) o.fail('revision', 'wrong_version');
+    } else record.tags = readTags(o, game.playersOf(record.rules));
   }
   const most = game.mostActions(record.rules);
   record.actions = o.list('actions').map((node, i) => {

@@ -562,7 +562,9 @@ export function notation(s) {
   return joined(fields, ' ');
 }
 
-export const revision = '1.1.0';
+export const revision = '1.1.0'; // of the default rules
+export const revisions = [revision];
+export const revisionOf = () => revision; // the oldest that can express the rules
 export const actionText = (a) => `${a.seat}:${a.type}` + (a.type === 'pass' ? '' : '=' + text(sorted(a.cards)));
 
 // ---- reading, with json.mjs and text.mjs

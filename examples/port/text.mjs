@@ -289,11 +289,12 @@ export function parseRecord(game, text) {
   const [named, revision, rules] = first;
   // A version that is not known comes before all else: it may write its tags in other ways.
   if (named && !same(named.value, game.gameName + '/1')) throw fault('wrong_version', named.at);
-  if (revision && revision.value !== game.revision) throw fault('wrong_version', revision.at);
+  if (revision && !game.revisions.includes(revision.value)) throw fault('wrong_version', revision.at);
   if (broken) throw broken;
   if (first.includes(undefined)) throw fault('missing_member', end);
-  const record = { v: 1, game: game.gameName, revision: game.revision };
+  const record = { v: 1, game: game.gameName, revision: revision.value };
   record.rules = game.parseRules(rules.value, rules.place);
+  if (record.revision !== game.revisionOf(record.rules)) throw fault('wrong_version', revision.at);
   const present = tags.filter((tag) => filled(tag.value) || !optional.includes(tag.name));
   const start = find(present, 'Start-Position', filled);
   if (start) {

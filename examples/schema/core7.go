@@ -21,6 +21,7 @@ func core7Game() Game {
 	p.rules = define("Rules", "The options of a match.", closed(
 		must("cycle", named(core7.RedGreenBlue, "unknown"),
 			"The color cycle: each color beats the next, and the last beats the first (C2)."),
+		may("fewergrays", Flag{}, "The tiebreak of revision 1.1.0: if the match would be a draw, the seat that chose fewer grays wins (C15)."),
 	))
 	p.result = p.describeResult()
 	p.describeActions()
@@ -51,7 +52,8 @@ func (p core7Parts) describeResult() *Definition {
 	return define("Result", "How a match ended.", oneOf("by",
 		define("Win", "A match that a player has won.", open(
 			must("winner", p.seat, "The winning seat."),
-			must("by", clauses(core7.C10, core7.C11, core7.C13, core7.C14, core7.C15), "The clause that decided."),
+			must("by", clauses(core7.C10, core7.C11, core7.C13, core7.C14, core7.C15),
+				"The clause that decided. C15 with no Round Wins is a win by fewer grays."),
 			must("wins", wins, "Round Wins by seat."),
 		)),
 		define("Draw", "A draw: every round was a tie.", open(

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/cardverse/rules/ai/gametest"
+	"github.com/cardverse/rules/ai/gametest/testdata/optiontest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/core7"
 	"github.com/cardverse/rules/core7/core7test"
@@ -54,9 +55,9 @@ func TestOptions(t *testing.T) {
 	pick := rand.New(rand.NewPCG(3, 4)).IntN
 	games := Games()
 	v := newValidator(t, games[0])
-	for _, cycle := range []core7.Cycle{core7.RedGreenBlue, core7.RedBlueGreen} {
+	for _, rules := range optiontest.Combinations(core7.Default(), core7.Rules{Cycle: core7.RedBlueGreen}) {
 		for _, by := range []core7.Clause{core7.C10, core7.C11, core7.C13, core7.C14, core7.C15, core7.C16} {
-			record, err := core7test.Ending(core7.Rules{Cycle: cycle}, by, pick)
+			record, err := core7test.Ending(rules, by, pick)
 			require.NoError(t, err)
 			requireFits(t, v, core7Documents(record, pick), 3)
 		}

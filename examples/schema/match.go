@@ -28,7 +28,7 @@ func pickTags(seats int, pick func(n int) int) cards.Tags {
 
 // core7Match yields the documents of one match.
 func core7Match(pick func(n int) int) iter.Seq[Document] {
-	record := core7test.Match(core7.Rules{Cycle: []core7.Cycle{core7.RedGreenBlue, core7.RedBlueGreen}[pick(2)]}, pick)
+	record := core7test.Match(core7.Rules{Cycle: core7.Cycle(pick(2)), FewerGrays: pick(2) == 0}, pick)
 	record.Tags = pickTags(core7.NumSeats, pick)
 	return prepend(core7Excerpts(record), core7Documents(record, pick))
 }

@@ -95,7 +95,7 @@ func (s shared) head(tags Member, rules *Definition) []Member {
 	return []Member{
 		version(),
 		must("game", Const{s.game}, "The game."),
-		must("revision", s.revision, "The revision of the rules text."),
+		must("revision", s.revision, "The oldest revision of the official rules that can express the options."),
 		tags,
 		must("rules", rules, "The options of the match."),
 	}

@@ -19,6 +19,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/cardverse/rules/ai"
+	"github.com/cardverse/rules/ai/gametest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/core7"
 	"github.com/cardverse/rules/president"
@@ -152,6 +153,22 @@ func TestEveryTypeIsCovered(t *testing.T) {
 					}
 				}
 			}
+		}
+	}
+}
+
+// An option survives every encoder that can store the default rules.
+func TestOptions(t *testing.T) {
+	requireOptions(t, core7.Default())
+	requireOptions(t, president.Default(4))
+}
+
+func requireOptions[R any](t *testing.T, defaults R) {
+	for _, c := range codecs {
+		_, want := c.roundTrip(field(defaults, ""), equal)
+		for name, rules := range gametest.Options(defaults) {
+			_, got := c.roundTrip(field(rules, ""), equal)
+			require.Equal(t, want, got, "%T.%s in %s", rules, name, c.name)
 		}
 	}
 }

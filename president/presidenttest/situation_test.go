@@ -6,6 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/cardverse/rules/ai/gametest/testdata/optiontest"
 	"github.com/cardverse/rules/president"
 	"github.com/cardverse/rules/president/presidenttest"
 )
@@ -68,7 +69,7 @@ func TestSituated_HouseRules(t *testing.T) {
 	random := rand.New(rand.NewPCG(12, 12))
 	found, tried := 0, 0
 	for range 150 {
-		r := presidenttest.Rules(random.IntN)
+		r := optiontest.Draw(presidenttest.Rules(random.IntN), random.IntN)
 		for _, situation := range presidenttest.Situations() {
 			if wantError(r, situation) != nil {
 				continue

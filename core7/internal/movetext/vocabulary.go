@@ -34,6 +34,7 @@ var names = map[string]meaning{
 	"green": {cards: green}, "greens": {cards: green},
 	"blue": {cards: blue}, "blues": {cards: blue},
 	"gray": {cards: gray}, "grays": {cards: gray}, "grey": {cards: gray}, "greys": {cards: gray},
+	"silver": {cards: gray}, "silvers": {cards: gray}, // the original game's later name for gray
 	// There are no gray circles or squares. The colon restricts these names to shortcodes, such as :white_circle:.
 	":white": {cards: gray}, ":black": {cards: gray},
 
@@ -55,8 +56,8 @@ var letters = map[string]meaning{
 var symbols = [...]token{
 	{"แดง", meaning{cards: red}},
 	{"เขียว", meaning{cards: green}},
-	{"น้ำเงิน", meaning{cards: blue}},
-	{"เทา", meaning{cards: gray}},
+	{"ฟ้า", meaning{cards: blue}}, {"น้ำเงิน", meaning{cards: blue}},
+	{"เทา", meaning{cards: gray}}, {"เงิน", meaning{cards: gray}},
 
 	{"🔴", meaning{cards: red, isEmoji: true}}, {"🟥", meaning{cards: red, isEmoji: true}},
 	{"🟢", meaning{cards: green, isEmoji: true}}, {"🟩", meaning{cards: green, isEmoji: true}},

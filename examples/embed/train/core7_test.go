@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/cardverse/rules/ai/gametest/testdata/optiontest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/core7"
 )
@@ -72,9 +73,9 @@ func core7Mask(v core7.View) []uint8 {
 // TestCore7_Arrays plays random matches, and compares both seats' observations, the masks and the rewards with the engine's
 // View and Result.
 func TestCore7_Arrays(t *testing.T) {
-	for cycle := range core7.Cycle(2) {
+	for _, rules := range optiontest.Combinations(core7.Default(), core7.Rules{Cycle: core7.RedBlueGreen}) {
 		const rows = 50
-		m, err := NewCore7(core7.Rules{Cycle: cycle}, Options{Rows: rows, Seed: 5})
+		m, err := NewCore7(rules, Options{Rows: rows, Seed: 5})
 		require.NoError(t, err)
 		a, actions := arraysOf(m), make([]int64, rows)
 		require.NoError(t, m.Look(a))

@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/cardverse/rules/ai/gametest/testdata/optiontest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/president"
 	"github.com/cardverse/rules/president/presidenttest"
@@ -126,7 +127,7 @@ func TestPresident_Arrays(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 1))
 	covered, longer := map[any]bool{}, 0
 	for range 25 {
-		rules := presidenttest.Rules(random.IntN)
+		rules := optiontest.Draw(presidenttest.Rules(random.IntN), random.IntN)
 		rules.Rounds = min(rules.Rounds, 3)
 		for _, value := range []any{rules.Players, rules.Opener, rules.Equal} {
 			covered[value] = true

@@ -8,76 +8,79 @@ import type * as president from "../../embed/js/package/president.js";
 import type * as border from "../../embed/js/package/border.js";
 
 export const core7Actions: readonly core7.Action[] = [
-  {"type":"lock","seat":1,"color":"red"},
+  {"type":"lock","seat":0,"color":"red"},
   {"type":"lock","seat":1,"color":"blue"},
-  {"type":"lock","seat":1,"color":"gray"},
-  {"type":"lock","seat":0,"color":"green"},
+  {"type":"lock","seat":0,"color":"gray"},
+  {"type":"lock","seat":1,"color":"green"},
   {"type":"discard","seat":1,"color":"red"},
-  {"type":"choose","seat":1,"hand":["red","red","red","red","red","red","red"]},
+  {"type":"choose","seat":0,"hand":["red","red","red","red","blue","blue","gray"]},
 ];
 
 export const core7Rules: readonly core7.Rules[] = [
   {"cycle":"red-green-blue"},
   {"cycle":"red-blue-green"},
+  {"cycle":"red-green-blue","fewergrays":true},
 ];
 
 export const core7Records: readonly core7.Record[] = [
-  {"v":1,"game":"core7","revision":"1.0.0","tags":{"players":[],"date":"","event":"","finished":false,"extra":[],"termination":{"cause":"early"},"prior":{"observed":9,"made":[1,1]}},"rules":{"cycle":"red-green-blue"},"start":"core7/1 RGB RRBX/RRRRB -/R GG,BG:R","actions":[{"type":"lock","seat":0,"color":"red"},{"type":"lock","seat":1,"color":"red"}],"comments":[{"action":1,"text":"a \"bold\" move"}]},
-  {"v":1,"game":"core7","revision":"1.0.0","tags":{"players":[],"date":"","event":"","finished":true,"extra":[]},"rules":{"cycle":"red-green-blue"},"actions":[{"type":"choose","seat":1,"hand":["red","red","red","red","blue","blue","gray"]},{"type":"choose","seat":0,"hand":["red","red","red","green","blue","gray","gray"]},{"type":"lock","seat":0,"color":"green"},{"type":"lock","seat":1,"color":"red"},{"type":"discard","seat":0,"color":"blue"},{"type":"lock","seat":1,"color":"blue"},{"type":"lock","seat":0,"color":"red"},{"type":"discard","seat":0,"color":"gray"},{"type":"lock","seat":1,"color":"gray"},{"type":"lock","seat":0,"color":"red"},{"type":"lock","seat":1,"color":"blue"},{"type":"lock","seat":0,"color":"gray"},{"type":"lock","seat":1,"color":"red"},{"type":"lock","seat":0,"color":"red"}]},
-  {"v":1,"game":"core7","revision":"1.0.0","tags":{"players":["",""],"date":"2026-11-30","event":"cup","finished":true,"extra":[{"name":"seat","value":"7"}]},"rules":{"cycle":"red-green-blue"},"actions":[{"type":"choose","seat":0,"hand":["red","red","green","green","green","blue","blue"]},{"type":"choose","seat":1,"hand":["blue","blue","gray","gray","gray","gray","gray"]},{"type":"lock","seat":1,"color":"blue"},{"type":"lock","seat":0,"color":"green"},{"type":"discard","seat":1,"color":"gray"},{"type":"lock","seat":0,"color":"blue"},{"type":"lock","seat":1,"color":"blue"},{"type":"lock","seat":1,"color":"gray"},{"type":"lock","seat":0,"color":"red"},{"type":"lock","seat":1,"color":"gray"},{"type":"lock","seat":0,"color":"red"},{"type":"lock","seat":1,"color":"gray"},{"type":"lock","seat":0,"color":"green"},{"type":"lock","seat":1,"color":"gray"},{"type":"lock","seat":0,"color":"green"}]},
+  {"v":1,"game":"core7","revision":"1.0.0","tags":{"players":[],"date":"","event":"","finished":false,"extra":[],"termination":{"cause":"early"},"prior":{"observed":9,"made":[1,1]}},"rules":{"cycle":"red-green-blue"},"start":"core7/1 RGB RRBBB/RRRRR -/R GG,BB","actions":[{"type":"lock","seat":0,"color":"red"},{"type":"lock","seat":0,"color":"red"}],"comments":[{"action":1,"text":"a \"bold\" move"}]},
+  {"v":1,"game":"core7","revision":"1.1.0","tags":{"players":[],"date":"","event":"","finished":false,"extra":[],"termination":{"cause":"early"},"prior":{"observed":9,"made":[1,1]}},"rules":{"cycle":"red-blue-green","fewergrays":true},"start":"core7/1 RBG,fewergrays RGGB/RGBX -/- XG,RR,BB","actions":[{"type":"lock","seat":0,"color":"red"},{"type":"lock","seat":1,"color":"red"}],"comments":[{"action":1,"text":"a \"bold\" move"}]},
+  {"v":1,"game":"core7","revision":"1.0.0","tags":{"players":[],"date":"","event":"","finished":true,"extra":[]},"rules":{"cycle":"red-blue-green"},"actions":[{"type":"choose","seat":0,"hand":["red","red","red","red","green","blue","gray"]},{"type":"choose","seat":1,"hand":["red","red","red","red","red","green","blue"]},{"type":"lock","seat":1,"color":"red"},{"type":"lock","seat":0,"color":"gray"},{"type":"lock","seat":0,"color":"green"},{"type":"lock","seat":1,"color":"blue"},{"type":"discard","seat":0,"color":"red"},{"type":"lock","seat":1,"color":"green"},{"type":"lock","seat":0,"color":"red"},{"type":"discard","seat":0,"color":"blue"},{"type":"lock","seat":0,"color":"red"},{"type":"lock","seat":1,"color":"red"},{"type":"lock","seat":1,"color":"red"},{"type":"lock","seat":0,"color":"red"}]},
+  {"v":1,"game":"core7","revision":"1.0.0","tags":{"players":["",""],"date":"2026-11-30","event":"cup","finished":true,"extra":[{"name":"seat","value":""}]},"rules":{"cycle":"red-green-blue"},"actions":[{"type":"choose","seat":0,"hand":["red","green","green","green","blue","gray","gray"]},{"type":"choose","seat":1,"hand":["red","red","red","red","green","green","blue"]},{"type":"lock","seat":0,"color":"green"},{"type":"lock","seat":1,"color":"blue"},{"type":"discard","seat":1,"color":"red"},{"type":"lock","seat":1,"color":"red"},{"type":"lock","seat":0,"color":"blue"},{"type":"discard","seat":1,"color":"red"},{"type":"lock","seat":1,"color":"green"},{"type":"lock","seat":0,"color":"green"},{"type":"lock","seat":0,"color":"green"},{"type":"lock","seat":1,"color":"green"},{"type":"lock","seat":0,"color":"red"},{"type":"lock","seat":1,"color":"red"}]},
 ];
 
 export const core7Observations: readonly core7.Observation[] = [
-  {"v":1,"type":"chosen","seat":1},
-  {"v":1,"type":"locked","seat":0},
-  {"v":1,"type":"locked","seat":1,"color":"red"},
+  {"v":1,"type":"chosen","seat":0},
+  {"v":1,"type":"locked","seat":1},
+  {"v":1,"type":"locked","seat":0,"color":"red"},
   {"v":1,"type":"discarded","seat":1,"color":"red"},
   {"v":1,"type":"ended","result":{"by":"C16","wins":[0,0]}},
   {"v":1,"type":"revealed","round":5,"played":["red","red"]},
-  {"v":1,"type":"revealed","round":2,"played":["red","blue"],"winner":1},
-  {"v":1,"type":"chosen","seat":1,"hand":["red","red","red","red","red","red","red"]},
+  {"v":1,"type":"revealed","round":5,"played":["blue","red"],"winner":0},
+  {"v":1,"type":"chosen","seat":0,"hand":["red","red","red","red","blue","blue","gray"]},
 ];
 
 export const core7Views: readonly core7.View[] = [
   {"v":1,"game":"core7","rules":{"cycle":"red-green-blue"},"seat":-1,"phase":"locking","hand":[],"counts":[7,7],"chosen":[true,true],"locked":[true,false],"wins":[0,0],"rounds":[],"pending":[1],"legal":[]},
   {"v":1,"game":"core7","rules":{"cycle":"red-green-blue"},"seat":-1,"phase":"choosing","hand":[],"counts":[0,7],"chosen":[false,true],"locked":[false,false],"wins":[0,0],"rounds":[],"pending":[0],"legal":[]},
-  {"v":1,"game":"core7","rules":{"cycle":"red-green-blue"},"seat":-1,"phase":"locking","hand":[],"counts":[6,6],"chosen":[true,true],"locked":[true,false],"wins":[0,0],"rounds":[{"played":["red","red"]}],"pending":[1],"legal":[]},
+  {"v":1,"game":"core7","rules":{"cycle":"red-blue-green"},"seat":-1,"phase":"locking","hand":[],"counts":[6,6],"chosen":[true,true],"locked":[false,true],"wins":[0,0],"rounds":[{"played":["red","red"]}],"pending":[0],"legal":[]},
   {"v":1,"game":"core7","rules":{"cycle":"red-blue-green"},"seat":-1,"phase":"discarding","hand":[],"counts":[6,6],"chosen":[true,true],"locked":[false,false],"wins":[0,1],"rounds":[{"played":["blue","red"],"winner":1}],"pending":[0],"legal":[]},
-  {"v":1,"game":"core7","rules":{"cycle":"red-blue-green"},"seat":-1,"phase":"locking","hand":[],"counts":[6,5],"chosen":[true,true],"locked":[false,true],"wins":[1,0],"rounds":[{"played":["red","blue"],"winner":0,"discarded":"red"}],"pending":[0],"legal":[]},
-  {"v":1,"game":"core7","rules":{"cycle":"red-blue-green"},"seat":1,"phase":"locking","hand":["red","red","red","red","blue","gray","gray"],"lock":"red","counts":[7,7],"chosen":[true,true],"locked":[false,true],"wins":[0,0],"rounds":[],"pending":[0],"legal":[]},
-  {"v":1,"game":"core7","rules":{"cycle":"red-green-blue"},"seat":0,"phase":"over","hand":[],"counts":[0,0],"chosen":[true,true],"locked":[false,false],"wins":[0,0],"rounds":[{"played":["blue","blue"]},{"played":["red","red"]},{"played":["blue","gray"]},{"played":["gray","green"]},{"played":["red","red"]},{"played":["red","red"]},{"played":["red","red"]}],"pending":[],"result":{"by":"C16","wins":[0,0]},"legal":[]},
+  {"v":1,"game":"core7","rules":{"cycle":"red-green-blue"},"seat":-1,"phase":"locking","hand":[],"counts":[5,6],"chosen":[true,true],"locked":[false,true],"wins":[0,1],"rounds":[{"played":["red","blue"],"winner":1,"discarded":"gray"}],"pending":[0],"legal":[]},
+  {"v":1,"game":"core7","rules":{"cycle":"red-blue-green"},"seat":1,"phase":"locking","hand":["red","red","red","red","red","green","blue"],"lock":"red","counts":[7,7],"chosen":[true,true],"locked":[false,true],"wins":[0,0],"rounds":[],"pending":[0],"legal":[]},
+  {"v":1,"game":"core7","rules":{"cycle":"red-blue-green"},"seat":0,"phase":"over","hand":[],"counts":[0,2],"chosen":[true,true],"locked":[false,false],"wins":[0,2],"rounds":[{"played":["gray","red"]},{"played":["green","blue"],"winner":1,"discarded":"red"},{"played":["red","green"],"winner":1,"discarded":"blue"},{"played":["red","red"]},{"played":["red","red"]}],"pending":[],"result":{"winner":1,"by":"C11","wins":[0,2]},"legal":[]},
 ];
 
 export const core7Results: readonly core7.Result[] = [
   {"by":"C16","wins":[0,0]},
-  {"winner":1,"by":"C11","wins":[0,2]},
+  {"winner":0,"by":"C15","wins":[0,0]},
+  {"winner":0,"by":"C11","wins":[2,0]},
+  {"winner":0,"by":"C10","wins":[3,1]},
   {"winner":0,"by":"C13","wins":[1,1]},
   {"winner":0,"by":"C14","wins":[1,1]},
-  {"winner":0,"by":"C15","wins":[1,1]},
-  {"winner":0,"by":"C10","wins":[3,0]},
 ];
 
 export const core7Transcripts: readonly core7.Transcript[] = [
-  {"v":1,"game":"core7","revision":"1.0.0","tags":{"players":[],"date":"","event":"","finished":false,"extra":[],"termination":{"cause":"canceled"},"prior":{"observed":9,"made":[1,1]}},"rules":{"cycle":"red-green-blue"},"start":{"game":"core7","rules":{"cycle":"red-green-blue"},"seat":0,"phase":"locking","hand":["red","gray","gray","gray"],"lock":"gray","counts":[4,5],"chosen":[true,true],"locked":[true,false],"wins":[0,1],"rounds":[{"played":["blue","gray"]},{"played":["red","blue"],"winner":1,"discarded":"red"}],"pending":[1],"legal":[]},"observations":[{"type":"locked","seat":1},{"type":"revealed","round":3,"played":["gray","gray"]},{"type":"locked","seat":0,"color":"gray"}],"view":{"game":"core7","rules":{"cycle":"red-green-blue"},"seat":0,"phase":"locking","hand":["red","gray","gray"],"lock":"gray","counts":[3,4],"chosen":[true,true],"locked":[true,false],"wins":[0,1],"rounds":[{"played":["blue","gray"]},{"played":["red","blue"],"winner":1,"discarded":"red"},{"played":["gray","gray"]}],"pending":[1],"legal":[]}},
-  {"v":1,"game":"core7","revision":"1.0.0","tags":{"players":[],"date":"","event":"","finished":true,"extra":[]},"rules":{"cycle":"red-green-blue"},"observations":[{"type":"chosen","seat":1},{"type":"chosen","seat":0},{"type":"locked","seat":0},{"type":"locked","seat":1},{"type":"revealed","round":1,"played":["green","red"],"winner":1},{"type":"discarded","seat":0,"color":"blue"},{"type":"locked","seat":1},{"type":"locked","seat":0},{"type":"revealed","round":2,"played":["red","blue"],"winner":1},{"type":"discarded","seat":0,"color":"gray"},{"type":"locked","seat":1},{"type":"locked","seat":0},{"type":"revealed","round":3,"played":["red","gray"]},{"type":"locked","seat":1},{"type":"locked","seat":0},{"type":"revealed","round":4,"played":["gray","blue"]},{"type":"locked","seat":1},{"type":"locked","seat":0},{"type":"revealed","round":5,"played":["red","red"]},{"type":"ended","result":{"winner":1,"by":"C11","wins":[0,2]}}],"view":{"game":"core7","rules":{"cycle":"red-green-blue"},"seat":-1,"phase":"over","hand":[],"counts":[0,2],"chosen":[true,true],"locked":[false,false],"wins":[0,2],"rounds":[{"played":["green","red"],"winner":1,"discarded":"blue"},{"played":["red","blue"],"winner":1,"discarded":"gray"},{"played":["red","gray"]},{"played":["gray","blue"]},{"played":["red","red"]}],"pending":[],"result":{"winner":1,"by":"C11","wins":[0,2]},"legal":[]}},
+  {"v":1,"game":"core7","revision":"1.0.0","tags":{"players":[],"date":"","event":"","finished":false,"extra":[],"termination":{"cause":"canceled"},"prior":{"observed":9,"made":[1,1]}},"rules":{"cycle":"red-blue-green"},"start":{"game":"core7","rules":{"cycle":"red-blue-green"},"seat":0,"phase":"locking","hand":["red","blue","blue","gray","gray"],"lock":"gray","counts":[5,5],"chosen":[true,true],"locked":[true,false],"wins":[0,0],"rounds":[{"played":["blue","gray"]},{"played":["gray","green"]}],"pending":[1],"legal":[]},"observations":[{"type":"locked","seat":1},{"type":"revealed","round":3,"played":["gray","red"]},{"type":"locked","seat":0,"color":"gray"}],"view":{"game":"core7","rules":{"cycle":"red-blue-green"},"seat":0,"phase":"locking","hand":["red","blue","blue","gray"],"lock":"gray","counts":[4,4],"chosen":[true,true],"locked":[true,false],"wins":[0,0],"rounds":[{"played":["blue","gray"]},{"played":["gray","green"]},{"played":["gray","red"]}],"pending":[1],"legal":[]}},
+  {"v":1,"game":"core7","revision":"1.1.0","tags":{"players":[],"date":"","event":"","finished":false,"extra":[],"termination":{"cause":"canceled"},"prior":{"observed":9,"made":[1,1]}},"rules":{"cycle":"red-green-blue","fewergrays":true},"start":{"game":"core7","rules":{"cycle":"red-green-blue","fewergrays":true},"seat":0,"phase":"locking","hand":["red","red","red","red"],"counts":[4,4],"chosen":[true,true],"locked":[false,false],"wins":[0,0],"rounds":[{"played":["blue","blue"]},{"played":["gray","green"]},{"played":["blue","gray"]}],"pending":[0,1],"legal":[{"type":"lock","seat":0,"color":"red"}]},"observations":[{"type":"locked","seat":1},{"type":"locked","seat":0,"color":"red"},{"type":"revealed","round":4,"played":["red","gray"]}],"view":{"game":"core7","rules":{"cycle":"red-green-blue","fewergrays":true},"seat":0,"phase":"locking","hand":["red","red","red"],"counts":[3,3],"chosen":[true,true],"locked":[false,false],"wins":[0,0],"rounds":[{"played":["blue","blue"]},{"played":["gray","green"]},{"played":["blue","gray"]},{"played":["red","gray"]}],"pending":[0,1],"legal":[{"type":"lock","seat":0,"color":"red"}]}},
+  {"v":1,"game":"core7","revision":"1.0.0","tags":{"players":[],"date":"","event":"","finished":true,"extra":[]},"rules":{"cycle":"red-blue-green"},"observations":[{"type":"chosen","seat":0},{"type":"chosen","seat":1},{"type":"locked","seat":1},{"type":"locked","seat":0},{"type":"revealed","round":1,"played":["gray","red"]},{"type":"locked","seat":0},{"type":"locked","seat":1},{"type":"revealed","round":2,"played":["green","blue"],"winner":1},{"type":"discarded","seat":0,"color":"red"},{"type":"locked","seat":1},{"type":"locked","seat":0},{"type":"revealed","round":3,"played":["red","green"],"winner":1},{"type":"discarded","seat":0,"color":"blue"},{"type":"locked","seat":0},{"type":"locked","seat":1},{"type":"revealed","round":4,"played":["red","red"]},{"type":"locked","seat":1},{"type":"locked","seat":0},{"type":"revealed","round":5,"played":["red","red"]},{"type":"ended","result":{"winner":1,"by":"C11","wins":[0,2]}}],"view":{"game":"core7","rules":{"cycle":"red-blue-green"},"seat":-1,"phase":"over","hand":[],"counts":[0,2],"chosen":[true,true],"locked":[false,false],"wins":[0,2],"rounds":[{"played":["gray","red"]},{"played":["green","blue"],"winner":1,"discarded":"red"},{"played":["red","green"],"winner":1,"discarded":"blue"},{"played":["red","red"]},{"played":["red","red"]}],"pending":[],"result":{"winner":1,"by":"C11","wins":[0,2]},"legal":[]}},
 ];
 
 export const core7Refusals: readonly core7.Refusal[] = [
   {"v":1,"type":"refused","reason":"no_such_action","message":"unknown action type","pending":[0]},
   {"v":1,"type":"refused","reason":"match_over","clause":"C10","message":"the match is over","pending":[]},
   {"v":1,"type":"refused","reason":"no_discard_due","clause":"C8","message":"no discard is due","pending":[0]},
-  {"v":1,"type":"refused","reason":"no_such_seat","clause":"C1","message":"no player has that seat","pending":[0]},
+  {"v":1,"type":"refused","reason":"no_such_seat","clause":"C1","message":"no player has that seat","pending":[1]},
   {"v":1,"type":"refused","reason":"not_your_seat","clause":"C18","message":"the action belongs to another seat","pending":[]},
   {"v":1,"type":"refused","reason":"invalid_state","message":"the state is uninitialized; start a match with New","pending":[]},
-  {"v":1,"type":"refused","reason":"already_locked","clause":"C4","message":"that seat has already locked a card","pending":[0]},
-  {"v":1,"type":"refused","reason":"discard_due","clause":"C8","message":"the loser of the round must discard first","pending":[1]},
-  {"v":1,"type":"refused","reason":"not_all_chosen","clause":"C3","message":"both players must choose a hand first","pending":[0,1]},
-  {"v":1,"type":"refused","reason":"unknown_color","clause":"C1","message":"the color must be red, green, blue or gray","pending":[0]},
-  {"v":1,"type":"refused","action":{"type":"lock","seat":0,"color":"blue"},"reason":"match_over","clause":"C10","message":"the match is over","pending":[]},
-  {"v":1,"type":"refused","action":{"type":"lock","seat":0,"color":"red"},"reason":"not_held","clause":"C4","message":"the hand holds no card of that color","pending":[0]},
-  {"v":1,"type":"refused","action":{"type":"discard","seat":1,"color":"green"},"reason":"winner_keeps","clause":"C7","message":"the winner of the round does not discard","pending":[0]},
-  {"v":1,"type":"refused","action":{"type":"choose","seat":0,"hand":["red","red","red","red","blue","blue"]},"reason":"already_chosen","clause":"C3","message":"that seat has already chosen its hand","pending":[1]},
-  {"v":1,"type":"refused","action":{"type":"choose","seat":0,"hand":["red","green","blue","blue","blue","blue"]},"reason":"hand_size","clause":"C3","message":"a chosen hand must have exactly seven cards","pending":[0]},
+  {"v":1,"type":"refused","reason":"already_locked","clause":"C4","message":"that seat has already locked a card","pending":[1]},
+  {"v":1,"type":"refused","reason":"not_all_chosen","clause":"C3","message":"both players must choose a hand first","pending":[1]},
+  {"v":1,"type":"refused","reason":"discard_due","clause":"C8","message":"the loser of the round must discard first","pending":[0]},
+  {"v":1,"type":"refused","reason":"winner_keeps","clause":"C7","message":"the winner of the round does not discard","pending":[1]},
+  {"v":1,"type":"refused","reason":"unknown_color","clause":"C1","message":"the color must be red, green, blue or gray","pending":[1]},
+  {"v":1,"type":"refused","action":{"type":"lock","seat":1,"color":"blue"},"reason":"match_over","clause":"C10","message":"the match is over","pending":[]},
+  {"v":1,"type":"refused","action":{"type":"lock","seat":1,"color":"gray"},"reason":"not_held","clause":"C4","message":"the hand holds no card of that color","pending":[1]},
+  {"v":1,"type":"refused","action":{"type":"choose","seat":0,"hand":["red","red","red","red","blue","blue"]},"reason":"already_chosen","clause":"C3","message":"that seat has already chosen its hand","pending":[0,1]},
+  {"v":1,"type":"refused","action":{"type":"choose","seat":1,"hand":["red","red","red","red","green","green","blue","gray"]},"reason":"hand_size","clause":"C3","message":"a chosen hand must have exactly seven cards","pending":[0,1]},
 ];
 
 export const core7HostRefusals: readonly core7.HostRefusal[] = [
@@ -89,30 +92,31 @@ export const core7HostRefusals: readonly core7.HostRefusal[] = [
 
 export const core7Faults: readonly core7.Fault[] = [
   {"v":1,"type":"unreadable","code":"empty","offset":0,"message":"the input is empty","line":1,"column":1},
-  {"v":1,"type":"unreadable","code":"syntax","offset":1,"message":"not well-formed JSON","line":1,"column":2},
-  {"v":1,"type":"unreadable","code":"repeated_member","offset":52,"message":"duplicate tag","line":6,"column":1},
+  {"v":1,"type":"unreadable","code":"syntax","offset":8,"message":"not well-formed JSON","line":1,"column":9},
+  {"v":1,"type":"unreadable","code":"repeated_member","offset":71,"message":"duplicate tag","line":6,"column":1},
+  {"v":1,"type":"unreadable","code":"wrong_type","offset":0,"message":"an object is expected","line":1,"column":1},
   {"v":1,"type":"unreadable","code":"out_of_range","offset":0,"message":"expected one player name per seat, or none"},
   {"v":1,"type":"unreadable","code":"unexpected_end","offset":7,"message":"5 fields are expected","line":1,"column":8},
-  {"v":1,"type":"unreadable","code":"trailing_data","offset":41,"message":"5 fields are expected","line":1,"column":42},
+  {"v":1,"type":"unreadable","code":"trailing_data","offset":43,"message":"5 fields are expected","line":1,"column":44},
   {"v":1,"type":"unreadable","code":"unknown_value","offset":8,"message":"expected one of RGB, RBG","line":1,"column":9},
   {"v":1,"type":"unreadable","code":"wrong_version","offset":0,"message":"core7/1 is expected first","line":1,"column":1},
-  {"v":1,"type":"unreadable","code":"missing_member","offset":56,"message":"the tag Rules is missing","line":4,"column":1},
-  {"v":1,"type":"unreadable","code":"second_record","offset":80,"message":"another record begins here","line":7,"column":1},
+  {"v":1,"type":"unreadable","code":"missing_member","offset":71,"message":"the tag Rules is missing","line":5,"column":1},
+  {"v":1,"type":"unreadable","code":"second_record","offset":51,"message":"another record begins here","line":5,"column":1},
   {"v":1,"type":"unreadable","code":"another_form","offset":0,"message":"this is a record, not an action","line":1,"column":1},
-  {"v":1,"type":"unreadable","code":"wrong_type","offset":5,"message":"a number is expected","member":"v","line":1,"column":6},
   {"v":1,"type":"unreadable","code":"not_canonical","offset":2,"message":"cards must be in ascending order","line":1,"column":3},
-  {"v":1,"type":"unreadable","code":"unknown_member","offset":41,"message":"unexpected field","member":"tagss","line":1,"column":42},
+  {"v":1,"type":"unreadable","code":"wrong_type","offset":8,"message":"a string is expected","member":"type","line":1,"column":9},
+  {"v":1,"type":"unreadable","code":"unknown_member","offset":26,"message":"unexpected field","member":"ffewergrays","line":1,"column":27},
   {"v":1,"type":"unreadable","code":"utf16","offset":0,"message":"the input is UTF-16 (called Unicode on Windows): save it as UTF-8","line":1,"column":1},
-  {"v":1,"type":"unreadable","code":"not_utf8","offset":197,"message":"the input is not UTF-8 (possibly Latin-1): save it as UTF-8","line":11,"column":11},
-  {"v":1,"type":"unreadable","code":"impossible_state","offset":12,"message":"each hand and its cards in the pile must add up to seven","line":1,"column":13},
+  {"v":1,"type":"unreadable","code":"not_utf8","offset":162,"message":"the input is not UTF-8 (possibly Latin-1): save it as UTF-8","line":1,"column":161},
+  {"v":1,"type":"unreadable","code":"impossible_state","offset":23,"message":"each hand and its cards in the pile must add up to seven","line":1,"column":24},
 ];
 
 export const core7Updates: readonly core7.Update[] = [
-  {"v":1,"from":"1~9.xbzaHju1","cursor":"2~b.5GGQSmq2.canceled0","made":2,"termination":{"cause":"canceled"},"observations":[{"v":1,"type":"discarded","seat":0,"color":"gray"},{"v":1,"type":"locked","seat":1}]},
-  {"v":1,"from":"1~9.xbzaHju1","cursor":"2~b.5GGQSmq2.timeout0","made":2,"termination":{"cause":"timeout","seat":0},"observations":[{"v":1,"type":"discarded","seat":0,"color":"gray"},{"v":1,"type":"locked","seat":1}]},
-  {"v":1,"from":"1~9.xbzaHju1","cursor":"2~b.5GGQSmq2.resigned1","made":2,"termination":{"cause":"resigned","seat":1},"observations":[{"v":1,"type":"discarded","seat":0,"color":"gray"},{"v":1,"type":"locked","seat":1}]},
-  {"v":1,"from":"1~9.xbzaHju1","cursor":"2~b.5GGQSmq2.abandoned1","made":2,"termination":{"cause":"abandoned","seat":1},"observations":[{"v":1,"type":"discarded","seat":0,"color":"gray"},{"v":1,"type":"locked","seat":1}]},
-  {"v":1,"from":"","cursor":"1~9.2pqbmpq1","made":1,"view":{"v":1,"game":"core7","rules":{"cycle":"red-green-blue"},"seat":0,"phase":"locking","hand":["red","gray","gray","gray"],"lock":"gray","counts":[4,5],"chosen":[true,true],"locked":[true,false],"wins":[0,1],"rounds":[{"played":["blue","gray"]},{"played":["red","blue"],"winner":1,"discarded":"red"}],"pending":[1],"legal":[]}},
+  {"v":1,"from":"1~9.bijjTQ81","cursor":"2~b.LyH0Equ1.canceled0","made":1,"termination":{"cause":"canceled"},"observations":[{"v":1,"type":"discarded","seat":1,"color":"red"},{"v":1,"type":"locked","seat":1}]},
+  {"v":1,"from":"1~9.bijjTQ81","cursor":"2~b.LyH0Equ1.timeout0","made":1,"termination":{"cause":"timeout","seat":0},"observations":[{"v":1,"type":"discarded","seat":1,"color":"red"},{"v":1,"type":"locked","seat":1}]},
+  {"v":1,"from":"1~9.bijjTQ81","cursor":"2~b.LyH0Equ1.resigned1","made":1,"termination":{"cause":"resigned","seat":1},"observations":[{"v":1,"type":"discarded","seat":1,"color":"red"},{"v":1,"type":"locked","seat":1}]},
+  {"v":1,"from":"1~9.bijjTQ81","cursor":"2~b.LyH0Equ1.abandoned1","made":1,"termination":{"cause":"abandoned","seat":1},"observations":[{"v":1,"type":"discarded","seat":1,"color":"red"},{"v":1,"type":"locked","seat":1}]},
+  {"v":1,"from":"","cursor":"1~9.iX8HCVf1","made":1,"view":{"v":1,"game":"core7","rules":{"cycle":"red-green-blue"},"seat":0,"phase":"locking","hand":["red","gray","gray","gray","gray"],"lock":"red","counts":[5,5],"chosen":[true,true],"locked":[true,false],"wins":[0,0],"rounds":[{"played":["gray","gray"]},{"played":["red","red"]}],"pending":[1],"legal":[]}},
 ];
 
 export const presidentActions: readonly president.Action[] = [

@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/cardverse/rules/ai/gametest/testdata/optiontest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/president"
 	"github.com/cardverse/rules/president/presidenttest"
@@ -72,7 +73,7 @@ func TestSolverAgreesWithBruteForce(t *testing.T) {
 	for i := range 6000 {
 		s := randomDuel(t, random, 3+random.IntN(4))
 		if i%2 == 1 {
-			rules := presidenttest.Rules(random.IntN)
+			rules := optiontest.Draw(presidenttest.Rules(random.IntN), random.IntN)
 			rules.Rounds = 1
 			s = randomDuelWith(t, random, rules)
 		}

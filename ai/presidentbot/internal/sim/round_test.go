@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/cardverse/rules/ai/gametest"
+	"github.com/cardverse/rules/ai/gametest/testdata/optiontest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/president"
 	"github.com/cardverse/rules/president/presidenttest"
@@ -48,7 +49,7 @@ func TestRoundAgreesWithTheEngine(t *testing.T) {
 	for range 200 {
 		rules := president.Default(3 + random.IntN(4))
 		rules.Rounds, rules.Revolution = 1+random.IntN(2), random.IntN(4) > 0
-		matches = append(matches, rules, presidenttest.Rules(random.IntN))
+		matches = append(matches, rules, optiontest.Draw(presidenttest.Rules(random.IntN), random.IntN))
 	}
 	for _, rules := range gametest.Options(president.Default(4)) { // covers options added in the future
 		matches = append(matches, slices.Repeat([]president.Rules{rules}, 5)...)
@@ -118,7 +119,7 @@ func compareView(t *testing.T, s president.State) {
 func TestPlayersUseOnlyTheirOwnHand(t *testing.T) {
 	random := rand.New(rand.NewPCG(5, 2))
 	for range 100 {
-		rules := presidenttest.Rules(random.IntN)
+		rules := optiontest.Draw(presidenttest.Rules(random.IntN), random.IntN)
 		for step, err := range presidenttest.Match(rules, random.IntN).Replay() {
 			require.NoError(t, err)
 			if s := step.State; s.Phase() == president.Playing {

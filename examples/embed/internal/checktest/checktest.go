@@ -12,6 +12,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/cardverse/rules/ai/gametest/testdata/optiontest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/core7"
 	"github.com/cardverse/rules/core7/core7test"
@@ -71,7 +72,7 @@ func (g *generator) requireEveryVerdict(t *testing.T) {
 }
 
 func (g *generator) playCore7(t *testing.T) {
-	rules := core7.Rules{Cycle: []core7.Cycle{core7.RedGreenBlue, core7.RedBlueGreen}[g.pick(2)]}
+	rules := optiontest.Draw(core7.Rules{Cycle: core7.Cycle(g.pick(2))}, g.pick)
 	for step, err := range core7test.Match(rules, g.pick).Replay() {
 		require.NoError(t, err)
 		for seat := cards.Spectator; seat < core7.NumSeats; seat++ {
@@ -108,7 +109,7 @@ func (g *generator) core7Actions(v core7.View) []core7.Action {
 }
 
 func (g *generator) playPresident(t *testing.T) {
-	rules := presidenttest.Rules(g.pick)
+	rules := optiontest.Draw(presidenttest.Rules(g.pick), g.pick)
 	previous := president.Dealing
 	for step, err := range presidenttest.Match(rules, g.pick).Replay() {
 		require.NoError(t, err)

@@ -11,6 +11,8 @@ export type Action = ChooseAction | LockAction | DiscardAction;
 export interface Rules {
   /** The color cycle: each color beats the next, and the last beats the first (C2). */
   readonly cycle: "red-green-blue" | "red-blue-green";
+  /** The tiebreak of revision 1.1.0: if the match would be a draw, the seat that chose fewer grays wins (C15). */
+  readonly fewergrays?: boolean;
 }
 
 /** The complete history of a match. It includes every hidden card, so do not send it to a player. */
@@ -19,8 +21,8 @@ export interface Record {
   readonly v: 1;
   /** The game. */
   readonly game: "core7";
-  /** The revision of the rules text. */
-  readonly revision: "1.0.0";
+  /** The oldest revision of the official rules that can express the options. */
+  readonly revision: "1.0.0" | "1.1.0";
   /** The match metadata. */
   readonly tags: Tags;
   /** The options of the match. */
@@ -48,8 +50,8 @@ export interface Transcript {
   readonly v: 1;
   /** The game. */
   readonly game: "core7";
-  /** The revision of the rules text. */
-  readonly revision: "1.0.0";
+  /** The oldest revision of the official rules that can express the options. */
+  readonly revision: "1.0.0" | "1.1.0";
   /** The match metadata. */
   readonly tags: Tags;
   /** The options of the match. */
@@ -285,7 +287,7 @@ export type TranscriptView = ChoosingView | LockingView | DiscardingView | OverV
 export interface Win {
   /** The winning seat. */
   readonly winner: Seat;
-  /** The clause that decided. */
+  /** The clause that decided. C15 with no Round Wins is a win by fewer grays. */
   readonly by: "C10" | "C11" | "C13" | "C14" | "C15";
   /** Round Wins by seat. */
   readonly wins: readonly [number, number];

@@ -42,7 +42,7 @@ export interface Record {
   readonly v: 1;
   /** The game. */
   readonly game: "president";
-  /** The revision of the rules text. */
+  /** The oldest revision of the official rules that can express the options. */
   readonly revision: "1.1.0";
   /** The match metadata. */
   readonly tags: Tags;
@@ -82,7 +82,7 @@ export interface Transcript {
   readonly v: 1;
   /** The game. */
   readonly game: "president";
-  /** The revision of the rules text. */
+  /** The oldest revision of the official rules that can express the options. */
   readonly revision: "1.1.0";
   /** The match metadata. */
   readonly tags: Tags;

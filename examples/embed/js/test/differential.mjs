@@ -1,8 +1,9 @@
 // Compares both reducers, which have fast paths and caches, with the JSON API: node differential.mjs GAME DIR [STEPS]
-// It plays on from the vectors that pair the house rules. STEPS more steps must then leave the memory as it was.
+// It plays on from the vectors that pair the house rules or have a later option. STEPS more steps
+// must then leave the memory as it was.
 
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
+import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { EngineError, reducer, start } from "cardverse-rules";
 import * as plainGames from "cardverse-rules/plain";
@@ -84,7 +85,7 @@ const choose = (view, level, seed) => same((r) => r.choose(view, level, seed), "
 
 const SEEDS = ["", "7", "a\nb", '"\\', "\0", "ไพ่", "\ud800", "x".repeat(40_000), 7, null];
 const SEATS = [-3, -2, -1, 0, 1, 3, 5, 6, 8, 256, 2 ** 32, 0.5, -0, "0", true, null, undefined];
-const OFF = [{ reenter: false }, { equal: "never" }, { enders: [] }, { enders: ["2", "8"] }, { enders: ["8", "8"] }, { enders: ["J"] }, { penalty: 1 }];
+const OFF = [{ reenter: false }, { equal: "never" }, { enders: [] }, { enders: ["2", "8"] }, { enders: ["8", "8"] }, { enders: ["J"] }, { penalty: 1 }, { fewergrays: false }, { fewergrays: 1 }];
 const OPTIONS = [undefined, {}, { distinct: true }, { distinct: 1 }, { distinct: null }, { unknown: true }, Object.create({ distinct: true })];
 
 /** Returns a document with one odd change, which may or may not be valid. */
@@ -138,7 +139,12 @@ async function probe(state, seat, action, events, earlier) {
   canonical = true;
 }
 
-const { cases } = JSON.parse(readFileSync(join(folder, "pairs.json")));
+// Every option has a vector, so this finds one that the plain reducer lacks, even if the generated pairs never have it.
+const casesIn = (file) => JSON.parse(readFileSync(join(folder, file))).cases ?? [];
+const pairs = casesIn("pairs.json");
+const paired = new Set(pairs.flatMap((c) => Object.keys(c.rules)));
+const hasLaterOption = (c) => c.after && Object.keys(c.rules).some((option) => !paired.has(option));
+const cases = [...pairs, ...readdirSync(folder).filter((file) => file.endsWith(".json")).flatMap(casesIn).filter(hasLaterOption)];
 const earlier = [];
 for (const c of cases) {
   for (let state of [await create(c.rules), c.before.notation]) {

@@ -20,7 +20,8 @@ function same(where, got, want) {
 
 const ask = (request) => engine.call({ v: 1, ...request });
 const tags = { players: [], date: "", event: "", finished: false, extra: [] };
-const recordOf = (game, rules, actions) => ({ v: 1, game, revision: revisions[game], tags, rules, actions });
+const revisionOf = (game, rules) => (rules.fewergrays ? "1.1.0" : revisions[game]);
+const recordOf = (game, rules, actions) => ({ v: 1, game, revision: revisionOf(game, rules), tags, rules, actions });
 
 /** What a refusal says, in the form of the vectors. */
 function reason(answer) {

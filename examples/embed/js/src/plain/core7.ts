@@ -9,6 +9,7 @@ export const core7 = plainReducer<"core7">({
   port: { apply, check, checkView, legal, notation, observe, parseRules, parseState, pending, plays, result, rulesText, seats, start, view },
   reasons,
   defaults: { cycle: "red-green-blue" },
+  off: { fewergrays: false },
   argument({ type, hand, color }) {
     if (type !== "choose") return isColor(color) ? { color } : undefined;
     return Array.isArray(hand) && [...hand].every(isColor) ? { hand: sorted(hand) } : undefined;
