@@ -10,11 +10,13 @@ import (
 	"github.com/cardverse/rules/core7/core7test"
 )
 
+var core7LaterOptions = []laterOption{{"fewergrays", []string{"", "true"}}}
+
 func core7Suite(e *engine) (suite, error) {
-	rules, rulesErr := restriction(e.about.Rules, core7.Default())
+	supported, rulesErr := parseSupport(e.about.Rules, core7.Default(), core7LaterOptions...)
 	ignore, ignoreErr := ignored[core7.Reason](e.ignore)
 	c := core7test.Comparison{
-		Thorough: true, FromBeginning: !e.about.Positions, Rules: rules, Probes: malformedChoices,
+		Thorough: true, FromBeginning: !e.about.Positions, Probes: malformedChoices,
 		Ignore: func(s core7.State, a core7.Action) bool { return ignore[core7Code(s, a)] },
 		Start: func(s core7.State) core7test.Engine {
 			position := ""
@@ -24,11 +26,11 @@ func core7Suite(e *engine) (suite, error) {
 			return core7Engine(e.start(s.Rules(), position), s)
 		},
 	}
-	configure := func(found foundFunc) comparison[core7.Record] {
-		c.Timeout, c.Found = e.callTimeout(), found
+	configure := func(restrict func(core7.Rules) core7.Rules, found foundFunc) comparison[core7.Record] {
+		c.Rules, c.Timeout, c.Found = restrict, e.callTimeout(), found
 		return c
 	}
-	return newSuite(configure, core7.ParseRecord), cmp.Or(rulesErr, ignoreErr, e.checkReports(
+	return newSuite(supported, configure, core7.ParseRecord), cmp.Or(rulesErr, ignoreErr, e.checkReports(
 		"pending", "hands", "legal", "wins", "over", "winner", "result", "position", "sees", "events"))
 }
 

@@ -77,8 +77,17 @@ func serveCore7(fault, about string) {
 		case "about":
 			respond(json.RawMessage(about))
 		case "start":
+			if strings.HasSuffix(fault, "fewer grays") {
+				r.Rules.FewerGrays = fault == "always fewer grays"
+			}
 			s, _ = core7.New(r.Rules)
 			respond(fields{})
+		case "report":
+			report := fields{"winner": nil}
+			if result, over := s.Result(); over && !result.Draw() {
+				report["winner"] = result.Winner
+			}
+			respond(report)
 		case "apply":
 			var a core7.Action
 			err := json.Unmarshal(r.Action, &a)

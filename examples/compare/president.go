@@ -17,11 +17,14 @@ func presidentCode(s president.State, a president.Action) string {
 	return reason.Code()
 }
 
+// presidentLaterOptions is empty while the kit generates every option.
+var presidentLaterOptions []laterOption
+
 func presidentSuite(e *engine) (suite, error) {
-	rules, rulesErr := restriction(e.about.Rules, president.Default(4))
+	supported, rulesErr := parseSupport(e.about.Rules, president.Default(4), presidentLaterOptions...)
 	ignore, ignoreErr := ignored[president.Reason](e.ignore, string(cards.CodeTwice))
 	c := presidenttest.Comparison{
-		Thorough: true, FromBeginning: !e.about.Positions, Rules: rules, Probes: e.probes.list,
+		Thorough: true, FromBeginning: !e.about.Positions, Probes: e.probes.list,
 		Ignore: func(s president.State, a president.Action) bool {
 			emptyReturn := a == president.Return(a.Seat(), 0) // its own code is that of any wrong number of cards
 			return ignore[e.probes.code(s, a)] || emptyReturn && ignore[president.ErrNoCards.Code()]
@@ -34,11 +37,11 @@ func presidentSuite(e *engine) (suite, error) {
 			return presidentEngine(e.start(s.Rules(), position), s)
 		},
 	}
-	configure := func(found foundFunc) comparison[president.Record] {
-		c.Timeout, c.Found = e.callTimeout(), found
+	configure := func(restrict func(president.Rules) president.Rules, found foundFunc) comparison[president.Record] {
+		c.Rules, c.Timeout, c.Found = restrict, e.callTimeout(), found
 		return c
 	}
-	return newSuite(configure, parsePresidentRecord), cmp.Or(rulesErr, ignoreErr, e.checkReports(
+	return newSuite(supported, configure, parsePresidentRecord), cmp.Or(rulesErr, ignoreErr, e.checkReports(
 		"turn", "hands", "legal", "distinct", "reversed", "places", "roles", "points", "over", "standings", "position", "sees", "events"))
 }
 

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"hash/crc32"
+	"maps"
 	"math"
 	"slices"
 	"strconv"
@@ -13,38 +14,77 @@ import (
 	"github.com/cardverse/rules/cards"
 )
 
-// anyValue stands for all rules, or for all values of an option.
+// anyValue stands for all options that the kits generate, or for all values of an option.
 const anyValue = `"any"`
 
-// restriction returns the function that replaces rules with those that the engine supports. The engine lists the values
-// of each option, and supports only the default of any other.
-func restriction[R interface{ Validate() error }](supported json.RawMessage, defaults R) (func(R) R, error) {
-	if string(supported) == anyValue {
-		return nil, nil
-	}
+// laterOption is an option that the game's kit never generates. Adapters were released before it existed, so "rules":"any"
+// does not include it.
+type laterOption struct {
+	name   string
+	values []string // as optionsOf writes them, the default first
+}
+
+// support is the set of rules that an engine supports.
+type support[R interface{ Validate() error }] struct {
+	defaults R
+	later    []laterOption
+	values   map[string][]string // by option; nil allows any value
+	anyOther bool                // an option that values lacks may have any value, instead of only its default
+}
+
+// parseSupport parses the field rules of the engine's response to about.
+func parseSupport[R interface{ Validate() error }](text json.RawMessage, defaults R, later ...laterOption) (s support[R], err error) {
+	s = support[R]{defaults: defaults, later: later, values: map[string][]string{}, anyOther: string(text) == anyValue}
 	var declared map[string]json.RawMessage
-	if supported != nil && json.Unmarshal(supported, &declared) != nil {
-		return nil, fmt.Errorf("the engine's rules are %.80q: want %s or an object", supported, anyValue)
+	if text != nil && !s.anyOther && json.Unmarshal(text, &declared) != nil {
+		return s, fmt.Errorf("the engine's rules are %.80q: want %s or an object", text, anyValue)
 	}
-	values := map[string][]string{} // by option; nil allows any value
 	for name, text := range declared {
-		list, err := supportedValues(defaults, name, text)
-		if err != nil {
-			return nil, err
+		if s.values[name], err = supportedValues(defaults, name, text); err != nil {
+			return s, err
 		}
-		values[name] = list
 	}
-	return func(r R) R {
-		wanted, options := optionsOf(r), optionsOf(defaults)
-		for name, list := range values {
-			options[name] = wanted[name]
-			if list != nil && !slices.Contains(list, wanted[name]) {
-				options[name] = substitute(wanted[name], list)
-			}
+	for _, option := range later {
+		switch list, named := s.values[option.name]; {
+		case !named:
+			s.values[option.name] = option.values[:1]
+		case list == nil:
+			s.values[option.name] = option.values
 		}
-		r, _ = rulesOf[R](options) // a Comparison reports invalid rules
-		return r
-	}, nil
+	}
+	return s, nil
+}
+
+// restrict returns r if the engine supports it, and otherwise similar rules that it supports.
+func (s support[R]) restrict(r R) R {
+	wanted, options := optionsOf(r), optionsOf(s.defaults)
+	if s.anyOther {
+		options = maps.Clone(wanted)
+	}
+	for name, list := range s.values {
+		options[name] = wanted[name]
+		if list != nil && !slices.Contains(list, wanted[name]) {
+			options[name] = substitute(wanted[name], list)
+		}
+	}
+	r, _ = rulesOf[R](options) // a Comparison reports invalid rules
+	return r
+}
+
+// split divides the set into parts in which each later option has a single value. Restricting generated rules to such a
+// part sets that value.
+func (s support[R]) split() (parts []support[R]) {
+	if len(s.later) == 0 {
+		return []support[R]{s}
+	}
+	name := s.later[0].name
+	for _, value := range s.values[name] {
+		part := s
+		part.later, part.values = s.later[1:], maps.Clone(s.values)
+		part.values[name] = []string{value}
+		parts = append(parts, part.split()...)
+	}
+	return parts
 }
 
 // supportedValues checks the engine's declaration of an option. It returns the values as optionsOf writes them, or nil if

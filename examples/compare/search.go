@@ -28,16 +28,26 @@ type comparison[R any] interface {
 	Check(R) error
 }
 
-// newSuite returns the suite of a game. Configure returns its Comparison for the engine's current mode.
-func newSuite[R any](configure func(foundFunc) comparison[R], parseRecord func(string) (R, error)) suite {
+// newSuite returns the suite of a game. Configure returns its Comparison for the engine's current mode, with the given
+// Rules and Found.
+func newSuite[Rules interface{ Validate() error }, R any](
+	supported support[Rules], configure func(func(Rules) Rules, foundFunc) comparison[R], parseRecord func(string) (R, error),
+) suite {
 	return suite{
-		run: func(cases int, pick func(int) int, found foundFunc) error { return configure(found).Run(cases, pick) },
+		run: func(cases int, pick func(int) int, found foundFunc) error {
+			for _, part := range supported.split() {
+				if err := configure(part.restrict, found).Run(cases, pick); err != nil {
+					return err
+				}
+			}
+			return nil
+		},
 		check: func(text string, found foundFunc) error {
 			r, err := parseRecord(text)
 			if err != nil {
 				return fmt.Errorf("read the record, which must end the report: %w", err)
 			}
-			return configure(found).Check(r)
+			return configure(supported.restrict, found).Check(r)
 		},
 	}
 }
