@@ -73,7 +73,7 @@ var packages = map[string]struct {
 		notation.ShiftOffset, notation.Locate, notation.ParseNumber, notation.CutFields, notation.ParseActions[cards.Card], notation.TooMany,
 		notation.AppendTag, notation.CutTag, notation.AppendText[cards.Card], notation.UnmarshalText[cards.Card],
 		notation.GameOf, notation.PlaceOf, notation.Read[cards.Card], notation.ReadAction[cards.Rank], notation.ReadActions[cards.Card], notation.ReadFields,
-		notation.AppendRecord[core7.Action], notation.ReadRecord[cards.Card], notation.ReadHead, notation.ReadName[cards.Rank], notation.Skip,
+		notation.AppendRecord[core7.Action], notation.ReadRecord[cards.Card], notation.ReadRecordWithRevision[cards.Card], notation.ReadHead, notation.ReadName[cards.Rank], notation.Skip,
 		notation.ReadMove[core7.Action], notation.ResolveMove[core7.Action], notation.Word{},
 	}},
 	"cards/wire": {values: []any{
@@ -178,6 +178,7 @@ func edgeCaseArguments(t *testing.T) []any {
 		func([]notation.Word) ([]core7.Action, error) { return nil, nil }, core7.View{}.Check, core7.Action.String,
 		func([]notation.Word) (core7.Action, error) { return core7.Action{}, errors.New("no") },
 		make([]core7.Action, 1), (func(string) (int, int, error))(nil), (func(string) error)(nil),
+		(func(string) (int, int, string, error))(nil), func(string) (int, int, string, error) { return 2, 16, "1.0.0", nil },
 
 		core7.State{}, core7State, core7.View{}, core7State.View(0), chosen.View(1), core7.Action{}, core7.Lock(0, 1), core7.Choose(1, hand), core7.Rules{}, core7.Rules{Cycle: 99},
 		core7.Observation{}, make([]core7.Observation, 1), core7.Result{}, core7.Reason(0), core7.Reason(222), core7.Clause(200), core7.C10, core7.Color(77), core7.Hand{}, hand,

@@ -108,7 +108,9 @@ func TestConformancePairs(t *testing.T) {
 			require.NoError(t, r.Rules.UnmarshalJSON(c.Rules))
 			require.NoError(t, a.UnmarshalJSON(c.Action))
 			r.Actions = append(c.Setup, a)
-			covered.add(lastEffects(r))
+			if !r.Rules.FewerGrays { // a port may skip those cases
+				covered.add(lastEffects(r))
+			}
 		}
 	}
 	var pool []core7.Record

@@ -10,10 +10,10 @@ import (
 	"github.com/cardverse/rules/core7/core7test"
 )
 
-var core7LaterOptions = []laterOption{{"fewergrays", []string{"", "true"}}}
+func core7LaterOptions() []laterOption { return []laterOption{{"fewergrays", []string{"", "true"}}} }
 
 func core7Suite(e *engine) (suite, error) {
-	supported, rulesErr := parseSupport(e.about.Rules, core7.Default(), core7LaterOptions...)
+	supported, rulesErr := parseSupport(e.about.Rules, core7.Default(), core7LaterOptions())
 	ignore, ignoreErr := ignored[core7.Reason](e.ignore)
 	c := core7test.Comparison{
 		Thorough: true, FromBeginning: !e.about.Positions, Probes: malformedChoices,

@@ -17,11 +17,11 @@ func presidentCode(s president.State, a president.Action) string {
 	return reason.Code()
 }
 
-// presidentLaterOptions is empty while the kit generates every option.
-var presidentLaterOptions []laterOption
+// presidentLaterOptions returns none while the kit generates every option.
+func presidentLaterOptions() []laterOption { return nil }
 
 func presidentSuite(e *engine) (suite, error) {
-	supported, rulesErr := parseSupport(e.about.Rules, president.Default(4), presidentLaterOptions...)
+	supported, rulesErr := parseSupport(e.about.Rules, president.Default(4), presidentLaterOptions())
 	ignore, ignoreErr := ignored[president.Reason](e.ignore, string(cards.CodeTwice))
 	c := presidenttest.Comparison{
 		Thorough: true, FromBeginning: !e.about.Positions, Probes: e.probes.list,

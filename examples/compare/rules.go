@@ -33,7 +33,7 @@ type support[R interface{ Validate() error }] struct {
 }
 
 // parseSupport parses the field rules of the engine's response to about.
-func parseSupport[R interface{ Validate() error }](text json.RawMessage, defaults R, later ...laterOption) (s support[R], err error) {
+func parseSupport[R interface{ Validate() error }](text json.RawMessage, defaults R, later []laterOption) (s support[R], err error) {
 	s = support[R]{defaults: defaults, later: later, values: map[string][]string{}, anyOther: string(text) == anyValue}
 	var declared map[string]json.RawMessage
 	if text != nil && !s.anyOther && json.Unmarshal(text, &declared) != nil {

@@ -15,8 +15,8 @@ import (
 
 // An engine that names an option is tested with each of its values, even though the kit does not generate them.
 func TestLaterOptions(t *testing.T) {
-	requireLaterOptions(t, core7.Default(), core7LaterOptions)
-	requireLaterOptions(t, president.Default(4), presidentLaterOptions)
+	requireLaterOptions(t, core7.Default(), core7LaterOptions())
+	requireLaterOptions(t, president.Default(4), presidentLaterOptions())
 }
 
 func requireLaterOptions[R optiontest.Rules](t *testing.T, defaults R, later []laterOption) {
@@ -26,7 +26,7 @@ func requireLaterOptions[R optiontest.Rules](t *testing.T, defaults R, later []l
 			declared[name] = "any"
 		}
 	}
-	supported, err := parseSupport(must(json.Marshal(declared)), defaults, later...)
+	supported, err := parseSupport(must(json.Marshal(declared)), defaults, later)
 	require.NoError(t, err)
 	var tested []R
 	for _, part := range supported.split() {
