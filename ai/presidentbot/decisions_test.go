@@ -11,6 +11,7 @@ import (
 
 	"github.com/cardverse/rules/ai"
 	"github.com/cardverse/rules/ai/presidentbot"
+	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/president"
 )
 
@@ -30,7 +31,7 @@ func TestDecisions(t *testing.T) {
 			matches = 12
 		}
 		forEachView(t, matches, officialRules, decisionWriter(t, level, hash))
-		forEachView(t, matches/6, randomRules, decisionWriter(t, level, house))
+		forEachView(t, matches/6, houseRules, decisionWriter(t, level, house))
 		sums += fmt.Sprintf("%v %08x, ", level, hash.Sum(nil))
 	}
 	require.Len(t, decisions, presidentbot.Revision+1)
@@ -64,4 +65,35 @@ func decisionWriter(t *testing.T, level ai.Level, to io.Writer) func(president.V
 
 func officialRules(n int, _ func(int) int) president.Rules {
 	return president.Rules{Players: 3 + n%4, Rounds: 2, Revolution: n%8 < 6}
+}
+
+// houseRules draws the rules behind the "house rules" checksums. Never change it, even for a new option. It does not
+// call presidenttest.Rules, so that only a change in the bots can ask for a new Revision.
+func houseRules(_ int, pick func(int) int) president.Rules {
+	r := president.Rules{Players: 3 + pick(4), Rounds: 1 + pick(3), Revolution: pick(2) == 0, Leader: president.Leader(pick(3))}
+	enders := []cards.Ranks{
+		cards.RanksOf(cards.Three), cards.RanksOf(cards.Two), cards.RanksOf(cards.Eight), cards.RanksOf(cards.Eight, cards.Two),
+		cards.RanksOf(cards.Five, cards.Ten, cards.King), 1<<cards.NumRanks - 1,
+	}
+	options := []func(){
+		func() { r.Opener = president.OpenerThree },
+		func() { r.Reenter = true },
+		func() { r.Equal = president.EqualAnswers + president.Equal(pick(2)) },
+		func() { r.Enders = enders[pick(len(enders))] },
+		func() { r.Penalty = true },
+		func() { r.Exchange = president.ExchangeOne + president.Exchange(pick(2)) },
+	}
+	if official := pick(2) == 0; official {
+		return r
+	}
+	if single := pick(2) == 0; single {
+		options[pick(len(options))]()
+		return r
+	}
+	for _, set := range options {
+		if pick(2) == 1 {
+			set()
+		}
+	}
+	return r
 }

@@ -62,9 +62,8 @@ func forEachPositionWith(t testing.TB, seed uint64, matches int, rulesOf func(pi
 	}
 }
 
-func randomRules(_ int, pick func(int) int) president.Rules { return presidenttest.Rules(pick) }
-
 // forEachView calls ask for each decision in random matches. The matches do not depend on what the bots decide.
+// The checksums of TestDecisions depend on them, so it uses no generator of package presidenttest.
 func forEachView(t *testing.T, matches int, rules func(n int, pick func(int) int) president.Rules, ask func(president.View, []president.Observation)) {
 	random := rand.New(rand.NewPCG(5, 5))
 	for n := range matches {
