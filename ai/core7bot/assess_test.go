@@ -23,7 +23,7 @@ func TestAssess(t *testing.T) {
 	for _, level := range ai.Levels() {
 		policy, err := core7bot.Policy(level)
 		require.NoError(t, err)
-		s, err := core7.New(bothCycles[random.IntN(2)])
+		s, err := core7.New(allRules[random.IntN(len(allRules))])
 		require.NoError(t, err)
 		for s.Phase() != core7.Over {
 			seat := s.Pending().First()

@@ -56,7 +56,7 @@ func TestLegalEverywhere(t *testing.T) {
 // opponent's hidden cards or on the observations.
 func checkIgnoresHiddenState(t *rapid.T) {
 	pick := func(n int) int { return rapid.IntRange(0, n-1).Draw(t, "pick") }
-	record := core7test.Match(bothCycles[pick(2)], pick)
+	record := core7test.Match(allRules[pick(len(allRules))], pick)
 	cut := pick(len(record.Actions))
 	state, err := core7.New(record.Rules)
 	require.NoError(t, err)
@@ -107,11 +107,12 @@ func TestPolicyIgnoresOpponentLock(t *testing.T) {
 	})
 }
 
-// The moves of Normal, Hard and Expert depend only on the phase, their hand, both hand sizes and the Round Wins, so
-// their Recall can be constant.
+// The moves of Normal, Hard and Expert depend only on the rules, the phase, their hand, both hand sizes and the Round
+// Wins, so their Recall can be constant.
 func TestPolicyNeedsNoHistory(t *testing.T) {
 	type situation struct {
 		level     ai.Level
+		rules     core7.Rules
 		phase     core7.Phase
 		hand      core7.Hand
 		rest      int
@@ -126,7 +127,7 @@ func TestPolicyNeedsNoHistory(t *testing.T) {
 		for _, level := range ai.Levels()[2:] {
 			policy, err := core7bot.Policy(level)
 			require.NoError(t, err)
-			at, moves := situation{level, view.Phase(), view.Hand(), view.Count(1), view.Wins(0), view.Wins(1)}, policy.Moves(view)
+			at, moves := situation{level, view.Rules(), view.Phase(), view.Hand(), view.Count(1), view.Wins(0), view.Wins(1)}, policy.Moves(view)
 			if before, ok := known[at]; ok {
 				again++
 				require.Equal(t, before, moves, "%v at %v", level, view)
@@ -174,13 +175,15 @@ func TestColorSymmetry(t *testing.T) {
 	flip := func(c core7.Color) core7.Color { return map[core7.Color]core7.Color{1: 1, 2: 3, 3: 2, 4: 4}[c] }
 	random := rand.New(rand.NewPCG(7, 4))
 	for range 400 {
-		record := core7test.Match(core7.Default(), random.IntN)
+		record := core7test.Match(allRules[random.IntN(len(allRules))], random.IntN)
+		reversed := record.Rules
+		reversed.Cycle = core7.RedGreenBlue + core7.RedBlueGreen - reversed.Cycle
 		record.Actions = record.Actions[:random.IntN(len(record.Actions)+1)]
 		for _, renamed := range []struct {
 			rules core7.Rules
 			name  func(core7.Color) core7.Color
-		}{{bothCycles[0], turn}, {bothCycles[1], flip}} {
-			s, err := core7.New(core7.Default())
+		}{{record.Rules, turn}, {reversed, flip}} {
+			s, err := core7.New(record.Rules)
 			require.NoError(t, err)
 			r, err := core7.New(renamed.rules)
 			require.NoError(t, err)

@@ -8,7 +8,7 @@
 // Random and Easy choose uniformly among the legal actions. Normal follows
 // sensible rules but loses to a player who counts cards. Hard and Expert are
 // unexploitable: no strategy beats them on average. Expert gains more from weak
-// opponents.
+// opponents, except under core7.Rules.FewerGrays, where the two play alike.
 //
 // See ai/README.md for the strategies and their measured strength.
 package core7bot

@@ -17,19 +17,30 @@ type style struct {
 	// delaysColors opens with gray half the time, then plays gray with probability 2/3
 	// until a round has a winner.
 	delaysColors bool
+	// delaysGrays locks gray when two Round Wins ahead, and otherwise not until a round has tied.
+	delaysGrays bool
+	// underFewerGrays, if not nil, replaces the style under Rules.FewerGrays.
+	underFewerGrays *style
 }
 
 var (
 	normal = style{rainbow: true}
-	hard   = style{randomColors: map[int]int64{3: 3, 4: 1}, savesGray: true}
-	expert = style{randomColors: map[int]int64{3: 1}, savesGray: true, delaysColors: true}
+	hard   = style{randomColors: map[int]int64{3: 3, 4: 1}, savesGray: true, underFewerGrays: &twoGrays}
+	expert = style{randomColors: map[int]int64{3: 1}, savesGray: true, delaysColors: true, underFewerGrays: &twoGrays}
+
+	// twoGrays is unexploitable under Rules.FewerGrays, where the draws that hard and expert rely on become losses.
+	twoGrays = style{randomColors: map[int]int64{5: 1}, savesGray: true, delaysGrays: true}
 )
 
-// policy returns the style as a policy. Its moves depend on the seat's hand, both hand sizes and the Round Wins.
+// policy returns the style as a policy. Its moves depend on the rules, the seat's hand, both hand sizes and the Round
+// Wins, which also determine whether a round has tied.
 func (p style) policy() exploit.Policy { return exploit.Policy{Moves: p.moves, Recall: noRecall} }
 
 // moves returns the weighted actions for a view.
 func (p style) moves(v core7.View) []exploit.Share {
+	if v.Rules().FewerGrays && p.underFewerGrays != nil {
+		return p.underFewerGrays.moves(v)
+	}
 	list := uniform(v)
 	if len(list) < 2 {
 		return list
@@ -88,6 +99,10 @@ func (p style) playable(v core7.View, held [2]int) [2]int {
 		return held
 	case v.Phase() == core7.Discarding:
 		return [2]int{gray: 1}
+	case p.delaysGrays && v.Wins(own)-v.Wins(other) == 2:
+		return [2]int{gray: 1}
+	case p.delaysGrays && v.NumRounds() == v.Wins(own)+v.Wins(other): // no round has tied
+		return [2]int{colored: 1}
 	}
 	n := held
 	n[colored]--

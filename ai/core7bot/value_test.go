@@ -3,16 +3,18 @@ package core7bot
 import (
 	"math/big"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"github.com/cardverse/rules/ai"
 	"github.com/cardverse/rules/ai/core7bot/exploit"
+	"github.com/cardverse/rules/ai/gametest/testdata/optiontest"
 	"github.com/cardverse/rules/core7"
 )
 
-var bothCycles = []core7.Rules{{Cycle: core7.RedGreenBlue}, {Cycle: core7.RedBlueGreen}}
+var allRules = optiontest.Combinations(core7.Rules{Cycle: core7.RedGreenBlue}, core7.Rules{Cycle: core7.RedBlueGreen})
 
 func policyOf(t *testing.T, level ai.Level) exploit.Policy {
 	p, err := Policy(level)
@@ -26,27 +28,73 @@ func outcomeOf(t *testing.T, p, q exploit.Policy) exploit.Outcome {
 	return o
 }
 
-// The best response gains nothing against Hard and Expert, and 13/48 against Normal.
+// The best response gains nothing against Hard and Expert, under any rules and in either seat.
 func TestExploitability(t *testing.T) {
-	for level, value := range map[ai.Level]string{ai.Normal: "13/48", ai.Hard: "0", ai.Expert: "0"} {
-		for _, r := range bothCycles {
-			answer, err := exploit.Best(t.Context(), r, policyOf(t, level))
+	for _, level := range []ai.Level{ai.Hard, ai.Expert} {
+		for _, r := range allRules {
+			answer, err := exploit.Best(t.Context(), r, inBothSeats(t, policyOf(t, level)))
 			require.NoError(t, err)
-			require.Equal(t, value, answer.Value.RatString(), "%v under %v", level, r)
+			require.Equal(t, "0", answer.Value.RatString(), "%v needs an unexploitable style under %v", level, r)
 		}
+	}
+}
+
+// inBothSeats returns p with a check that seat 1 would play each view as seat 0 does. exploit.Best asks only seat 0.
+func inBothSeats(t *testing.T, p exploit.Policy) exploit.Policy {
+	checked := map[core7.View][]exploit.Share{}
+	sameMove := func(a, b exploit.Share) bool {
+		return a.Weight == b.Weight && a.Action.Color() == b.Action.Color() && a.Action.Hand() == b.Action.Hand()
+	}
+	return exploit.Policy{Recall: p.Recall, Moves: func(v core7.View) []exploit.Share {
+		if checked[v] == nil {
+			checked[v] = p.Moves(v)
+			if !slices.EqualFunc(checked[v], p.Moves(swapSeats(t, v)), sameMove) {
+				t.Fatalf("seat 1 plays %v differently", v)
+			}
+		}
+		return checked[v]
+	}}
+}
+
+// swapSeats returns seat 1's counterpart of a view of seat 0 in which no card is locked.
+func swapSeats(t *testing.T, v core7.View) core7.View {
+	fields := strings.Fields(v.Sample(nil).Notation())
+	own, other, _ := strings.Cut(fields[2], "/")
+	fields[2] = other + "/" + own
+	rounds := strings.Split(fields[4], ",")
+	for i, round := range rounds[:v.NumRounds()] {
+		rounds[i] = round[1:2] + round[:1] + round[2:]
+	}
+	fields[4] = strings.Join(rounds, ",")
+	s, err := core7.ParseState(strings.Join(fields, " "))
+	require.NoError(t, err)
+	return s.View(1)
+}
+
+func TestExploitabilityOfNormal(t *testing.T) {
+	for _, r := range allRules {
+		answer, err := exploit.Best(t.Context(), r, policyOf(t, ai.Normal))
+		require.NoError(t, err)
+		want := "13/48"
+		if r.FewerGrays {
+			want = "697/2160"
+		}
+		require.Equal(t, want, answer.Value.RatString(), "under %v", r)
 	}
 }
 
 // The exploitability of Easy, and so of Random, comes from easyOpening, which the tests of package exploit verify.
 func TestExploitabilityOfEasy(t *testing.T) {
-	start, err := core7.New(core7.Default())
-	require.NoError(t, err)
-	best := slices.MaxFunc(againstEasy(start.View(0)), func(a, b exploit.Choice) int { return a.Gain.Cmp(b.Gain) })
-	require.Equal(t, "808243/1492992", best.Gain.RatString())
-	require.Equal(t, "RGBXXXX", best.Action.Hand().String())
+	for r, want := range map[core7.Rules]string{{}: "808243/1492992", {FewerGrays: true}: "1320541/2488320"} {
+		start, err := core7.New(r)
+		require.NoError(t, err)
+		best := slices.MaxFunc(againstEasy(start.View(0)), func(a, b exploit.Choice) int { return a.Gain.Cmp(b.Gain) })
+		require.Equal(t, want, best.Gain.RatString())
+		require.Equal(t, "RGBXXXX", best.Action.Hand().String())
+	}
 }
 
-// Normal, Hard and Expert open with gray half the time, and with each color one time in six.
+// Under the default rules, Normal, Hard and Expert open with gray half the time, and with each color one time in six.
 func TestFirstCard(t *testing.T) {
 	start, err := core7.New(core7.Default())
 	require.NoError(t, err)
@@ -100,6 +148,25 @@ func TestGains(t *testing.T) {
 		{ai.Expert, ai.Expert, "0", "362/2187"},
 	} {
 		o := outcomeOf(t, policyOf(t, known.first), policyOf(t, known.second))
+		require.Equal(t, known.gain, o.Gain().RatString(), "%v against %v", known.first, known.second)
+		require.Equal(t, known.draw, o.Draw.RatString(), "draws of %v and %v", known.first, known.second)
+	}
+}
+
+// TestGains_FewerGrays checks the table for that option in ai/README.md.
+func TestGains_FewerGrays(t *testing.T) {
+	for _, known := range []struct {
+		first, second ai.Level
+		gain, draw    string
+	}{
+		{ai.Normal, ai.Easy, "168271459/895795200", "427709/99532800"},
+		{ai.Hard, ai.Easy, "320167757/1813985280", "677801/201553920"},
+		{ai.Hard, ai.Normal, "221/3240", "0"},
+		{ai.Expert, ai.Normal, "221/3240", "0"},
+		{ai.Expert, ai.Hard, "0", "5/486"},
+	} {
+		o, err := exploit.Meet(t.Context(), core7.Rules{FewerGrays: true}, policyOf(t, known.first), policyOf(t, known.second))
+		require.NoError(t, err)
 		require.Equal(t, known.gain, o.Gain().RatString(), "%v against %v", known.first, known.second)
 		require.Equal(t, known.draw, o.Draw.RatString(), "draws of %v and %v", known.first, known.second)
 	}
