@@ -31,10 +31,11 @@ type core7Table struct {
 	discarded     string // for an invalid color
 	discardedCard string
 
-	result  string   // for an invalid result
-	results []string // by Clause
-	reason  string   // for an invalid reason
-	reasons []string // by Reason
+	result     string   // for an invalid result
+	results    []string // by Clause
+	fewerGrays string   // replaces the result for C15 if no round had a winner
+	reason     string   // for an invalid reason
+	reasons    []string // by Reason
 }
 
 var core7Tables = [numLanguages]core7Table{
@@ -65,7 +66,8 @@ var core7Tables = [numLanguages]core7Table{
 			core7.C15: "{player} wins the match: both last cards were the same color, and {player} won the latest round that was not a tie.",
 			core7.C16: "The match is a draw: every round was a tie.",
 		},
-		reason: "That cannot be done.",
+		fewerGrays: "{player} wins the match: every round was a tie, and {player} chose fewer grays.",
+		reason:     "That cannot be done.",
 		reasons: []string{
 			core7.ErrCycle:      "The option for the color cycle is invalid.",
 			core7.ErrNotYours:   "You cannot act for another seat.",
@@ -85,7 +87,7 @@ var core7Tables = [numLanguages]core7Table{
 		},
 	},
 	Thai: {
-		colors:  []string{"ไม่มีสี", core7.Red: "สีแดง", core7.Green: "สีเขียว", core7.Blue: "สีน้ำเงิน", core7.Gray: "สีเทา"},
+		colors:  []string{"ไม่มีสี", core7.Red: "สีแดง", core7.Green: "สีเขียว", core7.Blue: "สีฟ้า", core7.Gray: "สีเทา"},
 		card:    "{color} {number} ใบ",
 		comma:   " ",
 		noCards: "ไม่มีการ์ด",
@@ -111,7 +113,8 @@ var core7Tables = [numLanguages]core7Table{
 			core7.C15: "{player} ชนะ Match เพราะหมดมือพร้อมกันโดยรอบสุดท้ายเป็นสีเดียวกัน และเมื่อย้อนดูประวัติ {player} ชนะรอบล่าสุดที่ไม่เสมอ",
 			core7.C16: "Match นี้จบลงด้วยผลเสมอ เพราะเสมอกันทุกรอบ",
 		},
-		reason: "ทำแบบนั้นไม่ได้",
+		fewerGrays: "{player} ชนะ Match เพราะเสมอกันทุกรอบ และ {player} เลือกการ์ดสีเทาน้อยกว่า",
+		reason:     "ทำแบบนั้นไม่ได้",
 		reasons: []string{
 			core7.ErrCycle:      "ไม่มีวงสีแบบที่กติกานี้ระบุไว้",
 			core7.ErrNotYours:   "เล่นแทนที่นั่งอื่นไม่ได้",
@@ -190,12 +193,15 @@ func (t *core7Table) round(r core7.Round) string {
 }
 
 // Core7Result returns a sentence that says who won a match of CORE7 and why. It does not cite the clause, which is
-// r.By.
+// r.By. C15 with no Round Wins is a win by core7.Rules.FewerGrays.
 func (l Language) Core7Result(r core7.Result, names ...string) string {
 	t := &core7Tables[l.known()]
 	sentence := entry(t.results, r.By, "")
 	if won := isCore7Seat(r.Winner); sentence == "" || won == (r.By == core7.C16) || !won && !r.Draw() {
 		return t.result
+	}
+	if r.By == core7.C15 && r.Wins == [core7.NumSeats]int{} {
+		sentence = t.fewerGrays
 	}
 	return fill(sentence, "{player}", l.Player(r.Winner, names...), "{other}", l.Player(1-r.Winner, names...))
 }

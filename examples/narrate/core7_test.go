@@ -38,7 +38,7 @@ func TestCore7Sentences(t *testing.T) {
 			"Ben เลือกการ์ดลับครบ 7 ใบแล้ว"},
 		{"one's own choice", core7.Observation{Kind: core7.Chosen, Seat: 0, Hand: hand},
 			"Ann chooses a hand: 2 red, 1 green, 3 blue, 1 gray.",
-			"Ann เลือกการ์ดดังนี้: สีแดง 2 ใบ สีเขียว 1 ใบ สีน้ำเงิน 3 ใบ สีเทา 1 ใบ"},
+			"Ann เลือกการ์ดดังนี้: สีแดง 2 ใบ สีเขียว 1 ใบ สีฟ้า 3 ใบ สีเทา 1 ใบ"},
 		{"another's lock", core7.Observation{Kind: core7.Locked, Seat: 1},
 			"Ben locks a card.",
 			"Ben ล็อกการ์ดลับ 1 ใบ"},
@@ -53,13 +53,13 @@ func TestCore7Sentences(t *testing.T) {
 			"รอบที่ 7: Ann ลงสีแดง ส่วน Ben ลงสีเขียว — สีเขียวชนะสีแดง Ben ชนะรอบนี้"},
 		{"a tie of one color", revealedObservation(2, core7.Blue, core7.Blue, cards.Nobody),
 			"Round 2: Ann and Ben both play blue, a tie.",
-			"รอบที่ 2: Ann และ Ben ลงสีน้ำเงินเหมือนกัน — เสมอ"},
+			"รอบที่ 2: Ann และ Ben ลงสีฟ้าเหมือนกัน — เสมอ"},
 		{"a tie of grays", revealedObservation(2, core7.Gray, core7.Gray, cards.Nobody),
 			"Round 2: Ann and Ben both play gray, a tie.",
 			"รอบที่ 2: Ann และ Ben ลงสีเทาเหมือนกัน — เสมอ"},
 		{"a tie by gray", revealedObservation(3, core7.Blue, core7.Gray, cards.Nobody),
 			"Round 3: Ann plays blue, Ben plays gray; gray makes it a tie.",
-			"รอบที่ 3: Ann ลงสีน้ำเงิน ส่วน Ben ลงสีเทา — มีสีเทา จึงเสมอ"},
+			"รอบที่ 3: Ann ลงสีฟ้า ส่วน Ben ลงสีเทา — มีสีเทา จึงเสมอ"},
 		{"a discard", core7.Observation{Kind: core7.Discarded, Seat: 1, Color: core7.Green},
 			"Ben also discards a green card.",
 			"Ben ทิ้งการ์ดสีเขียวเพิ่มอีก 1 ใบ"},
@@ -75,7 +75,10 @@ func TestCore7Sentences(t *testing.T) {
 		{"Final Gray", endedObservation(0, core7.C14),
 			"Ann wins the match by Final Gray: when both are on their last card, gray loses to any other color.",
 			"Ann ชนะ Match ด้วยกฎ Final Gray: เมื่อเป็นใบสุดท้ายของทั้งคู่ สีเทาแพ้ทุกสีที่ไม่ใช่เทา"},
-		{"looking back", endedObservation(1, core7.C15),
+		{"fewer grays", endedObservation(1, core7.C15),
+			"Ben wins the match: every round was a tie, and Ben chose fewer grays.",
+			"Ben ชนะ Match เพราะเสมอกันทุกรอบ และ Ben เลือกการ์ดสีเทาน้อยกว่า"},
+		{"looking back", core7.Observation{Kind: core7.Ended, Result: core7.Result{Winner: 1, By: core7.C15, Wins: [2]int{1, 1}}},
 			"Ben wins the match: both last cards were the same color, and Ben won the latest round that was not a tie.",
 			"Ben ชนะ Match เพราะหมดมือพร้อมกันโดยรอบสุดท้ายเป็นสีเดียวกัน และเมื่อย้อนดูประวัติ Ben ชนะรอบล่าสุดที่ไม่เสมอ"},
 		{"a draw", endedObservation(cards.Nobody, core7.C16),
@@ -120,7 +123,7 @@ func TestCore7Sentences(t *testing.T) {
 
 func TestColor(t *testing.T) {
 	for i, want := range [][2]string{
-		{"no color", "ไม่มีสี"}, {"red", "สีแดง"}, {"green", "สีเขียว"}, {"blue", "สีน้ำเงิน"}, {"gray", "สีเทา"}, {"no color", "ไม่มีสี"},
+		{"no color", "ไม่มีสี"}, {"red", "สีแดง"}, {"green", "สีเขียว"}, {"blue", "สีฟ้า"}, {"gray", "สีเทา"}, {"no color", "ไม่มีสี"},
 	} {
 		require.Equal(t, want, [2]string{narrate.English.Color(core7.Color(i)), narrate.Thai.Color(core7.Color(i))})
 	}

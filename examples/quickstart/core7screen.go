@@ -2,6 +2,7 @@ package main
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/core7"
@@ -15,8 +16,11 @@ func newCore7Story(s *screen, rules core7.Rules) story {
 		start: func() (match.Match, error) { return match.NewCore7(rules) },
 		watch: func(v viewer) watcher { return &core7Watcher{viewer: v, words: &core7WordsIn[s.lang]} },
 	}
-	if rules != core7.Default() {
+	if rules.Cycle != core7.Default().Cycle {
 		t.rules = append(t.rules, "-cycle", rules.Cycle.String())
+	}
+	if rules.FewerGrays {
+		t.rules = append(t.rules, "-fewergrays")
 	}
 	return t
 }
@@ -36,8 +40,10 @@ func (w *core7Watcher) introduce() {
 	w.paragraph("", "", phrase{text: who})
 	color := func(c core7.Color) string { return w.paint.chips([]chip{core7Chip(c)}) + " = " + w.lang.Color(c) }
 	w.say("%s, %s, %s, %s", color(core7.Red), color(core7.Green), color(core7.Blue), color(core7.Gray))
+	// Explain the colors, and every rule that an option changes.
+	defaults := w.lang.Core7Rules(core7.Default())
 	for _, rule := range w.lang.Core7Rules(w.view.Rules()) {
-		if rule.Topic == "cycle" || rule.Topic == "gray" {
+		if rule.Topic == "cycle" || rule.Topic == "gray" || !slices.Contains(defaults, rule) {
 			w.hangingParagraph("- ", "  ", "", phrase{text: rule.Text})
 		}
 	}
@@ -106,6 +112,9 @@ func (w *core7Watcher) board() {
 	w.say("")
 	if result, over := w.view.Result(); over {
 		w.paragraph("", "", phrase{fmt.Sprintf(w.words.result, w.lang.Core7Result(result, w.names...), result.By), bold})
+		if result.Draw() && w.view.Rules().FewerGrays {
+			w.say("%s", w.words.equalGrays)
+		}
 		w.say(w.words.wins, w.name(0), result.Wins[0], w.name(1), result.Wins[1])
 	}
 }

@@ -9,6 +9,7 @@ type core7Words struct {
 	spectatorView string
 	row           string // name, Round Wins
 	faceUp        string
+	equalGrays    string // completes the reason for a draw under FewerGrays
 	wins          string // name, Round Wins, name, Round Wins
 	series        string // matches, name, won, name, won, drawn
 }
@@ -38,6 +39,7 @@ var core7WordsIn = [...]core7Words{
 		spectatorView: "A spectator's view: both hands are hidden",
 		row:           "%s  Round Wins %d",
 		faceUp:        "face up: ",
+		equalGrays:    "Both players chose the same number of grays.",
 		wins:          "Round Wins: %s %d, %s %d.",
 		series:        "%d matches: %s won %d, %s won %d, %d drawn.",
 	},
@@ -65,6 +67,7 @@ var core7WordsIn = [...]core7Words{
 		spectatorView: "มุมมองของผู้ชม: มองไม่เห็นมือของทั้งสองฝ่าย",
 		row:           "%s  ชนะ %d รอบ",
 		faceUp:        "กองใช้แล้ว: ",
+		equalGrays:    "ทั้งสองฝ่ายเลือกการ์ดสีเทาเท่ากัน",
 		wins:          "จำนวนรอบที่ชนะ: %s %d รอบ %s %d รอบ",
 		series:        "เล่นทั้งหมด %d Match: %s ชนะ %d, %s ชนะ %d, เสมอ %d",
 	},

@@ -13,7 +13,7 @@ import (
 
 	"github.com/cardverse/rules/ai/gametest"
 	"github.com/cardverse/rules/cards"
-	"github.com/cardverse/rules/examples/internal/ruleflags"
+	"github.com/cardverse/rules/core7"
 	"github.com/cardverse/rules/president"
 )
 
@@ -77,14 +77,18 @@ func TestFlagsSetRules(t *testing.T) {
 	}
 }
 
-// Every President option has a flag that is listed in ruleflags.PresidentNames, and a story's flags reproduce its rules.
+// A story's flags reproduce its rules, for every option of both games.
 func TestEveryRuleHasAFlag(t *testing.T) {
 	for name, rules := range gametest.Options(president.Default(defaultPlayers)) {
 		args := newPresidentStory(&screen{}, rules).rules
 		o, err := parseOptions(args, io.Discard)
 		require.NoError(t, err)
 		require.Equal(t, rules, o.rules, name)
-		require.Contains(t, ruleflags.PresidentNames, strings.ToLower(name))
+	}
+	for name, rules := range gametest.Options(core7.Default()) {
+		o, err := parseOptions(newCore7Story(&screen{}, rules).rules, io.Discard)
+		require.NoError(t, err)
+		require.Equal(t, rules, o.core7, name)
 	}
 }
 

@@ -254,3 +254,15 @@ func TestReversedCycle(t *testing.T) {
 	require.Equal(t, narrationBody(t, played), narrationBody(t, replayed))
 	require.Contains(t, mustRun(t, "-seed", "7", "-cycle", "red-blue-green"), cycle, "with President, too")
 }
+
+// Under FewerGrays, the rule is explained, and so is each result of seven ties.
+func TestFewerGrays(t *testing.T) {
+	for seed, result := range map[string]string{
+		"12":  "chose fewer grays. (C15)",
+		"135": "(C16) Both players chose the same number of grays.",
+	} {
+		out := strings.Join(strings.Fields(mustRun(t, "-game", "core7", "-seed", seed, "-fewergrays")), " ")
+		require.Contains(t, out, "the player who chose fewer grays wins")
+		require.Contains(t, out, result)
+	}
+}

@@ -18,7 +18,7 @@ import (
 
 func main() {
 	game := flag.String("game", "president", "`name` of the game: president or core7")
-	rules := flag.String("rules", "", "`rules` of every case, such as 4x2+last,reenter or RGB; if unset, they vary")
+	rules := flag.String("rules", "", "`rules` of every case, such as 4x2+last,reenter or RGB,fewergrays; if unset, they vary")
 	n := flag.Int("n", 100, "number of cases")
 	seed := flag.Uint64("seed", 1, "random seed; the same flags give the same file")
 	flag.Parse()

@@ -10,7 +10,7 @@ import (
 func TestGenerate(t *testing.T) {
 	for game, want := range map[string][2]string{
 		"president": {"5x2-seat0,reenter", `{"players":5,"rounds":2,"revolution":false,"leader":"seat0","reenter":true}`},
-		"core7":     {"RBG", `{"cycle":"red-blue-green"}`},
+		"core7":     {"RBG,fewergrays", `{"cycle":"red-blue-green","fewergrays":true}`},
 	} {
 		text, err := generate(game, want[0], 21, 7)
 		require.NoError(t, err)

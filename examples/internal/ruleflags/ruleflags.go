@@ -14,7 +14,7 @@ import (
 
 // The names of each game's flags.
 var (
-	Core7Names     = []string{"cycle"}
+	Core7Names     = []string{"cycle", "fewergrays"}
 	PresidentNames = []string{
 		"players", "rounds", "revolution", "leader", "opener", "reenter", "equal", "enders", "penalty", "exchange",
 	}
@@ -31,6 +31,8 @@ func (flags Set) DefineCore7(r *core7.Rules) {
 	defineChoice(flags, &r.Cycle, "cycle",
 		"CORE7: the color cycle, in which each color beats the next: `red-green-blue|red-blue-green`",
 		core7.RedGreenBlue, core7.RedBlueGreen)
+	flags.BoolVar(&r.FewerGrays, "fewergrays", r.FewerGrays,
+		"CORE7: a match that would be a draw goes to the player who chose fewer grays")
 }
 
 // DefinePresident defines the flags that set r, whose current values are the defaults.

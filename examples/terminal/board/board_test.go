@@ -7,6 +7,7 @@ import (
 	"github.com/charmbracelet/x/ansi"
 	"github.com/stretchr/testify/require"
 
+	"github.com/cardverse/rules/ai/gametest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/core7"
 	"github.com/cardverse/rules/core7/core7test"
@@ -45,7 +46,8 @@ func TestCore7_Fits(t *testing.T) {
 	for _, lang := range narrate.Languages() {
 		g := board.Core7{Style: style(lang, 2)}
 		for seed := range uint64(4) {
-			for step := range core7test.Random(core7.Rules{Cycle: core7.Cycle(seed % 2)}, rand.New(rand.NewPCG(seed, 1)).IntN).Replay() {
+			rules := core7.Rules{Cycle: core7.Cycle(seed % 2), FewerGrays: seed >= 2}
+			for step := range core7test.Random(rules, rand.New(rand.NewPCG(seed, 1)).IntN).Replay() {
 				open := []match.View{step.State.View(0), step.State.View(1)}
 				for seat := cards.Spectator; seat < 2; seat++ {
 					v := step.State.View(seat)
@@ -61,6 +63,19 @@ func TestCore7_Fits(t *testing.T) {
 					}
 				}
 			}
+		}
+	}
+}
+
+func TestCore7_ShowsEveryOption(t *testing.T) {
+	for _, lang := range narrate.Languages() {
+		draw := func(r core7.Rules) []string {
+			start, err := core7.New(r)
+			require.NoError(t, err)
+			return board.Core7{Style: style(lang, 2)}.Draw(board.Look{Eye: start.View(0)}, 80)
+		}
+		for name, r := range gametest.Options(core7.Default()) {
+			require.NotEqual(t, draw(core7.Default()), draw(r), "the board does not show Rules.%s", name)
 		}
 	}
 }

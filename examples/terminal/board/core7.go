@@ -31,7 +31,7 @@ func (b Core7) Draw(l Look, width int) []string {
 	if n := b.Round(v); n > 0 {
 		round = fmt.Sprintf(w.Round, n)
 	}
-	lines := []string{" " + b.Pen.Ink(paint.Strong, "CORE7") + "  " + b.Pen.Fit(round, 11) + b.cycle(v.Rules()), ""}
+	lines := []string{" " + b.Pen.Ink(paint.Strong, "CORE7") + "  " + b.Pen.Fit(round, 11) + b.cycle(v.Rules()), b.tiebreak(v.Rules())}
 	lines = append(lines, b.player(l, far)...)
 	lines = append(lines, "", b.numbers(v))
 	lines = append(lines, b.pile(v, far, false), b.pile(v, far, true), b.winners(v, near))

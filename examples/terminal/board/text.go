@@ -1,7 +1,9 @@
 package board
 
 import (
+	"github.com/cardverse/rules/core7"
 	"github.com/cardverse/rules/examples/narrate"
+	"github.com/cardverse/rules/examples/terminal/paint"
 	"github.com/cardverse/rules/examples/terminal/words"
 )
 
@@ -28,6 +30,18 @@ func (b President) labels() labels {
 		place: "place", role: "role", points: "points", total: "total points", standing: "standing",
 		unplayed: "%s still holds:",
 	}
+}
+
+// tiebreak returns the line that announces the option FewerGrays, or an empty line without it.
+func (b Core7) tiebreak(r core7.Rules) string {
+	if !r.FewerGrays {
+		return ""
+	}
+	text := "Last tiebreak: fewer grays wins, and equal numbers are a draw."
+	if b.Lang == narrate.Thai {
+		text = "เกณฑ์ตัดสินสุดท้าย: ฝ่ายที่เลือกสีเทาน้อยกว่าชนะ ถ้าเท่ากันเสมอ"
+	}
+	return " " + b.Pen.Ink(paint.Quiet, text)
 }
 
 // summary converts narrate's rule text for [Game.Rules].
