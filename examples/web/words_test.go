@@ -24,6 +24,7 @@ func TestSecondPerson(t *testing.T) {
 		{"en", "Player", "Ann wins the trick but has no cards left, so Player leads.", "Ann wins the trick but has no cards left, so you lead."},
 		{"en", "Player", "Player wins the match: Ann has no cards left, and Player still has some.", "You win the match: Ann has no cards left, and you still have some."},
 		{"en", "Player", "Player's four of a kind reverses the order again", "Your four of a kind reverses the order again"},
+		{"en", "Player", "Player wins the match: every round was a tie, and Player chose fewer grays.", "You win the match: every round was a tie, and you chose fewer grays."},
 		{"en", "Player", "Ann gives Player 2♠ A♥.", "Ann gives you 2♠ A♥."},
 		{"en", "Player", "Round 1: Player and Ann both play red, a tie.", "Round 1: you and Ann both play red, a tie."},
 		{"en", "คุณ", "Round 1 ends: Ann is President, คุณ is Ass.", "Round 1 ends: Ann is President, you are Ass."},

@@ -4,6 +4,7 @@ import type { core7 } from "cardverse-rules";
 import type { Board, Sight } from "./board.js";
 import { type Child, h } from "./dom.js";
 import { back, colorCard, shape } from "./face.js";
+import { houseRules } from "./house.js";
 import { shown } from "./letters.js";
 import { portrait } from "./opponents.js";
 import { drawAway, drawState, drawYou, waitFor } from "./presence.js";
@@ -73,6 +74,7 @@ export const core7Board: Board<View> = {
       h("ul", { class: "cycle", "aria-label": words.cycle }, cycle(view.rules).map(([a, b]) =>
         h("li", { "aria-label": words.beats(words.colors[a]!, words.colors[b]!) }, shape(a), h("span", { "aria-hidden": "true" }, words.beats("", "")), shape(b)))),
       h("p", { class: "quiet" }, words.ties),
+      houseRules(words, view.rules).map(([short]) => h("p", { class: "quiet" }, short)),
       view.phase !== "choosing" && h("div", { key: `round ${view.rounds.length} ${open ? "open" : ""}`, class: `duel${open ? " open" : ""}` },
         spot(s, 1 - me, open?.played[1 - me], view.locked[1 - me]!, winner === 1 - me),
         h("p", { class: "versus" }, open && (winner === undefined ? words.tie
@@ -146,8 +148,11 @@ export const core7Board: Board<View> = {
 
   sole: ({ phase }) => phase !== "choosing",
 
-  // The last sentence says why.
-  result: ({ past }) => h("p", { class: "verdict" }, shown(past.at(-1)?.sentence ?? "")),
+  // The last sentence says why. The engine narrates a result without its rules, so it cannot mention the grays in a draw.
+  result({ past, view, words }) {
+    const equalGrays = view.rules.fewergrays && view.phase === "over" && view.result.by === "C16";
+    return h("p", { class: "verdict" }, shown(past.at(-1)?.sentence ?? ""), equalGrays && ` ${words.equalGrays}`);
+  },
 
   label(words, action) {
     const a = action as core7.Action;

@@ -8,7 +8,7 @@ import type { Words } from "./words.js";
 /** The engine's rule topic for each tip. A house rule has its own tip, so that players who know the standard rule see it too. */
 const ruleTopics = {
   set: "follow", equal: "follow", skips: "follow", pass: "pass", reenter: "pass", revolution: "revolution", enders: "enders", penalty: "penalty",
-  cycle: "cycle", gray: "gray", discard: "discard",
+  cycle: "cycle", gray: "gray", discard: "discard", fewergrays: "lookback",
 };
 
 /** Something that is explained. */
@@ -23,7 +23,7 @@ export function tipText(tip: Topic, words: Words, rules: readonly border.RuleTex
 function topics(view: View): readonly (Topic | false | undefined)[] {
   if (view.legal.length === 0) return [];
   switch (view.phase) {
-    case "choosing": return ["cycle"];
+    case "choosing": return [view.rules.fewergrays && "fewergrays", "cycle"];
     case "locking": return ["gray"];
     case "discarding": return ["discard"];
     case "returning": return ["exchange"];

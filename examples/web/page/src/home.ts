@@ -50,7 +50,9 @@ function options(values: readonly (readonly [string | number, string])[], chosen
 export function opening(form: HTMLFormElement, { game, players, level, rounds, house }: Settings): Opening {
   const data = new FormData(form);
   if (game === "core7") {
-    return { game, rules: { cycle: data.get("cycle") as core7.Rules["cycle"] }, seats: ["person", level] };
+    // An option that is off is omitted, because older servers reject fields that they do not know.
+    const rules: core7.Rules = { cycle: data.get("cycle") as core7.Rules["cycle"], ...(data.has("fewergrays") && { fewergrays: true }) };
+    return { game, rules, seats: ["person", level] };
   }
   const others = Array.from({ length: players - 1 }, (_, i) => (data.get(`level ${i + 1}`) as Player | null) || level);
   return { game, rules: { players, rounds, ...house }, seats: ["person", ...others] };
@@ -133,7 +135,9 @@ export function drawHome(home: Home): Child {
             ]
           : h("label", null, h("span", null, words.cycle),
               h("select", { name: "cycle" }, options((["red-green-blue", "red-blue-green"] as const).map((cycle) =>
-                [cycle, cycle.split("-").map((c) => words.colors[c as core7.Color]).join(" ▸ ")]), "red-green-blue")))),),
+                [cycle, cycle.split("-").map((c) => words.colors[c as core7.Color]).join(" ▸ ")]), "red-green-blue")))),
+        game === "core7" && h("label", { key: "fewergrays", class: "check" },
+          h("input", { type: "checkbox", name: "fewergrays" }), h("span", null, words.house.fewergrays[1]))),
       h("button", { type: "submit", class: "main start" }, words.play),
       home.invite && h("div", { key: "online", class: "online" },
         h("button", { type: "submit", class: "invite" }, words.people),

@@ -1,4 +1,4 @@
-// House rules of President: what many tables play that the rule sheet leaves out.
+// Options that differ from the default rules: President's house rules and CORE7's extra tiebreak.
 
 import type { core7, president } from "cardverse-rules";
 import { type Child, h } from "./dom.js";
@@ -11,7 +11,7 @@ export type House = Required<Omit<president.Rules, "players" | "rounds">>;
 
 /** What differs from the sheet: in a few words, and in a sentence. Given a round, it omits rules that apply only to other rounds. */
 export function houseRules(words: Words, rules: Partial<president.Rules> | core7.Rules, reversed = false, round?: number): readonly (readonly [short: string, sentence: string])[] {
-  if ("cycle" in rules) return [];
+  if ("cycle" in rules) return rules.fewergrays ? [words.house.fewergrays] : [];
   const { house } = words;
   const enders = rules.enders ?? [];
   const later = rules.rounds !== 1 && round !== 1;

@@ -34,6 +34,7 @@ export const english = {
     none: ["no exchange", "No cards are exchanged."] as Rule,
     president: ["the President leads", "The President leads the next round."] as Rule,
     seat0: ["the first seat leads", "The first seat leads every round after the first."] as Rule,
+    fewergrays: ["fewer grays breaks a draw", "A match that would be a draw goes to the player who chose fewer grays."] as Rule,
   },
 };
 
@@ -65,5 +66,6 @@ export const thai: typeof english = {
     none: ["ไม่แลกไพ่", "ไม่มีการแลกไพ่"],
     president: ["ประธานเปิดรอบ", "ประธานเปิดรอบถัดไป"],
     seat0: ["ที่นั่งแรกเปิดรอบ", "ตั้งแต่รอบที่ 2 ที่นั่งแรกเปิดทุกรอบ"],
+    fewergrays: ["ถ้า Match เสมอ เทาน้อยกว่าชนะ", "ถ้า Match จะจบด้วยผลเสมอ ฝ่ายที่เลือกการ์ดสีเทาน้อยกว่าชนะ"],
   },
 };

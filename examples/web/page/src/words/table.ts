@@ -65,7 +65,7 @@ export const thai: typeof english = {
   choose: "เลือกการ์ดของคุณ 7 ใบ ผสมสีได้ตามใจ", lock: "เลือกการ์ด 1 ใบ แล้วเปิดพร้อมกัน", discard: "คุณแพ้รอบนี้: ทิ้งการ์ดเพิ่มอีก 1 ใบ",
   lockCard: (color) => `ล็อก${color}`, discardCard: (color) => `ทิ้ง${color}`,
   waitLock: "ล็อกการ์ดแล้ว", done: "พร้อม", clear: "ล้าง", pick: (color, n) => `${color}: เลือกแล้ว ${n} ใบ เพิ่มอีกหนึ่ง`, drop: (color) => `เอา${color}ออก`,
-  colors: { red: "สีแดง", green: "สีเขียว", blue: "สีน้ำเงิน", gray: "สีเทา" },
+  colors: { red: "สีแดง", green: "สีเขียว", blue: "สีฟ้า", gray: "สีเทา" },
   beats: (a, b) => `${a}ชนะ${b}`, ties: "ลงสีเทารอบนั้นเสมอ",
   pile: "รอบที่ผ่านมา", tie: "เสมอ", won: (name) => `${name} ชนะ`, discarded: (color) => `ทิ้ง: ${color}`, roundShort: "รอบ",
 };
