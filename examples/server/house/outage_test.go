@@ -2,6 +2,7 @@ package house
 
 import (
 	"errors"
+	"fmt"
 	"log/slog"
 	"net"
 	"os"
@@ -13,10 +14,12 @@ import (
 	"time"
 
 	"github.com/nats-io/nats.go"
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"github.com/cardverse/rules/examples/server/internal/natstest"
 	"github.com/cardverse/rules/examples/server/internal/node"
+	"github.com/cardverse/rules/examples/server/internal/shard"
 	"github.com/cardverse/rules/examples/server/journal"
 )
 
@@ -69,23 +72,29 @@ func TestDiskFull(t *testing.T) {
 	j, err := journal.Open(t.Context(), nc, journal.Options{})
 	require.NoError(t, err)
 	acknowledged := map[string]uint64{}
-	add := func() error {
-		id := j.NewTable()
+	add := func(id string) error {
 		seq, err := j.Append(t.Context(), id, 0, make([]byte, 1000))
 		if err == nil {
 			acknowledged[id] = seq
 		}
 		return err
 	}
+	var refused string
 	for err == nil {
-		err = add()
+		refused = j.NewTable()
+		err = add(refused)
 	}
 	require.ErrorIs(t, err, journal.ErrAway)
 	require.Greater(t, len(acknowledged), 100)
 
 	require.NoError(t, exec.Command("mount", "-o", "remount,size=20m", dir).Run())
-	require.Eventually(t, func() bool { return j.Healthy(t.Context()) == nil }, 30*time.Second, 10*time.Millisecond)
-	require.NoError(t, add())
+	// Only the failed shard shows that NATS has restarted. Until then, another shard satisfies Healthy and takes new tables.
+	attempt := 0
+	require.EventuallyWithT(t, func(t *assert.CollectT) {
+		attempt++ // a new table each time, because a write that failed may have been stored
+		require.NoError(t, add(fmt.Sprintf("%s%032x", shard.Of(refused), attempt)))
+	}, 30*time.Second, 10*time.Millisecond, "the shard that failed does not recover")
+	require.NoError(t, j.Healthy(t.Context()))
 	for id, want := range acknowledged {
 		found := uint64(0)
 		require.NoError(t, j.Read(t.Context(), id, want-1, func(e journal.Entry) { found = e.Seq }))
