@@ -27,14 +27,18 @@ func core7Game() Game {
 	p.describeActions()
 	observed, seen := p.observed(), p.seen()
 	observation, view := p.observation(observed), p.view(seen)
+	record := closed(p.recordMembers(p.rules, p.action, core7.Default().MaxActions())...)
+	transcript := open(p.transcriptMembers(p.rules, observed, seen)...)
+	revisions := []Revision{{Name: core7.Revision}, {core7.Rules{FewerGrays: true}.Revision(), "fewergrays"}}
+	record.Revisions, transcript.Revisions = revisions, revisions
 	return Game{
 		Name: "core7", Title: "CORE7",
 		Doc: "The JSON documents of CORE7. The inputs are Action, Rules and Record. A player receives an Observation of " +
 			"each event and a View of the match, or a Transcript with both. A Result describes the outcome. An illegal " +
 			"action produces a Refusal, and a parse error a Fault.",
 		Documents: []*Definition{
-			p.action, p.rules, p.record(closed(p.recordMembers(p.rules, p.action, core7.Default().MaxActions())...)), observation,
-			view, p.result, p.transcript(open(p.transcriptMembers(p.rules, observed, seen)...)),
+			p.action, p.rules, p.record(record), observation,
+			view, p.result, p.transcript(transcript),
 			p.refusal(p.action, must("pending", List{Of: p.seat, Max: core7.NumSeats, Unique: true},
 				"The seats that may act now.")),
 			p.hostRefusal(), p.fault(), p.update(observation, view),

@@ -38,6 +38,7 @@ type node struct {
 	Not         *node    `json:"not,omitempty"`
 	If          *node    `json:"if,omitempty"`
 	Then        *node    `json:"then,omitempty"`
+	Else        *node    `json:"else,omitempty"`
 	AllOf       []*node  `json:"allOf,omitempty"`
 	AnyOf       []*node  `json:"anyOf,omitempty"`
 	OneOf       []*node  `json:"oneOf,omitempty"`
@@ -212,7 +213,23 @@ func (o *Object) schema() *node {
 			Then: &node{Properties: members{{w.Name, &node{AnyOf: []*node{w.Type.schema(), null()}}}}},
 		})
 	}
+	if len(o.Revisions) > 1 {
+		n.AllOf = append(n.AllOf, revisionSchema(o.Revisions))
+	}
 	return n
+}
+
+// revisionSchema requires the revision of a document to be that of its rules.
+func revisionSchema(revisions []Revision) *node {
+	earlier, latest := revisions[:len(revisions)-1], revisions[len(revisions)-1]
+	named := &node{Properties: members{{"revision", &node{Const: latest.Name}}}}
+	if len(earlier) == 0 {
+		return named
+	}
+	hasOption := &node{}
+	hasOption.at("rules." + latest.Option).Const = true
+	hasOption.at("rules").Required = []string{latest.Option}
+	return &node{If: hasOption, Then: named, Else: revisionSchema(earlier)}
 }
 
 // of makes the local references in a game's schema absolute, so that they resolve from any other file.

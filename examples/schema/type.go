@@ -66,7 +66,13 @@ type Object struct {
 	Closed  bool
 	Absent  []string
 	Where   []Where
+
+	Revisions []Revision // of a record or transcript, oldest first
 }
+
+// Revision is a revision of the official rules. A document names the latest one whose boolean Option its rules have. The
+// first revision has no Option.
+type Revision struct{ Name, Option string }
 
 // Where gives the type of the field Name in a closed object whose field If equals the string Is.
 type Where struct {
