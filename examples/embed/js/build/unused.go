@@ -10,10 +10,10 @@ var unused = regexp.MustCompile(`^(` +
 	// Time formatting and parsing: context.Context refers to time.Time, whose methods share names with ones the engine calls.
 	`time\.(parse|Parse|append|nextStdChunk|quote|atoi|getnum|skip|tz|Date|FixedZone|initLocal|\(\*(Location|ParseError)\)|` +
 	`(Time|\(\*Time\))\.(String|Format|[aA]ppend|Marshal|Unmarshal)|Duration\.format)` +
-	// The execution tracer, metrics and bisection: nothing starts them, and the engine has no GODEBUG.
+	// The execution tracer, metrics, bisection and the collector's self-checks: nothing starts them, and the engine has no GODEBUG.
 	`|runtime\.(trace(Locker\.[A-Z]|Locker\.e|Writer|Advance|ReadCPU|SyncBatch|Stack|Register)|\(\*trace(Map|RegionAlloc|\w+Table)\)|` +
-	`makeTraceFrames|schedtrace|initMetrics)` +
-	`|internal/bisect\.(Hash|printStack|PrintMarker|\(\*Matcher\)\.stack|\(\*dedup\)))`)
+	`makeTraceFrames|schedtrace|initMetrics|checkFinalizersAndCleanups|(run|set|start|end)Checkmark|printScavTrace)` +
+	`|internal/bisect\.(New|Hash|printStack|PrintMarker|\(\*Matcher\)\.stack|\(\*dedup\)))`)
 
 // dropUnused returns a code section in which the unused functions only trap. It returns the section unchanged unless
 // there is one name for each function.
