@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"github.com/cardverse/rules/ai/gametest/testdata/optiontest"
 	"github.com/cardverse/rules/ai/gametest/testdata/rapidtest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/examples/narrate"
@@ -242,7 +243,7 @@ func FuzzPresidentHidesSecrets(f *testing.F) {
 
 func checkPresidentNarration(t *rapid.T) {
 	pick := func(n int) int { return rapid.IntRange(0, n-1).Draw(t, "pick") }
-	rules := presidenttest.Rules(pick) // includes house rules, which have their own events and sentences
+	rules := optiontest.Draw(presidenttest.Rules(pick), pick) // includes house rules, which have their own events and sentences
 	rules.Rounds = 1 + pick(2)
 	record := presidenttest.Match(rules, pick)
 	over := false
