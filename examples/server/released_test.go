@@ -120,6 +120,41 @@ func TestReleasedImport(t *testing.T) {
 	runConcurrently(t, tests)
 }
 
+// TestReleasedLoss backs up a log in which v1.5 reported a loss that the operator then accepted.
+func TestReleasedLoss(t *testing.T) {
+	for name, accepted := range map[string]bool{"accepted": true, "without the list": false} {
+		t.Run(name, func(t *testing.T) {
+			s := newNodes(t, 3)
+			unpack(t, "testdata/released/v1.5/data.tar.gz", s.dir)
+			require.NoError(t, os.Rename(filepath.Join(s.dir, "data"), s.data(0)))
+			if !accepted { // shows that the loss can still be detected
+				require.NoError(t, os.Remove(filepath.Join(s.data(0), "lost")))
+			}
+			backUp := func(state string) {
+				output := s.must("backup", "-data", s.data(0), filepath.Join(s.dir, state))
+				require.Equal(t, !accepted, strings.Contains(output, "the event log is damaged"), "%s: %s", state, output)
+			}
+			backUp("stopped")
+			if accepted {
+				s.start(0, "-peers", "")
+				s.wait(0)
+				backUp("running")
+				require.NoFileExists(t, filepath.Join(s.data(0), "damaged"))
+			}
+		})
+	}
+}
+
+// TestReleasedKilledStart opens a directory in which v1.5 was killed while it started.
+func TestReleasedKilledStart(t *testing.T) {
+	const release = "testdata/released/v1.5"
+	dir := t.TempDir()
+	unpack(t, filepath.Join(release, "starting", "data.tar.gz"), dir)
+	// NATS deletes an empty block before it creates the next. Only the manifest shows that a kill in between lost nothing.
+	require.NoError(t, os.Remove(filepath.Join(dir, "data/jetstream/$G/streams/TABLES/msgs/1.blk")))
+	serveReleased(t, filepath.Join(dir, "data"), release)
+}
+
 // serveReleased starts a server on a data directory and checks it against the responses recorded for a release.
 func serveReleased(t *testing.T, data, release string) {
 	ctx, stop := context.WithCancel(t.Context())
