@@ -60,6 +60,13 @@ func TestReadErrorPosition(t *testing.T) {
 
 func TestRevisions(t *testing.T) {
 	require.Equal(t, core7.Revisions(), match.Core7().Revisions())
+	require.Equal(t, core7.Default().Revision(), match.Core7().Revision())
 	require.Equal(t, president.Revision, match.President().Revision())
 	require.Empty(t, match.Define(match.Definition[core7.State, core7.View, core7.Action, core7.Event, core7.Observation]{}).Revision())
+
+	variant := match.PresidentDefinition()
+	variant.Revisions = func() []string { return []string{"1.0.0", "2.0.0"} }
+	require.Equal(t, "2.0.0", match.Define(variant).Revision())
+	variant.DefaultRevision = "1.0.0"
+	require.Equal(t, "1.0.0", match.Define(variant).Revision())
 }

@@ -94,7 +94,7 @@ func version() string {
 		text = "server " + info.Main.Version + " " + info.GoVersion
 	}
 	for _, g := range table.Games {
-		text += ", " + g.Name() + " " + g.Revision()
+		text += ", " + g.Name() + " " + strings.Join(g.Revisions(), " ")
 	}
 	return text
 }

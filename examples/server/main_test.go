@@ -44,3 +44,7 @@ func command(t *testing.T, args ...string) *exec.Cmd {
 	cmd.Env = append(os.Environ(), runMain+"=1")
 	return cmd
 }
+
+func TestVersion_ListsEveryRevision(t *testing.T) {
+	require.Contains(t, version(), ", core7 1.0.0 1.1.0")
+}

@@ -20,6 +20,7 @@ import (
 	"github.com/cardverse/rules/examples/server/api"
 	"github.com/cardverse/rules/examples/server/house"
 	"github.com/cardverse/rules/examples/server/journal"
+	"github.com/cardverse/rules/examples/server/table"
 )
 
 type object = map[string]any
@@ -234,6 +235,40 @@ func TestOpen_DefaultRules(t *testing.T) {
 			_, l := s.call("GET", "/api/tables/"+ann["table"].(string), "", nil)
 			require.Equal(t, want, l["options"].(object)["rules"])
 		}
+	}
+}
+
+// The same moves draw by default, and are a win for the seat with fewer grays under that option.
+func TestOpen_FewerGrays(t *testing.T) {
+	for fewerGrays, want := range map[bool]struct{ revision, result string }{false: {"1.0.0", "draw"}, true: {"1.1.0", "Ben wins"}} {
+		s := newTestServer(t)
+		_, ann := s.call("POST", "/api/tables", "", object{"game": "core7", "name": "Ann", "publish": true, "rules": object{"fewergrays": fewerGrays}})
+		path := "/api/tables/" + ann["table"].(string)
+		_, ben := s.call("POST", path+"/seats", "", object{"name": "Ben"})
+		tokens := []string{ann["token"].(string), ben["token"].(string)}
+		s.call("POST", path+"/matches", tokens[0], nil)
+		act := func(seat, made int, action object) {
+			status, reply := s.call("POST", path+"/actions", tokens[seat], object{"match": 1, "made": made, "action": with(action, "seat", seat)})
+			require.Equal(t, 200, status, "%v", reply)
+		}
+		hands := [][]string{strings.Fields("gray gray gray gray gray gray red"), strings.Fields("red red red red red red red")}
+		for seat, hand := range hands {
+			act(seat, 0, object{"type": "choose", "hand": hand})
+		}
+		for round := range hands[0] {
+			for seat, hand := range hands {
+				act(seat, 1+round, object{"type": "lock", "color": hand[round]})
+			}
+		}
+
+		status, export := s.call("GET", path+"/matches/1", "", nil)
+		require.Equal(t, 200, status, "%v", export)
+		require.Equal(t, want.revision, export["record"].(object)["revision"])
+		text, err := json.Marshal(export)
+		require.NoError(t, err)
+		_, result, err := table.Verify(text)
+		require.NoError(t, err)
+		require.Contains(t, result, want.result)
 	}
 }
 

@@ -24,7 +24,7 @@ type Entry struct {
 
 	// v1 entries lack the following fields. New features add fields rather than types, because an unknown type
 	// freezes the table on older servers.
-	Revision string `json:"revision,omitempty"` // start: the rules revision
+	Revision string `json:"revision,omitempty"` // start: the oldest revision that can express the rules
 	Outcome  string `json:"outcome,omitempty"`  // act, deal: a checksum of the resulting position
 
 	After  int64 `json:"after,omitempty"`  // table time since the previous entry, in milliseconds; only with a turn limit

@@ -4,7 +4,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"hash/crc32"
-	"slices"
 
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/cards/wire"
@@ -26,14 +25,19 @@ func (o *Options) game() (match.Game, error) {
 	return nil, ErrGame
 }
 
-// start creates a match under a rules revision. An empty revision means v1's, which is always supported.
+// start creates a match under a logged revision.
 func start(o *Options, revision string) (match.Match, error) {
+	if err := o.checkRevision(revision); err != nil {
+		return nil, err
+	}
+	return newMatch(o)
+}
+
+// newMatch creates a match, and normalizes the options for its game.
+func newMatch(o *Options) (match.Match, error) {
 	g, err := o.game()
 	if err != nil {
 		return nil, err
-	}
-	if revision != "" && !slices.Contains(g.Revisions(), revision) {
-		return nil, fmt.Errorf("%w: %s %s", ErrRules, o.Game, revision)
 	}
 	rules := []byte(o.Rules)
 	if len(rules) == 0 || string(rules) == "null" {

@@ -80,11 +80,11 @@ func (t *Table) Complete(e *Entry) error {
 	t.Wake()
 	switch {
 	case e.Type == "start":
-		g, err := t.Options.game()
+		revision, err := t.Options.revisionToLog()
 		if err != nil {
 			return err
 		}
-		e.Revision = g.Revision()
+		e.Revision = revision
 	case e.Actions != nil && t.Match == nil:
 		return ErrWaiting
 	case e.Actions != nil:
@@ -104,7 +104,7 @@ func (t *Table) add(e Entry, now int64) error {
 		if t.Seats != nil || e.Options == nil {
 			return ErrEntry
 		}
-		first, err := start(e.Options, "")
+		first, err := newMatch(e.Options)
 		players := 1 // for an unknown game, so that the opener can see that it is frozen
 		if err == nil {
 			players = first.Players()
