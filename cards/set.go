@@ -3,7 +3,6 @@ package cards
 import (
 	"iter"
 	"math/bits"
-	"strconv"
 	"strings"
 	"unicode/utf8"
 
@@ -80,16 +79,6 @@ func (s Set) All() iter.Seq[Card] {
 // is "-".
 func (s Set) String() string {
 	return string(s.Append(nil, " "))
-}
-
-// GoString returns the text that %#v prints, as in cards.Set(3c 10h). Bits that represent no card follow in hexadecimal,
-// as in cards.Set(3c | 0x1), so unequal sets print differently.
-func (s Set) GoString() string {
-	text := s.String()
-	if !s.Valid() {
-		text += " | 0x" + strconv.FormatUint(uint64(s&^Deck), 16)
-	}
-	return "cards.Set(" + text + ")"
 }
 
 // Append appends the cards to dst in ascending order, separated by sep, or "-" for the empty set.

@@ -35,3 +35,15 @@ func TestObservation_GoStringDistinguishes(t *testing.T) {
 		require.NoError(t, rapidtest.CheckGoString[core7.Observation](drawBits, drawHand))
 	})
 }
+
+// A leak could be in any field of a View, including one that String does not show.
+func TestView_GoStringDistinguishes(t *testing.T) {
+	for _, seat := range []cards.Seat{0, 1, cards.Spectator} {
+		require.NoError(t, rapidtest.CheckGoStringFields(parseState(t, oneLocked).View(seat)))
+	}
+}
+
+func TestGoString_UsesNotation(t *testing.T) {
+	require.Equal(t, "core7.Action(0:lock=R) core7.Clause(C14) core7.View(seat 1: core7/1 RGB 7/GGGGBBX */- -)",
+		fmt.Sprintf("%#v %#v %#v", core7.Lock(0, core7.Red), core7.C14, parseState(t, oneLocked).View(1)))
+}

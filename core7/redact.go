@@ -1,7 +1,6 @@
 package core7
 
-// This file contains the methods that keep hidden cards out of the output of fmt, encoding/json and encoding/xml,
-// and the complete form of an Observation, in which tests look for such cards.
+// This file contains the methods that keep hidden cards out of the output of fmt, encoding/json and encoding/xml.
 
 import (
 	"encoding/xml"
@@ -63,44 +62,3 @@ func (e Event) String() string { return e.For(cards.Spectator).String() }
 
 // GoString is String, so that %#v does not show what is hidden.
 func (e Event) GoString() string { return e.String() }
-
-// GoString returns the text that %#v prints, which omits zero fields other than the kind and seats:
-//
-//	core7.Observation{Kind:locked, Seat:1, Color:red}
-//
-// Unlike with String, unequal observations always print differently, even invalid ones.
-func (o Observation) GoString() string {
-	text := fmt.Sprintf("core7.Observation{Kind:%s, Seat:%v", nameOrNumber(o.Kind), o.Seat)
-	if o.Hand != (Hand{}) {
-		text += fmt.Sprintf(", Hand:%v", o.Hand)
-	}
-	if o.Color != 0 {
-		text += ", Color:" + nameOrNumber(o.Color)
-	}
-	if o.Number != 0 {
-		text += fmt.Sprintf(", Number:%d", o.Number)
-	}
-	if r := o.Round; r != (Round{}) {
-		text += fmt.Sprintf(", Round:{Played:[%s %s], Winner:%v, Discarded:%s}",
-			nameOrNumber(r.Played[0]), nameOrNumber(r.Played[1]), r.Winner, nameOrNumber(r.Discarded))
-	}
-	if r := o.Result; r != (Result{}) {
-		text += fmt.Sprintf(", Result:{Winner:%v, By:%s, Wins:%v}", r.Winner, nameOrNumber(r.By), r.Wins)
-	}
-	return text + "}"
-}
-
-// enum is an enumeration whose MarshalText fails for a value without a name.
-type enum interface {
-	~uint8
-	MarshalText() ([]byte, error)
-}
-
-// nameOrNumber returns the name of v, or its number if it has none. String would give all such values the same name.
-func nameOrNumber[T enum](v T) string {
-	name, err := v.MarshalText()
-	if err != nil {
-		return fmt.Sprint(uint8(v))
-	}
-	return string(name)
-}

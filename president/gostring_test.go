@@ -39,3 +39,15 @@ func TestObservation_GoStringDistinguishes(t *testing.T) {
 		require.NoError(t, rapidtest.CheckGoString[president.Observation](drawBits, drawPlaces))
 	})
 }
+
+// A leak could be in any field of a View, including one that String does not show.
+func TestView_GoStringDistinguishes(t *testing.T) {
+	for _, seat := range []cards.Seat{0, 1, cards.Spectator} {
+		require.NoError(t, rapidtest.CheckGoStringFields(newPhaseFixtures(t).returned0.View(seat)))
+	}
+}
+
+func TestGoString_UsesNotation(t *testing.T) {
+	require.Equal(t, "president.Action(0:play=6h) president.Clause(P8) cards.Seats(0 2)",
+		fmt.Sprintf("%#v %#v %#v", parseAction(t, "0:play=6h"), president.P8, cards.SeatsOf(0, 2)))
+}

@@ -1,7 +1,6 @@
 package president
 
-// This file contains the methods that keep hidden cards out of the output of fmt, encoding/json and encoding/xml,
-// and the complete form of an Observation, in which tests look for such cards.
+// This file contains the methods that keep hidden cards out of the output of fmt, encoding/json and encoding/xml.
 
 import (
 	"encoding/xml"
@@ -63,56 +62,3 @@ func (e Event) String() string { return e.For(cards.Spectator).String() }
 
 // GoString is String, so that %#v does not show what is hidden.
 func (e Event) GoString() string { return e.String() }
-
-// GoString returns the text that %#v prints, which omits zero fields other than the kind and seats:
-//
-//	president.Observation{Kind:played, Seat:1, To:nobody, Cards:cards.Set(5c 5d), Count:2}
-//
-// Unlike with String, unequal observations always print differently, even invalid ones.
-func (o Observation) GoString() string {
-	text := fmt.Sprintf("president.Observation{Kind:%s, Seat:%v, To:%v", nameOrNumber(o.Kind), o.Seat, o.To)
-	if o.Cards != 0 {
-		text += fmt.Sprintf(", Cards:%#v", o.Cards)
-	}
-	if o.Count != 0 {
-		text += fmt.Sprintf(", Count:%d", o.Count)
-	}
-	if o.Number != 0 {
-		text += fmt.Sprintf(", Number:%d", o.Number)
-	}
-	if o.Reversed {
-		text += ", Reversed:true"
-	}
-	if o.Places != (Places{}) {
-		text += ", Places:" + o.Places.textOrBits()
-	}
-	if r := o.Result; r != (Result{}) {
-		text += fmt.Sprintf(", Result:{By:%s, Players:%d, Places:%s, Points:%v}",
-			nameOrNumber(r.By), r.Players, r.Places.textOrBits(), r.Points)
-	}
-	return text + "}"
-}
-
-// textOrBits returns String, or the bits of invalid places that String does not identify, such as two seats in one place.
-func (p Places) textOrBits() string {
-	var parsed Places
-	if err := parsed.UnmarshalText(p.append(nil)); err != nil || parsed != p {
-		return fmt.Sprintf("%#x", p.n)
-	}
-	return p.String()
-}
-
-// enum is an enumeration whose MarshalText fails for a value without a name.
-type enum interface {
-	~uint8
-	MarshalText() ([]byte, error)
-}
-
-// nameOrNumber returns the name of v, or its number if it has none. String would give all such values the same name.
-func nameOrNumber[T enum](v T) string {
-	name, err := v.MarshalText()
-	if err != nil {
-		return fmt.Sprint(uint8(v))
-	}
-	return string(name)
-}

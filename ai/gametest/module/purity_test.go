@@ -32,6 +32,7 @@ var moreImports = map[string][]string{
 
 	"game/json.go": {"encoding/xml", "fmt"},
 	"redact.go":    {"encoding/xml", "fmt", "io"},
+	"gostring.go":  {"fmt"},
 	"sql.go":       {"database/sql/driver"},
 	"log.go":       {"fmt", "log/slog"},
 

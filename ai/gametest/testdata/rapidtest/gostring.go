@@ -3,6 +3,7 @@ package rapidtest
 import (
 	"fmt"
 	"reflect"
+	"strings"
 )
 
 // CheckGoString returns an error if it finds unequal values of the struct type T that print alike under %#v. It changes
@@ -29,6 +30,20 @@ func CheckGoString[T comparable, Opaque any](drawBits func() uint64, drawOpaque 
 			return fmt.Errorf("unequal values print as %s after a change to a field of type %v", text, field.Type())
 		}
 		printed[text] = value
+	}
+	return nil
+}
+
+// CheckGoStringFields returns an error if changing any one field of value, exported or not, leaves its %#v unchanged.
+func CheckGoStringFields[T any](value T) error {
+	original := fmt.Sprintf("%#v", value)
+	for i, field := range leaves(reflect.ValueOf(&value).Elem(), nil) {
+		firstByte := (*byte)(field.Addr().UnsafePointer())
+		*firstByte ^= 1
+		if text := fmt.Sprintf("%#v", value); text == original || strings.Contains(text, "PANIC") {
+			return fmt.Errorf("after a change to field %d, of type %v, the value prints as %s", i, field.Type(), text)
+		}
+		*firstByte ^= 1
 	}
 	return nil
 }
