@@ -11,7 +11,8 @@ import (
 // Option changes how [Minimize] works.
 type Option uint8
 
-// FromBeginning rules out a new start position, for code that can only play a match from the choice of hands.
+// FromBeginning rules out a new start position, for code that can only play a match from the choice of hands. A
+// failure at the end of the match then keeps that whole match.
 const FromBeginning Option = 1
 
 type match = gametest.Match[core7.State, core7.Action]

@@ -12,7 +12,8 @@ import (
 // Option changes how [Minimize] works.
 type Option uint8
 
-// FromBeginning rules out a new start position, for code that can only play a match from its first deal.
+// FromBeginning rules out a new start position, for code that can only play a match from its first deal. A
+// failure at the end of a round then keeps that whole round.
 const FromBeginning Option = 1
 
 type match = gametest.Match[president.State, president.Action]
