@@ -21,9 +21,13 @@ import (
 // These tests cover classes of bugs that are common in card game engines, where no clause test or conformance vector
 // does.
 
-// edgeValues are values of the game's types for use as receivers and arguments. Most are invalid.
-var edgeValues = func() (list []any) {
+// edgeValues returns values of the game's types for use as receivers and arguments. Most are invalid. With -short,
+// it samples the numbers.
+func edgeValues() (list []any) {
 	for n := -128; n <= 127; n++ {
+		if testing.Short() && !slices.Contains([]int{-128, -3, -2, -1, 0, 1, 2, 3, 6, 15, 127}, n) {
+			continue
+		}
 		seat, unsigned := cards.Seat(n), int(uint8(n))
 		list = append(list, president.Deal(seat, 1<<4|1<<9), president.Deal(seat, ^cards.Set(0)), president.Play(seat, 0),
 			president.Play(seat, 1<<8), president.Play(seat, 1<<63), president.Pass(seat), president.Return(seat, 1<<6|1<<10),
@@ -43,12 +47,12 @@ var edgeValues = func() (list []any) {
 			Tags: president.Tags{Players: []string{"\xff"}}},
 		president.IllegalError{}, president.IllegalError{Action: president.Play(-99, ^cards.Set(0)), Reason: 200, Pending: 0xffff},
 		president.InvalidError{Clause: 200}, president.ReplayError{Index: -99, Err: president.ErrOver}, president.ParseError{})
-}()
+}
 
 // No exported function or method panics on unknown seats or kinds, invalid card bits, out-of-range picks or zero
 // values.
 func TestNothingPanics(t *testing.T) {
-	values := slices.DeleteFunc(slices.Clone(edgeValues), func(x any) bool { return path.Base(reflect.TypeOf(x).PkgPath()) != "president" })
+	values := slices.DeleteFunc(edgeValues(), func(x any) bool { return path.Base(reflect.TypeOf(x).PkgPath()) != "president" })
 	for _, s := range append(newPhaseFixtures(t).all(), afterRounds(t, "6x2-seat0", "501234")) {
 		values = append(values, s, s.View(0), s.View(2), s.View(cards.Spectator), s.Places())
 	}
@@ -68,7 +72,7 @@ func TestNothingPanics(t *testing.T) {
 		president.Deal, president.Default, president.New, president.NewHost, president.ParseAction, president.ParseLeader, president.ParseReason,
 		president.ParseRecord, president.ParseRules, president.ParseState, president.Pass, president.Play, president.PointsOf,
 		president.Reasons, president.ReadRecords, president.RecordOf, president.Revisions, president.Return, president.RoleOf)
-	gametest.Calls(t, append([]any{strings.NewReader("[{")}, edgeValues...), values...)
+	gametest.Calls(t, append([]any{strings.NewReader("[{")}, edgeValues()...), values...)
 	require.Empty(t, gametest.Uncalled(t, ".", values...))
 }
 

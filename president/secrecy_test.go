@@ -91,13 +91,17 @@ func continueBoth(t require.TestingT, viewer cards.Seat, a, b *history, steps in
 	}
 }
 
-// nonInterference checks the property for every viewer, starting at a random point of a match.
+// nonInterference checks the property for every viewer (with -short, for one), starting at a random point of a match.
 func nonInterference(t *rapid.T) {
 	record := drawMatch(t)
 	pick := rapidPick(t)
 	record.Actions = record.Actions[:pickStateIndex(statesOf(t, record), pick)]
 	whole := historyOf(t, record)
-	for _, viewer := range append(viewersOf(record.Rules), nonPlayerSeats[pick(len(nonPlayerSeats))]) {
+	viewers := append(viewersOf(record.Rules), nonPlayerSeats[pick(len(nonPlayerSeats))])
+	if testing.Short() {
+		viewers = []cards.Seat{viewers[pick(len(viewers))]}
+	}
+	for _, viewer := range viewers {
 		a := whole.clone()
 		b := withOtherHiddenCards(t, a, viewer, pick)
 		if viewer == cards.Spectator {
