@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+	"pgregory.net/rapid"
 
 	"github.com/cardverse/rules/ai/gametest"
 	"github.com/cardverse/rules/cards"
@@ -98,5 +99,26 @@ func TestHand_NoSixteenthCardOfAColor(t *testing.T) {
 		require.Equal(t, 15, full.Count(c))
 		require.Equal(t, full, full.With(c), "%v", c)
 		require.Equal(t, 15, full.Len())
+	}
+}
+
+func TestAppendLegalAppends(t *testing.T) { rapid.Check(t, appendLegalAppends) }
+
+// appendLegalAppends checks that AppendLegal overwrites neither the elements of dst nor the spare capacity beyond the
+// appended actions.
+func appendLegalAppends(t *rapid.T) {
+	foreign := core7.Discard(9, core7.Gray) // never legal
+	for _, s := range statesOf(t, drawMatch(t)) {
+		for seat := range cards.Seat(3) {
+			list := s.AppendLegal(nil, seat)
+			want := slices.Concat([]core7.Action{foreign}, list, []core7.Action{foreign, foreign})
+			for _, appendTo := range []func([]core7.Action) []core7.Action{
+				func(dst []core7.Action) []core7.Action { return s.AppendLegal(dst, seat) }, s.View(seat).AppendLegal,
+			} {
+				array := slices.Repeat([]core7.Action{foreign}, len(want))
+				require.Equal(t, want[:1+len(list)], appendTo(array[:1]))
+				require.Equal(t, want, array, "seat %v at %v", seat, s.Notation())
+			}
+		}
 	}
 }

@@ -1,16 +1,13 @@
 package core7_test
 
 import (
-	"fmt"
 	"math/rand/v2"
 	"slices"
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"github.com/cardverse/rules/ai/gametest/testdata/rapidtest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/core7"
 	"github.com/cardverse/rules/core7/core7test"
@@ -30,39 +27,39 @@ func TestProperty_CardConservation(t *testing.T) {
 		var pile []core7.Round
 		take := func(seat cards.Seat, color core7.Color) {
 			i := slices.Index(hands[seat], color)
-			require.NotEqual(t, -1, i, "seat %v does not hold %v", seat, color)
+			expect(t, true, i >= 0, "seat", seat, "holds", color)
 			hands[seat] = slices.Delete(hands[seat], i, i+1)
 		}
-		for _, step := range transitions(t, record) {
+		for step := range transitions(t, record) {
 			seat, color := step.action.Seat(), step.action.Color()
 			for _, event := range step.events {
 				switch event.Kind() {
 				case core7.Chosen:
-					require.Equal(t, step.action, core7.Choose(event.Seat(), event.Hand()))
+					expect(t, step.action, core7.Choose(event.Seat(), event.Hand()), "the action in the event")
 					hands[seat] = slices.Collect(event.Hand().All())
-					require.Len(t, hands[seat], 7)
+					expect(t, 7, len(hands[seat]), "the size of the hand")
 				case core7.Locked:
-					require.Equal(t, step.action, core7.Lock(event.Seat(), event.Color()))
+					expect(t, step.action, core7.Lock(event.Seat(), event.Color()), "the action in the event")
 					locked[seat] = color
 				case core7.Revealed:
 					_, round := event.Round()
-					require.Equal(t, core7.Round{Played: locked, Winner: round.Winner}, round)
+					expect(t, core7.Round{Played: locked, Winner: round.Winner}, round, "the revealed round")
 					take(0, locked[0])
 					take(1, locked[1])
 					pile = append(pile, round)
 					clear(locked[:])
 				case core7.Discarded:
-					require.Equal(t, step.action, core7.Discard(event.Seat(), event.Color()))
+					expect(t, step.action, core7.Discard(event.Seat(), event.Color()), "the action in the event")
 					round := &pile[len(pile)-1]
 					require.True(t, round.Winner == 1-seat && round.Discarded == 0, "the pile holds one discard, the loser's")
 					take(seat, color)
 					round.Discarded = color
 				}
 			}
-			require.Equal(t, pile, slices.Collect(step.after.Rounds()), "the pile after %v", step)
+			expectList(t, pile, roundsOf(step.after), "the pile")
 			for seat := range cards.Seat(2) {
-				require.ElementsMatch(t, hands[seat], slices.Collect(step.after.Hand(seat).All()), "hand %v after %v", seat, step)
-				require.Equal(t, locked[seat], step.after.Lock(seat), "lock %v after %v", seat, step)
+				expectList(t, hands[seat], slices.Collect(step.after.Hand(seat).All()), "the hand of seat", seat)
+				expect(t, locked[seat], step.after.Lock(seat), "the lock of seat", seat)
 			}
 		}
 	})
@@ -71,16 +68,15 @@ func TestProperty_CardConservation(t *testing.T) {
 // The first of C10 to C16 that applies decides the winner and the clause. While none applies, the match continues.
 func TestProperty_TiebreakOrder(t *testing.T) {
 	checkMatches(t, func(t *rapid.T, record core7.Record) {
-		for _, step := range transitions(t, record) {
+		for step := range transitions(t, record) {
 			want := firstClauseThatApplies(step.after)
 			got, over := step.after.Result()
-			require.Equal(t, want, got, "want %v, got %v, at %s", want.By, got.By, step.after.Notation())
-			require.Equal(t, want.By != 0, over)
+			expect(t, want, got, "the result")
+			expect(t, want.By != 0, over, "the match is over")
 
 			seen, _ := step.after.View(cards.Spectator).Result()
-			require.Equal(t, want, seen, "the view's result")
-			require.Equal(t, want, step.events[len(step.events)-1].Result(), "the last event's result")
-			require.Equal(t, step.index == len(record.Actions)-1, over, "the generator must reach its ending")
+			expect(t, want, seen, "the view's result")
+			expect(t, want, step.events[len(step.events)-1].Result(), "the last event's result")
 		}
 	})
 }
@@ -133,9 +129,9 @@ func firstClauseThatApplies(s core7.State) core7.Result {
 
 // winnerByColor returns the seat whose color beats the other (C2, C5), or cards.Nobody.
 func winnerByColor(rules core7.Rules, played [2]core7.Color) cards.Seat {
-	beats := map[core7.Color]core7.Color{core7.Red: core7.Green, core7.Green: core7.Blue, core7.Blue: core7.Red}
+	beats := [core7.Gray + 1]core7.Color{core7.Red: core7.Green, core7.Green: core7.Blue, core7.Blue: core7.Red}
 	if rules.Cycle == core7.RedBlueGreen {
-		beats = map[core7.Color]core7.Color{core7.Red: core7.Blue, core7.Blue: core7.Green, core7.Green: core7.Red}
+		beats = [core7.Gray + 1]core7.Color{core7.Red: core7.Blue, core7.Blue: core7.Green, core7.Green: core7.Red}
 	}
 	return onlySeat(beats[played[0]] == played[1], beats[played[1]] == played[0])
 }
@@ -161,44 +157,223 @@ func TestProperty_Standings(t *testing.T) {
 		if result.By != core7.C16 {
 			want[1-result.Winner] = 2
 		}
-		require.Equal(t, want, []int{result.Standing(0), result.Standing(1)})
-		require.Equal(t, result.By == core7.C16, result.Draw())
+		expectList(t, want, []int{result.Standing(0), result.Standing(1)}, "the standings at", end.Notation())
+		expect(t, result.By == core7.C16, result.Draw(), "a draw at", end.Notation())
 	})
 }
 
-// Apply is deterministic: equal states and actions give equal states and events, and a later call does not change the
-// events of an earlier one.
-func TestProperty_Deterministic(t *testing.T) {
-	checkMatches(t, func(t *rapid.T, record core7.Record) {
-		for _, step := range slices.Backward(transitions(t, record)) {
-			after, events, err := step.before.Apply(step.action)
-			require.NoError(t, err)
-			require.Equal(t, step.after, after)
-			require.Equal(t, step.events, events)
+// By default, red beats green (C2) and the rules are those of 1.0.0. There are two cycles, and a match keeps its rules.
+func TestProperty_Setup(t *testing.T) {
+	require.Equal(t, core7.Rules{Cycle: core7.RedGreenBlue}, core7.Default())
+	_, err := core7.New(core7.Rules{Cycle: core7.RedBlueGreen + 1})
+	require.ErrorIs(t, err, core7.ErrCycle)
+	rapid.Check(t, func(t *rapid.T) {
+		rules := drawRules(t)
+		expect(t, rules, initialState(t, rules).Rules(), "the rules of a new match")
+		for _, a := range allColors {
+			for _, b := range allColors {
+				expect(t, winnerByColor(rules, [2]core7.Color{a, b}) == 0, rules.Beats(a, b), "under", rules, a, "beats", b)
+			}
 		}
 	})
 }
 
-// An illegal action returns an error, the same state and no events.
+// Both seats choose once and then lock once per round, in either order (C3, C4). The colors decide the round (C5), and its
+// winner scores at the reveal (C7). The loser then discards if it has a card (C8); after a tie, nobody does (C9).
+func TestProperty_TurnOrder(t *testing.T) {
+	checkMatches(t, func(t *rapid.T, record core7.Record) {
+		both := cards.SeatsOf(0, 1)
+		phase, pending := core7.Choosing, both
+		var locked [2]core7.Color
+		var wins [2]int
+		for step := range transitions(t, record) {
+			expect(t, pending, step.before.Pending(), "the seats to act before the action")
+			locked[step.action.Seat()] = step.action.Color()
+			pending = pending.Without(step.action.Seat())
+			winner := cards.Nobody
+			if pending == 0 && phase == core7.Locking {
+				winner = winnerByColor(record.Rules, locked)
+				expectList(t, append(roundsOf(step.before), core7.Round{Played: locked, Winner: winner}), roundsOf(step.after), "the pile")
+			}
+			if winner != cards.Nobody {
+				wins[winner]++
+			}
+			switch {
+			case firstClauseThatApplies(step.after).By != 0:
+				phase = core7.Over
+			case winner != cards.Nobody:
+				phase, pending = core7.Discarding, cards.SeatsOf(1-winner)
+			case pending == 0:
+				phase, pending = core7.Locking, both
+			}
+			expect(t, wins, [2]int{step.after.Wins(0), step.after.Wins(1)}, "the Round Wins")
+			expect(t, phase, step.after.Phase(), "the phase")
+			expect(t, pending, step.after.Pending(), "the seats to act")
+		}
+	})
+}
+
+// A view shows the public facts, and the seat's own hand and lock. Changing the opponent's does not change it, even after
+// the match (C18).
+func TestProperty_ViewsHideOtherHands(t *testing.T) { checkMatches(t, viewsMatchState) }
+
+func viewsMatchState(t *rapid.T, record core7.Record) {
+	pick := rand.New(rand.NewPCG(1, 2)).IntN
+	for step := range transitions(t, record) {
+		s := step.after
+		for _, viewer := range viewers[3:] {
+			expect(t, s.View(cards.Spectator), s.View(viewer), "the view of the absent seat", viewer)
+		}
+		for _, viewer := range viewers[:3] {
+			v := s.View(viewer)
+			expect(t, viewer, v.Seat(), "the seat of a view")
+			expect(t, s.Hand(viewer), v.Hand(), "the hand seen by", viewer)
+			expect(t, s.Lock(viewer), v.Lock(), "the lock seen by", viewer)
+			expect(t, v, v.Sample(pick).View(viewer), "with other hidden cards, the view of", viewer)
+
+			expect(t, s.Rules(), v.Rules(), "the rules seen by", viewer)
+			expect(t, s.Phase(), v.Phase(), "the phase seen by", viewer)
+			expect(t, s.Pending(), v.Pending(), "the seats to act seen by", viewer)
+			expectList(t, roundsOf(s), slices.Collect(v.Rounds()), "the pile seen by", viewer)
+			want, over := s.Result()
+			got, ended := v.Result()
+			expect(t, want, got, "the result seen by", viewer)
+			expect(t, over, ended, "the end seen by", viewer)
+			for seat := range cards.Seat(2) {
+				expect(t, s.Hand(seat).Len(), v.Count(seat), "the hand size of seat", seat, "seen by", viewer)
+				expect(t, s.Wins(seat), v.Wins(seat), "the Round Wins of seat", seat, "seen by", viewer)
+				expect(t, s.Hand(seat).Len() > 0 || s.NumRounds() > 0, v.Chosen(seat), "seat", seat, "has chosen, seen by", viewer)
+				expect(t, s.Lock(seat) != 0, v.Locked(seat), "seat", seat, "has locked, seen by", viewer)
+			}
+		}
+	}
+}
+
+// Only its owner observes a chosen hand or a locked card, also in a transcript after the match (C18). The rest of every
+// event is public.
+func TestProperty_ObservationsHideOtherHands(t *testing.T) {
+	checkMatches(t, func(t *rapid.T, record core7.Record) {
+		for _, viewer := range viewers {
+			transcript, err := record.For(viewer)
+			require.NoError(t, err)
+			rest := transcript.Observations
+			for step := range transitions(t, record) {
+				for _, event := range step.events {
+					want := event.For(event.Seat()) // TestProperty_EventsRebuildState shows that this is complete
+					private := want.Kind == core7.Chosen || want.Kind == core7.Locked
+					if private && viewer != event.Seat() {
+						want.Hand, want.Color = core7.Hand{}, 0
+					}
+					expect(t, !private, event.Public(), "the event", want.Kind, "is public")
+					expect(t, want, event.For(viewer), "the observation of seat", viewer)
+					expect(t, want, rest[0], "the transcript of seat", viewer)
+					rest = rest[1:]
+				}
+			}
+		}
+	})
+}
+
+// The events describe the action, then any round that it reveals, then the end of the match, so they are enough to rebuild
+// every state. The seat that an event is about observes all of it.
+func TestProperty_EventsRebuildState(t *testing.T) { checkMatches(t, eventsMatchStateChanges) }
+
+func eventsMatchStateChanges(t *rapid.T, record core7.Record) {
+	kinds := [...]core7.EventKind{core7.KindChoose: core7.Chosen, core7.KindLock: core7.Locked, core7.KindDiscard: core7.Discarded}
+	for step := range transitions(t, record) {
+		a := step.action
+		want := []core7.Observation{{Kind: kinds[a.Kind()], Seat: a.Seat(), Hand: a.Hand(), Color: a.Color()}}
+		if n := step.after.NumRounds(); n > step.before.NumRounds() {
+			want = append(want, core7.Observation{Kind: core7.Revealed, Seat: cards.Nobody, Number: n, Round: roundsOf(step.after)[n-1]})
+		}
+		if result, over := step.after.Result(); over {
+			want = append(want, core7.Observation{Kind: core7.Ended, Seat: cards.Nobody, Result: result})
+		}
+		expectList(t, want, step.unredacted(), "the events as their seats observe them")
+		for i, e := range step.events {
+			got := core7.Observation{Kind: e.Kind(), Seat: e.Seat(), Hand: e.Hand(), Color: e.Color(), Result: e.Result()}
+			got.Number, got.Round = e.Round()
+			expect(t, want[i], got, "the accessors of the event")
+		}
+	}
+}
+
+// The state and the views list the same legal actions as the reference model, and the engine accepts each.
+func TestProperty_LegalActionsMatchModel(t *testing.T) {
+	checkMatches(t, func(t *rapid.T, record core7.Record) {
+		model, err := core7test.NewModel(record.Rules)
+		require.NoError(t, err)
+		for step := range transitions(t, record) {
+			for seat := cards.Spectator; seat <= core7.NumSeats; seat++ {
+				want, state, view := model.Legal(seat), step.before, step.before.View(seat)
+				expectList(t, want, slices.Collect(state.Legal(seat)), "the legal actions of seat", seat)
+				expectList(t, want, slices.Collect(view.Legal()), "View.Legal of seat", seat)
+				expectAppends(t, want, view.AppendLegal, "the legal actions in the view of seat", seat)
+				for _, action := range want {
+					_, err := state.Next(action)
+					expect(t, nil, err, "the error of", action)
+				}
+			}
+			expect(t, true, model.Apply(step.action), "the model accepts the action")
+		}
+	})
+}
+
+// An action that is not listed as legal returns an error, the same state and no events.
 func TestProperty_IllegalActionChangesNothing(t *testing.T) {
 	checkMatches(t, func(t *rapid.T, record core7.Record) {
-		for _, step := range transitions(t, record) {
-			state := step.after
-			for seat := cards.Spectator; seat <= core7.NumSeats; seat++ {
-				legal := state.AppendLegal(nil, seat)
-				attempts := []core7.Action{core7.Choose(seat, record.Actions[0].Hand()), core7.Choose(seat, core7.HandOf(core7.Red))}
-				for color := range core7.Gray + 2 { // includes two invalid colors
-					attempts = append(attempts, core7.Lock(seat, color), core7.Discard(seat, color))
-				}
-				for _, action := range attempts {
+		for step := range transitions(t, record) {
+			for seat := cards.Spectator; int(seat) <= core7.NumSeats; seat++ {
+				legal := step.after.AppendLegal(nil, seat)
+				for _, action := range attempts(seat) {
 					if slices.Contains(legal, action) {
 						continue
 					}
-					if after, events, err := state.Apply(action); err == nil || after != state || len(events) > 0 {
-						t.Fatalf("%v at %s\nreturns %s, events %v, error %v", action, state.Notation(), after.Notation(), events, err)
+					switch after, events, err := step.after.Apply(action); {
+					case err == nil:
+						t.Fatalf("%v is accepted but not listed as legal, at %s", action, step.after.Notation())
+					case after != step.after || len(events) > 0:
+						t.Fatalf("%v is rejected at %s\nbut returns %s and the events %v", action, step.after.Notation(), after.Notation(), events)
 					}
 				}
 			}
+		}
+	})
+}
+
+// An action is rejected exactly if a reason applies to it, and for the first such reason. A view judges its own seat's
+// actions as the state does.
+func TestProperty_FirstReasonRejects(t *testing.T) {
+	checkMatches(t, func(t *rapid.T, record core7.Record) {
+		for step := range transitions(t, record) {
+			for _, seat := range sampleSeats(step) {
+				view := step.after.View(seat)
+				for _, action := range attempts(seat) {
+					want := expectedReason(step.after, action)
+					expectReason(t, want, step.after.Check(action), "State.Check", action)
+					if view.Seat() == cards.Spectator || action.By() != seat {
+						want = core7.ErrNotYours
+					}
+					expectReason(t, want, view.Check(action), "View.Check", action)
+				}
+			}
+		}
+	})
+}
+
+// Apply is deterministic: equal states and actions give equal states and events, also through Next and AppendApply. A
+// later call does not change the events of an earlier one.
+func TestProperty_Deterministic(t *testing.T) {
+	checkMatches(t, func(t *rapid.T, record core7.Record) {
+		earlier := slices.Collect(transitions(t, record))
+		for step := range transitions(t, record) {
+			next, _ := step.before.Next(step.action)
+			appended, events, _ := step.before.AppendApply(nil, step.action)
+			requireState(t, step.after, earlier[step.index].after, "the state from an earlier call")
+			requireState(t, step.after, next, "the state from Next")
+			requireState(t, step.after, appended, "the state from AppendApply")
+			expectList(t, step.events, earlier[step.index].events, "the events from an earlier call")
+			expectList(t, step.events, events, "the events from AppendApply")
 		}
 	})
 }
@@ -210,12 +385,16 @@ func TestProperty_Replay(t *testing.T) {
 		require.NoError(t, err)
 		var replayed []core7.Step
 		for step, err := range saved.Replay() {
-			require.NoError(t, err)
+			expect(t, nil, err, "the error of the replay")
 			replayed = append(replayed, step)
 		}
 		require.Len(t, replayed, len(record.Actions))
-		for i, step := range transitions(t, record) {
-			require.Equal(t, core7.Step{Index: i, Action: step.action, State: step.after, Events: step.events}, replayed[i])
+		for step := range transitions(t, record) {
+			again := replayed[step.index]
+			expect(t, step.index, again.Index, "the replayed index")
+			expect(t, step.action, again.Action, "the replayed action")
+			requireState(t, step.after, again.State, "the replayed state")
+			expectList(t, step.events, again.Events, "the replayed events")
 		}
 	})
 }
@@ -224,152 +403,10 @@ func TestProperty_Replay(t *testing.T) {
 func TestProperty_EndsWithinBound(t *testing.T) {
 	checkMatches(t, func(t *rapid.T, record core7.Record) {
 		require.LessOrEqual(t, len(record.Actions), record.Rules.MaxActions())
-		for i, step := range transitions(t, record) {
+		for step := range transitions(t, record) {
 			_, over := step.after.Result()
-			require.Equal(t, i == len(record.Actions)-1, over, "over after action %d", i)
-			require.Equal(t, over, step.after.Pending().Len() == 0, "no seat is pending after action %d", i)
+			expect(t, step.index == len(record.Actions)-1, over, "the match has a result")
+			expect(t, over, step.after.Pending().Len() == 0, "no seat is pending")
 		}
 	})
-}
-
-// checkMatches checks a property of whole matches. Random play rarely reaches a tiebreak, so each ending has a subtest
-// of its own. Case adds the endings in which two clauses apply at once.
-func checkMatches(t *testing.T, property func(*rapid.T, core7.Record)) {
-	checkGenerated(t, "Case", func(pick func(int) int) (core7.Record, error) { return core7test.Case(pick), nil }, property)
-	for _, clause := range []core7.Clause{core7.C10, core7.C11, core7.C13, core7.C14, core7.C15, core7.C16} {
-		checkGenerated(t, clause.String(), func(pick func(int) int) (core7.Record, error) {
-			return core7test.Ending(pickRules(pick), clause, pick)
-		}, property)
-	}
-}
-
-// checkGenerated checks a property of the matches of one generator, in a subtest. A failure prints the match.
-func checkGenerated(t *testing.T, name string, generate generator, property func(*rapid.T, core7.Record)) {
-	t.Run(name, rapid.MakeCheck(func(t *rapid.T) {
-		// rapid favors small numbers, whereas the generators cover the most with uniform ones.
-		pick := rand.New(rand.NewPCG(rapid.Uint64().Draw(t, "seed"), 0)).IntN
-		record, err := generate(pick)
-		require.NoError(t, err)
-		t.Log(strings.ReplaceAll(record.Notation(), "\n", " ")) // one line, which ParseRecord reads
-		property(t, record)
-	}))
-}
-
-// generator plays a whole match with the choices of pick.
-type generator func(pick func(n int) int) (core7.Record, error)
-
-// transition is one call of Apply.
-type transition struct {
-	index         int
-	before, after core7.State
-	action        core7.Action
-	events        []core7.Event
-}
-
-func (step transition) String() string { return fmt.Sprintf("action %d (%v)", step.index, step.action) }
-
-// transitions applies the actions of a record to a new match.
-func transitions(t *rapid.T, record core7.Record) (list []transition) {
-	state, err := core7.New(record.Rules)
-	require.NoError(t, err)
-	for i, action := range record.Actions {
-		after, events, err := state.Apply(action)
-		require.NoError(t, err)
-		list = append(list, transition{index: i, before: state, after: after, action: action, events: events})
-		state = after
-	}
-	return list
-}
-
-// The remaining properties check that the parts of the API agree with each other. Most are also fuzz targets.
-
-func TestEventsMatchStateChanges(t *testing.T) { rapid.Check(t, eventsMatchStateChanges) }
-func FuzzEventsMatchStateChanges(f *testing.F) {
-	rapidtest.Fuzz(f, rapid.MakeFuzz(eventsMatchStateChanges))
-}
-func TestViewsMatchState(t *testing.T) { rapid.Check(t, viewsMatchState) }
-func FuzzViewsMatchState(f *testing.F) {
-	rapidtest.Fuzz(f, rapid.MakeFuzz(viewsMatchState))
-}
-func TestAppendLegalAppends(t *testing.T) { rapid.Check(t, appendLegalAppends) }
-
-// eventsMatchStateChanges checks that the events of an action describe the action, then any round that it reveals, then
-// the end of the match if it ends. Only the owner observes a chosen hand or a locked card (C18).
-func eventsMatchStateChanges(t *rapid.T) {
-	record := drawMatch(t)
-	states := statesOf(t, record)
-	for i, a := range record.Actions {
-		s, next := states[i], states[i+1]
-		kind := [...]core7.EventKind{core7.KindChoose: core7.Chosen, core7.KindLock: core7.Locked, core7.KindDiscard: core7.Discarded}
-		want := []core7.Observation{{Kind: kind[a.Kind()], Seat: a.Seat(), Hand: a.Hand(), Color: a.Color()}}
-		if n := next.NumRounds(); n > s.NumRounds() {
-			want = append(want, core7.Observation{Kind: core7.Revealed, Seat: cards.Nobody, Number: n, Round: roundsOf(next)[n-1]})
-		}
-		if result, over := next.Result(); over {
-			want = append(want, core7.Observation{Kind: core7.Ended, Seat: cards.Nobody, Result: result})
-		}
-		_, events, err := s.Apply(a)
-		require.NoError(t, err)
-		require.Len(t, events, len(want))
-		for k, e := range events {
-			number, round := e.Round()
-			require.Equal(t, want[k], core7.Observation{
-				Kind: e.Kind(), Seat: e.Seat(), Hand: e.Hand(), Color: e.Color(), Number: number, Round: round, Result: e.Result(),
-			})
-			for _, viewer := range viewers {
-				o := want[k]
-				if viewer != o.Seat || o.Seat == cards.Nobody {
-					o.Hand = core7.Hand{}
-					if o.Kind == core7.Locked {
-						o.Color = 0
-					}
-				}
-				require.Equal(t, o, e.For(viewer), "seen by %v", viewer)
-			}
-		}
-	}
-}
-
-// viewsMatchState checks that a View's accessors agree with the State's, apart from the opponent's hand and lock (C18).
-func viewsMatchState(t *rapid.T) {
-	for _, s := range statesOf(t, drawMatch(t)) {
-		for _, viewer := range viewers[:3] {
-			v := s.View(viewer)
-			require.Equal(t, viewer, v.Seat())
-			require.Equal(t, s.Hand(viewer), v.Hand())
-			require.Equal(t, s.Lock(viewer), v.Lock())
-			require.Equal(t, s.Rules(), v.Rules())
-			require.Equal(t, s.Phase(), v.Phase())
-			require.Equal(t, s.Pending(), v.Pending())
-			require.Equal(t, roundsOf(s), slices.Collect(v.Rounds()))
-			want, over := s.Result()
-			got, ended := v.Result()
-			require.True(t, got == want && ended == over, "%v, not %v", got, want)
-			for seat := range cards.Seat(2) {
-				require.Equal(t, s.Hand(seat).Len(), v.Count(seat))
-				require.Equal(t, s.Wins(seat), v.Wins(seat))
-				require.Equal(t, s.Hand(seat).Len() > 0 || s.NumRounds() > 0, v.Chosen(seat))
-				require.Equal(t, s.Lock(seat) != 0, v.Locked(seat))
-			}
-		}
-	}
-}
-
-// appendLegalAppends checks that AppendLegal overwrites neither the elements of dst nor the spare capacity beyond the
-// appended actions.
-func appendLegalAppends(t *rapid.T) {
-	foreign := core7.Discard(9, core7.Gray) // never legal
-	for _, s := range statesOf(t, drawMatch(t)) {
-		for seat := range cards.Seat(3) {
-			list := s.AppendLegal(nil, seat)
-			want := slices.Concat([]core7.Action{foreign}, list, []core7.Action{foreign, foreign})
-			for _, appendTo := range []func([]core7.Action) []core7.Action{
-				func(dst []core7.Action) []core7.Action { return s.AppendLegal(dst, seat) }, s.View(seat).AppendLegal,
-			} {
-				array := slices.Repeat([]core7.Action{foreign}, len(want))
-				require.Equal(t, want[:1+len(list)], appendTo(array[:1]))
-				require.Equal(t, want, array, "seat %v at %v", seat, s.Notation())
-			}
-		}
-	}
 }

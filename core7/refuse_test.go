@@ -71,7 +71,7 @@ var trials = func() (list []trial) {
 
 // reasonApplies is an oracle, written from the reasons' messages and independent of the engine's checks. Each predicate
 // reports whether its reason applies, given that no earlier one does.
-var reasonApplies = map[core7.Reason]func(s core7.State, a core7.Action) bool{
+var reasonApplies = [...]func(s core7.State, a core7.Action) bool{
 	core7.ErrInvalid: func(s core7.State, _ core7.Action) bool { return s == core7.State{} },
 	core7.ErrOver:    func(s core7.State, _ core7.Action) bool { return s.Phase() == core7.Over },
 	core7.ErrSeat:    func(_ core7.State, a core7.Action) bool { return a.Seat() != 0 && a.Seat() != 1 },
@@ -98,9 +98,9 @@ var reasonApplies = map[core7.Reason]func(s core7.State, a core7.Action) bool{
 
 // expectedReason returns the first declared reason that applies to an action, or 0 if the action is legal.
 func expectedReason(s core7.State, a core7.Action) core7.Reason {
-	for _, reason := range core7.Reasons() {
-		if applies := reasonApplies[reason]; applies != nil && applies(s, a) {
-			return reason
+	for reason, applies := range &reasonApplies {
+		if applies != nil && applies(s, a) {
+			return core7.Reason(reason)
 		}
 	}
 	return 0

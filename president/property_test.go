@@ -1,7 +1,6 @@
 package president_test
 
 import (
-	"fmt"
 	"math/rand/v2"
 	"slices"
 	"strings"
@@ -10,8 +9,6 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"github.com/cardverse/rules/ai/gametest/testdata/optiontest"
-	"github.com/cardverse/rules/ai/gametest/testdata/rapidtest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/president"
 	"github.com/cardverse/rules/president/presidenttest"
@@ -27,19 +24,13 @@ import (
 func TestProperty_CardConservation(t *testing.T) {
 	checkMatches(t, func(t *rapid.T, record president.Record) {
 		var want layout
-		for _, step := range transitions(t, record) {
-			require.Equal(t, step.action.Seat(), step.events[0].Seat(), "the first event describes the action")
-			require.Equal(t, step.action.Cards(), step.events[0].Cards(), "the first event describes the action")
+		for step := range transitions(t, record) {
+			expect(t, step.action.Seat(), step.events[0].Seat(), "the seat of the first event")
+			expect(t, step.action.Cards(), step.events[0].Cards(), "the cards of the first event")
 			for _, event := range step.events {
 				want.apply(t, event)
 			}
-			for seat := range cards.Seat(president.MaxPlayers) {
-				hand, played := step.after.Hand(seat), step.after.Shown(seat)
-				if hand != want.Hands[seat] || played != want.Played[seat] {
-					t.Fatalf("after %v, seat %v holds [%v] and has played [%v]; want [%v] and [%v]",
-						step, seat, hand, played, want.Hands[seat], want.Played[seat])
-				}
-			}
+			want.compare(t, step.after)
 		}
 	}, presidenttest.TiesAmongBest, presidenttest.GiftsComeBack, presidenttest.OutOnFour)
 }
@@ -52,10 +43,10 @@ type layout struct {
 }
 
 // apply moves the cards that an event names.
-func (l *layout) apply(t require.TestingT, event president.Event) {
+func (l *layout) apply(t *rapid.T, event president.Event) {
 	seat, set := event.Seat(), event.Cards()
 	move := func(from, to *cards.Set) {
-		require.Zero(t, set&^*from, "%v names cards that are elsewhere", event)
+		expect(t, 0, set&^*from, "the cards of the event", event.Kind(), "that are elsewhere")
 		*from &^= set
 		*to |= set
 	}
@@ -75,35 +66,224 @@ func (l *layout) apply(t require.TestingT, event president.Event) {
 	}
 }
 
-// The exchange leaves every seat with as many cards as it was dealt (P25).
-func TestProperty_ExchangeKeepsHandSizes(t *testing.T) {
+// compare checks that a state has every card in the same place.
+func (l *layout) compare(t *rapid.T, s president.State) {
+	for seat := range cards.Seat(president.MaxPlayers) {
+		expect(t, l.Hands[seat], s.Hand(seat), "the hand of seat", seat)
+		expect(t, l.Played[seat], s.Shown(seat), "the played cards of seat", seat)
+	}
+}
+
+// A match has 3 to 6 players (P1) and 1 to 1000 rounds (P21). The default is one round with revolution (P16), in which the
+// last place would lead (P5), and no house rule. Ranks and suits have their official order (P2, P6, P23).
+func TestProperty_Setup(t *testing.T) {
+	for players := range 9 {
+		rules := president.Default(players)
+		require.Equal(t, president.Rules{
+			Players: players, Rounds: 1, Revolution: true, Leader: president.LeaderLast,
+			Opener: president.OpenerSeat0, Equal: president.EqualNever, Exchange: president.ExchangeTwo,
+		}, rules)
+		for _, rules.Rounds = range []int{-1, 0, 1, 2, 1000, 1001} {
+			s, err := president.New(rules)
+			valid := 3 <= players && players <= 6 && 1 <= rules.Rounds && rules.Rounds <= 1000
+			require.Equal(t, valid, err == nil, "New accepts %v", rules)
+			require.True(t, !valid || s.Rules() == rules, "New turns %v into %v", rules, s.Rules())
+		}
+	}
+	var deck []string
+	for _, rank := range strings.Fields("3 4 5 6 7 8 9 10 V D R A 2") {
+		deck = append(deck, rank+"c", rank+"d", rank+"h", rank+"s")
+	}
+	require.Equal(t, strings.Join(deck, " "), cards.Deck.String())
+}
+
+// Each round begins with a deal to every seat in order, in which the lowest seats get the extra cards (P3). The exchange
+// leaves every seat with as many cards as it was dealt (P25).
+func TestProperty_HandSizes(t *testing.T) {
 	checkMatches(t, func(t *rapid.T, record president.Record) {
-		dealt := map[cards.Seat]int{}
-		for _, step := range transitions(t, record) {
-			if step.action.Kind() == president.KindDeal {
-				dealt[step.action.Seat()] = step.action.Cards().Len()
+		players, deals := record.Rules.Players, 0
+		for step := range transitions(t, record) {
+			if seat := cards.Seat(deals % players); isDeal(step.action) {
+				expect(t, cards.SeatsOf(cards.Chance), step.before.Pending(), "the seats to act")
+				expect(t, seat, step.action.Seat(), "the seat that is dealt")
+				expect(t, dealtSize(seat, players), step.action.Cards().Len(), "the number of cards dealt")
+				expect(t, nil, step.before.Check(step.before.Shuffled(nil)[0]), "the error of a shuffled deal")
+				expect(t, deals/players+1, step.after.Round(), "the round")
+				deals++
 			}
 			if step.has(president.Began) {
-				for seat := range cards.Seat(record.Rules.Players) {
-					require.Equal(t, dealt[seat], step.after.Hand(seat).Len(), "seat %v after %v", seat, step)
+				for seat := range cards.Seat(players) {
+					expect(t, dealtSize(seat, players), step.after.Hand(seat).Len(), "the hand size of seat", seat)
 				}
 			}
 		}
 	})
 }
 
+// After a later deal, the last places give their best cards to the first (P22, P23, H6). Each receiver returns as many to
+// its giver, in either order, and then play begins (P24).
+func TestProperty_Exchange(t *testing.T) {
+	checkMatches(t, func(t *rapid.T, record president.Record) {
+		var previous president.Places
+		var dealt [president.MaxPlayers]cards.Set
+		var gifts []president.Observation // for which a return is due
+		for step := range transitions(t, record) {
+			seat := step.action.Seat()
+			if isDeal(step.action) {
+				dealt[seat] = step.action.Cards()
+			}
+			if step.has(president.RoundEnded) {
+				previous = step.after.Places()
+			}
+			switch {
+			case step.endsDeal():
+				gifts = giftsAfter(record.Rules, previous, dealt[:])
+				isOther := func(o president.Observation) bool { return o.Kind != president.Gave }
+				expectList(t, gifts, slices.DeleteFunc(step.unredacted(), isOther), "the gifts")
+			case isReturn(step.action):
+				i := slices.IndexFunc(gifts, func(gift president.Observation) bool { return gift.To == seat })
+				expect(t, gifts[i].Seat, step.events[0].To(), "the receiver of the return")
+				expect(t, gifts[i].Count, step.action.Cards().Len(), "the number of cards returned")
+				gifts = slices.Delete(gifts, i, i+1)
+			default:
+				continue
+			}
+			var returners cards.Seats
+			for _, gift := range gifts {
+				returners = returners.With(gift.To)
+			}
+			expect(t, returners == 0, step.has(president.Began), "play begins")
+			if returners != 0 {
+				expect(t, returners, step.after.Pending(), "the seats that must return cards")
+			}
+		}
+	}, presidenttest.TiesAmongBest, presidenttest.ReversedExchange)
+}
+
+// giftsAfter returns the gifts that follow a deal, given the places of the previous round.
+func giftsAfter(rules president.Rules, previous president.Places, dealt []cards.Set) (gifts []president.Observation) {
+	sizes := []int{2, 1} // for the first place and the second
+	switch {
+	case previous.Len() == 0, rules.Exchange == president.ExchangeNone:
+		sizes = nil
+	case rules.Exchange == president.ExchangeOne:
+		sizes = []int{1}
+	case rules.Players == 3:
+		sizes = []int{2}
+	}
+	for i, size := range sizes {
+		giver := previous.At(rules.Players - i)
+		sorted := slices.Collect(dealt[giver].All())
+		best := cards.SetOf(sorted[len(sorted)-size:]...)
+		gifts = append(gifts, president.Observation{Kind: president.Gave, Seat: giver, To: previous.At(1 + i), Cards: best, Count: size})
+	}
+	return gifts
+}
+
+// Seat 0 leads the first round (P4), unless the 3 of clubs does (H1). Rules.Leader selects who leads later rounds (P5).
+func TestProperty_FirstLeader(t *testing.T) {
+	checkMatches(t, func(t *rapid.T, record president.Record) {
+		rules, leader := record.Rules, cards.Seat(0)
+		for step := range transitions(t, record) {
+			getsThree := isDeal(step.action) && step.action.Cards().Has(threeOfClubs)
+			switch {
+			case getsThree && step.after.Round() == 1 && rules.Opener == president.OpenerThree:
+				leader = step.action.Seat()
+			case step.has(president.RoundEnded):
+				places := step.after.Places()
+				leader = map[president.Leader]cards.Seat{
+					president.LeaderLast: places.At(rules.Players), president.LeaderPresident: places.At(1), president.LeaderSeat0: 0,
+				}[rules.Leader]
+			}
+			if step.has(president.Began) {
+				expect(t, leader, step.after.Turn(), "the leader")
+			}
+		}
+	})
+}
+
+// The turn goes to the next seat that has cards, did not play the last set, has not passed (P8, P9, H2) and is not skipped
+// (H3). The trick ends exactly if there is none (P10, P12) or the rank ends it (H4). Its winner then leads or, if it is out,
+// the next seat with cards (P11).
+func TestProperty_TurnOrder(t *testing.T) {
+	checkMatches(t, func(t *rapid.T, record president.Record) {
+		var trick trick
+		for step := range transitions(t, record) {
+			if step.before.Phase() != president.Playing || step.has(president.RoundEnded) {
+				expect(t, false, step.has(president.TrickEnded) || step.has(president.Skipped), "a trick event outside a round (P18)")
+				trick.clear()
+				continue
+			}
+			seat, skipped := step.action.Seat(), cards.Nobody
+			if isPass(step.action) {
+				trick.passed = trick.passed.With(seat)
+			} else {
+				trick.play(step.after, seat, step.action.Cards().Lowest().Rank())
+				skipped = trick.skipped
+			}
+			turn, winner := trick.nextEligible(step.after, seat), cards.Nobody
+			if turn == cards.Nobody {
+				turn, winner = firstWithCards(step.after, trick.owner, 0), trick.owner
+				trick.clear()
+			}
+			expect(t, skipped, step.seatOf(president.Skipped), "the skipped seat")
+			expect(t, winner, step.seatOf(president.TrickEnded), "the winner of the trick")
+			expect(t, turn, step.after.Turn(), "the turn")
+			expect(t, cards.SeatsOf(turn), step.after.Pending(), "the seats to act")
+		}
+	}, presidenttest.TrickEndsOnPlay)
+}
+
+// trick is the part of a trick that determines the turn.
+type trick struct {
+	rank           cards.Rank // of the last set
+	owner, skipped cards.Seat
+	passed         cards.Seats
+}
+
+func (k *trick) clear() { *k = trick{owner: cards.Nobody, skipped: cards.Nobody} }
+
+// play records a set that led to the state s.
+func (k *trick) play(s president.State, seat cards.Seat, rank cards.Rank) {
+	skips := s.Rules().Equal == president.EqualSkips && rank == k.rank // H3
+	k.rank, k.owner, k.skipped = rank, seat, cards.Nobody
+	if s.Rules().Reenter { // H2
+		k.passed = 0
+	}
+	if skips {
+		k.skipped = k.nextEligible(s, seat)
+	}
+}
+
+// nextEligible returns the first seat after the given one that may follow, or cards.Nobody.
+func (k *trick) nextEligible(s president.State, after cards.Seat) cards.Seat {
+	if s.Rules().Enders.Has(k.rank) { // H4
+		return cards.Nobody
+	}
+	return firstWithCards(s, after+1, k.passed.With(k.owner).With(k.skipped))
+}
+
+// firstWithCards returns the first seat from the given one on that has cards and is not excluded, or cards.Nobody.
+func firstWithCards(s president.State, from cards.Seat, excluded cards.Seats) cards.Seat {
+	players := cards.Seat(s.Rules().Players)
+	for i := range players {
+		if seat := (from + i) % players; s.Hand(seat) != 0 && !excluded.Has(seat) {
+			return seat
+		}
+	}
+	return cards.Nobody
+}
+
 // A set may follow exactly if it beats the previous one in the current order (P8), or equals it under H3.
 func TestProperty_FollowingSetBeatsPrevious(t *testing.T) {
 	checkMatches(t, func(t *rapid.T, record president.Record) {
 		var previous cards.Set // empty on a lead
-		for _, step := range transitions(t, record) {
+		for step := range transitions(t, record) {
 			state, seat := step.before, step.action.Seat()
 			if previous != 0 {
 				for _, set := range append(setsOf(state.Hand(seat)), step.action.Cards()) {
 					_, err := state.Next(president.Play(seat, set))
-					if want := mayFollow(state, previous, set); want != (err == nil) {
-						t.Fatalf("%v on %v: got error %v, want legal = %v, at %s", set, previous, err, want, state.Notation())
-					}
+					expect(t, mayFollow(state, previous, set), err == nil, set, "may follow", previous)
 				}
 			}
 			switch {
@@ -130,31 +310,20 @@ func mayFollow(s president.State, previous, set cards.Set) bool {
 	return rank > previousRank
 }
 
-// setsOf returns each sequence of one to four neighbors in a sorted hand: every rank in every size, and mixed ranks.
-func setsOf(hand cards.Set) (sets []cards.Set) {
-	sorted := slices.Collect(hand.All())
-	for size := 1; size <= 4; size++ {
-		for first := range len(sorted) - size + 1 {
-			sets = append(sets, cards.SetOf(sorted[first:first+size]...))
-		}
-	}
-	return sets
-}
-
 // The order is reversed exactly if revolution is on and an odd number of fours were played in this round (P13 to P16).
 func TestProperty_FoursDetermineOrder(t *testing.T) {
 	checkMatches(t, func(t *rapid.T, record president.Record) {
 		fours := 0
-		for _, step := range transitions(t, record) {
-			isFour := step.action.Kind() == president.KindPlay && step.action.Cards().Len() == 4
-			require.Equal(t, record.Rules.Revolution && isFour, step.has(president.Revolution), "the events of %v", step)
+		for step := range transitions(t, record) {
+			isFour := isPlay(step.action) && step.action.Cards().Len() == 4
+			expect(t, record.Rules.Revolution && isFour, step.has(president.Revolution), "a revolution is announced")
 			if isFour {
 				fours++
 			}
 			if step.has(president.RoundEnded) {
 				fours = 0
 			}
-			require.Equal(t, record.Rules.Revolution && fours%2 == 1, step.after.Reversed(), "reversed after %v", step)
+			expect(t, record.Rules.Revolution && fours%2 == 1, step.after.Reversed(), "the order is reversed")
 		}
 	}, presidenttest.CounterRevolution, presidenttest.ReversedExchange, presidenttest.OutOnFour)
 }
@@ -166,7 +335,7 @@ func TestProperty_PlacesArePermutation(t *testing.T) {
 		players := record.Rules.Players
 		var places []int    // by seat; 0 while the seat is in the round
 		var best, worst int // the range of the free places
-		for _, step := range transitions(t, record) {
+		for step := range transitions(t, record) {
 			seat := step.action.Seat()
 			goesOut := step.after.Hand(seat) == 0
 			switch {
@@ -179,11 +348,12 @@ func TestProperty_PlacesArePermutation(t *testing.T) {
 				places[seat] = best
 				best++
 			}
-			require.Equal(t, best == worst, step.has(president.RoundEnded), "the round ends with %v", step)
+			expect(t, goesOut, step.seatOf(president.WentOut) == seat, "the seat is announced as out")
+			expect(t, best == worst, step.has(president.RoundEnded), "the round ends")
 			if best == worst {
 				places[slices.Index(places, 0)] = best
 			}
-			require.Equal(t, places, bySeat(players, step.after.Places().Of), "after %v", step)
+			expectList(t, places, bySeat(players, step.after.Places().Of), "the places by seat")
 		}
 	}, presidenttest.OutOnFour, presidenttest.TrickEndsOnPlay)
 }
@@ -197,83 +367,249 @@ func isPenalized(s president.State, set cards.Set) bool {
 	return s.Rules().Penalty && (rank == highest || s.Rules().Enders.Has(rank))
 }
 
-// Place p of n scores n-p+1 points in each round (P20). Seats with equal totals share a standing, as in 1, 2, 2, 4 (P21).
-func TestProperty_PointsAndStandings(t *testing.T) {
+// Each seat has the role of its place in the last completed round (P19).
+func TestProperty_Roles(t *testing.T) {
+	rolesByPlace := map[int][]president.Role{
+		3: {president.President, president.VicePresident, president.Ass},
+		4: {president.President, president.VicePresident, president.ViceAss, president.Ass},
+		5: {president.President, president.VicePresident, president.Neutral, president.ViceAss, president.Ass},
+		6: {president.President, president.VicePresident, president.Neutral, president.Neutral, president.ViceAss, president.Ass},
+	}
 	checkMatches(t, func(t *rapid.T, record president.Record) {
-		players, steps := record.Rules.Players, transitions(t, record)
-		points, rounds := make([]int, players), 0
-		for _, step := range steps {
+		players := record.Rules.Players
+		roles := make([]president.Role, players)
+		for step := range transitions(t, record) {
 			if step.has(president.RoundEnded) {
-				rounds++
-				for place := 1; place <= players; place++ {
-					points[step.after.Places().At(place)] += players - place + 1
+				for i, role := range rolesByPlace[players] {
+					roles[step.after.Places().At(i+1)] = role
 				}
 			}
-			require.Equal(t, points, bySeat(players, step.after.Points), "after %v", step)
-		}
-		require.Equal(t, record.Rules.Rounds, rounds)
-
-		last := steps[len(steps)-1]
-		result, _ := last.after.Result()
-		require.Equal(t, points, result.Points[:players])
-		require.Equal(t, last.after.Places(), result.Places)
-		require.Equal(t, result, last.events[len(last.events)-1].Result())
-		ranking := slices.Sorted(slices.Values(points))
-		slices.Reverse(ranking)
-		for seat := range cards.Seat(players) {
-			require.Equal(t, slices.Index(ranking, points[seat])+1, result.Standing(seat), "seat %v with points %v", seat, points)
+			expectList(t, roles, bySeat(players, step.after.Role), "the roles by seat")
+			if result, over := step.after.Result(); over {
+				expectList(t, roles, bySeat(players, result.Role), "the roles in the result")
+			}
 		}
 	})
 }
 
-// bySeat returns the value of each player.
-func bySeat(players int, valueOf func(cards.Seat) int) (values []int) {
-	for seat := range cards.Seat(players) {
-		values = append(values, valueOf(seat))
-	}
-	return values
-}
-
-// Apply is deterministic: equal states and actions give equal states and events, and a later call does not change the
-// events of an earlier one.
-func TestProperty_Deterministic(t *testing.T) {
+// Place p of n scores n-p+1 points in each round (P20). The match ends after its last round, or after an earlier one by
+// Finish. Seats with equal totals then share a standing, as in 1, 2, 2, 4 (P21).
+func TestProperty_PointsAndStandings(t *testing.T) {
 	checkMatches(t, func(t *rapid.T, record president.Record) {
-		for _, step := range slices.Backward(transitions(t, record)) {
-			after, events, err := step.before.Apply(step.action)
-			require.NoError(t, err)
-			require.Equal(t, step.after, after)
-			require.Equal(t, step.events, events)
+		players, rounds := record.Rules.Players, 0
+		want := president.Result{By: president.P21, Players: players}
+		_, events := initialState(t, record.Rules).Finish()
+		expectList(t, nil, events, "the events of Finish before the first deal")
+		for step := range transitions(t, record) {
+			if step.has(president.RoundEnded) {
+				rounds++
+				want.Places = step.after.Places()
+				for place := 1; place <= players; place++ {
+					want.Points[want.Places.At(place)] += players - place + 1
+				}
+			}
+			expectList(t, want.Points[:players], bySeat(players, step.after.Points), "the points by seat")
+			expect(t, rounds == record.Rules.Rounds, step.after.Phase() == president.Over, "the match is over")
+
+			end, finishEvents := step.after.Finish()
+			result, over := end.Result()
+			expect(t, step.has(president.RoundEnded), over, "the match is over after Finish")
+			if over {
+				events := slices.Concat(step.events, finishEvents)
+				expect(t, want, result, "the result")
+				expect(t, want, events[len(events)-1].Result(), "the result in the last event")
+				expectList(t, standingsOf(want.Points[:players]), bySeat(players, result.Standing), "the standings by seat")
+			}
+		}
+		expect(t, record.Rules.Rounds, rounds, "the number of rounds")
+	})
+}
+
+// standingsOf returns the position of each total in the ranking, where equal totals take the first of their positions.
+func standingsOf(points []int) (standings []int) {
+	ranking := slices.Sorted(slices.Values(points))
+	slices.Reverse(ranking)
+	for _, total := range points {
+		standings = append(standings, slices.Index(ranking, total)+1)
+	}
+	return standings
+}
+
+// Every view shows the public facts (P27).
+func TestProperty_ViewsShowPublicFacts(t *testing.T) {
+	checkMatches(t, func(t *rapid.T, record president.Record) {
+		for step := range transitions(t, record) {
+			for _, viewer := range sampleSeats(step) {
+				view := step.after.View(viewer)
+				expect(t, publicFactsOf(step.after), publicFactsOf(view), "the view of seat", viewer)
+				for seat := range cards.Seat(record.Rules.Players) {
+					expect(t, step.after.Hand(seat).Len(), view.Count(seat), "the hand size of seat", seat, "as seen by", viewer)
+				}
+			}
 		}
 	})
 }
 
-// An illegal action returns an error, the same state and no events.
+// Of the cards that were not played, a view shows the seat's hand, its own part of the exchange (P26) and the opener's 3 of
+// clubs (H1). Rearranging all others does not change it (P27).
+func TestProperty_ViewsHideOtherHands(t *testing.T) {
+	checkMatches(t, func(t *rapid.T, record president.Record) {
+		pick := rand.New(rand.NewPCG(1, 2)).IntN
+		var exchanged []president.Event // in this round
+		for step := range transitions(t, record) {
+			if isDeal(step.action) {
+				exchanged = nil
+			}
+			for _, event := range step.events {
+				if event.Kind() == president.Gave || event.Kind() == president.Returned {
+					exchanged = append(exchanged, event)
+				}
+			}
+			for viewer := cards.Spectator; int(viewer) <= record.Rules.Players; viewer++ {
+				expect(t, mayKnow(step.after, viewer, exchanged), privateFactsOf(step.after.View(viewer)), "the view of seat", viewer)
+			}
+			viewer := sampleSeats(step)[1]
+			view := step.after.View(viewer)
+			expect(t, view, view.Sample(pick).View(viewer), "with other hidden cards, the view of seat", viewer)
+		}
+	}, presidenttest.GiftsComeBack)
+}
+
+// mayKnow returns the private facts of a viewer, given the events of this round's exchange.
+func mayKnow(s president.State, viewer cards.Seat, exchanged []president.Event) privateFacts {
+	facts := privateFacts{Hand: s.Hand(viewer), Partner: cards.Nobody, Unseen: cards.Deck}
+	for _, event := range exchanged {
+		switch viewer {
+		case event.Seat():
+			facts.Gave, facts.Partner = event.Cards(), event.To()
+		case event.To():
+			facts.Got, facts.Partner = event.Cards(), event.Seat()
+		}
+	}
+	located := facts.Hand | facts.Gave
+	if s.Round() == 1 && s.Phase() == president.Playing && s.Rules().Opener == president.OpenerThree {
+		located = located.With(threeOfClubs)
+	}
+	for seat := range cards.Seat(president.MaxPlayers) {
+		facts.Known[seat] = located & s.Hand(seat)
+		facts.Unseen &^= located | s.Shown(seat)
+	}
+	return facts
+}
+
+// Only the seats that give or get the cards of a deal or an exchange observe them, also in a transcript after the match
+// (P26, P27). The rest of every event is public.
+func TestProperty_ObservationsHideOtherHands(t *testing.T) {
+	checkMatches(t, func(t *rapid.T, record president.Record) {
+		for viewer := cards.Nobody; int(viewer) <= record.Rules.Players; viewer++ {
+			transcript, err := record.For(viewer)
+			require.NoError(t, err)
+			rest := transcript.Observations
+			for step := range transitions(t, record) {
+				for _, event := range step.events {
+					want := event.For(event.Seat()) // TestProperty_EventsRebuildState shows that this is complete
+					private := want.Kind == president.Dealt || want.Kind == president.Gave || want.Kind == president.Returned
+					takesPart := viewer >= 0 && (viewer == event.Seat() || viewer == event.To())
+					if private && !takesPart {
+						want.Cards = 0
+					}
+					expect(t, !private, event.Public(), "the event", want.Kind, "is public")
+					expect(t, want, event.For(viewer), "the observation of seat", viewer)
+					expect(t, want, rest[0], "the transcript of seat", viewer)
+					rest = rest[1:]
+				}
+			}
+		}
+	})
+}
+
+// The events come in the order of their effects, and are enough to rebuild every state. The seat that an event is about
+// observes all of it. See event_test.go.
+func TestProperty_EventsRebuildState(t *testing.T) { checkMatches(t, eventsRebuildState) }
+
+// The state and the views list the same legal actions as the reference model, and the engine accepts each. The distinct
+// ones are the first of those that differ only in suits (P2).
+func TestProperty_LegalActionsMatchModel(t *testing.T) {
+	checkMatches(t, func(t *rapid.T, record president.Record) {
+		model, err := presidenttest.NewModel(record.Rules)
+		require.NoError(t, err)
+		for step := range transitions(t, record) {
+			for _, seat := range viewersOf(record.Rules) {
+				want, state, view := model.Legal(seat), step.before, step.before.View(seat)
+				distinct := firstOfEachRanks(want)
+				expectList(t, want, state.AppendLegal(nil, seat), "the legal actions of seat", seat)
+				expectAppends(t, want, view.AppendLegal, "the legal actions in the view of seat", seat)
+				expectAppends(t, distinct, view.AppendDistinct, "the distinct actions in the view of seat", seat)
+				expectList(t, distinct, state.AppendDistinct(nil, seat), "the distinct actions of seat", seat)
+				if len(want) > 0 {
+					expectList(t, want, slices.Collect(state.Legal(seat)), "State.Legal of seat", seat)
+					expectList(t, want, slices.Collect(view.Legal()), "View.Legal of seat", seat)
+				}
+				for _, action := range want {
+					_, err := state.Next(action)
+					expect(t, nil, err, "the error of", action)
+				}
+			}
+			expect(t, true, model.Apply(step.action), "the model accepts the action")
+		}
+	})
+}
+
+// An action that is not listed as legal returns an error, the same state and no events.
 func TestProperty_IllegalActionChangesNothing(t *testing.T) {
 	checkMatches(t, func(t *rapid.T, record president.Record) {
-		for _, step := range transitions(t, record) {
-			state := step.after
+		for step := range transitions(t, record) {
 			for seat := cards.Spectator; int(seat) <= record.Rules.Players; seat++ {
-				legal, hand := state.AppendLegal(nil, seat), state.Hand(seat)
-				notHeld := (cards.Deck &^ hand).Highest()
-				attempts := []president.Action{president.Pass(seat), president.Deal(seat, cards.Deck)}
-				if seat > 0 { // only a deal to seat 0 starts a round, which frees the cards
-					attempts = append(attempts, president.Deal(seat, state.Hand(0)))
-				}
-				for _, set := range []cards.Set{
-					0, step.action.Cards(), hand.OfRank(hand.Lowest().Rank()), cards.SetOf(hand.Lowest(), hand.Highest()),
-					cards.SetOf(notHeld), cards.SetOf(hand.Lowest(), notHeld), cards.Deck.OfRank(hand.Lowest().Rank()),
-				} {
-					attempts = append(attempts, president.Play(seat, set), president.Return(seat, set))
-				}
-				for _, action := range attempts {
+				legal := step.after.AppendLegal(nil, seat)
+				for _, action := range attempts(step, seat) {
 					if slices.Contains(legal, action) {
 						continue
 					}
-					if after, events, err := state.Apply(action); err == nil || after != state || len(events) > 0 {
-						t.Fatalf("%v at %s\nreturns %s, events %v, error %v", action, state.Notation(), after.Notation(), events, err)
+					switch after, events, err := step.after.Apply(action); {
+					case err == nil:
+						t.Fatalf("%v is accepted but not listed as legal, at %s", action, step.after.Notation())
+					case after != step.after || len(events) > 0:
+						t.Fatalf("%v is rejected at %s\nbut returns %s and the events %v", action, step.after.Notation(), after.Notation(), events)
 					}
 				}
 			}
+		}
+	})
+}
+
+// An action is rejected exactly if a reason applies to it, and for the first such reason. A view judges its own seat's
+// actions as the state does.
+func TestProperty_FirstReasonRejects(t *testing.T) {
+	checkMatches(t, func(t *rapid.T, record president.Record) {
+		for step := range transitions(t, record) {
+			for _, seat := range sampleSeats(step) {
+				view := step.after.View(seat)
+				for _, action := range attempts(step, seat) {
+					want := expectedReason(step.after, action)
+					expectReason(t, want, step.after.Check(action), "State.Check", action)
+					if view.Seat() == cards.Spectator || action.By() != seat {
+						want = president.ErrNotYours
+					}
+					expectReason(t, want, view.Check(action), "View.Check", action)
+				}
+			}
+		}
+	})
+}
+
+// Apply is deterministic: equal states and actions give equal states and events, also through Next and AppendApply. A
+// later call does not change the events of an earlier one.
+func TestProperty_Deterministic(t *testing.T) {
+	checkMatches(t, func(t *rapid.T, record president.Record) {
+		earlier := slices.Collect(transitions(t, record))
+		for step := range transitions(t, record) {
+			next, _ := step.before.Next(step.action)
+			appended, events, _ := step.before.AppendApply(nil, step.action)
+			requireState(t, step.after, earlier[step.index].after, "the state from an earlier call")
+			requireState(t, step.after, next, "the state from Next")
+			requireState(t, step.after, appended, "the state from AppendApply")
+			expectList(t, step.events, earlier[step.index].events, "the events from an earlier call")
+			expectList(t, step.events, events, "the events from AppendApply")
 		}
 	})
 }
@@ -285,12 +621,16 @@ func TestProperty_Replay(t *testing.T) {
 		require.NoError(t, err)
 		var replayed []president.Step
 		for step, err := range saved.Replay() {
-			require.NoError(t, err)
+			expect(t, nil, err, "the error of the replay")
 			replayed = append(replayed, step)
 		}
 		require.Len(t, replayed, len(record.Actions))
-		for i, step := range transitions(t, record) {
-			require.Equal(t, president.Step{Index: i, Action: step.action, State: step.after, Events: step.events}, replayed[i])
+		for step := range transitions(t, record) {
+			again := replayed[step.index]
+			expect(t, step.index, again.Index, "the replayed index")
+			expect(t, step.action, again.Action, "the replayed action")
+			requireState(t, step.after, again.State, "the replayed state")
+			expectList(t, step.events, again.Events, "the replayed events")
 		}
 	})
 }
@@ -299,217 +639,10 @@ func TestProperty_Replay(t *testing.T) {
 func TestProperty_EndsWithinBound(t *testing.T) {
 	checkMatches(t, func(t *rapid.T, record president.Record) {
 		require.LessOrEqual(t, len(record.Actions), record.Rules.MaxActions())
-		for i, step := range transitions(t, record) {
+		for step := range transitions(t, record) {
 			_, over := step.after.Result()
-			require.Equal(t, i == len(record.Actions)-1, over, "over after action %d", i)
-			require.Equal(t, over, step.after.Pending().Len() == 0, "no seat is pending after action %d", i)
+			expect(t, step.index == len(record.Actions)-1, over, "the match has a result")
+			expect(t, over, step.after.Pending().Len() == 0, "no seat is pending")
 		}
 	})
-}
-
-// checkMatches checks a property of whole matches. Case combines house rules and steers toward their interactions. Each
-// of the situations, which random play rarely reaches, has a subtest of its own under the official rules.
-func checkMatches(t *testing.T, property func(*rapid.T, president.Record), situations ...presidenttest.Situation) {
-	checkGenerated(t, "Case", func(pick func(int) int) (president.Record, error) { return presidenttest.Case(pick), nil }, property)
-	if len(optiontest.Combinations(president.Default(4))) > 1 {
-		checkGenerated(t, "LaterOptions", func(pick func(int) int) (president.Record, error) {
-			return presidenttest.Match(pickRules(pick), pick), nil
-		}, property)
-	}
-	for _, situation := range situations {
-		checkGenerated(t, situation.String(), func(pick func(int) int) (president.Record, error) {
-			return presidenttest.Situated(president.Rules{Players: 3 + pick(4), Rounds: 2, Revolution: true}, situation, pick)
-		}, property)
-	}
-}
-
-// checkGenerated checks a property of the matches of one generator, in a subtest. A failure prints the match.
-func checkGenerated(t *testing.T, name string, generate generator, property func(*rapid.T, president.Record)) {
-	t.Run(name, rapid.MakeCheck(func(t *rapid.T) {
-		// rapid favors small numbers, whereas the generators cover the most with uniform ones.
-		pick := rand.New(rand.NewPCG(rapid.Uint64().Draw(t, "seed"), 0)).IntN
-		record, err := generate(pick)
-		require.NoError(t, err)
-		t.Log(strings.ReplaceAll(record.Notation(), "\n", " ")) // one line, which ParseRecord reads
-		property(t, record)
-	}))
-}
-
-// generator plays a whole match with the choices of pick.
-type generator func(pick func(n int) int) (president.Record, error)
-
-// transition is one call of Apply.
-type transition struct {
-	index         int
-	before, after president.State
-	action        president.Action
-	events        []president.Event
-}
-
-// has reports whether the action produced an event of a kind.
-func (step transition) has(kind president.EventKind) bool {
-	return slices.ContainsFunc(step.events, func(e president.Event) bool { return e.Kind() == kind })
-}
-
-func (step transition) String() string { return fmt.Sprintf("action %d (%v)", step.index, step.action) }
-
-// transitions applies the actions of a record to a new match.
-func transitions(t *rapid.T, record president.Record) (list []transition) {
-	state, err := president.New(record.Rules)
-	require.NoError(t, err)
-	for i, action := range record.Actions {
-		after, events, err := state.Apply(action)
-		require.NoError(t, err)
-		list = append(list, transition{index: i, before: state, after: after, action: action, events: events})
-		state = after
-	}
-	return list
-}
-
-// The remaining properties check that the parts of the API agree with each other. They are also fuzz targets.
-
-func TestLegalityMatchesOracle(t *testing.T) { rapid.Check(t, legalityMatchesOracle) }
-func FuzzLegalityMatchesOracle(f *testing.F) {
-	rapidtest.FuzzLong(f, rapid.MakeFuzz(legalityMatchesOracle))
-}
-func TestEventsMatchStateChanges(t *testing.T) { rapid.Check(t, eventsMatchStateChanges) }
-func FuzzEventsMatchStateChanges(f *testing.F) {
-	rapidtest.FuzzLong(f, rapid.MakeFuzz(eventsMatchStateChanges))
-}
-
-// legalityMatchesOracle checks, at a random state, that the engine accepts an action exactly when expectedReason returns
-// 0. It also checks that presidenttest.Model accepts the same deals; TestSuite compares the other kinds of action.
-func legalityMatchesOracle(t *rapid.T) {
-	record := drawMatch(t)
-	states := statesOf(t, record)
-	n := pickStateIndex(states, rapidPick(t))
-	model, err := presidenttest.NewModel(record.Rules)
-	require.NoError(t, err)
-	for _, a := range record.Actions[:n] {
-		require.True(t, model.Apply(a))
-	}
-	for _, seat := range append(viewersOf(record.Rules), nonPlayerSeats...) {
-		requireLegality(t, states[n], seat)
-		for _, a := range candidateActions(states[n], seat) {
-			if isDeal(a) && model.Clone().Apply(a) != (states[n].Check(a) == nil) {
-				require.Fail(t, "the model and the engine disagree on a deal", "%v at %v", a, states[n].Notation())
-			}
-		}
-	}
-}
-
-// eventModel is the state of a match, reconstructed from its events alone.
-type eventModel struct {
-	rules       president.Rules
-	layout      layout
-	points      [president.MaxPlayers]int
-	top         cards.Set
-	owner, turn cards.Seat // turn is tracked only for a lead
-	passed      cards.Seats
-	skipped     cards.Seat
-	reversed    bool
-	places      string // the seats by place, as in Places.String; a dot is a free place (H5)
-	round       int
-	result      president.Result
-}
-
-// apply updates the model with an event, and checks that the event has exactly the fields of its kind.
-func (m *eventModel) apply(t require.TestingT, e president.Event) {
-	seat, to, set := e.Seat(), e.To(), e.Cards()
-	want := president.Observation{Kind: e.Kind(), Seat: seat, To: cards.Nobody} // each case adds the fields of its kind
-	switch e.Kind() {
-	case president.Dealt:
-		if seat == 0 {
-			*m = eventModel{rules: m.rules, points: m.points, round: m.round, owner: cards.Nobody, skipped: cards.Nobody}
-		}
-		want.Cards = set
-	case president.Gave, president.Returned:
-		want.To, want.Cards = to, set
-	case president.Began:
-		m.round++
-		m.turn, want.Number = seat, m.round
-	case president.Played:
-		m.top, m.owner, want.Cards = set, seat, set
-		m.skipped = cards.Nobody // H3
-		if m.rules.Reenter {     // H2
-			m.passed = 0
-		}
-	case president.Passed:
-		m.passed = m.passed.With(seat)
-	case president.Revolution:
-		m.reversed = !m.reversed
-		want.Reversed = m.reversed
-	case president.WentOut:
-		want.Number = e.Number()
-		row := []byte(m.places + strings.Repeat(".", max(want.Number-len(m.places), 0)))
-		require.EqualValues(t, '.', row[want.Number-1], "the place is free")
-		row[want.Number-1] = seat.String()[0]
-		m.places = string(row)
-	case president.Skipped:
-		m.skipped = seat
-	case president.TrickEnded:
-		require.Equal(t, m.owner, seat)
-		if m.rules.Enders.Has(m.top.Lowest().Rank()) { // H4
-			want.Cards = m.top
-		}
-		m.top, m.owner, m.passed, m.skipped, m.turn, want.To = 0, cards.Nobody, 0, cards.Nobody, to, to
-	case president.RoundEnded:
-		m.places = e.Places().String()
-		for i, digit := range m.places {
-			m.points[digit-'0'] += len(m.places) - i // P20, for place i+1
-		}
-		m.top, m.owner, m.passed, m.skipped, m.reversed = 0, cards.Nobody, 0, cards.Nobody, false
-		want.Seat, want.Number, want.Places = cards.Nobody, m.round, e.Places()
-	case president.Ended:
-		m.result = e.Result()
-		want.Seat, want.Result = cards.Nobody, m.result
-	}
-	m.layout.apply(t, e)
-	want.Count = want.Cards.Len()
-	viewer := seat
-	if viewer == cards.Nobody {
-		viewer = 0
-	}
-	require.Equal(t, want, e.For(viewer), "an observation must have exactly the fields of its kind")
-}
-
-// layoutOf returns the places of the cards in a state.
-func layoutOf(s president.State) layout {
-	l := layout{Undealt: cards.Deck}
-	for seat := range cards.Seat(president.MaxPlayers) {
-		l.Hands[seat], l.Played[seat] = s.Hand(seat), s.Shown(seat)
-		l.Undealt &^= s.Hand(seat) | s.Shown(seat)
-	}
-	return l
-}
-
-// eventsMatchStateChanges checks that the events are enough to reconstruct every state.
-func eventsMatchStateChanges(t *rapid.T) {
-	record := drawMatch(t)
-	s := initialState(t, record.Rules)
-	model := eventModel{rules: record.Rules, owner: cards.Nobody, skipped: cards.Nobody}
-	for _, a := range record.Actions {
-		next, events, err := s.Apply(a)
-		require.NoError(t, err)
-		for _, e := range events {
-			model.apply(t, e)
-		}
-		want := eventModel{
-			reversed: next.Reversed(), passed: next.Passed(), places: strings.Trim(next.Places().String(), "-"),
-			round: model.round, turn: model.turn, skipped: next.Skipped(), rules: next.Rules(), layout: layoutOf(next),
-		}
-		want.top, want.owner = next.Top()
-		want.result, _ = next.Result()
-		for seat := range cards.Seat(record.Rules.Players) {
-			want.points[seat] = next.Points(seat)
-		}
-		if next.Phase() == president.Playing {
-			want.round = next.Round()
-			if want.top == 0 {
-				want.turn = next.Turn()
-			}
-		}
-		require.Equal(t, want, model, next.Notation())
-		s = next
-	}
 }

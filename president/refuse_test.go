@@ -7,14 +7,17 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+	"pgregory.net/rapid"
 
+	"github.com/cardverse/rules/ai/gametest/testdata/rapidtest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/president"
+	"github.com/cardverse/rules/president/presidenttest"
 )
 
 // reasonApplies is an oracle, written from the reasons' messages and independent of the engine's checks. Each predicate
 // reports whether its reason applies, given that no earlier one does.
-var reasonApplies = map[president.Reason]func(s president.State, a president.Action) bool{
+var reasonApplies = [...]func(s president.State, a president.Action) bool{
 	president.ErrInvalid: func(s president.State, _ president.Action) bool { return s == president.State{} },
 	president.ErrOver:    func(s president.State, _ president.Action) bool { return s.Phase() == president.Over },
 	president.ErrSeat: func(s president.State, a president.Action) bool {
@@ -123,9 +126,9 @@ func returnSize(s president.State, seat cards.Seat) int {
 
 // expectedReason returns the first declared reason that applies to an action, or 0 if the action is legal.
 func expectedReason(s president.State, a president.Action) president.Reason {
-	for _, reason := range president.Reasons() {
-		if applies := reasonApplies[reason]; applies != nil && applies(s, a) {
-			return reason
+	for reason, applies := range &reasonApplies {
+		if applies != nil && applies(s, a) {
+			return president.Reason(reason)
 		}
 	}
 	return 0
@@ -167,6 +170,32 @@ func requireLegality(t require.TestingT, s president.State, seat cards.Seat) map
 	return reached
 }
 
+func TestLegalityMatchesOracle(t *testing.T) { rapid.Check(t, legalityMatchesOracle) }
+func FuzzLegalityMatchesOracle(f *testing.F) {
+	rapidtest.FuzzLong(f, rapid.MakeFuzz(legalityMatchesOracle))
+}
+
+// legalityMatchesOracle checks, at a random state, that the engine accepts an action exactly when expectedReason returns
+// 0. It also checks that presidenttest.Model accepts the same deals; TestSuite compares the other kinds of action.
+func legalityMatchesOracle(t *rapid.T) {
+	record := drawMatch(t)
+	states := statesOf(t, record)
+	n := pickStateIndex(states, rapidPick(t))
+	model, err := presidenttest.NewModel(record.Rules)
+	require.NoError(t, err)
+	for _, a := range record.Actions[:n] {
+		require.True(t, model.Apply(a))
+	}
+	for _, seat := range append(viewersOf(record.Rules), nonPlayerSeats...) {
+		requireLegality(t, states[n], seat)
+		for _, a := range candidateActions(states[n], seat) {
+			if isDeal(a) && model.Clone().Apply(a) != (states[n].Check(a) == nil) {
+				require.Fail(t, "the model and the engine disagree on a deal", "%v at %v", a, states[n].Notation())
+			}
+		}
+	}
+}
+
 // The legal list and Check agree in every phase, and the fixtures trigger every reason.
 func TestReject_EveryReason(t *testing.T) {
 	reached := map[president.Reason]bool{}
@@ -176,10 +205,14 @@ func TestReject_EveryReason(t *testing.T) {
 			maps.Copy(reached, requireLegality(t, s, seat))
 		}
 	}
-	for reason := range reasonApplies {
-		require.True(t, reached[reason], "no position triggers %v", reason.Code())
+	covered := 0
+	for i, applies := range reasonApplies {
+		if reason := president.Reason(i); applies != nil {
+			require.True(t, reached[reason], "no position triggers %v", reason.Code())
+			covered++
+		}
 	}
-	require.Len(t, reasonApplies, len(president.Reasons())-8, "the oracle must cover all reasons except ErrNotYours and those for invalid rules")
+	require.Equal(t, len(president.Reasons())-8, covered, "the oracle must cover all reasons except ErrNotYours and those for invalid rules")
 }
 
 func TestIllegalErrorMessage(t *testing.T) {

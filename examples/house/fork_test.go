@@ -4,6 +4,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -42,8 +43,9 @@ func TestFork(t *testing.T) {
 		return string(out)
 	}
 	run("git", "-c", "core.autocrlf=false", "apply", patch)
-	said := run("go", "test", "-vet=off", "-v", "-run", "^(TestFives|TestConformanceCases|TestOptions)$", "./president", "-update")
-	for _, test := range []string{"TestFives", "TestConformanceCases", "TestOptions"} {
-		require.Contains(t, said, "--- PASS: "+test)
+	tests := []string{"TestFives", "TestConformanceCases", "TestOptions", "TestProperty_TurnOrder"}
+	output := run("go", "test", "-vet=off", "-v", "-run", "^("+strings.Join(tests, "|")+")$", "./president", "-update")
+	for _, test := range append(tests, "TestProperty_TurnOrder/LaterOptions") {
+		require.Contains(t, output, "--- PASS: "+test)
 	}
 }

@@ -1,0 +1,287 @@
+package president_test
+
+import (
+	"iter"
+	"slices"
+	"testing"
+
+	"pgregory.net/rapid"
+
+	"github.com/cardverse/rules/ai/gametest/testdata/optiontest"
+	"github.com/cardverse/rules/ai/gametest/testdata/rapidtest"
+	"github.com/cardverse/rules/cards"
+	"github.com/cardverse/rules/president"
+	"github.com/cardverse/rules/president/presidenttest"
+)
+
+// This file contains the generators and assertions of property_test.go.
+
+// checkMatches checks a property of whole matches. Case combines house rules and steers toward their interactions. Each
+// of the situations, which random play rarely reaches, has a subtest of its own under the official rules.
+func checkMatches(t *testing.T, property func(*rapid.T, president.Record), situations ...presidenttest.Situation) {
+	rapidtest.Checks(t, 150) // 100 cases miss a rare pair of rules in up to 5% of the runs
+	checkGenerated(t, "Case", func(pick func(int) int) (president.Record, error) { return presidenttest.Case(pick), nil }, property)
+	if len(optiontest.Combinations(president.Default(4))) > 1 { // Rules has an option that Case never draws
+		checkGenerated(t, "LaterOptions", func(pick func(int) int) (president.Record, error) {
+			return presidenttest.Match(pickRules(pick), pick), nil
+		}, property)
+	}
+	for _, situation := range situations {
+		checkGenerated(t, situation.String(), func(pick func(int) int) (president.Record, error) {
+			return presidenttest.Situated(president.Rules{Players: 3 + pick(4), Rounds: 2, Revolution: true}, situation, pick)
+		}, property)
+	}
+}
+
+// generated lets the properties share their matches, which take much longer to generate than to check.
+var generated rapidtest.Cache[president.Record]
+
+// checkGenerated checks a property of the matches of one generator, in a subtest.
+func checkGenerated(t *testing.T, name string, generate generator, property func(*rapid.T, president.Record)) {
+	t.Run(name, func(t *testing.T) {
+		generated.ShareSeed(t)
+		rapid.Check(t, func(t *rapid.T) {
+			// rapid favors small numbers, whereas the generators cover the most with uniform ones, so it draws only a seed.
+			record, err := generated.Get(name, rapid.Uint64().Draw(t, "seed"), generate)
+			if err != nil {
+				t.Fatal(err)
+			}
+			property(t, record)
+		})
+	})
+}
+
+// generator plays a whole match with the choices of pick.
+type generator func(pick func(n int) int) (president.Record, error)
+
+// transition is one call of Apply.
+type transition struct {
+	index         int
+	before, after president.State
+	action        president.Action
+	events        []president.Event
+}
+
+// transitions applies the actions of a record to a new match. If the body of the loop fails, it logs the action and the
+// position before it, which ParseState reads.
+func transitions(t *rapid.T, record president.Record) iter.Seq[transition] {
+	return func(yield func(transition) bool) {
+		step, failed := transition{after: initialState(t, record.Rules)}, true
+		defer func() {
+			if failed {
+				t.Logf("the failing step:\nposition: %s\naction:   %v\nevents:   %v", step.before.Notation(), step.action, step.unredacted())
+			}
+		}()
+		for i, action := range record.Actions {
+			after, events, err := step.after.Apply(action)
+			step = transition{index: i, before: step.after, after: after, action: action, events: events}
+			if err != nil {
+				t.Fatalf("a generated action is rejected: %v", err)
+			}
+			if !yield(step) {
+				break
+			}
+		}
+		failed = false
+	}
+}
+
+// has reports whether the action produced an event of a kind.
+func (step transition) has(kind president.EventKind) bool {
+	return slices.ContainsFunc(step.events, func(e president.Event) bool { return e.Kind() == kind })
+}
+
+// seatOf returns the seat of the action's event of a kind, or cards.Nobody if there is none.
+func (step transition) seatOf(kind president.EventKind) cards.Seat {
+	for _, e := range step.events {
+		if e.Kind() == kind {
+			return e.Seat()
+		}
+	}
+	return cards.Nobody
+}
+
+// endsDeal reports whether the action dealt the last hand of a round.
+func (step transition) endsDeal() bool {
+	return isDeal(step.action) && int(step.action.Seat()) == step.after.Rules().Players-1
+}
+
+// unredacted returns the events with their hidden cards.
+func (step transition) unredacted() (list []president.Observation) {
+	for _, e := range step.events {
+		list = append(list, e.For(e.Seat()))
+	}
+	return list
+}
+
+// expect is require.Equal with a one-line message, whose subject is the words in what. It is also many times faster, which
+// matters because the properties make millions of comparisons.
+func expect[T comparable](t *rapid.T, want, got T, what ...any) {
+	if want != got {
+		t.Helper()
+		t.Fatal(rapidtest.Mismatch(want, got, what...))
+	}
+}
+
+// expectList is like expect for slices.
+func expectList[T comparable](t *rapid.T, want, got []T, what ...any) {
+	if !slices.Equal(want, got) {
+		t.Helper()
+		t.Fatal(rapidtest.Mismatch(want, got, what...))
+	}
+}
+
+// expectReason checks the result of a Check method in the position after a step. The zero Reason stands for a legal action.
+func expectReason(t *rapid.T, want president.Reason, err error, method string, action president.Action) {
+	if got, _ := err.(president.Reason); got != want {
+		t.Helper()
+		verdict := func(r president.Reason) string {
+			if r == 0 {
+				return "legal"
+			}
+			return r.Code() + " (" + r.Clause().String() + ")"
+		}
+		t.Fatalf("after this step, %s(%v): got %s, want %s", method, action, verdict(got), verdict(want))
+	}
+}
+
+// sampleSeats returns the seats that an expensive check examines after a step: one that may act, and another number that
+// cycles through the players and the invalid seats next to them.
+func sampleSeats(step transition) []cards.Seat {
+	return []cards.Seat{step.after.Pending().First(), cards.Seat(step.index%(step.after.Rules().Players+2) - 1)}
+}
+
+// attempts returns actions of a seat that are close to legal ones after a step. None of the deals is legal.
+func attempts(step transition, seat cards.Seat) []president.Action {
+	hand := step.after.Hand(seat)
+	notHeld := (cards.Deck &^ hand).Highest()
+	list := append(make([]president.Action, 0, 32), president.Pass(seat), president.Deal(seat, cards.Deck))
+	if seat > 0 { // only a deal to seat 0 starts a round, which frees the cards
+		list = append(list, president.Deal(seat, step.after.Hand(0)))
+	}
+	if deals := step.after.Shuffled(nil); len(deals) > 0 {
+		due := deals[0].Cards()
+		short := due.Without(due.Lowest())
+		list = append(list, president.Deal(seat, short), president.Deal(seat, short|1), president.Deal(seat, due.With((cards.Deck&^due).Lowest())))
+		if seat != deals[0].Seat() {
+			list = append(list, president.Deal(seat, due))
+		} else if seat > 0 {
+			list = append(list, president.Deal(seat, short.With(step.after.Hand(seat-1).Lowest())))
+		}
+	}
+	for _, set := range []cards.Set{
+		0, step.action.Cards(), hand.OfRank(hand.Lowest().Rank()), cards.SetOf(hand.Lowest(), hand.Highest()),
+		cards.SetOf(notHeld), cards.SetOf(hand.Lowest(), notHeld), cards.Deck.OfRank(hand.Lowest().Rank()), cards.SetOf(hand.Highest()),
+	} {
+		list = append(list, president.Play(seat, set), president.Return(seat, set))
+	}
+	return list
+}
+
+// setsOf returns each sequence of one to four neighbors in a sorted hand: every rank in every size, and mixed ranks.
+func setsOf(hand cards.Set) (sets []cards.Set) {
+	sorted := slices.Collect(hand.All())
+	for size := 1; size <= 4; size++ {
+		for first := range len(sorted) - size + 1 {
+			sets = append(sets, cards.SetOf(sorted[first:first+size]...))
+		}
+	}
+	return sets
+}
+
+// bySeat returns the value of each player.
+func bySeat[T any](players int, valueOf func(cards.Seat) T) []T {
+	values := make([]T, 0, players)
+	for seat := range cards.Seat(players) {
+		values = append(values, valueOf(seat))
+	}
+	return values
+}
+
+// expectAppends checks that a function appends exactly the wanted actions to a slice that is not empty.
+func expectAppends(t *rapid.T, want []president.Action, appendTo func([]president.Action) []president.Action, what ...any) {
+	foreign := president.Pass(9) // never legal
+	got := appendTo([]president.Action{foreign})
+	expectList(t, want, got[1:], what...)
+	expect(t, foreign, got[0], "the element before the appended actions")
+}
+
+// firstOfEachRanks returns the first of each group of actions that differ only in suits.
+func firstOfEachRanks(actions []president.Action) (firsts []president.Action) {
+	for _, a := range actions {
+		if !slices.ContainsFunc(firsts, func(first president.Action) bool { return sameRanks(a.Cards(), first.Cards()) }) {
+			firsts = append(firsts, a)
+		}
+	}
+	return firsts
+}
+
+// sameRanks reports whether two legal plays or returns have the same ranks.
+func sameRanks(a, b cards.Set) bool {
+	return a.Len() == b.Len() && a.Lowest().Rank() == b.Lowest().Rank() && a.Highest().Rank() == b.Highest().Rank()
+}
+
+var threeOfClubs = cards.CardOf(cards.Three, cards.Clubs)
+
+// position has the accessors that State and View share.
+type position interface {
+	Rules() president.Rules
+	Phase() president.Phase
+	Round() int
+	Reversed() bool
+	Top() (cards.Set, cards.Seat)
+	Beats() cards.Set
+	Turn() cards.Seat
+	Pending() cards.Seats
+	Passed() cards.Seats
+	Skipped() cards.Seat
+	Places() president.Places
+	Result() (president.Result, bool)
+	Shown(cards.Seat) cards.Set
+	Role(cards.Seat) president.Role
+	Points(cards.Seat) int
+}
+
+// publicFacts contains the results of a position's accessors.
+type publicFacts struct {
+	Rules                president.Rules
+	Phase                president.Phase
+	Round                int
+	Reversed, Over       bool
+	Top, Beats           cards.Set
+	Owner, Turn, Skipped cards.Seat
+	Pending, Passed      cards.Seats
+	Places               president.Places
+	Result               president.Result
+	Shown                [president.MaxPlayers]cards.Set
+	Roles                [president.MaxPlayers]president.Role
+	Points               [president.MaxPlayers]int
+}
+
+func publicFactsOf(p position) publicFacts {
+	facts := publicFacts{
+		Rules: p.Rules(), Phase: p.Phase(), Round: p.Round(), Reversed: p.Reversed(), Beats: p.Beats(),
+		Turn: p.Turn(), Skipped: p.Skipped(), Pending: p.Pending(), Passed: p.Passed(), Places: p.Places(),
+	}
+	facts.Top, facts.Owner = p.Top()
+	facts.Result, facts.Over = p.Result()
+	for seat := range cards.Seat(president.MaxPlayers) {
+		facts.Shown[seat], facts.Roles[seat], facts.Points[seat] = p.Shown(seat), p.Role(seat), p.Points(seat)
+	}
+	return facts
+}
+
+// privateFacts contains the results of the accessors of a View that depend on its seat.
+type privateFacts struct {
+	Hand, Gave, Got, Unseen cards.Set
+	Partner                 cards.Seat
+	Known                   [president.MaxPlayers]cards.Set
+}
+
+func privateFactsOf(v president.View) privateFacts {
+	facts := privateFacts{Hand: v.Hand(), Gave: v.Gave(), Got: v.Got(), Unseen: v.Unseen(), Partner: v.Partner()}
+	for seat := range cards.Seat(president.MaxPlayers) {
+		facts.Known[seat] = v.Known(seat)
+	}
+	return facts
+}
