@@ -8,7 +8,7 @@ import { cutAction, cutFields, halfWidth, same, skip, trimEnd } from './text.mjs
 export const clauses = { C: 19 };
 
 const colors = ['red', 'green', 'blue', 'gray'];
-const letters = { red: 'R', green: 'G', blue: 'B', gray: 'X' };
+const colorText = (color) => 'RGBX'[colors.indexOf(color)];
 const cycles = { 'red-green-blue': 'RGB', 'red-blue-green': 'RBG' };
 const players = [0, 1];
 
@@ -34,8 +34,9 @@ function winnerOf(rules, [first, second]) {
   return beats(rules, second, first) ? 1 : null;
 }
 
-const wins = (s, seat) => s.rounds.filter((r) => r.winner === seat).length; // C7
-const loser = (s) => other(s.rounds.at(-1).winner);
+const wins = (s, seat) => s.rounds.reduce((n, r) => (r.winner === seat ? n + 1 : n), 0); // C7
+const lastRound = (s) => s.rounds[s.rounds.length - 1];
+const loser = (s) => other(lastRound(s).winner);
 
 export function pending(s) {
   switch (s.phase) {
@@ -73,47 +74,55 @@ export function check(s, a) {
   return s.hands[a.seat].includes(a.color) ? '' : 'not_held';
 }
 
-export const sorted = (hand) => colors.flatMap((c) => hand.filter((d) => d === c));
-
-function without(hand, color) {
-  const i = hand.indexOf(color);
-  return [...hand.slice(0, i), ...hand.slice(i + 1)];
+export function sorted(hand) {
+  const list = [];
+  for (const color of colors) for (const card of hand) if (card === color) list.push(color);
+  return list;
 }
 
-// apply carries out a legal action.
-export function apply(state, a) {
-  const { hands, chosen, locks, rounds } = state;
-  const s = { ...state, hands: [...hands], chosen: [...chosen], locks: [...locks], rounds: rounds.map((r) => ({ ...r })) };
+function without(hand, color) {
+  const spent = hand.indexOf(color);
+  return hand.filter((_, i) => i !== spent);
+}
+
+// withSeat returns a copy of a pair, with a new value for one seat.
+const withSeat = (pair, seat, value) => (seat === 0 ? [value, pair[1]] : [pair[0], value]);
+
+// apply applies a legal action. The new state shares every part that does not change, so parts are replaced, never modified.
+export function apply({ rules, hands, chosen, locks, rounds, phase }, a) {
+  const s = { rules, hands, chosen, locks, rounds, phase };
   const events = [];
   if (a.type === 'choose') {
-    s.hands[a.seat] = sorted(a.hand);
-    s.chosen[a.seat] = true;
-    if (s.chosen[other(a.seat)]) s.phase = 'locking';
+    s.hands = withSeat(hands, a.seat, sorted(a.hand));
+    s.chosen = withSeat(chosen, a.seat, true);
+    if (chosen[other(a.seat)]) s.phase = 'locking';
     events.push({ type: 'chosen', seat: a.seat, hand: s.hands[a.seat] });
   } else if (a.type === 'lock') {
-    s.locks[a.seat] = a.color;
+    s.locks = withSeat(locks, a.seat, a.color);
     events.push({ type: 'locked', seat: a.seat, color: a.color });
-    if (s.locks[other(a.seat)] !== null) reveal(s, events);
+    if (locks[other(a.seat)] !== null) reveal(s, events);
   } else {
-    s.hands[a.seat] = without(s.hands[a.seat], a.color);
-    s.rounds.at(-1).discarded = a.color;
+    const last = lastRound(s);
+    s.hands = withSeat(hands, a.seat, without(hands[a.seat], a.color));
+    s.rounds = rounds.map((r) => (r === last ? { played: r.played, winner: r.winner, discarded: a.color } : r));
     events.push({ type: 'discarded', seat: a.seat, color: a.color });
     complete(s);
   }
-  const end = result(s);
-  if (end) events.push({ type: 'ended', result: end });
+  if (s.phase === 'over') events.push({ type: 'ended', result: result(s) });
   return { state: s, events };
 }
 
 function reveal(s, events) {
   // C4 to C9
-  const round = { played: s.locks };
-  const winner = winnerOf(s.rules, s.locks);
-  if (winner !== null) round.winner = winner;
-  s.rounds.push(round);
-  s.hands = s.hands.map((hand, seat) => without(hand, s.locks[seat])); // C6, C7, C9
+  const played = s.locks;
+  const winner = winnerOf(s.rules, played);
+  const round = { played };
+  const event = { type: 'revealed', round: s.rounds.length + 1, played };
+  if (winner !== null) round.winner = event.winner = winner;
+  s.rounds = [...s.rounds, round];
+  s.hands = [without(s.hands[0], played[0]), without(s.hands[1], played[1])]; // C6, C7, C9
   s.locks = [null, null];
-  events.push({ type: 'revealed', round: s.rounds.length, ...round });
+  events.push(event);
   if (winner !== null && wins(s, winner) === 3)
     s.phase = 'over'; // C10
   else if (winner !== null && s.hands[other(winner)].length > 0)
@@ -128,15 +137,12 @@ function complete(s) {
 // result says how the match ended, null while it goes on.
 export function result(s) {
   if (s.phase !== 'over') return null;
-  const won = (winner, by) => ({
-    ...(winner === null ? {} : { winner }),
-    by,
-    wins: players.map((seat) => wins(s, seat)),
-  });
-  for (const seat of players) if (wins(s, seat) === 3) return won(seat, 'C10');
+  const score = [wins(s, 0), wins(s, 1)];
+  const won = (winner, by) => ({ winner, by, wins: score });
+  if (score.includes(3)) return won(score.indexOf(3), 'C10');
   const [empty0, empty1] = s.hands.map((hand) => hand.length === 0);
   if (empty0 !== empty1) return won(empty0 ? 1 : 0, 'C11');
-  const last = s.rounds.at(-1);
+  const last = lastRound(s);
   if (last.winner !== undefined) return won(last.winner, 'C13');
   const [gray0, gray1] = last.played.map((c) => c === 'gray');
   if (gray0 !== gray1) return won(gray0 ? 1 : 0, 'C14');
@@ -145,18 +151,20 @@ export function result(s) {
   // After seven ties, every chosen card has been played.
   const [grays0, grays1] = players.map((seat) => s.rounds.filter((r) => r.played[seat] === 'gray').length);
   if (s.rules.fewergrays && grays0 !== grays1) return won(grays0 < grays1 ? 0 : 1, 'C15');
-  return won(null, 'C16');
+  return { by: 'C16', wins: score };
 }
 
 // legal lists the actions of a seat in their order; plays, the short list, is the same in this game.
 export function legal(s, seat) {
   if (!pending(s).includes(seat)) return [];
-  if (s.phase === 'choosing') return hands(7, colors).map((hand) => ({ type: 'choose', seat, hand }));
+  if (s.phase === 'choosing') return allHands.map((hand) => ({ type: 'choose', seat, hand: hand.slice() }));
   const type = s.phase === 'locking' ? 'lock' : 'discard';
   return colors.filter((color) => s.hands[seat].includes(color)).map((color) => ({ type, seat, color }));
 }
 
 export const plays = legal;
+
+const allHands = hands(7, colors);
 
 // hands lists the hands of n cards, those with more of the first color first.
 function hands(n, [color, ...rest]) {
@@ -204,9 +212,9 @@ function ownState(v) {
 
 // observe gives what a seat learns of an event (C18).
 export function observe(event, seat) {
-  const { hand, ...open } = { v: 1, ...event };
-  if (event.type === 'locked' && event.seat !== seat) delete open.color;
-  return event.type === 'chosen' && event.seat === seat ? { ...open, hand } : open;
+  const { type } = event;
+  const secret = type === 'chosen' || type === 'locked';
+  return secret && event.seat !== seat ? { v: 1, type, seat: event.seat } : Object.assign({ v: 1 }, event);
 }
 
 // asker gives the seat that acts.
@@ -214,20 +222,16 @@ export const asker = (a) => a.seat;
 
 // ---- text
 
-const handText = (hand) => hand.map((c) => letters[c]).join('') || '-';
-const lockText = (lock) => (lock === null ? '-' : letters[lock]);
+// A reducer writes the notation after every action, and on short lists, adding strings is much faster than join.
+const handText = (hand) => hand.reduce((text, color) => text + colorText(color), '') || '-';
+const lockText = (lock) => (lock === null ? '-' : colorText(lock));
+const roundText = (r) => colorText(r.played[0]) + colorText(r.played[1]) + (r.discarded ? ':' + colorText(r.discarded) : '');
 
 export function notation(s) {
-  const rounds = s.rounds.map(
-    (r) => r.played.map((c) => letters[c]).join('') + (r.discarded ? ':' + letters[r.discarded] : ''),
-  );
-  return [
-    'core7/1',
-    rulesText(s.rules),
-    s.hands.map(handText).join('/'),
-    s.locks.map(lockText).join('/'),
-    rounds.join(',') || '-',
-  ].join(' ');
+  const hands = handText(s.hands[0]) + '/' + handText(s.hands[1]);
+  const locks = lockText(s.locks[0]) + '/' + lockText(s.locks[1]);
+  const rounds = s.rounds.reduce((text, r) => (text && text + ',') + roundText(r), '') || '-';
+  return 'core7/1 ' + rulesText(s.rules) + ' ' + hands + ' ' + locks + ' ' + rounds;
 }
 
 export const revision = '1.0.0'; // of the default rules
@@ -235,7 +239,7 @@ export const revisions = [revision, '1.1.0'];
 export const revisionOf = (rules) => (rules.fewergrays ? '1.1.0' : revision); // the oldest that can express the rules
 export const rulesText = (rules) => cycles[rules.cycle] + (rules.fewergrays ? ',fewergrays' : '');
 export const actionText = (a) =>
-  `${a.seat}:${a.type}=` + (a.type === 'choose' ? handText(sorted(a.hand)) : letters[a.color]);
+  `${a.seat}:${a.type}=` + (a.type === 'choose' ? handText(sorted(a.hand)) : colorText(a.color));
 
 // ---- reading, with json.mjs and text.mjs
 
@@ -275,7 +279,7 @@ function add(hand, color, at) {
 // letterOf reads the color at the front of a text.
 function letterOf(text, at) {
   if (text === '') throw fault('unexpected_end', at);
-  const color = colors.find((c) => same(letters[c], text[0]));
+  const color = colors.find((c) => same(colorText(c), text[0]));
   if (!color) throw fault('unknown_value', at);
   return color;
 }

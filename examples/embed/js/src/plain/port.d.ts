@@ -26,6 +26,7 @@ interface Port {
   checkView(view: object, action: PortAction): string;
   apply(state: PortState, action: PortAction): { state: PortState; events: object[] };
   view(state: PortState, seat: number): object;
+  /** Returns a new object, whose fields may be shared. */
   observe(event: object, seat: number): object;
   result(state: PortState): object | null;
 }

@@ -51,9 +51,19 @@ const isPlainObject = (value: unknown): boolean => value !== null && Object.getP
 function copy<T>(value: T): T {
   if (typeof value !== "object" || value === null) return value;
   if (Array.isArray(value)) return value.map(copy) as T;
-  const result = Object.assign({}, value);
-  for (const key in result) if (typeof result[key] === "object") result[key] = copy(result[key]);
-  return result;
+  return copyFields(Object.assign({}, value));
+}
+
+/** Replaces the fields of a new object with copies, so that it shares nothing. */
+function copyFields<T>(object: T): T {
+  for (const key in object) if (typeof object[key] === "object") object[key] = copy(object[key]);
+  return object;
+}
+
+/** Reports whether an observation lacks a field of a fuller document. Redaction only removes fields. */
+function isRedacted(observation: object, full: object): boolean {
+  for (const key in full) if (!(key in observation)) return true;
+  return false;
 }
 
 /** Reports whether two values of an option are equal. A list of ranks may be in any order. */
@@ -121,22 +131,22 @@ export function plainReducer<G extends Game>({ game, port, reasons, defaults, of
     for (const action of actions) {
       const next = port.apply(state, action);
       state = next.state;
-      events.push(...next.events);
+      for (const event of next.events) events.push(withAudiences(event));
     }
-    return { state: keep(state), events: events.map(withAudiences) };
+    return { state: keep(state), events };
   }
 
-  /** Returns an event as everyone sees it, and as the seats that see more do. */
+  /** Returns an event as everyone sees it, and as the seats that see more do. Only the seats that it names can see more. */
   function withAudiences(event: { seat?: number; to?: number }) {
-    const open = port.observe(event, -1);
+    const open = copyFields(port.observe(event, -1));
     const own = [];
-    // Redaction only removes fields, and only from events about the seats that they name.
-    for (const seat of Object.keys(event).every((key) => key in open) ? [] : [event.seat, event.to].sort()) {
-      if (seat === undefined) continue;
-      const observation = port.observe(event, seat);
-      if (Object.keys(observation).length > Object.keys(open).length) own.push({ seat, observation: copy(observation) });
+    if (event.seat !== undefined && isRedacted(open, event)) {
+      for (const seat of event.to === undefined ? [event.seat] : [event.seat, event.to].sort()) {
+        const observation = port.observe(event, seat);
+        if (isRedacted(open, observation)) own.push({ seat, observation: copyFields(observation) });
+      }
     }
-    return { public: copy(open), private: own };
+    return { public: open, private: own };
   }
 
   const reducer: Record<keyof PlainReducer<G>, (...args: never[]) => unknown> = {

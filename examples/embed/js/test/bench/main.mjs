@@ -10,7 +10,7 @@ import { fileURLToPath, pathToFileURL } from "node:url";
 import { build } from "esbuild";
 
 const dir = process.argv[2];
-const head = (title) => `\n| ${title} | µs | boardgame.io, µs | ratio |\n| --- | --: | --: | --: |`;
+const head = (title) => `\n| ${title} | µs | baseline, µs | ratio |\n| --- | --: | --: | --: |`;
 await build({
   entryPoints: [fileURLToPath(new URL("measure.mjs", import.meta.url))], outfile: join(dir, "measure.mjs"), bundle: true, format: "esm",
   define: { "process.env.NODE_ENV": '"production"' }, // boardgame.io then skips its serializability checks

@@ -1,4 +1,4 @@
-// Times both reducers against boardgame.io, in Node.js or in a browser.
+// Times the reducers, in Node.js or in a browser: President's against boardgame.io, and CORE7's against each other.
 
 import { playouts } from "./boardgame.mjs";
 
@@ -14,13 +14,15 @@ function random(seed) {
 
 const median = (list) => [...list].sort((a, b) => a - b)[list.length >> 1];
 
-/** Plays random legal actions to the end. */
-function playout(rules, start, pick) {
+/** Plays random legal actions to the end, and adds them to the log, if any. */
+function playout(rules, start, pick, log) {
   for (let state = start, steps = 0; ; steps++) {
     const [seat] = rules.pending(state);
     if (seat === undefined) return { steps, state };
     const legal = rules.legal(state, seat);
-    state = rules.apply(state, legal[pick(legal.length)]).state;
+    const action = legal[pick(legal.length)];
+    log?.push(action);
+    state = rules.apply(state, action).state;
   }
 }
 
@@ -41,8 +43,7 @@ async function compare(name, runs, clock) {
   return `| ${name} | ${median(times[0]).toFixed(1)} | ${median(times[1]).toFixed(1)} | ${ratio.toFixed(3)} |`;
 }
 
-/** Returns the rows of the table. The clock counts microseconds. */
-export async function measure(engine, plain, clock) {
+async function presidentRows(engine, plain, clock) {
   const rows = [];
   for (const [name, president] of [["WebAssembly", await engine.reducer("president")], ["plain", plain.president]]) {
     const deals = Array.from({ length: DEALS }, (_, i) => president.deal(president.create(), `deal ${i}`).state);
@@ -53,7 +54,31 @@ export async function measure(engine, plain, clock) {
       if (same !== JSON.stringify(boardgame(i, random(i)))) throw new Error(`boardgame.io plays deal ${i} differently`);
     }
     const ours = (i) => playout(president, deals[i % DEALS], random(i)).steps;
-    rows.push(await compare(`playout step, ${name}`, [ours, (i) => boardgame(i % DEALS, random(i)).steps], clock));
+    rows.push(await compare(`President step: ${name} against boardgame.io`, [ours, (i) => boardgame(i % DEALS, random(i)).steps], clock));
   }
-  return rows.join("\n");
+  return rows;
+}
+
+async function core7Rows(engine, plain, clock) {
+  const reducers = [plain.core7, await engine.reducer("core7")];
+  const matches = Array.from({ length: DEALS }, (_, i) => {
+    const log = [];
+    playout(plain.core7, plain.core7.create(), random(i), log);
+    return log;
+  });
+  const steps = (rules) => (i) => playout(rules, rules.create(), random(i)).steps;
+  const applies = (rules) => (i) => {
+    let state = rules.create();
+    for (const action of matches[i % DEALS]) state = rules.apply(state, action).state;
+    return matches[i % DEALS].length;
+  };
+  return [
+    await compare("CORE7 step: plain against WebAssembly", reducers.map(steps), clock),
+    await compare("CORE7 apply: plain against WebAssembly", reducers.map(applies), clock),
+  ];
+}
+
+/** Returns the rows of the table. The clock counts microseconds. */
+export async function measure(engine, plain, clock) {
+  return [...(await presidentRows(engine, plain, clock)), ...(await core7Rows(engine, plain, clock))].join("\n");
 }
