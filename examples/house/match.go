@@ -28,7 +28,7 @@ func New[R Rule](r president.Rules) (match.Match, error) {
 func Game[R Rule]() match.Game {
 	engine := match.PresidentDefinition()
 	return match.Define(match.Definition[State[R], View[R], president.Action, president.Event, president.Observation]{
-		Name: engine.Name, Revisions: engine.Revisions, DefaultRevision: president.Revision,
+		Name: engine.Name, Revisions: engine.Revisions,
 		Start: func(players int, rules []byte) (State[R], error) {
 			s, err := engine.Start(players, rules)
 			return State[R]{s}, err

@@ -67,6 +67,7 @@ func TestRevisions(t *testing.T) {
 	variant := match.PresidentDefinition()
 	variant.Revisions = func() []string { return []string{"1.0.0", "2.0.0"} }
 	require.Equal(t, "2.0.0", match.Define(variant).Revision())
-	variant.DefaultRevision = "1.0.0"
-	require.Equal(t, "1.0.0", match.Define(variant).Revision())
+
+	duel := match.Definition[core7.State, core7.View, core7.Action, core7.Event, core7.Observation]{Name: "duel", Revisions: core7.Revisions}
+	require.Equal(t, "1.0.0", match.Define(duel).Revision(), "as in v1.5")
 }

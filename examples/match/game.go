@@ -19,6 +19,7 @@ type Game interface {
 	// Name returns the game's name in records and documents, as in core7.
 	Name() string
 	// Revision returns the revision of the default rules. An option may need a later one, which the match's record names.
+	// For a game with revisions of its own, it is the last of them.
 	Revision() string
 	// Revisions returns all supported revisions of the rules, oldest first.
 	Revisions() []string
@@ -58,9 +59,6 @@ type Refusal struct {
 type Definition[S game.State[S, V, A, E], V view[A], A action, E game.Event[O], O Document] struct {
 	Name      string          // as in Game
 	Revisions func() []string // as in Game
-	// DefaultRevision is the result of Game.Revision; if empty, that is the last of Revisions. Set it if the later revisions
-	// only add options. A JSON record must then name, in its field "revision", the oldest one that can express its rules.
-	DefaultRevision string
 
 	// Start returns the initial state; see Game.New.
 	Start func(players int, rules []byte) (S, error)
@@ -146,17 +144,6 @@ func (k *kind[S, V, A, E, O]) Revisions() []string {
 }
 
 func (k *kind[S, V, A, E, O]) BotRevision() int { return k.Definition.BotRevision }
-
-func (k *kind[S, V, A, E, O]) Revision() string {
-	if k.DefaultRevision != "" {
-		return k.DefaultRevision
-	}
-	all := k.Revisions()
-	if len(all) == 0 {
-		return ""
-	}
-	return all[len(all)-1]
-}
 
 func (k *kind[S, V, A, E, O]) New(players int, rules []byte) (Match, error) {
 	if err := k.requireBasics(); err != nil {

@@ -38,16 +38,13 @@ func NewPresident(r president.Rules) (Match, error) { return presidentGame.from(
 func President() Game { return &presidentGame }
 
 // PresidentDefinition returns the definition of President as a base for variants. See package examples/house.
-// Its DefaultRevision is empty, because a variant may replace Revisions with its own.
 func PresidentDefinition() Definition[president.State, president.View, president.Action, president.Event, president.Observation] {
-	d := presidentGame.Definition
-	d.DefaultRevision = ""
-	return d
+	return presidentGame.Definition
 }
 
 // The initializer calls no functions, so the linker can drop the game from programs that do not use it.
 var presidentGame = kind[president.State, president.View, president.Action, president.Event, president.Observation]{Definition: Definition[president.State, president.View, president.Action, president.Event, president.Observation]{
-	Name: "president", Revisions: president.Revisions, DefaultRevision: president.Revision,
+	Name: "president", Revisions: president.Revisions,
 	Start: func(players int, rules []byte) (president.State, error) {
 		r := president.Default(players)
 		if rules != nil {

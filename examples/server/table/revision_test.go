@@ -37,7 +37,7 @@ func TestRevision_Oldest(t *testing.T) {
 	requireRevisions(t, Options{Game: "president"}, "1.1.0", []string{""}, []string{"9.0.0"})
 }
 
-// Without a DefaultRevision, a custom game logs its last revision and accepts all, whatever its records name.
+// A game with revisions of its own logs the last one and accepts all, whatever its records name.
 func TestRevision_CustomGame(t *testing.T) {
 	variant := match.PresidentDefinition()
 	variant.Revisions = func() []string { return []string{"1.1.0", "2.0.0", "3.0.0"} }
