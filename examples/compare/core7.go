@@ -30,7 +30,8 @@ func core7Suite(e *engine) (suite, error) {
 		c.Rules, c.Timeout, c.Found = restrict, e.callTimeout(), found
 		return c
 	}
-	return newSuite(supported, configure, core7.ParseRecord), cmp.Or(rulesErr, ignoreErr, e.checkReports(
+	rules := func(r core7.Record) core7.Rules { return r.Rules }
+	return newSuite(supported, configure, core7.ParseRecord, rules), cmp.Or(rulesErr, ignoreErr, e.checkReports(
 		"pending", "hands", "legal", "wins", "over", "winner", "result", "position", "sees", "events"))
 }
 

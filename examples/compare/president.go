@@ -41,7 +41,8 @@ func presidentSuite(e *engine) (suite, error) {
 		c.Rules, c.Timeout, c.Found = restrict, e.callTimeout(), found
 		return c
 	}
-	return newSuite(supported, configure, parsePresidentRecord), cmp.Or(rulesErr, ignoreErr, e.checkReports(
+	rules := func(r president.Record) president.Rules { return r.Rules }
+	return newSuite(supported, configure, parsePresidentRecord, rules), cmp.Or(rulesErr, ignoreErr, e.checkReports(
 		"turn", "hands", "legal", "distinct", "reversed", "places", "roles", "points", "over", "standings", "position", "sees", "events"))
 }
 

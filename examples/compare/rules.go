@@ -71,6 +71,14 @@ func (s support[R]) restrict(r R) R {
 	return r
 }
 
+// check returns an error if the engine does not support the rules of a record.
+func (s support[R]) check(r R) error {
+	if nearest := s.restrict(r); !maps.Equal(optionsOf(r), optionsOf(nearest)) {
+		return fmt.Errorf("the record has the rules %v, but the nearest that the engine supports are %v: name the option in its response to about", r, nearest)
+	}
+	return nil
+}
+
 // split divides the set into parts in which each later option has a single value. Restricting generated rules to such a
 // part sets that value.
 func (s support[R]) split() (parts []support[R]) {

@@ -58,6 +58,11 @@ func TestCompare_FewerGrays(t *testing.T) {
 			require.NoError(t, os.WriteFile(saved, []byte(report), 0o600))
 			status, report = compare(t, []string{"-check", saved}, "core7", c.fault, about)
 			require.Equal(t, 1, status, report)
+			if c.fault == "never fewer grays" {
+				status, report = compare(t, []string{"-check", saved}, "core7", "", `{"rules":"any"}`)
+				require.Equal(t, 2, status, report)
+				require.Contains(t, report, "name the option")
+			}
 		}
 	}
 }

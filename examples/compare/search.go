@@ -31,7 +31,8 @@ type comparison[R any] interface {
 // newSuite returns the suite of a game. Configure returns its Comparison for the engine's current mode, with the given
 // Rules and Found.
 func newSuite[Rules interface{ Validate() error }, R any](
-	supported support[Rules], configure func(func(Rules) Rules, foundFunc) comparison[R], parseRecord func(string) (R, error),
+	supported support[Rules], configure func(func(Rules) Rules, foundFunc) comparison[R],
+	parseRecord func(string) (R, error), recordRules func(R) Rules,
 ) suite {
 	return suite{
 		run: func(cases int, pick func(int) int, found foundFunc) error {
@@ -46,6 +47,9 @@ func newSuite[Rules interface{ Validate() error }, R any](
 			r, err := parseRecord(text)
 			if err != nil {
 				return fmt.Errorf("read the record, which must end the report: %w", err)
+			}
+			if err := supported.check(recordRules(r)); err != nil {
+				return err
 			}
 			return configure(supported.restrict, found).Check(r)
 		},
