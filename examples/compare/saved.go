@@ -1,9 +1,12 @@
 package main
 
 import (
+	"bytes"
+	"encoding/binary"
 	"os"
 	"slices"
 	"strings"
+	"unicode/utf16"
 )
 
 // These lines structure a saved report. Released versions have written them, so they are a file format.
@@ -22,12 +25,12 @@ type savedReport struct {
 
 // readReport reads a report, or a file with only a record.
 func readReport(file string) (savedReport, error) {
-	text, err := os.ReadFile(file)
+	data, err := os.ReadFile(file)
 	if err != nil {
 		return savedReport{}, err
 	}
 	var lines []string
-	for line := range strings.Lines(string(text)) {
+	for line := range strings.Lines(decodeText(data)) {
 		lines = append(lines, strings.TrimSpace(line))
 	}
 	start := slices.Index(lines, recordHeading) + 1
@@ -42,4 +45,19 @@ func readReport(file string) (savedReport, error) {
 		}
 	}
 	return saved, nil
+}
+
+// decodeText returns the text of a file without its byte order mark. Windows PowerShell writes redirected output as UTF-16.
+// A file that ends within a code unit is returned unchanged, for the parser to reject.
+func decodeText(data []byte) string {
+	for mark, order := range map[string]binary.ByteOrder{"\xff\xfe": binary.LittleEndian, "\xfe\xff": binary.BigEndian} {
+		if rest, ok := bytes.CutPrefix(data, []byte(mark)); ok && len(rest)%2 == 0 {
+			units := make([]uint16, len(rest)/2)
+			for i := range units {
+				units[i] = order.Uint16(rest[2*i:])
+			}
+			return string(utf16.Decode(units))
+		}
+	}
+	return strings.TrimPrefix(string(data), "\ufeff")
 }
