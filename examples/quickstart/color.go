@@ -11,8 +11,8 @@ import (
 // palette styles text with ANSI escape sequences. If false, it leaves text unchanged.
 type palette bool
 
-// colorful reports whether output to w should be colored: w is a terminal, and the environment does not disable color
-// (see no-color.org).
+// colorful reports whether output to w should be colored: w is a terminal that supports color, and the environment does
+// not disable it (see no-color.org).
 func colorful(w io.Writer) bool {
 	file, ok := w.(*os.File)
 	if !ok {
@@ -21,8 +21,7 @@ func colorful(w io.Writer) bool {
 	if os.Getenv("NO_COLOR") != "" || os.Getenv("TERM") == "dumb" {
 		return false
 	}
-	info, err := file.Stat()
-	return err == nil && info.Mode()&os.ModeCharDevice != 0
+	return interpretsEscapes(file)
 }
 
 // Styles, as parameters of the escape sequence.

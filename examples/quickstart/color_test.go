@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"runtime"
 	"strings"
 	"testing"
 
@@ -27,11 +28,12 @@ func TestColorfulOnlyOnTerminals(t *testing.T) {
 	unsetenv(t, "NO_COLOR")
 	t.Setenv("TERM", "xterm")
 
-	// The null device is a character device, as a terminal is.
+	// The null device is a character device, as a terminal is. Windows also requires a console that interprets escapes.
+	supported := runtime.GOOS != "windows"
 	device, err := os.OpenFile(os.DevNull, os.O_WRONLY, 0)
 	require.NoError(t, err)
 	defer device.Close()
-	require.True(t, colorful(device))
+	require.Equal(t, supported, colorful(device))
 
 	file, err := os.Create(filepath.Join(t.TempDir(), "out"))
 	require.NoError(t, err)
@@ -44,7 +46,7 @@ func TestColorfulOnlyOnTerminals(t *testing.T) {
 	require.False(t, colorful(device))
 	t.Setenv("TERM", "xterm")
 	t.Setenv("NO_COLOR", "")
-	require.True(t, colorful(device))
+	require.Equal(t, supported, colorful(device))
 	t.Setenv("NO_COLOR", "1")
 	require.False(t, colorful(device))
 }
