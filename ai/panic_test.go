@@ -242,7 +242,7 @@ func TestEdgeCasesDoNotPanic(t *testing.T) {
 		}
 	}
 	for _, folder := range []string{".", "arena", "core7bot", "core7bot/exploit", "presidentbot"} {
-		files, err := filepath.Glob(folder + "/*.go")
+		files, err := filepath.Glob(folder + "/[^.]*.go")
 		require.NoError(t, err)
 		require.NotEmpty(t, files, folder)
 		for _, path := range files {

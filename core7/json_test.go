@@ -32,7 +32,7 @@ func TestReadableRecords(t *testing.T) {
 	want := core7.Record{
 		Tags: core7.Tags{Event: "cup"}, Actions: parseActions(t, "0:choose=RRGGBBX 1:choose=RGBXXXX 1:lock=R"),
 	}
-	files, err := filepath.Glob("testdata/readable/*.json")
+	files, err := filepath.Glob("testdata/readable/[^.]*.json")
 	require.NoError(t, err)
 	require.Len(t, files, 4)
 	for _, file := range files {

@@ -40,7 +40,7 @@ func TestReadableRecords(t *testing.T) {
 		Tags: president.Tags{Players: []string{"Ann", "Bo", "Zoë"}}, Rules: president.Rules{Players: 3, Rounds: 10, Revolution: true},
 		Actions: parseActions(t, "2:play=10c10d 0:pass"),
 	}
-	files, err := filepath.Glob("testdata/readable/*.json")
+	files, err := filepath.Glob("testdata/readable/[^.]*.json")
 	require.NoError(t, err)
 	require.Len(t, files, 4)
 	for _, file := range files {

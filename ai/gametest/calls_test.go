@@ -228,7 +228,7 @@ func TestNothingPanics(t *testing.T) {
 		case strings.HasPrefix(entry.Name(), ".") || entry.Name() == "internal" || entry.Name() == "testdata" || module == nil:
 			return filepath.SkipDir
 		}
-		files, err := filepath.Glob(filepath.Join(path, "*.go"))
+		files, err := filepath.Glob(filepath.Join(path, "[^.]*.go"))
 		files = slices.DeleteFunc(files, func(file string) bool { return strings.HasSuffix(file, "_test.go") })
 		if err != nil || len(files) == 0 {
 			return err

@@ -128,7 +128,7 @@ func markdownRows(text, prefix string) (rows [][]string) {
 // parse parses all files of a package.
 func parse(set *token.FileSet, folder string) (map[string]*ast.File, error) {
 	files := map[string]*ast.File{}
-	names, err := fs.Glob(os.DirFS(folder), "*.go")
+	names, err := fs.Glob(os.DirFS(folder), "[^.]*.go")
 	for _, name := range names {
 		file, err := parser.ParseFile(set, folder+"/"+name, nil, parser.ParseComments|parser.SkipObjectResolution)
 		if err != nil {

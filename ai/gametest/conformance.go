@@ -321,7 +321,9 @@ func (c *Conformance[S, V, A, E, O]) Readme(t T, folder string, reasons []Refusa
 		t.Fatalf("%v, %v", err, dirErr)
 	}
 	for _, file := range files {
-		words = append(words, file.Name())
+		if !isDotFile(file.Name()) {
+			words = append(words, file.Name())
+		}
 	}
 	for _, why := range reasons {
 		words = append(words, why.Code+"` | "+why.Clause+" |")

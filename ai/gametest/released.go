@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"reflect"
+	"slices"
 	"strings"
 
 	"github.com/cardverse/rules/cards"
@@ -26,6 +27,7 @@ func Released[R interface {
 ) {
 	t.Helper()
 	files, _ := filepath.Glob(pattern)
+	files = slices.DeleteFunc(files, isDotFile)
 	for _, snapshot := range files {
 		data, err := os.ReadFile(snapshot)
 		records, _ := filepath.Glob(strings.TrimSuffix(snapshot, filepath.Ext(snapshot)) + ".*")
@@ -38,7 +40,7 @@ func Released[R interface {
 			t.Fatalf("%s: cannot parse the position: %v", snapshot, err)
 		}
 		for _, file := range records {
-			if file == snapshot {
+			if filepath.Base(file) == filepath.Base(snapshot) { // Glob may spell the directory with other separators
 				continue
 			}
 			record, err := loadRecord(file, parseRecord)
@@ -62,6 +64,9 @@ func Released[R interface {
 		t.Fatalf("no files match %s", pattern)
 	}
 }
+
+// isDotFile reports whether the name of a file starts with a dot, like those that file managers and editors leave behind.
+func isDotFile(path string) bool { return strings.HasPrefix(filepath.Base(path), ".") }
 
 // loadRecord loads a record from a text, JSON or binary file.
 func loadRecord[R any](file string, parse func(string) (R, error)) (record R, err error) {

@@ -14,7 +14,7 @@ import (
 // TestReleased reads the reports that released versions wrote. Each must give the same figures as before, and must
 // merge with a new run if the bot revision is unchanged.
 func TestReleased(t *testing.T) {
-	reports, err := filepath.Glob("testdata/released/*/*.json")
+	reports, err := filepath.Glob("testdata/released/*/[^.]*.json")
 	require.NoError(t, err)
 	require.NotEmpty(t, reports)
 	for _, report := range reports {

@@ -5,6 +5,7 @@
 // It prints the number of cases by clause and exits with 1 if anything differs.
 
 import { readdirSync, readFileSync } from 'node:fs';
+import { basename } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 
 import * as core7 from './core7.mjs';
@@ -235,7 +236,7 @@ for (const game of [core7, president]) {
   const reached = new Set();
   const total = { cases: 0, matches: 0, readings: 0, skipped: 0, shuffles: 0, loads: 0 };
   for (const name of readdirSync(dir, { recursive: true })
-    .filter((file) => file.endsWith('.json'))
+    .filter((file) => file.endsWith('.json') && !basename(file).startsWith('.'))
     .sort()) {
     const file = JSON.parse(readFileSync(new URL(name, dir), 'utf8'));
     for (const what of format(game.gameName, file)) fail(`${game.gameName}/${name}`, what);

@@ -11,7 +11,7 @@ import (
 // TestReleased replays the records that released versions wrote. The text and JSON forms of a match must give the same
 // output.
 func TestReleased(t *testing.T) {
-	texts, err := filepath.Glob("testdata/released/*/*.txt")
+	texts, err := filepath.Glob("testdata/released/*/[^.]*.txt")
 	require.NoError(t, err)
 	require.NotEmpty(t, texts)
 	for _, text := range texts {

@@ -138,7 +138,7 @@ func TestEveryTypeIsCovered(t *testing.T) {
 	maps.Copy(covered, values())
 	maps.Copy(covered, secrets())
 	for _, dir := range []string{"ai", "cards", "cards/game", "core7", "president"} {
-		for _, path := range must(filepath.Glob("../../" + dir + "/*.go")) {
+		for _, path := range must(filepath.Glob("../../" + dir + "/[^.]*.go")) {
 			if strings.HasSuffix(path, "_test.go") {
 				continue
 			}

@@ -12,7 +12,7 @@ import (
 
 // TestReleased checks that records written by released versions can be replayed, and those saved by play resumed.
 func TestReleased(t *testing.T) {
-	files, err := filepath.Glob("testdata/released/*/*-*.*")
+	files, err := filepath.Glob("testdata/released/*/[^.]*-*.*")
 	require.NoError(t, err)
 	require.NotEmpty(t, files)
 	for _, file := range files {

@@ -15,7 +15,7 @@ import (
 // TestSecrecyByType checks that the rendering code never refers to a type or function that exposes hidden cards.
 // That code receives only Views and Observations.
 func TestSecrecyByType(t *testing.T) {
-	files, err := filepath.Glob("board/*.go")
+	files, err := filepath.Glob("board/[^.]*.go")
 	require.NoError(t, err)
 	files = append(files, "stage.go", "player.go", "viewer.go", "plain.go", "question.go")
 	require.Greater(t, len(files), 8)

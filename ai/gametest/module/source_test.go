@@ -66,7 +66,7 @@ func (s *source) Import(path string) (*types.Package, error) {
 	if !ok {
 		return nil, errors.New("outside the module")
 	}
-	names, err := filepath.Glob(root + folder + "/*.go")
+	names, err := filepath.Glob(root + folder + "/[^.]*.go")
 	if err != nil {
 		return nil, err
 	}

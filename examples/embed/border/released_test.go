@@ -16,7 +16,7 @@ import (
 // Matches recorded by released versions resume from both JSON and notation. Each response must contain everything it did in
 // that release, except the sentences, whose wording may change.
 func TestReleased(t *testing.T) {
-	files, err := filepath.Glob("testdata/released/*/*.txt")
+	files, err := filepath.Glob("testdata/released/*/[^.]*.txt")
 	require.NoError(t, err)
 	require.NotEmpty(t, files)
 	for _, file := range files {

@@ -39,7 +39,7 @@ type Position[A any] struct {
 // Read returns the cases of all files in [Dir] other than the one named except.
 func Read[A any](t *testing.T, except string) (cases []Case[A]) {
 	t.Helper()
-	paths, err := filepath.Glob(Dir + "*.json")
+	paths, err := filepath.Glob(Dir + "[^.]*.json")
 	if err != nil {
 		t.Fatal(err)
 	}
