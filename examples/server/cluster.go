@@ -10,6 +10,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"strings"
+	"time"
 )
 
 // cluster runs several server processes until ctx ends.
@@ -54,6 +55,8 @@ func cluster(ctx context.Context, o options) error {
 		}
 		cmd.Env = append(os.Environ(), "CARDVERSE_SECRET="+o.secret)
 		cmd.Stdout, cmd.Stderr = os.Stdout, os.Stderr
+		// Windows cannot send the signal, but Ctrl-C reaches every process of the console. A node that gets neither is killed.
+		cmd.WaitDelay = shutdownTimeout + 2*time.Second
 		cmd.Cancel = func() error { return cmd.Process.Signal(os.Interrupt) }
 		if err := cmd.Start(); err != nil {
 			return err

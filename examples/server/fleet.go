@@ -86,10 +86,10 @@ func (f *fleet) limitCPU(pid int, share float64) error {
 	return errors.New("cgroups are not available to this user")
 }
 
-// stop ends all servers.
+// stop kills all servers. They store nothing, and Windows cannot send them an interrupt.
 func (f *fleet) stop() {
 	for _, cmd := range f.cmds {
-		_ = cmd.Process.Signal(os.Interrupt)
+		_ = cmd.Process.Kill()
 		_ = cmd.Wait()
 	}
 	for _, dir := range f.cgroups {

@@ -84,7 +84,7 @@ func run(ctx context.Context, args []string) error {
 	if o.nodes > 1 {
 		return cluster(ctx, o)
 	}
-	return serve(ctx, o, nil)
+	return limitShutdown(ctx, func() error { return serve(ctx, o, nil) })
 }
 
 // version returns the version of the program and those of the rules that it knows.

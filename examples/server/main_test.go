@@ -1,10 +1,13 @@
 package main
 
 import (
+	"fmt"
 	"os"
 	"os/exec"
+	"os/signal"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 )
@@ -12,7 +15,16 @@ import (
 // runMain is the environment variable that makes the test binary act as the server.
 const runMain = "CARDVERSE_TEST_MAIN"
 
+// ignoreInterrupt is the environment variable that makes the test binary wait for a minute, whatever interrupts it.
+const ignoreInterrupt = "CARDVERSE_TEST_IGNORE_INTERRUPT"
+
 func TestMain(m *testing.M) {
+	if os.Getenv(ignoreInterrupt) != "" {
+		signal.Ignore(os.Interrupt)
+		fmt.Println("ready")
+		time.Sleep(time.Minute)
+		return
+	}
 	if os.Getenv(runMain) != "" {
 		main()
 		return
