@@ -303,7 +303,7 @@ func (n Node) storageFailed(ns *server.Server, failedBefore bool) bool {
 // send a backup two interleaved snapshots.
 func (e *embeddedNode) recoverStorage(ns *server.Server) {
 	path := filepath.Join(e.Dir, "room")
-	err := os.WriteFile(path, make([]byte, 1<<20), 0o600)
+	err := os.WriteFile(path, make([]byte, minFreeSpace), 0o600)
 	if _ = os.Remove(path); err != nil {
 		return
 	}

@@ -130,6 +130,10 @@ func (j *Journal) Confirm(ctx context.Context, table string, last uint64) error 
 
 // rollup writes a message that replaces the previous one of its kind.
 func (j *Journal) rollup(ctx context.Context, at location, text []byte, expect ...jetstream.PublishOpt) error {
+	if err := j.checkTombstoneSpace(); err != nil {
+		j.recordOutage(at, err)
+		return err
+	}
 	msg := nats.NewMsg(at.confirm)
 	msg.Header.Set(jetstream.MsgRollup, jetstream.MsgRollupSubject)
 	_, err := j.publish(ctx, at, msg, text, expect...)
@@ -216,6 +220,9 @@ func (j *Journal) Forget(ctx context.Context, table string) error {
 }
 
 func (j *Journal) purge(ctx context.Context, stream, subject string) error {
+	if err := j.checkTombstoneSpace(); err != nil {
+		return err
+	}
 	var response struct{}
 	return classify(j.request(ctx, "STREAM.PURGE."+stream, map[string]string{"filter": subject}, &response))
 }
