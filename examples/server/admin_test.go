@@ -19,7 +19,7 @@ import (
 // orphanTimeout is a little more than the time after which NATS deletes streams that its cluster does not list.
 const orphanTimeout = 45 * time.Second
 
-// TestAdministration follows the README slowly, out of order and with wrong flags. Each procedure ends with all data
+// TestAdministration follows OPERATIONS.md slowly, out of order and with wrong flags. Each procedure ends with all data
 // present, or with a refusal that changed nothing.
 func TestAdministration(t *testing.T) {
 	runConcurrently(t, map[string]func(*testing.T){

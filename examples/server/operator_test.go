@@ -117,7 +117,7 @@ func (s *nodes) requireUnavailable(items acknowledged, d time.Duration, nodes ..
 }
 
 // awaitReplicas waits until a node is healthy and reports these numbers for every stream, in /healthz and in /metrics.
-// If they are equal, no member may be missing either, which is the README's condition for stopping a node.
+// If they are equal, no member may be missing either, which is the documented condition for stopping a node.
 func (s *nodes) awaitReplicas(i, current, wanted int) {
 	s.Helper()
 	s.until(fmt.Sprintf("node %d reports %d of %d replicas", i, current, wanted), func() bool {

@@ -31,7 +31,7 @@ type recordedRequest struct {
 
 // TestReleased opens the data of each release. Players get the same views, results, seats and names, and can finish.
 func TestReleased(t *testing.T) {
-	releases, err := filepath.Glob("testdata/released/*")
+	releases, err := filepath.Glob("testdata/released/v*")
 	require.NoError(t, err)
 	require.GreaterOrEqual(t, len(releases), 3)
 	for _, release := range releases {
@@ -89,7 +89,7 @@ func TestReleasedCluster(t *testing.T) {
 
 // TestReleasedGrow copies the single node of each release to a new cluster.
 func TestReleasedGrow(t *testing.T) {
-	releases, err := filepath.Glob("testdata/released/*")
+	releases, err := filepath.Glob("testdata/released/v*")
 	require.NoError(t, err)
 	tests := map[string]func(*testing.T){}
 	for _, release := range releases {

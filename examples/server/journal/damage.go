@@ -267,8 +267,12 @@ func (j *Journal) checkDamage() error {
 		return nil
 	}
 	if damaged.Set(1); !j.damageLogged.Swap(true) {
-		j.log.Error("event log storage is damaged, and data may be lost: restore a backup, or delete the marker to accept the loss",
+		j.log.Error("event log storage is damaged, and data may be lost: first run server backup with a new file name, and see what is lost. "+
+			"Then restore an earlier backup only if that loses less, or else delete the marker. See "+recoveryGuide,
 			"marker", path, "finding", string(finding))
 	}
 	return ErrDamaged
 }
+
+// recoveryGuide is where messages about damage send the operator.
+const recoveryGuide = "OPERATIONS.md#recovering-from-damage"

@@ -201,7 +201,7 @@ func badMeta(dir fs.FS, stream string, mayDiffer bool) string {
 // incomplete returns the error for a file of a stream that is missing or unreadable.
 func (n Node) incomplete(name string) error {
 	return fmt.Errorf("the event log is damaged: %s is missing or unreadable. Put it back, restore a backup or, in a cluster, start this "+
-		"node with an empty directory. \"Recovering from damage\" in the README shows how to replace the file. "+
+		"node with an empty directory. "+recoveryGuide+" shows how to replace the file. "+
 		"To start without that stream's data, move its directory out of %s",
 		filepath.Join(n.Dir, name), filepath.Join(n.Dir, streamsDir))
 }

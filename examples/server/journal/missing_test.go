@@ -125,7 +125,7 @@ func TestUnreadableParts(t *testing.T) {
 	}
 }
 
-// The README's remedies for a refused start.
+// The remedies in OPERATIONS.md for a refused start.
 func TestMissingParts_Remedies(t *testing.T) {
 	source, empty := storedLogs(t)["shutdown"], t.TempDir()
 	_, err := startOn(t, empty)
