@@ -111,6 +111,15 @@ func (p borderParts) request(name, kind, doc string, members ...Member) *Definit
 		may("language", p.language, "The language of text for players in the response. Defaults to English."))...))
 }
 
+// undoTo describes the second shape of the undo request.
+func (p borderParts) undoTo(match Member) *Definition {
+	d := p.request("UndoTo", "undo", "Keep exactly the first actions, and take back the rest and any termination. The request is atomic, "+
+		"so it is safe while bots act. Moves that were chosen earlier become stale.", match,
+		must("to", count, "The number of actions to keep. The at of an acted response takes back that move."))
+	d.Type.(*Object).Untyped = []string{"actions"} // code written for v1.4 reads it from every undo request
+	return d
+}
+
 // count is the range of every counter and ID in the JSON API.
 var count = Whole{0, 1 << 30}
 
@@ -168,9 +177,7 @@ func (p borderParts) requests() *Definition {
 				"response is for the player.")),
 		p.request("Undo", "undo", "Take back the last actions and any termination. Moves that were chosen earlier become stale. "+
 			"The request is not idempotent.", match, must("actions", count, "The number of actions; 0 removes only a termination.")),
-		p.request("UndoTo", "undo", "Keep exactly the first actions, and take back the rest and any termination. The request is atomic, "+
-			"so it is safe while bots act. Moves that were chosen earlier become stale.", match,
-			must("to", count, "The number of actions to keep. The at of an acted response takes back that move.")),
+		p.undoTo(match),
 		p.request("Terminate", "terminate", "Stop a match, as for a resignation. The request is idempotent.", match,
 			must("termination", p.of("Termination"), "Why the match stops.")),
 		p.request("Run", "run", "Deal and let bots act until only human players can act or the match ends.", match,

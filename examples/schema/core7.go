@@ -154,7 +154,7 @@ func (p core7Parts) phase(name string, phase core7.Phase, doc string, own core7P
 		must("seat", p.viewer, "The viewer's seat."),
 		must("phase", Const{phase.String()}, "The current phase."),
 		must("hand", List{Of: p.color, Max: core7.HandSize},
-			"The viewer's cards, a locked one included; none for a spectator and before the choice."),
+			"The viewer's cards in the order red, green, blue, gray, a locked one included; none for a spectator and before the choice."),
 		must("counts", both(Whole{0, core7.HandSize}), "How many cards each seat holds, a locked one included."),
 		must("chosen", both(own.chosen), "Which seats have chosen a hand."),
 		must("locked", both(own.locked), "Which seats have locked a card."),

@@ -27,8 +27,9 @@ func presidentGame() Game {
 	p := presidentParts{shared: sharedParts("president", president.Revisions(), fewest, most)}
 	p.rulesReason, p.reason, p.clauses = refusals(presidentReasons(), president.ErrNotYours)
 	p.parseCode = parseCode()
-	p.card = define("Card", "A card: rank, 3 to 10, V, D, R, A or 2, then suit, c, d, h or s (P2).", deck())
-	p.rank = define("Rank", "A rank, low to high: 3 to 10, V, D, R, A and 2 (P2, P6).", ranks())
+	p.card = define("Card", "A card: rank, 3 to 10, V, D, R, A or 2, then suit, c, d, h or s (P2). "+
+		"V, D and R are jack, queen and king, so Dd is the queen of diamonds.", deck())
+	p.rank = define("Rank", "A rank, low to high: 3 to 10, V (jack), D (queen), R (king), A and 2 (P2, P6).", ranks())
 	p.rules = define("Rules", "The options of a match. House rules are omitted when they are off.", closed(
 		must("players", Whole{fewest, most}, "The number of players (P1). Seats count from 0."),
 		must("rounds", Whole{1, president.MaxRounds}, "How many rounds are played (P21)."),
@@ -237,7 +238,8 @@ func (p presidentParts) phase(name string, phase president.Phase, doc string, ow
 		must("phase", Const{phase.String()}, "The current phase."),
 		must("round", Whole{own.round, president.MaxRounds},
 			"The number of rounds dealt, the one that is being dealt included (P21)."),
-		must("hand", p.cards(0, own.hand), "The viewer's cards; none for a spectator."),
+		must("hand", p.cards(0, own.hand), "The viewer's cards, by rank from 3 up to 2 even in a revolution, then by suit: "+
+			"c, d, h, s. A spectator has none."),
 		must("counts", bySeat(Whole{0, own.hand}), "How many cards each seat holds."),
 		must("shown", bySeat(p.cards(0, largestHand)),
 			"What each seat has played in this round, or in the last one until the next deal."),

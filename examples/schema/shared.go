@@ -18,6 +18,9 @@ type shared struct {
 	clauses                                     Enum // the clauses that a reason can cite
 }
 
+// seatName is the name of each game's definition of a seat.
+const seatName = "Seat"
+
 // sharedParts returns the shared definitions for a game with fewest to most players.
 func sharedParts(game string, revisions []string, fewest, most int) shared {
 	revision := Type(Const{revisions[0]})
@@ -28,7 +31,7 @@ func sharedParts(game string, revisions []string, fewest, most int) shared {
 		}
 		revision = all
 	}
-	seat := define("Seat", "A player, counted from 0.", Numbers{Whole{0, most - 1}})
+	seat := define(seatName, "A player, counted from 0.", Numbers{Whole{0, most - 1}})
 	termination := describeTermination(seat)
 	return shared{
 		game: game, revision: revision,

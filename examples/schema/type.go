@@ -66,6 +66,7 @@ type Object struct {
 	Closed  bool
 	Absent  []string
 	Where   []Where
+	Untyped []string // absent fields that TypeScript still declares, as optional and of type any
 
 	Revisions []Revision // of a record or transcript, oldest first
 }

@@ -31,6 +31,10 @@ func (g Game) TypeScript() []byte {
 				docComment(&out, "  ", m.Doc)
 				fmt.Fprintf(&out, "  readonly %s%s: %s;\n", m.Name, optional(m), m.Type.script())
 			}
+			for _, name := range t.Untyped {
+				docComment(&out, "  ", "Never set this field. It is declared so that code which reads it from another variant compiles.")
+				fmt.Fprintf(&out, "  readonly %s?: any;\n", name)
+			}
 			out.WriteString("}\n")
 		case Enum:
 			fmt.Fprintf(&out, "export type %s =%s;\n", d.Name, t.lines())
@@ -38,8 +42,21 @@ func (g Game) TypeScript() []byte {
 			fmt.Fprintf(&out, "export type %s =%s;\n", d.Name, broken(t.script()))
 		}
 	}
+	if _, ok := g.Definition(seatName); ok {
+		out.WriteString(seatSearch)
+	}
 	return []byte(out.String())
 }
+
+// seatSearch is intersected with each list of seats. An array's own methods accept only its element type, which excludes a
+// spectator, and is never in a phase where the list is empty. Widening the elements instead would break their readers.
+const seatSearch = `
+/** Lets a list of seats be searched for any seat, also a spectator's, in any phase. Every array of seats has these methods. */
+export interface SeatSearch {
+  includes(seat: number, fromIndex?: number): boolean;
+  indexOf(seat: number, fromIndex?: number): number;
+}
+`
 
 func optional(m Member) string {
 	if m.Optional {
@@ -134,8 +151,24 @@ func (t Enum) script() string {
 	return alternatives(list)
 }
 
-// script writes short lists of a fixed length as tuples.
 func (t List) script() string {
+	if isSeat(t.Of) {
+		// The array is last, because TypeScript infers an element type from the last overload, as in flat().
+		return "SeatSearch & " + t.array()
+	}
+	return t.array()
+}
+
+// isSeat reports whether t is a player's seat or the chance seat.
+func isSeat(t Type) bool {
+	if d, ok := t.(*Definition); ok {
+		return d.Name == seatName
+	}
+	return t == chance.Of
+}
+
+// array returns an array type, or a tuple for a short list of a fixed length.
+func (t List) array() string {
 	item := t.Of.script()
 	if t.Min == t.Max && t.Max <= 2 {
 		return "readonly [" + strings.TrimSuffix(strings.Repeat(item+", ", t.Max), ", ") + "]"

@@ -223,6 +223,8 @@ export interface UndoToRequest {
   readonly to: number;
   /** The language of text for players in the response. Defaults to English. */
   readonly language?: Language;
+  /** Never set this field. It is declared so that code which reads it from another variant compiles. */
+  readonly actions?: any;
 }
 
 /** Stop a match, as for a resignation. The request is idempotent. */

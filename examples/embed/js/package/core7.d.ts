@@ -79,7 +79,7 @@ export interface Refusal {
   /** An English message for people. The wording may change, so programs should use reason. */
   readonly message: string;
   /** The seats that may act now. */
-  readonly pending: readonly Seat[];
+  readonly pending: SeatSearch & readonly Seat[];
 }
 
 /**
@@ -392,7 +392,10 @@ export interface ChoosingView {
   readonly seat: Viewer;
   /** The current phase. */
   readonly phase: "choosing";
-  /** The viewer's cards, a locked one included; none for a spectator and before the choice. */
+  /**
+   * The viewer's cards in the order red, green, blue, gray, a locked one included; none for a spectator and before
+   * the choice.
+   */
   readonly hand: readonly Color[];
   /** How many cards each seat holds, a locked one included. */
   readonly counts: readonly [number, number];
@@ -405,7 +408,7 @@ export interface ChoosingView {
   /** The rounds revealed so far, oldest first: the face-up pile. */
   readonly rounds: readonly [];
   /** The seats that may act now. */
-  readonly pending: readonly Seat[];
+  readonly pending: SeatSearch & readonly Seat[];
   /** The legal actions of the viewer. */
   readonly legal: readonly ChooseAction[];
 }
@@ -420,7 +423,10 @@ export interface LockingView {
   readonly seat: Viewer;
   /** The current phase. */
   readonly phase: "locking";
-  /** The viewer's cards, a locked one included; none for a spectator and before the choice. */
+  /**
+   * The viewer's cards in the order red, green, blue, gray, a locked one included; none for a spectator and before
+   * the choice.
+   */
   readonly hand: readonly Color[];
   /** How many cards each seat holds, a locked one included. */
   readonly counts: readonly [number, number];
@@ -433,7 +439,7 @@ export interface LockingView {
   /** The rounds revealed so far, oldest first: the face-up pile. */
   readonly rounds: readonly Round[];
   /** The seats that may act now. */
-  readonly pending: readonly Seat[];
+  readonly pending: SeatSearch & readonly Seat[];
   /** The legal actions of the viewer. */
   readonly legal: readonly LockAction[];
   /** The card that the viewer has locked; it is still in the hand. */
@@ -450,7 +456,10 @@ export interface DiscardingView {
   readonly seat: Viewer;
   /** The current phase. */
   readonly phase: "discarding";
-  /** The viewer's cards, a locked one included; none for a spectator and before the choice. */
+  /**
+   * The viewer's cards in the order red, green, blue, gray, a locked one included; none for a spectator and before
+   * the choice.
+   */
   readonly hand: readonly Color[];
   /** How many cards each seat holds, a locked one included. */
   readonly counts: readonly [number, number];
@@ -463,7 +472,7 @@ export interface DiscardingView {
   /** The rounds revealed so far, oldest first: the face-up pile. */
   readonly rounds: readonly Round[];
   /** The seats that may act now. */
-  readonly pending: readonly [Seat];
+  readonly pending: SeatSearch & readonly [Seat];
   /** The legal actions of the viewer. */
   readonly legal: readonly DiscardAction[];
 }
@@ -478,7 +487,10 @@ export interface OverView {
   readonly seat: Viewer;
   /** The current phase. */
   readonly phase: "over";
-  /** The viewer's cards, a locked one included; none for a spectator and before the choice. */
+  /**
+   * The viewer's cards in the order red, green, blue, gray, a locked one included; none for a spectator and before
+   * the choice.
+   */
   readonly hand: readonly Color[];
   /** How many cards each seat holds, a locked one included. */
   readonly counts: readonly [number, number];
@@ -491,7 +503,7 @@ export interface OverView {
   /** The rounds revealed so far, oldest first: the face-up pile. */
   readonly rounds: readonly Round[];
   /** The seats that may act now. */
-  readonly pending: readonly [];
+  readonly pending: SeatSearch & readonly [];
   /** The legal actions of the viewer. */
   readonly legal: readonly [];
   /** How it ended. */
@@ -529,4 +541,10 @@ export interface Round {
   readonly winner?: Seat;
   /** The loser's discard, if one has been made. */
   readonly discarded?: Color;
+}
+
+/** Lets a list of seats be searched for any seat, also a spectator's, in any phase. Every array of seats has these methods. */
+export interface SeatSearch {
+  includes(seat: number, fromIndex?: number): boolean;
+  indexOf(seat: number, fromIndex?: number): number;
 }

@@ -52,4 +52,5 @@ export namespace core7 {
   export type CanceledTermination = documents.CanceledTermination;
   export type Viewer = documents.Viewer;
   export type Round = documents.Round;
+  export type SeatSearch = documents.SeatSearch;
 }

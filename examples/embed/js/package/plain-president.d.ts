@@ -60,4 +60,5 @@ export namespace president {
   export type CanceledTermination = documents.CanceledTermination;
   export type Viewer = documents.Viewer;
   export type Top = documents.Top;
+  export type SeatSearch = documents.SeatSearch;
 }

@@ -67,7 +67,7 @@ export interface Result {
   /** The clause that ended it. */
   readonly by: "P21";
   /** The seats in the order of their places in the last round, first to last. */
-  readonly places: readonly Seat[];
+  readonly places: SeatSearch & readonly Seat[];
   /** Roles by seat, from those places. */
   readonly roles: readonly Role[];
   /** Points by seat, over all rounds (P20). */
@@ -111,7 +111,7 @@ export interface Refusal {
   /** An English message for people. The wording may change, so programs should use reason. */
   readonly message: string;
   /** The seats that may act now; -2 is the chance seat, which deals. */
-  readonly pending: readonly [-2] | readonly Seat[];
+  readonly pending: SeatSearch & readonly [-2] | SeatSearch & readonly Seat[];
 }
 
 /**
@@ -325,7 +325,7 @@ export interface ReturnAction {
   readonly cards: readonly Card[];
 }
 
-/** A rank, low to high: 3 to 10, V, D, R, A and 2 (P2, P6). */
+/** A rank, low to high: 3 to 10, V (jack), D (queen), R (king), A and 2 (P2, P6). */
 export type Rank = "3" | "4" | "5" | "6" | "7" | "8" | "9" | "10" | "V" | "D" | "R" | "A" | "2";
 
 /** Match metadata, which every seat may see. */
@@ -384,7 +384,10 @@ export type Termination = SeatTermination | EarlyTermination | CanceledTerminati
 /** A seat number in an action. Whether the match has that seat is checked when the action is applied. */
 export type TableSeat = number;
 
-/** A card: rank, 3 to 10, V, D, R, A or 2, then suit, c, d, h or s (P2). */
+/**
+ * A card: rank, 3 to 10, V, D, R, A or 2, then suit, c, d, h or s (P2). V, D and R are jack, queen and king, so Dd
+ * is the queen of diamonds.
+ */
 export type Card =
   | "3c" | "3d" | "3h" | "3s" | "4c" | "4d" | "4h" | "4s" | "5c" | "5d" | "5h" | "5s" | "6c" | "6d" | "6h" | "6s"
   | "7c" | "7d" | "7h" | "7s" | "8c" | "8d" | "8h" | "8s" | "9c" | "9d" | "9h" | "9s" | "10c" | "10d" | "10h"
@@ -521,7 +524,7 @@ export interface RoundEndedObservation {
   /** The number of the round. */
   readonly round: number;
   /** The seats in the order of their places, first to last. */
-  readonly places: readonly Seat[];
+  readonly places: SeatSearch & readonly Seat[];
 }
 
 /** The match is over (P21). */
@@ -552,20 +555,23 @@ export interface DealingView {
   readonly phase: "dealing";
   /** The number of rounds dealt, the one that is being dealt included (P21). */
   readonly round: number;
-  /** The viewer's cards; none for a spectator. */
+  /**
+   * The viewer's cards, by rank from 3 up to 2 even in a revolution, then by suit: c, d, h, s. A spectator has
+   * none.
+   */
   readonly hand: readonly Card[];
   /** How many cards each seat holds. */
   readonly counts: readonly number[];
   /** What each seat has played in this round, or in the last one until the next deal. */
   readonly shown: readonly (readonly Card[])[];
   /** The seats that have passed in the trick (P9). */
-  readonly passed: readonly [];
+  readonly passed: SeatSearch & readonly [];
   /** The order of ranks is reversed (P13 to P15). */
   readonly reversed: false;
   /** The seats that have taken places in this round, first to last, or in the last one until the next deal. */
-  readonly places: readonly Seat[];
+  readonly places: SeatSearch & readonly Seat[];
   /** The seats in the order of their places in the round before that; none in the first. */
-  readonly previous: readonly Seat[];
+  readonly previous: SeatSearch & readonly Seat[];
   /** Roles by seat, from the last round that ended (P19); none in the first round. */
   readonly roles: readonly (Role | "none")[];
   /** Points by seat, over the rounds that have ended (P20). */
@@ -577,7 +583,7 @@ export interface DealingView {
   /** The cards that the viewer got in it (P26). */
   readonly got: readonly Card[];
   /** The seats that may act now; -2 is the chance seat, which deals. */
-  readonly pending: readonly [-2];
+  readonly pending: SeatSearch & readonly [-2];
   /** The viewer's legal actions. Actions that differ only in suit appear once. */
   readonly legal: readonly [];
 }
@@ -594,20 +600,23 @@ export interface ReturningView {
   readonly phase: "returning";
   /** The number of rounds dealt, the one that is being dealt included (P21). */
   readonly round: number;
-  /** The viewer's cards; none for a spectator. */
+  /**
+   * The viewer's cards, by rank from 3 up to 2 even in a revolution, then by suit: c, d, h, s. A spectator has
+   * none.
+   */
   readonly hand: readonly Card[];
   /** How many cards each seat holds. */
   readonly counts: readonly number[];
   /** What each seat has played in this round, or in the last one until the next deal. */
   readonly shown: readonly (readonly Card[])[];
   /** The seats that have passed in the trick (P9). */
-  readonly passed: readonly [];
+  readonly passed: SeatSearch & readonly [];
   /** The order of ranks is reversed (P13 to P15). */
   readonly reversed: false;
   /** The seats that have taken places in this round, first to last, or in the last one until the next deal. */
-  readonly places: readonly [];
+  readonly places: SeatSearch & readonly [];
   /** The seats in the order of their places in the round before that; none in the first. */
-  readonly previous: readonly Seat[];
+  readonly previous: SeatSearch & readonly Seat[];
   /** Roles by seat, from the last round that ended (P19); none in the first round. */
   readonly roles: readonly (Role | "none")[];
   /** Points by seat, over the rounds that have ended (P20). */
@@ -619,7 +628,7 @@ export interface ReturningView {
   /** The cards that the viewer got in it (P26). */
   readonly got: readonly Card[];
   /** The seats that may act now; -2 is the chance seat, which deals. */
-  readonly pending: readonly Seat[];
+  readonly pending: SeatSearch & readonly Seat[];
   /** The viewer's legal actions. Actions that differ only in suit appear once. */
   readonly legal: readonly ReturnAction[];
 }
@@ -636,20 +645,23 @@ export interface PlayingView {
   readonly phase: "playing";
   /** The number of rounds dealt, the one that is being dealt included (P21). */
   readonly round: number;
-  /** The viewer's cards; none for a spectator. */
+  /**
+   * The viewer's cards, by rank from 3 up to 2 even in a revolution, then by suit: c, d, h, s. A spectator has
+   * none.
+   */
   readonly hand: readonly Card[];
   /** How many cards each seat holds. */
   readonly counts: readonly number[];
   /** What each seat has played in this round, or in the last one until the next deal. */
   readonly shown: readonly (readonly Card[])[];
   /** The seats that have passed in the trick (P9). */
-  readonly passed: readonly Seat[];
+  readonly passed: SeatSearch & readonly Seat[];
   /** The order of ranks is reversed (P13 to P15). */
   readonly reversed: boolean;
   /** The seats that have taken places in this round, first to last, or in the last one until the next deal. */
-  readonly places: readonly Seat[];
+  readonly places: SeatSearch & readonly Seat[];
   /** The seats in the order of their places in the round before that; none in the first. */
-  readonly previous: readonly Seat[];
+  readonly previous: SeatSearch & readonly Seat[];
   /** Roles by seat, from the last round that ended (P19); none in the first round. */
   readonly roles: readonly (Role | "none")[];
   /** Points by seat, over the rounds that have ended (P20). */
@@ -661,7 +673,7 @@ export interface PlayingView {
   /** The cards that the viewer got in it (P26). */
   readonly got: readonly Card[];
   /** The seats that may act now; -2 is the chance seat, which deals. */
-  readonly pending: readonly [Seat];
+  readonly pending: SeatSearch & readonly [Seat];
   /** The viewer's legal actions. Actions that differ only in suit appear once. */
   readonly legal: readonly (PlayAction | PassAction)[];
   /** The set of cards to beat; omitted when a trick is to be led. */
@@ -671,7 +683,7 @@ export interface PlayingView {
   /** The seat skipped because the last set equals the one before it (H3). */
   readonly skipped?: Seat;
   /** The seats penalized for going out, last place first (H5). */
-  readonly worst?: readonly Seat[];
+  readonly worst?: SeatSearch & readonly Seat[];
 }
 
 /** The match has ended (P21). */
@@ -686,20 +698,23 @@ export interface OverView {
   readonly phase: "over";
   /** The number of rounds dealt, the one that is being dealt included (P21). */
   readonly round: number;
-  /** The viewer's cards; none for a spectator. */
+  /**
+   * The viewer's cards, by rank from 3 up to 2 even in a revolution, then by suit: c, d, h, s. A spectator has
+   * none.
+   */
   readonly hand: readonly Card[];
   /** How many cards each seat holds. */
   readonly counts: readonly number[];
   /** What each seat has played in this round, or in the last one until the next deal. */
   readonly shown: readonly (readonly Card[])[];
   /** The seats that have passed in the trick (P9). */
-  readonly passed: readonly [];
+  readonly passed: SeatSearch & readonly [];
   /** The order of ranks is reversed (P13 to P15). */
   readonly reversed: false;
   /** The seats that have taken places in this round, first to last, or in the last one until the next deal. */
-  readonly places: readonly Seat[];
+  readonly places: SeatSearch & readonly Seat[];
   /** The seats in the order of their places in the round before that; none in the first. */
-  readonly previous: readonly Seat[];
+  readonly previous: SeatSearch & readonly Seat[];
   /** Roles by seat, from the last round that ended (P19); none in the first round. */
   readonly roles: readonly (Role | "none")[];
   /** Points by seat, over the rounds that have ended (P20). */
@@ -711,7 +726,7 @@ export interface OverView {
   /** The cards that the viewer got in it (P26). */
   readonly got: readonly Card[];
   /** The seats that may act now; -2 is the chance seat, which deals. */
-  readonly pending: readonly [];
+  readonly pending: SeatSearch & readonly [];
   /** The viewer's legal actions. Actions that differ only in suit appear once. */
   readonly legal: readonly [];
   /** How it ended. */
@@ -747,4 +762,10 @@ export interface Top {
   readonly seat: Seat;
   /** The set. */
   readonly cards: readonly Card[];
+}
+
+/** Lets a list of seats be searched for any seat, also a spectator's, in any phase. Every array of seats has these methods. */
+export interface SeatSearch {
+  includes(seat: number, fromIndex?: number): boolean;
+  indexOf(seat: number, fromIndex?: number): number;
 }
