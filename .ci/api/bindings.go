@@ -13,6 +13,9 @@ import (
 // npmPackage is the directory of the TypeScript declarations and JSON Schemas.
 const npmPackage = "examples/embed/js/package"
 
+// pythonPackage is the directory of the Python package.
+const pythonPackage = "examples/embed/python/cardverse"
+
 // javascript lists the entry points and declarations of the npm package.
 func javascript(root string) ([]string, error) {
 	return script("node", "javascript.mjs", filepath.Join(root, npmPackage))
@@ -20,7 +23,7 @@ func javascript(root string) ([]string, error) {
 
 // python lists the public names and parameters of the Python package.
 func python(root string) ([]string, error) {
-	return script(cmp.Or(os.Getenv("PYTHON"), "python3"), "python.py", filepath.Join(root, "examples/embed/python/cardverse"))
+	return script(cmp.Or(os.Getenv("PYTHON"), "python3"), "python.py", filepath.Join(root, pythonPackage))
 }
 
 // script returns the lines printed by a script next to this file. Each language is read with its own parser.
