@@ -10,14 +10,22 @@ globalThis.document = document;
 const button = (label) => [...document.querySelectorAll("button")].find(({ textContent }) => textContent === label);
 const explanation = () => document.querySelector("p").textContent;
 
+const ranks = ["3", "4", "5", "6", "7", "8", "9", "10", "V", "D", "R", "A", "2"];
+const courts = { V: "J", D: "Q", R: "K" };
+const suits = Object.entries({ c: "♣", d: "♦", h: "♥", s: "♠" });
+/** The label of each card, in the documented order of a hand. */
+const labels = new Map(ranks.flatMap((rank) => suits.map(([suit, symbol]) => [rank + suit, (courts[rank] ?? rank) + symbol])));
+
 /** Shows a view, clicks the buttons for an action, and returns what the client sends. */
 function click(view, { cards }) {
   let sent;
   showHand(document.body, view, (action) => {
     sent = action;
   });
+  assert.equal(document.querySelector("h2").textContent, "Your turn");
+  assert.deepEqual(view.hand, [...labels.keys()].filter((card) => view.hand.includes(card)));
   assert(button("Play").disabled);
-  for (const card of cards ?? []) button(card).click();
+  for (const card of cards ?? []) button(labels.get(card)).click();
   const submit = button(cards ? "Play" : "Pass");
   if (!submit.disabled) submit.click();
   return sent;
@@ -35,8 +43,8 @@ while ((await match.run()).waits === "person") {
     assert.equal(click(view, { type: "pass" }), undefined);
     assert.equal(click(view, { cards: [view.hand[1]] }), undefined);
     assert.equal(explanation(), "The first set of the match must contain the 3♣.");
-    button(`[${view.hand[1]}]`).click();
-    button("3c").click();
+    button(`[${labels.get(view.hand[1])}]`).click();
+    button("3♣").click();
     assert.deepEqual([button("Play").disabled, explanation()], [false, ""]);
   }
   const action = click(view, view.legal[0]);
