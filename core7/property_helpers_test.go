@@ -31,25 +31,41 @@ func checkMatches(t *testing.T, property func(*rapid.T, core7.Record)) {
 	checkGenerated(t, "Case", func(pick func(int) int) (core7.Record, error) { return core7test.Case(pick), nil }, property)
 	for _, clause := range []core7.Clause{core7.C10, core7.C11, core7.C13, core7.C14, core7.C15, core7.C16} {
 		checkGenerated(t, clause.String(), func(pick func(int) int) (core7.Record, error) {
-			record, err := core7test.Ending(pickRules(pick), clause, pick)
-			if end, _ := record.State(); err == nil && end.Phase() != core7.Over {
-				err = fmt.Errorf("the engine never decides by %v, whatever is played from %s", clause, end.Notation())
-			}
-			return record, err
+			return ending(pickRules(pick), clause, pick)
 		}, property)
 	}
 }
 
+// ending generates a match under the given rules, steered toward a clause. The steering trusts the engine's results, so it
+// would avoid the matches that a broken option decides wrongly. Half of them are therefore steered without the later options.
+func ending(rules core7.Rules, clause core7.Clause, pick func(int) int) (core7.Record, error) {
+	if pick(2) == 0 {
+		record, err := core7test.Ending(core7.Rules{Cycle: rules.Cycle}, clause, pick)
+		record.Rules = rules
+		if err == nil && record.Validate() == nil {
+			return record, nil
+		}
+	}
+	record, err := core7test.Ending(rules, clause, pick)
+	if err == nil && record.Validate() != nil {
+		err = fmt.Errorf("found no match that the engine decides by %v under %v; see TestProperty_TiebreakOrder/Case for the cause", clause, rules)
+	}
+	return record, err
+}
+
 // generated lets the properties share their matches, which take much longer to generate than to check.
 var generated rapidtest.Cache[core7.Record]
+
+// seeds are all that rapid draws, because it favors small numbers, whereas the generators cover the most with uniform ones.
+// Combining several draws keeps the seeds from repeating.
+var seeds = rapid.Map(rapid.Make[[3]uint64](), func(n [3]uint64) uint64 { return n[0] ^ n[1]<<20 ^ n[2]<<40 })
 
 // checkGenerated checks a property of the matches of one generator, in a subtest.
 func checkGenerated(t *testing.T, name string, generate generator, property func(*rapid.T, core7.Record)) {
 	t.Run(name, func(t *testing.T) {
 		generated.ShareSeed(t)
 		rapid.Check(t, func(t *rapid.T) {
-			// rapid favors small numbers, whereas the generators cover the most with uniform ones, so it draws only a seed.
-			record, err := generated.Get(name, rapid.Uint64().Draw(t, "seed"), generate)
+			record, err := generated.Get(name, seeds.Draw(t, "seed"), generate)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -93,6 +109,14 @@ func transitions(t *rapid.T, record core7.Record) iter.Seq[transition] {
 	}
 }
 
+// newStates returns the states that a step adds to the match: the one after it and, for the first step, the initial one.
+func (step transition) newStates() []core7.State {
+	if step.index == 0 {
+		return []core7.State{step.before, step.after}
+	}
+	return []core7.State{step.after}
+}
+
 // unredacted returns the events with their hidden cards.
 func (step transition) unredacted() (list []core7.Observation) {
 	for _, e := range step.events {
@@ -118,8 +142,8 @@ func expectList[T comparable](t *rapid.T, want, got []T, what ...any) {
 	}
 }
 
-// expectReason checks the result of a Check method in the position after a step. The zero Reason stands for a legal action.
-func expectReason(t *rapid.T, want core7.Reason, err error, method string, action core7.Action) {
+// expectReason checks the result of a Check method in the state s. The zero Reason stands for a legal action.
+func expectReason(t *rapid.T, s core7.State, want core7.Reason, err error, method string, action core7.Action) {
 	if got, _ := err.(core7.Reason); got != want {
 		t.Helper()
 		verdict := func(r core7.Reason) string {
@@ -128,7 +152,7 @@ func expectReason(t *rapid.T, want core7.Reason, err error, method string, actio
 			}
 			return r.Code() + " (" + r.Clause().String() + ")"
 		}
-		t.Fatalf("after this step, %s(%v): got %s, want %s", method, action, verdict(got), verdict(want))
+		t.Fatalf("%s(%v): got %s, want %s, at %s", method, action, verdict(got), verdict(want), s.Notation())
 	}
 }
 

@@ -346,15 +346,17 @@ func TestProperty_IllegalActionChangesNothing(t *testing.T) {
 func TestProperty_FirstReasonRejects(t *testing.T) {
 	checkMatches(t, func(t *rapid.T, record core7.Record) {
 		for step := range transitions(t, record) {
-			for _, seat := range sampleSeats(step) {
-				view := step.after.View(seat)
-				for _, action := range attempts(seat) {
-					want := expectedReason(step.after, action)
-					expectReason(t, want, step.after.Check(action), "State.Check", action)
-					if view.Seat() == cards.Spectator || action.By() != seat {
-						want = core7.ErrNotYours
+			for _, state := range step.newStates() {
+				for _, seat := range append(sampleSeats(step), step.action.Seat()) {
+					view := state.View(seat)
+					for _, action := range attempts(seat) {
+						want := expectedReason(state, action)
+						expectReason(t, state, want, state.Check(action), "State.Check", action)
+						if view.Seat() == cards.Spectator || action.By() != seat {
+							want = core7.ErrNotYours
+						}
+						expectReason(t, state, want, view.Check(action), "View.Check", action)
 					}
-					expectReason(t, want, view.Check(action), "View.Check", action)
 				}
 			}
 		}

@@ -27,7 +27,8 @@ func (s *eventStore) submit(seat cards.Seat, made int, action president.Action) 
 	return s.commit(action)
 }
 
-// commit stores, applies and publishes legal actions. Storing comes first, so that a failed write changes nothing.
+// commit stores, applies and publishes actions, which must have passed Check or come from Shuffled. Storing comes first,
+// so that a failed write changes nothing.
 func (s *eventStore) commit(actions ...president.Action) error {
 	s.actions = append(s.actions, actions...)
 	events, err := s.match.Apply(actions...)

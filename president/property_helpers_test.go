@@ -33,16 +33,28 @@ func checkMatches(t *testing.T, property func(*rapid.T, president.Record), situa
 	}
 }
 
+// checkManyRounds is checkMatches for a property of what carries over between rounds. Case plays at most three, so it adds
+// a match whose rounds and points exceed a byte.
+func checkManyRounds(t *testing.T, property func(*rapid.T, president.Record), situations ...presidenttest.Situation) {
+	checkMatches(t, property, situations...)
+	checkGenerated(rapidtest.Checks(t, 1), "ManyRounds", func(pick func(int) int) (president.Record, error) {
+		return presidenttest.Random(president.Rules{Players: 4, Rounds: 260, Revolution: true}, pick), nil
+	}, property)
+}
+
 // generated lets the properties share their matches, which take much longer to generate than to check.
 var generated rapidtest.Cache[president.Record]
+
+// seeds are all that rapid draws, because it favors small numbers, whereas the generators cover the most with uniform ones.
+// Combining several draws keeps the seeds from repeating.
+var seeds = rapid.Map(rapid.Make[[3]uint64](), func(n [3]uint64) uint64 { return n[0] ^ n[1]<<20 ^ n[2]<<40 })
 
 // checkGenerated checks a property of the matches of one generator, in a subtest.
 func checkGenerated(t *testing.T, name string, generate generator, property func(*rapid.T, president.Record)) {
 	t.Run(name, func(t *testing.T) {
 		generated.ShareSeed(t)
 		rapid.Check(t, func(t *rapid.T) {
-			// rapid favors small numbers, whereas the generators cover the most with uniform ones, so it draws only a seed.
-			record, err := generated.Get(name, rapid.Uint64().Draw(t, "seed"), generate)
+			record, err := generated.Get(name, seeds.Draw(t, "seed"), generate)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -106,6 +118,14 @@ func (step transition) endsDeal() bool {
 	return isDeal(step.action) && int(step.action.Seat()) == step.after.Rules().Players-1
 }
 
+// newStates returns the states that a step adds to the match: the one after it and, for the first step, the initial one.
+func (step transition) newStates() []president.State {
+	if step.index == 0 {
+		return []president.State{step.before, step.after}
+	}
+	return []president.State{step.after}
+}
+
 // unredacted returns the events with their hidden cards.
 func (step transition) unredacted() (list []president.Observation) {
 	for _, e := range step.events {
@@ -131,8 +151,8 @@ func expectList[T comparable](t *rapid.T, want, got []T, what ...any) {
 	}
 }
 
-// expectReason checks the result of a Check method in the position after a step. The zero Reason stands for a legal action.
-func expectReason(t *rapid.T, want president.Reason, err error, method string, action president.Action) {
+// expectReason checks the result of a Check method in the state s. The zero Reason stands for a legal action.
+func expectReason(t *rapid.T, s president.State, want president.Reason, err error, method string, action president.Action) {
 	if got, _ := err.(president.Reason); got != want {
 		t.Helper()
 		verdict := func(r president.Reason) string {
@@ -141,7 +161,7 @@ func expectReason(t *rapid.T, want president.Reason, err error, method string, a
 			}
 			return r.Code() + " (" + r.Clause().String() + ")"
 		}
-		t.Fatalf("after this step, %s(%v): got %s, want %s", method, action, verdict(got), verdict(want))
+		t.Fatalf("%s(%v): got %s, want %s, at %s", method, action, verdict(got), verdict(want), s.Notation())
 	}
 }
 
@@ -151,26 +171,26 @@ func sampleSeats(step transition) []cards.Seat {
 	return []cards.Seat{step.after.Pending().First(), cards.Seat(step.index%(step.after.Rules().Players+2) - 1)}
 }
 
-// attempts returns actions of a seat that are close to legal ones after a step. None of the deals is legal.
-func attempts(step transition, seat cards.Seat) []president.Action {
-	hand := step.after.Hand(seat)
+// attempts returns actions of a seat that are close to legal ones or to the last action. None of the deals is legal.
+func attempts(s president.State, last president.Action, seat cards.Seat) []president.Action {
+	hand := s.Hand(seat)
 	notHeld := (cards.Deck &^ hand).Highest()
 	list := append(make([]president.Action, 0, 32), president.Pass(seat), president.Deal(seat, cards.Deck))
 	if seat > 0 { // only a deal to seat 0 starts a round, which frees the cards
-		list = append(list, president.Deal(seat, step.after.Hand(0)))
+		list = append(list, president.Deal(seat, s.Hand(0)))
 	}
-	if deals := step.after.Shuffled(nil); len(deals) > 0 {
+	if deals := s.Shuffled(nil); len(deals) > 0 {
 		due := deals[0].Cards()
 		short := due.Without(due.Lowest())
 		list = append(list, president.Deal(seat, short), president.Deal(seat, short|1), president.Deal(seat, due.With((cards.Deck&^due).Lowest())))
 		if seat != deals[0].Seat() {
 			list = append(list, president.Deal(seat, due))
 		} else if seat > 0 {
-			list = append(list, president.Deal(seat, short.With(step.after.Hand(seat-1).Lowest())))
+			list = append(list, president.Deal(seat, short.With(s.Hand(seat-1).Lowest())))
 		}
 	}
 	for _, set := range []cards.Set{
-		0, step.action.Cards(), hand.OfRank(hand.Lowest().Rank()), cards.SetOf(hand.Lowest(), hand.Highest()),
+		0, last.Cards(), hand.OfRank(hand.Lowest().Rank()), cards.SetOf(hand.Lowest(), hand.Highest()),
 		cards.SetOf(notHeld), cards.SetOf(hand.Lowest(), notHeld), cards.Deck.OfRank(hand.Lowest().Rank()), cards.SetOf(hand.Highest()),
 	} {
 		list = append(list, president.Play(seat, set), president.Return(seat, set))

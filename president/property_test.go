@@ -100,7 +100,7 @@ func TestProperty_Setup(t *testing.T) {
 // Each round begins with a deal to every seat in order, in which the lowest seats get the extra cards (P3). The exchange
 // leaves every seat with as many cards as it was dealt (P25).
 func TestProperty_HandSizes(t *testing.T) {
-	checkMatches(t, func(t *rapid.T, record president.Record) {
+	checkManyRounds(t, func(t *rapid.T, record president.Record) {
 		players, deals := record.Rules.Players, 0
 		for step := range transitions(t, record) {
 			if seat := cards.Seat(deals % players); isDeal(step.action) {
@@ -123,7 +123,7 @@ func TestProperty_HandSizes(t *testing.T) {
 // After a later deal, the last places give their best cards to the first (P22, P23, H6). Each receiver returns as many to
 // its giver, in either order, and then play begins (P24).
 func TestProperty_Exchange(t *testing.T) {
-	checkMatches(t, func(t *rapid.T, record president.Record) {
+	checkManyRounds(t, func(t *rapid.T, record president.Record) {
 		var previous president.Places
 		var dealt [president.MaxPlayers]cards.Set
 		var gifts []president.Observation // for which a return is due
@@ -182,7 +182,7 @@ func giftsAfter(rules president.Rules, previous president.Places, dealt []cards.
 
 // Seat 0 leads the first round (P4), unless the 3 of clubs does (H1). Rules.Leader selects who leads later rounds (P5).
 func TestProperty_FirstLeader(t *testing.T) {
-	checkMatches(t, func(t *rapid.T, record president.Record) {
+	checkManyRounds(t, func(t *rapid.T, record president.Record) {
 		rules, leader := record.Rules, cards.Seat(0)
 		for step := range transitions(t, record) {
 			getsThree := isDeal(step.action) && step.action.Cards().Has(threeOfClubs)
@@ -226,9 +226,9 @@ func TestProperty_TurnOrder(t *testing.T) {
 				turn, winner = firstWithCards(step.after, trick.owner, 0), trick.owner
 				trick.clear()
 			}
-			expect(t, skipped, step.seatOf(president.Skipped), "the skipped seat")
-			expect(t, winner, step.seatOf(president.TrickEnded), "the winner of the trick")
-			expect(t, turn, step.after.Turn(), "the turn")
+			expect(t, skipped, step.seatOf(president.Skipped), "the skipped seat (H3)")
+			expect(t, winner, step.seatOf(president.TrickEnded), "the winner of the trick (P10, H4)")
+			expect(t, turn, step.after.Turn(), "with the passes of", trick.passed, "in effect, the turn (P8, P9, P11)")
 			expect(t, cards.SeatsOf(turn), step.after.Pending(), "the seats to act")
 		}
 	}, presidenttest.TrickEndsOnPlay)
@@ -375,7 +375,7 @@ func TestProperty_Roles(t *testing.T) {
 		5: {president.President, president.VicePresident, president.Neutral, president.ViceAss, president.Ass},
 		6: {president.President, president.VicePresident, president.Neutral, president.Neutral, president.ViceAss, president.Ass},
 	}
-	checkMatches(t, func(t *rapid.T, record president.Record) {
+	checkManyRounds(t, func(t *rapid.T, record president.Record) {
 		players := record.Rules.Players
 		roles := make([]president.Role, players)
 		for step := range transitions(t, record) {
@@ -395,7 +395,7 @@ func TestProperty_Roles(t *testing.T) {
 // Place p of n scores n-p+1 points in each round (P20). The match ends after its last round, or after an earlier one by
 // Finish. Seats with equal totals then share a standing, as in 1, 2, 2, 4 (P21).
 func TestProperty_PointsAndStandings(t *testing.T) {
-	checkMatches(t, func(t *rapid.T, record president.Record) {
+	checkManyRounds(t, func(t *rapid.T, record president.Record) {
 		players, rounds := record.Rules.Players, 0
 		want := president.Result{By: president.P21, Players: players}
 		_, events := initialState(t, record.Rules).Finish()
@@ -525,7 +525,7 @@ func TestProperty_ObservationsHideOtherHands(t *testing.T) {
 
 // The events come in the order of their effects, and are enough to rebuild every state. The seat that an event is about
 // observes all of it. See event_test.go.
-func TestProperty_EventsRebuildState(t *testing.T) { checkMatches(t, eventsRebuildState) }
+func TestProperty_EventsRebuildState(t *testing.T) { checkManyRounds(t, eventsRebuildState) }
 
 // The state and the views list the same legal actions as the reference model, and the engine accepts each. The distinct
 // ones are the first of those that differ only in suits (P2).
@@ -561,7 +561,7 @@ func TestProperty_IllegalActionChangesNothing(t *testing.T) {
 		for step := range transitions(t, record) {
 			for seat := cards.Spectator; int(seat) <= record.Rules.Players; seat++ {
 				legal := step.after.AppendLegal(nil, seat)
-				for _, action := range attempts(step, seat) {
+				for _, action := range attempts(step.after, step.action, seat) {
 					if slices.Contains(legal, action) {
 						continue
 					}
@@ -582,15 +582,17 @@ func TestProperty_IllegalActionChangesNothing(t *testing.T) {
 func TestProperty_FirstReasonRejects(t *testing.T) {
 	checkMatches(t, func(t *rapid.T, record president.Record) {
 		for step := range transitions(t, record) {
-			for _, seat := range sampleSeats(step) {
-				view := step.after.View(seat)
-				for _, action := range attempts(step, seat) {
-					want := expectedReason(step.after, action)
-					expectReason(t, want, step.after.Check(action), "State.Check", action)
-					if view.Seat() == cards.Spectator || action.By() != seat {
-						want = president.ErrNotYours
+			for _, state := range step.newStates() {
+				for _, seat := range append(sampleSeats(step), step.action.Seat()) {
+					view := state.View(seat)
+					for _, action := range attempts(state, step.action, seat) {
+						want := expectedReason(state, action)
+						expectReason(t, state, want, state.Check(action), "State.Check", action)
+						if view.Seat() == cards.Spectator || action.By() != seat {
+							want = president.ErrNotYours
+						}
+						expectReason(t, state, want, view.Check(action), "View.Check", action)
 					}
-					expectReason(t, want, view.Check(action), "View.Check", action)
 				}
 			}
 		}
@@ -639,6 +641,9 @@ func TestProperty_Replay(t *testing.T) {
 func TestProperty_EndsWithinBound(t *testing.T) {
 	checkMatches(t, func(t *rapid.T, record president.Record) {
 		require.LessOrEqual(t, len(record.Actions), record.Rules.MaxActions())
+		if r := record.Rules; r.Reenter { // generated rounds are far from the longest, in which everyone passes on every card (H2)
+			require.GreaterOrEqual(t, r.MaxActions(), r.Rounds*(r.Players+51+50*(r.Players-1)))
+		}
 		for step := range transitions(t, record) {
 			_, over := step.after.Result()
 			expect(t, step.index == len(record.Actions)-1, over, "the match has a result")

@@ -79,7 +79,7 @@ func (m *machine) check(t *rapid.T) {
 // would not reach the exchange. Each case therefore starts with a random prefix of a generated match.
 func TestStateMachine(t *testing.T) {
 	rules := president.Rules{Players: 4, Rounds: 3, Revolution: true}
-	reachedExchange := false
+	cases, reachedExchange := 0, false
 	rapid.Check(t, func(t *rapid.T) {
 		match, err := president.NewHost(rules)
 		if err != nil {
@@ -93,9 +93,10 @@ func TestStateMachine(t *testing.T) {
 			m.check(t)
 		}
 		t.Repeat(map[string]func(*rapid.T){"act": m.act, "reconnect": m.reconnect, "": m.check})
+		cases++
 		reachedExchange = reachedExchange || match.View(0).Got() != 0
 	})
-	if !reachedExchange {
+	if cases >= 20 && !reachedExchange { // a shorter run can miss it by chance
 		t.Error("no case reached an exchange")
 	}
 }
