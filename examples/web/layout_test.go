@@ -5,9 +5,11 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"github.com/cardverse/rules/cards"
+	"github.com/cardverse/rules/core7"
 	"github.com/cardverse/rules/president"
 )
 
@@ -34,7 +36,8 @@ func TestLayout(t *testing.T) {
 			top.Len() == 1 && top.Lowest().Rank() == cards.Two && !s.Reversed()
 	})
 	for _, l := range []look{
-		{1280, 800, "en", "light", true, 1}, {1366, 650, "th", "dark", true, 1}, {390, 844, "th", "light", true, 1}, {360, 740, "en", "dark", true, 1}, shortPhone,
+		{1280, 800, "en", "light", true, 1}, {1366, 650, "th", "dark", true, 1}, {1366, 768, "en", "light", true, 1},
+		{390, 844, "th", "light", true, 1}, {360, 740, "en", "dark", true, 1}, shortPhone,
 	} {
 		name := fmt.Sprintf("%dx%d-%s", l.width, l.height, l.language)
 		t.Run(name, func(t *testing.T) {
@@ -76,6 +79,80 @@ func TestLayout(t *testing.T) {
 			b.finish()
 			check("end", ".result")
 		})
+	}
+}
+
+// windowSizes are common browser windows, and tight ones near the style sheet's breakpoints.
+var windowSizes = [][2]int64{
+	{1366, 650}, {1366, 768}, {1280, 600}, {1280, 720}, {1280, 800}, {1536, 730}, {1440, 900}, {1920, 950}, {961, 600}, {961, 768},
+	{390, 664}, {360, 640}, {390, 673}, {360, 740}, {390, 769}, {390, 833}, {390, 844}, {412, 897}, {768, 1024},
+}
+
+// TestLayout_Core7 checks that the whole table is seen without scrolling, and that gray is explained while a hand is chosen.
+func TestLayout_Core7(t *testing.T) {
+	t.Parallel()
+	for language, gray := range map[string]string{"en": "Gray ties", "th": "สีเทารอบนั้นเสมอ"} {
+		for variant, rules := range map[string]core7.Rules{"default": {}, "fewergrays": {FewerGrays: true}} {
+			t.Run(language+"-"+variant, func(t *testing.T) {
+				t.Parallel()
+				l := desktop
+				l.language = language
+				b := open(t, l)
+				b.loaded()
+				sit := func(actions []core7.Action) {
+					record := core7.Record{Tags: core7.Tags{Players: longNames[:core7.NumSeats]}, Rules: rules, Actions: actions}
+					b.resumeStored("core7", record.Tags.Players, record.Notation())
+					b.next()
+				}
+				check := func(screen, selector string) { b.visibleInWindows("core7-"+language+"-"+variant+"-"+screen, selector) }
+				const table = ".cycle, .duel, .rounds td, .hand .card"
+
+				sit(nil)
+				b.text(".guide")
+				require.Contains(t, b.text(".middle .quiet"), gray)
+				check("choosing", ".cycle, .middle .quiet, .guide, .hand .card")
+
+				sit(bothDiscard())
+				b.text(".guide")
+				check("tip", table)
+				b.click(".guide button")
+				check("discards", table)
+
+				ties := sevenTies(core7.Gray).Actions
+				sit(ties[:len(ties)-core7.NumSeats])
+				check("last-round", table)
+
+				b.finish()
+				b.until(`!document.querySelector(".turning").textContent.endsWith("…")`) // the analysis can make the result taller
+				require.Len(t, b.texts(".rounds td"), core7.NumSeats*core7.HandSize)
+				check("end", ".result, .rounds td")
+			})
+		}
+	}
+}
+
+// bothDiscard returns the actions that give each row of the rounds a discard.
+func bothDiscard() []core7.Action {
+	red, green := core7.Red, core7.Green
+	hand := core7.HandOf(red, red, red, green, green, core7.Blue, core7.Gray)
+	return []core7.Action{
+		core7.Choose(0, hand), core7.Choose(1, hand),
+		core7.Lock(0, red), core7.Lock(1, green), core7.Discard(1, red),
+		core7.Lock(0, green), core7.Lock(1, red), core7.Discard(0, red),
+	}
+}
+
+// visibleInWindows checks that, at each of windowSizes, the matching elements are visible and the table does not scroll.
+func (b *browser) visibleInWindows(screen, selector string) {
+	b.Helper()
+	const overflow = `(({ scrollHeight, clientHeight }) => scrollHeight - clientHeight)(document.querySelector(".middle"))`
+	for _, size := range windowSizes {
+		name := fmt.Sprintf("%dx%d-%s", size[0], size[1], screen)
+		b.look.width, b.look.height = size[0], size[1]
+		b.resize(b.look.width)
+		assert.Empty(b, b.hidden(selector), "%s: hidden elements", name)
+		assert.Zero(b, ask[int](b, overflow), "%s: overflow in pixels", name)
+		b.screenshot(name)
 	}
 }
 

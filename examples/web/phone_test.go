@@ -23,11 +23,17 @@ func (b *browser) visible(selectors ...string) {
 	b.Helper()
 	for _, selector := range selectors {
 		require.NotEmpty(b, b.texts(selector), selector)
-		require.Empty(b, ask[[]string](b, fmt.Sprintf(`scrollTo(0, 0), [...document.querySelectorAll(%q)].filter((element) => {
-			const { left, right, top, bottom } = element.getBoundingClientRect();
-			return ![top + 2, bottom - 2].every((y) => element.contains(document.elementFromPoint((left + right) / 2, y)));
-		}).map((element) => element.textContent)`, selector)), "%s is hidden", selector)
+		require.Empty(b, b.hidden(selector), "%s is hidden", selector)
 	}
+}
+
+// hidden returns the text of each matching element that is off screen or covered, with the page scrolled to the top.
+func (b *browser) hidden(selector string) []string {
+	b.Helper()
+	return ask[[]string](b, fmt.Sprintf(`scrollTo(0, 0), [...document.querySelectorAll(%q)].filter((element) => {
+		const { left, right, top, bottom } = element.getBoundingClientRect();
+		return ![top + 2, bottom - 2].every((y) => element.contains(document.elementFromPoint((left + right) / 2, y)));
+	}).map((element) => element.textContent)`, selector))
 }
 
 // checkTip checks that the tip states the given rule and hides nothing that the player needs.

@@ -217,21 +217,28 @@ func findUnder(t *testing.T, rules president.Rules, such func(president.State) b
 // sit goes on with a match on seat 0, at its address.
 func (b *browser) sit(record president.Record) {
 	b.Helper()
-	names := []string{"Maximiliana", "Bartholomew the Great", "Ann", "Wilhelmina von S.", "Ben", "Konstantinopolis"}[:record.Rules.Players]
-	levels := []string{"person", "normal", "normal", "normal", "normal", "normal"}[:record.Rules.Players]
-	record.Tags.Players = names
+	record.Tags.Players = longNames[:record.Rules.Players]
+	b.resumeStored("president", record.Tags.Players, record.Notation())
+}
+
+var longNames = []string{"Maximiliana", "Bartholomew the Great", "Ann", "Wilhelmina von S.", "Ben", "Konstantinopolis"}
+
+// resumeStored stores a match against bots in the browser, opens it and waits for the turn of seat 0.
+func (b *browser) resumeStored(game string, names []string, notation string) {
+	b.Helper()
+	levels := []string{"person", "normal", "normal", "normal", "normal", "normal"}[:len(names)]
 	ask[any](b, fmt.Sprintf(`new Promise((done) => {
 		const id = "sat" + history.length;
 		indexedDB.open("cardverse matches").onsuccess = ({ target: { result } }) => {
 			const change = result.transaction("playing", "readwrite");
-			change.objectStore("playing").put({ id, game: "president", seats: %s, names: %s, seed: "1", record: %q, changed: 1 });
+			change.objectStore("playing").put({ id, game: %q, seats: %s, names: %s, seed: "1", record: %q, changed: 1 });
 			change.oncomplete = () => {
 				result.close();
 				addEventListener("popstate", () => done(), { once: true }); // what was shown before is gone then
 				location.hash = "match=" + id;
 			};
 		};
-	})`, list(levels), list(names), record.Notation()))
+	})`, game, list(levels), list(names), notation))
 	b.until(`document.querySelector(".me .turn") && document.querySelector(".me .name").textContent === "Maximiliana"`)
 }
 

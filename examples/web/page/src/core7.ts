@@ -36,7 +36,7 @@ function spoken(words: Words, cards: readonly Color[]): string {
 
 function seat(s: Sight<View>, n: number): Child {
   const { view, words, names } = s;
-  const turn = view.pending.includes(n as never);
+  const turn = view.pending.includes(n);
   const state = turn ? (s.hands && n === view.seat ? words.yours : words.thinks) : view.phase === "choosing" && view.chosen[n] ? words.chosen : view.locked[n] ? words.locked : "";
   return h("li", { key: `seat ${n}`, id: `seat-${n}`, class: `seat${turn ? " turn" : ""}` },
     h("span", { class: "name" }, portrait(n, s.seats?.[n], names[n]), names[n]),
@@ -71,22 +71,24 @@ export const core7Board: Board<View> = {
     const { winner } = open ?? {};
     const sides = [1 - me, me];
     return [
-      h("ul", { class: "cycle", "aria-label": words.cycle }, cycle(view.rules).map(([a, b]) =>
-        h("li", { "aria-label": words.beats(words.colors[a]!, words.colors[b]!) }, shape(a), h("span", { "aria-hidden": "true" }, words.beats("", "")), shape(b)))),
-      h("p", { class: "quiet" }, words.ties),
-      houseRules(words, view.rules).map(([short]) => h("p", { class: "quiet" }, short)),
-      view.phase !== "choosing" && h("div", { key: `round ${view.rounds.length} ${open ? "open" : ""}`, class: `duel${open ? " open" : ""}` },
-        spot(s, 1 - me, open?.played[1 - me], view.locked[1 - me]!, winner === 1 - me),
-        h("p", { class: "versus" }, open && (winner === undefined ? words.tie
-          : [words.won(names[winner]!), h("small", null, words.beats(words.colors[open.played[winner]], words.colors[open.played[winner === 0 ? 1 : 0]]))])),
-        spot(s, me, open?.played[me] ?? ("lock" in view ? view.lock : undefined), view.locked[me]!, winner === me)),
-      view.rounds.length > 0 && h("table", { class: "rounds" },
-        h("caption", { class: "hidden" }, words.pile),
-        h("thead", null, h("tr", null, h("th", { scope: "col" }, words.roundShort), view.rounds.map((_, i) => h("th", { scope: "col" }, i + 1)))),
-        h("tbody", null, sides.map((n) => h("tr", null, h("th", { scope: "row" }, names[n]), view.rounds.map((round) =>
-          h("td", { class: round.winner === n ? "won" : "" },
-            shape(round.played[n]!, { "aria-hidden": "false", role: "img", "aria-label": words.colors[round.played[n]!] }),
-            round.discarded && round.winner !== n && h("span", { class: "gone", role: "img", "aria-label": words.discarded(words.colors[round.discarded]!) }, shape(round.discarded)))))))),
+      h("div", { class: "legend" },
+        h("ul", { class: "cycle", "aria-label": words.cycle }, cycle(view.rules).map(([a, b]) =>
+          h("li", { "aria-label": words.beats(words.colors[a]!, words.colors[b]!) }, shape(a), h("span", { "aria-hidden": "true" }, words.beats("", "")), shape(b)))),
+        h("p", { class: "quiet" }, words.ties),
+        houseRules(words, view.rules).map(([short]) => h("p", { class: "quiet" }, short))),
+      view.phase !== "choosing" && h("div", { class: "played" },
+        h("div", { key: `round ${view.rounds.length} ${open ? "open" : ""}`, class: `duel${open ? " open" : ""}` },
+          spot(s, 1 - me, open?.played[1 - me], view.locked[1 - me]!, winner === 1 - me),
+          h("p", { class: "versus" }, open && (winner === undefined ? words.tie
+            : [words.won(names[winner]!), h("small", null, words.beats(words.colors[open.played[winner]], words.colors[open.played[winner === 0 ? 1 : 0]]))])),
+          spot(s, me, open?.played[me] ?? ("lock" in view ? view.lock : undefined), view.locked[me]!, winner === me)),
+        view.rounds.length > 0 && h("table", { class: "rounds" },
+          h("caption", { class: "hidden" }, words.pile),
+          h("thead", null, h("tr", null, h("th", { scope: "col" }, words.roundShort), view.rounds.map((_, i) => h("th", { scope: "col" }, i + 1)))),
+          h("tbody", null, sides.map((n) => h("tr", null, h("th", { scope: "row" }, names[n]), view.rounds.map((round) =>
+            h("td", { class: round.winner === n ? "won" : "" },
+              shape(round.played[n]!, { "aria-hidden": "false", role: "img", "aria-label": words.colors[round.played[n]!] }),
+              round.discarded && round.winner !== n && h("span", { class: "gone", role: "img", "aria-label": words.discarded(words.colors[round.discarded]!) }, shape(round.discarded))))))))),
     ];
   },
 
