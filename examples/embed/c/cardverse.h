@@ -8,6 +8,8 @@
  *
  * Fork: the library does not survive fork. To use it in child processes, load it only after forking.
  *
+ * Unloading: do not unload the library with dlclose or FreeLibrary. Its threads run until the process exits.
+ *
  * Signals: a signal may arrive on one of the library's threads, which have small stacks. Install handlers with sigaction
  * and SA_ONSTACK, not with signal. Without that flag, a signal such as SIGINT can crash the program. */
 

@@ -18,14 +18,14 @@ import tomllib
 import zipfile
 
 here = pathlib.Path(__file__).resolve().parent
-licenses = sorted((here / "licenses").iterdir())
+licenses = sorted((here / "licenses").glob("[!.]*"))
 library = {"win32": "cardverse.dll", "darwin": "libcardverse.dylib"}.get(sys.platform, "libcardverse.so")
 # pip accepts manylinux tags only on these architectures.
 manylinux_machines = {"x86_64", "i686", "aarch64", "armv7l", "ppc64", "ppc64le", "s390x", "riscv64", "loongarch64"}
 
 
 def build_wheel(wheel_directory, config_settings=None, metadata_directory=None):
-    files = {f"cardverse/{path.name}": path.read_bytes() for path in sorted((here / "cardverse").iterdir()) if path.is_file()}
+    files = {f"cardverse/{path.name}": path.read_bytes() for path in sorted((here / "cardverse").glob("[!.]*")) if path.is_file()}
     return write_wheel(wheel_directory, files, "cardverse")
 
 

@@ -144,7 +144,7 @@ const casesIn = (file) => JSON.parse(readFileSync(join(folder, file))).cases ?? 
 const pairs = casesIn("pairs.json");
 const paired = new Set(pairs.flatMap((c) => Object.keys(c.rules)));
 const hasLaterOption = (c) => c.after && Object.keys(c.rules).some((option) => !paired.has(option));
-const cases = [...pairs, ...readdirSync(folder).filter((file) => file.endsWith(".json")).flatMap(casesIn).filter(hasLaterOption)];
+const cases = [...pairs, ...readdirSync(folder).filter((file) => file.endsWith(".json") && !file.startsWith(".")).flatMap(casesIn).filter(hasLaterOption)];
 const earlier = [];
 for (const c of cases) {
   for (let state of [await create(c.rules), c.before.notation]) {

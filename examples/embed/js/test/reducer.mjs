@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { EngineError, reducer } from "cardverse-rules";
 
 const [game, folder] = process.argv.slice(2);
@@ -56,7 +56,7 @@ function checkLoad(l) {
   }
 }
 
-const files = readdirSync(folder, { recursive: true }).filter((name) => name.endsWith(".json")).map((name) => JSON.parse(readFileSync(join(folder, name))));
+const files = readdirSync(folder, { recursive: true }).filter((name) => name.endsWith(".json") && !basename(name).startsWith(".")).map((name) => JSON.parse(readFileSync(join(folder, name))));
 const [cases, matches] = [files.flatMap((f) => f.cases ?? []), files.flatMap((f) => f.matches ?? [])];
 const loads = files.flatMap((f) => f.loads ?? []).filter((l) => l.match);
 assert(cases.length > 50 && matches.length > 0 && loads.length > 0);

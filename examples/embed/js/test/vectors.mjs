@@ -120,7 +120,7 @@ function parsed(text) {
   }
 }
 
-for (const file of readdirSync(folder).filter((name) => name.endsWith(".json"))) {
+for (const file of readdirSync(folder).filter((name) => name.endsWith(".json") && !name.startsWith("."))) {
   const vectors = JSON.parse(readFileSync(join(folder, file), "utf8"));
   const { match } = await ask({ type: "open", game: vectors.game, seats: Array(vectors.game === "core7" ? 2 : 3).fill("person") });
   for (const c of vectors.cases ?? []) await checkCase(vectors.game, c, counts.cases++);

@@ -15,7 +15,7 @@ ROOT = pathlib.Path(__file__).resolve().parents[4]
 
 
 def vectors(kind):
-    files = [json.loads(path.read_text(encoding="utf-8")) for path in ROOT.glob("*/testdata/conformance/**/*.json")]
+    files = [json.loads(path.read_text(encoding="utf-8")) for path in ROOT.glob("*/testdata/conformance/**/[!.]*.json")]
     found = [(file["game"], vector) for file in files for vector in file.get(kind, [])]
     assert {game for game, _ in found} == set(cardverse.GAMES)
     return found
