@@ -42,21 +42,11 @@ func (g Game) TypeScript() []byte {
 			fmt.Fprintf(&out, "export type %s =%s;\n", d.Name, broken(t.script()))
 		}
 	}
-	if _, ok := g.Definition(seatName); ok {
-		out.WriteString(seatSearch)
+	if view, ok := g.Definition("View"); ok && len(g.Imports) == 0 {
+		out.WriteString(searchableView(view))
 	}
 	return []byte(out.String())
 }
-
-// seatSearch is intersected with each list of seats. An array's own methods accept only its element type, which excludes a
-// spectator, and is never in a phase where the list is empty. Widening the elements instead would break their readers.
-const seatSearch = `
-/** Lets a list of seats be searched for any seat, also a spectator's, in any phase. Every array of seats has these methods. */
-export interface SeatSearch {
-  includes(seat: number, fromIndex?: number): boolean;
-  indexOf(seat: number, fromIndex?: number): number;
-}
-`
 
 func optional(m Member) string {
 	if m.Optional {
@@ -151,24 +141,8 @@ func (t Enum) script() string {
 	return alternatives(list)
 }
 
+// script writes short lists of a fixed length as tuples.
 func (t List) script() string {
-	if isSeat(t.Of) {
-		// The array is last, because TypeScript infers an element type from the last overload, as in flat().
-		return "SeatSearch & " + t.array()
-	}
-	return t.array()
-}
-
-// isSeat reports whether t is a player's seat or the chance seat.
-func isSeat(t Type) bool {
-	if d, ok := t.(*Definition); ok {
-		return d.Name == seatName
-	}
-	return t == chance.Of
-}
-
-// array returns an array type, or a tuple for a short list of a fixed length.
-func (t List) array() string {
 	item := t.Of.script()
 	if t.Min == t.Max && t.Max <= 2 {
 		return "readonly [" + strings.TrimSuffix(strings.Repeat(item+", ", t.Max), ", ") + "]"

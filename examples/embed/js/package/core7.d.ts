@@ -79,7 +79,7 @@ export interface Refusal {
   /** An English message for people. The wording may change, so programs should use reason. */
   readonly message: string;
   /** The seats that may act now. */
-  readonly pending: SeatSearch & readonly Seat[];
+  readonly pending: readonly Seat[];
 }
 
 /**
@@ -408,7 +408,7 @@ export interface ChoosingView {
   /** The rounds revealed so far, oldest first: the face-up pile. */
   readonly rounds: readonly [];
   /** The seats that may act now. */
-  readonly pending: SeatSearch & readonly Seat[];
+  readonly pending: readonly Seat[];
   /** The legal actions of the viewer. */
   readonly legal: readonly ChooseAction[];
 }
@@ -439,7 +439,7 @@ export interface LockingView {
   /** The rounds revealed so far, oldest first: the face-up pile. */
   readonly rounds: readonly Round[];
   /** The seats that may act now. */
-  readonly pending: SeatSearch & readonly Seat[];
+  readonly pending: readonly Seat[];
   /** The legal actions of the viewer. */
   readonly legal: readonly LockAction[];
   /** The card that the viewer has locked; it is still in the hand. */
@@ -472,7 +472,7 @@ export interface DiscardingView {
   /** The rounds revealed so far, oldest first: the face-up pile. */
   readonly rounds: readonly Round[];
   /** The seats that may act now. */
-  readonly pending: SeatSearch & readonly [Seat];
+  readonly pending: readonly [Seat];
   /** The legal actions of the viewer. */
   readonly legal: readonly DiscardAction[];
 }
@@ -503,7 +503,7 @@ export interface OverView {
   /** The rounds revealed so far, oldest first: the face-up pile. */
   readonly rounds: readonly Round[];
   /** The seats that may act now. */
-  readonly pending: SeatSearch & readonly [];
+  readonly pending: readonly [];
   /** The legal actions of the viewer. */
   readonly legal: readonly [];
   /** How it ended. */
@@ -543,8 +543,19 @@ export interface Round {
   readonly discarded?: Color;
 }
 
-/** Lets a list of seats be searched for any seat, also a spectator's, in any phase. Every array of seats has these methods. */
+/** Searches a list of seats for any seat, also a spectator's, in any phase. Every array of seats has these methods. */
 export interface SeatSearch {
   includes(seat: number, fromIndex?: number): boolean;
   indexOf(seat: number, fromIndex?: number): number;
 }
+
+/**
+ * A View whose lists of seats can be searched for any seat, as in view.pending.includes(view.seat). The two types are
+ * assignable to each other, so declare a variable or parameter with this one; it needs no cast.
+ */
+export type SearchableView = View & (
+  | ChoosingView & { readonly pending: SeatSearch }
+  | LockingView & { readonly pending: SeatSearch }
+  | DiscardingView & { readonly pending: SeatSearch }
+  | OverView & { readonly pending: SeatSearch }
+);

@@ -53,4 +53,5 @@ export namespace core7 {
   export type Viewer = documents.Viewer;
   export type Round = documents.Round;
   export type SeatSearch = documents.SeatSearch;
+  export type SearchableView = documents.SearchableView;
 }

@@ -61,4 +61,5 @@ export namespace president {
   export type Viewer = documents.Viewer;
   export type Top = documents.Top;
   export type SeatSearch = documents.SeatSearch;
+  export type SearchableView = documents.SearchableView;
 }

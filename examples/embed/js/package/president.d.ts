@@ -67,7 +67,7 @@ export interface Result {
   /** The clause that ended it. */
   readonly by: "P21";
   /** The seats in the order of their places in the last round, first to last. */
-  readonly places: SeatSearch & readonly Seat[];
+  readonly places: readonly Seat[];
   /** Roles by seat, from those places. */
   readonly roles: readonly Role[];
   /** Points by seat, over all rounds (P20). */
@@ -111,7 +111,7 @@ export interface Refusal {
   /** An English message for people. The wording may change, so programs should use reason. */
   readonly message: string;
   /** The seats that may act now; -2 is the chance seat, which deals. */
-  readonly pending: SeatSearch & readonly [-2] | SeatSearch & readonly Seat[];
+  readonly pending: readonly [-2] | readonly Seat[];
 }
 
 /**
@@ -524,7 +524,7 @@ export interface RoundEndedObservation {
   /** The number of the round. */
   readonly round: number;
   /** The seats in the order of their places, first to last. */
-  readonly places: SeatSearch & readonly Seat[];
+  readonly places: readonly Seat[];
 }
 
 /** The match is over (P21). */
@@ -565,13 +565,13 @@ export interface DealingView {
   /** What each seat has played in this round, or in the last one until the next deal. */
   readonly shown: readonly (readonly Card[])[];
   /** The seats that have passed in the trick (P9). */
-  readonly passed: SeatSearch & readonly [];
+  readonly passed: readonly [];
   /** The order of ranks is reversed (P13 to P15). */
   readonly reversed: false;
   /** The seats that have taken places in this round, first to last, or in the last one until the next deal. */
-  readonly places: SeatSearch & readonly Seat[];
+  readonly places: readonly Seat[];
   /** The seats in the order of their places in the round before that; none in the first. */
-  readonly previous: SeatSearch & readonly Seat[];
+  readonly previous: readonly Seat[];
   /** Roles by seat, from the last round that ended (P19); none in the first round. */
   readonly roles: readonly (Role | "none")[];
   /** Points by seat, over the rounds that have ended (P20). */
@@ -583,7 +583,7 @@ export interface DealingView {
   /** The cards that the viewer got in it (P26). */
   readonly got: readonly Card[];
   /** The seats that may act now; -2 is the chance seat, which deals. */
-  readonly pending: SeatSearch & readonly [-2];
+  readonly pending: readonly [-2];
   /** The viewer's legal actions. Actions that differ only in suit appear once. */
   readonly legal: readonly [];
 }
@@ -610,13 +610,13 @@ export interface ReturningView {
   /** What each seat has played in this round, or in the last one until the next deal. */
   readonly shown: readonly (readonly Card[])[];
   /** The seats that have passed in the trick (P9). */
-  readonly passed: SeatSearch & readonly [];
+  readonly passed: readonly [];
   /** The order of ranks is reversed (P13 to P15). */
   readonly reversed: false;
   /** The seats that have taken places in this round, first to last, or in the last one until the next deal. */
-  readonly places: SeatSearch & readonly [];
+  readonly places: readonly [];
   /** The seats in the order of their places in the round before that; none in the first. */
-  readonly previous: SeatSearch & readonly Seat[];
+  readonly previous: readonly Seat[];
   /** Roles by seat, from the last round that ended (P19); none in the first round. */
   readonly roles: readonly (Role | "none")[];
   /** Points by seat, over the rounds that have ended (P20). */
@@ -628,7 +628,7 @@ export interface ReturningView {
   /** The cards that the viewer got in it (P26). */
   readonly got: readonly Card[];
   /** The seats that may act now; -2 is the chance seat, which deals. */
-  readonly pending: SeatSearch & readonly Seat[];
+  readonly pending: readonly Seat[];
   /** The viewer's legal actions. Actions that differ only in suit appear once. */
   readonly legal: readonly ReturnAction[];
 }
@@ -655,13 +655,13 @@ export interface PlayingView {
   /** What each seat has played in this round, or in the last one until the next deal. */
   readonly shown: readonly (readonly Card[])[];
   /** The seats that have passed in the trick (P9). */
-  readonly passed: SeatSearch & readonly Seat[];
+  readonly passed: readonly Seat[];
   /** The order of ranks is reversed (P13 to P15). */
   readonly reversed: boolean;
   /** The seats that have taken places in this round, first to last, or in the last one until the next deal. */
-  readonly places: SeatSearch & readonly Seat[];
+  readonly places: readonly Seat[];
   /** The seats in the order of their places in the round before that; none in the first. */
-  readonly previous: SeatSearch & readonly Seat[];
+  readonly previous: readonly Seat[];
   /** Roles by seat, from the last round that ended (P19); none in the first round. */
   readonly roles: readonly (Role | "none")[];
   /** Points by seat, over the rounds that have ended (P20). */
@@ -673,7 +673,7 @@ export interface PlayingView {
   /** The cards that the viewer got in it (P26). */
   readonly got: readonly Card[];
   /** The seats that may act now; -2 is the chance seat, which deals. */
-  readonly pending: SeatSearch & readonly [Seat];
+  readonly pending: readonly [Seat];
   /** The viewer's legal actions. Actions that differ only in suit appear once. */
   readonly legal: readonly (PlayAction | PassAction)[];
   /** The set of cards to beat; omitted when a trick is to be led. */
@@ -683,7 +683,7 @@ export interface PlayingView {
   /** The seat skipped because the last set equals the one before it (H3). */
   readonly skipped?: Seat;
   /** The seats penalized for going out, last place first (H5). */
-  readonly worst?: SeatSearch & readonly Seat[];
+  readonly worst?: readonly Seat[];
 }
 
 /** The match has ended (P21). */
@@ -708,13 +708,13 @@ export interface OverView {
   /** What each seat has played in this round, or in the last one until the next deal. */
   readonly shown: readonly (readonly Card[])[];
   /** The seats that have passed in the trick (P9). */
-  readonly passed: SeatSearch & readonly [];
+  readonly passed: readonly [];
   /** The order of ranks is reversed (P13 to P15). */
   readonly reversed: false;
   /** The seats that have taken places in this round, first to last, or in the last one until the next deal. */
-  readonly places: SeatSearch & readonly Seat[];
+  readonly places: readonly Seat[];
   /** The seats in the order of their places in the round before that; none in the first. */
-  readonly previous: SeatSearch & readonly Seat[];
+  readonly previous: readonly Seat[];
   /** Roles by seat, from the last round that ended (P19); none in the first round. */
   readonly roles: readonly (Role | "none")[];
   /** Points by seat, over the rounds that have ended (P20). */
@@ -726,7 +726,7 @@ export interface OverView {
   /** The cards that the viewer got in it (P26). */
   readonly got: readonly Card[];
   /** The seats that may act now; -2 is the chance seat, which deals. */
-  readonly pending: SeatSearch & readonly [];
+  readonly pending: readonly [];
   /** The viewer's legal actions. Actions that differ only in suit appear once. */
   readonly legal: readonly [];
   /** How it ended. */
@@ -764,8 +764,19 @@ export interface Top {
   readonly cards: readonly Card[];
 }
 
-/** Lets a list of seats be searched for any seat, also a spectator's, in any phase. Every array of seats has these methods. */
+/** Searches a list of seats for any seat, also a spectator's, in any phase. Every array of seats has these methods. */
 export interface SeatSearch {
   includes(seat: number, fromIndex?: number): boolean;
   indexOf(seat: number, fromIndex?: number): number;
 }
+
+/**
+ * A View whose lists of seats can be searched for any seat, as in view.pending.includes(view.seat). The two types are
+ * assignable to each other, so declare a variable or parameter with this one; it needs no cast.
+ */
+export type SearchableView = View & (
+  | DealingView & { readonly passed: SeatSearch; readonly places: SeatSearch; readonly previous: SeatSearch; readonly pending: SeatSearch }
+  | ReturningView & { readonly passed: SeatSearch; readonly places: SeatSearch; readonly previous: SeatSearch; readonly pending: SeatSearch }
+  | PlayingView & { readonly passed: SeatSearch; readonly places: SeatSearch; readonly previous: SeatSearch; readonly pending: SeatSearch; readonly worst?: SeatSearch }
+  | OverView & { readonly passed: SeatSearch; readonly places: SeatSearch; readonly previous: SeatSearch; readonly pending: SeatSearch; readonly result: { readonly places: SeatSearch } }
+);

@@ -64,3 +64,12 @@ export function read(view: president.View, name: (seat: president.Seat) => strin
 type DeepReadonly<T> = T extends (...args: never[]) => unknown ? T : { readonly [K in keyof T]: DeepReadonly<T[K]> };
 
 export const thaw = (view: DeepReadonly<president.View>): president.View => view;
+
+// These need each list to be a plain array or tuple, not an intersection.
+
+type Frozen<T> = { readonly [K in keyof T]: Frozen<T[K]> };
+type Mutable<T> = { -readonly [K in keyof T]: Mutable<T[K]> };
+
+export const names = (view: Frozen<president.View>): string[] => view.previous.map((seat) => `seat ${seat}`);
+export const addPass = (view: Mutable<president.PlayingView>): number => view.passed.push(view.turn);
+export const clone = (view: president.PlayingView): president.PlayingView => ({ ...view, pending: [...view.pending] });
