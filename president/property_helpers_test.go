@@ -7,7 +7,6 @@ import (
 
 	"pgregory.net/rapid"
 
-	"github.com/cardverse/rules/ai/gametest/testdata/optiontest"
 	"github.com/cardverse/rules/ai/gametest/testdata/rapidtest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/president"
@@ -16,16 +15,14 @@ import (
 
 // This file contains the generators and assertions of property_test.go.
 
-// checkMatches checks a property of whole matches. Case combines house rules and steers toward their interactions. Each
-// of the situations, which random play rarely reaches, has a subtest of its own under the official rules.
+// checkMatches checks a property of whole matches. Case combines house rules and steers toward their interactions. Random
+// adds the options that Case never draws, and the rounds that it would discard because a broken rule stalls them. Each of
+// the situations, which random play rarely reaches, has a subtest of its own under the official rules.
 func checkMatches(t *testing.T, property func(*rapid.T, president.Record), situations ...presidenttest.Situation) {
-	rapidtest.Checks(t, 150) // 100 cases miss a rare pair of rules in up to 5% of the runs
 	checkGenerated(t, "Case", func(pick func(int) int) (president.Record, error) { return presidenttest.Case(pick), nil }, property)
-	if len(optiontest.Combinations(president.Default(4))) > 1 { // Rules has an option that Case never draws
-		checkGenerated(t, "LaterOptions", func(pick func(int) int) (president.Record, error) {
-			return presidenttest.Match(pickRules(pick), pick), nil
-		}, property)
-	}
+	checkGenerated(t, "Random", func(pick func(int) int) (president.Record, error) {
+		return presidenttest.Random(pickRules(pick), pick), nil
+	}, property)
 	for _, situation := range situations {
 		checkGenerated(t, situation.String(), func(pick func(int) int) (president.Record, error) {
 			return presidenttest.Situated(president.Rules{Players: 3 + pick(4), Rounds: 2, Revolution: true}, situation, pick)

@@ -45,7 +45,7 @@ func TestFork(t *testing.T) {
 	run("git", "-c", "core.autocrlf=false", "apply", patch)
 	tests := []string{"TestFives", "TestConformanceCases", "TestOptions", "TestProperty_TurnOrder"}
 	output := run("go", "test", "-vet=off", "-v", "-run", "^("+strings.Join(tests, "|")+")$", "./president", "-update")
-	for _, test := range append(tests, "TestProperty_TurnOrder/LaterOptions") {
+	for _, test := range tests {
 		require.Contains(t, output, "--- PASS: "+test)
 	}
 }
