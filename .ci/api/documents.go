@@ -12,7 +12,7 @@ import (
 // documents lists the server's routes and the fields and values of all JSON documents. Each name starts with its
 // source: "server" for openapi.json, or the name of a JSON Schema.
 func documents(root string) ([]string, error) {
-	paths, err := filepath.Glob(filepath.Join(root, npmPackage, "*.schema.json"))
+	paths, err := filepath.Glob(filepath.Join(root, npmPackage, "[^.]*.schema.json"))
 	if err != nil {
 		return nil, err
 	}

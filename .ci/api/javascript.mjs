@@ -104,7 +104,7 @@ for (const [path, target] of Object.entries(manifest.exports)) {
     console.log(`${manifest.name} ${path}: entry point for ${condition}`);
   }
 }
-for (const name of readdirSync(directory).filter((name) => name.endsWith(".d.ts"))) {
+for (const name of readdirSync(directory).filter((name) => name.endsWith(".d.ts") && !name.startsWith("."))) {
   const source = readFileSync(join(directory, name), "utf8");
   printExports(name.replace(".d.ts", ""), ts.createSourceFile(name, source, ts.ScriptTarget.Latest, true));
 }

@@ -98,7 +98,7 @@ func run(root, version string, only []string, out io.Writer) error {
 
 // read returns all lines of a kind that were released.
 func read(root, kind string) ([]string, error) {
-	files, err := filepath.Glob(filepath.Join(root, ".ci/api/*."+kind+".txt"))
+	files, err := filepath.Glob(filepath.Join(root, ".ci/api/[^.]*."+kind+".txt"))
 	var list []string
 	for _, file := range files {
 		data, err := os.ReadFile(file)

@@ -79,7 +79,7 @@ def layout_facts(path: Path) -> Iterator[str]:
 def package_facts(package: Path) -> Iterator[str]:
     """Yield the facts of all public modules."""
     yield from layout_facts(package / "shapes.json")
-    for path in package.glob("*.py"):
+    for path in package.glob("[!.]*.py"):
         if is_public(path.stem):
             name = f"{package.name}.{path.stem}".removesuffix(".__init__")
             yield from module_facts(name, ast.parse(path.read_bytes()))

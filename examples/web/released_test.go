@@ -19,7 +19,7 @@ import (
 // player, and the match goes on where it stood.
 func TestReleased(t *testing.T) {
 	t.Parallel()
-	files, err := filepath.Glob("testdata/released/v1/*.json")
+	files, err := filepath.Glob("testdata/released/v1/[^.]*.json")
 	require.NoError(t, err)
 	require.NotEmpty(t, files)
 	for _, file := range files {

@@ -160,7 +160,7 @@ func TestPackage(t *testing.T) {
 func project(t *testing.T) string {
 	dir := t.TempDir()
 	require.NoError(t, build.Package(filepath.Join(dir, "cardverse-rules.tgz"), ""))
-	files, err := filepath.Glob("test/*.*")
+	files, err := filepath.Glob("test/[^.]*.*")
 	require.NoError(t, err)
 	for _, path := range files {
 		data, err := os.ReadFile(path)

@@ -49,7 +49,7 @@ func Package(out, game string) error {
 		err,
 		bundle(filepath.Join(js, "src"), exec, out, id),
 		bundlePlain(filepath.Join(js, "src"), filepath.Join(cards, "../examples/port"), out),
-		copyFiles(out, filepath.Join(js, "package"), "*.json", "*.md", "*.d.ts"),
+		copyFiles(out, filepath.Join(js, "package"), "[^.]*.json", "[^.]*.md", "[^.]*.d.ts"),
 		copyFiles(out, filepath.Join(js, "../python/licenses"), "LICENSE*"),
 		compile(filepath.Join(out, "engine.wasm"), game, version, id),
 	)
@@ -59,7 +59,7 @@ func Package(out, game string) error {
 func buildID(exec string, dirs ...string) (string, error) {
 	text, err := os.ReadFile(exec)
 	for _, dir := range dirs {
-		names, _ := fs.Glob(os.DirFS(dir), "*.ts")
+		names, _ := fs.Glob(os.DirFS(dir), "[^.]*.ts")
 		for _, name := range names {
 			more, fault := os.ReadFile(filepath.Join(dir, name))
 			text, err = append(text, more...), errors.Join(err, fault)
