@@ -36,7 +36,7 @@ function spoken(words: Words, cards: readonly Color[]): string {
 
 function seat(s: Sight<View>, n: number): Child {
   const { view, words, names } = s;
-  const turn = view.pending.includes(n);
+  const turn = view.pending.some((seat) => seat === n);
   const state = turn ? (s.hands && n === view.seat ? words.yours : words.thinks) : view.phase === "choosing" && view.chosen[n] ? words.chosen : view.locked[n] ? words.locked : "";
   return h("li", { key: `seat ${n}`, id: `seat-${n}`, class: `seat${turn ? " turn" : ""}` },
     h("span", { class: "name" }, portrait(n, s.seats?.[n], names[n]), names[n]),
