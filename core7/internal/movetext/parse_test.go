@@ -42,6 +42,7 @@ func TestHeuristics(t *testing.T) {
 		{"readCards", "red x6", "RRRRRR"},
 		{"isPlainText", "6 x red", "RXXXXXX | RRRRRR"},
 		{"isPlainWord", "six x red", "RRRRRR"},
+		{"isPlainWord", "6 x silver", "XXXXXX"},
 		{"appendPairings", "red 2 green 2 blue 2 gray", "RGGBBXX | RRGGBBX"},
 		{"stylesThatMayTrail", "3 red green 2 blue gray", "RRRGBBX"},
 		{"followsColor", "red 2green", "RGG"},

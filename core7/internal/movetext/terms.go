@@ -100,6 +100,9 @@ func isSmiley(word string) bool { return word[0] == ':' && word != ":" && shortc
 
 // isPlainWord reports whether the word of a token is like those of "6 red", rather than "six" or "6red".
 func isPlainWord(word string, t token) bool {
+	if t.isAlias {
+		return false
+	}
 	if t.isCount {
 		return leadingDigits(word) == word
 	}

@@ -16,6 +16,7 @@ type meaning struct {
 	isTimes  bool
 	isEmoji  bool // or a shortcode
 	isLetter bool
+	isAlias  bool // an English color that v1.3 did not read, so its texts need no reading for compatibility
 }
 
 // One card of each color.
@@ -34,7 +35,7 @@ var names = map[string]meaning{
 	"green": {cards: green}, "greens": {cards: green},
 	"blue": {cards: blue}, "blues": {cards: blue},
 	"gray": {cards: gray}, "grays": {cards: gray}, "grey": {cards: gray}, "greys": {cards: gray},
-	"silver": {cards: gray}, "silvers": {cards: gray}, // the original game's later name for gray
+	"silver": {cards: gray, isAlias: true}, "silvers": {cards: gray, isAlias: true}, // the original game's later name for gray
 	// There are no gray circles or squares. The colon restricts these names to shortcodes, such as :white_circle:.
 	":white": {cards: gray}, ":black": {cards: gray},
 
