@@ -32,13 +32,15 @@ var moreImports = map[string][]string{
 
 	"game/json.go": {"encoding/xml", "fmt"},
 	"redact.go":    {"encoding/xml", "fmt", "io"},
-	"gostring.go":  {"fmt"},
 	"sql.go":       {"database/sql/driver"},
 	"log.go":       {"fmt", "log/slog"},
 
 	"encoding.go": {modulePath + "/cards/wire", "encoding/xml", "fmt"},
 	"binary.go":   {modulePath + "/cards/compact"},
 	"archive.go":  {modulePath + "/cards/archive", modulePath + "/cards/wire", "io"},
+
+	"core7/gostring.go":     {"fmt"},
+	"president/gostring.go": {"fmt"},
 
 	"core7/move.go":     {modulePath + "/core7/internal/movetext"},
 	"president/move.go": {modulePath + "/president/internal/movetext"},
