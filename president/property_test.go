@@ -15,7 +15,7 @@ import (
 )
 
 // The TestProperty tests state the invariants of the game. They use only the public API, and compute what they expect
-// from the rules in README.md. Run them with
+// from the rules in README.md, with the functions in property_oracles_test.go. Run them with
 //
 //	go test -run TestProperty ./president
 
@@ -33,45 +33,6 @@ func TestProperty_CardConservation(t *testing.T) {
 			want.compare(t, step.after)
 		}
 	}, presidenttest.TiesAmongBest, presidenttest.GiftsComeBack, presidenttest.OutOnFour)
-}
-
-// layout contains the places where a card can be. A round starts with the whole deck undealt and then only moves cards,
-// so a layout that follows the events has each card exactly once.
-type layout struct {
-	Undealt       cards.Set
-	Hands, Played [president.MaxPlayers]cards.Set
-}
-
-// apply moves the cards that an event names.
-func (l *layout) apply(t *rapid.T, event president.Event) {
-	seat, set := event.Seat(), event.Cards()
-	move := func(from, to *cards.Set) {
-		expect(t, 0, set&^*from, "the cards of the event", event.Kind(), "that are elsewhere")
-		*from &^= set
-		*to |= set
-	}
-	switch event.Kind() {
-	case president.Dealt:
-		if seat == 0 {
-			*l = layout{Undealt: cards.Deck}
-		}
-		move(&l.Undealt, &l.Hands[seat])
-	case president.Gave, president.Returned:
-		require.NotEqual(t, cards.Nobody, event.To(), "%v has no receiver", event)
-		move(&l.Hands[seat], &l.Hands[event.To()])
-	case president.Played:
-		move(&l.Hands[seat], &l.Played[seat])
-	case president.Began:
-		require.Zero(t, l.Undealt, "play begins with undealt cards")
-	}
-}
-
-// compare checks that a state has every card in the same place.
-func (l *layout) compare(t *rapid.T, s president.State) {
-	for seat := range cards.Seat(president.MaxPlayers) {
-		expect(t, l.Hands[seat], s.Hand(seat), "the hand of seat", seat)
-		expect(t, l.Played[seat], s.Shown(seat), "the played cards of seat", seat)
-	}
 }
 
 // A match has 3 to 6 players (P1) and 1 to 1000 rounds (P21). The default is one round with revolution (P16), in which the
@@ -160,26 +121,6 @@ func TestProperty_Exchange(t *testing.T) {
 	}, presidenttest.TiesAmongBest, presidenttest.ReversedExchange)
 }
 
-// giftsAfter returns the gifts that follow a deal, given the places of the previous round.
-func giftsAfter(rules president.Rules, previous president.Places, dealt []cards.Set) (gifts []president.Observation) {
-	sizes := []int{2, 1} // for the first place and the second
-	switch {
-	case previous.Len() == 0, rules.Exchange == president.ExchangeNone:
-		sizes = nil
-	case rules.Exchange == president.ExchangeOne:
-		sizes = []int{1}
-	case rules.Players == 3:
-		sizes = []int{2}
-	}
-	for i, size := range sizes {
-		giver := previous.At(rules.Players - i)
-		sorted := slices.Collect(dealt[giver].All())
-		best := cards.SetOf(sorted[len(sorted)-size:]...)
-		gifts = append(gifts, president.Observation{Kind: president.Gave, Seat: giver, To: previous.At(1 + i), Cards: best, Count: size})
-	}
-	return gifts
-}
-
 // Seat 0 leads the first round (P4), unless the 3 of clubs does (H1). Rules.Leader selects who leads later rounds (P5).
 func TestProperty_FirstLeader(t *testing.T) {
 	checkManyRounds(t, func(t *rapid.T, record president.Record) {
@@ -234,46 +175,6 @@ func TestProperty_TurnOrder(t *testing.T) {
 	}, presidenttest.TrickEndsOnPlay)
 }
 
-// trick is the part of a trick that determines the turn.
-type trick struct {
-	rank           cards.Rank // of the last set
-	owner, skipped cards.Seat
-	passed         cards.Seats
-}
-
-func (k *trick) clear() { *k = trick{owner: cards.Nobody, skipped: cards.Nobody} }
-
-// play records a set that led to the state s.
-func (k *trick) play(s president.State, seat cards.Seat, rank cards.Rank) {
-	skips := s.Rules().Equal == president.EqualSkips && rank == k.rank // H3
-	k.rank, k.owner, k.skipped = rank, seat, cards.Nobody
-	if s.Rules().Reenter { // H2
-		k.passed = 0
-	}
-	if skips {
-		k.skipped = k.nextEligible(s, seat)
-	}
-}
-
-// nextEligible returns the first seat after the given one that may follow, or cards.Nobody.
-func (k *trick) nextEligible(s president.State, after cards.Seat) cards.Seat {
-	if s.Rules().Enders.Has(k.rank) { // H4
-		return cards.Nobody
-	}
-	return firstWithCards(s, after+1, k.passed.With(k.owner).With(k.skipped))
-}
-
-// firstWithCards returns the first seat from the given one on that has cards and is not excluded, or cards.Nobody.
-func firstWithCards(s president.State, from cards.Seat, excluded cards.Seats) cards.Seat {
-	players := cards.Seat(s.Rules().Players)
-	for i := range players {
-		if seat := (from + i) % players; s.Hand(seat) != 0 && !excluded.Has(seat) {
-			return seat
-		}
-	}
-	return cards.Nobody
-}
-
 // A set may follow exactly if it beats the previous one in the current order (P8), or equals it under H3.
 func TestProperty_FollowingSetBeatsPrevious(t *testing.T) {
 	checkMatches(t, func(t *rapid.T, record president.Record) {
@@ -294,20 +195,6 @@ func TestProperty_FollowingSetBeatsPrevious(t *testing.T) {
 			}
 		}
 	}, presidenttest.Revolution, presidenttest.CounterRevolution)
-}
-
-// mayFollow reports whether set may be played on previous, under the rules and the order of s.
-func mayFollow(s president.State, previous, set cards.Set) bool {
-	rank, previousRank := set.Lowest().Rank(), previous.Lowest().Rank() // ranks are numbered in the normal order (P6)
-	switch {
-	case set.Len() != previous.Len(), set != set.OfRank(rank):
-		return false
-	case rank == previousRank:
-		return s.Rules().Equal != president.EqualNever
-	case s.Reversed():
-		return rank < previousRank
-	}
-	return rank > previousRank
 }
 
 // The order is reversed exactly if revolution is on and an odd number of fours were played in this round (P13 to P16).
@@ -356,15 +243,6 @@ func TestProperty_PlacesArePermutation(t *testing.T) {
 			expectList(t, places, bySeat(players, step.after.Places().Of), "the places by seat")
 		}
 	}, presidenttest.OutOnFour, presidenttest.TrickEndsOnPlay)
-}
-
-// isPenalized reports whether going out with a set in state s costs the worst place (H5).
-func isPenalized(s president.State, set cards.Set) bool {
-	rank, highest := set.Lowest().Rank(), cards.Two
-	if s.Reversed() {
-		highest = cards.Three
-	}
-	return s.Rules().Penalty && (rank == highest || s.Rules().Enders.Has(rank))
 }
 
 // Each seat has the role of its place in the last completed round (P19).
@@ -425,16 +303,6 @@ func TestProperty_PointsAndStandings(t *testing.T) {
 	})
 }
 
-// standingsOf returns the position of each total in the ranking, where equal totals take the first of their positions.
-func standingsOf(points []int) (standings []int) {
-	ranking := slices.Sorted(slices.Values(points))
-	slices.Reverse(ranking)
-	for _, total := range points {
-		standings = append(standings, slices.Index(ranking, total)+1)
-	}
-	return standings
-}
-
 // Every view shows the public facts (P27).
 func TestProperty_ViewsShowPublicFacts(t *testing.T) {
 	checkMatches(t, func(t *rapid.T, record president.Record) {
@@ -473,28 +341,6 @@ func TestProperty_ViewsHideOtherHands(t *testing.T) {
 			expect(t, view, view.Sample(pick).View(viewer), "with other hidden cards, the view of seat", viewer)
 		}
 	}, presidenttest.GiftsComeBack)
-}
-
-// mayKnow returns the private facts of a viewer, given the events of this round's exchange.
-func mayKnow(s president.State, viewer cards.Seat, exchanged []president.Event) privateFacts {
-	facts := privateFacts{Hand: s.Hand(viewer), Partner: cards.Nobody, Unseen: cards.Deck}
-	for _, event := range exchanged {
-		switch viewer {
-		case event.Seat():
-			facts.Gave, facts.Partner = event.Cards(), event.To()
-		case event.To():
-			facts.Got, facts.Partner = event.Cards(), event.Seat()
-		}
-	}
-	located := facts.Hand | facts.Gave
-	if s.Round() == 1 && s.Phase() == president.Playing && s.Rules().Opener == president.OpenerThree {
-		located = located.With(threeOfClubs)
-	}
-	for seat := range cards.Seat(president.MaxPlayers) {
-		facts.Known[seat] = located & s.Hand(seat)
-		facts.Unseen &^= located | s.Shown(seat)
-	}
-	return facts
 }
 
 // Only the seats that give or get the cards of a deal or an exchange observe them, also in a transcript after the match
