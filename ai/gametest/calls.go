@@ -58,11 +58,11 @@ const maxCalls = 20_000
 // than Unmarshal methods are called. Use [Uncalled] to find omissions.
 func Calls(t T, extra []any, values ...any) {
 	t.Helper()
-	extra = slices.Concat(extra, edgeCases)
+	pool := argumentPool{values: slices.Concat(extra, edgeCases), byType: map[reflect.Type][]reflect.Value{}}
 	for _, value := range values {
 		v := reflect.ValueOf(value)
 		if v.Kind() == reflect.Func && !v.IsNil() {
-			callWithCombinations(t, extra, nameOfValue(v), func() reflect.Value { return v })
+			callWithCombinations(t, pool, nameOfValue(v), func() reflect.Value { return v })
 		}
 		receiver := func() reflect.Value { return v }
 		if v.Kind() != reflect.Pointer {
@@ -80,27 +80,44 @@ func Calls(t T, extra []any, values ...any) {
 					continue
 				}
 			}
-			callWithCombinations(t, extra, fmt.Sprintf("%v.%s", kind, name), func() reflect.Value { return receiver().Method(i) })
+			callWithCombinations(t, pool, fmt.Sprintf("%v.%s", kind, name), func() reflect.Value { return receiver().Method(i) })
 		}
 	}
 }
 
+// argumentPool contains the arguments that Calls may pass.
+type argumentPool struct {
+	values []any
+	byType map[reflect.Type][]reflect.Value // a cache, because thousands of receivers have the same methods
+}
+
+// assignableTo returns the arguments for a parameter of the given type.
+func (p argumentPool) assignableTo(parameter reflect.Type) []reflect.Value {
+	args, cached := p.byType[parameter]
+	if cached {
+		return args
+	}
+	acceptsNil := parameter.Kind() == reflect.Interface && parameter != reflect.TypeFor[fmt.State]() // fmt never passes nil
+	for _, x := range p.values {
+		switch {
+		case x == nil && acceptsNil:
+			args = append(args, reflect.Zero(parameter))
+		case x != nil && reflect.TypeOf(x).AssignableTo(parameter):
+			args = append(args, reflect.ValueOf(x))
+		}
+	}
+	p.byType[parameter] = args
+	return args
+}
+
 // callWithCombinations calls a function with combinations of the available arguments. It obtains the function again for
 // each call, so that a method always gets an unmodified receiver.
-func callWithCombinations(t T, extra []any, name string, function func() reflect.Value) {
+func callWithCombinations(t T, pool argumentPool, name string, function func() reflect.Value) {
 	t.Helper()
 	kind, total := function().Type(), 1
 	choices, args := make([][]reflect.Value, kind.NumIn()), make([]reflect.Value, kind.NumIn())
 	for i := range choices {
-		for _, x := range extra {
-			if x == nil {
-				if kind.In(i).Kind() == reflect.Interface && kind.In(i) != reflect.TypeFor[fmt.State]() { // fmt never passes nil
-					choices[i] = append(choices[i], reflect.Zero(kind.In(i)))
-				}
-			} else if arg := reflect.ValueOf(x); arg.Type().AssignableTo(kind.In(i)) {
-				choices[i] = append(choices[i], arg)
-			}
-		}
+		choices[i] = pool.assignableTo(kind.In(i))
 		if len(choices[i]) == 0 {
 			t.Fatalf("no arguments for %s: add a %v to extra", name, kind.In(i))
 			return
