@@ -53,6 +53,9 @@ func sampleInputs(t testing.TB) map[string][]string {
 
 func TestNearMisses(t *testing.T) {
 	for name, texts := range sampleInputs(t) {
+		if testing.Short() { // the time is quadratic in the length
+			texts = slices.DeleteFunc(texts, func(text string) bool { return len(text) > 200 })
+		}
 		readers.NearMisses(t, name, texts...)
 	}
 }
