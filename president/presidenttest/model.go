@@ -190,16 +190,16 @@ func (m *Model) Legal(seat cards.Seat) []president.Action {
 	case len(m.owing) > 0: // P24: until both have chosen, nobody can play
 		if slices.Contains(m.owing, seat) {
 			for _, set := range combinations(m.hands[seat], m.returnSize(seat)) { // P24: any cards of the hand
-				list = append(list, president.Return(seat, cards.SetOf(set...)))
+				list = append(list, president.Return(seat, set))
 			}
 		}
 	case m.turn != seat: // P8
 	default:
-		for size := 1; size <= 4; size++ {
+		for _, size := range m.setSizes() {
 			for _, rank := range ranks {
 				for _, set := range m.setsOf(seat, rank, size) {
-					if m.beats(set) {
-						list = append(list, president.Play(seat, cards.SetOf(set...)))
+					if m.beats(set, rank) {
+						list = append(list, president.Play(seat, set))
 					}
 				}
 			}
@@ -230,8 +230,16 @@ func (m *Model) Plays(seat cards.Seat) []president.Action {
 	return list
 }
 
+// setSizes lists the sizes that the next set may have.
+func (m *Model) setSizes() []int {
+	if top := m.top().set; len(top) > 0 {
+		return []int{len(top)} // P8: the same size
+	}
+	return []int{1, 2, 3, 4} // P7
+}
+
 // setsOf lists the sets of the given rank and size in a seat's hand (P7).
-func (m *Model) setsOf(seat cards.Seat, rank cards.Rank, size int) [][]cards.Card {
+func (m *Model) setsOf(seat cards.Seat, rank cards.Rank, size int) []cards.Set {
 	var descending []cards.Card // the cards of the rank, best first
 	for _, card := range slices.Backward(m.hands[seat]) {
 		if card.Rank() == rank {
@@ -244,40 +252,37 @@ func (m *Model) setsOf(seat cards.Seat, rank cards.Rank, size int) [][]cards.Car
 }
 
 // combinations lists the n-card combinations of list, in lexicographic order.
-func combinations(list []cards.Card, n int) [][]cards.Card {
+func combinations(list []cards.Card, n int) []cards.Set {
 	if n == 0 {
-		return [][]cards.Card{nil}
+		return []cards.Set{cards.SetOf()}
 	}
 	if len(list) < n {
 		return nil
 	}
-	var found [][]cards.Card
+	var found []cards.Set
 	for i, card := range list {
 		for _, rest := range combinations(list[i+1:], n-1) {
-			found = append(found, slices.Concat([]cards.Card{card}, rest))
+			found = append(found, rest.With(card))
 		}
 	}
 	return found
 }
 
-// beats reports whether cards of one rank can be played now.
-func (m *Model) beats(set []cards.Card) bool {
+// beats reports whether a set of the given rank and an allowed size can be played now.
+func (m *Model) beats(set cards.Set, rank cards.Rank) bool {
 	top := m.top().set
 	if len(top) == 0 {
 		first := m.round == 1 && len(slices.Concat(m.shown...)) == 0
 		if first && m.rules.Opener == president.OpenerThree {
-			return slices.Contains(set, threeOfClubs) // H1
+			return set.Has(threeOfClubs) // H1
 		}
-		return true // P7: the leader plays any rank, and one to four cards
+		return true // P7: the leader plays any rank
 	}
-	if len(set) != len(top) { // P8: the same size
-		return false
-	}
-	if set[0].Rank() == top[0].Rank() { // P8: equal never beats
+	if rank == top[0].Rank() { // P8: equal never beats
 		return m.rules.Equal != president.EqualNever // H3
 	}
 	order := m.order()
-	return slices.Index(order, set[0].Rank()) > slices.Index(order, top[0].Rank()) // P8: higher in the current rank order
+	return slices.Index(order, rank) > slices.Index(order, top[0].Rank()) // P8: higher in the current rank order
 }
 
 var threeOfClubs = cards.CardOf(cards.Three, cards.Clubs)
