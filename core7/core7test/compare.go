@@ -49,6 +49,7 @@ type Comparison struct {
 	// minimized, a position in any phase. For one that the engine cannot load, return the zero Engine.
 	Start func(core7.State) Engine
 	// FromBeginning makes Start get only states before hands are chosen, so that it needs nothing but their Rules.
+	// A difference at the end of the match then keeps that whole match.
 	FromBeginning bool
 	// Rules, if set, replaces generated rules with ones that the engine supports. It must return those unchanged.
 	// Generated rules never have FewerGrays; to test that option, set it here.

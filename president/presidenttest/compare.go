@@ -55,6 +55,7 @@ type Comparison struct {
 	// zero Engine.
 	Start func(president.State) Engine
 	// FromBeginning makes Start get only states before the first deal, so that it needs nothing but their Rules.
+	// A difference at the end of a round then keeps that whole round.
 	FromBeginning bool
 	// Rules, if set, replaces generated rules with similar ones that the engine supports. It must return those unchanged.
 	Rules func(president.Rules) president.Rules
