@@ -3,9 +3,11 @@ package core7_test
 import (
 	"fmt"
 	"iter"
+	"math/rand/v2"
 	"slices"
 	"testing"
 
+	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
 	"github.com/cardverse/rules/ai/gametest/testdata/rapidtest"
@@ -18,21 +20,68 @@ import (
 
 // These properties are also fuzz targets.
 
-func FuzzEventsMatchStateChanges(f *testing.F) { fuzzMatches(f, eventsMatchStateChanges) }
+func FuzzEventsMatchStateChanges(f *testing.F) { fuzzMatches(f, eventsRebuildState) }
 func FuzzViewsMatchState(f *testing.F)         { fuzzMatches(f, viewsMatchState) }
 
 func fuzzMatches(f *testing.F, property func(*rapid.T, core7.Record)) {
 	rapidtest.Fuzz(f, rapid.MakeFuzz(func(t *rapid.T) { property(t, drawMatch(t)) }))
 }
 
+// endingClauses are the clauses that can decide a match.
+var endingClauses = []core7.Clause{core7.C10, core7.C11, core7.C13, core7.C14, core7.C15, core7.C16}
+
 // checkMatches checks a property of whole matches. Random play rarely reaches a tiebreak, so each ending has a subtest
-// of its own, under all options. Case adds the endings in which two clauses apply at once.
+// of its own, under all options. Case adds the endings in which two clauses apply at once. Both steer by the engine, and so
+// would avoid the matches that a broken rule stalls; the model's matches include those.
 func checkMatches(t *testing.T, property func(*rapid.T, core7.Record)) {
+	checkGenerated(t, "Model", modelMatch, property)
 	checkGenerated(t, "Case", func(pick func(int) int) (core7.Record, error) { return core7test.Case(pick), nil }, property)
-	for _, clause := range []core7.Clause{core7.C10, core7.C11, core7.C13, core7.C14, core7.C15, core7.C16} {
+	for _, clause := range endingClauses {
 		checkGenerated(t, clause.String(), func(pick func(int) int) (core7.Record, error) {
 			return ending(pickRules(pick), clause, pick)
 		}, property)
+	}
+}
+
+// modelMatch plays a match on the reference model, without the engine. It favors ties, which lead to the tiebreaks.
+func modelMatch(pick func(int) int) (core7.Record, error) {
+	record := core7.Record{Tags: core7.Tags{Finished: true}, Rules: pickRules(pick)}
+	model, err := core7test.NewModel(record.Rules)
+	if err != nil {
+		return record, err
+	}
+	tiePercent := pick(101)
+	var previous core7.Action
+	isDecisive := func(a core7.Action) bool {
+		return winnerByColor(record.Rules, [2]core7.Color{previous.Color(), a.Color()}) != cards.Nobody
+	}
+	for range record.Rules.MaxActions() + 1 { // the bound ends the match even if the model has a bug
+		legal := slices.Concat(model.Legal(0), model.Legal(1))
+		if len(legal) == 0 {
+			break
+		}
+		reveals := isLock(legal[0]) && len(model.Legal(previous.Seat())) == 0
+		if ties := slices.DeleteFunc(slices.Clone(legal), isDecisive); reveals && len(ties) > 0 && pick(100) < tiePercent {
+			legal = ties
+		}
+		previous = legal[pick(len(legal))]
+		model.Apply(previous)
+		record.Actions = append(record.Actions, previous)
+	}
+	return record, nil
+}
+
+// Each ending is frequent enough to be expected twice in rapid's 100 cases.
+func TestModelMatch_CoversEveryEnding(t *testing.T) {
+	pick, counts := rand.New(rand.NewPCG(1, 2)).IntN, map[core7.Clause]int{}
+	for range 1000 {
+		record, err := modelMatch(pick)
+		require.NoError(t, err)
+		result, _ := historyOf(t, record).last().Result()
+		counts[result.By]++
+	}
+	for _, clause := range endingClauses {
+		require.GreaterOrEqual(t, counts[clause], 20, "matches decided by %v", clause)
 	}
 }
 
@@ -48,7 +97,7 @@ func ending(rules core7.Rules, clause core7.Clause, pick func(int) int) (core7.R
 	}
 	record, err := core7test.Ending(rules, clause, pick)
 	if err == nil && record.Validate() != nil {
-		err = fmt.Errorf("found no match that the engine decides by %v under %v; see TestProperty_TiebreakOrder/Case for the cause", clause, rules)
+		err = fmt.Errorf("found no match that the engine decides by %v under %v; see TestProperty_TiebreakOrder for the cause", clause, rules)
 	}
 	return record, err
 }
@@ -92,7 +141,7 @@ func transitions(t *rapid.T, record core7.Record) iter.Seq[transition] {
 		step, failed := transition{after: initialState(t, record.Rules)}, true
 		defer func() {
 			if failed {
-				t.Logf("the failing step:\nposition: %s\naction:   %v\nevents:   %v", step.before.Notation(), step.action, step.unredacted())
+				t.Logf("the last step of the match before the failure:\nposition: %s\naction:   %v\nevents:   %v", step.before.Notation(), step.action, step.unredacted())
 			}
 		}()
 		for i, action := range record.Actions {

@@ -1,6 +1,7 @@
 package core7_test
 
 import (
+	"fmt"
 	"math/rand/v2"
 	"slices"
 	"testing"
@@ -71,8 +72,8 @@ func TestProperty_TiebreakOrder(t *testing.T) {
 		for step := range transitions(t, record) {
 			want := firstClauseThatApplies(step.after)
 			got, over := step.after.Result()
+			expect(t, want.By != 0, over, "the match is over (C10 to C16)")
 			expect(t, want, got, "the result")
-			expect(t, want.By != 0, over, "the match is over")
 
 			seen, _ := step.after.View(cards.Spectator).Result()
 			expect(t, want, seen, "the view's result")
@@ -153,12 +154,13 @@ func TestProperty_ViewsHideOtherHands(t *testing.T) { checkMatches(t, viewsMatch
 
 func viewsMatchState(t *rapid.T, record core7.Record) {
 	pick := rand.New(rand.NewPCG(1, 2)).IntN
+	playersAndSpectator, nonPlayers := viewers[:3], viewers[3:]
 	for step := range transitions(t, record) {
 		s := step.after
-		for _, viewer := range viewers[3:] {
+		for _, viewer := range nonPlayers {
 			expect(t, s.View(cards.Spectator), s.View(viewer), "the view of the absent seat", viewer)
 		}
-		for _, viewer := range viewers[:3] {
+		for _, viewer := range playersAndSpectator {
 			v := s.View(viewer)
 			expect(t, viewer, v.Seat(), "the seat of a view")
 			expect(t, s.Hand(viewer), v.Hand(), "the hand seen by", viewer)
@@ -199,8 +201,8 @@ func TestProperty_ObservationsHideOtherHands(t *testing.T) {
 						want.Hand, want.Color = core7.Hand{}, 0
 					}
 					expect(t, !private, event.Public(), "the event", want.Kind, "is public")
-					expect(t, want, event.For(viewer), "the observation of seat", viewer)
-					expect(t, want, rest[0], "the transcript of seat", viewer)
+					expect(t, want, event.For(viewer), "the observation of", viewer)
+					expect(t, want, rest[0], "the transcript of", viewer)
 					rest = rest[1:]
 				}
 			}
@@ -208,11 +210,23 @@ func TestProperty_ObservationsHideOtherHands(t *testing.T) {
 	})
 }
 
+// A printed state or event shows only what a spectator sees (C18).
+func TestProperty_PrintingHidesHands(t *testing.T) {
+	checkMatches(t, func(t *rapid.T, record core7.Record) {
+		for step := range transitions(t, record) {
+			expect(t, step.after.View(cards.Spectator).String(), fmt.Sprint(step.after), "the printed state")
+			for _, event := range step.events {
+				expect(t, event.For(cards.Spectator).String(), fmt.Sprint(event), "the printed event")
+			}
+		}
+	})
+}
+
 // The events describe the action, then any round that it reveals, then the end of the match, so they are enough to rebuild
 // every state. The seat that an event is about observes all of it.
-func TestProperty_EventsRebuildState(t *testing.T) { checkMatches(t, eventsMatchStateChanges) }
+func TestProperty_EventsRebuildState(t *testing.T) { checkMatches(t, eventsRebuildState) }
 
-func eventsMatchStateChanges(t *rapid.T, record core7.Record) {
+func eventsRebuildState(t *rapid.T, record core7.Record) {
 	kinds := [...]core7.EventKind{core7.KindChoose: core7.Chosen, core7.KindLock: core7.Locked, core7.KindDiscard: core7.Discarded}
 	for step := range transitions(t, record) {
 		a := step.action
@@ -338,7 +352,7 @@ func TestProperty_Replay(t *testing.T) {
 // Every match ends within Rules.MaxActions actions, and until then some seat may act.
 func TestProperty_EndsWithinBound(t *testing.T) {
 	checkMatches(t, func(t *rapid.T, record core7.Record) {
-		require.LessOrEqual(t, len(record.Actions), record.Rules.MaxActions())
+		require.LessOrEqual(t, len(record.Actions), record.Rules.MaxActions(), "the match exceeds MaxActions under %v", record.Rules)
 		for step := range transitions(t, record) {
 			_, over := step.after.Result()
 			expect(t, step.index == len(record.Actions)-1, over, "the match has a result")

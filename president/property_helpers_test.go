@@ -78,7 +78,7 @@ func transitions(t *rapid.T, record president.Record) iter.Seq[transition] {
 		step, failed := transition{after: initialState(t, record.Rules)}, true
 		defer func() {
 			if failed {
-				t.Logf("the failing step:\nposition: %s\naction:   %v\nevents:   %v", step.before.Notation(), step.action, step.unredacted())
+				t.Logf("the last step of the match before the failure:\nposition: %s\naction:   %v\nevents:   %v", step.before.Notation(), step.action, step.unredacted())
 			}
 		}()
 		for i, action := range record.Actions {
@@ -162,10 +162,14 @@ func expectReason(t *rapid.T, s president.State, want president.Reason, err erro
 	}
 }
 
-// sampleSeats returns the seats that an expensive check examines after a step: one that may act, and another number that
-// cycles through the players and the invalid seats next to them.
+// sampleSeats returns the seats that an expensive check examines after a step: one that may act, and cyclingSeat.
 func sampleSeats(step transition) []cards.Seat {
-	return []cards.Seat{step.after.Pending().First(), cards.Seat(step.index%(step.after.Rules().Players+2) - 1)}
+	return []cards.Seat{step.after.Pending().First(), cyclingSeat(step)}
+}
+
+// cyclingSeat cycles through the players and the invalid seats next to them, from one step to the next.
+func cyclingSeat(step transition) cards.Seat {
+	return cards.Seat(step.index%(step.after.Rules().Players+2) - 1)
 }
 
 // attempts returns actions of a seat that are close to legal ones or to the last action. None of the deals is legal.
@@ -223,8 +227,8 @@ func expectAppends(t *rapid.T, want []president.Action, appendTo func([]presiden
 	expect(t, foreign, got[0], "the element before the appended actions")
 }
 
-// firstOfEachRanks returns the first of each group of actions that differ only in suits.
-func firstOfEachRanks(actions []president.Action) (firsts []president.Action) {
+// withoutSuitVariants returns the first of each group of actions that differ only in suits.
+func withoutSuitVariants(actions []president.Action) (firsts []president.Action) {
 	for _, a := range actions {
 		if !slices.ContainsFunc(firsts, func(first president.Action) bool { return sameRanks(a.Cards(), first.Cards()) }) {
 			firsts = append(firsts, a)

@@ -51,6 +51,25 @@ func (l *layout) compare(t *rapid.T, s president.State) {
 	}
 }
 
+// remainingDeals shuffles the cards that the seats before first have not been dealt, and cuts them into the other hands.
+func remainingDeals(s president.State, first cards.Seat, pick func(int) int) (deals []president.Action) {
+	undealt := cards.Deck
+	for seat := range first {
+		undealt &^= s.Hand(seat)
+	}
+	deck := slices.Collect(undealt.All())
+	for i := len(deck) - 1; i > 0; i-- { // the algorithm that cards.Shuffle documents
+		j := pick(i + 1)
+		deck[i], deck[j] = deck[j], deck[i]
+	}
+	for seat := first; int(seat) < s.Rules().Players; seat++ {
+		size := min(dealtSize(seat, s.Rules().Players), len(deck))
+		deals = append(deals, president.Deal(seat, cards.SetOf(deck[:size]...)))
+		deck = deck[size:]
+	}
+	return deals
+}
+
 // giftsAfter returns the gifts that follow a deal, given the places of the previous round.
 func giftsAfter(rules president.Rules, previous president.Places, dealt []cards.Set) (gifts []president.Observation) {
 	sizes := []int{2, 1} // for the first place and the second
@@ -123,6 +142,16 @@ func mayFollow(s president.State, previous, set cards.Set) bool {
 		return rank < previousRank
 	}
 	return rank > previousRank
+}
+
+// followingCards returns the cards that may follow a single card.
+func followingCards(s president.State, previous cards.Card) (set cards.Set) {
+	for rank := cards.Three; rank <= cards.Two; rank++ {
+		if mayFollow(s, cards.SetOf(previous), cards.SetOf(cards.CardOf(rank, cards.Clubs))) {
+			set |= cards.Deck.OfRank(rank)
+		}
+	}
+	return set
 }
 
 // isPenalized reports whether going out with a set in state s costs the worst place (H5).

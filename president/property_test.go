@@ -1,6 +1,7 @@
 package president_test
 
 import (
+	"fmt"
 	"math/rand/v2"
 	"slices"
 	"strings"
@@ -68,7 +69,6 @@ func TestProperty_HandSizes(t *testing.T) {
 				expect(t, cards.SeatsOf(cards.Chance), step.before.Pending(), "the seats to act")
 				expect(t, seat, step.action.Seat(), "the seat that is dealt")
 				expect(t, dealtSize(seat, players), step.action.Cards().Len(), "the number of cards dealt")
-				expect(t, nil, step.before.Check(step.before.Shuffled(nil)[0]), "the error of a shuffled deal")
 				expect(t, deals/players+1, step.after.Round(), "the round")
 				deals++
 			}
@@ -77,6 +77,21 @@ func TestProperty_HandSizes(t *testing.T) {
 					expect(t, dealtSize(seat, players), step.after.Hand(seat).Len(), "the hand size of seat", seat)
 				}
 			}
+		}
+	})
+}
+
+// Whenever a deal is due, and only then, Shuffled deals the remaining cards to the remaining seats (P3).
+func TestProperty_ShuffledDealsRemainingCards(t *testing.T) {
+	checkMatches(t, func(t *rapid.T, record president.Record) {
+		for step := range transitions(t, record) {
+			pick := func(n int) int { return (step.index + 1) * 7919 % n } // arbitrary, and the same for both shuffles
+			var want []president.Action
+			if isDeal(step.action) {
+				want = remainingDeals(step.before, step.action.Seat(), pick)
+				expect(t, nil, step.before.Check(want[0]), "the error of", want[0])
+			}
+			expectList(t, want, step.before.Shuffled(pick), "the shuffled deals")
 		}
 	})
 }
@@ -150,6 +165,7 @@ func TestProperty_TurnOrder(t *testing.T) {
 	checkMatches(t, func(t *rapid.T, record president.Record) {
 		var trick trick
 		for step := range transitions(t, record) {
+			expect(t, step.after.Phase() == president.Playing, step.after.Turn() != cards.Nobody, "a seat has the turn")
 			if step.before.Phase() != president.Playing || step.has(president.RoundEnded) {
 				expect(t, false, step.has(president.TrickEnded) || step.has(president.Skipped), "a trick event outside a round (P18)")
 				trick.clear()
@@ -169,7 +185,8 @@ func TestProperty_TurnOrder(t *testing.T) {
 			}
 			expect(t, skipped, step.seatOf(president.Skipped), "the skipped seat (H3)")
 			expect(t, winner, step.seatOf(president.TrickEnded), "the winner of the trick (P10, H4)")
-			expect(t, turn, step.after.Turn(), "with the passes of", trick.passed, "in effect, the turn (P8, P9, P11)")
+			expect(t, trick.passed, step.after.Passed(), "the seats whose pass is in effect (P9, H2)")
+			expect(t, turn, step.after.Turn(), "the turn (P8, P9, P11)")
 			expect(t, cards.SeatsOf(turn), step.after.Pending(), "the seats to act")
 		}
 	}, presidenttest.TrickEndsOnPlay)
@@ -195,6 +212,26 @@ func TestProperty_FollowingSetBeatsPrevious(t *testing.T) {
 			}
 		}
 	}, presidenttest.Revolution, presidenttest.CounterRevolution)
+}
+
+// Beats contains the cards that could be played if they were held: any on a lead (P7), except for the opening under H1, and
+// otherwise those that may follow.
+func TestProperty_PlayableCards(t *testing.T) {
+	checkMatches(t, func(t *rapid.T, record president.Record) {
+		for step := range transitions(t, record) {
+			var want cards.Set
+			switch top, _ := step.after.Top(); {
+			case step.after.Phase() != president.Playing:
+			case step.has(president.Began) && step.after.Round() == 1 && record.Rules.Opener == president.OpenerThree:
+				want = cards.SetOf(threeOfClubs)
+			case top == 0:
+				want = cards.Deck
+			default:
+				want = followingCards(step.after, top.Lowest())
+			}
+			expect(t, want, step.after.Beats(), "the playable cards")
+		}
+	}, presidenttest.CounterRevolution)
 }
 
 // The order is reversed exactly if revolution is on and an odd number of fours were played in this round (P13 to P16).
@@ -294,12 +331,13 @@ func TestProperty_PointsAndStandings(t *testing.T) {
 			expect(t, step.has(president.RoundEnded), over, "the match is over after Finish")
 			if over {
 				events := slices.Concat(step.events, finishEvents)
+				expect(t, rounds, end.Rules().Rounds, "the number of rounds after Finish")
 				expect(t, want, result, "the result")
 				expect(t, want, events[len(events)-1].Result(), "the result in the last event")
 				expectList(t, standingsOf(want.Points[:players]), bySeat(players, result.Standing), "the standings by seat")
 			}
 		}
-		expect(t, record.Rules.Rounds, rounds, "the number of rounds")
+		expect(t, record.Rules.Rounds, rounds, "the rounds that were completed before the match stalled")
 	})
 }
 
@@ -309,7 +347,7 @@ func TestProperty_ViewsShowPublicFacts(t *testing.T) {
 		for step := range transitions(t, record) {
 			for _, viewer := range sampleSeats(step) {
 				view := step.after.View(viewer)
-				expect(t, publicFactsOf(step.after), publicFactsOf(view), "the view of seat", viewer)
+				expect(t, publicFactsOf(step.after), publicFactsOf(view), "the view of", viewer)
 				for seat := range cards.Seat(record.Rules.Players) {
 					expect(t, step.after.Hand(seat).Len(), view.Count(seat), "the hand size of seat", seat, "as seen by", viewer)
 				}
@@ -333,12 +371,15 @@ func TestProperty_ViewsHideOtherHands(t *testing.T) {
 					exchanged = append(exchanged, event)
 				}
 			}
-			for viewer := cards.Spectator; int(viewer) <= record.Rules.Players; viewer++ {
-				expect(t, mayKnow(step.after, viewer, exchanged), privateFactsOf(step.after.View(viewer)), "the view of seat", viewer)
+			for viewer := cards.Nobody; int(viewer) <= record.Rules.Players; viewer++ {
+				expect(t, mayKnow(step.after, viewer, exchanged), privateFactsOf(step.after.View(viewer)), "the view of", viewer)
 			}
-			viewer := sampleSeats(step)[1]
+			for _, viewer := range nonPlayerSeats {
+				expect(t, step.after.View(cards.Spectator), step.after.View(viewer), "the view of the absent seat", viewer)
+			}
+			viewer := cyclingSeat(step)
 			view := step.after.View(viewer)
-			expect(t, view, view.Sample(pick).View(viewer), "with other hidden cards, the view of seat", viewer)
+			expect(t, view, view.Sample(pick).View(viewer), "with other hidden cards, the view of", viewer)
 		}
 	}, presidenttest.GiftsComeBack)
 }
@@ -360,10 +401,22 @@ func TestProperty_ObservationsHideOtherHands(t *testing.T) {
 						want.Cards = 0
 					}
 					expect(t, !private, event.Public(), "the event", want.Kind, "is public")
-					expect(t, want, event.For(viewer), "the observation of seat", viewer)
-					expect(t, want, rest[0], "the transcript of seat", viewer)
+					expect(t, want, event.For(viewer), "the observation of", viewer)
+					expect(t, want, rest[0], "the transcript of", viewer)
 					rest = rest[1:]
 				}
+			}
+		}
+	})
+}
+
+// A printed state or event shows only what a spectator sees (P27).
+func TestProperty_PrintingHidesHands(t *testing.T) {
+	checkMatches(t, func(t *rapid.T, record president.Record) {
+		for step := range transitions(t, record) {
+			expect(t, step.after.View(cards.Spectator).String(), fmt.Sprint(step.after), "the printed state")
+			for _, event := range step.events {
+				expect(t, event.For(cards.Spectator).String(), fmt.Sprint(event), "the printed event")
 			}
 		}
 	})
@@ -382,7 +435,7 @@ func TestProperty_LegalActionsMatchModel(t *testing.T) {
 		for step := range transitions(t, record) {
 			for _, seat := range viewersOf(record.Rules) {
 				want, state, view := model.Legal(seat), step.before, step.before.View(seat)
-				distinct := firstOfEachRanks(want)
+				distinct := withoutSuitVariants(want)
 				expectList(t, want, state.AppendLegal(nil, seat), "the legal actions of seat", seat)
 				expectAppends(t, want, view.AppendLegal, "the legal actions in the view of seat", seat)
 				expectAppends(t, distinct, view.AppendDistinct, "the distinct actions in the view of seat", seat)
@@ -486,9 +539,9 @@ func TestProperty_Replay(t *testing.T) {
 // Every match ends within Rules.MaxActions actions, and until then some seat may act.
 func TestProperty_EndsWithinBound(t *testing.T) {
 	checkMatches(t, func(t *rapid.T, record president.Record) {
-		require.LessOrEqual(t, len(record.Actions), record.Rules.MaxActions())
+		require.LessOrEqual(t, len(record.Actions), record.Rules.MaxActions(), "the match exceeds MaxActions under %v", record.Rules)
 		if r := record.Rules; r.Reenter { // generated rounds are far from the longest, in which everyone passes on every card (H2)
-			require.GreaterOrEqual(t, r.MaxActions(), r.Rounds*(r.Players+51+50*(r.Players-1)))
+			require.GreaterOrEqual(t, r.MaxActions(), r.Rounds*(r.Players+51+50*(r.Players-1)), "MaxActions is too low for %v", r)
 		}
 		for step := range transitions(t, record) {
 			_, over := step.after.Result()
