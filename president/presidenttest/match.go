@@ -55,7 +55,7 @@ type game struct {
 	state   president.State
 	actions []president.Action
 	pick    func(n int) int
-	broken  bool // the engine rejected an action that it listed as legal, which is a bug
+	broken  bool // the engine offered no action, or rejected one that it offered, which is a bug
 }
 
 func newGame(r president.Rules, pick func(n int) int) (*game, error) {
@@ -96,6 +96,9 @@ func (g *game) applyAny(list []president.Action) {
 
 // deal applies the deals of a round.
 func (g *game) deal(list []president.Action) {
+	if len(list) == 0 {
+		g.broken = true
+	}
 	for _, a := range list {
 		g.apply(a)
 	}
@@ -256,8 +259,9 @@ func (g *game) dealRest(h hands) []president.Action {
 // dealOut deals cards in turn to the seats that have room for them.
 func (g *game) dealOut(h hands, rest []cards.Card) []president.Action {
 	n := g.rules.Players
-	for seat := 0; len(rest) > 0; seat = (seat + 1) % n {
-		if h[seat].Len() < g.rules.HandSize(cards.Seat(seat)) {
+	maxTurns := n * len(rest) // enough for any deal; it ends the loop if a bug makes the hands too small
+	for turn := 0; turn < maxTurns && len(rest) > 0; turn++ {
+		if seat := turn % n; h[seat].Len() < g.rules.HandSize(cards.Seat(seat)) {
 			h[seat] = h[seat].With(rest[0])
 			rest = rest[1:]
 		}
