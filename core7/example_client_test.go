@@ -4,6 +4,8 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"log"
+	"math/rand/v2"
 
 	"github.com/cardverse/rules/ai"
 	"github.com/cardverse/rules/ai/core7bot"
@@ -11,13 +13,14 @@ import (
 	"github.com/cardverse/rules/core7"
 )
 
-// answer is a remote player: it receives the JSON of its View and returns its action as JSON.
-func answer(message []byte) ([]byte, error) {
+// respond is a remote player: it receives the JSON of its View and returns its action as JSON.
+// Call it only when the seat is pending; otherwise it returns an error.
+func respond(message []byte) ([]byte, error) {
 	var view core7.View
 	if err := json.Unmarshal(message, &view); err != nil {
 		return nil, err
 	}
-	bot, err := core7bot.New(ai.Normal, nil)
+	bot, err := core7bot.New(ai.Normal, rand.IntN) // an opponent who can predict the bot always wins
 	if err != nil {
 		return nil, err
 	}
@@ -31,13 +34,20 @@ func answer(message []byte) ([]byte, error) {
 // A Go client decodes the server's JSON and responds with an action. Views, observations, transcripts and IllegalError
 // values are all decoded the same way.
 func Example_client() {
-	action, err := answer([]byte(`{"v":1,"game":"core7","rules":{"cycle":"red-green-blue"},"seat":0,"phase":"locking",
+	response, err := respond([]byte(`{"v":1,"game":"core7","rules":{"cycle":"red-green-blue"},"seat":0,"phase":"locking",
 		"hand":["red","red","green","blue","gray","gray"],"counts":[6,5],"chosen":[true,true],"locked":[false,true],
 		"wins":[1,0],"rounds":[{"played":["red","green"],"winner":0,"discarded":"blue"}],"pending":[0],
 		"legal":[{"type":"lock","seat":0,"color":"red"},{"type":"lock","seat":0,"color":"green"},
 		{"type":"lock","seat":0,"color":"blue"},{"type":"lock","seat":0,"color":"gray"}]}`))
-	fmt.Println(string(action), err)
-	// Output: {"type":"lock","seat":0,"color":"red"} <nil>
+	if err != nil {
+		log.Fatal(err)
+	}
+	var action core7.Action // on the server
+	if err := json.Unmarshal(response, &action); err != nil {
+		log.Fatal(err)
+	}
+	fmt.Println("seat", action.By(), "sent an action of kind", action.Kind()) // the color is random
+	// Output: seat 0 sent an action of kind lock
 }
 
 // To send a View with other data, put it in a named field. Embedding it would promote its MarshalJSON method and drop
@@ -45,8 +55,7 @@ func Example_client() {
 func ExampleView_MarshalJSON() {
 	match, err := core7.New(core7.Default())
 	if err != nil {
-		fmt.Println(err)
-		return
+		log.Fatal(err)
 	}
 	message, err := json.Marshal(struct {
 		Table string     `json:"table"`

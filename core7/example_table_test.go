@@ -3,28 +3,49 @@ package core7_test
 import (
 	"encoding/json"
 	"fmt"
+	"log"
+	"sync"
 
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/core7"
 )
 
-// server holds the server-side state of a match.
-type server struct{ match *core7.Host }
+// server holds the server-side state of a match. It is safe for concurrent use.
+type server struct {
+	mu    sync.Mutex // a Host has no lock of its own
+	match *core7.Host
+}
 
 // submit handles a player's typed move. The seat comes from the server's authentication, not from the message. The
 // per-seat sequence number makes retries idempotent. For an action in JSON, decode it and call Submit instead.
-func (s server) submit(seat cards.Seat, made int, text string) error {
+func (s *server) submit(seat cards.Seat, made int, text string) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
 	_, err := s.match.SubmitText(seat, made, text)
 	return err
 }
 
-// poll brings a seat's client up to date, and returns the message that crossed the network.
-func (s server) poll(seat cards.Seat, client *core7.Client) (string, error) {
-	message, err := json.Marshal(s.match.Update(seat, client.Cursor)) // on the server
+// terminate stops the match, as on a resignation.
+func (s *server) terminate(end cards.Termination) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.match.Terminate(end)
+}
+
+// poll returns the message for a seat's client, which has sent its cursor.
+func (s *server) poll(seat cards.Seat, cursor string) ([]byte, error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return json.Marshal(s.match.Update(seat, cursor))
+}
+
+// refresh runs on the client. It brings the client up to date, and returns the message that crossed the network.
+func refresh(client *core7.Client, s *server, seat cards.Seat) (string, error) {
+	message, err := s.poll(seat, client.Cursor)
 	if err != nil {
 		return "", err
 	}
-	var update core7.Update // on the client
+	var update core7.Update
 	if err := json.Unmarshal(message, &update); err != nil {
 		return "", err
 	}
@@ -36,14 +57,12 @@ func (s server) poll(seat cards.Seat, client *core7.Client) (string, error) {
 func Example_table() {
 	match, err := core7.NewHost(core7.Default())
 	if err != nil {
-		fmt.Println(err)
-		return
+		log.Fatal(err)
 	}
-	s := server{match}
+	s := &server{match: match}
 	var client core7.Client
-	if _, err := s.poll(1, &client); err != nil { // seat 1 joins and receives its whole view
-		fmt.Println(err)
-		return
+	if _, err := refresh(&client, s, 1); err != nil { // seat 1 joins and receives its whole view
+		log.Fatal(err)
 	}
 	for _, m := range []struct {
 		seat cards.Seat
@@ -61,8 +80,8 @@ func Example_table() {
 	} {
 		fmt.Println(m.seat, m.made, s.submit(m.seat, m.made, m.text))
 	}
-	fmt.Println(s.match.Terminate(cards.Termination{Cause: cards.Canceled}))
-	fmt.Println(s.poll(1, &client))
+	fmt.Println(s.terminate(cards.Termination{Cause: cards.Canceled}))
+	fmt.Println(refresh(&client, s, 1))
 	fmt.Println(client.View == s.match.View(1), client.Made, client.Termination)
 	// Output:
 	// 0 0 <nil>

@@ -4,6 +4,8 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"log"
+	"math/rand/v2"
 
 	"github.com/cardverse/rules/ai"
 	"github.com/cardverse/rules/ai/presidentbot"
@@ -11,18 +13,19 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// answer is a remote player: it receives the JSON of its seat's observations and View, and returns its action as JSON.
-func answer(message []byte) ([]byte, error) {
-	var told president.Transcript
-	if err := json.Unmarshal(message, &told); err != nil {
+// respond is a remote player: it receives the JSON of its seat's observations and View, and returns its action as JSON.
+// Call it only when the seat is pending; otherwise it returns an error.
+func respond(message []byte) ([]byte, error) {
+	var transcript president.Transcript
+	if err := json.Unmarshal(message, &transcript); err != nil {
 		return nil, err
 	}
-	bot, err := presidentbot.New(ai.Normal, nil)
+	bot, err := presidentbot.New(ai.Normal, rand.IntN)
 	if err != nil {
 		return nil, err
 	}
-	// Or let a human choose from told.View.AppendDistinct(nil).
-	action, err := bot.Choose(context.Background(), told.View, told.Observations)
+	// Or let a human choose from transcript.View.AppendDistinct(nil).
+	action, err := bot.Choose(context.Background(), transcript.View, transcript.Observations)
 	if err != nil {
 		return nil, err
 	}
@@ -32,7 +35,7 @@ func answer(message []byte) ([]byte, error) {
 // A Go client decodes the server's JSON and responds with an action. Views, observations, transcripts and IllegalError
 // values are all decoded the same way.
 func Example_client() {
-	action, err := answer([]byte(`{"v":1,"game":"president","revision":"1.1.0",
+	action, err := respond([]byte(`{"v":1,"game":"president","revision":"1.1.0",
 		"tags":{"players":["Ann","Bo","Cy"],"date":"","event":"","finished":false,"extra":[]},
 		"rules":{"players":3,"rounds":1,"revolution":true,"leader":"last"},"observations":[
 			{"type":"dealt","seat":0,"count":18},
@@ -55,8 +58,7 @@ func Example_client() {
 func ExampleView_MarshalJSON() {
 	match, err := president.New(president.Default(3))
 	if err != nil {
-		fmt.Println(err)
-		return
+		log.Fatal(err)
 	}
 	message, err := json.Marshal(struct {
 		Table string         `json:"table"`

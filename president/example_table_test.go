@@ -3,40 +3,69 @@ package president_test
 import (
 	"encoding/json"
 	"fmt"
+	"log"
 	"math/rand/v2"
+	"sync"
 
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/president"
 )
 
-// server holds the server-side state of a match.
+// server holds the server-side state of a match. It is safe for concurrent use.
 type server struct {
+	mu    sync.Mutex // a Host has no lock of its own
 	match *president.Host
-	pick  func(n int) int // for the deals; must be secret and unbiased
+	pick  func(n int) int // for the deals; must be unpredictable and unbiased
+}
+
+// newServer starts a match and deals its first round.
+func newServer(rules president.Rules, pick func(n int) int) (*server, error) {
+	match, err := president.NewHost(rules)
+	if err != nil {
+		return nil, err
+	}
+	s := &server{match: match, pick: pick}
+	return s, s.deal()
 }
 
 // submit handles a player's typed move. The seat comes from the server's authentication, not from the message. The
 // per-seat sequence number makes retries idempotent. For an action in JSON, decode it and call Submit instead.
-func (s server) submit(seat cards.Seat, made int, text string) error {
+func (s *server) submit(seat cards.Seat, made int, text string) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
 	if _, err := s.match.SubmitText(seat, made, text); err != nil {
 		return err
 	}
 	return s.deal()
 }
 
-// deal deals the hands if they are due: at the start and between rounds.
-func (s server) deal() error {
+// deal deals the hands if they are due: at the start and between rounds. The caller must have exclusive access.
+func (s *server) deal() error {
 	_, err := s.match.Apply(s.match.State().Shuffled(s.pick)...)
 	return err
 }
 
-// poll brings a seat's client up to date, and returns the message that crossed the network.
-func (s server) poll(seat cards.Seat, client *president.Client) (string, error) {
-	message, err := json.Marshal(s.match.Update(seat, client.Cursor)) // on the server
+// terminate stops the match, as on a resignation.
+func (s *server) terminate(end cards.Termination) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.match.Terminate(end)
+}
+
+// poll returns the message for a seat's client, which has sent its cursor.
+func (s *server) poll(seat cards.Seat, cursor string) ([]byte, error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return json.Marshal(s.match.Update(seat, cursor))
+}
+
+// refresh runs on the client. It brings the client up to date, and returns the message that crossed the network.
+func refresh(client *president.Client, s *server, seat cards.Seat) (string, error) {
+	message, err := s.poll(seat, client.Cursor)
 	if err != nil {
 		return "", err
 	}
-	var update president.Update // on the client
+	var update president.Update
 	if err := json.Unmarshal(message, &update); err != nil {
 		return "", err
 	}
@@ -44,22 +73,17 @@ func (s server) poll(seat cards.Seat, client *president.Client) (string, error) 
 	return string(message), err
 }
 
-// A minimal server: players type moves and retry them, and a client follows the match.
+// A minimal server: players type moves and retry them, and a client follows the match. The moves below fit the hands
+// of this deal; after another, the server rejects them.
 func Example_table() {
-	match, err := president.NewHost(president.Default(3))
+	pick := rand.New(rand.NewPCG(1, 2)).IntN // a real server must use an unpredictable source, such as rand.IntN
+	s, err := newServer(president.Default(3), pick)
 	if err != nil {
-		fmt.Println(err)
-		return
-	}
-	s := server{match, rand.New(rand.NewPCG(1, 2)).IntN} // a real server needs an unpredictable source
-	if err := s.deal(); err != nil {
-		fmt.Println(err)
-		return
+		log.Fatal(err)
 	}
 	var client president.Client
-	if _, err := s.poll(1, &client); err != nil { // seat 1 joins and receives its whole view
-		fmt.Println(err)
-		return
+	if _, err := refresh(&client, s, 1); err != nil { // seat 1 joins and receives its whole view
+		log.Fatal(err)
 	}
 	for _, m := range []struct {
 		seat cards.Seat
@@ -76,8 +100,8 @@ func Example_table() {
 	} {
 		fmt.Println(m.seat, m.made, s.submit(m.seat, m.made, m.text))
 	}
-	fmt.Println(s.match.Terminate(cards.Termination{Cause: cards.Canceled}))
-	fmt.Println(s.poll(1, &client))
+	fmt.Println(s.terminate(cards.Termination{Cause: cards.Canceled}))
+	fmt.Println(refresh(&client, s, 1))
 	fmt.Println(client.View == s.match.View(1), client.Made, client.Termination)
 	// Output:
 	// 0 0 <nil>

@@ -207,8 +207,9 @@ type Receipt struct {
 // when the player chose the action. Other seats' actions do not advance it, so
 // simultaneous moves are accepted in either order.
 //
-// Submit returns no events. To get them, call [Host.Check] and then [Host.Apply],
-// as the example EventStore of package president does.
+// Submit returns no events. To get them, or to store the action first as the
+// example EventStore of package president does, call [Host.Check] and then
+// [Host.Apply] under one lock.
 //
 // On error the match is unchanged. In the built-in games, the error is safe to send to the player as
 // JSON, and is one of:
