@@ -2,16 +2,17 @@ package ai_test
 
 import (
 	"context"
-	"errors"
 	"fmt"
+	"log"
 	"math/rand/v2"
 
 	"github.com/cardverse/rules/ai"
+	"github.com/cardverse/rules/ai/presidentbot"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/president"
 )
 
-// miser is a bot: it plays low cards, and twos only when nothing else is legal.
+// miser is a bot: it takes the first action in the list, but gives up twos only when nothing else is legal.
 type miser struct{}
 
 func (miser) Choose(_ context.Context, view president.View, _ []president.Observation) (president.Action, error) {
@@ -22,39 +23,38 @@ func (miser) Choose(_ context.Context, view president.View, _ []president.Observ
 		}
 	}
 	if len(choices) == 0 {
-		return president.Action{}, errors.New("nothing to do")
+		return president.Action{}, ai.ErrNothing
 	}
 	return choices[0], nil
 }
 
-// Four custom bots play a match. The table needs a Deal function, because the
+// Custom bots play a match. The table needs a Deal function, because the
 // engine has no random source. Fallback moves for a bot that fails.
 func ExampleTable() {
+	rules := president.Default(4)
 	random := rand.New(rand.NewPCG(1, 2))
 	failures, last := 0, error(nil)
-	table := ai.Table[president.State, president.View, president.Action, president.Event, president.Observation]{
+	table := presidentbot.Table{
 		Deal:     func(s president.State) []president.Action { return s.Shuffled(random.IntN) },
 		Fallback: miser{},
 		Failed:   func(failure *ai.BotError) { failures, last = failures+1, failure },
 	}
-	for range 3 {
+	for range rules.Players - 1 {
 		table.Bots = append(table.Bots, miser{})
 	}
-	// The fourth bot has a bug: it always plays the three of clubs.
+	// The last bot has a bug: it always plays the three of clubs.
 	three := cards.SetOf(cards.CardOf(cards.Three, cards.Clubs))
-	table.Bots = append(table.Bots, ai.Func[president.View, president.Observation, president.Action](
+	table.Bots = append(table.Bots, presidentbot.Func(
 		func(_ context.Context, view president.View, _ []president.Observation) (president.Action, error) {
 			return president.Play(view.Seat(), three), nil
 		}))
 
-	match, err := president.NewHost(president.Default(4))
+	match, err := president.NewHost(rules)
 	if err != nil {
-		fmt.Println(err)
-		return
+		log.Fatal(err)
 	}
 	if err := table.Play(context.Background(), match); err != nil {
-		fmt.Println(err)
-		return
+		log.Fatal(err)
 	}
 	result, _ := match.State().Result()
 	fmt.Println(len(match.Actions()), "actions, the places:", result.Places)

@@ -4,6 +4,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"log"
+	"slices"
 
 	"github.com/cardverse/rules/ai"
 	"github.com/cardverse/rules/ai/arena"
@@ -12,13 +14,18 @@ import (
 
 // offer is a one-player game. Each of six rounds reveals a card from 1 to 10, and the player may keep at most two of
 // them. Nothing is hidden, so the state is also the view.
-type offer struct{ rounds, card, kept, points int }
+type offer struct {
+	rounds, card, kept, points int
+	viewer                     cards.Seat // 0, except in the view of a spectator
+}
 
 // move reveals a card, keeps it (1) or declines it (0). It is also the event type.
 type move struct {
 	by cards.Seat
 	n  int
 }
+
+var keep, decline = move{0, 1}, move{0, 0}
 
 func (m move) By() cards.Seat      { return m.by }
 func (m move) For(cards.Seat) move { return m }
@@ -33,26 +40,62 @@ func (s offer) Pending() cards.Seats {
 	return 0
 }
 
+var errIllegal = errors.New("illegal move")
+
 func (s offer) Next(m move) (offer, error) {
 	switch {
-	case !s.Pending().Has(m.by) || m.n < 0 || m.by == 0 && m.n > 1:
-		return s, errors.New("not now")
-	case m.by == cards.Chance:
-		return offer{s.rounds + 1, m.n, s.kept, s.points}, nil
+	case !s.Pending().Has(m.by):
+		return s, errIllegal
+	case m.by == cards.Chance && m.n >= 1 && m.n <= 10:
+		s.rounds++
+		s.card = m.n
+	case m == keep:
+		s.kept++
+		s.points += s.card
+		s.card = 0
+	case m == decline:
+		s.card = 0
+	default:
+		return s, errIllegal
 	}
-	return offer{s.rounds, 0, s.kept + m.n, s.points + m.n*s.card}, nil
+	return s, nil
 }
 
 func (s offer) Apply(m move) (offer, []move, error) {
 	next, err := s.Next(m)
-	return next, []move{m}, err
+	if err != nil {
+		return s, nil, err
+	}
+	return next, []move{m}, nil
 }
 
-func (s offer) View(cards.Seat) offer       { return s }
-func (s offer) Seat() cards.Seat            { return 0 }
-func (s offer) Check(m move) error          { _, err := s.Next(m); return err }
-func (s offer) Sample(func(int) int) offer  { return s }
-func (s offer) AppendLegal(l []move) []move { return append(l, move{0, 1}, move{0, 0}) }
+func (s offer) View(seat cards.Seat) offer {
+	if seat != 0 {
+		s.viewer = cards.Spectator
+	}
+	return s
+}
+
+func (s offer) Seat() cards.Seat { return s.viewer }
+
+func (s offer) AppendLegal(list []move) []move {
+	if !s.Pending().Has(s.viewer) {
+		return list
+	}
+	return append(list, keep, decline)
+}
+
+func (s offer) Check(m move) error {
+	if !slices.Contains(s.AppendLegal(nil), m) {
+		return errIllegal
+	}
+	return nil
+}
+
+func (s offer) Sample(func(int) int) offer {
+	s.viewer = 0
+	return s
+}
 
 // turn returns the chance seat's action, which reveals a card.
 func (s offer) turn(pick func(n int) int) []move {
@@ -77,7 +120,10 @@ func ExampleSearch_deal() {
 		Seats: []arena.Entrant[offer, move, move]{{Name: "patient", New: patient}},
 	}
 	report, err := matches.Run(context.Background())
+	if err != nil {
+		log.Fatal(err)
+	}
 	mean, _ := report.Mean(0)
-	fmt.Printf("%.1f points, %v\n", mean, err)
-	// Output: 14.7 points, <nil>
+	fmt.Printf("%.1f points\n", mean)
+	// Output: 14.7 points
 }

@@ -3,36 +3,37 @@ package ai_test
 import (
 	"context"
 	"fmt"
+	"log"
 	"math/rand/v2"
+	"slices"
 
 	"github.com/cardverse/rules/ai"
 	"github.com/cardverse/rules/ai/presidentbot"
 	"github.com/cardverse/rules/president"
 )
 
-// A human on seat 0, marked by a nil bot, plays against two bots. Step deals
+// A human on seat 0, marked by a nil bot, plays against bots. Step deals
 // and moves for the bots; the human's actions go through Host.Submit.
 func ExampleTable_Step() {
-	random := rand.New(rand.NewPCG(1, 2))
+	rules := president.Default(3)
+	random := rand.New(rand.NewPCG(1, 2)) // to deal to people, use an unpredictable source such as rand.IntN
 	hard, err := presidentbot.New(ai.Hard, random.IntN)
 	if err != nil {
-		fmt.Println(err)
-		return
+		log.Fatal(err)
 	}
 	table := presidentbot.Table{
-		Bots: []presidentbot.Player{nil, hard, hard},
+		Bots: slices.Repeat([]presidentbot.Player{hard}, rules.Players),
 		Deal: func(s president.State) []president.Action { return s.Shuffled(random.IntN) },
 	}
-	match, err := president.NewHost(president.Default(3))
+	table.Bots[0] = nil
+	match, err := president.NewHost(rules)
 	if err != nil {
-		fmt.Println(err)
-		return
+		log.Fatal(err)
 	}
 	for match.Pending() != 0 {
 		moved, err := table.Step(context.Background(), match)
 		if err != nil {
-			fmt.Println(err)
-			return
+			log.Fatal(err)
 		}
 		if moved {
 			continue
@@ -41,11 +42,10 @@ func ExampleTable_Step() {
 		// action.
 		choices := match.View(0).AppendDistinct(nil)
 		if _, err := match.Submit(0, match.Made(0), choices[0]); err != nil {
-			fmt.Println(err)
-			return
+			log.Fatal(err)
 		}
 	}
 	result, _ := match.State().Result()
-	fmt.Println("the person has made", match.Made(0), "actions and has place", result.Places.Of(0))
+	fmt.Println("the person has made", match.Made(0), "actions and has place", result.Standing(0))
 	// Output: the person has made 18 actions and has place 1
 }

@@ -3,6 +3,7 @@ package ai_test
 import (
 	"context"
 	"fmt"
+	"log"
 	"math/rand/v2"
 
 	"github.com/cardverse/rules/ai"
@@ -26,26 +27,22 @@ func ExampleSearch() {
 	for _, text := range []string{"5c9d9h2s", "6c8hAc", "7d10sRd"} {
 		hand, err := cards.ParseSet(text, "")
 		if err != nil {
-			fmt.Println(err)
-			return
+			log.Fatal(err)
 		}
 		hands = append(hands, hand)
 	}
-	state, err := presidenttest.Late(president.Default(3), hands, 0)
+	state, err := presidenttest.Late(president.Default(len(hands)), hands, 0)
 	if err != nil {
-		fmt.Println(err)
-		return
+		log.Fatal(err)
 	}
 	for state.Phase() == president.Playing {
 		action, err := search.Choose(context.Background(), state.View(state.Turn()), nil)
 		if err != nil {
-			fmt.Println(err)
-			return
+			log.Fatal(err)
 		}
 		fmt.Println(action)
 		if state, err = state.Next(action); err != nil {
-			fmt.Println(err)
-			return
+			log.Fatal(err)
 		}
 	}
 	// Output:

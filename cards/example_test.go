@@ -2,6 +2,7 @@ package cards_test
 
 import (
 	"fmt"
+	"log"
 	"math/rand/v2"
 
 	"github.com/cardverse/rules/cards"
@@ -11,8 +12,7 @@ import (
 func ExampleSet() {
 	hand, err := cards.ParseSet("3c 10h Vs Dd Rh Ac 2d", " ")
 	if err != nil {
-		fmt.Println(err)
-		return
+		log.Fatal(err)
 	}
 	played := cards.SetOf(cards.CardOf(cards.Ten, cards.Hearts), cards.CardOf(cards.Two, cards.Diamonds))
 	fmt.Println(hand&^played, "-", (hand &^ played).Len(), "cards")

@@ -12,7 +12,11 @@
 // then [Lock] a card each round, in either order, and the loser of a round must [Discard]. [State.Apply] takes an
 // [Action] and returns the next state and the resulting events:
 //
-//	state, events, err := state.Apply(action)
+//	next, events, err := state.Apply(action)
+//	if err != nil {
+//		return err
+//	}
+//	state = next
 //
 // An illegal action returns the state unchanged and an *[IllegalError]. [State.Pending] returns the seats that may act,
 // [State.Legal] lists a seat's legal actions, and [State.Result] returns the outcome once no seat is pending. For

@@ -33,19 +33,31 @@ func ExampleParseRecord() {
 `
 	record, err := core7.ParseRecord(text)
 	if err != nil {
-		fmt.Println(err)
-		return
+		log.Fatal(err)
 	}
 	state, err := record.State()
 	if err != nil {
-		fmt.Println(err)
-		return
+		log.Fatal(err)
 	}
-	result, over := state.Result()
-	fmt.Println(over, "won by", record.Tags.Players[result.Winner], "by", result.By)
+	name := func(seat cards.Seat) string {
+		if names := record.Tags.Players; int(seat) < len(names) && names[seat] != "" {
+			return names[seat]
+		}
+		return "seat " + seat.String() // names are optional
+	}
+	switch result, over := state.Result(); {
+	case record.Tags.Termination.Cause != "":
+		fmt.Println("terminated:", record.Tags.Termination)
+	case !over:
+		fmt.Println("unfinished; to act:", state.Pending())
+	case result.Draw():
+		fmt.Println("a draw")
+	default:
+		fmt.Println(name(result.Winner), "won by", result.By)
+	}
 	fmt.Println("the same text:", record.Notation() == text)
 	// Output:
-	// true won by Ann by C10
+	// Ann won by C10
 	// the same text: true
 }
 
@@ -54,12 +66,16 @@ func ExampleParseRecord() {
 func ExampleState_Notation() {
 	match, err := core7.New(core7.Default())
 	if err != nil {
-		fmt.Println(err)
-		return
+		log.Fatal(err)
 	}
 	for _, text := range []string{"0:choose=RRRGBXX", "1:choose=RGGBBBX", "0:lock=R"} {
-		action, _ := core7.ParseAction(text)
-		match, _ = match.Next(action)
+		action, err := core7.ParseAction(text)
+		if err != nil {
+			log.Fatal(err)
+		}
+		if match, err = match.Next(action); err != nil {
+			log.Fatal(err)
+		}
 	}
 	saved := match.Notation()
 	fmt.Println(saved)
@@ -77,7 +93,10 @@ func ExampleState_Notation() {
 
 // A record can start from any position, and keeps comments and a resignation.
 func ExampleRecordOf_resignation() {
-	state, _ := core7.ParseState("core7/1 RGB RRGBX/GGBX R/- RG:B,XX")
+	state, err := core7.ParseState("core7/1 RGB RRGBX/GGBX R/- RG:B,XX")
+	if err != nil {
+		log.Fatal(err)
+	}
 	host, err := core7.Record{Rules: state.Rules(), Start: state}.Host()
 	if err != nil {
 		log.Fatal(err)
@@ -104,16 +123,22 @@ func ExampleRecordOf_resignation() {
 
 // A client computes its next view from observations alone.
 func ExampleView_Advance() {
-	state, _ := core7.ParseState("core7/1 RGB RRGBX/GGBX R/- RG:B,XX")
+	state, err := core7.ParseState("core7/1 RGB RRGBX/GGBX R/- RG:B,XX")
+	if err != nil {
+		log.Fatal(err)
+	}
 	view := state.View(1) // sent to the client once
 
-	state, events, _ := state.Apply(core7.Lock(1, core7.Green))
+	state, events, err := state.Apply(core7.Lock(1, core7.Green))
+	if err != nil {
+		log.Fatal(err)
+	}
 	var update []core7.Observation
 	for _, event := range events {
 		update = append(update, event.For(1))
 	}
 
-	view, err := view.Advance(update...)
+	view, err = view.Advance(update...)
 	fmt.Println(update, view == state.View(1), err)
 	_, err = view.Advance(update...) // delivered twice
 	fmt.Println(err)
@@ -124,7 +149,10 @@ func ExampleView_Advance() {
 
 func ExampleTranscript_Replay() {
 	record := core7test.Random(core7.Default(), nil)
-	transcript, _ := record.For(0)
+	transcript, err := record.For(0)
+	if err != nil {
+		log.Fatal(err)
+	}
 	var hand core7.Hand
 	for view, err := range transcript.Replay() {
 		if err != nil {
@@ -148,7 +176,7 @@ func ExampleTranscript_Replay() {
 
 func ExampleState_AppendApply() {
 	record := core7test.Random(core7.Default(), nil)
-	state, err := core7.New(record.Rules)
+	state, err := core7.New(record.Rules) // if a record has a Start position, begin there instead
 	if err != nil {
 		log.Fatal(err)
 	}
@@ -197,8 +225,8 @@ func ExampleRecord_MarshalBinary() {
 		log.Fatal(err)
 	}
 	fmt.Println(loaded.Actions)
-	fmt.Println(loaded.UnmarshalBinary(data[:10]))
+	fmt.Println(loaded.UnmarshalBinary(data[:len(data)-1])) // truncated
 	// Output:
 	// [0:choose=RRRGGBX]
-	// offset 6: the binary record is truncated or corrupt: wrong checksum (syntax)
+	// offset 7: the binary record is truncated or corrupt: wrong checksum (syntax)
 }

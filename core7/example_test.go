@@ -10,7 +10,7 @@ import (
 	"github.com/cardverse/rules/core7"
 )
 
-// Play a whole match. Each player picks the middle entry of its legal actions.
+// Play a whole match. Each player picks one of its legal actions.
 func Example() {
 	match, err := core7.New(core7.Default())
 	if err != nil {
@@ -31,7 +31,11 @@ func Example() {
 		match = next
 	}
 	result, _ := match.Result()
-	fmt.Printf("won by seat %v (%v), %v\n", result.Winner, result.By, match.Notation())
+	if result.Draw() {
+		fmt.Println("a draw,", match.Notation())
+	} else {
+		fmt.Printf("won by seat %v (%v), %v\n", result.Winner, result.By, match.Notation())
+	}
 	// Output:
 	// 0:chosen
 	// 1:chosen
@@ -57,7 +61,10 @@ func Example() {
 }
 
 func ExampleState_Apply() {
-	match, _ := core7.ParseState("core7/1 RGB RRRGBXX/RGGBBBX -/- -")
+	match, err := core7.ParseState("core7/1 RGB RRRGBXX/RGGBBBX -/- -")
+	if err != nil {
+		log.Fatal(err)
+	}
 
 	match, events, err := match.Apply(core7.Lock(0, core7.Red))
 	fmt.Println(events, err)
@@ -79,7 +86,10 @@ func ExampleState_Apply() {
 }
 
 func ExampleState_View() {
-	match, _ := core7.ParseState("core7/1 RGB RRGBXX/GBBXX R/- RG:X")
+	match, err := core7.ParseState("core7/1 RGB RRGBXX/GBBXX R/- RG:X")
+	if err != nil {
+		log.Fatal(err)
+	}
 
 	// Seat 1 sees its own hand, and that the opponent has locked a card, but not which.
 	view := match.View(1)
@@ -102,29 +112,37 @@ func ExampleState_View() {
 	// core7/1 RGB 6/5 */- RG:X
 }
 
-// Sample determinizations of a view to estimate how often each of seat 1's cards beats seat 0's hidden lock.
+// Sample determinizations of a view to estimate how often each of seat 1's cards beats seat 0's hidden lock. Seat 0
+// must have locked already, or no round is revealed.
 func ExampleView_Sample() {
-	match, _ := core7.ParseState("core7/1 RGB RRGBXX/GBBXX R/- RG:X")
+	match, err := core7.ParseState("core7/1 RGB RRGBXX/GBBXX R/- RG:X")
+	if err != nil {
+		log.Fatal(err)
+	}
 	view := match.View(1)
 
 	pick := rand.New(rand.NewPCG(1, 2)).IntN
-	const worlds = 100_000
+	const samples = 100_000
 	wins := map[core7.Action]int{}
-	for range worlds {
-		world := view.Sample(pick)
+	for range samples {
+		sample := view.Sample(pick)
 		for action := range view.Legal() {
-			if next, _ := world.Next(action); next.Wins(1) > 0 {
+			next, err := sample.Next(action)
+			if err != nil {
+				log.Fatal(err)
+			}
+			if next.Wins(view.Seat()) > view.Wins(view.Seat()) {
 				wins[action]++
 			}
 		}
 	}
 	for action := range view.Legal() {
-		fmt.Printf("%v wins in %.0f%% of the worlds\n", action, 100*float64(wins[action])/worlds)
+		fmt.Printf("%v wins in %.0f%% of the samples\n", action, 100*float64(wins[action])/samples)
 	}
 	// Output:
-	// 1:lock=G wins in 25% of the worlds
-	// 1:lock=B wins in 25% of the worlds
-	// 1:lock=X wins in 0% of the worlds
+	// 1:lock=G wins in 25% of the samples
+	// 1:lock=B wins in 25% of the samples
+	// 1:lock=X wins in 0% of the samples
 }
 
 // The rules and the actions are enough to reconstruct a match.
@@ -149,7 +167,7 @@ func ExampleRecord_Replay() {
 	}
 
 	// The record, redacted for seat 1.
-	transcript, _ := record.For(1)
+	transcript, _ := record.For(1) // it ends before an illegal action, which was reported above
 	fmt.Println(transcript.Observations)
 	// Output:
 	// 0 0:choose=RRRXXXX -> core7/1 RGB RRRXXXX/- -/- -
@@ -214,8 +232,11 @@ func Example_series() {
 
 // A Reason is an error with a readable message, a stable code for programs and translations, and the violated clause.
 func ExampleReason() {
-	match, _ := core7.ParseState("core7/1 RGB RRGBXX/GGBBXX -/- RG")
-	err := match.Check(core7.Lock(1, core7.Green))
+	match, err := core7.ParseState("core7/1 RGB RRGBXX/GGBBXX -/- RG")
+	if err != nil {
+		log.Fatal(err)
+	}
+	err = match.Check(core7.Lock(1, core7.Green))
 
 	var reason core7.Reason
 	if errors.As(err, &reason) {

@@ -55,6 +55,18 @@ func TestPlay(t *testing.T) {
 	require.Regexp(t, `(wins the match|draw).*\n$`, goCommand(t, "7 gray\n"+strings.Repeat("gray\n", 30), "run", "./examples/play", "core7"))
 }
 
+// TestPlay_OtherRules changes the rules in a copy of the program, as its reader would.
+func TestPlay_OtherRules(t *testing.T) {
+	const rules = "president.Rules{Players: 6, Rounds: 2, Opener: president.OpenerThree}"
+	code := strings.Replace(read(t, "play/main.go"), "president.Default(4)", rules, 1)
+	require.Contains(t, code, rules)
+	path := filepath.Join(t.TempDir(), "main.go")
+	require.NoError(t, os.WriteFile(path, []byte(code), 0o600))
+	text := goCommand(t, strings.Repeat("1\n", 300), "run", path)
+	require.Contains(t, text, "Finn plays ")
+	require.Regexp(t, `with \d+ points.*\n$`, text)
+}
+
 // TestLinks checks that the relative links of all Markdown files lead to existing files and headings.
 func TestLinks(t *testing.T) {
 	code := regexp.MustCompile("(?s)```.*?```|`[^`\n]*`")

@@ -23,7 +23,11 @@
 // Players act with [Play], [Pass] and, in the card exchange before later rounds, [Return]. [State.Apply] takes an
 // [Action] and returns the next state and the resulting events:
 //
-//	state, events, err := state.Apply(action)
+//	next, events, err := state.Apply(action)
+//	if err != nil {
+//		return err
+//	}
+//	state = next
 //
 // An illegal action returns the state unchanged and an *[IllegalError]. [State.Pending] returns the seats that may act,
 // [State.Legal] lists a seat's legal actions, and [State.Result] returns the outcome once no seat is pending. For

@@ -30,17 +30,33 @@ func ExampleParseRecord() {
 `
 	record, err := president.ParseRecord(text)
 	if err != nil {
-		fmt.Println(err)
-		return
+		log.Fatal(err)
 	}
 	state, err := record.State()
 	if err != nil {
-		fmt.Println(err)
-		return
+		log.Fatal(err)
 	}
-	top, owner := state.Top()
-	fmt.Println("to beat:", top, "of", record.Tags.Players[owner], "- reversed:", state.Reversed())
-	fmt.Println("to act:", record.Tags.Players[state.Turn()])
+	name := func(seat cards.Seat) string {
+		if names := record.Tags.Players; int(seat) < len(names) && names[seat] != "" {
+			return names[seat]
+		}
+		return "seat " + seat.String() // names are optional
+	}
+	switch result, over := state.Result(); {
+	case over:
+		fmt.Println("final points:", result.Points[:result.Players])
+	case record.Tags.Termination.Cause != "":
+		fmt.Println("terminated:", record.Tags.Termination)
+	case state.Phase() == president.Dealing:
+		fmt.Println("a deal is due")
+	default:
+		if top, owner := state.Top(); top != 0 {
+			fmt.Println("to beat:", top, "of", name(owner), "- reversed:", state.Reversed())
+		}
+		for seat := range state.Pending().All() {
+			fmt.Println("to act:", name(seat))
+		}
+	}
 	fmt.Println("the same text:", record.Notation() == text)
 	// Output:
 	// to beat: 7c 7d 7h of Ann - reversed: true
@@ -53,20 +69,23 @@ func ExampleParseRecord() {
 func ExampleState_Notation() {
 	match, err := president.New(president.Default(3))
 	if err != nil {
-		fmt.Println(err)
-		return
+		log.Fatal(err)
 	}
-	for _, action := range match.Shuffled(rand.New(rand.NewPCG(1, 2)).IntN) {
-		match, _ = match.Next(action)
+	for _, action := range match.Shuffled(rand.New(rand.NewPCG(1, 2)).IntN) { // to deal to people, pass rand.IntN
+		if match, err = match.Next(action); err != nil {
+			log.Fatal(err)
+		}
 	}
-	match, _ = match.Next(president.Play(0, cards.SetOf(match.Hand(0).Lowest())))
+	if match, err = match.Next(match.AppendLegal(nil, match.Turn())[0]); err != nil {
+		log.Fatal(err)
+	}
 	saved := match.Notation()
 	fmt.Println(saved)
 
 	// Later, possibly in another process.
 	again, err := president.ParseState(saved)
 	fmt.Println(again == match, err)
-	_, events, err := again.Apply(president.Pass(1))
+	_, events, err := again.Apply(president.Pass(again.Turn()))
 	fmt.Println(events, err)
 	// Output:
 	// president/1 3x1+last 1:playing 5c6c7c8d9c10dVdVhDhRdRhRsAhAs2c2h2s/3c3h4h5d5h6d6h7d7s8s9d10hVcVsDcAcAd/3d4c4d4s5s6s7h8c8h9h9s10c10sDdDsRc2d 3s/-/- 0=3s 1 - n - - 0/0/0 -
@@ -76,15 +95,20 @@ func ExampleState_Notation() {
 
 // A record can start from any position, and keeps comments and a resignation.
 func ExampleRecordOf_resignation() {
-	state, _ := president.New(president.Default(3))
-	for _, deal := range state.Shuffled(nil) {
-		state, _ = state.Next(deal)
+	state, err := president.New(president.Default(3))
+	if err != nil {
+		log.Fatal(err)
+	}
+	for _, deal := range state.Shuffled(nil) { // the same hands every time; to deal to people, pass rand.IntN
+		if state, err = state.Next(deal); err != nil {
+			log.Fatal(err)
+		}
 	}
 	host, err := president.Record{Rules: state.Rules(), Start: state}.Host()
 	if err != nil {
 		log.Fatal(err)
 	}
-	if _, err := host.Apply(state.AppendLegal(nil, 0)[0]); err != nil {
+	if _, err := host.Apply(state.AppendLegal(nil, state.Turn())[0]); err != nil {
 		log.Fatal(err)
 	}
 	if err := host.SetComment(0, "too cautious"); err != nil {
@@ -106,19 +130,27 @@ func ExampleRecordOf_resignation() {
 
 // A client computes its next view from observations alone.
 func ExampleView_Advance() {
-	state, _ := president.New(president.Default(3))
-	for _, deal := range state.Shuffled(nil) {
-		state, _ = state.Next(deal)
+	state, err := president.New(president.Default(3))
+	if err != nil {
+		log.Fatal(err)
+	}
+	for _, deal := range state.Shuffled(nil) { // the same hands every time; to deal to people, pass rand.IntN
+		if state, err = state.Next(deal); err != nil {
+			log.Fatal(err)
+		}
 	}
 	view := state.View(1) // sent to the client once
 
-	state, events, _ := state.Apply(state.AppendLegal(nil, 0)[0])
+	state, events, err := state.Apply(state.AppendLegal(nil, state.Turn())[0])
+	if err != nil {
+		log.Fatal(err)
+	}
 	var update []president.Observation
 	for _, event := range events {
 		update = append(update, event.For(1))
 	}
 
-	view, err := view.Advance(update...)
+	view, err = view.Advance(update...)
 	fmt.Println(update, view == state.View(1), err)
 	_, err = view.Advance(update...) // delivered twice
 	fmt.Println(err)
@@ -129,7 +161,10 @@ func ExampleView_Advance() {
 
 func ExampleTranscript_Replay() {
 	record := presidenttest.Random(president.Default(6), nil)
-	transcript, _ := record.For(0)
+	transcript, err := record.For(0)
+	if err != nil {
+		log.Fatal(err)
+	}
 	var hand cards.Set
 	for view, err := range transcript.Replay() {
 		if err != nil {
@@ -152,7 +187,7 @@ func ExampleTranscript_Replay() {
 
 func ExampleState_AppendApply() {
 	record := presidenttest.Random(president.Default(4), nil)
-	state, err := president.New(record.Rules)
+	state, err := president.New(record.Rules) // if a record has a Start position, begin there instead
 	if err != nil {
 		log.Fatal(err)
 	}
@@ -201,8 +236,8 @@ func ExampleRecord_MarshalBinary() {
 		log.Fatal(err)
 	}
 	fmt.Println(loaded.Actions)
-	fmt.Println(loaded.UnmarshalBinary(data[:10]))
+	fmt.Println(loaded.UnmarshalBinary(data[:len(data)-1])) // truncated
 	// Output:
 	// [0:deal=3c4c5c6c7c8c9cVcDc]
-	// offset 6: the binary record is truncated or corrupt: wrong checksum (syntax)
+	// offset 10: the binary record is truncated or corrupt: wrong checksum (syntax)
 }

@@ -16,7 +16,7 @@ func Example() {
 	if err != nil {
 		log.Fatal(err)
 	}
-	random := rand.New(rand.NewPCG(1, 2)) // the engine has no randomness of its own
+	random := rand.New(rand.NewPCG(1, 2)) // to deal to people, use an unpredictable source such as rand.IntN
 	for match.Phase() != president.Over {
 		choices := match.Shuffled(random.IntN) // the deal actions, if a deal is due
 		if seat := match.Pending().First(); seat != cards.Chance {
@@ -34,7 +34,7 @@ func Example() {
 		match = next
 	}
 	result, _ := match.Result()
-	fmt.Println("president is seat", result.Places.At(1), "and ass is seat", result.Places.At(4))
+	fmt.Println("president is seat", result.Places.At(1), "and ass is seat", result.Places.At(result.Players))
 	// Output:
 	// 0:dealt(13)
 	// 1:dealt(13)
@@ -63,32 +63,42 @@ func Example() {
 }
 
 func ExampleState_Apply() {
-	match, _ := president.New(president.Default(3))
-	for _, action := range match.Shuffled(nil) { // no randomness: the same hands every time
-		match, _ = match.Next(action)
+	match, err := president.New(president.Default(3))
+	if err != nil {
+		log.Fatal(err)
 	}
-	fmt.Println("to act:", match.Pending(), "- may pass:", match.Check(president.Pass(0)) == nil)
+	for _, action := range match.Shuffled(nil) { // the same hands every time; to deal to people, pass rand.IntN
+		if match, err = match.Next(action); err != nil {
+			log.Fatal(err)
+		}
+	}
+	leader := match.Turn()
 
-	lead := cards.SetOf(match.Hand(0).Lowest())
-	match, events, err := match.Apply(president.Play(0, lead))
-	fmt.Println(events, err)
-
-	// Seat 2 acts out of turn: the action is rejected, and the state is unchanged.
-	same, events, err := match.Apply(president.Pass(2))
-	fmt.Println(same == match, events, errors.Is(err, president.ErrTurn))
+	// A leader cannot pass: the action is rejected, and the state is unchanged.
+	same, events, err := match.Apply(president.Pass(leader))
+	fmt.Println(same == match, events, errors.Is(err, president.ErrLeadPass))
 	fmt.Println(err)
 
-	match, _ = match.Next(president.Pass(1))
-	match, events, err = match.Apply(president.Pass(2))
-	fmt.Println(events, err)
-	fmt.Println(match.Phase(), "by seat", match.Turn())
+	// The leader plays its lowest card, and the others pass.
+	action := president.Play(leader, cards.SetOf(match.Hand(leader).Lowest()))
+	for {
+		if match, events, err = match.Apply(action); err != nil {
+			log.Fatal(err)
+		}
+		fmt.Println(events)
+		if top, _ := match.Top(); top == 0 { // the trick has ended
+			break
+		}
+		action = president.Pass(match.Turn())
+	}
+	fmt.Println("seat", match.Turn(), "leads")
 	// Output:
-	// to act: 0 - may pass: false
-	// [0:played=3d] <nil>
 	// true [] true
-	// president: it is another seat's turn (2:pass), P8; to act: 1
-	// [2:passed 0:trick_ended>0] <nil>
-	// playing by seat 0
+	// president: the leader of a trick cannot pass (0:pass), P7; to act: 0
+	// [0:played=3d]
+	// [1:passed]
+	// [2:passed 0:trick_ended>0]
+	// seat 0 leads
 }
 
 func ExampleState_View() {
@@ -97,7 +107,9 @@ func ExampleState_View() {
 	if err != nil {
 		log.Fatal(err)
 	}
-	match, _ = match.Next(president.Play(0, cards.SetOf(cards.CardOf(cards.Nine, cards.Clubs))))
+	if match, err = match.Next(president.Play(0, cards.SetOf(cards.CardOf(cards.Nine, cards.Clubs)))); err != nil {
+		log.Fatal(err)
+	}
 
 	// Seat 1 sees its own hand, the cards played, and the size of each other hand.
 	view := match.View(1)
@@ -122,11 +134,16 @@ func ExampleState_View() {
 
 // Deal the next round fairly, from any random source.
 func ExampleState_Shuffled() {
-	match, _ := president.New(president.Default(5))
-	random := rand.New(rand.NewPCG(7, 7))
+	match, err := president.New(president.Default(5))
+	if err != nil {
+		log.Fatal(err)
+	}
+	random := rand.New(rand.NewPCG(7, 7)) // to deal to people, use an unpredictable source such as rand.IntN
 	for _, action := range match.Shuffled(random.IntN) {
 		fmt.Println(action.By(), "deals", action)
-		match, _ = match.Next(action)
+		if match, err = match.Next(action); err != nil {
+			log.Fatal(err)
+		}
 	}
 	fmt.Println(match.Phase(), "by seat", match.Turn())
 	// Output:
@@ -138,35 +155,37 @@ func ExampleState_Shuffled() {
 	// playing by seat 0
 }
 
-// Sample determinizations of a view to estimate how often seat 2 can beat each of seat 0's leads.
+// Sample determinizations of a view to estimate how often the next player can follow each play.
 func ExampleView_Sample() {
 	match, err := president.ParseState("president/1 3x1+last 1:playing 4c9cRc/10dAd/6h7h " +
 		"3c3d3h3s4d4h4s5c5d5h5s6c6d6s7c/7d7s8c8d8h8s9d9h9s10c10h10sVcVdVh/VsDcDdDhDsRdRhRsAcAhAs2c2d2h2s - 0 - n - - 0/0/0 -")
 	if err != nil {
 		log.Fatal(err)
 	}
-	view := match.View(0)
+	view := match.View(match.Turn())
 
 	pick := rand.New(rand.NewPCG(1, 2)).IntN
-	const worlds = 100_000
-	beaten := map[president.Action]int{}
-	for range worlds {
-		world := view.Sample(pick)
+	const samples = 100_000
+	followed := map[president.Action]int{}
+	for range samples {
+		sample := view.Sample(pick)
 		for action := range view.Legal() {
-			next, _ := world.Next(action)
-			next, _ = next.Next(president.Pass(1))
-			if len(next.AppendDistinct(nil, 2)) > 1 { // more than a pass
-				beaten[action]++
+			next, err := sample.Next(action)
+			if err != nil {
+				log.Fatal(err)
+			}
+			if top, _ := next.Top(); top != 0 && len(next.AppendDistinct(nil, next.Turn())) > 1 { // more than a pass
+				followed[action]++
 			}
 		}
 	}
 	for action := range view.Legal() {
-		fmt.Printf("%v is beaten by seat 2 in %.0f%% of the worlds\n", action, 100*float64(beaten[action])/worlds)
+		fmt.Printf("after %v, the next player can follow in %.0f%% of the samples\n", action, 100*float64(followed[action])/samples)
 	}
 	// Output:
-	// 0:play=4c is beaten by seat 2 in 100% of the worlds
-	// 0:play=9c is beaten by seat 2 in 83% of the worlds
-	// 0:play=Rc is beaten by seat 2 in 50% of the worlds
+	// after 0:play=4c, the next player can follow in 100% of the samples
+	// after 0:play=9c, the next player can follow in 83% of the samples
+	// after 0:play=Rc, the next player can follow in 50% of the samples
 }
 
 // The rules and the actions are enough to reconstruct a match.
@@ -175,8 +194,11 @@ func ExampleRecord_Replay() {
 		Tags:  president.Tags{Players: []string{"Ann", "Bo", "Cy"}},
 		Rules: president.Default(3),
 	}
-	match, _ := president.New(record.Rules)
-	record.Actions = match.Shuffled(nil)
+	match, err := president.New(record.Rules)
+	if err != nil {
+		log.Fatal(err)
+	}
+	record.Actions = match.Shuffled(nil) // the same hands every time
 	record.Actions = append(record.Actions,
 		president.Play(0, cards.SetOf(cards.CardOf(cards.Three, cards.Diamonds))),
 		president.Pass(1),
@@ -191,7 +213,7 @@ func ExampleRecord_Replay() {
 	}
 
 	// The record, redacted for seat 1.
-	transcript, _ := record.For(1)
+	transcript, _ := record.For(1) // it ends before an illegal action, which was reported above
 	fmt.Println(transcript.Observations)
 	// Output:
 	// 0 [0:dealt(18)]
@@ -228,7 +250,7 @@ func Example_rounds() {
 	if err != nil {
 		log.Fatal(err)
 	}
-	random := rand.New(rand.NewPCG(3, 4))
+	random := rand.New(rand.NewPCG(3, 4)) // to deal to people, use an unpredictable source such as rand.IntN
 	for match.Phase() != president.Over {
 		var action president.Action
 		seat := match.Pending().First()
@@ -256,7 +278,7 @@ func Example_rounds() {
 		match = next
 	}
 	result, _ := match.Result()
-	for seat := range cards.Seat(4) {
+	for seat := range cards.Seat(result.Players) {
 		fmt.Println(seat, result.Role(seat), "-", result.Points[seat], "points, standing", result.Standing(seat))
 	}
 	// Output:
@@ -282,8 +304,11 @@ func Example_rounds() {
 
 // A Reason is an error with a readable message, a stable code for programs and translations, and the violated clause.
 func ExampleReason() {
-	match, _ := president.New(president.Default(3))
-	err := match.Check(president.Pass(0))
+	match, err := president.New(president.Default(3))
+	if err != nil {
+		log.Fatal(err)
+	}
+	err = match.Check(president.Pass(0))
 
 	var reason president.Reason
 	if errors.As(err, &reason) {

@@ -3,35 +3,34 @@ package arena_test
 import (
 	"context"
 	"fmt"
+	"log"
 
-	"github.com/cardverse/rules/ai"
 	"github.com/cardverse/rules/ai/arena"
+	"github.com/cardverse/rules/ai/presidentbot"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/president"
 )
 
-// computer is a President bot.
-type computer = ai.Bot[president.View, president.Observation, president.Action]
-
 // A bot that plays whenever it can faces two random bots over 50 deals, each played in every seat rotation.
 func ExampleArena_Run() {
-	type choose = ai.Func[president.View, president.Observation, president.Action]
-	eager := func(func(n int) int) computer {
-		return choose(func(_ context.Context, view president.View, _ []president.Observation) (president.Action, error) {
+	eager := func(func(n int) int) presidentbot.Player {
+		return presidentbot.Func(func(_ context.Context, view president.View, _ []president.Observation) (president.Action, error) {
 			return view.AppendDistinct(nil)[0], nil // a pass is listed last
 		})
 	}
-	random := func(pick func(n int) int) computer { // pick is its only random source
-		return choose(func(_ context.Context, view president.View, _ []president.Observation) (president.Action, error) {
+	random := func(pick func(n int) int) presidentbot.Player { // pick is its only random source
+		return presidentbot.Func(func(_ context.Context, view president.View, _ []president.Observation) (president.Action, error) {
 			choices := view.AppendDistinct(nil)
 			return choices[pick(len(choices))], nil
 		})
 	}
+	seats := []arena.Entrant[president.View, president.Observation, president.Action]{
+		{Name: "eager", New: eager}, {Name: "any", New: random}, {Name: "any", New: random},
+	}
 
-	start, err := president.New(president.Default(3))
+	start, err := president.New(president.Default(len(seats)))
 	if err != nil {
-		fmt.Println(err)
-		return
+		log.Fatal(err)
 	}
 	tournament := arena.Arena[president.State, president.View, president.Action, president.Event, president.Observation]{
 		Start: start,
@@ -43,16 +42,13 @@ func ExampleArena_Run() {
 			}
 			return scores
 		},
-		Seats: []arena.Entrant[president.View, president.Observation, president.Action]{
-			{Name: "eager", New: eager}, {Name: "any", New: random}, {Name: "any", New: random},
-		},
+		Seats: seats,
 		Deals: 50,
 		Seed:  1,
 	}
 	report, err := tournament.Run(context.Background())
 	if err != nil {
-		fmt.Println(err)
-		return
+		log.Fatal(err)
 	}
 	fmt.Println(report.Deals, "deals,", report.Matches, "matches")
 	for i, line := range report.Lines {

@@ -3,6 +3,7 @@ package core7bot_test
 import (
 	"context"
 	"fmt"
+	"log"
 	"math/rand/v2"
 
 	"github.com/cardverse/rules/ai"
@@ -13,40 +14,37 @@ import (
 
 // A match between two bots.
 func ExampleNew() {
-	random := rand.New(rand.NewPCG(1, 2))
+	random := rand.New(rand.NewPCG(1, 2)) // against people, use an unpredictable source such as rand.IntN
 	hard, err := core7bot.New(ai.Hard, random.IntN)
 	if err != nil {
-		fmt.Println(err)
-		return
+		log.Fatal(err)
 	}
 	easy, err := core7bot.New(ai.Easy, random.IntN)
 	if err != nil {
-		fmt.Println(err)
-		return
+		log.Fatal(err)
 	}
 	table := core7bot.Table{Bots: []core7bot.Player{hard, easy}}
 	match, err := core7.NewHost(core7.Default())
 	if err != nil {
-		fmt.Println(err)
-		return
+		log.Fatal(err)
 	}
-	err = table.Play(context.Background(), match)
-	result, over := match.State().Result()
-	fmt.Println(over, result.Winner, result.By, err)
-	// Output: true 1 C11 <nil>
+	if err := table.Play(context.Background(), match); err != nil {
+		log.Fatal(err)
+	}
+	result, _ := match.State().Result()
+	fmt.Println("winner:", result.Winner, "by", result.By)
+	// Output: winner: 1 by C11
 }
 
 // A hint for a player who is about to lock the first card against Easy.
 func ExampleAssess() {
 	match, err := core7.ParseState("core7/1 RGB RGBXXXX/RRGGBBX -/- -")
 	if err != nil {
-		fmt.Println(err)
-		return
+		log.Fatal(err)
 	}
-	list, err := core7bot.Assess(context.Background(), ai.Easy, match.View(0))
+	list, err := core7bot.Assess(context.Background(), ai.Easy, match.View(match.Pending().First()))
 	if err != nil {
-		fmt.Println(err)
-		return
+		log.Fatal(err)
 	}
 	for _, a := range list {
 		fmt.Printf("%v gains %+.3f, chance of Expert %.2f\n", a.Action, a.Gain, a.Chance)
@@ -60,17 +58,22 @@ func ExampleAssess() {
 
 // Hard is unexploitable and beats Easy on average.
 func ExamplePolicy() {
-	hard, _ := core7bot.Policy(ai.Hard)
-	easy, _ := core7bot.Policy(ai.Easy)
-	answer, err := exploit.Best(context.Background(), core7.Default(), hard)
+	rules := core7.Default()
+	hard, err := core7bot.Policy(ai.Hard)
 	if err != nil {
-		fmt.Println(err)
-		return
+		log.Fatal(err)
 	}
-	outcome, err := exploit.Meet(context.Background(), core7.Default(), hard, easy)
+	easy, err := core7bot.Policy(ai.Easy)
 	if err != nil {
-		fmt.Println(err)
-		return
+		log.Fatal(err)
+	}
+	answer, err := exploit.Best(context.Background(), rules, hard)
+	if err != nil {
+		log.Fatal(err)
+	}
+	outcome, err := exploit.Meet(context.Background(), rules, hard, easy)
+	if err != nil {
+		log.Fatal(err)
 	}
 	fmt.Println("gained against hard:", answer.Value.RatString())
 	fmt.Println("hard gains from easy:", outcome.Gain().FloatString(4))

@@ -3,6 +3,7 @@ package presidentbot_test
 import (
 	"context"
 	"fmt"
+	"log"
 	"math/rand/v2"
 
 	"github.com/cardverse/rules/ai"
@@ -14,57 +15,53 @@ import (
 
 // A match of three rounds between bots of four levels.
 func ExampleNew() {
-	random := rand.New(rand.NewPCG(1, 2))
+	random := rand.New(rand.NewPCG(1, 2)) // to deal to people, use an unpredictable source such as rand.IntN
 	table := presidentbot.Table{
 		Deal: func(s president.State) []president.Action { return s.Shuffled(random.IntN) },
 	}
 	for _, level := range []ai.Level{ai.Random, ai.Easy, ai.Normal, ai.Hard} {
 		bot, err := presidentbot.New(level, random.IntN)
 		if err != nil {
-			fmt.Println(err)
-			return
+			log.Fatal(err)
 		}
 		table.Bots = append(table.Bots, bot)
 	}
-	rules := president.Default(4)
+	rules := president.Default(len(table.Bots))
 	rules.Rounds = 3
 	match, err := president.NewHost(rules)
 	if err != nil {
-		fmt.Println(err)
-		return
+		log.Fatal(err)
 	}
-	err = table.Play(context.Background(), match)
-	result, over := match.State().Result()
-	fmt.Println(over, "points:", result.Points[:4], err)
-	// Output: true points: [3 12 9 6] <nil>
+	if err := table.Play(context.Background(), match); err != nil {
+		log.Fatal(err)
+	}
+	result, _ := match.State().Result()
+	fmt.Println("points:", result.Points[:result.Players])
+	// Output: points: [3 12 9 6]
 }
 
 // Assess gives hints: the expected points of each action in this round. With
-// two players left, the values are exact.
+// two players and few cards left, the values are exact.
 func ExampleBot_Assess() {
 	var hands []cards.Set
 	for _, text := range []string{"4c7dRs", "6c9h", "-"} {
 		hand, err := cards.ParseSet(text, "")
 		if err != nil {
-			fmt.Println(err)
-			return
+			log.Fatal(err)
 		}
 		hands = append(hands, hand)
 	}
-	state, err := presidenttest.Late(president.Default(3), hands, 0)
+	state, err := presidenttest.Late(president.Default(len(hands)), hands, 0)
 	if err != nil {
-		fmt.Println(err)
-		return
+		log.Fatal(err)
 	}
 	bot, err := presidentbot.New(ai.Expert, rand.New(rand.NewPCG(1, 2)).IntN)
 	if err != nil {
-		fmt.Println(err)
-		return
+		log.Fatal(err)
 	}
-	list, err := bot.Assess(context.Background(), state.View(0), nil)
+	list, err := bot.Assess(context.Background(), state.View(state.Turn()), nil)
 	if err != nil {
-		fmt.Println(err)
-		return
+		log.Fatal(err)
 	}
 	for _, a := range list {
 		fmt.Printf("%v brings %.2f points, exactly: %v\n", a.Action, a.Points, a.Exact)

@@ -2,6 +2,7 @@ package game_test
 
 import (
 	"fmt"
+	"log"
 
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/cards/game"
@@ -13,13 +14,11 @@ import (
 func ExampleHost() {
 	match, err := core7.NewHost(core7.Default())
 	if err != nil {
-		fmt.Println(err)
-		return
+		log.Fatal(err)
 	}
 	hand, err := core7.ParseHand("RRGGBBX")
 	if err != nil {
-		fmt.Println(err)
-		return
+		log.Fatal(err)
 	}
 	for _, sent := range []struct {
 		seat   cards.Seat
@@ -52,8 +51,7 @@ func ExampleHost() {
 func ExampleHost_CountFrom() {
 	match, err := core7.ParseState("core7/1 RGB RRGGBX/RRGGBX -/- BB")
 	if err != nil {
-		fmt.Println(err)
-		return
+		log.Fatal(err)
 	}
 	host := game.NewHost(match, core7.NumSeats)
 	host.CountFrom(5, []int{2, 2}) // the values of Observed and Made at the time of the snapshot
@@ -67,16 +65,14 @@ func ExampleHost_CountFrom() {
 func ExampleHost_SetTags() {
 	match, err := core7.NewHost(core7.Default())
 	if err != nil {
-		fmt.Println(err)
-		return
+		log.Fatal(err)
 	}
 	match.SetTags(core7.Tags{Players: []string{"Ann", "Bo"}, Event: "League"})
 	kept := core7.RecordOf(match).Notation()
 
 	record, err := core7.ParseRecord(kept)
 	if err != nil {
-		fmt.Println(err)
-		return
+		log.Fatal(err)
 	}
 	again, err := record.Host()
 	fmt.Println(again.Tags().Players, core7.RecordOf(again).Notation() == kept, err)

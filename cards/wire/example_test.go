@@ -2,6 +2,7 @@ package wire_test
 
 import (
 	"fmt"
+	"log"
 
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/cards/wire"
@@ -10,7 +11,10 @@ import (
 // Fields are written in call order.
 func ExampleMarshal() {
 	players := []string{"Ann", "Bo & Cy"}
-	top, _ := cards.CardOf(cards.Ten, cards.Hearts).MarshalJSON()
+	top, err := cards.CardOf(cards.Ten, cards.Hearts).MarshalJSON()
+	if err != nil {
+		log.Fatal(err)
+	}
 	document := wire.Marshal(players, func(players []string, w *wire.Writer) {
 		w.Open()
 		w.Name("players").List(len(players), func(i int) { w.String(players[i]) })

@@ -2,6 +2,7 @@ package core7test_test
 
 import (
 	"fmt"
+	"log"
 	"math/rand/v2"
 
 	"pgregory.net/rapid"
@@ -37,10 +38,12 @@ func ExampleEnding() {
 	random := rand.New(rand.NewPCG(1, 2))
 	record, err := core7test.Ending(core7.Default(), core7.C14, random.IntN)
 	if err != nil {
-		fmt.Println(err)
-		return
+		log.Fatal(err)
 	}
-	last, _ := record.State()
+	last, err := record.State()
+	if err != nil {
+		log.Fatal(err)
+	}
 	result, _ := last.Result()
 	fmt.Println(result.By)
 	// Output: C14
@@ -48,10 +51,18 @@ func ExampleEnding() {
 
 // Count the action sequences of each length from two hands, for comparison with another engine.
 func ExamplePerft() {
-	s, _ := core7.New(core7.Default())
+	s, err := core7.New(core7.Default())
+	if err != nil {
+		log.Fatal(err)
+	}
 	for seat := range cards.Seat(core7.NumSeats) {
-		hand, _ := core7.ParseHand("RRGGBBX")
-		s, _ = s.Next(core7.Choose(seat, hand))
+		hand, err := core7.ParseHand("RRGGBBX")
+		if err != nil {
+			log.Fatal(err)
+		}
+		if s, err = s.Next(core7.Choose(seat, hand)); err != nil {
+			log.Fatal(err)
+		}
 	}
 	for depth := range 6 {
 		fmt.Print(core7test.Perft(s, depth), " ")
@@ -69,17 +80,19 @@ func ExampleLate() {
 	}
 	s, err := core7test.Late(core7.Default(), hands, 1, 1)
 	if err != nil {
-		fmt.Println(err)
-		return
+		log.Fatal(err)
 	}
 	fmt.Println(s.Notation())
 	for _, a := range []core7.Action{
 		core7.Lock(0, core7.Red), core7.Lock(1, core7.Green), core7.Discard(1, core7.Gray),
 	} {
-		s, _ = s.Next(a)
+		if s, err = s.Next(a); err != nil {
+			log.Fatal(err)
+		}
 	}
-	result, _ := s.Result()
-	fmt.Println(result.Winner, result.By)
+	if result, over := s.Result(); over {
+		fmt.Println(result.Winner, result.By)
+	}
 	// Output:
 	// core7/1 RGB R/GBX -/- XX,XX,GR:X,GR:X
 	// 1 C11

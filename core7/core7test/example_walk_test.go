@@ -3,6 +3,7 @@ package core7test_test
 import (
 	"errors"
 	"fmt"
+	"log"
 
 	"github.com/cardverse/rules/core7"
 	"github.com/cardverse/rules/core7/core7test"
@@ -14,7 +15,7 @@ func ExampleWalk() {
 		core7.HandOf(core7.Red, core7.Gray), core7.HandOf(core7.Green, core7.Blue),
 	})
 	if err != nil {
-		panic(err)
+		log.Fatal(err)
 	}
 
 	fmt.Println(core7test.Walk(start, func(s core7.State, _ []core7.Action) error {

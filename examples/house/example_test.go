@@ -2,6 +2,7 @@ package house_test
 
 import (
 	"fmt"
+	"log"
 
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/examples/house"
@@ -35,23 +36,27 @@ func (noLastTwo) Ends(v president.View) bool {
 // A forbidden action is omitted from the choices, and is rejected with the rule's own reason, as text and as JSON.
 func ExampleGame() {
 	hands := []cards.Set{cards.SetOf(four, jack), cards.SetOf(two), cards.SetOf(six, ace)}
-	late, err := presidenttest.Late(president.Default(3), hands, 0)
+	late, err := presidenttest.Late(president.Default(len(hands)), hands, 0)
 	if err != nil {
-		fmt.Println(err)
-		return
+		log.Fatal(err)
 	}
 	game := house.Game[noLastTwo]()
 	m, err := game.Restore(late.Notation(), 0)
 	if err != nil {
-		fmt.Println(err)
-		return
+		log.Fatal(err)
 	}
 	for _, a := range []match.Action{president.Play(0, cards.SetOf(four)), president.Play(1, cards.SetOf(two))} {
 		me := m.Look(a.By())
 		fmt.Println("may:", me.Choices())
 		if _, err := m.Submit(a.By(), me.Made(), a); err != nil {
-			why, _ := game.Explain(err, narrate.English)
-			document, _ := why.Document.MarshalJSON()
+			why, ok := game.Explain(err, narrate.English)
+			if !ok {
+				log.Fatal(err)
+			}
+			document, err := why.Document.MarshalJSON()
+			if err != nil {
+				log.Fatal(err)
+			}
 			fmt.Printf("%s (%s)\n%s\n", why.Sentence, why.Clause, document)
 		}
 	}

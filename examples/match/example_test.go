@@ -3,7 +3,9 @@ package match_test
 import (
 	"context"
 	"fmt"
+	"log"
 	"math/rand/v2"
+	"slices"
 
 	"github.com/cardverse/rules/ai"
 	"github.com/cardverse/rules/cards"
@@ -17,15 +19,15 @@ import (
 func Example() {
 	m, err := match.NewCore7(core7.Default())
 	if err != nil {
-		fmt.Println(err)
-		return
+		log.Fatal(err)
 	}
-	random := rand.New(rand.NewPCG(1, 2)).IntN
-	bots := match.Bots{Levels: []ai.Level{0, ai.Easy}, Pick: func(cards.Seat) func(int) int { return random }}
+	random := rand.New(rand.NewPCG(1, 2)).IntN // against people, leave Bots.Pick nil, which is unpredictable
+	levels := slices.Repeat([]ai.Level{ai.Easy}, m.Players())
+	levels[0] = 0 // the human
+	bots := match.Bots{Levels: levels, Pick: func(cards.Seat) func(int) int { return random }}
 	for seen := 0; ; {
 		if _, err := m.Step(context.Background(), bots); err != nil {
-			fmt.Println(err)
-			return
+			log.Fatal(err)
 		}
 		me := m.Look(0)
 		for _, sentence := range me.Sentences(seen, narrate.English, "Ann", "Ben") {
@@ -36,8 +38,7 @@ func Example() {
 		}
 		if choices := me.Choices(); len(choices) > 0 { // the human's turn
 			if _, err := m.Submit(0, me.Made(), choices[len(choices)/2]); err != nil {
-				fmt.Println(err)
-				return
+				log.Fatal(err)
 			}
 		}
 	}
@@ -81,19 +82,33 @@ func ExampleRead() {
 `
 	m, err := match.Read([]byte(record), match.Core7(), match.President())
 	fmt.Println(err)
-	fmt.Println(len(m.Actions()), "actions, to act:", m.Pending())
+	if m != nil { // nil if the tags are unreadable or name another game
+		fmt.Println(len(m.Actions()), "actions, to act:", m.Pending())
+	}
 	// Output:
 	// line 8, column 1, action 4, 1:lock=R: You have no card of that color. (C4)
 	// 3 actions, to act: 1
 }
 
 func ExampleMatch_terminate() {
-	m, _ := match.NewCore7(core7.Default())
-	_ = m.Apply(m.Look(0).Choices()[0])
-	_ = m.SetComment(0, "a bold hand")
-	_ = m.Terminate(cards.Termination{Cause: cards.Resigned, Seat: 1})
+	m, err := match.NewCore7(core7.Default())
+	if err != nil {
+		log.Fatal(err)
+	}
+	if err := m.Apply(m.Look(0).Choices()[0]); err != nil {
+		log.Fatal(err)
+	}
+	if err := m.SetComment(0, "a bold hand"); err != nil {
+		log.Fatal(err)
+	}
+	if err := m.Terminate(cards.Termination{Cause: cards.Resigned, Seat: 1}); err != nil {
+		log.Fatal(err)
+	}
 
-	loaded, _ := match.Read([]byte(m.Record().Notation()), match.Core7())
+	loaded, err := match.Read([]byte(m.Record().Notation()), match.Core7())
+	if err != nil {
+		log.Fatal(err)
+	}
 	fmt.Println(narrate.English.Termination(loaded.Tags().Termination, "Ann", "Ben"))
 	fmt.Println(len(loaded.Look(1).Choices()), "choices;", loaded.Comments()[0].Text)
 	// Output:

@@ -2,6 +2,7 @@ package narrate_test
 
 import (
 	"fmt"
+	"log"
 
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/core7"
@@ -11,16 +12,20 @@ import (
 
 // Narrate the public observations of two moves of President.
 func ExampleLanguage_President() {
-	match, _ := president.New(president.Default(3))
-	for _, action := range match.Shuffled(nil) {
-		match, _ = match.Next(action)
+	match, err := president.New(president.Default(3))
+	if err != nil {
+		log.Fatal(err)
+	}
+	for _, action := range match.Shuffled(nil) { // the same hands every time: seat 0 leads, and has all the fours
+		if match, err = match.Next(action); err != nil {
+			log.Fatal(err)
+		}
 	}
 	four := match.Hand(0).OfRank(cards.Four)
 	for _, action := range []president.Action{president.Play(0, four), president.Pass(1)} {
 		next, events, err := match.Apply(action)
 		if err != nil {
-			fmt.Println(err)
-			return
+			log.Fatal(err)
 		}
 		for _, event := range events {
 			for _, language := range narrate.Languages() {

@@ -30,8 +30,13 @@ func main() {
 	if err != nil {
 		log.Fatal(err)
 	}
-	names := []string{"Ann", "Ben", "Cleo", "Dan"}                         // by seat
-	bots := match.Bots{Levels: []ai.Level{0, ai.Easy, ai.Normal, ai.Hard}} // 0 marks the human player
+	names := []string{"Ann", "Ben", "Cleo", "Dan", "Eve", "Finn"} // by seat
+	// Level 0 marks the human player. Every other seat needs a bot, or the match would wait for it forever.
+	bots := match.Bots{Levels: []ai.Level{0}}
+	levels := []ai.Level{ai.Easy, ai.Normal, ai.Hard}
+	for i := range m.Players() - 1 {
+		bots.Levels = append(bots.Levels, levels[i%len(levels)])
+	}
 	fmt.Println(intro, "Type the number of your choice, or a move such as", example+".")
 	input := bufio.NewScanner(os.Stdin)
 	for seen := 0; ; {
@@ -54,6 +59,9 @@ func main() {
 			fmt.Printf("%3d  %s\n", i+1, me.Say(action, narrate.English, names...))
 		}
 		if !input.Scan() {
+			if err := input.Err(); err != nil {
+				log.Fatal(err)
+			}
 			return
 		}
 		action, err := choose(me, input.Text())

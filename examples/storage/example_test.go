@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"log"
+	"math/rand/v2"
 
 	"github.com/google/go-cmp/cmp"
 	"github.com/pelletier/go-toml/v2"
@@ -16,7 +17,15 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// A match is saved in SQLite and resumed. The helper must panics on an error.
+// must returns v, and panics on an error.
+func must[T any](v T, err error) T {
+	if err != nil {
+		panic(err)
+	}
+	return v
+}
+
+// A match is saved in SQLite and resumed.
 func Example_sqlite() {
 	db := must(sql.Open("sqlite", ":memory:"))
 	defer db.Close()
@@ -24,11 +33,12 @@ func Example_sqlite() {
 	must(db.Exec(`CREATE TABLE matches (id INTEGER PRIMARY KEY, record TEXT)`))
 
 	record := president.Record{Rules: president.Default(4)}
-	record.Actions = must(record.State()).Shuffled(nil)
+	record.Actions = must(record.State()).Shuffled(rand.IntN)
 	must(db.Exec(`INSERT INTO matches VALUES (1, ?)`, sqljson.Column[president.Record]{V: record}))
 
 	var loaded sqljson.Column[president.Record]
-	if err := db.QueryRow(`SELECT record FROM matches WHERE record ->> '$.rules.players' = 4`).Scan(&loaded); err != nil {
+	row := db.QueryRow(`SELECT record FROM matches WHERE record ->> '$.rules.players' = ?`, record.Rules.Players)
+	if err := row.Scan(&loaded); err != nil {
 		log.Fatal(err)
 	}
 	host := must(loaded.V.Host())
@@ -39,7 +49,7 @@ func Example_sqlite() {
 // Binary encoders need no adapter. A State is refused because it contains hidden cards.
 func Example_bson() {
 	record := president.Record{Rules: president.Default(4)}
-	record.Actions = must(record.State()).Shuffled(nil)
+	record.Actions = must(record.State()).Shuffled(rand.IntN)
 
 	var loaded president.Record
 	if err := bson.Unmarshal(must(bson.Marshal(record)), &loaded); err != nil {

@@ -11,13 +11,6 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-func must[T any](v T, err error) T {
-	if err != nil {
-		panic(err)
-	}
-	return v
-}
-
 // duel returns a finished match of CORE7.
 func duel() core7.Record {
 	r := core7.Record{Rules: core7.Rules{Cycle: core7.RedBlueGreen}, Tags: cards.Tags{Players: []string{"Ann", "น้ำ"}, Finished: true}}

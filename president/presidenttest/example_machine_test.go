@@ -96,7 +96,8 @@ func TestStateMachine(t *testing.T) {
 		cases++
 		reachedExchange = reachedExchange || match.View(0).Got() != 0
 	})
-	if cases >= 20 && !reachedExchange { // a shorter run can miss it by chance
+	hasExchange := rules.Rounds > 1 && rules.Exchange != president.ExchangeNone
+	if hasExchange && cases >= 20 && !reachedExchange { // a shorter run can miss it by chance
 		t.Error("no case reached an exchange")
 	}
 }

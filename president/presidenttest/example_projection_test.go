@@ -2,6 +2,7 @@ package presidenttest_test
 
 import (
 	"fmt"
+	"log"
 	"math/rand/v2"
 
 	"github.com/cardverse/rules/cards"
@@ -10,7 +11,7 @@ import (
 )
 
 // clubRules are the only rules that the application plays.
-var clubRules = president.Rules{Players: 3, Rounds: 2, Penalty: true}
+var clubRules = president.Rules{Players: 3, Rounds: 2, Revolution: false, Penalty: true}
 
 // club is the application under test. It runs a match, and builds a scoreboard from the events.
 type club struct {
@@ -45,7 +46,10 @@ func (c *club) project(o president.Observation) {
 
 // checkClub plays a record on a copy of the application, and returns its first difference from the engine.
 func checkClub(c club, record president.Record) error {
-	for step := range record.Replay() {
+	for step, err := range record.Replay() {
+		if err != nil {
+			return err
+		}
 		if err := c.apply(step.Action); err != nil {
 			return err
 		}
@@ -68,7 +72,10 @@ func checkClub(c club, record president.Record) error {
 
 // This example tests a projection, which is data that an application builds from events, under the application's own rules.
 func ExampleMinimize_projection() {
-	start, _ := president.New(clubRules)
+	start, err := president.New(clubRules)
+	if err != nil {
+		log.Fatal(err)
+	}
 	buggy, fixed := club{state: start, buggy: true}, club{state: start}
 
 	// Minimize also tries simpler rules, which this application does not play.

@@ -2,6 +2,7 @@ package presidenttest_test
 
 import (
 	"fmt"
+	"log"
 	"math/rand/v2"
 
 	"pgregory.net/rapid"
@@ -32,39 +33,42 @@ func ExampleRandom() {
 	// Output: over <nil>
 }
 
-// A match in which one four of a kind beats another, which is rare in random play.
+// A match in which one four of a kind beats another, which is rare in random play. Each one reverses the rank order.
 func ExampleSituated() {
 	random := rand.New(rand.NewPCG(1, 2))
 	record, err := presidenttest.Situated(president.Default(4), presidenttest.CounterRevolution, random.IntN)
 	if err != nil {
-		fmt.Println(err)
-		return
+		log.Fatal(err)
 	}
-	most, fours := 0, 0 // consecutive sets of four
-	for step := range record.Replay() {
-		switch a := step.Action; {
-		case a.Kind() == president.KindPlay && a.Cards().Len() == 4:
-			fours++
-		case a.Kind() == president.KindPlay:
-			fours = 0
+	var top cards.Set // the set to beat before each action
+	for step, err := range record.Replay() {
+		if err != nil {
+			log.Fatal(err)
 		}
-		most = max(most, fours)
+		if top.Len() == 4 && step.Action.Kind() == president.KindPlay {
+			fmt.Println(step.Action.Cards(), "beats", top)
+		}
+		top, _ = step.State.Top()
 	}
-	fmt.Println("answered:", most >= 2)
-	// Output: answered: true
+	// Output:
+	// 3c 3d 3h 3s beats 4c 4d 4h 4s
+	// 2c 2d 2h 2s beats 3c 3d 3h 3s
+	// 10c 10d 10h 10s beats 2c 2d 2h 2s
 }
 
 // Count the action sequences of each length from an endgame, for comparison with another engine.
 func ExamplePerft() {
 	hands := []cards.Set{}
 	for _, text := range []string{"4c8hRc", "3cRh9s", "3dDc10h", "6h6s"} {
-		hand, _ := cards.ParseSet(text, "")
+		hand, err := cards.ParseSet(text, "")
+		if err != nil {
+			log.Fatal(err)
+		}
 		hands = append(hands, hand)
 	}
-	s, err := presidenttest.Late(president.Default(4), hands, 0)
+	s, err := presidenttest.Late(president.Default(len(hands)), hands, 0)
 	if err != nil {
-		fmt.Println(err)
-		return
+		log.Fatal(err)
 	}
 	for depth := range 8 {
 		fmt.Print(presidenttest.Perft(s, depth), " ")
@@ -78,20 +82,24 @@ func ExamplePerft() {
 func ExampleLate() {
 	hands := []cards.Set{}
 	for _, text := range []string{"4c8h9h", "3cRc", "3dDc", "6h"} {
-		hand, _ := cards.ParseSet(text, "")
+		hand, err := cards.ParseSet(text, "")
+		if err != nil {
+			log.Fatal(err)
+		}
 		hands = append(hands, hand)
 	}
-	s, err := presidenttest.Late(president.Default(4), hands, 0)
+	s, err := presidenttest.Late(president.Default(len(hands)), hands, 0)
 	if err != nil {
-		fmt.Println(err)
-		return
+		log.Fatal(err)
 	}
 	for _, text := range []string{"0:play=4c", "1:pass", "2:pass", "3:play=6h", "0:play=8h"} {
-		a, _ := president.ParseAction(text)
+		a, err := president.ParseAction(text)
+		if err != nil {
+			log.Fatal(err)
+		}
 		next, events, err := s.Apply(a)
 		if err != nil {
-			fmt.Println(err)
-			return
+			log.Fatal(err)
 		}
 		fmt.Println(events)
 		s = next
@@ -108,19 +116,24 @@ func ExampleLate() {
 func ExamplePosition() {
 	hands := []cards.Set{}
 	for _, text := range []string{"3c3d9h", "4c4dVc", "5c5dAs", "-"} {
-		hand, _ := cards.ParseSet(text, "")
+		hand, err := cards.ParseSet(text, "")
+		if err != nil {
+			log.Fatal(err)
+		}
 		hands = append(hands, hand)
 	}
-	top, _ := cards.ParseSet("5h5s", "")
+	top, err := cards.ParseSet("5h5s", "")
+	if err != nil {
+		log.Fatal(err)
+	}
 	s, err := presidenttest.Position{
-		Rules: president.Rules{Players: 4, Rounds: 3, Revolution: true},
+		Rules: president.Rules{Players: len(hands), Rounds: 3, Revolution: true},
 		Hands: hands, Turn: 0, Top: top, Owner: 2, Passed: []cards.Seat{1}, Reversed: true,
 		Round: 3, Before: []cards.Seat{1, 0, 3, 2},
 	}.State()
 	if err != nil {
-		fmt.Println(err)
-		return
+		log.Fatal(err)
 	}
-	fmt.Println(s.AppendLegal(nil, 0))
+	fmt.Println(s.AppendLegal(nil, s.Turn()))
 	// Output: [0:play=3c3d 0:pass]
 }

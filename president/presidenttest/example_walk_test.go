@@ -3,6 +3,7 @@ package presidenttest_test
 import (
 	"errors"
 	"fmt"
+	"log"
 
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/president"
@@ -13,12 +14,15 @@ import (
 func ExampleWalk() {
 	var hands []cards.Set
 	for _, text := range []string{"5c 2c", "9d", "7h"} {
-		hand, _ := cards.ParseSet(text, " ")
+		hand, err := cards.ParseSet(text, " ")
+		if err != nil {
+			log.Fatal(err)
+		}
 		hands = append(hands, hand)
 	}
-	start, err := presidenttest.Late(president.Default(3), hands, 0)
+	start, err := presidenttest.Late(president.Default(len(hands)), hands, 0)
 	if err != nil {
-		panic(err)
+		log.Fatal(err)
 	}
 
 	fmt.Println(presidenttest.Walk(start, func(s president.State, _ []president.Action) error {
@@ -27,12 +31,12 @@ func ExampleWalk() {
 
 	_, err = presidenttest.Walk(start, func(s president.State, _ []president.Action) error {
 		if s.Places().At(1) == 2 {
-			return errors.New("seat 2 goes out first")
+			return errors.New("seat 2 takes first place")
 		}
 		return nil
 	})
 	fmt.Println(err)
 	// Output:
 	// 26 <nil>
-	// after actions [0:play=5c 1:pass 2:play=7h]: seat 2 goes out first
+	// after actions [0:play=5c 1:pass 2:play=7h]: seat 2 takes first place
 }
