@@ -159,6 +159,10 @@ func TestReleasedAnnotations(t *testing.T) {
 		"v1.2/abandoned": {termination: cards.Termination{Cause: cards.Abandoned, Seat: 1}},
 		"v1.3/canceled":  {termination: cards.Termination{Cause: cards.Canceled}},
 		"v1.4/undone":    {},
+
+		"v1.6/fewergrays": {},
+		"v1.6/draw":       {},
+		"v1.6/locking":    {},
 	} {
 		t.Run(name, func(t *testing.T) {
 			load := func(ext string, unmarshal func(*core7.Record, []byte) error) (r core7.Record) {

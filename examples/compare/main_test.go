@@ -57,10 +57,10 @@ func TestCompare(t *testing.T) {
 		{"crash after rejection", `{}`, "", 1, `panic: broken log(?s).*\nApply\(\d:pass\): the engine ended .* after responding to apply\nBefore \d:pass`},
 		{"crash after empty", `{}`, "", 1, `panic: broken log(?s).*\nApply\(\d:play=-\): the engine ended .* after responding to apply\nBefore`},
 		{"crash at end", `{}`, "", 0, `unexpected end of input(?s).*after its input was closed\nNo difference`},
-		{"crash at end", `{}`, "-check " + released + "president-lax.txt", 0, "No difference"},
+		{"crash at end", `{}`, "-check " + released + "v1.4/president-lax.txt", 0, "No difference"},
 		{"stays", `{}`, "-timeout 3s", 0, `killed.*\nNo difference`},
 		{"slow start", `{}`, "-timeout 100ms", 2, "flush standard output.* -timeout"},
-		{"", `{"reports":["position"]}`, "-check " + released + "president-lax.txt", 2, "lacks the field position"},
+		{"", `{"reports":["position"]}`, "-check " + released + "v1.4/president-lax.txt", 2, "lacks the field position"},
 		{"late error", withPositions, "", 1, `report with the error "empty hand"`},
 		{"error for three", `{"rules":{"players":"any"},"reports":["turn"]}`, "-n 20", 1, `report with the error "no fourth seat"`},
 		{"stray", withPositions, "", 1, `Apply\(\d:pass\): the engine printed "debug"`},
@@ -105,7 +105,7 @@ func TestCompare_UnimplementedRequest(t *testing.T) {
 	t.Parallel()
 	for game, saved := range map[string]string{"president": "president-lax.txt", "core7": "core7-colorless.txt"} {
 		for request, about := range map[string]string{"apply": `{}`, "report": `{"reports":["hands"]}`} {
-			for _, flags := range [][]string{{"-game", game}, {"-check", released + saved}} {
+			for _, flags := range [][]string{{"-game", game}, {"-check", released + "v1.4/" + saved}} {
 				status, output := compare(t, flags, game, "no "+request, about)
 				require.Equal(t, 2, status, output)
 				require.Regexp(t, `^compare: .*responded to `+request+` with the error "unknown request"\n$`, output)
@@ -129,7 +129,7 @@ func TestCompare_CheckEmptyRecord(t *testing.T) {
 
 // The process that played the matches ends normally, so that a coverage tool can write its results.
 func TestCompare_ClosesInput(t *testing.T) {
-	for _, flags := range [][]string{{"-n", "1"}, {"-check", released + "president-lax.txt"}} {
+	for _, flags := range [][]string{{"-n", "1"}, {"-check", released + "v1.4/president-lax.txt"}} {
 		file := filepath.Join(t.TempDir(), "coverage")
 		t.Setenv("COVERAGE_FILE", file)
 		status, output := compare(t, flags, "president", "coverage", `{}`)

@@ -13,20 +13,21 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-const released = "testdata/released/v1.4/"
+const released = "testdata/released/"
 
 // A saved report shows the same difference on the engine that caused it, and passes on a correct one.
 func TestReleased_Reports(t *testing.T) {
-	for _, c := range []struct{ game, fault, about string }{
-		{"president", "lax", `{}`},
-		{"president", "twice", withPositions},
-		{"president", "ends", withPositions},
-		{"president", "crash", withPositions},
-		{"core7", "colorless", `{}`},
+	for _, c := range []struct{ release, game, fault, about string }{
+		{"v1.4", "president", "lax", `{}`},
+		{"v1.4", "president", "twice", withPositions},
+		{"v1.4", "president", "ends", withPositions},
+		{"v1.4", "president", "crash", withPositions},
+		{"v1.4", "core7", "colorless", `{}`},
+		{"v1.6", "core7", "never fewer grays", `{"reports":["winner"],"rules":{"fewergrays":"any"}}`},
 	} {
 		t.Run(c.game+" "+c.fault, func(t *testing.T) {
 			t.Parallel()
-			file := released + c.game + "-" + c.fault + ".txt"
+			file := released + c.release + "/" + c.game + "-" + strings.ReplaceAll(c.fault, " ", "-") + ".txt"
 			saved, err := os.ReadFile(file)
 			require.NoError(t, err)
 			status, output := compare(t, []string{"-check", file}, c.game, c.fault, c.about)
@@ -41,14 +42,14 @@ func TestReleased_Reports(t *testing.T) {
 }
 
 func TestReleased_UnreliableReport(t *testing.T) {
-	status, output := compare(t, []string{"-check", released + "president-leak.txt"}, "president", "leak", withPositions)
+	status, output := compare(t, []string{"-check", released + "v1.4/president-leak.txt"}, "president", "leak", withPositions)
 	require.Equal(t, 0, status, output)
 	require.Contains(t, output, "repeat the run")
 }
 
 // The command still sends every request of a transcript, and accepts the responses.
 func TestReleased_Protocol(t *testing.T) {
-	for _, name := range []string{"president-lax", "president-twice", "core7-colorless"} {
+	for _, name := range []string{"v1.4/president-lax", "v1.4/president-twice", "v1.4/core7-colorless", "v1.6/core7-opening"} {
 		done := t.TempDir() + "/done"
 		status, output := compare(t, []string{"-check", released + name + ".txt"}, "transcript", released+name+".jsonl", done)
 		require.Equal(t, 0, status, output)

@@ -31,20 +31,28 @@ func equal(a, b any) bool {
 }
 
 // sampleMatches names the match in each game's testdata that a release's samples come from.
-var sampleMatches = map[string]string{"v1.3": "canceled", "v1.4": "undone"}
+var sampleMatches = map[string]string{"v1.3": "canceled", "v1.4": "undone", "v1.6": "fewergrays"}
 
-// sampleRecords returns the matches that the samples of a release come from.
-func sampleRecords(release string) (core7.Record, president.Record) {
-	file := "/testdata/released/" + release + "/" + sampleMatches[release] + ".txt"
-	return must(core7.ParseRecord(string(must(os.ReadFile("../../core7" + file))))),
-		must(president.ParseRecord(string(must(os.ReadFile("../../president" + file)))))
+// hasPresidentSample reports whether a release has samples of President too. Only CORE7's data changed in v1.6.
+func hasPresidentSample(release string) bool { return release != "v1.6" }
+
+// sampleRecord returns the text of the match that a release's samples of a game come from.
+func sampleRecord(release, name string) string {
+	return string(must(os.ReadFile("../../" + name + "/testdata/released/" + release + "/" + sampleMatches[release] + ".txt")))
 }
 
-// sampleValues returns the records and transcripts that a release stored, by name.
+// sampleValues returns the values that a release stored, by name.
 func sampleValues(release string) map[string]any {
-	d, r := sampleRecords(release)
+	d := must(core7.ParseRecord(sampleRecord(release, "core7")))
+	stored := []any{d, must(d.For(1))}
+	if hasPresidentSample(release) {
+		r := must(president.ParseRecord(sampleRecord(release, "president")))
+		stored = append(stored, r, must(r.For(1)))
+	} else { // the other values that contain CORE7's options
+		stored = append(stored, d.Rules, must(d.State()).View(1))
+	}
 	all := map[string]any{}
-	for name, v := range byType(d, r, must(d.For(1)), must(r.For(1))) {
+	for name, v := range byType(stored...) {
 		all[name+"/"+sampleMatches[release]] = v
 	}
 	return all
@@ -85,14 +93,16 @@ func loadSamples(t *testing.T, file string, values map[string]any) {
 // Host makes for its cursor. Cursors are opaque, so it does not compare them with current ones.
 func TestReleasedClients(t *testing.T) {
 	for release := range sampleMatches {
-		d, r := sampleRecords(release)
-		dHost, rHost := must(d.Host()), must(r.Host())
 		for _, c := range codecs {
 			if slices.Contains([]string{"pelletier", "burntsushi", "xml"}, c.name) { // these cannot read a Client
 				continue
 			}
-			t.Run(release+"/core7/"+c.name, func(t *testing.T) { resumeClient(t, c, release, "core7", dHost) })
-			t.Run(release+"/president/"+c.name, func(t *testing.T) { resumeClient(t, c, release, "president", rHost) })
+			d := must(core7.ParseRecord(sampleRecord(release, "core7")))
+			t.Run(release+"/core7/"+c.name, func(t *testing.T) { resumeClient(t, c, release, "core7", must(d.Host())) })
+			if hasPresidentSample(release) {
+				r := must(president.ParseRecord(sampleRecord(release, "president")))
+				t.Run(release+"/president/"+c.name, func(t *testing.T) { resumeClient(t, c, release, "president", must(r.Host())) })
+			}
 		}
 	}
 }

@@ -136,7 +136,7 @@ func (b *browser) visit(fragment string) {
 // TestReleasedStorage restores the storage of each release, including its schema, before the current client first runs.
 func TestReleasedStorage(t *testing.T) {
 	t.Parallel()
-	for _, version := range []string{"v1.1", "v1.3"} {
+	for _, version := range []string{"v1.1", "v1.3", "v1.6"} {
 		t.Run(version, func(t *testing.T) { testStorage(t, readRelease(t, version)) })
 	}
 }
@@ -186,15 +186,19 @@ func testStorage(t *testing.T, r release) {
 	require.Equal(t, tags.FindAllString(want.Record, -1), tags.FindAllString(got.Record, -1))
 }
 
-// TestReleasedResults imports the results file of v1.1 into an empty profile.
+// TestReleasedResults imports the results file of a release into an empty profile.
 func TestReleasedResults(t *testing.T) {
 	t.Parallel()
-	r := readRelease(t, "v1.1")
-	b := open(t, phone, captureDownloads)
-	b.importResults(sample(t, r.version, "results.json"))
-	r.checkResults(b)
-	for _, game := range releasedGames {
-		r.checkMatch(b, game+" finished")
+	for _, version := range []string{"v1.1", "v1.6"} {
+		t.Run(version, func(t *testing.T) {
+			r := readRelease(t, version)
+			b := open(t, phone, captureDownloads)
+			b.importResults(sample(t, r.version, "results.json"))
+			r.checkResults(b)
+			for _, game := range releasedGames {
+				r.checkMatch(b, game+" finished")
+			}
+		})
 	}
 }
 
@@ -217,17 +221,17 @@ func TestReleasedLinks(t *testing.T) {
 	}
 }
 
-// TestReleasedBinaryLinks opens each share link of v1.2 and v1.3 in an empty profile.
+// TestReleasedBinaryLinks opens each share link of v1.2 and later in an empty profile.
 func TestReleasedBinaryLinks(t *testing.T) {
 	t.Parallel()
 	var links map[string]struct {
 		Link, Record string
 		Names        []string
 	}
-	for _, version := range []string{"v1.2", "v1.3"} {
+	for _, version := range []string{"v1.2", "v1.3", "v1.6"} {
 		require.NoError(t, json.Unmarshal([]byte(sample(t, version, "links.json")), &links))
 	}
-	require.Len(t, links, 8)
+	require.Len(t, links, 10)
 	for name, want := range links {
 		t.Run(name, func(t *testing.T) {
 			b := newProfile(t, phone, *seed).tab("/"+want.Link, captureDownloads)
