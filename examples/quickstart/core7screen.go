@@ -40,10 +40,11 @@ func (w *core7Watcher) introduce() {
 	w.paragraph("", "", phrase{text: who})
 	color := func(c core7.Color) string { return w.paint.chips([]chip{core7Chip(c)}) + " = " + w.lang.Color(c) }
 	w.say("%s, %s, %s, %s", color(core7.Red), color(core7.Green), color(core7.Blue), color(core7.Gray))
-	// Explain the colors, and every rule that an option changes.
+	// Explain the colors, how the match is won, and every rule that an option changes.
+	topics := []string{"cycle", "gray", "discard", "win", "tiebreak", "lookback"}
 	defaults := w.lang.Core7Rules(core7.Default())
 	for _, rule := range w.lang.Core7Rules(w.view.Rules()) {
-		if rule.Topic == "cycle" || rule.Topic == "gray" || !slices.Contains(defaults, rule) {
+		if slices.Contains(topics, rule.Topic) || !slices.Contains(defaults, rule) {
 			w.hangingParagraph("- ", "  ", "", phrase{text: rule.Text})
 		}
 	}

@@ -69,9 +69,10 @@ func (w *presidentWatcher) introduce() {
 	}
 	rules := w.view.Rules()
 	w.say(w.words.rules, rules.Players, rules.Rounds)
+	topics := []string{"goal", "ranks", "follow", "revolution", "out", "points", "exchange", "leader"}
 	for _, rule := range w.lang.PresidentRules(rules) {
 		house := strings.Contains(rule.Clause, "H")
-		if house || slices.Contains([]string{"ranks", "follow", "revolution", "exchange", "leader"}, rule.Topic) {
+		if house || slices.Contains(topics, rule.Topic) {
 			w.hangingParagraph("- ", "  ", "", phrase{text: rule.Text})
 		}
 	}
