@@ -24,8 +24,13 @@ type Hidden[S, A any] interface {
 // nor infers hands from play, so a specialized bot should beat it.
 //
 // A Search is stateless. It is safe for concurrent use if its functions are.
+//
+// Set Pick: without it, the search treats one fixed guess at the hidden cards
+// as certain.
 type Search[S game.State[S, V, A, E], V Hidden[S, A], A, E, O any] struct {
-	// Pick returns a random number from 0 to n-1; nil is the same as always 0.
+	// Pick returns a random number from 0 to n-1, as rand.IntN does. Nil is the
+	// same as always 0, so every sample is the same guess at the hidden cards,
+	// however large Worlds is.
 	Pick func(n int) int
 	// Worlds is the maximum number of determinizations per decision, at least 1.
 	Worlds int

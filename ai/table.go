@@ -23,8 +23,9 @@ type Table[S game.State[S, V, A, E], V game.View[A], A game.Action, E game.Event
 	// Fallback chooses the action when a bot fails. If it is nil, the failure is
 	// returned.
 	Fallback Bot[V, O, A]
-	// Limit is the timeout for one decision; 0 means none. The bot's context
-	// expires after Limit, and it fails with [ErrStalled] after 2*Limit.
+	// Limit is the timeout for one decision; 0 means none, so a bot that never
+	// returns holds up the match. The bot's context expires after Limit, and it
+	// fails with [ErrStalled] after 2*Limit.
 	Limit time.Duration
 	// Watch, if set, is called after each action.
 	Watch func(Move[S, A, E])

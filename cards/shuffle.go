@@ -16,6 +16,8 @@ func Pick(pick func(n int) int, n int) int {
 // The algorithm, Durstenfeld's Fisher-Yates shuffle, is part of the API: for i
 // from len(deck)-1 down to 1, swap deck[i] and deck[pick(i+1)]. The same picks
 // produce the same order on every platform and in every release.
+//
+// A nil pick does not shuffle: it only moves the first card to the end.
 func Shuffle(deck []Card, pick func(n int) int) {
 	for i := len(deck) - 1; i > 0; i-- {
 		j := Pick(pick, i+1)

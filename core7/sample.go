@@ -5,6 +5,8 @@ import "github.com/cardverse/rules/cards"
 // Sample returns a determinization: a random State w for which w.View(v.Seat()) == v. With a uniform pick, all such
 // states are equally likely; earlier plays do not constrain the remaining colors. The zero View yields the zero State.
 // Sample does not allocate.
+//
+// With a nil pick, every call returns the same State, so a search sees only one guess at the hidden cards.
 func (v View) Sample(pick func(n int) int) State {
 	s := State{board: v.board}
 	for seat := range cards.Seat(NumSeats) {

@@ -7,6 +7,9 @@ import "github.com/cardverse/rules/cards"
 //
 // The undealt cards are put in ascending order, shuffled by [cards.Shuffle] and cut into hands. pick(n) should return a
 // uniform integer from 0 to n-1, as rand.IntN does.
+//
+// A nil pick deals the same nearly sorted hands every time, and a fixed seed repeats its deals, so deal to people from
+// an unpredictable source.
 func (s State) Shuffled(pick func(n int) int) []Action {
 	if s.phase != Dealing {
 		return nil

@@ -16,10 +16,12 @@ const (
 
 // Rules contains the options of a match. The zero value is invalid; start from [Default]. Opener and the fields after
 // it are house rules: their zero values select the official rules, and every combination is valid.
+//
+// A literal such as Rules{Players: 4, Rounds: 1} is valid but turns Revolution off, unlike Default.
 type Rules struct {
 	Players    int         // 3 to 6, on seats 0 to Players-1 (P1)
 	Rounds     int         // 1 to MaxRounds (P21)
-	Revolution bool        // four of a kind reverse the order (P13, P16)
+	Revolution bool        // four of a kind reverse the order (P13, P16); on in Default, off if a literal omits it
 	Leader     Leader      // selects the leader from the second round on (P5)
 	Opener     Opener      // selects the first round's leader and any required opening card (H1)
 	Reenter    bool        // a pass holds until the next set is played, not until the trick ends (H2)

@@ -13,6 +13,8 @@ import (
 // With a uniform pick, all consistent states are equally likely in a round without an exchange, or while every exchange
 // between other seats awaits its return. After such an exchange, all consistent hands are equally likely and, given the
 // hands, so are all exchanges that could have produced them. Sample infers nothing from the players' decisions.
+//
+// With a nil pick, every call returns the same State, so a search sees only one guess at the hidden cards.
 func (v View) Sample(pick func(n int) int) State {
 	s := State{progress: v.progress, board: v.board, table: v.open}
 	unseen := v.Unseen()

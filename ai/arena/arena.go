@@ -45,7 +45,8 @@ type Arena[S game.State[S, V, A, E], V game.View[A], A game.Action, E game.Event
 	BotRevision int
 	// First is the number of the first deal, and Deals the number of deals. The last deal number must fit an int.
 	First, Deals int
-	// Seed is the seed of all random streams.
+	// Seed is the seed of all random streams. Zero is a seed like any other, so a
+	// second run repeats the same deals unless Seed or First changes.
 	Seed uint64
 	// Workers is the number of deals played concurrently; 0 or less means one per processor.
 	Workers int

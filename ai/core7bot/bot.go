@@ -37,6 +37,9 @@ var _ Player = Bot{}
 
 // New returns a bot of the given level. Its random source is pick, which returns a number from 0 to n-1 (see
 // cards.Pick) and is called at most once per decision. The error is [ErrLevel].
+//
+// With a nil pick, the bot always chooses the same hand and replies, so a player who beats it once can win every match,
+// even against Expert; pass rand.IntN.
 func New(level ai.Level, pick func(n int) int) (Bot, error) {
 	policy, err := Policy(level)
 	if err != nil {

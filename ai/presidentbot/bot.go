@@ -42,12 +42,17 @@ var _ Player = Bot{}
 // New returns a bot of the given level, with the [DefaultBudget]. Random and Expert take their random numbers from
 // pick, which returns a number from 0 to n-1 (see cards.Pick). Expert calls it twice for each decision that it
 // searches, to seed its own generator. The error is [ErrLevel].
+//
+// With a nil pick, Random always takes its first legal action and Expert always uses the same seed, so both are
+// predictable; pass rand.IntN.
 func New(level ai.Level, pick func(n int) int) (Bot, error) {
 	return NewWith(level, pick, DefaultBudget())
 }
 
 // NewWith is like [New] with a custom budget. Levels other than Expert use the budget only in [Bot.Assess]. The error
 // is [ErrLevel] or [ErrBudget].
+//
+// As with New, a nil pick makes Random and Expert predictable.
 func NewWith(level ai.Level, pick func(n int) int, budget Budget) (Bot, error) {
 	switch {
 	case level < ai.Random || level > ai.Expert:

@@ -8,6 +8,9 @@ import (
 
 // Budget limits Expert's search. Worlds and Nodes limit work, which keeps
 // decisions reproducible on every machine. Time limits latency.
+//
+// Start from [DefaultBudget], because an omitted field has no default: zero
+// Worlds is invalid, and zero Nodes leaves endgames to sampling.
 type Budget struct {
 	// Worlds is the maximum number of determinizations (sampled deals of the hidden
 	// cards) per decision, from 1 to MaxWorlds. The search stops early when one

@@ -14,6 +14,8 @@ import (
 //
 // Case calls pick four times, so a testing library has few draws to print. Shrink a failing case with [Minimize].
 // It never sets FewerGrays; pass rules with that option to [Match] or [Ending].
+//
+// With a nil pick, every call returns the same match.
 func Case(pick func(n int) int) core7.Record { return restrictedCase(nil, pick) }
 
 // candidates is the number of matches generated for each case, of which one is kept.

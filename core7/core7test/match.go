@@ -16,6 +16,8 @@ var endings = [...]core7.Clause{core7.C10, core7.C11, core7.C13, core7.C14, core
 
 // Random plays a match to its end. At each step it picks one of the seats that may act, then one of its legal actions.
 // The record has the tag Finished. For invalid rules it has no actions.
+//
+// With a nil pick, every call returns the same match.
 func Random(r core7.Rules, pick func(n int) int) core7.Record {
 	start, err := core7.New(r)
 	if err != nil {
@@ -30,6 +32,8 @@ func Random(r core7.Rules, pick func(n int) int) core7.Record {
 // It picks hands from which the ending is reachable and then, like [Random], picks among the actions that keep it
 // reachable, so it can generate every match with that ending. If pick is uniform, the seats win about equally often. It
 // takes less than half a millisecond on average, and a few milliseconds for the worst hands.
+//
+// With a nil pick, every call returns the same match.
 func Ending(r core7.Rules, by core7.Clause, pick func(n int) int) (core7.Record, error) {
 	start, err := core7.New(r)
 	if err != nil {
@@ -47,6 +51,8 @@ func Ending(r core7.Rules, by core7.Clause, pick func(n int) int) (core7.Record,
 
 // Match generates a match for property-based tests, biased toward rare endings. It chooses uniformly among a [Random]
 // match and the six kinds of [Ending]. For invalid rules the record has no actions.
+//
+// With a nil pick, every call returns the same match.
 func Match(r core7.Rules, pick func(n int) int) core7.Record {
 	if k := cards.Pick(pick, 1+len(endings)); k > 0 {
 		if record, err := Ending(r, endings[k-1], pick); err == nil {

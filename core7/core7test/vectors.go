@@ -16,6 +16,8 @@ type vector = gametest.Case[core7.Action]
 // Vectors returns a JSON file of n fresh cases in the format of the conformance vectors, for an engine in another
 // language. They are endings and other actions of [Case] matches; every fourth is an illegal action.
 // Rules works as in a [Comparison]. The command examples/vectors writes such a file.
+//
+// With a nil pick, all cases come from one match, so the file repeats a few cases however large n is.
 func Vectors(n int, rules func(core7.Rules) core7.Rules, pick func(n int) int) ([]byte, error) {
 	if n < 1 {
 		return nil, errors.New("core7test: Vectors needs at least one case")

@@ -13,7 +13,8 @@ type Bots struct {
 	// Levels holds each seat's bot level. A zero or missing entry means a human player.
 	Levels []ai.Level
 	// Pick returns the random source for the next decision of a bot or of cards.Chance: a function that returns a number
-	// in [0, n). If Pick is nil, the global generator of math/rand/v2 is used.
+	// in [0, n). If Pick is nil, the global generator of math/rand/v2 is used. If it returns nil, or a new generator with
+	// the same seed each time, every deal is the same and the bots are predictable.
 	Pick func(by cards.Seat) func(n int) int
 	// Watch, if set, is called after each action. A deal is several actions.
 	Watch func(by cards.Seat)

@@ -12,7 +12,8 @@ type Question struct {
 	Against ai.Level
 	// Worlds is the maximum number of determinizations (random deals of the unseen cards); 0 means the default.
 	Worlds int
-	// Pick returns a random number in [0, n) for sampling. Nil acts as a function that always returns 0.
+	// Pick returns a random number in [0, n) for sampling. Nil acts as a function that always returns 0. Asking again then
+	// repeats the same estimate, with the same sampling error.
 	Pick func(n int) int
 }
 

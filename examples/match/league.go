@@ -12,7 +12,7 @@ import (
 type League struct {
 	Levels       []ai.Level // the bot level of each seat
 	First, Deals int
-	Seed         uint64
+	Seed         uint64 // 0 is a fixed seed too: a second run repeats the deals unless Seed or First changes
 	Workers      int
 	Progress     func(done int)
 }

@@ -38,7 +38,9 @@ type Look interface {
 	// action.
 	Say(a Action, lang narrate.Language, names ...string) string
 
-	// Choose returns the action that a bot of the given level would take. Pick returns a random number in [0, n).
+	// Choose returns the action that a bot of the given level would take. Pick returns a random number in [0, n). With a
+	// nil pick, unlike a nil [Bots.Pick], the bot always responds in the same way, so a player can repeat a win; pass
+	// rand.IntN.
 	Choose(ctx context.Context, level ai.Level, pick func(n int) int) (Action, error)
 	// Hint returns the expected value of each choice, or [ErrUnknown] if the game has no hints.
 	Hint(ctx context.Context, q Question) (Hint, error)

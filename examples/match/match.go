@@ -72,7 +72,7 @@ type Match interface {
 	// because the action may contain hidden cards.
 	After(actions ...Action) (position string, err error)
 	// Deal returns the chance seat's next actions without applying them, or nil if no deal is due. Pick returns a random
-	// number in [0, n).
+	// number in [0, n). A nil pick, unlike a nil [Bots.Pick], deals the same hands every time; pass rand.IntN.
 	Deal(pick func(n int) int) []Action
 	// Position returns the state as text for [Game.Restore], including every hidden card, or "" if unsupported.
 	// A termination is not part of the position.

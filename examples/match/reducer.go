@@ -25,6 +25,8 @@ func (k *kind[S, V, A, E, O]) LookOf(view View) Look {
 }
 
 // SamplePosition returns a random position that is consistent with the view, or "" if the game cannot sample.
+//
+// With a nil pick, every call returns the same position.
 func (l *look[S, V, A, E, O]) SamplePosition(pick func(n int) int) string {
 	v, ok := any(l.view).(ai.Hidden[S, A])
 	if !ok || l.kind.Positions == nil {

@@ -13,6 +13,8 @@ import (
 // a seat that has passed. A run of 100 cases contains each such pair with a probability of at least 95%.
 //
 // Case calls pick four times, so a testing library has few draws to print. Shrink a failing case with [Minimize].
+//
+// With a nil pick, every call returns the same match.
 func Case(pick func(n int) int) president.Record { return restrictedCase(nil, pick) }
 
 // restrictedCase generates a case whose rules have been passed through restrict, if that is not nil.

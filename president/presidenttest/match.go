@@ -10,6 +10,8 @@ import (
 // Random plays a match of random legal actions. Each round is dealt by State.Shuffled; at each step it picks one of the
 // seats that may act, then an action from its full legal list. Invalid rules return a record without actions. A round
 // takes some tens of microseconds.
+//
+// With a nil pick, every call returns the same match.
 func Random(r president.Rules, pick func(n int) int) president.Record {
 	g, err := newGame(r, pick)
 	if err != nil {
@@ -29,6 +31,8 @@ func Random(r president.Rules, pick func(n int) int) president.Record {
 // match, a match for each [Situation] that the rules allow, and a biased match. A biased match often deals cards of one
 // rank together or creates ties among the best cards, and gives each player a strategy for each round, such as always
 // passing, playing large sets first or returning the cards received. For invalid rules the record has no actions.
+//
+// With a nil pick, every call returns the same match.
 func Match(r president.Rules, pick func(n int) int) president.Record {
 	k := cards.Pick(pick, 2+len(Situations()))
 	if k == 0 {

@@ -7,6 +7,8 @@ import (
 
 // Rules generates valid rules with one to three rounds. Half of the results have house rules (H1 to H6), split evenly
 // between a single rule and an arbitrary combination.
+//
+// With a nil pick, every call returns the same rules.
 func Rules(pick func(n int) int) president.Rules {
 	r := president.Rules{
 		Players: president.MinPlayers + cards.Pick(pick, president.MaxPlayers-president.MinPlayers+1),

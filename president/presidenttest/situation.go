@@ -66,6 +66,8 @@ var (
 //
 // It picks a round and retries it with biased play (see [Match]) until the situation occurs, falling back to a
 // constructed deal and forced play. The other rounds also use biased play. A call takes less than a millisecond.
+//
+// With a nil pick, every call returns the same match.
 func Situated(r president.Rules, situation Situation, pick func(n int) int) (president.Record, error) {
 	g, err := newGame(r, pick)
 	exchange := situation == ReversedExchange || situation == TiesAmongBest || situation == GiftsComeBack

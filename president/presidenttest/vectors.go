@@ -17,6 +17,8 @@ type vector = gametest.Case[president.Action]
 // Vectors returns a JSON file of n fresh cases in the format of the conformance vectors, for an engine in another
 // language. They are the actions of [Case] matches on which the most effects coincide; every fourth is an illegal action.
 // Rules works as in a [Comparison]. The command examples/vectors writes such a file.
+//
+// With a nil pick, all cases come from one match, so the file repeats a few cases however large n is.
 func Vectors(n int, rules func(president.Rules) president.Rules, pick func(n int) int) ([]byte, error) {
 	if n < 1 {
 		return nil, errors.New("presidenttest: Vectors needs at least one case")
