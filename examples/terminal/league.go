@@ -23,6 +23,21 @@ type leagueOptions struct {
 	plot           string
 }
 
+// defaultBots returns the levels that a league compares without -bots, one for each seat.
+func (o *leagueOptions) defaultBots() string {
+	switch {
+	case o.game == core7Game:
+		return "hard,easy"
+	case o.rules.Players == 3:
+		return "easy,normal,hard"
+	case o.rules.Players == 5:
+		return "random,easy,normal,hard,hard"
+	case o.rules.Players == 6:
+		return "random,easy,normal,hard,hard,hard"
+	}
+	return "random,easy,normal,hard"
+}
+
 // runLeague runs the league command.
 func runLeague(ctx context.Context, c *console, args []string) error {
 	var o leagueOptions
@@ -37,10 +52,7 @@ func runLeague(ctx context.Context, c *console, args []string) error {
 		return err
 	}
 	if o.botNames == "" {
-		o.botNames = "random,easy,normal,hard"
-		if o.game == core7Game {
-			o.botNames = "hard,easy"
-		}
+		o.botNames = o.defaultBots()
 	}
 	if err := o.check(false); err != nil {
 		return err

@@ -487,6 +487,12 @@ func TestLeague(t *testing.T) {
 	require.NoError(t, err)
 	require.Len(t, rows, 5)
 
+	for _, players := range []string{"3", "4", "5", "6"} { // the default levels fill any table
+		out, errs, code = pipe(t, dir, "", "league", "-players", players, "-deals", "1", "-json")
+		require.Zero(t, code, errs)
+		require.Contains(t, out, `"matches": `+players+",")
+	}
+
 	out, _, code = pipe(t, dir, "", "league", "-game", "core7", "-deals", "3", "-json", "-bots", "expert,easy")
 	require.Zero(t, code)
 	var report struct {
