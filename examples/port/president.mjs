@@ -44,7 +44,8 @@ export const seats = (rules) => [...Array(rules.players).keys()];
 export const viewers = (rules) => [...seats(rules), -1];
 export const chance = -2;
 
-// start begins a match. A text is the code of the reason why there is none.
+// start begins a match. A text is the code of the reason why there is none. The rules must be a whole document:
+// unlike the reducers' create, start fills in no defaults, so omitting revolution turns it off.
 export function start(rules) {
   if (rules.players < 3 || rules.players > 6) return 'player_count'; // P1
   if (rules.rounds < 1 || rules.rounds > 1000) return 'round_count'; // P21

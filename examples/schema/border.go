@@ -131,7 +131,8 @@ func (p borderParts) requests() *Definition {
 	at := may("at", count, "A point in the match, as a number of actions. Defaults to the current state.")
 	task := may("task", Text{}, "A name by which a stop request can cancel this request.")
 	seats := must("seats", List{Of: Either{Const{"person"}, p.level}, Max: president.MaxPlayers}, "The player in each seat: person for a human, or a bot level.")
-	seed := may("seed", Text{}, "Any string. It determines the deals and bot decisions. Defaults to a random seed.")
+	seed := may("seed", Text{}, "Any string. It determines the deals and bot decisions, so a player can replay a win if it is reused. "+
+		"Defaults to a random seed.")
 	var records Either
 	for _, r := range p.of("Record") {
 		records = append(records, Named{r.(Imported), border.MaxName})

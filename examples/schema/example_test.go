@@ -10,7 +10,7 @@ import (
 
 // Validate a document against the named definition.
 func Example() {
-	file, err := os.Open("../embed/js/package/president.schema.json")
+	file, err := os.Open("../embed/js/package/president.schema.json") // or your copy of it
 	if err != nil {
 		log.Fatal(err)
 	}

@@ -12,16 +12,19 @@ func (t partial) script() string { return "Partial<" + t.Type.script() + ">" }
 // reducerRequests describes the stateless requests, other than create.
 func (p borderParts) reducerRequests(seat, record Member, rules Either) []*Definition {
 	game, view := must("game", p.games, "The game."), must("view", p.of("View"), "The view.")
-	seed := must("seed", Text{}, "Any string. The same request always gets the same response.")
+	seed := func(consequence string) Member {
+		return must("seed", Text{}, "Any string. The same request always gets the same response, so "+consequence)
+	}
 	return []*Definition{
 		p.request("Load", "load", "Get the state at the end of a record.", record, may("game", p.games, "The expected game."),
 			may("terminated", Flag{}, "Accept the record of a match that was stopped, and return its termination.")),
 		p.request("Save", "save", "Get the record of a new match with the given actions.", game,
-			may("rules", rules, "The match options. Omitted options take their defaults."),
+			may("rules", rules, "Omitted options take their defaults, so pass the match's own, or the record fails or describes a different match."),
 			must("actions", List{Of: p.of("Action"), Max: -1}, "All actions, including the deals."),
 			may("tags", partial{p.of("Tags")}, "Metadata. The tag finished is set automatically."),
 			may("binary", Flag{}, "Also return the compact binary form.")),
-		p.request("Deal", "deal", "Deal the next round, if one is due. A seed gives different cards in each round.", game, stateField, seed),
+		p.request("Deal", "deal", "Deal the next round, if one is due. A seed gives different cards in each round.", game, stateField,
+			seed("matches that share a seed get the same deals. Give each match a new secret one.")),
 		p.request("Apply", "apply", "Apply an action to a state.", game, stateField, must("action", p.of("Action"), "The action.")),
 		p.request("Status", "status", "Get who may act in a state, or its result.", game, stateField),
 		p.request("Actions", "actions", "List a seat's legal actions in a state.", game, stateField,
@@ -30,8 +33,10 @@ func (p borderParts) reducerRequests(seat, record Member, rules Either) []*Defin
 		p.request("Look", "look", "Get a seat's view of a state.", game, stateField, seat),
 		p.request("Advance", "advance", "Advance a view by its seat's observations.", game, view,
 			must("observations", List{Of: p.of("Observation"), Max: -1}, "All observations of one or more actions.")),
-		p.request("Sample", "sample", "Get a determinization: a random state that is consistent with a view.", game, view, seed),
-		p.request("Choose", "choose", "Get the action of a bot that knows only a view.", game, view, must("level", p.level, "The bot."), seed),
+		p.request("Sample", "sample", "Get a determinization: a random state that is consistent with a view.", game, view,
+			seed("a search needs a different seed for each sample.")),
+		p.request("Choose", "choose", "Get the action of a bot that knows only a view.", game, view, must("level", p.level, "The bot."),
+			seed("if matches share a seed, a replayed win beats even Expert every time.")),
 	}
 }
 

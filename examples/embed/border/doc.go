@@ -103,6 +103,7 @@
 // A match's seed determines its deals and bot decisions. It is derived from the seed field or, without one, is 32 bytes
 // from Border.Entropy. The next deal or bot action depends only on the seed and the actions so far, not on hints, other
 // matches or interruptions, so a match resumed with its seed continues identically. Keep seeds as secret as records.
+// Give each match its own, also in deal and choose: with a reused seed, a replayed win beats even Expert every time.
 //
 // # Errors
 //

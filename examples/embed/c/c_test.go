@@ -102,7 +102,7 @@ func TestLibrary(t *testing.T) {
 			run(t, dir, "", python, filepath.Join(tests, "../../python/test/check.py"), checktest.WriteFile(t))
 		})
 		for test, needs := range map[string]string{
-			"play": "json", "reducer": "json", "differential": "json", "packaging": "pip",
+			"play": "json", "reducer": "json", "readme": "json", "differential": "json", "packaging": "pip",
 			"train": "numpy", "policy": "numpy", "envs": "gymnasium", "gymnasium": "gymnasium",
 		} {
 			t.Run(test, func(t *testing.T) {

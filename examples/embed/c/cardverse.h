@@ -24,7 +24,10 @@
 extern "C" {
 #endif
 
-/* Handles a request and returns the response, which the caller must free with cardverse_free. The request is not retained. */
+/* Handles a request and returns the response, which the caller must free with cardverse_free. The request is not retained.
+ *
+ * A reused "seed" repeats the deals, samples and bot decisions, so a player can replay a win: omit it from "open", and give
+ * "deal" and "choose" a new secret one for each match. A match stays in memory until a "close" request. */
 char *cardverse_call(const char *request);
 
 /* Frees a response returned by any function in this header. Does nothing if answer is NULL. */
@@ -34,7 +37,9 @@ void cardverse_free(char *answer);
  * and observations, see go doc -all github.com/cardverse/rules/examples/embed/train.
  *
  * {"v":1,"type":"open","game":"president","rows":1024} creates a batch. The "matches" field of the response is the handle
- * for the functions below. They return NULL on success, or an error response to be freed with cardverse_free. */
+ * for the functions below. They return NULL on success, or an error response to be freed with cardverse_free.
+ *
+ * Here "seed" defaults to "0", so every batch plays the same deals unless you give each its own. */
 char *cardverse_train(const char *request);
 
 /* Caller-allocated output arrays in row-major order, with one row per match. NULL arrays are skipped. */

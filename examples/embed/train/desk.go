@@ -34,8 +34,8 @@ import (
 // this view: returning two cards takes two.
 //
 // The rules field overrides the game's default rules, seats lists "learner" or a bot level for each seat, and seed is an
-// integer in a string. The players field must agree with the rules. Error responses have type unreadable or failed; their
-// message is for people and may change.
+// integer in a string. It defaults to 0, so batches that omit it all play the same deals. The players field must agree
+// with the rules. Error responses have type unreadable or failed; their message is for people and may change.
 type Desk struct {
 	mutex   sync.Mutex
 	last    int

@@ -50,7 +50,7 @@ func (e *IllegalError) Error() string {
 // Options configures a batch of matches.
 type Options struct {
 	Rows    int        // batch size, 1 to MaxRows
-	Seed    uint64     // seeds the deals and the bots
+	Seed    uint64     // seeds the deals and the bots; 0 is not random, so batches that omit it all play the same deals
 	Seats   []ai.Level // bot level per seat, or 0 for a learner; if empty, all seats are learners
 	Threads int        // how many processors to use; 0 for all
 }

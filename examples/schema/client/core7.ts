@@ -34,7 +34,10 @@ function round(r: Round, index: number): string {
   return `round ${index + 1}: ${r.played[0]} against ${r.played[1]}, ${end}${more}`;
 }
 
-/** Picks an action of the list that came with the view: the color of which the hand has most. */
+/**
+ * Picks an action of the list that came with the view: the color of which the hand has most. It always chooses the first hand,
+ * so an opponent can predict every card; a real bot must choose at random.
+ */
 export function choose(view: View): Action | undefined {
   const count = (color: Color) => view.hand.filter((other) => other === color).length;
   let best: Action | undefined;

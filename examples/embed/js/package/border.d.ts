@@ -57,7 +57,10 @@ export interface OpenRequest {
   readonly rules?: core7.Rules | president.Rules | Core7Options | PresidentOptions;
   /** The names of the players by seat, for sentences and the record. */
   readonly names?: readonly string[];
-  /** Any string. It determines the deals and bot decisions. Defaults to a random seed. */
+  /**
+   * Any string. It determines the deals and bot decisions, so a player can replay a win if it is reused. Defaults
+   * to a random seed.
+   */
   readonly seed?: string;
   /** The language of text for players in the response. Defaults to English. */
   readonly language?: Language;
@@ -76,7 +79,10 @@ export interface ResumeRequest {
   readonly record: core7.Record | president.Record | string;
   /** The player in each seat: person for a human, or a bot level. */
   readonly seats: readonly ("person" | Level)[];
-  /** Any string. It determines the deals and bot decisions. Defaults to a random seed. */
+  /**
+   * Any string. It determines the deals and bot decisions, so a player can replay a win if it is reused. Defaults
+   * to a random seed.
+   */
   readonly seed?: string;
   /** The language of text for players in the response. Defaults to English. */
   readonly language?: Language;
@@ -370,7 +376,10 @@ export interface SaveRequest {
   readonly type: "save";
   /** The game. */
   readonly game: "core7" | "president";
-  /** The match options. Omitted options take their defaults. */
+  /**
+   * Omitted options take their defaults, so pass the match's own, or the record fails or describes a different
+   * match.
+   */
   readonly rules?: core7.Rules | president.Rules | Core7Options | PresidentOptions;
   /** All actions, including the deals. */
   readonly actions: readonly (core7.Action | president.Action)[];
@@ -392,7 +401,10 @@ export interface DealRequest {
   readonly game: "core7" | "president";
   /** A state in position notation. It includes every hidden card. */
   readonly state: string;
-  /** Any string. The same request always gets the same response. */
+  /**
+   * Any string. The same request always gets the same response, so matches that share a seed get the same deals.
+   * Give each match a new secret one.
+   */
   readonly seed: string;
   /** The language of text for players in the response. Defaults to English. */
   readonly language?: Language;
@@ -488,7 +500,10 @@ export interface SampleRequest {
   readonly game: "core7" | "president";
   /** The view. */
   readonly view: core7.View | president.View;
-  /** Any string. The same request always gets the same response. */
+  /**
+   * Any string. The same request always gets the same response, so a search needs a different seed for each
+   * sample.
+   */
   readonly seed: string;
   /** The language of text for players in the response. Defaults to English. */
   readonly language?: Language;
@@ -506,7 +521,10 @@ export interface ChooseRequest {
   readonly view: core7.View | president.View;
   /** The bot. */
   readonly level: Level;
-  /** Any string. The same request always gets the same response. */
+  /**
+   * Any string. The same request always gets the same response, so if matches share a seed, a replayed win beats
+   * even Expert every time.
+   */
   readonly seed: string;
   /** The language of text for players in the response. Defaults to English. */
   readonly language?: Language;

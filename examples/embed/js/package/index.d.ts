@@ -78,11 +78,15 @@ export interface Reducer<G extends Game> {
    * Returns the record of a match from create(rules) and its actions, including those of each deal, as JSON and as text.
    * Tags are, for example, { players: ["Ann", "Ben"], termination: { cause: "resigned", seat: 1 } }. The causes "canceled"
    * and "early" have no seat.
+   * Omitted rules take their defaults, so pass the match's own, or the record fails or describes a different match.
    */
   record(
     rules: Partial<Games[G]["rules"]> | undefined, actions: readonly Games[G]["action"][], tags?: Partial<Games[G]["record"]["tags"]>,
   ): { readonly record: Games[G]["record"]; readonly text: string };
-  /** Deals the next round, or changes nothing if no deal is due, as always in CORE7. One seed gives different cards in each round. */
+  /**
+   * Deals the next round, or changes nothing if no deal is due, as always in CORE7. One seed gives different cards in each round.
+   * Reusing it for another match repeats the deals, so give each match a new secret seed.
+   */
   deal(state: State<G>, seed: string): Step<G> & { readonly actions: readonly Games[G]["action"][] };
   deal(state: State<G>, seed: string): Step<G>;
   /** Returns the seats that may act. It is [-2] when a deal is due, and empty when the match is over. */
@@ -104,9 +108,15 @@ export interface Reducer<G extends Game> {
   observe(events: readonly Event<G>[], seat: number): Games[G]["observation"][];
   /** Returns the view after all its seat's observations of one or more actions. */
   advance(view: Games[G]["view"], observations: readonly Games[G]["observation"][]): Games[G]["view"];
-  /** Returns a determinization: a random state that is consistent with a view. */
+  /**
+   * Returns a determinization: a random state that is consistent with a view.
+   * The same view and seed give the same state, so a search needs a different seed for each sample.
+   */
   sample(view: Games[G]["view"], seed: string): State<G>;
-  /** Returns the action of a bot. Expert blocks the thread while it searches, and knows no history here. */
+  /**
+   * Returns the action of a bot. Expert blocks the thread while it searches, and knows no history here.
+   * The same view and seed give the same action, so if matches share a seed, a replayed win beats even Expert every time.
+   */
   choose(view: Games[G]["view"], level: border.Level, seed: string): Games[G]["action"];
 }
 
@@ -127,7 +137,7 @@ export interface Engine {
   /** The language of sentences. It can be changed at any time. */
   language: border.Language;
 
-  /** Starts a match. */
+  /** Starts a match. It is never garbage collected: close it, or open fails once 16,384 are open. */
   open<G extends Game>(match: {
     readonly game: G;
     /** Who plays, by seat: 2 in CORE7, 3 to 6 in President. */
@@ -136,7 +146,7 @@ export interface Engine {
     readonly rules?: Partial<Games[G]["rules"]>;
     /** The names of the players by seat. */
     readonly names?: readonly string[];
-    /** Any text: deals and bots follow from it. Without one, they are random. */
+    /** Any text; random by default. A reused seed repeats the deals and the bots' decisions, so a player can replay a win. */
     readonly seed?: string;
   }): Promise<Match<G>>;
 
@@ -144,6 +154,7 @@ export interface Engine {
   resume<G extends Game = Game>(match: {
     readonly record: RecordOf<G> | Games[G]["record"] | string;
     readonly seats: readonly Player[];
+    /** A record has no seed, so without the original one, later deals and bot decisions are random. */
     readonly seed?: string;
   }): Promise<Match<G>>;
 
@@ -211,6 +222,7 @@ export interface Seat<G extends Game = Game> {
   /** What each action is worth. */
   hint(options?: {
     readonly at?: number;
+    /** CORE7 only. It defaults to the opposing bot's level; against a person, the values assume Easy. */
     readonly against?: border.Level;
     readonly signal?: Signal;
   }): Promise<Hint<G>>;

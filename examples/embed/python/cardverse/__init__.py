@@ -4,11 +4,11 @@ A match against bots:
 
     import cardverse
 
-    match = cardverse.open("president", ["person", "hard", "easy", "easy"])
-    while match.run() == "person":
-        seen = match.view(0)
-        match.act(0, seen["view"]["legal"][0])
-    print(*match.sentences(0), sep="\\n")
+    with cardverse.open("president", ["person", "hard", "easy", "easy"]) as match:
+        while match.run() == "person":  # assumes that seat 0 is the only person
+            seen = match.view(0)
+            match.act(0, seen["view"]["legal"][0], seen["made"])
+        print(*match.sentences(0), sep="\\n")
 
 What there is:
 
@@ -119,7 +119,8 @@ def open(
     """Start a match.
 
     seats has "person" or one of LEVELS for each seat, names their names. rules has what is not as usual, as in {"rounds": 4}.
-    Deals and bots follow from the seed.
+    The seed is random by default; a reused one repeats the deals and the bots' decisions, so a player can replay a win.
+    The match is never garbage collected: close it, or open fails once 16,384 are open.
     """
     if isinstance(names, str):
         raise ValueError("names: expected a list with one name per seat")
@@ -128,7 +129,10 @@ def open(
 
 
 def resume(record: str | Document, seats: Sequence[str], *, seed: str | int | None = None) -> Match:
-    """Go on with a match from its record, a document or the text of a file."""
+    """Go on with a match from its record, a document or the text of a file.
+
+    A record has no seed, so without the original one, later deals and bot decisions are random.
+    """
     seed = None if seed is None else str(seed)
     return Match(_done(type="resume", record=record, seats=list(seats), seed=seed)["match"])
 
@@ -170,7 +174,8 @@ class Match:
     def act(self, seat: int, action: Document, made: int | None = None) -> Document:
         """Carry out an action of a seat, as view(seat)["view"]["legal"] has it.
 
-        With made, as the view had it, an action that is sent twice is carried out once.
+        With made, as the view had it, an action that is sent twice is carried out once. Without it, a retry counts as
+        a new move, so a repeated pass can cost the player a second turn.
         """
         if made is None:
             made = self.view(seat)["made"]
@@ -179,7 +184,7 @@ class Match:
     def act_text(self, seat: int, text: str, made: int | None = None, language: str = "en") -> Document:
         """Like act, for a move as a player types it, such as "5 5" or "red".
 
-        The text of an Error is for that player, in English (en) or Thai (th).
+        The text of an Error is for that player, in English (en) or Thai (th). Without made, a retry counts as a new move.
         """
         if made is None:
             made = self.view(seat)["made"]
@@ -222,7 +227,10 @@ class Match:
         return _done(type="observations", match=self.number, seat=seat, language=language, **{"from": start})["sentences"]
 
     def hint(self, seat: int, against: str | None = None) -> list[Document]:
-        """Return what each action of a seat is worth, the best first, against bots of a level."""
+        """Return what each action of a seat is worth, the best first, against bots of a level.
+
+        Only CORE7 uses against. It defaults to the opposing bot's level; against a person the values assume Easy.
+        """
         return _done(type="hint", match=self.number, seat=seat, against=against)["choices"]
 
     def record(self, *, binary: bool = False) -> str:

@@ -58,7 +58,10 @@ def evaluate(
     rules: Document | None = None,
     seed: int = 0,
 ) -> Evaluation:
-    """Play each deal once from every seat, against bots of one level. The deals depend only on the seed and the rules."""
+    """Play each deal once from every seat, against bots of one level. The deals depend only on the seed and the rules.
+
+    The default seed, 0, is also that of train.Matches, so with both defaults a policy is evaluated on deals that it trained on.
+    """
     one_of("against", against, *LEVELS)
     if (deals := integer("deals", deals)) < 2:
         raise ValueError(f"deals: a confidence interval needs at least 2, got {deals}")

@@ -1,7 +1,10 @@
 """The rules as pure functions: a state and an action give a new state and events.
 
-    state, events = reducer.create("president").deal(seed=7)
-    state, events = state.apply(state.legal(0)[0])
+    import secrets
+    from cardverse import reducer
+
+    state, events = reducer.create("president").deal(secrets.token_hex())
+    state, events = state.apply(state.legal(state.pending()[0])[0])
 
 Actions, views and observations are dictionaries. An argument of the wrong type raises TypeError, and other invalid input
 raises cardverse.Error.
@@ -83,7 +86,10 @@ class State(_Cache):
             return self._parsed
 
     def deal(self, seed: str | int) -> Dealt:
-        """Deal the next round, or change nothing if no deal is due. One seed gives different cards in each round."""
+        """Deal the next round, or change nothing if no deal is due. One seed gives different cards in each round.
+
+        Reusing it for another match repeats the deals, so give each match a new secret seed.
+        """
         response = self._call("deal", seed=_seed(seed))
         dealt = Dealt(*_step(response))
         dealt.actions = response["actions"]
@@ -169,6 +175,7 @@ def record(game: str, rules: Document | None, actions: Iterable[Document], tags:
 
     The actions include those of each deal. Tags are optional, such as {"players": ["Ann", "Ben"]} or
     {"termination": {"cause": "resigned", "seat": 1}}. The causes canceled and early have no seat.
+    Omitted rules take their defaults, so pass the match's own, or the record fails or describes a different match.
     """
     if isinstance(actions, Mapping):
         raise TypeError("actions: expected a list of actions, got a dictionary; the rules come first")
@@ -208,10 +215,16 @@ def advance(view: Document, observations: Iterable[Document]) -> Document:
 
 
 def sample(view: Document, seed: str | int) -> State:
-    """Return a determinization: a random state that is consistent with a view."""
+    """Return a determinization: a random state that is consistent with a view.
+
+    The same view and seed give the same state, so a search needs a different seed for each sample.
+    """
     return State(_call_with_view("sample", view, seed=_seed(seed))["state"])
 
 
 def choose(view: Document, level: str, seed: str | int) -> Document:
-    """Return the action of a bot that knows only the view."""
+    """Return the action of a bot that knows only the view.
+
+    The same view and seed give the same action, so if matches share a seed, a replayed win beats even Expert every time.
+    """
     return dict(_call_with_view("choose", view, level=level, seed=_seed(seed))["actions"][0])

@@ -132,7 +132,8 @@ class Matches:
     players  of President, 3 to 6; 4 unless rules or seats say otherwise
     rules    as a document of the game, {"players": 4, "rounds": 2, ...}
     seats    for each seat "learner" or a level of cardverse.LEVELS; without them, all are learners. Bots act within a step
-    seed     decides the cards that are dealt and what bots do: the same seed and actions lead to the same arrays anywhere
+    seed     decides the cards that are dealt and what bots do: the same seed and actions lead to the same arrays anywhere.
+             The default is 0, so every run and every worker plays the same deals unless you give each its own
     threads  how many processors to use; 0 for all
 
     shape says what a row looks like. A copy or pickle is independent, and continues exactly as the original would.
@@ -197,7 +198,7 @@ class Matches:
         """Take an action in each row, those of sample by default, fill arrays, by default their own ones, and return them.
 
         If an action is not legal, Error says whose, and neither a match nor an array has changed. Ctrl-C while Expert thinks
-        takes the step back.
+        takes the step back. Without into, each step or look overwrites the previous result, so copy the arrays that you keep.
         """
         if actions is not None:
             actions = np.asarray(actions)

@@ -1,0 +1,54 @@
+"""The README's reducer examples, after a reader has changed their rules or position."""
+
+import contextlib
+import io
+import pathlib
+import re
+import unittest
+
+from cardverse import reducer
+
+README = (pathlib.Path(__file__).resolve().parents[1] / "README.md").read_text(encoding="utf-8")
+RULES = {"players": 3, "rounds": 2}, {"players": 5}, {"players": 6, "opener": "3c"}
+
+
+def run(marker, initial):
+    """Run the example that contains marker from another initial state, and return its variables."""
+    (source,) = (block for block in re.findall(r"(?s)```python\n(.*?)```", README) if marker in block)
+    source, count = re.subn(r"reducer\.create\(.*?\)", "initial", source)
+    assert count == 1
+    variables = {"initial": initial}
+    with contextlib.redirect_stdout(io.StringIO()):
+        exec(source, variables)  # noqa: S102 (the source is our own README)
+    return variables
+
+
+class Readme(unittest.TestCase):
+    def test_first_action(self):
+        for rules in RULES:
+            with self.subTest(rules):
+                example = run("reducer.observe", reducer.create("president", rules))
+                self.assertEqual(example["events"][0]["public"]["type"], "played")
+
+    def test_search_under_other_rules(self):
+        for rules in RULES:
+            with self.subTest(rules):
+                example = run("def rollout", reducer.create("president", rules))
+                self.assertIsNone(reducer.check(example["view"], example["best"]))
+
+    def test_search_can_pass(self):
+        state = reducer.create("president").deal(1).state
+        while len(legal := state.legal(state.pending()[0])) > 1:
+            state = state.apply(legal[0]).state
+        self.assertEqual(run("def rollout", state)["best"]["type"], "pass")
+
+    def test_rollout_scores_every_round(self):
+        rollout = run("def rollout", reducer.create("president"))["rollout"]
+        start = reducer.create("president", {"rounds": 3})
+        scores = {tuple(rollout(start, seat, seed) for seat in range(4)) for seed in "abc"}
+        self.assertEqual({sum(points) for points in scores}, {3 * (4 + 3 + 2 + 1)})
+        self.assertGreater(len(scores), 1)
+
+
+if __name__ == "__main__":
+    unittest.main()
