@@ -15,7 +15,7 @@ func (s State) Check(a Action) error { return s.check(a).err() }
 // check returns why an action is illegal, or 0. The only hidden cards that it reads are the acting seat's hand and lock.
 func (s State) check(a Action) Reason {
 	switch {
-	case s.phase-1 >= Over: // zero (which wraps around) or greater than Over
+	case !s.phase.valid():
 		return ErrInvalid
 	case s.phase == Over: // C10, C11, C12
 		return ErrOver

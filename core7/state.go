@@ -48,6 +48,9 @@ const (
 	Over                        // the match has ended
 )
 
+// valid reports whether p is one of the phases above, as in every State but the zero one.
+func (p Phase) valid() bool { return Choosing <= p && p <= Over }
+
 var phaseName = [...]string{"invalid", "choosing", "locking", "discarding", "over"}
 
 // String returns the name of the phase: choosing, locking, discarding or over.

@@ -1,8 +1,6 @@
 package president
 
 import (
-	"math/bits"
-
 	"github.com/cardverse/rules/cards"
 )
 
@@ -89,7 +87,7 @@ func (s *State) step(a Action) (effects actionEffects, reason Reason) {
 
 // pass takes a seat out of the current trick.
 func (s *State) pass(seat cards.Seat) (effects actionEffects) {
-	s.passed |= bit(seat) // P9
+	s.passed = s.passed.with(seat) // P9
 	effects.winner, effects.trickEnded = s.advanceTurn(seat)
 	return effects
 }
@@ -105,8 +103,8 @@ func (s *State) play(seat cards.Seat, set cards.Set, goesOut bool) (effects acti
 	s.beats = s.higher()
 	if goesOut { // P17
 		s.places = s.places.with(seat, s.place(set, wasReversed))
-		s.active &^= bit(seat)
-		if s.active&(s.active-1) == 0 { // P18
+		s.active = s.active.without(seat)
+		if s.active.atMostOne() { // P18
 			s.endRound()
 			return effects
 		}
@@ -145,31 +143,36 @@ func (s *State) playable(played cards.Set) cards.Set { // H1, H3
 
 // higher returns the cards of all ranks that beat the last set in the current order. On a lead that is the deck.
 func (p *progress) higher() cards.Set { // P6, P7, P8, P13
-	if p.top == 0 {
+	switch {
+	case p.top == 0:
 		return cards.Deck
+	case p.reversed:
+		return ranksBelow(p.top)
 	}
-	lane := bits.TrailingZeros64(uint64(p.top)) &^ 3
-	if p.reversed {
-		return cards.Deck & (1<<lane - 1)
-	}
-	return cards.Deck &^ (1<<(lane+4) - 1)
+	return ranksAbove(p.top)
 }
 
 // reverses reports whether a set reverses the order, which it does immediately, whether it leads or follows.
 func (b *board) reverses(set cards.Set) bool { // P13, P14, P16
-	return bits.OnesCount64(uint64(set)) == 4 && b.revolution
+	return sizeOf(set) == 4 && b.revolution
+}
+
+// eligible returns the seats that may still follow the last set: those that hold cards, did not play that set, and have
+// neither passed nor been skipped.
+func (t *trickSeats) eligible() seatBits { // P8, P9, H3
+	return t.active.except(t.passed).except(t.skipped).without(t.owner)
 }
 
 // advanceTurn advances the turn after a seat has played or passed. If no seat is eligible to follow the last set, it ends the
 // trick, starts the next one and returns the winner.
 func (s *State) advanceTurn(seat cards.Seat) (winner cards.Seat, won bool) {
-	if eligible := s.active &^ s.passed &^ s.skipped &^ bit(s.owner); eligible != 0 { // P8, P9, P12
+	if eligible := s.eligible(); eligible != 0 { // P8, P9, P12
 		s.turn = eligible.next(seat)
 		return 0, false
 	}
 	winner = s.owner // P10
 	leader := winner
-	if s.active&bit(winner) == 0 {
+	if !s.active.has(winner) {
 		leader = s.active.next(winner) // P11
 	}
 	s.beginTrick(leader)
@@ -178,7 +181,8 @@ func (s *State) advanceTurn(seat cards.Seat) (winner cards.Seat, won bool) {
 
 // beginTrick starts a trick, in which the leader may play any set.
 func (p *progress) beginTrick(leader cards.Seat) { // P7, P9, P10
-	p.top, p.owner, p.passed, p.skipped, p.beats = 0, 0, 0, 0, cards.Deck
+	p.trick = trick{beats: cards.Deck}
+	p.trickSeats = trickSeats{active: p.active}
 	p.turn = leader
 }
 
@@ -186,14 +190,13 @@ func (p *progress) beginTrick(leader cards.Seat) { // P7, P9, P10
 // adds the round's points (P18, P20). Then the next deal is due, or the match is over (P21).
 func (s *State) endRound() {
 	n := int(s.players)
-	s.places = s.places.with(s.active.next(0), s.place(0, false)) // active contains one seat; no set, so no penalty
+	s.places = s.places.with(s.active.only(), s.place(0, false)) // no set, so no penalty
 	for seat := range cards.Seat(n) {
 		s.points[seat] += uint16(PointsOf(s.places.Of(seat), n)) // P20
 	}
-	s.top, s.owner, s.passed, s.skipped, s.beats, s.active, s.turn = 0, 0, 0, 0, 0, 0, 0
-	s.reversed = false // P15
-	s.phase = Dealing
-	if s.round == s.rounds { // P21
+	s.trick, s.trickSeats = trick{}, trickSeats{}
+	s.turnState = turnState{phase: Dealing} // P15: the order is normal again
+	if s.round == s.rounds {                // P21
 		s.phase = Over
 	}
 }
@@ -226,7 +229,7 @@ func (s *State) deal(to cards.Seat, hand cards.Set) {
 			set := best(s.table.hand(p.giver), p.size)
 			storeCards(&s.exchange.gifts, p, set)
 			s.table.move(set, p.taker)
-			s.owes |= bit(p.taker)
+			s.owes = s.owes.with(p.taker)
 		}
 	}
 }
@@ -240,7 +243,8 @@ func (s *State) giveBack(seat cards.Seat, set cards.Set) {
 			s.table.move(set, p.giver)
 		}
 	}
-	if s.owes &^= bit(seat); s.owes == 0 {
+	s.owes = s.owes.without(seat)
+	if s.owes == 0 {
 		s.beginRound(s.firstLeader())
 	}
 }
@@ -248,7 +252,7 @@ func (s *State) giveBack(seat cards.Seat, set cards.Set) {
 // opener returns the seat that leads the first trick of the match.
 func (s *State) opener() cards.Seat { // P4, H1
 	for seat := range cards.Seat(s.players) {
-		if s.house.has(houseOpener) && s.table.hand(seat)&threeOfClubs != 0 {
+		if s.house.has(houseOpener) && contains(s.table.hand(seat), threeOfClubs) {
 			return seat
 		}
 	}
@@ -268,7 +272,7 @@ func (b *board) firstLeader() cards.Seat { // P5
 
 // beginRound starts the first trick of a round. The order is normal (P6), because endRound resets it.
 func (s *State) beginRound(leader cards.Seat) {
-	s.phase, s.active = Playing, 1<<s.players-1
+	s.phase, s.active = Playing, allSeats(s.players)
 	s.beginTrick(leader)
 	s.beats = s.playable(0)
 }

@@ -88,7 +88,7 @@ func (s *State) causesSkip(previousTop cards.Set) bool { // H3
 
 // applySkip marks and returns the next eligible seat if the last set skips it. Otherwise it returns 0.
 func (s *State) applySkip(previousTop cards.Set) seatBits { // H3
-	eligible := s.active &^ s.passed &^ bit(s.owner)
+	eligible := s.eligible()
 	if eligible == 0 || !s.causesSkip(previousTop) {
 		return 0
 	}

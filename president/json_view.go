@@ -124,7 +124,7 @@ func readView(o *wire.Object) (View, error) {
 		v.counts[seat] = uint8(n)
 		switch {
 		case n > 0 && v.phase == Playing:
-			v.active |= bit(cards.Seat(seat))
+			v.active = v.active.with(cards.Seat(seat))
 		case n > 0 && v.phase == Dealing && v.places.Len() < r.Players:
 			v.dealt++
 		}

@@ -2,7 +2,6 @@ package president
 
 import (
 	"iter"
-	"math/bits"
 	"slices"
 
 	"github.com/cardverse/rules/cards"
@@ -16,7 +15,7 @@ func (s State) Check(a Action) error { return s.check(a).err() }
 // convention. For a player's action, check reads no other player's hand.
 func (s *State) check(a Action) Reason {
 	switch {
-	case s.phase-1 >= Over: // zero (which wraps around) or greater than Over
+	case !s.phase.valid():
 		return ErrInvalid
 	case s.phase == Over: // P21
 		return ErrOver
@@ -51,7 +50,7 @@ func (s *State) checkDeal(to cards.Seat, hand cards.Set) Reason {
 		return ErrNotCards
 	case hand.Len() != s.Rules().HandSize(to):
 		return ErrDealSize
-	case s.dealt > 0 && hand&^s.table.undealt() != 0:
+	case s.dealt > 0 && !contains(s.table.undealt(), hand):
 		return ErrDealt
 	}
 	return 0
@@ -64,7 +63,7 @@ func (s *State) checkReturn(seat cards.Seat, set cards.Set) Reason { // P24
 		return ErrDealing
 	case s.phase == Playing:
 		return ErrNoReturn
-	case s.owes&bit(seat) == 0:
+	case !s.owes.has(seat):
 		if p, ok := s.pairOf(seat); ok && p.taker == seat {
 			return ErrReturned
 		}
@@ -73,7 +72,7 @@ func (s *State) checkReturn(seat cards.Seat, set cards.Set) Reason { // P24
 		return ErrNotCards
 	case set.Len() != s.returnSize(seat) && !s.house.has(houseExchangeOne):
 		return ErrReturnSize
-	case set&^s.table.hand(seat) != 0:
+	case !contains(s.table.hand(seat), set):
 		return ErrNotHeld
 	case set.Len() != s.returnSize(seat): // H6
 		return ErrReturnOne
@@ -90,9 +89,9 @@ func (s *State) checkTurn(seat cards.Seat) Reason {
 		return ErrDealing
 	case s.phase == Returning: // P24
 		return ErrReturning
-	case s.active&bit(seat) == 0: // P17
+	case !s.active.has(seat): // P17
 		return ErrOut
-	case s.passed&bit(seat) != 0 && !s.house.has(houseReenter): // P9, H2
+	case s.passed.has(seat) && !s.house.has(houseReenter): // P9, H2
 		return ErrPassed
 	}
 	return ErrTurn // P8
@@ -111,23 +110,23 @@ func (p *progress) checkPass(set cards.Set) Reason {
 
 // checkPlay checks a play from hand by the seat whose turn it is.
 func (p *progress) checkPlay(set, hand cards.Set) Reason {
-	lane := laneOf(set)
+	rank := laneOf(set)
 	switch {
 	case !set.Valid():
 		return ErrNotCards
 	case set == 0: // P7
 		return ErrNoCards
-	case set&^lane != 0: // P7, P8, P16
+	case !contains(rank, set): // P7, P8, P16
 		return ErrMixed
 	case p.top != 0 && set.Len() != p.top.Len(): // P8
 		return ErrCount
-	case set&^hand != 0:
+	case !contains(hand, set):
 		return ErrNotHeld
-	case set&p.beats != 0: // P6, P7, P8, P13, H1, H3
+	case overlaps(set, p.beats): // P6, P7, P8, P13, H1, H3
 		return 0
 	case p.top == 0: // H1
 		return ErrOpening
-	case lane&p.top != 0: // P8
+	case overlaps(rank, p.top): // P8
 		return ErrEqual
 	}
 	return ErrTooLow
@@ -162,7 +161,7 @@ func (s State) AppendLegal(dst []Action, seat cards.Seat) []Action {
 			dst = appendSets(dst, seat, hand, k+1)
 		}
 		if s.beats == threeOfClubs { // H1
-			other := func(a Action) bool { return a.cards&threeOfClubs == 0 }
+			other := func(a Action) bool { return !contains(a.cards, threeOfClubs) }
 			dst = dst[:first+len(slices.DeleteFunc(dst[first:], other))]
 		}
 		return dst
@@ -184,108 +183,22 @@ func (s State) AppendDistinct(dst []Action, seat cards.Seat) []Action {
 		}
 		return appendLeads(dst, seat, hand)
 	}
-	return appendFollows(dst, seat, hand&s.beats, bits.OnesCount64(uint64(s.top))) // P8
+	return appendFollows(dst, seat, hand&s.beats, sizeOf(s.top)) // P8
 }
 
 // maxLegal is an upper bound on the number of legal actions. The maximum is 190: returning two of 20 cards.
 const maxLegal = 200
 
-// A lane is the four bits of one rank in a Set, one per suit.
-const (
-	laneOnes cards.Set = 0x0011_1111_1111_1110 // the lowest bit of each lane
-	laneTops cards.Set = laneOnes << 3         // the highest bit of each lane
-)
-
-// laneOf returns the lane of the rank of the lowest card of a set.
-func laneOf(set cards.Set) cards.Set { return 0xf << (bits.TrailingZeros64(uint64(set)) &^ 3) }
-
-// lowestOfEach returns the lowest card of each rank of a set, by computing x & -x in all lanes at once.
-// The negation is ^x + 1, with the top bit of each lane added separately so that no carry crosses into the next lane.
-func lowestOfEach(set cards.Set) cards.Set {
-	negated := (^set&^laneTops + laneOnes) ^ ^set&laneTops
-	return set & negated
-}
-
-// appendLeads appends one set per rank and size, so it appends as many sets as the hand has cards. It splits the hand
-// into layers: the lowest card of each rank, then the second lowest, and so on. Each card of layer k completes a set of
-// size k.
-func appendLeads(dst []Action, seat cards.Seat, hand cards.Set) []Action {
-	n := len(dst)
-	dst = slices.Grow(dst, hand.Len())[:n+hand.Len()]
-	for rest, low := hand, cards.Set(0); rest != 0; {
-		layer := lowestOfEach(rest)
-		rest &^= layer
-		low |= layer
-		for ; layer != 0; layer &= layer - 1 {
-			dst[n] = Action{KindPlay, seat, low & laneOf(layer)}
-			n++
-		}
-	}
-	return dst
-}
-
-// appendFollows appends one set of size k for each rank with at least k cards in hand, and a pass.
-func appendFollows(dst []Action, seat cards.Seat, hand cards.Set, k int) []Action {
-	layer := lowestOfEach(hand)
-	low := layer
-	for range k - 1 {
-		hand &^= layer
-		layer = lowestOfEach(hand)
-		low |= layer
-	}
-	n, more := len(dst), layer.Len()+1
-	dst = slices.Grow(dst, more)[:n+more]
-	for ; layer != 0; layer &= layer - 1 {
-		dst[n] = Action{KindPlay, seat, low & laneOf(layer)}
-		n++
-	}
-	dst[n] = Action{KindPass, seat, 0}
-	return dst
-}
-
 // appendReturns appends a seat's legal returns of one or two cards. If distinct is set, it keeps only those with the
 // lowest suits.
 func (s State) appendReturns(dst []Action, seat cards.Seat, distinct bool) []Action { // P24
-	if !s.isPlayer(seat) || s.owes&bit(seat) == 0 {
+	if !s.isPlayer(seat) || !s.owes.has(seat) {
 		return dst
 	}
 	hand := s.table.hand(seat)
 	for set := range combinations(hand, s.returnSize(seat)) {
 		if !distinct || usesLowestSuits(hand, set) {
 			dst = append(dst, Action{KindReturn, seat, set})
-		}
-	}
-	return dst
-}
-
-// usesLowestSuits reports whether a set uses the lowest suits in hand for each of its ranks.
-func usesLowestSuits(hand, set cards.Set) bool {
-	for unused := hand &^ set; set != 0; set &= set - 1 {
-		if lane := laneOf(set); unused&lane&(set&-set-1) != 0 {
-			return false
-		}
-	}
-	return true
-}
-
-// subsets lists the nonempty sets of suits as four-bit masks, ordered by size and then by value. Those of size k are
-// subsets[sizeEnd[k-1]:sizeEnd[k]].
-var (
-	subsets = [15]cards.Set{1, 2, 4, 8, 3, 5, 6, 9, 10, 12, 7, 11, 13, 14, 15}
-	sizeEnd = [5]int{0, 4, 10, 14, 15}
-)
-
-// appendSets appends every set of k cards of one rank.
-func appendSets(dst []Action, seat cards.Seat, hand cards.Set, k int) []Action {
-	for r := cards.Three; r <= cards.Two; r++ {
-		have := hand >> (4 * r) & 0xf
-		if bits.OnesCount64(uint64(have)) < k {
-			continue
-		}
-		for _, suits := range subsets[sizeEnd[k-1]:sizeEnd[k]] {
-			if suits&^have == 0 {
-				dst = append(dst, Action{KindPlay, seat, suits << (4 * r)})
-			}
 		}
 	}
 	return dst

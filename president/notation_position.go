@@ -203,7 +203,7 @@ func (s *State) derive() {
 		has := s.table.hand(seat) != 0
 		switch {
 		case s.phase == Playing && has:
-			s.active |= bit(seat)
+			s.active = s.active.with(seat)
 		case s.phase == Dealing && has && s.places.Len() < int(s.players):
 			s.dealt++
 		}
@@ -214,7 +214,7 @@ func (s *State) derive() {
 	case Returning:
 		for _, p := range s.pairs() {
 			if p.giver != cards.Nobody && s.exchange.returned(p) == 0 {
-				s.owes |= bit(p.taker)
+				s.owes = s.owes.with(p.taker)
 			}
 		}
 	}
@@ -352,10 +352,10 @@ func (s *State) parseSeats(text string, dots bool) (seats seatBits, places Place
 		if err != nil {
 			return 0, Places{}, notation.ShiftOffset(err, i)
 		}
-		if seats&bit(seat) != 0 {
+		if seats.has(seat) {
 			return 0, Places{}, parseError(i, cards.CodeSeat, "duplicate seat")
 		}
-		seats, places = seats|bit(seat), places.with(seat, i+1)
+		seats, places = seats.with(seat), places.with(seat, i+1)
 	}
 	return seats, places, nil
 }

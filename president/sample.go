@@ -42,7 +42,7 @@ func (v View) Sample(pick func(n int) int) State {
 		switch {
 		case p.giver == cards.Nobody || p.giver == v.seat || p.taker == v.seat:
 		case p.taker == cards.Nobody: // in a malformed view that is being decoded
-		case v.owes&bit(p.taker) != 0: // P22: sample the giver's dealt hand, then move its best cards
+		case v.owes.has(p.taker): // P22: sample the giver's dealt hand, then move its best cards
 			dealt := s.moveRandom(unseen, p.giver, need[p.giver]+p.size, pick)
 			unseen &^= dealt
 			gift := best(dealt, p.size)
@@ -54,7 +54,7 @@ func (v View) Sample(pick func(n int) int) State {
 	}
 	s.fill(unseen, need, pick)
 	for _, p := range exchanges {
-		if p.giver != cards.Nobody && p.giver != v.seat && p.taker != v.seat && v.owes&bit(p.taker) == 0 {
+		if p.giver != cards.Nobody && p.giver != v.seat && p.taker != v.seat && !v.owes.has(p.taker) {
 			s.sampleExchange(p, pick)
 		}
 	}

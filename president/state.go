@@ -1,8 +1,6 @@
 package president
 
 import (
-	"math/bits"
-
 	"github.com/cardverse/rules/cards"
 )
 
@@ -72,19 +70,6 @@ type turnState struct {
 	reversed bool       // the order is reversed
 }
 
-// seatBits is a set of players, with one bit per seat.
-type seatBits uint8
-
-func bit(seat cards.Seat) seatBits { return 1 << (uint8(seat) & 7) }
-
-// next returns the first seat in b after seat, wrapping around; b must not be empty. Duplicating the bits turns the
-// wraparound into a plain shift.
-func (b seatBits) next(seat cards.Seat) cards.Seat {
-	after := uint8(seat)&7 + 1
-	twice := uint16(b)<<8 | uint16(b)
-	return cards.Seat((after + uint8(bits.TrailingZeros16(twice>>after))) & 7)
-}
-
 // Phase identifies the kind of action that a match is waiting for. Only the zero State has the zero Phase.
 type Phase uint8
 
@@ -94,6 +79,9 @@ const (
 	Playing                    // players play sets of cards or pass (P7 to P12)
 	Over                       // the match has ended (P21)
 )
+
+// valid reports whether p is one of the phases above, as in every State but the zero one.
+func (p Phase) valid() bool { return Dealing <= p && p <= Over }
 
 var phaseName = [...]string{"invalid", "dealing", "returning", "playing", "over"}
 
@@ -172,7 +160,7 @@ func (p progress) Skipped() cards.Seat {
 	if p.skipped == 0 {
 		return cards.Nobody
 	}
-	return p.skipped.next(0) // skipped contains one seat
+	return p.skipped.only()
 }
 
 // Places returns the places taken so far in this round or, between rounds, in the round just ended (P18).

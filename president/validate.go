@@ -68,7 +68,7 @@ func (s *State) betweenRounds() bool { return s.phase == Over || s.phase == Deal
 
 func checkRound(s *State) (Clause, string) {
 	switch {
-	case s.phase-1 >= Over: // zero (which wraps around) or greater than Over
+	case !s.phase.valid():
 		return P21, "unknown phase"
 	case s.house != houseOf(s.Rules()):
 		return H3, "unknown house rules"
@@ -123,7 +123,7 @@ func checkCards(s *State) (Clause, string) {
 func (s *State) handSizeChange(seat cards.Seat) int {
 	p, ok := s.pairOf(seat)
 	switch {
-	case !ok || s.owes&bit(p.taker) == 0:
+	case !ok || !s.owes.has(p.taker):
 		return 0
 	case seat == p.taker:
 		return p.size
@@ -166,7 +166,7 @@ func checkPlaces(s *State) (Clause, string) {
 func (s *State) seatsWithCards() (seats seatBits) {
 	for seat := range cards.Seat(s.players) {
 		if s.table.hand(seat) != 0 {
-			seats |= bit(seat)
+			seats = seats.with(seat)
 		}
 	}
 	return seats
@@ -193,7 +193,7 @@ func checkPlacesInPlay(s *State) (Clause, string) {
 		if place := s.places.Of(seat); place != 0 {
 			taken |= 1 << place
 		} else {
-			unplaced |= bit(seat)
+			unplaced = unplaced.with(seat)
 		}
 	}
 	out := n - bits.OnesCount8(uint8(holders))
@@ -306,10 +306,10 @@ func (s *State) trickIsCleared() bool {
 func checkTrickSeats(s *State) (Clause, string) {
 	eligible := s.active &^ s.passed &^ s.skipped
 	if s.top != 0 {
-		eligible &^= bit(s.owner)
+		eligible = eligible.without(s.owner)
 	}
 	switch {
-	case !s.isPlayer(s.turn) || eligible&bit(s.turn) == 0:
+	case !s.isPlayer(s.turn) || !eligible.has(s.turn):
 		return P8, "the seat to act is not in the trick"
 	case s.passed&^s.active != 0:
 		return P9, "a seat without cards is marked as passed"
@@ -325,11 +325,11 @@ func checkTop(s *State) (Clause, string) {
 		return P10, "the previous trick was not cleared"
 	case s.table.played == 0:
 		return P7, "a set is on the table but no cards were played"
-	case !s.isPlayer(s.owner) || s.passed&bit(s.owner) != 0:
+	case !s.isPlayer(s.owner) || s.passed.has(s.owner):
 		return P9, "the owner of the last set has passed or is not in the match"
 	case s.top&laneOf(s.top) != s.top || s.top&^s.table.shown(s.owner) != 0:
 		return P7, "the last set has mixed ranks or was not played by its owner"
-	case s.active&bit(s.owner) == 0 && !s.ownerPlaceMatchesTop():
+	case !s.active.has(s.owner) && !s.ownerPlaceMatchesTop():
 		return P17, "the seat that went out on the last set has the wrong place"
 	case s.endsTrick(s.top):
 		return H4, "the last set should have ended the trick"
@@ -351,7 +351,7 @@ func checkSkip(s *State) (Clause, string) { // H3
 	if s.skipped == 0 {
 		return 0, ""
 	}
-	eligible := s.active &^ s.passed &^ bit(s.owner)
+	eligible := s.active.except(s.passed).without(s.owner)
 	earlierOfRank := s.table.played & laneOf(s.top) &^ s.top
 	if earlierOfRank.Len() < s.top.Len() { // not enough for a set
 		earlierOfRank = 0
@@ -371,14 +371,14 @@ func checkTurn(s *State) (Clause, string) {
 		return 0, ""
 	}
 	between := true // seat lies after the owner and before the turn
-	all := seatBits(1)<<s.players - 1
+	all := allSeats(s.players)
 	for seat := all.next(s.owner); seat != s.owner; seat = all.next(seat) {
 		switch {
 		case seat == s.turn:
 			between = false
-		case between && s.active&^s.passed&^s.skipped&bit(seat) != 0:
+		case between && s.active.except(s.passed).except(s.skipped).has(seat):
 			return P8, "the turn has bypassed a seat that may still follow"
-		case !between && s.passed&bit(seat) != 0 && (s.table.played == s.top || s.house.has(houseReenter)): // H2
+		case !between && s.passed.has(seat) && (s.table.played == s.top || s.house.has(houseReenter)): // H2
 			return P8, "a seat passed before its turn"
 		}
 	}
@@ -448,7 +448,7 @@ func checkExchange(s *State) (Clause, string) {
 		storeCards(&rebuilt.gifts, p, gift)
 		storeCards(&rebuilt.returns, p, returned)
 		if returned == 0 {
-			owes |= bit(p.taker)
+			owes = owes.with(p.taker)
 		}
 		giverCards, takerCards := s.table.dealtTo(p.giver), s.table.dealtTo(p.taker)
 		switch {
