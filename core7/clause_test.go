@@ -6,7 +6,6 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
-	"pgregory.net/rapid"
 
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/core7"
@@ -493,7 +492,6 @@ func TestC17_SwappingTheSeatsSwapsTheResult(t *testing.T) {
 			y.requireEquivalent(t, initialState(t, core7.Rules{Cycle: m.cycle}), parseActions(t, m.actions))
 		}
 	}
-	rapid.Check(t, symmetryOfMatches)
 }
 
 // The state depends only on the rules and the actions, not on player names, dates or other tags.

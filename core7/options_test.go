@@ -41,7 +41,8 @@ func TestOptions(t *testing.T) {
 		assert.Equal(t, s.Notation(), model.Notation(), "%s: the Model", name)
 
 		assert.True(t, drawn[r], "%s: drawRules, which generates the rules for all property tests", name)
-		assert.Empty(t, gametest.Undocumented(t, ".", name, r), name)
+		assert.Empty(t, gametest.Undocumented(t, ".", name, r),
+			"these files do not mention Rules.%s; its conformance vector must have exactly the rules %v", name, r)
 	}
 }
 

@@ -349,6 +349,10 @@ func TestProperty_Replay(t *testing.T) {
 	})
 }
 
+// The outcome depends only on the colors chosen: swapping the seats swaps the result, and relabeling the cycle colors
+// leaves it unchanged (C17).
+func TestProperty_Symmetry(t *testing.T) { checkMatches(t, symmetryOfMatches) }
+
 // Every match ends within Rules.MaxActions actions, and until then some seat may act.
 func TestProperty_EndsWithinBound(t *testing.T) {
 	checkMatches(t, func(t *rapid.T, record core7.Record) {

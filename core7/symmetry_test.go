@@ -1,6 +1,7 @@
 package core7_test
 
 import (
+	"errors"
 	"fmt"
 	"strings"
 	"testing"
@@ -8,7 +9,6 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"github.com/cardverse/rules/ai/gametest/testdata/rapidtest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/core7"
 )
@@ -121,15 +121,14 @@ func (y symmetry) state(t require.TestingT, s core7.State) core7.State {
 	}
 	text := fmt.Sprintf("core7/1 %v %v/%v %v/%v %v", y.rules(s.Rules()), hands[0], hands[1], locks[0], locks[1], strings.Join(rounds, ","))
 	image, err := core7.ParseState(text)
-	require.NoError(t, err, "%v under %v: %v", s.Notation(), y, text)
+	require.NoError(t, err, text)
 	return image
 }
 
-func FuzzSymmetries(f *testing.F) { rapidtest.Fuzz(f, rapid.MakeFuzz(symmetryOfMatches)) }
+func FuzzSymmetries(f *testing.F) { fuzzMatches(f, symmetryOfMatches) }
 
-// symmetryOfMatches checks a random match under all twelve symmetries.
-func symmetryOfMatches(t *rapid.T) {
-	record := drawMatch(t)
+// symmetryOfMatches checks a match under all twelve symmetries.
+func symmetryOfMatches(t *rapid.T, record core7.Record) {
 	for _, y := range symmetries() {
 		y.requireEquivalent(t, initialState(t, record.Rules), record.Actions)
 	}
@@ -141,13 +140,16 @@ func (y symmetry) requireEquivalent(t require.TestingT, s core7.State, list []co
 	image := y.state(t, s)
 	for _, a := range list {
 		next, err := s.Next(a)
-		require.NoError(t, err, "%v at %v", a, s.Notation())
-		image, err = image.Next(y.action(a))
-		require.NoError(t, err, "%v at %v under %v", a, s.Notation(), y)
-		s = next
-		requireState(t, y.state(t, s), image, "under %v", y)
-		result, _ := s.Result()
-		imageResult, _ := image.Result()
-		require.Equal(t, y.result(result), imageResult, "%v under %v", s.Notation(), y)
+		nextImage, imageErr := image.Next(y.action(a))
+		result, _ := next.Result()
+		imageResult, _ := nextImage.Result()
+		// Formatting the messages would take most of the time, so it waits for a difference.
+		if want := y.state(t, next); err != nil || imageErr != nil || nextImage != want || imageResult != y.result(result) {
+			where := fmt.Sprintf("%v at %v under %v", a, s.Notation(), y)
+			require.NoError(t, errors.Join(err, imageErr), where)
+			requireState(t, want, nextImage, where)
+			require.Equal(t, y.result(result), imageResult, where)
+		}
+		s, image = next, nextImage
 	}
 }

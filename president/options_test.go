@@ -52,12 +52,16 @@ func TestOptions(t *testing.T) {
 		assert.Equal(t, s.Notation(), model.Notation(), "%s: the Model", name)
 
 		assert.True(t, drawn[valueOf(r, name)], "%s: drawRules, which generates the rules for all property tests", name)
-		assert.Empty(t, gametest.Undocumented(t, ".", name, r), name)
+		assert.Empty(t, gametest.Undocumented(t, ".", name, r),
+			"these files do not mention Rules.%s; its conformance vector must have exactly the rules %v", name, r)
 	}
 }
 
 // Rules.With overrides exactly the fields present, ignores null, and can restore the defaults.
 func TestRules_With(t *testing.T) {
+	defaultValues := map[string]any{ // in JSON, of the options that are not bools
+		"players": 4, "rounds": 1, "leader": "last", "opener": "seat0", "equal": "never", "enders": []string{}, "exchange": "two",
+	}
 	defaults := president.Default(4)
 	for name, r := range gametest.Options(defaults) {
 		var changed, known map[string]any
@@ -71,8 +75,15 @@ func TestRules_With(t *testing.T) {
 		read, err = r.With([]byte(`{"leader":null,"opener":null}`))
 		require.NoError(t, err, name)
 		require.Equal(t, r, read, name)
-		read, err = r.With([]byte(`{"players":4,"rounds":1,"revolution":true,"leader":"last",` +
-			`"opener":"seat0","reenter":false,"equal":"never","enders":[],"penalty":false,"exchange":"two"}`))
+		for field, value := range changed {
+			if on, isBool := value.(bool); isBool {
+				changed[field] = !on
+			} else {
+				require.Contains(t, defaultValues, field, "add the default of this option to defaultValues")
+				changed[field] = defaultValues[field]
+			}
+		}
+		read, err = r.With([]byte(marshalJSON(t, changed)))
 		require.NoError(t, err, name)
 		require.Equal(t, defaults, read, name)
 	}

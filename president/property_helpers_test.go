@@ -7,6 +7,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/cardverse/rules/ai/gametest/testdata/optiontest"
 	"github.com/cardverse/rules/ai/gametest/testdata/rapidtest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/president"
@@ -16,13 +17,19 @@ import (
 // This file contains the generators and assertions of property_test.go.
 
 // checkMatches checks a property of whole matches. Case combines house rules and steers toward their interactions. Random
-// adds the options that Case never draws, and the rounds that it would discard because a broken rule stalls them. Each of
-// the situations, which random play rarely reaches, has a subtest of its own under the official rules.
+// adds the rounds that Case would discard because a broken rule stalls them. If there are options that Case never draws,
+// Match steers toward rare events under them. Each of the situations, which random play rarely reaches, has a subtest of
+// its own under the official rules.
 func checkMatches(t *testing.T, property func(*rapid.T, president.Record), situations ...presidenttest.Situation) {
 	checkGenerated(t, "Case", func(pick func(int) int) (president.Record, error) { return presidenttest.Case(pick), nil }, property)
 	checkGenerated(t, "Random", func(pick func(int) int) (president.Record, error) {
 		return presidenttest.Random(pickRules(pick), pick), nil
 	}, property)
+	if len(optiontest.Combinations(president.Default(4))) > 1 {
+		checkGenerated(t, "Match", func(pick func(int) int) (president.Record, error) {
+			return presidenttest.Match(pickRules(pick), pick), nil
+		}, property)
+	}
 	for _, situation := range situations {
 		checkGenerated(t, situation.String(), func(pick func(int) int) (president.Record, error) {
 			return presidenttest.Situated(president.Rules{Players: 3 + pick(4), Rounds: 2, Revolution: true}, situation, pick)

@@ -4,7 +4,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -43,9 +42,8 @@ func TestFork(t *testing.T) {
 		return string(out)
 	}
 	run("git", "-c", "core.autocrlf=false", "apply", patch)
-	tests := []string{"TestFives", "TestConformanceCases", "TestOptions", "TestProperty_TurnOrder"}
-	output := run("go", "test", "-vet=off", "-v", "-run", "^("+strings.Join(tests, "|")+")$", "./president", "-update")
-	for _, test := range tests {
-		require.Contains(t, output, "--- PASS: "+test)
-	}
+	run("go", "test", "-vet=off", "./president", "-run", "Conformance", "-update")
+	output := run("go", "test", "-vet=off", "-v", "./president")
+	require.Contains(t, output, "--- PASS: TestFives")
+	require.Contains(t, output, "--- PASS: TestProperty_TurnOrder/Match", "the properties steer matches under a new option")
 }
