@@ -85,12 +85,12 @@ func ExampleState_Notation() {
 	// Later, possibly in another process.
 	again, err := president.ParseState(saved)
 	fmt.Println(again == match, err)
-	_, events, err := again.Apply(president.Pass(again.Turn()))
+	_, events, err := again.Apply(again.AppendLegal(nil, again.Turn())[0])
 	fmt.Println(events, err)
 	// Output:
 	// president/1 3x1+last 1:playing 5c6c7c8d9c10dVdVhDhRdRhRsAhAs2c2h2s/3c3h4h5d5h6d6h7d7s8s9d10hVcVsDcAcAd/3d4c4d4s5s6s7h8c8h9h9s10c10sDdDsRc2d 3s/-/- 0=3s 1 - n - - 0/0/0 -
 	// true <nil>
-	// [1:passed] <nil>
+	// [1:played=4h] <nil>
 }
 
 // A record can start from any position, and keeps comments and a resignation.

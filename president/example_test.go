@@ -231,13 +231,13 @@ func ExampleParseState() {
 	if err != nil {
 		log.Fatal(err)
 	}
-	fmt.Println(match.Hand(0), "-", match.Hand(1), "-", match.Hand(2), "- seat", match.Turn(), "leads")
+	fmt.Println(match.Hand(0), "-", match.Hand(1), "-", match.Hand(2), "- to act:", match.Pending())
 
 	// Positions that violate the invariants of [State.Validate] are rejected. This one lacks two cards.
 	_, err = president.ParseState("president/1 3x1+last 1:playing 4c/10dAd/6h7h " + played + " - 0 - n - - 0/0/0 -")
 	fmt.Println(err)
 	// Output:
-	// 4c 9c Rc - 10d Ad - 6h 7h - seat 0 leads
+	// 4c 9c Rc - 10d Ad - 6h 7h - to act: 0
 	// line 1, column 1: invalid state: a seat's held and played cards do not add up to its deal (P3) (impossible_state)
 }
 

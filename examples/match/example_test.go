@@ -95,7 +95,7 @@ func ExampleMatch_terminate() {
 	if err != nil {
 		log.Fatal(err)
 	}
-	if err := m.Apply(m.Look(0).Choices()[0]); err != nil {
+	if err := m.Apply(m.Look(0).Choices()[0]); err != nil { // in President, a seat has no choices until m.Deal
 		log.Fatal(err)
 	}
 	if err := m.SetComment(0, "a bold hand"); err != nil {

@@ -10,7 +10,7 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// Narrate the public observations of two moves of President.
+// Narrate the public observations of two moves of President. The moves assume this deal and no house rules.
 func ExampleLanguage_President() {
 	match, err := president.New(president.Default(3))
 	if err != nil {

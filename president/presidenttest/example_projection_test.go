@@ -91,8 +91,9 @@ func ExampleMinimize_projection() {
 		fmt.Println(checkClub(buggy, small))
 		fmt.Println("after the deal:", small.Actions[clubRules.Players:])
 		fmt.Println("with the fix:", checkClub(fixed, small), checkClub(fixed, match))
-		break
+		return
 	}
+	fmt.Println("no match fails")
 	// Output:
 	// seat 1 has 14 cards on the scoreboard, want 11
 	// after the deal: [0:play=4h 1:play=9h 2:play=Dd 0:pass 1:play=2c 2:pass 1:play=8c8d8h8s]
