@@ -99,8 +99,8 @@ func testGrowFromDifferentLogs(t *testing.T) {
 	s.start(2)
 	before := s.checksums(s.data(1))
 	s.start(1)
-	s.until("a node refuses", func() bool {
-		return strings.Contains(s.log(0)+s.log(1), "server: the nodes node0 and node1 have different logs")
+	s.until("a node refuses", func() error {
+		return hasLogged(s.log(0)+s.log(1), "server: the nodes node0 and node1 have different logs")
 	})
 	s.stop(0, 1)
 	require.Equal(t, before, s.checksums(s.data(1)))
@@ -230,7 +230,10 @@ func testReplaceWithTwoReplicas(t *testing.T) {
 	s.requireAll(items, 0, 1, 2)
 	s.lose(0)
 	s.start(3, "-peers", s.list(3, 1, 2))
-	s.until("the node is removed", func() bool { return command(t, "remove", "-data", s.data(1), "node0").Run() == nil })
+	s.until("the node is removed", func() error {
+		text, err := command(t, "remove", "-data", s.data(1), "node0").CombinedOutput()
+		return unless(err == nil, err, string(text))
+	})
 	s.awaitReplicas(3, 2, 2)
 	s.requireAll(items, 1, 2, 3)
 	s.must("backup", "-data", s.data(3), filepath.Join(s.dir, "backup"))

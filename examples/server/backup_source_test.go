@@ -224,18 +224,18 @@ func TestBackup_RestartOnFullDisk(t *testing.T) {
 	require.Error(t, os.WriteFile(filler, make([]byte, 4<<20), 0o600))
 
 	s.start(0, "-peers", "", "-data", data)
-	s.until("log_away", func() bool {
+	s.until("log_away", func() error {
 		require.NotContains(t, s.log(0), "\nserver: ", "the server exited")
-		_, health, _ := s.send(0, "GET", "/healthz", "", nil)
-		return health["code"] == "log_away"
+		_, health, err := s.send(0, "GET", "/healthz", "", nil)
+		return unless(health["code"] == "log_away", health, err)
 	})
 	s.fails("disk is full", "backup", "-data", data, file)
 
 	require.NoError(t, os.Remove(filler))
 	s.wait(0)
-	s.until("a write", func() bool {
-		status, _, _ := s.send(0, "POST", table+"/matches", token, nil)
-		return status == 200
+	s.until("a write", func() error {
+		status, response, err := s.send(0, "POST", table+"/matches", token, nil)
+		return unless(status == 200, status, response, err)
 	})
 	s.must("backup", "-data", data, file)
 	s.stop(0)

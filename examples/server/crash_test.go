@@ -130,11 +130,11 @@ func (s *nodes) export(path string) table.Export {
 	var first []byte
 	for i := range s.addrs {
 		var export object
-		require.Eventually(s, func() bool {
-			status, response, _ := s.send(i, "GET", path, "", nil)
+		s.until(path+" is published", func() error {
+			status, response, err := s.send(i, "GET", path, "", nil)
 			export = response
-			return status == 200
-		}, 2*time.Minute, 50*time.Millisecond, path)
+			return unless(status == 200, status, response, err)
+		})
 		if text, _ := json.Marshal(export); first == nil {
 			first = text
 		} else {

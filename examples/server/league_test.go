@@ -108,9 +108,11 @@ func TestLeague_Outage(t *testing.T) {
 		_, err := q.js.Publish(t.Context(), q.subject("part", part), part)
 		require.NoError(t, err)
 	}
-	require.Eventually(t, func() bool {
+	require.EventuallyWithT(t, func(c *assert.CollectT) {
 		info, err := q.parts.Info(t.Context())
-		return err == nil && info.NumPending == 0 && info.NumAckPending == 0
+		require.NoError(c, err)
+		require.Zero(c, info.NumPending)
+		require.Zero(c, info.NumAckPending)
 	}, 10*time.Second, 10*time.Millisecond)
 	info, err := q.results.Info(t.Context())
 	require.NoError(t, err)

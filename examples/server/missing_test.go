@@ -59,8 +59,8 @@ func TestMissingStream(t *testing.T) {
 
 func (s *nodes) awaitDamage(i int) {
 	s.Helper()
-	s.until("the node reports damage", func() bool {
-		_, health, _ := s.send(i, "GET", "/healthz", "", nil)
-		return health["code"] == "log_damaged"
+	s.until("the node reports damage", func() error {
+		_, health, err := s.send(i, "GET", "/healthz", "", nil)
+		return unless(health["code"] == "log_damaged", health, err)
 	})
 }

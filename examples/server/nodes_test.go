@@ -123,21 +123,44 @@ func (s *nodes) launch(i int, cmd *exec.Cmd) {
 	s.processes[i] = p
 }
 
-// until polls a condition.
-func (s *nodes) until(what string, done func() bool) {
-	s.Helper()
-	for end := time.Now().Add(2 * time.Minute); !done(); time.Sleep(200 * time.Millisecond) {
-		require.True(s, time.Now().Before(end), "timeout: %s", what)
+// poll calls try until it succeeds or the timeout has passed, and returns its last error.
+func poll(timeout time.Duration, try func() error) error {
+	for end := time.Now().Add(timeout); ; time.Sleep(200 * time.Millisecond) {
+		if err := try(); err == nil || time.Now().After(end) {
+			return err
+		}
 	}
+}
+
+// until waits until try succeeds. After a timeout, the test fails with its last error.
+func (s *nodes) until(what string, try func() error) {
+	s.Helper()
+	require.NoError(s, poll(2*time.Minute, try), "timeout: %s", what)
+}
+
+// unless returns nil if ok is true, and otherwise an error that shows the values found.
+func unless(ok bool, found ...any) error {
+	if ok {
+		return nil
+	}
+	return fmt.Errorf("found %v", found)
+}
+
+// hasLogged returns an error if a log lacks the text. The error omits the log, which a failed test prints anyway.
+func hasLogged(log, text string) error {
+	if strings.Contains(log, text) {
+		return nil
+	}
+	return fmt.Errorf("the log lacks %q", text)
 }
 
 // wait waits until nodes are healthy.
 func (s *nodes) wait(nodes ...int) {
 	s.Helper()
 	for _, i := range nodes {
-		s.until(fmt.Sprint("node ", i, " is healthy"), func() bool {
-			status, _, _ := s.send(i, "GET", "/healthz", "", nil)
-			return status == http.StatusOK
+		s.until(fmt.Sprint("node ", i, " is healthy"), func() error {
+			status, health, err := s.send(i, "GET", "/healthz", "", nil)
+			return unless(status == http.StatusOK, status, health, err)
 		})
 	}
 }

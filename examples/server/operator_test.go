@@ -49,10 +49,10 @@ func (s *nodes) fill() acknowledged {
 	}
 	bots := s.ok("POST", "/api/tables", "", object{"game": "core7", "level": "easy", "pause": 0, "publish": true})
 	path := fmt.Sprint("/api/tables/", bots["table"], "/matches/1")
-	s.until("the record is published", func() bool {
+	s.until("the record is published", func() error {
 		status, export := s.retry("GET", path, "", nil)
 		items[path] = object{"record": export["record"]}
-		return status == http.StatusOK
+		return unless(status == http.StatusOK, status, export)
 	})
 	return items
 }
@@ -67,9 +67,9 @@ func (s *nodes) storeRecords(i, records int) {
 	record := make([]byte, 500<<10)
 	_, _ = rand.Read(record) // never fails
 	for n := range records {
-		s.until("a record is stored", func() bool {
+		s.until("a record is stored", func() error {
 			_, err := js.Publish(s.Context(), fmt.Sprint("record.large.", n), record)
-			return err == nil
+			return err
 		})
 	}
 }
@@ -79,13 +79,13 @@ func (s *nodes) requireAll(items acknowledged, nodes ...int) {
 	s.Helper()
 	for _, i := range nodes {
 		for path, want := range items {
-			s.until(fmt.Sprint("node ", i, " serves ", path), func() bool {
+			s.until(fmt.Sprint("node ", i, " serves ", path), func() error {
 				status, response, unknown := s.send(i, "GET", path, "", nil)
 				if unknown == nil {
 					require.Equal(s, http.StatusOK, status, "node %d, %s: %v", i, path, response)
 					s.requireCompatible(want, response, path)
 				}
-				return unknown == nil
+				return unless(unknown == nil, response, unknown)
 			})
 		}
 		s.wait(i)
@@ -99,10 +99,10 @@ func (s *nodes) requireUnavailable(items acknowledged, d time.Duration, nodes ..
 		last := time.Now().After(end)
 		for _, i := range nodes {
 			check := func(path string) {
-				s.until(fmt.Sprint("node ", i, " responds"), func() bool {
-					status, response, _ := s.send(i, "GET", path, "", nil)
+				s.until(fmt.Sprint("node ", i, " responds"), func() error {
+					status, response, err := s.send(i, "GET", path, "", nil)
 					require.Contains(s, []int{0, http.StatusServiceUnavailable}, status, "node %d, %s: %v", i, path, response)
-					return status != 0
+					return unless(status != 0, err)
 				})
 			}
 			check("/healthz")
@@ -120,10 +120,10 @@ func (s *nodes) requireUnavailable(items acknowledged, d time.Duration, nodes ..
 // If they are equal, no member may be missing either, which is the documented condition for stopping a node.
 func (s *nodes) awaitReplicas(i, current, wanted int) {
 	s.Helper()
-	s.until(fmt.Sprintf("node %d reports %d of %d replicas", i, current, wanted), func() bool {
-		status, health, _ := s.send(i, "GET", "/healthz", "", nil)
+	s.until(fmt.Sprintf("node %d reports %d of %d replicas", i, current, wanted), func() error {
+		status, health, err := s.send(i, "GET", "/healthz", "", nil)
 		if replicas, _ := health["replicas"].(object); status != http.StatusOK || replicas["TABLES-3"] == nil {
-			return false
+			return fmt.Errorf("status %d, health %v, error %v", status, health, err)
 		}
 		response, err := s.http.Get("http://" + s.addrs[i] + "/metrics")
 		require.NoError(s, err)
@@ -132,23 +132,23 @@ func (s *nodes) awaitReplicas(i, current, wanted int) {
 		for stream, count := range health["replicas"].(object) {
 			if stream == "cluster" {
 				if current == wanted && count.(object)["current"] != count.(object)["wanted"] {
-					return false
+					return fmt.Errorf("the cluster has the members %v", count)
 				}
 				continue
 			}
 			if count.(object)["current"] != float64(current) || count.(object)["wanted"] != float64(wanted) ||
 				!strings.Contains(string(metrics), fmt.Sprintf("cardverse_log_replicas_current{stream=%q} %d\n", stream, current)) ||
 				!strings.Contains(string(metrics), fmt.Sprintf("cardverse_log_replicas_wanted{stream=%q} %d\n", stream, wanted)) {
-				return false
+				return fmt.Errorf("%s has the replicas %v, or its metrics differ", stream, count)
 			}
 		}
-		return true
+		return nil
 	})
 }
 
 func (s *nodes) awaitLog(i int, text string) {
 	s.Helper()
-	s.until(fmt.Sprintf("node %d logs %q", i, text), func() bool { return strings.Contains(s.log(i), text) })
+	s.until(fmt.Sprintf("node %d logs %q", i, text), func() error { return hasLogged(s.log(i), text) })
 }
 
 // startCluster starts the first three nodes and waits until each stream has three replicas.

@@ -176,9 +176,9 @@ func (o *operator) disturb(window time.Duration, command *os.Process, nodes ...i
 		o.kill(nodes[choice])
 		time.Sleep(outage)
 		o.startMember(nodes[choice])
-		o.until("the node has its directory, which a backup could take", func() bool {
-			status, _, _ := o.send(nodes[choice], "GET", "/healthz", "", nil)
-			return status != 0
+		o.until("the node has its directory, which a backup could take", func() error {
+			status, response, err := o.send(nodes[choice], "GET", "/healthz", "", nil)
+			return unless(status != 0, status, response, err)
 		})
 	}
 }
@@ -193,17 +193,17 @@ func (o *operator) runDisturbed(nodes []int, done string, args ...string) {
 	o.disturb(300*time.Millisecond, cmd.Process, nodes...)
 	err := cmd.Wait()
 	text, logged := output.Bytes(), []byte(nil)
-	o.until(args[0]+" succeeds", func() bool {
+	o.until(args[0]+" succeeds", func() error {
 		require.NotRegexp(o, crashed, string(text))
 		if err == nil || done != "" && bytes.Contains(text, []byte(done)) {
-			return true
+			return nil
 		}
 		if !bytes.Equal(text, logged) {
 			logged = text
 			o.Logf("%s: %s", args[0], text)
 		}
 		text, err = command(o.T, args...).CombinedOutput()
-		return false
+		return fmt.Errorf("it printed %s", logged)
 	})
 }
 
@@ -239,7 +239,7 @@ func (o *operator) found() {
 		require.True(o, time.Now().Before(end), "the import does not start")
 	}
 	o.disturb(3*time.Second, nil, o.members...)
-	o.until("the original may be deleted", func() bool { return strings.Contains(o.log(importer)[logged:], "you may delete the original") })
+	o.until("the original may be deleted", func() error { return hasLogged(o.log(importer)[logged:], "you may delete the original") })
 	require.NoError(o, os.RemoveAll(filepath.Join(o.data(importer), "original")))
 	if o.settle(); len(o.members) == 2 {
 		o.Log("add a third node")
@@ -304,7 +304,7 @@ func (o *operator) remove() {
 	logged := len(o.log(i))
 	o.members[slices.Index(o.members, old)] = i
 	o.startMember(i)
-	o.until("the new node has joined", func() bool { return strings.Contains(o.log(i)[logged:], "stream=cluster current=3 wanted=4") })
+	o.until("the new node has joined", func() error { return hasLogged(o.log(i)[logged:], "stream=cluster current=3 wanted=4") })
 	o.runDisturbed(o.members, "no such node", "remove", "-data", o.data(o.members[0]), fmt.Sprint("node", old))
 	o.settle()
 }

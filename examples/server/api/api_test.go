@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"github.com/santhosh-tekuri/jsonschema/v6"
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"github.com/cardverse/rules/examples/server/api"
@@ -46,7 +47,7 @@ func newTestServer(t *testing.T) *testServer {
 	h, err := house.Open(t.Context(), faulty, log)
 	require.NoError(t, err)
 	t.Cleanup(h.Close)
-	require.Eventually(t, func() bool { return h.Healthy(t.Context()) == nil }, time.Minute, 5*time.Millisecond)
+	require.EventuallyWithT(t, func(c *assert.CollectT) { require.NoError(c, h.Healthy(t.Context())) }, time.Minute, 5*time.Millisecond)
 	server := httptest.NewUnstartedServer(api.New(t.Context(), h, log))
 	server.Config.ReadHeaderTimeout, server.Config.ReadTimeout = time.Second, 2*time.Second
 	server.Start()

@@ -14,6 +14,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"github.com/cardverse/rules/examples/server/api"
@@ -78,9 +79,10 @@ func (s *testServer) events(body io.Reader) func() (id string, l object) {
 func (s *testServer) botMatch(table, token string) {
 	require.NoError(s, s.house.Start(s.Context(), table, token))
 	require.NoError(s, s.house.Leave(s.Context(), table, token))
-	require.Eventually(s, func() bool {
+	require.EventuallyWithT(s, func(c *assert.CollectT) {
 		l, _, err := s.house.Look(s.Context(), table, house.Place{})
-		return err == nil && l.State == "over"
+		require.NoError(c, err)
+		require.EqualValues(c, "over", l.State)
 	}, time.Minute, 5*time.Millisecond)
 }
 

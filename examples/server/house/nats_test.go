@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus/testutil"
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"github.com/cardverse/rules/cards"
@@ -156,9 +157,11 @@ func TestSnapshots(t *testing.T) {
 	require.NoError(t, err)
 	want := awaitEnd(t, one, o.Table)
 	var text []byte
-	require.Eventually(t, func() bool {
-		text, _ = j.Kept(t.Context(), "snapshot."+o.Table)
-		return text != nil
+	require.EventuallyWithT(t, func(c *assert.CollectT) {
+		var err error
+		text, err = j.Kept(t.Context(), "snapshot."+o.Table)
+		require.NoError(c, err)
+		require.NotNil(c, text)
 	}, time.Minute, time.Millisecond)
 	two := newHouse(t, j)
 	got := awaitEnd(t, two, o.Table)

@@ -157,7 +157,9 @@ func TestReconnect(t *testing.T) {
 	require.NoError(t, err)
 
 	way.set(true)
-	require.Eventually(t, func() bool { return errors.Is(two.Healthy(t.Context()), journal.ErrAway) }, 10*time.Second, time.Millisecond)
+	require.EventuallyWithT(t, func(c *assert.CollectT) {
+		require.ErrorIs(c, two.Healthy(t.Context()), journal.ErrAway)
+	}, 10*time.Second, time.Millisecond)
 	for _, ann := range tables {
 		_, err := one.Sit(t.Context(), ann.Table, "Ben", 1)
 		require.NoError(t, err)
@@ -211,7 +213,10 @@ func TestFull(t *testing.T) {
 		}))
 	}
 	newHouse(t, j).Close() // a failover starts a sweep
-	require.Eventually(t, func() bool { return h.node.Len() == 0 && h.Healthy(t.Context()) == nil }, 2*time.Minute, 10*time.Millisecond)
+	require.EventuallyWithT(t, func(c *assert.CollectT) {
+		require.Zero(c, h.node.Len())
+		require.NoError(c, h.Healthy(t.Context()))
+	}, 2*time.Minute, 10*time.Millisecond)
 	_, err = h.Open(t.Context(), duel, "Ann")
 	require.NoError(t, err)
 }

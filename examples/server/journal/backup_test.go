@@ -13,6 +13,7 @@ import (
 	"github.com/nats-io/nats-server/v2/server"
 	"github.com/nats-io/nats.go"
 	"github.com/nats-io/nats.go/jetstream"
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
 
@@ -124,7 +125,9 @@ func TestBackup_AfterRecovery(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			j, ctx := start(t), t.Context()
 			e := nodeOf(j.js.Conn())
-			until := func(done func() bool) { require.Eventually(t, done, time.Minute, 50*time.Millisecond) }
+			until := func(check func(*assert.CollectT)) {
+				require.EventuallyWithT(t, check, time.Minute, 50*time.Millisecond)
+			}
 			snapshotHandlers := func() int {
 				found, err := e.server.Load().Subsz(&server.SubszOptions{
 					Subscriptions: true, Account: server.DEFAULT_SYSTEM_ACCOUNT, Test: "$JS.API.STREAM.SNAPSHOT.KEPT",
@@ -132,11 +135,14 @@ func TestBackup_AfterRecovery(t *testing.T) {
 				require.NoError(t, err)
 				return len(found.Subs)
 			}
-			until(func() bool { return j.Keep(ctx, "record.a.1", []byte("record")) == nil })
+			until(func(c *assert.CollectT) { require.NoError(c, j.Keep(ctx, "record.a.1", []byte("record"))) })
 			require.Equal(t, 1, snapshotHandlers())
 
 			require.NoError(t, e.server.Load().ShutdownJetStream()) // as NATS does on a full disk
-			until(func() bool { return e.server.Load().JetStreamEnabled() && j.Healthy(ctx) == nil })
+			until(func(c *assert.CollectT) {
+				require.True(c, e.server.Load().JetStreamEnabled())
+				require.NoError(c, j.Healthy(ctx))
+			})
 			require.Equal(t, 1, snapshotHandlers())
 
 			address, err := Client(e.Dir)

@@ -71,24 +71,56 @@ func (c *cluster) start(i int) {
 	})
 	require.NoError(c, err)
 	c.stops[i] = stop
-	c.until(func(ctx context.Context) bool {
+	c.until(func(ctx context.Context) error {
 		c.nodes[i], err = Open(ctx, nc, Options{})
-		return err == nil
+		return err
 	})
-	c.until(func(ctx context.Context) bool { return c.nodes[i].Healthy(ctx) == nil })
+	c.until(c.nodes[i].Healthy)
 }
 
-// until polls a condition.
-func (c *cluster) until(done func(context.Context) bool) {
+// until waits until try succeeds. After a timeout, the test fails with its last error.
+func (c *cluster) until(try func(context.Context) error) {
 	c.Helper()
 	for end := time.Now().Add(time.Minute); ; time.Sleep(50 * time.Millisecond) {
 		ctx, cancel := context.WithTimeout(c.Context(), time.Second)
-		ok := done(ctx)
-		if cancel(); ok {
+		err := try(ctx)
+		cancel()
+		if err == nil {
 			return
 		}
-		require.True(c, time.Now().Before(end))
+		require.True(c, time.Now().Before(end), "timeout: %v", err)
 	}
+}
+
+// unless returns nil if ok is true, and otherwise an error that shows the values found.
+func unless(ok bool, found ...any) error {
+	if ok {
+		return nil
+	}
+	return fmt.Errorf("found %+v", found)
+}
+
+// appendOnce appends an entry as a real caller would, and returns its sequence. It retries after ErrAway, and since that
+// attempt may have succeeded, it checks that the entry is stored once.
+func (c *cluster) appendOnce(j *Journal, table string, last uint64, text string) uint64 {
+	c.Helper()
+	c.until(func(ctx context.Context) error {
+		_, err := j.Append(ctx, table, last, []byte(text))
+		if err == nil || errors.Is(err, ErrMoved) {
+			return nil
+		}
+		require.ErrorIs(c, err, ErrAway)
+		return err
+	})
+	var stored []Entry
+	c.until(func(ctx context.Context) error {
+		stored = nil
+		err := j.Read(ctx, table, last, func(e Entry) { stored = append(stored, e) })
+		return unless(err == nil && len(stored) > 0, stored, err)
+	})
+	require.Len(c, stored, 1)
+	require.Equal(c, text, string(stored[0].Text))
+	return stored[0].Seq
 }
 
 func (c *cluster) stop(i int) {
@@ -143,9 +175,9 @@ func (c *cluster) stall(i int, f func()) time.Duration {
 // Each node leads a shard. Nodes can stop, return with an empty directory or be added, and a backup restores elsewhere.
 func TestCluster(t *testing.T) {
 	c := newCluster(t, 3)
-	balanced := func(context.Context) bool {
+	balanced := func(context.Context) error {
 		leaders := slices.Compact(slices.Sorted(slices.Values(c.leaders(0))))
-		return len(leaders) == 3 && leaders[0] != ""
+		return unless(len(leaders) == 3 && leaders[0] != "", leaders)
 	}
 	c.until(balanced)
 	var checks sync.WaitGroup
@@ -170,8 +202,7 @@ func TestCluster(t *testing.T) {
 	var tables []string
 	for range 200 {
 		tables = append(tables, c.nodes[0].NewTable())
-		_, err := c.nodes[0].Append(t.Context(), tables[len(tables)-1], 0, []byte("first"))
-		require.NoError(t, err)
+		c.appendOnce(c.nodes[0], tables[len(tables)-1], 0, "first")
 	}
 	c.add()
 	c.start(3)
@@ -193,14 +224,10 @@ func TestCluster(t *testing.T) {
 
 	// The new replicas are complete, so another node can stop.
 	table := c.nodes[0].NewTable()
-	seq, err := c.nodes[0].Append(t.Context(), table, 0, []byte("first"))
-	require.NoError(t, err)
-	require.NoError(t, c.nodes[0].Keep(t.Context(), "snapshot."+table, []byte("snapshot")))
+	seq := c.appendOnce(c.nodes[0], table, 0, "first")
+	c.until(func(ctx context.Context) error { return c.nodes[0].Keep(ctx, "snapshot."+table, []byte("snapshot")) })
 	c.stop(2)
-	c.until(func(ctx context.Context) bool {
-		_, err := c.nodes[3].Append(ctx, table, seq, []byte("second"))
-		return err == nil || errors.Is(err, ErrMoved)
-	})
+	c.appendOnce(c.nodes[3], table, seq, "second")
 
 	var file bytes.Buffer
 	address, err := Client(filepath.Join(c.dir, "node1"))
@@ -227,10 +254,7 @@ func TestCluster(t *testing.T) {
 func TestCluster_ReadDuringHandover(t *testing.T) {
 	c := newCluster(t, 3)
 	j, table := c.nodes[0], fmt.Sprintf("1%032d", 0)
-	c.until(func(ctx context.Context) bool {
-		_, err := j.Append(ctx, table, 0, []byte("first"))
-		return err == nil || errors.Is(err, ErrMoved)
-	})
+	c.appendOnce(j, table, 0, "first")
 	time.Sleep(10 * time.Second) // until then, NATS ignores such a request instead of refusing it
 	var done atomic.Bool
 	var readers sync.WaitGroup
@@ -250,9 +274,12 @@ func TestCluster_ReadDuringHandover(t *testing.T) {
 	}
 	for range 5 {
 		time.Sleep(600 * time.Millisecond) // a reader whose request was lost has resent it
-		c.until(func(ctx context.Context) bool {
-			info, _ := j.stream(ctx, locate(table).stream)
-			return info != nil && countReplicas(info).Current == 3 && j.transfer(ctx, info.Config.Name, followers(info)[0].Name) == nil
+		c.until(func(ctx context.Context) error {
+			info, err := j.stream(ctx, locate(table).stream)
+			if info == nil || countReplicas(info).Current != 3 {
+				return fmt.Errorf("the stream lacks replicas: %+v, error %v", info, err)
+			}
+			return j.transfer(ctx, info.Config.Name, followers(info)[0].Name)
 		})
 	}
 }
@@ -269,7 +296,7 @@ func TestCluster_ServerName(t *testing.T) {
 		nc, stop, err := Start(Node{Name: "node2", Dir: dir, Listen: c.peers[2], Routes: c.peers[:2]})
 		require.NoError(t, err)
 		defer stop()
-		c.until(func(context.Context) bool { return nc.IsConnected() })
+		c.until(func(context.Context) error { return unless(nc.IsConnected(), nc.Status(), nc.LastError()) })
 		return nc.ConnectedServerName()
 	}
 	name := startEmpty()
@@ -293,28 +320,28 @@ func TestCountReplicas_Reconfiguring(t *testing.T) {
 func TestCluster_Replicas(t *testing.T) {
 	c := newCluster(t, 3)
 	j, table := c.nodes[0], c.nodes[0].NewTable()
-	c.until(func(ctx context.Context) bool {
-		_, err := j.Append(ctx, table, 0, []byte("first"))
-		return err == nil || errors.Is(err, ErrMoved)
-	})
+	c.appendOnce(j, table, 0, "first")
 	for _, step := range []struct {
 		options Options
 		want    int
 	}{{Options{Replicas: 2, Change: Change{Replicas: true}}, 2}, {Options{Replicas: 3}, 2}, {Options{Replicas: 3, Change: Change{Replicas: true}}, 3}} {
-		c.until(func(ctx context.Context) bool {
+		c.until(func(ctx context.Context) error {
 			_, err := Open(ctx, j.js.Conn(), step.options)
-			return err == nil
+			return err
 		})
 		for _, at := range append(locations("*"), location{stream: documentStream}) {
-			c.until(func(ctx context.Context) bool {
-				info, _ := j.stream(ctx, at.stream)
-				return info != nil && info.Config.Replicas == step.want
+			c.until(func(ctx context.Context) error {
+				info, err := j.stream(ctx, at.stream)
+				if info == nil {
+					return fmt.Errorf("no stream %s, error %v", at.stream, err)
+				}
+				return unless(info.Config.Replicas == step.want, info.Config)
 			})
 		}
 	}
-	c.until(func(ctx context.Context) bool {
-		newest, _ := j.Newest(ctx, table)
-		return string(newest.Text) == "first"
+	c.until(func(ctx context.Context) error {
+		newest, err := j.Newest(ctx, table)
+		return unless(string(newest.Text) == "first", newest, err)
 	})
 }
 
@@ -333,9 +360,9 @@ func TestCluster_Grow(t *testing.T) {
 	}
 
 	c := newClusterIn(t, dir, 3)
-	c.until(func(ctx context.Context) bool {
-		text, _ := c.nodes[0].Kept(ctx, "record.a.1")
-		return string(text) == "record"
+	c.until(func(ctx context.Context) error {
+		text, err := c.nodes[0].Kept(ctx, "record.a.1")
+		return unless(string(text) == "record", string(text), err)
 	})
 	for _, at := range append(locations("*"), location{stream: documentStream}) {
 		info, err := c.nodes[0].stream(t.Context(), at.stream)
@@ -352,19 +379,19 @@ func TestCluster_Grow(t *testing.T) {
 func TestCluster_ConcurrentCreation(t *testing.T) {
 	c := newCluster(t, 2)
 	for range 10 {
-		c.until(func(ctx context.Context) bool { return c.nodes[0].deleteStreams(ctx, streams()...) == nil })
+		c.until(func(ctx context.Context) error { return c.nodes[0].deleteStreams(ctx, streams()...) })
 		var opens sync.WaitGroup
 		for i, o := range []Options{{Replicas: 2, Change: Change{Replicas: true}}, {}} {
 			opens.Go(func() {
-				c.until(func(ctx context.Context) bool { _, err := Open(ctx, c.nodes[i].js.Conn(), o); return err == nil })
+				c.until(func(ctx context.Context) error { _, err := Open(ctx, c.nodes[i].js.Conn(), o); return err })
 			})
 		}
 		opens.Wait()
 		for _, name := range streams() {
 			var info *jetstream.StreamInfo
-			c.until(func(ctx context.Context) bool {
-				info, _ = c.nodes[0].stream(ctx, name)
-				return info != nil && hasLeader(info)
+			c.until(func(ctx context.Context) (err error) {
+				info, err = c.nodes[0].stream(ctx, name)
+				return unless(info != nil && hasLeader(info), "no leader", err)
 			})
 			require.Equal(t, "2", info.Config.Metadata[replicasKey], name)
 		}
