@@ -2,6 +2,7 @@ package module_test
 
 import (
 	"fmt"
+	"go/token"
 	"go/types"
 	"math/rand/v2"
 	"reflect"
@@ -57,6 +58,7 @@ func printSamples(t *testing.T) []any {
 	}
 	for n := range 256 {
 		list = append(list, cards.Card(n), cards.Rank(n), cards.Suit(n), cards.Seat(n), cards.Seats(n*257), cards.Ranks(n*32),
+			cards.Seats(n), cards.Ranks(n), cards.SetOf(cards.Card(n)),
 			core7.Color(n), core7.Cycle(n), core7.Kind(n), core7.EventKind(n), core7.Phase(n), core7.Clause(n), core7.Reason(n),
 			president.Leader(n), president.Opener(n), president.Equal(n), president.Exchange(n), president.Role(n),
 			president.Kind(n), president.EventKind(n), president.Phase(n), president.Clause(n), president.Reason(n))
@@ -108,4 +110,25 @@ func presidentSamples(t *testing.T, r president.Record, pick func(int) int) []an
 		}
 	}
 	return list
+}
+
+// A number that is pasted from a failure into a test either keeps its value or does not compile.
+func TestGoString_PastedText(t *testing.T) {
+	s, user := load(t), types.NewPackage("user", "user")
+	for _, name := range []string{"cards", "core7", "president"} {
+		user.Scope().Insert(types.NewPkgName(token.NoPos, user, name, s.packages[modulePath+"/"+name]))
+	}
+	compiled := 0
+	for _, sample := range printSamples(t) {
+		value := reflect.ValueOf(sample)
+		if !value.CanInt() && !value.CanUint() {
+			continue
+		}
+		text := fmt.Sprintf("%#v", sample)
+		if pasted, err := types.Eval(s.fset, user, token.NoPos, text); err == nil {
+			compiled++
+			assert.Equal(t, fmt.Sprintf("%d", sample), pasted.Value.String(), text)
+		}
+	}
+	require.Greater(t, compiled, 1000, "a value without a name prints as a conversion of its number")
 }
