@@ -7,8 +7,9 @@ import (
 	"log/slog"
 )
 
-// LogValue makes log/slog print only public information, as fmt does. To log a whole record, log its Notation. The
-// method is omitted on WebAssembly, where it would make small programs a fifth larger.
+// LogValue makes log/slog print only public information, as fmt does. It is not called for a Record inside another value;
+// see [Record]. To log a whole record, log its Notation. The method is omitted on WebAssembly, where it would make small
+// programs a fifth larger.
 func (r Record) LogValue() slog.Value { return slog.StringValue(fmt.Sprint(r)) }
 
 // LogValue makes log/slog print s.String() instead of the error of MarshalText. It is omitted on WebAssembly.

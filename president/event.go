@@ -35,7 +35,7 @@ func (k EventKind) String() string {
 
 // Event describes one effect of an action. It includes hidden cards, so keep it in trusted code and send players
 // [Event.For]. An Event prints only public information and cannot be marshaled as JSON or XML. As with [State], fmt
-// bypasses this protection in an unexported struct field.
+// and slog's text handler bypass this protection in an unexported struct field.
 //
 // To store or publish events, use e.For(e.Seat()), which omits nothing. See the example EventStore.
 type Event struct {

@@ -15,8 +15,12 @@ import (
 type Tags = cards.Tags
 
 // Record contains the rules and actions needed to replay a match deterministically. Its text and JSON forms include
-// every hidden card, so keep it in trusted code and send players [Record.For]. Packages fmt and log/slog print only
-// public information.
+// every hidden card, so keep it in trusted code and send players [Record.For].
+//
+// Packages fmt and log/slog print only public information for a Record that is passed to them directly. But slog's JSON
+// handler writes every hand of a Record inside a struct, slice or map, and fmt and slog's text handler do so for one in an
+// unexported field. On WebAssembly, slog writes them even for a Record alone. In those cases, log fmt.Sprint(r) or the
+// Transcript from r.For(cards.Spectator) instead.
 type Record struct {
 	Tags    Tags
 	Rules   Rules
@@ -50,7 +54,8 @@ func (r Record) finished(last State) bool {
 	return last.phase == Over && r.Tags.Termination.Cause == ""
 }
 
-// Step is one replayed action and its outcome. It contains hidden cards but prints only public information.
+// Step is one replayed action and its outcome. It contains hidden cards but prints only public information. As with
+// [State], fmt and slog's text handler bypass this protection in an unexported struct field.
 type Step struct {
 	Index  int     // the action's index in the record
 	State  State   // the state after the action; if it is illegal, the state before it

@@ -13,8 +13,8 @@ import (
 // returns, how played cards were grouped, or who won earlier rounds.
 //
 // A State prints only public information and cannot be marshaled as JSON or XML; use [State.Notation] to save it.
-// Package fmt bypasses this protection for a State in an unexported struct field, so use an exported field or a
-// pointer, or give the struct a String method. Diffs from testify and go-cmp always show hidden cards.
+// Package fmt and slog's text handler bypass this protection for a State in an unexported struct field, so use an exported
+// field or a pointer, or give the struct a String method. Diffs from testify and go-cmp always show hidden cards.
 type State struct {
 	progress
 	board
