@@ -25,8 +25,8 @@ var core7RuleTables = [numLanguages]core7RuleTable{
 		lookback: "If both last cards are the same color, the latest round with a winner decides the match.",
 		secrets:  "Only colors count. Hands and locked cards are secret, even from computer players.",
 
-		allTied:           "If every round was a tie, it is a draw.",
-		allTiedFewerGrays: "If every round was a tie, the player who chose fewer grays wins. Equal numbers are a draw.",
+		allTied:           "If every round was a tie and both last cards are the same color, the match is a draw.",
+		allTiedFewerGrays: "If the match would be a draw, the player who chose fewer grays wins. With equal numbers, it stays a draw.",
 	},
 	Thai: {
 		hand:  "ทั้งสองฝ่ายเลือกการ์ดลับคนละ 7 ใบ ผสมสีแดง เขียว ฟ้า และเทาได้ตามใจ ไม่มีการจั่วเพิ่ม",
@@ -42,8 +42,8 @@ var core7RuleTables = [numLanguages]core7RuleTable{
 		lookback: "ถ้าใบสุดท้ายของทั้งคู่เป็นสีเดียวกัน ให้ตัดสินด้วยรอบล่าสุดที่มีผู้ชนะ",
 		secrets:  "ใช้แค่สีตัดสิน การ์ดในมือและการ์ดที่ล็อกเป็นความลับ คอมพิวเตอร์ก็ไม่เห็น",
 
-		allTied:           "ถ้าเสมอทุกรอบ Match นั้นเสมอ",
-		allTiedFewerGrays: "ถ้าเสมอทุกรอบ ฝ่ายที่เลือกการ์ดสีเทาน้อยกว่าชนะ ถ้าเท่ากัน Match นั้นเสมอ",
+		allTied:           "ถ้าเสมอทุกรอบและใบสุดท้ายของทั้งคู่เป็นสีเดียวกัน Match นั้นเสมอ",
+		allTiedFewerGrays: "ถ้า Match จะจบด้วยผลเสมอ ฝ่ายที่เลือกการ์ดสีเทาน้อยกว่าชนะ ถ้าเท่ากัน Match นั้นเสมอ",
 	},
 }
 

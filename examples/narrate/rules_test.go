@@ -38,6 +38,20 @@ func threeRounds(t *testing.T, options string) president.Rules {
 	return r
 }
 
+// Seven ties can still end by Final Gray, so the sentences about them name the condition that excludes it.
+func TestCore7RulesOfSevenTies(t *testing.T) {
+	state, err := core7.ParseState("core7/1 RGB,fewergrays -/- -/- RX,RX,RX,RX,RX,RX,XR")
+	require.NoError(t, err)
+	result, _ := state.Result()
+	require.Equal(t, core7.Result{Winner: 1, By: core7.C14}, result)
+
+	lookback := func(l narrate.Language, r core7.Rules) string { return byTopic(l.Core7Rules(r))["lookback"] }
+	require.Contains(t, lookback(narrate.English, state.Rules()), "If the match would be a draw, the player who chose fewer grays wins.")
+	require.Contains(t, lookback(narrate.Thai, state.Rules()), "ถ้า Match จะจบด้วยผลเสมอ")
+	require.Contains(t, lookback(narrate.English, core7.Default()), "If every round was a tie and both last cards are the same color")
+	require.Contains(t, lookback(narrate.Thai, core7.Default()), "ถ้าเสมอทุกรอบและใบสุดท้ายของทั้งคู่เป็นสีเดียวกัน")
+}
+
 func TestPresidentRulesFollowOptions(t *testing.T) {
 	// Each text must end as given. An empty ending means that the topic is absent.
 	for _, c := range []struct{ options, topic, ending string }{
