@@ -3,6 +3,7 @@ package main
 // This file generates the parts of cardverse-rules/plain that come from Go.
 
 import (
+	"bytes"
 	"fmt"
 	"regexp"
 	"slices"
@@ -52,14 +53,20 @@ export const %[1]s: PlainReducer<"%[1]s">;
 export namespace %[1]s {
 `
 
-var exportedType = regexp.MustCompile(`(?m)^export (?:type|interface) (\w+)`)
+// exportedType matches the doc comment and the name of a declaration.
+var exportedType = regexp.MustCompile(`(?m)^(/\*\*.*\n(?: \*.*\n)*)?export (?:type|interface) (\w+)`)
 
 // plainDeclarations declares a game's reducer and its types under one name, as in president.check and president.View.
-// TypeScript cannot merge a constant with an imported module, so each type needs an alias.
+// TypeScript cannot merge a constant with an imported module, so each type needs an alias. An editor shows only the
+// alias's own comment, so that is copied.
 func plainDeclarations(g Game) []byte {
 	text := fmt.Appendf([]byte(generatedHeader), plainReducerDeclaration, g.Name, g.Title)
 	for _, match := range exportedType.FindAllSubmatch(g.TypeScript(), -1) {
-		text = fmt.Appendf(text, "  export type %[1]s = documents.%[1]s;\n", match[1])
+		doc, name := match[1], match[2]
+		for line := range bytes.Lines(doc) {
+			text = fmt.Appendf(text, "  %s", line)
+		}
+		text = fmt.Appendf(text, "  export type %[1]s = documents.%[1]s;\n", name)
 	}
 	return append(text, "}\n"...)
 }

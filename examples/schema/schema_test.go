@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/json"
 	"os"
+	"strings"
 	"sync"
 	"testing"
 
@@ -101,6 +102,15 @@ func TestDefinitions(t *testing.T) {
 				}
 			}
 		}
+	}
+}
+
+// An editor shows a comment for each type of the plain reducers, and names SearchableView at each list that it widens.
+func TestEditorComments(t *testing.T) {
+	for _, g := range Games() {
+		declarations, plain := string(g.TypeScript()), string(plainDeclarations(g))
+		require.Equal(t, strings.Count(declarations, "\nexport "), strings.Count(plain, "*/\n  export type "), g.Name)
+		require.Equal(t, strings.Count(declarations, ": SeatSearch"), strings.Count(declarations, " SearchableView."), g.Name)
 	}
 }
 

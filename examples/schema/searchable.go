@@ -31,6 +31,36 @@ func searchableView(view *Definition) string {
 	return fmt.Sprintf(searchableDeclarations, seatLists(view))
 }
 
+// searchAdvice ends the comment of each list of seats in a view, which is where a user meets the compiler's error.
+const searchAdvice = " If includes or indexOf rejects a seat, such as view.seat, declare the view as a SearchableView."
+
+// seatListFields returns the lists of seats in a view, as "Definition.field".
+func seatListFields(view *Definition) map[string]bool {
+	fields := map[string]bool{}
+	var visit func(definition string, t Type)
+	visit = func(definition string, t Type) {
+		switch t := t.(type) {
+		case *Definition:
+			visit(t.Name, t.Type)
+		case Versioned:
+			visit(definition, t.Of)
+		case Sized:
+			visit(definition, t.Type)
+		case Union:
+			for _, d := range t.Of {
+				visit(definition, d)
+			}
+		case *Object:
+			for _, m := range t.Members {
+				fields[definition+"."+m.Name] = seatLists(m.Type) == "SeatSearch"
+				visit(definition, m.Type)
+			}
+		}
+	}
+	visit(view.Name, view)
+	return fields
+}
+
 // seatLists returns a type with a SeatSearch in the place of each list of seats in t, or "" if t has none.
 func seatLists(t Type) string {
 	switch t := t.(type) {

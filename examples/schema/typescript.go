@@ -17,6 +17,11 @@ func (g Game) TypeScript() []byte {
 	for i, other := range g.Imports {
 		fmt.Fprintf(&out, "%simport type * as %s from \"./%s.js\";\n", "\n"[min(i, 1):], other.Name, other.Name)
 	}
+	var searchable string
+	var isSeatList map[string]bool
+	if view, ok := g.Definition("View"); ok && len(g.Imports) == 0 {
+		searchable, isSeatList = searchableView(view), seatListFields(view)
+	}
 	for _, d := range g.definitions() {
 		out.WriteByte('\n')
 		docComment(&out, "", d.Doc)
@@ -28,6 +33,9 @@ func (g Game) TypeScript() []byte {
 		case *Object:
 			fmt.Fprintf(&out, "export interface %s {\n", d.Name)
 			for _, m := range t.Members {
+				if isSeatList[d.Name+"."+m.Name] {
+					m.Doc += searchAdvice
+				}
 				docComment(&out, "  ", m.Doc)
 				fmt.Fprintf(&out, "  readonly %s%s: %s;\n", m.Name, optional(m), m.Type.script())
 			}
@@ -42,9 +50,7 @@ func (g Game) TypeScript() []byte {
 			fmt.Fprintf(&out, "export type %s =%s;\n", d.Name, broken(t.script()))
 		}
 	}
-	if view, ok := g.Definition("View"); ok && len(g.Imports) == 0 {
-		out.WriteString(searchableView(view))
-	}
+	out.WriteString(searchable)
 	return []byte(out.String())
 }
 

@@ -407,7 +407,10 @@ export interface ChoosingView {
   readonly wins: readonly [number, number];
   /** The rounds revealed so far, oldest first: the face-up pile. */
   readonly rounds: readonly [];
-  /** The seats that may act now. */
+  /**
+   * The seats that may act now. If includes or indexOf rejects a seat, such as view.seat, declare the view as a
+   * SearchableView.
+   */
   readonly pending: readonly Seat[];
   /** The legal actions of the viewer. */
   readonly legal: readonly ChooseAction[];
@@ -438,7 +441,10 @@ export interface LockingView {
   readonly wins: readonly [number, number];
   /** The rounds revealed so far, oldest first: the face-up pile. */
   readonly rounds: readonly Round[];
-  /** The seats that may act now. */
+  /**
+   * The seats that may act now. If includes or indexOf rejects a seat, such as view.seat, declare the view as a
+   * SearchableView.
+   */
   readonly pending: readonly Seat[];
   /** The legal actions of the viewer. */
   readonly legal: readonly LockAction[];
@@ -471,7 +477,10 @@ export interface DiscardingView {
   readonly wins: readonly [number, number];
   /** The rounds revealed so far, oldest first: the face-up pile. */
   readonly rounds: readonly Round[];
-  /** The seats that may act now. */
+  /**
+   * The seats that may act now. If includes or indexOf rejects a seat, such as view.seat, declare the view as a
+   * SearchableView.
+   */
   readonly pending: readonly [Seat];
   /** The legal actions of the viewer. */
   readonly legal: readonly DiscardAction[];
@@ -502,7 +511,10 @@ export interface OverView {
   readonly wins: readonly [number, number];
   /** The rounds revealed so far, oldest first: the face-up pile. */
   readonly rounds: readonly Round[];
-  /** The seats that may act now. */
+  /**
+   * The seats that may act now. If includes or indexOf rejects a seat, such as view.seat, declare the view as a
+   * SearchableView.
+   */
   readonly pending: readonly [];
   /** The legal actions of the viewer. */
   readonly legal: readonly [];

@@ -8,50 +8,105 @@ export const core7: PlainReducer<"core7">;
 
 /** The types of CORE7's documents. */
 export namespace core7 {
+  /** A player's action. Legality is checked when it is applied. */
   export type Action = documents.Action;
+  /** The options of a match. */
   export type Rules = documents.Rules;
+  /** The complete history of a match. It includes every hidden card, so do not send it to a player. */
   export type Record = documents.Record;
+  /** An event as one seat saw it, with hidden information omitted. */
   export type Observation = documents.Observation;
+  /** One seat's view of a match. It is sufficient to draw the table. */
   export type View = documents.View;
+  /** How a match ended. */
   export type Result = documents.Result;
+  /** A match as a seat saw it. */
   export type Transcript = documents.Transcript;
+  /** The response to an illegal action. The match is unchanged. */
   export type Refusal = documents.Refusal;
+  /**
+   * The response to an action for another seat, with the wrong sequence number or after a termination. The match is
+   * unchanged.
+   */
   export type HostRefusal = documents.HostRefusal;
+  /** A parse error. The match is unchanged. */
   export type Fault = documents.Fault;
+  /** The message that brings one seat's client up to date. */
   export type Update = documents.Update;
+  /** The stable error code for invalid rules. If several apply, the first in this list is reported. */
   export type RulesReason = documents.RulesReason;
+  /** The stable error code for a refused action. If several apply, the first in this list is reported. */
   export type Reason = documents.Reason;
+  /** The stable code of a parse error. */
   export type ParseCode = documents.ParseCode;
+  /** Choose a hand (C3). It is secret. */
   export type ChooseAction = documents.ChooseAction;
+  /** Lock a card of the hand for the round (C4). It is secret until both have locked. */
   export type LockAction = documents.LockAction;
+  /** Discard one more card, face up, after a lost round (C8). */
   export type DiscardAction = documents.DiscardAction;
+  /** Match metadata, which every seat may see. */
   export type Tags = documents.Tags;
+  /** A note on one action. It may name hidden cards, so transcripts omit it. */
   export type Comment = documents.Comment;
+  /** An event as one seat saw it, within a transcript. */
   export type TranscriptObservation = documents.TranscriptObservation;
+  /**
+   * The format version. New fields may be added without changing it, so clients must ignore unknown fields. It
+   * increases when a field is removed or changes meaning, so clients should reject any value but 1.
+   */
   export type Version = documents.Version;
+  /** One seat's view of a match, within a transcript. */
   export type TranscriptView = documents.TranscriptView;
+  /** A match that a player has won. */
   export type Win = documents.Win;
+  /** A draw: every round was a tie. */
   export type Draw = documents.Draw;
+  /** A player, counted from 0. */
   export type Seat = documents.Seat;
+  /** Why a match stopped before the rules ended it. The match accepts no more actions. */
   export type Termination = documents.Termination;
+  /** A seat number in an action. Whether the match has that seat is checked when the action is applied. */
   export type TableSeat = documents.TableSeat;
+  /** A card's only property (C1): a cycle color or gray. */
   export type Color = documents.Color;
+  /** A named value. */
   export type Tag = documents.Tag;
+  /** The sequence numbers of a match at its start position. */
   export type Counters = documents.Counters;
+  /** A seat has chosen its hand (C3). */
   export type ChosenObservation = documents.ChosenObservation;
+  /** A seat has locked a card (C4). */
   export type LockedObservation = documents.LockedObservation;
+  /** Both cards of a round are turned face up (C4 to C9). */
   export type RevealedObservation = documents.RevealedObservation;
+  /** The loser of a round has discarded (C8). */
   export type DiscardedObservation = documents.DiscardedObservation;
+  /** The match is over (C10 to C16). */
   export type EndedObservation = documents.EndedObservation;
+  /** Players choose their hands (C3). */
   export type ChoosingView = documents.ChoosingView;
+  /** Players lock a card (C4). */
   export type LockingView = documents.LockingView;
+  /** The loser of the round discards (C8). */
   export type DiscardingView = documents.DiscardingView;
+  /** The match has ended. */
   export type OverView = documents.OverView;
+  /** One seat stopped the match, which has no result. */
   export type SeatTermination = documents.SeatTermination;
+  /** The match was shortened and has a regular result. Only President allows this, between rounds. */
   export type EarlyTermination = documents.EarlyTermination;
+  /** The match was called off without a result, and no seat is to blame. */
   export type CanceledTermination = documents.CanceledTermination;
+  /** The viewpoint: a seat, or -1 for a spectator. */
   export type Viewer = documents.Viewer;
+  /** A round in the face-up pile. */
   export type Round = documents.Round;
+  /** Searches a list of seats for any seat, also a spectator's, in any phase. Every array of seats has these methods. */
   export type SeatSearch = documents.SeatSearch;
+  /**
+   * A View whose lists of seats can be searched for any seat, as in view.pending.includes(view.seat). The two types are
+   * assignable to each other, so declare a variable or parameter with this one; it needs no cast.
+   */
   export type SearchableView = documents.SearchableView;
 }

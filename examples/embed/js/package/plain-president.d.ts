@@ -8,58 +8,124 @@ export const president: PlainReducer<"president">;
 
 /** The types of President's documents. */
 export namespace president {
+  /** An action of a player or the chance seat. Legality is checked when it is applied. */
   export type Action = documents.Action;
+  /** The options of a match. House rules are omitted when they are off. */
   export type Rules = documents.Rules;
+  /** The complete history of a match. It includes every hidden card, so do not send it to a player. */
   export type Record = documents.Record;
+  /** An event as one seat saw it, with hidden information omitted. */
   export type Observation = documents.Observation;
+  /** One seat's view of a match. It is sufficient to draw the table. */
   export type View = documents.View;
+  /** How a match ended. */
   export type Result = documents.Result;
+  /** A match as a seat saw it. */
   export type Transcript = documents.Transcript;
+  /** The response to an illegal action. The match is unchanged. */
   export type Refusal = documents.Refusal;
+  /**
+   * The response to an action for another seat, with the wrong sequence number or after a termination. The match is
+   * unchanged.
+   */
   export type HostRefusal = documents.HostRefusal;
+  /** A parse error. The match is unchanged. */
   export type Fault = documents.Fault;
+  /** The message that brings one seat's client up to date. */
   export type Update = documents.Update;
+  /** The stable error code for invalid rules. If several apply, the first in this list is reported. */
   export type RulesReason = documents.RulesReason;
+  /** The stable error code for a refused action. If several apply, the first in this list is reported. */
   export type Reason = documents.Reason;
+  /** The stable code of a parse error. */
   export type ParseCode = documents.ParseCode;
+  /** Deal a hand to a seat (P3). This is a secret action of the chance seat. */
   export type DealAction = documents.DealAction;
+  /** Play a set of cards (P7, P8). */
   export type PlayAction = documents.PlayAction;
+  /** Pass (P8). */
   export type PassAction = documents.PassAction;
+  /** Return cards in the exchange (P24). It is secret. */
   export type ReturnAction = documents.ReturnAction;
+  /** A rank, low to high: 3 to 10, V (jack), D (queen), R (king), A and 2 (P2, P6). */
   export type Rank = documents.Rank;
+  /** Match metadata, which every seat may see. */
   export type Tags = documents.Tags;
+  /** A note on one action. It may name hidden cards, so transcripts omit it. */
   export type Comment = documents.Comment;
+  /** An event as one seat saw it, within a transcript. */
   export type TranscriptObservation = documents.TranscriptObservation;
+  /**
+   * The format version. New fields may be added without changing it, so clients must ignore unknown fields. It
+   * increases when a field is removed or changes meaning, so clients should reject any value but 1.
+   */
   export type Version = documents.Version;
+  /** One seat's view of a match, within a transcript. */
   export type TranscriptView = documents.TranscriptView;
+  /** A player, counted from 0. */
   export type Seat = documents.Seat;
+  /** The role earned by a place in a round, held until the next round ends (P19). */
   export type Role = documents.Role;
+  /** Why a match stopped before the rules ended it. The match accepts no more actions. */
   export type Termination = documents.Termination;
+  /** A seat number in an action. Whether the match has that seat is checked when the action is applied. */
   export type TableSeat = documents.TableSeat;
+  /**
+   * A card: rank, 3 to 10, V, D, R, A or 2, then suit, c, d, h or s (P2). V, D and R are jack, queen and king, so Dd
+   * is the queen of diamonds.
+   */
   export type Card = documents.Card;
+  /** A named value. */
   export type Tag = documents.Tag;
+  /** The sequence numbers of a match at its start position. */
   export type Counters = documents.Counters;
+  /** A seat has been dealt its hand (P3). */
   export type DealtObservation = documents.DealtObservation;
+  /** A seat gave its best cards in the exchange (P22). */
   export type GaveObservation = documents.GaveObservation;
+  /** A seat returned cards in the exchange (P24). */
   export type ReturnedObservation = documents.ReturnedObservation;
+  /** The first trick of a round begins (P4, P5). */
   export type BeganObservation = documents.BeganObservation;
+  /** A seat has played a set of cards (P7, P8). */
   export type PlayedObservation = documents.PlayedObservation;
+  /** A seat has passed (P8). */
   export type PassedObservation = documents.PassedObservation;
+  /** A set of four has reversed the order (P13, P14). */
   export type RevolutionObservation = documents.RevolutionObservation;
+  /** A seat has played its last card (P17). */
   export type WentOutObservation = documents.WentOutObservation;
+  /** The trick ended: no seat is left to follow the last set (P10), or its rank ends the trick (H4). */
   export type TrickEndedObservation = documents.TrickEndedObservation;
+  /** All seats but one are out (P18). */
   export type RoundEndedObservation = documents.RoundEndedObservation;
+  /** The match is over (P21). */
   export type EndedObservation = documents.EndedObservation;
+  /** A seat is skipped because the last set equals the one before it (H3). */
   export type SkippedObservation = documents.SkippedObservation;
+  /** The chance seat deals the hands of a round (P3). */
   export type DealingView = documents.DealingView;
+  /** President and vice-president choose what to return (P24). */
   export type ReturningView = documents.ReturningView;
+  /** Players play sets of cards or pass (P7 to P12). */
   export type PlayingView = documents.PlayingView;
+  /** The match has ended (P21). */
   export type OverView = documents.OverView;
+  /** One seat stopped the match, which has no result. */
   export type SeatTermination = documents.SeatTermination;
+  /** The match was shortened and has a regular result. Only President allows this, between rounds. */
   export type EarlyTermination = documents.EarlyTermination;
+  /** The match was called off without a result, and no seat is to blame. */
   export type CanceledTermination = documents.CanceledTermination;
+  /** The viewpoint: a seat, or -1 for a spectator. */
   export type Viewer = documents.Viewer;
+  /** The set of cards to beat. */
   export type Top = documents.Top;
+  /** Searches a list of seats for any seat, also a spectator's, in any phase. Every array of seats has these methods. */
   export type SeatSearch = documents.SeatSearch;
+  /**
+   * A View whose lists of seats can be searched for any seat, as in view.pending.includes(view.seat). The two types are
+   * assignable to each other, so declare a variable or parameter with this one; it needs no cast.
+   */
   export type SearchableView = documents.SearchableView;
 }

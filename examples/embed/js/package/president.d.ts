@@ -66,7 +66,10 @@ export type View = Version & TranscriptView;
 export interface Result {
   /** The clause that ended it. */
   readonly by: "P21";
-  /** The seats in the order of their places in the last round, first to last. */
+  /**
+   * The seats in the order of their places in the last round, first to last. If includes or indexOf rejects a
+   * seat, such as view.seat, declare the view as a SearchableView.
+   */
   readonly places: readonly Seat[];
   /** Roles by seat, from those places. */
   readonly roles: readonly Role[];
@@ -564,13 +567,22 @@ export interface DealingView {
   readonly counts: readonly number[];
   /** What each seat has played in this round, or in the last one until the next deal. */
   readonly shown: readonly (readonly Card[])[];
-  /** The seats that have passed in the trick (P9). */
+  /**
+   * The seats that have passed in the trick (P9). If includes or indexOf rejects a seat, such as view.seat,
+   * declare the view as a SearchableView.
+   */
   readonly passed: readonly [];
   /** The order of ranks is reversed (P13 to P15). */
   readonly reversed: false;
-  /** The seats that have taken places in this round, first to last, or in the last one until the next deal. */
+  /**
+   * The seats that have taken places in this round, first to last, or in the last one until the next deal. If
+   * includes or indexOf rejects a seat, such as view.seat, declare the view as a SearchableView.
+   */
   readonly places: readonly Seat[];
-  /** The seats in the order of their places in the round before that; none in the first. */
+  /**
+   * The seats in the order of their places in the round before that; none in the first. If includes or indexOf
+   * rejects a seat, such as view.seat, declare the view as a SearchableView.
+   */
   readonly previous: readonly Seat[];
   /** Roles by seat, from the last round that ended (P19); none in the first round. */
   readonly roles: readonly (Role | "none")[];
@@ -582,7 +594,10 @@ export interface DealingView {
   readonly gave: readonly Card[];
   /** The cards that the viewer got in it (P26). */
   readonly got: readonly Card[];
-  /** The seats that may act now; -2 is the chance seat, which deals. */
+  /**
+   * The seats that may act now; -2 is the chance seat, which deals. If includes or indexOf rejects a seat, such as
+   * view.seat, declare the view as a SearchableView.
+   */
   readonly pending: readonly [-2];
   /** The viewer's legal actions. Actions that differ only in suit appear once. */
   readonly legal: readonly [];
@@ -609,13 +624,22 @@ export interface ReturningView {
   readonly counts: readonly number[];
   /** What each seat has played in this round, or in the last one until the next deal. */
   readonly shown: readonly (readonly Card[])[];
-  /** The seats that have passed in the trick (P9). */
+  /**
+   * The seats that have passed in the trick (P9). If includes or indexOf rejects a seat, such as view.seat,
+   * declare the view as a SearchableView.
+   */
   readonly passed: readonly [];
   /** The order of ranks is reversed (P13 to P15). */
   readonly reversed: false;
-  /** The seats that have taken places in this round, first to last, or in the last one until the next deal. */
+  /**
+   * The seats that have taken places in this round, first to last, or in the last one until the next deal. If
+   * includes or indexOf rejects a seat, such as view.seat, declare the view as a SearchableView.
+   */
   readonly places: readonly [];
-  /** The seats in the order of their places in the round before that; none in the first. */
+  /**
+   * The seats in the order of their places in the round before that; none in the first. If includes or indexOf
+   * rejects a seat, such as view.seat, declare the view as a SearchableView.
+   */
   readonly previous: readonly Seat[];
   /** Roles by seat, from the last round that ended (P19); none in the first round. */
   readonly roles: readonly (Role | "none")[];
@@ -627,7 +651,10 @@ export interface ReturningView {
   readonly gave: readonly Card[];
   /** The cards that the viewer got in it (P26). */
   readonly got: readonly Card[];
-  /** The seats that may act now; -2 is the chance seat, which deals. */
+  /**
+   * The seats that may act now; -2 is the chance seat, which deals. If includes or indexOf rejects a seat, such as
+   * view.seat, declare the view as a SearchableView.
+   */
   readonly pending: readonly Seat[];
   /** The viewer's legal actions. Actions that differ only in suit appear once. */
   readonly legal: readonly ReturnAction[];
@@ -654,13 +681,22 @@ export interface PlayingView {
   readonly counts: readonly number[];
   /** What each seat has played in this round, or in the last one until the next deal. */
   readonly shown: readonly (readonly Card[])[];
-  /** The seats that have passed in the trick (P9). */
+  /**
+   * The seats that have passed in the trick (P9). If includes or indexOf rejects a seat, such as view.seat,
+   * declare the view as a SearchableView.
+   */
   readonly passed: readonly Seat[];
   /** The order of ranks is reversed (P13 to P15). */
   readonly reversed: boolean;
-  /** The seats that have taken places in this round, first to last, or in the last one until the next deal. */
+  /**
+   * The seats that have taken places in this round, first to last, or in the last one until the next deal. If
+   * includes or indexOf rejects a seat, such as view.seat, declare the view as a SearchableView.
+   */
   readonly places: readonly Seat[];
-  /** The seats in the order of their places in the round before that; none in the first. */
+  /**
+   * The seats in the order of their places in the round before that; none in the first. If includes or indexOf
+   * rejects a seat, such as view.seat, declare the view as a SearchableView.
+   */
   readonly previous: readonly Seat[];
   /** Roles by seat, from the last round that ended (P19); none in the first round. */
   readonly roles: readonly (Role | "none")[];
@@ -672,7 +708,10 @@ export interface PlayingView {
   readonly gave: readonly Card[];
   /** The cards that the viewer got in it (P26). */
   readonly got: readonly Card[];
-  /** The seats that may act now; -2 is the chance seat, which deals. */
+  /**
+   * The seats that may act now; -2 is the chance seat, which deals. If includes or indexOf rejects a seat, such as
+   * view.seat, declare the view as a SearchableView.
+   */
   readonly pending: readonly [Seat];
   /** The viewer's legal actions. Actions that differ only in suit appear once. */
   readonly legal: readonly (PlayAction | PassAction)[];
@@ -682,7 +721,10 @@ export interface PlayingView {
   readonly turn: Seat;
   /** The seat skipped because the last set equals the one before it (H3). */
   readonly skipped?: Seat;
-  /** The seats penalized for going out, last place first (H5). */
+  /**
+   * The seats penalized for going out, last place first (H5). If includes or indexOf rejects a seat, such as
+   * view.seat, declare the view as a SearchableView.
+   */
   readonly worst?: readonly Seat[];
 }
 
@@ -707,13 +749,22 @@ export interface OverView {
   readonly counts: readonly number[];
   /** What each seat has played in this round, or in the last one until the next deal. */
   readonly shown: readonly (readonly Card[])[];
-  /** The seats that have passed in the trick (P9). */
+  /**
+   * The seats that have passed in the trick (P9). If includes or indexOf rejects a seat, such as view.seat,
+   * declare the view as a SearchableView.
+   */
   readonly passed: readonly [];
   /** The order of ranks is reversed (P13 to P15). */
   readonly reversed: false;
-  /** The seats that have taken places in this round, first to last, or in the last one until the next deal. */
+  /**
+   * The seats that have taken places in this round, first to last, or in the last one until the next deal. If
+   * includes or indexOf rejects a seat, such as view.seat, declare the view as a SearchableView.
+   */
   readonly places: readonly Seat[];
-  /** The seats in the order of their places in the round before that; none in the first. */
+  /**
+   * The seats in the order of their places in the round before that; none in the first. If includes or indexOf
+   * rejects a seat, such as view.seat, declare the view as a SearchableView.
+   */
   readonly previous: readonly Seat[];
   /** Roles by seat, from the last round that ended (P19); none in the first round. */
   readonly roles: readonly (Role | "none")[];
@@ -725,7 +776,10 @@ export interface OverView {
   readonly gave: readonly Card[];
   /** The cards that the viewer got in it (P26). */
   readonly got: readonly Card[];
-  /** The seats that may act now; -2 is the chance seat, which deals. */
+  /**
+   * The seats that may act now; -2 is the chance seat, which deals. If includes or indexOf rejects a seat, such as
+   * view.seat, declare the view as a SearchableView.
+   */
   readonly pending: readonly [];
   /** The viewer's legal actions. Actions that differ only in suit appear once. */
   readonly legal: readonly [];
