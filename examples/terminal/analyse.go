@@ -208,6 +208,22 @@ func (a *analysis) sum(players int, name func(cards.Seat) string) {
 	}
 }
 
+// mistakeCost is the cost above which a move counts as a mistake, as in the web client. In President, a hint and an
+// analysis sample different deals, so even a hinted move can have a small cost.
+const mistakeCost = 0.3
+
+// worstMistake returns the number of a seat's costliest mistake, or 0 if it made none. Expert's own choice is never one,
+// even if another move gains more from the assumed opponent.
+func (a *analysis) worstMistake(seat cards.Seat) (action int) {
+	highest := mistakeCost
+	for _, d := range a.Decisions {
+		if d.Seat == seat && !d.Same && d.Cost != nil && *d.Cost > highest {
+			highest, action = *d.Cost, d.Action
+		}
+	}
+	return action
+}
+
 // show prints an analysis as JSON or as two tables.
 func (a *analysis) show(c *console, o *analyseOptions, name func(cards.Seat) string) error {
 	if o.json {
@@ -248,8 +264,8 @@ func (a *analysis) show(c *console, o *analyseOptions, name func(cards.Seat) str
 		if s.Judged > 0 {
 			per = fmt.Sprintf("%.3f", s.Cost/float64(s.Judged))
 		}
-		if s.Dearest > 0 {
-			worst = fmt.Sprintf("#%d", s.Dearest)
+		if action := a.worstMistake(s.Seat); action > 0 {
+			worst = fmt.Sprintf("#%d", action)
 		}
 		c.print(pen, summaryRow(pen, s.Name, fmt.Sprint(s.Decisions), fmt.Sprint(s.Same), fmt.Sprintf("%.3f", s.Cost), per, worst))
 	}

@@ -7,9 +7,11 @@ import (
 	"encoding/xml"
 	"errors"
 	"io"
+	"math/rand/v2"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"runtime"
 	"strings"
 	"sync"
@@ -21,8 +23,10 @@ import (
 	"github.com/creack/pty"
 	"github.com/stretchr/testify/require"
 
+	"github.com/cardverse/rules/ai"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/core7"
+	"github.com/cardverse/rules/examples/match"
 	"github.com/cardverse/rules/examples/narrate"
 	"github.com/cardverse/rules/examples/terminal/paint"
 	"github.com/cardverse/rules/examples/terminal/words"
@@ -459,6 +463,49 @@ func TestAnalyse_Width(t *testing.T) {
 			require.Regexp(t, strings.Join([]string{" #", w.RoundShort, w.Played, w.Best, w.Cost}, " +"), out)
 		}
 	}
+}
+
+// The summary names no move of a player who follows the hints, although they have a cost, but it names a blunder.
+func TestAnalyse_WorstMistake(t *testing.T) {
+	summaries := func(m match.Match) (rows [][]string) {
+		path := filepath.Join(t.TempDir(), "match.txt")
+		require.NoError(t, os.WriteFile(path, []byte(m.Record().Notation()), 0o600))
+		out, _, _ := pipe(t, t.TempDir(), "", "analyse", path)
+		rows = regexp.MustCompile(`(?m)^\S.* \d+ +\d+ +(\d\.\d+) +\S+ +(\S+)$`).FindAllStringSubmatch(out, -1)
+		require.Len(t, rows, m.Players(), out)
+		return rows
+	}
+	const cost, worst = 1, 2 // submatches
+
+	duel, err := match.NewCore7(core7.Default())
+	require.NoError(t, err)
+	round, err := match.NewPresident(president.Default(3))
+	require.NoError(t, err)
+	pick := rand.New(rand.NewPCG(1, 2)).IntN
+	bots := match.Bots{Levels: []ai.Level{ai.Normal, ai.Normal, ai.Normal}, Pick: func(cards.Seat) func(int) int { return pick }}
+	for range 10 { // the first decisions would take longest to analyze
+		_, err := round.Step(t.Context(), bots)
+		require.NoError(t, err)
+	}
+	round, err = round.Game().Restore(round.Position(), 0)
+	require.NoError(t, err)
+	for _, m := range []match.Match{duel, round} {
+		for m.Pending() != 0 {
+			hint, err := m.Look(m.Pending().First()).Hint(t.Context(), match.Question{Pick: pick, Worlds: 200})
+			require.NoError(t, err)
+			require.NoError(t, m.Apply(expertChoice(hint.Choices)))
+		}
+		hadCost := false
+		for _, row := range summaries(m) {
+			hadCost = hadCost || row[cost] != "0.000"
+			require.Equal(t, "-", row[worst], row[0])
+		}
+		require.True(t, hadCost, m.Game().Name())
+	}
+
+	blunder, err := match.Read([]byte(`[Game "core7/1"] [Revision "1.0.0"] [Rules "RGB"] 0:choose=XXXXXXX 1:choose=RGBXXXX`), match.Core7())
+	require.NoError(t, err)
+	require.Equal(t, "#1", summaries(blunder)[0][worst])
 }
 
 func itoa(n int) string { data, _ := json.Marshal(n); return string(data) }

@@ -87,7 +87,7 @@ var english = Words{
 	Mean:  "points", Speedline: "decisions/s", Before: "How often the row finished ahead of the column:",
 	Partly:     "interrupted: %d of %d deals",
 	RoundShort: "round",
-	Decisions:  "decisions", Cost: "cost", Best: "Expert", Agreed: "same choice", Worst: "worst move", PerMove: "mean cost",
+	Decisions:  "decisions", Cost: "cost", Best: "Expert", Agreed: "same choice", Worst: "worst mistake", PerMove: "mean cost",
 	MeansP: "Cost: the points that a move loses in its round, as estimated by Expert from that player's view. V, D and R are jack, queen and king.",
 	MeansC: "Cost: the exact expected value that a move loses (win 1, draw 0, loss -1) against the %s bot, assuming best play afterward. choose= lists a hand: R red, G green, B blue, X gray.",
 }
