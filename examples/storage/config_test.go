@@ -1,6 +1,7 @@
 package storage_test
 
 import (
+	"strings"
 	"testing"
 
 	burntsushi "github.com/BurntSushi/toml"
@@ -35,6 +36,23 @@ func TestYAMLRules(t *testing.T) {
 	require.ErrorContains(t, yaml.Unmarshal([]byte(`{"b\e": 1, a: secret}`), &rules), `rules: ["a" "b\x1b"] `)
 	require.NoError(t, yaml.Unmarshal([]byte(`rounds: 3`), &rules))
 	require.Equal(t, "5x3-last", rules.String(), "errors and omitted fields change nothing")
+}
+
+// This is a limit that README.md lists, with its two remedies.
+func TestYAMLCore7Rules(t *testing.T) {
+	var rules core7.Rules
+	require.NoError(t, yaml.Unmarshal([]byte(`fewerGrays: true`), &rules))
+	require.False(t, rules.FewerGrays)
+
+	strict := yaml.NewDecoder(strings.NewReader(`fewerGrays: true`))
+	strict.KnownFields(true)
+	require.ErrorContains(t, strict.Decode(&rules), "fewerGrays")
+
+	for _, text := range []string{`fewergrays: true`, `RGB,fewergrays`} {
+		var rules core7.Rules
+		require.NoError(t, yaml.Unmarshal([]byte(text), &rules), text)
+		require.True(t, rules.FewerGrays, text)
+	}
 }
 
 func TestYAMLMappingIsNotIgnored(t *testing.T) {
