@@ -18,6 +18,7 @@ import (
 	"iter"
 
 	"github.com/cardverse/rules/cards"
+	"github.com/cardverse/rules/cards/internal/split"
 	"github.com/cardverse/rules/cards/notation"
 	"github.com/cardverse/rules/cards/wire"
 )
@@ -44,19 +45,6 @@ func (e Entry) Game() string {
 
 func (e Entry) isJSON() bool { return bytes.HasPrefix(e.Data, []byte("{")) }
 
-// locate converts a position in the entry to one in the archive.
-func (e Entry) locate(p cards.ParseError) error {
-	// An unexpected end would otherwise be reported on the first line of the next record.
-	p.Offset = min(p.Offset, len(bytes.TrimSpace(e.Data)))
-	moved := p.In(string(e.Data))
-	if moved.Line == 1 {
-		moved.Column += e.indent
-	}
-	moved.Line += max(e.Line-1, 0)
-	moved.Offset += e.offset
-	return moved
-}
-
 // Unmarshaler is a pointer to a game's Record.
 type Unmarshaler[R any] interface {
 	*R
@@ -72,7 +60,7 @@ func Decode[R any, P Unmarshaler[R]](e Entry) (record R, err error) {
 		err = P(&record).UnmarshalText(e.Data)
 	}
 	if p, ok := errors.AsType[*cards.ParseError](err); ok {
-		err = e.locate(*p)
+		err = split.Entry{Data: e.Data, Line: e.Line, Offset: e.offset, Indent: e.indent}.Locate(*p)
 	}
 	return record, err
 }
@@ -97,22 +85,10 @@ func Read[R any, P Unmarshaler[R]](r io.Reader) iter.Seq2[R, error] {
 // is yielded unchanged, in place of the record that it interrupts, and ends the sequence.
 //
 // The sequence is single-use and reads ahead in r.
-func Split(r io.Reader) iter.Seq2[Entry, error] { return split(r, MaxRecordBytes) }
-
-func split(r io.Reader, limit int) iter.Seq2[Entry, error] {
+func Split(r io.Reader) iter.Seq2[Entry, error] {
 	return func(yield func(Entry, error) bool) {
-		if r == nil {
-			yield(Entry{}, errors.New("archive: nil reader"))
-			return
-		}
-		s := scanner{read: r.Read, errStuck: io.ErrNoProgress, limit: limit, start: Entry{Line: 1}}
-		for {
-			entry, err := s.next()
-			if s.exhausted && s.err != io.EOF {
-				yield(Entry{Line: entry.Line}, s.err)
-				return
-			}
-			if entry.Data == nil && err == nil || !yield(entry, err) {
+		for e, err := range split.Entries(r, MaxRecordBytes) {
+			if !yield(Entry{Data: e.Data, Line: e.Line, offset: e.Offset, indent: e.Indent}, err) {
 				return
 			}
 		}

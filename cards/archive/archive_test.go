@@ -19,6 +19,7 @@ import (
 	"github.com/cardverse/rules/ai/gametest/testdata/optiontest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/cards/archive"
+	"github.com/cardverse/rules/cards/internal/split"
 	"github.com/cardverse/rules/core7"
 	"github.com/cardverse/rules/core7/core7test"
 	"github.com/cardverse/rules/president"
@@ -173,8 +174,8 @@ func TestReaderErrors(t *testing.T) {
 func TestOversizedRecordIsSkipped(t *testing.T) {
 	large := core7.Record{Tags: cards.Tags{Event: strings.Repeat("x", 2000)}}
 	for _, form := range append(forms(large), head+strings.Repeat(move, 100)) {
-		var entries []archive.Entry
-		for entry, err := range archive.SplitLimit(strings.NewReader(form+"\n"+head), 200) {
+		var entries []split.Entry
+		for entry, err := range split.Entries(strings.NewReader(form+"\n"+head), 200) {
 			if entries = append(entries, entry); len(entries) == 1 {
 				require.ErrorContains(t, err, "line 1, column 1: the record is too large")
 			}
@@ -198,7 +199,7 @@ func TestOversizedRecord_Memory(t *testing.T) {
 			return input.Read(p)
 		})
 		var errs []bool
-		for _, err := range archive.SplitLimit(reader, limit) {
+		for _, err := range split.Entries(reader, limit) {
 			errs = append(errs, err != nil)
 		}
 		require.Equal(t, []bool{true, false}, errs)
@@ -246,7 +247,7 @@ func FuzzSplit(f *testing.F) {
 		}
 		require.Equal(t, content(text), content(string(kept)))
 		require.Equal(t, summary(strings.NewReader(text)), summary(iotest.OneByteReader(strings.NewReader(text))))
-		for entry := range archive.SplitLimit(strings.NewReader(text), 16) {
+		for entry := range split.Entries(strings.NewReader(text), 16) {
 			require.LessOrEqual(t, len(entry.Data), 16)
 		}
 	})

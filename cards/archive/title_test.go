@@ -11,6 +11,7 @@ import (
 
 	"github.com/cardverse/rules/ai/gametest/testdata/rapidtest"
 	"github.com/cardverse/rules/cards/archive"
+	"github.com/cardverse/rules/cards/internal/split"
 	"github.com/cardverse/rules/president"
 	"github.com/cardverse/rules/president/presidenttest"
 )
@@ -100,7 +101,7 @@ func TestTitle_LinearTime(t *testing.T) {
 	for _, line := range []string{"\n2\n", "\n[x\n", "\n{x}\n", "-\n", ":", "\nx\n[A \"b\"]\n"} {
 		for _, limit := range []int{1 << 18, archive.MaxRecordBytes} {
 			last := ""
-			for entry := range archive.SplitLimit(strings.NewReader(head+move+strings.Repeat(line, 100_000)+"\n"+move+head), limit) {
+			for entry := range split.Entries(strings.NewReader(head+move+strings.Repeat(line, 100_000)+"\n"+move+head), limit) {
 				last = string(entry.Data)
 			}
 			require.Equal(t, head, last)
@@ -110,7 +111,7 @@ func TestTitle_LinearTime(t *testing.T) {
 
 func TestTitle_Oversized(t *testing.T) {
 	var got []string
-	for entry := range archive.SplitLimit(strings.NewReader(head+move+"\n"+strings.Repeat("2 ", 10_000)+"\n"+head), 200) {
+	for entry := range split.Entries(strings.NewReader(head+move+"\n"+strings.Repeat("2 ", 10_000)+"\n"+head), 200) {
 		got = append(got, string(entry.Data))
 	}
 	require.Equal(t, []string{head + move + "\n", "", head}, got)

@@ -39,6 +39,9 @@ var moreImports = map[string][]string{
 	"binary.go":   {modulePath + "/cards/compact"},
 	"archive.go":  {modulePath + "/cards/archive", modulePath + "/cards/wire", "io"},
 
+	"archive/archive.go": {modulePath + "/cards/internal/split"},
+	"split/split.go":     {"io"},
+
 	"core7/gostring.go":     {"fmt"},
 	"president/gostring.go": {"fmt"},
 
@@ -51,7 +54,8 @@ func TestPurity(t *testing.T) {
 	s := load(t)
 	for _, name := range []string{
 		"cards", "cards/game", "cards/internal/jsontext", "cards/internal/plain", "cards/notation", "cards/wire",
-		"cards/archive", "cards/compact", "core7", "core7/internal/movetext", "president", "president/internal/movetext",
+		"cards/archive", "cards/internal/split", "cards/compact",
+		"core7", "core7/internal/movetext", "president", "president/internal/movetext",
 	} {
 		require.NotEmpty(t, s.files[modulePath+"/"+name], name)
 		for _, file := range s.files[modulePath+"/"+name] {

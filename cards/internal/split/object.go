@@ -1,4 +1,4 @@
-package archive
+package split
 
 // This file finds the end of a JSON record.
 

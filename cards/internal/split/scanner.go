@@ -1,4 +1,4 @@
-package archive
+package split
 
 import (
 	"bytes"
@@ -42,7 +42,7 @@ func (s *scanner) next() (Entry, error) {
 	switch c := s.peek(0); {
 	case s.inArray && (c == eof || s.beginsArray(0)):
 		s.inArray = false
-		return entry, entry.locate(cards.ParseError{Code: cards.CodeEnd, Msg: "missing ] at the end of the array of records"})
+		return entry, entry.Locate(cards.ParseError{Code: cards.CodeEnd, Msg: "missing ] at the end of the array of records"})
 	case c == eof:
 		return entry, nil
 	case !s.inArray && !s.afterJSON && !s.beginsObject(0):
@@ -55,7 +55,7 @@ func (s *scanner) next() (Entry, error) {
 	}
 	data := s.buf[:end]
 	if s.discard(end); s.oversized || end > s.limit {
-		return entry, entry.locate(cards.ParseError{Code: cards.CodeRange, Msg: "the record is too large (limit 64 MiB)"})
+		return entry, entry.Locate(cards.ParseError{Code: cards.CodeRange, Msg: "the record is too large (limit 64 MiB)"})
 	}
 	entry.Data = bytes.Clone(data)
 	return entry, nil
@@ -126,19 +126,19 @@ func (s *scanner) capacity() int {
 
 // discard drops n bytes, counting lines and columns as [cards.ParseError.In] does.
 func (s *scanner) discard(n int) {
-	if s.start.offset == 0 && bytes.HasPrefix(s.buf[:n], []byte("\ufeff")) {
-		s.start.indent--
+	if s.start.Offset == 0 && bytes.HasPrefix(s.buf[:n], []byte("\ufeff")) {
+		s.start.Indent--
 	}
 	for _, c := range s.buf[:n] {
 		switch {
 		case c == '\r', c == '\n' && !s.afterCR:
-			s.start.Line, s.start.indent = s.start.Line+1, 0
+			s.start.Line, s.start.Indent = s.start.Line+1, 0
 		case c != '\n' && utf8.RuneStart(c):
-			s.start.indent++
+			s.start.Indent++
 		}
 		s.afterCR = c == '\r'
 	}
-	s.buf, s.start.offset = s.buf[n:], s.start.offset+n
+	s.buf, s.start.Offset = s.buf[n:], s.start.Offset+n
 }
 
 // overflows reports whether to drop the input before an offset. Once a record is known to be oversized, it is dropped

@@ -1,4 +1,4 @@
-package archive
+package split
 
 // This file finds the end of prose: a title or other text between records.
 
@@ -22,14 +22,14 @@ type prose struct {
 // endOfProse returns the offset of the next record or the end, if no action and no other well-formed tag comes first.
 // Otherwise the text is part of a record, and it returns 0.
 func (s *scanner) endOfProse(p prose) int {
-	if s.start.offset+p.from < s.searched { // searching each byte once keeps the time linear
+	if s.start.Offset+p.from < s.searched { // searching each byte once keeps the time linear
 		return 0
 	}
 	at, isEnd := s.skipProse(p)
 	if isEnd {
 		return at
 	}
-	s.searched = s.start.offset + at
+	s.searched = s.start.Offset + at
 	if p.from > 0 && at > s.limit+maxLookahead {
 		return at // too long to be part of the record, which ends here; endOfText then reads it in blocks
 	}
