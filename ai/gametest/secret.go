@@ -94,8 +94,9 @@ func (g Game[S, V, A, E, O]) difference(s, u S, seat cards.Seat) string {
 		}
 		_, _, err := s.Apply(a)
 		_, _, other := u.Apply(a)
-		if fmt.Sprint(err) != fmt.Sprint(other) || textAndJSON(err) != textAndJSON(other) ||
-			fmt.Sprint(v.Check(a)) != fmt.Sprint(w.Check(a)) {
+		// Formatting is slow, and cannot distinguish equal errors.
+		distinct := !reflect.DeepEqual(err, other) && textAndJSON(err) != textAndJSON(other)
+		if distinct || fmt.Sprint(v.Check(a)) != fmt.Sprint(w.Check(a)) {
 			return fmt.Sprintf("%v: %v and %v", a, err, other)
 		}
 	}

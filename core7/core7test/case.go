@@ -42,8 +42,8 @@ func restrictedCase(restrict func(core7.Rules) core7.Rules, pick func(n int) int
 	var seen [numEffects]effects
 	weight, total := 4, 0
 	for range candidates {
-		r := playCandidate(start, random)
-		e, hasNewPair := lastEffects(r)&^(reversedCycle|seat1First|seat0Wins|seat1Wins), false
+		r, last := playCandidate(start, random)
+		e, hasNewPair := last&^(reversedCycle|seat1First|seat0Wins|seat1Wins), false
 		for i := range seen {
 			if e&(1<<i) != 0 && e&^seen[i] != 0 {
 				seen[i], hasNewPair = seen[i]|e, true
@@ -60,7 +60,8 @@ func restrictedCase(restrict func(core7.Rules) core7.Rules, pick func(n int) int
 }
 
 // playCandidate picks the outcome of each round first, and then gives each seat the cards that those outcomes require.
-func playCandidate(s core7.State, pick func(n int) int) core7.Record {
+// It returns the match and the effects of its last action.
+func playCandidate(s core7.State, pick func(n int) int) (core7.Record, effects) {
 	r := core7.Record{Tags: core7.Tags{Finished: true}, Rules: s.Rules(), Actions: make([]core7.Action, 0, 16)}
 	var spent [core7.NumSeats][]core7.Color // in the order in which they are locked or discarded
 	for decisive := pick(5); len(spent[0]) < core7.HandSize || len(spent[1]) < core7.HandSize; {
@@ -74,6 +75,7 @@ func playCandidate(s core7.State, pick func(n int) int) core7.Record {
 			spent[1-seat] = append(spent[1-seat], colors[pick(len(colors))])
 		}
 	}
+	before := s
 	for inProgress(s, r) {
 		seat := pickSeat(s.Pending(), pick)
 		a := core7.Choose(seat, core7.HandOf(spent[seat][:core7.HandSize]...))
@@ -84,9 +86,10 @@ func playCandidate(s core7.State, pick func(n int) int) core7.Record {
 			a = core7.Discard(seat, next)
 		}
 		r.Actions = append(r.Actions, a)
+		before = s
 		s, _ = s.Next(a)
 	}
-	return r
+	return r, effectsOf(before, r.Actions[len(r.Actions)-1], s)
 }
 
 // lastEffects returns the effects of the last action of a match.

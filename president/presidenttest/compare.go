@@ -156,8 +156,12 @@ func (c Comparison) differential(passed match) gametest.Differential[president.S
 		Start: func(start president.State) (func(president.Action) bool, func(president.State, president.Action, president.State) []gametest.Output) {
 			e := c.Start(start)
 			strict.Store(e.Strict)
+			var list outputList // reused, because a Differential reads the outputs before it asks for the next ones
 			return e.Apply, func(before president.State, last president.Action, s president.State) []gametest.Output {
-				return append(e.outputs(before, last, s), c.legalOutputs(e, s)...)
+				list = list[:0]
+				e.addOutputs(&list, before, last, s)
+				c.addLegalOutputs(&list, e, s)
+				return list
 			}
 		},
 		Probes: func(s president.State) []president.Action {
@@ -185,22 +189,23 @@ func (c Comparison) differential(passed match) gametest.Differential[president.S
 	}
 }
 
-// outputs lists what the engine reports in the state s, causes before their consequences.
-func (e Engine) outputs(before president.State, last president.Action, s president.State) (list []gametest.Output) {
+// addOutputs adds what the engine reports in the state s, causes before their consequences.
+func (e Engine) addOutputs(list *outputList, before president.State, last president.Action, s president.State) {
 	if s.Phase() != president.Dealing || roundEnded(s) {
 		var caused effects
 		if before != s {
 			caused = effectsOf(new(s.Rules()), &before, last, &s)
 		}
-		list = slices.Concat(e.roundOutputs(caused, last, s), e.turnOutputs(caused, last, s), e.scoreOutputs(s))
+		e.addRoundOutputs(list, caused, last, s)
+		e.addTurnOutputs(list, caused, last, s)
+		e.addScoreOutputs(list, s)
 		if e.Events != nil && before != s {
-			list = append(list, e.eventsOutput(before, last))
+			*list = append(*list, e.eventsOutput(before, last))
 		}
 	}
 	if e.Notation != nil {
-		list = append(list, gametest.Output{Field: "Notation", Got: e.Notation(), Want: s.Notation(), Parts: notationFields})
+		*list = append(*list, gametest.Output{Field: "Notation", Got: e.Notation(), Want: s.Notation(), Parts: notationFields})
 	}
-	return list
 }
 
 // roundEnded reports whether every seat has a place, which holds until the next deal begins.
@@ -217,8 +222,8 @@ func (l *outputList) add(field string, arg, got, want any, clause president.Clau
 	*l = append(*l, o)
 }
 
-// roundOutputs lists the order of ranks, and each seat's cards and place.
-func (e Engine) roundOutputs(caused effects, last president.Action, s president.State) (list outputList) {
+// addRoundOutputs adds the order of ranks, and each seat's cards and place.
+func (e Engine) addRoundOutputs(list *outputList, caused effects, last president.Action, s president.State) {
 	if e.Reversed != nil && s.Phase() == president.Playing {
 		list.add("Reversed", nil, e.Reversed(), s.Reversed(), caused.clause(reverses|playsFour, president.P15))
 	}
@@ -235,22 +240,20 @@ func (e Engine) roundOutputs(caused effects, last president.Action, s president.
 			list.add("Place", seat, e.Place(seat), s.Places().Of(seat), caused.clause(outOnHighest|outOnLowest|outOnEnder|afterPenalty|endsRound, president.P17))
 		}
 	}
-	return list
 }
 
-// turnOutputs lists whether the match is over, and the seat to play.
-func (e Engine) turnOutputs(caused effects, last president.Action, s president.State) (list outputList) {
+// addTurnOutputs adds whether the match is over, and the seat to play.
+func (e Engine) addTurnOutputs(list *outputList, caused effects, last president.Action, s president.State) {
 	if e.Over != nil {
 		list.add("Over", nil, e.Over(), s.Phase() == president.Over, president.P21)
 	}
 	if e.Turn != nil && s.Phase() == president.Playing {
 		list.add("Turn", nil, e.Turn(), s.Turn(), turnClause(caused, last, &s))
 	}
-	return list
 }
 
-// scoreOutputs lists each seat's role, points and standing.
-func (e Engine) scoreOutputs(s president.State) (list outputList) {
+// addScoreOutputs adds each seat's role, points and standing.
+func (e Engine) addScoreOutputs(list *outputList, s president.State) {
 	result, over := s.Result()
 	for seat := range cards.Seat(s.Rules().Players) {
 		if e.Role != nil && s.Role(seat) != 0 {
@@ -263,7 +266,6 @@ func (e Engine) scoreOutputs(s president.State) (list outputList) {
 			list.add("Standing", seat, e.Standing(seat), result.Standing(seat), president.P21)
 		}
 	}
-	return list
 }
 
 // eventsOutput compares the events that the engine announces with those of the last action.
@@ -274,13 +276,13 @@ func (e Engine) eventsOutput(before president.State, last president.Action) game
 	return gametest.EventsOutput(announced, events, announces)
 }
 
-// legalOutputs lists the legal actions that the engine reports in the state s.
-func (c Comparison) legalOutputs(e Engine, s president.State) (list []gametest.Output) {
+// addLegalOutputs adds the legal actions that the engine reports in the state s.
+func (c Comparison) addLegalOutputs(list *outputList, e Engine, s president.State) {
 	add := func(field string, seat cards.Seat, got, want []president.Action) {
-		list = append(list, gametest.Output{Field: field, Arg: seat, Got: got, Want: want, Ordered: e.Strict, Unique: c.Thorough})
+		*list = append(*list, gametest.Output{Field: field, Arg: seat, Got: got, Want: want, Ordered: e.Strict, Unique: c.Thorough})
 	}
 	if s.Phase() == president.Dealing && !roundEnded(s) {
-		return nil
+		return
 	}
 	for seat := range cards.Seat(s.Rules().Players) {
 		if !s.Pending().Has(seat) && !c.Thorough {
@@ -293,7 +295,6 @@ func (c Comparison) legalOutputs(e Engine, s president.State) (list []gametest.O
 			add("Distinct", seat, e.normalizedDistinct(&s, seat), s.AppendDistinct(nil, seat))
 		}
 	}
-	return list
 }
 
 // normalizedDistinct returns the engine's Distinct list with the suits that AppendDistinct chooses, unless the engine is

@@ -9,18 +9,18 @@ import (
 
 // probes lists illegal actions that are close to legal ones. Strict adds deals, and seats and cards that do not exist.
 func probes(s president.State, strict bool) []president.Action {
-	var list []president.Action
 	n := cards.Seat(s.Rules().Players)
 	if s.Phase() == president.Dealing && s.Places().Len() == 0 && !strict {
 		return nil // many engines deal all hands at once
 	}
+	list := make([]president.Action, 0, 32) // enough for most positions
 	top, _ := s.Top()
 	for seat := range n {
 		hand := s.Hand(seat)
 		list = append(list, president.Pass(seat))
 		switch {
 		case seat == s.Turn():
-			list = append(list, nearPlays(&s, seat)...)
+			list = appendNearPlays(list, &s, seat)
 			list = append(list, president.Return(seat, lowest(hand, 1)), president.Return(seat, lowest(hand, 2)))
 		case s.Phase() == president.Returning:
 			list = append(list, president.Play(seat, lowest(hand, 1)))
@@ -57,9 +57,9 @@ func lowest(set cards.Set, n int) cards.Set {
 	return set
 }
 
-// nearPlays lists plays for the seat whose turn it is. Of the sets of one size that are illegal for one reason, it keeps
-// the lowest, the highest and those of trick-ending ranks, which are the ones that other rule sets allow.
-func nearPlays(s *president.State, seat cards.Seat) (list []president.Action) {
+// appendNearPlays appends plays for the seat whose turn it is. Of the sets of one size that are illegal for one reason, it
+// keeps the lowest, the highest and those of trick-ending ranks, which are the ones that other rule sets allow.
+func appendNearPlays(list []president.Action, s *president.State, seat cards.Seat) []president.Action {
 	type class struct {
 		reason error
 		size   int
