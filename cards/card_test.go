@@ -181,7 +181,9 @@ func checkParseCard(t testing.TB, text string) cards.Card {
 		_, ok = cardBySpelling[trimWhitespace(text[:at])]
 	case cards.CodeUnknown: // the text before the offset is a prefix of a card
 		for word := range cardBySpelling {
-			ok = ok || strings.HasPrefix(word, trimWhitespace(text[:at]))
+			if ok = strings.HasPrefix(word, trimWhitespace(text[:at])); ok {
+				break
+			}
 		}
 		ok = ok && at < len(text)
 	}

@@ -221,10 +221,11 @@ func chiSquare(counts []int) float64 {
 // countOrders shuffles a deck of the given size repeatedly and returns the frequency of each order that occurs.
 func countOrders(size, times int, shuffle func(deck []cards.Card)) []int {
 	seen := map[string]int{}
+	sorted, deck := slices.Collect(cards.Deck.All()), make([]cards.Card, size)
 	for range times {
-		deck := slices.Collect(cards.Deck.All())[:size]
+		copy(deck, sorted)
 		shuffle(deck)
-		seen[joinCards(deck, " ")]++
+		seen[string(deck)]++
 	}
 	counts := []int{}
 	for _, n := range seen {

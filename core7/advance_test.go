@@ -77,20 +77,6 @@ func TestTranscript_ReplayDetectsGaps(t *testing.T) {
 	}
 }
 
-func TestEvent_Public(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
-		for step := range drawMatch(t).Replay() {
-			for _, e := range step.Events {
-				same := true
-				for seat := range cards.MaxSeat {
-					same = same && e.For(seat) == e.For(cards.Spectator)
-				}
-				require.Equal(t, same, e.Public(), e)
-			}
-		}
-	})
-}
-
 func TestAppendApply(t *testing.T) {
 	record := core7test.Random(core7.Default(), nil)
 	state, list := initialState(t, record.Rules), make([]core7.Event, 1, 8)

@@ -13,6 +13,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/cardverse/rules/ai/gametest"
+	"github.com/cardverse/rules/ai/gametest/testdata/fulltest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/core7"
 )
@@ -37,10 +38,14 @@ func TestLegalListAndCheckAgree(t *testing.T) {
 	require.Equal(t, core7.View{}, core7.State{}.View(0))
 }
 
-// edgeValues are values of the game's types for use as receivers and arguments. Most are invalid.
-var edgeValues = func() (list []any) {
+// edgeValues returns values of the game's types for use as receivers and arguments. Most are invalid. A sample
+// has fewer numbers.
+func edgeValues() (list []any) {
 	full := core7.HandOf(slices.Repeat(allColors, 20)...)
 	for n := -128; n <= 127; n++ {
+		if !fulltest.Enabled() && !slices.Contains([]int{-128, -3, -2, -1, 0, 1, 2, 3, 6, 15, 127}, n) {
+			continue
+		}
 		seat := cards.Seat(n)
 		list = append(list, core7.Choose(seat, full), core7.Choose(seat, core7.HandOf(1, 1, 2, 2, 3, 3, 4)), core7.Lock(seat, core7.Red),
 			core7.Lock(seat, 255), core7.Discard(seat, core7.Gray), core7.Kind(n), core7.EventKind(n), core7.Phase(n), core7.Cycle(n),
@@ -58,11 +63,11 @@ var edgeValues = func() (list []any) {
 		core7.Record{Actions: []core7.Action{core7.Lock(-99, 99)}, Tags: core7.Tags{Players: []string{"\xff"}}},
 		core7.IllegalError{}, core7.IllegalError{Action: core7.Lock(-99, 99), Reason: 200, Pending: 0xffff},
 		core7.InvalidError{Clause: 200}, core7.ReplayError{Index: -99, Err: core7.ErrOver}, core7.ParseError{})
-}()
+}
 
 // No exported function or method panics on unknown seats, colors or kinds, out-of-range picks or zero values.
 func TestNothingPanics(t *testing.T) {
-	values := slices.DeleteFunc(slices.Clone(edgeValues), func(x any) bool { return path.Base(reflect.TypeOf(x).PkgPath()) != "core7" })
+	values := slices.DeleteFunc(edgeValues(), func(x any) bool { return path.Base(reflect.TypeOf(x).PkgPath()) != "core7" })
 	for _, text := range []string{
 		"core7/1 RGB -/- -/- -", oneChosen, allChosen, oneLocked, discardDue, matchIsOver, "core7/1 RBG -/- -/- RR,RR,RR,RR,RR,RR,RR",
 	} {
@@ -78,7 +83,7 @@ func TestNothingPanics(t *testing.T) {
 		core7.Choose, core7.Default, core7.Discard, core7.HandOf, core7.Hands, core7.Lock, core7.New, core7.NewHost, core7.ParseAction,
 		core7.ParseColor, core7.ParseCycle, core7.ParseHand, core7.ParseReason, core7.ParseRecord, core7.ParseRules, core7.ParseState,
 		core7.Reasons, core7.ReadRecords, core7.RecordOf, core7.Revisions)
-	gametest.Calls(t, append([]any{strings.NewReader("[{")}, edgeValues...), values...)
+	gametest.Calls(t, append([]any{strings.NewReader("[{")}, edgeValues()...), values...)
 	require.Empty(t, gametest.Uncalled(t, ".", values...))
 	for _, size := range []int{math.MinInt, -1, 8, math.MaxInt} {
 		require.Empty(t, slices.Collect(core7.Hands(size)))

@@ -9,6 +9,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/cardverse/rules/ai/gametest"
+	"github.com/cardverse/rules/ai/gametest/testdata/fulltest"
 	"github.com/cardverse/rules/ai/gametest/testdata/rapidtest"
 	"github.com/cardverse/rules/core7"
 )
@@ -50,6 +51,9 @@ func sampleInputs(t testing.TB) map[string][]string {
 
 func TestNearMisses(t *testing.T) {
 	for name, texts := range sampleInputs(t) {
+		if !fulltest.Enabled() { // the time is quadratic in the length
+			texts = slices.DeleteFunc(texts, func(text string) bool { return len(text) > 200 })
+		}
 		readers.NearMisses(t, name, texts...)
 	}
 }

@@ -13,6 +13,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/cardverse/rules/ai/gametest"
+	"github.com/cardverse/rules/ai/gametest/testdata/fulltest"
 	"github.com/cardverse/rules/ai/gametest/testdata/rapidtest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/president"
@@ -21,11 +22,12 @@ import (
 // These tests cover classes of bugs that are common in card game engines, where no clause test or conformance vector
 // does.
 
-// edgeValues returns values of the game's types for use as receivers and arguments. Most are invalid. With -short,
-// it samples the numbers.
+// edgeValues returns values of the game's types for use as receivers and arguments. Most are invalid. A sample
+// has fewer numbers.
 func edgeValues() (list []any) {
+	sample := testing.Short() || !fulltest.Enabled()
 	for n := -128; n <= 127; n++ {
-		if testing.Short() && !slices.Contains([]int{-128, -3, -2, -1, 0, 1, 2, 3, 6, 15, 127}, n) {
+		if sample && !slices.Contains([]int{-128, -3, -2, -1, 0, 1, 2, 3, 6, 15, 127}, n) {
 			continue
 		}
 		seat, unsigned := cards.Seat(n), int(uint8(n))

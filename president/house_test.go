@@ -8,6 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/cardverse/rules/ai/gametest/testdata/fulltest"
 	"github.com/cardverse/rules/ai/gametest/testdata/optiontest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/president"
@@ -234,7 +235,7 @@ func houseCombinations(pick func(n int) int) (list []president.Rules) {
 }
 
 // Under every combination of the house rules, the engine agrees with the model, each position is valid and round-trips
-// through its text, and no match exceeds MaxActions. With -short, it plays a sample of the combinations.
+// through its text, and no match exceeds MaxActions. A sample has about one combination in 16.
 func TestHouse_EveryCombination(t *testing.T) {
 	model := presidenttest.Comparison{FromBeginning: true, Start: func(s president.State) presidenttest.Engine {
 		m, _ := presidenttest.NewModel(s.Rules())
@@ -245,7 +246,7 @@ func TestHouse_EveryCombination(t *testing.T) {
 	for _, r := range houseCombinations(random.IntN) {
 		houses[president.Rules{Opener: r.Opener, Reenter: r.Reenter, Equal: r.Equal, Enders: r.Enders, Penalty: r.Penalty, Exchange: r.Exchange}] = true
 		others[president.Rules{Players: r.Players, Revolution: r.Revolution, Leader: r.Leader}] = true
-		if testing.Short() && random.IntN(16) > 0 {
+		if (testing.Short() || !fulltest.Enabled()) && random.IntN(16) > 0 {
 			continue
 		}
 		record := presidenttest.Match(r, random.IntN)

@@ -8,7 +8,7 @@
 //
 // A test is listed if it refers, directly or through other declarations, to code that starts a goroutine. The analysis
 // errs towards listing: it ignores conditions and shadowing, and a reference to a type counts for all of its methods, which
-// covers calls through interfaces.
+// covers calls through interfaces. It knows one condition: a test kit's comparison starts a goroutine only with a Timeout.
 package main
 
 import (
@@ -32,6 +32,12 @@ import (
 // starters contains the names of library functions and methods that call their argument, or the rest of a test, on another
 // goroutine.
 var starters = []string{"Go", "AfterFunc", "Parallel", "RunParallel", "SetFinalizer", "AddCleanup"}
+
+// timeoutStarter is the function that starts the goroutine of a comparison with a Timeout. Its go statement does not count.
+// The name Timeout does instead, except in the kits' own code, which only passes the field on.
+var timeoutStarter = symbol{"github.com/cardverse/rules/ai/gametest", "protectInBackground"}
+
+var kits = []string{"gametest", "core7test", "presidenttest"}
 
 // concurrentLibrary reports whether any use of a package from outside the repository counts as starting a goroutine. That is
 // true of servers in the standard library, and of every third-party package that is not known to be sequential.
@@ -169,6 +175,13 @@ func (g *graph) addFile(p *pkg, name string) error {
 			imports[spec.Name.Name] = imported
 		}
 	}
+	inKit := slices.Contains(kits, p.Name) && !strings.HasSuffix(name, "_test.go")
+	add := func(from symbol, decl ast.Node) {
+		g.addReferences(from, decl, imports)
+		if !inKit && mentions(decl, "Timeout") {
+			g.refer(from, goroutine)
+		}
+	}
 	for _, decl := range file.Decls {
 		switch decl := decl.(type) {
 		case *ast.FuncDecl:
@@ -182,16 +195,16 @@ func (g *graph) addFile(p *pkg, name string) error {
 					g.refer(from, symbol{p.ImportPath + suffix, "TestMain"})
 				}
 			}
-			g.addReferences(from, decl, imports)
+			add(from, decl)
 		case *ast.GenDecl:
 			for _, spec := range decl.Specs {
 				switch spec := spec.(type) {
 				case *ast.TypeSpec:
-					g.addReferences(symbol{path, spec.Name.Name}, spec, imports)
+					add(symbol{path, spec.Name.Name}, spec)
 				case *ast.ValueSpec:
 					for _, name := range spec.Names {
 						if name.Name != "_" {
-							g.addReferences(symbol{path, name.Name}, spec, imports)
+							add(symbol{path, name.Name}, spec)
 						}
 					}
 				}
@@ -199,6 +212,16 @@ func (g *graph) addFile(p *pkg, name string) error {
 		}
 	}
 	return nil
+}
+
+// mentions reports whether a declaration contains an identifier.
+func mentions(decl ast.Node, name string) bool {
+	for n := range ast.Preorder(decl) {
+		if id, ok := n.(*ast.Ident); ok && id.Name == name {
+			return true
+		}
+	}
+	return false
 }
 
 // firstName returns the first identifier in an expression. For a receiver type, that is the name of the type.
@@ -216,7 +239,9 @@ func (g *graph) addReferences(from symbol, decl ast.Node, imports map[string]*pk
 	ast.Inspect(decl, func(n ast.Node) bool {
 		switch n := n.(type) {
 		case *ast.GoStmt:
-			g.refer(from, goroutine)
+			if from != timeoutStarter {
+				g.refer(from, goroutine)
+			}
 		case *ast.Ident:
 			g.refer(from, symbol{from.pkg, n.Name})
 		case *ast.Field: // its names declare, and do not refer

@@ -60,3 +60,11 @@ func TestRun(t *testing.T) {
 		"m/user ^(TestYesInit)$",
 	}, strings.Split(strings.TrimSpace(out.String()), "\n"))
 }
+
+func TestRun_ComparisonNeedsTimeout(t *testing.T) {
+	var out strings.Builder
+	require.NoError(t, run(&out, "../..", []string{"./core7/core7test", "./president/presidenttest"}))
+	require.Contains(t, out.String(), "TestComparison_TimeLimit")
+	require.Contains(t, out.String(), "TestComparison_Hang")
+	require.NotContains(t, out.String(), "TestComparison_FindsBugs")
+}

@@ -44,3 +44,5 @@ jobs:
         with:
           go-version-file: examples/go.work
       - run: go test ./...
+        env:
+          CARDVERSE_FULL_TESTS: 1

@@ -12,13 +12,14 @@ import (
 	"github.com/cardverse/rules/ai"
 	"github.com/cardverse/rules/ai/core7bot"
 	"github.com/cardverse/rules/ai/core7bot/exploit"
+	"github.com/cardverse/rules/ai/gametest/testdata/fulltest"
 	"github.com/cardverse/rules/ai/gametest/testdata/rapidtest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/core7"
 	"github.com/cardverse/rules/core7/core7test"
 )
 
-// Every level acts legally in 100,000 positions of all phases (20,000 in short mode), most of which its own play would
+// Every level acts legally in 100,000 positions of all phases (20,000 in a sample), most of which its own play would
 // never reach.
 func TestLegalEverywhere(t *testing.T) {
 	random := rand.New(rand.NewPCG(7, 1))
@@ -29,7 +30,7 @@ func TestLegalEverywhere(t *testing.T) {
 		bots[level] = bot
 	}
 	phases, n := map[core7.Phase]int{}, 100_000
-	if testing.Short() {
+	if testing.Short() || !fulltest.Enabled() {
 		n = 20_000
 	}
 	forEachState(n, random.IntN, func(s core7.State) {

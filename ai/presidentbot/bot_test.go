@@ -12,14 +12,15 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/cardverse/rules/ai"
+	"github.com/cardverse/rules/ai/gametest/testdata/fulltest"
 	"github.com/cardverse/rules/ai/presidentbot"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/president"
 	"github.com/cardverse/rules/president/presidenttest"
 )
 
-// TestLegalEverywhere checks that the bots act legally in over 100,000 positions (30,000 in short mode), and that the
-// positions cover the edge cases. Expert is asked in every exchange and in every fortieth other position.
+// TestLegalEverywhere checks that the bots act legally in over 100,000 positions (30,000 in a sample), and that the
+// positions cover the edge cases. Expert is asked in every exchange and in every 40th other position (400th in a sample).
 func TestLegalEverywhere(t *testing.T) {
 	var returns, reversed, last, forced, leads, late, decisions int
 	levels := ai.Levels()
@@ -28,13 +29,14 @@ func TestLegalEverywhere(t *testing.T) {
 		bots = append(bots, newBot(t, level, uint64(i)))
 	}
 	matches, atLeast := 1700, 100_000
-	if testing.Short() {
+	if testing.Short() || !fulltest.Enabled() {
 		matches, atLeast = 500, 30_000
 	}
+	expertInterval := fulltest.Size(400, 40)
 	forEachPositionWith(t, 1, matches, presidenttest.Rules, func(m position) {
 		v := m.state.View(m.seat)
 		for _, b := range bots {
-			if b.Level() == ai.Expert && decisions%40 != 0 && v.Phase() != president.Returning {
+			if b.Level() == ai.Expert && decisions%expertInterval != 0 && v.Phase() != president.Returning {
 				continue
 			}
 			a, err := b.Choose(background, v, m.past)

@@ -5,11 +5,13 @@ import (
 	"hash/fnv"
 	"io"
 	"math/rand/v2"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"github.com/cardverse/rules/ai"
+	"github.com/cardverse/rules/ai/gametest/testdata/fulltest"
 	"github.com/cardverse/rules/ai/presidentbot"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/president"
@@ -22,21 +24,28 @@ var decisions = []string{
 	"random e5ef6dca, easy 1a339487, normal 525d2d76, hard 5500f178, expert c7dd77ed, house rules 4dee4bb7",
 }
 
-// Each level makes the same decisions as when its strength was measured.
+// Each level makes the same decisions as when its strength was measured. A sample leaves out Expert, the last
+// level, and the house rules, whose checksum includes it.
 func TestDecisions(t *testing.T) {
+	const changed = "The bots' decisions changed. If intended, increment Revision, add a line and measure their strength again."
+	require.Len(t, decisions, presidentbot.Revision+1)
+	want := decisions[presidentbot.Revision]
 	sums, house := "", fnv.New32a()
 	for _, level := range ai.Levels() {
 		hash, matches := fnv.New32a(), 300
 		if level == ai.Expert {
+			if !fulltest.Enabled() {
+				want, _, _ = strings.Cut(want, level.String())
+				require.Equal(t, want, sums, changed+" CARDVERSE_FULL_TESTS=1 prints the whole line.")
+				return
+			}
 			matches = 12
 		}
 		forEachView(t, matches, officialRules, decisionWriter(t, level, hash))
 		forEachView(t, matches/6, houseRules, decisionWriter(t, level, house))
 		sums += fmt.Sprintf("%v %08x, ", level, hash.Sum(nil))
 	}
-	require.Len(t, decisions, presidentbot.Revision+1)
-	require.Equal(t, decisions[presidentbot.Revision], sums+fmt.Sprintf("house rules %08x", house.Sum(nil)),
-		"The bots' decisions changed. If intended, increment Revision, add a line and measure their strength again.")
+	require.Equal(t, want, sums+fmt.Sprintf("house rules %08x", house.Sum(nil)), changed)
 }
 
 // decisionWriter returns a function that writes a level's decision in a view. For Expert it writes only the returns and

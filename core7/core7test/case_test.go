@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/cardverse/rules/ai/gametest"
+	"github.com/cardverse/rules/ai/gametest/testdata/fulltest"
 	"github.com/cardverse/rules/ai/gametest/testdata/vectortest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/core7"
@@ -79,6 +80,7 @@ var possiblePairs = sync.OnceValue(func() pairs {
 // Case promises each pair in 100 cases with a probability of 95%, which requires it in 3% of the cases. The test demands
 // 4% to allow for sampling error.
 func TestCase_CoversEveryPair(t *testing.T) {
+	fulltest.Only(t)
 	const cases = 1000
 	random, count := rand.New(rand.NewPCG(1, 2)), map[effects]int{}
 	for range cases {

@@ -3,12 +3,14 @@ package core7test_test
 import (
 	"flag"
 	"fmt"
+	"math"
 	"os"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/cardverse/rules/ai/gametest/testdata/fulltest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/core7"
 	"github.com/cardverse/rules/core7/core7test"
@@ -58,10 +60,15 @@ func compareSequences(t *testing.T, s core7.State, m *core7test.Model, depth int
 	}
 }
 
-// Perft returns the counts in perftFile, and the engine agrees with the model in every state that it counts.
+// Perft returns the counts in perftFile, and the engine agrees with the model in every state that it counts. A sample
+// checks all counts, but compares the states of the smaller lines only.
 func TestPerft(t *testing.T) {
 	data, err := os.ReadFile(perftFile)
 	require.NoError(t, err)
+	maxNodes := uint64(math.MaxUint64) // of a line that is compared with the model
+	if !*update && (testing.Short() || !fulltest.Enabled()) {
+		maxNodes = 100_000
+	}
 	lines := strings.Split(string(data), "\n")
 	for i, line := range lines {
 		if line == "" || line[0] == '#' {
@@ -83,7 +90,7 @@ func TestPerft(t *testing.T) {
 				}
 				counts, sum = counts+fmt.Sprint(" ", n), sum+n
 			}
-			if !testing.Short() || sum < 100_000 {
+			if sum < maxNodes {
 				compareSequences(t, s, m, longest)
 			}
 			if *update {

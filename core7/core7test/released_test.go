@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/cardverse/rules/ai/gametest"
+	"github.com/cardverse/rules/ai/gametest/testdata/fulltest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/core7"
 	"github.com/cardverse/rules/core7/core7test"
@@ -48,6 +49,9 @@ func TestReleased_DifferenceRecord(t *testing.T) {
 		"accepts": 0x7a0883e9, "rejects": 0x5b132a84, "changed": 0x2b7d491e, "duplicate": 0xb5aaaf27, "order": 0xc74304e4,
 	} {
 		t.Run(fault, func(t *testing.T) {
+			if fault != "accepts" {
+				fulltest.Only(t)
+			}
 			pick, records := rand.New(rand.NewPCG(1, 2)).IntN, crc32.NewIEEE()
 			for range 200 {
 				seat, size := cards.Seat(pick(2)), 3+pick(5)

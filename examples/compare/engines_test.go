@@ -15,6 +15,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/cardverse/rules/ai/gametest/testdata/fulltest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/core7"
 	"github.com/cardverse/rules/president"
@@ -33,7 +34,7 @@ func TestMain(m *testing.M) {
 		engines[os.Args[1]](os.Args[2], os.Args[3])
 		return
 	}
-	m.Run()
+	fulltest.Main(m)
 }
 
 // compare runs the command on an engine of TestMain, and returns the exit status and all output.

@@ -5,15 +5,18 @@ import (
 	"context"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/cardverse/rules/ai/gametest/testdata/fulltest"
 	"github.com/cardverse/rules/core7"
 )
 
 func TestCompare(t *testing.T) {
+	sampledFaults := []string{"", "lax", "changed", "refuses", "twice", "sees", "leak", "crash", "slow start", "stays"}
 	for _, c := range []struct {
 		fault, about, flags string
 		status              int
@@ -75,6 +78,9 @@ func TestCompare(t *testing.T) {
 		{"", `{}`, "-check missing.txt", 2, "missing.txt"},
 	} {
 		t.Run(c.fault+" "+c.flags, func(t *testing.T) {
+			if !slices.Contains(sampledFaults, c.fault) {
+				fulltest.Only(t)
+			}
 			t.Parallel()
 			flags := strings.Fields("-n 2 " + c.flags)
 			status, report := compare(t, flags, "president", c.fault, c.about)
@@ -94,6 +100,7 @@ func TestCompare(t *testing.T) {
 }
 
 func TestCompare_Core7CrashAfterResponse(t *testing.T) {
+	fulltest.Only(t)
 	t.Parallel()
 	status, report := compare(t, []string{"-game", "core7"}, "core7", "crash after discard", `{}`)
 	require.Equal(t, 1, status, report)
@@ -116,6 +123,7 @@ func TestCompare_UnimplementedRequest(t *testing.T) {
 
 // The report of a crash before the first action has a record without actions.
 func TestCompare_CheckEmptyRecord(t *testing.T) {
+	fulltest.Only(t)
 	t.Parallel()
 	_, report := compare(t, nil, "president", "crash on start", `{}`)
 	saved := filepath.Join(t.TempDir(), "report.txt")

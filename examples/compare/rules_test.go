@@ -8,6 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/cardverse/rules/ai/gametest/testdata/fulltest"
 	"github.com/cardverse/rules/ai/gametest/testdata/optiontest"
 	"github.com/cardverse/rules/core7"
 	"github.com/cardverse/rules/president"
@@ -37,6 +38,7 @@ func requireLaterOptions[R optiontest.Rules](t *testing.T, defaults R, later []l
 
 // An engine with a fixed tiebreak differs exactly if it declares the other one.
 func TestCompare_FewerGrays(t *testing.T) {
+	fulltest.Only(t)
 	t.Parallel()
 	for _, c := range []struct {
 		fault, rules string

@@ -7,12 +7,15 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/cardverse/rules/ai/gametest/testdata/fulltest"
 )
 
 // TestFork applies the README's patch to the current sources and runs the package's tests with the new rule. If it
 // fails, make the change by hand in a clone, as the README describes, and replace the patch with the output of `git diff
 // -U1`, omitting the files that -update writes.
 func TestFork(t *testing.T) {
+	fulltest.Only(t)
 	const root = "../.."
 	for _, program := range []string{"go", "git"} {
 		if _, err := exec.LookPath(program); err != nil {

@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/cardverse/rules/ai/gametest"
+	"github.com/cardverse/rules/ai/gametest/testdata/fulltest"
 	"github.com/cardverse/rules/ai/gametest/testdata/vectortest"
 	"github.com/cardverse/rules/president"
 )
@@ -74,6 +75,7 @@ var sampleCases = sync.OnceValue(func() (list []president.Record) {
 
 // Case promises each pair in 100 cases with a probability of 95%, which requires it in 3% of the cases.
 func TestCase_CoversEveryPair(t *testing.T) {
+	fulltest.Only(t)
 	var count [numEffects][numEffects]int
 	official, players := 0, map[int]bool{}
 	for _, r := range sampleCases() {
@@ -114,6 +116,10 @@ func BenchmarkCase(b *testing.B) {
 
 // pairs.json contains a case for every pair of effects that the other vectors do not cover.
 func TestConformancePairs(t *testing.T) {
+	update := flag.Lookup("update").Value.String() == "true"
+	if !update {
+		fulltest.Only(t)
+	}
 	var covered pairs
 	for _, c := range vectortest.Read[president.Action](t, "pairs.json") {
 		if c.After == nil {
@@ -153,5 +159,5 @@ func TestConformancePairs(t *testing.T) {
 	}
 	file, err := conformance.Generate(list)
 	require.NoError(t, err)
-	gametest.Golden(t, vectortest.Dir+"pairs.json", string(file), flag.Lookup("update").Value.String() == "true")
+	gametest.Golden(t, vectortest.Dir+"pairs.json", string(file), update)
 }

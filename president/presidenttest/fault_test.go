@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/cardverse/rules/ai/gametest"
+	"github.com/cardverse/rules/ai/gametest/testdata/fulltest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/president"
 	"github.com/cardverse/rules/president/presidenttest"
@@ -106,7 +107,7 @@ func TestComparison_NamesCause(t *testing.T) {
 	reasons := []error{nil, nil, president.ErrTurn, president.ErrTooLow, president.ErrMixed, president.ErrNotHeld, president.ErrLeadPass, president.ErrSeat}
 	seen, lines := map[string]int{}, []int(nil)
 	for _, field := range slices.Sorted(maps.Keys(symptoms)) {
-		for range 8 {
+		for range fulltest.Size(2, 8) {
 			reason, seat, round, delay := reasons[random.IntN(len(reasons))], cards.Seat(random.IntN(3)), 1+random.IntN(2), 0
 			if reason != nil {
 				delay = random.IntN(3)
@@ -155,6 +156,9 @@ func TestComparison_NamesCause(t *testing.T) {
 		}
 	}
 	require.Len(t, seen, 4)
+	if !fulltest.Enabled() {
+		return // too few reports for a median
+	}
 	slices.Sort(lines)
 	t.Logf("reports from the first deal have a median of %d lines", lines[len(lines)/2])
 	require.LessOrEqual(t, lines[len(lines)/2], 30)
@@ -162,6 +166,7 @@ func TestComparison_NamesCause(t *testing.T) {
 
 // A fault that needs a later round is found: under three of the house rules in the fourth round, and under the official
 // rules up to the round that overflows a byte. Explaining it reads the engine less often than 30 replays of the match would.
+// A sample has only the fault in round 12.
 func TestComparison_LateFaults(t *testing.T) {
 	for name, triggers := range map[string]func(president.Rules, int) bool{
 		"4, re-entry":    func(r president.Rules, round int) bool { return round >= 4 && r.Reenter },
@@ -170,6 +175,9 @@ func TestComparison_LateFaults(t *testing.T) {
 		"12":             func(r president.Rules, round int) bool { return round >= 12 && r.Exchange == president.ExchangeTwo },
 		"256":            func(_ president.Rules, round int) bool { return round >= 256 },
 	} {
+		if name != "12" && !fulltest.Enabled() {
+			continue
+		}
 		for _, fromBeginning := range []bool{false, true} {
 			var m *mutable
 			reads, firstReads := 0, 0 // since the first match with the fault started, and in that match
@@ -229,8 +237,6 @@ func parseCall(t *testing.T, call string) president.Action {
 
 // Faults that need more than one short match, or that only Thorough and Strict look for.
 func TestComparison_MutableEngines(t *testing.T) {
-	release := make(chan bool)
-	defer close(release)
 	starts, calls := 0, 0
 	for name, c := range map[string]struct {
 		plant    func(*president.State, *presidenttest.Engine)
@@ -244,10 +250,6 @@ func TestComparison_MutableEngines(t *testing.T) {
 		"flaky": {func(s *president.State, e *presidenttest.Engine) {
 			e.Reversed = func() bool { calls++; return s.Reversed() != (calls%150 == 0) }
 		}, "may not reproduce", false},
-		"hang": {func(s *president.State, e *presidenttest.Engine) {
-			apply := e.Apply
-			e.Apply = func(a president.Action) bool { return s.Check(a) == president.ErrLeadPass && <-release || apply(a) }
-		}, `Apply\(\d:pass\): it did not return within 1s(?s).*0:deal=`, false},
 		"changed by a query": {func(s *president.State, e *presidenttest.Engine) {
 			first := cards.Nobody
 			e.Turn = func() cards.Seat { first = max(first, s.Turn()); return first }
@@ -286,9 +288,6 @@ func TestComparison_MutableEngines(t *testing.T) {
 			c.plant(&s, &e)
 			return e
 		}}
-		if name == "hang" {
-			comparison.Timeout = time.Second
-		}
 		err := comparison.Run(3, rand.New(rand.NewPCG(1, 2)).IntN)
 		require.Regexp(t, c.want, err, name)
 		require.Equal(t, c.want == "may not reproduce", err.(*gametest.Difference).Unreliable, name)
@@ -296,4 +295,20 @@ func TestComparison_MutableEngines(t *testing.T) {
 			require.NoError(t, comparison.Run(3, rand.New(rand.NewPCG(1, 2)).IntN), name)
 		}
 	}
+}
+
+// A call that hangs is reported with the match that leads to it.
+func TestComparison_Hang(t *testing.T) {
+	release := make(chan bool)
+	defer close(release)
+	c := presidenttest.Comparison{Thorough: true, Timeout: time.Second, Start: func(s president.State) presidenttest.Engine {
+		e := stateEngine(&s)
+		apply := e.Apply
+		e.Apply = func(a president.Action) bool { return s.Check(a) == president.ErrLeadPass && <-release || apply(a) }
+		return e
+	}}
+	var diff *gametest.Difference
+	require.ErrorAs(t, c.Run(3, rand.New(rand.NewPCG(1, 2)).IntN), &diff)
+	require.Regexp(t, `Apply\(\d:pass\): it did not return within 1s(?s).*0:deal=`, diff)
+	require.False(t, diff.Unreliable)
 }

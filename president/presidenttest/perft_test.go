@@ -11,6 +11,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/cardverse/rules/ai/gametest/testdata/fulltest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/president"
 	"github.com/cardverse/rules/president/presidenttest"
@@ -69,11 +70,15 @@ func compareSequences(t *testing.T, s president.State, m *presidenttest.Model, d
 
 // Perft returns the counts in perftFile, which end at the first depth with a million sequences or at the end of the round.
 // The engine also agrees with the model in every state, to the greatest depth that has at most maxNodes nodes in total.
+// A sample checks the beginning of each line.
 func TestPerft(t *testing.T) {
 	data, err := os.ReadFile(perftFile)
 	require.NoError(t, err)
-	maxNodes := uint64(5000)
-	if testing.Short() {
+	maxNodes, lastCount := uint64(5000), uint64(1_000_000)
+	sample := !*update && !fulltest.Enabled()
+	if sample {
+		maxNodes, lastCount = 1000, 10_000
+	} else if testing.Short() {
 		maxNodes = 1000
 	}
 	lines := strings.Split(string(data), "\n")
@@ -85,8 +90,8 @@ func TestPerft(t *testing.T) {
 		s, m, width := parseStart(t, fields)
 		counts := strings.Join(fields[:width], " ")
 		t.Run(counts, func(t *testing.T) {
-			compareDepth := 0
-			for depth, n, sum := 0, uint64(1), uint64(0); n < 1_000_000; depth++ {
+			compareDepth, n := 0, uint64(1)
+			for depth, sum := 0, uint64(0); n < lastCount; depth++ {
 				if n = presidenttest.Perft(s, depth); n == 0 {
 					break
 				}
@@ -99,7 +104,11 @@ func TestPerft(t *testing.T) {
 			if *update {
 				lines[i] = counts
 			}
-			require.Equal(t, lines[i], counts)
+			want := lines[i]
+			if sample && n >= lastCount {
+				want = strings.Join(fields[:min(len(fields), len(strings.Fields(counts)))], " ")
+			}
+			require.Equal(t, want, counts)
 		})
 	}
 	if *update && !t.Failed() {

@@ -11,6 +11,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/cardverse/rules/ai/gametest/testdata/fulltest"
 	"github.com/cardverse/rules/ai/presidentbot/internal/sim"
 )
 
@@ -37,6 +38,7 @@ func TestReproducible(t *testing.T) {
 
 // Training improves both policies, and their quantized forms, which see one hand, agree with them.
 func TestTrain(t *testing.T) {
+	fulltest.Only(t)
 	if testing.Short() {
 		t.Skip("trains for some seconds")
 	}

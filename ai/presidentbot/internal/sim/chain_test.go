@@ -6,6 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/cardverse/rules/ai/gametest/testdata/fulltest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/president"
 	"github.com/cardverse/rules/president/presidenttest"
@@ -15,7 +16,7 @@ import (
 func TestNewHistory(t *testing.T) {
 	random := rand.New(rand.NewPCG(6, 2))
 	reversed := 0
-	for range 60 {
+	for range fulltest.Size(20, 60) {
 		rules := president.Rules{Players: 3 + random.IntN(4), Rounds: 1 + random.IntN(2), Revolution: true}
 		forEachTurn(t, presidenttest.Match(rules, random.IntN), func(w observedState) {
 			v := w.state.View(w.seat)
@@ -61,7 +62,7 @@ func TestNewHistory(t *testing.T) {
 func TestChainIsConsistentWithView(t *testing.T) {
 	random := rand.New(rand.NewPCG(7, 2))
 	moved, partners := 0, 0
-	for range 40 {
+	for range fulltest.Size(15, 40) {
 		rules := president.Rules{Players: 3 + random.IntN(4), Rounds: 1 + random.IntN(2), Revolution: random.IntN(3) > 0}
 		forEachTurn(t, presidenttest.Match(rules, random.IntN), func(w observedState) {
 			v := w.state.View(w.seat)
@@ -112,7 +113,7 @@ func TestChainIsConsistentWithView(t *testing.T) {
 func TestChainMatchesExactDistribution(t *testing.T) {
 	random := rand.New(rand.NewPCG(11, 2))
 	compared := 0
-	for compared < 4 {
+	for compared < fulltest.Size(1, 4) {
 		var found *observedState
 		forEachTurn(t, presidenttest.Random(president.Default(4), random.IntN), func(w observedState) {
 			v := w.state.View(w.seat)
