@@ -2,10 +2,10 @@ package main
 
 import (
 	"context"
+	"fmt"
 	"net/http"
 	"os"
 	"os/exec"
-	"strings"
 	"sync"
 	"testing"
 	"time"
@@ -116,23 +116,45 @@ func openTab(t *testing.T, parent context.Context, opts ...chromedp.ContextOptio
 	return p
 }
 
-// writeFrozenTable logs a match of Ann's that ends in an entry type unknown to this version.
-func writeFrozenTable(t *testing.T, data, token string) (id string) {
+// writeTables writes the log entries of each table ID to a new data directory, and returns the directory.
+func writeTables(t *testing.T, tables map[string][]string) string {
+	data := t.TempDir()
 	nc, stop, err := journal.Start(journal.Node{Name: "one", Dir: data})
 	require.NoError(t, err)
 	defer stop()
 	j, err := journal.Open(t.Context(), nc, journal.Options{Replicas: 1, Most: -1})
 	require.NoError(t, err)
-	id = house.NewToken()
-	last := uint64(0)
-	for _, entry := range []string{
-		`{"type":"open","options":{"game":"core7","rules":{"cycle":"red-green-blue"}},"name":"Ann","key":"` + table.Key(token) + `"}`,
-		`{"type":"start"}`, `{"type":"resign"}`,
-	} {
-		last, err = j.Append(t.Context(), id, last, []byte(entry))
-		require.NoError(t, err)
+	for id, entries := range tables {
+		last := uint64(0)
+		for _, entry := range entries {
+			last, err = j.Append(t.Context(), id, last, []byte(entry))
+			require.NoError(t, err)
+		}
 	}
-	return id
+	return data
+}
+
+// servePage runs a server until stop is called or the test ends, and returns its address.
+func servePage(t *testing.T, listen, data string) (addr string, stop func()) {
+	ctx, cancel := context.WithCancel(t.Context())
+	listening, ended := make(chan string, 1), make(chan error, 1)
+	go func() {
+		ended <- serve(ctx, options{addr: listen, data: data, name: "one", most: -1}, func(a string) { listening <- a })
+	}()
+	select {
+	case addr = <-listening:
+	case err := <-ended:
+		cancel()
+		t.Fatalf("the server did not start: %v", err)
+	}
+	stop = sync.OnceFunc(func() {
+		cancel()
+		if err := <-ended; err != nil {
+			t.Error(err)
+		}
+	})
+	t.Cleanup(stop)
+	return addr, stop
 }
 
 // Two players finish a match of each game in the web client. One of them leaves midway and returns.
@@ -145,25 +167,16 @@ func TestPage(t *testing.T) {
 		}
 		t.Skip("chromium is not installed")
 	}
-	data, token := t.TempDir(), house.NewToken()
-	frozen := writeFrozenTable(t, data, token)
-	ctx, stop := context.WithCancel(t.Context())
-	addr, ended := make(chan string, 1), make(chan error, 1)
-	go func() {
-		ended <- serve(ctx, options{addr: "127.0.0.1:0", data: data, name: "one", most: -1}, func(a string) { addr <- a })
-	}()
-	var url string
-	select {
-	case a := <-addr:
-		url = "http://" + a + "/"
-	case err := <-ended:
-		stop()
-		t.Fatalf("the server did not start: %v", err)
-	}
-	defer func() {
-		stop()
-		require.NoError(t, <-ended)
-	}()
+	token, guestToken := house.NewToken(), house.NewToken()
+	open := `{"type":"open","options":{"game":"core7","rules":{"cycle":"red-green-blue"}},"name":"Ann","key":"` + table.Key(token) + `"}`
+	sit := `{"type":"sit","seat":1,"name":"Ben","key":"` + table.Key(guestToken) + `"}`
+	const start, unknown = `{"type":"start"}`, `{"type":"resign"}` // an unknown entry type freezes a table
+	frozen, guestTable := house.NewToken(), house.NewToken()
+	addr, stop := servePage(t, "127.0.0.1:0", writeTables(t, map[string][]string{
+		frozen:     {open, start, unknown},
+		guestTable: {open, unknown, sit, start},
+	}))
+	url := "http://" + addr + "/"
 	browser := startChromium(t, path)
 	for _, game := range []string{"president", "core7"} {
 		t.Run(game, func(t *testing.T) {
@@ -241,7 +254,7 @@ func TestPage(t *testing.T) {
 	})
 	t.Run("page frozen", func(t *testing.T) { // while Ann's turn begins
 		ann := openProfile(t, browser)
-		s := &nodes{T: t, addrs: []string{strings.Trim(strings.TrimPrefix(url, "http:"), "/")}}
+		s := &nodes{T: t, addrs: []string{addr}}
 		_, ben := s.retry("POST", "/api/tables", "", object{"game": "core7", "name": "Ben", "limit": 180})
 		id := ben["table"].(string)
 		broken := id[:20] + " " + id[20:] // by a chat program
@@ -300,5 +313,54 @@ func TestPage(t *testing.T) {
 			require.True(t, time.Now().Before(end), "the narration is still in English")
 			eve.eval(playStep)
 		}
+	})
+	t.Run("analysis against the table's bot", func(t *testing.T) {
+		s := &nodes{T: t, addrs: []string{addr}}
+		_, seat := s.retry("POST", "/api/tables", "", object{"game": "core7", "name": "Ann", "level": "hard", "pause": 0, "publish": true})
+		ann := openProfile(t, browser)
+		ann.do(chromedp.Navigate(url + "icon.svg"))
+		ann.eval(fmt.Sprintf(`localStorage["cardverse seat %s"] = %q`, seat["table"], seat["token"]))
+		ann.do(chromedp.Navigate(url+"#"+seat["table"].(string)), chromedp.Click(".waiting .main"))
+		ann.wait(playStep + ` === "over"`)
+		ann.do(chromedp.Click(".result .buttons button:last-child"), chromedp.WaitVisible(".analysis"))
+		require.Contains(t, ann.eval(`document.querySelector(".analysis").textContent`), "against a Skilled")
+	})
+	t.Run("guest in two tabs", func(t *testing.T) { // the second tab still offers seats after the first has taken one
+		s := &nodes{T: t, addrs: []string{addr}}
+		_, ann := s.retry("POST", "/api/tables", "", object{"game": "president", "name": "Ann"})
+		link := url + "#" + ann["table"].(string)
+		first := openProfile(t, browser)
+		tabs := []browserTab{first, openTab(t, first.ctx)}
+		for _, tab := range tabs {
+			tab.do(chromedp.Navigate(link))
+			tab.wait(`document.querySelector(".waiting li button")`)
+		}
+		var tokens []string
+		for i, tab := range tabs {
+			tab.wait(fmt.Sprintf(`document.querySelectorAll(".waiting li button").length === %d`, 3-i))
+			tab.eval(`document.querySelector(".waiting li button").click(), ""`)
+			tab.wait(`document.querySelector(".waiting .main")`)
+			tokens = append(tokens, tab.eval(`localStorage.getItem("cardverse seat " + location.hash.slice(1))`))
+		}
+		require.Equal(t, tokens[0], tokens[1])
+	})
+	t.Run("guest of a frozen table", func(t *testing.T) { // runs last, because it replaces the server
+		ben := openProfile(t, browser)
+		stored := `localStorage["cardverse seat ` + guestTable + `"]`
+		ben.do(chromedp.Navigate(url + "icon.svg"))
+		ben.eval(stored + ` = "` + guestToken + `"`)
+		ben.do(chromedp.Navigate(url))
+		ben.wait(`document.querySelector(".kept .main") || !` + stored)
+		require.Equal(t, guestToken, ben.eval(`String(`+stored+`)`))
+		ben.do(chromedp.Click(".kept .main"), chromedp.WaitVisible(".waiting"))
+		require.Contains(t, ben.eval(`document.querySelector("#notice").textContent`), "is frozen")
+		require.Equal(t, "null", ben.eval(`String(document.querySelector(".waiting li button"))`), "a new seat would replace the token")
+
+		// A log without the unknown entry stands in for a version that can apply it.
+		thawed := writeTables(t, map[string][]string{guestTable: {open, sit, start}})
+		stop()
+		servePage(t, addr, thawed)
+		ben.do(chromedp.Navigate("about:blank"), chromedp.Navigate(url), chromedp.Click(".kept .main"))
+		ben.wait(`document.querySelector(".me")?.textContent.startsWith("Ben (you)")`)
 	})
 }

@@ -176,6 +176,12 @@ func testStorage(t *testing.T, r release) {
 		require.Equal(t, before, after)
 	}
 
+	// The analysis knows the stored opponent.
+	r.checkMatch(b, "core7 finished")
+	b.click(reviewButton)
+	require.Contains(t, b.text(".analysis"), "against a "+levelNames[r.row(t, "results", "core7 finished").Seats[1]])
+	require.NotContains(t, b.text(".analysis"), "assumes")
+
 	// A new match uses the stored name, opponents and house rules.
 	b.click("#bar button")
 	b.click(".start")

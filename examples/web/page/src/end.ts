@@ -1,6 +1,6 @@
 // The end of a match: who has won, what it brought, and the choice that cost most.
 
-import type { Match } from "cardverse-rules";
+import type { Match, Player } from "cardverse-rules";
 import { type Decision, assess, decisionsOf } from "./analysis.js";
 import type { Sight } from "./board.js";
 import { type Child, h, svg } from "./dom.js";
@@ -28,11 +28,11 @@ export interface Leaving {
 export type Turn = Decision | "none" | "sought";
 
 /** Looks for the choice of a seat that cost most. It takes a moment for each, and stops when the signal says so. */
-export async function findTurn(match: Match, seat: number, signal: AbortSignal): Promise<Turn> {
+export async function findTurn(match: Match, seats: readonly Player[], seat: number, signal: AbortSignal): Promise<Turn> {
   const { actions } = (await match.record()).record;
   let worst: Decision | undefined;
   for (const at of decisionsOf(actions, seat)) {
-    const decision = await assess(match, actions, at, signal);
+    const decision = await assess(match, seats, actions, at, signal);
     if (signal.aborted) return "sought";
     if (decision && decision.cost > (worst?.cost ?? 0.3)) worst = decision;
   }

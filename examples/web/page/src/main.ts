@@ -1,6 +1,6 @@
 // The page: which of its parts is shown, its settings, and the engine behind it.
 
-import { EngineError, type Game, type Games, type Match, type border, type president } from "cardverse-rules";
+import { EngineError, type Game, type Games, type Match, type Player, type border, type president } from "cardverse-rules";
 import { blank } from "./blank.js";
 import { keepSolved, solved } from "./daily.js";
 import { dialog, openRules, openSettings } from "./dialogs.js";
@@ -272,14 +272,14 @@ function sit(kept: Pick<Kept, "id" | "game" | "seats" | "names">, match: Promise
           start({ game, seats: seats.map((player) => (player === "person" ? player : next)), rules });
         } }, words.results.next(words.levels[next]));
       },
-      replay: async (at) => watch((await (await source.match).record()).text, at, true),
+      replay: async (at) => watch((await (await source.match).record()).text, seats, at, true),
       share: async () => shareMatch(await source.match),
       turn: () => turn,
     });
     play.follow(gone.signal).then(async () => {
       results = await engine.results();
       if (!gone.signal.aborted) play.draw();
-      turn = await findTurn(await source.match, source.seat, gone.signal);
+      turn = await findTurn(await source.match, seats, source.seat, gone.signal);
       if (!gone.signal.aborted) play.draw();
     }).catch((error: unknown) => {
       if (!gone.signal.aborted) fail(error);
@@ -347,15 +347,15 @@ function playOut(record: string, names: readonly string[], rival: number): void 
   begin();
 }
 
-/** Opens a replay. If own is set, the user played seat 0. */
-async function watch(record: border.Written["record"] | string, at?: number, own = false): Promise<void> {
+/** Opens a replay, with the players of its seats if they are known. If own is set, the user played seat 0. */
+async function watch(record: border.Written["record"] | string, seats: readonly Player[] = [], at?: number, own = false): Promise<void> {
   const from = page;
   const match = await engine.replay(record);
   const written = await match.record();
   if (page !== from) return match.close(); // the player has moved on
   if (!part && !location.hash) visit(""); // a link to the record stays
   enter(() => {
-    const replay = new Replay(page, engine, match, written, () => words, shareMatch, own, at);
+    const replay = new Replay(page, engine, match, written, () => words, shareMatch, seats, own, at);
     void replay.see(0);
     return replay;
   });

@@ -1,6 +1,6 @@
 // A table on a server: people take seats, wait for each other, play, and play again.
 
-import type { Game, Games, border } from "cardverse-rules";
+import type { Game, Games, Player, border } from "cardverse-rules";
 import { openQuestion } from "./dialogs.js";
 import { type Child, h, show } from "./dom.js";
 import { credited } from "./credit.js";
@@ -50,6 +50,8 @@ export class Online {
   private asked = false;
   /** A request for a seat is pending; a tap on another seat would take both. */
   private joining = false;
+  /** The token with which the current look was requested. */
+  private lookToken = "";
 
   private readonly gone = new AbortController();
   private stream = new AbortController();
@@ -71,7 +73,7 @@ export class Online {
     private readonly name: () => string,
     /** Tells what the person should know beside the table; nothing if it is empty. */
     private readonly notice: (text: string) => void,
-    private readonly watch: (record: border.Written["record"]) => Promise<void>,
+    private readonly watch: (record: border.Written["record"], seats: readonly Player[]) => Promise<void>,
   ) {
     document.body.append(this.ear);
     // After a freeze, Chromium may never deliver the rest of a stream, and events of older servers do not reveal their age.
@@ -138,13 +140,15 @@ export class Online {
       this.stream = new AbortController();
       this.language = this.engine.language;
       const signal = AbortSignal.any([this.stream.signal, gone]);
+      const { token } = this;
       try {
-        for await (const { id, look, sent } of server!.events(this.table, { token: this.token, last: this.last, language: this.language, watch: true, signal })) {
+        for await (const { id, look, sent } of server!.events(this.table, { token, last: this.last, language: this.language, watch: true, signal })) {
           clearTimeout(this.missing);
           this.missing = undefined;
           this.lost = false;
           wait = 0;
           this.last = id;
+          this.lookToken = token;
           this.hear(look, sent);
           // If the device's clock has jumped, all further events of this stream would seem late too.
           const late = Date.now() - sent > 3000;
@@ -259,18 +263,21 @@ export class Online {
   }
 
   /** Shows a match that is over, and whether its hands are those that were dealt. */
-  private async review({ match, seals }: Told): Promise<void> {
+  private async review({ match, seals, seats }: Told): Promise<void> {
     const published = await server!.record(this.table, match);
-    await this.watch(credited(published, this.words()));
+    await this.watch(credited(published, this.words()), seats);
     if (seals.length > 0 && isSecureContext) this.notice((await genuine(published, seals)) ? this.words().genuine : this.words().forged);
   }
 
   private async sit(seat: number): Promise<void> {
     const name = this.page.querySelector<HTMLInputElement>("[autocomplete=nickname]")?.value.trim() || this.name() || this.words().guest(seat);
     if (this.joining) return;
-    this.joining = true;
-    const { token } = await server!.sit(this.table, name, seat, () => this.notice(this.words().reconnecting), this.gone.signal).finally(() => (this.joining = false));
-    keepSeat(this.table, token);
+    // A newer token, perhaps from another tab, already holds a seat. Replacing it would lose that seat.
+    if (this.token === this.lookToken) {
+      this.joining = true;
+      const { token } = await server!.sit(this.table, name, seat, () => this.notice(this.words().reconnecting), this.gone.signal).finally(() => (this.joining = false));
+      keepSeat(this.table, token);
+    }
     this.last = "";
     this.stream.abort(); // the next one has other eyes
   }
@@ -283,16 +290,17 @@ export class Online {
     const words = this.words();
     const { options: { game, rules, limit }, seats, seat: mine } = look;
     const free = seats.findIndex(({ person }) => !person);
+    const canSit = mine < 0 && !look.frozen;
     show(this.page, h("section", { class: "result waiting" },
       h("h2", null, words.waitPeople),
       h("p", null, words.games[game], "rounds" in rules && ` · ${words.rounds}: ${rules.rounds}`),
       h("ul", { class: "rules" }, houseRules(words, rules).map(([, sentence]) => h("li", null, sentence)),
         limit > 0 && h("li", null, words.limit(clockTime(limit)))),
-      mine < 0 && free > 0 && h("label", { key: "name" }, h("span", null, words.yourName),
+      canSit && free > 0 && h("label", { key: "name" }, h("span", null, words.yourName),
         h("input", { type: "text", maxlength: 20, placeholder: this.name() || words.guest(free), autocomplete: "nickname" })),
       h("ol", null, seats.map(({ name, person }, seat) => h("li", null,
         h("b", null, person ? name : words.free), " ",
-        seat === mine ? words.you : !person && mine < 0 && h("button", { type: "button", onclick: () => this.ask(() => this.sit(seat)) }, words.sitHere)))),
+        seat === mine ? words.you : !person && canSit && h("button", { type: "button", onclick: () => this.ask(() => this.sit(seat)) }, words.sitHere)))),
       h("label", null, h("span", null, words.invite), h("span", { class: "address" },
         h("input", { type: "text", readonly: true, value: location.href, onclick: (event) => (event.target as HTMLInputElement).select() }),
         isSecureContext && h("button", { type: "button", onclick: () => this.ask(async () => {

@@ -1,7 +1,7 @@
 // A record: every moment of a match, through any eyes, and what each decision cost.
 
-import type { Game, Games, Match, border } from "cardverse-rules";
-import { type Decision, assess, decisionsOf } from "./analysis.js";
+import type { Game, Games, Match, Player, border } from "cardverse-rules";
+import { type Decision, assess, decisionsOf, opponentLevel } from "./analysis.js";
 import type { Sight } from "./board.js";
 import { type Child, download, h, show, svg } from "./dom.js";
 import type { PageEngine } from "./engine.js";
@@ -35,6 +35,8 @@ export class Replay {
     private readonly words: () => Words,
     /** Offers a match that is over to others. */
     private readonly share: (match: Match) => void,
+    /** Who played each seat. It is empty for an imported record, which contains no bot levels. */
+    private readonly seats: readonly Player[],
     /** The user played seat 0. */
     private readonly own: boolean,
     at?: number,
@@ -132,7 +134,7 @@ export class Replay {
     this.decisions = [];
     this.analysed = 0;
     for (const at of decisionsOf(this.actions, this.seat)) {
-      const decision = await assess(this.match, this.actions, at, analysing.signal);
+      const decision = await assess(this.match, this.seats, this.actions, at, analysing.signal);
       if (analysing.signal.aborted) return;
       this.analysed++;
       if (decision) this.decisions.push(decision);
@@ -216,9 +218,19 @@ export class Replay {
     const mean = decisions.reduce((sum, { cost }) => sum + cost, 0) / Math.max(decisions.length, 1);
     return h("section", { class: "analysis", "aria-label": words.analysis },
       h("h2", null, words.analysis),
-      h("p", null, words.costs[this.written.record.game]),
+      h("p", null, this.explainCosts(words)),
       h("button", { type: "button", onclick: () => void this.analyse() }, this.analysing ? `${words.stop}: ${words.analysed(this.analysed, own)}` : words.analyse),
       decisions.length > 0 && h("p", null, words.mean(mean.toFixed(2))));
+  }
+
+  /** Explains what the costs measure and, in CORE7, which opponent they assume. */
+  private explainCosts(words: Words): string {
+    const { costs } = words;
+    if (this.game === "president") return costs.president;
+    const level = opponentLevel(this.seats, this.seat);
+    if (!level) return costs.unknownLevel;
+    const text = costs.core7(words.levels[level]);
+    return this.decisions.every(({ against }) => against === level) ? text : `${text} ${costs.contradicted}`;
   }
 
   /** The decisions in a row at the lower edge, so that the table is seen with them. */

@@ -130,6 +130,8 @@ async function answer(request: Exclude<border.Request, border.UndoRequest | bord
       saving = Promise.all([saving, keep(playing!)]);
       return taken;
     }
+    case "hint":
+      return hint(request);
     case "record":
       if (request.match === playing?.match && !(await isOver(request.match))) {
         return { v: 1, type: "failed", code: "hidden", message: "the match is still being played" };
@@ -146,6 +148,22 @@ async function answer(request: Exclude<border.Request, border.UndoRequest | bord
     }
   }
   return reply;
+}
+
+/**
+ * Computes a hint. President's values are sampled from the match's seed, which an undo changes and a result omits. All
+ * replays have the same seed, so asking a replay gives Hint and every later analysis the same values.
+ */
+async function hint(request: border.HintRequest): Promise<border.Answer> {
+  const written = await call({ v: 1, type: "record", match: request.match });
+  if (written.type !== "record" || written.record.game !== "president") return call(request);
+  const replay = await call({ v: 1, type: "replay", record: written.text });
+  if (replay.type !== "opened") return replay;
+  try {
+    return await call({ ...request, match: replay.match });
+  } finally {
+    void call({ v: 1, type: "close", match: replay.match });
+  }
 }
 
 const newSeed = () => crypto.getRandomValues(new Uint32Array(4)).join();
