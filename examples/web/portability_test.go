@@ -13,6 +13,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	site "github.com/cardverse/rules/examples/web/page"
@@ -33,9 +34,10 @@ func newSession(t *testing.T, driver string, capabilities map[string]any) sessio
 	require.NoError(t, listener.Close())
 	require.NoError(t, cmd.Start())
 	t.Cleanup(func() { _, _ = cmd.Process.Kill(), cmd.Wait() })
-	require.Eventually(t, func() bool {
+	require.EventuallyWithT(t, func(c *assert.CollectT) {
 		response, err := http.Get(s.url + "/status")
-		return err == nil && response.Body.Close() == nil
+		require.NoError(c, err)
+		require.NoError(c, response.Body.Close())
 	}, timeout, 50*time.Millisecond, "%s did not start", driver)
 
 	created := s.send("POST", "/session", map[string]any{"capabilities": map[string]any{"alwaysMatch": capabilities}}).(map[string]any)

@@ -17,6 +17,7 @@ const listen = `
 	globalThis.Worker = class extends Worker {
 		constructor(...args) {
 			super(...args);
+			globalThis.worker = this;
 			this.addEventListener("message", ({ data }) => crossed.push(data));
 		}
 		postMessage(data, ...more) {
@@ -36,6 +37,14 @@ func TestSecrecy(t *testing.T) {
 	b.click("#bar button") // and come back
 	b.until(`document.querySelector(".kept")`)
 	b.click(".kept .main")
+	b.until(`document.querySelector(".me .turn")`)
+	// A hint lists a seat's cards, so the worker refuses one for a bot.
+	ask[bool](b, `(worker.postMessage({ number: -1, request: { v: 1, type: "hint", seat: 1,
+		match: crossed.findLast(({ answer }) => answer?.type === "taken").answer.match } }), true)`)
+	const response = `crossed.find(({ number, answer }) => number === -1 && answer)`
+	b.until(response)
+	require.Equal(t, "hidden", ask[string](b, response+`.answer.code ?? "no error"`))
+
 	type look struct {
 		Page, Kept, Crossed string
 		Actions             int

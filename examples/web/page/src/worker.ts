@@ -157,6 +157,9 @@ async function answer(request: Exclude<border.Request, border.UndoRequest | bord
 async function hint(request: border.HintRequest): Promise<border.Answer> {
   const written = await call({ v: 1, type: "record", match: request.match });
   if (written.type !== "record" || written.record.game !== "president") return call(request);
+  // A replay shows every seat, so the match itself must first allow this one.
+  const seen = await call({ v: 1, type: "view", match: request.match, seat: request.seat });
+  if (seen.type !== "view") return seen;
   const replay = await call({ v: 1, type: "replay", record: written.text });
   if (replay.type !== "opened") return replay;
   try {
