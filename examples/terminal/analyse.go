@@ -208,8 +208,8 @@ func (a *analysis) sum(players int, name func(cards.Seat) string) {
 	}
 }
 
-// mistakeCost is the cost above which a move counts as a mistake, as in the web client. In President, a hint and an
-// analysis sample different deals, so even a hinted move can have a small cost.
+// mistakeCost is the cost above which a move counts as a mistake. In President, a hint and an analysis
+// sample different deals, so even a hinted move can have a small cost.
 const mistakeCost = 0.3
 
 // worstMistake returns the number of a seat's costliest mistake, or 0 if it made none. Expert's own choice is never one,
