@@ -8,13 +8,8 @@ import (
 	"errors"
 	"flag"
 	"fmt"
-	"io/fs"
 	"math/rand/v2"
-	"net/http"
-	"os"
-	"path/filepath"
 	"slices"
-	"strings"
 	"sync"
 	"sync/atomic"
 	"syscall"
@@ -26,7 +21,6 @@ import (
 
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/core7"
-	"github.com/cardverse/rules/examples/server/internal/datadir"
 	"github.com/cardverse/rules/examples/server/table"
 )
 
@@ -188,38 +182,6 @@ func (s *nodes) playMatch(path, token string, number int, random *rand.Rand, pro
 	}
 }
 
-// restartAfterKill starts a node that was killed while it wrote, and waits until it is healthy. SIGKILL can end a write at a
-// page boundary, and the node then reports the torn block, as OPERATIONS.md describes. Only that finding is accepted, by
-// deleting the marker; the caller still checks that nothing acknowledged is lost.
-func (s *nodes) restartAfterKill(i int) {
-	s.Helper()
-	dir := os.DirFS(s.data(i))
-	blocks, err := fs.Glob(dir, datadir.Store+"/*/streams/*/msgs/*.blk")
-	require.NoError(s, err)
-	var torn []string
-	for _, block := range blocks {
-		info, err := fs.Stat(dir, block)
-		require.NoError(s, err)
-		if info.Size()%int64(os.Getpagesize()) == 0 {
-			torn = append(torn, block+" is truncated\n")
-		}
-	}
-	s.start(i)
-	s.until(fmt.Sprint("node ", i, " is healthy"), func() error {
-		status, health, err := s.send(i, "GET", "/healthz", "", nil)
-		if health["code"] == "log_damaged" {
-			marker := filepath.Join(s.data(i), datadir.Damaged)
-			findings, _ := os.ReadFile(marker)
-			for finding := range strings.Lines(string(findings)) {
-				require.Contains(s, torn, finding, "a torn write does not explain this damage")
-				s.Logf("node %d: %s", i, finding)
-			}
-			require.NoError(s, os.RemoveAll(marker))
-		}
-		return unless(status == http.StatusOK, status, health, err)
-	})
-}
-
 var epoch = time.Now()
 
 // TestCrash kills, restarts and pauses nodes while clients play. Every history is linearizable, the log contains exactly
@@ -270,7 +232,8 @@ func TestCrash(t *testing.T) {
 	for i := range 2 {
 		s.kill(i)
 		awaitProgress()
-		s.restartAfterKill(i)
+		s.start(i)
+		s.wait(i)
 		awaitProgress()
 	}
 	s.pause(3*time.Second, func() {}, 1)
