@@ -8,7 +8,10 @@ import (
 	"errors"
 	"flag"
 	"fmt"
+	"io/fs"
 	"math/rand/v2"
+	"os"
+	"path/filepath"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -21,6 +24,7 @@ import (
 
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/core7"
+	"github.com/cardverse/rules/examples/server/internal/datadir"
 	"github.com/cardverse/rules/examples/server/table"
 )
 
@@ -125,6 +129,31 @@ func (s *nodes) pause(d time.Duration, meanwhile func(), nodes ...int) {
 	time.Sleep(d)
 }
 
+// crash kills a busy node between two system calls. SIGKILL alone now and then ends a write at a page boundary, and the
+// node then rightly reports damage at its next start. A test that wants this outcome calls tearWrite.
+func (s *nodes) crash(i int) {
+	process := s.processes[i].Process
+	require.NoError(s, process.Signal(syscall.SIGSTOP))
+	_, err := syscall.Wait4(process.Pid, nil, syscall.WUNTRACED, nil) // returns once every thread has stopped
+	require.NoError(s, err)
+	s.kill(i)
+}
+
+// tearWrite appends the beginning of a message to the newest block of a crashed node's first shard. It returns the block's
+// path within the data directory.
+func (s *nodes) tearWrite(i int) string {
+	blocks, err := fs.Glob(os.DirFS(s.data(i)), datadir.Store+"/*/streams/TABLES-1/msgs/*.blk")
+	require.NoError(s, err)
+	require.NotEmpty(s, blocks)
+	newest := slices.Max(blocks) // the tests write fewer than ten blocks
+	path := filepath.Join(s.data(i), newest)
+	block := readFile(s.T, path)
+	const partial = 25 // more than a header, and less than any message
+	require.Greater(s, len(block), partial)
+	require.NoError(s, os.WriteFile(path, append(block, block[:partial]...), 0o600))
+	return newest
+}
+
 // export returns a verified record, on which all nodes agree.
 func (s *nodes) export(path string) table.Export {
 	var first []byte
@@ -185,7 +214,8 @@ func (s *nodes) playMatch(path, token string, number int, random *rand.Rand, pro
 var epoch = time.Now()
 
 // TestCrash kills, restarts and pauses nodes while clients play. Every history is linearizable, the log contains exactly
-// the acknowledged actions, every start takes effect once, and all nodes publish the same records.
+// the acknowledged actions, every start takes effect once, and all nodes publish the same records. Only a crash that tears
+// a write is reported as damage, and it loses nothing either.
 func TestCrash(t *testing.T) {
 	t.Parallel()
 	s, old := startGrown(t)
@@ -230,12 +260,23 @@ func TestCrash(t *testing.T) {
 		awaitProgress()
 	}
 	for i := range 2 {
-		s.kill(i)
+		s.crash(i)
 		awaitProgress()
 		s.start(i)
 		s.wait(i)
 		awaitProgress()
 	}
+
+	s.crash(2)
+	torn := s.tearWrite(2)
+	s.start(2)
+	s.awaitDamage(2)
+	marker := filepath.Join(s.data(2), datadir.Damaged)
+	require.Equal(t, torn+" is truncated\n", string(readFile(t, marker)))
+	require.NoError(t, os.Remove(marker))
+	s.wait(2)
+	awaitProgress()
+
 	s.pause(3*time.Second, func() {}, 1)
 	awaitProgress()
 	stop.Store(true)
