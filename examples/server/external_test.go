@@ -7,6 +7,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"log/slog"
 	"net"
 	"os"
 	"os/exec"
@@ -157,18 +158,18 @@ func testOldestNATS(t *testing.T) {
 	nc, err := nats.Connect(cluster)
 	require.NoError(t, err)
 	defer nc.Close()
-	var j *journal.Journal
-	open := func() (err error) {
-		j, err = journal.Open(t.Context(), nc, journal.Options{})
-		return err
+	open := func() *journal.Journal { // with the server's own timeouts and retries
+		j, err := new(options).openLog(t.Context(), nc, slog.New(slog.DiscardHandler), newGate())
+		require.NoError(t, err)
+		return j
 	}
-	s.until("the log opens", open)
+	j := open()
 	s.stop(0)
 	hung, err := net.Listen("tcp", "127.0.0.1:0") // servers that hang or are down do not prevent a start
 	require.NoError(t, err)
 	defer hung.Close()
 	require.NoError(t, nc.SetServerPool(append(strings.Split(cluster, ","), hung.Addr().String(), reserveAddr())))
-	s.until("the log opens beside servers that do not respond", open)
+	open()
 
 	table, last := j.NewTable(), uint64(0)
 	confirm := func(seq uint64) error {

@@ -100,18 +100,26 @@ func unless(ok bool, found ...any) error {
 	return fmt.Errorf("found %+v", found)
 }
 
-// appendOnce appends an entry as a real caller would, and returns its sequence. It retries after ErrAway, and since that
-// attempt may have succeeded, it checks that the entry is stored once.
-func (c *cluster) appendOnce(j *Journal, table string, last uint64, text string) uint64 {
+// retryWhileUnavailable returns the first result of try that is not ErrAway.
+func (c *cluster) retryWhileUnavailable(try func(context.Context) error) (err error) {
 	c.Helper()
 	c.until(func(ctx context.Context) error {
+		err = try(ctx)
+		return unless(!errors.Is(err, ErrAway), err)
+	})
+	return err
+}
+
+// appendOnce appends an entry, checks that it is stored once, and returns its sequence.
+func (c *cluster) appendOnce(j *Journal, table string, last uint64, text string) uint64 {
+	c.Helper()
+	err := c.retryWhileUnavailable(func(ctx context.Context) error {
 		_, err := j.Append(ctx, table, last, []byte(text))
-		if err == nil || errors.Is(err, ErrMoved) {
-			return nil
-		}
-		require.ErrorIs(c, err, ErrAway)
 		return err
 	})
+	if err != nil {
+		require.ErrorIs(c, err, ErrMoved) // an attempt without a response may have succeeded
+	}
 	var stored []Entry
 	c.until(func(ctx context.Context) error {
 		stored = nil
@@ -225,7 +233,9 @@ func TestCluster(t *testing.T) {
 	// The new replicas are complete, so another node can stop.
 	table := c.nodes[0].NewTable()
 	seq := c.appendOnce(c.nodes[0], table, 0, "first")
-	c.until(func(ctx context.Context) error { return c.nodes[0].Keep(ctx, "snapshot."+table, []byte("snapshot")) })
+	require.NoError(t, c.retryWhileUnavailable(func(ctx context.Context) error {
+		return c.nodes[0].Keep(ctx, "snapshot."+table, []byte("snapshot"))
+	}))
 	c.stop(2)
 	c.appendOnce(c.nodes[3], table, seq, "second")
 
