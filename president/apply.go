@@ -1,8 +1,6 @@
 package president
 
-import (
-	"github.com/cardverse/rules/cards"
-)
+import "github.com/cardverse/rules/cards"
 
 // Apply applies an action and returns the new state and the resulting events, in order. If the action is illegal, it
 // returns s unchanged, no events and an *[IllegalError]. It never panics.
@@ -196,8 +194,8 @@ func (s *State) endRound() {
 	}
 	s.trick, s.trickSeats = trick{}, trickSeats{}
 	s.turnState = turnState{phase: Dealing} // P15: the order is normal again
-	if s.round == s.rounds {                // P21
-		s.phase = Over
+	if s.round == s.rounds {
+		s.phase = Over // P21
 	}
 }
 

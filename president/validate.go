@@ -304,14 +304,14 @@ func (s *State) trickIsCleared() bool {
 
 // checkTrickSeats checks that the seat to act is eligible, and that only seats with cards have passed.
 func checkTrickSeats(s *State) (Clause, string) {
-	eligible := s.active &^ s.passed &^ s.skipped
+	eligible := s.active.except(s.passed).except(s.skipped)
 	if s.top != 0 {
 		eligible = eligible.without(s.owner)
 	}
 	switch {
 	case !s.isPlayer(s.turn) || !eligible.has(s.turn):
 		return P8, "the seat to act is not in the trick"
-	case s.passed&^s.active != 0:
+	case s.passed.except(s.active) != 0:
 		return P9, "a seat without cards is marked as passed"
 	}
 	return 0, ""
@@ -357,7 +357,7 @@ func checkSkip(s *State) (Clause, string) { // H3
 		earlierOfRank = 0
 	}
 	switch {
-	case s.skipped&(s.skipped-1) != 0 || s.skipped&eligible == 0 || eligible.next(s.owner) != s.Skipped():
+	case !s.skipped.atMostOne() || s.skipped&eligible == 0 || eligible.next(s.owner) != s.Skipped():
 		return H3, "the skipped seat is not the next one in the trick"
 	case !s.causesSkip(earlierOfRank):
 		return H3, "a seat is skipped but the last set causes no skip"
