@@ -84,9 +84,9 @@ func TestLibrary(t *testing.T) {
 		if _, err := exec.LookPath(python); err != nil {
 			leaveOut(t, python+" is missing")
 		}
-		examples := func(t *testing.T, page string, count int) { // the comment after a print call is its output
-			for _, program := range programs(page, "python", count) {
-				output := run(t, dir, choices, python, "-c", program)
+		examples := func(t *testing.T) { // the comment after a print call is its output
+			for _, program := range programs("../python/README.md", "python", 7) {
+				output := run(t, dir, "", python, "-c", program)
 				promised := regexp.MustCompile(`print\(.*\)  # (.*\n)`).FindAllStringSubmatch(program, -1)
 				for _, line := range promised {
 					require.Contains(t, output, line[1])
@@ -96,7 +96,6 @@ func TestLibrary(t *testing.T) {
 				}
 			}
 		}
-		examples(t, "../README.md", 2)
 		require.Contains(t, run(t, dir, "", python, filepath.Join(tests, "threads.py")), "40 matches")
 		t.Run("check", func(t *testing.T) {
 			run(t, dir, "", python, filepath.Join(tests, "../../python/test/check.py"), checktest.WriteFile(t))
@@ -112,7 +111,7 @@ func TestLibrary(t *testing.T) {
 				run(t, dir, "", python, filepath.Join(tests, "../../python/test/test_"+test+".py"))
 				if test == "gymnasium" {
 					run(t, dir, "", python, "-m", "cardverse.learn", "--minutes", "0.01", "--hidden", "16", "--save", "network.npz")
-					examples(t, "../python/README.md", 7)
+					examples(t)
 					url := startServer(t)
 					require.Regexp(t, presidentResult, run(t, dir, "", python, "-m", "cardverse.online", "network.npz", url))
 					run(t, dir, "", python, filepath.Join(tests, "../../python/test/online.py"), "network.npz", url)

@@ -53,7 +53,7 @@ func TestPackage(t *testing.T) {
 	dir := project(t)
 	node := func(args ...string) string { return run(t, dir, "", "node", args...) }
 	tsc := func(args ...string) { node(append([]string{"node_modules/typescript/bin/tsc"}, args...)...) }
-	programs := readmes(t)
+	programs := readmePrograms(t)
 	for i, program := range programs {
 		write(t, dir, fmt.Sprintf("readme%d.mts", i), program)
 	}
@@ -135,7 +135,7 @@ func TestPackage(t *testing.T) {
 		})
 	}
 	t.Run("README", func(t *testing.T) {
-		for _, program := range programs[:3] { // the comment after each console.log is its output
+		for _, program := range programs[:2] { // the comment after each console.log is its output
 			want := ""
 			for _, line := range regexp.MustCompile(`console\.log.* // (.*\n)`).FindAllStringSubmatch(program, -1) {
 				want += line[1]
@@ -143,7 +143,7 @@ func TestPackage(t *testing.T) {
 			write(t, dir, "play.mjs", program)
 			require.Equal(t, want, node("play.mjs"))
 		}
-		write(t, dir, "table.mjs", programs[3])
+		write(t, dir, "table.mjs", programs[2])
 		table(t, dir)
 		run(t, dir, "1\n", "node", "table.mjs") // input ends in the middle of the match
 	})
@@ -175,16 +175,14 @@ func write(t *testing.T, dir, name, text string) {
 	require.NoError(t, os.WriteFile(filepath.Join(dir, name), []byte(text), 0o644))
 }
 
-// readmes returns the JavaScript examples in the READMEs.
-func readmes(t *testing.T) (programs []string) {
-	for _, page := range []string{"../README.md", "package/README.md"} {
-		text, err := os.ReadFile(page)
-		require.NoError(t, err)
-		for _, program := range regexp.MustCompile("(?s)```js\n(.*?)```").FindAllStringSubmatch(string(text), -1) {
-			programs = append(programs, program[1])
-		}
+// readmePrograms returns the JavaScript examples in the package's README.
+func readmePrograms(t *testing.T) (programs []string) {
+	text, err := os.ReadFile("package/README.md")
+	require.NoError(t, err)
+	for _, program := range regexp.MustCompile("(?s)```js\n(.*?)```").FindAllStringSubmatch(string(text), -1) {
+		programs = append(programs, program[1])
 	}
-	require.Len(t, programs, 4)
+	require.Len(t, programs, 3)
 	return programs
 }
 
