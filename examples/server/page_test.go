@@ -354,7 +354,8 @@ func TestPage(t *testing.T) {
 		require.Equal(t, guestToken, ben.eval(`String(`+stored+`)`))
 		ben.do(chromedp.Click(".kept .main"), chromedp.WaitVisible(".waiting"))
 		require.Contains(t, ben.eval(`document.querySelector("#notice").textContent`), "is frozen")
-		require.Equal(t, "null", ben.eval(`String(document.querySelector(".waiting li button"))`), "a new seat would replace the token")
+		require.Equal(t, "This table is frozen", ben.eval(`document.querySelector(".waiting h2").textContent`))
+		require.Equal(t, "null", ben.eval(`String(document.querySelector(".waiting button"))`), "a new seat would replace the token")
 
 		// A log without the unknown entry stands in for a version that can apply it.
 		thawed := writeTables(t, map[string][]string{guestTable: {open, sit, start}})

@@ -288,19 +288,20 @@ export class Online {
     const { look } = this;
     if (!look) return;
     const words = this.words();
+    // A frozen table may omit later players and their match, and nobody can join or start it.
+    if (look.frozen) return show(this.page, h("section", { class: "result waiting" }, h("h2", null, words.frozenTable), h("p", null, words.comeBackLater)));
     const { options: { game, rules, limit }, seats, seat: mine } = look;
     const free = seats.findIndex(({ person }) => !person);
-    const canSit = mine < 0 && !look.frozen;
     show(this.page, h("section", { class: "result waiting" },
       h("h2", null, words.waitPeople),
       h("p", null, words.games[game], "rounds" in rules && ` · ${words.rounds}: ${rules.rounds}`),
       h("ul", { class: "rules" }, houseRules(words, rules).map(([, sentence]) => h("li", null, sentence)),
         limit > 0 && h("li", null, words.limit(clockTime(limit)))),
-      canSit && free > 0 && h("label", { key: "name" }, h("span", null, words.yourName),
+      mine < 0 && free > 0 && h("label", { key: "name" }, h("span", null, words.yourName),
         h("input", { type: "text", maxlength: 20, placeholder: this.name() || words.guest(free), autocomplete: "nickname" })),
       h("ol", null, seats.map(({ name, person }, seat) => h("li", null,
         h("b", null, person ? name : words.free), " ",
-        seat === mine ? words.you : !person && canSit && h("button", { type: "button", onclick: () => this.ask(() => this.sit(seat)) }, words.sitHere)))),
+        seat === mine ? words.you : !person && mine < 0 && h("button", { type: "button", onclick: () => this.ask(() => this.sit(seat)) }, words.sitHere)))),
       h("label", null, h("span", null, words.invite), h("span", { class: "address" },
         h("input", { type: "text", readonly: true, value: location.href, onclick: (event) => (event.target as HTMLInputElement).select() }),
         isSecureContext && h("button", { type: "button", onclick: () => this.ask(async () => {
