@@ -214,8 +214,8 @@ func (s *nodes) playMatch(path, token string, number int, random *rand.Rand, pro
 var epoch = time.Now()
 
 // TestCrash kills, restarts and pauses nodes while clients play. Every history is linearizable, the log contains exactly
-// the acknowledged actions, every start takes effect once, and all nodes publish the same records. Only a crash that tears
-// a write is reported as damage, and it loses nothing either.
+// the acknowledged actions, every start takes effect once, and all nodes publish the same records. Of the three crashes,
+// only the one that tears a write is reported as damage.
 func TestCrash(t *testing.T) {
 	t.Parallel()
 	s, old := startGrown(t)
@@ -269,11 +269,12 @@ func TestCrash(t *testing.T) {
 
 	s.crash(2)
 	torn := s.tearWrite(2)
+	awaitProgress()
 	s.start(2)
 	s.awaitDamage(2)
 	marker := filepath.Join(s.data(2), datadir.Damaged)
 	require.Equal(t, torn+" is truncated\n", string(readFile(t, marker)))
-	require.NoError(t, os.Remove(marker))
+	require.NoError(t, os.Remove(marker)) // instead of replacing the node, so that its replicas stay in use
 	s.wait(2)
 	awaitProgress()
 
