@@ -17,11 +17,12 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// decisions holds the checksums of each Revision's decisions. Never change an existing line.
+// decisions holds the checksums of each Revision's decisions. Never change an existing line. Those of revisions 0 and 1
+// also cover the intervals of the assessments.
 var decisions = []string{
 	"random e5ef6dca, easy 1a339487, normal 525d2d76, hard 81e0d9ec, expert b3c7b224, house rules c2bc33d9",
 	"random e5ef6dca, easy 1a339487, normal 525d2d76, hard 7cc978f2, expert ce14c581, house rules 25d8e0fc",
-	"random e5ef6dca, easy 1a339487, normal 525d2d76, hard 5500f178, expert c7dd77ed, house rules 4dee4bb7",
+	"random e5ef6dca, easy 1a339487, normal 525d2d76, hard 5500f178, expert 691e1798, house rules 580fcf20",
 }
 
 // Each level makes the same decisions as when its strength was measured. A sample leaves out Expert, the last
@@ -49,7 +50,7 @@ func TestDecisions(t *testing.T) {
 }
 
 // decisionWriter returns a function that writes a level's decision in a view. For Expert it writes only the returns and
-// every 20th decision, with the assessments of all actions.
+// every 20th decision, with the assessments of all actions. It leaves out their intervals, which are no part of a decision.
 func decisionWriter(t *testing.T, level ai.Level, to io.Writer) func(president.View, []president.Observation) {
 	b, err := presidentbot.NewWith(level, rand.New(rand.NewPCG(1, 1)).IntN, presidentbot.Budget{Worlds: 40, Nodes: 500})
 	require.NoError(t, err)
@@ -66,7 +67,7 @@ func decisionWriter(t *testing.T, level ai.Level, to io.Writer) func(president.V
 			require.NoError(t, err)
 			fmt.Fprintln(to, chosen)
 			for _, a := range list {
-				fmt.Fprintf(to, "%v %.6f %.6f %.6f %d %t\n", a.Action, a.Points, a.Low, a.High, a.Worlds, a.Exact)
+				fmt.Fprintf(to, "%v %.6f %d %t\n", a.Action, a.Points, a.Worlds, a.Exact)
 			}
 		}
 	}
