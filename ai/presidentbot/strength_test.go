@@ -29,6 +29,7 @@ var (
 	worlds     = flag.Int("worlds", DefaultBudget().Worlds, "maximum determinizations per Expert decision")
 	dealSeed   = flag.Uint64("seed", 1, "random seed for the deals")
 	each       = flag.Bool("each", false, "log the points of each deal, for a paired comparison")
+	onlySeat   = flag.Int("seat", -1, "measure from this seat only, instead of from every seat")
 )
 
 // TestStrength checks on seeded deals that Normal beats Easy, and that Hard beats Normal and the baseline. With -deals
@@ -37,7 +38,7 @@ func TestStrength(t *testing.T) {
 	if *deals == 0 {
 		const fairShare = 2.5 // the mean of 1 to 4 points
 		for _, pair := range [][2]string{{"normal", "easy"}, {"hard", "normal"}, {"hard", "baseline"}} {
-			m := measure(t, president.Default(4), pair[0], pair[1], 200)
+			m := measure(t, president.Default(4), pair[0], pair[1], 200, everySeat(4))
 			t.Logf("%s against %s: %.3f ±%.3f", pair[0], pair[1], m.mean, m.half)
 			require.Greater(t, m.mean-m.half, fairShare)
 		}
@@ -51,15 +52,32 @@ func TestStrength(t *testing.T) {
 		rules, err = president.ParseRules(rules.String() + "," + *house)
 		require.NoError(t, err)
 	}
-	m := measure(t, rules, *one, *rest, *deals)
+	from := everySeat(rules.Players)
+	if *onlySeat >= 0 {
+		require.Less(t, *onlySeat, len(from), "-seat")
+		from = []cards.Seat{from[*onlySeat]}
+	}
+	m := measure(t, rules, *one, *rest, *deals, from)
 	t.Logf("%s against %s, %d seats, %d rounds, %d deals: %.3f ±%.3f; %v, %d decisions of %v, longest %v, %.1f%% not as Hard",
 		*one, *rest, *seats, *rounds, *deals, m.mean, m.half, time.Since(start).Round(time.Second), m.decisions,
 		(m.spent / time.Duration(max(m.decisions, 1))).Round(100*time.Nanosecond), m.longest.Round(time.Millisecond),
 		100*float64(m.unlikeHard)/float64(max(m.decisions, 1)))
+	for _, seat := range from {
+		total := m.bySeat[seat]
+		t.Logf("from seat %d: %.3f points, wins %.1f%%", seat, float64(total.points)/float64(*deals), 100*float64(total.wins)/float64(*deals))
+	}
 }
+
+func everySeat(players int) []cards.Seat {
+	return []cards.Seat{0, 1, 2, 3, 4, 5}[:players]
+}
+
+// seatTotal sums the measured player's matches in one seat. A tie for first place counts as a win.
+type seatTotal struct{ points, wins int }
 
 type measurement struct {
 	mean, half float64
+	bySeat     [president.MaxPlayers]seatTotal
 	decisions  int
 	unlikeHard int // decisions that differ from Hard's
 	spent      time.Duration
@@ -99,15 +117,15 @@ func newPlayer(t testing.TB, name string, deal int, pick func(int) int) Player {
 	})
 }
 
-// measure plays each of n deals once per seat, with the player one in that seat and rest in all others. It returns
-// one's mean points and the half-width of their 95% confidence interval over deals.
-func measure(t testing.TB, rules president.Rules, one, rest string, n int) (m measurement) {
+// measure plays each of n deals once per seat in from, with the player one in that seat and rest in all others. It
+// returns one's mean points and the half-width of their 95% confidence interval over deals.
+func measure(t testing.TB, rules president.Rules, one, rest string, n int, from []cards.Seat) (m measurement) {
 	hard, err := New(ai.Hard, nil)
 	require.NoError(t, err)
 	var sum, squares float64
 	for deal := range n {
 		points := 0.0
-		for seat := range cards.Seat(rules.Players) {
+		for _, seat := range from {
 			shuffle := rand.New(rand.NewPCG(*dealSeed, uint64(deal))).IntN
 			pick := rand.New(rand.NewPCG(*dealSeed+1, uint64(deal))).IntN
 			var bots [president.MaxPlayers]Player
@@ -140,7 +158,12 @@ func measure(t testing.TB, rules president.Rules, one, rest string, n int) (m me
 				_, err = match.Apply(a)
 				require.NoError(t, err)
 			}
-			points += float64(match.State().Points(seat)) / float64(rules.Players)
+			final, _ := match.State().Result()
+			points += float64(final.Points[seat]) / float64(len(from))
+			m.bySeat[seat].points += final.Points[seat]
+			if final.Standing(seat) == 1 {
+				m.bySeat[seat].wins++
+			}
 		}
 		if *each {
 			t.Logf("deal %d: %g", deal, points)
