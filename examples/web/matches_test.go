@@ -1,13 +1,25 @@
 package main
 
 import (
+	"encoding/json"
 	"fmt"
+	"math"
+	"math/rand/v2"
 	"os"
+	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
 	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/require"
+
+	"github.com/cardverse/rules/ai"
+	"github.com/cardverse/rules/ai/core7bot"
+	"github.com/cardverse/rules/ai/core7bot/exploit"
+	"github.com/cardverse/rules/ai/presidentbot"
+	"github.com/cardverse/rules/core7"
+	"github.com/cardverse/rules/president"
 )
 
 // TestWaiting leaves matches to begin others. All wait, and each goes on in one tab at a time.
@@ -141,6 +153,80 @@ func TestResults(t *testing.T) {
 	require.True(t, ask[bool](b, `document.querySelector("input[value=normal]").checked`))
 	b.importResults(file, `document.querySelector(".start").click();`) // somebody in a hurry
 	b.until(`document.querySelector(".me .turn")`)
+}
+
+// TestExpectedPoints compares the client's marks with the points of the next level in seat 0.
+func TestExpectedPoints(t *testing.T) {
+	t.Parallel()
+	for _, levels := range []struct{ next, opponent ai.Level }{{ai.Normal, ai.Easy}, {ai.Hard, ai.Normal}} {
+		for players := 3; players <= president.MaxPlayers; players++ {
+			rules := president.Default(players)
+			mean, standardError := pointsInSeat0(t, rules, levels.next, levels.opponent)
+			mark := expectedPoints(t, "president", rules.String(), players, levels.opponent)
+			require.InDelta(t, mean, mark, 3*standardError, "%v against %v, %d players", levels.next, levels.opponent, players)
+		}
+
+		next, err := core7bot.Policy(levels.next)
+		require.NoError(t, err)
+		opponent, err := core7bot.Policy(levels.opponent)
+		require.NoError(t, err)
+		outcome, err := exploit.Meet(t.Context(), core7.Default(), next, opponent)
+		require.NoError(t, err)
+		gain, _ := outcome.Gain().Float64()
+		for _, rules := range []string{"RGB", "RBG"} {
+			require.InDelta(t, gain, expectedPoints(t, "core7", rules, 2, levels.opponent), 0.005, "%v, %s", levels.opponent, rules)
+		}
+	}
+}
+
+// TestEvenShare checks that a mark applies only to the matches for which it was measured.
+func TestEvenShare(t *testing.T) {
+	t.Parallel()
+	const evenShare = 2.5
+	for _, rules := range []string{"4x2+last", "4x10+last", "4x1-last", "4x1+last,opener=3c", "4x1+last,reenter,exchange=one"} {
+		require.Equal(t, evenShare, expectedPoints(t, "president", rules, 4, ai.Easy), rules)
+	}
+	require.Equal(t, evenShare, expectedPoints(t, "president", "4x1+last", 4, ai.Expert))
+	require.Zero(t, expectedPoints(t, "core7", "RGB,fewergrays", 2, ai.Easy))
+
+	// The setup form remembers the options for later rounds, which have no effect on a single round.
+	require.Equal(t, expectedPoints(t, "president", "4x1+last", 4, ai.Easy), expectedPoints(t, "president", "4x1+seat0,exchange=none", 4, ai.Easy))
+}
+
+// expectedPoints returns the client's mark for a match against bots of one level. The rules are in notation.
+func expectedPoints(t *testing.T, game, rules string, players int, opponent ai.Level) float64 {
+	result, err := json.Marshal(map[string]any{
+		"game": game, "points": 1, "record": fmt.Sprintf("[Game \"%s/1\"]\n[Rules %q]\n", game, rules),
+		"seats": append([]string{"person"}, slices.Repeat([]string{opponent.String()}, players-1)...),
+	})
+	require.NoError(t, err)
+	printed := runScript(t, fmt.Sprintf(`import { sums } from "./results.ts"; console.log(String(sums([%s], %q)[0].points.expected));`, result, game))
+	mark, err := strconv.ParseFloat(strings.TrimSpace(printed), 64)
+	require.NoError(t, err)
+	return mark
+}
+
+// pointsInSeat0 returns the mean points of a bot in seat 0 over seeded deals, and their standard error.
+func pointsInSeat0(t *testing.T, rules president.Rules, level, opponent ai.Level) (mean, standardError float64) {
+	const deals = 3000
+	pick := rand.New(rand.NewPCG(1, 2)).IntN
+	table := presidentbot.Table{Deal: func(s president.State) []president.Action { return s.Shuffled(pick) }}
+	for _, level := range append([]ai.Level{level}, slices.Repeat([]ai.Level{opponent}, rules.Players-1)...) {
+		bot, err := presidentbot.New(level, pick)
+		require.NoError(t, err)
+		table.Bots = append(table.Bots, bot)
+	}
+	var sum, squares float64
+	for range deals {
+		match, err := president.NewHost(rules)
+		require.NoError(t, err)
+		require.NoError(t, table.Play(t.Context(), match))
+		points := float64(match.State().Points(0))
+		sum += points
+		squares += points * points
+	}
+	mean = sum / deals
+	return mean, math.Sqrt((squares/deals - mean*mean) / deals)
 }
 
 // captureDownloads stores the last downloaded Blob in the global variable saved.

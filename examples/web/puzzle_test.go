@@ -116,9 +116,14 @@ func TestPuzzle(t *testing.T) {
 
 // daily runs a script on the days of the page in a place with other clocks, and returns what it prints.
 func daily(t *testing.T, script string) string {
+	return runScript(t, `import { dayOf, numberOf, puzzleOf, solve, streak } from "./daily.ts"; import { cardsOf, recordOf } from "./ending.ts";`+script)
+}
+
+// runScript runs a script that imports the client's modules in Node.js, and returns what it prints.
+func runScript(t *testing.T, script string) string {
 	need(t, "node")
 	result := api.Build(api.BuildOptions{
-		Stdin:  &api.StdinOptions{Contents: `import { dayOf, numberOf, puzzleOf, solve, streak } from "./daily.ts"; import { cardsOf, recordOf } from "./ending.ts";` + script, ResolveDir: "page/src"},
+		Stdin:  &api.StdinOptions{Contents: script, ResolveDir: "page/src"},
 		Bundle: true, Format: api.FormatESModule, Target: api.ES2022,
 		Banner: map[string]string{"js": clock},
 	})

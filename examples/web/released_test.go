@@ -81,11 +81,18 @@ type release struct {
 var reworded = strings.NewReplacer("share the first place", "tie for first place", "What you have done", "Your results",
 	"Won in a row", "Win streak", "Your best", "Longest streak")
 
+// correctedMarks replaces the expected points that releases up to v1.7 showed. Those were averages over all seats, and were
+// also applied to matches with house rules, which now get an even share.
+var correctedMarks = strings.NewReplacer("expected 2.8", "expected 3.1", "expected 3.5", "expected 3.0")
+
 func readRelease(t *testing.T, version string) release {
 	r := release{version: version}
 	require.NoError(t, json.Unmarshal([]byte(sample(t, version, "browser.json")), &r))
 	require.NoError(t, json.Unmarshal([]byte(reworded.Replace(sample(t, version, "shown.json"))), &r))
 	require.Len(t, r.Matches, 6)
+	for i, line := range r.Scores {
+		r.Scores[i] = correctedMarks.Replace(line)
+	}
 	return r
 }
 

@@ -39,17 +39,28 @@ export function gradeOf(seats: readonly Player[]): Grade {
 const order: readonly border.Level[] = ["easy", "normal", "hard", "expert"];
 
 /**
- * What the next level gets against each, as ai/presidentbot and ai/core7bot have measured it: in President by the number of
- * players, from 3 on.
+ * The mean points of the next level in seat 0 against opponents of each level, under the default rules. President's are listed
+ * by the number of players, from 3. "Expected points" in the client's README gives the method.
  */
 const strengths: Record<Game, Partial<Record<Grade, readonly (number | undefined)[]>>> = {
-  president: { easy: [2.32, 2.81, 3.23, 3.64], normal: [2.42, 2.97, 3.55, 4.19], hard: [undefined, 2.91] },
+  president: { easy: [2.48, 3.11, 3.64, 4.17], normal: [2.57, 3.18, 3.85, 4.56], hard: [undefined, 2.81] },
   core7: { easy: [0.19], normal: [0.02] },
 };
 
-/** What can be expected of a match: the points of the next level, or else an equal share. */
-function expected({ game, seats }: Result): number {
-  return strengths[game][gradeOf(seats)]?.[game === "core7" ? 0 : seats.length - 3] ?? (game === "core7" ? 0 : (seats.length + 1) / 2);
+/**
+ * Matches the Rules tag of a record to which strengths applies. President's leader and exchange options have no effect on a
+ * single round, and CORE7's two cycles are symmetric.
+ */
+const measuredRules: Record<Game, RegExp> = {
+  president: /^\[Rules "\dx1\+\w+(,exchange=\w+)?"\]/m,
+  core7: /^\[Rules "(RGB|RBG)"\]/m,
+};
+
+/** Returns the points of the next level if they were measured for this kind of match, and otherwise an even share. */
+function expected({ game, seats, record = "" }: Result): number {
+  const evenShare = game === "core7" ? 0 : (seats.length + 1) / 2;
+  if (!measuredRules[game].test(record)) return evenShare;
+  return strengths[game][gradeOf(seats)]?.[game === "core7" ? 0 : seats.length - 3] ?? evenShare;
 }
 
 /** Where points lie between the worst and the best, from 0 to 1. */
