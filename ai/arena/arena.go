@@ -40,7 +40,15 @@ type Arena[S game.State[S, V, A, E], V game.View[A], A game.Action, E game.Event
 	// Score returns a score for each seat at the end of a match.
 	Score func(S) []Score
 	// Seats has an entrant for each seat. Entrants with the same name are counted together.
+	//
+	// Rotation preserves their order, so each keeps its neighbors unless ShuffleSeats is set. The results then hold
+	// for that order only. In President, neighbors can be worth more than a level: two copies of one bot score
+	// differently, and another order can reverse the ranking.
 	Seats []Entrant[V, O, A]
+	// ShuffleSeats draws a new order of the entrants for each deal, so that the results do not depend on the order of
+	// Seats. Set it unless that order is part of the game, as it is with partners. It has no effect if there is only one
+	// seating: with two seats, or if all entrants but one have the same name.
+	ShuffleSeats bool
 	// BotRevision is copied to the report.
 	BotRevision int
 	// First is the number of the first deal, and Deals the number of deals. The last deal number must fit an int.
@@ -80,7 +88,7 @@ func (a *Arena[S, V, A, E, O]) Run(ctx context.Context) (Report, error) {
 	ctx, cancel := context.WithCancelCause(parent)
 	defer cancel(nil)
 	report := newReport(a.names())
-	report.BotRevision = a.BotRevision
+	report.BotRevision, report.Shuffled = a.BotRevision, a.shuffles()
 	outOfOrder := map[int]Report{} // deals that finished out of order
 	next := make(chan int)
 	var mutex sync.Mutex
@@ -152,24 +160,24 @@ func (a *Arena[S, V, A, E, O]) progress(done int) (err error) {
 	return nil
 }
 
-// deal plays one deal in all rotations: in rotation r, seat i is taken by the entrant of seat i+r.
+// deal plays one deal in all rotations: in rotation r, seat i is taken by entrant i+r of the deal's seating.
 func (a *Arena[S, V, A, E, O]) deal(ctx context.Context, deal int) (report Report, err error) {
 	defer recoverAsError(&err)
-	n, names := len(a.Seats), a.names()
+	n, names, seating := len(a.Seats), a.names(), a.seating(deal)
 	report = newReport(names)
 	for rotation := range n {
 		bots := make([]ai.Bot[V, O, A], n)
 		timed := make([]*timedBot[V, O, A], n)
 		lineOf := make([]int, n) // the index of the report's line
 		for seat := range n {
-			entrant := a.Seats[(seat+rotation)%n]
-			timed[seat] = &timedBot[V, O, A]{bot: entrant.New(a.stream(deal, 1+rotation*n+seat))}
+			entrant := seating[(seat+rotation)%n]
+			timed[seat] = &timedBot[V, O, A]{bot: entrant.New(a.stream(deal, firstBotStream+rotation*n+seat).IntN)}
 			bots[seat] = timed[seat]
 			lineOf[seat] = slices.Index(names, entrant.Name)
 		}
 		table := ai.Table[S, V, A, E, O]{Bots: bots}
 		if a.Deal != nil {
-			pick := a.stream(deal, 0)
+			pick := a.stream(deal, dealingStream).IntN
 			table.Deal = func(s S) []A { return a.Deal(s, pick) }
 		}
 		match := game.NewHost(a.Start, n)
@@ -191,10 +199,16 @@ func (a *Arena[S, V, A, E, O]) deal(ctx context.Context, deal int) (report Repor
 	return report, nil
 }
 
-// stream returns one of a deal's random streams. Purpose 0 is for dealing and is shared by all rotations; each seat of
-// each rotation has its own after that.
-func (a *Arena[S, V, A, E, O]) stream(deal, purpose int) func(n int) int {
-	return rand.New(rand.NewPCG(mix(a.Seed^mix(uint64(deal))), mix(uint64(purpose)+a.Seed))).IntN
+// The purposes of a deal's random streams. Changing a number changes the results of every seed.
+const (
+	seatingStream  = -1
+	dealingStream  = 0 // every rotation starts it again, and so gets the same cards
+	firstBotStream = 1 // each seat of each rotation has its own, from this one on
+)
+
+// stream returns one of a deal's random streams.
+func (a *Arena[S, V, A, E, O]) stream(deal, purpose int) *rand.Rand {
+	return rand.New(rand.NewPCG(mix(a.Seed^mix(uint64(deal))), mix(uint64(purpose)+a.Seed)))
 }
 
 // mix is the finalizer of SplitMix64 (Steele, Lea, Flood 2014). It decorrelates the streams of neighboring deals.

@@ -132,8 +132,8 @@ func TestMean_Interval(t *testing.T) {
 	mean, width := r.Mean(0)
 	require.InDelta(t, 11.0/4, mean, 1e-12)
 	// The sample variance of 8, 10, 12, 14 is 20/3, so the standard error is sqrt(20/3/4), or a quarter of that per
-	// seat.
-	require.InDelta(t, 1.96*math.Sqrt(20.0/3/4)/4, width, 1e-12)
+	// seat. Student's t for three degrees of freedom is 3.182446.
+	require.InDelta(t, 3.182446*math.Sqrt(20.0/3/4)/4, width, 1e-6)
 	r.Deals = 2
 	_, width = r.Mean(0)
 	require.False(t, math.IsInf(width, 1))
@@ -171,7 +171,7 @@ func TestDifference(t *testing.T) {
 	}
 	mean, width := whole.Difference(0, 1)
 	require.InDelta(t, sum/12, mean, 1e-12)
-	require.InDelta(t, 1.96*math.Sqrt(squares/11/12), width, 1e-12)
+	require.InDelta(t, 2.200985*math.Sqrt(squares/11/12), width, 1e-6) // Student's t for 11 degrees of freedom
 	require.Positive(t, width)
 	back, same := whole.Difference(1, 0)
 	require.InDelta(t, -mean, back, 1e-12)
@@ -392,7 +392,7 @@ func TestWriteCSV(t *testing.T) {
 	require.NoError(t, r.WriteCSV(&out))
 	require.Equal(t, `name,seats,mean,interval,decisions_per_second,place_1,place_2,beats_one,beats_two
 one,4,2.5000,0.0000,1.5000,0.7500,0.2500,,0.7500
-two,4,1.2500,0.4900,0.0000,0.2500,0.0000,0.2500,
+two,4,1.2500,3.1766,0.0000,0.2500,0.0000,0.2500,
 `, out.String())
 }
 

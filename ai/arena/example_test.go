@@ -42,9 +42,10 @@ func ExampleArena_Run() {
 			}
 			return scores
 		},
-		Seats: seats,
-		Deals: 50,
-		Seed:  1,
+		Seats:        seats,
+		ShuffleSeats: true, // otherwise a ranking of three or more different bots depends on their order in seats
+		Deals:        50,
+		Seed:         1,
 	}
 	report, err := tournament.Run(context.Background())
 	if err != nil {
@@ -57,6 +58,6 @@ func ExampleArena_Run() {
 	}
 	// Output:
 	// 50 deals, 150 matches
-	// eager 2.553 ±0.108 points, 100 times first
-	// any   1.723 ±0.054 points, 50 times first
+	// eager 2.553 ±0.111 points, 100 times first
+	// any   1.723 ±0.055 points, 50 times first
 }

@@ -7,6 +7,8 @@ import (
 	"math"
 	"strconv"
 	"time"
+
+	"github.com/cardverse/rules/ai/internal/student"
 )
 
 // Report contains the results of [Arena.Run]. Everything except [Line.Took] is
@@ -19,6 +21,9 @@ type Report struct {
 	// BotRevision is the version of the bots' behavior. [Merge] rejects reports
 	// with different revisions.
 	BotRevision int `json:"bot_revision"`
+	// Shuffled reports whether [Arena.ShuffleSeats] changed the seating. [Merge]
+	// rejects reports that differ in it.
+	Shuffled bool `json:"shuffled,omitempty"`
 }
 
 // Line contains the totals of all entrants with one name.
@@ -115,14 +120,14 @@ func at(list []int, i int) int {
 	return list[i]
 }
 
-// ErrMerge is returned for reports of different bots.
-var ErrMerge = errors.New("arena: cannot merge reports of different bots, seat counts or revisions")
+// ErrMerge is returned for reports that do not measure the same thing.
+var ErrMerge = errors.New("arena: cannot merge reports of different bots, seat counts or revisions, or of shuffled and fixed seats")
 
 // Merge combines two reports. It returns [ErrMerge] unless they have the same
-// BotRevision and the same names, in the same order and with the same number of
-// seats. The caller must ensure that their deals do not overlap.
+// BotRevision, the same Shuffled and the same names, in the same order and with
+// the same number of seats. The caller must ensure that their deals do not overlap.
 func Merge(a, b Report) (Report, error) {
-	if len(a.Lines) != len(b.Lines) || a.BotRevision != b.BotRevision {
+	if len(a.Lines) != len(b.Lines) || a.BotRevision != b.BotRevision || a.Shuffled != b.Shuffled {
 		return Report{}, ErrMerge
 	}
 	names := make([]string, len(a.Lines))
@@ -133,15 +138,17 @@ func Merge(a, b Report) (Report, error) {
 		names[i] = a.Lines[i].Name
 	}
 	merged := newReport(names)
-	merged.BotRevision = a.BotRevision
+	merged.BotRevision, merged.Shuffled = a.BotRevision, a.Shuffled
 	merged.add(a)
 	merged.add(b)
 	return merged, nil
 }
 
 // Mean returns the mean points per seat and match for Lines[line], and the
-// half-width of its 95% confidence interval over deals (normal approximation).
-// The width is infinite for an unknown line or fewer than two deals.
+// half-width of its 95% confidence interval over deals (Student's t). The width
+// is infinite for an unknown line or fewer than two deals. It is 0 if all deals
+// gave the same points. That often happens by chance in two or three deals, so
+// their intervals cover less than 95%.
 func (r Report) Mean(line int) (mean, width float64) {
 	seats := r.seats(line)
 	if seats == 0 {
@@ -154,8 +161,8 @@ func (r Report) Mean(line int) (mean, width float64) {
 
 // Difference returns the mean points of line a minus those of line b, and the
 // half-width of its 95% confidence interval, paired by deal. Use it instead of
-// comparing the intervals from [Report.Mean]. The width is infinite for an
-// unknown line or fewer than two deals.
+// comparing the intervals from [Report.Mean], whose remarks on the width also
+// apply here.
 func (r Report) Difference(a, b int) (mean, width float64) {
 	m, n := r.seats(a), r.seats(b)
 	if m == 0 || n == 0 {
@@ -186,7 +193,7 @@ func (r Report) average(sum, squares float64) (mean, width float64) {
 		return sum / deals, math.Inf(1)
 	}
 	variance := (squares - sum*sum/deals) / (deals - 1)
-	return sum / deals, 1.96 * math.Sqrt(max(variance, 0)/deals)
+	return sum / deals, student.Critical(r.Deals) * math.Sqrt(max(variance, 0)/deals)
 }
 
 // PerSecond returns the decisions per second, 0 if they took no measurable time.

@@ -4,9 +4,9 @@
 //	go run ./examples/league -deals 20 -levels easy,normal,hard,expert -json report.json
 //	go run ./examples/league -game core7 -levels hard,easy
 //
-// Each deal is played once in every seat rotation, which cancels out the luck of the deal. Progress goes to standard
-// error, and an interrupt prints the results so far. Expert takes tens of milliseconds per decision, so a deal with it
-// takes seconds.
+// Each deal is played once in every seat rotation, which cancels out the luck of the deal. President's seats are
+// also shuffled for each deal, so the order of -levels does not matter. Progress goes to standard error, and an
+// interrupt prints the results so far. Expert takes tens of milliseconds per decision, so a deal with it takes seconds.
 //
 // With -sure the run stops early once adjacent levels in the ranking differ by at least three standard errors.
 //
@@ -64,6 +64,9 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 		if err != nil {
 			printError(err)
 			return 1
+		}
+		if r.dependsOnOrder() {
+			fmt.Fprintln(stderr, "league: warning: the seats were not shuffled, so this ranking holds only for the listed order of the levels")
 		}
 		return 0
 	}

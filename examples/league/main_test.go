@@ -324,7 +324,41 @@ func TestReportNumbers(t *testing.T) {
 	difference, width := r.Difference(1, 0)
 	require.InDelta(t, 1.5, difference, 1e-12)
 	require.Contains(t, rows, fmt.Sprintf("hard over easy 1.500 ± %.3f ?", width))
-	for lead, want := range map[float64]string{0: "50.0%", 1: "84.1%", 1.96: "97.5%", 3.2: ">99.9%", math.Inf(1): ">99.9%"} {
-		require.Equal(t, want, confidence(lead))
+}
+
+// The expected values are those of a table of Student's t.
+func TestConfidence(t *testing.T) {
+	for _, c := range []struct {
+		lead  float64
+		deals int
+		want  string
+	}{
+		{0, 24, "50.0%"}, {1.319, 24, "90.0%"}, {2.5, 24, "99.0%"}, {1.711, 25, "95.0%"}, {3.2, 24, "99.8%"}, {math.Inf(1), 24, ">99.9%"},
+		{1, 1e6, "84.1%"}, {1.96, 1e6, "97.5%"}, {3.2, 1e6, ">99.9%"},
+	} {
+		require.Equal(t, c.want, formatConfidence(confidence(c.lead, c.deals)), "%+v", c)
 	}
+}
+
+// A lead in standard errors does not depend on the multiple of them that the arena takes for its interval.
+func TestStandardErrors(t *testing.T) {
+	for deals := 2; deals < 1e6; deals += 1 + deals/10 {
+		// One line scores 1 in the first deal, and nothing else: the mean and its standard error are both 1/deals.
+		r := arena.Report{Deals: deals, Lines: []arena.Line{{Seats: deals, Points: 1, Products: []int{1, 0}}, {Seats: deals}}}
+		mean, width := r.Difference(0, 1)
+		require.InDelta(t, 1, standardErrors(mean, width, deals), 2e-5, "%d deals", deals)
+	}
+}
+
+// The same levels in another order play the same matches.
+func TestOrderOfLevels(t *testing.T) {
+	rankingOf := func(levels string) string {
+		code, out, stderr := runLeague(t, "-deals", "30", "-levels", levels)
+		require.Zero(t, code, stderr)
+		require.Contains(t, out, "; seats shuffled for each deal\n")
+		_, ranking, found := strings.Cut(out, "Confidence in the ranking")
+		require.True(t, found, out)
+		return ranking
+	}
+	require.Equal(t, rankingOf("random,easy,normal,hard"), rankingOf("random,normal,easy,hard"))
 }

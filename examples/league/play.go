@@ -69,18 +69,10 @@ func ranking(r arena.Report) []int {
 func significant(r arena.Report) bool {
 	lines := ranking(r)
 	for i := range lines[1:] {
-		if standardErrors(r.Difference(lines[i], lines[i+1])) < significance {
+		mean, width := r.Difference(lines[i], lines[i+1])
+		if standardErrors(mean, width, r.Deals) < significance {
 			return false
 		}
 	}
 	return true
-}
-
-// standardErrors converts a mean difference to standard errors. width is the half-width of its 95% interval, which is
-// 1.96 standard errors.
-func standardErrors(mean, width float64) float64 {
-	if mean == 0 {
-		return 0
-	}
-	return 1.96 * mean / width
 }

@@ -24,7 +24,7 @@ type record struct {
 // settings identifies the game, rules and bot levels.
 type settings struct {
 	Game   string          `json:"game"`
-	Levels []ai.Level      `json:"levels"`         // by seat
+	Levels []ai.Level      `json:"levels"`         // one for each seat
 	Rules  president.Rules `json:"rules,omitzero"` // President only
 }
 
@@ -47,6 +47,13 @@ func (c settings) check() error {
 		return fmt.Errorf("%d rounds: want 1 to 1000", c.Rules.Rounds)
 	}
 	return nil
+}
+
+// dependsOnOrder reports whether the levels kept their listed order, although others were possible. Only releases up to
+// v1.7 played that way. Two seats, or one level against equals, have no other order.
+func (r record) dependsOnOrder() bool {
+	isAgainstOne := func(l arena.Line) bool { return l.Seats >= (len(r.Levels)-1)*r.Matches }
+	return !r.Shuffled && !slices.ContainsFunc(r.Lines, isAgainstOne)
 }
 
 // merge combines report files.
@@ -125,6 +132,10 @@ func (r record) merge(o record) (record, error) {
 	}
 	if r.BotRevision != o.BotRevision {
 		return r, fmt.Errorf("cannot merge: bot revision is %d, but the earlier files have revision %d", o.BotRevision, r.BotRevision)
+	}
+	if r.Shuffled != o.Shuffled {
+		return r, errors.New("cannot merge shuffled seats with the fixed order of v1.7 or earlier, whose results depend on that order: " +
+			"play those deals again")
 	}
 	for _, a := range r.Parts {
 		for _, b := range o.Parts {

@@ -14,7 +14,11 @@ func printReport(w io.Writer, c settings, r arena.Report) {
 	if r.Deals == 1 {
 		deals = "1 deal"
 	}
-	fmt.Fprintf(w, "%s, %d matches of %s\nbot revision %d\n\n", deals, r.Matches, c, r.BotRevision)
+	fmt.Fprintf(w, "%s, %d matches of %s\nbot revision %d", deals, r.Matches, c, r.BotRevision)
+	if r.Shuffled {
+		fmt.Fprint(w, "; seats shuffled for each deal")
+	}
+	fmt.Fprint(w, "\n\n")
 	places, points, seats := 0, 0, 0
 	for _, l := range r.Lines {
 		places, points, seats = max(places, len(l.Places)), points+l.Points, seats+l.Seats
@@ -35,8 +39,11 @@ func printReport(w io.Writer, c settings, r arena.Report) {
 	fmt.Fprintf(w, "\npoints per match: the average; %s.\n", c.points())
 	fmt.Fprintf(w, "  A fair share is %g: the average if all levels were equally strong.\n", float64(points)/float64(seats))
 	fmt.Fprintln(w, "±: 95% confidence interval; it contains the true mean in about 19 of 20 runs.")
-	if r.Deals == 1 {
+	switch r.Deals {
+	case 1:
 		fmt.Fprintln(w, "  An interval needs at least two deals.")
+	case 2, 3:
+		fmt.Fprintln(w, "  It does so less often with this few deals, whose points can agree by chance.")
 	}
 	fmt.Fprintf(w, "1st to %s: how often that level took the place; tied players share a place.\n", ordinal[places-1])
 	fmt.Fprintln(w, "decisions/s: decisions per second of that level's own thinking time.")
@@ -68,7 +75,7 @@ func printRanking(w io.Writer, r arena.Report) {
 		mean, width := r.Difference(a, b)
 		likelihood := "?"
 		if r.Deals >= firstBatch {
-			likelihood = confidence(standardErrors(mean, width))
+			likelihood = formatConfidence(confidence(standardErrors(mean, width, r.Deals), r.Deals))
 		}
 		fmt.Fprintf(w, "%-6s over %-6s  %6.3f", r.Lines[a].Name, r.Lines[b].Name, mean)
 		fmt.Fprintf(w, " ±%6s  %6s\n", formatInterval(width), likelihood)
@@ -77,13 +84,11 @@ func printRanking(w io.Writer, r arena.Report) {
 	fmt.Fprintf(w, "likely the order is right (50%%: no evidence; ?: fewer than %d deals).\n", firstBatch)
 }
 
-// confidence formats the probability that a level is stronger than another, given its lead in standard errors.
-func confidence(lead float64) string {
-	p := 50 * math.Erfc(-lead/math.Sqrt2)
-	if p > 99.9 {
+func formatConfidence(p float64) string {
+	if p > 0.999 {
 		return ">99.9%"
 	}
-	return fmt.Sprintf("%.1f%%", p)
+	return fmt.Sprintf("%.1f%%", 100*p)
 }
 
 // ordinal names the places.

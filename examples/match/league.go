@@ -9,8 +9,11 @@ import (
 )
 
 // League configures a series of matches between bots. Fields other than Levels are as in [arena.Arena].
+//
+// In President, including the variants that keep its name, the seats are shuffled for each deal as by
+// [arena.Arena.ShuffleSeats], so the results do not depend on the order of Levels. Other games keep that order.
 type League struct {
-	Levels       []ai.Level // the bot level of each seat
+	Levels       []ai.Level // one bot level for each seat
 	First, Deals int
 	Seed         uint64 // 0 is a fixed seed too: a second run repeats the deals unless Seed or First changes
 	Workers      int
@@ -28,8 +31,9 @@ func (l League) Play(ctx context.Context, m Match) (arena.Report, error) {
 func (m *match[S, V, A, E, O]) league(ctx context.Context, l League) (arena.Report, error) {
 	a := arena.Arena[S, V, A, E, O]{
 		Start: m.loaded().start, Deal: m.kind.Definition.Deal, First: l.First, Deals: l.Deals, Seed: l.Seed, Workers: l.Workers, Progress: l.Progress,
-		BotRevision: m.kind.BotRevision(),
-		Score:       func(s S) []arena.Score { return m.kind.scores(s.View(cards.Spectator)) },
+		BotRevision:  m.kind.BotRevision(),
+		ShuffleSeats: m.kind.Name() == presidentName,
+		Score:        func(s S) []arena.Score { return m.kind.scores(s.View(cards.Spectator)) },
 	}
 	for _, level := range l.Levels {
 		if _, err := m.kind.bot(level, nil); err != nil {

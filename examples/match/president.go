@@ -42,9 +42,11 @@ func PresidentDefinition() Definition[president.State, president.View, president
 	return presidentGame.Definition
 }
 
+const presidentName = "president"
+
 // The initializer calls no functions, so the linker can drop the game from programs that do not use it.
 var presidentGame = kind[president.State, president.View, president.Action, president.Event, president.Observation]{Definition: Definition[president.State, president.View, president.Action, president.Event, president.Observation]{
-	Name: "president", Revisions: president.Revisions,
+	Name: presidentName, Revisions: president.Revisions,
 	Start: func(players int, rules []byte) (president.State, error) {
 		r := president.Default(players)
 		if rules != nil {

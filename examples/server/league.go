@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"math"
 	"os"
 	"strings"
 	"time"
@@ -142,19 +143,19 @@ func standing(r arena.Report) string {
 	var texts []string
 	for i, line := range r.Lines {
 		mean, width := r.Mean(i)
-		texts = append(texts, fmt.Sprintf("%s %.3f ±%.3f", line.Name, mean, width))
+		interval := "?" // after a single deal
+		if !math.IsInf(width, 1) {
+			interval = fmt.Sprintf("%.3f", width)
+		}
+		texts = append(texts, fmt.Sprintf("%s %.3f ±%s", line.Name, mean, interval))
 	}
 	return strings.Join(texts, "  ")
 }
 
 // queueName returns the name of a run's queue. It includes the bots' revision, because results of different revisions
-// cannot be merged.
-func queueName(run string, bots int) string {
-	if bots == 0 {
-		return run
-	}
-	return fmt.Sprintf("%s-bots-%d", run, bots)
-}
+// cannot be merged. Workers of v1.7 and earlier do not shuffle the seats, so it differs from their RUN-bots-N. It is no
+// longer than that, to fit every -run that they accepted.
+func queueName(run string, bots int) string { return fmt.Sprintf("%s-shuf-%d", run, bots) }
 
 // queue holds the pending parts and the results of a run.
 type queue struct {

@@ -23,10 +23,15 @@ func TestLeague_Mistakes(t *testing.T) {
 	require.ErrorContains(t, league(ctx, []string{"-work"}), "-nats")
 }
 
-// A v1 run resumes only with the same bot revision.
-func TestQueueOf(t *testing.T) {
-	require.Equal(t, "league", queueName("league", 0))
-	require.Equal(t, "league-bots-2", queueName("league", 2))
+// Releases up to v1.7, which do not shuffle the seats, use the queues "league" and "league-bots-N".
+func TestQueueName(t *testing.T) {
+	require.Equal(t, "league-shuf-2", queueName("league", 2))
+}
+
+func TestStanding_OneDeal(t *testing.T) {
+	report, err := part{Levels: []ai.Level{ai.Easy, ai.Easy, ai.Easy}, Rounds: 1, Deals: 1}.play(t.Context())
+	require.NoError(t, err)
+	require.Equal(t, "easy 2.000 ±?", standing(report))
 }
 
 // A league in parts, played by two workers of whom one gives up in the middle, is the same as one run.
@@ -65,6 +70,7 @@ func TestLeague(t *testing.T) {
 			}
 		}
 		require.Equal(t, want, got)
+		require.True(t, got.Shuffled)
 	}
 }
 

@@ -143,8 +143,9 @@ func writeReport(w io.Writer, r arena.Report, asked int) error {
 		Matches  int    `json:"matches"`
 		Complete bool   `json:"complete"`
 		Bots     int    `json:"bot_revision"`
+		Shuffled bool   `json:"shuffled"`
 		Lines    []line `json:"lines"`
-	}{r.Deals, r.Matches, r.Deals == asked, r.BotRevision, nil}
+	}{r.Deals, r.Matches, r.Deals == asked, r.BotRevision, r.Shuffled, nil}
 	for i, l := range r.Lines {
 		mean, width := r.Mean(i)
 		out := line{l, mean, &width}
@@ -168,8 +169,7 @@ func (o *leagueOptions) table(r arena.Report) []string {
 	}
 	lines := []string{fmt.Sprintf(w.Deals, r.Deals, r.Matches), "", head + pen.Right(w.Speedline, speed)}
 	for i, l := range r.Lines {
-		points, width := r.Mean(i)
-		line := pen.Fit(l.Name, name) + pen.Right(fmt.Sprintf("%.3f ±%.3f", points, width), mean)
+		line := pen.Fit(l.Name, name) + pen.Right(formatMean(r.Mean(i)), mean)
 		for n := range places(r) {
 			line += pen.Right(percent(l.Places, n, l.Seats), place)
 		}
@@ -188,6 +188,14 @@ func (o *leagueOptions) table(r arena.Report) []string {
 		lines = append(lines, line)
 	}
 	return lines
+}
+
+// formatMean formats a mean with the half-width of its interval, which is unknown after a single deal.
+func formatMean(mean, width float64) string {
+	if math.IsInf(width, 1) {
+		return fmt.Sprintf("%.3f ±?", mean)
+	}
+	return fmt.Sprintf("%.3f ±%.3f", mean, width)
 }
 
 func percent(list []int, i, of int) string {

@@ -538,7 +538,12 @@ func TestLeague(t *testing.T) {
 		out, errs, code = pipe(t, dir, "", "league", "-players", players, "-deals", "1", "-json")
 		require.Zero(t, code, errs)
 		require.Contains(t, out, `"matches": `+players+",")
+		require.Contains(t, out, `"shuffled": true,`)
 	}
+
+	out, _, code = pipe(t, dir, "", "league", "-deals", "1", "-bots", "easy,easy,easy,easy")
+	require.Zero(t, code)
+	require.Contains(t, out, " 2.500 ±? ")
 
 	out, _, code = pipe(t, dir, "", "league", "-game", "core7", "-deals", "3", "-json", "-bots", "expert,easy")
 	require.Zero(t, code)
