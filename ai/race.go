@@ -25,6 +25,7 @@ type Estimate struct {
 	// Mean is the average score over the samples, 0 if there are none.
 	Mean float64
 	// Half is the half-width of the 95% confidence interval of Mean: 1.96 standard errors.
+	// It assumes many independent samples, and is too small for correlated ones, such as those of a Markov chain.
 	Half float64
 	// Worlds is the number of samples in which the choice was scored.
 	Worlds int

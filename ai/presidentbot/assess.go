@@ -11,7 +11,8 @@ type Assessment struct {
 	Action president.Action
 	// Points is the seat's mean score for this round (P20) over the rollouts.
 	Points float64
-	// Low and High are the bounds of its 95% interval, if the others play as expected.
+	// Low and High are the bounds of its 95% confidence interval. That covers only
+	// sampling error: real opponents play differently from Expert's models of them.
 	Low, High float64
 	// Worlds is the number of determinizations in which the action was tried. It is
 	// lower for an action eliminated early, and 0 for one never tried.

@@ -39,7 +39,7 @@ func (s *search) isFinalRound() bool {
 // record adds a rollout to a candidate's statistics and returns its utility.
 func (s *search) record(i int, points [president.MaxPlayers]uint8) int {
 	c, own := &s.candidates[i], int(points[s.view.Seat()])
-	c.worlds, c.sum, c.squares = c.worlds+1, c.sum+own, c.squares+own*own
+	c.points.add(own)
 	utility := own*perPoint + c.prior
 	if !s.isFinalRound() {
 		return utility

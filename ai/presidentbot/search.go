@@ -3,7 +3,6 @@ package presidentbot
 import (
 	"cmp"
 	"context"
-	"math"
 	"math/rand/v2"
 	"slices"
 
@@ -28,8 +27,7 @@ type candidate struct {
 	move   sim.Move
 	score  int // Hard's score
 	prior  int // added to the utility of each rollout
-
-	worlds, sum, squares int // the number of rollouts, and the sum and sum of squares of their points
+	points tally
 }
 
 func (b Bot) newSearch(view president.View, legal []president.Action) *search {
@@ -146,13 +144,21 @@ func (s *search) assessments() []Assessment {
 }
 
 func (s *search) assessment(i int) Assessment {
-	a := Assessment{Action: s.candidates[i].action, Low: 1, High: float64(s.view.Rules().Players)}
-	if c := s.candidates[i]; c.worlds > 0 {
-		n := float64(c.worlds)
-		a.Points, a.Worlds = float64(c.sum)/n, c.worlds
-		// The conversions prevent fused operations, which round differently on some machines.
-		half := float64(1.96 * math.Sqrt(max(float64(c.squares)/n-float64(a.Points*a.Points), 0)/n))
-		a.Low, a.High = max(a.Low, a.Points-half), min(a.High, a.Points+half)
+	c := &s.candidates[i]
+	a := Assessment{Action: c.action, Low: 1, High: float64(s.view.Rules().Players), Worlds: c.points.worlds}
+	if a.Worlds == 0 {
+		return a
 	}
+	margin := c.points.margin()
+	if s.goesOut(c.action) { // P20: its points are known at once
+		margin = 0
+	}
+	a.Points = c.points.mean()
+	a.Low, a.High = max(a.Low, a.Points-margin), min(a.High, a.Points+margin)
 	return a
+}
+
+// goesOut reports whether an action plays the viewer's last cards.
+func (s *search) goesOut(a president.Action) bool {
+	return a.Kind() == president.KindPlay && a.Cards() == s.view.Hand()
 }

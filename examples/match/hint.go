@@ -30,7 +30,7 @@ type Choice struct {
 	Known     bool // the action was evaluated, so Worth is valid
 	Worth     float64
 	Exact     bool    // Worth is exact rather than estimated
-	Low, High float64 // approximate 95% confidence interval; both equal Worth if Exact
+	Low, High float64 // 95% confidence interval, for sampling error only; both equal Worth if Exact
 	Chance    float64 // the probability that Expert takes this action, in CORE7
 }
 

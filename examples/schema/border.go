@@ -210,7 +210,7 @@ func (p borderParts) answers() *Definition {
 		must("action", p.of("Action"), "The action. In President it represents all actions that differ only in suit."),
 		worth("worth", "The expected value. President: Expert's estimate of the points for the round. CORE7: the exact expected "+
 			"match outcome, where a win is 1 and a loss -1. Omitted if the action was not evaluated."),
-		worth("low", "The lower bound of a 95% confidence interval; omitted if the value is exact."),
+		worth("low", "The lower bound of a 95% confidence interval, which covers only sampling error; omitted if the value is exact."),
 		worth("high", "The upper bound."),
 		worth("chance", "CORE7: the probability that Expert takes the action."),
 	))

@@ -79,7 +79,8 @@ func (b President) Hint(ctx context.Context, me match.Look) (Hint, error) {
 	for i, c := range found.Choices {
 		value := "-"
 		if c.Known {
-			value = fmt.Sprintf("%4.2f ±%.2f", c.Worth, (c.High-c.Low)/2)
+			// One end of the interval may be cut off at the lowest or highest possible score.
+			value = fmt.Sprintf("%4.2f ±%.2f", c.Worth, max(c.High-c.Worth, c.Worth-c.Low))
 		}
 		h.Rows = append(h.Rows, []string{fmt.Sprintf("%2d. ", i+1) + b.Label(c.Action), value})
 	}

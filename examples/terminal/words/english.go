@@ -32,7 +32,7 @@ var english = Words{
 	Clause: "%s: %s",
 
 	Thinking:      "Expert is thinking (Esc cancels)",
-	HintPresident: "Expert's estimate of your points this round, for each choice",
+	HintPresident: "Expert's estimate of your points this round (± is sampling error only)",
 	HintCore7:     "Expected result (win +1, loss -1)",
 	HintEasy:      "vs random", HintHard: "vs Hard",
 	Step: "step %d of %d", Jump: "Go to round: %s_ (enter)",

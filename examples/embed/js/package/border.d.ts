@@ -869,7 +869,9 @@ export interface Choice {
    * outcome, where a win is 1 and a loss -1. Omitted if the action was not evaluated.
    */
   readonly worth?: number;
-  /** The lower bound of a 95% confidence interval; omitted if the value is exact. */
+  /**
+   * The lower bound of a 95% confidence interval, which covers only sampling error; omitted if the value is exact.
+   */
   readonly low?: number;
   /** The upper bound. */
   readonly high?: number;
