@@ -146,9 +146,11 @@ func Merge(a, b Report) (Report, error) {
 
 // Mean returns the mean points per seat and match for Lines[line], and the
 // half-width of its 95% confidence interval over deals (Student's t). The width
-// is infinite for an unknown line or fewer than two deals. It is 0 if all deals
-// gave the same points. That often happens by chance in two or three deals, so
-// their intervals cover less than 95%.
+// is infinite for an unknown line or fewer than two deals.
+//
+// The interval covers less than 95% if the points hardly vary: in two or three
+// deals, or in dozens if a bot nearly always takes the same place. A width of 0
+// means only that all deals so far gave the same points.
 func (r Report) Mean(line int) (mean, width float64) {
 	seats := r.seats(line)
 	if seats == 0 {

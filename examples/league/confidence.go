@@ -11,7 +11,8 @@ func standardErrors(mean, width float64, deals int) float64 {
 	return mean / width * criticalValue(deals)
 }
 
-// criticalValue returns the half-width of a 95% interval in standard errors. It inverts confidence by bisection.
+// criticalValue returns the half-width of a 95% interval in standard errors. The arena does not export that factor,
+// so this inverts confidence by bisection.
 func criticalValue(deals int) float64 {
 	low, high := 1.9, 13.0 // it is 12.7 for two deals, and falls toward 1.96
 	for high-low > 1e-9 {

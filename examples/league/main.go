@@ -5,13 +5,14 @@
 //	go run ./examples/league -game core7 -levels hard,easy
 //
 // Each deal is played once in every seat rotation, which cancels out the luck of the deal. President's seats are
-// also shuffled for each deal, so the order of -levels does not matter. Progress goes to standard error, and an
-// interrupt prints the results so far. Expert takes tens of milliseconds per decision, so a deal with it takes seconds.
+// also shuffled for each deal, so the results do not depend on the order of -levels. Progress goes to standard error,
+// and an interrupt prints the results so far. Expert takes tens of milliseconds per decision, so a deal with it takes
+// seconds.
 //
 // With -sure the run stops early once adjacent levels in the ranking differ by at least three standard errors.
 //
 // With -json an [arena.Report] and the run's settings are also written to a file. Use it to split a long run across
-// machines or to continue after an interrupt. Reports with the same bot revision merge exactly:
+// machines or to continue after an interrupt. Reports with the same bot revision and the same -levels merge exactly:
 //
 //	go run ./examples/league -deals 500 -json a.json
 //	go run ./examples/league -from 500 -deals 500 -json b.json

@@ -287,6 +287,7 @@ func TestReportLegend(t *testing.T) {
 			"2 deals, 12 matches of President, 6 players, 10 rounds, no revolution\n", "a round gives 6 for 1st", "A fair share is 35:", "1st to 6th: "}},
 		{[]string{"-deals", "20", "-game", "core7", "-levels", "hard,easy"}, []string{
 			"20 deals, 40 matches of CORE7\n", "2 for a win, 1 for a draw", "A fair share is 1:", "1st to 2nd: "}},
+		{[]string{"-deals", "8", "-seed", "2", "-levels", "hard,random,random"}, []string{"3.000 ± 0.000", "A width of 0 means only"}},
 		{[]string{"-deals", "1", "-levels", "easy,easy,hard"}, []string{
 			"1 deal, 3 matches of ", " ±     ?", "An interval needs at least two deals."}},
 	} {

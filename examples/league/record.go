@@ -52,8 +52,12 @@ func (c settings) check() error {
 // dependsOnOrder reports whether the levels kept their listed order, although others were possible. Only releases up to
 // v1.7 played that way. Two seats, or one level against equals, have no other order.
 func (r record) dependsOnOrder() bool {
-	isAgainstOne := func(l arena.Line) bool { return l.Seats >= (len(r.Levels)-1)*r.Matches }
-	return !r.Shuffled && !slices.ContainsFunc(r.Lines, isAgainstOne)
+	seats, most := map[ai.Level]int{}, 0
+	for _, level := range r.Levels {
+		seats[level]++
+		most = max(most, seats[level])
+	}
+	return !r.Shuffled && most < len(r.Levels)-1
 }
 
 // merge combines report files.
@@ -128,7 +132,7 @@ func missingField(r record, data []byte) string {
 // merge returns the combination of two records. It fails if their settings differ or their deals overlap.
 func (r record) merge(o record) (record, error) {
 	if r.Game != o.Game || r.Rules != o.Rules || !slices.Equal(r.Levels, o.Levels) {
-		return r, errors.New("cannot merge: game, rules or levels differ from the earlier files")
+		return r, errors.New("cannot merge: game, rules or levels differ from the earlier files; list the levels in the same order")
 	}
 	if r.BotRevision != o.BotRevision {
 		return r, fmt.Errorf("cannot merge: bot revision is %d, but the earlier files have revision %d", o.BotRevision, r.BotRevision)

@@ -39,11 +39,11 @@ func printReport(w io.Writer, c settings, r arena.Report) {
 	fmt.Fprintf(w, "\npoints per match: the average; %s.\n", c.points())
 	fmt.Fprintf(w, "  A fair share is %g: the average if all levels were equally strong.\n", float64(points)/float64(seats))
 	fmt.Fprintln(w, "±: 95% confidence interval; it contains the true mean in about 19 of 20 runs.")
-	switch r.Deals {
-	case 1:
+	switch {
+	case r.Deals == 1:
 		fmt.Fprintln(w, "  An interval needs at least two deals.")
-	case 2, 3:
-		fmt.Fprintln(w, "  It does so less often with this few deals, whose points can agree by chance.")
+	case hasConstantPoints(r):
+		fmt.Fprintln(w, "  A width of 0 means only that all deals gave the same points; play more.")
 	}
 	fmt.Fprintf(w, "1st to %s: how often that level took the place; tied players share a place.\n", ordinal[places-1])
 	fmt.Fprintln(w, "decisions/s: decisions per second of that level's own thinking time.")
@@ -64,6 +64,17 @@ func printReport(w io.Writer, c settings, r arena.Report) {
 	if len(r.Lines) > 1 {
 		printRanking(w, r)
 	}
+}
+
+// hasConstantPoints reports whether one of several levels scored the same in every deal. Its interval then has no width,
+// although a rarer outcome may not have occurred yet.
+func hasConstantPoints(r arena.Report) bool {
+	for i := range r.Lines {
+		if _, width := r.Mean(i); width == 0 && len(r.Lines) > 1 {
+			return true
+		}
+	}
+	return false
 }
 
 // printRanking prints the confidence in the ranking.

@@ -134,6 +134,9 @@ func league(ctx context.Context, args []string) error {
 	if err != nil {
 		return err
 	}
+	if report.Shuffled {
+		fmt.Fprintln(os.Stderr, "the seats were shuffled for each deal")
+	}
 	fmt.Println(standing(report))
 	return nil
 }

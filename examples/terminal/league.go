@@ -43,6 +43,7 @@ func runLeague(ctx context.Context, c *console, args []string) error {
 	var o leagueOptions
 	flags := o.flagSet(c, "league")
 	o.matchFlags(flags, "")
+	flags.Lookup("bots").Usage = "comma-separated bot `levels` to compare (random, easy, normal, hard, expert), one for each seat, in any order"
 	flags.IntVar(&o.deals, "deals", 200, "`number` of deals, each played in every seat rotation")
 	flags.IntVar(&o.workers, "workers", 0, "`number` of concurrent matches; 0 means one per CPU")
 	flags.BoolVar(&o.csv, "csv", false, "print comma-separated values")
@@ -167,7 +168,11 @@ func (o *leagueOptions) table(r arena.Report) []string {
 	for n := range places(r) {
 		head += pen.Right(fmt.Sprintf("#%d", n+1), place)
 	}
-	lines := []string{fmt.Sprintf(w.Deals, r.Deals, r.Matches), "", head + pen.Right(w.Speedline, speed)}
+	lines := []string{fmt.Sprintf(w.Deals, r.Deals, r.Matches)}
+	if r.Shuffled {
+		lines = append(lines, w.Shuffled)
+	}
+	lines = append(lines, "", head+pen.Right(w.Speedline, speed))
 	for i, l := range r.Lines {
 		line := pen.Fit(l.Name, name) + pen.Right(formatMean(r.Mean(i)), mean)
 		for n := range places(r) {

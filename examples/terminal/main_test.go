@@ -516,7 +516,7 @@ func TestLeague(t *testing.T) {
 	out, errs, code := pipe(t, dir, "", "league", "-deals", "5", "-seed", "1", "-plot", svg)
 	require.Zero(t, code)
 	require.Empty(t, errs, "no progress bar without a terminal")
-	for _, name := range []string{"random", "easy", "normal", "hard", "5 deals, 20 matches"} {
+	for _, name := range []string{"random", "easy", "normal", "hard", "5 deals, 20 matches", "shuffled for each deal"} {
 		require.Contains(t, out, name)
 	}
 	picture, err := os.ReadFile(svg)

@@ -83,8 +83,9 @@ var english = Words{
 	PlainMany:   "%d possible hands. Type seven letters (R red, G green, B blue, X gray), such as %s",
 	PlainPick:   "Your choice:",
 
-	Deals: "%d deals, %d matches; points per match with 95%% confidence intervals",
-	Mean:  "points", Speedline: "decisions/s", Before: "How often the row finished ahead of the column:",
+	Deals:    "%d deals, %d matches; points per match with 95%% confidence intervals",
+	Shuffled: "The seats were shuffled for each deal.",
+	Mean:     "points", Speedline: "decisions/s", Before: "How often the row finished ahead of the column:",
 	Partly:     "interrupted: %d of %d deals",
 	RoundShort: "round",
 	Decisions:  "decisions", Cost: "cost", Best: "Expert", Agreed: "same choice", Worst: "worst mistake", PerMove: "mean cost",

@@ -103,6 +103,7 @@ type Words struct {
 
 	// League and analyse.
 	Deals      string // deals, matches
+	Shuffled   string
 	Mean       string
 	Speedline  string
 	Before     string
