@@ -4,6 +4,7 @@ package main
 
 import (
 	"cmp"
+	"encoding/binary"
 	"encoding/json"
 	"errors"
 	"flag"
@@ -12,6 +13,7 @@ import (
 	"math/rand/v2"
 	"os"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -129,29 +131,61 @@ func (s *nodes) pause(d time.Duration, meanwhile func(), nodes ...int) {
 	time.Sleep(d)
 }
 
-// crash kills a busy node between two system calls. SIGKILL alone now and then ends a write at a page boundary, and the
-// node then rightly reports damage at its next start. A test that wants this outcome calls tearWrite.
-func (s *nodes) crash(i int) {
-	process := s.processes[i].Process
-	require.NoError(s, process.Signal(syscall.SIGSTOP))
-	_, err := syscall.Wait4(process.Pid, nil, syscall.WUNTRACED, nil) // returns once every thread has stopped
-	require.NoError(s, err)
-	s.kill(i)
-}
-
-// tearWrite appends the beginning of a message to the newest block of a crashed node's first shard. It returns the block's
-// path within the data directory.
-func (s *nodes) tearWrite(i int) string {
+// tearWrite appends the beginning of a long message to the newest block of a killed node's first shard, up to the next
+// page boundary. It reports false if the block ends at one already, because the kill itself may then have torn a write.
+func (s *nodes) tearWrite(i int) bool {
+	const pageSize = 4096
 	blocks, err := fs.Glob(os.DirFS(s.data(i)), datadir.Store+"/*/streams/TABLES-1/msgs/*.blk")
 	require.NoError(s, err)
 	require.NotEmpty(s, blocks)
-	newest := slices.Max(blocks) // the tests write fewer than ten blocks
-	path := filepath.Join(s.data(i), newest)
+	path := filepath.Join(s.data(i), slices.Max(blocks)) // the tests write fewer than ten blocks
 	block := readFile(s.T, path)
-	const partial = 25 // more than a header, and less than any message
-	require.Greater(s, len(block), partial)
-	require.NoError(s, os.WriteFile(path, append(block, block[:partial]...), 0o600))
-	return newest
+	if len(block)%pageSize == 0 {
+		return false
+	}
+	message := make([]byte, 2*pageSize)
+	binary.LittleEndian.PutUint32(message, uint32(len(message)))
+	require.NoError(s, os.WriteFile(path, append(block, message[:pageSize-len(block)%pageSize]...), 0o600))
+	return true
+}
+
+// killAndTear kills a node in the middle of a write. If it has to try again, it calls restart first.
+func (s *nodes) killAndTear(i int, restart func()) {
+	s.kill(i)
+	for !s.tearWrite(i) {
+		restart()
+		s.kill(i)
+	}
+}
+
+const tornWriteWarning = "dropping an unacknowledged write"
+
+// After a torn write, a single node can be backed up as usual, and restarts healthy.
+func TestTornWrite(t *testing.T) {
+	if runtime.GOOS != "linux" {
+		t.Skip("only Linux has a boot ID")
+	}
+	t.Parallel()
+	s := newNodes(t, 3)
+	backup := filepath.Join(s.dir, "backup")
+	var items acknowledged
+	start := func() {
+		s.start(0, "-peers", "")
+		items = s.fill()
+	}
+	start()
+	s.must("backup", "-data", s.data(0), backup)
+	s.killAndTear(0, start)
+	require.NotContains(t, s.must("backup", "-data", s.data(0), backup), "server: warning:")
+
+	s.start(0, "-peers", "")
+	s.requireAll(items, 0)
+	s.awaitLog(0, tornWriteWarning)
+	s.fill() // appends to the repaired block
+	require.NotContains(t, s.must("backup", "-data", s.data(0), backup), "server: warning:")
+	s.stop(0)
+	s.start(0, "-peers", "")
+	s.requireAll(items, 0)
 }
 
 // export returns a verified record, on which all nodes agree.
@@ -214,8 +248,8 @@ func (s *nodes) playMatch(path, token string, number int, random *rand.Rand, pro
 var epoch = time.Now()
 
 // TestCrash kills, restarts and pauses nodes while clients play. Every history is linearizable, the log contains exactly
-// the acknowledged actions, every start takes effect once, and all nodes publish the same records. Of the three crashes,
-// only the one that tears a write is reported as damage.
+// the acknowledged actions, every start takes effect once, and all nodes publish the same records. A killed node
+// restarts healthy, also after a torn write.
 func TestCrash(t *testing.T) {
 	t.Parallel()
 	s, old := startGrown(t)
@@ -259,24 +293,21 @@ func TestCrash(t *testing.T) {
 		s.wait(i)
 		awaitProgress()
 	}
-	for i := range 2 {
-		s.crash(i)
+	restart := func(i int) {
 		awaitProgress()
 		s.start(i)
 		s.wait(i)
 		awaitProgress()
 	}
-
-	s.crash(2)
-	torn := s.tearWrite(2)
-	awaitProgress()
-	s.start(2)
-	s.awaitDamage(2)
-	marker := filepath.Join(s.data(2), datadir.Damaged)
-	require.Equal(t, torn+" is truncated\n", string(readFile(t, marker)))
-	require.NoError(t, os.Remove(marker)) // instead of replacing the node, so that its replicas stay in use
-	s.wait(2)
-	awaitProgress()
+	for i := range 2 {
+		s.kill(i)
+		restart(i)
+	}
+	if runtime.GOOS == "linux" { // only Linux has a boot ID
+		s.killAndTear(2, func() { restart(2) })
+		restart(2)
+		s.awaitLog(2, tornWriteWarning)
+	}
 
 	s.pause(3*time.Second, func() {}, 1)
 	awaitProgress()

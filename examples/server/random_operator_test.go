@@ -173,7 +173,7 @@ func (o *operator) disturb(window time.Duration, command *os.Process, nodes ...i
 	case victim == command:
 		_ = victim.Kill()
 	default:
-		o.crash(nodes[choice])
+		o.kill(nodes[choice])
 		time.Sleep(outage)
 		o.startMember(nodes[choice])
 		o.until("the node has its directory, which a backup could take", func() error {

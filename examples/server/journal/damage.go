@@ -1,19 +1,14 @@
 package journal
 
 import (
-	"crypto/sha256"
-	"encoding/binary"
-	"encoding/json"
 	"errors"
 	"fmt"
-	"hash/crc32"
 	"io/fs"
 	"os"
 	"path"
 	"path/filepath"
 	"strings"
 
-	"github.com/minio/highwayhash"
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/prometheus/client_golang/prometheus/promauto"
 
@@ -32,80 +27,6 @@ const (
 var ErrDamaged = errors.New("event log storage is damaged; see the server's log")
 
 var damaged = promauto.NewGauge(prometheus.GaugeOpts{Name: "cardverse_log_damaged", Help: "1 if stored data may have been lost."})
-
-// manifest describes the files at a clean shutdown. While the node starts or runs, it has no indexes and blocks.
-type manifest struct {
-	inventory
-	Indexes map[string]uint32 // checksums of NATS's own indexes by directory; they change if another version runs
-	Blocks  map[string]int64  // sizes by path
-	Empty   []string          `json:",omitempty"` // during a start, the streams that were never written to
-}
-
-// startManifest returns the manifest for the time until Open has finished. Its block numbers are 0, because NATS may number
-// the blocks from 1 again if all messages have expired.
-func startManifest(dir fs.FS) manifest {
-	m := manifest{inventory: takeInventory(dir)}
-	for stream := range m.Newest {
-		m.Newest[stream] = 0
-		if _, used := scanBlocks(dir, stream); !used {
-			m.Empty = append(m.Empty, stream)
-		}
-	}
-	return m
-}
-
-// isUnfinishedStart reports whether m is a startManifest, so that the node was killed while it started.
-func (m manifest) isUnfinishedStart() bool {
-	for _, newest := range m.Newest {
-		if newest != 0 {
-			return false
-		}
-	}
-	return m.Newest != nil && m.Blocks == nil
-}
-
-// readManifest returns the manifest of the previous run, which is empty if that left none.
-func readManifest(dir fs.FS) (m manifest) {
-	if text, _ := fs.ReadFile(dir, manifestFile); json.Unmarshal(text, &m) != nil {
-		return manifest{}
-	}
-	return m
-}
-
-func scanFiles(dir fs.FS) manifest {
-	m := manifest{inventory: takeInventory(dir), Indexes: map[string]uint32{}, Blocks: map[string]int64{}}
-	indexes, _ := fs.Glob(dir, messageDirs+"index.db")
-	for _, name := range indexes {
-		data, _ := fs.ReadFile(dir, name)
-		m.Indexes[path.Dir(name)] = crc32.ChecksumIEEE(data)
-	}
-	blocks, _ := fs.Glob(dir, messageDirs+"*.blk")
-	for _, name := range blocks {
-		if info, err := fs.Stat(dir, name); err == nil {
-			m.Blocks[name] = info.Size()
-		}
-	}
-	return m
-}
-
-// writeManifest replaces the manifest. If that fails it deletes the old one, because the next start can do without.
-func (n Node) writeManifest(m manifest) error {
-	text, _ := json.Marshal(m)
-	name := filepath.Join(n.Dir, manifestFile)
-	err := replaceFile(name, text)
-	if err != nil {
-		_ = os.Remove(name)
-	}
-	return err
-}
-
-// replaceFile writes a file so that no reader sees a part of it.
-func replaceFile(name string, data []byte) error {
-	if err := os.WriteFile(name+".part", data, 0o600); err != nil {
-		return err
-	}
-	return os.Rename(name+".part", name)
-}
 
 // checkFiles refuses a stream that lacks a part. It records streams that are missing, and block files that have shrunk or
 // appeared since a clean shutdown or that contain a partial or corrupt message.
@@ -126,7 +47,7 @@ func (e *embeddedNode) checkFiles() error {
 	if err != nil {
 		return err
 	}
-	corrupt, err := e.corruptBlocks(dir, now)
+	corrupt, err := e.corruptBlocks(dir, before, now)
 	if err != nil {
 		return err
 	}
@@ -180,50 +101,27 @@ func extraBlocks(before, now manifest) (finding string) {
 	return finding
 }
 
-// streamOf returns the stream to which a block file belongs.
-func streamOf(block string) string { return path.Base(path.Dir(path.Dir(block))) }
-
 // corruptBlocks describes the blocks that contain a partial or corrupt message. An unreadable one is an error.
-func (e *embeddedNode) corruptBlocks(dir fs.FS, now manifest) (finding string, err error) {
-	getsLogAgain := e.dir.Cluster != "" && e.joining()
+//
+// It only logs a write that was torn when the process was killed. That was never acknowledged, and NATS removes it.
+func (e *embeddedNode) corruptBlocks(dir fs.FS, before, now manifest) (finding string, err error) {
+	getsLogAgain, wasKilled := e.dir.Cluster != "" && e.joining(), before.wasKilled(bootID())
 	for name := range now.Blocks {
 		data, err := fs.ReadFile(dir, name)
 		if err != nil {
 			return "", e.incomplete(name)
 		}
-		if fault := checkBlock(name, data); fault != "" && !getsLogAgain {
-			finding += name + " " + fault + "\n"
+		fault := checkBlock(name, data)
+		if fault == "" || getsLogAgain {
+			continue
 		}
+		if torn := tornBytes(name, data); torn > 0 && wasKilled && now.isNewest(name) {
+			e.Log.Warn("dropping an unacknowledged write that was cut off when the process was killed", "block", name, "bytes", torn)
+			continue
+		}
+		finding += name + " " + fault + "\n"
 	}
 	return finding, nil
-}
-
-// checkBlock returns what is wrong with a block file, or "". A message consists of its length in 31 bits and a flag for
-// headers, its sequence and time, the length of its subject, the subject, any length of headers, the data and a hash.
-func checkBlock(name string, block []byte) string {
-	const subjectAt, hashSize, hasHeaders = 22, 8, 1 << 31
-	key := sha256.Sum256([]byte(streamOf(name) + "-" + strings.TrimSuffix(path.Base(name), ".blk")))
-	hash, _ := highwayhash.New64(key[:]) // fails only for another key length
-	for len(block) >= subjectAt {
-		first := binary.LittleEndian.Uint32(block)
-		length, subjectEnd := int(first&^hasHeaders), subjectAt+int(binary.LittleEndian.Uint16(block[subjectAt-2:]))
-		dataAt := subjectEnd + 4*int(first/hasHeaders)
-		if length > len(block) || length < dataAt+hashSize {
-			break
-		}
-		hash.Reset()
-		for _, part := range [][]byte{block[4 : subjectAt-2], block[subjectAt:subjectEnd], block[dataAt : length-hashSize]} {
-			hash.Write(part)
-		}
-		if hash.Sum64() != binary.LittleEndian.Uint64(block[length-hashSize:]) {
-			return "is corrupt"
-		}
-		block = block[length:]
-	}
-	if len(block) > 0 {
-		return "is truncated"
-	}
-	return ""
 }
 
 // markLoggedLoss writes the damage file if a warning shows that a single node's NATS has dropped messages. NATS then
