@@ -21,15 +21,25 @@ from .policy import choose
 __all__: list[str] = []
 
 
-def _send(url: str, token: str = "", body: Document | None = None, method: str | None = None) -> Document:
-    """Send a request, retrying with one idempotency key while its outcome is unknown."""
+def _send(url: str, token: str = "", body: Document | None = None, method: str | None = None, cursor: str = "") -> Document:
+    """Send a request, retrying with one idempotency key while its outcome is unknown.
+
+    For an event stream, return the first event after cursor.
+    """
     headers = {"Authorization": f"Bearer {token}", "Idempotency-Key": str(uuid.uuid4())}
+    if cursor:
+        headers["Last-Event-ID"] = cursor
     request = urllib.request.Request(url, None if body is None else json.dumps(body).encode(), headers, method=method)
     for delay in 0, 1, 2, 4, 8:
         time.sleep(delay)
         try:
             with urllib.request.urlopen(request, timeout=15) as response:
-                return dict(json.load(response))
+                if response.headers.get_content_type() != "text/event-stream":
+                    return dict(json.load(response))
+                for line in response:
+                    if line.startswith(b"data:"):
+                        return dict(json.loads(line.removeprefix(b"data:")))
+                failure = "the stream ended without an event"
         except urllib.error.HTTPError as error:
             failure = error.read().decode(errors="replace")
             if error.code == 409 and json.loads(failure).get("reason") == "stale":  # the turn timed out
@@ -86,8 +96,10 @@ def _play(network: Network, url: str, token: str) -> None:
         if not match and table["state"] == "over":  # joined between matches
             time.sleep(0.5)
             continue
-        if match and table["match"] != match:
-            return
+        if match and table["match"] != match:  # a rematch began between two polls, and only a stream still has the ending
+            table = _send(f"{url}/events?watch=true", token, cursor=f"{match}.{seen}")
+            if table["match"] != match:
+                return
         match, seen = table["match"], table["observed"]
         observations += table["observations"]
         for sentence in table["sentences"]:

@@ -1,14 +1,20 @@
 """Plays at a running server: python online.py NETWORK URL"""
 
+import contextlib
+import io
 import signal
 import subprocess
 import sys
 import time
 import unittest
+from unittest import mock
 
-from cardverse.online import _send
+from cardverse import Document
+from cardverse.learn import Network
+from cardverse.online import _play, _send
 
 COMMAND = [sys.executable, "-m", "cardverse.online", *sys.argv[1:]]
+NETWORK = sys.argv[1]
 TABLES = sys.argv[2].rstrip("/") + "/api/tables"
 
 
@@ -49,6 +55,26 @@ class Online(unittest.TestCase):
             self.assertEqual(client.returncode, 0)
         table = _send(url)
         self.assertEqual((table["match"], table["state"]), (2, "over"))
+
+    def test_rematch_between_polls(self) -> None:
+        """The client prints the ending of its match, even if no poll finds the table over."""
+        ann = _send(TABLES, body={"game": "president", "name": "Ann"})
+        url = f"{TABLES}/{ann['table']}"
+        _send(f"{url}/matches", ann["token"], {})
+        whole: list[str] = []
+
+        def send_after_rematch(address: str, token: str, body: Document | None = None, cursor: str = "") -> Document:
+            response = _send(address, token, body, cursor=cursor)
+            if whole or response.get("state") != "over":
+                return response
+            whole.extend(_send(url, token)["sentences"])
+            _send(f"{url}/matches", token, {})
+            return _send(address, token)
+
+        with mock.patch("cardverse.online._send", send_after_rematch), contextlib.redirect_stdout(io.StringIO()) as output:
+            _play(Network.load(NETWORK), url, ann["token"])
+        self.assertRegex(whole[-1], "wins the match|tie for first place")
+        self.assertEqual(output.getvalue().splitlines(), whole)
 
     def test_no_table(self):
         result = subprocess.run([*COMMAND, "--table", "nope"], capture_output=True, text=True, check=False)

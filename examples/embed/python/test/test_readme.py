@@ -1,21 +1,29 @@
-"""The README's reducer examples, after a reader has changed their rules or position."""
+"""The README's examples, after a reader has changed their rules, position or seed."""
 
 import contextlib
+import functools
 import io
 import pathlib
 import re
 import unittest
+from unittest import mock
 
+import cardverse
 from cardverse import reducer
 
 README = (pathlib.Path(__file__).resolve().parents[1] / "README.md").read_text(encoding="utf-8")
 RULES = {"players": 3, "rounds": 2}, {"players": 5}, {"players": 6, "opener": "3c"}
 
 
+def find_example(marker: str) -> str:
+    """Return the source of the example that contains marker."""
+    (source,) = (block for block in re.findall(r"(?s)```python\n(.*?)```", README) if marker in block)
+    return str(source)
+
+
 def run(marker, initial):
     """Run the example that contains marker from another initial state, and return its variables."""
-    (source,) = (block for block in re.findall(r"(?s)```python\n(.*?)```", README) if marker in block)
-    source, count = re.subn(r"reducer\.create\(.*?\)", "initial", source)
+    source, count = re.subn(r"reducer\.create\(.*?\)", "initial", find_example(marker))
     assert count == 1
     variables = {"initial": initial}
     with contextlib.redirect_stdout(io.StringIO()):
@@ -48,6 +56,17 @@ class Readme(unittest.TestCase):
         scores = {tuple(rollout(start, seat, seed) for seat in range(4)) for seed in "abc"}
         self.assertEqual({sum(points) for points in scores}, {3 * (4 + 3 + 2 + 1)})
         self.assertGreater(len(scores), 1)
+
+    def test_list_of_moves_has_the_whole_match(self) -> None:
+        """The list is complete before the undo, whether the person or a bot makes the last move."""
+        source, count = re.subn(r"(?s)undone = .*", "whole = match.sentences(0)", find_example("log = []"))
+        self.assertEqual(count, 1)
+        for seed in range(50):
+            with self.subTest(seed), mock.patch("cardverse.open", functools.partial(cardverse.open, seed=seed)):
+                variables: dict[str, list[str]] = {}
+                exec(source, variables)  # noqa: S102 (the source is our own README)
+                self.assertEqual(variables["log"], variables["whole"])
+                self.assertRegex(variables["log"][-1], "wins the match|tie for first place")
 
 
 if __name__ == "__main__":
