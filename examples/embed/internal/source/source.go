@@ -25,7 +25,39 @@ func Go(env []string, args ...string) (string, error) {
 	if dir != "" {
 		cmd.Dir, cmd.Env = dir, append(cmd.Env, "GOWORK=off")
 	}
-	return output(cmd)
+	text, err := output(cmd)
+	if err != nil && dir == "" && sourcesMissing() {
+		err = missingSourcesError() // the go command's advice, go get, would change an unrelated module
+	}
+	return text, err
+}
+
+// repository is the import path prefix of all modules in this repository.
+const repository = "github.com/cardverse/rules/"
+
+// sourcesMissing reports whether the current directory is outside any module or workspace that provides this module.
+// If the go command fails for another reason, such as a malformed go.mod, it reports false.
+func sourcesMissing() bool {
+	files, err := output(exec.Command("go", "env", "GOMOD", "GOWORK"))
+	if err != nil {
+		return false
+	}
+	mod, work, _ := strings.Cut(files, "\n")
+	if mod == os.DevNull && (work == "" || work == "off") {
+		return true
+	}
+	problem, err := output(exec.Command("go", "list", "-m", "-e", "-f", "{{.Error}}", repository+"examples/embed"))
+	return err == nil && strings.Contains(problem, "not a known dependency")
+}
+
+// missingSourcesError returns the error for a program that was built from a working tree and runs outside it.
+func missingSourcesError() error {
+	text := "the engine's sources are not available from the current directory, where a program built from a " +
+		"working tree looks for them: run it in the directory of its own sources"
+	if info, ok := debug.ReadBuildInfo(); ok && strings.HasPrefix(info.Path, repository) {
+		text += ", or install a copy that runs in any directory with `go install " + info.Path + "@latest`"
+	}
+	return errors.New(text)
 }
 
 // installed returns the directory of the module from which the running program was installed, or "" if there is none.
