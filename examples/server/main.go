@@ -29,6 +29,7 @@ import (
 
 	"github.com/cardverse/rules/examples/narrate"
 	"github.com/cardverse/rules/examples/server/table"
+	"github.com/cardverse/rules/examples/web/page"
 )
 
 const overview = `Serve CORE7 and President over HTTP.
@@ -160,12 +161,20 @@ func parsePath(flags *flag.FlagSet, args []string) (string, error) {
 }
 
 func buildPage(args []string) error {
-	flags := newFlags("page DIR", "Build the web client into DIR, unless DIR already contains index.html.\n"+
+	flags := newFlags("page DIR", "Build the web client into DIR. If DIR already contains index.html, print a warning and build nothing.\n"+
 		"Serve it with -page DIR on a machine without Go.")
 	dir, err := parsePath(flags, args)
 	if err != nil {
 		return err
 	}
-	_, err = (&options{page: dir}).site()
-	return err
+	// Building nothing is not an error, because deployment scripts rely on the exit status 0.
+	switch {
+	case dir == "" || dir == "none":
+		warn("built nothing: -page %q does not name a directory; choose another name", dir)
+	case hasClient(dir):
+		warn("built nothing: %s already contains index.html, which may be from another version; build into a new directory", dir)
+	default:
+		return page.Build(dir, clientAPI)
+	}
+	return nil
 }

@@ -5,6 +5,7 @@ import (
 	"os"
 	"os/exec"
 	"os/signal"
+	"path/filepath"
 	"strings"
 	"testing"
 	"time"
@@ -46,6 +47,36 @@ func TestMissingPath(t *testing.T) {
 	for _, name := range []string{"verify", "backup", "restore", "remove", "page"} {
 		require.ErrorContains(t, run(t.Context(), []string{name}), "usage: server "+name)
 	}
+}
+
+// A deployment script must learn that it has no new client, but may rely on the exit status 0.
+func TestPageCommand_BuildsNothing(t *testing.T) {
+	t.Setenv("GORACE", "atexit_sleep_ms=0")
+	dir := t.TempDir()
+	index := filepath.Join(dir, "index.html")
+	require.NoError(t, os.WriteFile(index, []byte("old"), 0o644))
+	for path, reason := range map[string]string{dir: "already contains index.html", "none": "name a directory", "": "name a directory"} {
+		text, err := command(t, "page", path).CombinedOutput()
+		require.NoError(t, err, "%s", text)
+		require.Regexp(t, "^server: warning: built nothing: .*"+reason, string(text))
+	}
+	kept, err := os.ReadFile(index)
+	require.NoError(t, err)
+	require.Equal(t, "old", string(kept))
+}
+
+// Away from the sources, both commands that build the client give the cause, and only remedies that apply to them.
+func TestPageCommand_NoSources(t *testing.T) {
+	t.Setenv("GOWORK", "off")
+	t.Chdir(t.TempDir())
+	const cause = "sources are not available from the current directory"
+	err := run(t.Context(), []string{"page", "site"})
+	require.ErrorContains(t, err, cause)
+	require.NotRegexp(t, "server page|-page ", err.Error())
+
+	err = run(t.Context(), []string{"-addr", "127.0.0.1:0"})
+	require.ErrorContains(t, err, cause)
+	require.ErrorContains(t, err, "-page none")
 }
 
 // command returns a command that runs the server. It uses the test binary, so that -race also covers subprocesses.

@@ -135,6 +135,15 @@ func serveMetrics(ctx context.Context, addr string, log *slog.Logger) error {
 	return nil
 }
 
+// clientAPI is the URL of the API, relative to the web client.
+const clientAPI = "api/"
+
+// hasClient reports whether dir contains a web client, of any version.
+func hasClient(dir string) bool {
+	_, err := os.Stat(filepath.Join(dir, "index.html"))
+	return err == nil
+}
+
 // site builds the web client if it is missing, which needs Go and the sources.
 func (o *options) site() (remove func(), err error) {
 	remove = func() {}
@@ -147,10 +156,10 @@ func (o *options) site() (remove func(), err error) {
 		}
 		remove = func() { os.RemoveAll(o.page) }
 	}
-	if _, err := os.Stat(filepath.Join(o.page, "index.html")); err == nil {
+	if hasClient(o.page) {
 		return remove, nil
 	}
-	if err := page.Build(o.page, "api/"); err != nil {
+	if err := page.Build(o.page, clientAPI); err != nil {
 		remove()
 		return nil, fmt.Errorf("build web client (or pass -page with a directory written by `server page`, or -page none): %w", err)
 	}
