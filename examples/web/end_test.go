@@ -3,13 +3,19 @@ package main
 import (
 	"encoding/base64"
 	"fmt"
+	"maps"
+	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
+	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/require"
 
+	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/core7"
 	"github.com/cardverse/rules/examples/match"
+	"github.com/cardverse/rules/president"
 )
 
 // checkEnd checks the end of a match whose analysis is delayed by probe.hold. No button may move when the analysis
@@ -141,20 +147,23 @@ func TestAnalysis_PresidentHints(t *testing.T) {
 	require.Empty(t, b.texts(".decision b"))
 }
 
+// openResult stores a finished match of CORE7 against a bot of the level, and goes from the home page to its final screen.
+func (b *browser) openResult(level string, record core7.Record) {
+	b.Helper()
+	b.importResults(fmt.Sprintf(`{"v": 1, "type": "cardverse results", "results": [{"id": %[1]q, "game": "core7",
+		"seats": ["person", %[1]q], "names": ["Ann", "Ben"], "changed": 1, "won": false, "record": %q}]}`, level, record.Notation()))
+	b.until(stored("results") + `.then((all) => all.some(({ id }) => id === "` + level + `"))`)
+	b.settle()
+	b.visit("match=" + level)
+}
+
 // A blunder is named, and the replay states when it assumes Easy.
 func TestAnalysis_Opponent(t *testing.T) {
 	t.Parallel()
 	record := sevenTies(core7.Red)
 	b := open(t, phone)
 	b.loaded()
-	openResult := func(level string, record core7.Record) {
-		b.importResults(fmt.Sprintf(`{"v": 1, "type": "cardverse results", "results": [{"id": %[1]q, "game": "core7",
-			"seats": ["person", %[1]q], "names": ["Ann", "Ben"], "changed": 1, "won": false, "record": %q}]}`, level, record.Notation()))
-		b.until(stored("results") + `.then((all) => all.some(({ id }) => id === "` + level + `"))`)
-		b.settle()
-		b.visit("match=" + level)
-	}
-	openResult("easy", record)
+	b.openResult("easy", record)
 	require.Contains(t, b.verdict(), "Your biggest mistake: 7")
 	b.screenshot("analysis-blunder")
 	b.click("#bar button")
@@ -163,7 +172,7 @@ func TestAnalysis_Opponent(t *testing.T) {
 	// With the gray kept until round 6, Ann still has a choice after more reds than Normal ever brings.
 	lateGray := sevenTies(core7.Gray)
 	lateGray.Actions[2], lateGray.Actions[12] = lateGray.Actions[12], lateGray.Actions[2]
-	openResult("normal", lateGray)
+	b.openResult("normal", lateGray)
 	b.click(reviewButton)
 	require.Contains(t, b.analyze(), "no longer fit that level")
 
@@ -176,4 +185,175 @@ func TestAnalysis_Opponent(t *testing.T) {
 		require.Contains(t, link.text(".analysis"), want)
 		link.shoot("analysis-link-" + language)
 	}
+}
+
+// onPhones runs a test in both languages, on a small and a large phone.
+func onPhones(t *testing.T, test func(b *browser, name string)) {
+	t.Parallel()
+	for _, language := range []string{"en", "th"} {
+		for _, size := range [][2]int64{{360, 640}, {390, 844}} {
+			name := fmt.Sprintf("%s-%dx%d", language, size[0], size[1])
+			t.Run(name, func(t *testing.T) {
+				t.Parallel()
+				l := phone
+				l.language, l.width, l.height = language, size[0], size[1]
+				b := open(t, l, listen)
+				b.loaded()
+				test(b, name)
+			})
+		}
+	}
+}
+
+// core7Match returns the record of a match in which the seats play their cards in the given order, written as in "RRGGBBX".
+// The loser of a round discards its next card.
+func core7Match(t *testing.T, rules core7.Rules, orders ...string) core7.Record {
+	colors := map[rune]core7.Color{'R': core7.Red, 'G': core7.Green, 'B': core7.Blue, 'X': core7.Gray}
+	record := core7.Record{Tags: core7.Tags{Players: []string{"Ann", "Ben"}, Finished: true}, Rules: rules}
+	state, err := core7.New(rules)
+	require.NoError(t, err)
+	var hands [core7.NumSeats][]core7.Color
+	for seat, order := range orders {
+		for _, letter := range order {
+			hands[seat] = append(hands[seat], colors[letter])
+		}
+	}
+	next := func(seat cards.Seat) core7.Action {
+		if state.Phase() == core7.Choosing {
+			return core7.Choose(seat, core7.HandOf(hands[seat]...))
+		}
+		color := hands[seat][0]
+		hands[seat] = hands[seat][1:]
+		if state.Phase() == core7.Discarding {
+			return core7.Discard(seat, color)
+		}
+		return core7.Lock(seat, color)
+	}
+	for state.Phase() != core7.Over {
+		action := next(state.Pending().First())
+		record.Actions = append(record.Actions, action)
+		state, err = state.Next(action)
+		require.NoError(t, err)
+	}
+	return record
+}
+
+// "Show me" opens the replay with the mistake and the better move on screen, and needs no second analysis.
+func TestAnalysis_ShowMe(t *testing.T) {
+	moves := regexp.MustCompile(`^.*?: (.*?)(?:\. A better move:| น่าจะเลือก) (.*?)\.?$`)
+	onPhones(t, func(b *browser, name string) {
+		const current = ".decision[aria-current]"
+		showMe := func(game string) {
+			b.verdict()
+			named := moves.FindStringSubmatch(b.text(".turning span"))
+			hints := ask[int](b, `probe.sent.hint`)
+			b.click(".turning button")
+			b.text(".dock")
+			b.settle()
+			require.Equal(b, []string{named[1]}, b.texts(current+" span"))
+			require.Contains(b, b.text(current+" small"), named[2])
+			require.Equal(b, hints, ask[int](b, `probe.sent.hint`))
+			b.visible(current)
+			edges := ask[[2]float64](b, `(({ left, right }) => [left, innerWidth - right])(document.querySelector("`+current+`").getBoundingClientRect())`)
+			require.GreaterOrEqual(b, min(edges[0], edges[1]), 0.0, "the decision is cut off at the side")
+			b.screenshot("show-me-" + game + "-" + name) // before resizing scrolls the list
+			b.resize(160)
+			require.LessOrEqual(b, ask[int](b, `document.querySelector("`+current+`").offsetWidth`), 160, "the decision does not wrap")
+			b.fits("show-me-" + game)
+		}
+		b.openResult("easy", sevenTies(core7.Red))
+		showMe("core7")
+
+		// Another seat has its own decisions.
+		ask[any](b, `{ const seat = document.querySelector(".controls select"); seat.value = 1; seat.dispatchEvent(new Event("change")); }`)
+		b.settle()
+		require.Empty(b, b.texts(".decision"))
+
+		// The record's random moves include a mistake, in a list that is wider than the screen.
+		b.click("#bar button")
+		b.sit(findUnder(b.T, president.Default(4), func(s president.State) bool { return s.Turn() == 0 && s.Hand(0).Len() <= 3 }))
+		b.finish()
+		showMe("president")
+	})
+}
+
+// Only a move that costs nothing is called the best.
+func TestAnalysis_Labels(t *testing.T) {
+	labels := map[string][3]string{"en": {"best", "almost best", "better: "}, "th": {"ดีที่สุด", "เกือบดีที่สุด", "ดีกว่า: "}}
+	onPhones(t, func(b *browser, name string) {
+		record := core7Match(b.T, core7.Rules{}, "RGBRGXB", "RGBRGXB")
+		b.openResult("easy", record)
+		b.verdict()
+		b.click(reviewButton)
+		ask[any](b, `void (crossed.length = 0)`)
+		b.analyze()
+		// Each hint as the value of each color. The first decision, which is the hand, is left out.
+		hints := ask[[]map[string]float64](b, `crossed.filter(({ answer }) => answer?.type === "hint" && answer.choices.length > 1).slice(1)
+			.map(({ answer }) => Object.fromEntries(answer.choices.map(({ action, worth }) => [action.color, worth])))`)
+		shown, want := b.texts(".decision small")[1:], labels[b.look.language]
+		require.Len(b, shown, len(hints))
+		for i, played := range []string{"red", "green", "blue", "red", "green", "gray"} {
+			switch cost := slices.Max(slices.Collect(maps.Values(hints[i]))) - hints[i][played]; {
+			case cost == 0:
+				require.Equal(b, want[0], shown[i])
+			case cost <= 0.05:
+				require.Equal(b, want[1], shown[i], "a cost of %v", cost)
+			default:
+				require.True(b, strings.HasPrefix(shown[i], want[2]), "%q at a cost of %v", shown[i], cost)
+			}
+		}
+		require.Subset(b, shown, want[:2], "the match must cover both labels")
+		b.click(fmt.Sprintf(".decisions li:nth-child(%d) button", slices.Index(shown, want[1])+2))
+		b.settle()
+		b.screenshot("labels-" + name)
+		b.fits("labels")
+	})
+}
+
+// The text between the last two cards states what decided the match, unless winning that round did.
+func TestLastRound(t *testing.T) {
+	endings := []struct {
+		name       string
+		fewerGrays bool
+		ann, ben   string
+		en, th     string
+	}{
+		{"final-gray", false, "RGBRGBX", "RGBRGBR", "tie|Ben wins the match by Final Gray", "เสมอ|Ben ชนะเกมด้วยกฎ Final Gray"},
+		{"three-wins", false, "RRRRRRR", "GGGGGGG", "Ann wins|red beats green", "Ann ชนะ|สีแดงชนะสีเขียว"},
+		{"final-round", false, "RRRRRRR", "RRRRRRG", "Ann wins|red beats green", "Ann ชนะ|สีแดงชนะสีเขียว"},
+		{"cards-left-tie", false, "RRRRRRR", "GRRRRRR", "tie|Ann wins the match by having cards left", "เสมอ|Ann ชนะเกมเพราะยังมีการ์ดเหลือ"},
+		{"cards-left-won", false, "RRRRRRR", "RRRRRGR", "Ann wins the round|Ann wins the match by having cards left", "Ann ชนะรอบนี้|Ann ชนะเกมเพราะยังมีการ์ดเหลือ"},
+		{"cards-left-lost", false, "RRRRRRR", "GGGGRRB", "Ben wins the round|Ann wins the match by having cards left", "Ben ชนะรอบนี้|Ann ชนะเกมเพราะยังมีการ์ดเหลือ"},
+		{"earlier-round", true, "RRRRRRR", "GRBRRRR", "tie|Ben wins the match by winning round 2", "เสมอ|Ben ชนะเกมเพราะชนะรอบที่ 2"},
+		{"fewer-grays", true, "XRRRRRR", "RRRRRRR", "tie|Ben wins the match with fewer grays", "เสมอ|Ben ชนะเกมเพราะเลือกสีเทาน้อยกว่า"},
+		{"draw", false, "XRRRRRR", "RRRRRRR", "tie|Seven ties: the match is a draw", "เสมอ|เสมอทุกรอบ เกมจึงเสมอ"},
+	}
+	onPhones(t, func(b *browser, name string) {
+		versus := func() string {
+			b.text(".versus")
+			b.settle()
+			return ask[string](b, `[...document.querySelector(".versus").childNodes].map((node) => node.textContent).join("|")`)
+		}
+		for i, ending := range endings {
+			if i > 0 && b.look.width == phone.width { // the small phone covers the other endings
+				break
+			}
+			want := map[string]string{"en": ending.en, "th": ending.th}[b.look.language]
+			record := core7Match(b.T, core7.Rules{FewerGrays: ending.fewerGrays}, ending.ann, ending.ben)
+			if i == 0 { // the final screen draws the same table
+				b.openResult("easy", record)
+				require.Equal(b, want, versus())
+				b.shoot("last-round-end-" + name)
+			}
+			data, err := record.MarshalBinary()
+			require.NoError(b, err)
+			b.visit("record=2." + base64.RawURLEncoding.EncodeToString(data))
+			b.text(".dock")
+			b.key(kb.End)
+			require.Equal(b, want, versus(), ending.name)
+			b.shoot("last-round-" + ending.name + "-" + name)
+			b.key(kb.ArrowLeft)
+			require.NotRegexp(b, "match|เกม", versus(), ending.name)
+		}
+	})
 }

@@ -56,6 +56,36 @@ function spot(s: Sight<View>, n: number, color: Color | undefined, locked: boole
     h("span", { class: "by", "aria-hidden": "true" }, s.names[n]));
 }
 
+/** Returns what decided the match, or undefined if it is not over or if winning the last round decided it (C10, C13). */
+function decider({ view, words, names }: Sight<View>): string | undefined {
+  if (view.phase !== "over") return undefined;
+  const { result } = view;
+  if (result.by === "C16") return words.allTied;
+  const winner = names[result.winner]!;
+  switch (result.by) {
+    case "C11":
+      return words.wonMatch(winner, words.decidedBy.cardsLeft);
+    case "C14":
+      return words.wonMatch(winner, words.decidedBy.finalGray);
+    case "C15": {
+      const latest = view.rounds.findLastIndex((round) => round.winner !== undefined);
+      return words.wonMatch(winner, latest < 0 ? words.decidedBy.fewerGrays : words.decidedBy.round(latest + 1));
+    }
+    default:
+      return undefined;
+  }
+}
+
+/** Draws the text between the two cards of a round: its result and the reason, or what decided the match instead. */
+function versus(s: Sight<View>, { winner, played }: View["rounds"][number]): Child {
+  const { words, names } = s;
+  const decided = decider(s);
+  if (winner === undefined) return [words.tie, decided && h("small", null, decided)];
+  // By C11, the winner of the last round can lose the match.
+  if (decided) return [words.wonRound(names[winner]!), h("small", null, decided)];
+  return [words.won(names[winner]!), h("small", null, words.beats(words.colors[played[winner]], words.colors[played[winner === 0 ? 1 : 0]]))];
+}
+
 export const core7Board: Board<View> = {
   seats(s) {
     const me = Math.max(s.view.seat, 0);
@@ -79,8 +109,7 @@ export const core7Board: Board<View> = {
       view.phase !== "choosing" && h("div", { class: "played" },
         h("div", { key: `round ${view.rounds.length} ${open ? "open" : ""}`, class: `duel${open ? " open" : ""}` },
           spot(s, 1 - me, open?.played[1 - me], view.locked[1 - me]!, winner === 1 - me),
-          h("p", { class: "versus" }, open && (winner === undefined ? words.tie
-            : [words.won(names[winner]!), h("small", null, words.beats(words.colors[open.played[winner]], words.colors[open.played[winner === 0 ? 1 : 0]]))])),
+          h("p", { class: "versus" }, open && versus(s, open)),
           spot(s, me, open?.played[me] ?? ("lock" in view ? view.lock : undefined), view.locked[me]!, winner === me)),
         view.rounds.length > 0 && h("table", { class: "rounds" },
           h("caption", { class: "hidden" }, words.pile),

@@ -12,8 +12,8 @@ import type { Words } from "./words.js";
 export interface Leaving {
   /** Starts another match by the same rules. */
   again?(rules: View["rules"]): void;
-  /** Shows the record of the match, from one of its actions on. */
-  replay?(at?: number): void;
+  /** Shows the record of the match: from its start, or at a mistake. */
+  replay?(mistake?: Mistake): void;
   /** Offers the match to others. */
   share?(): void;
   /** The choice of the player that cost most, where somebody looks for it. */
@@ -24,19 +24,28 @@ export interface Leaving {
   more?(rules: View["rules"]): Child;
 }
 
+/** The player's costliest decision. */
+export interface Mistake extends Decision {
+  /** All of the player's decisions, so that the replay need not evaluate them again. */
+  readonly decisions: readonly Decision[];
+}
+
 /** The choice that cost most; "none" if none cost much. */
-export type Turn = Decision | "none" | "sought";
+export type Turn = Mistake | "none" | "sought";
 
 /** Looks for the choice of a seat that cost most. It takes a moment for each, and stops when the signal says so. */
 export async function findTurn(match: Match, seats: readonly Player[], seat: number, signal: AbortSignal): Promise<Turn> {
   const { actions } = (await match.record()).record;
+  const decisions: Decision[] = [];
   let worst: Decision | undefined;
   for (const at of decisionsOf(actions, seat)) {
     const decision = await assess(match, seats, actions, at, signal);
     if (signal.aborted) return "sought";
-    if (decision && decision.cost > (worst?.cost ?? 0.3)) worst = decision;
+    if (!decision) continue;
+    decisions.push(decision);
+    if (decision.cost > (worst?.cost ?? 0.3)) worst = decision;
   }
-  return worst ?? "none";
+  return worst ? { ...worst, decisions } : "none";
 }
 
 /** The seats that have won, several if they are equal; none if the match is a draw. */
@@ -89,5 +98,5 @@ function drawTurn({ words, view }: Sight, { replay }: Leaving, turn: Turn): Chil
     turn === "sought" ? words.turnSought
     : turn === "none" ? words.turnNone
     : [h("span", null, words.turnFound(say(turn.action), say(turn.better ?? turn.action))), " ",
-        replay && h("button", { type: "button", onclick: () => replay(turn.at) }, words.seeTurn)]);
+        replay && h("button", { type: "button", onclick: () => replay(turn) }, words.seeTurn)]);
 }

@@ -5,7 +5,7 @@ import { blank } from "./blank.js";
 import { keepSolved, solved } from "./daily.js";
 import { dialog, openRules, openSettings } from "./dialogs.js";
 import { download, h, show } from "./dom.js";
-import { type Turn, findTurn } from "./end.js";
+import { type Mistake, type Turn, findTurn } from "./end.js";
 import { type PageEngine, startEngine } from "./engine.js";
 import { fileOf } from "./files.js";
 import { type Opening, drawHome, opening } from "./home.js";
@@ -272,7 +272,7 @@ function sit(kept: Pick<Kept, "id" | "game" | "seats" | "names">, match: Promise
           start({ game, seats: seats.map((player) => (player === "person" ? player : next)), rules });
         } }, words.results.next(words.levels[next]));
       },
-      replay: async (at) => watch((await (await source.match).record()).text, seats, at, true),
+      replay: async (mistake) => watch((await (await source.match).record()).text, seats, mistake, true),
       share: async () => shareMatch(await source.match),
       turn: () => turn,
     });
@@ -348,15 +348,15 @@ function playOut(record: string, names: readonly string[], rival: number): void 
 }
 
 /** Opens a replay, with the players of its seats if they are known. If own is set, the user played seat 0. */
-async function watch(record: border.Written["record"] | string, seats: readonly Player[] = [], at?: number, own = false): Promise<void> {
+async function watch(record: border.Written["record"] | string, seats: readonly Player[] = [], mistake?: Mistake, own = false): Promise<void> {
   const from = page;
   const match = await engine.replay(record);
   const written = await match.record();
   if (page !== from) return match.close(); // the player has moved on
   if (!part && !location.hash) visit(""); // a link to the record stays
   enter(() => {
-    const replay = new Replay(page, engine, match, written, () => words, shareMatch, seats, own, at);
-    void replay.see(0);
+    const replay = new Replay(page, engine, match, written, () => words, shareMatch, seats, own, mistake?.at);
+    void replay.see(0, mistake?.decisions);
     return replay;
   });
 }

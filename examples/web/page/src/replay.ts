@@ -83,11 +83,11 @@ export class Replay {
     fly(this.page);
   }
 
-  /** Looks through the eyes of a seat. */
-  async see(seat: number): Promise<void> {
+  /** Looks through the eyes of a seat, and lists its decisions if they are already evaluated. */
+  async see(seat: number, decisions: readonly Decision[] = []): Promise<void> {
     this.seat = seat;
     this.stopAnalysis();
-    this.decisions = [];
+    this.decisions = [...decisions];
     await this.listen();
     await this.go(this.at);
   }
@@ -243,7 +243,7 @@ export class Replay {
           cost > 0.1 && svg("svg", { class: "bar", viewBox: "0 0 100 8", preserveAspectRatio: "none", "aria-hidden": "true" }, svg("rect", { width: (100 * cost) / most, height: 8 })),
           h("span", null, board.label(words, action)), " ",
           better && h("b", null, `−${cost.toFixed(2)}`), " ",
-          h("small", null, better ? words.better(board.label(words, better)) : words.same)))));
+          h("small", null, better ? words.better(board.label(words, better)) : cost > 0 ? words.almostBest : words.same)))));
   }
 
   /** Goes to a decision, and to the table if that is out of sight. */

@@ -16,7 +16,7 @@ export const english = {
     unknownLevel: "The opponent's level is unknown, so each move's cost assumes a Beginner. A loss counts as −1 and a win as 1.",
     contradicted: "Once the opponent's moves no longer fit that level, the analysis assumes a Beginner.",
   },
-  better: (action: string) => `better: ${action}`, same: "best", mean: (n: string) => `Average loss per move: ${n}`,
+  better: (action: string) => `better: ${action}`, same: "best", almostBest: "almost best", mean: (n: string) => `Average loss per move: ${n}`,
 };
 
 export const thai: typeof english = {
@@ -33,5 +33,5 @@ export const thai: typeof english = {
     unknownLevel: "ไม่ทราบระดับของคู่แข่ง จึงประเมินแต่ละจังหวะโดยสมมติว่าเป็นมือใหม่ แพ้นับ −1 ชนะนับ 1",
     contradicted: "ตั้งแต่จังหวะที่คู่แข่งเล่นไม่ตรงกับระดับนั้น จะสมมติว่าเป็นมือใหม่",
   },
-  better: (action) => `ดีกว่า: ${action}`, same: "ดีที่สุด", mean: (n) => `เสียเฉลี่ย ${n}`,
+  better: (action) => `ดีกว่า: ${action}`, same: "ดีที่สุด", almostBest: "เกือบดีที่สุด", mean: (n) => `เสียเฉลี่ย ${n}`,
 };

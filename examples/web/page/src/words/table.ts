@@ -38,6 +38,10 @@ export const english = {
   colors: { red: "red", green: "green", blue: "blue", gray: "gray" } as Record<core7.Color, string>,
   beats: (a: string, b: string) => `${a} beats ${b}`, ties: "Gray ties the round.",
   pile: "Rounds so far", tie: "tie", won: (name: string): string => (name === "You" ? "You win" : `${name} wins`), discarded: (color: string) => `discarded: ${color}`, roundShort: "Round",
+  wonRound: (name: string): string => (name === "You" ? "You win the round" : `${name} wins the round`),
+  wonMatch: (name: string, reason: string): string => `${name === "You" ? "You win" : `${name} wins`} the match ${reason}`,
+  decidedBy: { cardsLeft: "by having cards left", finalGray: "by Final Gray", round: (n: number): string => `by winning round ${n}`, fewerGrays: "with fewer grays" },
+  allTied: "Seven ties: the match is a draw",
 };
 
 export const thai: typeof english = {
@@ -68,4 +72,8 @@ export const thai: typeof english = {
   colors: { red: "สีแดง", green: "สีเขียว", blue: "สีฟ้า", gray: "สีเทา" },
   beats: (a, b) => `${a}ชนะ${b}`, ties: "ลงสีเทารอบนั้นเสมอ",
   pile: "รอบที่ผ่านมา", tie: "เสมอ", won: (name) => `${name} ชนะ`, discarded: (color) => `ทิ้ง: ${color}`, roundShort: "รอบ",
+  wonRound: (name: string): string => `${name} ชนะรอบนี้`,
+  wonMatch: (name: string, reason: string): string => `${name} ชนะเกม${reason}`,
+  decidedBy: { cardsLeft: "เพราะยังมีการ์ดเหลือ", finalGray: "ด้วยกฎ Final Gray", round: (n: number): string => `เพราะชนะรอบที่ ${n}`, fewerGrays: "เพราะเลือกสีเทาน้อยกว่า" },
+  allTied: "เสมอทุกรอบ เกมจึงเสมอ",
 };
