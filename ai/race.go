@@ -97,7 +97,8 @@ func (r *Race) eliminate() bool {
 	remaining := 0
 	for i := range r.candidates {
 		if c := &r.candidates[i]; !c.eliminated && i != best {
-			if c.eliminated = dominates(r.candidates[best].points, c.points); !c.eliminated {
+			c.eliminated = dominates(r.candidates[best].points, c.points)
+			if !c.eliminated {
 				remaining++
 			}
 		}

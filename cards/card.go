@@ -87,9 +87,10 @@ func cutCard(text string, at int) (c Card, end int, p *ParseError) {
 		return 0, 0, &ParseError{Offset: at, Code: CodeEnd, Msg: "a card is expected"}
 	}
 	r, size := cutRank(text[at:])
-	if at += size; size == 0 {
+	if size == 0 {
 		return 0, 0, &ParseError{Offset: at, Code: CodeUnknown, Msg: "not a rank: 3 to 10, J, Q, K, A or 2 is expected"}
 	}
+	at += size
 	if at == len(text) {
 		return 0, 0, &ParseError{Offset: at, Code: CodeEnd, Msg: "the suit of a card is expected"}
 	}

@@ -19,7 +19,8 @@ type Comments []Comment
 func (c Comments) Validate(actions int) error {
 	next, size := 0, 0
 	for _, comment := range c {
-		switch size += len(comment.Text); {
+		size += len(comment.Text)
+		switch {
 		case size > MaxTextBytes:
 			return tooLarge("comments")
 		case comment.Action < 0 || comment.Action >= actions:

@@ -11,7 +11,8 @@ func (s *Ranks) UnmarshalYAML(decode func(any) error) error {
 		if err := decode(&list); err != nil {
 			return err
 		}
-		if text = strings.Join(list, ","); len(list) == 0 {
+		text = strings.Join(list, ",")
+		if len(list) == 0 {
 			text = "-"
 		}
 	}

@@ -40,7 +40,8 @@ func readCard(value []byte) (Card, error) {
 func unmarshal[T any](v *T, data []byte, read func(value []byte) (T, error)) error {
 	s := jsontext.Scanner{Data: data, At: jsontext.Mark(data)}
 	start, end := s.Whole()
-	if s.Space(); s.Bad || s.At < len(data) {
+	s.Space()
+	if s.Bad || s.At < len(data) {
 		at, code, msg := s.Fault()
 		if code == "" {
 			at, code, msg = s.At, string(CodeTrailing), "data after the end of the document"

@@ -83,7 +83,8 @@ func parseRanks(text string) (s Ranks, p *ParseError) {
 			return 0, &ParseError{Offset: at, Code: CodeTwice, Msg: "duplicate rank"}
 		}
 		s |= RanksOf(r)
-		if at = plain.Skip(text, at+size); at == len(text) {
+		at = plain.Skip(text, at+size)
+		if at == len(text) {
 			return s, nil
 		}
 		if text[at] == ',' {

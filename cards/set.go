@@ -42,7 +42,8 @@ func (s Set) Without(c Card) Set { return s &^ (1 << c & Deck) }
 
 // Lowest returns the lowest card of the set, 0 if the set is empty.
 func (s Set) Lowest() Card {
-	if s &= Deck; s == 0 {
+	s &= Deck
+	if s == 0 {
 		return 0
 	}
 	return Card(bits.TrailingZeros64(uint64(s)))
@@ -50,7 +51,8 @@ func (s Set) Lowest() Card {
 
 // Highest returns the highest card of the set, with ties broken by suit (P23), or 0 if the set is empty.
 func (s Set) Highest() Card {
-	if s &= Deck; s == 0 {
+	s &= Deck
+	if s == 0 {
 		return 0
 	}
 	return Card(63 - bits.LeadingZeros64(uint64(s)))
@@ -83,7 +85,8 @@ func (s Set) String() string {
 
 // Append appends the cards to dst in ascending order, separated by sep, or "-" for the empty set.
 func (s Set) Append(dst []byte, sep string) []byte {
-	if s &= Deck; s == 0 {
+	s &= Deck
+	if s == 0 {
 		return append(dst, '-')
 	}
 	// The loop appends single bytes: in WebAssembly, a call or a string copy costs more than writing a card.
@@ -93,7 +96,8 @@ func (s Set) Append(dst []byte, sep string) []byte {
 			dst = append(dst, '1')
 		}
 		dst = append(dst, rankLastByte[c>>2&15], suitText[c&3])
-		if s &= s - 1; s == 0 {
+		s &= s - 1
+		if s == 0 {
 			return dst
 		}
 		for i := range len(sep) {
@@ -163,7 +167,8 @@ func parseSet(text, sep string, sorted bool) (Set, *ParseError) {
 	var set Set
 	for {
 		if sep == "" && !sorted {
-			if set, at = addAdjacent(set, text, at); at == len(text) && set != 0 {
+			set, at = addAdjacent(set, text, at)
+			if at == len(text) && set != 0 {
 				return set, nil
 			}
 		}
@@ -177,7 +182,8 @@ func parseSet(text, sep string, sorted bool) (Set, *ParseError) {
 			return 0, &ParseError{Offset: at, Code: CodeOrder, Msg: "cards must be in ascending order"}
 		}
 		set = set.With(c)
-		if at = plain.Skip(text, end); at == len(text) {
+		at = plain.Skip(text, end)
+		if at == len(text) {
 			return set, nil
 		}
 		if strings.HasPrefix(text[at:], sep) {

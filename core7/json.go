@@ -111,7 +111,8 @@ func (a *Action) UnmarshalJSON(data []byte) error {
 
 func readAction(o *wire.Object) (Action, error) {
 	a := Action{seat: cards.Seat(o.Int("seat", 0, int(cards.MaxSeat)))}
-	switch a.kind = wire.Name(o, "type", KindChoose, KindDiscard); a.kind {
+	a.kind = wire.Name(o, "type", KindChoose, KindDiscard)
+	switch a.kind {
 	case KindChoose:
 		a.hand = readHand(o, "hand")
 		o.Without("color")
@@ -293,7 +294,8 @@ func (e *IllegalError) UnmarshalJSON(data []byte) error {
 }
 
 func readIllegalError(o *wire.Object) (IllegalError, error) {
-	if o.Version(jsonVersion); o.String("type") != "refused" {
+	o.Version(jsonVersion)
+	if o.String("type") != "refused" {
 		o.Fail("type", cards.CodeUnknown, "expected the type refused")
 	}
 	e := IllegalError{Pending: o.Seats("pending", bothSeats)}
@@ -416,7 +418,8 @@ func readTranscript(o *wire.Object) (Transcript, error) {
 		o.Fail("rules", cards.CodeState, "the rules differ from the view's rules")
 	}
 	if o.Has("start") {
-		if t.Start = wire.Member(o, "start", readView); t.Start.seat != t.View.seat || t.Start.Rules() != t.Rules {
+		t.Start = wire.Member(o, "start", readView)
+		if t.Start.seat != t.View.seat || t.Start.Rules() != t.Rules {
 			o.Fail("start", cards.CodeState, "the start view has a different seat or different rules")
 		}
 	}

@@ -56,7 +56,8 @@ func readView(o *wire.Object) (View, error) {
 		o.Fail("game", cards.CodeVersion, "wrong game: expected "+gameName)
 	}
 	v := View{seat: cards.Seat(o.Int("seat", int(cards.Spectator), NumSeats-1))}
-	if v.phase = wire.Name(o, "phase", 0, Over); v.phase == 0 { // the view of the zero State
+	v.phase = wire.Name(o, "phase", 0, Over)
+	if v.phase == 0 { // the view of the zero State
 		o.Agree(wire.Marshal(v, View.write), "lock", "result")
 		return v, o.Err()
 	}
@@ -78,7 +79,8 @@ func readView(o *wire.Object) (View, error) {
 			o.FailAt(item, cards.CodeRange, "a match has at most seven rounds")
 		}
 		r, err := readRound(item.Object())
-		if o.Join(err); o.Err() == nil {
+		o.Join(err)
+		if o.Err() == nil {
 			v.pile = v.pile.with(r.Played[0], r.Played[1]).withDiscard(r.Discarded)
 		}
 	}
@@ -138,7 +140,8 @@ func readObservation(doc *wire.Object) (Observation, error) {
 	switch o.Kind {
 	case Chosen:
 		if doc.Has("hand") {
-			if o.Hand = readHand(doc, "hand"); o.Hand.Len() != HandSize {
+			o.Hand = readHand(doc, "hand")
+			if o.Hand.Len() != HandSize {
 				doc.Fail("hand", cards.CodeRange, ErrHandSize.message())
 			}
 		}

@@ -85,7 +85,8 @@ func (r Record) Replay() iter.Seq2[Step, error] {
 				yield(Step{i, state, a, nil}, &ReplayError{i, err})
 				return
 			}
-			if state = next; !yield(Step{i, state, a, events}, nil) {
+			state = next
+			if !yield(Step{i, state, a, events}, nil) {
 				return
 			}
 		}
@@ -155,7 +156,8 @@ func (r Record) For(seat cards.Seat) (Transcript, error) {
 	state, applied, err := game.Replay(start, r.Actions, r.Tags.Termination, func(e Event) {
 		t.Observations = append(t.Observations, e.For(seat))
 	})
-	if t.View = state.View(seat); applied < len(r.Actions) {
+	t.View = state.View(seat)
+	if applied < len(r.Actions) {
 		err = t.View.Check(r.Actions[applied])
 	}
 	if err != nil {

@@ -87,7 +87,8 @@ func rebuild(r packedRules, h holding, p pile) (s State, at int, reason Reason) 
 		}
 		chosen := Hand{h.hand(seat).n + spent[seat].n}
 		if chosen != (Hand{}) {
-			if s, reason = s.step(Choose(seat, chosen)); reason != 0 {
+			s, reason = s.step(Choose(seat, chosen))
+			if reason != 0 {
 				return s, -1, reason
 			}
 		}
@@ -100,14 +101,16 @@ func rebuild(r packedRules, h holding, p pile) (s State, at int, reason Reason) 
 		s.holding = s.holding.withLock(0, played[0]).withLock(1, played[1])
 		s = s.reveal()
 		if discarded != 0 { // step rejects a discard after a tie
-			if s, reason = s.step(Discard(max(r.loser(played), 0), discarded)); reason != 0 {
+			s, reason = s.step(Discard(max(r.loser(played), 0), discarded))
+			if reason != 0 {
 				return s, i, reason
 			}
 		}
 	}
 	for seat := range cards.Seat(NumSeats) {
 		if lock := h.lock(seat); lock != 0 {
-			if s, reason = s.step(Lock(seat, lock)); reason != 0 {
+			s, reason = s.step(Lock(seat, lock))
+			if reason != 0 {
 				return s, rounds, reason
 			}
 		}

@@ -39,7 +39,8 @@ func (v View) simulate(observations []Observation) (View, []Event) {
 		holds[o.Seat] = o.Cards
 		s, a := v.determinize(holds, v.Partner()), Play(o.Seat, o.Cards)
 		if o.Kind == Returned {
-			if a.kind = KindReturn; o.Cards == 0 { // P26: hidden from the viewer
+			a.kind = KindReturn
+			if o.Cards == 0 { // P26: hidden from the viewer
 				a.cards = lowest(s.Hand(o.Seat), o.Count)
 			}
 		}
@@ -93,7 +94,8 @@ func (v View) determinize(holds [MaxPlayers]cards.Set, weakest cards.Seat) State
 	}
 	for seat := range cards.Seat(v.players) {
 		known := v.Known(seat)
-		if holds[seat] |= known; holds[seat]&^known&^free != 0 || holds[seat].Len() > v.Count(seat) {
+		holds[seat] |= known
+		if holds[seat]&^known&^free != 0 || holds[seat].Len() > v.Count(seat) {
 			return State{}
 		}
 		free &^= holds[seat]

@@ -95,7 +95,8 @@ func (s *State) play(seat cards.Seat, set cards.Set, goesOut bool) (effects acti
 	previousTop, wasReversed := s.top, s.reversed
 	s.table.played |= set
 	s.top, s.owner = set, seat
-	if effects.revolution = s.reverses(set); effects.revolution {
+	effects.revolution = s.reverses(set)
+	if effects.revolution {
 		s.reversed = !s.reversed
 	}
 	s.beats = s.higher()

@@ -161,7 +161,8 @@ func (a *Action) UnmarshalJSON(data []byte) error {
 
 func readAction(o *wire.Object) (Action, error) {
 	a := Action{seat: cards.Seat(o.Int("seat", 0, int(cards.MaxSeat)))}
-	switch a.kind = wire.Name(o, "type", KindDeal, KindReturn); a.kind {
+	a.kind = wire.Name(o, "type", KindDeal, KindReturn)
+	switch a.kind {
 	case KindPass:
 		o.Without("cards")
 	default:
@@ -212,7 +213,8 @@ func readPlaces(o *wire.Object, name string, players int) (p Places) {
 		if seat == freePlace {
 			continue
 		}
-		if taken++; p.Of(cards.Seat(seat)) == 0 {
+		taken++
+		if p.Of(cards.Seat(seat)) == 0 {
 			p = p.with(cards.Seat(seat), i+1)
 		}
 	}
@@ -235,7 +237,8 @@ func (r *Result) UnmarshalJSON(data []byte) error {
 func readResult(o *wire.Object) (Result, error) {
 	points := o.Ints("points", MaxPlayers, 0, MaxPlayers*MaxRounds)
 	r := Result{By: wire.Name(o, "by", P21, P21), Players: len(points), Places: readPlaces(o, "places", len(points))}
-	if copy(r.Points[:], points); !r.reachable() {
+	copy(r.Points[:], points)
+	if !r.reachable() {
 		o.Fail("points", cards.CodeState, "impossible match result")
 	}
 	o.Agree(wire.Marshal(r, Result.write))
@@ -278,7 +281,8 @@ func (e *IllegalError) UnmarshalJSON(data []byte) error {
 }
 
 func readIllegalError(o *wire.Object) (IllegalError, error) {
-	if o.Version(jsonVersion); o.String("type") != "refused" {
+	o.Version(jsonVersion)
+	if o.String("type") != "refused" {
 		o.Fail("type", cards.CodeUnknown, "expected the type refused")
 	}
 	e := IllegalError{Pending: o.Seats("pending", cards.Seats(1<<MaxPlayers-1).With(cards.Chance))}
@@ -404,7 +408,8 @@ func readTranscript(o *wire.Object) (Transcript, error) {
 		o.Fail("rules", cards.CodeState, "the rules differ from the view's rules")
 	}
 	if o.Has("start") {
-		if t.Start = wire.Member(o, "start", readView); t.Start.seat != t.View.seat || t.Start.Rules() != t.Rules {
+		t.Start = wire.Member(o, "start", readView)
+		if t.Start.seat != t.View.seat || t.Start.Rules() != t.Rules {
 			o.Fail("start", cards.CodeState, "the start view has a different seat or different rules")
 		}
 	}

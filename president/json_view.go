@@ -224,16 +224,19 @@ func readObservation(doc *wire.Object) (Observation, error) {
 	case Dealt:
 		o.readCards(doc, deckSize/MaxPlayers, deckSize/MinPlayers+1) // P3
 	case Gave, Returned:
-		if o.readCards(doc, 1, 2); o.Seat == o.To { // P22
+		o.readCards(doc, 1, 2)
+		if o.Seat == o.To { // P22
 			doc.Fail("to", cards.CodeState, "a seat cannot give cards to itself")
 		}
 	case Played:
-		if o.readCards(doc, 1, 4); o.Cards == 0 || o.Cards&^laneOf(o.Cards) != 0 { // P7
+		o.readCards(doc, 1, 4)
+		if o.Cards == 0 || o.Cards&^laneOf(o.Cards) != 0 { // P7
 			doc.Fail("cards", cards.CodeState, ErrMixed.message())
 		}
 	case TrickEnded:
 		if doc.Has("cards") { // H4
-			if o.readCards(doc, 1, 4); o.Cards == 0 || o.Cards&^laneOf(o.Cards) != 0 { // P7
+			o.readCards(doc, 1, 4)
+			if o.Cards == 0 || o.Cards&^laneOf(o.Cards) != 0 { // P7
 				doc.Fail("cards", cards.CodeState, ErrMixed.message())
 			}
 		}
@@ -261,7 +264,8 @@ func (o *Observation) readCards(doc *wire.Object, minCount, maxCount int) {
 	if !doc.Has("cards") {
 		return
 	}
-	if o.Cards = doc.Cards("cards"); o.Cards.Len() != o.Count {
+	o.Cards = doc.Cards("cards")
+	if o.Cards.Len() != o.Count {
 		doc.Fail("cards", cards.CodeRange, "the number of cards does not match the count")
 	}
 }

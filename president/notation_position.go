@@ -252,7 +252,8 @@ func parsePerSeat(s *State, text string, parse func(seat cards.Seat, word string
 			return parseError(len(text), cards.CodeEnd, "expected one value for each seat")
 		}
 		word, end := rest, strings.IndexByte(rest, '/') // faster than cut on a hand
-		if more = end >= 0; more {
+		more = end >= 0
+		if more {
 			word, rest = rest[:end], rest[end+1:]
 		} else {
 			rest = ""
@@ -366,7 +367,8 @@ func parsePassed(s *State, text string) (err error) {
 		if err != nil {
 			return notation.ShiftOffset(err, at+1)
 		}
-		if s.skipped = bit(seat); at == 0 {
+		s.skipped = bit(seat)
+		if at == 0 {
 			return nil
 		}
 		text = text[:at]

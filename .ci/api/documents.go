@@ -92,7 +92,8 @@ type schema struct {
 }
 
 func (s *schema) UnmarshalJSON(data []byte) error {
-	if s.never = string(data) == "false"; s.never {
+	s.never = string(data) == "false"
+	if s.never {
 		return nil
 	}
 	type members schema
@@ -154,7 +155,8 @@ func (d *description) schema(in, name string, s *schema, sent bool) {
 	if s.Properties == nil {
 		return
 	}
-	if sent = sent && s.Others != nil && s.Others.never; sent { // otherwise it is an output that clients send back
+	sent = sent && s.Others != nil && s.Others.never
+	if sent { // otherwise it is an output that clients send back
 		d.add(name, "needs %s", braces(s.Required))
 	}
 	for member, m := range s.Properties {

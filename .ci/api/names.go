@@ -173,10 +173,12 @@ func (l *lines) methods(name string, i *types.Interface, free *types.TypeParamLi
 	var needs []string
 	open := true
 	for f := range i.Methods() {
-		if open = open && f.Exported(); f.Exported() {
-			needs = append(needs, f.Name())
-			l.add(name+"."+f.Name(), "method%s", strings.TrimPrefix(signature(f.Signature(), free), "func"))
+		if !f.Exported() {
+			open = false
+			continue
 		}
+		needs = append(needs, f.Name())
+		l.add(name+"."+f.Name(), "method%s", strings.TrimPrefix(signature(f.Signature(), free), "func"))
 	}
 	if i.IsComparable() {
 		needs = append(needs, "==")

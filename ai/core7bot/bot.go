@@ -65,7 +65,8 @@ func (b Bot) Choose(_ context.Context, view core7.View, _ []core7.Observation) (
 	}
 	k := int64(cards.Pick(b.pick, int(total)))
 	for _, share := range list {
-		if k -= share.Weight; k < 0 {
+		k -= share.Weight
+		if k < 0 {
 			return share.Action, nil
 		}
 	}

@@ -172,13 +172,15 @@ func call(function reflect.Value, args []reflect.Value) (recovered any) {
 			case out.Kind() != reflect.Func || out.IsNil():
 			case kind.CanSeq():
 				for range out.Seq() {
-					if n++; n == limit {
+					n++
+					if n == limit {
 						break
 					}
 				}
 			case kind.CanSeq2():
 				for range out.Seq2() {
-					if n++; n == limit {
+					n++
+					if n == limit {
 						break
 					}
 				}

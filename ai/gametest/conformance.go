@@ -206,16 +206,19 @@ func (c *Conformance[S, V, A, E, O]) compute(t T, vector caseJSON, whole bool) c
 	maps.DeleteFunc(vector.Before.Legal, func(key string, _ []json.RawMessage) bool { return key != keyOf(a.By()) })
 	if vector.Asked != nil {
 		err := s.View(*vector.Asked).Check(a)
-		if vector.Refused = c.refusal(err); (err == nil) != (a.By() == *vector.Asked && model.Apply(a)) {
+		vector.Refused = c.refusal(err)
+		if (err == nil) != (a.By() == *vector.Asked && model.Apply(a)) {
 			t.Fatalf("%s: the model differs", vector.Name)
 		}
 		return vector
 	}
 	next, events, err := s.Apply(a)
-	if vector.Refused = c.refusal(err); (err == nil) != model.Apply(a) {
+	vector.Refused = c.refusal(err)
+	if (err == nil) != model.Apply(a) {
 		t.Fatalf("%s: the model differs from %v", vector.Name, err)
 	}
-	if vector.After = c.position(t, next, players, model, whole, true); err != nil { // compared with the model, too
+	vector.After = c.position(t, next, players, model, whole, true) // compared with the model even after a refusal
+	if err != nil {
 		vector.After = nil
 		return vector
 	}

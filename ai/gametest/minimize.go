@@ -32,7 +32,8 @@ func Minimize[S interface{ Next(A) (S, error) }, A any](
 		if _, legal := stateAfter(c.Start, c.Actions); !legal {
 			return false
 		}
-		if budget -= 1 + len(c.Actions); !fails(c) {
+		budget -= 1 + len(c.Actions)
+		if !fails(c) {
 			return false
 		}
 		m, improved = c, true

@@ -137,7 +137,8 @@ func (r Readers) BadTexts(t T, file string, words *strings.Replacer) {
 		t.Fatalf("%v", err)
 	}
 	for line := range strings.Lines(string(data)) {
-		if line = strings.TrimSpace(line); line == "" || line[0] == '#' {
+		line = strings.TrimSpace(line)
+		if line == "" || line[0] == '#' {
 			continue
 		}
 		part := strings.SplitN(line, " ", 3)

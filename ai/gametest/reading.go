@@ -37,7 +37,8 @@ func (c *Conformance[S, V, A, E, O]) Readings(t T, list []Reading, readers Reade
 			Name: from.Name, Clauses: strings.Fields(from.Clauses), Why: from.Why, Read: from.Read, Form: from.Form, Input: from.Input,
 		}
 		written, err := readers[r.Form+" "+r.Read](r.Input)
-		if r.Fault = parseErrorOf(err); r.Fault != nil {
+		r.Fault = parseErrorOf(err)
+		if r.Fault != nil {
 			found[r.Fault.Code] = true
 		} else {
 			r.Written = &written

@@ -75,7 +75,8 @@ func (c Codec[S, A]) Parse(data []byte, begin func(Header) (start S, seats, maxA
 	)
 	s := open(data)
 	s.identity(c.Game, &revision, c.Revisions)
-	if s.header(&h, &illegal); begin == nil || c.ParseAction == nil {
+	s.header(&h, &illegal)
+	if begin == nil || c.ParseAction == nil {
 		s.fail(cards.CodeMissing, "the codec needs ParseAction and a begin function")
 	}
 	if s.err != nil {
@@ -136,12 +137,14 @@ func (c Codec[S, A]) decode(state S, choices []byte, count int) (actions []A, ok
 		var a A
 		if deck, size := c.undealt(state); size > 0 {
 			a = c.Deal(state, d.hand(size, deck))
-		} else if legal = appendLegal(legal[:0], state); len(legal) > 0 {
+		} else {
+			legal = appendLegal(legal[:0], state)
+			if len(legal) == 0 {
+				return nil, false
+			}
 			i := d.peek(len(legal))
 			d.choose(i, i+1, len(legal))
 			a = legal[i]
-		} else {
-			return nil, false
 		}
 		next, err := state.Next(a)
 		if err != nil || d.invalid {

@@ -52,10 +52,12 @@ func (s *stream) number(n, limit int) int {
 	var value int64
 	for shift := 0; shift < 32 && s.has(1); shift += 7 {
 		b := s.data[s.at]
-		if value |= int64(b&0x7f) << shift; value > int64(limit) {
+		value |= int64(b&0x7f) << shift
+		if value > int64(limit) {
 			break
 		}
-		if s.at++; b < 0x80 {
+		s.at++
+		if b < 0x80 {
 			return int(value)
 		}
 	}
@@ -82,9 +84,9 @@ func (s *stream) string(p *string) {
 	n := s.number(0, len(common)+cards.MaxTextBytes)
 	if n < len(common) {
 		*p = common[n]
-	} else if n -= len(common); s.has(n) {
-		*p = string(s.data[s.at : s.at+n])
-		s.at += n
+	} else if size := n - len(common); s.has(size) {
+		*p = string(s.data[s.at : s.at+size])
+		s.at += size
 	}
 }
 

@@ -42,7 +42,8 @@ func open(data []byte) *stream {
 	if len(data) == 0 || data[0] != marker {
 		s.fail(cards.CodeForm, "this is not a binary record")
 	}
-	if s.at = end; end == 0 || checksum(s.data) != [4]byte(data[end:]) {
+	s.at = end
+	if end == 0 || checksum(s.data) != [4]byte(data[end:]) {
 		s.fail(cards.CodeSyntax, "the binary record is truncated or corrupt: wrong checksum")
 	}
 	s.at = 1
@@ -53,13 +54,15 @@ func open(data []byte) *stream {
 func (s *stream) identity(game string, revision *string, supported []string) {
 	const unsupported = " is not supported: a newer version of this program is needed"
 	named := game
-	if s.string(&named); named != game {
+	s.string(&named)
+	if named != game {
 		s.fail(cards.CodeVersion, "wrong game "+plain.Quote(named)+": expected "+game)
 	}
 	if n := s.number(version, maxNumber); n != version {
 		s.fail(cards.CodeVersion, "version "+strconv.Itoa(n)+" of the binary form"+unsupported)
 	}
-	if s.string(revision); !slices.Contains(supported, *revision) {
+	s.string(revision)
+	if !slices.Contains(supported, *revision) {
 		s.fail(cards.CodeVersion, "revision "+plain.Quote(*revision)+" of the rules"+unsupported)
 	}
 }

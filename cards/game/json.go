@@ -46,7 +46,8 @@ func (r *Refusal) UnmarshalJSON(data []byte) error {
 }
 
 func readRefusal(o *wire.Object) (Refusal, error) {
-	if o.Version(1); o.String("type") != "refused" {
+	o.Version(1)
+	if o.String("type") != "refused" {
 		o.Fail("type", cards.CodeUnknown, "not a refusal")
 	}
 	o.String("message") // its words may change

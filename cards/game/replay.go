@@ -97,7 +97,8 @@ func Views[V interface{ Seat() cards.Seat }, E Event[O], O comparable](
 				yield(view, ErrObservation)
 				return
 			}
-			if view, rest = next, rest[len(events):]; !yield(view, nil) {
+			view, rest = next, rest[len(events):]
+			if !yield(view, nil) {
 				return
 			}
 		}

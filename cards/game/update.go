@@ -82,7 +82,8 @@ func (h *Host[S, V, A, E, O]) Update(seat cards.Seat, from string) Update[V, O] 
 	u := Update[V, O]{From: from, Cursor: current.String(), Made: h.Made(seat), Termination: h.match().termination}
 	clientView, known := view, client.hash != 0 && client.hash == current.hash
 	if client.observed != current.observed {
-		if clientView, known = h.match().earlierView(seat, client); known {
+		clientView, known = h.match().earlierView(seat, client)
+		if known {
 			u.Observations = slices.Clone(h.Observations(seat, client.observed))
 		}
 	}
@@ -171,8 +172,9 @@ func parseCursor(text string) (c cursor) {
 	if serialErr != nil || observedErr != nil || current && len(rest) < hashDigits {
 		return cursor{}
 	}
+	c.serial, c.observed = serial, int(observed)
 	// A malformed hash matches no view.
-	if c.serial, c.observed = serial, int(observed); !current {
+	if !current {
 		c.hash, _ = strconv.ParseUint(rest, cursorBase, 64)
 		return c
 	}

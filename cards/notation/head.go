@@ -122,7 +122,8 @@ func cutHead(text string) (h head, err error) {
 		var t locatedTag
 		if t, at, err = cutTag(text, at); err == nil {
 			h.tags, h.end = append(h.tags, t), at
-			if budget -= max(len(t.Name), 1) + len(t.Value); budget < 0 {
+			budget -= max(len(t.Name), 1) + len(t.Value)
+			if budget < 0 {
 				err = fault(t.at, cards.CodeRange, tooLarge)
 			}
 		}

@@ -23,7 +23,8 @@ func AppendRecord[A interface{ Append([]byte) []byte }](
 	}
 	dst = appendHead(dst, game, revision, rules, start, tags)
 	for i, a := range actions {
-		if dst = a.Append(dst); len(comments) == 0 || comments[0].Action != i {
+		dst = a.Append(dst)
+		if len(comments) == 0 || comments[0].Action != i {
 			dst = append(dst, '\n')
 			continue
 		}
@@ -79,7 +80,8 @@ func ReadRecordWithRevision[A any](
 		if c.Text == "" {
 			return nil
 		}
-		if size += len(c.Text); size > cards.MaxTextBytes {
+		size += len(c.Text)
+		if size > cards.MaxTextBytes {
 			return fault(0, cards.CodeRange, tooLarge)
 		}
 		comments = append(comments, c)
@@ -137,7 +139,8 @@ func PlaceOf(record string, action int) int {
 		if isComment(record, h.end+at) {
 			continue
 		}
-		if action--; action < 1 {
+		action--
+		if action < 1 {
 			return h.end + at
 		}
 	}
@@ -210,7 +213,8 @@ func ReadAction[K Named](text string, first, last K) (seat cards.Seat, kind K, w
 	if kind, err = ReadName(text[at:end], first, last); err != nil {
 		return 0, 0, "", ShiftOffset(err, at)
 	}
-	if end = plain.Skip(text, end); end == len(text) {
+	end = plain.Skip(text, end)
+	if end == len(text) {
 		return seat, kind, "", nil
 	}
 	if text[end] != '=' {

@@ -166,7 +166,8 @@ func cutValue(text string, first int) (value string, end int, err error) {
 			return "", 0, fault(first, cards.CodeRange, tooLarge)
 		case c == '\\':
 			var char string
-			if char, size = unescape(text[at:]); size == 0 {
+			char, size = unescape(text[at:])
+			if size == 0 {
 				return "", 0, fault(at, cards.CodeSyntax, "invalid escape; write a backslash as \\\\")
 			}
 			decoded = append(append(decoded, text[done:at]...), char...)
@@ -216,7 +217,8 @@ func nextLine(text string, at int) int {
 	if line < 0 {
 		return at
 	}
-	if at += line; strings.HasPrefix(text[at:], "\r\n") {
+	at += line
+	if strings.HasPrefix(text[at:], "\r\n") {
 		at++
 	}
 	return at + 1
@@ -240,7 +242,8 @@ func unescape(text string) (char string, size int) {
 	case len(text) >= 12 && text[:2] == `\u` && text[6:8] == `\u`:
 		high, _ := strconv.ParseUint(text[2:6], 16, 16)
 		low, _ := strconv.ParseUint(text[8:12], 16, 16)
-		if r = utf16.DecodeRune(rune(high), rune(low)); r != utf8.RuneError {
+		r = utf16.DecodeRune(rune(high), rune(low))
+		if r != utf8.RuneError {
 			return string(r), 12
 		}
 	}

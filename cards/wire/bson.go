@@ -94,7 +94,8 @@ func bsonToJSON(dst, doc []byte, container byte, depth int) (_ []byte, ok bool) 
 		if dst, ok = bsonValueToJSON(dst, value[:size], kind, depth); !ok {
 			return nil, false
 		}
-		if rest = value[size:]; len(rest) > 0 {
+		rest = value[size:]
+		if len(rest) > 0 {
 			dst = append(dst, ',')
 		}
 	}

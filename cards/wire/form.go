@@ -102,8 +102,9 @@ func (r *rejected) text() []byte {
 // setTextError records the result of parsing the string as text notation. Errors are reported at the start of the
 // string, because escapes shift the offsets within it.
 func (r *rejected) setTextError(err error) {
+	r.err = err
 	var p *cards.ParseError
-	if r.err = err; errors.As(err, &p) {
+	if errors.As(err, &p) {
 		r.err = parseError(r.value.offset, p.Code, p.Msg)
 	}
 }

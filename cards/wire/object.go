@@ -61,7 +61,8 @@ func parseValue(data []byte) (Value, error) {
 // trailing returns an error if anything but whitespace follows end.
 func trailing(data []byte, end int) error {
 	s := jsontext.Scanner{Data: data, At: end}
-	if s.Space(); s.At < len(data) {
+	s.Space()
+	if s.At < len(data) {
 		return parseError(s.At, cards.CodeTrailing, "data after the end of the document")
 	}
 	return nil
@@ -315,7 +316,8 @@ func (o *Object) Objects(name string) iter.Seq[*Object] {
 	return func(yield func(*Object) bool) {
 		var item Object
 		for c := o.array(o.Value(name)); o.err == nil && c.next(); {
-			if item.read(c.item); !yield(&item) {
+			item.read(c.item)
+			if !yield(&item) {
 				return
 			}
 			o.Join(item.Close())
@@ -358,7 +360,8 @@ func (o *Object) Texts(name string) iter.Seq2[Value, string] {
 // reaches most. It returns nil for an empty array.
 func (o *Object) Strings(name string, most int) (list []string) {
 	for _, text := range o.Texts(name) {
-		if list = append(list, text); len(list) == most {
+		list = append(list, text)
+		if len(list) == most {
 			break
 		}
 	}
@@ -372,7 +375,8 @@ func (o *Object) FailAt(v Value, code cards.Code, msg string) {
 
 // valueOrZero records err. It returns result if o has no error, and otherwise the zero value.
 func valueOrZero[T any](o *Object, result T, err error) T {
-	if o.Join(err); o.err != nil {
+	o.Join(err)
+	if o.err != nil {
 		var zero T
 		return zero
 	}
@@ -491,7 +495,8 @@ func (o *Object) Seats(name string, among cards.Seats) (seats cards.Seats) {
 	if string(v.raw) == "[]" {
 		return 0
 	}
-	if o.Join(notation.ShiftOffset(seats.UnmarshalJSON(v.raw), v.offset)); seats&^among != 0 {
+	o.Join(notation.ShiftOffset(seats.UnmarshalJSON(v.raw), v.offset))
+	if seats&^among != 0 {
 		o.FailAt(v, cards.CodeRange, "the list contains a seat that is not allowed here")
 	}
 	return seats & among

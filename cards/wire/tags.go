@@ -32,7 +32,8 @@ func (o *Object) Tags(seats int) cards.Tags {
 		for pair := range v.Objects("extra") {
 			tag := cards.Tag{Name: pair.String("name"), Value: pair.String("value")}
 			t.Extra = append(t.Extra, tag)
-			if size += max(len(tag.Name), 1) + len(tag.Value); size > cards.MaxTextBytes {
+			size += max(len(tag.Name), 1) + len(tag.Value)
+			if size > cards.MaxTextBytes {
 				break // Validate reports it
 			}
 		}
@@ -87,7 +88,8 @@ func (o *Object) Comments(actions int) (list cards.Comments) {
 		if c.Text != "" {
 			list = append(list, c)
 		}
-		if size += len(c.Text); size > cards.MaxTextBytes || len(list) > actions {
+		size += len(c.Text)
+		if size > cards.MaxTextBytes || len(list) > actions {
 			break // Validate reports it
 		}
 	}

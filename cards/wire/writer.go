@@ -25,7 +25,8 @@ func Marshal[T any](x T, write func(T, *Writer)) []byte {
 
 // Grow reserves n more bytes, up to 64 MB, so that a long document needs one allocation.
 func (w *Writer) Grow(n int) {
-	if n = min(n, 64<<20); cap(w.data)-len(w.data) < n {
+	n = min(n, 64<<20)
+	if cap(w.data)-len(w.data) < n {
 		w.data = append(make([]byte, 0, len(w.data)+n), w.data...)
 	}
 }

@@ -51,7 +51,8 @@ func restrictedCase(restrict func(core7.Rules) core7.Rules, pick func(n int) int
 		}
 		if hasNewPair {
 			weight++
-			if total += weight; random(total) < weight {
+			total += weight
+			if random(total) < weight {
 				chosen = r
 			}
 		}

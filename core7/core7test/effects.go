@@ -60,7 +60,8 @@ func effectsOf(before core7.State, a core7.Action, after core7.State) effects {
 	first, latest, round := cards.Nobody, cards.Nobody, core7.Round{Winner: cards.Nobody}
 	for next := range after.Rounds() {
 		if round.Winner != cards.Nobody {
-			if latest = round.Winner; first == cards.Nobody {
+			latest = round.Winner
+			if first == cards.Nobody {
 				first = latest
 			}
 		}

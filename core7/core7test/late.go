@@ -67,7 +67,8 @@ func roundsNotation(r core7.Rules, hands [core7.NumSeats]core7.Hand, winners []c
 		if len(winners) == 0 || winners[len(winners)-1] == cards.Nobody {
 			return "", ErrSizes
 		}
-		if implied[1-winners[len(winners)-1]]++; implied[0] != implied[1] {
+		implied[1-winners[len(winners)-1]]++
+		if implied[0] != implied[1] {
 			return "", ErrSizes
 		}
 	}

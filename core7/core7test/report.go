@@ -31,8 +31,10 @@ func layout(m match) string {
 	text, separator := strings.TrimSuffix(header, "\n"), "\n\n"
 	for step := range r.Replay() {
 		text += separator + step.Action.String()
-		if separator = " "; step.State.Pending().Len() == core7.NumSeats {
+		if step.State.Pending().Len() == core7.NumSeats {
 			separator = "\n"
+		} else {
+			separator = " "
 		}
 	}
 	return text + "\n"

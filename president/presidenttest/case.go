@@ -129,7 +129,8 @@ func (g *game) playRarestRound(covered *pairs) {
 func (g *game) playSteered(seen *pairs) {
 	apply := func(a president.Action) {
 		before := g.state
-		if g.apply(a); !g.broken {
+		g.apply(a)
+		if !g.broken {
 			seen.add(effectsOf(&g.rules, &before, a, &g.state))
 		}
 	}
@@ -187,7 +188,8 @@ func (p *steering) choose(s *president.State, legal []president.Action, pick fun
 		case set == hand.OfRank(rank):
 			weight = 8
 		}
-		if total += weight; total == 0 || weight > 0 && (total == weight || pick(total) < weight) {
+		total += weight
+		if total == 0 || weight > 0 && (total == weight || pick(total) < weight) {
 			chosen = a
 		}
 	}

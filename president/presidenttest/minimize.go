@@ -121,7 +121,8 @@ func (s *shrinker) removeOptions() {
 	for _, change := range changes {
 		old := s.Start.Rules()
 		rules := old
-		if change(&rules); rules == old {
+		change(&rules)
+		if rules == old {
 			continue
 		}
 		start, err := president.ParseState(strings.Replace(s.Start.Notation(), old.String(), rules.String(), 1))
@@ -141,7 +142,8 @@ func (s *shrinker) removeRounds() {
 	var roundStart president.State
 	for i, a := range s.Actions {
 		before := state
-		if state, _ = state.Next(a); before.Phase() != president.Playing && state.Phase() == president.Playing {
+		state, _ = state.Next(a)
+		if before.Phase() != president.Playing && state.Phase() == president.Playing {
 			roundStart, first = state, i+1
 		}
 	}

@@ -83,7 +83,8 @@ func illegalVector(r president.Record, pick func(n int) int) vector {
 	actions := map[president.Reason][]president.Action{}
 	for _, a := range append(probes(s, false), president.Return(0, cards.Deck)) { // the last is illegal in every phase
 		reason, _ := errors.AsType[president.Reason](s.Check(a))
-		if actions[reason] = append(actions[reason], a); len(actions[reason]) == 1 {
+		actions[reason] = append(actions[reason], a)
+		if len(actions[reason]) == 1 {
 			reasons = append(reasons, reason)
 		}
 	}

@@ -27,7 +27,8 @@ func Path(data []byte, at int, missing string) string {
 	s := Scanner{Data: data, At: Mark(data)}
 	var path []step
 	for due := true; due || len(path) > 0; {
-		if s.Space(); at <= s.At {
+		s.Space()
+		if at <= s.At {
 			if !due { // between two fields or items
 				path = path[:len(path)-1]
 			}

@@ -50,7 +50,8 @@ func (s *Scanner) closing() byte {
 func Value(data []byte) []byte {
 	s := Scanner{Data: data}
 	start, end := s.Whole()
-	if s.Space(); s.Bad || s.At < len(data) {
+	s.Space()
+	if s.Bad || s.At < len(data) {
 		return nil
 	}
 	return data[start:end:end]
@@ -94,7 +95,8 @@ func (s *Scanner) Item() (start, end int, ok bool) {
 	if start < len(s.Data) && s.Data[start] <= ' ' {
 		start = skipSpace(s.Data, start)
 	}
-	if start++; start >= len(s.Data) { // skips a bracket or a comma
+	start++ // skips a bracket or a comma
+	if start >= len(s.Data) {
 		return 0, 0, false
 	}
 	if s.Data[start] == '"' {
@@ -159,7 +161,8 @@ func (s *Scanner) scan(due, whole bool) bool {
 	data, at, bad, depth := s.Data, s.At, s.Bad, s.depth
 	closing := s.closing()
 	for !bad {
-		if bad = at >= len(data); bad {
+		if at >= len(data) {
+			bad = true
 			break
 		}
 		switch c := data[at]; {
@@ -179,10 +182,12 @@ func (s *Scanner) scan(due, whole bool) bool {
 			at, bad = skipStrings(data, at, whole && closing == ']' && s.depth > depth)
 			due = false
 		case c == '{' || c == '[':
-			if bad = s.depth == MaxDepth; bad {
+			if s.depth == MaxDepth {
+				bad = true
 				break
 			}
-			if at++; at < len(data) && data[at] <= ' ' {
+			at++
+			if at < len(data) && data[at] <= ' ' {
 				at = skipSpace(data, at)
 			}
 			if end := c + 2; at < len(data) && data[at] == end { // in ASCII, the closing bracket is 2 after the opening one
@@ -218,7 +223,8 @@ func (s *Scanner) name(at int) (end int, bad bool) {
 	if at == len(data) || data[at] != '"' {
 		return at, true
 	}
-	if end, bad = skipStrings(data, at, false); bad {
+	end, bad = skipStrings(data, at, false)
+	if bad {
 		return end, true
 	}
 	s.NameAt, s.nameEnd = at, end
@@ -271,7 +277,8 @@ func skipStrings(data []byte, at int, list bool) (end int, bad bool) {
 			return at, true
 		case c == '\\':
 			s := Scanner{Data: data, At: at + 1}
-			if s.escaped(); s.Bad {
+			s.escaped()
+			if s.Bad {
 				return s.At, true
 			}
 			at = s.At

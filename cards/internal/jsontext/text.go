@@ -73,7 +73,8 @@ func Bytes(raw []byte) (text []byte, half int) {
 			} else if c == 'u' {
 				r := unit(inner[i-1:])
 				if utf16.IsSurrogate(r) {
-					if r = utf16.DecodeRune(r, unit(inner[i+5:])); r != utf8.RuneError {
+					r = utf16.DecodeRune(r, unit(inner[i+5:]))
+					if r != utf8.RuneError {
 						i += 6
 					} else if half < 0 {
 						half = i

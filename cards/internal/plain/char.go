@@ -11,7 +11,8 @@ func Char(text string) (r rune, size int) {
 	if len(text) > 1 && text[0]|text[1] < utf8.RuneSelf {
 		return rune(text[0]), 1
 	}
-	if r, size = utf8.DecodeRuneInString(text); '！' <= r && r <= '～' {
+	r, size = utf8.DecodeRuneInString(text)
+	if '！' <= r && r <= '～' {
 		r += '!' - '！'
 	}
 	return r, size + Modifiers(text[size:])

@@ -30,7 +30,8 @@ func (s *scanner) endOfJSON() int {
 			case '{':
 				depth++
 			case '}':
-				if depth--; depth == 0 {
+				depth--
+				if depth == 0 {
 					return at + 1
 				}
 			}
@@ -41,7 +42,8 @@ func (s *scanner) endOfJSON() int {
 // beginsRecord reports whether the brace at an offset is followed by a top-level field of a record. This cannot occur
 // within a valid record: no nested object has such a field, and a string would escape the quotation marks.
 func (s *scanner) beginsRecord(at int) bool {
-	if at = s.skipSpace(at + 1); s.peek(at) != '"' {
+	at = s.skipSpace(at + 1)
+	if s.peek(at) != '"' {
 		return false
 	}
 	end := s.skipName(at + 1)

@@ -48,13 +48,15 @@ func (s *scanner) next() (Entry, error) {
 	case !s.inArray && !s.afterJSON && !s.beginsObject(0):
 		end = s.endOfProse(prose{})
 	}
-	if s.afterJSON = end == 0 && s.peek(0) == '{'; s.afterJSON {
+	s.afterJSON = end == 0 && s.peek(0) == '{'
+	if s.afterJSON {
 		end = s.endOfJSON()
 	} else if end == 0 {
 		end = s.endOfText()
 	}
 	data := s.buf[:end]
-	if s.discard(end); s.oversized || end > s.limit {
+	s.discard(end)
+	if s.oversized || end > s.limit {
 		return entry, entry.Locate(cards.ParseError{Code: cards.CodeRange, Msg: "the record is too large (limit 64 MiB)"})
 	}
 	entry.Data = bytes.Clone(data)
@@ -105,9 +107,13 @@ func (s *scanner) fill(at int) int {
 			s.buf = append(make([]byte, 0, s.capacity()), s.buf...)
 		}
 		n, err := s.read(s.buf[len(s.buf):cap(s.buf)])
-		if s.err = err; n > 0 {
+		s.err = err
+		if n > 0 {
 			s.buf = s.buf[:len(s.buf)+n]
-		} else if empty++; err == nil && empty >= maxEmptyReads {
+			continue
+		}
+		empty++
+		if err == nil && empty >= maxEmptyReads {
 			s.err = s.errStuck
 		}
 	}
@@ -159,7 +165,8 @@ func (s *scanner) overflow(at int) int {
 func (s *scanner) char(at int) string {
 	end := at
 	for s.peek(end) != eof {
-		if end++; utf8.FullRune(s.buf[at:end]) {
+		end++
+		if utf8.FullRune(s.buf[at:end]) {
 			_, size := utf8.DecodeRune(s.buf[at:end])
 			return string(s.buf[at : at+size])
 		}
