@@ -47,19 +47,20 @@ func (b Bot) assess(ctx context.Context, view president.View, past []president.O
 	if ctx == nil {
 		ctx = context.Background()
 	}
-	half, ctx := b.budget.start(ctx)
+	solverCtx, ctx := b.budget.start(ctx)
 	legal := view.AppendDistinct(nil)
 	if len(legal) == 0 {
 		return nil
 	}
-	s := b.newSearch(view, legal)
+	s := newSearch(view, legal, b.pick)
 	if view.Phase() == president.Playing && s.round.Duel() && ctx.Err() == nil {
-		if list, ok := s.solve(half, b.budget.Nodes); ok {
+		if list, ok := s.solve(solverCtx, b.budget.Nodes); ok {
 			return list
 		}
 	}
 	if guided && view.Phase() == president.Playing {
-		if s.guide(); len(s.candidates) == 1 {
+		s.guide()
+		if len(s.candidates) == 1 {
 			return []Assessment{{Action: s.candidates[0].action}}
 		}
 	}

@@ -39,6 +39,9 @@ type Bot struct {
 
 var _ Player = Bot{}
 
+// maxActions exceeds the number of distinct actions in any view, so that listing them does not allocate.
+const maxActions = 128
+
 // New returns a bot of the given level, with the [DefaultBudget]. Random and Expert take their random numbers from
 // pick, which returns a number from 0 to n-1 (see cards.Pick). Expert calls it twice for each decision that it
 // searches, to seed its own generator. The error is [ErrLevel].
@@ -77,7 +80,7 @@ func (b Bot) Choose(ctx context.Context, view president.View, past []president.O
 	if b.budget.Worlds == 0 {
 		return president.Action{}, ErrLevel
 	}
-	var buf [128]president.Action
+	var buf [maxActions]president.Action
 	legal := view.AppendDistinct(buf[:0])
 	switch {
 	case len(legal) == 0:

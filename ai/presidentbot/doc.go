@@ -11,5 +11,6 @@
 //   - Expert runs a determinized Monte Carlo search, guided by Hard, within a
 //     [Budget]. It solves two-player endgames exactly.
 //
-// See ai/README.md for the algorithms, measured strength and limits.
+// See ai/README.md for the algorithms, measured strength and limits, and for
+// where each is in the code.
 package presidentbot

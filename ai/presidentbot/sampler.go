@@ -1,6 +1,8 @@
 package presidentbot
 
 import (
+	"math/rand/v2"
+
 	"github.com/cardverse/rules/ai/presidentbot/internal/sim"
 	"github.com/cardverse/rules/president"
 )
@@ -8,54 +10,52 @@ import (
 // sampler samples determinizations from several Markov chains in rotation,
 // because a single chain mixes slowly. Chains start on first use.
 type sampler struct {
-	search     *search
+	view       president.View
+	random     *rand.Rand
 	history    sim.History
 	hasHistory bool
 	chains     []*sim.Chain
-	turn       int
+	turn       int // the index of the next chain, once all have started
 }
 
-// Sampler parameters: the number of chains, the random candidates for each
-// chain's start, and the burn-in and thinning, in card swaps. Without a history
-// the distribution is uniform and needs no burn-in.
 const (
 	chains   = 24
-	starts   = 16
-	burnIn   = 100
-	thinning = 6
+	starts   = 16  // the random deals among which a chain chooses its start
+	burnIn   = 100 // the proposed swaps before a chain's first sample
+	thinning = 6   // the proposed swaps between two of its samples
 )
 
-func (s *search) newSampler(past []president.Observation) *sampler {
-	x := &sampler{search: s}
-	if s.view.Phase() == president.Playing {
-		x.history, x.hasHistory = sim.NewHistory(s.view, past)
-	}
-	return x
+// newSampler returns a sampler for a view in the playing phase.
+func newSampler(view president.View, past []president.Observation, random *rand.Rand) *sampler {
+	s := &sampler{view: view, random: random}
+	s.history, s.hasHistory = sim.NewHistory(view, past)
+	return s
 }
 
 // next returns the next determinization and a model for each seat.
-func (x *sampler) next() (sim.Round, sim.Models) {
-	if len(x.chains) < chains {
-		chain := x.start()
-		x.chains = append(x.chains, chain)
+func (s *sampler) next() (sim.Round, sim.Models) {
+	if len(s.chains) < chains {
+		chain := s.startChain()
+		s.chains = append(s.chains, chain)
 		return chain.Current(), chain.Models()
 	}
-	chain := x.chains[x.turn]
-	x.turn = (x.turn + 1) % chains
+	chain := s.chains[s.turn]
+	s.turn = (s.turn + 1) % chains
 	for range thinning {
 		chain.Step()
 	}
 	return chain.Current(), chain.Models()
 }
 
-// start returns a new chain. With a history, it begins at the likeliest of several random deals and is burned in.
-func (x *sampler) start() *sim.Chain {
-	best := x.random()
-	if !x.hasHistory {
+// startChain returns a new chain. It begins at the likeliest of several random deals and is burned in, except that
+// without a history all deals are equally likely.
+func (s *sampler) startChain() *sim.Chain {
+	best := s.randomChain()
+	if !s.hasHistory {
 		return best
 	}
 	for range starts - 1 {
-		if chain := x.random(); chain.Weight() > best.Weight() {
+		if chain := s.randomChain(); chain.Weight() > best.Weight() {
 			best = chain
 		}
 	}
@@ -65,7 +65,6 @@ func (x *sampler) start() *sim.Chain {
 	return best
 }
 
-func (x *sampler) random() *sim.Chain {
-	s := x.search
-	return sim.NewChain(s.view, s.view.Sample(s.random.IntN), &x.history, s.random)
+func (s *sampler) randomChain() *sim.Chain {
+	return sim.NewChain(s.view, s.view.Sample(s.random.IntN), &s.history, s.random)
 }

@@ -24,39 +24,51 @@ type search struct {
 // candidate is an action under consideration, with its rollout statistics.
 type candidate struct {
 	action president.Action
-	move   sim.Move
-	score  int // Hard's score
-	prior  int // added to the utility of each rollout
+	move   sim.Move // the same action; unused in the exchange
+	score  int      // Hard's score
+	prior  int      // added to the utility of each rollout
 	points tally
 }
 
-func (b Bot) newSearch(view president.View, legal []president.Action) *search {
+// newSearch returns a search among the legal actions. It takes two numbers from pick, as the seed of all its samples.
+func newSearch(view president.View, legal []president.Action, pick func(n int) int) *search {
+	const seeds = 1 << 30
 	s := &search{view: view, candidates: make([]candidate, 0, len(legal))}
-	const half = 1 << 30
-	s.random = rand.New(rand.NewPCG(uint64(cards.Pick(b.pick, half)), uint64(cards.Pick(b.pick, half))))
+	s.random = rand.New(rand.NewPCG(uint64(cards.Pick(pick, seeds)), uint64(cards.Pick(pick, seeds))))
 	if view.Phase() == president.Returning {
-		start := startOfPlay(view)
-		encoder := start.Encoder()
-		for _, a := range legal {
-			s.candidates = append(s.candidates, candidate{action: a, score: valueAfterReturn(&encoder, view.Hand(), a)})
-		}
+		s.addReturns(legal)
 	} else {
-		s.round = sim.FromView(view)
-		var list sim.Moves
-		var scores sim.Scores
-		moves, favorite := list[:s.round.List(&list)], s.round.Hard()
-		sim.Strong.Score(&s.round, moves, &scores)
-		scores[slices.Index(moves, favorite)] = slices.Max(scores[:len(moves)]) + 1 // Hard's endgame solver can override its network
-		for i, m := range moves {
-			s.candidates = append(s.candidates, candidate{action: s.round.Action(m, view.Seat(), view.Hand()), move: m, score: scores[i]})
-		}
+		s.addMoves()
 	}
 	slices.SortStableFunc(s.candidates, func(a, b candidate) int { return b.score - a.score })
 	return s
 }
 
+func (s *search) addReturns(legal []president.Action) {
+	var exchange sim.Exchange
+	exchange.Init(s.view)
+	for _, a := range legal {
+		s.candidates = append(s.candidates, candidate{action: a, score: exchange.Score(a.Cards())})
+	}
+}
+
+func (s *search) addMoves() {
+	s.round = sim.FromView(s.view)
+	var list sim.Moves
+	var scores sim.Scores
+	moves := list[:s.round.List(&list)]
+	sim.Strong.Score(&s.round, moves, &scores)
+	// Hard's endgame solver can override its network.
+	scores[slices.Index(moves, s.round.Hard())] = slices.Max(scores[:len(moves)]) + 1
+	for i, m := range moves {
+		action := s.round.Action(m, s.view.Seat(), s.view.Hand())
+		s.candidates = append(s.candidates, candidate{action: action, move: m, score: scores[i]})
+	}
+}
+
 // solve solves a two-player endgame. It breaks ties by Hard's preference,
-// because an opponent's mistake can still save a lost position.
+// because an opponent's mistake can still save a lost position. It reports false
+// if the endgame needs more nodes or time.
 func (s *search) solve(ctx context.Context, nodes int) ([]Assessment, bool) {
 	r := s.round.WithOpponentHand()
 	won, lost := r.Stakes()
@@ -71,57 +83,10 @@ func (s *search) solve(ctx context.Context, nodes int) ([]Assessment, bool) {
 		if wins {
 			points = float64(won)
 		}
-		list[i] = Assessment{c.action, points, points, points, 1, true}
+		list[i] = Assessment{Action: c.action, Points: points, Low: points, High: points, Worlds: 1, Exact: true}
 	}
 	slices.SortStableFunc(list, func(a, b Assessment) int { return cmp.Compare(b.Points, a.Points) })
 	return list, true
-}
-
-// maxReturns is the maximum number of returns that are tried in the exchange.
-const maxReturns = 8
-
-// rollOut rolls out all candidates in the same determinizations until one is
-// clearly best or the budget is spent.
-func (s *search) rollOut(ctx context.Context, past []president.Observation, worlds int) {
-	s.race = ai.NewRace(len(s.candidates))
-	if s.view.Phase() == president.Returning {
-		for i := maxReturns; i < len(s.candidates); i++ {
-			s.race.GiveUp(i)
-		}
-		s.race.Run(ctx, worlds, func() func(int) int {
-			world := s.view.Sample(s.random.IntN)
-			return func(i int) int { return s.record(i, s.tryReturn(world, s.candidates[i].action)) }
-		})
-		return
-	}
-	sampler, complete := s.newSampler(past), s.isFinalRound()
-	s.race.Run(ctx, worlds, func() func(int) int {
-		world, models := sampler.next()
-		return func(i int) int {
-			end := world
-			end.Do(s.candidates[i].move)
-			models.Rollout(&end, world.Turn)
-			if complete {
-				models.Finish(&end)
-			}
-			return s.record(i, end.Points)
-		}
-	})
-}
-
-// tryReturn rolls out a return in one determinization, with the Hard model in every seat.
-func (s *search) tryReturn(world president.State, a president.Action) (points [president.MaxPlayers]uint8) {
-	state, err := world.Next(a)
-	for err == nil && state.Phase() == president.Returning {
-		view := state.View(state.Pending().First())
-		state, err = state.Next(president.Return(view.Seat(), chooseReturn(ai.Hard, view)))
-	}
-	if err != nil { // cannot happen: every return above is legal
-		return points
-	}
-	end := sim.FromState(state)
-	sim.AllHard.Finish(&end)
-	return end.Points
 }
 
 // assessments returns the best candidate first, then the others by number of rollouts and by points.

@@ -1,10 +1,6 @@
 package main
 
-import (
-	"math/bits"
-
-	"github.com/cardverse/rules/ai/presidentbot/internal/sim"
-)
+import "github.com/cardverse/rules/ai/presidentbot/internal/sim"
 
 // maxOptions is the most moves in a decision: one for each card of the largest hand.
 const maxOptions = 18
@@ -31,82 +27,96 @@ const (
 	groupsAt    = handAt + 5*52           // the number of ranks in the hand
 	styleAt     = groupsAt + 5*14         // how the opponent plays
 	replyAt     = styleAt + 5*int(styles) // whether it has passed, and its best reply to the set to beat after the move
-	criticWidth = replyAt + 5*2*4
+	criticWidth = replyAt + 5*2*sim.NumReplies
 )
 
 // prepare lists the acting seat's options. If the move is forced, there is only one.
 func (d *decision) prepare(t *table, moves []sim.Move) {
-	r := &t.Round
 	var encoder sim.Encoder
-	encoder.InitForPolicy(r)
-	d.seat, d.n, d.output, d.position.terms = r.Turn, 0, outputRows(encoder.Table), d.position.terms[:0]
+	encoder.Init(&t.Round)
+	d.seat, d.par, d.n, d.output = t.Turn, t.par(), 0, outputRows(encoder.Table)
+	d.position.terms = d.position.terms[:0]
 	d.position.add(encoder.Features(), 1)
 	t.addHands(&d.position, false, 1)
-	free := int(r.Players) * int(r.Players+1) / 2
-	for _, points := range r.Points {
-		free -= int(points)
-	}
-	d.par = float32(free) / float32(bits.OnesCount8(r.Active))
 
 	forced, forcedScore := sim.Move{}, -sim.Certain
 	for _, m := range moves {
-		var change sim.Change
-		o, top, flips := &d.options[d.n], m, encoder.Flips(m) && r.Size[r.Turn] > 4
-		if o.terms = o.terms[:0]; flips {
-			flipped := encoder.Flipped()
-			top.Rank = 14 - m.Rank
-			flipped.Change(top, &change)
-			o.add(encoder.Features(), -1)
-			o.add(flipped.Features(), 1)
-		} else if encoder.Change(m, &change); m.N == 0 {
-			top = r.Top
+		switch certain := t.encodeOption(&d.options[d.n], &encoder, m); {
+		case certain == 0:
+			d.moves[d.n] = m
+			d.n++
+		case certain > forcedScore:
+			forced, forcedScore = m, certain
 		}
-		if change.Certain != 0 {
-			if change.Certain > forcedScore {
-				forced, forcedScore = m, change.Certain
-			}
-			continue
-		}
-		o.add(change.Removed(), -1)
-		o.add(change.Added(), 1)
-		if flips {
-			t.addHands(o, false, -1)
-			t.addHands(o, true, 1)
-		}
-		t.addReplies(o, flips, top)
-		d.moves[d.n] = m
-		d.n++
 	}
 	if forcedScore > 0 || d.n == 0 {
 		d.moves[0], d.n = forced, 1
 	}
 }
 
+// par returns the mean points of the places still free.
+func (t *table) par() float32 {
+	free := int(t.Players) * int(t.Players+1) / 2
+	for _, points := range t.Points {
+		free -= int(points)
+	}
+	return float32(free) / float32(t.Active.Len())
+}
+
+// encodeOption sets o to the difference that a move makes to the inputs. If a rule overrides the network for that move,
+// it returns the rule's score instead of 0, and o is incomplete.
+func (t *table) encodeOption(o *inputs, encoder *sim.Encoder, m sim.Move) (certain int) {
+	var change sim.Change
+	o.terms = o.terms[:0]
+	flips := encoder.Flips(m)
+	if flips {
+		flipped := encoder.Flipped()
+		m = m.Flip()
+		flipped.Change(m, &change)
+		o.add(encoder.Features(), -1)
+		o.add(flipped.Features(), 1)
+	} else {
+		encoder.Change(m, &change)
+	}
+	if change.Certain != 0 {
+		return change.Certain
+	}
+	o.add(change.Removed(), -1)
+	o.add(change.Added(), 1)
+	if flips {
+		t.addHands(o, false, -1)
+		t.addHands(o, true, 1)
+	}
+	top := m
+	if m.IsPass() {
+		top = t.Top
+	}
+	t.addReplies(o, flips, top)
+	return 0
+}
+
 // opponents calls f for each other seat that holds cards, in turn order.
 func (t *table) opponents(flipped bool, f func(i int, seat uint8, hand sim.Counts)) {
-	for i, seat := 0, t.Turn+1; ; seat++ {
-		if seat == t.Players {
-			seat = 0
+	i := 0
+	for seat := (t.Turn + 1) % t.Players; seat != t.Turn; seat = (seat + 1) % t.Players {
+		if !t.Active.Has(seat) {
+			continue
 		}
-		if hand := t.Hand[seat]; seat == t.Turn {
-			return
-		} else if hand != 0 {
-			if flipped {
-				hand = hand.Flip()
-			}
-			f(i, seat, hand)
-			i++
+		hand := t.Hand[seat]
+		if flipped {
+			hand = hand.Flip()
 		}
+		f(i, seat, hand)
+		i++
 	}
 }
 
 func (t *table) addHands(in *inputs, flipped bool, value float32) {
 	t.opponents(flipped, func(i int, seat uint8, hand sim.Counts) {
 		groups := 0
-		for ; hand != 0; groups++ {
-			rank := bits.TrailingZeros64(uint64(hand)) / 4
-			in.terms = append(in.terms, term{int32(handAt + 52*i + 4*(rank-1) + int(hand.Of(uint8(rank))) - 1), value})
-			hand &^= 15 << (4 * rank)
+		for rank, n := range hand.Groups() {
+			in.terms = append(in.terms, term{int32(handAt + 52*i + 4*int(rank-1) + int(n) - 1), value})
+			groups++
 		}
 		in.terms = append(in.terms, term{int32(groupsAt + 14*i + groups), value}, term{int32(styleAt + int(styles)*i + int(t.styles[seat])), value})
 	})
@@ -114,6 +124,10 @@ func (t *table) addHands(in *inputs, flipped bool, value float32) {
 
 func (t *table) addReplies(in *inputs, flipped bool, top sim.Move) {
 	t.opponents(flipped, func(i int, seat uint8, hand sim.Counts) {
-		in.terms = append(in.terms, term{int32(replyAt + 8*i + 4*int(t.Passed>>seat&1) + t.Reply(hand, top)), 1})
+		row := 2 * i
+		if t.Passed.Has(seat) {
+			row++
+		}
+		in.terms = append(in.terms, term{int32(replyAt + row*sim.NumReplies + int(t.Reply(hand, top))), 1})
 	})
 }

@@ -58,7 +58,7 @@ func TestTrain(t *testing.T) {
 			blind := table.Round
 			clear(blind.Hand[:])
 			blind.Hand[blind.Turn] = table.Hand[blind.Turn]
-			for network, policy := range map[*actor]sim.Policy{trained.actor: strong, trained.student: fast} {
+			for network, policy := range map[*actor]*sim.Policy{trained.actor: strong, trained.student: fast} {
 				var scores sim.Scores
 				policy.Score(&blind, d.moves[:d.n], &scores)
 				network.forward(d, &d.actor, s)

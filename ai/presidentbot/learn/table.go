@@ -98,11 +98,11 @@ func (t *table) fixedMove(moves []sim.Move) (move sim.Move) {
 		return t.Baseline()
 	}
 	var scores sim.Scores
-	encoder, bias, best := t.Encoder(), t.biases[t.Turn], -sim.Certain
-	encoder.Scores(moves, &sim.Baseline, &scores)
+	sim.Baseline.Score(&t.Round, moves, &scores)
+	bias, best := t.biases[t.Turn], -sim.Certain
 	for i, m := range moves {
 		score := scores[i] + bias.pass
-		if m.N > 0 {
+		if !m.IsPass() {
 			score = scores[i] + bias.size*int(m.N-1) + bias.rank*(int(m.Rank)-7)
 		}
 		if score > best {
@@ -113,7 +113,7 @@ func (t *table) fixedMove(moves []sim.Move) (move sim.Move) {
 }
 
 // evaluate returns the mean points of a policy against three baseline bots, with each deal played from every seat.
-func evaluate(p sim.Policy, deals int) float64 {
+func evaluate(p *sim.Policy, deals int) float64 {
 	random, points := rand.New(rand.NewPCG(0, 0)), 0
 	for range deals {
 		start := deal(president.Default(4), random)

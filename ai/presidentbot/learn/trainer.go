@@ -93,7 +93,8 @@ func (w *worker) playRound(temperature float32) {
 			}
 			d := w.pool[used]
 			d.chosen = 0
-			if d.prepare(&t, moves); d.n > 1 {
+			d.prepare(&t, moves)
+			if d.n > 1 {
 				w.decide(d)
 				used++
 			}

@@ -49,7 +49,8 @@ var portable = kernels{
 	},
 	gate: func(dst, mask, src *vector, scale float32) {
 		for i, x := range src {
-			if x *= scale; mask[i] <= 0 {
+			x *= scale
+			if mask[i] <= 0 {
 				x = 0
 			}
 			dst[i] = x

@@ -1,7 +1,6 @@
 package sim
 
 import (
-	"math/bits"
 	"math/rand/v2"
 
 	"github.com/cardverse/rules/cards"
@@ -12,121 +11,117 @@ import (
 // deal in proportion to how well it explains the history.
 type Chain struct {
 	now        Round
-	likelihood [president.MaxPlayers]Likelihood
+	likelihood [president.MaxPlayers]Likelihood // of each opponent's hand in now
 	history    *History
 	random     *rand.Rand
-	others     []uint8                      // the seats with hidden cards
-	fixed      [president.MaxPlayers]Counts // cards known to be in each hand
-	below      [president.MaxPlayers]Counts // the ranks that a seat may receive; limited for a giver (P22)
+	opponents  []uint8                      // the seats with hidden cards
+	known      [president.MaxPlayers]Counts // the cards that must stay in each hand (P27)
+	forbidden  [president.MaxPlayers]Counts // the mask of the ranks that each hand cannot receive
 }
 
 // NewChain starts a chain at one determinization of a view. With an empty history, all are equally likely.
 func NewChain(v president.View, world president.State, h *History, random *rand.Rand) *Chain {
-	x := &Chain{now: FromState(world), history: h, random: random}
-	for seat := range x.now.Players {
-		at := cards.Seat(seat)
-		if x.now.Active>>seat&1 == 0 || at == v.Seat() {
-			continue
-		}
-		x.others = append(x.others, seat)
-		x.fixed[seat], x.below[seat] = CountsOf(v.Known(at)), ^Counts(0)
-		if at == v.Partner() && v.Role(v.Seat()) < v.Role(at) && v.Got() != 0 {
-			x.below[seat] = 1<<(4*v.Got().Lowest().Rank()) - 1
-		}
-		if x.now.Reversed {
-			x.fixed[seat], x.below[seat] = x.fixed[seat].Flip(), x.below[seat].Flip()
-		}
+	c := &Chain{now: FromState(world), history: h, random: random}
+	for left := c.now.Active.Without(uint8(v.Seat())); left != 0; left = left.withoutFirst() {
+		seat := left.first()
+		c.opponents = append(c.opponents, seat)
+		c.known[seat] = c.now.inCurrentOrder(CountsOf(v.Known(cards.Seat(seat))))
+		c.forbidden[seat] = c.now.inCurrentOrder(forbiddenRanks(v, cards.Seat(seat)))
+		c.likelihood[seat] = h.Likelihood(seat, c.now.Hand[seat])
 	}
-	for _, seat := range x.others {
-		x.likelihood[seat] = h.Likelihood(seat, x.now.Hand[seat], x.now.Reversed)
+	return c
+}
+
+// forbiddenRanks returns the mask of the ranks that a seat must not receive in a swap, in normal order. A seat that gave
+// its best cards to the viewer has kept nothing above them (P22), so it receives only lower ranks.
+func forbiddenRanks(v president.View, seat cards.Seat) Counts {
+	gaveToViewer := seat == v.Partner() && v.Role(v.Seat()) < v.Role(seat) && v.Got() != 0
+	if !gaveToViewer {
+		return 0
 	}
-	return x
+	lowestGift := uint8(v.Got().Lowest().Rank())
+	return oneOfEach.above(lowestGift - 1).mask()
 }
 
 // Weight returns the unnormalized likelihood of the current determinization.
-func (x *Chain) Weight() float64 {
+func (c *Chain) Weight() float64 {
 	product := 1.0
-	for _, seat := range x.others {
-		product *= x.likelihood[seat].Sum()
+	for _, seat := range c.opponents {
+		product *= c.likelihood[seat].Sum()
 	}
 	return product
 }
 
 // Current returns the current determinization.
-func (x *Chain) Current() Round { return x.now }
+func (c *Chain) Current() Round { return c.now }
 
-// Models samples a model for each opponent, given its history and its current hand.
-func (x *Chain) Models() Models {
-	all := AllHard
-	for _, seat := range x.others {
-		at := float64(x.random.Float64() * x.likelihood[seat].Sum()) // the conversion prevents FMA, for portable results
-		for model, part := range x.likelihood[seat] {
-			if at -= part; at < 0 {
-				all[seat] = Model(model)
-				break
-			}
-		}
+// Models samples a model for each opponent, weighted by its play so far and its current hand.
+func (c *Chain) Models() Models {
+	models := AllHard
+	for _, seat := range c.opponents {
+		models[seat] = c.drawModel(&c.likelihood[seat])
 	}
-	return all
+	return models
 }
 
-// Step proposes one swap, and accepts or rejects it.
-func (x *Chain) Step() {
-	n := len(x.others)
-	if n < 2 {
+func (c *Chain) drawModel(l *Likelihood) Model {
+	left := float64(c.random.Float64() * l.Sum()) // the conversion prevents a fused multiply-add, for portable results
+	for model, part := range l {
+		left -= part
+		if left < 0 {
+			return Model(model)
+		}
+	}
+	return Hard
+}
+
+// Step proposes to swap a card between two opponents, and accepts or rejects that.
+func (c *Chain) Step() {
+	if len(c.opponents) < 2 {
 		return
 	}
-	i, j := x.random.IntN(n), x.random.IntN(n-1)
-	if j >= i {
-		j++
-	}
-	a, b := x.others[i], x.others[j]
-	mine, ok := x.draw(a)
+	a, b := c.drawOpponents()
+	cardOfA, ok := c.drawCard(a)
 	if !ok {
 		return
 	}
-	other, ok := x.draw(b)
-	if !ok || mine == other || other&^x.below[a] != 0 || mine&^x.below[b] != 0 {
+	cardOfB, ok := c.drawCard(b)
+	if !ok || cardOfA == cardOfB || cardOfB&c.forbidden[a] != 0 || cardOfA&c.forbidden[b] != 0 {
 		return
 	}
-	handA, handB := x.now.Hand[a]-mine+other, x.now.Hand[b]-other+mine
-	threshold := float64(x.random.Float64() * (x.likelihood[a].Sum() * x.likelihood[b].Sum()))
-	if likelyA, likelyB, ok := x.likelihoodsAbove(threshold, a, handA, b, handB); ok {
-		x.now.Hand[a], x.now.Hand[b] = handA, handB
-		x.likelihood[a], x.likelihood[b] = likelyA, likelyB
+	h := c.history
+	newA, newB := h.lookup(a, c.now.Hand[a]-cardOfA+cardOfB), h.lookup(b, c.now.Hand[b]-cardOfB+cardOfA)
+	// The Metropolis rule accepts with a probability of the new likelihood over the old one.
+	threshold := float64(c.random.Float64() * (c.likelihood[a].Sum() * c.likelihood[b].Sum()))
+	if h.productExceeds(threshold, &newA, &newB) {
+		c.now.Hand[a], c.now.Hand[b] = newA.hand, newB.hand
+		c.likelihood[a], c.likelihood[b] = newA.likelihood, newB.likelihood
 	}
+	h.store(newA)
+	h.store(newB)
 }
 
-// likelihoodsAbove returns the likelihoods of two hands, and reports whether their product exceeds threshold. Most
-// proposals fail, so it stops as soon as the product is too low.
-func (x *Chain) likelihoodsAbove(threshold float64, a uint8, handA Counts, b uint8, handB Counts) (_, _ Likelihood, ok bool) {
-	h := x.history
-	entryA, entryB := h.lookup(a, handA, x.now.Reversed), h.lookup(b, handB, x.now.Reversed)
-	for !ok && threshold < entryA.likelihood.Sum()*entryB.likelihood.Sum() {
-		if entryA.moves <= entryB.moves {
-			ok = !h.advance(&entryA) && !h.advance(&entryB)
-		} else {
-			ok = !h.advance(&entryB) && !h.advance(&entryA)
-		}
+// drawOpponents picks two different opponents at random.
+func (c *Chain) drawOpponents() (a, b uint8) {
+	i, j := c.random.IntN(len(c.opponents)), c.random.IntN(len(c.opponents)-1)
+	if j >= i {
+		j++
 	}
-	h.store(entryA)
-	h.store(entryB)
-	return entryA.likelihood, entryB.likelihood, ok
+	return c.opponents[i], c.opponents[j]
 }
 
-// draw picks one of a seat's hidden cards at random. It reports false if there is none.
-func (x *Chain) draw(seat uint8) (Counts, bool) {
-	hidden := x.now.Hand[seat] - x.fixed[seat]
-	n := hidden.Len()
-	if n == 0 {
+// drawCard picks one of a seat's hidden cards at random. It reports false if there is none.
+func (c *Chain) drawCard(seat uint8) (card Counts, ok bool) {
+	hidden := c.now.Hand[seat] - c.known[seat]
+	if hidden == 0 {
 		return 0, false
 	}
-	k := x.random.IntN(n)
-	for {
-		rank := uint8(bits.TrailingZeros64(uint64(hidden)) >> 2)
-		if k -= int(hidden.Of(rank)); k < 0 {
-			return rankCounts(rank, 1), true
+	index := c.random.IntN(hidden.Len())
+	for rank, n := range hidden.Groups() {
+		if index < int(n) {
+			return cardsOf(rank, 1), true
 		}
-		hidden = hidden.above(rank)
+		index -= int(n)
 	}
+	return 0, false
 }

@@ -131,7 +131,7 @@ func TestChainMatchesExactDistribution(t *testing.T) {
 		forEachDeal(FromView(v), v.Seat(), func(world Round, weight float64) {
 			for seat := range world.Players {
 				if cards.Seat(seat) != v.Seat() && world.Size[seat] > 0 {
-					likelihood := h.Likelihood(seat, world.Hand[seat], world.Reversed)
+					likelihood := h.Likelihood(seat, world.Hand[seat])
 					weight *= likelihood.Sum()
 				}
 			}
@@ -189,7 +189,7 @@ func forEachDeal(r Round, viewer cards.Seat, do func(r Round, weight float64)) {
 		}
 		for n := uint8(0); n <= min(left, room); n++ {
 			next := r
-			next.Hand[seat] += rankCounts(rank, n)
+			next.Hand[seat] += cardsOf(rank, n)
 			place(next, seat+1, left-n, weight*binomial(left, n))
 		}
 	}

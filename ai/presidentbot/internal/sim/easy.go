@@ -3,12 +3,11 @@ package sim
 // Easy plays the lowest legal set, and all cards of the lowest rank to lead (P29).
 func (r *Round) Easy() Move {
 	hand := r.Hand[r.Turn]
-	if r.Top.N == 0 {
-		rank := hand.lowest()
-		return Move{rank, hand.Of(rank)}
+	if r.IsLead() {
+		return wholeGroup(hand, hand.lowest())
 	}
-	if can := r.playable(hand.atLeast(r.Top.N)); can != 0 {
-		return Move{can.lowest(), r.Top.N}
+	if ranks := r.playable(hand.atLeast(r.Top.N)); ranks != 0 {
+		return Move{ranks.lowest(), r.Top.N}
 	}
-	return Move{}
+	return passMove()
 }

@@ -1,108 +1,112 @@
 package sim
 
-import "math/bits"
+// Duel reports whether the round is a two-player endgame: exactly two seats still hold cards.
+func (r *Round) Duel() bool { return r.Active.Len() == 2 }
+
+// WithOpponentHand returns a copy of a duel with the opponent's hand filled in. That hand consists of all unplayed
+// cards that the acting seat lacks.
+func (r *Round) WithOpponentHand() Round {
+	duel := *r
+	duel.Hand[r.Opponents().first()] = r.Left - r.Hand[r.Turn]
+	return duel
+}
 
 // Solver solves two-player endgames, which have perfect information. Its transposition table serves all moves of a
 // decision. It is not safe for concurrent use.
 type Solver struct {
-	nodes    int          // the remaining node budget
-	canceled func() error // polled periodically; a non-nil error stops the search
-	cache    map[position]bool
+	nodes    int               // the remaining node budget
+	canceled func() error      // if set, polled periodically; a non-nil error stops the search
+	cache    map[position]bool // whether the acting seat wins; nil for a solver without a table
 }
+
+// pollInterval is the number of nodes between two calls of Solver.canceled.
+const pollInterval = 256
 
 // NewSolver returns a solver that stops after visiting the given number of nodes, or when canceled returns an error.
 func NewSolver(nodes int, canceled func() error) *Solver {
 	return &Solver{nodes, canceled, map[position]bool{}}
 }
 
-// Duel reports whether the round is a two-player endgame: exactly two seats still hold cards.
-func (r *Round) Duel() bool { return bits.OnesCount8(r.Active) == 2 }
-
-// WithOpponentHand returns a copy of a duel with the opponent's hand filled in. That hand consists of all unplayed
-// cards that the acting seat lacks.
-func (r *Round) WithOpponentHand() Round {
-	duel := *r
-	duel.Hand[next(r.Active, r.Turn)] = r.Left - r.Hand[r.Turn]
-	return duel
-}
-
-// Stakes returns the points of the best and the worst place still free. A penalty (H5) fills places from the end.
-func (r *Round) Stakes() (best, worst uint8) { return r.pointsForOut(0), r.pointsForOut(13) }
-
-func (s *Solver) remember(p position, wins bool) {
-	if s.cache != nil {
-		s.cache[p] = wins
-	}
-}
-
 // Wins reports whether the acting seat takes the better remaining place under perfect play. The round must be a duel
 // with both hands known. solved is false if the solver stopped before finding the answer.
 func (s *Solver) Wins(r *Round) (wins, solved bool) {
-	hand := r.Hand[r.Turn]
-	official := r.House.Official()
-	if official && r.goesOut() {
+	useShortcuts := r.House.Official()
+	if useShortcuts && r.goesOut() {
 		return true, true
 	}
 	key := r.position()
-	if wins, solved = s.cache[key]; solved {
+	if wins, ok := s.cache[key]; ok {
 		return wins, true
 	}
+	if !s.spendNode() {
+		return false, false
+	}
+	if useShortcuts && r.IsLead() && r.unstoppable() {
+		wins, solved = true, true
+	} else {
+		wins, solved = s.anyMoveWins(r)
+	}
+	if solved && s.cache != nil {
+		s.cache[key] = wins
+	}
+	return wins, solved
+}
+
+// spendNode takes a node from the budget. It reports false if the search must stop.
+func (s *Solver) spendNode() bool {
 	if s.nodes <= 0 {
-		return false, false
+		return false
 	}
-	if s.nodes--; s.nodes&255 == 0 && s.canceled != nil && s.canceled() != nil {
+	s.nodes--
+	if s.nodes%pollInterval == 0 && s.canceled != nil && s.canceled() != nil {
 		s.nodes = 0
-		return false, false
+		return false
 	}
-	if official && r.Top.N == 0 && r.unstoppable(hand) {
-		s.remember(key, true)
-		return true, true
-	}
+	return true
+}
+
+// anyMoveWins is like Wins, but tries the moves in any case.
+func (s *Solver) anyMoveWins(r *Round) (wins, solved bool) {
 	var list Moves
-	n, solved := r.List(&list), true
-	for i := range n {
-		wins, known := s.After(r, list[i])
-		if known && wins {
-			s.remember(key, true)
+	allSolved := true
+	for _, m := range list[:r.List(&list)] {
+		wins, solved := s.After(r, m)
+		if wins && solved {
 			return true, true
 		}
-		solved = solved && known
+		allSolved = allSolved && solved
 	}
-	if solved {
-		s.remember(key, false)
-	}
-	return false, solved
+	return false, allSolved
 }
 
 // After is like Wins, with the first move given.
 func (s *Solver) After(r *Round, m Move) (wins, solved bool) {
 	me, next := r.Turn, *r
-	if next.Do(m); next.Over() {
-		return next.Points[me] > next.Points[bits.TrailingZeros8(next.Active)], true // H5
+	next.Do(m)
+	if next.Over() { // going out first can lose under H5
+		return next.Points[me] > next.Points[next.Active.first()], true
 	}
-	wins, solved = s.Wins(&next)
-	return wins == (next.Turn == me), solved
+	nextSeatWins, solved := s.Wins(&next)
+	return nextSeatWins == (next.Turn == me), solved
 }
 
-// goesOut reports whether the acting seat can play all its cards at once.
+// goesOut reports whether the acting seat can play all its cards at once, under the official rules.
 func (r *Round) goesOut() bool {
 	hand := r.Hand[r.Turn]
-	rank, n := hand.lowest(), r.Size[r.Turn]
-	return hand.Of(rank) == n && (r.Top.N == 0 || r.Top.N == n && rank > r.Top.Rank)
+	set := wholeGroup(hand, hand.lowest())
+	return set.N == r.Size[r.Turn] && (r.IsLead() || set.N == r.Top.N && set.Rank > r.Top.Rank)
 }
 
-// unstoppable reports whether a leader is certain to go out: at most one of its ranks can be beaten, and it plays that
-// one last.
-func (r *Round) unstoppable(hand Counts) bool {
-	if r.Revolution && hand.atLeast(4) != 0 {
+// unstoppable reports whether a leader is certain to go out, under the official rules: at most one of its ranks can be
+// beaten, and it plays that one last.
+func (r *Round) unstoppable() bool {
+	hand := r.Hand[r.Turn]
+	if r.Revolution && hand.atLeast(maxSet) != 0 {
 		return false // its own four would reverse the order
 	}
-	other, beatable := r.Left-hand, 0
-	for left := hand; left != 0; {
-		rank := left.lowest()
-		k := left.Of(rank)
-		left = left.above(rank)
-		if other.atLeast(k).above(rank) != 0 {
+	opponent, beatable := r.Left-hand, 0
+	for rank, n := range hand.Groups() {
+		if opponent.atLeast(n).above(rank) != 0 {
 			beatable++
 		}
 	}
@@ -111,21 +115,26 @@ func (r *Round) unstoppable(hand Counts) bool {
 
 // position is a duel's key in the transposition table. It is relative to the acting seat and, under the official rules,
 // to the current rank order.
-type position struct{ mine, other uint64 }
+type position struct{ mine, opponent Counts }
 
-// position returns the key of a duel. It stores the flags and the set to beat in the bits that Counts leaves unused: 0
-// to 3 and 56 to 63.
+// The lanes below and above the ranks, in which a position stores the rest of a duel to keep the table small.
+const (
+	lowLane  = bottomRank - 1
+	highLane = topRank + 1
+)
+
 func (r *Round) position() position {
-	me := r.Turn
-	opponent := uint8(bits.TrailingZeros8(r.Active &^ (1 << me)))
-	p := position{uint64(r.Hand[me]), uint64(r.Hand[opponent])}
+	opponent := r.Opponents().first()
+	p := position{r.Hand[r.Turn], r.Hand[opponent]}
 	if r.Reversed && !r.House.Official() {
-		p.other |= 1 << 57
+		p.opponent += cardsOf(highLane, 1)
 	}
-	if r.Top.N == 0 {
+	if r.IsLead() {
 		return p
 	}
-	p.mine |= uint64(r.Top.Rank) | uint64(r.Top.N)<<56
-	p.other |= uint64(r.Passed >> opponent & 1) // the set's owner may be out
+	p.mine += cardsOf(lowLane, r.Top.Rank) + cardsOf(highLane, r.Top.N)
+	if r.Passed.Has(opponent) { // the set's owner may be out
+		p.opponent += cardsOf(lowLane, 1)
+	}
 	return p
 }

@@ -138,7 +138,7 @@ func TestSolverLimits(t *testing.T) {
 // Two seats hold equal hands and neither can beat the set on the table. The result depends on whose turn it is, so the
 // two positions must not share a key.
 func TestSolverDistinguishesEqualHands(t *testing.T) {
-	hand := rankCounts(5, 1) + rankCounts(9, 1)
+	hand := cardsOf(5, 1) + cardsOf(9, 1)
 	r := Round{
 		Players: 3, Active: 0b011, Owner: 2, Top: Move{12, 1}, Hand: [president.MaxPlayers]Counts{hand, hand},
 		Size: [president.MaxPlayers]uint8{2, 2}, Left: 2 * hand,

@@ -1,309 +1,254 @@
 package sim
 
 import (
-	"math/bits"
-
+	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/president"
 )
 
-// The network's inputs are binary features of the position after a move. Each constant is the offset of a block of
-// features, and its comment lists the block's dimensions. The "beaters" of a set are the ranks whose unseen cards can
-// beat it.
-const (
-	groupAt      = 0                // a rank group in hand: its count, its beaters
-	rankAt       = groupAt + 4*13   // a rank group in hand: its count, its rank
-	unseenAt     = rankAt + 4*13    // the unseen cards of a rank: their count, the rank
-	seatAt       = unseenAt + 4*13  // another seat that holds cards: turn order, passed or not, hand size
-	tableAt      = seatAt + 5*2*12  // the kind of position; see Tables
-	revolutionAt = tableAt + Tables // revolution is on
-	playAt       = revolutionAt + 1 // the set played: its size, its beaters
-	highAt       = playAt + 4*13    // the set played: its size, its rank
-	holdAt       = highAt + 4*13    // the set played: how many seats may follow, its beaters
-	dangerAt     = holdAt + 6*13    // the set played: its size, the smallest hand that may follow, beatable or not
-	passAt       = dangerAt + 4*5*2 // a pass: the size of the set to beat, its beaters
-	leaveAt      = passAt + 4*13    // a pass: the hand size of the set's owner, how many seats may follow
-	ownerAt      = leaveAt + 5*6    // a pass: the owner's turn order, its hand size
-	planAt       = ownerAt + 5*6    // after the move: trick certainly won or not, beatable groups, unbeatable groups
-	sizeAt       = planAt + 2*8*4   // the hand size after the move
-	fourAt       = sizeAt + 18      // a four remains in hand and would reverse the order
-
-	// Only a Policy uses the following features; see inputs.go.
-	rulesAt   = fourAt + 1    // reenter, penalty, equal=answers, equal=skips
-	playersAt = rulesAt + 4   // the number of seats
-	roleAt    = playersAt + 4 // a seat that holds cards, starting with the viewer: its role in the exchange
-	enderAt   = roleAt + 6*5  // a rank that ends the trick
-	threatAt  = enderAt + 13  // the number of unseen cards of such ranks
-	effectAt  = threatAt + 5  // the move ends the trick, skips a seat, can be matched, is a pass that allows re-entry
-	riskAt    = effectAt + 4  // after the move, under H5: penalty ranks, safe ranks
-
-	// Width is the number of features.
-	Width = riskAt + 4*5
-
-	stages = 6
-	// Tables is the number of kinds of positions. They differ by the seats left in the round (2 to 6), the size class
-	// of the acting hand, and whether another seat has three cards or fewer. The exchange is one more kind.
-	Tables   = 5*stages + 1
-	exchange = 5 * stages
-)
-
-// Feature is one feature of a position.
+// Feature is the number of one of the network's binary inputs, which describe the position after a move.
+//
+// The features form consecutive blocks. Each block has a function that numbers its features, and a constant for its end,
+// where the next block starts. The weights files have a row for each feature, so never move or resize a block.
+//
+// To add a feature:
+//
+//  1. Append a block after the last one, and make its end the new Width.
+//  2. Add it to the position in Encoder.addRules or, if it depends on the hand or the rank order, in
+//     Encoder.addHouseCards. If it depends on the move, add it in Encoder.addEffects. The Baseline runs none of these.
+//  3. Raise maxPositionFeatures or maxChangeFeatures.
+//  4. Train again, as ai/README.md describes. Until then the new feature has weights of zero, and changes no decision.
 type Feature uint16
 
-// Encoder converts a decision to network inputs. It computes the features of the position once, and then the change
-// that each move makes to them.
-type Encoder struct {
-	Table      int
-	hand       Counts
-	unseen     Counts
-	beat       [5]Counts // by set size: the ranks with at least that many unseen cards
-	maxHand    uint8     // the largest hand of another seat
-	follow     uint8     // the seats that may still follow in this trick
-	sizes      [5]uint8  // by set size: those of them with enough cards
-	smallest   uint8     // their smallest hand, capped at 5
-	top        Move
-	ownerSize  uint8 // the hand size of top's owner
-	ownerOrder uint8 // the owner's position in turn order
-	revolution bool
-	enders     Counts // the ranks that end the trick (H4)
-	penalty    bool   // going out on the highest or a trick-ending rank takes the worst free place (H5)
-	equal      uint8  // 1 if an equal rank may follow (H3)
-	full       bool   // for a Policy rather than the Baseline
-	reenter    bool
-	skipped    uint8 // the bit of the seat that an equal set would skip; set only if full is true
+// Width is the number of features.
+const Width = riskEnd
 
-	beatable, unbeatable, fours int // rank groups in hand: beatable, unbeatable, of four cards
+// The most features that a position can have, and that a move can remove and add together.
+const (
+	maxPositionFeatures = maxOpponents + 2 + // the seats, the revolution and the table
+		3*numRanks + // the unseen cards, and two for each group in hand
+		4 + president.MaxPlayers + // the rules, the number of players and the roles
+		numRanks + 1 // the ranks that end the trick, and their unseen cards
+	maxChangeFeatures = 4 + // the group that is played from, before and after
+		4 + 3 + 3 // the set played, the remaining hand and the effects of house rules
+)
 
-	features [72]Feature // before the move
-	seats    int         // the length of the prefix that does not depend on cards
-	n        int
+// Dimensions that several blocks share. The beaters of a set are the ranks whose unseen cards can beat it.
+const (
+	numRanks       = cards.NumRanks
+	maxOpponents   = president.MaxPlayers - 1
+	beaterCounts   = 13               // 0 to 12
+	followerCounts = maxOpponents + 1 // 0 to 5
+)
+
+// byRank numbers the sets by size, then rank.
+func byRank(rank, n uint8) int { return int(n-1)*numRanks + int(rank) - 1 }
+
+// byBeaters numbers the sets by size, then number of beaters.
+func byBeaters(n uint8, beaters int) int { return int(n-1)*beaterCounts + beaters }
+
+// bit numbers the values of a condition.
+func bit(condition bool) int {
+	if condition {
+		return 1
+	}
+	return 0
 }
 
-// Features returns the features of the position before the move.
-func (enc *Encoder) Features() []Feature { return enc.features[:enc.n] }
+// The position.
 
-// Encoder returns the Baseline's encoder for the acting seat. It reads no other seat's cards.
-func (r *Round) Encoder() (s Encoder) {
-	s.init(r, false)
-	return s
+const groupBeatersEnd = maxSet * beaterCounts
+
+// groupBeatersFeature describes a group in hand by its size and its beaters.
+func groupBeatersFeature(n uint8, beaters int) Feature { return Feature(byBeaters(n, beaters)) }
+
+const groupRankEnd = groupBeatersEnd + maxSet*numRanks
+
+// groupRankFeature describes a group in hand by its size and its rank.
+func groupRankFeature(rank, n uint8) Feature { return groupBeatersEnd + Feature(byRank(rank, n)) }
+
+const unseenEnd = groupRankEnd + maxSet*numRanks
+
+// unseenFeature describes the unseen cards of a rank.
+func unseenFeature(rank, n uint8) Feature { return groupRankEnd + Feature(byRank(rank, n)) }
+
+const (
+	opponentSizes = 12 // 1 to 12 or more
+	opponentEnd   = unseenEnd + maxOpponents*2*opponentSizes
+)
+
+// opponentFeature describes an opponent. Its order is 0 if it is the next to act, and so on.
+func opponentFeature(order int, passed bool, handSize uint8) Feature {
+	return unseenEnd + Feature((order*2+bit(passed))*opponentSizes+min(int(handSize), opponentSizes)-1)
 }
 
-func (enc *Encoder) init(r *Round, full bool) {
-	me := r.Turn
-	*enc = Encoder{
-		full: full,
-		hand: r.Hand[me], unseen: r.Left - r.Hand[me], top: r.Top, ownerSize: r.Size[r.Owner], revolution: r.Revolution,
-	}
-	enc.follow = r.Active &^ r.Passed &^ (1 << me)
-	if !r.House.Official() {
-		enc.applyHouse(r)
-	}
-	enc.smallest = 5
-	minHand := uint8(52)
-	for others := r.Active &^ (1 << me); others != 0; {
-		seat := next(others, me)
-		others &^= 1 << seat
-		size := r.Size[seat]
-		enc.maxHand = max(enc.maxHand, size)
-		minHand = min(minHand, size)
-		if seat == r.Owner {
-			enc.ownerOrder = uint8(enc.n)
-		}
-		enc.features[enc.n] = Feature(seatAt + (enc.n*2+int(r.Passed>>seat&1))*12 + int(min(size, 12)) - 1)
-		enc.n++
-		if enc.follow>>seat&1 == 0 {
-			continue
-		}
-		enc.smallest = min(enc.smallest, size)
-		for k := uint8(1); k <= 4 && k <= size; k++ {
-			enc.sizes[k] |= 1 << seat
-		}
-	}
-	stage := 2
-	switch size := r.Size[me]; {
-	case size <= 4:
-		stage = 0
-	case size <= 8:
-		stage = 1
-	}
-	if minHand <= 3 {
-		stage += 3
-	}
-	enc.Table = (bits.OnesCount8(r.Active)-2)*stages + stage
-	if r.Revolution {
-		enc.features[enc.n] = revolutionAt
-		enc.n++
-	}
-	if full {
-		enc.addRules(r)
-	}
-	enc.features[enc.n] = Feature(tableAt + enc.Table) // must be last, because WithHand replaces it
-	enc.seats = enc.n + 1
-	enc.addCardFeatures()
+const (
+	stages        = 3 * 2
+	exchangeTable = (president.MaxPlayers - 1) * stages
+	// Tables is the number of kinds of positions, each of which has its own output weights. The exchange is one kind.
+	Tables   = exchangeTable + 1
+	tableEnd = opponentEnd + Tables
+)
+
+// tableOf returns the kind of a position during play. Kinds differ by the seats left in the round (2 to 6), the size
+// class of the acting hand, and whether an opponent has three cards or fewer.
+func tableOf(activeSeats int, handSize, shortestOpponent uint8) int {
+	sizeClass := bit(handSize > 4) + bit(handSize > 8)
+	return (activeSeats-2)*stages + bit(shortestOpponent <= 3)*3 + sizeClass
 }
 
-// applyHouse applies the house rules that affect who may follow and which ranks end the trick.
-func (enc *Encoder) applyHouse(r *Round) {
-	if r.House.Reenter { // H2
-		enc.follow = r.Active &^ (1 << r.Turn)
-	}
-	for rank := range r.House.Enders.All() { // H4
-		enc.enders |= rankCounts(uint8(rank), 15)
-	}
-	if r.Reversed {
-		enc.enders = enc.enders.Flip()
-	}
-	enc.penalty = r.House.Penalty
-	if r.House.Equal != president.EqualNever { // H3
-		enc.equal = 1
-	}
+// tableFeature describes the kind of position.
+func tableFeature(table int) Feature { return opponentEnd + Feature(table) }
+
+const (
+	// revolutionFeature means that sets of four reverse the order.
+	revolutionFeature = tableEnd
+	revolutionEnd     = revolutionFeature + 1
+)
+
+// A play.
+
+const playBeatersEnd = revolutionEnd + maxSet*beaterCounts
+
+// playBeatersFeature describes the set played by its size and its beaters.
+func playBeatersFeature(n uint8, beaters int) Feature {
+	return revolutionEnd + Feature(byBeaters(n, beaters))
 }
 
-// beaters counts the ranks with which other seats might beat k cards of rank.
-func (enc *Encoder) beaters(rank, k uint8) int {
-	return min(enc.beat[k].above(rank-enc.equal).numRanks(), 12) // the network's maximum
+const playRankEnd = playBeatersEnd + maxSet*numRanks
+
+// playRankFeature describes the set played by its size and its rank.
+func playRankFeature(set Move) Feature { return playBeatersEnd + Feature(byRank(set.Rank, set.N)) }
+
+const playFollowersEnd = playRankEnd + followerCounts*beaterCounts
+
+// playFollowersFeature describes the set played by the number of seats that can follow it, and its beaters.
+func playFollowersFeature(followers, beaters int) Feature {
+	return playRankEnd + Feature(followers*beaterCounts+beaters)
 }
 
-// penaltyRanks returns the ranks that are penalized as a last play.
-func (enc *Encoder) penaltyRanks() Counts { return enc.enders | rankCounts(13, 15) } // H5
+const (
+	dangerSizes = 5 // 1 to 5 or more
+	dangerEnd   = playFollowersEnd + maxSet*dangerSizes*2
+)
 
-// Flipped returns s with the rank order reversed.
-func (enc *Encoder) Flipped() Encoder {
-	t := *enc
-	t.hand, t.unseen, t.enders = enc.hand.Flip(), enc.unseen.Flip(), enc.enders.Flip()
-	if t.top.N != 0 {
-		t.top.Rank = 14 - t.top.Rank
-	}
-	t.addCardFeatures()
-	return t
+// dangerFeature describes the risk that a seat goes out on the set played: its size, the smallest hand that may follow,
+// and whether it can be beaten.
+func dangerFeature(n, shortestFollower uint8, beatable bool) Feature {
+	return playFollowersEnd + Feature((int(n-1)*dangerSizes+min(int(shortestFollower), dangerSizes)-1)*2+bit(beatable))
 }
 
-// WithHand returns a copy of s for a seat that holds hand after the exchange.
-func (enc *Encoder) WithHand(hand Counts) Encoder {
-	t := *enc
-	t.hand, t.Table, t.features[t.seats-1] = hand, exchange, tableAt+exchange
-	t.addCardFeatures()
-	return t
+// A pass.
+
+const passBeatersEnd = dangerEnd + maxSet*beaterCounts
+
+// passBeatersFeature describes the set to beat by its size and its beaters.
+func passBeatersFeature(n uint8, beaters int) Feature {
+	return dangerEnd + Feature(byBeaters(n, beaters))
 }
 
-// addCardFeatures appends the card features to the seat features.
-func (enc *Encoder) addCardFeatures() {
-	n := enc.seats
-	for left := enc.unseen; left != 0; {
-		rank := left.lowest()
-		enc.features[n] = Feature(unseenAt + int(left.Of(rank)-1)*13 + int(rank) - 1)
-		n++
-		left = left.above(rank)
-	}
-	for k := uint8(1); k <= 4; k++ {
-		enc.beat[k] = 0
-		if k <= enc.maxHand {
-			enc.beat[k] = enc.unseen.atLeast(k)
-		}
-	}
-	enc.beatable, enc.unbeatable, enc.fours = 0, 0, enc.hand.atLeast(4).numRanks()
-	for left := enc.hand; left != 0; {
-		rank := left.lowest()
-		beaten := enc.group(rank, left.Of(rank), (*[2]Feature)(enc.features[n:]))
-		enc.beatable += beaten
-		enc.unbeatable += 1 - beaten
-		n += 2
-		left = left.above(rank)
-	}
-	if enc.n = n; enc.full && enc.enders != 0 {
-		enc.addEnders()
-	}
+const (
+	passOwnerSizes   = 5 // 0 to 4 or more
+	passFollowersEnd = passBeatersEnd + passOwnerSizes*followerCounts
+)
+
+// passFollowersFeature describes the hand size of the set's owner, and the number of seats that may still follow.
+func passFollowersFeature(ownerSize uint8, followers int) Feature {
+	return passBeatersEnd + Feature(min(int(ownerSize), passOwnerSizes-1)*followerCounts+followers)
 }
 
-// group lists the features of a rank group in hand, and returns 1 if it can be beaten.
-func (enc *Encoder) group(rank, k uint8, list *[2]Feature) int {
-	ranks := enc.beaters(rank, k)
-	if enc.full && enc.enders.Of(rank) != 0 {
-		ranks = 0
-	}
-	list[0] = Feature(groupAt + int(k-1)*13 + ranks)
-	list[1] = Feature(rankAt + int(k-1)*13 + int(rank) - 1)
-	return min(ranks, 1)
+const (
+	ownerSizes = 6 // 0 to 5 or more
+	ownerEnd   = passFollowersEnd + maxOpponents*ownerSizes
+)
+
+// ownerFeature describes the set's owner by its order, as in opponentFeature, and its hand size.
+func ownerFeature(order int, handSize uint8) Feature {
+	return passFollowersEnd + Feature(order*ownerSizes+min(int(handSize), ownerSizes-1))
 }
 
-// Flips reports whether a move reverses the order.
-func (enc *Encoder) Flips(m Move) bool { return m.N == 4 && enc.revolution }
+// The hand that remains after a move.
 
-// Change is the difference that a move makes to a position's features.
-type Change struct {
-	Certain    int // a score that overrides the network: positive for a forced win, negative for a penalty (H5)
-	list       [16]Feature
-	removed, n int
+const (
+	beatableCounts   = 8 // 0 to 7 or more
+	unbeatableCounts = 4 // 0 to 3 or more
+	planEnd          = ownerEnd + 2*beatableCounts*unbeatableCounts
+)
+
+// planFeature describes whether the move is certain to win the trick, and how many groups can be beaten or not.
+func planFeature(winsTrick bool, beatable, unbeatable int) Feature {
+	row := bit(winsTrick)*beatableCounts + min(beatable, beatableCounts-1)
+	return ownerEnd + Feature(row*unbeatableCounts+min(unbeatable, unbeatableCounts-1))
 }
 
-// Removed returns the features that the move removes.
-func (c *Change) Removed() []Feature { return c.list[:c.removed] }
+const (
+	handSizes   = 18 // 0 to 17 or more
+	handSizeEnd = planEnd + handSizes
+)
 
-// Added returns the features that the move adds.
-func (c *Change) Added() []Feature { return c.list[c.removed:c.n] }
+// handSizeFeature describes the number of cards.
+func handSizeFeature(size int) Feature { return planEnd + Feature(min(size, handSizes-1)) }
 
-func (c *Change) add(t int) {
-	c.list[c.n] = Feature(t)
-	c.n++
+const (
+	// fourFeature means that the hand has a four of a kind, which would reverse the order.
+	fourFeature = handSizeEnd
+	fourEnd     = fourFeature + 1
+)
+
+// The Baseline has none of the remaining features. First come those of the position.
+
+// The house rules that are on.
+const (
+	reenterFeature = fourEnd + iota
+	penaltyFeature
+	equalAnswersFeature
+	equalSkipsFeature
+	rulesEnd
+)
+
+const playersEnd = rulesEnd + president.MaxPlayers - president.MinPlayers + 1
+
+// playersFeature describes the number of seats at the table.
+func playersFeature(players uint8) Feature { return rulesEnd + Feature(players-president.MinPlayers) }
+
+const (
+	numRoles = 5
+	roleEnd  = playersEnd + president.MaxPlayers*numRoles
+)
+
+// roleFeature describes the role in the exchange of a seat that holds cards. Its order is 0 for the acting seat.
+func roleFeature(order int, role president.Role) Feature {
+	return playersEnd + Feature(order*numRoles+int(role)-1)
 }
 
-// Change sets c to the effect of m. If m reverses the order, call it on the result of Flipped. A pass with no set to
-// beat evaluates the hand alone.
-func (enc *Encoder) Change(m Move, c *Change) {
-	c.removed, c.n, c.Certain = 0, 0, 0
-	beatable, unbeatable, fours, size, won := enc.beatable, enc.unbeatable, enc.fours, enc.hand.Len()-int(m.N), 0
-	switch {
-	case m.N == 0 && enc.top.N == 0:
-	case m.N == 0:
-		c.add(passAt + int(enc.top.N-1)*13 + enc.beaters(enc.top.Rank, enc.top.N))
-		c.add(leaveAt + min(int(enc.ownerSize), 4)*6 + bits.OnesCount8(enc.follow))
-		c.add(ownerAt + int(enc.ownerOrder)*6 + min(int(enc.ownerSize), 5))
-	case size == 0:
-		if c.Certain = Certain; enc.full && enc.penalty && enc.hand&^enc.penaltyRanks() == 0 { // H5
-			c.Certain = -Certain / 2
-		}
-		return
-	default:
-		k := enc.hand.Of(m.Rank)
-		beaten := enc.group(m.Rank, k, (*[2]Feature)(c.list[:]))
-		beatable -= beaten
-		unbeatable -= 1 - beaten
-		c.removed, c.n = 2, 2
-		if k > m.N {
-			beaten = enc.group(m.Rank, k-m.N, (*[2]Feature)(c.list[2:]))
-			beatable += beaten
-			unbeatable += 1 - beaten
-			c.n = 4
-		}
-		if k == 4 {
-			fours--
-		}
-		beaters, can := enc.beaters(m.Rank, m.N), 1
-		followers := bits.OnesCount8(enc.sizes[m.N])
-		if m == enc.top {
-			followers = bits.OnesCount8(enc.sizes[m.N] &^ enc.skipped)
-		}
-		if followers == 0 || beaters == 0 || enc.enders.Of(m.Rank) != 0 {
-			beaters, can, won = 0, 0, 8*4
-		}
-		k = m.N - 1
-		c.add(playAt + int(k)*13 + beaters)
-		c.add(highAt + int(k)*13 + int(m.Rank) - 1)
-		c.add(holdAt + followers*13 + beaters)
-		c.add(dangerAt + (int(k)*5+int(enc.smallest-1))*2 + can)
-	}
-	if won != 0 && beatable <= 1 && (fours == 0 || !enc.revolution) && (!enc.penalty || enc.canFinish(enc.hand-rankCounts(m.Rank, m.N))) {
-		c.Certain = Certain - size // prefer the faster win
-		return
-	}
-	c.add(planAt + won + min(beatable, 7)*4 + min(unbeatable, 3))
-	c.add(sizeAt + min(size, 17))
-	if fours > 0 && enc.revolution {
-		c.add(fourAt)
-	}
-	if enc.full {
-		enc.addEffects(m, c)
-	}
-}
+const enderEnd = roleEnd + numRanks
 
-// Certain is the approximate score of a move that guarantees the best free place. It exceeds all other scores.
-const Certain = 1_000_000
+// enderFeature describes a rank that ends the trick (H4).
+func enderFeature(rank uint8) Feature { return roleEnd + Feature(rank-1) }
+
+const (
+	unseenEnderCounts = 5 // 0 to 4 or more
+	unseenEndersEnd   = enderEnd + unseenEnderCounts
+)
+
+// unseenEndersFeature describes the number of unseen cards that end the trick.
+func unseenEndersFeature(n int) Feature { return enderEnd + Feature(min(n, unseenEnderCounts-1)) }
+
+// The effects of a move under house rules.
+const (
+	endsTrickFeature   = unseenEndersEnd + iota // H4
+	skipsFeature                                // H3
+	matchableFeature                            // H3: an equal set can follow
+	reenterPassFeature                          // H2: a pass that allows re-entry
+	effectsEnd
+)
+
+const (
+	penaltyRankCounts = 4 // 0 to 3 or more
+	safeRankCounts    = 5 // 0 to 4 or more
+	riskEnd           = effectsEnd + penaltyRankCounts*safeRankCounts
+)
+
+// riskFeature describes how many ranks of the remaining hand are penalized as a last play (H5), and how many are safe.
+func riskFeature(penaltyRanks, safeRanks int) Feature {
+	return effectsEnd + Feature(min(penaltyRanks, penaltyRankCounts-1)*safeRankCounts+min(safeRanks, safeRankCounts-1))
+}

@@ -1,7 +1,7 @@
 package sim
 
 import (
-	"math/bits"
+	"slices"
 
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/president"
@@ -9,82 +9,75 @@ import (
 
 // House contains the house rules that affect play (H1 to H5). The zero House means the official rules.
 type House struct {
-	Enders  cards.Ranks     // in normal order
+	Enders  cards.Ranks     // the ranks that end the trick, in normal order
 	Equal   president.Equal // the effect of a set of equal rank
 	Reenter bool            // a pass lasts only until the next set
 	Penalty bool            // going out on the highest or a trick-ending rank takes the worst free place
 	Opens   bool            // the next set opens the match and must contain the 3 of clubs
 }
 
-// HouseOf returns the house rules of a later round.
-func HouseOf(rules president.Rules) House {
+// houseOf returns the house rules of a position. opens is true before the first play of the match.
+func houseOf(rules president.Rules, opens bool) House {
 	return House{
 		Enders:  rules.Enders,
 		Equal:   rules.Equal,
 		Reenter: rules.Reenter,
 		Penalty: rules.Penalty,
+		Opens:   opens && rules.Opener == president.OpenerThree,
 	}
-}
-
-// houseOf returns the house rules of any round. opens is true before the first play of the match.
-func houseOf(rules president.Rules, opens bool) House {
-	h := HouseOf(rules)
-	h.Opens = opens && rules.Opener == president.OpenerThree
-	return h
 }
 
 // Official reports whether the official rules apply unchanged.
 func (h *House) Official() bool { return *h == House{} }
 
-// playable returns the ranks of hand that are high enough to follow the set to beat.
-func (r *Round) playable(hand Counts) Counts {
-	if r.House.Equal != president.EqualNever { // H3
-		return hand.above(r.Top.Rank - 1)
+// equalFollows reports whether a set may follow one of the same rank.
+func (h *House) equalFollows() bool { return h.Equal != president.EqualNever } // H3
+
+// following keeps the ranks that are high enough to follow a set of the given rank.
+func (h *House) following(c Counts, rank uint8) Counts { // P8, H3
+	if h.equalFollows() {
+		rank--
 	}
-	return hand.above(r.Top.Rank)
+	return c.above(rank)
 }
 
-// ends reports whether a set of a rank ends the trick.
-func (r *Round) ends(rank uint8) bool { return r.House.Enders.Has(r.engineRank(rank)) } // H4
-
-// skips reports whether the set just played skips a seat. equal is true if it has the rank of the previous set.
-func (r *Round) skips(equal bool) bool { // H3
-	return equal && r.House.Equal == president.EqualSkips
-}
-
-// engineRank converts a rank in the current order to the engine's rank.
-func (r *Round) engineRank(rank uint8) cards.Rank {
-	if r.Reversed {
-		rank = 14 - rank
-	}
-	return cards.Rank(rank)
-}
-
-// pointsForOut returns the points for going out on rank: those of the best free place, or of the worst if the rank is
-// penalized. The rank is numbered in the rank order before the play, and is 0 for the last remaining seat.
-func (r *Round) pointsForOut(rank uint8) uint8 { // H5
-	free := uint8(1)<<r.Players - 1
-	for _, points := range r.Points[:r.Players] {
-		if points != 0 {
-			free &^= 1 << (points - 1)
-		}
-	}
-	if rank == 13 || r.ends(rank) {
-		return 1 + uint8(bits.TrailingZeros8(free))
-	}
-	return uint8(bits.Len8(free))
-}
-
-// afterPlay applies the house rules after a play, and reports whether the trick ends. equal is true if the set has the
-// rank of the previous one, and ends if its rank ends the trick.
-func (r *Round) afterPlay(equal, ends bool) bool {
-	r.House.Opens, r.Skipped = false, 0
-	if r.House.Reenter { // H2
+// clearSkipAndPasses clears the skip (H3) and, with re-entry, all passes (H2). It runs whenever a set is played.
+func (r *Round) clearSkipAndPasses() { // H2, H3
+	r.Skipped = 0
+	if r.House.Reenter {
 		r.Passed = 0
 	}
-	eligible := r.Active &^ r.Passed &^ (1 << r.Owner)
-	if eligible != 0 && !ends && r.skips(equal) {
-		r.Skipped = 1 << next(eligible, r.Owner)
+}
+
+// endsTrick reports whether a set ends the trick at once.
+func (r *Round) endsTrick(set Move) bool { return r.House.Enders.Has(r.engineRank(set.Rank)) } // H4
+
+// applySkip marks the next eligible seat if the last set skips it. previousTop is the set before that one.
+func (r *Round) applySkip(previousTop Move) { // H3
+	eligible := r.eligible()
+	if eligible != 0 && r.House.Equal == president.EqualSkips && r.Top == previousTop {
+		r.Skipped = only(eligible.next(r.Owner))
 	}
-	return ends
+}
+
+// pointsWithPenalty returns the points of the worst free place if a set has the highest rank or a rank that ends
+// tricks. Otherwise it returns those of the best free place.
+func (r *Round) pointsWithPenalty(set Move) uint8 { // H5
+	best, worst := r.Stakes()
+	if set.Rank == topRank || r.endsTrick(set) {
+		return worst
+	}
+	return best
+}
+
+// Stakes returns the points of the best and the worst place still free. A penalty (H5) fills places from the end.
+func (r *Round) Stakes() (best, worst uint8) {
+	best, worst = r.Players, 1
+	for slices.Contains(r.Points[:], best) {
+		best--
+	}
+	for slices.Contains(r.Points[:], worst) {
+		worst++
+	}
+	return best, worst
 }

@@ -34,7 +34,7 @@ var AllHard = Models{Hard, Hard, Hard, Hard, Hard, Hard}
 // Rollout plays until the searching seat has its points. That seat uses Strong, which predicts its later moves better
 // than Fast.
 func (models *Models) Rollout(r *Round, seat uint8) {
-	for r.Active>>seat&1 != 0 && !r.Over() {
+	for r.Active.Has(seat) && !r.Over() {
 		if r.Turn == seat {
 			r.Do(Strong.Play(r))
 		} else {

@@ -88,13 +88,13 @@ func TestLikelihoodCache(t *testing.T) {
 					if cards.Seat(seat) == w.seat || hand == 0 {
 						continue
 					}
-					fresh := History{moves: h.moves}
-					want := fresh.Likelihood(seat, hand, world.Reversed)
-					part := h.lookup(seat, hand, world.Reversed)
+					fresh := History{moves: h.moves, reversed: h.reversed}
+					want := fresh.Likelihood(seat, hand)
+					part := h.lookup(seat, hand)
 					h.advance(&part)
 					h.store(part)
 					for range 2 {
-						require.Equal(t, want, h.Likelihood(seat, hand, world.Reversed))
+						require.Equal(t, want, h.Likelihood(seat, hand))
 						compared++
 					}
 				}

@@ -4,7 +4,7 @@ package sim
 const Hidden = 16
 
 // Net is an integer neural network with one ReLU layer, which scores the position after a move. Each kind of position
-// has its own output weights. Scores are comparable only within one decision.
+// has its own output weights.
 type Net struct {
 	In  [Width]Lanes
 	Out [Tables][Hidden]int16
@@ -25,8 +25,8 @@ func Pack(list [Hidden]int16) Lanes {
 
 // add adds the weights of features.
 func (n *Net) add(l Lanes, features []Feature) Lanes {
-	for _, t := range features {
-		row := &n.In[t]
+	for _, f := range features {
+		row := &n.In[f]
 		l.A += row.A
 		l.B += row.B
 		l.C += row.C
@@ -37,8 +37,8 @@ func (n *Net) add(l Lanes, features []Feature) Lanes {
 
 // sub subtracts the weights of features.
 func (n *Net) sub(l Lanes, features []Feature) Lanes {
-	for _, t := range features {
-		row := &n.In[t]
+	for _, f := range features {
+		row := &n.In[f]
 		l.A -= row.A
 		l.B -= row.B
 		l.C -= row.C
@@ -64,41 +64,4 @@ func reluDot(x uint64, out *[4]int16) int {
 	x &= (x & signs >> 15) * 0x7fff
 	return int(x&0x7fff)*int(out[0]) + int(x>>16&0x7fff)*int(out[1]) + int(x>>32&0x7fff)*int(out[2]) +
 		int(x>>48)*int(out[3])
-}
-
-// Scores computes the value of each move of a decision, in thousandths of a point.
-func (enc *Encoder) Scores(moves []Move, n *Net, scores *[len(Moves{})]int) {
-	before := n.add(Lanes{}, enc.Features())
-	for i, m := range moves {
-		switch {
-		case enc.penalty && int(m.N) == enc.hand.Len() && enc.hand&^enc.penaltyRanks() == 0: // H5
-			scores[i] = -Certain / 2
-		case enc.Flips(m):
-			t := enc.Flipped()
-			scores[i] = t.score(Move{14 - m.Rank, 4}, n, n.add(Lanes{}, t.Features()))
-		default:
-			scores[i] = enc.score(m, n, before)
-		}
-	}
-}
-
-func (enc *Encoder) score(m Move, n *Net, before Lanes) int {
-	var c Change
-	if enc.Change(m, &c); c.Certain > 0 {
-		return c.Certain
-	}
-	return n.output(n.add(n.sub(before, c.Removed()), c.Added()), enc.Table)
-}
-
-// Score is like Scores for a single move.
-func (enc *Encoder) Score(m Move, n *Net) int {
-	var scores [len(Moves{})]int
-	enc.Scores([]Move{m}, n, &scores)
-	return scores[0]
-}
-
-// HandValue returns the value of holding hand, in normal order, after the exchange.
-func (enc *Encoder) HandValue(hand Counts, n *Net) int {
-	t := enc.WithHand(hand)
-	return t.score(Move{}, n, n.add(Lanes{}, t.Features()))
 }

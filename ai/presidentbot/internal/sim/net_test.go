@@ -24,11 +24,21 @@ func dealtRound(t testing.TB, rules president.Rules, random *rand.Rand) Round {
 }
 
 func TestBaselineNeverChanges(t *testing.T) {
+	net := &Baseline.blocks[0]
+	stored := []any{net.In[:riskEnd], net.Out} // features that are added later have no rows in the file
 	require.Equal(t, "ccf34abfc3409dc07d0866b48921312057a1eeafe406beef60056b1f7d8a9741",
-		fmt.Sprintf("%x", sha256.Sum256(fmt.Append(nil, Baseline))))
+		fmt.Sprintf("%x", sha256.Sum256(fmt.Appendf(nil, "{%v %v}", stored...))))
 }
 
-// TestScores compares Scores with referenceScore, for random weights and for the Baseline. It checks that a Change
+// A weights file stays readable when a feature is added.
+func TestDecodeBlock_FewerFeatures(t *testing.T) {
+	const lastRow = (riskEnd - 1) * Hidden * 2
+	want := Baseline.blocks[0]
+	want.In[riskEnd-1] = Lanes{}
+	require.Equal(t, want, decodeBlock(baselineWeights[:lastRow]+baselineWeights[lastRow+Hidden*2:], 2))
+}
+
+// TestScores compares Policy.Score with referenceScore, for random weights and for the Baseline. It checks that a Change
 // yields the features of the remaining hand, and that packed lanes add up without overflow.
 func TestScores(t *testing.T) {
 	random := rand.New(rand.NewPCG(8, 8))
@@ -45,18 +55,20 @@ func TestScores(t *testing.T) {
 			randomNet.Out[i][j] = int16(random.IntN(4001) - 2000)
 		}
 	}
-	for _, n := range []*Net{&randomNet, &Baseline} {
+	for _, p := range []*Policy{{blocks: []Net{randomNet}}, Baseline} {
 		decisions := 0
 		for range 60 {
 			rules := president.Default(3 + random.IntN(4))
 			rules.Revolution = random.IntN(3) > 0
 			for r := dealtRound(t, rules, random); !r.Over(); {
 				var list Moves
-				var scores [len(list)]int
-				k, encoder := r.List(&list), r.Encoder()
-				encoder.Scores(list[:k], n, &scores)
+				var scores Scores
+				var encoder Encoder
+				encoder.init(&r, p.full)
+				k := r.List(&list)
+				p.Score(&r, list[:k], &scores)
 				for i, m := range list[:k] {
-					require.Equal(t, referenceScore(t, encoder, m, n), scores[i], "%+v of %+v", m, r)
+					require.Equal(t, referenceScore(t, encoder, m, &p.blocks[0]), scores[i], "%+v of %+v", m, r)
 				}
 				decisions++
 				r.Do(list[random.IntN(k)])
@@ -81,8 +93,8 @@ func referenceScore(t *testing.T, s Encoder, m Move, n *Net) int {
 		features = slices.Delete(features, at, at+1)
 	}
 	features = append(features, c.Added()...)
-	s.hand -= rankCounts(m.Rank, m.N)
-	s.addCardFeatures()
+	s.hand -= cardsOf(m.Rank, m.N)
+	s.addCards()
 	for _, x := range s.Features() {
 		if !slices.Contains(features, x) {
 			t.Fatalf("feature %v is missing from %v", x, features)

@@ -1,54 +1,77 @@
 package sim
 
-import "math/bits"
-
-// Normal saves the highest rank in the current order and its sets of four to regain the lead, and avoids breaking pairs
-// and triples (P30).
+// Normal saves its strongest cards to regain the lead, and avoids breaking sets (P30). Each case is a row of its table
+// in ai/README.md; the row for the exchange is normalReturn in package presidentbot.
 func (r *Round) Normal() Move {
 	hand := r.Hand[r.Turn]
-	keep := rankCounts(13, 15)
-	for fours := hand.atLeast(4); fours != 0; fours &= fours - 1 {
-		keep |= rankCounts(fours.lowest(), 15)
-	}
-	free, smallest := hand&^keep, r.smallest()
-	if r.House.Opens { // H1
+	switch {
+	case r.House.Opens: // H1
 		return r.Easy()
+	case !r.IsLead():
+		return r.follow(hand)
+	case r.shortestOpponent() == 1:
+		return leadAgainstLastCard(hand)
 	}
-	if r.Top.N == 0 {
-		if free == 0 {
-			free = hand
-		}
-		rank := free.lowest()
-		if free != hand && free.atLeast(1).numRanks() == 1 {
-			rank = (hand &^ free).highest()
-		}
-		if smallest == 1 {
-			rank = free.highest()
-			if sets := free.atLeast(2); sets != 0 {
-				rank = sets.lowest()
-			}
-		}
-		return Move{rank, hand.Of(rank)}
-	}
-	k := r.Top.N
-	if whole := r.playable(free.atLeast(k) &^ free.moreThan(k)); whole != 0 {
-		return Move{whole.lowest(), k}
-	}
-	can := r.playable(hand.atLeast(k))
-	if can == 0 || smallest > 4 && hand.atLeast(1).numRanks() > 2 {
-		return Move{}
-	}
-	if loose := r.playable(free.atLeast(k)); loose != 0 {
-		return Move{loose.lowest(), k}
-	}
-	return Move{can.highest(), k}
+	return lead(hand)
 }
 
-// smallest returns the number of cards in the smallest hand of another seat.
-func (r *Round) smallest() uint8 {
-	smallest := uint8(52)
-	for others := r.Active &^ (1 << r.Turn); others != 0; others &= others - 1 {
-		smallest = min(smallest, r.Size[bits.TrailingZeros8(others)])
+// reserve returns the cards that Normal saves: those of the highest rank in the current order, and fours of a kind.
+func reserve(hand Counts) Counts { return hand & (allOf(topRank) | hand.atLeast(maxSet).mask()) }
+
+// lead plays all cards of the lowest unreserved rank. With only one such rank, it first leads the reserve, highest
+// first; with none, lowest first.
+func lead(hand Counts) Move {
+	reserved := reserve(hand)
+	unreserved := hand - reserved
+	switch {
+	case unreserved == 0:
+		return wholeGroup(hand, reserved.lowest())
+	case reserved != 0 && unreserved.ranks().numRanks() == 1:
+		return wholeGroup(hand, reserved.highest())
 	}
-	return smallest
+	return wholeGroup(hand, unreserved.lowest())
 }
+
+// leadAgainstLastCard plays the lowest rank with several cards, which a single card cannot follow, or else the highest
+// rank. It uses the reserve only if it has nothing else.
+func leadAgainstLastCard(hand Counts) Move {
+	usable := hand - reserve(hand)
+	if usable == 0 {
+		usable = hand
+	}
+	if several := usable.atLeast(2); several != 0 {
+		return wholeGroup(hand, several.lowest())
+	}
+	return wholeGroup(hand, usable.highest())
+}
+
+// follow plays the lowest unreserved set that does not break a larger one. Near the end of the round, it breaks sets
+// and then uses the reserve, highest first.
+func (r *Round) follow(hand Counts) Move {
+	size, unreserved := r.Top.N, hand-reserve(hand)
+	if whole := r.playable(unreserved.exactly(size)); whole != 0 {
+		return Move{whole.lowest(), size}
+	}
+	playable := r.playable(hand.atLeast(size))
+	if playable == 0 || !r.isNearEnd(hand) {
+		return passMove()
+	}
+	if broken := playable & unreserved.ranks(); broken != 0 {
+		return Move{broken.lowest(), size}
+	}
+	return Move{playable.highest(), size} // only the reserve is playable
+}
+
+// isNearEnd reports whether Normal stops saving cards, because an opponent or Normal itself is about to go out.
+func (r *Round) isNearEnd(hand Counts) bool { return r.opponentHasFewCards() || hasFewRanks(hand) }
+
+const (
+	fewCards = 4
+	fewRanks = 2
+)
+
+// opponentHasFewCards reports whether an opponent has at most fewCards cards.
+func (r *Round) opponentHasFewCards() bool { return r.shortestOpponent() <= fewCards }
+
+// hasFewRanks reports whether a hand has at most fewRanks ranks.
+func hasFewRanks(hand Counts) bool { return hand.ranks().numRanks() <= fewRanks }

@@ -28,9 +28,9 @@ func TestCounts(t *testing.T) {
 				t.Fatalf("%v, rank %d: Of = %d, flipped %d, want %d", set, rank, c.Of(rank), c.Flip().Of(14-rank), n)
 			}
 			for k := uint8(1); k <= 4; k++ {
-				least, exceed := c.atLeast(k)&rankCounts(rank, 15) != 0, c.moreThan(k)&rankCounts(rank, 15) != 0
-				if least != (n >= int(k)) || exceed != (n > int(k)) {
-					t.Fatalf("%v has %d of rank %d: least(%d) = %t, exceed(%[4]d) = %[6]t", set, n, rank, k, least, exceed)
+				atLeast, exactly := c.atLeast(k)&allOf(rank) != 0, c.exactly(k)&allOf(rank) != 0
+				if atLeast != (n >= int(k)) || exactly != (n == int(k)) {
+					t.Fatalf("%v has %d of rank %d: atLeast(%d) = %t, exactly(%[4]d) = %[6]t", set, n, rank, k, atLeast, exactly)
 				}
 			}
 		}

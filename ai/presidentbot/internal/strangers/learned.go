@@ -4,6 +4,7 @@ import (
 	"math/bits"
 
 	"github.com/cardverse/rules/ai/presidentbot/internal/sim"
+	"github.com/cardverse/rules/cards"
 )
 
 // The features of a learned player, for the position after a move. Each player has its own way to classify how hard a
@@ -42,13 +43,13 @@ func learned(c class, w *weights) evaluator {
 type class func(unseen sim.Counts, m sim.Move) int
 
 // byRank classifies by rank alone, ignoring the cards played.
-func byRank(_ sim.Counts, m sim.Move) int { return min(int(14-m.Rank)/2, 5) }
+func byRank(_ sim.Counts, m sim.Move) int { return min(int(m.Flip().Rank)/2, 5) }
 
 // byCards classifies by the share of unseen cards whose ranks can beat the set: none, up to 1/16, 3/16, 7/16, 15/16,
 // all.
 func byCards(unseen sim.Counts, m sim.Move) int {
 	above := 0
-	for rank := m.Rank + 1; rank <= 13; rank++ {
+	for rank := m.Rank + 1; rank <= cards.NumRanks; rank++ {
 		if n := int(unseen.Of(rank)); n >= int(m.N) {
 			above += n
 		}
@@ -60,7 +61,7 @@ func byCards(unseen sim.Counts, m sim.Move) int {
 func byChance(unseen sim.Counts, m sim.Move) int {
 	choose := [5][5]int{1: {0, 1, 2, 3, 4}, 2: {2: 1, 3: 3, 4: 6}, 3: {3: 1, 4: 4}, 4: {4: 1}}
 	sets := 0
-	for rank := m.Rank + 1; rank <= 13; rank++ {
+	for rank := m.Rank + 1; rank <= cards.NumRanks; rank++ {
 		sets += choose[m.N][unseen.Of(rank)]
 	}
 	return min(bits.Len(uint(sets)), 5)
@@ -76,31 +77,31 @@ func (c class) features(r *sim.Round, m sim.Move) (x [width]int) {
 		return x
 	}
 	unseen, open := next.Left-hand, 0
-	for rank := uint8(1); rank <= 13; rank++ {
-		if n := hand.Of(rank); n > 0 {
-			kind := c(unseen, sim.Move{Rank: rank, N: n})
-			x[groupAt+int(min(n, 3)-1)*6+kind]++
-			open += min(kind, 1)
-		}
+	for rank, n := range hand.Groups() {
+		kind := c(unseen, sim.Move{Rank: rank, N: n})
+		x[groupAt+int(min(n, 3)-1)*6+kind]++
+		open += min(kind, 1)
 	}
 	x[openAt+min(open, 5)] = 1
-	won := next.Top.N == 0 && next.Turn == me
+	won := next.IsLead() && next.Turn == me
 	switch {
 	case won:
 		x[leadAt] = 1
-	case next.Top.N > 0 && next.Owner == me:
+	case !next.IsLead() && next.Owner == me:
 		kind := c(unseen, next.Top)
 		x[topAt+kind] = 1
 		x[setAt+int(min(m.N, 3))-1] = 1
-		if won = kind == 0; !won {
-			x[answerAt+min(bits.OnesCount8(next.Active&^next.Passed&^(1<<me)), 3)-1] = 1
+		opponents := next.Active.Without(me)
+		won = kind == 0
+		if !won {
+			x[answerAt+min(opponents.Except(next.Passed).Len(), 3)-1] = 1
 		}
 		for seat, size := range next.Size {
-			if next.Active>>seat&1 != 0 && uint8(seat) != me && size <= 3 {
+			if opponents.Has(uint8(seat)) && size <= 3 {
 				x[hurryAt+kind] = 1
 			}
 		}
-	case next.Top.N > 0 && next.Size[next.Owner] <= 3:
+	case !next.IsLead() && next.Size[next.Owner] <= 3:
 		x[letAt] = 1
 	}
 	if won && open <= 1 {

@@ -57,13 +57,14 @@ func best(noise int, evaluators ...evaluator) func(*sim.Round, func(int) int) si
 }
 
 func byBaseline(r *sim.Round, m sim.Move) int {
-	encoder := r.Encoder()
-	return encoder.Score(m, &sim.Baseline)
+	var scores sim.Scores
+	sim.Baseline.Score(r, []sim.Move{m}, &scores)
+	return scores[0]
 }
 
 // cautious prefers passing to playing a high card.
 func cautious(r *sim.Round, m sim.Move) int {
-	if m.N == 0 && r.Size[r.Turn] > 4 {
+	if m.IsPass() && r.Size[r.Turn] > 4 {
 		return 50
 	}
 	return 0
@@ -90,7 +91,7 @@ func burner(r *sim.Round, m sim.Move) int {
 
 // hoarder neither plays nor breaks a four, or three of a kind, until the end is near.
 func hoarder(r *sim.Round, m sim.Move) int {
-	if m.N > 0 && r.Hand[r.Turn].Of(m.Rank) >= 3 && r.Size[r.Turn] > 6 {
+	if !m.IsPass() && r.Hand[r.Turn].Of(m.Rank) >= 3 && r.Size[r.Turn] > 6 {
 		return -120
 	}
 	return 0
@@ -109,7 +110,7 @@ func lapses(percent int) func(*sim.Round, func(int) int) sim.Move {
 
 // mixed leads like Easy and follows like Normal.
 func mixed(r *sim.Round, _ func(int) int) sim.Move {
-	if r.Top.N == 0 {
+	if r.IsLead() {
 		return r.Easy()
 	}
 	return r.Normal()
