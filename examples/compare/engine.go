@@ -106,8 +106,10 @@ func (e *engine) restart() (*process, response, *failure) {
 
 // sendStart sends a start request to the current process or, if that has failed, to a new one.
 func (e *engine) sendStart(fields string) (p *process, f *failure) {
-	if p = e.currentProcess(); p == nil || p.busy.Load() {
-		if p, _, f = e.restart(); f != nil {
+	p = e.currentProcess()
+	if p == nil || p.busy.Load() {
+		p, _, f = e.restart()
+		if f != nil {
 			return nil, f
 		}
 	}

@@ -37,7 +37,8 @@ func (o options) run(ctx context.Context, progress func(done int)) (all arena.Re
 		if before > 0 {
 			report, _ = arena.Merge(all, report) // the bots are the same
 		}
-		if all = report; err != nil || all.Deals == o.Deals || significant(all) {
+		all = report
+		if err != nil || all.Deals == o.Deals || significant(all) {
 			return all, err
 		}
 	}

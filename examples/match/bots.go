@@ -42,7 +42,8 @@ func (m *match[S, V, A, E, O]) Step(ctx context.Context, b Bots) (acted bool, er
 	if b.Watch != nil {
 		t.Watch = func(move ai.Move[S, A, E]) { b.Watch(move.By) }
 	}
-	if acted, err = t.Step(ctx, m.host()); m.Pending().Has(cards.Chance) {
+	acted, err = t.Step(ctx, m.host())
+	if m.Pending().Has(cards.Chance) {
 		err = m.kind.withCause(err)
 	}
 	return acted, err

@@ -19,7 +19,8 @@ type history[S, A any] struct {
 
 // prefix returns the first n actions with their comments. The termination remains only if all actions do.
 func (h history[S, A]) prefix(n int) history[S, A] {
-	if n = max(n, 0); n < len(h.actions) {
+	n = max(n, 0)
+	if n < len(h.actions) {
 		h.actions, h.tags.Termination = h.actions[:n], cards.Termination{}
 		h.comments = slices.DeleteFunc(slices.Clone(h.comments), func(c cards.Comment) bool { return c.Action >= n })
 	}
@@ -46,7 +47,8 @@ func (k *kind[S, V, A, E, O]) load(h history[S, A]) (*match[S, V, A, E, O], erro
 	state, legal, err := game.Replay(h.start, h.actions, cards.Termination{}, nil)
 	h = h.prefix(legal)
 	last, impossible := game.Load(state, k.Players(h.start), nil, h.tags, nil)
-	if h.tags = last.Tags(); err == nil {
+	h.tags = last.Tags()
+	if err == nil {
 		err = impossible
 	}
 	var built atomic.Pointer[game.Host[S, V, A, E, O]]

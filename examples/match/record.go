@@ -23,7 +23,8 @@ func (m *match[S, V, A, E, O]) Record() Record {
 		}
 	}
 	if len(h.comments) > 0 {
-		if r = m.kind.WithComments(r, slices.Clone(h.comments)); r == nil {
+		r = m.kind.WithComments(r, slices.Clone(h.comments))
+		if r == nil {
 			return lossyRecord{cannotStore(commentsPart)}
 		}
 	}

@@ -47,7 +47,8 @@ func main() {
 		for _, sentence := range me.Sentences(seen, narrate.English, names...) {
 			fmt.Println(sentence)
 		}
-		if seen = me.Observed(); m.Pending() == 0 {
+		seen = me.Observed()
+		if m.Pending() == 0 {
 			return
 		}
 		choices := me.Choices()

@@ -14,7 +14,8 @@ func connectExternal(urls string, options ...nats.Option) (*nats.Conn, error) {
 	const remedy = "write each URL as nats://[user:password@]host:port, and percent-encode punctuation and spaces in credentials"
 	ambiguous := false
 	for i, text := range strings.Split(urls, ",") {
-		if text = strings.TrimSpace(text); !strings.HasPrefix(text, "nats://") && !strings.HasPrefix(text, "tls://") {
+		text = strings.TrimSpace(text)
+		if !strings.HasPrefix(text, "nats://") && !strings.HasPrefix(text, "tls://") {
 			// This may be the rest of a password with a comma, whose beginning NATS then takes for a host.
 			ambiguous = ambiguous || i > 0 && strings.Contains(text, "@")
 		}

@@ -199,8 +199,9 @@ func retry(ctx context.Context, try func(context.Context) error) error {
 	for wait := 100 * time.Millisecond; ; wait = min(2*wait, 2*time.Second) {
 		once, cancel := context.WithTimeout(ctx, 5*time.Second)
 		err := try(once)
+		cancel()
 		var refused *jetstream.APIError
-		if cancel(); err == nil || errors.As(err, &refused) && refused.Code < 500 {
+		if err == nil || errors.As(err, &refused) && refused.Code < 500 {
 			return err
 		}
 		select {

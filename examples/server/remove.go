@@ -59,7 +59,8 @@ func removeNode(ctx context.Context, data, name string) error {
 	}
 	var names []string
 	for _, m := range members {
-		if names = append(names, m.Name); m.Name == name {
+		names = append(names, m.Name)
+		if m.Name == name {
 			return errors.New("that node is running; stop it first")
 		}
 	}

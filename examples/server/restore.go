@@ -35,7 +35,8 @@ func restoreFile(ctx context.Context, o options, path string) (err error) {
 			return failed
 		}
 		defer func() {
-			if unlock(); err != nil && missing != nil {
+			unlock()
+			if err != nil && missing != nil {
 				_, _ = os.Remove(filepath.Join(target, dirlock.File)), os.Remove(target)
 			}
 		}()
@@ -63,7 +64,8 @@ func restoreFile(ctx context.Context, o options, path string) (err error) {
 	if err == nil && o.nats != "" {
 		reportReplicas(ctx, nc)
 	}
-	if stop(); err != nil || o.nats != "" {
+	stop()
+	if err != nil || o.nats != "" {
 		return err
 	}
 	if err := errors.Join(datadir.RemoveDeletedStreams(o.data), datadir.MarkRestored(o.data), fsync.Tree(o.data)); err != nil {

@@ -174,7 +174,8 @@ func (o *options) openLog(ctx context.Context, nc *nats.Conn, log *slog.Logger, 
 	for logged := ""; ; time.Sleep(100 * time.Millisecond) {
 		try, cancel := context.WithTimeout(ctx, 2*time.Second) // requests get no response without a leader
 		j, err := journal.Open(try, nc, o.settings(log))
-		if cancel(); err == nil || ctx.Err() != nil || permanent.Is(err) {
+		cancel()
+		if err == nil || ctx.Err() != nil || permanent.Is(err) {
 			return j, err
 		}
 		if nc.ConnectedClusterName() != "" && (errors.Is(err, context.DeadlineExceeded) || errors.Is(err, nats.ErrNoResponders) || errors.Is(err, errNoQuorum)) {

@@ -241,7 +241,8 @@ func (p *player) hintLines(rows int) []string {
 		// The count of omitted choices replaces the last row, unless that is the best choice.
 		shown := max(room-1, min(room, 1))
 		more := fmt.Sprintf(p.words().HintMore, len(list)-shown)
-		if list = append(list[:shown], more); room < 2 {
+		list = append(list[:shown], more)
+		if room < 2 {
 			title = more + "  " + title
 		}
 	}

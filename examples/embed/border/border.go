@@ -158,7 +158,8 @@ func (b *Border) begin(r *request, key any) (end func()) {
 		cancel()
 		b.mutex.Lock()
 		defer b.mutex.Unlock()
-		if delete(b.work[key], &cancel); len(b.work[key]) == 0 {
+		delete(b.work[key], &cancel)
+		if len(b.work[key]) == 0 {
 			delete(b.work, key)
 		}
 	}

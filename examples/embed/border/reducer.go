@@ -113,7 +113,8 @@ func (b *Border) save(r *request) ([]byte, error) {
 		return nil, err
 	}
 	tags := r.Tags(m.Players())
-	if r.limit("tags", tags); len(tags.Prior.Made) > 0 {
+	r.limit("tags", tags)
+	if len(tags.Prior.Made) > 0 {
 		r.Fail("tags", cards.CodeState, "a new match has no prior counters")
 	}
 	m.SetTags(tags)

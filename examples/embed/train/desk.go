@@ -201,7 +201,8 @@ func (d *Desk) open(o *wire.Object, request []byte) []byte {
 	}
 	if o.Has("seed") {
 		seed, err := strconv.ParseUint(o.String("seed"), 10, 64)
-		if options.Seed = seed; err != nil {
+		options.Seed = seed
+		if err != nil {
 			o.Fail("seed", cards.CodeRange, "expected an integer from 0 to 2^64-1")
 		}
 	}

@@ -171,7 +171,8 @@ func newMatches[T any, P interface {
 		m.tables = append(m.tables, P(&matches[row]))
 	}
 	least := worthwhile
-	if m.patient = slices.Contains(m.levels, ai.Expert); m.patient || o.Threads > 0 {
+	m.patient = slices.Contains(m.levels, ai.Expert)
+	if m.patient || o.Threads > 0 {
 		least = 1
 	}
 	m.due = make([]due, o.Rows)
@@ -293,9 +294,12 @@ func (m *Matches) step(from, to int) {
 		var n int64
 		if m.actions == nil {
 			n = m.choose(row)
-		} else if n = m.actions[row]; n == Skip {
-			m.show(row)
-			continue
+		} else {
+			n = m.actions[row]
+			if n == Skip {
+				m.show(row)
+				continue
+			}
 		}
 		seat := t.act(int(n))
 		if m.bots {
@@ -419,7 +423,8 @@ func (m *Matches) Set(row int, text string) error {
 		return err
 	}
 	m.ctx = context.Background()
-	if seat = m.reply(t, seat); seat == cards.Nobody {
+	seat = m.reply(t, seat)
+	if seat == cards.Nobody {
 		m.begin(row)
 		return nil
 	}

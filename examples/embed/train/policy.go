@@ -66,7 +66,8 @@ func presidentDecision(view []byte, past []president.Observation) (d decision, e
 	r, state := v.Rules(), v.Sample(firstPick)
 	t := &presidentTable{state: state, players: uint8(r.Players), skips: r.Equal == president.EqualSkips, replaying: true,
 		presidentRest: &presidentRest{fresh: &state, told: new([]president.Action)}}
-	if t.recall(); past != nil && v.Phase() == president.Playing {
+	t.recall()
+	if past != nil && v.Phase() == president.Playing {
 		err = t.recallPasses(past)
 	}
 	t.look()

@@ -135,7 +135,8 @@ func (t *presidentTable) act(n int) cards.Seat {
 		t.apply(president.Play(t.seat, lowest[t.hand()>>lane&15][size]<<lane))
 	default:
 		t.chosen |= 1 << (n - returning + 4)
-		if t.apply(president.Return(t.seat, t.chosen)); t.chosen != 0 { // refused, because one more card is due
+		t.apply(president.Return(t.seat, t.chosen))
+		if t.chosen != 0 { // refused, because one more card is due
 			t.steps = ladder(t.hand())
 			return t.seat
 		}
@@ -170,7 +171,8 @@ func (t *presidentTable) apply(a president.Action) {
 		size, seat := set.Len(), &t.seats[t.seat]
 		t.played |= set
 		seat.add(seatShown+uint8(set.Lowest()>>2)-1, size)
-		if seat.add(seatCards, -size); seat.number(seatCards) == 0 {
+		seat.add(seatCards, -size)
+		if seat.number(seatCards) == 0 {
 			t.rate()
 		}
 	case president.KindPass:
@@ -225,7 +227,8 @@ func (t *presidentTable) deal() []president.Action {
 
 // look caches the acting seat and the set to beat.
 func (t *presidentTable) look() {
-	if t.seat = t.state.Turn(); t.seat == cards.Nobody {
+	t.seat = t.state.Turn()
+	if t.seat == cards.Nobody {
 		t.seat = t.state.Pending().First()
 	}
 	t.steps = ladder(t.hand())

@@ -22,7 +22,8 @@ type tail struct {
 // add appends an action number, and flushes the buffer when it is full.
 func (t *tail) add(n int, s *stories) {
 	t.actions[t.length] = uint8(n)
-	if t.length++; int(t.length) == len(t.actions) {
+	t.length++
+	if int(t.length) == len(t.actions) {
 		t.move(s)
 	}
 }

@@ -115,7 +115,8 @@ func jsonErrors(mux *http.ServeMux) http.Handler {
 			return
 		}
 		recorder := statusRecorder{ResponseWriter: w}
-		if mux.ServeHTTP(&recorder, r); recorder.status == http.StatusMethodNotAllowed {
+		mux.ServeHTTP(&recorder, r)
+		if recorder.status == http.StatusMethodNotAllowed {
 			writeError(w, errMethod)
 			return
 		}

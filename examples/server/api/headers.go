@@ -56,7 +56,8 @@ func place(r *http.Request, cursor string) (p house.Place, ok bool) {
 	before, after, _ := strings.Cut(cursor, ".")
 	match, matchErr := strconv.Atoi(before)
 	from, fromErr := strconv.Atoi(after)
-	if ok = matchErr == nil && fromErr == nil && match >= 0 && from >= 0; ok {
+	ok = matchErr == nil && fromErr == nil && match >= 0 && from >= 0
+	if ok {
 		p.Match, p.From = match, from
 	}
 	return p, ok

@@ -62,7 +62,8 @@ func (l *limits) acquireStream(client string) (release func(), ok bool) {
 		defer l.mutex.Unlock()
 		l.total--
 		streams.Dec()
-		if l.streams[client]--; l.streams[client] == 0 {
+		l.streams[client]--
+		if l.streams[client] == 0 {
 			delete(l.streams, client)
 		}
 	}, true

@@ -81,7 +81,8 @@ func render(n *node.Node, id string, t *table.Table, p Place) *Look {
 	if t.Match == nil {
 		return l
 	}
-	if l.State = "playing"; t.Over() {
+	l.State = "playing"
+	if t.Over() {
 		l.State = "over"
 	}
 	if p.Match != t.Number {

@@ -63,7 +63,8 @@ func (h *House) Export(ctx context.Context, id string, number int) (json.RawMess
 	if err != nil {
 		return nil, err
 	}
-	if text, err = h.node.Publish(ctx, id, seq, replica.Document{Match: number}); text == nil {
+	text, err = h.node.Publish(ctx, id, seq, replica.Document{Match: number})
+	if text == nil {
 		return nil, err
 	}
 	return text, nil
@@ -75,7 +76,8 @@ func (h *House) ended(ctx context.Context, id string, number int, published bool
 		if number > t.Finished() {
 			err = t.Barrier(ctx)
 		}
-		if seq = t.Seq; number < 1 || number > t.Finished() || published && !t.Options.Publish {
+		seq = t.Seq
+		if number < 1 || number > t.Finished() || published && !t.Options.Publish {
 			return cmp.Or(err, ErrNoRecord)
 		}
 		return nil

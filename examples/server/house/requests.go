@@ -137,7 +137,8 @@ func (h *House) Act(ctx context.Context, id, token string, number, made int, act
 		if err != nil {
 			return acted, err
 		}
-		if response = c.Check(past).Response; !response.Repeated {
+		response = c.Check(past).Response
+		if !response.Repeated {
 			return acted, game.ErrStale
 		}
 	} else if err != nil {

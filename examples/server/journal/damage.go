@@ -164,7 +164,8 @@ func (j *Journal) checkDamage() error {
 		j.damageLogged.Store(false)
 		return nil
 	}
-	if damaged.Set(1); !j.damageLogged.Swap(true) {
+	damaged.Set(1)
+	if !j.damageLogged.Swap(true) {
 		j.log.Error("event log storage is damaged, and data may be lost: first run server backup with a new file name, and see what is lost. "+
 			"Then restore an earlier backup only if that loses less, or else delete the marker. See "+recoveryGuide,
 			"marker", path, "finding", string(finding))

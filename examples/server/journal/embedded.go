@@ -141,7 +141,8 @@ func (e *embeddedNode) maintain(failedBefore bool) (failed bool) {
 	if ns.Running() && (e.opened.Load() || e.inCluster()) { // a cluster node receives entries even before Open
 		e.recordStreams()
 	}
-	if failed = e.storageFailed(ns, failedBefore); failed {
+	failed = e.storageFailed(ns, failedBefore)
+	if failed {
 		e.recoverStorage(ns)
 	} else if e.lacksClient.Load() {
 		e.writeClient(ns)
@@ -304,7 +305,8 @@ func (n Node) storageFailed(ns *server.Server, failedBefore bool) bool {
 func (e *embeddedNode) recoverStorage(ns *server.Server) {
 	path := filepath.Join(e.Dir, "room")
 	err := os.WriteFile(path, make([]byte, minFreeSpace), 0o600)
-	if _ = os.Remove(path); err != nil {
+	_ = os.Remove(path)
+	if err != nil {
 		return
 	}
 	e.removeClient()

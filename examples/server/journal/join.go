@@ -34,7 +34,8 @@ func (e *embeddedNode) join(ctx context.Context, background *sync.WaitGroup) (er
 	}
 	try := func() (done bool, err error) {
 		cluster, others, err := greeter.Poll(e.Routes)
-		if done = err == nil || permanent.Is(err); done {
+		done = err == nil || permanent.Is(err)
+		if done {
 			greeter.Close()
 		}
 		if err == nil {

@@ -15,8 +15,10 @@ func withMetadata(metadata map[string]string, key, value string) map[string]stri
 	}
 	changed := map[string]string{}
 	maps.Copy(changed, metadata)
-	if changed[key] = value; value == "" {
+	if value == "" {
 		delete(changed, key)
+	} else {
+		changed[key] = value
 	}
 	return changed
 }

@@ -68,7 +68,8 @@ func scanBlocks(dir fs.FS, stream string) (newest int, used bool) {
 	for _, name := range blocks {
 		var n int
 		_, _ = fmt.Sscanf(path.Base(name), "%d.blk", &n)
-		if newest = max(newest, n); !used {
+		newest = max(newest, n)
+		if !used {
 			info, err := fs.Stat(dir, name)
 			used = err == nil && info.Size() > 0
 		}

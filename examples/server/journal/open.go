@@ -83,7 +83,8 @@ func (j *Journal) stream(ctx context.Context, name string, about ...jetstream.St
 		if err != nil {
 			return err
 		}
-		if info = s.CachedInfo(); len(about) > 0 {
+		info = s.CachedInfo()
+		if len(about) > 0 {
 			info, err = s.Info(ctx, about...)
 		}
 		return err
@@ -119,7 +120,8 @@ func (j *Journal) configure(ctx context.Context, sharded bool) error {
 		Name: documentStream, Subjects: []string{snapshotSubjects, recordSubjects}, MaxMsgsPerSubject: 1, MaxAge: j.options.Keep,
 	}, j.tables(locations("*")[0], "told.{{wildcard(1)}}"))
 	for _, c := range configs {
-		if c.MaxBytes = share; j.options.Most <= 0 {
+		c.MaxBytes = share
+		if j.options.Most <= 0 {
 			c.MaxBytes = -1
 		} else if !sharded && c.Name == legacyStream {
 			c.MaxBytes *= shards + 1

@@ -39,7 +39,8 @@ func (e *embeddedNode) replacePredecessors(ctx context.Context, nc *nats.Conn) {
 			}
 			try, cancel := context.WithTimeout(ctx, timeout)
 			err = membership.Remove(try, nc, e.system, members, old[0].ID)
-			if cancel(); err == nil {
+			cancel()
+			if err == nil {
 				e.Log.Warn("taking over from an earlier data directory of this node", "member", old[0].ID)
 			} else if time.Now().After(logAt) {
 				e.Log.Warn("cannot take over from an earlier data directory of this node; check -data", "error", err)

@@ -254,7 +254,8 @@ func (j *Journal) publishCount(name string, count redundancy.Count, missing []st
 	}
 	status := j.replicas[name]
 	before := status.Count
-	if status.Count = (redundancy.Count{Current: count.Current, Wanted: cmp.Or(count.Wanted, before.Wanted)}); report != nil {
+	status.Count = redundancy.Count{Current: count.Current, Wanted: cmp.Or(count.Wanted, before.Wanted)}
+	if report != nil {
 		report[name] = status.Count
 	}
 	currentReplicas.WithLabelValues(name).Set(float64(status.Current))

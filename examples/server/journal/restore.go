@@ -123,7 +123,8 @@ func (j *Journal) restoreVerified(ctx context.Context, backup []backupfile.Strea
 			if attempt > 1 && errs[i] == nil {
 				continue
 			}
-			if errs[i] = j.deleteStreams(ctx, s.Config.Name); errs[i] == nil {
+			errs[i] = j.deleteStreams(ctx, s.Config.Name)
+			if errs[i] == nil {
 				errs[i] = j.restoreStream(ctx, s)
 			}
 			if errs[i] == nil {

@@ -43,11 +43,13 @@ func (j *Journal) snapshot(ctx context.Context, stream string) (*snapshot, error
 		}
 		once, cancel := context.WithTimeout(ctx, wait)
 		err = j.requestOnce(once, "STREAM.SNAPSHOT."+stream, map[string]any{"deliver_subject": s.chunks.Subject, "no_consumers": true}, &s.about)
-		if cancel(); err == nil {
+		cancel()
+		if err == nil {
 			// A deposed leader responds until it notices, and lacks the newest messages.
 			taken, _ := s.about.Parse()
 			after, _ := j.stream(ctx, stream)
-			if s.state = taken.State; after != nil && leaderOf(after) == s.leader && s.state.LastSeq >= before.State.LastSeq {
+			s.state = taken.State
+			if after != nil && leaderOf(after) == s.leader && s.state.LastSeq >= before.State.LastSeq {
 				return s, nil
 			}
 			err = errNewLeader

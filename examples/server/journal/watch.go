@@ -80,8 +80,9 @@ func (j *Journal) transfer(ctx context.Context, stream, server string) error {
 func (j *Journal) trySharding(ctx context.Context) {
 	newer, err := j.stream(ctx, locateIn("1", "*").stream)
 	if err == nil && newer == nil {
-		released := false
-		if released, err = j.hasV1Server(ctx); released {
+		var released bool
+		released, err = j.hasV1Server(ctx)
+		if released {
 			return
 		}
 	}

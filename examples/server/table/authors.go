@@ -70,7 +70,8 @@ func readCredits(x *wire.Object, m match.Match) (credits []credit) {
 			o.Fail("botActions", cards.CodeRange, "expected this seat's actions in order, including all that were made without a player on it")
 		}
 		x.Join(o.Err())
-		if credits = append(credits, c); len(credits) > m.Players() {
+		credits = append(credits, c)
+		if len(credits) > m.Players() {
 			break
 		}
 	}

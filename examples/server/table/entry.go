@@ -42,7 +42,8 @@ const LongestHolder = 16
 
 // EntryOf returns the entry for a whole deal or for one seat's action.
 func EntryOf(actions ...match.Action) (e Entry, err error) {
-	if e.Type = "act"; len(actions) == 0 {
+	e.Type = "act"
+	if len(actions) == 0 {
 		return e, ErrEntry
 	}
 	for _, a := range actions {

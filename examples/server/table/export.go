@@ -25,7 +25,8 @@ type Export struct {
 
 // Export returns the match of a table as an [Export] in JSON. It fails if the table has only a part of the match.
 func (t *Table) Export(id string) ([]byte, error) {
-	if t.Recall(0); t.trimmed {
+	t.Recall(0)
+	if t.trimmed {
 		return nil, errors.New("a snapshot does not contain the full match history")
 	}
 	t.Match.SetTags(cards.Tags{Players: t.Names()})
@@ -91,7 +92,8 @@ func Verify(text []byte) (commitments []string, result string, err error) {
 	}
 	var credits []credit
 	if x.Has("seats") {
-		if credits = readCredits(x, m); x.Err() != nil {
+		credits = readCredits(x, m)
+		if x.Err() != nil {
 			return nil, "", wire.Locate(x.Err(), text)
 		}
 	}

@@ -30,7 +30,8 @@ const maxHistoryBytes = 5000
 
 // mark returns the current point, or false if the game cannot restore positions.
 func (t *Table) mark() (m mark, ok bool) {
-	if m.position = t.Match.Position(); m.position == "" {
+	m.position = t.Match.Position()
+	if m.position == "" {
 		return m, false
 	}
 	m.observed = t.Match.Look(cards.Spectator).Observed()
@@ -101,7 +102,8 @@ func (t *Table) Wake() {
 
 // Recall unpacks the history back to an observation, as far as it is retained.
 func (t *Table) Recall(observed int) {
-	if t.Wake(); t.history != nil && t.awake > 0 && observed < t.history.round.observed {
+	t.Wake()
+	if t.history != nil && t.awake > 0 && observed < t.history.round.observed {
 		t.wake(t.history.first)
 	}
 }

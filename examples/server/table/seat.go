@@ -89,7 +89,8 @@ func (t *Table) leave(e Entry, now int64) error {
 	if seat.Away {
 		return nil
 	}
-	if seat.Away, seat.Free = true, t.Match == nil; !seat.Late { // else a bot has the decision already
+	seat.Away, seat.Free = true, t.Match == nil
+	if !seat.Late { // else a bot has the decision already
 		seat.Taken = now
 	}
 	if t.Match != nil && !t.Over() {

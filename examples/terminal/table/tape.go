@@ -38,7 +38,8 @@ func NewTape(m match.Match, round func(match.View) int, eyes ...cards.Seat) *Tap
 	for _, a := range m.Actions() {
 		t.add(a)
 	}
-	if t.early = m.Tags().Termination.Cause == cards.EndedEarly; t.early {
+	t.early = m.Tags().Termination.Cause == cards.EndedEarly
+	if t.early {
 		endEarly(t.last)
 		last := &t.steps[t.End()]
 		last.observed, last.dealing = t.last.Look(eyes[0]).Observed(), false

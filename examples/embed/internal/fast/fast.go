@@ -154,7 +154,8 @@ func (g *game[S, A, E]) call(op uint32, verbose bool, arg int32, s *S, b *Buffer
 		}
 	case ApplyText:
 		a, err := g.read(b.Text[:arg])
-		if l.actions = append(l.actions, a); err != nil || !g.apply(s, l.actions, b, l) {
+		l.actions = append(l.actions, a)
+		if err != nil || !g.apply(s, l.actions, b, l) {
 			return false
 		}
 		b.Action = g.actionCode(a)

@@ -78,7 +78,8 @@ func dropArguments(offsets []byte, pcdata, funcdata int) {
 func follow(tables []byte, at int) (end, covered int) {
 	for first := true; 0 < at && at < len(tables); first = false {
 		change, n := binary.Uvarint(tables[at:])
-		if at += max(n, 1); change == 0 && !first {
+		at += max(n, 1)
+		if change == 0 && !first {
 			break
 		}
 		count, n := binary.Uvarint(tables[at:])

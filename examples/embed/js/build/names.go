@@ -63,7 +63,8 @@ func dropInlining(names, tables, list []byte, functions int) {
 		return word(funcdata+call)>>8 != 0 || name < 0 || name >= len(names) || name > 0 && names[name-1] != 0
 	}
 	for slices.ContainsFunc(calls, invalid) { // skip the linker's padding
-		if funcdata += 4; funcdata > listEnd+maxPadding {
+		funcdata += 4
+		if funcdata > listEnd+maxPadding {
 			return
 		}
 	}

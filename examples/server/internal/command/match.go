@@ -58,7 +58,8 @@ func (c Act) Check(t *table.Table) Decision {
 		return Decision{Err: game.ErrStale}
 	}
 	if 0 <= c.Made && c.Made < t.Match.Look(seat).Made() {
-		if t.Recall(0); c.Made < t.Match.At(0).Look(seat).Made() {
+		t.Recall(0)
+		if c.Made < t.Match.At(0).Look(seat).Made() {
 			return Decision{Err: ErrHistory}
 		}
 	}
@@ -73,7 +74,8 @@ func (c Act) Check(t *table.Table) Decision {
 	if err != nil {
 		return Decision{Err: fmt.Errorf("%w: %w", table.ErrRefused, err)}
 	}
-	if r.Observed = observedAfter(t.Match.At(r.Action), a); r.Repeated {
+	r.Observed = observedAfter(t.Match.At(r.Action), a)
+	if r.Repeated {
 		return Decision{Response: r}
 	}
 	e, err := table.EntryOf(a)
@@ -100,7 +102,8 @@ type Task struct {
 
 // Next returns the earliest task, or false if the table waits only for requests.
 func Next(t *table.Table) (first Task, ok bool) {
-	if t.Wake(); t.Match == nil || t.Frozen != nil {
+	t.Wake()
+	if t.Match == nil || t.Frozen != nil {
 		return first, false
 	}
 	for seat := range t.Match.Pending().All() {

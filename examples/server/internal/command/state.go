@@ -27,7 +27,8 @@ func (s State) Exists() bool { return s.Seats != nil }
 
 // Finished returns the number of matches that have ended.
 func (s State) Finished() int {
-	if s.Wake(); s.Match != nil && !s.Over() {
+	s.Wake()
+	if s.Match != nil && !s.Over() {
 		return s.Number - 1
 	}
 	return s.Number
@@ -48,7 +49,8 @@ func (s *State) Apply(seq uint64, e table.Entry) error {
 
 // Snapshot is [table.Table.Snapshot] with the receipts in an extra field, which earlier releases ignore.
 func (s State) Snapshot() (text []byte, due bool) {
-	if text, due = s.Table.Snapshot(); !due {
+	text, due = s.Table.Snapshot()
+	if !due {
 		return nil, false
 	}
 	receipts, err := json.Marshal(s.Receipts)

@@ -55,7 +55,8 @@ func Open(path string) (*Dir, error) {
 		err = json.Unmarshal(text, &d.Identity)
 		d.stored = new(d.Identity)
 	} else if errors.Is(err, fs.ErrNotExist) {
-		if err = nil; d.HasRaftLog() {
+		err = nil
+		if d.HasRaftLog() {
 			d.Cluster = releasedCluster
 		}
 	}
@@ -127,7 +128,8 @@ func (d *Dir) Join(name, server, cluster string) (err error) {
 	if err != nil {
 		return err
 	}
-	if d.Name, d.Server, d.Cluster, d.Restored = name, server, cluster, false; server == name {
+	d.Name, d.Server, d.Cluster, d.Restored = name, server, cluster, false
+	if server == name {
 		d.Server = ""
 	}
 	return d.save()

@@ -72,7 +72,8 @@ func (c *Cluster) Receive(message []byte) (arrived []Player) {
 	switch {
 	case json.Unmarshal(message, &listings) == nil && listings != nil:
 		for _, l := range listings {
-			if l.until = time.Now().Add(Lease); l.Seq >= c.listings[l.Table].Seq {
+			l.until = time.Now().Add(Lease)
+			if l.Seq >= c.listings[l.Table].Seq {
 				c.listings[l.Table] = l
 			}
 		}
@@ -113,7 +114,8 @@ func (c *Cluster) Heartbeat(players ...Player) {
 	}
 	text := []byte(c.name)
 	for i, p := range players {
-		if text = append(text, " "+p.Table+"."+p.Key...); i%1000 == 999 { // stay below the message size limit
+		text = append(text, " "+p.Table+"."+p.Key...)
+		if i%1000 == 999 { // stay below the message size limit
 			_ = c.send(text)
 			text = []byte(c.name)
 		}

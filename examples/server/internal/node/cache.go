@@ -99,7 +99,8 @@ func (n *Node) lock(ctx context.Context, id string) (*Table, error) {
 }
 
 func (n *Node) unlock(t *Table) {
-	if n.settle(t); !t.hot && t.waiters.Load() == 0 {
+	n.settle(t)
+	if !t.hot && t.waiters.Load() == 0 {
 		t.Rest()
 	}
 	<-t.lock
@@ -129,10 +130,12 @@ func (n *Node) evict(t *Table) {
 	if t.evicted {
 		return
 	}
-	if t.evicted = true; t.timer != nil {
+	t.evicted = true
+	if t.timer != nil {
 		t.timer.Stop()
 	}
-	if close(t.changed); t.frozen {
+	close(t.changed)
+	if t.frozen {
 		n.Frozen.Add(-1)
 		metrics.Frozen.Dec()
 	}
@@ -218,7 +221,8 @@ func (n *Node) deliver(id string, e journal.Entry) {
 	}
 	if t.tryAcquire() {
 		applied := t.evicted || t.Offer(e)
-		if n.unlock(t); applied {
+		n.unlock(t)
+		if applied {
 			return
 		}
 	}
@@ -228,7 +232,8 @@ func (n *Node) deliver(id string, e journal.Entry) {
 		if t.evicted || n.ctx.Err() != nil || t.Offer(e) {
 			return
 		}
-		if n.warn("cannot read event log", id, t.Sync(n.ctx)); t.Seq < e.Seq && replica.Unknown(t.Barrier(n.ctx)) {
+		n.warn("cannot read event log", id, t.Sync(n.ctx))
+		if t.Seq < e.Seq && replica.Unknown(t.Barrier(n.ctx)) {
 			time.AfterFunc(time.Second, func() { n.deliver(id, e) })
 		}
 	}()

@@ -81,10 +81,14 @@ func (n *Node) scan() {
 			}
 		})
 	}
-	if workers.Wait(); err != nil || incomplete.Load() {
+	workers.Wait()
+	if err != nil || incomplete.Load() {
 		n.scanned = time.Time{}
-	} else if n.scanned = start; !n.Loaded.Swap(true) {
-		n.Logger.Info("tables loaded", "tables", len(ids), "after", time.Since(start).Round(time.Millisecond))
+	} else {
+		n.scanned = start
+		if !n.Loaded.Swap(true) {
+			n.Logger.Info("tables loaded", "tables", len(ids), "after", time.Since(start).Round(time.Millisecond))
+		}
 	}
 }
 

@@ -62,7 +62,8 @@ func (n *Node) Replay(ctx context.Context, id string, seq uint64, match int) (*t
 		if !done {
 			_ = t.Add(e.Seq, table.Read(e.Text, e.Late)) // the replica reports bad entries
 		}
-		if done = t.Seq >= seq || t.Number == match && t.Over(); done {
+		done = t.Seq >= seq || t.Number == match && t.Over()
+		if done {
 			stop()
 		}
 	})

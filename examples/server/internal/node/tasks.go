@@ -38,7 +38,8 @@ func (n *Node) schedule(t *Table, wait time.Duration) {
 	if !ok || t.evicted || n.ctx.Err() != nil {
 		return
 	}
-	if wait = max(wait, t.Until(task)); t.Holder != n.Name {
+	wait = max(wait, t.Until(task))
+	if t.Holder != n.Name {
 		wait = max(wait, n.Cluster.LeaseLeft(t.Holder)) + backoff + n.jitter(t.ID, backoff)
 	} else if !slices.ContainsFunc(t.Seats, playing) {
 		wait = max(wait, n.Pace.Reserve().Delay())
@@ -94,7 +95,8 @@ func (n *Node) runTask(t *Table, task command.Task, seq uint64) {
 	default:
 		err = n.runBot(t, task.Seat)
 	}
-	if n.warn("cannot advance table", t.ID, err); t.Seq == t.settled {
+	n.warn("cannot advance table", t.ID, err)
+	if t.Seq == t.settled {
 		n.schedule(t, time.Second)
 	}
 }
@@ -106,7 +108,8 @@ func (n *Node) runBot(t *Table, seat cards.Seat) error {
 	}
 	level, number, look, pick := t.Level(seat), t.Number, t.Match.Look(seat), n.rand(t.ID).IntN
 	var release func()
-	if t.thinking = level == ai.Expert; t.thinking {
+	t.thinking = level == ai.Expert
+	if t.thinking {
 		n.unlock(t)
 		release = n.throttle("expert", runtime.GOMAXPROCS(0))
 	}
@@ -127,7 +130,8 @@ func (n *Node) runBot(t *Table, seat cards.Seat) error {
 
 func (n *Node) proposeActions(t *Table, salt string, actions ...match.Action) error {
 	e, err := table.EntryOf(actions...)
-	if e.Salt = salt; err != nil {
+	e.Salt = salt
+	if err != nil {
 		return err
 	}
 	return n.propose(t, e)

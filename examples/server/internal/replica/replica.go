@@ -149,7 +149,8 @@ func (r *Replica) backdate(ctx context.Context) {
 	if r.Options.Limit == 0 {
 		return
 	}
-	if r.env.Uptime.Mark(shard.Of(r.ID), r.written); age > 1000 {
+	r.env.Uptime.Mark(shard.Of(r.ID), r.written)
+	if age > 1000 {
 		text, _ := r.env.Log.Kept(ctx, uptime.Document)
 		r.env.Uptime.Merge(text)
 	}
