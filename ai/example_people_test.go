@@ -1,51 +1,97 @@
 package ai_test
 
 import (
+	"bufio"
 	"context"
+	"errors"
 	"fmt"
 	"log"
 	"math/rand/v2"
 	"slices"
+	"strings"
 
 	"github.com/cardverse/rules/ai"
 	"github.com/cardverse/rules/ai/presidentbot"
 	"github.com/cardverse/rules/president"
 )
 
-// A human on seat 0, marked by a nil bot, plays against bots. Step deals
-// and moves for the bots; the human's actions go through Host.Submit.
+const person = 0 // the human's seat
+
+// A person plays against bots by typing a move, undo, save or resume. Step deals and moves for the bots.
 func ExampleTable_Step() {
-	rules := president.Default(3)
-	random := rand.New(rand.NewPCG(1, 2)) // to deal to people, use an unpredictable source such as rand.IntN
-	hard, err := presidentbot.New(ai.Hard, random.IntN)
+	input := bufio.NewScanner(strings.NewReader("4\n3\nsave\nundo\nresume\n")) // in a program, os.Stdin
+	pick := rand.New(rand.NewPCG(1, 2)).IntN                                   // predictable: to deal to people, use rand.IntN
+	bot, err := presidentbot.New(ai.Hard, pick)
+	if err != nil {
+		log.Fatal(err)
+	}
+	match, err := president.NewHost(president.Default(4))
 	if err != nil {
 		log.Fatal(err)
 	}
 	table := presidentbot.Table{
-		Bots: slices.Repeat([]presidentbot.Player{hard}, rules.Players),
-		Deal: func(s president.State) []president.Action { return s.Shuffled(random.IntN) },
+		Bots: slices.Repeat([]presidentbot.Player{bot}, match.Players()),
+		Deal: func(s president.State) []president.Action { return s.Shuffled(pick) },
 	}
-	table.Bots[0] = nil
-	match, err := president.NewHost(rules)
-	if err != nil {
-		log.Fatal(err)
-	}
+	table.Bots[person] = nil // Step leaves this seat to the caller
+
+	var saved []byte // in a program, a file; it contains the hidden cards too
 	for match.Pending() != 0 {
-		moved, err := table.Step(context.Background(), match)
-		if err != nil {
+		if moved, err := table.Step(context.Background(), match); err != nil {
 			log.Fatal(err)
-		}
-		if moved {
+		} else if moved {
 			continue
 		}
-		// A server would wait for the client here. This example takes the first legal
-		// action.
-		choices := match.View(0).AppendDistinct(nil)
-		if _, err := match.Submit(0, match.Made(0), choices[0]); err != nil {
-			log.Fatal(err)
+		view := match.View(person)
+		top, _ := view.Top()
+		fmt.Printf("%v: hand %v, to beat %v\n", view.Phase(), view.Hand(), top)
+		if !input.Scan() {
+			break
+		}
+		switch line := strings.TrimSpace(input.Text()); line {
+		case "undo":
+			err = undo(match)
+		case "save":
+			saved, err = president.RecordOf(match).MarshalText()
+		case "resume":
+			var record president.Record
+			if err = record.UnmarshalText(saved); err == nil {
+				match, err = record.Host()
+			}
+		default:
+			_, err = match.SubmitText(person, match.Made(person), line)
+		}
+		if illegal, ok := errors.AsType[*president.IllegalError](err); ok {
+			fmt.Println("refused:", illegal.Reason)
+		} else if unreadable, ok := errors.AsType[*president.ParseError](err); ok {
+			fmt.Println("unreadable:", unreadable.Msg)
+		} else if err != nil {
+			fmt.Println(err)
 		}
 	}
-	result, _ := match.State().Result()
-	fmt.Println("the person has made", match.Made(0), "actions and has place", result.Standing(0))
-	// Output: the person has made 18 actions and has place 1
+	if err := input.Err(); err != nil {
+		log.Fatal(err)
+	}
+	if result, over := match.State().Result(); over {
+		fmt.Println("your place:", result.Standing(person))
+	}
+	// Output:
+	// playing: hand 3s 5c 6c 8d 9c 10d Vd Vh Dh Rd Rh 2h 2s, to beat -
+	// refused: president: not all of those cards are in the hand
+	// playing: hand 3s 5c 6c 8d 9c 10d Vd Vh Dh Rd Rh 2h 2s, to beat -
+	// playing: hand 5c 6c 8d 9c 10d Vd Vh Dh Rd Rh 2h 2s, to beat 9s
+	// playing: hand 5c 6c 8d 9c 10d Vd Vh Dh Rd Rh 2h 2s, to beat 9s
+	// playing: hand 3s 5c 6c 8d 9c 10d Vd Vh Dh Rd Rh 2h 2s, to beat -
+	// playing: hand 5c 6c 8d 9c 10d Vd Vh Dh Rd Rh 2h 2s, to beat 9s
+}
+
+// undo takes back the person's last move, and the deals and moves of the bots that followed it.
+func undo(match *president.Host) error {
+	actions := match.Actions()
+	for i, a := range slices.Backward(actions) {
+		if a.By() == person {
+			return match.Undo(len(actions) - i)
+		}
+	}
+	return errors.New("no move to undo")
 }
