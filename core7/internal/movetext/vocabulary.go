@@ -16,7 +16,7 @@ type meaning struct {
 	isTimes  bool
 	isEmoji  bool // or a shortcode
 	isLetter bool
-	isAlias  bool // an English color that v1.3 did not read, so its texts need no reading for compatibility
+	isAlias  bool // another name for a color; a text with one is not plain, so the x of "6 x silver" only multiplies
 }
 
 // One card of each color.
