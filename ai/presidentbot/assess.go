@@ -34,16 +34,23 @@ func (b Bot) Assess(ctx context.Context, view president.View, past []president.O
 	if b.budget.Worlds == 0 {
 		return nil, ErrLevel
 	}
-	list := b.assess(ctx, view, past, false)
+	list := b.assess(ctx, view, past, allMoves)
 	if len(list) == 0 {
 		return nil, ErrNothing
 	}
 	return list, nil
 }
 
-// assess runs Expert's search. If guided is true, it tries only the moves that Hard rates highly, and lets Hard's
-// scores decide between moves with similar rollouts.
-func (b Bot) assess(ctx context.Context, view president.View, past []president.Observation, guided bool) []Assessment {
+// scope selects the moves that a search tries.
+type scope int
+
+const (
+	allMoves    scope = iota
+	guidedMoves       // those that Hard rates highly; its scores also decide between moves with similar rollouts
+)
+
+// assess runs Expert's search.
+func (b Bot) assess(ctx context.Context, view president.View, past []president.Observation, moves scope) []Assessment {
 	if ctx == nil {
 		ctx = context.Background()
 	}
@@ -58,7 +65,7 @@ func (b Bot) assess(ctx context.Context, view president.View, past []president.O
 			return list
 		}
 	}
-	if guided && view.Phase() == president.Playing {
+	if moves == guidedMoves && view.Phase() == president.Playing {
 		s.guide()
 		if len(s.candidates) == 1 {
 			return []Assessment{{Action: s.candidates[0].action}}

@@ -90,7 +90,7 @@ func (b Bot) Choose(ctx context.Context, view president.View, past []president.O
 	case b.level == ai.Random:
 		return legal[cards.Pick(b.pick, len(legal))], nil
 	case b.level == ai.Expert:
-		return b.assess(ctx, view, past, true)[0].Action, nil
+		return b.assess(ctx, view, past, guidedMoves)[0].Action, nil
 	case view.Phase() == president.Returning:
 		return president.Return(view.Seat(), chooseReturn(b.level, view)), nil
 	}

@@ -199,7 +199,8 @@ func TestP30_DoesNotBreakSets(t *testing.T) {
 		{hands: [4]string{"4c 4d 8c 8d 8h", hearts, spades, diamonds}, top: "5h 5s", want: "8c 8d"}, // only two ranks left
 		{hands: [4]string{"4c 4d 6c 8c 8d 8h", hearts, spades, diamonds}, top: "5h 5s", want: "pass"},
 		{hands: [4]string{"4c 8c 8d Rc Rd", hearts, spades, diamonds}, top: "5h", want: "pass"},
-		{hands: [4]string{"4c 8c 8d Rc Rd", "6h 7h 9h", spades, diamonds}, top: "5h", want: "8c"},
+		{hands: [4]string{"4c 8c 8d Rc Rd", "6h 7h 9h 10h", spades, diamonds}, top: "5h", want: "8c"},
+		{hands: [4]string{"4c 8c 8d Rc Rd", "6h 7h 9h 10h Vh", spades, diamonds}, top: "5h", want: "pass"},
 		{hands: [4]string{"4c 4d 4h 8c Rc", hearts, spades, diamonds}, want: "4c 4d 4h"},
 	} {
 		s.check(t, ai.Normal)

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"github.com/cardverse/rules/ai"
@@ -29,8 +30,8 @@ var decisions = []string{
 // level, and the house rules, whose checksum includes it.
 func TestDecisions(t *testing.T) {
 	const changed = "The bots' decisions changed. If intended, increment Revision, add a line and measure their strength again."
-	require.Len(t, decisions, presidentbot.Revision+1)
-	want := decisions[presidentbot.Revision]
+	want := decisions[len(decisions)-1]
+	assert.Len(t, decisions, presidentbot.Revision+1, "one line for each Revision") // continue, to print the missing line
 	sums, house := "", fnv.New32a()
 	for _, level := range ai.Levels() {
 		hash, matches := fnv.New32a(), 300

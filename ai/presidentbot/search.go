@@ -58,7 +58,7 @@ func (s *search) addMoves() {
 	var scores sim.Scores
 	moves := list[:s.round.List(&list)]
 	sim.Strong.Score(&s.round, moves, &scores)
-	// Hard's endgame solver can override its network.
+	// Hard's own move must come first, even if its endgame solver has overridden the network.
 	scores[slices.Index(moves, s.round.Hard())] = slices.Max(scores[:len(moves)]) + 1
 	for i, m := range moves {
 		action := s.round.Action(m, s.view.Seat(), s.view.Hand())

@@ -40,7 +40,7 @@ func TestStrength(t *testing.T) {
 		for _, pair := range [][2]string{{"normal", "easy"}, {"hard", "normal"}, {"hard", "baseline"}} {
 			m := measure(t, president.Default(4), pair[0], pair[1], 200, everySeat(4))
 			t.Logf("%s against %s: %.3f ±%.3f", pair[0], pair[1], m.mean, m.half)
-			require.Greater(t, m.mean-m.half, fairShare)
+			require.Greater(t, m.mean-m.half, fairShare, "%s against %s", pair[0], pair[1])
 		}
 		return
 	}

@@ -34,7 +34,7 @@ const (
 func (d *decision) prepare(t *table, moves []sim.Move) {
 	var encoder sim.Encoder
 	encoder.Init(&t.Round)
-	d.seat, d.par, d.n, d.output = t.Turn, t.par(), 0, outputRows(encoder.Table)
+	d.seat, d.par, d.n, d.output = t.Turn, t.par(), 0, outputRows(encoder.Kind)
 	d.position.terms = d.position.terms[:0]
 	d.position.add(encoder.Features(), 1)
 	t.addHands(&d.position, false, 1)
@@ -78,8 +78,8 @@ func (t *table) encodeOption(o *inputs, encoder *sim.Encoder, m sim.Move) (certa
 	} else {
 		encoder.Change(m, &change)
 	}
-	if change.Certain != 0 {
-		return change.Certain
+	if change.Override != 0 {
+		return change.Override
 	}
 	o.add(change.Removed(), -1)
 	o.add(change.Added(), 1)

@@ -45,4 +45,4 @@ func (in *inputs) add(features []sim.Feature, value float32) {
 }
 
 // outputRows selects the output weights: those for the kind of position, plus shared ones, which learn faster.
-func outputRows(table int) [2]term { return [2]term{{int32(table), 1}, {sim.Tables, 1}} }
+func outputRows(kind int) [2]term { return [2]term{{int32(kind), 1}, {sim.Kinds, 1}} }

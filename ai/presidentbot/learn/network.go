@@ -17,7 +17,7 @@ type actor struct {
 }
 
 func newActor(random *rand.Rand, units int) *actor {
-	a := &actor{in: newLayer(random, sim.Width, units, 0.1, 0.005), out: newLayer(random, sim.Tables+1, units, 0.05, 0.005), units: units}
+	a := &actor{in: newLayer(random, sim.Width, units, 0.1, 0.005), out: newLayer(random, sim.Kinds+1, units, 0.05, 0.005), units: units}
 	for i := range units {
 		a.used[i] = 1
 	}
@@ -84,9 +84,9 @@ func (a *actor) appendTo(data []byte) []byte {
 				data = append(data, byte(int8(math.Round(float64(row[first+j])/scale[j]))))
 			}
 		}
-		for _, row := range a.out.weights[:sim.Tables] {
+		for _, row := range a.out.weights[:sim.Kinds] {
 			for j := range scale {
-				w := math.Round(float64(row[first+j]+a.out.weights[sim.Tables][first+j]) * scale[j] * sim.OutputScale)
+				w := math.Round(float64(row[first+j]+a.out.weights[sim.Kinds][first+j]) * scale[j] * sim.OutputScale)
 				data = binary.LittleEndian.AppendUint16(data, uint16(int16(max(math.MinInt16, min(w, math.MaxInt16)))))
 			}
 		}
@@ -108,7 +108,7 @@ func newCritic(random *rand.Rand) *critic {
 	}
 	return &critic{
 		[2]*layer{dense(criticWidth, 0.05, 0.003), dense(criticWidth, 0.05, 0.003)},
-		dense(criticUnits+1, 0.1, 0.001), dense(sim.Tables+1, 0.03, 0.001),
+		dense(criticUnits+1, 0.1, 0.001), dense(sim.Kinds+1, 0.03, 0.001),
 	}
 }
 

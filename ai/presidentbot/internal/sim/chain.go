@@ -72,7 +72,7 @@ func (c *Chain) drawModel(l *Likelihood) Model {
 			return Model(model)
 		}
 	}
-	return Hard
+	return HardModel
 }
 
 // Step proposes to swap a card between two opponents, and accepts or rejects that.

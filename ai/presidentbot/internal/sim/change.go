@@ -2,8 +2,8 @@ package sim
 
 // Change is the difference that a move makes to a position's features.
 type Change struct {
-	// Certain is a score that overrides the network, or 0; see certain.go. If it is set, the features may be incomplete.
-	Certain int
+	// Override is a score that overrides the network, or 0; see certain.go. If it is set, the features may be incomplete.
+	Override int
 
 	list       [maxChangeFeatures]Feature // the removed features, then the added ones
 	removed, n int
@@ -36,29 +36,29 @@ type outlook struct {
 // Change sets c to the effect of m. If [Encoder.Flips] reports true for m, flip both the encoder and m first. A pass
 // with no set to beat evaluates the hand alone.
 func (enc *Encoder) Change(m Move, c *Change) {
-	c.removed, c.n, c.Certain = 0, 0, 0
+	c.removed, c.n, c.Override = 0, 0, 0
 	after := outlook{hand: enc.hand - m.cards(), groups: enc.groups}
 	switch {
 	case m.IsPass():
 		enc.addPass(c)
 	case after.hand == 0:
-		c.Certain = enc.goingOutScore()
+		c.Override = enc.goingOutScore()
 		return
 	default:
 		after.groups = enc.takeFromGroup(m, c)
 		after.winsTrick = enc.addPlay(m, c)
 	}
 	if after.winsTrick && enc.isSureToGoOut(after) {
-		c.Certain = sureWinScore(after.hand)
+		c.Override = sureWinScore(after.hand)
 		return
 	}
 	c.add(planFeature(after.winsTrick, after.groups.beatable, after.groups.unbeatable))
 	c.add(handSizeFeature(enc.handSize - int(m.N)))
 	if enc.canReverse(after.hand) {
-		c.add(fourFeature)
+		c.add(canReverseFeature)
 	}
 	if enc.full {
-		enc.addEffects(m, after.hand, c)
+		enc.addFullMove(m, after.hand, c)
 	}
 }
 
@@ -109,9 +109,8 @@ func (enc *Encoder) addPlay(set Move, c *Change) (winsTrick bool) {
 // canReverse reports whether a hand has a set that reverses the order.
 func (enc *Encoder) canReverse(hand Counts) bool { return enc.revolution && hand.atLeast(maxSet) != 0 } // P13
 
-// addEffects adds the features of a move that the Baseline lacks: its effects under house rules. rest is the hand
-// after the move.
-func (enc *Encoder) addEffects(m Move, rest Counts, c *Change) {
+// addFullMove adds the features of a move that the Baseline lacks. rest is the hand after the move.
+func (enc *Encoder) addFullMove(m Move, rest Counts, c *Change) {
 	switch {
 	case m.IsPass():
 		if enc.house.Reenter {
@@ -129,7 +128,7 @@ func (enc *Encoder) addEffects(m Move, rest Counts, c *Change) {
 		safe := enc.safeCards(rest)
 		c.add(riskFeature((rest - safe).ranks().numRanks(), safe.ranks().numRanks()))
 		if enc.leavesOnlyPenaltyCards(rest) {
-			c.Certain = onlyPenaltyCardsScore
+			c.Override = onlyPenaltyCardsScore
 		}
 	}
 }

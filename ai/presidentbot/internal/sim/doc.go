@@ -24,6 +24,7 @@
 //	policy.go, net.go     its arithmetic
 //	weights.go            the trained networks and their file format
 //	baseline.go           the small network that never changes, and its use in the exchange
+//	reply.go              an input of the critic, which exists only in training
 //
 // The inference gives Expert likely hands and a playing style for each opponent:
 //

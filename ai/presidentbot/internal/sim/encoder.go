@@ -5,7 +5,7 @@ import "github.com/cardverse/rules/president"
 // Encoder converts a decision to the network's inputs. It computes the features of the position once, and then the
 // [Change] that each move makes to them. It reads no other seat's cards.
 type Encoder struct {
-	Table int // the kind of position; see tableOf
+	Kind int // the kind of position; see kindOf
 
 	// The rules.
 	full       bool // it includes the features that the Baseline lacks
@@ -62,9 +62,10 @@ func (enc *Encoder) addIf(condition bool, f Feature) {
 	}
 }
 
-// Init sets enc to the position of the acting seat, with all features.
-func (enc *Encoder) Init(r *Round) { enc.init(r, true) }
+// Init sets enc to the position of the acting seat, with all features, as for Strong.
+func (enc *Encoder) Init(r *Round) { enc.init(r, Strong.full) }
 
+// init is like Init, but leaves out the features that the Baseline lacks unless full is true.
 func (enc *Encoder) init(r *Round, full bool) {
 	*enc = Encoder{}
 	enc.full, enc.revolution, enc.house = full, r.Revolution, r.House
@@ -77,10 +78,10 @@ func (enc *Encoder) init(r *Round, full bool) {
 	shortestOpponent := enc.addOpponents(r)
 	enc.addIf(r.Revolution, revolutionFeature)
 	if full {
-		enc.addRules(r)
+		enc.addFullPosition(r)
 	}
-	enc.Table = tableOf(r.Active.Len(), r.Size[r.Turn], shortestOpponent)
-	enc.add(tableFeature(enc.Table)) // directly before the cards, where afterExchange replaces it
+	enc.Kind = kindOf(r.Active.Len(), r.Size[r.Turn], shortestOpponent)
+	enc.add(kindFeature(enc.Kind)) // directly before the cards, where afterExchange replaces it
 	enc.cardsFrom = enc.n
 	enc.addCards()
 }
@@ -129,8 +130,8 @@ func (enc *Encoder) noteFollower(seat, size uint8) {
 	}
 }
 
-// addRules adds the house rules, the number of players and the roles.
-func (enc *Encoder) addRules(r *Round) {
+// addFullPosition adds the features of a position that the Baseline lacks, except those that depend on cards.
+func (enc *Encoder) addFullPosition(r *Round) {
 	enc.addIf(r.House.Reenter, reenterFeature)
 	enc.addIf(r.House.Penalty, penaltyFeature)
 	enc.addIf(r.House.Equal == president.EqualAnswers, equalAnswersFeature)
@@ -161,12 +162,12 @@ func (enc *Encoder) addCards() {
 	}
 	enc.n, enc.groups, enc.handSize = len(features), groups, enc.hand.Len()
 	if enc.full {
-		enc.addHouseCards()
+		enc.addFullUnseen()
 	}
 }
 
-// addHouseCards is the part of addCards that the Baseline lacks.
-func (enc *Encoder) addHouseCards() {
+// addFullUnseen is the part of addCards that the Baseline lacks.
+func (enc *Encoder) addFullUnseen() {
 	if enc.enders != 0 { // H4
 		for rank := range enc.enders.Groups() {
 			enc.add(enderFeature(rank))
@@ -207,8 +208,8 @@ func (enc *Encoder) Flipped() Encoder {
 // afterExchange returns a copy of enc for a seat that holds hand after the exchange.
 func (enc *Encoder) afterExchange(hand Counts) Encoder {
 	other := *enc
-	other.hand, other.Table = hand, exchangeTable
-	other.features[other.cardsFrom-1] = tableFeature(exchangeTable)
+	other.hand, other.Kind = hand, exchangeKind
+	other.features[other.cardsFrom-1] = kindFeature(exchangeKind)
 	other.addCards()
 	return other
 }

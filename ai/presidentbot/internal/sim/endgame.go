@@ -65,7 +65,7 @@ func (s *Solver) spendNode() bool {
 	return true
 }
 
-// anyMoveWins is like Wins, but tries the moves in any case.
+// anyMoveWins is like Wins, without the table and the shortcuts for this position.
 func (s *Solver) anyMoveWins(r *Round) (wins, solved bool) {
 	var list Moves
 	allSolved := true
@@ -123,6 +123,8 @@ const (
 	highLane = topRank + 1
 )
 
+// position returns the key of a duel: the hands, the set to beat, whether the opponent has passed and, under house
+// rules, the rank order.
 func (r *Round) position() position {
 	opponent := r.Opponents().first()
 	p := position{r.Hand[r.Turn], r.Hand[opponent]}

@@ -13,23 +13,26 @@ import (
 // To add a feature:
 //
 //  1. Append a block after the last one, and make its end the new Width.
-//  2. Add it to the position in Encoder.addRules or, if it depends on the hand or the rank order, in
-//     Encoder.addHouseCards. If it depends on the move, add it in Encoder.addEffects. The Baseline runs none of these.
-//  3. Raise maxPositionFeatures or maxChangeFeatures.
+//  2. Add it in one of three methods of Encoder, none of which the Baseline runs: addFullMove if it depends on the move
+//     or on the hand, addFullUnseen if it depends on the unseen cards or the rank order, and otherwise addFullPosition.
+//  3. Raise that method's limit below, by the number of new features that can be active at once.
 //  4. Train again, as ai/README.md describes. Until then the new feature has weights of zero, and changes no decision.
 type Feature uint16
 
 // Width is the number of features.
 const Width = riskEnd
 
-// The most features that a position can have, and that a move can remove and add together.
+// The most features that each method of Encoder can list at once.
 const (
-	maxPositionFeatures = maxOpponents + 2 + // the seats, the revolution and the table
-		3*numRanks + // the unseen cards, and two for each group in hand
-		4 + president.MaxPlayers + // the rules, the number of players and the roles
-		numRanks + 1 // the ranks that end the trick, and their unseen cards
-	maxChangeFeatures = 4 + // the group that is played from, before and after
-		4 + 3 + 3 // the set played, the remaining hand and the effects of house rules
+	initLimit         = maxOpponents + 2             // the opponents, the revolution and the kind of position
+	cardsLimit        = 3 * numRanks                 // for each rank, its unseen cards and two for its group in hand
+	fullPositionLimit = 4 + 1 + president.MaxPlayers // the house rules, the number of players and the roles
+	fullUnseenLimit   = numRanks + 1                 // the ranks that end the trick, and their unseen cards
+	changeLimit       = 4 + 4 + 3                    // the group before and after, the set played and the remaining hand
+	fullMoveLimit     = 3                            // two effects and the risk
+
+	maxPositionFeatures = initLimit + cardsLimit + fullPositionLimit + fullUnseenLimit
+	maxChangeFeatures   = changeLimit + fullMoveLimit
 )
 
 // Dimensions that several blocks share. The beaters of a set are the ranks whose unseen cards can beat it.
@@ -82,26 +85,26 @@ func opponentFeature(order int, passed bool, handSize uint8) Feature {
 }
 
 const (
-	stages        = 3 * 2
-	exchangeTable = (president.MaxPlayers - 1) * stages
-	// Tables is the number of kinds of positions, each of which has its own output weights. The exchange is one kind.
-	Tables   = exchangeTable + 1
-	tableEnd = opponentEnd + Tables
+	stages       = 3 * 2
+	exchangeKind = (president.MaxPlayers - 1) * stages
+	// Kinds is the number of kinds of positions, each of which has its own output weights. The exchange is one kind.
+	Kinds   = exchangeKind + 1
+	kindEnd = opponentEnd + Kinds
 )
 
-// tableOf returns the kind of a position during play. Kinds differ by the seats left in the round (2 to 6), the size
+// kindOf returns the kind of a position during play. Kinds differ by the seats left in the round (2 to 6), the size
 // class of the acting hand, and whether an opponent has three cards or fewer.
-func tableOf(activeSeats int, handSize, shortestOpponent uint8) int {
+func kindOf(activeSeats int, handSize, shortestOpponent uint8) int {
 	sizeClass := bit(handSize > 4) + bit(handSize > 8)
 	return (activeSeats-2)*stages + bit(shortestOpponent <= 3)*3 + sizeClass
 }
 
-// tableFeature describes the kind of position.
-func tableFeature(table int) Feature { return opponentEnd + Feature(table) }
+// kindFeature describes the kind of position.
+func kindFeature(kind int) Feature { return opponentEnd + Feature(kind) }
 
 const (
 	// revolutionFeature means that sets of four reverse the order.
-	revolutionFeature = tableEnd
+	revolutionFeature = kindEnd
 	revolutionEnd     = revolutionFeature + 1
 )
 
@@ -189,16 +192,16 @@ const (
 func handSizeFeature(size int) Feature { return planEnd + Feature(min(size, handSizes-1)) }
 
 const (
-	// fourFeature means that the hand has a four of a kind, which would reverse the order.
-	fourFeature = handSizeEnd
-	fourEnd     = fourFeature + 1
+	// canReverseFeature means that the hand has a four of a kind, which would reverse the order.
+	canReverseFeature = handSizeEnd
+	canReverseEnd     = canReverseFeature + 1
 )
 
 // The Baseline has none of the remaining features. First come those of the position.
 
 // The house rules that are on.
 const (
-	reenterFeature = fourEnd + iota
+	reenterFeature = canReverseEnd + iota
 	penaltyFeature
 	equalAnswersFeature
 	equalSkipsFeature

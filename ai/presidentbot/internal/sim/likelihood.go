@@ -16,7 +16,7 @@ func (l *Likelihood) Sum() float64 {
 }
 
 // prior is the probability of each model before any move.
-var prior = Likelihood{Easy: 0.1, Normal: 0.1, Hard: 0.8}
+var prior = Likelihood{EasyModel: 0.1, NormalModel: 0.1, HardModel: 0.8}
 
 // These constants keep the inference soft, so that unfamiliar play does not rule out the true hand.
 const (
@@ -35,9 +35,9 @@ func (l *Likelihood) update(r *Round, m Move) {
 	}
 	byChance := randomMoveRate / float64(len(moves))
 	// The conversion prevents a fused multiply-add, which rounds differently on some machines.
-	l[Hard] *= float64((1-randomMoveRate)*hardProbability(r, moves, m)) + byChance
-	l[Easy] *= fixedProbability(r.Easy() == m, byChance)
-	l[Normal] *= fixedProbability(r.Normal() == m, byChance)
+	l[HardModel] *= float64((1-randomMoveRate)*hardProbability(r, moves, m)) + byChance
+	l[EasyModel] *= fixedProbability(r.Easy() == m, byChance)
+	l[NormalModel] *= fixedProbability(r.Normal() == m, byChance)
 }
 
 // fixedProbability returns the probability of a move for a model that has only one choice, apart from random moves.

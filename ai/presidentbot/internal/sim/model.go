@@ -2,23 +2,23 @@ package sim
 
 import "github.com/cardverse/rules/president"
 
-// Model is a playing style that Expert assumes for a seat. Hard is approximated by [Fast].
+// Model is a playing style that Expert assumes for a seat. HardModel approximates Hard by [Fast].
 type Model uint8
 
 // The opponent models.
 const (
-	Easy Model = iota
-	Normal
-	Hard
+	EasyModel Model = iota
+	NormalModel
+	HardModel
 	numModels
 )
 
 // Play returns the acting seat's move.
 func (m Model) Play(r *Round) Move {
 	switch m {
-	case Easy:
+	case EasyModel:
 		return r.Easy()
-	case Normal:
+	case NormalModel:
 		return r.Normal()
 	default:
 		return Fast.Play(r)
@@ -29,7 +29,7 @@ func (m Model) Play(r *Round) Move {
 type Models [president.MaxPlayers]Model
 
 // AllHard is the default before any move has been observed.
-var AllHard = Models{Hard, Hard, Hard, Hard, Hard, Hard}
+var AllHard = Models{HardModel, HardModel, HardModel, HardModel, HardModel, HardModel}
 
 // Rollout plays until the searching seat has its points. That seat uses Strong, which predicts its later moves better
 // than Fast.

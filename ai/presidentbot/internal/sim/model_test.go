@@ -42,7 +42,7 @@ func playRound(t testing.TB, all Models, random *rand.Rand, do func(w observedSt
 // recognize.
 func TestModelsAreRecognized(t *testing.T) {
 	random := rand.New(rand.NewPCG(3, 9))
-	for model, atLeast := range map[Model]float64{Easy: 0.75, Normal: 0.4, Hard: 0.85} {
+	for model, atLeast := range map[Model]float64{EasyModel: 0.75, NormalModel: 0.4, HardModel: 0.85} {
 		right, all := 0, 0
 		for range 8 {
 			playRound(t, Models{model, model, model, model}, random, func(w observedState) {
@@ -54,7 +54,7 @@ func TestModelsAreRecognized(t *testing.T) {
 					x.Step()
 				}
 				models := x.Models()
-				require.Equal(t, Hard, models[w.seat], "the viewer's own model is Hard")
+				require.Equal(t, HardModel, models[w.seat], "the viewer's own model is Hard")
 				for seat := range uint8(4) {
 					if cards.Seat(seat) == w.seat || len(h.moves[seat]) < 4 {
 						continue
@@ -115,8 +115,8 @@ func TestFinishUsesEachSeatsModel(t *testing.T) {
 			s, err = s.Next(a)
 			require.NoError(t, err)
 		}
-		all := Models{Easy, Easy, Easy, Easy}
-		all[deal%4] = Hard
+		all := Models{EasyModel, EasyModel, EasyModel, EasyModel}
+		all[deal%4] = HardModel
 		end := FromState(s)
 		all.Finish(&end)
 		require.True(t, end.Over())
@@ -124,6 +124,6 @@ func TestFinishUsesEachSeatsModel(t *testing.T) {
 			points[all[seat]] += int(n)
 		}
 	}
-	require.Equal(t, 400*10, points[Easy]+points[Hard])
-	require.Greater(t, points[Hard], 1160)
+	require.Equal(t, 400*10, points[EasyModel]+points[HardModel])
+	require.Greater(t, points[HardModel], 1160)
 }

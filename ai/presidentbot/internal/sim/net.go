@@ -7,7 +7,7 @@ const Hidden = 16
 // has its own output weights.
 type Net struct {
 	In  [Width]Lanes
-	Out [Tables][Hidden]int16
+	Out [Kinds][Hidden]int16
 }
 
 // Lanes holds a 16-bit value for each hidden unit, four per word. The values are packed as a sum (the first times 1,
@@ -47,12 +47,12 @@ func (n *Net) sub(l Lanes, features []Feature) Lanes {
 	return l
 }
 
-// shift scales a network's output to thousandths of a point.
+// shift is the number of fractional bits in the output weights.
 const shift = 10
 
-// output computes the output from the hidden units, in thousandths of a point.
-func (n *Net) output(l Lanes, table int) int {
-	out := &n.Out[table]
+// output computes the score from the hidden units, for a kind of position.
+func (n *Net) output(l Lanes, kind int) int {
+	out := &n.Out[kind]
 	return (reluDot(l.A, (*[4]int16)(out[0:])) + reluDot(l.B, (*[4]int16)(out[4:])) +
 		reluDot(l.C, (*[4]int16)(out[8:])) + reluDot(l.D, (*[4]int16)(out[12:]))) >> shift
 }

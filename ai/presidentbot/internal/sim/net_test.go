@@ -55,7 +55,7 @@ func TestScores(t *testing.T) {
 			randomNet.Out[i][j] = int16(random.IntN(4001) - 2000)
 		}
 	}
-	for _, p := range []*Policy{{blocks: []Net{randomNet}}, Baseline} {
+	for _, p := range []*Policy{{blocks: []Net{randomNet}, full: true}, {blocks: []Net{randomNet}}, Baseline} {
 		decisions := 0
 		for range 60 {
 			rules := president.Default(3 + random.IntN(4))
@@ -84,10 +84,10 @@ func referenceScore(t *testing.T, s Encoder, m Move, n *Net) int {
 		s, m.Rank = s.Flipped(), 14-m.Rank
 	}
 	var c Change
-	if s.Change(m, &c); c.Certain > 0 {
-		return c.Certain
+	if s.Change(m, &c); c.Override != 0 {
+		return c.Override
 	}
-	features := s.Features()
+	features := slices.Clone(s.Features())
 	for _, x := range c.Removed() {
 		at := slices.Index(features, x)
 		features = slices.Delete(features, at, at+1)
@@ -101,7 +101,7 @@ func referenceScore(t *testing.T, s Encoder, m Move, n *Net) int {
 		}
 	}
 	sum := 0
-	for j, out := range n.Out[s.Table] {
+	for j, out := range n.Out[s.Kind] {
 		unit := 0
 		for _, x := range features {
 			row := n.In[x]

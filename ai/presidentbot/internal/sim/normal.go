@@ -45,8 +45,8 @@ func leadAgainstLastCard(hand Counts) Move {
 	return wholeGroup(hand, usable.highest())
 }
 
-// follow plays the lowest unreserved set that does not break a larger one. Near the end of the round, it breaks sets
-// and then uses the reserve, highest first.
+// follow plays the lowest unreserved set that does not break a larger one. Near the end of the round, it breaks the
+// lowest set that can follow, and failing that plays the highest reserved one.
 func (r *Round) follow(hand Counts) Move {
 	size, unreserved := r.Top.N, hand-reserve(hand)
 	if whole := r.playable(unreserved.exactly(size)); whole != 0 {

@@ -50,14 +50,14 @@ func (p *Policy) hidden(enc *Encoder) (sums hiddenLayer) {
 func (p *Policy) score(enc *Encoder, m Move, before *hiddenLayer) (score int) {
 	var c Change
 	enc.Change(m, &c)
-	if c.Certain != 0 {
-		return c.Certain
+	if c.Override != 0 {
+		return c.Override
 	}
 	removed, added := c.Removed(), c.Added()
 	for b := range p.blocks {
 		net := &p.blocks[b]
 		after := net.add(net.sub(before[b], removed), added)
-		score += net.output(after, enc.Table)
+		score += net.output(after, enc.Kind)
 	}
 	return score
 }

@@ -3,7 +3,7 @@ package sim
 import _ "embed"
 
 // The weights file contains the blocks of Strong, then the block of Fast. A block is a row of Hidden int8 values for each
-// feature, then Tables rows of Hidden little-endian int16 values.
+// feature, then Kinds rows of Hidden little-endian int16 values.
 //
 //go:embed weights.bin
 var weights string
@@ -34,12 +34,12 @@ func Decode(data string) (strong, fast *Policy) {
 // features, whose weights are then zero: the trainer must be able to start before it has written theirs.
 func decodeBlock(data string, weightSize int) (n Net) {
 	const outputSize = 2
-	outputsAt := len(data) - Tables*Hidden*outputSize
+	outputsAt := len(data) - Kinds*Hidden*outputSize
 	for feature := range min(outputsAt/(Hidden*weightSize), Width) {
 		n.In[feature] = Pack(readRow(data, feature, weightSize))
 	}
-	for table := range n.Out {
-		n.Out[table] = readRow(data[outputsAt:], table, outputSize)
+	for kind := range n.Out {
+		n.Out[kind] = readRow(data[outputsAt:], kind, outputSize)
 	}
 	return n
 }
