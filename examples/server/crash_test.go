@@ -158,7 +158,7 @@ func (s *nodes) killAndTear(i int, restart func()) {
 	}
 }
 
-const tornWriteWarning = "dropping an unacknowledged write"
+const tornWriteWarning = "dropping a partial entry"
 
 // After a torn write, a single node can be backed up as usual, and restarts healthy.
 func TestTornWrite(t *testing.T) {

@@ -170,7 +170,7 @@ func buildPage(args []string) error {
 	// Building nothing is not an error, because deployment scripts rely on the exit status 0.
 	switch {
 	case dir == "" || dir == "none":
-		warn("built nothing: -page %q does not name a directory; choose another name", dir)
+		warn("built nothing: -page could not serve a directory named %q; choose another name", dir)
 	case hasClient(dir):
 		warn("built nothing: %s already contains index.html, which may be from another version; build into a new directory", dir)
 	default:

@@ -55,7 +55,7 @@ func TestPageCommand_BuildsNothing(t *testing.T) {
 	dir := t.TempDir()
 	index := filepath.Join(dir, "index.html")
 	require.NoError(t, os.WriteFile(index, []byte("old"), 0o644))
-	for path, reason := range map[string]string{dir: "already contains index.html", "none": "name a directory", "": "name a directory"} {
+	for path, reason := range map[string]string{dir: "already contains index.html", "none": "choose another name", "": "choose another name"} {
 		text, err := command(t, "page", path).CombinedOutput()
 		require.NoError(t, err, "%s", text)
 		require.Regexp(t, "^server: warning: built nothing: .*"+reason, string(text))

@@ -83,15 +83,20 @@ func newBlockReader(name string) blockReader {
 	return blockReader{h}
 }
 
+// startHash resets the hash to that of a message up to its data.
+func (r blockReader) startHash(message []byte, m layout) {
+	r.hash.Reset()
+	r.hash.Write(message[sequenceAt:subjectLengthAt])
+	r.hash.Write(message[subjectAt:m.subjectEnd])
+}
+
 // isIntact reports whether data begins with a complete message of that layout, with the right hash.
 func (r blockReader) isIntact(data []byte, m layout) bool {
-	hashAt := m.length - hashSize
-	if m.length > len(data) || hashAt < m.dataAt {
+	if m.length > len(data) {
 		return false
 	}
-	r.hash.Reset()
-	r.hash.Write(data[sequenceAt:subjectLengthAt])
-	r.hash.Write(data[subjectAt:m.subjectEnd])
+	hashAt := m.length - hashSize
+	r.startHash(data, m)
 	r.hash.Write(data[m.dataAt:hashAt])
 	return r.hash.Sum64() == binary.LittleEndian.Uint64(data[hashAt:])
 }
@@ -110,13 +115,29 @@ func (r blockReader) skipIntact(block []byte) []byte {
 // containsMessage reports whether data that looks like a partial message contains a complete one. The hash does not
 // cover a message's length, so a corrupt length looks like a truncation, and hides that message and all later ones.
 func (r blockReader) containsMessage(data []byte) bool {
-	if m, ok := parseLayout(data); ok && r.isIntact(data, layout{m.subjectEnd, m.dataAt, len(data)}) {
+	if r.hasWrongLength(data) {
 		return true
 	}
 	for at := range data {
 		if m, ok := parseLayout(data[at:]); ok && r.isIntact(data[at:], m) {
 			return true
 		}
+	}
+	return false
+}
+
+// hasWrongLength reports whether data begins with a message that has the right hash at any length.
+func (r blockReader) hasWrongLength(data []byte) bool {
+	m, ok := parseLayout(data)
+	if !ok || m.dataAt > len(data) {
+		return false
+	}
+	r.startHash(data, m)
+	for rest := data[m.dataAt:]; len(rest) >= hashSize; rest = rest[1:] {
+		if r.hash.Sum64() == binary.LittleEndian.Uint64(rest) {
+			return true
+		}
+		r.hash.Write(rest[:1])
 	}
 	return false
 }

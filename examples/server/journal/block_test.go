@@ -9,6 +9,7 @@ import (
 	"os"
 	"path/filepath"
 	"runtime"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -100,6 +101,24 @@ func TestTornWrite(t *testing.T) {
 	}
 }
 
+// A write can also be torn within the header of a message.
+func TestTornBytes_PartialHeader(t *testing.T) {
+	killed, _ := newKilledLog(t)
+	block := []byte(readTree(killed)[newestBlock])
+	for _, torn := range []int{1, subjectAt - 1, subjectAt} {
+		// Shorten the first message, so that the page ends in the header of the second.
+		size := messageSize - torn
+		first := slices.Clone(block[:size])
+		binary.LittleEndian.PutUint32(first, uint32(size))
+		m, _ := parseLayout(first)
+		r := newBlockReader(newestBlock)
+		r.startHash(first, m)
+		r.hash.Write(first[m.dataAt : size-hashSize])
+		binary.LittleEndian.PutUint64(first[size-hashSize:], r.hash.Sum64())
+		require.Equal(t, torn, tornBytes(newestBlock, append(first, block[messageSize:][:torn]...)))
+	}
+}
+
 // Each case differs from a torn write in one respect, and may have lost an acknowledged one.
 func TestTornWrite_PossibleLoss(t *testing.T) {
 	killed, stopped := newKilledLog(t)
@@ -128,6 +147,14 @@ func TestTornWrite_PossibleLoss(t *testing.T) {
 		"wrong length before an intact message": func(l killedLog) {
 			l.cut(newestBlock, pageSize)
 			l.setLength(0, 1<<20)
+		},
+		"wrong length before a torn write": func(l killedLog) {
+			l.cut(newestBlock, pageSize)
+			l.setLength(1, 1<<20)
+		},
+		"wrong length and hash before an intact message": func(l killedLog) {
+			l.setLength(0, 1<<20)
+			l.edit(newestBlock, func(b []byte) []byte { return bytes.Replace(b, []byte("xxx"), []byte("xyx"), 1) })
 		},
 		"wrong length of the last message": func(l killedLog) { l.setLength(2, 1<<20) },
 		"last message overwritten with zeros": func(l killedLog) {

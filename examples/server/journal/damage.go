@@ -103,7 +103,7 @@ func extraBlocks(before, now manifest) (finding string) {
 
 // corruptBlocks describes the blocks that contain a partial or corrupt message. An unreadable one is an error.
 //
-// It only logs a write that was torn when the process was killed. That was never acknowledged, and NATS removes it.
+// It only logs what looks like a write that SIGKILL has torn. Such a write was never acknowledged, and NATS removes it.
 func (e *embeddedNode) corruptBlocks(dir fs.FS, before, now manifest) (finding string, err error) {
 	getsLogAgain, wasKilled := e.dir.Cluster != "" && e.joining(), before.wasKilled(bootID())
 	for name := range now.Blocks {
@@ -116,7 +116,8 @@ func (e *embeddedNode) corruptBlocks(dir fs.FS, before, now manifest) (finding s
 			continue
 		}
 		if torn := tornBytes(name, data); torn > 0 && wasKilled && now.isNewest(name) {
-			e.Log.Warn("dropping an unacknowledged write that was cut off when the process was killed", "block", name, "bytes", torn)
+			e.Log.Warn("dropping a partial entry, probably an unacknowledged write that was torn when the process was killed; see "+recoveryGuide,
+				"block", name, "bytes", torn)
 			continue
 		}
 		finding += name + " " + fault + "\n"

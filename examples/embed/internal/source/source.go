@@ -52,12 +52,13 @@ func sourcesMissing() bool {
 
 // missingSourcesError returns the error for a program that was built from a working tree and runs outside it.
 func missingSourcesError() error {
-	text := "the engine's sources are not available from the current directory, where a program built from a " +
-		"working tree looks for them: run it in the directory of its own sources"
+	remedy := "run it in the directory of its own sources"
 	if info, ok := debug.ReadBuildInfo(); ok && strings.HasPrefix(info.Path, repository) {
-		text += ", or install a copy that runs in any directory with `go install " + info.Path + "@latest`"
+		remedy = "run it in " + strings.TrimPrefix(info.Path, repository) + " of the clone, " +
+			"or install a copy that runs in any directory with `go install " + info.Path + "@latest`"
 	}
-	return errors.New(text)
+	return errors.New("the engine's sources are not available from the current directory, where a program built from a " +
+		"working tree looks for them: " + remedy)
 }
 
 // installed returns the directory of the module from which the running program was installed, or "" if there is none.

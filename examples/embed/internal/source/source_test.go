@@ -43,7 +43,7 @@ func TestGo_Directory(t *testing.T) {
 	for name, dir := range map[string]string{"no module": t.TempDir(), "another module": moduleWith("module other\n")} {
 		text := goIn(dir, "list", pkg)
 		require.Contains(t, text, cause, name)
-		require.Contains(t, text, "run it in the directory of its own sources", name)
+		require.Regexp(t, `run it in examples/embed/\S+ of the clone`, text, name)
 		require.Regexp(t, `go install github.com/cardverse/rules/\S+@latest`, text, name)
 		require.Equal(t, "<nil>", goIn(dir, "env", "GOOS"), name)
 	}
