@@ -133,6 +133,20 @@ func (a *Arena[S, V, A, E, O]) Run(ctx context.Context) (Report, error) {
 	return report, err
 }
 
+// shuffles reports whether ShuffleSeats has any effect.
+func (a *Arena[S, V, A, E, O]) shuffles() bool {
+	return a.ShuffleSeats && !hasOneSeating(a.seatNames())
+}
+
+// seatNames returns the name of each entrant in Seats.
+func (a *Arena[S, V, A, E, O]) seatNames() []string {
+	names := make([]string, len(a.Seats))
+	for seat, e := range a.Seats {
+		names[seat] = e.Name
+	}
+	return names
+}
+
 // names lists the names of the entrants in the order of their first seats.
 func (a *Arena[S, V, A, E, O]) names() []string {
 	var names []string
@@ -163,14 +177,18 @@ func (a *Arena[S, V, A, E, O]) progress(done int) (err error) {
 // deal plays one deal in all rotations: in rotation r, seat i is taken by entrant i+r of the deal's seating.
 func (a *Arena[S, V, A, E, O]) deal(ctx context.Context, deal int) (report Report, err error) {
 	defer recoverAsError(&err)
-	n, names, seating := len(a.Seats), a.names(), a.seating(deal)
+	n, names := len(a.Seats), a.names()
+	seating := listedSeating(n)
+	if a.shuffles() {
+		seating = shuffledSeating(a.seatNames(), a.stream(deal, seatingStream))
+	}
 	report = newReport(names)
 	for rotation := range n {
 		bots := make([]ai.Bot[V, O, A], n)
 		timed := make([]*timedBot[V, O, A], n)
 		lineOf := make([]int, n) // the index of the report's line
 		for seat := range n {
-			entrant := seating[(seat+rotation)%n]
+			entrant := a.Seats[seating[(seat+rotation)%n]]
 			timed[seat] = &timedBot[V, O, A]{bot: entrant.New(a.stream(deal, firstBotStream+rotation*n+seat).IntN)}
 			bots[seat] = timed[seat]
 			lineOf[seat] = slices.Index(names, entrant.Name)

@@ -1,31 +1,37 @@
 package arena
 
 import (
+	"math/rand/v2"
 	"slices"
 	"strings"
 )
 
-// shuffles reports whether ShuffleSeats has any effect.
-func (a *Arena[S, V, A, E, O]) shuffles() bool { return a.ShuffleSeats && !a.hasOneSeating() }
-
 // hasOneSeating reports whether every order of the entrants' names is a rotation of the listed order. That is so if all
 // entrants but one have the same name.
-func (a *Arena[S, V, A, E, O]) hasOneSeating() bool {
+func hasOneSeating(names []string) bool {
 	seats, most := map[string]int{}, 0
-	for _, e := range a.Seats {
-		seats[e.Name]++
-		most = max(most, seats[e.Name])
+	for _, name := range names {
+		seats[name]++
+		most = max(most, seats[name])
 	}
-	return most >= len(a.Seats)-1
+	return most >= len(names)-1
 }
 
-// seating returns the entrant of each seat in the first rotation of a deal.
-func (a *Arena[S, V, A, E, O]) seating(deal int) []Entrant[V, O, A] {
-	if !a.shuffles() {
-		return a.Seats
+// listedSeating returns the seating that has the entrants in their listed order. A seating contains the index of each
+// seat's entrant, in the first rotation of a deal.
+func listedSeating(seats int) []int {
+	seating := make([]int, seats)
+	for seat := range seating {
+		seating[seat] = seat
 	}
-	// Sorting first gives every listed order the same matches.
-	seats := slices.SortedStableFunc(slices.Values(a.Seats), func(x, y Entrant[V, O, A]) int { return strings.Compare(x.Name, y.Name) })
-	a.stream(deal, seatingStream).Shuffle(len(seats), func(i, j int) { seats[i], seats[j] = seats[j], seats[i] })
-	return seats
+	return seating
+}
+
+// shuffledSeating returns a random seating. It sorts the entrants by name first, so that every listed order gives the
+// same matches.
+func shuffledSeating(names []string, random *rand.Rand) []int {
+	seating := listedSeating(len(names))
+	slices.SortStableFunc(seating, func(a, b int) int { return strings.Compare(names[a], names[b]) })
+	random.Shuffle(len(seating), func(i, j int) { seating[i], seating[j] = seating[j], seating[i] })
+	return seating
 }

@@ -73,43 +73,39 @@ func (s *search) solve(ctx context.Context, nodes int) ([]Assessment, bool) {
 	r := s.round.WithOpponentHand()
 	won, lost := r.Stakes()
 	solver := sim.NewSolver(nodes, ctx.Err)
-	list := make([]Assessment, len(s.candidates))
-	for i, c := range s.candidates {
-		wins, solved := solver.After(&r, c.move)
-		if !solved {
+	var winning, losing []Assessment
+	for _, c := range s.candidates {
+		switch wins, solved := solver.After(&r, c.move); {
+		case !solved:
 			return nil, false
+		case wins:
+			winning = append(winning, exactAssessment(c.action, float64(won)))
+		default:
+			losing = append(losing, exactAssessment(c.action, float64(lost)))
 		}
-		points := float64(lost)
-		if wins {
-			points = float64(won)
-		}
-		list[i] = Assessment{Action: c.action, Points: points, Low: points, High: points, Worlds: 1, Exact: true}
 	}
-	slices.SortStableFunc(list, func(a, b Assessment) int { return cmp.Compare(b.Points, a.Points) })
-	return list, true
+	return append(winning, losing...), true
+}
+
+func exactAssessment(a president.Action, points float64) Assessment {
+	return Assessment{Action: a, Points: points, Low: points, High: points, Worlds: 1, Exact: true}
 }
 
 // assessments returns the best candidate first, then the others by number of rollouts and by points.
 func (s *search) assessments() []Assessment {
 	best := s.race.Best()
-	list := make([]Assessment, 0, len(s.candidates))
-	list = append(list, s.assessment(best))
-	for i := range s.candidates {
-		if i != best {
-			list = append(list, s.assessment(i))
-		}
-	}
-	slices.SortStableFunc(list[1:], func(a, b Assessment) int {
-		if a.Worlds != b.Worlds {
-			return b.Worlds - a.Worlds
-		}
-		return cmp.Compare(b.Points, a.Points)
+	others := slices.Delete(slices.Clone(s.candidates), best, best+1)
+	slices.SortStableFunc(others, func(a, b candidate) int {
+		return cmp.Or(b.points.worlds-a.points.worlds, b.points.sum-a.points.sum)
 	})
+	list := append(make([]Assessment, 0, len(s.candidates)), s.assessment(&s.candidates[best]))
+	for i := range others {
+		list = append(list, s.assessment(&others[i]))
+	}
 	return list
 }
 
-func (s *search) assessment(i int) Assessment {
-	c := &s.candidates[i]
+func (s *search) assessment(c *candidate) Assessment {
 	a := Assessment{Action: c.action, Low: 1, High: float64(s.view.Rules().Players), Worlds: c.points.worlds}
 	if a.Worlds == 0 {
 		return a

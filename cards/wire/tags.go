@@ -93,7 +93,8 @@ func (o *Object) Comments(actions int) (list cards.Comments) {
 			break // Validate reports it
 		}
 	}
-	slices.SortFunc(list, func(a, b cards.Comment) int { return a.Action - b.Action })
+	// SortFunc would add kilobytes to WebAssembly builds.
+	slices.SortStableFunc(list, func(a, b cards.Comment) int { return a.Action - b.Action })
 	if err := list.Validate(actions); err != nil && o.err == nil {
 		o.Join(notation.ShiftOffset(err, o.find("comments").value.offset))
 	}
