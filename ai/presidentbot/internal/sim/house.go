@@ -52,10 +52,15 @@ func (r *Round) clearSkipAndPasses() { // H2, H3
 // endsTrick reports whether a set ends the trick at once.
 func (r *Round) endsTrick(set Move) bool { return r.House.Enders.Has(r.engineRank(set.Rank)) } // H4
 
-// applySkip marks the next eligible seat if the last set skips it. previousTop is the set before that one.
+// causesSkip reports whether the last set skips a seat. previousTop is the set before it.
+func (r *Round) causesSkip(previousTop Move) bool { // H3
+	return r.House.Equal == president.EqualSkips && r.Top == previousTop
+}
+
+// applySkip marks the next eligible seat if the last set skips it.
 func (r *Round) applySkip(previousTop Move) { // H3
 	eligible := r.eligible()
-	if eligible != 0 && r.House.Equal == president.EqualSkips && r.Top == previousTop {
+	if eligible != 0 && r.causesSkip(previousTop) {
 		r.Skipped = only(eligible.next(r.Owner))
 	}
 }
