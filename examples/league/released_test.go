@@ -13,8 +13,8 @@ import (
 )
 
 // TestReleased reads the reports that released versions wrote. Each must give the same figures as before, except that
-// the releases took 1.96 standard errors for an interval. It must merge with a new run if the bot revision is unchanged
-// and its levels have only one seating.
+// releases up to v1.7 took 1.96 standard errors for an interval. It must merge with a new run if the bot revision is
+// unchanged and its seats were shuffled or have only one order.
 func TestReleased(t *testing.T) {
 	hasOtherSeatings := map[string]bool{"v1/president.json": true, "v1.7/president.json": true, "v1.7/continued.json": true}
 	studentT := map[int]float64{4: 3.1824, 10: 2.2622, 30: 2.0452} // by the number of deals
@@ -32,10 +32,12 @@ func TestReleased(t *testing.T) {
 			require.Zero(t, code, stderr)
 			require.Equal(t, hasOtherSeatings[name], strings.Contains(stderr, "holds only for the listed order"), stderr)
 			was, now := csvColumns(t, string(released)), csvColumns(t, current)
-			for i, width := range was["interval"] {
-				require.InDelta(t, parseFloat(t, width)/1.96*studentT[old.Deals], parseFloat(t, now["interval"][i]), 0.0002)
+			if release, _, _ := strings.Cut(name, "/"); release == "v1" || release == "v1.7" {
+				for i, width := range was["interval"] {
+					require.InDelta(t, parseFloat(t, width)/1.96*studentT[old.Deals], parseFloat(t, now["interval"][i]), 0.0002)
+				}
+				delete(was, "interval")
 			}
-			delete(was, "interval")
 			for heading, column := range was {
 				require.Equal(t, column, now[heading], heading)
 			}
@@ -57,12 +59,18 @@ func TestReleased(t *testing.T) {
 	}
 }
 
-// Released reports of a fixed order still merge with each other.
-func TestReleased_MergeFixedOrder(t *testing.T) {
-	code, out, stderr := runLeague(t, "-merge", "testdata/released/v1.7/president.json", "testdata/released/v1.7/continued.json")
-	require.Zero(t, code, stderr)
-	require.True(t, strings.HasPrefix(out, "40 deals, 120 matches of "), out)
-	require.Contains(t, stderr, "holds only for the listed order")
+// Released reports still merge with those of their own kind: a fixed order (v1.7) or shuffled seats (v1.8).
+func TestReleased_Merge(t *testing.T) {
+	const fixed, shuffled = "testdata/released/v1.7/", "testdata/released/v1.8/"
+	for _, dir := range []string{fixed, shuffled} {
+		code, out, stderr := runLeague(t, "-merge", dir+"president.json", dir+"continued.json")
+		require.Zero(t, code, stderr)
+		require.True(t, strings.HasPrefix(out, "40 deals, 120 matches of "), out)
+		require.Equal(t, dir == fixed, strings.Contains(stderr, "holds only for the listed order"), stderr)
+	}
+	code, _, stderr := runLeague(t, "-merge", fixed+"president.json", shuffled+"continued.json")
+	require.Equal(t, 1, code)
+	require.Contains(t, stderr, "cannot merge shuffled seats with the fixed order of v1.7")
 }
 
 // Levels with only one seating play the same matches as in v1.7.
