@@ -19,7 +19,7 @@ var (
 
 // Revision is the version of the bots' behavior. It increases whenever their
 // decisions change. Results from different revisions cannot be merged.
-const Revision = 1
+const Revision = 2
 
 // Bot is a CORE7 player that implements [ai.Bot]. Create one with [New]; the
 // zero Bot returns [ErrLevel].

@@ -18,6 +18,7 @@ import (
 var decisions = []string{
 	"easy 66749a30 normal 71ada0b0 hard fc3c5f55 expert 79188ace",
 	"easy 66749a30 normal 3aa33b97 hard 32652cb2 expert 9d6395ca",
+	"easy 66749a30 normal 61268a0e hard 2be113e6 expert 54f1bd5a",
 }
 
 // Each level makes the same decisions as when its strength was computed.

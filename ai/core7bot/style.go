@@ -17,7 +17,7 @@ type style struct {
 	// delaysColors opens with gray half the time, then plays gray with probability 2/3
 	// until a round has a winner.
 	delaysColors bool
-	// delaysGrays locks gray when two Round Wins ahead, and otherwise not until a round has tied.
+	// delaysGrays locks gray when two Round Wins ahead or sure to win, and otherwise not until a round has tied.
 	delaysGrays bool
 	// underFewerGrays, if not nil, replaces the style under Rules.FewerGrays.
 	underFewerGrays *style
@@ -89,17 +89,19 @@ const (
 	colored
 )
 
-// playable returns how many gray and colored cards may be played now, each with equal probability. Discards are gray.
-// Otherwise one colored card is kept for the last round, where it beats gray (C14), and the leading player keeps a gray
-// to tie the round before, so that the opponent runs out of cards (C11).
+// playable returns how many gray and colored cards may be played now, each with equal probability. Discards are gray,
+// unless that gives up a sure win. Otherwise one colored card is kept for the last round, where it beats gray (C14), and
+// the leading player keeps a gray to tie the round before, so that the opponent runs out of cards (C11).
 func (p style) playable(v core7.View, held [2]int) [2]int {
 	own, other, decided := v.Seat(), 1-v.Seat(), v.Wins(0)+v.Wins(1) > 0
 	switch {
 	case held[gray] == 0 || held[colored] == 0:
 		return held
+	case v.Phase() == core7.Discarding && mustDiscardColor(held, v.Count(other)):
+		return [2]int{colored: 1}
 	case v.Phase() == core7.Discarding:
 		return [2]int{gray: 1}
-	case p.delaysGrays && v.Wins(own)-v.Wins(other) == 2:
+	case p.delaysGrays && (v.Wins(own)-v.Wins(other) == 2 || winsByTies(held, v.Count(other))):
 		return [2]int{gray: 1}
 	case p.delaysGrays && v.NumRounds() == v.Wins(own)+v.Wins(other): // no round has tied
 		return [2]int{colored: 1}
@@ -119,4 +121,18 @@ func (p style) playable(v core7.View, held [2]int) [2]int {
 		n = [2]int{gray: 2, colored: 1}
 	}
 	return n
+}
+
+// winsByTies reports whether a hand is sure to win, because it can tie each of the opponent's cards with a gray and
+// have a card left (C11).
+func winsByTies(held [2]int, opponentCards int) bool {
+	return held[gray] >= opponentCards && held[gray]+held[colored] > opponentCards
+}
+
+// mustDiscardColor reports whether a hand wins by ties after discarding a colored card, but not after discarding a gray.
+func mustDiscardColor(held [2]int, opponentCards int) bool {
+	withoutColor, withoutGray := held, held
+	withoutColor[colored]--
+	withoutGray[gray]--
+	return winsByTies(withoutColor, opponentCards) && !winsByTies(withoutGray, opponentCards)
 }
