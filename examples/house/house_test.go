@@ -23,6 +23,7 @@ import (
 func TestGame(t *testing.T) {
 	type state = house.State[noLastTwo]
 	game := house.Game[noLastTwo]()
+	require.Equal(t, match.PresidentDefinition().BotRevision, game.BotRevision())
 	rules := president.Default(4)
 	rules.Rounds = 50
 	m, err := house.New[noLastTwo](rules)

@@ -52,8 +52,9 @@ func Game[R Rule]() match.Game {
 		Deal: func(s State[R], pick func(n int) int) []president.Action {
 			return engine.Deal(s.Engine, pick)
 		},
-		Bot:      bot[R],
-		Distinct: func(v View[R]) []president.Action { return v.AppendDistinct(nil) },
+		Bot:         bot[R],
+		BotRevision: engine.BotRevision,
+		Distinct:    func(v View[R]) []president.Action { return v.AppendDistinct(nil) },
 		Check: func(v View[R], a president.Action) error {
 			if why := v.forbids(a); why != nil {
 				return &Refusal{a, why, v.Engine.Pending()}
