@@ -3,6 +3,7 @@ package presidentbot_test
 import (
 	"math"
 	"math/rand/v2"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -18,6 +19,11 @@ import (
 // A hint's interval contains the mean of repeated hints 95% of the time. The intervals of one hint share their samples,
 // so a few hundred hints measure that share only to within about three percentage points.
 func TestAssess_IntervalsCover95Percent(t *testing.T) {
+	t.Run("round 1", func(t *testing.T) { checkCoverage(t, 1) })
+	t.Run("round 2", func(t *testing.T) { checkCoverage(t, 2) })
+}
+
+func checkCoverage(t *testing.T, round int) {
 	const repeats = 8
 	positions := 12
 	if fulltest.Enabled() {
@@ -26,7 +32,7 @@ func TestAssess_IntervalsCover95Percent(t *testing.T) {
 	b, err := presidentbot.New(ai.Expert, rand.New(rand.NewPCG(1, 1)).IntN)
 	require.NoError(t, err)
 	covered, total := 0, 0
-	for _, p := range laterPositions(t, positions) {
+	for _, p := range laterPositions(t, positions, round) {
 		estimates := map[president.Action][]presidentbot.Assessment{}
 		for range repeats {
 			list, err := b.Assess(background, p.state.View(p.seat), p.past)
@@ -66,25 +72,30 @@ func countCovered(list []presidentbot.Assessment) (covered, total int) {
 	return covered, len(list)
 }
 
-// laterPositions returns one decision from each of n matches between Hard bots, at three to six seats. It comes after
-// four to six plays or passes per seat, because inference from these is what correlates Expert's samples.
-func laterPositions(t *testing.T, n int) (list []position) {
-	random, hard := rand.New(rand.NewPCG(2, 2)), newBot(t, ai.Hard, 1)
+// laterPositions returns one decision from the last round of each of n matches between Hard bots, at three to six seats.
+// It comes after four to six plays or passes per seat, because inference from these is what correlates Expert's samples.
+func laterPositions(t *testing.T, n, rounds int) (list []position) {
+	random := rand.New(rand.NewPCG(2, 2))
+	table := presidentbot.Table{
+		Bots: slices.Repeat([]presidentbot.Player{newBot(t, ai.Hard, 1)}, president.MaxPlayers),
+		Deal: func(s president.State) []president.Action { return s.Shuffled(random.IntN) },
+	}
 	for len(list) < n {
-		players := 3 + len(list)%4
-		match, err := president.NewHost(president.Default(players))
+		rules := president.Default(3 + len(list)%4)
+		rules.Rounds = rounds
+		match, err := president.NewHost(rules)
 		require.NoError(t, err)
-		_, err = match.Apply(match.State().Shuffled(random.IntN)...)
-		require.NoError(t, err)
-		for skip := 4*players + random.IntN(2*players); match.Pending() != 0; skip-- {
+		for match.State().Round() < rounds || match.State().Phase() != president.Playing {
+			_, err = table.Step(background, match)
+			require.NoError(t, err)
+		}
+		for skip := 4*rules.Players + random.IntN(2*rules.Players); match.Pending() != 0; skip-- {
 			seat := match.Pending().First()
 			if skip <= 0 && len(match.View(seat).AppendDistinct(nil)) > 1 {
 				list = append(list, position{match.State(), seat, match.Observations(seat, 0)})
 				break
 			}
-			a, err := hard.Choose(background, match.View(seat), nil)
-			require.NoError(t, err)
-			_, err = match.Apply(a)
+			_, err = table.Step(background, match)
 			require.NoError(t, err)
 		}
 	}

@@ -19,7 +19,7 @@ var (
 
 // Revision is the version of the bots' behavior. It increases whenever their
 // decisions change. Results from different revisions cannot be merged.
-const Revision = 2
+const Revision = 3
 
 // Bot is a President player that implements [ai.Bot]. Create one with [New];
 // the zero Bot returns [ErrLevel].

@@ -24,11 +24,13 @@ type situation struct {
 	hands    [4]string
 	top      string // played by seat 3; if there is none, seat 0 leads
 	reversed bool
+	penalty  bool
 	want     string // "pass" or cards
 }
 
 func (s situation) state(t testing.TB) president.State {
 	p := presidenttest.Position{Rules: president.Default(4), Reversed: s.reversed, Owner: 3}
+	p.Rules.Penalty = s.penalty
 	for _, hand := range s.hands {
 		p.Hands = append(p.Hands, parseSet(t, hand))
 	}
@@ -186,6 +188,21 @@ func TestP30_KeepsForControl(t *testing.T) {
 		// With one other rank left, it leads a saved set first.
 		{hands: [4]string{"4c 4d 2c", hearts, spades, diamonds}, want: "2c"},
 		{hands: [4]string{"4c 4d 4h 4s 5c 2c", hearts, spades, diamonds}, want: "2c"},
+	} {
+		s.check(t, ai.Normal)
+	}
+}
+
+// With only one other rank, Normal plays its 2s first. Under the penalty, it does not follow with that rank's last cards.
+func TestP30_RegainsControlInTime(t *testing.T) {
+	for _, s := range []situation{
+		{hands: [4]string{"5c 2d", "Vh", "5d", "6d"}, want: "2d"},
+		{hands: [4]string{"Ad 2h", hearts, spades, diamonds}, top: "9c", want: "2h"},
+		{hands: [4]string{"5c 2c 2d 2h 2s", hearts, spades, diamonds}, want: "2c 2d 2h"},
+		{hands: [4]string{"9c 2d", hearts, spades, diamonds}, top: "3c", penalty: true, want: "2d"},
+		{hands: [4]string{"8c 8d 2d", hearts, spades, diamonds}, top: "3c 3d", penalty: true, want: "pass"},
+		{hands: [4]string{"8c 8d 8h 2d", hearts, spades, diamonds}, top: "3c 3d", penalty: true, want: "8c 8d"},
+		{hands: [4]string{"8c 8d 2d", hearts, spades, diamonds}, top: "3c 3d", want: "8c 8d"},
 	} {
 		s.check(t, ai.Normal)
 	}

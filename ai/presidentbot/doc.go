@@ -5,7 +5,8 @@
 // observations and its random source (P28). There are five levels:
 //   - Random chooses uniformly from [president.View.AppendDistinct].
 //   - Easy (P29) plays its lowest cards and passes only when it must.
-//   - Normal (P30) saves 2s and fours of a kind and avoids breaking sets.
+//   - Normal (P30) saves 2s and fours of a kind and avoids breaking sets. With
+//     only one other rank left, it plays its 2s first.
 //   - Hard (P31) counts cards and scores moves with a neural network trained by
 //     self-play. It solves small two-player endgames.
 //   - Expert runs a determinized Monte Carlo search, guided by Hard, within a

@@ -48,10 +48,10 @@ func (s *sampler) next() (sim.Round, sim.Models) {
 }
 
 // startChain returns a new chain. It begins at the likeliest of several random deals and is burned in, except that
-// without a history all deals are equally likely.
+// in the first round, without a history, all deals are equally likely.
 func (s *sampler) startChain() *sim.Chain {
 	best := s.randomChain()
-	if !s.hasHistory {
+	if !s.hasHistory && s.view.Round() == 1 {
 		return best
 	}
 	for range starts - 1 {

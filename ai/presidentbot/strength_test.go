@@ -33,18 +33,8 @@ var (
 )
 
 // TestStrength checks on seeded deals that Normal beats Easy, and that Hard beats Normal and the baseline. With -deals
-// it instead measures one player against others; see ai/README.md.
+// it instead measures one player against others; see ai/README.md. The flags for the rules apply to both.
 func TestStrength(t *testing.T) {
-	if *deals == 0 {
-		const fairShare = 2.5 // the mean of 1 to 4 points
-		for _, pair := range [][2]string{{"normal", "easy"}, {"hard", "normal"}, {"hard", "baseline"}} {
-			m := measure(t, president.Default(4), pair[0], pair[1], 200, everySeat(4))
-			t.Logf("%s against %s: %.3f ±%.3f", pair[0], pair[1], m.mean, m.half)
-			require.Greater(t, m.mean-m.half, fairShare, "%s against %s", pair[0], pair[1])
-		}
-		return
-	}
-	start := time.Now()
 	rules := president.Default(*seats)
 	rules.Rounds, rules.Revolution = *rounds, *revolution
 	if *house != "" {
@@ -52,6 +42,15 @@ func TestStrength(t *testing.T) {
 		rules, err = president.ParseRules(rules.String() + "," + *house)
 		require.NoError(t, err)
 	}
+	if *deals == 0 {
+		checkRanking(t, rules)
+		if *house == "" {
+			rules.Penalty = true
+			checkRanking(t, rules)
+		}
+		return
+	}
+	start := time.Now()
 	from := everySeat(rules.Players)
 	if *onlySeat >= 0 {
 		require.Less(t, *onlySeat, len(from), "-seat")
@@ -65,6 +64,15 @@ func TestStrength(t *testing.T) {
 	for _, seat := range from {
 		total := m.bySeat[seat]
 		t.Logf("from seat %d: %.3f points, wins %.1f%%", seat, float64(total.points)/float64(*deals), 100*float64(total.wins)/float64(*deals))
+	}
+}
+
+func checkRanking(t *testing.T, rules president.Rules) {
+	fairShare := float64(rules.Rounds*(rules.Players+1)) / 2
+	for _, pair := range [][2]string{{"normal", "easy"}, {"hard", "normal"}, {"hard", "baseline"}} {
+		m := measure(t, rules, pair[0], pair[1], 200, everySeat(rules.Players))
+		t.Logf("%v, %s against %s: %.3f ±%.3f", rules, pair[0], pair[1], m.mean, m.half)
+		require.Greater(t, m.mean-m.half, fairShare, "%v, %s against %s", rules, pair[0], pair[1])
 	}
 }
 

@@ -18,7 +18,7 @@ const (
 	learner style = iota
 	biased        // the baseline, with random preferences
 	baseline
-	normal
+	saver
 	easy
 	styles
 )
@@ -55,7 +55,7 @@ func newTable(random *rand.Rand) (t table) {
 	t.Round = deal(rules, random)
 	if random.IntN(5) >= 2 {
 		for seat := range t.Players {
-			t.styles[seat] = oneOf(random, learner, learner, learner, biased, biased, biased, normal, normal, baseline, easy)
+			t.styles[seat] = oneOf(random, learner, learner, learner, biased, biased, biased, saver, saver, baseline, easy)
 			b := &t.biases[seat]
 			b.pass, b.size, b.rank = random.IntN(241)-120, random.IntN(101)-40, random.IntN(31)-15
 		}
@@ -92,8 +92,8 @@ func (t *table) fixedMove(moves []sim.Move) (move sim.Move) {
 	switch t.styles[t.Turn] {
 	case easy:
 		return t.Easy()
-	case normal:
-		return t.Normal()
+	case saver:
+		return t.Saver()
 	case baseline:
 		return t.Baseline()
 	}

@@ -8,44 +8,35 @@ import (
 )
 
 // Chain is a Metropolis chain over the determinizations of a view. It swaps cards between hidden hands, and visits each
-// deal in proportion to how well it explains the history.
+// deal in proportion to how well it explains the exchange and the history.
 type Chain struct {
 	now        Round
 	likelihood [president.MaxPlayers]Likelihood // of each opponent's hand in now
 	history    *History
+	gifts      gifts
+	giftWeight float64 // of now
 	random     *rand.Rand
 	opponents  []uint8                      // the seats with hidden cards
 	known      [president.MaxPlayers]Counts // the cards that must stay in each hand (P27)
-	forbidden  [president.MaxPlayers]Counts // the mask of the ranks that each hand cannot receive
 }
 
-// NewChain starts a chain at one determinization of a view. With an empty history, all are equally likely.
+// NewChain starts a chain at one determinization of a view.
 func NewChain(v president.View, world president.State, h *History, random *rand.Rand) *Chain {
-	c := &Chain{now: FromState(world), history: h, random: random}
+	c := &Chain{now: FromState(world), history: h, gifts: giftsOf(v), random: random}
+	c.giftWeight = c.gifts.weight(&c.now)
 	for left := c.now.Active.Without(uint8(v.Seat())); left != 0; left = left.withoutFirst() {
 		seat := left.first()
 		c.opponents = append(c.opponents, seat)
 		c.known[seat] = c.now.inCurrentOrder(CountsOf(v.Known(cards.Seat(seat))))
-		c.forbidden[seat] = c.now.inCurrentOrder(forbiddenRanks(v, cards.Seat(seat)))
 		c.likelihood[seat] = h.Likelihood(seat, c.now.Hand[seat])
 	}
 	return c
 }
 
-// forbiddenRanks returns the mask of the ranks that a seat must not receive in a swap, in normal order. A seat that gave
-// its best cards to the viewer has kept nothing above them (P22), so it receives only lower ranks.
-func forbiddenRanks(v president.View, seat cards.Seat) Counts {
-	gaveToViewer := seat == v.Partner() && v.Role(v.Seat()) < v.Role(seat) && v.Got() != 0
-	if !gaveToViewer {
-		return 0
-	}
-	lowestGift := uint8(v.Got().Lowest().Rank())
-	return oneOfEach.above(lowestGift - 1).mask()
-}
-
-// Weight returns the unnormalized likelihood of the current determinization.
+// Weight returns the unnormalized likelihood of the current determinization, for comparing results of View.Sample. It
+// omits a gift to the viewer, which those already respect.
 func (c *Chain) Weight() float64 {
-	product := 1.0
+	product := c.gifts.hiddenWeight(&c.now)
 	for _, seat := range c.opponents {
 		product *= c.likelihood[seat].Sum()
 	}
@@ -86,15 +77,28 @@ func (c *Chain) Step() {
 		return
 	}
 	cardOfB, ok := c.drawCard(b)
-	if !ok || cardOfA == cardOfB || cardOfB&c.forbidden[a] != 0 || cardOfA&c.forbidden[b] != 0 {
+	if !ok || cardOfA == cardOfB {
+		return
+	}
+	next := c.now
+	next.Hand[a] += cardOfB - cardOfA
+	next.Hand[b] += cardOfA - cardOfB
+	c.propose(&next, a, b)
+}
+
+// propose applies the Metropolis rule to a deal that differs in the hands of a and b: it accepts with a probability of
+// the new weight over the old one.
+func (c *Chain) propose(next *Round, a, b uint8) {
+	giftWeight := c.gifts.weight(next)
+	if giftWeight == 0 {
 		return
 	}
 	h := c.history
-	newA, newB := h.lookup(a, c.now.Hand[a]-cardOfA+cardOfB), h.lookup(b, c.now.Hand[b]-cardOfB+cardOfA)
-	// The Metropolis rule accepts with a probability of the new likelihood over the old one.
-	threshold := float64(c.random.Float64() * (c.likelihood[a].Sum() * c.likelihood[b].Sum()))
+	newA, newB := h.lookup(a, next.Hand[a]), h.lookup(b, next.Hand[b])
+	oldWeight := c.likelihood[a].Sum() * c.likelihood[b].Sum() * c.giftWeight
+	threshold := c.random.Float64() * oldWeight / giftWeight
 	if h.productExceeds(threshold, &newA, &newB) {
-		c.now.Hand[a], c.now.Hand[b] = newA.hand, newB.hand
+		c.now, c.giftWeight = *next, giftWeight
 		c.likelihood[a], c.likelihood[b] = newA.likelihood, newB.likelihood
 	}
 	h.store(newA)

@@ -102,6 +102,11 @@ func (r *Round) inCurrentOrder(c Counts) Counts {
 	return c
 }
 
+// handInNormalOrder returns a seat's hand in the order that applies to the exchange (P23).
+func (r *Round) handInNormalOrder(seat uint8) Counts {
+	return r.inCurrentOrder(r.Hand[seat]) // the conversion is its own inverse
+}
+
 // engineRank converts a rank in the current order to the engine's rank.
 func (r *Round) engineRank(rank uint8) cards.Rank {
 	if r.Reversed {

@@ -13,6 +13,7 @@
 // The heuristics are the levels that follow fixed rules:
 //
 //	easy.go, normal.go
+//	saver.go              Normal's ordinary play, which is also an opponent in training
 //
 // The network rates the position after each move:
 //
@@ -31,6 +32,7 @@
 //	model.go              the styles, and rollouts with them
 //	history.go            the opponents' moves in this round
 //	likelihood.go         how well a hand explains those moves
+//	gifts.go              how well a deal explains the exchange
 //	chain.go              the Markov chain that samples deals by their likelihood
 //
 // The solver plays two-player endgames perfectly:

@@ -97,10 +97,7 @@ func (enc *Encoder) applyHouse(r *Round) {
 	if enc.full && r.House.Equal == president.EqualSkips && enc.followers != 0 { // H3
 		enc.skipped = only(enc.followers.next(r.Turn))
 	}
-	for rank := range r.House.Enders.All() { // H4
-		enc.enders |= allOf(uint8(rank))
-	}
-	enc.enders = r.inCurrentOrder(enc.enders)
+	enc.enders = r.enders()
 }
 
 // addOpponents adds the opponents in turn order, and returns the size of their smallest hand.

@@ -49,6 +49,17 @@ func (r *Round) clearSkipAndPasses() { // H2, H3
 	}
 }
 
+// enders returns the mask of the ranks that end the trick.
+func (r *Round) enders() (mask Counts) { // H4
+	if r.House.Enders == 0 { // the common case, on the path of Expert's rollouts
+		return 0
+	}
+	for rank := range r.House.Enders.All() {
+		mask |= allOf(uint8(rank))
+	}
+	return r.inCurrentOrder(mask)
+}
+
 // endsTrick reports whether a set ends the trick at once.
 func (r *Round) endsTrick(set Move) bool { return r.House.Enders.Has(r.engineRank(set.Rank)) } // H4
 

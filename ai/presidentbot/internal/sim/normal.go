@@ -1,77 +1,59 @@
 package sim
 
-// Normal saves its strongest cards to regain the lead, and avoids breaking sets (P30). Each case is a row of its table
-// in ai/README.md; the row for the exchange is normalReturn in package presidentbot.
+// Normal plays like [Round.Saver] (P30), until its hand has winners and only one other rank. It then plays the winners
+// first, which keeps the lead for that rank.
 func (r *Round) Normal() Move {
 	hand := r.Hand[r.Turn]
-	switch {
-	case r.House.Opens: // H1
-		return r.Easy()
-	case !r.IsLead():
-		return r.follow(hand)
-	case r.shortestOpponent() == 1:
-		return leadAgainstLastCard(hand)
+	winners := r.winners(hand)
+	others := hand - winners
+	if winners == 0 || others.ranks().numRanks() != 1 {
+		return r.Saver()
 	}
-	return lead(hand)
-}
-
-// reserve returns the cards that Normal saves: those of the highest rank in the current order, and fours of a kind.
-func reserve(hand Counts) Counts { return hand & (allOf(topRank) | hand.atLeast(maxSet).mask()) }
-
-// lead plays all cards of the lowest unreserved rank. With only one such rank, it first leads the reserve, highest
-// first; with none, lowest first.
-func lead(hand Counts) Move {
-	reserved := reserve(hand)
-	unreserved := hand - reserved
-	switch {
-	case unreserved == 0:
-		return wholeGroup(hand, reserved.lowest())
-	case reserved != 0 && unreserved.ranks().numRanks() == 1:
-		return wholeGroup(hand, reserved.highest())
+	if m, ok := r.playWinner(winners); ok {
+		return m
 	}
-	return wholeGroup(hand, unreserved.lowest())
-}
-
-// leadAgainstLastCard plays the lowest rank with several cards, which a single card cannot follow, or else the highest
-// rank. It uses the reserve only if it has nothing else.
-func leadAgainstLastCard(hand Counts) Move {
-	usable := hand - reserve(hand)
-	if usable == 0 {
-		usable = hand
-	}
-	if several := usable.atLeast(2); several != 0 {
-		return wholeGroup(hand, several.lowest())
-	}
-	return wholeGroup(hand, usable.highest())
-}
-
-// follow plays the lowest unreserved set that does not break a larger one. Near the end of the round, it breaks the
-// lowest set that can follow, and failing that plays the highest reserved one.
-func (r *Round) follow(hand Counts) Move {
-	size, unreserved := r.Top.N, hand-reserve(hand)
-	if whole := r.playable(unreserved.exactly(size)); whole != 0 {
-		return Move{whole.lowest(), size}
-	}
-	playable := r.playable(hand.atLeast(size))
-	if playable == 0 || !r.isNearEnd(hand) {
+	m := r.Saver()
+	if r.followsWithLastSafeCards(m, others) {
 		return passMove()
 	}
-	if broken := playable & unreserved.ranks(); broken != 0 {
-		return Move{broken.lowest(), size}
-	}
-	return Move{playable.highest(), size} // only the reserve is playable
+	return m
 }
 
-// isNearEnd reports whether Normal stops saving cards, because an opponent or Normal itself is about to go out.
-func (r *Round) isNearEnd(hand Counts) bool { return r.opponentHasFewCards() || hasFewRanks(hand) }
+// winners returns the cards of a hand whose rank ends the trick (H4) or is the highest. If an equal rank may follow
+// (H3), the highest is not sure to win, and counts only where it must not be played last (H5).
+func (r *Round) winners(hand Counts) Counts {
+	mask := r.enders()
+	if !r.House.equalFollows() || r.House.Penalty {
+		mask |= allOf(topRank)
+	}
+	return hand & mask
+}
 
-const (
-	fewCards = 4
-	fewRanks = 2
-)
+// playWinner returns a play of the lowest winners that are legal. It reports false if there is none.
+func (r *Round) playWinner(winners Counts) (Move, bool) {
+	if r.IsLead() {
+		return r.leadWinner(winners)
+	}
+	playable := r.playable(winners.atLeast(r.Top.N))
+	if playable == 0 {
+		return Move{}, false
+	}
+	return Move{playable.lowest(), r.Top.N}, true
+}
 
-// opponentHasFewCards reports whether an opponent has at most fewCards cards.
-func (r *Round) opponentHasFewCards() bool { return r.shortestOpponent() <= fewCards }
+// leadWinner is playWinner for a lead. It avoids a revolution, which would change the highest rank.
+func (r *Round) leadWinner(winners Counts) (Move, bool) {
+	m := wholeGroup(winners, winners.lowest())
+	if r.House.Opens && m.Rank != bottomRank { // H1
+		return Move{}, false
+	}
+	if r.reverses(m) {
+		m.N--
+	}
+	return m, true
+}
 
-// hasFewRanks reports whether a hand has at most fewRanks ranks.
-func hasFewRanks(hand Counts) bool { return hand.ranks().numRanks() <= fewRanks }
+// followsWithLastSafeCards reports whether m follows with all cards that could go out without a penalty.
+func (r *Round) followsWithLastSafeCards(m Move, safe Counts) bool { // H5
+	return r.House.Penalty && !r.IsLead() && m.cards() == safe
+}

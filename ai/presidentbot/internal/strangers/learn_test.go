@@ -33,17 +33,17 @@ func TestLearn(t *testing.T) {
 		text += "}\n"
 	}
 	write("rankWeights", learn(t, 1, byRank, baselineMove))
-	write("shareWeights", learn(t, 2, byCards, normalOrBaseline))
+	write("shareWeights", learn(t, 2, byCards, saverOrBaseline))
 	write("chanceWeights", learn(t, 3, byChance, baselineMove))
 	require.NoError(t, os.WriteFile("weights.go", []byte(text), 0o644))
 }
 
 func baselineMove(r *sim.Round) sim.Move { return r.Baseline() }
 
-// normalOrBaseline plays like Normal in even seats and like the baseline in odd ones.
-func normalOrBaseline(r *sim.Round) sim.Move {
+// saverOrBaseline plays like Saver in even seats and like the baseline in odd ones.
+func saverOrBaseline(r *sim.Round) sim.Move {
 	if r.Turn%2 == 0 {
-		return r.Normal()
+		return r.Saver()
 	}
 	return baselineMove(r)
 }

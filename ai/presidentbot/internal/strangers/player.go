@@ -108,10 +108,10 @@ func lapses(percent int) func(*sim.Round, func(int) int) sim.Move {
 	}
 }
 
-// mixed leads like Easy and follows like Normal.
+// mixed leads like Easy and follows like Saver.
 func mixed(r *sim.Round, _ func(int) int) sim.Move {
 	if r.IsLead() {
 		return r.Easy()
 	}
-	return r.Normal()
+	return r.Saver()
 }
