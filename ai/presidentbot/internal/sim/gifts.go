@@ -28,7 +28,7 @@ func giftsOf(v president.View) (g gifts) {
 	return g
 }
 
-// weight returns the unnormalized probability that the exchange led to a deal. It is 0 only for an impossible deal.
+// weight estimates the unnormalized probability that the exchange led to a deal. It is 0 only for an impossible deal.
 func (g *gifts) weight(deal *Round) float64 { return g.received.weight(deal) * g.hiddenWeight(deal) }
 
 // hiddenWeight is the part of weight that comes from exchanges between other seats.
@@ -63,7 +63,7 @@ func receivedGiftOf(v president.View) receivedGift {
 
 // weight returns the probability, over the suits, that all cards that the giver kept are below the gift.
 func (g *receivedGift) weight(deal *Round) float64 {
-	if g.rank == 0 {
+	if *g == (receivedGift{}) {
 		return 1
 	}
 	kept := deal.handInNormalOrder(g.giver) - g.returned
@@ -108,7 +108,7 @@ func opponentWithRole(v president.View, role president.Role) cards.Seat {
 const highReturnWeight = 0.01
 
 // weight returns the number of gifts that explain a deal, averaged over the suits: the sets of the taker's cards that
-// beat all of the giver's. Played cards count for both.
+// beat all of the giver's. Played cards count for both, by rank only. It adds highReturnWeight.
 func (g *hiddenGift) weight(deal *Round) float64 {
 	if g.size == 0 {
 		return 1

@@ -57,3 +57,16 @@ func TestP23_HiddenGiftWeight(t *testing.T) {
 		}
 	}
 }
+
+// After a gift of the ace of hearts, the giver may have the clubs and the diamonds, but not the spades.
+func TestP23_ReceivedGiftWeight(t *testing.T) {
+	const king, ace, two = uint8(cards.King), uint8(cards.Ace), uint8(cards.Two)
+	g := receivedGift{returned: cardsOf(two, 1), rank: ace, unseen: 3, lower: 2}
+	for kept, want := range map[Counts]float64{
+		cardsOf(king, 4): 1, cardsOf(ace, 1): 2.0 / 3, cardsOf(ace, 2): 1.0 / 3, cardsOf(ace, 3): 0, cardsOf(two, 1): 0,
+	} {
+		var deal Round
+		deal.Hand[g.giver] = kept + g.returned
+		require.InDelta(t, want, g.weight(&deal), 1e-9, "%x", kept)
+	}
+}
