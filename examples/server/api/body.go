@@ -90,8 +90,8 @@ func (b *body) bool(name string) (set bool) {
 	return set
 }
 
-// maxInteger bounds the integers that every JSON implementation represents exactly.
-const maxInteger = 1 << 53
+// maxInteger bounds the integers that every JSON implementation represents exactly, and that fit in an int.
+const maxInteger = min(1<<53, math.MaxInt)
 
 // integer parses an integer in any JSON notation, such as 1.0 or 6e1.
 func (b *body) integer(name string, value json.RawMessage, low, high int) int {
