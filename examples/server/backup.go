@@ -80,12 +80,18 @@ func backupFile(ctx context.Context, o options, path string) error {
 		}
 		warn("the event log is damaged (%s), so this backup may lack data", source.damage)
 	}
-	return replaceBackup(part, path)
+	return replaceBackup(part, path, source.lastDrop)
 }
 
-// replaceBackup renames a finished backup to path. It keeps a file there that the backup does not supersede.
-func replaceBackup(part, path string) error {
-	if !supersedes(part, path) { // such as after typing backup for restore
+// replaceBackup renames a finished backup to path. It keeps a file there that the backup does not supersede, such as
+// after typing backup for restore, or that may have entries which the log has dropped.
+func replaceBackup(part, path string, lastDrop time.Time) error {
+	keep := !supersedes(part, path)
+	if !keep && predatesDrop(path, lastDrop) {
+		warn("the event log dropped a partial entry at %s, so an earlier backup may contain data that this one lacks", lastDrop.Format(time.RFC3339))
+		keep = true
+	}
+	if keep {
 		kept := path + ".kept-" + rand.Text()[:6]
 		if err := os.Rename(path, kept); err == nil {
 			warn("%s was not a backup, or was a backup of another log or of a later state of this one; it is now %s", path, kept)
@@ -152,6 +158,20 @@ func supersedes(backup, old string) bool {
 		}
 	}
 	return true
+}
+
+// predatesDrop reports whether there is a backup that may be from before the log dropped a partial entry. The states of
+// the streams cannot show such a loss, because their sequence numbers continue.
+func predatesDrop(backup string, drop time.Time) bool {
+	if info, err := os.Stat(backup); drop.IsZero() || err != nil || info.Size() == 0 {
+		return false
+	}
+	file, err := os.Open(backup)
+	if err != nil {
+		return true
+	}
+	defer file.Close()
+	return !backupfile.StartedAfter(file, drop)
 }
 
 // continues reports whether later can be a later state of the same stream. A log has no ID, so it checks that the first

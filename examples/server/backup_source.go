@@ -21,10 +21,11 @@ import (
 
 // backupSource is the log that a backup reads.
 type backupSource struct {
-	nc     *nats.Conn
-	close  func()
-	data   string // the data directory that the operator named; "" for an external log
-	damage string // what is known to be wrong with the log, or ""
+	nc       *nats.Conn
+	close    func()
+	data     string    // the data directory that the operator named; "" for an external log
+	damage   string    // what is known to be wrong with the log, or ""
+	lastDrop time.Time // when the log last dropped a partial entry; zero if it is not known to have
 }
 
 // openSource connects to an external log or a running node, or else starts a copy of the stopped node in scratch.
@@ -37,13 +38,13 @@ func openSource(o options, scratch string) (*backupSource, error) {
 		return &backupSource{nc: nc, close: nc.Close}, nil
 	}
 	if nc, err := connect(o.data); err == nil {
-		return &backupSource{nc: nc, close: nc.Close, data: o.data, damage: datadir.Damage(o.data)}, nil
+		return &backupSource{nc: nc, close: nc.Close, data: o.data, damage: datadir.Damage(o.data), lastDrop: datadir.LastDrop(o.data)}, nil
 	}
 	nc, stop, err := openStopped(o.data, scratch)
 	if err != nil {
 		return nil, errors.New(strings.ReplaceAll(err.Error(), scratch, o.data)) // name the operator's files, not their copies
 	}
-	return &backupSource{nc: nc, close: stop, data: o.data, damage: datadir.Damage(scratch)}, nil
+	return &backupSource{nc: nc, close: stop, data: o.data, damage: datadir.Damage(scratch), lastDrop: datadir.LastDrop(scratch)}, nil
 }
 
 // backUp writes the log to an existing file and flushes it. Unreadable messages are no error, but set s.damage.

@@ -15,6 +15,7 @@ import (
 	"path/filepath"
 	"runtime"
 	"slices"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"syscall"
@@ -160,7 +161,22 @@ func (s *nodes) killAndTear(i int, restart func()) {
 
 const tornWriteWarning = "dropping a partial entry"
 
-// After a torn write, a single node can be backed up as usual, and restarts healthy.
+// backUpOver backs up node 0 over an earlier backup, and reports whether that was kept under another name.
+func (s *nodes) backUpOver(file string) (kept bool) {
+	earlier := readFile(s.T, file)
+	output := s.must("backup", "-data", s.data(0), file)
+	require.NotEqual(s, earlier, readFile(s.T, file))
+	_, name, kept := strings.Cut(output, "; it is now ")
+	require.Equal(s, kept, strings.Contains(output, "server: warning:"), output)
+	if kept {
+		name, _, _ = strings.Cut(name, "\n")
+		require.Equal(s, earlier, readFile(s.T, name))
+	}
+	return kept
+}
+
+// After a torn write, a single node restarts healthy. An incomplete copy looks the same, so no backup from before is
+// replaced, but later ones are.
 func TestTornWrite(t *testing.T) {
 	if runtime.GOOS != "linux" {
 		t.Skip("only Linux has a boot ID")
@@ -175,17 +191,35 @@ func TestTornWrite(t *testing.T) {
 	}
 	start()
 	s.must("backup", "-data", s.data(0), backup)
+	before := readFile(t, backup)
+	requireKept := func(state string) {
+		require.NoError(t, os.WriteFile(backup, before, 0o600))
+		require.True(t, s.backUpOver(backup), state)
+	}
 	s.killAndTear(0, start)
-	require.NotContains(t, s.must("backup", "-data", s.data(0), backup), "server: warning:")
+	requireKept("killed")
 
 	s.start(0, "-peers", "")
 	s.requireAll(items, 0)
 	s.awaitLog(0, tornWriteWarning)
+	requireKept("restarted")
 	s.fill() // appends to the repaired block
-	require.NotContains(t, s.must("backup", "-data", s.data(0), backup), "server: warning:")
+	require.False(t, s.backUpOver(backup))
+
 	s.stop(0)
+	require.False(t, s.backUpOver(backup))
+	requireKept("stopped")
+
 	s.start(0, "-peers", "")
 	s.requireAll(items, 0)
+	require.False(t, s.backUpOver(backup))
+	requireKept("restarted again")
+
+	s.killAndTear(0, start)
+	start()
+	require.True(t, s.backUpOver(backup), "after a second torn write")
+	require.NoError(t, os.Truncate(filepath.Join(s.data(0), "dropped"), 0))
+	requireKept("a full disk left no room for the time")
 }
 
 // export returns a verified record, on which all nodes agree.

@@ -108,7 +108,11 @@ func (j *Journal) backupStream(ctx context.Context, file *tar.Writer, at locatio
 func writeSnapshot(file *tar.Writer, stream string, s *snapshot, visit func(subject string, seq uint64)) (opaque bool, err error) {
 	defer s.Close()
 	write := func(name string, text []byte) error {
-		if err := file.WriteHeader(&tar.Header{Name: path.Join(stream, name), Mode: 0o600, Size: int64(len(text)), ModTime: time.Now()}); err != nil {
+		header := &tar.Header{Name: path.Join(stream, name), Mode: 0o600, Size: int64(len(text)), ModTime: time.Now()}
+		if name == backupfile.AboutFile {
+			header.Format = tar.FormatPAX // keeps the fraction of a second, for backupfile.StartedAfter
+		}
+		if err := file.WriteHeader(header); err != nil {
 			return err
 		}
 		_, err := file.Write(text)

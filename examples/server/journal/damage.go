@@ -103,7 +103,7 @@ func extraBlocks(before, now manifest) (finding string) {
 
 // corruptBlocks describes the blocks that contain a partial or corrupt message. An unreadable one is an error.
 //
-// It only logs what looks like a write that SIGKILL has torn. Such a write was never acknowledged, and NATS removes it.
+// It accepts what looks like a write that SIGKILL has torn. Such a write was never acknowledged, and NATS removes it.
 func (e *embeddedNode) corruptBlocks(dir fs.FS, before, now manifest) (finding string, err error) {
 	getsLogAgain, wasKilled := e.dir.Cluster != "" && e.joining(), before.wasKilled(bootID())
 	for name := range now.Blocks {
@@ -116,13 +116,27 @@ func (e *embeddedNode) corruptBlocks(dir fs.FS, before, now manifest) (finding s
 			continue
 		}
 		if torn := tornBytes(name, data); torn > 0 && wasKilled && now.isNewest(name) {
-			e.Log.Warn("dropping a partial entry, probably an unacknowledged write that was torn when the process was killed; see "+recoveryGuide,
-				"block", name, "bytes", torn)
+			if err := e.acceptTornWrite(name, torn); err != nil {
+				return "", err
+			}
 			continue
 		}
 		finding += name + " " + fault + "\n"
 	}
 	return finding, nil
+}
+
+// acceptTornWrite logs a partial entry that NATS will drop. A single node has no other replica, so it also protects its
+// earlier backups, in case the block was cut in another way.
+func (e *embeddedNode) acceptTornWrite(block string, size int) error {
+	if e.dir.Cluster == "" {
+		if err := datadir.MarkDropped(e.Dir); err != nil {
+			return fmt.Errorf("record the partial entry in %s: %w", block, err)
+		}
+	}
+	e.Log.Warn("dropping a partial entry, probably an unacknowledged write that was torn when the process was killed; see "+recoveryGuide,
+		"block", block, "bytes", size)
+	return nil
 }
 
 // markLoggedLoss writes the damage file if a warning shows that a single node's NATS has dropped messages. NATS then

@@ -12,6 +12,7 @@ import (
 	"path"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/nats-io/nats.go/jetstream"
 
@@ -84,6 +85,20 @@ func List(file *io.SectionReader) (streams []Stream, err error) {
 		}
 		end = at + header.Size
 	}
+}
+
+// StartedAfter reports whether the first header of a backup shows that it was started after t.
+func StartedAfter(file io.Reader, t time.Time) bool {
+	header, err := tar.NewReader(file).Next()
+	if err != nil {
+		return false
+	}
+	started := header.ModTime
+	if started.Nanosecond() == 0 { // releases up to v1.8 rounded it to the nearest second
+		started = started.Add(-time.Second / 2)
+	}
+	isPlausible := !started.After(time.Now()) // otherwise the clock has been set back
+	return isPlausible && started.After(t)
 }
 
 // Read is like List, but also checks that every snapshot is whole and that no stream is missing.
