@@ -29,11 +29,7 @@ func ExampleTable_Step() {
 	if err != nil {
 		log.Fatal(err)
 	}
-	table := presidentbot.Table{
-		Bots: slices.Repeat([]presidentbot.Player{bot}, match.Players()),
-		Deal: func(s president.State) []president.Action { return s.Shuffled(pick) },
-	}
-	table.Bots[person] = nil // Step leaves this seat to the caller
+	table := tableFor(bot, pick)
 
 	var saved []byte // in a program, a file; it contains the hidden cards too
 	for match.Pending() != 0 {
@@ -52,11 +48,14 @@ func ExampleTable_Step() {
 		case "undo":
 			err = undo(match)
 		case "save":
-			saved, err = president.RecordOf(match).MarshalText()
+			var text []byte
+			if text, err = president.RecordOf(match).MarshalText(); err == nil {
+				saved = text
+			}
 		case "resume":
-			var record president.Record
-			if err = record.UnmarshalText(saved); err == nil {
-				match, err = record.Host()
+			var resumed *president.Host
+			if resumed, err = resume(saved); err == nil {
+				match = resumed
 			}
 		default:
 			_, err = match.SubmitText(person, match.Made(person), line)
@@ -83,6 +82,29 @@ func ExampleTable_Step() {
 	// playing: hand 5c 6c 8d 9c 10d Vd Vh Dh Rd Rh 2h 2s, to beat 9s
 	// playing: hand 3s 5c 6c 8d 9c 10d Vd Vh Dh Rd Rh 2h 2s, to beat -
 	// playing: hand 5c 6c 8d 9c 10d Vd Vh Dh Rd Rh 2h 2s, to beat 9s
+}
+
+// tableFor returns a table with a bot in every seat but the person's. A resumed match can have any number of seats.
+func tableFor(bot presidentbot.Player, pick func(n int) int) presidentbot.Table {
+	bots := slices.Repeat([]presidentbot.Player{bot}, president.MaxPlayers)
+	bots[person] = nil // Step leaves this seat to the caller
+	return presidentbot.Table{
+		Bots: bots,
+		Deal: func(s president.State) []president.Action { return s.Shuffled(pick) },
+	}
+}
+
+// resume returns a saved match. Its errors do not wrap their cause, which would pass for an error in a typed move.
+func resume(saved []byte) (*president.Host, error) {
+	var record president.Record
+	if err := record.UnmarshalText(saved); err != nil {
+		return nil, fmt.Errorf("cannot resume: %v", err)
+	}
+	match, err := record.Host()
+	if err != nil { // match ends before the illegal move, so saving it would erase the rest
+		return nil, fmt.Errorf("cannot resume: %v", err)
+	}
+	return match, nil
 }
 
 // undo takes back the person's last move, and the deals and moves of the bots that followed it.

@@ -70,3 +70,28 @@ func TestMiser_PlaysUnderAnyRules(t *testing.T) {
 		require.Equal(t, president.Over, match.State().Phase(), rules)
 	}
 }
+
+// A save with any number of seats can be played to its end, and a damaged one yields no match.
+func TestResume(t *testing.T) {
+	pick := seededPick(1)
+	table := tableFor(miser{}, pick)
+	for players := 3; players <= president.MaxPlayers; players++ {
+		rules := president.Default(players)
+		rules.Rounds = 2
+		record := president.Record{Rules: rules, Actions: presidenttest.Random(rules, pick).Actions[:20]}
+		match, err := resume([]byte(record.Notation()))
+		require.NoError(t, err)
+		for table.Play(t.Context(), match) != nil {
+			require.True(t, match.Pending().Has(person), "stuck with %d seats", players)
+			_, err = match.Apply(firstDistinct(match.View(person)))
+			require.NoError(t, err)
+		}
+
+		record.Actions[10] = record.Actions[players] // those cards have been played
+		for _, damaged := range []string{record.Notation(), "no record", ""} {
+			match, err = resume([]byte(damaged))
+			require.ErrorContains(t, err, "cannot resume")
+			require.Nil(t, match)
+		}
+	}
+}

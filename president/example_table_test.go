@@ -69,8 +69,12 @@ func refresh(client *president.Client, s *server, seat cards.Seat) (string, erro
 	if err := json.Unmarshal(message, &update); err != nil {
 		return "", err
 	}
-	*client, err = client.Apply(update)
-	return string(message), err
+	next, err := client.Apply(update)
+	if err != nil {
+		return "", err
+	}
+	*client = next
+	return string(message), nil
 }
 
 // A minimal server: players type moves and retry them, and a client follows the match. The moves below fit the hands
