@@ -52,14 +52,17 @@ func (r *Race) GiveUp(choice int) {
 }
 
 const (
-	firstBatch = 24 // samples; each batch is 50% larger than the previous one
-	tieLimit   = 64 // a choice that ties the best one in this many samples is eliminated
+	firstBatch = 24         // samples; each batch is 50% larger than the previous one
+	minSamples = firstBatch // with fewer, the standard error is too uncertain to eliminate a choice
+	tieLimit   = 64         // a choice that ties the best one in this many samples is eliminated
 )
 
 // Run draws up to worlds more samples, stopping early if one choice remains or
 // ctx is canceled. For each sample it calls world, then calls the returned
 // function to score each remaining choice in order. If world is nil, Run does
 // nothing; if it returns nil, every choice scores 0.
+//
+// It eliminates no choice before 24 samples, counting those of earlier calls.
 func (r *Race) Run(ctx context.Context, worlds int, world func() func(choice int) int) {
 	if ctx == nil {
 		ctx = context.Background()
@@ -97,7 +100,7 @@ func (r *Race) eliminate() bool {
 	remaining := 0
 	for i := range r.candidates {
 		if c := &r.candidates[i]; !c.eliminated && i != best {
-			c.eliminated = dominates(r.candidates[best].points, c.points)
+			c.eliminated = len(c.points) >= minSamples && dominates(r.candidates[best].points, c.points)
 			if !c.eliminated {
 				remaining++
 			}

@@ -63,10 +63,10 @@ func TestRace_Ties(t *testing.T) {
 	require.Equal(t, 64, race.Estimate(1).Worlds, "eliminated after 64 samples")
 }
 
-// A choice is eliminated only when the best one leads by more than three standard errors. With 18 samples and
+// A choice is eliminated only when the best one leads by more than three standard errors. With 24 samples and
 // differences of 0 or 1, that takes a lead in at least 7 samples.
 func TestRace_ThreeStandardErrors(t *testing.T) {
-	for ahead, worlds := range map[int]int{6: 19, 7: 18} {
+	for ahead, worlds := range map[int]int{6: 25, 7: 24} {
 		race, n := ai.NewRace(2), 0
 		world := func() func(int) int {
 			n++
@@ -75,9 +75,20 @@ func TestRace_ThreeStandardErrors(t *testing.T) {
 			}
 			return func(int) int { return 1 }
 		}
-		race.Run(t.Context(), 18, world)
+		race.Run(t.Context(), 24, world)
 		race.Run(t.Context(), 1, world)
 		require.Equal(t, worlds, race.Estimate(0).Worlds, "%d ahead", ahead)
+	}
+}
+
+// A few samples have no usable standard error, however the caller divides them among calls.
+func TestRace_MinimumSamples(t *testing.T) {
+	for _, perCall := range []int{1, 2, 8, 24} {
+		race := ai.NewRace(2)
+		for range 30 {
+			race.Run(t.Context(), perCall, func() func(int) int { return func(i int) int { return i } })
+		}
+		require.Equal(t, 24, race.Estimate(0).Worlds, "calls of %d", perCall)
 	}
 }
 

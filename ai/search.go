@@ -50,7 +50,8 @@ type Search[S game.State[S, V, A, E], V Hidden[S, A], A, E, O any] struct {
 }
 
 var (
-	// ErrNothing is returned by a [Search] for a seat that has no legal action.
+	// ErrNothing is returned by a [Search] for a seat that has no legal action. The bot packages' errors of that
+	// name match it in errors.Is.
 	ErrNothing = errors.New("ai: the seat has no legal action")
 	// ErrSearch is returned by a [Search] without Worlds, Play or Value.
 	ErrSearch = errors.New("ai: Search requires Worlds >= 1, Play and Value")

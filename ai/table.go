@@ -13,6 +13,11 @@ import (
 // Table runs the bots and deals of a match kept in a [game.Host]. Its methods
 // do not modify it, so it is safe for concurrent use on different Hosts if its
 // bots and functions are.
+//
+// A Table recovers the panics of its bots and Deal, including those with which
+// the property-testing library rapid steers. A pick function that draws from
+// rapid therefore turns every failure into "panic: no text". Draw a seed
+// instead, and pass rand.New(rand.NewPCG(seed, 0)).IntN.
 type Table[S game.State[S, V, A, E], V game.View[A], A game.Action, E game.Event[O], O any] struct {
 	// Bots contains a bot for each seat. A nil entry is a seat, such as a human's,
 	// whose actions the caller submits to the Host.
@@ -30,6 +35,7 @@ type Table[S game.State[S, V, A, E], V game.View[A], A game.Action, E game.Event
 	// Watch, if set, is called after each action.
 	Watch func(Move[S, A, E])
 	// Failed, if set, is called when one of Bots fails, even if Fallback succeeds.
+	// Once the caller's context has ended, only [ErrPanic] and [ErrStalled] count.
 	Failed func(*BotError)
 }
 
@@ -64,9 +70,11 @@ func (t *Table[S, V, A, E, O]) Play(ctx context.Context, match *game.Host[S, V, 
 }
 
 // Step deals if the chance seat is pending, and otherwise moves for the lowest
-// pending seat that has a bot. It reports whether it applied anything. False
-// with a nil error means that the match is over, terminated or waiting for
-// seats without a bot. Other errors are as for [Table.Play].
+// pending seat that has a bot. It reports whether it completed a deal or a
+// move. False with a nil error means that the match is over, terminated or
+// waiting for seats without a bot. The errors are as for [Table.Play]. If Deal
+// returns an illegal action, the actions before it remain applied, although
+// Step reports false.
 //
 // Simultaneous moves are applied one at a time but stay hidden until the rules
 // reveal them.
@@ -163,12 +171,13 @@ func (t *Table[S, V, A, E, O]) choose(ctx context.Context, view V, past []O) (A,
 	if err == nil {
 		return a, nil
 	}
-	if end := ctx.Err(); end != nil {
-		return a, end
-	}
-	failure := &BotError{view.Seat(), err}
-	if t.Failed != nil {
+	failure, end := &BotError{view.Seat(), err}, ctx.Err()
+	wasInterrupted := end != nil && !errors.Is(err, ErrPanic) && !errors.Is(err, ErrStalled)
+	if t.Failed != nil && !wasInterrupted {
 		t.Failed(failure)
+	}
+	if end != nil {
+		return a, end
 	}
 	if t.Fallback == nil {
 		return a, failure

@@ -301,6 +301,39 @@ func TestStep_ContextEndsDuringSearch(t *testing.T) {
 	}
 }
 
+// The end of the context explains a bot's error, but not a panic or a stall.
+func TestStep_BotFailsAfterDeadline(t *testing.T) {
+	for _, c := range []struct {
+		limit time.Duration
+		then  func()
+		want  error
+	}{
+		{0, func() {}, nil},
+		{0, func() { panic("late") }, ai.ErrPanic},
+		{time.Minute, func() { panic("late") }, ai.ErrPanic},
+		{time.Minute, func() { time.Sleep(time.Hour) }, ai.ErrStalled},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			ctx, cancel := context.WithTimeout(t.Context(), time.Second)
+			defer cancel()
+			var reported error
+			table, match := dealtMatch(t)
+			table.Limit, table.Fallback = c.limit, table.Bots[0]
+			table.Failed = func(e *ai.BotError) { reported = e }
+			table.Bots[0] = presidentFunc(func(ctx context.Context, _ president.View, _ []president.Observation) (president.Action, error) {
+				<-ctx.Done()
+				c.then()
+				return president.Action{}, ctx.Err()
+			})
+			moved, err := table.Step(ctx, match)
+			time.Sleep(time.Hour) // until a stalled bot has returned
+			require.False(t, moved)
+			require.Equal(t, context.DeadlineExceeded, err)
+			require.ErrorIs(t, reported, c.want)
+		})
+	}
+}
+
 func panickingBot(context.Context, president.View, []president.Observation) (president.Action, error) {
 	panic("no cards")
 }

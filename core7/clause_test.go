@@ -598,3 +598,10 @@ func TestC19_AViewIsEnoughToPlay(t *testing.T) {
 		s = next
 	}
 }
+
+func TestStanding_UnfinishedMatch(t *testing.T) {
+	start, err := core7.New(core7.Default())
+	require.NoError(t, err)
+	result, _ := start.Result()
+	require.Equal(t, []int{0, 0}, []int{result.Standing(0), result.Standing(1)})
+}

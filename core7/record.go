@@ -141,8 +141,8 @@ type Transcript struct {
 }
 
 // For returns the record redacted for a seat. An unknown seat is treated as a spectator. Tags are copied and comments
-// are omitted. If an action is illegal, the transcript ends before it and the error is a *[ReplayError]. Only the acting
-// seat gets the actual reason; other seats get [ErrNotYours].
+// are omitted. If an action is illegal, the transcript ends before it, without Tags.Finished or Tags.Termination, and the
+// error is a *[ReplayError]. Only the acting seat gets the actual reason; other seats get [ErrNotYours].
 func (r Record) For(seat cards.Seat) (Transcript, error) {
 	start, err := r.start()
 	if err != nil {
@@ -161,7 +161,7 @@ func (r Record) For(seat cards.Seat) (Transcript, error) {
 		err = t.View.Check(r.Actions[applied])
 	}
 	if err != nil {
-		t.Tags.Termination = cards.Termination{} // it was not reached
+		t.Tags.Finished, t.Tags.Termination = false, cards.Termination{} // the record's end was not reached
 		return t, &ReplayError{applied, err}
 	}
 	return t, nil

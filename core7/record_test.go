@@ -8,6 +8,7 @@ import (
 
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/core7"
+	"github.com/cardverse/rules/core7/core7test"
 )
 
 // allTiesRecord returns a match of maximum length: seven rounds that are all ties.
@@ -47,4 +48,13 @@ func TestStepFormat(t *testing.T) {
 func TestRecordValidate_Tags(t *testing.T) {
 	var parseErr *core7.ParseError
 	require.ErrorAs(t, core7.Record{Tags: core7.Tags{Players: make([]string, 3)}}.Validate(), &parseErr)
+}
+
+func TestFor_DamagedRecordIsNotFinished(t *testing.T) {
+	record := core7test.Random(core7.Default(), nil)
+	require.True(t, record.Tags.Finished)
+	record.Actions[len(record.Actions)-1] = record.Actions[0]
+	transcript, err := record.For(0)
+	require.Error(t, err)
+	require.False(t, transcript.Tags.Finished)
 }

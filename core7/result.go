@@ -15,10 +15,11 @@ type Result struct {
 // Draw reports whether nobody won (C16).
 func (r Result) Draw() bool { return r.Winner == cards.Nobody }
 
-// Standing returns the place of a seat, 1 or 2. In a draw both are first. An unknown seat has place 0.
+// Standing returns the place of a seat, 1 or 2. In a draw both are first. It returns 0 for an unknown seat, and while
+// nothing is decided, as in the zero Result of an unfinished or resigned match.
 func (r Result) Standing(seat cards.Seat) int {
 	switch {
-	case !isPlayer(seat):
+	case !isPlayer(seat) || r.By == 0:
 		return 0
 	case r.Draw() || r.Winner == seat:
 		return 1

@@ -141,8 +141,8 @@ type Transcript struct {
 }
 
 // For returns the record redacted for a seat. An unknown seat is treated as a spectator. Tags are copied and comments
-// are omitted. If an action is illegal, the transcript ends before it and the error is a *[ReplayError]. Only the acting
-// seat gets the actual reason; other seats get [ErrNotYours].
+// are omitted. If an action is illegal, the transcript ends before it, without Tags.Finished or Tags.Termination, and the
+// error is a *[ReplayError]. Only the acting seat gets the actual reason; other seats get [ErrNotYours].
 func (r Record) For(seat cards.Seat) (Transcript, error) {
 	start, err := r.start()
 	if err != nil {
@@ -161,14 +161,15 @@ func (r Record) For(seat cards.Seat) (Transcript, error) {
 		err = t.View.Check(r.Actions[applied])
 	}
 	if err != nil {
-		t.Tags.Termination = cards.Termination{} // it was not reached
+		t.Tags.Finished, t.Tags.Termination = false, cards.Termination{} // the record's end was not reached
 		return t, &ReplayError{applied, err}
 	}
 	return t, nil
 }
 
-// Replay yields the seat's view after each action, as [View.Advance] computes it. If an observation cannot follow, or
-// the observations do not lead to t.View, it ends with the last valid view and [game.ErrObservation].
+// Replay yields the seat's view after each action, as [View.Advance] computes it, and one more view after an early end
+// (cards.EndedEarly). If an observation cannot follow, or the observations do not lead to t.View, it ends with
+// the last valid view and [game.ErrObservation].
 func (t Transcript) Replay() iter.Seq2[View, error] {
 	return func(yield func(View, error) bool) {
 		view, err := t.Start, error(nil)

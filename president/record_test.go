@@ -8,6 +8,7 @@ import (
 
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/president"
+	"github.com/cardverse/rules/president/presidenttest"
 )
 
 // longMatch returns a match of maximum length. Each seat in turn leads its cards one at a time while all others pass.
@@ -137,4 +138,13 @@ func TestStepFormat(t *testing.T) {
 func TestRecordValidate_Tags(t *testing.T) {
 	var parseErr *president.ParseError
 	require.ErrorAs(t, president.Record{Rules: president.Default(3), Tags: president.Tags{Players: make([]string, 4)}}.Validate(), &parseErr)
+}
+
+func TestFor_DamagedRecordIsNotFinished(t *testing.T) {
+	record := presidenttest.Random(president.Default(4), nil)
+	require.True(t, record.Tags.Finished)
+	record.Actions[len(record.Actions)-1] = record.Actions[0]
+	transcript, err := record.For(0)
+	require.Error(t, err)
+	require.False(t, transcript.Tags.Finished)
 }

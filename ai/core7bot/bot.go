@@ -6,6 +6,7 @@ import (
 
 	"github.com/cardverse/rules/ai"
 	"github.com/cardverse/rules/ai/core7bot/exploit"
+	"github.com/cardverse/rules/ai/internal/sentinel"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/core7"
 )
@@ -13,8 +14,8 @@ import (
 var (
 	// ErrLevel is returned for a level that is not one of ai.Levels.
 	ErrLevel = errors.New("core7bot: invalid level; use random, easy, normal, hard or expert")
-	// ErrNothing is returned for a view whose seat has no legal action.
-	ErrNothing = errors.New("core7bot: the seat has no legal action")
+	// ErrNothing is returned for a view whose seat has no legal action. It matches [ai.ErrNothing] in errors.Is.
+	ErrNothing = sentinel.Wrap(ai.ErrNothing, "core7bot: the seat has no legal action")
 )
 
 // Revision is the version of the bots' behavior. It increases whenever their

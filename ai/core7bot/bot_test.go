@@ -288,6 +288,8 @@ func TestConcurrentUse(t *testing.T) {
 }
 
 func TestErrors(t *testing.T) {
+	require.ErrorIs(t, core7bot.ErrNothing, ai.ErrNothing)
+	require.EqualError(t, core7bot.ErrNothing, "core7bot: the seat has no legal action")
 	for _, level := range []ai.Level{0, ai.Expert + 1, 255} {
 		_, err := core7bot.New(level, nil)
 		require.ErrorIs(t, err, core7bot.ErrLevel)

@@ -9,7 +9,8 @@ import (
 // Assessment is the estimated value of an action.
 type Assessment struct {
 	Action president.Action
-	// Points is the seat's mean score for this round (P20) over the rollouts.
+	// Points is the seat's mean score for this round (P20) over the rollouts. It
+	// means nothing if Worlds is 0.
 	Points float64
 	// Low and High are the bounds of its 95% confidence interval. That covers only
 	// sampling error: real opponents play differently from Expert's models of them.
@@ -22,13 +23,16 @@ type Assessment struct {
 }
 
 // Assess returns Expert's evaluation of each action in
-// [president.View.AppendDistinct], best first, regardless of b's level. The
+// [president.View.AppendDistinct], regardless of b's level. The
 // only errors are [ErrLevel] and [ErrNothing]: if ctx is canceled or
 // [Budget.Time] expires, it returns the estimates so far.
 //
+// The best action is first. The others are sorted by Worlds and then by Points,
+// both descending, so one that was eliminated early can follow one with fewer Points.
+//
 // In the exchange it tries only the eight returns that Hard rates highest. It
 // ignores the value of a role in later rounds. In the last of several rounds,
-// the order also reflects the chance of winning the match. [Bot.Choose] gives
+// the first action also reflects the chance of winning the match. [Bot.Choose] gives
 // weight to Hard's opinion too, so it may prefer another of several close actions.
 func (b Bot) Assess(ctx context.Context, view president.View, past []president.Observation) ([]Assessment, error) {
 	if b.budget.Worlds == 0 {

@@ -5,6 +5,7 @@ import (
 	"errors"
 
 	"github.com/cardverse/rules/ai"
+	"github.com/cardverse/rules/ai/internal/sentinel"
 	"github.com/cardverse/rules/ai/presidentbot/internal/sim"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/president"
@@ -13,8 +14,8 @@ import (
 var (
 	// ErrLevel is returned for a level that is not one of ai.Levels.
 	ErrLevel = errors.New("presidentbot: invalid level; use random, easy, normal, hard or expert")
-	// ErrNothing is returned for a view whose seat has no legal action.
-	ErrNothing = errors.New("presidentbot: the seat has no legal action")
+	// ErrNothing is returned for a view whose seat has no legal action. It matches [ai.ErrNothing] in errors.Is.
+	ErrNothing = sentinel.Wrap(ai.ErrNothing, "presidentbot: the seat has no legal action")
 )
 
 // Revision is the version of the bots' behavior. It increases whenever their

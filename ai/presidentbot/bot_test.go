@@ -261,6 +261,8 @@ func TestTimeLimitInEndgames(t *testing.T) {
 
 // TestErrors checks each error that a bot can return.
 func TestErrors(t *testing.T) {
+	require.ErrorIs(t, presidentbot.ErrNothing, ai.ErrNothing)
+	require.EqualError(t, presidentbot.ErrNothing, "presidentbot: the seat has no legal action")
 	for _, level := range []ai.Level{0, ai.Expert + 1, 255} {
 		_, err := presidentbot.New(level, nil)
 		require.ErrorIs(t, err, presidentbot.ErrLevel)

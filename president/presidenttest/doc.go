@@ -53,6 +53,9 @@
 //
 // See the example Fuzzing. Numbers out of range are clamped; see cards.Pick.
 //
+// Do not give a pick that draws from rapid to the bots or the Deal of an ai.Table. rapid steers with panics, which a Table
+// recovers, so every failure becomes "panic: no text". Draw a seed instead, and pass rand.New(rand.NewPCG(seed, 0)).IntN.
+//
 // # Hidden information
 //
 // States, records and models hold every hidden card, so they are for trusted code only. The package keeps no state: its

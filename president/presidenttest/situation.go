@@ -18,7 +18,7 @@ const (
 	OutOnPair                              // a seat goes out on a pair
 	OutOnTriple                            // a seat goes out on three of a kind
 	OutOnFour                              // a seat goes out on four of a kind
-	TrickEndsOnPlay                        // a play ends the trick: everybody else with cards has passed before (P10)
+	TrickEndsOnPlay                        // a play ends the trick: nobody is left to follow (P10, H3), or its rank ends tricks (H4)
 	// The trick's winner is out, so the next seat leads, and that seat does not directly follow the last to pass (P11).
 	LeadAfterWinnerOut
 	TiesAmongBest // suits decide which cards a giver has to give (P23)
