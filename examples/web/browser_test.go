@@ -9,6 +9,8 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -137,12 +139,13 @@ func newProfile(t *testing.T, l look, profileSeed uint64) *profile {
 	p.override(nil)
 	files := site.Handler(dir)
 	p.server = httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		switch handler := (*p.routes.Load())[r.URL.Path]; {
+		plain := versionInName.ReplaceAllString(r.URL.Path, ".")
+		switch handler := (*p.routes.Load())[plain]; {
 		case handler != nil:
 			handler(w, r)
 		case r.URL.Path == "/favicon.ico": // requested by tabs that open icon.svg
 			w.WriteHeader(http.StatusNoContent)
-		case r.URL.Path == "/worker.js":
+		case plain == "/worker.js":
 			w.Header().Set("Content-Type", "text/javascript")
 			_, _ = w.Write(append([]byte(seedWorker), worker...))
 		default:
@@ -158,7 +161,10 @@ func newProfile(t *testing.T, l look, profileSeed uint64) *profile {
 	return p
 }
 
-// override replaces the server's responses for the given paths.
+// versionInName matches the hash in a name such as main.0123456789ab.js.
+var versionInName = regexp.MustCompile(`\.([0-9a-f]{12})\.`)
+
+// override replaces the server's responses for the given paths, with or without a version.
 func (p *profile) override(routes map[string]http.HandlerFunc) { p.routes.Store(&routes) }
 
 // tab opens an address of the server in a new tab.
@@ -241,6 +247,15 @@ func (b *browser) watch(event any) {
 		defer b.mutex.Unlock()
 		b.troubles = append(b.troubles, trouble)
 	}
+}
+
+// ignoreTroubles drops the troubles that contain text, when the test ends.
+func (b *browser) ignoreTroubles(text string) {
+	b.Cleanup(func() {
+		b.mutex.Lock()
+		defer b.mutex.Unlock()
+		b.troubles = slices.DeleteFunc(b.troubles, func(trouble string) bool { return strings.Contains(trouble, text) })
+	})
 }
 
 // timeout limits one operation in the browser.

@@ -1,39 +1,73 @@
 package main
 
 import (
+	"maps"
 	"net/http"
 	"os"
 	"path/filepath"
-	"regexp"
+	"strings"
 	"testing"
 
 	"github.com/chromedp/cdproto/cdp"
 	"github.com/chromedp/cdproto/network"
 	"github.com/stretchr/testify/require"
+
+	site "github.com/cardverse/rules/examples/web/page"
 )
 
-// TestOffline takes the server away: the page still opens, and plays. So does the next version, which has replaced all files
-// of the one before.
+// nextVersion returns the built client's version, and the routes of a server that has the same client as version next.
+func nextVersion(t *testing.T, next string) (current string, routes map[string]http.HandlerFunc) {
+	from, err := built()
+	require.NoError(t, err)
+	index, err := os.ReadFile(filepath.Join(from, "index.html"))
+	require.NoError(t, err)
+	current = versionInName.FindStringSubmatch(string(index))[1]
+	files, err := os.ReadDir(from)
+	require.NoError(t, err)
+	dir := t.TempDir()
+	routes = map[string]http.HandlerFunc{"/": site.Handler(dir).ServeHTTP}
+	rename := strings.NewReplacer(current, next).Replace
+	for _, file := range files {
+		data, err := os.ReadFile(filepath.Join(from, file.Name()))
+		require.NoError(t, err)
+		require.NoError(t, os.WriteFile(filepath.Join(dir, rename(file.Name())), []byte(rename(string(data))), 0o644))
+		routes["/"+file.Name()] = routes["/"]
+	}
+	return current, routes
+}
+
+// cachedVersions lists the versions in the service worker's page and in the names of its files.
+const cachedVersions = `caches.open("cardverse").then(async (cache) => {
+	const page = await (await cache.match("./"))?.text(), names = (await cache.keys()).map(({ url }) => url);
+	return page ? [...new Set((page + names).match(/\b[0-9a-f]{12}\b/g))].join() : "";
+})`
+
+// TestOffline upgrades the servers one by one, and then takes them away. The browser never stores a mixture of versions,
+// gets the whole new client with one reload, and plays with that offline.
 func TestOffline(t *testing.T) {
 	t.Parallel()
 	b := open(t, phone)
 	b.loaded()
-	const versions = `caches.open("cardverse").then((cache) => cache.keys()).then((keys) => [...new Set(keys.map(({ url }) => new URL(url).search).filter(Boolean))].join())`
-	b.until(versions + `.then((found) => found !== "")`)
-	dir, err := built()
-	require.NoError(t, err)
-	index, err := os.ReadFile(filepath.Join(dir, "index.html"))
-	require.NoError(t, err)
-	b.override(map[string]http.HandlerFunc{"/": func(w http.ResponseWriter, _ *http.Request) {
-		_, _ = w.Write(regexp.MustCompile(`\?v=\w+`).ReplaceAll(index, []byte("?v=next")))
-	}})
+	const next = "0123456789ab"
+	current, upgraded := nextVersion(t, next)
+	b.until(cachedVersions + `.then((found) => found === "` + current + `")`)
+
+	for _, fromOldServer := range []string{"/", "/engine.bin"} {
+		mixed := maps.Clone(upgraded)
+		delete(mixed, fromOldServer)
+		b.override(mixed)
+		state := ask[string](b, `navigator.serviceWorker.register("offline.`+next+`.js").then(({ installing }) =>
+			new Promise((done) => (installing.onstatechange = () => done(installing.state))))`)
+		require.Equal(t, "redundant", state, fromOldServer)
+		require.Equal(t, current, ask[string](b, cachedVersions), fromOldServer)
+	}
+
+	b.override(upgraded)
 	b.reload()
-	b.until(versions + `.then((found) => found === "?v=next")`)
-	broken := map[string]http.HandlerFunc{"/": http.NotFound} // like a proxy whose backend is down
-	files, err := os.ReadDir(dir)
-	require.NoError(t, err)
-	for _, file := range files {
-		broken["/"+file.Name()] = http.NotFound
+	b.until(cachedVersions + `.then((found) => found === "` + next + `")`)
+	broken := map[string]http.HandlerFunc{} // like a proxy whose backend is down
+	for path := range upgraded {
+		broken[path] = http.NotFound
 	}
 	b.override(broken)
 	call(b, network.ClearBrowserCache, cdp.Empty{}) // leaves only the service worker's copies
@@ -44,4 +78,23 @@ func TestOffline(t *testing.T) {
 	b.loaded()
 	b.click(".start")
 	b.until(`document.querySelector(".me .turn")`)
+}
+
+// Whichever file a server of another version refuses, the page asks for a reload, and that repairs it.
+func TestMissingFile(t *testing.T) {
+	t.Parallel()
+	for file, message := range map[string]string{"main.js": "#incomplete", "style.css": "#incomplete", "worker.js": "#loading button"} {
+		t.Run(file, func(t *testing.T) {
+			p := newProfile(t, phone, *seed)
+			p.override(map[string]http.HandlerFunc{"/" + file: http.NotFound})
+			b := p.tab("/")
+			b.ignoreTroubles("/" + strings.TrimSuffix(file, filepath.Ext(file)) + ".")
+			b.until(`document.querySelector("` + message + `")?.checkVisibility({ opacityProperty: true })`)
+			b.screenshot("missing-" + file)
+			p.override(nil)
+			b.reload()
+			b.loaded()
+			require.False(t, ask[bool](b, `document.querySelector("#incomplete").checkVisibility()`))
+		})
+	}
 }

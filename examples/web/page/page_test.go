@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 )
@@ -64,4 +65,28 @@ func TestHandler(t *testing.T) {
 	status, header, _ := send("DELETE", nil)
 	require.Equal(t, 405, status)
 	require.Equal(t, "GET, HEAD, POST", header.Get("Allow"))
+}
+
+// No response lets a cache take one version's file for another's.
+func TestHandler_Versions(t *testing.T) {
+	dir := t.TempDir()
+	for _, name := range []string{"index.html", "main.js", "main.0123456789ab.js"} {
+		require.NoError(t, os.WriteFile(filepath.Join(dir, name), []byte(name), 0o644))
+	}
+	for url, want := range map[string][]any{
+		"/main.0123456789ab.js":   {200, "max-age=31536000, immutable"},
+		"/main.ba9876543210.js":   {404, "no-cache"},
+		"/main.js?v=ba9876543210": {200, "no-cache"},
+		"/?v=1":                   {200, "no-cache"},
+	} {
+		response := httptest.NewRecorder()
+		Handler(dir).ServeHTTP(response, httptest.NewRequest("GET", url, nil))
+		require.Equal(t, want, []any{response.Code, response.Header().Get("Cache-Control")}, url)
+	}
+
+	response, request := httptest.NewRecorder(), httptest.NewRequest("GET", "/", nil)
+	request.Header.Set("If-Modified-Since", time.Now().Add(time.Hour).UTC().Format(http.TimeFormat))
+	Handler(dir).ServeHTTP(response, request)
+	require.Equal(t, "index.html", response.Body.String(), "the browser's page is from a node that was built later")
+	require.Empty(t, response.Header().Get("Last-Modified"))
 }

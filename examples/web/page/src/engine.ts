@@ -34,7 +34,7 @@ export interface PageEngine extends Engine {
 export function startEngine(hear: (news: News) => void): PageEngine {
   const worker = new Worker(fileOf("worker.js"), { type: "module" });
   worker.addEventListener("message", ({ data }: MessageEvent<News>) => hear(data));
-  worker.addEventListener("error", (event) => hear({ failed: event.message }));
+  worker.addEventListener("error", (event) => hear({ failed: event.message || "cannot load the worker" })); // a 404 has no message
   const engine = connect(worker);
   const ask = async (request: OwnRequest) => {
     const answer = (await engine.call(request as never)) as unknown as OwnAnswer | border.Failed;

@@ -1,16 +1,31 @@
 // Keeps the files of the page, so that the next visit is quick and needs no network. Only the page itself is asked for each
 // time, for it names the version of the others.
 
+import { version, versioned } from "./files.js";
+
 const worker = self as unknown as ServiceWorkerGlobalScope;
 
-const version = location.search;
 const page = new URL("./", location.href).href;
-const files = [page, ...["icon.svg", "manifest.json", ...["main.js", "worker.js", "style.css", "engine.bin"].map((file) => file + version)].map((file) => new URL(file, page).href)];
+const assets = ["icon.svg", "manifest.json", ...["main.js", "worker.js", "style.css", "engine.bin"].map(versioned)].map((file) => new URL(file, page).href);
+const files = [page, ...assets];
 const store = "cardverse";
 
 worker.addEventListener("install", (event) => {
-  event.waitUntil(caches.open(store).then((cache) => cache.addAll(files)).then(() => worker.skipWaiting()));
+  event.waitUntil(install());
 });
+
+/**
+ * Stores this version. During an upgrade, a response can come from a server with another one. The installation then fails,
+ * which leaves the previous version intact, and the next visit tries again.
+ */
+async function install(): Promise<void> {
+  const response = await fetch(page, { cache: "reload" });
+  if (!response.ok || !(await response.clone().text()).includes(version)) throw new Error(`the server's page is not of version ${version}`);
+  const cache = await caches.open(store);
+  await cache.addAll(assets);
+  await cache.put(page, response);
+  await worker.skipWaiting();
+}
 
 worker.addEventListener("activate", (event) => {
   event.waitUntil(caches.open(store).then(async (cache) => {

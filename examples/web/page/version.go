@@ -1,0 +1,52 @@
+package page
+
+import (
+	"bytes"
+	"crypto/sha256"
+	"encoding/hex"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+)
+
+// versionedFiles must all come from one build, so the client requests them with its version in their names, as in
+// main.0123456789ab.js. A server with another version then responds with 404, whereas it would ignore a query.
+var versionedFiles = []string{"main.js", "worker.js", "offline.js", "style.css", "engine.bin"}
+
+// versionedName matches the end of such a name.
+var versionedName = regexp.MustCompile(`\.[0-9a-f]{12}\.(js|css|bin)$`)
+
+// versionPlaceholder stands for the version in the sources. It has the same length, which keeps the source maps valid.
+const versionPlaceholder = "CONTENT_HASH"
+
+func insertVersion(data []byte, version string) []byte {
+	return bytes.ReplaceAll(data, []byte(versionPlaceholder), []byte(version))
+}
+
+// writeVersioned gives the bundled files in dir their version, which is a hash of them and the page, and returns it.
+// Each file also stays under its plain name, which releases up to v1.8 use.
+func writeVersioned(dir string) (version string, err error) {
+	page, err := files.ReadFile("static/index.html")
+	if err != nil {
+		return "", err
+	}
+	hash := sha256.New()
+	hash.Write(page)
+	contents := map[string][]byte{}
+	for _, name := range versionedFiles {
+		if contents[name], err = os.ReadFile(filepath.Join(dir, name)); err != nil {
+			return "", err
+		}
+		hash.Write(contents[name])
+	}
+	version = hex.EncodeToString(hash.Sum(nil))[:len(versionPlaceholder)]
+	for plain, data := range contents {
+		for _, name := range []string{plain, strings.Replace(plain, ".", "."+version+".", 1)} {
+			if err := os.WriteFile(filepath.Join(dir, name), insertVersion(data, version), 0o644); err != nil {
+				return "", err
+			}
+		}
+	}
+	return version, nil
+}
