@@ -357,3 +357,47 @@ func TestLastRound(t *testing.T) {
 		}
 	})
 }
+
+// CORE7's review calls a discard a discard, shows the hand in full color, and has a spectator's cards below their names.
+func TestReview_Core7(t *testing.T) {
+	texts := map[string][2]string{
+		"en": {"Your biggest mistake: discarding red. A better move: discarding gray.", "to discard"},
+		"th": {"จังหวะที่พลาดที่สุด: ทิ้งสีแดง น่าจะเลือก ทิ้งสีเทา", "ต้องทิ้งการ์ด"},
+	}
+	onPhones(t, func(b *browser, name string) {
+		want := texts[b.look.language]
+		b.openResult("easy", core7Match(b.T, core7.Rules{}, "XXRGBRX", "XXGRGGR"))
+		require.Contains(b, b.verdict(), want[0])
+		b.shoot("discard-end-" + name)
+		b.click(".turning button")
+		b.text(".dock")
+		b.settle()
+		require.Equal(b, want[1], strings.TrimSpace(b.text("#seat-0 .state")))
+		require.Equal(b, []string{"1", "1"}, ask[[]string](b, `[...document.querySelectorAll(".hand .card")].map((card) => getComputedStyle(card).opacity)`))
+		b.screenshot("discard-replay-" + name)
+
+		ask[any](b, `{ const seat = document.querySelector(".controls select"); seat.value = -1; seat.dispatchEvent(new Event("change")); }`)
+		b.settle()
+		require.Equal(b, []string{"Ann", "Ben"}, b.texts(".spot .by"))
+		require.Contains(b, b.texts(".seats .name")[0], "Ann")
+		b.shoot("spectator-" + name)
+	})
+}
+
+// In a last round, the best move for the match can have fewer points. The list still starts with it.
+func TestHint_ListStartsWithSelection(t *testing.T) {
+	t.Parallel()
+	const lowerFirstHint = `globalThis.Worker = class extends Worker {
+		constructor(...args) {
+			super(...args);
+			this.addEventListener("message", ({ data: { answer } }) => answer?.type === "hint" && (answer.choices[0].worth = 0.5));
+		}
+	}`
+	b := open(t, phone, lowerFirstHint)
+	b.loaded()
+	b.click(".start")
+	b.next()
+	b.click(".at-hint")
+	require.Equal(t, "0.50", b.text(".hints li b"))
+	require.Len(t, b.texts(".hints li"), 3)
+}

@@ -70,6 +70,7 @@ type guest struct {
 type stage struct {
 	*browser
 	released bool
+	viewer   cards.Seat // Ann's seat 0, or cards.Spectator
 	match    match.Match
 	number   int
 	told     int // observations
@@ -105,7 +106,7 @@ func (s *stage) act(kind string) {
 // tell tells Ann how the match stands. Whoever has the turn has so many seconds.
 func (s *stage) tell(left int) {
 	s.Helper()
-	look := s.match.Look(0)
+	look := s.match.Look(s.viewer)
 	names := []string{"Ann", "Ben", "Cleo"}
 	state, seats := "playing", []guest{}
 	if s.match.Pending() == 0 {
@@ -126,7 +127,7 @@ func (s *stage) tell(left int) {
 		seats = append(seats, seat)
 	}
 	text, err := json.Marshal(map[string]any{
-		"type": "table", "table": "one", "seat": 0, "state": state, "match": s.number, "left": left, "seats": seats, "elapsed": s.elapsed,
+		"type": "table", "table": "one", "seat": s.viewer, "state": state, "match": s.number, "left": left, "seats": seats, "elapsed": s.elapsed,
 		"options": map[string]any{"game": "president", "rules": president.Default(3), "level": "normal", "limit": 30, "publish": true},
 		"view":    look.View(), "made": look.Made(), "observed": look.Observed(), "from": s.told,
 		"observations": look.Observations(s.told), "sentences": look.Sentences(s.told, narrate.English, names...), "commitments": []string{},
@@ -368,5 +369,30 @@ func TestOnline_Credit(t *testing.T) {
 		ask[any](s.browser, fmt.Sprintf(`{ const bar = document.querySelector(".controls input"); bar.value = %d; bar.dispatchEvent(new Event("input")); }`, own[i]+1))
 		s.settle()
 		require.Equal(t, want, strings.Join(s.texts(".record-notes"), ""), i)
+	}
+}
+
+// A spectator sees each ending, and can then follow the rematch.
+func TestOnline_SpectatorFollowsRematch(t *testing.T) {
+	t.Parallel()
+	s := watchTable(t)
+	s.viewer, s.told = cards.Spectator, 0
+	s.tell(30)
+	for seed := range uint64(2) {
+		for s.match.Pending() != 0 {
+			require.NoError(t, s.match.Apply(s.match.Look(s.match.Pending().First()).Choices()[0]))
+		}
+		s.tell(0)
+		s.text(".result.over")
+		require.Empty(t, s.texts(".result .main"))
+		s.deal(seed)
+		s.tell(30)
+		require.Equal(t, "Watch the next match", s.text(".result .main"))
+		s.shoot("spectator-rematch")
+		s.click(".result .main")
+		s.act("play")
+		s.tell(30)
+		s.text("#seat-1.turn")
+		require.Empty(t, s.texts(".result"))
 	}
 }

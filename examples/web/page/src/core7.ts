@@ -37,7 +37,8 @@ function spoken(words: Words, cards: readonly Color[]): string {
 function seat(s: Sight<View>, n: number): Child {
   const { view, words, names } = s;
   const turn = view.pending.some((seat) => seat === n);
-  const state = turn ? (s.hands && n === view.seat ? words.yours : words.thinks) : view.phase === "choosing" && view.chosen[n] ? words.chosen : view.locked[n] ? words.locked : "";
+  const task = view.phase === "discarding" ? words.toDiscard : words.thinks;
+  const state = turn ? (s.hands && n === view.seat ? words.yours : task) : view.phase === "choosing" && view.chosen[n] ? words.chosen : view.locked[n] ? words.locked : "";
   return h("li", { key: `seat ${n}`, id: `seat-${n}`, class: `seat${turn ? " turn" : ""}` },
     h("span", { class: "name" }, portrait(n, s.seats?.[n], names[n]), names[n]),
     s.seats && n === view.seat && drawYou(words, names[n]),
@@ -99,7 +100,10 @@ export const core7Board: Board<View> = {
     // The last round lies open until the viewer has locked a card for the next one, however fast the other is.
     const open = view.locked[me] || (view.seat < 0 && view.locked[1]) ? undefined : last;
     const { winner } = open ?? {};
-    const sides = [1 - me, me];
+    // A player's own card is on the right. A spectator sees both names above, in seat order.
+    const sides = view.seat < 0 ? ([0, 1] as const) : ([1 - me, me] as const);
+    const ownLock = "lock" in view ? view.lock : undefined;
+    const card = (n: number): Child => spot(s, n, open?.played[n] ?? (n === view.seat ? ownLock : undefined), view.locked[n]!, winner === n);
     return [
       h("div", { class: "legend" },
         h("ul", { class: "cycle", "aria-label": words.cycle }, cycle(view.rules).map(([a, b]) =>
@@ -108,9 +112,9 @@ export const core7Board: Board<View> = {
         houseRules(words, view.rules).map(([short]) => h("p", { class: "quiet" }, short))),
       view.phase !== "choosing" && h("div", { class: "played" },
         h("div", { key: `round ${view.rounds.length} ${open ? "open" : ""}`, class: `duel${open ? " open" : ""}` },
-          spot(s, 1 - me, open?.played[1 - me], view.locked[1 - me]!, winner === 1 - me),
+          card(sides[0]),
           h("p", { class: "versus" }, open && versus(s, open)),
-          spot(s, me, open?.played[me] ?? ("lock" in view ? view.lock : undefined), view.locked[me]!, winner === me)),
+          card(sides[1])),
         view.rounds.length > 0 && h("table", { class: "rounds" },
           h("caption", { class: "hidden" }, words.pile),
           h("thead", null, h("tr", null, h("th", { scope: "col" }, words.roundShort), view.rounds.map((_, i) => h("th", { scope: "col" }, i + 1)))),
@@ -187,7 +191,8 @@ export const core7Board: Board<View> = {
 
   label(words, action) {
     const a = action as core7.Action;
-    return a.type === "choose" ? spoken(words, a.hand) : words.colors[a.color]!;
+    if (a.type === "choose") return spoken(words, a.hand);
+    return a.type === "discard" ? words.discarding(words.colors[a.color]) : words.colors[a.color];
   },
 
   pick: (action) => ("hand" in action ? action.hand : "color" in action ? [nameOf(action.color, 0)] : []),

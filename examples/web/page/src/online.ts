@@ -206,7 +206,11 @@ export class Online {
   /** Tells whoever still looks at the end of a match that the next one has begun. */
   private drawBegun(): Child {
     const until = this.told!.people[this.told!.seat]?.until;
-    return h("p", { key: "begun", class: "begun" }, this.words().begun, " ", until && drawClock(until));
+    return [
+      h("p", { key: "begun", class: "begun" }, this.words().begun, " ", until && drawClock(until)),
+      // A player gets there with "Play again".
+      this.told!.seat < 0 && h("button", { key: "watch", type: "button", class: "main", onclick: () => this.open() }, this.words().watchNext),
+    ];
   }
 
   /** Says what there is to know beside the table. */

@@ -298,9 +298,11 @@ export class Play implements Hands {
 
   private drawHint({ choices, against }: border.Hint, words: Words): Child {
     const board = boardOf(this.source.game);
+    // The preselected move stays first. In a last round it can have fewer points, because it also plays for the match.
+    const listed = [...choices.slice(0, 1), ...choices.slice(1, 3).sort((a, b) => (b.worth ?? 0) - (a.worth ?? 0))];
     return h("div", { key: "hint", class: "hints", "aria-label": words.hint, role: "status" },
       h("p", null, against ? words.hintCore7(words.levels[against]) : words.hintPresident),
-      h("ol", null, choices.slice(0, 3).sort((a, b) => (b.worth ?? 0) - (a.worth ?? 0)).map(({ action, worth }) =>
+      h("ol", null, listed.map(({ action, worth }) =>
         h("li", null, h("span", null, board.label(words, action)), " ", worth !== undefined && h("b", null, worth.toFixed(2).replace("-", "−"))))));
   }
 
