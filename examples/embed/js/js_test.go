@@ -252,7 +252,7 @@ func TestPackage_OneGame(t *testing.T) {
 		require.False(t, bytes.Contains(engine, []byte("(BADINDEX)")), "package fmt is linked, which adds about 5% to the engine")
 		sizes[game] = gzipped(t, engine)
 	}
-	require.Less(t, sizes[""], 1_270_000, "build/lines.go may not support this Go version, or something large is linked")
+	require.Less(t, sizes[""], 1_270_000, "build/layout.go may not support this Go version, or something large is linked")
 	require.Less(t, sizes["core7"], sizes[""])
 	require.Less(t, sizes["president"], sizes[""])
 }

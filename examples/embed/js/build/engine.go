@@ -3,16 +3,12 @@ package build
 import (
 	"os"
 	"path/filepath"
-	"regexp"
 
 	"github.com/cardverse/rules/examples/embed/internal/source"
 )
 
 // rules is the import path prefix of the root module.
 const rules = "github.com/cardverse/rules/"
-
-// testedGo matches the Go releases on which editing the runtime tables has been tested. Others get an unedited engine.
-var testedGo = regexp.MustCompile(`^go1\.2[67]\b`)
 
 // coldPackages are compiled without inlining, which makes them smaller. The bots' search does not use them.
 var coldPackages = []string{

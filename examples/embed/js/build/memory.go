@@ -22,7 +22,7 @@ func small(program []byte) []byte {
 		return program
 	}
 	memory := memoryOf(sections[data])
-	sections[code] = dropUnused(sections[code], dropLines(memory))
+	sections[code] = dropUnused(sections[code], dropTraceDetails(memory))
 	dropShapes(memory)
 	coarsenIndex(memory)
 	sections[data] = segmentsOf(memory)

@@ -28,7 +28,7 @@ func TestSmall_Unwinding(t *testing.T) {
 	require.NoError(t, err)
 	require.True(t, strings.Contains(string(program), "main.inlined"))
 	program = small(program)
-	require.False(t, strings.Contains(string(program), "main.inlined"), "names.go may not support this Go version")
+	require.False(t, strings.Contains(string(program), "main.inlined"), "layout.go may not support this Go version")
 	require.NoError(t, os.WriteFile(path, program, 0o644))
 	require.Equal(t, "true false true", run("node", filepath.Join(run("go", "env", "GOROOT"), "lib/wasm/wasm_exec_node.js"), path))
 }
