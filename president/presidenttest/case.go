@@ -63,16 +63,24 @@ func longCase(rules president.Rules, pick func(n int) int) president.Record {
 // caseRules generates rules. A house rule replaces an official clause, so one case in eight has no house rules.
 func caseRules(pick func(n int) int) president.Rules {
 	r := president.Rules{
-		Players: president.MinPlayers + pick(president.MaxPlayers-president.MinPlayers+1), Rounds: [...]int{1, 2, 2, 2, 3, 3}[pick(6)],
-		Revolution: pick(3) > 0, Leader: president.Leader(pick(3)),
+		Players:    president.MinPlayers + pick(president.MaxPlayers-president.MinPlayers+1),
+		Rounds:     oneOf(pick, 1, 2, 2, 2, 3, 3),
+		Revolution: pick(3) > 0,
+		Leader:     president.Leader(pick(3)),
 	}
 	if pick(8) == 0 {
 		return r
 	}
-	r.Opener, r.Reenter, r.Penalty = president.Opener(min(pick(3), 1)), pick(5) < 3, pick(5) > 0
-	r.Equal = president.Equal(min((pick(7)+1)/2, 2))
-	r.Enders = [...]cards.Ranks{0, 0, enders[0], enders[0], enders[1], enders[2], enders[2], enders[3], enders[3], enders[4]}[pick(10)]
-	r.Exchange = president.Exchange(max(pick(7)-1, 0) / 2)
+	const (
+		never, answers, skips = president.EqualNever, president.EqualAnswers, president.EqualSkips
+		two, one, none        = president.ExchangeTwo, president.ExchangeOne, president.ExchangeNone
+	)
+	r.Opener = oneOf(pick, president.OpenerSeat0, president.OpenerThree, president.OpenerThree)
+	r.Reenter = pick(5) < 3
+	r.Penalty = pick(5) > 0
+	r.Equal = oneOf(pick, never, answers, answers, skips, skips, skips, skips)
+	r.Enders = oneOf(pick, 0, 0, enders[0], enders[0], enders[1], enders[2], enders[2], enders[3], enders[3], enders[4])
+	r.Exchange = oneOf(pick, two, two, two, one, one, none, none)
 	return r
 }
 
@@ -88,160 +96,59 @@ var rarePairs = [...]effects{
 // playRarestRound plays the next round many times, and keeps the one with the rarest pairs of effects that the match
 // has not covered yet. The rarity of a pair is estimated from those same rounds.
 func (g *game) playRarestRound(covered *pairs) {
-	var rounds [candidates]struct {
-		game
-		pairs
-	}
-	var count [numEffects][numEffects]int
+	var rounds [candidates]candidateRound
+	var counts pairCounts
 	for k := range rounds {
 		round := &rounds[k]
 		round.game = game{rules: g.rules, state: g.state, pick: g.pick, actions: make([]president.Action, 0, 128)}
-		round.playSteered(&round.pairs)
-		for i, j := range round.all {
-			count[i][j]++
-		}
+		round.playSteered(&round.seen)
+		counts.add(&round.seen)
 	}
+	best := counts.rarest(rounds[:], covered)
+	covered.merge(&best.seen)
+	g.state = best.state
+	g.actions = append(g.actions, best.actions...)
+	g.broken = best.broken
+}
+
+// candidateRound is one way to play the next round. Its game has only that round's actions.
+type candidateRound struct {
+	game
+	seen pairs
+}
+
+// pairCounts contains the number of candidates in which each pair of effects occurs.
+type pairCounts [numEffects][numEffects]int
+
+func (c *pairCounts) add(seen *pairs) {
+	for i, j := range seen.all {
+		c[i][j]++
+	}
+}
+
+// rarest returns the first of the rounds whose uncovered pairs have the highest total rarity.
+func (c *pairCounts) rarest(rounds []candidateRound, covered *pairs) *candidateRound {
 	best, bestScore := &rounds[0], 0
 	for k := range rounds {
 		score := 0
-		for i, j := range rounds[k].all {
-			if covered[i]&(1<<j) != 0 {
-				continue
+		for i, j := range rounds[k].seen.all {
+			if !covered.has(i, j) {
+				score += c.rarity(i, j)
 			}
-			value := 1 << 20 / (count[i][j] * count[i][j])
-			if slices.Contains(rarePairs[:], 1<<i|1<<j) {
-				value *= 16
-			}
-			score += value
 		}
 		if score > bestScore {
 			best, bestScore = &rounds[k], score
 		}
 	}
-	for i, row := range best.pairs {
-		covered[i] |= row
-	}
-	g.state, g.actions, g.broken = best.state, append(g.actions, best.actions...), best.broken
+	return best
 }
 
-// playSteered deals and plays a round, and adds its effects to seen. Most rare effects come with a seat's last set, so
-// each seat is dealt one to keep until the end.
-func (g *game) playSteered(seen *pairs) {
-	apply := func(a president.Action) {
-		before := g.state
-		g.apply(a)
-		if !g.broken {
-			seen.add(effectsOf(&g.rules, &before, a, &g.state))
-		}
+// rarity returns the value of a pair that has occurred, which falls with the square of its count.
+func (c *pairCounts) rarity(i, j int) int {
+	const valueOfUnique, rareFactor = 1 << 20, 16
+	value := valueOfUnique / (c[i][j] * c[i][j])
+	if slices.Contains(rarePairs[:], (1<<i)|(1<<j)) {
+		return rareFactor * value
 	}
-	plan := steering{passWeight: 1 << g.pick(5), chain: g.pick(4) < int(g.rules.Equal)}
-	plan.last = g.lastSets(plan.chain)
-	for _, a := range g.dealAround(plan.last) {
-		apply(a)
-	}
-	for legal := make([]president.Action, 0, 64); g.inProgress() && g.state.Phase() != president.Dealing; {
-		seat := pickSeat(g.state.Pending(), g.pick)
-		if g.pick(8) == 0 { // any suits
-			legal = g.state.AppendLegal(legal[:0], seat)
-		} else {
-			legal = g.state.AppendDistinct(legal[:0], seat)
-		}
-		apply(plan.choose(&g.state, legal, g.pick))
-	}
-}
-
-// steering is the plan for one round.
-type steering struct {
-	last       hands // the set that each seat keeps for its last play
-	chain      bool  // the seats wait to go out one after another, on equal single cards
-	passWeight int
-}
-
-// choose picks one of a seat's legal actions, by weight.
-func (p *steering) choose(s *president.State, legal []president.Action, pick func(n int) int) (chosen president.Action) {
-	if len(legal) == 0 {
-		return chosen
-	}
-	seat := legal[0].Seat()
-	hand, got := s.Hand(seat), cards.Set(0)
-	top, _ := s.Top()
-	if s.Phase() == president.Returning {
-		got = s.View(seat).Got()
-	}
-	total := 0
-	for _, a := range legal {
-		set, weight := a.Cards(), 4
-		rank := set.Lowest().Rank()
-		switch {
-		case set == 0:
-			weight = p.passWeight
-		case s.Beats().Len() == 1 && set.Len() == 4: // H1
-			weight = 64
-		case set&p.last[seat] != 0 && set != hand:
-			weight = 0
-		case top.OfRank(rank) != 0 || set == hand && s.Skipped() != cards.Nobody:
-			weight = 64
-		case set == hand && p.chain:
-			weight = 1
-		case set == hand || set&got != 0:
-			weight = 32
-		case set == hand.OfRank(rank):
-			weight = 8
-		}
-		total += weight
-		if total == 0 || weight > 0 && (total == weight || pick(total) < weight) {
-			chosen = a
-		}
-	}
-	return chosen
-}
-
-// lastSets picks the set that each seat keeps for its last play. It prefers the ranks that the rules treat specially, and
-// the size and rank of the previous seat's set, so that one last set can follow another.
-func (g *game) lastSets(chain bool) (h hands) {
-	special := []cards.Rank{cards.Three, cards.Two, cards.Three}
-	for rank := range g.rules.Enders.All() {
-		special = append(special, rank)
-	}
-	rank, size := cards.Three, 1
-	first := g.pick(g.rules.Players)
-	for i := range g.rules.Players {
-		switch k := g.pick(4); {
-		case chain && i > 0 && k > 0 && h.undealt().OfRank(rank) != 0:
-		case k < 2:
-			rank = special[g.pick(len(special))]
-		case k == 2 || i == 0:
-			rank = ranks[g.pick(len(ranks))]
-		}
-		if !chain && (i == 0 || g.pick(2) == 0) {
-			size = [...]int{1, 1, 2, 2, 3, 4, 4, 4}[g.pick(8)]
-		}
-		h[(first+i)%g.rules.Players] = g.pickCards(h.undealt().OfRank(rank), size)
-	}
-	return h
-}
-
-// pickCards picks n cards of a set, or all if it has fewer.
-func (g *game) pickCards(set cards.Set, n int) cards.Set {
-	for set.Len() > n {
-		rest := set
-		for range g.pick(set.Len()) {
-			rest = rest.Without(rest.Lowest())
-		}
-		set = set.Without(rest.Lowest())
-	}
-	return set
-}
-
-// dealAround completes the partial hands h, and deals a random share of the remaining cards as sets of one rank.
-func (g *game) dealAround(h hands) []president.Action {
-	share := g.pick(4)
-	for _, rank := range ranks {
-		seat := cards.Seat(g.pick(g.rules.Players))
-		set := g.pickCards(h.undealt().OfRank(rank), 2+g.pick(3))
-		if g.pick(4) < share && h[seat].OfRank(rank) == 0 && (h[seat]|set).Len() <= g.rules.HandSize(seat) {
-			h[seat] |= set
-		}
-	}
-	return g.dealRest(h)
+	return value
 }

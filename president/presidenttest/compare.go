@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"math"
-	"slices"
 	"sync/atomic"
 	"time"
 
@@ -140,9 +139,9 @@ func (c Comparison) check(r president.Record, passed match) error {
 		return fmt.Errorf("presidenttest: cannot compare an invalid match: %w", err)
 	case c.Start == nil:
 		return errors.New("presidenttest: Comparison.Start is nil")
-	case c.Rules != nil && c.Rules(r.Rules) != r.Rules:
+	case !c.supports(r.Rules):
 		return fmt.Errorf("presidenttest: Comparison.Rules must return supported rules unchanged, but turns %v into %v", r.Rules, c.Rules(r.Rules))
-	case c.FromBeginning && m.Start.Round() > 0:
+	case c.FromBeginning && hasStartPosition(m):
 		return errors.New("presidenttest: the record has a start position, but Comparison.FromBeginning is set")
 	}
 	return c.differential(passed).Check(m)
@@ -164,248 +163,31 @@ func (c Comparison) differential(passed match) gametest.Differential[president.S
 				return list
 			}
 		},
-		Probes: func(s president.State) []president.Action {
-			if c.Thorough && probedRounds < s.Round() && s.Round() < s.Rules().Rounds {
-				return nil
-			}
-			list := probes(s, strict.Load())
-			if strict.Load() || c.Thorough {
-				list = append(list, wrappedSeats(s, strict.Load())...)
-			}
-			if c.Probes != nil {
-				list = append(list, c.Probes(s)...)
-			}
-			return list
-		},
+		Probes: func(s president.State) []president.Action { return c.probes(s, strict.Load()) },
 		Clause: clauseOf,
 		Minimize: func(m match, fails func(match) bool) match {
-			return minimize(m, c.FromBeginning, func(m match) bool {
-				rules := m.Start.Rules()
-				return (c.Rules == nil || c.Rules(rules) == rules) && fails(m)
-			})
+			return minimize(m, c.FromBeginning, func(m match) bool { return c.supports(m.Start.Rules()) && fails(m) })
 		},
 		Record: func(m match) string { return recordOf(m).Notation() },
 		Layout: layout, Describe: describe, Name: nameOf, Ignore: c.Ignore, Found: c.Found, Thorough: c.Thorough, Timeout: c.Timeout, Passed: passed,
 	}
 }
 
-// addOutputs adds what the engine reports in the state s, causes before their consequences.
-func (e Engine) addOutputs(list *outputList, before president.State, last president.Action, s president.State) {
-	if s.Phase() != president.Dealing || roundEnded(s) {
-		var caused effects
-		if before != s {
-			caused = effectsOf(new(s.Rules()), &before, last, &s)
-		}
-		e.addRoundOutputs(list, caused, last, s)
-		e.addTurnOutputs(list, caused, last, s)
-		e.addScoreOutputs(list, s)
-		if e.Events != nil && before != s {
-			*list = append(*list, e.eventsOutput(before, last))
-		}
-	}
-	if e.Notation != nil {
-		*list = append(*list, gametest.Output{Field: "Notation", Got: e.Notation(), Want: s.Notation(), Parts: notationFields})
-	}
-}
+// supports reports whether the engine can play under the rules.
+func (c Comparison) supports(r president.Rules) bool { return c.Rules == nil || c.Rules(r) == r }
 
-// roundEnded reports whether every seat has a place, which holds until the next deal begins.
-func roundEnded(s president.State) bool { return s.Places().Len() == s.Rules().Players }
-
-// outputList collects the values that an engine reports, with the right ones.
-type outputList []gametest.Output
-
-func (l *outputList) add(field string, arg, got, want any, clause president.Clause) {
-	o := gametest.Output{Field: field, Arg: arg, Got: got, Want: want}
-	if clause != 0 {
-		o.Clause = clause.String()
+// probes lists the illegal actions to try in a position.
+func (c Comparison) probes(s president.State, strict bool) []president.Action {
+	isMiddleRound := probedRounds < s.Round() && s.Round() < s.Rules().Rounds
+	if c.Thorough && isMiddleRound {
+		return nil
 	}
-	*l = append(*l, o)
-}
-
-// addRoundOutputs adds the order of ranks, and each seat's cards and place.
-func (e Engine) addRoundOutputs(list *outputList, caused effects, last president.Action, s president.State) {
-	if e.Reversed != nil && s.Phase() == president.Playing {
-		list.add("Reversed", nil, e.Reversed(), s.Reversed(), caused.clause(reverses|playsFour, president.P15))
+	list := probes(s, strict)
+	if strict || c.Thorough {
+		list = append(list, wrappedSeats(s, strict)...)
 	}
-	for seat := range cards.Seat(s.Rules().Players) {
-		if e.Hand != nil && !roundEnded(s) {
-			list.add("Hand", seat, e.Hand(seat), s.Hand(seat), handClause(caused, last))
-		}
-		if e.Sees != nil && !roundEnded(s) {
-			if seen := e.Sees(seat) & hiddenFrom(seat, s); seen != 0 {
-				list.add("Sees", seat, "a set with "+seen.String(), "no hidden card", president.P27)
-			}
-		}
-		if e.Place != nil {
-			list.add("Place", seat, e.Place(seat), s.Places().Of(seat), caused.clause(outOnHighest|outOnLowest|outOnEnder|afterPenalty|endsRound, president.P17))
-		}
-	}
-}
-
-// addTurnOutputs adds whether the match is over, and the seat to play.
-func (e Engine) addTurnOutputs(list *outputList, caused effects, last president.Action, s president.State) {
-	if e.Over != nil {
-		list.add("Over", nil, e.Over(), s.Phase() == president.Over, president.P21)
-	}
-	if e.Turn != nil && s.Phase() == president.Playing {
-		list.add("Turn", nil, e.Turn(), s.Turn(), turnClause(caused, last, &s))
-	}
-}
-
-// addScoreOutputs adds each seat's role, points and standing.
-func (e Engine) addScoreOutputs(list *outputList, s president.State) {
-	result, over := s.Result()
-	for seat := range cards.Seat(s.Rules().Players) {
-		if e.Role != nil && s.Role(seat) != 0 {
-			list.add("Role", seat, e.Role(seat), s.Role(seat), president.P19)
-		}
-		if e.Points != nil {
-			list.add("Points", seat, e.Points(seat), s.Points(seat), president.P20)
-		}
-		if e.Standing != nil && over {
-			list.add("Standing", seat, e.Standing(seat), result.Standing(seat), president.P21)
-		}
-	}
-}
-
-// eventsOutput compares the events that the engine announces with those of the last action.
-func (e Engine) eventsOutput(before president.State, last president.Action) gametest.Output {
-	_, events, _ := before.Apply(last)
-	// The announcements cover a whole deal, and the events only its last action.
-	announced := slices.DeleteFunc(slices.Clone(e.Events()), func(o president.Observation) bool { return o.Kind == president.Dealt })
-	return gametest.EventsOutput(announced, events, announces)
-}
-
-// addLegalOutputs adds the legal actions that the engine reports in the state s.
-func (c Comparison) addLegalOutputs(list *outputList, e Engine, s president.State) {
-	add := func(field string, seat cards.Seat, got, want []president.Action) {
-		*list = append(*list, gametest.Output{Field: field, Arg: seat, Got: got, Want: want, Ordered: e.Strict, Unique: c.Thorough})
-	}
-	if s.Phase() == president.Dealing && !roundEnded(s) {
-		return
-	}
-	for seat := range cards.Seat(s.Rules().Players) {
-		if !s.Pending().Has(seat) && !c.Thorough {
-			continue
-		}
-		if e.Legal != nil {
-			add("Legal", seat, e.Legal(seat), s.AppendLegal(nil, seat))
-		}
-		if e.Distinct != nil {
-			add("Distinct", seat, e.normalizedDistinct(&s, seat), s.AppendDistinct(nil, seat))
-		}
-	}
-}
-
-// normalizedDistinct returns the engine's Distinct list with the suits that AppendDistinct chooses, unless the engine is
-// Strict. Actions that differ only in suits merge into one, but an exact repetition stays, so that it is reported.
-func (e Engine) normalizedDistinct(s *president.State, seat cards.Seat) (list []president.Action) {
-	listed := e.Distinct(seat)
-	if e.Strict {
-		return slices.Clone(listed) // the engine may reuse its slice for the next seat
-	}
-	for i, a := range listed {
-		normalized, repeated := withLowestSuits(s, a), slices.Contains(listed[:i], a)
-		if repeated || !slices.Contains(list, normalized) {
-			list = append(list, normalized)
-		}
+	if c.Probes != nil {
+		list = append(list, c.Probes(s)...)
 	}
 	return list
-}
-
-// hiddenFrom returns the cards in other hands that a seat has not seen.
-func hiddenFrom(seat cards.Seat, s president.State) (hidden cards.Set) {
-	v := s.View(seat)
-	for other := range cards.Seat(s.Rules().Players) {
-		hidden |= s.Hand(other) &^ v.Known(other)
-	}
-	return hidden &^ v.Gave() &^ v.Got()
-}
-
-// announces reports whether an observation, of which only the kind and seat are required, describes an event.
-func announces(o president.Observation, e president.Event) bool {
-	return o.Kind == e.Kind() && (o.Seat == e.Seat() || e.Seat() == cards.Nobody) && (o.To <= 0 || o.To == e.To()) &&
-		(o.Cards == 0 || o.Cards == e.Cards()) && (o.Number == 0 || o.Number == e.Number()) && (o.Places.Len() == 0 || o.Places == e.Places())
-}
-
-// withLowestSuits returns the action of AppendDistinct that is equivalent to a legal one.
-func withLowestSuits(s *president.State, a president.Action) president.Action {
-	var set cards.Set
-	for _, rank := range ranks {
-		set |= lowest(s.Hand(a.Seat()).OfRank(rank), a.Cards().OfRank(rank).Len())
-	}
-	switch {
-	case s.Check(a) != nil || a.Kind() == president.KindPass:
-		return a
-	case a.Kind() == president.KindReturn:
-		return president.Return(a.Seat(), set)
-	}
-	return president.Play(a.Seat(), set)
-}
-
-// clause returns the clause of the first of the given effects that e contains, or otherwise if it contains none.
-func (e effects) clause(among effects, otherwise president.Clause) president.Clause {
-	if e&among == 0 {
-		return otherwise
-	}
-	return effectClause[(e & among).first()]
-}
-
-// handClause returns the clause by which an action changed the hands.
-func handClause(caused effects, last president.Action) president.Clause {
-	switch last.Kind() {
-	case president.KindReturn:
-		return president.P24
-	case president.KindDeal:
-		return caused.clause(tiedGift, caused.clause(exchangesTwo|exchangesOne|exchangesNone, president.P3))
-	}
-	return 0
-}
-
-// turnClause returns the clause that decided whose turn it is after an action.
-func turnClause(caused effects, last president.Action, s *president.State) president.Clause {
-	switch last.Kind() {
-	case president.KindPlay, president.KindPass:
-		for _, e := range []effects{winnerOut, equalSkips, playsEnder, clearsPasses, duringSkip, endsTrick, passHolds} {
-			if caused&e != 0 {
-				return effectClause[e.first()]
-			}
-		}
-		if s.Rules().Reenter {
-			return president.H2
-		}
-		return president.P8
-	case 0:
-		return 0
-	}
-	switch {
-	case s.Round() > 1:
-		return president.P5
-	case s.Rules().Opener == president.OpenerThree:
-		return president.H1
-	}
-	return president.P4
-}
-
-// clauseOf returns the clause that forbids an action, or the most specific one that allows it.
-func clauseOf(s president.State, a president.Action) string {
-	next, err := s.Next(a)
-	reason, illegal := errors.AsType[president.Reason](err)
-	rules := s.Rules()
-	switch {
-	case illegal && reason.Clause() == 0:
-		return ""
-	case reason == president.ErrTooLow && s.Reversed():
-		return president.P13.String()
-	case reason == president.ErrTurn && a.Seat() == s.Skipped():
-		return president.H3.String()
-	case illegal:
-		return reason.Clause().String()
-	case a.Kind() == president.KindDeal:
-		return president.P3.String()
-	case a.Kind() == president.KindReturn:
-		return president.P24.String()
-	}
-	caused := effectsOf(&rules, &s, a, &next)
-	return caused.clause(opens|equals|equalSkips, caused.clause(leads|passes|inRevolution, president.P8)).String()
 }

@@ -94,62 +94,119 @@ func effectsOf(r *president.Rules, before *president.State, a president.Action, 
 	if a.Kind() == president.KindDeal || a.Kind() == president.KindReturn {
 		return setupEffects(r, before, a, after)
 	}
-	seat, set := a.Seat(), a.Cards()
-	top, winner := before.Top()
-	passed, places := before.Passed(), before.Places()
-	next := (seat + 1) % cards.Seat(r.Players)
-	e := leads.when(top == 0) | passes.when(set == 0) | inRevolution.when(before.Reversed()) |
-		duringSkip.when(before.Skipped() != cards.Nobody) | passHolds.when(passed != 0 && (set == 0 || !r.Reenter)) |
-		nextOut.when(places.Of(next) != 0) | nextPassed.when(passed != 0 && passed.Has(nextWithCards(before, r.Players, seat))) |
-		afterPenalty.when(places.At(r.Players) != cards.Nobody)
-	if set != 0 {
-		winner = seat
-		rank, size := set.Lowest().Rank(), set.Len()
-		equal, ender := top.OfRank(rank) != 0, r.Enders.Has(rank)
-		e |= playsPair.when(size == 2) | playsTriple.when(size == 3) | playsFour.when(size == 4 && !r.Revolution) |
-			reverses.when(size == 4 && r.Revolution) | opens.when(before.Beats().Len() == 1) | clearsPasses.when(passed != 0 && r.Reenter) |
-			equals.when(equal && r.Equal == president.EqualAnswers) | equalSkips.when(equal && r.Equal == president.EqualSkips) |
-			playsEnder.when(ender)
-		if set == before.Hand(seat) {
-			highest, lowest := cards.Two, cards.Three
-			if before.Reversed() {
-				highest, lowest = lowest, highest
-			}
-			e |= goesOut | (outOnHighest.when(rank == highest) | outOnLowest.when(rank == lowest) | outOnEnder.when(ender)).when(r.Penalty)
-		}
+	e := positionEffects(r, before, a.Seat())
+	if a.Kind() == president.KindPass {
+		e |= passes | passHolds.when(before.Passed() != 0)
+	} else {
+		e |= playEffects(r, before, a.Cards())
+		e |= goingOutEffects(r, before, a)
 	}
-	switch now, _ := after.Top(); {
+	switch {
 	case after.Phase() == president.Dealing:
 		e |= endsRound
 	case after.Phase() == president.Over:
 		e |= endsMatch | tiedStandings.when(hasTie(after))
-	case now == 0:
-		leader := after.Turn()
-		e |= endsTrick.when(e&playsEnder == 0) | winnerOut.when(leader != winner) |
-			leaderSatOut.when(leader != winner && (passed.Has(leader) || leader == before.Skipped()))
+	case isLead(after):
+		e |= endsTrick.when(e&playsEnder == 0)
+		e |= nextLeaderEffects(before, a, after.Turn())
 	}
 	return e
 }
 
-// setupEffects returns the effects of a deal or a return.
-func setupEffects(r *president.Rules, before *president.State, a president.Action, after *president.State) effects {
-	if after.Round() < 2 || after.Phase() == president.Dealing || a.Kind() == president.KindReturn && after.Phase() != president.Playing {
+// positionEffects returns the circumstances in which a seat plays or passes.
+func positionEffects(r *president.Rules, s *president.State, seat cards.Seat) effects {
+	passed, places := s.Passed(), s.Places()
+	return leads.when(isLead(s)) |
+		inRevolution.when(s.Reversed()) |
+		duringSkip.when(s.Skipped() != cards.Nobody) |
+		nextOut.when(places.Of(seatAfter(seat, r.Players)) != 0) |
+		nextPassed.when(passed != 0 && passed.Has(nextWithCards(s, r.Players, seat))) |
+		afterPenalty.when(hasPenalty(places, r.Players))
+}
+
+// playEffects returns the effects of a set on the trick.
+func playEffects(r *president.Rules, s *president.State, set cards.Set) effects {
+	top, _ := s.Top()
+	rank, size := set.Lowest().Rank(), set.Len()
+	equalsTop := top.OfRank(rank) != 0
+	hasPasses := s.Passed() != 0
+	return playsPair.when(size == 2) |
+		playsTriple.when(size == 3) |
+		playsFour.when(size == 4 && !r.Revolution) |
+		reverses.when(size == 4 && r.Revolution) |
+		opens.when(mustOpenWithThree(s)) |
+		passHolds.when(hasPasses && !r.Reenter) |
+		clearsPasses.when(hasPasses && r.Reenter) |
+		equals.when(equalsTop && r.Equal == president.EqualAnswers) |
+		equalSkips.when(equalsTop && r.Equal == president.EqualSkips) |
+		playsEnder.when(r.Enders.Has(rank))
+}
+
+// goingOutEffects returns the effects of a play on its seat's place.
+func goingOutEffects(r *president.Rules, s *president.State, a president.Action) effects {
+	if a.Cards() != s.Hand(a.Seat()) {
 		return 0
 	}
-	e := exchangesTwo<<r.Exchange | threePlayers.when(r.Players == 3)
+	if !r.Penalty {
+		return goesOut
+	}
+	highest, lowest := cards.Two, cards.Three
+	if s.Reversed() {
+		highest, lowest = lowest, highest
+	}
+	rank := a.Cards().Lowest().Rank()
+	return goesOut | outOnHighest.when(rank == highest) | outOnLowest.when(rank == lowest) | outOnEnder.when(r.Enders.Has(rank))
+}
+
+// nextLeaderEffects returns the effects that selected the leader after an action that ended the trick.
+func nextLeaderEffects(before *president.State, a president.Action, leader cards.Seat) effects {
+	winner := a.Seat()
+	if a.Kind() == president.KindPass {
+		_, winner = before.Top()
+	}
+	if leader == winner {
+		return 0
+	}
+	return winnerOut | leaderSatOut.when(before.Passed().Has(leader) || leader == before.Skipped())
+}
+
+// setupEffects returns the effects of a deal or a return. Only the last of each has any, and only in later rounds.
+func setupEffects(r *president.Rules, before *president.State, a president.Action, after *president.State) effects {
+	endsPhase := after.Phase() != before.Phase()
+	if after.Round() < 2 || !endsPhase {
+		return 0
+	}
+	e := exchangesTwo.when(r.Exchange == president.ExchangeTwo) |
+		exchangesOne.when(r.Exchange == president.ExchangeOne) |
+		exchangesNone.when(r.Exchange == president.ExchangeNone) |
+		threePlayers.when(r.Players == 3)
 	if after.Phase() == president.Returning {
-		for taker := range after.Pending().All() {
-			view := after.View(taker)
-			e |= tiedGift.when(after.Hand(view.Partner()).OfRank(view.Got().Lowest().Rank()) != 0)
-		}
-		return e
+		return e | tiedGift.when(hasTiedGift(after))
 	}
 	if a.Kind() == president.KindReturn {
-		e |= returnsGift.when(a.Cards()&before.View(a.Seat()).Got() != 0) | viceReturnsLast.when(before.Role(a.Seat()) == president.VicePresident)
+		e |= returnsGift.when(a.Cards()&before.View(a.Seat()).Got() != 0)
+		e |= viceReturnsLast.when(before.Role(a.Seat()) == president.VicePresident)
 	}
-	return e | lastLeads.when(r.Leader == president.LeaderLast) | presidentLeads.when(r.Leader == president.LeaderPresident) |
+	return e | firstLeaderEffects(r, after)
+}
+
+// firstLeaderEffects returns the effects that selected the first leader of a later round.
+func firstLeaderEffects(r *president.Rules, s *president.State) effects {
+	return lastLeads.when(r.Leader == president.LeaderLast) |
+		presidentLeads.when(r.Leader == president.LeaderPresident) |
 		seat0Leads.when(r.Leader == president.LeaderSeat0) |
-		laterOpener.when(r.Opener == president.OpenerThree && !after.Hand(after.Turn()).Has(threeOfClubs))
+		laterOpener.when(r.Opener == president.OpenerThree && !s.Hand(s.Turn()).Has(threeOfClubs))
+}
+
+// hasTiedGift reports whether, before the returns, a giver has kept a card of a rank that it gave.
+func hasTiedGift(s *president.State) bool {
+	for taker := range s.Pending().All() {
+		view := s.View(taker)
+		if s.Hand(view.Partner()).OfRank(view.Got().Lowest().Rank()) != 0 {
+			return true
+		}
+	}
+	return false
 }
 
 // hasTie reports whether two seats have equal points.
@@ -173,6 +230,16 @@ func (p *pairs) add(e effects) {
 	}
 }
 
+// has reports whether the effects with the indexes i and j have coincided.
+func (p *pairs) has(i, j int) bool { return p[i]&(1<<j) != 0 }
+
+// merge adds all pairs of other.
+func (p *pairs) merge(other *pairs) {
+	for i, row := range other {
+		p[i] |= row
+	}
+}
+
 // countMissing returns the number of pairs in e that p does not contain, counting each in both orders.
 func (p *pairs) countMissing(e effects) (n int) {
 	for rest := e; rest != 0; rest &= rest - 1 {
@@ -184,8 +251,8 @@ func (p *pairs) countMissing(e effects) (n int) {
 // all yields the indexes of each pair once, including each effect with itself.
 func (p *pairs) all(yield func(i, j int) bool) {
 	for i, row := range p {
-		for row &= effects(1)<<(i+1) - 1; row != 0; row &= row - 1 {
-			if !yield(i, row.first()) {
+		for rest := row; rest != 0 && rest.first() <= i; rest &= rest - 1 {
+			if !yield(i, rest.first()) {
 				return
 			}
 		}

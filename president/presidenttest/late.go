@@ -77,7 +77,26 @@ func (p Position) model() (*Model, error) {
 	if problem := p.outOfRange(); problem != "" {
 		return nil, &positionError{problem, ErrSeats}
 	}
-	m.round, m.toDeal, m.turn = max(p.Round, 1), nil, p.Turn
+	p.setEarlierRounds(m)
+	m.toDeal = nil
+	m.turn = p.Turn
+	for seat, hand := range p.Hands {
+		m.hands[seat] = listOf(hand)
+	}
+	m.out = slices.Clone(p.out())
+	m.penalized = slices.Clone(p.Penalized)
+	m.skip = slices.Clone(p.Skipped)
+	if err := p.assignPlayed(m); err != nil {
+		return nil, err
+	}
+	p.setTrick(m)
+	p.setExchanges(m)
+	return m, nil
+}
+
+// setEarlierRounds sets the number of the round, and the places and points of those before it.
+func (p Position) setEarlierRounds(m *Model) {
+	m.round = max(p.Round, 1)
 	if p.Round == 0 && len(p.Before) > 0 {
 		m.round = 2
 	}
@@ -90,13 +109,10 @@ func (p Position) model() (*Model, error) {
 			m.extraPoints[seat] = points - m.points(cards.Seat(seat))
 		}
 	}
-	for seat, hand := range p.Hands {
-		m.hands[seat] = listOf(hand)
-	}
-	m.out, m.penalized, m.skip = slices.Clone(p.out()), slices.Clone(p.Penalized), slices.Clone(p.Skipped)
-	if err := p.assignPlayed(m); err != nil {
-		return nil, err
-	}
+}
+
+// setExchanges records the exchanges that the rules require (P22). The played cards must have been assigned.
+func (p Position) setExchanges(m *Model) {
 	switch n := len(p.Before); {
 	case n == 0 || p.Rules.Exchange == president.ExchangeNone: // H6
 	case p.Rules.Exchange == president.ExchangeOne: // H6
@@ -107,7 +123,6 @@ func (p Position) model() (*Model, error) {
 			p.exchange(m, p.Before[n-2], p.Before[1], 1)
 		}
 	}
-	return m, nil
 }
 
 // out lists the seats that took the best places, in that order.
@@ -128,7 +143,13 @@ func (p Position) out() []cards.Seat {
 	return append(list, owner...)
 }
 
-// assignPlayed assigns the played cards to seats and reconstructs the plays.
+// needsEarlierFour reports whether Top alone does not explain the rank order (P13, P14).
+func (p Position) needsEarlierFour() bool {
+	topReverses := p.Rules.Revolution && p.Top.Len() == 4
+	return p.Reversed != topReverses
+}
+
+// assignPlayed assigns the played cards to seats, and logs a set of four if the rank order needs one.
 func (p Position) assignPlayed(m *Model) error {
 	rest := cards.Deck &^ p.Top
 	for _, hand := range p.Hands {
@@ -139,8 +160,7 @@ func (p Position) assignPlayed(m *Model) error {
 		shown[p.Owner] = p.Top
 	}
 	room := func(seat cards.Seat) int { return m.handSize(seat) - (p.Hands[seat] | shown[seat]).Len() }
-	// Each set of four has reversed the order (P13, P14).
-	if p.Reversed != (p.Rules.Revolution && p.Top.Len() == 4) {
+	if p.needsEarlierFour() {
 		rank := slices.IndexFunc(ranks, func(rank cards.Rank) bool { return rest.OfRank(rank).Len() == 4 })
 		seat := slices.IndexFunc(m.seats(), func(seat cards.Seat) bool { return room(seat) >= 4 })
 		if !p.Rules.Revolution || rank < 0 || seat < 0 {
@@ -158,6 +178,11 @@ func (p Position) assignPlayed(m *Model) error {
 		}
 		m.shown[seat] = listOf(shown[seat])
 	}
+	return nil
+}
+
+// setTrick adds the current trick to the log.
+func (p Position) setTrick(m *Model) {
 	m.trick = len(m.log)
 	if p.Top != 0 {
 		m.log = append(m.log, modelMove{p.Owner, listOf(p.Top)})
@@ -165,7 +190,6 @@ func (p Position) assignPlayed(m *Model) error {
 	for _, seat := range p.Passed {
 		m.log = append(m.log, modelMove{seat, nil})
 	}
-	return nil
 }
 
 // exchange records an exchange in which the giver got back the cards it gave: the best of its dealt hand (P23).

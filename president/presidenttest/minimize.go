@@ -44,9 +44,13 @@ func matchOf(r president.Record) (m match, err error) {
 	return m, err
 }
 
+// hasStartPosition reports whether a match starts after its first deal has begun.
+func hasStartPosition(m match) bool { return m.Start.Round() > 0 }
+
+// recordOf is the inverse of matchOf.
 func recordOf(m match) president.Record {
 	r := president.Record{Rules: m.Start.Rules(), Actions: slices.Clone(m.Actions)}
-	if m.Start.Round() > 0 {
+	if hasStartPosition(m) {
 		r.Start = m.Start
 	}
 	last, _ := r.State()
@@ -54,6 +58,7 @@ func recordOf(m match) president.Record {
 	return r
 }
 
+// minimize adds President's reductions to those of gametest.Minimize. Their order is part of the seeded output.
 func minimize(m match, fromBeginning bool, fails func(match) bool) match {
 	return gametest.Minimize(m, fromBeginning, fails, func(m match, try func(match) bool) {
 		s := shrinker{m, try}
@@ -75,29 +80,48 @@ type shrinker struct {
 // replace tries a match with the given start and the repaired actions, and reports whether it became the smallest.
 func (s *shrinker) replace(start president.State, wanted []president.Action) bool {
 	c := match{Start: start, Players: start.Rules().Players, Actions: repair(start, wanted)}
-	if len(c.Actions) > len(s.Actions) || start == s.Start && len(c.Actions) == len(s.Actions) || !s.try(c) {
+	if !s.isProgress(c) || !s.try(c) {
 		return false
 	}
 	s.match = c
 	return true
 }
 
+// isProgress reports whether a candidate has fewer actions than the smallest match, or as many from another start.
+func (s *shrinker) isProgress(c match) bool {
+	if c.Start == s.Start {
+		return len(c.Actions) < len(s.Actions)
+	}
+	return len(c.Actions) <= len(s.Actions)
+}
+
 // repair returns legal actions that are close to the wanted ones. It inserts the passes that a play needs, and drops an
 // action that stays illegal.
 func repair(s president.State, wanted []president.Action) (actions []president.Action) {
 	for _, a := range wanted {
-		state, done := s, len(actions)
-		for a.Kind() == president.KindPlay && state.Check(a) != nil && state.Check(president.Pass(state.Turn())) == nil {
-			actions = append(actions, president.Pass(state.Turn()))
-			state, _ = state.Next(actions[len(actions)-1])
+		ready, passes := passUntilLegal(s, a)
+		next, err := ready.Next(a)
+		if err != nil {
+			continue
 		}
-		if next, err := state.Next(a); err == nil {
-			s, actions = next, append(actions, a)
-		} else {
-			actions = actions[:done]
-		}
+		actions = append(actions, passes...)
+		actions = append(actions, a)
+		s = next
 	}
 	return actions
+}
+
+// passUntilLegal lets seats pass until a play is legal or the trick ends. Other kinds of action get no passes.
+func passUntilLegal(s president.State, a president.Action) (after president.State, passes []president.Action) {
+	for a.Kind() == president.KindPlay && s.Check(a) != nil {
+		pass := president.Pass(s.Turn())
+		if s.Check(pass) != nil {
+			break
+		}
+		s, _ = s.Next(pass)
+		passes = append(passes, pass)
+	}
+	return s, passes
 }
 
 // removeOptions moves each option toward its default.
@@ -119,55 +143,68 @@ func (s *shrinker) removeOptions() {
 		changes = append(changes, func(r *president.Rules) { r.Enders &^= cards.RanksOf(rank) })
 	}
 	for _, change := range changes {
-		old := s.Start.Rules()
-		rules := old
+		rules := s.Start.Rules()
 		change(&rules)
-		if rules == old {
-			continue
+		if rules != s.Start.Rules() {
+			s.tryRules(rules)
 		}
-		start, err := president.ParseState(strings.Replace(s.Start.Notation(), old.String(), rules.String(), 1))
-		if err == nil {
-			s.replace(start, s.Actions)
-		} else if s.Start.Phase() == president.Playing { // the cards that were played or exchanged may contradict the rules
-			_ = s.edit(func(p *Position) { p.Rules = rules }) || s.edit(func(p *Position) { // so may the first lead of a round
-				p.Rules, p.Hands[p.Turn] = rules, p.Hands[p.Turn].Without((p.Hands[p.Turn] &^ cardsOf(s.Actions)).Lowest())
-			})
-		}
+	}
+}
+
+// tryRules tries the same match under other rules.
+func (s *shrinker) tryRules(rules president.Rules) {
+	text := strings.Replace(s.Start.Notation(), s.Start.Rules().String(), rules.String(), 1)
+	if start, err := president.ParseState(text); err == nil {
+		s.replace(start, s.Actions)
+	} else if s.Start.Phase() == president.Playing {
+		s.rebuildUnder(rules)
 	}
 }
 
 // removeRounds tries to play the last round of a match as its first, with the seats rotated to suit the first lead.
 func (s *shrinker) removeRounds() {
-	state, first := s.Start, -1
-	var roundStart president.State
-	for i, a := range s.Actions {
-		before := state
-		state, _ = state.Next(a)
-		if before.Phase() != president.Playing && state.Phase() == president.Playing {
-			roundStart, first = state, i+1
-		}
-	}
-	if s.Start.Round() > 0 || roundStart.Round() < 2 {
+	roundStart, plays := s.lastRound()
+	if hasStartPosition(s.match) || roundStart.Round() < 2 {
 		return
 	}
-	rules, n := s.Start.Rules(), cards.Seat(s.Players)
+	rules := s.Start.Rules()
 	rules.Opener = president.OpenerSeat0
-	renumber := func(seat cards.Seat) cards.Seat { return (seat + n - roundStart.Turn()) % n }
+	renumber := rotatedTo(roundStart.Turn(), s.Players)
 	var h hands
-	for seat := range n {
-		hand := roundStart.Hand(seat)
-		if hand.Len() > rules.HandSize(renumber(seat)) { // the lower seats get the extra cards
-			hand = hand.Without((hand &^ cardsOf(s.Actions[first:])).Lowest())
-		}
-		if hand.Len() > rules.HandSize(renumber(seat)) {
-			hand = hand.Without(hand.Lowest())
-		}
-		h[renumber(seat)] = hand
+	for seat := range cards.Seat(s.Players) {
+		moved := renumber(seat)
+		h[moved] = fitHand(roundStart.Hand(seat), rules.HandSize(moved), cardsOf(plays))
 	}
 	g, _ := newGame(rules, nil)
-	s.replace(g.state, append(g.dealRest(h), reseat(s.Actions[first:], renumber)...))
+	s.replace(g.state, append(g.dealRest(h), reseat(plays, renumber)...))
 }
 
+// lastRound returns the state in which play last began, and the actions from there on. If no action begins a round's
+// play, the state is zero.
+func (s *shrinker) lastRound() (start president.State, actions []president.Action) {
+	before := s.Start
+	for i, a := range s.Actions {
+		after, _ := before.Next(a)
+		if before.Phase() != president.Playing && after.Phase() == president.Playing {
+			start, actions = after, s.Actions[i+1:]
+		}
+		before = after
+	}
+	return start, actions
+}
+
+// fitHand removes the extra card of a hand that moves to a seat with a smaller deal (P3), if possible an unused one.
+func fitHand(hand cards.Set, size int, used cards.Set) cards.Set {
+	if hand.Len() <= size {
+		return hand
+	}
+	if unused := hand &^ used; unused != 0 {
+		return hand.Without(unused.Lowest())
+	}
+	return hand.Without(hand.Lowest())
+}
+
+// cardsOf returns all cards that the actions name.
 func cardsOf(actions []president.Action) (set cards.Set) {
 	for _, a := range actions {
 		set |= a.Cards()
@@ -175,13 +212,33 @@ func cardsOf(actions []president.Action) (set cards.Set) {
 	return set
 }
 
-// reseat renumbers the seats of plays and passes. It drops all other actions, and those whose seat becomes Nobody.
-func reseat(actions []president.Action, renumber func(cards.Seat) cards.Seat) (moved []president.Action) {
+// renumbering maps a seat to its new number, or to cards.Nobody if it leaves the match.
+type renumbering func(cards.Seat) cards.Seat
+
+// rotatedTo returns the renumbering that keeps the turn order, and makes first seat 0.
+func rotatedTo(first cards.Seat, players int) renumbering {
+	n := cards.Seat(players)
+	return func(seat cards.Seat) cards.Seat { return (seat + n - first) % n }
+}
+
+// withoutSeat returns the renumbering that closes the gap of a removed seat.
+func withoutSeat(removed cards.Seat) renumbering {
+	return func(seat cards.Seat) cards.Seat {
+		switch {
+		case seat == removed:
+			return cards.Nobody
+		case seat > removed:
+			return seat - 1
+		}
+		return seat
+	}
+}
+
+// reseat renumbers the seats of plays and passes. It drops all other actions, and those of a seat that leaves.
+func reseat(actions []president.Action, renumber renumbering) (moved []president.Action) {
 	for _, a := range actions {
-		if seat := renumber(a.Seat()); seat != cards.Nobody && a.Kind() == president.KindPlay {
-			moved = append(moved, president.Play(seat, a.Cards()))
-		} else if seat != cards.Nobody && a.Kind() == president.KindPass {
-			moved = append(moved, president.Pass(seat))
+		if seat := renumber(a.Seat()); seat != cards.Nobody && isPlayOrPass(a) {
+			moved = append(moved, withSeat(a, seat))
 		}
 	}
 	return moved
@@ -189,112 +246,23 @@ func reseat(actions []president.Action, renumber func(cards.Seat) cards.Seat) (m
 
 // removePlays deletes runs of actions of decreasing length, and repairs the rest.
 func (s *shrinker) removePlays() {
-	// Each attempt takes time in proportion to the match, so a long one gets only a few.
-	for size := len(s.Actions) / 2; size > 0 && (len(s.Actions) <= 2000 || size > len(s.Actions)/8); size /= 2 {
-		for i := len(s.Actions) - 1 - size; i >= 0; i = min(i-size, len(s.Actions)-1-size) {
-			s.replace(s.Start, slices.Concat(s.Actions[:i], s.Actions[i+size:]))
-		}
+	for size := len(s.Actions) / 2; size > 0 && s.canAffordRuns(size); size /= 2 {
+		s.removeRuns(size)
 	}
 }
 
-// edit tries a change to the start position.
-func (s *shrinker) edit(change func(*Position)) bool { return s.editWith(s.Actions, change) }
-
-func (s *shrinker) editWith(actions []president.Action, change func(*Position)) bool {
-	p := positionOf(s.Start)
-	change(&p)
-	start, err := p.State()
-	return err == nil && s.replace(start, actions)
+// canAffordRuns reports whether to try all runs of a size. Each attempt takes time in proportion to the match, so a long
+// one gets only a few.
+func (s *shrinker) canAffordRuns(size int) bool {
+	const longMatch, fewRuns = 2000, 8
+	return len(s.Actions) <= longMatch || size > len(s.Actions)/fewRuns
 }
 
-// simplifyPosition removes earlier rounds, seats, the state of the trick and cards from the start position.
-func (s *shrinker) simplifyPosition() {
-	for round := 1; round <= 2 && round < s.Start.Round(); round++ {
-		s.edit(func(p *Position) {
-			p.Rules.Rounds, p.Round, p.Points = round+min(p.Rules.Rounds-p.Round, 1), round, nil
-			if round == 1 {
-				p.Before = nil
-			}
-		})
+// removeRuns tries to delete each run of a size, from the end backward. It keeps the last action, which is the one that fails.
+func (s *shrinker) removeRuns(size int) {
+	for end := len(s.Actions) - 1; end >= size; {
+		start := end - size
+		s.replace(s.Start, slices.Concat(s.Actions[:start], s.Actions[end:]))
+		end = min(start, len(s.Actions)-1) // the repair may have dropped more
 	}
-	used := cardsOf(s.Actions)
-	for removed := cards.Seat(s.Players - 1); removed >= 0 && s.Players > president.MinPlayers; removed-- {
-		renumber := func(seat cards.Seat) cards.Seat {
-			switch {
-			case seat == removed:
-				return cards.Nobody
-			case seat > removed:
-				return seat - 1
-			}
-			return seat
-		}
-		s.editWith(reseat(s.Actions, renumber), func(p *Position) { p.removeSeat(removed, renumber) })
-	}
-	if s.Start.Reversed() {
-		s.edit(func(p *Position) { p.Reversed = false })
-	}
-	if s.Start.Skipped() != cards.Nobody {
-		s.edit(func(p *Position) { p.Skipped, p.Passed = nil, append(p.Passed, p.Skipped...) })
-	}
-	for seat := range s.Start.Passed().All() {
-		s.edit(func(p *Position) {
-			p.Passed = slices.DeleteFunc(p.Passed, func(other cards.Seat) bool { return other == seat })
-		})
-	}
-	if top, _ := s.Start.Top(); top != 0 {
-		s.edit(func(p *Position) { p.Top, p.Passed, p.Skipped = 0, nil, nil })
-	}
-	if s.Start.Places().At(s.Players) != cards.Nobody {
-		s.edit(func(p *Position) { p.Out, p.Penalized = nil, nil })
-	}
-	for seat := range cards.Seat(s.Players) {
-		spare := s.Start.Hand(seat) &^ used
-		if spare.Len() > 2 { // most hands need at most one card, which saves trying each
-			s.edit(func(p *Position) { p.Hands[seat] &^= spare.Without(spare.Lowest()) })
-		}
-		for card := range (s.Start.Hand(seat) &^ used).All() {
-			if s.Start.Hand(seat).Len() > 1 {
-				s.edit(func(p *Position) { p.Hands[seat] = p.Hands[seat].Without(card) })
-			}
-		}
-	}
-}
-
-// removeSeat takes a seat out of the match. renumber maps the other seats to their new numbers.
-func (p *Position) removeSeat(removed cards.Seat, renumber func(cards.Seat) cards.Seat) {
-	n := cards.Seat(p.Rules.Players)
-	if p.Owner == removed { // attribute the set to the previous seat
-		p.Owner = (removed + n - 1) % n
-	}
-	p.Rules.Players, p.Points, p.Turn, p.Owner = p.Rules.Players-1, nil, renumber(p.Turn), renumber(p.Owner)
-	p.Hands = slices.Delete(p.Hands, int(removed), int(removed)+1)
-	for _, list := range []*[]cards.Seat{&p.Passed, &p.Skipped, &p.Out, &p.Penalized, &p.Before} {
-		*list = slices.DeleteFunc(*list, func(seat cards.Seat) bool { return seat == removed })
-		for i, seat := range *list {
-			(*list)[i] = renumber(seat)
-		}
-	}
-}
-
-// positionOf describes a state in the playing phase, apart from who played which cards and what was exchanged.
-func positionOf(s president.State) Position {
-	p := Position{Rules: s.Rules(), Turn: s.Turn(), Reversed: s.Reversed(), Round: s.Round(), Passed: slices.Collect(s.Passed().All()), Out: []cards.Seat{}}
-	p.Top, p.Owner = s.Top()
-	if s.Skipped() != cards.Nobody {
-		p.Skipped = []cards.Seat{s.Skipped()}
-	}
-	for seat := range cards.Seat(p.Rules.Players) {
-		p.Hands, p.Points = append(p.Hands, s.Hand(seat)), append(p.Points, s.Points(seat))
-	}
-	for place := 1; s.Places().At(place) != cards.Nobody; place++ {
-		p.Out = append(p.Out, s.Places().At(place))
-	}
-	for place := p.Rules.Players; s.Places().At(place) != cards.Nobody; place-- {
-		p.Penalized = append(p.Penalized, s.Places().At(place))
-	}
-	const beforeField = 10 // read from the notation, because roles do not distinguish the neutral places
-	for _, digit := range strings.Trim(strings.Fields(s.Notation())[beforeField], "-") {
-		p.Before = append(p.Before, cards.Seat(digit-'0'))
-	}
-	return p
 }

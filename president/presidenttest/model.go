@@ -195,17 +195,23 @@ func (m *Model) Legal(seat cards.Seat) []president.Action {
 		}
 	case m.turn != seat: // P8
 	default:
-		for _, size := range m.setSizes() {
-			for _, rank := range ranks {
-				for _, set := range m.setsOf(seat, rank, size) {
-					if m.beats(set, rank) {
-						list = append(list, president.Play(seat, set))
-					}
-				}
-			}
-		}
+		list = m.legalPlays(seat)
 		if m.top().seat != cards.Nobody { // P7: a leader cannot pass; P8: a follower always can
 			list = append(list, president.Pass(seat))
+		}
+	}
+	return list
+}
+
+// legalPlays lists the plays of the seat whose turn it is.
+func (m *Model) legalPlays(seat cards.Seat) (list []president.Action) {
+	for _, size := range m.setSizes() {
+		for _, rank := range ranks {
+			for _, set := range m.setsOf(seat, rank, size) {
+				if m.beats(set, rank) {
+					list = append(list, president.Play(seat, set))
+				}
+			}
 		}
 	}
 	return list
@@ -368,14 +374,24 @@ func (m *Model) deal(seat cards.Seat, hand []cards.Card) {
 		return
 	}
 	if len(m.ended) == 0 {
-		m.turn = 0 // P4: seat 0 leads the first round, without an exchange
-		for _, holder := range m.seats() {
-			if m.rules.Opener == president.OpenerThree && slices.Contains(m.hands[holder], threeOfClubs) {
-				m.turn = holder // H1
-			}
-		}
-		return
+		m.turn = m.opener() // P4: the first round has no exchange
+	} else {
+		m.beginExchange()
 	}
+}
+
+// opener returns the seat that leads the first round.
+func (m *Model) opener() cards.Seat {
+	for _, holder := range m.seats() {
+		if m.rules.Opener == president.OpenerThree && slices.Contains(m.hands[holder], threeOfClubs) {
+			return holder // H1
+		}
+	}
+	return 0 // P4
+}
+
+// beginExchange moves the gifts after the deal of a later round.
+func (m *Model) beginExchange() {
 	last := m.ended[len(m.ended)-1] // P22: roles are those of the previous round
 	n := len(last)
 	switch m.rules.Exchange {
@@ -578,15 +594,12 @@ func (m *Model) Notation() string {
 	if m.reversed() {
 		order = "r"
 	}
-	var passed, before []cards.Seat
+	var before []cards.Seat
 	var hands, shown, points, swaps []string
 	for _, seat := range m.seats() {
 		hands = append(hands, concat(m.hands[seat]))
 		shown = append(shown, concat(m.shown[seat]))
 		points = append(points, fmt.Sprint(m.points(seat)))
-		if m.passed(seat) {
-			passed = append(passed, seat)
-		}
 	}
 	if len(slices.Concat(m.shown...)) == 0 {
 		shown = nil
@@ -597,21 +610,32 @@ func (m *Model) Notation() string {
 	for _, swap := range m.swaps {
 		swaps = append(swaps, concat(swap.gift)+">"+concat(swap.returned))
 	}
-	places := concat(m.out)
-	if len(m.penalized) > 0 { // H5: a dot for each place still free
-		places = strings.Trim(places, "-") + strings.Repeat(".", m.rules.Players-len(m.out)-len(m.penalized))
-		for i := range m.penalized {
-			places += m.penalized[len(m.penalized)-1-i].String()
-		}
-	}
-	skipped := concat(passed)
-	if len(m.skip) > 0 { // H3
-		skipped = strings.Trim(skipped, "-") + "x" + m.skip[0].String()
-	}
 	return strings.Join([]string{
 		"president/1", m.rules.String(), fmt.Sprintf("%d:%v", m.round, m.phase()), join("/", hands), join("/", shown), top,
-		turn, skipped, order, places, concat(before), join("/", points), join(",", swaps),
+		turn, m.passedField(), order, m.placesField(), concat(before), join("/", points), join(",", swaps),
 	}, " ")
+}
+
+// passedField returns the notation of the seats that have passed, and of the skipped one (H3).
+func (m *Model) passedField() string {
+	passed := concat(slices.DeleteFunc(m.seats(), func(seat cards.Seat) bool { return !m.passed(seat) }))
+	if len(m.skip) == 0 {
+		return passed
+	}
+	return strings.Trim(passed, "-") + "x" + m.skip[0].String()
+}
+
+// placesField returns the notation of the places. After a penalty, it has a dot for each place still free (H5).
+func (m *Model) placesField() string {
+	if len(m.penalized) == 0 {
+		return concat(m.out)
+	}
+	free := m.rules.Players - len(m.out) - len(m.penalized)
+	text := strings.Trim(concat(m.out), "-") + strings.Repeat(".", free)
+	for _, seat := range slices.Backward(m.penalized) {
+		text += seat.String()
+	}
+	return text
 }
 
 // concat formats cards or seats without separators, or - for an empty list.

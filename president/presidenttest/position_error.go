@@ -45,7 +45,9 @@ func (p Position) outOfRange() string {
 	fields := []string{"Turn", "Passed", "Skipped", "Out", "Penalized", "Before", "Owner"}
 	for i, seats := range [][]cards.Seat{{p.Turn}, p.Passed, p.Skipped, p.Out, p.Penalized, p.Before, {p.Owner}} {
 		for _, seat := range seats {
-			if (seat < 0 || int(seat) >= n) && (fields[i] != "Owner" || p.Top != 0) {
+			exists := seat >= 0 && int(seat) < n
+			isIgnored := fields[i] == "Owner" && p.Top == 0
+			if !exists && !isIgnored {
 				return fmt.Sprintf("%s names seat %d, but the seats are 0 to %d", fields[i], int(seat), n-1)
 			}
 		}

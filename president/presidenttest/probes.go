@@ -14,39 +14,65 @@ func probes(s president.State, strict bool) []president.Action {
 		return nil // many engines deal all hands at once
 	}
 	list := make([]president.Action, 0, 32) // enough for most positions
-	top, _ := s.Top()
 	for seat := range n {
 		hand := s.Hand(seat)
 		list = append(list, president.Pass(seat))
 		switch {
 		case seat == s.Turn():
 			list = appendNearPlays(list, &s, seat)
+			list = appendMixedPlay(list, &s, seat)
+			list = appendUnheldPlay(list, &s, seat)
 			list = append(list, president.Return(seat, lowest(hand, 1)), president.Return(seat, lowest(hand, 2)))
 		case s.Phase() == president.Returning:
-			list = append(list, president.Play(seat, lowest(hand, 1)))
-			for size := 1; size <= 3; size++ {
-				list = append(list, president.Return(seat, lowest(hand, size)))
-			}
-			if other := lowest(cards.Deck&^hand, 1); s.Pending().Has(seat) {
-				list = append(list, president.Return(seat, other), president.Return(seat, other|lowest(hand, 1)))
-			}
-		default: // a set that would be legal on the seat's turn
-			set := lowest(hand, 1)
-			for card := range (hand & s.Beats()).All() {
-				if same := hand.OfRank(card.Rank()); same.Len() >= top.Len() {
-					set = lowest(same, max(top.Len(), 1))
-				}
-			}
-			list = append(list, president.Play(seat, set))
+			list = appendNearReturns(list, &s, seat)
+		default:
+			list = append(list, playOutOfTurn(&s, seat))
 		}
 	}
 	if strict {
-		list = append(list, president.Action{}, president.Pass(n), president.Pass(cards.Spectator), president.Play(s.Turn(), 0), president.Play(s.Turn(), 1))
+		list = append(list, president.Action{}, president.Pass(n), president.Pass(cards.Spectator))
+		list = append(list, president.Play(s.Turn(), 0), president.Play(s.Turn(), notACard))
 		list = append(list, nearDeals(&s)...)
 	}
 	return slices.DeleteFunc(list, func(a president.Action) bool {
-		return s.Check(a) == nil || !strict && a.Kind() != president.KindPass && a.Cards() == 0
+		lacksCards := a.Kind() != president.KindPass && a.Cards() == 0
+		return s.Check(a) == nil || (lacksCards && !strict)
 	})
+}
+
+// notACard is a bit of a Set that stands for no card.
+const notACard cards.Set = 1
+
+// appendNearReturns appends actions during the exchange: a play, returns of each size, and returns of another seat's card.
+func appendNearReturns(list []president.Action, s *president.State, seat cards.Seat) []president.Action {
+	hand := s.Hand(seat)
+	list = append(list, president.Play(seat, lowest(hand, 1)))
+	for size := 1; size <= 3; size++ {
+		list = append(list, president.Return(seat, lowest(hand, size)))
+	}
+	if s.Pending().Has(seat) {
+		unheld := lowest(cards.Deck&^hand, 1)
+		list = append(list, president.Return(seat, unheld), president.Return(seat, unheld|lowest(hand, 1)))
+	}
+	return list
+}
+
+// playOutOfTurn returns a play that would be legal on the seat's turn or, if there is none, its lowest card.
+func playOutOfTurn(s *president.State, seat cards.Seat) president.Action {
+	hand, size := s.Hand(seat), smallestPlay(s)
+	set := lowest(hand, 1)
+	for card := range (hand & s.Beats()).All() {
+		if same := hand.OfRank(card.Rank()); same.Len() >= size {
+			set = lowest(same, size)
+		}
+	}
+	return president.Play(seat, set)
+}
+
+// smallestPlay returns the size of the set to beat, or 1 for a lead.
+func smallestPlay(s *president.State) int {
+	top, _ := s.Top()
+	return max(top.Len(), 1)
 }
 
 // lowest returns the n lowest cards of a set, or all if it has fewer.
@@ -65,7 +91,6 @@ func appendNearPlays(list []president.Action, s *president.State, seat cards.Sea
 		size   int
 	}
 	hand, enders := s.Hand(seat), s.Rules().Enders
-	top, _ := s.Top()
 	highest := map[class]int{} // the index in list that a higher set replaces, or -1 after the lowest
 	for _, rank := range ranks {
 		for size := 1; size <= hand.OfRank(rank).Len(); size++ {
@@ -76,20 +101,34 @@ func appendNearPlays(list []president.Action, s *president.State, seat cards.Sea
 			case enders.Has(rank):
 				list = append(list, a)
 			case !seen:
-				list, highest[c] = append(list, a), -1
+				highest[c] = -1
+				list = append(list, a)
 			case i < 0:
-				list, highest[c] = append(list, a), len(list)
+				highest[c] = len(list)
+				list = append(list, a)
 			default:
 				list[i] = a
 			}
 		}
 	}
-	size, playable := max(top.Len(), 1), hand&s.Beats()
-	if playable != 0 { // mixed ranks, all of which would beat the last set
-		first := playable.OfRank(playable.Lowest().Rank())
-		list = append(list, president.Play(seat, lowest(first, max(size-1, 1))|lowest(playable&^first, 1)))
+	return list
+}
+
+// appendMixedPlay appends a set of two ranks, both of which would beat the last set.
+func appendMixedPlay(list []president.Action, s *president.State, seat cards.Seat) []president.Action {
+	playable := s.Hand(seat) & s.Beats()
+	if playable == 0 {
+		return list
 	}
-	for card := range (s.Beats() &^ hand).All() { // a set that lacks one card
+	first := playable.OfRank(playable.Lowest().Rank())
+	set := lowest(first, max(smallestPlay(s)-1, 1)) | lowest(playable&^first, 1)
+	return append(list, president.Play(seat, set))
+}
+
+// appendUnheldPlay appends a set of which the seat lacks one card.
+func appendUnheldPlay(list []president.Action, s *president.State, seat cards.Seat) []president.Action {
+	hand, size := s.Hand(seat), smallestPlay(s)
+	for card := range (s.Beats() &^ hand).All() {
 		if same := hand.OfRank(card.Rank()); same.Len() >= size-1 {
 			return append(list, president.Play(seat, lowest(same, size-1).With(card)))
 		}
@@ -105,10 +144,10 @@ func nearDeals(s *president.State) (list []president.Action) {
 		next = deals[0]
 	}
 	seat, hand := next.Seat(), next.Cards()
-	other := (seat + 1) % cards.Seat(rules.Players)
+	other := seatAfter(seat, rules.Players)
 	short := hand.Without(hand.Lowest())
 	list = append(list, next, president.Deal(other, lowest(hand, rules.HandSize(other))), president.Deal(seat, short),
-		president.Deal(seat, hand|1), president.Deal(seat, hand|lowest(cards.Deck&^hand, 1)))
+		president.Deal(seat, hand|notACard), president.Deal(seat, hand|lowest(cards.Deck&^hand, 1)))
 	for dealt := range seat {
 		list = append(list, president.Deal(seat, short|lowest(s.Hand(dealt), 1)))
 	}
@@ -127,12 +166,7 @@ func wrappedSeats(s president.State, deals bool) (list []president.Action) {
 	}
 	n := cards.Seat(s.Rules().Players)
 	for _, a := range slices.Compact(legal) {
-		for _, seat := range []cards.Seat{a.Seat() + n, a.Seat() - n} {
-			list = append(list, [...]president.Action{
-				president.KindDeal: president.Deal(seat, a.Cards()), president.KindPlay: president.Play(seat, a.Cards()),
-				president.KindPass: president.Pass(seat), president.KindReturn: president.Return(seat, a.Cards()),
-			}[a.Kind()])
-		}
+		list = append(list, withSeat(a, a.Seat()+n), withSeat(a, a.Seat()-n))
 	}
 	return list
 }
