@@ -44,7 +44,9 @@ func unmarshal[T any](v *T, data []byte, read func(value []byte) (T, error)) err
 	if s.Bad || s.At < len(data) {
 		at, code, msg := s.Fault()
 		if code == "" {
-			at, code, msg = s.At, string(CodeTrailing), "data after the end of the document"
+			at = s.At
+			code = string(CodeTrailing)
+			msg = "data after the end of the document"
 		}
 		return locate(&ParseError{Offset: at, Code: Code(code), Msg: msg}, 0, data)
 	}

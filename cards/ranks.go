@@ -12,13 +12,13 @@ import (
 // and difference are the operators |, & and &^.
 type Ranks uint16
 
-const allRanks Ranks = 1<<NumRanks - 1
+const allRanks Ranks = (1 << NumRanks) - 1
 
 // RanksOf returns the set of the given ranks. It ignores values that are not ranks.
 func RanksOf(list ...Rank) Ranks {
 	var s Ranks
 	for _, r := range list {
-		s |= 1 << (r - 1) & allRanks
+		s |= (1 << (r - 1)) & allRanks
 	}
 	return s
 }

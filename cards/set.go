@@ -14,7 +14,7 @@ import (
 type Set uint64
 
 // Deck is the set of all 52 cards (P2).
-const Deck Set = 1<<(lastCard+1) - 1<<firstCard
+const Deck Set = (1 << (lastCard + 1)) - (1 << firstCard)
 
 // SetOf returns the set of the given cards. It ignores values that are not cards.
 func SetOf(list ...Card) Set {
@@ -29,16 +29,16 @@ func SetOf(list ...Card) Set {
 func (s Set) Valid() bool { return s&^Deck == 0 }
 
 // Has reports whether the set contains the card.
-func (s Set) Has(c Card) bool { return s&Deck>>c&1 != 0 }
+func (s Set) Has(c Card) bool { return ((s&Deck)>>c)&1 != 0 }
 
 // Len counts the cards of the set.
 func (s Set) Len() int { return bits.OnesCount64(uint64(s & Deck)) }
 
 // With returns the set with the card added. It ignores values that are not cards.
-func (s Set) With(c Card) Set { return s | 1<<c&Deck }
+func (s Set) With(c Card) Set { return s | ((1 << c) & Deck) }
 
 // Without returns the set without the card.
-func (s Set) Without(c Card) Set { return s &^ (1 << c & Deck) }
+func (s Set) Without(c Card) Set { return s &^ ((1 << c) & Deck) }
 
 // Lowest returns the lowest card of the set, 0 if the set is empty.
 func (s Set) Lowest() Card {
@@ -95,7 +95,7 @@ func (s Set) Append(dst []byte, sep string) []byte {
 		if Rank(c>>2) == Ten {
 			dst = append(dst, '1')
 		}
-		dst = append(dst, rankLastByte[c>>2&15], suitText[c&3])
+		dst = append(dst, rankLastByte[(c>>2)&15], suitText[c&3])
 		s &= s - 1
 		if s == 0 {
 			return dst
@@ -201,7 +201,7 @@ func addAdjacent(set Set, text string, at int) (Set, int) {
 		if text[at] == '1' && text[suit] == '0' && suit+1 < len(text) {
 			r, suit = Ten, suit+1
 		}
-		card := Set(suitBit[text[suit]]) << (4 * r & 63) & Deck
+		card := (Set(suitBit[text[suit]]) << ((4 * r) & 63)) & Deck
 		if card&^set == 0 || suit+1 < len(text) && text[suit+1]-'!' >= utf8.RuneSelf-'!' {
 			break
 		}

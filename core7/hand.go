@@ -36,7 +36,7 @@ func (h Hand) Count(c Color) int {
 	if !c.Valid() {
 		return 0
 	}
-	return int(h.n >> (4*c - 4) & maxCount)
+	return int((h.n >> (4*c - 4)) & maxCount)
 }
 
 // Has reports whether the hand holds a card of the color.
@@ -44,8 +44,8 @@ func (h Hand) Has(c Color) bool { return h.Count(c) > 0 }
 
 // Len counts the cards.
 func (h Hand) Len() int {
-	pairs := h.n&0x0f0f + h.n>>4&0x0f0f
-	return int(pairs&0xff + pairs>>8)
+	pairs := (h.n & 0x0f0f) + ((h.n >> 4) & 0x0f0f)
+	return int((pairs & 0xff) + (pairs >> 8))
 }
 
 // colorMask returns a mask in which the lowest bit of each nonzero count is set.

@@ -168,7 +168,7 @@ func (h *Hand) UnmarshalJSON(data []byte) error {
 }
 
 // bothSeats is the set of the two players.
-const bothSeats cards.Seats = 1<<NumSeats - 1
+const bothSeats cards.Seats = (1 << NumSeats) - 1
 
 func readPlayer(o *wire.Object, name string) cards.Seat {
 	return cards.Seat(o.Int(name, 0, NumSeats-1))

@@ -156,7 +156,7 @@ func stateOf(r Rules, h holding, p pile) (s State, field int, err error) {
 	case reason != 0 && at == p.count():
 		return s, locksField, parseError(0, cards.CodeState, "impossible lock: "+reason.message())
 	case reason != 0:
-		before := board{pile: p & (1<<(at*roundBits) - 1)}.appendRounds(nil)
+		before := board{pile: p.before(at)}.appendRounds(nil)
 		if at > 0 {
 			at = len(before) + len(",")
 		}
@@ -195,14 +195,16 @@ func parsePile(text string) (pile, error) {
 	if text == "-" {
 		return p, nil
 	}
-	for n, rest, more := 0, text, true; more; n++ {
+	rest, more := text, true
+	for n := 0; more; n++ {
 		at := len(text) - len(rest)
 		var word string
 		word, rest, more = cut(rest, ',')
 		if n == HandSize {
 			return 0, parseError(at, cards.CodeRange, "a match has at most seven rounds")
 		}
-		first, second, discarded := colorAt(word, 0), colorAt(word, 1), colorAt(word, 3)
+		first, second := colorAt(word, 0), colorAt(word, 1)
+		discarded := colorAt(word, 3)
 		switch {
 		case first == 0:
 			return 0, letterError(word, at, 0)
@@ -216,7 +218,7 @@ func parsePile(text string) (pile, error) {
 		case len(word) > 4:
 			return 0, parseError(at+4, cards.CodeSyntax, "expected a comma between rounds")
 		}
-		p |= roundOf(first, second, discarded) << (n * roundBits)
+		p |= roundOf(first, second, discarded) << roundShift(n)
 	}
 	return p, nil
 }

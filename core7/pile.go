@@ -17,7 +17,14 @@ type Round struct {
 // colors: seat 0's card, seat 1's card and the discard. The winner is derived from the colors.
 type pile uint64
 
-const roundBits = 9
+const (
+	colorBits = 3
+	colorMask = (1 << colorBits) - 1
+	roundBits = 3 * colorBits
+)
+
+// roundShift returns the offset of round i, from 0. The mask spares a check for an oversized shift.
+func roundShift(i int) int { return (i * roundBits) & 63 }
 
 // count returns the number of rounds. A round has colors, so its bits are never all zero.
 func (p pile) count() int { return (bits.Len64(uint64(p)) + roundBits - 1) / roundBits }
@@ -30,9 +37,12 @@ func (p pile) round(i int) (played [NumSeats]Color, discarded Color) {
 
 // colors is like round, but its results stay in registers, which an array does not.
 func (p pile) colors(i int) (first, second, discarded Color) {
-	p >>= i * roundBits & 63
-	return Color(p & 7), Color(p >> 3 & 7), Color(p >> 6 & 7)
+	p >>= roundShift(i)
+	return Color(p & colorMask), Color((p >> colorBits) & colorMask), Color((p >> (2 * colorBits)) & colorMask)
 }
+
+// before returns the rounds before round i.
+func (p pile) before(i int) pile { return p & ((1 << roundShift(i)) - 1) }
 
 // graysPlayed returns the number of rounds in which a player played gray.
 func (p pile) graysPlayed(seat cards.Seat) (n int) {
@@ -46,15 +56,15 @@ func (p pile) graysPlayed(seat cards.Seat) (n int) {
 
 // roundOf returns a pile of one round.
 func roundOf(first, second, discarded Color) pile {
-	return pile(first) | pile(second)<<3 | pile(discarded)<<6
+	return pile(first) | (pile(second) << colorBits) | (pile(discarded) << (2 * colorBits))
 }
 
 // with returns the pile with one more round, in which nothing is discarded yet.
 func (p pile) with(first, second Color) pile {
-	return p | (pile(first)|pile(second)<<3)<<(p.count()*roundBits&63)
+	return p | (roundOf(first, second, 0) << roundShift(p.count()))
 }
 
 // withDiscard returns the pile with the discard of the last round.
 func (p pile) withDiscard(c Color) pile {
-	return p | pile(c)<<((p.count()-1)*roundBits+6&63)
+	return p | (roundOf(0, 0, c) << roundShift(p.count()-1))
 }

@@ -33,10 +33,13 @@ type board struct {
 // wins counts the Round Wins of both seats: 4 bits each.
 type wins uint8
 
-func (w wins) of(seat cards.Seat) int { return int(w >> (uint(seat) & 1 * 4) & 15) }
+// winsShift returns the offset of a player's count.
+func winsShift(seat cards.Seat) uint { return (uint(seat) & 1) * 4 }
+
+func (w wins) of(seat cards.Seat) int { return int((w >> winsShift(seat)) & 15) }
 
 // plus returns the counts with one more win for a seat.
-func (w wins) plus(seat cards.Seat) wins { return w + 1<<(uint(seat)&1*4) }
+func (w wins) plus(seat cards.Seat) wins { return w + (1 << winsShift(seat)) }
 
 // Phase identifies the kind of action that a match is waiting for. Only the zero State has the zero Phase.
 type Phase uint8

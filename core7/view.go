@@ -32,7 +32,9 @@ func (s State) View(seat cards.Seat) View { // C18
 		done:  s.done(),
 	}
 	if isPlayer(seat) {
-		v.seat, v.hand, v.lock = seat, s.holding.hand(seat), s.holding.lock(seat)
+		v.seat = seat
+		v.hand = s.holding.hand(seat)
+		v.lock = s.holding.lock(seat)
 	}
 	return v
 }

@@ -32,7 +32,9 @@ func (r *Record) UnmarshalBinary(data []byte) error {
 	var parsed Record
 	h, actions, err := binaryCodec().Parse(data, parsed.parseHeader)
 	if err == nil {
-		parsed.Tags, parsed.Actions, parsed.Comments = h.Tags, actions, h.Comments
+		parsed.Tags = h.Tags
+		parsed.Actions = actions
+		parsed.Comments = h.Comments
 		*r = parsed
 	}
 	return err

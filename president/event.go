@@ -100,7 +100,9 @@ type Observation struct {
 //
 // This is the only place where events are redacted: any field that it does not copy stays hidden.
 func (e Event) For(seat cards.Seat) (o Observation) {
-	o.Kind, o.Seat, o.To = e.kind, e.seat, e.to
+	o.Kind = e.kind
+	o.Seat = e.seat
+	o.To = e.to
 	own := seat >= 0 && seat == e.seat
 	switch e.kind {
 	case Dealt:

@@ -13,7 +13,7 @@ type house uint32
 // These constants are the mask of each house rule's field and, for houseSkip, houseExchangeOne and houseExchangeNone, a
 // value within a field. A zero field is the official rule. In an enumerated field, the largest value is invalid.
 const (
-	houseEnders       house = 1<<16 - 1 // Rules.Enders: bit r-1 is set if rank r ends a trick
+	houseEnders       house = (1 << 16) - 1 // Rules.Enders: bit r-1 is set if rank r ends a trick
 	houseOpener       house = 3 << 16
 	houseReenter      house = 1 << 18
 	houseEqual        house = 3 << 19 // a set of equal rank may follow
@@ -59,7 +59,7 @@ func (h house) has(mask house) bool { return h&mask != 0 }
 
 // value returns the number in the field with the given mask.
 func (h house) value(mask house) int {
-	return int(h & mask >> bits.TrailingZeros32(uint32(mask)))
+	return int((h & mask) >> bits.TrailingZeros32(uint32(mask)))
 }
 
 // packField shifts a value into the field with the given mask. A value that is too large becomes the invalid one.
@@ -78,7 +78,7 @@ func (b *board) mustOpenWithThree(phase Phase, played cards.Set) bool { // H1
 
 // endsTrick reports whether a set ends the trick at once.
 func (b *board) endsTrick(set cards.Set) bool { // H4
-	return b.house != 0 && b.house>>(set.Lowest().Rank()-1)&1 != 0
+	return b.house != 0 && (b.house>>(set.Lowest().Rank()-1))&1 != 0
 }
 
 // causesSkip reports whether the last set skips a seat. previousTop is the set before it, or 0 if it led the trick.

@@ -285,7 +285,7 @@ func readIllegalError(o *wire.Object) (IllegalError, error) {
 	if o.String("type") != "refused" {
 		o.Fail("type", cards.CodeUnknown, "expected the type refused")
 	}
-	e := IllegalError{Pending: o.Seats("pending", cards.Seats(1<<MaxPlayers-1).With(cards.Chance))}
+	e := IllegalError{Pending: o.Seats("pending", cards.Seats((1<<MaxPlayers)-1).With(cards.Chance))}
 	if o.Has("action") {
 		e.Action = wire.Member(o, "action", readAction)
 	}

@@ -90,7 +90,7 @@ func readView(o *wire.Object) (View, error) {
 		return v, o.Err()
 	}
 	r := wire.Member(o, "rules", readRules)
-	players := cards.Seats(1)<<r.Players - 1
+	players := (cards.Seats(1) << r.Players) - 1
 	v := View{board: boardOf(r)}
 	v.round, v.reversed = uint16(o.Int("round", 0, MaxRounds)), o.Bool("reversed")
 	v.places, v.previous = readPlaces(o, "places", r.Players), readPlaces(o, "previous", r.Players)

@@ -381,7 +381,9 @@ func cutOption(text string) (word, rest string, more bool) {
 		if _, err := cards.ParseRanks(next); err != nil {
 			break
 		}
-		word, rest, more = text[:len(word)+1+len(next)], after, found
+		word = text[:len(word)+1+len(next)]
+		rest = after
+		more = found
 	}
 	return word, rest, more
 }

@@ -17,7 +17,7 @@ func (p Places) Of(seat cards.Seat) int {
 	if seat < 0 || seat >= MaxPlayers {
 		return 0
 	}
-	return int(p.n >> (4 * seat) & 15)
+	return int((p.n >> (4 * seat)) & 15)
 }
 
 // At returns the seat that took a place, or cards.Nobody if none has yet.
@@ -53,7 +53,7 @@ func (p Places) prefixLen() int {
 // worst returns the worst place taken, or 0 if there is none.
 func (p Places) worst() int {
 	last := 0
-	for rest := p.n & (1<<(4*MaxPlayers) - 1); rest != 0; rest >>= 4 {
+	for rest := p.n & ((1 << (4 * MaxPlayers)) - 1); rest != 0; rest >>= 4 {
 		last = max(last, int(rest&15))
 	}
 	return last

@@ -127,7 +127,9 @@ func (r Record) Validate() error {
 
 // Clone returns a copy that shares no memory with the record.
 func (r Record) Clone() Record {
-	r.Tags, r.Actions, r.Comments = r.Tags.Clone(), slices.Clone(r.Actions), slices.Clone(r.Comments)
+	r.Tags = r.Tags.Clone()
+	r.Actions = slices.Clone(r.Actions)
+	r.Comments = slices.Clone(r.Comments)
 	return r
 }
 

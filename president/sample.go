@@ -32,7 +32,7 @@ func (v View) Sample(pick func(n int) int) State {
 		storeCards(&s.exchange.gifts, p, v.gift)
 		storeCards(&s.exchange.returns, p, v.returned)
 		if p.taker == v.seat && p.giver != cards.Nobody { // P22: the giver kept only lower cards; this hand is the most constrained
-			below := unseen & (1<<v.gift.Lowest() - 1)
+			below := unseen & bitsBelow(int(v.gift.Lowest()))
 			unseen &^= s.moveRandom(below, p.giver, need[p.giver], pick)
 			need[p.giver] = 0
 		}
@@ -97,7 +97,7 @@ func (s *State) sampleExchange(p pair, pick func(n int) int) {
 	giverCards, takerCards := s.table.dealtTo(p.giver), s.table.dealtTo(p.taker)
 	gifts := func(returned cards.Set) cards.Set { // the cards that the gift may contain
 		kept := giverCards &^ returned
-		return (takerCards | returned) &^ (1<<(kept.Highest()+1) - 1) // P22
+		return (takerCards | returned) &^ bitsBelow(int(kept.Highest())+1) // P22
 	}
 	ways := 0
 	for returned := range combinations(giverCards, p.size) {

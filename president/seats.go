@@ -13,7 +13,7 @@ type seatBits uint8
 func bit(seat cards.Seat) seatBits { return 1 << (uint8(seat) & 7) }
 
 // allSeats returns the seats of a match with the given number of players.
-func allSeats(players uint8) seatBits { return 1<<players - 1 }
+func allSeats(players uint8) seatBits { return (1 << players) - 1 }
 
 func (b seatBits) has(seat cards.Seat) bool         { return b&bit(seat) != 0 }
 func (b seatBits) with(seat cards.Seat) seatBits    { return b | bit(seat) }
@@ -29,7 +29,7 @@ func (b seatBits) only() cards.Seat { return cards.Seat(bits.TrailingZeros8(uint
 // next returns the first seat in b after seat, wrapping around; b must not be empty. Duplicating the bits turns the
 // wraparound into a plain shift.
 func (b seatBits) next(seat cards.Seat) cards.Seat {
-	after := uint8(seat)&7 + 1
+	after := (uint8(seat) & 7) + 1
 	twice := uint16(b)<<8 | uint16(b)
 	return cards.Seat((after + uint8(bits.TrailingZeros16(twice>>after))) & 7)
 }

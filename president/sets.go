@@ -30,16 +30,19 @@ func laneStart(set cards.Set) int { return bits.TrailingZeros64(uint64(set)) &^ 
 // laneOf returns the lane of the rank of the lowest card of a set.
 func laneOf(set cards.Set) cards.Set { return 0xf << laneStart(set) }
 
+// bitsBelow returns all bits of a Set below an index, which can be a card.
+func bitsBelow(index int) cards.Set { return (1 << index) - 1 }
+
 // ranksAbove returns all cards that rank higher, in the normal order, than a set of one rank.
-func ranksAbove(set cards.Set) cards.Set { return cards.Deck &^ (1<<(laneStart(set)+4) - 1) }
+func ranksAbove(set cards.Set) cards.Set { return cards.Deck &^ bitsBelow(laneStart(set)+4) }
 
 // ranksBelow returns all cards that rank lower, in the normal order, than a set of one rank.
-func ranksBelow(set cards.Set) cards.Set { return cards.Deck & (1<<laneStart(set) - 1) }
+func ranksBelow(set cards.Set) cards.Set { return cards.Deck & bitsBelow(laneStart(set)) }
 
 // lowestOfEach returns the lowest card of each rank of a set, by computing x & -x in all lanes at once.
 // The negation is ^x + 1, with the top bit of each lane added separately so that no carry crosses into the next lane.
 func lowestOfEach(set cards.Set) cards.Set {
-	negated := (^set&^laneTops + laneOnes) ^ ^set&laneTops
+	negated := ((^set &^ laneTops) + laneOnes) ^ (^set & laneTops)
 	return set & negated
 }
 
@@ -83,7 +86,7 @@ func appendFollows(dst []Action, seat cards.Seat, hand cards.Set, k int) []Actio
 // usesLowestSuits reports whether a set uses the lowest suits in hand for each of its ranks.
 func usesLowestSuits(hand, set cards.Set) bool {
 	for unused := hand &^ set; set != 0; set &= set - 1 {
-		if lane := laneOf(set); unused&lane&(set&-set-1) != 0 {
+		if lane := laneOf(set); unused&lane&((set&-set)-1) != 0 {
 			return false
 		}
 	}
@@ -100,7 +103,7 @@ var (
 // appendSets appends every set of k cards of one rank.
 func appendSets(dst []Action, seat cards.Seat, hand cards.Set, k int) []Action {
 	for r := cards.Three; r <= cards.Two; r++ {
-		have := hand >> (4 * r) & 0xf
+		have := (hand >> (4 * r)) & 0xf
 		if sizeOf(have) < k {
 			continue
 		}

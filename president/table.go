@@ -14,8 +14,8 @@ type table struct {
 func (t *table) dealtTo(seat cards.Seat) cards.Set {
 	n := uint64(seat + 1)
 	differs := t.planes[0] ^ cards.Set(-(n & 1))
-	differs |= t.planes[1] ^ cards.Set(-(n >> 1 & 1))
-	differs |= t.planes[2] ^ cards.Set(-(n >> 2 & 1))
+	differs |= t.planes[1] ^ cards.Set(-((n >> 1) & 1))
+	differs |= t.planes[2] ^ cards.Set(-((n >> 2) & 1))
 	return cards.Deck &^ differs
 }
 
@@ -32,7 +32,7 @@ func (t *table) shown(seat cards.Seat) cards.Set { return t.dealtTo(seat) & t.pl
 func (t *table) move(set cards.Set, to cards.Seat) {
 	for i := range t.planes {
 		t.planes[i] &^= set
-		if (to+1)>>i&1 != 0 {
+		if ((to+1)>>i)&1 != 0 {
 			t.planes[i] |= set
 		}
 	}

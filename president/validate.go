@@ -131,13 +131,16 @@ func (s *State) handSizeChange(seat cards.Seat) int {
 	return -p.size
 }
 
+// placeBits returns the bit set of n consecutive places, in which bit 1 is first place.
+func placeBits(first, n int) uint { return ((1 << n) - 1) << first }
+
 // isPermutation reports whether p assigns each place from 1 to players to exactly one seat, and no place to an unused seat.
 func (p Places) isPermutation(players int) bool {
 	var seen uint
 	for seat := range cards.Seat(players) {
 		seen |= 1 << p.Of(seat)
 	}
-	return p.n>>(4*players) == 0 && seen == 1<<(players+1)-2
+	return p.n>>(4*players) == 0 && seen == placeBits(1, players)
 }
 
 // checkPlaces checks the places of this round and the previous one.
@@ -214,8 +217,13 @@ func checkPlacesInPlay(s *State) (Clause, string) {
 // (H5), some may instead be consecutive from last place.
 func (s *State) placesInOrder(taken uint, n int) bool { // P17, H5
 	numBest := bits.TrailingZeros(^(taken >> 1))
-	worstMask := uint(1)<<(n-numBest) - 1
-	return taken>>1 == 1<<numBest-1|worstMask<<(int(s.players)-(n-numBest)) && (numBest == n || s.house.has(housePenalty))
+	numWorst := n - numBest
+	bestPlaces := placeBits(1, numBest)
+	worstPlaces := placeBits(int(s.players)-numWorst+1, numWorst)
+	if taken != (bestPlaces | worstPlaces) {
+		return false
+	}
+	return numWorst == 0 || s.house.has(housePenalty)
 }
 
 func checkPoints(s *State) (Clause, string) {

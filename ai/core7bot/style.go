@@ -93,7 +93,8 @@ const (
 // unless that gives up a sure win. Otherwise one colored card is kept for the last round, where it beats gray (C14), and
 // the leading player keeps a gray to tie the round before, so that the opponent runs out of cards (C11).
 func (p style) playable(v core7.View, held [2]int) [2]int {
-	own, other, decided := v.Seat(), 1-v.Seat(), v.Wins(0)+v.Wins(1) > 0
+	own, other := v.Seat(), 1-v.Seat()
+	decided := v.Wins(0)+v.Wins(1) > 0
 	switch {
 	case held[gray] == 0 || held[colored] == 0:
 		return held

@@ -50,7 +50,9 @@ func Clauses(t T, folder, prefix string, last int, bare ...string) {
 			t.Fatalf("clause index row %q must have four columns", cells)
 			return
 		}
-		clause, function, test := cells[0], cells[2], cells[3]
+		clause := cells[0]
+		function := cells[2]
+		test := cells[3]
 		if clause == fmt.Sprint(prefix, next) {
 			next++
 		}

@@ -107,7 +107,10 @@ func (c *Conformance[S, V, A, E, O]) Cases(
 ) (documents map[string]string, report string) {
 	t.Helper()
 	documents = map[string]string{}
-	names, count, refused, codes := map[string]bool{}, map[string]int{}, map[string]int{}, map[string]bool{}
+	names := map[string]bool{}
+	count := map[string]int{}
+	refused := map[string]int{}
+	codes := map[string]bool{}
 	for _, file := range files {
 		var list []json.RawMessage
 		for _, from := range file.Cases {

@@ -221,7 +221,7 @@ func (r Readers) Linear(t T, name string, inputs ...string) {
 			return after.TotalAlloc - before.TotalAlloc
 		}
 		const n = 1 << 18
-		if once, twice := allocated(n), allocated(2*n); twice > 3*once+1<<16 || once > 1000*n {
+		if once, twice := allocated(n), allocated(2*n); twice > 3*once+(1<<16) || once > 1000*n {
 			t.Fatalf("%s %s takes %d bytes of memory for %d, and %d for twice as many", name, marked, once, n, twice)
 		}
 	}

@@ -64,7 +64,9 @@ func (r Readers) Strict(t T, name, good string) {
 			r.rejectedOrSame(t, name, before+".0"+after, cards.CodeRange, good)
 		}
 		if v.name >= 0 {
-			before, field, rest := good[:v.name], good[v.name:], good[v.start:]
+			before := good[:v.name]
+			field := good[v.name:]
+			rest := good[v.start:]
 			r.Refused(t, name, before+`^"?":0,`+field, cards.CodeMember)
 			r.Refused(t, name, before+"^"+strings.ToUpper(good[v.name:v.start])+rest, cards.CodeMember)
 			if other := `"?` + field[1:]; r.Try(t, name, v.removedFrom(good)) {

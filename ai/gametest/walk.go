@@ -123,7 +123,10 @@ var errGoexit = errors.New("visit called runtime.Goexit, as t.Fatal does; return
 
 // run walks one subtree and stores the result in it. canceled holds its flag, followed by those of the later subtrees.
 func (w *walker[S, A]) run(tree *subtree[S, A], canceled []atomic.Bool) {
-	w.path, w.nodes, w.children, w.canceled = append(w.path[:0], tree.path...), 0, nil, canceled[0].Load
+	w.path = append(w.path[:0], tree.path...)
+	w.nodes = 0
+	w.children = nil
+	w.canceled = canceled[0].Load
 	err := errGoexit
 	defer func() {
 		if p := recover(); p != nil {

@@ -14,7 +14,7 @@ var common = [16]string{
 	"resigned", "timeout", "abandoned", "early", "Seed",
 }
 
-const maxNumber = 1<<31 - 1
+const maxNumber = (1 << 31) - 1
 
 // stream reads or writes fields through the same calls, so that the layout is stated once. Writing never modifies a
 // field, and reading stops at the first error.

@@ -98,9 +98,9 @@ func (s *stream) header(h *Header, illegal *[]string) {
 		}
 	}
 	s.string(&h.Rules)
-	present = s.number(present, 1<<len(sections)-1)
+	present = s.number(present, (1<<len(sections))-1)
 	for i, section := range sections {
-		if present>>i&1 != 0 {
+		if (present>>i)&1 != 0 {
 			section.fields()
 		}
 	}

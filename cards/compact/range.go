@@ -21,7 +21,7 @@ func (e *encoder) choose(from, to, total int) {
 	e.add(unit * uint64(from))
 	for e.width = unit * uint64(to-from); e.width < minWidth; e.width <<= 8 {
 		e.out = append(e.out, byte(e.low>>24))
-		e.low = e.low << 8 % fullWidth
+		e.low = (e.low << 8) % fullWidth
 	}
 }
 

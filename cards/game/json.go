@@ -99,7 +99,7 @@ func (u *Update[V, O]) UnmarshalJSON(data []byte) error {
 
 func readUpdate[V, O any](o *wire.Object) (Update[V, O], error) {
 	o.Version(1)
-	u := Update[V, O]{From: o.String("from"), Cursor: o.String("cursor"), Made: o.Int("made", 0, 1<<31-1)}
+	u := Update[V, O]{From: o.String("from"), Cursor: o.String("cursor"), Made: o.Int("made", 0, (1<<31)-1)}
 	u.Termination = o.Termination()
 	if err := (cards.Tags{Termination: u.Termination}).Validate(int(cards.MaxSeat) + 1); err != nil && o.Err() == nil {
 		o.Join(notation.ShiftOffset(err, o.Value("termination").Offset()))

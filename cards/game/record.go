@@ -126,7 +126,9 @@ func (m *match[S, V, A, E, O]) terminated() bool { return m.termination.Cause !=
 func (h *Host[S, V, A, E, O]) SetComment(action int, text string) error {
 	m, comment := h.match(), cards.Comment{Action: action, Text: text}
 	i, found := slices.BinarySearchFunc(m.comments, action, func(c cards.Comment, action int) int { return cmp.Compare(c.Action, action) })
-	end, size, replacement := i, m.commentSize+len(text), cards.Comments{comment}
+	end := i
+	size := m.commentSize + len(text)
+	replacement := cards.Comments{comment}
 	if found {
 		end, size = i+1, size-len(m.comments[i].Text)
 	}

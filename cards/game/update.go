@@ -155,7 +155,7 @@ func (h *Host[S, V, A, E, O]) cursor(seat cards.Seat, view V, serial uint64) cur
 func (c cursor) String() string {
 	var hash [hashDigits]byte
 	for i := range hash {
-		hash[i] = hashAlphabet[c.hash>>(6*i)&63]
+		hash[i] = hashAlphabet[(c.hash>>(6*i))&63]
 	}
 	return strconv.FormatUint(c.serial, cursorBase) + "~" + strconv.FormatInt(int64(c.observed), cursorBase) + "." + string(hash[:]) + c.status
 }

@@ -32,7 +32,9 @@ func CutFields(text, version string, n int) (fields []string, offsets []int, err
 		case at == 0 && field != version:
 			return nil, nil, fault(0, cards.CodeVersion, version+" is expected first")
 		}
-		fields, offsets, rest = append(fields, field), append(offsets, at), after
+		fields = append(fields, field)
+		offsets = append(offsets, at)
+		rest = after
 	}
 	return fields, offsets, nil
 }

@@ -53,7 +53,9 @@ func readHead(
 	parseRules func(string) (seats int, revision string, err error), parseStart func(string) error,
 ) (tags cards.Tags, rest string, err error) {
 	h, err := cutHead(text)
-	named, revision, rules := h.take(tagGame, anyValue), h.take(tagRevision, anyValue), h.take(tagRules, anyValue)
+	named := h.take(tagGame, anyValue)
+	revision := h.take(tagRevision, anyValue)
+	rules := h.take(tagRules, anyValue)
 	switch { // report an unknown version first, because its tag syntax may differ
 	case named != nil && !strings.EqualFold(named.Value, game):
 		err = fault(named.at, cards.CodeVersion, versionMismatch(named.Value, game))

@@ -25,7 +25,8 @@ func ShiftOffset(err error, n int) error {
 		return err
 	}
 	moved := *p
-	moved.Offset, moved.Line, moved.Column = p.Offset+n, 0, 0
+	moved.Offset = p.Offset + n
+	moved.Line, moved.Column = 0, 0
 	return &moved
 }
 

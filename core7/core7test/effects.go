@@ -57,7 +57,8 @@ func effectsOf(before core7.State, a core7.Action, after core7.State) effects {
 	if after.NumRounds() == before.NumRounds() && a.Kind() != core7.KindDiscard {
 		return 0
 	}
-	first, latest, round := cards.Nobody, cards.Nobody, core7.Round{Winner: cards.Nobody}
+	first, latest := cards.Nobody, cards.Nobody
+	round := core7.Round{Winner: cards.Nobody}
 	for next := range after.Rounds() {
 		if round.Winner != cards.Nobody {
 			latest = round.Winner

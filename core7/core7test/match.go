@@ -135,7 +135,9 @@ type position struct {
 func positionOf(s core7.State) position {
 	p := position{last: cards.Nobody, phase: s.Phase()}
 	for seat := range cards.Seat(core7.NumSeats) {
-		p.hands[seat], p.locks[seat], p.wins[seat] = s.Hand(seat), s.Lock(seat), s.Wins(seat)
+		p.hands[seat] = s.Hand(seat)
+		p.locks[seat] = s.Lock(seat)
+		p.wins[seat] = s.Wins(seat)
 	}
 	for round := range s.Rounds() {
 		if round.Winner != cards.Nobody {

@@ -66,9 +66,15 @@ func (m *Model) Clone() *Model {
 		return nil
 	}
 	c := *m
-	c.ended, c.hands, c.shown = cloneLists(m.ended), cloneLists(m.hands), cloneLists(m.shown)
-	c.toDeal, c.owing, c.out = slices.Clone(m.toDeal), slices.Clone(m.owing), slices.Clone(m.out)
-	c.extraPoints, c.penalized, c.skip = slices.Clone(m.extraPoints), slices.Clone(m.penalized), slices.Clone(m.skip)
+	c.ended = cloneLists(m.ended)
+	c.hands = cloneLists(m.hands)
+	c.shown = cloneLists(m.shown)
+	c.toDeal = slices.Clone(m.toDeal)
+	c.owing = slices.Clone(m.owing)
+	c.out = slices.Clone(m.out)
+	c.extraPoints = slices.Clone(m.extraPoints)
+	c.penalized = slices.Clone(m.penalized)
+	c.skip = slices.Clone(m.skip)
 	c.swaps, c.log = slices.Clone(m.swaps), slices.Clone(m.log)
 	for i := range c.swaps {
 		c.swaps[i].gift, c.swaps[i].returned = slices.Clone(c.swaps[i].gift), slices.Clone(c.swaps[i].returned)
@@ -466,7 +472,9 @@ func (m *Model) play(seat cards.Seat, set []cards.Card) {
 		m.shown[seat] = append(m.shown[seat], card)
 	}
 	slices.Sort(m.shown[seat])
-	previous, order, rank := m.top().set, m.order(), set[0].Rank()
+	previous := m.top().set
+	order := m.order()
+	rank := set[0].Rank()
 	m.skip = nil // H3: the previous set's skip ends
 	m.log = append(m.log, modelMove{seat, set})
 	if len(m.hands[seat]) == 0 {
@@ -546,9 +554,12 @@ func (m *Model) endRound() {
 		}
 	}
 	slices.Reverse(m.penalized)
-	m.out, m.penalized, m.skip = append(m.out, m.penalized...), nil, nil
+	m.out = append(m.out, m.penalized...)
+	m.penalized = nil
+	m.skip = nil
 	m.ended = append(m.ended, slices.Clone(m.out))
-	m.log, m.trick, m.turn = nil, 0, cards.Nobody // P15, P18
+	m.log, m.trick = nil, 0 // P15
+	m.turn = cards.Nobody   // P18
 	if !m.Over() {
 		m.toDeal = m.seats() // P21: the next round
 	}
@@ -584,7 +595,9 @@ func (m *Model) Notation() string {
 	if m == nil {
 		return ""
 	}
-	top, turn, order := "-", "-", "n"
+	top := "-"
+	turn := "-"
+	order := "n"
 	if t := m.top(); t.seat != cards.Nobody {
 		top = fmt.Sprintf("%v=%s", t.seat, concat(t.set))
 	}

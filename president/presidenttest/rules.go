@@ -39,5 +39,5 @@ func Rules(pick func(n int) int) president.Rules {
 // enders lists common choices of trick-ending ranks, and some unusual ones.
 var enders = [...]cards.Ranks{
 	cards.RanksOf(cards.Three), cards.RanksOf(cards.Two), cards.RanksOf(cards.Eight), cards.RanksOf(cards.Eight, cards.Two),
-	cards.RanksOf(cards.Five, cards.Ten, cards.King), 1<<cards.NumRanks - 1,
+	cards.RanksOf(cards.Five, cards.Ten, cards.King), (1 << cards.NumRanks) - 1,
 }

@@ -34,7 +34,10 @@ const (
 func (d *decision) prepare(t *table, moves []sim.Move) {
 	var encoder sim.Encoder
 	encoder.Init(&t.Round)
-	d.seat, d.par, d.n, d.output = t.Turn, t.par(), 0, outputRows(encoder.Kind)
+	d.seat = t.Turn
+	d.par = t.par()
+	d.n = 0
+	d.output = outputRows(encoder.Kind)
 	d.position.terms = d.position.terms[:0]
 	d.position.add(encoder.Features(), 1)
 	t.addHands(&d.position, false, 1)

@@ -57,7 +57,9 @@ func newTable(random *rand.Rand) (t table) {
 		for seat := range t.Players {
 			t.styles[seat] = oneOf(random, learner, learner, learner, biased, biased, biased, saver, saver, baseline, easy)
 			b := &t.biases[seat]
-			b.pass, b.size, b.rank = random.IntN(241)-120, random.IntN(101)-40, random.IntN(31)-15
+			b.pass = random.IntN(241) - 120
+			b.size = random.IntN(101) - 40
+			b.rank = random.IntN(31) - 15
 		}
 		t.styles[random.IntN(rules.Players)] = learner
 	}

@@ -131,7 +131,9 @@ func (w *worker) decide(d *decision) {
 // learn accumulates the gradients for a decision whose return is target, and returns the target of the seat's previous
 // decision. The actor ascends Σ π (Q − temperature·log π) over all options. The conversions forbid fused multiply-add.
 func (w *worker) learn(d *decision, target, temperature float32) float32 {
-	t, s, residual := w.trainer, &w.scratch, target-d.value[d.chosen]
+	t := w.trainer
+	s := &w.scratch
+	residual := target - d.value[d.chosen]
 	t.critic.backward(w.index, d, residual, s)
 	var expected, meanLogit float32
 	for i, p := range d.actor.chance[:d.n] {

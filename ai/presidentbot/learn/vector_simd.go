@@ -81,7 +81,8 @@ func dotAVX(a, b *vector) float32 {
 func adamAVX(weights, mean, square, a, b *vector, rate, keep float32) {
 	all := archsimd.BroadcastFloat32x8
 	for i := range 8 {
-		g, m, s := a.load(i).Add(b.load(i)).Add(all(tiny)), mean.load(i), square.load(i)
+		g := a.load(i).Add(b.load(i)).Add(all(tiny))
+		m, s := mean.load(i), square.load(i)
 		m, s = m.Add(all(meanRate).Mul(g.Sub(m))), s.Add(all(squareRate).Mul(g.Mul(g).Sub(s)))
 		weights.store(i, all(keep).Mul(weights.load(i)).Add(all(rate).Mul(m).Div(s.Sqrt().Add(all(epsilon)))))
 		mean.store(i, m)

@@ -158,7 +158,10 @@ func (s *Scanner) Next() (due bool) { return s.scan(false, false) }
 // the value is complete. Most of the time spent on decoding is in this loop, so it keeps its state in local variables
 // and avoids calls, which WebAssembly builds do not inline.
 func (s *Scanner) scan(due, whole bool) bool {
-	data, at, bad, depth := s.Data, s.At, s.Bad, s.depth
+	data := s.Data
+	at := s.At
+	bad := s.Bad
+	depth := s.depth
 	closing := s.closing()
 	for !bad {
 		if at >= len(data) {
@@ -201,7 +204,9 @@ func (s *Scanner) scan(due, whole bool) bool {
 		default:
 			s.At = at
 			s.literal(c)
-			at, bad, due = s.At, s.Bad, false
+			at = s.At
+			bad = s.Bad
+			due = false
 		}
 		if due && closing == '}' && !bad {
 			at, bad = s.name(at)

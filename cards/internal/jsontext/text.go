@@ -33,7 +33,7 @@ func AppendText(dst []byte, text string) []byte {
 		if short := strings.IndexRune("\"\\\b\f\n\r\t", r); short >= 0 {
 			dst = append(dst, '\\', `"\bfnrt`[short])
 		} else {
-			dst = append(dst, '\\', 'u', hex[r>>12], hex[r>>8&15], hex[r>>4&15], hex[r&15])
+			dst = append(dst, '\\', 'u', hex[r>>12], hex[(r>>8)&15], hex[(r>>4)&15], hex[r&15])
 		}
 		done = i + size
 	}

@@ -4,7 +4,8 @@ package split
 
 // endOfJSON returns the end of the object at offset 0. A truncated object ends where another record begins.
 func (s *scanner) endOfJSON() int {
-	depth, quoted, escaped := 1, false, false
+	depth := 1
+	quoted, escaped := false, false
 	last := int('{')   // the last byte outside strings and whitespace
 	lineStart := false // only whitespace since a line break
 	for at := 1; ; at++ {
@@ -19,13 +20,16 @@ func (s *scanner) endOfJSON() int {
 			c == '[' && lineStart && s.beginsTag(at):
 			return at
 		case c == '\n', c == '\r':
-			quoted, escaped, lineStart = false, false, true
+			quoted, escaped = false, false
+			lineStart = true
 		case escaped:
 			escaped = false
 		case quoted:
 			quoted, escaped = c != '"', c == '\\'
 		case c > ' ':
-			last, quoted, lineStart = c, c == '"', false
+			last = c
+			quoted = c == '"'
+			lineStart = false
 			switch c {
 			case '{':
 				depth++

@@ -78,7 +78,8 @@ func (r *Round) advanceTurn(seat uint8) {
 
 // beginTrick starts a trick, in which the leader may play any set.
 func (r *Round) beginTrick(leader uint8) { // P7, P9, P10
-	r.Top, r.Owner, r.Passed, r.Skipped = Move{}, 0, 0, 0
+	r.Top, r.Owner = Move{}, 0
+	r.Passed, r.Skipped = 0, 0
 	r.Turn = leader
 }
 

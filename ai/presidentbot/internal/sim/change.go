@@ -36,7 +36,9 @@ type outlook struct {
 // Change sets c to the effect of m. If [Encoder.Flips] reports true for m, flip both the encoder and m first. A pass
 // with no set to beat evaluates the hand alone.
 func (enc *Encoder) Change(m Move, c *Change) {
-	c.removed, c.n, c.Override = 0, 0, 0
+	c.removed = 0
+	c.n = 0
+	c.Override = 0
 	after := outlook{hand: enc.hand - m.cards(), groups: enc.groups}
 	switch {
 	case m.IsPass():

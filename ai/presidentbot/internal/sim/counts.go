@@ -35,12 +35,12 @@ const (
 // CountsOf counts the cards of a set, in normal order.
 func CountsOf(set cards.Set) Counts {
 	x := uint64(set & cards.Deck)
-	x -= x >> 1 & 0x5555_5555_5555_5555
-	return Counts(x&0x3333_3333_3333_3333 + x>>2&0x3333_3333_3333_3333)
+	x -= (x >> 1) & 0x5555_5555_5555_5555
+	return Counts((x & 0x3333_3333_3333_3333) + ((x >> 2) & 0x3333_3333_3333_3333))
 }
 
 // laneOf returns the position of a rank's lane. The mask spares a check for an oversized shift.
-func laneOf(rank uint8) uint8 { return 4 * rank & 63 }
+func laneOf(rank uint8) uint8 { return (4 * rank) & 63 }
 
 // cardsOf returns n cards of a rank.
 func cardsOf(rank, n uint8) Counts { return Counts(n) << laneOf(rank) }
@@ -54,14 +54,14 @@ func (c Counts) Of(rank uint8) uint8 { return uint8(c>>laneOf(rank)) & laneMask 
 // Flip reverses the rank order.
 func (c Counts) Flip() Counts {
 	x := bits.ReverseBytes64(uint64(c))
-	return Counts((x&0x0f0f_0f0f_0f0f_0f0f<<4 | x>>4&0x0f0f_0f0f_0f0f_0f0f) >> 4)
+	return Counts(((x&0x0f0f_0f0f_0f0f_0f0f)<<4 | (x>>4)&0x0f0f_0f0f_0f0f_0f0f) >> 4)
 }
 
 // Len returns the total number of cards.
 func (c Counts) Len() int {
 	x := uint64(c)
-	x = x&0x0f0f_0f0f_0f0f_0f0f + x>>4&0x0f0f_0f0f_0f0f_0f0f
-	return int(x * 0x0101_0101_0101_0101 >> 56)
+	x = (x & 0x0f0f_0f0f_0f0f_0f0f) + ((x >> 4) & 0x0f0f_0f0f_0f0f_0f0f)
+	return int((x * 0x0101_0101_0101_0101) >> 56)
 }
 
 // Groups yields each rank that has cards and their number, from the lowest rank to the highest.
@@ -101,7 +101,7 @@ func (c Counts) atLeast(n uint8) Counts {
 	case 3:
 		return (c&(c>>1) | c>>2) & oneOfEach
 	}
-	return c >> 2 & oneOfEach
+	return (c >> 2) & oneOfEach
 }
 
 // exactly returns the ranks that have n cards, for n from 1 to 4.

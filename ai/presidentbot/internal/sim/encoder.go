@@ -68,7 +68,9 @@ func (enc *Encoder) Init(r *Round) { enc.init(r, Strong.full) }
 // init is like Init, but leaves out the features that the Baseline lacks unless full is true.
 func (enc *Encoder) init(r *Round, full bool) {
 	*enc = Encoder{}
-	enc.full, enc.revolution, enc.house = full, r.Revolution, r.House
+	enc.full = full
+	enc.revolution = r.Revolution
+	enc.house = r.House
 	enc.hand, enc.unseen = r.Hand[r.Turn], r.Left-r.Hand[r.Turn]
 	enc.top, enc.ownerSize = r.Top, r.Size[r.Owner]
 	enc.followers = r.Opponents().Except(r.Passed)
@@ -157,7 +159,9 @@ func (enc *Encoder) addCards() {
 		features = append(features, groupBeatersFeature(n, beaters), groupRankFeature(rank, n))
 		groups = groups.with(beaters)
 	}
-	enc.n, enc.groups, enc.handSize = len(features), groups, enc.hand.Len()
+	enc.n = len(features)
+	enc.groups = groups
+	enc.handSize = enc.hand.Len()
 	if enc.full {
 		enc.addFullUnseen()
 	}
@@ -197,7 +201,10 @@ func (enc *Encoder) Flips(m Move) bool {
 // Flipped returns a copy of enc with the rank order reversed.
 func (enc *Encoder) Flipped() Encoder {
 	other := *enc
-	other.hand, other.unseen, other.enders, other.top = enc.hand.Flip(), enc.unseen.Flip(), enc.enders.Flip(), enc.top.Flip()
+	other.hand = enc.hand.Flip()
+	other.unseen = enc.unseen.Flip()
+	other.enders = enc.enders.Flip()
+	other.top = enc.top.Flip()
 	other.addCards()
 	return other
 }

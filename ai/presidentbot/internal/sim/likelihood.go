@@ -146,5 +146,5 @@ func (h *History) store(p partialLikelihood) { h.cache[cacheSlot(p.seat, p.hand)
 
 // cacheSlot uses Fibonacci hashing.
 func cacheSlot(seat uint8, hand Counts) uint64 {
-	return uint64(hand)*0x9e3779b97f4a7c15>>(64-cacheBits) ^ uint64(seat)
+	return (uint64(hand)*0x9e3779b97f4a7c15)>>(64-cacheBits) ^ uint64(seat)
 }

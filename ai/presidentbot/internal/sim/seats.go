@@ -9,7 +9,7 @@ type Seats uint8
 func only(seat uint8) Seats { return 1 << (seat & 7) }
 
 // allSeats returns the seats of a round with the given number of players.
-func allSeats(players uint8) Seats { return 1<<players - 1 }
+func allSeats(players uint8) Seats { return (1 << players) - 1 }
 
 // Has reports whether s contains a seat.
 func (s Seats) Has(seat uint8) bool { return s&only(seat) != 0 }
@@ -36,7 +36,7 @@ func (s Seats) withoutFirst() Seats { return s & (s - 1) }
 // next returns the first seat of s in turn order after seat, wrapping around; s must not be empty. Duplicating the bits
 // turns the wraparound into a plain shift.
 func (s Seats) next(seat uint8) uint8 {
-	after := seat&7 + 1
+	after := (seat & 7) + 1
 	twice := uint16(s)<<8 | uint16(s)
 	return (after + uint8(bits.TrailingZeros16(twice>>after))) & 7
 }
