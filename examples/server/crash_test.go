@@ -218,8 +218,13 @@ func TestTornWrite(t *testing.T) {
 	s.killAndTear(0, start)
 	start()
 	require.True(t, s.backUpOver(backup), "after a second torn write")
-	require.NoError(t, os.Truncate(filepath.Join(s.data(0), "dropped"), 0))
+
+	s.stop(0)
+	dropped := filepath.Join(s.data(0), "dropped")
+	require.NoError(t, os.Truncate(dropped, 0))
 	requireKept("a full disk left no room for the time")
+	require.NoError(t, os.Chtimes(dropped, time.Time{}, time.Now().Add(-time.Hour)))
+	require.False(t, s.backUpOver(backup), "the time of the empty file counts")
 }
 
 // export returns a verified record, on which all nodes agree.

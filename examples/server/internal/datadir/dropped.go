@@ -17,13 +17,15 @@ import (
 const droppedFile = "dropped"
 
 // MarkDropped records on disk that a partial entry is about to be dropped.
-func MarkDropped(path string) error {
+func MarkDropped(path string) error { return writeDrop(path, time.Now()) }
+
+func writeDrop(path string, at time.Time) error {
 	file, err := os.OpenFile(filepath.Join(path, droppedFile), os.O_CREATE|os.O_TRUNC|os.O_WRONLY, 0o644)
 	if err != nil {
 		return err
 	}
 	// A full disk must not prevent the start. LastDrop then uses the time of the empty file.
-	_, _ = file.WriteString(time.Now().UTC().Format(time.RFC3339Nano) + "\n")
+	_, _ = file.WriteString(at.UTC().Format(time.RFC3339Nano) + "\n")
 	return errors.Join(file.Sync(), file.Close(), fsync.Dir(path))
 }
 

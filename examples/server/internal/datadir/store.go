@@ -150,10 +150,13 @@ func (d *Dir) CopyAlone(to string) error {
 	}
 	target := &Dir{Path: to}
 	err := os.CopyFS(target.file(streamsDir), os.DirFS(d.file(streamsDir)))
-	for _, name := range []string{Manifest, Damaged, lostFile, droppedFile} {
+	for _, name := range []string{Manifest, Damaged, lostFile} {
 		if text, absent := os.ReadFile(d.file(name)); absent == nil {
 			err = errors.Join(err, os.WriteFile(target.file(name), text, 0o600))
 		}
+	}
+	if at := LastDrop(d.Path); !at.IsZero() { // a plain copy would lose the time of an empty file
+		err = errors.Join(err, writeDrop(to, at))
 	}
 	return err
 }
