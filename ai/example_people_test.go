@@ -47,7 +47,7 @@ func ExampleTable_Step() {
 		switch line := strings.TrimSpace(input.Text()); line {
 		case "undo":
 			err = undo(match)
-		case "save":
+		case "save": // replaces the previous save, so give each match its own file
 			var text []byte
 			if text, err = president.RecordOf(match).MarshalText(); err == nil {
 				saved = text

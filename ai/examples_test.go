@@ -3,6 +3,7 @@ package ai_test
 // These tests run the code of the examples on other inputs than the examples do.
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"testing"
@@ -81,11 +82,12 @@ func TestResume(t *testing.T) {
 		record := president.Record{Rules: rules, Actions: presidenttest.Random(rules, pick).Actions[:20]}
 		match, err := resume([]byte(record.Notation()))
 		require.NoError(t, err)
-		for table.Play(t.Context(), match) != nil {
+		for errors.Is(table.Play(t.Context(), match), ai.ErrSeats) {
 			require.True(t, match.Pending().Has(person), "stuck with %d seats", players)
 			_, err = match.Apply(firstDistinct(match.View(person)))
 			require.NoError(t, err)
 		}
+		require.Equal(t, president.Over, match.State().Phase())
 
 		record.Actions[10] = record.Actions[players] // those cards have been played
 		for _, damaged := range []string{record.Notation(), "no record", ""} {

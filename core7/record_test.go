@@ -50,7 +50,7 @@ func TestRecordValidate_Tags(t *testing.T) {
 	require.ErrorAs(t, core7.Record{Tags: core7.Tags{Players: make([]string, 3)}}.Validate(), &parseErr)
 }
 
-func TestFor_DamagedRecordIsNotFinished(t *testing.T) {
+func TestRecordFor_DamagedRecordIsNotFinished(t *testing.T) {
 	record := core7test.Random(core7.Default(), nil)
 	require.True(t, record.Tags.Finished)
 	record.Actions[len(record.Actions)-1] = record.Actions[0]

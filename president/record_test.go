@@ -140,7 +140,7 @@ func TestRecordValidate_Tags(t *testing.T) {
 	require.ErrorAs(t, president.Record{Rules: president.Default(3), Tags: president.Tags{Players: make([]string, 4)}}.Validate(), &parseErr)
 }
 
-func TestFor_DamagedRecordIsNotFinished(t *testing.T) {
+func TestRecordFor_DamagedRecordIsNotFinished(t *testing.T) {
 	record := presidenttest.Random(president.Default(4), nil)
 	require.True(t, record.Tags.Finished)
 	record.Actions[len(record.Actions)-1] = record.Actions[0]

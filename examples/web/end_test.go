@@ -374,6 +374,7 @@ func TestReview_Core7(t *testing.T) {
 		b.settle()
 		require.Equal(b, want[1], strings.TrimSpace(b.text("#seat-0 .state")))
 		require.Equal(b, []string{"1", "1"}, ask[[]string](b, `[...document.querySelectorAll(".hand .card")].map((card) => getComputedStyle(card).opacity)`))
+		require.True(b, ask[bool](b, `document.querySelector(".decision[aria-current]").getBoundingClientRect().right <= innerWidth`))
 		b.screenshot("discard-replay-" + name)
 
 		ask[any](b, `{ const seat = document.querySelector(".controls select"); seat.value = -1; seat.dispatchEvent(new Event("change")); }`)
@@ -400,4 +401,5 @@ func TestHint_ListStartsWithSelection(t *testing.T) {
 	b.click(".at-hint")
 	require.Equal(t, "0.50", b.text(".hints li b"))
 	require.Len(t, b.texts(".hints li"), 3)
+	require.Equal(t, "Play "+b.text(".hints li span"), ask[string](b, `document.querySelector(".at-play").ariaLabel`))
 }

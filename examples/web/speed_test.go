@@ -29,7 +29,9 @@ func TestSize(t *testing.T) {
 	require.NoError(t, err)
 	sum := 0
 	for _, file := range files {
-		if filepath.Ext(file.Name()) == ".map" {
+		versioned, err := filepath.Glob(filepath.Join(dir, strings.Replace(file.Name(), ".", ".*.", 1)))
+		require.NoError(t, err)
+		if filepath.Ext(file.Name()) == ".map" || len(versioned) > 0 { // the page loads only the copy with the version
 			continue
 		}
 		request := httptest.NewRequest(http.MethodGet, "/"+strings.TrimSuffix(file.Name(), "index.html"), nil)

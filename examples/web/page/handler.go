@@ -40,10 +40,10 @@ func Handler(dir string) http.Handler {
 func serveFile(w http.ResponseWriter, r *http.Request, dir http.Dir) {
 	switch name := path.Clean("/" + r.URL.Path); {
 	case name == "/":
-		if page, err := dir.Open("index.html"); err == nil {
-			defer page.Close()
+		if index, err := dir.Open("index.html"); err == nil {
+			defer index.Close()
 			// With a modification time, a page that another node had built later would pass for the current one.
-			http.ServeContent(w, r, "index.html", time.Time{}, page)
+			http.ServeContent(w, r, "index.html", time.Time{}, index)
 			return
 		}
 	case versionedName.MatchString(name):

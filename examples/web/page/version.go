@@ -27,12 +27,12 @@ func insertVersion(data []byte, version string) []byte {
 // writeVersioned gives the bundled files in dir their version, which is a hash of them and the page, and returns it.
 // Each file also stays under its plain name, which releases up to v1.8 use.
 func writeVersioned(dir string) (version string, err error) {
-	page, err := files.ReadFile("static/index.html")
+	index, err := files.ReadFile("static/index.html")
 	if err != nil {
 		return "", err
 	}
 	hash := sha256.New()
-	hash.Write(page)
+	hash.Write(index)
 	contents := map[string][]byte{}
 	for _, name := range versionedFiles {
 		if contents[name], err = os.ReadFile(filepath.Join(dir, name)); err != nil {
