@@ -26,7 +26,7 @@ func (t *symbolTable) dropInlining() bool {
 		copy(funcdata[at:], encode(call))
 	}
 	for _, fn := range t.functions {
-		if fn.hasInlineTree() && !fn.isSpecial() {
+		if fn.hasInlineSlots() && !fn.isSpecial() {
 			fn.setPcdata(inlineTreeIndex, noTable)
 			fn.setFuncdata(inlineTree, noFuncdata)
 		}
@@ -34,14 +34,14 @@ func (t *symbolTable) dropInlining() bool {
 	return true
 }
 
-func (fn *function) hasInlineTree() bool {
-	return fn.hasPcdata(inlineTreeIndex) && fn.hasFuncdata(inlineTree)
+func (fn *function) hasInlineSlots() bool {
+	return fn.hasPcdataSlot(inlineTreeIndex) && fn.hasFuncdataSlot(inlineTree)
 }
 
 // inlinedCalls returns the offsets of the calls in a function's inline tree. The tree's length is not stored, but follows
 // from the highest index that an instruction has.
 func (t *symbolTable) inlinedCalls(fn *function) (calls []funcdataOffset) {
-	if !fn.hasInlineTree() {
+	if !fn.hasInlineSlots() {
 		return nil
 	}
 	for i := range t.pctab.read(fn.pcdata[inlineTreeIndex]).maxValue + 1 {

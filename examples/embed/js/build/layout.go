@@ -7,7 +7,9 @@ package build
 // For a new Go release:
 //
 //  1. Compare each declaration here, and the encoding at pctab.read, with its source. Add a new field at the same position.
-//  2. Add the release to testedGo. If a declaration has changed, remove the releases that have the old layout.
+//     If it is a pctabOffset in funcRecord, also add it to funcRecord.tables.
+//  2. Add the release to testedGo and TestTestedGo. If a declaration has changed, remove the releases that have the old
+//     layout; the tests of the engine's size then fail under those.
 //  3. With that release, run in examples/embed: go test ./js ./js/build
 
 import "regexp"
@@ -63,6 +65,9 @@ type funcRecord struct {
 	Pad         uint8
 	Nfuncdata   uint8
 }
+
+// tables lists the fields that refer to the pctab. A table that no function lists may be cleared.
+func (r funcRecord) tables() []pctabOffset { return []pctabOffset{r.Pcsp, r.Pcfile, r.Pcln} }
 
 // inlinedCall is inlinedCall in runtime/symtabinl.go. A function's inline tree is an array of them.
 type inlinedCall struct {

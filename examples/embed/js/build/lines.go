@@ -51,11 +51,11 @@ func (t *symbolTable) dropArgumentsAndPreemption() {
 	}
 }
 
-// usedTables returns the tables in the pctab to which a function refers. It must list every pctabOffset of funcRecord.
+// usedTables returns the tables in the pctab to which a function refers.
 func (t *symbolTable) usedTables() map[pctabOffset]pcTable {
 	used := map[pctabOffset]pcTable{}
 	for _, fn := range t.functions {
-		for _, at := range slices.Concat([]pctabOffset{fn.Pcsp, fn.Pcfile, fn.Pcln}, fn.pcdata) {
+		for _, at := range slices.Concat(fn.tables(), fn.pcdata) {
 			used[at] = t.pctab.read(at)
 		}
 	}

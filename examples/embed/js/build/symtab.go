@@ -63,10 +63,12 @@ func (t *symbolTable) readFunction(index int) (*function, bool) {
 	return fn, decode(t.pclntable, fn.offset+binary.Size(fn.funcRecord), fn.pcdata, fn.funcdata)
 }
 
-// isPlausible reports whether a record agrees with its entry and the other tables, which is unlikely if its fields have moved.
+// isPlausible reports whether a record agrees with its entry and the other tables. It can miss a change of the
+// layout, above all after Pcln.
 func (t *symbolTable) isPlausible(r funcRecord, entry functab) bool {
 	filesMatchLines := t.pctab.read(r.Pcfile).instructions == t.pctab.read(r.Pcln).instructions
-	return r.EntryOff == entry.Entryoff && filesMatchLines && t.funcnametab.startsName(r.NameOff)
+	pcdataFits := uint(r.Npcdata) < uint(len(t.pclntable))
+	return r.EntryOff == entry.Entryoff && filesMatchLines && pcdataFits && t.funcnametab.startsName(r.NameOff)
 }
 
 // storeFunctions writes the functions back to memory.
@@ -89,20 +91,20 @@ func (fn *function) encode() []byte { return encode(fn.funcRecord, fn.pcdata, fn
 // isSpecial reports whether fn is a wrapper or one of the runtime's special functions.
 func (fn *function) isSpecial() bool { return fn.FuncID != funcIDNormal }
 
-func (fn *function) hasPcdata(i pcdataIndex) bool { return int(i) < len(fn.pcdata) }
+func (fn *function) hasPcdataSlot(i pcdataIndex) bool { return int(i) < len(fn.pcdata) }
 
-func (fn *function) hasFuncdata(i funcdataIndex) bool { return int(i) < len(fn.funcdata) }
+func (fn *function) hasFuncdataSlot(i funcdataIndex) bool { return int(i) < len(fn.funcdata) }
 
 // setPcdata replaces a reference, if fn has one with that index.
 func (fn *function) setPcdata(i pcdataIndex, to pctabOffset) {
-	if fn.hasPcdata(i) {
+	if fn.hasPcdataSlot(i) {
 		fn.pcdata[i] = to
 	}
 }
 
 // setFuncdata replaces a reference, if fn has one with that index.
 func (fn *function) setFuncdata(i funcdataIndex, to funcdataOffset) {
-	if fn.hasFuncdata(i) {
+	if fn.hasFuncdataSlot(i) {
 		fn.funcdata[i] = to
 	}
 }
@@ -152,7 +154,7 @@ func (t pctab) read(start pctabOffset) pcTable {
 	}
 	rest := bytes.NewReader(t[start:])
 	for value, first := -1, true; rest.Len() > 0; first = false {
-		delta, _ := binary.ReadVarint(rest) // a malformed table fails isPlausible
+		delta, _ := binary.ReadVarint(rest) // the linker writes only whole varints
 		if delta == 0 && !first {
 			break
 		}
