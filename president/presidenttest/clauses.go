@@ -8,7 +8,8 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// clause returns the clause of the first of the given effects that e contains, or otherwise if it contains none.
+// clause returns the clause of the first effect, in the order of declaration, that is in both e and among. If there is
+// none, it returns otherwise.
 func (e effects) clause(among effects, otherwise president.Clause) president.Clause {
 	if e&among == 0 {
 		return otherwise
@@ -31,18 +32,28 @@ func handClause(caused effects, last president.Action) president.Clause {
 func turnClause(caused effects, last president.Action, s *president.State) president.Clause {
 	switch last.Kind() {
 	case president.KindPlay, president.KindPass:
-		for _, e := range []effects{winnerOut, equalSkips, playsEnder, clearsPasses, duringSkip, endsTrick, passHolds} {
-			if caused&e != 0 {
-				return effectClause[e.first()]
-			}
-		}
-		if s.Rules().Reenter {
-			return president.H2
-		}
-		return president.P8
-	case 0:
-		return 0
+		return nextTurnClause(caused, s.Rules())
+	case president.KindDeal, president.KindReturn:
+		return firstLeadClause(s)
 	}
+	return 0 // a start position has no last action
+}
+
+// nextTurnClause returns the clause that decided the turn after a play or a pass.
+func nextTurnClause(caused effects, r president.Rules) president.Clause {
+	for _, e := range []effects{winnerOut, equalSkips, playsEnder, clearsPasses, duringSkip, endsTrick, passHolds} {
+		if caused&e != 0 {
+			return effectClause[e.first()]
+		}
+	}
+	if r.Reenter {
+		return president.H2
+	}
+	return president.P8
+}
+
+// firstLeadClause returns the clause that selected the first leader of a round.
+func firstLeadClause(s *president.State) president.Clause {
 	switch {
 	case s.Round() > 1:
 		return president.P5

@@ -60,7 +60,7 @@ func (g *game) dealSets(minSize int) []president.Action {
 	n := g.rules.Players
 	var h hands
 	for _, rank := range ranks {
-		seat := cards.Seat(cards.Pick(g.pick, n+1))
+		seat := cards.Seat(cards.Pick(g.pick, n+1)) // seat n leaves the rank to dealRest
 		size := g.pickBetween(minSize, 4)
 		if int(seat) < n && h[seat].Len()+size <= g.rules.HandSize(seat) {
 			same := shuffled(cards.Deck.OfRank(rank), g.pick)
@@ -70,8 +70,8 @@ func (g *game) dealSets(minSize int) []president.Action {
 	return g.dealRest(h)
 }
 
-// dealTies deals so that suits decide which cards a giver gives: it holds more cards of one rank than it gives, and few
-// higher cards. If no exchange is due, the deal is fair.
+// dealTies deals so that suits decide which cards a giver gives in the official exchange: its gift takes only
+// some of its cards of one rank. In the first round, the deal is fair.
 func (g *game) dealTies() []president.Action {
 	places := g.state.Places()
 	n := g.rules.Players

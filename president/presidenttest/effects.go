@@ -57,25 +57,58 @@ const (
 	numEffects = iota
 )
 
-var effectName = [numEffects]string{
-	"a lead", "a pass", "a pair", "three of a kind", "four of a kind without revolution", "a revolution", "the reversed order",
-	"the opening set", "a pass in effect", "lifted passes", "a skip in effect", "an equal set", "an equal set that skips",
-	"a next seat that passed", "a next seat that is out", "a trick-ending rank", "going out", "out on the highest rank",
-	"out on the lowest rank", "out on a trick-ending rank", "an earlier penalty", "the end of the trick", "a winner that is out",
-	"a leader that passed or was skipped", "the end of the round", "the end of the match", "tied standings",
-	"the last place leads", "the President leads", "seat 0 leads", "the 3 of clubs in a later round", "an exchange of two",
-	"an exchange of one", "no exchange", "three players", "a tie among the best cards", "a returned gift", "the Vice-President returns last",
+// effectName and effectClause describe each effect in vectors and reports, by the index of its bit.
+var effectName, effectClause = byIndex(map[effects]effectText{
+	leads:           {"a lead", president.P7},
+	passes:          {"a pass", president.P8},
+	playsPair:       {"a pair", president.P7},
+	playsTriple:     {"three of a kind", president.P7},
+	playsFour:       {"four of a kind without revolution", president.P16},
+	reverses:        {"a revolution", president.P13},
+	inRevolution:    {"the reversed order", president.P13},
+	opens:           {"the opening set", president.H1},
+	passHolds:       {"a pass in effect", president.P9},
+	clearsPasses:    {"lifted passes", president.H2},
+	duringSkip:      {"a skip in effect", president.H3},
+	equals:          {"an equal set", president.H3},
+	equalSkips:      {"an equal set that skips", president.H3},
+	nextPassed:      {"a next seat that passed", president.P9},
+	nextOut:         {"a next seat that is out", president.P17},
+	playsEnder:      {"a trick-ending rank", president.H4},
+	goesOut:         {"going out", president.P17},
+	outOnHighest:    {"out on the highest rank", president.H5},
+	outOnLowest:     {"out on the lowest rank", president.H5},
+	outOnEnder:      {"out on a trick-ending rank", president.H5},
+	afterPenalty:    {"an earlier penalty", president.H5},
+	endsTrick:       {"the end of the trick", president.P10},
+	winnerOut:       {"a winner that is out", president.P11},
+	leaderSatOut:    {"a leader that passed or was skipped", president.P11},
+	endsRound:       {"the end of the round", president.P18},
+	endsMatch:       {"the end of the match", president.P21},
+	tiedStandings:   {"tied standings", president.P21},
+	lastLeads:       {"the last place leads", president.P5},
+	presidentLeads:  {"the President leads", president.P5},
+	seat0Leads:      {"seat 0 leads", president.P5},
+	laterOpener:     {"the 3 of clubs in a later round", president.H1},
+	exchangesTwo:    {"an exchange of two", president.P22},
+	exchangesOne:    {"an exchange of one", president.H6},
+	exchangesNone:   {"no exchange", president.H6},
+	threePlayers:    {"three players", president.P22},
+	tiedGift:        {"a tie among the best cards", president.P23},
+	returnsGift:     {"a returned gift", president.P24},
+	viceReturnsLast: {"the Vice-President returns last", president.P24},
+})
+
+type effectText struct {
+	name   string
+	clause president.Clause
 }
 
-// effectClause is the clause of each effect.
-var effectClause = [numEffects]president.Clause{
-	president.P7, president.P8, president.P7, president.P7, president.P16, president.P13, president.P13,
-	president.H1, president.P9, president.H2, president.H3, president.H3, president.H3,
-	president.P9, president.P17, president.H4, president.P17, president.H5,
-	president.H5, president.H5, president.H5, president.P10, president.P11,
-	president.P11, president.P18, president.P21, president.P21,
-	president.P5, president.P5, president.P5, president.H1, president.P22,
-	president.H6, president.H6, president.P22, president.P23, president.P24, president.P24,
+func byIndex(texts map[effects]effectText) (names [numEffects]string, clauses [numEffects]president.Clause) {
+	for e, text := range texts {
+		names[e.first()], clauses[e.first()] = text.name, text.clause
+	}
+	return names, clauses
 }
 
 // when returns e if the condition holds, and otherwise no effects.

@@ -161,12 +161,11 @@ func (p Position) assignPlayed(m *Model) error {
 	}
 	room := func(seat cards.Seat) int { return m.handSize(seat) - (p.Hands[seat] | shown[seat]).Len() }
 	if p.needsEarlierFour() {
-		rank := slices.IndexFunc(ranks, func(rank cards.Rank) bool { return rest.OfRank(rank).Len() == 4 })
+		four := lowestFour(rest)
 		seat := slices.IndexFunc(m.seats(), func(seat cards.Seat) bool { return room(seat) >= 4 })
-		if !p.Rules.Revolution || rank < 0 || seat < 0 {
+		if !p.Rules.Revolution || four == 0 || seat < 0 {
 			return ErrReversed
 		}
-		four := rest.OfRank(ranks[rank])
 		shown[seat] |= four
 		rest &^= four
 		m.log = append(m.log, modelMove{cards.Seat(seat), listOf(four)})
@@ -179,6 +178,16 @@ func (p Position) assignPlayed(m *Model) error {
 		m.shown[seat] = listOf(shown[seat])
 	}
 	return nil
+}
+
+// lowestFour returns the lowest four of a kind in a set, or no cards.
+func lowestFour(set cards.Set) cards.Set {
+	for _, rank := range ranks {
+		if same := set.OfRank(rank); same.Len() == 4 {
+			return same
+		}
+	}
+	return 0
 }
 
 // setTrick adds the current trick to the log.

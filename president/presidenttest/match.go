@@ -139,13 +139,13 @@ type detector func(before, after president.State, a president.Action) bool
 
 // playRound deals a round and plays it to its end, picking each action from the legal ones that the seat's strategy allows.
 // It reports whether detect, if not nil, matched any action.
-func (g *game) playRound(deal []president.Action, h strategies, detect detector) bool {
+func (g *game) playRound(deal []president.Action, bySeat strategies, detect detector) bool {
 	seen := false
 	g.deal(deal)
 	for g.inProgress() && g.state.Phase() != president.Dealing {
 		before := g.state
 		seat := pickSeat(before.Pending(), g.pick)
-		g.applyAny(h.filter(before, seat, before.AppendLegal(nil, seat)))
+		g.applyAny(bySeat.filter(before, seat, before.AppendLegal(nil, seat)))
 		if detect != nil && !g.broken && detect(before, g.state, g.actions[len(g.actions)-1]) {
 			seen = true
 		}

@@ -64,7 +64,7 @@ func minimize(m match, fromBeginning bool, fails func(match) bool) match {
 		s := shrinker{m, try}
 		s.removeOptions()
 		s.removeRounds()
-		s.removePlays()
+		s.removeActions()
 		if s.Start.Phase() == president.Playing {
 			s.simplifyPosition()
 		}
@@ -244,8 +244,8 @@ func reseat(actions []president.Action, renumber renumbering) (moved []president
 	return moved
 }
 
-// removePlays deletes runs of actions of decreasing length, and repairs the rest.
-func (s *shrinker) removePlays() {
+// removeActions deletes runs of actions of decreasing length, and repairs the rest.
+func (s *shrinker) removeActions() {
 	for size := len(s.Actions) / 2; size > 0 && s.canAffordRuns(size); size /= 2 {
 		s.removeRuns(size)
 	}

@@ -26,7 +26,7 @@ func (s *shrinker) rebuildUnder(rules president.Rules) {
 	if s.edit(func(p *Position) { p.Rules = rules }) {
 		return
 	}
-	// The rules may also require another seat to lead the round. That no longer applies once a card has been played.
+	// The rules may also require another seat to lead the round. Removing a card makes this a later lead.
 	s.edit(func(p *Position) {
 		p.Rules = rules
 		unused := p.Hands[p.Turn] &^ cardsOf(s.Actions)
@@ -42,7 +42,7 @@ func (s *shrinker) simplifyPosition() {
 	s.removeSeats()
 	s.restoreNormalOrder()
 	s.turnSkipIntoPass()
-	s.removePasses()
+	s.liftPasses()
 	s.removeTrick()
 	s.removePenalties()
 	for seat := range cards.Seat(s.Players) {
@@ -88,7 +88,7 @@ func (s *shrinker) turnSkipIntoPass() {
 	})
 }
 
-func (s *shrinker) removePasses() {
+func (s *shrinker) liftPasses() {
 	for seat := range s.Start.Passed().All() {
 		s.edit(func(p *Position) { p.Passed = deleteSeat(p.Passed, seat) })
 	}
@@ -113,7 +113,8 @@ func (s *shrinker) removePenalties() {
 // removeUnusedCards tries a seat's hand without the cards that no action names. It never empties the hand.
 func (s *shrinker) removeUnusedCards(seat cards.Seat, used cards.Set) {
 	if unused := s.Start.Hand(seat) &^ used; unused.Len() > 2 { // most hands need at most one, which saves trying each
-		s.edit(func(p *Position) { p.Hands[seat] &^= unused.Without(unused.Lowest()) })
+		allButOne := unused.Without(unused.Lowest())
+		s.edit(func(p *Position) { p.Hands[seat] &^= allButOne })
 	}
 	for card := range (s.Start.Hand(seat) &^ used).All() {
 		if s.Start.Hand(seat).Len() > 1 {

@@ -478,12 +478,7 @@ func (m *Model) play(seat cards.Seat, set []cards.Card) {
 	m.skip = nil // H3: the previous set's skip ends
 	m.log = append(m.log, modelMove{seat, set})
 	if len(m.hands[seat]) == 0 {
-		highest := order[len(order)-1] // H5: in the order in which the set was played
-		if m.rules.Penalty && (rank == highest || m.rules.Enders.Has(rank)) {
-			m.penalized = append(m.penalized, seat) // H5: the worst place still free
-		} else {
-			m.out = append(m.out, seat) // P17: the best place still free
-		}
+		m.takePlace(seat, rank, order)
 	}
 	if len(m.out)+len(m.penalized) == m.rules.Players-1 {
 		m.endRound() // P18: at once
@@ -498,6 +493,16 @@ func (m *Model) play(seat cards.Seat, set []cards.Card) {
 		m.skip = eligible[:1]
 	}
 	m.advanceTurn(seat)
+}
+
+// takePlace places a seat that has gone out on a rank. The order is the one in which the set was played (H5).
+func (m *Model) takePlace(seat cards.Seat, rank cards.Rank, order []cards.Rank) {
+	highest := order[len(order)-1]
+	if m.rules.Penalty && (rank == highest || m.rules.Enders.Has(rank)) {
+		m.penalized = append(m.penalized, seat) // H5: the worst place still free
+	} else {
+		m.out = append(m.out, seat) // P17: the best place still free
+	}
 }
 
 // eligible lists the seats eligible to follow the last set, in turn order after seat.

@@ -72,11 +72,11 @@ func newPlan(situation Situation, lead cards.Seat, players int, pick func(n int)
 }
 
 // strategies expresses the plan as each seat's preferences.
-func (p *plan) strategies() (h strategies) {
-	for seat := range h {
-		h[seat] = []preference{p.keepsReserved, p.allows}
+func (p *plan) strategies() (bySeat strategies) {
+	for seat := range bySeat {
+		bySeat[seat] = []preference{p.keepsReserved, p.allows}
 	}
-	return h
+	return bySeat
 }
 
 // keepsReserved favors returning none of the reserved cards.
@@ -87,7 +87,7 @@ func (p *plan) keepsReserved(_ president.State, a president.Action) bool {
 // allows reports whether an action is part of the plan.
 func (p *plan) allows(s president.State, a president.Action) bool {
 	switch {
-	case p.situation.needsRevolution() || p.situation == FourOfAKind:
+	case p.situation.startsWithFour():
 		return p.playsFourFirst(&s, a)
 	case a.Seat() == p.lead:
 		return p.playsReservedLast(&s, a)

@@ -91,23 +91,21 @@ func appendNearPlays(list []president.Action, s *president.State, seat cards.Sea
 		size   int
 	}
 	hand, enders := s.Hand(seat), s.Rules().Enders
-	highest := map[class]int{} // the index in list that a higher set replaces, or -1 after the lowest
+	count := map[class]int{}
+	highest := map[class]int{} // the index in list of the highest set so far
 	for _, rank := range ranks {
 		for size := 1; size <= hand.OfRank(rank).Len(); size++ {
 			a := president.Play(seat, lowest(hand.OfRank(rank), size))
-			c := class{s.Check(a), size}
-			switch i, seen := highest[c]; {
-			case c.reason == nil:
+			switch c := (class{s.Check(a), size}); {
+			case c.reason == nil: // it is legal
 			case enders.Has(rank):
 				list = append(list, a)
-			case !seen:
-				highest[c] = -1
-				list = append(list, a)
-			case i < 0:
+			case count[c] < 2:
+				count[c]++
 				highest[c] = len(list)
 				list = append(list, a)
 			default:
-				list[i] = a
+				list[highest[c]] = a
 			}
 		}
 	}

@@ -22,15 +22,17 @@ func Rules(pick func(n int) int) president.Rules {
 		func() { r.Penalty = true },
 		func() { r.Exchange = president.ExchangeOne + president.Exchange(cards.Pick(pick, 2)) },
 	}
-	switch {
-	case cards.Pick(pick, 2) == 0:
-	case cards.Pick(pick, 2) == 0:
-		house[cards.Pick(pick, len(house))]()
-	default:
-		for _, choose := range house {
-			if cards.Pick(pick, 2) == 1 {
-				choose()
-			}
+	if isOfficial := cards.Pick(pick, 2) == 0; isOfficial {
+		return r
+	}
+	if hasSingleRule := cards.Pick(pick, 2) == 0; hasSingleRule {
+		enable := oneOf(pick, house...)
+		enable()
+		return r
+	}
+	for _, enable := range house {
+		if cards.Pick(pick, 2) == 1 {
+			enable()
 		}
 	}
 	return r

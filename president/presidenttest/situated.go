@@ -41,7 +41,8 @@ func Situated(r president.Rules, situation Situation, pick func(n int) int) (pre
 			g.playRound(g.biasedDeal(), g.pickStrategies(), nil)
 		}
 	}
-	canFail := hasHouseRules(r) && !situation.isWithinExchange() // a plan assumes the official rules
+	// House rules can defeat a plan. The situations within the exchange need no plan, and contains cannot detect them.
+	canFail := hasHouseRules(r) && !situation.isWithinExchange()
 	if canFail && !g.contains(situation) {
 		return president.Record{Rules: r}, ErrHouse
 	}
@@ -90,15 +91,15 @@ func (g *game) contains(situation Situation) bool {
 // maxTries is the number of attempts at a round before falling back to a plan.
 const maxTries = 8
 
-// playSituation plays a round in which the situation occurs.
+// playSituation plays a round in which the situation occurs, unless house rules prevent that.
 func (g *game) playSituation(situation Situation) {
 	switch situation {
 	case TiesAmongBest:
 		g.playRound(g.dealTies(), g.pickStrategies(), nil)
 	case GiftsComeBack:
-		h := g.pickStrategies()
-		h[g.state.Places().At(1)] = []preference{preferReturningGift}
-		g.playRound(g.biasedDeal(), h, nil)
+		bySeat := g.pickStrategies()
+		bySeat[g.state.Places().At(1)] = []preference{preferReturningGift}
+		g.playRound(g.biasedDeal(), bySeat, nil)
 	default:
 		if !g.tryBiasedRounds(situation) {
 			g.playPlan(situation)
@@ -112,8 +113,8 @@ func (g *game) tryBiasedRounds(situation Situation) bool {
 	detect := g.pickDetector(situation)
 	start := *g
 	for range maxTries {
-		deal, h := g.biasToward(situation)
-		if g.playRound(deal, h, detect) {
+		deal, bySeat := g.biasToward(situation)
+		if g.playRound(deal, bySeat, detect) {
 			return true
 		}
 		*g = start
@@ -135,17 +136,17 @@ func (g *game) pickDetector(situation Situation) detector {
 
 // biasToward picks a deal and strategies that make the situation likely.
 func (g *game) biasToward(situation Situation) ([]president.Action, strategies) {
-	deal, h := g.biasedDeal(), g.pickStrategies() // even if they are replaced, the seeded output depends on these picks
+	deal, bySeat := g.biasedDeal(), g.pickStrategies() // even if they are replaced, the seeded output depends on these picks
 	switch {
-	case situation.needsRevolution() || situation == FourOfAKind:
+	case situation.startsWithFour():
 		deal = g.dealSets(4)
 	case situation.isOutOnSet():
 		deal = g.dealSets(2)
-		for seat := range h {
-			h[seat] = oneOf(g.pick, wholeRankStrategies[:]...)
+		for seat := range bySeat {
+			bySeat[seat] = oneOf(g.pick, wholeRankStrategies[:]...)
 		}
 	}
-	return deal, h
+	return deal, bySeat
 }
 
 // wholeRankStrategies are strategies that tend to go out on a set.

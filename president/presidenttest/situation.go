@@ -60,6 +60,9 @@ func (sit Situation) needsRevolution() bool {
 	return sit == Revolution || sit == CounterRevolution || sit == ReversedExchange
 }
 
+// startsWithFour reports whether the way to the situation is to play a set of four early.
+func (sit Situation) startsWithFour() bool { return sit.needsRevolution() || sit == FourOfAKind }
+
 func (sit Situation) needsExchange() bool { return sit == ReversedExchange || sit.isWithinExchange() }
 
 // isWithinExchange reports whether the situation is over before the round's first play.

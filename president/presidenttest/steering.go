@@ -19,8 +19,8 @@ func (g *game) playSteered(seen *pairs) {
 			seen.add(effectsOf(&g.rules, &before, a, &g.state))
 		}
 	}
-	plan := g.pickSteering()
-	for _, a := range g.dealAround(plan.last) {
+	steer := g.pickSteering()
+	for _, a := range g.dealAround(steer.last) {
 		apply(a)
 	}
 	for legal := make([]president.Action, 0, 64); g.inProgress() && g.state.Phase() != president.Dealing; {
@@ -30,7 +30,7 @@ func (g *game) playSteered(seen *pairs) {
 		} else {
 			legal = g.state.AppendDistinct(legal[:0], seat)
 		}
-		apply(plan.choose(&g.state, legal, g.pick))
+		apply(steer.choose(&g.state, legal, g.pick))
 	}
 }
 

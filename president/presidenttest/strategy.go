@@ -16,8 +16,8 @@ type preference func(s president.State, a president.Action) bool
 type strategies [president.MaxPlayers][]preference
 
 // filter filters list by each of the seat's preferences in turn, skipping any that no remaining action satisfies.
-func (h *strategies) filter(s president.State, seat cards.Seat, list []president.Action) []president.Action {
-	for _, prefers := range h[seat] {
+func (bySeat *strategies) filter(s president.State, seat cards.Seat, list []president.Action) []president.Action {
+	for _, prefers := range bySeat[seat] {
 		var kept []president.Action
 		for _, a := range list {
 			if prefers(s, a) {
@@ -87,12 +87,12 @@ var strategyList = [...][]preference{
 }
 
 // pickStrategies picks a strategy for each player.
-func (g *game) pickStrategies() (h strategies) {
+func (g *game) pickStrategies() (bySeat strategies) {
 	for seat := range g.rules.Players {
-		h[seat] = oneOf(g.pick, strategyList[:]...)
+		bySeat[seat] = oneOf(g.pick, strategyList[:]...)
 		if cards.Pick(g.pick, 3) == 0 {
-			h[seat] = append(slices.Clone(h[seat]), preferReturningGift)
+			bySeat[seat] = append(slices.Clone(bySeat[seat]), preferReturningGift)
 		}
 	}
-	return h
+	return bySeat
 }

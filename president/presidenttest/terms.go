@@ -1,6 +1,6 @@
 package presidenttest
 
-// This file names the conditions and seats that the generators share. The Model must not use it, because it asks the engine.
+// This file names the conditions and seats that the generators share. They ask the engine, so the Model must not use them.
 
 import (
 	"github.com/cardverse/rules/cards"
