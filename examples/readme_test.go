@@ -30,7 +30,7 @@ func TestReadme_Snippets(t *testing.T) {
 			require.NoError(t, os.WriteFile(path, []byte(code), 0o600))
 			return path
 		}
-		if strings.HasPrefix(code, "package main\n") {
+		if strings.Contains(code, "\nfunc main() {") {
 			require.Equal(t, output, goCommand(t, "", "run", write("main.go")))
 		} else {
 			cmd := exec.Command("go", "test", write("readme_test.go"), "-run=Test", "-rapid.checks=100", "-rapid.seed=1", "-rapid.nofailfile")
