@@ -376,6 +376,7 @@ func TestOnline_Credit(t *testing.T) {
 func TestOnline_SpectatorFollowsRematch(t *testing.T) {
 	t.Parallel()
 	s := watchTable(t)
+	s.loaded()
 	s.viewer, s.told = cards.Spectator, 0
 	s.tell(30)
 	for seed := range uint64(2) {
