@@ -3,7 +3,6 @@ package presidentbot_test
 import (
 	"math"
 	"math/rand/v2"
-	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -76,9 +75,16 @@ func countCovered(list []presidentbot.Assessment) (covered, total int) {
 // It comes after four to six plays or passes per seat, because inference from these is what correlates Expert's samples.
 func laterPositions(t *testing.T, n, rounds int) (list []position) {
 	random := rand.New(rand.NewPCG(2, 2))
-	table := presidentbot.Table{
-		Bots: slices.Repeat([]presidentbot.Player{newBot(t, ai.Hard, 1)}, president.MaxPlayers),
-		Deal: func(s president.State) []president.Action { return s.Shuffled(random.IntN) },
+	hard := newBot(t, ai.Hard, 1)
+	step := func(match *president.Host) { // a Table would put this slow test under the race detector
+		actions := match.State().Shuffled(random.IntN)
+		if seat := match.Pending().First(); seat != cards.Chance {
+			a, err := hard.Choose(background, match.View(seat), nil)
+			require.NoError(t, err)
+			actions = []president.Action{a}
+		}
+		_, err := match.Apply(actions...)
+		require.NoError(t, err)
 	}
 	for len(list) < n {
 		rules := president.Default(3 + len(list)%4)
@@ -86,8 +92,7 @@ func laterPositions(t *testing.T, n, rounds int) (list []position) {
 		match, err := president.NewHost(rules)
 		require.NoError(t, err)
 		for match.State().Round() < rounds || match.State().Phase() != president.Playing {
-			_, err = table.Step(background, match)
-			require.NoError(t, err)
+			step(match)
 		}
 		for skip := 4*rules.Players + random.IntN(2*rules.Players); match.Pending() != 0; skip-- {
 			seat := match.Pending().First()
@@ -95,8 +100,7 @@ func laterPositions(t *testing.T, n, rounds int) (list []position) {
 				list = append(list, position{match.State(), seat, match.Observations(seat, 0)})
 				break
 			}
-			_, err = table.Step(background, match)
-			require.NoError(t, err)
+			step(match)
 		}
 	}
 	return list

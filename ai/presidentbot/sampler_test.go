@@ -101,11 +101,11 @@ func forSomeLaterTurns(t *testing.T, matches int, random *rand.Rand, do func(*pr
 		rules.Exchange = []president.Exchange{president.ExchangeTwo, president.ExchangeOne}[random.IntN(2)]
 		match, err := president.NewHost(rules)
 		require.NoError(t, err)
-		table := Table{Deal: func(s president.State) []president.Action { return s.Shuffled(random.IntN) }}
+		var bots []Bot // a Table would put this slow test under the race detector
 		for range rules.Players {
 			bot, err := New(ai.Easy+ai.Level(random.IntN(3)), nil)
 			require.NoError(t, err)
-			table.Bots = append(table.Bots, bot)
+			bots = append(bots, bot)
 		}
 		for match.Pending() != 0 {
 			s, oneIn := match.State(), 120
@@ -115,7 +115,13 @@ func forSomeLaterTurns(t *testing.T, matches int, random *rand.Rand, do func(*pr
 			if s.Round() > 1 && s.Phase() == president.Playing && random.IntN(oneIn) == 0 {
 				do(match)
 			}
-			_, err := table.Step(t.Context(), match)
+			actions := s.Shuffled(random.IntN)
+			if seat := match.Pending().First(); seat != cards.Chance {
+				a, err := bots[seat].Choose(t.Context(), match.View(seat), nil)
+				require.NoError(t, err)
+				actions = []president.Action{a}
+			}
+			_, err := match.Apply(actions...)
 			require.NoError(t, err)
 		}
 	}
