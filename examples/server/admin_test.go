@@ -465,6 +465,16 @@ func testBackupOverAnotherLog(t *testing.T) {
 	s.requireAll(items, 0)
 }
 
+// Unless a backup supersedes it, a file is replaced only if it is known to be missing or empty.
+func TestMustKeep(t *testing.T) {
+	const backup = "testdata/released/v1.8/backup"
+	file := filepath.Join(t.TempDir(), "file")
+	require.False(t, mustKeep(file, backup, time.Now()), "missing")
+	require.NoError(t, os.WriteFile(file, nil, 0o600))
+	require.False(t, mustKeep(file, backup, time.Now()), "empty")
+	require.True(t, mustKeep(file+"\x00", backup, time.Time{}), "Stat fails for another reason")
+}
+
 // Once old entries have expired, only the timestamps distinguish a later backup from that of another log.
 func TestContinues(t *testing.T) {
 	state := func(first, last uint64, firstHour, lastHour int64) jetstream.StreamState {

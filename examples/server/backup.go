@@ -83,15 +83,9 @@ func backupFile(ctx context.Context, o options, path string) error {
 	return replaceBackup(part, path, source.lastDrop)
 }
 
-// replaceBackup renames a finished backup to path. It keeps a file there that the backup does not supersede, such as
-// after typing backup for restore, or that may have entries which the log has dropped.
+// replaceBackup renames a finished backup to path. A file there that must be kept gets another name.
 func replaceBackup(part, path string, lastDrop time.Time) error {
-	keep := !supersedes(part, path)
-	if !keep && predatesDrop(path, lastDrop) {
-		warn("the event log dropped a partial entry at %s, so an earlier backup may contain data that this one lacks", lastDrop.Format(time.RFC3339))
-		keep = true
-	}
-	if keep {
+	if mustKeep(path, part, lastDrop) {
 		kept := path + ".kept-" + rand.Text()[:6]
 		if err := os.Rename(path, kept); err == nil {
 			warn("%s was not a backup, or was a backup of another log or of a later state of this one; it is now %s", path, kept)
@@ -103,6 +97,24 @@ func replaceBackup(part, path string, lastDrop time.Time) error {
 		return err
 	}
 	return fsync.Dir(filepath.Dir(path))
+}
+
+// mustKeep reports whether the file old may contain data that a new backup lacks, such as after typing backup for
+// restore. It warns if the only reason is that the log has dropped a partial entry.
+func mustKeep(old, backup string, lastDrop time.Time) bool {
+	info, err := os.Stat(old)
+	switch {
+	case err != nil:
+		return !errors.Is(err, fs.ErrNotExist)
+	case info.Size() == 0:
+		return false
+	case !supersedes(backup, old):
+		return true
+	case predatesDrop(old, lastDrop):
+		warn("the event log dropped a partial entry at %s, so an earlier backup may contain data that this one lacks", lastDrop.Format(time.RFC3339))
+		return true
+	}
+	return false
 }
 
 // partFile is the unfinished backup in a scratch directory. It is created once the directory is locked.
@@ -149,7 +161,7 @@ func warn(format string, args ...any) {
 // the content of a file that is not a backup.
 func supersedes(backup, old string) bool {
 	newStates, oldStates := streamStates(backup), streamStates(old)
-	if info, err := os.Stat(old); err == nil && info.Size() > 0 && len(oldStates) == 0 {
+	if len(oldStates) == 0 {
 		return false
 	}
 	for stream, oldState := range oldStates {
@@ -160,10 +172,10 @@ func supersedes(backup, old string) bool {
 	return true
 }
 
-// predatesDrop reports whether there is a backup that may be from before the log dropped a partial entry. The states of
+// predatesDrop reports whether a backup may be from before the log dropped a partial entry. The states of
 // the streams cannot show such a loss, because their sequence numbers continue.
 func predatesDrop(backup string, drop time.Time) bool {
-	if info, err := os.Stat(backup); drop.IsZero() || err != nil || info.Size() == 0 {
+	if drop.IsZero() {
 		return false
 	}
 	file, err := os.Open(backup)
