@@ -208,6 +208,22 @@ func TestP30_RegainsControlInTime(t *testing.T) {
 	}
 }
 
+// The opening set must contain the 3 of clubs (H1), even if all other ranks are winners.
+func TestP30_H1_OpensBeforeWinners(t *testing.T) {
+	rules := president.Default(4)
+	rules.Opener, rules.Enders = president.OpenerThree, cards.RanksOf(cards.Four, cards.Five, cards.Six)
+	match, err := president.NewHost(rules)
+	require.NoError(t, err)
+	for seat, hand := range []string{
+		"3c 3d 4c 4d 4h 4s 5c 5d 5h 5s 6c 6d 6h", "6s 7c 7d 7h 7s 8c 8d 8h 8s 9c 9d 9h 9s",
+		"3h 10c 10d 10h 10s Vc Vd Vh Vs Dc Dd Dh Ds", "3s Rc Rd Rh Rs Ac Ad Ah As 2c 2d 2h 2s",
+	} {
+		_, err = match.Apply(president.Deal(cards.Seat(seat), parseSet(t, hand)))
+		require.NoError(t, err)
+	}
+	require.Equal(t, president.Play(0, parseSet(t, "3c 3d")), chosenAction(t, ai.Normal, 1, match.View(0)))
+}
+
 // Normal keeps pairs and triples whole until it needs to break them.
 func TestP30_DoesNotBreakSets(t *testing.T) {
 	for _, s := range []situation{

@@ -48,10 +48,10 @@ func (s *sampler) next() (sim.Round, sim.Models) {
 }
 
 // startChain returns a new chain. It begins at the likeliest of several random deals and is burned in, except that
-// in the first round, without a history, all deals are equally likely.
+// without a history or an exchange, all deals are equally likely.
 func (s *sampler) startChain() *sim.Chain {
 	best := s.randomChain()
-	if !s.hasHistory && s.view.Round() == 1 {
+	if !s.hasHistory && !sim.HasExchange(s.view.Rules(), s.view.Round()) {
 		return best
 	}
 	for range starts - 1 {

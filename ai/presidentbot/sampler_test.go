@@ -51,6 +51,21 @@ func TestSampler_AgreesWithTheExchange(t *testing.T) {
 	}
 }
 
+// The view alone shows that there was an exchange, so the Ass seldom has a 2 even without a history.
+func TestSampler_WithoutHistory(t *testing.T) {
+	random := rand.New(rand.NewPCG(22, 24))
+	var weighted, uniform float64
+	forSomeLaterTurns(t, 500, random, func(match *president.Host) {
+		trace := "the " + president.Ass.String() + " has a 2"
+		v := match.View(match.State().Turn())
+		world, _ := newSampler(v, nil, random).next()
+		weighted += indicator(exchangeTraces(v, world)[trace])
+		uniform += indicator(exchangeTraces(v, sim.FromState(v.Sample(random.IntN)))[trace])
+	})
+	require.Greater(t, uniform, 100.0)
+	require.Less(t, weighted, uniform/2)
+}
+
 // exchangeTraces returns the effects of the exchange that the viewer cannot see, and whether a deal has them.
 func exchangeTraces(v president.View, world sim.Round) map[string]bool {
 	traces := map[string]bool{}

@@ -111,13 +111,23 @@ func TestChainIsConsistentWithView(t *testing.T) {
 
 // In small positions, the chain visits each determinization with its exact probability.
 func TestChainMatchesExactDistribution(t *testing.T) {
+	t.Run("round 1", func(t *testing.T) { checkDistribution(t, 1, 30_000) })
+	t.Run("after an exchange", func(t *testing.T) { checkDistribution(t, 2, 480_000) }) // its weights slow the mixing
+}
+
+func checkDistribution(t *testing.T, round, samples int) {
 	random := rand.New(rand.NewPCG(11, 2))
+	rules := president.Default(4)
+	rules.Rounds = round
 	compared := 0
 	for compared < fulltest.Size(1, 4) {
 		var found *observedState
-		forEachTurn(t, presidenttest.Random(president.Default(4), random.IntN), func(w observedState) {
+		forEachTurn(t, presidenttest.Random(rules, random.IntN), func(w observedState) {
 			v := w.state.View(w.seat)
-			if r := FromView(v); found == nil && v.Places().Len() <= 1 && v.Unseen().Len() <= 7 && !r.Duel() {
+			r := FromView(v)
+			isSmall := v.Places().Len() <= 1 && v.Unseen().Len() <= 7 && !r.Duel()
+			allHidden := v.Known(v.Partner()) == 0 // forEachDeal would move a known card
+			if found == nil && v.Round() == round && isSmall && allHidden {
 				found = &w
 			}
 		})
@@ -128,7 +138,14 @@ func TestChainMatchesExactDistribution(t *testing.T) {
 		h, ok := NewHistory(v, found.past)
 		require.True(t, ok)
 		share, total := map[Round]float64{}, 0.0
+		g, giftWeights := giftsOf(v), map[float64]bool{}
 		forEachDeal(FromView(v), v.Seat(), func(world Round, weight float64) {
+			giftWeight := g.weight(&world)
+			if giftWeight == 0 {
+				return
+			}
+			giftWeights[giftWeight] = true
+			weight *= giftWeight
 			for seat := range world.Players {
 				if cards.Seat(seat) != v.Seat() && world.Size[seat] > 0 {
 					likelihood := h.Likelihood(seat, world.Hand[seat])
@@ -138,14 +155,13 @@ func TestChainMatchesExactDistribution(t *testing.T) {
 			share[world] += weight
 			total += weight
 		})
-		if len(share) < 10 {
+		if giftsMatter := len(giftWeights) > 1; len(share) < 10 || (round > 1 && !giftsMatter) {
 			continue
 		}
 		compared++
-		const n = 30_000
 		x := NewChain(v, v.Sample(random.IntN), &h, random)
 		seen := map[Round]int{}
-		for range n {
+		for range samples {
 			for range 40 { // closer samples are strongly correlated
 				x.Step()
 			}
@@ -153,7 +169,7 @@ func TestChainMatchesExactDistribution(t *testing.T) {
 		}
 		distance := 0.0
 		for world, part := range share {
-			distance += abs(part/total-float64(seen[world])/n) / 2
+			distance += abs(part/total-float64(seen[world])/float64(samples)) / 2
 			delete(seen, world)
 		}
 		require.Empty(t, seen, "impossible determinizations")
@@ -190,18 +206,9 @@ func forEachDeal(r Round, viewer cards.Seat, do func(r Round, weight float64)) {
 		for n := uint8(0); n <= min(left, room); n++ {
 			next := r
 			next.Hand[seat] += cardsOf(rank, n)
-			place(next, seat+1, left-n, weight*binomial(left, n))
+			place(next, seat+1, left-n, weight*choose(int(left), int(n)))
 		}
 	}
 	n := rest.Of(rank)
 	place(r, 0, n, 1)
-}
-
-// binomial returns the number of ways to choose k of n.
-func binomial(n, k uint8) float64 {
-	result := 1.0
-	for i := range k {
-		result = result * float64(n-i) / float64(i+1)
-	}
-	return result
 }

@@ -13,7 +13,7 @@ func FromState(s president.State) Round {
 		hand := s.Hand(cards.Seat(seat))
 		r.setHand(seat, CountsOf(hand), hand.Len())
 		r.Left += r.Hand[seat]
-		if hasExchange(rules, s.Round()) {
+		if HasExchange(rules, s.Round()) {
 			r.Roles[seat] = s.Role(cards.Seat(seat))
 		}
 	}
@@ -34,7 +34,7 @@ func FromView(v president.View) Round {
 		}
 		r.setHand(seat, CountsOf(hand), v.Count(cards.Seat(seat)))
 		unplayed -= CountsOf(v.Shown(cards.Seat(seat)))
-		if hasExchange(rules, v.Round()) {
+		if HasExchange(rules, v.Round()) {
 			r.Roles[seat] = v.Role(cards.Seat(seat))
 		}
 	}
@@ -56,7 +56,8 @@ func beforeFirstPlay(rules president.Rules, round int) Round {
 	return r
 }
 
-func hasExchange(rules president.Rules, round int) bool { // P22, H6
+// HasExchange reports whether a round starts with an exchange.
+func HasExchange(rules president.Rules, round int) bool { // P22, H6
 	return round > 1 && rules.Exchange != president.ExchangeNone
 }
 

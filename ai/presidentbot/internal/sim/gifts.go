@@ -15,7 +15,7 @@ type gifts struct {
 // giftsOf returns the evidence in a view of the playing phase.
 func giftsOf(v president.View) (g gifts) {
 	rules := v.Rules()
-	if !hasExchange(rules, v.Round()) {
+	if !HasExchange(rules, v.Round()) {
 		return g
 	}
 	g.received = receivedGiftOf(v)
