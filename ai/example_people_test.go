@@ -19,8 +19,8 @@ const person = 0 // the human's seat
 
 // A person plays against bots by typing a move, undo, save or resume. Step deals and moves for the bots.
 func ExampleTable_Step() {
-	input := bufio.NewScanner(strings.NewReader("4\n3\nsave\nundo\nresume\n")) // in a program, os.Stdin
-	pick := rand.New(rand.NewPCG(1, 2)).IntN                                   // predictable: to deal to people, use rand.IntN
+	input := bufio.NewScanner(strings.NewReader("resume\n4\n3\nsave\nundo\nresume\n")) // in a program, os.Stdin
+	pick := rand.New(rand.NewPCG(1, 2)).IntN                                           // predictable: to deal to people, use rand.IntN
 	bot, err := presidentbot.New(ai.Hard, pick)
 	if err != nil {
 		log.Fatal(err)
@@ -75,6 +75,8 @@ func ExampleTable_Step() {
 		fmt.Println("your place:", result.Standing(person))
 	}
 	// Output:
+	// playing: hand 3s 5c 6c 8d 9c 10d Vd Vh Dh Rd Rh 2h 2s, to beat -
+	// cannot resume: line 1, column 1: a record is expected, but the input is empty (empty)
 	// playing: hand 3s 5c 6c 8d 9c 10d Vd Vh Dh Rd Rh 2h 2s, to beat -
 	// refused: president: not all of those cards are in the hand
 	// playing: hand 3s 5c 6c 8d 9c 10d Vd Vh Dh Rd Rh 2h 2s, to beat -
