@@ -2,6 +2,7 @@ package main
 
 import (
 	"encoding/csv"
+	"encoding/json"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -43,15 +44,17 @@ func TestReleased(t *testing.T) {
 			}
 
 			more := continueRun(t, old)
-			code, _, stderr = runLeague(t, "-merge", report, more)
-			switch {
-			case readReport(t, more).BotRevision != old.BotRevision:
+			if readReport(t, more).BotRevision != old.BotRevision {
+				code, _, stderr = runLeague(t, "-merge", report, more)
 				require.Equal(t, 1, code)
 				require.Contains(t, stderr, fmt.Sprint("the earlier files have revision ", old.BotRevision))
-			case hasOtherSeatings[name]:
+				setBotRevision(t, more, old.BotRevision)
+			}
+			code, _, stderr = runLeague(t, "-merge", report, more)
+			if hasOtherSeatings[name] {
 				require.Equal(t, 1, code)
 				require.Contains(t, stderr, "cannot merge shuffled seats with the fixed order of v1.7")
-			default:
+			} else {
 				require.Zero(t, code, stderr)
 				require.Empty(t, stderr)
 			}
@@ -101,6 +104,17 @@ func continueRun(t *testing.T, old record) string {
 	code, _, stderr := runLeague(t, args...)
 	require.Zero(t, code, stderr)
 	return path
+}
+
+// setBotRevision rewrites a report as if other bots had played it.
+func setBotRevision(t *testing.T, path string, revision int) {
+	t.Helper()
+	r, err := read(path)
+	require.NoError(t, err)
+	r.BotRevision = revision
+	data, err := json.Marshal(r)
+	require.NoError(t, err)
+	require.NoError(t, os.WriteFile(path, data, 0o644))
 }
 
 func parseFloat(t *testing.T, text string) float64 {
