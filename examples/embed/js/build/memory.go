@@ -10,13 +10,7 @@ import (
 // The linker starts a new data segment after each run of eight zeros. Segment addresses compress poorly and zeros
 // compress well, so small merges the segments into a few long ones.
 func small(program []byte) []byte {
-	const header = len("\x00asm\x01\x00\x00\x00")
-	var kinds []byte
-	var sections [][]byte
-	for rest := program[header:]; len(rest) > 0; {
-		size, n := binary.Uvarint(rest[1:])
-		kinds, sections, rest = append(kinds, rest[0]), append(sections, rest[1+n:][:size]), rest[1+n+int(size):]
-	}
+	kinds, sections := sectionsOf(program)
 	code, data := bytes.IndexByte(kinds, codeSection), bytes.IndexByte(kinds, dataSection)
 	if code < 0 || data < 0 {
 		return program
@@ -26,11 +20,25 @@ func small(program []byte) []byte {
 	dropShapes(memory)
 	coarsenIndex(memory)
 	sections[data] = segmentsOf(memory)
-	smaller := bytes.Clone(program[:header])
+	smaller := bytes.Clone(program[:headerSize])
 	for i, section := range sections {
 		smaller = append(binary.AppendUvarint(append(smaller, kinds[i]), uint64(len(section))), section...)
 	}
 	return smaller
+}
+
+const headerSize = len("\x00asm\x01\x00\x00\x00")
+
+// sectionsOf returns the ID and the content of each section of a module.
+func sectionsOf(program []byte) (kinds []byte, sections [][]byte) {
+	for rest := program[headerSize:]; len(rest) > 0; {
+		size, n := binary.Uvarint(rest[1:])
+		content := rest[1+n:]
+		kinds = append(kinds, rest[0])
+		sections = append(sections, content[:size])
+		rest = content[size:]
+	}
+	return kinds, sections
 }
 
 // Section IDs and opcodes of the WebAssembly binary format. A data segment is a 0, an address expression and its bytes.
