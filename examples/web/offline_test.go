@@ -90,6 +90,8 @@ func TestMissingFile(t *testing.T) {
 			b := p.tab("/")
 			b.ignoreTroubles("/" + strings.TrimSuffix(file, filepath.Ext(file)) + ".")
 			b.until(`document.querySelector("` + message + `")?.checkVisibility({ opacityProperty: true })`)
+			ask[any](b, `scrollTo(0, 500)`) // a reload restores the previous position
+			require.GreaterOrEqual(t, ask[float64](b, `document.querySelector("`+message+`").getBoundingClientRect().top`), 0.0)
 			b.screenshot("missing-" + file)
 			p.override(nil)
 			b.reload()

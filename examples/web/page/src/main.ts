@@ -399,6 +399,11 @@ document.addEventListener("keydown", (event) => {
 
 eachDay(() => part ?? draw()); // the first page offers the new puzzle
 
+// Without the style sheet, the request to reload must stay in view, because a reload restores the scroll position.
+// The page of v1.8, which can load this script, has no such request.
+const incomplete = document.querySelector<HTMLElement>("#incomplete");
+if (incomplete) Object.assign(incomplete.style, { position: "sticky", top: "0", background: "Canvas" });
+
 apply(settings);
 go();
 setInterval(() => void look(), 5000);
