@@ -62,9 +62,10 @@ export class Play implements Hands {
     for await (const { step, news } of this.source.steps()) {
       if (gone.aborted) return;
       const before = step.observed - news.length;
-      if (before < this.past.length) this.forget(before);
+      const undone = before < this.past.length;
+      if (undone) this.forget(before);
       const waited = this.steps.at(-1)?.view.legal.length === 0;
-      const same = this.steps.at(-1)?.made === step.made; // somebody else acted; the player still thinks about the same
+      const same = !undone && this.steps.at(-1)?.made === step.made; // somebody else acted; the player still thinks about the same
       if (["dealing", "choosing"].includes(this.steps.at(-1)?.view.phase ?? "")) this.steps.pop(); // nothing to look back to
       this.steps.push(step);
       this.past.push(...news);
@@ -247,7 +248,7 @@ export class Play implements Hands {
     decide(own?.bot ? "" : [step.made, step.view.phase, step.view.legal.length, step.view.hand, roundOver].join());
     show(this.page,
       drawTable(sight, now && (roundOver || this.over) && this.result(sight, roundOver)),
-      h("section", { class: "mine", "aria-label": words.you },
+      h("section", { class: now ? "mine" : "mine in-history", "aria-label": words.you },
         now && own?.until && drawTime(own.until, source.limit!),
         this.hint ? this.drawHint(this.hint, words) : now && !busy && this.topic && this.drawTopic(this.topic, words),
         drawHand(sight, !now ? this.backBar(words) : own?.away && !this.over ? this.drawReturn(words)

@@ -51,10 +51,10 @@ export function drawHand(sight: Sight, above?: Child): Child {
   ];
 }
 
-/** Arrows move along the cards. */
+/** Arrows move along the cards, except in History and in a replay, where they step through the match. */
 function along(event: KeyboardEvent): void {
   const step = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
-  if (!step || !(event.target instanceof HTMLElement)) return;
+  if (!step || !(event.target instanceof HTMLElement) || event.target.closest(".in-history, .looked-at")) return;
   const cards = [...(event.currentTarget as HTMLElement).querySelectorAll("button")];
   cards[(cards.indexOf(event.target.closest("button")!) + step + cards.length) % cards.length]?.focus();
   event.preventDefault();
