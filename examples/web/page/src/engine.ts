@@ -14,7 +14,8 @@ export interface PageEngine extends Engine {
   begin(id: string, match: Opening, names: readonly string[]): Promise<Match>;
   /** Goes on with a match, if it is still there. */
   take(id: string): Promise<{ readonly match: Match; readonly kept: Kept } | undefined>;
-  forget(id: string): Promise<void>;
+  /** Removes an unfinished match, and reports whether the bots finished it because the player had no moves left. */
+  forget(id: string): Promise<boolean>;
   /** Brings back the match that was forgotten last. */
   restore(): Promise<void>;
   /** Reports whether the last decision of the person can be undone. */
@@ -50,9 +51,7 @@ export function startEngine(hear: (news: News) => void): PageEngine {
     },
     begin: async (id: string, opening: Opening, names: readonly string[]) => taken(await ask({ type: "begin", id, ...opening, names }))!.match,
     take: async (id: string) => taken(await ask({ type: "take", id })),
-    async forget(id: string) {
-      await ask({ type: "forget", id });
-    },
+    forget: async (id: string) => (await ask({ type: "forget", id })).type === "finished",
     async restore() {
       await ask({ type: "restore" });
     },

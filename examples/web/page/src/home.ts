@@ -69,14 +69,15 @@ function ago(time: number, language: border.Language): string {
 
 /** The matches that wait. */
 function drawWaiting({ words, settings, waiting, visit, forget }: Home): Child {
-  const rows = waiting.map(({ id, game, seats, names, changed, begun, elsewhere }, i) =>
+  const removal = (begun: boolean, out: boolean) => (out ? words.finishMatch : begun ? words.giveUp : words.forget);
+  const rows = waiting.map(({ id, game, seats, names, changed, begun, out, elsewhere }, i) =>
     h("li", { key: id },
       h("span", { class: "rivals" }, seats.map((player, seat) => portrait(seat, player))),
       h("p", null, h("b", null, words.games[game]), " ", words.against(names.slice(1).join(", ")),
         h("small", null, elsewhere ? words.elsewhere : changed > 0 && ago(changed, settings.language))),
       h("span", null,
         h("button", { type: "button", class: i === 0 ? "main" : "", onclick: () => visit(`#match=${id}`) }, elsewhere ? words.here : words.resume), " ",
-        !elsewhere && h("button", { type: "button", "aria-label": begun ? words.giveUp : words.forget, title: begun ? words.giveUp : words.forget, onclick: () => forget(id) }, "✕"))));
+        !elsewhere && h("button", { type: "button", "aria-label": removal(begun, out), title: removal(begun, out), onclick: () => forget(id) }, "✕"))));
   return rows.length > 0 && h("section", { key: "kept", class: "kept", "aria-label": words.waiting },
     h("ul", null, rows.slice(0, 3)),
     rows.length > 3 && h("details", null, h("summary", null, words.moreWaiting(rows.length - 3)), h("ul", null, rows.slice(3))));

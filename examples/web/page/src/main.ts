@@ -131,8 +131,14 @@ function clear(): void {
 
 /** Goes to an address of the page. Back leads to the first page from there. */
 function visit(address: string): void {
-  if (part) history.replaceState(history.state, "", address);
-  else history.pushState("inside", "", address);
+  if (part) return history.replaceState(history.state, "", address);
+  dropLink(); // a link that needs a newer version is kept until now, for a reload
+  history.pushState("inside", "", address);
+}
+
+/** Removes a link that did not open from the home page's URL, so that returning there does not repeat the error. */
+function dropLink(): void {
+  if (location.hash) history.replaceState(null, "", location.pathname);
 }
 
 function goTo(address: string): void {
@@ -222,9 +228,10 @@ async function resume(id: string): Promise<void> {
 
 async function forget(id: string): Promise<void> {
   const begun = waiting.find((match) => match.id === id)?.begun;
-  await engine.forget(id);
+  const finished = await engine.forget(id);
   await rest();
-  say(begun ? words.gaveUp : words.forgotten, words.restore, () => void engine.restore().then(rest));
+  if (finished) say(words.resultSaved, words.showResult, () => goTo(addressOf(id)));
+  else say(begun ? words.gaveUp : words.forgotten, words.restore, () => void engine.restore().then(rest));
 }
 
 function saveResults(): void {
@@ -331,6 +338,8 @@ async function openLink(): Promise<void> {
       else if (error.newer) return fail(words.linkNewer);
     }
   }
+  if (location.hash !== hash) return; // the player has moved on
+  dropLink();
   fail(words.linkBroken);
 }
 

@@ -21,6 +21,8 @@ export interface Kept {
 export interface Waiting extends Kept {
   /** The person has acted in it. */
   readonly begun: boolean;
+  /** The person has no moves left, so the match cannot be resigned. */
+  readonly out: boolean;
   /** Another tab plays it. */
   readonly elsewhere: boolean;
 }
@@ -29,6 +31,8 @@ export interface Waiting extends Kept {
 export interface Entry extends Kept {
   readonly seed: string;
   readonly record: string;
+  /** Lets the home page label the match before the engine has loaded. Releases up to v1.9 did not store it. */
+  readonly out?: boolean;
 }
 
 /** The tab that plays a match is its owner: what others write does not count any more. */
@@ -98,7 +102,12 @@ export async function list(): Promise<Waiting[]> {
   if (old) all.set(only, { ...old, id: only, changed: 0 });
   const locks = (await navigator.locks?.query())?.held ?? []; // there are none without TLS
   return [...all.values()].sort((a, b) => b.changed - a.changed).map((entry) =>
-    ({ ...about(entry), begun: begun(entry), elsewhere: locks.some(({ name }) => name === lockOf(entry.id)) }));
+    ({ ...about(entry), begun: begun(entry), out: entry.out ?? false, elsewhere: locks.some(({ name }) => name === lockOf(entry.id)) }));
+}
+
+/** Returns an unfinished match without taking it over. */
+export async function find(id: string): Promise<Entry | undefined> {
+  return held.playing.get(id) ?? within(matches, (playing) => done<Entry | undefined>(playing.get(id)));
 }
 
 /** Takes a match up, also from another tab. */

@@ -3,7 +3,7 @@
 
 import { type Game, type Games, type Player, type border, serve, start } from "cardverse-rules";
 import { fileOf } from "./files.js";
-import { type Entry, type Kept, type Waiting, about, add, addResults, begun, clearResults, hold, list, remove, results, take, update } from "./matches.js";
+import { type Entry, type Kept, type Waiting, about, add, addResults, begun, clearResults, find, hold, list, remove, results, take, update } from "./matches.js";
 import { type Result, outcome } from "./results.js";
 import { beforeLast } from "./undo.js";
 
@@ -15,7 +15,7 @@ export type OwnRequest =
   | { readonly type: "begin"; readonly id: string; readonly game: Game; readonly rules: Games[Game]["rules"]; readonly seats: readonly Player[]; readonly names: readonly string[] }
   /** Go on with one. */
   | { readonly type: "take"; readonly id: string }
-  /** Give a match up. If the person has acted in it, that counts. */
+  /** Give a match up. If the person has acted in it, that counts. After going out in the last round, the person gets the result instead. */
   | { readonly type: "forget"; readonly id: string }
   /** Bring back what was forgotten last. */
   | { readonly type: "restore" }
@@ -28,6 +28,7 @@ export type OwnAnswer =
   | { readonly type: "waiting"; readonly list: readonly Waiting[] }
   | { readonly type: "taken"; readonly match: number; readonly kept: Kept }
   | { readonly type: "undoable" }
+  | { readonly type: "finished" }
   | { readonly type: "results"; readonly results: readonly Result[] }
   | { readonly type: "none" };
 
@@ -80,9 +81,14 @@ async function answer(request: Exclude<border.Request, border.UndoRequest | bord
     case "rest":
       await putDown();
       return { type: "waiting", list: await list() };
-    case "forget":
+    case "forget": {
+      // Bots can take a while. Meanwhile, a request to continue the match waits for its result.
+      const finished = saving.then(() => finishIfOut(request.id));
+      saving = finished.catch(() => {}); // reported by the next line
+      if (await finished) return { type: "finished" };
       forgotten = await remove(request.id, (entry) => (begun(entry) ? { ...about(entry), won: false } : undefined));
       return { type: "none" };
+    }
     case "restore":
       if (forgotten) await add(forgotten);
       return { type: "none" };
@@ -142,7 +148,7 @@ async function answer(request: Exclude<border.Request, border.UndoRequest | bord
     if (reply.type === "ran" && reply.waits === "nobody") {
       const over = playing;
       playing = undefined;
-      saving = saving.then(() => finish(over));
+      saving = saving.then(() => finish(over.match, over.entry.id)).then(over.release);
     } else if (reply.type === "ran" || reply.type === "acted") {
       saving = Promise.all([saving, keep(playing)]);
     }
@@ -198,11 +204,41 @@ function sitDown(match: number, entry: Entry): OwnAnswer {
 }
 
 /** Keeps how a match ended. */
-async function finish({ match, entry: { id }, release }: Playing): Promise<void> {
+async function finish(match: number, id: string): Promise<void> {
   const seen = await call({ v: 1, type: "view", match, seat: 0 });
   const record = await recordOf(match);
   await remove(id, (entry) => (seen.type === "view" ? { ...about(entry), changed: Date.now(), record, ...outcome(seen.view) } : undefined));
-  await release();
+}
+
+/** Reports whether the player has no moves left: the match is over, or the player has gone out in President's last round. */
+async function isOut(match: number): Promise<boolean> {
+  const seen = await call({ v: 1, type: "view", match, seat: 0 });
+  if (seen.type !== "view") return false;
+  const { view } = seen;
+  if (view.phase === "over") return true;
+  return view.game === "president" && view.phase === "playing" && view.round === view.rules.rounds && view.hand.length === 0;
+}
+
+/** Lets the bots finish a stored match if the player is out, and reports whether the match now has its final result. */
+async function finishIfOut(id: string): Promise<boolean> {
+  const entry = await find(id);
+  if (!entry) return (await results()).some((result) => result.id === id && result.record); // after a second tap
+  if (!begun(entry)) return false;
+  const { record, seats, seed } = entry;
+  const opened = await call({ v: 1, type: "resume", record, seats, seed });
+  if (opened.type !== "opened") return false;
+  const { match } = opened;
+  try {
+    if (!(await isOut(match))) return false;
+    while (!(await isOver(match))) {
+      const ran = await call({ v: 1, type: "run", match, most: 1 });
+      if (ran.type !== "ran") throw new Error(`finishing the match: ${ran.type}`);
+    }
+    await finish(match, id);
+    return true;
+  } finally {
+    void call({ v: 1, type: "close", match });
+  }
 }
 
 /** Opens a match that is over. */
@@ -224,7 +260,8 @@ async function putDown(): Promise<void> {
 }
 
 async function keep({ match, entry, lost }: Playing): Promise<void> {
-  if (!(await update({ ...entry, record: await recordOf(match), changed: Date.now() }))) lost();
+  const [record, out] = await Promise.all([recordOf(match), isOut(match)]);
+  if (!(await update({ ...entry, record, out, changed: Date.now() }))) lost();
 }
 
 serve(answer as typeof call, self as never);
