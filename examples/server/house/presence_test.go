@@ -249,6 +249,7 @@ func TestCounts_Replacement(t *testing.T) {
 				ann := w.seated(o, "Ann")[0]
 				require.NoError(w, w.act(h, ann))
 				require.NoError(w, h.Leave(w.Context(), ann.Table, ann.Token))
+				require.Equal(w, table.AsLoss, w.look(h, ann.Table).Seats[0].Counts, "before a bot has acted for her")
 				w.after(wait)
 				_, err := h.Sit(w.Context(), ann.Table, "Joe", 0)
 				require.ErrorIs(w, err, table.ErrTaken)

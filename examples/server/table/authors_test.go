@@ -43,6 +43,16 @@ func TestExport_Seats(t *testing.T) {
 			`{"person":true,"joined":0,"away":false,"counts":"result","botActions":[2]},` + bot,
 			"Ben" + wins + "Ann made 7 of the seat's 8 actions, and a bot made the rest. Ben is a bot.",
 		},
+		"leaves after the seat's last action": {
+			map[int]Entry{13: {Type: "away"}},
+			`{"person":true,"joined":0,"away":true,"counts":"result","botActions":[]},` + bot,
+			"Ben" + wins + "Ann made every action of the seat. Ben is a bot.",
+		},
+		"leaves then, but a bot has acted before": {
+			map[int]Entry{1: {Type: "away"}, 4: {Type: "back"}, 13: {Type: "away"}},
+			`{"person":true,"joined":0,"away":true,"counts":"loss","botActions":[2]},` + bot,
+			"Ben" + wins + "Ann made 7 of the seat's 8 actions, and a bot made the rest; Ann left, which counts as a loss. Ben is a bot.",
+		},
 		"joins late": {
 			map[int]Entry{4: joe},
 			ann + `,{"person":true,"joined":4,"away":false,"counts":"result","botActions":[1,3]}`,

@@ -141,7 +141,8 @@ const (
 	AsNothing Count = "nothing" // a bot played from the start
 )
 
-// Counts returns how the match so far counts for a seat's player.
+// Counts returns how the match so far counts for a seat's player. A loss by leaving becomes [AsResult] when the match
+// ends, if the player made all of the seat's actions.
 func (t *Table) Counts(seat cards.Seat) Count {
 	if s := t.Seats[seat]; t.Match == nil || !s.Person() || s.Acted == 0 {
 		return AsNothing
@@ -151,8 +152,13 @@ func (t *Table) Counts(seat cards.Seat) Count {
 			return AsNothing
 		}
 	}
-	if t.Seats[seat].Exit != "" {
+	if t.Seats[seat].Exit != "" && !t.playedToEnd(seat) {
 		return AsLoss
 	}
 	return AsResult
+}
+
+// playedToEnd reports whether the match is over and a seat's player made all of the seat's actions.
+func (t *Table) playedToEnd(seat cards.Seat) bool {
+	return t.Over() && t.Seats[seat].Acted == t.Match.Look(seat).Made()
 }
