@@ -12,7 +12,7 @@ import (
 // Handler serves the files that [Build] wrote to dir, with gzip compression, caching and security headers. Most of the
 // Content Security Policy is in index.html, so that it also applies on servers that set no headers.
 //
-// Only the files with a content hash in their names are marked as immutable. A query has no effect.
+// Only the files with a content hash in their names are immutable and have a Last-Modified header. A query has no effect.
 func Handler(dir string) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		header := w.Header()
@@ -40,10 +40,7 @@ func Handler(dir string) http.Handler {
 func serveFile(w http.ResponseWriter, r *http.Request, dir http.Dir) {
 	switch name := path.Clean("/" + r.URL.Path); {
 	case name == "/":
-		if index, err := dir.Open("index.html"); err == nil {
-			defer index.Close()
-			// With a modification time, a page that another node had built later would pass for the current one.
-			http.ServeContent(w, r, "index.html", time.Time{}, index)
+		if serveUndated(w, r, dir, "index.html") {
 			return
 		}
 	case versionedName.MatchString(name):
@@ -54,8 +51,27 @@ func serveFile(w http.ResponseWriter, r *http.Request, dir http.Dir) {
 		}
 		file.Close()
 		w.Header().Set("Cache-Control", "max-age=31536000, immutable")
+	case path.Base(name) != "index.html": // which FileServer redirects to its directory
+		if serveUndated(w, r, dir, name) {
+			return
+		}
 	}
 	http.FileServer(dir).ServeHTTP(w, r)
+}
+
+// serveUndated serves a file without its modification time, and reports whether there is such a file. Given that time, a
+// node with an earlier build would respond with 304, and the browser would keep the file of the wrong version.
+func serveUndated(w http.ResponseWriter, r *http.Request, dir http.Dir, name string) bool {
+	file, err := dir.Open(name)
+	if err != nil {
+		return false
+	}
+	defer file.Close()
+	if info, err := file.Stat(); err != nil || info.IsDir() {
+		return false
+	}
+	http.ServeContent(w, r, name, time.Time{}, file)
+	return true
 }
 
 // prefersGzip reports whether Accept-Encoding allows gzip and ranks it no lower than identity (RFC 9110, section 12.5.3).

@@ -15,12 +15,12 @@ import (
 
 func TestHandler(t *testing.T) {
 	dir := t.TempDir()
-	require.NoError(t, os.WriteFile(filepath.Join(dir, "main.js"), []byte("0123456789"), 0o644))
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "main.0123456789ab.js"), []byte("0123456789"), 0o644))
 	server := httptest.NewServer(Handler(dir))
 	defer server.Close()
 	server.Client().Transport.(*http.Transport).DisableCompression = true
 	send := func(method string, header http.Header) (int, http.Header, string) {
-		r, err := http.NewRequest(method, server.URL+"/main.js", nil)
+		r, err := http.NewRequest(method, server.URL+"/main.0123456789ab.js", nil)
 		require.NoError(t, err)
 		r.Header = header
 		response, err := server.Client().Do(r)
@@ -70,7 +70,7 @@ func TestHandler(t *testing.T) {
 // No response lets a cache take one version's file for another's.
 func TestHandler_Versions(t *testing.T) {
 	dir := t.TempDir()
-	for _, name := range []string{"index.html", "main.js", "main.0123456789ab.js"} {
+	for _, name := range []string{"index.html", "main.js", "main.0123456789ab.js", "service-worker.js"} {
 		require.NoError(t, os.WriteFile(filepath.Join(dir, name), []byte(name), 0o644))
 	}
 	for url, want := range map[string][]any{
@@ -84,9 +84,12 @@ func TestHandler_Versions(t *testing.T) {
 		require.Equal(t, want, []any{response.Code, response.Header().Get("Cache-Control")}, url)
 	}
 
-	response, request := httptest.NewRecorder(), httptest.NewRequest("GET", "/", nil)
-	request.Header.Set("If-Modified-Since", time.Now().Add(time.Hour).UTC().Format(http.TimeFormat))
-	Handler(dir).ServeHTTP(response, request)
-	require.Equal(t, "index.html", response.Body.String(), "the browser's page is from a node that was built later")
-	require.Empty(t, response.Header().Get("Last-Modified"))
+	// The browser's copy can be from a node that was built later, or go to one that was built earlier for validation.
+	for url, want := range map[string]string{"/": "index.html", "/main.js": "main.js", "/service-worker.js": "service-worker.js"} {
+		response, request := httptest.NewRecorder(), httptest.NewRequest("GET", url, nil)
+		request.Header.Set("If-Modified-Since", time.Now().Add(time.Hour).UTC().Format(http.TimeFormat))
+		Handler(dir).ServeHTTP(response, request)
+		require.Equal(t, want, response.Body.String())
+		require.Empty(t, response.Header().Get("Last-Modified"), url)
+	}
 }
