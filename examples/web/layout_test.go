@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
@@ -129,6 +130,65 @@ func TestLayout_Core7(t *testing.T) {
 			})
 		}
 	}
+}
+
+// TestCore7Hand checks the hand where it cannot be played: while the opponent chooses, in History and in the review.
+func TestCore7Hand(t *testing.T) {
+	const sizes = `[...document.querySelectorAll(".hand .card")].map((card) => card.offsetWidth + "x" + card.offsetHeight)`
+	const focusCard = `document.querySelector(".hand .card").focus()`
+	onPhones(t, func(b *browser, name string) {
+		// The bot is held back, like a slow person online. Its pending request blocks the screen, so the match is reopened.
+		ask[any](b, `probe.hold("run")`)
+		b.click("input[value=core7]")
+		b.click(".start")
+		b.until(`probe.awaits("run")`)
+		for _, color := range []string{"red", "red", "green", "green", "blue", "blue", "gray"} {
+			b.click(".stock [data-card=" + color + "]")
+		}
+		b.click(".at-play")
+		b.until(`probe.sent.act === 1 && !probe.awaits("act")`)
+		b.click("#bar button")
+		b.click(".kept .main")
+		b.text(".hand.choosing > .card")
+		b.shoot("ready-" + name)
+		assert.Contains(b, b.text(".at-play"), "7/7")
+		waiting := ask[[]string](b, sizes)
+		ask[any](b, `probe.release()`)
+		b.next()
+		usual := ask[[]string](b, sizes)
+		assert.Equal(b, usual, waiting, "while the opponent chooses")
+
+		b.act()
+		b.click(".at-back")
+		assert.Equal(b, "1", ask[string](b, `getComputedStyle(document.querySelector(".hand .card:not(.up)")).opacity`), "History dims the hand")
+		step := b.text(".looking p")
+		ask[any](b, focusCard)
+		b.key(kb.ArrowLeft)
+		assert.NotEqual(b, step, b.text(".looking p"), "← on a card")
+		b.key(kb.ArrowRight)
+		assert.Equal(b, step, b.text(".looking p"), "→ on a card")
+		assert.Equal(b, 1, ask[int](b, `{
+			const counter = document.querySelector(".looking p"), text = new Range();
+			counter.textContent = "888/888";
+			text.selectNodeContents(counter);
+			text.getClientRects().length;
+		}`), "lines of the counter")
+		b.shoot("history-" + name)
+
+		b.click("#bar button")
+		b.text(".scores")
+		b.openResult("easy", core7Match(b.T, core7.Rules{}, "XXRGBRX", "XXGRGGR"))
+		b.click(".result .buttons button:not(.main)")
+		b.text(".dock")
+		b.key(kb.ArrowRight)
+		b.text(".hand.choosing > .card")
+		assert.Equal(b, usual, ask[[]string](b, sizes), "in step 1 of the review")
+		b.shoot("review-" + name)
+		ask[any](b, focusCard)
+		b.key(kb.ArrowRight)
+		b.settle()
+		assert.Len(b, b.texts(".hand.locking"), 1, "→ on a card in the review")
+	})
 }
 
 // bothDiscard returns the actions that give each row of the rounds a discard.

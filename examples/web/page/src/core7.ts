@@ -166,9 +166,12 @@ export const core7Board: Board<View> = {
 
   most: () => size,
 
-  verb({ view, words, hands }) {
+  verb({ view, words, hands, sent }) {
     const picked = hands?.picked ?? [];
-    if (view.phase === "choosing") return [`${words.done} ${picked.length}/${size}`, `${words.done} ${picked.length}/${size}`];
+    if (view.phase === "choosing") {
+      const ready = `${words.done} ${view.hand.length || (sent ?? picked).length}/${size}`;
+      return [ready, ready];
+    }
     const say = view.phase === "discarding" ? words.discardCard : words.lockCard;
     return [say(""), say(picked[0] ? words.colors[colorOf(picked[0])]! : "")];
   },
