@@ -79,4 +79,11 @@ func TestHouseRuleLabels(t *testing.T) {
 			require.Equal(t, ranks(ruleText("penalty")), ranks(b.text("[name=penalty] + span")))
 		}
 	}
+
+	// A preset also selects an option that was chosen by hand before.
+	choose("enders", 2)
+	for preset := 1; preset <= 3; preset++ {
+		b.click(fmt.Sprintf(".presets button:nth-child(%d)", preset))
+		require.Equal(t, ranks(ruleText("enders")), ranks(b.text("[name=enders] :checked")), "preset %d", preset)
+	}
 }

@@ -70,6 +70,22 @@ func TestBinaryLink(t *testing.T) {
 
 	b.visit(link[:40] + " " + link[40:len(link)-9])
 	b.until(`document.querySelector("#notice").textContent.includes("incomplete")`)
+
+	// Returning from a match does not repeat the error.
+	playAndReturn := func() {
+		t.Helper()
+		b.click(".start")
+		b.next()
+		b.click("#bar button")
+		b.text(".start")
+		b.settle()
+		require.Empty(t, b.text("#notice"))
+	}
+	playAndReturn()
+	b.visit("#record=3.x")
+	require.Contains(t, b.text("#notice p"), "newer version")
+	require.Equal(t, "#record=3.x", ask[string](b, `location.hash`), "the reload needs the link")
+	playAndReturn()
 }
 
 // TestCanceledRecord opens a canceled match whose record also has a misspelled Status tag.

@@ -128,7 +128,7 @@ func TestResults(t *testing.T) {
 	app := b.tab("/", `globalThis.matchMedia = (query) => ({ matches: query.includes("standalone"), addEventListener() {} })`)
 	app.until(`document.querySelector(".scores[open]")?.textContent.includes("Have you played in a browser before?")`)
 	b.reload()
-	b.until(scores + `.includes("Nothing yet")`)
+	b.until(scores + `.includes("No matches yet")`)
 	for i := range 2 { // the second import adds nothing
 		b.importResults(file)
 		b.until(fmt.Sprintf(`probe.sent["add results"] === %d && probe.idle()`, i+1))
@@ -153,6 +153,51 @@ func TestResults(t *testing.T) {
 	require.True(t, ask[bool](b, `document.querySelector("input[value=normal]").checked`))
 	b.importResults(file, `document.querySelector(".start").click();`) // somebody in a hurry
 	b.until(`document.querySelector(".me .turn")`)
+}
+
+// Removing a match after going out is a resignation only if another round follows.
+func TestRemoveAfterGoingOut(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		language             string
+		rounds               int
+		label, notice, score string
+	}{
+		{"en", 1, "Finish this match", "your result is saved", "1 match, 1 won"},
+		{"th", 1, "จบเกมนี้", "บันทึกผลของคุณแล้ว", "1 เกม ชนะ 1"},
+		{"en", 2, "Resign", "You resigned", "1 match, 0 won"},
+	} {
+		name := fmt.Sprintf("%s-%d-rounds", c.language, c.rounds)
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			rules := president.Default(4)
+			rules.Rounds = c.rounds
+			b := open(t, look{360, 640, c.language, "light", true, 1})
+			b.loaded()
+			b.sit(findUnder(t, rules, func(s president.State) bool {
+				_, err := s.Next(president.Play(0, s.Hand(0)))
+				return err == nil && s.Round() == 1 && s.Hand(0).Len() == 1 && s.Places().Len() == 0
+			}))
+			b.next()
+			ask[any](b, `probe.hold("run")`)
+			b.click(".hand .can")
+			b.click(".at-play")
+			b.until(`probe.awaits("run")`)
+			b.click("#bar button")
+			b.text(".kept")
+			label := ask[string](b, `document.querySelector(".kept button:last-child").ariaLabel`)
+			b.click(".kept button:last-child")
+			require.Contains(t, b.text("#notice p"), c.notice)
+			require.Contains(t, b.text(".scores summary"), c.score)
+			require.Equal(t, c.label, label)
+			require.Empty(t, b.texts(".kept li"))
+			b.shoot("removed-" + name)
+			if c.rounds == 1 {
+				b.click("#notice button")
+				require.Equal(t, "1", b.text(".result.over .me td"))
+			}
+		})
+	}
 }
 
 // TestExpectedPoints compares the client's marks with the points of the next level in seat 0.

@@ -16,6 +16,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 	"github.com/evanw/esbuild/pkg/api"
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"github.com/cardverse/rules/cards"
@@ -112,6 +113,32 @@ func TestPuzzle(t *testing.T) {
 	visit(link, `document.querySelector(".controls")?.textContent.includes("Anne")`)
 	visit(link[:len(link)/2], `document.querySelector("#notice").textContent.includes("incomplete")`)
 	visit("record=3.x", `document.querySelector("#notice").textContent.includes("newer version")`)
+}
+
+// The home page distinguishes a solved puzzle from a revealed one, and exports puzzles before any match is played.
+func TestPuzzle_Home(t *testing.T) {
+	texts := map[string][2]string{"en": {"Solution seen", "✓ Solved"}, "th": {"ดูเฉลยแล้ว", "✓ แก้ได้แล้ว"}}
+	onPhones(t, func(b *browser, name string) {
+		want := texts[b.look.language]
+		require.Empty(b, b.texts(".scores button"))
+		b.click(".offer")
+		b.click(".choices button:last-child")
+		b.click(".verdict p button") // shows the solution
+		b.click("#bar button")
+		assert.Equal(b, want[0], b.text(".offer .go"))
+		b.click(".scores summary")
+		b.shoot("puzzle-revealed-" + name)
+
+		const puzzles = `{"15":[15,2]}`
+		ask[any](b, `void (localStorage["cardverse puzzles"] = '`+puzzles+`')`)
+		b.reload()
+		require.Equal(b, want[1], b.text(".offer .go"))
+		require.Len(b, b.texts(".scores button"), 2, "Export and Delete")
+		ask[any](b, `void (`+captureDownloads+`)`)
+		b.click(".scores summary")
+		b.click(".scores button")
+		require.Equal(b, puzzles, ask[string](b, `saved.text().then((text) => JSON.stringify(JSON.parse(text).puzzles))`))
+	})
 }
 
 // daily runs a script on the days of the page in a place with other clocks, and returns what it prints.

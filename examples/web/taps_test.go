@@ -183,6 +183,20 @@ func TestUndo(t *testing.T) {
 	}
 	require.True(t, b.saved().Undone)
 
+	// The hint and its selection belong to the position that is undone.
+	b.playCard()
+	b.playCard()
+	b.playUntil(`document.querySelector(".hand .can")`)
+	b.click(".at-hint")
+	b.text(".hints li")
+	if len(ask[[]string](b, picked)) == 0 { // the hint is to pass
+		b.click(".hand .can")
+	}
+	b.click(".at-undo")
+	b.settle()
+	require.Empty(t, b.texts(".hints li"))
+	require.Empty(t, ask[[]string](b, picked))
+
 	// The worker is asked directly: no page could make it tell.
 	require.Equal(t, "50 rounds, 0 undone", ask[string](b, `(async () => {
 		const worker = new Worker("worker.js", { type: "module" }), waiting = new Map();

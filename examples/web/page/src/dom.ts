@@ -101,6 +101,9 @@ function patch(old: Node, next: Node): void {
     if (old.defaultChecked !== next.defaultChecked) old.checked = next.defaultChecked;
     if (old.defaultValue !== next.defaultValue) old.value = next.defaultValue;
   }
+  if (old instanceof HTMLOptionElement && next instanceof HTMLOptionElement && old.defaultSelected !== next.defaultSelected) {
+    old.selected = next.defaultSelected; // an option that the user has chosen ignores its attribute
+  }
   for (const { name } of [...old.attributes]) {
     if (!next.hasAttribute(name) && !(name === "open" && old instanceof HTMLDetailsElement)) old.removeAttribute(name); // what is open stays open
   }

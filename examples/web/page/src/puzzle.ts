@@ -34,9 +34,10 @@ export function eachDay(call: () => void, gone?: AbortSignal): void {
 export function drawOffer(words: Words, visit: (address: string) => void): Child {
   const number = newest();
   const days = streak();
-  const done = solved()[number] !== undefined;
+  const tries = solved()[number]?.[1];
+  const state = tries === undefined ? words.solvePuzzle : tries === 0 ? words.solutionSeen : `✓ ${words.solvedPuzzle}`;
   return h("button", { key: "puzzle", type: "button", class: "offer", onclick: () => visit(address(number)) },
-    h("b", null, words.puzzle), h("span", { class: "go" }, done ? `✓ ${words.solvedPuzzle}` : words.solvePuzzle),
+    h("b", null, words.puzzle), h("span", { class: "go" }, state),
     h("small", null, dateText(number), days > 0 && ` · ${words.streak(days)}`));
 }
 

@@ -1,6 +1,7 @@
 // What the person has done, as the first page shows it.
 
 import type { Game } from "cardverse-rules";
+import { solved } from "./daily.js";
 import { type Child, h, svg } from "./dom.js";
 import { type Result, type Sum, streaks, sums } from "./results.js";
 import type { Words } from "./words.js";
@@ -32,6 +33,7 @@ function scale({ part, expectedPart }: NonNullable<Sum["points"]>): Child {
 export function drawScores({ words, results, save, add, clear }: Scores): Child {
   const { results: say } = words;
   const none = results.length === 0;
+  const empty = none && Object.keys(solved()).length === 0; // the file also contains the puzzles
   const installed = matchMedia("(display-mode: standalone)").matches; // which has a storage of its own on some devices
   return h("details", { key: "scores", class: "scores", open: none && installed },
     h("summary", null, say.title, !none && `: ${say.sum(results.length, results.filter(({ won }) => won).length)}`),
@@ -46,11 +48,11 @@ export function drawScores({ words, results, save, add, clear }: Scores): Child 
     }),
     h("p", null, h("small", null, none ? installed ? say.come : say.none : say.how)),
     h("div", { class: "buttons" },
-      !none && h("button", { type: "button", onclick: save }, say.save),
+      !empty && h("button", { type: "button", onclick: save }, say.save),
       h("label", { class: "file" }, say.add, h("input", { type: "file", accept: ".json,application/json", onchange: ({ target }) => {
         const file = (target as HTMLInputElement).files?.[0];
         if (file) add(file);
         (target as HTMLInputElement).value = ""; // the same file can be chosen again
       } })),
-      !none && h("button", { type: "button", onclick: clear }, say.clear)));
+      !empty && h("button", { type: "button", onclick: clear }, say.clear)));
 }

@@ -1,7 +1,7 @@
 // What the page says about the puzzles of the day.
 
 export const english = {
-  puzzle: "Puzzle of the day", puzzleOf: (n: number) => `Puzzle ${n}`, solvePuzzle: "Solve it", solvedPuzzle: "Solved", morePuzzles: "More puzzles",
+  puzzle: "Puzzle of the day", puzzleOf: (n: number) => `Puzzle ${n}`, solvePuzzle: "Solve it", solvedPuzzle: "Solved", solutionSeen: "Solution seen", morePuzzles: "More puzzles",
   streak: (days: number) => (days === 1 ? "1 day in a row" : `${days} days in a row`),
   difficulty: (n: number) => `Difficulty ${n} of 7`,
   puzzleLead: (name: string) => `You lead. Which move gets you out before ${name}?`,
@@ -21,7 +21,7 @@ export const english = {
 };
 
 export const thai: typeof english = {
-  puzzle: "โจทย์ประจำวัน", puzzleOf: (n) => `โจทย์ที่ ${n}`, solvePuzzle: "ลองแก้", solvedPuzzle: "แก้ได้แล้ว", morePuzzles: "โจทย์อื่น",
+  puzzle: "โจทย์ประจำวัน", puzzleOf: (n) => `โจทย์ที่ ${n}`, solvePuzzle: "ลองแก้", solvedPuzzle: "แก้ได้แล้ว", solutionSeen: "ดูเฉลยแล้ว", morePuzzles: "โจทย์อื่น",
   streak: (days) => `ติดต่อกัน ${days} วัน`,
   difficulty: (n) => `ความยาก ${n} จาก 7`,
   puzzleLead: (name) => `คุณเปิดตา ลงอะไรแล้วจะหมดมือก่อน${name}`,

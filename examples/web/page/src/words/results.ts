@@ -2,7 +2,7 @@
 
 export const english = {
   results: {
-    title: "Your results", none: "Nothing yet.",
+    title: "Your results", none: "No matches yet.",
     sum: (matches: number, won: number) => `${matches === 1 ? "1 match" : `${matches} matches`}, ${won} won`,
     streak: (now: number, best: number) => `Win streak: ${now}. Longest streak: ${best}.`,
     undone: (n: number) => (n === 1 ? "1 win used Undo and does not count toward a streak." : `${n} wins used Undo and do not count toward a streak.`),
@@ -19,7 +19,7 @@ export const english = {
 
 export const thai: typeof english = {
   results: {
-    title: "สถิติของคุณ", none: "ยังไม่มี",
+    title: "สถิติของคุณ", none: "ยังไม่มีเกมที่เล่นจบ",
     sum: (matches, won) => `${matches} เกม ชนะ ${won}`,
     streak: (now, best) => `ชนะติดกัน ${now} เกม สูงสุด ${best} เกม`,
     undone: (n) => `มี ${n} เกมที่ชนะโดยใช้ปุ่มเลิกทำ จึงไม่นับเป็นการชนะติดกัน`,
