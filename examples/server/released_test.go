@@ -145,6 +145,19 @@ func TestReleasedLoss(t *testing.T) {
 	}
 }
 
+// TestReleasedDrop backs up a log from which v1.9 dropped a partial entry. Only a backup from before that time is kept.
+func TestReleasedDrop(t *testing.T) {
+	const release = "testdata/released/v1.9"
+	s := newNodes(t, 3)
+	unpack(t, filepath.Join(release, "data.tar.gz"), s.dir)
+	require.NoError(t, os.Rename(filepath.Join(s.dir, "data"), s.data(0)))
+	for name, kept := range map[string]bool{"backup-before-drop": true, "backup": false} {
+		file := filepath.Join(s.dir, name)
+		require.NoError(t, os.WriteFile(file, readFile(t, filepath.Join(release, name)), 0o600))
+		require.Equal(t, kept, s.backUpOver(file), name)
+	}
+}
+
 // TestReleasedKilledStart opens a directory in which v1.5 was killed while it started.
 func TestReleasedKilledStart(t *testing.T) {
 	const release = "testdata/released/v1.5"
