@@ -10,8 +10,8 @@ import (
 	"strings"
 )
 
-// versionedFiles must all come from one build, so the client requests them with its version in their names, as in
-// main.0123456789ab.js. A server with another version then responds with 404, whereas it would ignore a query.
+// versionedFiles must all come from one build, so the client requests most of them with its version in their names, as
+// in main.0123456789ab.js. A server with another version then responds with 404, whereas it would ignore a query.
 var versionedFiles = []string{"main.js", "worker.js", "offline.js", "style.css", "engine.bin"}
 
 // versionedName matches the end of such a name.
@@ -22,6 +22,16 @@ const versionPlaceholder = "CONTENT_HASH"
 
 func insertVersion(data []byte, version string) []byte {
 	return bytes.ReplaceAll(data, []byte(versionPlaceholder), []byte(version))
+}
+
+// requestedName returns the name under which the client requests one of the versionedFiles.
+func requestedName(plain, version string) string {
+	if plain == "offline.js" {
+		// Browsers check for updates under the name that was registered, so it is fixed. It differs from the plain name
+		// because v1.8's offline.js would empty the cache.
+		return "service-worker.js"
+	}
+	return strings.Replace(plain, ".", "."+version+".", 1)
 }
 
 // writeVersioned gives the bundled files in dir their version, which is a hash of them and the page, and returns it.
@@ -42,7 +52,7 @@ func writeVersioned(dir string) (version string, err error) {
 	}
 	version = hex.EncodeToString(hash.Sum(nil))[:len(versionPlaceholder)]
 	for plain, data := range contents {
-		for _, name := range []string{plain, strings.Replace(plain, ".", "."+version+".", 1)} {
+		for _, name := range []string{plain, requestedName(plain, version)} {
 			if err := os.WriteFile(filepath.Join(dir, name), insertVersion(data, version), 0o644); err != nil {
 				return "", err
 			}
