@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/chromedp/cdproto/cdp"
 	"github.com/chromedp/cdproto/network"
@@ -56,7 +57,7 @@ func TestOffline(t *testing.T) {
 		mixed := maps.Clone(upgraded)
 		delete(mixed, fromOldServer)
 		b.override(mixed)
-		state := ask[string](b, `navigator.serviceWorker.register("offline.`+next+`.js").then(({ installing }) =>
+		state := ask[string](b, `navigator.serviceWorker.ready.then((registration) => registration.update()).then(({ installing }) =>
 			new Promise((done) => (installing.onstatechange = () => done(installing.state))))`)
 		require.Equal(t, "redundant", state, fromOldServer)
 		require.Equal(t, current, ask[string](b, cachedVersions), fromOldServer)
@@ -65,6 +66,22 @@ func TestOffline(t *testing.T) {
 	b.override(upgraded)
 	b.reload()
 	b.until(cachedVersions + `.then((found) => found === "` + next + `")`)
+
+	// On a slow connection the stored page runs, so only the browser's update check can find a new version.
+	const last = "ba9876543210"
+	_, slow := nextVersion(t, last)
+	serve := slow["/"]
+	slow["/"] = func(w http.ResponseWriter, r *http.Request) {
+		if strings.Contains(r.Header.Get("Accept"), "text/html") { // a navigation
+			w.WriteHeader(http.StatusGatewayTimeout)
+			return
+		}
+		serve(w, r)
+	}
+	b.override(slow)
+	b.reload()
+	b.until(cachedVersions + `.then((found) => found === "` + last + `")`)
+
 	broken := map[string]http.HandlerFunc{} // like a proxy whose backend is down
 	for path := range upgraded {
 		broken[path] = http.NotFound
@@ -80,22 +97,32 @@ func TestOffline(t *testing.T) {
 	b.until(`document.querySelector(".me .turn")`)
 }
 
-// Whichever file a server of another version refuses, the page asks for a reload, and that repairs it.
+// Whichever file a server of another version refuses, the page offers a reload, which repairs it and keeps the fragment.
 func TestMissingFile(t *testing.T) {
 	t.Parallel()
-	for file, message := range map[string]string{"main.js": "#incomplete", "style.css": "#incomplete", "worker.js": "#loading button"} {
+	for file, message := range map[string]string{"main.js": "#incomplete a[href]", "style.css": "#incomplete a[href]", "worker.js": "#loading button"} {
 		t.Run(file, func(t *testing.T) {
 			p := newProfile(t, phone, *seed)
 			p.override(map[string]http.HandlerFunc{"/" + file: http.NotFound})
-			b := p.tab("/")
+			b := p.tab("/#fragment")
 			b.ignoreTroubles("/" + strings.TrimSuffix(file, filepath.Ext(file)) + ".")
 			b.until(`document.querySelector("` + message + `")?.checkVisibility({ opacityProperty: true })`)
 			ask[any](b, `scrollTo(0, 500)`) // a reload restores the previous position
 			require.GreaterOrEqual(t, ask[float64](b, `document.querySelector("`+message+`").getBoundingClientRect().top`), 0.0)
 			b.screenshot("missing-" + file)
 			p.override(nil)
-			b.reload()
+			awaitLoad := func() {
+				select {
+				case <-b.loads:
+				case <-time.After(timeout):
+					t.Fatal("the page did not load")
+				}
+			}
+			awaitLoad()
+			ask[any](b, `document.querySelector("`+message+`").click()`) // b.click would wait for the engine
+			awaitLoad()
 			b.loaded()
+			require.Equal(t, "#fragment", ask[string](b, `location.hash`))
 			require.False(t, ask[bool](b, `document.querySelector("#incomplete").checkVisibility()`))
 		})
 	}

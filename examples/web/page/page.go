@@ -52,7 +52,7 @@ func bundle(from, engine, dir string) error {
 	result := api.Build(api.BuildOptions{
 		EntryPoints: []string{
 			filepath.Join(from, "src/main.ts"), filepath.Join(from, "src/worker.ts"), filepath.Join(from, "src/offline.ts"),
-			filepath.Join(from, "style/style.css"),
+			filepath.Join(from, "src/reload.ts"), filepath.Join(from, "style/style.css"),
 		},
 		EntryNames: "[name]", Outdir: dir, Bundle: true, Write: true, Format: api.FormatESModule, Target: api.ES2022, Charset: api.CharsetUTF8,
 		MinifySyntax: true, MinifyWhitespace: true, MinifyIdentifiers: true, Sourcemap: api.SourceMapLinked,

@@ -6,7 +6,7 @@ import { version, versioned } from "./files.js";
 const worker = self as unknown as ServiceWorkerGlobalScope;
 
 const page = new URL("./", location.href).href;
-const assets = ["icon.svg", "manifest.json", ...["main.js", "worker.js", "style.css", "engine.bin"].map(versioned)].map((file) => new URL(file, page).href);
+const assets = ["icon.svg", "manifest.json", "reload.js", ...["main.js", "worker.js", "style.css", "engine.bin"].map(versioned)].map((file) => new URL(file, page).href);
 const files = [page, ...assets];
 const store = "cardverse";
 
