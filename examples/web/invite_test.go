@@ -56,7 +56,10 @@ func TestInvite_Retry(t *testing.T) {
 	// press clicks a button, replies to each attempt, and returns the key that they share.
 	press := func(selector string, replies ...string) (key string) {
 		b.text(selector)
-		ask[any](b, fmt.Sprintf(`document.querySelectorAll(%q).forEach((button) => button.click())`, selector))
+		ask[any](b, fmt.Sprintf(`document.querySelector(%q).click()`, selector))
+		if selector == ".join button" {
+			ask[any](b, `document.querySelector(".join button").click()`)
+		}
 		for i, reply := range replies {
 			request := fmt.Sprintf("%s[%d]", posts, sent)
 			b.until(request)
@@ -76,19 +79,19 @@ func TestInvite_Retry(t *testing.T) {
 	require.Equal(t, opened, press(".invite", replySeated), "the first request may have opened a table")
 
 	ask[any](b, waitingTable(-1, false))
-	rejected := press(".waiting li button", `answer({ message: "seat taken" }, 409)`)
+	rejected := press(".join button", `answer({ message: "seat taken" }, 409)`)
 	b.until(`document.body.textContent.includes("seat taken")`)
-	joined := press(".waiting li button", lost, lost, lost, lost, lost)
+	joined := press(".join button", lost, lost, lost, lost, lost)
 	b.until(`document.body.textContent.includes("no network")`)
-	require.Equal(t, joined, press(".waiting li:last-child button", lost, replySeated), "the first request may have taken a seat")
-	require.Equal(t, 1, ask[int](b, posts+`.at(-1).body.seat`))
+	require.Equal(t, joined, press(".join button", lost, replySeated), "the first request may have taken a seat")
+	require.Equal(t, map[string]any{"name": "Player 2"}, ask[map[string]any](b, posts+`.at(-1).body`), "the server chooses the seat")
+	ask[any](b, waitingTable(0, false))
 	b.until(`document.querySelector("#notice").textContent === ""`)
 
-	ask[any](b, waitingTable(0, false))
-	started := press(".waiting .main", `answer({}, 500)`, `answer({ type: "done" })`)
+	started := press(".waiting > .main", `answer({}, 500)`, `answer({ type: "done" })`)
 	b.until(`document.querySelector("#notice").textContent === ""`)
 	require.Len(t, map[string]bool{opened: true, rejected: true, joined: true, started: true}, 4)
-	require.Equal(t, sent, ask[int](b, posts+`.length`), "tapping several seats requests only one")
+	require.Equal(t, sent, ask[int](b, posts+`.length`), "tapping Join twice requests only one seat")
 }
 
 // A full shard is avoided with a new key, and retries end when the player leaves the table.

@@ -397,3 +397,25 @@ func TestOnline_SpectatorFollowsRematch(t *testing.T) {
 		require.Empty(t, s.texts(".result"))
 	}
 }
+
+// The client reconnects promptly for as long as the server keeps the seat, and only then backs off.
+func TestOnline_ReconnectDelays(t *testing.T) {
+	t.Parallel()
+	// The first timer after a failed connection is the delay before the next one.
+	const recordDelays = `{
+		const { fetch: send, setTimeout: set } = globalThis;
+		let failed = false;
+		globalThis.delays = [];
+		globalThis.reachable = false;
+		globalThis.fetch = (url, request) => ((failed ||= String(url).includes("/events")), send(url, request));
+		globalThis.setTimeout = (f, ms) => {
+			if (!failed || delays.length === 25) return set(f, ms);
+			failed = false;
+			delays.push(ms);
+			return set(f);
+		};
+	}`
+	b := newProfile(t, phone, *seed).tab("/#one", server, recordDelays)
+	b.until(`delays.length === 25`)
+	require.Equal(t, append(slices.Repeat([]int{500}, 20), 1000, 2000, 4000, 5000, 5000), ask[[]int](b, `delays`))
+}

@@ -1,6 +1,6 @@
-// Who played a published match, in a form that replays, saved records and share links retain.
+// Who played a finished online match: for its result, and in a form that replays, saved records and share links retain.
 
-import type { Published } from "./server.js";
+import type { Look, Published, Server } from "./server.js";
 import type { Words } from "./words.js";
 
 /**
@@ -21,4 +21,27 @@ export function credited({ record, seats = [] }: Published, words: Words): Publi
   });
   const names = players.map((name, seat) => (seats[seat]?.person && seats[seat].botActions.length > 0 ? words.assisted(name) : name));
   return { ...record, comments, tags: { ...record.tags, players: names } } as Published["record"];
+}
+
+/** Reports whether a finished match may list a person who joined only after it ended. Before is the previous event's table. */
+export function mayListNewcomer(look: Look, before: Look | undefined): boolean {
+  const known = before?.match === look.match ? before.seats : [];
+  return look.state === "over" && look.seats.some(({ person, acted }, seat) => person && acted === 0 && !known[seat]?.person);
+}
+
+/**
+ * Returns a finished match as it was played, using its published record. The server lists the current holders of the seats,
+ * which would give a bot's result to a newcomer. If the viewer is a newcomer, the viewpoint becomes a spectator's.
+ */
+export async function asPlayed(server: Server, look: Look): Promise<Look> {
+  const { record, seats: played } = await server.record(look.table, look.match);
+  const seats = look.seats.map((guest, seat) => {
+    const name = record.tags.players[seat] ?? guest.name;
+    const samePerson = guest.person && (played?.[seat]?.person ?? name === guest.name);
+    return samePerson ? guest : { name, person: false, here: false };
+  });
+  if (seats.every(({ person }, seat) => person === look.seats[seat]?.person)) return look;
+  const seen = seats[look.seat]?.person === false ? await server.look(look.table) : look;
+  if (seen.match !== look.match) return look;
+  return { ...seen, seats, sentences: seen.sentences.map(() => "") }; // the sentences name the newcomers too
 }

@@ -10,9 +10,22 @@ import type { Words } from "./words.js";
 
 export const dialog = document.querySelector("dialog")!;
 
+let drawAlert = (): Child => null;
+
+/** Sets an alert for the header of all dialogs, which cover the alerts on the page. */
+export function setDialogAlert(draw: () => Child): void {
+  drawAlert = draw;
+  const slot = dialog.querySelector("[open] .dialog-alert");
+  if (slot) show(slot, draw());
+}
+
+// A closed dialog keeps its content, but its alert would be out of date.
+dialog.addEventListener("close", () => dialog.open || dialog.querySelector(".dialog-alert")?.replaceChildren());
+
 function open(words: Words, title: string, ...children: Child[]): void {
   show(dialog,
-    h("header", null, h("h2", { id: "dialog-title" }, title), h("button", { type: "button", onclick: () => dialog.close() }, words.close)),
+    h("header", null, h("h2", { id: "dialog-title" }, title), h("button", { type: "button", onclick: () => dialog.close() }, words.close),
+      h("div", { class: "dialog-alert" }, drawAlert())),
     h("div", { class: "sheet" }, children));
   if (!dialog.open) dialog.showModal();
 }

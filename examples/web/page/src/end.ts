@@ -11,7 +11,7 @@ import type { Words } from "./words.js";
 /** What can be done when a match is over. */
 export interface Leaving {
   /** Starts another match by the same rules. */
-  again?(rules: View["rules"]): void;
+  readonly again?: ((rules: View["rules"]) => void) | undefined;
   /** Shows the record of the match: from its start, or at a mistake. */
   replay?(mistake?: Mistake): void;
   /** Offers the match to others. */

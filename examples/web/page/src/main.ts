@@ -7,7 +7,6 @@ import { dialog, openRules, openSettings } from "./dialogs.js";
 import { download, h, show } from "./dom.js";
 import { type Mistake, type Turn, findTurn } from "./end.js";
 import { type PageEngine, startEngine } from "./engine.js";
-import { fileOf } from "./files.js";
 import { type Opening, drawHome, opening } from "./home.js";
 import { houseRules } from "./house.js";
 import type { Kept, Waiting } from "./matches.js";
@@ -39,6 +38,10 @@ interface Part {
   leave(): void;
   /** Asks before somebody leaves, where that matters, and returns the address to stay at. */
   stay?(leave: () => void): string | undefined;
+  /** Handles a move through the browser's history, and reports whether it stayed within the part. */
+  navigated?(): boolean;
+  /** The label of ←, if it does not lead to the home page. */
+  readonly backLabel?: string | undefined;
   readonly title: string;
   /** What is played there, and how. */
   readonly game?: Game | undefined;
@@ -70,7 +73,7 @@ engine.language = settings.language;
 
 /** Keeps the files of the page for the next visit. It begins when they are all here, so that nothing is loaded twice. */
 function keepFiles(): void {
-  navigator.serviceWorker?.register(fileOf("offline.js"), { scope: "./" }).catch(() => {}); // it needs a network then
+  navigator.serviceWorker?.register("service-worker.js", { scope: "./" }).catch(() => {}); // it needs a network then
 }
 
 function drawProgress(): void {
@@ -81,7 +84,7 @@ function drawProgress(): void {
 function draw(): void {
   document.title = part?.title ? `${part.title} – ${words.title}` : words.title;
   show(bar,
-    part ? h("button", { key: "home", type: "button", class: "tool", "aria-label": words.leave, onclick: leave }, "←") : null,
+    part ? h("button", { key: "home", type: "button", class: "tool", "aria-label": part.backLabel ?? words.leave, onclick: leave }, "←") : null,
     h("h1", { class: "where" }, part?.title ?? words.title),
     h("span", { key: "tools", class: "tools" },
       h("button", { type: "button", class: "tool", "aria-keyshortcuts": "?", onclick: showRules }, words.rules), " ",
@@ -186,6 +189,7 @@ async function rest(): Promise<void> {
 }
 
 addEventListener("popstate", () => {
+  if (part?.navigated?.()) return;
   const address = !location.hash && part?.stay?.(leave);
   if (address) history.pushState("inside", "", address);
   else go();
@@ -381,7 +385,9 @@ async function invite(opening: Opening, listed: boolean): Promise<void> {
 /** Sits down at a table on the server. */
 function join(table: string): void {
   enter(() => {
-    const online = new Online(page, table, engine, () => words, () => settings.name, (text) => show(notice, text), watch);
+    const online = new Online(page, table, engine, () => words, {
+      name: () => settings.name, rememberName: (name) => set({ name }), notice: (text) => show(notice, text), share: shareMatch, draw,
+    });
     void online.follow();
     return online;
   });

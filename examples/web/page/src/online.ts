@@ -1,15 +1,18 @@
 // A table on a server: people take seats, wait for each other, play, and play again.
 
-import type { Game, Games, Player, border } from "cardverse-rules";
-import { openQuestion } from "./dialogs.js";
+import type { Game, Games, Match, border } from "cardverse-rules";
+import { dialog, openQuestion, setDialogAlert } from "./dialogs.js";
 import { type Child, h, show } from "./dom.js";
-import { credited } from "./credit.js";
+import { asPlayed, credited, mayListNewcomer } from "./credit.js";
 import type { PageEngine } from "./engine.js";
 import type { Opening } from "./home.js";
 import { houseRules } from "./house.js";
 import { takeLane } from "./lanes.js";
+import { drawAlert, drawJoin } from "./offers.js";
 import { Play } from "./play.js";
-import { clockTime, drawClock, runClocks, secondsTo } from "./presence.js";
+import { clockTime, runClocks, secondsTo } from "./presence.js";
+import { Replay } from "./replay.js";
+import { type Activity, type Offers, type Trigger, decideSeating, isAway } from "./seating.js";
 import { type Look, Server, ServerError, genuine } from "./server.js";
 import { keepSeat, tokenOf } from "./seats.js";
 import { presets } from "./settings.js";
@@ -35,20 +38,47 @@ export async function openTable({ game, rules, seats }: Opening, name: string, l
   return table;
 }
 
+/**
+ * Returns the milliseconds to wait after a number of failed connections. The server gives a seat to a bot after eight
+ * seconds, so the backoff begins only after ten.
+ */
+function retryDelay(failures: number): number {
+  const quickRetries = 20;
+  return Math.min(500 * 2 ** Math.max(failures - quickRetries, 0), 5000);
+}
+
+/** The state of the review's entry in the browser's history. The entry has the table's URL. */
+const reviewState = "review";
+
+/** The services of the page around a table. */
+export interface Shell {
+  /** Returns the person's name, or "" if it is unknown. */
+  name(): string;
+  rememberName(name: string): void;
+  /** Shows a text above the table; "" removes it. */
+  notice(text: string): void;
+  share(match: Match): void;
+  /** Redraws the whole page, including the table. */
+  draw(): void;
+}
+
 export class Online {
   private look: Look | undefined;
   /** The newest match. */
   private told: Told | undefined;
   /** The match that is shown. An older one stays until the person has seen how it ended. */
-  private play: Play | undefined;
-  private shown = new AbortController();
-  /** The person has just opened the page. */
-  private came = true;
-  /** The person wants to play the next match. */
-  private again = false;
+  private shown: { readonly told: Told; readonly play: Play; readonly closed: AbortController } | undefined;
+  /** The open review of the shown match, with the result of verifying its deals. */
+  private review: { readonly replay: Replay; readonly verdict: "genuine" | "forged" | undefined } | undefined;
+  /** The browser is at the review's history entry. Going back is asynchronous, so this can outlast the review. */
+  private atReviewEntry = false;
+  /** The trigger for the next event. */
+  private trigger: Trigger = "opened";
+  /** The person has requested a match, so it is shown as soon as it starts. */
+  private starting = false;
   /** The person has been asked whether to leave. */
   private asked = false;
-  /** A request for a seat is pending; a tap on another seat would take both. */
+  /** A request for a seat is pending; a second tap must not take another. */
   private joining = false;
   /** The token with which the current look was requested. */
   private lookToken = "";
@@ -60,6 +90,8 @@ export class Online {
   private missing: ReturnType<typeof setTimeout> | undefined;
   private lost = false;
 
+  /** Contains the alert on screens that have no place for it. */
+  private readonly banner = h("aside", { class: "banner" });
   /** What is only heard. */
   private readonly ear = h("p", { class: "hidden", role: "status" });
   private warned = Infinity; // how many seconds were left when it was said
@@ -69,13 +101,13 @@ export class Online {
     private readonly table: string,
     private readonly engine: PageEngine,
     private readonly words: () => Words,
-    /** The name of the person, if it is known. */
-    private readonly name: () => string,
-    /** Tells what the person should know beside the table; nothing if it is empty. */
-    private readonly notice: (text: string) => void,
-    private readonly watch: (record: border.Written["record"], seats: readonly Player[]) => Promise<void>,
+    private readonly shell: Shell,
   ) {
+    page.before(this.banner);
     document.body.append(this.ear);
+    // After a reload in the review, the result is shown, so its history entry must be the current one.
+    if (history.state === reviewState) history.back();
+    document.addEventListener("visibilitychange", () => document.hidden || this.becameVisible(), { signal: this.gone.signal });
     // After a freeze, Chromium may never deliver the rest of a stream, and events of older servers do not reveal their age.
     document.addEventListener("resume", () => this.stream.abort(), { signal: this.gone.signal });
     runClocks(this.gone.signal, () => this.warn());
@@ -97,14 +129,55 @@ export class Online {
     return tokenOf(this.table);
   }
 
-  /** Whether a computer plays for this person. */
-  private get away(): boolean {
-    return this.look?.state === "playing" && this.look.seats[this.look.seat]?.here === false;
+  get backLabel(): string | undefined {
+    return this.review && this.words().toResult;
+  }
+
+  private get screen(): Play["screen"] | "lobby" | "review" {
+    return this.review ? "review" : (this.shown?.play.screen ?? "lobby");
+  }
+
+  private get activity(): Activity {
+    return {
+      trigger: "update", visible: !document.hidden, wasHere: false, hasToken: this.lookToken !== "",
+      shownMatch: this.shown?.told.match ?? 0, live: this.screen !== "history" && this.screen !== "review",
+    };
+  }
+
+  private get offers(): Offers {
+    return decideSeating(this.look!, this.activity).offers;
+  }
+
+  /** Sends the requests that a trigger calls for. */
+  private request(trigger: Trigger, wasHere = false): void {
+    const { reclaim, start } = decideSeating(this.look!, { ...this.activity, trigger, wasHere }).requests;
+    if (reclaim) this.back();
+    if (start) this.ask(() => this.start());
+  }
+
+  /** Handles "Start", "Play again" and "I'm back". */
+  private takePart(trigger: "play" | "back"): void {
+    this.request(trigger);
+    if (this.look!.state === "playing") this.showNewest();
+  }
+
+  /** Reconnects before deciding anything, because the stream of a hidden tab may have died unnoticed. */
+  private becameVisible(): void {
+    if (this.trigger !== "opened") this.trigger = "shown";
+    this.stream.abort();
+  }
+
+  /** Closes the review when the browser goes back from it, and reports whether it has. */
+  navigated(): boolean {
+    if (!this.atReviewEntry || location.hash !== `#${this.table}`) return false;
+    this.atReviewEntry = false;
+    this.closeReview();
+    return true;
   }
 
   /** Asks before the person leaves a match that goes on. Then it returns the address of the table. */
   stay(leave: () => void): string | undefined {
-    if (this.asked || this.look?.state !== "playing" || this.look.seat < 0 || this.away) return undefined;
+    if (this.asked || this.review || this.look?.state !== "playing" || this.look.seat < 0 || isAway(this.look, this.look.seat)) return undefined;
     const words = this.words();
     this.asked = true; // whoever goes back again does not want to read it again
     openQuestion(words, words.leaveMatch, words.leaveHow, words.leaveNow, () => {
@@ -117,12 +190,15 @@ export class Online {
   leave(): void {
     this.gone.abort();
     this.told?.close();
+    this.review?.replay.leave();
     this.ear.remove();
+    this.banner.remove();
+    setDialogAlert(() => null);
     clearTimeout(this.missing);
   }
 
   key(event: KeyboardEvent): void {
-    this.play?.key(event);
+    (this.review?.replay ?? this.shown?.play)?.key(event);
   }
 
   /** Follows the table, also when the connection breaks off. */
@@ -130,7 +206,7 @@ export class Online {
     const { signal: gone } = this.gone;
     let lane = false;
     let wasLate = false;
-    for (let wait = 0; !gone.aborted; ) {
+    for (let failures = 0; !gone.aborted; ) {
       lane ||= await takeLane(gone);
       if (gone.aborted) return;
       this.missing ??= setTimeout(() => {
@@ -141,83 +217,149 @@ export class Online {
       this.language = this.engine.language;
       const signal = AbortSignal.any([this.stream.signal, gone]);
       const { token } = this;
+      if (token && token !== this.lookToken) this.last = ""; // the cursor belongs to another viewpoint
+      let polled = false;
       try {
         for await (const { id, look, sent } of server!.events(this.table, { token, last: this.last, language: this.language, watch: true, signal })) {
           clearTimeout(this.missing);
           this.missing = undefined;
           this.lost = false;
-          wait = 0;
+          failures = 0;
+          const played = await this.withoutNewcomers(look);
+          if (signal.aborted) break;
           this.last = id;
           this.lookToken = token;
-          this.hear(look, sent);
+          this.hear(look, played, sent);
           // If the device's clock has jumped, all further events of this stream would seem late too.
           const late = Date.now() - sent > 3000;
           if (late && !wasLate) this.stream.abort();
           wasLate = late;
-          if (!lane) break;
+          polled = !lane;
+          if (polled) break;
         }
       } catch (error) {
         if (error instanceof ServerError && error.status === 404) {
           clearTimeout(this.missing);
-          return this.notice(this.words().noTable);
+          return this.shell.notice(this.words().noTable);
         }
       }
-      if (!signal.aborted) await rest((wait = lane ? Math.min(wait * 2 + 250, 5000) : 1000), gone);
+      if (!polled && this.trigger === "update") this.trigger = "reconnected";
+      await rest(polled ? 1000 : retryDelay(++failures), signal);
     }
   }
 
-  private hear(look: Look, sent: number): void {
+  /** Reports whether the ending of a table's match has already arrived. */
+  private hasEnding({ match }: Look): boolean {
+    return this.told?.match === match && this.told.over;
+  }
+
+  /** Returns a table with the players of its match, as far as they can be determined. */
+  private async withoutNewcomers(look: Look): Promise<Look> {
+    if (this.hasEnding(look) || !look.options.publish || !mayListNewcomer(look, this.look)) return look;
+    return asPlayed(server!, look).catch(() => look);
+  }
+
+  /** Handles an event. Played is the same table without those who joined after its match. */
+  private hear(look: Look, played: Look, sent: number): void {
     const before = this.look;
     this.look = look;
-    if ((this.came || this.again) && this.away && !document.hidden) this.back();
-    this.came = false;
+    this.request(this.trigger, before?.seats[before.seat]?.here);
+    this.trigger = "update";
     this.tellAway(before);
-    if (look.view) {
-      if (this.told?.match !== look.match || this.told.seat !== look.seat) {
-        // A resumed stream sends the ending and the next match together, possibly before the ending is drawn.
-        const ending = (before?.state === "over" || this.play?.ended) && this.told?.seat === look.seat && !this.again;
-        this.told?.close();
-        this.told = new Told(look, { server: server!, table: this.table, token: this.token, engine: this.engine, words: this.words, back: () => this.back(), doubt: () => this.stream.abort() });
-        this.told.tell(look, sent);
-        if (ending) this.ear.textContent = this.words().begun;
-        else this.open();
-      } else {
-        this.told.tell(look, sent);
-      }
+    if (this.hasEnding(look) || (this.told?.match === look.match && this.told.seat === played.seat)) {
+      this.told!.tell(played, sent);
+    } else if (look.view) {
+      this.told?.close();
+      this.told = new Told(played, { server: server!, table: this.table, token: this.token, engine: this.engine, words: this.words, doubt: () => this.stream.abort() });
+      this.told.tell(played, sent);
+      if (!before) this.open();
+      else if (this.keepsResult()) this.ear.textContent = this.words().newer[this.told.over ? "ended" : "started"];
+      else this.showNewest();
+      if (!this.told.over) this.starting = false;
     }
     this.say();
     this.draw(); // who is there; the match draws what has happened
   }
 
-  /** Shows the newest match. */
-  private open(): void {
-    this.shown.abort();
-    this.shown = new AbortController();
-    this.again = false;
-    const told = this.told!;
-    this.play = new Play(this.page, told, this.words, {
-      ...(told.seat >= 0 && { again: () => (told === this.told ? this.ask(() => this.start()) : this.open()) }),
-      ...(this.look!.options.publish && { replay: () => this.ask(() => this.review(told)) }),
-      more: () => told !== this.told && this.drawBegun(),
-    });
-    void this.play.follow(AbortSignal.any([this.shown.signal, this.gone.signal]));
+  /** Reports whether the shown match stays although there is a newer one. A person who has just joined is waiting for that. */
+  private keepsResult(): boolean {
+    const told = this.shown?.told;
+    return !this.starting && told?.over === true && (told.seat === this.told!.seat || this.review !== undefined);
   }
 
-  /** Tells whoever still looks at the end of a match that the next one has begun. */
-  private drawBegun(): Child {
-    const until = this.told!.people[this.told!.seat]?.until;
-    return [
-      h("p", { key: "begun", class: "begun" }, this.words().begun, " ", until && drawClock(until)),
-      // A player gets there with "Play again".
-      this.told!.seat < 0 && h("button", { key: "watch", type: "button", class: "main", onclick: () => this.open() }, this.words().watchNext),
-    ];
+  /** Shows the current position of the newest match, and closes whatever covers it. */
+  private showNewest(): void {
+    dialog.close();
+    if (this.review) history.back();
+    this.closeReview();
+    if (this.shown?.told === this.told) this.shown?.play.look(Infinity);
+    else this.open();
+  }
+
+  /** Shows the newest match. */
+  private open(): void {
+    this.shown?.closed.abort();
+    const told = this.told!;
+    const again = () => (this.offers.play ? () => this.takePart("play") : undefined);
+    const play = new Play(this.page, told, this.words, {
+      get again() { return again(); }, // the person can gain or lose a seat at the result
+      ...(this.look!.options.publish && { replay: () => this.ask(() => this.openReview(told)) }),
+      more: () => [this.drawJoin(), this.drawNewcomers(told), this.drawAlert(this.offers, true)],
+    }, { covered: () => this.review !== undefined, alert: () => this.drawAlert(this.offers), drawn: () => this.drawBanners() });
+    this.shown = { told, play, closed: new AbortController() };
+    void play.follow(AbortSignal.any([this.shown.closed.signal, this.gone.signal]));
+    scrollTo(0, 0);
+  }
+
+  private drawAlert(offers: Offers, hasPlayAgain = false): Child {
+    return drawAlert(offers, {
+      words: this.words(), deadline: this.told?.people[this.told.seat]?.until, hasPlayAgain,
+      reclaim: () => this.takePart("back"), showNewest: () => this.showNewest(),
+    });
+  }
+
+  /** Draws the alert in dialogs, and above the screens that do not contain it. */
+  private drawBanners(): void {
+    show(this.banner, this.screen !== "table" && this.screen !== "result" && this.drawAlert(this.offers));
+    setDialogAlert(() => this.drawAlert(decideSeating(this.look!, { ...this.activity, live: false }).offers));
+  }
+
+  private drawJoin(): Child {
+    if (!this.offers.join) return false;
+    // Seat 0 is free only if the host has vacated it, so the server assigns it last.
+    const likelySeat = Math.max(this.look!.seats.findIndex(({ person }, seat) => !person && seat > 0), 0);
+    const fallback = this.words().guest(likelySeat);
+    return drawJoin(this.words(), this.shell.name(), fallback, (name) => {
+      this.shell.rememberName(name);
+      this.ask(() => this.sit(name || fallback));
+    });
+  }
+
+  /** Names the people who have taken a seat since the newest match ended. */
+  private drawNewcomers(told: Told): Child {
+    if (told !== this.told) return false;
+    const { seats, seat: mine } = this.look!;
+    const words = this.words();
+    const isNew = (seat: number) => seats[seat]?.person && told.seats[seat] !== "person";
+    const others = seats.filter((_, seat) => seat !== mine && isNew(seat)).map(({ name }) => name).join(", ");
+    const text = [isNew(mine) && words.youJoined, others && words.joined(others)].filter(Boolean).join(" ");
+    return text !== "" && h("p", { key: "joined", class: "joined", role: "status" }, text);
   }
 
   /** Says what there is to know beside the table. */
   private say(): void {
+    this.shell.notice(this.noticeText());
+  }
+
+  private noticeText(): string {
     const words = this.words();
-    const { standIn } = this.told ?? {};
-    this.notice(this.lost ? words.reconnecting : (this.look?.frozen ?? (standIn && this.look?.state === "playing" ? words.standIn[standIn] : "")));
+    if (this.lost) return words.reconnecting;
+    if (!this.look) return "";
+    if (this.look.frozen) return this.look.frozen;
+    if (this.review?.verdict) return words[this.review.verdict];
+    if (this.offers.seatTaken) return words.seatTaken;
+    const standIn = this.look.state === "playing" && this.told === this.shown?.told && this.told?.standIn;
+    return standIn ? words.standIn[standIn] : "";
   }
 
   /** Tells whoever hears the page that somebody has left. Others see it. */
@@ -240,7 +382,12 @@ export class Online {
 
   /** Does what the person asks the server for, and tells if it fails. */
   private ask(what: () => Promise<unknown>): void {
-    what().catch((error: Error) => this.gone.signal.aborted || this.notice(`${this.words().broken} ${error.message}`));
+    what().catch((error: Error) => {
+      if (this.gone.signal.aborted) return;
+      // The next event shows that another person has taken the seat.
+      if (error instanceof ServerError && error.code === "no_seat") this.stream.abort();
+      else this.shell.notice(`${this.words().broken} ${error.message}`);
+    });
   }
 
   /** Lets the person play on for whom a computer has played. */
@@ -257,63 +404,89 @@ export class Online {
 
   /** Starts a match, unless somebody else just has. Who starts one plays it. */
   private async start(): Promise<void> {
-    this.again = true;
+    this.starting = true;
     try {
-      await server!.start(this.table, this.token, () => this.notice(this.words().reconnecting), this.gone.signal);
+      await server!.start(this.table, this.token, () => this.shell.notice(this.words().reconnecting), this.gone.signal);
     } catch (error) {
-      if (!(error instanceof ServerError && error.code === "started")) throw error;
+      if (!(error instanceof ServerError && error.code === "started")) {
+        this.starting = false;
+        throw error;
+      }
     }
     if (!this.gone.signal.aborted) this.say();
   }
 
   /** Shows a match that is over, and whether its hands are those that were dealt. */
-  private async review({ match, seals, seats }: Told): Promise<void> {
-    const published = await server!.record(this.table, match);
-    await this.watch(credited(published, this.words()), seats);
-    if (seals.length > 0 && isSecureContext) this.notice((await genuine(published, seals)) ? this.words().genuine : this.words().forged);
+  private async openReview(told: Told): Promise<void> {
+    const published = await server!.record(this.table, told.match);
+    const verifiable = told.seals.length > 0 && isSecureContext;
+    const verdict = verifiable ? ((await genuine(published, told.seals)) ? "genuine" : "forged") : undefined;
+    const match = await this.engine.replay(credited(published, this.words()));
+    const written = await match.record();
+    if (this.gone.signal.aborted || this.atReviewEntry || this.shown?.told !== told) return match.close(); // the person has moved on
+    history.pushState(reviewState, "");
+    this.atReviewEntry = true;
+    const replay = new Replay(this.page, this.engine, match, written, this.words, this.shell.share, told.seats, false);
+    this.review = { replay, verdict };
+    this.switchScreen();
+    await replay.see(told.seats[told.seat] === "person" ? told.seat : -1);
   }
 
-  private async sit(seat: number): Promise<void> {
-    const name = this.page.querySelector<HTMLInputElement>("[autocomplete=nickname]")?.value.trim() || this.name() || this.words().guest(seat);
+  private closeReview(): void {
+    if (!this.review) return;
+    dialog.close();
+    this.review.replay.leave();
+    this.review = undefined;
+    this.switchScreen();
+  }
+
+  /** Draws the page from scratch, after the review has opened or closed. */
+  private switchScreen(): void {
+    show(this.page);
+    this.say();
+    this.shell.draw();
+    scrollTo(0, 0);
+  }
+
+  /** Takes a seat. The server chooses it, and prefers one to which no player can return. */
+  private async sit(name: string): Promise<void> {
     if (this.joining) return;
     // A newer token, perhaps from another tab, already holds a seat. Replacing it would lose that seat.
-    if (this.token === this.lookToken) {
+    if (!this.token || this.token === this.lookToken) {
       this.joining = true;
-      const { token } = await server!.sit(this.table, name, seat, () => this.notice(this.words().reconnecting), this.gone.signal).finally(() => (this.joining = false));
+      const { token } = await server!.sit(this.table, name, undefined, () => this.shell.notice(this.words().reconnecting), this.gone.signal).finally(() => (this.joining = false));
       keepSeat(this.table, token);
     }
-    this.last = "";
     this.stream.abort(); // the next one has other eyes
   }
 
   draw(): void {
     if (this.language && this.language !== this.engine.language) this.stream.abort(); // the next one speaks the other
-    if (this.play) return this.play.draw();
     const { look } = this;
     if (!look) return;
+    this.drawBanners();
+    if (this.review) return this.review.replay.draw();
+    if (this.shown) return this.shown.play.draw();
     const words = this.words();
     // A frozen table may omit later players and their match, and nobody can join or start it.
     if (look.frozen) return show(this.page, h("section", { class: "result waiting" }, h("h2", null, words.frozenTable), h("p", null, words.comeBackLater)));
     const { options: { game, rules, limit }, seats, seat: mine } = look;
-    const free = seats.findIndex(({ person }) => !person);
+    const { play } = this.offers;
     show(this.page, h("section", { class: "result waiting" },
       h("h2", null, words.waitPeople),
       h("p", null, words.games[game], "rounds" in rules && ` · ${words.rounds}: ${rules.rounds}`),
       h("ul", { class: "rules" }, houseRules(words, rules).map(([, sentence]) => h("li", null, sentence)),
         limit > 0 && h("li", null, words.limit(clockTime(limit)))),
-      mine < 0 && free > 0 && h("label", { key: "name" }, h("span", null, words.yourName),
-        h("input", { type: "text", maxlength: 20, placeholder: this.name() || words.guest(free), autocomplete: "nickname" })),
-      h("ol", null, seats.map(({ name, person }, seat) => h("li", null,
-        h("b", null, person ? name : words.free), " ",
-        seat === mine ? words.you : !person && mine < 0 && h("button", { type: "button", onclick: () => this.ask(() => this.sit(seat)) }, words.sitHere)))),
+      this.drawJoin(),
+      h("ol", null, seats.map(({ name, person }, seat) => h("li", null, h("b", null, person ? name : words.free), " ", seat === mine && words.you))),
       h("label", null, h("span", null, words.invite), h("span", { class: "address" },
         h("input", { type: "text", readonly: true, value: location.href, onclick: (event) => (event.target as HTMLInputElement).select() }),
         isSecureContext && h("button", { type: "button", onclick: () => this.ask(async () => {
           await navigator.clipboard.writeText(location.href);
-          this.notice(words.copied);
+          this.shell.notice(words.copied);
         }) }, words.copy))),
       h("p", { class: "visibility" }, look.options.public ? words.listed : words.unlisted),
-      mine >= 0 && h("button", { type: "button", class: "main", onclick: () => this.ask(() => this.start()) }, words.begin),
-      mine >= 0 && free > 0 && h("p", null, words.bots)));
+      play && h("button", { type: "button", class: "main", onclick: () => this.takePart("play") }, words.begin),
+      play && seats.some(({ person }) => !person) && h("p", null, words.bots)));
   }
 }

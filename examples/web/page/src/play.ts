@@ -15,6 +15,16 @@ import type { Action, Moment, Source, Step, View } from "./source.js";
 import { addressed, boardOf, drawHand, drawTable, fly } from "./table.js";
 import type { Words } from "./words.js";
 
+/** The online table around a match. */
+export interface Frame {
+  /** Reports whether the review is using the page. */
+  covered(): boolean;
+  /** Draws an alert that replaces the prompt above the hand, or returns false. */
+  alert(): Child;
+  /** Called after each draw, which may have changed the screen. */
+  drawn(): void;
+}
+
 export class Play implements Hands {
   picked: readonly string[] = [];
   readonly reasons = new Map<string, string>();
@@ -45,15 +55,18 @@ export class Play implements Hands {
     private readonly source: Source,
     private readonly words: () => Words,
     private readonly leaving: Leaving,
+    private readonly frame?: Frame,
   ) {}
 
   get rules(): View["rules"] | undefined {
     return this.steps[0]?.view.rules;
   }
 
-  /** Reports whether the match has ended. */
-  get ended(): boolean {
-    return this.over;
+  /** The screen that draw shows. */
+  get screen(): "table" | "history" | "roundResult" | "result" {
+    if (this.looking !== undefined) return "history";
+    if (this.over) return "result";
+    return this.awaited === undefined && this.past.at(-1)?.observation.type === "round_ended" ? "roundResult" : "table";
   }
 
   /** Follows the match to its end. */
@@ -233,7 +246,7 @@ export class Play implements Hands {
   draw(): void {
     const words = this.words();
     const step = this.steps[this.looking ?? this.steps.length - 1];
-    if (!step || this.gone?.aborted) return;
+    if (!step || this.gone?.aborted || this.frame?.covered()) return;
     if (this.ruleWords !== words) void this.loadRules(step.view, words);
     const now = this.looking === undefined;
     const busy = this.awaited !== undefined;
@@ -244,23 +257,27 @@ export class Play implements Hands {
     };
     const sight = source.people ? named : addressed(named); // an online table shows everyone the same names
     const focused = this.page.contains(document.activeElement);
-    const roundOver = now && !this.over && !busy && sight.past.at(-1)?.observation.type === "round_ended";
+    const roundOver = this.screen === "roundResult";
+    const alert = this.screen === "table" && this.frame?.alert();
     decide(own?.bot ? "" : [step.made, step.view.phase, step.view.legal.length, step.view.hand, roundOver].join());
     show(this.page,
       drawTable(sight, now && (roundOver || this.over) && this.result(sight, roundOver)),
       h("section", { class: now ? "mine" : "mine in-history", "aria-label": words.you },
         now && own?.until && drawTime(own.until, source.limit!),
-        this.hint ? this.drawHint(this.hint, words) : now && !busy && this.topic && this.drawTopic(this.topic, words),
-        drawHand(sight, !now ? this.backBar(words) : own?.away && !this.over ? this.drawReturn(words)
-          : h("p", { key: "prompt", class: `prompt${this.message ? " why" : ""}`, role: "status" },
+        this.hint ? this.drawHint(this.hint, words) : now && !busy && !alert && this.topic && this.drawTopic(this.topic, words),
+        drawHand(sight, !now ? this.backBar(words)
+          : alert || h("p", { key: "prompt", class: `prompt${this.message ? " why" : ""}`, role: "status" },
             this.message || (own?.bot && step.view.legal.length > 0 ? words.soon : boardOf(step.view.game).prompt(sight)))),
         this.buttons(sight, step)));
     // A tap beside the cards puts down what is picked up.
-    this.page.onclick = ({ target }) => this.picked.length > 0 && step.view.phase !== "choosing" && !(target as Element).closest("button") && this.pick([]);
+    this.page.onclick = ({ target }) => {
+      if (this.picked.length > 0 && step.view.phase !== "choosing" && !(target as Element).closest("button")) this.pick([]);
+    };
     if (focused && !this.page.contains(document.activeElement)) {
       // What had the focus is gone, such as a card that was played. Whoever uses the keyboard goes on from here.
       this.page.querySelector<HTMLElement>(".result button, .hand button, .buttons button")?.focus();
     }
+    this.frame?.drawn();
   }
 
   private result(sight: Sight, roundOver: boolean): Child {
@@ -293,7 +310,7 @@ export class Play implements Hands {
         this.source.hint && tool("hint", this.thinking ? words.hintStop : words.hint, hands !== undefined && view.legal.length > 0, () => void this.askHint(),
           { "aria-expanded": this.hint !== undefined }),
       ],
-      tool("back", words.history, this.steps.length > 1 && !this.over, () => this.look(now ? -1 : Infinity), { "aria-pressed": !now }),
+      tool("back", words.history, !now || (this.steps.length > 1 && !this.over), () => this.look(now ? -1 : Infinity), { "aria-pressed": !now }),
       view.seat >= 0 && place("play", undefined, deed !== undefined, () => this.act(deed!), verb.trim(), { "aria-label": all.trim(), ...(deed && { class: "at-play main" }) }));
   }
 
@@ -314,11 +331,6 @@ export class Play implements Hands {
     };
     const text = tipText(topic, words, this.ruleTexts);
     return text && h("div", { key: topic, class: "hints guide", role: "status", "data-topic": topic }, h("p", null, shownRule(text)), h("button", { type: "button", onclick: close }, words.understood));
-  }
-
-  /** Lets somebody play on for whom a computer plays. */
-  private drawReturn(words: Words): Child {
-    return h("div", { key: "return", class: "return" }, h("p", null, words.away), h("button", { type: "button", class: "main", onclick: () => this.source.back!() }, words.iAmBack));
   }
 
   private backBar(words: Words): Child {

@@ -26,6 +26,8 @@ export class Replay {
   private decisions: Decision[] = [];
   private analysing: AbortController | undefined;
   private analysed = 0;
+  /** An online table reuses the page, so pending work must not draw on it after leave. */
+  private left = false;
 
   constructor(
     private readonly page: HTMLElement,
@@ -112,6 +114,7 @@ export class Replay {
   }
 
   leave(): void {
+    this.left = true;
     this.playing?.abort();
     this.stopAnalysis();
     void this.match.close();
@@ -152,7 +155,7 @@ export class Replay {
   }
 
   draw(): void {
-    if (!this.step) return;
+    if (!this.step || this.left) return;
     const words = this.words();
     if (this.heard !== words) void this.listen().then(() => this.draw());
     const { view, observed } = this.step;

@@ -55,8 +55,6 @@ export interface Source {
   proceed?(): void;
   /** Goes back to the last decision of the seat. */
   undo?(): void;
-  /** Plays on for whom a computer has played. */
-  back?(): void;
 }
 
 /** Says why something was refused. */

@@ -3,7 +3,8 @@
 import type { Game, Player, border } from "cardverse-rules";
 import type { PageEngine } from "./engine.js";
 import type { Presence } from "./presence.js";
-import { type Look, type Server, ServerError } from "./server.js";
+import { isAway } from "./seating.js";
+import { type Guest, type Look, type Server, ServerError } from "./server.js";
 import { type Action, type Moment, type Source, type Step, type View, sentenceOf } from "./source.js";
 import type { Words } from "./words.js";
 
@@ -14,8 +15,6 @@ export interface Around {
   readonly token: string;
   readonly engine: PageEngine;
   words(): Words;
-  /** Lets the player play again. */
-  back(): void;
   /** The stream may be dead: it should have told something by now. */
   doubt(): void;
 }
@@ -49,7 +48,10 @@ export class Told implements Source {
   readonly seals: string[] = [];
   /** What a computer has done last for the player, who has not acted since. */
   standIn: "passed" | "played" | undefined;
+  /** The match has ended. */
+  over = false;
 
+  private guests: readonly Guest[] = [];
   private observed = 0;
   private made = -1;
   private acted = 0;
@@ -71,7 +73,8 @@ export class Told implements Source {
     const { view, made, observations, sentences, commitments } = look;
     this.frozen = look.frozen;
     this.attend(look, sent);
-    if (made === this.made && observations.length === 0) return; // somebody has come or gone
+    if (this.over || (made === this.made && observations.length === 0)) return; // somebody has come or gone
+    this.over = look.state === "over";
     if (this.made >= 0) this.notice(look);
     if (made !== this.made) this.close();
     this.made = made;
@@ -87,7 +90,11 @@ export class Told implements Source {
   }
 
   /** Learns who is there. */
-  private attend({ seats, options, view, left }: Look, sent: number): void {
+  private attend(look: Look, sent: number): void {
+    const { options, view, left } = look;
+    // A finished match keeps its bots, even if people take their seats for the next one.
+    const seats = this.over ? this.guests.map((guest, seat) => (guest.person ? look.seats[seat]! : guest)) : look.seats;
+    this.guests = seats;
     this.names = seats.map(({ name }) => name);
     this.seats = seats.map(({ person }) => (person ? "person" : options.level));
     this.people = seats.map((guest, seat) => {
@@ -95,7 +102,8 @@ export class Told implements Source {
       const before = this.people[seat]?.until ?? Infinity, until = sent + hurry * 1000;
       // The server tells whole seconds. An earlier deadline within that second is more exact.
       return {
-        away: guest.person && !guest.here, bot: guest.bot ?? !guest.here, uncredited: guest.person && (guest.counts === "loss" || guest.acted === 0),
+        away: isAway({ ...look, seats, seat: this.seat }, seat), bot: guest.bot ?? !guest.here,
+        uncredited: guest.person ? guest.counts === "loss" || guest.acted === 0 : seat === this.seat,
         until: hurry === 0 ? undefined : before > until - 1000 ? Math.min(before, until) : until,
       };
     });
@@ -158,9 +166,5 @@ export class Told implements Source {
 
   ruleTexts({ game, rules }: View): Promise<readonly border.RuleText[]> {
     return this.around.engine.ruleTexts(game, rules);
-  }
-
-  back(): void {
-    this.around.back();
   }
 }
