@@ -46,7 +46,8 @@ func (e *BotError) Stack() string {
 var (
 	// ErrStalled means that a bot did not return within twice [Table.Limit].
 	ErrStalled = errors.New("timed out")
-	// ErrPanic is wrapped by the error for a recovered panic.
+	// ErrPanic is wrapped by the error for a recovered panic, and for a call of
+	// [runtime.Goexit] on a goroutine that a Table or an Arena started.
 	ErrPanic = errors.New("panic")
 )
 

@@ -30,7 +30,8 @@ type Table[S game.State[S, V, A, E], V game.View[A], A game.Action, E game.Event
 	Fallback Bot[V, O, A]
 	// Limit is the timeout for one decision; 0 means none, so a bot that never
 	// returns holds up the match. The bot's context expires after Limit, and it
-	// fails with [ErrStalled] after 2*Limit.
+	// fails with [ErrStalled] after 2*Limit. With a Limit, the bot runs on its own
+	// goroutine, where runtime.Goexit, as in t.Fatal, counts as a panic.
 	Limit time.Duration
 	// Watch, if set, is called after each action.
 	Watch func(Move[S, A, E])
@@ -202,7 +203,14 @@ func (t *Table[S, V, A, E, O]) ask(ctx context.Context, bot Bot[V, O, A], view V
 	defer cancel()
 	replies := make(chan reply, 1)
 	go func() {
+		returned := false
+		defer func() {
+			if !returned {
+				replies <- reply{err: panicked("the bot called runtime.Goexit, as t.Fatal does")}
+			}
+		}()
 		a, err := callBot(limited, bot, view, past)
+		returned = true
 		replies <- reply{a, err}
 	}()
 	timeout := time.NewTimer(2 * min(t.Limit, math.MaxInt64/2))

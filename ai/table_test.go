@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io/fs"
 	"math"
+	"runtime"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -349,6 +350,26 @@ func TestBotError_Stack(t *testing.T) {
 	}
 	require.Empty(t, (&ai.BotError{Err: ai.ErrStalled}).Stack())
 	require.Empty(t, (*ai.BotError)(nil).Stack())
+}
+
+// With a Limit, a failed assertion in a bot ends a goroutine of the Table.
+func TestStep_Goexit(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		table, match := dealtMatch(t)
+		table.Limit = time.Hour
+		table.Bots[0] = presidentFunc(func(context.Context, president.View, []president.Observation) (president.Action, error) {
+			runtime.Goexit()
+			return president.Action{}, nil
+		})
+		start := time.Now()
+		_, err := table.Step(t.Context(), match)
+		require.Zero(t, time.Since(start), "the bubble's clock advances only while Step waits")
+		require.ErrorIs(t, err, ai.ErrPanic)
+		require.ErrorContains(t, err, "runtime.Goexit")
+		var failure *ai.BotError
+		require.ErrorAs(t, err, &failure)
+		require.Contains(t, failure.Stack(), "TestStep_Goexit")
+	})
 }
 
 func TestStep_HugeLimit(t *testing.T) {

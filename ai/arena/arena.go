@@ -1,6 +1,7 @@
 package arena
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -42,8 +43,8 @@ type Arena[S game.State[S, V, A, E], V game.View[A], A game.Action, E game.Event
 	// Seats has an entrant for each seat. Entrants with the same name are counted together.
 	//
 	// Rotation preserves their order, so each keeps its neighbors unless ShuffleSeats is set. The results then hold
-	// for that order only. In President, neighbors can be worth more than a level: two copies of one bot score
-	// differently, and another order can reverse the ranking.
+	// for that order only. In President, a bot's neighbors can affect its score more than its own level does: two copies
+	// of one bot score differently, and another order can reverse the ranking.
 	Seats []Entrant[V, O, A]
 	// ShuffleSeats draws a new order of the entrants for each deal, so that the results do not depend on the order of
 	// Seats. Set it unless that order is part of the game, as it is with partners. It has no effect if there is only one
@@ -69,12 +70,17 @@ var (
 	// ErrScore is returned if Score does not return one score per seat, or returns
 	// a place greater than the number of seats.
 	ErrScore = errors.New("arena: Score must return one score per seat, with Place at most the number of seats")
+
+	errGoexit = fmt.Errorf("arena: %w: a bot or callback called runtime.Goexit, as t.Fatal does", ai.ErrPanic)
 )
 
 // Run plays all matches. If ctx is canceled, a bot fails or a callback panics,
 // it returns the error and a valid report of the deals before the first
 // unfinished one. To resume, add [Report.Deals] to First, run the remaining
 // deals and [Merge] the reports.
+//
+// A bot or callback that calls [runtime.Goexit], as t.Fatal does, fails like one
+// that panics: the error wraps [ai.ErrPanic].
 func (a *Arena[S, V, A, E, O]) Run(ctx context.Context) (Report, error) {
 	lacksNew := func(e Entrant[V, O, A]) bool { return e.New == nil }
 	if a == nil || len(a.Seats) == 0 || a.Deals < 1 || a.Score == nil || slices.ContainsFunc(a.Seats, lacksNew) ||
@@ -87,11 +93,8 @@ func (a *Arena[S, V, A, E, O]) Run(ctx context.Context) (Report, error) {
 	parent := ctx
 	ctx, cancel := context.WithCancelCause(parent)
 	defer cancel(nil)
-	report := newReport(a.names())
-	report.BotRevision, report.Shuffled = a.BotRevision, a.shuffles()
-	outOfOrder := map[int]Report{} // deals that finished out of order
+	results := &collector{report: newReport(a.names()), first: a.First, early: map[int]Report{}, progress: a.progress}
 	next := make(chan int)
-	var mutex sync.Mutex
 	var workers sync.WaitGroup
 	count := a.Workers
 	if count < 1 {
@@ -99,23 +102,13 @@ func (a *Arena[S, V, A, E, O]) Run(ctx context.Context) (Report, error) {
 	}
 	for range min(count, a.Deals) {
 		workers.Go(func() {
-			for deal := range next {
-				one, err := a.deal(ctx, deal)
+			err := errGoexit // unless work returns
+			defer func() {
 				if err != nil {
 					cancel(err)
-					return
 				}
-				mutex.Lock()
-				outOfOrder[deal] = one
-				for at := a.First + report.Deals; outOfOrder[at].Deals > 0; at++ {
-					report.add(outOfOrder[at])
-					delete(outOfOrder, at)
-					if err := a.progress(report.Deals); err != nil {
-						cancel(err)
-					}
-				}
-				mutex.Unlock()
-			}
+			}()
+			err = a.work(ctx, next, results)
 		})
 	}
 	for n := 0; n < a.Deals && ctx.Err() == nil; n++ {
@@ -126,11 +119,50 @@ func (a *Arena[S, V, A, E, O]) Run(ctx context.Context) (Report, error) {
 	}
 	close(next)
 	workers.Wait()
+	report := results.report
+	report.BotRevision, report.Shuffled = a.BotRevision, a.shuffles()
 	err := context.Cause(ctx)
 	if report.Deals == a.Deals && err == context.Cause(parent) {
 		return report, nil // ctx was not canceled, or only after the last deal
 	}
 	return report, err
+}
+
+// work plays deals until the channel is closed or one fails.
+func (a *Arena[S, V, A, E, O]) work(ctx context.Context, deals <-chan int, results *collector) error {
+	for deal := range deals {
+		report, err := a.deal(ctx, deal)
+		if err != nil {
+			return err
+		}
+		if err := results.add(deal, report); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// collector merges the reports of single deals in the order of their numbers. It is safe for concurrent use.
+type collector struct {
+	first    int // the number of the first deal
+	progress func(done int) error
+
+	mutex  sync.Mutex
+	report Report
+	early  map[int]Report // the deals that finished before a predecessor
+}
+
+// add stores the report of a deal, and merges all that are now in order. It returns the first error of progress.
+func (c *collector) add(deal int, report Report) (err error) {
+	c.mutex.Lock()
+	defer c.mutex.Unlock()
+	c.early[deal] = report
+	for next := c.first + c.report.Deals; c.early[next].Deals > 0; next++ {
+		c.report.add(c.early[next])
+		delete(c.early, next)
+		err = cmp.Or(err, c.progress(c.report.Deals))
+	}
+	return err
 }
 
 // shuffles reports whether ShuffleSeats has any effect.

@@ -310,6 +310,42 @@ func TestRun_CanceledAfterLastDeal(t *testing.T) {
 	require.Equal(t, 3, r.Deals)
 }
 
+// A failed assertion in a callback ends the worker's goroutine. In a bubble, a hang would fail as a deadlock.
+func TestRun_Goexit(t *testing.T) {
+	for name, install := range map[string]func(a *presidentArena, exit func()){
+		"New": func(a *presidentArena, exit func()) {
+			a.Seats[0].New = func(pick func(int) int) bot { exit(); return randomBot(pick) }
+		},
+		"Choose": func(a *presidentArena, exit func()) {
+			a.Seats[0].New = func(pick func(int) int) bot { return randomBot(func(n int) int { exit(); return pick(n) }) }
+		},
+		"Deal": func(a *presidentArena, exit func()) {
+			a.Deal = func(s president.State, pick func(int) int) []president.Action { exit(); return s.Shuffled(pick) }
+		},
+		"Score": func(a *presidentArena, exit func()) {
+			a.Score = func(president.State) []arena.Score { exit(); return make([]arena.Score, 4) }
+		},
+		"Progress": func(a *presidentArena, exit func()) { a.Progress = func(int) { exit() } },
+	} {
+		for _, everyWorker := range []bool{false, true} {
+			synctest.Test(t, func(t *testing.T) {
+				a := newArena(t, 10)
+				a.Workers = 3
+				var calls atomic.Int64
+				install(a, func() {
+					if calls.Add(1) == 7 || everyWorker {
+						runtime.Goexit()
+					}
+				})
+				r, err := a.Run(t.Context())
+				require.ErrorIs(t, err, ai.ErrPanic, name)
+				require.ErrorContains(t, err, "runtime.Goexit", name)
+				require.Equal(t, 4*r.Deals, r.Matches, name)
+			})
+		}
+	}
+}
+
 // A canceled run reports the same as a complete run of its first deals, even if later deals had finished.
 func TestRun_CanceledReportsPrefix(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {

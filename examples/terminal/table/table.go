@@ -2,6 +2,7 @@ package table
 
 import (
 	"context"
+	"errors"
 	"slices"
 
 	"github.com/cardverse/rules/ai"
@@ -31,28 +32,36 @@ type Step struct {
 func Serve(ctx context.Context, m match.Match, levels []ai.Level, pick func(n int) int, done func()) *Table {
 	t := &Table{steps: make(chan Step), acts: make(chan match.Action)}
 	t.ctx, t.cancel = context.WithCancel(ctx)
-	person := cards.Seat(slices.Index(levels, 0)) // -1, which is cards.Spectator, if all seats are bots
 	go func() {
 		defer close(t.steps)
-		for m.Pending() != 0 {
-			actions, err := t.next(m, levels, pick, person)
-			for _, a := range actions {
-				if err = m.Apply(a); err != nil {
-					break
-				}
-				done()
-				select {
-				case t.steps <- Step{a.By(), m.Look(person), a}:
-				case <-t.ctx.Done():
-				}
-			}
-			if err != nil {
-				t.err = err
-				return
-			}
-		}
+		t.err = errGoexit // unless play returns
+		t.err = t.play(m, levels, pick, done)
 	}()
 	return t
+}
+
+var errGoexit = errors.New("table: a callback called runtime.Goexit")
+
+// play applies actions and sends their steps until the match ends or the table is stopped.
+func (t *Table) play(m match.Match, levels []ai.Level, pick func(n int) int, done func()) error {
+	person := cards.Seat(slices.Index(levels, 0)) // -1, which is cards.Spectator, if all seats are bots
+	for m.Pending() != 0 {
+		actions, err := t.next(m, levels, pick, person)
+		if err != nil {
+			return err
+		}
+		for _, a := range actions {
+			if err := m.Apply(a); err != nil {
+				return err
+			}
+			done()
+			select {
+			case t.steps <- Step{By: a.By(), Me: m.Look(person), action: a}:
+			case <-t.ctx.Done():
+			}
+		}
+	}
+	return nil
 }
 
 // next returns the next actions: a deal, a bot's action, or else the human player's action if it is legal.

@@ -49,6 +49,15 @@ func TestServe(t *testing.T) {
 	require.Equal(t, m.Look(1), last)
 }
 
+// TestServe_Goexit checks that a failed assertion in a callback is not reported as a finished match.
+func TestServe_Goexit(t *testing.T) {
+	m, err := match.NewCore7(core7.Default())
+	require.NoError(t, err)
+	served, _ := serve(t, m, runtime.Goexit)
+	<-served.Steps()
+	require.ErrorContains(t, served.Stop(), "runtime.Goexit")
+}
+
 // TestStop checks that a match stopped midway can be resumed from the same position.
 func TestStop(t *testing.T) {
 	m, err := match.NewCore7(core7.Default())
