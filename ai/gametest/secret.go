@@ -151,6 +151,7 @@ func checkPrinting[X any](t T, x, y X, spectator string) {
 	if data, err := json.Marshal(x); err == nil {
 		t.Fatalf("json.Marshal must fail for a value with hidden information, got %s", data)
 	}
+	printers := listPrinters()
 	xs, ys := inContainers(x), inContainers(y)
 	for i := range xs {
 		for _, print := range printers {
@@ -177,9 +178,8 @@ func inContainers[X any](x X) []any {
 	}
 }
 
-// printers are ways to print a value.
-var printers = listPrinters()
-
+// listPrinters returns the ways to print a value. A package-level variable would link text/template, and with it every
+// exported method, into each program that imports this package.
 func listPrinters() (list []func(x any) string) {
 	verbs := strings.Fields("%v %+v %#v %s %q %d %x %X %t %b %o %O %c %U %e %g %f %z %20v %-20v %+q %#x %020d %.2f %+.3s %[1]v %!")
 	for _, format := range append(verbs, "% x", "% d", "nothing", "%d %d") {
