@@ -24,14 +24,14 @@ import (
 // Notation has no end marker, so an unfinished or terminated record that is cut between two actions reads as a shorter
 // match. JSON and the binary form detect every truncation.
 func Read(record []byte, games ...Game) (Match, error) {
-	if len(games) == 0 {
+	if !slices.ContainsFunc(games, func(g Game) bool { return g != nil }) {
 		return nil, &gameError{"match: Read needs at least one game, such as match.Core7()"}
 	}
 	if !isBinary(record) {
 		record = bytes.TrimRight(record, "\x1a") // the end-of-file mark of DOS
 	}
 	name, offered := NameOf(record), ""
-	for i, g := range games {
+	for _, g := range games {
 		if g == nil {
 			continue
 		}
@@ -42,7 +42,7 @@ func Read(record []byte, games ...Game) (Match, error) {
 			m, err := g.read(record)
 			return m, explainWrapping(record, err)
 		}
-		if i > 0 {
+		if offered != "" {
 			offered += " or "
 		}
 		offered += g.Name()

@@ -43,9 +43,13 @@ func TestRead_ValidPrefix(t *testing.T) {
 		var unread *cards.ParseError
 		require.ErrorAs(t, err, &unread)
 	}
-	_, err := match.Read([]byte(good))
-	require.ErrorIs(t, err, match.ErrGame)
-	require.ErrorContains(t, err, "match.Core7()")
+	for _, none := range [][]match.Game{{}, {nil}} {
+		_, err := match.Read([]byte(good), none...)
+		require.ErrorIs(t, err, match.ErrGame)
+		require.ErrorContains(t, err, "match.Core7()")
+	}
+	_, err := match.Read([]byte(good), nil, match.President())
+	require.EqualError(t, err, `a record of "core7", but president is expected`)
 }
 
 // Game.Action parses both notation and JSON.
