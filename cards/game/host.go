@@ -207,6 +207,9 @@ type Receipt struct {
 // when the player chose the action. Other seats' actions do not advance it, so
 // simultaneous moves are accepted in either order.
 //
+// Sequence numbers restart in a new Host, so a rematch would accept a late retry.
+// A request must therefore also name its match, which the caller checks.
+//
 // Submit returns no events. To get them, or to store the action first as the
 // example EventStore of package president does, call [Host.Check] and then
 // [Host.Apply] under one lock.
