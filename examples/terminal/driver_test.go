@@ -161,7 +161,7 @@ func sit(t *testing.T, o *options, before []match.Action) (*player, func() match
 	style := o.style(m, false)
 	game := board.New(m.Game(), style)
 	me, tape := m.Look(o.seat), table.NewTape(m, game.Round, o.seat)
-	served := table.Serve(context.Background(), m, levelsOf(style.Kinds), o.source().IntN, func() {})
+	served := table.Serve(context.Background(), m, levelsOf(style.Kinds), o.source(m).IntN, func() {})
 	t.Cleanup(func() { _ = served.Stop() })
 	return newPlayer(style, game, me, tape, served, o.pace), func() match.Match {
 		require.NoError(t, served.Stop())

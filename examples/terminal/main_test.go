@@ -13,6 +13,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"runtime"
+	"slices"
 	"strings"
 	"sync"
 	"syscall"
@@ -281,6 +282,31 @@ func TestPlain_Interrupt(t *testing.T) {
 	m, err := load(save, narrate.English)
 	require.NoError(t, err)
 	require.Len(t, m.Actions(), 4, "the hands are dealt")
+}
+
+// TestResume_SeededDeals checks that a seeded match that is resumed every few moves repeats no hand, and is reproducible.
+func TestResume_SeededDeals(t *testing.T) {
+	const moves = "1\n1\n1\n1\nq\n"
+	play := func() string {
+		dir := t.TempDir()
+		save := filepath.Join(dir, "match.txt")
+		for input, actions := moves, 0; ; input = "y\n" + moves {
+			_, errs, code := pipe(t, dir, input, "play", "-rounds", "4", "-seed", "8", "-save", save)
+			require.Zero(t, code, errs)
+			m, err := load(save, narrate.English)
+			require.NoError(t, err)
+			if m.Pending() == 0 {
+				return m.Record().Notation()
+			}
+			require.Greater(t, len(m.Actions()), actions)
+			actions = len(m.Actions())
+		}
+	}
+	record := play()
+	hands := regexp.MustCompile(`deal=\w+`).FindAllString(record, -1)
+	slices.Sort(hands)
+	require.Len(t, slices.Compact(hands), 4*4)
+	require.Equal(t, record, play())
 }
 
 // TestPlay_Killed checks that a match survives SIGKILL, and that other processes do not write to a save file in use.

@@ -292,8 +292,12 @@ func reason(err error) error {
 	return err
 }
 
-// source returns the random generator of a match.
-func (o *options) source() *rand.Rand { return rand.New(rand.NewPCG(o.seed, 0x7e41)) }
+// source returns the random generator for the rest of m. It depends on the match's progress, because a resumed match
+// would otherwise repeat its first deal.
+func (o *options) source(m match.Match) *rand.Rand {
+	progress := uint64(m.Look(cards.Spectator).Observed())
+	return rand.New(rand.NewPCG(o.seed, 0x7e41+progress))
+}
 
 // pen returns a Pen for the terminal's capabilities.
 func (o *options) pen(plain bool) paint.Pen { return paint.Pen{ASCII: o.ascii, Plain: plain} }
@@ -328,6 +332,10 @@ func (o *options) start(who cards.Seat) (m match.Match, err error) {
 		kinds = append(kinds, level.String())
 	}
 	if who >= 0 {
+		isPlayersName := func(name string) bool { return strings.EqualFold(name, strings.TrimSpace(o.name)) }
+		if namesake := slices.IndexFunc(names, isPlayersName); namesake >= 0 {
+			names[namesake] = botNames[who] // unused, because the player has that seat
+		}
 		names[who] = o.name // if empty, narrate uses "Player 0" in the reader's language
 		kinds = slices.Insert(kinds, int(who), person)
 	}

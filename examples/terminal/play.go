@@ -72,7 +72,7 @@ func (o *options) play(ctx context.Context, c *console, m match.Match, file *rec
 	style := o.style(m, !c.interactive)
 	game, seat := board.New(m.Game(), style), cards.Seat(slices.Index(style.Kinds, person))
 	me, tape, notes := m.Look(seat), table.NewTape(m, game.Round, seat), notesOf(m)
-	t := table.Serve(ctx, m, levelsOf(style.Kinds), o.source().IntN, func() {
+	t := table.Serve(ctx, m, levelsOf(style.Kinds), o.source(m).IntN, func() {
 		_ = file.Save(m.Record()) // the final save retries and reports errors
 	})
 	p := newPlayer(style, game, me, tape, t, o.pace)

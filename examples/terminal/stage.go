@@ -251,8 +251,10 @@ func (s *stage) resize(msg tea.Msg) bool {
 	case tea.WindowSizeMsg:
 		s.width, s.height = msg.Width, msg.Height
 	case tea.ModeReportMsg:
-		// The renderer enables this mode if it is supported. The terminal then measures grapheme clusters.
-		s.style.Pen.Clusters = msg.Mode == ansi.ModeUnicodeCore && (msg.Value.IsReset() || msg.Value.IsSet())
+		// The renderer enables this mode unless it is unknown or permanently reset, and then measures grapheme clusters.
+		if msg.Mode == ansi.ModeUnicodeCore && (msg.Value == ansi.ModeReset || msg.Value.IsSet()) {
+			s.style.Pen.Clusters = true
+		}
 	default:
 		return false
 	}

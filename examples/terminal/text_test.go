@@ -8,12 +8,15 @@ import (
 	"testing"
 	"time"
 
+	"charm.land/bubbletea/v2"
+	"github.com/charmbracelet/x/ansi"
 	"github.com/stretchr/testify/require"
 
 	"github.com/cardverse/rules/ai/gametest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/examples/match"
 	"github.com/cardverse/rules/examples/narrate"
+	"github.com/cardverse/rules/examples/terminal/board"
 	"github.com/cardverse/rules/president"
 	"github.com/cardverse/rules/president/presidenttest"
 )
@@ -138,6 +141,35 @@ func TestPlayerName(t *testing.T) {
 	} {
 		out, _, _ := pipe(t, t.TempDir(), "", append([]string{"play", "-seed", "1"}, args...)...)
 		require.Regexp(t, want, out)
+	}
+}
+
+func TestBotGivesUpPlayersName(t *testing.T) {
+	for name, want := range map[string][]string{
+		"Dan":  {"Dan", "Ben", "Cleo", "Ann"},
+		"ben ": {"ben ", "Ann", "Cleo", "Dan"},
+		"Ann":  {"Ann", "Ben", "Cleo", "Dan"},
+	} {
+		o := settings(t, narrate.English)
+		o.name = name
+		require.NoError(t, o.check(true))
+		m, err := o.start(0)
+		require.NoError(t, err)
+		require.Equal(t, want, m.Tags().Players)
+	}
+}
+
+// Screens must measure text as Bubble Tea's renderer does.
+func TestWidthFollowsModeReport(t *testing.T) {
+	for value, want := range map[ansi.ModeSetting]bool{
+		ansi.ModeSet: true, ansi.ModeReset: true, ansi.ModePermanentlySet: true,
+		ansi.ModeNotRecognized: false, ansi.ModePermanentlyReset: false,
+	} {
+		s := stage{style: &board.Style{}}
+		s.resize(tea.ModeReportMsg{Mode: ansi.ModeUnicodeCore, Value: value})
+		require.Equal(t, want, s.style.Pen.Clusters, "value %d", value)
+		s.resize(tea.ModeReportMsg{Mode: ansi.ModeSynchronizedOutput, Value: ansi.ModeReset})
+		require.Equal(t, want, s.style.Pen.Clusters, "value %d, after the report of another mode", value)
 	}
 }
 

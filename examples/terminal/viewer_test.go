@@ -104,7 +104,7 @@ func TestWatch(t *testing.T) {
 	style := o.style(m, false)
 	game := board.New(m.Game(), style)
 	tape := table.NewTape(m, game.Round, everybody(2)...)
-	served := table.Serve(t.Context(), m, o.bots, o.source().IntN, func() {})
+	served := table.Serve(t.Context(), m, o.bots, o.source(m).IntN, func() {})
 	v := newViewer(served.Context(), style, game, tape, o.seat, false, o.pace)
 	v.news = served.Steps()
 	d := drive(t, v, v.style.Pen, 80, 24)

@@ -44,7 +44,7 @@ func runWatch(ctx context.Context, c *console, args []string) error {
 	style := o.style(m, !c.interactive)
 	game := board.New(m.Game(), style)
 	tape := table.NewTape(m, game.Round, everybody(m.Players())...)
-	t := table.Serve(ctx, m, o.bots, o.source().IntN, func() {})
+	t := table.Serve(ctx, m, o.bots, o.source(m).IntN, func() {})
 	v := newViewer(t.Context(), style, game, tape, o.seat, *open, o.pace)
 	v.news = t.Steps()
 	if c.interactive {
