@@ -231,6 +231,31 @@ func experts(t *testing.T) (record string, actions int) {
 	return answer.Text, answer.Actions
 }
 
+// TestPackage_Crash builds an engine whose CORE7 panics on an action of seat 0, and exits on one of seat 1.
+func TestPackage_Crash(t *testing.T) {
+	needs(t, "node")
+	path, err := filepath.Abs("../../../core7/apply.go")
+	require.NoError(t, err)
+	source, err := os.ReadFile(path)
+	require.NoError(t, err)
+	const function = "AppendApply(dst []Event, a Action) (State, []Event, error) {"
+	require.Contains(t, string(source), function)
+	dir := t.TempDir()
+	write(t, dir, "apply.go", strings.NewReplacer(
+		"package core7\n", "package core7\nimport \"syscall\"\n",
+		function, function+`if a.By() == 0 { panic("planted") }; syscall.Exit(2)`,
+	).Replace(string(source)))
+	overlay, err := json.Marshal(map[string]any{"Replace": map[string]string{path: filepath.Join(dir, "apply.go")}})
+	require.NoError(t, err)
+	write(t, dir, "overlay.json", string(overlay))
+	t.Setenv("GOFLAGS", os.Getenv("GOFLAGS")+" '-overlay="+filepath.Join(dir, "overlay.json")+"'")
+	require.NoError(t, build.Package(filepath.Join(dir, "node_modules/cardverse-rules"), "core7"))
+
+	script, err := os.ReadFile("test/crash.mjs")
+	require.NoError(t, err)
+	run(t, dir, string(script), "node", "--input-type=module")
+}
+
 // TestPackage_OneGame checks that builds are reproducible and that omitting a game makes the engine smaller.
 func TestPackage_OneGame(t *testing.T) {
 	require.ErrorContains(t, build.Package(t.TempDir(), "chess"), "unknown game")

@@ -93,6 +93,8 @@ type lists[A, E any] struct {
 }
 
 func (g *game[S, A, E]) Call(op uint32, arg int32, from *State, b *Buffer) bool {
+	// A panic would end the WebAssembly instance or the Python process. The fallback to package border reports it.
+	defer func() { _ = recover() }()
 	l, ok := g.scratch.Get().(*lists[A, E])
 	if !ok {
 		l = new(lists[A, E])

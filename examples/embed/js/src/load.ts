@@ -14,14 +14,16 @@ declare const BUILD: string;
 
 /**
  * Returns a function that guards calls into one instance. An exception that passes through Go's runtime, such as a stack
- * overflow, leaves it corrupt. The flag needs no handler, for which there may be no room on the stack.
+ * overflow, leaves it corrupt. The flag needs no handler, for which there may be no room on the stack. After a fatal
+ * error, the runtime exits, and the call returns a meaningless result.
  */
-function crashGuard(): <A extends unknown[], R>(call: (...args: A) => R) => (...args: A) => R {
+function crashGuard(go: { readonly exited?: boolean }): <A extends unknown[], R>(call: (...args: A) => R) => (...args: A) => R {
   let unfinished = false;
   return (call) => (...args) => {
-    if (unfinished) throw new Error("the engine crashed in an earlier call; load another with reducer() or start()");
+    if (unfinished || go.exited) throw new Error("the engine crashed in an earlier call; load another with reducer() or start()");
     unfinished = true;
     const result = call(...args);
+    if (go.exited) throw new Error("the engine crashed; load another with reducer() or start()");
     unfinished = false;
     return result;
   };
@@ -44,7 +46,7 @@ export async function load(source?: Source): Promise<Pick<Engine, "call" | "clos
     throw new Error("engine.wasm and the JavaScript of cardverse-rules are from different builds; copy engine.wasm from the package again");
   }
   const instance = await WebAssembly.instantiate(module, go.importObject);
-  const [guard, exports] = [crashGuard(), instance.exports as unknown as Exports];
+  const [guard, exports] = [crashGuard(go), instance.exports as unknown as Exports];
   const guardedAsk = guard((request: string, answer: (text: string) => void) => ask(request, answer));
   const engine = calls((request, answer) => guardedAsk(JSON.stringify(request), (text) => answer(JSON.parse(text) as border.Answer)));
   const exited = (cause?: unknown) => {
@@ -54,7 +56,7 @@ export async function load(source?: Source): Promise<Pick<Engine, "call" | "clos
   go.run(instance).then(() => exited(), exited);
   return {
     ask: guardedAsk,
-    exports: { ...exports, reduce: guard(exports.reduce), useView: guard(exports.useView) },
+    exports: { ...exports, shared: guard(exports.shared), reduce: guard(exports.reduce), useView: guard(exports.useView) },
     encoding,
     call: engine.call,
     close: () => {

@@ -3,6 +3,7 @@ declare module "wasm_exec" {
   /** Returns the class Go, for which that object is the global one. */
   export function define(globalThis: object): new () => {
     readonly importObject: WebAssembly.Imports;
+    readonly exited?: boolean;
     run(instance: WebAssembly.Instance): Promise<void>;
   };
 }
