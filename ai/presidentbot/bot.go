@@ -20,7 +20,7 @@ var (
 
 // Revision is the version of the bots' behavior. It increases whenever their
 // decisions change. Results from different revisions cannot be merged.
-const Revision = 3
+const Revision = 4
 
 // Bot is a President player that implements [ai.Bot]. Create one with [New];
 // the zero Bot returns [ErrLevel].

@@ -25,12 +25,13 @@ type situation struct {
 	top      string // played by seat 3; if there is none, seat 0 leads
 	reversed bool
 	penalty  bool
+	equal    president.Equal
 	want     string // "pass" or cards
 }
 
 func (s situation) state(t testing.TB) president.State {
 	p := presidenttest.Position{Rules: president.Default(4), Reversed: s.reversed, Owner: 3}
-	p.Rules.Penalty = s.penalty
+	p.Rules.Penalty, p.Rules.Equal = s.penalty, s.equal
 	for _, hand := range s.hands {
 		p.Hands = append(p.Hands, parseSet(t, hand))
 	}
@@ -208,20 +209,50 @@ func TestP30_RegainsControlInTime(t *testing.T) {
 	}
 }
 
-// The opening set must contain the 3 of clubs (H1), even if all other ranks are winners.
+// With one unreserved card, Normal leads its reserve first, even if an opponent has one card.
+func TestP30_LeadsReserveBeforeLastCard(t *testing.T) {
+	against := func(hand string) [4]string { return [4]string{hand, "9c", "Dd", spades} }
+	for _, s := range []situation{
+		{hands: against("4h 5c 5d 5h 5s"), want: "5c 5d 5h 5s"},
+		{hands: against("3h 5c 5d 5h 5s"), want: "5c 5d 5h 5s"},
+		{hands: against("4h 5c 5d 5h 5s 2c"), want: "2c"},
+		{hands: against("5c 2c 2d"), equal: president.EqualAnswers, want: "2c 2d"},
+		{hands: against("5c 3c 3d"), equal: president.EqualSkips, reversed: true, want: "3c 3d"},
+		{hands: against("4h 5c 5d 5h 5s"), penalty: true, want: "5c 5d 5h 5s"},
+		// A revolution would turn the lowest rank into a penalty card.
+		{hands: against("3h 5c 5d 5h 5s"), penalty: true, want: "3h"},
+		{hands: against("2h 5c 5d 5h 5s"), penalty: true, reversed: true, want: "2h"},
+		// The rule covers neither two unreserved cards nor following.
+		{hands: against("4c 4h 5c 5d 5h 5s"), want: "4c 4h"},
+		{hands: against("4h 5c 5d 5h 5s"), top: "3c", want: "4h"},
+	} {
+		s.check(t, ai.Normal)
+	}
+}
+
+// The opening set must contain the 3 of clubs (H1), even if all other ranks are winners or reserved.
 func TestP30_H1_OpensBeforeWinners(t *testing.T) {
 	rules := president.Default(4)
-	rules.Opener, rules.Enders = president.OpenerThree, cards.RanksOf(cards.Four, cards.Five, cards.Six)
-	match, err := president.NewHost(rules)
-	require.NoError(t, err)
-	for seat, hand := range []string{
-		"3c 3d 4c 4d 4h 4s 5c 5d 5h 5s 6c 6d 6h", "6s 7c 7d 7h 7s 8c 8d 8h 8s 9c 9d 9h 9s",
-		"3h 10c 10d 10h 10s Vc Vd Vh Vs Dc Dd Dh Ds", "3s Rc Rd Rh Rs Ac Ad Ah As 2c 2d 2h 2s",
+	rules.Opener = president.OpenerThree
+	for _, c := range []struct {
+		enders           cards.Ranks
+		own, other, want string
+	}{
+		{enders: cards.RanksOf(cards.Four, cards.Five, cards.Six), own: "3d", other: "6s", want: "3c 3d"},
+		{own: "6s", other: "3d", want: "3c"},
 	} {
-		_, err = match.Apply(president.Deal(cards.Seat(seat), parseSet(t, hand)))
+		rules.Enders = c.enders
+		match, err := president.NewHost(rules)
 		require.NoError(t, err)
+		for seat, hand := range []string{
+			"3c 4c 4d 4h 4s 5c 5d 5h 5s 6c 6d 6h " + c.own, "7c 7d 7h 7s 8c 8d 8h 8s 9c 9d 9h 9s " + c.other,
+			"3h 10c 10d 10h 10s Vc Vd Vh Vs Dc Dd Dh Ds", "3s Rc Rd Rh Rs Ac Ad Ah As 2c 2d 2h 2s",
+		} {
+			_, err = match.Apply(president.Deal(cards.Seat(seat), parseSet(t, hand)))
+			require.NoError(t, err)
+		}
+		require.Equal(t, president.Play(0, parseSet(t, c.want)), chosenAction(t, ai.Normal, 1, match.View(0)))
 	}
-	require.Equal(t, president.Play(0, parseSet(t, "3c 3d")), chosenAction(t, ai.Normal, 1, match.View(0)))
 }
 
 // Normal keeps pairs and triples whole until it needs to break them.

@@ -25,6 +25,7 @@ var decisions = []string{
 	"random e5ef6dca, easy 1a339487, normal 525d2d76, hard 7cc978f2, expert ce14c581, house rules 25d8e0fc",
 	"random e5ef6dca, easy 1a339487, normal 525d2d76, hard 5500f178, expert 691e1798, house rules 580fcf20",
 	"random e5ef6dca, easy 1a339487, normal 176719e0, hard 5500f178, expert 1054081f, house rules 2a11ba89",
+	"random e5ef6dca, easy 1a339487, normal 176719e0, hard 5500f178, expert 1054081f, house rules 474d2352",
 }
 
 // Each level makes the same decisions as when its strength was measured. A sample leaves out Expert, the last

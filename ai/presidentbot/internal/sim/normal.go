@@ -1,14 +1,21 @@
 package sim
 
-// Normal plays like [Round.Saver] (P30), until its hand has winners and only one other rank. It then plays the winners
-// first, which keeps the lead for that rank.
+// Normal plays like [Round.Saver] (P30), until it is about to go out. It then plays its winners or its reserve first,
+// which keeps the lead for its last cards.
 func (r *Round) Normal() Move {
 	hand := r.Hand[r.Turn]
 	winners := r.winners(hand)
-	others := hand - winners
-	if winners == 0 || others.ranks().numRanks() != 1 {
-		return r.Saver()
+	if others := hand - winners; winners != 0 && others.ranks().numRanks() == 1 {
+		return r.playWinnersFirst(winners, others)
 	}
+	if r.leadsReserveFirst(hand) {
+		return wholeGroup(hand, reserve(hand).highest())
+	}
+	return r.Saver()
+}
+
+// playWinnersFirst returns the move for a hand of winners and one other rank.
+func (r *Round) playWinnersFirst(winners, others Counts) Move {
 	if m, ok := r.playWinner(winners); ok {
 		return m
 	}
@@ -56,4 +63,18 @@ func (r *Round) leadWinner(winners Counts) (Move, bool) {
 // followsWithLastSafeCards reports whether m follows with all cards that could go out without a penalty.
 func (r *Round) followsWithLastSafeCards(m Move, safe Counts) bool { // H5
 	return r.House.Penalty && !r.IsLead() && m.cards() == safe
+}
+
+// leadsReserveFirst reports whether the seat leads with a reserve and one other card, which it can save for last.
+func (r *Round) leadsReserveFirst(hand Counts) bool {
+	if !r.IsLead() || r.House.Opens { // H1
+		return false
+	}
+	reserved := reserve(hand)
+	unreserved := hand - reserved
+	if reserved == 0 || unreserved.Len() != 1 {
+		return false
+	}
+	// A revolution would make the lowest rank the highest, which must not be played last.
+	return !r.House.Penalty || unreserved.lowest() != bottomRank // H5
 }

@@ -43,7 +43,7 @@ const order: readonly border.Level[] = ["easy", "normal", "hard", "expert"];
  * by the number of players, from 3. "Expected points" in the client's README gives the method.
  */
 const strengths: Record<Game, Partial<Record<Grade, readonly (number | undefined)[]>>> = {
-  president: { easy: [2.51, 3.12, 3.65, 4.17], normal: [2.55, 3.15, 3.82, 4.55], hard: [undefined, 2.81] },
+  president: { easy: [2.52, 3.13, 3.65, 4.17], normal: [2.55, 3.15, 3.82, 4.55], hard: [undefined, 2.81] },
   core7: { easy: [0.19], normal: [0.02] },
 };
 
