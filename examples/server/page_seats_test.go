@@ -147,7 +147,9 @@ func (s pageSuite) guestDropsInLobby(t *testing.T) {
 	bob := table.visit(guest, noEngine)
 	table.drop(bob, guest)
 	table.startMatch()
+	table.playUntil(func(look object) bool { return look["made"] == 2.0 }, table.host)
 	bob.eval(`reconnect(), ""`)
+	bob.shows("#notice", "The computer played for you.")
 	bob.shows(".mine .return", "The computer is playing for you.")
 	table.finishMatch(table.host)
 	bob.shows(".result .return", "The computer will play the next match for you.")
@@ -204,11 +206,14 @@ func (s pageSuite) review(t *testing.T) {
 	spectator.wait(viewpoint + ` === "-1"`)
 
 	table.startMatch()
-	spectator.shows(".banner", "The next match has started.")
-	bob.shows(".banner", "The next match has started. It's your turn.")
+	spectator.shows(".alert-bar", "The next match has started.")
+	bob.shows(".alert-bar", "The next match has started. It's your turn.")
 	bob.tap("Go to the match")
 	bob.shows(".me", "your turn")
 	bob.wait(`history.state === null`)
+	bob.eval(`globalThis.before = document.querySelector("main"), globalThis.moves = 0, onpopstate = () => moves++, history.forward(), ""`)
+	bob.wait(`moves === 2`) // to the closed review, and back
+	require.Equal(t, "true", bob.eval(`String(before.isConnected)`), "the table was opened again")
 
 	table.finishMatch(table.host, guest)
 	spectator.tap("←")
@@ -230,13 +235,13 @@ func (s pageSuite) history(t *testing.T) {
 	table.playUntil(func(look object) bool { return look["made"] != 0.0 && len(legalActions(look)) > 0 }, table.host)
 	ann.wait(`document.querySelector(".at-back").ariaDisabled === "false"`)
 	ann.tap("History")
-	ann.shows(".banner", "It's your turn.")
+	ann.shows(".alert-bar", "It's your turn.")
 	table.finishMatch(table.host)
 	table.startMatch()
-	ann.shows(".banner", "The next match has started.")
+	ann.shows(".alert-bar", "The next match has started.")
 	ann.tap("History")
 	ann.shows(".result.over", "The next match has started.")
-	require.Empty(t, ann.text(".banner"))
+	require.Empty(t, ann.text(".alert-bar"))
 }
 
 // A friend takes a bot's seat between matches, but not its result.

@@ -270,19 +270,24 @@ func (s pageSuite) guestInTwoTabs(t *testing.T) {
 	_, ann := s.client(t).retry("POST", "/api/tables", "", object{"game": "president", "name": "Ann"})
 	link := s.url + "#" + ann["table"].(string)
 	first := openProfile(t, s.browser)
-	tabs := []browserTab{first, openTab(t, first.ctx)}
+	tabs := []browserTab{first, openTab(t, first.ctx), openTab(t, first.ctx)}
 	for _, tab := range tabs {
+		tab.addScript(noEngine)
 		tab.do(chromedp.Navigate(link))
 		tab.wait(`document.querySelector(".join button")`)
 	}
 	var tokens []string
-	for i, tab := range tabs {
+	for i, tab := range tabs[:2] {
 		tab.wait(fmt.Sprintf(`document.querySelector(".waiting ol").textContent.match(/Empty seat/g).length === %d`, 3-i))
 		tab.eval(`document.querySelector(".join button").click(), ""`)
 		tab.wait(`document.querySelector(".waiting > .main")`)
 		tokens = append(tokens, tab.eval(`localStorage.getItem("cardverse seat " + location.hash.slice(1))`))
 	}
 	require.Equal(t, tokens[0], tokens[1])
+
+	// The remaining tab switches to the seat when the match starts.
+	s.client(t).ok("POST", "/api/tables/"+ann["table"].(string)+"/matches", tokens[0], nil)
+	tabs[2].shows(".me", "Player 2 (you)")
 }
 
 // A guest keeps the token of a seat that a frozen table omits.

@@ -31,20 +31,52 @@ func TestTypes(t *testing.T) {
 	require.NoError(t, err, "%s", text)
 }
 
+// axeScript returns the source of axe-core.
+func axeScript(t *testing.T) string {
+	axe, err := os.ReadFile(filepath.Join(npm(t), "axe-core/axe.min.js"))
+	require.NoError(t, err)
+	return string(axe)
+}
+
+// requireAccessible checks a screen with axe-core, which the tab must have loaded, and at all widths.
+func (b *browser) requireAccessible(screen string) {
+	b.Helper()
+	require.Empty(b, ask[[]string](b, `axe.run().then(({ violations }) => violations.map(({ id, impact, nodes }) =>
+		[id, impact, ...nodes.slice(0, 3).map(({ html, failureSummary }) => html.slice(0, 150) + failureSummary)].join(" | ")))`), screen)
+	b.fits(screen)
+}
+
+// The alerts and the join form of an online table are accessible, in the dark theme too.
+func TestAccess_Online(t *testing.T) {
+	t.Parallel()
+	dark := phone
+	dark.theme = "dark"
+	s := &stage{browser: newProfile(t, dark, *seed).tab("/#one", server, axeScript(t))}
+	s.loaded()
+	ask[any](s.browser, waitingTable(-1, false))
+	s.text(".join")
+	s.requireAccessible("join")
+	s.deal(1)
+	s.tell(30)
+	for range 3 {
+		s.act("play")
+	}
+	s.tell(30)
+	s.click(".at-back[aria-disabled=false]")
+	s.text("aside .alert")
+	s.requireAccessible("alert above History")
+	s.click("#bar button:last-child")
+	s.text("dialog .alert")
+	s.requireAccessible("alert in a dialog")
+}
+
 // TestAccess lets axe look for what people who hear the page, or see little of it, would stumble over. No part of the page
 // is too wide for them, either.
 func TestAccess(t *testing.T) {
 	t.Parallel()
-	axe, err := os.ReadFile(filepath.Join(npm(t), "axe-core/axe.min.js"))
-	require.NoError(t, err)
 	for _, l := range []look{phone, {1280, 800, "th", "dark", true, 1}} {
-		b := open(t, l, string(axe))
-		check := func(what string) {
-			t.Helper()
-			require.Empty(t, ask[[]string](b, `axe.run().then(({ violations }) => violations.map(({ id, impact, nodes }) =>
-				[id, impact, ...nodes.slice(0, 3).map(({ html, failureSummary }) => html.slice(0, 150) + failureSummary)].join(" | ")))`), what)
-			b.fits(what)
-		}
+		b := open(t, l, axeScript(t))
+		check := b.requireAccessible
 		b.loaded()
 		check("home")
 		b.click(".offer")

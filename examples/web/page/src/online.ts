@@ -3,7 +3,7 @@
 import type { Game, Games, Match, border } from "cardverse-rules";
 import { dialog, openQuestion, setDialogAlert } from "./dialogs.js";
 import { type Child, h, show } from "./dom.js";
-import { asPlayed, credited, mayListNewcomer } from "./credit.js";
+import { asPlayed, mayListNewcomer } from "./credit.js";
 import type { PageEngine } from "./engine.js";
 import type { Opening } from "./home.js";
 import { houseRules } from "./house.js";
@@ -11,9 +11,9 @@ import { takeLane } from "./lanes.js";
 import { drawAlert, drawJoin } from "./offers.js";
 import { Play } from "./play.js";
 import { clockTime, runClocks, secondsTo } from "./presence.js";
-import { Replay } from "./replay.js";
+import { Review } from "./review.js";
 import { type Activity, type Offers, type Trigger, decideSeating, isAway } from "./seating.js";
-import { type Look, Server, ServerError, genuine } from "./server.js";
+import { type Look, Server, ServerError } from "./server.js";
 import { keepSeat, tokenOf } from "./seats.js";
 import { presets } from "./settings.js";
 import { Told, rest } from "./told.js";
@@ -47,9 +47,6 @@ function retryDelay(failures: number): number {
   return Math.min(500 * 2 ** Math.max(failures - quickRetries, 0), 5000);
 }
 
-/** The state of the review's entry in the browser's history. The entry has the table's URL. */
-const reviewState = "review";
-
 /** The services of the page around a table. */
 export interface Shell {
   /** Returns the person's name, or "" if it is unknown. */
@@ -68,11 +65,8 @@ export class Online {
   private told: Told | undefined;
   /** The match that is shown. An older one stays until the person has seen how it ended. */
   private shown: { readonly told: Told; readonly play: Play; readonly closed: AbortController } | undefined;
-  /** The open review of the shown match, with the result of verifying its deals. */
-  private review: { readonly replay: Replay; readonly verdict: "genuine" | "forged" | undefined } | undefined;
-  /** The browser is at the review's history entry. Going back is asynchronous, so this can outlast the review. */
-  private atReviewEntry = false;
-  /** The trigger for the next event. */
+  private readonly review: Review;
+  /** The trigger for the next event. On a resumed stream that can be a missed ending, which counts as a result. */
   private trigger: Trigger = "opened";
   /** The person has requested a match, so it is shown as soon as it starts. */
   private starting = false;
@@ -91,7 +85,7 @@ export class Online {
   private lost = false;
 
   /** Contains the alert on screens that have no place for it. */
-  private readonly banner = h("aside", { class: "banner" });
+  private readonly alertBar = h("aside", { class: "alert-bar" });
   /** What is only heard. */
   private readonly ear = h("p", { class: "hidden", role: "status" });
   private warned = Infinity; // how many seconds were left when it was said
@@ -103,10 +97,9 @@ export class Online {
     private readonly words: () => Words,
     private readonly shell: Shell,
   ) {
-    page.before(this.banner);
+    page.before(this.alertBar);
     document.body.append(this.ear);
-    // After a reload in the review, the result is shown, so its history entry must be the current one.
-    if (history.state === reviewState) history.back();
+    this.review = new Review({ page, engine, words, share: shell.share, changed: () => this.switchScreen() });
     document.addEventListener("visibilitychange", () => document.hidden || this.becameVisible(), { signal: this.gone.signal });
     // After a freeze, Chromium may never deliver the rest of a stream, and events of older servers do not reveal their age.
     document.addEventListener("resume", () => this.stream.abort(), { signal: this.gone.signal });
@@ -114,7 +107,7 @@ export class Online {
   }
 
   get title(): string {
-    return this.words().people;
+    return this.review.replay?.title ?? this.words().people;
   }
 
   get game(): Game | undefined {
@@ -129,12 +122,17 @@ export class Online {
     return tokenOf(this.table);
   }
 
+  /** Reports whether the person has taken a seat, perhaps in another tab, since the current look was requested. */
+  private get hasNewToken(): boolean {
+    return this.token !== "" && this.token !== this.lookToken;
+  }
+
   get backLabel(): string | undefined {
-    return this.review && this.words().toResult;
+    return this.review.replay && this.words().toResult;
   }
 
   private get screen(): Play["screen"] | "lobby" | "review" {
-    return this.review ? "review" : (this.shown?.play.screen ?? "lobby");
+    return this.review.replay ? "review" : (this.shown?.play.screen ?? "lobby");
   }
 
   private get activity(): Activity {
@@ -151,7 +149,7 @@ export class Online {
   /** Sends the requests that a trigger calls for. */
   private request(trigger: Trigger, wasHere = false): void {
     const { reclaim, start } = decideSeating(this.look!, { ...this.activity, trigger, wasHere }).requests;
-    if (reclaim) this.back();
+    if (reclaim) this.reclaim();
     if (start) this.ask(() => this.start());
   }
 
@@ -167,17 +165,13 @@ export class Online {
     this.stream.abort();
   }
 
-  /** Closes the review when the browser goes back from it, and reports whether it has. */
   navigated(): boolean {
-    if (!this.atReviewEntry || location.hash !== `#${this.table}`) return false;
-    this.atReviewEntry = false;
-    this.closeReview();
-    return true;
+    return location.hash === `#${this.table}` && this.review.navigated();
   }
 
   /** Asks before the person leaves a match that goes on. Then it returns the address of the table. */
   stay(leave: () => void): string | undefined {
-    if (this.asked || this.review || this.look?.state !== "playing" || this.look.seat < 0 || isAway(this.look, this.look.seat)) return undefined;
+    if (this.asked || this.review.replay || this.look?.state !== "playing" || this.look.seat < 0 || isAway(this.look, this.look.seat)) return undefined;
     const words = this.words();
     this.asked = true; // whoever goes back again does not want to read it again
     openQuestion(words, words.leaveMatch, words.leaveHow, words.leaveNow, () => {
@@ -190,15 +184,15 @@ export class Online {
   leave(): void {
     this.gone.abort();
     this.told?.close();
-    this.review?.replay.leave();
+    this.review.replay?.leave();
     this.ear.remove();
-    this.banner.remove();
+    this.alertBar.remove();
     setDialogAlert(() => null);
     clearTimeout(this.missing);
   }
 
   key(event: KeyboardEvent): void {
-    (this.review?.replay ?? this.shown?.play)?.key(event);
+    (this.review.replay ?? this.shown?.play)?.key(event);
   }
 
   /** Follows the table, also when the connection breaks off. */
@@ -217,7 +211,7 @@ export class Online {
       this.language = this.engine.language;
       const signal = AbortSignal.any([this.stream.signal, gone]);
       const { token } = this;
-      if (token && token !== this.lookToken) this.last = ""; // the cursor belongs to another viewpoint
+      if (this.hasNewToken) this.last = ""; // the cursor belongs to another viewpoint
       let polled = false;
       try {
         for await (const { id, look, sent } of server!.events(this.table, { token, last: this.last, language: this.language, watch: true, signal })) {
@@ -277,6 +271,8 @@ export class Online {
       else this.showNewest();
       if (!this.told.over) this.starting = false;
     }
+    // Another tab has joined. While this one offers "Join", a tap on it switches to that seat.
+    if (this.hasNewToken && !this.offers.join) this.stream.abort();
     this.say();
     this.draw(); // who is there; the match draws what has happened
   }
@@ -284,16 +280,16 @@ export class Online {
   /** Reports whether the shown match stays although there is a newer one. A person who has just joined is waiting for that. */
   private keepsResult(): boolean {
     const told = this.shown?.told;
-    return !this.starting && told?.over === true && (told.seat === this.told!.seat || this.review !== undefined);
+    return !this.starting && told?.over === true && (told.seat === this.told!.seat || this.screen === "review");
   }
 
   /** Shows the current position of the newest match, and closes whatever covers it. */
   private showNewest(): void {
     dialog.close();
-    if (this.review) history.back();
-    this.closeReview();
+    this.review.close();
     if (this.shown?.told === this.told) this.shown?.play.look(Infinity);
     else this.open();
+    this.say();
   }
 
   /** Shows the newest match. */
@@ -304,27 +300,27 @@ export class Online {
     const play = new Play(this.page, told, this.words, {
       get again() { return again(); }, // the person can gain or lose a seat at the result
       ...(this.look!.options.publish && { replay: () => this.ask(() => this.openReview(told)) }),
-      more: () => [this.drawJoin(), this.drawNewcomers(told), this.drawAlert(this.offers, true)],
-    }, { covered: () => this.review !== undefined, alert: () => this.drawAlert(this.offers), drawn: () => this.drawBanners() });
+      more: () => [this.joinForm(), this.drawNewcomers(), this.alert(this.offers, true)],
+    }, { covered: () => this.screen === "review", alert: () => this.alert(this.offers), drawn: () => this.drawAlertBars() });
     this.shown = { told, play, closed: new AbortController() };
     void play.follow(AbortSignal.any([this.shown.closed.signal, this.gone.signal]));
     scrollTo(0, 0);
   }
 
-  private drawAlert(offers: Offers, hasPlayAgain = false): Child {
+  private alert(offers: Offers, hasPlayAgain = false): Child {
     return drawAlert(offers, {
       words: this.words(), deadline: this.told?.people[this.told.seat]?.until, hasPlayAgain,
       reclaim: () => this.takePart("back"), showNewest: () => this.showNewest(),
     });
   }
 
-  /** Draws the alert in dialogs, and above the screens that do not contain it. */
-  private drawBanners(): void {
-    show(this.banner, this.screen !== "table" && this.screen !== "result" && this.drawAlert(this.offers));
-    setDialogAlert(() => this.drawAlert(decideSeating(this.look!, { ...this.activity, live: false }).offers));
+  /** Draws the alert in dialogs, and above all screens but the table and the result, which draw it themselves: see open. */
+  private drawAlertBars(): void {
+    show(this.alertBar, this.screen !== "table" && this.screen !== "result" && this.alert(this.offers));
+    setDialogAlert(() => this.alert(decideSeating(this.look!, { ...this.activity, live: false }).offers));
   }
 
-  private drawJoin(): Child {
+  private joinForm(): Child {
     if (!this.offers.join) return false;
     // Seat 0 is free only if the host has vacated it, so the server assigns it last.
     const likelySeat = Math.max(this.look!.seats.findIndex(({ person }, seat) => !person && seat > 0), 0);
@@ -336,11 +332,10 @@ export class Online {
   }
 
   /** Names the people who have taken a seat since the newest match ended. */
-  private drawNewcomers(told: Told): Child {
-    if (told !== this.told) return false;
+  private drawNewcomers(): Child {
     const { seats, seat: mine } = this.look!;
     const words = this.words();
-    const isNew = (seat: number) => seats[seat]?.person && told.seats[seat] !== "person";
+    const isNew = (seat: number) => seats[seat]?.person && this.told!.seats[seat] !== "person";
     const others = seats.filter((_, seat) => seat !== mine && isNew(seat)).map(({ name }) => name).join(", ");
     const text = [isNew(mine) && words.youJoined, others && words.joined(others)].filter(Boolean).join(" ");
     return text !== "" && h("p", { key: "joined", class: "joined", role: "status" }, text);
@@ -356,7 +351,7 @@ export class Online {
     if (this.lost) return words.reconnecting;
     if (!this.look) return "";
     if (this.look.frozen) return this.look.frozen;
-    if (this.review?.verdict) return words[this.review.verdict];
+    if (this.review.verdict) return words[this.review.verdict];
     if (this.offers.seatTaken) return words.seatTaken;
     const standIn = this.look.state === "playing" && this.told === this.shown?.told && this.told?.standIn;
     return standIn ? words.standIn[standIn] : "";
@@ -391,7 +386,7 @@ export class Online {
   }
 
   /** Lets the person play on for whom a computer has played. */
-  private back(): void {
+  private reclaim(): void {
     this.ask(async () => {
       try {
         await server!.back(this.table, this.token);
@@ -419,29 +414,12 @@ export class Online {
   /** Shows a match that is over, and whether its hands are those that were dealt. */
   private async openReview(told: Told): Promise<void> {
     const published = await server!.record(this.table, told.match);
-    const verifiable = told.seals.length > 0 && isSecureContext;
-    const verdict = verifiable ? ((await genuine(published, told.seals)) ? "genuine" : "forged") : undefined;
-    const match = await this.engine.replay(credited(published, this.words()));
-    const written = await match.record();
-    if (this.gone.signal.aborted || this.atReviewEntry || this.shown?.told !== told) return match.close(); // the person has moved on
-    history.pushState(reviewState, "");
-    this.atReviewEntry = true;
-    const replay = new Replay(this.page, this.engine, match, written, this.words, this.shell.share, told.seats, false);
-    this.review = { replay, verdict };
-    this.switchScreen();
-    await replay.see(told.seats[told.seat] === "person" ? told.seat : -1);
-  }
-
-  private closeReview(): void {
-    if (!this.review) return;
-    dialog.close();
-    this.review.replay.leave();
-    this.review = undefined;
-    this.switchScreen();
+    await this.review.open(published, told, () => !this.gone.signal.aborted && this.shown?.told === told);
   }
 
   /** Draws the page from scratch, after the review has opened or closed. */
   private switchScreen(): void {
+    dialog.close();
     show(this.page);
     this.say();
     this.shell.draw();
@@ -452,7 +430,7 @@ export class Online {
   private async sit(name: string): Promise<void> {
     if (this.joining) return;
     // A newer token, perhaps from another tab, already holds a seat. Replacing it would lose that seat.
-    if (!this.token || this.token === this.lookToken) {
+    if (!this.hasNewToken) {
       this.joining = true;
       const { token } = await server!.sit(this.table, name, undefined, () => this.shell.notice(this.words().reconnecting), this.gone.signal).finally(() => (this.joining = false));
       keepSeat(this.table, token);
@@ -464,8 +442,8 @@ export class Online {
     if (this.language && this.language !== this.engine.language) this.stream.abort(); // the next one speaks the other
     const { look } = this;
     if (!look) return;
-    this.drawBanners();
-    if (this.review) return this.review.replay.draw();
+    this.drawAlertBars();
+    if (this.review.replay) return this.review.replay.draw();
     if (this.shown) return this.shown.play.draw();
     const words = this.words();
     // A frozen table may omit later players and their match, and nobody can join or start it.
@@ -477,7 +455,7 @@ export class Online {
       h("p", null, words.games[game], "rounds" in rules && ` · ${words.rounds}: ${rules.rounds}`),
       h("ul", { class: "rules" }, houseRules(words, rules).map(([, sentence]) => h("li", null, sentence)),
         limit > 0 && h("li", null, words.limit(clockTime(limit)))),
-      this.drawJoin(),
+      this.joinForm(),
       h("ol", null, seats.map(({ name, person }, seat) => h("li", null, h("b", null, person ? name : words.free), " ", seat === mine && words.you))),
       h("label", null, h("span", null, words.invite), h("span", { class: "address" },
         h("input", { type: "text", readonly: true, value: location.href, onclick: (event) => (event.target as HTMLInputElement).select() }),

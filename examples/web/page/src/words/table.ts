@@ -62,7 +62,7 @@ export const thai: typeof english = {
   lead1: "คุณเปิดตา: ลงไพ่ใบใดก็ได้ หรือหลายใบที่อันดับเดียวกัน", leadMore: "เพิ่มไพ่อันดับเดียวกัน หรือลงเลย", confirm: (button) => `กด “${button}” เพื่อยืนยัน`,
   follow: (n) => `ลง${["ไพ่", "คู่", "ตอง", "โฟร์การ์ด"][n - 1]}ที่ใหญ่กว่า หรือผ่าน`,
   onlyPass: "ไม่มีไพ่ที่ลงได้ กด “ผ่าน”",
-  wait: (name) => `${name}กำลังคิด`, 
+  wait: (name) => `${name} กำลังคิด`, 
   exchange: "แลกไพ่",
   giveBack: (cards, n, name) => `${name} ให้ ${cards} แก่คุณ เลือกไพ่คืน ${n} ใบ`,
   pass: "ผ่าน", playSet: (cards) => `ลง ${cards}`, give: (cards) => `คืน ${cards}`,
