@@ -215,7 +215,7 @@ addEventListener("unhandledrejection", ({ reason }) => fail(reason));
 
 function start(opening: Opening): void {
   const own = settings.name || words.names[0]!;
-  const names = [own, ...words.names.slice(1, opening.seats.length).map((name) => (name === own ? `${name} 2` : name))];
+  const names = [own, ...words.names.slice(1, opening.seats.length).map((name) => (name.toLowerCase() === own.toLowerCase() ? `${name} 2` : name))];
   const id = newId();
   visit(addressOf(id));
   sit({ ...opening, id, names }, engine.begin(id, opening, names), blank(opening));
