@@ -79,8 +79,8 @@ var (
 // unfinished one. To resume, add [Report.Deals] to First, run the remaining
 // deals and [Merge] the reports.
 //
-// A bot or callback that calls [runtime.Goexit], as t.Fatal does, fails like one
-// that panics: the error wraps [ai.ErrPanic].
+// A bot or callback that calls [runtime.Goexit], as t.Fatal does, also ends the
+// run at once, with an error that wraps [ai.ErrPanic].
 func (a *Arena[S, V, A, E, O]) Run(ctx context.Context) (Report, error) {
 	lacksNew := func(e Entrant[V, O, A]) bool { return e.New == nil }
 	if a == nil || len(a.Seats) == 0 || a.Deals < 1 || a.Score == nil || slices.ContainsFunc(a.Seats, lacksNew) ||
