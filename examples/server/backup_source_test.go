@@ -195,7 +195,9 @@ func TestBackup_DeletedBlock(t *testing.T) {
 
 // A copy of a running node's directory contains that node's URL.
 func TestBackup_CopyOfRunningNode(t *testing.T) {
-	data, copied, file := sampleLog(t), t.TempDir(), filepath.Join(t.TempDir(), "backup")
+	data := sampleLog(t)
+	copied := t.TempDir()
+	file := filepath.Join(t.TempDir(), "backup")
 	j, stop := startLog(t, data)
 	defer stop()
 	require.NoError(t, os.CopyFS(copied, os.DirFS(data)))

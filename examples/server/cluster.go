@@ -48,7 +48,7 @@ func cluster(ctx context.Context, o options) error {
 		mine := append(append([]string{}, peers[i:]...), peers[:i]...)
 		cmd := exec.CommandContext(ctx, program, "-name", name, "-data", filepath.Join(o.data, name), "-peers", strings.Join(mine, ","),
 			"-addr", addrs[i], "-page", o.page)
-		for flag, value := range map[string]any{"replicas": o.replicas, "keep": o.keep, "most": o.most, "bots": o.bots, "fsync": o.fsync, "proxies": &o.proxies} {
+		for flag, value := range map[string]any{"replicas": o.replicas, "keep": o.retention, "most": o.maxLogSize, "bots": o.bots, "fsync": o.fsync, "proxies": &o.proxies} {
 			if o.given[flag] {
 				cmd.Args = append(cmd.Args, fmt.Sprintf("-%s=%v", flag, value))
 			}

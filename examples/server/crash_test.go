@@ -49,15 +49,19 @@ type verdict struct {
 var model = porcupine.Model{
 	Init: func() any { return []core7.Action{} },
 	Step: func(state, input, output any) (bool, any) {
-		actions, in, got := state.([]core7.Action), input.(submission), output.(verdict)
+		actions := state.([]core7.Action)
+		in := input.(submission)
+		got := output.(verdict)
 		s, _ := core7.New(core7.Default())
 		made, observed := 0, 0
 		for _, a := range actions {
 			next, events, _ := s.Apply(a)
-			if s, observed = next, observed+len(events); a.Seat() != in.action.Seat() {
+			s, observed = next, observed+len(events)
+			if a.Seat() != in.action.Seat() {
 				continue
 			}
-			if made++; made-1 == in.made && a == in.action {
+			made++
+			if made-1 == in.made && a == in.action {
 				return got == verdict{"", observed, true}, state
 			}
 		}
@@ -359,7 +363,9 @@ func TestCrash(t *testing.T) {
 		require.True(t, porcupine.CheckOperations(model, history), "%s: %+v", match, history)
 		var record core7.Record
 		require.NoError(t, record.UnmarshalJSON(s.export(match).Record))
-		logged, accepted, made := map[submission]bool{}, map[submission]bool{}, map[cards.Seat]int{}
+		logged := map[submission]bool{}
+		accepted := map[submission]bool{}
+		made := map[cards.Seat]int{}
 		for _, a := range record.Actions {
 			logged[submission{made: made[a.Seat()], action: a}] = true
 			made[a.Seat()]++

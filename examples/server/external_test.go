@@ -144,7 +144,9 @@ func letOldServerLead(ctx context.Context, js jetstream.JetStream) error {
 // before it is. The log is then unavailable for a while, which its contract allows, so the test retries.
 func testOldestNATS(t *testing.T) {
 	oldest := buildNATS(t, "v2.11.7")
-	s, single, cluster := newNodes(t, 3), startNATS(t, oldest), startNATS(t, oldest, oldest, oldest)
+	s := newNodes(t, 3)
+	single := startNATS(t, oldest)
+	cluster := startNATS(t, oldest, oldest, oldest)
 	for _, url := range []string{single, cluster} {
 		s.fails("this backup needs NATS 2.15.0 or newer, not 2.11.7", "restore", "-nats", url, "testdata/released/v1.2/backup")
 	}

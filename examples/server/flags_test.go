@@ -61,7 +61,7 @@ func TestFlags_Accepted(t *testing.T) {
 	t.Parallel()
 	for _, flags := range [][]string{
 		{"-name", "a.b*>/\\\t\"é", "-keep", "1s", "-most", "1048576", "-replicas", "-1"},
-		{"-name", strings.Repeat("<", (maxName-2)/len(`\u003c`)), "-keep", "2562047h", "-most", fmt.Sprint(int64(maxMost))},
+		{"-name", strings.Repeat("<", (maxName-2)/len(`\u003c`)), "-keep", "2562047h", "-most", fmt.Sprint(int64(logSizeLimit))},
 	} {
 		var o options
 		set := newFlags("", "")

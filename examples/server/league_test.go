@@ -16,7 +16,7 @@ import (
 )
 
 // A league that cannot be played ends with the reason.
-func TestLeague_Mistakes(t *testing.T) {
+func TestLeague_InvalidOptions(t *testing.T) {
 	ctx, cancel := context.WithTimeout(t.Context(), 20*time.Second)
 	defer cancel()
 	require.ErrorContains(t, league(ctx, []string{"-levels", "easy,hard"}), "players")
@@ -34,7 +34,7 @@ func TestStanding_OneDeal(t *testing.T) {
 	require.Equal(t, "easy 2.000 ±?", standing(report))
 }
 
-// A league in parts, played by two workers of whom one gives up in the middle, is the same as one run.
+// A league that is split between two workers gives the result of a single run, even if one worker stops midway.
 func TestLeague(t *testing.T) {
 	nc, stop, err := journal.Start(journal.Node{Name: "league", Dir: t.TempDir()})
 	require.NoError(t, err)
@@ -122,5 +122,5 @@ func TestLeague_Outage(t *testing.T) {
 	}, 10*time.Second, 10*time.Millisecond)
 	info, err := q.results.Info(t.Context())
 	require.NoError(t, err)
-	require.EqualValues(t, 20, info.State.LastSeq, "a part was played twice")
+	require.EqualValues(t, 20, info.State.LastSeq, "a job was played twice")
 }

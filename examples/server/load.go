@@ -27,8 +27,8 @@ type load struct {
 type measured struct {
 	entries, logOnly float64         // per second
 	delays           []time.Duration // from append to delivery, sorted
-	memory           float64         // kilobytes a table, of all servers
-	size             float64         // bytes an entry, on disk
+	memory           float64         // kilobytes per table, summed over all servers
+	size             float64         // bytes on disk per entry
 	unlimited        error           // why the CPU limit was not applied
 }
 

@@ -24,8 +24,8 @@ import (
 
 // Limits of the embedded log.
 const (
-	maxName = 3500    // bytes of JSON; the name is part of a protocol line, which NATS limits to 4096
-	maxMost = 1 << 59 // half of what journal.Start lets NATS reserve
+	maxName      = 3500    // bytes of JSON; the name is part of a protocol line, which NATS limits to 4096
+	logSizeLimit = 1 << 59 // half of what journal.Start lets NATS reserve
 )
 
 // options are the server's flags.
@@ -36,8 +36,8 @@ type options struct {
 	secret           string
 	peers            string // host:port of the log of each server of a cluster, this one first
 	replicas, nodes  int
-	keep             time.Duration
-	most             int64
+	retention        time.Duration
+	maxLogSize       int64
 	bots             int    // 0 for the default
 	page             string // the web client's directory, or "none"
 	version, fsync   bool
@@ -56,8 +56,8 @@ func (o *options) define(flags *flag.FlagSet) {
 	flags.StringVar(&o.secret, "secret", "", "shared `secret` of the cluster; other users can read arguments, so prefer $CARDVERSE_SECRET or $CARDVERSE_SECRET_FILE")
 	flags.IntVar(&o.replicas, "replicas", 0, "number of servers that store each entry; 0 means all, up to 3")
 	flags.IntVar(&o.nodes, "nodes", 1, "number of servers to start on this machine, to try out a cluster")
-	flags.DurationVar(&o.keep, "keep", 30*24*time.Hour, "retention time of published match records; 0 means forever")
-	flags.Int64Var(&o.most, "most", 10<<30, "maximum size of the event log in `bytes`, including records; at least 1048576, and 0 means unlimited")
+	flags.DurationVar(&o.retention, "keep", 30*24*time.Hour, "retention time of published match records; 0 means forever")
+	flags.Int64Var(&o.maxLogSize, "most", 10<<30, "maximum size of the event log in `bytes`, including records; at least 1048576, and 0 means unlimited")
 	flags.BoolVar(&o.fsync, "fsync", false, "flush each write to disk before acknowledging it; on for a single server unless -fsync=false")
 	flags.IntVar(&o.bots, "bots", 1000, "rate limit for bots, in actions per second across all tables where no person is playing")
 	flags.StringVar(&o.page, "page", "", "`directory` of the web client, built if missing; \"none\" disables the client; if unset, it is built at every start")
@@ -108,12 +108,12 @@ func (o *options) checkNodes() error {
 // checkLogLimits checks the ranges of the options that are stored in the log.
 func (o *options) checkLogLimits() error {
 	switch {
-	case o.keep != 0 && o.keep < time.Second:
-		return fmt.Errorf("invalid -keep %v: want at least 1s, or 0 to keep records forever", o.keep)
-	case o.most > 0 && o.most < 1<<20:
-		return fmt.Errorf("invalid -most %d: want at least 1048576 bytes, or 0 for no limit", o.most)
-	case o.most > maxMost && o.nats == "":
-		return fmt.Errorf("invalid -most %d: want at most %d bytes, or 0 for no limit", o.most, int64(maxMost))
+	case o.retention != 0 && o.retention < time.Second:
+		return fmt.Errorf("invalid -keep %v: want at least 1s, or 0 to keep records forever", o.retention)
+	case o.maxLogSize > 0 && o.maxLogSize < 1<<20:
+		return fmt.Errorf("invalid -most %d: want at least 1048576 bytes, or 0 for no limit", o.maxLogSize)
+	case o.maxLogSize > logSizeLimit && o.nats == "":
+		return fmt.Errorf("invalid -most %d: want at most %d bytes, or 0 for no limit", o.maxLogSize, int64(logSizeLimit))
 	case o.replicas > server.StreamMaxReplicas:
 		return fmt.Errorf("invalid -replicas %d: want at most %d", o.replicas, server.StreamMaxReplicas)
 	}
@@ -205,7 +205,7 @@ func (o *options) warn(log *slog.Logger) {
 	if _, err := os.Stat(filepath.Join(o.data, datadir.Store)); err != nil && o.name != "" && o.peers == "" && o.nats == "" && o.nodes <= 1 {
 		log.Warn("-name without -peers starts a single server with a new log of its own; to join a cluster, add -peers and use an empty directory")
 	}
-	if o.most < 0 {
+	if o.maxLogSize < 0 {
 		log.Warn("a negative -most means no size limit; write -most 0")
 	}
 	if o.replicas < 0 {
@@ -244,7 +244,9 @@ func (o *options) node(log *slog.Logger) journal.Node {
 }
 
 func (o *options) settings(log *slog.Logger) journal.Options {
-	s := journal.Options{Replicas: o.replicas, Keep: o.keep, Most: o.most, Log: log}
-	s.Change.Replicas, s.Change.Keep, s.Change.Most = o.given["replicas"] && o.replicas >= 0, o.given["keep"], o.given["most"]
+	s := journal.Options{Replicas: o.replicas, Keep: o.retention, Most: o.maxLogSize, Log: log}
+	s.Change.Replicas = o.given["replicas"] && o.replicas >= 0
+	s.Change.Keep = o.given["keep"]
+	s.Change.Most = o.given["most"]
 	return s
 }

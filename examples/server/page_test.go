@@ -97,7 +97,7 @@ func servePage(t *testing.T, listen, data string) (addr string, stop func()) {
 	ctx, cancel := context.WithCancel(t.Context())
 	listening, ended := make(chan string, 1), make(chan error, 1)
 	go func() {
-		ended <- serve(ctx, options{addr: listen, data: data, name: "one", most: -1}, func(a string) { listening <- a })
+		ended <- serve(ctx, options{addr: listen, data: data, name: "one", maxLogSize: -1}, func(a string) { listening <- a })
 	}()
 	select {
 	case addr = <-listening:

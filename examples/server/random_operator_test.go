@@ -113,7 +113,9 @@ func (o *operator) load() (stop func()) {
 			o.itemsMutex.Lock()
 			items := o.items // a restore replaces the map, and a late acknowledgement belongs to the old log
 			o.itemsMutex.Unlock()
-			i, name, body := n%spare, fmt.Sprint("Ann ", n), object{"game": "core7", "level": "easy", "pause": 0, "publish": true}
+			i := n % spare
+			name := fmt.Sprint("Ann ", n)
+			body := object{"game": "core7", "level": "easy", "pause": 0, "publish": true}
 			if n%7 != 0 {
 				body["name"] = name
 			}
@@ -159,7 +161,9 @@ func (o *operator) disturb(window time.Duration, command *os.Process, nodes ...i
 	if command != nil {
 		choices++
 	}
-	choice, victim, name := o.random.IntN(choices), command, "the command"
+	choice := o.random.IntN(choices)
+	victim := command
+	name := "the command"
 	if choice < len(nodes) {
 		victim, name = o.processes[nodes[choice]].Process, fmt.Sprint("node ", nodes[choice])
 	}
@@ -241,7 +245,8 @@ func (o *operator) found() {
 	o.disturb(3*time.Second, nil, o.members...)
 	o.until("the original may be deleted", func() error { return hasLogged(o.log(importer)[logged:], "you may delete the original") })
 	require.NoError(o, os.RemoveAll(filepath.Join(o.data(importer), "original")))
-	if o.settle(); len(o.members) == 2 {
+	o.settle()
+	if len(o.members) == 2 {
 		o.Log("add a third node")
 		o.members = append(o.members, o.unused())
 		o.startMember(o.members[2])

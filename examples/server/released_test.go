@@ -174,7 +174,7 @@ func serveReleased(t *testing.T, data, release string) {
 	defer stop()
 	addr, ended := make(chan string, 1), make(chan error, 1)
 	go func() {
-		ended <- serve(ctx, options{addr: "127.0.0.1:0", data: data, page: "none", most: -1}, func(a string) { addr <- a })
+		ended <- serve(ctx, options{addr: "127.0.0.1:0", data: data, page: "none", maxLogSize: -1}, func(a string) { addr <- a })
 	}()
 	select {
 	case a := <-addr:
@@ -222,8 +222,8 @@ func (s *nodes) resume(file string) {
 			continue
 		}
 		if legal := l["view"].(object)["legal"].([]any); len(legal) > 0 {
-			status, answer := s.retry("POST", path+"/actions", people[0].Token, object{"match": l["match"], "made": l["made"], "action": legal[0]})
-			require.Equal(s, http.StatusOK, status, "%v", answer)
+			status, response := s.retry("POST", path+"/actions", people[0].Token, object{"match": l["match"], "made": l["made"], "action": legal[0]})
+			require.Equal(s, http.StatusOK, status, "%v", response)
 		}
 		people = append(people[1:], people[0])
 	}
@@ -289,7 +289,7 @@ func (s *nodes) requireCompatible(was, now any, at string) {
 	}
 }
 
-// unpack unpacks an archive into a folder.
+// unpack unpacks an archive into a directory.
 func unpack(t *testing.T, archive, dir string) {
 	file, err := os.Open(archive)
 	require.NoError(t, err)

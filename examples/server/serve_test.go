@@ -20,12 +20,12 @@ import (
 )
 
 // Invalid options give an error, and do not disturb a running server.
-func TestServe_Mistakes(t *testing.T) {
+func TestServe_InvalidOptions(t *testing.T) {
 	ctx, stop := context.WithCancel(t.Context())
 	addr, ended := make(chan string, 1), make(chan error, 1)
 	data := t.TempDir()
 	go func() {
-		ended <- serve(ctx, options{addr: "127.0.0.1:0", data: data, name: "one", page: "none", most: -1}, func(a string) { addr <- a })
+		ended <- serve(ctx, options{addr: "127.0.0.1:0", data: data, name: "one", page: "none", maxLogSize: -1}, func(a string) { addr <- a })
 	}()
 	used := <-addr
 	_, inUse := net.Listen("tcp", used)
@@ -53,7 +53,7 @@ func TestServe_Mistakes(t *testing.T) {
 	stop()
 	require.NoError(t, <-ended)
 	ctx, stop = context.WithCancel(t.Context())
-	require.NoError(t, serve(ctx, options{addr: "127.0.0.1:0", data: data, name: "one", page: "none", most: -1}, func(string) { stop() }), "the folder is free again")
+	require.NoError(t, serve(ctx, options{addr: "127.0.0.1:0", data: data, name: "one", page: "none", maxLogSize: -1}, func(string) { stop() }), "the data directory must be unlocked")
 }
 
 // -metrics moves the metrics to a separate address.
@@ -93,10 +93,10 @@ func TestServe_Metrics(t *testing.T) {
 }
 
 // The unit file passes systemd-analyze.
-func TestUnit(t *testing.T) {
+func TestSystemdUnitFile(t *testing.T) {
 	analyze, err := exec.LookPath("systemd-analyze")
 	if err != nil {
-		t.Skip("left out: there is no systemd")
+		t.Skip("systemd-analyze is not installed")
 	}
 	unit, err := os.ReadFile("cardverse.service")
 	require.NoError(t, err)

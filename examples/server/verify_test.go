@@ -16,10 +16,10 @@ import (
 
 // The exports of all releases verify. Those without seats get a warning that they do not say who played.
 func TestVerify_Released(t *testing.T) {
-	answers, err := filepath.Glob("testdata/released/*/answers.json")
+	responseFiles, err := filepath.Glob("testdata/released/*/answers.json")
 	require.NoError(t, err)
-	require.NotEmpty(t, answers)
-	for _, name := range answers {
+	require.NotEmpty(t, responseFiles)
+	for _, name := range responseFiles {
 		text, err := os.ReadFile(name)
 		require.NoError(t, err)
 		var export json.RawMessage

@@ -128,7 +128,7 @@ func (a *api) open(r *http.Request) (any, error) {
 }
 
 func (a *api) get(r *http.Request) (any, error) {
-	p, _ := place(r, r.URL.Query().Get("from"))
+	p, _ := readCursor(r, r.URL.Query().Get("from"))
 	l, _, err := a.house.Look(r.Context(), r.PathValue("table"), p)
 	return l, err
 }

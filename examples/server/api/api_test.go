@@ -52,7 +52,14 @@ func newTestServer(t *testing.T) *testServer {
 	server.Config.ReadHeaderTimeout, server.Config.ReadTimeout = time.Second, 2*time.Second
 	server.Start()
 	t.Cleanup(server.CloseClientConnections)
-	s := &testServer{t, server.URL, faulty, h, jsonschema.NewCompiler(), map[string]bool{}}
+	s := &testServer{
+		T:       t,
+		url:     server.URL,
+		log:     faulty,
+		house:   h,
+		schemas: jsonschema.NewCompiler(),
+		used:    map[string]bool{},
+	}
 	description, err := jsonschema.UnmarshalJSON(bytes.NewReader(api.Description))
 	require.NoError(t, err)
 	require.NoError(t, s.schemas.AddResource("openapi.json", description))

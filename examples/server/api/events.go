@@ -43,7 +43,7 @@ func (a *api) events(w http.ResponseWriter, r *http.Request) {
 	}
 	defer release()
 	opened := time.Now()
-	p, resumed := place(r, combined(r, "Last-Event-ID"))
+	p, resumed := readCursor(r, combined(r, "Last-Event-ID"))
 	first, _, err := a.house.Look(r.Context(), r.PathValue("table"), p)
 	if err != nil {
 		writeError(w, err)
@@ -122,7 +122,9 @@ func (s *stream) update(ctx context.Context) (changed <-chan struct{}, err error
 			return nil, err
 		}
 	}
-	s.place.Match, s.place.From, s.nextEnding = l.Match, l.Observed, l.Match
+	s.place.Match = l.Match
+	s.place.From = l.Observed
+	s.nextEnding = l.Match
 	if l.State == "over" {
 		s.nextEnding++
 	}

@@ -48,9 +48,9 @@ func singleToken(next http.Handler) http.Handler {
 // combined returns a header's field lines as one value, as a proxy may forward them (RFC 9110, section 5.3).
 func combined(r *http.Request, name string) string { return strings.Join(r.Header.Values(name), ", ") }
 
-// place returns a request's viewpoint, and reports whether cursor has the form match.count. Any other cursor is ignored,
+// readCursor returns a request's viewpoint, and reports whether cursor has the form match.count. Any other cursor is ignored,
 // so the client gets the current match from its start.
-func place(r *http.Request, cursor string) (p house.Place, ok bool) {
+func readCursor(r *http.Request, cursor string) (p house.Place, ok bool) {
 	p.Token = token(r)
 	_ = p.Language.UnmarshalText([]byte(r.URL.Query().Get("language"))) // defaults to English
 	before, after, _ := strings.Cut(cursor, ".")

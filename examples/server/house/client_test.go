@@ -131,7 +131,10 @@ type client struct {
 func (c *client) send(r request) *attempt {
 	for range 1000 {
 		time.Sleep(upTo(c.Rand, 100*time.Millisecond))
-		a, h, streamFor, done := &attempt{request: r}, c.pick(c.Rand), upTo(c.Rand, 20*time.Second), make(chan bool)
+		a := &attempt{request: r}
+		h := c.pick(c.Rand)
+		streamFor := upTo(c.Rand, 20*time.Second)
+		done := make(chan bool)
 		c.locked(func() { c.attempts = append(c.attempts, a) })
 		c.running.Go(func() { a.run(h, streamFor); close(done) })
 		select {
@@ -168,12 +171,17 @@ func (c *client) play(requests int) {
 		case n < 28:
 			r.kind, r.match = []string{"export", "ending"}[n%2], c.IntN(r.match+2)
 		case c.seen.Seat < 0:
-			r.kind, r.name, r.seat = "join", c.unique(), max(-1, c.IntN(8)-4)
+			r.kind = "join"
+			r.name = c.unique()
+			r.seat = max(-1, c.IntN(8)-4)
 			r.key = []string{c.unique(), ""}[n%2]
 		case n < 31 || c.seen.State != "playing":
 			r.kind, r.key = "start", []string{c.unique(), ""}[n%2]
 		case n < 36 && c.action != nil:
-			r.kind, r.action, r.made, r.match = "act", c.action, r.made+c.IntN(3)-1, r.match+c.IntN(5)/4
+			r.kind = "act"
+			r.action = c.action
+			r.made = r.made + c.IntN(3) - 1
+			r.match = r.match + c.IntN(5)/4
 		case len(legal) > 0:
 			c.action = legal[c.IntN(len(legal))]
 			r.kind, r.action = "act", c.action

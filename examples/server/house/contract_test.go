@@ -33,10 +33,10 @@ func TestLogContract(t *testing.T) {
 			t.Run("races", func(t *testing.T) { checkRaces(t, log) })
 			t.Run("documents", func(t *testing.T) { checkDocuments(t, log) })
 			t.Run("broadcast", func(t *testing.T) {
-				heard := make(chan string, 1)
-				defer must(log.Hear(func(message []byte) { heard <- string(message) }))()
+				received := make(chan string, 1)
+				defer must(log.Hear(func(message []byte) { received <- string(message) }))()
 				require.NoError(t, log.Tell([]byte("hello")))
-				require.Equal(t, "hello", <-heard, "the sender hears itself")
+				require.Equal(t, "hello", <-received, "the sender receives its own message")
 			})
 		})
 	}

@@ -23,7 +23,7 @@ func TestLease(t *testing.T) {
 		away, stops bool
 		within      time.Duration
 	}{
-		"dies": {within: 20 * time.Second}, "dies after the log was away": {away: true, within: 20 * time.Second}, "stops": {stops: true, within: 12 * time.Second},
+		"dies": {within: 20 * time.Second}, "dies after an outage of the log": {away: true, within: 20 * time.Second}, "stops": {stops: true, within: 12 * time.Second},
 	} {
 		t.Run(name, func(t *testing.T) {
 			withCluster(t, 3, func(w *cluster) {

@@ -23,12 +23,13 @@ func TestGames(t *testing.T) {
 	ann, err := h.Open(t.Context(), table.Options{Game: "goofspiel", Publish: true}, "Ann")
 	require.NoError(t, err)
 	require.NoError(t, h.Start(t.Context(), ann.Table, ann.Token))
-	var told []string
+	var sentences []string
 	for p := (Place{Token: ann.Token}); ; {
 		l, changed, err := h.Look(t.Context(), ann.Table, p)
 		require.NoError(t, err)
-		told = append(told, l.Sentences...)
-		if p.Match, p.From = l.Match, l.Observed; l.State == "over" {
+		sentences = append(sentences, l.Sentences...)
+		p.Match, p.From = l.Match, l.Observed
+		if l.State == "over" {
 			require.False(t, l.Options.Publish, "it has no records")
 			break
 		}
@@ -45,8 +46,8 @@ func TestGames(t *testing.T) {
 		_, err = h.Act(t.Context(), ann.Table, ann.Token, 1, l.Made, can.Legal[0])
 		require.NoError(t, err)
 	}
-	require.Len(t, told, 8)
-	require.Contains(t, told[0]+told[1], "Ann bids")
+	require.Len(t, sentences, 8)
+	require.Contains(t, sentences[0]+sentences[1], "Ann bids")
 	folded, _ := entriesOf(t, j, ann.Table)
 	require.True(t, folded.Over())
 	_, err = h.Export(t.Context(), ann.Table, 1)

@@ -16,7 +16,7 @@ import (
 )
 
 // An action that the bot has preempted is stale.
-func TestAct_Away(t *testing.T) {
+func TestAct_PreemptedByBotIsStale(t *testing.T) {
 	h := newHouse(t, newJournal(t, journal.Options{Most: -1}))
 	o, err := h.Open(t.Context(), duel, "Ann")
 	require.NoError(t, err)
@@ -27,7 +27,8 @@ func TestAct_Away(t *testing.T) {
 	for made := 0; made == 0; { // the bot chooses for her
 		l, changed, err := h.Look(t.Context(), o.Table, Place{Token: o.Token})
 		require.NoError(t, err)
-		if made = l.Made; made == 0 {
+		made = l.Made
+		if made == 0 {
 			<-changed
 		}
 	}

@@ -90,7 +90,9 @@ func render(n *node.Node, id string, t *table.Table, p Place) *Look {
 	}
 	t.Recall(p.From)
 	seen := t.Match.Look(l.Seat)
-	l.Made, l.Observed, l.View = seen.Made(), seen.Observed(), seen.View()
+	l.Made = seen.Made()
+	l.Observed = seen.Observed()
+	l.View = seen.View()
 	from := min(max(p.From, 0), l.Observed)
 	l.Observations, l.Sentences = seen.Observations(from), seen.Sentences(from, p.Language, names...)
 	l.From = l.Observed - len(l.Observations) // a long match keeps only its recent rounds in memory

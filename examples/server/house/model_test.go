@@ -41,7 +41,9 @@ var specification = porcupine.Model{
 	Init: func() any { return model{} },
 	Step: func(state, input, _ any) (bool, any) {
 		m, a := state.(model), input.(*attempt)
-		m.seats, m.matches, m.receipts = slices.Clone(m.seats), slices.Clone(m.matches), slices.Clip(m.receipts)
+		m.seats = slices.Clone(m.seats)
+		m.matches = slices.Clone(m.matches)
+		m.receipts = slices.Clip(m.receipts)
 		response, writes := m.step(a)
 		if writes != (a.entry != nil) || a.response != unknown && a.response != response {
 			return false, state
@@ -69,7 +71,8 @@ func (m *model) step(a *attempt) (response string, writes bool) {
 		}
 		return m.receipts[i].response, false
 	}
-	if response, writes = m.run(a); writes && a.key != "" {
+	response, writes = m.run(a)
+	if writes && a.key != "" {
 		m.receipts = append(m.receipts, modelReceipt{a.key, a.name, response})
 	}
 	return response, writes
@@ -118,7 +121,7 @@ func (m *model) run(a *attempt) (response string, writes bool) {
 			m.setAway(s, false)
 			s.stream = true
 		}
-	case s.away: // start and act return the seat first
+	case s.away: // start and act reclaim the seat first
 		return impossible, false
 	case a.kind == "act":
 		return m.act(seat, a)
@@ -179,11 +182,14 @@ func (m *model) act(seat cards.Seat, a *attempt) (string, bool) {
 	if a.match < 1 || a.match > len(m.matches) {
 		return "stale", false
 	}
-	played, old, made := m.matches[a.match-1], a.match < len(m.matches), 0
+	played := m.matches[a.match-1]
+	old := a.match < len(m.matches)
+	made := 0
 	action, _ := played.Game().Action(a.action)
 	for i, past := range played.Actions() {
 		if past.By() == seat {
-			if made++; made-1 == a.made && past == action && (!old || seatOf(played.seats, a.token) == seat) {
+			made++
+			if made-1 == a.made && past == action && (!old || seatOf(played.seats, a.token) == seat) {
 				return fmt.Sprint("repeated ", played.At(i+1).Look(seat).Observed()), false
 			}
 		}
@@ -234,7 +240,9 @@ func (m *model) look(number int, seats []modelSeat, token string) string {
 	}
 	if number > 0 {
 		seen := m.matches[number-1].Look(l.Seat)
-		l.Made, l.Observed, l.View = seen.Made(), seen.Observed(), seen.View()
+		l.Made = seen.Made()
+		l.Observed = seen.Observed()
+		l.View = seen.View()
 	}
 	return describeLook(l)
 }

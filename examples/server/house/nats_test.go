@@ -212,10 +212,10 @@ func TestNoTable(t *testing.T) {
 	h := newHouse(t, j)
 	_, err := h.Open(t.Context(), duel, "Ann")
 	require.NoError(t, err)
-	strange := NewToken()
-	_, err = j.Append(t.Context(), strange, 0, []byte(`{"type":"begin"}`))
+	unknownFormat := NewToken()
+	_, err = j.Append(t.Context(), unknownFormat, 0, []byte(`{"type":"begin"}`))
 	require.NoError(t, err)
-	for _, id := range []string{"", "*", ">", "a b", "a.b", NewToken(), strange} {
+	for _, id := range []string{"", "*", ">", "a b", "a.b", NewToken(), unknownFormat} {
 		_, _, err := h.Look(t.Context(), id, Place{})
 		require.ErrorIs(t, err, ErrNoTable, "%q", id)
 		_, err = h.Export(t.Context(), id, 1)

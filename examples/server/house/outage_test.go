@@ -123,7 +123,8 @@ func (w *dialer) Dial(network, address string) (net.Conn, error) {
 func (w *dialer) set(cut bool) {
 	w.mutex.Lock()
 	defer w.mutex.Unlock()
-	if w.cut = cut; cut {
+	w.cut = cut
+	if cut {
 		for _, conn := range w.conns {
 			conn.Close()
 		}

@@ -119,7 +119,7 @@ func TestArrive_Watch(t *testing.T) {
 			}
 			require.GreaterOrEqual(w, w.left(h, id)[0], 59)
 			require.NoError(w, w.act(h, ann))
-			require.Equal(w, 1, w.look(h, id).Seats[0].Acted, "the others are the bot's")
+			require.Equal(w, 1, w.look(h, id).Seats[0].Acted, "the bot made the seat's other actions")
 		})
 	}
 }

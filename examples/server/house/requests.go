@@ -69,9 +69,9 @@ func (h *House) Open(ctx context.Context, o table.Options, name string) (*Opened
 		return nil, err
 	}
 	if name == "" {
-		return &Opened{1, "seated", id, int(cards.Spectator), ""}, nil
+		return &Opened{V: 1, Type: "seated", Table: id, Seat: int(cards.Spectator), Token: ""}, nil
 	}
-	return &Opened{1, "seated", id, 0, token}, nil
+	return &Opened{V: 1, Type: "seated", Table: id, Seat: 0, Token: token}, nil
 }
 
 // admit returns the limit that a new table would exceed, or nil.
@@ -93,7 +93,7 @@ func (h *House) admit(o table.Options, name string) error {
 func (h *House) Sit(ctx context.Context, id, name string, seat int) (*Opened, error) {
 	r, token := h.identify(ctx, "join "+id, name, strconv.Itoa(seat))
 	response, _, err := h.commit(ctx, id, r, command.Join{Name: name, Token: token, Seat: seat})
-	return &Opened{1, "seated", id, response.Seat, token}, err
+	return &Opened{V: 1, Type: "seated", Table: id, Seat: response.Seat, Token: token}, err
 }
 
 // Leave hands a seat to a bot until its player returns.
@@ -109,12 +109,12 @@ func (h *House) Return(ctx context.Context, id, token string) error {
 }
 
 // Arrive registers a player's event stream until leave is called, which is required even after an error. It also
-// returns the seat, unless watch is set and a match has started. A player whose last stream closes leaves the table.
+// reclaims the seat, unless watch is set and a match has started. A player whose last stream closes leaves the table.
 func (h *House) Arrive(ctx context.Context, id, token string, watch bool) (leave func(), err error) {
 	return h.node.Connect(ctx, id, command.Return{Token: token, Stream: true, Watch: watch})
 }
 
-// Start returns the caller's seat, then starts the next match with bots on the empty seats.
+// Start reclaims the caller's seat, then starts the next match with bots on the empty seats.
 func (h *House) Start(ctx context.Context, id, token string) error {
 	r, _ := h.identify(ctx, "start "+id+token)
 	_, _, err := h.commit(ctx, id, r, command.Start{Token: token})
@@ -127,7 +127,7 @@ type Acted struct {
 	Observed int // the number of observations in the action's match, directly after the action
 }
 
-// Act returns the caller's seat, then applies an action unless the log records that the turn timed out. The match number
+// Act reclaims the caller's seat, then applies an action unless the log records that the turn timed out. The match number
 // and the per-seat sequence number made make it idempotent for as long as the table exists.
 func (h *House) Act(ctx context.Context, id, token string, number, made int, action json.RawMessage) (acted Acted, err error) {
 	start, c := time.Now(), command.Act{Token: token, Match: number, Made: made, Action: action}

@@ -51,13 +51,15 @@ func (w *cluster) nearEnd() (ann *Opened, last func(*House) (Acted, error), obse
 			l, _, _ := h.Look(w.Context(), o.Table, Place{Token: o.Token})
 			view, _ := l.View.MarshalJSON()
 			var can struct{ Legal []json.RawMessage }
-			if _ = json.Unmarshal(view, &can); len(can.Legal) == 0 {
+			_ = json.Unmarshal(view, &can)
+			if len(can.Legal) == 0 {
 				continue
 			}
 			last = func(h *House) (Acted, error) {
 				return h.Act(w.Context(), o.Table, o.Token, l.Match, l.Made, can.Legal[0])
 			}
-			if n++; n == limit {
+			n++
+			if n == limit {
 				return n
 			}
 			require.NoError(w, w.act(h, o))
@@ -248,7 +250,9 @@ func TestRetry_BotsOnly(t *testing.T) {
 // The key of an expired table without records opens a new table, also for a node that still caches the old one.
 func TestRetry_Expired(t *testing.T) {
 	withCluster(t, 2, func(w *cluster) {
-		one, two, ctx := w.houses[0], w.houses[1], idempotency.NewContext(w.Context(), "key")
+		one := w.houses[0]
+		two := w.houses[1]
+		ctx := idempotency.NewContext(w.Context(), "key")
 		ann, err := one.Open(ctx, duel, "Ann")
 		require.NoError(w, err)
 		w.after(time.Hour)

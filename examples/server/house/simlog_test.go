@@ -90,10 +90,10 @@ type simConn struct {
 	skew        atomic.Int64 // of the wall clock
 
 	// The log's mutex guards these.
-	follow func(string, journal.Entry)
-	hear   func([]byte)
-	draws  map[string]int
-	script []func(store func() error) error // replaces the next appends
+	follow    func(string, journal.Entry)
+	onMessage func([]byte)
+	draws     map[string]int
+	script    []func(store func() error) error // replaces the next appends
 }
 
 func (l *simLog) connect() *simConn {
@@ -138,7 +138,8 @@ func call[T any](ctx context.Context, c *simConn, label string, effect func() (T
 		c.locked(func() { result, err = effect() })
 		return result, err
 	}
-	if c.travel(r, 10*time.Millisecond); c.down.Load() || ctx.Err() != nil {
+	c.travel(r, 10*time.Millisecond)
+	if c.down.Load() || ctx.Err() != nil {
 		return none, journal.ErrAway
 	}
 	switch c.draw(r, dropped, unacknowledged, storedLate, resent) {
@@ -165,7 +166,8 @@ func (c *simConn) notify(r *rand.Rand, deliver func()) {
 		c.travel(r, 5*time.Second)
 		fallthrough
 	case "":
-		if c.travel(r, 20*time.Millisecond); !c.down.Load() {
+		c.travel(r, 20*time.Millisecond)
+		if !c.down.Load() {
 			deliver()
 		}
 	}
@@ -200,7 +202,8 @@ func (c *simConn) Append(ctx context.Context, id string, last uint64, text []byt
 		return e.Seq, nil
 	}
 	var script []func(func() error) error
-	if c.locked(func() { script, c.script = c.script, c.script[min(1, len(c.script)):] }); len(script) > 0 {
+	c.locked(func() { script, c.script = c.script, c.script[min(1, len(c.script)):] })
+	if len(script) > 0 {
 		return 0, script[0](func() error { _, err := call(ctx, c, "", store); return err })
 	}
 	return call(ctx, c, "append"+id, store)
@@ -274,8 +277,8 @@ func (c *simConn) Follow(f func(string, journal.Entry)) (func() error, error) {
 }
 
 func (c *simConn) Hear(f func([]byte)) (func() error, error) {
-	c.locked(func() { c.hear = f })
-	return func() error { c.locked(func() { c.hear = nil }); return nil }, nil
+	c.locked(func() { c.onMessage = f })
+	return func() error { c.locked(func() { c.onMessage = nil }); return nil }, nil
 }
 
 func (c *simConn) Tell(message []byte) error {
@@ -284,8 +287,8 @@ func (c *simConn) Tell(message []byte) error {
 	}
 	c.locked(func() {
 		for _, to := range c.conns {
-			if hear := to.hear; hear != nil && !c.isolated.Load() && !to.isolated.Load() {
-				go to.notify(c.rand(c.index, to.index, len(message)), func() { hear(message) })
+			if onMessage := to.onMessage; onMessage != nil && !c.isolated.Load() && !to.isolated.Load() {
+				go to.notify(c.rand(c.index, to.index, len(message)), func() { onMessage(message) })
 			}
 		}
 	})

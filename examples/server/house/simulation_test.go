@@ -84,13 +84,16 @@ func (s *simulation) pick(r *rand.Rand) (h *House) {
 func simulate(t *testing.T, seed int) *simulation {
 	s := new(simulation)
 	withCluster(t, 0, func(w *cluster) {
-		s.cluster, w.seed, w.latency = w, seed, true
+		s.cluster = w
+		w.seed = seed
+		w.latency = true
 		r := w.rand("setup")
 		for i := range s.live {
 			s.restart(r, i)
 		}
 		o := table.Options{Game: "core7", Rules: duel.Rules, Level: "easy", Publish: true, Public: true}
-		if o.Limit, o.Pause = 3*r.IntN(2), 100*r.IntN(2); r.IntN(3) == 0 {
+		o.Limit, o.Pause = 3*r.IntN(2), 100*r.IntN(2)
+		if r.IntN(3) == 0 {
 			o.Game, o.Rules = "president", []byte(`{"players":3,"rounds":1,"revolution":true,"leader":"last"}`)
 		}
 		w.faultRate.Store(5 + r.Int32N(25))

@@ -33,7 +33,9 @@ func TestTurn(t *testing.T) {
 	withCluster(t, 2, func(w *cluster) {
 		one, two := w.houses[0], w.houses[1]
 		people := w.seated(limited(), "Ann", "Ben")
-		ann, ben, id := people[0], people[1], people[0].Table
+		ann := people[0]
+		ben := people[1]
+		id := people[0].Table
 		w.after(3 * time.Second)
 		require.NoError(w, one.Leave(w.Context(), id, ben.Token))
 		w.after(time.Second)
@@ -133,7 +135,7 @@ func TestTurn_WrongClock(t *testing.T) {
 }
 
 // A player who returns after the deadline leaves that decision to the bot, and makes the next.
-func TestTurn_Back(t *testing.T) {
+func TestTurn_ReturnAfterDeadline(t *testing.T) {
 	withCluster(t, 1, func(w *cluster) {
 		h := w.houses[0]
 		people := w.seated(limited(), "Ann", "Ben")
@@ -151,7 +153,7 @@ func TestTurn_Back(t *testing.T) {
 }
 
 // Leaving and returning cannot stall a match.
-func TestTurn_InAndOut(t *testing.T) {
+func TestTurn_LeavingCannotStall(t *testing.T) {
 	withCluster(t, 1, func(w *cluster) {
 		h := w.houses[0]
 		o := president(2)
@@ -175,7 +177,7 @@ func TestAct_Late(t *testing.T) {
 		err   error
 	}{
 		"in time": {9 * time.Second, false, nil}, "a moment late": {10300 * time.Millisecond, false, nil},
-		"the log was first": {10300 * time.Millisecond, true, game.ErrStale}, "late": {11100 * time.Millisecond, false, game.ErrStale},
+		"after the timeout was logged": {10300 * time.Millisecond, true, game.ErrStale}, "late": {11100 * time.Millisecond, false, game.ErrStale},
 	} {
 		t.Run(name, func(t *testing.T) {
 			withCluster(t, 1, func(w *cluster) {
@@ -203,8 +205,8 @@ func TestAct_Late(t *testing.T) {
 	}
 }
 
-// Starting a rematch returns the seat.
-func TestStart_Back(t *testing.T) {
+// Starting a rematch reclaims the seat.
+func TestStart_ReclaimsSeat(t *testing.T) {
 	withCluster(t, 1, func(w *cluster) {
 		h := w.houses[0]
 		o := limited()

@@ -59,7 +59,9 @@ func newClusterIn(t *testing.T, dir string, n int) *cluster {
 func (c *cluster) add() {
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	require.NoError(c, err)
-	c.peers, c.nodes, c.stops = append(c.peers, l.Addr().String()), append(c.nodes, nil), append(c.stops, nil)
+	c.peers = append(c.peers, l.Addr().String())
+	c.nodes = append(c.nodes, nil)
+	c.stops = append(c.stops, nil)
 	require.NoError(c, l.Close())
 }
 
@@ -161,12 +163,17 @@ func (c *cluster) stall(i int, f func()) time.Duration {
 	longest := make([]time.Duration, shards)
 	for n := range shards {
 		all.Go(func() {
-			table, last, before := fmt.Sprintf("%d%032d", n+1, time.Now().UnixNano()), uint64(0), time.Now()
+			table := fmt.Sprintf("%d%032d", n+1, time.Now().UnixNano())
+			last := uint64(0)
+			before := time.Now()
 			for final := false; !final; {
 				after := done.Load()
 				seq, err := c.nodes[i].Append(c.Context(), table, last, []byte("entry"))
-				if longest[n] = max(longest[n], time.Since(before)); err == nil {
-					last, before, final = seq, time.Now(), after
+				longest[n] = max(longest[n], time.Since(before))
+				if err == nil {
+					last = seq
+					before = time.Now()
+					final = after
 				} else { // it may have been stored
 					_ = c.nodes[i].Read(c.Context(), table, last, func(e Entry) { last = e.Seq })
 					final = longest[n] > time.Minute

@@ -16,18 +16,18 @@ type follower struct {
 	*Journal
 	f func(table string, e Entry)
 
-	mutex   sync.Mutex
-	heard   map[string]uint64 // by stream: the newest entry that was notified or precedes Follow
-	lost    map[string]uint64 // the sequence after which notifications may be missing
-	pending map[string]uint64 // the first unnotified entry at the previous check
-	wake    chan struct{}
+	mutex    sync.Mutex
+	notified map[string]uint64 // by stream: the newest entry that was notified or precedes Follow
+	lost     map[string]uint64 // the sequence after which notifications may be missing
+	pending  map[string]uint64 // the first unnotified entry at the previous check
+	wake     chan struct{}
 }
 
 // Follow calls f for each later entry of any table, possibly more than once. If a notification was lost, the entry
 // arrives late, without Text and with Last equal to Seq; the caller must then read the table. Earlier entries may
 // arrive in that form too.
 func (j *Journal) Follow(f func(table string, e Entry)) (stop func() error, err error) {
-	w := &follower{Journal: j, f: f, heard: map[string]uint64{}, lost: map[string]uint64{}, pending: map[string]uint64{}, wake: make(chan struct{}, 1)}
+	w := &follower{Journal: j, f: f, notified: map[string]uint64{}, lost: map[string]uint64{}, pending: map[string]uint64{}, wake: make(chan struct{}, 1)}
 	w.readTails()
 	sub, err := j.js.Conn().Subscribe("told.>", w.receiveEntry)
 	if err != nil {
@@ -50,7 +50,7 @@ func (w *follower) readTails() {
 			if info, _ := w.stream(context.Background(), at.stream); info != nil {
 				w.mutex.Lock()
 				defer w.mutex.Unlock()
-				w.heard[at.stream] = info.State.LastSeq
+				w.notified[at.stream] = info.State.LastSeq
 			}
 		})
 	}
@@ -65,8 +65,8 @@ func (w *follower) receiveEntry(msg *nats.Msg) {
 	seq, _ := strconv.ParseUint(msg.Header.Get(jetstream.SequenceHeader), 10, 64)
 	last, _ := strconv.ParseUint(msg.Header.Get(jetstream.LastSequenceHeader), 10, 64)
 	w.mutex.Lock()
-	before := w.heard[stream]
-	w.heard[stream] = max(before, seq)
+	before := w.notified[stream]
+	w.notified[stream] = max(before, seq)
 	if seq > before+1 { // usually just a confirmation
 		w.miss(stream, before)
 	}
@@ -108,7 +108,7 @@ func (w *follower) run(ctx context.Context, reconnected chan nats.Status) {
 				}
 				w.mutex.Lock()
 				for _, at := range locations("*") {
-					w.miss(at.stream, w.heard[at.stream])
+					w.miss(at.stream, w.notified[at.stream])
 				}
 				w.mutex.Unlock()
 				again = true
@@ -122,7 +122,7 @@ func (w *follower) run(ctx context.Context, reconnected chan nats.Status) {
 func (w *follower) checkTails(ctx context.Context) {
 	for _, at := range locations("*") {
 		w.mutex.Lock()
-		seq := w.heard[at.stream]
+		seq := w.notified[at.stream]
 		if w.pending[at.stream] > seq {
 			w.miss(at.stream, seq)
 		}
@@ -147,7 +147,7 @@ func (w *follower) fillGaps(ctx context.Context) {
 		err := w.scan(ctx, at.stream, at.subject, after, func(subject string, seq uint64, _ nats.Header, _ []byte) {
 			after = seq
 			w.mutex.Lock()
-			w.heard[at.stream] = max(w.heard[at.stream], seq)
+			w.notified[at.stream] = max(w.notified[at.stream], seq)
 			w.mutex.Unlock()
 			w.f(subject[strings.LastIndexByte(subject, '.')+1:], Entry{Seq: seq, Last: seq})
 		})

@@ -67,7 +67,7 @@ func TestFull(t *testing.T) {
 			}
 			require.ErrorIs(t, j.Healthy(ctx), ErrFull)
 			registry := prometheus.NewRegistry()
-			registry.MustRegister(standing.WithLabelValues(stream))
+			registry.MustRegister(streamUnavailable.WithLabelValues(stream))
 			metrics, err := registry.Gather()
 			require.NoError(t, err)
 			require.EqualValues(t, 1, metrics[0].Metric[0].Gauge.GetValue())

@@ -13,14 +13,14 @@ import (
 )
 
 var (
-	appended = promauto.NewHistogram(prometheus.HistogramOpts{
+	appendSeconds = promauto.NewHistogram(prometheus.HistogramOpts{
 		Name: "cardverse_append_seconds", Help: "Event log append latency.",
 		Buckets: []float64{0.0001, 0.0002, 0.0005, 0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2},
 	})
-	size = promauto.NewGaugeVec(prometheus.GaugeOpts{
+	logBytes = promauto.NewGaugeVec(prometheus.GaugeOpts{
 		Name: "cardverse_log_bytes", Help: "Size of each event log stream in bytes.",
 	}, []string{"stream"})
-	standing = promauto.NewGaugeVec(prometheus.GaugeOpts{
+	streamUnavailable = promauto.NewGaugeVec(prometheus.GaugeOpts{
 		Name: "cardverse_log_standing", Help: "1 if the stream is not accepting writes.",
 	}, []string{"stream"})
 )
@@ -47,7 +47,7 @@ func (j *Journal) recordOutage(at location, why error) {
 	}
 	s := &outage{time.Now(), 1}
 	j.outages[at.stream] = s
-	standing.WithLabelValues(at.stream).Set(1)
+	streamUnavailable.WithLabelValues(at.stream).Set(1)
 	j.log.Warn("event log is not accepting writes", "stream", at.stream, "error", why)
 	go func() {
 		for errors.Is(why, ErrAway) && !j.js.Conn().IsClosed() {
@@ -57,7 +57,7 @@ func (j *Journal) recordOutage(at location, why error) {
 		j.mutex.Lock()
 		defer j.mutex.Unlock()
 		delete(j.outages, at.stream)
-		standing.WithLabelValues(at.stream).Set(0)
+		streamUnavailable.WithLabelValues(at.stream).Set(0)
 		if !j.js.Conn().IsClosed() {
 			j.log.Info("event log is accepting writes again", "stream", at.stream, "after", time.Since(s.since).Round(time.Millisecond), "refused", s.refused)
 		}
@@ -79,10 +79,10 @@ func (j *Journal) checkDocuments(info *jetstream.StreamInfo) error {
 		defer j.mutex.Unlock()
 		switch was := j.documentsFull.Swap(full); {
 		case full && !was:
-			standing.WithLabelValues(documentStream).Set(1)
+			streamUnavailable.WithLabelValues(documentStream).Set(1)
 			j.log.Warn("record store is full; raise -most or lower -keep", "stream", documentStream, "limit", limit)
 		case was && !full:
-			standing.WithLabelValues(documentStream).Set(0)
+			streamUnavailable.WithLabelValues(documentStream).Set(0)
 			j.refusedSize.Store(0)
 			j.log.Info("record store has room again", "stream", documentStream)
 		}

@@ -74,7 +74,9 @@ func (e *embeddedNode) startInCluster(cluster string, others []string) error {
 	for _, addr := range append(others, net.JoinHostPort(host, port)) {
 		e.config.Routes = append(e.config.Routes, &url.URL{Scheme: "nats", Host: addr, User: url.UserPassword("node", e.Secret)})
 	}
-	e.cluster, e.size, e.config.Cluster.Name = cluster, len(others)+1, cluster
+	e.cluster = cluster
+	e.size = len(others) + 1
+	e.config.Cluster.Name = cluster
 	return e.startNATS(func() error { return e.dir.Join(e.Name, e.config.ServerName, cluster) })
 }
 

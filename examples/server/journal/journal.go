@@ -151,7 +151,7 @@ func (j *Journal) publish(ctx context.Context, at location, msg *nats.Msg, text 
 		return err
 	})
 	if err == nil {
-		appended.Observe(time.Since(begun).Seconds())
+		appendSeconds.Observe(time.Since(begun).Seconds())
 		return seq, nil
 	}
 	if err = classify(err); !errors.Is(err, ErrMoved) && ctx.Err() == nil {

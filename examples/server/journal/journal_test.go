@@ -16,8 +16,8 @@ func TestLate(t *testing.T) {
 	defer stop()
 	j, err := Open(t.Context(), nc, Options{Replicas: 1, Most: -1})
 	require.NoError(t, err)
-	told := make(chan Entry, 10)
-	_, err = j.Follow(func(_ string, e Entry) { told <- e })
+	notifications := make(chan Entry, 10)
+	_, err = j.Follow(func(_ string, e Entry) { notifications <- e })
 	require.NoError(t, err)
 
 	first, err := j.Append(t.Context(), "a", 0, []byte("first"))
@@ -43,7 +43,7 @@ func TestLate(t *testing.T) {
 	}
 	for _, e := range want {
 		select {
-		case got := <-told:
+		case got := <-notifications:
 			require.Equal(t, e, got)
 		case <-time.After(10 * time.Second):
 			require.Fail(t, "no notification", "%s", e.Text)

@@ -183,7 +183,8 @@ func TestInterruptedWork(t *testing.T) {
 		dir := copyDir(t, source)
 		require.NoError(t, os.MkdirAll(filepath.Join(dir, group), 0o700))
 		e := &embeddedNode{Node: Node{Dir: dir, Listen: "127.0.0.1:1"}, dir: &datadir.Dir{Identity: datadir.Identity{Cluster: "test"}}}
-		if e.recordStreams(); c.unrecorded {
+		e.recordStreams()
+		if c.unrecorded {
 			require.NoError(t, os.Remove(filepath.Join(dir, manifestFile)))
 		}
 		if c.joining {

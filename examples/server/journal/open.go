@@ -99,11 +99,11 @@ func (j *Journal) stream(ctx context.Context, name string, about ...jetstream.St
 }
 
 // tables returns the configuration of a stream of entries.
-func (j *Journal) tables(at location, told string) jetstream.StreamConfig {
+func (j *Journal) tables(at location, notifySubject string) jetstream.StreamConfig {
 	return jetstream.StreamConfig{
 		Name: at.stream, Subjects: []string{at.subject, at.confirm}, AllowRollup: true, AllowDirect: at.stream != legacyStream,
 		// This notifies all servers of each stored entry.
-		RePublish: &jetstream.RePublish{Source: at.subject, Destination: told},
+		RePublish: &jetstream.RePublish{Source: at.subject, Destination: notifySubject},
 	}
 }
 

@@ -33,8 +33,8 @@ func connect(t *testing.T, ns *server.Server, o ...nats.Option) *nats.Conn {
 	return nc
 }
 
-// first imitates a v1 server: it configures the streams, and creates a consumer when notified of a table.
-func first(t *testing.T, nc *nats.Conn) jetstream.Stream {
+// startV1Server imitates a v1 server: it configures the streams, and creates a consumer when notified of a table.
+func startV1Server(t *testing.T, nc *nats.Conn) jetstream.Stream {
 	js, err := jetstream.New(nc)
 	require.NoError(t, err)
 	tables, err := js.CreateOrUpdateStream(t.Context(), jetstream.StreamConfig{
@@ -63,8 +63,8 @@ func first(t *testing.T, nc *nats.Conn) jetstream.Stream {
 func TestSharding_Upgrade(t *testing.T) {
 	ns := newNATS(t, 1<<40)
 	ann, ben := connect(t, ns), connect(t, ns)
-	first(t, ann)
-	first(t, ben)
+	startV1Server(t, ann)
+	startV1Server(t, ben)
 	table := strings.Repeat("0", 32)
 
 	one, err := Open(t.Context(), connect(t, ns), Options{Most: 1 << 30})
@@ -90,7 +90,7 @@ func TestSharding_Upgrade(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, last+1, next)
 
-	tables := first(t, connect(t, ns))
+	tables := startV1Server(t, connect(t, ns))
 	all, err := one.Tables(t.Context())
 	require.NoError(t, err)
 	require.Len(t, all, 21)
@@ -103,7 +103,7 @@ func TestSharding_Upgrade(t *testing.T) {
 func TestSharding_Limit(t *testing.T) {
 	ns := newNATS(t, 1<<40)
 	v1 := connect(t, ns)
-	first(t, v1)
+	startV1Server(t, v1)
 	o := Options{Most: 1 << 20, Change: Change{Most: true}}
 	j, err := Open(t.Context(), connect(t, ns), o)
 	require.NoError(t, err)

@@ -23,7 +23,7 @@ func (j *Journal) watch() {
 		infos, _ := j.survey(ctx)
 		for i, info := range infos {
 			if info != nil {
-				size.WithLabelValues(info.Config.Name).Set(float64(info.State.Bytes))
+				logBytes.WithLabelValues(info.Config.Name).Set(float64(info.State.Bytes))
 				j.lead(ctx, i, info)
 				j.raiseReplicas(ctx, info.Config)
 			}

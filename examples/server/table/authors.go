@@ -37,7 +37,13 @@ type credit struct {
 func (t *Table) credits() []credit {
 	credits := make([]credit, len(t.Seats))
 	for i, s := range t.Seats {
-		credits[i] = credit{s.Person(), t.authors.joined[i], s.Person() && s.Away, t.Counts(cards.Seat(i)), []int{}}
+		credits[i] = credit{
+			Person:     s.Person(),
+			Joined:     t.authors.joined[i],
+			Away:       s.Person() && s.Away,
+			Counts:     t.Counts(cards.Seat(i)),
+			BotActions: []int{},
+		}
 	}
 	for i, a := range t.Match.Actions() {
 		if t.authors.bot[i] {
@@ -54,8 +60,11 @@ func readCredits(x *wire.Object, m match.Match) (credits []credit) {
 	for v := range x.List("seats") {
 		o, seat := v.Object(), cards.Seat(len(credits))
 		c := credit{
-			o.Bool("person"), o.Int("joined", 0, len(actions)), o.Bool("away"), Count(o.String("counts")),
-			o.Ints("botActions", len(actions), 0, len(actions)-1),
+			Person:     o.Bool("person"),
+			Joined:     o.Int("joined", 0, len(actions)),
+			Away:       o.Bool("away"),
+			Counts:     Count(o.String("counts")),
+			BotActions: o.Ints("botActions", len(actions), 0, len(actions)-1),
 		}
 		if !slices.Contains([]Count{AsResult, AsLoss, AsNothing}, c.Counts) {
 			o.Fail("counts", cards.CodeUnknown, "expected result, loss or nothing")

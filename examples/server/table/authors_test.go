@@ -11,7 +11,7 @@ import (
 // exportWith plays a fixed duel twice, inserting entries before actions of the second match, and exports that match.
 // Ann has seat 0.
 func exportWith(t *testing.T, before map[int]Entry) string {
-	log, _ := logged(t, Options{Game: "core7", Rules: json.RawMessage(`{"cycle":"red-green-blue"}`)})
+	log, _ := botMatchLog(t, Options{Game: "core7", Rules: json.RawMessage(`{"cycle":"red-green-blue"}`)})
 	log = append(log, Entry{Type: "start"})
 	for i, e := range log[2 : len(log)-1] {
 		if extra, ok := before[i]; ok {
@@ -19,7 +19,7 @@ func exportWith(t *testing.T, before map[int]Entry) string {
 		}
 		log = append(log, e)
 	}
-	played, n := fold(t, log, nil)
+	played, n := replayLog(t, log, nil)
 	require.Len(t, log, n)
 	text, err := played.Export("id")
 	require.NoError(t, err)

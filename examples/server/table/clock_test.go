@@ -30,10 +30,10 @@ func TestTime(t *testing.T) {
 		} {
 			require.NoError(t, table.Add(uint64(i+1), e))
 		}
-		at, hurry := table.Limit(0)
-		require.True(t, hurry)
+		at, timed := table.Limit(0)
+		require.True(t, timed)
 		require.Equal(t, 10_000-c.want, at-table.Time, name)
-		_, hurry = table.Limit(cards.Seat(1))
-		require.True(t, hurry)
+		_, timed = table.Limit(cards.Seat(1))
+		require.True(t, timed)
 	}
 }

@@ -37,7 +37,7 @@ type Entry struct {
 // is random.
 func (e Entry) Holder() string { return e.ID[:min(len(e.ID), LongestHolder)] }
 
-// LongestHolder is the length of a server's name.
+// LongestHolder is the maximum length of [Entry.Holder].
 const LongestHolder = 16
 
 // EntryOf returns the entry for a whole deal or for one seat's action.

@@ -39,7 +39,7 @@ func (t *Table) Export(id string) ([]byte, error) {
 	return json.Marshal(struct {
 		Export
 		Seats []credit `json:"seats"`
-	}{Export{1, id, t.Number, record, append([]Deal{}, t.Deals...)}, t.credits()})
+	}{Export{V: 1, Table: id, Match: t.Number, Record: record, Deals: append([]Deal{}, t.Deals...)}, t.credits()})
 }
 
 // Verify checks that an export contains a legal, finished match whose hands match its commitments. It returns the
@@ -122,6 +122,8 @@ func within(err error, offset int, text []byte) error {
 		return wire.Locate(notation.ShiftOffset(err, offset), text)
 	}
 	place := cards.ParseError{Offset: offset + fault.Offset}.In(string(text))
-	fault.Offset, fault.Line, fault.Column = place.Offset, place.Line, place.Column
+	fault.Offset = place.Offset
+	fault.Line = place.Line
+	fault.Column = place.Column
 	return fault
 }

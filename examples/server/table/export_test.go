@@ -16,8 +16,8 @@ import (
 
 // published returns a bot match's export, indented.
 func published(t *testing.T, o Options) (text string, record match.Record) {
-	log, _ := logged(t, o)
-	played, _ := fold(t, log, nil)
+	log, _ := botMatchLog(t, o)
+	played, _ := replayLog(t, log, nil)
 	played.Seats[0].Name = "Zoë\x1b[2J"
 	export, err := played.Export("id")
 	require.NoError(t, err)

@@ -15,14 +15,14 @@ import (
 	"github.com/cardverse/rules/examples/match"
 )
 
-// logged returns the log of a table on which bots have played a match, and what the table was after each entry.
-func logged(t *testing.T, o Options) (log []Entry, was []string) {
+// botMatchLog returns the log of a table on which bots have played a match, and the state of the table after each entry.
+func botMatchLog(t *testing.T, o Options) (log []Entry, states []string) {
 	random := rand.New(rand.NewPCG(1, 2))
 	played := new(Table)
 	add := func(e Entry) {
 		require.NoError(t, played.Complete(&e))
 		require.NoError(t, played.Add(uint64(len(log)+1), e))
-		log, was = append(log, e), append(was, shown(t, played))
+		log, states = append(log, e), append(states, shown(t, played))
 	}
 	add(Entry{Type: "open", Options: &o, Name: "Ann", Key: "a"})
 	add(Entry{Type: "start"})
@@ -39,40 +39,43 @@ func logged(t *testing.T, o Options) (log []Entry, was []string) {
 		e.Salt = "salt"
 		add(e)
 	}
-	return log, was
+	return log, states
 }
 
-// fold applies a log to a new table, and returns the number of entries applied. The others must change nothing.
-func fold(t *testing.T, log []Entry, was []string) (folded *Table, n int) {
-	folded = new(Table)
+// replayLog applies a log to a new table, and returns the number of entries applied. The others must change nothing.
+func replayLog(t *testing.T, log []Entry, states []string) (replayed *Table, n int) {
+	replayed = new(Table)
 	for i, e := range log {
 		if e.Options != nil { // a copy, as if parsed
 			options := *e.Options
 			e.Options = &options
 		}
-		frozen := folded.Frozen
-		err := folded.Add(uint64(i+1), e)
-		require.Equal(t, uint64(i+1), folded.Seq)
+		frozen := replayed.Frozen
+		err := replayed.Add(uint64(i+1), e)
+		require.Equal(t, uint64(i+1), replayed.Seq)
 		if frozen != nil {
-			require.Equal(t, frozen, folded.Frozen)
-			require.NoError(t, err, "said twice")
-		} else if require.Equal(t, err, folded.Frozen); err == nil {
-			n = i + 1
+			require.Equal(t, frozen, replayed.Frozen)
+			require.NoError(t, err, "the error must be reported only once")
+		} else {
+			require.Equal(t, err, replayed.Frozen)
+			if err == nil {
+				n = i + 1
+			}
 		}
-		if was != nil {
-			require.True(t, was[n-1] == shown(t, folded), "after entry %d", i)
+		if states != nil {
+			require.True(t, states[n-1] == shown(t, replayed), "after entry %d", i)
 		}
 	}
-	return folded, n
+	return replayed, n
 }
 
-// changed is a game of which a version has changed a rule.
-type changed struct {
+// changedRuleGame imitates a version of a game with a different rule.
+type changedRuleGame struct {
 	match.Game
 	old, new string
 }
 
-func (c changed) New(players int, rules []byte) (match.Match, error) {
+func (c changedRuleGame) New(players int, rules []byte) (match.Match, error) {
 	return c.Game.New(players, bytes.Replace(rules, []byte(c.old), []byte(c.new), 1))
 }
 
@@ -83,27 +86,27 @@ func TestFrozen(t *testing.T) {
 		{"president", `{"players":4,"rounds":2,"revolution":true,"leader":"last"}`, `"last"`, `"president"`},
 		{"president", `{"players":4,"rounds":2,"revolution":true,"leader":"last"}`, "true", "false"},
 	} {
-		log, was := logged(t, Options{Game: c.game, Rules: json.RawMessage(c.rules)})
-		first := slices.Clone(log) // as v1 wrote it
-		for i := range first {
-			first[i].Revision, first[i].Outcome = "", ""
+		log, states := botMatchLog(t, Options{Game: c.game, Rules: json.RawMessage(c.rules)})
+		v1Log := slices.Clone(log) // as v1 wrote it
+		for i := range v1Log {
+			v1Log[i].Revision, v1Log[i].Outcome = "", ""
 		}
-		right := Games
+		originalGames := Games
 		Games = nil
-		for _, g := range right {
-			Games = append(Games, changed{g, c.old, c.new})
+		for _, g := range originalGames {
+			Games = append(Games, changedRuleGame{g, c.old, c.new})
 		}
-		folded, n := fold(t, log, nil)
-		require.ErrorIs(t, folded.Frozen, ErrOutcome, c.new)
-		require.Equal(t, 2, n, "%s: the first action shows it", c.new)
-		folded, n = fold(t, first, nil)
-		require.Error(t, folded.Frozen, c.new)
+		replayed, n := replayLog(t, log, nil)
+		require.ErrorIs(t, replayed.Frozen, ErrOutcome, c.new)
+		require.Equal(t, 2, n, "%s: the first checksum must reveal the change", c.new)
+		replayed, n = replayLog(t, v1Log, nil)
+		require.Error(t, replayed.Frozen, c.new)
 		require.Less(t, n, len(log))
-		t.Logf("%s: without an outcome, entry %d of %d does not follow: %v", c.new, n, len(log), folded.Frozen)
+		t.Logf("%s: without checksums, the table freezes at entry %d of %d: %v", c.new, n, len(log), replayed.Frozen)
 
-		Games = right
-		for _, log := range [][]Entry{log, first} {
-			_, n = fold(t, log, was)
+		Games = originalGames
+		for _, log := range [][]Entry{log, v1Log} {
+			_, n = replayLog(t, log, states)
 			require.Equal(t, len(log), n)
 		}
 	}
@@ -111,33 +114,33 @@ func TestFrozen(t *testing.T) {
 
 // An unknown entry freezes the table.
 func TestFrozen_Versions(t *testing.T) {
-	log, was := logged(t, Options{Game: "core7", Rules: json.RawMessage(`{"cycle":"red-green-blue"}`)})
-	for what, c := range map[string]struct {
+	log, states := botMatchLog(t, Options{Game: "core7", Rules: json.RawMessage(`{"cycle":"red-green-blue"}`)})
+	for name, c := range map[string]struct {
 		at  int
 		e   Entry
 		err error
 	}{
-		"a revision":      {1, Entry{Type: "start", Revision: "9.0.0"}, ErrRules},
-		"a type":          {5, Entry{Type: "resign"}, ErrEntry},
-		"not to be read":  {5, Read([]byte(`{"type":"act","seat":"first"}`), false), ErrEntry},
-		"another outcome": {2, Entry{Type: "act", Actions: log[2].Actions, Outcome: "00000000"}, ErrOutcome},
+		"unknown revision": {1, Entry{Type: "start", Revision: "9.0.0"}, ErrRules},
+		"unknown type":     {5, Entry{Type: "resign"}, ErrEntry},
+		"malformed entry":  {5, Read([]byte(`{"type":"act","seat":"first"}`), false), ErrEntry},
+		"wrong checksum":   {2, Entry{Type: "act", Actions: log[2].Actions, Outcome: "00000000"}, ErrOutcome},
 	} {
-		other := slices.Clone(log)
-		other[c.at] = c.e
-		folded, n := fold(t, other, was)
-		require.Equal(t, c.at, n, what)
-		require.ErrorIs(t, folded.Frozen, c.err, what)
-		other[c.at].Late = true // a late entry may be invalid
-		folded = new(Table)
-		for i, e := range other[:c.at+1] {
-			_ = folded.Add(uint64(i+1), e)
+		edited := slices.Clone(log)
+		edited[c.at] = c.e
+		replayed, n := replayLog(t, edited, states)
+		require.Equal(t, c.at, n, name)
+		require.ErrorIs(t, replayed.Frozen, c.err, name)
+		edited[c.at].Late = true // a late entry may be invalid
+		replayed = new(Table)
+		for i, e := range edited[:c.at+1] {
+			_ = replayed.Add(uint64(i+1), e)
 		}
-		require.NoError(t, folded.Frozen, what)
+		require.NoError(t, replayed.Frozen, name)
 	}
 	// The opener of a table for an unknown game keeps the seat.
-	folded, _ := fold(t, []Entry{{Type: "open", Options: &Options{Game: "chess"}, Name: "Ann", Key: Key("token")}}, nil)
-	require.ErrorIs(t, folded.Frozen, ErrGame)
-	require.EqualValues(t, 0, folded.Person("token"))
+	replayed, _ := replayLog(t, []Entry{{Type: "open", Options: &Options{Game: "chess"}, Name: "Ann", Key: Key("token")}}, nil)
+	require.ErrorIs(t, replayed.Frozen, ErrGame)
+	require.EqualValues(t, 0, replayed.Person("token"))
 }
 
 // A log has actions and rules as the engine writes them, so that older versions can read them.

@@ -17,7 +17,7 @@ func TestRest(t *testing.T) {
 		{Game: "core7", Rules: json.RawMessage(`{"cycle":"red-green-blue"}`)},
 		{Game: "president", Rules: json.RawMessage(`{"players":4,"rounds":15,"revolution":true,"leader":"last"}`)},
 	} {
-		log, _ := logged(t, o)
+		log, _ := botMatchLog(t, o)
 		awake, rests := new(Table), new(Table)
 		var before, after runtime.MemStats
 		for i, e := range log {

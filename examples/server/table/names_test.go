@@ -6,7 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// Names are alike if people take them for the same, and no more.
+// Alike gives two names the same key exactly if a reader would confuse them.
 func TestAlike(t *testing.T) {
 	for _, same := range [][]string{
 		{"Ann", "ann", "ANN", "\uff21nn", " Ann ", "A\u200bnn", "Ann\u3164", "Ann\ufe0f"},

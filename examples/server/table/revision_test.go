@@ -12,16 +12,16 @@ import (
 // requireRevisions checks the revision that a start entry gets, and the others with which it is accepted or refused.
 func requireRevisions(t *testing.T, o Options, logs string, accepts, refuses []string) {
 	t.Helper()
-	log, _ := logged(t, o)
+	log, _ := botMatchLog(t, o)
 	require.Equal(t, logs, log[1].Revision, "%s", o.Rules)
 	for _, revision := range append(accepts, logs) {
 		log[1].Revision = revision
-		folded, _ := fold(t, log, nil)
+		folded, _ := replayLog(t, log, nil)
 		require.NoError(t, folded.Frozen, "%s under %q", o.Rules, revision)
 	}
 	for _, revision := range refuses {
 		log[1].Revision = revision
-		folded, _ := fold(t, log, nil)
+		folded, _ := replayLog(t, log, nil)
 		require.ErrorIs(t, folded.Frozen, ErrRules, "%s under %q", o.Rules, revision)
 		require.Nil(t, folded.Match)
 	}

@@ -134,7 +134,10 @@ func (t *Table) add(e Entry, now int64) error {
 		if err != nil {
 			return err
 		}
-		t.Match, t.Revision, t.Deals, t.trimmed = next, e.Revision, nil, false
+		t.Match = next
+		t.Revision = e.Revision
+		t.Deals = nil
+		t.trimmed = false
 		t.Number++
 		t.authors = authors{}
 		t.begin()

@@ -66,7 +66,10 @@ func entry(t *rapid.T, on *Table) Entry {
 		}
 		done, err := EntryOf(actions...)
 		require.NoError(t, err)
-		e.Type, e.Seat, e.Actions, e.Salt = done.Type, done.Seat, done.Actions, "salt"
+		e.Type = done.Type
+		e.Seat = done.Seat
+		e.Actions = done.Actions
+		e.Salt = "salt"
 	}
 	if rapid.IntRange(0, 9).Draw(t, "wrong") == 9 { // only the last action is invalid
 		e.Actions = append(e.Actions, rapid.SampledFrom([]json.RawMessage{e.Actions[0], []byte("{}"), nil}).Draw(t, "last"))
@@ -80,7 +83,8 @@ func entry(t *rapid.T, on *Table) Entry {
 // shown returns a table's observable state.
 func shown(t require.TestingT, of *Table) string {
 	all := []any{of.Options, of.Seats, of.Number, of.At, of.Time, of.Moved, of.Deals, of.Entries}
-	if of.Recall(0); of.Match != nil {
+	of.Recall(0)
+	if of.Match != nil {
 		of.Match.SetTags(cards.Tags{Players: of.Names()})
 		all = append(all, of.Match.Record())
 		for seat := range of.Seats {

@@ -9,7 +9,7 @@ import (
 	"github.com/cardverse/rules/examples/server/table"
 )
 
-// present reports whether a token's player controls the seat. If not, d rejects the token or returns the seat first.
+// present reports whether a token's player controls the seat. If not, d rejects the token or reclaims the seat first.
 func present(t *table.Table, token string) (d Decision, ok bool) {
 	d = Return{Token: token}.decide(t)
 	d.More = d.Entry != nil

@@ -64,7 +64,9 @@ func Open(path string) (*Dir, error) {
 		return nil, fmt.Errorf("read %s: %w; start this node with an empty directory, or restore a backup", d.file(identityFile), err)
 	}
 	if d.has(aloneFile) { // an earlier release may have run a cluster node alone, after which its replicas have diverged
-		d.Name, d.Cluster, d.Server = "", "", ""
+		d.Name = ""
+		d.Cluster = ""
+		d.Server = ""
 	}
 	return d, nil
 }
@@ -128,7 +130,10 @@ func (d *Dir) Join(name, server, cluster string) (err error) {
 	if err != nil {
 		return err
 	}
-	d.Name, d.Server, d.Cluster, d.Restored = name, server, cluster, false
+	d.Name = name
+	d.Server = server
+	d.Cluster = cluster
+	d.Restored = false
 	if server == name {
 		d.Server = ""
 	}

@@ -21,7 +21,7 @@ const (
 	Interval  = 3 * time.Second         // between heartbeats
 	Lease     = 10 * time.Second        // how long a node counts as alive after a heartbeat
 	Reconnect = 8 * time.Second         // how long a player may be without a stream, as during a page reload
-	discovery = 1500 * time.Millisecond // how long a new node waits to hear the others
+	discovery = 1500 * time.Millisecond // how long a new node waits for the others' heartbeats
 )
 
 // Player identifies a player by a table and a prefix of the token's hash.

@@ -22,7 +22,7 @@ type Node struct {
 	Cluster string `json:"cluster,omitempty"` // empty until the node is a member
 
 	Nonce    string `json:"directory,omitempty"` // identifies its data directory
-	Digest   string `json:"digest,omitempty"`    // of the log that it brings along, if any
+	Digest   string `json:"digest,omitempty"`    // of the existing log in its data directory, if any
 	Proposal string `json:"proposal,omitempty"`  // the cluster that it would found with the peers that it sees
 }
 
@@ -58,6 +58,15 @@ func Importer(cluster, name string) bool {
 	return Imports(cluster) && strings.HasSuffix(cluster, "-"+hash(name))
 }
 
+// mustJoin reports whether the node can start only by joining a peer's cluster. That is so if the cluster's running members
+// have all its writes between them, or if the node is one of its founders and not yet a member of any cluster.
+func (n Node) mustJoin(cluster string, hasAllWrites bool) bool {
+	if cluster == "" || cluster == n.Cluster {
+		return false
+	}
+	return hasAllWrites || (n.Cluster == "" && n.Founded(cluster))
+}
+
 // decide returns the cluster that self may start in. Otherwise it returns why not: a permanent error, or what self is
 // waiting for. It updates self.Proposal.
 func decide(self *Node, peers []Peer) (cluster string, err error) {
@@ -77,13 +86,15 @@ func decide(self *Node, peers []Peer) (cluster string, err error) {
 	// Half of the nodes overlap every quorum, so between them they have every acknowledged write.
 	half := len(peers)/2 + 1
 	for _, p := range peers {
+		hasAllWrites := len(members[p.Cluster]) >= half
+		if !self.mustJoin(p.Cluster, hasAllWrites) {
+			continue
+		}
 		names := strings.Join(members[p.Cluster], ", ")
-		switch enough := len(members[p.Cluster]) >= half; {
-		case p.Cluster == "" || p.Cluster == self.Cluster:
-		case self.Cluster != "" && enough:
+		switch {
+		case self.Cluster != "":
 			return "", permanent.Errorf("this data directory is from another cluster than the running nodes (%s): "+
 				"correct -data or -peers, or join them with an empty directory", names)
-		case self.Cluster != "" || !enough && !self.Founded(p.Cluster):
 		case self.Digest != "" && !strings.Contains(p.Cluster, fromSeparator+self.Digest):
 			return "", permanent.Errorf("this data directory contains a log that the running cluster (%s) did not start from: "+
 				"join with an empty directory or, to use this log instead, stop those nodes and give them empty directories", names)
@@ -104,11 +115,11 @@ func decide(self *Node, peers []Peer) (cluster string, err error) {
 	if len(absent) > 0 {
 		return "", fmt.Errorf("no response from %s; a new cluster starts when all nodes in -peers are running", strings.Join(absent, ", "))
 	}
-	return found(self, peers)
+	return foundCluster(self, peers)
 }
 
-// found returns the name of a new cluster, once all its nodes propose the same one.
-func found(self *Node, peers []Peer) (string, error) {
+// foundCluster returns the name of a new cluster, once all its nodes propose the same one.
+func foundCluster(self *Node, peers []Peer) (string, error) {
 	all := []Node{*self}
 	for _, p := range peers {
 		all = append(all, p.Node)

@@ -35,7 +35,9 @@ func (s *Server) Start() {
 	require.NoError(s.t, err)
 	running.Start()
 	require.True(s.t, running.ReadyForConnections(20*time.Second))
-	s.running, s.URL, s.options.Port = running, running.ClientURL(), running.Addr().(*net.TCPAddr).Port
+	s.running = running
+	s.URL = running.ClientURL()
+	s.options.Port = running.Addr().(*net.TCPAddr).Port
 }
 
 // Stop stops the server and waits for it.

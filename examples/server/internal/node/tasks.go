@@ -84,16 +84,8 @@ func (n *Node) runTask(t *Table, task command.Task, seq uint64) {
 	if t.Seq != seq || n.ctx.Err() != nil {
 		return
 	}
-	switch early := t.Until(task); {
-	case err != nil || early > 0 || n.Cluster.LeaseLeft(t.Holder) > 0 && early > -overdue:
-	case task.Timeout:
-		if err = n.propose(t, table.Entry{Type: "away", Seat: int(task.Seat)}); err == nil {
-			n.Logger.Info("turn timed out", "table", t.ID, "seat", task.Seat)
-		}
-	case task.Seat == cards.Chance:
-		err = n.proposeActions(t, n.Random(t.ID), t.Match.Deal(n.rand(t.ID).IntN)...)
-	default:
-		err = n.runBot(t, task.Seat)
+	if err == nil && n.mayRun(t, task) {
+		err = n.perform(t, task)
 	}
 	n.warn("cannot advance table", t.ID, err)
 	if t.Seq == t.settled {
@@ -101,12 +93,41 @@ func (n *Node) runTask(t *Table, task command.Task, seq uint64) {
 	}
 }
 
+// mayRun reports whether this node may run a task now. This is the failover policy: a due task is left to the node that
+// holds the table's lease, until that lease expires or the task is overdue.
+func (n *Node) mayRun(t *Table, task command.Task) bool {
+	lateness := -t.Until(task)
+	if lateness < 0 {
+		return false
+	}
+	leasedElsewhere := n.Cluster.LeaseLeft(t.Holder) > 0
+	return !leasedElsewhere || lateness >= overdue
+}
+
+// perform logs a timeout, a deal or a bot's action.
+func (n *Node) perform(t *Table, task command.Task) error {
+	switch {
+	case task.Timeout:
+		err := n.propose(t, table.Entry{Type: "away", Seat: int(task.Seat)})
+		if err == nil {
+			n.Logger.Info("turn timed out", "table", t.ID, "seat", task.Seat)
+		}
+		return err
+	case task.Seat == cards.Chance:
+		return n.proposeActions(t, n.Random(t.ID), t.Match.Deal(n.rand(t.ID).IntN)...)
+	}
+	return n.runBot(t, task.Seat)
+}
+
 // runBot lets a bot act. Expert is slow, so it releases the table while it chooses.
 func (n *Node) runBot(t *Table, seat cards.Seat) error {
 	if t.thinking {
 		return nil
 	}
-	level, number, look, pick := t.Level(seat), t.Number, t.Match.Look(seat), n.rand(t.ID).IntN
+	level := t.Level(seat)
+	number := t.Number
+	look := t.Match.Look(seat)
+	pick := n.rand(t.ID).IntN
 	var release func()
 	t.thinking = level == ai.Expert
 	if t.thinking {

@@ -125,7 +125,9 @@ func (r *Replica) apply(logged journal.Entry) table.Entry {
 		r.env.Logger.Error(message, "table", r.ID, "seq", logged.Seq, "type", e.Type, "error", err)
 	}
 	metrics.Entries.WithLabelValues(e.Type).Inc()
-	r.Received, r.written, r.credit = time.Now(), time.Now(), 0
+	r.Received = time.Now()
+	r.written = time.Now()
+	r.credit = 0
 	own := r.Holder == r.env.Name
 	if r.Finished() > finished && r.Options.Publish {
 		record := Document{Match: r.Number, Author: r.Holder}
