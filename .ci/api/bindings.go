@@ -32,7 +32,7 @@ func script(interpreter, name, dir string) ([]string, error) {
 	cmd := exec.Command(interpreter, filepath.Join(filepath.Dir(file), name), dir)
 	out, err := cmd.Output()
 	if err != nil {
-		return nil, failed(cmd, err)
+		return nil, withStderr(cmd, err)
 	}
 	return strings.Split(strings.TrimSpace(string(out)), "\n"), nil
 }

@@ -34,7 +34,7 @@ func documents(root string) ([]string, error) {
 	}
 	for name, f := range d.files {
 		for _, document := range f.AnyOf {
-			d.define(name, document.Ref, sent[document.Ref])
+			d.define(name, document.Ref, inputDocuments[document.Ref])
 		}
 		for path, r := range f.Paths {
 			for method, o := range map[string]*operation{"GET": r.Get, "PUT": r.Put, "POST": r.Post, "DELETE": r.Delete} {
@@ -47,9 +47,9 @@ func documents(root string) ([]string, error) {
 	return d.lines, nil
 }
 
-// sent lists the input documents: three for each game, and the request of the JSON API. All others are outputs. A
+// inputDocuments lists the input documents: three for each game, and the request of the JSON API. All others are outputs. A
 // definition reachable from both is checked as both.
-var sent = map[string]bool{"#/$defs/Action": true, "#/$defs/Rules": true, "#/$defs/Record": true, "#/$defs/Request": true}
+var inputDocuments = map[string]bool{"#/$defs/Action": true, "#/$defs/Rules": true, "#/$defs/Record": true, "#/$defs/Request": true}
 
 // file is a JSON Schema, with its documents in AnyOf, or an OpenAPI description, with its routes in Paths.
 type file struct {
@@ -85,7 +85,7 @@ type schema struct {
 	Items               *schema
 	Properties          map[string]*schema
 	Required            []string
-	Others              *schema `json:"additionalProperties"`
+	Additional          *schema `json:"additionalProperties"`
 	AllOf, AnyOf, OneOf []*schema
 	Default             any  // the value if omitted on input; the engine always writes the field
 	never               bool // the schema false, which matches nothing
@@ -96,8 +96,8 @@ func (s *schema) UnmarshalJSON(data []byte) error {
 	if s.never {
 		return nil
 	}
-	type members schema
-	return json.Unmarshal(data, (*members)(s))
+	type withoutMethods schema
+	return json.Unmarshal(data, (*withoutMethods)(s))
 }
 
 // values returns the literal values that a schema lists.
@@ -108,9 +108,8 @@ func (s *schema) values() []any {
 	return s.Enum
 }
 
-// parts returns the subschemas.
-func (s *schema) parts() []*schema {
-	return append(append(append([]*schema(nil), s.AllOf...), s.AnyOf...), s.OneOf...)
+func (s *schema) subschemas() []*schema {
+	return slices.Concat(s.AllOf, s.AnyOf, s.OneOf)
 }
 
 // description holds all files and the facts of the definitions visited so far.
@@ -120,76 +119,79 @@ type description struct {
 	seen  map[string]bool
 }
 
-// find resolves a reference in a file.
-func (d *description) find(in, ref string) (file, name string, s *schema) {
+// resolve resolves a reference in a file.
+func (d *description) resolve(source, ref string) (file, name string, s *schema) {
 	if other, ok := strings.CutPrefix(ref, "urn:cardverse:rules:"); ok {
-		in, _, _ = strings.Cut(other, ":")
+		source, _, _ = strings.Cut(other, ":")
 	}
 	name = ref[strings.LastIndex(ref, "/")+1:]
-	return in, in + "." + name, d.files[in].Definitions[name]
+	return source, source + "." + name, d.files[source].Definitions[name]
 }
 
-// define adds the facts of a referenced definition, as an input if sent is true and as an output otherwise.
-func (d *description) define(in, ref string, sent bool) (name string) {
-	in, name, s := d.find(in, ref)
-	if key := fmt.Sprint(name, sent); !d.seen[key] {
+// define adds the facts of a referenced definition, as an input or as an output.
+func (d *description) define(source, ref string, isInput bool) (name string) {
+	source, name, s := d.resolve(source, ref)
+	if key := fmt.Sprint(name, isInput); !d.seen[key] {
 		d.seen[key] = true
-		d.schema(in, name, s, sent)
+		d.schema(source, name, s, isInput)
 	}
 	return name
 }
 
-func (d *description) schema(in, name string, s *schema, sent bool) {
+// schema adds the facts of a schema and of all that it contains.
+func (d *description) schema(source, name string, s *schema, isInput bool) {
 	if s.Ref != "" {
-		d.add(name, "is %s", d.define(in, s.Ref, sent))
+		d.add(name, "is %s", d.define(source, s.Ref, isInput))
 	}
 	for _, v := range s.values() {
 		d.add(name, "is %#v", v)
 	}
-	for _, part := range s.parts() {
-		d.schema(in, name, part, sent)
+	for _, part := range s.subschemas() {
+		d.schema(source, name, part, isInput)
 	}
 	if s.Items != nil {
-		d.schema(in, name+"[]", s.Items, sent)
+		d.schema(source, name+"[]", s.Items, isInput)
 	}
 	if s.Properties == nil {
 		return
 	}
-	sent = sent && s.Others != nil && s.Others.never
-	if sent { // otherwise it is an output that clients send back
+	// An object that allows unknown fields is an output, even where clients send it back.
+	isInput = isInput && s.Additional != nil && s.Additional.never
+	if isInput {
 		d.add(name, "needs %s", braces(s.Required))
 	}
-	for member, m := range s.Properties {
-		if m.never {
+	for field, property := range s.Properties {
+		if property.never {
 			continue
 		}
-		kinds := d.kinds(in, m)
-		if !sent {
-			kinds = slices.DeleteFunc(kinds, func(kind string) bool { return kind == "null" }) // which is read, not written
-			if len(kinds) == 0 {
+		jsonTypes := d.jsonTypes(source, property)
+		if !isInput {
+			jsonTypes = slices.DeleteFunc(jsonTypes, func(jsonType string) bool { return jsonType == "null" }) // the engine accepts null but never writes it
+			if len(jsonTypes) == 0 {
 				continue
 			}
-			if m.Default == nil && !slices.Contains(s.Required, member) {
-				kinds = append(kinds, "nothing")
+			if property.Default == nil && !slices.Contains(s.Required, field) {
+				jsonTypes = append(jsonTypes, "nothing")
 			}
-			d.add(name+"."+member, "gives %s", braces(kinds))
+			d.add(name+"."+field, "gives %s", braces(jsonTypes))
+		} else {
+			for _, jsonType := range jsonTypes {
+				d.add(name+"."+field, "takes %s", jsonType)
+			}
 		}
-		for i := 0; sent && i < len(kinds); i++ {
-			d.add(name+"."+member, "takes %s", kinds[i])
-		}
-		d.schema(in, name+"."+member, m, sent)
+		d.schema(source, name+"."+field, property, isInput)
 	}
 }
 
-// kinds returns the JSON types that a schema accepts, such as string and [integer].
-func (d *description) kinds(in string, s *schema) (list []string) {
+// jsonTypes returns the JSON types that a schema accepts, such as string and [integer].
+func (d *description) jsonTypes(source string, s *schema) (list []string) {
 	switch {
 	case s.Ref != "":
-		in, _, s := d.find(in, s.Ref)
-		return d.kinds(in, s)
+		source, _, s := d.resolve(source, s.Ref)
+		return d.jsonTypes(source, s)
 	case s.Items != nil:
-		for _, kind := range d.kinds(in, s.Items) {
-			list = append(list, "["+kind+"]")
+		for _, jsonType := range d.jsonTypes(source, s.Items) {
+			list = append(list, "["+jsonType+"]")
 		}
 		return list
 	case s.Type != "":
@@ -198,40 +200,40 @@ func (d *description) kinds(in string, s *schema) (list []string) {
 	for _, v := range s.values() {
 		list = append(list, map[string]string{"string": "string", "float64": "integer", "bool": "boolean"}[fmt.Sprintf("%T", v)])
 	}
-	for _, part := range s.parts() {
-		list = append(list, d.kinds(in, part)...)
+	for _, part := range s.subschemas() {
+		list = append(list, d.jsonTypes(source, part)...)
 	}
 	slices.Sort(list)
 	return slices.Compact(list)
 }
 
 // route adds a server operation. A token is required unless the operation allows anonymous access.
-func (d *description) route(in, name string, o *operation) {
+func (d *description) route(source, name string, o *operation) {
 	var needs []string
 	for _, p := range o.Parameters {
 		if p.Required {
 			needs = append(needs, p.Name)
 		}
-		for _, kind := range d.kinds(in, p.Schema) {
-			d.add(name+"?"+p.Name, "takes %s", kind)
+		for _, jsonType := range d.jsonTypes(source, p.Schema) {
+			d.add(name+"?"+p.Name, "takes %s", jsonType)
 		}
-		d.schema(in, name+"?"+p.Name, p.Schema, true)
+		d.schema(source, name+"?"+p.Name, p.Schema, true)
 	}
-	if len(o.Security) > 0 && !slices.ContainsFunc(o.Security, func(way map[string]any) bool { return len(way) == 0 }) {
+	if len(o.Security) > 0 && !slices.ContainsFunc(o.Security, func(requirement map[string]any) bool { return len(requirement) == 0 }) {
 		needs = append(needs, "token")
 	}
 	if o.RequestBody.Required {
 		needs = append(needs, "body")
 	}
 	d.add(name, "needs %s", braces(needs))
-	for kind, body := range o.RequestBody.Content {
-		d.add(name, "takes %s", kind)
-		d.schema(in, name+" body", body.Schema, true)
+	for mediaType, body := range o.RequestBody.Content {
+		d.add(name, "takes %s", mediaType)
+		d.schema(source, name+" body", body.Schema, true)
 	}
-	for code, answer := range o.Responses {
-		for kind, body := range answer.Content {
-			d.add(name, "answers %s with %s", code, kind)
-			d.schema(in, name+" "+code, body.Schema, false)
+	for code, response := range o.Responses {
+		for mediaType, body := range response.Content {
+			d.add(name, "answers %s with %s", code, mediaType)
+			d.schema(source, name+" "+code, body.Schema, false)
 		}
 	}
 }

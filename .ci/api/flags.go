@@ -43,7 +43,7 @@ func (l *lines) program(root, dir, file string) error {
 	build := exec.Command("go", "build", "-ldflags=-s -w", "-o", file, ".")
 	build.Dir = dir
 	if _, err := build.Output(); err != nil {
-		return failed(build, err)
+		return withStderr(build, err)
 	}
 	name, err := filepath.Rel(root, dir)
 	if err != nil {
@@ -75,10 +75,10 @@ func (l *lines) help(command, text string) {
 		if found[2] != "" {
 			kind = "value"
 		}
-		if usual := flagDefault.FindStringSubmatch(found[3]); usual != nil && plainValue.MatchString(usual[1]) {
-			kind += ", default " + usual[1]
-		} else if usual != nil {
-			l.add(name, "default %s", usual[1])
+		if defaultValue := flagDefault.FindStringSubmatch(found[3]); defaultValue != nil && plainValue.MatchString(defaultValue[1]) {
+			kind += ", default " + defaultValue[1]
+		} else if defaultValue != nil {
+			l.add(name, "default %s", defaultValue[1])
 		}
 		l.add(name, "%s", kind)
 	}

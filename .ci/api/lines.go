@@ -20,7 +20,7 @@ func braces(list []string) string {
 	return "{" + strings.Join(slices.Compact(list), ", ") + "}"
 }
 
-// split takes the list in braces off a line.
+// split separates a "needs" or "gives" line from its list in braces.
 func split(line string) (fact string, list []string, ok bool) {
 	fact, rest, ok := strings.Cut(line, " {")
 	if !ok || !strings.HasSuffix(rest, "}") || !strings.HasSuffix(fact, ": needs") && !strings.HasSuffix(fact, ": gives") {
@@ -29,43 +29,48 @@ func split(line string) (fact string, list []string, ok bool) {
 	return fact, strings.FieldsFunc(rest, func(r rune) bool { return strings.ContainsRune(", }", r) }), true
 }
 
-// addedStruct matches a further struct type in a constraint. A generic function with one still accepts the first.
+// isSubset reports whether all items of a are in b.
+func isSubset(a, b []string) bool {
+	return !slices.ContainsFunc(a, func(item string) bool { return !slices.Contains(b, item) })
+}
+
+// addedStruct matches a struct type that was added to a constraint's union. The function still accepts the released type.
 var addedStruct = regexp.MustCompile(` \| ~struct\{[^{}]*\}`)
 
 // missing returns the released lines that no longer hold, prefixed with "-", followed by any new lines for the same
 // name, prefixed with "+".
-func missing(released, now []string) []string {
-	stands := map[string]bool{}
+func missing(released, current []string) []string {
+	holds := map[string]bool{}
 	lists := map[string][]string{}
-	for _, line := range now {
-		stands[line] = true
+	for _, line := range current {
+		holds[line] = true
 		if strings.Contains(line, ": func[") {
-			stands[addedStruct.ReplaceAllString(line, "")] = true
+			holds[addedStruct.ReplaceAllString(line, "")] = true
 		}
 		if fact, list, ok := split(line); ok {
 			lists[fact] = list
 		}
 	}
-	old := map[string]bool{}
+	isReleased := map[string]bool{}
 	for _, line := range released {
-		old[line] = true
+		isReleased[line] = true
 	}
-	var gone []string
+	var violations []string
 	for _, line := range released {
-		if stands[line] {
+		if holds[line] {
 			continue
 		}
 		fact, list, ok := split(line)
-		if present, there := lists[fact]; ok && there && !slices.ContainsFunc(present, func(s string) bool { return !slices.Contains(list, s) }) {
+		if currentList, found := lists[fact]; ok && found && isSubset(currentList, list) {
 			continue
 		}
-		gone = append(gone, "- "+line)
+		violations = append(violations, "- "+line)
 		name, _, _ := strings.Cut(line, ": ")
-		for _, line := range now {
-			if strings.HasPrefix(line, name+": ") && !old[line] {
-				gone = append(gone, "+ "+line)
+		for _, line := range current {
+			if strings.HasPrefix(line, name+": ") && !isReleased[line] {
+				violations = append(violations, "+ "+line)
 			}
 		}
 	}
-	return gone
+	return violations
 }

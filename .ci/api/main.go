@@ -55,7 +55,7 @@ func run(root, version string, only []string, out io.Writer) error {
 			return fmt.Errorf("unknown kind %q: want go, documents, flags, javascript, python or c", name)
 		}
 	}
-	broken, fresh := false, map[string][]string{}
+	broken, added := false, map[string][]string{}
 	for _, kind := range kinds {
 		if len(only) > 0 && !slices.Contains(only, kind.name) {
 			continue
@@ -67,26 +67,26 @@ func run(root, version string, only []string, out io.Writer) error {
 		if len(released) == 0 && version == "" {
 			return fmt.Errorf("no released lines of kind %s", kind.name)
 		}
-		now, err := kind.read(root)
+		current, err := kind.read(root)
 		if err != nil {
 			return err
 		}
-		slices.Sort(now)
-		now = slices.Compact(now)
-		gone := missing(released, now)
-		for _, line := range gone {
+		slices.Sort(current)
+		current = slices.Compact(current)
+		violations := missing(released, current)
+		for _, line := range violations {
 			fmt.Fprintln(out, line)
 		}
-		broken = broken || len(gone) > 0
-		fresh[kind.name] = slices.DeleteFunc(now, func(line string) bool { return slices.Contains(released, line) })
-		if len(gone) == 0 {
-			fmt.Fprintf(out, "%s: %d released lines hold, %d are new\n", kind.name, len(released), len(fresh[kind.name]))
+		broken = broken || len(violations) > 0
+		added[kind.name] = slices.DeleteFunc(current, func(line string) bool { return slices.Contains(released, line) })
+		if len(violations) == 0 {
+			fmt.Fprintf(out, "%s: %d released lines hold, %d are new\n", kind.name, len(released), len(added[kind.name]))
 		}
 	}
 	if broken {
 		return fmt.Errorf("incompatible API change\n%s", advice)
 	}
-	for kind, list := range fresh {
+	for kind, list := range added {
 		if version != "" && len(list) > 0 {
 			if err := write(root, version, kind, list); err != nil {
 				return err

@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// project is a small one that has something of everything.
+// project contains the files of a small repository with every kind of API.
 var project = map[string]string{
 	"go.mod": "module example.com/small\n\ngo 1.26\n",
 	"card/card.go": `package card
@@ -80,8 +80,8 @@ export interface Engine { close(): void }`,
 }`,
 }
 
-// plant writes the project with changes, which are pairs of an old text and a new one.
-func plant(t *testing.T, root string, changes ...string) {
+// writeProject writes the project with changes, which are pairs of an old text and a new one.
+func writeProject(t *testing.T, root string, changes ...string) {
 	t.Helper()
 	for name, text := range project {
 		for i := 0; i < len(changes); i += 2 {
@@ -93,21 +93,21 @@ func plant(t *testing.T, root string, changes ...string) {
 	}
 }
 
-// released is the folder of the project, after its first release.
-func released(t *testing.T) string {
+// releasedProject writes the project, records its first release and returns its directory.
+func releasedProject(t *testing.T) string {
 	t.Helper()
 	root := t.TempDir()
-	plant(t, root)
+	writeProject(t, root)
 	require.NoError(t, os.MkdirAll(filepath.Join(root, ".ci/api"), 0o755))
 	require.ErrorContains(t, run(root, "", nil, t.Output()), "no released line")
 	require.NoError(t, run(root, "v1", nil, t.Output()))
 	return root
 }
 
-// Whatever goes or changes is named, with what has come in its place.
-func TestRun_Broken(t *testing.T) {
-	root := released(t)
-	plant(t, root,
+// Each removed or changed line is reported, together with its replacement.
+func TestRun_ReportsBreakingChanges(t *testing.T) {
+	root := releasedProject(t)
+	writeProject(t, root,
 		"func Deal(seat, count int) []int { return nil }", "",
 		"func Append() {}", "",
 		"*seats;", "*seats; float *rewards;",
@@ -183,13 +183,13 @@ func TestRun_Broken(t *testing.T) {
 `), strings.TrimSpace(out.String()))
 	files, err := filepath.Glob(filepath.Join(root, ".ci/api/v2*"))
 	require.NoError(t, err)
-	require.Empty(t, files, "nothing is released that breaks")
+	require.Empty(t, files, "a release with breaking changes must not be recorded")
 }
 
-// What is added breaks nobody, nor do other names of parameters, other words and shorter demands.
-func TestRun_Free(t *testing.T) {
-	root := released(t)
-	plant(t, root,
+// Additions, renamed parameters, reworded help and fewer required fields are compatible.
+func TestRun_AllowsCompatibleChanges(t *testing.T) {
+	root := releasedProject(t)
+	writeProject(t, root,
 		"func Deal(seat, count int)", "func Cut() {}\n\nfunc Deal(at, number int)",
 		"func Shuffle[T any](list []T, pick func(n int) int)", "func Shuffle[X any](cards []X, pick func(most int) int)",
 		"type Table[S any] struct{ State S }", "type Table[State any] struct{ State State }",
@@ -209,15 +209,15 @@ func TestRun_Free(t *testing.T) {
 		`"gray"`, `"gray", "blue"`,
 		`"get"`, `"put": {}, "get"`,
 	)
-	require.ErrorIs(t, run(root, "v1", []string{"documents"}, t.Output()), os.ErrExist, "what was released stays as it is")
+	require.ErrorIs(t, run(root, "v1", []string{"documents"}, t.Output()), os.ErrExist, "a recorded release must not be overwritten")
 	require.NoError(t, run(root, "v1.1", nil, t.Output()))
 	files, err := filepath.Glob(filepath.Join(root, ".ci/api/v1.1.*"))
 	require.NoError(t, err)
-	var fresh strings.Builder
+	var added strings.Builder
 	for _, file := range files {
 		data, err := os.ReadFile(file)
 		require.NoError(t, err)
-		fresh.Write(data)
+		added.Write(data)
 	}
 	require.Equal(t, `PUT /tables: needs {}
 duel.Color: is "blue"
@@ -233,6 +233,6 @@ card.Score: func[$0 interface{~struct{N int} | ~struct{N int; M int}}]($0)
 index.Options.worker: takes URL
 cardverse.Match.view(full): default False
 cardverse.Match.view(full): keyword
-`, fresh.String())
+`, added.String())
 	require.NoError(t, run(root, "", nil, t.Output()))
 }

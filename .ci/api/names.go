@@ -47,24 +47,24 @@ func moduleNames(root, dir string) (lines, error) {
 	if err != nil {
 		return nil, err
 	}
-	listed, err := goList(dir, "-deps", "-export", "./...")
+	packages, err := goList(dir, "-deps", "-export", "./...")
 	if err != nil {
 		return nil, err
 	}
 	exports := map[string]string{}
-	for _, p := range listed {
+	for _, p := range packages {
 		exports[p.ImportPath] = p.Export
 	}
-	from := importer.ForCompiler(token.NewFileSet(), "gc", func(path string) (io.ReadCloser, error) {
+	imports := importer.ForCompiler(token.NewFileSet(), "gc", func(path string) (io.ReadCloser, error) {
 		return os.Open(exports[path])
 	})
 	var list lines
-	for _, p := range listed {
+	for _, p := range packages {
 		internal := slices.Contains(strings.Split(p.ImportPath, "/"), "internal")
 		if p.DepOnly || p.Name == "main" || internal || len(p.GoFiles) == 0 {
 			continue
 		}
-		pkg, err := from.Import(p.ImportPath)
+		pkg, err := imports.Import(p.ImportPath)
 		if err != nil {
 			return nil, err
 		}
@@ -77,24 +77,24 @@ func moduleNames(root, dir string) (lines, error) {
 	return list, nil
 }
 
-// listed is a package as go list describes it.
-type listed struct {
+// listedPackage is a package as go list describes it.
+type listedPackage struct {
 	ImportPath, Export, Name, Dir string
 	GoFiles, Imports              []string
 	DepOnly                       bool
 	Module                        struct{ Path string }
 }
 
-func goList(dir string, args ...string) ([]listed, error) {
+func goList(dir string, args ...string) ([]listedPackage, error) {
 	cmd := exec.Command("go", append([]string{"list", "-json=ImportPath,Export,Name,Dir,GoFiles,Imports,DepOnly,Module"}, args...)...)
 	cmd.Dir = dir
 	data, err := cmd.Output()
 	if err != nil {
-		return nil, failed(cmd, err)
+		return nil, withStderr(cmd, err)
 	}
-	var list []listed
+	var list []listedPackage
 	for decoder := json.NewDecoder(strings.NewReader(string(data))); ; {
-		var p listed
+		var p listedPackage
 		if err := decoder.Decode(&p); err == io.EOF {
 			return list, nil
 		} else if err != nil {
@@ -104,8 +104,8 @@ func goList(dir string, args ...string) ([]listed, error) {
 	}
 }
 
-// failed adds what a command has printed to its error.
-func failed(cmd *exec.Cmd, err error) error {
+// withStderr adds a command's standard error output to err.
+func withStderr(cmd *exec.Cmd, err error) error {
 	var exit *exec.ExitError
 	if errors.As(err, &exit) {
 		return fmt.Errorf("%v in %s: %w\n%s", cmd, cmd.Dir, err, exit.Stderr)
@@ -116,15 +116,15 @@ func failed(cmd *exec.Cmd, err error) error {
 func (l *lines) object(name string, object types.Object) {
 	switch o := object.(type) {
 	case *types.Const:
-		l.add(name, "const %s = %s", text(o.Type(), nil), o.Val().ExactString())
+		l.add(name, "const %s = %s", formatType(o.Type(), nil), o.Val().ExactString())
 	case *types.Var:
-		l.add(name, "var %s", text(o.Type(), nil))
+		l.add(name, "var %s", formatType(o.Type(), nil))
 	case *types.Func:
-		l.add(name, "%s", signature(o.Signature(), o.Signature().TypeParams()))
+		l.add(name, "%s", formatSignature(o.Signature(), o.Signature().TypeParams()))
 	case *types.TypeName:
 		switch t := o.Type().(type) {
 		case *types.Alias:
-			l.add(name, "type%s = %s", parameters(t.TypeParams()), text(t.Rhs(), t.TypeParams()))
+			l.add(name, "type%s = %s", formatTypeParams(t.TypeParams()), formatType(t.Rhs(), t.TypeParams()))
 		case *types.Named:
 			l.named(name, t)
 		}
@@ -133,92 +133,92 @@ func (l *lines) object(name string, object types.Object) {
 
 // named adds the facts of a named type. Comparability is a separate fact.
 func (l *lines) named(name string, t *types.Named) {
-	free := t.TypeParams()
+	typeParams := t.TypeParams()
 	kind := "struct"
-	switch under := t.Underlying().(type) {
+	switch underlying := t.Underlying().(type) {
 	case *types.Interface:
-		l.add(name, "type%s interface", parameters(free))
-		l.methods(name, under, free)
+		l.add(name, "type%s interface", formatTypeParams(typeParams))
+		l.methods(name, underlying, typeParams)
 		return
 	case *types.Struct:
-		for field := range under.Fields() {
+		for field := range underlying.Fields() {
 			if field.Exported() {
-				l.add(name+"."+field.Name(), "field %s", text(field.Type(), free))
+				l.add(name+"."+field.Name(), "field %s", formatType(field.Type(), typeParams))
 			}
 		}
 	default:
-		kind = text(under, free)
+		kind = formatType(underlying, typeParams)
 	}
-	l.add(name, "type%s %s", parameters(free), kind)
+	l.add(name, "type%s %s", formatTypeParams(typeParams), kind)
 	if kind == "struct" && types.Comparable(t) {
 		l.add(name, "comparable")
 	}
-	values := types.NewMethodSet(t)
+	valueMethods := types.NewMethodSet(t)
 	for method := range types.NewMethodSet(types.NewPointer(t)).Methods() {
 		f := method.Obj().(*types.Func)
 		if !f.Exported() {
 			continue
 		}
-		how := "method"
-		if values.Lookup(f.Pkg(), f.Name()) == nil {
-			how = "pointer method"
+		label := "method"
+		if valueMethods.Lookup(f.Pkg(), f.Name()) == nil {
+			label = "pointer method"
 		}
-		l.add(name+"."+f.Name(), "%s%s", how, strings.TrimPrefix(signature(f.Signature(), f.Signature().RecvTypeParams()), "func"))
+		l.add(name+"."+f.Name(), "%s%s", label, strings.TrimPrefix(formatSignature(f.Signature(), f.Signature().RecvTypeParams()), "func"))
 	}
 }
 
 // methods adds the methods of an interface. If all are exported, other packages can implement it, so the set must not
 // grow.
-func (l *lines) methods(name string, i *types.Interface, free *types.TypeParamList) {
+func (l *lines) methods(name string, i *types.Interface, typeParams *types.TypeParamList) {
 	var needs []string
-	open := true
+	implementable := true
 	for f := range i.Methods() {
 		if !f.Exported() {
-			open = false
+			implementable = false
 			continue
 		}
 		needs = append(needs, f.Name())
-		l.add(name+"."+f.Name(), "method%s", strings.TrimPrefix(signature(f.Signature(), free), "func"))
+		l.add(name+"."+f.Name(), "method%s", strings.TrimPrefix(formatSignature(f.Signature(), typeParams), "func"))
 	}
 	if i.IsComparable() {
 		needs = append(needs, "==")
 	}
-	if open {
+	if implementable {
 		l.add(name, "needs %s", braces(needs))
 	}
 }
 
-// parameters writes type parameters as they are declared.
-func parameters(free *types.TypeParamList) string {
-	if free.Len() == 0 {
+// formatTypeParams formats type parameters as they are declared.
+func formatTypeParams(typeParams *types.TypeParamList) string {
+	if typeParams.Len() == 0 {
 		return ""
 	}
 	var list []string
-	for p := range free.TypeParams() {
-		list = append(list, fmt.Sprintf("$%d %s", p.Index(), text(p.Constraint(), free)))
+	for p := range typeParams.TypeParams() {
+		list = append(list, fmt.Sprintf("$%d %s", p.Index(), formatType(p.Constraint(), typeParams)))
 	}
 	return "[" + strings.Join(list, ", ") + "]"
 }
 
-func signature(s *types.Signature, free *types.TypeParamList) string {
+func formatSignature(s *types.Signature, typeParams *types.TypeParamList) string {
 	plain := types.NewSignatureType(nil, nil, nil, s.Params(), s.Results(), s.Variadic())
-	return "func" + parameters(s.TypeParams()) + strings.TrimPrefix(text(plain, free), "func")
+	return "func" + formatTypeParams(s.TypeParams()) + strings.TrimPrefix(formatType(plain, typeParams), "func")
 }
 
 // resultName matches the names that the compiler gives to the results of a function with a range-over-func loop.
 var resultName = regexp.MustCompile(`#rv\d+ `)
 
-// text writes a type without the names of parameters, and with $0, $1 and so on for the type parameters.
-func text(t types.Type, free *types.TypeParamList) string {
+// formatType formats a type without the names of parameters, and with $0, $1 and so on for the type parameters.
+func formatType(t types.Type, typeParams *types.TypeParamList) string {
 	full := resultName.ReplaceAllString(types.TypeString(t, (*types.Package).Name), "")
 	expr, err := parser.ParseExpr(full)
 	if err != nil {
-		return full // as "untyped int"
+		return full // such as "untyped int"
 	}
 	ast.Inspect(expr, func(n ast.Node) bool {
 		switch n := n.(type) {
 		case *ast.SelectorExpr:
-			return false // the name of a package and a name in it
+			return false // a qualified name is never a type parameter
 		case *ast.FuncType:
 			for _, list := range []*ast.FieldList{n.Params, n.Results} {
 				for i := 0; list != nil && i < len(list.List); i++ {
@@ -226,7 +226,7 @@ func text(t types.Type, free *types.TypeParamList) string {
 				}
 			}
 		case *ast.Ident:
-			for p := range free.TypeParams() {
+			for p := range typeParams.TypeParams() {
 				if n.Name == p.Obj().Name() {
 					n.Name = fmt.Sprintf("$%d", p.Index())
 				}
