@@ -12,10 +12,10 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// miser is a bot: it takes the first action in the list, but gives up twos only when nothing else is legal.
-type miser struct{}
+// twosSaver is a bot: it takes the first action in the list, but gives up twos only when nothing else is legal.
+type twosSaver struct{}
 
-func (miser) Choose(_ context.Context, view president.View, _ []president.Observation) (president.Action, error) {
+func (twosSaver) Choose(_ context.Context, view president.View, _ []president.Observation) (president.Action, error) {
 	choices := view.AppendDistinct(nil) // sets by size and rank, then a pass
 	for _, action := range choices {
 		if action.Cards().OfRank(cards.Two) == 0 {
@@ -36,11 +36,11 @@ func ExampleTable() {
 	failures, last := 0, error(nil)
 	table := presidentbot.Table{
 		Deal:     func(s president.State) []president.Action { return s.Shuffled(random.IntN) },
-		Fallback: miser{},
+		Fallback: twosSaver{},
 		Failed:   func(failure *ai.BotError) { failures, last = failures+1, failure },
 	}
 	for range rules.Players - 1 {
-		table.Bots = append(table.Bots, miser{})
+		table.Bots = append(table.Bots, twosSaver{})
 	}
 	// The last bot has a bug: it always plays the three of clubs.
 	three := cards.SetOf(cards.CardOf(cards.Three, cards.Clubs))

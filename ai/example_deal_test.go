@@ -102,8 +102,8 @@ func (s offer) turn(pick func(n int) int) []move {
 	return []move{{cards.Chance, 1 + cards.Pick(pick, 10)}}
 }
 
-// patient returns a search that simulates future cards. Without Deal it would always keep the first two.
-func patient(pick func(n int) int) ai.Bot[offer, move, move] {
+// newLookaheadSearch returns a search that simulates future cards. Without Deal it would always keep the first two.
+func newLookaheadSearch(pick func(n int) int) ai.Bot[offer, move, move] {
 	return ai.Search[offer, offer, move, move, move]{
 		Pick: pick, Worlds: 50, Deal: offer.turn,
 		Play:  func(offer) move { return move{0, cards.Pick(pick, 2)} },
@@ -117,7 +117,7 @@ func ExampleSearch_deal() {
 	matches := arena.Arena[offer, offer, move, move, move]{
 		Deal: offer.turn, Deals: 500,
 		Score: func(s offer) []arena.Score { return []arena.Score{{Points: s.points}} },
-		Seats: []arena.Entrant[offer, move, move]{{Name: "patient", New: patient}},
+		Seats: []arena.Entrant[offer, move, move]{{Name: "patient", New: newLookaheadSearch}},
 	}
 	report, err := matches.Run(context.Background())
 	if err != nil {

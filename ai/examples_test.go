@@ -26,7 +26,7 @@ func TestOffer_PassesTheSuite(t *testing.T) {
 	for seed := range uint64(20) {
 		pick := seededPick(seed)
 		table := ai.Table[offer, offer, move, move, move]{
-			Bots: []ai.Bot[offer, move, move]{patient(pick)},
+			Bots: []ai.Bot[offer, move, move]{newLookaheadSearch(pick)},
 			Deal: func(s offer) []move { return s.turn(pick) },
 		}
 		_, actions, err := playFrom(t.Context(), &table, offer{})
@@ -64,7 +64,7 @@ func TestMiser_PlaysUnderAnyRules(t *testing.T) {
 		match, err := president.NewHost(rules)
 		require.NoError(t, err)
 		table := presidentTable{
-			Bots: slices.Repeat([]presidentBot{miser{}}, rules.Players),
+			Bots: slices.Repeat([]presidentBot{twosSaver{}}, rules.Players),
 			Deal: func(s president.State) []president.Action { return s.Shuffled(pick) },
 		}
 		require.NoError(t, table.Play(t.Context(), match), rules)
@@ -75,7 +75,7 @@ func TestMiser_PlaysUnderAnyRules(t *testing.T) {
 // A save with any number of seats can be played to its end, and a damaged one yields no match.
 func TestResume(t *testing.T) {
 	pick := seededPick(1)
-	table := tableFor(miser{}, pick)
+	table := tableFor(twosSaver{}, pick)
 	for players := 3; players <= president.MaxPlayers; players++ {
 		rules := president.Default(players)
 		rules.Rounds = 2

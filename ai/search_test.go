@@ -92,7 +92,7 @@ func TestSearch_Deals(t *testing.T) {
 	}
 	with := func(deal func(offer, func(int) int) []move) float64 {
 		return mean(func(pick func(int) int) ai.Bot[offer, move, move] {
-			search := patient(pick).(ai.Search[offer, offer, move, move, move])
+			search := newLookaheadSearch(pick).(ai.Search[offer, offer, move, move, move])
 			search.Deal = deal
 			return search
 		})

@@ -38,11 +38,11 @@ func readCard(value []byte) (Card, error) {
 // unmarshal decodes a JSON value into v with read, whose error offsets are relative to the start of the value. On error
 // it leaves v unchanged and returns a *ParseError with an offset relative to data.
 func unmarshal[T any](v *T, data []byte, read func(value []byte) (T, error)) error {
-	s := jsontext.Scanner{Data: data, At: jsontext.Mark(data)}
-	start, end := s.Whole()
+	s := jsontext.Scanner{Data: data, At: jsontext.BOMLen(data)}
+	start, end := s.ScanValue()
 	s.Space()
 	if s.Bad || s.At < len(data) {
-		at, code, msg := s.Fault()
+		at, code, msg := s.ErrorDetails()
 		if code == "" {
 			at = s.At
 			code = string(CodeTrailing)

@@ -75,7 +75,7 @@ func (e ParseError) In(input string) *ParseError {
 
 // diagnose is like In, but reports empty or non-UTF-8 input in preference to e.
 func (e *ParseError) diagnose(input string) *ParseError {
-	if at, code, msg := plain.Fault(input); code != "" {
+	if at, code, msg := plain.EncodingError(input); code != "" {
 		e = &ParseError{Offset: at, Code: Code(code), Msg: msg}
 	}
 	return e.In(input)

@@ -87,7 +87,7 @@ func TestValidate_NamesTheInvariant(t *testing.T) {
 	dealing := findState(t, 4, func(s State) bool { return s.dealt == 2 && s.round == 1 })
 	dealing2 := findState(t, 4, func(s State) bool { return s.dealt == 2 && s.round == 2 })
 	lead := findState(t, 4, func(s State) bool { return s.phase == Playing && s.table.played == 0 })
-	lead2 := findState(t, 4, func(s State) bool { // after an exchange in which no gift came back, nor a better card
+	lead2 := findState(t, 4, func(s State) bool { // after an exchange that returned neither a given card nor a better one
 		first, x := s.pairs()[0], s.exchange
 		return s.phase == Playing && s.table.played == 0 && s.round == 2 &&
 			x.gift(first)&x.returned(first) == 0 && x.returns[2] < x.gifts[2]

@@ -63,10 +63,10 @@ var packages = map[string]struct {
 	"cards/compact": {values: []any{compact.GameOf, compact.Codec[core7.State, core7.Action]{}}},
 	"cards/sqljson": {values: []any{sqljson.Column[core7.Record]{}, &sqljson.Column[core7.Record]{}}},
 	"cards/game": {values: []any{
-		game.NewHost[state, view, action, goofspiel.Event, seen], game.Resume[state, view, action, goofspiel.Event, seen], game.ErrAhead, game.Refusal(""),
-		game.Load[state, view, action, goofspiel.Event, seen], game.Replay[state, view, action, goofspiel.Event], game.Views[view, goofspiel.Event, seen],
+		game.NewHost[state, view, action, goofspiel.Event, observation], game.Resume[state, view, action, goofspiel.Event, observation], game.ErrAhead, game.Refusal(""),
+		game.Load[state, view, action, goofspiel.Event, observation], game.Replay[state, view, action, goofspiel.Event], game.Views[view, goofspiel.Event, observation],
 		host{}, game.NewHost(goofspiel.New(), 2), game.NewHost(goofspiel.New(), math.MinInt), game.NewHost(state{}, math.MaxInt),
-		game.Client[view, seen]{}, game.Update[view, seen]{}, game.Update[view, seen]{Cursor: "1", View: new(view), Observations: make([]seen, 2)},
+		game.Client[view, observation]{}, game.Update[view, observation]{}, game.Update[view, observation]{Cursor: "1", View: new(view), Observations: make([]observation, 2)},
 	}},
 	"cards/notation": {values: []any{
 		notation.AppendHead, notation.CutHead, notation.ParseName[cards.Rank], notation.MarshalName[cards.Rank], notation.UnmarshalName[cards.Rank],
@@ -97,12 +97,12 @@ var packages = map[string]struct {
 	}, uncalled: []string{"Perft", "PerftPlays", "Vectors", "Walk"}},
 	"ai": {values: []any{
 		ai.Levels, ai.ParseLevel, ai.NewRace, ai.Race{}, ai.BotError{}, ai.Level(0), ai.Level(200), ai.Move[state, action, goofspiel.Event]{},
-		ai.Func[view, seen, action](nil), search{}, searching(nil), table{}, table{Bots: []player{nil, searching(nil)}},
+		ai.Func[view, observation, action](nil), search{}, newSearchBot(nil), table{}, table{Bots: []player{nil, newSearchBot(nil)}},
 	}},
 	"ai/arena": {values: []any{
 		arena.Merge, arena.Report{}, arena.Report{Deals: math.MaxInt, Lines: []arena.Line{{Name: "a", Seats: -1, Points: math.MaxInt}, {}}},
-		arena.Line{}, arena.Line{Took: 1, Decisions: math.MaxInt}, arena.Arena[state, view, action, goofspiel.Event, seen]{},
-		arena.Arena[state, view, action, goofspiel.Event, seen]{Deals: 1, Seats: make([]arena.Entrant[view, seen, action], 20)},
+		arena.Line{}, arena.Line{Took: 1, Decisions: math.MaxInt}, arena.Arena[state, view, action, goofspiel.Event, observation]{},
+		arena.Arena[state, view, action, goofspiel.Event, observation]{Deals: 1, Seats: make([]arena.Entrant[view, observation, action], 20)},
 	}},
 	"ai/core7bot":         {values: []any{core7bot.Assess, core7bot.New, core7bot.Policy, core7bot.Bot{}}},
 	"ai/core7bot/exploit": {values: []any{exploit.Best, exploit.From, exploit.Choices, exploit.Meet, exploit.Outcome{}, exploit.Answer{}}},
@@ -116,16 +116,16 @@ var packages = map[string]struct {
 	}},
 	"ai/presidentbot": {values: []any{presidentbot.New, presidentbot.NewWith, presidentbot.DefaultBudget, presidentbot.Bot{}}},
 	"examples/goofspiel": {values: []any{
-		goofspiel.New, goofspiel.Game, goofspiel.Bid, state{}, goofspiel.New(), view{}, action{}, goofspiel.Event{}, seen{}, seen{Seat: 9, Bids: [2]int{1, 0}},
+		goofspiel.New, goofspiel.Game, goofspiel.Bid, state{}, goofspiel.New(), view{}, action{}, goofspiel.Event{}, observation{}, observation{Seat: 9, Bids: [2]int{1, 0}},
 	}},
 	"examples/house": {values: []any{
 		house.Game[house.Sheet], house.New[house.Sheet], house.Sheet{}, &house.Reason{}, (*house.Reason)(nil), &house.Refusal{}, (*house.Refusal)(nil),
 		house.State[house.Sheet]{}, house.View[house.Sheet]{}, matchOf(house.Game[house.Sheet]().New(3, nil)),
 	}},
 	"examples/match": {values: []any{
-		match.NewCore7, match.NewPresident, match.Core7, match.President, match.PresidentDefinition, match.Read, match.NameOf, match.ParseMove, match.Define[state, view, action, goofspiel.Event, seen],
+		match.NewCore7, match.NewPresident, match.Core7, match.President, match.PresidentDefinition, match.Read, match.NameOf, match.ParseMove, match.Define[state, view, action, goofspiel.Event, observation],
 		match.Bots{}, match.League{}, match.Question{}, match.Hint{}, match.Choice{}, match.Refusal{}, match.Fault{}, match.Core7(), goofspiel.Game(),
-		match.Definition[state, view, action, goofspiel.Event, seen]{}, matchOf(match.NewCore7(core7.Default())), matchOf(goofspiel.Game().New(2, nil)),
+		match.Definition[state, view, action, goofspiel.Event, observation]{}, matchOf(match.NewCore7(core7.Default())), matchOf(goofspiel.Game().New(2, nil)),
 		matchOf(match.NewPresident(president.Default(3))), matchOf(match.NewCore7(core7.Default())).Look(0), matchOf(goofspiel.Game().New(2, nil)).Look(5),
 	}},
 	"examples/records": {}, // writes files
@@ -135,7 +135,7 @@ var packages = map[string]struct {
 // matchOf returns m and drops the error.
 func matchOf(m match.Match, _ error) match.Match { return m }
 
-type host = game.Host[state, view, action, goofspiel.Event, seen]
+type host = game.Host[state, view, action, goofspiel.Event, observation]
 
 // writer is a wire.Writer whose List takes a small count, so that it finishes with any argument.
 type writer struct{ wire.Writer }
@@ -171,7 +171,7 @@ func edgeCaseArguments(t *testing.T) []any {
 		[]cards.Card(nil), []cards.Card{0, 5, 200}, []cards.Seat{-9, 3}, []cards.Rank{cards.Ace, 0, 200}, []cards.Set(nil), []cards.Set{1 << 5, 1 << 8, 1 << 12}, cards.Tag{}, cards.Tag{Name: "x", Value: "\xff"},
 		cards.Tags{}, cards.Tags{Players: []string{"a"}, Extra: make([]cards.Tag, 2)}, notation.Record, notation.Form(""),
 		cards.Comments(nil), cards.Comments{{Action: -1}, {Text: "x"}}, cards.Termination{}, cards.Termination{Cause: cards.EndedEarly},
-		cards.Termination{Cause: cards.Resigned, Seat: -9}, (func(goofspiel.Event))(nil), (func(view, []seen) (view, []goofspiel.Event))(nil),
+		cards.Termination{Cause: cards.Resigned, Seat: -9}, (func(goofspiel.Event))(nil), (func(view, []observation) (view, []goofspiel.Event))(nil),
 		strings.NewReader("[{"), archive.Entry{}, archive.Entry{Data: []byte("{"), Line: -1}, compact.Header{}, president.Event{},
 		(func(compact.Header) (core7.State, int, int, error))(nil),
 		core7.ParseAction, (func(string) (core7.Action, error))(nil), (func([]notation.Word) (core7.Action, error))(nil),
@@ -188,8 +188,8 @@ func edgeCaseArguments(t *testing.T) []any {
 		president.Rules{Players: math.MaxInt, Rounds: math.MinInt}, president.Observation{}, make([]president.Observation, 1), make([]president.Action, 1), president.Result{}, president.Reason(200), president.H4, president.Clause(255),
 		president.Role(200), presidenttest.Situation(1), presidenttest.Situation(99), presidentbot.Budget{}, presidentbot.Budget{Worlds: 3, Nodes: 5},
 
-		state{}, goofspiel.New(), view{}, goofspiel.New().View(0), action{}, goofspiel.Bid(1, 2), []action(nil), []action{goofspiel.Bid(0, 1), goofspiel.Bid(9, 9)}, goofspiel.Event{}, seen{}, []seen(nil), make([]seen, 1),
-		game.Update[view, seen]{}, game.Update[view, seen]{Cursor: "1"}, game.Update[view, seen]{Cursor: "1", View: new(view), Observations: make([]seen, 2)},
+		state{}, goofspiel.New(), view{}, goofspiel.New().View(0), action{}, goofspiel.Bid(1, 2), []action(nil), []action{goofspiel.Bid(0, 1), goofspiel.Bid(9, 9)}, goofspiel.Event{}, observation{}, []observation(nil), make([]observation, 1),
+		game.Update[view, observation]{}, game.Update[view, observation]{Cursor: "1"}, game.Update[view, observation]{Cursor: "1", View: new(view), Observations: make([]observation, 2)},
 		(*host)(nil), game.NewHost(goofspiel.New(), 2), game.ErrAhead, game.Refusal("x"), ai.Level(0), ai.Easy, ai.Level(200), arena.Report{}, arena.Report{Lines: make([]arena.Line, 1)},
 		func(a, b int) bool { return a == b },
 		(func() func(int) int)(nil), func() func(int) int { return nil }, func() func(int) int { return func(n int) int { return n } },
@@ -197,7 +197,7 @@ func edgeCaseArguments(t *testing.T) []any {
 		[]match.Game(nil), []match.Game{match.Core7(), nil}, []match.Action{core7.Lock(0, 1)}, match.Bots{}, match.Bots{Levels: []ai.Level{ai.Easy, 200}},
 		matchOf(match.NewCore7(core7.Default())).Look(0), matchOf(goofspiel.Game().New(2, nil)).Look(5),
 		match.League{}, match.League{Levels: []ai.Level{ai.Easy, ai.Easy}, Deals: 1}, match.Question{}, match.Question{Against: 200, Worlds: -1}, narrate.Thai,
-		match.Definition[state, view, action, goofspiel.Event, seen]{},
+		match.Definition[state, view, action, goofspiel.Event, observation]{},
 
 		gametest.Match[state, action]{Start: goofspiel.New(), Actions: []action{goofspiel.Bid(0, 1), {}}}, func(gametest.Match[state, action]) bool { return true },
 		(func(gametest.Match[state, action], func(gametest.Match[state, action]) bool))(nil),

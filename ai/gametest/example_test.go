@@ -15,17 +15,17 @@ import (
 
 // The generic types, instantiated for Goofspiel.
 type (
-	state  = goofspiel.State
-	view   = goofspiel.View
-	action = goofspiel.Action
-	seen   = goofspiel.Observation
-	player = ai.Bot[view, seen, action]
-	table  = ai.Table[state, view, action, goofspiel.Event, seen]
-	search = ai.Search[state, view, action, goofspiel.Event, seen]
+	state       = goofspiel.State
+	view        = goofspiel.View
+	action      = goofspiel.Action
+	observation = goofspiel.Observation
+	player      = ai.Bot[view, observation, action]
+	table       = ai.Table[state, view, action, goofspiel.Event, observation]
+	search      = ai.Search[state, view, action, goofspiel.Event, observation]
 )
 
-// searching returns a bot that needs nothing but the rules.
-func searching(pick func(n int) int) player {
+// newSearchBot returns a bot that needs nothing but the rules.
+func newSearchBot(pick func(n int) int) player {
 	return search{
 		Pick: pick, Worlds: 50,
 		Play:  func(v view) action { legal := v.AppendLegal(nil); return legal[len(legal)-1] },
@@ -39,7 +39,7 @@ func Example() {
 	// A match between a bot and a human, who always bids the highest card.
 	host := game.NewHost(goofspiel.New(), 2)
 	pick := rand.New(rand.NewPCG(1, 2)).IntN // against people, use an unpredictable source such as rand.IntN
-	bots := table{Bots: []player{nil, searching(pick)}}
+	bots := table{Bots: []player{nil, newSearchBot(pick)}}
 	for host.Pending() != 0 {
 		legal := host.View(0).AppendLegal(nil)
 		if _, err := host.Submit(0, host.Made(0), legal[len(legal)-1]); err != nil {
@@ -53,17 +53,17 @@ func Example() {
 	fmt.Println("points:", host.State().Points(0), host.State().Points(1))
 
 	// A tournament.
-	highest := ai.Func[view, seen, action](func(_ context.Context, v view, _ []seen) (action, error) {
+	highest := ai.Func[view, observation, action](func(_ context.Context, v view, _ []observation) (action, error) {
 		legal := v.AppendLegal(nil)
 		return legal[len(legal)-1], nil
 	})
-	matches := arena.Arena[state, view, action, goofspiel.Event, seen]{
+	matches := arena.Arena[state, view, action, goofspiel.Event, observation]{
 		Start: goofspiel.New(), Deals: 50, Seed: 1,
 		Score: func(s state) []arena.Score {
 			return []arena.Score{{Points: s.Points(0)}, {Points: s.Points(1)}}
 		},
-		Seats: []arena.Entrant[view, seen, action]{
-			{Name: "search", New: searching},
+		Seats: []arena.Entrant[view, observation, action]{
+			{Name: "search", New: newSearchBot},
 			{Name: "highest", New: func(func(int) int) player { return highest }},
 		},
 	}

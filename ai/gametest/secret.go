@@ -28,35 +28,35 @@ func (g Game[S, V, A, E, O]) Alike(t T, seat cards.Seat, a, b Match[S, A]) {
 		return
 	}
 	a, b = g.withPlayers(a), g.withPlayers(b)
-	s, u := a.Start, b.Start
+	stateA, stateB := a.Start, b.Start
 	for i := 0; ; i++ {
-		if fault := g.difference(s, u, seat); fault != "" {
-			t.Fatalf("seat %v can tell %s from %s: %s", seat, g.Notation(s), g.Notation(u), fault)
+		if leak := g.difference(stateA, stateB, seat); leak != "" {
+			t.Fatalf("seat %v can tell %s from %s: %s", seat, g.Notation(stateA), g.Notation(stateB), leak)
 			return
 		}
 		if i == len(a.Actions) {
 			break
 		}
-		next, events, err := s.Apply(a.Actions[i])
-		other, others, wrong := u.Apply(b.Actions[i])
-		if err != nil || wrong != nil {
-			t.Fatalf("an action is refused: %v at %s, %v at %s", err, g.Notation(s), wrong, g.Notation(u))
+		nextA, eventsA, errA := stateA.Apply(a.Actions[i])
+		nextB, eventsB, errB := stateB.Apply(b.Actions[i])
+		if errA != nil || errB != nil {
+			t.Fatalf("an action is refused: %v at %s, %v at %s", errA, g.Notation(stateA), errB, g.Notation(stateB))
 			return
 		}
-		seen, unseen := observationsOf(events, seat), observationsOf(others, seat)
-		if !reflect.DeepEqual(seen, unseen) || textAndJSON(seen) != textAndJSON(unseen) {
-			t.Fatalf("information leak: seat %v observes %v in one match and %v in the other", seat, seen, unseen)
+		observedA, observedB := observationsOf(eventsA, seat), observationsOf(eventsB, seat)
+		if !reflect.DeepEqual(observedA, observedB) || textAndJSON(observedA) != textAndJSON(observedB) {
+			t.Fatalf("information leak: seat %v observes %v in one match and %v in the other", seat, observedA, observedB)
 			return
 		}
-		s, u = next, other
+		stateA, stateB = nextA, nextB
 	}
-	if one, other := g.updates(a, seat), g.updates(b, seat); !reflect.DeepEqual(one, other) {
-		t.Fatalf("information leak: the updates of seat %v differ: %v and %v", seat, one, other)
+	if updatesA, updatesB := g.updates(a, seat), g.updates(b, seat); !reflect.DeepEqual(updatesA, updatesB) {
+		t.Fatalf("information leak: the updates of seat %v differ: %v and %v", seat, updatesA, updatesB)
 		return
 	}
 	if g.Told != nil {
-		if told, other := textAndJSON(g.Told(a, seat)), textAndJSON(g.Told(b, seat)); told != other {
-			t.Fatalf("information leak: the transcripts of seat %v differ: %s and %s", seat, told, other)
+		if transcriptA, transcriptB := textAndJSON(g.Told(a, seat)), textAndJSON(g.Told(b, seat)); transcriptA != transcriptB {
+			t.Fatalf("information leak: the transcripts of seat %v differ: %s and %s", seat, transcriptA, transcriptB)
 		}
 	}
 }
@@ -74,30 +74,30 @@ func (g Game[S, V, A, E, O]) updates(m Match[S, A], seat cards.Seat) (list []gam
 }
 
 // difference describes how a seat can distinguish two positions, or returns "" if it cannot.
-func (g Game[S, V, A, E, O]) difference(s, u S, seat cards.Seat) string {
-	v, w := s.View(seat), u.View(seat)
+func (g Game[S, V, A, E, O]) difference(stateA, stateB S, seat cards.Seat) string {
+	viewA, viewB := stateA.View(seat), stateB.View(seat)
 	switch {
-	case reflect.DeepEqual(s, u):
+	case reflect.DeepEqual(stateA, stateB):
 		return ""
-	case !reflect.DeepEqual(v, w):
-		return fmt.Sprintf("the views are %v and %v", v, w)
-	case textAndJSON(v) != textAndJSON(w):
+	case !reflect.DeepEqual(viewA, viewB):
+		return fmt.Sprintf("the views are %v and %v", viewA, viewB)
+	case textAndJSON(viewA) != textAndJSON(viewB):
 		return "the views are written differently"
-	case !reflect.DeepEqual(v.AppendLegal(nil), w.AppendLegal(nil)):
+	case !reflect.DeepEqual(viewA.AppendLegal(nil), viewB.AppendLegal(nil)):
 		return "the legal actions differ"
 	case g.Tries == nil:
 		return ""
 	}
-	for _, a := range g.Tries(s) {
-		if a.By() != seat {
+	for _, action := range g.Tries(stateA) {
+		if action.By() != seat {
 			continue
 		}
-		_, _, err := s.Apply(a)
-		_, _, other := u.Apply(a)
+		_, _, errA := stateA.Apply(action)
+		_, _, errB := stateB.Apply(action)
 		// Formatting is slow, and cannot distinguish equal errors.
-		distinct := !reflect.DeepEqual(err, other) && textAndJSON(err) != textAndJSON(other)
-		if distinct || fmt.Sprint(v.Check(a)) != fmt.Sprint(w.Check(a)) {
-			return fmt.Sprintf("%v: %v and %v", a, err, other)
+		distinct := !reflect.DeepEqual(errA, errB) && textAndJSON(errA) != textAndJSON(errB)
+		if distinct || fmt.Sprint(viewA.Check(action)) != fmt.Sprint(viewB.Check(action)) {
+			return fmt.Sprintf("%v: %v and %v", action, errA, errB)
 		}
 	}
 	return ""
@@ -129,23 +129,24 @@ func textAndJSON(x any) string {
 // that does not print it. Otherwise State.Format recurses forever.
 func (g Game[S, V, A, E, O]) Discreet(t T, a, b Match[S, A]) {
 	t.Helper()
-	s, u := a.Start, b.Start
-	var events, others []E
+	stateA, stateB := a.Start, b.Start
+	var eventsA, eventsB []E
 	for i := range a.Actions {
-		s, events, _ = s.Apply(a.Actions[i])
-		u, others, _ = u.Apply(b.Actions[i])
+		stateA, eventsA, _ = stateA.Apply(a.Actions[i])
+		stateB, eventsB, _ = stateB.Apply(b.Actions[i])
 	}
-	checkPrinting(t, s, u, fmt.Sprint(s.View(cards.Spectator)))
-	for i, e := range events {
-		checkPrinting(t, e, others[i], fmt.Sprint(e.For(cards.Spectator)))
+	checkPrinting(t, stateA, stateB, fmt.Sprint(stateA.View(cards.Spectator)))
+	for i, e := range eventsA {
+		checkPrinting(t, e, eventsB[i], fmt.Sprint(e.For(cards.Spectator)))
 	}
 }
 
-func checkPrinting[X any](t T, x, y X, spectator string) {
+// checkPrinting asserts that x prints as spectatorText, and that no printer can distinguish it from y.
+func checkPrinting[X any](t T, x, y X, spectatorText string) {
 	t.Helper()
 	for _, format := range []string{"%v", "%+v", "%#v", "%s", "%q", "%x", "%08b"} {
-		if text := fmt.Sprintf(format, &x); text != spectator {
-			t.Fatalf("%s prints %s, not %s; give %T a Format method that prints what a spectator sees", format, text, spectator, x)
+		if text := fmt.Sprintf(format, &x); text != spectatorText {
+			t.Fatalf("%s prints %s, not %s; give %T a Format method that prints what a spectator sees", format, text, spectatorText, x)
 		}
 	}
 	if data, err := json.Marshal(x); err == nil {
@@ -155,8 +156,8 @@ func checkPrinting[X any](t T, x, y X, spectator string) {
 	xs, ys := inContainers(x), inContainers(y)
 	for i := range xs {
 		for _, print := range printers {
-			if one, other := print(xs[i]), print(ys[i]); one != other {
-				t.Fatalf("information leak: %T prints as %s and as %s", xs[i], one, other)
+			if textX, textY := print(xs[i]), print(ys[i]); textX != textY {
+				t.Fatalf("information leak: %T prints as %s and as %s", xs[i], textX, textY)
 				return
 			}
 		}
@@ -166,7 +167,7 @@ func checkPrinting[X any](t T, x, y X, spectator string) {
 // inContainers returns x inside various containers.
 func inContainers[X any](x X) []any {
 	type holder struct{ Value X }
-	type deep struct {
+	type nested struct {
 		Holder  holder
 		Pointer *X
 		Any     any
@@ -174,7 +175,7 @@ func inContainers[X any](x X) []any {
 	}
 	return []any{
 		x, &x, []X{x, x}, []any{x}, [1]X{x}, map[any]int{x: 1}, map[string]X{"x": x}, holder{x}, &holder{x},
-		deep{holder{x}, &x, x, []X{x}}, []*X{&x}, map[string]any{"x": []any{x, &x}}, map[any]holder{holder{x}: {x}},
+		nested{holder{x}, &x, x, []X{x}}, []*X{&x}, map[string]any{"x": []any{x, &x}}, map[any]holder{holder{x}: {x}},
 	}
 }
 

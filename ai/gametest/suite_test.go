@@ -69,7 +69,7 @@ func TestSuiteDetectsBugs(t *testing.T) {
 		return m
 	}
 	good := suite{Notation: positionText}
-	faulty := gametest.Game[faultyState, faultyView, action, goofspiel.Event, seen]{Notation: func(s faultyState) string { return positionText(s.game) }}
+	faulty := gametest.Game[faultyState, faultyView, action, goofspiel.Event, observation]{Notation: func(s faultyState) string { return positionText(s.game) }}
 	faultyBid := func(card int) gametest.Match[faultyState, action] {
 		return gametest.Match[faultyState, action]{Start: faultyState{goofspiel.New()}, Actions: bids(card).Actions}
 	}
@@ -119,7 +119,7 @@ func TestSuiteDetectsBugs(t *testing.T) {
 			require.Contains(t, v.failure, c.failure, name)
 		}
 	}
-	uncalled := gametest.Uncalled(t, "..", ai.NewRace, &ai.BotError{}, player(search{}), ai.Func[view, seen, action](nil))
+	uncalled := gametest.Uncalled(t, "..", ai.NewRace, &ai.BotError{}, player(search{}), ai.Func[view, observation, action](nil))
 	require.Subset(t, uncalled, []string{"Level", "ParseLevel", "Table"})
 	for _, name := range []string{"NewRace", "BotError", "Search", "Func", "Bot", "ErrSeats"} {
 		require.NotContains(t, uncalled, name)

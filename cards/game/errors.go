@@ -13,7 +13,7 @@ const (
 	ErrEnded Refusal = "ended"         // the match has ended; see Host.Terminate
 )
 
-var sentences = map[Refusal]string{
+var refusalMessages = map[Refusal]string{
 	ErrSeat:  "the action is not for your seat",
 	ErrStale: "the sequence number was already used",
 	ErrAhead: "the sequence number is too high",
@@ -21,4 +21,4 @@ var sentences = map[Refusal]string{
 }
 
 // Error returns an English description of the refusal.
-func (r Refusal) Error() string { return "game: " + sentences[r] }
+func (r Refusal) Error() string { return "game: " + refusalMessages[r] }

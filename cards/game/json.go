@@ -35,7 +35,7 @@ func (r Refusal) write(w *wire.Writer) {
 	w.Version(1)
 	w.Name("type").String("refused")
 	w.Name("reason").String(string(r))
-	w.Name("message").String(sentences[r])
+	w.Name("message").String(refusalMessages[r])
 	w.Close()
 }
 
@@ -52,7 +52,7 @@ func readRefusal(o *wire.Object) (Refusal, error) {
 	}
 	o.String("message") // its words may change
 	r := Refusal(o.String("reason"))
-	if sentences[r] == "" {
+	if refusalMessages[r] == "" {
 		o.Fail("reason", cards.CodeUnknown, "unknown refusal reason")
 	}
 	return r, o.Err()

@@ -26,11 +26,11 @@ func CutFields(text, version string, n int) (fields []string, offsets []int, err
 		field, after, more := strings.Cut(rest, " ")
 		switch last := len(fields) == n-1; {
 		case !last && !more:
-			return nil, nil, fault(len(text), cards.CodeEnd, strconv.Itoa(n)+" fields are expected")
+			return nil, nil, newParseError(len(text), cards.CodeEnd, strconv.Itoa(n)+" fields are expected")
 		case last && more:
-			return nil, nil, fault(at+len(field), cards.CodeTrailing, strconv.Itoa(n)+" fields are expected")
+			return nil, nil, newParseError(at+len(field), cards.CodeTrailing, strconv.Itoa(n)+" fields are expected")
 		case at == 0 && field != version:
-			return nil, nil, fault(0, cards.CodeVersion, version+" is expected first")
+			return nil, nil, newParseError(0, cards.CodeVersion, version+" is expected first")
 		}
 		fields = append(fields, field)
 		offsets = append(offsets, at)
@@ -53,7 +53,7 @@ func ParseActions[A any](text string, most int, parse func(string) (A, error)) (
 		}
 		line, after, ok := strings.Cut(rest, "\n")
 		if !ok {
-			return nil, fault(len(text), cards.CodeEnd, "missing newline after the action")
+			return nil, newParseError(len(text), cards.CodeEnd, "missing newline after the action")
 		}
 		a, err := parse(line)
 		if err != nil {

@@ -58,20 +58,20 @@ func readHead(
 	rules := h.take(tagRules, anyValue)
 	switch { // report an unknown version first, because its tag syntax may differ
 	case named != nil && !strings.EqualFold(named.Value, game):
-		err = fault(named.at, cards.CodeVersion, versionMismatch(named.Value, game))
+		err = newParseError(named.at, cards.CodeVersion, versionMismatch(named.Value, game))
 	case revision != nil && !slices.Contains(revisions, revision.Value):
-		err = fault(revision.at, cards.CodeVersion, "revision "+plain.Quote(revision.Value)+" of the rules "+unsupported)
+		err = newParseError(revision.at, cards.CodeVersion, "revision "+plain.Quote(revision.Value)+" of the rules "+unsupported)
 	case err != nil:
 	case named == nil && strings.Contains(text[h.end:], "["+tagGame+" "):
-		err = fault(h.end, cards.CodeMissing, "unexpected text before the tag "+tagGame+": remove any title or Markdown fence")
+		err = newParseError(h.end, cards.CodeMissing, "unexpected text before the tag "+tagGame+": remove any title or Markdown fence")
 	case named == nil && len(h.tags) == 0 && strings.Contains(text, `"game":`):
-		err = fault(h.end, cards.CodeMissing, "unexpected text before a JSON record: remove any title or Markdown fence")
+		err = newParseError(h.end, cards.CodeMissing, "unexpected text before a JSON record: remove any title or Markdown fence")
 	case named == nil:
-		err = fault(h.end, cards.CodeMissing, "the tag "+tagGame+" is missing from the record header")
+		err = newParseError(h.end, cards.CodeMissing, "the tag "+tagGame+" is missing from the record header")
 	case revision == nil:
-		err = fault(h.end, cards.CodeMissing, "the tag "+tagRevision+" is missing")
+		err = newParseError(h.end, cards.CodeMissing, "the tag "+tagRevision+" is missing")
 	case rules == nil:
-		err = fault(h.end, cards.CodeMissing, "the tag "+tagRules+" is missing")
+		err = newParseError(h.end, cards.CodeMissing, "the tag "+tagRules+" is missing")
 	}
 	if err != nil {
 		return cards.Tags{}, "", err
@@ -81,7 +81,7 @@ func readHead(
 		return cards.Tags{}, "", rules.shift(text, err)
 	}
 	if want != anyRevision && revision.Value != want {
-		return cards.Tags{}, "", fault(revision.at, cards.CodeVersion, plain.RevisionMismatch(revision.Value, want))
+		return cards.Tags{}, "", newParseError(revision.at, cards.CodeVersion, plain.RevisionMismatch(revision.Value, want))
 	}
 	if parseStart != nil {
 		if start := h.take(tagStart, nonEmpty); start != nil {
@@ -126,7 +126,7 @@ func cutHead(text string) (h head, err error) {
 			h.tags, h.end = append(h.tags, t), at
 			budget -= max(len(t.Name), 1) + len(t.Value)
 			if budget < 0 {
-				err = fault(t.at, cards.CodeRange, tooLarge)
+				err = newParseError(t.at, cards.CodeRange, tooLarge)
 			}
 		}
 	}
@@ -187,12 +187,12 @@ func (h *head) remainingTags(seats int) (tags cards.Tags, err error) {
 	for _, t := range h.tags {
 		switch {
 		case !utf8.ValidString(t.Value):
-			return tags, fault(t.at, cards.CodeSyntax, "a tag is not valid UTF-8")
+			return tags, newParseError(t.at, cards.CodeSyntax, "a tag is not valid UTF-8")
 		case t.taken:
 		case !cards.ValidName(t.Name):
 			return tags, h.invalidTagError(t)
 		case seen[t.Name]:
-			return tags, fault(t.at, cards.CodeRepeated, "duplicate tag")
+			return tags, newParseError(t.at, cards.CodeRepeated, "duplicate tag")
 		default:
 			if seen == nil {
 				seen = map[string]bool{}
@@ -226,11 +226,11 @@ func (h *head) invalidTagError(t locatedTag) error {
 	_, err := cards.ParseSeat(seat)
 	switch {
 	case slices.ContainsFunc(h.tags, func(other locatedTag) bool { return other.taken && other.Name == t.Name }):
-		return fault(t.at, cards.CodeRepeated, "duplicate tag")
+		return newParseError(t.at, cards.CodeRepeated, "duplicate tag")
 	case player && err == nil:
-		return fault(t.at, cards.CodeRange, "expected one player name per seat, or none")
+		return newParseError(t.at, cards.CodeRange, "expected one player name per seat, or none")
 	case player:
-		return fault(t.at, cards.CodeUnknown, "player tags must be named "+tagSeat+"0, "+tagSeat+"1 and so on")
+		return newParseError(t.at, cards.CodeUnknown, "player tags must be named "+tagSeat+"0, "+tagSeat+"1 and so on")
 	}
-	return fault(t.at, cards.CodeUnknown, "a tag name must be a letter followed by up to 63 letters, digits or underscores")
+	return newParseError(t.at, cards.CodeUnknown, "a tag name must be a letter followed by up to 63 letters, digits or underscores")
 }

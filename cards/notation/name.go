@@ -25,7 +25,7 @@ func ParseName[T Named](text string, first, last T) (T, error) {
 	for n := int(first) + 1; n <= int(last); n++ {
 		names += ", " + T(n).String()
 	}
-	return 0, fault(0, cards.CodeUnknown, "unknown value "+plain.Quote(text)+": expected one of "+names)
+	return 0, newParseError(0, cards.CodeUnknown, "unknown value "+plain.Quote(text)+": expected one of "+names)
 }
 
 // ReadName is like [ParseName] but ignores case.
@@ -41,7 +41,7 @@ func ReadName[T Named](text string, first, last T) (T, error) {
 // MarshalName returns the name of a value from first to last as text. Any other value is an error.
 func MarshalName[T Named](v, first, last T) ([]byte, error) {
 	if v < first || v > last {
-		return nil, fault(0, cards.CodeUnknown, "cannot marshal an out-of-range value")
+		return nil, newParseError(0, cards.CodeUnknown, "cannot marshal an out-of-range value")
 	}
 	return []byte(v.String()), nil
 }

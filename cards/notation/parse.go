@@ -9,7 +9,7 @@ import (
 	"github.com/cardverse/rules/cards/internal/plain"
 )
 
-func fault(offset int, code cards.Code, msg string) error {
+func newParseError(offset int, code cards.Code, msg string) error {
 	return &cards.ParseError{Offset: offset, Code: code, Msg: msg}
 }
 
@@ -55,7 +55,7 @@ func ParseNumber(text string, low, high int) (int, error) {
 	n, err := strconv.Atoi(text)
 	if err != nil || strconv.Itoa(n) != text || n < low || n > high {
 		msg := "a whole number from " + strconv.Itoa(low) + " to " + strconv.Itoa(high) + " is expected"
-		return 0, fault(0, cards.CodeRange, msg)
+		return 0, newParseError(0, cards.CodeRange, msg)
 	}
 	return n, nil
 }
@@ -83,9 +83,9 @@ func (b *fieldBuffer) read(text, version string, n int) (fields []string, offset
 		end := plain.Word(text, at)
 		switch {
 		case len(fields) == 0 && text[at:end] != version && !strings.EqualFold(text[at:end], version):
-			return nil, nil, fault(at, cards.CodeVersion, versionMismatch(text[at:end], version))
+			return nil, nil, newParseError(at, cards.CodeVersion, versionMismatch(text[at:end], version))
 		case len(fields) == n:
-			return nil, nil, fault(at, cards.CodeTrailing, strconv.Itoa(n)+" fields are expected")
+			return nil, nil, newParseError(at, cards.CodeTrailing, strconv.Itoa(n)+" fields are expected")
 		}
 		fields, offsets = append(fields, text[at:end]), append(offsets, at)
 		if end < len(text) && text[end] == ' ' { // the usual separator
@@ -94,7 +94,7 @@ func (b *fieldBuffer) read(text, version string, n int) (fields []string, offset
 		at = plain.Skip(text, end)
 	}
 	if len(fields) < n {
-		return nil, nil, fault(len(text), cards.CodeEnd, strconv.Itoa(n)+" fields are expected")
+		return nil, nil, newParseError(len(text), cards.CodeEnd, strconv.Itoa(n)+" fields are expected")
 	}
 	return fields, offsets, nil
 }

@@ -33,20 +33,20 @@ func Read[T any](text string, form Form, parse func(string) (T, error)) (T, erro
 
 // rootCause returns the root cause of a parse error, or err if it finds none.
 func rootCause(err error, text string, form Form) error {
-	switch at, code, msg := plain.Fault(text); cards.Code(code) {
+	switch at, code, msg := plain.EncodingError(text); cards.Code(code) {
 	case "":
 	case cards.CodeEmpty:
-		return fault(at, cards.CodeEmpty, string(form)+" is expected, but the input is empty")
+		return newParseError(at, cards.CodeEmpty, string(form)+" is expected, but the input is empty")
 	default:
-		return fault(at, cards.Code(code), msg)
+		return newParseError(at, cards.Code(code), msg)
 	}
 	start := plain.Skip(text, 0)
 	switch actual := formOf(text[start:]); actual {
 	case "", form:
 	case "JSON":
-		return fault(start, cards.CodeForm, "this is JSON, not "+string(form)+" as text")
+		return newParseError(start, cards.CodeForm, "this is JSON, not "+string(form)+" as text")
 	default:
-		return fault(start, cards.CodeForm, "this is "+string(actual)+", not "+string(form))
+		return newParseError(start, cards.CodeForm, "this is "+string(actual)+", not "+string(form))
 	}
 	var p *cards.ParseError
 	if !errors.As(err, &p) || p.Offset >= len(text) {
@@ -57,9 +57,9 @@ func rootCause(err error, text string, form Form) error {
 	tag, _, _ := cutTag(rest, 0)
 	switch {
 	case word && (strings.IndexByte(commentStarts, rest[0]) >= 0 || strings.HasPrefix(rest, "//")):
-		return fault(p.Offset, cards.CodeSyntax, "comments are not supported in this form; in a record, write [Comment \"text\"] after an action")
+		return newParseError(p.Offset, cards.CodeSyntax, "comments are not supported in this form; in a record, write [Comment \"text\"] after an action")
 	case form == Record && p.Offset > start && p.Code != cards.CodeVersion && strings.EqualFold(tag.Name, tagGame):
-		return fault(p.Offset, cards.CodeSecond, "another record begins here")
+		return newParseError(p.Offset, cards.CodeSecond, "another record begins here")
 	}
 	return err
 }

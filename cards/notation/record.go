@@ -82,7 +82,7 @@ func ReadRecordWithRevision[A any](
 		}
 		size += len(c.Text)
 		if size > cards.MaxTextBytes {
-			return fault(0, cards.CodeRange, tooLarge)
+			return newParseError(0, cards.CodeRange, tooLarge)
 		}
 		comments = append(comments, c)
 		return comments[max(len(comments)-2, 0):].Validate(c.Action + 1) // the earlier ones have been checked
@@ -117,7 +117,7 @@ func readActions[A any](text string, maxActions int, parse func(string) (A, erro
 			}
 			continue
 		case action[0] == '[':
-			return nil, fault(at, cards.CodeSyntax, "tags must come before the actions")
+			return nil, newParseError(at, cards.CodeSyntax, "tags must come before the actions")
 		case len(list) == maxActions:
 			return nil, TooMany(at, maxActions)
 		}
@@ -198,9 +198,9 @@ func ReadAction[K Named](text string, first, last K) (seat cards.Seat, kind K, w
 	digits, _, ok := strings.Cut(text, ":")
 	switch {
 	case !ok && isNumber(text):
-		return 0, 0, "", fault(len(text), cards.CodeEnd, form)
+		return 0, 0, "", newParseError(len(text), cards.CodeEnd, form)
 	case !ok:
-		return 0, 0, "", fault(0, cards.CodeSyntax, form)
+		return 0, 0, "", newParseError(0, cards.CodeSyntax, form)
 	}
 	if seat, err = cards.ParseSeat(digits); err != nil {
 		return 0, 0, "", err
@@ -218,7 +218,7 @@ func ReadAction[K Named](text string, first, last K) (seat cards.Seat, kind K, w
 		return seat, kind, "", nil
 	}
 	if text[end] != '=' {
-		return 0, 0, "", fault(end, cards.CodeSyntax, form)
+		return 0, 0, "", newParseError(end, cards.CodeSyntax, form)
 	}
 	return seat, kind, text[plain.Skip(text, end+1):], nil
 }
@@ -226,5 +226,5 @@ func ReadAction[K Named](text string, first, last K) (seat cards.Seat, kind K, w
 // TooMany returns the error for a record with more actions than its rules
 // allow; most is the maximum.
 func TooMany(offset, most int) error {
-	return fault(offset, cards.CodeRange, "a match under these rules has at most "+strconv.Itoa(most)+" actions")
+	return newParseError(offset, cards.CodeRange, "a match under these rules has at most "+strconv.Itoa(most)+" actions")
 }

@@ -26,7 +26,7 @@ func ResolveMove[A comparable](
 		return a, errors.New("notation: ResolveMove needs all four functions")
 	}
 	if len(text) > maxMoveBytes {
-		return a, Locate(fault(0, cards.CodeRange, moveTooLong), text)
+		return a, Locate(newParseError(0, cards.CodeRange, moveTooLong), text)
 	}
 	start, end := trimChat(text)
 	if move := text[start:end]; formOf(move) == Action && shortcode(move[strings.IndexByte(move, ':'):]) == "" {
@@ -34,11 +34,11 @@ func ResolveMove[A comparable](
 		return a, Locate(ShiftOffset(err, start), text)
 	}
 	if at := strings.IndexAny(text, "?？"); at >= 0 {
-		return a, Locate(fault(at, cards.CodeUnknown, "this is a question: write a move without a question mark"), text)
+		return a, Locate(newParseError(at, cards.CodeUnknown, "this is a question: write a move without a question mark"), text)
 	}
 	words := splitChat(text[:end], start)
 	if len(words) == 0 {
-		return a, Locate(fault(0, cards.CodeEmpty, "a move is expected, but the input has none"), text)
+		return a, Locate(newParseError(0, cards.CodeEmpty, "a move is expected, but the input has none"), text)
 	}
 	list, err := readings(words)
 	if err != nil || len(list) == 0 {
@@ -53,7 +53,7 @@ func ResolveMove[A comparable](
 	}
 	if len(spellings) > 1 {
 		var none A
-		return none, Locate(fault(start, cards.CodeUnknown, "the move is ambiguous: write "+strings.Join(spellings, " or ")), text)
+		return none, Locate(newParseError(start, cards.CodeUnknown, "the move is ambiguous: write "+strings.Join(spellings, " or ")), text)
 	}
 	return a, nil
 }

@@ -25,7 +25,7 @@ func readStatus(tags *cards.Tags, value string, seats int) error {
 			return cards.Tags{Termination: tags.Termination}.Validate(seats)
 		}
 	}
-	return fault(0, cards.CodeUnknown, tagStatus+` is "finished", "early", "canceled", or resigned, timeout or abandoned with a seat, as in "resigned 1"`)
+	return newParseError(0, cards.CodeUnknown, tagStatus+` is "finished", "early", "canceled", or resigned, timeout or abandoned with a seat, as in "resigned 1"`)
 }
 
 // formatCounters writes the number of observations, then each seat's number of actions.
@@ -47,7 +47,7 @@ func readCounters(value string, seats int) (cards.Counters, error) {
 		numbers = append(numbers, n)
 	}
 	if len(numbers) < 2 {
-		return cards.Counters{}, fault(0, cards.CodeRange, tagCounters+" has the number of observations, then each seat's number of actions")
+		return cards.Counters{}, newParseError(0, cards.CodeRange, tagCounters+" has the number of observations, then each seat's number of actions")
 	}
 	c := cards.Counters{Observed: numbers[0], Made: numbers[1:]}
 	return c, cards.Tags{Prior: c}.Validate(seats)

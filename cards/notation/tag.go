@@ -113,7 +113,7 @@ type locatedTag struct {
 func (t *locatedTag) shift(text string, err error) error {
 	var p *cards.ParseError
 	if errors.As(err, &p) && !strings.HasPrefix(text[t.value:], t.Value) {
-		return fault(t.value, p.Code, p.Msg)
+		return newParseError(t.value, p.Code, p.Msg)
 	}
 	return ShiftOffset(err, t.value)
 }
@@ -121,7 +121,7 @@ func (t *locatedTag) shift(text string, err error) error {
 // cutTag parses the tag at an offset and returns the offset after it.
 func cutTag(text string, at int) (t locatedTag, end int, err error) {
 	if at == len(text) {
-		return t, 0, fault(at, cards.CodeEnd, "a tag is expected")
+		return t, 0, newParseError(at, cards.CodeEnd, "a tag is expected")
 	}
 	name := plain.Skip(text, at+1)
 	for end = name; end < len(text) && text[end] > ' ' && text[end] < utf8.RuneSelf && text[end] != '"' && text[end] != ']'; {
@@ -129,7 +129,7 @@ func cutTag(text string, at int) (t locatedTag, end int, err error) {
 	}
 	mark := plain.Skip(text, end)
 	if text[at] != '[' || quotation(text, mark) == 0 {
-		return t, 0, fault(at, cards.CodeSyntax, tagForm)
+		return t, 0, newParseError(at, cards.CodeSyntax, tagForm)
 	}
 	t = locatedTag{Tag: cards.Tag{Name: text[name:end]}, at: at, value: mark + quotation(text, mark)}
 	t.Value, end, err = cutValue(text, mark)
@@ -163,19 +163,19 @@ func cutValue(text string, first int) (value string, end int, err error) {
 		size := 1
 		switch c := text[at]; {
 		case len(decoded)+at-done > cards.MaxTextBytes:
-			return "", 0, fault(first, cards.CodeRange, tooLarge)
+			return "", 0, newParseError(first, cards.CodeRange, tooLarge)
 		case c == '\\':
 			var char string
 			char, size = unescape(text[at:])
 			if size == 0 {
-				return "", 0, fault(at, cards.CodeSyntax, "invalid escape; write a backslash as \\\\")
+				return "", 0, newParseError(at, cards.CodeSyntax, "invalid escape; write a backslash as \\\\")
 			}
 			decoded = append(append(decoded, text[done:at]...), char...)
 			done = at + size
 		case c == '\n' || c == '\r':
 			next := unwrap(text, at)
 			if next == at {
-				return "", 0, fault(first, cards.CodeSyntax, tagForm)
+				return "", 0, newParseError(first, cards.CodeSyntax, tagForm)
 			}
 			decoded = append(append(decoded, plain.TrimEnd(text[done:at])...), ' ')
 			done, size = next, next-at
@@ -186,18 +186,18 @@ func cutValue(text string, first int) (value string, end int, err error) {
 			size = kind
 			switch next := plain.Skip(text, at+size); {
 			case next == len(text):
-				return "", 0, fault(next, cards.CodeEnd, "missing ] at the end of the tag")
+				return "", 0, newParseError(next, cards.CodeEnd, "missing ] at the end of the tag")
 			case text[next] == ']' && decoded == nil:
 				return text[done:at], next + 1, nil
 			case text[next] == ']':
 				return string(append(decoded, text[done:at]...)), next + 1, nil
 			case kind == 1 || text[next] == '[':
-				return "", 0, fault(at, cards.CodeSyntax, tagForm)
+				return "", 0, newParseError(at, cards.CodeSyntax, tagForm)
 			}
 		}
 		at += size
 	}
-	return "", 0, fault(len(text), cards.CodeEnd, "missing closing quotation mark in the tag")
+	return "", 0, newParseError(len(text), cards.CodeEnd, "missing closing quotation mark in the tag")
 }
 
 // unwrap returns the offset at which a line-wrapped tag value continues. It

@@ -26,7 +26,7 @@ func (w Word) Is(words ...string) bool {
 
 // Fail returns a *[cards.ParseError] at the word, whose message is the quoted word followed by msg.
 func (w Word) Fail(code cards.Code, msg string) error {
-	return fault(w.Offset, code, plain.Quote(w.Text)+" "+msg)
+	return newParseError(w.Offset, code, plain.Quote(w.Text)+" "+msg)
 }
 
 // maxMoveBytes is far more than any move needs. It bounds the work that a chat message can cause.
@@ -45,14 +45,14 @@ func ReadMove[A any](text string, action func(string) (A, error), move func([]Wo
 		return none, errors.New("notation: ReadMove needs both parsers")
 	}
 	if len(text) > maxMoveBytes {
-		return none, Locate(fault(0, cards.CodeRange, moveTooLong), text)
+		return none, Locate(newParseError(0, cards.CodeRange, moveTooLong), text)
 	}
 	if formOf(text[plain.Skip(text, 0):]) == Action {
 		return action(text)
 	}
 	words := splitMove(text)
 	if len(words) == 0 {
-		return none, Locate(fault(0, cards.CodeEmpty, "a move is expected, but the input is empty"), text)
+		return none, Locate(newParseError(0, cards.CodeEmpty, "a move is expected, but the input is empty"), text)
 	}
 	a, err := move(words)
 	if err != nil {

@@ -34,7 +34,7 @@ func rootCause(err error, data []byte, name string) error {
 	if !errors.As(err, &p) {
 		return err
 	}
-	s := jsontext.Scanner{Data: data, At: jsontext.Mark(data)}
+	s := jsontext.Scanner{Data: data, At: jsontext.BOMLen(data)}
 	s.Space()
 	o := Document(data)
 	switch form, text := o.form(), notationOf(string(data[s.At:])); {
@@ -77,8 +77,18 @@ func notationOf(text string) string {
 		return "a record"
 	case hasColon && seat != "" && strings.Trim(seat, "0123456789") == "":
 		return "an action"
-	case versioned && game > "a" && strings.Trim(game, "abcdefghijklmnopqrstuvwxyz0123456789") == "":
+	case versioned && isGameName(game):
 		return "a position"
 	}
 	return ""
+}
+
+// isGameName reports whether a word could be a game's name: lowercase letters and digits, starting with a letter. That
+// excludes fractions and dates. The word "a" does not count either.
+func isGameName(word string) bool {
+	const letters, digits = "abcdefghijklmnopqrstuvwxyz", "0123456789"
+	if word == "" || word == "a" {
+		return false
+	}
+	return strings.Contains(letters, word[:1]) && strings.Trim(word, letters+digits) == ""
 }

@@ -53,8 +53,8 @@ func Document(data []byte) *Object {
 
 // parseValue parses a document of any JSON type.
 func parseValue(data []byte) (Value, error) {
-	s := jsontext.Scanner{Data: data, At: jsontext.Mark(data)}
-	start, end := s.Whole()
+	s := jsontext.Scanner{Data: data, At: jsontext.BOMLen(data)}
+	start, end := s.ScanValue()
 	return Value{start, data[start:end]}, cmp.Or(scanError(&s), trailing(data, end))
 }
 
@@ -70,11 +70,11 @@ func trailing(data []byte, end int) error {
 
 // read parses the fields of the object at the start of v, without decoding their values.
 func (o *Object) read(v Value) {
-	s := jsontext.Scanner{Data: v.raw, At: jsontext.Mark(v.raw)}
+	s := jsontext.Scanner{Data: v.raw, At: jsontext.BOMLen(v.raw)}
 	s.Space()
 	*o = Object{raw: v.raw, fields: o.fields[:0], start: v.offset + s.At}
 	if s.Peek() != '{' {
-		s.Whole()
+		s.ScanValue()
 		o.Join(scanError(&s))
 		o.Join(parseError(o.start, cards.CodeType, "an object is expected"))
 		return
@@ -94,7 +94,7 @@ func (o *Object) read(v Value) {
 			o.Join(parseError(m.at, cards.CodeMember, "too many fields in one object (limit 64)"))
 			return
 		}
-		start, end := s.Whole()
+		start, end := s.ScanValue()
 		m.value = Value{v.offset + start, v.raw[start:end:end]}
 		o.fields = append(o.fields, m)
 		if *bucket == 0 {
@@ -107,7 +107,7 @@ func (o *Object) read(v Value) {
 
 // scanError returns the scanner's error, if any.
 func scanError(s *jsontext.Scanner) error {
-	if at, code, msg := s.Fault(); code != "" {
+	if at, code, msg := s.ErrorDetails(); code != "" {
 		return parseError(at, cards.Code(code), msg)
 	}
 	return nil

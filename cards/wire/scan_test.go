@@ -18,10 +18,10 @@ import (
 // requireScan asserts that the scanner accepts the same documents as encoding/json, and that an error has the right code
 // and offset.
 func requireScan(t require.TestingT, data []byte) {
-	s := jsontext.Scanner{Data: data, At: jsontext.Mark(data)}
-	start, end := s.Whole()
+	s := jsontext.Scanner{Data: data, At: jsontext.BOMLen(data)}
+	start, end := s.ScanValue()
 	var p *cards.ParseError
-	if at, code, msg := s.Fault(); code != "" {
+	if at, code, msg := s.ErrorDetails(); code != "" {
 		p = &cards.ParseError{Offset: at, Code: cards.Code(code), Msg: msg}
 	}
 	s.Space()

@@ -27,7 +27,9 @@ func core7Suite(e *engine) (suite, error) {
 		},
 	}
 	configure := func(restrict func(core7.Rules) core7.Rules, found foundFunc) comparison[core7.Record] {
-		c.Rules, c.Timeout, c.Found = restrict, e.callTimeout(), found
+		c.Rules = restrict
+		c.Timeout = e.callTimeout()
+		c.Found = found
 		return c
 	}
 	rules := func(r core7.Record) core7.Rules { return r.Rules }

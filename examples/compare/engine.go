@@ -98,7 +98,9 @@ func (e *engine) restart() (*process, response, *failure) {
 	}
 	e.mutex.Lock()
 	e.process = p
-	p.mode, p.timeout, p.implemented = e.mode, e.timeout, &e.implemented
+	p.mode = e.mode
+	p.timeout = e.timeout
+	p.implemented = &e.implemented
 	e.mutex.Unlock()
 	about, f := p.ask("about", `,"game":"`+e.game+`"`)
 	return p, about, f

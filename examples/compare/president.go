@@ -38,7 +38,9 @@ func presidentSuite(e *engine) (suite, error) {
 		},
 	}
 	configure := func(restrict func(president.Rules) president.Rules, found foundFunc) comparison[president.Record] {
-		c.Rules, c.Timeout, c.Found = restrict, e.callTimeout(), found
+		c.Rules = restrict
+		c.Timeout = e.callTimeout()
+		c.Found = found
 		return c
 	}
 	rules := func(r president.Record) president.Rules { return r.Rules }

@@ -83,7 +83,9 @@ func (p *process) summary() processSummary {
 func startProcess(ctx context.Context, command []string) (*process, error) {
 	p := &process{cmd: exec.CommandContext(ctx, command[0], command[1:]...), previous: map[string]parsedLine{}}
 	isolate(p.cmd)
-	p.cmd.Stderr, p.cmd.WaitDelay, p.wait = &p.stderr, time.Second, sync.OnceValue(p.cmd.Wait)
+	p.cmd.Stderr = &p.stderr
+	p.cmd.WaitDelay = time.Second
+	p.wait = sync.OnceValue(p.cmd.Wait)
 	stdout, err := p.cmd.StdoutPipe()
 	if err != nil {
 		return nil, err
@@ -92,7 +94,9 @@ func startProcess(ctx context.Context, command []string) (*process, error) {
 	if err == nil {
 		err = p.cmd.Start()
 	}
-	p.input, p.stdin, p.stdout = stdin, bufio.NewWriter(stdin), bufio.NewScanner(stdout)
+	p.input = stdin
+	p.stdin = bufio.NewWriter(stdin)
+	p.stdout = bufio.NewScanner(stdout)
 	p.stdout.Buffer(nil, 16<<20)
 	return p, err
 }

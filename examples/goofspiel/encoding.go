@@ -63,7 +63,16 @@ type viewJSON struct {
 
 // MarshalJSON writes the view.
 func (v View) MarshalJSON() ([]byte, error) {
-	return json.Marshal(viewJSON{1, "goofspiel", v.seat, v.open.hands, v.open.points, v.open.bids, v.pending, v.AppendLegal([]Action{})})
+	return json.Marshal(viewJSON{
+		V:       1,
+		Game:    "goofspiel",
+		Seat:    v.seat,
+		Hands:   v.visible.hands,
+		Points:  v.visible.points,
+		Bids:    v.visible.bids,
+		Pending: v.pending,
+		Legal:   v.AppendLegal([]Action{}),
+	})
 }
 
 // UnmarshalJSON reads what MarshalJSON writes. It rejects the views on which the other methods would panic.

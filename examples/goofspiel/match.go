@@ -29,13 +29,13 @@ func Game() match.Game {
 			return match.Refusal{Document: refusal{}, Sentence: "You may bid once per round, with a card from your hand."}, errors.Is(err, ErrBid)
 		},
 		Score: func(v View) []arena.Score {
-			if v.open.round() <= rounds {
+			if v.visible.round() <= rounds {
 				return nil
 			}
 			scores := make([]arena.Score, seats)
 			for seat := range scores {
-				scores[seat] = arena.Score{Points: v.open.points[seat], Place: 1}
-				if v.open.points[1-seat] > v.open.points[seat] {
+				scores[seat] = arena.Score{Points: v.visible.points[seat], Place: 1}
+				if v.visible.points[1-seat] > v.visible.points[seat] {
 					scores[seat].Place = 2
 				}
 			}

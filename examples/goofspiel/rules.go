@@ -127,11 +127,11 @@ func (e Event) For(seat cards.Seat) Observation {
 	if e.bids[0] != 0 && e.bids[1] != 0 {
 		return Observation{e.seat, e.bids}
 	}
-	return Observation{e.seat, known(e.bids, seat)}
+	return Observation{e.seat, redactedFor(e.bids, seat)}
 }
 
-// known hides every bid except the given seat's.
-func known(bids [seats]int, seat cards.Seat) (own [seats]int) {
+// redactedFor hides every bid except the given seat's.
+func redactedFor(bids [seats]int, seat cards.Seat) (own [seats]int) {
 	if seat == 0 || seat == 1 {
 		own[seat] = bids[seat]
 	}
@@ -141,7 +141,7 @@ func known(bids [seats]int, seat cards.Seat) (own [seats]int) {
 // View is the information visible to one seat. It shows whether the opponent has bid, but not which card.
 type View struct {
 	seat    cards.Seat
-	open    State // with the viewer's bid only
+	visible State // with the viewer's bid only
 	pending cards.Seats
 }
 
@@ -151,7 +151,7 @@ func (s State) View(seat cards.Seat) View {
 		seat = cards.Spectator
 	}
 	v := View{seat, s, s.Pending()}
-	v.open.bids = known(s.bids, seat)
+	v.visible.bids = redactedFor(s.bids, seat)
 	return v
 }
 
@@ -163,7 +163,7 @@ func (v View) Check(a Action) error {
 	if a.seat != v.seat {
 		return ErrBid
 	}
-	_, err := v.open.Next(a)
+	_, err := v.visible.Next(a)
 	return err
 }
 
@@ -179,7 +179,7 @@ func (v View) AppendLegal(dst []Action) []Action {
 
 // Sample returns a determinization: a random state consistent with the view.
 func (v View) Sample(pick func(n int) int) State {
-	s := v.open
+	s := v.visible
 	for seat := range s.bids {
 		if s.bids[seat] != 0 || v.pending.Has(cards.Seat(seat)) || s.round() > rounds {
 			continue

@@ -23,7 +23,7 @@ func TestFork(t *testing.T) {
 		}
 	}
 	if _, err := os.Stat(filepath.Join(root, "go.mod")); err != nil || testing.Short() {
-		t.Skip("it compiles the sources of the module once more: not with -short, and not where they are missing")
+		t.Skip("compiling a fork needs the module's sources, and is too slow for -short")
 	}
 	fork := t.TempDir()
 	for _, file := range []string{"go.mod", "go.sum"} {
@@ -31,8 +31,8 @@ func TestFork(t *testing.T) {
 		require.NoError(t, err)
 		require.NoError(t, os.WriteFile(filepath.Join(fork, file), text, 0o600))
 	}
-	for _, folder := range []string{"ai", "cards", "president"} {
-		require.NoError(t, os.CopyFS(filepath.Join(fork, folder), os.DirFS(filepath.Join(root, folder))))
+	for _, dir := range []string{"ai", "cards", "president"} {
+		require.NoError(t, os.CopyFS(filepath.Join(fork, dir), os.DirFS(filepath.Join(root, dir))))
 	}
 	patch, err := filepath.Abs("testdata/fives.patch")
 	require.NoError(t, err)

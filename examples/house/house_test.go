@@ -35,9 +35,9 @@ func TestGame(t *testing.T) {
 			me := m.Look(seat)
 			written, err := me.View().MarshalJSON()
 			require.NoError(t, err)
-			var told struct{ Legal []president.Action }
-			require.NoError(t, json.Unmarshal(written, &told))
-			require.Len(t, told.Legal, len(me.Choices()))
+			var decoded struct{ Legal []president.Action }
+			require.NoError(t, json.Unmarshal(written, &decoded))
+			require.Len(t, decoded.Legal, len(me.Choices()))
 			again, err := game.Look(written)
 			require.NoError(t, err)
 			require.Equal(t, me.View(), again.View())
@@ -86,7 +86,7 @@ func TestREADME(t *testing.T) {
 	_, rule, _ := strings.Cut(string(example), "// noLastTwo is")
 	rule, _, found := strings.Cut(rule, "// A forbidden action")
 	require.True(t, found)
-	require.True(t, strings.Contains(string(readme), strings.TrimSpace(rule)), "it shows another rule than example_test.go has")
+	require.True(t, strings.Contains(string(readme), strings.TrimSpace(rule)), "the README's rule differs from that in example_test.go")
 }
 
 // A forbidden action is legal if the seat has no other, so a match cannot stall.

@@ -88,5 +88,13 @@ func (r *Refusal) MarshalJSON() ([]byte, error) {
 		Clause  string           `json:"clause,omitempty"`
 		Message string           `json:"message"`
 		Pending cards.Seats      `json:"pending"`
-	}{1, "refused", r.Action, r.Reason.Code, r.Reason.Clause, r.Reason.Sentence, r.Pending})
+	}{
+		V:       1,
+		Type:    "refused",
+		Action:  r.Action,
+		Reason:  r.Reason.Code,
+		Clause:  r.Reason.Clause,
+		Message: r.Reason.Sentence,
+		Pending: r.Pending,
+	})
 }

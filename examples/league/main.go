@@ -72,9 +72,13 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 		return 0
 	}
 	// Progress updates one line on a terminal, and prints ten lines to a log.
-	parts, format, end := 10, "%d of %d deals\n", ""
+	parts := 10
+	format := "%d of %d deals\n"
+	end := ""
 	if isTerminal(stderr) {
-		parts, format, end = 100, "\r%d of %d deals", "\n"
+		parts = 100
+		format = "\r%d of %d deals"
+		end = "\n"
 	}
 	progress := func(done int) {
 		if done == o.Deals || done%max(o.Deals/parts, 1) == 0 {

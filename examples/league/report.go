@@ -19,9 +19,11 @@ func printReport(w io.Writer, c settings, r arena.Report) {
 		fmt.Fprint(w, "; seats shuffled for each deal")
 	}
 	fmt.Fprint(w, "\n\n")
-	places, points, seats := 0, 0, 0
+	var places, points, seats int
 	for _, l := range r.Lines {
-		places, points, seats = max(places, len(l.Places)), points+l.Points, seats+l.Seats
+		places = max(places, len(l.Places))
+		points += l.Points
+		seats += l.Seats
 	}
 	fmt.Fprintf(w, "%-7s %16s", "", "points per match")
 	for place := range places {

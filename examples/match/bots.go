@@ -29,13 +29,13 @@ func (b Bots) pick(by cards.Seat) func(n int) int {
 
 func (m *match[S, V, A, E, O]) Step(ctx context.Context, b Bots) (acted bool, err error) {
 	t := ai.Table[S, V, A, E, O]{Bots: make([]ai.Bot[V, O, A], m.Players())}
-	if m.kind.Definition.Deal != nil {
-		t.Deal = func(s S) []A { return m.kind.Definition.Deal(s, b.pick(cards.Chance)) }
+	if m.game.Definition.Deal != nil {
+		t.Deal = func(s S) []A { return m.game.Definition.Deal(s, b.pick(cards.Chance)) }
 	}
 	for seat, level := range b.Levels[:min(len(b.Levels), m.Players())] {
 		if level != 0 {
 			t.Bots[seat] = ai.Func[V, O, A](func(ctx context.Context, v V, past []O) (A, error) {
-				return m.kind.choose(ctx, v, past, level, b.pick(v.Seat()))
+				return m.game.choose(ctx, v, past, level, b.pick(v.Seat()))
 			})
 		}
 	}
@@ -44,14 +44,14 @@ func (m *match[S, V, A, E, O]) Step(ctx context.Context, b Bots) (acted bool, er
 	}
 	acted, err = t.Step(ctx, m.host())
 	if m.Pending().Has(cards.Chance) {
-		err = m.kind.withCause(err)
+		err = m.game.withCause(err)
 	}
 	return acted, err
 }
 
 // choose returns a bot's action. If ctx is canceled, it returns an error even if the bot has a partial result.
-func (k *kind[S, V, A, E, O]) choose(ctx context.Context, v V, past []O, level ai.Level, pick func(n int) int) (a A, err error) {
-	bot, err := k.bot(level, pick)
+func (g *typedGame[S, V, A, E, O]) choose(ctx context.Context, v V, past []O, level ai.Level, pick func(n int) int) (a A, err error) {
+	bot, err := g.bot(level, pick)
 	if err != nil {
 		return a, err
 	}
@@ -62,9 +62,9 @@ func (k *kind[S, V, A, E, O]) choose(ctx context.Context, v V, past []O, level a
 }
 
 // bot returns a bot of the given level, or a random player if the game defines no bots.
-func (k *kind[S, V, A, E, O]) bot(level ai.Level, pick func(n int) int) (ai.Bot[V, O, A], error) {
-	if k.Bot != nil {
-		return k.Bot(level, pick)
+func (g *typedGame[S, V, A, E, O]) bot(level ai.Level, pick func(n int) int) (ai.Bot[V, O, A], error) {
+	if g.Bot != nil {
+		return g.Bot(level, pick)
 	}
 	return ai.Func[V, O, A](func(_ context.Context, v V, _ []O) (a A, err error) {
 		legal := v.AppendLegal(nil)

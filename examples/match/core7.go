@@ -37,7 +37,7 @@ func NewCore7(r core7.Rules) (Match, error) { return core7Game.from(core7.New(r)
 func Core7() Game { return &core7Game }
 
 // The initializer calls no functions, so the linker can drop the game from programs that do not use it.
-var core7Game = kind[core7.State, core7.View, core7.Action, core7.Event, core7.Observation]{Definition: Definition[core7.State, core7.View, core7.Action, core7.Event, core7.Observation]{
+var core7Game = typedGame[core7.State, core7.View, core7.Action, core7.Event, core7.Observation]{Definition: Definition[core7.State, core7.View, core7.Action, core7.Event, core7.Observation]{
 	Name: "core7", Revisions: core7.Revisions,
 	Start: func(_ int, rules []byte) (core7.State, error) {
 		r := core7.Default()

@@ -27,11 +27,11 @@ func (e *causedError) Error() string   { return e.cause.Error() }
 func (e *causedError) Unwrap() []error { return []error{e.cause, e.err} }
 
 // withCause rewords an error from playing with a bot in every seat that needs one, if a missing function caused it.
-func (k *kind[S, V, A, E, O]) withCause(err error) error {
+func (g *typedGame[S, V, A, E, O]) withCause(err error) error {
 	switch {
-	case k.Deal == nil && errors.Is(err, ai.ErrSeats):
+	case g.Deal == nil && errors.Is(err, ai.ErrSeats):
 		return &causedError{lacks("Definition.Deal"), err}
-	case k.Score == nil && errors.Is(err, arena.ErrScore):
+	case g.Score == nil && errors.Is(err, arena.ErrScore):
 		return &causedError{lacks("Definition.Score"), err}
 	}
 	return err

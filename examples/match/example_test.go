@@ -33,7 +33,8 @@ func Example() {
 		for _, sentence := range me.Sentences(seen, narrate.English, "Ann", "Ben") {
 			fmt.Println(sentence)
 		}
-		if seen = me.Observed(); m.Pending() == 0 {
+		seen = me.Observed()
+		if m.Pending() == 0 {
 			return
 		}
 		if choices := me.Choices(); len(choices) > 0 { // the human's turn

@@ -102,7 +102,7 @@ type Definition[S game.State[S, V, A, E], V view[A], A action, E game.Event[O], 
 
 	// rules returns the rule text for the options in a view. Only the built-in games set it.
 	rules func(v V, lang narrate.Language) []narrate.RuleText
-	// advice words an error of the view's ParseMove for the player. Only the built-in games set it.
+	// advice explains an error of the view's ParseMove to the player. Only the built-in games set it.
 	advice func(narrate.Language, *cards.ParseError) string
 }
 
@@ -114,19 +114,19 @@ type Positions[S any] interface {
 
 // Define returns the Game that d describes. If d lacks Start or Players, creating a match fails with [ErrGame].
 func Define[S game.State[S, V, A, E], V view[A], A action, E game.Event[O], O Document](d Definition[S, V, A, E, O]) Game {
-	k := &kind[S, V, A, E, O]{Definition: d}
+	g := &typedGame[S, V, A, E, O]{Definition: d}
 	if d.ReadComments == nil {
-		k.ReadComments = k.readStandardComments
+		g.ReadComments = g.readStandardComments
 	}
 	if d.WithComments == nil {
-		k.WithComments = withBuiltInComments
+		g.WithComments = withBuiltInComments
 	}
-	k.readAll, k.lostPart = k.readDefined, k.lostDefined
-	return k
+	g.readAll, g.lostPart = g.readDefined, g.partLostInRoundTrip
+	return g
 }
 
-// kind implements Game for concrete types.
-type kind[S game.State[S, V, A, E], V view[A], A action, E game.Event[O], O Document] struct {
+// typedGame implements Game for concrete types.
+type typedGame[S game.State[S, V, A, E], V view[A], A action, E game.Event[O], O Document] struct {
 	Definition[S, V, A, E, O]
 
 	// These are fields so that one built-in game does not link the other.
@@ -134,98 +134,98 @@ type kind[S game.State[S, V, A, E], V view[A], A action, E game.Event[O], O Docu
 	lostPart func(Record, history[S, A], bool) string   // nil if Write is known to store everything
 }
 
-func (k *kind[S, V, A, E, O]) Name() string { return k.Definition.Name }
+func (g *typedGame[S, V, A, E, O]) Name() string { return g.Definition.Name }
 
-func (k *kind[S, V, A, E, O]) Revisions() []string {
-	if k.Definition.Revisions == nil {
+func (g *typedGame[S, V, A, E, O]) Revisions() []string {
+	if g.Definition.Revisions == nil {
 		return nil
 	}
-	return k.Definition.Revisions()
+	return g.Definition.Revisions()
 }
 
-func (k *kind[S, V, A, E, O]) BotRevision() int { return k.Definition.BotRevision }
+func (g *typedGame[S, V, A, E, O]) BotRevision() int { return g.Definition.BotRevision }
 
-func (k *kind[S, V, A, E, O]) New(players int, rules []byte) (Match, error) {
-	if err := k.requireBasics(); err != nil {
+func (g *typedGame[S, V, A, E, O]) New(players int, rules []byte) (Match, error) {
+	if err := g.requireBasics(); err != nil {
 		return nil, err
 	}
-	return k.from(k.Start(players, rules))
+	return g.from(g.Start(players, rules))
 }
 
 // requireBasics returns an error unless the game can create matches.
-func (k *kind[S, V, A, E, O]) requireBasics() error {
-	if k.Start == nil || k.Players == nil {
+func (g *typedGame[S, V, A, E, O]) requireBasics() error {
+	if g.Start == nil || g.Players == nil {
 		return lacks("both Definition.Start and Definition.Players")
 	}
 	return nil
 }
 
 // require is like requireBasics, and also requires the named part.
-func (k *kind[S, V, A, E, O]) require(name string, supplied bool) error {
-	if err := k.requireBasics(); err != nil || supplied {
+func (g *typedGame[S, V, A, E, O]) require(name string, supplied bool) error {
+	if err := g.requireBasics(); err != nil || supplied {
 		return err
 	}
 	return lacks(name)
 }
 
 // from returns a match that begins at start, or nil and err if err is not nil.
-func (k *kind[S, V, A, E, O]) from(start S, err error) (Match, error) {
+func (g *typedGame[S, V, A, E, O]) from(start S, err error) (Match, error) {
 	if err != nil {
 		return nil, err
 	}
-	return k.load(history[S, A]{start: start})
+	return g.load(history[S, A]{start: start})
 }
 
-func (k *kind[S, V, A, E, O]) read(record []byte) (Match, error) {
-	if err := k.require("Definition.Read", k.Read != nil); err != nil {
+func (g *typedGame[S, V, A, E, O]) read(record []byte) (Match, error) {
+	if err := g.require("Definition.Read", g.Read != nil); err != nil {
 		return nil, err
 	}
-	h, err := k.readAll(record)
+	h, err := g.readAll(record)
 	if err != nil {
-		return k.readPrefix(record, err)
+		return g.readPrefix(record, err)
 	}
-	m, err := k.load(h)
+	m, err := g.load(h)
 	switch n := len(m.loaded().actions); {
 	case n < len(h.actions):
-		return m, newFault(k, record, n+1, h.actions[n], err)
+		return m, newFault(g, record, n+1, h.actions[n], err)
 	case err != nil: // an impossible termination
-		return m, newFault(k, record, n, nil, err)
+		return m, newFault(g, record, n, nil, err)
 	case h.tags.Finished && m.Pending() != 0:
-		return m, newFault(k, record, n, nil, ErrCut)
+		return m, newFault(g, record, n, nil, ErrCut)
 	}
 	return m, nil
 }
 
 // readPrefix recovers the part of a record before an unparsable action. If it cannot, it returns nil and err.
-func (k *kind[S, V, A, E, O]) readPrefix(record []byte, err error) (Match, error) {
-	parseFault := newParseFault(k, record, err)
+func (g *typedGame[S, V, A, E, O]) readPrefix(record []byte, err error) (Match, error) {
+	parseFault := newParseFault(g, record, err)
 	if parseFault == nil {
 		return nil, err
 	}
-	h, fault := k.readAll(record[:parseFault.Offset])
+	h, fault := g.readAll(record[:parseFault.Offset])
 	if fault != nil {
 		return nil, err
 	}
 	h.tags.Termination = cards.Termination{} // it follows the unreadable part
-	m, fault := k.load(h)
+	m, fault := g.load(h)
 	if fault != nil {
 		return nil, err
 	}
 	return m, parseFault
 }
 
-func (k *kind[S, V, A, E, O]) Restore(position string, observed int, made ...int) (Match, error) {
-	if err := k.require("Definition.Positions", k.Positions != nil); err != nil {
+func (g *typedGame[S, V, A, E, O]) Restore(position string, observed int, made ...int) (Match, error) {
+	if err := g.require("Definition.Positions", g.Positions != nil); err != nil {
 		return nil, err
 	}
-	start, err := k.Positions.Parse(position)
+	start, err := g.Positions.Parse(position)
 	if err != nil {
 		return nil, err
 	}
-	return k.load(history[S, A]{start: start, tags: cards.Tags{Prior: cards.Counters{Observed: observed, Made: made}}})
+	return g.load(history[S, A]{start: start, tags: cards.Tags{Prior: cards.Counters{Observed: observed, Made: made}}})
 }
 
-func (k *kind[S, V, A, E, O]) Action(document []byte) (Action, error) {
+func (g *typedGame[S, V, A, E, O]) Action(document []byte) (Action, error) {
 	var a A
 	var err error
 	text, hasNotation := any(&a).(encoding.TextUnmarshaler)
@@ -245,12 +245,12 @@ func (k *kind[S, V, A, E, O]) Action(document []byte) (Action, error) {
 	return nil, err
 }
 
-func (k *kind[S, V, A, E, O]) Look(document []byte) (Look, error) {
+func (g *typedGame[S, V, A, E, O]) Look(document []byte) (Look, error) {
 	v, err := unmarshal[V](document, "View")
 	if err != nil {
 		return nil, err
 	}
-	return &look[S, V, A, E, O]{kind: k, view: v}, nil
+	return &look[S, V, A, E, O]{game: g, view: v}, nil
 }
 
 // unmarshaler is json.Unmarshaler, whose package this one does not link.
@@ -269,9 +269,9 @@ func unmarshal[T any](document []byte, role string) (value T, err error) {
 	return value, err
 }
 
-func (k *kind[S, V, A, E, O]) Explain(err error, lang narrate.Language) (Refusal, bool) {
-	if k.Why == nil {
+func (g *typedGame[S, V, A, E, O]) Explain(err error, lang narrate.Language) (Refusal, bool) {
+	if g.Why == nil {
 		return Refusal{}, false
 	}
-	return k.Why(err, lang)
+	return g.Why(err, lang)
 }

@@ -17,7 +17,7 @@ type Question struct {
 	Pick func(n int) int
 }
 
-// Hint lists a seat's choices with their expected values, best first.
+// Hint lists a seat's choices with their expected values. The best is first, but the values need not descend.
 type Hint struct {
 	Choices []Choice
 	Against ai.Level // the opponent level actually assumed; 0 if the game assumes none

@@ -27,12 +27,12 @@ func (h history[S, A]) prefix(n int) history[S, A] {
 	return h
 }
 
-// match implements Match for concrete types. It does not embed its kind, because the linker would then keep a second
-// copy of kind's methods.
+// match implements Match for concrete types. It does not embed its typedGame, because the linker would then keep a second
+// copy of typedGame's methods.
 //
 // A Host stores every observation for every seat and is many times larger than its record, so it is built on first use.
 type match[S game.State[S, V, A, E], V view[A], A action, E game.Event[O], O Document] struct {
-	kind    *kind[S, V, A, E, O]
+	game    *typedGame[S, V, A, E, O]
 	prelude []O  // see preludeOf
 	undone  bool // Undo has raised the counters, so a record must keep them
 
@@ -43,17 +43,17 @@ type match[S game.State[S, V, A, E], V view[A], A action, E game.Event[O], O Doc
 }
 
 // load returns the match after the valid prefix of h, and the error that ends the prefix, if any.
-func (k *kind[S, V, A, E, O]) load(h history[S, A]) (*match[S, V, A, E, O], error) {
+func (g *typedGame[S, V, A, E, O]) load(h history[S, A]) (*match[S, V, A, E, O], error) {
 	state, legal, err := game.Replay(h.start, h.actions, cards.Termination{}, nil)
 	h = h.prefix(legal)
-	last, impossible := game.Load(state, k.Players(h.start), nil, h.tags, nil)
+	last, impossible := game.Load(state, g.Players(h.start), nil, h.tags, nil)
 	h.tags = last.Tags()
 	if err == nil {
 		err = impossible
 	}
 	var built atomic.Pointer[game.Host[S, V, A, E, O]]
 	return &match[S, V, A, E, O]{
-		kind: k, prelude: preludeOf[O](h.start.View(cards.Spectator)), loaded: func() history[S, A] { return h }, last: last,
+		game: g, prelude: preludeOf[O](h.start.View(cards.Spectator)), loaded: func() history[S, A] { return h }, last: last,
 		built: built.Load,
 		host: sync.OnceValue(func() *game.Host[S, V, A, E, O] {
 			host, _ := game.Load(h.start, last.Players(), h.actions, h.tags, h.comments) // checked above

@@ -30,23 +30,23 @@ func (l League) Play(ctx context.Context, m Match) (arena.Report, error) {
 
 func (m *match[S, V, A, E, O]) league(ctx context.Context, l League) (arena.Report, error) {
 	a := arena.Arena[S, V, A, E, O]{
-		Start: m.loaded().start, Deal: m.kind.Definition.Deal, First: l.First, Deals: l.Deals, Seed: l.Seed, Workers: l.Workers, Progress: l.Progress,
-		BotRevision:  m.kind.BotRevision(),
-		ShuffleSeats: m.kind.Name() == presidentName,
-		Score:        func(s S) []arena.Score { return m.kind.scores(s.View(cards.Spectator)) },
+		Start: m.loaded().start, Deal: m.game.Definition.Deal, First: l.First, Deals: l.Deals, Seed: l.Seed, Workers: l.Workers, Progress: l.Progress,
+		BotRevision:  m.game.BotRevision(),
+		ShuffleSeats: m.game.Name() == presidentName,
+		Score:        func(s S) []arena.Score { return m.game.scores(s.View(cards.Spectator)) },
 	}
 	for _, level := range l.Levels {
-		if _, err := m.kind.bot(level, nil); err != nil {
+		if _, err := m.game.bot(level, nil); err != nil {
 			return arena.Report{}, err
 		}
 		a.Seats = append(a.Seats, arena.Entrant[V, O, A]{Name: level.String(), New: func(pick func(n int) int) ai.Bot[V, O, A] {
-			bot, _ := m.kind.bot(level, pick)
+			bot, _ := m.game.bot(level, pick)
 			return bot
 		}})
 	}
 	report, err := a.Run(ctx)
 	if len(l.Levels) == m.Players() {
-		err = m.kind.withCause(err)
+		err = m.game.withCause(err)
 	}
 	return report, err
 }

@@ -61,9 +61,9 @@ type View interface {
 	Seat() cards.Seat
 }
 
-// look implements Look. Like match, it does not embed kind.
+// look implements Look. Like match, it does not embed typedGame.
 type look[S game.State[S, V, A, E], V view[A], A action, E game.Event[O], O Document] struct {
-	kind       *kind[S, V, A, E, O]
+	game       *typedGame[S, V, A, E, O]
 	view       V
 	prelude    []O // see preludeOf
 	past       []O // the most recent observations
@@ -85,19 +85,19 @@ func (l *look[S, V, A, E, O]) Made() int     { return l.made }
 func (l *look[S, V, A, E, O]) Acted() int    { return l.acted }
 
 func (l *look[S, V, A, E, O]) Hand(lang narrate.Language) string {
-	if l.kind.Hand == nil {
+	if l.game.Hand == nil {
 		return ""
 	}
-	return l.kind.Hand(l.view, lang)
+	return l.game.Hand(l.view, lang)
 }
 
 // RuleTexts returns the rules in force, or nil if the game has no rule text. Package border calls it through an
 // interface, so that a program links the text of its own games only.
 func (l *look[S, V, A, E, O]) RuleTexts(lang narrate.Language) []narrate.RuleText {
-	if l.kind.rules == nil {
+	if l.game.rules == nil {
 		return nil
 	}
-	return l.kind.rules(l.view, lang)
+	return l.game.rules(l.view, lang)
 }
 
 // since returns the observations starting at index from.
@@ -116,12 +116,12 @@ func (l *look[S, V, A, E, O]) Observations(from int) []Document {
 
 func (l *look[S, V, A, E, O]) Sentences(from int, lang narrate.Language, names ...string) []string {
 	past := l.since(from)
-	if l.kind.Tell == nil {
+	if l.game.Tell == nil {
 		past = nil
 	}
 	list := make([]string, len(past))
 	for i := range past {
-		list[i] = l.kind.Tell(lang, markPenalty(l.prelude, l.past, len(l.past)-len(past)+i), names...)
+		list[i] = l.game.Tell(lang, markPenalty(l.prelude, l.past, len(l.past)-len(past)+i), names...)
 	}
 	return list
 }
@@ -130,8 +130,8 @@ func (l *look[S, V, A, E, O]) Choices() []Action {
 	if l.terminated {
 		return []Action{}
 	}
-	if l.kind.Distinct != nil {
-		return toActions(l.kind.Distinct(l.view))
+	if l.game.Distinct != nil {
+		return toActions(l.game.Distinct(l.view))
 	}
 	return toActions(l.view.AppendLegal(nil))
 }
@@ -144,8 +144,8 @@ func (l *look[S, V, A, E, O]) Check(a Action) error {
 	if l.terminated {
 		return game.ErrEnded
 	}
-	if l.kind.Definition.Check != nil {
-		return l.kind.Definition.Check(l.view, own)
+	if l.game.Definition.Check != nil {
+		return l.game.Definition.Check(l.view, own)
 	}
 	return l.view.Check(own)
 }
@@ -156,9 +156,9 @@ func (l *look[S, V, A, E, O]) Say(a Action, lang narrate.Language, names ...stri
 		return ""
 	}
 	own, ok := a.(A)
-	if hidden, can := any(l.view).(ai.Hidden[S, A]); ok && can && l.kind.Tell != nil {
+	if hidden, can := any(l.view).(ai.Hidden[S, A]); ok && can && l.game.Tell != nil {
 		if _, events, err := hidden.Sample(nil).Apply(own); err == nil && len(events) > 0 {
-			return l.kind.Tell(lang, events[0].For(l.view.Seat()), names...)
+			return l.game.Tell(lang, events[0].For(l.view.Seat()), names...)
 		}
 	}
 	return a.String()
@@ -168,7 +168,7 @@ func (l *look[S, V, A, E, O]) Choose(ctx context.Context, level ai.Level, pick f
 	if l.terminated {
 		return nil, ai.ErrNothing
 	}
-	a, err := l.kind.choose(ctx, l.view, l.past, level, pick)
+	a, err := l.game.choose(ctx, l.view, l.past, level, pick)
 	if err != nil {
 		return nil, err
 	}
@@ -176,20 +176,20 @@ func (l *look[S, V, A, E, O]) Choose(ctx context.Context, level ai.Level, pick f
 }
 
 func (l *look[S, V, A, E, O]) Hint(ctx context.Context, q Question) (Hint, error) {
-	if l.kind.Assess == nil {
+	if l.game.Assess == nil {
 		return Hint{}, ErrUnknown
 	}
 	if l.terminated {
 		return Hint{}, ai.ErrNothing
 	}
-	return l.kind.Assess(ctx, l.view, l.past, q)
+	return l.game.Assess(ctx, l.view, l.past, q)
 }
 
-func (l *look[S, V, A, E, O]) Scores() []arena.Score { return l.kind.scores(l.view) }
+func (l *look[S, V, A, E, O]) Scores() []arena.Score { return l.game.scores(l.view) }
 
-func (k *kind[S, V, A, E, O]) scores(v V) []arena.Score {
-	if k.Score == nil {
+func (g *typedGame[S, V, A, E, O]) scores(v V) []arena.Score {
+	if g.Score == nil {
 		return nil
 	}
-	return k.Score(v)
+	return g.Score(v)
 }

@@ -99,7 +99,8 @@ type (
 type wordAction struct{ goofspiel.Action }
 
 func (a *wordAction) UnmarshalText(text []byte) error {
-	if a.Action = goofspiel.Bid(0, 1); string(text) != "low" {
+	a.Action = goofspiel.Bid(0, 1)
+	if string(text) != "low" {
 		return goofspiel.ErrBid
 	}
 	return nil

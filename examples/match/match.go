@@ -106,13 +106,22 @@ type action interface {
 	Action
 }
 
-func (m *match[S, V, A, E, O]) Game() Game           { return m.kind }
+func (m *match[S, V, A, E, O]) Game() Game           { return m.game }
 func (m *match[S, V, A, E, O]) Players() int         { return m.current().Players() }
 func (m *match[S, V, A, E, O]) Pending() cards.Seats { return m.current().Pending() }
 
 func (m *match[S, V, A, E, O]) Look(seat cards.Seat) Look {
 	h := m.host()
-	return &look[S, V, A, E, O]{m.kind, h.View(seat), m.prelude, h.Observations(seat, 0), h.Observed(), h.Made(seat), len(h.Actions()), m.terminated()}
+	return &look[S, V, A, E, O]{
+		game:       m.game,
+		view:       h.View(seat),
+		prelude:    m.prelude,
+		past:       h.Observations(seat, 0),
+		observed:   h.Observed(),
+		made:       h.Made(seat),
+		acted:      len(h.Actions()),
+		terminated: m.terminated(),
+	}
 }
 
 func (m *match[S, V, A, E, O]) Terminate(t cards.Termination) error { return m.host().Terminate(t) }
@@ -160,10 +169,10 @@ func (m *match[S, V, A, E, O]) Apply(actions ...Action) error {
 
 func (m *match[S, V, A, E, O]) After(actions ...Action) (position string, err error) {
 	_, state, err := m.try(actions)
-	if err != nil || m.kind.Positions == nil {
+	if err != nil || m.game.Positions == nil {
 		return "", err
 	}
-	return m.kind.Positions.Notation(state), nil
+	return m.game.Positions.Notation(state), nil
 }
 
 // try converts actions to A, up to and including the first illegal one, and returns the last state reached.
@@ -188,10 +197,10 @@ func (m *match[S, V, A, E, O]) try(actions []Action) (list []A, state S, err err
 }
 
 func (m *match[S, V, A, E, O]) Deal(pick func(n int) int) []Action {
-	if m.kind.Definition.Deal == nil || !m.Pending().Has(cards.Chance) {
+	if m.game.Definition.Deal == nil || !m.Pending().Has(cards.Chance) {
 		return nil
 	}
-	return toActions(m.kind.Definition.Deal(m.current().State(), pick))
+	return toActions(m.game.Definition.Deal(m.current().State(), pick))
 }
 
 func (m *match[S, V, A, E, O]) Position() string {
@@ -211,7 +220,7 @@ func toActions[A action](actions []A) []Action {
 }
 
 func (m *match[S, V, A, E, O]) At(n int) Match {
-	earlier, _ := m.kind.load(m.history().prefix(n)) // already known to be valid
+	earlier, _ := m.game.load(m.history().prefix(n)) // already known to be valid
 	earlier.undone = m.undone
 	return earlier
 }

@@ -45,7 +45,7 @@ func PresidentDefinition() Definition[president.State, president.View, president
 const presidentName = "president"
 
 // The initializer calls no functions, so the linker can drop the game from programs that do not use it.
-var presidentGame = kind[president.State, president.View, president.Action, president.Event, president.Observation]{Definition: Definition[president.State, president.View, president.Action, president.Event, president.Observation]{
+var presidentGame = typedGame[president.State, president.View, president.Action, president.Event, president.Observation]{Definition: Definition[president.State, president.View, president.Action, president.Event, president.Observation]{
 	Name: presidentName, Revisions: president.Revisions,
 	Start: func(players int, rules []byte) (president.State, error) {
 		r := president.Default(players)

@@ -185,7 +185,15 @@ func newFault(g Game, record []byte, number int, refused Action, err error) *Fau
 		return &Fault{Action: number, Refused: refused, Err: err, game: g}
 	}
 	position := cards.ParseError{Offset: offsetOf(record, number)}.In(string(record))
-	return &Fault{number, refused, position.Offset, position.Line, position.Column, err, g}
+	return &Fault{
+		Action:  number,
+		Refused: refused,
+		Offset:  position.Offset,
+		Line:    position.Line,
+		Column:  position.Column,
+		Err:     err,
+		game:    g,
+	}
 }
 
 // newParseFault returns the Fault for an unparsable action in notation, or nil for any other error.
@@ -200,7 +208,9 @@ func newParseFault(g Game, record []byte, err error) *Fault {
 	if i := bytes.Index(record[fault.Offset:max(fault.Offset, at+1)], []byte(" [")); i > 0 {
 		// The action is complete, and the error is in its comment.
 		position := cards.ParseError{Offset: fault.Offset + i + 1}.In(string(record))
-		fault.Offset, fault.Line, fault.Column = position.Offset, position.Line, position.Column
+		fault.Offset = position.Offset
+		fault.Line = position.Line
+		fault.Column = position.Column
 	}
 	return fault
 }

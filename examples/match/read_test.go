@@ -31,17 +31,17 @@ func TestRead_ValidPrefix(t *testing.T) {
 		var fault *match.Fault
 		require.ErrorAs(t, err, &fault, c.new)
 		require.Equal(t, []int{c.actions + 1, c.line, c.column}, []int{fault.Action, fault.Line, fault.Column}, c.new)
-		var unread *cards.ParseError
-		require.ErrorAs(t, err, &unread)
-		require.Equal(t, c.code, unread.Code)
-		require.Equal(t, unread.Error(), err.Error(), "the place is said once")
+		var parseErr *cards.ParseError
+		require.ErrorAs(t, err, &parseErr)
+		require.Equal(t, c.code, parseErr.Code)
+		require.Equal(t, parseErr.Error(), err.Error(), "the location must appear only once")
 		require.Len(t, m.Actions(), c.actions)
 	}
 	for _, bad := range []string{strings.Replace(good, "[Rules", "[Rule", 1), strings.Replace(good, "0:lock=R", "0:lock=X", 1) + "?"} {
 		m, err := match.Read([]byte(bad), match.Core7())
-		require.Nil(t, m, "an action that is not legal stands before the one that cannot be read")
-		var unread *cards.ParseError
-		require.ErrorAs(t, err, &unread)
+		require.Nil(t, m, "no partial match if the tags are invalid, or an illegal action precedes the parse error")
+		var parseErr *cards.ParseError
+		require.ErrorAs(t, err, &parseErr)
 	}
 	for _, none := range [][]match.Game{{}, {nil}} {
 		_, err := match.Read([]byte(good), none...)

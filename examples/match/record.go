@@ -11,19 +11,19 @@ import (
 )
 
 func (m *match[S, V, A, E, O]) Record() Record {
-	if m.kind.Write == nil {
+	if m.game.Write == nil {
 		return nil
 	}
 	h, tags := m.history(), m.Tags()
 	tags.Finished = m.Pending() == 0 && !m.terminated()
-	r := m.kind.Write(h.start, tags, slices.Clone(h.actions))
-	if m.kind.lostPart != nil {
-		if lost := m.kind.lostPart(r, h, m.undone); lost != "" {
+	r := m.game.Write(h.start, tags, slices.Clone(h.actions))
+	if m.game.lostPart != nil {
+		if lost := m.game.lostPart(r, h, m.undone); lost != "" {
 			return lossyRecord{cannotStore(lost)}
 		}
 	}
 	if len(h.comments) > 0 {
-		r = m.kind.WithComments(r, slices.Clone(h.comments))
+		r = m.game.WithComments(r, slices.Clone(h.comments))
 		if r == nil {
 			return lossyRecord{cannotStore(commentsPart)}
 		}
@@ -36,7 +36,7 @@ func (m *match[S, V, A, E, O]) Comments() cards.Comments {
 }
 
 func (m *match[S, V, A, E, O]) SetComment(action int, text string) error {
-	if k := m.kind; text != "" && k.Write != nil && k.WithComments(k.Write(m.loaded().start, cards.Tags{}, nil), nil) == nil {
+	if g := m.game; text != "" && g.Write != nil && g.WithComments(g.Write(m.loaded().start, cards.Tags{}, nil), nil) == nil {
 		return cannotStore(commentsPart)
 	}
 	return m.host().SetComment(action, text)
@@ -48,20 +48,20 @@ func cannotStore(part string) error {
 	return &gameError{"match: this game's records cannot store " + part}
 }
 
-// lostDefined reads a record back and names the part of h that it lacks, if any. The counters matter only after
+// partLostInRoundTrip reads a record back and names the part of h that it lacks, if any. The counters matter only after
 // an undo: without them, a late move could be confirmed falsely. A restored match is the same match without them.
-func (k *kind[S, V, A, E, O]) lostDefined(r Record, h history[S, A], undone bool) string {
-	if r == nil || k.Read == nil {
+func (g *typedGame[S, V, A, E, O]) partLostInRoundTrip(r Record, h history[S, A], undone bool) string {
+	if r == nil || g.Read == nil {
 		return ""
 	}
 	text, err := r.MarshalText()
 	if err != nil {
 		return "" // the caller gets the same error
 	}
-	switch start, tags, _, err := k.Read(text); {
+	switch start, tags, _, err := g.Read(text); {
 	case err != nil:
 		return "" // such a record does not load as a different match
-	case k.Positions != nil && k.Positions.Notation(start) != k.Positions.Notation(h.start):
+	case g.Positions != nil && g.Positions.Notation(start) != g.Positions.Notation(h.start):
 		return "a start position"
 	case tags.Termination != h.tags.Termination:
 		return "a termination"
@@ -79,14 +79,14 @@ func (r lossyRecord) MarshalText() ([]byte, error) { return nil, r.err }
 func (r lossyRecord) MarshalJSON() ([]byte, error) { return nil, r.err }
 
 // readDefined is the readAll function of a game made by Define.
-func (k *kind[S, V, A, E, O]) readDefined(record []byte) (h history[S, A], err error) {
-	if h.start, h.tags, h.actions, err = k.Read(record); err != nil {
+func (g *typedGame[S, V, A, E, O]) readDefined(record []byte) (h history[S, A], err error) {
+	if h.start, h.tags, h.actions, err = g.Read(record); err != nil {
 		return h, err
 	}
-	if k.Write != nil && dropsStart(record, k.Write(h.start, cards.Tags{}, nil)) {
+	if g.Write != nil && dropsStart(record, g.Write(h.start, cards.Tags{}, nil)) {
 		return h, cannotStore("a start position")
 	}
-	if h.comments, err = k.ReadComments(record); err != nil {
+	if h.comments, err = g.ReadComments(record); err != nil {
 		return h, err
 	}
 	return h, h.comments.Validate(len(h.actions))
@@ -96,7 +96,7 @@ func (k *kind[S, V, A, E, O]) readDefined(record []byte) (h history[S, A], err e
 
 // readStandardComments is the default ReadComments. A parse error means that Read accepts a format of its own, which
 // has no comments as far as this package can tell.
-func (k *kind[S, V, A, E, O]) readStandardComments(record []byte) (comments cards.Comments, _ error) {
+func (g *typedGame[S, V, A, E, O]) readStandardComments(record []byte) (comments cards.Comments, _ error) {
 	const unlimited = 1 << 30 // Read has checked the number of actions
 	switch name := NameOf(record); {
 	case name == core7Game.Name():
@@ -108,11 +108,11 @@ func (k *kind[S, V, A, E, O]) readStandardComments(record []byte) (comments card
 	case isJSON(record):
 		comments = wire.Document(record).Comments(unlimited)
 	default:
-		start, _, _, _ := k.Read(record)
-		rules := func(string) (seats, maxActions int, err error) { return k.Players(start), unlimited, nil }
+		start, _, _, _ := g.Read(record)
+		rules := func(string) (seats, maxActions int, err error) { return g.Players(start), unlimited, nil }
 		anyStart := func(string) error { return nil }
 		anyAction := func(string) (struct{}, error) { return struct{}{}, nil }
-		_, _, comments, _ = notation.ReadRecord(string(record), name+"/1", k.Revisions(), rules, anyStart, anyAction)
+		_, _, comments, _ = notation.ReadRecord(string(record), name+"/1", g.Revisions(), rules, anyStart, anyAction)
 	}
 	return comments, nil
 }

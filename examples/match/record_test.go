@@ -95,7 +95,9 @@ func TestRestoredMatchEqualsOriginal(t *testing.T) {
 			m, err := g.Restore(original.Position(), observed, made...)
 			if name == "goofspiel" { // which has neither positions nor records
 				require.ErrorContains(t, err, "Definition.Positions")
-				m, first, observed = whole.At(0), 0, 0
+				m = whole.At(0)
+				first = 0
+				observed = 0
 			} else {
 				require.NoError(t, err)
 			}

@@ -16,12 +16,12 @@ import (
 func (l *look[S, V, A, E, O]) Legal() []Action { return toActions(l.view.AppendLegal(nil)) }
 
 // LookOf returns the Look of a view of this game, without a history, or nil for any other view.
-func (k *kind[S, V, A, E, O]) LookOf(view View) Look {
+func (g *typedGame[S, V, A, E, O]) LookOf(view View) Look {
 	v, ok := view.(V)
 	if !ok {
 		return nil
 	}
-	return &look[S, V, A, E, O]{kind: k, view: v}
+	return &look[S, V, A, E, O]{game: g, view: v}
 }
 
 // SamplePosition returns a random position that is consistent with the view, or "" if the game cannot sample.
@@ -29,10 +29,10 @@ func (k *kind[S, V, A, E, O]) LookOf(view View) Look {
 // With a nil pick, every call returns the same position.
 func (l *look[S, V, A, E, O]) SamplePosition(pick func(n int) int) string {
 	v, ok := any(l.view).(ai.Hidden[S, A])
-	if !ok || l.kind.Positions == nil {
+	if !ok || l.game.Positions == nil {
 		return ""
 	}
-	return l.kind.Positions.Notation(v.Sample(pick))
+	return l.game.Positions.Notation(v.Sample(pick))
 }
 
 // AdvanceView returns the view after some JSON observations, or nil if the game cannot advance views.
@@ -59,10 +59,10 @@ func (m *match[S, V, A, E, O]) UpdateWithView(seat cards.Seat, cursor string) (D
 	return update, host.UpToDate(seat, cursor)
 }
 
-// Advice words an error of SubmitText for the player. A custom game has only the error's own message.
+// Advice explains an error of SubmitText to the player. A custom game has only the error's own message.
 func (m *match[S, V, A, E, O]) Advice(err *cards.ParseError, lang narrate.Language) string {
-	if m.kind.advice == nil {
+	if m.game.advice == nil {
 		return err.Msg
 	}
-	return m.kind.advice(lang, err)
+	return m.game.advice(lang, err)
 }

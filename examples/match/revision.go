@@ -9,8 +9,8 @@ import (
 
 // Revision treats a variant that keeps the revisions of a built-in game like that game. Otherwise a new revision of the
 // library would relabel the variant's matches, although their rules are unchanged.
-func (k *kind[S, V, A, E, O]) Revision() string {
-	all := k.Revisions()
+func (g *typedGame[S, V, A, E, O]) Revision() string {
+	all := g.Revisions()
 	switch {
 	case isType[E, core7.Event]() && slices.Equal(all, core7.Revisions()):
 		return core7.Revision

@@ -13,8 +13,8 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// said checks that each of the values has a sentence of its own in every language, and that no others have.
-func said[T ~uint8](t *testing.T, values []T, say func(narrate.Language, T) string) {
+// requireSentences checks that each value has a distinct sentence in every language, and that no other value has one.
+func requireSentences[T ~uint8](t *testing.T, values []T, say func(narrate.Language, T) string) {
 	t.Helper()
 	for _, l := range narrate.Languages() {
 		neutral := say(l, 0)
@@ -28,12 +28,12 @@ func said[T ~uint8](t *testing.T, values []T, say func(narrate.Language, T) stri
 	}
 }
 
-func TestReasonsAreSaid(t *testing.T) {
-	said(t, core7.Reasons(), narrate.Language.Core7Reason)
-	said(t, president.Reasons(), narrate.Language.PresidentReason)
+func TestEveryReasonHasASentence(t *testing.T) {
+	requireSentences(t, core7.Reasons(), narrate.Language.Core7Reason)
+	requireSentences(t, president.Reasons(), narrate.Language.PresidentReason)
 }
 
-func TestRefusalsAreSaid(t *testing.T) {
+func TestEveryRefusalHasASentence(t *testing.T) {
 	for _, l := range narrate.Languages() {
 		seen := map[string]bool{}
 		for _, r := range []game.Refusal{"", game.ErrSeat, game.ErrStale, game.ErrAhead, game.ErrEnded} {
@@ -44,7 +44,7 @@ func TestRefusalsAreSaid(t *testing.T) {
 	}
 }
 
-func TestTerminationsAreSaid(t *testing.T) {
+func TestEveryTerminationHasASentence(t *testing.T) {
 	for _, l := range narrate.Languages() {
 		seen := map[string]bool{l.Termination(cards.Termination{Cause: "unknown"}): true}
 		for _, cause := range []cards.Cause{"", cards.Resigned, cards.TimedOut, cards.Abandoned, cards.EndedEarly, cards.Canceled} {
@@ -56,8 +56,8 @@ func TestTerminationsAreSaid(t *testing.T) {
 	}
 }
 
-// named lists the kinds of events that the engine names, those of later versions included.
-func named[K interface {
+// eventKinds returns all event kinds that have a name, so that new kinds are covered automatically.
+func eventKinds[K interface {
 	~uint8
 	String() string
 }]() (list []K) {
@@ -69,11 +69,11 @@ func named[K interface {
 	return list
 }
 
-func TestEventsAreSaid(t *testing.T) {
-	said(t, named[core7.EventKind](), func(l narrate.Language, k core7.EventKind) string {
+func TestEveryEventHasASentence(t *testing.T) {
+	requireSentences(t, eventKinds[core7.EventKind](), func(l narrate.Language, k core7.EventKind) string {
 		return l.Core7(core7.Observation{Kind: k})
 	})
-	said(t, named[president.EventKind](), func(l narrate.Language, k president.EventKind) string {
+	requireSentences(t, eventKinds[president.EventKind](), func(l narrate.Language, k president.EventKind) string {
 		return l.President(president.Observation{Kind: k})
 	})
 }

@@ -139,7 +139,9 @@ var core7Tables = [numLanguages]core7Table{
 // indexed by seat; see [Language.Player] for the default.
 func (l Language) Core7(o core7.Observation, names ...string) string {
 	t := &core7Tables[l.known()]
-	sentence, who, color := t.event, o.Seat, o.Color
+	sentence := t.event
+	who := o.Seat
+	color := o.Color
 	switch o.Kind {
 	case core7.Chosen:
 		sentence = t.chosen
@@ -152,7 +154,9 @@ func (l Language) Core7(o core7.Observation, names ...string) string {
 			sentence = t.lockedColor
 		}
 	case core7.Revealed:
-		sentence, who, color = t.round(o.Round), o.Round.Winner, o.Round.Played[0]
+		sentence = t.round(o.Round)
+		who = o.Round.Winner
+		color = o.Round.Played[0]
 	case core7.Discarded:
 		sentence = t.discarded
 		if color.Valid() {

@@ -70,7 +70,7 @@ func TestNoEscapeSequencesWithoutATerminal(t *testing.T) {
 func TestCore7ColorKeepsText(t *testing.T) {
 	var colored bytes.Buffer
 	s := &screen{out: bufio.NewWriter(&colored), paint: true}
-	require.NoError(t, newCore7Story(s, core7.Default()).play(s, options{seed: seed{low: 7}, matches: 1}))
+	require.NoError(t, newCore7Demo(s, core7.Default()).play(s, options{seed: seed{low: 7}, matches: 1}))
 	require.Contains(t, colored.String(), "\x1b[1;97;41m R \x1b[0m")
 	require.Contains(t, colored.String(), "\n\x1b[2m    ┌ \x1b[0mAnn's view: Ben's hand is hidden\n", "as in President")
 
@@ -89,7 +89,7 @@ func TestPresidentColorKeepsText(t *testing.T) {
 			var colored bytes.Buffer
 			s := &screen{out: bufio.NewWriter(&colored), paint: true, lang: lang}
 			rules := president.Rules{Players: 3, Rounds: 2, Revolution: true}
-			require.NoError(t, newPresidentStory(s, rules).play(s, options{seed: seed{low: 52}, seat: seat, matches: 1}))
+			require.NoError(t, newPresidentDemo(s, rules).play(s, options{seed: seed{low: 52}, seat: seat, matches: 1}))
 
 			sequence := regexp.MustCompile("\x1b\\[[0-9;]+m")
 			bare := sequence.ReplaceAllString(colored.String(), "")

@@ -9,20 +9,20 @@ import (
 	"github.com/cardverse/rules/examples/match"
 )
 
-// newCore7Story returns the story of CORE7 under the given rules.
-func newCore7Story(s *screen, rules core7.Rules) story {
-	t := story{
+// newCore7Demo returns the demo of CORE7 under the given rules.
+func newCore7Demo(s *screen, rules core7.Rules) demo {
+	d := demo{
 		game: core7Game, title: "CORE7", words: &core7WordsIn[s.lang].words,
 		start: func() (match.Match, error) { return match.NewCore7(rules) },
 		watch: func(v viewer) watcher { return &core7Watcher{viewer: v, words: &core7WordsIn[s.lang]} },
 	}
 	if rules.Cycle != core7.Default().Cycle {
-		t.rules = append(t.rules, "-cycle", rules.Cycle.String())
+		d.rules = append(d.rules, "-cycle", rules.Cycle.String())
 	}
 	if rules.FewerGrays {
-		t.rules = append(t.rules, "-fewergrays")
+		d.rules = append(d.rules, "-fewergrays")
 	}
-	return t
+	return d
 }
 
 // core7Watcher shows a match of CORE7.

@@ -1,5 +1,5 @@
 // Quickstart plays matches and narrates them from one seat's viewpoint. The players choose at random unless -bots is
-// given. To read the code, start with play.go and replay.go, which own the match and its hidden cards. story.go passes
+// given. To read the code, start with play.go and replay.go, which own the match and its hidden cards. demo.go passes
 // one seat's match.Look to the game's screen (*screen.go), whose text is in *words.go.
 //
 //	go run ./examples/quickstart                                      a match of each game, with a seed that it prints

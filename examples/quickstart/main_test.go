@@ -77,16 +77,16 @@ func TestFlagsSetRules(t *testing.T) {
 	}
 }
 
-// A story's flags reproduce its rules, for every option of both games.
+// A demo's flags reproduce its rules, for every option of both games.
 func TestEveryRuleHasAFlag(t *testing.T) {
 	for name, rules := range gametest.Options(president.Default(defaultPlayers)) {
-		args := newPresidentStory(&screen{}, rules).rules
+		args := newPresidentDemo(&screen{}, rules).rules
 		o, err := parseOptions(args, io.Discard)
 		require.NoError(t, err)
 		require.Equal(t, rules, o.rules, name)
 	}
 	for name, rules := range gametest.Options(core7.Default()) {
-		o, err := parseOptions(newCore7Story(&screen{}, rules).rules, io.Discard)
+		o, err := parseOptions(newCore7Demo(&screen{}, rules).rules, io.Discard)
 		require.NoError(t, err)
 		require.Equal(t, rules, o.core7, name)
 	}

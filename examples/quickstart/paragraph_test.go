@@ -113,7 +113,7 @@ func TestEverythingFitsOnATerminal(t *testing.T) {
 	for _, lang := range narrate.Languages() {
 		for n := range uint64(30) {
 			o := options{seed: seed{low: n}, seat: cards.Seat(n%3) - 1, matches: 1 + int(n%2), replay: "r.txt"}
-			fits(func(s *screen) error { return newCore7Story(s, core7.Default()).play(s, o) }, lang)
+			fits(func(s *screen) error { return newCore7Demo(s, core7.Default()).play(s, o) }, lang)
 			r := core7test.Match(core7.Default(), rand.New(rand.NewPCG(n, 0)).IntN)
 			r.Tags.Players = longest
 			fits(func(s *screen) error { return show(s, o, matchOf(t, r)) }, lang)
@@ -126,7 +126,7 @@ func TestEverythingFitsOnATerminal(t *testing.T) {
 				if seat == 1 {
 					o.bots = []ai.Level{ai.Random, ai.Easy, ai.Normal}
 				}
-				fits(func(s *screen) error { return newPresidentStory(s, rules).play(s, o) }, lang)
+				fits(func(s *screen) error { return newPresidentDemo(s, rules).play(s, o) }, lang)
 			}
 		}
 	}

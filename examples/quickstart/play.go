@@ -18,7 +18,7 @@ func play(s *screen, o options) error {
 		}
 	}
 	if o.plays(core7Game) {
-		if err := newCore7Story(s, o.core7).play(s, o); err != nil {
+		if err := newCore7Demo(s, o.core7).play(s, o); err != nil {
 			return err
 		}
 	}
@@ -26,36 +26,42 @@ func play(s *screen, o options) error {
 		s.say("\n")
 	}
 	if o.plays(presidentGame) {
-		return newPresidentStory(s, o.rules).play(s, o)
+		return newPresidentDemo(s, o.rules).play(s, o)
 	}
 	return nil
 }
 
 // play plays the requested number of matches, and writes a record if the options name a file.
-func (t story) play(s *screen, o options) error {
-	start, err := t.start()
+func (d demo) play(s *screen, o options) error {
+	start, err := d.start()
 	if err != nil {
 		return err
 	}
 	players := start.Players()
-	v := viewer{s, t.words, o.seat, slices.Clone(playerNames[:players]), o.levels(players)}
+	v := viewer{
+		screen: s,
+		common: d.words,
+		seat:   o.seat,
+		names:  slices.Clone(playerNames[:players]),
+		levels: o.levels(players),
+	}
 	bots := o.seed.bots(v.levels, players)
-	s.say(s.paint.style(bold, t.words.title), o.seed)
-	s.say(t.words.again, t.reproduceFlags(o))
+	s.say(s.paint.style(bold, d.words.title), o.seed)
+	s.say(d.words.again, d.reproduceFlags(o))
 	if len(v.levels) == 0 {
-		s.say("%s", t.words.players)
+		s.say("%s", d.words.players)
 	}
 	v.lineup()
 	first := make([]int, players)
 	for n := range o.matches {
-		m, w := start.At(0), t.watch(v)
+		m, w := start.At(0), d.watch(v)
 		update := follow(m, o.seat, w)
 		bots.Watch = func(cards.Seat) { update() }
 		if n == 0 {
 			w.introduce()
 		}
 		if o.matches > 1 {
-			s.say("\n"+s.paint.style(bold, t.words.match), n+1, o.matches)
+			s.say("\n"+s.paint.style(bold, d.words.match), n+1, o.matches)
 		}
 		s.say("")
 		for m.Pending() != 0 {
@@ -83,15 +89,15 @@ func (t story) play(s *screen, o options) error {
 				return err
 			}
 			s.say("")
-			s.say(t.words.recorded, o.record)
+			s.say(d.words.recorded, o.record)
 		}
 	}
 	return nil
 }
 
 // reproduceFlags returns the flags that reproduce the run.
-func (t story) reproduceFlags(o options) string {
-	args := append([]string{"-game", t.game, "-seed", o.seed.String()}, t.rules...)
+func (d demo) reproduceFlags(o options) string {
+	args := append([]string{"-game", d.game, "-seed", o.seed.String()}, d.rules...)
 	if o.matches > 1 {
 		args = append(args, "-matches", strconv.Itoa(o.matches))
 	}

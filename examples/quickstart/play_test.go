@@ -44,10 +44,10 @@ func TestOutputIgnoresHiddenCards(t *testing.T) {
 		state, err := r.State()
 		require.NoError(t, err)
 		viewer := cards.Seat(pick(2))
-		world := state.View(viewer).Sample(pick)
+		sampled := state.View(viewer).Sample(pick)
 		other := slices.Clone(r.Actions)
 		for i, a := range other {
-			other[i] = core7.Choose(a.Seat(), world.Hand(a.Seat()))
+			other[i] = core7.Choose(a.Seat(), sampled.Hand(a.Seat()))
 		}
 		for _, seat := range []cards.Seat{viewer, cards.Spectator} {
 			require.Equal(t, narrationOf(t, r, 0, seat), narrationOf(t, core7.Record{Rules: r.Rules, Actions: other}, 0, seat))
@@ -63,10 +63,10 @@ func TestOutputIgnoresHiddenCards(t *testing.T) {
 			require.NoError(t, err)
 		}
 		viewer := cards.Seat(pick(rules.Players))
-		world := state.View(viewer).Sample(pick)
+		sampled := state.View(viewer).Sample(pick)
 		var other []president.Action
 		for seat := range cards.Seat(rules.Players) {
-			other = append(other, president.Deal(seat, world.Hand(seat)))
+			other = append(other, president.Deal(seat, sampled.Hand(seat)))
 		}
 		require.NotEqual(t, deal, other)
 		for _, seat := range []cards.Seat{viewer, cards.Spectator} {
@@ -123,11 +123,11 @@ func TestSeriesCountMatches(t *testing.T) {
 	require.True(t, strings.HasSuffix(text, want), want)
 }
 
-// TestGenericStory plays a game that has no dedicated screen.
-func TestGenericStory(t *testing.T) {
+// TestGameWithoutDedicatedScreen plays a game that has no dedicated screen.
+func TestGameWithoutDedicatedScreen(t *testing.T) {
 	var out bytes.Buffer
 	s := &screen{out: bufio.NewWriter(&out)}
-	require.NoError(t, newStory(s, goofspiel.Game()).play(s, options{seed: seed{low: 7}, matches: 2}))
+	require.NoError(t, newGenericDemo(s, goofspiel.Game()).play(s, options{seed: seed{low: 7}, matches: 2}))
 	require.NoError(t, s.out.Flush())
 	require.Contains(t, out.String(), "goofspiel, seed 7\n")
 	require.Equal(t, 2*8, strings.Count(out.String(), " bids"), "two matches of four rounds, each with two bids")

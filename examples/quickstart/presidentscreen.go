@@ -11,45 +11,45 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// newPresidentStory returns the story of President under the given rules.
-func newPresidentStory(s *screen, rules president.Rules) story {
-	t := story{
+// newPresidentDemo returns the demo of President under the given rules.
+func newPresidentDemo(s *screen, rules president.Rules) demo {
+	d := demo{
 		game: presidentGame, title: "President", words: &presidentWordsIn[s.lang].words,
 		start: func() (match.Match, error) { return match.NewPresident(rules) },
 		watch: func(v viewer) watcher { return &presidentWatcher{viewer: v, words: &presidentWordsIn[s.lang]} },
 	}
 	defaults := president.Default(defaultPlayers)
 	if rules.Players != defaults.Players {
-		t.rules = append(t.rules, "-players", strconv.Itoa(rules.Players))
+		d.rules = append(d.rules, "-players", strconv.Itoa(rules.Players))
 	}
 	if rules.Rounds != defaults.Rounds {
-		t.rules = append(t.rules, "-rounds", strconv.Itoa(rules.Rounds))
+		d.rules = append(d.rules, "-rounds", strconv.Itoa(rules.Rounds))
 	}
 	if !rules.Revolution {
-		t.rules = append(t.rules, "-revolution=false")
+		d.rules = append(d.rules, "-revolution=false")
 	}
 	if rules.Leader != defaults.Leader {
-		t.rules = append(t.rules, "-leader", rules.Leader.String())
+		d.rules = append(d.rules, "-leader", rules.Leader.String())
 	}
 	if rules.Opener != defaults.Opener {
-		t.rules = append(t.rules, "-opener", rules.Opener.String())
+		d.rules = append(d.rules, "-opener", rules.Opener.String())
 	}
 	if rules.Reenter {
-		t.rules = append(t.rules, "-reenter")
+		d.rules = append(d.rules, "-reenter")
 	}
 	if rules.Equal != defaults.Equal {
-		t.rules = append(t.rules, "-equal", rules.Equal.String())
+		d.rules = append(d.rules, "-equal", rules.Equal.String())
 	}
 	if rules.Enders != defaults.Enders {
-		t.rules = append(t.rules, "-enders", rules.Enders.String())
+		d.rules = append(d.rules, "-enders", rules.Enders.String())
 	}
 	if rules.Penalty {
-		t.rules = append(t.rules, "-penalty")
+		d.rules = append(d.rules, "-penalty")
 	}
 	if rules.Exchange != defaults.Exchange {
-		t.rules = append(t.rules, "-exchange", rules.Exchange.String())
+		d.rules = append(d.rules, "-exchange", rules.Exchange.String())
 	}
-	return t
+	return d
 }
 
 // presidentWatcher shows a match of President. A match has hundreds of actions, so it narrates one paragraph per trick.

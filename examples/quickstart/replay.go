@@ -32,26 +32,32 @@ func replay(s *screen, o options, stderr io.Writer) error {
 // show narrates a recorded match.
 func show(s *screen, o options, m match.Match) error {
 	start := m.At(0) // a Look at m itself would build the observations of the whole match
-	var t story
+	var d demo
 	switch v := start.Look(cards.Spectator).View().(type) {
 	case core7.View:
-		t = newCore7Story(s, v.Rules())
+		d = newCore7Demo(s, v.Rules())
 	case president.View:
-		t = newPresidentStory(s, v.Rules())
+		d = newPresidentDemo(s, v.Rules())
 	default:
-		t = newStory(s, m.Game())
+		d = newGenericDemo(s, m.Game())
 	}
-	if err := o.checkSeat(t.title, m.Players()); err != nil {
+	if err := o.checkSeat(d.title, m.Players()); err != nil {
 		return err
 	}
-	v := viewer{s, t.words, o.seat, shownNames(m.Tags().Players), taggedBots(m.Tags(), m.Players())}
-	fresh, err := t.start()
+	v := viewer{
+		screen: s,
+		common: d.words,
+		seat:   o.seat,
+		names:  shownNames(m.Tags().Players),
+		levels: taggedBots(m.Tags(), m.Players()),
+	}
+	fresh, err := d.start()
 	if err != nil {
 		return err
 	}
-	w := t.watch(v)
+	w := d.watch(v)
 	follow(fresh, o.seat, w) // gives the watcher the rules, and prints nothing
-	s.say(s.paint.style(bold, t.words.replay), o.replay)
+	s.say(s.paint.style(bold, d.words.replay), o.replay)
 	v.lineup()
 	w.introduce()
 	s.say("")
@@ -66,7 +72,7 @@ func show(s *screen, o options, m match.Match) error {
 		}
 		if o.comments && len(comments) > 0 && comments[0].Action == i {
 			w.end()
-			s.paragraph("  # ", "", phrase{text: fmt.Sprintf(t.words.comment, narrate.Printable(comments[0].Text))})
+			s.paragraph("  # ", "", phrase{text: fmt.Sprintf(d.words.comment, narrate.Printable(comments[0].Text))})
 			comments = comments[1:]
 		}
 	}
@@ -75,9 +81,9 @@ func show(s *screen, o options, m match.Match) error {
 	}
 	s.say("")
 	if len(comments) > 0 {
-		s.say(t.words.omitted, len(comments))
+		s.say(d.words.omitted, len(comments))
 	}
-	s.say(t.words.checked, len(actions))
+	s.say(d.words.checked, len(actions))
 	return nil
 }
 

@@ -76,7 +76,8 @@ func TestReplayFromEveryPosition(t *testing.T) {
 type heapProbe struct{ writes, peak int }
 
 func (p *heapProbe) Write(data []byte) (int, error) {
-	if p.writes++; p.writes%16 == 0 {
+	p.writes++
+	if p.writes%16 == 0 {
 		p.peak = max(p.peak, liveHeap())
 	}
 	return len(data), nil

@@ -101,18 +101,18 @@ func TestPlay_Killed(t *testing.T) {
 	_, err := records.Open(path)
 	require.ErrorIs(t, err, records.ErrTaken)
 	require.NoError(t, cmd.Process.Kill())
-	told := 30
+	reported := 30
 	for lines.Scan() {
-		_, err := fmt.Sscanf(lines.Text(), progress, new(string), &told)
+		_, err := fmt.Sscanf(lines.Text(), progress, new(string), &reported)
 		require.NoError(t, err)
 	}
 	require.Error(t, cmd.Wait())
 
 	m, err := records.Load(path, match.President())
 	require.NoError(t, err)
-	require.Contains(t, []int{told, told + 1}, len(m.Actions()), "the one that was under way may be there")
+	require.Contains(t, []int{reported, reported + 1}, len(m.Actions()), "the save in progress may have completed")
 	p, err := records.Open(path)
-	require.NoError(t, err, "its owner is gone")
+	require.NoError(t, err, "the lock ends with its process")
 	require.Equal(t, path, p.Path())
 	require.NoError(t, p.Save(m.Record()))
 	p.Close()
@@ -136,11 +136,14 @@ func TestPlay_Concurrent(t *testing.T) {
 	require.NoFileExists(t, p.Path(), "nothing is written yet")
 	again, err := records.OpenFree(path)
 	require.NoError(t, err)
-	require.Equal(t, filepath.Join(dir, "match-4.json"), again.Path(), "nor by the same program")
+	require.Equal(t, filepath.Join(dir, "match-4.json"), again.Path(), "a name that this process has locked is not reused")
 	p.Close()
 	again.Close()
 	if runtime.GOOS == "windows" { // cannot open a file while it is being replaced
-		_, _, _, _ = a.Process.Kill(), b.Process.Kill(), a.Wait(), b.Wait()
+		_ = a.Process.Kill()
+		_ = b.Process.Kill()
+		_ = a.Wait()
+		_ = b.Wait()
 	}
 	for _, name := range names {
 		_, err := records.Load(name, match.President())
@@ -151,7 +154,7 @@ func TestPlay_Concurrent(t *testing.T) {
 // If a record does not fit, the file keeps its previous contents.
 func TestPlay_Full(t *testing.T) {
 	if runtime.GOOS == "windows" {
-		t.Skip("no shell sets limits there")
+		t.Skip("Windows has no ulimit")
 	}
 	dir := t.TempDir()
 	path := filepath.Join(dir, "match.txt")
@@ -176,14 +179,14 @@ func TestPlay_Full(t *testing.T) {
 func TestPlay_ReadOnly(t *testing.T) {
 	dir := t.TempDir()
 	require.NoError(t, os.Chmod(dir, 0o500))
-	folders := []string{filepath.Join(dir, "missing")}
+	unwritableDirs := []string{filepath.Join(dir, "missing")}
 	if file, err := os.Create(filepath.Join(dir, "try")); err != nil {
-		folders = append(folders, dir)
+		unwritableDirs = append(unwritableDirs, dir)
 	} else { // an administrator may write anywhere
 		require.NoError(t, file.Close())
 	}
-	for _, folder := range folders {
-		path := filepath.Join(folder, "match.txt")
+	for _, unwritable := range unwritableDirs {
+		path := filepath.Join(unwritable, "match.txt")
 		_, err := records.Open(path)
 		require.Error(t, err)
 		require.NotErrorIs(t, err, records.ErrTaken)

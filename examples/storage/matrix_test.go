@@ -37,9 +37,13 @@ func values() map[string]any {
 
 	d, r := duel(), round()
 	d.Start = must(core7.Record{Rules: d.Rules, Actions: d.Actions[:2]}.State())
-	d.Actions, d.Comments, d.Tags = d.Actions[2:4], comments, cards.Tags{Termination: resigned}
+	d.Actions = d.Actions[2:4]
+	d.Comments = comments
+	d.Tags = cards.Tags{Termination: resigned}
 	r.Start = must(president.Record{Rules: r.Rules, Actions: r.Actions[:4]}.State())
-	r.Actions, r.Comments, r.Tags = r.Actions[4:8], comments, cards.Tags{Termination: resigned}
+	r.Actions = r.Actions[4:8]
+	r.Comments = comments
+	r.Tags = cards.Tags{Termination: resigned}
 	for name, v := range byType(d, r, must(d.For(1)), must(r.For(1))) {
 		all[name+"/restored"] = v
 	}

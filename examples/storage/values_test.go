@@ -60,7 +60,10 @@ func releasedValues() map[string]any {
 		president.InvalidError{Clause: president.P7, Invariant: "x"}, president.ReplayError{Index: 3, Err: president.ErrTooLow},
 	)
 	values["core7.Observation/hidden"] = dt.Observations[1]
-	d.Actions, d.Tags.Finished, r.Actions, r.Tags.Finished = nil, false, nil, false
+	d.Actions = nil
+	d.Tags.Finished = false
+	r.Actions = nil
+	r.Tags.Finished = false
 	values["core7.Record/new"], values["president.Record/new"] = d, r
 	for name, zero := range byType(
 		core7.Action{}, core7.Hand{}, core7.View{}, core7.Record{},

@@ -202,7 +202,7 @@ func TestComparison_LateFaults(t *testing.T) {
 	}
 }
 
-// What an unfinished match leaves behind is found, whichever part of the state that is.
+// A Comparison detects any part of the state that leaks from an unfinished match into the next.
 func TestComparison_AbandonedMatch(t *testing.T) {
 	for name, leaves := range map[string]func(president.State) bool{
 		"order":  president.State.Reversed,

@@ -43,9 +43,20 @@ type steering struct {
 
 func (g *game) pickSteering() (p steering) {
 	p.passWeight = oneOf(g.pick, 1, 2, 4, 8, 16)
-	p.chain = g.pick(4) < int(g.rules.Equal) // a quarter of the rounds with EqualAnswers, and half with EqualSkips
+	p.chain = g.pick(4) < chainsInFourRounds(g.rules.Equal)
 	p.last = g.lastSets(p.chain)
 	return p
+}
+
+// chainsInFourRounds returns how many of four rounds, on average, are steered toward a chain.
+func chainsInFourRounds(equal president.Equal) int {
+	switch equal {
+	case president.EqualAnswers:
+		return 1
+	case president.EqualSkips:
+		return 2
+	}
+	return 0
 }
 
 // choose picks one of a seat's legal actions, by weight. If all weights are 0, it takes the last.

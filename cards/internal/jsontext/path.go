@@ -5,8 +5,8 @@ import (
 	"strings"
 )
 
-// Mark returns the length of the byte order mark that some editors put at the start of data, or 0 if there is none.
-func Mark(data []byte) int {
+// BOMLen returns the length of the byte order mark that some editors put at the start of data, or 0 if there is none.
+func BOMLen(data []byte) int {
 	const mark = "\ufeff"
 	if len(data) >= len(mark) && string(data[:len(mark)]) == mark {
 		return len(mark)
@@ -24,7 +24,7 @@ type step struct {
 // "" for the root. For a missing field, pass its name and the offset of the
 // object's end. The document may be malformed after the offset.
 func Path(data []byte, at int, missing string) string {
-	s := Scanner{Data: data, At: Mark(data)}
+	s := Scanner{Data: data, At: BOMLen(data)}
 	var path []step
 	for due := true; due || len(path) > 0; {
 		s.Space()

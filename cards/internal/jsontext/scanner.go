@@ -49,7 +49,7 @@ func (s *Scanner) closing() byte {
 // exactly one JSON value.
 func Value(data []byte) []byte {
 	s := Scanner{Data: data}
-	start, end := s.Whole()
+	start, end := s.ScanValue()
 	s.Space()
 	if s.Bad || s.At < len(data) {
 		return nil
@@ -81,7 +81,7 @@ func Members(data []byte) map[string][]byte {
 	fields := map[string][]byte{}
 	for due := s.Value(); due; due = s.Next() {
 		name, _ := Text(s.Name())
-		start, end := s.Whole()
+		start, end := s.ScanValue()
 		fields[name] = s.Data[start:end:end]
 		s.Space()
 	}
@@ -104,12 +104,12 @@ func (s *Scanner) Item() (start, end int, ok bool) {
 		return start, s.At, !s.Bad
 	}
 	s.At = start
-	start, end = s.Whole()
+	start, end = s.ScanValue()
 	return start, end, !s.Bad
 }
 
-// Whole scans a complete value and returns its start and end offsets.
-func (s *Scanner) Whole() (start, end int) {
+// ScanValue scans a complete value and returns its start and end offsets.
+func (s *Scanner) ScanValue() (start, end int) {
 	s.Space()
 	start = s.At
 	s.scan(true, true)

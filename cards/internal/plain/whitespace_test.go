@@ -46,8 +46,8 @@ func TestWords(t *testing.T) {
 	}
 }
 
-// Fault reports empty and wrongly encoded input with the right code and offset.
-func TestFault(t *testing.T) {
+// EncodingError reports empty and wrongly encoded input with the right code and offset.
+func TestEncodingError(t *testing.T) {
 	for _, c := range []struct {
 		input string
 		at    int
@@ -58,7 +58,7 @@ func TestFault(t *testing.T) {
 		{"a\x00b\x00", 0, "utf16"}, {"\x00a\x00b", 0, "utf16"}, {"\xff\xfea", 0, "utf16"}, {"\xfe\xff", 0, "utf16"},
 		{"Zo\xeb", 2, "not_utf8"}, {"ë\xe0\xb8", 2, "not_utf8"}, {"\xed\xa0\x80", 0, "not_utf8"},
 	} {
-		at, code, msg := plain.Fault(c.input)
+		at, code, msg := plain.EncodingError(c.input)
 		require.Equal(t, c.code, code, "%q", c.input)
 		require.Equal(t, c.at, at, "%q", c.input)
 		require.Equal(t, code == "", msg == "", "%q", c.input)

@@ -10,17 +10,17 @@ import (
 // The features of a learned player, for the position after a move. Each player has its own way to classify how hard a
 // set is to beat, from class 0, the hardest, to 5.
 const (
-	groupAt  = 0             // rank groups in hand: by size (1, 2, more) and class
-	openAt   = groupAt + 3*6 // the number of groups not of class 0
-	topAt    = openAt + 6    // the player owns the set to beat: its class
-	setAt    = topAt + 6     // likewise: its size (1, 2, more)
-	answerAt = setAt + 3     // likewise, unless of class 0: how many seats may follow (1, 2, more)
-	hurryAt  = answerAt + 3  // likewise, if another seat has three cards or fewer: its class
-	letAt    = hurryAt + 6   // the owner of the set to beat has three cards or fewer
-	leadAt   = letAt + 1     // the player leads next
-	sureAt   = leadAt + 1    // the player wins the trick, and at most one group is not of class 0
-	outAt    = sureAt + 1    // the player is out
-	width    = outAt + 1
+	groupsOffset         = 0                        // rank groups in hand: by size (1, 2, more) and class
+	beatableGroupsOffset = groupsOffset + 3*6       // the number of groups not of class 0
+	ownClassOffset       = beatableGroupsOffset + 6 // the player owns the set to beat: its class
+	ownSizeOffset        = ownClassOffset + 6       // likewise: its size (1, 2, more)
+	followersOffset      = ownSizeOffset + 3        // likewise, unless of class 0: how many seats may follow (1, 2, more)
+	shortOpponentOffset  = followersOffset + 3      // likewise, if another seat has three cards or fewer: its class
+	shortOwnerOffset     = shortOpponentOffset + 6  // the owner of the set to beat has three cards or fewer
+	leadOffset           = shortOwnerOffset + 1     // the player leads next
+	sureWinOffset        = leadOffset + 1           // the player wins the trick, and at most one group is not of class 0
+	outOffset            = sureWinOffset + 1        // the player is out
+	width                = outOffset + 1
 )
 
 // weights holds each feature's value in thousandths of a point, by hand size before the move: up to 4, up to 8, more.
@@ -73,39 +73,39 @@ func (c class) features(r *sim.Round, m sim.Move) (x [width]int) {
 	next.Do(m)
 	hand := next.Hand[me]
 	if hand == 0 {
-		x[outAt] = 1
+		x[outOffset] = 1
 		return x
 	}
 	unseen, open := next.Left-hand, 0
 	for rank, n := range hand.Groups() {
 		kind := c(unseen, sim.Move{Rank: rank, N: n})
-		x[groupAt+int(min(n, 3)-1)*6+kind]++
+		x[groupsOffset+int(min(n, 3)-1)*6+kind]++
 		open += min(kind, 1)
 	}
-	x[openAt+min(open, 5)] = 1
+	x[beatableGroupsOffset+min(open, 5)] = 1
 	won := next.IsLead() && next.Turn == me
 	switch {
 	case won:
-		x[leadAt] = 1
+		x[leadOffset] = 1
 	case !next.IsLead() && next.Owner == me:
 		kind := c(unseen, next.Top)
-		x[topAt+kind] = 1
-		x[setAt+int(min(m.N, 3))-1] = 1
+		x[ownClassOffset+kind] = 1
+		x[ownSizeOffset+int(min(m.N, 3))-1] = 1
 		opponents := next.Active.Without(me)
 		won = kind == 0
 		if !won {
-			x[answerAt+min(opponents.Except(next.Passed).Len(), 3)-1] = 1
+			x[followersOffset+min(opponents.Except(next.Passed).Len(), 3)-1] = 1
 		}
 		for seat, size := range next.Size {
 			if opponents.Has(uint8(seat)) && size <= 3 {
-				x[hurryAt+kind] = 1
+				x[shortOpponentOffset+kind] = 1
 			}
 		}
 	case !next.IsLead() && next.Size[next.Owner] <= 3:
-		x[letAt] = 1
+		x[shortOwnerOffset] = 1
 	}
 	if won && open <= 1 {
-		x[sureAt] = 1
+		x[sureWinOffset] = 1
 	}
 	return x
 }

@@ -5,10 +5,10 @@ import (
 	"unicode/utf8"
 )
 
-// Fault returns an offset, cards.Code and message if input is empty or not
+// EncodingError returns an offset, cards.Code and message if input is empty or not
 // UTF-8, and an empty code otherwise. UTF-16 is detected by a byte order mark
 // or alternating zero bytes.
-func Fault(input string) (at int, code, msg string) {
+func EncodingError(input string) (at int, code, msg string) {
 	zero := func(at int) bool { return input[at] == 0 }
 	switch {
 	case strings.HasPrefix(input, "\xff\xfe"), strings.HasPrefix(input, "\xfe\xff"),

@@ -5,17 +5,17 @@ import (
 	"unicode/utf8"
 )
 
-// Fault returns the offset, cards.Code and message of the scanner's error, or
+// ErrorDetails returns the offset, cards.Code and message of the scanner's error, or
 // an empty code if there is none. UTF-16 is detected by a byte order mark or a
 // zero in the first two bytes.
-func (s *Scanner) Fault() (at int, code, msg string) {
+func (s *Scanner) ErrorDetails() (at int, code, msg string) {
 	if !s.Bad {
 		return 0, "", ""
 	}
 	front, rest := s.Data[:min(2, len(s.Data))], s.Data[s.At:]
 	r, size := utf8.DecodeRune(rest)
 	switch {
-	case len(bytes.TrimLeft(s.Data[Mark(s.Data):], " \t\r\n")) == 0:
+	case len(bytes.TrimLeft(s.Data[BOMLen(s.Data):], " \t\r\n")) == 0:
 		return len(s.Data), "empty", "the input is empty"
 	case bytes.Equal(front, []byte("\xff\xfe")), bytes.Equal(front, []byte("\xfe\xff")), bytes.IndexByte(front, 0) >= 0:
 		return 0, "utf16", "the input is UTF-16 (called Unicode on Windows): save it as UTF-8"

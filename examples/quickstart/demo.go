@@ -7,8 +7,8 @@ import (
 	"github.com/cardverse/rules/examples/match"
 )
 
-// story describes how to start and narrate the matches of one game.
-type story struct {
+// demo describes how to start and narrate the matches of one game.
+type demo struct {
 	game  string   // the name for -game
 	title string   // the display name
 	rules []string // the flags that select these rules
@@ -40,11 +40,11 @@ func follow(m match.Match, seat cards.Seat, w watcher) func() (shown bool) {
 	return update
 }
 
-// newStory returns a generic story for a game without a dedicated screen. It uses the game's own narration.
-func newStory(s *screen, g match.Game) story {
+// newGenericDemo returns a generic demo for a game without a dedicated screen. It uses the game's own narration.
+func newGenericDemo(s *screen, g match.Game) demo {
 	words := presidentWordsIn[s.lang].words
 	words.title = strings.Replace(words.title, "President", g.Name(), 1)
-	return story{
+	return demo{
 		game: g.Name(), title: g.Name(), words: &words,
 		start: func() (match.Match, error) { return g.New(0, nil) },
 		watch: func(v viewer) watcher { return narrationWatcher{v} },
