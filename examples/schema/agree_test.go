@@ -17,8 +17,8 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// readers are the readers of the library for what people send, by game and definition.
-var readers = map[string]map[string]func() json.Unmarshaler{
+// inputParsers contains the library's parsers of input documents, by game and definition.
+var inputParsers = map[string]map[string]func() json.Unmarshaler{
 	"core7": {
 		"Action": func() json.Unmarshaler { return new(core7.Action) },
 		"Rules":  func() json.Unmarshaler { return new(core7.Rules) },
@@ -36,50 +36,50 @@ func replaceOnce(t *testing.T, text, old, new string) string {
 	return strings.Replace(text, old, new, 1)
 }
 
-// TestAgreement makes faults in documents that the library reads: the schema takes what the reader takes and
-// refuses what it refuses, but for what no schema can say.
+// TestAgreement mutates input documents. The schema must accept exactly those that the parser accepts, except for errors
+// that JSON Schema cannot express.
 func TestAgreement(t *testing.T) {
 	for _, g := range Games() {
 		v := newValidator(t, g)
 		pick := rand.New(rand.NewPCG(5, 6)).IntN
-		codes, taken := map[cards.Code]int{}, map[string]int{}
+		codes, accepted := map[cards.Code]int{}, map[string]int{}
 		for range 10 {
 			for d := range g.Match(pick) {
-				reader := readers[g.Name][d.Name]
-				if reader == nil {
+				newParser := inputParsers[g.Name][d.Name]
+				if newParser == nil {
 					continue
 				}
 				text, err := json.Marshal(d.Value)
 				require.NoError(t, err)
 				for range map[string]int{"Action": 4, "Rules": 60, "Record": 30}[d.Name] {
-					document := fault(t, text, pick)
-					err := reader().UnmarshalJSON(document)
-					fits := v.check(t, d.Name, document)
-					var p *cards.ParseError
-					if errors.As(err, &p) {
-						codes[p.Code]++
+					document := mutateDocument(t, text, pick)
+					err := newParser().UnmarshalJSON(document)
+					schemaErr := v.check(t, d.Name, document)
+					var parseErr *cards.ParseError
+					if errors.As(err, &parseErr) {
+						codes[parseErr.Code]++
 					} else {
-						taken[d.Name]++
+						accepted[d.Name]++
 					}
-					if p != nil && p.Code == cards.CodeRepeated {
-						require.NoError(t, fits, "two tags of one name: %s", document)
+					if parseErr != nil && parseErr.Code == cards.CodeRepeated {
+						require.NoError(t, schemaErr, "two tags with the same name: %s", document)
 						continue
 					}
-					if fits == nil && d.Name == "Record" && inconsistent(t, g, document) {
+					if schemaErr == nil && d.Name == "Record" && inconsistent(t, g, document) {
 						require.Error(t, err, "%s", document)
 						continue
 					}
-					require.Equal(t, err == nil, fits == nil, "%s\nreader: %v\nschema: %v", document, err, fits)
+					require.Equal(t, err == nil, schemaErr == nil, "%s\nparser: %v\nschema: %v", document, err, schemaErr)
 				}
 			}
 		}
 		for _, code := range []cards.Code{
 			cards.CodeType, cards.CodeMissing, cards.CodeMember, cards.CodeUnknown, cards.CodeRange, cards.CodeVersion,
 		} {
-			require.NotZero(t, codes[code], "no fault of that kind: %s", code)
+			require.NotZero(t, codes[code], "no mutation caused the error %s", code)
 		}
 		require.Equal(t, g.Name == "president", codes[cards.CodeTwice] > 0)
-		require.Equal(t, []string{"Action", "Record", "Rules"}, slices.Sorted(maps.Keys(taken)), "%v", taken)
+		require.Equal(t, []string{"Action", "Record", "Rules"}, slices.Sorted(maps.Keys(accepted)), "%v", accepted)
 	}
 }
 
@@ -98,7 +98,8 @@ func inconsistent(t *testing.T, g Game, document []byte) bool {
 	if g.Name == "president" {
 		var rules president.Rules
 		require.NoError(t, rules.UnmarshalJSON(r.Rules))
-		if seats = rules.Players; r.Start != nil {
+		seats = rules.Players
+		if r.Start != nil {
 			start, err := president.ParseState(*r.Start)
 			badStart = err != nil || start.Rules() != rules
 		}
@@ -109,15 +110,17 @@ func inconsistent(t *testing.T, g Game, document []byte) bool {
 		badStart = err != nil || start.Rules() != rules
 	}
 	end, made := r.Tags.Termination, r.Tags.Prior.Made
-	return badStart || r.Tags.Finished && end.Cause != "" || int(end.Seat) >= seats || made != nil && len(made) != seats ||
-		slices.ContainsFunc(r.Comments, func(c cards.Comment) bool { return c.Action >= len(r.Actions) })
+	finishedAndTerminated := r.Tags.Finished && end.Cause != ""
+	badSeats := int(end.Seat) >= seats || made != nil && len(made) != seats
+	badComment := slices.ContainsFunc(r.Comments, func(c cards.Comment) bool { return c.Action >= len(r.Actions) })
+	return badStart || finishedAndTerminated || badSeats || badComment
 }
 
-// TestAgreement_Names: the schema and the border refuse the same names of players, wherever they stand.
+// The schema and the JSON API have the same length limit for player names, in open requests and in records.
 func TestAgreement_Names(t *testing.T) {
 	v, b := newValidator(t, Border()), border.New(border.Core7())
-	for more, good := range []bool{true, false} {
-		name := strings.Repeat("ก", border.MaxName+more)
+	for excess, valid := range []bool{true, false} {
+		name := strings.Repeat("ก", border.MaxName+excess)
 		record, err := core7.Record{Tags: cards.Tags{Players: []string{"Ann", name}}, Rules: core7.Default()}.MarshalJSON()
 		require.NoError(t, err)
 		for _, request := range []string{
@@ -126,19 +129,19 @@ func TestAgreement_Names(t *testing.T) {
 			`"type":"resume","seats":["easy","easy"],"seed":"","record":` + string(record),
 		} {
 			document := []byte(`{"v":1,` + request + `}`)
-			require.Equal(t, good, v.check(t, "Request", document) == nil, request)
-			require.Equal(t, good, strings.Contains(string(b.Call(t.Context(), document)), `"opened"`), request)
+			require.Equal(t, valid, v.check(t, "Request", document) == nil, request)
+			require.Equal(t, valid, strings.Contains(string(b.Call(t.Context(), document)), `"opened"`), request)
 		}
 	}
 }
 
-// TestAgreement_Options: the schema and the border take the same rules for a match to start, and none of the other game.
+// The schema and the JSON API accept the same rules in an open request, and reject the other game's options.
 func TestAgreement_Options(t *testing.T) {
 	v, b := newValidator(t, Border()), border.New(border.Core7(), border.President())
 	seats := map[string]string{"core7": `["easy","easy"]`, "president": `["easy","easy","easy","easy"]`}
 	for _, c := range []struct {
 		rules string
-		games []string // in which they are good
+		games []string // the games for which the rules are valid
 	}{
 		{`{}`, []string{"core7", "president"}}, {`null`, []string{"core7", "president"}},
 		{`{"cycle":"red-blue-green"}`, []string{"core7"}}, {`{"cycle":null}`, []string{"core7"}}, {`{"cycle":1}`, nil},
@@ -148,25 +151,25 @@ func TestAgreement_Options(t *testing.T) {
 	} {
 		for game, seats := range seats {
 			document := []byte(`{"v":1,"type":"open","seed":"","game":"` + game + `","seats":` + seats + `,"rules":` + c.rules + `}`)
-			good := slices.Contains(c.games, game)
-			require.Equal(t, good, v.check(t, "Request", document) == nil, "%s", document)
-			require.Equal(t, good, strings.Contains(string(b.Call(t.Context(), document)), `"opened"`), "%s", document)
+			valid := slices.Contains(c.games, game)
+			require.Equal(t, valid, v.check(t, "Request", document) == nil, "%s", document)
+			require.Equal(t, valid, strings.Contains(string(b.Call(t.Context(), document)), `"opened"`), "%s", document)
 		}
 	}
 }
 
-// fault changes one thing somewhere in a document; sometimes it stays good.
-func fault(t *testing.T, document []byte, pick func(n int) int) []byte {
+// mutateDocument applies one random mutation to a document. The result may still be valid.
+func mutateDocument(t *testing.T, document []byte, pick func(n int) int) []byte {
 	var root any
 	require.NoError(t, json.Unmarshal(document, &root))
-	spoil(&root, pick)
+	mutateValue(&root, pick)
 	text, err := json.Marshal(root)
 	require.NoError(t, err)
 	return text
 }
 
-// values are what may come in place of another value.
-func values() []any {
+// replacementValues returns the values that a mutation can insert.
+func replacementValues() []any {
 	return []any{
 		nil, true, false, "", "x", "red", "gray", "3c", "10h", "pass", "play", "lock", "Seat", "Table", "red-blue-green",
 		"seat0", "1.1.0", "core7", 0, 1, 2, 5, 6, 7, 14, 15, 1000, 1001, -1, 1.5, 1 << 53,
@@ -174,47 +177,47 @@ func values() []any {
 	}
 }
 
-// spoil changes one thing in a value or in what it holds.
-func spoil(value *any, pick func(n int) int) {
+// mutateValue applies one random mutation to a value, at any depth.
+func mutateValue(value *any, pick func(n int) int) {
 	switch v := (*value).(type) {
 	case map[string]any:
 		names := slices.Sorted(maps.Keys(v))
 		if len(names) == 0 || pick(6) == 0 {
-			spoilObject(v, names, pick)
+			mutateObject(v, names, pick)
 			return
 		}
 		name := names[pick(len(names))]
 		inner := v[name]
-		spoil(&inner, pick)
+		mutateValue(&inner, pick)
 		v[name] = inner
 	case []any:
 		if len(v) > 0 && pick(3) > 0 {
-			spoil(&v[pick(len(v))], pick)
+			mutateValue(&v[pick(len(v))], pick)
 			return
 		}
 		switch k := pick(4); {
-		case k == 0 && len(v) > 0: // once more
+		case k == 0 && len(v) > 0: // duplicate an element
 			*value = append(v, v[pick(len(v))])
-		case k == 1 && len(v) > 0:
+		case k == 1 && len(v) > 0: // remove an element
 			i := pick(len(v))
 			*value = append(v[:i:i], v[i+1:]...)
-		case k == 2:
+		case k == 2: // exceed maxPerColor
 			for range 16 {
 				v = append(v, "red")
 			}
 			*value = v
 		default:
-			*value = append(v, values()[pick(len(values()))])
+			*value = append(v, replacementValues()[pick(len(replacementValues()))])
 		}
 	default:
-		*value = values()[pick(len(values()))]
+		*value = replacementValues()[pick(len(replacementValues()))]
 	}
 }
 
-func spoilObject(v map[string]any, names []string, pick func(n int) int) {
-	more := []string{"v", "extra", "cards", "hand", "color", "seat", "x", "", "type", "rules", "Seat"}
-	if len(names) == 0 || pick(3) == 0 { // a member that does not belong there, or another value
-		v[more[pick(len(more))]] = values()[pick(len(values()))]
+func mutateObject(v map[string]any, names []string, pick func(n int) int) {
+	candidates := []string{"v", "extra", "cards", "hand", "color", "seat", "x", "", "type", "rules", "Seat"}
+	if len(names) == 0 || pick(3) == 0 { // add or overwrite a field
+		v[candidates[pick(len(candidates))]] = replacementValues()[pick(len(replacementValues()))]
 		return
 	}
 	name := names[pick(len(names))]
@@ -225,20 +228,20 @@ func spoilObject(v map[string]any, names []string, pick func(n int) int) {
 		delete(v, name)
 		v[strings.ToUpper(name[:1])+name[1:]] = inner
 	case 2:
-		v[name] = values()[pick(len(values()))]
+		v[name] = replacementValues()[pick(len(replacementValues()))]
 	default:
 		v[name] = []any{inner}
 	}
 }
 
-// TestBeyond: what the readers refuse and no schema can say. The comment of JSONSchema lists it.
-func TestBeyond(t *testing.T) {
+// This test covers differences that the comment of JSONSchema lists.
+func TestParserRejectsWhatSchemaAccepts(t *testing.T) {
 	const record = `{"v":1,"game":"president","revision":"1.1.0","tags":{"players":[],"date":"","event":"","finished":false,` +
 		`"extra":[]},"rules":{"players":3,"rounds":1,"revolution":true,"leader":"last"},"actions":[]}`
 	v := newValidator(t, Games()[1])
 	require.NoError(t, v.check(t, "Record", []byte(record)))
 	require.NoError(t, new(president.Record).UnmarshalJSON([]byte(record)))
-	for _, of := range []struct {
+	for _, c := range []struct {
 		old, new string
 		code     cards.Code
 	}{
@@ -251,131 +254,130 @@ func TestBeyond(t *testing.T) {
 		{`"actions":[]`, `"actions":[],"comments":[{"action":0,"text":"x"}]`, cards.CodeRange},
 		{`"actions":[]`, `"actions":[],"start":""`, cards.CodeEmpty},
 	} {
-		document := []byte(replaceOnce(t, record, of.old, of.new))
-		var p *cards.ParseError
-		require.ErrorAs(t, new(president.Record).UnmarshalJSON(document), &p)
-		require.Equal(t, of.code, p.Code, "%s", document)
-		require.NoError(t, v.check(t, "Record", document), "the schema sees it: then say so")
+		document := []byte(replaceOnce(t, record, c.old, c.new))
+		var parseErr *cards.ParseError
+		require.ErrorAs(t, new(president.Record).UnmarshalJSON(document), &parseErr)
+		require.Equal(t, c.code, parseErr.Code, "%s", document)
+		require.NoError(t, v.check(t, "Record", document), "the schema now rejects this: update the comment of JSONSchema")
 	}
-	// What the readers take and the schema does not: the text form in a string, as encoding/json writes the keys of maps.
+	// Conversely, only the parsers accept notation in a string, which is how encoding/json writes map keys.
 	require.NoError(t, new(president.Action).UnmarshalJSON([]byte(`"1:pass"`)))
 	require.Error(t, v.check(t, "Action", []byte(`"1:pass"`)))
-	// And the actions of a record need not be a match.
+	// Neither checks that a record's actions are legal.
 	document := []byte(replaceOnce(t, record, `"actions":[]`, `"actions":[{"type":"pass","seat":14}]`))
 	require.NoError(t, new(president.Record).UnmarshalJSON(document))
 	require.NoError(t, v.check(t, "Record", document))
 }
 
-// TestLeftOut leaves out each member of what people send, and puts null in its place, and adds each null that belongs to
-// another kind: the schema takes what the reader takes.
-func TestLeftOut(t *testing.T) {
+// The schema and the parser agree on input in which one field is omitted or null, or which has null for a field of
+// another variant.
+func TestInput_OmittedAndNullFields(t *testing.T) {
 	for _, g := range Games() {
 		v := newValidator(t, g)
-		taken := map[string]bool{}
+		accepted := map[string]bool{}
 		for _, s := range samplesOf(t, g) {
-			reader := readers[g.Name][s.Name]
-			if reader == nil {
+			newParser := inputParsers[g.Name][s.Name]
+			if newParser == nil {
 				continue
 			}
 			var object map[string]any
 			require.NoError(t, json.Unmarshal([]byte(s.Text), &object))
-			requireSame := func(what string) {
+			requireAgreement := func(label string) {
 				text, err := json.Marshal(object)
 				require.NoError(t, err)
-				err = reader().UnmarshalJSON(text)
+				err = newParser().UnmarshalJSON(text)
 				valid := v.check(t, s.Name, text) == nil && (s.Name != "Record" || !inconsistent(t, g, text))
-				require.Equal(t, err == nil, valid, "%s: %s: %v", what, text, err)
-				taken[what] = taken[what] || err == nil
+				require.Equal(t, err == nil, valid, "%s: %s: %v", label, text, err)
+				accepted[label] = accepted[label] || err == nil
 			}
-			var try func(in map[string]any)
-			try = func(in map[string]any) {
-				for _, name := range slices.Sorted(maps.Keys(in)) {
-					value := in[name]
-					delete(in, name)
-					requireSame("without " + name)
-					in[name] = nil
-					requireSame("null for " + name)
-					in[name] = value
+			var mutateFields func(parent map[string]any)
+			mutateFields = func(parent map[string]any) {
+				for _, name := range slices.Sorted(maps.Keys(parent)) {
+					value := parent[name]
+					delete(parent, name)
+					requireAgreement("without " + name)
+					parent[name] = nil
+					requireAgreement("null for " + name)
+					parent[name] = value
 					if inner, ok := value.(map[string]any); ok {
-						try(inner)
+						mutateFields(inner)
 					}
 				}
 			}
-			try(object)
+			mutateFields(object)
 			d, _ := g.Definition(s.Name)
-			for _, name := range strangers(d.Type, object) {
+			for _, name := range otherVariantFields(d.Type, object) {
 				object[name] = nil
-				requireSame("null beside: " + name)
+				requireAgreement("null for another variant's " + name)
 				delete(object, name)
 			}
 		}
 		for _, name := range []string{"tags", "players", "date", "event", "finished", "extra", "termination", "prior", "start", "comments"} {
-			require.True(t, taken["without "+name] && taken["null for "+name], "%s %s", g.Name, name)
+			require.True(t, accepted["without "+name] && accepted["null for "+name], "%s %s", g.Name, name)
 		}
-		require.True(t, taken["null beside: hand"] || taken["null beside: cards"], "%v", taken)
-		require.False(t, taken["without v"] || taken["null for rules"] || taken["null for seat"], "%v", taken)
+		require.True(t, accepted["null for another variant's hand"] || accepted["null for another variant's cards"], "%v", accepted)
+		require.False(t, accepted["without v"] || accepted["null for rules"] || accepted["null for seat"], "%v", accepted)
 	}
 }
 
-// TestOutward: what the engine makes may get more members, but has all of those that are described, each of its
-// type, and none that belongs to another kind.
-func TestOutward(t *testing.T) {
+// An output document may gain fields. The schema rejects it if a required field is missing, a field has the wrong type,
+// or a field belongs to another variant.
+func TestOutputSchema_AllowsOnlyNewFields(t *testing.T) {
 	for _, g := range Games() {
 		v := newValidator(t, g)
-		refused := 0
+		rejected := 0
 		for _, s := range samplesOf(t, g) {
-			if readers[g.Name][s.Name] != nil {
+			if inputParsers[g.Name][s.Name] != nil {
 				continue
 			}
 			d, ok := g.Definition(s.Name)
 			require.True(t, ok)
 			var object map[string]any
 			require.NoError(t, json.Unmarshal([]byte(s.Text), &object))
-			requireFit := func(fits bool, why string) {
+			requireValidity := func(wantValid bool, label string) {
 				text, err := json.Marshal(object)
 				require.NoError(t, err)
-				require.Equal(t, fits, v.check(t, s.Name, text) == nil, "%s: %s", why, text)
-				if !fits {
-					refused++
+				require.Equal(t, wantValid, v.check(t, s.Name, text) == nil, "%s: %s", label, text)
+				if !wantValid {
+					rejected++
 				}
 			}
 			object["later"] = "new"
-			requireFit(true, "a new member")
+			requireValidity(true, "a new field")
 			delete(object, "later")
 			for _, name := range slices.Sorted(maps.Keys(object)) {
 				value := object[name]
-				_, anyText := shape(d.Type, object).member(name).(Text)
+				_, anyText := variantOf(d.Type, object).fieldType(name).(Text)
 				for _, other := range []any{nil, 1.5, map[string]any{}, []any{value}, "x"} {
 					object[name] = other
 					empty, _ := other.(map[string]any)
-					requireFit(anyText && other == any("x") || name == "tags" && empty != nil, name)
+					requireValidity(anyText && other == any("x") || name == "tags" && empty != nil, name)
 				}
 				delete(object, name)
-				// What can be left out is not known here but by the description.
-				requireFit(!needed(d.Type, object, name), "without "+name)
+				requireValidity(!isRequired(d.Type, object, name), "without "+name)
 				object[name] = value
 			}
-			for _, name := range strangers(d.Type, object) {
+			for _, name := range otherVariantFields(d.Type, object) {
 				object[name] = []any{}
-				requireFit(false, "of another kind: "+name)
+				requireValidity(false, "field of another variant: "+name)
 				delete(object, name)
 			}
 		}
-		require.Greater(t, refused, 100)
+		require.Greater(t, rejected, 100)
 	}
 }
 
-// shape gives the object of a union that a document is.
-func shape(t Type, object map[string]any) *Object {
+// variantOf returns the Object in t that describes a document, or an empty one if there is none.
+func variantOf(t Type, object map[string]any) *Object {
 	switch t := t.(type) {
 	case *Object:
 		return t
 	case *Definition:
-		return shape(t.Type, object)
+		return variantOf(t.Type, object)
 	case Sized:
-		return shape(t.Type, object)
+		return variantOf(t.Type, object)
 	case Versioned:
-		return shape(t.Of, object)
+		return variantOf(t.Of, object)
 	case Union:
 		if d := t.variant(object); d != nil {
 			return d.Type.(*Object)
@@ -384,15 +386,15 @@ func shape(t Type, object map[string]any) *Object {
 	return &Object{}
 }
 
-// needed reports whether a member, which was taken out of the object, must be there.
-func needed(t Type, object map[string]any, name string) bool {
+// isRequired reports whether a field is required. The caller has already removed it from object.
+func isRequired(t Type, object map[string]any, name string) bool {
 	if union, ok := unionOf(t); ok && union.Tag == name {
 		return true
 	}
-	o := shape(t, object)
-	for _, m := range o.Members {
-		if m.Name == name {
-			return !m.Optional
+	o := variantOf(t, object)
+	for _, f := range o.Fields {
+		if f.Name == name {
+			return !f.Optional
 		}
 	}
 	return name == "v"
@@ -412,15 +414,15 @@ func unionOf(t Type) (Union, bool) {
 	return Union{}, false
 }
 
-// strangers lists the members that only other objects of the union have.
-func strangers(t Type, object map[string]any) []string {
+// otherVariantFields lists the fields of a union that the object's own variant lacks.
+func otherVariantFields(t Type, object map[string]any) []string {
 	union, _ := unionOf(t)
-	own := shape(t, object)
+	variant := variantOf(t, object)
 	var list []string
 	for _, d := range union.Of {
-		for _, m := range d.Type.(*Object).Members {
-			if !own.has(m.Name) {
-				list = append(list, m.Name)
+		for _, f := range d.Type.(*Object).Fields {
+			if !variant.has(f.Name) {
+				list = append(list, f.Name)
 			}
 		}
 	}

@@ -17,8 +17,8 @@ func clauses[C fmt.Stringer](list ...C) Enum {
 	return values
 }
 
-// named lists the names of consecutive values, from first until the name none.
-func named[T interface {
+// enumFrom lists the names of consecutive values, from first until the name none.
+func enumFrom[T interface {
 	~uint8
 	fmt.Stringer
 }](first T, none string) Enum {
@@ -68,12 +68,12 @@ type clause interface {
 	fmt.Stringer
 }
 
-// refusals describes the reasons for rejecting rules and actions. In list, the reasons that apply only to rules precede
-// first, and the reasons for actions start there.
-func refusals[R interface {
+// describeReasons describes the reasons for rejecting rules and actions. In list, the reasons that apply only to rules
+// precede first, and the reasons for actions start there.
+func describeReasons[R interface {
 	comparable
 	reason[C]
-}, C clause](list []R, first R) (ofRules, ofActions *Definition, enforced Enum) {
+}, C clause](list []R, first R) (rulesReason, actionReason *Definition, enforced Enum) {
 	at := slices.Index(list, first)
 	const order = " If several apply, the first in this list is reported."
 	return define("RulesReason", "The stable error code for invalid rules."+order, reasons(list[:at])),
@@ -104,10 +104,10 @@ var parseCodes = Enum{
 	{string(cards.CodeForm), "The wrong kind of document, such as an action instead of a record."},
 }
 
-// parseCode describes a game's parse error codes, except those in but, which its parsers never return.
-func parseCode(but ...cards.Code) *Definition {
-	given := slices.DeleteFunc(slices.Clone(parseCodes), func(v Value) bool {
-		return slices.Contains(but, cards.Code(v.Text))
+// parseCode describes a game's parse error codes, without the excluded ones, which its parsers never return.
+func parseCode(excluded ...cards.Code) *Definition {
+	codes := slices.DeleteFunc(slices.Clone(parseCodes), func(v Value) bool {
+		return slices.Contains(excluded, cards.Code(v.Text))
 	})
-	return define("ParseCode", "The stable code of a parse error.", given)
+	return define("ParseCode", "The stable code of a parse error.", codes)
 }

@@ -13,7 +13,7 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// TestParseCodes: the codes are those that the source of the library declares.
+// parseCodes lists exactly the codes that the library's source declares.
 func TestParseCodes(t *testing.T) {
 	file, err := parser.ParseFile(token.NewFileSet(), "../../cards/parse.go", nil, 0)
 	require.NoError(t, err)
@@ -38,14 +38,14 @@ func TestParseCodes(t *testing.T) {
 	require.Equal(t, declared, described)
 }
 
-// TestReasons: all of them, in their order, with what they mean.
+// The schemas list every reason in order, documented with its message and clause.
 func TestReasons(t *testing.T) {
 	var codes [2][]string
 	for _, r := range core7.Reasons() {
 		codes[0] = append(codes[0], r.Code())
 	}
 	require.ElementsMatch(t, president.Reasons(), presidentReasons())
-	for _, r := range presidentReasons() { // those of house rules came later
+	for _, r := range presidentReasons() { // president.Reasons does not list all reasons for invalid rules first
 		codes[1] = append(codes[1], r.Code())
 	}
 	for i, g := range Games() {
@@ -63,9 +63,9 @@ func TestReasons(t *testing.T) {
 	require.Contains(t, reason.Type, Value{"no_such_action", "Unknown action type."})
 }
 
-// TestRulesReasons: they are those that Validate gives, each of them.
+// RulesReason lists exactly the codes that Rules.Validate returns.
 func TestRulesReasons(t *testing.T) {
-	var given []string
+	var returned []string
 	for _, err := range []error{
 		core7.Rules{Cycle: 9}.Validate(), president.Rules{Players: 2, Rounds: 1}.Validate(),
 		president.Rules{Players: 4}.Validate(), president.Rules{Players: 4, Rounds: 1, Leader: 9}.Validate(),
@@ -74,7 +74,7 @@ func TestRulesReasons(t *testing.T) {
 	} {
 		var coded interface{ Code() string }
 		require.ErrorAs(t, err, &coded)
-		given = append(given, coded.Code())
+		returned = append(returned, coded.Code())
 	}
 	var described []string
 	for _, g := range Games() {
@@ -83,5 +83,5 @@ func TestRulesReasons(t *testing.T) {
 			described = append(described, v.Text)
 		}
 	}
-	require.Equal(t, given, described)
+	require.Equal(t, returned, described)
 }

@@ -20,21 +20,21 @@ type Document struct {
 // rejected.
 func core7Documents(r core7.Record, pick func(n int) int) iter.Seq[Document] {
 	state, _ := core7.New(r.Rules)
-	tell := func(viewer cards.Seat) (json.Marshaler, error) { return r.For(viewer) }
-	refuse := func(s core7.State) (json.Marshaler, bool) { return core7Refusal(s, pick) }
-	misread := func(s core7.State, a core7.Action) (json.Marshaler, bool) { return core7Fault(r, s, a, pick) }
-	return documents(state, r.Rules, r, tell, refuse, misread, r.Actions, core7.NumSeats)
+	transcriptFor := func(viewer cards.Seat) (json.Marshaler, error) { return r.For(viewer) }
+	tryIllegal := func(s core7.State) (json.Marshaler, bool) { return core7Refusal(s, pick) }
+	tryCorrupt := func(s core7.State, a core7.Action) (json.Marshaler, bool) { return core7ParseError(r, s, a, pick) }
+	return documents(state, r.Rules, r, transcriptFor, tryIllegal, tryCorrupt, r.Actions, core7.NumSeats)
 }
 
 // presidentDocuments is core7Documents for President.
 func presidentDocuments(r president.Record, pick func(n int) int) iter.Seq[Document] {
 	state, _ := president.New(r.Rules)
-	tell := func(viewer cards.Seat) (json.Marshaler, error) { return r.For(viewer) }
-	refuse := func(s president.State) (json.Marshaler, bool) { return presidentRefusal(s, pick) }
-	misread := func(s president.State, a president.Action) (json.Marshaler, bool) {
-		return presidentFault(r, s, a, pick)
+	transcriptFor := func(viewer cards.Seat) (json.Marshaler, error) { return r.For(viewer) }
+	tryIllegal := func(s president.State) (json.Marshaler, bool) { return presidentRefusal(s, pick) }
+	tryCorrupt := func(s president.State, a president.Action) (json.Marshaler, bool) {
+		return presidentParseError(r, s, a, pick)
 	}
-	return documents(state, r.Rules, r, tell, refuse, misread, r.Actions, cards.Seat(r.Rules.Players))
+	return documents(state, r.Rules, r, transcriptFor, tryIllegal, tryCorrupt, r.Actions, cards.Seat(r.Rules.Players))
 }
 
 type match[S, V, A, E, R any] interface {
@@ -45,18 +45,18 @@ type match[S, V, A, E, R any] interface {
 
 type event[O any] interface{ For(cards.Seat) O }
 
-// documents calls refuse and misread at each state to produce error documents.
+// documents implements core7Documents for any game. It calls tryIllegal and tryCorrupt at each state for error documents.
 func documents[S match[S, V, A, E, R], V, A, R, O json.Marshaler, E event[O]](
-	state S, rules, record json.Marshaler, tell func(cards.Seat) (json.Marshaler, error),
-	refuse func(S) (json.Marshaler, bool), misread func(S, A) (json.Marshaler, bool), actions []A, seats cards.Seat,
+	state S, rules, record json.Marshaler, transcriptFor func(cards.Seat) (json.Marshaler, error),
+	tryIllegal func(S) (json.Marshaler, bool), tryCorrupt func(S, A) (json.Marshaler, bool), actions []A, seats cards.Seat,
 ) iter.Seq[Document] {
 	return func(yield func(Document) bool) {
 		if !yield(Document{"Rules", rules}) || !yield(Document{"Record", record}) {
 			return
 		}
 		for viewer := cards.Spectator; viewer < seats; viewer++ {
-			told, err := tell(viewer)
-			if err != nil || !yield(Document{"Transcript", told}) || !yield(Document{"View", state.View(viewer)}) {
+			transcript, err := transcriptFor(viewer)
+			if err != nil || !yield(Document{"Transcript", transcript}) || !yield(Document{"View", state.View(viewer)}) {
 				return
 			}
 		}
@@ -66,10 +66,10 @@ func documents[S match[S, V, A, E, R], V, A, R, O json.Marshaler, E event[O]](
 			}
 		}
 		for _, a := range actions {
-			if refusal, ok := refuse(state); ok && !yield(Document{"Refusal", refusal}) {
+			if refusal, ok := tryIllegal(state); ok && !yield(Document{"Refusal", refusal}) {
 				return
 			}
-			if fault, ok := misread(state, a); ok && !yield(Document{"Fault", fault}) {
+			if parseErr, ok := tryCorrupt(state, a); ok && !yield(Document{"Fault", parseErr}) {
 				return
 			}
 			next, events, err := state.Apply(a)
@@ -88,7 +88,7 @@ func documents[S match[S, V, A, E, R], V, A, R, O json.Marshaler, E event[O]](
 				}
 			}
 		}
-		if refusal, ok := refuse(state); ok && !yield(Document{"Refusal", refusal}) {
+		if refusal, ok := tryIllegal(state); ok && !yield(Document{"Refusal", refusal}) {
 			return
 		}
 		if result, over := state.Result(); over {

@@ -16,8 +16,8 @@ import (
 	"github.com/cardverse/rules/president/presidenttest"
 )
 
-// TestDocuments plays matches: every document fits the schema and has nothing in it that is not described, and all
-// that is described comes up.
+// TestDocuments plays matches. Their documents must be valid and contain no undescribed field, and the samples must
+// reach every coverage point.
 func TestDocuments(t *testing.T) {
 	for _, g := range All() {
 		v := newValidator(t, g)
@@ -27,8 +27,9 @@ func TestDocuments(t *testing.T) {
 			for d := range g.Match(pick) {
 				text, err := json.Marshal(d.Value)
 				require.NoError(t, err)
-				require.NoError(t, g.Walk(d.Name, text, func(place string) { seen[place] = true }), "%s", text)
-				if kinds[d.Name]++; kinds[d.Name] <= 300 || pick(10) == 0 {
+				require.NoError(t, g.Walk(d.Name, text, func(point string) { seen[point] = true }), "%s", text)
+				kinds[d.Name]++
+				if kinds[d.Name] <= 300 || pick(10) == 0 {
 					require.NoError(t, v.check(t, d.Name, text), "%s", text)
 				}
 			}
@@ -38,19 +39,19 @@ func TestDocuments(t *testing.T) {
 		}
 		used := map[string]bool{}
 		for _, s := range samplesOf(t, g) {
-			require.NoError(t, g.Walk(s.Name, []byte(s.Text), func(place string) { used[place] = true }))
+			require.NoError(t, g.Walk(s.Name, []byte(s.Text), func(point string) { used[point] = true }))
 		}
-		places := g.Places()
-		require.Greater(t, len(places), 100)
-		for _, place := range places {
-			require.True(t, used[place], "no document has %s", place)
-			delete(seen, place)
+		coveragePoints := g.CoveragePoints()
+		require.Greater(t, len(coveragePoints), 100)
+		for _, point := range coveragePoints {
+			require.True(t, used[point], "no document has %s", point)
+			delete(seen, point)
 		}
-		require.Empty(t, seen, "new members: describe them")
+		require.Empty(t, seen, "these fields are missing from the schema")
 	}
 }
 
-// TestOptions: all player counts, options and endings.
+// Documents are valid for every player count, every option and every way in which a match can end.
 func TestOptions(t *testing.T) {
 	pick := rand.New(rand.NewPCG(3, 4)).IntN
 	games := Games()
@@ -59,7 +60,7 @@ func TestOptions(t *testing.T) {
 		for _, by := range []core7.Clause{core7.C10, core7.C11, core7.C13, core7.C14, core7.C15, core7.C16} {
 			record, err := core7test.Ending(rules, by, pick)
 			require.NoError(t, err)
-			requireFits(t, v, core7Documents(record, pick), 3)
+			requireValidDocuments(t, v, core7Documents(record, pick), 3)
 		}
 	}
 	v = newValidator(t, games[1])
@@ -72,19 +73,19 @@ func TestOptions(t *testing.T) {
 		for _, leader := range []president.Leader{president.LeaderLast, president.LeaderPresident, president.LeaderSeat0} {
 			for _, revolution := range []bool{false, true} {
 				r := president.Rules{Players: players, Rounds: 2, Revolution: revolution, Leader: leader}
-				requireFits(t, v, presidentDocuments(presidenttest.Random(r, pick), pick), 20)
+				requireValidDocuments(t, v, presidentDocuments(presidenttest.Random(r, pick), pick), 20)
 			}
 		}
 		for _, situation := range presidenttest.Situations() {
 			r := president.Rules{Players: players, Rounds: 2, Revolution: true}
 			record, err := presidenttest.Situated(r, situation, pick)
 			require.NoError(t, err)
-			requireFits(t, v, presidentDocuments(record, pick), 50)
+			requireValidDocuments(t, v, presidentDocuments(record, pick), 50)
 		}
 	}
 }
 
-// TestLastRounds: the views of the end of the longest match.
+// Views are valid in the last round of the longest match, where round numbers and points are highest.
 func TestLastRounds(t *testing.T) {
 	v := newValidator(t, Games()[1])
 	r := president.Rules{Players: 3, Rounds: president.MaxRounds, Revolution: true}
@@ -105,12 +106,13 @@ func TestLastRounds(t *testing.T) {
 	require.Len(t, phases, 4)
 }
 
-// requireFits validates one of so many documents, and those of which there is one for a match all.
-func requireFits(t *testing.T, v *validator, documents func(func(Document) bool), stride int) {
+// requireValidDocuments validates the Rules, the Result and one in every stride of a match's other documents.
+func requireValidDocuments(t *testing.T, v *validator, documents func(func(Document) bool), stride int) {
 	n, last := 0, ""
 	for d := range documents {
 		last = d.Name
-		if n++; n%stride == 0 || d.Name == "Result" || d.Name == "Rules" {
+		n++
+		if n%stride == 0 || d.Name == "Result" || d.Name == "Rules" {
 			text, err := json.Marshal(d.Value)
 			require.NoError(t, err)
 			require.NoError(t, v.check(t, d.Name, text), "%s", text)
@@ -119,34 +121,33 @@ func requireFits(t *testing.T, v *validator, documents func(func(Document) bool)
 	require.Equal(t, "Result", last)
 }
 
-// TestTagsOfPlayers: as many names as seats, or none.
+// A record has one player name per seat, or none.
 func TestTagsOfPlayers(t *testing.T) {
 	v := newValidator(t, Games()[1])
 	for players := president.MinPlayers; players <= president.MaxPlayers; players++ {
-		for names := range president.MaxPlayers + 2 {
-			tags := president.Tags{Players: make([]string, names)}
+		for nameCount := range president.MaxPlayers + 2 {
+			tags := president.Tags{Players: make([]string, nameCount)}
 			record := president.Record{Rules: president.Default(players)}
 			text, err := json.Marshal(record)
 			require.NoError(t, err)
-			named, err := json.Marshal(tags.Players)
+			encodedNames, err := json.Marshal(tags.Players)
 			require.NoError(t, err)
-			document := []byte(replaceOnce(t, string(text), `"players":[]`, `"players":`+string(named)))
+			document := []byte(replaceOnce(t, string(text), `"players":[]`, `"players":`+string(encodedNames)))
 			err = v.check(t, "Record", document)
-			require.Equal(t, names == 0 || names == players, err == nil, "%s", document)
+			require.Equal(t, nameCount == 0 || nameCount == players, err == nil, "%s", document)
 			require.Equal(t, err == nil, record.UnmarshalJSON(document) == nil)
 		}
 	}
 }
 
-// TestRound: nobody discards after a tie.
-func TestRound(t *testing.T) {
+func TestRound_NoDiscardAfterTie(t *testing.T) {
 	v := newValidator(t, Games()[0])
 	require.NoError(t, v.check(t, "Round", []byte(`{"played":["red","red"]}`)))
 	require.NoError(t, v.check(t, "Round", []byte(`{"played":["red","blue"],"winner":1,"discarded":"red"}`)))
 	require.Error(t, v.check(t, "Round", []byte(`{"played":["red","red"],"discarded":"red"}`)))
 }
 
-// TestCardNames: the schema knows the cards and the names of tags that the library knows.
+// The schema and the library accept the same card names and tag names.
 func TestCardNames(t *testing.T) {
 	v := newValidator(t, Games()[1])
 	for _, text := range []string{

@@ -26,12 +26,12 @@ func All() []Game { return append(Games(), Border()) }
 
 // Definition finds a definition by its name.
 func (g Game) Definition(name string) (*Definition, bool) {
-	named := func(d *Definition) bool { return d.Name == name }
-	if i := slices.IndexFunc(g.Documents, named); i >= 0 {
+	hasName := func(d *Definition) bool { return d.Name == name }
+	if i := slices.IndexFunc(g.Documents, hasName); i >= 0 {
 		return g.Documents[i], true
 	}
 	list := g.definitions()
-	if i := slices.IndexFunc(list, named); i >= 0 {
+	if i := slices.IndexFunc(list, hasName); i >= 0 {
 		return list[i], true
 	}
 	return nil, false
@@ -39,14 +39,14 @@ func (g Game) Definition(name string) (*Definition, bool) {
 
 // definitions lists all definitions: documents, codes and their components.
 func (g Game) definitions() []*Definition {
-	return reached(append(g.Documents[:len(g.Documents):len(g.Documents)], g.Codes...))
+	return withDependencies(append(g.Documents[:len(g.Documents):len(g.Documents)], g.Codes...))
 }
 
-// described lists the definitions reachable from the documents.
-func (g Game) described() []*Definition { return reached(g.Documents) }
+// documentDefinitions lists the definitions reachable from the documents.
+func (g Game) documentDefinitions() []*Definition { return withDependencies(g.Documents) }
 
-// reached lists the given definitions, then their transitive dependencies, without duplicates.
-func reached(list []*Definition) []*Definition {
+// withDependencies lists the given definitions, then their transitive dependencies, without duplicates.
+func withDependencies(list []*Definition) []*Definition {
 	list = list[:len(list):len(list)]
 	known := map[*Definition]bool{}
 	for _, d := range list {

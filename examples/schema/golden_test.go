@@ -15,9 +15,8 @@ import (
 	"github.com/cardverse/rules/cards"
 )
 
-// TestGoldens finds every document in the files that the tests of the library compare with, in lines of text or in
-// files of JSON, and holds it to the schema: what the engine made must fit, of what is read the reader has the
-// say.
+// TestGoldens validates every JSON document in the library's golden files. Output must be valid; input must be valid
+// exactly if the parser accepts it.
 func TestGoldens(t *testing.T) {
 	for _, g := range Games() {
 		v := newValidator(t, g)
@@ -32,7 +31,7 @@ func TestGoldens(t *testing.T) {
 					return err
 				}
 				data, err := os.ReadFile(path)
-				for _, document := range inside(data) {
+				for _, document := range extractJSON(data) {
 					requireGolden(t, v, path, document, found)
 				}
 				return err
@@ -45,8 +44,8 @@ func TestGoldens(t *testing.T) {
 	}
 }
 
-// inside gives the JSON in a file: the whole, or the objects and arrays at the ends of its lines.
-func inside(data []byte) []json.RawMessage {
+// extractJSON returns the whole file if it is JSON, and otherwise the objects and arrays at the ends of its lines.
+func extractJSON(data []byte) []json.RawMessage {
 	if json.Valid(data) {
 		return []json.RawMessage{data}
 	}
@@ -61,7 +60,7 @@ func inside(data []byte) []json.RawMessage {
 	return list
 }
 
-// requireGolden looks for documents of the game in a value.
+// requireGolden validates the game's documents at any depth in a JSON value, and counts them in found.
 func requireGolden(t *testing.T, v *validator, path string, text json.RawMessage, found map[string]int) {
 	var list []json.RawMessage
 	if json.Unmarshal(text, &list) == nil {
@@ -75,10 +74,10 @@ func requireGolden(t *testing.T, v *validator, path string, text json.RawMessage
 		return
 	}
 	if string(object["form"]) == `"json"` {
-		requireReading(t, v, path, object)
+		requireParserAgrees(t, v, path, object)
 		return
 	}
-	name := v.game.kind(object)
+	name := v.game.definitionName(object)
 	if name == "" {
 		for _, item := range object {
 			requireGolden(t, v, path, item, found)
@@ -86,39 +85,39 @@ func requireGolden(t *testing.T, v *validator, path string, text json.RawMessage
 		return
 	}
 	found[name]++
-	want := error(nil)
-	if reader := readers[v.game.Name][name]; reader != nil {
-		want = reader().UnmarshalJSON(text)
+	parseErr := error(nil)
+	if newParser := inputParsers[v.game.Name][name]; newParser != nil {
+		parseErr = newParser().UnmarshalJSON(text)
 	}
-	require.Equal(t, want == nil, v.check(t, name, text) == nil, "%s: %s: %s\n%v", path, name, text, want)
-	if want == nil && !bytes.Contains(text, []byte("null")) { // which is read, not written
+	require.Equal(t, parseErr == nil, v.check(t, name, text) == nil, "%s: %s: %s\n%v", path, name, text, parseErr)
+	if parseErr == nil && !bytes.Contains(text, []byte("null")) { // Walk rejects null, which only input may contain
 		require.NoError(t, v.game.Walk(name, text, func(string) {}), "%s: %s", path, text)
 	}
 }
 
-// requireReading compares schema and reader on a text that stands in a golden with what it is to be read as. What the
-// schema gets is a value: how that is written, and whether a member stands twice, it cannot see.
-func requireReading(t *testing.T, v *validator, path string, object map[string]json.RawMessage) {
-	var read, input string
-	require.NoError(t, json.Unmarshal(object["read"], &read), path)
+// requireParserAgrees compares the schema with the parser on a conformance vector for JSON parsing. The input is
+// normalized for the parser, because a schema sees only the decoded value, not its spelling or duplicate fields.
+func requireParserAgrees(t *testing.T, v *validator, path string, object map[string]json.RawMessage) {
+	var documentType, input string
+	require.NoError(t, json.Unmarshal(object["read"], &documentType), path)
 	require.NoError(t, json.Unmarshal(object["input"], &input), path)
 	var value any
 	if json.Unmarshal([]byte(input), &value) != nil {
 		return
 	}
-	plain, err := json.Marshal(value)
+	normalized, err := json.Marshal(value)
 	require.NoError(t, err)
-	name := strings.ToUpper(read[:1]) + read[1:]
-	err = readers[v.game.Name][name]().UnmarshalJSON(plain)
-	var p *cards.ParseError
-	if errors.As(err, &p) && p.Code == cards.CodeRepeated { // two tags of one name
+	name := strings.ToUpper(documentType[:1]) + documentType[1:]
+	err = inputParsers[v.game.Name][name]().UnmarshalJSON(normalized)
+	var parseErr *cards.ParseError
+	if errors.As(err, &parseErr) && parseErr.Code == cards.CodeRepeated { // two tags with the same name
 		err = nil
 	}
 	require.Equal(t, err == nil, v.check(t, name, []byte(input)) == nil, "%s: %s\n%v", path, input, err)
 }
 
-// kind tells which document an object is by what only that has; nothing if it is none of the game's.
-func (g Game) kind(object map[string]json.RawMessage) string {
+// definitionName identifies a document by its distinctive fields. It returns "" if the object is not one of g's.
+func (g Game) definitionName(object map[string]json.RawMessage) string {
 	has := func(names ...string) bool {
 		for _, name := range names {
 			if _, ok := object[name]; !ok {
@@ -127,9 +126,9 @@ func (g Game) kind(object map[string]json.RawMessage) string {
 		}
 		return true
 	}
-	suffix := "Transcript"
+	prefix := "Transcript"
 	if has("v") {
-		suffix = ""
+		prefix = ""
 	}
 	if has("game") && string(object["game"]) != `"`+g.Name+`"` {
 		return ""
@@ -139,7 +138,7 @@ func (g Game) kind(object map[string]json.RawMessage) string {
 		rules, _ := g.Definition("RulesReason")
 		for _, v := range rules.Type.(Enum) {
 			if string(object["reason"]) == `"`+v.Text+`"` {
-				return "" // a refusal of rules, which the border describes
+				return "" // a RulesRefusal, which is in the schema of the JSON API
 			}
 		}
 		return "Refusal"
@@ -150,7 +149,7 @@ func (g Game) kind(object map[string]json.RawMessage) string {
 	case has("game", "observations", "view"):
 		return "Transcript"
 	case has("phase", "legal"):
-		return suffix + "View"
+		return prefix + "View"
 	case has("by", "wins") || has("by", "places"):
 		return "Result"
 	case has("cycle") || has("players", "rounds", "leader"):
@@ -160,11 +159,11 @@ func (g Game) kind(object map[string]json.RawMessage) string {
 			d, _ := g.Definition(name)
 			union, _ := unionOf(d)
 			for _, branch := range union.Of {
-				text, _ := json.Marshal(branch.Type.(*Object).member("type").(Const).Value)
+				text, _ := json.Marshal(branch.Type.(*Object).fieldType("type").(Const).Value)
 				if bytes.Equal(text, object["type"]) && name == "Action" {
 					return name
 				} else if bytes.Equal(text, object["type"]) {
-					return suffix + "Observation"
+					return prefix + "Observation"
 				}
 			}
 		}

@@ -10,67 +10,71 @@ import (
 
 // node is the subset of JSON Schema draft 2020-12 that this program needs. A nil node matches nothing.
 type node struct {
-	Schema      string   `json:"$schema,omitempty"`
-	ID          string   `json:"$id,omitempty"`
-	Comment     string   `json:"$comment,omitempty"`
-	Title       string   `json:"title,omitempty"`
-	Description string   `json:"description,omitempty"`
-	Default     any      `json:"default,omitempty"`
-	Ref         string   `json:"$ref,omitempty"`
-	Type        string   `json:"type,omitempty"`
-	Const       any      `json:"const,omitempty"`
-	Enum        []string `json:"enum,omitempty"`
-	Pattern     string   `json:"pattern,omitempty"`
-	MaxLength   int      `json:"maxLength,omitempty"`
-	Minimum     *int     `json:"minimum,omitempty"`
-	Maximum     *int     `json:"maximum,omitempty"`
-	Items       *node    `json:"items,omitempty"`
-	MinItems    int      `json:"minItems,omitempty"`
-	MaxItems    *int     `json:"maxItems,omitempty"`
-	UniqueItems bool     `json:"uniqueItems,omitempty"`
-	Contains    *node    `json:"contains,omitempty"`
-	MinContains *int     `json:"minContains,omitempty"`
-	MaxContains *int     `json:"maxContains,omitempty"`
-	Properties  members  `json:"properties,omitempty"`
-	Required    []string `json:"required,omitempty"`
-	Dependent   needs    `json:"dependentRequired,omitempty"`
-	Additional  *bool    `json:"additionalProperties,omitempty"`
-	Not         *node    `json:"not,omitempty"`
-	If          *node    `json:"if,omitempty"`
-	Then        *node    `json:"then,omitempty"`
-	Else        *node    `json:"else,omitempty"`
-	AllOf       []*node  `json:"allOf,omitempty"`
-	AnyOf       []*node  `json:"anyOf,omitempty"`
-	OneOf       []*node  `json:"oneOf,omitempty"`
-	Defs        members  `json:"$defs,omitempty"`
+	Schema      string       `json:"$schema,omitempty"`
+	ID          string       `json:"$id,omitempty"`
+	Comment     string       `json:"$comment,omitempty"`
+	Title       string       `json:"title,omitempty"`
+	Description string       `json:"description,omitempty"`
+	Default     any          `json:"default,omitempty"`
+	Ref         string       `json:"$ref,omitempty"`
+	Type        string       `json:"type,omitempty"`
+	Const       any          `json:"const,omitempty"`
+	Enum        []string     `json:"enum,omitempty"`
+	Pattern     string       `json:"pattern,omitempty"`
+	MaxLength   int          `json:"maxLength,omitempty"`
+	Minimum     *int         `json:"minimum,omitempty"`
+	Maximum     *int         `json:"maximum,omitempty"`
+	Items       *node        `json:"items,omitempty"`
+	MinItems    int          `json:"minItems,omitempty"`
+	MaxItems    *int         `json:"maxItems,omitempty"`
+	UniqueItems bool         `json:"uniqueItems,omitempty"`
+	Contains    *node        `json:"contains,omitempty"`
+	MinContains *int         `json:"minContains,omitempty"`
+	MaxContains *int         `json:"maxContains,omitempty"`
+	Properties  properties   `json:"properties,omitempty"`
+	Required    []string     `json:"required,omitempty"`
+	Dependent   dependencies `json:"dependentRequired,omitempty"`
+	Additional  *bool        `json:"additionalProperties,omitempty"`
+	Not         *node        `json:"not,omitempty"`
+	If          *node        `json:"if,omitempty"`
+	Then        *node        `json:"then,omitempty"`
+	Else        *node        `json:"else,omitempty"`
+	AllOf       []*node      `json:"allOf,omitempty"`
+	AnyOf       []*node      `json:"anyOf,omitempty"`
+	OneOf       []*node      `json:"oneOf,omitempty"`
+	Defs        properties   `json:"$defs,omitempty"`
 }
 
-// needs maps a field to the fields that it requires. Maps are encoded in key order.
-type needs map[string][]string
+// dependencies maps a field to the fields that it requires. Maps are encoded in key order.
+type dependencies map[string][]string
 
-// members is a list of named schemas in output order.
-type members []member
+// properties is a list of named schemas in output order.
+type properties []property
 
-type member struct {
+type property struct {
 	name string
 	node *node
 }
 
-func (m *members) add(name string, n *node) { *m = append(*m, member{name, n}) }
+func (m *properties) add(name string, n *node) { *m = append(*m, property{name, n}) }
 
 // MarshalJSON writes the schemas as an object that keeps their order.
-func (m members) MarshalJSON() ([]byte, error) {
+func (m properties) MarshalJSON() ([]byte, error) {
 	var out bytes.Buffer
-	for i, member := range m {
-		out.WriteByte("{,"[min(i, 1)])
-		value, err := json.Marshal(member.node)
+	for i, p := range m {
+		if i == 0 {
+			out.WriteByte('{')
+		} else {
+			out.WriteByte(',')
+		}
+		value, err := json.Marshal(p.node)
 		if err != nil {
 			return nil, err
 		}
-		if member.node == nil {
+		if p.node == nil {
 			value = []byte("false")
 		}
-		fmt.Fprintf(&out, "%q:%s", member.name, value)
+		fmt.Fprintf(&out, "%q:%s", p.name, value)
 	}
 	out.WriteByte('}')
 	return out.Bytes(), nil
@@ -141,7 +145,7 @@ func (t Text) schema() *node {
 	return n
 }
 
-func (t Whole) schema() *node {
+func (t Integer) schema() *node {
 	n := &node{Type: "integer", Minimum: &t.Min}
 	if t.Max >= 0 {
 		n.Maximum = &t.Max
@@ -149,9 +153,9 @@ func (t Whole) schema() *node {
 	return n
 }
 
-func (t Real) schema() *node  { return &node{Type: "number"} }
-func (t Flag) schema() *node  { return &node{Type: "boolean"} }
-func (t Const) schema() *node { return &node{Const: t.Value} }
+func (t Real) schema() *node    { return &node{Type: "number"} }
+func (t Boolean) schema() *node { return &node{Type: "boolean"} }
+func (t Const) schema() *node   { return &node{Const: t.Value} }
 
 func (t Enum) schema() *node {
 	n := &node{Type: "string"}
@@ -176,25 +180,25 @@ func (t List) schema() *node {
 
 func (o *Object) schema() *node {
 	n := &node{Type: "object"}
-	for _, m := range o.Members {
-		value := m.Type.schema()
-		spare := m.Optional || m.Empty != nil
-		if spare && o.Closed {
+	for _, f := range o.Fields {
+		value := f.Type.schema()
+		omittable := f.Optional || f.Default != nil
+		if omittable && o.Closed {
 			if value.AnyOf == nil {
 				value = &node{AnyOf: []*node{value}}
 			}
 			value.AnyOf = append(value.AnyOf, null())
 		}
-		value.Description, value.Default = m.Doc, m.Empty
-		n.Properties.add(m.Name, value)
-		if !spare {
-			n.Required = append(n.Required, m.Name)
+		value.Description, value.Default = f.Doc, f.Default
+		n.Properties.add(f.Name, value)
+		if !omittable {
+			n.Required = append(n.Required, f.Name)
 		}
-		if m.Needs != "" {
+		if f.Requires != "" {
 			if n.Dependent == nil {
-				n.Dependent = needs{}
+				n.Dependent = dependencies{}
 			}
-			n.Dependent[m.Name] = []string{m.Needs}
+			n.Dependent[f.Name] = []string{f.Requires}
 		}
 	}
 	for _, name := range o.Absent {
@@ -209,8 +213,8 @@ func (o *Object) schema() *node {
 	}
 	for _, w := range o.Where {
 		n.AllOf = append(n.AllOf, &node{
-			If:   &node{Properties: members{{w.If, &node{Const: w.Is}}}},
-			Then: &node{Properties: members{{w.Name, &node{AnyOf: []*node{w.Type.schema(), null()}}}}},
+			If:   &node{Properties: properties{{w.If, &node{Const: w.Is}}}},
+			Then: &node{Properties: properties{{w.Name, &node{AnyOf: []*node{w.Type.schema(), null()}}}}},
 		})
 	}
 	if len(o.Revisions) > 1 {
@@ -222,18 +226,18 @@ func (o *Object) schema() *node {
 // revisionSchema requires the revision of a document to be that of its rules.
 func revisionSchema(revisions []Revision) *node {
 	earlier, latest := revisions[:len(revisions)-1], revisions[len(revisions)-1]
-	named := &node{Properties: members{{"revision", &node{Const: latest.Name}}}}
+	namesLatest := &node{Properties: properties{{"revision", &node{Const: latest.Name}}}}
 	if len(earlier) == 0 {
-		return named
+		return namesLatest
 	}
 	hasOption := &node{}
 	hasOption.at("rules." + latest.Option).Const = true
 	hasOption.at("rules").Required = []string{latest.Option}
-	return &node{If: hasOption, Then: named, Else: revisionSchema(earlier)}
+	return &node{If: hasOption, Then: namesLatest, Else: revisionSchema(earlier)}
 }
 
-// of makes the local references in a game's schema absolute, so that they resolve from any other file.
-func (n *node) of(game string) {
+// qualifyRefs makes the local references in a game's schema absolute, so that they resolve from any other file.
+func (n *node) qualifyRefs(game string) {
 	if strings.HasPrefix(n.Ref, "#") {
 		n.Ref = "urn:cardverse:rules:" + game + ":1" + n.Ref
 	}
@@ -243,7 +247,7 @@ func (n *node) of(game string) {
 	}
 	for _, part := range parts {
 		if part != nil {
-			part.of(game)
+			part.qualifyRefs(game)
 		}
 	}
 }
@@ -274,25 +278,25 @@ func (t Versioned) schema() *node {
 func (t Sized) schema() *node {
 	n := t.Type.schema()
 	for players := t.Min; players <= t.Max; players++ {
-		asked, sizes := &node{}, &node{}
-		*asked.at("rules.players") = node{Const: players}
+		condition, sizes := &node{}, &node{}
+		*condition.at("rules.players") = node{Const: players}
 		for _, path := range t.Lists {
-			*asked.at(path) = node{Type: "array"} // and not null
+			*condition.at(path) = node{Type: "array"} // and not null
 			size := node{Type: "array", MinItems: players, MaxItems: &players}
-			if list, ok := find(t.Type, path).(List); ok && list.Min == 0 {
+			if list, ok := fieldTypeAt(t.Type, path).(List); ok && list.Min == 0 {
 				full := size
 				size = node{AnyOf: []*node{{Type: "array", MaxItems: new(int)}, &full}}
 			}
 			*sizes.at(path) = size
 		}
-		n.AllOf = append(n.AllOf, &node{If: asked, Then: sizes})
+		n.AllOf = append(n.AllOf, &node{If: condition, Then: sizes})
 	}
 	return n
 }
 
 // at returns the node of the field at a path, creating it if necessary.
 func (n *node) at(path string) *node {
-	name, rest, more := strings.Cut(path, ".")
+	name, rest, nested := strings.Cut(path, ".")
 	n.Type = "object"
 	var inner *node
 	for _, m := range n.Properties {
@@ -304,28 +308,28 @@ func (n *node) at(path string) *node {
 		inner = &node{}
 		n.Properties.add(name, inner)
 	}
-	if more {
+	if nested {
 		return inner.at(rest)
 	}
 	return inner
 }
 
-// find returns the type of the field at a path, or nil if there is none. In a union it uses the first variant that has
+// fieldTypeAt returns the type of the field at a path, or nil if there is none. In a union it uses the first variant that has
 // the field.
-func find(t Type, path string) Type {
-	name, rest, more := strings.Cut(path, ".")
+func fieldTypeAt(t Type, path string) Type {
+	name, rest, nested := strings.Cut(path, ".")
 	switch t := t.(type) {
 	case *Definition:
-		return find(t.Type, path)
+		return fieldTypeAt(t.Type, path)
 	case Union:
 		for _, d := range t.Of {
-			if found := find(d, path); found != nil {
+			if found := fieldTypeAt(d, path); found != nil {
 				return found
 			}
 		}
 	case *Object:
-		if found := t.member(name); found != nil && more {
-			return find(found, rest)
+		if found := t.fieldType(name); found != nil && nested {
+			return fieldTypeAt(found, rest)
 		} else if found != nil {
 			return found
 		}

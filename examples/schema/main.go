@@ -31,8 +31,8 @@ func Files() ([]File, error) {
 		}
 		list = append(list, File{outputDir + g.Name + ".schema.json", schema}, File{outputDir + g.Name + ".d.ts", g.TypeScript()})
 	}
-	declared, err := Declared(All())
-	return append(list, File{"client/documents.ts", declared}), err
+	samples, err := SamplesAsTypeScript(All())
+	return append(list, File{"client/documents.ts", samples}), err
 }
 
 func main() {

@@ -14,9 +14,9 @@ import (
 func core7Refusal(state core7.State, pick func(n int) int) (json.Marshaler, bool) {
 	a := core7Attempt(pick)
 	view := state.View(cards.Seat(pick(core7.NumSeats)))
-	var why core7.Reason
-	if pick(4) == 0 && errors.As(view.Check(a), &why) {
-		return &core7.IllegalError{Action: a, Reason: why, Pending: view.Pending()}, true
+	var reason core7.Reason
+	if pick(4) == 0 && errors.As(view.Check(a), &reason) {
+		return &core7.IllegalError{Action: a, Reason: reason, Pending: view.Pending()}, true
 	}
 	if pick(32) == 0 {
 		state = core7.State{}
@@ -49,9 +49,9 @@ func core7Attempt(pick func(n int) int) core7.Action {
 func presidentRefusal(state president.State, pick func(n int) int) (json.Marshaler, bool) {
 	a := presidentAttempt(state, pick)
 	view := state.View(cards.Seat(pick(state.Rules().Players)))
-	var why president.Reason
-	if pick(4) == 0 && errors.As(view.Check(a), &why) {
-		return &president.IllegalError{Action: a, Reason: why, Pending: view.Pending()}, true
+	var reason president.Reason
+	if pick(4) == 0 && errors.As(view.Check(a), &reason) {
+		return &president.IllegalError{Action: a, Reason: reason, Pending: view.Pending()}, true
 	}
 	if pick(32) == 0 {
 		state = president.State{}

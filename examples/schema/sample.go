@@ -16,25 +16,25 @@ type Sample struct {
 	Text string
 }
 
-// mostMatches is the maximum number of matches played to cover the schema.
-const mostMatches = 200
+// maxMatches is the maximum number of matches played to cover the schema.
+const maxMatches = 200
 
 // Samples returns a deterministic set of documents that covers the schema, preferring short ones.
 func (g Game) Samples() ([]Sample, error) {
 	pick := rand.New(rand.NewPCG(7, 7)).IntN
 	missing := map[string]bool{}
-	for _, place := range g.Places() {
-		missing[place] = true
+	for _, point := range g.CoveragePoints() {
+		missing[point] = true
 	}
 	var all []Sample
-	for range mostMatches {
+	for range maxMatches {
 		for d := range g.Match(pick) {
 			text, err := json.Marshal(d.Value)
 			if err != nil {
 				return nil, err
 			}
 			all = append(all, Sample{d.Name, string(text)})
-			if err := g.Walk(d.Name, text, func(place string) { delete(missing, place) }); err != nil {
+			if err := g.Walk(d.Name, text, func(point string) { delete(missing, point) }); err != nil {
 				return nil, err
 			}
 		}
@@ -52,7 +52,7 @@ func (g Game) shortest(all []Sample) ([]Sample, error) {
 	var list []Sample
 	for _, s := range all {
 		before := len(seen)
-		if err := g.Walk(s.Name, []byte(s.Text), func(place string) { seen[place] = true }); err != nil {
+		if err := g.Walk(s.Name, []byte(s.Text), func(point string) { seen[point] = true }); err != nil {
 			return nil, err
 		}
 		if len(seen) > before {
@@ -62,8 +62,8 @@ func (g Game) shortest(all []Sample) ([]Sample, error) {
 	return list, nil
 }
 
-// Declared writes the samples of the games as TypeScript, so that a compiler compares them with the declarations.
-func Declared(games []Game) ([]byte, error) {
+// SamplesAsTypeScript writes the samples of the games as TypeScript, so that a compiler compares them with the declarations.
+func SamplesAsTypeScript(games []Game) ([]byte, error) {
 	var out strings.Builder
 	fmt.Fprintf(&out, "// %s\n\n", generated)
 	comment(&out, "// ", "Documents that together use everything that is described: the compiler compares them with the "+

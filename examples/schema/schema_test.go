@@ -12,23 +12,22 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// TestFiles: the files here, and those of the package for JavaScript, are those that the description gives now.
-func TestFiles(t *testing.T) {
+func TestFiles_UpToDate(t *testing.T) {
 	files, err := Files()
 	require.NoError(t, err)
 	require.Len(t, files, 10)
 	for _, f := range files {
-		there, err := os.ReadFile(f.Path)
+		onDisk, err := os.ReadFile(f.Path)
 		require.NoError(t, err)
-		require.True(t, bytes.Equal(f.Data, there), "%s is out of date: run go generate", f.Path)
+		require.True(t, bytes.Equal(f.Data, onDisk), "%s is out of date: run go generate", f.Path)
 	}
 }
 
-// validator holds documents to the schema of a game as it stands in its file.
+// validator validates documents against a game's generated schema file.
 type validator struct {
 	game     Game
 	compiler *jsonschema.Compiler
-	known    map[string]*jsonschema.Schema
+	compiled map[string]*jsonschema.Schema
 }
 
 func newValidator(t testing.TB, g Game) *validator {
@@ -45,16 +44,16 @@ func newValidator(t testing.TB, g Game) *validator {
 
 // check validates a document as the definition of that name, or as any document if the name is empty.
 func (v *validator) check(t testing.TB, name string, document []byte) error {
-	schema, ok := v.known[name]
+	schema, ok := v.compiled[name]
 	if !ok {
-		place := "urn:cardverse:rules:" + v.game.Name + ":1"
+		uri := "urn:cardverse:rules:" + v.game.Name + ":1"
 		if name != "" {
-			place += "#/$defs/" + name
+			uri += "#/$defs/" + name
 		}
 		var err error
-		schema, err = v.compiler.Compile(place)
+		schema, err = v.compiler.Compile(uri)
 		require.NoError(t, err)
-		v.known[name] = schema
+		v.compiled[name] = schema
 	}
 	value, err := jsonschema.UnmarshalJSON(bytes.NewReader(document))
 	require.NoError(t, err, "%s", document)
@@ -72,14 +71,14 @@ var allSamples = sync.OnceValues(func() (map[string][]Sample, error) {
 	return all, nil
 })
 
-// samplesOf gives the samples of a game, which are made once.
+// samplesOf returns a game's samples, which are generated only once.
 func samplesOf(t testing.TB, g Game) []Sample {
 	all, err := allSamples()
 	require.NoError(t, err)
 	return all[g.Name]
 }
 
-// TestDefinitions: each has a name of its own and a description, and so has each member.
+// Definitions have unique names, and every definition and field is documented.
 func TestDefinitions(t *testing.T) {
 	for _, g := range All() {
 		names := map[string]bool{}
@@ -92,13 +91,13 @@ func TestDefinitions(t *testing.T) {
 			if sized, ok := shape.(Sized); ok {
 				shape = sized.Type
 				for _, path := range sized.Lists {
-					_, ok := find(shape, path).(List)
+					_, ok := fieldTypeAt(shape, path).(List)
 					require.True(t, ok, "%s has no list %s", d.Name, path)
 				}
 			}
 			if object, ok := shape.(*Object); ok {
-				for _, m := range object.Members {
-					require.NotEmpty(t, m.Doc, "%s.%s", d.Name, m.Name)
+				for _, f := range object.Fields {
+					require.NotEmpty(t, f.Doc, "%s.%s", d.Name, f.Name)
 				}
 			}
 		}
@@ -114,8 +113,8 @@ func TestEditorComments(t *testing.T) {
 	}
 }
 
-// TestSchemas: what is written is a schema of draft 2020-12, in which every definition can be asked for, and which
-// takes a document as a whole for what it is.
+// Every definition in the generated schemas compiles. A sample matches the root schema and its own definition, but that
+// of no other document.
 func TestSchemas(t *testing.T) {
 	for _, g := range All() {
 		v := newValidator(t, g)
@@ -130,7 +129,7 @@ func TestSchemas(t *testing.T) {
 			require.NoError(t, v.check(t, "", []byte(s.Text)), s.Text)
 			for _, d := range g.Documents {
 				if d.Name != s.Name {
-					require.Error(t, v.check(t, d.Name, []byte(s.Text)), "also %s: %s", d.Name, s.Text)
+					require.Error(t, v.check(t, d.Name, []byte(s.Text)), "also valid as %s: %s", d.Name, s.Text)
 				}
 			}
 		}

@@ -51,9 +51,9 @@ func seatListFields(view *Definition) map[string]bool {
 				visit(definition, d)
 			}
 		case *Object:
-			for _, m := range t.Members {
-				fields[definition+"."+m.Name] = seatLists(m.Type) == "SeatSearch"
-				visit(definition, m.Type)
+			for _, f := range t.Fields {
+				fields[definition+"."+f.Name] = seatLists(f.Type) == "SeatSearch"
+				visit(definition, f.Type)
 			}
 		}
 	}
@@ -71,7 +71,7 @@ func seatLists(t Type) string {
 	case Sized:
 		return seatLists(t.Type)
 	case List:
-		if d, ok := t.Of.(*Definition); ok && d.Name == seatName || t.Of == chance.Of {
+		if d, ok := t.Of.(*Definition); ok && d.Name == seatName || t.Of == chancePending.Of {
 			return "SeatSearch"
 		}
 	case Union:
@@ -84,9 +84,9 @@ func seatLists(t Type) string {
 		return variants
 	case *Object:
 		var fields []string
-		for _, m := range t.Members {
-			if lists := seatLists(m.Type); lists != "" {
-				fields = append(fields, "readonly "+m.Name+optional(m)+": "+lists)
+		for _, f := range t.Fields {
+			if lists := seatLists(f.Type); lists != "" {
+				fields = append(fields, "readonly "+f.Name+optionalMarker(f)+": "+lists)
 			}
 		}
 		if len(fields) > 0 {

@@ -6,10 +6,10 @@ import "slices"
 // TypeScript (typescript.go), and validates documents (walk.go).
 type Type interface {
 	schema() *node
-	script() string
+	typeScript() string
 	parts() []Type
-	places(at string, add func(place string))
-	walk(at string, value any, seen func(place string)) error
+	coveragePoints(at string, add func(point string))
+	walk(at string, value any, cover func(point string)) error
 }
 
 // Definition is a named type. Other types refer to it by name.
@@ -26,17 +26,17 @@ type Text struct {
 	Max             int
 }
 
-// Whole is an integer from Min to Max; a Max of -1 sets no bound.
-type Whole struct{ Min, Max int }
+// Integer is an integer from Min to Max; a Max of -1 sets no bound.
+type Integer struct{ Min, Max int }
 
-// Numbers is an integer from Min to Max, such as a seat, that TypeScript declares as a union of literals.
-type Numbers struct{ Whole }
+// IntegerEnum is an integer from Min to Max, such as a seat, that TypeScript declares as a union of literals.
+type IntegerEnum struct{ Integer }
 
 // Real is any number.
 type Real struct{}
 
-// Flag is true or false.
-type Flag struct{}
+// Boolean is true or false.
+type Boolean struct{}
 
 // Const is one value: a string, an int or a bool.
 type Const struct{ Value any }
@@ -62,7 +62,7 @@ type List struct {
 // A closed object is input: it rejects unknown fields, and accepts null for an optional or absent one. An open object
 // is output: it has no null or absent fields, but may gain new ones.
 type Object struct {
-	Members []Member
+	Fields  []Field
 	Closed  bool
 	Absent  []string
 	Where   []Where
@@ -82,14 +82,14 @@ type Where struct {
 	Type   Type
 }
 
-// Member is a field of an [Object].
-type Member struct {
+// Field is a field of an [Object].
+type Field struct {
 	Name     string
 	Type     Type
 	Doc      string
 	Optional bool
-	Empty    any    // if set, the field is always written but optional in input, with this default
-	Needs    string // if set, another field that is required when this one is present
+	Default  any    // if set, the field is always written but optional in input, with this default
+	Requires string // if set, another field that is required when this one is present
 }
 
 // Union is a discriminated union of objects. The discriminator is the field Tag, a [Const] or an [Enum] in each
@@ -115,24 +115,22 @@ type Sized struct {
 
 func define(name, doc string, t Type) *Definition { return &Definition{name, doc, t} }
 
-// must returns a required field.
-func must(name string, t Type, doc string) Member { return Member{Name: name, Type: t, Doc: doc} }
+func required(name string, t Type, doc string) Field { return Field{Name: name, Type: t, Doc: doc} }
 
-// may returns an optional field.
-func may(name string, t Type, doc string) Member {
-	return Member{Name: name, Type: t, Doc: doc, Optional: true}
+func optional(name string, t Type, doc string) Field {
+	return Field{Name: name, Type: t, Doc: doc, Optional: true}
 }
 
-// should returns a field that is always written but optional in input.
-func should(name string, t Type, empty any, doc string) Member {
-	return Member{Name: name, Type: t, Doc: doc, Empty: empty}
+// defaulted returns a field that is always written but optional in input.
+func defaulted(name string, t Type, defaultValue any, doc string) Field {
+	return Field{Name: name, Type: t, Doc: doc, Default: defaultValue}
 }
 
-// open returns an object that may gain fields.
-func open(members ...Member) *Object { return &Object{Members: members} }
+// openObject returns an object that may gain fields.
+func openObject(fields ...Field) *Object { return &Object{Fields: fields} }
 
-// closed returns an object that allows no other fields.
-func closed(members ...Member) *Object { return &Object{Members: members, Closed: true} }
+// closedObject returns an object that allows no other fields.
+func closedObject(fields ...Field) *Object { return &Object{Fields: fields, Closed: true} }
 
 // oneOf returns a union of objects. A field of only some variants is marked absent in the others.
 func oneOf(tag string, of ...*Definition) Union {
@@ -142,9 +140,9 @@ func oneOf(tag string, of ...*Definition) Union {
 			continue
 		}
 		for _, other := range of {
-			for _, m := range other.Type.(*Object).Members {
-				if !object.has(m.Name) {
-					object.Absent = append(object.Absent, m.Name)
+			for _, f := range other.Type.(*Object).Fields {
+				if !object.has(f.Name) {
+					object.Absent = append(object.Absent, f.Name)
 				}
 			}
 		}
@@ -154,13 +152,13 @@ func oneOf(tag string, of ...*Definition) Union {
 	return Union{tag, of}
 }
 
-func (o *Object) has(name string) bool { return o.member(name) != nil }
+func (o *Object) has(name string) bool { return o.fieldType(name) != nil }
 
-// member returns the type of a field, or nil if the object has no such field.
-func (o *Object) member(name string) Type {
-	for _, m := range o.Members {
-		if m.Name == name {
-			return m.Type
+// fieldType returns the type of a field, or nil if the object has no such field.
+func (o *Object) fieldType(name string) Type {
+	for _, f := range o.Fields {
+		if f.Name == name {
+			return f.Type
 		}
 	}
 	return nil
@@ -168,9 +166,9 @@ func (o *Object) member(name string) Type {
 
 func (d *Definition) parts() []Type { return []Type{d.Type} }
 func (t Text) parts() []Type        { return nil }
-func (t Whole) parts() []Type       { return nil }
+func (t Integer) parts() []Type     { return nil }
 func (t Real) parts() []Type        { return nil }
-func (t Flag) parts() []Type        { return nil }
+func (t Boolean) parts() []Type     { return nil }
 func (t Const) parts() []Type       { return nil }
 func (t Enum) parts() []Type        { return nil }
 func (t List) parts() []Type        { return []Type{t.Of} }
@@ -180,8 +178,8 @@ func (t Sized) parts() []Type       { return []Type{t.Type} }
 
 func (o *Object) parts() []Type {
 	var list []Type
-	for _, m := range o.Members {
-		list = append(list, m.Type)
+	for _, f := range o.Fields {
+		list = append(list, f.Type)
 	}
 	return list
 }

@@ -14,8 +14,11 @@ func (g Game) TypeScript() []byte {
 	var out strings.Builder
 	fmt.Fprintf(&out, "// %s\n\n", generated)
 	comment(&out, "// ", g.Doc)
-	for i, other := range g.Imports {
-		fmt.Fprintf(&out, "%simport type * as %s from \"./%s.js\";\n", "\n"[min(i, 1):], other.Name, other.Name)
+	if len(g.Imports) > 0 {
+		out.WriteByte('\n')
+	}
+	for _, other := range g.Imports {
+		fmt.Fprintf(&out, "import type * as %s from \"./%s.js\";\n", other.Name, other.Name)
 	}
 	var searchable string
 	var isSeatList map[string]bool
@@ -32,12 +35,12 @@ func (g Game) TypeScript() []byte {
 		switch t := shape.(type) {
 		case *Object:
 			fmt.Fprintf(&out, "export interface %s {\n", d.Name)
-			for _, m := range t.Members {
-				if isSeatList[d.Name+"."+m.Name] {
-					m.Doc += searchAdvice
+			for _, f := range t.Fields {
+				if isSeatList[d.Name+"."+f.Name] {
+					f.Doc += searchAdvice
 				}
-				docComment(&out, "  ", m.Doc)
-				fmt.Fprintf(&out, "  readonly %s%s: %s;\n", m.Name, optional(m), m.Type.script())
+				docComment(&out, "  ", f.Doc)
+				fmt.Fprintf(&out, "  readonly %s%s: %s;\n", f.Name, optionalMarker(f), f.Type.typeScript())
 			}
 			for _, name := range t.Untyped {
 				docComment(&out, "  ", "Never set this field. It is declared so that code which reads it from another variant compiles.")
@@ -47,15 +50,15 @@ func (g Game) TypeScript() []byte {
 		case Enum:
 			fmt.Fprintf(&out, "export type %s =%s;\n", d.Name, t.lines())
 		default:
-			fmt.Fprintf(&out, "export type %s =%s;\n", d.Name, broken(t.script()))
+			fmt.Fprintf(&out, "export type %s =%s;\n", d.Name, wrapDeclaration(t.typeScript()))
 		}
 	}
 	out.WriteString(searchable)
 	return []byte(out.String())
 }
 
-func optional(m Member) string {
-	if m.Optional {
+func optionalMarker(f Field) string {
+	if f.Optional {
 		return "?"
 	}
 	return ""
@@ -64,7 +67,7 @@ func optional(m Member) string {
 // lines formats the values, one per line if they are documented.
 func (t Enum) lines() string {
 	if t[0].Doc == "" {
-		return broken(t.script())
+		return wrapDeclaration(t.typeScript())
 	}
 	var out strings.Builder
 	for _, v := range t {
@@ -73,15 +76,16 @@ func (t Enum) lines() string {
 	return out.String()
 }
 
-// broken formats the right-hand side of a type declaration, over several lines if it is long.
-func broken(script string) string {
-	if len(script) < lineWidth-30 {
-		return " " + script
+// wrapDeclaration formats the right-hand side of a type declaration, over several lines if it is long.
+func wrapDeclaration(declaration string) string {
+	if len(declaration) < lineWidth-30 {
+		return " " + declaration
 	}
 	line, text := "  ", ""
-	for _, part := range strings.Split(script, " | ") {
+	for _, part := range strings.Split(declaration, " | ") {
 		if len(line)+len("| ;")+len(part) > lineWidth {
-			text, line = text+"\n"+strings.TrimRight(line, " "), "  "
+			text += "\n" + strings.TrimRight(line, " ")
+			line = "  "
 		}
 		line += "| " + part + " "
 	}
@@ -119,14 +123,14 @@ func comment(out *strings.Builder, prefix, text string) {
 // alternatives formats a union type.
 func alternatives(list []string) string { return strings.Join(list, " | ") }
 
-func (d *Definition) script() string { return d.Name }
-func (t Text) script() string        { return "string" }
-func (t Flag) script() string        { return "boolean" }
+func (d *Definition) typeScript() string { return d.Name }
+func (t Text) typeScript() string        { return "string" }
+func (t Boolean) typeScript() string     { return "boolean" }
 
-func (t Whole) script() string { return "number" }
-func (t Real) script() string  { return "number" }
+func (t Integer) typeScript() string { return "number" }
+func (t Real) typeScript() string    { return "number" }
 
-func (t Numbers) script() string {
+func (t IntegerEnum) typeScript() string {
 	var list []string
 	for n := t.Min; n <= t.Max; n++ {
 		list = append(list, fmt.Sprint(n))
@@ -134,12 +138,12 @@ func (t Numbers) script() string {
 	return alternatives(list)
 }
 
-func (t Const) script() string {
+func (t Const) typeScript() string {
 	text, _ := json.Marshal(t.Value)
 	return string(text)
 }
 
-func (t Enum) script() string {
+func (t Enum) typeScript() string {
 	var list []string
 	for _, v := range t {
 		list = append(list, fmt.Sprintf("%q", v.Text))
@@ -147,9 +151,9 @@ func (t Enum) script() string {
 	return alternatives(list)
 }
 
-// script writes short lists of a fixed length as tuples.
-func (t List) script() string {
-	item := t.Of.script()
+// typeScript writes short lists of a fixed length as tuples.
+func (t List) typeScript() string {
+	item := t.Of.typeScript()
 	if t.Min == t.Max && t.Max <= 2 {
 		return "readonly [" + strings.TrimSuffix(strings.Repeat(item+", ", t.Max), ", ") + "]"
 	}
@@ -159,10 +163,10 @@ func (t List) script() string {
 	return "readonly " + item + "[]"
 }
 
-// script is called only for the objects of definitions, which have names.
-func (o *Object) script() string { return "object" }
+// typeScript is called only for the objects of definitions, which have names.
+func (o *Object) typeScript() string { return "object" }
 
-func (t Union) script() string {
+func (t Union) typeScript() string {
 	var list []string
 	for _, d := range t.Of {
 		list = append(list, d.Name)
@@ -170,12 +174,12 @@ func (t Union) script() string {
 	return alternatives(list)
 }
 
-func (t Either) script() string {
+func (t Either) typeScript() string {
 	var list []string
 	for _, part := range t {
-		list = append(list, part.script())
+		list = append(list, part.typeScript())
 	}
 	return alternatives(list)
 }
 
-func (t Versioned) script() string { return t.Version.Name + " & " + t.Of.Name }
+func (t Versioned) typeScript() string { return t.Version.Name + " & " + t.Of.Name }

@@ -15,8 +15,8 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// clients are the readers of what the engine makes, by game and definition.
-var clients = map[string]map[string]func() json.Unmarshaler{
+// outputParsers contains the library's parsers of output documents, by game and definition.
+var outputParsers = map[string]map[string]func() json.Unmarshaler{
 	"core7": {
 		"View":        func() json.Unmarshaler { return new(core7.View) },
 		"Observation": func() json.Unmarshaler { return new(core7.Observation) },
@@ -37,38 +37,38 @@ var clients = map[string]map[string]func() json.Unmarshaler{
 	},
 }
 
-// TestClients makes faults in what the engine makes. The schema refuses what the reader refuses, but for contradictions; and
-// the reader refuses what the schema refuses, but for a member that is missing and says nothing new.
-func TestClients(t *testing.T) {
+// The schema and the parser agree on mutated output documents, with two exceptions: only the parser detects fields that
+// contradict each other, and only the schema requires derived fields.
+func TestOutput_SchemaAgreesWithParsers(t *testing.T) {
 	contradictions := []cards.Code{cards.CodeState, cards.CodeTwice, cards.CodeRange, cards.CodeMissing, cards.CodeMember}
 	for _, g := range Games() {
 		v := newValidator(t, g)
 		pick := rand.New(rand.NewPCG(9, 9)).IntN
-		taken, refused := map[string]int{}, 0
+		accepted, rejected := map[string]int{}, 0
 		for range 4 {
 			for d := range g.Match(pick) {
-				reader := clients[g.Name][d.Name]
-				if reader == nil {
+				newParser := outputParsers[g.Name][d.Name]
+				if newParser == nil {
 					continue
 				}
 				text, err := json.Marshal(d.Value)
 				require.NoError(t, err)
-				require.NoError(t, reader().UnmarshalJSON(text), "%s", text)
-				document := fault(t, text, pick)
-				err, fits := reader().UnmarshalJSON(document), v.check(t, d.Name, document)
-				var p *cards.ParseError
+				require.NoError(t, newParser().UnmarshalJSON(text), "%s", text)
+				document := mutateDocument(t, text, pick)
+				err, schemaErr := newParser().UnmarshalJSON(document), v.check(t, d.Name, document)
+				var parseErr *cards.ParseError
 				switch {
-				case errors.As(err, &p):
-					refused++
-					require.True(t, fits != nil || slices.Contains(contradictions, p.Code), "%v: %s", err, document)
-				case fits != nil:
-					require.ErrorContains(t, fits, "missing propert", "%s", document)
+				case errors.As(err, &parseErr):
+					rejected++
+					require.True(t, schemaErr != nil || slices.Contains(contradictions, parseErr.Code), "%v: %s", err, document)
+				case schemaErr != nil:
+					require.ErrorContains(t, schemaErr, "missing propert", "%s", document)
 				default:
-					taken[d.Name]++
+					accepted[d.Name]++
 				}
 			}
 		}
-		require.Greater(t, refused, 100)
-		require.NotZero(t, taken["View"]*taken["Observation"]*taken["Refusal"], "%v", taken)
+		require.Greater(t, rejected, 100)
+		require.NotZero(t, accepted["View"]*accepted["Observation"]*accepted["Refusal"], "%v", accepted)
 	}
 }
