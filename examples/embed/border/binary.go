@@ -14,7 +14,7 @@ import (
 func encodeBinary(record match.Record) (string, error) {
 	marshaler, ok := record.(encoding.BinaryMarshaler)
 	if !ok {
-		return "", missing("Record.MarshalBinary")
+		return "", missingCapabilityError("Record.MarshalBinary")
 	}
 	data, err := marshaler.MarshalBinary()
 	return base64.RawURLEncoding.EncodeToString(data), err

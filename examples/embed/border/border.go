@@ -36,17 +36,17 @@ type Border struct {
 	games []Game
 
 	mutex   sync.Mutex
-	last    int // the number of the newest match
+	lastID  int // the number of the newest match
 	matches map[int]*table
-	work    map[any]map[*context.CancelFunc]bool // running requests, by match ID and by task
+	running map[any]map[*context.CancelFunc]bool // running requests, by match ID and by task
 }
 
 // New returns a Border that serves the given games. Omitting a game makes the program smaller.
 func New(games ...Game) *Border {
-	return &Border{games: games, matches: map[int]*table{}, work: map[any]map[*context.CancelFunc]bool{}}
+	return &Border{games: games, matches: map[int]*table{}, running: map[any]map[*context.CancelFunc]bool{}}
 }
 
-// request is a request that is being read.
+// request contains the parser and the context of one call.
 type request struct {
 	*wire.Object
 	text   []byte // the whole request
@@ -55,15 +55,15 @@ type request struct {
 	lang   narrate.Language
 }
 
-// kind is a request type with its handler, which operates on either the Border or one match.
-type kind struct {
+// requestType is a request type with its handler, which operates on either the Border or one match.
+type requestType struct {
 	name   string
 	border func(*Border, *request) ([]byte, error)
 	match  func(*table, *request) ([]byte, error)
-	long   bool // slow, and therefore cancelable
+	slow   bool // slow, and therefore cancelable
 }
 
-var kinds = [...]kind{
+var requestTypes = [...]requestType{
 	{name: "about", border: (*Border).about},
 	{name: "rules", border: (*Border).rules},
 	{name: "open", border: (*Border).open},
@@ -89,13 +89,13 @@ var kinds = [...]kind{
 	{name: "terminate", match: (*table).terminate},
 	{name: "undo", match: (*table).undo},
 	{name: "update", match: (*table).update},
-	{name: "run", match: (*table).run, long: true},
-	{name: "hint", match: (*table).hint, long: true},
+	{name: "run", match: (*table).run, slow: true},
+	{name: "hint", match: (*table).hint, slow: true},
 	{name: "record", match: (*table).record},
 }
 
-// members lists the fields that only some request types have. The other types accept them if they are null.
-var members = []string{
+// optionalFields lists the fields that only some request types have. The other types accept them if they are null.
+var optionalFields = []string{
 	"language", "game", "seats", "rules", "names", "seed", "record", "match", "seat", "at", "from", "made", "action", "most",
 	"task", "against", "view", "binary", "state", "distinct", "observations", "level", "terminated", "actions", "tags",
 	textField, "termination", "cursor", "undos", "to",
@@ -103,132 +103,132 @@ var members = []string{
 
 // Call handles one request. It returns a JSON response for any input, never panics, and does not retain text.
 // Canceling ctx ends a run or hint early.
-func (b *Border) Call(ctx context.Context, text []byte) (answer []byte) {
+func (b *Border) Call(ctx context.Context, text []byte) (response []byte) {
 	defer func() {
 		if recover() != nil { // the value could name cards
-			answer = fail(ErrBroken, ErrBroken)
+			response = failedResponse(ErrBroken, ErrBroken)
 		}
 	}()
 	r := &request{text: text, border: b, ctx: ctx}
-	answer, err := b.answer(r)
+	response, err := b.dispatch(r)
 	if err != nil {
-		answer = b.refusal(wire.Locate(err, text), r.lang)
+		response = b.errorResponse(wire.Locate(err, text), r.lang)
 	}
-	if answer == nil { // the message could name cards
-		return fail(ErrBroken, ErrBroken)
+	if response == nil { // the message could name cards
+		return failedResponse(ErrBroken, ErrBroken)
 	}
-	return answer
+	return response
 }
 
-func (b *Border) answer(r *request) ([]byte, error) {
+func (b *Border) dispatch(r *request) ([]byte, error) {
 	if len(r.text) > MaxRequest {
 		return nil, ErrTooLarge
 	}
 	r.Object = wire.Document(r.text)
 	r.Version(version)
 	name := r.String("type")
-	i := slices.IndexFunc(kinds[:], func(k kind) bool { return k.name == name })
+	i := slices.IndexFunc(requestTypes[:], func(k requestType) bool { return k.name == name })
 	if i < 0 {
 		r.Fail("type", cards.CodeUnknown, "unknown request type "+quote(name))
 	}
 	if r.Has("language") {
 		r.lang = wire.Name(r.Object, "language", narrate.English, narrate.Thai)
 	}
-	r.Without(members...)
+	r.Without(optionalFields...)
 	if err := r.Err(); err != nil {
 		return nil, err
 	}
-	if kinds[i].border != nil {
-		return kinds[i].border(b, r)
+	if requestTypes[i].border != nil {
+		return requestTypes[i].border(b, r)
 	}
-	return b.pass(r, kinds[i])
+	return b.dispatchToMatch(r, requestTypes[i])
 }
 
-// begin registers a request for cancellation under key. Call end when the request is done.
-func (b *Border) begin(r *request, key any) (end func()) {
+// register registers a request for cancellation under key. Call unregister when the request is done.
+func (b *Border) register(r *request, key any) (unregister func()) {
 	ctx, cancel := context.WithCancel(r.ctx)
 	r.ctx = ctx
 	b.mutex.Lock()
 	defer b.mutex.Unlock()
-	if b.work[key] == nil {
-		b.work[key] = map[*context.CancelFunc]bool{}
+	if b.running[key] == nil {
+		b.running[key] = map[*context.CancelFunc]bool{}
 	}
-	b.work[key][&cancel] = true
+	b.running[key][&cancel] = true
 	return func() {
 		cancel()
 		b.mutex.Lock()
 		defer b.mutex.Unlock()
-		delete(b.work[key], &cancel)
-		if len(b.work[key]) == 0 {
-			delete(b.work, key)
+		delete(b.running[key], &cancel)
+		if len(b.running[key]) == 0 {
+			delete(b.running, key)
 		}
 	}
 }
 
-// end cancels the requests registered under key and returns their number.
-func (b *Border) end(key any) int {
+// cancelRequests cancels the requests registered under key and returns their number.
+func (b *Border) cancelRequests(key any) int {
 	b.mutex.Lock()
 	defer b.mutex.Unlock()
-	for cancel := range b.work[key] {
+	for cancel := range b.running[key] {
 		(*cancel)()
 	}
-	return len(b.work[key])
+	return len(b.running[key])
 }
 
-// pass dispatches a request to its match. Closing the match or stopping the task cancels a slow request.
-func (b *Border) pass(r *request, k kind) ([]byte, error) {
-	if k.long {
-		defer b.begin(r, r.Int("match", 0, 1<<30))() // before the lookup, so that a concurrent close is not missed
+// dispatchToMatch dispatches a request to its match. Closing the match or stopping the task cancels a slow request.
+func (b *Border) dispatchToMatch(r *request, k requestType) ([]byte, error) {
+	if k.slow {
+		defer b.register(r, r.Int("match", 0, 1<<30))() // before the lookup, so that a concurrent close is not missed
 		if r.Has("task") {
-			defer b.begin(r, r.String("task"))()
+			defer b.register(r, r.String("task"))()
 		}
 	}
 	_, t, err := b.match(r)
 	if err != nil {
 		return nil, err
 	}
-	if k.long && b.Pause != nil {
-		r.ctx = patient{r.ctx, b.Pause}
+	if k.slow && b.Pause != nil {
+		r.ctx = pausingContext{r.ctx, b.Pause}
 	}
 	return k.match(t, r)
 }
 
 // match finds the match that a request names.
 func (b *Border) match(r *request) (int, *table, error) {
-	number := r.Int("match", 0, 1<<30)
+	id := r.Int("match", 0, 1<<30)
 	if err := r.Err(); err != nil {
 		return 0, nil, err
 	}
 	b.mutex.Lock()
 	defer b.mutex.Unlock()
-	m := b.matches[number]
+	m := b.matches[id]
 	if m == nil {
 		return 0, nil, ErrNoMatch
 	}
-	return number, m, nil
+	return id, m, nil
 }
 
-// patient is a context that calls pause on every call of Err.
-type patient struct {
+// pausingContext is a context that calls pause on every call of Err.
+type pausingContext struct {
 	context.Context
 	pause func()
 }
 
-func (p patient) Err() error {
+func (p pausingContext) Err() error {
 	p.pause()
 	return p.Context.Err()
 }
 
-// answer encodes a response of the given type.
+// encodeResponse encodes a response of the given type.
 //
 //go:noinline
-func answer(kind string, members func(w *wire.Writer)) []byte {
+func encodeResponse(kind string, writeFields func(w *wire.Writer)) []byte {
 	return wire.Marshal(kind, func(kind string, w *wire.Writer) {
 		w.Open()
 		w.Version(version)
 		w.Name("type").String(kind)
-		if members != nil {
-			members(w)
+		if writeFields != nil {
+			writeFields(w)
 		}
 		w.Close()
 	})
@@ -244,7 +244,7 @@ func write(w *wire.Writer, d match.Document) {
 }
 
 func (b *Border) about(r *request) ([]byte, error) {
-	return answer("about", func(w *wire.Writer) {
+	return encodeResponse("about", func(w *wire.Writer) {
 		w.Name("games").List(len(b.games), func(i int) {
 			w.Open()
 			w.Name("name").String(b.games[i].Name())
@@ -268,17 +268,19 @@ func (b *Border) add(t *table, err error) ([]byte, error) {
 	if len(b.matches) == MaxMatches {
 		return nil, ErrTooMany
 	}
-	b.last++
-	b.matches[b.last] = t
-	return answer("opened", func(w *wire.Writer) { w.Name("match").Int(b.last) }), nil
+	b.lastID++
+	b.matches[b.lastID] = t
+	return encodeResponse("opened", func(w *wire.Writer) { w.Name("match").Int(b.lastID) }), nil
 }
 
-func (b *Border) open(r *request) ([]byte, error) { return b.add(b.sit(r, b.start(r))) }
+func (b *Border) open(r *request) ([]byte, error) { return b.add(b.parseSeating(r, b.startMatch(r))) }
 
-func (b *Border) resume(r *request) ([]byte, error) { return b.add(b.sit(r, b.recorded(r))) }
+func (b *Border) resume(r *request) ([]byte, error) {
+	return b.add(b.parseSeating(r, b.resumeRecord(r)))
+}
 
 func (b *Border) replay(r *request) ([]byte, error) {
-	t := &table{match: b.recorded(r)}
+	t := &table{match: b.resumeRecord(r)}
 	return b.add(t, r.Close())
 }
 
@@ -292,20 +294,20 @@ func (b *Border) check(r *request) ([]byte, error) {
 	if err := r.Err(); err != nil {
 		return nil, err
 	}
-	look, action := read(r, "view", g.Look), read(r, "action", g.Action)
+	look, action := parseField(r, "view", g.Look), parseField(r, "action", g.Action)
 	if err := r.Close(); err != nil {
 		return nil, err
 	}
-	return answer("legal", nil), asIllegal(look.Check(action))
+	return encodeResponse("legal", nil), asIllegal(look.Check(action))
 }
 
 func (b *Border) stop(r *request) ([]byte, error) {
-	requests := b.end(r.String("task"))
-	return answer("stopped", func(w *wire.Writer) { w.Name("requests").Int(requests) }), r.Close()
+	requests := b.cancelRequests(r.String("task"))
+	return encodeResponse("stopped", func(w *wire.Writer) { w.Name("requests").Int(requests) }), r.Close()
 }
 
 func (b *Border) close(r *request) ([]byte, error) {
-	number, _, err := b.match(r)
+	id, _, err := b.match(r)
 	if err == nil {
 		err = r.Close()
 	}
@@ -313,8 +315,8 @@ func (b *Border) close(r *request) ([]byte, error) {
 		return nil, err
 	}
 	b.mutex.Lock()
-	delete(b.matches, number)
+	delete(b.matches, id)
 	b.mutex.Unlock()
-	b.end(number)
-	return answer("closed", nil), nil
+	b.cancelRequests(id)
+	return encodeResponse("closed", nil), nil
 }

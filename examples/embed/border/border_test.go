@@ -18,20 +18,20 @@ import (
 // object is an arbitrary JSON object.
 type object = map[string]any
 
-// ask adds the version to a request, sends it and returns the response.
-func ask(t require.TestingT, b *border.Border, request object) object {
+// send adds the version to a request, sends it and returns the response.
+func send(t require.TestingT, b *border.Border, request object) object {
 	request["v"] = 1
 	text, err := json.Marshal(request)
 	require.NoError(t, err)
-	return answer(t, b, string(text))
+	return sendText(t, b, string(text))
 }
 
-func answer(t require.TestingT, b *border.Border, request string) object {
-	var a object
+func sendText(t require.TestingT, b *border.Border, request string) object {
+	var response object
 	text := b.Call(context.Background(), []byte(request))
-	require.NoError(t, json.Unmarshal(text, &a), "%s", text)
-	require.EqualValues(t, 1, a["v"], "%s", text)
-	return a
+	require.NoError(t, json.Unmarshal(text, &response), "%s", text)
+	require.EqualValues(t, 1, response["v"], "%s", text)
+	return response
 }
 
 func newBorder() *border.Border {
@@ -60,7 +60,8 @@ func drawMatch(t *rapid.T) (*border.Border, object) {
 	levels := []string{"person", "random", "easy", "normal", "hard"}
 	r := object{"type": "open", "seed": rapid.String().Draw(t, "seed")}
 	players := 2
-	switch r["game"] = rapid.SampledFrom([]string{"core7", "president", "goofspiel"}).Draw(t, "game"); r["game"] {
+	r["game"] = rapid.SampledFrom([]string{"core7", "president", "goofspiel"}).Draw(t, "game")
+	switch r["game"] {
 	case "core7":
 		r["rules"] = object{"cycle": rapid.SampledFrom([]string{"red-green-blue", "red-blue-green"}).Draw(t, "cycle")}
 	case "president":
@@ -74,8 +75,8 @@ func drawMatch(t *rapid.T) (*border.Border, object) {
 	return b, r
 }
 
-// people returns the human seats of an open request.
-func people(open object) (seats []int) {
+// humanSeats returns the human seats of an open request.
+func humanSeats(open object) (seats []int) {
 	for seat, kind := range open["seats"].([]string) {
 		if kind == "person" {
 			seats = append(seats, seat)
@@ -84,146 +85,151 @@ func people(open object) (seats []int) {
 	return seats
 }
 
-// turn runs the bots, then plays the legal action chosen by pick for one human. It returns false if the match is over.
-func turn(t require.TestingT, b *border.Border, match any, people []int, pick func(n int) int) bool {
-	ran := ask(t, b, object{"type": "run", "match": match})
+// playTurn runs the bots, then plays the legal action chosen by pick for one human. It returns false if the match is over.
+func playTurn(t require.TestingT, b *border.Border, match any, humans []int, pick func(n int) int) bool {
+	ran := send(t, b, object{"type": "run", "match": match})
 	require.Equal(t, "ran", ran["type"], "%v", ran)
 	if ran["waits"] == "nobody" {
 		return false
 	}
 	require.Equal(t, "person", ran["waits"])
-	for _, seat := range people {
-		view := ask(t, b, object{"type": "view", "match": match, "seat": seat})
+	for _, seat := range humans {
+		view := send(t, b, object{"type": "view", "match": match, "seat": seat})
 		legal := view["view"].(object)["legal"].([]any)
 		if len(legal) == 0 {
 			continue
 		}
 		action := legal[pick(len(legal))]
-		require.Equal(t, "legal", ask(t, b, object{"type": "check", "view": view["view"], "action": action})["type"])
+		require.Equal(t, "legal", send(t, b, object{"type": "check", "view": view["view"], "action": action})["type"])
 		act := object{"type": "act", "match": match, "seat": seat, "made": view["made"], "action": action}
-		acted := ask(t, b, act)
+		acted := send(t, b, act)
 		require.Equal(t, "acted", acted["type"], "%v", acted)
 		require.Equal(t, view["actions"], acted["at"])
 		require.Equal(t, view["observed"], acted["observed"])
 		require.False(t, acted["repeated"].(bool))
-		require.True(t, ask(t, b, act)["repeated"].(bool))
+		require.True(t, send(t, b, act)["repeated"].(bool))
 		return true
 	}
 	require.Fail(t, "no human seat has a legal action")
 	return false
 }
 
-// everything returns the record of a match, and the views and observations of the given seats and the spectator.
-func everything(t require.TestingT, b *border.Border, match any, seats []int) []object {
-	list := []object{ask(t, b, object{"type": "record", "match": match})}
+// matchSnapshot returns the record of a match, and the views and observations of the given seats and the spectator.
+func matchSnapshot(t require.TestingT, b *border.Border, match any, seats []int) []object {
+	list := []object{send(t, b, object{"type": "record", "match": match})}
 	for _, seat := range append(seats, -1) {
 		list = append(list,
-			ask(t, b, object{"type": "view", "match": match, "seat": seat}),
-			ask(t, b, object{"type": "observations", "match": match, "seat": seat, "language": "th"}))
+			send(t, b, object{"type": "view", "match": match, "seat": seat}),
+			send(t, b, object{"type": "observations", "match": match, "seat": seat, "language": "th"}))
 	}
 	return list
 }
 
 // Any match can be played to the end. Play depends only on the seed and the actions: a resumed match continues identically,
 // and hints have no effect.
-func TestMatches(t *testing.T) {
+func TestMatch_DeterministicAndResumable(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		b, open := drawMatch(t)
-		opened := ask(t, b, open)
+		opened := send(t, b, open)
 		require.Equal(t, "opened", opened["type"], "%v", opened)
-		match, seats := opened["match"], people(open)
+		match, seats := opened["match"], humanSeats(open)
 		var choices []int
 		pick := func(n int) int {
 			choices = append(choices, rapid.IntRange(0, n-1).Draw(t, "choice"))
 			return choices[len(choices)-1]
 		}
-		for leave := rapid.IntRange(0, 20).Draw(t, "leave"); len(choices) < leave && turn(t, b, match, seats, pick); {
+		turnsBeforeSave := rapid.IntRange(0, 20).Draw(t, "turns before saving")
+		for len(choices) < turnsBeforeSave && playTurn(t, b, match, seats, pick) {
 		}
-		record := ask(t, b, object{"type": "record", "match": match})
-		again := object{"type": "resume", "record": record["record"], "seats": open["seats"], "seed": open["seed"]}
+		record := send(t, b, object{"type": "record", "match": match})
+		resume := object{"type": "resume", "record": record["record"], "seats": open["seats"], "seed": open["seed"]}
 		if rapid.Bool().Draw(t, "notation") {
-			again["record"] = record["text"]
+			resume["record"] = record["text"]
 		}
-		left := len(choices)
+		nextChoice := len(choices)
 		if open["game"] == "goofspiel" { // which has no records, so play it again from the start
-			again, left = open, 0
+			resume, nextChoice = open, 0
 		}
-		resumed := ask(t, b, again)["match"]
-		for turn(t, b, match, seats, pick) {
+		resumed := send(t, b, resume)["match"]
+		for playTurn(t, b, match, seats, pick) {
 			if len(seats) > 0 && open["game"] == "president" && len(choices)%16 == 0 {
-				hint := ask(t, b, object{"type": "hint", "match": match, "seat": seats[0]})
+				hint := send(t, b, object{"type": "hint", "match": match, "seat": seats[0]})
 				require.Contains(t, []any{"hint", "failed"}, hint["type"])
 			}
 		}
-		for turn(t, b, resumed, seats, func(int) int { left++; return choices[left-1] }) {
+		repeatChoice := func(int) int {
+			nextChoice++
+			return choices[nextChoice-1]
 		}
-		require.Equal(t, everything(t, b, match, seats), everything(t, b, resumed, seats))
+		for playTurn(t, b, resumed, seats, repeatChoice) {
+		}
+		require.Equal(t, matchSnapshot(t, b, match, seats), matchSnapshot(t, b, resumed, seats))
 		if open["game"] != "goofspiel" {
-			replays(t, b, match, seats)
+			checkReplayViews(t, b, match, seats)
 		}
 	})
 }
 
 // A President match with every house rule can be played, observed and resumed through the API.
 func TestHouseRules(t *testing.T) {
-	b, told := newBorder(), map[any]int{}
+	b, counts := newBorder(), map[any]int{}
 	for _, exchange := range []string{"one", "none"} {
 		rules := object{
 			"players": 4, "rounds": 3, "revolution": true, "leader": "last", "opener": "3c", "reenter": true, "equal": "skips",
 			"enders": []any{"8"}, "penalty": true, "exchange": exchange,
 		}
 		seats := []string{"person", "easy", "person", "hard"}
-		opened := ask(t, b, object{"type": "open", "game": "president", "rules": rules, "seats": seats, "seed": "7"})
+		opened := send(t, b, object{"type": "open", "game": "president", "rules": rules, "seats": seats, "seed": "7"})
 		require.Equal(t, "opened", opened["type"], "%v", opened)
-		match, people := opened["match"], []int{0, 2}
-		for turn(t, b, match, people, func(int) int { return 0 }) { // lowest first, so the highest cards are played last
-			view := ask(t, b, object{"type": "view", "match": match, "seat": -1})["view"].(object)
+		match, humans := opened["match"], []int{0, 2}
+		for playTurn(t, b, match, humans, func(int) int { return 0 }) { // lowest first, so the highest cards are played last
+			view := send(t, b, object{"type": "view", "match": match, "seat": -1})["view"].(object)
 			if view["worst"] != nil {
-				told["worst"]++
+				counts["worst"]++
 			}
 		}
-		for _, seen := range ask(t, b, object{"type": "observations", "match": match, "seat": 0})["observations"].([]any) {
-			seen := seen.(object)
-			told[seen["type"]]++
-			if seen["type"] == "trick_ended" && seen["cards"] != nil {
-				told["ender"]++
+		for _, observation := range send(t, b, object{"type": "observations", "match": match, "seat": 0})["observations"].([]any) {
+			observation := observation.(object)
+			counts[observation["type"]]++
+			if observation["type"] == "trick_ended" && observation["cards"] != nil {
+				counts["ender"]++
 			}
 		}
-		record := ask(t, b, object{"type": "record", "match": match})
+		record := send(t, b, object{"type": "record", "match": match})
 		require.Contains(t, record["text"], "4x3+last,opener=3c,reenter,equal=skips,enders=8,penalty,exchange="+exchange)
-		again := ask(t, b, object{"type": "resume", "record": record["text"], "seats": seats, "seed": "7"})["match"]
-		require.Equal(t, everything(t, b, match, people), everything(t, b, again, people))
+		resumed := send(t, b, object{"type": "resume", "record": record["text"], "seats": seats, "seed": "7"})["match"]
+		require.Equal(t, matchSnapshot(t, b, match, humans), matchSnapshot(t, b, resumed, humans))
 	}
-	require.Equal(t, 2, told["gave"], "one card is given in two of the three rounds")
-	for _, what := range []string{"skipped", "worst", "ender", "ended"} {
-		require.NotZero(t, told[what], what)
+	require.Equal(t, 2, counts["gave"], "one card is given in two of the three rounds")
+	for _, kind := range []string{"skipped", "worst", "ender", "ended"} {
+		require.NotZero(t, counts[kind], kind)
 	}
-	wrong := object{"players": 4, "rounds": 3, "revolution": true, "leader": "last", "equal": "burns"}
-	fault := ask(t, b, object{"type": "open", "game": "president", "rules": wrong, "seats": []string{"random"}, "seed": ""})
-	require.Equal(t, []any{"unknown_value", "rules.equal"}, []any{fault["code"], fault["member"]}, "%v", fault)
+	invalidRules := object{"players": 4, "rounds": 3, "revolution": true, "leader": "last", "equal": "burns"}
+	response := send(t, b, object{"type": "open", "game": "president", "rules": invalidRules, "seats": []string{"random"}, "seed": ""})
+	require.Equal(t, []any{"unknown_value", "rules.equal"}, []any{response["code"], response["member"]}, "%v", response)
 }
 
-// replays checks that a replay of the match's record shows the same views as the live match, at random points.
-func replays(t *rapid.T, b *border.Border, match any, seats []int) {
-	record := ask(t, b, object{"type": "record", "match": match})
-	replay := ask(t, b, object{"type": "replay", "record": record["record"]})["match"]
+// checkReplayViews checks that a replay of the match's record shows the same views as the live match, at random points.
+func checkReplayViews(t *rapid.T, b *border.Border, match any, seats []int) {
+	record := send(t, b, object{"type": "record", "match": match})
+	replay := send(t, b, object{"type": "replay", "record": record["record"]})["match"]
 	actions := len(record["record"].(object)["actions"].([]any))
-	require.Equal(t, everything(t, b, match, seats), everything(t, b, replay, seats))
+	require.Equal(t, matchSnapshot(t, b, match, seats), matchSnapshot(t, b, replay, seats))
 	for range 5 {
 		at := rapid.IntRange(0, actions).Draw(t, "at")
 		for seat := range append(seats, -1) {
 			view := object{"type": "view", "match": match, "seat": seat - 1, "at": at}
-			live := ask(t, b, view)
+			live := send(t, b, view)
 			view["match"] = replay
 			if live["type"] == "view" {
-				require.Equal(t, live, ask(t, b, view))
+				require.Equal(t, live, send(t, b, view))
 			} else {
 				require.Equal(t, "hidden", live["code"])
-				require.Equal(t, "view", ask(t, b, view)["type"])
+				require.Equal(t, "view", send(t, b, view)["type"])
 			}
 		}
 	}
-	require.Equal(t, "not_your_seat", ask(t, b, object{"type": "act", "match": replay, "seat": 0, "made": 0,
+	require.Equal(t, "not_your_seat", send(t, b, object{"type": "act", "match": replay, "seat": 0, "made": 0,
 		"action": record["record"].(object)["actions"].([]any)[0]})["refusal"].(object)["reason"])
-	require.Equal(t, "nobody", ask(t, b, object{"type": "run", "match": replay})["waits"])
+	require.Equal(t, "nobody", send(t, b, object{"type": "run", "match": replay})["waits"])
 }

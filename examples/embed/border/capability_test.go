@@ -29,7 +29,7 @@ type (
 
 func (s bareState) Apply(a president.Action) (bareState, []president.Event, error) {
 	next, events, err := s.engine.Apply(a)
-	return bareState{next}, events, plain(err)
+	return bareState{next}, events, untypedError(err)
 }
 
 func (s bareState) Next(a president.Action) (bareState, error) {
@@ -40,7 +40,7 @@ func (s bareState) Next(a president.Action) (bareState, error) {
 func (s bareState) Pending() cards.Seats          { return s.engine.Pending() }
 func (s bareState) View(seat cards.Seat) bareView { return bareView{s.engine.View(seat)} }
 func (v bareView) Seat() cards.Seat               { return v.engine.Seat() }
-func (v bareView) Check(a president.Action) error { return plain(v.engine.Check(a)) }
+func (v bareView) Check(a president.Action) error { return untypedError(v.engine.Check(a)) }
 func (v bareView) AppendLegal(dst []president.Action) []president.Action {
 	return v.engine.AppendLegal(dst)
 }
@@ -65,10 +65,12 @@ func (s readableState) Next(a president.Action) (readableState, error) {
 func (s readableState) View(seat cards.Seat) readableView {
 	return readableView{s.bareState.View(seat)}
 }
-func (v *readableView) UnmarshalJSON(data []byte) error { return plain(v.engine.UnmarshalJSON(data)) }
+func (v *readableView) UnmarshalJSON(data []byte) error {
+	return untypedError(v.engine.UnmarshalJSON(data))
+}
 
-// plain returns an error with the same text and no type, as a newcomer's game would.
-func plain(err error) error {
+// untypedError returns an error with the same text and no type, as a minimal custom game would.
+func untypedError(err error) error {
 	if err == nil {
 		return nil
 	}
@@ -85,7 +87,7 @@ func (w wrapper[S]) Notation(s S) string { return w.unwrap(s).Notation() }
 
 func (w wrapper[S]) Parse(text string) (S, error) {
 	s, err := president.ParseState(text)
-	return w.wrap(s), plain(err)
+	return w.wrap(s), untypedError(err)
 }
 
 // drawDefinition fills d with President's functions, omits some at random, and returns their names.
@@ -97,11 +99,11 @@ func drawDefinition[S any](t *rapid.T, d any, w wrapper[S]) (missing []string) {
 		"Deal":    func(s S, pick func(int) int) []president.Action { return engine.Deal(w.unwrap(s), pick) },
 		"Start": func(players int, rules []byte) (S, error) {
 			s, err := engine.Start(players, rules)
-			return w.wrap(s), plain(err)
+			return w.wrap(s), untypedError(err)
 		},
 		"Read": func(record []byte) (S, cards.Tags, []president.Action, error) {
 			s, tags, actions, err := engine.Read(record)
-			return w.wrap(s), tags, actions, plain(err)
+			return w.wrap(s), tags, actions, untypedError(err)
 		},
 		"Write": func(s S, tags cards.Tags, actions []president.Action) match.Record {
 			return struct{ match.Record }{engine.Write(w.unwrap(s), tags, actions)}
@@ -147,21 +149,24 @@ func drawGame(t *rapid.T) (border.Game, []string) {
 		return match.Define(d), slices.Concat(missing, methods)
 	}
 	var d match.Definition[president.State, president.View, action, event, observation]
-	same := func(s president.State) president.State { return s }
-	missing := drawDefinition(t, &d, wrapper[president.State]{same, same})
+	identity := func(s president.State) president.State { return s }
+	missing := drawDefinition(t, &d, wrapper[president.State]{identity, identity})
 	return match.Define(d), missing
 }
 
 // drawScripts generates sequences of requests, good and bad, that cover every request type with a game or a match.
 func drawScripts(t *rapid.T) (scripts [][]object) {
-	b, rules, seats := newBorder(), object{"rounds": 2}, []string{"person", "person", "person", "person"}
-	open, run := object{"type": "open", "game": "president", "rules": rules, "seats": seats, "seed": rapid.String().Draw(t, "seed")}, object{"type": "run", "match": 1}
-	ask(t, b, open)
-	ask(t, b, run)
-	record := ask(t, b, object{"type": "record", "match": 1})
-	state := ask(t, b, object{"type": "load", "record": record["text"]})["state"]
-	seat := ask(t, b, object{"type": "status", "game": "president", "state": state})["pending"].([]any)[0]
-	view := ask(t, b, object{"type": "view", "match": 1, "seat": seat})["view"].(object)
+	b := newBorder()
+	rules := object{"rounds": 2}
+	seats := []string{"person", "person", "person", "person"}
+	open := object{"type": "open", "game": "president", "rules": rules, "seats": seats, "seed": rapid.String().Draw(t, "seed")}
+	run := object{"type": "run", "match": 1}
+	send(t, b, open)
+	send(t, b, run)
+	record := send(t, b, object{"type": "record", "match": 1})
+	state := send(t, b, object{"type": "load", "record": record["text"]})["state"]
+	seat := send(t, b, object{"type": "status", "game": "president", "state": state})["pending"].([]any)[0]
+	view := send(t, b, object{"type": "view", "match": 1, "seat": seat})["view"].(object)
 	legal, illegal := view["legal"].([]any)[0], object{"type": "pass", "seat": seat}
 	for _, request := range []object{
 		{"type": "act", "seat": seat, "made": 0, "action": legal}, {"type": "act", "seat": seat, "made": 0, "action": illegal},
@@ -176,7 +181,7 @@ func drawScripts(t *rapid.T) (scripts [][]object) {
 		{"type": "create"}, {"type": "create", "rules": object{"rounds": -1}}, {"type": "open", "seats": seats[:1]},
 		{"type": "load", "record": record["text"]}, {"type": "load", "record": fmt.Sprint(record["text"], seat, ":pass")},
 		{"type": "load", "record": fmt.Sprint(record["text"], "?")}, {"type": "save", "actions": []any{}}, {"type": "save", "actions": []any{illegal}},
-		{"type": "deal", "state": ask(t, b, object{"type": "create", "game": "president"})["state"], "seed": ""},
+		{"type": "deal", "state": send(t, b, object{"type": "create", "game": "president"})["state"], "seed": ""},
 		{"type": "apply", "state": state, "action": legal}, {"type": "apply", "state": state, "action": illegal},
 		{"type": "status", "state": state}, {"type": "status", "state": "?"},
 		{"type": "actions", "state": state, "seat": seat}, {"type": "look", "state": state, "seat": seat},
@@ -189,7 +194,7 @@ func drawScripts(t *rapid.T) (scripts [][]object) {
 	return append(scripts, []object{{"type": "check", "view": view, "action": legal}}, []object{{"type": "check", "view": view, "action": illegal}})
 }
 
-// A game gets a feature that works as it does for President, or an error that names what the game must supply.
+// In a custom game, each request either works as it does for President or fails with the name of the missing capability.
 func TestCapabilities(t *testing.T) {
 	named := map[string]bool{}
 	rapid.Check(t, func(t *rapid.T) {
@@ -198,7 +203,7 @@ func TestCapabilities(t *testing.T) {
 			custom, builtIn := border.New(g), newBorder()
 			custom.Entropy = builtIn.Entropy
 			for _, request := range script {
-				got := ask(t, custom, request)
+				got := send(t, custom, request)
 				message, _ := got["message"].(string)
 				if i := slices.IndexFunc(missing, func(name string) bool { return strings.Contains(message, name) }); i >= 0 {
 					named[missing[i]] = true
@@ -208,7 +213,7 @@ func TestCapabilities(t *testing.T) {
 					}
 					break
 				}
-				want := ask(t, builtIn, request)
+				want := send(t, builtIn, request)
 				if want["type"] == "refused" && got["type"] == "unreadable" { // a plain error from Start or Read has no code
 					require.Contains(t, message, "mine: ")
 					break
@@ -222,9 +227,9 @@ func TestCapabilities(t *testing.T) {
 			}
 		}
 	})
-	page, err := os.ReadFile("../../README.md")
+	readme, err := os.ReadFile("../../README.md")
 	require.NoError(t, err)
-	_, section, _ := strings.Cut(string(page), "## Adding a game")
+	_, section, _ := strings.Cut(string(readme), "## Adding a game")
 	for _, name := range strings.Fields(`Definition.Start Definition.Players Definition.Deal Definition.Positions Definition.Read Definition.Write
 		Definition.Assess Record.MarshalBinary State.Finish View.ParseMove View.Advance View.Sample View.UnmarshalJSON`) {
 		require.True(t, named[name], "no error named %s", name)
@@ -232,24 +237,25 @@ func TestCapabilities(t *testing.T) {
 	}
 }
 
-// One seed deals other cards in each round, and a house rule does not change them.
+// One seed deals different cards in each round, and a house rule does not change them.
 func TestDeal_Rounds(t *testing.T) {
 	b, variant := newBorder(), border.New(house.Game[noTriples]())
-	state := ask(t, b, object{"type": "create", "game": "president", "rules": object{"rounds": 3}})["state"]
+	state := send(t, b, object{"type": "create", "game": "president", "rules": object{"rounds": 3}})["state"]
 	deals := map[string]bool{}
 	for {
-		pending := ask(t, b, object{"type": "status", "game": "president", "state": state})["pending"].([]any)
+		pending := send(t, b, object{"type": "status", "game": "president", "state": state})["pending"].([]any)
 		if len(pending) == 0 {
 			break
 		}
 		request := object{"type": "deal", "game": "president", "state": state, "seed": "1"}
 		if pending[0].(float64) >= 0 {
-			legal := ask(t, variant, object{"type": "actions", "game": "president", "state": state, "seat": pending[0]})["actions"]
+			legal := send(t, variant, object{"type": "actions", "game": "president", "state": state, "seat": pending[0]})["actions"]
 			request = object{"type": "apply", "game": "president", "state": state, "action": legal.([]any)[0]}
 		}
-		applied := ask(t, variant, request)
-		require.Equal(t, ask(t, b, request), applied)
-		if state = applied["state"]; request["type"] == "deal" {
+		applied := send(t, variant, request)
+		require.Equal(t, send(t, b, request), applied)
+		state = applied["state"]
+		if request["type"] == "deal" {
 			deals[fmt.Sprint(applied["actions"])] = true
 		}
 	}

@@ -54,4 +54,4 @@ func (f Failure) Error() string {
 // MarshalJSON encodes the failure as a response:
 //
 //	{"v":1,"type":"failed","code":"no_such_match","message":"no such match is open"}
-func (f Failure) MarshalJSON() ([]byte, error) { return fail(f, f), nil }
+func (f Failure) MarshalJSON() ([]byte, error) { return failedResponse(f, f), nil }

@@ -32,7 +32,8 @@ func (b *Border) game(r *request, v wire.Value, name string) Game {
 		if g.Name() == name {
 			return g
 		}
-		known, separator = known+separator+g.Name(), " or "
+		known += separator + g.Name()
+		separator = " or "
 	}
 	r.FailAt(v, cards.CodeUnknown, "unknown game "+quote(name)+known)
 	return nil
@@ -44,15 +45,15 @@ func (r *request) newMatch(g Game, players int) match.Match {
 	case r.Err() != nil:
 		return nil
 	case r.Has("rules"):
-		return read(r, "rules", func(rules []byte) (match.Match, error) { return g.New(players, rules) })
+		return parseField(r, "rules", func(rules []byte) (match.Match, error) { return g.New(players, rules) })
 	}
 	m, err := g.New(players, nil)
 	r.reject("game", err)
 	return m
 }
 
-// start reads the game, its rules and the names of its players, and starts a match.
-func (b *Border) start(r *request) match.Match {
+// startMatch reads the game, its rules and the names of its players, and starts a match.
+func (b *Border) startMatch(r *request) match.Match {
 	m := r.newMatch(b.namedGame(r), len(slices.Collect(r.List("seats"))))
 	if r.Err() != nil || !r.Has("names") {
 		return m
@@ -61,68 +62,68 @@ func (b *Border) start(r *request) match.Match {
 	if tags.Validate(m.Players()) != nil {
 		r.Fail("names", cards.CodeRange, "expected one name per seat")
 	}
-	r.limit("names", tags)
+	r.checkNameLengths("names", tags)
 	m.SetTags(tags)
 	return m
 }
 
-// recorded resumes the match in the record field, which is a JSON record or a string. A parse error inside a string is
+// resumeRecord resumes the match in the record field, which is a JSON record or a string. A parse error inside a string is
 // located at the string, and its message gives the position within it.
-func (b *Border) recorded(r *request) match.Match {
-	text, inText := "", !bytes.HasPrefix(r.Value("record").Raw(), []byte("{"))
-	if inText {
+func (b *Border) resumeRecord(r *request) match.Match {
+	text, isString := "", !bytes.HasPrefix(r.Value("record").Raw(), []byte("{"))
+	if isString {
 		text = r.String("record")
 	}
-	m := read(r, "record", func(record []byte) (match.Match, error) {
+	m := parseField(r, "record", func(record []byte) (match.Match, error) {
 		binary := false
 		if data, ok := decodeBinary(text); ok {
 			record, binary = data, true
-		} else if inText {
+		} else if isString {
 			record = []byte(text)
 		}
 		m, err := match.Read(record, b.games...)
-		var fault *cards.ParseError
-		var partial *match.Fault
-		switch unreadable := errors.As(err, &fault); {
+		var parseErr *cards.ParseError
+		var replayErr *match.Fault
+		switch unreadable := errors.As(err, &parseErr); {
 		case errors.Is(err, match.ErrCut): // a truncated record can be resumed
 			return m, nil
-		case !unreadable && errors.As(err, &partial) && partial.Refused == nil: // an impossible termination
+		case !unreadable && errors.As(err, &replayErr) && replayErr.Refused == nil: // an impossible termination
 			err = &cards.ParseError{Code: cards.CodeState, Msg: err.Error()}
-		case partial != nil && !unreadable:
+		case replayErr != nil && !unreadable:
 			err = asIllegal(err)
 		case unreadable && binary: // the binary form has no lines
-			err = &cards.ParseError{Code: fault.Code, Msg: fault.Msg}
-		case unreadable && inText:
-			err = &cards.ParseError{Code: fault.Code, Msg: strings.TrimSuffix(fault.In(text).Error(), " ("+string(fault.Code)+")")}
+			err = &cards.ParseError{Code: parseErr.Code, Msg: parseErr.Msg}
+		case unreadable && isString:
+			err = &cards.ParseError{Code: parseErr.Code, Msg: strings.TrimSuffix(parseErr.In(text).Error(), " ("+string(parseErr.Code)+")")}
 		}
 		return m, err
 	})
 	if r.Err() == nil {
-		r.limit("record", m.Tags())
+		r.checkNameLengths("record", m.Tags())
 	}
 	return m
 }
 
-// read parses a field with document, and makes error offsets relative to the request.
-func read[T any](r *request, member string, document func([]byte) (T, error)) (value T) {
-	v := r.Value(member)
+// parseField parses a field with the given function, and makes error offsets relative to the request.
+func parseField[T any](r *request, field string, parse func([]byte) (T, error)) (value T) {
+	v := r.Value(field)
 	if r.Err() != nil {
 		return value
 	}
-	value, err := document(v.Raw())
-	r.reject(member, notation.ShiftOffset(err, v.Offset()))
+	value, err := parse(v.Raw())
+	r.reject(field, notation.ShiftOffset(err, v.Offset()))
 	return value
 }
 
 // reject records a game's error about a field. One that has no response of its own becomes a parse error.
-func (r *request) reject(member string, err error) {
+func (r *request) reject(field string, err error) {
 	_, located := errors.AsType[*cards.ParseError](err)
 	switch {
 	case err == nil || located:
 	case errors.Is(err, match.ErrGame):
-		r.Fail(member, cards.CodeUnknown, strings.TrimPrefix(err.Error(), "match: "))
-	case r.border.refusal(err, r.lang) == nil:
-		r.Fail(member, cards.CodeSyntax, err.Error())
+		r.Fail(field, cards.CodeUnknown, strings.TrimPrefix(err.Error(), "match: "))
+	case r.border.errorResponse(err, r.lang) == nil:
+		r.Fail(field, cards.CodeSyntax, err.Error())
 	}
 	r.Join(err)
 }
@@ -137,11 +138,11 @@ func (r *request) viewpoint(m match.Match) int {
 	return r.Int("seat", lowest, highest)
 }
 
-// limit records a parse error at the given field if a player name exceeds MaxName.
-func (r *request) limit(member string, tags cards.Tags) {
+// checkNameLengths records a parse error at the given field if a player name exceeds MaxName.
+func (r *request) checkNameLengths(field string, tags cards.Tags) {
 	for _, name := range tags.Players {
 		if utf8.RuneCountInString(name) > MaxName {
-			r.Fail(member, cards.CodeRange, "a player name exceeds "+strconv.Itoa(MaxName)+" characters")
+			r.Fail(field, cards.CodeRange, "a player name exceeds "+strconv.Itoa(MaxName)+" characters")
 		}
 	}
 }

@@ -29,7 +29,7 @@ func (t *table) act(r *request) ([]byte, error) {
 	var action match.Action
 	var text string
 	if r.Has("action") || !r.Has(textField) {
-		action = read(r, "action", t.match.Game().Action)
+		action = parseField(r, "action", t.match.Game().Action)
 		if r.Has(textField) {
 			r.Fail(textField, cards.CodeMember, "send either action or text, not both")
 		}
@@ -52,7 +52,7 @@ func (t *table) act(r *request) ([]byte, error) {
 	if cause, unreadable := errors.AsType[*cards.ParseError](err); unreadable {
 		return t.unreadableMove(r, cause), nil
 	}
-	return answer("acted", func(w *wire.Writer) {
+	return encodeResponse("acted", func(w *wire.Writer) {
 		w.Name("at").Int(receipt.Action)
 		w.Name("observed").Int(receipt.Seen)
 		w.Name("repeated").Bool(receipt.Repeated)
@@ -66,7 +66,7 @@ func (t *table) unreadableMove(r *request, cause *cards.ParseError) []byte {
 		sentence = m.Advice(cause, r.lang)
 	}
 	located := wire.Locate(r.failWith(textField, cause), r.text)
-	return withSentence(r.border.refusal(located, r.lang), sentence)
+	return withSentence(r.border.errorResponse(located, r.lang), sentence)
 }
 
 // closeWritable finishes reading a request that changes the match, which a replay does not allow.
@@ -78,11 +78,11 @@ func (t *table) closeWritable(r *request) error {
 }
 
 // failWith records an error of the match as a parse error at the field that caused it.
-func (r *request) failWith(member string, err error) error {
+func (r *request) failWith(field string, err error) error {
 	if invalid, ok := errors.AsType[*cards.ParseError](err); ok {
-		r.Fail(member, invalid.Code, invalid.Msg)
+		r.Fail(field, invalid.Code, invalid.Msg)
 	} else if err != nil {
-		r.Fail(member, cards.CodeState, strings.TrimPrefix(err.Error(), "game: "))
+		r.Fail(field, cards.CodeState, strings.TrimPrefix(err.Error(), "game: "))
 	}
 	return r.Err()
 }
@@ -99,7 +99,7 @@ func (t *table) terminate(r *request) ([]byte, error) {
 	if err != game.ErrEnded {
 		err = r.failWith("termination", err)
 	}
-	return answer("terminated", func(w *wire.Writer) {
+	return encodeResponse("terminated", func(w *wire.Writer) {
 		w.Name("sentence").String(r.lang.Termination(end, t.match.Tags().Players...))
 	}), err
 }
@@ -128,7 +128,7 @@ func (t *table) undo(r *request) ([]byte, error) {
 	}
 	now := t.match.Look(cards.Spectator)
 	t.undos = append(t.undos, now.Observed())
-	return answer("undone", func(w *wire.Writer) {
+	return encodeResponse("undone", func(w *wire.Writer) {
 		w.Name("actions").Int(now.Acted())
 		w.Name("observed").Int(now.Observed())
 	}), nil
@@ -149,12 +149,12 @@ func (t *table) update(r *request) ([]byte, error) {
 	if r.Has("view") && r.Bool("view") {
 		m, ok := t.match.(fullMatch)
 		if !ok {
-			return nil, missing("updates with the whole view")
+			return nil, missingCapabilityError("updates with the whole view")
 		}
 		makeUpdate = m.UpdateWithView
 	}
 	update, upToDate := makeUpdate(now.View().Seat(), cursor)
-	return answer("update", func(w *wire.Writer) {
+	return encodeResponse("update", func(w *wire.Writer) {
 		write(w.Name("update"), update)
 		w.Name("up_to_date").Bool(upToDate)
 	}), r.Close()

@@ -17,93 +17,93 @@ func TestUndo(t *testing.T) {
 		for seat := range open["seats"].([]string) {
 			open["seats"].([]string)[seat] = []string{"person", "easy"}[min(seat, 1)]
 		}
-		id := ask(t, b, open)["match"]
-		on := func(kind string, fields object) object {
+		id := send(t, b, open)["match"]
+		sendToMatch := func(kind string, fields object) object {
 			fields["type"], fields["match"] = kind, id
-			return ask(t, b, fields)
+			return send(t, b, fields)
 		}
 		var cursor any = ""
-		requireNews := func(news bool) {
-			response := on("update", object{"seat": 0, "cursor": cursor})
-			require.Equal(t, !news, response["up_to_date"])
-			response["update"].(object)["view"] = on("view", object{"seat": 0})["view"]
-			require.Equal(t, response, on("update", object{"seat": 0, "cursor": cursor, "view": true}), "asking for the view changes nothing else")
+		requireUpdate := func(changed bool) {
+			response := sendToMatch("update", object{"seat": 0, "cursor": cursor})
+			require.Equal(t, !changed, response["up_to_date"])
+			response["update"].(object)["view"] = sendToMatch("view", object{"seat": 0})["view"]
+			require.Equal(t, response, sendToMatch("update", object{"seat": 0, "cursor": cursor, "view": true}), "asking for the view changes nothing else")
 			cursor = response["update"].(object)["cursor"]
 		}
-		on("run", object{})
-		seen := on("view", object{"seat": 0})
+		sendToMatch("run", object{})
+		before := sendToMatch("view", object{"seat": 0})
 		move := func(made any) object {
-			return on("act", object{"seat": 0, "made": made, "action": seen["view"].(object)["legal"].([]any)[0]})
+			return sendToMatch("act", object{"seat": 0, "made": made, "action": before["view"].(object)["legal"].([]any)[0]})
 		}
-		acted := move(seen["made"])
-		on("run", object{})
-		after := on("view", object{"seat": 0})
-		requireNews(true)
-		requireNews(false)
+		acted := move(before["made"])
+		sendToMatch("run", object{})
+		after := sendToMatch("view", object{"seat": 0})
+		requireUpdate(true)
+		requireUpdate(false)
 		if rapid.Bool().Draw(t, "resign") {
 			end := object{"cause": "resigned", "seat": 0.0}
-			sentence := on("terminate", object{"termination": end})["sentence"]
-			ended := on("view", object{"seat": -1})
+			sentence := sendToMatch("terminate", object{"termination": end})["sentence"]
+			ended := sendToMatch("view", object{"seat": -1})
 			require.Equal(t, []any{end, sentence}, []any{ended["termination"], ended["sentence"]})
 			require.Contains(t, sentence, "resigns")
-			require.NotContains(t, on("view", object{"seat": 0, "at": acted["at"]}), "termination")
-			requireNews(true)
+			require.NotContains(t, sendToMatch("view", object{"seat": 0, "at": acted["at"]}), "termination")
+			requireUpdate(true)
 		}
 
 		undo := object{"to": acted["at"]}
 		if rapid.Bool().Draw(t, "by count") {
 			undo = object{"actions": after["actions"].(float64) - acted["at"].(float64)}
 		}
-		undone := on("undo", undo)
-		require.Equal(t, []any{seen["actions"], seen["observed"]}, []any{undone["actions"], undone["observed"]})
-		requireNews(true)
+		undone := sendToMatch("undo", undo)
+		require.Equal(t, []any{before["actions"], before["observed"]}, []any{undone["actions"], undone["observed"]})
+		requireUpdate(true)
 		if open["game"] != "goofspiel" && rapid.Bool().Draw(t, "restart") {
-			id = ask(t, b, object{"type": "resume", "record": on("record", object{})["text"], "seats": open["seats"], "seed": open["seed"]})["match"]
+			id = send(t, b, object{"type": "resume", "record": sendToMatch("record", object{})["text"], "seats": open["seats"], "seed": open["seed"]})["match"]
 		} else {
 			defer func() {
-				require.Equal(t, seen["observed"], on("observations", object{"seat": 0, "from": after["observed"], "undos": 0})["from"])
-				require.Equal(t, after["observed"], on("observations", object{"seat": 0, "from": after["observed"], "undos": 1})["from"])
+				require.Equal(t, before["observed"], sendToMatch("observations", object{"seat": 0, "from": after["observed"], "undos": 0})["from"])
+				require.Equal(t, after["observed"], sendToMatch("observations", object{"seat": 0, "from": after["observed"], "undos": 1})["from"])
 			}()
 		}
-		requireNews(false)
-		require.Equal(t, "stale", move(seen["made"])["refusal"].(object)["reason"])
-		require.Equal(t, acted, move(on("view", object{"seat": 0})["made"]))
-		on("run", object{})
-		require.Equal(t, after["view"], on("view", object{"seat": 0})["view"])
+		requireUpdate(false)
+		require.Equal(t, "stale", move(before["made"])["refusal"].(object)["reason"])
+		require.Equal(t, acted, move(sendToMatch("view", object{"seat": 0})["made"]))
+		sendToMatch("run", object{})
+		require.Equal(t, after["view"], sendToMatch("view", object{"seat": 0})["view"])
 	})
 }
 
-// A text that is no move gets a sentence in the player's language, and the examples in that sentence can be typed.
+// A text that is not a move gets a sentence in the player's language, and the examples in that sentence can be typed.
 func TestActText_Sentence(t *testing.T) {
 	for game, seats := range map[string][]string{"core7": {"person", "easy"}, "president": {"person", "easy", "easy"}} {
-		send := func(text, language string) object {
+		sendMove := func(text, language string) object {
 			b := newBorder()
-			ask(t, b, object{"type": "open", "game": game, "seats": seats})
-			ask(t, b, object{"type": "run", "match": 1})
-			return ask(t, b, object{"type": "act", "match": 1, "seat": 0, "made": 0, "text": text, "language": language})
+			send(t, b, object{"type": "open", "game": game, "seats": seats})
+			send(t, b, object{"type": "run", "match": 1})
+			return send(t, b, object{"type": "act", "match": 1, "seat": 0, "made": 0, "text": text, "language": language})
 		}
 		for _, text := range []string{"สวัสดี", "pink", ""} {
-			english, thai := send(text, "en"), send(text, "th")
+			english, thai := sendMove(text, "en"), sendMove(text, "th")
 			require.Subset(t, english, object{"type": "unreadable", "member": "text", "sentence": english["message"]})
 			require.Contains(t, thai["sentence"], "ให้พิมพ์")
 			thai["sentence"] = english["sentence"]
 			require.Equal(t, english, thai)
 		}
-		examples := regexp.MustCompile(`"(.*?)"`).FindAllStringSubmatch(send("pink", "th")["sentence"].(string), -1)
+		examples := regexp.MustCompile(`"(.*?)"`).FindAllStringSubmatch(sendMove("pink", "th")["sentence"].(string), -1)
 		require.NotEmpty(t, examples)
 		for _, example := range examples {
-			require.Contains(t, []any{"acted", "refused"}, send(example[1], "th")["type"], example[1])
+			require.Contains(t, []any{"acted", "refused"}, sendMove(example[1], "th")["type"], example[1])
 		}
 	}
 }
 
 func TestHost_Errors(t *testing.T) {
 	b := newBorder()
-	ask(t, b, object{"type": "open", "game": "core7", "seats": []string{"person", "easy"}})
-	ask(t, b, object{"type": "open", "game": "president", "seats": []string{"person", "easy", "easy"}})
-	ask(t, b, object{"type": "run", "match": 2})
-	record := ask(t, b, object{"type": "record", "match": 2})["record"].(object)
-	ask(t, b, object{"type": "replay", "record": record})
+	send(t, b, object{"type": "open", "game": "core7", "seats": []string{"person", "easy"}})
+	send(t, b, object{"type": "open", "game": "president", "seats": []string{"person", "easy", "easy"}})
+	send(t, b, object{"type": "run", "match": 2})
+	record := send(t, b, object{"type": "record", "match": 2})["record"].(object)
+	send(t, b, object{"type": "replay", "record": record})
 	early := object{"cause": "early"}
 	for _, c := range []struct {
 		request object

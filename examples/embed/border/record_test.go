@@ -31,24 +31,24 @@ func TestRecord_Complete(t *testing.T) {
 	binary := base64.RawURLEncoding.EncodeToString(data)
 	b, next := newBorder(), whole.Actions[9]
 	for _, form := range []any{r, r.Notation(), binary, base64.URLEncoding.EncodeToString(data) + "\n"} {
-		replayed := ask(t, b, object{"type": "replay", "record": form})["match"]
-		resumed := ask(t, b, object{"type": "resume", "record": form, "seats": []string{"person", "person", "person"}})["match"]
+		replayed := send(t, b, object{"type": "replay", "record": form})["match"]
+		resumed := send(t, b, object{"type": "resume", "record": form, "seats": []string{"person", "person", "person"}})["match"]
 		for _, m := range []any{replayed, resumed} {
-			written := ask(t, b, object{"type": "record", "match": m, "binary": true})
+			written := send(t, b, object{"type": "record", "match": m, "binary": true})
 			require.Equal(t, r.Notation(), written["text"])
 			require.Equal(t, binary, written["binary"])
-			require.NotContains(t, ask(t, b, object{"type": "record", "match": m}), "binary")
-			require.Equal(t, "nobody", ask(t, b, object{"type": "run", "match": m})["waits"])
-			require.EqualValues(t, 7, ask(t, b, object{"type": "observations", "match": m, "seat": 0})["from"])
-			require.EqualValues(t, 7, ask(t, b, object{"type": "view", "match": m, "seat": 0, "at": 0})["observed"])
-			require.Equal(t, "nothing_to_do", ask(t, b, object{"type": "hint", "match": m, "seat": int(next.By())})["code"])
+			require.NotContains(t, send(t, b, object{"type": "record", "match": m}), "binary")
+			require.Equal(t, "nobody", send(t, b, object{"type": "run", "match": m})["waits"])
+			require.EqualValues(t, 7, send(t, b, object{"type": "observations", "match": m, "seat": 0})["from"])
+			require.EqualValues(t, 7, send(t, b, object{"type": "view", "match": m, "seat": 0, "at": 0})["observed"])
+			require.Equal(t, "nothing_to_do", send(t, b, object{"type": "hint", "match": m, "seat": int(next.By())})["code"])
 		}
-		made := ask(t, b, object{"type": "view", "match": resumed, "seat": int(next.By())})["made"]
-		refused := ask(t, b, object{"type": "act", "match": resumed, "seat": int(next.By()), "made": made, "action": next})
+		made := send(t, b, object{"type": "view", "match": resumed, "seat": int(next.By())})["made"]
+		refused := send(t, b, object{"type": "act", "match": resumed, "seat": int(next.By()), "made": made, "action": next})
 		require.Subset(t, refused["refusal"], object{"reason": "ended"})
 	}
 	for n := range len(binary) {
-		require.Equal(t, "unreadable", ask(t, b, object{"type": "replay", "record": binary[:n]})["type"], "cut at %d", n)
+		require.Equal(t, "unreadable", send(t, b, object{"type": "replay", "record": binary[:n]})["type"], "cut at %d", n)
 	}
 }
 
@@ -58,7 +58,7 @@ func TestRecord_Unusable(t *testing.T) {
 		cards.CodeRange: {Event: strings.Repeat("x", cards.MaxTextBytes)},
 	} {
 		record := core7.Record{Rules: core7.Default(), Tags: tags}
-		response := ask(t, newBorder(), object{"type": "resume", "record": record, "seats": []string{"easy", "easy"}})
+		response := send(t, newBorder(), object{"type": "resume", "record": record, "seats": []string{"easy", "easy"}})
 		require.EqualValues(t, code, response["code"], "%v", response)
 	}
 }
@@ -67,12 +67,12 @@ func TestRecord_Unusable(t *testing.T) {
 func TestRecord_BinarySize(t *testing.T) {
 	b := newBorder()
 	for _, seed := range []string{"a", "b", "c", "d", "e"} {
-		m := ask(t, b, object{
+		m := send(t, b, object{
 			"type": "open", "game": "president", "rules": object{"rounds": 10}, "seed": seed,
 			"seats": strings.Fields(strings.Repeat("normal ", 6)), "names": []string{"You", "Ann", "Ben", "Cleo", "Dan", "Eve"},
 		})["match"]
-		require.Equal(t, "nobody", ask(t, b, object{"type": "run", "match": m})["waits"])
-		fragment := "#record=2." + ask(t, b, object{"type": "record", "match": m, "binary": true})["binary"].(string)
+		require.Equal(t, "nobody", send(t, b, object{"type": "run", "match": m})["waits"])
+		fragment := "#record=2." + send(t, b, object{"type": "record", "match": m, "binary": true})["binary"].(string)
 		t.Log(len(fragment), "characters")
 		require.LessOrEqual(t, len(fragment), 700)
 	}

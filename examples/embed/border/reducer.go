@@ -29,10 +29,10 @@ func (b *Border) namedGame(r *request) Game { return b.game(r, r.Value("game"), 
 // state returns a temporary match at the position in the state field, or nil after a parse error.
 func (b *Border) state(r *request) match.Match {
 	g, position := b.namedGame(r), r.String("state")
-	return read(r, "state", func([]byte) (match.Match, error) {
+	return parseField(r, "state", func([]byte) (match.Match, error) {
 		m, err := g.Restore(position, 0)
-		if fault, ok := errors.AsType[*cards.ParseError](err); ok { // its offset is within the unquoted string
-			err = &cards.ParseError{Code: fault.Code, Msg: fault.Msg}
+		if parseErr, ok := errors.AsType[*cards.ParseError](err); ok { // its offset is within the unquoted string
+			err = &cards.ParseError{Code: parseErr.Code, Msg: parseErr.Msg}
 		}
 		return m, err
 	})
@@ -54,23 +54,23 @@ func (b *Border) seatLook(r *request) (fullLook, error) {
 // viewLook closes a request with a view field, and returns that view.
 func (b *Border) viewLook(r *request) (fullLook, error) {
 	g := b.namedGame(r)
-	look, _ := read(r, "view", func(view []byte) (match.Look, error) { return g.Look(view) }).(fullLook)
+	look, _ := parseField(r, "view", func(view []byte) (match.Look, error) { return g.Look(view) }).(fullLook)
 	return look, r.Close()
 }
 
 func stateResponse(position string) ([]byte, error) {
 	if position == "" {
-		return nil, missing("Definition.Positions")
+		return nil, missingCapabilityError("Definition.Positions")
 	}
-	return answer("state", func(w *wire.Writer) { w.Name("state").String(position) }), nil
+	return encodeResponse("state", func(w *wire.Writer) { w.Name("state").String(position) }), nil
 }
 
 func viewResponse(v match.View) []byte {
-	return answer("look", func(w *wire.Writer) { write(w.Name("view"), v) })
+	return encodeResponse("look", func(w *wire.Writer) { write(w.Name("view"), v) })
 }
 
 func actionsResponse(actions ...match.Action) []byte {
-	return answer("actions", func(w *wire.Writer) {
+	return encodeResponse("actions", func(w *wire.Writer) {
 		w.Name("actions").List(len(actions), func(i int) { write(w, actions[i]) })
 	})
 }
@@ -84,7 +84,8 @@ func (b *Border) create(r *request) ([]byte, error) {
 }
 
 func (b *Border) load(r *request) ([]byte, error) {
-	m, terminated := b.recorded(r), r.Has("terminated") && r.Bool("terminated")
+	m := b.resumeRecord(r)
+	terminated := r.Has("terminated") && r.Bool("terminated")
 	if r.Has("game") {
 		if g := b.namedGame(r); r.Err() == nil && g.Name() != m.Game().Name() {
 			r.Fail("record", cards.CodeUnknown, "not a record of "+g.Name())
@@ -100,7 +101,7 @@ func (b *Border) load(r *request) ([]byte, error) {
 	case !terminated || end.Cause == "" || m.Position() == "":
 		return stateResponse(m.Position())
 	}
-	return answer("state", func(w *wire.Writer) {
+	return encodeResponse("state", func(w *wire.Writer) {
 		w.Name("state").String(m.Position())
 		w.Termination(end)
 	}), nil
@@ -113,7 +114,7 @@ func (b *Border) save(r *request) ([]byte, error) {
 		return nil, err
 	}
 	tags := r.Tags(m.Players())
-	r.limit("tags", tags)
+	r.checkNameLengths("tags", tags)
 	if len(tags.Prior.Made) > 0 {
 		r.Fail("tags", cards.CodeState, "a new match has no prior counters")
 	}
@@ -125,8 +126,8 @@ func (b *Border) save(r *request) ([]byte, error) {
 		a, err := m.Game().Action(v.Raw())
 		if err == nil {
 			if err = m.Apply(a); err != nil { // a refusal would not say which action it is about
-				why := wire.Document(b.refusal(asIllegal(err), r.lang)).String("sentence")
-				err = &cards.ParseError{Code: cards.CodeState, Msg: "illegal after the earlier actions, under these rules: " + why}
+				sentence := wire.Document(b.errorResponse(asIllegal(err), r.lang)).String("sentence")
+				err = &cards.ParseError{Code: cards.CodeState, Msg: "illegal after the earlier actions, under these rules: " + sentence}
 			}
 		}
 		r.Join(notation.ShiftOffset(err, v.Offset()))
@@ -154,14 +155,14 @@ func (b *Border) deal(r *request) ([]byte, error) {
 	}
 	actions := m.Deal(key.Pick(cards.Chance, round))
 	if len(actions) == 0 && m.Pending().Has(cards.Chance) {
-		return nil, missing("Definition.Deal")
+		return nil, missingCapabilityError("Definition.Deal")
 	}
 	return transition(m, true, actions...)
 }
 
 func (b *Border) apply(r *request) ([]byte, error) {
 	m := b.state(r)
-	action := read(r, "action", func(text []byte) (match.Action, error) { return m.Game().Action(text) })
+	action := parseField(r, "action", func(text []byte) (match.Action, error) { return m.Game().Action(text) })
 	if err := r.Close(); err != nil {
 		return nil, err
 	}
@@ -169,36 +170,37 @@ func (b *Border) apply(r *request) ([]byte, error) {
 }
 
 // transition applies actions to a temporary match. It encodes each event as the spectator's observation, plus those of
-// the seats that see more. If the caller does not know the actions, the response lists them.
-func transition(m match.Match, list bool, actions ...match.Action) ([]byte, error) {
+// the seats that see more. If listActions is set, the response also lists the actions.
+func transition(m match.Match, listActions bool, actions ...match.Action) ([]byte, error) {
 	if err := m.Apply(actions...); err != nil {
 		return nil, asIllegal(err)
 	}
-	public, seen := m.Look(cards.Spectator).Observations(0), make([][]match.Document, m.Players())
-	for seat := range seen {
-		seen[seat] = m.Look(cards.Seat(seat)).Observations(0)
+	public := m.Look(cards.Spectator).Observations(0)
+	bySeat := make([][]match.Document, m.Players())
+	for seat := range bySeat {
+		bySeat[seat] = m.Look(cards.Seat(seat)).Observations(0)
 	}
-	return answer("applied", func(w *wire.Writer) {
+	return encodeResponse("applied", func(w *wire.Writer) {
 		w.Name("state").String(m.Position())
 		w.Name("events").List(len(public), func(i int) {
-			var privy []int
+			var privateSeats []int
 			text, _ := public[i].MarshalJSON()
-			for seat := range seen {
-				if own, _ := seen[seat][i].MarshalJSON(); !bytes.Equal(own, text) {
-					privy = append(privy, seat)
+			for seat := range bySeat {
+				if own, _ := bySeat[seat][i].MarshalJSON(); !bytes.Equal(own, text) {
+					privateSeats = append(privateSeats, seat)
 				}
 			}
 			w.Open()
 			w.Name("public").Raw(text)
-			w.Name("private").List(len(privy), func(k int) {
+			w.Name("private").List(len(privateSeats), func(k int) {
 				w.Open()
-				w.Name("seat").Int(privy[k])
-				write(w.Name("observation"), seen[privy[k]][i])
+				w.Name("seat").Int(privateSeats[k])
+				write(w.Name("observation"), bySeat[privateSeats[k]][i])
 				w.Close()
 			})
 			w.Close()
 		})
-		if list {
+		if listActions {
 			w.Name("actions").List(len(actions), func(i int) { write(w, actions[i]) })
 		}
 	}), nil
@@ -209,7 +211,7 @@ func (b *Border) status(r *request) ([]byte, error) {
 	if err := r.Close(); err != nil {
 		return nil, err
 	}
-	return answer("status", func(w *wire.Writer) {
+	return encodeResponse("status", func(w *wire.Writer) {
 		pending := slices.Collect(m.Pending().All())
 		w.Name("pending").List(len(pending), func(i int) { w.Int(int(pending[i])) })
 		if len(pending) == 0 {
@@ -254,7 +256,7 @@ func (b *Border) advance(r *request) ([]byte, error) {
 	view, err := look.AdvanceView(observations)
 	switch _, unreadable := errors.AsType[*cards.ParseError](err); {
 	case err == nil && view == nil:
-		return nil, missing("View.Advance")
+		return nil, missingCapabilityError("View.Advance")
 	case err == nil:
 		return viewResponse(view), nil
 	case unreadable || errors.Is(err, match.ErrGame):
@@ -272,7 +274,7 @@ func (b *Border) sample(r *request) ([]byte, error) {
 	}
 	position := look.SamplePosition(pick)
 	if position == "" {
-		return nil, missing("both View.Sample and Definition.Positions")
+		return nil, missingCapabilityError("both View.Sample and Definition.Positions")
 	}
 	return stateResponse(position)
 }

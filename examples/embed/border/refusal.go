@@ -14,37 +14,37 @@ import (
 	"github.com/cardverse/rules/examples/narrate"
 )
 
-// refusal converts an error to a response. It returns nil for an error that the API does not know.
-func (b *Border) refusal(err error, lang narrate.Language) []byte {
-	var fault *cards.ParseError
+// errorResponse converts an error to a response. It returns nil for an error that the API does not know.
+func (b *Border) errorResponse(err error, lang narrate.Language) []byte {
+	var parseErr *cards.ParseError
 	var failure Failure
 	switch {
-	case errors.As(err, &fault):
-		if fault.Member != "" && fault.Member != textField { // the message for a typed move is shown to the player
-			named := *fault
-			named.Msg = fault.Member + ": " + fault.Msg
-			fault = &named
+	case errors.As(err, &parseErr):
+		if parseErr.Member != "" && parseErr.Member != textField { // the message for a typed move is shown to the player
+			prefixed := *parseErr
+			prefixed.Msg = parseErr.Member + ": " + parseErr.Msg
+			parseErr = &prefixed
 		}
-		text, _ := fault.MarshalJSON() // never fails
+		text, _ := parseErr.MarshalJSON() // never fails
 		return text
 	case errors.As(err, &failure):
-		return fail(failure, failure)
+		return failedResponse(failure, failure)
 	case errors.Is(err, match.ErrGame) || errors.Is(err, match.ErrUnknown):
-		return fail(ErrNone, err)
+		return failedResponse(ErrNone, err)
 	}
 	if host := game.Refusal(""); errors.As(err, &host) {
-		return refuse(host, lang.Refusal(host))
+		return refusedResponse(host, lang.Refusal(host))
 	}
 	for _, g := range b.games {
-		if why, ok := g.Explain(err, lang); ok {
-			if why.Document == nil {
-				why.Document = illegalAction{err}
+		if explanation, ok := g.Explain(err, lang); ok {
+			if explanation.Document == nil {
+				explanation.Document = illegalAction{err}
 			}
-			return refuse(why.Document, why.Sentence)
+			return refusedResponse(explanation.Document, explanation.Sentence)
 		}
 	}
 	if illegal, ok := errors.AsType[illegalAction](err); ok {
-		return refuse(illegal, illegal.Error())
+		return refusedResponse(illegal, illegal.Error())
 	}
 	return nil
 }
@@ -62,21 +62,21 @@ func asIllegal(err error) error {
 func (e illegalAction) Unwrap() error { return e.error }
 
 func (e illegalAction) MarshalJSON() ([]byte, error) {
-	return answer("refused", func(w *wire.Writer) {
+	return encodeResponse("refused", func(w *wire.Writer) {
 		w.Name("reason").String("illegal")
 		w.Name("message").String(e.Error())
 	}), nil
 }
 
-// missing is an optional function or method that a request needs.
-type missing string
+// missingCapabilityError names an optional function or method that a request needs and the game lacks.
+type missingCapabilityError string
 
-func (m missing) Error() string { return "this game does not supply " + string(m) }
-func (m missing) Unwrap() error { return match.ErrGame }
+func (m missingCapabilityError) Error() string { return "this game does not supply " + string(m) }
+func (m missingCapabilityError) Unwrap() error { return match.ErrGame }
 
-// refuse wraps the engine's refusal in a response, with a sentence for the player.
-func refuse(refusal match.Document, sentence string) []byte {
-	return answer("refused", func(w *wire.Writer) {
+// refusedResponse wraps the engine's refusal in a response, with a sentence for the player.
+func refusedResponse(refusal match.Document, sentence string) []byte {
+	return encodeResponse("refused", func(w *wire.Writer) {
 		write(w.Name("refusal"), refusal)
 		w.Name("sentence").String(sentence)
 	})
@@ -97,8 +97,8 @@ func quote(value string) string {
 	return strconv.Quote(value)
 }
 
-func fail(f Failure, cause error) []byte {
-	return answer("failed", func(w *wire.Writer) {
+func failedResponse(f Failure, cause error) []byte {
+	return encodeResponse("failed", func(w *wire.Writer) {
 		w.Name("code").String(string(f))
 		w.Name("message").String(strings.TrimPrefix(cause.Error(), "match: "))
 	})

@@ -15,16 +15,16 @@ import (
 func TestRefusals(t *testing.T) {
 	b := newBorder()
 	open := `{"v":1,"type":"open","game":"core7","rules":{"cycle":"red-green-blue"},"seats":["person","easy"],"seed":"1"}`
-	before := string(b.Call(context.Background(), []byte(open)))
-	require.Equal(t, `{"v":1,"type":"opened","match":1}`, before)
+	opened := string(b.Call(context.Background(), []byte(open)))
+	require.Equal(t, `{"v":1,"type":"opened","match":1}`, opened)
 	view := `{"v":1,"type":"view","match":1,"seat":0}`
-	now := b.Call(context.Background(), []byte(view))
+	initialView := b.Call(context.Background(), []byte(view))
 	act := func(made, action string) string {
 		return `{"v":1,"type":"act","match":1,"seat":0,"made":` + made + `,"action":` + action + `}`
 	}
-	long := strings.Repeat("ก", border.MaxName+1)
-	named := `"[Game \"core7/1\"]\n[Revision \"1.0.0\"]\n[Rules \"RGB\"]\n[Seat0 \"` + long + `\"]\n[Seat1 \"B\"]\n\n"`
-	for _, c := range []struct{ request, answer string }{
+	longName := strings.Repeat("ก", border.MaxName+1)
+	longNameRecord := `"[Game \"core7/1\"]\n[Revision \"1.0.0\"]\n[Rules \"RGB\"]\n[Seat0 \"` + longName + `\"]\n[Seat1 \"B\"]\n\n"`
+	for _, c := range []struct{ request, want string }{
 		{``, `"type":"unreadable","code":"empty"`},
 		{`{"v":1,"type":"about","language":null,"match":null}`, `"type":"about"`},
 		{`[]`, `"code":"wrong_type"`},
@@ -62,16 +62,16 @@ func TestRefusals(t *testing.T) {
 		{`{"v":1,"type":"check","view":{"v":1},"action":{}}`, `"code":"missing_member","offset":36,"message":"view.game: the field game`},
 		{`{"v":1,"type":"replay","record":7}`, `"code":"wrong_type","offset":32`},
 		{`{"v":1,"type":"replay","record":""}`, `"offset":32,"message":"record: line 1, column 1: `},
-		{strings.Replace(open, `"seed"`, `"names":["`+long+`","B"],"seed"`, 1), `"code":"out_of_range","offset":105`},
-		{`{"v":1,"type":"replay","record":` + named + `}`, `"code":"out_of_range","offset":32`},
-		{`{"v":1,"type":"resume","record":` + named + `,"seats":["easy","easy"]}`, `"code":"out_of_range","offset":32`},
+		{strings.Replace(open, `"seed"`, `"names":["`+longName+`","B"],"seed"`, 1), `"code":"out_of_range","offset":105`},
+		{`{"v":1,"type":"replay","record":` + longNameRecord + `}`, `"code":"out_of_range","offset":32`},
+		{`{"v":1,"type":"resume","record":` + longNameRecord + `,"seats":["easy","easy"]}`, `"code":"out_of_range","offset":32`},
 		{`{"v":1,"type":"close","match":1,"now":true}`, `"code":"unknown_member"`},
 		{strings.Repeat(" ", border.MaxRequest+1), `"code":"too_large"`},
 		{strings.Repeat("[", border.MaxRequest), `"type":"unreadable"`},
 	} {
 		shown := c.request[:min(len(c.request), 200)]
-		require.Contains(t, string(b.Call(context.Background(), []byte(c.request))), c.answer, "%s", shown)
-		require.Equal(t, string(now), string(b.Call(context.Background(), []byte(view))), "%s", shown)
+		require.Contains(t, string(b.Call(context.Background(), []byte(c.request))), c.want, "%s", shown)
+		require.Equal(t, string(initialView), string(b.Call(context.Background(), []byte(view))), "%s", shown)
 	}
 }
 
@@ -84,7 +84,7 @@ func TestEntropy(t *testing.T) {
 	b := newBorder()
 	b.Entropy = noEntropy{}
 	open := object{"type": "open", "game": "core7", "rules": object{"cycle": "red-green-blue"}, "seats": []string{"easy", "easy"}}
-	require.Equal(t, "no_entropy", ask(t, b, open)["code"])
+	require.Equal(t, "no_entropy", send(t, b, open)["code"])
 	open["seed"] = ""
-	require.Equal(t, "opened", ask(t, b, open)["type"])
+	require.Equal(t, "opened", send(t, b, open)["type"])
 }

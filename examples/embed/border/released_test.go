@@ -28,16 +28,16 @@ func TestReleased(t *testing.T) {
 		require.NoError(t, json.Unmarshal([]byte(lines[2]), &record))
 		for _, form := range []string{"record", "text"} {
 			b := newBorder()
-			resumed := ask(t, b, object{"type": "resume", "record": record[form], "seats": open["seats"], "seed": open["seed"]})
+			resumed := send(t, b, object{"type": "resume", "record": record[form], "seats": open["seats"], "seed": open["seed"]})
 			require.EqualValues(t, 1, resumed["match"], "%s: %v", file, resumed)
 			for i := 1; i < len(lines); i += 2 {
-				var was object
-				require.NoError(t, json.Unmarshal([]byte(lines[i+1]), &was))
-				delete(was, "sentences")
-				old, err := json.Marshal(was)
+				var released object
+				require.NoError(t, json.Unmarshal([]byte(lines[i+1]), &released))
+				delete(released, "sentences")
+				want, err := json.Marshal(released)
 				require.NoError(t, err)
-				now := b.Call(context.Background(), []byte(lines[i]))
-				require.True(t, gametest.Holds(string(old), string(now)), "%s, line %d: %s", file, i+1, now)
+				got := b.Call(context.Background(), []byte(lines[i]))
+				require.True(t, gametest.Holds(string(want), string(got)), "%s, line %d: %s", file, i+1, got)
 			}
 			var seats []int
 			for seat, kind := range open["seats"].([]any) {
@@ -45,7 +45,7 @@ func TestReleased(t *testing.T) {
 					seats = append(seats, seat)
 				}
 			}
-			require.True(t, turn(t, b, 1, seats, func(int) int { return 0 }))
+			require.True(t, playTurn(t, b, 1, seats, func(int) int { return 0 }))
 		}
 	}
 }

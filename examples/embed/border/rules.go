@@ -25,9 +25,9 @@ func (b *Border) rules(r *request) ([]byte, error) {
 		list = look.RuleTexts(r.lang)
 	}
 	if list == nil {
-		return nil, missing("rule text, which only the built-in games have")
+		return nil, missingCapabilityError("rule text, which only the built-in games have")
 	}
-	return answer("rules", func(w *wire.Writer) {
+	return encodeResponse("rules", func(w *wire.Writer) {
 		w.Name("rules").List(len(list), func(i int) {
 			w.Open()
 			w.Name("topic").String(list[i].Topic)

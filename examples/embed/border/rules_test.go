@@ -19,7 +19,7 @@ func TestRulesRequest(t *testing.T) {
 			want = append(want, object{"topic": r.Topic, "clause": r.Clause, "text": r.Text})
 		}
 		request["type"] = "rules"
-		require.Equal(t, object{"v": 1.0, "type": "rules", "rules": want}, ask(t, b, request))
+		require.Equal(t, object{"v": 1.0, "type": "rules", "rules": want}, send(t, b, request))
 	}
 	check(object{"game": "core7"}, narrate.English.Core7Rules(core7.Default()))
 	check(object{"game": "president"}, narrate.English.PresidentRules(president.Default(4)))
@@ -28,7 +28,7 @@ func TestRulesRequest(t *testing.T) {
 	check(object{"game": "president", "rules": object{"players": 3, "penalty": true}, "language": "th"}, narrate.Thai.PresidentRules(r))
 
 	for _, fields := range []string{``, `,"game":"chess"`, `,"game":"core7","seat":0`, `,"game":"president","rules":{"players":9}`} {
-		require.Equal(t, "unreadable", answer(t, b, `{"v":1,"type":"rules"`+fields+`}`)["type"], fields)
+		require.Equal(t, "unreadable", sendText(t, b, `{"v":1,"type":"rules"`+fields+`}`)["type"], fields)
 	}
-	require.Equal(t, "no_such_match", ask(t, b, object{"type": "close", "match": 1})["code"], "the request opens no match")
+	require.Equal(t, "no_such_match", send(t, b, object{"type": "close", "match": 1})["code"], "the request opens no match")
 }

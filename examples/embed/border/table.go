@@ -32,8 +32,8 @@ const person = "person"
 // seatsTag names the record tag that lists the player of each seat: person or a bot level.
 const seatsTag = "Players_Are"
 
-// sit parses the seats and seed fields.
-func (b *Border) sit(r *request, m match.Match) (*table, error) {
+// parseSeating parses the seats and seed fields.
+func (b *Border) parseSeating(r *request, m match.Match) (*table, error) {
 	if r.Err() != nil {
 		return nil, r.Err()
 	}
@@ -44,14 +44,15 @@ func (b *Border) sit(r *request, m match.Match) (*table, error) {
 		if err != nil && kind != person {
 			r.FailAt(v, cards.CodeUnknown, "expected person, random, easy, normal, hard or expert")
 		}
-		kinds, t.levels = append(kinds, kind), append(t.levels, level)
+		kinds = append(kinds, kind)
+		t.levels = append(t.levels, level)
 	}
 	if len(kinds) != m.Players() {
 		r.Fail("seats", cards.CodeRange, "expected one player per seat")
 	}
 	seed, err := b.seed(r)
-	if fault := r.Close(); fault != nil {
-		return nil, fault
+	if parseErr := r.Close(); parseErr != nil {
+		return nil, parseErr
 	}
 	t.seed = seed
 	tags := m.Tags()
@@ -79,8 +80,8 @@ func (t *table) look(r *request) (match.Look, error) {
 	return t.match.Look(seat), nil
 }
 
-// moment returns the Look at the point given by the at field, or now if it is omitted.
-func (t *table) moment(r *request, now match.Look) match.Look {
+// lookAt returns the Look at the point given by the at field, or now if it is omitted.
+func (t *table) lookAt(r *request, now match.Look) match.Look {
 	if !r.Has("at") {
 		return now
 	}
@@ -94,14 +95,14 @@ func (t *table) view(r *request) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	then := t.moment(r, now)
-	return answer("view", func(w *wire.Writer) {
-		write(w.Name("view"), then.View())
-		w.Name("at").Int(then.Acted())
+	requested := t.lookAt(r, now)
+	return encodeResponse("view", func(w *wire.Writer) {
+		write(w.Name("view"), requested.View())
+		w.Name("at").Int(requested.Acted())
 		w.Name("actions").Int(now.Acted())
-		w.Name("observed").Int(then.Observed())
-		w.Name("made").Int(then.Made())
-		if tags := t.match.Tags(); tags.Termination.Cause != "" && then.Acted() == now.Acted() {
+		w.Name("observed").Int(requested.Observed())
+		w.Name("made").Int(requested.Made())
+		if tags := t.match.Tags(); tags.Termination.Cause != "" && requested.Acted() == now.Acted() {
 			w.Termination(tags.Termination)
 			w.Name("sentence").String(r.lang.Termination(tags.Termination, tags.Players...))
 		}
@@ -115,19 +116,19 @@ func (t *table) observations(r *request) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	from, missed := 0, []int(nil)
+	from, missedUndos := 0, []int(nil)
 	if r.Has("undos") {
-		missed = t.undos[r.Int("undos", 0, len(t.undos)):]
+		missedUndos = t.undos[r.Int("undos", 0, len(t.undos)):]
 	}
-	if r.Has("from") && len(missed) > 0 {
-		from = min(r.Int("from", 0, 1<<30), slices.Min(missed))
+	if r.Has("from") && len(missedUndos) > 0 {
+		from = min(r.Int("from", 0, 1<<30), slices.Min(missedUndos))
 	} else if r.Has("from") {
 		from = r.Int("from", 0, now.Observed())
 	}
-	seen, sentences := now.Observations(from), now.Sentences(from, r.lang, t.match.Tags().Players...)
-	return answer("observations", func(w *wire.Writer) {
-		w.Name("from").Int(now.Observed() - len(seen)) // later than requested if the record begins later
-		w.Name("observations").List(len(seen), func(i int) { write(w, seen[i]) })
+	observations, sentences := now.Observations(from), now.Sentences(from, r.lang, t.match.Tags().Players...)
+	return encodeResponse("observations", func(w *wire.Writer) {
+		w.Name("from").Int(now.Observed() - len(observations)) // later than requested if the record begins later
+		w.Name("observations").List(len(observations), func(i int) { write(w, observations[i]) })
 		w.Name("sentences").List(len(sentences), func(i int) { w.String(sentences[i]) })
 		w.Name("over").Bool(t.over())
 		if len(t.undos) > 0 {
@@ -140,20 +141,20 @@ func (t *table) observations(r *request) ([]byte, error) {
 const maxRun = 1 << 20
 
 func (t *table) run(r *request) ([]byte, error) {
-	most := maxRun
+	limit := maxRun
 	if r.Has("most") {
-		most = r.Int("most", 1, maxRun)
+		limit = r.Int("most", 1, maxRun)
 	}
 	actions, err := 0, r.Close()
 	bots := match.Bots{Levels: t.levels, Pick: t.pick, Watch: func(cards.Seat) { actions++ }}
-	for acted := true; acted && err == nil && actions < most; {
+	for acted := true; acted && err == nil && actions < limit; {
 		acted, err = t.step(r.ctx, bots)
 	}
 	if errors.Is(err, r.ctx.Err()) { // keep the actions applied before cancellation
 		err = nil
 	}
-	waits := t.waits()
-	return answer("ran", func(w *wire.Writer) {
+	waits := t.waitingFor()
+	return encodeResponse("ran", func(w *wire.Writer) {
 		w.Name("actions").Int(actions)
 		w.Name("waits").String(waits)
 	}), err
@@ -174,7 +175,8 @@ func (t *table) pick(by cards.Seat) func(n int) int {
 	return t.seed.Pick(by, t.match.Look(cards.Spectator).Observed())
 }
 
-func (t *table) waits() string {
+// waitingFor returns who must act next: "person", "bots" or "nobody".
+func (t *table) waitingFor() string {
 	t.mutex.Lock()
 	defer t.mutex.Unlock()
 	if t.over() {
@@ -192,7 +194,7 @@ func (t *table) waits() string {
 func (t *table) over() bool { return t.match.Pending() == 0 || t.levels == nil }
 
 func (t *table) hint(r *request) ([]byte, error) {
-	look, question, err := t.question(r)
+	look, question, err := t.parseHintRequest(r)
 	if err != nil {
 		return nil, err
 	}
@@ -200,15 +202,15 @@ func (t *table) hint(r *request) ([]byte, error) {
 	if r.ctx.Err() != nil {
 		err = ErrStopped
 	}
-	return answer("hint", func(w *wire.Writer) {
+	return encodeResponse("hint", func(w *wire.Writer) {
 		w.Name("choices").List(len(h.Choices), func(i int) {
 			c := h.Choices[i]
 			w.Open()
 			write(w.Name("action"), c.Action)
-			number(w, "worth", c.Worth, c.Known)
-			number(w, "low", c.Low, c.Known && !c.Exact)
-			number(w, "high", c.High, c.Known && !c.Exact)
-			number(w, "chance", c.Chance, h.Against != 0)
+			writeNumber(w, "worth", c.Worth, c.Known)
+			writeNumber(w, "low", c.Low, c.Known && !c.Exact)
+			writeNumber(w, "high", c.High, c.Known && !c.Exact)
+			writeNumber(w, "chance", c.Chance, h.Against != 0)
 			w.Close()
 		})
 		if h.Against != 0 {
@@ -217,21 +219,21 @@ func (t *table) hint(r *request) ([]byte, error) {
 	}), err
 }
 
-// number writes a numeric field if known is true.
-func number(w *wire.Writer, name string, x float64, known bool) {
+// writeNumber writes a numeric field if known is true.
+func writeNumber(w *wire.Writer, name string, x float64, known bool) {
 	if known {
 		w.Name(name).Raw(strconv.AppendFloat(nil, x, 'g', -1, 64))
 	}
 }
 
-// question parses a hint request. It returns a snapshot, so the hint can be computed without the lock.
-func (t *table) question(r *request) (look match.Look, q match.Question, err error) {
+// parseHintRequest parses a hint request. It returns a snapshot, so the hint can be computed without the lock.
+func (t *table) parseHintRequest(r *request) (look match.Look, q match.Question, err error) {
 	t.mutex.Lock()
 	defer t.mutex.Unlock()
 	if look, err = t.look(r); err != nil {
 		return nil, q, err
 	}
-	look = t.moment(r, look)
+	look = t.lookAt(r, look)
 	seat := look.View().Seat()
 	for other, level := range t.levels {
 		if cards.Seat(other) != seat && level != 0 {
@@ -257,7 +259,7 @@ func (t *table) record(r *request) ([]byte, error) {
 	}
 	record := t.match.Record()
 	if record == nil {
-		return nil, missing("Definition.Write")
+		return nil, missingCapabilityError("Definition.Write")
 	}
 	document, err := record.MarshalJSON()
 	if err != nil {
@@ -267,7 +269,7 @@ func (t *table) record(r *request) ([]byte, error) {
 	if binary {
 		encoded, err = encodeBinary(record)
 	}
-	return answer("record", func(w *wire.Writer) {
+	return encodeResponse("record", func(w *wire.Writer) {
 		w.Name("record").Raw(document)
 		w.Name("text").String(record.Notation())
 		if binary {

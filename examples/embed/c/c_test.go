@@ -30,19 +30,19 @@ func run(t *testing.T, dir, input, name string, args ...string) string {
 	return string(text)
 }
 
-// leaveOut skips the test because a prerequisite is missing. In CI it fails the test instead.
-func leaveOut(t *testing.T, what string) {
+// skipMissingPrerequisite skips the test because a prerequisite is missing. In CI it fails the test instead.
+func skipMissingPrerequisite(t *testing.T, message string) {
 	if os.Getenv("CI") != "" {
-		t.Fatal(what)
+		t.Fatal(message)
 	}
-	t.Skip(what)
+	t.Skip(message)
 }
 
 // TestLibrary builds the library as a user would, then compiles and runs programs against it.
 func TestLibrary(t *testing.T) {
 	cc, err := compiler()
 	if err != nil {
-		leaveOut(t, err.Error())
+		skipMissingPrerequisite(t, err.Error())
 	}
 	dir := t.TempDir()
 	require.NoError(t, build(dir))
@@ -60,16 +60,16 @@ func TestLibrary(t *testing.T) {
 	choices := strings.Repeat("1\n", 500)
 
 	t.Run("C", func(t *testing.T) {
-		compile := func(source string, more ...string) {
+		compile := func(source string, flags ...string) {
 			run(t, dir, "", cc, append([]string{"-std=c11", "-D_DEFAULT_SOURCE", "-Wall", "-Wextra", "-Werror", "-g", "-I.", source,
-				"-o", "play", "-L.", "-lcardverse", "-Wl,-rpath," + dir}, more...)...)
+				"-o", "play", "-L.", "-lcardverse", "-Wl,-rpath," + dir}, flags...)...)
 		}
 		source := filepath.Join(dir, "play.c")
 		require.NoError(t, os.WriteFile(source, []byte(programs("../README.md", "c", 2)[0]), 0o644))
 		compile(source)
 		require.Regexp(t, `(?s)^{"v":1,"type":"applied".*`+presidentResult, run(t, dir, "", "./play"))
 		if exec.Command(cc, "-E", "-include", "cjson/cJSON.h", "-x", "c", os.DevNull).Run() != nil {
-			leaveOut(t, "cJSON is missing: libcjson-dev")
+			skipMissingPrerequisite(t, "cJSON is missing: libcjson-dev")
 		}
 		require.NoError(t, os.WriteFile(source, []byte(programs("../README.md", "c", 2)[1]), 0o644))
 		compile(source, "-lcjson")
@@ -82,16 +82,16 @@ func TestLibrary(t *testing.T) {
 	t.Run("Python", func(t *testing.T) {
 		python := cmp.Or(os.Getenv("PYTHON"), "python3")
 		if _, err := exec.LookPath(python); err != nil {
-			leaveOut(t, python+" is missing")
+			skipMissingPrerequisite(t, python+" is missing")
 		}
 		examples := func(t *testing.T) { // the comment after a print call is its output
 			for _, program := range programs("../python/README.md", "python", 7) {
 				output := run(t, dir, "", python, "-c", program)
-				promised := regexp.MustCompile(`print\(.*\)  # (.*\n)`).FindAllStringSubmatch(program, -1)
-				for _, line := range promised {
+				wantLines := regexp.MustCompile(`print\(.*\)  # (.*\n)`).FindAllStringSubmatch(program, -1)
+				for _, line := range wantLines {
 					require.Contains(t, output, line[1])
 				}
-				if promised == nil {
+				if wantLines == nil {
 					require.Regexp(t, presidentResult+"|points by seat|par 2.5", output)
 				}
 			}
@@ -100,13 +100,13 @@ func TestLibrary(t *testing.T) {
 		t.Run("check", func(t *testing.T) {
 			run(t, dir, "", python, filepath.Join(tests, "../../python/test/check.py"), checktest.WriteFile(t))
 		})
-		for test, needs := range map[string]string{
+		for test, module := range map[string]string{
 			"play": "json", "reducer": "json", "readme": "json", "differential": "json", "packaging": "pip",
 			"train": "numpy", "policy": "numpy", "envs": "gymnasium", "gymnasium": "gymnasium",
 		} {
 			t.Run(test, func(t *testing.T) {
-				if exec.Command(python, "-c", "import "+needs).Run() != nil {
-					leaveOut(t, needs+" is missing: install it from conda-forge, or set PYTHON to another interpreter")
+				if exec.Command(python, "-c", "import "+module).Run() != nil {
+					skipMissingPrerequisite(t, module+" is missing: install it from conda-forge, or set PYTHON to another interpreter")
 				}
 				run(t, dir, "", python, filepath.Join(tests, "../../python/test/test_"+test+".py"))
 				if test == "gymnasium" {

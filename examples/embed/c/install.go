@@ -10,9 +10,9 @@ import (
 	"github.com/cardverse/rules/examples/embed/python"
 )
 
-// description is the pkg-config file. Its paths are relative to the file, so the installation can be moved. A compiled
+// pkgConfigFile is the template of cardverse.pc. Its paths are relative to the file, so the installation can be moved. A compiled
 // program looks for the library where it was at link time.
-const description = `prefix=${pcfiledir}/PREFIX
+const pkgConfigFile = `prefix=${pcfiledir}/PREFIX
 libdir=${pcfiledir}/..
 
 Name: cardverse
@@ -50,7 +50,7 @@ func install(prefix, lib string) error {
 	return errors.Join(
 		write(licenses, filepath.Join(prefix, "share/licenses/cardverse")),
 		os.WriteFile(filepath.Join(include, "cardverse.h"), header, 0o644),
-		os.WriteFile(filepath.Join(lib, "pkgconfig/cardverse.pc"), []byte(fill.Replace(description)), 0o644),
+		os.WriteFile(filepath.Join(lib, "pkgconfig/cardverse.pc"), []byte(fill.Replace(pkgConfigFile)), 0o644),
 	)
 }
 

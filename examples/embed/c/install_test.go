@@ -22,10 +22,10 @@ import (
 func TestInstall(t *testing.T) {
 	cc, err := compiler()
 	if err != nil {
-		leaveOut(t, err.Error())
+		skipMissingPrerequisite(t, err.Error())
 	}
 	if _, err := exec.LookPath("pkg-config"); err != nil {
-		leaveOut(t, "pkg-config is missing")
+		skipMissingPrerequisite(t, "pkg-config is missing")
 	}
 	if runtime.GOOS != "linux" {
 		t.Skip("requires Linux, because it inspects ELF files")
@@ -54,10 +54,10 @@ func TestInstall(t *testing.T) {
 	require.NoError(t, os.Rename(filepath.Join(prefix, "lib"), moved))
 	require.Regexp(t, presidentResult, run(t, "/", "", filepath.Join(dir, "play")))
 	for file, tag := range map[string]elf.DynTag{filepath.Join(moved, "libcardverse.so"): elf.DT_SONAME, filepath.Join(dir, "play"): elf.DT_NEEDED} {
-		read, err := elf.Open(file)
+		binary, err := elf.Open(file)
 		require.NoError(t, err)
-		names, err := read.DynString(tag)
-		require.NoError(t, errors.Join(err, read.Close()))
+		names, err := binary.DynString(tag)
+		require.NoError(t, errors.Join(err, binary.Close()))
 		require.Contains(t, names, "libcardverse.so.1")
 	}
 }
@@ -66,7 +66,7 @@ func TestInstall(t *testing.T) {
 func TestInstall_Staged(t *testing.T) {
 	cc, err := compiler()
 	if err != nil {
-		leaveOut(t, err.Error())
+		skipMissingPrerequisite(t, err.Error())
 	}
 	stage, prefix := t.TempDir(), filepath.Join(t.TempDir(), "usr")
 	t.Setenv("DESTDIR", stage)
@@ -74,7 +74,7 @@ func TestInstall_Staged(t *testing.T) {
 	require.NoError(t, install(prefix, "lib/triplet"))
 	require.NoDirExists(t, prefix)
 	t.Setenv("PKG_CONFIG_PATH", filepath.Join(stage, prefix, "lib/triplet/pkgconfig"))
-	library, _, _ := names(runtime.GOOS)
+	library, _, _ := libraryNames(runtime.GOOS)
 	for file, variable := range map[string]string{
 		library: "libdir", "include/cardverse.h": "prefix", "share/licenses/cardverse/LICENSE": "prefix", "share/licenses/cardverse/LICENSE-Go": "prefix",
 	} {
@@ -141,7 +141,7 @@ func TestMetadata(t *testing.T) {
 	root, err := source.Go(nil, "env", "GOROOT")
 	require.NoError(t, err)
 	if _, err := os.Stat(filepath.Join(root, "LICENSE")); err != nil {
-		leaveOut(t, "this Go installation has no LICENSE file")
+		skipMissingPrerequisite(t, "this Go installation has no LICENSE file")
 	}
 	require.Equal(t, read(filepath.Join(root, "LICENSE")), read("../python/licenses/LICENSE-Go"))
 }

@@ -10,19 +10,19 @@ import (
 	"github.com/cardverse/rules/examples/embed/internal/source"
 )
 
-// names returns the library's link-time and run-time file names, and the linker flag that sets the latter. Libraries
+// libraryNames returns the library's link-time and run-time file names, and the linker flag that sets the latter. Libraries
 // with the same major version share a run-time name.
-func names(system string) (compiled, run, flag string) {
+func libraryNames(system string) (linkName, runtimeName, flag string) {
 	major, _, _ := strings.Cut(version(), ".")
 	switch system {
 	case "windows":
 		return "cardverse.dll", "cardverse.dll", ""
 	case "darwin":
-		run = "libcardverse." + major + ".dylib"
-		return "libcardverse.dylib", run, "-Wl,-install_name,@rpath/" + run
+		runtimeName = "libcardverse." + major + ".dylib"
+		return "libcardverse.dylib", runtimeName, "-Wl,-install_name,@rpath/" + runtimeName
 	}
-	run = "libcardverse.so." + major
-	return "libcardverse.so", run, "-Wl,-soname," + run
+	runtimeName = "libcardverse.so." + major
+	return "libcardverse.so", runtimeName, "-Wl,-soname," + runtimeName
 }
 
 // compile builds the library in dir, creating it if needed.
@@ -41,12 +41,12 @@ func compile(dir string) error {
 	if err != nil {
 		return err
 	}
-	compiled, run, flag := names(system)
+	linkName, runtimeName, flag := libraryNames(system)
 	flags := "-ldflags=-s -w"
 	if flag != "" {
 		flags += " -extldflags=" + flag
 	}
-	path := filepath.Join(dir, run)
+	path := filepath.Join(dir, runtimeName)
 	_, err = source.Go([]string{"CGO_ENABLED=1"}, "build", "-buildmode=c-shared", "-trimpath", "-buildvcs=false",
 		flags, "-o", path, "github.com/cardverse/rules/examples/embed/c/library")
 	if err != nil {
@@ -55,12 +55,12 @@ func compile(dir string) error {
 	if err := os.Remove(strings.TrimSuffix(path, filepath.Ext(path)) + ".h"); err != nil { // cardverse.h replaces the generated header
 		return err
 	}
-	if compiled == run {
+	if linkName == runtimeName {
 		return nil
 	}
-	link := filepath.Join(dir, compiled)
+	link := filepath.Join(dir, linkName)
 	if err := os.Remove(link); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
-	return os.Symlink(run, link)
+	return os.Symlink(runtimeName, link)
 }

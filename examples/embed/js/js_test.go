@@ -35,8 +35,8 @@ func run(t *testing.T, dir, input, name string, args ...string) string {
 	return string(text)
 }
 
-// needs skips the test if a program is not installed. In CI it fails the test instead.
-func needs(t *testing.T, programs ...string) {
+// requirePrograms skips the test if a program is not installed. In CI it fails the test instead.
+func requirePrograms(t *testing.T, programs ...string) {
 	for _, name := range programs {
 		if _, err := exec.LookPath(name); err != nil {
 			if os.Getenv("CI") != "" {
@@ -49,8 +49,8 @@ func needs(t *testing.T, programs ...string) {
 
 // TestPackage installs the package in a new project as a user would, then type-checks and runs programs against it.
 func TestPackage(t *testing.T) {
-	needs(t, "node", "npm")
-	dir := project(t)
+	requirePrograms(t, "node", "npm")
+	dir := newProject(t)
 	node := func(args ...string) string { return run(t, dir, "", "node", args...) }
 	tsc := func(args ...string) { node(append([]string{"node_modules/typescript/bin/tsc"}, args...)...) }
 	programs := readmePrograms(t)
@@ -95,7 +95,9 @@ func TestPackage(t *testing.T) {
 			ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute) // the failure is a process that never exits
 			defer cancel()
 			cmd := exec.CommandContext(ctx, filepath.Join(dir, "node_modules/.bin", runtime[0]), append(runtime[1:], "exit.mjs")...)
-			cmd.Dir, cmd.WaitDelay, cmd.Env = dir, time.Second, append(os.Environ(), "DENO_NO_UPDATE_CHECK=1")
+			cmd.Dir = dir
+			cmd.WaitDelay = time.Second
+			cmd.Env = append(os.Environ(), "DENO_NO_UPDATE_CHECK=1")
 			text, err := cmd.CombinedOutput()
 			require.NoError(t, err, "%s", text)
 			require.Equal(t, "nobody\nnobody\n", string(text))
@@ -124,7 +126,7 @@ func TestPackage(t *testing.T) {
 	})
 	t.Run("Jest", func(t *testing.T) { node("node_modules/jest/bin/jest.js") })
 	t.Run("Vite", func(t *testing.T) {
-		needs(t, "chromium")
+		requirePrograms(t, "chromium")
 		node("vite.mjs")
 	})
 	for _, game := range []string{"core7", "president"} {
@@ -144,20 +146,20 @@ func TestPackage(t *testing.T) {
 			require.Equal(t, want, node("play.mjs"))
 		}
 		write(t, dir, "table.mjs", programs[2])
-		table(t, dir)
+		playInteractiveExample(t, dir)
 		run(t, dir, "1\n", "node", "table.mjs") // input ends in the middle of the match
 	})
 	t.Run("speed", func(t *testing.T) {
 		measured, record, _ := strings.Cut(node("speed.mjs"), "[Game")
 		begin := time.Now()
-		native, actions := experts(t)
+		native, actions := playExpertMatch(t)
 		t.Logf("\n%sExpert in native code: %d ms", measured, time.Since(begin).Milliseconds()/int64(actions))
 		require.Equal(t, native, "[Game"+strings.TrimSuffix(record, "\n"))
 	})
 }
 
-// project creates an npm project with the package, the test files and their dependencies, and returns its directory.
-func project(t *testing.T) string {
+// newProject creates an npm project with the package, the test files and their dependencies, and returns its directory.
+func newProject(t *testing.T) string {
 	dir := t.TempDir()
 	require.NoError(t, build.Package(filepath.Join(dir, "cardverse-rules.tgz"), ""))
 	files, err := filepath.Glob("test/[^.]*.*")
@@ -186,39 +188,39 @@ func readmePrograms(t *testing.T) (programs []string) {
 	return programs
 }
 
-// table plays the README's interactive example, waiting for each prompt before it types. The program must exit when the match
-// ends, even though its standard input is still open.
-func table(t *testing.T, dir string) {
+// playInteractiveExample plays the README's interactive example, waiting for each prompt before it types. The program
+// must exit when the match ends, even though its standard input is still open.
+func playInteractiveExample(t *testing.T, dir string) {
 	cmd := exec.Command("node", "table.mjs")
 	cmd.Dir = dir
-	keyboard, err := cmd.StdinPipe()
+	stdin, err := cmd.StdinPipe()
 	require.NoError(t, err)
-	screen, err := cmd.StdoutPipe()
+	stdout, err := cmd.StdoutPipe()
 	require.NoError(t, err)
 	cmd.Stderr = cmd.Stdout
 	require.NoError(t, cmd.Start())
-	var told []string
-	for lines := bufio.NewScanner(screen); lines.Scan(); {
-		told = append(told, lines.Text())
+	var printed []string
+	for lines := bufio.NewScanner(stdout); lines.Scan(); {
+		printed = append(printed, lines.Text())
 		if strings.HasPrefix(lines.Text(), "1: ") {
-			fmt.Fprintln(keyboard, "1")
+			fmt.Fprintln(stdin, "1")
 		}
 	}
 	require.NoError(t, cmd.Wait())
-	require.Regexp(t, presidentResult, told[len(told)-1])
+	require.Regexp(t, presidentResult, printed[len(printed)-1])
 	// All events are printed before the player's hand, so only the choices follow it.
-	for i, line := range told {
+	for i, line := range printed {
 		if strings.HasPrefix(line, "Your cards: ") {
-			require.Empty(t, told[i-1])
-			require.Regexp(t, `^1: `, told[i+1])
+			require.Empty(t, printed[i-1])
+			require.Regexp(t, `^1: `, printed[i+1])
 		}
 	}
 }
 
-// experts plays the match of speed.mjs and returns its record and the number of its actions.
-func experts(t *testing.T) (record string, actions int) {
+// playExpertMatch plays the match of speed.mjs and returns its record and the number of its actions.
+func playExpertMatch(t *testing.T) (record string, actions int) {
 	b := border.New(border.President())
-	var answer struct {
+	var response struct {
 		Actions int
 		Text    string
 	}
@@ -226,14 +228,14 @@ func experts(t *testing.T) (record string, actions int) {
 		`{"v":1,"type":"open","game":"president","seats":["expert","expert","expert","expert"],"seed":"1"}`,
 		`{"v":1,"type":"run","match":1}`, `{"v":1,"type":"record","match":1}`,
 	} {
-		require.NoError(t, json.Unmarshal(b.Call(t.Context(), []byte(request)), &answer))
+		require.NoError(t, json.Unmarshal(b.Call(t.Context(), []byte(request)), &response))
 	}
-	return answer.Text, answer.Actions
+	return response.Text, response.Actions
 }
 
 // TestPackage_Crash builds an engine whose CORE7 panics on an action of seat 0, and exits on one of seat 1.
 func TestPackage_Crash(t *testing.T) {
-	needs(t, "node")
+	requirePrograms(t, "node")
 	path, err := filepath.Abs("../../../core7/apply.go")
 	require.NoError(t, err)
 	source, err := os.ReadFile(path)
@@ -260,9 +262,9 @@ func TestPackage_Crash(t *testing.T) {
 func TestPackage_OneGame(t *testing.T) {
 	require.ErrorContains(t, build.Package(t.TempDir(), "chess"), "unknown game")
 	for _, name := range []string{"package.json", "README.md"} {
-		mine := filepath.Join(t.TempDir(), name)
-		require.NoError(t, os.WriteFile(mine, []byte(`{"name": "mine", "dependencies": {"cardverse-rules": "file:cardverse"}}`), 0o644))
-		require.ErrorContains(t, build.Package(filepath.Dir(mine), ""), mine+" belongs to another project")
+		userFile := filepath.Join(t.TempDir(), name)
+		require.NoError(t, os.WriteFile(userFile, []byte(`{"name": "mine", "dependencies": {"cardverse-rules": "file:cardverse"}}`), 0o644))
+		require.ErrorContains(t, build.Package(filepath.Dir(userFile), ""), userFile+" belongs to another project")
 	}
 	sizes := map[string]int{}
 	for _, game := range []string{"", "core7", "president"} {
@@ -271,11 +273,11 @@ func TestPackage_OneGame(t *testing.T) {
 		engine, err := os.ReadFile(filepath.Join(pkg, "engine.wasm"))
 		require.NoError(t, err)
 		require.NoError(t, build.Package(pkg, game))
-		again, err := os.ReadFile(filepath.Join(pkg, "engine.wasm"))
+		rebuilt, err := os.ReadFile(filepath.Join(pkg, "engine.wasm"))
 		require.NoError(t, err)
-		require.True(t, bytes.Equal(engine, again), "a second build in the same directory differs")
+		require.True(t, bytes.Equal(engine, rebuilt), "a second build in the same directory differs")
 		require.False(t, bytes.Contains(engine, []byte("(BADINDEX)")), "package fmt is linked, which adds about 5% to the engine")
-		sizes[game] = gzipped(t, engine)
+		sizes[game] = gzippedSize(t, engine)
 	}
 	require.Less(t, sizes[""], 1_270_000, "build/layout.go may not support this Go version, or something large is linked")
 	require.Less(t, sizes["core7"], sizes[""])

@@ -23,8 +23,9 @@ func bundled(t *testing.T, dir, program string) string {
 	return string(result.OutputFiles[0].Contents)
 }
 
-// gzipped returns the size of data at the best compression. The lower levels differ by several percent between Go versions.
-func gzipped(t *testing.T, data []byte) int {
+// gzippedSize returns the size of data at the best compression. The lower levels differ by several percent between Go
+// versions.
+func gzippedSize(t *testing.T, data []byte) int {
 	var zipped bytes.Buffer
 	zip, _ := gzip.NewWriterLevel(&zipped, gzip.BestCompression) // fails only for an invalid level
 	_, err := zip.Write(data)
@@ -35,13 +36,13 @@ func gzipped(t *testing.T, data []byte) int {
 // testPlainBundle checks the bundled plain reducers: their size, their use of globals and tree shaking of the unused game.
 func testPlainBundle(t *testing.T, dir string) {
 	both := bundled(t, dir, `export * from "cardverse-rules/plain"`)
-	require.LessOrEqual(t, gzipped(t, []byte(both)), 13_000)
+	require.LessOrEqual(t, gzippedSize(t, []byte(both)), 13_000)
 	require.NotRegexp(t, `\b(WebAssembly|Buffer|process|structuredClone|Text(En|De)coder|window|document|eval|Function|await|import|require)\b`, both)
-	for game, foreign := range map[string]string{"president": "not_all_chosen", "core7": "leader_passes"} {
+	for game, otherGameReason := range map[string]string{"president": "not_all_chosen", "core7": "leader_passes"} {
 		one := bundled(t, dir, `export { `+game+` } from "cardverse-rules/plain"`)
-		require.Contains(t, both, foreign)
-		require.NotContains(t, one, foreign)
-		t.Logf("gzipped: %d bytes with %s, %d with both games", gzipped(t, []byte(one)), game, gzipped(t, []byte(both)))
+		require.Contains(t, both, otherGameReason)
+		require.NotContains(t, one, otherGameReason)
+		t.Logf("gzipped: %d bytes with %s, %d with both games", gzippedSize(t, []byte(one)), game, gzippedSize(t, []byte(both)))
 	}
 }
 
@@ -51,14 +52,14 @@ func testRuntimes(t *testing.T, dir string) {
 		transcript = `import { transcript } from "./transcript.js";`
 		engine     = transcript + `import { reducer } from "cardverse-rules";`
 		plain      = `import { core7, president } from "cardverse-rules/plain";`
-		required   = `import { createRequire } from "node:module";
+		commonJS   = `import { createRequire } from "node:module";
 			const { core7, president } = createRequire(import.meta.url)("cardverse-rules/plain");`
 		report = `console.log(transcript(president, core7));`
 	)
 	write(t, dir, "want.mjs", engine+`const president = await reducer("president"), core7 = await reducer("core7");`+report)
 	want := run(t, dir, "", "node", "want.mjs")
 	require.Contains(t, want, `"type":"returned"`)
-	for _, load := range []string{plain, required} {
+	for _, load := range []string{plain, commonJS} {
 		write(t, dir, "jitless.mjs", transcript+load+`if (globalThis.WebAssembly) throw new Error("WebAssembly is on");`+report)
 		require.Contains(t, run(t, dir, "", "node", "--jitless", "jitless.mjs"), want) // Node.js may print a warning too
 	}

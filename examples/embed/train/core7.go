@@ -33,48 +33,48 @@ var core7Fields = []Field{
 
 // NewCore7 creates a batch of CORE7 matches. It returns [ErrRows], [ErrSeats] or an error from [core7.New].
 func NewCore7(r core7.Rules, o Options) (*Matches, error) {
-	fresh, err := core7.New(r)
+	initial, err := core7.New(r)
 	if err != nil {
 		return nil, err
 	}
-	return newMatches(o, core7.NumSeats, core7Actions, core7Fields, func(c *chance) core7Table {
-		return core7Table{fresh: &fresh, chance: c, stories: stories{keep: slices.Contains(o.Seats, ai.Expert)}}
+	return newMatches(o, core7.NumSeats, core7Actions, core7Fields, func(random *randomSources) core7Table {
+		return core7Table{initial: &initial, random: random, histories: histories{noReuse: slices.Contains(o.Seats, ai.Expert)}}
 	})
 }
 
 // core7Table is a CORE7 match. It caches the revealed rounds, encoded from each seat's viewpoint.
 type core7Table struct {
-	state   core7.State
-	seat    cards.Seat            // the acting seat
-	count   uint8                 // revealed rounds
-	wins    [core7.NumSeats]uint8 // Round Wins in the revealed rounds
-	tail    tail
-	rounds  [core7.NumSeats][core7.HandSize * roundSize]uint8
-	stories stories
-	fresh   *core7.State
-	chance  *chance
-	told    *[]core7.Action // collects the actions during a replay
+	state     core7.State
+	seat      cards.Seat            // the acting seat
+	revealed  uint8                 // the number of revealed rounds
+	wins      [core7.NumSeats]uint8 // Round Wins in the revealed rounds
+	recent    actionBuffer
+	rounds    [core7.NumSeats][core7.HandSize * roundSize]uint8
+	histories histories
+	initial   *core7.State
+	random    *randomSources
+	replayed  *[]core7.Action // collects the actions during a replay
 }
 
-func (t *core7Table) keep() (restore func()) {
-	now, source := *t, *t.chance
-	return func() { *t, *t.chance = now, source }
+func (t *core7Table) checkpoint() (restore func()) {
+	saved, savedRandom := *t, *t.random
+	return func() { *t, *t.random = saved, savedRandom }
 }
 
-func (t *core7Table) begin(skip bool) cards.Seat {
-	t.tail.move(&t.stories)
-	t.stories.begin(skip, t.state == core7.State{})
+func (t *core7Table) begin(discard bool) cards.Seat {
+	t.recent.flush(&t.histories)
+	t.histories.begin(discard, t.state == core7.State{})
 	t.reset()
-	return t.look()
+	return t.cacheTurn()
 }
 
 // reset clears the match but keeps its history.
 func (t *core7Table) reset() {
-	*t = core7Table{state: *t.fresh, stories: t.stories, fresh: t.fresh, chance: t.chance, told: t.told}
+	*t = core7Table{state: *t.initial, histories: t.histories, initial: t.initial, random: t.random, replayed: t.replayed}
 }
 
 func (t *core7Table) act(n int) cards.Seat {
-	t.tail.add(n, &t.stories)
+	t.recent.add(n, &t.histories)
 	switch {
 	case n < locking:
 		return t.apply(core7.Choose(t.seat, hands[n]))
@@ -102,22 +102,22 @@ func (t *core7Table) apply(a core7.Action) cards.Seat {
 					r.Winner = cards.Seat(seat)
 				}
 			}
-			t.open(r)
+			t.recordRound(r)
 		}
 	case core7.KindDiscard:
-		t.count--
-		t.open(core7.Round{Winner: cards.Nobody, Discarded: a.Color()})
+		t.revealed--
+		t.recordRound(core7.Round{Winner: cards.Nobody, Discarded: a.Color()})
 	}
-	if t.told != nil {
-		*t.told = append(*t.told, a)
+	if t.replayed != nil {
+		*t.replayed = append(*t.replayed, a)
 	}
-	return t.look()
+	return t.cacheTurn()
 }
 
-// open records a revealed round, or updates the last one.
-func (t *core7Table) open(r core7.Round) {
+// recordRound records a revealed round, or updates the last one.
+func (t *core7Table) recordRound(r core7.Round) {
 	for seat := range t.rounds {
-		row := t.rounds[seat][int(t.count)*roundSize:]
+		row := t.rounds[seat][int(t.revealed)*roundSize:]
 		for i, c := range [...]core7.Color{r.Played[seat], r.Played[1-seat], r.Discarded} {
 			if c != 0 {
 				row[4*i+int(c-core7.Red)] = 1
@@ -131,17 +131,18 @@ func (t *core7Table) open(r core7.Round) {
 			row[13] = 1
 		}
 	}
-	t.count++
+	t.revealed++
 }
 
-func (t *core7Table) look() cards.Seat {
+// cacheTurn caches and returns the acting seat.
+func (t *core7Table) cacheTurn() cards.Seat {
 	t.seat = t.state.Pending().First()
 	return t.seat
 }
 
-func (t *core7Table) legal() set {
+func (t *core7Table) legal() actionSet {
 	if t.state.Phase() == core7.Choosing {
-		return set{1<<64 - 1, 1<<(locking-64) - 1}
+		return actionSet{1<<64 - 1, 1<<(locking-64) - 1}
 	}
 	colors, hand := uint64(0), t.state.Hand(t.seat)
 	for c := core7.Red; c <= core7.Gray; c++ {
@@ -150,11 +151,12 @@ func (t *core7Table) legal() set {
 		}
 	}
 	if t.state.Phase() == core7.Discarding {
-		return set{0, colors << (discarding - 64)}
+		return actionSet{0, colors << (discarding - 64)}
 	}
-	return set{0, colors << (locking - 64)}
+	return actionSet{0, colors << (locking - 64)}
 }
 
+// observe writes the fields in the order of core7Fields, from whose sizes the offsets follow.
 func (t *core7Table) observe(seat cards.Seat, row []byte) {
 	clear(row[:19])
 	hand, lock := t.state.Hand(seat), t.state.Lock(seat)
@@ -168,14 +170,14 @@ func (t *core7Table) observe(seat cards.Seat, row []byte) {
 		row[8+phase-core7.Choosing] = 1
 	}
 	for i, other := range [...]cards.Seat{seat, 1 - seat} {
-		part := row[11+4*i : 15+4*i]
+		values := row[11+4*i : 15+4*i]
 		size := t.state.Hand(other).Len()
-		part[0], part[1] = uint8(size), t.wins[other]
-		if size != 0 || t.count != 0 {
-			part[2] = 1
+		values[0], values[1] = uint8(size), t.wins[other]
+		if size != 0 || t.revealed != 0 {
+			values[2] = 1
 		}
 		if t.state.Lock(other) != 0 {
-			part[3] = 1
+			values[3] = 1
 		}
 	}
 	copy(row[19:], t.rounds[seat][:])
@@ -188,8 +190,8 @@ func (t *core7Table) rewards(row []float32) {
 	}
 }
 
-func (t *core7Table) decide(ctx context.Context, level ai.Level) cards.Seat {
-	bot, err := core7bot.New(level, t.chance.deal) // CORE7 has no deals; using pick would change released seeds' matches
+func (t *core7Table) playBot(ctx context.Context, level ai.Level) cards.Seat {
+	bot, err := core7bot.New(level, t.random.deal) // CORE7 has no deals; using pick would change released seeds' matches
 	if err != nil {
 		panic(err) // levels have been checked
 	}
@@ -209,27 +211,29 @@ func (t *core7Table) decide(ctx context.Context, level ai.Level) cards.Seat {
 func (t *core7Table) position() string { return t.state.Notation() }
 
 func (t *core7Table) record(last bool) (string, error) {
-	t.tail.move(&t.stories)
-	s, err := t.stories.of(last)
+	t.recent.flush(&t.histories)
+	s, err := t.histories.complete(last)
 	if err != nil {
 		return "", err
 	}
-	var told []core7.Action
-	again := core7Table{fresh: t.fresh, told: &told}
-	again.reset()
-	again.resume(s.before)
+	var replayed []core7.Action
+	scratch := core7Table{initial: t.initial, replayed: &replayed}
+	scratch.reset()
+	scratch.resume(s.loadedFrom)
 	for _, n := range s.actions {
-		again.act(int(n))
+		scratch.act(int(n))
 	}
-	return core7.Record{Rules: t.fresh.Rules(), Actions: told, Tags: cards.Tags{Finished: last && again.state.Pending() == 0}}.Notation(), nil
+	r := core7.Record{Rules: t.initial.Rules(), Actions: replayed}
+	r.Tags.Finished = last && scratch.state.Pending() == 0 // Reset may have abandoned the match
+	return r.Notation(), nil
 }
 
-func (t *core7Table) history() (*stories, *chance) {
-	t.tail.move(&t.stories)
-	return &t.stories, t.chance
+func (t *core7Table) flushHistories() (*histories, *randomSources) {
+	t.recent.flush(&t.histories)
+	return &t.histories, t.random
 }
 
-func (t *core7Table) replay(s savedStory) (cards.Seat, bool) {
+func (t *core7Table) replay(s savedHistory) (cards.Seat, bool) {
 	t.reset()
 	return replay(t, s)
 }
@@ -247,11 +251,11 @@ func (t *core7Table) set(text string) (cards.Seat, error) {
 		return 0, err
 	case record.Tags.Termination.Cause != "":
 		return 0, ErrOver
-	case state.Rules() != t.fresh.Rules():
+	case state.Rules() != t.initial.Rules():
 		return 0, ErrRules
 	case state.Phase() == core7.Over:
 		return 0, ErrOver
-	case record.Start != core7.State{}: // a story is replayed from a new match, so only the position is usable
+	case record.Start != core7.State{}: // a history is replayed from a new match, so only the position is usable
 		text = state.Notation()
 	}
 	t.reset()
@@ -268,9 +272,9 @@ func (t *core7Table) resume(text string) cards.Seat {
 	} else if text != "" {
 		t.state, _ = core7.ParseState(text)
 		for r := range t.state.Rounds() {
-			t.open(r)
+			t.recordRound(r)
 		}
 	}
-	t.stories.now, t.tail = story{before: text}, tail{}
-	return t.look()
+	t.histories.current, t.recent = history{loadedFrom: text}, actionBuffer{}
+	return t.cacheTurn()
 }

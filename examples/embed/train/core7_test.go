@@ -86,8 +86,8 @@ func TestCore7_Arrays(t *testing.T) {
 				state, err := core7.ParseState(text)
 				require.NoError(t, err)
 				v := state.View(cards.Seat(a.Seats[row]))
-				require.Equal(t, core7Mask(v), part(a.Masks, row, m.shape.Actions))
-				require.Equal(t, core7Row(v), part(a.Observations, row, m.shape.Observation), text)
+				require.Equal(t, core7Mask(v), rowOf(a.Masks, row, m.shape.Actions))
+				require.Equal(t, core7Row(v), rowOf(a.Observations, row, m.shape.Observation), text)
 				got := make([]uint8, m.shape.Observation)
 				require.NoError(t, m.Observe(row, int(1-v.Seat()), got))
 				require.Equal(t, core7Row(state.View(1-v.Seat())), got, text)
@@ -96,7 +96,7 @@ func TestCore7_Arrays(t *testing.T) {
 			require.NoError(t, m.Step(context.Background(), actions, a))
 			for row, over := range a.Over {
 				if over == 0 {
-					require.Equal(t, []float32{0, 0}, part(a.Rewards, row, 2))
+					require.Equal(t, []float32{0, 0}, rowOf(a.Rewards, row, 2))
 					continue
 				}
 				text, err := m.Record(row, true)
@@ -106,10 +106,10 @@ func TestCore7_Arrays(t *testing.T) {
 				require.NoError(t, record.Validate())
 				state, _ := record.State()
 				result, _ := state.Result()
-				for seat, got := range part(a.Rewards, row, 2) {
+				for seat, got := range rowOf(a.Rewards, row, 2) {
 					want := map[cards.Seat]float32{cards.Seat(seat): 1, cards.Seat(1 - seat): -1, cards.Nobody: 0}[result.Winner]
 					require.Equal(t, want, got, text)
-					final := part(part(a.Final, row, 2*m.shape.Observation), seat, m.shape.Observation)
+					final := rowOf(rowOf(a.Final, row, 2*m.shape.Observation), seat, m.shape.Observation)
 					require.Equal(t, core7Row(state.View(cards.Seat(seat))), final)
 				}
 			}

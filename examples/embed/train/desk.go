@@ -37,12 +37,12 @@ import (
 // integer in a string. It defaults to 0, so batches that omit it all play the same deals. The players field must agree
 // with the rules. Error responses have type unreadable or failed; their message is for people and may change.
 type Desk struct {
-	mutex   sync.Mutex
-	last    int
-	matches map[int]*opened
+	mutex      sync.Mutex
+	lastHandle int
+	matches    map[int]*openBatch
 }
 
-type opened struct {
+type openBatch struct {
 	*Matches
 	stop func() // cancels the step in progress
 }
@@ -51,18 +51,18 @@ type opened struct {
 var ErrNoMatches = errors.New("train: unknown or closed matches handle")
 
 // find looks up a handle.
-func (d *Desk) find(number int) (*opened, error) {
+func (d *Desk) find(handle int) (*openBatch, error) {
 	d.mutex.Lock()
 	defer d.mutex.Unlock()
-	if m := d.matches[number]; m != nil {
+	if m := d.matches[handle]; m != nil {
 		return m, nil
 	}
 	return nil, ErrNoMatches
 }
 
 // Find returns the batch with the given handle, or [ErrNoMatches].
-func (d *Desk) Find(number int) (*Matches, error) {
-	m, err := d.find(number)
+func (d *Desk) Find(handle int) (*Matches, error) {
+	m, err := d.find(handle)
 	if err != nil {
 		return nil, err
 	}
@@ -70,12 +70,12 @@ func (d *Desk) Find(number int) (*Matches, error) {
 }
 
 // Step calls [Matches.Step] on a batch, with a context that a stop request cancels.
-func (d *Desk) Step(number int, actions []int64, into Arrays) error {
-	m, err := d.find(number)
+func (d *Desk) Step(handle int, actions []int64, into Arrays) error {
+	m, err := d.find(handle)
 	if err != nil {
 		return err
 	}
-	if !m.patient {
+	if !m.cancelable {
 		return m.Step(context.Background(), actions, into)
 	}
 	ctx, cancel := context.WithCancel(context.Background())
@@ -98,14 +98,14 @@ func (d *Desk) Call(request []byte) []byte {
 		return playout(o, request)
 	}
 	if kind == "encode" || kind == "decode" {
-		response, err := translate(o, kind == "encode")
+		response, err := encodeOrDecode(o, kind == "encode")
 		if err != nil {
 			return Failed(wire.Locate(err, request))
 		}
 		return response
 	}
-	number := o.Int("matches", 0, 1<<30)
-	m, err := d.find(number)
+	handle := o.Int("matches", 0, 1<<30)
+	m, err := d.find(handle)
 	row, text := 0, ""
 	switch kind {
 	case "reset", "set", "position", "record", "save", "restore":
@@ -122,8 +122,8 @@ func (d *Desk) Call(request []byte) []byte {
 		text = o.String("text")
 	}
 	last := o.Has("last") && o.Bool("last")
-	if fault := o.Close(); fault != nil {
-		return Failed(wire.Locate(fault, request))
+	if parseErr := o.Close(); parseErr != nil {
+		return Failed(wire.Locate(parseErr, request))
 	}
 	if err != nil {
 		return Failed(err)
@@ -147,51 +147,52 @@ func (d *Desk) Call(request []byte) []byte {
 			m.stop()
 		}
 		if kind == "close" {
-			delete(d.matches, number)
+			delete(d.matches, handle)
 		}
 		d.mutex.Unlock()
 	}
 	if err != nil {
 		return Failed(err)
 	}
-	return answer("done", func(w *wire.Writer) {
+	return encodeResponse("done", func(w *wire.Writer) {
 		if kind == "position" || kind == "record" || kind == "save" {
 			w.Name("text").String(text)
 		}
 	})
 }
 
-// answer encodes a response.
-func answer(kind string, members func(w *wire.Writer)) []byte {
+func encodeResponse(kind string, writeFields func(w *wire.Writer)) []byte {
 	return wire.Marshal(kind, func(kind string, w *wire.Writer) {
 		w.Open()
 		w.Name("v").Int(1)
 		w.Name("type").String(kind)
-		members(w)
+		writeFields(w)
 		w.Close()
 	})
 }
 
 // Failed encodes err as a JSON error response.
 func Failed(err error) []byte {
-	if fault := new(cards.ParseError); errors.As(err, &fault) {
-		if named := *fault; named.Member != "" {
-			named.Msg = named.Member + ": " + named.Msg
-			fault = &named
+	if parseErr := new(cards.ParseError); errors.As(err, &parseErr) {
+		if parseErr.Member != "" {
+			prefixed := *parseErr
+			prefixed.Msg = prefixed.Member + ": " + prefixed.Msg
+			parseErr = &prefixed
 		}
-		text, _ := fault.MarshalJSON() // never fails
+		text, _ := parseErr.MarshalJSON() // never fails
 		return text
 	}
-	return answer("failed", func(w *wire.Writer) { w.Name("message").String(err.Error()) })
+	return encodeResponse("failed", func(w *wire.Writer) { w.Name("message").String(err.Error()) })
 }
 
 func playout(o *wire.Object, request []byte) []byte {
-	r, actions := president.Default(o.Int("players", president.MinPlayers, president.MaxPlayers)), o.Int("actions", 0, 1<<30)
+	r := president.Default(o.Int("players", president.MinPlayers, president.MaxPlayers))
+	actions := o.Int("actions", 0, 1<<30)
 	if err := o.Close(); err != nil {
 		return Failed(wire.Locate(err, request))
 	}
 	Playout(r, actions)
-	return answer("done", func(*wire.Writer) {})
+	return encodeResponse("done", func(*wire.Writer) {})
 }
 
 func (d *Desk) open(o *wire.Object, request []byte) []byte {
@@ -207,17 +208,17 @@ func (d *Desk) open(o *wire.Object, request []byte) []byte {
 		}
 	}
 	if o.Has("seats") {
-		for v, who := range o.Texts("seats") {
-			level, err := ai.ParseLevel(who)
-			if err != nil && who != "learner" {
+		for v, player := range o.Texts("seats") {
+			level, err := ai.ParseLevel(player)
+			if err != nil && player != "learner" {
 				o.FailAt(v, cards.CodeUnknown, "expected learner or a bot level")
 			}
 			options.Seats = append(options.Seats, level)
 		}
 	}
-	m, err := start(o, options)
-	if fault := o.Close(); fault != nil {
-		err = wire.Locate(fault, request)
+	m, err := newBatch(o, options)
+	if parseErr := o.Close(); parseErr != nil {
+		err = wire.Locate(parseErr, request)
 	}
 	if err != nil {
 		return Failed(err)
@@ -225,15 +226,15 @@ func (d *Desk) open(o *wire.Object, request []byte) []byte {
 	d.mutex.Lock()
 	defer d.mutex.Unlock()
 	if d.matches == nil {
-		d.matches = map[int]*opened{}
+		d.matches = map[int]*openBatch{}
 	}
-	d.last++
-	d.matches[d.last] = &opened{Matches: m}
-	return answer("opened", func(w *wire.Writer) { w.Name("matches").Int(d.last) })
+	d.lastHandle++
+	d.matches[d.lastHandle] = &openBatch{Matches: m}
+	return encodeResponse("opened", func(w *wire.Writer) { w.Name("matches").Int(d.lastHandle) })
 }
 
-// start parses the game and rules, and creates the batch unless there is a parse error.
-func start(o *wire.Object, options Options) (*Matches, error) {
+// newBatch parses the game and rules, and creates the batch unless there is a parse error.
+func newBatch(o *wire.Object, options Options) (*Matches, error) {
 	game, players := o.String("game"), 4
 	if len(options.Seats) > 0 {
 		players = len(options.Seats)
@@ -241,7 +242,7 @@ func start(o *wire.Object, options Options) (*Matches, error) {
 	if o.Has("players") {
 		players = o.Int("players", 0, int(cards.MaxSeat))
 	}
-	agrees := func(seats int) bool { // the caller sizes its arrays by players
+	checkPlayers := func(seats int) bool { // the caller sizes its arrays by players
 		if o.Err() == nil && o.Has("players") && players != seats {
 			o.Fail("players", cards.CodeRange, "the rules have "+strconv.Itoa(seats)+" seats, not "+strconv.Itoa(players))
 		}
@@ -249,11 +250,11 @@ func start(o *wire.Object, options Options) (*Matches, error) {
 	}
 	switch game {
 	case "president":
-		if r := override(o, president.Default(players)); agrees(r.Players) {
+		if r := overrideRules(o, president.Default(players)); checkPlayers(r.Players) {
 			return NewPresident(r, options)
 		}
 	case "core7":
-		if r := override(o, core7.Default()); agrees(2) {
+		if r := overrideRules(o, core7.Default()); checkPlayers(2) {
 			return NewCore7(r, options)
 		}
 	default:
@@ -262,8 +263,8 @@ func start(o *wire.Object, options Options) (*Matches, error) {
 	return nil, nil
 }
 
-// override applies the rules field, if any, to default rules.
-func override[R interface{ With([]byte) (R, error) }](o *wire.Object, rules R) R {
+// overrideRules applies the rules field, if any, to default rules.
+func overrideRules[R interface{ With([]byte) (R, error) }](o *wire.Object, rules R) R {
 	if !o.Has("rules") {
 		return rules
 	}

@@ -92,45 +92,45 @@ func sizeOf(fields []Field) (size int) {
 // Matches is a batch of matches with the same game and rules, created by [NewPresident] or [NewCore7]. It is safe for
 // concurrent use; calls are serialized.
 type Matches struct {
-	shape   Shape
-	levels  []ai.Level // by seat, 0 for a learner
-	bots    bool       // some seats are bots
-	tables  []table
-	seed    uint64 // for Sample
-	patient bool   // an Expert bot plays, so steps are slow and can be canceled
-	team    team
-	// Method values for the team, stored once to avoid an allocation per step.
-	stepping, showing, sampling func(from, to int)
+	shape      Shape
+	levels     []ai.Level // by seat, 0 for a learner
+	hasBots    bool
+	tables     []table
+	seed       uint64 // for Sample
+	cancelable bool   // an Expert bot plays, so steps are slow and can be canceled
+	pool       workerPool
+	// Method values for the pool, stored once to avoid an allocation per step.
+	stepTask, outputTask, sampleTask func(from, to int)
 
 	mutex   sync.Mutex
-	due     []due
+	pending []pendingDecision
 	sampled uint64 // calls of Sample
 
 	// The step in progress:
 	ctx     context.Context
 	actions []int64
-	into    Arrays
-	own     Arrays // scratch space for arrays that the caller omits
+	out     Arrays
+	scratch Arrays // for arrays that the caller omits
 }
 
-// due is the pending decision of a match.
-type due struct {
-	legal set
+// pendingDecision is the acting seat of a match and its legal actions.
+type pendingDecision struct {
+	legal actionSet
 	seat  cards.Seat // a learner, or Nobody if no learner ever gets a turn
 }
 
 // table is one match and its game-specific cached state.
 type table interface {
-	// keep takes a snapshot and returns a function that restores it.
-	keep() (restore func())
-	// begin starts the next match and returns the acting seat. It keeps the previous match's record unless skip is set.
-	begin(skip bool) cards.Seat
+	// checkpoint takes a snapshot and returns a function that restores it.
+	checkpoint() (restore func())
+	// begin starts the next match and returns the acting seat. It keeps the ended match's record unless discard is set.
+	begin(discard bool) cards.Seat
 	// act applies a legal action for the acting seat. It returns the next seat, or Nobody if the match is over.
 	act(number int) cards.Seat
-	// decide lets a bot play for the acting seat, and returns the next seat.
-	decide(ctx context.Context, level ai.Level) cards.Seat
+	// playBot lets a bot play for the acting seat, and returns the next seat.
+	playBot(ctx context.Context, level ai.Level) cards.Seat
 	// legal returns the acting seat's legal actions.
-	legal() set
+	legal() actionSet
 	// observe writes a seat's observation.
 	observe(seat cards.Seat, row []byte)
 	// rewards writes each seat's reward.
@@ -139,10 +139,10 @@ type table interface {
 	set(text string) (cards.Seat, error)
 	// resume is like set, but the table must have been reset and the text must be valid or empty.
 	resume(text string) cards.Seat
-	// history flushes and returns the stories, and returns the random sources.
-	history() (*stories, *chance)
-	// replay replaces the current match, and reports whether the story is valid.
-	replay(savedStory) (cards.Seat, bool)
+	// flushHistories brings the histories up to date, and returns them with the random sources.
+	flushHistories() (*histories, *randomSources)
+	// replay replaces the current match, and reports whether the history is valid.
+	replay(savedHistory) (cards.Seat, bool)
 	// position returns the position as text.
 	position() string
 	// record returns the record of the current match, or of the previous one if last is true.
@@ -153,33 +153,40 @@ type table interface {
 func newMatches[T any, P interface {
 	*T
 	table
-}](o Options, seats, actions int, fields []Field, empty func(*chance) T) (*Matches, error) {
+}](o Options, seats, actions int, fields []Field, newTable func(*randomSources) T) (*Matches, error) {
 	if o.Rows < 1 || o.Rows > MaxRows {
 		return nil, ErrRows
 	}
-	m := &Matches{shape: Shape{o.Rows, seats, actions, sizeOf(fields), fields}, levels: o.Seats, seed: mix(o.Seed), ctx: context.Background()}
+	m := &Matches{
+		shape:  Shape{Rows: o.Rows, Seats: seats, Actions: actions, Observation: sizeOf(fields), Fields: fields},
+		levels: o.Seats,
+		seed:   mix(o.Seed),
+		ctx:    context.Background(),
+	}
 	if len(m.levels) == 0 {
 		m.levels = make([]ai.Level, seats)
 	}
 	if !slices.Contains(m.levels, 0) || len(m.levels) != seats || slices.Max(m.levels) > ai.Expert {
 		return nil, ErrSeats
 	}
-	m.bots = slices.Max(m.levels) > 0
-	matches, chances := make([]T, o.Rows), chances(o.Seed, o.Rows)
+	m.hasBots = slices.Max(m.levels) > 0
+	matches, sources := make([]T, o.Rows), newRandomSources(o.Seed, o.Rows)
 	for row := range matches {
-		matches[row] = empty(&chances[row])
+		matches[row] = newTable(&sources[row])
 		m.tables = append(m.tables, P(&matches[row]))
 	}
-	least := worthwhile
-	m.patient = slices.Contains(m.levels, ai.Expert)
-	if m.patient || o.Threads > 0 {
-		least = 1
+	minRows := minRowsPerWorker
+	m.cancelable = slices.Contains(m.levels, ai.Expert)
+	if m.cancelable || o.Threads > 0 {
+		minRows = 1
 	}
-	m.due = make([]due, o.Rows)
-	m.team.gather(o.Rows, least, o.Threads)
-	m.stepping, m.sampling, m.showing = m.step, m.sample, each(m.show)
-	m.team.work(each(m.begin))
-	if slices.ContainsFunc(m.due, func(d due) bool { return d.seat == cards.Nobody }) {
+	m.pending = make([]pendingDecision, o.Rows)
+	m.pool.init(o.Rows, minRows, o.Threads)
+	m.stepTask = m.step
+	m.sampleTask = m.sample
+	m.outputTask = forEachRow(m.writeOutputs)
+	m.pool.run(forEachRow(m.begin))
+	if slices.ContainsFunc(m.pending, func(d pendingDecision) bool { return d.seat == cards.Nobody }) {
 		return nil, ErrSeats
 	}
 	return m, nil
@@ -188,47 +195,51 @@ func newMatches[T any, P interface {
 // Shape returns the dimensions of the batch's arrays.
 func (m *Matches) Shape() Shape { return m.shape }
 
-// tries limits how many matches in a row may end before a learner gets a turn, which can happen under house rules that
-// end a trick immediately.
-const tries = 1000
+// maxRestarts limits how many consecutive matches may end before a learner gets a turn, which can happen under house
+// rules that end a trick immediately.
+const maxRestarts = 1000
 
 // begin starts a match in a row and plays the bots until it is a learner's turn.
 func (m *Matches) begin(row int) {
 	t, seat := m.tables[row], cards.Nobody
-	for n := 0; n < tries && seat == cards.Nobody; n++ {
-		seat = m.reply(t, t.begin(n > 0))
+	for n := 0; n < maxRestarts && seat == cards.Nobody; n++ {
+		seat = m.playBots(t, t.begin(n > 0))
 	}
-	m.due[row] = due{t.legal(), seat}
+	m.pending[row] = pendingDecision{t.legal(), seat}
 }
 
-// reply plays the bots until it is a learner's turn or the match is over.
-func (m *Matches) reply(t table, seat cards.Seat) cards.Seat {
+// playBots plays the bots until it is a learner's turn or the match is over.
+func (m *Matches) playBots(t table, seat cards.Seat) cards.Seat {
 	for seat != cards.Nobody && m.levels[seat] != 0 {
-		seat = t.decide(m.ctx, m.levels[seat])
+		seat = t.playBot(m.ctx, m.levels[seat])
 	}
 	return seat
 }
 
-// check validates and stores the caller's arrays. It substitutes scratch space for omitted ones, so that the step loop
+// setOutputs validates and stores the caller's arrays. It substitutes scratch space for omitted ones, so that the step loop
 // needs no nil checks.
-func (m *Matches) check(a Arrays) error {
-	s, own := m.shape, &m.own
-	ok := take(&a.Observations, &own.Observations, s.Rows*s.Observation) && take(&a.Masks, &own.Masks, s.Rows*s.Actions) &&
-		take(&a.Seats, &own.Seats, s.Rows) && take(&a.Rewards, &own.Rewards, s.Rows*s.Seats) &&
-		take(&a.Over, &own.Over, s.Rows) && take(&a.Final, &own.Final, s.Rows*s.Seats*s.Observation)
+func (m *Matches) setOutputs(a Arrays) error {
+	s, scratch := m.shape, &m.scratch
+	ok := ensureArray(&a.Observations, &scratch.Observations, s.Rows*s.Observation) &&
+		ensureArray(&a.Masks, &scratch.Masks, s.Rows*s.Actions) &&
+		ensureArray(&a.Seats, &scratch.Seats, s.Rows) &&
+		ensureArray(&a.Rewards, &scratch.Rewards, s.Rows*s.Seats) &&
+		ensureArray(&a.Over, &scratch.Over, s.Rows) &&
+		ensureArray(&a.Final, &scratch.Final, s.Rows*s.Seats*s.Observation)
 	if !ok {
 		return ErrArrays
 	}
-	m.into = a
+	m.out = a
 	return nil
 }
 
-func take[T any](array, own *[]T, length int) bool {
+// ensureArray replaces an empty array with scratch space, and reports whether the array then has the given length.
+func ensureArray[T any](array, scratch *[]T, length int) bool {
 	if len(*array) == 0 {
-		if *own == nil {
-			*own = make([]T, length)
+		if *scratch == nil {
+			*scratch = make([]T, length)
 		}
-		*array = *own
+		*array = *scratch
 	}
 	return len(*array) == length
 }
@@ -237,12 +248,12 @@ func take[T any](array, own *[]T, length int) bool {
 func (m *Matches) Look(into Arrays) error {
 	m.mutex.Lock()
 	defer m.mutex.Unlock()
-	if err := m.check(into); err != nil {
+	if err := m.setOutputs(into); err != nil {
 		return err
 	}
 	clear(into.Rewards)
 	clear(into.Over)
-	m.team.work(m.showing)
+	m.pool.run(m.outputTask)
 	return nil
 }
 
@@ -254,32 +265,32 @@ func (m *Matches) Look(into Arrays) error {
 func (m *Matches) Step(ctx context.Context, actions []int64, into Arrays) error {
 	m.mutex.Lock()
 	defer m.mutex.Unlock()
-	if m.check(into) != nil || actions != nil && len(actions) != len(m.due) {
+	if m.setOutputs(into) != nil || actions != nil && len(actions) != len(m.pending) {
 		return ErrArrays
 	}
 	if actions == nil {
 		m.sampled++
 	}
 	for row, n := range actions {
-		if d := &m.due[row]; !d.legal.has(n) && n != Skip {
+		if d := &m.pending[row]; !d.legal.has(n) && n != Skip {
 			return &IllegalError{row, d.seat, n}
 		}
 	}
-	clear(m.into.Rewards)
-	clear(m.into.Over)
+	clear(m.out.Rewards)
+	clear(m.out.Over)
 	m.ctx, m.actions = ctx, actions
-	if !m.patient {
-		m.team.work(m.stepping)
+	if !m.cancelable {
+		m.pool.run(m.stepTask)
 		return nil
 	}
-	before, restore := slices.Clone(m.due), make([]func(), len(m.due))
+	before, restore := slices.Clone(m.pending), make([]func(), len(m.pending))
 	for row, t := range m.tables {
-		restore[row] = t.keep()
+		restore[row] = t.checkpoint()
 	}
-	m.team.work(m.stepping)
+	m.pool.run(m.stepTask)
 	err := ctx.Err()
 	if err != nil {
-		copy(m.due, before)
+		copy(m.pending, before)
 		for _, f := range restore {
 			f()
 		}
@@ -293,74 +304,73 @@ func (m *Matches) step(from, to int) {
 		t := m.tables[row]
 		var n int64
 		if m.actions == nil {
-			n = m.choose(row)
+			n = m.randomAction(row)
 		} else {
 			n = m.actions[row]
 			if n == Skip {
-				m.show(row)
+				m.writeOutputs(row)
 				continue
 			}
 		}
 		seat := t.act(int(n))
-		if m.bots {
-			seat = m.reply(t, seat)
+		if m.hasBots {
+			seat = m.playBots(t, seat)
 		}
 		if seat == cards.Nobody {
-			m.end(row)
+			m.finishMatch(row)
 		} else {
-			m.due[row] = due{t.legal(), seat}
+			m.pending[row] = pendingDecision{t.legal(), seat}
 		}
-		m.show(row)
+		m.writeOutputs(row)
 	}
 }
 
-// end writes the outcome of a row's match and starts the next one.
-func (m *Matches) end(row int) {
+// finishMatch writes the outcome of a row's match and starts the next one.
+func (m *Matches) finishMatch(row int) {
 	t := m.tables[row]
-	m.into.Over[row] = 1
-	t.rewards(part(m.into.Rewards, row, m.shape.Seats))
-	final := part(m.into.Final, row, m.shape.Seats*m.shape.Observation)
+	m.out.Over[row] = 1
+	t.rewards(rowOf(m.out.Rewards, row, m.shape.Seats))
+	final := rowOf(m.out.Final, row, m.shape.Seats*m.shape.Observation)
 	for seat := range m.shape.Seats {
-		t.observe(cards.Seat(seat), part(final, seat, m.shape.Observation))
+		t.observe(cards.Seat(seat), rowOf(final, seat, m.shape.Observation))
 	}
 	m.begin(row)
 }
 
-// show writes the acting seat, its mask and its observation.
-func (m *Matches) show(row int) {
-	d := &m.due[row]
-	m.into.Seats[row] = int8(d.seat)
-	d.legal.put(part(m.into.Masks, row, m.shape.Actions))
-	m.tables[row].observe(d.seat, part(m.into.Observations, row, m.shape.Observation))
+// writeOutputs writes the acting seat, its mask and its observation.
+func (m *Matches) writeOutputs(row int) {
+	d := &m.pending[row]
+	m.out.Seats[row] = int8(d.seat)
+	d.legal.put(rowOf(m.out.Masks, row, m.shape.Actions))
+	m.tables[row].observe(d.seat, rowOf(m.out.Observations, row, m.shape.Observation))
 }
 
-// part returns a row of an array.
-func part[T any](array []T, row, size int) []T { return array[row*size:][:size:size] }
+func rowOf[T any](array []T, row, size int) []T { return array[row*size:][:size:size] }
 
 // Sample writes one uniformly random legal action per row. The choice is deterministic: it depends on the seed, the
 // row, its legal actions and the number of earlier samples.
 func (m *Matches) Sample(actions []int64) error {
 	m.mutex.Lock()
 	defer m.mutex.Unlock()
-	if len(actions) != len(m.due) {
+	if len(actions) != len(m.pending) {
 		return ErrArrays
 	}
 	m.sampled++
 	m.actions = actions
-	m.team.work(m.sampling)
+	m.pool.run(m.sampleTask)
 	return nil
 }
 
 func (m *Matches) sample(from, to int) {
 	for row := from; row < to; row++ {
-		m.actions[row] = m.choose(row)
+		m.actions[row] = m.randomAction(row)
 	}
 }
 
-// choose returns a random legal action for a row.
-func (m *Matches) choose(row int) int64 {
-	legal := m.due[row].legal
-	return legal.at(below(mix(m.seed+m.sampled<<32+uint64(row)), legal.len()))
+// randomAction returns a random legal action for a row.
+func (m *Matches) randomAction(row int) int64 {
+	legal := m.pending[row].legal
+	return legal.at(uniformBelow(mix(m.seed+m.sampled<<32+uint64(row)), legal.len()))
 }
 
 // mix is the SplitMix64 bit mixer.
@@ -371,8 +381,8 @@ func mix(x uint64) uint64 {
 	return x ^ x>>31
 }
 
-// at returns the table of a row, or ErrNoRow.
-func (m *Matches) at(row int) (table, error) {
+// tableAt returns the table of a row, or ErrNoRow.
+func (m *Matches) tableAt(row int) (table, error) {
 	if row < 0 || row >= len(m.tables) {
 		return nil, ErrNoRow
 	}
@@ -383,7 +393,7 @@ func (m *Matches) at(row int) (table, error) {
 func (m *Matches) Observe(row, seat int, into []uint8) error {
 	m.mutex.Lock()
 	defer m.mutex.Unlock()
-	t, err := m.at(row)
+	t, err := m.tableAt(row)
 	switch {
 	case err != nil || seat < 0 || seat >= m.shape.Seats:
 		return ErrNoRow
@@ -398,7 +408,7 @@ func (m *Matches) Observe(row, seat int, into []uint8) error {
 func (m *Matches) Reset(row int) error {
 	m.mutex.Lock()
 	defer m.mutex.Unlock()
-	if _, err := m.at(row); err != nil {
+	if _, err := m.tableAt(row); err != nil {
 		return err
 	}
 	m.ctx = context.Background()
@@ -414,7 +424,7 @@ func (m *Matches) Reset(row int) error {
 func (m *Matches) Set(row int, text string) error {
 	m.mutex.Lock()
 	defer m.mutex.Unlock()
-	t, err := m.at(row)
+	t, err := m.tableAt(row)
 	if err != nil {
 		return err
 	}
@@ -423,12 +433,12 @@ func (m *Matches) Set(row int, text string) error {
 		return err
 	}
 	m.ctx = context.Background()
-	seat = m.reply(t, seat)
+	seat = m.playBots(t, seat)
 	if seat == cards.Nobody {
 		m.begin(row)
 		return nil
 	}
-	m.due[row] = due{t.legal(), seat}
+	m.pending[row] = pendingDecision{t.legal(), seat}
 	return nil
 }
 
@@ -436,7 +446,7 @@ func (m *Matches) Set(row int, text string) error {
 func (m *Matches) Position(row int) (string, error) {
 	m.mutex.Lock()
 	defer m.mutex.Unlock()
-	t, err := m.at(row)
+	t, err := m.tableAt(row)
 	if err != nil {
 		return "", err
 	}
@@ -448,7 +458,7 @@ func (m *Matches) Position(row int) (string, error) {
 func (m *Matches) Record(row int, last bool) (string, error) {
 	m.mutex.Lock()
 	defer m.mutex.Unlock()
-	t, err := m.at(row)
+	t, err := m.tableAt(row)
 	if err != nil {
 		return "", err
 	}

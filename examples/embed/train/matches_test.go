@@ -31,14 +31,14 @@ func arraysOf(m *Matches) Arrays {
 
 func (a Arrays) clone() Arrays {
 	return Arrays{
-		slices.Clone(a.Observations), slices.Clone(a.Masks), slices.Clone(a.Seats), slices.Clone(a.Rewards), slices.Clone(a.Over),
-		slices.Clone(a.Final),
+		Observations: slices.Clone(a.Observations), Masks: slices.Clone(a.Masks), Seats: slices.Clone(a.Seats),
+		Rewards: slices.Clone(a.Rewards), Over: slices.Clone(a.Over), Final: slices.Clone(a.Final),
 	}
 }
 
-// dealt is a deal in which seats 0 to 3 take places 1 to 4 if the leader plays all cards of its lowest rank and every other
-// seat passes. That takes 35 actions.
-const dealt = `[Game "president/1"]
+// scriptedDeal is a deal in which seats 0 to 3 take places 1 to 4 if the leader plays all cards of its lowest rank and
+// every other seat passes. That takes 35 actions.
+const scriptedDeal = `[Game "president/1"]
 [Revision "1.1.0"]
 [Rules "4x1+last"]
 
@@ -48,8 +48,8 @@ const dealt = `[Game "president/1"]
 3:deal=DsRcRdRhRsAcAdAhAs2c2d2h2s
 `
 
-// plain returns the action of the strategy described at dealt.
-func plain(mask []uint8) int64 {
+// scriptedAction returns the action of the strategy described at scriptedDeal.
+func scriptedAction(mask []uint8) int64 {
 	n := slices.Index(mask, 1)
 	for n > 0 && n%4 != 0 && mask[n+1] == 1 { // one more card of the rank
 		n++
@@ -69,51 +69,51 @@ func fourPlayers(t *testing.T, o Options) (*Matches, Arrays) {
 // next match, to which the next action applies. A second row plays at the same time.
 func TestStep_EndOfMatch(t *testing.T) {
 	m, a := fourPlayers(t, Options{Rows: 2, Seed: 1})
-	require.NoError(t, m.Set(0, dealt))
+	require.NoError(t, m.Set(0, scriptedDeal))
 	require.NoError(t, m.Look(a))
-	require.Equal(t, 13, sum(part(a.Masks, 0, 105)))
-	var paid [4]float32
-	last := map[int8]int{}
+	require.Equal(t, 13, sum(rowOf(a.Masks, 0, 105)))
+	var totalRewards [4]float32
+	lastStepBySeat := map[int8]int{}
 	for step := 1; step <= 35; step++ {
-		last[a.Seats[0]] = step
-		actions := []int64{plain(part(a.Masks, 0, 105)), plain(part(a.Masks, 1, 105))}
+		lastStepBySeat[a.Seats[0]] = step
+		actions := []int64{scriptedAction(rowOf(a.Masks, 0, 105)), scriptedAction(rowOf(a.Masks, 1, 105))}
 		require.NoError(t, m.Step(context.Background(), actions, a))
 		if step == 1 {
-			require.Equal(t, 1, sum(part(a.Masks, 0, 105)), "nothing beats four 3s")
+			require.Equal(t, 1, sum(rowOf(a.Masks, 0, 105)), "nothing beats four 3s")
 		}
 		require.Equal(t, step == 35, a.Over[0] == 1)
-		for seat := range paid {
-			paid[seat] += a.Rewards[seat]
+		for seat := range totalRewards {
+			totalRewards[seat] += a.Rewards[seat]
 		}
 	}
-	require.Equal(t, map[int8]int{0: 13, 1: 26, 2: 35, 3: 34}, last)
-	require.Equal(t, [4]float32{4, 3, 2, 1}, paid)
-	require.Equal(t, []float32{4, 3, 2, 1}, part(a.Rewards, 0, 4))
+	require.Equal(t, map[int8]int{0: 13, 1: 26, 2: 35, 3: 34}, lastStepBySeat)
+	require.Equal(t, [4]float32{4, 3, 2, 1}, totalRewards)
+	require.Equal(t, []float32{4, 3, 2, 1}, rowOf(a.Rewards, 0, 4))
 
-	state, _ := replayed(t, m, 0)
-	require.Equal(t, presidentRow(state.View(0), nil, 0), part(a.Observations, 0, m.shape.Observation))
+	state, _ := replayRow(t, m, 0)
+	require.Equal(t, presidentRow(state.View(0), nil, 0), rowOf(a.Observations, 0, m.shape.Observation))
 	require.Equal(t, 13, state.Hand(0).Len())
 	text, err := m.Record(0, true)
 	require.NoError(t, err)
 	record, err := president.ParseRecord(text)
 	require.NoError(t, err)
 	require.Len(t, record.Actions, 4+35)
-	require.Contains(t, text, dealt[strings.Index(dealt, "0:deal"):])
+	require.Contains(t, text, scriptedDeal[strings.Index(scriptedDeal, "0:deal"):])
 
-	require.NoError(t, m.Step(context.Background(), []int64{plain(part(a.Masks, 0, 105)), plain(part(a.Masks, 1, 105))}, a))
-	require.Equal(t, []float32{0, 0, 0, 0}, part(a.Rewards, 0, 4))
+	require.NoError(t, m.Step(context.Background(), []int64{scriptedAction(rowOf(a.Masks, 0, 105)), scriptedAction(rowOf(a.Masks, 1, 105))}, a))
+	require.Equal(t, []float32{0, 0, 0, 0}, rowOf(a.Rewards, 0, 4))
 	require.Zero(t, a.Over[0])
-	after, _ := replayed(t, m, 0)
+	after, _ := replayRow(t, m, 0)
 	require.NotZero(t, after.Shown(0), "the next action must apply to the new match")
 }
 
 // The record of an abandoned match is not marked finished.
 func TestReset_Record(t *testing.T) {
-	duel, err := NewCore7(core7.Default(), Options{Rows: 1})
+	core7Batch, err := NewCore7(core7.Default(), Options{Rows: 1})
 	require.NoError(t, err)
-	table, err := NewPresident(president.Default(4), Options{Rows: 1})
+	presidentBatch, err := NewPresident(president.Default(4), Options{Rows: 1})
 	require.NoError(t, err)
-	for _, m := range []*Matches{duel, table} {
+	for _, m := range []*Matches{core7Batch, presidentBatch} {
 		require.NoError(t, m.Reset(0))
 		text, err := m.Record(0, true)
 		require.NoError(t, err)
@@ -130,27 +130,27 @@ func TestStep_TwoCardReturn(t *testing.T) {
 	m, err := NewPresident(rules, Options{Rows: 2})
 	require.NoError(t, err)
 	a, actions := arraysOf(m), make([]int64, 2)
-	two := strings.Replace(dealt, "4x1", "4x2", 1)
+	twoRounds := strings.Replace(scriptedDeal, "4x1", "4x2", 1)
 	for row := range 2 {
-		require.NoError(t, m.Set(row, two))
+		require.NoError(t, m.Set(row, twoRounds))
 	}
 	require.NoError(t, m.Look(a))
 	for range 35 {
 		for row := range actions {
-			actions[row] = plain(part(a.Masks, row, 105))
+			actions[row] = scriptedAction(rowOf(a.Masks, row, 105))
 		}
 		require.NoError(t, m.Step(context.Background(), actions, a))
 	}
 	record, err := m.Record(0, false)
 	require.NoError(t, err)
-	first := record[:strings.LastIndex(record, "0:deal")] // the second round has the same deal
+	firstRound := record[:strings.LastIndex(record, "0:deal")] // the second round has the same deal
 	for row := range 2 {
-		require.NoError(t, m.Set(row, first+two[strings.Index(two, "0:deal"):]))
+		require.NoError(t, m.Set(row, firstRound+twoRounds[strings.Index(twoRounds, "0:deal"):]))
 	}
 	require.NoError(t, m.Look(a))
 	require.Equal(t, []int8{0, 0}, a.Seats)
-	require.Equal(t, 15, sum(part(a.Masks, 0, 105)))
-	seen := func(row int) [][]uint8 {
+	require.Equal(t, 15, sum(rowOf(a.Masks, 0, 105)))
+	observations := func(row int) [][]uint8 {
 		list := make([][]uint8, 4)
 		for seat := range list {
 			list[seat] = make([]uint8, m.shape.Observation)
@@ -158,21 +158,21 @@ func TestStep_TwoCardReturn(t *testing.T) {
 		}
 		return list
 	}
-	before := seen(0)
+	before := observations(0)
 	require.NoError(t, m.Step(context.Background(), []int64{returning, returning + 4}, a)) // 3c in row 0, 4c in row 1
 	require.Equal(t, []int8{0, 0}, a.Seats)
-	require.Equal(t, 14, sum(part(a.Masks, 0, 105)))
-	require.Zero(t, part(a.Masks, 0, 105)[returning])
-	require.NotEqual(t, before[0], seen(0)[0])
-	require.Equal(t, before[1:], seen(0)[1:])
+	require.Equal(t, 14, sum(rowOf(a.Masks, 0, 105)))
+	require.Zero(t, rowOf(a.Masks, 0, 105)[returning])
+	require.NotEqual(t, before[0], observations(0)[0])
+	require.Equal(t, before[1:], observations(0)[1:])
 	require.NoError(t, m.Step(context.Background(), []int64{returning + 4, returning}, a))
 	require.Equal(t, []int8{1, 1}, a.Seats)
-	require.Equal(t, 14, sum(part(a.Masks, 0, 105)), "seat 1 has 14 cards and owes one")
-	require.Equal(t, part(a.Observations, 0, m.shape.Observation), part(a.Observations, 1, m.shape.Observation))
-	here, _ := m.Record(0, false)
-	there, _ := m.Record(1, false)
-	require.Equal(t, here, there)
-	require.True(t, strings.HasSuffix(here, "\n0:return=3c4c\n"))
+	require.Equal(t, 14, sum(rowOf(a.Masks, 0, 105)), "seat 1 has 14 cards and owes one")
+	require.Equal(t, rowOf(a.Observations, 0, m.shape.Observation), rowOf(a.Observations, 1, m.shape.Observation))
+	record0, _ := m.Record(0, false)
+	record1, _ := m.Record(1, false)
+	require.Equal(t, record0, record1)
+	require.True(t, strings.HasSuffix(record0, "\n0:return=3c4c\n"))
 }
 
 func sum(row []uint8) (n int) {
@@ -197,9 +197,9 @@ func TestStep_IllegalAction(t *testing.T) {
 		require.Equal(t, before, a)
 		actions[3] = good
 	}
-	now := arraysOf(m)
-	require.NoError(t, m.Look(now))
-	require.Equal(t, before, now)
+	after := arraysOf(m)
+	require.NoError(t, m.Look(after))
+	require.Equal(t, before, after)
 	require.ErrorIs(t, m.Step(context.Background(), actions[1:], a), ErrArrays)
 	require.ErrorIs(t, m.Step(context.Background(), actions, Arrays{Over: make([]uint8, 999)}), ErrArrays)
 	require.NoError(t, m.Step(context.Background(), actions, Arrays{Over: a.Over}))
@@ -213,45 +213,46 @@ func TestObserve_Hidden(t *testing.T) {
 	m, err := NewPresident(rules, Options{Rows: 1, Seed: 8})
 	require.NoError(t, err)
 	table := m.tables[0].(*presidentTable)
-	actions, row, again := make([]int64, 1), make([]uint8, m.shape.Observation), make([]uint8, m.shape.Observation)
+	actions := make([]int64, 1)
+	row, resampled := make([]uint8, m.shape.Observation), make([]uint8, m.shape.Observation)
 	phases := map[president.Phase]int{}
 	for seat := table.seat; seat != cards.Nobody; seat = table.act(int(actions[0])) {
-		m.due[0] = due{table.legal(), seat}
+		m.pending[0] = pendingDecision{table.legal(), seat}
 		require.NoError(t, m.Sample(actions))
 		phases[table.state.Phase()]++
-		now := table.keep()
+		restore := table.checkpoint()
 		for viewer := range cards.Seat(4) {
 			table.observe(viewer, row)
 			for range 20 {
-				table.state = table.state.View(viewer).Sample(table.chance.pick)
-				table.exchange()
-				table.look()
-				table.observe(viewer, again)
-				require.Equal(t, row, again)
+				table.state = table.state.View(viewer).Sample(table.random.pick)
+				table.cacheHands()
+				table.cacheTurn()
+				table.observe(viewer, resampled)
+				require.Equal(t, row, resampled)
 				if viewer == seat && table.chosen == 0 {
-					require.Equal(t, m.due[0].legal, table.legal())
+					require.Equal(t, m.pending[0].legal, table.legal())
 				}
-				now()
+				restore()
 			}
 		}
 	}
 	require.Equal(t, 3, phases[president.Returning], "the president returns two cards and the vice-president one")
 
 	// In CORE7, the opponent must not see the chosen hand or the locked card.
-	duel, err := NewCore7(core7.Default(), Options{Rows: 4, Seed: 8})
+	core7Batch, err := NewCore7(core7.Default(), Options{Rows: 4, Seed: 8})
 	require.NoError(t, err)
-	a := arraysOf(duel)
+	a := arraysOf(core7Batch)
 	for _, actions := range [][]int64{{0, 1, 60, 119}, {120, 121, 122, 123}} {
 		if actions[0] == locking {
 			for row := range 4 {
-				require.NoError(t, duel.Set(row, "core7/1 RGB RRGGBBX/RRGGBBX -/- -"))
+				require.NoError(t, core7Batch.Set(row, "core7/1 RGB RRGGBBX/RRGGBBX -/- -"))
 			}
 		}
-		require.NoError(t, duel.Step(context.Background(), actions, a))
+		require.NoError(t, core7Batch.Step(context.Background(), actions, a))
 		require.Equal(t, []int8{1, 1, 1, 1}, a.Seats)
 		for row := 1; row < 4; row++ {
-			require.Equal(t, part(a.Observations, 0, duel.shape.Observation), part(a.Observations, row, duel.shape.Observation))
-			require.Equal(t, part(a.Masks, 0, core7Actions), part(a.Masks, row, core7Actions))
+			require.Equal(t, rowOf(a.Observations, 0, core7Batch.shape.Observation), rowOf(a.Observations, row, core7Batch.shape.Observation))
+			require.Equal(t, rowOf(a.Masks, 0, core7Actions), rowOf(a.Masks, row, core7Actions))
 		}
 	}
 }
@@ -263,7 +264,7 @@ func TestStep_Deterministic(t *testing.T) {
 		digest, actions := sha256.New(), make([]int64, 1024)
 		for step := range 1000 {
 			for row := range actions {
-				legal := m.due[row].legal
+				legal := m.pending[row].legal
 				actions[row] = legal.at(step % legal.len())
 			}
 			require.NoError(t, m.Step(context.Background(), actions, a))
@@ -278,7 +279,9 @@ func TestStep_Deterministic(t *testing.T) {
 // TestBots seats Easy, Random and Hard bots with a learner. They act within the learner's step, and Hard outscores Easy.
 func TestBots(t *testing.T) {
 	m, a := fourPlayers(t, Options{Rows: 200, Seed: 2, Seats: []ai.Level{ai.Easy, ai.Random, 0, ai.Hard}})
-	actions, ended, points := make([]int64, 200), 0, [4]float32{}
+	actions := make([]int64, 200)
+	var points [4]float32
+	ended := 0
 	for ended < 1000 {
 		require.NoError(t, m.Sample(actions))
 		require.NoError(t, m.Step(context.Background(), actions, a))
@@ -295,9 +298,9 @@ func TestBots(t *testing.T) {
 
 	_, err := NewPresident(president.Default(4), Options{Rows: 1, Seats: []ai.Level{1, 1, 1, 1}})
 	require.ErrorIs(t, err, ErrSeats)
-	all := president.Default(4)
-	all.Enders = 1<<cards.NumRanks - 1 // the leader always goes out, so seat 3 never acts
-	_, err = NewPresident(all, Options{Rows: 1, Seats: []ai.Level{2, 2, 2, 0}})
+	allEnders := president.Default(4)
+	allEnders.Enders = 1<<cards.NumRanks - 1 // the leader always goes out, so seat 3 never acts
+	_, err = NewPresident(allEnders, Options{Rows: 1, Seats: []ai.Level{2, 2, 2, 0}})
 	require.ErrorIs(t, err, ErrSeats)
 }
 
@@ -333,9 +336,9 @@ func TestSet(t *testing.T) {
 			require.Equal(t, a.Masks, b.Masks)
 			if text == record {
 				require.Equal(t, a.Observations, b.Observations)
-				again, err := other.Record(0, false)
+				reloaded, err := other.Record(0, false)
 				require.NoError(t, err)
-				require.Equal(t, record, again)
+				require.Equal(t, record, reloaded)
 			}
 		}
 		_, err = other.Record(0, false)
@@ -343,14 +346,14 @@ func TestSet(t *testing.T) {
 	}
 	before, err := m.Position(0)
 	require.NoError(t, err)
-	three, err := NewPresident(president.Default(3), Options{Rows: 1})
+	threePlayers, err := NewPresident(president.Default(3), Options{Rows: 1})
 	require.NoError(t, err)
-	elsewhere, err := three.Position(0)
+	threePlayerPosition, err := threePlayers.Position(0)
 	require.NoError(t, err)
-	over, err := m.Record(0, true)
+	finishedRecord, err := m.Record(0, true)
 	require.NoError(t, err)
-	require.ErrorIs(t, m.Set(0, elsewhere), ErrRules)
-	require.ErrorIs(t, m.Set(0, over), ErrOver)
+	require.ErrorIs(t, m.Set(0, threePlayerPosition), ErrRules)
+	require.ErrorIs(t, m.Set(0, finishedRecord), ErrOver)
 	require.Error(t, m.Set(0, "rubbish"))
 	require.ErrorIs(t, m.Set(1, before), ErrNoRow)
 	after, err := m.Position(0)
@@ -359,10 +362,10 @@ func TestSet(t *testing.T) {
 }
 
 func TestSet_StartAndTermination(t *testing.T) {
-	duel, err := NewCore7(core7.Default(), Options{Rows: 1})
+	core7Batch, err := NewCore7(core7.Default(), Options{Rows: 1})
 	require.NoError(t, err)
-	four, _ := fourPlayers(t, Options{Rows: 1})
-	for _, m := range []*Matches{duel, four} {
+	presidentBatch, _ := fourPlayers(t, Options{Rows: 1})
+	for _, m := range []*Matches{core7Batch, presidentBatch} {
 		advance := func() (position, record string) {
 			actions := make([]int64, 1)
 			for range 2 {
@@ -391,7 +394,7 @@ func TestSet_StartAndTermination(t *testing.T) {
 // A step allocates only for deals.
 func TestStep_Allocations(t *testing.T) {
 	m, a := fourPlayers(t, Options{Rows: 64, Threads: 1})
-	require.NoError(t, m.Set(0, dealt))
+	require.NoError(t, m.Set(0, scriptedDeal))
 	actions := make([]int64, 64)
 	perStep := testing.AllocsPerRun(2000, func() {
 		m.Sample(actions)

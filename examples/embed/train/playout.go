@@ -15,19 +15,19 @@ func Playout(r president.Rules, actions int) {
 		k, _ := bits.Mul64(random.Uint64(), uint64(n))
 		return int(k)
 	}
-	fresh, _ := president.New(r)
-	var room [200]president.Action
-	for s := fresh; actions > 0; actions-- {
+	initial, _ := president.New(r)
+	var buffer [200]president.Action
+	for s := initial; actions > 0; actions-- {
 		switch s.Phase() {
 		case president.Over:
-			s = fresh
+			s = initial
 			fallthrough
 		case president.Dealing:
 			for _, a := range s.Shuffled(pick) {
 				s, _ = s.Next(a)
 			}
 		}
-		legal := s.AppendDistinct(room[:0], s.Pending().First())
+		legal := s.AppendDistinct(buffer[:0], s.Pending().First())
 		s, _ = s.Next(legal[pick(len(legal))])
 	}
 }

@@ -25,18 +25,18 @@ func firstPick(int) int { return 0 }
 // decision is a table at which the view's seat is to act.
 type decision struct {
 	table
-	seat    cards.Seat
-	actions int
-	fields  []Field
-	taken   func() match.Document // returns the completed action, or nil
+	seat      cards.Seat
+	actions   int
+	fields    []Field
+	completed func() match.Document // returns the completed action, or nil
 }
 
-func firstOf[A match.Document](told *[]A) func() match.Document {
+func firstOf[A match.Document](actions *[]A) func() match.Document {
 	return func() match.Document {
-		if len(*told) == 0 {
+		if len(*actions) == 0 {
 			return nil
 		}
-		return (*told)[0]
+		return (*actions)[0]
 	}
 }
 
@@ -48,10 +48,10 @@ func core7Decision(view []byte) (decision, error) {
 	if !v.Pending().Has(v.Seat()) {
 		return decision{}, errNotPending
 	}
-	t := &core7Table{told: new([]core7.Action)}
+	t := &core7Table{replayed: new([]core7.Action)}
 	t.resume(v.Sample(firstPick).Notation())
 	t.seat = v.Seat()
-	return decision{t, t.seat, core7Actions, core7Fields, firstOf(t.told)}, nil
+	return decision{table: t, seat: t.seat, actions: core7Actions, fields: core7Fields, completed: firstOf(t.replayed)}, nil
 }
 
 // presidentDecision skips the pass history if past is nil.
@@ -65,19 +65,21 @@ func presidentDecision(view []byte, past []president.Observation) (d decision, e
 	}
 	r, state := v.Rules(), v.Sample(firstPick)
 	t := &presidentTable{state: state, players: uint8(r.Players), skips: r.Equal == president.EqualSkips, replaying: true,
-		presidentRest: &presidentRest{fresh: &state, told: new([]president.Action)}}
-	t.recall()
+		presidentColdData: &presidentColdData{initial: &state, replayed: new([]president.Action)}}
+	t.rebuildCache()
 	if past != nil && v.Phase() == president.Playing {
-		err = t.recallPasses(past)
+		err = t.rebuildPasses(past)
 	}
-	t.look()
+	t.cacheTurn()
 	t.seat = v.Seat()
-	t.steps = ladder(t.hand())
-	return decision{t, t.seat, presidentActions, presidentFields(r.Players), firstOf(t.told)}, err
+	t.handBits = unaryCounts(t.hand())
+	return decision{
+		table: t, seat: t.seat, actions: presidentActions, fields: presidentFields(r.Players), completed: firstOf(t.replayed),
+	}, err
 }
 
-// recallPasses rebuilds the one part of an observation that a view lacks.
-func (t *presidentTable) recallPasses(past []president.Observation) error {
+// rebuildPasses rebuilds the one part of an observation that a view lacks.
+func (t *presidentTable) rebuildPasses(past []president.Observation) error {
 	start := slices.IndexFunc(past, func(o president.Observation) bool { return o.Kind == president.Began && o.Number == t.state.Round() })
 	if start < 0 {
 		return errHistory
@@ -98,7 +100,7 @@ func (t *presidentTable) recallPasses(past []president.Observation) error {
 			t.reversed ^= 1
 		case o.Kind == president.Passed && t.size > 0 && uint(o.Seat) < uint(t.players):
 			t.seat, passed = o.Seat, passed.With(o.Seat)
-			t.decline()
+			t.recordPass()
 		}
 	}
 	if top, _ := t.state.Top(); played != t.played || passed != t.state.Passed() || int(t.size) != top.Len() {
@@ -107,8 +109,8 @@ func (t *presidentTable) recallPasses(past []president.Observation) error {
 	return nil
 }
 
-// translate handles an encode or decode request.
-func translate(o *wire.Object, encode bool) ([]byte, error) {
+// encodeOrDecode handles an encode or decode request.
+func encodeOrDecode(o *wire.Object, encode bool) ([]byte, error) {
 	view, numbers := o.Value("view"), o.Ints("actions", 2, 0, core7Actions-1)
 	var past []president.Observation
 	isCore7 := match.NameOf(view.Raw()) == "core7"
@@ -133,20 +135,21 @@ func translate(o *wire.Object, encode bool) ([]byte, error) {
 		return nil, notation.ShiftOffset(err, view.Offset())
 	}
 	for _, n := range numbers {
-		if legal := d.legal(); d.taken() != nil || !legal.has(int64(n)) {
+		if legal := d.legal(); d.completed() != nil || !legal.has(int64(n)) {
 			return nil, &IllegalError{0, d.seat, int64(n)}
 		}
 		d.act(n)
 	}
-	if encode && d.taken() != nil {
+	if encode && d.completed() != nil {
 		return nil, errNotPending
 	}
-	return answer("done", func(w *wire.Writer) {
-		if action := d.taken(); action != nil {
+	return encodeResponse("done", func(w *wire.Writer) {
+		if action := d.completed(); action != nil {
 			text, _ := action.MarshalJSON()
 			w.Name("action").Raw(text)
 		} else if encode {
-			observation, mask, legal := make([]byte, sizeOf(d.fields)), make([]byte, d.actions), d.legal()
+			observation, mask := make([]byte, sizeOf(d.fields)), make([]byte, d.actions)
+			legal := d.legal()
 			d.observe(d.seat, observation)
 			legal.put(mask)
 			w.Name("observation").List(len(observation), func(i int) { w.Int(int(observation[i])) })

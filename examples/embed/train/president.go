@@ -42,10 +42,10 @@ func presidentFields(n int) []Field {
 	}
 }
 
-// about packs one seat's observation values, one byte each, little-endian: 16 for the seats field and 8 for declined.
-type about [3]uint64
+// seatValues packs one seat's observation values, one byte each, little-endian: 16 for the seats field and 8 for declined.
+type seatValues [3]uint64
 
-// Byte offsets in about. The per-rank counts of played cards start at seatShown.
+// Byte offsets in seatValues. The per-rank counts of played cards start at seatShown.
 const (
 	seatCards = 0
 	seatPlace = 1
@@ -53,99 +53,115 @@ const (
 	seatShown = 3
 )
 
-func (a *about) number(at uint8) uint8 { return uint8(a[at>>3] >> (at & 7 * 8)) }
+func (a *seatValues) get(at uint8) uint8 { return uint8(a[at>>3] >> (at & 7 * 8)) }
 
 // add adds n to the value at an offset. The result must fit in 8 bits.
-func (a *about) add(at uint8, n int) { a[at>>3] += uint64(n) << (at & 7 * 8) }
+func (a *seatValues) add(at uint8, n int) { a[at>>3] += uint64(n) << (at & 7 * 8) }
 
 // set replaces the value at an offset.
-func (a *about) set(at uint8, n int) { a.add(at, n-int(a.number(at))) }
+func (a *seatValues) set(at uint8, n int) { a.add(at, n-int(a.get(at))) }
 
 // NewPresident creates a batch of President matches. It returns [ErrRows], [ErrSeats] or an error from [president.New].
 func NewPresident(r president.Rules, o Options) (*Matches, error) {
-	fresh, err := president.New(r)
+	initial, err := president.New(r)
 	if err != nil {
 		return nil, err
 	}
-	return newMatches(o, r.Players, presidentActions, presidentFields(r.Players), func(c *chance) presidentTable {
-		return presidentTable{players: uint8(r.Players), skips: r.Equal == president.EqualSkips, presidentRest: &presidentRest{
-			fresh: &fresh, chance: c, stories: stories{keep: slices.Contains(o.Seats, ai.Expert)},
-		}}
+	return newMatches(o, r.Players, presidentActions, presidentFields(r.Players), func(random *randomSources) presidentTable {
+		return presidentTable{
+			players: uint8(r.Players),
+			skips:   r.Equal == president.EqualSkips,
+			presidentColdData: &presidentColdData{
+				initial: &initial, random: random, histories: histories{noReuse: slices.Contains(o.Seats, ai.Expert)},
+			},
+		}
 	})
 }
 
 // presidentTable is a President match with its observation data, updated incrementally. Rarely used data is behind a
 // pointer, because thousands of matches share the CPU cache.
 type presidentTable struct {
-	state     president.State
-	played    cards.Set  // all cards played
-	chosen    cards.Set  // the first card of a two-card return
-	steps     uint64     // the acting seat's hand field, one bit per value
-	points    uint64     // the points field, 8 bits per seat, starting with seat 0
-	rounds    uint32     // the part of the table field that is constant within a round
-	seat      cards.Seat // the acting seat
-	owner     cards.Seat // the seat that played the set to beat
-	size      uint8      // size of the set to beat, or 0 if there is none
-	rank      uint8      // its zero-based rank
-	reversed  uint8
-	players   uint8
-	skips     bool // an equal set skips a seat (H3)
-	later     bool // this is not the first round
-	replaying bool // told is set; testing that instead would load another cache line for every action
-	*presidentRest
-	hands [president.MaxPlayers]cards.Set // including the cards already played
-	seats [president.MaxPlayers]about
-	tail  tail // of the current story
+	state        president.State
+	played       cards.Set  // all cards played
+	chosen       cards.Set  // the first card of a two-card return
+	handBits     uint64     // the acting seat's hand field, one bit per value
+	points       uint64     // the points field, 8 bits per seat, starting with seat 0
+	rounds       uint32     // the part of the table field that is constant within a round
+	seat         cards.Seat // the acting seat
+	owner        cards.Seat // the seat that played the set to beat
+	size         uint8      // size of the set to beat, or 0 if there is none
+	rank         uint8      // its zero-based rank
+	reversed     uint8
+	players      uint8
+	skips        bool // an equal set skips a seat (H3)
+	isLaterRound bool // this is not the first round
+	replaying    bool // caches replayed != nil, which would load another cache line for every action
+	*presidentColdData
+	hands  [president.MaxPlayers]cards.Set // including the cards already played
+	seats  [president.MaxPlayers]seatValues
+	recent actionBuffer
 }
 
-type presidentRest struct {
+// presidentColdData is the rarely used part of a presidentTable.
+type presidentColdData struct {
 	given, taken [president.MaxPlayers]cards.Set // these observation fields at the end of the exchange
-	stories      stories
-	fresh        *president.State
-	chance       *chance
+	histories    histories
+	initial      *president.State
+	random       *randomSources
 	// Used during a replay:
-	told   *[]president.Action
-	script []cards.Set // the remaining recorded deals
+	replayed      *[]president.Action
+	recordedDeals []cards.Set // the remaining recorded deals
 }
 
-func (t *presidentTable) begin(skip bool) cards.Seat {
-	t.tail.move(&t.stories)
-	t.stories.begin(skip, t.state == president.State{})
+func (t *presidentTable) begin(discard bool) cards.Seat {
+	t.recent.flush(&t.histories)
+	t.histories.begin(discard, t.state == president.State{})
 	t.reset()
-	return t.follow()
+	return t.dealIfDue()
 }
 
 // reset clears the match but keeps its history.
 func (t *presidentTable) reset() {
-	*t = presidentTable{state: *t.fresh, players: t.players, skips: t.skips, replaying: t.told != nil, presidentRest: t.presidentRest}
+	*t = presidentTable{
+		state: *t.initial, players: t.players, skips: t.skips, replaying: t.replayed != nil,
+		presidentColdData: t.presidentColdData,
+	}
 }
 
-func (t *presidentTable) keep() (restore func()) {
-	now, rest, source := *t, *t.presidentRest, *t.chance
-	return func() { *t, *now.presidentRest, *t.chance = now, rest, source }
+func (t *presidentTable) checkpoint() (restore func()) {
+	saved := *t
+	savedCold := *t.presidentColdData
+	savedRandom := *t.random
+	return func() {
+		*t = saved
+		*t.presidentColdData = savedCold
+		*t.random = savedRandom
+	}
 }
 
 func (t *presidentTable) act(n int) cards.Seat {
-	t.tail.add(n, &t.stories)
+	t.recent.add(n, &t.histories)
 	switch {
 	case n == passing:
 		t.apply(president.Pass(t.seat))
 	case n < returning:
-		lane, size := uint(n-playing)&^3+4, uint(n-playing)&3
-		t.apply(president.Play(t.seat, lowest[t.hand()>>lane&15][size]<<lane))
+		rankShift := uint(n-playing)&^3 + 4 // the position of the rank's four bits in a cards.Set
+		sizeIndex := uint(n-playing) & 3
+		heldSuits := t.hand() >> rankShift & 15
+		t.apply(president.Play(t.seat, lowestSuits[heldSuits][sizeIndex]<<rankShift))
 	default:
 		t.chosen |= 1 << (n - returning + 4)
 		t.apply(president.Return(t.seat, t.chosen))
 		if t.chosen != 0 { // refused, because one more card is due
-			t.steps = ladder(t.hand())
+			t.handBits = unaryCounts(t.hand())
 			return t.seat
 		}
 	}
-	return t.follow()
+	return t.dealIfDue()
 }
 
-// number returns the action number of a play or a pass.
-func number(a president.Action) int {
+// actionNumber returns the action number of a play or a pass.
+func actionNumber(a president.Action) int {
 	if a.Kind() == president.KindPass {
 		return passing
 	}
@@ -172,76 +188,81 @@ func (t *presidentTable) apply(a president.Action) {
 		t.played |= set
 		seat.add(seatShown+uint8(set.Lowest()>>2)-1, size)
 		seat.add(seatCards, -size)
-		if seat.number(seatCards) == 0 {
-			t.rate()
+		if seat.get(seatCards) == 0 {
+			t.cachePlacesAndRoles()
 		}
 	case president.KindPass:
-		t.decline()
+		t.recordPass()
 	case president.KindReturn:
 		t.chosen = 0
-		t.exchange()
+		t.cacheHands()
 	case president.KindDeal:
-		t.stories.now.deals = append(t.stories.now.deals, set)
+		t.histories.current.deals = append(t.histories.current.deals, set)
 		if t.state.Phase() != president.Dealing {
-			t.recall()
+			t.rebuildCache()
 		}
 	}
 	if t.replaying {
-		*t.told = append(*t.told, a)
+		*t.replayed = append(*t.replayed, a)
 	}
 }
 
-// decline records that the acting seat passed on the set to beat.
-func (t *presidentTable) decline() {
+// recordPass records that the acting seat passed on the set to beat.
+func (t *presidentTable) recordPass() {
 	at, ranks := 16+t.size-1, cards.NumRanks-t.rank
 	if t.reversed != 0 {
 		at, ranks = at+4, t.rank+1
 	}
 	seat := &t.seats[t.seat]
-	seat.set(at, int(max(seat.number(at), ranks)))
+	seat.set(at, int(max(seat.get(at), ranks)))
 }
 
-// follow deals if the chance seat is pending, and returns the acting seat.
-func (t *presidentTable) follow() cards.Seat {
+// dealIfDue deals if the chance seat is pending, and returns the acting seat.
+func (t *presidentTable) dealIfDue() cards.Seat {
 	if t.state.Phase() == president.Dealing {
 		for _, a := range t.deal() {
 			t.apply(a)
 		}
 	}
-	t.look()
+	t.cacheTurn()
 	return t.seat
 }
 
 // deal returns the next round's deal: a random one, or the recorded one during a replay.
 func (t *presidentTable) deal() []president.Action {
 	if !t.replaying {
-		return t.state.Shuffled(t.chance.deal)
+		return t.state.Shuffled(t.random.deal)
 	}
 	var list []president.Action
-	for seat := range cards.Seat(min(int(t.players), len(t.script))) {
-		list = append(list, president.Deal(seat, t.script[seat]))
+	for seat := range cards.Seat(min(int(t.players), len(t.recordedDeals))) {
+		list = append(list, president.Deal(seat, t.recordedDeals[seat]))
 	}
-	t.script = t.script[len(list):]
+	t.recordedDeals = t.recordedDeals[len(list):]
 	return list
 }
 
-// look caches the acting seat and the set to beat.
-func (t *presidentTable) look() {
+// cacheTurn caches the acting seat and the set to beat.
+func (t *presidentTable) cacheTurn() {
 	t.seat = t.state.Turn()
 	if t.seat == cards.Nobody {
 		t.seat = t.state.Pending().First()
 	}
-	t.steps = ladder(t.hand())
+	t.handBits = unaryCounts(t.hand())
 	top, owner := t.state.Top()
-	t.size, t.rank, t.owner, t.reversed = uint8(top.Len()), uint8(top.Lowest()>>2)-1, owner, 0
+	t.size = uint8(top.Len())
+	t.rank = uint8(top.Lowest()>>2) - 1
+	t.owner = owner
+	t.reversed = 0
 	if t.state.Reversed() {
 		t.reversed = 1
 	}
 }
 
-// recall rebuilds the round's cached data from the state, except for the pass history.
-func (t *presidentTable) recall() {
-	t.played, t.chosen, t.seats, t.points = 0, 0, [len(t.seats)]about{}, 0
+// rebuildCache rebuilds the round's cached data from the state, except for the pass history.
+func (t *presidentTable) rebuildCache() {
+	t.played, t.chosen = 0, 0
+	clear(t.seats[:])
+	t.points = 0
 	for seat := range cards.Seat(t.players) {
 		shown := t.state.Shown(seat)
 		t.played |= shown
@@ -251,27 +272,26 @@ func (t *presidentTable) recall() {
 		t.points |= uint64(min(t.state.Points(seat), 255)) << (8 * seat)
 	}
 	round := t.state.Round()
-	t.later = round > 1
-	t.rounds = uint32(min(round-1, 255)<<16 | min(t.fresh.Rules().Rounds-round, 255)<<24)
-	t.rate()
-	t.exchange()
+	t.isLaterRound = round > 1
+	t.rounds = uint32(min(round-1, 255)<<16 | min(t.initial.Rules().Rounds-round, 255)<<24)
+	t.cachePlacesAndRoles()
+	t.cacheHands()
 }
 
-// rate caches each seat's place and role.
-func (t *presidentTable) rate() {
+func (t *presidentTable) cachePlacesAndRoles() {
 	for seat := range cards.Seat(t.players) {
 		t.seats[seat].set(seatPlace, t.state.Places().Of(seat))
 		t.seats[seat].set(seatRole, int(t.state.Role(seat)))
 	}
 }
 
-// exchange caches each seat's hand and the cards that it knows from the exchange.
-func (t *presidentTable) exchange() {
+// cacheHands caches each seat's hand and the cards that it knows from the exchange.
+func (t *presidentTable) cacheHands() {
 	for seat := range cards.Seat(t.players) {
 		hand := t.state.Hand(seat)
 		t.hands[seat] = hand | t.state.Shown(seat)
 		t.seats[seat].set(seatCards, hand.Len())
-		if !t.later {
+		if !t.isLaterRound {
 			continue
 		}
 		v := t.state.View(seat)
@@ -282,28 +302,31 @@ func (t *presidentTable) exchange() {
 	}
 }
 
-func (t *presidentTable) legal() set {
+func (t *presidentTable) legal() actionSet {
 	if t.state.Phase() == president.Returning {
 		hand := uint64(t.hand()) >> 4
-		return set{hand << returning, hand >> (64 - returning)}
+		return actionSet{hand << returning, hand >> (64 - returning)}
 	}
-	can := t.steps & (uint64(t.state.Beats()) >> 4 & ones * 15) // only the playable ranks
+	playableRanks := (uint64(t.state.Beats()) >> 4 & rankLowBits) * 0b1111 // all four bits of each such rank
+	playable := t.handBits & playableRanks
 	if t.size == 0 {
-		return set{can << playing, 0}
+		return actionSet{playable << playing, 0}
 	}
-	return set{can&(ones<<(t.size-1))<<playing | 1<<passing, 0}
+	sameSize := playable & (rankLowBits << (t.size - 1))
+	return actionSet{sameSize<<playing | 1<<passing, 0}
 }
 
+// observe writes the fields in the order of presidentFields, from whose sizes the offsets follow.
 func (t *presidentTable) observe(seat cards.Seat, row []byte) {
-	steps, chosen := t.steps, t.chosen
+	handBits, chosen := t.handBits, t.chosen
 	if seat != t.seat {
-		steps, chosen = ladder(t.hands[seat]&^t.played), 0
+		handBits, chosen = unaryCounts(t.hands[seat]&^t.played), 0
 	}
 	head := (*[103]byte)(row)
-	put52((*[56]byte)(head[0:]), steps)
-	var top, given, taken ranks
+	put52((*[56]byte)(head[0:]), handBits)
+	var top, given, taken rankCounts
 	top.add(t.rank, t.size)
-	if t.later {
+	if t.isLaterRound {
 		given, taken = countsOf(t.given[seat]&^t.played|chosen), countsOf(t.taken[seat]&^t.played&^chosen)
 	}
 	top.put((*[16]byte)(head[52:]))
@@ -327,20 +350,20 @@ func (t *presidentTable) observe(seat cards.Seat, row []byte) {
 		}
 	}
 	n, first := int(t.players), uint8(seat)
-	flags := func(seats uint16) uint64 { return spread[uint8((seats|seats<<n)>>first)] }
+	flags := func(seats uint16) uint64 { return bitsToBytes[uint8((seats|seats<<n)>>first)] }
 	row = row[95:]
 	put((*[8]byte)(row), flags(turn))
 	put((*[8]byte)(row[n:]), flags(owner))
 	put((*[8]byte)(row[2*n:]), flags(uint16(t.state.Passed())))
 	put((*[8]byte)(row[3*n:]), flags(skipped))
 	put((*[8]byte)(row[4*n:]), t.points>>(8*first)|t.points<<(8*(uint8(n)-first)))
-	row, last := row[5*n:], row[21*n:]
+	row, declined := row[5*n:], row[21*n:]
 	for i := int(seat) - n; i < int(seat); i++ {
-		part := &t.seats[i+n&(i>>8)] // wraps around without an unpredictable branch
-		put((*[8]byte)(row), part[0])
-		put((*[8]byte)(row[8:]), part[1])
-		put((*[8]byte)(last), part[2])
-		row, last = row[16:], last[8:]
+		values := &t.seats[i+n&(i>>8)] // wraps around without an unpredictable branch
+		put((*[8]byte)(row), values[0])
+		put((*[8]byte)(row[8:]), values[1])
+		put((*[8]byte)(declined), values[2])
+		row, declined = row[16:], declined[8:]
 	}
 }
 
@@ -351,23 +374,23 @@ func (t *presidentTable) rewards(row []float32) {
 	}
 }
 
-func (t *presidentTable) decide(ctx context.Context, level ai.Level) cards.Seat {
-	bot, err := presidentbot.New(level, t.chance.pick)
+func (t *presidentTable) playBot(ctx context.Context, level ai.Level) cards.Seat {
+	bot, err := presidentbot.New(level, t.random.pick)
 	if err != nil {
 		panic(err) // levels have been checked
 	}
 	var past []president.Observation
 	if level == ai.Expert { // the replay is cheap compared with Expert's search
-		t.tail.move(&t.stories)
-		told, _ := president.Record{Rules: t.fresh.Rules(), Actions: t.tell(&t.stories.now)}.For(t.seat)
-		past = told.Observations
+		t.recent.flush(&t.histories)
+		transcript, _ := president.Record{Rules: t.initial.Rules(), Actions: t.replayActions(&t.histories.current)}.For(t.seat)
+		past = transcript.Observations
 	}
 	a, err := bot.Choose(ctx, t.state.View(t.seat), past)
 	if err != nil {
 		panic(err) // the seat has a legal action
 	}
 	if a.Kind() != president.KindReturn {
-		return t.act(number(a))
+		return t.act(actionNumber(a))
 	}
 	seat := cards.Nobody
 	for c := range a.Cards().All() {
@@ -379,41 +402,44 @@ func (t *presidentTable) decide(ctx context.Context, level ai.Level) cards.Seat 
 func (t *presidentTable) position() string { return t.state.Notation() }
 
 func (t *presidentTable) record(last bool) (string, error) {
-	t.tail.move(&t.stories)
-	s, err := t.stories.of(last)
+	t.recent.flush(&t.histories)
+	s, err := t.histories.complete(last)
 	if err != nil {
 		return "", err
 	}
-	r := president.Record{Rules: t.fresh.Rules(), Actions: t.tell(s)}
+	r := president.Record{Rules: t.initial.Rules(), Actions: t.replayActions(s)}
 	end, err := r.State()
 	r.Tags.Finished = last && end.Pending() == 0 // Reset may have abandoned the match
 	return r.Notation(), err
 }
 
-func (t *presidentTable) history() (*stories, *chance) {
-	t.tail.move(&t.stories)
-	return &t.stories, t.chance
+func (t *presidentTable) flushHistories() (*histories, *randomSources) {
+	t.recent.flush(&t.histories)
+	return &t.histories, t.random
 }
 
-func (t *presidentTable) replay(s savedStory) (cards.Seat, bool) {
-	defer func() { t.replaying, t.told, t.script = false, nil, nil }()
-	t.told, t.script = new([]president.Action), s.Deals
+func (t *presidentTable) replay(s savedHistory) (cards.Seat, bool) {
+	defer func() {
+		t.replaying = false
+		t.replayed, t.recordedDeals = nil, nil
+	}()
+	t.replayed, t.recordedDeals = new([]president.Action), s.Deals
 	t.reset()
 	return replay(t, s)
 }
 
-// tell replays a story and returns the actions that it records.
-func (t *presidentTable) tell(s *story) []president.Action {
-	var told []president.Action
-	again := presidentTable{players: t.players, skips: t.skips, presidentRest: &presidentRest{
-		fresh: t.fresh, told: &told, script: s.deals,
+// replayActions replays a history on a temporary table, and returns the engine's actions, including the deals.
+func (t *presidentTable) replayActions(s *history) []president.Action {
+	var replayed []president.Action
+	scratch := presidentTable{players: t.players, skips: t.skips, presidentColdData: &presidentColdData{
+		initial: t.initial, replayed: &replayed, recordedDeals: s.deals,
 	}}
-	again.reset()
-	again.resume(s.before)
+	scratch.reset()
+	scratch.resume(s.loadedFrom)
 	for _, n := range s.actions {
-		again.act(int(n))
+		scratch.act(int(n))
 	}
-	return told
+	return replayed
 }
 
 // resume loads a record or position. The text must be valid or empty.
@@ -422,14 +448,14 @@ func (t *presidentTable) resume(text string) cards.Seat {
 		record, _ := president.ParseRecord(text)
 		for _, a := range record.Actions {
 			t.apply(a)
-			t.look()
+			t.cacheTurn()
 		}
 	} else if text != "" {
 		t.state, _ = president.ParseState(text)
-		t.recall()
+		t.rebuildCache()
 	}
-	t.stories.now, t.tail = story{before: text}, tail{}
-	return t.follow()
+	t.histories.current, t.recent = history{loadedFrom: text}, actionBuffer{}
+	return t.dealIfDue()
 }
 
 func (t *presidentTable) set(text string) (cards.Seat, error) {
@@ -445,38 +471,39 @@ func (t *presidentTable) set(text string) (cards.Seat, error) {
 		return 0, err
 	case record.Tags.Termination.Cause != "":
 		return 0, ErrOver
-	case state.Rules() != t.fresh.Rules():
+	case state.Rules() != t.initial.Rules():
 		return 0, ErrRules
 	case state.Phase() == president.Over:
 		return 0, ErrOver
-	case record.Start != president.State{}: // a story is replayed from a new match, so only the position is usable
+	case record.Start != president.State{}: // a history is replayed from a new match, so only the position is usable
 		text = state.Notation()
 	}
 	t.reset()
 	return t.resume(text), nil
 }
 
-// ones has the lowest bit of each rank's four bits, in a set shifted so that the first card is bit 0.
-const ones = 0x1_1111_1111_1111
+// rankLowBits has the lowest bit of each rank's four bits, in a set shifted so that the first card is bit 0.
+const rankLowBits = 0x1_1111_1111_1111
 
-// ladder returns a unary count per rank: for k cards of a rank, the lowest k of its four bits are set.
-func ladder(of cards.Set) uint64 {
-	x := uint64(of) >> 4
-	some, both := (x|x>>1)&(5*ones), x&(x>>1)&(5*ones) // per pair of suits: at least one card, both cards
-	low1, low2, high1, high2 := some&ones, both&ones, some>>2&ones, both>>2&ones
+// unaryCounts returns a unary count per rank: for k cards of a rank, the lowest k of its four bits are set.
+func unaryCounts(hand cards.Set) uint64 {
+	x := uint64(hand) >> 4
+	some, both := (x|x>>1)&(5*rankLowBits), x&(x>>1)&(5*rankLowBits) // per pair of suits: at least one card, both cards
+	low1, low2 := some&rankLowBits, both&rankLowBits
+	high1, high2 := some>>2&rankLowBits, both>>2&rankLowBits
 	return low1 | high1 | (low2|high2|low1&high1)<<1 | (low2&high1|low1&high2)<<2 | low2&high2<<3
 }
 
 // countsOf counts the cards of each rank.
-func countsOf(set cards.Set) (list ranks) {
+func countsOf(set cards.Set) (list rankCounts) {
 	for ; set != 0; set &= set - 1 {
 		list.add(uint8(set.Lowest()>>2)-1, 1)
 	}
 	return list
 }
 
-// lowest maps a mask of suits to its lowest one, two, three and four suits.
-var lowest = func() (list [16][4]cards.Set) {
+// lowestSuits maps a mask of suits to its lowest one, two, three and four suits.
+var lowestSuits = func() (list [16][4]cards.Set) {
 	for suits := range cards.Set(16) {
 		var set cards.Set
 		for n, rest := 0, suits; n < 4; n++ {

@@ -68,20 +68,20 @@ func presidentRow(v president.View, past []president.Observation, chosen cards.S
 	// The view has no pass history, so rebuild it from the observations.
 	declined := map[cards.Seat]*[8]int{}
 	seats(func(s cards.Seat) { declined[s] = new([8]int) })
-	reversed, beat := false, cards.Set(0)
+	reversed, toBeat := false, cards.Set(0)
 	for _, o := range past {
 		switch o.Kind {
 		case president.Dealt:
 			clear(declined[o.Seat][:])
 			reversed = false
 		case president.Played:
-			beat = o.Cards
+			toBeat = o.Cards
 		case president.Revolution:
 			reversed = o.Reversed
 		case president.Passed:
-			at, ranks := beat.Len()-1, 14-int(beat.Lowest().Rank())
+			at, ranks := toBeat.Len()-1, 14-int(toBeat.Lowest().Rank())
 			if reversed {
-				at, ranks = at+4, int(beat.Lowest().Rank())
+				at, ranks = at+4, int(toBeat.Lowest().Rank())
 			}
 			declined[o.Seat][at] = max(declined[o.Seat][at], ranks)
 		}
@@ -125,16 +125,16 @@ func presidentMask(v president.View, chosen cards.Set) []uint8 {
 // engine's View and Observations.
 func TestPresident_Arrays(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 1))
-	covered, longer := map[any]bool{}, 0
+	covered, multiRoundMatches := map[any]bool{}, 0
 	for range 25 {
 		rules := optiontest.Draw(presidenttest.Rules(random.IntN), random.IntN)
 		rules.Rounds = min(rules.Rounds, 3)
 		for _, value := range []any{rules.Players, rules.Opener, rules.Equal} {
 			covered[value] = true
 		}
-		if rules.Rounds > 1 { // so few draws would miss some values of the options for later rounds
-			rules.Leader, rules.Exchange = president.Leader(longer/3%3), president.Exchange(longer%3)
-			longer++
+		if rules.Rounds > 1 { // cycle through the options for later rounds, because 25 random draws would miss some
+			rules.Leader, rules.Exchange = president.Leader(multiRoundMatches/3%3), president.Exchange(multiRoundMatches%3)
+			multiRoundMatches++
 			covered[rules.Leader], covered[rules.Exchange] = true, true
 		}
 		for name, on := range map[string]bool{
@@ -155,10 +155,10 @@ func TestPresident_Arrays(t *testing.T) {
 					continue // replaying the record at every step is slow
 				}
 				table := m.tables[row].(*presidentTable)
-				state, past := replayed(t, m, row)
+				state, past := replayRow(t, m, row)
 				v := state.View(cards.Seat(a.Seats[row]))
-				require.Equal(t, presidentMask(v, table.chosen), part(a.Masks, row, m.shape.Actions))
-				require.Equal(t, presidentRow(v, past[a.Seats[row]], table.chosen), part(a.Observations, row, m.shape.Observation), state.Notation())
+				require.Equal(t, presidentMask(v, table.chosen), rowOf(a.Masks, row, m.shape.Actions))
+				require.Equal(t, presidentRow(v, past[a.Seats[row]], table.chosen), rowOf(a.Observations, row, m.shape.Observation), state.Notation())
 				for seat := range cards.Seat(rules.Players) {
 					var chosen cards.Set
 					if seat == v.Seat() {
@@ -183,11 +183,11 @@ func TestPresident_Arrays(t *testing.T) {
 				require.NoError(t, record.Validate())
 				state, _ := record.State()
 				result, _ := state.Result()
-				final := part(a.Final, row, rules.Players*m.shape.Observation)
+				final := rowOf(a.Final, row, rules.Players*m.shape.Observation)
 				for seat := range cards.Seat(rules.Players) {
-					told, _ := record.For(seat)
-					require.Equal(t, presidentRow(told.View, told.Observations, 0), part(final, int(seat), m.shape.Observation))
-					require.EqualValues(t, result.Points[seat], part(a.Rewards, row, rules.Players)[seat])
+					transcript, _ := record.For(seat)
+					require.Equal(t, presidentRow(transcript.View, transcript.Observations, 0), rowOf(final, int(seat), m.shape.Observation))
+					require.EqualValues(t, result.Points[seat], rowOf(a.Rewards, row, rules.Players)[seat])
 				}
 			}
 		}
@@ -195,8 +195,8 @@ func TestPresident_Arrays(t *testing.T) {
 	require.Len(t, covered, 4+2+3+3+3+4, "every value of every option must be covered")
 }
 
-// replayed returns the state of a row and what each seat has observed, from the record of the match.
-func replayed(t *testing.T, m *Matches, row int) (president.State, [][]president.Observation) {
+// replayRow returns the state of a row and what each seat has observed, from the record of the match.
+func replayRow(t *testing.T, m *Matches, row int) (president.State, [][]president.Observation) {
 	text, err := m.Record(row, false)
 	require.NoError(t, err)
 	record, err := president.ParseRecord(text)
@@ -205,8 +205,8 @@ func replayed(t *testing.T, m *Matches, row int) (president.State, [][]president
 	require.NoError(t, err)
 	var past [][]president.Observation
 	for seat := range cards.Seat(record.Rules.Players) {
-		told, _ := record.For(seat)
-		past = append(past, told.Observations)
+		transcript, _ := record.For(seat)
+		past = append(past, transcript.Observations)
 	}
 	position, err := m.Position(row)
 	require.NoError(t, err)

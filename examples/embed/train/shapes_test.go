@@ -48,7 +48,7 @@ func TestShapes(t *testing.T) {
 	if *update {
 		require.NoError(t, os.WriteFile(file, append(text, '\n'), 0o644))
 	}
-	is, err := os.ReadFile(file)
+	onDisk, err := os.ReadFile(file)
 	require.NoError(t, err)
-	require.Equal(t, string(text)+"\n", string(is), "to regenerate it, run go test ./train -run Shapes -update")
+	require.Equal(t, string(text)+"\n", string(onDisk), "to regenerate it, run go test ./train -run Shapes -update")
 }

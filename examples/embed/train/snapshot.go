@@ -10,12 +10,12 @@ import (
 // snapshot is everything that determines the future and the records of a row.
 type snapshot struct {
 	Version     int
-	Deals, Bots []byte       // the random sources
-	Sampled     uint64       // shared by the batch
-	Stories     []savedStory // the previous match, if any, and the current one
+	Deals, Bots []byte         // the random sources
+	Sampled     uint64         // shared by the batch
+	Histories   []savedHistory `json:"Stories"` // the previous match, if any, and the current one
 }
 
-type savedStory struct {
+type savedHistory struct {
 	Start   string
 	Actions []byte
 	Deals   []cards.Set
@@ -26,17 +26,17 @@ var errSnapshot = errors.New("train: not a snapshot of a batch with these rules 
 func (m *Matches) save(row int) (string, error) {
 	m.mutex.Lock()
 	defer m.mutex.Unlock()
-	t, err := m.at(row)
+	t, err := m.tableAt(row)
 	if err != nil {
 		return "", err
 	}
 	s := snapshot{Version: 1, Sampled: m.sampled}
-	stories, random := t.history()
+	histories, random := t.flushHistories()
 	s.Deals, _ = random.deals.MarshalBinary()
 	s.Bots, _ = random.bots.MarshalBinary()
-	for i, story := range []story{stories.last, stories.now} {
-		if i > 0 || stories.ended {
-			s.Stories = append(s.Stories, savedStory{story.before, story.actions, story.deals})
+	for i, h := range []history{histories.previous, histories.current} {
+		if i > 0 || histories.hasPrevious {
+			s.Histories = append(s.Histories, savedHistory{h.loadedFrom, h.actions, h.deals})
 		}
 	}
 	text, err := json.Marshal(s)
@@ -47,30 +47,30 @@ func (m *Matches) save(row int) (string, error) {
 func (m *Matches) restore(row int, text string) error {
 	m.mutex.Lock()
 	defer m.mutex.Unlock()
-	t, err := m.at(row)
+	t, err := m.tableAt(row)
 	if err != nil {
 		return err
 	}
 	var s snapshot
-	stories, random := t.history()
-	rollback, seat := t.keep(), cards.Nobody
+	histories, random := t.flushHistories()
+	rollback, seat := t.checkpoint(), cards.Nobody
 	ok := json.Unmarshal([]byte(text), &s) == nil && s.Version == 1 &&
 		random.deals.UnmarshalBinary(s.Deals) == nil && random.bots.UnmarshalBinary(s.Bots) == nil
-	for i := 0; ok && i < len(s.Stories); i++ {
-		t.history() // flushes the previous story
-		stories.last, stories.ended = stories.now, i > 0
-		seat, ok = t.replay(s.Stories[i])
+	for i := 0; ok && i < len(s.Histories); i++ {
+		t.flushHistories() // flushes the previous replay's actions
+		histories.previous, histories.hasPrevious = histories.current, i > 0
+		seat, ok = t.replay(s.Histories[i])
 	}
 	if !ok || seat < 0 || m.levels[seat] != 0 {
 		rollback()
 		return errSnapshot
 	}
-	m.due[row], m.sampled = due{t.legal(), seat}, s.Sampled
+	m.pending[row], m.sampled = pendingDecision{t.legal(), seat}, s.Sampled
 	return nil
 }
 
-// replay plays a story on a table that has been reset, and returns the acting seat.
-func replay(t table, s savedStory) (seat cards.Seat, ok bool) {
+// replay plays a history on a table that has been reset, and returns the acting seat.
+func replay(t table, s savedHistory) (seat cards.Seat, ok bool) {
 	var err error
 	if s.Start == "" {
 		seat = t.resume("")

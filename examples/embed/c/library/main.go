@@ -27,6 +27,6 @@ func cardverse_call(request *C.char) *C.char {
 }
 
 //export cardverse_free
-func cardverse_free(answer *C.char) { C.free(unsafe.Pointer(answer)) }
+func cardverse_free(response *C.char) { C.free(unsafe.Pointer(response)) }
 
 func main() {}

@@ -23,16 +23,16 @@ import (
 	"github.com/cardverse/rules/examples/embed/train"
 )
 
-var desk train.Desk
+var trainAPI train.Desk
 
 //export cardverse_train
 func cardverse_train(request *C.char) *C.char {
-	return C.CString(string(desk.Call(textOf(request))))
+	return C.CString(string(trainAPI.Call(textOf(request))))
 }
 
 //export cardverse_look
 func cardverse_look(matches C.int64_t, into *C.cardverse_arrays) *C.char {
-	m, err := desk.Find(int(matches))
+	m, err := trainAPI.Find(int(matches))
 	if err == nil {
 		err = m.Look(arraysOf(m, into))
 	}
@@ -41,16 +41,16 @@ func cardverse_look(matches C.int64_t, into *C.cardverse_arrays) *C.char {
 
 //export cardverse_step
 func cardverse_step(matches C.int64_t, actions *C.int64_t, into *C.cardverse_arrays) *C.char {
-	m, err := desk.Find(int(matches))
+	m, err := trainAPI.Find(int(matches))
 	if err == nil {
-		err = desk.Step(int(matches), sliceOf((*int64)(actions), m.Shape().Rows), arraysOf(m, into))
+		err = trainAPI.Step(int(matches), sliceOf((*int64)(actions), m.Shape().Rows), arraysOf(m, into))
 	}
 	return failure(err)
 }
 
 //export cardverse_sample
 func cardverse_sample(matches C.int64_t, actions *C.int64_t) *C.char {
-	m, err := desk.Find(int(matches))
+	m, err := trainAPI.Find(int(matches))
 	if err == nil {
 		err = m.Sample(sliceOf((*int64)(actions), m.Shape().Rows))
 	}
@@ -59,7 +59,7 @@ func cardverse_sample(matches C.int64_t, actions *C.int64_t) *C.char {
 
 //export cardverse_observe
 func cardverse_observe(matches C.int64_t, row, seat C.int32_t, observation *C.uint8_t) *C.char {
-	m, err := desk.Find(int(matches))
+	m, err := trainAPI.Find(int(matches))
 	if err == nil {
 		err = m.Observe(int(row), int(seat), sliceOf((*uint8)(observation), m.Shape().Observation))
 	}

@@ -13,8 +13,8 @@ const _ = unsafe.Sizeof(State{}) - unsafe.Sizeof(core7.State{}) // compile-time 
 // Core7 returns the Game for CORE7.
 func Core7() Game {
 	return &game[core7.State, core7.Action, core7.Event]{
-		parse: core7.ParseState,
-		read: func(text []byte) (a core7.Action, err error) {
+		parseState: core7.ParseState,
+		parseAction: func(text []byte) (a core7.Action, err error) {
 			err = a.UnmarshalJSON(text)
 			return a, err
 		},

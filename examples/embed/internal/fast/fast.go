@@ -72,17 +72,17 @@ type state[S, A, E any] interface {
 
 // game implements Game. The codes need not be decoded, but different actions or events must have different codes.
 type game[S state[S, A, E], A document, E any] struct {
-	parse      func(string) (S, error)
-	read       func([]byte) (A, error)
-	players    func(*S) int
-	distinct   func(S, []A, cards.Seat) []A
-	deal       func(*S, seed.Key) []A
-	view       func(*S, cards.Seat) document
-	result     func(*S) (document, bool)
-	observe    func(*E, cards.Seat) document
-	seesMore   func(*E, cards.Seat) bool // whether the seat sees more than a spectator
-	actionCode func(A) uint32            // for a legal action; the low three bits are the seat; 0 for a deal
-	eventCode  func(*E) uint32
+	parseState  func(string) (S, error)
+	parseAction func([]byte) (A, error)
+	players     func(*S) int
+	distinct    func(S, []A, cards.Seat) []A
+	deal        func(*S, seed.Key) []A
+	view        func(*S, cards.Seat) document
+	result      func(*S) (document, bool)
+	observe     func(*E, cards.Seat) document
+	seesMore    func(*E, cards.Seat) bool // whether the seat sees more than a spectator
+	actionCode  func(A) uint32            // for a legal action; the low three bits are the seat; 0 for a deal
+	eventCode   func(*E) uint32
 
 	scratch sync.Pool // of *lists; slices passed to the functions above escape to the heap
 }
@@ -99,7 +99,9 @@ func (g *game[S, A, E]) Call(op uint32, arg int32, from *State, b *Buffer) bool 
 	if !ok {
 		l = new(lists[A, E])
 	}
-	b.Position, b.JSON, b.Count = 0, 0, 0
+	b.Position = 0
+	b.JSON = 0
+	b.Count = 0
 	l.actions, l.events = l.actions[:0], l.events[:0]
 	ok = g.call(op&^Verbose, op&Verbose != 0, arg, (*S)(unsafe.Pointer(from)), b, l)
 	g.scratch.Put(l)
@@ -107,13 +109,13 @@ func (g *game[S, A, E]) Call(op uint32, arg int32, from *State, b *Buffer) bool 
 }
 
 func (g *game[S, A, E]) View(from *State, seat int32) any {
-	if s := (*S)(unsafe.Pointer(from)); g.has(s, seat) {
+	if s := (*S)(unsafe.Pointer(from)); g.hasViewpoint(s, seat) {
 		return g.view(s, cards.Seat(seat))
 	}
 	return nil
 }
 
-func (g *game[S, A, E]) has(s *S, seat int32) bool {
+func (g *game[S, A, E]) hasViewpoint(s *S, seat int32) bool {
 	return seat >= int32(cards.Spectator) && int(seat) < g.players(s)
 }
 
@@ -122,7 +124,7 @@ func (g *game[S, A, E]) call(op uint32, verbose bool, arg int32, s *S, b *Buffer
 	next, seat := (*S)(unsafe.Pointer(&b.State)), cards.Seat(arg)
 	switch op {
 	case Legal, Distinct, View:
-		if !g.has(s, arg) {
+		if !g.hasViewpoint(s, arg) {
 			return false
 		}
 	case Load, ApplyText, Deal:
@@ -132,7 +134,7 @@ func (g *game[S, A, E]) call(op uint32, verbose bool, arg int32, s *S, b *Buffer
 	}
 	switch op {
 	case Load:
-		*next, err = g.parse(string(b.Text[:arg]))
+		*next, err = g.parseState(string(b.Text[:arg]))
 		b.Pending = pendingOf((*next).Pending())
 		return err == nil
 	case Legal, Distinct:
@@ -151,11 +153,15 @@ func (g *game[S, A, E]) call(op uint32, verbose bool, arg int32, s *S, b *Buffer
 		l.actions = (*s).AppendLegal(l.actions, cards.Seat(arg&7))
 		for i, a := range l.actions {
 			if g.actionCode(a) == uint32(arg) {
-				return g.apply(s, l.actions[i:i+1], b, l) && (!verbose && !slices.Contains(b.Codes[:b.Count], 0) || b.write(g.appendEvents(b.rest(), s, l.events)))
+				if !g.apply(s, l.actions[i:i+1], b, l) {
+					return false
+				}
+				needsJSON := verbose || slices.Contains(b.Codes[:b.Count], 0)
+				return !needsJSON || b.write(g.appendEvents(b.rest(), s, l.events))
 			}
 		}
 	case ApplyText:
-		a, err := g.read(b.Text[:arg])
+		a, err := g.parseAction(b.Text[:arg])
 		l.actions = append(l.actions, a)
 		if err != nil || !g.apply(s, l.actions, b, l) {
 			return false

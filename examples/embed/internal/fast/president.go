@@ -14,8 +14,8 @@ const _ = unsafe.Sizeof(State{}) - unsafe.Sizeof(president.State{}) // compile-t
 // President returns the Game for President.
 func President() Game {
 	return &game[president.State, president.Action, president.Event]{
-		parse: president.ParseState,
-		read: func(text []byte) (a president.Action, err error) {
+		parseState: president.ParseState,
+		parseAction: func(text []byte) (a president.Action, err error) {
 			err = a.UnmarshalJSON(text)
 			return a, err
 		},

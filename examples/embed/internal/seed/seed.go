@@ -15,7 +15,8 @@ type Key [32]byte
 // exposed, so the hash need not be hard to invert. Package hash/fnv is several times slower in WebAssembly.
 func Of(text string) (k Key) {
 	for half := range 2 {
-		high, low, c := uint64(0x6c62272e07bb0142), uint64(0x62b821756295c58d), 'a'+byte(half)
+		high, low := uint64(0x6c62272e07bb0142), uint64(0x62b821756295c58d) // the offset basis
+		c := 'a' + byte(half)
 		for i := 0; ; i++ {
 			low ^= uint64(c)
 			carry := (low>>32*0x13b + low&0xffffffff*0x13b>>32) >> 32 // the prime is 1<<88 + 0x13b

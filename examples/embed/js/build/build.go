@@ -30,10 +30,10 @@ func Package(out, game string) error {
 	if strings.HasSuffix(out, ".tgz") {
 		return pack(out, game)
 	}
-	if err := errors.Join(os.MkdirAll(out, 0o755), spare(out)); err != nil {
+	if err := errors.Join(os.MkdirAll(out, 0o755), checkNoOverwrite(out)); err != nil {
 		return err
 	}
-	dirs, err := source.Go(nil, "list", "-f", "{{.Dir}}", module+"/js/build", rules+"cards")
+	dirs, err := source.Go(nil, "list", "-f", "{{.Dir}}", module+"/js/build", rootModulePrefix+"cards")
 	if err != nil {
 		return err
 	}
@@ -41,14 +41,14 @@ func Package(out, game string) error {
 	if err != nil {
 		return err
 	}
-	here, cards, _ := strings.Cut(dirs, "\n")
+	buildDir, cardsDir, _ := strings.Cut(dirs, "\n")
 	root, version, _ := strings.Cut(env, "\n")
-	js, exec := filepath.Dir(here), filepath.Join(root, "lib/wasm/wasm_exec.js")
-	id, err := buildID(exec, filepath.Join(js, "src"), filepath.Join(js, "package"))
+	js, wasmExec := filepath.Dir(buildDir), filepath.Join(root, "lib/wasm/wasm_exec.js")
+	id, err := buildID(wasmExec, filepath.Join(js, "src"), filepath.Join(js, "package"))
 	return errors.Join(
 		err,
-		bundle(filepath.Join(js, "src"), exec, out, id),
-		bundlePlain(filepath.Join(js, "src"), filepath.Join(cards, "../examples/port"), out),
+		bundle(filepath.Join(js, "src"), wasmExec, out, id),
+		bundlePlain(filepath.Join(js, "src"), filepath.Join(cardsDir, "../examples/port"), out),
 		copyFiles(out, filepath.Join(js, "package"), "[^.]*.json", "[^.]*.md", "[^.]*.d.ts"),
 		copyFiles(out, filepath.Join(js, "../python/licenses"), "LICENSE*"),
 		compile(filepath.Join(out, "engine.wasm"), game, version, id),
@@ -56,22 +56,23 @@ func Package(out, game string) error {
 }
 
 // buildID hashes the sources that engine.wasm must match: Go's glue script and the TypeScript files in dirs.
-func buildID(exec string, dirs ...string) (string, error) {
-	text, err := os.ReadFile(exec)
+func buildID(wasmExec string, dirs ...string) (string, error) {
+	text, err := os.ReadFile(wasmExec)
 	for _, dir := range dirs {
 		names, _ := fs.Glob(os.DirFS(dir), "[^.]*.ts")
 		for _, name := range names {
-			more, fault := os.ReadFile(filepath.Join(dir, name))
-			text, err = append(text, more...), errors.Join(err, fault)
+			data, readErr := os.ReadFile(filepath.Join(dir, name))
+			text = append(text, data...)
+			err = errors.Join(err, readErr)
 		}
 	}
 	return fmt.Sprintf("%.8x", sha256.Sum256(text)), err
 }
 
-// spare returns an error if the package would replace the files of another project.
-func spare(out string) error {
-	own, _ := os.ReadFile(filepath.Join(out, "package.json"))
-	if strings.Contains(string(own), `"name": "cardverse-rules"`) {
+// checkNoOverwrite returns an error if the package would replace the files of another project.
+func checkNoOverwrite(out string) error {
+	manifest, _ := os.ReadFile(filepath.Join(out, "package.json"))
+	if strings.Contains(string(manifest), `"name": "cardverse-rules"`) {
 		return nil
 	}
 	for _, name := range []string{"package.json", "README.md"} {
@@ -91,9 +92,9 @@ func copyFiles(to, from string, patterns ...string) (err error) {
 			err = errors.Join(err, fmt.Errorf("%s contains no %s", from, pattern))
 		}
 		for _, name := range names {
-			data, fault := os.ReadFile(filepath.Join(from, name))
-			err = errors.Join(err, fault, os.WriteFile(filepath.Join(to, name), data, 0o644))
-			if name, typed := strings.CutSuffix(name, ".d.ts"); typed {
+			data, readErr := os.ReadFile(filepath.Join(from, name))
+			err = errors.Join(err, readErr, os.WriteFile(filepath.Join(to, name), data, 0o644))
+			if name, isDeclaration := strings.CutSuffix(name, ".d.ts"); isDeclaration {
 				data = bytes.ReplaceAll(data, []byte(`.js"`), []byte(`.cjs"`))
 				err = errors.Join(err, os.WriteFile(filepath.Join(to, name+".d.cts"), data, 0o644))
 			}

@@ -7,8 +7,8 @@ import (
 	"github.com/cardverse/rules/examples/embed/internal/source"
 )
 
-// rules is the import path prefix of the root module.
-const rules = "github.com/cardverse/rules/"
+// rootModulePrefix is the import path prefix of the root module.
+const rootModulePrefix = "github.com/cardverse/rules/"
 
 // coldPackages are compiled without inlining, which makes them smaller. The bots' search does not use them.
 var coldPackages = []string{
@@ -18,7 +18,7 @@ var coldPackages = []string{
 
 // compile builds the WebAssembly engine, shrinks it if the Go version allows, and appends a custom section with the ID.
 func compile(out, game, version, id string) error {
-	dir, err := os.MkdirTemp("", "cardverse") // at out, go build would consider an edited engine up to date
+	dir, err := os.MkdirTemp("", "cardverse") // if it wrote to out, go build would consider an edited engine up to date
 	if err != nil {
 		return err
 	}
@@ -26,7 +26,7 @@ func compile(out, game, version, id string) error {
 	path := filepath.Join(dir, "engine.wasm")
 	args := []string{"build", "-tags", game, "-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-o", path}
 	for _, cold := range coldPackages {
-		args = append(args, "-gcflags="+rules+cold+"=-l")
+		args = append(args, "-gcflags="+rootModulePrefix+cold+"=-l")
 	}
 	if _, err := source.Go([]string{"GOOS=js", "GOARCH=wasm"}, append(args, module+"/js/wasm")...); err != nil {
 		return err
@@ -36,7 +36,7 @@ func compile(out, game, version, id string) error {
 		return err
 	}
 	if testedGo.MatchString(version) {
-		program = small(program)
+		program = shrinkModule(program)
 	}
 	const customSection, name = 0, "cardverse"
 	program = append(program, customSection, byte(1+len(name)+len(id)), byte(len(name)))

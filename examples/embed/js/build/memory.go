@@ -5,11 +5,11 @@ import (
 	"encoding/binary"
 )
 
-// small rewrites a WebAssembly module so that it compresses better.
+// shrinkModule rewrites a WebAssembly module so that it compresses better.
 //
 // The linker starts a new data segment after each run of eight zeros. Segment addresses compress poorly and zeros
-// compress well, so small merges the segments into a few long ones.
-func small(program []byte) []byte {
+// compress well, so shrinkModule merges the segments into a few long ones.
+func shrinkModule(program []byte) []byte {
 	kinds, sections := sectionsOf(program)
 	code, data := bytes.IndexByte(kinds, codeSection), bytes.IndexByte(kinds, dataSection)
 	if code < 0 || data < 0 {
@@ -45,8 +45,8 @@ func sectionsOf(program []byte) (kinds []byte, sections [][]byte) {
 const (
 	codeSection = 10
 	dataSection = 11
-	constant    = 0x41
-	end         = 0x0b
+	opI32Const  = 0x41
+	opEnd       = 0x0b
 )
 
 // memoryOf decodes a data section into the initial memory image.
@@ -57,9 +57,9 @@ func memoryOf(segments []byte) (memory []byte) {
 		return int(x)
 	}
 	for range next() {
-		segments = segments[len([]byte{0, constant}):]
+		segments = segments[len([]byte{0, opI32Const}):]
 		at := next()
-		segments = segments[len([]byte{end}):]
+		segments = segments[len([]byte{opEnd}):]
 		size := next()
 		memory = append(memory, make([]byte, max(0, at+size-len(memory)))...)
 		copy(memory[at:], segments[:size])
@@ -68,12 +68,14 @@ func memoryOf(segments []byte) (memory []byte) {
 	return memory
 }
 
-// gap is the minimum run of zeros that separates two segments.
-const gap = 64
+// minSegmentGap is the minimum run of zeros that separates two segments.
+const minSegmentGap = 64
 
 // segmentsOf encodes a memory image as a data section.
 func segmentsOf(memory []byte) []byte {
-	count, segments, zeros := 0, []byte(nil), make([]byte, gap)
+	var segments []byte
+	count := 0
+	zeros := make([]byte, minSegmentGap)
 	for at := 0; at < len(memory); at++ {
 		if memory[at] == 0 {
 			continue
@@ -82,14 +84,15 @@ func segmentsOf(memory []byte) []byte {
 		if n := bytes.Index(part, zeros); n >= 0 {
 			part = part[:n]
 		}
-		segments = binary.AppendUvarint(append(segments, 0, constant), uint64(at))
+		segments = binary.AppendUvarint(append(segments, 0, opI32Const), uint64(at))
 		if last := len(segments) - 1; segments[last]&0x40 != 0 { // addresses are signed LEB128
 			segments[last] |= 0x80
 			segments = append(segments, 0)
 		}
-		segments = binary.AppendUvarint(append(segments, end), uint64(len(part)))
+		segments = binary.AppendUvarint(append(segments, opEnd), uint64(len(part)))
 		segments = append(segments, part...)
-		count, at = count+1, at+len(part)
+		count++
+		at += len(part)
 	}
 	return append(binary.AppendUvarint(nil, uint64(count)), segments...)
 }

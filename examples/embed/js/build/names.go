@@ -55,14 +55,14 @@ func (t *symbolTable) dropTypeArguments() {
 // dropShapes overwrites the type arguments in type names, which appear only in panic messages. Each name is preceded by its
 // length and followed by the flags of the next name; see Name in internal/abi/type.go.
 func dropShapes(memory []byte) {
-	const longest = 1 << 13
+	const maxNameLength = 1 << 13
 	for {
 		at := bytes.Index(memory, []byte("go.shape."))
 		if at < 0 {
 			return
 		}
 		end := at + bytes.IndexFunc(memory[at:], func(r rune) bool { return r < ' ' })
-		for start := at - 1; start >= max(0, at-longest); start-- {
+		for start := at - 1; start >= max(0, at-maxNameLength); start-- {
 			if length, n := binary.Uvarint(memory[start:]); n > 0 && start+n+int(length) == end {
 				copy(memory[at:], bytes.Repeat([]byte("."), end-at))
 				break

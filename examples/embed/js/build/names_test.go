@@ -13,11 +13,11 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// Stack growth, garbage collection, stack traces and recover must work without the tables that small drops.
-func TestSmall_Unwinding(t *testing.T) {
+// Stack growth, garbage collection, stack traces and recover must work without the tables that shrinkModule drops.
+func TestShrinkModule_Unwinding(t *testing.T) {
 	program := buildUnwind(t)
 	require.True(t, strings.Contains(string(program), "main.inlined"))
-	program = small(program)
+	program = shrinkModule(program)
 	require.False(t, strings.Contains(string(program), "main.inlined"), "layout.go may not support this Go version")
 	path := filepath.Join(t.TempDir(), "small.wasm")
 	require.NoError(t, os.WriteFile(path, program, 0o644))
@@ -26,7 +26,7 @@ func TestSmall_Unwinding(t *testing.T) {
 }
 
 // One record that does not fit layout.go leaves all records of its kind as they are.
-func TestSmall_UnknownLayout(t *testing.T) {
+func TestShrinkModule_UnknownLayout(t *testing.T) {
 	kinds, sections := sectionsOf(buildUnwind(t))
 	// memoryWith returns the program's memory after an edit of the last function that has an inline tree.
 	memoryWith := func(edit func(*function)) []byte {

@@ -23,13 +23,13 @@ func pack(out, game string) error {
 	}
 	zip, _ := gzip.NewWriterLevel(file, gzip.BestCompression) // fails only for an invalid level
 	archive := tar.NewWriter(zip)
-	names, err := os.ReadDir(dir)
-	for _, entry := range names {
-		data, fault := os.ReadFile(dir + "/" + entry.Name())
-		head := &tar.Header{Name: "package/" + entry.Name(), Mode: 0o644, Size: int64(len(data))}
-		err = errors.Join(err, fault, archive.WriteHeader(head))
-		_, fault = archive.Write(data)
-		err = errors.Join(err, fault)
+	entries, err := os.ReadDir(dir)
+	for _, entry := range entries {
+		data, fileErr := os.ReadFile(dir + "/" + entry.Name())
+		header := &tar.Header{Name: "package/" + entry.Name(), Mode: 0o644, Size: int64(len(data))}
+		err = errors.Join(err, fileErr, archive.WriteHeader(header))
+		_, fileErr = archive.Write(data)
+		err = errors.Join(err, fileErr)
 	}
 	return errors.Join(err, archive.Close(), zip.Close(), file.Close())
 }

@@ -26,7 +26,8 @@ func dropUnused(code []byte, names []string) []byte {
 	smaller := binary.AppendUvarint(nil, count)
 	for _, name := range names {
 		size, n := binary.Uvarint(code[at:])
-		if body := code[at : at+n+int(size)]; unused.MatchString(name) {
+		body := code[at : at+n+int(size)]
+		if unused.MatchString(name) {
 			smaller = append(smaller, trap...)
 		} else {
 			smaller = append(smaller, body...)

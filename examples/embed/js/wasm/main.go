@@ -12,8 +12,8 @@ import (
 	"github.com/cardverse/rules/examples/embed/border"
 )
 
-// breath is how long bots search before yielding to the event loop, so that a message such as a stop can arrive.
-const breath = 30 * time.Millisecond
+// yieldInterval is how long bots search before yielding to the event loop, so that a message such as a stop can arrive.
+const yieldInterval = 30 * time.Millisecond
 
 // entropy reads from JavaScript's random source. Go's crypto/rand would need 32 MB of memory.
 type entropy struct{}
@@ -29,30 +29,30 @@ func main() {
 	b := border.New(games()...)
 	b.Entropy = entropy{}
 	// Concurrent bots must all block here, because JavaScript cannot run while any goroutine is runnable.
-	var thinking sync.Mutex
-	last, turn := time.Now(), make(chan bool, 1)
-	had := js.FuncOf(func(js.Value, []js.Value) any {
-		turn <- true
+	var yieldMutex sync.Mutex
+	lastYield, resumed := time.Now(), make(chan bool, 1)
+	resume := js.FuncOf(func(js.Value, []js.Value) any {
+		resumed <- true
 		return nil
 	})
 	b.Pause = func() {
-		thinking.Lock()
-		defer thinking.Unlock()
-		if time.Since(last) > breath {
-			js.Global().Call("setTimeout", had)
-			<-turn
-			last = time.Now()
+		yieldMutex.Lock()
+		defer yieldMutex.Unlock()
+		if time.Since(lastYield) > yieldInterval {
+			js.Global().Call("setTimeout", resume)
+			<-resumed
+			lastYield = time.Now()
 		}
 	}
 	// The arguments are a request and a callback for the response. Short requests invoke the callback before returning.
-	ask := js.FuncOf(func(_ js.Value, args []js.Value) any {
+	call := js.FuncOf(func(_ js.Value, args []js.Value) any {
 		go func() { args[1].Invoke(string(b.Call(ctx, []byte(args[0].String())))) }()
 		return nil
 	})
-	end := js.FuncOf(func(js.Value, []js.Value) any {
+	shutDown := js.FuncOf(func(js.Value, []js.Value) any {
 		cancel()
 		return nil
 	})
-	js.Global().Get("cardverse").Invoke(ask, end)
+	js.Global().Get("cardverse").Invoke(call, shutDown)
 	select {} // exiting would make the program's pending JavaScript timers fail
 }

@@ -48,7 +48,7 @@ const (
 func useView(game, op uint32, arg int32, from, to uint32) uint32 {
 	defer func() { _ = recover() }() // the fallback to the JSON API reports the error
 	if op == stateView {
-		return keep(game, fastGames[game].View(&shared.states[from], arg), to)
+		return storeView(game, fastGames[game].View(&shared.states[from], arg), to)
 	}
 	text, v := shared.Text[:arg], views[from]
 	switch op {
@@ -61,7 +61,7 @@ func useView(game, op uint32, arg int32, from, to uint32) uint32 {
 		request := wire.Document(text)
 		observations := slices.Collect(request.List("observations"))
 		if next, err := v.AdvanceView(observations); err == nil && request.Close() == nil {
-			return keep(game, next, to)
+			return storeView(game, next, to)
 		}
 	case sample:
 		return uint32(copy(shared.Text[:], v.SamplePosition(seed.ForSample(string(text)))))
@@ -80,8 +80,8 @@ func useView(game, op uint32, arg int32, from, to uint32) uint32 {
 	return 0
 }
 
-// keep stores a view, unless it is nil, and writes its JSON.
-func keep(game uint32, view any, to uint32) uint32 {
+// storeView stores a view, unless it is nil, and writes its JSON.
+func storeView(game uint32, view any, to uint32) uint32 {
 	v, ok := view.(match.View)
 	if !ok {
 		return 0

@@ -16,7 +16,7 @@ import (
 	"github.com/cardverse/rules/examples/narrate"
 )
 
-const opening = `{"v":1,"type":"open","game":"core7","rules":{"cycle":"red-green-blue"},"seats":["easy","easy"],"seed":"1"}`
+const openRequest = `{"v":1,"type":"open","game":"core7","rules":{"cycle":"red-green-blue"},"seats":["easy","easy"],"seed":"1"}`
 
 // A panic in a bot or elsewhere yields a generic failure that omits the panic value. The Border remains usable.
 func TestCall_Panics(t *testing.T) {
@@ -56,27 +56,27 @@ func TestCall_Panics(t *testing.T) {
 func TestClose(t *testing.T) {
 	b := New(Core7())
 	freed := make(chan bool, 1)
-	require.Contains(t, string(b.Call(t.Context(), []byte(opening))), `"match":1`)
+	require.Contains(t, string(b.Call(t.Context(), []byte(openRequest))), `"match":1`)
 	runtime.AddCleanup(b.matches[1], func(int) { freed <- true }, 0)
 	for range MaxMatches - 1 {
-		b.Call(t.Context(), []byte(opening))
+		b.Call(t.Context(), []byte(openRequest))
 	}
-	require.Contains(t, string(b.Call(t.Context(), []byte(opening))), `"too_many"`)
+	require.Contains(t, string(b.Call(t.Context(), []byte(openRequest))), `"too_many"`)
 	require.Contains(t, string(b.Call(t.Context(), []byte(`{"v":1,"type":"close","match":1}`))), `"closed"`)
-	require.Contains(t, string(b.Call(t.Context(), []byte(opening))), fmt.Sprintf(`"match":%d`, MaxMatches+1))
+	require.Contains(t, string(b.Call(t.Context(), []byte(openRequest))), fmt.Sprintf(`"match":%d`, MaxMatches+1))
 	runtime.GC()
 	select {
 	case <-freed:
 	case <-time.After(time.Minute):
 		t.Fatal("a closed match was not garbage collected")
 	}
-	require.Empty(t, b.work)
+	require.Empty(t, b.running)
 }
 
 // FuzzCall checks that any input gets a response document and that none causes an internal error.
 func FuzzCall(f *testing.F) {
 	for _, request := range []string{
-		opening, `{"v":1,"type":"view","match":1,"seat":-1,"at":3}`, `{"v":1,"type":"record","match":1}`,
+		openRequest, `{"v":1,"type":"view","match":1,"seat":-1,"at":3}`, `{"v":1,"type":"record","match":1}`,
 		`{"v":1,"type":"observations","match":1,"seat":-1,"language":"th"}`, `{"v":1,"type":"about"}`,
 		`{"v":1,"type":"act","match":2,"seat":0,"made":0,"action":{"type":"lock","seat":0,"color":"red"}}`,
 		`{"v":1,"type":"replay","record":"[Game \"core7/1\"]\n[Revision \"1.0.0\"]\n[Rules \"RGB\"]\n\n"}`,
@@ -85,11 +85,11 @@ func FuzzCall(f *testing.F) {
 	}
 	f.Fuzz(func(t *testing.T, request string) {
 		b := New(Core7(), President())
-		b.Call(t.Context(), []byte(opening))
-		b.Call(t.Context(), []byte(strings.Replace(opening, `"easy"`, `"person"`, 1)))
+		b.Call(t.Context(), []byte(openRequest))
+		b.Call(t.Context(), []byte(strings.Replace(openRequest, `"easy"`, `"person"`, 1)))
 		b.Call(t.Context(), []byte(`{"v":1,"type":"run","match":1}`))
-		answer := string(b.Call(t.Context(), []byte(request)))
-		require.Regexp(t, `^{"v":1,"type":"[a-z]+"`, answer)
-		require.NotContains(t, answer, `"broken"`)
+		response := string(b.Call(t.Context(), []byte(request)))
+		require.Regexp(t, `^{"v":1,"type":"[a-z]+"`, response)
+		require.NotContains(t, response, `"broken"`)
 	})
 }

@@ -9,30 +9,32 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// long returns an open request for a bot match that would run for hours, and the test's name.
-func long(t *testing.T) (object, string) {
+// longMatchRequest returns an open request for a bot match that would run for hours.
+func longMatchRequest() object {
 	return object{
 		"type": "open", "game": "president", "seats": []string{"expert", "expert", "expert"},
 		"rules": object{"players": 3, "rounds": 1000, "revolution": true, "leader": "last"},
-	}, t.Name()
+	}
 }
 
 // A run ends early if its task is stopped, its match is closed or its context is canceled. Applied actions are kept.
 func TestStop(t *testing.T) {
 	for name, stop := range map[string]object{
-		"task": {"type": "stop", "task": "thinking"}, "close": {"type": "close", "match": 1}, "host": nil,
+		"task": {"type": "stop", "task": "thinking"}, "close": {"type": "close", "match": 1}, "context": nil,
 	} {
 		t.Run(name, func(t *testing.T) {
 			b := newBorder()
-			open, _ := long(t)
-			match := ask(t, b, open)["match"]
+			open := longMatchRequest()
+			match := send(t, b, open)["match"]
 			ctx, cancel := context.WithCancel(context.Background())
 			defer cancel()
 			pauses := 0
 			b.Pause = func() {
-				if pauses++; pauses == 1000 {
-					if cancel(); stop != nil {
-						require.NotEqual(t, "failed", ask(t, b, stop)["type"])
+				pauses++
+				if pauses == 1000 {
+					cancel()
+					if stop != nil {
+						require.NotEqual(t, "failed", send(t, b, stop)["type"])
 					}
 				}
 			}
@@ -43,11 +45,11 @@ func TestStop(t *testing.T) {
 			require.Regexp(t, `^{"v":1,"type":"ran","actions":\d+,"waits":"bots"}$`, ran)
 			b.Pause = nil
 			if name == "close" {
-				require.Equal(t, "no_such_match", ask(t, b, object{"type": "run", "match": match})["code"])
+				require.Equal(t, "no_such_match", send(t, b, object{"type": "run", "match": match})["code"])
 			} else {
-				require.EqualValues(t, 1, ask(t, b, object{"type": "run", "match": match, "most": 1})["actions"])
+				require.EqualValues(t, 1, send(t, b, object{"type": "run", "match": match, "most": 1})["actions"])
 			}
-			require.Zero(t, ask(t, b, object{"type": "stop", "task": "thinking"})["requests"])
+			require.Zero(t, send(t, b, object{"type": "stop", "task": "thinking"})["requests"])
 		})
 	}
 }
@@ -55,34 +57,34 @@ func TestStop(t *testing.T) {
 // A stopped hint fails, because a partial result would be unreliable.
 func TestStop_Hint(t *testing.T) {
 	b := newBorder()
-	open, _ := long(t)
+	open := longMatchRequest()
 	open["seats"] = []string{"person", "expert", "expert"}
-	match := ask(t, b, open)["match"]
-	ask(t, b, object{"type": "run", "match": match})
-	b.Pause = func() { ask(t, b, object{"type": "stop", "task": "hint"}) }
+	match := send(t, b, open)["match"]
+	send(t, b, object{"type": "run", "match": match})
+	b.Pause = func() { send(t, b, object{"type": "stop", "task": "hint"}) }
 	hint := object{"type": "hint", "match": match, "seat": 0, "task": "hint"}
-	require.Equal(t, "stopped", ask(t, b, hint)["code"])
+	require.Equal(t, "stopped", send(t, b, hint)["code"])
 	b.Pause = nil
-	require.Equal(t, "hint", ask(t, b, hint)["type"])
+	require.Equal(t, "hint", send(t, b, hint)["type"])
 }
 
-// hurried is a context that calls first from Done, that is, while a request is being registered for cancellation.
-type hurried struct {
+// onDoneContext calls onDone from Done, that is, while a request is being registered for cancellation.
+type onDoneContext struct {
 	context.Context
-	first func()
+	onDone func()
 }
 
-func (h hurried) Done() <-chan struct{} {
-	h.first()
-	return h.Context.Done()
+func (c onDoneContext) Done() <-chan struct{} {
+	c.onDone()
+	return c.Context.Done()
 }
 
 // A run must not start on a match that is closed concurrently, because closing could no longer cancel it.
-func TestClose_BeforeWork(t *testing.T) {
+func TestClose_WhileRunStarts(t *testing.T) {
 	b := newBorder()
-	open, _ := long(t)
-	match := ask(t, b, open)["match"]
-	ctx := hurried{context.Background(), sync.OnceFunc(func() { ask(t, b, object{"type": "close", "match": match}) })}
+	open := longMatchRequest()
+	match := send(t, b, open)["match"]
+	ctx := onDoneContext{context.Background(), sync.OnceFunc(func() { send(t, b, object{"type": "close", "match": match}) })}
 	ran := string(b.Call(ctx, fmt.Appendf(nil, `{"v":1,"type":"run","match":%v,"most":1}`, match)))
 	require.Contains(t, ran, `"no_such_match"`)
 }
@@ -102,10 +104,10 @@ func TestCall_Concurrent(t *testing.T) {
 		call(`{"v":1,"type":"run","match":%d}`, match)
 		return call(`{"v":1,"type":"record","match":%d}`, match)
 	}
-	together := newBorder()
+	shared := newBorder()
 	var players sync.WaitGroup
 	for seed := range 20 {
-		players.Go(func() { require.Equal(t, play(newBorder(), seed), play(together, seed)) })
+		players.Go(func() { require.Equal(t, play(newBorder(), seed), play(shared, seed)) })
 	}
 	players.Wait()
 }
