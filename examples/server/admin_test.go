@@ -168,9 +168,9 @@ func (s *nodes) awaitReceiver(pattern string, nodes ...int) int {
 	written := func(name string) bool { info, err := os.Stat(name); return err == nil && info.Size() > 0 }
 	for end := time.Now().Add(2 * time.Minute); ; time.Sleep(time.Millisecond) {
 		for _, i := range nodes {
-			_, moved := os.Stat(filepath.Join(s.data(0), "original"))
+			_, statErr := os.Stat(filepath.Join(s.data(0), "original"))
 			blocks, _ := filepath.Glob(filepath.Join(s.data(i), "jetstream/$G/streams", pattern, "msgs/*.blk"))
-			if moved == nil && slices.ContainsFunc(blocks, written) {
+			if statErr == nil && slices.ContainsFunc(blocks, written) {
 				return i
 			}
 		}
@@ -232,7 +232,7 @@ func testReplaceWithTwoReplicas(t *testing.T) {
 	s.start(3, "-peers", s.list(3, 1, 2))
 	s.until("the node is removed", func() error {
 		text, err := command(t, "remove", "-data", s.data(1), "node0").CombinedOutput()
-		return unless(err == nil, err, string(text))
+		return errorUnless(err == nil, err, string(text))
 	})
 	s.awaitReplicas(3, 2, 2)
 	s.requireAll(items, 1, 2, 3)

@@ -229,7 +229,7 @@ func TestBackup_RestartOnFullDisk(t *testing.T) {
 	s.until("log_away", func() error {
 		require.NotContains(t, s.log(0), "\nserver: ", "the server exited")
 		_, health, err := s.send(0, "GET", "/healthz", "", nil)
-		return unless(health["code"] == "log_away", health, err)
+		return errorUnless(health["code"] == "log_away", health, err)
 	})
 	s.fails("disk is full", "backup", "-data", data, file)
 
@@ -237,7 +237,7 @@ func TestBackup_RestartOnFullDisk(t *testing.T) {
 	s.wait(0)
 	s.until("a write", func() error {
 		status, response, err := s.send(0, "POST", table+"/matches", token, nil)
-		return unless(status == 200, status, response, err)
+		return errorUnless(status == 200, status, response, err)
 	})
 	s.must("backup", "-data", data, file)
 	s.stop(0)

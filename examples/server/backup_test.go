@@ -24,7 +24,7 @@ import (
 func TestBackup(t *testing.T) {
 	dir := t.TempDir()
 	file := filepath.Join(dir, "backup")
-	run := func(data string, f func(url string)) {
+	withServer := func(data string, f func(url string)) {
 		ctx, stop := context.WithCancel(t.Context())
 		require.NoError(t, serve(ctx, options{addr: "127.0.0.1:0", data: data, page: "none"}, func(addr string) {
 			defer stop()
@@ -32,7 +32,7 @@ func TestBackup(t *testing.T) {
 		}))
 	}
 	var ann struct{ Table, Token string }
-	run(filepath.Join(dir, "old"), func(url string) {
+	withServer(filepath.Join(dir, "old"), func(url string) {
 		r, err := http.Post(url, "", strings.NewReader(`{"game":"core7","name":"Ann"}`))
 		require.NoError(t, err)
 		defer r.Body.Close()
@@ -67,17 +67,17 @@ func TestBackup(t *testing.T) {
 	require.NoError(t, backup(t.Context(), []string{"-data", filepath.Join(dir, "new"), file}, true))
 	require.NoDirExists(t, filepath.Join(dir, "new/restore-killed"))
 	require.NoFileExists(t, filepath.Join(dir, "new/damaged"))
-	run(filepath.Join(dir, "new"), func(url string) {
+	withServer(filepath.Join(dir, "new"), func(url string) {
 		r, err := http.NewRequest("GET", url+"/"+ann.Table, nil)
 		require.NoError(t, err)
 		r.Header.Set("Authorization", "Bearer "+ann.Token)
 		response, err := http.DefaultClient.Do(r)
 		require.NoError(t, err)
 		defer response.Body.Close()
-		var l struct{ Seat int }
-		require.NoError(t, json.NewDecoder(response.Body).Decode(&l))
+		var look struct{ Seat int }
+		require.NoError(t, json.NewDecoder(response.Body).Decode(&look))
 		require.Equal(t, 200, response.StatusCode)
-		require.Zero(t, l.Seat)
+		require.Zero(t, look.Seat)
 	})
 }
 

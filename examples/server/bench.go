@@ -22,9 +22,9 @@ func bench(ctx context.Context, args []string) error {
 	var l load
 	flags := newFlags("bench [flags]", "Measure throughput, latency and memory use with bot-only tables on this machine.")
 	flags.IntVar(&l.tables, "tables", 2000, "number of bot-only tables")
-	flags.IntVar(&l.watchers, "watch", 200, "number of spectators")
+	flags.IntVar(&l.spectators, "watch", 200, "number of spectators")
 	flags.DurationVar(&l.pause, "pause", 500*time.Millisecond, "delay before each bot action; 0 means none")
-	flags.DurationVar(&l.length, "for", 20*time.Second, "duration of each measurement")
+	flags.DurationVar(&l.duration, "for", 20*time.Second, "duration of each measurement")
 	flags.Float64Var(&l.share, "share", 0, "CPU limit per server, as a fraction of a core; 0 means unlimited")
 	flags.BoolVar(&l.fsync, "fsync", false, "flush each write to disk before acknowledging it")
 	servers := flags.Int("servers", 1, "measure every cluster size from 1 to this number")
@@ -39,7 +39,7 @@ func bench(ctx context.Context, args []string) error {
 		return err
 	}
 	defer os.RemoveAll(dir)
-	fmt.Printf("%d tables, %d spectators\n", l.tables, l.watchers)
+	fmt.Printf("%d tables, %d spectators\n", l.tables, l.spectators)
 	out := tabwriter.NewWriter(os.Stdout, 0, 0, 2, ' ', 0)
 	fmt.Fprintln(out, "servers\tentries/s\tlog only\tlatency p50\tp99\tp99.9\tKB/table\tbytes/entry")
 	for n := 1; n <= *servers && ctx.Err() == nil; n++ {
@@ -47,9 +47,9 @@ func bench(ctx context.Context, args []string) error {
 		if err != nil {
 			return err
 		}
-		fmt.Fprintf(out, "%d\t%.0f\t%.0f\t%v\t%v\t%v\t%.0f\t%.0f\n", n, m.entries, m.logOnly, m.delay(0.5), m.delay(0.99), m.delay(0.999), m.memory, m.size)
-		if m.unlimited != nil {
-			defer fmt.Println("The -share CPU limit was not applied, so these results do not show scaling:", m.unlimited)
+		fmt.Fprintf(out, "%d\t%.0f\t%.0f\t%v\t%v\t%v\t%.0f\t%.0f\n", n, m.entryRate, m.logOnlyRate, m.latency(0.5), m.latency(0.99), m.latency(0.999), m.memory, m.size)
+		if m.limitErr != nil {
+			defer fmt.Println("The -share CPU limit was not applied, so these results do not show scaling:", m.limitErr)
 			l.share = 0
 		}
 	}
@@ -57,7 +57,7 @@ func bench(ctx context.Context, args []string) error {
 }
 
 // measure starts a log and servers on it, and measures them.
-func (l load) measure(ctx context.Context, dir string, servers int) (m measured, err error) {
+func (l load) measure(ctx context.Context, dir string, servers int) (m measurement, err error) {
 	_, stop, err := journal.Start(journal.Node{Name: "log", Dir: dir, Sync: l.fsync})
 	if err != nil {
 		return m, err
@@ -67,24 +67,24 @@ func (l load) measure(ctx context.Context, dir string, servers int) (m measured,
 	if err != nil {
 		return m, err
 	}
-	logOnly, err := publish(ctx, address)
+	logOnlyRate, err := logThroughput(ctx, address)
 	if err != nil {
 		return m, err
 	}
-	var all fleet
-	defer all.stop()
+	var processes fleet
+	defer processes.stop()
 	for i := range servers {
-		if err := all.start(ctx, fmt.Sprint("server", i+1), address, l.share); err != nil {
+		if err := processes.start(ctx, fmt.Sprint("server", i+1), address, l.share); err != nil {
 			return m, err
 		}
 	}
-	m, err = l.run(ctx, all, dir)
-	m.logOnly, m.unlimited = logOnly, all.unlimited
+	m, err = l.run(ctx, processes, dir)
+	m.logOnlyRate, m.limitErr = logOnlyRate, processes.limitErr
 	return m, err
 }
 
-// publish measures the raw throughput of the log, in messages per second.
-func publish(ctx context.Context, address string) (float64, error) {
+// logThroughput measures the raw throughput of the log, in messages per second.
+func logThroughput(ctx context.Context, address string) (float64, error) {
 	nc, err := nats.Connect(address)
 	if err != nil {
 		return 0, err
@@ -97,8 +97,8 @@ func publish(ctx context.Context, address string) (float64, error) {
 	if _, err := js.CreateStream(ctx, jetstream.StreamConfig{Name: "BENCH", Subjects: []string{"bench.*"}}); err != nil {
 		return 0, err
 	}
-	const length = 3 * time.Second
-	ctx, cancel := context.WithTimeout(ctx, length)
+	const duration = 3 * time.Second
+	ctx, cancel := context.WithTimeout(ctx, duration)
 	defer cancel()
 	var writers sync.WaitGroup
 	var n atomic.Int64
@@ -112,5 +112,5 @@ func publish(ctx context.Context, address string) (float64, error) {
 		})
 	}
 	writers.Wait()
-	return float64(n.Load()) / length.Seconds(), js.DeleteStream(context.Background(), "BENCH")
+	return float64(n.Load()) / duration.Seconds(), js.DeleteStream(context.Background(), "BENCH")
 }

@@ -21,13 +21,13 @@ func cluster(ctx context.Context, o options) error {
 	}
 	o.warn(slog.New(slog.NewTextHandler(os.Stderr, nil)))
 	host, port, _ := net.SplitHostPort(o.addr)
-	var first int
-	if _, err := fmt.Sscan(port, &first); err != nil {
+	var firstPort int
+	if _, err := fmt.Sscan(port, &firstPort); err != nil {
 		return fmt.Errorf("invalid -addr %q: with -nodes, want host:port with the first node's port number", o.addr)
 	}
 	var addrs, peers []string
 	for i := range o.nodes {
-		addr := net.JoinHostPort(host, fmt.Sprint(first+i))
+		addr := net.JoinHostPort(host, fmt.Sprint(firstPort+i))
 		if err := canListen(addr); err != nil { // or the other nodes would write their directories and wait forever
 			return fmt.Errorf("-addr: -nodes %d needs that many consecutive ports: %w", o.nodes, err)
 		}
@@ -37,7 +37,7 @@ func cluster(ctx context.Context, o options) error {
 		}
 		addrs, peers = append(addrs, addr), append(peers, peer)
 	}
-	remove, err := o.site() // once for all
+	remove, err := o.prepareClient() // built once, and shared by all nodes
 	if err != nil {
 		return err
 	}
@@ -45,8 +45,8 @@ func cluster(ctx context.Context, o options) error {
 	ended := make(chan error, o.nodes)
 	for i := range o.nodes {
 		name := fmt.Sprintf("node%d", i+1)
-		mine := append(append([]string{}, peers[i:]...), peers[:i]...)
-		cmd := exec.CommandContext(ctx, program, "-name", name, "-data", filepath.Join(o.data, name), "-peers", strings.Join(mine, ","),
+		ownFirst := append(append([]string{}, peers[i:]...), peers[:i]...)
+		cmd := exec.CommandContext(ctx, program, "-name", name, "-data", filepath.Join(o.data, name), "-peers", strings.Join(ownFirst, ","),
 			"-addr", addrs[i], "-page", o.page)
 		for flag, value := range map[string]any{"replicas": o.replicas, "keep": o.retention, "most": o.maxLogSize, "bots": o.bots, "fsync": o.fsync, "proxies": &o.proxies} {
 			if o.given[flag] {

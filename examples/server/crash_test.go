@@ -38,7 +38,7 @@ type submission struct {
 	retried bool
 }
 
-// verdict is that response. Reason is empty for 200.
+// verdict is the response to a submission. Its reason is empty for 200.
 type verdict struct {
 	reason   string
 	observed int
@@ -116,14 +116,14 @@ func startGrown(t *testing.T) (*nodes, acknowledged) {
 		s.launch(i, cmd)
 	}
 	start(0, "-peers", "")
-	old := s.fill()
+	items := s.fill()
 	s.stop(0)
 	s.copyData(0, 1, 2)
 	for i := range 3 {
 		start(i)
 	}
 	s.wait(0, 1, 2)
-	return s, old
+	return s, items
 }
 
 // pause stops nodes for a while, and calls meanwhile once they are stopped.
@@ -239,7 +239,7 @@ func (s *nodes) export(path string) table.Export {
 		s.until(path+" is published", func() error {
 			status, response, err := s.send(i, "GET", path, "", nil)
 			export = response
-			return unless(status == 200, status, response, err)
+			return errorUnless(status == 200, status, response, err)
 		})
 		if text, _ := json.Marshal(export); first == nil {
 			first = text
@@ -295,7 +295,7 @@ var epoch = time.Now()
 // restarts healthy, also after a torn write.
 func TestCrash(t *testing.T) {
 	t.Parallel()
-	s, old := startGrown(t)
+	s, items := startGrown(t)
 	var bots []string
 	for range 2 {
 		o := s.ok("POST", "/api/tables", "", object{"game": "president", "level": "hard", "publish": true, "pause": 5,
@@ -357,7 +357,7 @@ func TestCrash(t *testing.T) {
 	stop.Store(true)
 	playing.Wait()
 
-	s.requireAll(old, 0, 1, 2)
+	s.requireAll(items, 0, 1, 2)
 	actions := 0
 	for match, history := range histories {
 		require.True(t, porcupine.CheckOperations(model, history), "%s: %+v", match, history)
@@ -403,7 +403,7 @@ func TestPausedNodes(t *testing.T) {
 				}
 				<-paused
 				sent.Add(1)
-				status, response, unknown := s.send(node, "POST", path+route, token, body)
+				status, response, err := s.send(node, "POST", path+route, token, body)
 				l := s.ok("GET", path+"?from=9.0", "", nil) // a cursor in the future forces a current read
 				effects := int(l["match"].(float64))
 				for _, seat := range l["seats"].([]any)[1:] {
@@ -411,7 +411,7 @@ func TestPausedNodes(t *testing.T) {
 						effects++
 					}
 				}
-				if unknown != nil {
+				if err != nil {
 					require.LessOrEqual(t, effects, 1, route)
 					return
 				}

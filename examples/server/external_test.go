@@ -192,7 +192,7 @@ func (s *nodes) retryWhileUnavailable(try func() error) (err error) {
 	s.Helper()
 	s.until("the log is available", func() error {
 		err = try()
-		return unless(!errors.Is(err, journal.ErrAway), err)
+		return errorUnless(!errors.Is(err, journal.ErrAway), err)
 	})
 	return err
 }
@@ -212,7 +212,7 @@ func (s *nodes) appendOnce(j *journal.Journal, table string, last uint64, text s
 	s.until("the entry can be read", func() error {
 		stored = nil
 		err := j.Read(s.Context(), table, last, func(e journal.Entry) { stored = append(stored, e) })
-		return unless(err == nil && len(stored) > 0, appendErr, err)
+		return errorUnless(err == nil && len(stored) > 0, appendErr, err)
 	})
 	require.Equal(s, []journal.Entry{{Seq: cmp.Or(seq, stored[0].Seq), Last: last, Text: []byte(text)}}, stored)
 	return stored[0].Seq

@@ -23,7 +23,7 @@ func TestFlags_Refused(t *testing.T) {
 	require.NoError(t, os.WriteFile(file, nil, 0o600))
 	expand := strings.NewReplacer("BUSY", busy.Addr().String(), "BELOW", fmt.Sprint("127.0.0.1:", busy.Addr().(*net.TCPAddr).Port-1),
 		"FREE", free, "PEER", "127.0.0.1:1", "FILE", file, "LONG", strings.Repeat("n", 5000))
-	for _, flags := range []string{ // the first is to blame
+	for _, flags := range []string{ // the error must name the first flag
 		"-name=a b", "-name=LONG", "-name=a b|-peers=FREE,PEER", "-name=\xff|-peers=FREE,PEER",
 		"-replicas=6|-peers=FREE,PEER,PEER,PEER,PEER,PEER", "-replicas=6|-nodes=6", "-replicas=2",
 		"-peers=BUSY,PEER", "-peers=127.0.0.1,PEER", "-peers=127.0.0.1:0,PEER", "-peers=127.0.0.1:65536,PEER", "-peers=127.0.0.1:http,PEER",
@@ -36,10 +36,10 @@ func TestFlags_Refused(t *testing.T) {
 	} {
 		data := filepath.Join(t.TempDir(), "data")
 		args := []string{"-data", data, "-name", "a", "-addr", "127.0.0.1:0", "-page", "none"}
-		blame, _, _ := strings.Cut(flags, "=")
+		invalidFlag, _, _ := strings.Cut(flags, "=")
 		rest, league := strings.CutPrefix(flags, "league|")
 		if league {
-			args, blame = []string{"league", "-data", data, "-deals", "1"}, ""
+			args, invalidFlag = []string{"league", "-data", data, "-deals", "1"}, ""
 		}
 		cmd := command(t, append(args, strings.Split(expand.Replace(rest), "|")...)...)
 		cmd.WaitDelay = time.Second
@@ -51,7 +51,7 @@ func TestFlags_Refused(t *testing.T) {
 		timer.Stop()
 		require.Error(t, err, "%q", flags)
 		require.NoDirExists(t, data, "%q: %s", flags, &output)
-		require.Contains(t, output.String(), blame, "%q", flags)
+		require.Contains(t, output.String(), invalidFlag, "%q", flags)
 		require.NotContains(t, output.String(), "zq", "%q", flags)
 	}
 }

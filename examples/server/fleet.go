@@ -16,14 +16,14 @@ import (
 
 // fleet is several server processes on one log.
 type fleet struct {
-	addrs     []string
-	cmds      []*exec.Cmd
-	cgroups   []string // directories to remove
-	unlimited error    // why the CPU limit was not applied
+	addrs    []string
+	cmds     []*exec.Cmd
+	cgroups  []string // directories to remove
+	limitErr error    // why the CPU limit was not applied
 }
 
 // start starts a server with a CPU limit, and waits until it is healthy.
-func (f *fleet) start(ctx context.Context, name, log string, share float64) error {
+func (f *fleet) start(ctx context.Context, name, logURL string, share float64) error {
 	program, err := os.Executable()
 	if err != nil {
 		return err
@@ -33,7 +33,7 @@ func (f *fleet) start(ctx context.Context, name, log string, share float64) erro
 		return err
 	}
 	cmd := exec.CommandContext(ctx, program, "-name", name, "-addr", addr, "-page", "none", "-bots", "1000000")
-	cmd.Env = append(os.Environ(), "CARDVERSE_NATS="+log)
+	cmd.Env = append(os.Environ(), "CARDVERSE_NATS="+logURL)
 	stderr := new(bytes.Buffer)
 	cmd.Stderr = stderr
 	if err := cmd.Start(); err != nil {
@@ -56,7 +56,7 @@ func (f *fleet) start(ctx context.Context, name, log string, share float64) erro
 	}
 	f.addrs, f.cmds = append(f.addrs, addr), append(f.cmds, cmd)
 	if share > 0 {
-		f.unlimited = errors.Join(f.unlimited, f.limitCPU(cmd.Process.Pid, share))
+		f.limitErr = errors.Join(f.limitErr, f.limitCPU(cmd.Process.Pid, share))
 	}
 	return nil
 }
@@ -65,20 +65,20 @@ func (f *fleet) start(ctx context.Context, name, log string, share float64) erro
 func (f *fleet) limitCPU(pid int, share float64) error {
 	const period = 10_000 // microseconds; short, to keep throttling delays low
 	quota, name := int(share*period), fmt.Sprint("cardverse-", pid)
-	for _, way := range []struct {
+	for _, cgroup := range []struct {
 		dir      string
 		settings [][2]string
 	}{
 		{"/sys/fs/cgroup/cpu", [][2]string{{"cpu.cfs_period_us", fmt.Sprint(period)}, {"cpu.cfs_quota_us", fmt.Sprint(quota)}}},
 		{"/sys/fs/cgroup", [][2]string{{"cpu.max", fmt.Sprint(quota, " ", period)}}},
 	} {
-		dir := filepath.Join(way.dir, name)
+		dir := filepath.Join(cgroup.dir, name)
 		if os.Mkdir(dir, 0o755) != nil {
 			continue
 		}
 		f.cgroups = append(f.cgroups, dir)
 		var err error
-		for _, setting := range append(way.settings, [2]string{"cgroup.procs", fmt.Sprint(pid)}) {
+		for _, setting := range append(cgroup.settings, [2]string{"cgroup.procs", fmt.Sprint(pid)}) {
 			err = errors.Join(err, os.WriteFile(filepath.Join(dir, setting[0]), []byte(setting[1]), 0o644))
 		}
 		return err
@@ -97,8 +97,8 @@ func (f *fleet) stop() {
 	}
 }
 
-// at returns a server's tables URL, round-robin.
-func (f *fleet) at(i int) string { return "http://" + f.addrs[i%len(f.addrs)] + "/api/tables" }
+// tablesURL returns a server's tables URL, round-robin.
+func (f *fleet) tablesURL(i int) string { return "http://" + f.addrs[i%len(f.addrs)] + "/api/tables" }
 
 // entries returns the total number of entries that the servers have applied.
 func (f *fleet) entries() (n float64) {
@@ -119,7 +119,7 @@ func (f *fleet) entries() (n float64) {
 	return n
 }
 
-// memory returns their total resident memory in kilobytes, or 0 except on Linux.
+// memory returns the servers' total resident memory in kilobytes, or 0 except on Linux.
 func (f *fleet) memory() (sum int) {
 	for _, cmd := range f.cmds {
 		text, _ := os.ReadFile(fmt.Sprintf("/proc/%d/status", cmd.Process.Pid))

@@ -61,7 +61,7 @@ func (p part) split(deals int) (parts [][]byte, err error) {
 	return parts, nil
 }
 
-// league plays a President league through a work queue. A failed worker's part is redelivered, and counts once.
+// league plays a President league through a work queue. A failed worker's part is redelivered, but not counted twice.
 func league(ctx context.Context, args []string) error {
 	flags := newFlags("league [flags]", "Run a President league between bots. With -nats, workers on other machines share the deals.")
 	var o options
@@ -107,7 +107,7 @@ func league(ctx context.Context, args []string) error {
 		defer os.RemoveAll(dir)
 		o.data = dir
 	}
-	nc, stop, err := o.log(slog.New(slog.NewTextHandler(os.Stderr, nil)))
+	nc, stop, err := o.connectLog(slog.New(slog.NewTextHandler(os.Stderr, nil)))
 	if err != nil {
 		return err
 	}
@@ -126,9 +126,9 @@ func league(ctx context.Context, args []string) error {
 	if err := q.enqueue(ctx, parts); err != nil {
 		return err
 	}
-	ctx, end := context.WithCancelCause(ctx)
-	defer end(nil)
-	go func() { end(q.work(ctx)) }() // a failed part ends the wait for results
+	ctx, cancel := context.WithCancelCause(ctx)
+	defer cancel(nil)
+	go func() { cancel(q.work(ctx)) }() // a failed part ends the wait for results
 	report, err := q.collect(ctx, parts, func(r arena.Report) { fmt.Fprintf(os.Stderr, "\r%d of %d deals  %s   ", r.Deals, *deals, standing(r)) })
 	fmt.Fprintln(os.Stderr)
 	if err != nil {
@@ -197,11 +197,11 @@ func (q *queue) open(ctx context.Context) (err error) {
 // retry repeats an operation during outages, until it has a definite result or ctx ends.
 func retry(ctx context.Context, try func(context.Context) error) error {
 	for wait := 100 * time.Millisecond; ; wait = min(2*wait, 2*time.Second) {
-		once, cancel := context.WithTimeout(ctx, 5*time.Second)
-		err := try(once)
+		attemptCtx, cancel := context.WithTimeout(ctx, 5*time.Second)
+		err := try(attemptCtx)
 		cancel()
-		var refused *jetstream.APIError
-		if err == nil || errors.As(err, &refused) && refused.Code < 500 {
+		var apiErr *jetstream.APIError
+		if err == nil || errors.As(err, &apiErr) && apiErr.Code < 500 {
 			return err
 		}
 		select {
@@ -213,8 +213,8 @@ func retry(ctx context.Context, try func(context.Context) error) error {
 }
 
 // subject returns the subject of a part or its result, which depends on the part's contents.
-func (q *queue) subject(what string, part []byte) string {
-	return fmt.Sprintf("league.%s.%s.%x", q.name, what, sha256.Sum256(part))
+func (q *queue) subject(kind string, part []byte) string {
+	return fmt.Sprintf("league.%s.%s.%x", q.name, kind, sha256.Sum256(part))
 }
 
 // enqueue queues the parts that are neither pending nor done, so that an interrupted run can resume.
@@ -233,11 +233,11 @@ func (q *queue) enqueue(ctx context.Context, parts [][]byte) error {
 			return err
 		}
 		for _, part := range parts {
-			at := q.subject("part", part)
-			if results.State.Subjects[q.subject("result", part)]+waiting.State.Subjects[at] > 0 {
+			subject := q.subject("part", part)
+			if results.State.Subjects[q.subject("result", part)]+waiting.State.Subjects[subject] > 0 {
 				continue
 			}
-			if _, err := q.js.Publish(ctx, at, part); err != nil {
+			if _, err := q.js.Publish(ctx, subject, part); err != nil {
 				return err
 			}
 		}
@@ -325,12 +325,12 @@ func (q *queue) result(ctx context.Context, part []byte) (text []byte, err error
 
 // collect merges the results in deal order, so that the sum is bit-identical to that of a single process.
 func (q *queue) collect(ctx context.Context, parts [][]byte, progress func(arena.Report)) (sum arena.Report, err error) {
-	found := make([]arena.Report, len(parts))
+	reports := make([]arena.Report, len(parts))
 	for {
 		sum = arena.Report{}
-		there := 0
+		finished := 0
 		for i, part := range parts {
-			if found[i].Deals == 0 {
+			if reports[i].Deals == 0 {
 				text, err := q.result(ctx, part)
 				if err != nil {
 					return sum, err
@@ -338,19 +338,19 @@ func (q *queue) collect(ctx context.Context, parts [][]byte, progress func(arena
 				if text == nil {
 					continue
 				}
-				if err := json.Unmarshal(text, &found[i]); err != nil {
+				if err := json.Unmarshal(text, &reports[i]); err != nil {
 					return sum, err
 				}
 			}
-			there++
+			finished++
 			if sum.Deals == 0 {
-				sum = found[i]
-			} else if sum, err = arena.Merge(sum, found[i]); err != nil {
+				sum = reports[i]
+			} else if sum, err = arena.Merge(sum, reports[i]); err != nil {
 				return sum, err
 			}
 		}
 		progress(sum)
-		if there == len(parts) {
+		if finished == len(parts) {
 			return sum, nil
 		}
 		select {

@@ -42,10 +42,10 @@ func TestLeague(t *testing.T) {
 	whole := part{Levels: []ai.Level{ai.Easy, ai.Normal, ai.Hard}, Rounds: 1, Seed: 3, Deals: 60}
 	q, err := openQueue(t.Context(), nc, "test")
 	require.NoError(t, err)
-	first, giveUp := context.WithCancel(t.Context())
-	second, end := context.WithCancel(t.Context())
-	defer end()
-	defer giveUp()
+	first, stopFirst := context.WithCancel(t.Context())
+	second, stopSecond := context.WithCancel(t.Context())
+	defer stopSecond()
+	defer stopFirst()
 	go func() { _ = q.work(first) }()
 	go func() { _ = q.work(second) }()
 	for _, seed := range []uint64{3, 4} { // another run of the same name has its own results
@@ -59,11 +59,11 @@ func TestLeague(t *testing.T) {
 		require.NoError(t, q.enqueue(t.Context(), parts))
 		got, err := q.collect(t.Context(), parts, func(r arena.Report) {
 			if r.Deals > 10 {
-				giveUp()
+				stopFirst()
 			}
 		})
 		require.NoError(t, err)
-		giveUp()
+		stopFirst()
 		for _, r := range []arena.Report{want, got} {
 			for i := range r.Lines {
 				r.Lines[i].Took = 0
@@ -78,7 +78,7 @@ func TestLeague(t *testing.T) {
 func TestLeague_Outage(t *testing.T) {
 	ns := natstest.New(t)
 	settings := options{nats: ns.URL}
-	nc, stop, err := settings.log(slog.New(slog.DiscardHandler))
+	nc, stop, err := settings.connectLog(slog.New(slog.DiscardHandler))
 	require.NoError(t, err)
 	defer stop()
 	q, err := openQueue(t.Context(), nc, "test")
@@ -89,8 +89,8 @@ func TestLeague_Outage(t *testing.T) {
 	require.NoError(t, q.enqueue(t.Context(), parts))
 	require.NoError(t, q.enqueue(t.Context(), parts)) // as a second coordinator would
 
-	ctx, end := context.WithCancel(t.Context())
-	defer end()
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
 	sum := make(chan arena.Report, 1)
 	go func() {
 		r, err := q.collect(ctx, parts, func(arena.Report) {})
@@ -98,15 +98,15 @@ func TestLeague_Outage(t *testing.T) {
 		sum <- r
 	}()
 	ns.Stop()
-	worked := make(chan error, 1)
-	go func() { worked <- q.work(ctx) }()
+	workerErr := make(chan error, 1)
+	go func() { workerErr <- q.work(ctx) }()
 	time.Sleep(500 * time.Millisecond) // the length of the outage
 	ns.Start()
 	select {
 	case r := <-sum:
 		require.Equal(t, 20, r.Deals)
-	case err := <-worked:
-		require.NoError(t, err, "a worker gives up")
+	case err := <-workerErr:
+		require.NoError(t, err, "the worker stopped")
 	case <-time.After(time.Minute):
 		require.Fail(t, "the run does not resume")
 	}
@@ -122,5 +122,5 @@ func TestLeague_Outage(t *testing.T) {
 	}, 10*time.Second, 10*time.Millisecond)
 	info, err := q.results.Info(t.Context())
 	require.NoError(t, err)
-	require.EqualValues(t, 20, info.State.LastSeq, "a job was played twice")
+	require.EqualValues(t, 20, info.State.LastSeq, "a part was played twice")
 }

@@ -16,7 +16,7 @@ import (
 // runMain is the environment variable that makes the test binary act as the server.
 const runMain = "CARDVERSE_TEST_MAIN"
 
-// ignoreInterrupt is the environment variable that makes the test binary wait for a minute, whatever interrupts it.
+// ignoreInterrupt is the environment variable that makes the test binary wait for a minute and ignore interrupts.
 const ignoreInterrupt = "CARDVERSE_TEST_IGNORE_INTERRUPT"
 
 func TestMain(m *testing.M) {
@@ -65,7 +65,7 @@ func TestPageCommand_BuildsNothing(t *testing.T) {
 	require.Equal(t, "old", string(kept))
 }
 
-// Away from the sources, both commands that build the client give the cause, and only remedies that apply to them.
+// Outside the source tree, both commands that build the client give the cause, and only remedies that apply to them.
 func TestPageCommand_NoSources(t *testing.T) {
 	t.Setenv("GOWORK", "off")
 	t.Chdir(t.TempDir())

@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// Neither a start nor a backup passes over a part of a stream that went missing after a crash.
+// Neither a start nor a backup overlooks a part of a stream that went missing after a crash.
 func TestMissingStream(t *testing.T) {
 	t.Parallel()
 	const stream = "jetstream/$G/streams/TABLES-2"
@@ -61,6 +61,6 @@ func (s *nodes) awaitDamage(i int) {
 	s.Helper()
 	s.until("the node reports damage", func() error {
 		_, health, err := s.send(i, "GET", "/healthz", "", nil)
-		return unless(health["code"] == "log_damaged", health, err)
+		return errorUnless(health["code"] == "log_damaged", health, err)
 	})
 }

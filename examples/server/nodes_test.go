@@ -138,8 +138,8 @@ func (s *nodes) until(what string, try func() error) {
 	require.NoError(s, poll(2*time.Minute, try), "timeout: %s", what)
 }
 
-// unless returns nil if ok is true, and otherwise an error that shows the values found.
-func unless(ok bool, found ...any) error {
+// errorUnless returns nil if ok is true, and otherwise an error that shows the values found.
+func errorUnless(ok bool, found ...any) error {
 	if ok {
 		return nil
 	}
@@ -160,7 +160,7 @@ func (s *nodes) wait(nodes ...int) {
 	for _, i := range nodes {
 		s.until(fmt.Sprint("node ", i, " is healthy"), func() error {
 			status, health, err := s.send(i, "GET", "/healthz", "", nil)
-			return unless(status == http.StatusOK, status, health, err)
+			return errorUnless(status == http.StatusOK, status, health, err)
 		})
 	}
 }

@@ -52,7 +52,7 @@ func (s *nodes) fill() acknowledged {
 	s.until("the record is published", func() error {
 		status, export := s.retry("GET", path, "", nil)
 		items[path] = object{"record": export["record"]}
-		return unless(status == http.StatusOK, status, export)
+		return errorUnless(status == http.StatusOK, status, export)
 	})
 	return items
 }
@@ -80,12 +80,12 @@ func (s *nodes) requireAll(items acknowledged, nodes ...int) {
 	for _, i := range nodes {
 		for path, want := range items {
 			s.until(fmt.Sprint("node ", i, " serves ", path), func() error {
-				status, response, unknown := s.send(i, "GET", path, "", nil)
-				if unknown == nil {
+				status, response, err := s.send(i, "GET", path, "", nil)
+				if err == nil {
 					require.Equal(s, http.StatusOK, status, "node %d, %s: %v", i, path, response)
 					s.requireCompatible(want, response, path)
 				}
-				return unless(unknown == nil, response, unknown)
+				return errorUnless(err == nil, response, err)
 			})
 		}
 		s.wait(i)
@@ -102,7 +102,7 @@ func (s *nodes) requireUnavailable(items acknowledged, d time.Duration, nodes ..
 				s.until(fmt.Sprint("node ", i, " responds"), func() error {
 					status, response, err := s.send(i, "GET", path, "", nil)
 					require.Contains(s, []int{0, http.StatusServiceUnavailable}, status, "node %d, %s: %v", i, path, response)
-					return unless(status != 0, err)
+					return errorUnless(status != 0, err)
 				})
 			}
 			check("/healthz")

@@ -213,8 +213,8 @@ func (o *options) warn(log *slog.Logger) {
 	}
 }
 
-// log connects to the external log, or starts the embedded one.
-func (o *options) log(log *slog.Logger) (*nats.Conn, func(), error) {
+// connectLog connects to the external log, or starts the embedded one.
+func (o *options) connectLog(log *slog.Logger) (*nats.Conn, func(), error) {
 	if o.nats != "" {
 		nc, err := connectExternal(o.nats, nats.Name(o.name), nats.MaxReconnects(-1), nats.ReconnectWait(250*time.Millisecond),
 			nats.PingInterval(2*time.Second), nats.MaxPingsOutstanding(2), // detects a hung server

@@ -44,7 +44,7 @@ func TestOptions_Hang(t *testing.T) {
 	require.NoError(t, err)
 	defer listener.Close()
 	var hangs atomic.Bool
-	pass := func(from, to net.Conn) {
+	forward := func(from, to net.Conn) {
 		for text := make([]byte, 1000); ; {
 			n, err := from.Read(text)
 			if err != nil {
@@ -61,16 +61,16 @@ func TestOptions_Hang(t *testing.T) {
 			if err != nil {
 				return
 			}
-			there, err := net.Dial("tcp", ns.Addr().String())
+			upstream, err := net.Dial("tcp", ns.Addr().String())
 			if err != nil {
 				return
 			}
-			go pass(conn, there)
-			go pass(there, conn)
+			go forward(conn, upstream)
+			go forward(upstream, conn)
 		}
 	}()
 	o := options{nats: "nats://" + listener.Addr().String()}
-	nc, stop, err := o.log(slog.New(slog.NewTextHandler(io.Discard, nil)))
+	nc, stop, err := o.connectLog(slog.New(slog.NewTextHandler(io.Discard, nil)))
 	require.NoError(t, err)
 	defer stop()
 	require.NoError(t, nc.SetServerPool([]string{o.nats, ns.ClientURL()}))

@@ -42,7 +42,7 @@ func (p proxies) contain(addr netip.Addr) bool {
 // parseAddr parses an IP address, with or without a port.
 func parseAddr(text string) (netip.Addr, bool) {
 	addr, err := netip.ParseAddr(text)
-	if withPort, ok := netip.ParseAddrPort(text); ok == nil {
+	if withPort, portErr := netip.ParseAddrPort(text); portErr == nil {
 		addr, err = withPort.Addr(), nil
 	}
 	return addr.Unmap().WithZone(""), err == nil

@@ -180,16 +180,16 @@ func (o *operator) disturb(window time.Duration, command *os.Process, nodes ...i
 		o.kill(nodes[choice])
 		time.Sleep(outage)
 		o.startMember(nodes[choice])
-		o.until("the node has its directory, which a backup could take", func() error {
+		o.until("the node responds, so that a backup cannot lock its directory first", func() error {
 			status, response, err := o.send(nodes[choice], "GET", "/healthz", "", nil)
-			return unless(status != 0, status, response, err)
+			return errorUnless(status != 0, status, response, err)
 		})
 	}
 }
 
 // runDisturbed runs a command during a fault, and then again until it succeeds or fails with the message for work that
 // is already done.
-func (o *operator) runDisturbed(nodes []int, done string, args ...string) {
+func (o *operator) runDisturbed(nodes []int, doneMessage string, args ...string) {
 	var output bytes.Buffer
 	cmd := command(o.T, args...)
 	cmd.Stdout, cmd.Stderr = &output, &output
@@ -199,7 +199,7 @@ func (o *operator) runDisturbed(nodes []int, done string, args ...string) {
 	text, logged := output.Bytes(), []byte(nil)
 	o.until(args[0]+" succeeds", func() error {
 		require.NotRegexp(o, crashed, string(text))
-		if err == nil || done != "" && bytes.Contains(text, []byte(done)) {
+		if err == nil || doneMessage != "" && bytes.Contains(text, []byte(doneMessage)) {
 			return nil
 		}
 		if !bytes.Equal(text, logged) {
@@ -226,11 +226,11 @@ func (o *operator) grow() {
 	o.Log("grow")
 	o.stop(0)
 	o.runDisturbed(nil, "", "backup", "-data", o.data(0), o.file)
-	o.found()
+	o.foundCluster()
 }
 
-// found starts a new cluster from the backup, sometimes with two nodes at first, and deletes the original when told to.
-func (o *operator) found() {
+// foundCluster starts a new cluster from the backup, sometimes with two nodes at first, and deletes the original when told to.
+func (o *operator) foundCluster() {
 	o.lose(o.members...)
 	o.members = o.random.Perm(spare)[:2+min(1, o.random.IntN(3))]
 	importer := o.members[0]
@@ -289,7 +289,7 @@ func (o *operator) restore() {
 	o.itemsMutex.Lock()
 	o.items = items
 	o.itemsMutex.Unlock()
-	o.found()
+	o.foundCluster()
 }
 
 func (o *operator) replace() {

@@ -193,49 +193,49 @@ func (s *nodes) resume(file string) {
 	text, err := os.Open(file)
 	require.NoError(s, err)
 	defer text.Close()
-	var people []recordedRequest
+	var players []recordedRequest
 	for lines := json.NewDecoder(text); ; {
-		var a recordedRequest
-		err := lines.Decode(&a)
+		var request recordedRequest
+		err := lines.Decode(&request)
 		if errors.Is(err, io.EOF) {
 			break
 		}
 		require.NoError(s, err)
 		for i := range s.addrs {
-			was, now := a.Answer, s.resend(i, a)
-			if botsMoved(was, now) {
-				was, now = withoutProgress(was, was), withoutProgress(now, was)
+			want, got := request.Answer, s.resend(i, request)
+			if botsMoved(want, got) {
+				want, got = withoutProgress(want, want), withoutProgress(got, want)
 			}
-			s.requireCompatible(was, now, fmt.Sprintf("node %d: %s", i, a.Path))
+			s.requireCompatible(want, got, fmt.Sprintf("node %d: %s", i, request.Path))
 		}
-		if a.Answer["state"] == "playing" && a.Token != "" {
-			people = append(people, a)
+		if request.Answer["state"] == "playing" && request.Token != "" {
+			players = append(players, request)
 		}
 	}
-	require.NotEmpty(s, people)
-	for end := time.Now().Add(time.Minute); len(people) > 0; {
+	require.NotEmpty(s, players)
+	for end := time.Now().Add(time.Minute); len(players) > 0; {
 		require.True(s, time.Now().Before(end), "a match does not finish")
-		path := "/api/tables" + people[0].Path
-		_, l := s.retry("GET", path, people[0].Token, nil)
+		path := "/api/tables" + players[0].Path
+		_, l := s.retry("GET", path, players[0].Token, nil)
 		if l["state"] == "over" {
-			people = people[1:]
+			players = players[1:]
 			continue
 		}
 		if legal := l["view"].(object)["legal"].([]any); len(legal) > 0 {
-			status, response := s.retry("POST", path+"/actions", people[0].Token, object{"match": l["match"], "made": l["made"], "action": legal[0]})
+			status, response := s.retry("POST", path+"/actions", players[0].Token, object{"match": l["match"], "made": l["made"], "action": legal[0]})
 			require.Equal(s, http.StatusOK, status, "%v", response)
 		}
-		people = append(people[1:], people[0])
+		players = append(players[1:], players[0])
 	}
 }
 
 // botsMoved reports whether a table without people has played on. Its bots do that once their pause has passed, which a
 // slow start of the server can exceed.
-func botsMoved(was, now object) bool {
-	seats, _ := was["seats"].([]any)
-	before, _ := was["observed"].(float64)
-	after, _ := now["observed"].(float64)
-	return was["state"] == "playing" && after > before &&
+func botsMoved(recorded, current object) bool {
+	seats, _ := recorded["seats"].([]any)
+	before, _ := recorded["observed"].(float64)
+	after, _ := current["observed"].(float64)
+	return recorded["state"] == "playing" && after > before &&
 		!slices.ContainsFunc(seats, func(seat any) bool { return seat.(object)["person"] == true })
 }
 
@@ -250,42 +250,42 @@ func withoutProgress(table, recorded object) object {
 }
 
 // resend sends a recorded request to one node until its outcome is known, and returns the response.
-func (s *nodes) resend(i int, a recordedRequest) object {
+func (s *nodes) resend(i int, request recordedRequest) object {
 	method, key := "GET", []string(nil)
-	if a.Key != "" {
-		method, key = "POST", []string{a.Key}
+	if request.Key != "" {
+		method, key = "POST", []string{request.Key}
 	}
 	for end := time.Now().Add(2 * time.Minute); ; time.Sleep(20 * time.Millisecond) {
-		_, response, err := s.send(i, method, "/api/tables"+a.Path, a.Token, a.Body, key...)
+		_, response, err := s.send(i, method, "/api/tables"+request.Path, request.Token, request.Body, key...)
 		if err == nil {
 			return response
 		}
-		require.True(s, time.Now().Before(end), "node %d: %s %s: %v %v", i, method, a.Path, response, err)
+		require.True(s, time.Now().Before(end), "node %d: %s %s: %v %v", i, method, request.Path, response, err)
 	}
 }
 
 // requireCompatible checks that a response still has every released field and value. It may have new fields, and a message may be
 // reworded, because only error codes are stable.
-func (s *nodes) requireCompatible(was, now any, at string) {
-	switch was := was.(type) {
+func (s *nodes) requireCompatible(want, got any, path string) {
+	switch want := want.(type) {
 	case object:
-		now, _ := now.(object)
-		for name, value := range was {
+		got, _ := got.(object)
+		for name, value := range want {
 			if name == "message" {
-				require.IsType(s, value, now[name], at)
-				require.NotEmpty(s, now[name], at)
+				require.IsType(s, value, got[name], path)
+				require.NotEmpty(s, got[name], path)
 				continue
 			}
-			s.requireCompatible(value, now[name], at+" "+name)
+			s.requireCompatible(value, got[name], path+" "+name)
 		}
 	case []any:
-		now, _ := now.([]any)
-		require.Len(s, now, len(was), at)
-		for i, value := range was {
-			s.requireCompatible(value, now[i], at)
+		got, _ := got.([]any)
+		require.Len(s, got, len(want), path)
+		for i, value := range want {
+			s.requireCompatible(value, got[i], path)
 		}
 	default:
-		require.Equal(s, was, now, at)
+		require.Equal(s, want, got, path)
 	}
 }
 

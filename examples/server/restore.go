@@ -29,14 +29,14 @@ func restoreFile(ctx context.Context, o options, path string) (err error) {
 	defer file.Close()
 	target := o.data
 	if o.nats == "" {
-		_, missing := os.Stat(target)
-		unlock, failed := dirlock.Lock(target) // a server that started meanwhile would create an empty log
-		if failed != nil {
-			return failed
+		_, statErr := os.Stat(target)
+		unlock, lockErr := dirlock.Lock(target) // a server that started meanwhile would create an empty log
+		if lockErr != nil {
+			return lockErr
 		}
 		defer func() {
 			unlock()
-			if err != nil && missing != nil {
+			if err != nil && statErr != nil {
 				_, _ = os.Remove(filepath.Join(target, dirlock.File)), os.Remove(target)
 			}
 		}()
@@ -56,7 +56,7 @@ func restoreFile(ctx context.Context, o options, path string) (err error) {
 	}
 	// NATS caches the blocks that it has just written. By default, the heap could grow to twice their size before a collection.
 	defer debug.SetGCPercent(debug.SetGCPercent(30))
-	nc, stop, err := o.log(slog.New(slog.NewTextHandler(os.Stderr, nil)))
+	nc, stop, err := o.connectLog(slog.New(slog.NewTextHandler(os.Stderr, nil)))
 	if err != nil {
 		return err
 	}

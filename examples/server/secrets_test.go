@@ -81,7 +81,7 @@ func TestSecrets_Reconnect(t *testing.T) {
 	require.NoError(t, err)
 	defer file.Close()
 	o := options{nats: strings.Replace(ns.URL, "://", "://zq@", 1)}
-	_, stop, err := o.log(slog.New(slog.NewTextHandler(file, nil)))
+	_, stop, err := o.connectLog(slog.New(slog.NewTextHandler(file, nil)))
 	require.NoError(t, err)
 	defer stop()
 	ns.Stop()

@@ -24,10 +24,10 @@ import (
 
 const (
 	readTimeout  = 15 * time.Second
-	writeTimeout = 30 * time.Second // streams extend it as they go
+	writeTimeout = 30 * time.Second // event streams extend it with each write
 )
 
-// serve runs a server until ctx ends. It calls ready with the address, if that is set.
+// serve runs a server until ctx ends. If ready is not nil, it is called with the listen address.
 func serve(ctx context.Context, o options, ready func(addr string)) error {
 	log := slog.New(slog.NewTextHandler(os.Stderr, nil))
 	if o.name != "" {
@@ -58,12 +58,12 @@ func serve(ctx context.Context, o options, ready func(addr string)) error {
 	defer server.Close()
 	ended := make(chan error, 1)
 	go func() { ended <- server.Serve(listener) }()
-	remove, err := o.site()
+	remove, err := o.prepareClient()
 	if err != nil {
 		return err
 	}
 	defer remove()
-	nc, stop, err := o.log(log) // the first step that writes to the data directory, so every flag has been tried by now
+	nc, stop, err := o.connectLog(log) // the first step that writes to the data directory, so every flag has been tried by now
 	if err != nil {
 		return err
 	}
@@ -106,9 +106,9 @@ func serve(ctx context.Context, o options, ready func(addr string)) error {
 	case <-ctx.Done():
 	}
 	log.Info("shutting down")
-	last, cancel := context.WithTimeout(context.Background(), 10*time.Second)
+	shutdownCtx, cancel := context.WithTimeout(context.Background(), 10*time.Second)
 	defer cancel()
-	return server.Shutdown(last)
+	return server.Shutdown(shutdownCtx)
 }
 
 // canListen returns the error, if any, that listening on an address would cause.
@@ -144,8 +144,8 @@ func hasClient(dir string) bool {
 	return err == nil
 }
 
-// site builds the web client if it is missing, which needs Go and the sources.
-func (o *options) site() (remove func(), err error) {
+// prepareClient builds the web client if it is missing, which needs Go and the sources.
+func (o *options) prepareClient() (remove func(), err error) {
 	remove = func() {}
 	if o.page == "none" {
 		return remove, nil
@@ -172,8 +172,8 @@ func (o *options) openLog(ctx context.Context, nc *nats.Conn, log *slog.Logger, 
 	defer gate.unavailable.Store(false)
 	begun, logAt := time.Now(), time.Now().Add(3*time.Second)
 	for logged := ""; ; time.Sleep(100 * time.Millisecond) {
-		try, cancel := context.WithTimeout(ctx, 2*time.Second) // requests get no response without a leader
-		j, err := journal.Open(try, nc, o.settings(log))
+		attemptCtx, cancel := context.WithTimeout(ctx, 2*time.Second) // requests get no response without a leader
+		j, err := journal.Open(attemptCtx, nc, o.settings(log))
 		cancel()
 		if err == nil || ctx.Err() != nil || permanent.Is(err) {
 			return j, err

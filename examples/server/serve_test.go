@@ -27,19 +27,19 @@ func TestServe_InvalidOptions(t *testing.T) {
 	go func() {
 		ended <- serve(ctx, options{addr: "127.0.0.1:0", data: data, name: "one", page: "none", maxLogSize: -1}, func(a string) { addr <- a })
 	}()
-	used := <-addr
-	_, inUse := net.Listen("tcp", used)
-	require.Error(t, inUse)
-	alone := t.TempDir()
-	_, end, err := journal.Start(journal.Node{Dir: alone})
+	usedAddr := <-addr
+	_, inUseErr := net.Listen("tcp", usedAddr)
+	require.Error(t, inUseErr)
+	singleNodeDir := t.TempDir()
+	_, stopLog, err := journal.Start(journal.Node{Dir: singleNodeDir})
 	require.NoError(t, err)
-	end()
+	stopLog()
 	for want, args := range map[string][]string{
-		errors.Unwrap(inUse).Error():      {"-page", "none", "-addr", used, "-data", t.TempDir()},
+		errors.Unwrap(inUseErr).Error():   {"-page", "none", "-addr", usedAddr, "-data", t.TempDir()},
 		"is in use by another server":     {"-page", "none", "-addr", "127.0.0.1:0", "-data", data},
 		`unexpected argument "verfy"`:     {"-page", "none", "-addr", "127.0.0.1:0", "-data", t.TempDir(), "verfy"},
 		"a cluster needs a -secret":       {"-page", "none", "-addr", "127.0.0.1:0", "-data", t.TempDir(), "-peers", "0.0.0.0:1,127.0.0.1:2", "-name", "a"},
-		"contains a single-server log":    {"-page", "none", "-addr", "127.0.0.1:0", "-data", alone, "-peers", reserveAddr() + ",127.0.0.1:2", "-name", "a"},
+		"contains a single-server log":    {"-page", "none", "-addr", "127.0.0.1:0", "-data", singleNodeDir, "-peers", reserveAddr() + ",127.0.0.1:2", "-name", "a"},
 		"-replicas 3 needs":               {"-replicas", "3"},
 		"without -nats":                   {"-nodes", "2", "-nats", "nats://127.0.0.1:1"},
 		"a -name for each server":         {"-peers", "127.0.0.1:1,127.0.0.1:2"},

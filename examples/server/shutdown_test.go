@@ -41,5 +41,5 @@ func TestFleet_Stop(t *testing.T) {
 	_, err = ready.Read(make([]byte, 1))
 	require.NoError(t, err)
 	(&fleet{cmds: []*exec.Cmd{child}}).stop()
-	require.False(t, child.ProcessState.Success(), "the child ran to its end")
+	require.False(t, child.ProcessState.Success(), "the child was not killed")
 }

@@ -67,7 +67,7 @@ func newTestServer(t *testing.T) *testServer {
 }
 
 // operation returns the specification of a request, and its JSON pointer.
-func operation(t *testing.T, method, path string) (at string, described object) {
+func operation(t *testing.T, method, path string) (pointer string, spec object) {
 	var doc struct{ Paths map[string]object }
 	require.NoError(t, json.Unmarshal(api.Description, &doc))
 	path, _, _ = strings.Cut(path, "?")
@@ -95,7 +95,7 @@ func (s *testServer) call(method, path, token string, body any, keys ...string) 
 	r.Header["Idempotency-Key"] = keys
 	response, err := http.DefaultClient.Do(r)
 	require.NoError(s, err)
-	at, op := operation(s.T, method, path)
+	pointer, op := operation(s.T, method, path)
 	if op == nil {
 		response.Body.Close()
 		return response.StatusCode, nil
@@ -105,7 +105,7 @@ func (s *testServer) call(method, path, token string, body any, keys ...string) 
 	if response.StatusCode != 200 {
 		status = "default"
 	}
-	return response.StatusCode, s.decode(response, at+"/responses/"+status+"/content/application~1json/schema")
+	return response.StatusCode, s.decode(response, pointer+"/responses/"+status+"/content/application~1json/schema")
 }
 
 // decode reads a response and validates it against a schema.
@@ -114,11 +114,11 @@ func (s *testServer) decode(response *http.Response, schema string) (reply objec
 	defer response.Body.Close()
 	data, err := io.ReadAll(response.Body)
 	require.NoError(s, err)
-	described, err := s.schemas.Compile(schema)
+	compiled, err := s.schemas.Compile(schema)
 	require.NoError(s, err)
 	value, err := jsonschema.UnmarshalJSON(bytes.NewReader(data))
 	require.NoError(s, err, "%s", data)
-	require.NoError(s, described.Validate(value), "%s", data)
+	require.NoError(s, compiled.Validate(value), "%s", data)
 	require.NoError(s, json.Unmarshal(data, &reply))
 	return reply
 }
@@ -313,36 +313,36 @@ func TestInvalidRequests(t *testing.T) {
 	_, ann := s.call("POST", "/api/tables", "", with(duel, "name", "Ann"))
 	table := "/api/tables/" + ann["table"].(string)
 	_, ben := s.call("POST", table+"/seats", "", object{"name": "Ben", "seat": 1})
-	_, foreign := s.call("POST", "/api/tables", "", with(duel, "name", "Eve"))
-	mine, others := ann["token"].(string), ben["token"].(string)
-	s.call("POST", table+"/matches", mine, nil)
+	_, eve := s.call("POST", "/api/tables", "", with(duel, "name", "Eve"))
+	annToken, benToken := ann["token"].(string), ben["token"].(string)
+	s.call("POST", table+"/matches", annToken, nil)
 	hand := []string{"red", "red", "green", "green", "blue", "blue", "gray"}
 	act := func(match, made int, action any) object {
 		return object{"match": match, "made": made, "action": action}
 	}
 	choose := object{"type": "choose", "seat": 0, "hand": hand}
 	lock := object{"type": "lock", "seat": 0, "color": "red"}
-	s.call("POST", table+"/actions", mine, act(1, 0, choose))
-	_, before := s.call("GET", table, mine, nil)
+	s.call("POST", table+"/actions", annToken, act(1, 0, choose))
+	_, before := s.call("GET", table, annToken, nil)
 	for name, c := range map[string]struct {
 		token  string
 		body   any
 		status int
 		reason string
 	}{
-		"for another seat":  {others, act(1, 0, choose), 409, "not_your_seat"},
-		"another table":     {foreign["token"].(string), act(1, 1, lock), 403, ""},
+		"for another seat":  {benToken, act(1, 0, choose), 409, "not_your_seat"},
+		"another table":     {eve["token"].(string), act(1, 1, lock), 403, ""},
 		"no token":          {"", act(1, 1, lock), 403, ""},
 		"wrong token":       {strings.Repeat("0", 32), act(1, 1, lock), 403, ""},
-		"too early":         {mine, act(1, 1, lock), 409, "not_all_chosen"},
-		"in the future":     {mine, act(1, 2, lock), 409, "ahead"},
-		"in the past":       {mine, act(1, 0, lock), 409, "stale"},
-		"another match":     {mine, act(2, 1, lock), 409, "stale"},
-		"chance":            {mine, act(1, 1, object{"type": "deal", "seat": 0, "cards": []string{"3c"}}), 400, ""},
-		"unknown field":     {mine, with(act(1, 1, lock), "seat", 1), 400, ""},
-		"a huge body":       {mine, `{"match":1,"made":1,"action":"` + strings.Repeat("x", 1<<20) + `"}`, 400, ""},
-		"without made":      {mine, object{"match": 1, "action": lock}, 400, ""},
-		"two bodies in one": {mine, `{"match":1,"made":0,"action":{}} {}`, 400, ""},
+		"too early":         {annToken, act(1, 1, lock), 409, "not_all_chosen"},
+		"in the future":     {annToken, act(1, 2, lock), 409, "ahead"},
+		"in the past":       {annToken, act(1, 0, lock), 409, "stale"},
+		"another match":     {annToken, act(2, 1, lock), 409, "stale"},
+		"chance":            {annToken, act(1, 1, object{"type": "deal", "seat": 0, "cards": []string{"3c"}}), 400, ""},
+		"unknown field":     {annToken, with(act(1, 1, lock), "seat", 1), 400, ""},
+		"a huge body":       {annToken, `{"match":1,"made":1,"action":"` + strings.Repeat("x", 1<<20) + `"}`, 400, ""},
+		"without made":      {annToken, object{"match": 1, "action": lock}, 400, ""},
+		"two bodies in one": {annToken, `{"match":1,"made":0,"action":{}} {}`, 400, ""},
 	} {
 		status, reply := s.call("POST", table+"/actions", c.token, c.body)
 		require.Equal(t, c.status, status, "%s: %v", name, reply)
@@ -350,7 +350,7 @@ func TestInvalidRequests(t *testing.T) {
 			require.Equal(t, c.reason, reply["reason"], name)
 		}
 	}
-	for _, pattern := range []string{"*", "%3E", "%2A", mine} { // the first three are NATS wildcards, which would match any table
+	for _, pattern := range []string{"*", "%3E", "%2A", annToken} { // the first three are NATS wildcards, which would match any table
 		for _, route := range []string{"", "/matches/1", "/events"} {
 			status, _ := s.call("GET", "/api/tables/"+pattern+route, "", nil)
 			require.Equal(t, 404, status, pattern+route)
@@ -362,7 +362,7 @@ func TestInvalidRequests(t *testing.T) {
 	}
 	r, err := http.NewRequest("DELETE", s.url+table+"/seats", nil)
 	require.NoError(t, err)
-	r.Header.Set("Authorization", "Bearer "+mine)
+	r.Header.Set("Authorization", "Bearer "+annToken)
 	r.Header.Set("Origin", "https://example.org")
 	response, err := http.DefaultClient.Do(r)
 	require.NoError(t, err)
@@ -380,14 +380,14 @@ func TestInvalidRequests(t *testing.T) {
 				bad[random.IntN(len(bad))] = byte(random.IntN(256))
 			}
 			r, response := httptest.NewRequest("POST", table+"/actions", bytes.NewReader(bad)), httptest.NewRecorder()
-			r.Header.Set("Authorization", "Bearer "+mine)
+			r.Header.Set("Authorization", "Bearer "+annToken)
 			handler.ServeHTTP(response, r)
 			require.Contains(t, []int{400, 409}, response.Code, "%q", bad)
 			statuses[response.Code]++
 		}
 	}
 	require.Len(t, statuses, 2)
-	_, after := s.call("GET", table, mine, nil)
+	_, after := s.call("GET", table, annToken, nil)
 	require.Equal(t, before, after)
 }
 

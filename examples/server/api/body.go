@@ -51,15 +51,15 @@ func (b *body) reject(name, problem string) { b.problems = append(b.problems, na
 // value returns a field, or nil if it is absent or null. Names are case-insensitive, because Go clients without struct
 // tags capitalize them.
 func (b *body) value(name string) (value json.RawMessage) {
-	for _, other := range slices.Sorted(maps.Keys(b.fields)) {
-		if !strings.EqualFold(other, name) {
+	for _, key := range slices.Sorted(maps.Keys(b.fields)) {
+		if !strings.EqualFold(key, name) {
 			continue
 		}
 		if value != nil {
 			b.reject(name, "duplicate field")
 		}
-		value = b.fields[other]
-		delete(b.fields, other)
+		value = b.fields[key]
+		delete(b.fields, key)
 	}
 	if string(value) == "null" {
 		return nil

@@ -96,7 +96,7 @@ func endings(next func() (string, object), current float64) (matches []float64) 
 	return matches
 }
 
-func here(l object) bool { return l["seats"].([]any)[0].(object)["here"].(bool) }
+func annIsPresent(l object) bool { return l["seats"].([]any)[0].(object)["here"].(bool) }
 
 func TestEvents_ResumeAfterRematch(t *testing.T) {
 	s := newTestServer(t)
@@ -179,12 +179,12 @@ func TestEvents_ReclaimSeat(t *testing.T) {
 	require.Equal(t, "text/event-stream", w.Header().Get("Content-Type"))
 	require.Empty(t, w.Body.String())
 	_, l := s.call("GET", "/api/tables/"+table, token, nil)
-	require.False(t, here(l))
+	require.False(t, annIsPresent(l))
 
 	s.log.failures.Store(2)
 	next, stop := s.listen(table, token)
 	defer stop()
-	for !here(l) {
+	for !annIsPresent(l) {
 		_, l = next()
 	}
 	require.Negative(t, s.log.failures.Load())

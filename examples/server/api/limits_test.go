@@ -42,7 +42,7 @@ func TestLimits(t *testing.T) {
 	}
 	require.LessOrEqual(t, len(l.limiters), maxLimiters)
 	for client := range l.limiters {
-		require.Less(t, len(client), 100, "a token of any length fits")
+		require.Less(t, len(client), 100, "the key must not grow with the token")
 		break
 	}
 }

@@ -37,7 +37,7 @@ type attempt struct {
 	// From the log:
 	entry    *table.Entry // what it wrote
 	late     []bool       // which seats had timed out afterward
-	streamed bool         // the seat of a server's own entry had opened a stream
+	streamed bool         // for an entry without a request: its seat's player had opened a stream
 }
 
 type attemptKey struct{}

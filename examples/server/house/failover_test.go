@@ -19,56 +19,56 @@ func slow() table.Options {
 
 // Each node caches only its own tables. When one dies or stops, the others resume them without a request.
 func TestLease(t *testing.T) {
-	for name, c := range map[string]struct {
-		away, stops bool
-		within      time.Duration
+	for name, test := range map[string]struct {
+		outage, stops bool
+		within        time.Duration
 	}{
-		"dies": {within: 20 * time.Second}, "dies after an outage of the log": {away: true, within: 20 * time.Second}, "stops": {stops: true, within: 12 * time.Second},
+		"dies": {within: 20 * time.Second}, "dies after an outage of the log": {outage: true, within: 20 * time.Second}, "stops": {stops: true, within: 12 * time.Second},
 	} {
 		t.Run(name, func(t *testing.T) {
-			withCluster(t, 3, func(w *cluster) {
-				const each = 4
+			withCluster(t, 3, func(c *cluster) {
+				const tablesPerNode = 4
 				var tables []string
-				for range each {
-					for _, h := range w.houses {
-						o, err := h.Open(w.Context(), slow(), "")
-						require.NoError(w, err)
+				for range tablesPerNode {
+					for _, h := range c.houses {
+						o, err := h.Open(c.Context(), slow(), "")
+						require.NoError(c, err)
 						tables = append(tables, o.Table)
 					}
 				}
-				w.after(5 * time.Minute)
-				for _, h := range w.houses {
-					require.Len(w, h.node.Tables(), each)
+				c.advance(5 * time.Minute)
+				for _, h := range c.houses {
+					require.Len(c, h.node.Tables(), tablesPerNode)
 				}
-				if c.away {
-					for _, p := range w.conns {
-						p.down.Store(true)
+				if test.outage {
+					for _, conn := range c.conns {
+						conn.down.Store(true)
 					}
-					w.after(time.Minute)
-					for _, p := range w.conns {
-						p.down.Store(false)
+					c.advance(time.Minute)
+					for _, conn := range c.conns {
+						conn.down.Store(false)
 					}
-					w.after(15 * time.Second)
+					c.advance(15 * time.Second)
 				}
-				if c.stops {
-					w.houses[0].Close()
+				if test.stops {
+					c.houses[0].Close()
 				} else {
-					w.kill(w.houses[0])
+					c.kill(c.houses[0])
 				}
-				were := map[string]int{}
+				entriesBefore := map[string]int{}
 				for _, id := range tables {
-					were[id] = len(w.types(id, 0))
+					entriesBefore[id] = len(c.types(id, 0))
 				}
-				w.after(c.within)
+				c.advance(test.within)
 				for _, id := range tables {
-					require.Greater(w, len(w.types(id, 0)), were[id])
+					require.Greater(c, len(c.types(id, 0)), entriesBefore[id])
 				}
-				w.after(5 * time.Minute)
-				known := 0
-				for _, h := range w.houses[1:] {
-					known += len(h.node.Tables())
+				c.advance(5 * time.Minute)
+				cached := 0
+				for _, h := range c.houses[1:] {
+					cached += len(h.node.Tables())
 				}
-				require.Equal(w, len(tables), known, "each table is on one node")
+				require.Equal(c, len(tables), cached, "each table is on one node")
 			})
 		})
 	}
@@ -77,31 +77,31 @@ func TestLease(t *testing.T) {
 // A node that was paused received no heartbeats meanwhile, which does not mean that players have left.
 func TestPause(t *testing.T) {
 	for name, pause := range map[string]func(*cluster){
-		"process": func(w *cluster) {
-			w.conns[0].pause(10 * time.Minute)
-			w.after(10*time.Minute + time.Second)
+		"process": func(c *cluster) {
+			c.conns[0].pause(10 * time.Minute)
+			c.advance(10*time.Minute + time.Second)
 		},
-		"machine": func(w *cluster) { // the network goes down first and comes back last
-			w.after(6 * time.Second)
-			w.conns[0].skew.Store(int64(10 * time.Minute))
-			w.after(7 * time.Second)
+		"machine": func(c *cluster) { // the network goes down first and comes back last
+			c.advance(6 * time.Second)
+			c.conns[0].skew.Store(int64(10 * time.Minute))
+			c.advance(7 * time.Second)
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			withCluster(t, 2, func(w *cluster) {
-				people := w.seated(duel, "Ann", "Ben")
-				id := people[0].Table
-				for _, p := range people {
-					defer w.arrive(w.houses[1], p, true)()
+			withCluster(t, 2, func(c *cluster) {
+				players := c.startMatch(duel, "Ann", "Ben")
+				id := players[0].Table
+				for _, p := range players {
+					defer c.arrive(c.houses[1], p, true)()
 				}
-				w.after(time.Minute)
-				n := len(w.types(id, 0))
-				w.conns[0].isolated.Store(true)
-				pause(w)
-				w.conns[0].isolated.Store(false)
-				w.after(time.Hour)
-				require.Empty(w, w.types(id, n))
-				require.True(w, w.look(w.houses[0], id).Seats[0].Connected)
+				c.advance(time.Minute)
+				n := len(c.types(id, 0))
+				c.conns[0].isolated.Store(true)
+				pause(c)
+				c.conns[0].isolated.Store(false)
+				c.advance(time.Hour)
+				require.Empty(c, c.types(id, n))
+				require.True(c, c.look(c.houses[0], id).Seats[0].Connected)
 			})
 		})
 	}
@@ -109,68 +109,68 @@ func TestPause(t *testing.T) {
 
 // When a machine wakes, only its wall clock shows that it slept. The node then reads each table before using it.
 func TestSuspend(t *testing.T) {
-	withCluster(t, 2, func(w *cluster) {
-		ann := w.seated(duel, "Ann", "Ben")[0]
-		w.conns[0].deaf.Store(true)
-		require.NoError(w, w.houses[1].Leave(w.Context(), ann.Table, ann.Token))
-		require.True(w, w.look(w.houses[0], ann.Table).Seats[0].Here)
-		w.conns[0].skew.Store(int64(time.Hour))
-		w.after(time.Second)
-		require.False(w, w.look(w.houses[0], ann.Table).Seats[0].Here)
+	withCluster(t, 2, func(c *cluster) {
+		ann := c.startMatch(duel, "Ann", "Ben")[0]
+		c.conns[0].dropsEntries.Store(true)
+		require.NoError(c, c.houses[1].Leave(c.Context(), ann.Table, ann.Token))
+		require.True(c, c.look(c.houses[0], ann.Table).Seats[0].Here)
+		c.conns[0].skew.Store(int64(time.Hour))
+		c.advance(time.Second)
+		require.False(c, c.look(c.houses[0], ann.Table).Seats[0].Here)
 	})
 }
 
-// The same holds for a bot's turn, and the match then continues.
+// After a suspension, a node also reads a table before a bot's turn, and the match then continues.
 func TestSuspend_Bots(t *testing.T) {
-	withCluster(t, 1, func(w *cluster) {
+	withCluster(t, 1, func(c *cluster) {
 		o := president(1)
 		o.Pause = 10_000
-		bots, err := w.houses[0].Open(w.Context(), o, "")
-		require.NoError(w, err)
-		w.after(5 * time.Second)
-		n := len(w.types(bots.Table, 0))
-		w.conns[0].skew.Store(int64(time.Hour))
-		w.conns[0].reads.Store(0)
-		w.after(10 * time.Second)
-		require.EqualValues(w, 1, w.conns[0].reads.Load())
-		require.Equal(w, []string{"act"}, w.types(bots.Table, n))
-		w.after(time.Hour)
-		require.Equal(w, "over", w.look(w.houses[0], bots.Table).State)
+		bots, err := c.houses[0].Open(c.Context(), o, "")
+		require.NoError(c, err)
+		c.advance(5 * time.Second)
+		n := len(c.types(bots.Table, 0))
+		c.conns[0].skew.Store(int64(time.Hour))
+		c.conns[0].reads.Store(0)
+		c.advance(10 * time.Second)
+		require.EqualValues(c, 1, c.conns[0].reads.Load())
+		require.Equal(c, []string{"act"}, c.types(bots.Table, n))
+		c.advance(time.Hour)
+		require.Equal(c, "over", c.look(c.houses[0], bots.Table).State)
 	})
 }
 
 // A node that is cut off without noticing does not evict a player who has reconnected to the node that took over.
 func TestLease_Fenced(t *testing.T) {
-	withCluster(t, 2, func(w *cluster) {
-		ann := w.seated(duel, "Ann", "Ben")[0]
-		leave := w.arrive(w.houses[0], ann, false)
-		w.after(time.Minute)
-		n := len(w.types(ann.Table, 0))
-		w.conns[0].isolated.Store(true)
-		w.conns[0].deaf.Store(true)
-		w.arrive(w.houses[1], ann, true)
-		w.after(15 * time.Second)
+	withCluster(t, 2, func(c *cluster) {
+		ann := c.startMatch(duel, "Ann", "Ben")[0]
+		leave := c.arrive(c.houses[0], ann, false)
+		c.advance(time.Minute)
+		n := len(c.types(ann.Table, 0))
+		c.conns[0].isolated.Store(true)
+		c.conns[0].dropsEntries.Store(true)
+		c.arrive(c.houses[1], ann, true)
+		c.advance(15 * time.Second)
 		leave()
-		w.after(12 * time.Second)
-		w.conns[0].isolated.Store(false)
-		w.after(time.Hour)
-		require.Equal(w, []string{"back"}, w.types(ann.Table, n), "only the takeover")
-		require.True(w, w.look(w.houses[1], ann.Table).Seats[0].Connected)
+		c.advance(12 * time.Second)
+		c.conns[0].isolated.Store(false)
+		c.advance(time.Hour)
+		require.Equal(c, []string{"back"}, c.types(ann.Table, n), "only the takeover")
+		require.True(c, c.look(c.houses[1], ann.Table).Seats[0].Connected)
 	})
 }
 
 // If a table's node sends heartbeats but does no work, another node that caches the table steps in.
 func TestLease_Overdue(t *testing.T) {
-	withCluster(t, 2, func(w *cluster) {
-		o, err := w.houses[0].Open(w.Context(), slow(), "")
-		require.NoError(w, err)
-		w.kill(w.houses[0])
+	withCluster(t, 2, func(c *cluster) {
+		o, err := c.houses[0].Open(c.Context(), slow(), "")
+		require.NoError(c, err)
+		c.kill(c.houses[0])
 		for second := range 100 {
-			require.NoError(w, w.conns[1].Tell([]byte(w.houses[0].node.Name)))
-			w.look(w.houses[1], o.Table)
-			w.after(time.Second)
-			require.False(w, second < 29 && slices.Contains(w.types(o.Table, 0), "act"), "the lease was ignored")
+			require.NoError(c, c.conns[1].Tell([]byte(c.houses[0].node.Name)))
+			c.look(c.houses[1], o.Table)
+			c.advance(time.Second)
+			require.False(c, second < 29 && slices.Contains(c.types(o.Table, 0), "act"), "the lease was ignored")
 		}
-		require.Contains(w, w.types(o.Table, 0), "act")
+		require.Contains(c, c.types(o.Table, 0), "act")
 	})
 }

@@ -33,23 +33,23 @@ func TestGames(t *testing.T) {
 			require.False(t, l.Options.Publish, "it has no records")
 			break
 		}
-		view, err := json.Marshal(l.View)
+		viewJSON, err := json.Marshal(l.View)
 		require.NoError(t, err)
-		var can struct{ Legal []json.RawMessage }
-		require.NoError(t, json.Unmarshal(view, &can))
-		if len(can.Legal) == 0 {
+		var view struct{ Legal []json.RawMessage }
+		require.NoError(t, json.Unmarshal(viewJSON, &view))
+		if len(view.Legal) == 0 {
 			<-changed
 			continue
 		}
 		_, err = h.Act(t.Context(), ann.Table, ann.Token, 1, l.Made, json.RawMessage(`{"type":"bid","seat":0,"card":9}`))
 		require.True(t, errors.Is(err, table.ErrRefused) && errors.Is(err, goofspiel.ErrBid), "%v", err)
-		_, err = h.Act(t.Context(), ann.Table, ann.Token, 1, l.Made, can.Legal[0])
+		_, err = h.Act(t.Context(), ann.Table, ann.Token, 1, l.Made, view.Legal[0])
 		require.NoError(t, err)
 	}
 	require.Len(t, sentences, 8)
 	require.Contains(t, sentences[0]+sentences[1], "Ann bids")
-	folded, _ := entriesOf(t, j, ann.Table)
-	require.True(t, folded.Over())
+	replayed, _ := replayTable(t, j, ann.Table)
+	require.True(t, replayed.Over())
 	_, err = h.Export(t.Context(), ann.Table, 1)
 	require.ErrorIs(t, err, ErrNoRecord)
 }

@@ -60,63 +60,63 @@ func TestLobby(t *testing.T) {
 
 // Names that look alike are numbered.
 func TestSit_Names(t *testing.T) {
-	withCluster(t, 1, func(w *cluster) {
-		h := w.houses[0]
-		ann, err := h.Open(w.Context(), president(1), "Ann of the long name")
-		require.NoError(w, err)
-		require.NoError(w, h.Leave(w.Context(), ann.Table, ann.Token))
+	withCluster(t, 1, func(c *cluster) {
+		h := c.houses[0]
+		ann, err := h.Open(c.Context(), president(1), "Ann of the long name")
+		require.NoError(c, err)
+		require.NoError(c, h.Leave(c.Context(), ann.Table, ann.Token))
 		for _, name := range []string{"ANN OF THE LONG NAME", "Dao", "Ann of  the long name"} {
-			_, err = h.Sit(w.Context(), ann.Table, name, -1)
-			require.NoError(w, err)
+			_, err = h.Sit(c.Context(), ann.Table, name, -1)
+			require.NoError(c, err)
 		}
-		require.NoError(w, h.Return(w.Context(), ann.Table, ann.Token))
+		require.NoError(c, h.Return(c.Context(), ann.Table, ann.Token))
 		var names []string
-		for _, p := range w.look(h, ann.Table).Seats {
+		for _, p := range c.look(h, ann.Table).Seats {
 			names = append(names, p.Name)
 		}
-		require.Equal(w, []string{"Ann of the long name", "ANN OF THE LONG NA 2", "Dao", "Ann of  the long n 2"}, names)
+		require.Equal(c, []string{"Ann of the long name", "ANN OF THE LONG NA 2", "Dao", "Ann of  the long n 2"}, names)
 	})
 }
 
 // Bot-only matches are limited in length and number, and tables without players share a rate limit.
 func TestBounds(t *testing.T) {
-	withCluster(t, 1, func(w *cluster) {
-		h := w.houses[0]
+	withCluster(t, 1, func(c *cluster) {
+		h := c.houses[0]
 		h.Pace(10)
-		left := w.seated(president(1000), "Ann")[0]
-		require.NoError(w, h.Leave(w.Context(), left.Table, left.Token))
-		n := len(w.types(left.Table, 0))
-		w.after(time.Minute)
-		require.InDelta(w, 600, len(w.types(left.Table, n)), 20)
-		ben := w.seated(president(1), "Ben")[0]
-		w.after(10 * time.Millisecond)
-		require.NoError(w, w.act(h, ben), "the bots have acted")
+		ann := c.startMatch(president(1000), "Ann")[0]
+		require.NoError(c, h.Leave(c.Context(), ann.Table, ann.Token))
+		n := len(c.types(ann.Table, 0))
+		c.advance(time.Minute)
+		require.InDelta(c, 600, len(c.types(ann.Table, n)), 20)
+		ben := c.startMatch(president(1), "Ben")[0]
+		c.advance(10 * time.Millisecond)
+		require.NoError(c, c.act(h, ben), "the bots have acted")
 
-		_, err := h.Open(w.Context(), president(maxBotRounds+1), "")
-		require.ErrorIs(w, err, ErrLong)
+		_, err := h.Open(c.Context(), president(maxBotRounds+1), "")
+		require.ErrorIs(c, err, ErrLong)
 		slow := president(maxBotRounds)
 		slow.Pause = 10_000
 		for range maxBotTables {
-			_, err := h.Open(w.Context(), slow, "")
-			require.NoError(w, err)
+			_, err := h.Open(c.Context(), slow, "")
+			require.NoError(c, err)
 		}
-		_, err = h.Open(w.Context(), slow, "")
-		require.ErrorIs(w, err, ErrBots)
+		_, err = h.Open(c.Context(), slow, "")
+		require.ErrorIs(c, err, ErrBots)
 	})
 }
 
 // Expert releases the table while it chooses.
 func TestExpert(t *testing.T) {
-	withCluster(t, 1, func(w *cluster) {
+	withCluster(t, 1, func(c *cluster) {
 		o := duel
 		o.Level = "expert"
-		h, ann := w.houses[0], w.seated(o, "Ann")[0]
+		h, ann := c.houses[0], c.startMatch(o, "Ann")[0]
 		for range 20 {
-			require.NoError(w, h.Return(w.Context(), ann.Table, ann.Token))
-			require.NoError(w, h.Leave(w.Context(), ann.Table, ann.Token))
+			require.NoError(c, h.Return(c.Context(), ann.Table, ann.Token))
+			require.NoError(c, h.Leave(c.Context(), ann.Table, ann.Token))
 		}
-		w.after(time.Minute)
-		require.Equal(w, "over", w.look(h, ann.Table).State)
+		c.advance(time.Minute)
+		require.Equal(c, "over", c.look(h, ann.Table).State)
 	})
 }
 
@@ -133,15 +133,15 @@ func BenchmarkTable(b *testing.B) {
 		for made := 0; made < actions; {
 			l, changed, err := h.Look(b.Context(), ann.Table, Place{Token: ann.Token, Match: 1, From: 1 << 20})
 			require.NoError(b, err)
-			view, err := l.View.MarshalJSON()
+			viewJSON, err := l.View.MarshalJSON()
 			require.NoError(b, err)
-			var can struct{ Legal []json.RawMessage }
-			require.NoError(b, json.Unmarshal(view, &can))
-			if len(can.Legal) == 0 {
+			var view struct{ Legal []json.RawMessage }
+			require.NoError(b, json.Unmarshal(viewJSON, &view))
+			if len(view.Legal) == 0 {
 				<-changed
 				continue
 			}
-			_, err = h.Act(b.Context(), ann.Table, ann.Token, 1, l.Made, can.Legal[0])
+			_, err = h.Act(b.Context(), ann.Table, ann.Token, 1, l.Made, view.Legal[0])
 			require.NoError(b, err)
 			made++
 		}

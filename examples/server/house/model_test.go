@@ -17,7 +17,7 @@ import (
 // There is exactly one correct response in each state.
 type model struct {
 	version  int // the number of writes
-	fresh    match.Match
+	initial  match.Match
 	seats    []modelSeat
 	matches  []modelMatch
 	receipts []modelReceipt
@@ -86,8 +86,8 @@ func (m *model) run(a *attempt) (response string, writes bool) {
 	switch a.kind {
 	case "open":
 		g := map[string]match.Game{"core7": match.Core7(), "president": match.President()}[a.options.Game]
-		m.fresh, _ = g.New(0, a.options.Rules)
-		m.seats = make([]modelSeat, m.fresh.Players())
+		m.initial, _ = g.New(0, a.options.Rules)
+		m.seats = make([]modelSeat, m.initial.Players())
 		return m.join(0, a.name, entry.Key)
 	case "join":
 		return m.join(a.seat, a.name, entry.Key)
@@ -128,7 +128,7 @@ func (m *model) run(a *attempt) (response string, writes bool) {
 	case len(m.matches) > 0 && m.current().Pending() != 0:
 		return "started", false
 	default:
-		m.matches = append(m.matches, modelMatch{Match: m.fresh})
+		m.matches = append(m.matches, modelMatch{Match: m.initial})
 		return "ok", true
 	}
 	return "ok", *s != before
@@ -227,7 +227,7 @@ func (m *model) automatic(e *table.Entry, streamed bool) bool {
 	}
 	var actions []match.Action
 	for _, text := range e.Actions {
-		a, _ := m.fresh.Game().Action(text)
+		a, _ := m.initial.Game().Action(text)
 		actions = append(actions, a)
 	}
 	return len(m.matches) > 0 && (e.Type == "deal" || e.Type == "act" && (!present || s.late)) && m.apply(actions...)

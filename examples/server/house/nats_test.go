@@ -41,15 +41,15 @@ func newHouse(t *testing.T, j *journal.Journal) *House {
 	return h
 }
 
-// entriesOf replays a table and checks that every entry applies.
-func entriesOf(t *testing.T, j *journal.Journal, id string) (*table.Table, int) {
-	folded, n := new(table.Table), 0
+// replayTable replays a table and checks that every entry applies.
+func replayTable(t *testing.T, j *journal.Journal, id string) (*table.Table, int) {
+	replayed, n := new(table.Table), 0
 	require.NoError(t, j.Read(t.Context(), id, 0, func(e journal.Entry) {
 		require.False(t, e.Late)
-		require.NoError(t, folded.Add(e.Seq, table.Read(e.Text, e.Late)), "%s at %d", e.Text, e.Seq)
+		require.NoError(t, replayed.Add(e.Seq, table.Read(e.Text, e.Late)), "%s at %d", e.Text, e.Seq)
 		n++
 	}))
-	return folded, n
+	return replayed, n
 }
 
 // awaitEnd waits until a node shows a match as over.
@@ -63,7 +63,7 @@ func awaitEnd(t *testing.T, h *House, id string) *Look {
 		select {
 		case <-changed:
 		case <-time.After(20 * time.Second):
-			require.Fail(t, "nothing happens", "%+v", l)
+			require.Fail(t, "the match has stalled", "%+v", l)
 		}
 	}
 }
@@ -100,7 +100,7 @@ func TestContention(t *testing.T) {
 				})
 			}
 			racers.Wait()
-			require.EqualValues(t, agreedEnd(t, j, houses, ann.Table).Match.Look(0).Made(), applied.Load())
+			require.EqualValues(t, requireSameEnd(t, j, houses, ann.Table).Match.Look(0).Made(), applied.Load())
 		})
 	}
 }
@@ -130,23 +130,23 @@ func TestContention_Bots(t *testing.T) {
 		tables = append(tables, o.Table)
 	}
 	for _, id := range tables {
-		agreedEnd(t, j, houses, id)
+		requireSameEnd(t, j, houses, id)
 	}
 	require.Greater(t, testutil.ToFloat64(metrics.Conflicts), conflicts, "the nodes did not race")
 }
 
-// agreedEnd waits for the end of a match, checks that two nodes, the log and the record agree, and returns the table.
-func agreedEnd(t *testing.T, j *journal.Journal, houses []*House, id string) *table.Table {
+// requireSameEnd waits for the end of a match, checks that two nodes, the log and the record agree, and returns the table.
+func requireSameEnd(t *testing.T, j *journal.Journal, houses []*House, id string) *table.Table {
 	l := awaitEnd(t, houses[0], id)
 	require.Equal(t, l, awaitEnd(t, houses[1], id))
-	folded, _ := entriesOf(t, j, id)
-	require.True(t, folded.Over())
+	replayed, _ := replayTable(t, j, id)
+	require.True(t, replayed.Over())
 	text, err := houses[1].Export(t.Context(), id, 1)
 	require.NoError(t, err)
 	commitments, _, err := table.Verify(text)
 	require.NoError(t, err)
 	require.Equal(t, l.Commitments, commitments)
-	return folded
+	return replayed
 }
 
 // A table loaded from a snapshot equals one replayed from the start.
@@ -169,27 +169,27 @@ func TestSnapshots(t *testing.T) {
 	require.Equal(t, want.Observed, got.Observed)
 	require.Equal(t, want.Commitments, got.Commitments)
 	require.Len(t, got.Observations, got.Observed-got.From)
-	whole, all := entriesOf(t, j, o.Table)
-	require.NoError(t, two.node.Use(t.Context(), o.Table, func(part *node.Table) error {
-		require.Less(t, part.Entries, all)
-		require.Equal(t, []any{whole.Time, whole.Moved, whole.Seats}, []any{part.Time, part.Moved, part.Seats})
+	replayed, entries := replayTable(t, j, o.Table)
+	require.NoError(t, two.node.Use(t.Context(), o.Table, func(loaded *node.Table) error {
+		require.Less(t, loaded.Entries, entries)
+		require.Equal(t, []any{replayed.Time, replayed.Moved, replayed.Seats}, []any{loaded.Time, loaded.Moved, loaded.Seats})
 		return nil
 	}))
 
 	// The log may end with the entry of the snapshot. The match still continues.
-	kept, err := table.Restore(text)
+	snapshot, err := table.Restore(text)
 	require.NoError(t, err)
-	short := newJournal(t, journal.Options{Most: -1})
+	shortLog := newJournal(t, journal.Options{Most: -1})
 	last := uint64(0)
 	require.NoError(t, j.Read(t.Context(), o.Table, 0, func(e journal.Entry) {
-		if e.Seq <= kept.Seq {
-			last, err = short.Append(t.Context(), o.Table, last, e.Text)
+		if e.Seq <= snapshot.Seq {
+			last, err = shortLog.Append(t.Context(), o.Table, last, e.Text)
 			require.NoError(t, err)
 		}
 	}))
-	require.Equal(t, kept.Seq, last)
-	require.NoError(t, short.Keep(t.Context(), "snapshot."+o.Table, text))
-	awaitEnd(t, newHouse(t, short), o.Table)
+	require.Equal(t, snapshot.Seq, last)
+	require.NoError(t, shortLog.Keep(t.Context(), "snapshot."+o.Table, text))
+	awaitEnd(t, newHouse(t, shortLog), o.Table)
 }
 
 // The record of a long match is complete, although memory holds only its last rounds.
@@ -229,16 +229,16 @@ func TestSit_AtOnce(t *testing.T) {
 	h := newHouse(t, newJournal(t, journal.Options{Most: -1}))
 	o, err := h.Open(t.Context(), president(1), "Ann")
 	require.NoError(t, err)
-	var people sync.WaitGroup
+	var players sync.WaitGroup
 	seats := make(chan int, 100)
 	for n := range 100 {
-		people.Go(func() {
+		players.Go(func() {
 			if got, err := h.Sit(t.Context(), o.Table, fmt.Sprint("p", n), -1); err == nil {
 				seats <- got.Seat
 			}
 		})
 	}
-	people.Wait()
+	players.Wait()
 	close(seats)
 	taken := map[int]bool{0: true}
 	for seat := range seats {

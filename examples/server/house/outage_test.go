@@ -55,7 +55,7 @@ func TestOutage(t *testing.T) {
 	awaitEnd(t, h, bots.Table)
 	require.NoError(t, h.Start(t.Context(), ann.Table, ann.Token))
 	for _, id := range []string{ann.Table, bots.Table} {
-		entriesOf(t, j, id)
+		replayTable(t, j, id)
 	}
 }
 
@@ -109,35 +109,35 @@ type dialer struct {
 	conns []net.Conn
 }
 
-func (w *dialer) Dial(network, address string) (net.Conn, error) {
-	w.mutex.Lock()
-	defer w.mutex.Unlock()
-	if w.cut {
+func (d *dialer) Dial(network, address string) (net.Conn, error) {
+	d.mutex.Lock()
+	defer d.mutex.Unlock()
+	if d.cut {
 		return nil, errors.New("disconnected")
 	}
 	conn, err := net.Dial(network, address)
-	w.conns = append(w.conns, conn)
+	d.conns = append(d.conns, conn)
 	return conn, err
 }
 
-func (w *dialer) set(cut bool) {
-	w.mutex.Lock()
-	defer w.mutex.Unlock()
-	w.cut = cut
+func (d *dialer) setCut(cut bool) {
+	d.mutex.Lock()
+	defer d.mutex.Unlock()
+	d.cut = cut
 	if cut {
-		for _, conn := range w.conns {
+		for _, conn := range d.conns {
 			conn.Close()
 		}
-		w.conns = nil
+		d.conns = nil
 	}
 }
 
 // After a reconnection, readers and watchers see what the node missed.
 func TestReconnect(t *testing.T) {
 	ns := natstest.New(t)
-	way := &dialer{}
+	link := &dialer{}
 	var houses []*House
-	for _, o := range [][]nats.Option{nil, {nats.SetCustomDialer(way), nats.ReconnectWait(10 * time.Millisecond), nats.MaxReconnects(-1)}} {
+	for _, o := range [][]nats.Option{nil, {nats.SetCustomDialer(link), nats.ReconnectWait(10 * time.Millisecond), nats.MaxReconnects(-1)}} {
 		nc, err := nats.Connect(ns.URL, o...)
 		require.NoError(t, err)
 		t.Cleanup(nc.Close)
@@ -157,7 +157,7 @@ func TestReconnect(t *testing.T) {
 	_, _, err = two.Look(t.Context(), tables[1].Table, Place{})
 	require.NoError(t, err)
 
-	way.set(true)
+	link.setCut(true)
 	require.EventuallyWithT(t, func(c *assert.CollectT) {
 		require.ErrorIs(c, two.Healthy(t.Context()), journal.ErrAway)
 	}, 10*time.Second, time.Millisecond)
@@ -165,9 +165,9 @@ func TestReconnect(t *testing.T) {
 		_, err := one.Sit(t.Context(), ann.Table, "Ben", 1)
 		require.NoError(t, err)
 	}
-	back := two.node.Log.Back()
-	way.set(false)
-	require.Eventually(t, func() bool { return two.node.Log.Back() > back }, 10*time.Second, time.Millisecond)
+	reconnects := two.node.Log.Back()
+	link.setCut(false)
+	require.Eventually(t, func() bool { return two.node.Log.Back() > reconnects }, 10*time.Second, time.Millisecond)
 	l, _, err := two.Look(t.Context(), tables[1].Table, Place{})
 	require.NoError(t, err)
 	require.Equal(t, "Ben", l.Seats[1].Name)
@@ -204,7 +204,7 @@ func TestFull(t *testing.T) {
 	require.ErrorIs(t, h.Healthy(t.Context()), journal.ErrFull)
 	require.Greater(t, len(acknowledged), 3)
 	for id, n := range acknowledged {
-		_, entries := entriesOf(t, j, id)
+		_, entries := replayTable(t, j, id)
 		require.Equal(t, n, entries)
 		_, _, err := h.Look(t.Context(), id, Place{Token: "unknown"})
 		require.NoError(t, err, "reads do not need room")
@@ -224,30 +224,30 @@ func TestFull(t *testing.T) {
 
 // A node is healthy once it has loaded its tables. It does not log an outage for each of them.
 func TestHealthy(t *testing.T) {
-	withCluster(t, 0, func(w *cluster) {
-		h, warnings := w.startLogged()
-		require.ErrorIs(w, h.Healthy(w.Context()), ErrLoading)
-		w.after(time.Second)
-		require.NoError(w, h.Healthy(w.Context()))
-		_, err := h.Open(w.Context(), slow(), "")
-		require.NoError(w, err)
-		w.conn(h).down.Store(true)
-		w.after(time.Minute)
-		require.ErrorIs(w, h.Healthy(w.Context()), journal.ErrAway)
-		require.Empty(w, warnings())
+	withCluster(t, 0, func(c *cluster) {
+		h, warnings := c.startLogged()
+		require.ErrorIs(c, h.Healthy(c.Context()), ErrLoading)
+		c.advance(time.Second)
+		require.NoError(c, h.Healthy(c.Context()))
+		_, err := h.Open(c.Context(), slow(), "")
+		require.NoError(c, err)
+		c.conn(h).down.Store(true)
+		c.advance(time.Minute)
+		require.ErrorIs(c, h.Healthy(c.Context()), journal.ErrAway)
+		require.Empty(c, warnings())
 	})
 }
 
-func (w *cluster) startLogged() (h *House, warnings func() string) {
-	file, err := os.Create(filepath.Join(w.TempDir(), "log"))
-	require.NoError(w, err)
-	w.Cleanup(func() { file.Close() })
-	h, err = Open(w.Context(), w.connect(), slog.New(slog.NewTextHandler(file, &slog.HandlerOptions{Level: slog.LevelWarn})))
-	require.NoError(w, err)
-	w.houses = append(w.houses, h)
+func (c *cluster) startLogged() (h *House, warnings func() string) {
+	file, err := os.Create(filepath.Join(c.TempDir(), "log"))
+	require.NoError(c, err)
+	c.Cleanup(func() { file.Close() })
+	h, err = Open(c.Context(), c.connect(), slog.New(slog.NewTextHandler(file, &slog.HandlerOptions{Level: slog.LevelWarn})))
+	require.NoError(c, err)
+	c.houses = append(c.houses, h)
 	return h, func() string {
 		text, err := os.ReadFile(file.Name())
-		require.NoError(w, err)
+		require.NoError(c, err)
 		return string(text)
 	}
 }

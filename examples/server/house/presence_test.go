@@ -15,111 +15,111 @@ import (
 
 // A player whose stream closes has left within seconds, on all nodes. A page reload does not count.
 func TestLeave_Closed(t *testing.T) {
-	withCluster(t, 2, func(w *cluster) {
-		one, two := w.houses[0], w.houses[1]
-		people := w.seated(duel, "Ann", "Ben") // Ben never opens a stream, so he cannot disconnect
-		id := people[0].Table
-		leave := w.arrive(one, people[0], false)
-		for _, h := range w.houses {
-			require.Equal(w, []bool{true, false}, []bool{w.look(h, id).Seats[0].Connected, w.look(h, id).Seats[1].Connected})
+	withCluster(t, 2, func(c *cluster) {
+		one, two := c.houses[0], c.houses[1]
+		players := c.startMatch(duel, "Ann", "Ben") // Ben never opens a stream, so he cannot disconnect
+		id := players[0].Table
+		leave := c.arrive(one, players[0], false)
+		for _, h := range c.houses {
+			require.Equal(c, []bool{true, false}, []bool{c.look(h, id).Seats[0].Connected, c.look(h, id).Seats[1].Connected})
 		}
-		n := len(w.types(id, 0))
-		w.after(time.Hour)
+		n := len(c.types(id, 0))
+		c.advance(time.Hour)
 		leave()
-		w.after(5 * time.Second)
-		leave = w.arrive(two, people[0], true)
-		w.after(30 * time.Minute)
-		require.Empty(w, w.types(id, n), "nothing has happened")
-		require.True(w, w.look(one, id).Seats[0].Connected)
+		c.advance(5 * time.Second)
+		leave = c.arrive(two, players[0], true)
+		c.advance(30 * time.Minute)
+		require.Empty(c, c.types(id, n), "a reconnection must write no entry")
+		require.True(c, c.look(one, id).Seats[0].Connected)
 
-		_, changed, err := one.Look(w.Context(), id, Place{})
-		require.NoError(w, err)
+		_, changed, err := one.Look(c.Context(), id, Place{})
+		require.NoError(c, err)
 		leave()
 		select {
 		case <-changed:
 		case <-time.After(10 * time.Second):
-			require.Fail(w, "nobody sees it")
+			require.Fail(c, "watchers were not woken")
 		}
-		w.after(gossip.Interval)
-		for _, h := range w.houses {
-			require.Equal(w, Player{Name: "Ann", Person: true, Bot: true, Counts: table.AsNothing}, w.look(h, id).Seats[0])
-			require.True(w, w.look(h, id).Seats[1].Here)
+		c.advance(gossip.Interval)
+		for _, h := range c.houses {
+			require.Equal(c, Player{Name: "Ann", Person: true, Bot: true, Counts: table.AsNothing}, c.look(h, id).Seats[0])
+			require.True(c, c.look(h, id).Seats[1].Here)
 		}
-		require.Equal(w, []string{"away", "act"}, w.types(id, n), "a bot plays")
+		require.Equal(c, []string{"away", "act"}, c.types(id, n), "a bot plays")
 	})
 }
 
 // Leaving before the first match frees the seat. The lobby omits a table without players.
 func TestLeave_BeforeStart(t *testing.T) {
-	withCluster(t, 2, func(w *cluster) {
-		one, two := w.houses[0], w.houses[1]
+	withCluster(t, 2, func(c *cluster) {
+		one, two := c.houses[0], c.houses[1]
 		o := duel
 		o.Public = true
-		ann, err := one.Open(w.Context(), o, "Ann")
-		require.NoError(w, err)
-		leave := w.arrive(one, ann, false)
-		require.Len(w, two.Lobby(), 1)
+		ann, err := one.Open(c.Context(), o, "Ann")
+		require.NoError(c, err)
+		leave := c.arrive(one, ann, false)
+		require.Len(c, two.Lobby(), 1)
 		leave()
-		w.after(10 * time.Second)
-		require.Empty(w, one.Lobby())
-		require.Empty(w, two.Lobby())
-		leave = w.arrive(two, ann, true)
-		require.Len(w, one.Lobby(), 1)
-		require.True(w, w.look(one, ann.Table).Seats[0].Person)
+		c.advance(10 * time.Second)
+		require.Empty(c, one.Lobby())
+		require.Empty(c, two.Lobby())
+		leave = c.arrive(two, ann, true)
+		require.Len(c, one.Lobby(), 1)
+		require.True(c, c.look(one, ann.Table).Seats[0].Person)
 
-		ben, err := two.Sit(w.Context(), ann.Table, "Ben", -1)
-		require.NoError(w, err)
-		require.Equal(w, 1, ben.Seat)
+		ben, err := two.Sit(c.Context(), ann.Table, "Ben", -1)
+		require.NoError(c, err)
+		require.Equal(c, 1, ben.Seat)
 		leave()
-		w.after(10 * time.Second)
-		eve, err := two.Sit(w.Context(), ann.Table, "Eve", -1)
-		require.NoError(w, err)
-		require.Equal(w, 0, eve.Seat)
-		_, err = one.Sit(w.Context(), ann.Table, "Joe", -1)
-		require.ErrorIs(w, err, table.ErrTaken)
-		require.ErrorIs(w, one.Return(w.Context(), ann.Table, ann.Token), ErrToken)
-		require.NoError(w, one.Start(w.Context(), ann.Table, eve.Token))
+		c.advance(10 * time.Second)
+		eve, err := two.Sit(c.Context(), ann.Table, "Eve", -1)
+		require.NoError(c, err)
+		require.Equal(c, 0, eve.Seat)
+		_, err = one.Sit(c.Context(), ann.Table, "Joe", -1)
+		require.ErrorIs(c, err, table.ErrTaken)
+		require.ErrorIs(c, one.Return(c.Context(), ann.Table, ann.Token), ErrToken)
+		require.NoError(c, one.Start(c.Context(), ann.Table, eve.Token))
 		synctest.Wait()
-		require.Equal(w, "Eve", w.look(two, ann.Table).Seats[0].Name)
-		require.NoError(w, w.act(two, eve))
+		require.Equal(c, "Eve", c.look(two, ann.Table).Seats[0].Name)
+		require.NoError(c, c.act(two, eve))
 	})
 }
 
 // A background tab reconnects with watch set, and does not reclaim the seat. The v1 client cannot set it.
 func TestArrive_Watch(t *testing.T) {
 	for _, watch := range []bool{true, false} {
-		withCluster(t, 1, func(w *cluster) {
-			h := w.houses[0]
+		withCluster(t, 1, func(c *cluster) {
+			h := c.houses[0]
 			o := president(100)
 			o.Limit, o.Pause = 60, 1000
-			people := w.seated(o, "Ann")
-			ann, id := people[0], people[0].Table
-			leave := w.arrive(h, ann, watch)
+			players := c.startMatch(o, "Ann")
+			ann, id := players[0], players[0].Table
+			leave := c.arrive(h, ann, watch)
 			var away int
 			for range 40 {
-				w.after(30 * time.Second)
+				c.advance(30 * time.Second)
 				leave()
-				leave = w.arrive(h, ann, watch)
+				leave = c.arrive(h, ann, watch)
 			}
-			for _, what := range w.types(id, 0) {
-				if what == "away" {
+			for _, entryType := range c.types(id, 0) {
+				if entryType == "away" {
 					away++
 				}
 			}
 			if !watch {
-				require.Greater(w, away, 5)
+				require.Greater(c, away, 5)
 				return
 			}
-			require.Equal(w, 1, away)
-			require.Equal(w, "playing", w.look(h, id).State)
-			require.Equal(w, []bool{true, false, true}, []bool{w.look(h, id).Seats[0].Connected, w.look(h, id).Seats[0].Here, w.look(h, id).Seats[0].Bot})
-			require.NoError(w, h.Return(w.Context(), id, ann.Token))
-			for w.left(h, id)[0] == 0 { // the next decision is hers, with all its time
-				w.after(time.Second)
+			require.Equal(c, 1, away)
+			require.Equal(c, "playing", c.look(h, id).State)
+			require.Equal(c, []bool{true, false, true}, []bool{c.look(h, id).Seats[0].Connected, c.look(h, id).Seats[0].Here, c.look(h, id).Seats[0].Bot})
+			require.NoError(c, h.Return(c.Context(), id, ann.Token))
+			for c.secondsLeft(h, id)[0] == 0 { // the next decision is hers, with all its time
+				c.advance(time.Second)
 			}
-			require.GreaterOrEqual(w, w.left(h, id)[0], 59)
-			require.NoError(w, w.act(h, ann))
-			require.Equal(w, 1, w.look(h, id).Seats[0].Acted, "the bot made the seat's other actions")
+			require.GreaterOrEqual(c, c.secondsLeft(h, id)[0], 59)
+			require.NoError(c, c.act(h, ann))
+			require.Equal(c, 1, c.look(h, id).Seats[0].Acted, "the bot made the seat's other actions")
 		})
 	}
 }
@@ -127,52 +127,52 @@ func TestArrive_Watch(t *testing.T) {
 // After a restart, a match whose players never reconnect is finished without any request.
 func TestOpen_Abandoned(t *testing.T) {
 	for _, limit := range []int{30, 0} {
-		withCluster(t, 1, func(w *cluster) {
+		withCluster(t, 1, func(c *cluster) {
 			o := president(1)
 			o.Limit = limit
-			people := w.seated(o, "Ann", "Ben", "Joe")
-			id := people[0].Table
-			for _, p := range people {
+			players := c.startMatch(o, "Ann", "Ben", "Joe")
+			id := players[0].Table
+			for _, p := range players {
 				if limit == 0 {
-					w.arrive(w.houses[0], p, false)
+					c.arrive(c.houses[0], p, false)
 				}
 			}
-			n := len(w.types(id, 0))
-			w.kill(w.houses[0])
-			w.after(time.Second)
-			h := w.start()
-			w.after(40 * time.Second)
-			require.Contains(w, w.types(id, n), "away")
-			w.after(time.Hour)
-			require.Equal(w, "over", w.look(h, id).State)
+			n := len(c.types(id, 0))
+			c.kill(c.houses[0])
+			c.advance(time.Second)
+			h := c.start()
+			c.advance(40 * time.Second)
+			require.Contains(c, c.types(id, n), "away")
+			c.advance(time.Hour)
+			require.Equal(c, "over", c.look(h, id).State)
 		})
 	}
 }
 
 // When a node dies, its players have left unless they reconnect to another.
 func TestPresence_DeadServer(t *testing.T) {
-	for _, back := range []bool{true, false} {
-		withCluster(t, 3, func(w *cluster) {
-			people := w.seated(duel, "Ann", "Ben")
-			ann, id := people[0], people[0].Table
-			w.arrive(w.houses[1], ann, false)
-			w.after(time.Minute)
-			n := len(w.types(id, 0))
-			w.kill(w.houses[1])
-			if back {
-				w.after(3 * time.Second)
-				w.arrive(w.houses[0], ann, true)
+	for _, reconnects := range []bool{true, false} {
+		withCluster(t, 3, func(c *cluster) {
+			players := c.startMatch(duel, "Ann", "Ben")
+			ann, id := players[0], players[0].Table
+			c.arrive(c.houses[1], ann, false)
+			c.advance(time.Minute)
+			n := len(c.types(id, 0))
+			c.kill(c.houses[1])
+			if reconnects {
+				c.advance(3 * time.Second)
+				c.arrive(c.houses[0], ann, true)
 			}
-			w.after(27 * time.Second)
-			for _, h := range []*House{w.houses[0], w.houses[2]} {
-				require.Equal(w, back, w.look(h, id).Seats[0].Connected)
-				require.Equal(w, back, w.look(h, id).Seats[0].Here)
+			c.advance(27 * time.Second)
+			for _, h := range []*House{c.houses[0], c.houses[2]} {
+				require.Equal(c, reconnects, c.look(h, id).Seats[0].Connected)
+				require.Equal(c, reconnects, c.look(h, id).Seats[0].Here)
 			}
-			types := slices.DeleteFunc(w.types(id, n), func(what string) bool { return what == "back" }) // the takeover
-			if back {
-				require.Empty(w, types)
+			types := slices.DeleteFunc(c.types(id, n), func(entryType string) bool { return entryType == "back" }) // the takeover
+			if reconnects {
+				require.Empty(c, types)
 			} else {
-				require.Equal(w, []string{"away", "act"}, types)
+				require.Equal(c, []string{"away", "act"}, types)
 			}
 		})
 	}
@@ -180,28 +180,28 @@ func TestPresence_DeadServer(t *testing.T) {
 
 // An outage of any length disconnects nobody.
 func TestPresence_Outage(t *testing.T) {
-	for more := range 12 {
-		withCluster(t, 2, func(w *cluster) {
-			people := w.seated(duel, "Ann", "Ben")
-			id := people[0].Table
-			w.arrive(w.houses[1], people[0], false)
-			n := len(w.types(id, 0))
-			for i := range w.conns {
-				w.conns[i].down.Store(true)
+	for extraSeconds := range 12 {
+		withCluster(t, 2, func(c *cluster) {
+			players := c.startMatch(duel, "Ann", "Ben")
+			id := players[0].Table
+			c.arrive(c.houses[1], players[0], false)
+			n := len(c.types(id, 0))
+			for i := range c.conns {
+				c.conns[i].down.Store(true)
 			}
-			w.after(time.Minute + time.Duration(more)*time.Second)
-			for i := range w.conns {
-				w.conns[i].down.Store(false)
+			c.advance(time.Minute + time.Duration(extraSeconds)*time.Second)
+			for i := range c.conns {
+				c.conns[i].down.Store(false)
 			}
-			w.after(time.Minute)
-			require.Empty(w, w.types(id, n))
+			c.advance(time.Minute)
+			require.Empty(c, c.types(id, n))
 		})
 	}
 }
 
 // Leaving loses a match. It does not count if a player left before acting, nor for a player who never acted.
 func TestCounts(t *testing.T) {
-	for name, c := range map[string]struct {
+	for name, test := range map[string]struct {
 		plays bool
 		want  []table.Count
 	}{
@@ -209,31 +209,31 @@ func TestCounts(t *testing.T) {
 		"after it":              {true, []table.Count{"nothing", "loss", "result", "nothing"}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			withCluster(t, 1, func(w *cluster) {
-				h := w.houses[0]
+			withCluster(t, 1, func(c *cluster) {
+				h := c.houses[0]
 				o := president(1)
 				o.Limit = 10
-				people := w.seated(o, "Ann", "Ben", "Joe") // Ann is asleep
-				ben, joe := people[1], people[2]
-				stays := c.plays
+				players := c.startMatch(o, "Ann", "Ben", "Joe") // Ann never acts
+				ben, joe := players[1], players[2]
+				stays := test.plays
 				if !stays {
-					require.NoError(w, h.Leave(w.Context(), ben.Table, ben.Token))
+					require.NoError(c, h.Leave(c.Context(), ben.Table, ben.Token))
 				}
-				for w.look(h, ben.Table).State != "over" {
-					switch left := w.left(h, ben.Table); {
+				for c.look(h, ben.Table).State != "over" {
+					switch left := c.secondsLeft(h, ben.Table); {
 					case left[2] > 0:
-						require.NoError(w, w.act(h, joe))
+						require.NoError(c, c.act(h, joe))
 					case stays && left[1] > 0:
-						require.NoError(w, w.act(h, ben))
-						require.NoError(w, h.Leave(w.Context(), ben.Table, ben.Token))
+						require.NoError(c, c.act(h, ben))
+						require.NoError(c, h.Leave(c.Context(), ben.Table, ben.Token))
 						stays = false
 					}
-					w.after(time.Second)
+					c.advance(time.Second)
 				}
-				require.False(w, stays)
-				require.NoError(w, h.Leave(w.Context(), ben.Table, joe.Token)) // which is too late to lose
-				for seat, p := range w.look(h, ben.Table).Seats {
-					require.Equal(w, c.want[seat], p.Counts, p.Name)
+				require.False(c, stays)
+				require.NoError(c, h.Leave(c.Context(), ben.Table, joe.Token)) // leaving after the end is not a loss
+				for seat, p := range c.look(h, ben.Table).Seats {
+					require.Equal(c, test.want[seat], p.Counts, p.Name)
 				}
 			})
 		})
@@ -244,28 +244,28 @@ func TestCounts(t *testing.T) {
 func TestCounts_Replacement(t *testing.T) {
 	for name, wait := range map[string]time.Duration{"before the bot's first action": 0, "after it": 15 * time.Second} {
 		t.Run(name, func(t *testing.T) {
-			withCluster(t, 2, func(w *cluster) {
-				h, o := w.houses[0], limited()
-				ann := w.seated(o, "Ann")[0]
-				require.NoError(w, w.act(h, ann))
-				require.NoError(w, h.Leave(w.Context(), ann.Table, ann.Token))
-				require.Equal(w, table.AsLoss, w.look(h, ann.Table).Seats[0].Counts, "before a bot has acted for her")
-				w.after(wait)
-				_, err := h.Sit(w.Context(), ann.Table, "Joe", 0)
-				require.ErrorIs(w, err, table.ErrTaken)
-				joe, err := h.Sit(w.Context(), ann.Table, "Joe", -1)
-				require.NoError(w, err)
-				require.NoError(w, h.Leave(w.Context(), ann.Table, joe.Token))
-				for w.look(h, ann.Table).State != "over" {
-					w.after(10 * time.Second)
+			withCluster(t, 2, func(c *cluster) {
+				h, o := c.houses[0], limited()
+				ann := c.startMatch(o, "Ann")[0]
+				require.NoError(c, c.act(h, ann))
+				require.NoError(c, h.Leave(c.Context(), ann.Table, ann.Token))
+				require.Equal(c, table.AsLoss, c.look(h, ann.Table).Seats[0].Counts, "before a bot has acted for her")
+				c.advance(wait)
+				_, err := h.Sit(c.Context(), ann.Table, "Joe", 0)
+				require.ErrorIs(c, err, table.ErrTaken)
+				joe, err := h.Sit(c.Context(), ann.Table, "Joe", -1)
+				require.NoError(c, err)
+				require.NoError(c, h.Leave(c.Context(), ann.Table, joe.Token))
+				for c.look(h, ann.Table).State != "over" {
+					c.advance(10 * time.Second)
 				}
-				seats := w.look(w.houses[1], ann.Table).Seats
-				require.Equal(w, []table.Count{"loss", "nothing"}, []table.Count{seats[0].Counts, seats[1].Counts})
-				text, err := w.houses[1].Export(w.Context(), ann.Table, 1)
-				require.NoError(w, err)
+				seats := c.look(c.houses[1], ann.Table).Seats
+				require.Equal(c, []table.Count{"loss", "nothing"}, []table.Count{seats[0].Counts, seats[1].Counts})
+				text, err := c.houses[1].Export(c.Context(), ann.Table, 1)
+				require.NoError(c, err)
 				_, result, err := table.Verify(text)
-				require.NoError(w, err)
-				require.Regexp(w, `Ann made 1 of .*; Ann left, which counts as a loss\. Joe made 0 of .*; Joe joined after action`, result)
+				require.NoError(c, err)
+				require.Regexp(c, `Ann made 1 of .*; Ann left, which counts as a loss\. Joe made 0 of .*; Joe joined after action`, result)
 			})
 		})
 	}
@@ -273,16 +273,16 @@ func TestCounts_Replacement(t *testing.T) {
 
 // A player who is behind cannot void the match by taking a bot's seat under another name and leaving it.
 func TestCounts_Latecomer(t *testing.T) {
-	withCluster(t, 1, func(w *cluster) {
-		h, o := w.houses[0], duel
+	withCluster(t, 1, func(c *cluster) {
+		h, o := c.houses[0], duel
 		o.Pause = 1000
-		ann := w.seated(o, "Ann")[0]
-		require.NoError(w, w.act(h, ann))
-		w.after(5 * time.Second)
-		joe, err := h.Sit(w.Context(), ann.Table, "Joe", -1)
-		require.NoError(w, err)
-		require.NoError(w, h.Leave(w.Context(), ann.Table, joe.Token))
-		require.Equal(w, table.AsResult, w.look(h, ann.Table).Seats[0].Counts)
+		ann := c.startMatch(o, "Ann")[0]
+		require.NoError(c, c.act(h, ann))
+		c.advance(5 * time.Second)
+		joe, err := h.Sit(c.Context(), ann.Table, "Joe", -1)
+		require.NoError(c, err)
+		require.NoError(c, h.Leave(c.Context(), ann.Table, joe.Token))
+		require.Equal(c, table.AsResult, c.look(h, ann.Table).Seats[0].Counts)
 	})
 }
 
@@ -298,12 +298,12 @@ func TestPresence_Malformed(t *testing.T) {
 		return 0
 	}
 	before, messages := count(), []string{"", " ", "[", "null", "[1]", "{}", "x bye", "\x00\xff"}
-	withCluster(t, 1, func(w *cluster) {
+	withCluster(t, 1, func(c *cluster) {
 		for _, message := range append(messages, `[{"table":"x","look":7},null]`) {
-			require.NoError(w, w.conns[0].Tell([]byte(message)))
+			require.NoError(c, c.conns[0].Tell([]byte(message)))
 		}
 		synctest.Wait()
-		require.Empty(w, w.houses[0].Lobby())
+		require.Empty(c, c.houses[0].Lobby())
 	})
 	require.EqualValues(t, len(messages), count()-before)
 }

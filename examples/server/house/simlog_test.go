@@ -81,13 +81,13 @@ func (l *simLog) draw(r *rand.Rand, faults ...fault) (f fault) {
 // simConn is one node's connection to the log.
 type simConn struct {
 	*simLog
-	index       int
-	down        atomic.Bool  // all calls fail
-	deaf        atomic.Bool  // no entries are notified
-	isolated    atomic.Bool  // broadcasts vanish without an error
-	pausedUntil atomic.Int64 // Unix nanoseconds
-	reads       atomic.Int32 // calls of Read
-	skew        atomic.Int64 // of the wall clock
+	index        int
+	down         atomic.Bool  // all calls fail
+	dropsEntries atomic.Bool  // notifications of entries are lost
+	isolated     atomic.Bool  // broadcasts vanish without an error
+	pausedUntil  atomic.Int64 // Unix nanoseconds
+	reads        atomic.Int32 // calls of Read
+	skew         atomic.Int64 // of the wall clock
 
 	// The log's mutex guards these.
 	follow    func(string, journal.Entry)
@@ -195,7 +195,7 @@ func (c *simConn) Append(ctx context.Context, id string, last uint64, text []byt
 		e := journal.Entry{Seq: uint64(len(c.writes) + 1), Last: last, Text: text}
 		c.entries[id], c.writes = append(c.entries[id], e), append(c.writes, write{e, id, time.Now(), ctx})
 		for _, to := range c.conns {
-			if follow := to.follow; follow != nil && !to.deaf.Load() {
+			if follow := to.follow; follow != nil && !to.dropsEntries.Load() {
 				go to.notify(c.rand(to.index, e.Seq), func() { follow(id, e) })
 			}
 		}

@@ -83,11 +83,11 @@ func (s *simulation) pick(r *rand.Rand) (h *House) {
 
 func simulate(t *testing.T, seed int) *simulation {
 	s := new(simulation)
-	withCluster(t, 0, func(w *cluster) {
-		s.cluster = w
-		w.seed = seed
-		w.latency = true
-		r := w.rand("setup")
+	withCluster(t, 0, func(c *cluster) {
+		s.cluster = c
+		c.seed = seed
+		c.latency = true
+		r := c.rand("setup")
 		for i := range s.live {
 			s.restart(r, i)
 		}
@@ -96,43 +96,43 @@ func simulate(t *testing.T, seed int) *simulation {
 		if r.IntN(3) == 0 {
 			o.Game, o.Rules = "president", []byte(`{"players":3,"rounds":1,"revolution":true,"leader":"last"}`)
 		}
-		w.faultRate.Store(5 + r.Int32N(25))
+		c.faultRate.Store(5 + r.Int32N(25))
 		var nemesis sync.WaitGroup
-		nemesis.Go(func() { s.disrupt(w.rand("nemesis")) })
+		nemesis.Go(func() { s.disrupt(c.rand("nemesis")) })
 
-		owner := &client{simulation: s, Rand: w.rand("owner")}
+		owner := &client{simulation: s, Rand: c.rand("owner")}
 		owner.sent = []request{{kind: "open", options: o, name: "#owner", key: owner.unique()}}
 		opened := owner.send(owner.sent[0]).opened
-		require.NotNil(w, opened)
+		require.NotNil(c, opened)
 		id := opened.Table
 		owner.table, owner.token = id, opened.Token
 		s.running.Go(func() { owner.play(50) })
 		for i := range 2 {
-			guest := &client{simulation: s, Rand: w.rand("guest", i), table: id}
+			guest := &client{simulation: s, Rand: c.rand("guest", i), table: id}
 			s.running.Go(func() {
 				time.Sleep(upTo(guest.Rand, 100*time.Millisecond<<guest.IntN(10)))
 				guest.play(40 - 30*i)
 			})
 		}
 		s.running.Wait()
-		w.faultRate.Store(0)
+		c.faultRate.Store(0)
 		nemesis.Wait()
 
 		// After the faults, all nodes agree, and the table's records outlive it.
-		w.after(30 * time.Second)
+		c.advance(30 * time.Second)
 		for _, h := range s.live {
 			s.query(h, request{kind: "look", table: id, token: "forces a barrier"})
 		}
-		for i := 0; len(w.types(id, 0)) > 0; i++ {
-			require.Less(w, i, 20, "the table does not expire")
+		for i := 0; len(c.types(id, 0)) > 0; i++ {
+			require.Less(c, i, 20, "the table does not expire")
 			for _, h := range s.live {
-				w.conn(h).pause(3 * time.Hour)
+				c.conn(h).pause(3 * time.Hour)
 			}
-			w.after(3*time.Hour + 15*time.Second)
+			c.advance(3*time.Hour + 15*time.Second)
 		}
 		final := s.attribute(id)
 		for number := 1; number < final.Number || number == final.Number && final.Over(); number++ {
-			w.locked(func() { require.NotNil(w, w.documents[node.RecordName(id, number)], "record %d is lost", number) })
+			c.locked(func() { require.NotNil(c, c.documents[node.RecordName(id, number)], "record %d is lost", number) })
 			s.query(s.live[0], request{kind: "export", table: id, match: number})
 		}
 		s.addResponses()
@@ -164,7 +164,7 @@ func (s *simulation) disrupt(r *rand.Rand) {
 		case 0, 1:
 			conn.pause(upTo(r, 15*time.Second))
 		case 2, 3, 4:
-			broken := []*atomic.Bool{&conn.down, &conn.deaf, &conn.isolated}[n-2]
+			broken := []*atomic.Bool{&conn.down, &conn.dropsEntries, &conn.isolated}[n-2]
 			broken.Store(true)
 			time.Sleep(upTo(r, 15*time.Second))
 			broken.Store(false)
@@ -181,31 +181,31 @@ func (s *simulation) disrupt(r *rand.Rand) {
 func (s *simulation) attribute(id string) *table.Table {
 	s.mutex.Lock()
 	defer s.mutex.Unlock()
-	folded := new(table.Table)
-	for _, w := range s.writes {
-		e := table.Read(w.Text, false)
-		require.Equal(s, id, w.table, "a retry opened a second table")
-		require.NoError(s, folded.Add(w.Seq, e))
-		a, _ := w.ctx.Value(attemptKey{}).(*attempt)
+	replayed := new(table.Table)
+	for _, stored := range s.writes {
+		e := table.Read(stored.Text, false)
+		require.Equal(s, id, stored.table, "a retry opened a second table")
+		require.NoError(s, replayed.Add(stored.Seq, e))
+		a, _ := stored.ctx.Value(attemptKey{}).(*attempt)
 		switch {
 		case a == nil:
 			a = &attempt{request: request{kind: "server"}, response: "ok"}
 			a.streamed = slices.ContainsFunc(s.attempts, func(b *attempt) bool {
-				return b.kind == "arrive" && b.call.Before(w.at) && int(folded.Person(b.token)) == e.Seat
+				return b.kind == "arrive" && b.call.Before(stored.at) && int(replayed.Person(b.token)) == e.Seat
 			})
-		case a.response != unknown && w.at.After(a.done):
-			require.Fail(s, "an entry was stored after a definite response", "%s %s: %s", a.kind, a.response, w.Text)
+		case a.response != unknown && stored.at.After(a.done):
+			require.Fail(s, "an entry was stored after a definite response", "%s %s: %s", a.kind, a.response, stored.Text)
 		case e.Type == "back" && (a.kind == "act" || a.kind == "start"):
 			a = &attempt{request: request{kind: "return", token: a.token}, response: "ok"}
 		}
-		require.Nil(s, a.entry, "one request took effect twice: %s", w.Text)
+		require.Nil(s, a.entry, "one request took effect twice: %s", stored.Text)
 		a.entry = &e
-		for _, seat := range folded.Seats {
+		for _, seat := range replayed.Seats {
 			a.late = append(a.late, seat.Late)
 		}
-		s.history = append(s.history, porcupine.Operation{Input: a, Call: w.at.UnixNano(), Return: w.at.UnixNano()})
+		s.history = append(s.history, porcupine.Operation{Input: a, Call: stored.at.UnixNano(), Return: stored.at.UnixNano()})
 	}
-	return folded
+	return replayed
 }
 
 // addResponses adds the attempts that got a response and wrote nothing.

@@ -74,7 +74,7 @@ func TestBackup_NamesTheCause(t *testing.T) {
 func TestBackup_RemovalIsNoLoss(t *testing.T) {
 	const name = "snapshot.a"
 	ctx := t.Context()
-	for how, remove := range map[string]func(*Journal) error{
+	for removal, remove := range map[string]func(*Journal) error{
 		"replaced": func(j *Journal) error { return j.Keep(ctx, name, []byte("new")) },
 		"purged":   func(j *Journal) error { return j.Forget(ctx, "a") },
 		"expired": func(j *Journal) error {
@@ -82,7 +82,7 @@ func TestBackup_RemovalIsNoLoss(t *testing.T) {
 			return j.reconfigure(ctx, documentStream, func(c *jetstream.StreamConfig) { c.MaxAge, c.Duplicates = 100*time.Millisecond, 0 })
 		},
 	} {
-		t.Run(how, func(t *testing.T) {
+		t.Run(removal, func(t *testing.T) {
 			_, j := largeLog(t)
 			require.NoError(t, j.Keep(ctx, name, []byte("old")))
 			file := hookedWriter{hook: func() error { return remove(j) }}

@@ -12,7 +12,7 @@ import (
 func TestClient_EmptyFile(t *testing.T) {
 	for _, text := range []string{"", " \n"} {
 		dir := t.TempDir()
-		require.NoError(t, os.WriteFile(filepath.Join(dir, client), []byte(text), 0o600))
+		require.NoError(t, os.WriteFile(filepath.Join(dir, clientFile), []byte(text), 0o600))
 		_, err := Client(dir)
 		require.ErrorContains(t, err, "is empty")
 	}

@@ -94,8 +94,8 @@ func (c *cluster) until(try func(context.Context) error) {
 	}
 }
 
-// unless returns nil if ok is true, and otherwise an error that shows the values found.
-func unless(ok bool, found ...any) error {
+// errorUnless returns nil if ok is true, and otherwise an error that shows the values found.
+func errorUnless(ok bool, found ...any) error {
 	if ok {
 		return nil
 	}
@@ -107,7 +107,7 @@ func (c *cluster) retryWhileUnavailable(try func(context.Context) error) (err er
 	c.Helper()
 	c.until(func(ctx context.Context) error {
 		err = try(ctx)
-		return unless(!errors.Is(err, ErrAway), err)
+		return errorUnless(!errors.Is(err, ErrAway), err)
 	})
 	return err
 }
@@ -126,7 +126,7 @@ func (c *cluster) appendOnce(j *Journal, table string, last uint64, text string)
 	c.until(func(ctx context.Context) error {
 		stored = nil
 		err := j.Read(ctx, table, last, func(e Entry) { stored = append(stored, e) })
-		return unless(err == nil && len(stored) > 0, stored, err)
+		return errorUnless(err == nil && len(stored) > 0, stored, err)
 	})
 	require.Len(c, stored, 1)
 	require.Equal(c, text, string(stored[0].Text))
@@ -156,8 +156,8 @@ func (c *cluster) leaders(i int) (names []string) {
 	return names
 }
 
-// stall appends to a table of each shard through a node while f runs, and returns the longest time between two entries.
-func (c *cluster) stall(i int, f func()) time.Duration {
+// longestStall appends to a table of each shard through a node while f runs, and returns the longest time between two entries.
+func (c *cluster) longestStall(i int, f func()) time.Duration {
 	var done atomic.Bool
 	var all sync.WaitGroup
 	longest := make([]time.Duration, shards)
@@ -165,15 +165,15 @@ func (c *cluster) stall(i int, f func()) time.Duration {
 		all.Go(func() {
 			table := fmt.Sprintf("%d%032d", n+1, time.Now().UnixNano())
 			last := uint64(0)
-			before := time.Now()
+			lastSuccess := time.Now()
 			for final := false; !final; {
-				after := done.Load()
+				wasDone := done.Load()
 				seq, err := c.nodes[i].Append(c.Context(), table, last, []byte("entry"))
-				longest[n] = max(longest[n], time.Since(before))
+				longest[n] = max(longest[n], time.Since(lastSuccess))
 				if err == nil {
 					last = seq
-					before = time.Now()
-					final = after
+					lastSuccess = time.Now()
+					final = wasDone
 				} else { // it may have been stored
 					_ = c.nodes[i].Read(c.Context(), table, last, func(e Entry) { last = e.Seq })
 					final = longest[n] > time.Minute
@@ -192,7 +192,7 @@ func TestCluster(t *testing.T) {
 	c := newCluster(t, 3)
 	balanced := func(context.Context) error {
 		leaders := slices.Compact(slices.Sorted(slices.Values(c.leaders(0))))
-		return unless(len(leaders) == 3 && leaders[0] != "", leaders)
+		return errorUnless(len(leaders) == 3 && leaders[0] != "", leaders)
 	}
 	c.until(balanced)
 	var checks sync.WaitGroup
@@ -209,7 +209,7 @@ func TestCluster(t *testing.T) {
 	require.False(t, exists, "no such shard")
 
 	// A stopping node hands its shard over. Without that, an election would start after four seconds at the earliest.
-	require.Less(t, c.stall(0, func() { c.stop(1) }), 2*time.Second)
+	require.Less(t, c.longestStall(0, func() { c.stop(1) }), 2*time.Second)
 	require.NoError(t, os.RemoveAll(filepath.Join(c.dir, "node1")))
 	c.start(1)
 	c.until(balanced)
@@ -313,7 +313,7 @@ func TestCluster_ServerName(t *testing.T) {
 		nc, stop, err := Start(Node{Name: "node2", Dir: dir, Listen: c.peers[2], Routes: c.peers[:2]})
 		require.NoError(t, err)
 		defer stop()
-		c.until(func(context.Context) error { return unless(nc.IsConnected(), nc.Status(), nc.LastError()) })
+		c.until(func(context.Context) error { return errorUnless(nc.IsConnected(), nc.Status(), nc.LastError()) })
 		return nc.ConnectedServerName()
 	}
 	name := startEmpty()
@@ -352,13 +352,13 @@ func TestCluster_Replicas(t *testing.T) {
 				if info == nil {
 					return fmt.Errorf("no stream %s, error %v", at.stream, err)
 				}
-				return unless(info.Config.Replicas == step.want, info.Config)
+				return errorUnless(info.Config.Replicas == step.want, info.Config)
 			})
 		}
 	}
 	c.until(func(ctx context.Context) error {
 		newest, err := j.Newest(ctx, table)
-		return unless(string(newest.Text) == "first", newest, err)
+		return errorUnless(string(newest.Text) == "first", newest, err)
 	})
 }
 
@@ -379,7 +379,7 @@ func TestCluster_Grow(t *testing.T) {
 	c := newClusterIn(t, dir, 3)
 	c.until(func(ctx context.Context) error {
 		text, err := c.nodes[0].Kept(ctx, "record.a.1")
-		return unless(string(text) == "record", string(text), err)
+		return errorUnless(string(text) == "record", string(text), err)
 	})
 	for _, at := range append(locations("*"), location{stream: documentStream}) {
 		info, err := c.nodes[0].stream(t.Context(), at.stream)
@@ -408,7 +408,7 @@ func TestCluster_ConcurrentCreation(t *testing.T) {
 			var info *jetstream.StreamInfo
 			c.until(func(ctx context.Context) (err error) {
 				info, err = c.nodes[0].stream(ctx, name)
-				return unless(info != nil && hasLeader(info), "no leader", err)
+				return errorUnless(info != nil && hasLeader(info), "no leader", err)
 			})
 			require.Equal(t, "2", info.Config.Metadata[replicasKey], name)
 		}

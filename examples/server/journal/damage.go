@@ -111,8 +111,8 @@ func (e *embeddedNode) corruptBlocks(dir fs.FS, before, now manifest) (finding s
 		if err != nil {
 			return "", e.incomplete(name)
 		}
-		fault := checkBlock(name, data)
-		if fault == "" || getsLogAgain {
+		problem := checkBlock(name, data)
+		if problem == "" || getsLogAgain {
 			continue
 		}
 		if torn := tornBytes(name, data); torn > 0 && wasKilled && now.isNewest(name) {
@@ -121,7 +121,7 @@ func (e *embeddedNode) corruptBlocks(dir fs.FS, before, now manifest) (finding s
 			}
 			continue
 		}
-		finding += name + " " + fault + "\n"
+		finding += name + " " + problem + "\n"
 	}
 	return finding, nil
 }

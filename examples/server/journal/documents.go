@@ -62,7 +62,7 @@ func (j *Journal) Kept(ctx context.Context, name string) ([]byte, error) {
 
 func (j *Journal) part(ctx context.Context, name string) ([]byte, nats.Header, error) {
 	var text []byte
-	var about nats.Header
-	_, err := j.next(ctx, documentStream, name, 0, func(_ string, _ uint64, header nats.Header, data []byte) { text, about = data, header })
-	return text, about, err
+	var partHeader nats.Header
+	_, err := j.next(ctx, documentStream, name, 0, func(_ string, _ uint64, header nats.Header, data []byte) { text, partHeader = data, header })
+	return text, partHeader, err
 }

@@ -14,7 +14,7 @@ import (
 // follower delivers notifications, and detects lost ones by gaps in the sequences.
 type follower struct {
 	*Journal
-	f func(table string, e Entry)
+	deliver func(table string, e Entry)
 
 	mutex    sync.Mutex
 	notified map[string]uint64 // by stream: the newest entry that was notified or precedes Follow
@@ -23,18 +23,18 @@ type follower struct {
 	wake     chan struct{}
 }
 
-// Follow calls f for each later entry of any table, possibly more than once. If a notification was lost, the entry
+// Follow calls deliver for each later entry of any table, possibly more than once. If a notification was lost, the entry
 // arrives late, without Text and with Last equal to Seq; the caller must then read the table. Earlier entries may
 // arrive in that form too.
-func (j *Journal) Follow(f func(table string, e Entry)) (stop func() error, err error) {
-	w := &follower{Journal: j, f: f, notified: map[string]uint64{}, lost: map[string]uint64{}, pending: map[string]uint64{}, wake: make(chan struct{}, 1)}
-	w.readTails()
-	sub, err := j.js.Conn().Subscribe("told.>", w.receiveEntry)
+func (j *Journal) Follow(deliver func(table string, e Entry)) (stop func() error, err error) {
+	f := &follower{Journal: j, deliver: deliver, notified: map[string]uint64{}, lost: map[string]uint64{}, pending: map[string]uint64{}, wake: make(chan struct{}, 1)}
+	f.readTails()
+	sub, err := j.js.Conn().Subscribe("told.>", f.receiveEntry)
 	if err != nil {
 		return nil, err
 	}
 	ctx, cancel := context.WithCancel(context.Background())
-	go w.run(ctx, j.js.Conn().StatusChanged(nats.CONNECTED))
+	go f.run(ctx, j.js.Conn().StatusChanged(nats.CONNECTED))
 	return func() error {
 		cancel()
 		return sub.Unsubscribe()
@@ -43,119 +43,119 @@ func (j *Journal) Follow(f func(table string, e Entry)) (stop func() error, err 
 
 // readTails finds where each stream ends. It must finish before the caller reads a table: a later response could include
 // entries whose notifications were lost. A stream that is missing or unavailable is followed from its beginning.
-func (w *follower) readTails() {
+func (f *follower) readTails() {
 	var reads sync.WaitGroup
 	for _, at := range locations("*") {
 		reads.Go(func() {
-			if info, _ := w.stream(context.Background(), at.stream); info != nil {
-				w.mutex.Lock()
-				defer w.mutex.Unlock()
-				w.notified[at.stream] = info.State.LastSeq
+			if info, _ := f.stream(context.Background(), at.stream); info != nil {
+				f.mutex.Lock()
+				defer f.mutex.Unlock()
+				f.notified[at.stream] = info.State.LastSeq
 			}
 		})
 	}
 	reads.Wait()
 }
 
-func (w *follower) receiveEntry(msg *nats.Msg) {
+func (f *follower) receiveEntry(msg *nats.Msg) {
 	stream := msg.Header.Get(jetstream.StreamHeader)
 	if stream == "" { // sent by hasV1Server
 		return
 	}
 	seq, _ := strconv.ParseUint(msg.Header.Get(jetstream.SequenceHeader), 10, 64)
 	last, _ := strconv.ParseUint(msg.Header.Get(jetstream.LastSequenceHeader), 10, 64)
-	w.mutex.Lock()
-	before := w.notified[stream]
-	w.notified[stream] = max(before, seq)
+	f.mutex.Lock()
+	before := f.notified[stream]
+	f.notified[stream] = max(before, seq)
 	if seq > before+1 { // usually just a confirmation
-		w.miss(stream, before)
+		f.recordGap(stream, before)
 	}
-	w.mutex.Unlock()
-	w.f(msg.Subject[strings.LastIndexByte(msg.Subject, '.')+1:], entry(seq, last, msg.Header, msg.Data))
+	f.mutex.Unlock()
+	f.deliver(msg.Subject[strings.LastIndexByte(msg.Subject, '.')+1:], entry(seq, last, msg.Header, msg.Data))
 }
 
-// miss records a gap. The caller holds the mutex.
-func (w *follower) miss(stream string, after uint64) {
-	if at, ok := w.lost[stream]; ok {
+// recordGap records a gap. The caller holds the mutex.
+func (f *follower) recordGap(stream string, after uint64) {
+	if at, ok := f.lost[stream]; ok {
 		after = min(after, at)
 	}
-	w.lost[stream] = after
+	f.lost[stream] = after
 	select {
-	case w.wake <- struct{}{}:
+	case f.wake <- struct{}{}:
 	default:
 	}
 }
 
 // run fills gaps until ctx ends. No gap reveals the loss of the last notification, so it also checks periodically and
 // after a reconnection.
-func (w *follower) run(ctx context.Context, reconnected chan nats.Status) {
-	defer w.js.Conn().RemoveStatusListener(reconnected)
-	now := time.NewTicker(watchInterval / 2)
-	defer now.Stop()
+func (f *follower) run(ctx context.Context, reconnected chan nats.Status) {
+	defer f.js.Conn().RemoveStatusListener(reconnected)
+	ticker := time.NewTicker(watchInterval / 2)
+	defer ticker.Stop()
 	for {
-		w.checkTails(ctx)
+		f.checkTails(ctx)
 		for again := true; again; {
 			again = false
 			select {
 			case <-ctx.Done():
 				return
-			case <-w.wake:
-				w.fillGaps(ctx)
+			case <-f.wake:
+				f.fillGaps(ctx)
 				again = true
 			case _, open := <-reconnected:
 				if !open {
 					return
 				}
-				w.mutex.Lock()
+				f.mutex.Lock()
 				for _, at := range locations("*") {
-					w.miss(at.stream, w.notified[at.stream])
+					f.recordGap(at.stream, f.notified[at.stream])
 				}
-				w.mutex.Unlock()
+				f.mutex.Unlock()
 				again = true
-			case <-now.C:
+			case <-ticker.C:
 			}
 		}
 	}
 }
 
 // checkTails looks for unnotified entries. They may be in flight, so they count as lost only at the second check.
-func (w *follower) checkTails(ctx context.Context) {
+func (f *follower) checkTails(ctx context.Context) {
 	for _, at := range locations("*") {
-		w.mutex.Lock()
-		seq := w.notified[at.stream]
-		if w.pending[at.stream] > seq {
-			w.miss(at.stream, seq)
+		f.mutex.Lock()
+		seq := f.notified[at.stream]
+		if f.pending[at.stream] > seq {
+			f.recordGap(at.stream, seq)
 		}
-		w.mutex.Unlock()
+		f.mutex.Unlock()
 		first := uint64(0)
-		_, _ = w.next(ctx, at.stream, at.subject, seq, func(_ string, seq uint64, _ nats.Header, _ []byte) { first = seq })
-		w.mutex.Lock()
-		w.pending[at.stream] = first
-		w.mutex.Unlock()
+		_, _ = f.next(ctx, at.stream, at.subject, seq, func(_ string, seq uint64, _ nats.Header, _ []byte) { first = seq })
+		f.mutex.Lock()
+		f.pending[at.stream] = first
+		f.mutex.Unlock()
 	}
 }
 
-func (w *follower) fillGaps(ctx context.Context) {
+func (f *follower) fillGaps(ctx context.Context) {
 	for _, at := range locations("*") {
-		w.mutex.Lock()
-		after, ok := w.lost[at.stream]
-		delete(w.lost, at.stream)
-		w.mutex.Unlock()
+		f.mutex.Lock()
+		after, ok := f.lost[at.stream]
+		delete(f.lost, at.stream)
+		f.mutex.Unlock()
 		if !ok {
 			continue
 		}
-		err := w.scan(ctx, at.stream, at.subject, after, func(subject string, seq uint64, _ nats.Header, _ []byte) {
+		err := f.scan(ctx, at.stream, at.subject, after, func(subject string, seq uint64, _ nats.Header, _ []byte) {
 			after = seq
-			w.mutex.Lock()
-			w.notified[at.stream] = max(w.notified[at.stream], seq)
-			w.mutex.Unlock()
-			w.f(subject[strings.LastIndexByte(subject, '.')+1:], Entry{Seq: seq, Last: seq})
+			f.mutex.Lock()
+			f.notified[at.stream] = max(f.notified[at.stream], seq)
+			f.mutex.Unlock()
+			f.deliver(subject[strings.LastIndexByte(subject, '.')+1:], Entry{Seq: seq, Last: seq})
 		})
 		if err != nil && ctx.Err() == nil {
 			time.AfterFunc(time.Second, func() {
-				w.mutex.Lock()
-				defer w.mutex.Unlock()
-				w.miss(at.stream, after)
+				f.mutex.Lock()
+				defer f.mutex.Unlock()
+				f.recordGap(at.stream, after)
 			})
 		}
 	}

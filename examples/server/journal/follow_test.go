@@ -21,7 +21,7 @@ func TestFollow_Lost(t *testing.T) {
 		require.NoError(t, err)
 		info.Config.RePublish = nil
 		if enabled {
-			info.Config.RePublish = j.tables(locateIn("1", "*"), "told.1.{{wildcard(1)}}").RePublish
+			info.Config.RePublish = j.entryStreamConfig(locateIn("1", "*"), "told.1.{{wildcard(1)}}").RePublish
 		}
 		_, err = j.js.UpdateStream(t.Context(), info.Config)
 		require.NoError(t, err)
@@ -30,8 +30,8 @@ func TestFollow_Lost(t *testing.T) {
 	stop, err := j.Follow(func(table string, e Entry) { notifications <- table[:2] + string(e.Text) })
 	require.NoError(t, err)
 	defer func() { require.NoError(t, stop()) }()
-	appendEntry := func(n, text string) {
-		_, err := j.Append(t.Context(), "1"+n+"0000000000000000000000000000000", 0, []byte(text))
+	appendEntry := func(digit, text string) {
+		_, err := j.Append(t.Context(), "1"+digit+"0000000000000000000000000000000", 0, []byte(text))
 		require.NoError(t, err)
 	}
 	awaitNotification := func(want string) {
@@ -43,12 +43,12 @@ func TestFollow_Lost(t *testing.T) {
 			}
 		}
 	}
-	appendEntry("a", "heard")
-	awaitNotification("1aheard")
+	appendEntry("a", "notified")
+	awaitNotification("1anotified")
 	setNotifications(false)
 	appendEntry("b", "lost")
 	setNotifications(true)
-	appendEntry("c", "heard")
+	appendEntry("c", "notified")
 	awaitNotification("1b")
 	setNotifications(false)
 	appendEntry("d", "lost")

@@ -38,28 +38,28 @@ func (j *Journal) unavailable(stream string) bool {
 }
 
 // recordOutage probes a failing stream until it recovers. It logs the start and the end once, not per table.
-func (j *Journal) recordOutage(at location, why error) {
+func (j *Journal) recordOutage(at location, cause error) {
 	j.mutex.Lock()
 	defer j.mutex.Unlock()
-	if s := j.outages[at.stream]; s != nil {
-		s.refused++
+	if o := j.outages[at.stream]; o != nil {
+		o.refused++
 		return
 	}
-	s := &outage{time.Now(), 1}
-	j.outages[at.stream] = s
+	o := &outage{time.Now(), 1}
+	j.outages[at.stream] = o
 	streamUnavailable.WithLabelValues(at.stream).Set(1)
-	j.log.Warn("event log is not accepting writes", "stream", at.stream, "error", why)
+	j.log.Warn("event log is not accepting writes", "stream", at.stream, "error", cause)
 	go func() {
-		for errors.Is(why, ErrAway) && !j.js.Conn().IsClosed() {
+		for errors.Is(cause, ErrAway) && !j.js.Conn().IsClosed() {
 			time.Sleep(500 * time.Millisecond)
-			why = j.probe(context.Background(), at)
+			cause = j.probe(context.Background(), at)
 		}
 		j.mutex.Lock()
 		defer j.mutex.Unlock()
 		delete(j.outages, at.stream)
 		streamUnavailable.WithLabelValues(at.stream).Set(0)
 		if !j.js.Conn().IsClosed() {
-			j.log.Info("event log is accepting writes again", "stream", at.stream, "after", time.Since(s.since).Round(time.Millisecond), "refused", s.refused)
+			j.log.Info("event log is accepting writes again", "stream", at.stream, "after", time.Since(o.since).Round(time.Millisecond), "refused", o.refused)
 		}
 	}()
 }

@@ -19,7 +19,7 @@ import (
 
 var errImporting = errors.New("the cluster is importing its log from the node that brought it")
 
-// importOriginal restores the log that the node brought along into its new cluster, if that is this node's task and is
+// importOriginal restores the node's original log into its new cluster, if that is this node's task and is
 // not done yet. It retries until ctx ends. The original is only read.
 func (e *embeddedNode) importOriginal(ctx context.Context, nc *nats.Conn) {
 	if !membership.Importer(e.cluster, e.Name) || !e.joining() {
@@ -48,7 +48,7 @@ func (e *embeddedNode) importOriginal(ctx context.Context, nc *nats.Conn) {
 			wait = min(4*wait, 10*time.Second)
 		}
 	}
-	_ = j.unmark(ctx) // fails only if ctx has ended
+	_ = j.deleteMarker(ctx) // fails only if ctx has ended
 }
 
 func (e *embeddedNode) restoreOriginal(ctx context.Context, j *Journal) error {
@@ -85,7 +85,7 @@ func (e *embeddedNode) restoreOriginal(ctx context.Context, j *Journal) error {
 	}
 	backup, err := backupfile.Read(io.NewSectionReader(file, 0, size))
 	if err == nil {
-		err = j.mark(ctx, e.Name)
+		err = j.createMarker(ctx, e.Name)
 	}
 	if err == nil {
 		err = j.restoreVerified(ctx, backup, e.cluster)
@@ -108,11 +108,11 @@ func (e *embeddedNode) reportOriginal(infos []*jetstream.StreamInfo) {
 	if _, err := os.Stat(original); err != nil {
 		return
 	}
-	_, intact := os.Stat(filepath.Join(e.Dir, datadir.Damaged))
+	_, statErr := os.Stat(filepath.Join(e.Dir, datadir.Damaged))
 	switch documents := infos[len(infos)-1]; {
 	case documents == nil || documents.Config.Metadata[verifiedKey] != e.cluster:
 		e.Log.Warn("an earlier release imported the log without verifying it; keep the original until you have checked its tables", "directory", original)
-	case intact != nil:
+	case statErr != nil: // no damage is recorded
 		e.Log.Info("the cluster holds the whole log that it started from; you may delete the original", "directory", original)
 	}
 }

@@ -19,14 +19,14 @@ import (
 
 // Journal is the event log. It is safe for concurrent use.
 type Journal struct {
-	js            jetstream.JetStream
-	log           *slog.Logger
-	options       Options
-	sharded       atomic.Bool  // new tables are sharded
-	refusedSize   atomic.Int64 // of the latest document that did not fit
-	documentsFull atomic.Bool
-	damageLogged  atomic.Bool
-	raising       sync.Map // by stream: a default number of replicas for which there were too few servers
+	js              jetstream.JetStream
+	log             *slog.Logger
+	options         Options
+	sharded         atomic.Bool  // new tables are sharded
+	refusedSize     atomic.Int64 // of the latest document that did not fit
+	documentsFull   atomic.Bool
+	damageLogged    atomic.Bool
+	pendingReplicas sync.Map // by stream: a default number of replicas for which there were too few servers
 
 	mutex    sync.Mutex
 	outages  map[string]*outage        // by stream
@@ -43,8 +43,8 @@ type Entry struct {
 
 // entry detects a late entry by the expected sequence, which NATS stores in its header.
 func entry(seq, last uint64, header nats.Header, text []byte) Entry {
-	known := header.Get(jetstream.ExpectedLastSubjSeqHeader)
-	return Entry{seq, last, known != "" && known != strconv.FormatUint(last, 10), text}
+	expected := header.Get(jetstream.ExpectedLastSubjSeqHeader)
+	return Entry{seq, last, expected != "" && expected != strconv.FormatUint(last, 10), text}
 }
 
 var (
@@ -184,22 +184,22 @@ func (j *Journal) receive(ctx context.Context, from *nats.Subscription) (*nats.M
 }
 
 // request calls the JetStream API, with retries. It waits for a leader long enough for a handover, but not for an election.
-func (j *Journal) request(ctx context.Context, what string, request, response any) error {
+func (j *Journal) request(ctx context.Context, endpoint string, request, response any) error {
 	return j.retry(ctx, func(ctx context.Context) error {
-		err := j.requestOnce(ctx, what, request, response)
+		err := j.requestOnce(ctx, endpoint, request, response)
 		for errorCode(err) == codeNoLeader && sleep(ctx, 20*time.Millisecond) {
-			err = j.requestOnce(ctx, what, request, response)
+			err = j.requestOnce(ctx, endpoint, request, response)
 		}
 		return err
 	})
 }
 
-func (j *Journal) requestOnce(ctx context.Context, what string, request, response any) error {
+func (j *Journal) requestOnce(ctx context.Context, endpoint string, request, response any) error {
 	text, err := json.Marshal(request)
 	if err != nil {
 		return err
 	}
-	msg, err := j.js.Conn().RequestWithContext(ctx, "$JS.API."+what, text)
+	msg, err := j.js.Conn().RequestWithContext(ctx, "$JS.API."+endpoint, text)
 	if err != nil {
 		return err
 	}

@@ -39,7 +39,7 @@ func (v inventory) lostGroup(dir fs.FS) bool {
 	return slices.ContainsFunc(v.Groups, func(group string) bool { return !exists(dir, group) })
 }
 
-// recordStreams updates the inventory in the manifest. While a replica may be on its way out, that waits for the next call.
+// recordStreams updates the inventory in the manifest. If NATS may be deleting a replica, it leaves that to the next call.
 func (e *embeddedNode) recordStreams() {
 	e.mutex.Lock()
 	defer e.mutex.Unlock()

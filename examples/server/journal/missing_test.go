@@ -165,20 +165,20 @@ func TestInterruptedWork(t *testing.T) {
 	for name, c := range map[string]struct {
 		joining, unrecorded bool
 		remove, create      string // relative to testStream
-		alarm               bool
+		isDamage            bool
 	}{
-		"creating":                {unrecorded: true, remove: "meta.sum msgs", create: "msgs/1.blk"},
-		"not yet created":         {unrecorded: true, remove: "."},
-		"importing":               {joining: true, remove: "meta.inf"},
-		"import starting again":   {joining: true, remove: "."},
-		"restoring":               {remove: ".", create: "../RESTORING/meta.inf"},
-		"purging":                 {remove: "msgs", create: "__new_msgs__/4.blk"},
-		"truncating":              {remove: "msgs/3.blk"},
-		"moving away":             {remove: "../../../../" + group + " meta.inf"},
-		"moved away":              {remove: "../../../../" + group + " ."},
-		"lost":                    {remove: ".", alarm: true},
-		"lost its configuration":  {remove: "meta.inf", alarm: true},
-		"lost it before a record": {unrecorded: true, remove: "meta.inf", alarm: true},
+		"creating":               {unrecorded: true, remove: "meta.sum msgs", create: "msgs/1.blk"},
+		"not yet created":        {unrecorded: true, remove: "."},
+		"importing":              {joining: true, remove: "meta.inf"},
+		"import starting again":  {joining: true, remove: "."},
+		"restoring":              {remove: ".", create: "../RESTORING/meta.inf"},
+		"purging":                {remove: "msgs", create: "__new_msgs__/4.blk"},
+		"truncating":             {remove: "msgs/3.blk"},
+		"moving away":            {remove: "../../../../" + group + " meta.inf"},
+		"moved away":             {remove: "../../../../" + group + " ."},
+		"lost":                   {remove: ".", isDamage: true},
+		"lost its configuration": {remove: "meta.inf", isDamage: true},
+		"lost its configuration without a manifest": {unrecorded: true, remove: "meta.inf", isDamage: true},
 	} {
 		dir := copyDir(t, source)
 		require.NoError(t, os.MkdirAll(filepath.Join(dir, group), 0o700))
@@ -197,8 +197,8 @@ func TestInterruptedWork(t *testing.T) {
 			require.NoError(t, errors.Join(os.MkdirAll(filepath.Dir(path), 0o700), os.WriteFile(path, nil, 0o600)))
 		}
 		err := e.checkFiles()
-		_, unmarked := os.Stat(filepath.Join(dir, damageFile))
-		require.Equal(t, c.alarm, err != nil || unmarked == nil, "%s: %v", name, err)
+		_, statErr := os.Stat(filepath.Join(dir, damageFile))
+		require.Equal(t, c.isDamage, err != nil || statErr == nil, "%s: %v", name, err)
 	}
 }
 

@@ -15,18 +15,18 @@ type natsLog struct {
 	inspect func(warning string) // receives every warning
 }
 
-// variable matches the numbers that differ between repetitions of a message.
-var variable = regexp.MustCompile(`(:|attempt |seq |sequence |took |after |long: )[\d.]+`)
+// varyingNumbers matches the numbers that differ between repetitions of a message.
+var varyingNumbers = regexp.MustCompile(`(:|attempt |seq |sequence |took |after |long: )[\d.]+`)
 
 func (l natsLog) warn(format string, v []any) {
 	text, now := fmt.Sprintf(format, v...), time.Now()
 	l.inspect(text)
-	same := variable.ReplaceAllString(text, "")
-	if before, _ := l.logged.Load(same); before != nil && now.Sub(before.(time.Time)) < time.Minute {
+	key := varyingNumbers.ReplaceAllString(text, "")
+	if loggedAt, _ := l.logged.Load(key); loggedAt != nil && now.Sub(loggedAt.(time.Time)) < time.Minute {
 		return
 	}
-	l.logged.Store(same, now)
-	time.AfterFunc(time.Minute, func() { l.logged.CompareAndDelete(same, now) })
+	l.logged.Store(key, now)
+	time.AfterFunc(time.Minute, func() { l.logged.CompareAndDelete(key, now) })
 	l.Warn("nats: " + text)
 }
 

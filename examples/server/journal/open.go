@@ -77,15 +77,15 @@ func Open(ctx context.Context, nc *nats.Conn, o Options) (*Journal, error) {
 }
 
 // stream returns a stream's configuration and state, or nil if it does not exist.
-func (j *Journal) stream(ctx context.Context, name string, about ...jetstream.StreamInfoOpt) (info *jetstream.StreamInfo, err error) {
+func (j *Journal) stream(ctx context.Context, name string, options ...jetstream.StreamInfoOpt) (info *jetstream.StreamInfo, err error) {
 	err = j.retry(ctx, func(ctx context.Context) error {
 		s, err := j.js.Stream(ctx, name)
 		if err != nil {
 			return err
 		}
 		info = s.CachedInfo()
-		if len(about) > 0 {
-			info, err = s.Info(ctx, about...)
+		if len(options) > 0 {
+			info, err = s.Info(ctx, options...)
 		}
 		return err
 	})
@@ -98,8 +98,8 @@ func (j *Journal) stream(ctx context.Context, name string, about ...jetstream.St
 	return info, nil
 }
 
-// tables returns the configuration of a stream of entries.
-func (j *Journal) tables(at location, notifySubject string) jetstream.StreamConfig {
+// entryStreamConfig returns the configuration of a stream of entries.
+func (j *Journal) entryStreamConfig(at location, notifySubject string) jetstream.StreamConfig {
 	return jetstream.StreamConfig{
 		Name: at.stream, Subjects: []string{at.subject, at.confirm}, AllowRollup: true, AllowDirect: at.stream != legacyStream,
 		// This notifies all servers of each stored entry.
@@ -114,11 +114,11 @@ func (j *Journal) configure(ctx context.Context, sharded bool) error {
 	var configs []jetstream.StreamConfig
 	for i := 1; sharded && i <= shards; i++ {
 		n := strconv.Itoa(i)
-		configs = append(configs, j.tables(locateIn(n, "*"), "told."+n+".{{wildcard(1)}}"))
+		configs = append(configs, j.entryStreamConfig(locateIn(n, "*"), "told."+n+".{{wildcard(1)}}"))
 	}
 	configs = append(configs, jetstream.StreamConfig{
 		Name: documentStream, Subjects: []string{snapshotSubjects, recordSubjects}, MaxMsgsPerSubject: 1, MaxAge: j.options.Keep,
-	}, j.tables(locations("*")[0], "told.{{wildcard(1)}}"))
+	}, j.entryStreamConfig(locations("*")[0], "told.{{wildcard(1)}}"))
 	for _, c := range configs {
 		c.MaxBytes = share
 		if j.options.Most <= 0 {
@@ -232,7 +232,7 @@ func (j *Journal) update(ctx context.Context, old, c jetstream.StreamConfig) err
 	}
 	_, err := j.js.UpdateStream(ctx, c)
 	if errorCode(err) == codeNoPeers && j.options.Replicas <= 0 && c.Replicas != old.Replicas {
-		if _, logged := j.raising.Swap(c.Name, c.Replicas); !logged {
+		if _, logged := j.pendingReplicas.Swap(c.Name, c.Replicas); !logged {
 			j.log.Warn("too few servers are running for more replicas; retrying", "stream", c.Name, "replicas", old.Replicas, "wanted", c.Replicas)
 		}
 		c.Replicas = old.Replicas
@@ -244,7 +244,7 @@ func (j *Journal) update(ctx context.Context, old, c jetstream.StreamConfig) err
 	if c.Replicas < old.Replicas {
 		j.log.Warn("replicas lowered: copies are being deleted; -replicas 0 restores the default", "stream", c.Name, "from", old.Replicas, "to", c.Replicas)
 	} else if c.Replicas > old.Replicas {
-		j.raising.Delete(c.Name)
+		j.pendingReplicas.Delete(c.Name)
 		j.log.Info("replicas raised", "stream", c.Name, "from", old.Replicas, "to", c.Replicas)
 	}
 	if c.MaxAge > 0 && (old.MaxAge == 0 || c.MaxAge < old.MaxAge) {

@@ -22,23 +22,23 @@ func (j *Journal) Read(ctx context.Context, table string, after uint64, f func(E
 
 // scan calls f for the messages of a stream after a sequence, in order.
 func (j *Journal) scan(ctx context.Context, stream, subject string, after uint64, f func(subject string, seq uint64, header nats.Header, text []byte)) error {
-	counted := func(subject string, seq uint64, header nats.Header, text []byte) {
+	visit := func(subject string, seq uint64, header nats.Header, text []byte) {
 		after = seq
 		f(subject, seq, header, text)
 	}
 	// Any replica can return a batch, but only the leader is sure to have the newest messages.
 	if after == 0 && stream != legacyStream {
-		if err := j.batch(ctx, stream, subject, after, counted); err != nil {
+		if err := j.batch(ctx, stream, subject, after, visit); err != nil {
 			return errors.Join(ErrAway, err)
 		}
 	}
 	for n := 1; ; n++ {
 		if n%20 == 0 && stream != legacyStream { // far behind
-			if err := j.batch(ctx, stream, subject, after, counted); err != nil {
+			if err := j.batch(ctx, stream, subject, after, visit); err != nil {
 				return errors.Join(ErrAway, err)
 			}
 		}
-		found, err := j.next(ctx, stream, subject, after, counted)
+		found, err := j.next(ctx, stream, subject, after, visit)
 		if !found || err != nil {
 			return err
 		}
@@ -60,7 +60,7 @@ func (j *Journal) Newest(ctx context.Context, table string) (newest Entry, err e
 }
 
 // get calls f for the selected message, if it exists.
-func (j *Journal) get(ctx context.Context, stream string, which map[string]any, f func(subject string, seq uint64, header nats.Header, text []byte)) (found bool, err error) {
+func (j *Journal) get(ctx context.Context, stream string, selector map[string]any, f func(subject string, seq uint64, header nats.Header, text []byte)) (found bool, err error) {
 	var response struct {
 		Message struct {
 			Subject string `json:"subject"`
@@ -69,7 +69,7 @@ func (j *Journal) get(ctx context.Context, stream string, which map[string]any, 
 			Data    []byte `json:"data"`
 		} `json:"message"`
 	}
-	err = j.request(ctx, "STREAM.MSG.GET."+stream, which, &response)
+	err = j.request(ctx, "STREAM.MSG.GET."+stream, selector, &response)
 	if code := errorCode(err); code == jetstream.JSErrCodeMessageNotFound || code == jetstream.JSErrCodeStreamNotFound {
 		return false, nil
 	}
@@ -110,9 +110,9 @@ func (j *Journal) batch(ctx context.Context, stream, subject string, after uint6
 			if err != nil {
 				return err
 			}
-			left := msg.Header.Get("Nats-Num-Pending")
+			pending := msg.Header.Get("Nats-Num-Pending")
 			if msg.Header.Get("Status") != "" { // the end
-				if left == "" || left == "0" {
+				if pending == "" || pending == "0" {
 					return nil
 				}
 				more = false
@@ -122,7 +122,7 @@ func (j *Journal) batch(ctx context.Context, stream, subject string, after uint6
 				return err
 			}
 			f(msg.Header.Get(jetstream.SubjectHeader), after, msg.Header, msg.Data)
-			if left == "" { // this NATS version has no batches
+			if pending == "" { // this NATS version has no batches
 				return nil
 			}
 		}

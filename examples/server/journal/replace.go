@@ -29,19 +29,19 @@ func (e *embeddedNode) replacePredecessors(ctx context.Context, nc *nats.Conn) {
 			logAt = time.Now().Add(time.Minute)
 		case self >= 0 && members[self].Running:
 			admitted = cmp.Or(admitted, time.Now())
-			old := membership.Stopped(members, e.Name)
-			// A new leader takes every member for running at first, so a namesake gets time to turn out stopped.
-			if len(old) == 0 && (len(membership.Named(members, e.Name)) == 1 || time.Since(admitted) > twoElections) {
+			predecessors := membership.Stopped(members, e.Name)
+			// A new leader reports every member as running at first, so wait if another one has this node's name.
+			if len(predecessors) == 0 && (len(membership.Named(members, e.Name)) == 1 || time.Since(admitted) > twoElections) {
 				e.replaced.Store(true)
 				return
-			} else if len(old) == 0 {
+			} else if len(predecessors) == 0 {
 				break
 			}
-			try, cancel := context.WithTimeout(ctx, timeout)
-			err = membership.Remove(try, nc, e.system, members, old[0].ID)
+			removeCtx, cancel := context.WithTimeout(ctx, timeout)
+			err = membership.Remove(removeCtx, nc, e.system, members, predecessors[0].ID)
 			cancel()
 			if err == nil {
-				e.Log.Warn("taking over from an earlier data directory of this node", "member", old[0].ID)
+				e.Log.Warn("taking over from an earlier data directory of this node", "member", predecessors[0].ID)
 			} else if time.Now().After(logAt) {
 				e.Log.Warn("cannot take over from an earlier data directory of this node; check -data", "error", err)
 				logAt = time.Now().Add(time.Minute)

@@ -186,7 +186,7 @@ func (j *Journal) countStream(c *census, info *jetstream.StreamInfo) (count redu
 	count = countReplicas(info)
 	if c.node.outgrown(info.Config, c.members) {
 		count.Wanted = maxDefaultReplicas
-		j.raising.Store(info.Config.Name, count.Wanted)
+		j.pendingReplicas.Store(info.Config.Name, count.Wanted)
 	}
 	for _, p := range followers(info) {
 		if !upToDate(p) {
@@ -196,8 +196,8 @@ func (j *Journal) countStream(c *census, info *jetstream.StreamInfo) (count redu
 	return count, missing
 }
 
-// countMembers counts the running members, and names the others. A node counts once, because a new leader takes its
-// predecessor for running at first.
+// countMembers counts the running members, and names the others. A node counts once, because a new leader reports its
+// predecessor as running at first.
 func countMembers(members []membership.Member) (count redundancy.Count, missing []string) {
 	count.Wanted = len(members)
 	counted := map[string]bool{}

@@ -68,11 +68,11 @@ func Restore(ctx context.Context, nc *nats.Conn, from io.Reader) error {
 				"stop the servers and, if you do not need their data, delete the streams KEPT and TABLES* with a NATS client", name)
 		}
 	}
-	if err := j.mark(ctx, rand.Text()); err != nil {
+	if err := j.createMarker(ctx, rand.Text()); err != nil {
 		return err
 	}
 	if err = j.restoreVerified(ctx, backup, "restored"); err == nil {
-		return j.unmark(ctx) // a failure from here on must not delete the log: servers may already be using it
+		return j.deleteMarker(ctx) // a failure from here on must not delete the log: servers may already be using it
 	}
 	if version := nc.ConnectedServerVersion(); older(version, archiveNATS) && slices.ContainsFunc(backup, backupfile.Stream.IsArchive) {
 		err = fmt.Errorf("this backup needs NATS %s or newer, not %s: %w", archiveNATS, version, err)
@@ -94,8 +94,8 @@ func section(r io.Reader) (*io.SectionReader, bool) {
 	return io.NewSectionReader(file, start, end-start), err1 == nil && err2 == nil
 }
 
-// mark creates the marker. It takes over a marker with the same owner, and fails if there is another.
-func (j *Journal) mark(ctx context.Context, owner string) error {
+// createMarker creates the marker. It takes over a marker with the same owner, and fails if there is another.
+func (j *Journal) createMarker(ctx context.Context, owner string) error {
 	return j.withReplicas(1, func(n int) error {
 		return j.retry(ctx, func(ctx context.Context) error {
 			_, err := j.js.CreateStream(ctx, jetstream.StreamConfig{Name: restoreMarker, Description: owner, MaxBytes: 1 << 10, Replicas: n})
@@ -104,8 +104,8 @@ func (j *Journal) mark(ctx context.Context, owner string) error {
 	})
 }
 
-// unmark deletes the marker. It retries until ctx ends.
-func (j *Journal) unmark(ctx context.Context) error {
+// deleteMarker deletes the marker. It retries until ctx ends.
+func (j *Journal) deleteMarker(ctx context.Context) error {
 	for {
 		if err := j.deleteStreams(ctx, restoreMarker); err == nil || !sleep(ctx, time.Second) {
 			return err
@@ -220,13 +220,13 @@ func (j *Journal) sendChunk(ctx context.Context, to string, chunk []byte, wait t
 	return err
 }
 
-// withReplicas calls create with the default number of replicas, or with least if that is more. If the cluster has too
+// withReplicas calls create with the default number of replicas, or with minimum if that is more. If the cluster has too
 // few servers it tries fewer, but not a single one.
-func (j *Journal) withReplicas(least int, create func(replicas int) error) error {
+func (j *Journal) withReplicas(minimum int, create func(replicas int) error) error {
 	if !clustered(j.js.Conn()) {
 		return create(1)
 	}
-	for n := max(least, defaultReplicas(j.js.Conn())); ; n-- {
+	for n := max(minimum, defaultReplicas(j.js.Conn())); ; n-- {
 		// An embedded node knows the size of its cluster, so its caller waits for the missing servers instead.
 		if err := create(n); errorCode(err) != codeNoPeers || n <= 2 || nodeOf(j.js.Conn()) != nil && n <= maxDefaultReplicas {
 			return err

@@ -54,7 +54,7 @@ func TestRestore_Interrupted(t *testing.T) {
 	backup, err := backupfile.Read(io.NewSectionReader(bytes.NewReader(file), 0, int64(len(file))))
 	require.NoError(t, err)
 	j := &Journal{js: js}
-	require.NoError(t, j.mark(t.Context(), "crashed"))
+	require.NoError(t, j.createMarker(t.Context(), "crashed"))
 	require.NoError(t, j.restoreVerified(t.Context(), backup[:2], "")) // these look like a whole log of v1
 
 	_, err = Open(t.Context(), nc, Options{})

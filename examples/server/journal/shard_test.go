@@ -15,9 +15,9 @@ import (
 )
 
 // newNATS starts an external NATS server.
-func newNATS(t *testing.T, most int64) *server.Server {
+func newNATS(t *testing.T, maxBytes int64) *server.Server {
 	ns, err := server.NewServer(&server.Options{
-		Host: "127.0.0.1", Port: server.RANDOM_PORT, JetStream: true, StoreDir: t.TempDir(), JetStreamMaxStore: most, NoSigs: true, NoLog: true,
+		Host: "127.0.0.1", Port: server.RANDOM_PORT, JetStream: true, StoreDir: t.TempDir(), JetStreamMaxStore: maxBytes, NoSigs: true, NoLog: true,
 	})
 	require.NoError(t, err)
 	ns.Start()
@@ -62,23 +62,23 @@ func startV1Server(t *testing.T, nc *nats.Conn) jetstream.Stream {
 // During a rolling upgrade from v1, sharding waits for the last v1 server. Existing tables keep their sequences.
 func TestSharding_Upgrade(t *testing.T) {
 	ns := newNATS(t, 1<<40)
-	ann, ben := connect(t, ns), connect(t, ns)
-	startV1Server(t, ann)
-	startV1Server(t, ben)
+	firstV1, secondV1 := connect(t, ns), connect(t, ns)
+	startV1Server(t, firstV1)
+	startV1Server(t, secondV1)
 	table := strings.Repeat("0", 32)
 
 	one, err := Open(t.Context(), connect(t, ns), Options{Most: 1 << 30})
 	require.NoError(t, err)
 	last, err := one.Append(t.Context(), table, 0, []byte("first"))
 	require.NoError(t, err)
-	ann.Close()
+	firstV1.Close()
 	two, err := Open(t.Context(), connect(t, ns), Options{Most: 1 << 30})
 	require.NoError(t, err)
 	for _, j := range []*Journal{one, two} {
 		j.trySharding(t.Context())
 		require.Len(t, j.NewTable(), 32, "a v1 server would not find it")
 	}
-	ben.Close()
+	secondV1.Close()
 	for _, j := range []*Journal{one, two} {
 		require.Eventually(t, func() bool { return len(j.NewTable()) == 33 }, 20*time.Second, 10*time.Millisecond)
 	}
@@ -137,18 +137,18 @@ func TestOpen_Settings(t *testing.T) {
 	nc := connect(t, ns)
 	j, err := Open(t.Context(), nc, Options{Most: 10 << 30, Keep: time.Hour})
 	require.NoError(t, err)
-	settings := func() (most int64, keep time.Duration) {
+	settings := func() (maxBytes int64, retention time.Duration) {
 		for _, at := range append(locations("*"), location{stream: documentStream}) {
 			info, err := j.stream(t.Context(), at.stream)
 			require.NoError(t, err)
-			most, keep = most+info.Config.MaxBytes, info.Config.MaxAge
+			maxBytes, retention = maxBytes+info.Config.MaxBytes, info.Config.MaxAge
 		}
-		return most, keep
+		return maxBytes, retention
 	}
 	for _, c := range []struct {
-		o    Options
-		most int64
-		keep time.Duration
+		o         Options
+		maxBytes  int64
+		retention time.Duration
 	}{
 		{Options{Most: 5 << 30, Keep: time.Minute}, 10 << 30, time.Hour},
 		{Options{Most: 5 << 30, Keep: time.Minute, Change: Change{Most: true}}, 5 << 30, time.Hour},
@@ -158,9 +158,9 @@ func TestOpen_Settings(t *testing.T) {
 	} {
 		_, err := Open(t.Context(), nc, c.o)
 		require.NoError(t, err)
-		most, keep := settings()
-		require.Equal(t, c.most, most)
-		require.Equal(t, c.keep, keep)
+		maxBytes, retention := settings()
+		require.Equal(t, c.maxBytes, maxBytes)
+		require.Equal(t, c.retention, retention)
 	}
 }
 

@@ -41,8 +41,8 @@ func (j *Journal) snapshot(ctx context.Context, stream string) (*snapshot, error
 		if s.chunks, err = j.js.Conn().SubscribeSync(j.js.Conn().NewInbox()); err != nil { // an earlier attempt may still deliver
 			return nil, err
 		}
-		once, cancel := context.WithTimeout(ctx, wait)
-		err = j.requestOnce(once, "STREAM.SNAPSHOT."+stream, map[string]any{"deliver_subject": s.chunks.Subject, "no_consumers": true}, &s.about)
+		attemptCtx, cancel := context.WithTimeout(ctx, wait)
+		err = j.requestOnce(attemptCtx, "STREAM.SNAPSHOT."+stream, map[string]any{"deliver_subject": s.chunks.Subject, "no_consumers": true}, &s.about)
 		cancel()
 		if err == nil {
 			// A deposed leader responds until it notices, and lacks the newest messages.

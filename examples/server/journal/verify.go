@@ -17,8 +17,8 @@ import (
 // NATS may acknowledge a restore and then delete it, and it calls a replica current that has only the Raft log. Only a
 // leader can be read, so each replica is made the leader in turn.
 func (j *Journal) verify(ctx context.Context, source backupfile.Stream) error {
-	verified, ready := map[string]bool{}, ""
-	for progress, last := time.Now(), uint64(0); sleep(ctx, 100*time.Millisecond); {
+	verified, nextLeader := map[string]bool{}, ""
+	for progressAt, lastLag := time.Now(), uint64(0); sleep(ctx, 100*time.Millisecond); {
 		info, err := j.awaitLeader(ctx, source.Config.Name)
 		if info == nil {
 			return errors.Join(errors.New("NATS has no usable copy"), err)
@@ -28,31 +28,32 @@ func (j *Journal) verify(ctx context.Context, source backupfile.Stream) error {
 			if leader, err = j.compare(ctx, source, info.State.FirstSeq); errors.Is(err, backupfile.ErrDifferent) {
 				return err
 			} else if err == nil {
-				verified[leader], progress = true, time.Now()
+				verified[leader], progressAt = true, time.Now()
 			}
 		}
-		rest := slices.DeleteFunc(followers(info), func(p *jetstream.PeerInfo) bool { return verified[p.Name] || p.Offline || p.Active > timeout })
+		unverified := slices.DeleteFunc(followers(info), func(p *jetstream.PeerInfo) bool { return verified[p.Name] || p.Offline || p.Active > timeout })
 		var lag uint64
-		for _, p := range rest {
+		for _, p := range unverified {
 			lag += p.Lag
 		}
-		if lag != last {
-			progress, last = time.Now(), lag
+		if lag != lastLag {
+			progressAt, lastLag = time.Now(), lag
 		}
-		stuck := time.Since(progress) > twoElections
-		if 2*len(verified) > info.Config.Replicas && (len(rest) == 0 || stuck) {
+		stuck := time.Since(progressAt) > twoElections
+		if 2*len(verified) > info.Config.Replicas && (len(unverified) == 0 || stuck) {
 			return nil
 		} else if stuck {
 			return errors.Join(fmt.Errorf("only %d of %d replicas could be verified", len(verified), info.Config.Replicas), err)
 		}
 		// A follower reports its lag only a moment after the restore, and a new leader would interrupt its catching up.
 		switch {
-		case len(rest) == 0 || lag > 0 || !rest[0].Current || !verified[leaderOf(info)]:
-			ready = ""
-		case ready != rest[0].Name:
-			ready = rest[0].Name
+		case len(unverified) == 0 || lag > 0 || !unverified[0].Current || !verified[leaderOf(info)]:
+			nextLeader = ""
+		case nextLeader != unverified[0].Name:
+			nextLeader = unverified[0].Name
 		default:
-			_, ready = j.transfer(ctx, source.Config.Name, ready), "" // the next round retries
+			_ = j.transfer(ctx, source.Config.Name, nextLeader) // the next round retries
+			nextLeader = ""
 		}
 	}
 	return ctx.Err()

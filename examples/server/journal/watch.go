@@ -41,12 +41,12 @@ func (j *Journal) watch() {
 
 // raiseReplicas retries a change to the default number of replicas.
 func (j *Journal) raiseReplicas(ctx context.Context, old jetstream.StreamConfig) {
-	if wanted, pending := j.raising.Load(old.Name); pending && old.Replicas < wanted.(int) && old.Metadata[replicasKey] == "" {
+	if wanted, pending := j.pendingReplicas.Load(old.Name); pending && old.Replicas < wanted.(int) && old.Metadata[replicasKey] == "" {
 		c := old
 		c.Replicas = wanted.(int)
 		_ = j.update(ctx, old, c) // the next round retries
 	} else {
-		j.raising.Delete(old.Name)
+		j.pendingReplicas.Delete(old.Name)
 	}
 }
 
@@ -78,11 +78,11 @@ func (j *Journal) transfer(ctx context.Context, stream, server string) error {
 
 // trySharding enables sharding once no v1 server is left, which would not find sharded tables.
 func (j *Journal) trySharding(ctx context.Context) {
-	newer, err := j.stream(ctx, locateIn("1", "*").stream)
-	if err == nil && newer == nil {
-		var released bool
-		released, err = j.hasV1Server(ctx)
-		if released {
+	firstShard, err := j.stream(ctx, locateIn("1", "*").stream)
+	if err == nil && firstShard == nil {
+		var hasV1 bool
+		hasV1, err = j.hasV1Server(ctx)
+		if hasV1 {
 			return
 		}
 	}
@@ -98,11 +98,11 @@ func (j *Journal) trySharding(ctx context.Context) {
 // so this sends such a notification and listens.
 func (j *Journal) hasV1Server(ctx context.Context) (bool, error) {
 	nc, id := j.js.Conn(), nats.NewInbox()[len(nats.InboxPrefix):]
-	made, err := nc.SubscribeSync("$JS.API.CONSUMER.CREATE." + legacyStream + ".*.table." + id)
+	consumerRequests, err := nc.SubscribeSync("$JS.API.CONSUMER.CREATE." + legacyStream + ".*.table." + id)
 	if err != nil {
 		return false, err
 	}
-	defer func() { _ = made.Unsubscribe() }()
+	defer func() { _ = consumerRequests.Unsubscribe() }()
 	msg := nats.NewMsg("told." + id)
 	msg.Header.Set(jetstream.SequenceHeader, "2")
 	msg.Header.Set(jetstream.LastSequenceHeader, "1")
@@ -111,7 +111,7 @@ func (j *Journal) hasV1Server(ctx context.Context) (bool, error) {
 	}
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
-	_, err = made.NextMsgWithContext(ctx)
+	_, err = consumerRequests.NextMsgWithContext(ctx)
 	if errors.Is(err, context.DeadlineExceeded) {
 		return false, nil
 	}

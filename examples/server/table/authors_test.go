@@ -48,7 +48,7 @@ func TestExport_Seats(t *testing.T) {
 			`{"person":true,"joined":0,"away":true,"counts":"result","botActions":[]},` + bot,
 			"Ben" + wins + "Ann made every action of the seat. Ben is a bot.",
 		},
-		"leaves then, but a bot has acted before": {
+		"leaves after the seat's last action, but was away earlier": {
 			map[int]Entry{1: {Type: "away"}, 4: {Type: "back"}, 13: {Type: "away"}},
 			`{"person":true,"joined":0,"away":true,"counts":"loss","botActions":[2]},` + bot,
 			"Ben" + wins + "Ann made 7 of the seat's 8 actions, and a bot made the rest; Ann left, which counts as a loss. Ben is a bot.",

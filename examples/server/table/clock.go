@@ -16,8 +16,8 @@ func Between(from, to int64) int64 {
 	return to - from
 }
 
-// next returns the table's clock at an entry, falling back on wall-clock times.
-func (t *Table) next(e Entry) int64 {
+// clockAt returns the table's clock at an entry, falling back on wall-clock times.
+func (t *Table) clockAt(e Entry) int64 {
 	if e.After > 0 {
 		return t.Time + e.After
 	}
@@ -25,18 +25,18 @@ func (t *Table) next(e Entry) int64 {
 }
 
 // startTurns starts the turns that an entry causes. Turns already running keep their deadlines.
-func (t *Table) startTurns(e Entry, before cards.Seats, now int64) {
+func (t *Table) startTurns(e Entry, pendingBefore cards.Seats, now int64) {
 	t.Moved = now
 	for i := range t.Seats {
 		seat := cards.Seat(i)
-		if !before.Has(seat) || e.Type == "act" && e.Seat == i {
+		if !pendingBefore.Has(seat) || e.Type == "act" && e.Seat == i {
 			t.Seats[i].Turn, t.Seats[i].Late = now, false
 		}
 	}
 }
 
 // Limit returns a seat's deadline on the table's clock, or false if it has none.
-func (t *Table) Limit(seat cards.Seat) (at int64, timed bool) {
+func (t *Table) Limit(seat cards.Seat) (deadline int64, timed bool) {
 	if t.Options.Limit == 0 || t.Match == nil || !t.Match.Pending().Has(seat) {
 		return 0, false
 	}
@@ -44,6 +44,6 @@ func (t *Table) Limit(seat cards.Seat) (at int64, timed bool) {
 }
 
 func (t *Table) late(seat cards.Seat, now int64) bool {
-	at, timed := t.Limit(seat)
-	return timed && now >= at
+	deadline, timed := t.Limit(seat)
+	return timed && now >= deadline
 }

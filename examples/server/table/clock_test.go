@@ -13,11 +13,11 @@ import (
 func TestTime(t *testing.T) {
 	const start = 1_800_000_000_000
 	for name, c := range map[string]struct {
-		back Entry // of Ben, while Ann is to act
-		want int64 // of her time has elapsed
+		back Entry // Ben returns during Ann's turn
+		want int64 // the elapsed milliseconds of her turn
 	}{
 		"measured":        {Entry{At: 1, After: 4000}, 4000},
-		"by clocks":       {Entry{At: start + 4000}, 4000},
+		"wall clock":      {Entry{At: start + 4000}, 4000},
 		"years ahead":     {Entry{At: start + 1e12}, 0},
 		"years behind":    {Entry{At: 1}, 0},
 		"a moment behind": {Entry{At: start - 10}, 0},
@@ -30,9 +30,9 @@ func TestTime(t *testing.T) {
 		} {
 			require.NoError(t, table.Add(uint64(i+1), e))
 		}
-		at, timed := table.Limit(0)
+		deadline, timed := table.Limit(0)
 		require.True(t, timed)
-		require.Equal(t, 10_000-c.want, at-table.Time, name)
+		require.Equal(t, 10_000-c.want, deadline-table.Time, name)
 		_, timed = table.Limit(cards.Seat(1))
 		require.True(t, timed)
 	}

@@ -64,9 +64,9 @@ func Verify(text []byte) (commitments []string, result string, err error) {
 	if err := x.Err(); err != nil {
 		return nil, "", wire.Locate(err, text)
 	}
-	m, fault := match.Read(record.Raw(), Games...)
+	m, readErr := match.Read(record.Raw(), Games...)
 	if m == nil {
-		return nil, "", within(fault, record.Offset(), text)
+		return nil, "", locateInExport(readErr, record.Offset(), text)
 	}
 	// A server publishes neither, and both would let an edited export pass with another result.
 	if record.Object().Has("start") {
@@ -83,8 +83,8 @@ func Verify(text []byte) (commitments []string, result string, err error) {
 	}
 	look := m.Look(cards.Spectator)
 	switch {
-	case fault != nil:
-		return nil, "", within(fault, record.Offset(), text)
+	case readErr != nil:
+		return nil, "", locateInExport(readErr, record.Offset(), text)
 	case len(rounds) != len(salts):
 		return nil, "", fmt.Errorf("%d rounds, but %d commitments", len(rounds), len(salts))
 	case m.Pending() != 0 || look.Observed() == 0:
@@ -115,8 +115,8 @@ func deals(actions []match.Action) (rounds [][]match.Action) {
 	return rounds
 }
 
-// within relocates an error in a record that starts at an offset of text.
-func within(err error, offset int, text []byte) error {
+// locateInExport relocates an error in a record that starts at an offset of text.
+func locateInExport(err error, offset int, text []byte) error {
 	var fault *match.Fault
 	if !errors.As(err, &fault) {
 		return wire.Locate(notation.ShiftOffset(err, offset), text)

@@ -28,26 +28,26 @@ func published(t *testing.T, o Options) (text string, record match.Record) {
 
 // Errors in the record are located in the enclosing file.
 func TestVerify(t *testing.T) {
-	duel, record := published(t, Options{Game: "core7", Rules: json.RawMessage(`{"cycle":"red-green-blue"}`)})
-	climb, _ := published(t, Options{Game: "president", Rules: json.RawMessage(`{"players":3,"rounds":2,"revolution":true,"leader":"last"}`)})
+	core7Export, record := published(t, Options{Game: "core7", Rules: json.RawMessage(`{"cycle":"red-green-blue"}`)})
+	presidentExport, _ := published(t, Options{Game: "president", Rules: json.RawMessage(`{"players":3,"rounds":2,"revolution":true,"leader":"last"}`)})
 	plain, err := record.MarshalJSON()
 	require.NoError(t, err)
-	for _, text := range []string{duel, climb, "\ufeff" + climb} {
+	for _, text := range []string{core7Export, presidentExport, "\ufeff" + presidentExport} {
 		_, result, err := Verify([]byte(text))
 		require.NoError(t, err)
 		require.NotContains(t, result, "\x1b")
 	}
-	end := strings.LastIndex(climb[:strings.Index(climb, `"deals"`)], "{")
+	end := strings.LastIndex(presidentExport[:strings.Index(presidentExport, `"deals"`)], "{")
 	for _, c := range []struct{ text, at, old, new, want string }{
-		{duel, `"lock"`, `"color": "`, `"color": "x`, ", record.actions[2].color: unknown value \"xgray\": expected one of red, green, blue, gray (unknown_value)"},
-		{duel, `"lock"`, `"seat"`, `"seats"`, ", record.actions[2].seat: the field seat is missing (missing_member)"},
-		{duel, `"record"`, `"game": "core7"`, `"game": "chess"`, `a record of "chess", but core7 or president is expected`},
-		{duel, `"deals"`, `[]`, `[{"commitment": "\u001b", "salt": ""}]`, "0 rounds, but 1 commitments"},
-		{duel, `"deals"`, `[]`, `[{"commitment": 1, "salt": ""}]`, ", deals[0].commitment: a string is expected (wrong_type)"},
-		{duel, `"v"`, `1`, `2`, "line 2, column 7, v: unsupported format version: expected 1 (wrong_version)"},
-		{climb, `"salt"`, `"salt": "`, `"salt": "x`, "the hands of round 1 do not match its commitment"},
-		{climb[:strings.LastIndex(climb[:end], ",")] + climb[strings.Index(climb[end:], "}")+end+1:], "", "", "", match.ErrCut.Error()},
-		{duel[:99], "", "", "", "line "},
+		{core7Export, `"lock"`, `"color": "`, `"color": "x`, ", record.actions[2].color: unknown value \"xgray\": expected one of red, green, blue, gray (unknown_value)"},
+		{core7Export, `"lock"`, `"seat"`, `"seats"`, ", record.actions[2].seat: the field seat is missing (missing_member)"},
+		{core7Export, `"record"`, `"game": "core7"`, `"game": "chess"`, `a record of "chess", but core7 or president is expected`},
+		{core7Export, `"deals"`, `[]`, `[{"commitment": "\u001b", "salt": ""}]`, "0 rounds, but 1 commitments"},
+		{core7Export, `"deals"`, `[]`, `[{"commitment": 1, "salt": ""}]`, ", deals[0].commitment: a string is expected (wrong_type)"},
+		{core7Export, `"v"`, `1`, `2`, "line 2, column 7, v: unsupported format version: expected 1 (wrong_version)"},
+		{presidentExport, `"salt"`, `"salt": "`, `"salt": "x`, "the hands of round 1 do not match its commitment"},
+		{presidentExport[:strings.LastIndex(presidentExport[:end], ",")] + presidentExport[strings.Index(presidentExport[end:], "}")+end+1:], "", "", "", match.ErrCut.Error()},
+		{core7Export[:99], "", "", "", "line "},
 		{string(plain), "", "", "", "plain match record without commitments"},
 		{record.Notation(), "", "", "", "plain match record without commitments"},
 		{"{}", "", "", "", "not a table export"},
@@ -65,10 +65,10 @@ func TestVerify(t *testing.T) {
 		}
 	}
 
-	// So is an illegal action.
-	second := strings.Index(climb, `"type": "play"`) + 1
-	second += strings.Index(climb[second:], `"type": "play"`)
-	text := climb[:second] + strings.Replace(climb[second:], `"type": "play"`, `"type": "deal"`, 1)
+	// An illegal action is also located in the enclosing file.
+	second := strings.Index(presidentExport, `"type": "play"`) + 1
+	second += strings.Index(presidentExport[second:], `"type": "play"`)
+	text := presidentExport[:second] + strings.Replace(presidentExport[second:], `"type": "play"`, `"type": "deal"`, 1)
 	_, _, err = Verify([]byte(text))
 	var fault *match.Fault
 	require.ErrorAs(t, err, &fault)

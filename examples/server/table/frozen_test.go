@@ -22,7 +22,7 @@ func botMatchLog(t *testing.T, o Options) (log []Entry, states []string) {
 	add := func(e Entry) {
 		require.NoError(t, played.Complete(&e))
 		require.NoError(t, played.Add(uint64(len(log)+1), e))
-		log, states = append(log, e), append(states, shown(t, played))
+		log, states = append(log, e), append(states, observableState(t, played))
 	}
 	add(Entry{Type: "open", Options: &o, Name: "Ann", Key: "a"})
 	add(Entry{Type: "start"})
@@ -63,7 +63,7 @@ func replayLog(t *testing.T, log []Entry, states []string) (replayed *Table, n i
 			}
 		}
 		if states != nil {
-			require.True(t, states[n-1] == shown(t, replayed), "after entry %d", i)
+			require.True(t, states[n-1] == observableState(t, replayed), "after entry %d", i)
 		}
 	}
 	return replayed, n

@@ -16,13 +16,13 @@ type mark struct {
 	position string
 	observed int
 	made     []int
-	at       int // an offset in history.actions
+	offset   int // an offset in history.actions
 }
 
 // history is the recent history of a match, for resumed streams and retries.
 type history struct {
-	first, before, round mark   // its start, and those of the previous and the current round
-	actions              []byte // in notation, each on a line
+	first, previousRound, currentRound mark   // where the history and its last two rounds start
+	actions                            []byte // in notation, each on a line
 }
 
 // maxHistoryBytes is the size in bytes above which all but the last two rounds are dropped.
@@ -38,47 +38,47 @@ func (t *Table) mark() (m mark, ok bool) {
 	for seat := range t.Seats {
 		m.made = append(m.made, t.Match.Look(cards.Seat(seat)).Made())
 	}
-	same, err := t.Match.Game().Restore(m.position, m.observed, m.made...)
-	return m, err == nil && same.Position() == m.position
+	restored, err := t.Match.Game().Restore(m.position, m.observed, m.made...)
+	return m, err == nil && restored.Position() == m.position
 }
 
-// begin starts the history. A match without one is never packed.
-func (t *Table) begin() {
-	t.history, t.awake = nil, 0
+// beginHistory starts the history. A match without one is never packed.
+func (t *Table) beginHistory() {
+	t.history, t.unpackedFrom = nil, 0
 	if m, ok := t.mark(); ok {
-		t.history = &history{first: m, before: m, round: m}
+		t.history = &history{first: m, previousRound: m, currentRound: m}
 	}
 }
 
 // beginRound marks a new round and trims the history.
 func (t *Table) beginRound() {
-	p := t.history
-	if p == nil || len(p.actions) == p.round.at {
+	h := t.history
+	if h == nil || len(h.actions) == h.currentRound.offset {
 		return
 	}
 	m, ok := t.mark()
 	if !ok {
 		return
 	}
-	m.at = len(p.actions)
-	p.before, p.round = p.round, m
-	if gone := p.before.at; len(p.actions) > maxHistoryBytes && gone > 0 && !t.whole {
-		p.actions = slices.Clone(p.actions[gone:])
-		p.before.at, p.round.at = 0, p.round.at-gone
-		p.first = p.before
+	m.offset = len(h.actions)
+	h.previousRound, h.currentRound = h.currentRound, m
+	if dropped := h.previousRound.offset; len(h.actions) > maxHistoryBytes && dropped > 0 && !t.whole {
+		h.actions = slices.Clone(h.actions[dropped:])
+		h.previousRound.offset, h.currentRound.offset = 0, h.currentRound.offset-dropped
+		h.first = h.previousRound
 		t.trimmed = true
 	}
-	t.wake(p.round)
+	t.unpack(h.currentRound)
 }
 
-// note appends actions to the history.
-func (t *Table) note(actions []match.Action) {
+// appendHistory appends actions to the history.
+func (t *Table) appendHistory(actions []match.Action) {
 	for _, a := range actions {
 		if t.history == nil {
 			return
 		}
 		text := a.String()
-		if same, err := t.Match.Game().Action([]byte(text)); err != nil || same != a { // a third-party game without notation
+		if parsed, err := t.Match.Game().Action([]byte(text)); err != nil || parsed != a { // a third-party game without notation
 			t.history = nil
 			return
 		}
@@ -96,27 +96,27 @@ func (t *Table) Rest() {
 // Wake unpacks the current round, which is all that bots need.
 func (t *Table) Wake() {
 	if t.Match == nil && t.history != nil {
-		t.wake(t.history.round)
+		t.unpack(t.history.currentRound)
 	}
 }
 
 // Recall unpacks the history back to an observation, as far as it is retained.
 func (t *Table) Recall(observed int) {
 	t.Wake()
-	if t.history != nil && t.awake > 0 && observed < t.history.round.observed {
-		t.wake(t.history.first)
+	if t.history != nil && t.unpackedFrom > 0 && observed < t.history.currentRound.observed {
+		t.unpack(t.history.first)
 	}
 }
 
-// wake replays the match from a mark. It cannot fail, because mark and note have checked the round trip.
-func (t *Table) wake(from mark) {
+// unpack replays the match from a mark. It cannot fail, because mark and appendHistory have checked the round trip.
+func (t *Table) unpack(from mark) {
 	g, _ := t.Options.game()
 	m, _ := g.Restore(from.position, from.observed, from.made...)
 	var actions []match.Action
-	for line := range bytes.Lines(t.history.actions[from.at:]) {
+	for line := range bytes.Lines(t.history.actions[from.offset:]) {
 		a, _ := g.Action(line[:len(line)-1])
 		actions = append(actions, a)
 	}
 	_ = m.Apply(actions...)
-	t.Match, t.awake = m, from.at
+	t.Match, t.unpackedFrom = m, from.offset
 }

@@ -18,42 +18,42 @@ func TestRest(t *testing.T) {
 		{Game: "president", Rules: json.RawMessage(`{"players":4,"rounds":15,"revolution":true,"leader":"last"}`)},
 	} {
 		log, _ := botMatchLog(t, o)
-		awake, rests := new(Table), new(Table)
+		unpacked, packed := new(Table), new(Table)
 		var before, after runtime.MemStats
 		for i, e := range log {
 			o := *log[0].Options
 			if i == 0 {
 				e.Options = &o
 			}
-			require.NoError(t, awake.Add(uint64(i+1), e))
-			require.NoError(t, rests.Add(uint64(i+1), e))
-			rests.Rest()
-			require.Nil(t, rests.Match)
+			require.NoError(t, unpacked.Add(uint64(i+1), e))
+			require.NoError(t, packed.Add(uint64(i+1), e))
+			packed.Rest()
+			require.Nil(t, packed.Match)
 			if i%41 > 0 {
 				continue
 			}
-			rests.Wake()
-			if rests.Match == nil {
+			packed.Wake()
+			if packed.Match == nil {
 				continue
 			}
-			for seat := cards.Spectator; int(seat) < len(rests.Seats); seat++ {
-				a, b := awake.Match.Look(seat), rests.Match.Look(seat)
+			for seat := cards.Spectator; int(seat) < len(packed.Seats); seat++ {
+				a, b := unpacked.Match.Look(seat), packed.Match.Look(seat)
 				require.Equal(t, a.View(), b.View())
 				require.Equal(t, []int{a.Made(), a.Observed()}, []int{b.Made(), b.Observed()})
 				round := b.Observations(0)
 				require.True(t, slices.Equal(a.Observations(a.Observed()-len(round)), round))
 			}
-			require.True(t, shown(t, awake) == shown(t, rests))
+			require.True(t, observableState(t, unpacked) == observableState(t, packed))
 		}
-		rests.Rest()
+		packed.Rest()
 		runtime.GC()
 		runtime.ReadMemStats(&before)
-		rests.Recall(0)
+		packed.Recall(0)
 		runtime.GC()
 		runtime.ReadMemStats(&after)
-		t.Logf("%s: %d entries, %d bytes of actions; awake, it has %d KB more", o.Game, len(log), len(rests.history.actions), int(after.HeapAlloc-before.HeapAlloc)>>10)
-		require.True(t, rests.Over())
-		require.Less(t, len(rests.history.actions), 2*maxHistoryBytes)
-		require.GreaterOrEqual(t, len(rests.Match.Look(0).Observations(0)), min(150, rests.Match.Look(0).Observed()))
+		t.Logf("%s: %d entries, %d bytes of actions; unpacked, it uses %d KB more", o.Game, len(log), len(packed.history.actions), int(after.HeapAlloc-before.HeapAlloc)>>10)
+		require.True(t, packed.Over())
+		require.Less(t, len(packed.history.actions), 2*maxHistoryBytes)
+		require.GreaterOrEqual(t, len(packed.Match.Look(0).Observations(0)), min(150, packed.Match.Look(0).Observed()))
 	}
 }

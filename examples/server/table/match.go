@@ -58,8 +58,8 @@ func newMatch(o *Options) (match.Match, error) {
 	return m, err
 }
 
-// try parses actions and returns a checksum of the resulting position.
-func (t *Table) try(texts []json.RawMessage) (actions []match.Action, outcome string, err error) {
+// tryActions parses actions and returns a checksum of the resulting position.
+func (t *Table) tryActions(texts []json.RawMessage) (actions []match.Action, outcome string, err error) {
 	for _, text := range texts {
 		a, err := t.Match.Game().Action(text)
 		if err != nil {
@@ -76,11 +76,11 @@ func (t *Table) try(texts []json.RawMessage) (actions []match.Action, outcome st
 
 // apply applies all actions, or none if one is illegal or the checksum differs.
 func (t *Table) apply(texts []json.RawMessage, outcome string) error {
-	actions, now, err := t.try(texts)
+	actions, got, err := t.tryActions(texts)
 	if err != nil {
 		return err
 	}
-	if outcome != "" && outcome != now {
+	if outcome != "" && outcome != got {
 		return ErrOutcome
 	}
 	if t.Match.Pending().Has(cards.Chance) {
@@ -89,6 +89,6 @@ func (t *Table) apply(texts []json.RawMessage, outcome string) error {
 	if err := t.Match.Apply(actions...); err != nil {
 		return err
 	}
-	t.note(actions)
+	t.appendHistory(actions)
 	return nil
 }

@@ -41,7 +41,7 @@ var botNames = [][]string{{"Ada", "Ben", "Cleo", "Dao", "Emil", "Fay"}, {"Gus", 
 // invisible characters, and is empty for an invisible name.
 func Alike(name string) string {
 	name = strings.Map(func(c rune) rune {
-		if hidden(c) {
+		if isInvisible(c) {
 			return -1
 		}
 		return c
@@ -49,8 +49,8 @@ func Alike(name string) string {
 	return strings.Join(strings.Fields(cases.Fold().String(name)), " ")
 }
 
-// hidden reports whether a character other than a space is invisible.
-func hidden(c rune) bool {
+// isInvisible reports whether a character other than a space is invisible.
+func isInvisible(c rune) bool {
 	switch c {
 	case '\u2800', '\U0001d159': // a Braille cell without dots, a note without a head
 		return true

@@ -16,14 +16,14 @@ func requireRevisions(t *testing.T, o Options, logs string, accepts, refuses []s
 	require.Equal(t, logs, log[1].Revision, "%s", o.Rules)
 	for _, revision := range append(accepts, logs) {
 		log[1].Revision = revision
-		folded, _ := replayLog(t, log, nil)
-		require.NoError(t, folded.Frozen, "%s under %q", o.Rules, revision)
+		replayed, _ := replayLog(t, log, nil)
+		require.NoError(t, replayed.Frozen, "%s under %q", o.Rules, revision)
 	}
 	for _, revision := range refuses {
 		log[1].Revision = revision
-		folded, _ := replayLog(t, log, nil)
-		require.ErrorIs(t, folded.Frozen, ErrRules, "%s under %q", o.Rules, revision)
-		require.Nil(t, folded.Match)
+		replayed, _ := replayLog(t, log, nil)
+		require.ErrorIs(t, replayed.Frozen, ErrRules, "%s under %q", o.Rules, revision)
+		require.Nil(t, replayed.Match)
 	}
 }
 

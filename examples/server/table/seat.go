@@ -90,7 +90,7 @@ func (t *Table) leave(e Entry, now int64) error {
 		return nil
 	}
 	seat.Away, seat.Free = true, t.Match == nil
-	if !seat.Late { // else a bot has the decision already
+	if !seat.Late { // otherwise a bot has already taken over
 		seat.Taken = now
 	}
 	if t.Match != nil && !t.Over() {
@@ -134,7 +134,7 @@ func (t *Table) reclaim(e Entry, now int64) error {
 // Count is how a match counts in a player's statistics.
 type Count string
 
-// How matches count.
+// The values of Count.
 const (
 	AsResult  Count = "result"  // by its result
 	AsLoss    Count = "loss"    // the player left

@@ -29,11 +29,11 @@ type Table struct {
 	// before that entry.
 	Frozen error `json:"-"`
 
-	history *history // see Rest
-	awake   int      // the offset in history.actions at which Match starts
-	trimmed bool     // history lacks the start of the match
-	whole   bool     // never trim history
-	authors authors  // incomplete if trimmed
+	history      *history // see Rest
+	unpackedFrom int      // the offset in history.actions at which Match starts
+	trimmed      bool     // history lacks the start of the match
+	whole        bool     // never trim history
+	authors      authors  // incomplete if trimmed
 }
 
 // Whole returns an empty table that retains the full history of a match, however long.
@@ -63,7 +63,7 @@ func (t *Table) Add(seq uint64, e Entry) error {
 		return nil
 	}
 	t.Wake()
-	now := t.next(e)
+	now := t.clockAt(e)
 	err := t.add(e, now)
 	if err == nil {
 		t.At, t.Time = e.At, now
@@ -88,7 +88,7 @@ func (t *Table) Complete(e *Entry) error {
 	case e.Actions != nil && t.Match == nil:
 		return ErrWaiting
 	case e.Actions != nil:
-		actions, outcome, err := t.try(e.Actions)
+		actions, outcome, err := t.tryActions(e.Actions)
 		if err != nil {
 			return err
 		}
@@ -140,7 +140,7 @@ func (t *Table) add(e Entry, now int64) error {
 		t.trimmed = false
 		t.Number++
 		t.authors = authors{}
-		t.begin()
+		t.beginHistory()
 		for seat := range t.Seats {
 			t.Seats[seat].Acted, t.Seats[seat].Exit = 0, ""
 		}
@@ -152,17 +152,17 @@ func (t *Table) add(e Entry, now int64) error {
 		if e.Late { // the checksum was computed for another position
 			e.Outcome = ""
 		}
-		before, person := t.Match.Pending(), e.Type == "act" && t.Level(cards.Seat(e.Seat)) == 0
+		pendingBefore, byPerson := t.Match.Pending(), e.Type == "act" && t.Level(cards.Seat(e.Seat)) == 0
 		if err := t.apply(e.Actions, e.Outcome); err != nil {
 			return err
 		}
-		if person {
+		if byPerson {
 			t.Seats[e.Seat].Acted++
 		}
 		for i := 0; i < len(e.Actions) && !t.trimmed; i++ {
-			t.authors.bot = append(t.authors.bot, e.Type == "act" && !person)
+			t.authors.bot = append(t.authors.bot, e.Type == "act" && !byPerson)
 		}
-		t.startTurns(e, before, now)
+		t.startTurns(e, pendingBefore, now)
 		if e.Type == "deal" {
 			t.Deals = append(t.Deals, Deal{Commit(e.Salt, e.Actions), e.Salt})
 		}
@@ -225,7 +225,7 @@ func Restore(text []byte) (*Table, error) {
 	if s.Table.Match, err = m.Game().Restore(s.Position, s.Observed, s.Made...); err != nil {
 		return nil, err
 	}
-	s.Table.begin()
+	s.Table.beginHistory()
 	s.Table.trimmed = true
 	return &s.Table, nil
 }

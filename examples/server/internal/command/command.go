@@ -39,7 +39,7 @@ type Request struct {
 	Fingerprint string
 }
 
-// Stamp says who decides, and when.
+// Stamp contains the node and the time of a decision.
 type Stamp struct {
 	Node  string
 	Wall  int64 // Unix milliseconds
@@ -53,7 +53,7 @@ type Response struct {
 	Observed     int // for Act: the number of observations after the action
 }
 
-// Decision is the effect of a request on one version of a table. It becomes true when the log appends Entry directly
+// Decision is the effect of a request on one version of a table. It is committed when the log appends Entry directly
 // after that version or, if Entry is nil, confirms that the version is the newest.
 type Decision struct {
 	Entry    *table.Entry

@@ -151,7 +151,7 @@ func (d *Dir) CopyAlone(to string) error {
 	target := &Dir{Path: to}
 	err := os.CopyFS(target.file(streamsDir), os.DirFS(d.file(streamsDir)))
 	for _, name := range []string{Manifest, Damaged, lostFile} {
-		if text, absent := os.ReadFile(d.file(name)); absent == nil {
+		if text, readErr := os.ReadFile(d.file(name)); readErr == nil {
 			err = errors.Join(err, os.WriteFile(target.file(name), text, 0o600))
 		}
 	}

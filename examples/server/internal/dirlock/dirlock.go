@@ -54,12 +54,12 @@ func lock(dir string, flag int, try func(*flock.Flock) (bool, error)) (unlock fu
 	if locked || err != nil {
 		locked, err = try(file)
 	}
-	switch failed, _ := errors.AsType[*fs.PathError](err); {
+	switch pathErr, _ := errors.AsType[*fs.PathError](err); {
 	case locked, flag == os.O_RDONLY && errors.Is(err, fs.ErrNotExist):
 		return unlock, nil
 	case err == nil:
 		err = fmt.Errorf("data directory %s is in use by another server or command", dir)
-	case failed != nil && failed.Op == "open":
+	case pathErr != nil && pathErr.Op == "open":
 		err = fmt.Errorf("lock data directory: %w", err)
 	default:
 		slog.Warn("cannot lock the data directory; make sure that no other server uses it", "directory", dir, "error", err)

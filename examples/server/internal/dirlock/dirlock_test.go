@@ -27,9 +27,9 @@ func TestExclusion(t *testing.T) {
 				}
 				unlock, err := kinds[first](dir)
 				require.NoError(t, err)
-				if also, err := kinds[second](dir); first == "Share" && second == "Share" {
+				if unlockSecond, err := kinds[second](dir); first == "Share" && second == "Share" {
 					require.NoError(t, err)
-					also()
+					unlockSecond()
 				} else {
 					require.ErrorContains(t, err, "in use by another server", "%s, then %s", first, second)
 				}

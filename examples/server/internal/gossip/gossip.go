@@ -1,7 +1,7 @@
 // Package gossip tracks the soft state that nodes broadcast instead of logging it: which nodes are alive, which players
 // have an event stream, and the lobby. All of it expires unless it is repeated.
 //
-// A message is a heartbeat, "NODE TABLE.KEY TABLE.KEY ...", a farewell, "NODE bye", or a JSON array of [Listing].
+// A message is a heartbeat, "NODE TABLE.KEY TABLE.KEY ...", a shutdown notice, "NODE bye", or a JSON array of [Listing].
 package gossip
 
 import (
@@ -43,7 +43,7 @@ type Listing struct {
 	until time.Time
 }
 
-// Cluster is one node's knowledge of all nodes. It is safe for concurrent use.
+// Cluster is one node's view of all nodes. It is safe for concurrent use.
 type Cluster struct {
 	name string
 	send func([]byte) error
@@ -54,7 +54,7 @@ type Cluster struct {
 	listings map[string]Listing
 }
 
-// New returns the knowledge of a node that has just started, and that broadcasts with send.
+// New returns the view of a node that has just started, and that broadcasts with send.
 func New(name string, send func([]byte) error) *Cluster {
 	return &Cluster{
 		name: name, send: send, leases: map[string]time.Time{"": time.Now().Add(discovery)},

@@ -15,7 +15,7 @@ import (
 	"github.com/cardverse/rules/examples/server/internal/permanent"
 )
 
-// Node is what a node tells its peers. A running NATS server sends the first three fields in its own greeting.
+// Node describes a node to its peers. A running NATS server sends the first three fields in its own greeting.
 type Node struct {
 	Process string `json:"server_id"` // recognizes a node that is listed under two addresses
 	Name    string `json:"server_name"`

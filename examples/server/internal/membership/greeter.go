@@ -54,7 +54,7 @@ func (g *Greeter) Poll(addrs []string) (cluster string, others []string, err err
 	responses := make([]Node, len(addrs))
 	var wait sync.WaitGroup
 	for i, addr := range addrs {
-		wait.Go(func() { responses[i] = ask(addr) })
+		wait.Go(func() { responses[i] = readGreeting(addr) })
 	}
 	wait.Wait()
 	self := *g.self.Load()
@@ -70,8 +70,8 @@ func (g *Greeter) Poll(addrs []string) (cluster string, others []string, err err
 	return cluster, others, err
 }
 
-// ask returns the greeting of the node at an address, or the zero Node.
-func ask(addr string) Node {
+// readGreeting returns the greeting of the node at an address, or the zero Node.
+func readGreeting(addr string) Node {
 	conn, err := net.DialTimeout("tcp", addr, greetingTimeout)
 	if err != nil {
 		return Node{}

@@ -61,7 +61,7 @@ func Unknown(err error) bool {
 	return errors.Is(err, journal.ErrAway) || errors.Is(err, journal.ErrMoved)
 }
 
-// write tries once to make a decision true. If that fails, it reads what the log has instead.
+// write tries once to commit a decision. If that fails, it reads the log's newer entries.
 func (r *Replica) write(ctx context.Context, d command.Decision) (err error) {
 	switch {
 	case d.Err == command.ErrObsolete || d.Err == command.ErrNoTable: // these do not depend on the newest version
