@@ -70,8 +70,6 @@ var (
 	// ErrScore is returned if Score does not return one score per seat, or returns
 	// a place greater than the number of seats.
 	ErrScore = errors.New("arena: Score must return one score per seat, with Place at most the number of seats")
-
-	errGoexit = fmt.Errorf("arena: %w: a bot or callback called runtime.Goexit, as t.Fatal does", ai.ErrPanic)
 )
 
 // Run plays all matches. If ctx is canceled, a bot fails or a callback panics,
@@ -102,7 +100,8 @@ func (a *Arena[S, V, A, E, O]) Run(ctx context.Context) (Report, error) {
 	}
 	for range min(count, a.Deals) {
 		workers.Go(func() {
-			err := errGoexit // unless work returns
+			// This error remains unless work returns. As a package-level variable, it would link fmt into WebAssembly builds.
+			err := fmt.Errorf("arena: %w: a bot or callback called runtime.Goexit, as t.Fatal does", ai.ErrPanic)
 			defer func() {
 				if err != nil {
 					cancel(err)
