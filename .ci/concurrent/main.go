@@ -71,9 +71,9 @@ var goroutine = symbol{name: "go"}
 
 // A graph records which symbols refer to which.
 type graph struct {
-	packages map[string]*pkg
-	users    map[symbol][]symbol
-	tests    map[string][]symbol // by the import path of the package under test
+	packages  map[string]*pkg
+	referrers map[symbol][]symbol
+	tests     map[string][]symbol // by the import path of the package under test
 }
 
 // run prints the concurrent tests of the packages that match the patterns in dir.
@@ -82,7 +82,7 @@ func run(out io.Writer, dir string, patterns []string) error {
 	if err != nil {
 		return err
 	}
-	g := graph{packages: map[string]*pkg{}, users: map[symbol][]symbol{}, tests: map[string][]symbol{}}
+	g := graph{packages: map[string]*pkg{}, referrers: map[symbol][]symbol{}, tests: map[string][]symbol{}}
 	for _, p := range list {
 		g.packages[p.ImportPath] = p
 	}
@@ -264,7 +264,7 @@ func (g *graph) addReferences(from symbol, decl ast.Node, imports map[string]*pk
 	})
 }
 
-func (g *graph) refer(from, to symbol) { g.users[to] = append(g.users[to], from) }
+func (g *graph) refer(from, to symbol) { g.referrers[to] = append(g.referrers[to], from) }
 
 // mark adds s to marked, with every symbol that refers to it directly or indirectly.
 func (g *graph) mark(s symbol, marked map[symbol]bool) {
@@ -272,7 +272,7 @@ func (g *graph) mark(s symbol, marked map[symbol]bool) {
 		return
 	}
 	marked[s] = true
-	for _, user := range g.users[s] {
-		g.mark(user, marked)
+	for _, referrer := range g.referrers[s] {
+		g.mark(referrer, marked)
 	}
 }

@@ -66,11 +66,11 @@ func requests[R any](yield func(request[R]) bool) {
 
 func respond(response any) { _ = json.NewEncoder(os.Stdout).Encode(response) }
 
-// serveCore7 is an engine of CORE7 with a fault, unless that is empty.
-func serveCore7(fault, about string) {
+// serveCore7 is an engine of CORE7 with the named bug, or a correct one if bug is empty.
+func serveCore7(bug, about string) {
 	var s core7.State
 	for r := range requests[core7.Rules] {
-		if fault == "no "+r.Type {
+		if bug == "no "+r.Type {
 			respond(fields{"error": "unknown request"})
 			continue
 		}
@@ -78,8 +78,8 @@ func serveCore7(fault, about string) {
 		case "about":
 			respond(json.RawMessage(about))
 		case "start":
-			if strings.HasSuffix(fault, "fewer grays") {
-				r.Rules.FewerGrays = fault == "always fewer grays"
+			if strings.HasSuffix(bug, "fewer grays") {
+				r.Rules.FewerGrays = bug == "always fewer grays"
 			}
 			s, _ = core7.New(r.Rules)
 			respond(fields{})
@@ -95,31 +95,31 @@ func serveCore7(fault, about string) {
 			if err == nil {
 				s, err = s.Next(a)
 			}
-			if fault == "colorless" && s.NumRounds() > 0 && bytes.Contains(r.Action, []byte(`"none"`)) {
+			if bug == "colorless" && s.NumRounds() > 0 && bytes.Contains(r.Action, []byte(`"none"`)) {
 				err = nil
 			}
 			respond(fields{"legal": err == nil})
-			if fault == "crash after discard" && err == nil && a.Kind() == core7.KindDiscard {
+			if bug == "crash after discard" && err == nil && a.Kind() == core7.KindDiscard {
 				panic("broken log")
 			}
 		}
 	}
 }
 
-// faultyPresident is an engine of President with a fault, unless that is empty.
-type faultyPresident struct {
-	fault   string
+// buggyPresident is an engine of President with the named bug, or a correct one if bug is empty.
+type buggyPresident struct {
+	bug     string
 	state   president.State
 	matches int
 }
 
-func servePresident(fault, about string) {
-	if fault == "slow start" {
+func servePresident(bug, about string) {
+	if bug == "slow start" {
 		time.Sleep(time.Hour)
 	}
-	e := faultyPresident{fault: fault}
+	e := buggyPresident{bug: bug}
 	for r := range requests[president.Rules] {
-		if fault == "no "+r.Type {
+		if bug == "no "+r.Type {
 			respond(fields{"error": "unknown request"})
 			continue
 		}
@@ -140,30 +140,30 @@ func servePresident(fault, about string) {
 }
 
 // afterResponse runs when the engine has responded to an action.
-func (e *faultyPresident) afterResponse(action []byte, err error) {
+func (e *buggyPresident) afterResponse(action []byte, err error) {
 	passed := err == nil && bytes.Contains(action, []byte("pass"))
 	switch {
-	case e.fault == "crash after pass" && passed,
-		e.fault == "crash after rejection" && err == president.ErrLeadPass,
-		e.fault == "crash after empty" && bytes.Contains(action, []byte("[]")):
+	case e.bug == "crash after pass" && passed,
+		e.bug == "crash after rejection" && err == president.ErrLeadPass,
+		e.bug == "crash after empty" && bytes.Contains(action, []byte("[]")):
 		panic("broken log")
 	}
 }
 
 // afterInput runs when standard input is closed.
-func (e *faultyPresident) afterInput() {
-	switch e.fault {
+func (e *buggyPresident) afterInput() {
+	switch e.bug {
 	case "coverage":
 		_ = os.WriteFile(os.Getenv("COVERAGE_FILE"), fmt.Append(nil, e.matches), 0o600) // the test reads it
 	case "crash at end":
 		panic("unexpected end of input")
-	case "stays":
+	case "never exits":
 		time.Sleep(time.Hour)
 	}
 }
 
-func (e *faultyPresident) start(r request[president.Rules]) fields {
-	if e.fault == "crash on start" {
+func (e *buggyPresident) start(r request[president.Rules]) fields {
+	if e.bug == "crash on start" {
 		panic("no table")
 	}
 	e.matches++
@@ -171,19 +171,19 @@ func (e *faultyPresident) start(r request[president.Rules]) fields {
 	if r.Position != "" {
 		e.state, _ = president.ParseState(r.Position)
 	}
-	if e.fault == "rules" && (r.Rules.Players > 4 || r.Rules.Penalty || !r.Rules.Reenter) {
+	if e.bug == "rules" && (r.Rules.Players > 4 || r.Rules.Penalty || !r.Rules.Reenter) {
 		return fields{"error": "unsupported rules"}
 	}
 	return fields{}
 }
 
-func (e *faultyPresident) report() any {
+func (e *buggyPresident) report() any {
 	s := e.state
 	sees := make([]any, s.Rules().Players)
-	switch e.fault {
+	switch e.bug {
 	case "sees":
 		sees[1] = fields{"debug": []any{s.Hand(0)}}
-	case "sentence":
+	case "card in sentence":
 		sees[1] = fmt.Sprintf("Seat 0 holds %v.", s.Hand(0).Lowest())
 	case "objects":
 		sees[1] = cardObjects(s.Hand(0))
@@ -208,7 +208,7 @@ func (e *faultyPresident) report() any {
 		for seat := range sees {
 			sees[seat] = []any{s.View(cards.Seat(seat)), "th", "As you know, after a pair of 6s, 3c4d-5h is the table of " + s.Rules().String()}
 		}
-	case "english":
+	case "english ranks":
 		var hands, legal []any
 		for seat := range cards.Seat(len(sees)) {
 			hands, legal = append(hands, s.Hand(seat)), append(legal, s.AppendLegal(nil, seat))
@@ -216,7 +216,7 @@ func (e *faultyPresident) report() any {
 		text := string(must(json.Marshal(fields{"hands": hands, "legal": legal})))
 		return json.RawMessage(strings.NewReplacer("V", "J", "D", "Q", "R", "K").Replace(text))
 	}
-	return fields{"turn": int(s.Turn()), "reversed": s.Reversed() != (e.fault == "leak" && e.matches > 1), "sees": sees}
+	return fields{"turn": int(s.Turn()), "reversed": s.Reversed() != (e.bug == "state leak" && e.matches > 1), "sees": sees}
 }
 
 func cardObjects(set cards.Set) (list []fields) {
@@ -226,20 +226,20 @@ func cardObjects(set cards.Set) (list []fields) {
 	return list
 }
 
-func (e *faultyPresident) apply(action []byte) error {
-	var loose struct{ Cards []cards.Card }
-	_ = json.Unmarshal(action, &loose)
-	list := loose.Cards
+func (e *buggyPresident) apply(action []byte) error {
+	var unvalidated struct{ Cards []cards.Card }
+	_ = json.Unmarshal(action, &unvalidated)
+	list := unvalidated.Cards
 	repeats := len(list) > 1 && list[0] == list[1]
 	empty := bytes.Contains(action, []byte("[]"))
 	switch {
-	case e.fault == "empty" && empty, e.fault == "empty return" && empty && e.state.Phase() == president.Returning:
+	case e.bug == "empty" && empty, e.bug == "empty return" && empty && e.state.Phase() == president.Returning:
 		return nil
-	case e.fault == "crash on empty" && empty, e.fault == "crash on twice" && repeats:
+	case e.bug == "crash on empty" && empty, e.bug == "crash on twice" && repeats:
 		panic("bad set")
-	case e.fault == "changed by twice" && repeats:
+	case e.bug == "changed by twice" && repeats:
 		e.move()
-	case e.fault == "twice" && repeats:
+	case e.bug == "twice" && repeats:
 		action = bytes.Replace(action, []byte(`"`+list[0].String()+`",`), nil, 1)
 	}
 	var a president.Action
@@ -248,11 +248,12 @@ func (e *faultyPresident) apply(action []byte) error {
 		e.state, err = e.state.Next(a)
 	}
 	switch {
-	case e.fault == "ends" && err == president.ErrMixed && list[0].Rank() == list[len(list)-1].Rank():
+	// This bug compares the ranks of the first and last cards only.
+	case e.bug == "ends" && err == president.ErrMixed && list[0].Rank() == list[len(list)-1].Rank():
 		return nil
-	case e.fault == "late hang" && err == nil && e.state.Places().Len() > 0: // after many probes, which only a strict engine gets
+	case e.bug == "late hang" && err == nil && e.state.Places().Len() > 0: // after many probes, which only a strict engine gets
 		time.Sleep(time.Hour)
-	case e.fault == "refuses" && a.Kind() == president.KindDeal && a.Seat() == 1:
+	case e.bug == "rejects deal" && a.Kind() == president.KindDeal && a.Seat() == 1:
 		return president.ErrSeat
 	case err == president.ErrLeadPass:
 		return e.leaderPasses()
@@ -260,24 +261,24 @@ func (e *faultyPresident) apply(action []byte) error {
 	return err
 }
 
-func (e *faultyPresident) leaderPasses() error {
+func (e *buggyPresident) leaderPasses() error {
 	fmt.Fprintln(os.Stderr, "the leader passes")
-	switch e.fault {
+	switch e.bug {
 	case "crash":
 		os.Exit(3)
 	case "hang":
 		time.Sleep(time.Hour)
-	case "stray":
+	case "stray output":
 		fmt.Println("debug")
 	case "lax":
 		return nil
-	case "changed":
+	case "changed by rejection":
 		e.move()
 	}
 	return president.ErrLeadPass
 }
 
 // move applies some legal action.
-func (e *faultyPresident) move() {
+func (e *buggyPresident) move() {
 	e.state, _ = e.state.Next(e.state.AppendLegal(nil, e.state.Pending().First())[0])
 }

@@ -33,8 +33,8 @@ type event[K, O any] interface {
 }
 
 // observations returns a function that compares the details of announced events with those of the last action. It leaves
-// their kinds and seats to the Comparison, for which short makes observations.
-func observations[E event[K, O], K eventKind, O json.Marshaler](last *[]E, short func(K, cards.Seat) O) func([]json.RawMessage) []O {
+// their kinds and seats to the Comparison, as observations made by newObservation.
+func observations[E event[K, O], K eventKind, O json.Marshaler](last *[]E, newObservation func(K, cards.Seat) O) func([]json.RawMessage) []O {
 	return func(announced []json.RawMessage) (list []O) {
 		for _, text := range announced {
 			head := decode[struct {
@@ -50,7 +50,7 @@ func observations[E event[K, O], K eventKind, O json.Marshaler](last *[]E, short
 					checkFields(head.Type, decode[fields]("event", text), decode[fields]("event", want))
 				}
 			}
-			list = append(list, short(kind, seat))
+			list = append(list, newObservation(kind, seat))
 		}
 		return list
 	}

@@ -18,7 +18,7 @@ import (
 
 // announcer returns the Apply and Events functions of an engine that edits the JSON of its events.
 func announcer[S, A any, E event[K, O], K eventKind, O json.Marshaler](
-	s S, apply func(S, A) (S, []E, error), short func(K, cards.Seat) O, edit func(fields),
+	s S, apply func(S, A) (S, []E, error), newObservation func(K, cards.Seat) O, edit func(fields),
 ) (func(A) bool, func() []O) {
 	var queue []json.RawMessage
 	var last []E
@@ -36,7 +36,7 @@ func announcer[S, A any, E event[K, O], K eventKind, O json.Marshaler](
 	}
 	return accept, func() []O {
 		defer func() { queue = nil }()
-		return observations(&last, short)(queue)
+		return observations(&last, newObservation)(queue)
 	}
 }
 

@@ -2,7 +2,7 @@ package main
 
 import "fmt"
 
-// failure is a fault that keeps an engine's response from being compared, such as a crash or stray output.
+// failure is an error that keeps an engine's response from being compared, such as a crash or stray output.
 //
 // The functions of a kit's Engine return no errors, so they panic with a *failure. The Comparison recovers it, and
 // returns it in Difference.Panic.

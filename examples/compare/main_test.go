@@ -16,11 +16,11 @@ import (
 )
 
 func TestCompare(t *testing.T) {
-	sampledFaults := []string{"", "lax", "changed", "refuses", "twice", "sees", "leak", "crash", "slow start", "stays"}
+	sampledBugs := []string{"", "lax", "changed by rejection", "rejects deal", "twice", "sees", "state leak", "crash", "slow start", "never exits"}
 	for _, c := range []struct {
-		fault, about, flags string
-		status              int
-		want                string
+		bug, about, flags string
+		status            int
+		want              string
 	}{
 		{"", `{}`, "", 0, `No difference in legality \(-n 2 -seed 1\)`},
 		{"rules", `{"rules":{"players":[3,4],"reenter":[true],"equal":"any","enders":[[],["8"]],"opener":["seat0","3c"]}}`, "-n 8", 0, "No difference"},
@@ -28,22 +28,22 @@ func TestCompare(t *testing.T) {
 		{"lax", withPositions, "", 1, `^compare: found a difference; minimizing it\n.* -ignore leader_passes\nThe engine's last lines(?s).*Apply\(\d:pass\) = true, want false \(P7\)`},
 		{"lax", withPositions, "-ignore leader_passes", 0, "No difference in legality, turn"},
 		{"lax", withPositions, "-ignore p7", 0, "No difference"},
-		{"changed", withPositions, "", 1, `changed by rejecting \d:pass`},
-		{"changed", `{}`, "", 1, `changed by rejecting \d:pass`},
-		{"refuses", withPositions, "", 1, `Apply\(1:deal=\w+\) = false, want true`},
+		{"changed by rejection", withPositions, "", 1, `changed by rejecting \d:pass`},
+		{"changed by rejection", `{}`, "", 1, `changed by rejecting \d:pass`},
+		{"rejects deal", withPositions, "", 1, `Apply\(1:deal=\w+\) = false, want true`},
 		{"twice", withPositions, "", 1, `-ignore card_twice\n(?s).*Apply\(\d:play=\w+ with its first card twice\) = true`},
 		{"twice", withPositions, "-ignore card_twice", 0, "No difference"},
 		{"ends", withPositions, "", 1, `-ignore mixed_ranks\n(?s).*Apply\(\d:play=\w+ with its last card second\) = true, want false \(P7\)`},
 		{"ends", withPositions, "-ignore mixed_ranks", 0, "No difference"},
 		{"sees", withPositions, "", 1, `Sees\(1\) = a set with`},
-		{"sentence", withPositions, "", 1, `Sees\(1\) = a set with`},
+		{"card in sentence", withPositions, "", 1, `Sees\(1\) = a set with`},
 		{"views", `{"rules":{"opener":["3c"],"rounds":[2]},"reports":["sees"]}`, "", 0, "^No difference in legality, sees "},
 		{"objects", withPositions, "", 0, `no card was recognized in sees.*\nNo difference in legality, turn, reversed \(`},
 		{"some objects", withPositions, "", 0, `cards as objects.*\nNo difference in legality, turn, reversed \(`},
 		{"numbers", withPositions, "", 0, `own hand.*\nNo difference in legality, turn, reversed \(`},
 		{"labeled objects", withPositions, "", 0, "^No difference in legality, turn, reversed, sees "},
-		{"english", `{"reports":["hands","legal"]}`, "", 0, "No difference"},
-		{"leak", withPositions, "", 1, "may not reproduce"},
+		{"english ranks", `{"reports":["hands","legal"]}`, "", 0, "No difference"},
+		{"state leak", withPositions, "", 1, "may not reproduce"},
 		{"crash", withPositions, "", 1, `\| the leader passes\nApply\(\d:pass\): the engine ended \(exit status 3\)`},
 		{"hang", withPositions, "-timeout 3s", 1, `\| the leader passes\nApply\(\d:pass\): it did not return within 3s`},
 		{"late hang", `{"strict":true}`, "-timeout 3s", 1, `it did not return within 3s`},
@@ -61,12 +61,12 @@ func TestCompare(t *testing.T) {
 		{"crash after empty", `{}`, "", 1, `panic: broken log(?s).*\nApply\(\d:play=-\): the engine ended .* after responding to apply\nBefore`},
 		{"crash at end", `{}`, "", 0, `unexpected end of input(?s).*after its input was closed\nNo difference`},
 		{"crash at end", `{}`, "-check " + released + "v1.4/president-lax.txt", 0, "No difference"},
-		{"stays", `{}`, "-timeout 3s", 0, `killed.*\nNo difference`},
+		{"never exits", `{}`, "-timeout 3s", 0, `killed.*\nNo difference`},
 		{"slow start", `{}`, "-timeout 100ms", 2, "flush standard output.* -timeout"},
 		{"", `{"reports":["position"]}`, "-check " + released + "v1.4/president-lax.txt", 2, "lacks the field position"},
 		{"late error", withPositions, "", 1, `report with the error "empty hand"`},
 		{"error for three", `{"rules":{"players":"any"},"reports":["turn"]}`, "-n 20", 1, `report with the error "no fourth seat"`},
-		{"stray", withPositions, "", 1, `Apply\(\d:pass\): the engine printed "debug"`},
+		{"stray output", withPositions, "", 1, `Apply\(\d:pass\): the engine printed "debug"`},
 		{"", `[]`, "", 2, "instead of a JSON object"},
 		{"", `{"reports":["position"]}`, "", 2, "lacks the field position"},
 		{"", `{"v":2}`, "", 2, "version 2"},
@@ -77,20 +77,20 @@ func TestCompare(t *testing.T) {
 		{"", `{}`, "-ignore typo", 2, `unknown -ignore "typo"`},
 		{"", `{}`, "-check missing.txt", 2, "missing.txt"},
 	} {
-		t.Run(c.fault+" "+c.flags, func(t *testing.T) {
-			if !slices.Contains(sampledFaults, c.fault) {
+		t.Run(c.bug+" "+c.flags, func(t *testing.T) {
+			if !slices.Contains(sampledBugs, c.bug) {
 				fulltest.Only(t)
 			}
 			t.Parallel()
 			flags := strings.Fields("-n 2 " + c.flags)
-			status, report := compare(t, flags, "president", c.fault, c.about)
+			status, report := compare(t, flags, "president", c.bug, c.about)
 			require.Equal(t, c.status, status, report)
 			require.Regexp(t, c.want, report)
 			require.Equal(t, strings.Contains(c.want, "-ignore"), strings.Contains(report, "-ignore"), report)
-			if status == 1 && !strings.HasSuffix(c.fault, "hang") { // a saved report fails again, unless it says that it may not
+			if status == 1 && !strings.HasSuffix(c.bug, "hang") { // a saved report fails again, unless it says that it may not
 				saved := filepath.Join(t.TempDir(), "report.txt")
 				require.NoError(t, os.WriteFile(saved, []byte(report), 0o600))
-				status, again := compare(t, append(flags, "-check", saved), "president", c.fault, c.about)
+				status, again := compare(t, append(flags, "-check", saved), "president", c.bug, c.about)
 				require.Equal(t, strings.Contains(report, "may not reproduce"), status == 0, "%s\n%s", report, again)
 				require.Equal(t, status == 0, strings.Contains(again, "repeat the run"), again)
 				require.NotEqual(t, 2, status, again)
@@ -128,8 +128,8 @@ func TestCompare_CheckEmptyRecord(t *testing.T) {
 	_, report := compare(t, nil, "president", "crash on start", `{}`)
 	saved := filepath.Join(t.TempDir(), "report.txt")
 	require.NoError(t, os.WriteFile(saved, []byte(report), 0o600))
-	for fault, want := range map[string]int{"crash on start": 1, "": 0} {
-		status, output := compare(t, []string{"-check", saved}, "president", fault, `{}`)
+	for bug, want := range map[string]int{"crash on start": 1, "": 0} {
+		status, output := compare(t, []string{"-check", saved}, "president", bug, `{}`)
 		require.Equal(t, want, status, output)
 		require.NotContains(t, output, "deal=")
 	}

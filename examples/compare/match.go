@@ -124,8 +124,8 @@ func parseField[T any](name string, text json.RawMessage) (value T, f *failure) 
 	if err == nil {
 		return value, nil
 	}
-	if wrong, ok := errors.AsType[*json.UnmarshalTypeError](err); ok { // its message names Go types
-		err = errors.New("unexpected " + wrong.Value)
+	if typeErr, ok := errors.AsType[*json.UnmarshalTypeError](err); ok { // its message names Go types
+		err = errors.New("unexpected " + typeErr.Value)
 	}
 	return value, failf(badResponse, "the engine's %s is %.80q: %v", name, text, err)
 }

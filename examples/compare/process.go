@@ -31,7 +31,7 @@ type process struct {
 	mode        mode
 	timeout     time.Duration // for each ask, if positive
 	queued      []assumption
-	implemented *sync.Map // the engine's
+	implemented *sync.Map // points to engine.implemented
 	// Most responses equal the previous one of their kind, and need not be parsed again.
 	previous map[string]parsedLine
 
@@ -224,15 +224,15 @@ func (p *process) receive(kind string, required ...string) (response, *failure) 
 	if json.Unmarshal(bytes.TrimPrefix(line, []byte("\ufeff")), &r) != nil || r == nil {
 		return nil, failf(badResponse, "the engine printed %.80q instead of a JSON object; log to standard error", line)
 	}
-	fault, missing := badResponse, r.firstMissing(required)
+	failKind, missing := badResponse, r.firstMissing(required)
 	if _, implemented := p.implemented.Load(kind); missing != "" && !implemented {
-		fault = incompleteAdapter
+		failKind = incompleteAdapter
 	}
 	switch {
 	case r.isError():
-		return nil, failf(fault, "the engine responded to %s with the error %.200s", kind, narrate.Printable(string(r["error"])))
+		return nil, failf(failKind, "the engine responded to %s with the error %.200s", kind, narrate.Printable(string(r["error"])))
 	case missing != "":
-		return nil, failf(fault, "the engine's response to %s lacks the field %s: %.80q", kind, missing, line)
+		return nil, failf(failKind, "the engine's response to %s lacks the field %s: %.80q", kind, missing, line)
 	}
 	p.implemented.LoadOrStore(kind, true)
 	p.previous[kind] = parsedLine{string(line), r}

@@ -17,7 +17,7 @@ const released = "testdata/released/"
 
 // A saved report shows the same difference on the engine that caused it, and passes on a correct one.
 func TestReleased_Reports(t *testing.T) {
-	for _, c := range []struct{ release, game, fault, about string }{
+	for _, c := range []struct{ release, game, bug, about string }{
 		{"v1.4", "president", "lax", `{}`},
 		{"v1.4", "president", "twice", withPositions},
 		{"v1.4", "president", "ends", withPositions},
@@ -25,12 +25,12 @@ func TestReleased_Reports(t *testing.T) {
 		{"v1.4", "core7", "colorless", `{}`},
 		{"v1.6", "core7", "never fewer grays", `{"reports":["winner"],"rules":{"fewergrays":"any"}}`},
 	} {
-		t.Run(c.game+" "+c.fault, func(t *testing.T) {
+		t.Run(c.game+" "+c.bug, func(t *testing.T) {
 			t.Parallel()
-			file := released + c.release + "/" + c.game + "-" + strings.ReplaceAll(c.fault, " ", "-") + ".txt"
+			file := released + c.release + "/" + c.game + "-" + strings.ReplaceAll(c.bug, " ", "-") + ".txt"
 			saved, err := os.ReadFile(file)
 			require.NoError(t, err)
-			status, output := compare(t, []string{"-check", file}, c.game, c.fault, c.about)
+			status, output := compare(t, []string{"-check", file}, c.game, c.bug, c.about)
 			require.Equal(t, 1, status, output)
 			require.Contains(t, output, string(saved))
 
@@ -42,7 +42,7 @@ func TestReleased_Reports(t *testing.T) {
 }
 
 func TestReleased_UnreliableReport(t *testing.T) {
-	status, output := compare(t, []string{"-check", released + "v1.4/president-leak.txt"}, "president", "leak", withPositions)
+	status, output := compare(t, []string{"-check", released + "v1.4/president-leak.txt"}, "president", "state leak", withPositions)
 	require.Equal(t, 0, status, output)
 	require.Contains(t, output, "repeat the run")
 }

@@ -41,8 +41,8 @@ func TestCompare_FewerGrays(t *testing.T) {
 	fulltest.Only(t)
 	t.Parallel()
 	for _, c := range []struct {
-		fault, rules string
-		status       int
+		bug, rules string
+		status     int
 	}{
 		{"never fewer grays", `"any"`, 0},
 		{"never fewer grays", `{"cycle":"any"}`, 0},
@@ -53,14 +53,14 @@ func TestCompare_FewerGrays(t *testing.T) {
 		{"always fewer grays", `{"fewergrays":"any"}`, 1},
 	} {
 		about := `{"reports":["winner"],"rules":` + c.rules + `}`
-		status, report := compare(t, []string{"-game", "core7", "-n", "30"}, "core7", c.fault, about)
+		status, report := compare(t, []string{"-game", "core7", "-n", "30"}, "core7", c.bug, about)
 		require.Equal(t, c.status, status, "%v: %s", c, report)
 		if status == 1 {
 			saved := filepath.Join(t.TempDir(), "report.txt")
 			require.NoError(t, os.WriteFile(saved, []byte(report), 0o600))
-			status, report = compare(t, []string{"-check", saved}, "core7", c.fault, about)
+			status, report = compare(t, []string{"-check", saved}, "core7", c.bug, about)
 			require.Equal(t, 1, status, report)
-			if c.fault == "never fewer grays" {
+			if c.bug == "never fewer grays" {
 				status, report = compare(t, []string{"-check", saved}, "core7", "", `{"rules":"any"}`)
 				require.Equal(t, 2, status, report)
 				require.Contains(t, report, "name the option")

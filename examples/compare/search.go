@@ -142,54 +142,54 @@ func (s search) oneRecord(record string) func() error {
 
 // explain checks a record, and minimizes a difference.
 func (s search) explain(record string) outcome {
-	var whole outcome // the difference before it is minimized
+	var original outcome // the difference before it is minimized
 	found := func(diff *gametest.Difference) bool {
-		whole = s.conclude(diff)
-		if whole.err != nil {
+		original = s.conclude(diff)
+		if original.err != nil {
 			return false
 		}
 		fmt.Fprintln(s.progress, "compare: found a difference; minimizing it")
 		s.setMode(mode{minimizing: true})
 		return true
 	}
-	small := s.attempt(func() error { return s.check(record, found) }, mode{})
+	minimized := s.attempt(func() error { return s.check(record, found) }, mode{})
 	switch {
-	case whole.err != nil:
-		return whole
-	case whole.diff == nil: // the process may still have crashed after its last response
-		return s.locateCrash(s.oneRecord(record), small)
+	case original.err != nil:
+		return original
+	case original.diff == nil: // the process may still have crashed after its last response
+		return s.locateCrash(s.oneRecord(record), minimized)
 	}
-	result := s.confirm(small, whole)
+	result := s.confirm(minimized, original)
 	if s.ctx.Err() != nil {
 		fmt.Fprintln(s.progress, "compare: interrupted; use -check to minimize this report and to search for its cause")
-		return whole
+		return original
 	}
 	return result
 }
 
 // confirm checks a minimized difference as the user will, with nothing left from other matches. If it does not recur,
-// confirm returns the whole one instead.
-func (s search) confirm(small, whole outcome) outcome {
-	if small.diff == nil {
-		return whole
+// confirm returns the original one instead.
+func (s search) confirm(minimized, original outcome) outcome {
+	if minimized.diff == nil {
+		return original
 	}
-	if small.timedOut() { // repeating it would mean waiting again
-		small.processSummary = whole.processSummary
-		return small
+	if minimized.timedOut() { // repeating it would mean waiting again
+		minimized.processSummary = original.processSummary
+		return minimized
 	}
-	again := s.attemptExactly(s.oneRecord(small.diff.Record))
+	again := s.attemptExactly(s.oneRecord(minimized.diff.Record))
 	switch {
 	case again.failure().is(endedAfterResponse):
 		return again
 	case again.diff == nil:
-		whole.diff.Unreliable = again.agrees()
-		return s.locateCrash(s.oneRecord(whole.diff.Record), whole)
+		original.diff.Unreliable = again.agrees()
+		return s.locateCrash(s.oneRecord(original.diff.Record), original)
 	}
-	small.processSummary = again.processSummary
-	if small.diff.Cause != again.diff.Cause { // an earlier action changed the engine, so -ignore would not help
-		small.accepted = ""
+	minimized.processSummary = again.processSummary
+	if minimized.diff.Cause != again.diff.Cause { // an earlier action changed the engine, so -ignore would not help
+		minimized.accepted = ""
 	}
-	return small
+	return minimized
 }
 
 // attemptExactly runs a comparison so that a failure is attributed to the request that caused it.

@@ -48,5 +48,5 @@ func TestFork(t *testing.T) {
 	run("go", "test", "-vet=off", "./president", "-run", "Conformance", "-update")
 	output := run("go", "test", "-vet=off", "-v", "./president")
 	require.Contains(t, output, "--- PASS: TestFives")
-	require.Contains(t, output, "--- PASS: TestProperty_TurnOrder/Match", "the properties steer matches under a new option")
+	require.Contains(t, output, "--- PASS: TestProperty_TurnOrder/Match", "the property tests must run with the new option")
 }

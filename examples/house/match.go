@@ -56,21 +56,21 @@ func Game[R Rule]() match.Game {
 		BotRevision: engine.BotRevision,
 		Distinct:    func(v View[R]) []president.Action { return v.AppendDistinct(nil) },
 		Check: func(v View[R], a president.Action) error {
-			if why := v.forbids(a); why != nil {
-				return &Refusal{a, why, v.Engine.Pending()}
+			if reason := v.forbids(a); reason != nil {
+				return &Refusal{a, reason, v.Engine.Pending()}
 			}
 			return engine.Check(v.Engine, a)
 		},
 		Hand: func(v View[R], lang narrate.Language) string { return engine.Hand(v.Engine, lang) },
 		Tell: engine.Tell,
 		Why: func(err error, lang narrate.Language) (match.Refusal, bool) {
-			var why *Reason
-			if !errors.As(err, &why) {
+			var reason *Reason
+			if !errors.As(err, &reason) {
 				return engine.Why(err, lang)
 			}
-			refusal := &Refusal{Reason: why}
+			refusal := &Refusal{Reason: reason}
 			errors.As(err, &refusal)
-			return match.Refusal{Document: refusal, Sentence: why.Sentence, Clause: why.Clause}, true
+			return match.Refusal{Document: refusal, Sentence: reason.Sentence, Clause: reason.Clause}, true
 		},
 		Score: func(v View[R]) []arena.Score {
 			var rule R
@@ -114,22 +114,22 @@ func (positions[R]) Notation(s State[R]) string {
 // bot returns a bot that obeys the rule without planning for it. If its first choice is forbidden in all suits, it takes
 // the best allowed action according to an Expert search over a few determinizations.
 func bot[R Rule](level ai.Level, pick func(n int) int) (ai.Bot[View[R], president.Observation, president.Action], error) {
-	engine, err := presidentbot.NewWith(level, pick, presidentbot.DefaultBudget())
+	standardBot, err := presidentbot.NewWith(level, pick, presidentbot.DefaultBudget())
 	if err != nil {
 		return nil, err
 	}
-	few, err := presidentbot.NewWith(level, pick, presidentbot.Budget{Worlds: 50})
+	fallbackBot, err := presidentbot.NewWith(level, pick, presidentbot.Budget{Worlds: 50})
 	return ai.Func[View[R], president.Observation, president.Action](
 		func(ctx context.Context, v View[R], past []president.Observation) (president.Action, error) {
-			a, err := engine.Choose(ctx, v.Engine, past)
+			a, err := standardBot.Choose(ctx, v.Engine, past)
 			if err != nil || v.Check(a) == nil {
 				return a, err
 			}
 			if a, ok := v.equivalent(a); ok {
 				return a, nil
 			}
-			worth, err := few.Assess(ctx, v.Engine, past)
-			for _, choice := range worth {
+			ranked, err := fallbackBot.Assess(ctx, v.Engine, past)
+			for _, choice := range ranked {
 				if a, ok := v.equivalent(choice.Action); ok {
 					return a, nil
 				}

@@ -23,36 +23,36 @@ type State[R Rule] struct{ Engine president.State }
 // Apply applies an action that both the engine and the rule allow. Otherwise it returns the engine's error or a
 // *[Refusal].
 func (s State[R]) Apply(a president.Action) (State[R], []president.Event, error) {
-	if why := s.View(a.By()).forbids(a); why != nil {
-		return s, nil, &Refusal{a, why, s.Pending()}
+	if reason := s.View(a.By()).forbids(a); reason != nil {
+		return s, nil, &Refusal{a, reason, s.Pending()}
 	}
 	next, events, err := s.Engine.Apply(a)
 	if err != nil {
 		return s, nil, err
 	}
-	next, last := finished[R](next)
-	return State[R]{next}, append(events, last...), nil
+	next, endEvents := finishIfRuleEnds[R](next)
+	return State[R]{next}, append(events, endEvents...), nil
 }
 
 // Next is like Apply but returns no events. For a forbidden action, the error is a *[Reason].
 func (s State[R]) Next(a president.Action) (State[R], error) {
-	if why := s.View(a.By()).forbids(a); why != nil {
-		return s, why
+	if reason := s.View(a.By()).forbids(a); reason != nil {
+		return s, reason
 	}
 	next, err := s.Engine.Next(a)
 	if err != nil {
 		return s, err
 	}
-	next, _ = finished[R](next)
+	next, _ = finishIfRuleEnds[R](next)
 	return State[R]{next}, nil
 }
 
-// finished ends the match after a round if the rule's Ends method reports true.
-func finished[R Rule](s president.State) (president.State, []president.Event) {
+// finishIfRuleEnds ends the match after a round if the rule's Ends method reports true.
+func finishIfRuleEnds[R Rule](s president.State) (president.State, []president.Event) {
 	var rule R
-	over, last := s.Finish()
-	if len(last) > 0 && rule.Ends(s.View(cards.Spectator)) {
-		return over, last
+	over, endEvents := s.Finish()
+	if len(endEvents) > 0 && rule.Ends(s.View(cards.Spectator)) {
+		return over, endEvents
 	}
 	return s, nil
 }
@@ -75,7 +75,7 @@ type View[R Rule] struct{ Engine president.View }
 // Seat returns the viewer's seat.
 func (v View[R]) Seat() cards.Seat { return v.Engine.Seat() }
 
-// Round returns the number of rounds begun, so that one seed deals other cards in each; see [game.RoundCounter].
+// Round returns the number of rounds begun, so that one seed deals different cards in each; see [game.RoundCounter].
 func (v View[R]) Round() int { return v.Engine.Round() }
 
 // Places returns the places taken in the round. Package match needs them to narrate a restored match.
@@ -83,8 +83,8 @@ func (v View[R]) Places() president.Places { return v.Engine.Places() }
 
 // Check returns nil if the action is legal, and otherwise a *[Reason] or the engine's error.
 func (v View[R]) Check(a president.Action) error {
-	if why := v.forbids(a); why != nil {
-		return why
+	if reason := v.forbids(a); reason != nil {
+		return reason
 	}
 	return v.Engine.Check(a)
 }
@@ -95,9 +95,9 @@ func (v View[R]) forbids(a president.Action) *Reason {
 	if v.Engine.Check(a) != nil {
 		return nil
 	}
-	why := rule.Forbid(v.Engine, a)
-	if why == nil || !slices.Contains(v.AppendLegal(nil), a) {
-		return why
+	reason := rule.Forbid(v.Engine, a)
+	if reason == nil || !slices.Contains(v.AppendLegal(nil), a) {
+		return reason
 	}
 	return nil // the rule forbids every action, so it is ignored
 }
@@ -118,7 +118,8 @@ func (v View[R]) AppendDistinct(dst []president.Action) []president.Action {
 	seen := map[rankCounts]bool{}
 	for _, a := range v.AppendLegal(nil) {
 		if ranks := ranksOf(a); !seen[ranks] {
-			dst, seen[ranks] = append(dst, a), true
+			dst = append(dst, a)
+			seen[ranks] = true
 		}
 	}
 	return dst
@@ -147,8 +148,8 @@ func (v View[R]) equivalent(a president.Action) (president.Action, bool) {
 // ParseMove is like [president.View.ParseMove], but returns a *[Refusal] for a move that the rule forbids.
 func (v View[R]) ParseMove(text string) (president.Action, error) {
 	a, err := v.Engine.ParseMove(text)
-	if why := v.forbids(a); why != nil {
-		return president.Action{}, &Refusal{a, why, v.Engine.Pending()}
+	if reason := v.forbids(a); reason != nil {
+		return president.Action{}, &Refusal{a, reason, v.Engine.Pending()}
 	}
 	return a, err
 }
@@ -161,12 +162,12 @@ func (v View[R]) MarshalJSON() ([]byte, error) { return v.Engine.MarshalLegal(v.
 
 // UnmarshalJSON reads what MarshalJSON writes.
 func (v *View[R]) UnmarshalJSON(data []byte) error {
-	var members map[string]json.RawMessage
-	if err := json.Unmarshal(data, &members); err != nil {
+	var fields map[string]json.RawMessage
+	if err := json.Unmarshal(data, &fields); err != nil {
 		return err
 	}
-	delete(members, "legal") // the engine would reject the shortened list
-	data, err := json.Marshal(members)
+	delete(fields, "legal") // the engine would reject the shortened list
+	data, err := json.Marshal(fields)
 	if err != nil {
 		return err
 	}

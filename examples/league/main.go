@@ -72,16 +72,16 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 		return 0
 	}
 	// Progress updates one line on a terminal, and prints ten lines to a log.
-	parts := 10
+	updates := 10
 	format := "%d of %d deals\n"
 	end := ""
 	if isTerminal(stderr) {
-		parts = 100
+		updates = 100
 		format = "\r%d of %d deals"
 		end = "\n"
 	}
 	progress := func(done int) {
-		if done == o.Deals || done%max(o.Deals/parts, 1) == 0 {
+		if done == o.Deals || done%max(o.Deals/updates, 1) == 0 {
 			fmt.Fprintf(stderr, format, done, o.Deals)
 		}
 	}
@@ -124,12 +124,12 @@ func checkWritable(path string) error {
 	if path == "" {
 		return nil
 	}
-	_, before := os.Lstat(path)
+	_, statErr := os.Lstat(path)
 	file, err := os.OpenFile(path, os.O_CREATE|os.O_WRONLY, 0o666)
 	if err != nil {
 		return err
 	}
-	if err := file.Close(); err != nil || !errors.Is(before, fs.ErrNotExist) {
+	if err := file.Close(); err != nil || !errors.Is(statErr, fs.ErrNotExist) {
 		return err
 	}
 	return os.Remove(path)

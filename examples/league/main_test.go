@@ -76,9 +76,9 @@ func TestInterrupt(t *testing.T) {
 	require.Equal(t, 1, run(ctx, []string{"-deals", "5", "-json", path}, &out, &stderr))
 	require.Contains(t, stderr.String(), "ended after 0 of 5 deals")
 	require.Empty(t, out.String())
-	left, err := os.ReadFile(path)
+	content, err := os.ReadFile(path)
 	require.NoError(t, err)
-	require.Equal(t, "before", string(left), "a run without results must not overwrite the file")
+	require.Equal(t, "before", string(content), "a run without results must not overwrite the file")
 
 	path += "n"
 	require.Equal(t, 1, run(ctx, []string{"-deals", "5", "-json", path}, &out, &stderr))
@@ -173,9 +173,9 @@ func TestMerge(t *testing.T) {
 	all, err := os.ReadFile(file("all"))
 	require.NoError(t, err)
 	write("text", "hello")
-	write("nothing", "{}")
-	write("short", strings.Replace(string(all), `"products":[`, `"was":[`, 1))
-	write("more", strings.Replace(string(all), `"deals":50`, `"deals":51`, 1))
+	write("empty", "{}")
+	write("no-products", strings.Replace(string(all), `"products":[`, `"renamed":[`, 1))
+	write("wrong-count", strings.Replace(string(all), `"deals":50`, `"deals":51`, 1))
 	for name, more := range map[string][]string{
 		"seed": {"-seed", "2"}, "rounds": {"-rounds", "2"}, "order": {"-levels", "hard,normal,easy"},
 		"core7": {"-game", "core7", "-levels", "easy,hard"},
@@ -186,8 +186,8 @@ func TestMerge(t *testing.T) {
 	for name, want := range map[string]string{
 		"a": "deal 0 of seed 1 is in", "b": fmt.Sprintf("deal %d of seed 1 is in", done), "all": "of seed 1 is in",
 		"rounds": "levels differ", "order": "levels differ", "core7": "levels differ",
-		"text": "invalid character", "nothing": "unknown game", "short": "lines[0].products is missing", "more": "incomplete or inconsistent",
-		"none": syscall.ENOENT.Error(),
+		"text": "invalid character", "empty": "unknown game", "no-products": "lines[0].products is missing", "wrong-count": "incomplete or inconsistent",
+		"missing": syscall.ENOENT.Error(),
 	} {
 		code, out, text := runLeague(t, "-merge", "-json", file("bad"), file("all"), file(name))
 		require.Equal(t, 1, code, name)
@@ -218,7 +218,7 @@ func TestMerge_Missing(t *testing.T) {
 	} {
 		at, fields := bytes.Index(whole, []byte(from)), strings.Fields(names)
 		for _, name := range fields[1:] {
-			incomplete := string(whole[:at]) + strings.Replace(string(whole[at:]), `"`+name+`":`, `"was":`, 1)
+			incomplete := string(whole[:at]) + strings.Replace(string(whole[at:]), `"`+name+`":`, `"renamed":`, 1)
 			require.NoError(t, os.WriteFile(path, []byte(incomplete), 0o600))
 			code, out, text := runLeague(t, "-merge", path)
 			require.Equal(t, 1, code)
@@ -227,7 +227,7 @@ func TestMerge_Missing(t *testing.T) {
 		}
 	}
 	for _, name := range []string{"rules", "parts", "matches", "lines"} {
-		require.NoError(t, os.WriteFile(path, bytes.Replace(whole, []byte(`"`+name+`":`), []byte(`"was":`), 1), 0o600))
+		require.NoError(t, os.WriteFile(path, bytes.Replace(whole, []byte(`"`+name+`":`), []byte(`"renamed":`), 1), 0o600))
 		_, _, text := runLeague(t, "-merge", path)
 		require.Contains(t, text, ".json: "+name+" is missing\n")
 	}
@@ -341,7 +341,7 @@ func TestConfidence(t *testing.T) {
 	}
 }
 
-// A lead in standard errors does not depend on the multiple of them that the arena takes for its interval.
+// standardErrors recovers the standard error from the arena's confidence interval, for any number of deals.
 func TestStandardErrors(t *testing.T) {
 	for deals := 2; deals < 1e6; deals += 1 + deals/10 {
 		// One line scores 1 in the first deal, and nothing else: the mean and its standard error are both 1/deals.

@@ -59,9 +59,9 @@ func ranking(r arena.Report) []int {
 		lines[i] = i
 	}
 	slices.SortStableFunc(lines, func(a, b int) int {
-		mine, _ := r.Mean(a)
-		other, _ := r.Mean(b)
-		return cmp.Compare(other, mine)
+		meanA, _ := r.Mean(a)
+		meanB, _ := r.Mean(b)
+		return cmp.Compare(meanB, meanA)
 	})
 	return lines
 }

@@ -52,12 +52,12 @@ func (c settings) check() error {
 // dependsOnOrder reports whether the levels kept their listed order, although others were possible. Only releases up to
 // v1.7 played that way. Two seats, or one level against equals, have no other order.
 func (r record) dependsOnOrder() bool {
-	seats, most := map[ai.Level]int{}, 0
+	seats, maxSeats := map[ai.Level]int{}, 0
 	for _, level := range r.Levels {
 		seats[level]++
-		most = max(most, seats[level])
+		maxSeats = max(maxSeats, seats[level])
 	}
-	return !r.Shuffled && most < len(r.Levels)-1
+	return !r.Shuffled && maxSeats < len(r.Levels)-1
 }
 
 // merge combines report files.

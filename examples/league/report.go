@@ -146,9 +146,9 @@ func countAt(list []int, i int) int {
 	return list[i]
 }
 
-func percent(n, of int) string {
-	if of == 0 {
+func percent(n, total int) string {
+	if total == 0 {
 		return "-"
 	}
-	return fmt.Sprintf("%.0f%%", 100*float64(n)/float64(of))
+	return fmt.Sprintf("%.0f%%", 100*float64(n)/float64(total))
 }

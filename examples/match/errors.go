@@ -26,7 +26,8 @@ type causedError struct{ cause, err error }
 func (e *causedError) Error() string   { return e.cause.Error() }
 func (e *causedError) Unwrap() []error { return []error{e.cause, e.err} }
 
-// withCause rewords an error from playing with a bot in every seat that needs one, if a missing function caused it.
+// withCause rewords an error that a missing Deal or Score function caused. The caller must have ruled out a missing
+// bot, which also gives ai.ErrSeats.
 func (g *typedGame[S, V, A, E, O]) withCause(err error) error {
 	switch {
 	case g.Deal == nil && errors.Is(err, ai.ErrSeats):

@@ -202,13 +202,13 @@ func (g *typedGame[S, V, A, E, O]) readPrefix(record []byte, err error) (Match, 
 	if parseFault == nil {
 		return nil, err
 	}
-	h, fault := g.readAll(record[:parseFault.Offset])
-	if fault != nil {
+	h, prefixErr := g.readAll(record[:parseFault.Offset])
+	if prefixErr != nil {
 		return nil, err
 	}
 	h.tags.Termination = cards.Termination{} // it follows the unreadable part
-	m, fault := g.load(h)
-	if fault != nil {
+	m, prefixErr := g.load(h)
+	if prefixErr != nil {
 		return nil, err
 	}
 	return m, parseFault
@@ -257,13 +257,13 @@ func (g *typedGame[S, V, A, E, O]) Look(document []byte) (Look, error) {
 type unmarshaler interface{ UnmarshalJSON([]byte) error }
 
 // unmarshal calls T's UnmarshalJSON and converts other errors, such as those of encoding/json, to a ParseError.
-func unmarshal[T any](document []byte, role string) (value T, err error) {
+func unmarshal[T any](document []byte, typeName string) (value T, err error) {
 	reader, ok := any(&value).(unmarshaler)
 	if !ok {
-		return value, lacks(role + ".UnmarshalJSON")
+		return value, lacks(typeName + ".UnmarshalJSON")
 	}
-	var fault *cards.ParseError
-	if err = reader.UnmarshalJSON(document); err != nil && !errors.As(err, &fault) {
+	var parseErr *cards.ParseError
+	if err = reader.UnmarshalJSON(document); err != nil && !errors.As(err, &parseErr) {
 		err = &cards.ParseError{Code: cards.CodeSyntax, Msg: err.Error()}
 	}
 	return value, err

@@ -44,12 +44,12 @@ type match[S game.State[S, V, A, E], V view[A], A action, E game.Event[O], O Doc
 
 // load returns the match after the valid prefix of h, and the error that ends the prefix, if any.
 func (g *typedGame[S, V, A, E, O]) load(h history[S, A]) (*match[S, V, A, E, O], error) {
-	state, legal, err := game.Replay(h.start, h.actions, cards.Termination{}, nil)
-	h = h.prefix(legal)
-	last, impossible := game.Load(state, g.Players(h.start), nil, h.tags, nil)
+	state, numLegal, err := game.Replay(h.start, h.actions, cards.Termination{}, nil)
+	h = h.prefix(numLegal)
+	last, terminationErr := game.Load(state, g.Players(h.start), nil, h.tags, nil)
 	h.tags = last.Tags()
 	if err == nil {
-		err = impossible
+		err = terminationErr
 	}
 	var built atomic.Pointer[game.Host[S, V, A, E, O]]
 	return &match[S, V, A, E, O]{

@@ -137,7 +137,7 @@ func (l *look[S, V, A, E, O]) Choices() []Action {
 }
 
 func (l *look[S, V, A, E, O]) Check(a Action) error {
-	own, ok := a.(A)
+	typed, ok := a.(A)
 	if !ok {
 		return wrongGameError(a)
 	}
@@ -145,9 +145,9 @@ func (l *look[S, V, A, E, O]) Check(a Action) error {
 		return game.ErrEnded
 	}
 	if l.game.Definition.Check != nil {
-		return l.game.Definition.Check(l.view, own)
+		return l.game.Definition.Check(l.view, typed)
 	}
-	return l.view.Check(own)
+	return l.view.Check(typed)
 }
 
 // Say applies the action to a determinization of the view and narrates the first event.
@@ -155,9 +155,9 @@ func (l *look[S, V, A, E, O]) Say(a Action, lang narrate.Language, names ...stri
 	if a == nil {
 		return ""
 	}
-	own, ok := a.(A)
-	if hidden, can := any(l.view).(ai.Hidden[S, A]); ok && can && l.game.Tell != nil {
-		if _, events, err := hidden.Sample(nil).Apply(own); err == nil && len(events) > 0 {
+	typed, ok := a.(A)
+	if hidden, canSample := any(l.view).(ai.Hidden[S, A]); ok && canSample && l.game.Tell != nil {
+		if _, events, err := hidden.Sample(nil).Apply(typed); err == nil && len(events) > 0 {
 			return l.game.Tell(lang, events[0].For(l.view.Seat()), names...)
 		}
 	}

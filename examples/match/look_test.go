@@ -22,9 +22,9 @@ func TestLook_Check(t *testing.T) {
 	lock := core7.Lock(0, core7.Red)
 	_, want := m.Submit(0, 0, lock)
 	require.Equal(t, want, m.Look(0).Check(lock))
-	var other *core7.IllegalError
-	require.ErrorAs(t, m.Look(1).Check(lock), &other)
-	require.Equal(t, core7.IllegalError{Action: lock, Reason: core7.ErrNotYours, Pending: m.Pending()}, *other)
+	var illegal *core7.IllegalError
+	require.ErrorAs(t, m.Look(1).Check(lock), &illegal)
+	require.Equal(t, core7.IllegalError{Action: lock, Reason: core7.ErrNotYours, Pending: m.Pending()}, *illegal)
 	require.NoError(t, m.Look(0).Check(m.Look(0).Choices()[0]))
 }
 
@@ -64,8 +64,8 @@ func TestLook_Acted(t *testing.T) {
 func TestLook_Hint(t *testing.T) {
 	m, err := match.NewCore7(core7.Default())
 	require.NoError(t, err)
-	for _, seat := range []int{0, 1} {
-		require.NoError(t, m.Apply(m.Look(m.Pending().First()).Choices()[seat]))
+	for _, choice := range []int{0, 1} {
+		require.NoError(t, m.Apply(m.Look(m.Pending().First()).Choices()[choice]))
 	}
 	h, err := m.Look(0).Hint(t.Context(), match.Question{Against: ai.Random})
 	require.NoError(t, err)

@@ -142,19 +142,19 @@ func (m *match[S, V, A, E, O]) terminated() bool {
 }
 
 func (m *match[S, V, A, E, O]) Submit(seat cards.Seat, made int, a Action) (game.Receipt, error) {
-	own, ok := a.(A)
+	typed, ok := a.(A)
 	if !ok {
 		return game.Receipt{}, wrongGameError(a)
 	}
-	return m.host().Submit(seat, made, own)
+	return m.host().Submit(seat, made, typed)
 }
 
 func (m *match[S, V, A, E, O]) Check(seat cards.Seat, made int, a Action) (game.Receipt, error) {
-	own, ok := a.(A)
+	typed, ok := a.(A)
 	if !ok {
 		return game.Receipt{}, wrongGameError(a)
 	}
-	return m.host().Check(seat, made, own)
+	return m.host().Check(seat, made, typed)
 }
 
 func (m *match[S, V, A, E, O]) Apply(actions ...Action) error {
@@ -182,12 +182,12 @@ func (m *match[S, V, A, E, O]) try(actions []Action) (list []A, state S, err err
 		return nil, state, game.ErrEnded
 	}
 	for _, a := range actions {
-		own, ok := a.(A)
+		typed, ok := a.(A)
 		if !ok {
 			return nil, state, wrongGameError(a)
 		}
-		list = append(list, own)
-		next, err := state.Next(own)
+		list = append(list, typed)
+		next, err := state.Next(typed)
 		if err != nil {
 			return list, state, err
 		}

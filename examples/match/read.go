@@ -123,7 +123,7 @@ func parse[R any, P interface {
 	*R
 	UnmarshalJSON([]byte) error
 	UnmarshalBinary([]byte) error
-}](record []byte, text func(string) (R, error)) (r R, err error) {
+}](record []byte, parseText func(string) (R, error)) (r R, err error) {
 	if isJSON(record) {
 		err = P(&r).UnmarshalJSON(record)
 		return r, err
@@ -132,7 +132,7 @@ func parse[R any, P interface {
 		err = P(&r).UnmarshalBinary(record)
 		return r, err
 	}
-	r, err = text(string(record))
+	r, err = parseText(string(record))
 	return r, notation.Locate(err, string(record))
 }
 

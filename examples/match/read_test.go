@@ -75,7 +75,7 @@ func TestLook_Hand(t *testing.T) {
 	require.NotContains(t, m.Look(1).Hand(narrate.English)+m.Look(cards.Spectator).Hand(narrate.English), "red")
 }
 
-// The error for a record inside something else names that, rather than a symptom.
+// The error for a record inside other text or JSON names the wrapping, rather than a symptom.
 func TestRead_WrappedRecord(t *testing.T) {
 	record := core7.Record{Rules: core7.Default()}
 	data, err := record.MarshalJSON()

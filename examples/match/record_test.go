@@ -142,7 +142,11 @@ func TestRestoredMatchEqualsOriginal(t *testing.T) {
 			_, err = me.Choose(t.Context(), ai.Easy, pick)
 			require.ErrorIs(t, err, ai.ErrNothing)
 			_, err = me.Hint(t.Context(), match.Question{})
-			require.ErrorIs(t, err, map[bool]error{false: ai.ErrNothing, true: match.ErrUnknown}[name == "goofspiel"])
+			if name == "goofspiel" { // which has no hints
+				require.ErrorIs(t, err, match.ErrUnknown)
+			} else {
+				require.ErrorIs(t, err, ai.ErrNothing)
+			}
 		}))
 	}
 }
@@ -152,7 +156,8 @@ func firstRound(t *testing.T, g match.Game) match.Match {
 	m, err := g.New(4, []byte(`{"rounds":2}`))
 	require.NoError(t, err)
 	pick := rand.New(rand.NewPCG(1, 2)).IntN
-	for advance(t, m, pick); !m.Pending().Has(cards.Chance); {
+	advance(t, m, pick) // the first deal
+	for !m.Pending().Has(cards.Chance) {
 		advance(t, m, pick)
 	}
 	return m
@@ -203,9 +208,9 @@ func TestLossyWriteIsAnError(t *testing.T) {
 	require.ErrorIs(t, m.SetComment(0, "lost"), match.ErrGame)
 	restored, err := g.Restore(m.Position(), 0)
 	require.NoError(t, err)
-	counted, err := g.Restore(m.At(0).Position(), 7)
+	withCounters, err := g.Restore(m.At(0).Position(), 7)
 	require.NoError(t, err)
-	require.Equal(t, m.At(0).Record().Notation(), counted.Record().Notation(), "formats written for v1.1 have no counters")
+	require.Equal(t, m.At(0).Record().Notation(), withCounters.Record().Notation(), "formats written for v1.1 have no counters")
 	undone := m.At(len(m.Actions()))
 	require.NoError(t, undone.Undo(1))
 	require.NoError(t, m.Terminate(cards.Termination{Cause: cards.Resigned}))

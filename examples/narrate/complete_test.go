@@ -14,16 +14,16 @@ import (
 )
 
 // requireSentences checks that each value has a distinct sentence in every language, and that no other value has one.
-func requireSentences[T ~uint8](t *testing.T, values []T, say func(narrate.Language, T) string) {
+func requireSentences[T ~uint8](t *testing.T, values []T, sentence func(narrate.Language, T) string) {
 	t.Helper()
 	for _, l := range narrate.Languages() {
-		neutral := say(l, 0)
+		neutral := sentence(l, 0)
 		require.NotEmpty(t, neutral)
-		require.Equal(t, neutral, say(l, 255))
+		require.Equal(t, neutral, sentence(l, 255))
 		seen := map[string]bool{neutral: true}
 		for _, v := range values {
-			require.False(t, seen[say(l, v)], "%s: %v", l, v)
-			seen[say(l, v)] = true
+			require.False(t, seen[sentence(l, v)], "%s: %v", l, v)
+			seen[sentence(l, v)] = true
 		}
 	}
 }

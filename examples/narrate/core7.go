@@ -14,12 +14,12 @@ import (
 // {firstColor} and {secondColor} their cards; {winColor} and {loseColor} are the same cards by outcome. The rest are
 // {color}, {hand} and {number}.
 type core7Table struct {
-	colors  []string // by Color; 0 for an invalid color
-	card    string   // a number of cards of one color
-	comma   string   // separates the colors of a hand
-	noCards string
+	colors     []string // by Color; 0 for an invalid color
+	colorCount string   // a number of cards of one color
+	comma      string   // separates the colors of a hand
+	noCards    string
 
-	event         string // for an invalid event
+	invalidEvent  string
 	chosen        string // hidden from the observer
 	chosenHand    string
 	locked        string // hidden from the observer
@@ -31,21 +31,21 @@ type core7Table struct {
 	discarded     string // for an invalid color
 	discardedCard string
 
-	result     string   // for an invalid result
-	results    []string // by Clause
-	fewerGrays string   // replaces the result for C15 if no round had a winner
-	reason     string   // for an invalid reason
-	reasons    []string // by Reason
+	invalidResult string
+	results       []string // by Clause
+	fewerGrays    string   // replaces the result for C15 if no round had a winner
+	invalidReason string
+	reasons       []string // by Reason
 }
 
 var core7Tables = [numLanguages]core7Table{
 	English: {
-		colors:  []string{"no color", core7.Red: "red", core7.Green: "green", core7.Blue: "blue", core7.Gray: "gray"},
-		card:    "{number} {color}",
-		comma:   ", ",
-		noCards: "no cards",
+		colors:     []string{"no color", core7.Red: "red", core7.Green: "green", core7.Blue: "blue", core7.Gray: "gray"},
+		colorCount: "{number} {color}",
+		comma:      ", ",
+		noCards:    "no cards",
 
-		event:         "Something happens at the table.",
+		invalidEvent:  "Something happens at the table.",
 		chosen:        "{player} chooses seven cards in secret.",
 		chosenHand:    "{player} chooses a hand: {hand}.",
 		locked:        "{player} locks a card.",
@@ -57,7 +57,7 @@ var core7Tables = [numLanguages]core7Table{
 		discarded:     "{player} discards one more card.",
 		discardedCard: "{player} also discards a {color} card.",
 
-		result: "The match has ended.",
+		invalidResult: "The match has ended.",
 		results: []string{
 			core7.C10: "{player} wins the match with three Round Wins.",
 			core7.C11: "{player} wins the match: {other} has no cards left, and {player} still has some.",
@@ -66,8 +66,8 @@ var core7Tables = [numLanguages]core7Table{
 			core7.C15: "{player} wins the match: both last cards were the same color, and {player} won the latest round that was not a tie.",
 			core7.C16: "The match is a draw: every round was a tie.",
 		},
-		fewerGrays: "{player} wins the match: every round was a tie, and {player} chose fewer grays.",
-		reason:     "That cannot be done.",
+		fewerGrays:    "{player} wins the match: every round was a tie, and {player} chose fewer grays.",
+		invalidReason: "That cannot be done.",
 		reasons: []string{
 			core7.ErrCycle:      "The option for the color cycle is invalid.",
 			core7.ErrNotYours:   "You cannot act for another seat.",
@@ -87,12 +87,12 @@ var core7Tables = [numLanguages]core7Table{
 		},
 	},
 	Thai: {
-		colors:  []string{"ไม่มีสี", core7.Red: "สีแดง", core7.Green: "สีเขียว", core7.Blue: "สีฟ้า", core7.Gray: "สีเทา"},
-		card:    "{color} {number} ใบ",
-		comma:   " ",
-		noCards: "ไม่มีการ์ด",
+		colors:     []string{"ไม่มีสี", core7.Red: "สีแดง", core7.Green: "สีเขียว", core7.Blue: "สีฟ้า", core7.Gray: "สีเทา"},
+		colorCount: "{color} {number} ใบ",
+		comma:      " ",
+		noCards:    "ไม่มีการ์ด",
 
-		event:         "มีบางอย่างเกิดขึ้นในเกม",
+		invalidEvent:  "มีบางอย่างเกิดขึ้นในเกม",
 		chosen:        "{player} เลือกการ์ดลับครบ 7 ใบแล้ว",
 		chosenHand:    "{player} เลือกการ์ดดังนี้: {hand}",
 		locked:        "{player} ล็อกการ์ดลับ 1 ใบ",
@@ -104,7 +104,7 @@ var core7Tables = [numLanguages]core7Table{
 		discarded:     "{player} ทิ้งการ์ดเพิ่มอีก 1 ใบ",
 		discardedCard: "{player} ทิ้งการ์ด{color}เพิ่มอีก 1 ใบ",
 
-		result: "Match สิ้นสุดลงแล้ว",
+		invalidResult: "Match สิ้นสุดลงแล้ว",
 		results: []string{
 			core7.C10: "{player} ชนะ Match เพราะชนะครบ 3 รอบ",
 			core7.C11: "{player} ชนะ Match เพราะ {other} ไม่มีการ์ดเหลือ ส่วน {player} ยังมี",
@@ -113,8 +113,8 @@ var core7Tables = [numLanguages]core7Table{
 			core7.C15: "{player} ชนะ Match เพราะหมดมือพร้อมกันโดยรอบสุดท้ายเป็นสีเดียวกัน และเมื่อย้อนดูประวัติ {player} ชนะรอบล่าสุดที่ไม่เสมอ",
 			core7.C16: "Match นี้จบลงด้วยผลเสมอ เพราะเสมอกันทุกรอบ",
 		},
-		fewerGrays: "{player} ชนะ Match เพราะเสมอกันทุกรอบ และ {player} เลือกการ์ดสีเทาน้อยกว่า",
-		reason:     "ทำแบบนั้นไม่ได้",
+		fewerGrays:    "{player} ชนะ Match เพราะเสมอกันทุกรอบ และ {player} เลือกการ์ดสีเทาน้อยกว่า",
+		invalidReason: "ทำแบบนั้นไม่ได้",
 		reasons: []string{
 			core7.ErrCycle:      "ไม่มีวงสีแบบที่กติกานี้ระบุไว้",
 			core7.ErrNotYours:   "เล่นแทนที่นั่งอื่นไม่ได้",
@@ -138,8 +138,8 @@ var core7Tables = [numLanguages]core7Table{
 // Core7 describes an observation of CORE7 in one sentence. It names a card only if the observer can see it. Names are
 // indexed by seat; see [Language.Player] for the default.
 func (l Language) Core7(o core7.Observation, names ...string) string {
-	t := &core7Tables[l.known()]
-	sentence := t.event
+	t := &core7Tables[l.orEnglish()]
+	sentence := t.invalidEvent
 	who := o.Seat
 	color := o.Color
 	switch o.Kind {
@@ -199,10 +199,13 @@ func (t *core7Table) round(r core7.Round) string {
 // Core7Result returns a sentence that says who won a match of CORE7 and why. It does not cite the clause, which is
 // r.By. C15 with no Round Wins is a win by core7.Rules.FewerGrays.
 func (l Language) Core7Result(r core7.Result, names ...string) string {
-	t := &core7Tables[l.known()]
+	t := &core7Tables[l.orEnglish()]
 	sentence := entry(t.results, r.By, "")
-	if won := isCore7Seat(r.Winner); sentence == "" || won == (r.By == core7.C16) || !won && !r.Draw() {
-		return t.result
+	hasWinner := isCore7Seat(r.Winner)
+	validWin := hasWinner && r.By != core7.C16
+	validDraw := !hasWinner && r.By == core7.C16 && r.Draw()
+	if sentence == "" || !validWin && !validDraw {
+		return t.invalidResult
 	}
 	if r.By == core7.C15 && r.Wins == [core7.NumSeats]int{} {
 		sentence = t.fewerGrays
@@ -213,17 +216,17 @@ func (l Language) Core7Result(r core7.Result, names ...string) string {
 // Core7Reason returns a sentence that explains a refusal to the player. It does not cite the clause, which is
 // r.Clause().
 func (l Language) Core7Reason(r core7.Reason) string {
-	t := &core7Tables[l.known()]
-	return entry(t.reasons, r, t.reason)
+	t := &core7Tables[l.orEnglish()]
+	return entry(t.reasons, r, t.invalidReason)
 }
 
 // Core7Hand lists the cards of a hand of CORE7, as in "2 red, 1 gray".
 func (l Language) Core7Hand(h core7.Hand) string {
-	t := &core7Tables[l.known()]
+	t := &core7Tables[l.orEnglish()]
 	var list []string
 	for c := core7.Red; c <= core7.Gray; c++ {
 		if n := h.Count(c); n > 0 {
-			list = append(list, fill(t.card, "{number}", strconv.Itoa(n), "{color}", l.Color(c)))
+			list = append(list, fill(t.colorCount, "{number}", strconv.Itoa(n), "{color}", l.Color(c)))
 		}
 	}
 	if len(list) == 0 {
@@ -234,7 +237,7 @@ func (l Language) Core7Hand(h core7.Hand) string {
 
 // Color returns the name of a color.
 func (l Language) Color(c core7.Color) string {
-	t := &core7Tables[l.known()]
+	t := &core7Tables[l.orEnglish()]
 	return entry(t.colors, c, t.colors[0])
 }
 

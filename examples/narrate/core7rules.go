@@ -63,7 +63,7 @@ func (l Language) Core7Rules(r core7.Rules) []RuleText {
 	if r.Validate() != nil {
 		return nil
 	}
-	t := &core7RuleTables[l.known()]
+	t := &core7RuleTables[l.orEnglish()]
 	allTied := t.allTied
 	if r.FewerGrays {
 		allTied = t.allTiedFewerGrays

@@ -9,7 +9,7 @@ import (
 // HouseRule describes the house rule of clause c, H1 to H6. It returns "" if r follows the official rules on that point.
 // [Language.PresidentRules] returns the complete rules in the same words.
 func (l Language) HouseRule(r president.Rules, c president.Clause) string {
-	t := &presidentRuleTables[l.known()]
+	t := &presidentRuleTables[l.orEnglish()]
 	switch {
 	case c == president.H1 && r.Opener != president.OpenerSeat0:
 		return entry(t.opening, r.Opener, "")

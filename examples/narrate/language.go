@@ -42,10 +42,10 @@ func ParseLanguage(code string) (Language, error) {
 }
 
 // String returns the code of the language, as in en.
-func (l Language) String() string { return languageText[l.known()].code }
+func (l Language) String() string { return languageText[l.orEnglish()].code }
 
 // Name returns the name of the language in that language, as in ไทย.
-func (l Language) Name() string { return languageText[l.known()].name }
+func (l Language) Name() string { return languageText[l.orEnglish()].name }
 
 // MarshalText returns the language code, so that a Language can be a flag (flag.TextVar) or a JSON field.
 func (l Language) MarshalText() ([]byte, error) { return []byte(l.String()), nil }
@@ -60,8 +60,8 @@ func (l *Language) UnmarshalText(text []byte) error {
 	return nil
 }
 
-// known returns l, or English if l is not a known language.
-func (l Language) known() Language {
+// orEnglish returns l, or English if l is not a known language.
+func (l Language) orEnglish() Language {
 	if l >= numLanguages {
 		return English
 	}
@@ -91,10 +91,10 @@ func fill(sentence string, pairs ...string) string {
 	return text.String()
 }
 
-// entry returns table[i], or other if the table has no such entry.
-func entry[I ~uint8](table []string, i I, other string) string {
+// entry returns table[i], or fallback if the table has no such entry.
+func entry[I ~uint8](table []string, i I, fallback string) string {
 	if int(i) >= len(table) || table[i] == "" {
-		return other
+		return fallback
 	}
 	return table[i]
 }

@@ -22,7 +22,7 @@ type presidentTable struct {
 	comma   string // between players or places
 	and     string // before the last of the players
 
-	event            string // for an invalid event
+	invalidEvent     string
 	dealt            string // hidden from the observer
 	dealtCards       string
 	gave             string // hidden from the observer
@@ -48,11 +48,11 @@ type presidentTable struct {
 	roundEndedPlaces string
 	placed           string // one item of {places}
 
-	result  string // for an invalid result
-	won     string
-	shared  string
-	reason  string   // for an invalid reason
-	reasons []string // by Reason
+	invalidResult string
+	won           string
+	tied          string
+	invalidReason string
+	reasons       []string // by Reason
 }
 
 var presidentTables = [numLanguages]presidentTable{
@@ -66,7 +66,7 @@ var presidentTables = [numLanguages]presidentTable{
 		comma:   ", ",
 		and:     " and ",
 
-		event:            "Something happens at the table.",
+		invalidEvent:     "Something happens at the table.",
 		dealt:            "{player} is dealt {count}.",
 		dealtCards:       "{player} is dealt {cards}.",
 		gave:             "{player} gives {other} {count}.",
@@ -92,10 +92,10 @@ var presidentTables = [numLanguages]presidentTable{
 		roundEndedPlaces: "Round {number} ends: {places}.",
 		placed:           "{player} is {role}",
 
-		result: "The match has ended.",
-		won:    "{player} wins the match with {number} points.",
-		shared: "{players} tie for first place with {number} points each.",
-		reason: "That cannot be done.",
+		invalidResult: "The match has ended.",
+		won:           "{player} wins the match with {number} points.",
+		tied:          "{players} tie for first place with {number} points each.",
+		invalidReason: "That cannot be done.",
 		reasons: []string{
 			president.ErrPlayers:     "The game is for 3 to 6 players.",
 			president.ErrRounds:      "A match has 1 to 1000 rounds.",
@@ -144,7 +144,7 @@ var presidentTables = [numLanguages]presidentTable{
 		comma:   " ",
 		and:     " และ ",
 
-		event:            "มีบางอย่างเกิดขึ้นที่โต๊ะ",
+		invalidEvent:     "มีบางอย่างเกิดขึ้นที่โต๊ะ",
 		dealt:            "{player} ได้รับแจก{count}",
 		dealtCards:       "{player} ได้รับแจกไพ่ {cards}",
 		gave:             "{player} ให้{count}แก่ {other}",
@@ -170,10 +170,10 @@ var presidentTables = [numLanguages]presidentTable{
 		roundEndedPlaces: "จบรอบที่ {number}: {places}",
 		placed:           "{player} เป็น{role}",
 
-		result: "เกมจบแล้ว",
-		won:    "จบรอบสุดท้ายแล้ว {player} มีคะแนนสะสมสูงสุด {number} คะแนน",
-		shared: "จบรอบสุดท้ายแล้ว {players} มีคะแนนสะสมสูงสุดเท่ากัน คนละ {number} คะแนน",
-		reason: "ทำแบบนั้นไม่ได้",
+		invalidResult: "เกมจบแล้ว",
+		won:           "จบรอบสุดท้ายแล้ว {player} มีคะแนนสะสมสูงสุด {number} คะแนน",
+		tied:          "จบรอบสุดท้ายแล้ว {players} มีคะแนนสะสมสูงสุดเท่ากัน คนละ {number} คะแนน",
+		invalidReason: "ทำแบบนั้นไม่ได้",
 		reasons: []string{
 			president.ErrPlayers:     "เกมนี้เล่นได้ 3 ถึง 6 คน",
 			president.ErrRounds:      "จำนวนรอบต้องอยู่ระหว่าง 1 ถึง 1000",
@@ -218,8 +218,8 @@ var presidentTables = [numLanguages]presidentTable{
 // Names are indexed by seat; see [Language.Player] for the default. To explain the penalty of house rule H5, pass o
 // through [MarkPenalty] first.
 func (l Language) President(o president.Observation, names ...string) string {
-	t := &presidentTables[l.known()]
-	sentence := t.event
+	t := &presidentTables[l.orEnglish()]
+	sentence := t.invalidEvent
 	switch o.Kind {
 	case president.Dealt:
 		sentence = byVisibility(o, t.dealt, t.dealtCards)
@@ -270,7 +270,7 @@ func (l Language) President(o president.Observation, names ...string) string {
 		"{player}", l.Player(o.Seat, names...),
 		"{other}", l.Player(o.To, names...),
 		"{cards}", l.PresidentCards(o.Cards),
-		"{count}", t.number(o.Count),
+		"{count}", t.cardCount(o.Count),
 		"{place}", t.place(o.Number),
 		"{places}", l.places(o.Places, names),
 		"{number}", strconv.Itoa(o.Number))
@@ -284,8 +284,8 @@ func byVisibility(o president.Observation, hidden, visible string) string {
 	return visible
 }
 
-// number returns the text for a number of cards.
-func (t *presidentTable) number(n int) string {
+// cardCount returns the text for a number of cards.
+func (t *presidentTable) cardCount(n int) string {
 	switch {
 	case n <= 0:
 		return t.noCards
@@ -305,7 +305,7 @@ func (t *presidentTable) place(n int) string {
 
 // places lists each player's role in a round, first to last.
 func (l Language) places(p president.Places, names []string) string {
-	t := &presidentTables[l.known()]
+	t := &presidentTables[l.orEnglish()]
 	var list []string
 	for place := 1; place <= p.Len(); place++ {
 		list = append(list, fill(t.placed,
@@ -317,32 +317,33 @@ func (l Language) places(p president.Places, names []string) string {
 // PresidentResult returns a sentence that names the winners of a match and their points (P21). For the other
 // standings, use r.Standing.
 func (l Language) PresidentResult(r president.Result, names ...string) string {
-	t := &presidentTables[l.known()]
+	t := &presidentTables[l.orEnglish()]
 	if r.By != president.P21 || r.Players < president.MinPlayers || r.Players > president.MaxPlayers {
-		return t.result
+		return t.invalidResult
 	}
-	var first []string
+	var winners []string
 	points := 0
 	for seat := range cards.Seat(r.Players) {
 		if r.Standing(seat) == 1 {
-			first, points = append(first, l.Player(seat, names...)), r.Points[seat]
+			winners = append(winners, l.Player(seat, names...))
+			points = r.Points[seat]
 		}
 	}
-	sentence, players := ifElse(len(first) > 1, t.shared, t.won), l.joinList(first, t.and)
+	sentence, players := ifElse(len(winners) > 1, t.tied, t.won), l.joinList(winners, t.and)
 	return fill(sentence, "{player}", players, "{players}", players, "{number}", strconv.Itoa(points))
 }
 
 // PresidentReason returns a sentence that explains a refusal to the player. It does not cite the clause, which is
 // r.Clause().
 func (l Language) PresidentReason(r president.Reason) string {
-	t := &presidentTables[l.known()]
-	return entry(t.reasons, r, t.reason)
+	t := &presidentTables[l.orEnglish()]
+	return entry(t.reasons, r, t.invalidReason)
 }
 
 // PresidentCards lists cards from the lowest to the highest, as in "3♣ 10♥ V♠"; see [Card].
 func (l Language) PresidentCards(set cards.Set) string {
 	if set.Len() == 0 {
-		return presidentTables[l.known()].noCards
+		return presidentTables[l.orEnglish()].noCards
 	}
 	list := make([]string, 0, set.Len())
 	for c := range set.All() {
@@ -353,11 +354,11 @@ func (l Language) PresidentCards(set cards.Set) string {
 
 // Role returns the name of a role.
 func (l Language) Role(r president.Role) string {
-	t := &presidentTables[l.known()]
+	t := &presidentTables[l.orEnglish()]
 	return entry(t.roles, r, t.roles[0])
 }
 
-var suitSigns = [cards.NumSuits]string{cards.Clubs: "♣", cards.Diamonds: "♦", cards.Hearts: "♥", cards.Spades: "♠"}
+var suitSymbols = [cards.NumSuits]string{cards.Clubs: "♣", cards.Diamonds: "♦", cards.Hearts: "♥", cards.Spades: "♠"}
 
 // Card returns the rank and suit symbol of c, as in 10♥, or "?" if c is invalid. V, D and R are jack, queen and king
 // in every language.
@@ -365,5 +366,5 @@ func Card(c cards.Card) string {
 	if !c.Valid() {
 		return c.String()
 	}
-	return c.Rank().String() + suitSigns[c.Suit()]
+	return c.Rank().String() + suitSymbols[c.Suit()]
 }

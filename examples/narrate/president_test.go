@@ -67,10 +67,10 @@ func TestPresidentSentences(t *testing.T) {
 		observation president.Observation
 		en, thai    string
 	}{
-		{"another's hand", cardObservation(t, president.Dealt, 0, none, 13, "-"),
+		{"another seat's hand", cardObservation(t, president.Dealt, 0, none, 13, "-"),
 			"Ann is dealt 13 cards.",
 			"Ann ได้รับแจกไพ่ 13 ใบ"},
-		{"one's own hand", cardObservation(t, president.Dealt, 1, none, 4, "3c 10h Vs 2d"),
+		{"the viewer's hand", cardObservation(t, president.Dealt, 1, none, 4, "3c 10h Vs 2d"),
 			"Ben is dealt 3♣ 10♥ V♠ 2♦.",
 			"Ben ได้รับแจกไพ่ 3♣ 10♥ V♠ 2♦"},
 		{"a gift between others", cardObservation(t, president.Gave, 1, 0, 2, "-"),
@@ -121,7 +121,7 @@ func TestPresidentSentences(t *testing.T) {
 		{"a rank ends the trick", cardObservation(t, president.TrickEnded, 1, 1, 2, "8c 8h"),
 			"Ben ends the trick with 8♣ 8♥ and leads.",
 			"Ben จบตานี้ด้วย 8♣ 8♥ และเปิดตาใหม่"},
-		{"a rank ends the trick, of a winner who is out", cardObservation(t, president.TrickEnded, 1, 3, 1, "2s"),
+		{"a rank ends the trick, and the winner is out", cardObservation(t, president.TrickEnded, 1, 3, 1, "2s"),
 			"Ben ends the trick with 2♠ but has no cards left, so Dee leads.",
 			"Ben จบตานี้ด้วย 2♠ แต่ไพ่หมดแล้ว Dee จึงเปิดตาใหม่"},
 		{"an equal set skips a seat", observationOf(president.Skipped, 0, 0),

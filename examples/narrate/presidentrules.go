@@ -137,13 +137,13 @@ func (l Language) PresidentRules(r president.Rules) []RuleText {
 	if r.Validate() != nil {
 		return nil
 	}
-	t := &presidentRuleTables[l.known()]
+	t := &presidentRuleTables[l.orEnglish()]
 	var roles, points []string
 	for place := 1; place <= r.Players; place++ {
 		roles = append(roles, l.Role(president.RoleOf(place, r.Players)))
 		points = append(points, strconv.Itoa(r.Players-place+1))
 	}
-	and := presidentTables[l.known()].and
+	and := presidentTables[l.orEnglish()].and
 	list := []RuleText{
 		{"goal", "P1 P3", t.goal},
 		{"ranks", "P2 P6", t.ranks},
@@ -184,7 +184,7 @@ func (l Language) endersRule(r president.Rules) string {
 	if r.Enders.Len() == 0 {
 		return ""
 	}
-	return l.fillRanks(presidentRuleTables[l.known()].enders, r.Enders)
+	return l.fillRanks(presidentRuleTables[l.orEnglish()].enders, r.Enders)
 }
 
 // penaltyRule describes H5, or returns "" if it is not in force.
@@ -192,7 +192,7 @@ func (l Language) penaltyRule(r president.Rules) string {
 	if !r.Penalty {
 		return ""
 	}
-	t := &presidentRuleTables[l.known()]
+	t := &presidentRuleTables[l.orEnglish()]
 	normal, reversed := r.Enders|cards.RanksOf(cards.Two), r.Enders|cards.RanksOf(cards.Three)
 	text := l.fillRanks(t.penalty, normal)
 	if r.Revolution && reversed != normal {
@@ -207,7 +207,7 @@ func (l Language) fillRanks(sentence string, ranks cards.Ranks) string {
 	for rank := range ranks.All() {
 		list = append(list, rank.String())
 	}
-	return fill(sentence, "{ranks}", l.joinList(list, presidentRuleTables[l.known()].or))
+	return fill(sentence, "{ranks}", l.joinList(list, presidentRuleTables[l.orEnglish()].or))
 }
 
 // joinList joins items with commas, and with a conjunction before the last.
@@ -216,7 +216,7 @@ func (l Language) joinList(items []string, conjunction string) string {
 	if last < 1 {
 		return strings.Join(items, "")
 	}
-	return strings.Join(items[:last], presidentTables[l.known()].comma) + conjunction + items[last]
+	return strings.Join(items[:last], presidentTables[l.orEnglish()].comma) + conjunction + items[last]
 }
 
 func ifElse(condition bool, yes, no string) string {

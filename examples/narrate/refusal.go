@@ -4,7 +4,7 @@ import "github.com/cardverse/rules/cards/game"
 
 // refusalTable holds the explanations of a [game.Refusal] in one language.
 type refusalTable struct {
-	refusal string // for an invalid refusal
+	invalid string
 	seat    string
 	stale   string
 	ahead   string
@@ -13,14 +13,14 @@ type refusalTable struct {
 
 var refusalTables = [numLanguages]refusalTable{
 	English: {
-		refusal: "That cannot be done.",
+		invalid: "That cannot be done.",
 		seat:    "That is not your seat.",
 		stale:   "The match has moved on since that move was chosen.",
 		ahead:   "The match has not reached that point yet.",
 		ended:   "The match has ended.",
 	},
 	Thai: {
-		refusal: "ทำแบบนั้นไม่ได้",
+		invalid: "ทำแบบนั้นไม่ได้",
 		seat:    "คุณไม่ได้เล่นในที่นั่งนี้",
 		stale:   "เกมเดินต่อไปแล้วหลังจากเลือกตานี้",
 		ahead:   "เกมยังไม่ถึงจังหวะนั้น",
@@ -30,7 +30,7 @@ var refusalTables = [numLanguages]refusalTable{
 
 // Refusal returns a sentence that explains why a [game.Host] refused a submission.
 func (l Language) Refusal(r game.Refusal) string {
-	t := &refusalTables[l.known()]
+	t := &refusalTables[l.orEnglish()]
 	switch r {
 	case game.ErrSeat:
 		return t.seat
@@ -41,5 +41,5 @@ func (l Language) Refusal(r game.Refusal) string {
 	case game.ErrEnded:
 		return t.ended
 	}
-	return t.refusal
+	return t.invalid
 }

@@ -24,7 +24,7 @@ var terminationTables = [numLanguages]struct{ resigned, timedOut, abandoned, ear
 // Termination explains in one sentence why a match stopped, as in "Ann resigns." Names are indexed by seat. It returns
 // "" for the zero Termination.
 func (l Language) Termination(t cards.Termination, names ...string) string {
-	table := &terminationTables[l.known()]
+	table := &terminationTables[l.orEnglish()]
 	sentence := table.other
 	switch t.Cause {
 	case "":

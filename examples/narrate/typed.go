@@ -15,10 +15,10 @@ var (
 // Core7Advice returns advice for a player whose text CORE7's ParseMove could not read. In English it is the message of
 // that error; in another language it describes how to type a move.
 func (l Language) Core7Advice(err *cards.ParseError) string {
-	return cmp.Or(core7Advice[l.known()], err.Msg)
+	return cmp.Or(core7Advice[l.orEnglish()], err.Msg)
 }
 
 // PresidentAdvice is like [Language.Core7Advice], for President.
 func (l Language) PresidentAdvice(err *cards.ParseError) string {
-	return cmp.Or(presidentAdvice[l.known()], err.Msg)
+	return cmp.Or(presidentAdvice[l.orEnglish()], err.Msg)
 }

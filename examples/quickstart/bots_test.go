@@ -94,9 +94,9 @@ func TestEveryLevelHasAName(t *testing.T) {
 			s.lang = lang
 			name := s.level(level)
 			require.Contains(t, name, level.String())
-			own := strings.TrimSuffix(name, " ("+level.String()+")")
-			require.False(t, seen[own], own)
-			seen[own] = true
+			translated := strings.TrimSuffix(name, " ("+level.String()+")")
+			require.False(t, seen[translated], translated)
+			seen[translated] = true
 			thai := strings.ContainsFunc(name, func(r rune) bool { return unicode.Is(unicode.Thai, r) })
 			require.Equal(t, lang == narrate.Thai, thai, "%v in %v", level, lang)
 		}
@@ -109,16 +109,16 @@ func TestEveryLevelHasAName(t *testing.T) {
 // The standings and the summary of a series show each bot's level.
 func TestResultsNameTheBots(t *testing.T) {
 	text := mustRun(t, "-bots", "hard,random,easy", "-players", "3", "-rounds", "2", "-matches", "2", "-seed", "3")
-	tables := 0
+	rows := 0
 	for line := range strings.Lines(text) {
 		fields := strings.Fields(line)
 		if len(fields) != 6 || !strings.Contains("1 2 3", fields[0]) {
 			continue
 		}
-		tables++
+		rows++
 		require.Equal(t, map[string]string{"Ann": "hard", "Ben": "random", "Cid": "easy"}[fields[2]], fields[5], line)
 	}
-	require.Equal(t, 2*2*3, tables, "two matches of two rounds, three players")
+	require.Equal(t, 2*2*3, rows, "two matches of two rounds, three players")
 	require.Contains(t, text, "Ann [hard] won ")
 	require.Contains(t, text, "Ben [random] won ")
 	require.Contains(t, text, "\n  Cid [easy] ")

@@ -17,10 +17,10 @@ func newCore7Demo(s *screen, rules core7.Rules) demo {
 		watch: func(v viewer) watcher { return &core7Watcher{viewer: v, words: &core7WordsIn[s.lang]} },
 	}
 	if rules.Cycle != core7.Default().Cycle {
-		d.rules = append(d.rules, "-cycle", rules.Cycle.String())
+		d.ruleFlags = append(d.ruleFlags, "-cycle", rules.Cycle.String())
 	}
 	if rules.FewerGrays {
-		d.rules = append(d.rules, "-fewergrays")
+		d.ruleFlags = append(d.ruleFlags, "-fewergrays")
 	}
 	return d
 }
@@ -33,13 +33,13 @@ type core7Watcher struct {
 }
 
 func (w *core7Watcher) introduce() {
-	who := w.words.spectator
+	viewpoint := w.words.spectator
 	if w.seat != cards.Spectator {
-		who = fmt.Sprintf(w.words.seat, w.name(w.seat), w.seat)
+		viewpoint = fmt.Sprintf(w.words.seat, w.name(w.seat), w.seat)
 	}
-	w.paragraph("", "", phrase{text: who})
+	w.paragraph("", "", phrase{text: viewpoint})
 	color := func(c core7.Color) string { return w.paint.chips([]chip{core7Chip(c)}) + " = " + w.lang.Color(c) }
-	w.say("%s, %s, %s, %s", color(core7.Red), color(core7.Green), color(core7.Blue), color(core7.Gray))
+	w.printLine("%s, %s, %s, %s", color(core7.Red), color(core7.Green), color(core7.Blue), color(core7.Gray))
 	// Explain the colors, how the match is won, and every rule that an option changes.
 	topics := []string{"cycle", "gray", "discard", "win", "tiebreak", "lookback"}
 	defaults := w.lang.Core7Rules(core7.Default())
@@ -66,18 +66,18 @@ func (w *core7Watcher) update(me match.Look, from int) bool {
 		chips := "  " + w.paint.chips(observedChips(o)) + "  "
 		w.hangingParagraph(chips, blank(chips), "", sentence)
 	}
-	begins := w.view.Phase() == core7.Locking && !w.view.Locked(0) && !w.view.Locked(1)
-	if begins {
+	roundBegins := w.view.Phase() == core7.Locking && !w.view.Locked(0) && !w.view.Locked(1)
+	if roundBegins {
 		w.board()
 	}
-	return begins
+	return roundBegins
 }
 
-func (w *core7Watcher) end() {}
+func (w *core7Watcher) flush() {}
 
-func (w *core7Watcher) series(matches int, first []int) {
-	who, drawn := w.contestants(), first[0]+first[1]-matches // both are first in a draw
-	w.paragraph("", "", phrase{text: fmt.Sprintf(w.words.series, matches, who[0], first[0]-drawn, who[1], first[1]-drawn, drawn)})
+func (w *core7Watcher) series(matches int, firstPlaces []int) {
+	names, drawn := w.contestants(), firstPlaces[0]+firstPlaces[1]-matches // both are first in a draw
+	w.paragraph("", "", phrase{text: fmt.Sprintf(w.words.series, matches, names[0], firstPlaces[0]-drawn, names[1], firstPlaces[1]-drawn, drawn)})
 }
 
 // observedChips returns the cards in an observation, as one chip per seat.
@@ -100,7 +100,7 @@ func (w *core7Watcher) board() {
 		title = fmt.Sprintf(w.words.view, w.name(w.seat), w.name(1-w.seat))
 	}
 	edge := w.paint.style(dim, "    │ ")
-	w.say("")
+	w.printLine("")
 	w.header(phrase{text: title})
 	for seat := range cards.Seat(core7.NumSeats) {
 		row := []phrase{{text: fmt.Sprintf(w.words.row, w.name(seat), w.view.Wins(seat))}}
@@ -110,13 +110,13 @@ func (w *core7Watcher) board() {
 		hand := w.paint.chips(w.hand(seat)) + "   "
 		w.hangingParagraph(edge+hand, edge+blank(hand), "  ", row...)
 	}
-	w.say("")
+	w.printLine("")
 	if result, over := w.view.Result(); over {
 		w.paragraph("", "", phrase{fmt.Sprintf(w.words.result, w.lang.Core7Result(result, w.names...), result.By), bold})
 		if result.Draw() && w.view.Rules().FewerGrays {
-			w.say("%s", w.words.equalGrays)
+			w.printLine("%s", w.words.equalGrays)
 		}
-		w.say(w.words.wins, w.name(0), result.Wins[0], w.name(1), result.Wins[1])
+		w.printLine(w.words.wins, w.name(0), result.Wins[0], w.name(1), result.Wins[1])
 	}
 }
 

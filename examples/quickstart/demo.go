@@ -9,22 +9,22 @@ import (
 
 // demo describes how to start and narrate the matches of one game.
 type demo struct {
-	game  string   // the name for -game
-	title string   // the display name
-	rules []string // the flags that select these rules
-	words *words
-	start func() (match.Match, error)
-	watch func(viewer) watcher
+	game      string   // the name for -game
+	title     string   // the display name
+	ruleFlags []string // the flags that select these rules
+	words     *words
+	start     func() (match.Match, error)
+	watch     func(viewer) watcher
 }
 
 // watcher shows a match to a viewer. It receives only what the viewer's seat may know, so it could run in a network
 // client.
 type watcher interface {
-	introduce()                          // prints the viewpoint and the rules
-	update(me match.Look, from int) bool // narrates new observations; reports whether it showed the board
-	end()                                // prints any buffered narration
-	board()                              // prints the current position
-	series(matches int, first []int)     // summarizes each seat's first places, including shared ones
+	introduce()                            // prints the viewpoint and the rules
+	update(me match.Look, from int) bool   // narrates new observations; reports whether it showed the board
+	flush()                                // prints any buffered narration
+	board()                                // prints the current position
+	series(matches int, firstPlaces []int) // summarizes each seat's first places, including shared ones
 }
 
 // follow shows a watcher the current position, and returns a function that shows it the observations since the last
@@ -55,7 +55,7 @@ func newGenericDemo(s *screen, g match.Game) demo {
 type narrationWatcher struct{ viewer }
 
 func (narrationWatcher) introduce() {}
-func (narrationWatcher) end()       {}
+func (narrationWatcher) flush()     {}
 func (narrationWatcher) board()     {}
 
 func (w narrationWatcher) update(me match.Look, from int) bool {
@@ -65,8 +65,8 @@ func (w narrationWatcher) update(me match.Look, from int) bool {
 	return false
 }
 
-func (w narrationWatcher) series(_ int, first []int) {
+func (w narrationWatcher) series(_ int, firstPlaces []int) {
 	for seat, name := range w.contestants() {
-		w.say("  %s %d", name, first[seat])
+		w.printLine("  %s %d", name, firstPlaces[seat])
 	}
 }

@@ -64,9 +64,9 @@ func run(args []string, stdout, stderr io.Writer) int {
 		return exitOK
 	}
 	fmt.Fprintln(stderr, "quickstart:", oneLine(err.Error()))
-	var misuse *usageError
+	var usageErr *usageError
 	switch {
-	case errors.As(err, &misuse):
+	case errors.As(err, &usageErr):
 		return exitUsage
 	case errors.Is(err, match.ErrCut): // only a warning: the truncated record was shown
 		return exitOK

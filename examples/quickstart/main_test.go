@@ -80,13 +80,13 @@ func TestFlagsSetRules(t *testing.T) {
 // A demo's flags reproduce its rules, for every option of both games.
 func TestEveryRuleHasAFlag(t *testing.T) {
 	for name, rules := range gametest.Options(president.Default(defaultPlayers)) {
-		args := newPresidentDemo(&screen{}, rules).rules
+		args := newPresidentDemo(&screen{}, rules).ruleFlags
 		o, err := parseOptions(args, io.Discard)
 		require.NoError(t, err)
-		require.Equal(t, rules, o.rules, name)
+		require.Equal(t, rules, o.president, name)
 	}
 	for name, rules := range gametest.Options(core7.Default()) {
-		o, err := parseOptions(newCore7Demo(&screen{}, rules).rules, io.Discard)
+		o, err := parseOptions(newCore7Demo(&screen{}, rules).ruleFlags, io.Discard)
 		require.NoError(t, err)
 		require.Equal(t, rules, o.core7, name)
 	}

@@ -29,17 +29,17 @@ const defaultPlayers = 4
 
 // options is the command line.
 type options struct {
-	game     string
-	seed     seed
-	matches  int
-	lang     narrate.Language
-	seat     cards.Seat      // viewpoint
-	comments bool            // show the comments of a replayed record
-	core7    core7.Rules     // the rules for CORE7
-	rules    president.Rules // the rules for President
-	bots     []ai.Level      // by seat, repeated as needed; empty for random players
-	record   string          // a file to write, or ""
-	replay   string          // a file to read, or ""
+	game      string
+	seed      seed
+	matches   int
+	lang      narrate.Language
+	seat      cards.Seat      // viewpoint
+	comments  bool            // show the comments of a replayed record
+	core7     core7.Rules     // the rules for CORE7
+	president president.Rules // the rules for President
+	bots      []ai.Level      // by seat, repeated as needed; empty for random players
+	record    string          // a file to write, or ""
+	replay    string          // a file to read, or ""
 }
 
 // plays reports whether the options select a game.
@@ -65,7 +65,7 @@ func usagef(format string, values ...any) error { return &usageError{fmt.Errorf(
 // parseOptions parses the command line. If help is requested, it writes the text to help and returns flag.ErrHelp. Any
 // other error is a *usageError.
 func parseOptions(args []string, help io.Writer) (options, error) {
-	o := options{seed: randomSeed(), core7: core7.Default(), rules: president.Default(defaultPlayers)}
+	o := options{seed: randomSeed(), core7: core7.Default(), president: president.Default(defaultPlayers)}
 	flags := flag.NewFlagSet("quickstart", flag.ContinueOnError)
 	flags.SetOutput(io.Discard) // run prints errors, on one line
 	flags.Usage = func() {}
@@ -88,7 +88,7 @@ func parseOptions(args []string, help io.Writer) (options, error) {
 	flags.StringVar(&o.replay, "replay", "", "validate and narrate the record in `file` (text, JSON or binary) instead of playing")
 	flags.BoolVar(&o.comments, "comments", false, "with -replay: show the record's comments, which may name hidden cards")
 	rules := ruleflags.Set{FlagSet: flags, Separator: ", "}
-	rules.DefinePresident(&o.rules)
+	rules.DefinePresident(&o.president)
 	rules.DefineCore7(&o.core7)
 
 	if err := flags.Parse(args); err != nil {
@@ -166,7 +166,7 @@ func (o options) checkPlay(given map[string]bool) error {
 
 // checkRules checks that the rule flags are valid and belong to a selected game.
 func (o options) checkRules(given map[string]bool) error {
-	if err := cmp.Or(ruleflags.CheckGame(o.game, given), ruleflags.CheckPresident(o.rules)); err != nil {
+	if err := cmp.Or(ruleflags.CheckGame(o.game, given), ruleflags.CheckPresident(o.president)); err != nil {
 		return &usageError{err}
 	}
 	return nil
@@ -182,10 +182,10 @@ func (o options) checkSeats() error {
 	if !o.plays(presidentGame) {
 		return nil
 	}
-	if len(o.bots) > o.rules.Players {
-		return usagef("-bots names %d levels: President with %d players has %[2]d seats", len(o.bots), o.rules.Players)
+	if len(o.bots) > o.president.Players {
+		return usagef("-bots names %d levels: President with %d players has %[2]d seats", len(o.bots), o.president.Players)
 	}
-	return o.checkSeat("President", o.rules.Players)
+	return o.checkSeat("President", o.president.Players)
 }
 
 // checkReplay rejects flags that conflict with -replay.

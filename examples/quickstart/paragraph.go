@@ -24,37 +24,37 @@ func (s *screen) header(list ...phrase) {
 	s.hangingParagraph(s.paint.style(dim, "    ┌ "), s.paint.style(dim, "    │ "), " · ", list...)
 }
 
-// hangingParagraph prints a paragraph whose first line starts with lead and the others with indent. The two must be
+// hangingParagraph prints a paragraph whose first line starts with prefix and the others with indent. The two must be
 // equally wide and already styled.
-func (s *screen) hangingParagraph(lead, indent, gap string, list ...phrase) {
+func (s *screen) hangingParagraph(prefix, indent, gap string, list ...phrase) {
 	room := columns - width(indent)
 	line, used := "", 0
-	end := func() {
+	endLine := func() {
 		if used > 0 {
-			s.say("%s%s", lead, line)
-			lead = indent
+			s.printLine("%s%s", prefix, line)
+			prefix = indent
 		}
 		line, used = "", 0
 	}
-	put := func(space, text, style string) {
-		if used > 0 && used+width(space)+width(text) <= room {
-			line, used = line+space, used+width(space)
+	add := func(separator, text, style string) {
+		if used > 0 && used+width(separator)+width(text) <= room {
+			line, used = line+separator, used+width(separator)
 		} else {
-			end()
+			endLine()
 		}
 		line, used = line+s.paint.phrase(style, text), used+width(text)
 	}
 	for _, p := range list {
 		if width(p.text) <= room {
-			put(gap, p.text, p.style)
+			add(gap, p.text, p.style)
 			continue
 		}
-		end()
+		endLine()
 		for _, word := range strings.Fields(p.text) {
-			put(" ", word, p.style)
+			add(" ", word, p.style)
 		}
 	}
-	end()
+	endLine()
 }
 
 // width returns the width of text in terminal columns. Combining marks, as in Thai, and escape sequences have no width.

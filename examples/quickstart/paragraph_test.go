@@ -109,7 +109,7 @@ func TestEverythingFitsOnATerminal(t *testing.T) {
 			}
 		}
 	}
-	longest := slices.Repeat([]string{strings.Repeat("A", maxName)}, core7.NumSeats)
+	longest := slices.Repeat([]string{strings.Repeat("A", maxNameLength)}, core7.NumSeats)
 	for _, lang := range narrate.Languages() {
 		for n := range uint64(30) {
 			o := options{seed: seed{low: n}, seat: cards.Seat(n%3) - 1, matches: 1 + int(n%2), replay: "r.txt"}

@@ -23,10 +23,10 @@ func play(s *screen, o options) error {
 		}
 	}
 	if o.game == bothGames {
-		s.say("\n")
+		s.printLine("\n")
 	}
 	if o.plays(presidentGame) {
-		return newPresidentDemo(s, o.rules).play(s, o)
+		return newPresidentDemo(s, o.president).play(s, o)
 	}
 	return nil
 }
@@ -46,13 +46,13 @@ func (d demo) play(s *screen, o options) error {
 		levels: o.levels(players),
 	}
 	bots := o.seed.bots(v.levels, players)
-	s.say(s.paint.style(bold, d.words.title), o.seed)
-	s.say(d.words.again, d.reproduceFlags(o))
+	s.printLine(s.paint.style(bold, d.words.title), o.seed)
+	s.printLine(d.words.again, d.reproduceFlags(o))
 	if len(v.levels) == 0 {
-		s.say("%s", d.words.players)
+		s.printLine("%s", d.words.players)
 	}
-	v.lineup()
-	first := make([]int, players)
+	v.printLineup()
+	firstPlaces := make([]int, players)
 	for n := range o.matches {
 		m, w := start.At(0), d.watch(v)
 		update := follow(m, o.seat, w)
@@ -61,9 +61,9 @@ func (d demo) play(s *screen, o options) error {
 			w.introduce()
 		}
 		if o.matches > 1 {
-			s.say("\n"+s.paint.style(bold, d.words.match), n+1, o.matches)
+			s.printLine("\n"+s.paint.style(bold, d.words.match), n+1, o.matches)
 		}
-		s.say("")
+		s.printLine("")
 		for m.Pending() != 0 {
 			if _, err := m.Step(context.Background(), bots); err != nil {
 				return err
@@ -71,15 +71,15 @@ func (d demo) play(s *screen, o options) error {
 		}
 		for seat, score := range m.Look(o.seat).Scores() {
 			if score.Place == 1 {
-				first[seat]++
+				firstPlaces[seat]++
 			}
 		}
 		if err := s.out.Flush(); err != nil {
 			return err
 		}
 		if n == o.matches-1 && n > 0 {
-			s.say("")
-			w.series(o.matches, first)
+			s.printLine("")
+			w.series(o.matches, firstPlaces)
 		}
 		if o.record != "" {
 			// Every seat receives the tags with its Transcript, so they must not contain the seed, which would reveal
@@ -88,8 +88,8 @@ func (d demo) play(s *screen, o options) error {
 			if err := records.Write(o.record, m.Record()); err != nil {
 				return err
 			}
-			s.say("")
-			s.say(d.words.recorded, o.record)
+			s.printLine("")
+			s.printLine(d.words.recorded, o.record)
 		}
 	}
 	return nil
@@ -97,7 +97,7 @@ func (d demo) play(s *screen, o options) error {
 
 // reproduceFlags returns the flags that reproduce the run.
 func (d demo) reproduceFlags(o options) string {
-	args := append([]string{"-game", d.game, "-seed", o.seed.String()}, d.rules...)
+	args := append([]string{"-game", d.game, "-seed", o.seed.String()}, d.ruleFlags...)
 	if o.matches > 1 {
 		args = append(args, "-matches", strconv.Itoa(o.matches))
 	}

@@ -20,34 +20,34 @@ func newPresidentDemo(s *screen, rules president.Rules) demo {
 	}
 	defaults := president.Default(defaultPlayers)
 	if rules.Players != defaults.Players {
-		d.rules = append(d.rules, "-players", strconv.Itoa(rules.Players))
+		d.ruleFlags = append(d.ruleFlags, "-players", strconv.Itoa(rules.Players))
 	}
 	if rules.Rounds != defaults.Rounds {
-		d.rules = append(d.rules, "-rounds", strconv.Itoa(rules.Rounds))
+		d.ruleFlags = append(d.ruleFlags, "-rounds", strconv.Itoa(rules.Rounds))
 	}
 	if !rules.Revolution {
-		d.rules = append(d.rules, "-revolution=false")
+		d.ruleFlags = append(d.ruleFlags, "-revolution=false")
 	}
 	if rules.Leader != defaults.Leader {
-		d.rules = append(d.rules, "-leader", rules.Leader.String())
+		d.ruleFlags = append(d.ruleFlags, "-leader", rules.Leader.String())
 	}
 	if rules.Opener != defaults.Opener {
-		d.rules = append(d.rules, "-opener", rules.Opener.String())
+		d.ruleFlags = append(d.ruleFlags, "-opener", rules.Opener.String())
 	}
 	if rules.Reenter {
-		d.rules = append(d.rules, "-reenter")
+		d.ruleFlags = append(d.ruleFlags, "-reenter")
 	}
 	if rules.Equal != defaults.Equal {
-		d.rules = append(d.rules, "-equal", rules.Equal.String())
+		d.ruleFlags = append(d.ruleFlags, "-equal", rules.Equal.String())
 	}
 	if rules.Enders != defaults.Enders {
-		d.rules = append(d.rules, "-enders", rules.Enders.String())
+		d.ruleFlags = append(d.ruleFlags, "-enders", rules.Enders.String())
 	}
 	if rules.Penalty {
-		d.rules = append(d.rules, "-penalty")
+		d.ruleFlags = append(d.ruleFlags, "-penalty")
 	}
 	if rules.Exchange != defaults.Exchange {
-		d.rules = append(d.rules, "-exchange", rules.Exchange.String())
+		d.ruleFlags = append(d.ruleFlags, "-exchange", rules.Exchange.String())
 	}
 	return d
 }
@@ -63,16 +63,16 @@ type presidentWatcher struct {
 
 func (w *presidentWatcher) introduce() {
 	if w.seat == cards.Spectator {
-		w.say("%s", w.words.spectator)
+		w.printLine("%s", w.words.spectator)
 	} else {
-		w.say(w.words.seat, w.name(w.seat), w.seat)
+		w.printLine(w.words.seat, w.name(w.seat), w.seat)
 	}
 	rules := w.view.Rules()
-	w.say(w.words.rules, rules.Players, rules.Rounds)
+	w.printLine(w.words.rules, rules.Players, rules.Rounds)
 	topics := []string{"goal", "ranks", "follow", "revolution", "out", "points", "exchange", "leader"}
 	for _, rule := range w.lang.PresidentRules(rules) {
-		house := strings.Contains(rule.Clause, "H")
-		if house || slices.Contains(topics, rule.Topic) {
+		isHouseRule := strings.Contains(rule.Clause, "H")
+		if isHouseRule || slices.Contains(topics, rule.Topic) {
 			w.hangingParagraph("- ", "  ", "", phrase{text: rule.Text})
 		}
 	}
@@ -92,37 +92,37 @@ func (w *presidentWatcher) update(me match.Look, from int) bool {
 		switch o.Kind {
 		case president.Dealt:
 			if o.Seat == 0 && w.view.Round() > 1 { // another round begins
-				w.say("")
+				w.printLine("")
 			}
 			w.addSentence(sentences[i], "")
 		case president.Gave:
 			if i == 0 || seen[i-1].Kind != president.Gave { // the exchange begins
-				w.end()
+				w.flush()
 			}
 			w.addSentence(sentences[i], "")
 		case president.Began:
-			w.end()
+			w.flush()
 			w.addSentence(sentences[i], bold)
-			w.end()
+			w.flush()
 		case president.Passed:
 			w.addSentence(sentences[i], dim)
 		case president.Revolution, president.WentOut:
 			w.addSentence(sentences[i], bold)
 		case president.TrickEnded:
 			w.addSentence(sentences[i], "")
-			w.end()
+			w.flush()
 		case president.RoundEnded:
-			w.end()
+			w.flush()
 			w.addSentence(sentences[i], bold)
-			w.end()
+			w.flush()
 			if _, over := w.view.Result(); !over {
-				w.say("")
+				w.printLine("")
 				w.standings(interimResult(w.view))
 			}
 		case president.Ended:
-			w.say("")
+			w.printLine("")
 			w.paragraph("", "", phrase{fmt.Sprintf(w.words.result, w.lang.PresidentResult(o.Result, w.names...), o.Result.By), bold})
-			w.say("")
+			w.printLine("")
 			w.standings(o.Result)
 		default:
 			w.addSentence(sentences[i], "")
@@ -140,8 +140,8 @@ func (w *presidentWatcher) addSentence(sentence, style string) {
 	w.buffered = append(w.buffered, phrase{sentence, style})
 }
 
-// end prints the paragraph.
-func (w *presidentWatcher) end() {
+// flush prints the paragraph.
+func (w *presidentWatcher) flush() {
 	w.paragraph("  ", "  ", w.buffered...)
 	w.buffered = w.buffered[:0]
 }
@@ -149,21 +149,21 @@ func (w *presidentWatcher) end() {
 // boardDue reports whether to show the board: when the seat can do more than pass or has just been asked to return
 // cards, and for a spectator at the start of a trick.
 func (w *presidentWatcher) boardDue(seen []president.Observation) bool {
-	kind := func(k president.EventKind) bool {
+	saw := func(k president.EventKind) bool {
 		return slices.ContainsFunc(seen, func(o president.Observation) bool { return o.Kind == k })
 	}
 	switch w.view.Phase() {
 	case president.Returning:
-		return w.view.Pending().Has(w.seat) && kind(president.Gave)
+		return w.view.Pending().Has(w.seat) && saw(president.Gave)
 	case president.Playing:
-		return len(w.view.AppendDistinct(nil)) > 1 || w.seat == cards.Spectator && (kind(president.Began) || kind(president.TrickEnded))
+		return len(w.view.AppendDistinct(nil)) > 1 || w.seat == cards.Spectator && (saw(president.Began) || saw(president.TrickEnded))
 	}
 	return false
 }
 
 func (w *presidentWatcher) board() {
-	w.end()
-	w.say("")
+	w.flush()
+	w.printLine("")
 	if result, over := w.view.Result(); over { // a record may start at the end
 		w.standings(result)
 		return
@@ -177,7 +177,7 @@ func (w *presidentWatcher) board() {
 		w.paragraph("    │ ", "", phrase{text: known})
 	}
 	w.paragraph("    │ ", "   ", w.counts()...)
-	w.say("")
+	w.printLine("")
 }
 
 // title describes the viewpoint, the pending action and the rank order.
@@ -223,10 +223,10 @@ func (w *presidentWatcher) counts() []phrase {
 	return list
 }
 
-func (w *presidentWatcher) series(matches int, first []int) {
+func (w *presidentWatcher) series(matches int, firstPlaces []int) {
 	w.paragraph("", "", phrase{text: fmt.Sprintf(w.words.series, matches)})
 	for seat, name := range w.contestants() {
-		w.say(w.words.first, name, first[seat])
+		w.printLine(w.words.first, name, firstPlaces[seat])
 	}
 }
 
@@ -273,6 +273,6 @@ func (w *presidentWatcher) standings(r president.Result) {
 		if i == 0 {
 			style = dim
 		}
-		w.say("%s", w.paint.style(style, strings.TrimRight(line, " ")))
+		w.printLine("%s", w.paint.style(style, strings.TrimRight(line, " ")))
 	}
 }

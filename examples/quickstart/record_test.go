@@ -26,18 +26,18 @@ func TestReplayMatchesPlay(t *testing.T) {
 				core7Args, {"-game", "core7", "-seed", "8", "-bots", "hard,easy", "-cycle", "red-blue-green"},
 				presidentArgs, {"-game", "president", "-players", "6", "-rounds", "3", "-bots", "hard,easy,normal"},
 			} {
-				text, asJSON := filepath.Join(t.TempDir(), "r.txt"), filepath.Join(t.TempDir(), "r.json")
+				textPath, jsonPath := filepath.Join(t.TempDir(), "r.txt"), filepath.Join(t.TempDir(), "r.json")
 				args = append(args, "-lang", lang, "-seat", seat, "-record")
-				played := mustRun(t, append(args, text)...)
-				again := mustRun(t, "-replay", text, "-lang", lang, "-seat", seat)
-				require.Equal(t, narrationBody(t, played), narrationBody(t, again))
-				require.NotEmpty(t, narrationBody(t, again))
+				played := mustRun(t, append(args, textPath)...)
+				replayed := mustRun(t, "-replay", textPath, "-lang", lang, "-seat", seat)
+				require.Equal(t, narrationBody(t, played), narrationBody(t, replayed))
+				require.NotEmpty(t, narrationBody(t, replayed))
 				if slices.Contains(args, "-seed") { // without a seed, a second run plays a different match
-					mustRun(t, append(args, asJSON)...)
-					require.Equal(t, strings.ReplaceAll(again, text, asJSON), mustRun(t, "-replay", asJSON, "-lang", lang, "-seat", seat))
+					mustRun(t, append(args, jsonPath)...)
+					require.Equal(t, strings.ReplaceAll(replayed, textPath, jsonPath), mustRun(t, "-replay", jsonPath, "-lang", lang, "-seat", seat))
 				}
 				if runtime.GOOS != "windows" {
-					info, err := os.Stat(text)
+					info, err := os.Stat(textPath)
 					require.NoError(t, err)
 					require.Equal(t, os.FileMode(0o600), info.Mode().Perm(), "only the owner may read the record")
 				}
@@ -137,9 +137,9 @@ func TestFileErrors(t *testing.T) {
 		require.NotContains(t, stderr, "\x1b")
 		require.NotContains(t, stderr, ".record-", "the error must not name the temporary file")
 	}
-	left, err := os.ReadDir(dir)
+	entries, err := os.ReadDir(dir)
 	require.NoError(t, err)
-	require.Len(t, left, 1, "only the oversized file remains")
+	require.Len(t, entries, 1, "only the oversized file remains")
 }
 
 // symlink creates a symbolic link and returns its name. On Windows that needs a privilege, without which it skips the test.
@@ -164,12 +164,12 @@ func TestRecordsReplaceRegularFilesOnly(t *testing.T) {
 	os.Stdout = out
 	defer func() { os.Stdout = stdout }()
 	require.EqualError(t, records.Writable(os.DevNull), "write "+os.DevNull+": not a regular file")
-	const used = "is this program's standard input, output or error"
-	for path, why := range map[string]string{t.TempDir(): "is a directory", out.Name(): used, link: used} {
+	const isStream = "is this program's standard input, output or error"
+	for path, reason := range map[string]string{t.TempDir(): "is a directory", out.Name(): isStream, link: isStream} {
 		code, output, stderr := runProgram("-game", "core7", "-record", path)
 		require.Equal(t, exitFile, code)
 		require.Empty(t, output)
-		require.Equal(t, "quickstart: write "+path+": "+why+"\n", stderr)
+		require.Equal(t, "quickstart: write "+path+": "+reason+"\n", stderr)
 	}
 }
 
@@ -195,9 +195,9 @@ func TestARecordIsANewFile(t *testing.T) {
 	data, err := os.ReadFile(alias)
 	require.NoError(t, err)
 	require.Equal(t, "before", string(data))
-	left, err := os.ReadDir(dir)
+	entries, err := os.ReadDir(dir)
 	require.NoError(t, err)
-	require.Len(t, left, 4+3, "no temporary file remains, and each replaced file has a backup")
+	require.Len(t, entries, 4+3, "no temporary file remains, and each replaced file has a backup")
 	data, err = os.ReadFile(old + "~")
 	require.NoError(t, err)
 	require.Equal(t, "before", string(data))
@@ -226,7 +226,7 @@ func TestUnfinishedRecords(t *testing.T) {
 
 // Records are untrusted, so control characters are removed from player names.
 func TestRecordNamesAreSanitized(t *testing.T) {
-	require.Equal(t, []string{"[2JEve", strings.Repeat("ก", maxName), "", ""},
+	require.Equal(t, []string{"[2JEve", strings.Repeat("ก", maxNameLength), "", ""},
 		shownNames([]string{"\x1b[2J\u202eEve\r\n\t", strings.Repeat("ก", 1000), " ", "\x00"}))
 	path := filepath.Join(t.TempDir(), "r.json")
 	for _, args := range [][]string{core7Args, presidentArgs} {

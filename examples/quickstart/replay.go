@@ -23,8 +23,8 @@ func replay(s *screen, o options, stderr io.Writer) error {
 	for _, warning := range m.Tags().Warnings() {
 		fmt.Fprintf(stderr, "quickstart: %s: %s\n", oneLine(o.replay), warning)
 	}
-	if failed := show(s, o, m); failed != nil {
-		return failed
+	if showErr := show(s, o, m); showErr != nil {
+		return showErr
 	}
 	return err
 }
@@ -51,18 +51,18 @@ func show(s *screen, o options, m match.Match) error {
 		names:  shownNames(m.Tags().Players),
 		levels: taggedBots(m.Tags(), m.Players()),
 	}
-	fresh, err := d.start()
+	initial, err := d.start()
 	if err != nil {
 		return err
 	}
 	w := d.watch(v)
-	follow(fresh, o.seat, w) // gives the watcher the rules, and prints nothing
-	s.say(s.paint.style(bold, d.words.replay), o.replay)
-	v.lineup()
+	follow(initial, o.seat, w) // gives the watcher the rules, and prints nothing
+	s.printLine(s.paint.style(bold, d.words.replay), o.replay)
+	v.printLineup()
 	w.introduce()
-	s.say("")
+	s.printLine("")
 	r := replayer{viewer: v, watcher: w, window: start, seen: m.Tags().Prior.Observed}
-	if start.Position() != fresh.Position() {
+	if start.Position() != initial.Position() {
 		r.showStart()
 	}
 	actions, comments := m.Actions(), m.Comments()
@@ -71,7 +71,7 @@ func show(s *screen, o options, m match.Match) error {
 			return err
 		}
 		if o.comments && len(comments) > 0 && comments[0].Action == i {
-			w.end()
+			w.flush()
 			s.paragraph("  # ", "", phrase{text: fmt.Sprintf(d.words.comment, narrate.Printable(comments[0].Text))})
 			comments = comments[1:]
 		}
@@ -79,11 +79,11 @@ func show(s *screen, o options, m match.Match) error {
 	if err := r.showEnd(m.Tags().Termination); err != nil {
 		return err
 	}
-	s.say("")
+	s.printLine("")
 	if len(comments) > 0 {
-		s.say(d.words.omitted, len(comments))
+		s.printLine(d.words.omitted, len(comments))
 	}
-	s.say(d.words.checked, len(actions))
+	s.printLine(d.words.checked, len(actions))
 	return nil
 }
 
@@ -101,7 +101,7 @@ type replayer struct {
 
 // showStart prints the start position of a record that has one.
 func (r *replayer) showStart() {
-	r.say("%s", r.common.restored)
+	r.printLine("%s", r.common.restored)
 	if me := r.window.Look(r.seat); !r.watcher.update(me, me.Observed()) {
 		r.watcher.board()
 	}
@@ -133,7 +133,7 @@ func (r *replayer) showEnd(t cards.Termination) error {
 		if err := r.window.Terminate(t); err != nil {
 			return err
 		}
-		r.say("\n%s", sentence)
+		r.printLine("\n%s", sentence)
 		r.watcher.update(r.window.Look(r.seat), r.seen)
 		return nil
 	case "":
@@ -145,6 +145,6 @@ func (r *replayer) showEnd(t cards.Termination) error {
 	if !r.shown {
 		r.watcher.board()
 	}
-	r.say("%s", sentence)
+	r.printLine("%s", sentence)
 	return nil
 }

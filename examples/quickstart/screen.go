@@ -15,21 +15,21 @@ type screen struct {
 	lang  narrate.Language
 }
 
-// say prints a formatted line.
-func (s *screen) say(format string, values ...any) { fmt.Fprintf(s.out, format+"\n", values...) }
+// printLine prints a formatted line.
+func (s *screen) printLine(format string, values ...any) { fmt.Fprintf(s.out, format+"\n", values...) }
 
 // playerNames are the default player names, by seat.
 var playerNames = []string{"Ann", "Ben", "Cid", "Dee", "Eve", "Fay"}
 
-// maxName is the maximum displayed length of a player's name, in characters.
-const maxName = 24
+// maxNameLength is the maximum displayed length of a player's name, in characters.
+const maxNameLength = 24
 
 // shownNames prepares a record's player names for display in tables.
 func shownNames(names []string) []string {
 	shown := make([]string, len(names))
 	for i, name := range names {
 		list := []rune(narrate.Printable(name))
-		shown[i] = strings.TrimSpace(string(list[:min(len(list), maxName)]))
+		shown[i] = strings.TrimSpace(string(list[:min(len(list), maxNameLength)]))
 	}
 	return shown
 }

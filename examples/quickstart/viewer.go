@@ -18,15 +18,15 @@ type viewer struct {
 // name returns the name of a player.
 func (v viewer) name(seat cards.Seat) string { return v.lang.Player(seat, v.names...) }
 
-// lineup prints each seat's bot, if bots play.
-func (v viewer) lineup() {
+// printLineup prints each seat's bot, if bots play.
+func (v viewer) printLineup() {
 	if len(v.levels) == 0 {
 		return
 	}
-	v.say("%s", v.common.bots)
+	v.printLine("%s", v.common.bots)
 	for i, level := range v.levels {
 		seat := cards.Seat(i)
-		v.say(v.common.bot, v.name(seat), seat, v.level(level))
+		v.printLine(v.common.bot, v.name(seat), seat, v.level(level))
 	}
 }
 

@@ -1,6 +1,7 @@
 package main
 
 // words holds the format strings that both games need. Narration and rule text come from package narrate.
+// Here and in each game's table, a field's comment lists the arguments of its format.
 type words struct {
 	title      string // seed
 	again      string // flags

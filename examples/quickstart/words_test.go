@@ -42,14 +42,14 @@ func tableTexts(t *testing.T, table reflect.Value) (list []namedText) {
 func TestWordsAreComplete(t *testing.T) {
 	require.Len(t, core7WordsIn, len(narrate.Languages()))
 	require.Len(t, presidentWordsIn, len(narrate.Languages()))
-	for _, in := range []func(narrate.Language) any{
+	for _, wordsIn := range []func(narrate.Language) any{
 		func(l narrate.Language) any { return core7WordsIn[l] },
 		func(l narrate.Language) any { return presidentWordsIn[l] },
 	} {
 		seen := map[string]string{}
-		english := tableTexts(t, reflect.ValueOf(in(narrate.English)))
+		english := tableTexts(t, reflect.ValueOf(wordsIn(narrate.English)))
 		for _, l := range narrate.Languages() {
-			for i, w := range tableTexts(t, reflect.ValueOf(in(l))) {
+			for i, w := range tableTexts(t, reflect.ValueOf(wordsIn(l))) {
 				name := l.String() + ": " + w.name
 				require.NotEmpty(t, w.text, name)
 				require.Empty(t, seen[w.text], "%s is used twice", name)

@@ -22,12 +22,12 @@ func lock(path string) (unlock func(), err error) {
 			}
 			return nil, err
 		}
-		mine, err := file.Stat()
+		locked, err := file.Stat()
 		if err != nil {
 			file.Close()
 			return nil, err
 		}
-		if there, err := os.Stat(path); err == nil && os.SameFile(mine, there) {
+		if current, err := os.Stat(path); err == nil && os.SameFile(locked, current) {
 			return func() {
 				os.Remove(path)
 				file.Close()

@@ -27,7 +27,7 @@ const progress = "%q %d"
 // TestMain runs as a child process if PLAY_IN is set: it plays a match, saves it to that file and prints its progress.
 func TestMain(m *testing.M) {
 	if path := os.Getenv("PLAY_IN"); path != "" {
-		if err := playIn(path); err != nil {
+		if err := playAndSave(path); err != nil {
 			fmt.Println(err)
 		}
 		return
@@ -41,7 +41,7 @@ func seeded() func(cards.Seat) func(int) int {
 	return func(cards.Seat) func(int) int { return random }
 }
 
-func playIn(path string) error {
+func playAndSave(path string) error {
 	p, err := records.OpenFree(path)
 	if err != nil {
 		return err
@@ -57,8 +57,8 @@ func playIn(path string) error {
 		}
 	}
 	for err == nil && m.Pending() != 0 {
-		if _, stepped := m.Step(context.Background(), bots); stepped != nil {
-			return stepped
+		if _, stepErr := m.Step(context.Background(), bots); stepErr != nil {
+			return stepErr
 		}
 	}
 	return err
@@ -170,9 +170,9 @@ func TestPlay_Full(t *testing.T) {
 	m, err := records.Load(path, match.President())
 	require.NoError(t, err)
 	require.Len(t, m.Actions(), n)
-	left, err := filepath.Glob(filepath.Join(dir, ".record-*"))
+	tempFiles, err := filepath.Glob(filepath.Join(dir, ".record-*"))
 	require.NoError(t, err)
-	require.Empty(t, left)
+	require.Empty(t, tempFiles)
 }
 
 // Opening a file in an unwritable directory fails immediately.

@@ -21,7 +21,7 @@ func Writable(path string) error {
 			return &fs.PathError{Op: "write", Path: path, Err: errors.New("not a regular file")}
 		}
 		for _, stream := range []*os.File{os.Stdin, os.Stdout, os.Stderr} {
-			if used, err := stream.Stat(); err == nil && os.SameFile(info, used) {
+			if streamInfo, err := stream.Stat(); err == nil && os.SameFile(info, streamInfo) {
 				return &fs.PathError{Op: "write", Path: path, Err: errors.New("is this program's standard input, output or error")}
 			}
 		}
@@ -61,18 +61,18 @@ func encode(path string, r match.Record) ([]byte, error) {
 
 // backUp backs up an existing file as path + "~".
 func backUp(path string) error {
-	old := path + "~"
+	backup := path + "~"
 	if _, err := os.Lstat(path); errors.Is(err, fs.ErrNotExist) {
 		return nil
 	}
-	if err := os.Remove(old); err != nil && !errors.Is(err, fs.ErrNotExist) {
+	if err := os.Remove(backup); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
 	// On macOS, Link would follow a symbolic link, and fail if its target is missing.
-	if target, err := os.Readlink(path); err == nil && os.Symlink(target, old) == nil {
+	if target, err := os.Readlink(path); err == nil && os.Symlink(target, backup) == nil {
 		return nil
 	}
-	if os.Link(path, old) == nil {
+	if os.Link(path, backup) == nil {
 		return nil
 	}
 	from, err := os.Open(path) // on a disk without hard links
@@ -80,7 +80,7 @@ func backUp(path string) error {
 		return err
 	}
 	defer from.Close()
-	to, err := os.OpenFile(old, os.O_CREATE|os.O_WRONLY|os.O_EXCL, 0o600)
+	to, err := os.OpenFile(backup, os.O_CREATE|os.O_WRONLY|os.O_EXCL, 0o600)
 	if err != nil {
 		return err
 	}
@@ -116,13 +116,13 @@ func replace(path string, data []byte) error {
 
 // pathError rewrites an error to name path instead of a temporary file.
 func pathError(path string, err error) error {
-	var at *fs.PathError
-	var link *os.LinkError
+	var pathErr *fs.PathError
+	var linkErr *os.LinkError
 	switch {
-	case errors.As(err, &at):
-		err = at.Err
-	case errors.As(err, &link):
-		err = link.Err
+	case errors.As(err, &pathErr):
+		err = pathErr.Err
+	case errors.As(err, &linkErr):
+		err = linkErr.Err
 	}
 	return &fs.PathError{Op: "write", Path: path, Err: err}
 }

@@ -64,11 +64,11 @@ func (c codec) roundTrip(v any, equal func(a, b any) bool) (data []byte, outcome
 	if err != nil {
 		return data, refused
 	}
-	back := reflect.New(reflect.TypeOf(v))
-	if c.unmarshal(data, back.Interface()) != nil {
+	decoded := reflect.New(reflect.TypeOf(v))
+	if c.unmarshal(data, decoded.Interface()) != nil {
 		return data, unreadable
 	}
-	if !equal(v, back.Elem().Interface()) {
+	if !equal(v, decoded.Elem().Interface()) {
 		return data, "changed"
 	}
 	return data, same

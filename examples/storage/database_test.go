@@ -22,15 +22,15 @@ func TestSQLite(t *testing.T) {
 	defer db.Close()
 	must(db.Exec(`CREATE TABLE data (value TEXT)`))
 
-	d, r := duel(), round()
-	requireStored(t, db, d)
-	requireStored(t, db, d.Actions[0])
-	requireStored(t, db, must(d.For(0)).View)
-	requireStored(t, db, r)
-	requireStored(t, db, r.Rules)
-	requireStored(t, db, r.Actions[0])
-	requireStored(t, db, must(r.For(0)))
-	requireStored(t, db, must(r.For(0)).View)
+	c7, pres := core7Record(), presidentRecord()
+	requireStored(t, db, c7)
+	requireStored(t, db, c7.Actions[0])
+	requireStored(t, db, must(c7.For(0)).View)
+	requireStored(t, db, pres)
+	requireStored(t, db, pres.Rules)
+	requireStored(t, db, pres.Actions[0])
+	requireStored(t, db, must(pres.For(0)))
+	requireStored(t, db, must(pres.For(0)).View)
 	requireStored(t, db, values()["president.Record/restored"].(president.Record))
 
 	for name, v := range secrets() {
@@ -72,18 +72,18 @@ func TestPgxRefusesSecrets(t *testing.T) {
 func TestXMLKeepsEveryCharacter(t *testing.T) {
 	const text = "a\x00\r\ufffe\uffff\ufffd\\"
 	type document struct {
-		Duel  core7.Record
-		Round president.Record `xml:",attr"`
+		Core7     core7.Record
+		President president.Record `xml:",attr"`
 	}
-	want := document{duel(), round()}
-	want.Duel.Tags.Event, want.Round.Comments = text, cards.Comments{{Text: text}}
+	want := document{core7Record(), presidentRecord()}
+	want.Core7.Tags.Event, want.President.Comments = text, cards.Comments{{Text: text}}
 	var got document
 	require.NoError(t, xml.Unmarshal(must(xml.Marshal(want)), &got))
 	require.Equal(t, want, got)
 }
 
 func TestBSONDocuments(t *testing.T) {
-	want := round()
+	want := presidentRecord()
 	var doc bson.M
 	require.NoError(t, bson.Unmarshal(must(bson.Marshal(want)), &doc))
 	doc["_id"] = bson.ObjectID{1}

@@ -35,39 +35,39 @@ func values() map[string]any {
 	all := byType(resigned, resigned.Cause, comments, comments[0], cards.Counters{Observed: 3, Made: []int{1, 2}})
 	maps.Copy(all, releasedValues())
 
-	d, r := duel(), round()
-	d.Start = must(core7.Record{Rules: d.Rules, Actions: d.Actions[:2]}.State())
-	d.Actions = d.Actions[2:4]
-	d.Comments = comments
-	d.Tags = cards.Tags{Termination: resigned}
-	r.Start = must(president.Record{Rules: r.Rules, Actions: r.Actions[:4]}.State())
-	r.Actions = r.Actions[4:8]
-	r.Comments = comments
-	r.Tags = cards.Tags{Termination: resigned}
-	for name, v := range byType(d, r, must(d.For(1)), must(r.For(1))) {
+	c7, pres := core7Record(), presidentRecord()
+	c7.Start = must(core7.Record{Rules: c7.Rules, Actions: c7.Actions[:2]}.State())
+	c7.Actions = c7.Actions[2:4]
+	c7.Comments = comments
+	c7.Tags = cards.Tags{Termination: resigned}
+	pres.Start = must(president.Record{Rules: pres.Rules, Actions: pres.Actions[:4]}.State())
+	pres.Actions = pres.Actions[4:8]
+	pres.Comments = comments
+	pres.Tags = cards.Tags{Termination: resigned}
+	for name, v := range byType(c7, pres, must(c7.For(1)), must(pres.For(1))) {
 		all[name+"/restored"] = v
 	}
-	host := must(r.Host())
+	host := must(pres.Host())
 	first := host.Update(1, "")
 	all["game.Update"], all["game.Client"] = first, must(president.Client{}.Apply(first))
-	r.Actions, r.Comments = nil, nil
-	all["game.Update/observations"] = host.Update(1, must(r.Host()).Update(1, "").Cursor)
+	pres.Actions, pres.Comments = nil, nil
+	all["game.Update/observations"] = host.Update(1, must(pres.Host()).Update(1, "").Cursor)
 	return all
 }
 
 // secrets returns values of every type that must not be stored, by name.
 func secrets() map[string]any {
-	var d core7.Step
-	for d = range duel().Replay() {
+	var c7 core7.Step
+	for c7 = range core7Record().Replay() {
 		break
 	}
-	var r president.Step
-	for r = range round().Replay() {
+	var pres president.Step
+	for pres = range presidentRecord().Replay() {
 		break
 	}
-	all := byType(d, d.State, d.Events[0], r, r.State, r.Events[0])
-	all["game.Host"] = *must(round().Host())
-	all["ai.Move"] = ai.Move[core7.State, core7.Action, core7.Event]{Before: d.State, Action: d.Action, Events: d.Events, State: d.State}
+	all := byType(c7, c7.State, c7.Events[0], pres, pres.State, pres.Events[0])
+	all["game.Host"] = *must(presidentRecord().Host())
+	all["ai.Move"] = ai.Move[core7.State, core7.Action, core7.Event]{Before: c7.State, Action: c7.Action, Events: c7.Events, State: c7.State}
 	return all
 }
 

@@ -43,13 +43,13 @@ func sampleRecord(release, name string) string {
 
 // sampleValues returns the values that a release stored, by name.
 func sampleValues(release string) map[string]any {
-	d := must(core7.ParseRecord(sampleRecord(release, "core7")))
-	stored := []any{d, must(d.For(1))}
+	c7 := must(core7.ParseRecord(sampleRecord(release, "core7")))
+	stored := []any{c7, must(c7.For(1))}
 	if hasPresidentSample(release) {
-		r := must(president.ParseRecord(sampleRecord(release, "president")))
-		stored = append(stored, r, must(r.For(1)))
+		pres := must(president.ParseRecord(sampleRecord(release, "president")))
+		stored = append(stored, pres, must(pres.For(1)))
 	} else { // the other values that contain CORE7's options
-		stored = append(stored, d.Rules, must(d.State()).View(1))
+		stored = append(stored, c7.Rules, must(c7.State()).View(1))
 	}
 	all := map[string]any{}
 	for name, v := range byType(stored...) {
@@ -79,9 +79,10 @@ func loadSamples(t *testing.T, file string, values map[string]any) {
 	require.NotEmpty(t, text)
 	for line := range strings.Lines(text) {
 		words := strings.SplitN(strings.TrimSpace(line), " ", 3)
-		t.Run(words[0]+"/"+words[1], func(t *testing.T) {
-			c := codecs[slices.IndexFunc(codecs, func(c codec) bool { return c.name == words[1] })]
-			want := field(values[words[0]], "")
+		valueName, codecName := words[0], words[1]
+		t.Run(valueName+"/"+codecName, func(t *testing.T) {
+			c := codecs[slices.IndexFunc(codecs, func(c codec) bool { return c.name == codecName })]
+			want := field(values[valueName], "")
 			got := reflect.New(reflect.TypeOf(want))
 			require.NoError(t, c.unmarshal([]byte(must(strconv.Unquote(words[2]))), got.Interface()))
 			require.True(t, equal(want, got.Elem().Interface()), "got %v, want %v", got, want)
@@ -97,11 +98,11 @@ func TestReleasedClients(t *testing.T) {
 			if slices.Contains([]string{"pelletier", "burntsushi", "xml"}, c.name) { // these cannot read a Client
 				continue
 			}
-			d := must(core7.ParseRecord(sampleRecord(release, "core7")))
-			t.Run(release+"/core7/"+c.name, func(t *testing.T) { resumeClient(t, c, release, "core7", must(d.Host())) })
+			c7 := must(core7.ParseRecord(sampleRecord(release, "core7")))
+			t.Run(release+"/core7/"+c.name, func(t *testing.T) { resumeClient(t, c, release, "core7", must(c7.Host())) })
 			if hasPresidentSample(release) {
-				r := must(president.ParseRecord(sampleRecord(release, "president")))
-				t.Run(release+"/president/"+c.name, func(t *testing.T) { resumeClient(t, c, release, "president", must(r.Host())) })
+				pres := must(president.ParseRecord(sampleRecord(release, "president")))
+				t.Run(release+"/president/"+c.name, func(t *testing.T) { resumeClient(t, c, release, "president", must(pres.Host())) })
 			}
 		}
 	}
@@ -143,9 +144,9 @@ func TestReleasedSQLite(t *testing.T) {
 	}
 }
 
-func loadDatabase(t *testing.T, release string, values map[string]any, wantRows int) {
+func loadDatabase(t *testing.T, releaseDir string, values map[string]any, wantRows int) {
 	dir := t.TempDir()
-	require.NoError(t, os.CopyFS(dir, os.DirFS(release)))
+	require.NoError(t, os.CopyFS(dir, os.DirFS(releaseDir)))
 	db := must(sql.Open("sqlite", filepath.Join(dir, "matches.db")))
 	defer db.Close()
 	scanners := map[string]func(*sql.Rows) (any, error){

@@ -46,6 +46,7 @@ func generate(game, rules string, n int, seed uint64) ([]byte, error) {
 	return nil, fmt.Errorf("unknown -game %q: want president or core7", game)
 }
 
+// vectors returns n cases from a game's Vectors function, under the rules in text, or under varying rules if it is empty.
 func vectors[R any](write func(int, func(R) R, func(int) int) ([]byte, error), parse func(string) (R, error), text string, n int, pick func(int) int) ([]byte, error) {
 	if text == "" {
 		return write(n, nil, pick)
