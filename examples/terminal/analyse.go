@@ -47,11 +47,11 @@ func runAnalyse(ctx context.Context, c *console, args []string) error {
 	if o.worlds < 1 || o.worlds > presidentbot.MaxWorlds {
 		return usageErrorf("-worlds %d: want 1 to %d", o.worlds, presidentbot.MaxWorlds)
 	}
-	m, cut := o.load(c, files[0])
-	if cut != nil && !errors.Is(cut, match.ErrCut) {
-		return cut
+	m, loadErr := o.load(c, files[0])
+	if loadErr != nil && !errors.Is(loadErr, match.ErrCut) {
+		return loadErr
 	}
-	return cmp.Or(o.analyse(ctx, c, m), cut)
+	return cmp.Or(o.analyse(ctx, c, m), loadErr)
 }
 
 // decision is the analysis of one action.
@@ -77,13 +77,13 @@ type seatSummary struct {
 	Same      int        `json:"same"`
 	Judged    int        `json:"judged"`  // decisions with a known cost
 	Cost      float64    `json:"cost"`    // their total cost
-	Dearest   int        `json:"dearest"` // the costliest action; 0 if none had a cost
+	Costliest int        `json:"dearest"` // the number of the costliest action; 0 if none had a cost
 }
 
 // analysis is the output of analyse -json.
 type analysis struct {
 	Game      string        `json:"game"`
-	Means     string        `json:"means"` // a legend for the numbers
+	Legend    string        `json:"means"` // explains the numbers
 	Against   string        `json:"against,omitempty"`
 	Worlds    int           `json:"worlds,omitempty"`
 	Complete  bool          `json:"complete"` // false after an interrupt
@@ -100,21 +100,23 @@ type analysis struct {
 // analyse evaluates every decision of a match that was not forced.
 func (o *analyseOptions) analyse(ctx context.Context, c *console, m match.Match) error {
 	actions, style := m.Actions(), o.style(m, true)
-	game, told := board.New(m.Game(), style), m.At(0)
+	game, replayed := board.New(m.Game(), style), m.At(0)
 	question := match.Question{Against: o.against, Worlds: o.worlds, Pick: rand.New(rand.NewPCG(o.seed, 0)).IntN}
 	bar := progressbar.NewOptions(len(actions),
 		progressbar.OptionSetWriter(c.err), progressbar.OptionSetVisibility(c.errTerminal),
 		progressbar.OptionSetTheme(o.barTheme()), progressbar.OptionSetWidth(30), progressbar.OptionShowCount(),
 		progressbar.OptionSetPredictTime(true), progressbar.OptionThrottle(100*time.Millisecond), progressbar.OptionClearOnFinish())
-	a := analysis{Game: m.Game().Name(), Means: o.words().MeansP, Worlds: o.worlds, Decisions: []decision{}}
+	a := analysis{Game: m.Game().Name(), Legend: o.words().MeansP, Worlds: o.worlds, Decisions: []decision{}}
 	if a.Game == core7Game {
-		a.Means, a.Against, a.Worlds = fmt.Sprintf(o.words().MeansC, o.words().Kinds[o.against.String()]), o.against.String(), 0
+		a.Legend = fmt.Sprintf(o.words().MeansC, o.words().Kinds[o.against.String()])
+		a.Against = o.against.String()
+		a.Worlds = 0
 	}
 	end := m.Tags().Termination
 	a.Termination, a.termination = end.String(), o.lang.Termination(end, style.Names...)
 	a.Start, a.Comments = startOf(m), commentsOf(m)
 	for i, action := range actions {
-		if me := told.Look(action.By()); action.By() >= 0 && len(me.Choices()) > 1 {
+		if me := replayed.Look(action.By()); action.By() >= 0 && len(me.Choices()) > 1 {
 			hint, err := me.Hint(ctx, question)
 			if err != nil || ctx.Err() != nil {
 				break
@@ -123,21 +125,23 @@ func (o *analyseOptions) analyse(ctx context.Context, c *console, m match.Match)
 				hint.Choices = nil
 			}
 			d := judge(action, hint.Choices)
-			d.Action, d.Round, d.Seat = i+1, max(game.Round(me.View()), 1), action.By()
-			d.played = short(style.Pen, game.Label(action), d.Played)
+			d.Action = i + 1
+			d.Round = max(game.Round(me.View()), 1)
+			d.Seat = action.By()
+			d.played = fitLabel(style.Pen, game.Label(action), d.Played)
 			if best := expertChoice(hint.Choices); best != nil {
-				d.expert = short(style.Pen, game.Label(best), d.Expert)
+				d.expert = fitLabel(style.Pen, game.Label(best), d.Expert)
 			}
 			a.Decisions = append(a.Decisions, d)
 		}
-		if err := told.Apply(action); err != nil {
+		if err := replayed.Apply(action); err != nil {
 			return err
 		}
 		_ = bar.Set(i + 1)
 	}
 	_ = bar.Exit()
 	a.Complete = ctx.Err() == nil
-	a.sum(m.Players(), style.Name)
+	a.summarizeSeats(m.Players(), style.Name)
 	if err := a.show(c, o, style.Name); err != nil {
 		return err
 	}
@@ -159,11 +163,13 @@ func expertChoice(choices []match.Choice) match.Action {
 	return best.Action
 }
 
-// suits removes the suit letters from notation. Colors use other letters.
-var suits = strings.NewReplacer("c", "", "d", "", "h", "", "s", "")
+// suitRemover removes the suit letters from notation. Colors use other letters.
+var suitRemover = strings.NewReplacer("c", "", "d", "", "h", "", "s", "")
 
-// same reports whether two actions are equal apart from suits, which never affect play (P2).
-func same(a, b match.Action) bool { return suits.Replace(a.String()) == suits.Replace(b.String()) }
+// equalIgnoringSuits reports whether two actions are equal apart from suits, which never affect play (P2).
+func equalIgnoringSuits(a, b match.Action) bool {
+	return suitRemover.Replace(a.String()) == suitRemover.Replace(b.String())
+}
 
 // judge compares an action with the available choices.
 func judge(action match.Action, choices []match.Choice) decision {
@@ -172,22 +178,24 @@ func judge(action match.Action, choices []match.Choice) decision {
 	if expert == nil {
 		return d
 	}
-	d.Expert, d.Same = expert.String(), same(expert, action)
+	d.Expert, d.Same = expert.String(), equalIgnoringSuits(expert, action)
 	for _, c := range choices {
-		if same(c.Action, action) && c.Known {
+		if equalIgnoringSuits(c.Action, action) && c.Known {
 			cost := max(choices[0].Worth-c.Worth, 0)
-			d.Worth, d.Best, d.Cost = &c.Worth, &choices[0].Worth, &cost
+			d.Worth = &c.Worth
+			d.Best = &choices[0].Worth
+			d.Cost = &cost
 		}
 		// Any action in Expert's mixed strategy counts as agreement.
-		d.Same = d.Same || same(c.Action, action) && c.Chance > 0
+		d.Same = d.Same || equalIgnoringSuits(c.Action, action) && c.Chance > 0
 	}
 	return d
 }
 
-// sum adds up the decisions of each seat.
-func (a *analysis) sum(players int, name func(cards.Seat) string) {
+// summarizeSeats adds up the decisions of each seat.
+func (a *analysis) summarizeSeats(players int, name func(cards.Seat) string) {
 	a.Seats = make([]seatSummary, players)
-	dearest := make([]float64, players)
+	highestCost := make([]float64, players)
 	for seat := range a.Seats {
 		a.Seats[seat].Seat, a.Seats[seat].Name = cards.Seat(seat), name(cards.Seat(seat))
 	}
@@ -202,8 +210,8 @@ func (a *analysis) sum(players int, name func(cards.Seat) string) {
 		}
 		s.Judged++
 		s.Cost += *d.Cost
-		if *d.Cost > dearest[d.Seat] {
-			dearest[d.Seat], s.Dearest = *d.Cost, d.Action
+		if *d.Cost > highestCost[d.Seat] {
+			highestCost[d.Seat], s.Costliest = *d.Cost, d.Action
 		}
 	}
 }
@@ -232,7 +240,7 @@ func (a *analysis) show(c *console, o *analyseOptions, name func(cards.Seat) str
 		return encoder.Encode(a)
 	}
 	w, pen := o.words(), o.pen(true)
-	c.print(pen, pen.Wrap(a.Means, paint.MinWidth, 2)...)
+	c.print(pen, pen.Wrap(a.Legend, paint.MinWidth, 2)...)
 	if a.Start != "" {
 		c.print(pen, "", w.Restored)
 	}
@@ -260,20 +268,20 @@ func (a *analysis) show(c *console, o *analyseOptions, name func(cards.Seat) str
 	}
 	c.print(pen, "", summaryRow(pen, "", w.Decisions, w.Agreed, w.Cost, w.PerMove, w.Worst))
 	for _, s := range a.Seats {
-		per, worst := "-", "-"
+		perMove, worst := "-", "-"
 		if s.Judged > 0 {
-			per = fmt.Sprintf("%.3f", s.Cost/float64(s.Judged))
+			perMove = fmt.Sprintf("%.3f", s.Cost/float64(s.Judged))
 		}
 		if action := a.worstMistake(s.Seat); action > 0 {
 			worst = fmt.Sprintf("#%d", action)
 		}
-		c.print(pen, summaryRow(pen, s.Name, fmt.Sprint(s.Decisions), fmt.Sprint(s.Same), fmt.Sprintf("%.3f", s.Cost), per, worst))
+		c.print(pen, summaryRow(pen, s.Name, fmt.Sprint(s.Decisions), fmt.Sprint(s.Same), fmt.Sprintf("%.3f", s.Cost), perMove, worst))
 	}
 	return nil
 }
 
-// short returns an action in words, or in notation without the seat if the words are too long for the table.
-func short(pen paint.Pen, label, notation string) string {
+// fitLabel returns an action in words, or in notation without the seat if the words are too long for the table.
+func fitLabel(pen paint.Pen, label, notation string) string {
 	if pen.Width(label) > 22 {
 		_, label, _ = strings.Cut(notation, ":")
 	}

@@ -70,5 +70,5 @@ func usageErrorf(format string, values ...any) error {
 	return &usageError{fmt.Errorf(format, values...)}
 }
 
-// errToldAlready signals a failure whose cause has already been printed.
-var errToldAlready = errors.New("already told")
+// errAlreadyReported signals a failure whose cause has already been printed.
+var errAlreadyReported = errors.New("already reported")

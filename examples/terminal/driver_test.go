@@ -19,21 +19,21 @@ import (
 
 // driver simulates a terminal for a model: it sends keys, runs commands as Bubble Tea does, and captures the screen.
 type driver struct {
-	t     *testing.T
-	model tea.Model
-	msgs  chan tea.Msg
-	quit  bool
-	lines []string // the last screen, without colors
-	pen   paint.Pen
-	wide  int
-	high  int
+	t      *testing.T
+	model  tea.Model
+	msgs   chan tea.Msg
+	quit   bool
+	lines  []string // the last screen, without colors
+	pen    paint.Pen
+	width  int
+	height int
 }
 
-func drive(t *testing.T, m tea.Model, pen paint.Pen, wide, high int) *driver {
+func drive(t *testing.T, m tea.Model, pen paint.Pen, width, height int) *driver {
 	t.Helper()
 	d := &driver{t: t, model: m, msgs: make(chan tea.Msg, 100), pen: pen}
 	d.run(m.Init())
-	d.resize(wide, high)
+	d.resize(width, height)
 	return d
 }
 
@@ -69,21 +69,21 @@ func (d *driver) send(msg tea.Msg) {
 	d.model = m
 	d.run(cmd)
 	d.lines = strings.Split(ansi.Strip(m.View().Content), "\n")
-	if d.high > 0 {
-		require.Len(d.t, d.lines, d.high)
+	if d.height > 0 {
+		require.Len(d.t, d.lines, d.height)
 		for _, line := range d.lines {
-			require.Equal(d.t, d.wide, d.pen.Width(line), "%q", line)
+			require.Equal(d.t, d.width, d.pen.Width(line), "%q", line)
 		}
 	}
 }
 
-func (d *driver) resize(wide, high int) {
+func (d *driver) resize(width, height int) {
 	d.t.Helper()
-	d.wide, d.high = wide, high
-	d.send(tea.WindowSizeMsg{Width: wide, Height: high})
+	d.width, d.height = width, height
+	d.send(tea.WindowSizeMsg{Width: width, Height: height})
 }
 
-var codes = map[string]rune{
+var keyCodes = map[string]rune{
 	"left": tea.KeyLeft, "right": tea.KeyRight, "up": tea.KeyUp, "down": tea.KeyDown, "enter": tea.KeyEnter,
 	"esc": tea.KeyEscape, "tab": tea.KeyTab, "home": tea.KeyHome, "end": tea.KeyEnd, "backspace": tea.KeyBackspace,
 }
@@ -93,7 +93,7 @@ func (d *driver) keys(names ...string) {
 	d.t.Helper()
 	for _, name := range names {
 		key := tea.KeyPressMsg{Code: []rune(name)[0], Text: name}
-		switch code, ok := codes[name]; {
+		switch code, ok := keyCodes[name]; {
 		case ok:
 			key = tea.KeyPressMsg{Code: code}
 		case name == "space":
@@ -106,16 +106,16 @@ func (d *driver) keys(names ...string) {
 	}
 }
 
-// until delivers queued messages until so returns true or the model quits.
-func (d *driver) until(what string, so func() bool) {
+// until delivers queued messages until done returns true or the model quits.
+func (d *driver) until(description string, done func() bool) {
 	d.t.Helper()
-	patience := time.After(30 * time.Second)
-	for !so() && !d.quit {
+	timeout := time.After(30 * time.Second)
+	for !done() && !d.quit {
 		select {
 		case msg := <-d.msgs:
 			d.send(msg)
-		case <-patience:
-			require.Fail(d.t, "timed out", "%s:\n%s", what, d.text())
+		case <-timeout:
+			require.Fail(d.t, "timed out", "%s:\n%s", description, d.text())
 		}
 	}
 }
@@ -130,7 +130,7 @@ func settings(t *testing.T, lang narrate.Language, args ...string) *options {
 	flags := o.flagSet(c, "test")
 	o.matchFlags(flags, "hard")
 	o.paceFlag(flags, 0)
-	o.eyesFlag(flags, "")
+	o.viewpointFlag(flags, "")
 	_, err := o.parse(c, flags, append([]string{"-seed", "7"}, args...), 0)
 	require.NoError(t, err)
 	if !o.ascii {
@@ -143,17 +143,18 @@ func settings(t *testing.T, lang narrate.Language, args ...string) *options {
 func core7Player(t *testing.T, o *options, before ...match.Action) (*player, func() match.Match) {
 	t.Helper()
 	o.game, o.seat = core7Game, 1
-	return sit(t, o, before)
+	return startPlayer(t, o, before)
 }
 
 // presidentPlayer is like core7Player, but for President and seat 0.
 func presidentPlayer(t *testing.T, o *options, before ...match.Action) (*player, func() match.Match) {
 	t.Helper()
 	o.seat = 0
-	return sit(t, o, before)
+	return startPlayer(t, o, before)
 }
 
-func sit(t *testing.T, o *options, before []match.Action) (*player, func() match.Match) {
+// startPlayer applies the actions in before to a new match, and continues it with the human player on o.seat.
+func startPlayer(t *testing.T, o *options, before []match.Action) (*player, func() match.Match) {
 	require.NoError(t, o.check(true))
 	m, err := o.start(o.seat)
 	require.NoError(t, err)

@@ -126,27 +126,33 @@ func (o *leagueOptions) show(c *console, r arena.Report) error {
 	}
 	if err == nil && o.plot != "" {
 		if err = plotReport(o.plot, o.game, r); err != nil {
-			err = fmt.Errorf("%s: %w", o.plot, reason(err))
+			err = fmt.Errorf("%s: %w", o.plot, withoutPath(err))
 		}
 	}
 	return err
 }
 
 // writeReport writes a report as JSON, with the means.
-func writeReport(w io.Writer, r arena.Report, asked int) error {
+func writeReport(w io.Writer, r arena.Report, requestedDeals int) error {
 	type line struct {
 		arena.Line
 		Mean  float64  `json:"mean"`
 		Width *float64 `json:"width"` // half-width of the 95% interval; null for a single deal
 	}
 	document := struct {
-		Deals    int    `json:"deals"`
-		Matches  int    `json:"matches"`
-		Complete bool   `json:"complete"`
-		Bots     int    `json:"bot_revision"`
-		Shuffled bool   `json:"shuffled"`
-		Lines    []line `json:"lines"`
-	}{r.Deals, r.Matches, r.Deals == asked, r.BotRevision, r.Shuffled, nil}
+		Deals       int    `json:"deals"`
+		Matches     int    `json:"matches"`
+		Complete    bool   `json:"complete"`
+		BotRevision int    `json:"bot_revision"`
+		Shuffled    bool   `json:"shuffled"`
+		Lines       []line `json:"lines"`
+	}{
+		Deals:       r.Deals,
+		Matches:     r.Matches,
+		Complete:    r.Deals == requestedDeals,
+		BotRevision: r.BotRevision,
+		Shuffled:    r.Shuffled,
+	}
 	for i, l := range r.Lines {
 		mean, width := r.Mean(i)
 		out := line{l, mean, &width}
@@ -163,32 +169,38 @@ func writeReport(w io.Writer, r arena.Report, asked int) error {
 // table formats the report as two tables: overall and head-to-head results.
 func (o *leagueOptions) table(r arena.Report) []string {
 	w, pen := o.words(), o.pen(true)
-	const name, mean, place, speed, meeting = 9, 16, 6, 14, 10
-	head := pen.Fit("", name) + pen.Right(w.Mean, mean)
+	const (
+		nameWidth     = 9
+		meanWidth     = 16
+		placeWidth    = 6
+		speedWidth    = 14
+		opponentWidth = 10
+	)
+	head := pen.Fit("", nameWidth) + pen.Right(w.Mean, meanWidth)
 	for n := range places(r) {
-		head += pen.Right(fmt.Sprintf("#%d", n+1), place)
+		head += pen.Right(fmt.Sprintf("#%d", n+1), placeWidth)
 	}
 	lines := []string{fmt.Sprintf(w.Deals, r.Deals, r.Matches)}
 	if r.Shuffled {
 		lines = append(lines, w.Shuffled)
 	}
-	lines = append(lines, "", head+pen.Right(w.Speedline, speed))
+	lines = append(lines, "", head+pen.Right(w.Speedline, speedWidth))
 	for i, l := range r.Lines {
-		line := pen.Fit(l.Name, name) + pen.Right(formatMean(r.Mean(i)), mean)
+		line := pen.Fit(l.Name, nameWidth) + pen.Right(formatMean(r.Mean(i)), meanWidth)
 		for n := range places(r) {
-			line += pen.Right(percent(l.Places, n, l.Seats), place)
+			line += pen.Right(percent(l.Places, n, l.Seats), placeWidth)
 		}
-		lines = append(lines, line+pen.Right(fmt.Sprintf("%.0f", l.PerSecond()), speed))
+		lines = append(lines, line+pen.Right(fmt.Sprintf("%.0f", l.PerSecond()), speedWidth))
 	}
-	head = pen.Fit("", name)
+	head = pen.Fit("", nameWidth)
 	for _, l := range r.Lines {
-		head += pen.Right(l.Name, meeting)
+		head += pen.Right(l.Name, opponentWidth)
 	}
 	lines = append(lines, "", w.Before, head)
 	for _, l := range r.Lines {
-		line := pen.Fit(l.Name, name)
+		line := pen.Fit(l.Name, nameWidth)
 		for other := range r.Lines {
-			line += pen.Right(percent(l.Beaten, other, l.Met[other]), meeting)
+			line += pen.Right(percent(l.Beaten, other, l.Met[other]), opponentWidth)
 		}
 		lines = append(lines, line)
 	}
@@ -203,9 +215,9 @@ func formatMean(mean, width float64) string {
 	return fmt.Sprintf("%.3f ±%.3f", mean, width)
 }
 
-func percent(list []int, i, of int) string {
-	if of == 0 {
+func percent(list []int, i, total int) string {
+	if total == 0 {
 		return "-"
 	}
-	return fmt.Sprintf("%.0f%%", 100*share(list, i, of))
+	return fmt.Sprintf("%.0f%%", 100*share(list, i, total))
 }

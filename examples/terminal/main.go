@@ -69,20 +69,20 @@ func run(ctx context.Context, c *console, args []string) int {
 	if out, ok := c.out.(*output); ok && err == nil {
 		err = out.err
 	}
-	say := func(err error) { fmt.Fprintln(c.err, "terminal:", narrate.Printable(err.Error())) }
-	var wrong *usageError
+	printError := func(err error) { fmt.Fprintln(c.err, "terminal:", narrate.Printable(err.Error())) }
+	var usageErr *usageError
 	switch {
-	case err == nil || errors.Is(err, flag.ErrHelp) || errors.Is(err, errLeft):
+	case err == nil || errors.Is(err, flag.ErrHelp) || errors.Is(err, errQuit):
 		return exitOK
-	case errors.As(err, &wrong):
-		say(err)
+	case errors.As(err, &usageErr):
+		printError(err)
 		return exitUsage
-	case errors.Is(err, errToldAlready):
+	case errors.Is(err, errAlreadyReported):
 		return exitFailed
 	case errors.Is(err, context.Canceled):
 		err = errors.New("interrupted")
 	}
-	say(err)
+	printError(err)
 	if errors.Is(err, match.ErrCut) { // only a warning: the truncated record was shown
 		return exitOK
 	}

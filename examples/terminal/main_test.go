@@ -75,7 +75,9 @@ func pipe(t *testing.T, config, input string, args ...string) (stdout, stderr st
 	t.Helper()
 	cmd := newCommand(t, config, args...)
 	var out, errs bytes.Buffer
-	cmd.Stdin, cmd.Stdout, cmd.Stderr = strings.NewReader(input), &out, &errs
+	cmd.Stdin = strings.NewReader(input)
+	cmd.Stdout = &out
+	cmd.Stderr = &errs
 	err := cmd.Run()
 	var exit *exec.ExitError
 	if !errors.As(err, &exit) {
@@ -227,7 +229,9 @@ func TestOutput_BrokenPipe(t *testing.T) {
 		require.Error(t, broken)
 		cmd := newCommand(t, config, args...)
 		var errs bytes.Buffer
-		cmd.Stdin, cmd.Stdout, cmd.Stderr = strings.NewReader("1\n1\n"), writer, &errs
+		cmd.Stdin = strings.NewReader("1\n1\n")
+		cmd.Stdout = writer
+		cmd.Stderr = &errs
 		require.Error(t, cmd.Run(), args)
 		require.NoError(t, writer.Close())
 		require.Equal(t, 1, cmd.ProcessState.ExitCode(), args)
@@ -273,7 +277,7 @@ func TestPlain_Interrupt(t *testing.T) {
 	in, err := cmd.StdinPipe()
 	require.NoError(t, err)
 	defer in.Close()
-	out := &tape{}
+	out := &syncBuffer{}
 	cmd.Stdout = out
 	require.NoError(t, cmd.Start())
 	require.Eventually(t, func() bool { return strings.Contains(out.String(), "Your choice:") }, 20*time.Second, 20*time.Millisecond)
@@ -311,13 +315,13 @@ func TestResume_SeededDeals(t *testing.T) {
 
 // TestPlay_Killed checks that a match survives SIGKILL, and that other processes do not write to a save file in use.
 func TestPlay_Killed(t *testing.T) {
-	dir := followed(t.TempDir()) // on macOS, its path contains a symbolic link
-	save, beside := filepath.Join(dir, "match.txt"), filepath.Join(dir, "match-1.txt")
+	dir := resolveSymlinks(t.TempDir()) // on macOS, its path contains a symbolic link
+	save, fallback := filepath.Join(dir, "match.txt"), filepath.Join(dir, "match-1.txt")
 	cmd := newCommand(t, dir, "play", "-game", "core7", "-seed", "3", "-save", save)
 	in, err := cmd.StdinPipe()
 	require.NoError(t, err)
 	defer in.Close()
-	out := &tape{}
+	out := &syncBuffer{}
 	cmd.Stdout = out
 	require.NoError(t, cmd.Start())
 	_, err = io.WriteString(in, "choose=RRGGBBX\n1\n")
@@ -325,15 +329,15 @@ func TestPlay_Killed(t *testing.T) {
 	require.Eventually(t, func() bool { return strings.Contains(out.String(), "Round 1:") }, 20*time.Second, 20*time.Millisecond)
 	second, errs, code := pipe(t, dir, "choose=RRRRRRR\nq\n", "play", "-game", "core7", "-seed", "3", "-save", save)
 	require.Zero(t, code, errs)
-	require.Contains(t, second, "Another program is using "+save+". This match is kept in "+beside)
-	require.Contains(t, second, "The match is saved in "+beside)
+	require.Contains(t, second, "Another program is using "+save+". This match is kept in "+fallback)
+	require.Contains(t, second, "The match is saved in "+fallback)
 	watched, errs, code := pipe(t, dir, "", "watch", "-game", "core7", "-save", save)
 	require.Zero(t, code, errs)
 	require.Contains(t, watched, "This match is kept in "+filepath.Join(dir, "match-2.txt"))
 	require.NoError(t, cmd.Process.Kill())
 	require.Error(t, cmd.Wait())
 
-	for path, hand := range map[string]string{save: "0:choose=RRGGBBX", beside: "0:choose=RRRRRRR"} {
+	for path, hand := range map[string]string{save: "0:choose=RRGGBBX", fallback: "0:choose=RRRRRRR"} {
 		m, err := load(path, narrate.English)
 		require.NoError(t, err)
 		require.Contains(t, m.Record().Notation(), hand)
@@ -405,14 +409,14 @@ func TestReplay_Corrupt(t *testing.T) {
 	require.NoError(t, err)
 	dir := t.TempDir()
 	for name, c := range map[string]struct{ content, want string }{
-		"letter":  {strings.Replace(text, "0:deal=", "0:deal=3q", 1), ": line 6, column 9: not a suit"},
-		"illegal": {strings.Replace(text, "\n1:pass\n", "\n1:play=2c\n", 1), ", 1:play=2c: "},
-		"cut":     {text[:200], ", 3:deal="},
-		"none":    {"hello\n", "line 1"},
-		"empty":   {"", "line 1, column 1: "},
-		"json":    {strings.Replace(string(data), `"pass"`, `"pas"`, 1), "(unknown_value)"},
-		"broken":  {string(data[:len(data)-2]), "(unexpected_end)"},
-		"unruly":  {strings.Replace(string(data), `"players":4`, `"players":9`, 1), "(out_of_range)"},
+		"bad-suit":        {strings.Replace(text, "0:deal=", "0:deal=3q", 1), ": line 6, column 9: not a suit"},
+		"illegal":         {strings.Replace(text, "\n1:pass\n", "\n1:play=2c\n", 1), ", 1:play=2c: "},
+		"truncated":       {text[:200], ", 3:deal="},
+		"not-a-record":    {"hello\n", "line 1"},
+		"empty":           {"", "line 1, column 1: "},
+		"json-bad-action": {strings.Replace(string(data), `"pass"`, `"pas"`, 1), "(unknown_value)"},
+		"json-truncated":  {string(data[:len(data)-2]), "(unexpected_end)"},
+		"json-bad-rules":  {strings.Replace(string(data), `"players":4`, `"players":9`, 1), "(out_of_range)"},
 	} {
 		path := filepath.Join(dir, name)
 		require.NoError(t, os.WriteFile(path, []byte(c.content), 0o600))
@@ -644,7 +648,7 @@ func TestPTY(t *testing.T) {
 		cmd := newCommand(t, config, "play", "-game", game, "-speed", "max")
 		file, err := pty.StartWithSize(cmd, &pty.Winsize{Rows: 24, Cols: 80})
 		require.NoError(t, err)
-		screen := &tape{}
+		screen := &syncBuffer{}
 		done := make(chan struct{})
 		go func() {
 			defer close(done)
@@ -667,20 +671,20 @@ func TestPTY(t *testing.T) {
 	}
 }
 
-// tape is an output buffer that is safe for concurrent use.
-type tape struct {
+// syncBuffer is an output buffer that is safe for concurrent use.
+type syncBuffer struct {
 	mutex sync.Mutex
 	text  bytes.Buffer
 }
 
-func (t *tape) Write(p []byte) (int, error) {
-	t.mutex.Lock()
-	defer t.mutex.Unlock()
-	return t.text.Write(p)
+func (b *syncBuffer) Write(p []byte) (int, error) {
+	b.mutex.Lock()
+	defer b.mutex.Unlock()
+	return b.text.Write(p)
 }
 
-func (t *tape) String() string {
-	t.mutex.Lock()
-	defer t.mutex.Unlock()
-	return t.text.String()
+func (b *syncBuffer) String() string {
+	b.mutex.Lock()
+	defer b.mutex.Unlock()
+	return b.text.String()
 }

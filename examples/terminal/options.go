@@ -115,10 +115,10 @@ func parsePace(text string) (time.Duration, error) {
 	return pace, err
 }
 
-// eyesFlag defines -seat, which selects the viewpoint.
-func (o *options) eyesFlag(flags *flag.FlagSet, about string) {
+// viewpointFlag defines -seat, which selects the viewpoint.
+func (o *options) viewpointFlag(flags *flag.FlagSet, usage string) {
 	o.seat = cards.Spectator
-	flags.Func("seat", about, func(text string) error {
+	flags.Func("seat", usage, func(text string) error {
 		for seat := cards.Spectator; seat < president.MaxPlayers; seat++ {
 			if text == seat.String() {
 				o.seat, o.seatSet = seat, true
@@ -277,14 +277,14 @@ func checkFiles(paths ...string) error {
 			continue
 		}
 		if err := records.Writable(path); err != nil {
-			return usageErrorf("%s cannot be written: %w", path, reason(err))
+			return usageErrorf("%s cannot be written: %w", path, withoutPath(err))
 		}
 	}
 	return nil
 }
 
-// reason strips the path from an error, because it may name a temporary file.
-func reason(err error) error {
+// withoutPath strips the path from an error, because it may name a temporary file.
+func withoutPath(err error) error {
 	var path *os.PathError
 	if errors.As(err, &path) {
 		return path.Err
@@ -304,8 +304,8 @@ func (o *options) pen(plain bool) paint.Pen { return paint.Pen{ASCII: o.ascii, P
 
 func (o *options) words() *words.Words { return words.In(o.lang) }
 
-// say prints a message that contains file names.
-func (o *options) say(c *console, format string, files ...string) {
+// printMessage prints a message that contains file names.
+func (o *options) printMessage(c *console, format string, files ...string) {
 	var names []any
 	for _, file := range files {
 		names = append(names, narrate.Printable(file))
@@ -316,9 +316,9 @@ func (o *options) say(c *console, format string, files ...string) {
 // botNames are the names of the bots, by seat.
 var botNames = []string{"Ann", "Ben", "Cleo", "Dan", "Eve", "Finn"}
 
-// start creates the match, with the player on seat who (or cards.Nobody) and bots on the other seats. Every player
+// start creates the match, with the player on playerSeat (or cards.Nobody) and bots on the other seats. Every player
 // receives the tags, so they must not contain the seed, which reveals all hands.
-func (o *options) start(who cards.Seat) (m match.Match, err error) {
+func (o *options) start(playerSeat cards.Seat) (m match.Match, err error) {
 	if o.game == core7Game {
 		m, err = match.NewCore7(o.core7)
 	} else {
@@ -331,13 +331,13 @@ func (o *options) start(who cards.Seat) (m match.Match, err error) {
 	for _, level := range o.bots {
 		kinds = append(kinds, level.String())
 	}
-	if who >= 0 {
+	if playerSeat >= 0 {
 		isPlayersName := func(name string) bool { return strings.EqualFold(name, strings.TrimSpace(o.name)) }
 		if namesake := slices.IndexFunc(names, isPlayersName); namesake >= 0 {
-			names[namesake] = botNames[who] // unused, because the player has that seat
+			names[namesake] = botNames[playerSeat] // unused, because the player has that seat
 		}
-		names[who] = o.name // if empty, narrate uses "Player 0" in the reader's language
-		kinds = slices.Insert(kinds, int(who), person)
+		names[playerSeat] = o.name // if empty, narrate uses "Player 0" in the reader's language
+		kinds = slices.Insert(kinds, int(playerSeat), person)
 	}
 	m.SetTags(cards.Tags{Players: names, Extra: []cards.Tag{{Name: kindsTag, Value: strings.Join(kinds, " ")}}})
 	return m, nil

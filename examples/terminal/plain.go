@@ -32,12 +32,12 @@ func playPlain(ctx context.Context, c *console, p *player) {
 			p.sent = true
 			go p.send(a)() // the table may have other seats' steps to deliver first
 		}
-		news, _ := p.listen().(newsMsg)
-		if !news.ok {
+		msg, _ := p.awaitStep().(stepMsg)
+		if !msg.ok {
 			return
 		}
-		p.take(news.step)
-		c.print(pen, p.tell(p.tape.At())...)
+		p.showStep(msg.step)
+		c.print(pen, p.narrateStep(p.tape.At())...)
 		if p.pending() == 0 {
 			c.print(pen, "")
 			c.print(pen, p.game.Draw(p.look(), plainWidth)...)
@@ -47,16 +47,18 @@ func playPlain(ctx context.Context, c *console, p *player) {
 
 // readChoice lists the choices and reads lines until one is legal. It returns false if the player quits.
 func readChoice(ctx context.Context, c *console, p *player) (a match.Action, ok bool) {
-	w, pen, view := p.words(), p.style.Pen, p.me.View()
-	choices, many := p.me.Choices(), ""
+	w := p.words()
+	pen := p.style.Pen
+	view := p.me.View()
+	choices, unlistedPrompt := p.me.Choices(), ""
 	c.print(pen, "")
 	c.print(pen, p.game.Draw(p.look(), plainWidth)...)
 	c.print(pen, p.game.Hand(view)...)
 	c.print(pen, pen.Wrap(w.YourTurn+" "+p.picker.Task(), plainWidth, 0)...)
 	if n := len(choices); n > plainChoices {
 		_, example, _ := strings.Cut(choices[n/2].String(), "=")
-		many, choices = fmt.Sprintf(w.PlainMany, n, example), nil // unlisted choices cannot be selected by number
-		c.print(pen, many)
+		unlistedPrompt, choices = fmt.Sprintf(w.PlainMany, n, example), nil // unlisted choices cannot be selected by number
+		c.print(pen, unlistedPrompt)
 	} else {
 		var list []string
 		for i, a := range choices {
@@ -88,8 +90,8 @@ func readChoice(ctx context.Context, c *console, p *player) (a match.Action, ok 
 		}
 		n, err := strconv.Atoi(text)
 		switch {
-		case err == nil && many != "":
-			c.print(pen, many)
+		case err == nil && unlistedPrompt != "":
+			c.print(pen, unlistedPrompt)
 			continue
 		case err == nil && n >= 1 && n <= len(choices):
 			return choices[n-1], true
@@ -129,9 +131,9 @@ func plainHint(ctx context.Context, c *console, p *player) {
 // watchPlain narrates a match without delays and prints the final position.
 func watchPlain(ctx context.Context, c *console, v *viewer) error {
 	v.width = plainWidth
-	for step := range v.news {
+	for step := range v.steps {
 		v.tape.Add(step, true)
-		c.print(v.style.Pen, v.tell(v.tape.At())...)
+		c.print(v.style.Pen, v.narrateStep(v.tape.At())...)
 	}
 	if ctx.Err() != nil {
 		return ctx.Err()
@@ -144,19 +146,20 @@ func watchPlain(ctx context.Context, c *console, v *viewer) error {
 // replayPlain narrates a record, then prints the final position and the rule that ended the match.
 func replayPlain(c *console, v *viewer) {
 	v.width = plainWidth
-	c.print(v.style.Pen, v.tell(v.tape.At())...)
+	c.print(v.style.Pen, v.narrateStep(v.tape.At())...)
 	if v.notes.restored && v.tape.At() == 0 && !v.atEnd() {
 		c.print(v.style.Pen, v.game.Draw(v.look(), plainWidth)...)
-		if !v.open {
+		if !v.showAllHands {
 			c.print(v.style.Pen, v.game.Hand(v.view())...)
 		}
 	}
-	for ; !v.atEnd(); c.print(v.style.Pen, v.tell(v.tape.At())...) {
+	for !v.atEnd() {
 		v.tape.Show(v.tape.At() + 1)
+		c.print(v.style.Pen, v.narrateStep(v.tape.At())...)
 	}
 	c.print(v.style.Pen, "")
 	c.print(v.style.Pen, v.game.Draw(v.look(), plainWidth)...)
-	if v.fault == "" && board.Pending(v.view()) == 0 {
+	if v.recordErr == "" && board.Pending(v.view()) == 0 {
 		c.print(v.style.Pen, append([]string{""}, v.explain()...)...)
 	}
 }

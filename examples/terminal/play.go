@@ -20,7 +20,7 @@ func runPlay(ctx context.Context, c *console, args []string) error {
 	flags := o.flagSet(c, "play")
 	o.matchFlags(flags, "hard")
 	o.paceFlag(flags, 700*time.Millisecond)
-	o.eyesFlag(flags, "your `seat` (default 0)")
+	o.viewpointFlag(flags, "your `seat` (default 0)")
 	flags.StringVar(&o.name, "name", "", "your `name` at the table (default: Player and your seat number)")
 	flags.StringVar(&o.save, "save", "", "save the match in `file` (default: one per game in the user configuration directory)")
 	if _, err := o.parse(c, flags, args, 0); err != nil {
@@ -42,16 +42,16 @@ func runPlay(ctx context.Context, c *console, args []string) error {
 		return err
 	}
 	if m != nil {
-		again := false
+		resume := false
 		if m.Pending() != 0 {
 			round := board.New(m.Game(), nil).Round(m.Look(cards.Spectator).View())
-			if again, err = askResume(ctx, c, &o, round); err != nil {
+			if resume, err = askResume(ctx, c, &o, round); err != nil {
 				return err
 			}
 		}
-		if !again {
+		if !resume {
 			if tags := m.Tags(); tags.Termination.Cause != "" {
-				o.say(c, "%s", o.lang.Termination(tags.Termination, tags.Players...))
+				o.printMessage(c, "%s", o.lang.Termination(tags.Termination, tags.Players...))
 			}
 			if err := o.setAside(c); err != nil {
 				return err
@@ -71,7 +71,9 @@ func runPlay(ctx context.Context, c *console, args []string) error {
 func (o *options) play(ctx context.Context, c *console, m match.Match, file *records.Play) error {
 	style := o.style(m, !c.interactive)
 	game, seat := board.New(m.Game(), style), cards.Seat(slices.Index(style.Kinds, person))
-	me, tape, notes := m.Look(seat), table.NewTape(m, game.Round, seat), notesOf(m)
+	me := m.Look(seat)
+	tape := table.NewTape(m, game.Round, seat)
+	notes := notesOf(m)
 	t := table.Serve(ctx, m, levelsOf(style.Kinds), o.source(m).IntN, func() {
 		_ = file.Save(m.Record()) // the final save retries and reports errors
 	})
@@ -90,14 +92,14 @@ func (o *options) play(ctx context.Context, c *console, m match.Match, file *rec
 		return err
 	}
 	if saveErr := file.Save(m.Record()); saveErr != nil {
-		fmt.Fprintf(c.err, "terminal: the match cannot be saved in %s: %v; this is its record:\n", o.save, reason(saveErr))
+		fmt.Fprintf(c.err, "terminal: the match cannot be saved in %s: %v; this is its record:\n", o.save, withoutPath(saveErr))
 		fmt.Fprintf(c.out, "%s", m.Record().Notation())
-		return errToldAlready
+		return errAlreadyReported
 	}
-	told := o.words().Saved
+	message := o.words().Saved
 	if m.Pending() == 0 {
-		told = o.words().Finished
+		message = o.words().Finished
 	}
-	o.say(c, told, o.save)
+	o.printMessage(c, message, o.save)
 	return err
 }

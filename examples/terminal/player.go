@@ -20,23 +20,23 @@ type player struct {
 	acts chan<- match.Action
 	pace time.Duration
 
-	me      match.Look // always the latest, even while reviewing earlier steps
-	picker  board.Picker
-	sent    bool   // an action has been sent but not yet applied
-	closed  bool   // the table has no more steps
-	looking bool   // reviewing earlier steps
-	halted  bool   // a round is over, and the next one waits for a key
-	said    string // the message for a rejected action or a missing hint
-	hint    *board.Hint
-	stop    context.CancelFunc // cancels the hint search; nil if none is running
-	asked   int                // the ID of that search
-	spin    int
+	me           match.Look // always the latest, even while reviewing earlier steps
+	picker       board.Picker
+	sent         bool   // an action has been sent but not yet applied
+	closed       bool   // the table has no more steps
+	reviewing    bool   // showing earlier steps
+	halted       bool   // a round is over, and the next one waits for a key
+	notice       string // the message for a rejected action or a missing hint
+	hint         *board.Hint
+	stopSearch   context.CancelFunc // cancels the hint search; nil if none is running
+	hintID       int                // the ID of that search
+	spinnerFrame int
 }
 
 // newPlayer returns the play screen. Both me and tape must be from the player's viewpoint.
 func newPlayer(style *board.Style, game board.Game, me match.Look, tape *table.Tape, t *table.Table, pace time.Duration) *player {
 	p := &player{
-		stage: stage{ctx: t.Context(), news: t.Steps(), style: style, game: game, tape: tape},
+		stage: stage{ctx: t.Context(), steps: t.Steps(), style: style, game: game, tape: tape},
 		acts:  t.Acts(), pace: pace, me: me, picker: game.Picker(),
 	}
 	p.picker.Look(p.me.View())
@@ -53,17 +53,17 @@ func (p *player) toAct() bool {
 
 // The messages that commands return.
 type (
-	turnMsg struct{} // the last step's display delay has elapsed
-	spinMsg struct{ asked int }
-	hintMsg struct {
-		asked int
-		hint  board.Hint
-		err   error
+	delayMsg struct{} // the last step's display delay has elapsed
+	spinMsg  struct{ hintID int }
+	hintMsg  struct {
+		hintID int
+		hint   board.Hint
+		err    error
 	}
 )
 
 // Init waits for the first step. Waiting and searching run as commands, so they never block input.
-func (p *player) Init() tea.Cmd { return p.listen }
+func (p *player) Init() tea.Cmd { return p.awaitStep }
 
 // send submits an action to the table.
 func (p *player) send(a match.Action) tea.Cmd {
@@ -82,34 +82,34 @@ func (p *player) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 		return p, nil
 	}
 	switch msg := msg.(type) {
-	case newsMsg:
+	case stepMsg:
 		if !msg.ok {
 			p.closed = true
 			return p, nil
 		}
-		p.take(msg.step)
+		p.showStep(msg.step)
 		last := p.tape.End()
 		switch {
 		case p.roundEnded(last):
 			p.halted = true // wait for a key, so that the player sees how the round ended
 			return p, nil
 		case p.pace == 0 || p.tape.Dealing(last):
-			return p, p.listen
+			return p, p.awaitStep
 		}
-		return p, tea.Tick(p.pace, func(time.Time) tea.Msg { return turnMsg{} })
-	case turnMsg:
-		return p, p.listen
+		return p, tea.Tick(p.pace, func(time.Time) tea.Msg { return delayMsg{} })
+	case delayMsg:
+		return p, p.awaitStep
 	case hintMsg:
-		if msg.asked == p.asked && p.stop != nil {
-			p.unask()
+		if msg.hintID == p.hintID && p.stopSearch != nil {
+			p.cancelHint()
 			p.hint = &msg.hint
 			if msg.err != nil {
-				p.hint, p.said = nil, p.words().HintNone
+				p.hint, p.notice = nil, p.words().HintNone
 			}
 		}
 	case spinMsg:
-		if msg.asked == p.asked && p.stop != nil {
-			p.spin++
+		if msg.hintID == p.hintID && p.stopSearch != nil {
+			p.spinnerFrame++
 			return p, p.spinner()
 		}
 	case tea.KeyPressMsg:
@@ -118,97 +118,97 @@ func (p *player) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	return p, nil
 }
 
-// take displays a step.
-func (p *player) take(step table.Step) {
-	p.tape.Add(step, !p.looking)
+// showStep adds a step to the tape and updates the player's view.
+func (p *player) showStep(step table.Step) {
+	p.tape.Add(step, !p.reviewing)
 	p.me = step.Me
 	if step.By == p.me.View().Seat() {
 		p.sent = false // others may have acted in between
 	}
-	p.said, p.hint = "", nil
-	p.unask()
+	p.notice, p.hint = "", nil
+	p.cancelHint()
 	p.picker.Look(p.me.View())
 }
 
 func (p *player) key(key string) tea.Cmd {
 	switch {
-	case key == "ctrl+c" || key == "q" && p.hidden():
+	case key == "ctrl+c" || key == "q" && p.tooSmall():
 		return tea.Quit
-	case p.hidden() || p.helpKey(key):
+	case p.tooSmall() || p.helpKey(key):
 		return nil
 	case key == "q":
 		return tea.Quit
-	case key == "u" || p.looking && key == "esc":
-		p.looking = !p.looking
+	case key == "u" || p.reviewing && key == "esc":
+		p.reviewing = !p.reviewing
 		p.tape.Show(p.tape.End())
 		return nil
-	case key == "x" && (p.looking || p.pending() == 0):
+	case key == "x" && (p.reviewing || p.pending() == 0):
 		p.explaining = !p.explaining
 		return nil
-	case p.looking:
-		p.move(key)
+	case p.reviewing:
+		p.seekKey(key)
 		return nil
 	case p.halted && (key == "enter" || key == "space"):
 		p.halted = false
-		return p.listen
+		return p.awaitStep
 	case key == "h":
-		return p.ask()
-	case key == "esc" && (p.stop != nil || p.hint != nil):
-		p.unask()
+		return p.toggleHint()
+	case key == "esc" && (p.stopSearch != nil || p.hint != nil):
+		p.cancelHint()
 		p.hint = nil
 		return nil
 	}
-	p.said = ""
+	p.notice = ""
 	a, ok := p.picker.Key(key)
 	if !ok || p.sent || p.closed {
 		return nil
 	}
 	if err := p.me.Check(a); err != nil {
 		sentence, clause := p.style.Refusal(err)
-		p.said = fmt.Sprintf(p.words().Refused, sentence, clause)
+		p.notice = fmt.Sprintf(p.words().Refused, sentence, clause)
 		return nil
 	}
 	p.sent = true
 	p.hint = nil
-	p.unask()
+	p.cancelHint()
 	return p.send(a)
 }
 
-// ask starts a hint search, or dismisses the hint.
-func (p *player) ask() tea.Cmd {
-	if p.hint != nil || p.stop != nil {
+// toggleHint starts a hint search, or dismisses the hint.
+func (p *player) toggleHint() tea.Cmd {
+	if p.hint != nil || p.stopSearch != nil {
 		p.hint = nil
-		p.unask()
+		p.cancelHint()
 		return nil
 	}
 	if !p.toAct() {
-		p.said = p.words().HintNone
+		p.notice = p.words().HintNone
 		return nil
 	}
-	ctx, stop := context.WithCancel(p.ctx)
-	p.stop, p.said = stop, ""
-	p.asked++
-	asked, me := p.asked, p.me
+	ctx, stopSearch := context.WithCancel(p.ctx)
+	p.stopSearch, p.notice = stopSearch, ""
+	p.hintID++
+	hintID, me := p.hintID, p.me
 	search := func() tea.Msg {
 		h, err := p.game.Hint(ctx, me)
-		return hintMsg{asked, h, err}
+		return hintMsg{hintID, h, err}
 	}
 	return tea.Batch(search, p.spinner())
 }
 
-// unask cancels the hint search.
-func (p *player) unask() {
-	if p.stop != nil {
-		p.stop()
-		p.stop = nil
+// cancelHint cancels the hint search.
+func (p *player) cancelHint() {
+	if p.stopSearch != nil {
+		p.stopSearch()
+		p.stopSearch = nil
 	}
 }
 
 var spinner = []string{"-", "\\", "|", "/"}
 
 func (p *player) spinner() tea.Cmd {
-	asked := p.asked
-	return tea.Tick(120*time.Millisecond, func(time.Time) tea.Msg { return spinMsg{asked} })
+	hintID := p.hintID
+	return tea.Tick(120*time.Millisecond, func(time.Time) tea.Msg { return spinMsg{hintID} })
 }
 
 // View draws the screen.
@@ -216,11 +216,11 @@ func (p *player) View() tea.View { return p.render(p.page) }
 
 func (p *player) page() paint.Page {
 	look := p.look()
-	look.Below = !p.looking && p.pending() != 0
+	look.Below = !p.reviewing && p.pending() != 0
 	page := paint.Page{Top: p.game.Draw(look, p.width), Bottom: p.bottom()}
 	room := p.height - len(page.Top) - len(page.Bottom)
 	fill := p.log
-	if p.hint != nil && !p.looking {
+	if p.hint != nil && !p.reviewing {
 		fill = p.hintLines
 	}
 	page.Middle = p.middle(room, fill)
@@ -257,9 +257,9 @@ func (p *player) hintLines(rows int) []string {
 func (p *player) bottom() []string {
 	w, pen := p.words(), p.style.Pen
 	var lines []string
-	if p.looking || p.pending() == 0 {
+	if p.reviewing || p.pending() == 0 {
 		head, keys := pen.Ink(paint.Strong, w.Over), w.KeysOver
-		if p.looking {
+		if p.reviewing {
 			head, keys = pen.Ink(paint.Accent, fmt.Sprintf(w.Back, p.tape.At(), p.tape.End())), w.KeysBack
 		}
 		if p.explaining {
@@ -269,7 +269,8 @@ func (p *player) bottom() []string {
 		lines = append(lines, p.game.Hand(p.view())...)
 		return append(lines, p.keysLine(keys))
 	}
-	task, choice, keys := "", "", w.KeysWait
+	var task, choice string
+	keys := w.KeysWait
 	switch {
 	case p.halted:
 		// Without the hand, the log has room for the whole end of the round.
@@ -287,10 +288,10 @@ func (p *player) bottom() []string {
 		keys = p.picker.Keys()
 	}
 	switch {
-	case p.stop != nil:
-		choice = pen.Ink(paint.Accent, spinner[p.spin%len(spinner)]+" "+w.Thinking)
-	case p.said != "":
-		choice = pen.Ink(paint.Alert, p.said)
+	case p.stopSearch != nil:
+		choice = pen.Ink(paint.Accent, spinner[p.spinnerFrame%len(spinner)]+" "+w.Thinking)
+	case p.notice != "":
+		choice = pen.Ink(paint.Alert, p.notice)
 	}
 	for _, line := range append(pen.Wrap(task, p.width-2, 0), pen.Wrap(choice, p.width-2, 0)...) {
 		lines = append(lines, " "+line)
@@ -306,14 +307,14 @@ func (p *player) choice() string {
 	if !ok {
 		return ""
 	}
-	does := fmt.Sprintf(w.EnterDoes, p.game.Label(a))
+	description := fmt.Sprintf(w.EnterDoes, p.game.Label(a))
 	if err := p.me.Check(a); err != nil {
 		sentence, clause := p.style.Refusal(err)
 		refused := fmt.Sprintf(w.Refused, sentence, clause)
-		if pen.Width(does+refused)+4 > p.width {
+		if pen.Width(description+refused)+4 > p.width {
 			return refused
 		}
-		return pen.Ink(paint.Quiet, does+"  ") + refused
+		return pen.Ink(paint.Quiet, description+"  ") + refused
 	}
-	return pen.Ink(paint.Good, does)
+	return pen.Ink(paint.Good, description)
 }

@@ -19,9 +19,9 @@ import (
 // final view with the table's match.
 func TestPlay_President(t *testing.T) {
 	for _, c := range []struct {
-		lang narrate.Language
-		args []string
-		wide int
+		lang  narrate.Language
+		args  []string
+		width int
 	}{
 		{narrate.English, nil, 80},
 		{narrate.Thai, []string{"-rounds", "2", "-players", "6"}, 80},
@@ -30,7 +30,7 @@ func TestPlay_President(t *testing.T) {
 		t.Run(fmt.Sprint(c.lang, c.args), func(t *testing.T) {
 			o := settings(t, c.lang, c.args...)
 			p, stop := presidentPlayer(t, o)
-			d := drive(t, p, p.style.Pen, c.wide, 24)
+			d := drive(t, p, p.style.Pen, c.width, 24)
 			for p.pending() != 0 {
 				d.until("a turn", func() bool { return p.toAct() || p.halted || p.pending() == 0 })
 				if p.halted {
@@ -212,7 +212,7 @@ func TestPlay_Keys(t *testing.T) {
 	d.resize(60, 10)
 	require.Contains(t, d.text(), "enlarge the terminal to 80 x 24")
 	d.keys("enter", "space", "u", "?")
-	require.False(t, p.sent || p.looking || p.help > 0, "keys are ignored while the terminal is too small")
+	require.False(t, p.sent || p.reviewing || p.help > 0, "keys are ignored while the terminal is too small")
 	d.resize(200, 60)
 	require.Contains(t, d.text(), "Your turn")
 	d.resize(1, 1)

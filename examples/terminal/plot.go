@@ -149,11 +149,11 @@ func places(r arena.Report) int {
 	return n
 }
 
-func share(list []int, i, of int) float64 {
-	if i >= len(list) || of == 0 {
+func share(list []int, i, total int) float64 {
+	if i >= len(list) || total == 0 {
 		return 0
 	}
-	return float64(list[i]) / float64(of)
+	return float64(list[i]) / float64(total)
 }
 
 // placeColor returns the color of a place, dark for the first and light for the last, so that they are also

@@ -36,8 +36,8 @@ func (o *options) load(c *console, path string) (match.Match, error) {
 	return m, err
 }
 
-// followed resolves symbolic links, so that saving replaces the target and not the link.
-func followed(path string) string {
+// resolveSymlinks resolves symbolic links, so that saving replaces the target and not the link.
+func resolveSymlinks(path string) string {
 	if real, err := filepath.EvalSymlinks(path); err == nil {
 		return real
 	}

@@ -40,7 +40,7 @@ func TestReleased(t *testing.T) {
 
 // TestReleased_Reports checks that the JSON reports keep every field that released versions printed.
 func TestReleased_Reports(t *testing.T) {
-	member := regexp.MustCompile(`"\w+": `)
+	field := regexp.MustCompile(`"\w+": `)
 	for name, args := range map[string][]string{
 		"league.json": {"league", "-bots", "easy,easy,hard", "-deals", "2", "-json"}, "analyse.json": {"analyse", core7Record, "-json"},
 	} {
@@ -52,7 +52,7 @@ func TestReleased_Reports(t *testing.T) {
 		for _, file := range files {
 			was, err := os.ReadFile(file)
 			require.NoError(t, err)
-			require.Subset(t, member.FindAllString(now, -1), member.FindAllString(string(was), -1), file)
+			require.Subset(t, field.FindAllString(now, -1), field.FindAllString(string(was), -1), file)
 		}
 	}
 }

@@ -14,33 +14,35 @@ func runReplay(ctx context.Context, c *console, args []string) error {
 	var o options
 	flags := o.flagSet(c, "replay")
 	o.paceFlag(flags, time.Second)
-	o.eyesFlag(flags, "the `seat` to see the match from: 0 to 5 or spectator (default: show all hands)")
+	o.viewpointFlag(flags, "the `seat` to see the match from: 0 to 5 or spectator (default: show all hands)")
 	round := flags.Int("round", 0, "start at the round with this `number`")
 	files, err := o.parse(c, flags, args, 1)
 	if err != nil {
 		return err
 	}
-	m, bad := o.load(c, files[0])
+	m, loadErr := o.load(c, files[0])
 	if m == nil {
-		return bad
+		return loadErr
 	}
 	if int(o.seat) >= m.Players() {
 		return usageErrorf("-seat %v: a match of %d players has seats 0 to %d", o.seat, m.Players(), m.Players()-1)
 	}
 	style := o.style(m, !c.interactive)
 	game := board.New(m.Game(), style)
-	v := newViewer(ctx, style, game, table.NewTape(m, game.Round, everybody(m.Players())...), o.seat, !o.seatSet, o.pace)
-	v.paused, v.notes, v.comments = true, notesOf(m), commentsOf(m)
+	v := newViewer(ctx, style, game, table.NewTape(m, game.Round, allViewpoints(m.Players())...), o.seat, !o.seatSet, o.pace)
+	v.paused = true
+	v.notes = notesOf(m)
+	v.comments = commentsOf(m)
 	if *round > 0 {
 		v.jump(*round)
 	}
-	if bad != nil {
-		v.fault = bad.Error()
+	if loadErr != nil {
+		v.recordErr = loadErr.Error()
 	}
 	if c.interactive {
 		_, err = runProgram(ctx, c, v)
 	} else {
 		replayPlain(c, v)
 	}
-	return cmp.Or(err, bad)
+	return cmp.Or(err, loadErr)
 }

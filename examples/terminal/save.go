@@ -31,7 +31,7 @@ func (o *options) checkSave() error {
 		}
 		o.save = filepath.Join(dir, "cardverse-rules", o.game+".txt")
 		if err := os.MkdirAll(filepath.Dir(o.save), 0o700); err != nil {
-			return usageErrorf("cannot create %s: %w: choose a file with -save", filepath.Dir(o.save), reason(err))
+			return usageErrorf("cannot create %s: %w: choose a file with -save", filepath.Dir(o.save), withoutPath(err))
 		}
 	}
 	return checkFiles(o.save)
@@ -39,15 +39,15 @@ func (o *options) checkSave() error {
 
 // openSave locks the save file, or a numbered alternative if it is in use.
 func (o *options) openSave(c *console) (*records.Play, error) {
-	file, err := records.Open(followed(o.save))
+	file, err := records.Open(resolveSymlinks(o.save))
 	if errors.Is(err, records.ErrTaken) {
-		if file, err = records.OpenFree(followed(o.save)); err == nil {
-			o.say(c, o.words().Taken, o.save, file.Path())
+		if file, err = records.OpenFree(resolveSymlinks(o.save)); err == nil {
+			o.printMessage(c, o.words().Taken, o.save, file.Path())
 			o.save = file.Path()
 		}
 	}
 	if err != nil {
-		return nil, usageErrorf("%s cannot be written: %w", o.save, reason(err))
+		return nil, usageErrorf("%s cannot be written: %w", o.save, withoutPath(err))
 	}
 	return file, nil
 }
@@ -74,18 +74,18 @@ func (o *options) findSave(c *console) (match.Match, error) {
 
 // setAside renames a saved match to a free name beside it.
 func (o *options) setAside(c *console) error {
-	path := followed(o.save)
+	path := resolveSymlinks(o.save)
 	aside, err := records.OpenFree(path)
 	if err != nil {
 		return err
 	}
 	defer aside.Close()
-	o.say(c, o.words().SetAside, aside.Path())
+	o.printMessage(c, o.words().SetAside, aside.Path())
 	return os.Rename(path, aside.Path())
 }
 
-// errLeft reports that the player quit before the match started.
-var errLeft = errors.New("left")
+// errQuit reports that the player quit before the match started.
+var errQuit = errors.New("quit")
 
 // newMatchFlags returns the given flags that a resumed match does not use, because its record has those settings.
 func (o *options) newMatchFlags() (flags []string) {
@@ -119,7 +119,7 @@ func askResume(ctx context.Context, c *console, o *options, round int) (bool, er
 		if !ok {
 			return false, usageErrorf("%s holds an unfinished match: answer y or n on standard input", o.save)
 		}
-		return false, errLeft
+		return false, errQuit
 	}
 	m, err := runProgram(ctx, c, &question{text: text, choices: o.words().YesNo, pen: o.pen(false)})
 	if err != nil {
@@ -131,5 +131,5 @@ func askResume(ctx context.Context, c *console, o *options, round int) (bool, er
 	case "n":
 		return false, nil
 	}
-	return false, errLeft
+	return false, errQuit
 }

@@ -22,13 +22,13 @@ import (
 // stage displays a match step by step. Play, watch and replay share it; they differ in the source of the steps and in
 // the viewpoints available.
 type stage struct {
-	ctx   context.Context
-	news  <-chan table.Step // nil for a record
-	style *board.Style
-	game  board.Game
-	tape  *table.Tape
-	eye   int  // index of the current viewpoint
-	open  bool // show all hands; needs a tape with every viewpoint
+	ctx          context.Context
+	steps        <-chan table.Step // nil for a record
+	style        *board.Style
+	game         board.Game
+	tape         *table.Tape
+	viewpoint    int  // index of the current viewpoint
+	showAllHands bool // needs a tape with every viewpoint
 
 	notes    notes
 	comments []comment // shown only together with all hands
@@ -38,52 +38,52 @@ type stage struct {
 	help          int // the open help page, from 1; 0 if closed
 }
 
-// newsMsg delivers a step, or reports that the table is closed.
-type newsMsg struct {
+// stepMsg delivers a step, or reports that the table is closed.
+type stepMsg struct {
 	step table.Step
 	ok   bool
 }
 
-// listen waits for the next step from the table.
-func (s *stage) listen() tea.Msg {
+// awaitStep waits for the next step from the table.
+func (s *stage) awaitStep() tea.Msg {
 	select {
-	case step, ok := <-s.news:
-		return newsMsg{step, ok}
+	case step, ok := <-s.steps:
+		return stepMsg{step, ok}
 	case <-s.ctx.Done():
-		return newsMsg{}
+		return stepMsg{}
 	}
 }
 
 func (s *stage) words() *words.Words { return words.In(s.style.Lang) }
 
 // view returns the current view.
-func (s *stage) view() match.View { return s.tape.View(s.eye) }
+func (s *stage) view() match.View { return s.tape.View(s.viewpoint) }
 
 func (s *stage) atEnd() bool { return s.tape.At() == s.tape.End() }
 
 // look returns the views to draw.
 func (s *stage) look() board.Look {
 	l := board.Look{Eye: s.view()}
-	if s.open {
-		for eye := 1; eye < s.tape.Eyes(); eye++ {
-			l.Open = append(l.Open, s.tape.View(eye))
+	if s.showAllHands {
+		for i := 1; i < s.tape.Eyes(); i++ {
+			l.Open = append(l.Open, s.tape.View(i))
 		}
 	}
 	return l
 }
 
-// seen returns a step's observations. When all hands are shown, each is taken from the seat it concerns.
-func (s *stage) seen(step int) []match.Document {
-	list := s.tape.Seen(s.eye, step)
-	if s.open {
+// observations returns a step's observations. When all hands are shown, each is taken from the seat it concerns.
+func (s *stage) observations(step int) []match.Document {
+	list := s.tape.Seen(s.viewpoint, step)
+	if s.showAllHands {
 		for i, o := range list {
 			if seat := s.game.Actor(o); seat >= 0 && int(seat)+1 < s.tape.Eyes() {
 				list[i] = s.tape.Seen(int(seat)+1, step)[i]
 			}
 		}
 	}
-	for i, seen := range list {
-		if o, ok := seen.(president.Observation); ok && o.Kind == president.WentOut {
+	for i, document := range list {
+		if o, ok := document.(president.Observation); ok && o.Kind == president.WentOut {
 			list[i] = narrate.MarkPenalty(s.roundBefore(step, i), o)
 		}
 	}
@@ -101,7 +101,7 @@ func (s *stage) roundBefore(step, i int) []president.Observation {
 		list = s.notes.prelude()
 	}
 	for n := first; n <= step; n++ {
-		for k, o := range s.tape.Seen(s.eye, n) {
+		for k, o := range s.tape.Seen(s.viewpoint, n) {
 			if n < step || k < i {
 				list = append(list, o.(president.Observation))
 			}
@@ -110,24 +110,24 @@ func (s *stage) roundBefore(step, i int) []president.Observation {
 	return list
 }
 
-// tell narrates a step.
-func (s *stage) tell(step int) []string {
-	var told []string
+// narrateStep returns the sentences that describe a step.
+func (s *stage) narrateStep(step int) []string {
+	var sentences []string
 	if step == 0 && s.notes.restored {
-		told = append(told, s.words().Restored)
+		sentences = append(sentences, s.words().Restored)
 	}
-	for _, o := range s.seen(step) {
+	for _, o := range s.observations(step) {
 		if sentence := s.game.Say(o); sentence != "" {
-			told = append(told, sentence)
+			sentences = append(sentences, sentence)
 		}
 	}
-	if i, ok := slices.BinarySearchFunc(s.comments, step, func(c comment, step int) int { return c.Action - step }); ok && s.open {
-		told = append(told, s.comments[i].sentence(s.words()))
+	if i, ok := slices.BinarySearchFunc(s.comments, step, func(c comment, step int) int { return c.Action - step }); ok && s.showAllHands {
+		sentences = append(sentences, s.comments[i].sentence(s.words()))
 	}
 	if step == s.tape.End() && s.terminated() {
-		told = append(told, s.style.Lang.Termination(s.notes.termination, s.style.Names...))
+		sentences = append(sentences, s.style.Lang.Termination(s.notes.termination, s.style.Names...))
 	}
-	return told
+	return sentences
 }
 
 func (s *stage) terminated() bool { return s.notes.termination.Cause != "" }
@@ -136,18 +136,18 @@ func (s *stage) terminated() bool { return s.notes.termination.Cause != "" }
 func (s *stage) log(rows int) []string {
 	var lines []string
 	for step := s.tape.At(); step >= 0 && len(lines) < rows; step-- {
-		var told []string
-		for _, sentence := range s.tell(step) {
-			told = append(told, s.style.Pen.Wrap(sentence, s.width-2, 3)...)
+		var wrapped []string
+		for _, sentence := range s.narrateStep(step) {
+			wrapped = append(wrapped, s.style.Pen.Wrap(sentence, s.width-2, 3)...)
 		}
-		for i := range told {
+		for i := range wrapped {
 			ink := paint.Quiet
 			if step == s.tape.At() {
 				ink = paint.Text
 			}
-			told[i] = " " + s.style.Pen.Ink(ink, told[i])
+			wrapped[i] = " " + s.style.Pen.Ink(ink, wrapped[i])
 		}
-		lines = append(told, lines...)
+		lines = append(wrapped, lines...)
 	}
 	return lines[max(len(lines)-rows, 0):]
 }
@@ -156,7 +156,7 @@ func (s *stage) log(rows int) []string {
 func (s *stage) explain() []string {
 	var lines []string
 	last := ""
-	for _, o := range s.seen(s.tape.At()) {
+	for _, o := range s.observations(s.tape.At()) {
 		clause := s.game.Clause(o)
 		rule, ok := words.Find(s.game.Rules(s.tape.View(0)), clause)
 		if !ok || rule.Text == last {
@@ -179,8 +179,8 @@ func (s *stage) roundEnded(step int) bool {
 	return step > 0 && s.tape.Dealing(step) && !s.tape.Dealing(step-1)
 }
 
-// move handles the keys that move through the steps, and reports whether key was one.
-func (s *stage) move(key string) bool {
+// seekKey handles the keys that move through the steps, and reports whether key was one.
+func (s *stage) seekKey(key string) bool {
 	at := s.tape.At()
 	switch key {
 	case "left":
@@ -214,29 +214,29 @@ func (s *stage) jump(round int) {
 	s.tape.Show(step)
 }
 
-// turnEyes handles the keys that select a viewpoint, and reports whether key was one.
-func (s *stage) turnEyes(key string) bool {
-	all := s.tape.Eyes()
+// viewpointKey handles the keys that select a viewpoint, and reports whether key was one.
+func (s *stage) viewpointKey(key string) bool {
+	numViewpoints := s.tape.Eyes()
 	switch {
 	case key == "tab":
-		s.eye, s.open = (s.eye+1)%all, false
+		s.viewpoint, s.showAllHands = (s.viewpoint+1)%numViewpoints, false
 	case key == "s":
-		s.eye, s.open = 0, false
+		s.viewpoint, s.showAllHands = 0, false
 	case key == "o":
-		s.open = !s.open
-	case len(key) == 1 && key[0] >= '0' && int(key[0]-'0')+1 < all:
-		s.eye, s.open = int(key[0]-'0')+1, false
+		s.showAllHands = !s.showAllHands
+	case len(key) == 1 && key[0] >= '0' && int(key[0]-'0')+1 < numViewpoints:
+		s.viewpoint, s.showAllHands = int(key[0]-'0')+1, false
 	default:
 		return false
 	}
 	return true
 }
 
-// eyes describes the current viewpoint.
-func (s *stage) eyes() string {
+// viewpointLabel describes the current viewpoint.
+func (s *stage) viewpointLabel() string {
 	w := s.words()
 	switch seat := s.view().Seat(); {
-	case s.open:
+	case s.showAllHands:
 		return w.Open
 	case seat == cards.Spectator:
 		return w.Spect
@@ -287,8 +287,8 @@ func (s *stage) rule() string {
 	return s.style.Pen.Ink(paint.Quiet, strings.Repeat("─", s.width))
 }
 
-// hidden reports whether the terminal is too small or its size is still unknown. Only the quit keys work then.
-func (s *stage) hidden() bool { return s.width < paint.MinWidth || s.height < paint.MinHeight }
+// tooSmall reports whether the terminal is too small or its size is still unknown. Only the quit keys work then.
+func (s *stage) tooSmall() bool { return s.width < paint.MinWidth || s.height < paint.MinHeight }
 
 // render draws the page, the help if it is open, or a notice if the terminal is too small.
 func (s *stage) render(page func() paint.Page) tea.View {
@@ -296,7 +296,7 @@ func (s *stage) render(page func() paint.Page) tea.View {
 	var text string
 	switch {
 	case s.width == 0: // the size is not known yet
-	case s.hidden():
+	case s.tooSmall():
 		lines := pen.Wrap(fmt.Sprintf(s.words().Sizes, paint.MinWidth, paint.MinHeight, s.width, s.height), s.width, 0)
 		text = pen.Render(paint.Page{Top: lines}, s.width, s.height)
 	case s.help > 0:

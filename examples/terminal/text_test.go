@@ -30,12 +30,14 @@ func shown(screen, text string) int {
 func screenAfter(t *testing.T, lang narrate.Language, rules president.Rules, seat cards.Seat, actions []president.Action) (*player, *driver) {
 	t.Helper()
 	o := settings(t, lang, "-bots", "easy")
-	o.rules, o.players, o.seat = rules, rules.Players, seat
+	o.rules = rules
+	o.players = rules.Players
+	o.seat = seat
 	var before []match.Action
 	for _, a := range actions {
 		before = append(before, a)
 	}
-	p, _ := sit(t, o, before)
+	p, _ := startPlayer(t, o, before)
 	p.halted = p.roundEnded(p.tape.End())
 	return p, drive(t, p, p.style.Pen, 80, 24)
 }
@@ -114,7 +116,7 @@ func TestPenaltyAndResult(t *testing.T) {
 					penalties++
 				}
 				p, d := screenAfter(t, lang, rules, 0, record.Actions[:n])
-				require.Contains(t, p.tell(n), lang.President(o, p.style.Names...))
+				require.Contains(t, p.narrateStep(n), lang.President(o, p.style.Names...))
 				require.Equal(t, o.Cards != 0, strings.Contains(strings.Join(p.explain(), ""), "H5:"))
 				if o.Cards != 0 {
 					require.Positive(t, shown(d.text(), lang.President(o, p.style.Names...)), d.text())

@@ -18,18 +18,18 @@ import (
 // viewer is the screen of the watch and replay commands. It can show every viewpoint.
 type viewer struct {
 	stage
-	pace   time.Duration
-	paused bool
-	beat   int    // the ID of the current timer; ticks of older ones are ignored
-	closed bool   // the table has no more steps
-	jumpTo string // the round number being typed, if jumping is set
-	fault  string // error that follows the record's last valid step
+	pace      time.Duration
+	paused    bool
+	timerID   int    // the ID of the current timer; ticks of older ones are ignored
+	closed    bool   // the table has no more steps
+	jumpTo    string // the round number being typed, if jumping is set
+	recordErr string // error that follows the record's last valid step
 
 	jumping bool
 }
 
-// everybody returns a viewer's viewpoints: the spectator, then each seat.
-func everybody(players int) []cards.Seat {
+// allViewpoints returns a viewer's viewpoints: the spectator, then each seat.
+func allViewpoints(players int) []cards.Seat {
 	list := []cards.Seat{cards.Spectator}
 	for seat := range cards.Seat(players) {
 		list = append(list, seat)
@@ -37,12 +37,12 @@ func everybody(players int) []cards.Seat {
 	return list
 }
 
-type beatMsg struct{ beat int }
+type tickMsg struct{ timerID int }
 
 // newViewer returns a viewer that starts at the first step, from the viewpoint of seat.
-func newViewer(ctx context.Context, style *board.Style, game board.Game, tape *table.Tape, seat cards.Seat, open bool, pace time.Duration) *viewer {
+func newViewer(ctx context.Context, style *board.Style, game board.Game, tape *table.Tape, seat cards.Seat, showAllHands bool, pace time.Duration) *viewer {
 	tape.Show(0)
-	return &viewer{stage: stage{ctx: ctx, style: style, game: game, tape: tape, eye: int(max(seat, cards.Spectator)) + 1, open: open}, pace: pace}
+	return &viewer{stage: stage{ctx: ctx, style: style, game: game, tape: tape, viewpoint: int(max(seat, cards.Spectator)) + 1, showAllHands: showAllHands}, pace: pace}
 }
 
 // Init starts playback, unless the viewer is paused.
@@ -53,17 +53,17 @@ func (v *viewer) Init() tea.Cmd {
 	return v.forward()
 }
 
-// clock starts a timer for the current step's display time, superseding any earlier timer.
-func (v *viewer) clock() tea.Cmd {
-	v.beat++
-	beat, pace := v.beat, v.pace
+// startTimer starts a timer for the current step's display time, superseding any earlier timer.
+func (v *viewer) startTimer() tea.Cmd {
+	v.timerID++
+	timerID, pace := v.timerID, v.pace
 	if v.tape.Dealing(v.tape.At()) && !v.roundEnded(v.tape.At()) {
 		pace = 0
 	}
 	if pace == 0 {
-		return func() tea.Msg { return beatMsg{beat} }
+		return func() tea.Msg { return tickMsg{timerID} }
 	}
-	return tea.Tick(pace, func(time.Time) tea.Msg { return beatMsg{beat} })
+	return tea.Tick(pace, func(time.Time) tea.Msg { return tickMsg{timerID} })
 }
 
 // forward shows the next step, or waits for it.
@@ -71,12 +71,12 @@ func (v *viewer) forward() tea.Cmd {
 	switch {
 	case !v.atEnd():
 		v.tape.Show(v.tape.At() + 1)
-		return v.clock()
-	case v.news == nil || v.closed:
+		return v.startTimer()
+	case v.steps == nil || v.closed:
 		v.paused = true
 		return nil
 	}
-	return v.listen
+	return v.awaitStep
 }
 
 // Update handles a message.
@@ -85,17 +85,17 @@ func (v *viewer) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 		return v, nil
 	}
 	switch msg := msg.(type) {
-	case newsMsg:
+	case stepMsg:
 		if !msg.ok {
 			v.closed, v.paused = true, true
 			return v, nil
 		}
 		v.tape.Add(msg.step, v.atEnd())
 		if !v.paused {
-			return v, v.clock()
+			return v, v.startTimer()
 		}
-	case beatMsg:
-		if msg.beat == v.beat && !v.paused {
+	case tickMsg:
+		if msg.timerID == v.timerID && !v.paused {
 			return v, v.forward()
 		}
 	case tea.KeyPressMsg:
@@ -106,9 +106,9 @@ func (v *viewer) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 
 func (v *viewer) key(key string) tea.Cmd {
 	switch {
-	case key == "ctrl+c" || key == "q" && v.hidden():
+	case key == "ctrl+c" || key == "q" && v.tooSmall():
 		return tea.Quit
-	case v.hidden() || v.helpKey(key):
+	case v.tooSmall() || v.helpKey(key):
 	case v.jumping:
 		v.typeRound(key)
 	case key == "q":
@@ -116,18 +116,20 @@ func (v *viewer) key(key string) tea.Cmd {
 	case key == "space":
 		v.paused = !v.paused
 		if !v.paused {
-			return v.clock()
+			return v.startTimer()
 		}
-	case key == "right" && v.atEnd() && v.news != nil && !v.closed:
+	case key == "right" && v.atEnd() && v.steps != nil && !v.closed:
 		if v.paused {
 			return v.forward()
 		}
 		v.paused = true
-	case v.move(key):
+	case v.seekKey(key):
 		v.paused = true
 	case key == "g":
-		v.jumping, v.jumpTo, v.paused = true, "", true
-	case v.turnEyes(key):
+		v.jumping = true
+		v.jumpTo = ""
+		v.paused = true
+	case v.viewpointKey(key):
 	case key == "x":
 		v.explaining = !v.explaining
 	case key == "+":
@@ -173,16 +175,16 @@ func (v *viewer) page() paint.Page {
 	if v.explaining {
 		bottom = append(bottom, v.explain()...)
 	}
-	if v.fault != "" && v.atEnd() {
-		for _, line := range pen.Wrap(v.fault, v.width-2, 2) {
+	if v.recordErr != "" && v.atEnd() {
+		for _, line := range pen.Wrap(v.recordErr, v.width-2, 2) {
 			bottom = append(bottom, " "+pen.Ink(paint.Alert, line))
 		}
 	}
-	if !v.open {
+	if !v.showAllHands {
 		bottom = append(bottom, v.game.Hand(v.view())...)
 	}
 	keys := w.KeysReplay
-	if v.news != nil {
+	if v.steps != nil {
 		keys = w.KeysWatch
 	}
 	page := paint.Page{Top: v.game.Draw(v.look(), v.width), Bottom: append(bottom, v.status(), v.keysLine(keys))}
@@ -196,7 +198,7 @@ func (v *viewer) status() string {
 	if v.jumping {
 		return " " + pen.Ink(paint.Accent, fmt.Sprintf(w.Jump, v.jumpTo))
 	}
-	parts := []string{fmt.Sprintf(w.Step, v.tape.At(), v.tape.End()), v.eyes()}
+	parts := []string{fmt.Sprintf(w.Step, v.tape.At(), v.tape.End()), v.viewpointLabel()}
 	switch {
 	case v.atEnd() && (board.Pending(v.view()) == 0 || v.terminated()):
 		parts = append(parts, w.Over)

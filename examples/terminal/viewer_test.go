@@ -28,7 +28,7 @@ func open(t *testing.T, path string, lang narrate.Language) *viewer {
 	require.NoError(t, err)
 	style := o.style(m, false)
 	game := board.New(m.Game(), style)
-	v := newViewer(t.Context(), style, game, table.NewTape(m, game.Round, everybody(m.Players())...), cards.Spectator, true, time.Millisecond)
+	v := newViewer(t.Context(), style, game, table.NewTape(m, game.Round, allViewpoints(m.Players())...), cards.Spectator, true, time.Millisecond)
 	v.paused = true
 	return v
 }
@@ -40,8 +40,8 @@ func TestReplay_President(t *testing.T) {
 		for range v.tape.End() + 1 {
 			d.keys("x", "x", "right") // each step is drawn with and without its rules
 		}
-		for _, eye := range []string{"s", "0", "1", "2", "3", "o"} {
-			d.keys(eye, "x")
+		for _, viewpoint := range []string{"s", "0", "1", "2", "3", "o"} {
+			d.keys(viewpoint, "x")
 			require.Contains(t, d.text(), "P21:")
 			require.Contains(t, d.lines[23], v.words().KeysReplay[1], "the key bar is always visible")
 			d.keys("x")
@@ -65,7 +65,7 @@ func TestReplay_President(t *testing.T) {
 		}
 		require.Contains(t, d.text(), hand(1))
 		require.Contains(t, d.text(), hand(0))
-		require.Contains(t, strings.Join(v.tell(v.tape.At()), " "), hand(1), "open mode narrates the dealt cards")
+		require.Contains(t, strings.Join(v.narrateStep(v.tape.At()), " "), hand(1), "open mode narrates the dealt cards")
 		d.keys("1")
 		require.NotContains(t, d.text(), hand(0))
 		require.Contains(t, d.text(), lang.Player(1))
@@ -103,10 +103,10 @@ func TestWatch(t *testing.T) {
 	require.NoError(t, err)
 	style := o.style(m, false)
 	game := board.New(m.Game(), style)
-	tape := table.NewTape(m, game.Round, everybody(2)...)
+	tape := table.NewTape(m, game.Round, allViewpoints(2)...)
 	served := table.Serve(t.Context(), m, o.bots, o.source(m).IntN, func() {})
 	v := newViewer(served.Context(), style, game, tape, o.seat, false, o.pace)
-	v.news = served.Steps()
+	v.steps = served.Steps()
 	d := drive(t, v, v.style.Pen, 80, 24)
 	d.until("some steps", func() bool { return v.tape.End() > 3 })
 	d.keys("left")

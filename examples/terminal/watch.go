@@ -18,7 +18,7 @@ func runWatch(ctx context.Context, c *console, args []string) error {
 	flags := o.flagSet(c, "watch")
 	o.matchFlags(flags, "hard")
 	o.paceFlag(flags, time.Second)
-	o.eyesFlag(flags, "the `seat` to see the match from: 0 to 5 or spectator")
+	o.viewpointFlag(flags, "the `seat` to see the match from: 0 to 5 or spectator")
 	open := flags.Bool("open", false, "show all hands")
 	flags.StringVar(&o.save, "save", "", "write the record to a `file`, as JSON if its name ends in .json")
 	if _, err := o.parse(c, flags, args, 0); err != nil {
@@ -43,10 +43,10 @@ func runWatch(ctx context.Context, c *console, args []string) error {
 	}
 	style := o.style(m, !c.interactive)
 	game := board.New(m.Game(), style)
-	tape := table.NewTape(m, game.Round, everybody(m.Players())...)
+	tape := table.NewTape(m, game.Round, allViewpoints(m.Players())...)
 	t := table.Serve(ctx, m, o.bots, o.source(m).IntN, func() {})
 	v := newViewer(t.Context(), style, game, tape, o.seat, *open, o.pace)
-	v.news = t.Steps()
+	v.steps = t.Steps()
 	if c.interactive {
 		_, err = runProgram(ctx, c, v)
 	} else {
@@ -58,8 +58,8 @@ func runWatch(ctx context.Context, c *console, args []string) error {
 	if o.save == "" {
 		return err
 	}
-	if saveErr := records.Write(followed(o.save), m.Record()); saveErr != nil {
-		return fmt.Errorf("%s: %w", o.save, reason(saveErr))
+	if saveErr := records.Write(resolveSymlinks(o.save), m.Record()); saveErr != nil {
+		return fmt.Errorf("%s: %w", o.save, withoutPath(saveErr))
 	}
 	return err
 }

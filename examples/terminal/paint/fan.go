@@ -18,12 +18,12 @@ type FanCard struct {
 // FanHeight is the number of lines of a fan.
 const FanHeight = 4
 
-// fanWide is the largest fan in which all cards are equally wide. In larger fans, each card is as wide as its face.
-const fanWide = 18
+// maxUniformFan is the largest fan in which all cards are equally wide. In larger fans, each card is as wide as its face.
+const maxUniformFan = 18
 
 // face returns the width of the face of a card in a fan.
 func (p Pen) face(list []FanCard, c FanCard) int {
-	if len(list) <= fanWide {
+	if len(list) <= maxUniformFan {
 		return 3
 	}
 	return p.Width(c.Face)

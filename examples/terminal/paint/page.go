@@ -51,15 +51,15 @@ func (p Pen) Columns(texts []string, width, rows int) []string {
 	if len(texts) == 0 || rows < 1 {
 		return nil
 	}
-	wide := 0
+	columnWidth := 0
 	for _, text := range texts {
-		wide = max(wide, p.Width(text)+2)
+		columnWidth = max(columnWidth, p.Width(text)+2)
 	}
-	columns := min(max(width/wide, 1), (len(texts)+rows-1)/rows)
+	columns := min(max(width/columnWidth, 1), (len(texts)+rows-1)/rows)
 	rows = min(rows, (len(texts)+columns-1)/columns)
 	lines := make([]string, rows)
 	for i, text := range texts[:min(len(texts), rows*columns)] {
-		lines[i%rows] += p.Fit(text, wide)
+		lines[i%rows] += p.Fit(text, columnWidth)
 	}
 	return lines
 }

@@ -27,15 +27,15 @@ type Step struct {
 }
 
 // Serve continues m in a new goroutine. Levels gives each seat's bot level; at most one may be 0, for a human player.
-// Serve calls done on that goroutine after each action. Apart from that, m must not be used until [Table.Stop]
+// Serve calls afterAction on that goroutine after each action. Apart from that, m must not be used until [Table.Stop]
 // returns.
-func Serve(ctx context.Context, m match.Match, levels []ai.Level, pick func(n int) int, done func()) *Table {
+func Serve(ctx context.Context, m match.Match, levels []ai.Level, pick func(n int) int, afterAction func()) *Table {
 	t := &Table{steps: make(chan Step), acts: make(chan match.Action)}
 	t.ctx, t.cancel = context.WithCancel(ctx)
 	go func() {
 		defer close(t.steps)
 		t.err = errGoexit // unless play returns
-		t.err = t.play(m, levels, pick, done)
+		t.err = t.play(m, levels, pick, afterAction)
 	}()
 	return t
 }
@@ -43,7 +43,7 @@ func Serve(ctx context.Context, m match.Match, levels []ai.Level, pick func(n in
 var errGoexit = errors.New("table: a callback called runtime.Goexit")
 
 // play applies actions and sends their steps until the match ends or the table is stopped.
-func (t *Table) play(m match.Match, levels []ai.Level, pick func(n int) int, done func()) error {
+func (t *Table) play(m match.Match, levels []ai.Level, pick func(n int) int, afterAction func()) error {
 	person := cards.Seat(slices.Index(levels, 0)) // -1, which is cards.Spectator, if all seats are bots
 	for m.Pending() != 0 {
 		actions, err := t.next(m, levels, pick, person)
@@ -54,7 +54,7 @@ func (t *Table) play(m match.Match, levels []ai.Level, pick func(n int) int, don
 			if err := m.Apply(a); err != nil {
 				return err
 			}
-			done()
+			afterAction()
 			select {
 			case t.steps <- Step{By: a.By(), Me: m.Look(person), action: a}:
 			case <-t.ctx.Done():

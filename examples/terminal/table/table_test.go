@@ -18,23 +18,23 @@ import (
 )
 
 // serve starts a match between a bot on seat 0 and a human player on seat 1. The tape has only seat 1's viewpoint.
-func serve(t *testing.T, m match.Match, done func()) (*table.Table, *table.Tape) {
+func serve(t *testing.T, m match.Match, afterAction func()) (*table.Table, *table.Tape) {
 	t.Helper()
 	tape := table.NewTape(m, func(match.View) int { return 1 }, 1)
-	return table.Serve(t.Context(), m, []ai.Level{ai.Hard, 0}, rand.New(rand.NewPCG(1, 2)).IntN, done), tape
+	return table.Serve(t.Context(), m, []ai.Level{ai.Hard, 0}, rand.New(rand.NewPCG(1, 2)).IntN, afterAction), tape
 }
 
 // TestServe plays a match in which the human player sends an action for the other seat before each legal one. It checks
-// that the player receives only its own seat's view, and that done is called after each action is applied.
+// that the player receives only its own seat's view, and that afterAction is called after each action is applied.
 func TestServe(t *testing.T) {
 	m, err := match.NewCore7(core7.Default())
 	require.NoError(t, err)
-	done := make(chan int, 100)
-	served, tape := serve(t, m, func() { done <- len(m.Actions()) })
+	actionCounts := make(chan int, 100)
+	served, tape := serve(t, m, func() { actionCounts <- len(m.Actions()) })
 	var last match.Look
 	for step := range served.Steps() {
 		tape.Add(step, true)
-		require.Equal(t, tape.End(), <-done)
+		require.Equal(t, tape.End(), <-actionCounts)
 		view := step.Me.View().(core7.View)
 		require.Equal(t, cards.Seat(1), view.Seat())
 		require.Equal(t, view, tape.View(0))
@@ -80,8 +80,8 @@ func TestTape(t *testing.T) {
 	m, err := match.NewPresident(rules)
 	require.NoError(t, err)
 	random := rand.New(rand.NewPCG(3, 4))
-	eyes := []cards.Seat{cards.Spectator, 0, 1, 2}
-	tape := table.NewTape(m, func(v match.View) int { return v.(president.View).Round() }, eyes...)
+	viewpoints := []cards.Seat{cards.Spectator, 0, 1, 2}
+	tape := table.NewTape(m, func(v match.View) int { return v.(president.View).Round() }, viewpoints...)
 	served := table.Serve(t.Context(), m, []ai.Level{ai.Easy, ai.Random, ai.Easy}, rand.New(rand.NewPCG(5, 6)).IntN, func() {})
 	for step := range served.Steps() {
 		at, follow := tape.At(), random.IntN(3) > 0
@@ -96,22 +96,22 @@ func TestTape(t *testing.T) {
 	require.NoError(t, served.Stop())
 	require.Len(t, m.Actions(), tape.End())
 	require.Greater(t, tape.End(), 1600)
-	again := table.NewTape(m, func(match.View) int { return 0 }, eyes...)
-	require.Equal(t, again.End(), again.At())
+	rebuilt := table.NewTape(m, func(match.View) int { return 0 }, viewpoints...)
+	require.Equal(t, rebuilt.End(), rebuilt.At())
 	for range 15 {
 		step := random.IntN(tape.End() + 1)
 		tape.Show(step)
-		again.Show(step)
-		then := m.At(step)
-		require.Equal(t, then.Pending().Has(cards.Chance), tape.Dealing(step))
-		for eye, seat := range eyes {
-			me := then.Look(seat)
-			require.Equal(t, me.View(), tape.View(eye))
-			require.Equal(t, me.View(), again.View(eye))
-			require.Equal(t, tape.Round(step), me.View().(president.View).Round())
+		rebuilt.Show(step)
+		atStep := m.At(step)
+		require.Equal(t, atStep.Pending().Has(cards.Chance), tape.Dealing(step))
+		for viewpoint, seat := range viewpoints {
+			look := atStep.Look(seat)
+			require.Equal(t, look.View(), tape.View(viewpoint))
+			require.Equal(t, look.View(), rebuilt.View(viewpoint))
+			require.Equal(t, tape.Round(step), look.View().(president.View).Round())
 			for before := step; before > max(step-300, 0); before -= 1 + random.IntN(100) {
 				from, to := m.At(before-1).Look(seat).Observed(), m.At(before).Look(seat).Observed()
-				require.Equal(t, me.Observations(from)[:to-from], tape.Seen(eye, before))
+				require.Equal(t, look.Observations(from)[:to-from], tape.Seen(viewpoint, before))
 			}
 		}
 	}

@@ -8,41 +8,43 @@ import (
 // Tape is a seekable history of a match, seen from a fixed list of viewpoints. It stores the actions and periodic
 // snapshots, so even a thousand rounds need little memory. It is not safe for concurrent use.
 type Tape struct {
-	eyes     []cards.Seat
-	round    func(match.View) int
-	steps    []moment    // the first is the initial position
-	kept     []string    // a snapshot every apart steps
-	last     match.Match // at the last step
-	shown    match.Match // at step at, with the observations since step from
-	at, from int         // the current step, and the snapshot that shown was restored from
-	early    bool        // the match ended early, as part of the last step
+	viewpoints []cards.Seat
+	round      func(match.View) int
+	steps      []stepInfo  // the first is the initial position
+	snapshots  []string    // the position at each multiple of snapshotInterval
+	last       match.Match // the match at the last step
+	endedEarly bool        // the match ended early, as part of the last step
+
+	current    int         // the number of the current step
+	shown      match.Match // the match at the current step
+	restoredAt int         // the step from whose snapshot shown was restored; it has no earlier observations
 }
 
-// apart is the number of steps between snapshots. It exceeds the number of log lines on any screen.
-const apart = 500
+// snapshotInterval is the number of steps between snapshots. It exceeds the number of log lines on any screen.
+const snapshotInterval = 500
 
-// moment holds what is known about a step without replaying it.
-type moment struct {
+// stepInfo holds what is known about a step without replaying it.
+type stepInfo struct {
 	action   match.Action // the action that led to this step
 	observed int          // the number of observations so far
 	round    int
 	dealing  bool // the chance seat acts next
 }
 
-// NewTape returns a tape of m, positioned at its last step. Eyes lists the viewpoints, at least one; round extracts
+// NewTape returns a tape of m, positioned at its last step. It needs at least one viewpoint. The function round extracts
 // the round number from a view.
-func NewTape(m match.Match, round func(match.View) int, eyes ...cards.Seat) *Tape {
-	t := &Tape{eyes: eyes, round: round, last: m.At(0)}
-	t.note(nil)
+func NewTape(m match.Match, round func(match.View) int, viewpoints ...cards.Seat) *Tape {
+	t := &Tape{viewpoints: viewpoints, round: round, last: m.At(0)}
+	t.recordStep(nil)
 	t.shown = t.restore(0)
 	for _, a := range m.Actions() {
 		t.add(a)
 	}
-	t.early = m.Tags().Termination.Cause == cards.EndedEarly
-	if t.early {
+	t.endedEarly = m.Tags().Termination.Cause == cards.EndedEarly
+	if t.endedEarly {
 		endEarly(t.last)
 		last := &t.steps[t.End()]
-		last.observed, last.dealing = t.last.Look(eyes[0]).Observed(), false
+		last.observed, last.dealing = t.last.Look(viewpoints[0]).Observed(), false
 	}
 	t.Show(t.End())
 	return t
@@ -58,36 +60,42 @@ func (t *Tape) Add(s Step, follow bool) {
 
 func (t *Tape) add(a match.Action) {
 	_ = t.last.Apply(a) // already applied once, so it is legal
-	t.note(a)
+	t.recordStep(a)
 }
 
-// note appends the position of t.last to the steps.
-func (t *Tape) note(a match.Action) {
-	me := t.last.Look(t.eyes[0])
-	t.steps = append(t.steps, moment{a, me.Observed(), t.round(me.View()), t.last.Pending().Has(cards.Chance)})
-	if t.End()%apart == 0 {
-		t.kept = append(t.kept, t.last.Position())
+// recordStep appends the position of t.last to the steps.
+func (t *Tape) recordStep(a match.Action) {
+	look := t.last.Look(t.viewpoints[0])
+	t.steps = append(t.steps, stepInfo{
+		action:   a,
+		observed: look.Observed(),
+		round:    t.round(look.View()),
+		dealing:  t.last.Pending().Has(cards.Chance),
+	})
+	if t.End()%snapshotInterval == 0 {
+		t.snapshots = append(t.snapshots, t.last.Position())
 		t.last = t.restore(t.End())
 	}
 }
 
 // restore returns the match at a snapshot step, without earlier observations.
 func (t *Tape) restore(step int) match.Match {
-	m, _ := t.last.Game().Restore(t.kept[step/apart], t.steps[step].observed) // Position produced this text
+	m, _ := t.last.Game().Restore(t.snapshots[step/snapshotInterval], t.steps[step].observed) // Position produced this text
 	return m
 }
 
 // Show seeks to a step, clamped to the range of the tape.
 func (t *Tape) Show(step int) {
 	step = min(max(step, 0), t.End())
-	if step < t.at || step > t.from+3*apart {
-		t.from = max(step/apart-1, 0) * apart
-		t.shown, t.at = t.restore(t.from), t.from
+	if step < t.current || step > t.restoredAt+3*snapshotInterval {
+		// Start one snapshot earlier than necessary, so that Seen can return the preceding steps.
+		t.restoredAt = max(step/snapshotInterval-1, 0) * snapshotInterval
+		t.shown, t.current = t.restore(t.restoredAt), t.restoredAt
 	}
-	for ; t.at < step; t.at++ {
-		_ = t.shown.Apply(t.steps[t.at+1].action)
+	for ; t.current < step; t.current++ {
+		_ = t.shown.Apply(t.steps[t.current+1].action)
 	}
-	if t.early && step == t.End() {
+	if t.endedEarly && step == t.End() {
 		endEarly(t.shown)
 	}
 }
@@ -96,25 +104,25 @@ func (t *Tape) Show(step int) {
 func endEarly(m match.Match) { _ = m.Terminate(cards.Termination{Cause: cards.EndedEarly}) }
 
 // At returns the number of the current step.
-func (t *Tape) At() int { return t.at }
+func (t *Tape) At() int { return t.current }
 
 // End returns the number of the last step.
 func (t *Tape) End() int { return len(t.steps) - 1 }
 
 // Eyes returns the number of viewpoints.
-func (t *Tape) Eyes() int { return len(t.eyes) }
+func (t *Tape) Eyes() int { return len(t.viewpoints) }
 
-// View returns the view at the current step for the viewpoint with index eye.
-func (t *Tape) View(eye int) match.View { return t.shown.Look(t.eyes[eye]).View() }
+// View returns the view at the current step for the viewpoint with the given index.
+func (t *Tape) View(viewpoint int) match.View { return t.shown.Look(t.viewpoints[viewpoint]).View() }
 
 // Seen returns a viewpoint's observations of a step, which must not be later than the current one. It may return nil
 // for a step 500 or more steps back.
-func (t *Tape) Seen(eye, step int) []match.Document {
-	if step <= t.from {
+func (t *Tape) Seen(viewpoint, step int) []match.Document {
+	if step <= t.restoredAt {
 		return nil
 	}
 	from := t.steps[step-1].observed
-	return t.shown.Look(t.eyes[eye]).Observations(from)[:t.steps[step].observed-from]
+	return t.shown.Look(t.viewpoints[viewpoint]).Observations(from)[:t.steps[step].observed-from]
 }
 
 // Round returns the round number of a step.
