@@ -30,13 +30,13 @@ import (
 	site "github.com/cardverse/rules/examples/web/page"
 )
 
-var screenshots = flag.String("screenshots", "", "the folder to write screenshots of all screens to")
+var screenshots = flag.String("screenshots", "", "write screenshots of all screens to `directory`")
 
 // Resources shared by all tests are created on first use and released by TestMain.
 var removeBuild, stopChromium = func() {}, func() {}
 
-// built returns the directory of the built client. Tests must not modify it.
-var built = sync.OnceValues(func() (string, error) {
+// builtClient returns the directory of the built client. Tests must not modify it.
+var builtClient = sync.OnceValues(func() (string, error) {
 	dir, err := os.MkdirTemp("", "cardverse-web-test-")
 	if err != nil {
 		return "", err
@@ -64,31 +64,31 @@ func TestMain(m *testing.M) {
 	removeBuild()
 }
 
-// look is how a browser shows the page.
-type look struct {
+// A display holds a profile's window size, browser preferences and initial client settings.
+type display struct {
 	width, height int64
 	language      string // en or th
 	theme         string // light or dark
-	still         bool   // without motion
-	rounds        int    // of President
+	reducedMotion bool
+	rounds        int // per match of President
 }
 
 var (
-	phone   = look{390, 844, "en", "light", true, 1}
-	desktop = look{1280, 800, "en", "light", true, 1}
+	phone   = display{width: 390, height: 844, language: "en", theme: "light", reducedMotion: true, rounds: 1}
+	desktop = display{width: 1280, height: 800, language: "en", theme: "light", reducedMotion: true, rounds: 1}
 	// shortPhone is phone with the browser's toolbars showing.
-	shortPhone = look{390, 664, "en", "light", true, 1}
+	shortPhone = display{width: 390, height: 664, language: "en", theme: "light", reducedMotion: true, rounds: 1}
 )
 
 // A profile is an isolated browser profile with its own server. Its tabs share their storage.
 type profile struct {
 	*testing.T
-	look   look
-	seed   uint64
-	shift  time.Duration // from the real time to the browser's
-	server *httptest.Server
-	routes atomic.Pointer[map[string]http.HandlerFunc] // replacements for the client's files, by path
-	tabs   []*browser
+	display     display
+	seed        uint64
+	clockOffset time.Duration // from the real time to the browser's
+	server      *httptest.Server
+	routes      atomic.Pointer[map[string]http.HandlerFunc] // replacements for the client's files, by path
+	tabs        []*browser
 }
 
 // A browser is one tab. Its test fails if the tab logs to the console or contacts another host.
@@ -99,7 +99,7 @@ type browser struct {
 	lastInput input.TimeSinceEpoch
 
 	mutex    sync.Mutex
-	troubles []string // console messages and requests to other hosts
+	problems []string // recorded by handleEvent, and reported when the test ends
 }
 
 // lookPath returns the path of the first of the programs that is installed, or "".
@@ -112,8 +112,8 @@ func lookPath(names []string) string {
 	return ""
 }
 
-// need skips the test if none of the programs is installed. In CI it fails instead.
-func need(t *testing.T, names ...string) {
+// requireProgram skips the test if none of the programs is installed. In CI it fails instead.
+func requireProgram(t *testing.T, names ...string) {
 	t.Helper()
 	if lookPath(names) != "" {
 		return
@@ -125,27 +125,27 @@ func need(t *testing.T, names ...string) {
 }
 
 // open opens the client in a new profile. The scripts run before the client's own.
-func open(t *testing.T, l look, scripts ...string) *browser {
-	return newProfile(t, l, *seed).tab("/", scripts...)
+func open(t *testing.T, d display, scripts ...string) *browser {
+	return newProfile(t, d, *seed).tab("/", scripts...)
 }
 
-func newProfile(t *testing.T, l look, profileSeed uint64) *profile {
-	need(t, chromiumNames...)
-	dir, err := built()
+func newProfile(t *testing.T, d display, profileSeed uint64) *profile {
+	requireProgram(t, chromiumNames...)
+	dir, err := builtClient()
 	require.NoError(t, err)
 	worker, err := os.ReadFile(filepath.Join(dir, "worker.js"))
 	require.NoError(t, err)
-	p := &profile{T: t, look: l, seed: profileSeed, shift: time.Until(today)}
+	p := &profile{T: t, display: d, seed: profileSeed, clockOffset: time.Until(today)}
 	p.override(nil)
 	files := site.Handler(dir)
 	p.server = httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		plain := versionInName.ReplaceAllString(r.URL.Path, ".")
-		switch handler := (*p.routes.Load())[plain]; {
+		unversioned := versionInName.ReplaceAllString(r.URL.Path, ".")
+		switch handler := (*p.routes.Load())[unversioned]; {
 		case handler != nil:
 			handler(w, r)
 		case r.URL.Path == "/favicon.ico": // requested by tabs that open icon.svg
 			w.WriteHeader(http.StatusNoContent)
-		case plain == "/worker.js":
+		case unversioned == "/worker.js":
 			w.Header().Set("Content-Type", "text/javascript")
 			_, _ = w.Write(append([]byte(seedWorker), worker...))
 		default:
@@ -167,8 +167,8 @@ var versionInName = regexp.MustCompile(`\.([0-9a-f]{12})\.`)
 // override replaces the server's responses for the given paths, with or without a version.
 func (p *profile) override(routes map[string]http.HandlerFunc) { p.routes.Store(&routes) }
 
-// tab opens an address of the server in a new tab.
-func (p *profile) tab(address string, scripts ...string) *browser {
+// tab opens a path on the profile's server in a new tab. The scripts run before the client's own.
+func (p *profile) tab(path string, scripts ...string) *browser {
 	parent, err := chromium()
 	require.NoError(p, err)
 	options := []chromedp.ContextOption{chromedp.WithNewBrowserContext()}
@@ -185,31 +185,31 @@ func (p *profile) tab(address string, scripts ...string) *browser {
 		}
 		b.mutex.Lock()
 		defer b.mutex.Unlock()
-		for _, trouble := range b.troubles {
-			b.Errorf("browser: %s", trouble)
+		for _, problem := range b.problems {
+			b.Errorf("browser: %s", problem)
 		}
 	})
-	require.NoError(b, chromedp.Listen(ctx, b.watch))
-	l, motion := b.look, "no-preference"
-	if l.still {
+	require.NoError(b, chromedp.Listen(ctx, b.handleEvent))
+	motion := "no-preference"
+	if b.display.reducedMotion {
 		motion = "reduce"
 	}
 	call(b, emulation.SetTimezoneOverride, emulation.SetTimezoneOverrideParams{TimezoneID: "UTC"})
 	call(b, emulation.SetFocusEmulationEnabled, emulation.SetFocusEmulationEnabledParams{Enabled: true})
-	b.resize(l.width)
+	b.resize(b.display.width)
 	call(b, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Features: []*emulation.MediaFeature{
-		{Name: "prefers-color-scheme", Value: l.theme}, {Name: "prefers-reduced-motion", Value: motion},
+		{Name: "prefers-color-scheme", Value: b.display.theme}, {Name: "prefers-reduced-motion", Value: motion},
 	}})
-	settings := fmt.Sprintf(`localStorage["cardverse settings"] ??= '{"language":"%s","pace":"instant","rounds":%d}'`, l.language, l.rounds)
-	seeded := fmt.Sprintf(`%s({ seed: "%d/%d", shift: %d })`, seedPage, p.seed, len(p.tabs), p.shift.Milliseconds())
+	settings := fmt.Sprintf(`localStorage["cardverse settings"] ??= '{"language":"%s","pace":"instant","rounds":%d}'`, b.display.language, b.display.rounds)
+	seeded := fmt.Sprintf(`%s({ seed: "%d/%d", shift: %d })`, seedPage, p.seed, len(p.tabs), p.clockOffset.Milliseconds())
 	for _, script := range append([]string{seeded, probe, settings}, scripts...) {
 		call(b, page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{Source: script})
 	}
-	b.do(chromedp.Navigate(b.server.URL + address))
+	b.do(chromedp.Navigate(b.server.URL + path))
 	return b
 }
 
-// call sends a command to the browser.
+// call sends a DevTools Protocol command to the tab.
 func call[P, R any](b *browser, command cdp.Command[P, R], params P) R {
 	b.Helper()
 	result, err := chromedp.Call(b.ctx, command, params)
@@ -217,9 +217,9 @@ func call[P, R any](b *browser, command cdp.Command[P, R], params P) R {
 	return result
 }
 
-// watch collects what should not happen.
-func (b *browser) watch(event any) {
-	trouble := ""
+// handleEvent signals page loads, and records console messages, exceptions and requests to other hosts as problems.
+func (b *browser) handleEvent(event any) {
+	problem := ""
 	switch e := event.(type) {
 	case *page.EventLoadEventFired:
 		select {
@@ -227,34 +227,34 @@ func (b *browser) watch(event any) {
 		default:
 		}
 	case *log.EventEntryAdded:
-		trouble = fmt.Sprintf("%s: %s %s", e.Entry.Level, e.Entry.Text, e.Entry.URL)
+		problem = fmt.Sprintf("%s: %s %s", e.Entry.Level, e.Entry.Text, e.Entry.URL)
 	case *runtime.EventConsoleAPICalled:
 		for _, arg := range e.Args {
-			trouble += string(arg.Value) + arg.Description
+			problem += string(arg.Value) + arg.Description
 		}
 	case *runtime.EventExceptionThrown:
-		trouble = e.ExceptionDetails.Text
+		problem = e.ExceptionDetails.Text
 		if e.ExceptionDetails.Exception != nil {
-			trouble += e.ExceptionDetails.Exception.Description
+			problem += e.ExceptionDetails.Exception.Description
 		}
 	case *network.EventRequestWillBeSent:
 		if url := e.Request.URL; !strings.HasPrefix(url, b.server.URL+"/") && !strings.HasPrefix(url, "blob:") && !strings.HasPrefix(url, "data:") {
-			trouble = "a request to " + url
+			problem = "a request to " + url
 		}
 	}
-	if trouble != "" {
+	if problem != "" {
 		b.mutex.Lock()
 		defer b.mutex.Unlock()
-		b.troubles = append(b.troubles, trouble)
+		b.problems = append(b.problems, problem)
 	}
 }
 
-// ignoreTroubles drops the troubles that contain text, when the test ends.
-func (b *browser) ignoreTroubles(text string) {
+// ignoreProblems keeps the problems that contain text from failing the test.
+func (b *browser) ignoreProblems(text string) {
 	b.Cleanup(func() {
 		b.mutex.Lock()
 		defer b.mutex.Unlock()
-		b.troubles = slices.DeleteFunc(b.troubles, func(trouble string) bool { return strings.Contains(trouble, text) })
+		b.problems = slices.DeleteFunc(b.problems, func(problem string) bool { return strings.Contains(problem, text) })
 	})
 }
 
@@ -285,8 +285,8 @@ func (b *browser) reload() {
 	}
 }
 
-// ask evaluates an expression in the page.
-func ask[T any](b *browser, expression string) T {
+// eval evaluates a JavaScript expression in the page. If the result is a promise, it waits for its value.
+func eval[T any](b *browser, expression string) T {
 	b.Helper()
 	ctx, cancel := context.WithTimeout(b.ctx, timeout)
 	defer cancel()
@@ -298,25 +298,25 @@ func ask[T any](b *browser, expression string) T {
 // until waits until an expression is true in the page.
 func (b *browser) until(expression string) {
 	b.Helper()
-	ask[bool](b, `probe.until(() => (`+expression+`)).then(Boolean)`)
+	eval[bool](b, `probe.until(() => (`+expression+`)).then(Boolean)`)
 }
 
 // text waits for an element and returns its text.
 func (b *browser) text(selector string) string {
 	b.Helper()
-	return ask[string](b, fmt.Sprintf(`probe.until(() => document.querySelector(%q)).then((element) => element.textContent)`, selector))
+	return eval[string](b, fmt.Sprintf(`probe.until(() => document.querySelector(%q)).then((element) => element.textContent)`, selector))
 }
 
 // texts returns the text of each matching element.
 func (b *browser) texts(selector string) []string {
 	b.Helper()
-	return ask[[]string](b, fmt.Sprintf(`[...document.querySelectorAll(%q)].map((element) => element.textContent)`, selector))
+	return eval[[]string](b, fmt.Sprintf(`[...document.querySelectorAll(%q)].map((element) => element.textContent)`, selector))
 }
 
-// shoot checks that the page fits every screen width, and takes a screenshot.
-func (b *browser) shoot(name string) {
+// checkScreen checks that the page fits every screen width, and takes a screenshot.
+func (b *browser) checkScreen(name string) {
 	b.Helper()
-	b.fits(name)
+	b.requireFits(name)
 	b.screenshot(name)
 }
 
@@ -334,8 +334,8 @@ func (b *browser) screenshot(name string) {
 	require.NoError(b, os.WriteFile(filepath.Join(*screenshots, name+".png"), png, 0o644))
 }
 
-// loaded waits until the engine is there.
-func (b *browser) loaded() {
+// awaitEngine waits until the client has loaded the engine.
+func (b *browser) awaitEngine() {
 	b.Helper()
 	b.until(`document.querySelector("#bar h1") && document.querySelector("#loading").textContent === ""`)
 }

@@ -22,12 +22,12 @@ import (
 // arrives, however many lines it takes, and the share link must contain the whole match.
 func (b *browser) checkEnd() {
 	b.Helper()
-	ask[any](b, `void (globalThis.shared = new Promise((done) => (navigator.share = async ({ url }) => done(url))))`)
+	eval[any](b, `void (globalThis.shared = new Promise((done) => (navigator.share = async ({ url }) => done(url))))`)
 	positions := func() map[int64][]float64 {
 		tops := map[int64][]float64{}
-		for _, width := range []int64{320, 1280, b.look.width} {
+		for _, width := range []int64{320, 1280, b.display.width} {
 			b.resize(width)
-			tops[width] = ask[[]float64](b, `[...document.querySelectorAll(".result button:not(.turning *)")].map((button) => button.getBoundingClientRect().top + scrollY)`)
+			tops[width] = eval[[]float64](b, `[...document.querySelectorAll(".result button:not(.turning *)")].map((button) => button.getBoundingClientRect().top + scrollY)`)
 			require.Len(b, tops[width], 3)
 		}
 		return tops
@@ -35,15 +35,15 @@ func (b *browser) checkEnd() {
 	const analyzing = `document.querySelector(".turning").textContent.endsWith("…")`
 	b.until(`probe.awaits("hint") && ` + analyzing)
 	before := positions()
-	ask[any](b, `probe.release()`)
+	eval[any](b, `probe.release()`)
 	b.until("!" + analyzing)
 	require.Equal(b, before, positions(), "the analysis moved the buttons")
-	ask[any](b, `document.querySelector(".turning").append(" more text".repeat(30))`)
+	eval[any](b, `document.querySelector(".turning").append(" more text".repeat(30))`)
 	require.Equal(b, before, positions(), "a longer analysis would move the buttons")
-	ask[any](b, `document.querySelector(".turning").lastChild.remove()`)
-	b.shoot("end")
+	eval[any](b, `document.querySelector(".turning").lastChild.remove()`)
+	b.checkScreen("end")
 	b.click(".result .buttons button:nth-child(3)")
-	_, text, found := strings.Cut(ask[string](b, `shared`), "/#record=2.")
+	_, text, found := strings.Cut(eval[string](b, `shared`), "/#record=2.")
 	require.True(b, found)
 	if len(text)%4 == 1 {
 		text = strings.TrimSuffix(text, "A")
@@ -52,14 +52,14 @@ func (b *browser) checkEnd() {
 	require.NoError(b, err)
 	replayed, err := match.Read(packed, match.Core7(), match.President())
 	require.NoError(b, err)
-	require.Equal(b, ask[[]storedMatch](b, stored("results"))[0].Record, replayed.Record().Notation())
+	require.Equal(b, eval[[]storedMatch](b, storedRows("results"))[0].Record, replayed.Record().Notation())
 	require.Zero(b, replayed.Pending(), "the shared match is not finished")
 }
 
 // followHint makes the move that Hint selects.
 func (b *browser) followHint() {
 	b.Helper()
-	b.next()
+	b.awaitTurn()
 	b.click(".at-hint")
 	b.text(".hints:not(.guide)")
 	b.click(".mine .buttons .main")
@@ -92,14 +92,14 @@ func TestAnalysis_Core7Hints(t *testing.T) {
 		t.Run(level, func(t *testing.T) {
 			t.Parallel()
 			b := open(t, phone)
-			b.loaded()
+			b.awaitEngine()
 			b.click("input[value=core7]")
 			if level == "hard" { // one level also covers the option
 				b.selectFewerGrays()
 			}
 			b.click("input[value=" + level + "]")
 			b.click(".start")
-			for b.next() != "over" {
+			for b.awaitTurn() != "over" {
 				b.followHint()
 			}
 			require.Equal(t, "You made no big mistakes.", b.verdict())
@@ -114,7 +114,7 @@ func TestAnalysis_Core7Hints(t *testing.T) {
 			b.screenshot("analysis-" + level)
 
 			// The bot's opponent was a person.
-			ask[any](b, `{ const seat = document.querySelector(".controls select"); seat.value = 1; seat.dispatchEvent(new Event("change")); }`)
+			eval[any](b, `{ const seat = document.querySelector(".controls select"); seat.value = 1; seat.dispatchEvent(new Event("change")); }`)
 			b.settle()
 			require.Contains(t, b.text(".analysis"), "assumes a Beginner")
 		})
@@ -124,15 +124,15 @@ func TestAnalysis_Core7Hints(t *testing.T) {
 // President's values are sampled. Every screen must repeat Hint's sample, even after an undo has changed the match's seed.
 func TestAnalysis_PresidentHints(t *testing.T) {
 	t.Parallel()
-	b := open(t, phone, listen)
+	b := open(t, phone, recordWorkerMessages)
 	takeEstimates := func() []string {
-		return ask[[]string](b, `crossed.splice(0).filter(({ answer }) => answer?.type === "hint").map(({ answer }) => JSON.stringify(answer))`)
+		return eval[[]string](b, `workerMessages.splice(0).filter(({ answer }) => answer?.type === "hint").map(({ answer }) => JSON.stringify(answer))`)
 	}
-	b.loaded()
+	b.awaitEngine()
 	b.click(".start")
 	b.playCard()
 	b.click(".at-undo")
-	for b.next() != "over" {
+	for b.awaitTurn() != "over" {
 		b.followHint()
 	}
 	require.Equal(t, "You made no big mistakes.", b.verdict())
@@ -152,7 +152,7 @@ func (b *browser) openResult(level string, record core7.Record) {
 	b.Helper()
 	b.importResults(fmt.Sprintf(`{"v": 1, "type": "cardverse results", "results": [{"id": %[1]q, "game": "core7",
 		"seats": ["person", %[1]q], "names": ["Ann", "Ben"], "changed": 1, "won": false, "record": %q}]}`, level, record.Notation()))
-	b.until(stored("results") + `.then((all) => all.some(({ id }) => id === "` + level + `"))`)
+	b.until(storedRows("results") + `.then((all) => all.some(({ id }) => id === "` + level + `"))`)
 	b.settle()
 	b.visit("match=" + level)
 }
@@ -162,14 +162,14 @@ func TestAnalysis_Opponent(t *testing.T) {
 	t.Parallel()
 	record := sevenTies(core7.Red)
 	b := open(t, phone)
-	b.loaded()
+	b.awaitEngine()
 	b.openResult("easy", record)
 	require.Contains(t, b.verdict(), "Your biggest mistake: 7")
 	b.screenshot("analysis-blunder")
 	b.click("#bar button")
 	b.text(".start")
 
-	// With the gray kept until round 6, Ann still has a choice after more reds than Normal ever brings.
+	// With the gray kept until round 6, Ann still has a choice after more reds than Normal ever chooses.
 	lateGray := sevenTies(core7.Gray)
 	lateGray.Actions[2], lateGray.Actions[12] = lateGray.Actions[12], lateGray.Actions[2]
 	b.openResult("normal", lateGray)
@@ -179,11 +179,11 @@ func TestAnalysis_Opponent(t *testing.T) {
 	data, err := record.MarshalBinary()
 	require.NoError(t, err)
 	for language, want := range map[string]string{"en": "assumes a Beginner", "th": "สมมติว่าเป็นมือใหม่"} {
-		l := phone
-		l.language = language
-		link := newProfile(t, l, *seed).tab("/#record=2." + base64.RawURLEncoding.EncodeToString(data))
+		d := phone
+		d.language = language
+		link := newProfile(t, d, *seed).tab("/#record=2." + base64.RawURLEncoding.EncodeToString(data))
 		require.Contains(t, link.text(".analysis"), want)
-		link.shoot("analysis-link-" + language)
+		link.checkScreen("analysis-link-" + language)
 	}
 }
 
@@ -195,10 +195,12 @@ func onPhones(t *testing.T, test func(b *browser, name string)) {
 			name := fmt.Sprintf("%s-%dx%d", language, size[0], size[1])
 			t.Run(name, func(t *testing.T) {
 				t.Parallel()
-				l := phone
-				l.language, l.width, l.height = language, size[0], size[1]
-				b := open(t, l, listen)
-				b.loaded()
+				d := phone
+				d.language = language
+				d.width = size[0]
+				d.height = size[1]
+				b := open(t, d, recordWorkerMessages)
+				b.awaitEngine()
 				test(b, name)
 			})
 		}
@@ -246,32 +248,32 @@ func TestAnalysis_ShowMe(t *testing.T) {
 		showMe := func(game string) {
 			b.verdict()
 			named := moves.FindStringSubmatch(b.text(".turning span"))
-			hints := ask[int](b, `probe.sent.hint`)
+			hints := eval[int](b, `probe.sent.hint`)
 			b.click(".turning button")
 			b.text(".dock")
 			b.settle()
 			require.Equal(b, []string{named[1]}, b.texts(current+" span"))
 			require.Contains(b, b.text(current+" small"), named[2])
-			require.Equal(b, hints, ask[int](b, `probe.sent.hint`))
-			b.visible(current)
-			edges := ask[[2]float64](b, `(({ left, right }) => [left, innerWidth - right])(document.querySelector("`+current+`").getBoundingClientRect())`)
+			require.Equal(b, hints, eval[int](b, `probe.sent.hint`))
+			b.requireVisible(current)
+			edges := eval[[2]float64](b, `(({ left, right }) => [left, innerWidth - right])(document.querySelector("`+current+`").getBoundingClientRect())`)
 			require.GreaterOrEqual(b, min(edges[0], edges[1]), 0.0, "the decision is cut off at the side")
 			b.screenshot("show-me-" + game + "-" + name) // before resizing scrolls the list
 			b.resize(160)
-			require.LessOrEqual(b, ask[int](b, `document.querySelector("`+current+`").offsetWidth`), 160, "the decision does not wrap")
-			b.fits("show-me-" + game)
+			require.LessOrEqual(b, eval[int](b, `document.querySelector("`+current+`").offsetWidth`), 160, "the decision does not wrap")
+			b.requireFits("show-me-" + game)
 		}
 		b.openResult("easy", sevenTies(core7.Red))
 		showMe("core7")
 
 		// Another seat has its own decisions.
-		ask[any](b, `{ const seat = document.querySelector(".controls select"); seat.value = 1; seat.dispatchEvent(new Event("change")); }`)
+		eval[any](b, `{ const seat = document.querySelector(".controls select"); seat.value = 1; seat.dispatchEvent(new Event("change")); }`)
 		b.settle()
 		require.Empty(b, b.texts(".decision"))
 
 		// The record's random moves include a mistake, in a list that is wider than the screen.
 		b.click("#bar button")
-		b.sit(findUnder(b.T, president.Default(4), func(s president.State) bool { return s.Turn() == 0 && s.Hand(0).Len() <= 3 }))
+		b.resumeAsSeat0(findRecordWithRules(b.T, president.Default(4), func(s president.State) bool { return s.Turn() == 0 && s.Hand(0).Len() <= 3 }))
 		b.finish()
 		showMe("president")
 	})
@@ -279,34 +281,34 @@ func TestAnalysis_ShowMe(t *testing.T) {
 
 // Only a move that costs nothing is called the best.
 func TestAnalysis_Labels(t *testing.T) {
-	labels := map[string][3]string{"en": {"best", "almost best", "better: "}, "th": {"ดีที่สุด", "เกือบดีที่สุด", "ดีกว่า: "}}
+	labels := map[string]struct{ best, almost, better string }{"en": {"best", "almost best", "better: "}, "th": {"ดีที่สุด", "เกือบดีที่สุด", "ดีกว่า: "}}
 	onPhones(t, func(b *browser, name string) {
 		record := core7Match(b.T, core7.Rules{}, "RGBRGXB", "RGBRGXB")
 		b.openResult("easy", record)
 		b.verdict()
 		b.click(reviewButton)
-		ask[any](b, `void (crossed.length = 0)`)
+		eval[any](b, `void (workerMessages.length = 0)`)
 		b.analyze()
 		// Each hint as the value of each color. The first decision, which is the hand, is left out.
-		hints := ask[[]map[string]float64](b, `crossed.filter(({ answer }) => answer?.type === "hint" && answer.choices.length > 1).slice(1)
+		hints := eval[[]map[string]float64](b, `workerMessages.filter(({ answer }) => answer?.type === "hint" && answer.choices.length > 1).slice(1)
 			.map(({ answer }) => Object.fromEntries(answer.choices.map(({ action, worth }) => [action.color, worth])))`)
-		shown, want := b.texts(".decision small")[1:], labels[b.look.language]
+		shown, want := b.texts(".decision small")[1:], labels[b.display.language]
 		require.Len(b, shown, len(hints))
 		for i, played := range []string{"red", "green", "blue", "red", "green", "gray"} {
 			switch cost := slices.Max(slices.Collect(maps.Values(hints[i]))) - hints[i][played]; {
 			case cost == 0:
-				require.Equal(b, want[0], shown[i])
+				require.Equal(b, want.best, shown[i])
 			case cost <= 0.05:
-				require.Equal(b, want[1], shown[i], "a cost of %v", cost)
+				require.Equal(b, want.almost, shown[i], "a cost of %v", cost)
 			default:
-				require.True(b, strings.HasPrefix(shown[i], want[2]), "%q at a cost of %v", shown[i], cost)
+				require.True(b, strings.HasPrefix(shown[i], want.better), "%q at a cost of %v", shown[i], cost)
 			}
 		}
-		require.Subset(b, shown, want[:2], "the match must cover both labels")
-		b.click(fmt.Sprintf(".decisions li:nth-child(%d) button", slices.Index(shown, want[1])+2))
+		require.Subset(b, shown, []string{want.best, want.almost}, "the match must cover both labels")
+		b.click(fmt.Sprintf(".decisions li:nth-child(%d) button", slices.Index(shown, want.almost)+2))
 		b.settle()
 		b.screenshot("labels-" + name)
-		b.fits("labels")
+		b.requireFits("labels")
 	})
 }
 
@@ -332,18 +334,18 @@ func TestLastRound(t *testing.T) {
 		versus := func() string {
 			b.text(".versus")
 			b.settle()
-			return ask[string](b, `[...document.querySelector(".versus").childNodes].map((node) => node.textContent).join("|")`)
+			return eval[string](b, `[...document.querySelector(".versus").childNodes].map((node) => node.textContent).join("|")`)
 		}
 		for i, ending := range endings {
-			if i > 0 && b.look.width == phone.width { // the small phone covers the other endings
+			if i > 0 && b.display.width == phone.width { // the small phone covers the other endings
 				break
 			}
-			want := map[string]string{"en": ending.en, "th": ending.th}[b.look.language]
+			want := map[string]string{"en": ending.en, "th": ending.th}[b.display.language]
 			record := core7Match(b.T, core7.Rules{FewerGrays: ending.fewerGrays}, ending.ann, ending.ben)
 			if i == 0 { // the final screen draws the same table
 				b.openResult("easy", record)
 				require.Equal(b, want, versus())
-				b.shoot("last-round-end-" + name)
+				b.checkScreen("last-round-end-" + name)
 			}
 			data, err := record.MarshalBinary()
 			require.NoError(b, err)
@@ -351,7 +353,7 @@ func TestLastRound(t *testing.T) {
 			b.text(".dock")
 			b.key(kb.End)
 			require.Equal(b, want, versus(), ending.name)
-			b.shoot("last-round-" + ending.name + "-" + name)
+			b.checkScreen("last-round-" + ending.name + "-" + name)
 			b.key(kb.ArrowLeft)
 			require.NotRegexp(b, "match|เกม", versus(), ending.name)
 		}
@@ -360,28 +362,28 @@ func TestLastRound(t *testing.T) {
 
 // CORE7's review calls a discard a discard, shows the hand in full color, and has a spectator's cards below their names.
 func TestReview_Core7(t *testing.T) {
-	texts := map[string][2]string{
+	texts := map[string]struct{ verdict, seatState string }{
 		"en": {"Your biggest mistake: discarding red. A better move: discarding gray.", "to discard"},
 		"th": {"จังหวะที่พลาดที่สุด: ทิ้งสีแดง น่าจะเลือก ทิ้งสีเทา", "ต้องทิ้งการ์ด"},
 	}
 	onPhones(t, func(b *browser, name string) {
-		want := texts[b.look.language]
+		want := texts[b.display.language]
 		b.openResult("easy", core7Match(b.T, core7.Rules{}, "XXRGBRX", "XXGRGGR"))
-		require.Contains(b, b.verdict(), want[0])
-		b.shoot("discard-end-" + name)
+		require.Contains(b, b.verdict(), want.verdict)
+		b.checkScreen("discard-end-" + name)
 		b.click(".turning button")
 		b.text(".dock")
 		b.settle()
-		require.Equal(b, want[1], strings.TrimSpace(b.text("#seat-0 .state")))
-		require.Equal(b, []string{"1", "1"}, ask[[]string](b, `[...document.querySelectorAll(".hand .card")].map((card) => getComputedStyle(card).opacity)`))
-		require.True(b, ask[bool](b, `document.querySelector(".decision[aria-current]").getBoundingClientRect().right <= innerWidth`))
+		require.Equal(b, want.seatState, strings.TrimSpace(b.text("#seat-0 .state")))
+		require.Equal(b, []string{"1", "1"}, eval[[]string](b, `[...document.querySelectorAll(".hand .card")].map((card) => getComputedStyle(card).opacity)`))
+		require.True(b, eval[bool](b, `document.querySelector(".decision[aria-current]").getBoundingClientRect().right <= innerWidth`))
 		b.screenshot("discard-replay-" + name)
 
-		ask[any](b, `{ const seat = document.querySelector(".controls select"); seat.value = -1; seat.dispatchEvent(new Event("change")); }`)
+		eval[any](b, `{ const seat = document.querySelector(".controls select"); seat.value = -1; seat.dispatchEvent(new Event("change")); }`)
 		b.settle()
 		require.Equal(b, []string{"Ann", "Ben"}, b.texts(".spot .by"))
 		require.Contains(b, b.texts(".seats .name")[0], "Ann")
-		b.shoot("spectator-" + name)
+		b.checkScreen("spectator-" + name)
 	})
 }
 
@@ -395,11 +397,11 @@ func TestHint_ListStartsWithSelection(t *testing.T) {
 		}
 	}`
 	b := open(t, phone, lowerFirstHint)
-	b.loaded()
+	b.awaitEngine()
 	b.click(".start")
-	b.next()
+	b.awaitTurn()
 	b.click(".at-hint")
 	require.Equal(t, "0.50", b.text(".hints li b"))
 	require.Len(t, b.texts(".hints li"), 3)
-	require.Equal(t, "Play "+b.text(".hints li span"), ask[string](b, `document.querySelector(".at-play").ariaLabel`))
+	require.Equal(t, "Play "+b.text(".hints li span"), eval[string](b, `document.querySelector(".at-play").ariaLabel`))
 }

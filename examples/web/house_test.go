@@ -17,13 +17,13 @@ import (
 // narrate derives from the rules that the control sets.
 func TestHouseRuleLabels(t *testing.T) {
 	t.Parallel()
-	l := phone
-	l.rounds = 3
-	b := open(t, l)
-	b.loaded()
+	d := phone
+	d.rounds = 3
+	b := open(t, d)
+	b.awaitEngine()
 	b.click("summary")
 	choose := func(name string, index int) (label string) {
-		return ask[string](b, fmt.Sprintf(`(() => {
+		return eval[string](b, fmt.Sprintf(`(() => {
 			const select = document.querySelector("select[name=%s]");
 			select.selectedIndex = %d;
 			const label = select.selectedOptions[0].textContent;
@@ -37,7 +37,7 @@ func TestHouseRuleLabels(t *testing.T) {
 	}
 	ruleText := func(topic string) string {
 		var rules president.Rules
-		stored := ask[string](b, `JSON.stringify({ players: 4, rounds: 3, ...JSON.parse(localStorage["cardverse settings"]).house })`)
+		stored := eval[string](b, `JSON.stringify({ players: 4, rounds: 3, ...JSON.parse(localStorage["cardverse settings"]).house })`)
 		require.NoError(t, json.Unmarshal([]byte(stored), &rules))
 		for _, rule := range narrate.English.PresidentRules(rules) {
 			if rule.Topic == topic {

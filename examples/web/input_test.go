@@ -54,15 +54,15 @@ const probe = `(() => {
 // settle waits until the page has handled all input and has no timeouts or worker requests left.
 func (b *browser) settle() {
 	b.Helper()
-	ask[any](b, `new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))`)
+	eval[any](b, `new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))`)
 	b.until(`probe.idle()`)
 }
 
-// next waits for the player's turn and returns the selector of the first available control, or "over" at the end of
+// awaitTurn waits for the player's turn and returns the selector of the first available control, or "over" at the end of
 // the match. Bots act first in simultaneous phases, so that the order of actions does not depend on timing.
-func (b *browser) next() string {
+func (b *browser) awaitTurn() string {
 	b.Helper()
-	return ask[string](b, `probe.until(() => {
+	return eval[string](b, `probe.until(() => {
 		if (document.querySelector(".result.over")) return "over";
 		if (!probe.idle()) return;
 		const button = [".result .main", ".mine .buttons .main"].find((selector) => document.querySelector(selector));
@@ -73,21 +73,21 @@ func (b *browser) next() string {
 	})`)
 }
 
-// step activates the next control with use, and fails if the page ignores it.
-func (b *browser) step(use func(*browser, string)) {
+// step calls activate on the next control, and fails if the page ignores it.
+func (b *browser) step(activate func(*browser, string)) {
 	b.Helper()
 	const state = `probe.sent.act + document.querySelector(".hand").innerHTML + !document.querySelector(".result")`
-	selector := b.next()
+	selector := b.awaitTurn()
 	require.NotEqual(b, "over", selector, "the match ended too early")
-	ask[any](b, `void (probe.before = `+state+`)`)
-	use(b, selector)
-	require.True(b, ask[bool](b, `probe.before !== `+state), "%s had no effect", selector)
+	eval[any](b, `void (probe.before = `+state+`)`)
+	activate(b, selector)
+	require.True(b, eval[bool](b, `probe.before !== `+state), "%s had no effect", selector)
 }
 
 // playUntil plays until the expression is true on the player's turn or at the end of the match.
 func (b *browser) playUntil(expression string) {
 	b.Helper()
-	for b.next(); !ask[bool](b, "Boolean("+expression+")"); b.next() {
+	for b.awaitTurn(); !eval[bool](b, "Boolean("+expression+")"); b.awaitTurn() {
 		b.step((*browser).click)
 	}
 }
@@ -95,13 +95,13 @@ func (b *browser) playUntil(expression string) {
 // act plays until the player has made one more action.
 func (b *browser) act() {
 	b.Helper()
-	b.playUntil(fmt.Sprintf(`probe.sent.act > %d`, ask[int](b, `probe.sent.act`)))
+	b.playUntil(fmt.Sprintf(`probe.sent.act > %d`, eval[int](b, `probe.sent.act`)))
 }
 
 // playCard plays until a card has left the player's hand.
 func (b *browser) playCard() {
 	b.Helper()
-	b.next()
+	b.awaitTurn()
 	b.playUntil(fmt.Sprintf(`document.querySelectorAll(".hand [data-card]").length < %d`, len(b.hand())))
 }
 
@@ -114,7 +114,7 @@ func (b *browser) finish() {
 // hand returns the player's cards.
 func (b *browser) hand() []string {
 	b.Helper()
-	return ask[[]string](b, `[...document.querySelectorAll(".hand [data-card]")].map(({ dataset }) => dataset.card)`)
+	return eval[[]string](b, `[...document.querySelectorAll(".hand [data-card]")].map(({ dataset }) => dataset.card)`)
 }
 
 // timestamp returns the time of the next input event, at least a second after the previous one. The client ignores an
@@ -127,7 +127,7 @@ func (b *browser) timestamp() input.TimeSinceEpoch {
 // click waits for an element and clicks it with the mouse. It fails if the element is covered.
 func (b *browser) click(selector string) {
 	b.Helper()
-	at := ask[[2]float64](b, fmt.Sprintf(`(async () => {
+	at := eval[[2]float64](b, fmt.Sprintf(`(async () => {
 		// The home page is complete when the stored matches and results have arrived.
 		const found = await probe.until(() => !probe.awaits("rest", "results") && document.querySelector(%q));
 		const element = found.closest("label") ?? found;
@@ -152,10 +152,10 @@ func (b *browser) key(key string) {
 func (b *browser) press(selector string) {
 	b.Helper()
 	focused := fmt.Sprintf(`document.activeElement.matches(%q)`, selector)
-	for presses := 0; !ask[bool](b, focused); presses++ {
+	for presses := 0; !eval[bool](b, focused); presses++ {
 		require.Less(b, presses, 100, "cannot reach %s", selector)
 		key := kb.Tab
-		if ask[bool](b, `document.activeElement.matches(".hand button, [type=radio]")`) && selector[0] != '.' {
+		if eval[bool](b, `document.activeElement.matches(".hand button, [type=radio]")`) && selector[0] != '.' {
 			key = kb.ArrowRight
 		}
 		b.key(key)

@@ -19,9 +19,11 @@ import (
 func TestLayout(t *testing.T) {
 	t.Parallel()
 	rules := president.Default(6)
-	rules.Rounds, rules.Opener, rules.Leader = 2, president.OpenerThree, president.LeaderPresident
+	rules.Rounds = 2
+	rules.Opener = president.OpenerThree
+	rules.Leader = president.LeaderPresident
 	lastCard := func(round int, next president.Phase) president.Record {
-		return findUnder(t, rules, func(s president.State) bool {
+		return findRecordWithRules(t, rules, func(s president.State) bool {
 			if s.Round() != round || s.Turn() != 0 || s.Hand(0).Len() != 1 {
 				return false
 			}
@@ -31,52 +33,56 @@ func TestLayout(t *testing.T) {
 	}
 	endsRound, endsMatch := lastCard(1, president.Dealing), lastCard(2, president.Over)
 	// The player got cards in the exchange, and none of them beats the set on the table.
-	given := findUnder(t, rules, func(s president.State) bool {
+	afterExchange := findRecordWithRules(t, rules, func(s president.State) bool {
 		top, _ := s.Top()
 		return s.Round() == 2 && s.Turn() == 0 && s.Role(0) == president.Ass && s.Shown(0).Len() == 0 &&
 			top.Len() == 1 && top.Lowest().Rank() == cards.Two && !s.Reversed()
 	})
-	for _, l := range []look{
-		{1280, 800, "en", "light", true, 1}, {1366, 650, "th", "dark", true, 1}, {1366, 768, "en", "light", true, 1},
-		{390, 844, "th", "light", true, 1}, {360, 740, "en", "dark", true, 1}, shortPhone,
+	for _, d := range []display{
+		{width: 1280, height: 800, language: "en", theme: "light", reducedMotion: true, rounds: 1},
+		{width: 1366, height: 650, language: "th", theme: "dark", reducedMotion: true, rounds: 1},
+		{width: 1366, height: 768, language: "en", theme: "light", reducedMotion: true, rounds: 1},
+		{width: 390, height: 844, language: "th", theme: "light", reducedMotion: true, rounds: 1},
+		{width: 360, height: 740, language: "en", theme: "dark", reducedMotion: true, rounds: 1},
+		shortPhone,
 	} {
-		name := fmt.Sprintf("%dx%d-%s", l.width, l.height, l.language)
+		name := fmt.Sprintf("%dx%d-%s", d.width, d.height, d.language)
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			b := open(t, l)
-			b.loaded()
+			b := open(t, d)
+			b.awaitEngine()
 			check := func(screen string, selectors ...string) {
 				t.Helper()
 				b.screenshot(name + "-" + screen)
-				require.Empty(t, ask[[]string](b, underHand), screen)
-				if l.width > 960 {
-					b.visible(append(selectors, ".story p:last-child")...)
+				require.Empty(t, eval[[]string](b, underHand), screen)
+				if d.width > 960 {
+					b.requireVisible(append(selectors, ".story p:last-child")...)
 				}
 			}
-			opener, leader := "3♣", map[string]string{"en": "the President leads", "th": "ประธานเปิดรอบ"}[l.language]
+			opener, leader := "3♣", map[string]string{"en": "the President leads", "th": "ประธานเปิดรอบ"}[d.language]
 
-			b.sit(given)
+			b.resumeAsSeat0(afterExchange)
 			b.text(".guide[data-topic=given]")
 			require.Len(t, b.texts(".hand .got.cannot"), 2)
-			require.Equal(t, b.texts(".hand .got"), ask[[]string](b, blueCards))
+			require.Equal(t, b.texts(".hand .got"), eval[[]string](b, blueCards))
 			require.NotContains(t, b.text(".middle"), opener)
 			require.Contains(t, b.text(".middle"), leader)
 			require.Regexp(t, `^Maximiliana .*[♣♦♥♠] .*[♣♦♥♠]`, strings.Join(b.texts(".gave"), ""))
 			b.screenshot(name + "-given-tip")
-			b.visible(".gave", ".guide", ".story p:last-child")
-			if l.width < 960 {
-				b.visible(".pile .set:last-of-type")
+			b.requireVisible(".gave", ".guide", ".story p:last-child")
+			if d.width < 960 {
+				b.requireVisible(".pile .set:last-of-type")
 			}
 			b.click(".guide button")
 			check("given", ".pile .set:last-of-type", ".hand .card")
 
-			b.sit(endsRound)
+			b.resumeAsSeat0(endsRound)
 			require.Contains(t, b.text(".middle"), opener)
 			require.NotContains(t, b.text(".middle"), leader)
 			b.playUntil(`document.querySelector(".result")`)
 			check("round", ".result")
 
-			b.sit(endsMatch)
+			b.resumeAsSeat0(endsMatch)
 			b.finish()
 			check("end", ".result")
 		})
@@ -89,38 +95,38 @@ var windowSizes = [][2]int64{
 	{390, 664}, {360, 640}, {390, 673}, {360, 740}, {390, 769}, {390, 833}, {390, 844}, {412, 897}, {768, 1024},
 }
 
-// TestLayout_Core7 checks that the whole table is seen without scrolling, and that gray is explained while a hand is chosen.
+// TestLayout_Core7 checks that the whole table is visible without scrolling, and that gray is explained while a hand is chosen.
 func TestLayout_Core7(t *testing.T) {
 	t.Parallel()
 	for language, gray := range map[string]string{"en": "Gray ties", "th": "สีเทารอบนั้นเสมอ"} {
 		for variant, rules := range map[string]core7.Rules{"default": {}, "fewergrays": {FewerGrays: true}} {
 			t.Run(language+"-"+variant, func(t *testing.T) {
 				t.Parallel()
-				l := desktop
-				l.language = language
-				b := open(t, l)
-				b.loaded()
-				sit := func(actions []core7.Action) {
+				d := desktop
+				d.language = language
+				b := open(t, d)
+				b.awaitEngine()
+				resume := func(actions []core7.Action) {
 					record := core7.Record{Tags: core7.Tags{Players: longNames[:core7.NumSeats]}, Rules: rules, Actions: actions}
 					b.resumeStored("core7", record.Tags.Players, record.Notation())
-					b.next()
+					b.awaitTurn()
 				}
 				check := func(screen, selector string) { b.visibleInWindows("core7-"+language+"-"+variant+"-"+screen, selector) }
 				const table = ".cycle, .duel, .rounds td, .hand .card"
 
-				sit(nil)
+				resume(nil)
 				b.text(".guide")
 				require.Contains(t, b.text(".middle .quiet"), gray)
 				check("choosing", ".cycle, .middle .quiet, .guide, .hand .card")
 
-				sit(bothDiscard())
+				resume(bothDiscard())
 				b.text(".guide")
 				check("tip", table)
 				b.click(".guide button")
 				check("discards", table)
 
 				ties := sevenTies(core7.Gray).Actions
-				sit(ties[:len(ties)-core7.NumSeats])
+				resume(ties[:len(ties)-core7.NumSeats])
 				check("last-round", table)
 
 				b.finish()
@@ -138,7 +144,7 @@ func TestCore7Hand(t *testing.T) {
 	const focusCard = `document.querySelector(".hand .card").focus()`
 	onPhones(t, func(b *browser, name string) {
 		// The bot is held back, like a slow person online. Its pending request blocks the screen, so the match is reopened.
-		ask[any](b, `probe.hold("run")`)
+		eval[any](b, `probe.hold("run")`)
 		b.click("input[value=core7]")
 		b.click(".start")
 		b.until(`probe.awaits("run")`)
@@ -150,30 +156,30 @@ func TestCore7Hand(t *testing.T) {
 		b.click("#bar button")
 		b.click(".kept .main")
 		b.text(".hand.choosing > .card")
-		b.shoot("ready-" + name)
+		b.checkScreen("ready-" + name)
 		assert.Contains(b, b.text(".at-play"), "7/7")
-		waiting := ask[[]string](b, sizes)
-		ask[any](b, `probe.release()`)
-		b.next()
-		usual := ask[[]string](b, sizes)
-		assert.Equal(b, usual, waiting, "while the opponent chooses")
+		waiting := eval[[]string](b, sizes)
+		eval[any](b, `probe.release()`)
+		b.awaitTurn()
+		playable := eval[[]string](b, sizes)
+		assert.Equal(b, playable, waiting, "while the opponent chooses")
 
 		b.act()
 		b.click(".at-back")
-		assert.Equal(b, "1", ask[string](b, `getComputedStyle(document.querySelector(".hand .card:not(.up)")).opacity`), "History dims the hand")
+		assert.Equal(b, "1", eval[string](b, `getComputedStyle(document.querySelector(".hand .card:not(.up)")).opacity`), "History dims the hand")
 		step := b.text(".looking p")
-		ask[any](b, focusCard)
+		eval[any](b, focusCard)
 		b.key(kb.ArrowLeft)
 		assert.NotEqual(b, step, b.text(".looking p"), "← on a card")
 		b.key(kb.ArrowRight)
 		assert.Equal(b, step, b.text(".looking p"), "→ on a card")
-		assert.Equal(b, 1, ask[int](b, `{
+		assert.Equal(b, 1, eval[int](b, `{
 			const counter = document.querySelector(".looking p"), text = new Range();
 			counter.textContent = "888/888";
 			text.selectNodeContents(counter);
 			text.getClientRects().length;
 		}`), "lines of the counter")
-		b.shoot("history-" + name)
+		b.checkScreen("history-" + name)
 
 		b.click("#bar button")
 		b.text(".scores")
@@ -182,9 +188,9 @@ func TestCore7Hand(t *testing.T) {
 		b.text(".dock")
 		b.key(kb.ArrowRight)
 		b.text(".hand.choosing > .card")
-		assert.Equal(b, usual, ask[[]string](b, sizes), "in step 1 of the review")
-		b.shoot("review-" + name)
-		ask[any](b, focusCard)
+		assert.Equal(b, playable, eval[[]string](b, sizes), "in step 1 of the review")
+		b.checkScreen("review-" + name)
+		eval[any](b, focusCard)
 		b.key(kb.ArrowRight)
 		b.settle()
 		assert.Len(b, b.texts(".hand.locking"), 1, "→ on a card in the review")
@@ -208,10 +214,10 @@ func (b *browser) visibleInWindows(screen, selector string) {
 	const overflow = `(({ scrollHeight, clientHeight }) => scrollHeight - clientHeight)(document.querySelector(".middle"))`
 	for _, size := range windowSizes {
 		name := fmt.Sprintf("%dx%d-%s", size[0], size[1], screen)
-		b.look.width, b.look.height = size[0], size[1]
-		b.resize(b.look.width)
+		b.display.width, b.display.height = size[0], size[1]
+		b.resize(b.display.width)
 		assert.Empty(b, b.hidden(selector), "%s: hidden elements", name)
-		assert.Zero(b, ask[int](b, overflow), "%s: overflow in pixels", name)
+		assert.Zero(b, eval[int](b, overflow), "%s: overflow in pixels", name)
 		b.screenshot(name)
 	}
 }

@@ -43,18 +43,18 @@ func TestBinaryLink(t *testing.T) {
 	b := newProfile(t, phone, *seed).tab("/"+link[:40]+"%0A"+link[40:]+").", captureDownloads)
 	require.Contains(t, b.text(".record-notes"), "saved position")
 	require.Len(t, b.texts(".pile .set"), 1, "the set to beat")
-	require.Zero(t, ask[int](b, `document.querySelectorAll(".story p").length`))
+	require.Zero(t, eval[int](b, `document.querySelectorAll(".story p").length`))
 	b.key(kb.ArrowRight)
 	b.until(`document.querySelector(".record-notes")?.textContent === ` + strconv.Quote(comment))
-	b.shoot("comment")
+	b.checkScreen("comment")
 	b.key(kb.End)
 	b.until(`document.querySelector(".record-notes")?.textContent === "Ben resigned."`)
 
 	b.click(".controls label + button") // saves the record
-	require.Equal(t, record.Notation(), ask[string](b, `saved.text()`))
-	ask[any](b, `void (globalThis.shared = new Promise((done) => (navigator.share = async ({ url }) => done(new URL(url).hash))))`)
+	require.Equal(t, record.Notation(), eval[string](b, `saved.text()`))
+	eval[any](b, `void (globalThis.shared = new Promise((done) => (navigator.share = async ({ url }) => done(new URL(url).hash))))`)
 	b.click(".controls button + button")
-	require.Equal(t, link, ask[string](b, `shared`))
+	require.Equal(t, link, eval[string](b, `shared`))
 
 	// A space is a line break within the link, or precedes other text.
 	for _, damaged := range []string{
@@ -75,7 +75,7 @@ func TestBinaryLink(t *testing.T) {
 	playAndReturn := func() {
 		t.Helper()
 		b.click(".start")
-		b.next()
+		b.awaitTurn()
 		b.click("#bar button")
 		b.text(".start")
 		b.settle()
@@ -84,7 +84,7 @@ func TestBinaryLink(t *testing.T) {
 	playAndReturn()
 	b.visit("#record=3.x")
 	require.Contains(t, b.text("#notice p"), "newer version")
-	require.Equal(t, "#record=3.x", ask[string](b, `location.hash`), "the reload needs the link")
+	require.Equal(t, "#record=3.x", eval[string](b, `location.hash`), "the reload needs the link")
 	playAndReturn()
 }
 
@@ -117,7 +117,8 @@ func TestBinaryFile(t *testing.T) {
 		for step := range whole.Replay() {
 			for _, e := range step.Events {
 				if o := e.For(cards.Spectator); o.Kind == president.WentOut {
-					if places = append(places, o.Number); len(places) == 1 {
+					places = append(places, o.Number)
+					if len(places) == 1 {
 						record = president.Record{Tags: whole.Tags, Rules: rules, Start: step.State, Actions: whole.Actions[step.Index+1:]}
 					}
 				}
@@ -127,8 +128,8 @@ func TestBinaryFile(t *testing.T) {
 	data, err := record.MarshalBinary()
 	require.NoError(t, err)
 	b := open(t, phone)
-	b.loaded()
-	ask[any](b, `{
+	b.awaitEngine()
+	eval[any](b, `{
 		const input = document.querySelector(".open input[type=file]"), chosen = new DataTransfer();
 		chosen.items.add(new File([Uint8Array.from(atob("`+base64.StdEncoding.EncodeToString(data)+`"), (c) => c.charCodeAt(0))], "r.bin"));
 		input.files = chosen.files;

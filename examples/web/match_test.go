@@ -7,104 +7,106 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// TestMatches plays whole matches as people do: with a pointer on a phone and on a large screen, and with the keyboard
-// alone. In the middle the page is loaded again.
+// TestMatches plays whole matches on a phone and on a desktop, by mouse and by keyboard. It reloads the page during each.
 func TestMatches(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct {
-		game string
-		look look
-		use  func(b *browser, selector string)
+		game     string
+		display  display
+		activate func(b *browser, selector string)
 	}{
-		{"president", phone, (*browser).click}, {"core7", phone, (*browser).click},
-		{"president", look{1280, 800, "th", "dark", false, 2}, (*browser).click}, {"core7", look{1280, 800, "th", "dark", false, 2}, (*browser).click},
-		{"president", look{390, 844, "th", "light", false, 2}, (*browser).press}, {"core7", desktop, (*browser).press},
+		{"president", phone, (*browser).click},
+		{"core7", phone, (*browser).click},
+		{"president", display{width: 1280, height: 800, language: "th", theme: "dark", rounds: 2}, (*browser).click},
+		{"core7", display{width: 1280, height: 800, language: "th", theme: "dark", rounds: 2}, (*browser).click},
+		{"president", display{width: 390, height: 844, language: "th", theme: "light", rounds: 2}, (*browser).press},
+		{"core7", desktop, (*browser).press},
 	} {
-		t.Run(fmt.Sprintf("%s %dx%d %s", c.game, c.look.width, c.look.height, c.look.language), func(t *testing.T) {
+		t.Run(fmt.Sprintf("%s %dx%d %s", c.game, c.display.width, c.display.height, c.display.language), func(t *testing.T) {
 			t.Parallel()
-			b := open(t, c.look)
-			b.loaded()
+			b := open(t, c.display)
+			b.awaitEngine()
 			if c.game == "core7" {
-				c.use(b, "input[value=core7]")
+				c.activate(b, "input[value=core7]")
 			}
-			c.use(b, ".start")
+			c.activate(b, ".start")
 			reloaded := false
-			current, tips := "", map[string]bool{}
-			for b.next() != "over" {
-				tip := ask[string](b, `document.querySelector(".guide p")?.textContent ?? ""`)
-				if tip != "" && tip != current {
-					require.False(t, tips[tip], "%q is shown twice", tip)
-					tips[tip] = true
+			currentTip, seenTips := "", map[string]bool{}
+			for b.awaitTurn() != "over" {
+				tip := eval[string](b, `document.querySelector(".guide p")?.textContent ?? ""`)
+				if tip != "" && tip != currentTip {
+					require.False(t, seenTips[tip], "%q is shown twice", tip)
+					seenTips[tip] = true
 				}
-				current = tip
-				if !reloaded && ask[int](b, `probe.sent.act`) == 3 {
-					hand, story := b.hand(), b.text(".story")
-					b.saved()
+				currentTip = tip
+				if !reloaded && eval[int](b, `probe.sent.act`) == 3 {
+					hand, log := b.hand(), b.text(".story")
+					b.savedMatch()
 					b.reload()
-					b.next()
+					b.awaitTurn()
 					require.Equal(t, hand, b.hand())
-					require.Equal(t, story, b.text(".story"))
-					ask[any](b, `probe.hold("hint")`) // delays the analysis for checkEnd
-					reloaded, current = true, ""
+					require.Equal(t, log, b.text(".story"))
+					eval[any](b, `probe.hold("hint")`) // delays the analysis for checkEnd
+					reloaded, currentTip = true, ""
 					continue
 				}
-				b.step(c.use)
+				b.step(c.activate)
 			}
 			require.True(t, reloaded)
-			require.GreaterOrEqual(t, len(tips), 2)
-			if c.look == phone {
+			require.GreaterOrEqual(t, len(seenTips), 2)
+			if c.display == phone {
 				b.checkEnd()
 			}
-			// A match that is over shows its end again, and is not offered on the first page.
+			// After a reload, a finished match shows its result again. The home page does not offer to resume it.
 			b.reload()
 			b.until(`document.querySelector(".result.over")`)
 			b.click("#bar button")
 			b.until(`document.querySelector(".start")`)
 			b.settle()
 			require.Empty(t, b.texts(".kept li"))
-			require.Empty(t, ask[[]storedMatch](b, stored("playing")))
+			require.Empty(t, eval[[]storedMatch](b, storedRows("playing")))
 		})
 	}
 }
 
-// TestReveal looks at what both played, which stays in sight while the player chooses the next card.
-func TestReveal(t *testing.T) {
+// In CORE7, both revealed cards stay visible while the player chooses the next one.
+func TestRevealedCardsStayVisible(t *testing.T) {
 	t.Parallel()
 	b := open(t, phone)
-	b.loaded()
+	b.awaitEngine()
 	b.click("input[value=core7]")
 	b.click(".start")
 	b.playUntil(`document.querySelector(".rounds")`)
 	b.until(`document.querySelector(".seats .state").textContent === "locked" || document.querySelector(".prompt").textContent.includes("discard")`)
-	require.Equal(t, 2, ask[int](b, `document.querySelectorAll(".duel.open .color").length`))
+	require.Equal(t, 2, eval[int](b, `document.querySelectorAll(".duel.open .color").length`))
 }
 
 // The result appears even if the player ends the match while the page is still asking whether a bot has to act.
 func TestLastLockDuringRun(t *testing.T) {
 	t.Parallel()
 	b := open(t, phone)
-	b.loaded()
+	b.awaitEngine()
 	b.click("input[value=core7]")
 	b.click(".start")
-	b.next()
+	b.awaitTurn()
 	for range 7 {
 		b.click(".stock [data-card=gray]") // every round is then a tie, so the match ends with a lock
 	}
 	b.playUntil(`probe.sent.act === 6`)
 	lock := func() {
-		for sent := ask[int](b, `probe.sent.act`); ask[int](b, `probe.sent.act`) == sent; {
+		for sent := eval[int](b, `probe.sent.act`); eval[int](b, `probe.sent.act`) == sent; {
 			b.click(".hand .can")
 		}
 		b.until(`!probe.awaits("act") && probe.awaits("run")`)
 	}
-	ask[any](b, `probe.hold("run")`)
+	eval[any](b, `probe.hold("run")`)
 	lock()
 
 	// One request locks the bot's last card. The next is held until the player has locked too.
-	runs := ask[int](b, `(probe.release(), probe.hold("run"), probe.sent.run)`)
+	runs := eval[int](b, `(probe.release(), probe.hold("run"), probe.sent.run)`)
 	b.until(fmt.Sprintf(`probe.sent.run > %d`, runs))
 	lock()
-	ask[any](b, `probe.release()`)
+	eval[any](b, `probe.release()`)
 	b.settle()
 	require.Len(t, b.texts(".result.over"), 1)
 }

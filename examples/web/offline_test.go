@@ -18,7 +18,7 @@ import (
 
 // nextVersion returns the built client's version, and the routes of a server that has the same client as version next.
 func nextVersion(t *testing.T, next string) (current string, routes map[string]http.HandlerFunc) {
-	from, err := built()
+	from, err := builtClient()
 	require.NoError(t, err)
 	index, err := os.ReadFile(filepath.Join(from, "index.html"))
 	require.NoError(t, err)
@@ -43,12 +43,12 @@ const cachedVersions = `caches.open("cardverse").then(async (cache) => {
 	return page ? [...new Set((page + names).match(/\b[0-9a-f]{12}\b/g))].join() : "";
 })`
 
-// TestOffline upgrades the servers one by one, and then takes them away. The browser never stores a mixture of versions,
+// TestOffline upgrades the servers one by one, and then shuts them down. The browser never stores a mixture of versions,
 // gets the whole new client with one reload, and plays with that offline.
 func TestOffline(t *testing.T) {
 	t.Parallel()
 	b := open(t, phone)
-	b.loaded()
+	b.awaitEngine()
 	const next = "0123456789ab"
 	current, upgraded := nextVersion(t, next)
 	b.until(cachedVersions + `.then((found) => found === "` + current + `")`)
@@ -57,10 +57,10 @@ func TestOffline(t *testing.T) {
 		mixed := maps.Clone(upgraded)
 		delete(mixed, fromOldServer)
 		b.override(mixed)
-		state := ask[string](b, `navigator.serviceWorker.ready.then((registration) => registration.update()).then(({ installing }) =>
+		state := eval[string](b, `navigator.serviceWorker.ready.then((registration) => registration.update()).then(({ installing }) =>
 			new Promise((done) => (installing.onstatechange = () => done(installing.state))))`)
 		require.Equal(t, "redundant", state, fromOldServer)
-		require.Equal(t, current, ask[string](b, cachedVersions), fromOldServer)
+		require.Equal(t, current, eval[string](b, cachedVersions), fromOldServer)
 	}
 
 	b.override(upgraded)
@@ -89,10 +89,10 @@ func TestOffline(t *testing.T) {
 	b.override(broken)
 	call(b, network.ClearBrowserCache, cdp.Empty{}) // leaves only the service worker's copies
 	b.reload()
-	b.loaded()
+	b.awaitEngine()
 	b.server.Close()
 	b.reload()
-	b.loaded()
+	b.awaitEngine()
 	b.click(".start")
 	b.until(`document.querySelector(".me .turn")`)
 }
@@ -105,10 +105,10 @@ func TestMissingFile(t *testing.T) {
 			p := newProfile(t, phone, *seed)
 			p.override(map[string]http.HandlerFunc{"/" + file: http.NotFound})
 			b := p.tab("/#fragment")
-			b.ignoreTroubles("/" + strings.TrimSuffix(file, filepath.Ext(file)) + ".")
+			b.ignoreProblems("/" + strings.TrimSuffix(file, filepath.Ext(file)) + ".")
 			b.until(`document.querySelector("` + message + `")?.checkVisibility({ opacityProperty: true })`)
-			ask[any](b, `scrollTo(0, 500)`) // a reload restores the previous position
-			require.GreaterOrEqual(t, ask[float64](b, `document.querySelector("`+message+`").getBoundingClientRect().top`), 0.0)
+			eval[any](b, `scrollTo(0, 500)`) // a reload restores the previous position
+			require.GreaterOrEqual(t, eval[float64](b, `document.querySelector("`+message+`").getBoundingClientRect().top`), 0.0)
 			b.screenshot("missing-" + file)
 			p.override(nil)
 			awaitLoad := func() {
@@ -119,11 +119,11 @@ func TestMissingFile(t *testing.T) {
 				}
 			}
 			awaitLoad()
-			ask[any](b, `document.querySelector("`+message+`").click()`) // b.click would wait for the engine
+			eval[any](b, `document.querySelector("`+message+`").click()`) // b.click would wait for the engine
 			awaitLoad()
-			b.loaded()
-			require.Equal(t, "#fragment", ask[string](b, `location.hash`))
-			require.False(t, ask[bool](b, `document.querySelector("#incomplete").checkVisibility()`))
+			b.awaitEngine()
+			require.Equal(t, "#fragment", eval[string](b, `location.hash`))
+			require.False(t, eval[bool](b, `document.querySelector("#incomplete").checkVisibility()`))
 		})
 	}
 }

@@ -17,46 +17,52 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// server is a server with one table, in the page itself. It answers when the test wants it, and time stands still until then.
-const server = `(() => {
-	const others = fetch, start = Date.now(), streams = new Set();
-	let skew = 0, newest;
-	const write = (stream, ...looks) => stream.enqueue(new TextEncoder().encode(looks.map((look) => "id: " + look.match + "." + look.observed + "\ndata: " + JSON.stringify(look) + "\n\n").join("")));
-	Date.now = () => start + skew * 1000;
-	globalThis.later = (seconds) => void (skew += seconds);
-	globalThis.tell = (look) => {
-		newest = look;
-		if (globalThis.held) held.push(look);
-		else streams.forEach((stream) => write(stream, look));
+// fakeServerScript replaces fetch with a game server that has one table, and freezes Date.now. Tests control it through
+// these globals:
+//
+//   - requests lists the requests received. Except for event streams, each waits for a call of its respond or fail.
+//   - sendEvent(event) writes to all event streams. While held is an array, events queue there until release() is called.
+//   - reachable, if false, makes new requests fail.
+//   - advanceClock(seconds) advances Date.now.
+const fakeServerScript = `(() => {
+	const realFetch = fetch, start = Date.now(), streams = new Set();
+	let advanced = 0, newest;
+	const write = (stream, ...events) => stream.enqueue(new TextEncoder().encode(events.map((event) => "id: " + event.match + "." + event.observed + "\ndata: " + JSON.stringify(event) + "\n\n").join("")));
+	Date.now = () => start + advanced * 1000;
+	globalThis.advanceClock = (seconds) => void (advanced += seconds);
+	globalThis.sendEvent = (event) => {
+		newest = event;
+		if (globalThis.held) held.push(event);
+		else streams.forEach((stream) => write(stream, event));
 	};
 	globalThis.release = () => {
 		streams.forEach((stream) => write(stream, ...(globalThis.held ?? [])));
 		delete globalThis.held;
 	};
 	globalThis.reachable = true;
-	globalThis.asked = [];
+	globalThis.requests = [];
 	globalThis.fetch = (url, request = {}) => {
-		if (!String(url).startsWith("api/")) return others(url, request);
+		if (!String(url).startsWith("api/")) return realFetch(url, request);
 		if (url === "api/tables" && !request.method?.startsWith("P")) return Promise.resolve(Response.json({ tables: [] }));
 		if (!reachable) return Promise.reject(new TypeError("no network"));
 		const { method = "GET", signal, headers, body } = request;
-		const ended = new Promise((_, reject) => signal.addEventListener("abort", () => reject(signal.reason)));
-		return Promise.race([ended, new Promise((resolve, fail) => {
-			asked.push({ fail, what: method + " " + url.replace(/.*one\/?/, ""), headers, body: body && JSON.parse(body), answer: (answer, status = 200) => resolve(Response.json(answer, { status })) });
+		const aborted = new Promise((_, reject) => signal.addEventListener("abort", () => reject(signal.reason)));
+		return Promise.race([aborted, new Promise((resolve, fail) => {
+			requests.push({ fail, route: method + " " + url.replace(/.*one\/?/, ""), headers, body: body && JSON.parse(body), respond: (json, status = 200) => resolve(Response.json(json, { status })) });
 			if (!url.includes("/events")) return;
 			resolve(new Response(new ReadableStream({ start(stream) {
 				streams.add(stream);
 				signal.addEventListener("abort", () => (streams.delete(stream), stream.error(signal.reason)));
-				const known = newest && headers["Last-Event-ID"] === newest.match + "." + newest.observed;
-				if (newest) write(stream, known ? { ...newest, observations: [], sentences: [] } : newest);
+				const upToDate = newest && headers["Last-Event-ID"] === newest.match + "." + newest.observed;
+				if (newest) write(stream, upToDate ? { ...newest, observations: [], sentences: [] } : newest);
 			} })));
 		})]);
 	};
 	document.addEventListener("readystatechange", () => (document.documentElement.dataset.server = "api/"));
 })()`
 
-// guest is who sits at such a table. Servers of the first release tell only the first three.
-type guest struct {
+// seatInfo describes a seat in a table event. Servers of the first release send only the first three fields.
+type seatInfo struct {
 	Name   string `json:"name"`
 	Person bool   `json:"person"`
 	Here   bool   `json:"here"`
@@ -66,335 +72,343 @@ type guest struct {
 	Counts string `json:"counts,omitempty"`
 }
 
-// stage is a match of three at such a table, as Ann's page hears of it.
-type stage struct {
+// A fakeTable runs a three-player match and sends its events to Ann's tab, which must run fakeServerScript.
+type fakeTable struct {
 	*browser
-	released bool
-	viewer   cards.Seat // Ann's seat 0, or cards.Spectator
-	match    match.Match
-	number   int
-	told     int // observations
-	here     bool
-	acted    int    // by Ann herself
-	elapsed  *int   // of the next event, in milliseconds
-	counts   string // for Ann
+	firstRelease     bool       // imitate a server of the first release
+	viewer           cards.Seat // Ann's seat 0, or cards.Spectator
+	match            match.Match
+	matchNumber      int
+	observationsSent int
+	here             bool   // false while a bot plays for Ann
+	acted            int    // the number of Ann's actions, excluding a bot's
+	elapsed          *int   // the "elapsed" field of the next event, in milliseconds
+	counts           string // how the match counts for Ann, such as "result" or "loss"
 }
 
 // deal starts another match.
-func (s *stage) deal(seed uint64) {
-	s.number, s.told, s.acted, s.here = s.number+1, 0, 0, true
+func (table *fakeTable) deal(seed uint64) {
+	table.matchNumber++
+	table.observationsSent = 0
+	table.acted = 0
+	table.here = true
 	var err error
-	s.match, err = match.NewPresident(president.Default(3))
-	require.NoError(s, err)
-	for s.match.Pending().Has(cards.Chance) {
-		require.NoError(s, s.match.Apply(s.match.Deal(rand.New(rand.NewPCG(seed, 0)).IntN)...))
+	table.match, err = match.NewPresident(president.Default(3))
+	require.NoError(table, err)
+	for table.match.Pending().Has(cards.Chance) {
+		require.NoError(table, table.match.Apply(table.match.Deal(rand.New(rand.NewPCG(seed, 0)).IntN)...))
 	}
 }
 
-// act lets whoever has the turn do the first thing there is of a kind.
-func (s *stage) act(kind string) {
-	s.Helper()
-	choices := s.match.Look(s.match.Pending().First()).Choices()
+// act applies the first legal action of the given kind, such as "play", for the seat whose turn it is.
+func (table *fakeTable) act(kind string) {
+	table.Helper()
+	choices := table.match.Look(table.match.Pending().First()).Choices()
 	i := slices.IndexFunc(choices, func(a match.Action) bool {
 		text, err := json.Marshal(a)
 		return err == nil && strings.Contains(string(text), `"`+kind+`"`)
 	})
-	require.GreaterOrEqual(s, i, 0, "%s: %v", kind, choices)
-	require.NoError(s, s.match.Apply(choices[i]))
+	require.GreaterOrEqual(table, i, 0, "%s: %v", kind, choices)
+	require.NoError(table, table.match.Apply(choices[i]))
 }
 
-// tell tells Ann how the match stands. Whoever has the turn has so many seconds.
-func (s *stage) tell(left int) {
-	s.Helper()
-	look := s.match.Look(s.viewer)
+// sendEvent sends the match's current state to the tab, with secondsLeft on the turn clock.
+func (table *fakeTable) sendEvent(secondsLeft int) {
+	table.Helper()
+	look := table.match.Look(table.viewer)
 	names := []string{"Ann", "Ben", "Cleo"}
-	state, seats := "playing", []guest{}
-	if s.match.Pending() == 0 {
+	state, seats := "playing", []seatInfo{}
+	if table.match.Pending() == 0 {
 		state = "over"
 	}
 	for i, name := range names {
-		seat := guest{Name: name, Person: true, Here: i > 0 || s.here}
-		if !s.released {
-			bot, rest := !seat.Here, 0
-			if s.match.Pending().Has(cards.Seat(i)) && !bot {
-				rest = left
+		seat := seatInfo{Name: name, Person: true, Here: i > 0 || table.here}
+		if !table.firstRelease {
+			bot, seatSeconds := !seat.Here, 0
+			if table.match.Pending().Has(cards.Seat(i)) && !bot {
+				seatSeconds = secondsLeft
 			}
-			seat.Bot, seat.Left, seat.Acted = &bot, &rest, &s.acted
+			seat.Bot = &bot
+			seat.Left = &seatSeconds
+			seat.Acted = &table.acted
 		}
 		if i == 0 {
-			seat.Counts = s.counts
+			seat.Counts = table.counts
 		}
 		seats = append(seats, seat)
 	}
 	text, err := json.Marshal(map[string]any{
-		"type": "table", "table": "one", "seat": s.viewer, "state": state, "match": s.number, "left": left, "seats": seats, "elapsed": s.elapsed,
+		"type": "table", "table": "one", "seat": table.viewer, "state": state, "match": table.matchNumber, "left": secondsLeft, "seats": seats, "elapsed": table.elapsed,
 		"options": map[string]any{"game": "president", "rules": president.Default(3), "level": "normal", "limit": 30, "publish": true},
-		"view":    look.View(), "made": look.Made(), "observed": look.Observed(), "from": s.told,
-		"observations": look.Observations(s.told), "sentences": look.Sentences(s.told, narrate.English, names...), "commitments": []string{},
+		"view":    look.View(), "made": look.Made(), "observed": look.Observed(), "from": table.observationsSent,
+		"observations": look.Observations(table.observationsSent), "sentences": look.Sentences(table.observationsSent, narrate.English, names...), "commitments": []string{},
 	})
-	require.NoError(s, err)
-	s.told = look.Observed()
-	ask[any](s.browser, fmt.Sprintf(`tell(%s)`, text))
+	require.NoError(table, err)
+	table.observationsSent = look.Observed()
+	eval[any](table.browser, fmt.Sprintf(`sendEvent(%s)`, text))
 }
 
-// says waits until the page says something beside the table, or nothing.
-func (s *stage) says(text string) {
-	s.Helper()
-	s.until(fmt.Sprintf(`(%q === "") === (document.querySelector("#notice").textContent === "") && document.querySelector("#notice").textContent.includes(%q)`, text, text))
+// awaitNotice waits until the notice contains text or, if text is empty, until there is no notice.
+func (table *fakeTable) awaitNotice(text string) {
+	table.Helper()
+	table.until(fmt.Sprintf(`(%q === "") === (document.querySelector("#notice").textContent === "") && document.querySelector("#notice").textContent.includes(%q)`, text, text))
 }
 
-const asks = `asked.map(({ what }) => what.split("?")[0])`
+// requestedRoutes evaluates to the method and path of each request to the fake server, as in "GET events".
+const requestedRoutes = `requests.map(({ route }) => route.split("?")[0])`
 
-// TestOnline plays at the table of a server that answers late or never, while bots take over and other people play on. Servers
-// of the first release tell less.
+// TestOnline covers the turn clock, a late response, a bot's takeover, a lost connection and a rematch. It runs against
+// the protocols of both the current server and the first release.
 func TestOnline(t *testing.T) {
 	t.Parallel()
-	b := open(t, shortPhone, server)
-	for _, released := range []bool{false, true} {
-		s := &stage{browser: b, released: released}
-		s.loaded()
-		s.deal(1)
-		s.act("play")
-		s.acted++
+	b := open(t, shortPhone, fakeServerScript)
+	for _, firstRelease := range []bool{false, true} {
+		table := &fakeTable{browser: b, firstRelease: firstRelease}
+		table.awaitEngine()
+		table.deal(1)
+		table.act("play")
+		table.acted++
 		b.click(".invite")
-		s.until(asks + `.includes("POST api/tables")`)
-		require.Equal(t, "leader players revolution rounds", ask[string](b, `Object.keys(asked.find(({ what }) => what === "POST api/tables").body.rules).sort().join(" ")`),
+		table.until(requestedRoutes + `.includes("POST api/tables")`)
+		require.Equal(t, "leader players revolution rounds", eval[string](b, `Object.keys(requests.find(({ route }) => route === "POST api/tables").body.rules).sort().join(" ")`),
 			"servers of the first release know no other rules")
-		ask[any](b, `(() => {
-			const open = asked.find(({ what }) => what === "POST api/tables");
-			asked.length = 0;
-			open.answer({ type: "seated", table: "one", seat: 0, token: "secret" });
+		eval[any](b, `(() => {
+			const open = requests.find(({ route }) => route === "POST api/tables");
+			requests.length = 0;
+			open.respond({ type: "seated", table: "one", seat: 0, token: "secret" });
 		})()`)
-		s.until(asks + `.includes("GET events")`)
-		s.tell(25)
-		s.until(`document.querySelector(".hand .card")`)
-		if !released {
-			require.Equal(t, "0:25", ask[string](b, `document.querySelector("#seat-1 .clock").textContent`))
+		table.until(requestedRoutes + `.includes("GET events")`)
+		table.sendEvent(25)
+		table.until(`document.querySelector(".hand .card")`)
+		if !firstRelease {
+			require.Equal(t, "0:25", eval[string](b, `document.querySelector("#seat-1 .clock").textContent`))
 		}
 
-		// Each move is heard once and in order, and the clock three times at most. The focus stays.
-		ask[any](b, `(() => {
-			globalThis.heard = [];
-			const live = (node) => (node.nodeType === 1 ? node : node.parentElement).closest("[role=status], [role=log], [role=alert], [aria-live]");
-			new MutationObserver((changes) => heard.push(...changes.flatMap(({ type, addedNodes, target }) => !target.isConnected || !live(target) ? []
+		// Screen readers get each move once and in order, and three warnings from the clock. The focus does not move.
+		eval[any](b, `(() => {
+			globalThis.announced = [];
+			const liveRegion = (node) => (node.nodeType === 1 ? node : node.parentElement).closest("[role=status], [role=log], [role=alert], [aria-live]");
+			new MutationObserver((changes) => announced.push(...changes.flatMap(({ type, addedNodes, target }) => !target.isConnected || !liveRegion(target) ? []
 				: type === "childList" ? [...addedNodes].map((node) => node.textContent) : [target.data]).filter(Boolean)))
 				.observe(document.body, { childList: true, characterData: true, subtree: true });
 			document.querySelector(".hand .card:nth-child(3)").focus();
 		})()`)
-		s.act("play")
-		s.tell(30)
-		s.act("play")
-		s.tell(31)
-		s.until(`document.querySelector(".me .turn .clock")`)
-		b.visible(".me .clock", ".prompt", ".story p:last-child", ".seats .seat", ".pile .set:last-of-type", ".mine button")
-		b.shoot(fmt.Sprintf("phone-en-light-o-clock-%v", released))
-		for i, left := range []int{31, 30, 29, 11, 10, 9, 5, 4, 0}[1:] {
-			ask[any](b, fmt.Sprintf(`later(%d)`, []int{31, 30, 29, 11, 10, 9, 5, 4}[i]-left))
-			s.until(fmt.Sprintf(`document.querySelector(".me .clock").textContent === "0:%02d"`, left))
+		table.act("play")
+		table.sendEvent(30)
+		table.act("play")
+		table.sendEvent(31)
+		table.until(`document.querySelector(".me .turn .clock")`)
+		b.requireVisible(".me .clock", ".prompt", ".story p:last-child", ".seats .seat", ".pile .set:last-of-type", ".mine button")
+		b.checkScreen(fmt.Sprintf("phone-en-light-o-clock-%v", firstRelease))
+		previous := 31
+		for _, secondsLeft := range []int{30, 29, 11, 10, 9, 5, 4, 0} {
+			eval[any](b, fmt.Sprintf(`advanceClock(%d)`, previous-secondsLeft))
+			previous = secondsLeft
+			table.until(fmt.Sprintf(`document.querySelector(".me .clock").textContent === "0:%02d"`, secondsLeft))
 		}
-		heard := ask[[]string](b, `heard`)
-		require.Equal(t, []string{"30 seconds left", "10 seconds left", "5 seconds left"}, slices.DeleteFunc(slices.Clone(heard), func(s string) bool { return !strings.Contains(s, "left") }))
+		announced := eval[[]string](b, `announced`)
+		require.Equal(t, []string{"30 seconds left", "10 seconds left", "5 seconds left"}, slices.DeleteFunc(slices.Clone(announced), func(text string) bool { return !strings.Contains(text, "left") }))
 		var moves []string
-		for _, text := range heard {
+		for _, text := range announced {
 			if strings.Contains(text, " plays ") {
 				moves = append(moves, text[:strings.Index(text, " ")])
 			}
 		}
 		require.Equal(t, []string{"Ben", "Cleo"}, moves)
-		require.True(t, ask[bool](b, `document.activeElement === document.querySelector(".hand .card:nth-child(3)")`))
+		require.True(t, eval[bool](b, `document.activeElement === document.querySelector(".hand .card:nth-child(3)")`))
 
-		// Her pass has no answer. A bot passes for her, and another trick begins: the pass changes nothing there.
+		// Ann's pass gets no response until a bot has passed for her and another trick has begun. The late response has no effect.
 		b.click(".hand .can")
 		b.click(".at-pass")
-		s.until(`document.querySelector(".prompt").textContent.includes("Waiting for the server")`)
-		require.Equal(t, "true", ask[string](b, `document.querySelector(".at-undo").ariaDisabled`), "it was sent")
-		s.here = false
-		s.act("pass")
-		s.act("pass")
-		s.act("play")
-		s.tell(0)
-		s.says("The computer passed for you.")
-		s.until(`document.querySelector(".return button")`)
-		require.Empty(t, ask[[]string](b, picked))
-		b.shoot(fmt.Sprintf("phone-en-light-o-away-%v", released))
-		ask[any](b, `asked.findLast(({ what }) => what === "POST actions").answer({ type: "acted" })`)
+		table.until(`document.querySelector(".prompt").textContent.includes("Waiting for the server")`)
+		require.Equal(t, "true", eval[string](b, `document.querySelector(".at-undo").ariaDisabled`), "a sent action cannot be undone")
+		table.here = false
+		table.act("pass")
+		table.act("pass")
+		table.act("play")
+		table.sendEvent(0)
+		table.awaitNotice("The computer passed for you.")
+		table.until(`document.querySelector(".return button")`)
+		require.Empty(t, eval[[]string](b, selectedCards))
+		b.checkScreen(fmt.Sprintf("phone-en-light-o-away-%v", firstRelease))
+		eval[any](b, `requests.findLast(({ route }) => route === "POST actions").respond({ type: "acted" })`)
 		b.settle()
-		require.Empty(t, ask[[]string](b, picked))
-		require.Equal(t, []string{"GET events", "POST actions"}, ask[[]string](b, asks))
+		require.Empty(t, eval[[]string](b, selectedCards))
+		require.Equal(t, []string{"GET events", "POST actions"}, eval[[]string](b, requestedRoutes))
 
-		// One tap, and the next decision is hers.
+		// Ann reclaims her seat with one tap.
 		b.click(".return button")
-		s.until(asks + `.at(-1) === "PUT seats"`)
-		if released {
-			ask[any](b, `asked.at(-1).answer({}, 405)`)
-			s.until(asks + `.at(-1) === "GET events"`)
+		table.until(requestedRoutes + `.at(-1) === "PUT seats"`)
+		if firstRelease {
+			eval[any](b, `requests.at(-1).respond({}, 405)`)
+			table.until(requestedRoutes + `.at(-1) === "GET events"`)
 		} else {
-			ask[any](b, `asked.at(-1).answer({ type: "done" })`)
+			eval[any](b, `requests.at(-1).respond({ type: "done" })`)
 		}
-		s.here = true
-		s.tell(30)
-		s.until(`document.querySelector(".hand .can") && !document.querySelector(".return")`)
-		s.act("pass")
-		s.acted++
-		s.tell(0)
-		s.says("")
+		table.here = true
+		table.sendEvent(30)
+		table.until(`document.querySelector(".hand .can") && !document.querySelector(".return")`)
+		table.act("pass")
+		table.acted++
+		table.sendEvent(0)
+		table.awaitNotice("")
 
-		// A connection that is dead is noticed, and the page goes on where it stood.
-		ask[any](b, `void (reachable = false, later(41))`)
-		s.says("Connection lost")
-		ask[any](b, `void (reachable = true)`)
-		s.says("")
-		require.True(t, ask[bool](b, `asked.at(-1).what.includes("watch=true") && asked.at(-1).headers["Last-Event-ID"] === "1.`+fmt.Sprint(s.told)+`"`))
+		// The client detects a silent connection, and resumes the stream after the last event.
+		eval[any](b, `void (reachable = false, advanceClock(41))`)
+		table.awaitNotice("Connection lost")
+		eval[any](b, `void (reachable = true)`)
+		table.awaitNotice("")
+		require.True(t, eval[bool](b, `requests.at(-1).route.includes("watch=true") && requests.at(-1).headers["Last-Event-ID"] === "1.`+fmt.Sprint(table.observationsSent)+`"`))
 
-		// The end of a match stays until she has seen it, though others begin the next one.
+		// The result stays on screen until Ann dismisses it, even if the others have started a rematch.
 		random := rand.New(rand.NewPCG(*seed, 0))
-		for s.match.Pending() != 0 {
-			if s.match.Pending().Has(0) {
-				s.acted++
+		for table.match.Pending() != 0 {
+			if table.match.Pending().Has(0) {
+				table.acted++
 			}
-			a, err := s.match.Look(s.match.Pending().First()).Choose(t.Context(), ai.Easy, random.IntN)
+			a, err := table.match.Look(table.match.Pending().First()).Choose(t.Context(), ai.Easy, random.IntN)
 			require.NoError(t, err)
-			require.NoError(t, s.match.Apply(a))
+			require.NoError(t, table.match.Apply(a))
 		}
-		if !released { // both events arrive at once, as on a resumed stream
-			ask[any](b, `void (globalThis.held = [])`)
+		if !firstRelease { // both events arrive at once, as on a resumed stream
+			eval[any](b, `void (globalThis.held = [])`)
 		}
-		s.tell(0)
-		s.deal(2)
-		s.tell(30)
-		ask[any](b, `release()`)
-		s.until(`document.querySelector(".result.over .begun .clock")`)
-		require.Contains(t, ask[string](b, `document.querySelector(".story").textContent`), "Round 1 ends", "the last trick")
-		b.shoot(fmt.Sprintf("phone-en-light-o-begun-%v", released))
+		table.sendEvent(0)
+		table.deal(2)
+		table.sendEvent(30)
+		eval[any](b, `release()`)
+		table.until(`document.querySelector(".result.over .begun .clock")`)
+		require.Contains(t, eval[string](b, `document.querySelector(".story").textContent`), "Round 1 ends", "the last trick")
+		b.checkScreen(fmt.Sprintf("phone-en-light-o-begun-%v", firstRelease))
 		b.click(".result .main")
-		s.until(`document.querySelectorAll(".hand .can").length > 10 && !document.querySelector(".result")`)
-		require.NotContains(t, ask[[]string](b, asks), "POST matches")
-		ask[any](b, `void history.replaceState(null, "", "/")`)
+		table.until(`document.querySelectorAll(".hand .can").length > 10 && !document.querySelector(".result")`)
+		require.NotContains(t, eval[[]string](b, requestedRoutes), "POST matches")
+		eval[any](b, `void history.replaceState(null, "", "/")`)
 		b.reload()
 	}
 }
 
 // watchTable opens Ann's table, at which she leads, and waits for its event stream.
-func watchTable(t *testing.T) *stage {
-	s := &stage{browser: newProfile(t, phone, *seed).tab("/#one", server)}
-	s.until(asks + `.includes("GET events")`)
-	s.deal(1)
-	return s
+func watchTable(t *testing.T) *fakeTable {
+	table := &fakeTable{browser: newProfile(t, phone, *seed).tab("/#one", fakeServerScript)}
+	table.until(requestedRoutes + `.includes("GET events")`)
+	table.deal(1)
+	return table
 }
 
 // The clock shows the server's deadline, however late an event arrives.
 func TestOnline_LateEvent(t *testing.T) {
 	t.Parallel()
-	s := watchTable(t)
-	s.act("play")
-	s.elapsed = new(int)
-	s.tell(30)
-	require.Equal(t, "0:30", s.text("#seat-1 .clock"))
+	table := watchTable(t)
+	table.act("play")
+	table.elapsed = new(int)
+	table.sendEvent(30)
+	require.Equal(t, "0:30", table.text("#seat-1 .clock"))
 
-	s.act("play")
-	s.act("play")
-	*s.elapsed = 5000
-	ask[any](s.browser, `void (later(25), reachable = false)`)
-	s.tell(30)
-	require.Equal(t, "0:10", s.text(".me .clock"))
+	table.act("play")
+	table.act("play")
+	*table.elapsed = 5000
+	eval[any](table.browser, `void (advanceClock(25), reachable = false)`)
+	table.sendEvent(30)
+	require.Equal(t, "0:10", table.text(".me .clock"))
 
 	// The device's clock may have jumped instead, so the client asks again.
-	*s.elapsed = 0
-	s.tell(28)
-	ask[any](s.browser, `void (reachable = true)`)
-	s.until(`document.querySelector(".me .clock").textContent === "0:28"`)
+	*table.elapsed = 0
+	table.sendEvent(28)
+	eval[any](table.browser, `void (reachable = true)`)
+	table.until(`document.querySelector(".me .clock").textContent === "0:28"`)
 
 	// During an outage of its log, the server repeats the remaining time every second.
-	*s.elapsed += 1000
-	ask[any](s.browser, `later(1)`)
-	s.until(`document.querySelector(".me .clock").textContent === "0:27"`)
-	s.tell(28)
-	s.until(`document.querySelector(".me .clock").textContent === "0:28"`)
+	*table.elapsed += 1000
+	eval[any](table.browser, `advanceClock(1)`)
+	table.until(`document.querySelector(".me .clock").textContent === "0:27"`)
+	table.sendEvent(28)
+	table.until(`document.querySelector(".me .clock").textContent === "0:28"`)
 }
 
 // An action is not retried after the player has left, because it would reclaim the seat.
 func TestOnline_LeaveUnsent(t *testing.T) {
 	t.Parallel()
-	s := watchTable(t)
-	s.tell(30)
-	s.click(".hand .can")
-	ask[any](s.browser, `void (reachable = false)`)
-	s.click(".at-play")
-	s.text(".prompt.why")
-	s.click("#bar button")
-	s.click("dialog .buttons .main")
-	s.text(".start")
-	ask[any](s.browser, `void (reachable = true)`)
-	s.settle()
-	require.NotContains(t, ask[[]string](s.browser, asks), "POST actions")
+	table := watchTable(t)
+	table.sendEvent(30)
+	table.click(".hand .can")
+	eval[any](table.browser, `void (reachable = false)`)
+	table.click(".at-play")
+	table.text(".prompt.why")
+	table.click("#bar button")
+	table.click("dialog .buttons .main")
+	table.text(".start")
+	eval[any](table.browser, `void (reachable = true)`)
+	table.settle()
+	require.NotContains(t, eval[[]string](table.browser, requestedRoutes), "POST actions")
 }
 
 // A player who left is not credited with the bot's win, at the end of the match or in its replay.
 func TestOnline_Credit(t *testing.T) {
 	t.Parallel()
-	s := watchTable(t)
-	s.loaded()
+	table := watchTable(t)
+	table.awaitEngine()
 	// The others pass whenever they can, so Ann's seat wins.
-	for s.match.Pending() != 0 {
-		if seat := s.match.Pending().First(); seat != 0 && strings.Contains(fmt.Sprint(s.match.Look(seat).Choices()), "pass") {
-			s.act("pass")
+	for table.match.Pending() != 0 {
+		if seat := table.match.Pending().First(); seat != 0 && strings.Contains(fmt.Sprint(table.match.Look(seat).Choices()), "pass") {
+			table.act("pass")
 		} else {
-			s.act("play")
+			table.act("play")
 		}
 	}
-	s.acted, s.counts = 2, "result"
-	s.tell(0)
-	require.Equal(t, "You won!", s.text(".headline h2"))
-	s.counts = "loss"
-	s.tell(0)
-	s.until(`document.querySelector(".headline").textContent === "Ann's seat won"`)
+	table.acted, table.counts = 2, "result"
+	table.sendEvent(0)
+	require.Equal(t, "You won!", table.text(".headline h2"))
+	table.counts = "loss"
+	table.sendEvent(0)
+	table.until(`document.querySelector(".headline").textContent === "Ann's seat won"`)
 
-	var own []int
-	for i, a := range s.match.Actions() {
+	var annActions []int
+	for i, a := range table.match.Actions() {
 		if a.By() == 0 {
-			own = append(own, i)
+			annActions = append(annActions, i)
 		}
 	}
-	s.match.SetTags(cards.Tags{Players: []string{"<b>Ann", "Ben", "Cleo"}})
-	export, err := json.Marshal(map[string]any{"record": s.match.Record(), "deals": []any{}, "seats": []map[string]any{
-		{"person": true, "botActions": own[1:3]}, {"person": true, "botActions": []int{}}, {"person": true, "botActions": []int{}},
+	table.match.SetTags(cards.Tags{Players: []string{"<b>Ann", "Ben", "Cleo"}})
+	export, err := json.Marshal(map[string]any{"record": table.match.Record(), "deals": []any{}, "seats": []map[string]any{
+		{"person": true, "botActions": annActions[1:3]}, {"person": true, "botActions": []int{}}, {"person": true, "botActions": []int{}},
 	}})
 	require.NoError(t, err)
-	s.click(".result .buttons button:last-child")
-	s.until(asks + `.includes("GET matches/1")`)
-	ask[any](s.browser, fmt.Sprintf(`asked.at(-1).answer(%s)`, export))
-	s.text(".controls")
-	require.Equal(t, []string{"<b>Ann + computer", "Ben", "Cleo"}, s.texts(".controls option")[:3])
+	table.click(".result .buttons button:last-child")
+	table.until(requestedRoutes + `.includes("GET matches/1")`)
+	eval[any](table.browser, fmt.Sprintf(`requests.at(-1).respond(%s)`, export))
+	table.text(".controls")
+	require.Equal(t, []string{"<b>Ann + computer", "Ben", "Cleo"}, table.texts(".controls option")[:3])
 	for i, want := range []string{"", "The computer is playing for <b>Ann.", "", "<b>Ann takes over from the computer.", ""} {
-		ask[any](s.browser, fmt.Sprintf(`{ const bar = document.querySelector(".controls input"); bar.value = %d; bar.dispatchEvent(new Event("input")); }`, own[i]+1))
-		s.settle()
-		require.Equal(t, want, strings.Join(s.texts(".record-notes"), ""), i)
+		eval[any](table.browser, fmt.Sprintf(`{ const bar = document.querySelector(".controls input"); bar.value = %d; bar.dispatchEvent(new Event("input")); }`, annActions[i]+1))
+		table.settle()
+		require.Equal(t, want, strings.Join(table.texts(".record-notes"), ""), i)
 	}
 }
 
 // A spectator sees each ending, and can then follow the rematch.
 func TestOnline_SpectatorFollowsRematch(t *testing.T) {
 	t.Parallel()
-	s := watchTable(t)
-	s.loaded()
-	s.viewer, s.told = cards.Spectator, 0
-	s.tell(30)
+	table := watchTable(t)
+	table.awaitEngine()
+	table.viewer, table.observationsSent = cards.Spectator, 0
+	table.sendEvent(30)
 	for seed := range uint64(2) {
-		for s.match.Pending() != 0 {
-			require.NoError(t, s.match.Apply(s.match.Look(s.match.Pending().First()).Choices()[0]))
+		for table.match.Pending() != 0 {
+			require.NoError(t, table.match.Apply(table.match.Look(table.match.Pending().First()).Choices()[0]))
 		}
-		s.tell(0)
-		s.text(".result.over")
-		require.Empty(t, s.texts(".result .main"))
-		s.deal(seed)
-		s.tell(30)
-		require.Equal(t, "Watch the next match", s.text(".result .main"))
-		s.shoot("spectator-rematch")
-		s.click(".result .main")
-		s.act("play")
-		s.tell(30)
-		s.text("#seat-1.turn")
-		require.Empty(t, s.texts(".result"))
+		table.sendEvent(0)
+		table.text(".result.over")
+		require.Empty(t, table.texts(".result .main"))
+		table.deal(seed)
+		table.sendEvent(30)
+		require.Equal(t, "Watch the next match", table.text(".result .main"))
+		table.checkScreen("spectator-rematch")
+		table.click(".result .main")
+		table.act("play")
+		table.sendEvent(30)
+		table.text("#seat-1.turn")
+		require.Empty(t, table.texts(".result"))
 	}
 }
 
@@ -415,7 +429,7 @@ func TestOnline_ReconnectDelays(t *testing.T) {
 			return set(f);
 		};
 	}`
-	b := newProfile(t, phone, *seed).tab("/#one", server, recordDelays)
+	b := newProfile(t, phone, *seed).tab("/#one", fakeServerScript, recordDelays)
 	b.until(`delays.length === 25`)
-	require.Equal(t, append(slices.Repeat([]int{500}, 20), 1000, 2000, 4000, 5000, 5000), ask[[]int](b, `delays`))
+	require.Equal(t, append(slices.Repeat([]int{500}, 20), 1000, 2000, 4000, 5000, 5000), eval[[]int](b, `delays`))
 }

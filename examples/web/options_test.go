@@ -19,10 +19,10 @@ import (
 // The setup form has a control for every option of both games.
 func TestEveryOptionHasAControl(t *testing.T) {
 	t.Parallel()
-	l := phone
-	l.rounds = 3 // shows the options for later rounds
-	b := open(t, l)
-	b.loaded()
+	d := phone
+	d.rounds = 3 // shows the options for later rounds
+	b := open(t, d)
+	b.awaitEngine()
 	check := func(game, option string) {
 		controls := b.texts(".setup [name=" + strings.ToLower(option) + "]")
 		require.Len(t, controls, 1, "%s.Rules.%s needs a control in home.ts or house.ts, a label in houseRules and a tip in guide.ts", game, option)
@@ -39,7 +39,7 @@ func TestEveryOptionHasAControl(t *testing.T) {
 
 // selectFewerGrays selects CORE7 with that option in the setup form.
 func (b *browser) selectFewerGrays() {
-	b.loaded()
+	b.awaitEngine()
 	b.click("input[value=core7]")
 	b.click(".setup summary")
 	b.click("[name=fewergrays]")
@@ -51,16 +51,16 @@ func TestFewerGrays_Local(t *testing.T) {
 	t.Parallel()
 	b := open(t, shortPhone)
 	b.selectFewerGrays()
-	b.shoot("fewergrays-home")
+	b.checkScreen("fewergrays-home")
 	b.click(".start")
 	b.checkTip(narrate.English.Core7Rules(core7.Rules{FewerGrays: true}), "lookback", ".cycle")
-	b.shoot("fewergrays-tip")
+	b.checkScreen("fewergrays-tip")
 	b.act()
 	b.act()
-	b.visible(".duel", ".rounds", ".story p:last-child")
+	b.requireVisible(".duel", ".rounds", ".story p:last-child")
 	b.reload()
 	b.finish()
-	require.Contains(t, ask[[]storedMatch](b, stored("results"))[0].Record, "RGB,fewergrays")
+	require.Contains(t, eval[[]storedMatch](b, storedRows("results"))[0].Record, "RGB,fewergrays")
 	b.click(".result .main")
 	b.text(".stock")
 	require.Contains(t, b.text(".middle"), "fewer grays")
@@ -70,13 +70,13 @@ func TestFewerGrays_Local(t *testing.T) {
 func TestFewerGrays_Online(t *testing.T) {
 	t.Parallel()
 	const rules = `{"cycle":"red-green-blue","fewergrays":true}`
-	b := open(t, phone, server)
+	b := open(t, phone, fakeServerScript)
 	b.selectFewerGrays()
 	b.click(".invite")
 	b.until(posts + `.length`)
-	require.JSONEq(t, rules, ask[string](b, `JSON.stringify(`+posts+`[0].body.rules)`))
-	ask[any](b, posts+`[0].`+replySeated)
-	ask[any](b, fmt.Sprintf(`tell({ type: "table", table: "one", seat: 0, state: "waiting", match: 0, observed: 0,
+	require.JSONEq(t, rules, eval[string](b, `JSON.stringify(`+posts+`[0].body.rules)`))
+	eval[any](b, posts+`[0].`+replySeated)
+	eval[any](b, fmt.Sprintf(`sendEvent({ type: "table", table: "one", seat: 0, state: "waiting", match: 0, observed: 0,
 		seats: [{ name: "Ann", person: true, here: true }, {}], options: { game: "core7", rules: %s, limit: 180 } })`, rules))
 	require.Contains(t, b.text(".waiting .rules"), "chose fewer grays")
 }
@@ -85,7 +85,7 @@ func TestFewerGrays_Online(t *testing.T) {
 func TestFewerGrays_Link(t *testing.T) {
 	t.Parallel()
 	b := open(t, phone)
-	b.loaded()
+	b.awaitEngine()
 	for color, want := range map[core7.Color]string{core7.Gray: "chose fewer grays", core7.Red: "the same number of grays"} {
 		data, err := sevenTies(color).MarshalBinary()
 		require.NoError(t, err)
@@ -93,7 +93,7 @@ func TestFewerGrays_Link(t *testing.T) {
 		b.text(".dock")
 		b.key(kb.End)
 		require.Contains(t, b.text(".verdict"), want)
-		b.shoot("fewergrays-end-" + color.String())
+		b.checkScreen("fewergrays-end-" + color.String())
 	}
 }
 

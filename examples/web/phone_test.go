@@ -18,8 +18,8 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// visible checks that each selector matches, and that every match is on screen and uncovered without scrolling.
-func (b *browser) visible(selectors ...string) {
+// requireVisible checks that each selector matches, and that every match is on screen and uncovered without scrolling.
+func (b *browser) requireVisible(selectors ...string) {
 	b.Helper()
 	for _, selector := range selectors {
 		require.NotEmpty(b, b.texts(selector), selector)
@@ -30,34 +30,38 @@ func (b *browser) visible(selectors ...string) {
 // hidden returns the text of each matching element that is off screen or covered, with the page scrolled to the top.
 func (b *browser) hidden(selector string) []string {
 	b.Helper()
-	return ask[[]string](b, fmt.Sprintf(`scrollTo(0, 0), [...document.querySelectorAll(%q)].filter((element) => {
+	return eval[[]string](b, fmt.Sprintf(`scrollTo(0, 0), [...document.querySelectorAll(%q)].filter((element) => {
 		const { left, right, top, bottom } = element.getBoundingClientRect();
 		return ![top + 2, bottom - 2].every((y) => element.contains(document.elementFromPoint((left + right) / 2, y)));
 	}).map((element) => element.textContent)`, selector))
 }
 
 // checkTip checks that the tip states the given rule and hides nothing that the player needs.
-func (b *browser) checkTip(rules []narrate.RuleText, topic, middle string) {
+func (b *browser) checkTip(rules []narrate.RuleText, topic, tableSelector string) {
 	b.Helper()
-	b.next()
+	b.awaitTurn()
 	i := slices.IndexFunc(rules, func(r narrate.RuleText) bool { return r.Topic == topic })
 	require.Equal(b, rules[i].Text, b.text(".guide p"))
-	b.visible(".guide", ".seats .seat", middle, ".story p:last-child", ".prompt", ".hand .card", ".mine .buttons button")
-	b.screenshot("short-" + b.look.language + "-tip-" + topic)
+	b.requireVisible(".guide", ".seats .seat", tableSelector, ".story p:last-child", ".prompt", ".hand .card", ".mine .buttons button")
+	b.screenshot("short-" + b.display.language + "-tip-" + topic)
 }
 
 // TestShortPhone checks the tips, rules and final screens of both games at 390x664, in both languages.
 func TestShortPhone(t *testing.T) {
 	t.Parallel()
 	rules := president.Default(5)
-	rules.Rounds, rules.Reenter, rules.Equal, rules.Enders, rules.Penalty = 2, true, president.EqualSkips, cards.RanksOf(cards.Eight), true
-	follows := findUnder(t, rules, func(s president.State) bool {
+	rules.Rounds = 2
+	rules.Reenter = true
+	rules.Equal = president.EqualSkips
+	rules.Enders = cards.RanksOf(cards.Eight)
+	rules.Penalty = true
+	mustFollow := findRecordWithRules(t, rules, func(s president.State) bool {
 		top, _ := s.Top()
 		return s.Turn() == 0 && top.Len() == 1 && s.Hand(0).Len() > 8 && !s.Reversed()
 	})
 	// The player ends the match by going out on an 8, and the last round's President does not win it.
 	var end president.State
-	last := findUnder(t, rules, func(s president.State) bool {
+	beforeLastPlay := findRecordWithRules(t, rules, func(s president.State) bool {
 		if s.Turn() != 0 || s.Hand(0).Len() != 1 || s.Hand(0).Lowest().Rank() != cards.Eight {
 			return false
 		}
@@ -68,23 +72,23 @@ func TestShortPhone(t *testing.T) {
 	for code, language := range map[string]narrate.Language{"en": narrate.English, "th": narrate.Thai} {
 		t.Run(code, func(t *testing.T) {
 			t.Parallel()
-			l := shortPhone
-			l.language = code
-			b := open(t, l)
-			b.loaded()
+			d := shortPhone
+			d.language = code
+			b := open(t, d)
+			b.awaitEngine()
 			texts := language.PresidentRules(rules)
 			for _, topic := range []string{"follow", "pass", "penalty", "enders"} {
-				b.sit(follows)
+				b.resumeAsSeat0(mustFollow)
 				b.checkTip(texts, topic, ".pile .set:last-of-type, .order")
 			}
 
-			const layout = places + ` + document.querySelector(".mine").offsetHeight`
-			before := ask[string](b, layout)
-			ask[any](b, `void (document.querySelector(".prompt").innerText = "one\ntwo\nthree")`)
-			require.Equal(t, before, ask[string](b, layout), "a three-line prompt moved the hand")
+			const layout = controlPositions + ` + document.querySelector(".mine").offsetHeight`
+			before := eval[string](b, layout)
+			eval[any](b, `void (document.querySelector(".prompt").innerText = "one\ntwo\nthree")`)
+			require.Equal(t, before, eval[string](b, layout), "a three-line prompt moved the hand")
 			for _, size := range [][2]int64{{320, 450}, {568, 260}, {750, 300}, {195, 332}, {390, 664}} {
 				call(b, emulation.SetDeviceMetricsOverride, emulation.SetDeviceMetricsOverrideParams{Width: size[0], Height: size[1], DeviceScaleFactor: 1, Mobile: true})
-				b.visible(".mine .buttons button")
+				b.requireVisible(".mine .buttons button")
 			}
 
 			// The B and ? keys of a Thai keyboard.
@@ -99,7 +103,7 @@ func TestShortPhone(t *testing.T) {
 				require.Contains(t, dialog, rule.Text)
 			}
 
-			b.sit(last)
+			b.resumeAsSeat0(beforeLastPlay)
 			b.finish()
 			for place := 1; place <= rules.Players; place++ {
 				row := fmt.Sprintf(".standing tr:nth-child(%d) ", place)
@@ -110,8 +114,8 @@ func TestShortPhone(t *testing.T) {
 			require.Equal(t, map[string][]string{"en": {"Last round", "Total points"}, "th": {"รอบสุดท้าย", "คะแนนรวม"}}[code], b.texts(".standing thead th")[2:])
 			require.Regexp(t, `^Maximiliana.*(drop|ตก)`, b.text(".penalty:last-of-type"))
 			require.NotContains(t, b.text(".story"), "(P21)")
-			b.visible(".headline", ".standing", ".result .buttons button")
-			b.shoot("short-" + code + "-end-president")
+			b.requireVisible(".headline", ".standing", ".result .buttons button")
+			b.checkScreen("short-" + code + "-end-president")
 
 			b.click("#bar button")
 			b.click("input[value=core7]")
@@ -122,10 +126,10 @@ func TestShortPhone(t *testing.T) {
 			b.act()
 			b.checkTip(texts, "gray", ".duel")
 			b.act()
-			b.visible(".duel", ".rounds", ".story p:last-child")
+			b.requireVisible(".duel", ".rounds", ".story p:last-child")
 			b.screenshot("short-" + code + "-duel")
 			b.finish()
-			b.visible(".headline", ".result .buttons button")
+			b.requireVisible(".headline", ".result .buttons button")
 			b.screenshot("short-" + code + "-end-core7")
 		})
 	}

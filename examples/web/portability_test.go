@@ -93,7 +93,7 @@ func (s session) run(script string) any {
 
 // TestPortability runs the client in Firefox and WebKitGTK. The latter needs a display.
 func TestPortability(t *testing.T) {
-	dir, err := built()
+	dir, err := builtClient()
 	require.NoError(t, err)
 	for driver, capabilities := range map[string]map[string]any{
 		"geckodriver":     {"moz:firefoxOptions": map[string]any{"binary": lookPath([]string{"firefox-esr", "firefox"}), "args": []string{"-headless"}}},

@@ -15,8 +15,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// TestReleased opens the page in browsers that the page of a released version was left in. The settings are those of the
-// player, and the match goes on where it stood.
+// TestReleased restores the storage that the first release wrote. The client must keep the player's settings and resume
+// the match.
 func TestReleased(t *testing.T) {
 	t.Parallel()
 	files, err := filepath.Glob("testdata/released/v1/[^.]*.json")
@@ -26,32 +26,32 @@ func TestReleased(t *testing.T) {
 		t.Run(file, func(t *testing.T) {
 			text, err := os.ReadFile(file)
 			require.NoError(t, err)
-			var was struct {
+			var want struct {
 				Match       struct{ Record string }
 				Names, Hand []string
 			}
-			require.NoError(t, json.Unmarshal(text, &was))
+			require.NoError(t, json.Unmarshal(text, &want))
 			b := open(t, phone, fmt.Sprintf(`Object.assign(localStorage, (%s).storage)`, text))
-			b.loaded()
-			ask[any](b, fmt.Sprintf(`new Promise((done) => {
+			b.awaitEngine()
+			eval[any](b, fmt.Sprintf(`new Promise((done) => {
 				indexedDB.open("cardverse", 1).onsuccess = ({ target: { result } }) => {
-					const change = result.transaction("playing", "readwrite");
-					change.objectStore("playing").put((%s).match, "match");
-					change.oncomplete = () => { result.close(); done(); };
+					const transaction = result.transaction("playing", "readwrite");
+					transaction.objectStore("playing").put((%s).match, "match");
+					transaction.oncomplete = () => { result.close(); done(); };
 				};
 			})`, text))
 			b.reload()
-			b.loaded()
-			require.Equal(t, was.Names[len(was.Names)-1], ask[string](b, `document.querySelector("[autocomplete=nickname]").value`))
+			b.awaitEngine()
+			require.Equal(t, want.Names[len(want.Names)-1], eval[string](b, `document.querySelector("[autocomplete=nickname]").value`))
 			b.until(`document.querySelector(".kept")`)
 			b.click(".kept .main")
 			b.until(`document.querySelector(".me .turn")`)
-			require.Equal(t, was.Names, ask[[]string](b, `[...document.querySelectorAll(".name")].map((name) => name.textContent)`))
-			require.Equal(t, was.Hand, ask[[]string](b, `[...document.querySelectorAll(".hand [data-card]")].map((card) => card.dataset.card)`))
+			require.Equal(t, want.Names, eval[[]string](b, `[...document.querySelectorAll(".name")].map((name) => name.textContent)`))
+			require.Equal(t, want.Hand, eval[[]string](b, `[...document.querySelectorAll(".hand [data-card]")].map((card) => card.dataset.card)`))
 			b.act()
-			record := b.saved().Record
-			require.Greater(t, len(record), len(was.Match.Record))
-			require.True(t, strings.HasPrefix(record, was.Match.Record), record)
+			record := b.savedMatch().Record
+			require.Greater(t, len(record), len(want.Match.Record))
+			require.True(t, strings.HasPrefix(record, want.Match.Record), record)
 		})
 	}
 }
@@ -81,9 +81,9 @@ type release struct {
 var reworded = strings.NewReplacer("share the first place", "tie for first place", "What you have done", "Your results",
 	"Won in a row", "Win streak", "Your best", "Longest streak")
 
-// correctedMarks replaces the expected points that releases up to v1.7 showed. Those were averages over all seats, and were
-// also applied to matches with house rules, which now get an even share.
-var correctedMarks = strings.NewReplacer("expected 2.8", "expected 3.1", "expected 3.5", "expected 3.0")
+// correctedReferences replaces the expected points that releases up to v1.7 showed. Those were averages over all seats, and were
+// also applied to matches with house rules, which now get the mean of all seats.
+var correctedReferences = strings.NewReplacer("expected 2.8", "expected 3.1", "expected 3.5", "expected 3.0")
 
 func readRelease(t *testing.T, version string) release {
 	r := release{version: version}
@@ -91,7 +91,7 @@ func readRelease(t *testing.T, version string) release {
 	require.NoError(t, json.Unmarshal([]byte(reworded.Replace(sample(t, version, "shown.json"))), &r))
 	require.Len(t, r.Matches, 6)
 	for i, line := range r.Scores {
-		r.Scores[i] = correctedMarks.Replace(line)
+		r.Scores[i] = correctedReferences.Replace(line)
 	}
 	return r
 }
@@ -117,7 +117,7 @@ func (r release) checkResults(b *browser) {
 	require.Contains(b, b.text(".offer"), "2 days in a row")
 	b.click(".scores summary")
 	b.click(".scores .buttons button")
-	require.JSONEq(b, sample(b.T, r.version, "results.json"), ask[string](b, `saved.text()`))
+	require.JSONEq(b, sample(b.T, r.version, "results.json"), eval[string](b, `saved.text()`))
 }
 
 // checkMatch opens the named match and compares it with what the release displayed.
@@ -125,7 +125,7 @@ func (r release) checkMatch(b *browser, name string) {
 	b.Helper()
 	want := r.Matches[name]
 	b.visit("#match=" + want.ID)
-	b.next()
+	b.awaitTurn()
 	require.Equal(b, want.Names, b.texts(".name"), name)
 	require.Equal(b, want.Hand, b.hand(), name)
 	require.Equal(b, want.Headline, b.texts(".headline h2"), name)
@@ -134,7 +134,7 @@ func (r release) checkMatch(b *browser, name string) {
 // visit navigates to a URL fragment and waits until the previous screen is gone.
 func (b *browser) visit(fragment string) {
 	b.Helper()
-	ask[any](b, fmt.Sprintf(`new Promise((done) => {
+	eval[any](b, fmt.Sprintf(`new Promise((done) => {
 		addEventListener("popstate", () => done(), { once: true });
 		location.hash = %q;
 	})`, fragment))
@@ -150,7 +150,7 @@ func TestReleasedStorage(t *testing.T) {
 
 func testStorage(t *testing.T, r release) {
 	b := newProfile(t, phone, *seed).tab("/icon.svg", captureDownloads)
-	ask[any](b, `(async (sample) => {
+	eval[any](b, `(async (sample) => {
 		Object.assign(localStorage, sample.localStorage);
 		for (const [name, { version, stores }] of Object.entries(sample.databases)) {
 			const request = indexedDB.open(name, version);
@@ -169,7 +169,7 @@ func testStorage(t *testing.T, r release) {
 	require.Equal(t, []string{"President", "CORE7", "President"}, b.texts(".kept li b"))
 
 	b.click("#bar button:last-child")
-	require.Equal(t, "en dark fast play VDR none", ask[string](b, `[...document.querySelectorAll("dialog select")].map(({ value }) => value).join(" ")`))
+	require.Equal(t, "en dark fast play VDR none", eval[string](b, `[...document.querySelectorAll("dialog select")].map(({ value }) => value).join(" ")`))
 	b.click("dialog header button")
 
 	for _, game := range releasedGames {
@@ -177,7 +177,7 @@ func testStorage(t *testing.T, r release) {
 		r.checkMatch(b, game+" unfinished")
 		require.Empty(t, b.texts(".guide:not("+newTips+")"), "a tip is shown again")
 		b.act()
-		before, after := r.row(t, "playing", game+" unfinished"), b.saved()
+		before, after := r.row(t, "playing", game+" unfinished"), b.savedMatch()
 		require.Greater(t, len(after.Record), len(before.Record))
 		after.Record, after.Changed = after.Record[:len(before.Record)], before.Changed
 		require.Equal(t, before, after)
@@ -192,7 +192,7 @@ func testStorage(t *testing.T, r release) {
 	// A new match uses the stored name, opponents and house rules.
 	b.click("#bar button")
 	b.click(".start")
-	got := b.saved()
+	got := b.savedMatch()
 	want := r.row(t, "playing", "house rules unfinished")
 	require.Equal(t, want.Seats, got.Seats)
 	tags := regexp.MustCompile(`\[(Rules|Seat\d) .*`)
@@ -227,7 +227,7 @@ func TestReleasedLinks(t *testing.T) {
 		name := game + " finished"
 		b.visit(links[name])
 		b.click(".controls label + button") // saves the record
-		require.Equal(t, r.row(t, "results", name).Record, ask[string](b, `saved.text()`))
+		require.Equal(t, r.row(t, "results", name).Record, eval[string](b, `saved.text()`))
 		b.key(kb.End)
 		b.until(`document.querySelector(".result")`)
 		require.Equal(t, r.Matches[name].Names, b.texts(".name"))
@@ -249,7 +249,7 @@ func TestReleasedBinaryLinks(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			b := newProfile(t, phone, *seed).tab("/"+want.Link, captureDownloads)
 			b.click(".controls label + button") // saves the record
-			require.Equal(t, want.Record, ask[string](b, `saved.text()`))
+			require.Equal(t, want.Record, eval[string](b, `saved.text()`))
 			b.key(kb.End)
 			require.Equal(t, want.Names, b.texts(".name"))
 		})

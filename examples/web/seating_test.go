@@ -12,7 +12,7 @@ import (
 // TestSeating checks the invariants of the seating policy on all its inputs. The server's TestPage checks their effects.
 func TestSeating(t *testing.T) {
 	t.Parallel()
-	need(t, "node")
+	requireProgram(t, "node")
 	script := api.Build(api.BuildOptions{EntryPoints: []string{"test/seating.ts"}, Bundle: true, Platform: api.PlatformNode})
 	require.Empty(t, script.Errors)
 	node := exec.Command("node")

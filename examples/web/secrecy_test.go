@@ -11,64 +11,64 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// listen notes everything that crosses the border to the worker, in both directions.
-const listen = `
-	globalThis.crossed = [];
+// recordWorkerMessages collects the messages to and from the worker in the global workerMessages.
+const recordWorkerMessages = `
+	globalThis.workerMessages = [];
 	globalThis.Worker = class extends Worker {
 		constructor(...args) {
 			super(...args);
 			globalThis.worker = this;
-			this.addEventListener("message", ({ data }) => crossed.push(data));
+			this.addEventListener("message", ({ data }) => workerMessages.push(data));
 		}
 		postMessage(data, ...more) {
-			crossed.push(data);
+			workerMessages.push(data);
 			super.postMessage(data, ...more);
 		}
 	};`
 
-// TestSecrecy looks for cards wherever the page has something: in what it shows, in what it keeps, and in what it gets
-// from the worker. There are none but those that the player knows, until the match is over.
+// TestSecrecy checks that, until the match is over, no card hidden from the player appears in the DOM, web storage,
+// cookies or the worker's messages.
 func TestSecrecy(t *testing.T) {
 	t.Parallel()
-	b := open(t, phone, listen)
-	b.loaded()
+	b := open(t, phone, recordWorkerMessages)
+	b.awaitEngine()
 	b.click(".start")
 	b.until(`document.querySelector(".me .turn")`)
-	b.click("#bar button") // and come back
+	b.click("#bar button") // leaves the match, to cover resuming it too
 	b.until(`document.querySelector(".kept")`)
 	b.click(".kept .main")
 	b.until(`document.querySelector(".me .turn")`)
 	// A hint lists a seat's cards, so the worker refuses one for a bot.
-	ask[bool](b, `(worker.postMessage({ number: -1, request: { v: 1, type: "hint", seat: 1,
-		match: crossed.findLast(({ answer }) => answer?.type === "taken").answer.match } }), true)`)
-	const response = `crossed.find(({ number, answer }) => number === -1 && answer)`
+	eval[bool](b, `(worker.postMessage({ number: -1, request: { v: 1, type: "hint", seat: 1,
+		match: workerMessages.findLast(({ answer }) => answer?.type === "taken").answer.match } }), true)`)
+	const response = `workerMessages.find(({ number, answer }) => number === -1 && answer)`
 	b.until(response)
-	require.Equal(t, "hidden", ask[string](b, response+`.answer.code ?? "no error"`))
+	require.Equal(t, "hidden", eval[string](b, response+`.answer.code ?? "no error"`))
 
-	type look struct {
-		Page, Kept, Crossed string
-		Actions             int
+	type snapshot struct {
+		Page, Storage, Messages string
+		Actions                 int
 	}
-	var looks []look
-	for b.next() != "over" {
-		looks = append(looks, ask[look](b, `({
-			Page: document.documentElement.outerHTML.replaceAll(/ d="[^"]*"/g, ""), Kept: JSON.stringify([{ ...localStorage }, { ...sessionStorage }, document.cookie]),
-			Crossed: JSON.stringify(crossed), Actions: crossed.flatMap(({ answer }) => answer?.actions && answer.view ? [answer.actions] : []).at(-1) })`))
+	var snapshots []snapshot
+	for b.awaitTurn() != "over" {
+		snapshots = append(snapshots, eval[snapshot](b, `({
+			Page: document.documentElement.outerHTML.replaceAll(/ d="[^"]*"/g, ""), Storage: JSON.stringify([{ ...localStorage }, { ...sessionStorage }, document.cookie]),
+			Messages: JSON.stringify(workerMessages), Actions: workerMessages.flatMap(({ answer }) => answer?.actions && answer.view ? [answer.actions] : []).at(-1) })`))
 		b.step((*browser).click)
 	}
-	require.Greater(t, len(looks), 5)
-	require.NotContains(t, looks[len(looks)-1].Crossed, "seed", "from which all cards follow")
+	require.Greater(t, len(snapshots), 5)
+	require.NotContains(t, snapshots[len(snapshots)-1].Messages, "seed", "the seed would reveal all cards")
 
-	// Now the page can have the record, which says what the player knew at each time.
+	// The replay fetches the full record, which determines the cards that the player knew at each snapshot.
 	b.click(".result button:not(.main)")
 	b.until(`document.querySelector(".controls")`)
 	var record president.Record
-	require.NoError(t, json.Unmarshal([]byte(ask[string](b, `JSON.stringify(crossed.map(({ answer }) => answer?.record).find((record) => record))`)), &record))
+	require.NoError(t, json.Unmarshal([]byte(eval[string](b, `JSON.stringify(workerMessages.map(({ answer }) => answer?.record).find((record) => record))`)), &record))
 	card := regexp.MustCompile(`\b(10|[2-9VDRA])[cdhs]\b`)
-	for _, l := range looks {
-		part := record.Clone()
-		part.Actions, part.Tags.Finished = part.Actions[:l.Actions], false
-		known, err := part.For(0)
+	for _, snap := range snapshots {
+		prefix := record.Clone()
+		prefix.Actions, prefix.Tags.Finished = prefix.Actions[:snap.Actions], false
+		known, err := prefix.For(0)
 		require.NoError(t, err)
 		text, err := json.Marshal(known)
 		require.NoError(t, err)
@@ -77,11 +77,11 @@ func TestSecrecy(t *testing.T) {
 			allowed[c] = true
 		}
 		require.Less(t, len(allowed), 52)
-		require.Regexp(t, card, l.Page, "the search must find the player's own cards")
-		require.Regexp(t, card, l.Crossed)
-		for place, found := range map[string]string{"page": l.Page, "storage": l.Kept, "worker": l.Crossed} {
-			for _, c := range card.FindAllString(strings.ReplaceAll(found, "As many cards", ""), -1) { // words, and no ace
-				require.True(t, allowed[c], "%s in the %s after %d actions", c, place, l.Actions)
+		require.Regexp(t, card, snap.Page, "the search must find the player's own cards")
+		require.Regexp(t, card, snap.Messages)
+		for place, content := range map[string]string{"page": snap.Page, "storage": snap.Storage, "worker": snap.Messages} {
+			for _, c := range card.FindAllString(strings.ReplaceAll(content, "As many cards", ""), -1) { // this "As" is not the ace of spades
+				require.True(t, allowed[c], "%s in the %s after %d actions", c, place, snap.Actions)
 			}
 		}
 	}

@@ -62,7 +62,7 @@ func TestSeed(t *testing.T) {
 			b.click("#bar button")
 			b.until(`document.querySelector(".start")`)
 			b.settle()
-			result := ask[storedMatch](b, stored("results")+`.then((all) => all.find(({ game }) => game === "`+game+`"))`)
+			result := eval[storedMatch](b, storedRows("results")+`.then((all) => all.find(({ game }) => game === "`+game+`"))`)
 			require.WithinRange(t, time.UnixMilli(result.Changed), today, today.Add(time.Hour))
 			records = append(records, result.Record)
 		}

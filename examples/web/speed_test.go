@@ -18,12 +18,12 @@ import (
 	site "github.com/cardverse/rules/examples/web/page"
 )
 
-var speed = flag.Bool("speed", false, "say how soon one can play on a slow phone")
+var speed = flag.Bool("speed", false, "measure the startup time on a simulated slow phone")
 
-// TestSize adds up what a browser loads.
+// TestSize limits the total compressed size of the files that a browser downloads.
 func TestSize(t *testing.T) {
 	t.Parallel()
-	dir, err := built()
+	dir, err := builtClient()
 	require.NoError(t, err)
 	files, err := os.ReadDir(dir)
 	require.NoError(t, err)
@@ -36,24 +36,24 @@ func TestSize(t *testing.T) {
 		}
 		request := httptest.NewRequest(http.MethodGet, "/"+strings.TrimSuffix(file.Name(), "index.html"), nil)
 		request.Header.Set("Accept-Encoding", "gzip")
-		answer := httptest.NewRecorder()
-		site.Handler(dir).ServeHTTP(answer, request)
-		require.Equal(t, http.StatusOK, answer.Code, file.Name())
-		size, err := io.Copy(io.Discard, answer.Body)
+		response := httptest.NewRecorder()
+		site.Handler(dir).ServeHTTP(response, request)
+		require.Equal(t, http.StatusOK, response.Code, file.Name())
+		size, err := io.Copy(io.Discard, response.Body)
 		require.NoError(t, err)
 		sum += int(size)
 	}
 	require.Less(t, sum, 1_600_000)
 }
 
-// TestSpeed plays on a processor that is six times slower than this one, at 1.6 Mbit/s. That holds for the page alone: the engine
-// runs in a worker, which is quicker than the line and the processor would allow. Add the time that its file takes.
+// TestSpeed measures the startup time with the CPU throttled sixfold and the network to 1.6 Mbit/s. Throttling does not
+// apply to the worker that loads and runs the engine, so add the engine's download time to the result.
 func TestSpeed(t *testing.T) {
 	if !*speed {
 		t.Skip("a measurement that needs an idle machine (-args -speed)")
 	}
 	b := newProfile(t, phone, *seed).tab("/icon.svg")
-	dir, err := built()
+	dir, err := builtClient()
 	require.NoError(t, err)
 	b.override(map[string]http.HandlerFunc{"/worker.js": site.Handler(dir).ServeHTTP}) // compressed and cached
 	call(b, emulation.SetCPUThrottlingRate, emulation.SetCPUThrottlingRateParams{Rate: 6})
@@ -62,7 +62,7 @@ func TestSpeed(t *testing.T) {
 	})
 	for _, visit := range []string{"first", "second", "third"} {
 		b.do(chromedp.Navigate(b.server.URL))
-		times := ask[[2]int](b, `(async () => {
+		times := eval[[2]int](b, `(async () => {
 			const until = async (selector) => {
 				while (!document.querySelector(selector)) await new Promise((done) => setTimeout(done, 20));
 				return Math.round(performance.now());
@@ -71,7 +71,7 @@ func TestSpeed(t *testing.T) {
 			document.querySelector(".start").click();
 			return [await until(".seats"), await until(".hand .can")];
 		})()`)
-		t.Logf("%s visit: the table stands after %d ms, one can play after %d ms", visit, times[0], times[1])
-		ask[any](b, `navigator.serviceWorker.ready.then(() => null)`)
+		t.Logf("%s visit: table drawn after %d ms, playable after %d ms", visit, times[0], times[1])
+		eval[any](b, `navigator.serviceWorker.ready.then(() => null)`)
 	}
 }

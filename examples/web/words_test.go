@@ -14,8 +14,8 @@ func TestSecondPerson(t *testing.T) {
 	words := api.Build(api.BuildOptions{EntryPoints: []string{"page/src/words.ts"}, Bundle: true, GlobalName: "words"})
 	require.Empty(t, words.Errors)
 	b := newProfile(t, phone, *seed).tab("/icon.svg")
-	ask[any](b, string(words.OutputFiles[0].Contents))
-	for _, c := range [][4]string{
+	eval[any](b, string(words.OutputFiles[0].Contents))
+	for _, c := range []struct{ language, player, sentence, want string }{
 		{"en", "Player", "Player passes.", "You pass."},
 		{"en", "Player", "Player chooses a hand: 7 red.", "You choose a hand: 7 red."},
 		{"en", "Player", "Player also discards a red card.", "You also discard a red card."},
@@ -30,6 +30,6 @@ func TestSecondPerson(t *testing.T) {
 		{"en", "คุณ", "Round 1 ends: Ann is President, คุณ is Ass.", "Round 1 ends: Ann is President, you are Ass."},
 		{"th", "Player", "Player ลง 3♣", "คุณ ลง 3♣"},
 	} {
-		require.Equal(t, c[3], ask[string](b, fmt.Sprintf(`words.wordsOf(%q).secondPerson(%q, %q)`, c[0], c[2], c[1])))
+		require.Equal(t, c.want, eval[string](b, fmt.Sprintf(`words.wordsOf(%q).secondPerson(%q, %q)`, c.language, c.sentence, c.player)))
 	}
 }

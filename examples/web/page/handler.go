@@ -28,9 +28,9 @@ func Handler(dir string) http.Handler {
 		}
 		header.Set("Vary", "Accept-Encoding")
 		if ext := path.Ext(r.URL.Path); ext != ".bin" && prefersGzip(r.Header) && r.Header.Get("Range") == "" {
-			zipped := &zipped{ResponseWriter: w, head: r.Method == http.MethodHead}
-			defer zipped.Close()
-			w = zipped
+			compressed := &gzipResponseWriter{ResponseWriter: w, head: r.Method == http.MethodHead}
+			defer compressed.Close()
+			w = compressed
 		}
 		serveFile(w, r, http.Dir(dir))
 	})
@@ -97,14 +97,14 @@ func prefersGzip(header http.Header) bool {
 	return q > 0 && q >= weight("identity")
 }
 
-// zipped is a ResponseWriter that gzips responses with status 200.
-type zipped struct {
+// gzipResponseWriter is a ResponseWriter that gzips responses with status 200.
+type gzipResponseWriter struct {
 	http.ResponseWriter
 	head bool
 	zip  *gzip.Writer
 }
 
-func (z *zipped) WriteHeader(status int) {
+func (z *gzipResponseWriter) WriteHeader(status int) {
 	if status == http.StatusOK {
 		z.Header().Del("Content-Length")
 		z.Header().Set("Content-Encoding", "gzip")
@@ -117,14 +117,14 @@ func (z *zipped) WriteHeader(status int) {
 	z.ResponseWriter.WriteHeader(status)
 }
 
-func (z *zipped) Write(data []byte) (int, error) {
+func (z *gzipResponseWriter) Write(data []byte) (int, error) {
 	if z.zip == nil {
 		return z.ResponseWriter.Write(data)
 	}
 	return z.zip.Write(data)
 }
 
-func (z *zipped) Close() error {
+func (z *gzipResponseWriter) Close() error {
 	if z.zip == nil {
 		return nil
 	}

@@ -36,7 +36,7 @@ func Build(dir, api string) error {
 	}
 	if err := errors.Join(
 		bundle(tmp, filepath.Join(engine, "index.js"), dir),
-		pack(filepath.Join(engine, "engine.wasm"), filepath.Join(dir, "engine.bin")),
+		compressEngine(filepath.Join(engine, "engine.wasm"), filepath.Join(dir, "engine.bin")),
 	); err != nil {
 		return fmt.Errorf("bundle the web client in %s: %w", dir, err)
 	}
@@ -65,8 +65,8 @@ func bundle(from, engine, dir string) error {
 	return errors.Join(errs...)
 }
 
-// pack gzips the engine. The client decompresses it, so the download is small even from a server without compression.
-func pack(from, to string) error {
+// compressEngine gzips the engine. The client decompresses it, so the download is small even from a server without compression.
+func compressEngine(from, to string) error {
 	data, err := os.ReadFile(from)
 	if err != nil {
 		return err

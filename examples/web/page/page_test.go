@@ -84,7 +84,7 @@ func TestHandler_Versions(t *testing.T) {
 		require.Equal(t, want, []any{response.Code, response.Header().Get("Cache-Control")}, url)
 	}
 
-	// The browser's copy can be from a node that was built later, or go to one that was built earlier for validation.
+	// A browser may validate a newer node's file against an older node, which must not respond with 304.
 	for url, want := range map[string]string{"/": "index.html", "/main.js": "main.js", "/service-worker.js": "service-worker.js"} {
 		response, request := httptest.NewRecorder(), httptest.NewRequest("GET", url, nil)
 		request.Header.Set("If-Modified-Since", time.Now().Add(time.Hour).UTC().Format(http.TimeFormat))

@@ -30,13 +30,13 @@ func main() {
 		flag.Usage()
 		os.Exit(2)
 	}
-	if err := extend(flag.Arg(0), *weeks); err != nil {
+	if err := appendPuzzles(flag.Arg(0), *weeks); err != nil {
 		fmt.Fprintln(os.Stderr, "puzzles:", err)
 		os.Exit(1)
 	}
 }
 
-func extend(name string, weeks int) error {
+func appendPuzzles(name string, weeks int) error {
 	file, err := os.OpenFile(name, os.O_RDWR|os.O_CREATE|os.O_APPEND, 0o644)
 	if err != nil {
 		return err
@@ -56,22 +56,22 @@ func extend(name string, weeks int) error {
 	}
 	var days [7][]string
 	var kinds [7]map[string]int
-	var plains [7]int
+	var numObvious [7]int
 	random := rand.New(rand.NewPCG(uint64(len(known)), 0))
 	for missing := 7 * weeks; missing > 0; {
-		e := draw(random)
-		lines, work := e.solve()
-		day := slices.IndexFunc(hardest[:], func(most int) bool { return work <= most })
+		e := randomEndgame(random)
+		lines, effort := e.solve()
+		day := slices.IndexFunc(maxEffort[:], func(limit int) bool { return effort <= limit })
 		if len(lines) == 0 || known[e.shape()] || day < 0 || len(days[day]) == weeks {
 			continue
 		}
 		// Limit the share of each kind of solution, and of obvious solutions.
-		kind, plain := e.kind(lines)
-		if kinds[day][kind] > weeks/5 || plain && plains[day] > weeks/4 {
+		kind, obvious := e.kind(lines)
+		if kinds[day][kind] > weeks/5 || obvious && numObvious[day] > weeks/4 {
 			continue
 		}
-		if plain {
-			plains[day]++
+		if obvious {
+			numObvious[day]++
 		}
 		if kinds[day] == nil {
 			kinds[day] = map[string]int{}
@@ -94,11 +94,11 @@ func extend(name string, weeks int) error {
 	return file.Close()
 }
 
-// hardest is the maximum search effort, in positions, for each day from Monday to Sunday.
-var hardest = [7]int{58, 70, 82, 100, 124, 156, 260}
+// maxEffort is the maximum search effort, in positions, for each day from Monday to Sunday.
+var maxEffort = [7]int{58, 70, 82, 100, 124, 156, 260}
 
-// draw returns a random endgame with few cards.
-func draw(random *rand.Rand) (e ending) {
+// randomEndgame returns a random endgame with few cards.
+func randomEndgame(random *rand.Rand) (e endgame) {
 	left := slices.Repeat([]int{4}, len(ranks))
 	hand := func(n int) string {
 		var hand []int
@@ -118,7 +118,7 @@ func draw(random *rand.Rand) (e ending) {
 		}
 		return text.String()
 	}
-	e.mine, e.anns = hand(3+random.IntN(4)), hand(2+random.IntN(4))
+	e.player, e.opponent = hand(3+random.IntN(4)), hand(2+random.IntN(4))
 	if random.IntN(2) == 0 {
 		rank := random.IntN(len(ranks) - 4)
 		e.top = strings.Repeat(ranks[rank:rank+1], min(1+random.IntN(2), left[rank]))

@@ -16,24 +16,24 @@ var npmInstall = sync.OnceValues(func() ([]byte, error) {
 	return cmd.CombinedOutput()
 })
 
-// npm installs the tests' packages once and returns their directory.
-func npm(t *testing.T) string {
-	need(t, "npm")
+// nodeModules installs the tests' packages once and returns their directory.
+func nodeModules(t *testing.T) string {
+	requireProgram(t, "npm")
 	text, err := npmInstall()
 	require.NoError(t, err, "%s", text)
 	return "test/node_modules"
 }
 
-// TestTypes checks the sources with the compiler of TypeScript.
+// TestTypes type-checks the client's TypeScript.
 func TestTypes(t *testing.T) {
 	t.Parallel()
-	text, err := exec.Command("node", filepath.Join(npm(t), "typescript/bin/tsc"), "-p", "page").CombinedOutput()
+	text, err := exec.Command("node", filepath.Join(nodeModules(t), "typescript/bin/tsc"), "-p", "page").CombinedOutput()
 	require.NoError(t, err, "%s", text)
 }
 
 // axeScript returns the source of axe-core.
 func axeScript(t *testing.T) string {
-	axe, err := os.ReadFile(filepath.Join(npm(t), "axe-core/axe.min.js"))
+	axe, err := os.ReadFile(filepath.Join(nodeModules(t), "axe-core/axe.min.js"))
 	require.NoError(t, err)
 	return string(axe)
 }
@@ -41,50 +41,52 @@ func axeScript(t *testing.T) string {
 // requireAccessible checks a screen with axe-core, which the tab must have loaded, and at all widths.
 func (b *browser) requireAccessible(screen string) {
 	b.Helper()
-	require.Empty(b, ask[[]string](b, `axe.run().then(({ violations }) => violations.map(({ id, impact, nodes }) =>
+	require.Empty(b, eval[[]string](b, `axe.run().then(({ violations }) => violations.map(({ id, impact, nodes }) =>
 		[id, impact, ...nodes.slice(0, 3).map(({ html, failureSummary }) => html.slice(0, 150) + failureSummary)].join(" | ")))`), screen)
-	b.fits(screen)
+	b.requireFits(screen)
 }
 
 // The alerts and the join form of an online table are accessible, in the dark theme too.
-func TestAccess_Online(t *testing.T) {
+func TestAccessibility_Online(t *testing.T) {
 	t.Parallel()
 	dark := phone
 	dark.theme = "dark"
-	s := &stage{browser: newProfile(t, dark, *seed).tab("/#one", server, axeScript(t))}
-	s.loaded()
-	ask[any](s.browser, waitingTable(-1, false))
-	s.text(".join")
-	s.requireAccessible("join")
-	s.deal(1)
-	s.tell(30)
+	table := &fakeTable{browser: newProfile(t, dark, *seed).tab("/#one", fakeServerScript, axeScript(t))}
+	table.awaitEngine()
+	eval[any](table.browser, waitingTable(-1, false))
+	table.text(".join")
+	table.requireAccessible("join")
+	table.deal(1)
+	table.sendEvent(30)
 	for range 3 {
-		s.act("play")
+		table.act("play")
 	}
-	s.tell(30)
-	s.click(".at-back[aria-disabled=false]")
-	s.text("aside .alert")
-	s.requireAccessible("alert above History")
-	s.click("#bar button:last-child")
-	s.text("dialog .alert")
-	s.requireAccessible("alert in a dialog")
+	table.sendEvent(30)
+	table.click(".at-back[aria-disabled=false]")
+	table.text("aside .alert")
+	table.requireAccessible("alert above History")
+	table.click("#bar button:last-child")
+	table.text("dialog .alert")
+	table.requireAccessible("alert in a dialog")
 }
 
-// TestAccess lets axe look for what people who hear the page, or see little of it, would stumble over. No part of the page
-// is too wide for them, either.
-func TestAccess(t *testing.T) {
+// TestAccessibility checks the screens of local play with axe-core, and for horizontal overflow.
+func TestAccessibility(t *testing.T) {
 	t.Parallel()
-	for _, l := range []look{phone, {1280, 800, "th", "dark", true, 1}} {
-		b := open(t, l, axeScript(t))
+	for _, d := range []display{
+		phone,
+		{width: 1280, height: 800, language: "th", theme: "dark", reducedMotion: true, rounds: 1},
+	} {
+		b := open(t, d, axeScript(t))
 		check := b.requireAccessible
-		b.loaded()
+		b.awaitEngine()
 		check("home")
 		b.click(".offer")
 		b.until(`document.querySelector(".choices")`)
 		check("puzzle")
-		ask[any](b, `document.querySelectorAll(".choices button").forEach((button) => button.click())`)
+		eval[any](b, `document.querySelectorAll(".choices button").forEach((button) => button.click())`)
 		b.click(".verdict summary")
-		check("puzzle that is solved")
+		check("solved puzzle")
 		b.click("#bar button")
 		b.until(`document.querySelector(".start")`)
 		b.click("[aria-keyshortcuts='?']")
@@ -106,7 +108,7 @@ func TestAccess(t *testing.T) {
 		check("hint")
 		b.key("b")
 		b.until(`document.querySelector(".looking")`)
-		check("looking back")
+		check("history")
 		b.key("b")
 		b.finish()
 		check("result")
@@ -115,7 +117,7 @@ func TestAccess(t *testing.T) {
 		b.click(".analysis button")
 		b.until(`document.querySelector(".decision")`)
 		check("replay")
-		ask[any](b, `scrollTo(0, document.body.scrollHeight)`)
+		eval[any](b, `scrollTo(0, document.body.scrollHeight)`)
 		b.click(".decisions li:first-child button")
 		b.until(`document.querySelector(".decisions li:first-child [aria-current]")`)
 		b.until(`[".pile", ".hand", ".decision[aria-current]"].map((part) => document.querySelector(part).getBoundingClientRect()).every(({ top, bottom }) => top >= 0 && bottom <= innerHeight)`)

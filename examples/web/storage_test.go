@@ -22,11 +22,11 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// TestWaiting leaves matches to begin others. All wait, and each goes on in one tab at a time.
-func TestWaiting(t *testing.T) {
+// Unfinished matches are listed on the home page, and each can be open in only one tab at a time.
+func TestUnfinishedMatches_ResumeInOneTab(t *testing.T) {
 	t.Parallel()
 	b := open(t, phone)
-	const list = `[...document.querySelectorAll(".kept li b")].map((game) => game.textContent)`
+	const listedGames = `[...document.querySelectorAll(".kept li b")].map((game) => game.textContent)`
 	for _, game := range []string{"president", "core7"} {
 		b.until(`document.querySelector(".start")`)
 		b.click("input[value=" + game + "]")
@@ -35,38 +35,38 @@ func TestWaiting(t *testing.T) {
 		b.do(chromedp.NavigateBack())
 	}
 	b.until(`document.querySelectorAll(".kept li").length === 2`)
-	require.Equal(t, []string{"CORE7", "President"}, ask[[]string](b, list))
+	require.Equal(t, []string{"CORE7", "President"}, eval[[]string](b, listedGames))
 	b.click(".kept button:last-child")
 	b.until(`document.querySelectorAll(".kept li").length === 1`)
 	b.click("#notice button")
 	b.until(`document.querySelectorAll(".kept li").length === 2`)
-	require.Equal(t, []string{"CORE7", "President"}, ask[[]string](b, list), "it was brought back")
+	require.Equal(t, []string{"CORE7", "President"}, eval[[]string](b, listedGames), "the removed match must be restored")
 
-	// Another tab takes the match over, and it comes back.
+	// When another tab takes over the match, the first tab returns to the home page.
 	b.click(".kept li:last-child button")
-	b.next()
-	hand := ask[int](b, `document.querySelectorAll(".hand .card").length`)
+	b.awaitTurn()
+	handSize := eval[int](b, `document.querySelectorAll(".hand .card").length`)
 	other := b.tab("/")
-	other.until(`document.querySelector(".kept small")?.textContent === "open in another tab"`) // the one that was played last
+	other.until(`document.querySelector(".kept small")?.textContent === "open in another tab"`) // the most recent match is listed first
 	other.click(".kept button")
-	other.next()
+	other.awaitTurn()
 	b.until(`document.querySelector("#notice").textContent.includes("in another tab") && document.querySelector(".start") !== null`)
 	other.playCard()
-	other.saved()
+	other.savedMatch()
 	other.reload()
-	other.next()
-	require.Less(t, ask[int](other, `document.querySelectorAll(".hand .card").length`), hand)
+	other.awaitTurn()
+	require.Less(t, eval[int](other, `document.querySelectorAll(".hand .card").length`), handSize)
 }
 
-// TestOldTab has the page of the first release open in another tab, which plays a match. It keeps one in a database that it
-// never lets go of, so nobody can change the form of that.
-func TestOldTab(t *testing.T) {
+// A tab that runs the first release keeps its database open, which blocks schema upgrades. The current client must still
+// pick up the matches that this tab saves.
+func TestFirstReleaseOpenInAnotherTab(t *testing.T) {
 	t.Parallel()
 	text, err := os.ReadFile("testdata/released/v1/president.json")
 	require.NoError(t, err)
 	b := open(t, phone)
 	old := b.tab("/icon.svg") // of the same origin, and without scripts of its own
-	write := `new Promise((done) => {
+	saveOldMatch := `new Promise((done) => {
 		const request = indexedDB.open("cardverse", 1);
 		request.onupgradeneeded = () => request.result.createObjectStore("playing");
 		request.onsuccess = () => {
@@ -75,56 +75,57 @@ func TestOldTab(t *testing.T) {
 			store.put((` + string(text) + `).match, "match").onsuccess = () => done();
 		};
 	})`
-	ask[any](old, write)
+	eval[any](old, saveOldMatch)
 	b.reload()
 	b.until(`document.querySelector(".kept")`)
 	b.click(".kept .main")
 	b.until(`document.querySelector(".me .turn")`)
-	ask[any](old, write) // the old one plays on
+	eval[any](old, saveOldMatch) // the old tab saves its match again
 	b.do(chromedp.NavigateBack())
 	b.until(`document.querySelectorAll(".kept li").length === 2`)
 }
 
-// TestResults plays, gives up, and takes what was reached from one browser to another.
+// TestResults checks the statistics after finishing and resigning matches, then exports them and imports them into empty
+// storage.
 func TestResults(t *testing.T) {
 	t.Parallel()
 	b := open(t, phone, captureDownloads)
 	const scores = `document.querySelector(".scores")?.textContent`
-	home := func(matches string) {
+	goHome := func(wantText string) {
 		t.Helper()
 		b.do(chromedp.NavigateBack())
-		b.until(scores + `.includes("` + matches + `")`)
+		b.until(scores + `.includes("` + wantText + `")`)
 	}
-	play := func(game string) {
+	start := func(game string) {
 		b.click("input[value=" + game + "]")
 		b.click(".start")
-		b.next()
+		b.awaitTurn()
 	}
-	play("core7")
+	start("core7")
 	b.finish()
-	b.reload() // leads to the match, also when it is over
+	b.reload() // reopens the match, even though it is over
 	b.until(`document.querySelector(".result.over")`)
-	home("1 match,")
-	play("president")
-	home("1 match,")
+	goHome("1 match,")
+	start("president")
+	goHome("1 match,")
 	b.until(`document.querySelector(".kept")`)
-	b.click(".kept button:last-child") // before the first play, so it counts for nothing
+	b.click(".kept button:last-child") // removing a match before the first play records no result
 	b.until(`!document.querySelector(".kept")`)
-	require.Contains(t, ask[string](b, scores), "1 match,")
-	play("president")
+	require.Contains(t, eval[string](b, scores), "1 match,")
+	start("president")
 	b.playCard()
-	home("1 match,")
+	goHome("1 match,")
 	b.until(`document.querySelector(".kept")`)
 	b.click(".kept button:last-child")
 	b.until(scores + `.includes("2 matches, ")`)
 
 	const puzzles = `localStorage.getItem("cardverse puzzles")`
-	ask[any](b, `void localStorage.setItem("cardverse puzzles", '{"3":[3,1]}')`)
+	eval[any](b, `void localStorage.setItem("cardverse puzzles", '{"3":[3,1]}')`)
 	b.click(".scores summary")
 	b.click(".scores .buttons button")
-	file, all := ask[string](b, `saved.text()`), ask[string](b, scores)
-	ask[any](b, `void localStorage.removeItem("cardverse puzzles")`)
-	ask[any](b, `new Promise((done) => (indexedDB.deleteDatabase("cardverse matches").onsuccess = () => done()))`)
+	file, wantScores := eval[string](b, `saved.text()`), eval[string](b, scores)
+	eval[any](b, `void localStorage.removeItem("cardverse puzzles")`)
+	eval[any](b, `new Promise((done) => (indexedDB.deleteDatabase("cardverse matches").onsuccess = () => done()))`)
 	app := b.tab("/", `globalThis.matchMedia = (query) => ({ matches: query.includes("standalone"), addEventListener() {} })`)
 	app.until(`document.querySelector(".scores[open]")?.textContent.includes("Have you played in a browser before?")`)
 	b.reload()
@@ -132,26 +133,26 @@ func TestResults(t *testing.T) {
 	for i := range 2 { // the second import adds nothing
 		b.importResults(file)
 		b.until(fmt.Sprintf(`probe.sent["add results"] === %d && probe.idle()`, i+1))
-		require.Equal(t, all, ask[string](b, scores))
+		require.Equal(t, wantScores, eval[string](b, scores))
 	}
-	require.Equal(t, `{"3":[3,1]}`, ask[string](b, puzzles))
+	require.Equal(t, `{"3":[3,1]}`, eval[string](b, puzzles))
 	b.importResults(file[:len(file)/2])
 	b.until(`document.querySelector("#notice").textContent.includes("Nothing has changed")`)
-	require.Equal(t, all, ask[string](b, scores))
+	require.Equal(t, wantScores, eval[string](b, scores))
 
-	won := func(id string, more string) string {
-		return `{"id":"` + id + `","game":"president","seats":["person","easy","easy","easy"],"names":[],"changed":3e12,"won":true,"clear":true,"points":4` + more + `}`
+	won := func(id string, extraFields string) string {
+		return `{"id":"` + id + `","game":"president","seats":["person","easy","easy","easy"],"names":[],"changed":3e12,"won":true,"clear":true,"points":4` + extraFields + `}`
 	}
 	b.importResults(`{"v":1,"type":"cardverse results","results":[` + won("a", "") + `,` + won("b", `,"undone":true`) + `]}`)
 	b.until(scores + `.includes("Win streak: 1. Longest streak: 1. 1 win used Undo")`)
-	require.False(t, ask[bool](b, `document.querySelector(".next") !== null`))
+	require.False(t, eval[bool](b, `document.querySelector(".next") !== null`))
 	b.importResults(`{"v":1,"type":"cardverse results","results":[` + won("c", "") + `,` + won("d", "") + `]}`)
 	b.click("input[value=president]")
 	b.until(`document.querySelector(".next")`)
-	b.shoot("phone-en-light-z-scores")
+	b.checkScreen("phone-en-light-z-scores")
 	b.click(".next")
-	require.True(t, ask[bool](b, `document.querySelector("input[value=normal]").checked`))
-	b.importResults(file, `document.querySelector(".start").click();`) // somebody in a hurry
+	require.True(t, eval[bool](b, `document.querySelector("input[value=normal]").checked`))
+	b.importResults(file, `document.querySelector(".start").click();`) // starts a match during the import
 	b.until(`document.querySelector(".me .turn")`)
 }
 
@@ -172,26 +173,26 @@ func TestRemoveAfterGoingOut(t *testing.T) {
 			t.Parallel()
 			rules := president.Default(4)
 			rules.Rounds = c.rounds
-			b := open(t, look{360, 640, c.language, "light", true, 1})
-			b.loaded()
-			b.sit(findUnder(t, rules, func(s president.State) bool {
+			b := open(t, display{width: 360, height: 640, language: c.language, theme: "light", reducedMotion: true, rounds: 1})
+			b.awaitEngine()
+			b.resumeAsSeat0(findRecordWithRules(t, rules, func(s president.State) bool {
 				_, err := s.Next(president.Play(0, s.Hand(0)))
 				return err == nil && s.Round() == 1 && s.Hand(0).Len() == 1 && s.Places().Len() == 0
 			}))
-			b.next()
-			ask[any](b, `probe.hold("run")`)
+			b.awaitTurn()
+			eval[any](b, `probe.hold("run")`)
 			b.click(".hand .can")
 			b.click(".at-play")
 			b.until(`probe.awaits("run")`)
 			b.click("#bar button")
 			b.text(".kept")
-			label := ask[string](b, `document.querySelector(".kept button:last-child").ariaLabel`)
+			label := eval[string](b, `document.querySelector(".kept button:last-child").ariaLabel`)
 			b.click(".kept button:last-child")
 			require.Contains(t, b.text("#notice p"), c.notice)
 			require.Contains(t, b.text(".scores summary"), c.score)
 			require.Equal(t, c.label, label)
 			require.Empty(t, b.texts(".kept li"))
-			b.shoot("removed-" + name)
+			b.checkScreen("removed-" + name)
 			if c.rounds == 1 {
 				b.click("#notice button")
 				require.Equal(t, "1", b.text(".result.over .me td"))
@@ -200,15 +201,15 @@ func TestRemoveAfterGoingOut(t *testing.T) {
 	}
 }
 
-// TestExpectedPoints compares the client's marks with the points of the next level in seat 0.
+// TestExpectedPoints compares the client's reference scores with the points of the next level in seat 0.
 func TestExpectedPoints(t *testing.T) {
 	t.Parallel()
 	for _, levels := range []struct{ next, opponent ai.Level }{{ai.Normal, ai.Easy}, {ai.Hard, ai.Normal}} {
 		for players := 3; players <= president.MaxPlayers; players++ {
 			rules := president.Default(players)
 			mean, standardError := pointsInSeat0(t, rules, levels.next, levels.opponent)
-			mark := expectedPoints(t, "president", rules.String(), players, levels.opponent)
-			require.InDelta(t, mean, mark, 3*standardError, "%v against %v, %d players", levels.next, levels.opponent, players)
+			reference := expectedPoints(t, "president", rules.String(), players, levels.opponent)
+			require.InDelta(t, mean, reference, 3*standardError, "%v against %v, %d players", levels.next, levels.opponent, players)
 		}
 
 		next, err := core7bot.Policy(levels.next)
@@ -224,21 +225,21 @@ func TestExpectedPoints(t *testing.T) {
 	}
 }
 
-// TestEvenShare checks that a mark applies only to the matches for which it was measured.
-func TestEvenShare(t *testing.T) {
+// A reference score applies only to the rules and level for which it was measured. Other matches use the mean of all seats.
+func TestExpectedPoints_UnmeasuredRules(t *testing.T) {
 	t.Parallel()
-	const evenShare = 2.5
+	const meanOfAllSeats = 2.5
 	for _, rules := range []string{"4x2+last", "4x10+last", "4x1-last", "4x1+last,opener=3c", "4x1+last,reenter,exchange=one"} {
-		require.Equal(t, evenShare, expectedPoints(t, "president", rules, 4, ai.Easy), rules)
+		require.Equal(t, meanOfAllSeats, expectedPoints(t, "president", rules, 4, ai.Easy), rules)
 	}
-	require.Equal(t, evenShare, expectedPoints(t, "president", "4x1+last", 4, ai.Expert))
+	require.Equal(t, meanOfAllSeats, expectedPoints(t, "president", "4x1+last", 4, ai.Expert))
 	require.Zero(t, expectedPoints(t, "core7", "RGB,fewergrays", 2, ai.Easy))
 
 	// The setup form remembers the options for later rounds, which have no effect on a single round.
 	require.Equal(t, expectedPoints(t, "president", "4x1+last", 4, ai.Easy), expectedPoints(t, "president", "4x1+seat0,exchange=none", 4, ai.Easy))
 }
 
-// expectedPoints returns the client's mark for a match against bots of one level. The rules are in notation.
+// expectedPoints returns the client's reference score for a match against bots of one level. The rules are in notation.
 func expectedPoints(t *testing.T, game, rules string, players int, opponent ai.Level) float64 {
 	result, err := json.Marshal(map[string]any{
 		"game": game, "points": 1, "record": fmt.Sprintf("[Game \"%s/1\"]\n[Rules %q]\n", game, rules),
@@ -246,9 +247,9 @@ func expectedPoints(t *testing.T, game, rules string, players int, opponent ai.L
 	})
 	require.NoError(t, err)
 	printed := runScript(t, fmt.Sprintf(`import { sums } from "./results.ts"; console.log(String(sums([%s], %q)[0].points.expected));`, result, game))
-	mark, err := strconv.ParseFloat(strings.TrimSpace(printed), 64)
+	reference, err := strconv.ParseFloat(strings.TrimSpace(printed), 64)
 	require.NoError(t, err)
-	return mark
+	return reference
 }
 
 // pointsInSeat0 returns the mean points of a bot in seat 0 over seeded deals, and their standard error.
@@ -280,7 +281,7 @@ const captureDownloads = `URL.createObjectURL = (saved) => (globalThis.saved = s
 // importResults selects a file of exported results, and then runs the statements without waiting for the import.
 func (b *browser) importResults(text string, statements ...string) {
 	b.Helper()
-	ask[any](b, fmt.Sprintf(`(() => {
+	eval[any](b, fmt.Sprintf(`(() => {
 		const files = new DataTransfer(), input = document.querySelector(".scores input");
 		files.items.add(new File([%q], "cardverse.json"));
 		input.files = files.files;
@@ -299,8 +300,8 @@ type storedMatch struct {
 	Undone  bool     `json:"undone"`
 }
 
-// stored returns an expression for the rows of an object store.
-func stored(store string) string {
+// storedRows returns an expression for the rows of an object store.
+func storedRows(store string) string {
 	return fmt.Sprintf(`new Promise((done) => {
 		indexedDB.open("cardverse matches").onsuccess = ({ target: { result } }) => {
 			result.transaction(%[1]q).objectStore(%[1]q).getAll().onsuccess = ({ target }) => { result.close(); done(target.result); };
@@ -308,9 +309,9 @@ func stored(store string) string {
 	})`, store)
 }
 
-// saved waits for the player's turn and returns the current match from the database.
-func (b *browser) saved() storedMatch {
+// savedMatch waits for the player's turn and returns the current match from the database.
+func (b *browser) savedMatch() storedMatch {
 	b.Helper()
-	b.next()
-	return ask[storedMatch](b, stored("playing")+`.then((all) => all.find(({ id }) => location.hash === "#match=" + id))`)
+	b.awaitTurn()
+	return eval[storedMatch](b, storedRows("playing")+`.then((all) => all.find(({ id }) => location.hash === "#match=" + id))`)
 }
