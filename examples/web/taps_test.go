@@ -308,7 +308,13 @@ func TestOnline_UnsentActionCanBeCanceled(t *testing.T) {
 				sent.push(JSON.parse(request.body).action);
 				return Response.json({ type: "acted" });
 			}
-			return url === "api/tables" ? Response.json({ tables: [] }) : new Response(new ReadableStream({ start: (s) => { stream = s; sendEvent(3); } }));
+			if (url === "api/tables") return Response.json({ tables: [] });
+			return new Response(new ReadableStream({ start(controller) {
+				// After a failed action, the client aborts the stream and reconnects.
+				request.signal.addEventListener("abort", () => controller.error(request.signal.reason));
+				stream = controller;
+				sendEvent(3);
+			} }));
 		};
 		document.addEventListener("readystatechange", () => (document.documentElement.dataset.server = "api/"));
 	})()`)

@@ -80,7 +80,7 @@ func TestLobby(t *testing.T) {
 	require.Contains(t, eval[string](b, `document.querySelector(".tables").textContent`), "8 ends the trick", "the list must show the rules before a player joins")
 	b.checkScreen("phone-en-light-z-tables")
 	b.click(".tables button")
-	b.until(`document.querySelector(".waiting li button")`)
+	b.until(`document.querySelector(".waiting .join button")`)
 	require.Contains(t, eval[string](b, `document.querySelector(".waiting").textContent`), "An 8 ends the trick at once.")
 	b.checkScreen("phone-en-light-z-waiting")
 }
