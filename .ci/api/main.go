@@ -31,7 +31,7 @@ type kind struct {
 }
 
 var kinds = []kind{
-	{"go", names}, {"documents", documents}, {"flags", flags}, {"javascript", javascript}, {"python", python}, {"c", header},
+	{"go", exportedGoNames}, {"documents", documents}, {"flags", flags}, {"javascript", javascript}, {"python", python}, {"c", header},
 }
 
 func main() {

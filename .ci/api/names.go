@@ -36,9 +36,9 @@ func eachModule(root string, read func(dir string) (lines, error)) ([]string, er
 	return all, nil
 }
 
-// names lists the importable names of all modules: functions, types with their fields and methods, constants with their
+// exportedGoNames lists the importable names of all modules: functions, types with their fields and methods, constants with their
 // values, and variables. Parameter names are omitted and type parameters are numbered, because both may be renamed.
-func names(root string) ([]string, error) {
+func exportedGoNames(root string) ([]string, error) {
 	return eachModule(root, func(dir string) (lines, error) { return moduleNames(root, dir) })
 }
 

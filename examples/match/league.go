@@ -45,7 +45,7 @@ func (m *match[S, V, A, E, O]) league(ctx context.Context, l League) (arena.Repo
 		}})
 	}
 	report, err := a.Run(ctx)
-	if len(l.Levels) == m.Players() {
+	if len(l.Levels) == m.Players() { // every seat has a bot, so ai.ErrSeats cannot mean a missing one
 		err = m.game.withCause(err)
 	}
 	return report, err

@@ -138,7 +138,8 @@ func letOldServerLead(ctx context.Context, js jetstream.JetStream) error {
 	return nil
 }
 
-// The oldest supported release: a single server's backup gets three replicas in a cluster, which checks every write.
+// On the oldest supported NATS, a single server's backup restores into a cluster with three replicas, which rejects
+// conditional writes with a wrong sequence.
 //
 // After the restore, a replica of NATS 2.11.7 can stall in its catch-up through several changes of leader, and look up to date
 // before it is. The log is then unavailable for a while, which its contract allows, so the test retries.
@@ -180,8 +181,8 @@ func testOldestNATS(t *testing.T) {
 	for n := range 200 {
 		seq := s.appendOnce(j, table, last, fmt.Sprint("entry ", n))
 		require.NoError(t, confirm(seq))
-		for _, stale := range []uint64{0, last, seq + 1} { // the last is that of the confirmation itself
-			require.ErrorIs(t, confirm(stale), journal.ErrMoved, "%d for %d", stale, seq)
+		for _, stale := range []uint64{0, last, seq + 1} { // seq+1 is the sequence of the message that Confirm has just written
+			require.ErrorIs(t, confirm(stale), journal.ErrMoved, "%d for %d", stale, seq) // write conflict
 		}
 		last = seq
 	}

@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// Neither a start nor a backup overlooks a part of a stream that went missing after a crash.
+// Startup and backup both detect stream files that are missing after a crash.
 func TestMissingStream(t *testing.T) {
 	t.Parallel()
 	const stream = "jetstream/$G/streams/TABLES-2"
@@ -38,7 +38,7 @@ func TestMissingStream(t *testing.T) {
 			for i := range 3 {
 				s.awaitReplicas(i, 3, 3)
 			}
-			time.Sleep(1500 * time.Millisecond) // for the next inventory
+			time.Sleep(1500 * time.Millisecond) // each node records its streams in its manifest once a second
 			s.kill(0, 1, 2)
 			require.NoError(t, os.Remove(filepath.Join(s.data(0), stream, "meta.inf")))
 			s.refused(0, "meta.inf is missing or unreadable")

@@ -63,7 +63,7 @@ func TestLayout(t *testing.T) {
 
 			b.resumeAsSeat0(afterExchange)
 			b.text(".guide[data-topic=given]")
-			require.Len(t, b.texts(".hand .got.cannot"), 2)
+			require.Len(t, b.texts(".hand .got.cannot"), 2) // received cards that cannot be played
 			require.Equal(t, b.texts(".hand .got"), eval[[]string](b, blueCards))
 			require.NotContains(t, b.text(".middle"), opener)
 			require.Contains(t, b.text(".middle"), leader)
@@ -130,7 +130,7 @@ func TestLayout_Core7(t *testing.T) {
 				check("last-round", table)
 
 				b.finish()
-				b.until(`!document.querySelector(".turning").textContent.endsWith("…")`) // the analysis can make the result taller
+				b.until(`!document.querySelector(".turning").textContent.endsWith("…")`) // the note on the costliest move
 				require.Len(t, b.texts(".rounds td"), core7.NumSeats*core7.HandSize)
 				check("end", ".result, .rounds td")
 			})
@@ -154,7 +154,7 @@ func TestCore7Hand(t *testing.T) {
 		b.click(".at-play")
 		b.until(`probe.sent.act === 1 && !probe.awaits("act")`)
 		b.click("#bar button")
-		b.click(".kept .main")
+		b.click(".kept .main") // resume the saved match
 		b.text(".hand.choosing > .card")
 		b.checkScreen("ready-" + name)
 		assert.Contains(b, b.text(".at-play"), "7/7")
@@ -167,6 +167,7 @@ func TestCore7Hand(t *testing.T) {
 		b.act()
 		b.click(".at-back")
 		assert.Equal(b, "1", eval[string](b, `getComputedStyle(document.querySelector(".hand .card:not(.up)")).opacity`), "History dims the hand")
+		// ".looking p" is the step counter of History.
 		step := b.text(".looking p")
 		eval[any](b, focusCard)
 		b.key(kb.ArrowLeft)
@@ -197,7 +198,7 @@ func TestCore7Hand(t *testing.T) {
 	})
 }
 
-// bothDiscard returns the actions that give each row of the rounds a discard.
+// bothDiscard returns the actions of two rounds in which each seat loses once and discards.
 func bothDiscard() []core7.Action {
 	red, green := core7.Red, core7.Green
 	hand := core7.HandOf(red, red, red, green, green, core7.Blue, core7.Gray)

@@ -93,11 +93,12 @@ func TestShortPhone(t *testing.T) {
 
 			// The B and ? keys of a Thai keyboard.
 			call(b, input.DispatchKeyEvent, input.DispatchKeyEventParams{Type: "keyDown", Key: "\u0e34", Code: "KeyB"})
-			b.text(".looking, .prompt.why")
+			b.text(".looking, .prompt.why") // wait for History to open, or for the prompt if it cannot
 			call(b, input.DispatchKeyEvent, input.DispatchKeyEventParams{Type: "keyDown", Key: "ฦ", Code: "Slash", Modifiers: 8})
 			dialog := b.text("dialog .rules")
 			for _, rule := range texts {
 				if code == "en" {
+					// The English web client shows the ranks V, D and R as J, Q and K.
 					rule.Text = regexp.MustCompile(`\b[VDR]\b`).ReplaceAllStringFunc(rule.Text, strings.NewReplacer("V", "J", "D", "Q", "R", "K").Replace)
 				}
 				require.Contains(t, dialog, rule.Text)

@@ -144,7 +144,7 @@ func (c *cluster) stop(i int) {
 // requests for a stream without a leader, and a failed handover can outlast the retries. On an overloaded machine, even a
 // leader can miss the timeout, or respond after a node that reports an election of the cluster's leader.
 func (c *cluster) leaders(i int) (names []string) {
-	for _, at := range locations("*")[1:] {
+	for _, at := range locations("*")[1:] { // skip the legacy stream
 		info, err := c.nodes[i].stream(c.Context(), at.stream)
 		if errors.Is(err, context.DeadlineExceeded) || errorCode(err) == codeNoLeader {
 			names = append(names, "")
@@ -163,7 +163,7 @@ func (c *cluster) longestStall(i int, f func()) time.Duration {
 	longest := make([]time.Duration, shards)
 	for n := range shards {
 		all.Go(func() {
-			table := fmt.Sprintf("%d%032d", n+1, time.Now().UnixNano())
+			table := fmt.Sprintf("%d%032d", n+1, time.Now().UnixNano()) // a table ID in shard n+1
 			last := uint64(0)
 			lastSuccess := time.Now()
 			for final := false; !final; {
@@ -272,7 +272,7 @@ func TestCluster_ReadDuringHandover(t *testing.T) {
 	c := newCluster(t, 3)
 	j, table := c.nodes[0], fmt.Sprintf("1%032d", 0)
 	c.appendOnce(j, table, 0, "first")
-	time.Sleep(10 * time.Second) // until then, NATS ignores such a request instead of refusing it
+	time.Sleep(10 * time.Second) // for its first ten seconds, NATS ignores requests for a leaderless stream instead of refusing them
 	var done atomic.Bool
 	var readers sync.WaitGroup
 	defer readers.Wait()
@@ -301,9 +301,8 @@ func TestCluster_ReadDuringHandover(t *testing.T) {
 	}
 }
 
-// A new node may crash once the cluster has counted it, and before it has stored anything. Under another server name it
-// would be counted twice, and with its predecessor the cluster would lose its quorum. A node that has had data and lost
-// it must be a new member.
+// A node that has lost its data must rejoin under a new server name. If it crashes before storing anything, it must reuse
+// that name: otherwise the cluster would list two dead members for it and lose its quorum.
 func TestCluster_ServerName(t *testing.T) {
 	c := newCluster(t, 3)
 	c.stop(2)
@@ -322,7 +321,8 @@ func TestCluster_ServerName(t *testing.T) {
 	c.start(2)
 }
 
-// A stream is not complete while NATS changes its members: if it loses one then, the other may lack writes.
+// A stream does not count as fully replicated while NATS changes its members: if one replica fails during the change, the
+// other may lack writes.
 func TestCountReplicas_Reconfiguring(t *testing.T) {
 	info := &jetstream.StreamInfo{
 		Config:  jetstream.StreamConfig{Replicas: 2},
@@ -367,11 +367,11 @@ func TestCluster_Grow(t *testing.T) {
 	single, dir := t.TempDir(), t.TempDir()
 	nc, stop, err := Start(Node{Dir: single})
 	require.NoError(t, err)
-	j, err := Open(t.Context(), nc, Options{Keep: 1000 * time.Hour, Most: 5 << 30})
+	j, err := Open(t.Context(), nc, Options{Keep: 1000 * time.Hour, Most: 5 << 30}) // a size limit of 1 GiB for each of five streams
 	require.NoError(t, err)
 	require.NoError(t, j.Keep(t.Context(), "record.a.1", []byte("record")))
 	stop()
-	require.NoError(t, os.Remove(filepath.Join(single, "alone")))
+	require.NoError(t, os.Remove(filepath.Join(single, "alone"))) // remove the single-node marker, as an operator would
 	for i := range 3 {
 		require.NoError(t, os.CopyFS(filepath.Join(dir, fmt.Sprint("node", i)), os.DirFS(single)))
 	}

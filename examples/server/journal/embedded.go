@@ -39,22 +39,22 @@ type Node struct {
 type embeddedNode struct {
 	Node
 	server   atomic.Pointer[server.Server] // nil until NATS has started; recoverStorage replaces it
-	waiting  atomic.Pointer[error]         // why it has not
-	cluster  string                        // set before server, like size
+	waiting  atomic.Pointer[error]         // why NATS has not started yet
+	cluster  string                        // the cluster's name; cluster and size are set before server is stored
 	size     int                           // the number of listed nodes
 	config   *server.Options
 	system   *nats.Conn  // to the system account of a cluster
 	replaced atomic.Bool // no other member has this node's name
-	logged   sync.Map    // for natsLog, across restarts
+	logged   sync.Map    // when natsLog last logged each message; survives restarts of NATS
 
 	wasStopped  atomic.Bool // the previous run ended with a clean shutdown; set before NATS starts
 	opened      atomic.Bool // Open has configured the streams, which finishes the start
 	lacksClient atomic.Bool // the client file could not be written
 
-	mutex          sync.Mutex
-	dir            *datadir.Dir
-	originalLogged bool
-	inventory      inventory // as in the manifest
+	mutex            sync.Mutex
+	dir              *datadir.Dir
+	originalReported bool
+	inventory        inventory // as in the manifest
 }
 
 // embedded maps the connection of each embedded log to its *embeddedNode.
@@ -82,7 +82,7 @@ func Start(n Node) (nc *nats.Conn, stop func(), err error) {
 		return nil, nil, err
 	}
 	e := &embeddedNode{Node: n}
-	e.removeClient() // in a copied directory, it leads to another node
+	e.removeClient() // in a copied directory, the client file points to the original node
 	ctx, cancel := context.WithCancel(context.Background())
 	var background sync.WaitGroup
 	var conn *nats.Conn
@@ -303,7 +303,7 @@ func (n Node) storageFailed(ns *server.Server, failedBefore bool) bool {
 // Restarting only JetStream would leave its old API subscription in place. NATS would then handle each request twice, and
 // send a backup two interleaved snapshots.
 func (e *embeddedNode) recoverStorage(ns *server.Server) {
-	path := filepath.Join(e.Dir, "room")
+	path := filepath.Join(e.Dir, "room") // a temporary file that tests for free space
 	err := os.WriteFile(path, make([]byte, minFreeSpace), 0o600)
 	_ = os.Remove(path)
 	if err != nil {

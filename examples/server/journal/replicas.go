@@ -309,8 +309,8 @@ func (e *embeddedNode) caughtUp(infos []*jetstream.StreamInfo, complete bool) (e
 	if err == nil {
 		err = e.dir.CaughtUp()
 	}
-	if err == nil && complete && e.cluster != "" && !e.originalLogged {
-		e.originalLogged = true
+	if err == nil && complete && e.cluster != "" && !e.originalReported {
+		e.originalReported = true
 		e.reportOriginal(infos)
 	}
 	return err

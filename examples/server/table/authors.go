@@ -115,8 +115,8 @@ func (c credit) describe(name string, actions int) (label, sentence string) {
 	return label, sentence + "."
 }
 
-// attribute returns the names for the result of a match, and one sentence for each of the credits.
-func attribute(m match.Match, credits []credit) (names, sentences []string) {
+// describeCredits returns the names for the result of a match, and one sentence for each of the credits.
+func describeCredits(m match.Match, credits []credit) (names, sentences []string) {
 	names = slices.Clone(m.Tags().Players)
 	names = append(names, make([]string, max(0, len(credits)-len(names)))...)
 	for i, c := range credits {

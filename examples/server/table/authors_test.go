@@ -8,12 +8,11 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// exportWith plays a fixed duel twice, inserting entries before actions of the second match, and exports that match.
-// Ann has seat 0.
+// exportWith plays the same CORE7 match twice and exports the second, in which before[i] is inserted before action i.
 func exportWith(t *testing.T, before map[int]Entry) string {
 	log, _ := botMatchLog(t, Options{Game: "core7", Rules: json.RawMessage(`{"cycle":"red-green-blue"}`)})
 	log = append(log, Entry{Type: "start"})
-	for i, e := range log[2 : len(log)-1] {
+	for i, e := range log[2 : len(log)-1] { // the first match's actions, without the open and start entries
 		if extra, ok := before[i]; ok {
 			log = append(log, extra)
 		}
@@ -93,7 +92,7 @@ func TestVerify_InvalidSeats(t *testing.T) {
 		{`"botActions":[2,`, `"botActions":[1,2,`, "seats[0].botActions"}, // the other seat's
 		{`"botActions":[2,`, `"botActions":[2,2,`, "seats[0].botActions"},
 		{`"botActions":[2,`, `"botActions":[999,`, "seats[0].botActions"},
-		{`"botActions":[1,`, `"botActions":[`, "seats[1].botActions"}, // no player could have made it
+		{`"botActions":[1,`, `"botActions":[`, "seats[1].botActions"}, // seat 1 is a bot, so all its actions must be listed
 		{`"joined":0`, `"joined":1`, "seats[0].botActions"},
 		{`"counts":"loss"`, `"counts":"win"`, "seats[0].counts"},
 		{`"seats":[`, `"seats":[],"other":[`, "expected 2 seats"},

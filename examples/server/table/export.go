@@ -25,7 +25,7 @@ type Export struct {
 
 // Export returns the match of a table as an [Export] in JSON. It fails if the table has only a part of the match.
 func (t *Table) Export(id string) ([]byte, error) {
-	t.Recall(0)
+	t.Recall(0) // unpack all retained history
 	if t.trimmed {
 		return nil, errors.New("a snapshot does not contain the full match history")
 	}
@@ -68,7 +68,8 @@ func Verify(text []byte) (commitments []string, result string, err error) {
 	if m == nil {
 		return nil, "", locateInExport(readErr, record.Offset(), text)
 	}
-	// A server publishes neither, and both would let an edited export pass with another result.
+	// Reject a start position or a termination. A server never publishes them, and either would let an edited export pass with
+	// a different result.
 	if record.Object().Has("start") {
 		return nil, "", errors.New("the record has a start position, whose hands no commitment covers")
 	}
@@ -97,7 +98,7 @@ func Verify(text []byte) (commitments []string, result string, err error) {
 			return nil, "", wire.Locate(x.Err(), text)
 		}
 	}
-	names, sentences := attribute(m, credits)
+	names, sentences := describeCredits(m, credits)
 	return commitments, strings.Join(append(look.Sentences(look.Observed()-1, narrate.English, names...), sentences...), " "), nil
 }
 

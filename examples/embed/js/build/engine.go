@@ -18,7 +18,7 @@ var coldPackages = []string{
 
 // compile builds the WebAssembly engine, shrinks it if the Go version allows, and appends a custom section with the ID.
 func compile(out, game, version, id string) error {
-	dir, err := os.MkdirTemp("", "cardverse") // if it wrote to out, go build would consider an edited engine up to date
+	dir, err := os.MkdirTemp("", "cardverse") // go build would treat an already shrunk file at out as up to date
 	if err != nil {
 		return err
 	}

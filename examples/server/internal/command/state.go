@@ -37,10 +37,11 @@ func (s State) Finished() int {
 // Apply applies the next entry of the log; see [table.Table.Add].
 func (s *State) Apply(seq uint64, e table.Entry) error {
 	const hour = 60 * 60 * 1000
-	if e.Type == "open" && s.Exists() && e.At-s.At > hour { // the table expired, and an old key opened it again
+	if e.Type == "open" && s.Exists() && e.At-s.At > hour { // the table expired, and a reused idempotency key recreated it with the same ID
 		*s = NewState()
 	}
 	err := s.Add(seq, e)
+	// An entry's ID is the node's name, the request's ID and, if it needs a receipt, the fingerprint.
 	if id := e.ID[len(e.Holder()):]; err == nil && len(id) == 2*IDLength {
 		s.Receipts[id[:IDLength]] = Receipt{id[IDLength:], e.Seat}
 	}

@@ -31,7 +31,7 @@ type Table struct {
 	settled         uint64 // the sequence for which follow-up work was started
 	epoch           uint64 // of the node, at the last read
 	used, refreshed time.Time
-	hot             bool // a task is imminent, so the match stays unpacked
+	taskImminent    bool // a task is imminent, so the match stays unpacked
 	thinking        bool // an Expert bot is choosing, without the lock
 	frozen, evicted bool
 }
@@ -100,7 +100,7 @@ func (n *Node) lock(ctx context.Context, id string) (*Table, error) {
 
 func (n *Node) unlock(t *Table) {
 	n.settle(t)
-	if !t.hot && t.waiters.Load() == 0 {
+	if !t.taskImminent && t.waiters.Load() == 0 {
 		t.Rest()
 	}
 	<-t.lock

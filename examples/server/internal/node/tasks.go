@@ -20,7 +20,8 @@ const (
 	backoff = 400 * time.Millisecond
 	// overdue is how late a task may be before a node ignores the lease.
 	overdue = 3 * gossip.Lease
-	// maxTasks bounds the concurrent tasks, and so the unpacked matches, of each shard. One shard may be unavailable.
+	// maxTasks bounds the concurrent tasks, and so the unpacked matches. The limit is per shard, so that an unavailable shard
+	// cannot block the others.
 	maxTasks = 32
 )
 
@@ -32,7 +33,7 @@ func (n *Node) schedule(t *Table, wait time.Duration) {
 		t.timer.Stop()
 	}
 	task, ok := command.Next(t.Table)
-	t.timer, t.hot = nil, false
+	t.timer, t.taskImminent = nil, false
 	t.timed.Store(ok && t.Options.Limit > 0)
 	t.BotsOnly.Store(ok && !slices.ContainsFunc(t.Seats, func(s table.Seat) bool { return s.Key != "" }))
 	if !ok || t.evicted || n.ctx.Err() != nil {
@@ -45,10 +46,10 @@ func (n *Node) schedule(t *Table, wait time.Duration) {
 		wait = max(wait, n.Pace.Reserve().Delay())
 	}
 	seq, expert := t.Seq, task.Seat != cards.Chance && t.Level(task.Seat) == ai.Expert
-	t.hot = wait < 100*time.Millisecond
+	t.taskImminent = wait < 100*time.Millisecond
 	t.timer = time.AfterFunc(wait, func() {
 		run := func(t *Table) { n.runTask(t, task, seq) }
-		if expert { // it waits for a processor instead
+		if expert { // Expert bypasses the shard's queue; runBot limits it to one search per processor
 			n.visit(t.ID, run)
 		} else {
 			n.enqueue(t.ID, run)
@@ -78,7 +79,7 @@ func (n *Node) enqueue(id string, f func(*Table)) {
 	}
 }
 
-// runTask runs a task that was scheduled at a sequence. New entries schedule their own.
+// runTask runs a task unless the table has advanced past seq, in which case the newer entry schedules the next task.
 func (n *Node) runTask(t *Table, task command.Task, seq uint64) {
 	err := n.catchUp(n.ctx, t)
 	if t.Seq != seq || n.ctx.Err() != nil {
@@ -88,7 +89,7 @@ func (n *Node) runTask(t *Table, task command.Task, seq uint64) {
 		err = n.perform(t, task)
 	}
 	n.warn("cannot advance table", t.ID, err)
-	if t.Seq == t.settled {
+	if t.Seq == t.settled { // no new entry will schedule a task, so retry
 		n.schedule(t, time.Second)
 	}
 }
@@ -139,11 +140,11 @@ func (n *Node) runBot(t *Table, seat cards.Seat) error {
 		release()
 		t.acquire(nil)
 		t.thinking = false
-		t.Wake()
+		t.Wake() // unpack the current round
 	}
 	// The choice survives unrelated entries; otherwise a player could starve the bot by leaving and returning.
 	if err != nil || t.evicted || t.Number != number || !t.Match.Pending().Has(seat) || t.Level(seat) == 0 ||
-		t.Match.Look(seat).Made() != look.Made() {
+		t.Match.Look(seat).Made() != look.Made() { // the seat has acted in the meantime
 		return err
 	}
 	return n.proposeActions(t, "", action)
@@ -177,12 +178,13 @@ func (n *Node) trackUptime() {
 	}
 	for number := range shards {
 		n.background("probe "+number, func() {
-			if n.Log.Confirm(n.ctx, number+n.Name+n.Name, 0) != nil { // no table has this ID
+			unusedID := number + n.Name + n.Name // has the form of a table ID in this shard
+			if n.Log.Confirm(n.ctx, unusedID, 0) != nil {
 				return
 			}
 			n.Uptime.Mark(number, time.Now())
 			n.background("uptime", func() {
-				if text, err := n.Log.Kept(n.ctx, uptime.Document); err == nil {
+				if text, err := n.Log.Kept(n.ctx, uptime.Document); err == nil { // load the stored document
 					n.Uptime.Merge(text)
 					_ = n.Log.Keep(n.ctx, uptime.Document, n.Uptime.Encode()) // the next probe retries
 				}
