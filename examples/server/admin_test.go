@@ -48,7 +48,7 @@ func TestAdministration(t *testing.T) {
 func testGrowLate(t *testing.T) {
 	s := newNodes(t, 3)
 	items := s.fillAlone(0)
-	s.refused(0, "contains a single-server log")
+	s.requireStartRefused(0, "contains a single-server log")
 	s.copyData(0, 1, 2)
 	original := s.checksums(s.data(0))
 	s.start(1)
@@ -68,12 +68,12 @@ func testGrowLate(t *testing.T) {
 func testGrowFromOne(t *testing.T) {
 	s := newNodes(t, 3)
 	items, file := s.fillAlone(2), filepath.Join(s.dir, "backup")
-	s.must("backup", "-data", s.data(2), file)
+	s.mustRun("backup", "-data", s.data(2), file)
 	s.lose(2)
 	s.start(0)
 	s.start(1)
 	s.requireUnavailable(items, 10*time.Second, 0, 1)
-	s.must("restore", "-data", s.data(2), file)
+	s.mustRun("restore", "-data", s.data(2), file)
 	s.start(2)
 	s.requireAll(items, 0, 1, 2)
 	maps.Copy(items, s.fill())
@@ -85,7 +85,7 @@ func testGrowFromOne(t *testing.T) {
 	s.start(0)
 	s.start(1)
 	s.requireAll(items, 0, 1)
-	s.start(2) // it must not import the original again
+	s.start(2) // this node must not import the original again
 	s.requireAll(items, 2)
 	require.Equal(t, attempts, strings.Count(s.log(2), importing))
 }
@@ -112,7 +112,7 @@ func testGrowFromDifferentLogs(t *testing.T) {
 	s.requireAll(items, 0, 1, 2)
 	s.lose(1)
 	require.NoError(t, os.Rename(aside, s.data(1)))
-	s.refused(1, "a log that the running cluster (node2, node0) did not start from")
+	s.requireStartRefused(1, "a log that the running cluster (node2, node0) did not start from")
 	s.start(1, "-peers", "")
 	s.requireAll(other, 1)
 }
@@ -134,7 +134,7 @@ func testGrowWithCrashes(t *testing.T) {
 			require.True(t, time.Now().Before(end), "%s is not restored", stream)
 		}
 		s.kill(0)
-		s.fails("never caught up", "backup", "-data", s.data(0), filepath.Join(s.dir, "backup"))
+		s.requireCommandFails("never caught up", "backup", "-data", s.data(0), filepath.Join(s.dir, "backup"))
 		s.requireUnavailable(items, 0, 1, 2)
 	}
 	s.start(0)
@@ -236,7 +236,7 @@ func testReplaceWithTwoReplicas(t *testing.T) {
 	})
 	s.awaitReplicas(3, 2, 2)
 	s.requireAll(items, 1, 2, 3)
-	s.must("backup", "-data", s.data(3), filepath.Join(s.dir, "backup"))
+	s.mustRun("backup", "-data", s.data(3), filepath.Join(s.dir, "backup"))
 }
 
 func testWrongFlags(t *testing.T) {
@@ -244,13 +244,13 @@ func testWrongFlags(t *testing.T) {
 	s.startCluster()
 	items := s.fill()
 	s.stop(0)
-	s.refused(0, `belongs to the node "node0", not "node3"`, "-name", "node3")
-	s.refused(0, `belongs to a cluster node named "node0"`, "-peers", "")
-	s.refused(0, `belongs to a cluster node named "node0"`, "-peers", "", "-name", "")
-	s.fails("belongs to a cluster node", "league", "-deals", "1", "-data", s.data(0))
-	s.refused(3, `is also named "node1"`, "-name", "node1", "-peers", s.list(3, 1, 2))
+	s.requireStartRefused(0, `belongs to the node "node0", not "node3"`, "-name", "node3")
+	s.requireStartRefused(0, `belongs to a cluster node named "node0"`, "-peers", "")
+	s.requireStartRefused(0, `belongs to a cluster node named "node0"`, "-peers", "", "-name", "")
+	s.requireCommandFails("belongs to a cluster node", "league", "-deals", "1", "-data", s.data(0))
+	s.requireStartRefused(3, `is also named "node1"`, "-name", "node1", "-peers", s.list(3, 1, 2))
 	other.startCluster()
-	s.refused(0, "is from another cluster", "-peers", s.list(0)+","+other.list(1, 2))
+	s.requireStartRefused(0, "is from another cluster", "-peers", s.list(0)+","+other.list(1, 2))
 	other.kill(0, 1, 2)
 	maps.Copy(items, s.fill())
 	s.start(0, "-peers", s.list(0, 0, 1, 2, 1), "-most", "-1", "-replicas", "-1")
@@ -270,7 +270,7 @@ func testLoseTwo(t *testing.T) {
 	s.start(1)
 	s.start(2)
 	s.awaitLog(1, "run server backup on its directory")
-	s.fails("stop this one and back up its directory", "backup", "-data", s.data(0), file)
+	s.requireCommandFails("stop this one and back up its directory", "backup", "-data", s.data(0), file)
 	s.kill(0)
 	s.requireUnavailable(items, 2*time.Second, 1, 2)
 	s.start(0)
@@ -278,32 +278,32 @@ func testLoseTwo(t *testing.T) {
 
 	s.stop(0)
 	before := s.checksums(s.data(0))
-	require.Contains(t, s.must("backup", "-data", s.data(0), file), "one node's replica")
+	require.Contains(t, s.mustRun("backup", "-data", s.data(0), file), "one node's replica")
 	require.Equal(t, before, s.checksums(s.data(0)))
-	s.fails("already contains an event log", "restore", "-data", s.data(0), file)
+	s.requireCommandFails("already contains an event log", "restore", "-data", s.data(0), file)
 	rescued := filepath.Join(s.dir, "rescued")
-	s.must("restore", "-data", rescued, file)
+	s.mustRun("restore", "-data", rescued, file)
 	s.start(0, "-data", rescued)
 	s.requireAll(items, 0, 1, 2)
 	s.awaitReplicas(1, 3, 3)
 	s.stop(0)
-	s.refused(0, "is from another cluster")
+	s.requireStartRefused(0, "is from another cluster")
 }
 
 func testReplaceUnderNewName(t *testing.T) {
 	s := newNodes(t, 4)
 	s.startCluster()
 	items := s.fill()
-	s.fails("that node is running", "remove", "-data", s.data(0), "node2")
+	s.requireCommandFails("that node is running", "remove", "-data", s.data(0), "node2")
 	s.lose(2)
 	s.awaitReplicas(0, 2, 3)
-	s.fails("start the replacement first", "remove", "-data", s.data(0), "node2")
+	s.requireCommandFails("start the replacement first", "remove", "-data", s.data(0), "node2")
 	s.start(3, "-peers", s.list(3, 0, 1))
 	s.awaitReplicas(3, 2, 3)
 	s.awaitLog(3, `run server remove for one that is gone for good" server=node3 stream=KEPT current=2 wanted=3 missing=node2`)
 	s.awaitLog(3, "stream=cluster current=3 wanted=4 missing=node2")
-	s.fails("no such node, only node0, node1, node2, node3", "remove", "-data", s.data(3), "typo")
-	s.must("remove", "-data", s.data(3), "node2")
+	s.requireCommandFails("no such node, only node0, node1, node2, node3", "remove", "-data", s.data(3), "typo")
+	s.mustRun("remove", "-data", s.data(3), "node2")
 	s.awaitReplicas(3, 3, 3)
 	s.kill(0)
 	maps.Copy(items, s.fill())
@@ -331,14 +331,15 @@ func testReplace(t *testing.T) {
 	s.stop(2)
 	s.kill(0, 1)
 	file, restored := filepath.Join(s.dir, "backup"), filepath.Join(s.dir, "restored")
-	s.must("backup", "-data", s.data(2), file)
+	s.mustRun("backup", "-data", s.data(2), file)
 	require.GreaterOrEqual(t, streamStates(file)["KEPT"].LastSeq, uint64(records+1))
-	s.must("restore", "-data", restored, file)
+	s.mustRun("restore", "-data", restored, file)
 	s.start(2, "-data", restored, "-peers", "")
 	s.requireAll(items, 2)
 }
 
-// A node runs on an empty directory for a while and acknowledges writes. Its old directory must not vote as if it had.
+// A node runs on an empty directory for a while and acknowledges writes. Its old directory must not vote as if it held
+// those writes.
 func testMistypedDirectory(t *testing.T) {
 	s := newNodes(t, 3)
 	s.startCluster()
@@ -424,18 +425,18 @@ func testBackupInsteadOfRestore(t *testing.T) {
 	s := newNodes(t, 3)
 	items, file := s.fillAlone(0), filepath.Join(s.dir, "backup")
 	for range 2 {
-		require.Empty(t, s.must("backup", "-data", s.data(0), file))
+		require.Empty(t, s.mustRun("backup", "-data", s.data(0), file))
 	}
 	notes := filepath.Join(s.dir, "notes")
 	require.NoError(t, os.WriteFile(notes, []byte("not a backup"), 0o600))
-	require.Contains(t, s.must("backup", "-data", s.data(0), notes), "it is now "+notes+".kept-")
+	require.Contains(t, s.mustRun("backup", "-data", s.data(0), notes), "it is now "+notes+".kept-")
 	s.start(1, "-peers", "")
 	s.wait(1)
-	require.Contains(t, s.must("backup", "-data", s.data(1), file), "a backup of another log")
+	require.Contains(t, s.mustRun("backup", "-data", s.data(1), file), "a backup of another log")
 	s.lose(1)
 	kept, _ := filepath.Glob(file + "?*")
 	require.Len(t, kept, 1)
-	s.must("restore", "-data", s.data(1), kept[0])
+	s.mustRun("restore", "-data", s.data(1), kept[0])
 	s.start(1, "-peers", "", "-name", "renamed") // harmless for a single node
 	s.requireAll(items, 1)
 }
@@ -445,22 +446,22 @@ func testBackupOverAnotherLog(t *testing.T) {
 	s := newNodes(t, 3)
 	file, longer := filepath.Join(s.dir, "backup"), filepath.Join(s.dir, "longer")
 	items := s.fillAlone(0)
-	s.must("backup", "-data", s.data(0), file)
+	s.mustRun("backup", "-data", s.data(0), file)
 	require.Contains(t, s.log(0), "-name without -peers")
 	for n, isLonger := 0, false; n < 2 || !isLonger; n++ {
 		require.Less(t, n, 30)
 		s.fillAlone(1)
-		require.Empty(t, s.must("backup", "-data", s.data(1), longer), "a later backup of the same log replaces the file")
+		require.Empty(t, s.mustRun("backup", "-data", s.data(1), longer), "a later backup of the same log replaces the file")
 		isLonger = true
 		for stream, state := range streamStates(file) {
 			isLonger = isLonger && streamStates(longer)[stream].LastSeq >= state.LastSeq
 		}
 	}
-	require.Contains(t, s.must("backup", "-data", s.data(1), file), "a backup of another log")
+	require.Contains(t, s.mustRun("backup", "-data", s.data(1), file), "a backup of another log")
 	kept, _ := filepath.Glob(file + ".kept-*")
 	require.Len(t, kept, 1)
 	restored := filepath.Join(s.dir, "restored")
-	s.must("restore", "-data", restored, kept[0])
+	s.mustRun("restore", "-data", restored, kept[0])
 	s.start(0, "-data", restored, "-peers", "")
 	s.requireAll(items, 0)
 }

@@ -41,7 +41,8 @@ func backup(ctx context.Context, args []string, restore bool) (err error) {
 		return fmt.Errorf("missing file name (usage: %s)", flags.Name())
 	}
 	if strings.Contains(path, "://") {
-		return fmt.Errorf("got a URL in place of the file name; put it after -nats (usage: %s)", flags.Name()) // it may contain a password
+		// The error omits the URL, which may contain a password.
+		return fmt.Errorf("got a URL in place of the file name; put it after -nats (usage: %s)", flags.Name())
 	}
 	if restore {
 		if err := restoreFile(ctx, o, path); err != nil {
@@ -89,7 +90,7 @@ func replaceBackup(part, path string, lastDrop time.Time) error {
 		kept := path + ".kept-" + rand.Text()[:6]
 		if err := os.Rename(path, kept); err == nil {
 			warn("%s was not a backup, or was a backup of another log or of a later state of this one; it is now %s", path, kept)
-		} else if !errors.Is(err, fs.ErrNotExist) { // another backup may have kept it
+		} else if !errors.Is(err, fs.ErrNotExist) { // a concurrent backup may have renamed the file
 			return err
 		}
 	}

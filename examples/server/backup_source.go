@@ -25,7 +25,7 @@ type backupSource struct {
 	close    func()
 	data     string    // the data directory that the operator named; "" for an external log
 	damage   string    // what is known to be wrong with the log, or ""
-	lastDrop time.Time // when the log last dropped a partial entry; zero if it is not known to have
+	lastDrop time.Time // when the log last dropped a partial entry; zero if no drop is known
 }
 
 // openSource connects to an external log or a running node, or else starts a copy of the stopped node in scratch.
@@ -71,7 +71,7 @@ func (s *backupSource) recordLoss(loss *backupfile.LossError) {
 	if err != nil {
 		warn("cannot mark the data directory as damaged: %v", err)
 	}
-	if isNew || datadir.Damage(s.data) != "" { // a concurrent backup may just have reported it
+	if isNew || datadir.Damage(s.data) != "" { // a concurrent backup may just have reported the loss
 		s.damage = loss.Error()
 	}
 }
@@ -82,7 +82,7 @@ func connect(data string) (*nats.Conn, error) {
 	if err != nil {
 		return nil, err
 	}
-	nc, err := nats.Connect(url, nats.NoReconnect()) // each node has its own token
+	nc, err := nats.Connect(url, nats.NoReconnect()) // the token is valid only for this node, so do not fail over
 	if err != nil {
 		return nil, fmt.Errorf("no server is running with data directory %s: %w", data, err)
 	}

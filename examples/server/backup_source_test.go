@@ -27,7 +27,7 @@ func startLog(t *testing.T, data string) (j *journal.Journal, stop func()) {
 	return j, stop
 }
 
-const sampleSize = 80 // records, and entries of sampleTable; each fills several blocks
+const sampleSize = 80 // the number of records, and of entries in sampleTable; either kind fills several blocks
 
 var (
 	sampleTable = fmt.Sprintf("1%032d", 0)
@@ -231,7 +231,7 @@ func TestBackup_RestartOnFullDisk(t *testing.T) {
 		_, health, err := s.send(0, "GET", "/healthz", "", nil)
 		return errorUnless(health["code"] == "log_away", health, err)
 	})
-	s.fails("disk is full", "backup", "-data", data, file)
+	s.requireCommandFails("disk is full", "backup", "-data", data, file)
 
 	require.NoError(t, os.Remove(filler))
 	s.wait(0)
@@ -239,9 +239,9 @@ func TestBackup_RestartOnFullDisk(t *testing.T) {
 		status, response, err := s.send(0, "POST", table+"/matches", token, nil)
 		return errorUnless(status == 200, status, response, err)
 	})
-	s.must("backup", "-data", data, file)
+	s.mustRun("backup", "-data", data, file)
 	s.stop(0)
-	s.must("restore", "-data", s.data(0), file)
+	s.mustRun("restore", "-data", s.data(0), file)
 	s.start(0, "-peers", "")
 	require.EqualValues(t, 1, s.ok("GET", table, token, nil)["match"])
 }

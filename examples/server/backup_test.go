@@ -81,7 +81,7 @@ func TestBackup(t *testing.T) {
 	})
 }
 
-// Everything that a restore or backup leaves behind is flushed, and a directory after its last change.
+// Everything that a restore or backup leaves behind is flushed, and each directory is flushed after its last change.
 func TestBackup_Durable(t *testing.T) {
 	type flush struct {
 		file    fs.FileInfo

@@ -28,7 +28,8 @@ func cluster(ctx context.Context, o options) error {
 	var addrs, peers []string
 	for i := range o.nodes {
 		addr := net.JoinHostPort(host, fmt.Sprint(firstPort+i))
-		if err := canListen(addr); err != nil { // or the other nodes would write their directories and wait forever
+		// Check every port first. If one node failed to listen, the others would write their directories and wait forever.
+		if err := canListen(addr); err != nil {
 			return fmt.Errorf("-addr: -nodes %d needs that many consecutive ports: %w", o.nodes, err)
 		}
 		peer, err := freeAddr()

@@ -168,7 +168,7 @@ const tornWriteWarning = "dropping a partial entry"
 // backUpOver backs up node 0 over an earlier backup, and reports whether that was kept under another name.
 func (s *nodes) backUpOver(file string) (kept bool) {
 	earlier := readFile(s.T, file)
-	output := s.must("backup", "-data", s.data(0), file)
+	output := s.mustRun("backup", "-data", s.data(0), file)
 	require.NotEqual(s, earlier, readFile(s.T, file))
 	_, name, kept := strings.Cut(output, "; it is now ")
 	require.Equal(s, kept, strings.Contains(output, "server: warning:"), output)
@@ -194,7 +194,7 @@ func TestTornWrite(t *testing.T) {
 		items = s.fill()
 	}
 	start()
-	s.must("backup", "-data", s.data(0), backup)
+	s.mustRun("backup", "-data", s.data(0), backup)
 	before := readFile(t, backup)
 	requireKept := func(state string) {
 		require.NoError(t, os.WriteFile(backup, before, 0o600))

@@ -102,7 +102,7 @@ func natsURLs(addrs []string) string { return "nats://" + strings.Join(addrs, ",
 
 func testRefusedNATS(t *testing.T) {
 	url := startNATS(t, buildNATS(t, "v2.10.27"))
-	newNodes(t, 3).refused(0, "upgrade every server to NATS 2.11.7 or newer", "-peers", "", "-nats", url)
+	newNodes(t, 3).requireStartRefused(0, "upgrade every server to NATS 2.11.7 or newer", "-peers", "", "-nats", url)
 }
 
 // A cluster with old servers is refused through each of its servers, even if it does not announce them.
@@ -114,12 +114,12 @@ func TestMixedNATS(t *testing.T) {
 	announced := externalNATS{programs: programs}.start(t)
 	s := newNodes(t, 3)
 	for _, addr := range announced.addrs {
-		s.refused(0, message, "-peers", "", "-nats", addr)
+		s.requireStartRefused(0, message, "-peers", "", "-nats", addr)
 	}
 	announced.kill(0, 1, 2)
 
 	hidden := externalNATS{programs: programs, flags: []string{"-no_advertise"}, prepare: letOldServerLead}.start(t)
-	s.refused(0, message, "-peers", "", "-nats", hidden.addrs[0])
+	s.requireStartRefused(0, message, "-peers", "", "-nats", hidden.addrs[0])
 }
 
 // letOldServerLead creates a stream of the log, and succeeds once a server other than the first leads it.
@@ -149,11 +149,11 @@ func testOldestNATS(t *testing.T) {
 	single := startNATS(t, oldest)
 	cluster := startNATS(t, oldest, oldest, oldest)
 	for _, url := range []string{single, cluster} {
-		s.fails("this backup needs NATS 2.15.0 or newer, not 2.11.7", "restore", "-nats", url, "testdata/released/v1.2/backup")
+		s.requireCommandFails("this backup needs NATS 2.15.0 or newer, not 2.11.7", "restore", "-nats", url, "testdata/released/v1.2/backup")
 	}
 	items, file := s.fillAlone(0, "-nats", single), filepath.Join(s.dir, "backup")
-	s.must("backup", "-nats", single, file)
-	require.Contains(t, s.must("restore", "-nats", cluster, file), "Replicas of each stream: 3")
+	s.mustRun("backup", "-nats", single, file)
+	require.Contains(t, s.mustRun("restore", "-nats", cluster, file), "Replicas of each stream: 3")
 	s.start(0, "-peers", "", "-nats", cluster)
 	s.requireAll(items, 0)
 	s.awaitReplicas(0, 3, 3)
@@ -188,7 +188,8 @@ func testOldestNATS(t *testing.T) {
 	}
 }
 
-// retryWhileUnavailable returns the first result of try that is not ErrAway.
+// retryWhileUnavailable calls try again while it reports that the event log is unavailable (journal.ErrAway), and
+// returns its first other result.
 func (s *nodes) retryWhileUnavailable(try func() error) (err error) {
 	s.Helper()
 	s.until("the log is available", func() error {

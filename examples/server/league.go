@@ -146,7 +146,7 @@ func standing(r arena.Report) string {
 	var texts []string
 	for i, line := range r.Lines {
 		mean, width := r.Mean(i)
-		interval := "?" // after a single deal
+		interval := "?" // a single deal gives no interval
 		if !math.IsInf(width, 1) {
 			interval = fmt.Sprintf("%.3f", width)
 		}
@@ -156,8 +156,8 @@ func standing(r arena.Report) string {
 }
 
 // queueName returns the name of a run's queue. It includes the bots' revision, because results of different revisions
-// cannot be merged. Workers of v1.7 and earlier do not shuffle the seats, so it differs from their RUN-bots-N. It is no
-// longer than that, to fit every -run that they accepted.
+// cannot be merged. Workers of v1.7 and earlier do not shuffle the seats, so the name differs from their RUN-bots-N.
+// It is no longer than theirs, to fit every -run that they accepted.
 func queueName(run string, bots int) string { return fmt.Sprintf("%s-shuf-%d", run, bots) }
 
 // queue holds the pending parts and the results of a run.

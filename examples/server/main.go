@@ -47,7 +47,7 @@ func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
 	if err := run(ctx, os.Args[1:]); err != nil && !errors.Is(err, flag.ErrHelp) {
-		fmt.Fprintln(os.Stderr, "server:", narrate.Printable(err.Error())) // which may name a file
+		fmt.Fprintln(os.Stderr, "server:", narrate.Printable(err.Error())) // the error may quote a file name with control characters
 		os.Exit(1)
 	}
 }

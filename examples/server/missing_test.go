@@ -20,8 +20,8 @@ func TestMissingStream(t *testing.T) {
 			s.fill()
 			s.kill(0)
 			require.NoError(t, os.Remove(filepath.Join(s.data(0), stream, "meta.inf")))
-			s.refused(0, "meta.inf is missing or unreadable", "-peers", "")
-			s.fails("meta.inf is missing or unreadable", "backup", "-data", s.data(0), filepath.Join(s.dir, "backup"))
+			s.requireStartRefused(0, "meta.inf is missing or unreadable", "-peers", "")
+			s.requireCommandFails("meta.inf is missing or unreadable", "backup", "-data", s.data(0), filepath.Join(s.dir, "backup"))
 
 			require.NoError(t, os.RemoveAll(filepath.Join(s.data(0), stream)))
 			output, _ := command(t, "backup", "-data", s.data(0), filepath.Join(s.dir, "backup")).CombinedOutput()
@@ -41,11 +41,11 @@ func TestMissingStream(t *testing.T) {
 			time.Sleep(1500 * time.Millisecond) // each node records its streams in its manifest once a second
 			s.kill(0, 1, 2)
 			require.NoError(t, os.Remove(filepath.Join(s.data(0), stream, "meta.inf")))
-			s.refused(0, "meta.inf is missing or unreadable")
-			s.fails("meta.inf is missing or unreadable", "backup", "-data", s.data(0), filepath.Join(s.dir, "backup"))
+			s.requireStartRefused(0, "meta.inf is missing or unreadable")
+			s.requireCommandFails("meta.inf is missing or unreadable", "backup", "-data", s.data(0), filepath.Join(s.dir, "backup"))
 
 			require.NoError(t, os.RemoveAll(filepath.Join(s.data(0), stream)))
-			// As after a crash between NATS's writes of a new configuration and of its checksum.
+			// Imitate a crash between NATS's writes of a new configuration and of its checksum.
 			require.NoError(t, os.WriteFile(filepath.Join(s.data(1), stream, "meta.sum"), []byte("0123456789abcdef"), 0o600))
 			for i := range 3 {
 				s.start(i)

@@ -196,8 +196,8 @@ func (s *nodes) checksums(dir string) map[string][32]byte {
 	return sums
 }
 
-// refused checks that a node exits with a message, and leaves its data as it is.
-func (s *nodes) refused(i int, message string, flags ...string) {
+// requireStartRefused checks that a node exits with a message, and leaves its data as it is.
+func (s *nodes) requireStartRefused(i int, message string, flags ...string) {
 	s.Helper()
 	before, logged := s.checksums(s.data(i)), len(s.log(i))
 	s.start(i, flags...)
@@ -211,16 +211,16 @@ func (s *nodes) refused(i int, message string, flags ...string) {
 	require.Equal(s, before, s.checksums(s.data(i)))
 }
 
-// must runs a command of the server, which must succeed, and returns its output.
-func (s *nodes) must(args ...string) string {
+// mustRun runs a command of the server, which must succeed, and returns its output.
+func (s *nodes) mustRun(args ...string) string {
 	s.Helper()
 	text, err := command(s.T, args...).CombinedOutput()
 	require.NoError(s, err, "%s", text)
 	return string(text)
 }
 
-// fails runs a command of the server, which must fail with a message.
-func (s *nodes) fails(message string, args ...string) {
+// requireCommandFails runs a command of the server, which must fail with a message.
+func (s *nodes) requireCommandFails(message string, args ...string) {
 	s.Helper()
 	text, err := command(s.T, args...).CombinedOutput()
 	require.Error(s, err, "%s", text)

@@ -212,7 +212,7 @@ func (s pageSuite) review(t *testing.T) {
 	bob.shows(".me", "your turn")
 	bob.wait(`history.state === null`)
 	bob.eval(`globalThis.before = document.querySelector("main"), globalThis.moves = 0, onpopstate = () => moves++, history.forward(), ""`)
-	bob.wait(`moves === 2`) // to the closed review, and back
+	bob.wait(`moves === 2`) // the tab went forward to the closed review, and then back
 	require.Equal(t, "true", bob.eval(`String(before.isConnected)`), "the table was opened again")
 
 	table.finishMatch(table.host, guest)

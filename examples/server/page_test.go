@@ -42,7 +42,7 @@ var (
 
 // TestPage tests the web client against the real server.
 func TestPage(t *testing.T) {
-	t.Parallel() // with TestCrash, which waits most of the time
+	t.Parallel() // overlaps with TestCrash, which waits most of the time
 	path, err := exec.LookPath("chromium")
 	if err != nil {
 		if os.Getenv("CI") != "" {
@@ -197,7 +197,7 @@ func (s pageSuite) pageFrozen(t *testing.T) {
 	ann := openProfile(t, s.browser)
 	_, ben := s.client(t).retry("POST", "/api/tables", "", object{"game": "core7", "name": "Ben", "limit": 180})
 	id := ben["table"].(string)
-	broken := id[:20] + " " + id[20:] // by a chat program
+	broken := id[:20] + " " + id[20:] // a chat program may break a link like this
 	ann.do(chromedp.Navigate(s.url+"#"+broken), chromedp.Click(".join button"), chromedp.WaitVisible(".waiting > .main"))
 	ann.eval(`globalThis.clocks = [], document.onfreeze = () => (globalThis.froze = true), new MutationObserver(() => {
 		const clock = document.querySelector(".me .clock");

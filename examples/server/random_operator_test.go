@@ -57,7 +57,7 @@ type operator struct {
 	*nodes
 	random  *mrand.Rand
 	members []int
-	flags   []string // of every node
+	flags   []string // passed to every node
 	file    string   // the backup
 
 	itemsMutex sync.Mutex
@@ -248,15 +248,15 @@ func (o *operator) foundCluster() {
 	o.settle()
 	if len(o.members) == 2 {
 		o.Log("add a third node")
-		o.members = append(o.members, o.unused())
+		o.members = append(o.members, o.unusedNode())
 		o.startMember(o.members[2])
 		o.disturb(3*time.Second, nil, o.members...)
 		o.settle()
 	}
 }
 
-// unused returns a node that is not a member.
-func (o *operator) unused() (i int) {
+// unusedNode returns a node that is not a member.
+func (o *operator) unusedNode() (i int) {
 	for slices.Contains(o.members, i) {
 		i++
 	}
@@ -267,7 +267,7 @@ func (o *operator) unused() (i int) {
 func (o *operator) backUpItems() acknowledged {
 	items := o.acknowledged()
 	o.runDisturbed(o.members, "", "backup", "-data", o.data(o.members[o.random.IntN(len(o.members))]), o.file)
-	o.must("restore", "-data", o.data(spare), o.file)
+	o.mustRun("restore", "-data", o.data(spare), o.file)
 	o.start(spare, "-peers", "")
 	o.requireAll(items, spare)
 	o.lose(spare)
@@ -305,7 +305,7 @@ func (o *operator) remove() {
 	old := o.members[o.random.IntN(len(o.members))]
 	o.Log("remove node", old)
 	o.lose(old)
-	i := o.unused()
+	i := o.unusedNode()
 	logged := len(o.log(i))
 	o.members[slices.Index(o.members, old)] = i
 	o.startMember(i)

@@ -72,16 +72,16 @@ func TestReleasedCluster(t *testing.T) {
 			if _, err := os.Stat(filepath.Join(s.data(0), "identity")); err != nil { // before v1.3
 				wrongName = `not named "other"`
 			}
-			s.refused(0, wrongName, "-name", "other")
-			s.refused(0, "belongs to a cluster node", "-peers", "")
+			s.requireStartRefused(0, wrongName, "-name", "other")
+			s.requireStartRefused(0, "belongs to a cluster node", "-peers", "")
 			file := filepath.Join(s.dir, "backup")
-			s.must("backup", "-data", s.data(1), file)
+			s.mustRun("backup", "-data", s.data(1), file)
 			for i := range 3 {
 				s.start(i)
 			}
 			s.wait(0, 1, 2)
 			s.resume(filepath.Join(sample, "answers.json"))
-			s.must("restore", "-data", filepath.Join(s.dir, "rescued"), file)
+			s.mustRun("restore", "-data", filepath.Join(s.dir, "rescued"), file)
 			serveReleased(t, filepath.Join(s.dir, "rescued"), sample)
 		})
 	}
@@ -131,7 +131,7 @@ func TestReleasedLoss(t *testing.T) {
 				require.NoError(t, os.Remove(filepath.Join(s.data(0), "lost")))
 			}
 			backUp := func(state string) {
-				output := s.must("backup", "-data", s.data(0), filepath.Join(s.dir, state))
+				output := s.mustRun("backup", "-data", s.data(0), filepath.Join(s.dir, state))
 				require.Equal(t, !accepted, strings.Contains(output, "the event log is damaged"), "%s: %s", state, output)
 			}
 			backUp("stopped")

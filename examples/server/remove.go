@@ -42,9 +42,10 @@ func removeNode(ctx context.Context, data, name string) error {
 	if nc.ConnectedClusterName() == "" {
 		return fmt.Errorf("the server in %s is not a cluster node", data)
 	}
-	address, _ := url.Parse(nc.Opts.Servers[0]) // which connect has parsed
+	address, _ := url.Parse(nc.Opts.Servers[0]) // cannot fail: connect has parsed this URL
 	system, err := nats.Connect(address.Host, nats.UserInfo("system", address.User.Username()), nats.NoReconnect(), nats.IgnoreDiscoveredServers())
-	if errors.Is(err, nats.ErrAuthorization) && nc.Flush() == nil { // a restarted node has another token
+	// Flush rules out a restart, which changes the node's token and would cause the same error.
+	if errors.Is(err, nats.ErrAuthorization) && nc.Flush() == nil {
 		return fmt.Errorf("upgrade the node in %s first: %w", data, err)
 	} else if err != nil {
 		return fmt.Errorf("connect to the node in %s: %w", data, err)

@@ -45,7 +45,8 @@ func restoreFile(ctx context.Context, o options, path string) (err error) {
 		}
 		interrupted, _ := fs.Glob(os.DirFS(target), datadir.Staging+"*/"+dirlock.File)
 		for _, lock := range interrupted {
-			defer func() { // until then, it keeps a server from starting here
+			// An interrupted restore's directory keeps a server from starting here, so delete it only after this restore succeeds.
+			defer func() {
 				if err == nil {
 					err = os.RemoveAll(filepath.Join(target, filepath.Dir(lock)))
 				}
@@ -97,7 +98,8 @@ func moveLog(from, to string) error {
 	if err = fsync.Dir(to); err == nil {
 		err = move(datadir.Store)
 	}
-	for dir := ""; err == nil && dir != to; dir, to = to, filepath.Dir(to) { // the restore may have created any of them
+	// Flush the target and all its ancestors, because the restore may have created any of them.
+	for dir := ""; err == nil && dir != to; dir, to = to, filepath.Dir(to) {
 		err = fsync.Dir(to)
 	}
 	return err

@@ -24,7 +24,7 @@ type failingDialer struct{}
 
 func (failingDialer) Dial(_, addr string) (net.Conn, error) { return nil, fmt.Errorf("dial %s", addr) }
 
-// Passwords and tokens with any two separators, in every form of URL.
+// Errors reveal no part of a password or token that contains any two separators, in any form of URL.
 func TestSecrets_URL(t *testing.T) {
 	separators := append(strings.Split("/%#?, @:[]\\\"\n", ""), "", "://", "%2F")
 	for _, form := range []string{"nats://user:X@H", "nats://X@H", "user:X@H", "X@H", "tls://H,tls://user:X@H", "ws://X@H, ws://X@H"} {

@@ -33,7 +33,7 @@ func serve(ctx context.Context, o options, ready func(addr string)) error {
 	if o.name != "" {
 		log = log.With("server", o.name)
 	}
-	listener, err := net.Listen("tcp", o.addr) // first, because the address may be in use
+	listener, err := net.Listen("tcp", o.addr) // listen first, because the address may be in use
 	if err != nil {
 		return fmt.Errorf("-addr: %w", err)
 	}
@@ -68,7 +68,7 @@ func serve(ctx context.Context, o options, ready func(addr string)) error {
 		return err
 	}
 	defer stop()
-	defer server.Close() // before the log stops
+	defer server.Close() // runs before the log stops
 	j, err := o.openLog(ctx, nc, log, gate)
 	if ctx.Err() != nil {
 		return nil

@@ -43,7 +43,7 @@ func (a *api) events(w http.ResponseWriter, r *http.Request) {
 	}
 	defer release()
 	opened := time.Now()
-	p, resumed := readCursor(r, combined(r, "Last-Event-ID"))
+	p, resumed := readCursor(r, combinedHeader(r, "Last-Event-ID"))
 	first, _, err := a.house.Look(r.Context(), r.PathValue("table"), p)
 	if err != nil {
 		writeError(w, err)
@@ -83,7 +83,7 @@ func (s *stream) run(ctx context.Context, watch bool) {
 		ctx, cancel := context.WithTimeout(ctx, arriveTimeout)
 		defer cancel()
 		next, err := s.house.Arrive(ctx, s.table, s.place.Token, watch)
-		leave() // only now, so that the player stays connected throughout
+		leave() // end the previous registration after the new one has begun, so that the player stays connected
 		leave = next
 		if replica.Unknown(err) {
 			retry, backoff = time.After(backoff), min(2*backoff, maxBackoff)

@@ -45,8 +45,10 @@ func singleToken(next http.Handler) http.Handler {
 	})
 }
 
-// combined returns a header's field lines as one value, as a proxy may forward them (RFC 9110, section 5.3).
-func combined(r *http.Request, name string) string { return strings.Join(r.Header.Values(name), ", ") }
+// combinedHeader returns a header's field lines as one value, as a proxy may forward them (RFC 9110, section 5.3).
+func combinedHeader(r *http.Request, name string) string {
+	return strings.Join(r.Header.Values(name), ", ")
+}
 
 // readCursor returns a request's viewpoint, and reports whether cursor has the form match.count. Any other cursor is ignored,
 // so the client gets the current match from its start.
@@ -88,7 +90,8 @@ func idempotent(next endpoint) endpoint {
 		}
 		var key string
 		if m := keySyntax.FindStringSubmatch(values[0]); m != nil {
-			key = keyEscapes.Replace(m[1]) + m[2]
+			quoted, bare := m[1], m[2] // at most one is non-empty
+			key = keyEscapes.Replace(quoted) + bare
 		}
 		if len(values) > 1 || len(key) < minKeyLength || len(key) > maxKeyLength {
 			return nil, errKey

@@ -21,7 +21,7 @@ func (a *api) health(w http.ResponseWriter, r *http.Request) {
 	}
 	writeJSON(w, http.StatusOK, struct {
 		Status   string            `json:"status"`
-		Frozen   int               `json:"frozen,omitempty"` // tables
+		Frozen   int               `json:"frozen,omitempty"` // the number of frozen tables
 		Replicas redundancy.Report `json:"replicas,omitempty"`
 	}{"ok", a.house.Frozen(), replicas})
 }

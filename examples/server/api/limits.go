@@ -15,8 +15,8 @@ import (
 type limits struct {
 	mutex    sync.Mutex
 	limiters map[string]*rate.Limiter
-	total    int            // streams
-	streams  map[string]int // by address
+	total    int            // the number of open streams
+	streams  map[string]int // open streams by client address
 }
 
 const (

@@ -34,8 +34,8 @@ type attempt struct {
 	opened     *Opened
 	look       *Look
 
-	// From the log:
-	entry    *table.Entry // what it wrote
+	// These fields are filled in from the log.
+	entry    *table.Entry // the entry that the attempt wrote
 	late     []bool       // which seats had timed out afterward
 	streamed bool         // for an entry without a request: its seat's player had opened a stream
 }
@@ -124,7 +124,7 @@ type client struct {
 	table, token string
 	seen         Look
 	sent         []request
-	action       json.RawMessage // the latest
+	action       json.RawMessage // the client's latest action
 }
 
 // send delivers a request to random nodes until there is a response. An attempt that times out keeps running.

@@ -32,7 +32,7 @@ func withCluster(t *testing.T, nodes int, test func(*cluster)) {
 			for _, h := range c.houses {
 				h.Close()
 			}
-			time.Sleep(24 * time.Hour) // for messages in flight and paused goroutines
+			time.Sleep(24 * time.Hour) // let messages in flight arrive and paused goroutines finish
 		}()
 		for range nodes {
 			c.start()
@@ -47,7 +47,7 @@ func withCluster(t *testing.T, nodes int, test func(*cluster)) {
 }
 
 func (c *cluster) start() *House {
-	defer c.advance(time.Millisecond) // for its first scan
+	defer c.advance(time.Millisecond) // let the node finish its first scan
 	return c.startOn(c.connect())
 }
 

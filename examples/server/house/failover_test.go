@@ -10,8 +10,8 @@ import (
 	"github.com/cardverse/rules/examples/server/table"
 )
 
-// slow is a match in which a bot acts every ten seconds.
-func slow() table.Options {
+// slowBotOptions is a match in which a bot acts every ten seconds.
+func slowBotOptions() table.Options {
 	o := president(maxBotRounds)
 	o.Pause = 10_000
 	return o
@@ -31,7 +31,7 @@ func TestLease(t *testing.T) {
 				var tables []string
 				for range tablesPerNode {
 					for _, h := range c.houses {
-						o, err := h.Open(c.Context(), slow(), "")
+						o, err := h.Open(c.Context(), slowBotOptions(), "")
 						require.NoError(c, err)
 						tables = append(tables, o.Table)
 					}
@@ -162,7 +162,7 @@ func TestLease_Fenced(t *testing.T) {
 // If a table's node sends heartbeats but does no work, another node that caches the table steps in.
 func TestLease_Overdue(t *testing.T) {
 	withCluster(t, 2, func(c *cluster) {
-		o, err := c.houses[0].Open(c.Context(), slow(), "")
+		o, err := c.houses[0].Open(c.Context(), slowBotOptions(), "")
 		require.NoError(c, err)
 		c.kill(c.houses[0])
 		for second := range 100 {

@@ -45,8 +45,8 @@ type Log interface {
 type House struct{ node *node.Node }
 
 const (
-	maxTables    = 100_000 // in memory
-	maxBotTables = 20      // a client can start these without taking part
+	maxTables    = 100_000 // the maximum number of tables in memory
+	maxBotTables = 20      // a client can start bot-only tables without taking part
 	maxBotRounds = 20
 )
 

@@ -24,7 +24,7 @@ func TestAct_PreemptedByBotIsStale(t *testing.T) {
 	require.NoError(t, err)
 	require.NoError(t, h.Start(t.Context(), o.Table, o.Token))
 	require.NoError(t, h.Leave(t.Context(), o.Table, o.Token))
-	for made := 0; made == 0; { // the bot chooses for her
+	for made := 0; made == 0; { // the bot chooses for the absent player
 		l, changed, err := h.Look(t.Context(), o.Table, Place{Token: o.Token})
 		require.NoError(t, err)
 		made = l.Made
@@ -157,7 +157,7 @@ func BenchmarkTable(b *testing.B) {
 	with := heap()
 	h.Close()
 	without := heap()
-	for b.Loop() { // it is measured once
+	for b.Loop() { // empty, because the memory was measured once, above
 	}
 	b.ReportMetric(float64(with-without)/tables, "B/table")
 }

@@ -23,7 +23,7 @@ type Look struct {
 	State   string        `json:"state"`            // "waiting", "playing" or "over"
 	Match   int           `json:"match"`            // the match number, from 1
 	At      int64         `json:"at"`               // the time of the newest entry, in Unix milliseconds
-	Left    int           `json:"left"`             // the seat's Player.Left or, if that is 0, the smallest positive one
+	Left    int           `json:"left"`             // seconds left in the seat's turn or, without a timer there, in the first turn to time out
 	Frozen  string        `json:"frozen,omitempty"` // an explanation for players, if the table is frozen
 
 	Made         int              `json:"made"`     // the per-seat sequence number for the next action

@@ -30,7 +30,7 @@ type modelSeat struct {
 
 type modelMatch struct {
 	match.Match
-	seats []modelSeat // at its latest action
+	seats []modelSeat // the seats as of the match's latest action
 }
 
 type modelReceipt struct{ key, name, response string }
@@ -103,7 +103,7 @@ func (m *model) run(a *attempt) (response string, writes bool) {
 		}
 		return fmt.Sprint(past.Actions(), names(past.seats)), false
 	case "server":
-		return "ok", m.automatic(entry, a.streamed)
+		return "ok", m.applyAutomatic(entry, a.streamed)
 	}
 	seat := seatOf(m.seats, a.token)
 	if seat < 0 {
@@ -214,12 +214,12 @@ func (m *model) apply(actions ...match.Action) bool {
 	return c.Apply(actions...) == nil
 }
 
-// automatic reports whether a server may write an entry without a request, and applies it.
-func (m *model) automatic(e *table.Entry, streamed bool) bool {
+// applyAutomatic reports whether a server may write an entry without a request, and applies it.
+func (m *model) applyAutomatic(e *table.Entry, streamed bool) bool {
 	s := &m.seats[e.Seat]
 	present := s.key != "" && !s.away
 	switch e.Type {
-	case "back": // only to take over a table; it changes nothing
+	case "back": // a node writes this entry only to take over a table, and it changes nothing
 		return present && e.Stream == s.stream
 	case "away":
 		m.setAway(s, true)

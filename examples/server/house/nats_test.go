@@ -280,7 +280,7 @@ func TestAct(t *testing.T) {
 		}
 		both.Wait()
 	}
-	repeated, err := act(0, 1, core7.Lock(0, core7.Red)) // of the first round, during the third
+	repeated, err := act(0, 1, core7.Lock(0, core7.Red)) // retries an action of the first round during the third
 	require.NoError(t, err)
 	require.True(t, repeated)
 	l, _, err := h.Look(t.Context(), o.Table, Place{Token: o.Token})

@@ -229,7 +229,7 @@ func TestHealthy(t *testing.T) {
 		require.ErrorIs(c, h.Healthy(c.Context()), ErrLoading)
 		c.advance(time.Second)
 		require.NoError(c, h.Healthy(c.Context()))
-		_, err := h.Open(c.Context(), slow(), "")
+		_, err := h.Open(c.Context(), slowBotOptions(), "")
 		require.NoError(c, err)
 		c.conn(h).down.Store(true)
 		c.advance(time.Minute)

@@ -168,7 +168,7 @@ func TestPresence_DeadServer(t *testing.T) {
 				require.Equal(c, reconnects, c.look(h, id).Seats[0].Connected)
 				require.Equal(c, reconnects, c.look(h, id).Seats[0].Here)
 			}
-			types := slices.DeleteFunc(c.types(id, n), func(entryType string) bool { return entryType == "back" }) // the takeover
+			types := slices.DeleteFunc(c.types(id, n), func(entryType string) bool { return entryType == "back" }) // ignore the entry that the takeover writes
 			if reconnects {
 				require.Empty(c, types)
 			} else {
@@ -245,7 +245,7 @@ func TestCounts_Replacement(t *testing.T) {
 	for name, wait := range map[string]time.Duration{"before the bot's first action": 0, "after it": 15 * time.Second} {
 		t.Run(name, func(t *testing.T) {
 			withCluster(t, 2, func(c *cluster) {
-				h, o := c.houses[0], limited()
+				h, o := c.houses[0], turnLimitOptions()
 				ann := c.startMatch(o, "Ann")[0]
 				require.NoError(c, c.act(h, ann))
 				require.NoError(c, h.Leave(c.Context(), ann.Table, ann.Token))

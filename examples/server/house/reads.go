@@ -39,7 +39,7 @@ func (h *House) Refresh(ctx context.Context, id string) error {
 
 // Ending returns a table as it was when match p.Match ended, or [ErrNoRecord] if it has not. It replays the table's log.
 func (h *House) Ending(ctx context.Context, id string, p Place) (*Look, error) {
-	seq, err := h.ended(ctx, id, p.Match, false)
+	seq, err := h.seqAfterMatch(ctx, id, p.Match, false)
 	if err != nil {
 		return nil, err
 	}
@@ -59,7 +59,7 @@ func (h *House) Export(ctx context.Context, id string, number int) (json.RawMess
 	if text != nil || err != nil {
 		return text, err
 	}
-	seq, err := h.ended(ctx, id, number, true)
+	seq, err := h.seqAfterMatch(ctx, id, number, true)
 	if err != nil {
 		return nil, err
 	}
@@ -70,8 +70,8 @@ func (h *House) Export(ctx context.Context, id string, number int) (json.RawMess
 	return text, nil
 }
 
-// ended returns a sequence by which a match had ended.
-func (h *House) ended(ctx context.Context, id string, number int, published bool) (seq uint64, err error) {
+// seqAfterMatch returns a sequence by which a match had ended.
+func (h *House) seqAfterMatch(ctx context.Context, id string, number int, published bool) (seq uint64, err error) {
 	err = h.node.Use(ctx, id, func(t *node.Table) (err error) {
 		if number > t.Finished() {
 			err = t.Barrier(ctx)

@@ -232,14 +232,14 @@ func TestRetry_BotsOnly(t *testing.T) {
 		h, ctx := c.houses[0], idempotency.NewContext(c.Context(), "key")
 		c.conns[0].loseAck(func() {})
 		c.conns[0].intercept(func(func() error) error { return journal.ErrAway })
-		_, err := h.Open(ctx, slow(), "")
+		_, err := h.Open(ctx, slowBotOptions(), "")
 		require.ErrorIs(c, err, journal.ErrAway)
-		first, err := h.Open(ctx, slow(), "")
+		first, err := h.Open(ctx, slowBotOptions(), "")
 		for err == nil {
-			_, err = h.Open(c.Context(), slow(), "")
+			_, err = h.Open(c.Context(), slowBotOptions(), "")
 		}
 		require.ErrorIs(c, err, ErrBots)
-		again, err := h.Open(ctx, slow(), "")
+		again, err := h.Open(ctx, slowBotOptions(), "")
 		require.NoError(c, err)
 		require.Equal(c, first, again)
 		synctest.Wait()

@@ -87,7 +87,7 @@ type simConn struct {
 	isolated     atomic.Bool  // broadcasts vanish without an error
 	pausedUntil  atomic.Int64 // Unix nanoseconds
 	reads        atomic.Int32 // calls of Read
-	skew         atomic.Int64 // of the wall clock
+	skew         atomic.Int64 // the offset of the node's wall clock, in nanoseconds
 
 	// The log's mutex guards these.
 	follow    func(string, journal.Entry)

@@ -169,7 +169,7 @@ func (s *simulation) disrupt(r *rand.Rand) {
 			time.Sleep(upTo(r, 15*time.Second))
 			broken.Store(false)
 		default:
-			conn.down.Store(n == 5) // a crash, or else a shutdown
+			conn.down.Store(n == 5) // 5 is a crash, which sends no shutdown notice; 6 is a clean shutdown
 			s.live[i].Close()
 			conn.down.Store(true)
 			s.restart(r, i)

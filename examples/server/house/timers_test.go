@@ -21,8 +21,8 @@ func (c *cluster) secondsLeft(h *House, id string) (left []int) {
 	return left
 }
 
-// limited is a duel with 10 seconds per turn, and bots so slow that a player can return first.
-func limited() table.Options {
+// turnLimitOptions is a duel with 10 seconds per turn, and bots so slow that a player can return first.
+func turnLimitOptions() table.Options {
 	o := duel
 	o.Limit, o.Pause = 10, 10_000
 	return o
@@ -32,7 +32,7 @@ func limited() table.Options {
 func TestTurn(t *testing.T) {
 	withCluster(t, 2, func(c *cluster) {
 		one, two := c.houses[0], c.houses[1]
-		players := c.startMatch(limited(), "Ann", "Ben")
+		players := c.startMatch(turnLimitOptions(), "Ann", "Ben")
 		ann := players[0]
 		ben := players[1]
 		id := players[0].Table
@@ -73,7 +73,7 @@ func TestTurn_Outage(t *testing.T) {
 		for _, length := range []time.Duration{8 * time.Second, 10 * time.Minute} {
 			t.Run(fmt.Sprint(name, " ", length), func(t *testing.T) {
 				withCluster(t, 1, func(c *cluster) {
-					o := limited()
+					o := turnLimitOptions()
 					o.Limit = 30
 					id := c.startMatch(o, "Ann", "Ben")[0].Table
 					c.advance(10500 * time.Millisecond) // between two probes, which are a second apart
@@ -96,7 +96,7 @@ func TestTurn_Outage(t *testing.T) {
 // Watchers count down on their own, so they are woken during an outage and after it, but not otherwise.
 func TestTurn_OutageWatchers(t *testing.T) {
 	withCluster(t, 1, func(c *cluster) {
-		id := c.startMatch(limited(), "Ann", "Ben")[0].Table
+		id := c.startMatch(turnLimitOptions(), "Ann", "Ben")[0].Table
 		woken := func(d time.Duration) bool {
 			_, changed, err := c.houses[0].Look(c.Context(), id, Place{})
 			require.NoError(c, err)
@@ -123,7 +123,7 @@ func TestTurn_OutageWatchers(t *testing.T) {
 func TestTurn_WrongClock(t *testing.T) {
 	for _, offset := range []time.Duration{-100_000 * time.Hour, 100_000 * time.Hour} {
 		withCluster(t, 1, func(c *cluster) {
-			id := c.startMatch(limited(), "Ann", "Ben")[0].Table
+			id := c.startMatch(turnLimitOptions(), "Ann", "Ben")[0].Table
 			c.inject(id, table.Entry{Type: "back", At: time.Now().Add(offset).UnixMilli()})
 			c.conns[0].skew.Store(int64(-offset))
 			c.advance(10 * time.Second)
@@ -138,7 +138,7 @@ func TestTurn_WrongClock(t *testing.T) {
 func TestTurn_ReturnAfterDeadline(t *testing.T) {
 	withCluster(t, 1, func(c *cluster) {
 		h := c.houses[0]
-		players := c.startMatch(limited(), "Ann", "Ben")
+		players := c.startMatch(turnLimitOptions(), "Ann", "Ben")
 		ann, id := players[0], players[0].Table
 		require.NoError(c, c.act(h, players[1]))
 		c.advance(9 * time.Second)
@@ -182,7 +182,7 @@ func TestAct_Late(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			withCluster(t, 1, func(c *cluster) {
 				h := c.houses[0]
-				players := c.startMatch(limited(), "Ann", "Ben")
+				players := c.startMatch(turnLimitOptions(), "Ann", "Ben")
 				ann, id := players[0], players[0].Table
 				require.NoError(c, c.act(h, players[1]))
 				c.advance(test.after)
@@ -196,7 +196,7 @@ func TestAct_Late(t *testing.T) {
 				if test.err == nil {
 					return
 				}
-				// She is back, but the bot makes this decision. The next one is hers, with all its time.
+				// Ann is back, but the bot makes this decision. The next one is hers, with all its time.
 				require.Equal(c, Player{Name: "Ann", Person: true, Here: true, Bot: true, Counts: table.AsNothing}, c.look(h, id).Seats[0])
 				c.advance(10 * time.Second)
 				require.Equal(c, []int{10, 10}, c.secondsLeft(h, id))
@@ -209,7 +209,7 @@ func TestAct_Late(t *testing.T) {
 func TestStart_ReclaimsSeat(t *testing.T) {
 	withCluster(t, 1, func(c *cluster) {
 		h := c.houses[0]
-		o := limited()
+		o := turnLimitOptions()
 		o.Pause = 0
 		players := c.startMatch(o, "Ann", "Ben")
 		c.advance(time.Hour)

@@ -43,7 +43,7 @@ func Backup(ctx context.Context, nc *nats.Conn, to io.Writer) error {
 
 // backup writes all streams, and adds their unreadable messages to loss.
 func (j *Journal) backup(ctx context.Context, to io.Writer, loss *backupfile.LossError) error {
-	legacy, err := j.awaitLeader(ctx, legacyStream) // before the marker, as in checkRestored
+	legacy, err := j.awaitLeader(ctx, legacyStream) // look for the log before the marker; checkRestored explains why
 	if err != nil {
 		return err
 	}

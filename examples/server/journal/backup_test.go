@@ -53,7 +53,7 @@ func TestBackup_NamesTheCause(t *testing.T) {
 			ns.Shutdown()
 			return nil
 		},
-		"stalled": func(_ *server.Server, j *Journal) error { // until NATS gives up
+		"stalled": func(_ *server.Server, j *Journal) error { // blocks until NATS abandons the snapshot
 			ended, err := j.js.Conn().SubscribeSync(server.JSAdvisoryStreamSnapshotCompletePre + ".>")
 			if err == nil {
 				_, err = ended.NextMsg(time.Minute)
@@ -157,7 +157,8 @@ func TestBackup_AfterRecovery(t *testing.T) {
 	}
 }
 
-// Records expire and arrive during the backup of a busy server. That is no reason to list them all, and hides no loss.
+// Records expire and arrive during the backup of a busy server. Neither makes lacksRecords report a loss, which would
+// list all records, and neither hides a real loss.
 func TestLacksRecords(t *testing.T) {
 	ctx := t.Context()
 	j, err := Open(ctx, connect(t, newNATS(t, 1<<40)), Options{})

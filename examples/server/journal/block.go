@@ -69,7 +69,7 @@ func parseLayout(data []byte) (m layout, ok bool) {
 	m.subjectEnd = subjectAt + int(binary.LittleEndian.Uint16(data[subjectLengthAt:]))
 	m.dataAt = m.subjectEnd
 	if first&hasHeaders != 0 {
-		m.dataAt += 4
+		m.dataAt += 4 // skip the length of the headers
 	}
 	return m, m.dataAt+hashSize <= m.length && m.length <= maxMessageSize
 }
@@ -79,7 +79,7 @@ type blockReader struct{ hash hash.Hash64 }
 
 func newBlockReader(name string) blockReader {
 	key := sha256.Sum256([]byte(streamOf(name) + "-" + strings.TrimSuffix(path.Base(name), ".blk")))
-	h, _ := highwayhash.New64(key[:]) // fails only for another key length
+	h, _ := highwayhash.New64(key[:]) // fails only if the key is not 32 bytes long
 	return blockReader{h}
 }
 

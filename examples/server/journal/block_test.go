@@ -125,7 +125,8 @@ func TestTornWrite_PossibleLoss(t *testing.T) {
 	for name, damage := range map[string]func(killedLog){
 		"clean stop": func(l killedLog) {
 			l.cut(newestBlock, pageSize)
-			l.editManifest(func(m *manifest) { // with the size after the cut, so that only the partial message shows it
+			// Record the block's size after the cut, so that only the partial message reveals the damage.
+			l.editManifest(func(m *manifest) {
 				*m = readManifest(os.DirFS(stopped))
 				m.Blocks[newestBlock] -= pageSize
 			})

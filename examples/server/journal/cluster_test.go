@@ -102,7 +102,8 @@ func errorUnless(ok bool, found ...any) error {
 	return fmt.Errorf("found %+v", found)
 }
 
-// retryWhileUnavailable returns the first result of try that is not ErrAway.
+// retryWhileUnavailable calls try again while it reports that the event log is unavailable (ErrAway), and returns its
+// first other result.
 func (c *cluster) retryWhileUnavailable(try func(context.Context) error) (err error) {
 	c.Helper()
 	c.until(func(ctx context.Context) error {
@@ -140,9 +141,12 @@ func (c *cluster) stop(i int) {
 	c.stops[i] = nil
 }
 
-// leaders returns the leader of each shard, or "" if none responds, so callers poll. In its first ten seconds, NATS ignores
-// requests for a stream without a leader, and a failed handover can outlast the retries. On an overloaded machine, even a
-// leader can miss the timeout, or respond after a node that reports an election of the cluster's leader.
+// leaders asks node i for the leader of each shard. A name is "" if no leader responds, so callers must poll. That
+// happens in these cases:
+//   - A failed handover leaves a stream without a leader for longer than the retries last. For the first ten seconds,
+//     NATS ignores requests for such a stream instead of refusing them.
+//   - On an overloaded machine, the shard's leader misses the timeout, or another node responds first with the error
+//     that the cluster is electing its own leader.
 func (c *cluster) leaders(i int) (names []string) {
 	for _, at := range locations("*")[1:] { // skip the legacy stream
 		info, err := c.nodes[i].stream(c.Context(), at.stream)
@@ -174,7 +178,7 @@ func (c *cluster) longestStall(i int, f func()) time.Duration {
 					last = seq
 					lastSuccess = time.Now()
 					final = wasDone
-				} else { // it may have been stored
+				} else { // the entry may have been stored despite the error
 					_ = c.nodes[i].Read(c.Context(), table, last, func(e Entry) { last = e.Seq })
 					final = longest[n] > time.Minute
 				}
@@ -290,13 +294,13 @@ func TestCluster_ReadDuringHandover(t *testing.T) {
 		})
 	}
 	for range 5 {
-		time.Sleep(600 * time.Millisecond) // a reader whose request was lost has resent it
+		time.Sleep(600 * time.Millisecond) // long enough for a reader to resend a lost request
 		c.until(func(ctx context.Context) error {
 			info, err := j.stream(ctx, locate(table).stream)
 			if info == nil || countReplicas(info).Current != 3 {
 				return fmt.Errorf("the stream lacks replicas: %+v, error %v", info, err)
 			}
-			return j.transfer(ctx, info.Config.Name, followers(info)[0].Name)
+			return j.transferLeadership(ctx, info.Config.Name, followers(info)[0].Name)
 		})
 	}
 }

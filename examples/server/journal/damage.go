@@ -26,7 +26,7 @@ const (
 // ErrDamaged is returned by Healthy if stored data may have been lost. The log still serves what is left.
 var ErrDamaged = errors.New("event log storage is damaged; see the server's log")
 
-var damaged = promauto.NewGauge(prometheus.GaugeOpts{Name: "cardverse_log_damaged", Help: "1 if stored data may have been lost."})
+var damagedGauge = promauto.NewGauge(prometheus.GaugeOpts{Name: "cardverse_log_damaged", Help: "1 if stored data may have been lost."})
 
 // checkFiles refuses a stream that lacks a part. It records streams that are missing, and block files that have shrunk or
 // appeared since a clean shutdown or that contain a partial or corrupt message.
@@ -71,14 +71,15 @@ func isRewritten(block string, before, now manifest) bool {
 	return indexed && index != before.Indexes[path.Dir(block)]
 }
 
-// shrunkBlocks describes the blocks that are smaller than at the last clean shutdown. A single missing one is an error.
+// shrunkBlocks describes the blocks that are smaller than at the last clean shutdown. It returns an error if a block
+// is missing from a directory that still exists.
 func (e *embeddedNode) shrunkBlocks(dir fs.FS, before, now manifest) (finding string, err error) {
 	for name, size := range before.Blocks {
 		if isRewritten(name, before, now) || now.Blocks[name] >= size {
 			continue
 		}
 		if !exists(dir, name) && exists(dir, path.Dir(name)) {
-			return "", e.incomplete(name)
+			return "", e.missingFileError(name)
 		}
 		finding += fmt.Sprintf("%s has %d of %d bytes\n", name, now.Blocks[name], size)
 	}
@@ -105,11 +106,11 @@ func extraBlocks(before, now manifest) (finding string) {
 //
 // It accepts what looks like a write that SIGKILL has torn. Such a write was never acknowledged, and NATS removes it.
 func (e *embeddedNode) corruptBlocks(dir fs.FS, before, now manifest) (finding string, err error) {
-	getsLogAgain, wasKilled := e.dir.Cluster != "" && e.joining(), before.wasKilled(bootID())
+	getsLogAgain, wasKilled := e.dir.Cluster != "" && e.isJoining(), before.wasKilled(bootID())
 	for name := range now.Blocks {
 		data, err := fs.ReadFile(dir, name)
 		if err != nil {
-			return "", e.incomplete(name)
+			return "", e.missingFileError(name)
 		}
 		problem := checkBlock(name, data)
 		if problem == "" || getsLogAgain {
@@ -154,13 +155,13 @@ func (e *embeddedNode) markLoggedLoss(warning string) {
 // TestBackup_DamageBeforeRestart and TestBackup_DeletedBlock check the texts against the embedded version.
 func (e *embeddedNode) reportsLoss(warning string) bool {
 	switch {
-	case strings.Contains(warning, "corrupt record state"): // it truncates the block there
+	case strings.Contains(warning, "corrupt record state"): // NATS truncates the block at that record
 		return true
 	case strings.Contains(warning, "could not locate msg block"): // after a crash, the index may list expired blocks
 		return e.wasStopped.Load()
 	case strings.Contains(warning, "block data missing"): // a snapshot or write failed; a mere read may have raced with expiry
 		return !strings.Contains(warning, "loadBlock error")
-	case strings.Contains(warning, "skew in subject-based total"): // it resets the counts on which backups rely
+	case strings.Contains(warning, "skew in subject-based total"): // NATS resets the counts on which backups rely
 		return !datadir.HasReportedLoss(e.Dir) // a loss that the operator has accepted causes this too
 	}
 	return false
@@ -174,12 +175,12 @@ func (j *Journal) checkDamage() error {
 	}
 	path := filepath.Join(e.Dir, damageFile)
 	finding, err := os.ReadFile(path)
-	if err != nil && !errors.Is(err, fs.ErrPermission) { // a backup may have written it as another user
-		damaged.Set(0)
+	if err != nil && !errors.Is(err, fs.ErrPermission) { // a backup may have written the file as another user
+		damagedGauge.Set(0)
 		j.damageLogged.Store(false)
 		return nil
 	}
-	damaged.Set(1)
+	damagedGauge.Set(1)
 	if !j.damageLogged.Swap(true) {
 		j.log.Error("event log storage is damaged, and data may be lost: first run server backup with a new file name, and see what is lost. "+
 			"Then restore an earlier backup only if that loses less, or else delete the marker. See "+recoveryGuide,

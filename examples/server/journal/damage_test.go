@@ -63,7 +63,7 @@ func TestDamage(t *testing.T) {
 				for start := range 2 {
 					log := run(func(j *Journal) {
 						require.ErrorIs(t, j.Healthy(t.Context()), ErrDamaged)
-						require.EqualValues(t, 1, testutil.ToFloat64(damaged))
+						require.EqualValues(t, 1, testutil.ToFloat64(damagedGauge))
 					})
 					require.Regexp(t, "ERROR.*damaged.*TABLES-1/msgs/1.blk", log)
 					if start == 0 && c.percent == 50 && !c.crash {
@@ -103,7 +103,7 @@ func TestDamage_Corrupt(t *testing.T) {
 	require.Equal(t, 4+1, undetected, "NATS's hash misses only the length of headers, and where a subject ends without them")
 
 	require.NoError(t, errors.Join(os.WriteFile(filepath.Join(dir, name), block[:len(block)-1], 0o600), os.Remove(filepath.Join(dir, manifestFile))))
-	joining := &embeddedNode{Node: Node{Dir: dir}, dir: &datadir.Dir{Path: dir, Identity: datadir.Identity{Cluster: "c", Nonce: "n"}}}
-	require.NoError(t, joining.checkFiles())
+	joiningNode := &embeddedNode{Node: Node{Dir: dir}, dir: &datadir.Dir{Path: dir, Identity: datadir.Identity{Cluster: "c", Nonce: "n"}}}
+	require.NoError(t, joiningNode.checkFiles())
 	require.NoFileExists(t, filepath.Join(dir, damageFile))
 }

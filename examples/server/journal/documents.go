@@ -10,7 +10,7 @@ import (
 )
 
 // A document that exceeds the message size is stored in parts named NAME-1, NAME-2 and so on, each with the number of
-// parts in this header. The first part is written last, so that it implies the others.
+// parts in this header. The first part is written last, so if it exists, all parts do.
 const partsHeader = "Cardverse-Parts"
 
 // Keep stores or replaces a document named "snapshot.X" or "record.X.Y". A full store returns [ErrFull] and drops nothing.
@@ -32,7 +32,7 @@ func (j *Journal) Keep(ctx context.Context, name string, document []byte) (err e
 			return err
 		}
 	}
-	return j.purge(ctx, documentStream, name) // an earlier version in one part
+	return j.purge(ctx, documentStream, name) // delete any earlier version that was stored as a single message
 }
 
 func (j *Journal) keep(ctx context.Context, msg *nats.Msg, text []byte) error {

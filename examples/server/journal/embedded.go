@@ -28,7 +28,7 @@ import (
 type Node struct {
 	Name   string
 	Dir    string
-	Listen string       // host:port for the other nodes; empty for a single one
+	Listen string       // host:port for the other nodes; empty for a single node
 	Routes []string     // host:port of other nodes
 	Secret string       // the cluster's shared secret
 	Log    *slog.Logger // optional
@@ -38,31 +38,31 @@ type Node struct {
 // embeddedNode is a Node from Start until it stops.
 type embeddedNode struct {
 	Node
-	server   atomic.Pointer[server.Server] // nil until NATS has started; recoverStorage replaces it
-	waiting  atomic.Pointer[error]         // why NATS has not started yet
-	cluster  string                        // the cluster's name; cluster and size are set before server is stored
-	size     int                           // the number of listed nodes
-	config   *server.Options
-	system   *nats.Conn  // to the system account of a cluster
-	replaced atomic.Bool // no other member has this node's name
-	logged   sync.Map    // when natsLog last logged each message; survives restarts of NATS
+	server              atomic.Pointer[server.Server] // nil until NATS has started; recoverStorage replaces it
+	startErr            atomic.Pointer[error]         // why NATS has not started yet
+	cluster             string                        // the cluster's name; cluster and size are set before server is stored
+	size                int                           // the number of listed nodes
+	config              *server.Options
+	system              *nats.Conn  // the connection to a cluster's system account
+	predecessorsRemoved atomic.Bool // no other member has this node's name
+	lastLogged          sync.Map    // when natsLog last logged each message; survives restarts of NATS
 
-	wasStopped  atomic.Bool // the previous run ended with a clean shutdown; set before NATS starts
-	opened      atomic.Bool // Open has configured the streams, which finishes the start
-	lacksClient atomic.Bool // the client file could not be written
+	wasStopped   atomic.Bool // the previous run ended with a clean shutdown; set before NATS starts
+	openFinished atomic.Bool // Open has configured the streams, which finishes the start
+	lacksClient  atomic.Bool // the client file could not be written
 
 	mutex            sync.Mutex
 	dir              *datadir.Dir
 	originalReported bool
-	inventory        inventory // as in the manifest
+	inventory        inventory // the inventory last written to the manifest
 }
 
-// embedded maps the connection of each embedded log to its *embeddedNode.
-var embedded sync.Map
+// embeddedNodes maps the connection of each embedded log to its *embeddedNode.
+var embeddedNodes sync.Map
 
 // nodeOf returns the embedded node behind a connection, or nil for an external log.
 func nodeOf(nc *nats.Conn) *embeddedNode {
-	value, _ := embedded.Load(nc)
+	value, _ := embeddedNodes.Load(nc)
 	e, _ := value.(*embeddedNode)
 	return e
 }
@@ -91,7 +91,7 @@ func Start(n Node) (nc *nats.Conn, stop func(), err error) {
 		background.Wait()
 		conn.Close()
 		e.shutDown()
-		embedded.Delete(conn)
+		embeddedNodes.Delete(conn)
 		unlock()
 	}
 	if e.config, err = n.options(); err == nil {
@@ -111,7 +111,7 @@ func Start(n Node) (nc *nats.Conn, stop func(), err error) {
 		stop()
 		return nil, nil, err
 	}
-	embedded.Store(conn, e)
+	embeddedNodes.Store(conn, e)
 	background.Go(func() {
 		for e.server.Load() == nil {
 			if !sleep(ctx, 20*time.Millisecond) {
@@ -138,7 +138,7 @@ func (e *embeddedNode) maintain(failedBefore bool) (failed bool) {
 	if ns == nil {
 		return false
 	}
-	if ns.Running() && (e.opened.Load() || e.inCluster()) { // a cluster node receives entries even before Open
+	if ns.Running() && (e.openFinished.Load() || e.inCluster()) { // a cluster node receives entries even before Open
 		e.recordStreams()
 	}
 	failed = e.storageFailed(ns, failedBefore)
@@ -177,14 +177,14 @@ func (e *embeddedNode) startNATS(prepare func() error) error {
 	if err != nil {
 		return err
 	}
-	auth, config := &localAuth{token: e.config.Authorization}, e.config.Clone() // a server changes its options
+	auth, config := &localAuth{token: e.config.Authorization}, e.config.Clone() // NATS modifies the options that it is given
 	config.CustomClientAuthentication = auth
 	ns, err := server.NewServer(config)
 	if err != nil {
 		return err
 	}
 	auth.server = ns
-	ns.SetLogger(natsLog{e.Log, &e.logged, e.markLoggedLoss}, false, false)
+	ns.SetLogger(natsLog{e.Log, &e.lastLogged, e.markLoggedLoss}, false, false)
 	ns.Start()
 	if !ns.ReadyForConnections(30 * time.Second) {
 		err = errors.New("cannot start the event log; check that its address is free and belongs to this machine: " + e.Listen)
@@ -224,7 +224,8 @@ func (e *embeddedNode) shutDown() {
 	_ = e.writeManifest(scanFiles(os.DirFS(e.Dir)))
 }
 
-// localAuth admits clients that know the token. Sent as a password, it opens the system account, which manages members.
+// localAuth admits clients that know the token. A client that sends the token as its password gets the system account,
+// which manages the cluster's members.
 type localAuth struct {
 	token  string
 	server *server.Server

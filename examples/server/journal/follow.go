@@ -16,18 +16,18 @@ type follower struct {
 	*Journal
 	deliver func(table string, e Entry)
 
-	mutex    sync.Mutex
-	notified map[string]uint64 // by stream: the newest entry that was notified or precedes Follow
-	lost     map[string]uint64 // the sequence after which notifications may be missing
-	pending  map[string]uint64 // the first unnotified entry at the previous check
-	wake     chan struct{}
+	mutex           sync.Mutex
+	notifiedSeq     map[string]uint64 // by stream: the newest entry that was notified or precedes Follow
+	gapAfter        map[string]uint64 // the sequence after which notifications may be missing
+	firstUnnotified map[string]uint64 // the first unnotified entry at the previous check
+	wake            chan struct{}
 }
 
 // Follow calls deliver for each later entry of any table, possibly more than once. If a notification was lost, the entry
 // arrives late, without Text and with Last equal to Seq; the caller must then read the table. Earlier entries may
 // arrive in that form too.
 func (j *Journal) Follow(deliver func(table string, e Entry)) (stop func() error, err error) {
-	f := &follower{Journal: j, deliver: deliver, notified: map[string]uint64{}, lost: map[string]uint64{}, pending: map[string]uint64{}, wake: make(chan struct{}, 1)}
+	f := &follower{Journal: j, deliver: deliver, notifiedSeq: map[string]uint64{}, gapAfter: map[string]uint64{}, firstUnnotified: map[string]uint64{}, wake: make(chan struct{}, 1)}
 	f.readTails()
 	sub, err := j.js.Conn().Subscribe("told.>", f.receiveEntry)
 	if err != nil {
@@ -50,7 +50,7 @@ func (f *follower) readTails() {
 			if info, _ := f.stream(context.Background(), at.stream); info != nil {
 				f.mutex.Lock()
 				defer f.mutex.Unlock()
-				f.notified[at.stream] = info.State.LastSeq
+				f.notifiedSeq[at.stream] = info.State.LastSeq
 			}
 		})
 	}
@@ -65,9 +65,9 @@ func (f *follower) receiveEntry(msg *nats.Msg) {
 	seq, _ := strconv.ParseUint(msg.Header.Get(jetstream.SequenceHeader), 10, 64)
 	last, _ := strconv.ParseUint(msg.Header.Get(jetstream.LastSequenceHeader), 10, 64)
 	f.mutex.Lock()
-	before := f.notified[stream]
-	f.notified[stream] = max(before, seq)
-	if seq > before+1 { // usually just a confirmation
+	before := f.notifiedSeq[stream]
+	f.notifiedSeq[stream] = max(before, seq)
+	if seq > before+1 { // usually the gap is a message from Confirm, which causes no notification
 		f.recordGap(stream, before)
 	}
 	f.mutex.Unlock()
@@ -76,10 +76,10 @@ func (f *follower) receiveEntry(msg *nats.Msg) {
 
 // recordGap records a gap. The caller holds the mutex.
 func (f *follower) recordGap(stream string, after uint64) {
-	if at, ok := f.lost[stream]; ok {
+	if at, ok := f.gapAfter[stream]; ok {
 		after = min(after, at)
 	}
-	f.lost[stream] = after
+	f.gapAfter[stream] = after
 	select {
 	case f.wake <- struct{}{}:
 	default:
@@ -108,7 +108,7 @@ func (f *follower) run(ctx context.Context, reconnected chan nats.Status) {
 				}
 				f.mutex.Lock()
 				for _, at := range locations("*") {
-					f.recordGap(at.stream, f.notified[at.stream])
+					f.recordGap(at.stream, f.notifiedSeq[at.stream])
 				}
 				f.mutex.Unlock()
 				again = true
@@ -122,15 +122,15 @@ func (f *follower) run(ctx context.Context, reconnected chan nats.Status) {
 func (f *follower) checkTails(ctx context.Context) {
 	for _, at := range locations("*") {
 		f.mutex.Lock()
-		seq := f.notified[at.stream]
-		if f.pending[at.stream] > seq {
+		seq := f.notifiedSeq[at.stream]
+		if f.firstUnnotified[at.stream] > seq {
 			f.recordGap(at.stream, seq)
 		}
 		f.mutex.Unlock()
 		first := uint64(0)
 		_, _ = f.next(ctx, at.stream, at.subject, seq, func(_ string, seq uint64, _ nats.Header, _ []byte) { first = seq })
 		f.mutex.Lock()
-		f.pending[at.stream] = first
+		f.firstUnnotified[at.stream] = first
 		f.mutex.Unlock()
 	}
 }
@@ -138,8 +138,8 @@ func (f *follower) checkTails(ctx context.Context) {
 func (f *follower) fillGaps(ctx context.Context) {
 	for _, at := range locations("*") {
 		f.mutex.Lock()
-		after, ok := f.lost[at.stream]
-		delete(f.lost, at.stream)
+		after, ok := f.gapAfter[at.stream]
+		delete(f.gapAfter, at.stream)
 		f.mutex.Unlock()
 		if !ok {
 			continue
@@ -147,7 +147,7 @@ func (f *follower) fillGaps(ctx context.Context) {
 		err := f.scan(ctx, at.stream, at.subject, after, func(subject string, seq uint64, _ nats.Header, _ []byte) {
 			after = seq
 			f.mutex.Lock()
-			f.notified[at.stream] = max(f.notified[at.stream], seq)
+			f.notifiedSeq[at.stream] = max(f.notifiedSeq[at.stream], seq)
 			f.mutex.Unlock()
 			f.deliver(subject[strings.LastIndexByte(subject, '.')+1:], Entry{Seq: seq, Last: seq})
 		})

@@ -55,7 +55,7 @@ func TestFollow_Lost(t *testing.T) {
 	awaitNotification("1d")
 }
 
-// failingDialer makes connections that break after a number of writes, and refuses new ones until it gets more.
+// failingDialer makes connections that break after a number of writes, and refuses to dial until the test allows more writes.
 type failingDialer struct{ writes atomic.Int64 }
 
 type failingConn struct {

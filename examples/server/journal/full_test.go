@@ -14,7 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// A restore first creates the stream's directory. Restarting JetStream then would abort it.
+// A restore first creates the stream's directory. Restarting JetStream at that point would abort the restore.
 func TestStorageFailed_StreamInRestore(t *testing.T) {
 	n := Node{Dir: t.TempDir()}
 	o, err := n.options()
@@ -56,7 +56,7 @@ func TestFull(t *testing.T) {
 			j := restart(1 << 20)
 			info, err := j.stream(ctx, documentStream)
 			require.NoError(t, err)
-			info.Config.Discard = jetstream.DiscardOld // as the releases created it
+			info.Config.Discard = jetstream.DiscardOld // earlier releases created the stream with this policy
 			_, err = j.js.UpdateStream(ctx, info.Config)
 			require.NoError(t, err)
 

@@ -27,8 +27,8 @@ var (
 
 // outage is a period in which a stream refuses writes.
 type outage struct {
-	since   time.Time
-	refused int
+	since         time.Time
+	refusedWrites int
 }
 
 func (j *Journal) unavailable(stream string) bool {
@@ -42,7 +42,7 @@ func (j *Journal) recordOutage(at location, cause error) {
 	j.mutex.Lock()
 	defer j.mutex.Unlock()
 	if o := j.outages[at.stream]; o != nil {
-		o.refused++
+		o.refusedWrites++
 		return
 	}
 	o := &outage{time.Now(), 1}
@@ -59,7 +59,7 @@ func (j *Journal) recordOutage(at location, cause error) {
 		delete(j.outages, at.stream)
 		streamUnavailable.WithLabelValues(at.stream).Set(0)
 		if !j.js.Conn().IsClosed() {
-			j.log.Info("event log is accepting writes again", "stream", at.stream, "after", time.Since(o.since).Round(time.Millisecond), "refused", o.refused)
+			j.log.Info("event log is accepting writes again", "stream", at.stream, "after", time.Since(o.since).Round(time.Millisecond), "refused", o.refusedWrites)
 		}
 	}()
 }
@@ -70,7 +70,7 @@ func (j *Journal) probe(ctx context.Context, at location) error {
 }
 
 // checkDocuments returns ErrFull if the record store has no room for a typical record, or for the last one refused.
-// Without info, the previous result stands.
+// If info is nil, it returns the previous result.
 func (j *Journal) checkDocuments(info *jetstream.StreamInfo) error {
 	if info != nil {
 		limit := info.Config.MaxBytes

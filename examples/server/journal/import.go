@@ -22,13 +22,13 @@ var errImporting = errors.New("the cluster is importing its log from the node th
 // importOriginal restores the node's original log into its new cluster, if that is this node's task and is
 // not done yet. It retries until ctx ends. The original is only read.
 func (e *embeddedNode) importOriginal(ctx context.Context, nc *nats.Conn) {
-	if !membership.Importer(e.cluster, e.Name) || !e.joining() {
+	if !membership.Importer(e.cluster, e.Name) || !e.isJoining() {
 		return
 	}
 	js, _ := jetstream.New(nc) // fails only for invalid options
 	j := &Journal{js: js, log: e.Log}
 	// After a crash, the marker may still be visible although its deletion will commit, and other nodes will then write.
-	// So the record in the directory decides.
+	// So the data directory, not the marker, determines whether the import is done.
 	for wait := 100 * time.Millisecond; !e.dir.Imported(e.cluster); {
 		if !sleep(ctx, wait) {
 			return
@@ -37,7 +37,7 @@ func (e *embeddedNode) importOriginal(ctx context.Context, nc *nats.Conn) {
 		if err == nil {
 			err = j.checkRestored(ctx, legacy != nil)
 		}
-		if err == nil { // an earlier release imported it
+		if err == nil { // an earlier release imported the log
 			return
 		}
 		if err != errImporting { // no quorum yet

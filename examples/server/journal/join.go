@@ -49,7 +49,7 @@ func (e *embeddedNode) join(ctx context.Context, background *sync.WaitGroup) (er
 				err = permanent.Errorf("%w", err)
 			}
 		}
-		e.waiting.Store(&err)
+		e.startErr.Store(&err)
 		return done, err
 	}
 	if done, err := try(); done {
@@ -80,16 +80,16 @@ func (e *embeddedNode) startInCluster(cluster string, others []string) error {
 	return e.startNATS(func() error { return e.dir.Join(e.Name, e.config.ServerName, cluster) })
 }
 
-// started returns nil if NATS is external or has started, and otherwise the reason why it has not.
-func (e *embeddedNode) started() error {
+// checkStarted returns nil if NATS is external or has started, and otherwise the reason why it has not.
+func (e *embeddedNode) checkStarted() error {
 	if e == nil || e.server.Load() != nil {
 		return nil
 	}
-	return *e.waiting.Load()
+	return *e.startErr.Load()
 }
 
-// joining reports whether the node has never caught up with its cluster.
-func (e *embeddedNode) joining() bool {
+// isJoining reports whether the node has never caught up with its cluster.
+func (e *embeddedNode) isJoining() bool {
 	e.mutex.Lock()
 	defer e.mutex.Unlock()
 	return e.dir.Nonce != ""

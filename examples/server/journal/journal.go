@@ -23,7 +23,7 @@ type Journal struct {
 	log             *slog.Logger
 	options         Options
 	sharded         atomic.Bool  // new tables are sharded
-	refusedSize     atomic.Int64 // of the latest document that did not fit
+	refusedSize     atomic.Int64 // the size of the latest document that did not fit
 	documentsFull   atomic.Bool
 	damageLogged    atomic.Bool
 	pendingReplicas sync.Map // by stream: a default number of replicas for which there were too few servers
@@ -41,18 +41,20 @@ type Entry struct {
 	Text []byte
 }
 
-// entry detects a late entry by the expected sequence, which NATS stores in its header.
+// entry converts a stored message to an Entry. It is Late if the sequence that its writer expected, which NATS keeps
+// in the header, differs from last.
 func entry(seq, last uint64, header nats.Header, text []byte) Entry {
 	expected := header.Get(jetstream.ExpectedLastSubjSeqHeader)
 	return Entry{seq, last, expected != "" && expected != strconv.FormatUint(last, 10), text}
 }
 
 var (
-	// ErrMoved means that the table's newest entry is not the expected one.
+	// ErrMoved reports a write conflict: the table's newest entry is not the expected one.
 	ErrMoved = errors.New("write conflict; retry the request")
 	// ErrAway means that the log is unavailable or full. A write may have been stored, or may still be.
 	ErrAway = errors.New("event log unavailable")
-	// ErrFull accompanies ErrAway if the log is full. The log compares sequences first, so the expected one was right.
+	// ErrFull accompanies ErrAway if the log is full. The log checks the expected sequence before its size limit, so
+	// ErrFull also rules out a write conflict.
 	ErrFull = errors.New("event log is full")
 )
 
@@ -128,7 +130,7 @@ func (j *Journal) Confirm(ctx context.Context, table string, last uint64) error 
 	return j.rollup(ctx, at, nil, jetstream.WithExpectLastSequenceForSubject(last, at.subject))
 }
 
-// rollup writes a message that replaces the previous one of its kind.
+// rollup writes a message that replaces the stream's previous confirmation or probe.
 func (j *Journal) rollup(ctx context.Context, at location, text []byte, expect ...jetstream.PublishOpt) error {
 	if err := j.checkTombstoneSpace(); err != nil {
 		j.recordOutage(at, err)

@@ -68,7 +68,7 @@ func (j *Journal) lacksRecords(ctx context.Context, documents *jetstream.StreamI
 func (j *Journal) lostSubjects(ctx context.Context, listed *jetstream.StreamInfo, seen tally, s *snapshot) (lost []string, err error) {
 	if listed.Config.Name == documentStream {
 		lacks, err := j.lacksRecords(ctx, listed, seen, s.state.LastSeq)
-		if err == nil && lacks { // find out which
+		if err == nil && lacks { // list all subjects, to identify the missing records
 			listed, err = j.listSubjects(ctx, listed, ">")
 		}
 		if err != nil {
@@ -103,7 +103,8 @@ func (j *Journal) wasRemoved(ctx context.Context, listed *jetstream.StreamInfo, 
 	case leaderOf(now) != s.leader || leaderOf(listed) != s.leader: // the counts are those of another replica
 		return false, errNewLeader
 	}
-	return j.wasRewritten(ctx, stream, subject, s) // it may have been absent at first, and stored again before the count
+	// Check again: the document may have been absent at the first check, and stored again before it was counted.
+	return j.wasRewritten(ctx, stream, subject, s)
 }
 
 // wasRewritten reports whether a subject is that of a document that was stored after the snapshot.

@@ -60,7 +60,7 @@ func (m manifest) isUnfinishedStart() bool {
 	return m.Newest != nil && m.Blocks == nil
 }
 
-// readManifest returns the manifest of the previous run, which is empty if that left none.
+// readManifest returns the manifest of the previous run, or an empty manifest if that run left none.
 func readManifest(dir fs.FS) (m manifest) {
 	if text, _ := fs.ReadFile(dir, manifestFile); json.Unmarshal(text, &m) != nil {
 		return manifest{}
@@ -84,7 +84,7 @@ func scanFiles(dir fs.FS) manifest {
 	return m
 }
 
-// writeManifest replaces the manifest. If that fails it deletes the old one, because the next start can do without.
+// writeManifest replaces the manifest. If that fails it deletes the old one, because the next start does not require a manifest.
 func (n Node) writeManifest(m manifest) error {
 	m.Boot = bootID()
 	text, _ := json.Marshal(m)

@@ -27,7 +27,7 @@ func takeInventory(dir fs.FS) inventory {
 	v := inventory{Newest: map[string]int{}}
 	v.Groups, _ = fs.Glob(dir, datadir.Store+"/$SYS/_js_/S-*")
 	for _, stream := range streams() {
-		if exists(dir, streamsDir+stream+"/meta.sum") { // which NATS creates last
+		if exists(dir, streamsDir+stream+"/meta.sum") { // NATS creates this file last
 			v.Newest[stream], _ = scanBlocks(dir, stream)
 		}
 	}
@@ -81,7 +81,7 @@ func scanBlocks(dir fs.FS, stream string) (newest int, used bool) {
 // the streams of which nothing is left in finding.
 func (e *embeddedNode) checkStreams(dir fs.FS, before manifest) (finding string, err error) {
 	c := streamCheck{dir: dir, before: before, member: e.dir.Cluster != ""}
-	receivingReplicas := c.member && (e.joining() || before.lostGroup(dir))
+	receivingReplicas := c.member && (e.isJoining() || before.lostGroup(dir))
 	restoring := exists(dir, streamsDir+restoreMarker+"/meta.inf")
 	if receivingReplicas || restoring {
 		return "", nil // NATS was creating or deleting streams, and the log is elsewhere
@@ -90,7 +90,7 @@ func (e *embeddedNode) checkStreams(dir fs.FS, before manifest) (finding string,
 		at := streamsDir + stream
 		if exists(dir, at) {
 			if part := c.missingPart(stream); part != "" {
-				return "", e.incomplete(at + "/" + part)
+				return "", e.missingFileError(at + "/" + part)
 			}
 		} else if c.existedBefore(stream) {
 			finding += at + " is missing\n"
@@ -199,8 +199,8 @@ func badMeta(dir fs.FS, stream string, mayDiffer bool) string {
 	return ""
 }
 
-// incomplete returns the error for a file of a stream that is missing or unreadable.
-func (n Node) incomplete(name string) error {
+// missingFileError returns the error for a file of a stream that is missing or unreadable.
+func (n Node) missingFileError(name string) error {
 	return fmt.Errorf("the event log is damaged: %s is missing or unreadable. Put it back, restore a backup or, in a cluster, start this "+
 		"node with an empty directory. "+recoveryGuide+" shows how to replace the file. "+
 		"To start without that stream's data, move its directory out of %s",

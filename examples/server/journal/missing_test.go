@@ -32,7 +32,7 @@ func storedLogs(t *testing.T) map[string]string {
 	}
 	_, err = j.Append(t.Context(), fmt.Sprintf("2%032d", 0), 0, []byte("entry")) // without a manifest, only other data shows that the log was whole
 	require.NoError(t, err)
-	_, err = Open(t.Context(), nc, o) // instead of waiting for the next inventory
+	_, err = Open(t.Context(), nc, o) // Open records the inventory at once, which saves waiting for the periodic update
 	require.NoError(t, err)
 	dirs := map[string]string{"shutdown": dir, "crash": copyDir(t, dir), "crash of an earlier release": copyDir(t, dir)}
 	stop()
@@ -125,7 +125,7 @@ func TestUnreadableParts(t *testing.T) {
 	}
 }
 
-// The remedies in OPERATIONS.md for a refused start.
+// The remedies that OPERATIONS.md gives for a refused start work.
 func TestMissingParts_Remedies(t *testing.T) {
 	source, empty := storedLogs(t)["shutdown"], t.TempDir()
 	_, err := startOn(t, empty)
@@ -163,14 +163,14 @@ func TestInterruptedWork(t *testing.T) {
 	const group = "jetstream/$SYS/_js_/S-R3F-test"
 	source := storedLogs(t)["crash"]
 	for name, c := range map[string]struct {
-		joining, unrecorded bool
-		remove, create      string // relative to testStream
-		isDamage            bool
+		isJoining, unrecorded bool
+		remove, create        string // relative to testStream
+		isDamage              bool
 	}{
 		"creating":               {unrecorded: true, remove: "meta.sum msgs", create: "msgs/1.blk"},
 		"not yet created":        {unrecorded: true, remove: "."},
-		"importing":              {joining: true, remove: "meta.inf"},
-		"import starting again":  {joining: true, remove: "."},
+		"importing":              {isJoining: true, remove: "meta.inf"},
+		"import starting again":  {isJoining: true, remove: "."},
 		"restoring":              {remove: ".", create: "../RESTORING/meta.inf"},
 		"purging":                {remove: "msgs", create: "__new_msgs__/4.blk"},
 		"truncating":             {remove: "msgs/3.blk"},
@@ -187,7 +187,7 @@ func TestInterruptedWork(t *testing.T) {
 		if c.unrecorded {
 			require.NoError(t, os.Remove(filepath.Join(dir, manifestFile)))
 		}
-		if c.joining {
+		if c.isJoining {
 			e.dir.Nonce = "nonce"
 		}
 		for part := range strings.FieldsSeq(c.remove) {

@@ -11,8 +11,8 @@ import (
 // natsLog forwards the warnings and errors of NATS, each at most once a minute: a full disk causes one per write.
 type natsLog struct {
 	*slog.Logger
-	logged  *sync.Map            // when, by text
-	inspect func(warning string) // receives every warning
+	lastLogged *sync.Map            // by message text: when it was last logged
+	inspect    func(warning string) // receives every warning
 }
 
 // varyingNumbers matches the numbers that differ between repetitions of a message.
@@ -22,11 +22,11 @@ func (l natsLog) warn(format string, v []any) {
 	text, now := fmt.Sprintf(format, v...), time.Now()
 	l.inspect(text)
 	key := varyingNumbers.ReplaceAllString(text, "")
-	if loggedAt, _ := l.logged.Load(key); loggedAt != nil && now.Sub(loggedAt.(time.Time)) < time.Minute {
+	if loggedAt, _ := l.lastLogged.Load(key); loggedAt != nil && now.Sub(loggedAt.(time.Time)) < time.Minute {
 		return
 	}
-	l.logged.Store(key, now)
-	time.AfterFunc(time.Minute, func() { l.logged.CompareAndDelete(key, now) })
+	l.lastLogged.Store(key, now)
+	time.AfterFunc(time.Minute, func() { l.lastLogged.CompareAndDelete(key, now) })
 	l.Warn("nats: " + text)
 }
 

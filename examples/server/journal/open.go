@@ -19,7 +19,8 @@ type Options struct {
 	Keep     time.Duration // retention time of snapshots and records; 0 means forever
 	Most     int64         // maximum total size in bytes; 0 or less means unlimited
 
-	// Change selects the options that also apply to an existing log. All servers share it, so defaults must not.
+	// Change selects the options that also apply to an existing log. All servers share the log, so one server's defaults
+	// must not overwrite its settings.
 	Change Change
 
 	Log *slog.Logger // optional
@@ -31,7 +32,7 @@ type Change struct{ Replicas, Keep, Most bool }
 // Open opens the log, creating it if necessary. It fails while a cluster has no quorum or is still receiving its log, so
 // callers retry. Every server of an external cluster must be NATS 2.11.7 or newer.
 func Open(ctx context.Context, nc *nats.Conn, o Options) (*Journal, error) {
-	if err := nodeOf(nc).started(); err != nil {
+	if err := nodeOf(nc).checkStarted(); err != nil {
 		return nil, err
 	}
 	if err := checkServers(ctx, nc); err != nil {
@@ -53,12 +54,13 @@ func Open(ctx context.Context, nc *nats.Conn, o Options) (*Journal, error) {
 		return nil, err
 	}
 	var shard *jetstream.StreamInfo
-	for i := 1; i <= shards && shard == nil; i++ { // a damaged log may lack the first
+	for i := 1; i <= shards && shard == nil; i++ { // a damaged log may lack the first shard
 		if shard, err = j.stream(ctx, locateIn(strconv.Itoa(i), "*").stream); err != nil {
 			return nil, err
 		}
 	}
-	err = j.configure(ctx, legacy == nil || shard != nil) // otherwise a v1 server may be running
+	// An existing log without shards stays unsharded for now, because a v1 server may be using it.
+	err = j.configure(ctx, legacy == nil || shard != nil)
 	if err == nil && legacy == nil && o.Change != (Change{}) {
 		err = j.configure(ctx, true) // a server that created a stream at the same time may have replaced its options
 	}
@@ -66,12 +68,12 @@ func Open(ctx context.Context, nc *nats.Conn, o Options) (*Journal, error) {
 		return nil, err
 	}
 	if e := nodeOf(nc); e != nil {
-		e.opened.Store(true)
-		e.recordStreams() // before the first write
+		e.openFinished.Store(true)
+		e.recordStreams() // the manifest must list the streams before the first write
 	} else if err := j.checkLeaders(ctx); err != nil {
 		return nil, err
 	}
-	_ = j.checkDamage() // logs it at once
+	_ = j.checkDamage() // called only to log any damage at startup
 	go j.watch()
 	return j, nil
 }
@@ -127,7 +129,7 @@ func (j *Journal) configure(ctx context.Context, sharded bool) error {
 			c.MaxBytes *= shards + 1
 		}
 		c.Discard = jetstream.DiscardNew // a full stream refuses writes and loses nothing
-		if err := j.ensure(ctx, c); err != nil {
+		if err := j.ensureStream(ctx, c); err != nil {
 			return fmt.Errorf("configure stream %s: %w", c.Name, err)
 		}
 	}
@@ -137,8 +139,8 @@ func (j *Journal) configure(ctx context.Context, sharded bool) error {
 	return nil
 }
 
-// ensure creates a stream, or applies the selected options to an existing one.
-func (j *Journal) ensure(ctx context.Context, want jetstream.StreamConfig) error {
+// ensureStream creates a stream, or applies the selected options to an existing one.
+func (j *Journal) ensureStream(ctx context.Context, want jetstream.StreamConfig) error {
 	info, err := j.stream(ctx, want.Name)
 	if err != nil {
 		return err
@@ -155,7 +157,8 @@ func (j *Journal) ensure(ctx context.Context, want jetstream.StreamConfig) error
 	return j.applyOptions(ctx, info, want)
 }
 
-// create creates a stream. If another server has just done so with its own options, it applies the selected ones.
+// create creates a stream. If another server has just done so with its own options, create applies the options that
+// Options.Change selects.
 func (j *Journal) create(ctx context.Context, want jetstream.StreamConfig) error {
 	if _, err := j.js.CreateStream(ctx, want); !errors.Is(err, jetstream.ErrStreamNameAlreadyInUse) {
 		return err

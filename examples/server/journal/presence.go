@@ -13,7 +13,7 @@ func (j *Journal) Tell(message []byte) error {
 	return j.js.Conn().Publish(presence, message)
 }
 
-// Hear calls f for each later broadcast, including this server's own.
+// Hear subscribes to broadcasts. It calls f for each later one, including this server's own.
 func (j *Journal) Hear(f func(message []byte)) (stop func() error, err error) {
 	sub, err := j.js.Conn().Subscribe(presence, func(msg *nats.Msg) { f(msg.Data) })
 	if err != nil {

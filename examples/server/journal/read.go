@@ -33,7 +33,7 @@ func (j *Journal) scan(ctx context.Context, stream, subject string, after uint64
 		}
 	}
 	for n := 1; ; n++ {
-		if n%20 == 0 && stream != legacyStream { // far behind
+		if n%20 == 0 && stream != legacyStream { // the reader is far behind, so fetch a batch
 			if err := j.batch(ctx, stream, subject, after, visit); err != nil {
 				return errors.Join(ErrAway, err)
 			}
@@ -111,7 +111,7 @@ func (j *Journal) batch(ctx context.Context, stream, subject string, after uint6
 				return err
 			}
 			pending := msg.Header.Get("Nats-Num-Pending")
-			if msg.Header.Get("Status") != "" { // the end
+			if msg.Header.Get("Status") != "" { // a status message ends the batch
 				if pending == "" || pending == "0" {
 					return nil
 				}

@@ -22,7 +22,7 @@ func (e *embeddedNode) replacePredecessors(ctx context.Context, nc *nats.Conn) {
 		switch self := slices.IndexFunc(members, func(m membership.Member) bool { return m.ID == e.peerID() }); {
 		case err != nil:
 			admitted = time.Time{}
-		case self < 0 && !e.joining() && time.Now().After(logAt):
+		case self < 0 && !e.isJoining() && time.Now().After(logAt):
 			e.Log.Warn("this data directory is outdated: the node was removed, or has run with another directory since. " +
 				"The cluster discards its replicas and admits it again five minutes after the removal. " +
 				"To avoid the wait, restart with an empty directory")
@@ -32,7 +32,7 @@ func (e *embeddedNode) replacePredecessors(ctx context.Context, nc *nats.Conn) {
 			predecessors := membership.Stopped(members, e.Name)
 			// A new leader reports every member as running at first, so wait if another one has this node's name.
 			if len(predecessors) == 0 && (len(membership.Named(members, e.Name)) == 1 || time.Since(admitted) > twoElections) {
-				e.replaced.Store(true)
+				e.predecessorsRemoved.Store(true)
 				return
 			} else if len(predecessors) == 0 {
 				break
@@ -53,10 +53,10 @@ func (e *embeddedNode) replacePredecessors(ctx context.Context, nc *nats.Conn) {
 	}
 }
 
-// refill makes NATS assign the replicas that it did not place when it removed a member. If the successor was unreachable
+// assignMissingReplicas makes NATS assign the replicas that it did not place when it removed a member. If the successor was unreachable
 // then, NATS tries again only after an election, so the cluster's leader steps down. A stream's leader that still lists
 // the removed member has ignored the change (see markVerified), so it hands over.
-func (j *Journal) refill(ctx context.Context, infos []*jetstream.StreamInfo) {
+func (j *Journal) assignMissingReplicas(ctx context.Context, infos []*jetstream.StreamInfo) {
 	e := nodeOf(j.js.Conn())
 	if e == nil || e.cluster == "" || !e.server.Load().JetStreamIsLeader() {
 		return
@@ -69,7 +69,7 @@ func (j *Journal) refill(ctx context.Context, infos []*jetstream.StreamInfo) {
 		remaining := remainingFollowers(info, members)
 		// The next round retries either request.
 		if 0 < len(remaining) && len(remaining) < len(followers(info)) && remaining[0].Current {
-			_ = j.transfer(ctx, info.Config.Name, remaining[0].Name)
+			_ = j.transferLeadership(ctx, info.Config.Name, remaining[0].Name)
 		} else if 1+len(remaining) < info.Config.Replicas {
 			j.log.Info("stepping down, so that the next leader assigns the missing replicas", "stream", info.Config.Name)
 			_, _ = e.system.RequestWithContext(ctx, server.JSApiLeaderStepDown, nil)

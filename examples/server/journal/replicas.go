@@ -20,7 +20,8 @@ import (
 
 const (
 	maxDefaultReplicas = 3
-	// membersKey stands for the members of an embedded cluster, beside the streams. Their majority is needed as well.
+	// membersKey takes the place of a stream name where the members of an embedded cluster are counted. Like each stream,
+	// the cluster needs a majority.
 	membersKey = "cluster"
 )
 
@@ -36,10 +37,10 @@ var (
 // replicaStatus is what this server has found out about a stream.
 type replicaStatus struct {
 	redundancy.Count
-	since    time.Time // of the count
-	logged   redundancy.Count
-	target   uint64 // the leader's last sequence when this server first asked
-	caughtUp bool   // its own replica has reached the target
+	changedAt   time.Time // when Count last changed
+	loggedCount redundancy.Count
+	targetSeq   uint64 // the leader's last sequence when this server first asked
+	caughtUp    bool   // this server's replica has reached targetSeq
 }
 
 func clustered(nc *nats.Conn) bool {
@@ -88,7 +89,7 @@ func countReplicas(info *jetstream.StreamInfo) redundancy.Count {
 	if hasLeader(info) {
 		count.Current = 1
 		for _, p := range followers(info) {
-			if upToDate(p) && count.Current < count.Wanted { // there are more while NATS moves or removes one
+			if upToDate(p) && count.Current < count.Wanted { // a stream has extra replicas while NATS moves or removes one
 				count.Current++
 			}
 		}
@@ -131,7 +132,7 @@ func (j *Journal) survey(ctx context.Context) (infos []*jetstream.StreamInfo, be
 		behind = behind || c.mayHavePredecessor()
 	}
 	if c.node != nil && !behind {
-		if err := c.node.caughtUp(c.infos, complete); err != nil {
+		if err := c.node.recordCaughtUp(c.infos, complete); err != nil {
 			c.node.Log.Warn("cannot record that this node has caught up", "error", err)
 		}
 	}
@@ -141,14 +142,14 @@ func (j *Journal) survey(ctx context.Context) (infos []*jetstream.StreamInfo, be
 // census contains the responses on which one survey is based.
 type census struct {
 	infos   []*jetstream.StreamInfo // for each of streams(); nil if the stream does not exist or did not respond
-	errs    []error                 // why it did not respond
+	errs    []error                 // for each stream, why it did not respond
 	members []membership.Member     // of an embedded cluster; nil if they are unknown
 
-	server   string            // the name of this server
-	node     *embeddedNode     // nil for an external log
-	local    map[string]uint64 // the node's lastSequences
-	joining  bool              // the node has never caught up
-	replaced bool              // its predecessors were removed before the members were listed
+	server              string            // the name of this server
+	node                *embeddedNode     // nil for an external log
+	localSeqs           map[string]uint64 // the node's lastSequences
+	isJoining           bool              // the node has never caught up
+	predecessorsRemoved bool              // the node's predecessors were removed before the members were listed
 }
 
 // takeCensus queries the streams and the members concurrently. It reports false if it was interrupted, since missing
@@ -161,7 +162,7 @@ func (j *Journal) takeCensus(ctx context.Context) (c *census, ok bool) {
 		wait.Go(func() { c.infos[i], c.errs[i] = j.stream(ctx, name) })
 	}
 	if c.node.inCluster() {
-		c.replaced = c.node.replaced.Load()
+		c.predecessorsRemoved = c.node.predecessorsRemoved.Load()
 		c.members, _ = membership.Members(ctx, c.node.system)
 	}
 	wait.Wait()
@@ -169,8 +170,8 @@ func (j *Journal) takeCensus(ctx context.Context) (c *census, ok bool) {
 		return c, false
 	}
 	c.server = j.name()
-	c.local = c.node.lastSequences()
-	c.joining = c.node != nil && c.node.joining()
+	c.localSeqs = c.node.lastSequences()
+	c.isJoining = c.node != nil && c.node.isJoining()
 	return c, true
 }
 
@@ -184,7 +185,7 @@ func (j *Journal) countStream(c *census, info *jetstream.StreamInfo) (count redu
 		return count, nil
 	}
 	count = countReplicas(info)
-	if c.node.outgrown(info.Config, c.members) {
+	if c.node.hasOutgrown(info.Config, c.members) {
 		count.Wanted = maxDefaultReplicas
 		j.pendingReplicas.Store(info.Config.Name, count.Wanted)
 	}
@@ -215,32 +216,32 @@ func countMembers(members []membership.Member) (count redundancy.Count, missing 
 // lacksReplica reports whether this server is still waiting for its copy of a stream.
 func (c *census) lacksReplica(status *replicaStatus, info *jetstream.StreamInfo) bool {
 	if info == nil || !hasLeader(info) { // with nothing to compare with, only a node that has had the data before is ready
-		return c.joining && !status.caughtUp
+		return c.isJoining && !status.caughtUp
 	}
 	// NATS assigns a new node its replicas a moment after the previous holder has been removed.
-	awaitsAssignment := c.joining && 1+len(remainingFollowers(info, c.members)) < status.Wanted
-	return status.behind(info, c.server, c.local) || awaitsAssignment
+	awaitsAssignment := c.isJoining && 1+len(remainingFollowers(info, c.members)) < status.Wanted
+	return status.behind(info, c.server, c.localSeqs) || awaitsAssignment
 }
 
 // mayHavePredecessor reports whether another member may still hold replicas under this node's name. An established node
 // does not wait for that to be settled while the members are unknown.
 func (c *census) mayHavePredecessor() bool {
-	return !c.replaced && (c.joining || c.members != nil)
+	return !c.predecessorsRemoved && (c.isJoining || c.members != nil)
 }
 
 // behind reports whether the replica on the named server lacks messages. The leader's view of a follower can be stale or
-// show only its Raft log, so an embedded node also compares its own store, whose last sequences are in local.
-func (s *replicaStatus) behind(info *jetstream.StreamInfo, name string, local map[string]uint64) bool {
+// show only its Raft log, so an embedded node also compares its own store, whose last sequences are in localSeqs.
+func (s *replicaStatus) behind(info *jetstream.StreamInfo, name string, localSeqs map[string]uint64) bool {
 	i := slices.IndexFunc(followers(info), func(p *jetstream.PeerInfo) bool { return p.Name == name || p.Peer == membership.PeerID(name) })
-	if i < 0 { // it is the leader, or has no replica
+	if i < 0 { // the server is the leader, or has no replica
 		s.caughtUp = s.caughtUp || info.Cluster == nil || info.Cluster.Leader == name
 		return false
 	}
-	if s.target == 0 {
-		s.target = info.State.LastSeq
+	if s.targetSeq == 0 {
+		s.targetSeq = info.State.LastSeq
 	}
 	me := followers(info)[i]
-	if last, stored := local[info.Config.Name]; local == nil || stored && last >= s.target && upToDate(me) {
+	if last, stored := localSeqs[info.Config.Name]; localSeqs == nil || stored && last >= s.targetSeq && upToDate(me) {
 		s.caughtUp = true
 	}
 	return !s.caughtUp || !me.Current && me.Lag > 100
@@ -261,13 +262,13 @@ func (j *Journal) publishCount(name string, count redundancy.Count, missing []st
 	currentReplicas.WithLabelValues(name).Set(float64(status.Current))
 	wantedReplicas.WithLabelValues(name).Set(float64(status.Wanted))
 	if status.Count != before {
-		status.since = time.Now()
+		status.changedAt = time.Now()
 	}
 	// Every change of leader makes the followers look behind for a moment.
-	if status.Count == status.logged || !clustered(j.js.Conn()) || status.Current < status.Wanted && time.Since(status.since) < 2*time.Second {
+	if status.Count == status.loggedCount || !clustered(j.js.Conn()) || status.Current < status.Wanted && time.Since(status.changedAt) < 2*time.Second {
 		return status
 	}
-	status.logged = status.Count
+	status.loggedCount = status.Count
 	log := j.log.With("stream", name, "current", status.Current, "wanted", status.Wanted)
 	switch {
 	case status.Current == 0:
@@ -298,9 +299,9 @@ func (e *embeddedNode) lastSequences() map[string]uint64 {
 	return last
 }
 
-// caughtUp records that the node has its replicas, once they are on disk. Complete means that all other members are
+// recordCaughtUp records that the node has its replicas, once they are on disk. Complete means that all other members are
 // running and have theirs.
-func (e *embeddedNode) caughtUp(infos []*jetstream.StreamInfo, complete bool) (err error) {
+func (e *embeddedNode) recordCaughtUp(infos []*jetstream.StreamInfo, complete bool) (err error) {
 	e.mutex.Lock()
 	defer e.mutex.Unlock()
 	if e.dir.Nonce != "" {
@@ -316,7 +317,7 @@ func (e *embeddedNode) caughtUp(infos []*jetstream.StreamInfo, complete bool) (e
 	return err
 }
 
-// outgrown reports whether a stream has two replicas only because its cluster began with two nodes, and has more now.
-func (e *embeddedNode) outgrown(c jetstream.StreamConfig, members []membership.Member) bool {
+// hasOutgrown reports whether a stream has two replicas only because its cluster began with two nodes, and has more now.
+func (e *embeddedNode) hasOutgrown(c jetstream.StreamConfig, members []membership.Member) bool {
 	return e != nil && c.Replicas == 2 && c.Metadata[replicasKey] == "" && membership.Founders(e.cluster) == 2 && membership.Running(members) > 2
 }

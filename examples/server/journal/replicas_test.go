@@ -26,7 +26,7 @@ func TestCountMembersWithPredecessor(t *testing.T) {
 
 // A new node waits for the replica of a removed member, even while the stream's leader still lists that member.
 func TestLacksReplicaOfRemovedMember(t *testing.T) {
-	c := census{server: "new", joining: true, members: []membership.Member{{ID: "leader"}, {ID: "other"}, {ID: "new"}}}
+	c := census{server: "new", isJoining: true, members: []membership.Member{{ID: "leader"}, {ID: "other"}, {ID: "new"}}}
 	for follower, want := range map[string]bool{"removed": true, "other": false} {
 		info := &jetstream.StreamInfo{
 			Cluster: &jetstream.ClusterInfo{Leader: "leader", Replicas: []*jetstream.PeerInfo{{Peer: follower}}},

@@ -221,7 +221,7 @@ func (j *Journal) sendChunk(ctx context.Context, to string, chunk []byte, wait t
 }
 
 // withReplicas calls create with the default number of replicas, or with minimum if that is more. If the cluster has too
-// few servers it tries fewer, but not a single one.
+// few servers it tries fewer replicas, but never fewer than two.
 func (j *Journal) withReplicas(minimum int, create func(replicas int) error) error {
 	if !clustered(j.js.Conn()) {
 		return create(1)
@@ -249,8 +249,8 @@ func (j *Journal) deleteStreams(ctx context.Context, names ...string) error {
 // the marker is created before any stream, so a log that existed without it is whole.
 func (j *Journal) checkRestored(ctx context.Context, exists bool) error {
 	e := nodeOf(j.js.Conn())
-	if exists && e != nil && e.cluster != "" && !e.joining() {
-		return nil // it has seen the whole log before, and this check would need a quorum of all nodes
+	if exists && e != nil && e.cluster != "" && !e.isJoining() {
+		return nil // this node has seen the whole log before, and this check would need a quorum of all nodes
 	}
 	marker, err := j.stream(ctx, restoreMarker)
 	switch {

@@ -55,7 +55,7 @@ func TestRestore_Interrupted(t *testing.T) {
 	require.NoError(t, err)
 	j := &Journal{js: js}
 	require.NoError(t, j.createMarker(t.Context(), "crashed"))
-	require.NoError(t, j.restoreVerified(t.Context(), backup[:2], "")) // these look like a whole log of v1
+	require.NoError(t, j.restoreVerified(t.Context(), backup[:2], "")) // these two streams look like a whole log of v1
 
 	_, err = Open(t.Context(), nc, Options{})
 	require.ErrorIs(t, err, errRestoring)
@@ -124,7 +124,7 @@ func TestRestore_Verified(t *testing.T) {
 			nc := connect(t, newNATS(t, 1<<40))
 			js, _ := jetstream.New(nc)
 			var want jetstream.StreamState
-			inject := func() { // when the last stream is sent
+			inject := func() { // runs when the last stream is sent
 				if s, err := js.Stream(ctx, stream); err == nil && want.Msgs == 0 {
 					want = s.CachedInfo().State
 					require.NoError(t, fault(js, s))
@@ -232,7 +232,7 @@ func TestRestore_SlowUpdate(t *testing.T) {
 	requireRestored(t, nc, file)
 }
 
-// Records that expire after the backup are not missed, and a snapshot that loses a chunk fails the backup.
+// Records that expire after the backup do not count as missing, and a snapshot that loses a chunk fails the backup.
 func TestBackup_Verified(t *testing.T) {
 	nc := connect(t, newNATS(t, 1<<40))
 	j, err := Open(t.Context(), nc, Options{Keep: time.Second})

@@ -18,13 +18,13 @@ const shards = shard.Count
 // location is where a table is stored.
 type location struct {
 	stream  string
-	subject string // of its entries
+	subject string // the subject of the table's entries
 	confirm string // the subject for confirmations and probes
 }
 
 const (
 	legacyStream   = "TABLES" // the only stream of entries in v1
-	documentStream = "KEPT"   // snapshot.ID, the newest, and record.ID.N of each match
+	documentStream = "KEPT"   // each table's newest snapshot (snapshot.ID) and each match's record (record.ID.N)
 
 	snapshotSubjects = "snapshot.*"
 	recordSubjects   = "record.*.*"

@@ -38,7 +38,8 @@ func (j *Journal) snapshot(ctx context.Context, stream string) (*snapshot, error
 			return nil, err
 		}
 		s := &snapshot{ctx: ctx, leader: leaderOf(before)}
-		if s.chunks, err = j.js.Conn().SubscribeSync(j.js.Conn().NewInbox()); err != nil { // an earlier attempt may still deliver
+		// Each attempt gets a new inbox, because an earlier attempt may still deliver chunks.
+		if s.chunks, err = j.js.Conn().SubscribeSync(j.js.Conn().NewInbox()); err != nil {
 			return nil, err
 		}
 		attemptCtx, cancel := context.WithTimeout(ctx, wait)
@@ -104,7 +105,7 @@ func (s *snapshot) receive() ([]byte, error) {
 		return nil, fmt.Errorf("receive snapshot: %w", err)
 	}
 	switch chunk.Header.Get("Status") {
-	case "", "204":
+	case "", "204": // a chunk, or the normal end of the snapshot
 	case "408":
 		return nil, fmt.Errorf("NATS abandoned the snapshot, because this program or its disk stalled (%s); try again", chunk.Header.Get("Description"))
 	default:

@@ -52,7 +52,7 @@ func (j *Journal) verify(ctx context.Context, source backupfile.Stream) error {
 		case nextLeader != unverified[0].Name:
 			nextLeader = unverified[0].Name
 		default:
-			_ = j.transfer(ctx, source.Config.Name, nextLeader) // the next round retries
+			_ = j.transferLeadership(ctx, source.Config.Name, nextLeader) // the next round retries
 			nextLeader = ""
 		}
 	}
@@ -75,7 +75,7 @@ func (j *Journal) compare(ctx context.Context, source backupfile.Stream, first u
 }
 
 // markVerified records in a stream that it was verified in a cluster. The update also ends the restore in NATS's metadata.
-// Without one, the server that received the stream may ignore a later change of its members.
+// Without an update, the server that received the stream may ignore a later change of its members.
 func (j *Journal) markVerified(ctx context.Context, stream, cluster string) error {
 	return j.reconfigure(ctx, stream, func(c *jetstream.StreamConfig) { c.Metadata = withMetadata(c.Metadata, verifiedKey, cluster) })
 }

@@ -21,10 +21,10 @@ import (
 
 // Releases of NATS that matter for an external log.
 const (
-	// minimumNATS is the first to check every conditional write. Before 2.11, NATS lacks the header that Confirm needs.
+	// minimumNATS is the first release to check every conditional write. Before 2.11, NATS lacks the header that Confirm needs.
 	// Up to 2.11.6 it skips the check whenever that header precedes the expected sequence, and their order is random.
 	minimumNATS = "2.11.7"
-	// archiveNATS is the first to read the backups of the embedded log, and to keep its data under a lower size limit.
+	// archiveNATS is the first release to read the backups of the embedded log, and to keep its data under a lower size limit.
 	archiveNATS = "2.15.0"
 )
 
@@ -88,7 +88,7 @@ func errOldNATS(version, server string) error {
 	return permanent.Errorf("NATS %s on %s does not check all conditional writes: upgrade every server to NATS %s or newer", version, server, minimumNATS)
 }
 
-// older reports whether version a precedes b. A version that cannot be parsed does not.
+// older reports whether version a precedes b. It reports false if either cannot be parsed.
 func older(a, b string) bool {
 	parse := func(version string) []int {
 		v := make([]int, 3)

@@ -24,12 +24,12 @@ func (j *Journal) watch() {
 		for i, info := range infos {
 			if info != nil {
 				logBytes.WithLabelValues(info.Config.Name).Set(float64(info.State.Bytes))
-				j.lead(ctx, i, info)
+				j.balanceLeadership(ctx, i, info)
 				j.raiseReplicas(ctx, info.Config)
 			}
 		}
-		j.refill(ctx, infos)
-		_, _ = j.checkDocuments(infos[len(infos)-1]), j.checkDamage() // for their metrics and log lines
+		j.assignMissingReplicas(ctx, infos)
+		_, _ = j.checkDocuments(infos[len(infos)-1]), j.checkDamage() // called only for their metrics and log lines
 		cancel()
 		select {
 		case <-closed:
@@ -50,8 +50,8 @@ func (j *Journal) raiseReplicas(ctx context.Context, old jetstream.StreamConfig)
 	}
 }
 
-// lead takes the leadership of this server's share of the streams, so that losing one server stalls only some tables.
-func (j *Journal) lead(ctx context.Context, i int, info *jetstream.StreamInfo) {
+// balanceLeadership takes the leadership of this server's share of the streams, so that losing one server stalls only some tables.
+func (j *Journal) balanceLeadership(ctx context.Context, i int, info *jetstream.StreamInfo) {
 	if info.Cluster == nil || info.Cluster.Leader == "" || len(info.Cluster.Replicas) == 0 {
 		return
 	}
@@ -64,19 +64,19 @@ func (j *Journal) lead(ctx context.Context, i int, info *jetstream.StreamInfo) {
 	if !current || names[i%len(names)] != j.name() {
 		return
 	}
-	if err := j.transfer(ctx, info.Config.Name, j.name()); err == nil {
+	if err := j.transferLeadership(ctx, info.Config.Name, j.name()); err == nil {
 		j.log.Info("leading shard", "stream", info.Config.Name)
 	}
 }
 
-// transfer asks a stream's leader to hand over to a server.
-func (j *Journal) transfer(ctx context.Context, stream, server string) error {
+// transferLeadership asks a stream's leader to hand over to a server.
+func (j *Journal) transferLeadership(ctx context.Context, stream, server string) error {
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	return j.requestOnce(ctx, "STREAM.LEADER.STEPDOWN."+stream, map[string]any{"placement": map[string]string{"preferred": server}}, &struct{}{})
 }
 
-// trySharding enables sharding once no v1 server is left, which would not find sharded tables.
+// trySharding enables sharding once no v1 server is left, because v1 cannot find sharded tables.
 func (j *Journal) trySharding(ctx context.Context) {
 	firstShard, err := j.stream(ctx, locateIn("1", "*").stream)
 	if err == nil && firstShard == nil {

@@ -73,7 +73,7 @@ func TestExport_Seats(t *testing.T) {
 			require.Equal(t, "["+c.seats+"]}", seats)
 			require.Equal(t, c.result, result)
 
-			// Without the seats, it is the export of an earlier release, byte for byte.
+			// Without the seats, the export equals that of an earlier release, byte for byte.
 			var x Export
 			require.NoError(t, json.Unmarshal([]byte(text), &x))
 			released, err := json.Marshal(x)
@@ -89,7 +89,7 @@ func TestExport_Seats(t *testing.T) {
 func TestVerify_InvalidSeats(t *testing.T) {
 	text := exportWith(t, map[int]Entry{1: {Type: "away"}})
 	for _, c := range [][3]string{
-		{`"botActions":[2,`, `"botActions":[1,2,`, "seats[0].botActions"}, // the other seat's
+		{`"botActions":[2,`, `"botActions":[1,2,`, "seats[0].botActions"}, // action 1 belongs to the other seat
 		{`"botActions":[2,`, `"botActions":[2,2,`, "seats[0].botActions"},
 		{`"botActions":[2,`, `"botActions":[999,`, "seats[0].botActions"},
 		{`"botActions":[1,`, `"botActions":[`, "seats[1].botActions"}, // seat 1 is a bot, so all its actions must be listed

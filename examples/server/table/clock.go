@@ -43,7 +43,7 @@ func (t *Table) Limit(seat cards.Seat) (deadline int64, timed bool) {
 	return t.Seats[seat].Turn + int64(t.Options.Limit)*1000, true
 }
 
-func (t *Table) late(seat cards.Seat, now int64) bool {
+func (t *Table) isPastDeadline(seat cards.Seat, now int64) bool {
 	deadline, timed := t.Limit(seat)
 	return timed && now >= deadline
 }

@@ -8,7 +8,8 @@ import (
 	"github.com/cardverse/rules/examples/match"
 )
 
-// Entry is an element of a table's log. It may contain hidden cards, so never send it to a client.
+// Entry is an element of a table's log. It may contain hidden cards, so never send it to a client. The comment on an
+// optional field starts with the entry types that use the field.
 type Entry struct {
 	Type string `json:"type"` // open, sit, start, deal, act, away or back
 	ID   string `json:"id"`   // the writer's name, then the request's ID
@@ -92,5 +93,5 @@ var (
 	ErrEntry   = errors.New("log entry is invalid in the table's current state")
 	ErrRules   = errors.New("unsupported rules revision")
 	ErrOutcome = errors.New("replayed position differs from the logged position")
-	ErrRefused = errors.New("rejected by the game's rules") // with the reason of the game
+	ErrRefused = errors.New("rejected by the game's rules") // returned together with the game's own error
 )

@@ -43,8 +43,12 @@ func (t *Table) Export(id string) ([]byte, error) {
 }
 
 // Verify checks that an export contains a legal, finished match whose hands match its commitments. It returns the
-// commitments, to compare with those seen during play, and the result. If the export reports who played each seat,
-// the result names a bot that played for the winner, and continues with a sentence per seat. Error positions refer to text.
+// commitments, to compare with those seen during play, and the result in English.
+//
+// If the export reports who played each seat, the result labels a winner for whom a bot acted, as in "Ann's bot" or
+// "Ann (with a bot)", and ends with one sentence per seat on who made its actions.
+//
+// Positions in errors are relative to the whole export, not to the record within it.
 func Verify(text []byte) (commitments []string, result string, err error) {
 	x := wire.Document(text)
 	switch {

@@ -48,7 +48,7 @@ func (o Options) checkRevision(logged string) error {
 	return nil
 }
 
-// revisionDependsOnRules reports whether a game has revisions after that of its default rules. Those add options.
+// revisionDependsOnRules reports whether a game has revisions after that of its default rules. Such revisions add options.
 func revisionDependsOnRules(g match.Game) bool {
 	all := g.Revisions()
 	return len(all) > 0 && all[len(all)-1] != g.Revision()

@@ -34,8 +34,8 @@ type Exit string
 
 // The ways to leave.
 const (
-	Left    Exit = "left"
-	TimeOut Exit = "time"
+	Left    Exit = "left" // the player left or disconnected
+	TimeOut Exit = "time" // the player's turn timed out
 
 	// withdrawn replaces Left for a player who leaves without acting, but too late to void the match.
 	withdrawn Exit = "withdrawn"
@@ -94,7 +94,7 @@ func (t *Table) leave(e Entry, now int64) error {
 		seat.Taken = now
 	}
 	if t.Match != nil && !t.Over() {
-		seat.Late = t.late(cards.Seat(e.Seat), now)
+		seat.Late = t.isPastDeadline(cards.Seat(e.Seat), now)
 		switch {
 		case seat.Late:
 			seat.Exit = TimeOut
@@ -126,7 +126,7 @@ func (t *Table) reclaim(e Entry, now int64) error {
 	seat.Away, seat.Free = false, false
 	if t.Match != nil && !t.Over() {
 		seat.Exit = ""
-		seat.Late = seat.Late || t.late(cards.Seat(e.Seat), now)
+		seat.Late = seat.Late || t.isPastDeadline(cards.Seat(e.Seat), now)
 	}
 	return nil
 }

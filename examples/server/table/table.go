@@ -14,17 +14,17 @@ import (
 type Table struct {
 	Options Options
 	Seats   []Seat
-	Match   match.Match // nil before the first one has started
-	Number  int         // of the match, from 1
+	Match   match.Match // nil before the first match has started
+	Number  int         // the match number, from 1
 	// Revision is the rules revision of the match; empty if a v1 server started it.
 	Revision string `json:",omitempty"`
-	Seq      uint64 // of the newest entry in the log
-	Holder   string `json:",omitempty"` // the server that appended it
-	At       int64  // its time, by that server's clock
-	Time     int64  `json:",omitempty"` // its time on the table's clock
+	Seq      uint64 // the sequence of the newest entry in the log
+	Holder   string `json:",omitempty"` // the server that appended the newest entry
+	At       int64  // the newest entry's time, by that server's clock
+	Time     int64  `json:",omitempty"` // the newest entry's time on the table's clock
 	Moved    int64  `json:",omitempty"` // the time of the latest start, deal or action, on the table's clock
-	Deals    []Deal // of this match
-	Entries  int    // since the last snapshot
+	Deals    []Deal // the commitments to this match's deals
+	Entries  int    // the number of entries since the last snapshot
 	// Frozen, if set, is why an entry cannot be applied under this version's rules. The table keeps its state from
 	// before that entry.
 	Frozen error `json:"-"`
@@ -185,8 +185,8 @@ func (t *Table) Over() bool { return t.Match != nil && t.Match.Pending() == 0 }
 type Snapshot struct {
 	Table    Table  `json:"table"`
 	Position string `json:"position"`
-	Made     []int  `json:"made"`
-	Observed int    `json:"observed"`
+	Made     []int  `json:"made"`     // the per-seat sequence numbers
+	Observed int    `json:"observed"` // the number of observations in the match
 }
 
 // snapshotInterval is the minimum number of entries between snapshots.

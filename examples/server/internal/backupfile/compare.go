@@ -51,7 +51,7 @@ func (c *Comparison) Finish(copied io.Reader, state jetstream.StreamState) error
 			return err
 		case got.Sequence == 0:
 			return c.skipExpired(math.MaxUint64)
-		case got.Sequence >= c.first: // a new leader may not have deleted the earlier ones yet
+		case got.Sequence >= c.first: // a new leader may not have deleted the earlier messages yet
 			if err := c.match(got); err != nil {
 				return err
 			}

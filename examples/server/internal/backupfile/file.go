@@ -60,7 +60,7 @@ func (s Stream) Open() io.Reader {
 func List(file *io.SectionReader) (streams []Stream, err error) {
 	const block = 512
 	archive := tar.NewReader(file)
-	for end := int64(0); ; { // of the previous entry
+	for end := int64(0); ; { // end is the offset at which the previous entry ends
 		header, err := archive.Next()
 		at, _ := file.Seek(0, io.SeekCurrent)
 		switch {
@@ -94,7 +94,7 @@ func StartedAfter(file io.Reader, t time.Time) bool {
 		return false
 	}
 	started := header.ModTime
-	if started.Nanosecond() == 0 { // releases up to v1.8 rounded it to the nearest second
+	if started.Nanosecond() == 0 { // releases up to v1.8 rounded the time to the nearest second
 		started = started.Add(-time.Second / 2)
 	}
 	isPlausible := !started.After(time.Now()) // otherwise the clock has been set back

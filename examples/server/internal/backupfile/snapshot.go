@@ -31,7 +31,7 @@ func openSnapshot(from io.Reader, want jetstream.StreamState) (snapshot, error) 
 	plain := bufio.NewReader(s2.NewReader(from))
 	magic, err := plain.Peek(len(archive.MagicBytes))
 	if err != nil {
-		return snapshot{}, unexpected(err)
+		return snapshot{}, unexpectedEOF(err)
 	}
 	if string(magic) != archive.MagicBytes {
 		return snapshot{blocks: tar.NewReader(plain)}, nil
@@ -54,11 +54,11 @@ func (s snapshot) next() (m message, err error) {
 		m.Header = *header
 		m.data, err = io.ReadAll(s.messages)
 	}
-	return m, unexpected(err)
+	return m, unexpectedEOF(err)
 }
 
-// unexpected converts io.EOF, because a whole snapshot ends with a marker.
-func unexpected(err error) error {
+// unexpectedEOF converts io.EOF, because a whole snapshot ends with a marker.
+func unexpectedEOF(err error) error {
 	if err == io.EOF {
 		return io.ErrUnexpectedEOF
 	}

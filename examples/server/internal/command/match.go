@@ -9,8 +9,8 @@ import (
 	"github.com/cardverse/rules/examples/server/table"
 )
 
-// present reports whether a token's player controls the seat. If not, d rejects the token or reclaims the seat first.
-func present(t *table.Table, token string) (d Decision, ok bool) {
+// checkPresent reports whether a token's player controls the seat. If not, d rejects the token or reclaims the seat first.
+func checkPresent(t *table.Table, token string) (d Decision, ok bool) {
 	d = Return{Token: token}.decide(t)
 	d.More = d.Entry != nil
 	return d, !d.More && d.Err == nil
@@ -20,7 +20,7 @@ func present(t *table.Table, token string) (d Decision, ok bool) {
 type Start struct{ Token string }
 
 func (c Start) decide(t *table.Table) Decision {
-	if d, ok := present(t, c.Token); !ok {
+	if d, ok := checkPresent(t, c.Token); !ok {
 		return d
 	}
 	if t.Match != nil && !t.Over() {
@@ -37,7 +37,7 @@ type Act struct {
 }
 
 func (c Act) decide(t *table.Table) Decision {
-	if d, ok := present(t, c.Token); !ok {
+	if d, ok := checkPresent(t, c.Token); !ok {
 		return d
 	}
 	switch {
@@ -110,7 +110,7 @@ func Next(t *table.Table) (first Task, ok bool) {
 		task, pause := Task{Seat: seat}, int64(t.Options.Pause)
 		if seat == cards.Chance {
 			task.At = t.Moved
-			if t.Match.Look(cards.Spectator).Observed() > 0 { // time to read the result of the round
+			if t.Match.Look(cards.Spectator).Observed() > 0 { // give players time to read the result of the round
 				task.At += 6 * pause
 			}
 		} else if s := t.Seats[seat]; t.Level(seat) != 0 {

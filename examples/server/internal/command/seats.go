@@ -11,7 +11,7 @@ import (
 type Open struct {
 	Options     table.Options
 	Name, Token string
-	Denied      error // why the node admits no new table, if so; this does not affect a retry
+	Denied      error // if set, why the node admits no new table; this does not affect a retry
 }
 
 func (c Open) decide(t *table.Table) Decision {

@@ -36,7 +36,7 @@ func HasReportedLoss(path string) bool { return (&Dir{Path: path}).has(lostFile)
 // an error.
 func ReportLoss(path, finding string, lost []string) (isNew bool, err error) {
 	list := filepath.Join(path, lostFile)
-	text, _ := os.ReadFile(list) // without it, everything is new
+	text, _ := os.ReadFile(list) // without the list, every item is new
 	reported := map[string]bool{}
 	for item := range strings.SplitSeq(string(text), "\n") {
 		reported[item] = true

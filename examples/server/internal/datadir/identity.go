@@ -23,7 +23,7 @@ const (
 	Manifest = "manifest"  // describes the store at a clean shutdown
 
 	identityFile = "identity"
-	aloneFile    = "alone" // marks a single node; every release writes it, and operators delete it to grow
+	aloneFile    = "alone" // marks a single node; every release writes it, and operators delete it to grow the node into a cluster
 )
 
 // releasedCluster is the name of every cluster that formed before directories had an identity.
@@ -31,7 +31,7 @@ const releasedCluster = "cardverse"
 
 // Identity is the content of the identity file.
 type Identity struct {
-	Name    string `json:"name,omitempty"`    // of the node; a single node may change its name
+	Name    string `json:"name,omitempty"`    // the node's name; empty for a single node, which may change its name
 	Cluster string `json:"cluster,omitempty"` // empty for a single node
 	Server  string `json:"server,omitempty"`  // its name in NATS, if that is not Name
 	// Nonce identifies the directory from its first start with peers until it has caught up with its cluster.
@@ -91,7 +91,9 @@ func (d *Dir) UseAlone() error {
 func (d *Dir) UseInCluster(name string) error {
 	switch {
 	case d.has(aloneFile) && !d.Restored:
-		if d.HasRaftLog() { // or deleting the marker would make it look like a member again
+		// Save the identity as a single node. Otherwise, deleting aloneFile would make the directory look like a cluster
+		// member's again.
+		if d.HasRaftLog() {
 			_ = d.save()
 		}
 		return fmt.Errorf("%s contains a single-server log: to start a new cluster from it, delete the file %s; "+
@@ -153,7 +155,7 @@ func (d *Dir) checkInterrupted() error {
 			return err
 		}
 	}
-	_ = os.Remove(d.file(Original)) // only if it is empty
+	_ = os.Remove(d.file(Original)) // succeeds only if the directory is empty
 	return nil
 }
 

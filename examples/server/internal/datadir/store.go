@@ -93,7 +93,7 @@ func (d *Dir) unreplicate() error {
 // MetaSum returns the content of a stream's meta.sum, given that of its meta.inf.
 func MetaSum(stream string, config []byte) []byte {
 	key := sha256.Sum256([]byte(stream))
-	sum, _ := highwayhash.New64(key[:]) // fails only for another key length
+	sum, _ := highwayhash.New64(key[:]) // fails only if the key is not 32 bytes long
 	sum.Write(config)
 	return hex.AppendEncode(nil, sum.Sum(nil))
 }
@@ -145,7 +145,7 @@ func (d *Dir) CopyAlone(to string) error {
 		return fmt.Errorf("%s has no replica of %s: back up a running cluster or, in a copy of this directory, "+
 			"add those subdirectories of %s from other stopped nodes", d.Path, strings.Join(missing, ", "), streamsDir)
 	}
-	if err := os.Mkdir(to, 0o700); err != nil { // the log contains every hand
+	if err := os.Mkdir(to, 0o700); err != nil { // private, because the log contains every hand
 		return err
 	}
 	target := &Dir{Path: to}

@@ -36,7 +36,7 @@ func Share(dir string) (unlock func(), err error) {
 // IsFree reports whether it is certain that no process holds a directory with Lock. Without locks, that is never certain.
 func IsFree(dir string) bool {
 	path := filepath.Join(dir, File)
-	if _, err := os.Stat(path); err != nil { // a copy may omit it
+	if _, err := os.Stat(path); err != nil { // a copied directory may lack the lock file
 		path = dir
 	}
 	probe := flock.New(path, flock.SetFlag(os.O_RDONLY))

@@ -18,10 +18,10 @@ import (
 
 // Timing of the protocol.
 const (
-	Interval  = 3 * time.Second         // between heartbeats
-	Lease     = 10 * time.Second        // how long a node counts as alive after a heartbeat
-	Reconnect = 8 * time.Second         // how long a player may be without a stream, as during a page reload
-	discovery = 1500 * time.Millisecond // how long a new node waits for the others' heartbeats
+	Interval      = 3 * time.Second         // between heartbeats
+	Lease         = 10 * time.Second        // how long a node counts as alive after a heartbeat
+	Reconnect     = 8 * time.Second         // how long a player may be without a stream, as during a page reload
+	discoveryTime = 1500 * time.Millisecond // how long a new node waits for the others' heartbeats
 )
 
 // Player identifies a player by a table and a prefix of the token's hash.
@@ -32,7 +32,7 @@ func PlayerOf(id, key string) Player { return Player{id, key[:min(len(key), 16)]
 
 type presence struct {
 	streams int       // open on this node
-	until   time.Time // when the player counts as disconnected without one
+	until   time.Time // when the player counts as disconnected if no stream is open
 }
 
 // Listing is a table's lobby entry.
@@ -57,7 +57,7 @@ type Cluster struct {
 // New returns the view of a node that has just started, and that broadcasts with send.
 func New(name string, send func([]byte) error) *Cluster {
 	return &Cluster{
-		name: name, send: send, leases: map[string]time.Time{"": time.Now().Add(discovery)},
+		name: name, send: send, leases: map[string]time.Time{"": time.Now().Add(discoveryTime)},
 		players: map[Player]presence{}, listings: map[string]Listing{},
 	}
 }
@@ -89,7 +89,7 @@ func (c *Cluster) Receive(message []byte) (arrived []Player) {
 	if !heartbeat {
 		return nil
 	}
-	if !known { // so that a new node need not wait for the next one
+	if !known { // respond at once, so that a new node need not wait for the next heartbeat
 		c.Heartbeat()
 	}
 	for field := range strings.FieldsSeq(rest) {

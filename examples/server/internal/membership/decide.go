@@ -22,7 +22,7 @@ type Node struct {
 	Cluster string `json:"cluster,omitempty"` // empty until the node is a member
 
 	Nonce    string `json:"directory,omitempty"` // identifies its data directory
-	Digest   string `json:"digest,omitempty"`    // of the existing log in its data directory, if any
+	Digest   string `json:"digest,omitempty"`    // a hash of the existing log in its data directory, if any
 	Proposal string `json:"proposal,omitempty"`  // the cluster that it would found with the peers that it sees
 }
 

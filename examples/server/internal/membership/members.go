@@ -17,14 +17,14 @@ import (
 // Member is a server that counts toward the cluster's quorum.
 type Member struct {
 	ID      string
-	Name    string // of its node, or its ID if the name is unknown
+	Name    string // the name of the member's node, or ID if the name is unknown
 	Running bool
 }
 
 // DisplayName returns the node name of a peer or, because NATS forgets the name of an absent server once all others have
 // restarted, its ID.
 func DisplayName(serverName, id string) string {
-	if strings.Contains(serverName, " ") {
+	if strings.Contains(serverName, " ") { // NATS reports a sentence in place of an unknown name
 		return id
 	}
 	return NodeName(serverName)

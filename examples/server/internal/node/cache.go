@@ -21,19 +21,19 @@ type Table struct {
 	*replica.Replica
 	BotsOnly atomic.Bool // a match is running, and no player ever took a seat
 
-	lock    chan struct{} // unlike a mutex, it can be waited for with a context and in virtual time
-	waiters atomic.Int32
-	changed chan struct{} // closed at the next change
-	timer   *time.Timer   // for the next task, nil if there is none
-	timed   atomic.Bool   // a match with a turn limit is running
-	listing atomic.Pointer[listing]
+	lock         chan struct{} // unlike a mutex, it can be waited for with a context and in virtual time
+	waiters      atomic.Int32
+	changed      chan struct{} // closed at the next change
+	timer        *time.Timer   // for the next task, nil if there is none
+	hasTurnTimer atomic.Bool   // a match with a turn limit is running
+	listing      atomic.Pointer[listing]
 
-	settled         uint64 // the sequence for which follow-up work was started
-	epoch           uint64 // of the node, at the last read
-	used, refreshed time.Time
-	taskImminent    bool // a task is imminent, so the match stays unpacked
-	thinking        bool // an Expert bot is choosing, without the lock
-	frozen, evicted bool
+	followedUpSeq            uint64 // the sequence for which follow-up work was started
+	epoch                    uint64 // the node's number of reconnections and suspensions when catchUp last read the log
+	usedAt, refreshedAt      time.Time
+	taskImminent             bool // a task is imminent, so the match stays unpacked
+	expertChoosing           bool // an Expert bot is choosing, without the lock
+	countedAsFrozen, evicted bool
 }
 
 func (t *Table) tryAcquire() bool {
@@ -99,30 +99,30 @@ func (n *Node) lock(ctx context.Context, id string) (*Table, error) {
 }
 
 func (n *Node) unlock(t *Table) {
-	n.settle(t)
+	n.followUp(t)
 	if !t.taskImminent && t.waiters.Load() == 0 {
 		t.Rest()
 	}
 	<-t.lock
 }
 
-// settle starts the work that follows from new entries, however they arrived.
-func (n *Node) settle(t *Table) {
+// followUp starts the work that follows from new entries, however they arrived.
+func (n *Node) followUp(t *Table) {
 	if !t.Exists() {
 		n.evict(t)
 	}
-	if t.evicted || t.settled == t.Seq {
+	if t.evicted || t.followedUpSeq == t.Seq {
 		return
 	}
-	t.settled = t.Seq
-	if t.Frozen != nil && !t.frozen {
-		t.frozen = true
+	t.followedUpSeq = t.Seq
+	if t.Frozen != nil && !t.countedAsFrozen {
+		t.countedAsFrozen = true
 		n.Frozen.Add(1)
 		metrics.Frozen.Inc()
 	}
 	n.notify(t)
 	n.schedule(t, 0)
-	n.flush(t)
+	n.flushOutbox(t)
 }
 
 // evict removes a table from the cache, and wakes its watchers so that they look it up again.
@@ -135,7 +135,7 @@ func (n *Node) evict(t *Table) {
 		t.timer.Stop()
 	}
 	close(t.changed)
-	if t.frozen {
+	if t.countedAsFrozen {
 		n.Frozen.Add(-1)
 		metrics.Frozen.Dec()
 	}
@@ -166,7 +166,7 @@ func (n *Node) Use(ctx context.Context, id string, f func(*Table) error) error {
 	if err := n.catchUp(ctx, t); !t.Exists() {
 		return cmp.Or(err, command.ErrNoTable)
 	}
-	t.used = time.Now()
+	t.usedAt = time.Now()
 	return f(t)
 }
 
@@ -186,16 +186,16 @@ const MaxAge = 5 * time.Second
 
 // Refresh reads a locked table in case a notification was lost.
 func (t *Table) Refresh(ctx context.Context) error {
-	if time.Since(t.refreshed) <= MaxAge {
+	if time.Since(t.refreshedAt) <= MaxAge {
 		return nil
 	}
-	defer func() { t.refreshed = time.Now() }()
+	defer func() { t.refreshedAt = time.Now() }()
 	return t.Sync(ctx)
 }
 
 // Watch returns a channel that is closed when a locked table next changes.
 func (n *Node) Watch(t *Table) <-chan struct{} {
-	n.settle(t)
+	n.followUp(t)
 	return t.changed
 }
 
@@ -206,7 +206,7 @@ func (n *Node) Open(ctx context.Context, id string, r command.Request) error {
 		return err
 	}
 	defer n.unlock(t)
-	t.used = time.Now()
+	t.usedAt = time.Now()
 	_, err = t.Commit(ctx, r)
 	return err
 }

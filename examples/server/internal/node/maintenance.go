@@ -17,7 +17,7 @@ import (
 const (
 	cacheTTL     = time.Minute         // how long an unused table stays in memory
 	tableTTL     = 2 * time.Hour       // how long a table stays in the log after its newest entry
-	frozenTTL    = 30 * 24 * time.Hour // the same for a table that waits for a server with its rules
+	frozenTTL    = 30 * 24 * time.Hour // replaces tableTTL for a frozen table, which waits for a server that supports its rules
 	scanInterval = 10 * time.Minute
 	restartGrace = 20 * time.Second // how long players have to reconnect to a node that has just started
 )
@@ -34,8 +34,8 @@ func (n *Node) observe(id string, seq uint64) {
 	n.newest[shard.Of(id)] = max(n.newest[shard.Of(id)], seq)
 }
 
-// expired adds a mark, and returns for each shard the sequence up to which entries are older than tableTTL.
-func (n *Node) expired() map[string]uint64 {
+// expiredSequences adds a mark, and returns for each shard the sequence up to which entries are older than tableTTL.
+func (n *Node) expiredSequences() map[string]uint64 {
 	n.mutex.Lock()
 	defer n.mutex.Unlock()
 	n.marks = append(n.marks, mark{time.Now(), maps.Clone(n.newest)})
@@ -50,16 +50,16 @@ func (n *Node) expired() map[string]uint64 {
 
 // maintain looks after the tables for which no request arrives.
 func (n *Node) maintain() {
-	failover := n.rescan.Swap(false)
-	if failover || time.Since(n.swept) >= cacheTTL {
-		n.swept = time.Now()
+	failover := n.needsRescan.Swap(false)
+	if failover || time.Since(n.sweptAt) >= cacheTTL {
+		n.sweptAt = time.Now()
 		for _, t := range n.Tables() {
 			n.background("sweep "+t.ID, func() {
 				n.enqueue(t.ID, func(t *Table) { n.sweep(t, time.Since(t.Received) > tableTTL) })
 			})
 		}
 	}
-	if failover || time.Since(n.scanned) >= scanInterval {
+	if failover || time.Since(n.scannedAt) >= scanInterval {
 		n.scan()
 		n.trackUptime() // resumes the turn timers without waiting for the next tick
 	}
@@ -67,9 +67,9 @@ func (n *Node) maintain() {
 
 // scan finds the tables that are not cached but have expired or lost their node.
 func (n *Node) scan() {
-	start, expired := time.Now(), n.expired()
+	start, expired := time.Now(), n.expiredSequences()
 	ids, err := n.Log.Tables(n.ctx)
-	n.rand("scan").Shuffle(len(ids), func(i, j int) { ids[i], ids[j] = ids[j], ids[i] }) // spreads them over the nodes
+	n.rand("scan").Shuffle(len(ids), func(i, j int) { ids[i], ids[j] = ids[j], ids[i] }) // spreads the tables over the nodes
 	var incomplete atomic.Bool
 	var workers sync.WaitGroup
 	for chunk := range slices.Chunk(ids, len(ids)/8+1) {
@@ -83,9 +83,9 @@ func (n *Node) scan() {
 	}
 	workers.Wait()
 	if err != nil || incomplete.Load() {
-		n.scanned = time.Time{}
+		n.scannedAt = time.Time{}
 	} else {
-		n.scanned = start
+		n.scannedAt = start
 		if !n.Loaded.Swap(true) {
 			n.Logger.Info("tables loaded", "tables", len(ids), "after", time.Since(start).Round(time.Millisecond))
 		}
@@ -103,15 +103,16 @@ func (n *Node) adopt(id string, expired uint64) error {
 	}
 	n.observe(id, e.Seq)
 	newest := table.Read(e.Text, false)
-	if table.Between(newest.At, n.Wall().UnixMilli()) > 0 { // it is recent: the log may have been replaced
+	// An entry with a recent timestamp has not expired, whatever its sequence: the log may have been replaced.
+	if table.Between(newest.At, n.Wall().UnixMilli()) > 0 {
 		expired = 0
 	}
 	if e.Seq > expired && n.Cluster.Alive(newest.Holder()) {
 		return nil
 	}
 	return n.Use(n.ctx, id, func(t *Table) error {
-		t.used = time.Time{}
-		n.settle(t)
+		t.usedAt = time.Time{}
+		n.followUp(t)
 		n.sweep(t, t.Seq <= expired)
 		return nil
 	})
@@ -123,16 +124,16 @@ func (n *Node) sweep(t *Table, expired bool) {
 		n.warn("cannot delete expired table", t.ID, n.expire(t))
 		return
 	}
-	if t.Frozen != nil { // it stays cached to be counted
+	if t.Frozen != nil { // a frozen table stays cached, so that Node.Frozen counts it
 		return
 	}
 	if t.Holder != n.Name && !n.Cluster.Alive(t.Holder) {
 		n.takeOver(t)
 	}
-	n.settle(t)
+	n.followUp(t)
 	attended, served := n.attendance(t)
 	needed := served || !n.Cluster.Alive(t.Holder) && (attended || t.timer != nil || t.listing.Load() != nil)
-	if !needed && time.Since(t.used) > cacheTTL {
+	if !needed && time.Since(t.usedAt) > cacheTTL {
 		n.evict(t)
 	}
 }
@@ -149,12 +150,12 @@ func (n *Node) takeOver(t *Table) {
 		}
 	}
 	n.schedule(t, 0)
-	// The old node may only be paused, and would then find its players disconnected. An entry fences it; v1 nodes
-	// understand this one.
+	// The old node may only be paused, and would then find its players disconnected. Appending an entry fences that node.
+	// The entry has the type "back", which v1 nodes understand.
 	if attended, _ := n.attendance(t); attended && n.Cluster.LeaseLeft(t.Holder) == 0 {
-		seat := slices.IndexFunc(t.Seats, playing)
+		seat := slices.IndexFunc(t.Seats, hasActivePlayer)
 		err := n.propose(t, table.Entry{Type: "back", Seat: seat, Stream: t.Seats[seat].Stream})
-		n.rescan.CompareAndSwap(false, replica.Unknown(err))
+		n.needsRescan.CompareAndSwap(false, replica.Unknown(err))
 	}
 }
 

@@ -43,15 +43,15 @@ type Node struct {
 
 	ctx         context.Context // ends with Close
 	stop        func()
-	rescan      atomic.Bool   // there may be tables to take over
+	needsRescan atomic.Bool   // there may be tables to take over
 	suspensions atomic.Uint64 // how often the process or its machine was suspended
 	jobs        sync.Map      // the keys of running background jobs
-	semaphores  sync.Map      // channels by key
-	queues      sync.Map      // of tasks, by shard
+	semaphores  sync.Map      // the channels of throttle, by key
+	queues      sync.Map      // the task queue of each shard
 
 	// Only maintain uses these.
-	swept, scanned time.Time
-	marks          []mark
+	sweptAt, scannedAt time.Time
+	marks              []mark
 
 	mutex  sync.Mutex // never held while waiting for a table
 	tables map[string]*Table
@@ -94,11 +94,11 @@ func (n *Node) Close() {
 
 // run starts the periodic work.
 func (n *Node) run() {
-	const suspended = 3 * time.Second // a tick is this late only if the process or the machine was stopped
+	const suspensionThreshold = 3 * time.Second // a tick is this late only if the process or the machine was stopped
 	var heartbeat time.Time
 	for last, lastWall := time.Now(), n.Wall(); n.ctx.Err() == nil; {
 		wall := n.Wall() // the monotonic clock stands still while the machine sleeps
-		if time.Since(last) > suspended || wall.Sub(lastWall).Abs() > suspended {
+		if time.Since(last) > suspensionThreshold || wall.Sub(lastWall).Abs() > suspensionThreshold {
 			n.Logger.Warn("server was suspended; reloading each table before resuming it")
 			n.suspensions.Add(1)
 			n.Cluster.Extend()
@@ -110,7 +110,7 @@ func (n *Node) run() {
 			n.Cluster.Announce(n.listings()...)
 		}
 		failover, disconnected := n.Cluster.Expire()
-		n.rescan.CompareAndSwap(false, failover)
+		n.needsRescan.CompareAndSwap(false, failover)
 		for _, p := range disconnected {
 			n.background("disconnect "+p.Table+p.Key, func() { n.visit(p.Table, func(t *Table) { n.disconnect(t, p) }) })
 		}

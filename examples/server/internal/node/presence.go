@@ -47,7 +47,7 @@ func (n *Node) disconnect(t *Table, p gossip.Player) {
 func (n *Node) attendance(t *Table) (attended, served bool) {
 	for _, s := range t.Seats {
 		anywhere, here := n.Cluster.Connected(gossip.PlayerOf(t.ID, s.Key))
-		attended, served = attended || anywhere && playing(s), served || here
+		attended, served = attended || anywhere && hasActivePlayer(s), served || here
 	}
 	return attended, served
 }

@@ -15,9 +15,9 @@ import (
 // RecordName returns the name under which the record of a match is stored.
 func RecordName(id string, match int) string { return fmt.Sprintf("record.%s.%d", id, match) }
 
-// flush stores a table's outbox in the background. A failure loses nothing: snapshots only save time, and a missing
+// flushOutbox stores a table's outbox in the background. A failure loses nothing: snapshots only save time, and a missing
 // record is rebuilt on request and before its table expires.
-func (n *Node) flush(t *Table) {
+func (n *Node) flushOutbox(t *Table) {
 	seq := t.Seq
 	for _, d := range t.Outbox {
 		if d.Match == 0 {
@@ -70,7 +70,7 @@ func (n *Node) Replay(ctx context.Context, id string, seq uint64, match int) (*t
 	if !done {
 		return nil, cmp.Or(err, journal.ErrAway)
 	}
-	if t.Frozen != nil { // before the snapshot from which the replica started
+	if t.Frozen != nil { // the entry that cannot be applied precedes the snapshot from which the replica started
 		return nil, command.ErrFrozen
 	}
 	return t, nil

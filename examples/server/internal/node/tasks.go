@@ -18,14 +18,14 @@ import (
 const (
 	// backoff, plus as much jitter, delays a task at another node's table, so that the nodes do not all act at once.
 	backoff = 400 * time.Millisecond
-	// overdue is how late a task may be before a node ignores the lease.
-	overdue = 3 * gossip.Lease
+	// overdueAfter is how late a task may be before a node ignores the lease.
+	overdueAfter = 3 * gossip.Lease
 	// maxTasks bounds the concurrent tasks, and so the unpacked matches. The limit is per shard, so that an unavailable shard
 	// cannot block the others.
 	maxTasks = 32
 )
 
-func playing(s table.Seat) bool { return s.Person() && !s.Away }
+func hasActivePlayer(s table.Seat) bool { return s.Person() && !s.Away }
 
 // schedule sets the timer for a table's next task, at least wait from now.
 func (n *Node) schedule(t *Table, wait time.Duration) {
@@ -34,7 +34,7 @@ func (n *Node) schedule(t *Table, wait time.Duration) {
 	}
 	task, ok := command.Next(t.Table)
 	t.timer, t.taskImminent = nil, false
-	t.timed.Store(ok && t.Options.Limit > 0)
+	t.hasTurnTimer.Store(ok && t.Options.Limit > 0)
 	t.BotsOnly.Store(ok && !slices.ContainsFunc(t.Seats, func(s table.Seat) bool { return s.Key != "" }))
 	if !ok || t.evicted || n.ctx.Err() != nil {
 		return
@@ -42,7 +42,7 @@ func (n *Node) schedule(t *Table, wait time.Duration) {
 	wait = max(wait, t.Until(task))
 	if t.Holder != n.Name {
 		wait = max(wait, n.Cluster.LeaseLeft(t.Holder)) + backoff + n.jitter(t.ID, backoff)
-	} else if !slices.ContainsFunc(t.Seats, playing) {
+	} else if !slices.ContainsFunc(t.Seats, hasActivePlayer) {
 		wait = max(wait, n.Pace.Reserve().Delay())
 	}
 	seq, expert := t.Seq, task.Seat != cards.Chance && t.Level(task.Seat) == ai.Expert
@@ -89,7 +89,7 @@ func (n *Node) runTask(t *Table, task command.Task, seq uint64) {
 		err = n.perform(t, task)
 	}
 	n.warn("cannot advance table", t.ID, err)
-	if t.Seq == t.settled { // no new entry will schedule a task, so retry
+	if t.Seq == t.followedUpSeq { // no new entry will schedule a task, so retry
 		n.schedule(t, time.Second)
 	}
 }
@@ -102,7 +102,7 @@ func (n *Node) mayRun(t *Table, task command.Task) bool {
 		return false
 	}
 	leasedElsewhere := n.Cluster.LeaseLeft(t.Holder) > 0
-	return !leasedElsewhere || lateness >= overdue
+	return !leasedElsewhere || lateness >= overdueAfter
 }
 
 // perform logs a timeout, a deal or a bot's action.
@@ -122,7 +122,7 @@ func (n *Node) perform(t *Table, task command.Task) error {
 
 // runBot lets a bot act. Expert is slow, so it releases the table while it chooses.
 func (n *Node) runBot(t *Table, seat cards.Seat) error {
-	if t.thinking {
+	if t.expertChoosing {
 		return nil
 	}
 	level := t.Level(seat)
@@ -130,8 +130,8 @@ func (n *Node) runBot(t *Table, seat cards.Seat) error {
 	look := t.Match.Look(seat)
 	pick := n.rand(t.ID).IntN
 	var release func()
-	t.thinking = level == ai.Expert
-	if t.thinking {
+	t.expertChoosing = level == ai.Expert
+	if t.expertChoosing {
 		n.unlock(t)
 		release = n.throttle("expert", runtime.GOMAXPROCS(0))
 	}
@@ -139,7 +139,7 @@ func (n *Node) runBot(t *Table, seat cards.Seat) error {
 	if release != nil {
 		release()
 		t.acquire(nil)
-		t.thinking = false
+		t.expertChoosing = false
 		t.Wake() // unpack the current round
 	}
 	// The choice survives unrelated entries; otherwise a player could starve the bot by leaving and returning.
@@ -169,7 +169,7 @@ func (n *Node) propose(t *Table, e table.Entry) error {
 func (n *Node) trackUptime() {
 	shards := map[string]bool{}
 	for _, t := range n.Tables() {
-		if t.timed.Load() {
+		if t.hasTurnTimer.Load() {
 			shards[shard.Of(t.ID)] = true
 			if time.Since(n.Uptime.Resumed(shard.Of(t.ID))) < 2*time.Second {
 				n.background("timers "+t.ID, func() { n.visit(t.ID, n.notify) })

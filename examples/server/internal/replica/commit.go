@@ -21,7 +21,7 @@ const maxStalls = 8
 //   - unknown: see [Unknown]; the request may have taken effect, or may still.
 //
 // Every append is conditional on the version for which it was decided. While the table is at that version, a retry
-// repeats the same decision under the same ID. Once it has moved on, the next entry shows whether the append won, and a
+// repeats the same decision under the same ID. Once the table has advanced, the next entry shows whether the append won, and a
 // copy that is still in flight can only fail.
 func (r *Replica) Commit(ctx context.Context, request command.Request) (command.Response, error) {
 	for stalls := 0; ; {
@@ -31,7 +31,7 @@ func (r *Replica) Commit(ctx context.Context, request command.Request) (command.
 		switch {
 		case err == nil && !d.More:
 			return d.Response, d.Err
-		case r.Seq != version: // decide again
+		case r.Seq != version: // the table has advanced, so decide again
 		case !errors.Is(err, journal.ErrMoved):
 			return command.Response{}, errors.Join(journal.ErrAway, err)
 		case stalls == maxStalls: // the log may have lost entries that this replica has
@@ -64,7 +64,7 @@ func Unknown(err error) bool {
 // write tries once to commit a decision. If that fails, it reads the log's newer entries.
 func (r *Replica) write(ctx context.Context, d command.Decision) (err error) {
 	switch {
-	case d.Err == command.ErrObsolete || d.Err == command.ErrNoTable: // these do not depend on the newest version
+	case d.Err == command.ErrObsolete || d.Err == command.ErrNoTable: // these rejections do not depend on the newest version
 	case d.Entry == nil:
 		err = r.env.Log.Confirm(ctx, r.ID, r.Seq)
 	default:

@@ -52,15 +52,15 @@ type Replica struct {
 	Received time.Time  // when the newest entry reached this node
 	Outbox   []Document // filled as entries are applied; the caller stores and removes them
 
-	env     *Env
-	written time.Time // an estimate of when the newest entry was appended
-	credit  int64     // milliseconds since then that do not count against the players
+	env        *Env
+	appendedAt time.Time // an estimate of when the newest entry was appended
+	credit     int64     // milliseconds since appendedAt that do not count against the players
 }
 
 // Document is the record of a match or, if Match is 0, a snapshot.
 type Document struct {
 	Match  int
-	Author string // the node whose entry made it due
+	Author string // the node whose entry ended the match
 	Text   []byte // nil if the match has to be replayed
 }
 
@@ -72,7 +72,7 @@ func (r *Replica) Offer(e journal.Entry) bool {
 	if e.Seq > r.Seq && e.Last == r.Seq {
 		r.apply(e)
 		if r.Options.Limit > 0 {
-			r.env.Uptime.Mark(shard.Of(r.ID), r.written)
+			r.env.Uptime.Mark(shard.Of(r.ID), r.appendedAt)
 		}
 	}
 	return e.Seq <= r.Seq
@@ -87,7 +87,7 @@ func (r *Replica) Sync(ctx context.Context) error {
 	if exists, err := r.env.Log.Exists(ctx, r.ID); !exists {
 		return err
 	}
-	text, _ := r.env.Log.Kept(ctx, "snapshot."+r.ID) // without it, reading only takes longer
+	text, _ := r.env.Log.Kept(ctx, "snapshot."+r.ID) // without the snapshot, reading only takes longer
 	if s, err := command.Restore(text); err == nil {
 		r.State = s
 		r.backdate(ctx)
@@ -126,7 +126,7 @@ func (r *Replica) apply(logged journal.Entry) table.Entry {
 	}
 	metrics.Entries.WithLabelValues(e.Type).Inc()
 	r.Received = time.Now()
-	r.written = time.Now()
+	r.appendedAt = time.Now()
 	r.credit = 0
 	own := r.Holder == r.env.Name
 	if r.Finished() > finished && r.Options.Publish {
@@ -147,11 +147,11 @@ func (r *Replica) apply(logged journal.Entry) table.Entry {
 func (r *Replica) backdate(ctx context.Context) {
 	const reconnectMillis = 3000 // the least time that a player has left afterward
 	age := table.Between(r.At, r.env.Wall().UnixMilli())
-	r.Received, r.written = time.Now(), time.Now().Add(-time.Duration(age)*time.Millisecond)
+	r.Received, r.appendedAt = time.Now(), time.Now().Add(-time.Duration(age)*time.Millisecond)
 	if r.Options.Limit == 0 {
 		return
 	}
-	r.env.Uptime.Mark(shard.Of(r.ID), r.written)
+	r.env.Uptime.Mark(shard.Of(r.ID), r.appendedAt)
 	if age > 1000 {
 		text, _ := r.env.Log.Kept(ctx, uptime.Document)
 		r.env.Uptime.Merge(text)
@@ -165,7 +165,7 @@ func (r *Replica) backdate(ctx context.Context) {
 
 // Now returns the table's clock in milliseconds. It stands still during outages, and runs only at tables with a turn limit.
 func (r *Replica) Now() int64 {
-	return r.Time + max(0, r.env.Uptime.Since(shard.Of(r.ID), r.written).Milliseconds()-r.credit)
+	return r.Time + max(0, r.env.Uptime.Since(shard.Of(r.ID), r.appendedAt).Milliseconds()-r.credit)
 }
 
 // Left returns the milliseconds until a player's deadline, or false if the seat has none.
@@ -182,5 +182,5 @@ func (r *Replica) Until(task command.Task) time.Duration {
 	if task.Timeout {
 		return time.Duration(task.At-r.Now()) * time.Millisecond
 	}
-	return time.Duration(task.At-r.Time)*time.Millisecond - time.Since(r.written)
+	return time.Duration(task.At-r.Time)*time.Millisecond - time.Since(r.appendedAt)
 }
