@@ -55,7 +55,7 @@ func runAnalyse(ctx context.Context, c *console, args []string) error {
 }
 
 // decision is the analysis of one action.
-type decision struct {
+type decision struct { // the action's number in the record, from 1
 	Action int        `json:"action"` // its number in the record, from 1
 	Round  int        `json:"round"`
 	Seat   cards.Seat `json:"seat"`
@@ -63,10 +63,10 @@ type decision struct {
 	Expert string     `json:"expert"` // Expert's most likely choice
 	Worth  *float64   `json:"worth"`  // expected value of Played; null if unknown
 	Best   *float64   `json:"best"`   // expected value of the best choice
-	Cost   *float64   `json:"cost"`   // the difference
+	Cost   *float64   `json:"cost"`   // Best minus Worth
 	Same   bool       `json:"same"`   // Expert would have played the same
 
-	played, expert string // in words
+	played, expert string // Played and Expert in words
 }
 
 // seatSummary is the analysis of one seat.
@@ -74,7 +74,7 @@ type seatSummary struct {
 	Seat      cards.Seat `json:"seat"`
 	Name      string     `json:"name"`
 	Decisions int        `json:"decisions"`
-	Same      int        `json:"same"`
+	Same      int        `json:"same"`    // decisions that match Expert's
 	Judged    int        `json:"judged"`  // decisions with a known cost
 	Cost      float64    `json:"cost"`    // their total cost
 	Costliest int        `json:"dearest"` // the number of the costliest action; 0 if none had a cost
@@ -94,7 +94,7 @@ type analysis struct {
 	Termination string    `json:"termination,omitempty"` // as in "resigned 1"
 	Comments    []comment `json:"comments,omitempty"`
 
-	termination string // in words
+	termination string // Termination in words
 }
 
 // analyse evaluates every decision of a match that was not forced.
@@ -121,7 +121,7 @@ func (o *analyseOptions) analyse(ctx context.Context, c *console, m match.Match)
 			if err != nil || ctx.Err() != nil {
 				break
 			}
-			if hint.Against != 0 && hint.Against != o.against { // the opponent's play contradicts that level
+			if hint.Against != 0 && hint.Against != o.against { // the opponent's play contradicts the assumed level
 				hint.Choices = nil
 			}
 			d := judge(action, hint.Choices)
@@ -163,7 +163,7 @@ func expertChoice(choices []match.Choice) match.Action {
 	return best.Action
 }
 
-// suitRemover removes the suit letters from notation. Colors use other letters.
+// suitRemover removes the suit letters from notation. CORE7's colors use other letters, so they are kept.
 var suitRemover = strings.NewReplacer("c", "", "d", "", "h", "", "s", "")
 
 // equalIgnoringSuits reports whether two actions are equal apart from suits, which never affect play (P2).
@@ -220,8 +220,8 @@ func (a *analysis) summarizeSeats(players int, name func(cards.Seat) string) {
 // sample different deals, so even a hinted move can have a small cost.
 const mistakeCost = 0.3
 
-// worstMistake returns the number of a seat's costliest mistake, or 0 if it made none. Expert's own choice is never one,
-// even if another move gains more from the assumed opponent.
+// worstMistake returns the action number of a seat's costliest mistake, or 0 if it made none. Expert's own choice is never
+// a mistake, even if another move gains more from the assumed opponent.
 func (a *analysis) worstMistake(seat cards.Seat) (action int) {
 	highest := mistakeCost
 	for _, d := range a.Decisions {
@@ -282,7 +282,7 @@ func (a *analysis) show(c *console, o *analyseOptions, name func(cards.Seat) str
 
 // fitLabel returns an action in words, or in notation without the seat if the words are too long for the table.
 func fitLabel(pen paint.Pen, label, notation string) string {
-	if pen.Width(label) > 22 {
+	if pen.Width(label) > 22 { // decisionRow's column width, less a gap of two
 		_, label, _ = strings.Cut(notation, ":")
 	}
 	return label

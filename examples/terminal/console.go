@@ -16,7 +16,7 @@ type console struct {
 	in          io.Reader
 	out, err    io.Writer
 	interactive bool // both in and out are a terminal
-	errTerminal bool
+	errTerminal bool // err is a terminal
 	env         func(string) string
 
 	lines chan string // input lines; created by the first call of line

@@ -122,8 +122,8 @@ func (d *driver) until(description string, done func() bool) {
 
 func (d *driver) text() string { return strings.Join(d.lines, "\n") }
 
-// settings parses args into match options, by default with a fixed seed and no delay between steps.
-func settings(t *testing.T, lang narrate.Language, args ...string) *options {
+// parseOptions parses args into match options, by default with a fixed seed and no delay between steps.
+func parseOptions(t *testing.T, lang narrate.Language, args ...string) *options {
 	t.Helper()
 	var o options
 	c := &console{env: func(string) string { return "" }}

@@ -315,7 +315,7 @@ func TestResume_SeededDeals(t *testing.T) {
 
 // TestPlay_Killed checks that a match survives SIGKILL, and that other processes do not write to a save file in use.
 func TestPlay_Killed(t *testing.T) {
-	dir := resolveSymlinks(t.TempDir()) // on macOS, its path contains a symbolic link
+	dir := resolveSymlinks(t.TempDir()) // on macOS, the temporary directory's path contains a symbolic link
 	save, fallback := filepath.Join(dir, "match.txt"), filepath.Join(dir, "match-1.txt")
 	cmd := newCommand(t, dir, "play", "-game", "core7", "-seed", "3", "-save", save)
 	in, err := cmd.StdinPipe()
@@ -431,7 +431,8 @@ func TestReplay_Corrupt(t *testing.T) {
 	}
 	line := 1 + strings.Count(strings.Split(text, "\n1:pass\n")[0]+"\n", "\n")
 	_, errs, _ := pipe(t, dir, "", "replay", filepath.Join(dir, "illegal"))
-	require.Contains(t, errs, ": line "+itoa(line)+", column 1, action "+itoa(line-5)+", 1:play=2c: Play the same number of cards as the last set. (P8)")
+	const headerLines = 5 // each later line holds one action
+	require.Contains(t, errs, ": line "+itoa(line)+", column 1, action "+itoa(line-headerLines)+", 1:play=2c: Play the same number of cards as the last set. (P8)")
 }
 
 // TestReplay_Truncated checks that a truncated record marked as finished is shown up to its last action, with a warning.
@@ -462,7 +463,7 @@ func TestControlCharactersAreNotPrinted(t *testing.T) {
 		})
 		dir := t.TempDir()
 		path := filepath.Join(dir, "a\x1b[2Jb\n")
-		if runtime.GOOS == "windows" { // forbids ASCII control characters in names
+		if runtime.GOOS == "windows" { // Windows forbids ASCII control characters in file names
 			path = filepath.Join(dir, "a\u009b2Jb")
 		}
 		require.NoError(t, os.WriteFile(path, []byte(m.Record().Notation()), 0o600))
@@ -495,7 +496,7 @@ func TestAnalyse_Width(t *testing.T) {
 	}
 }
 
-// The summary names no move of a player who follows the hints, although they have a cost, but it names a blunder.
+// The summary reports a blunder as the worst mistake, but never a hinted move, even one with a nonzero cost.
 func TestAnalyse_WorstMistake(t *testing.T) {
 	summaries := func(m match.Match) (rows [][]string) {
 		path := filepath.Join(t.TempDir(), "match.txt")
@@ -507,19 +508,19 @@ func TestAnalyse_WorstMistake(t *testing.T) {
 	}
 	const cost, worst = 1, 2 // submatches
 
-	duel, err := match.NewCore7(core7.Default())
+	core7Match, err := match.NewCore7(core7.Default())
 	require.NoError(t, err)
-	round, err := match.NewPresident(president.Default(3))
+	presidentMatch, err := match.NewPresident(president.Default(3))
 	require.NoError(t, err)
 	pick := rand.New(rand.NewPCG(1, 2)).IntN
 	bots := match.Bots{Levels: []ai.Level{ai.Normal, ai.Normal, ai.Normal}, Pick: func(cards.Seat) func(int) int { return pick }}
-	for range 10 { // the first decisions would take longest to analyze
-		_, err := round.Step(t.Context(), bots)
+	for range 10 { // skip the first decisions, which take longest to analyze
+		_, err := presidentMatch.Step(t.Context(), bots)
 		require.NoError(t, err)
 	}
-	round, err = round.Game().Restore(round.Position(), 0)
+	presidentMatch, err = presidentMatch.Game().Restore(presidentMatch.Position(), 0)
 	require.NoError(t, err)
-	for _, m := range []match.Match{duel, round} {
+	for _, m := range []match.Match{core7Match, presidentMatch} {
 		for m.Pending() != 0 {
 			hint, err := m.Look(m.Pending().First()).Hint(t.Context(), match.Question{Pick: pick, Worlds: 200})
 			require.NoError(t, err)
@@ -656,15 +657,16 @@ func TestPTY(t *testing.T) {
 		}()
 		require.Eventually(t, func() bool { return strings.Contains(screen.String(), "Your turn") }, 20*time.Second, 20*time.Millisecond, screen)
 		require.Contains(t, screen.String(), "\x1b[?1049h", "the alternate screen")
-		_, err = file.WriteString("\x1b[A\x1b[C?")
+		_, err = file.WriteString("\x1b[A\x1b[C?") // up, right, help
 		require.NoError(t, err)
+		// Wait for the number of the first help page.
 		require.Eventually(t, func() bool { return strings.Contains(screen.String(), "  1 / ") }, 20*time.Second, 20*time.Millisecond, screen)
-		_, err = file.WriteString("\x03")
+		_, err = file.WriteString("\x03") // Ctrl-C
 		require.NoError(t, err)
 		require.NoError(t, cmd.Wait())
 		<-done
 		text := screen.String()
-		last := strings.LastIndex(text, "\x1b[?1049l")
+		last := strings.LastIndex(text, "\x1b[?1049l") // leaves the alternate screen
 		require.Greater(t, last, 0, "the terminal is restored")
 		require.Contains(t, text[last:], "The match is saved in")
 		require.FileExists(t, savePath(config, game+".txt"))

@@ -51,7 +51,7 @@ func (n notes) prelude() []president.Observation {
 
 // comment is a comment of a record. It may name hidden cards.
 type comment struct {
-	Action int    `json:"action"` // its number in the record, from 1
+	Action int    `json:"action"` // the action's number in the record, from 1
 	Text   string `json:"text"`
 }
 

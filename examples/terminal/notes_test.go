@@ -26,6 +26,7 @@ func TestCompleteRecords(t *testing.T) {
 		_, err := whole.Step(t.Context(), bots)
 		require.NoError(t, err)
 	}
+	// Start from the position after six actions, with an arbitrary observation count and sequence numbers.
 	m, err := match.President().Restore(whole.At(6).Position(), 40, 1, 1, 1)
 	require.NoError(t, err)
 	require.NoError(t, m.Apply(whole.Actions()[6:]...))

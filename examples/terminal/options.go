@@ -41,20 +41,20 @@ type options struct {
 	lang  narrate.Language
 	ascii bool
 
-	game     string
-	bots     []ai.Level
-	players  int
-	rules    president.Rules
-	core7    core7.Rules
-	seat     cards.Seat
-	seatSet  bool
-	name     string
-	seed     uint64
-	save     string
-	pace     time.Duration
-	worlds   int
-	given    map[string]bool
-	botNames string
+	game       string
+	bots       []ai.Level
+	players    int
+	rules      president.Rules
+	core7      core7.Rules
+	seat       cards.Seat
+	seatSet    bool
+	name       string
+	seed       uint64
+	save       string
+	pace       time.Duration   // time per step
+	worlds     int             // maximum determinizations per decision
+	givenFlags map[string]bool // the flags set on the command line
+	botNames   string          // the value of -bots
 }
 
 // flagSet returns a subcommand's flag set, with the common flags defined.
@@ -147,10 +147,10 @@ func (o *options) parse(c *console, flags *flag.FlagSet, args []string, files in
 		}
 		rest, args = append(rest, flags.Arg(0)), flags.Args()[1:]
 	}
-	o.given = map[string]bool{}
-	flags.Visit(func(f *flag.Flag) { o.given[f.Name] = true })
+	o.givenFlags = map[string]bool{}
+	flags.Visit(func(f *flag.Flag) { o.givenFlags[f.Name] = true })
 	if o.ascii {
-		if o.given["lang"] && o.lang == narrate.Thai {
+		if o.givenFlags["lang"] && o.lang == narrate.Thai {
 			return nil, usageErrorf("-ascii and -lang th cannot be combined: Thai needs Unicode")
 		}
 		o.lang = narrate.English
@@ -197,7 +197,7 @@ func (o *options) checkGame() error {
 	if o.game != core7Game && o.game != presidentGame {
 		return usageErrorf("unknown game %q: want core7 or president", o.game)
 	}
-	if err := ruleflags.CheckGame(o.game, o.given); err != nil {
+	if err := ruleflags.CheckGame(o.game, o.givenFlags); err != nil {
 		return &usageError{err}
 	}
 	return nil
@@ -220,7 +220,7 @@ func (o *options) countPlayers(levels, people int) int {
 	switch {
 	case o.game == core7Game:
 		return core7.NumSeats
-	case levels > 1 && !o.given["players"]:
+	case levels > 1 && !o.givenFlags["players"]:
 		return levels + people
 	}
 	return o.rules.Players
@@ -296,7 +296,7 @@ func withoutPath(err error) error {
 // would otherwise repeat its first deal.
 func (o *options) source(m match.Match) *rand.Rand {
 	progress := uint64(m.Look(cards.Spectator).Observed())
-	return rand.New(rand.NewPCG(o.seed, 0x7e41+progress))
+	return rand.New(rand.NewPCG(o.seed, 0x7e41+progress)) // the constant is arbitrary, but seeded matches depend on it
 }
 
 // pen returns a Pen for the terminal's capabilities.
@@ -334,7 +334,7 @@ func (o *options) start(playerSeat cards.Seat) (m match.Match, err error) {
 	if playerSeat >= 0 {
 		isPlayersName := func(name string) bool { return strings.EqualFold(name, strings.TrimSpace(o.name)) }
 		if namesake := slices.IndexFunc(names, isPlayersName); namesake >= 0 {
-			names[namesake] = botNames[playerSeat] // unused, because the player has that seat
+			names[namesake] = botNames[playerSeat] // this name is free, because the player has its seat
 		}
 		names[playerSeat] = o.name // if empty, narrate uses "Player 0" in the reader's language
 		kinds = slices.Insert(kinds, int(playerSeat), person)

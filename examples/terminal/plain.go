@@ -29,7 +29,7 @@ func playPlain(ctx context.Context, c *console, p *player) {
 			if !ok {
 				return
 			}
-			p.sent = true
+			p.actionSent = true
 			go p.send(a)() // the table may have other seats' steps to deliver first
 		}
 		msg, _ := p.awaitStep().(stepMsg)
@@ -64,7 +64,7 @@ func readChoice(ctx context.Context, c *console, p *player) (a match.Action, ok 
 		for i, a := range choices {
 			list = append(list, fmt.Sprintf("%2d %s", i+1, p.game.Label(a)))
 		}
-		c.print(pen, pen.Columns(list, plainWidth, (n+2)/3)...)
+		c.print(pen, pen.Columns(list, plainWidth, (n+2)/3)...) // up to three columns
 	}
 	for {
 		fmt.Fprint(c.out, w.PlainPick+" ")

@@ -20,17 +20,17 @@ type player struct {
 	acts chan<- match.Action
 	pace time.Duration
 
-	me           match.Look // always the latest, even while reviewing earlier steps
-	picker       board.Picker
-	sent         bool   // an action has been sent but not yet applied
-	closed       bool   // the table has no more steps
-	reviewing    bool   // showing earlier steps
-	halted       bool   // a round is over, and the next one waits for a key
-	notice       string // the message for a rejected action or a missing hint
-	hint         *board.Hint
-	stopSearch   context.CancelFunc // cancels the hint search; nil if none is running
-	hintID       int                // the ID of that search
-	spinnerFrame int
+	me            match.Look // always the latest, even while reviewing earlier steps
+	picker        board.Picker
+	actionSent    bool   // an action has been sent but not yet applied
+	tableClosed   bool   // the table has no more steps
+	reviewing     bool   // showing earlier steps
+	betweenRounds bool   // a round is over, and the next one waits for a key
+	notice        string // the message for a rejected action or a missing hint
+	hint          *board.Hint
+	stopSearch    context.CancelFunc // cancels the hint search; nil if none is running
+	hintID        int                // the ID of the latest hint search
+	spinnerFrame  int
 }
 
 // newPlayer returns the play screen. Both me and tape must be from the player's viewpoint.
@@ -48,7 +48,7 @@ func (p *player) pending() cards.Seats { return board.Pending(p.me.View()) }
 
 // toAct reports whether the player is to act.
 func (p *player) toAct() bool {
-	return !p.sent && !p.closed && p.pending().Has(p.me.View().Seat())
+	return !p.actionSent && !p.tableClosed && p.pending().Has(p.me.View().Seat())
 }
 
 // The messages that commands return.
@@ -84,14 +84,14 @@ func (p *player) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	switch msg := msg.(type) {
 	case stepMsg:
 		if !msg.ok {
-			p.closed = true
+			p.tableClosed = true
 			return p, nil
 		}
 		p.showStep(msg.step)
 		last := p.tape.End()
 		switch {
 		case p.roundEnded(last):
-			p.halted = true // wait for a key, so that the player sees how the round ended
+			p.betweenRounds = true // wait for a key, so that the player sees how the round ended
 			return p, nil
 		case p.pace == 0 || p.tape.Dealing(last):
 			return p, p.awaitStep
@@ -123,7 +123,7 @@ func (p *player) showStep(step table.Step) {
 	p.tape.Add(step, !p.reviewing)
 	p.me = step.Me
 	if step.By == p.me.View().Seat() {
-		p.sent = false // others may have acted in between
+		p.actionSent = false // only the player's own step confirms the action; other seats' steps may arrive first
 	}
 	p.notice, p.hint = "", nil
 	p.cancelHint()
@@ -148,8 +148,8 @@ func (p *player) key(key string) tea.Cmd {
 	case p.reviewing:
 		p.seekKey(key)
 		return nil
-	case p.halted && (key == "enter" || key == "space"):
-		p.halted = false
+	case p.betweenRounds && (key == "enter" || key == "space"):
+		p.betweenRounds = false
 		return p.awaitStep
 	case key == "h":
 		return p.toggleHint()
@@ -160,7 +160,7 @@ func (p *player) key(key string) tea.Cmd {
 	}
 	p.notice = ""
 	a, ok := p.picker.Key(key)
-	if !ok || p.sent || p.closed {
+	if !ok || p.actionSent || p.tableClosed {
 		return nil
 	}
 	if err := p.me.Check(a); err != nil {
@@ -168,7 +168,7 @@ func (p *player) key(key string) tea.Cmd {
 		p.notice = fmt.Sprintf(p.words().Refused, sentence, clause)
 		return nil
 	}
-	p.sent = true
+	p.actionSent = true
 	p.hint = nil
 	p.cancelHint()
 	return p.send(a)
@@ -272,10 +272,10 @@ func (p *player) bottom() []string {
 	var task, choice string
 	keys := w.KeysWait
 	switch {
-	case p.halted:
+	case p.betweenRounds:
 		// Without the hand, the log has room for the whole end of the round.
 		return []string{" " + pen.Ink(paint.Accent, w.RoundOver), p.keysLine(keys)}
-	case p.closed:
+	case p.tableClosed:
 		task = pen.Ink(paint.Alert, w.Interrupted)
 	case !p.toAct():
 		task = pen.Ink(paint.Quiet, fmt.Sprintf(w.Wait, p.style.Name(p.pending().First())))

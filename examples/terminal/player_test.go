@@ -28,12 +28,12 @@ func TestPlay_President(t *testing.T) {
 		{narrate.English, []string{"-ascii", "-players", "3", "-rounds", "2"}, 120},
 	} {
 		t.Run(fmt.Sprint(c.lang, c.args), func(t *testing.T) {
-			o := settings(t, c.lang, c.args...)
+			o := parseOptions(t, c.lang, c.args...)
 			p, stop := presidentPlayer(t, o)
 			d := drive(t, p, p.style.Pen, c.width, 24)
 			for p.pending() != 0 {
-				d.until("a turn", func() bool { return p.toAct() || p.halted || p.pending() == 0 })
-				if p.halted {
+				d.until("a turn", func() bool { return p.toAct() || p.betweenRounds || p.pending() == 0 })
+				if p.betweenRounds {
 					require.Contains(t, d.text(), p.style.Pen.Finish(p.words().RoundOver))
 					d.keys("enter")
 					continue
@@ -56,12 +56,12 @@ func TestPlay_President(t *testing.T) {
 				if p.me.Check(a) != nil {
 					key = "p"
 				}
-				sent := p.tape.End()
+				lastStep := p.tape.End()
 				d.keys(key)
-				require.True(t, p.sent, "%v", a)
-				d.until("the next step", func() bool { return p.tape.End() > sent })
+				require.True(t, p.actionSent, "%v", a)
+				d.until("the next step", func() bool { return p.tape.End() > lastStep })
 			}
-			d.until("the end", func() bool { return p.closed })
+			d.until("the end", func() bool { return p.tableClosed })
 			require.Contains(t, d.text(), p.words().Over)
 			require.Equal(t, stop().Look(0), p.me)
 			if o.ascii {
@@ -76,23 +76,23 @@ func TestPlay_President(t *testing.T) {
 // TestPlay_Core7 chooses a hand, then plays the whole match, including discards.
 func TestPlay_Core7(t *testing.T) {
 	for _, lang := range narrate.Languages() {
-		o := settings(t, lang, "-bots", "random")
+		o := parseOptions(t, lang, "-bots", "random")
 		p, stop := core7Player(t, o)
 		d := drive(t, p, p.style.Pen, 80, 24)
 		d.keys("up", "up", "right", "up", "up", "right", "up", "up", "up", "down", "right")
 		d.keys("enter")
 		require.Contains(t, d.text(), p.style.Lang.Core7Reason(core7.ErrHandSize)+" (C3)", "six cards are rejected with a reason")
-		require.False(t, p.sent)
+		require.False(t, p.actionSent)
 		d.keys("up", "enter")
-		require.True(t, p.sent)
+		require.True(t, p.actionSent)
 		for p.pending() != 0 {
 			d.until("a turn", func() bool { return p.toAct() || p.pending() == 0 })
 			if p.toAct() {
 				d.keys("right", "enter")
-				require.True(t, p.sent)
+				require.True(t, p.actionSent)
 			}
 		}
-		d.until("the end", func() bool { return p.closed })
+		d.until("the end", func() bool { return p.tableClosed })
 		end, _ := p.me.View().(core7.View).Result()
 		d.keys("x")
 		require.Contains(t, d.text(), end.By.String()+": ", "the result is explained by its clause")
@@ -115,7 +115,7 @@ func TestPlay_Core7(t *testing.T) {
 // TestPlay_OpponentHandIsHidden checks that two matches that differ only in the opponent's hand render the same screen.
 func TestPlay_OpponentHandIsHidden(t *testing.T) {
 	screen := func(other string) []string {
-		o := settings(t, narrate.English, "-game", core7Game)
+		o := parseOptions(t, narrate.English, "-game", core7Game)
 		hand, err := core7.ParseHand(other)
 		require.NoError(t, err)
 		p, _ := core7Player(t, o, core7.Choose(0, hand), core7.Choose(1, core7.HandOf(1, 1, 2, 2, 3, 3, 4)),
@@ -127,7 +127,7 @@ func TestPlay_OpponentHandIsHidden(t *testing.T) {
 
 // TestPlay_Hint requests a hint in both games, cancels a search, and checks that keys work during one.
 func TestPlay_Hint(t *testing.T) {
-	p, _ := presidentPlayer(t, settings(t, narrate.English))
+	p, _ := presidentPlayer(t, parseOptions(t, narrate.English))
 	d := drive(t, p, p.style.Pen, 80, 24)
 	d.until("a turn", p.toAct)
 	d.keys("h")
@@ -141,7 +141,7 @@ func TestPlay_Hint(t *testing.T) {
 	d.keys("h")
 	require.Nil(t, p.hint)
 
-	q, _ := core7Player(t, settings(t, narrate.Thai))
+	q, _ := core7Player(t, parseOptions(t, narrate.Thai))
 	e := drive(t, q, q.style.Pen, 80, 24)
 	e.keys("up", "up", "up", "up", "up", "up", "up", "enter")
 	e.until("a lock", func() bool { return q.toAct() && q.me.View().(core7.View).Locked(0) })
@@ -153,7 +153,7 @@ func TestPlay_Hint(t *testing.T) {
 
 // In the smallest window, a hint shows every choice or says how many it omits.
 func TestPlay_HintOverflow(t *testing.T) {
-	p, _ := core7Player(t, settings(t, narrate.English))
+	p, _ := core7Player(t, parseOptions(t, narrate.English))
 	d := drive(t, p, p.style.Pen, 80, 24)
 	requireHint := func(choices int) {
 		d.keys("h")
@@ -166,15 +166,15 @@ func TestPlay_HintOverflow(t *testing.T) {
 		d.keys("h")
 	}
 	d.until("the opponent's choice", func() bool { return p.toAct() && p.me.View().(core7.View).Chosen(0) })
-	requireHint(120)
+	requireHint(120)                                                                     // every possible hand
 	d.keys("up", "up", "right", "up", "up", "right", "up", "up", "right", "up", "enter") // RRGGBBX
 	d.until("a lock", func() bool { return p.toAct() && p.me.View().(core7.View).Locked(0) })
-	requireHint(4)
+	requireHint(4) // one choice per color
 }
 
 // TestPlay_Keys covers the help, the history, card selection, resizing and quitting.
 func TestPlay_Keys(t *testing.T) {
-	p, _ := presidentPlayer(t, settings(t, narrate.English))
+	p, _ := presidentPlayer(t, parseOptions(t, narrate.English))
 	d := drive(t, p, p.style.Pen, 80, 24)
 	d.until("a turn", p.toAct)
 	d.keys("?")
@@ -191,7 +191,7 @@ func TestPlay_Keys(t *testing.T) {
 	d.keys("esc", "u", "left", "left")
 	require.Contains(t, d.text(), "History: step 2 of 4")
 	d.keys("enter")
-	require.False(t, p.sent, "Enter must not play in the history view")
+	require.False(t, p.actionSent, "Enter must not play in the history view")
 	d.keys("x")
 	require.Contains(t, d.text(), "P3: ", "the deal is explained")
 	d.keys("x", "home")
@@ -212,7 +212,7 @@ func TestPlay_Keys(t *testing.T) {
 	d.resize(60, 10)
 	require.Contains(t, d.text(), "enlarge the terminal to 80 x 24")
 	d.keys("enter", "space", "u", "?")
-	require.False(t, p.sent || p.reviewing || p.help > 0, "keys are ignored while the terminal is too small")
+	require.False(t, p.actionSent || p.reviewing || p.help > 0, "keys are ignored while the terminal is too small")
 	d.resize(200, 60)
 	require.Contains(t, d.text(), "Your turn")
 	d.resize(1, 1)
@@ -241,7 +241,7 @@ func TestPlay_Revolution(t *testing.T) {
 	for seat, hand := range hands {
 		deal = append(deal, president.Deal(cards.Seat(seat), hand))
 	}
-	p, _ := presidentPlayer(t, settings(t, narrate.English), deal...)
+	p, _ := presidentPlayer(t, parseOptions(t, narrate.English), deal...)
 	d := drive(t, p, p.style.Pen, 80, 24)
 	require.Contains(t, d.lines[1], "low ━━━ 3")
 	require.Contains(t, d.lines[1], "2 ━━━▶ high")

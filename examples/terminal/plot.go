@@ -140,7 +140,7 @@ func plotPlaces(r arena.Report) (*plot.Plot, error) {
 	return p, nil
 }
 
-// places returns the number of places that any line has taken.
+// places returns the number of finishing places that occur in the report.
 func places(r arena.Report) int {
 	n := 0
 	for _, l := range r.Lines {

@@ -18,7 +18,7 @@ var update = flag.Bool("update", false, "regenerate the screens in the README")
 
 // TestReadme_Screens reproduces the screens shown in the README.
 func TestReadme_Screens(t *testing.T) {
-	p, _ := presidentPlayer(t, settings(t, narrate.English, "-bots", "easy", "-seed", "12"))
+	p, _ := presidentPlayer(t, parseOptions(t, narrate.English, "-bots", "easy", "-seed", "12"))
 	d := drive(t, p, p.style.Pen, 80, 24)
 	d.until("a turn", p.toAct)
 	d.keys("enter")
@@ -26,13 +26,13 @@ func TestReadme_Screens(t *testing.T) {
 	d.keys("up", "right", "up")
 	compareScreen(t, "president", d)
 
-	q, _ := core7Player(t, settings(t, narrate.English, "-bots", "easy"))
+	q, _ := core7Player(t, parseOptions(t, narrate.English, "-bots", "easy"))
 	d = drive(t, q, q.style.Pen, 80, 24)
 	d.keys("up", "right", "up", "up", "right", "up", "up", "right", "up", "up", "enter")
 	for _, keys := range [][]string{{"enter"}, {"enter"}, {"right", "right", "enter"}, {"left", "left", "enter"}, {"enter"}} {
 		d.until("a turn", q.toAct)
 		d.keys(keys...)
-		require.True(t, q.sent)
+		require.True(t, q.actionSent)
 	}
 	d.until("a turn", func() bool { return q.toAct() && q.me.View().(core7.View).Locked(0) })
 	compareScreen(t, "core7", d)
@@ -79,7 +79,7 @@ func TestReadme_Commands(t *testing.T) {
 			if name, ok := strings.CutPrefix(line, "  -"); ok {
 				name = strings.Fields(name)[0]
 				if name != "lang" && name != "ascii" {
-					require.Contains(t, section, "`-"+name, "%s has the flag -%s", cmd.name, name)
+					require.Contains(t, section, "`-"+name, "the README section of %s omits the flag -%s", cmd.name, name)
 				}
 			}
 		}

@@ -23,18 +23,18 @@ func TestReleased(t *testing.T) {
 		if !strings.HasPrefix(command, "play.") {
 			continue
 		}
-		was, err := os.ReadFile(file)
+		released, err := os.ReadFile(file)
 		require.NoError(t, err)
 		save := filepath.Join(t.TempDir(), command)
-		require.NoError(t, os.WriteFile(save, was, 0o600))
+		require.NoError(t, os.WriteFile(save, released, 0o600))
 		out, errs, code = pipe(t, t.TempDir(), "y\n1\nq\n", "play", "-game", game, "-save", save)
 		require.Zero(t, code, errs)
 		require.Contains(t, out, "Your turn")
-		now, err := os.ReadFile(save)
+		current, err := os.ReadFile(save)
 		require.NoError(t, err)
-		before := strings.TrimSuffix(string(was), "]}\n") // the end of a list of actions in JSON
-		require.True(t, strings.HasPrefix(string(now), before), "%s", now)
-		require.Greater(t, len(now), len(was))
+		before := strings.TrimSuffix(string(released), "]}\n") // the end of a list of actions in JSON
+		require.True(t, strings.HasPrefix(string(current), before), "%s", current)
+		require.Greater(t, len(current), len(released))
 	}
 }
 
@@ -47,12 +47,12 @@ func TestReleased_Reports(t *testing.T) {
 		files, err := filepath.Glob("testdata/released/*/" + name)
 		require.NoError(t, err)
 		require.NotEmpty(t, files)
-		now, errs, code := pipe(t, t.TempDir(), "", args...)
+		current, errs, code := pipe(t, t.TempDir(), "", args...)
 		require.Zero(t, code, errs)
 		for _, file := range files {
-			was, err := os.ReadFile(file)
+			released, err := os.ReadFile(file)
 			require.NoError(t, err)
-			require.Subset(t, field.FindAllString(now, -1), field.FindAllString(string(was), -1), file)
+			require.Subset(t, field.FindAllString(current, -1), field.FindAllString(string(released), -1), file)
 		}
 	}
 }

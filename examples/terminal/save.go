@@ -90,7 +90,7 @@ var errQuit = errors.New("quit")
 // newMatchFlags returns the given flags that a resumed match does not use, because its record has those settings.
 func (o *options) newMatchFlags() (flags []string) {
 	for _, name := range slices.Concat([]string{"bots", "seat", "name"}, ruleflags.Core7Names, ruleflags.PresidentNames) {
-		if o.given[name] {
+		if o.givenFlags[name] {
 			flags = append(flags, "-"+name)
 		}
 	}

@@ -27,7 +27,7 @@ type stage struct {
 	style        *board.Style
 	game         board.Game
 	tape         *table.Tape
-	viewpoint    int  // index of the current viewpoint
+	viewpoint    int  // index into the tape's viewpoints; with allViewpoints, 0 is the spectator and n+1 is seat n
 	showAllHands bool // needs a tape with every viewpoint
 
 	notes    notes
@@ -287,7 +287,7 @@ func (s *stage) rule() string {
 	return s.style.Pen.Ink(paint.Quiet, strings.Repeat("─", s.width))
 }
 
-// tooSmall reports whether the terminal is too small or its size is still unknown. Only the quit keys work then.
+// tooSmall reports whether the terminal is too small or its size is still unknown. In both cases only the quit keys work.
 func (s *stage) tooSmall() bool { return s.width < paint.MinWidth || s.height < paint.MinHeight }
 
 // render draws the page, the help if it is open, or a notice if the terminal is too small.

@@ -21,15 +21,15 @@ import (
 	"github.com/cardverse/rules/president/presidenttest"
 )
 
-// shown counts the occurrences of text on a screen, ignoring spaces and line breaks.
-func shown(screen, text string) int {
+// countOnScreen counts the occurrences of text on a screen, ignoring spaces and line breaks.
+func countOnScreen(screen, text string) int {
 	return strings.Count(strings.Join(strings.Fields(screen), ""), strings.Join(strings.Fields(text), ""))
 }
 
 // screenAfter returns a seat's 80x24 screen after some actions of President.
 func screenAfter(t *testing.T, lang narrate.Language, rules president.Rules, seat cards.Seat, actions []president.Action) (*player, *driver) {
 	t.Helper()
-	o := settings(t, lang, "-bots", "easy")
+	o := parseOptions(t, lang, "-bots", "easy")
 	o.rules = rules
 	o.players = rules.Players
 	o.seat = seat
@@ -38,7 +38,7 @@ func screenAfter(t *testing.T, lang narrate.Language, rules president.Rules, sea
 		before = append(before, a)
 	}
 	p, _ := startPlayer(t, o, before)
-	p.halted = p.roundEnded(p.tape.End())
+	p.betweenRounds = p.roundEnded(p.tape.End())
 	return p, drive(t, p, p.style.Pen, 80, 24)
 }
 
@@ -72,7 +72,7 @@ func TestPromptsAndHelpFollowRules(t *testing.T) {
 				}
 				checked[topic] = true
 				p, d := screenAfter(t, lang, rules, v.Seat(), record.Actions[:n])
-				require.Equal(t, 1, shown(d.text(), text[topic]), d.text())
+				require.Equal(t, 1, countOnScreen(d.text(), text[topic]), d.text())
 				require.Regexp(t, `V = \S+ +D = \S+ +R = \S+`, d.lines[0])
 				d.keys("?")
 				help := ""
@@ -81,7 +81,7 @@ func TestPromptsAndHelpFollowRules(t *testing.T) {
 					help += d.text()
 				}
 				for _, rule := range text {
-					require.Equal(t, 1, shown(help, rule), "%s\n%s", rule, help)
+					require.Equal(t, 1, countOnScreen(help, rule), "%s\n%s", rule, help)
 				}
 			}
 			require.True(t, checked["lead"] && checked["follow"])
@@ -119,7 +119,7 @@ func TestPenaltyAndResult(t *testing.T) {
 				require.Contains(t, p.narrateStep(n), lang.President(o, p.style.Names...))
 				require.Equal(t, o.Cards != 0, strings.Contains(strings.Join(p.explain(), ""), "H5:"))
 				if o.Cards != 0 {
-					require.Positive(t, shown(d.text(), lang.President(o, p.style.Names...)), d.text())
+					require.Positive(t, countOnScreen(d.text(), lang.President(o, p.style.Names...)), d.text())
 				}
 			}
 		}
@@ -127,7 +127,7 @@ func TestPenaltyAndResult(t *testing.T) {
 
 		p, d := screenAfter(t, lang, rules, 0, record.Actions)
 		r, _ := p.view().(president.View).Result()
-		require.Equal(t, 1, shown(d.text(), lang.PresidentResult(r, p.style.Names...)), d.text())
+		require.Equal(t, 1, countOnScreen(d.text(), lang.PresidentResult(r, p.style.Names...)), d.text())
 		require.Regexp(t, `place +role +points +total points +standing|อันดับ +ตำแหน่ง +คะแนน +คะแนนรวม +อันดับรวม`, d.text())
 		for seat := range cards.Seat(rules.Players) {
 			place := r.Places.Of(seat)
@@ -152,7 +152,7 @@ func TestBotGivesUpPlayersName(t *testing.T) {
 		"ben ": {"ben ", "Ann", "Cleo", "Dan"},
 		"Ann":  {"Ann", "Ben", "Cleo", "Dan"},
 	} {
-		o := settings(t, narrate.English)
+		o := parseOptions(t, narrate.English)
 		o.name = name
 		require.NoError(t, o.check(true))
 		m, err := o.start(0)
@@ -186,7 +186,7 @@ func TestResume_EnterMeansYes(t *testing.T) {
 		dir := t.TempDir()
 		save := filepath.Join(dir, name)
 		pipe(t, dir, "", "play", "-rounds", "3", "-save", save)
-		for _, answer := range []string{"\n", "Y\n", "ั\n"} {
+		for _, answer := range []string{"\n", "Y\n", "ั\n"} { // the last is the y key on a Thai layout
 			out, errs, code := pipe(t, dir, answer, "play", "-save", save)
 			require.Zero(t, code, errs)
 			require.Contains(t, out, "round 1 of 3")
@@ -195,19 +195,19 @@ func TestResume_EnterMeansYes(t *testing.T) {
 }
 
 func TestKedmanee(t *testing.T) {
-	v := open(t, presidentRecord, narrate.English)
+	v := openReplay(t, presidentRecord, narrate.English)
 	d := drive(t, v, v.style.Pen, 80, 24)
-	for seat, key := range []string{"จ", "ๅ", "/", "๓"} {
+	for seat, key := range []string{"จ", "ๅ", "/", "๓"} { // 0 to 3
 		d.keys(key)
 		require.Equal(t, cards.Seat(seat), v.view().Seat())
 	}
 	for typed, want := range map[string]string{"ๅ/-ภ": "1234", "ถุึค": "5678", "ตจ๙": "909"} {
-		d.keys(strings.Split("เ"+typed, "")...)
+		d.keys(strings.Split("เ"+typed, "")...) // the g key, then the digits
 		require.Equal(t, want, v.jumpTo)
 		d.keys("esc")
 	}
 	v.pace = time.Second
-	d.keys("ข", "ข", "๙")
+	d.keys("ข", "ข", "๙") // slower, slower, faster
 	require.Equal(t, 2*time.Second, v.pace)
 
 	dir := t.TempDir()
@@ -217,6 +217,7 @@ func TestKedmanee(t *testing.T) {
 		return out
 	}
 	want := transcript("rrggbbx\n?\nh\n3\n2\nq\n")
+	// The same keys on a Thai layout, after an n that declines to resume the first match.
 	require.Contains(t, transcript("ื\nพพเเิิป\nฦ\n้\n-\n/\nๆ\n"), want)
 	require.Equal(t, "-", latin("-", narrate.English), "a typo must not play choice 3")
 }

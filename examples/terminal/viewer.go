@@ -18,14 +18,14 @@ import (
 // viewer is the screen of the watch and replay commands. It can show every viewpoint.
 type viewer struct {
 	stage
-	pace      time.Duration
-	paused    bool
-	timerID   int    // the ID of the current timer; ticks of older ones are ignored
-	closed    bool   // the table has no more steps
-	jumpTo    string // the round number being typed, if jumping is set
-	recordErr string // error that follows the record's last valid step
+	pace        time.Duration
+	paused      bool
+	timerID     int    // the ID of the current timer; ticks of older ones are ignored
+	tableClosed bool   // the table has no more steps
+	jumpTo      string // the round number being typed, if jumping is set
+	recordErr   string // error that follows the record's last valid step
 
-	jumping bool
+	jumping bool // the prompt for a round number is open
 }
 
 // allViewpoints returns a viewer's viewpoints: the spectator, then each seat.
@@ -72,7 +72,7 @@ func (v *viewer) forward() tea.Cmd {
 	case !v.atEnd():
 		v.tape.Show(v.tape.At() + 1)
 		return v.startTimer()
-	case v.steps == nil || v.closed:
+	case v.steps == nil || v.tableClosed:
 		v.paused = true
 		return nil
 	}
@@ -87,7 +87,7 @@ func (v *viewer) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	switch msg := msg.(type) {
 	case stepMsg:
 		if !msg.ok {
-			v.closed, v.paused = true, true
+			v.tableClosed, v.paused = true, true
 			return v, nil
 		}
 		v.tape.Add(msg.step, v.atEnd())
@@ -118,7 +118,7 @@ func (v *viewer) key(key string) tea.Cmd {
 		if !v.paused {
 			return v.startTimer()
 		}
-	case key == "right" && v.atEnd() && v.steps != nil && !v.closed:
+	case key == "right" && v.atEnd() && v.steps != nil && !v.tableClosed:
 		if v.paused {
 			return v.forward()
 		}

@@ -20,8 +20,8 @@ const (
 	presidentRecord = "testdata/president.txt"
 )
 
-// open returns a paused viewer for a record, with all hands shown.
-func open(t *testing.T, path string, lang narrate.Language) *viewer {
+// openReplay returns a paused viewer for a record, with all hands shown.
+func openReplay(t *testing.T, path string, lang narrate.Language) *viewer {
 	t.Helper()
 	o := &options{lang: lang}
 	m, err := load(path, lang)
@@ -35,7 +35,7 @@ func open(t *testing.T, path string, lang narrate.Language) *viewer {
 
 func TestReplay_President(t *testing.T) {
 	for _, lang := range narrate.Languages() {
-		v := open(t, presidentRecord, lang)
+		v := openReplay(t, presidentRecord, lang)
 		d := drive(t, v, v.style.Pen, 80, 24)
 		for range v.tape.End() + 1 {
 			d.keys("x", "x", "right") // each step is drawn with and without its rules
@@ -80,7 +80,7 @@ func TestReplay_President(t *testing.T) {
 
 func TestReplay_Core7(t *testing.T) {
 	for _, lang := range narrate.Languages() {
-		v := open(t, core7Record, lang)
+		v := openReplay(t, core7Record, lang)
 		d := drive(t, v, v.style.Pen, 80, 24)
 		for range v.tape.End() + 1 {
 			d.keys("x", "x", "right")
@@ -97,7 +97,7 @@ func TestReplay_Core7(t *testing.T) {
 
 // TestWatch follows a live match, pauses it, steps back and resumes.
 func TestWatch(t *testing.T) {
-	o := settings(t, narrate.Thai, "-game", core7Game)
+	o := parseOptions(t, narrate.Thai, "-game", core7Game)
 	require.NoError(t, o.check(false))
 	m, err := o.start(cards.Nobody)
 	require.NoError(t, err)
@@ -119,7 +119,7 @@ func TestWatch(t *testing.T) {
 	require.Equal(t, 240*time.Millisecond, v.pace)
 	v.pace = 0
 	d.keys("space")
-	d.until("the end", func() bool { return v.closed })
+	d.until("the end", func() bool { return v.tableClosed })
 	require.Zero(t, board.Pending(v.view()))
 	require.NoError(t, served.Stop())
 	require.Len(t, m.Actions(), v.tape.End())

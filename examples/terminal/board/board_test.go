@@ -19,12 +19,12 @@ import (
 	"github.com/cardverse/rules/president/presidenttest"
 )
 
-// lines is the height available for the board on the smallest terminal. The rest is reserved for the prompt (two lines),
+// boardHeight is the height available for the board on the smallest terminal. The rest is reserved for the prompt (two lines),
 // the key bar (one) and the log (at least two).
-const lines = paint.MinHeight - 5
+const boardHeight = paint.MinHeight - 5
 
-// fits checks that parts, stacked vertically, fit the smallest terminal.
-func fits(t *testing.T, pen paint.Pen, parts ...[]string) {
+// requireFits checks that parts, stacked vertically, fit the smallest terminal.
+func requireFits(t *testing.T, pen paint.Pen, parts ...[]string) {
 	t.Helper()
 	n := 0
 	for _, part := range parts {
@@ -33,7 +33,7 @@ func fits(t *testing.T, pen paint.Pen, parts ...[]string) {
 			n++
 		}
 	}
-	require.LessOrEqual(t, n, lines)
+	require.LessOrEqual(t, n, boardHeight)
 }
 
 var names = []string{"ก้องเกียรติยศยิ่งใหญ่", "Ben", "Cleo", "Dan", "Eve", "Finn"}
@@ -48,14 +48,14 @@ func TestCore7_Fits(t *testing.T) {
 		for seed := range uint64(4) {
 			rules := core7.Rules{Cycle: core7.Cycle(seed % 2), FewerGrays: seed >= 2}
 			for step := range core7test.Random(rules, rand.New(rand.NewPCG(seed, 1)).IntN).Replay() {
-				open := []match.View{step.State.View(0), step.State.View(1)}
+				allViews := []match.View{step.State.View(0), step.State.View(1)}
 				for seat := cards.Spectator; seat < 2; seat++ {
 					v := step.State.View(seat)
-					fits(t, g.Pen, g.Draw(board.Look{Eye: v}, 80), g.Hand(v))
-					fits(t, g.Pen, g.Draw(board.Look{Eye: v, Open: open}, 80))
+					requireFits(t, g.Pen, g.Draw(board.Look{Eye: v}, 80), g.Hand(v))
+					requireFits(t, g.Pen, g.Draw(board.Look{Eye: v, Open: allViews}, 80))
 					p := g.Picker()
 					p.Look(v)
-					fits(t, g.Pen, g.Draw(board.Look{Eye: v, Below: true}, 80), p.Draw())
+					requireFits(t, g.Pen, g.Draw(board.Look{Eye: v, Below: true}, 80), p.Draw())
 					require.NotEmpty(t, p.Task())
 					for _, e := range step.Events {
 						require.NotEmpty(t, g.Say(e.For(seat)))
@@ -86,17 +86,17 @@ func TestPresident_Fits(t *testing.T) {
 		rules := president.Default(players)
 		rules.Rounds = 2
 		for step := range presidenttest.Random(rules, rand.New(rand.NewPCG(uint64(players), 1)).IntN).Replay() {
-			var open []match.View
+			var allViews []match.View
 			for seat := range cards.Seat(players) {
-				open = append(open, step.State.View(seat))
+				allViews = append(allViews, step.State.View(seat))
 			}
 			for seat := cards.Spectator; int(seat) < players; seat++ {
 				v := step.State.View(seat)
-				fits(t, g.Pen, g.Draw(board.Look{Eye: v}, 80), g.Hand(v))
-				fits(t, g.Pen, g.Draw(board.Look{Eye: v, Open: open}, 80))
+				requireFits(t, g.Pen, g.Draw(board.Look{Eye: v}, 80), g.Hand(v))
+				requireFits(t, g.Pen, g.Draw(board.Look{Eye: v, Open: allViews}, 80))
 				p := g.Picker()
 				p.Look(v)
-				fits(t, g.Pen, g.Draw(board.Look{Eye: v, Below: true}, 80), p.Draw())
+				requireFits(t, g.Pen, g.Draw(board.Look{Eye: v, Below: true}, 80), p.Draw())
 				require.NotEmpty(t, p.Task())
 				for _, e := range step.Events {
 					require.NotEmpty(t, g.Clause(e.For(seat)))
@@ -113,7 +113,7 @@ func TestPicker(t *testing.T) {
 	keys := []string{"left", "right", "right", "up", "down", "space", "enter", "esc", "p", "x", ""}
 	g := board.President{Style: style(narrate.English, 4)}
 	p := g.Picker()
-	legal, refused := 0, 0
+	legal, illegal := 0, 0
 	for step := range presidenttest.Random(president.Default(4), random.IntN).Replay() {
 		v := step.State.View(2)
 		p.Look(v)
@@ -126,17 +126,17 @@ func TestPicker(t *testing.T) {
 			if v.Check(a.(president.Action)) == nil {
 				legal++
 			} else {
-				refused++
+				illegal++
 			}
 		}
 		require.Len(t, p.Draw(), paint.FanHeight+1)
 	}
 	require.Positive(t, legal)
-	require.Positive(t, refused)
+	require.Positive(t, illegal)
 
 	c := board.Core7{Style: style(narrate.Thai, 2)}
 	q := c.Picker()
-	legal, refused = 0, 0
+	legal, illegal = 0, 0
 	for step := range core7test.Random(core7.Default(), random.IntN).Replay() {
 		v := step.State.View(0)
 		q.Look(v)
@@ -145,13 +145,13 @@ func TestPicker(t *testing.T) {
 			if ok && v.Check(a.(core7.Action)) == nil {
 				legal++
 			} else if ok {
-				refused++
+				illegal++
 			}
 		}
 		require.Len(t, q.Draw(), 4)
 	}
 	require.Positive(t, legal)
-	require.Positive(t, refused)
+	require.Positive(t, illegal)
 }
 
 // TestPicker_DefaultChoice checks that Enter passes only if nothing is playable, and leads all cards of the lowest rank.

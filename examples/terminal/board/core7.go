@@ -17,26 +17,26 @@ type Core7 struct{ *Style }
 
 // Column widths in the face-up pile: the name, and each round.
 const (
-	core7Label = 15
-	core7Round = 9
+	core7LabelWidth = 15
+	core7RoundWidth = 9
 )
 
 // Draw shows the color cycle, the opponent, the face-up pile by round, and the viewer. A spectator sees seat 0 at the
 // bottom.
 func (b Core7) Draw(l Look, width int) []string {
 	v, w := l.Eye.(core7.View), b.words()
-	near := max(v.Seat(), 0)
-	far := 1 - near
+	bottomSeat := max(v.Seat(), 0)
+	topSeat := 1 - bottomSeat
 	round := ""
 	if n := b.Round(v); n > 0 {
 		round = fmt.Sprintf(w.Round, n)
 	}
 	lines := []string{" " + b.Pen.Ink(paint.Strong, "CORE7") + "  " + b.Pen.Fit(round, 11) + b.cycle(v.Rules()), b.tiebreak(v.Rules())}
-	lines = append(lines, b.player(l, far)...)
-	lines = append(lines, "", b.numbers(v))
-	lines = append(lines, b.pile(v, far, false), b.pile(v, far, true), b.winners(v, near))
-	lines = append(lines, b.pile(v, near, false), b.pile(v, near, true), "")
-	self := b.player(l, near)
+	lines = append(lines, b.player(l, topSeat)...)
+	lines = append(lines, "", b.roundHeadings(v))
+	lines = append(lines, b.pile(v, topSeat, false), b.pile(v, topSeat, true), b.winners(v, bottomSeat))
+	lines = append(lines, b.pile(v, bottomSeat, false), b.pile(v, bottomSeat, true), "")
+	self := b.player(l, bottomSeat)
 	if l.Below {
 		self = self[:1]
 	}
@@ -72,9 +72,9 @@ func (b Core7) player(l Look, seat cards.Seat) []string {
 	case v.Phase() == core7.Choosing && v.Chosen(seat):
 		state = b.Pen.Ink(paint.Accent, w.Chosen)
 	}
-	line := mark + b.Pen.Ink(paint.Strong, b.Pen.Fit(b.Name(seat), core7Label-2)) + " " + b.Pen.Fit(b.kind(seat), 10) +
+	line := mark + b.Pen.Ink(paint.Strong, b.Pen.Fit(b.Name(seat), core7LabelWidth-2)) + " " + b.Pen.Fit(b.kind(seat), 10) +
 		w.Wins + " " + b.Pen.Ink(paint.Good, wins) + "   " + b.Pen.Fit(b.count(v.Count(seat)), 10) + state
-	return []string{line, " " + b.Pen.Fit(w.Hand, core7Label-1) + b.hand(l, seat)}
+	return []string{line, " " + b.Pen.Fit(w.Hand, core7LabelWidth-1) + b.hand(l, seat)}
 }
 
 func (b Core7) count(n int) string {
@@ -84,8 +84,8 @@ func (b Core7) count(n int) string {
 	return fmt.Sprintf(b.words().CardN, n)
 }
 
-// own returns a seat's own view, and whether the viewer has access to it.
-func (b Core7) own(l Look, seat cards.Seat) (core7.View, bool) {
+// ownView returns a seat's own view, and whether the viewer has access to it.
+func (b Core7) ownView(l Look, seat cards.Seat) (core7.View, bool) {
 	if int(seat) < len(l.Open) {
 		return l.Open[seat].(core7.View), true
 	}
@@ -93,7 +93,7 @@ func (b Core7) own(l Look, seat cards.Seat) (core7.View, bool) {
 }
 
 func (b Core7) lock(l Look, seat cards.Seat) core7.Color {
-	if v, ok := b.own(l, seat); ok {
+	if v, ok := b.ownView(l, seat); ok {
 		return v.Lock()
 	}
 	return 0
@@ -101,7 +101,7 @@ func (b Core7) lock(l Look, seat cards.Seat) core7.Color {
 
 // hand shows a seat's cards, face up if they are known and otherwise face down.
 func (b Core7) hand(l Look, seat cards.Seat) string {
-	v, open := b.own(l, seat)
+	v, open := b.ownView(l, seat)
 	list := make([]string, 0, core7.HandSize)
 	if open {
 		for c := range v.Hand().All() {
@@ -123,7 +123,7 @@ const chipWidth = 7
 
 // chip draws a card on one line.
 func (b Core7) chip(c core7.Color) string {
-	return b.Pen.Ink(core7Ink(c), b.Pen.Center(b.words().Short[c&7%(core7.NumColors+1)], chipWidth))
+	return b.Pen.Ink(core7Ink(c), b.Pen.Center(b.words().Short[(c&7)%(core7.NumColors+1)], chipWidth)) // in range even if c is invalid
 }
 
 func core7Ink(c core7.Color) paint.Ink {
@@ -140,15 +140,15 @@ func core7Ink(c core7.Color) paint.Ink {
 	return paint.Quiet
 }
 
-// numbers returns the column headings of the pile.
-func (b Core7) numbers(v core7.View) string {
-	line := strings.Repeat(" ", core7Label)
+// roundHeadings returns the column headings of the pile.
+func (b Core7) roundHeadings(v core7.View) string {
+	line := strings.Repeat(" ", core7LabelWidth)
 	for n := range core7.HandSize {
 		ink := paint.Quiet
 		if n == v.NumRounds() && v.Phase() != core7.Over {
 			ink = paint.Accent
 		}
-		line += b.Pen.Fit(b.Pen.Ink(ink, b.Pen.Center(fmt.Sprint(n+1), chipWidth)), core7Round)
+		line += b.Pen.Fit(b.Pen.Ink(ink, b.Pen.Center(fmt.Sprint(n+1), chipWidth)), core7RoundWidth)
 	}
 	return line
 }
@@ -160,7 +160,7 @@ func (b Core7) pile(v core7.View, seat cards.Seat, discarded bool) string {
 	if discarded {
 		label = b.Pen.Ink(paint.Quiet, w.Discarded)
 	}
-	line := " " + b.Pen.Fit(label, core7Label-1)
+	line := " " + b.Pen.Fit(label, core7LabelWidth-1)
 	for r := range v.Rounds() {
 		card := ""
 		switch {
@@ -169,23 +169,23 @@ func (b Core7) pile(v core7.View, seat cards.Seat, discarded bool) string {
 		case r.Discarded != 0 && r.Winner == 1-seat:
 			card = b.chip(r.Discarded)
 		}
-		line += b.Pen.Fit(card, core7Round)
+		line += b.Pen.Fit(card, core7RoundWidth)
 	}
 	return line
 }
 
 // winners draws an arrow for each round, pointing up or down to its winner.
-func (b Core7) winners(v core7.View, near cards.Seat) string {
-	line := strings.Repeat(" ", core7Label)
+func (b Core7) winners(v core7.View, bottomSeat cards.Seat) string {
+	line := strings.Repeat(" ", core7LabelWidth)
 	for r := range v.Rounds() {
 		sign := b.Pen.Ink(paint.Quiet, b.Pen.Center("=", chipWidth))
 		switch r.Winner {
-		case near:
+		case bottomSeat:
 			sign = b.Pen.Ink(paint.Good, b.Pen.Center("▼", chipWidth))
-		case 1 - near:
+		case 1 - bottomSeat:
 			sign = b.Pen.Ink(paint.Alert, b.Pen.Center("▲", chipWidth))
 		}
-		line += b.Pen.Fit(sign, core7Round)
+		line += b.Pen.Fit(sign, core7RoundWidth)
 	}
 	return line
 }

@@ -80,7 +80,7 @@ type Picker interface {
 type Style struct {
 	Pen   paint.Pen
 	Lang  narrate.Language
-	Names []string // of the players, by seat
+	Names []string // player names, by seat
 	Kinds []string // by seat: "person", a bot level, or "" if unknown
 }
 
@@ -105,9 +105,9 @@ func (s *Style) Refusal(err error) (sentence, clause string) {
 			return r.Sentence, r.Clause
 		}
 	}
-	var bad *cards.ParseError
-	if errors.As(err, &bad) {
-		return bad.Msg, string(bad.Code)
+	var parseErr *cards.ParseError
+	if errors.As(err, &parseErr) {
+		return parseErr.Msg, string(parseErr.Code)
 	}
 	return err.Error(), ""
 }

@@ -44,11 +44,11 @@ func (b Core7) Hint(ctx context.Context, me match.Look) (Hint, error) {
 	if err != nil {
 		return Hint{}, err
 	}
-	against := map[match.Action]string{}
+	valueAgainstHard := map[match.Action]string{}
 	for _, c := range hard.Choices {
-		against[c.Action] = "-"
+		valueAgainstHard[c.Action] = "-"
 		if hard.Against == ai.Hard {
-			against[c.Action] = fmt.Sprintf("%+.3f", c.Worth)
+			valueAgainstHard[c.Action] = fmt.Sprintf("%+.3f", c.Worth)
 		}
 	}
 	// Expert's most likely choice comes first, regardless of its value against this opponent.
@@ -61,7 +61,7 @@ func (b Core7) Hint(ctx context.Context, me match.Look) (Hint, error) {
 		if a := c.Action.(core7.Action); a.Kind() == core7.KindChoose {
 			label = b.Cards(a.Hand())
 		}
-		h.Rows = append(h.Rows, []string{label, fmt.Sprintf("%.0f%%", 100*c.Chance), fmt.Sprintf("%+.3f", c.Worth), against[c.Action]})
+		h.Rows = append(h.Rows, []string{label, fmt.Sprintf("%.0f%%", 100*c.Chance), fmt.Sprintf("%+.3f", c.Worth), valueAgainstHard[c.Action]})
 	}
 	return h, nil
 }

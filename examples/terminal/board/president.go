@@ -50,8 +50,8 @@ func (b President) order(v president.View) string {
 // Columns of a player's line: name, kind, cards, a bar of cards, place or passed, role; points follow.
 var presidentColumns = []int{12, 9, 9, 14, 10, 15}
 
-// presidentLabel is the width of the label before the cards on the table.
-const presidentLabel = 15
+// presidentLabelWidth is the width of the label before the cards on the table.
+const presidentLabelWidth = 15
 
 // player shows a player on one line, with its cards if all hands are shown and otherwise with their number.
 func (b President) player(l Look, seat cards.Seat, width int) string {
@@ -72,10 +72,10 @@ func (b President) player(l Look, seat cards.Seat, width int) string {
 		cards := b.cards(l.Open[seat].(president.View).Hand())
 		line := mark + name + b.Pen.Fit(state, 10) + cards
 		points := "  " + fmt.Sprintf(w.Points, v.Points(seat))
-		switch over := b.Pen.Width(line) - width; {
-		case over > 0:
+		switch overflow := b.Pen.Width(line) - width; {
+		case overflow > 0:
 			return mark + name + cards // a hand of twenty cards, during the exchange, needs the whole line
-		case over+b.Pen.Width(points) > 0:
+		case overflow+b.Pen.Width(points) > 0:
 			return line
 		}
 		return line + b.Pen.Ink(paint.Quiet, points)
@@ -89,8 +89,9 @@ func (b President) player(l Look, seat cards.Seat, width int) string {
 	if n == 1 {
 		count = fmt.Sprintf(w.Card1, n)
 	}
+	barWidth := presidentColumns[3] - 1
 	return mark + name + b.row(presidentColumns[1:], b.Pen.Ink(paint.Quiet, b.kind(seat)), count,
-		b.Pen.Ink(paint.HiddenCard, strings.Repeat("▮", min(n, presidentColumns[3]-1))), state, role) + fmt.Sprintf(w.Points, v.Points(seat))
+		b.Pen.Ink(paint.HiddenCard, strings.Repeat("▮", min(n, barWidth))), state, role) + fmt.Sprintf(w.Points, v.Points(seat))
 }
 
 // cards formats cards in their suit colors, lowest first.
@@ -108,7 +109,7 @@ func (b President) table(v president.View) []string {
 	top, owner := v.Top()
 	if top == 0 {
 		lines := make([]string, paint.FanHeight)
-		lines[2] = " " + b.Pen.Fit(w.OnTable, presidentLabel) + b.Pen.Ink(paint.Quiet, w.NoTrick)
+		lines[2] = " " + b.Pen.Fit(w.OnTable, presidentLabelWidth) + b.Pen.Ink(paint.Quiet, w.NoTrick) // level with the card faces
 		return lines
 	}
 	var list []paint.FanCard
@@ -119,12 +120,12 @@ func (b President) table(v president.View) []string {
 	for i := range lines {
 		label := ""
 		switch i {
-		case 2:
+		case 2: // the card faces
 			label = w.OnTable
-		case 3:
+		case 3: // the bottom edge of the cards
 			label = fmt.Sprintf(w.By, b.Name(owner))
 		}
-		lines[i] = " " + b.Pen.Fit(label, presidentLabel) + lines[i]
+		lines[i] = " " + b.Pen.Fit(label, presidentLabelWidth) + lines[i]
 	}
 	return lines
 }

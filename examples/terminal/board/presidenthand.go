@@ -14,7 +14,7 @@ import (
 type presidentPicker struct {
 	President
 	view   president.View
-	raised cards.Set
+	raised cards.Set // the selected cards
 	cursor int
 }
 
@@ -54,18 +54,18 @@ func (p *presidentPicker) Key(key string) (match.Action, bool) {
 	if len(list) == 0 {
 		return nil, false
 	}
-	at := list[p.cursor]
+	underCursor := list[p.cursor]
 	switch key {
 	case "left":
 		p.cursor = max(p.cursor-1, 0)
 	case "right":
 		p.cursor = min(p.cursor+1, len(list)-1)
 	case "up":
-		p.raised = p.raised.With(at)
+		p.raised = p.raised.With(underCursor)
 	case "down":
-		p.raised = p.raised.Without(at)
+		p.raised = p.raised.Without(underCursor)
 	case "space":
-		p.raised ^= cards.SetOf(at)
+		p.raised ^= cards.SetOf(underCursor)
 	case "esc":
 		p.raised = 0
 	case "p":
@@ -106,13 +106,13 @@ func (p *presidentPicker) Task() string {
 	top, _ := p.view.Top()
 	switch legal := p.view.AppendDistinct(nil); {
 	case p.view.Phase() == president.Returning:
-		return fmt.Sprintf(w.Return, returned(legal), p.Name(p.view.Partner()))
+		return fmt.Sprintf(w.Return, numToReturn(legal), p.Name(p.view.Partner()))
 	case top == 0 && p.view.Round() == 1 && p.view.Rules().Opener == president.OpenerThree &&
-		p.view.Hand().Has(cards.Deck.Lowest()): // H1
+		p.view.Hand().Has(cards.Deck.Lowest()): // H1: the holder of the lowest card opens the match
 		return p.rule("opening")
 	case top == 0:
 		return p.rule("lead")
-	case len(legal) == 1:
+	case len(legal) == 1: // passing is the only legal action
 		return w.MustPass
 	}
 	return p.rule("follow")
@@ -128,8 +128,8 @@ func (p *presidentPicker) rule(topic string) string {
 	return ""
 }
 
-// returned returns the number of cards to return in the exchange.
-func returned(legal []president.Action) int {
+// numToReturn returns the number of cards to return in the exchange.
+func numToReturn(legal []president.Action) int {
 	if len(legal) == 0 {
 		return 0
 	}

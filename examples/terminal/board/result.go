@@ -17,6 +17,7 @@ func (b President) result(l Look, r president.Result) []string {
 	t := b.labels()
 	lines := []string{
 		"",
+		// These headings span groups of resultColumns: the player, the last round and the match.
 		" " + b.Pen.Ink(paint.Strong, b.row([]int{21, 35, 22}, "", t.lastRound, t.match)),
 		" " + b.Pen.Ink(paint.Quiet, b.row(resultColumns, "", "", t.place, t.role, t.points, t.total, t.standing)),
 	}

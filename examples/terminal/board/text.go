@@ -12,7 +12,7 @@ type labels struct {
 	faces                                string
 	lastRound, match                     string
 	place, role, points, total, standing string
-	unplayed                             string // name
+	unplayed                             string // format of the heading above a player's remaining cards; takes the name
 }
 
 func (b President) labels() labels {

@@ -9,8 +9,8 @@ import (
 // FanCard is one card drawn by [Pen.Fan]. Face is at most three columns wide; Sign is a marker below the card.
 type FanCard struct {
 	Face   string
-	Ink    Ink
-	Frame  Ink
+	Ink    Ink // style of the face
+	Frame  Ink // style of the border
 	Raised bool
 	Sign   string // one column wide
 }
@@ -21,8 +21,8 @@ const FanHeight = 4
 // maxUniformFan is the largest fan in which all cards are equally wide. In larger fans, each card is as wide as its face.
 const maxUniformFan = 18
 
-// face returns the width of the face of a card in a fan.
-func (p Pen) face(list []FanCard, c FanCard) int {
+// faceWidth returns the width of the face of a card in a fan.
+func (p Pen) faceWidth(list []FanCard, c FanCard) int {
 	if len(list) <= maxUniformFan {
 		return 3
 	}
@@ -42,7 +42,7 @@ func (p Pen) Fan(list []FanCard) []string {
 		if c.Raised {
 			y = 0
 		}
-		width := p.face(list, c)
+		width := p.faceWidth(list, c)
 		side, edge := p.Ink(c.Frame, "│"), strings.Repeat("─", width)
 		box := p.Ink(c.Frame, "╭"+edge+"╮") + "\n" + side + p.Ink(c.Ink, p.Fit(c.Face, width)) + side + "\n" +
 			p.Ink(c.Frame, "╰"+edge+"╯")
@@ -60,7 +60,7 @@ func (p Pen) Fan(list []FanCard) []string {
 func (p Pen) FanSigns(list []FanCard) string {
 	var line strings.Builder
 	for _, c := range list {
-		line.WriteString(" " + p.Center(c.Sign, p.face(list, c)))
+		line.WriteString(" " + p.Center(c.Sign, p.faceWidth(list, c)))
 	}
 	return line.String()
 }

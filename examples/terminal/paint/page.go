@@ -19,15 +19,15 @@ type Page struct {
 // Render returns exactly height lines of exactly width columns. If the page is too tall, it drops lines from the start
 // of Middle, then from Bottom: first the empty lines, then from the start.
 func (p Pen) Render(page Page, width, height int) string {
-	over := len(page.Top) + len(page.Bottom) - height
+	overflow := len(page.Top) + len(page.Bottom) - height
 	page.Bottom = slices.DeleteFunc(slices.Clone(page.Bottom), func(line string) bool {
-		empty := over > 0 && strings.TrimSpace(line) == ""
-		if empty {
-			over--
+		drop := overflow > 0 && strings.TrimSpace(line) == ""
+		if drop {
+			overflow--
 		}
-		return empty
+		return drop
 	})
-	page.Bottom = page.Bottom[min(max(over, 0), len(page.Bottom)):]
+	page.Bottom = page.Bottom[min(max(overflow, 0), len(page.Bottom)):]
 	room := max(height-len(page.Top)-len(page.Bottom), 0)
 	middle := page.Middle
 	if len(middle) > room {

@@ -24,7 +24,7 @@ const (
 	Quiet  // secondary or unplayable
 	Accent // the current turn or selection
 	Alert  // a revolution, a refusal
-	Good
+	Good   // a win, a finishing place or a legal choice
 	RedSuit
 	RedCard
 	GreenCard
@@ -44,15 +44,15 @@ var inks = [...]lipgloss.Style{
 	Alert:      lipgloss.NewStyle().Foreground(lipgloss.Color("166")).Bold(true),
 	Good:       lipgloss.NewStyle().Foreground(lipgloss.Color("29")).Bold(true),
 	RedSuit:    lipgloss.NewStyle().Foreground(lipgloss.Color("161")),
-	RedCard:    card("160"),
-	GreenCard:  card("28"),
-	BlueCard:   card("26"),
-	GrayCard:   card("240"),
+	RedCard:    cardStyle("160"),
+	GreenCard:  cardStyle("28"),
+	BlueCard:   cardStyle("26"),
+	GrayCard:   cardStyle("240"),
 	HiddenCard: lipgloss.NewStyle().Foreground(lipgloss.Color("244")),
 	Keys:       lipgloss.NewStyle().Bold(true),
 }
 
-func card(background string) lipgloss.Style {
+func cardStyle(background string) lipgloss.Style {
 	return lipgloss.NewStyle().Foreground(lipgloss.Color("231")).Background(lipgloss.Color(background)).Bold(true)
 }
 
@@ -74,14 +74,14 @@ func (p Pen) Finish(text string) string {
 		if r < 0x80 {
 			return r
 		}
-		if near, ok := nearest[r]; ok {
-			return near
+		if fallback, ok := asciiFallbacks[r]; ok {
+			return fallback
 		}
 		return '?'
 	}, text)
 }
 
-var nearest = map[rune]rune{
+var asciiFallbacks = map[rune]rune{
 	'♣': 'c', '♦': 'd', '♥': 'h', '♠': 's',
 	'╭': '+', '╮': '+', '╰': '+', '╯': '+', '─': '-', '│': '|', '├': '+', '┤': '+',
 	'▲': '^', '▼': 'v', '◀': '<', '▶': '>', '←': '<', '→': '>', '↑': '^', '↓': 'v', '●': '*', '○': 'o', '·': '.',

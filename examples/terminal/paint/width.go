@@ -26,14 +26,14 @@ func (p Pen) Fit(text string, width int) string {
 		return ""
 	}
 	if p.Width(text) > width {
-		text = p.cut(text, width-1)
+		text = p.truncate(text, width-1)
 	}
 	return text + strings.Repeat(" ", max(width-p.Width(text), 0))
 }
 
-// cut truncates text to the clusters that fit in width columns, followed by a truncation mark. It keeps all color
+// truncate truncates text to the clusters that fit in width columns, followed by a truncation mark. It keeps all color
 // sequences, so that no color leaks into later text.
-func (p Pen) cut(text string, width int) string {
+func (p Pen) truncate(text string, width int) string {
 	decode := ansi.DecodeSequenceWc[string]
 	if p.Clusters {
 		decode = ansi.DecodeSequence[string]
@@ -49,7 +49,7 @@ func (p Pen) cut(text string, width int) string {
 			room -= columns
 		case room >= 0:
 			out.WriteString("…")
-			room = -1
+			room = -1 // the mark is written; drop all further visible text
 		}
 	}
 	return out.String()

@@ -34,7 +34,7 @@ func Serve(ctx context.Context, m match.Match, levels []ai.Level, pick func(n in
 	t.ctx, t.cancel = context.WithCancel(ctx)
 	go func() {
 		defer close(t.steps)
-		t.err = errGoexit // unless play returns
+		t.err = errGoexit // overwritten below, unless a callback ends the goroutine
 		t.err = t.play(m, levels, pick, afterAction)
 	}()
 	return t

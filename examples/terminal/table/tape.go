@@ -17,7 +17,7 @@ type Tape struct {
 
 	current    int         // the number of the current step
 	shown      match.Match // the match at the current step
-	restoredAt int         // the step from whose snapshot shown was restored; it has no earlier observations
+	restoredAt int         // the step of the snapshot that shown was restored from; shown has no earlier observations
 }
 
 // snapshotInterval is the number of steps between snapshots. It exceeds the number of log lines on any screen.

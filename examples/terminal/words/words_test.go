@@ -40,30 +40,30 @@ func verbs(text string) []string { return verb.FindAllString(strings.ReplaceAll(
 
 // texts returns every string in v, keyed by its path.
 func texts(t *testing.T, v reflect.Value) map[string]string {
-	list := map[string]string{}
-	var walk func(at string, v reflect.Value)
-	walk = func(at string, v reflect.Value) {
+	byPath := map[string]string{}
+	var walk func(path string, v reflect.Value)
+	walk = func(path string, v reflect.Value) {
 		switch v.Kind() {
 		case reflect.String:
-			list[at] = v.String()
+			byPath[path] = v.String()
 		case reflect.Array, reflect.Slice:
 			for i := range v.Len() {
-				walk(at+"/"+string(rune('A'+i)), v.Index(i))
+				walk(path+"/"+string(rune('A'+i)), v.Index(i))
 			}
 		case reflect.Map:
 			for _, key := range v.MapKeys() {
-				walk(at+"/"+key.String(), v.MapIndex(key))
+				walk(path+"/"+key.String(), v.MapIndex(key))
 			}
 		case reflect.Struct:
 			for i := range v.NumField() {
-				walk(at+"."+v.Type().Field(i).Name, v.Field(i))
+				walk(path+"."+v.Type().Field(i).Name, v.Field(i))
 			}
 		default:
 			require.Fail(t, "unexpected kind", "%v", v.Kind())
 		}
 	}
 	walk("", v)
-	return list
+	return byPath
 }
 
 // TestRules checks that each official clause of both games is cited exactly once.
@@ -108,8 +108,10 @@ func TestWidths(t *testing.T) {
 			for _, text := range keys {
 				width += pen.Width(text)
 			}
+			// The key bar adds three spaces to each pair of key and description.
 			require.LessOrEqual(t, width+len(keys)*3/2, paint.MinWidth, "%v %v", lang, keys)
 		}
+		// A help line is an indent of 2 columns, 20 columns for the keys and a space, and the description.
 		for _, k := range w.HelpKeys {
 			require.LessOrEqual(t, pen.Width(k[0]), 19, "%v %v", lang, k)
 			require.LessOrEqual(t, 22+pen.Width(k[1]), paint.MinWidth, "%v %v", lang, k)
