@@ -60,7 +60,7 @@ type requestType struct {
 	name   string
 	border func(*Border, *request) ([]byte, error)
 	match  func(*table, *request) ([]byte, error)
-	slow   bool // slow, and therefore cancelable
+	slow   bool // the request can take long, so it is cancelable
 }
 
 var requestTypes = [...]requestType{
@@ -105,7 +105,7 @@ var optionalFields = []string{
 // Canceling ctx ends a run or hint early.
 func (b *Border) Call(ctx context.Context, text []byte) (response []byte) {
 	defer func() {
-		if recover() != nil { // the value could name cards
+		if recover() != nil { // the panic value is not reported, because it could name hidden cards
 			response = failedResponse(ErrBroken, ErrBroken)
 		}
 	}()
@@ -114,7 +114,7 @@ func (b *Border) Call(ctx context.Context, text []byte) (response []byte) {
 	if err != nil {
 		response = b.errorResponse(wire.Locate(err, text), r.lang)
 	}
-	if response == nil { // the message could name cards
+	if response == nil { // an unknown error's message is not reported, because it could name hidden cards
 		return failedResponse(ErrBroken, ErrBroken)
 	}
 	return response
@@ -178,7 +178,7 @@ func (b *Border) cancelRequests(key any) int {
 // dispatchToMatch dispatches a request to its match. Closing the match or stopping the task cancels a slow request.
 func (b *Border) dispatchToMatch(r *request, k requestType) ([]byte, error) {
 	if k.slow {
-		defer b.register(r, r.Int("match", 0, 1<<30))() // before the lookup, so that a concurrent close is not missed
+		defer b.register(r, r.Int("match", 0, 1<<30))() // register before looking up the match, so that a concurrent close is not missed
 		if r.Has("task") {
 			defer b.register(r, r.String("task"))()
 		}

@@ -147,7 +147,7 @@ func TestMatch_DeterministicAndResumable(t *testing.T) {
 			resume["record"] = record["text"]
 		}
 		nextChoice := len(choices)
-		if open["game"] == "goofspiel" { // which has no records, so play it again from the start
+		if open["game"] == "goofspiel" { // Goofspiel has no records, so play the match again from the start
 			resume, nextChoice = open, 0
 		}
 		resumed := send(t, b, resume)["match"]

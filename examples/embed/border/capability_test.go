@@ -116,7 +116,7 @@ func drawDefinition[S any](t *rapid.T, d any, w wrapper[S]) (missing []string) {
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(fields)) {
-		if name != "Name" && name != "Revisions" && rapid.IntRange(0, 4).Draw(t, name) == 2 {
+		if name != "Name" && name != "Revisions" && rapid.IntRange(0, 4).Draw(t, name) == 2 { // an arbitrary one of five values
 			missing = append(missing, "Definition."+name)
 		} else {
 			reflect.ValueOf(d).Elem().FieldByName(name).Set(reflect.ValueOf(fields[name]))

@@ -84,8 +84,8 @@
 // nothing else acts. Neither form is idempotent. Every seat's made changes, so a move that was chosen earlier is refused
 // as "stale".
 //
-// An undo takes back observations too. A reader that passes the undos of its previous observations response, or 0 if that
-// had none, gets a lower from in that case. The count of undos restarts at 0 in a resumed match.
+// An undo takes back observations too. To detect this, pass the undos field of the previous observations response, or 0 if
+// it had none: from is then lowered to the first observation taken back. The count of undos restarts at 0 in a resumed match.
 //
 // Update returns the [game.Update] for a client's cursor. With "view":true it always contains the whole view beside the
 // observations, so the client needs no advance. If up_to_date is true, it has no news, and a long-polling server can wait

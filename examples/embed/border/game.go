@@ -115,7 +115,7 @@ func parseField[T any](r *request, field string, parse func([]byte) (T, error)) 
 	return value
 }
 
-// reject records a game's error about a field. One that has no response of its own becomes a parse error.
+// reject records a game's error about a field. An error that errorResponse does not know becomes a parse error.
 func (r *request) reject(field string, err error) {
 	_, located := errors.AsType[*cards.ParseError](err)
 	switch {

@@ -96,7 +96,7 @@ func (b *Border) load(r *request) ([]byte, error) {
 	}
 	end := m.Tags().Termination
 	switch {
-	case !terminated && end.Cause != "" && end.Cause != cards.EndedEarly: // a state cannot express it
+	case !terminated && end.Cause != "" && end.Cause != cards.EndedEarly: // a state cannot express this termination
 		return nil, game.ErrEnded
 	case !terminated || end.Cause == "" || m.Position() == "":
 		return stateResponse(m.Position())
@@ -149,7 +149,7 @@ func (b *Border) deal(r *request) ([]byte, error) {
 	if err := r.Close(); err != nil {
 		return nil, err
 	}
-	round := 0 // so that one seed serves a whole match
+	round := 0 // the round is mixed into the key, so that one seed deals different cards in each round
 	if v, ok := m.Look(cards.Spectator).View().(game.RoundCounter); ok {
 		round = v.Round()
 	}

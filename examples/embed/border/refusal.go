@@ -49,7 +49,7 @@ func (b *Border) errorResponse(err error, lang narrate.Language) []byte {
 	return nil
 }
 
-// illegalAction is a game's reason to reject the caller's action. It is the refusal of a game that does not explain it.
+// illegalAction wraps a game's error for a rejected action. It also serves as the refusal document if the game supplies none.
 type illegalAction struct{ error }
 
 func asIllegal(err error) error {

@@ -22,7 +22,7 @@ func TestReleased(t *testing.T) {
 	for _, file := range files {
 		data, err := os.ReadFile(file)
 		require.NoError(t, err)
-		lines := strings.Split(strings.TrimSpace(string(data)), "\n")
+		lines := strings.Split(strings.TrimSpace(string(data)), "\n") // the open request, then pairs of request and response, starting with record
 		var open, record object
 		require.NoError(t, json.Unmarshal([]byte(lines[0]), &open))
 		require.NoError(t, json.Unmarshal([]byte(lines[2]), &record))

@@ -58,7 +58,7 @@ func (b *Border) parseSeating(r *request, m match.Match) (*table, error) {
 	tags := m.Tags()
 	tags.Extra = slices.DeleteFunc(tags.Extra, func(tag cards.Tag) bool { return tag.Name == seatsTag })
 	tags.Extra = append(tags.Extra, cards.Tag{Name: seatsTag, Value: strings.Join(kinds, " ")})
-	if tags.Validate(m.Players()) != nil { // the record could not be written
+	if tags.Validate(m.Players()) != nil { // with these tags, writing the record would fail
 		r.Fail("record", cards.CodeRange, "the tags leave no room for "+seatsTag+" (limit 1 MiB)")
 		return nil, r.Err()
 	}
@@ -246,7 +246,7 @@ func (t *table) parseHintRequest(r *request) (look match.Look, q match.Question,
 	if len(look.Choices()) == 0 {
 		err = ErrIdle
 	}
-	q.Pick = t.seed.Pick(seat, -1-look.Observed())
+	q.Pick = t.seed.Pick(seat, -1-look.Observed()) // a negative count keeps hints apart from the random sources of deals and bots
 	return look, q, cmp.Or(r.Close(), err)
 }
 

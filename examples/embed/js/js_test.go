@@ -92,7 +92,7 @@ func TestPackage(t *testing.T) {
 	t.Run("runtimes", func(t *testing.T) { testRuntimes(t, dir) })
 	for _, runtime := range [][]string{{"bun"}, {"deno", "run", "--allow-read"}} {
 		t.Run(runtime[0], func(t *testing.T) {
-			ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute) // the failure is a process that never exits
+			ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute) // if this test fails, the process never exits
 			defer cancel()
 			cmd := exec.CommandContext(ctx, filepath.Join(dir, "node_modules/.bin", runtime[0]), append(runtime[1:], "exit.mjs")...)
 			cmd.Dir = dir

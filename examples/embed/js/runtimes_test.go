@@ -12,8 +12,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// bundled bundles a program, with imports resolved in dir, and returns it as a minified ES module.
-func bundled(t *testing.T, dir, program string) string {
+// bundleProgram bundles a program, with imports resolved in dir, and returns it as a minified ES module.
+func bundleProgram(t *testing.T, dir, program string) string {
 	result := api.Build(api.BuildOptions{
 		Stdin:  &api.StdinOptions{Contents: program, ResolveDir: dir},
 		Bundle: true, Format: api.FormatESModule, External: []string{"./engine.wasm", "node:*"},
@@ -35,11 +35,11 @@ func gzippedSize(t *testing.T, data []byte) int {
 
 // testPlainBundle checks the bundled plain reducers: their size, their use of globals and tree shaking of the unused game.
 func testPlainBundle(t *testing.T, dir string) {
-	both := bundled(t, dir, `export * from "cardverse-rules/plain"`)
+	both := bundleProgram(t, dir, `export * from "cardverse-rules/plain"`)
 	require.LessOrEqual(t, gzippedSize(t, []byte(both)), 13_000)
 	require.NotRegexp(t, `\b(WebAssembly|Buffer|process|structuredClone|Text(En|De)coder|window|document|eval|Function|await|import|require)\b`, both)
 	for game, otherGameReason := range map[string]string{"president": "not_all_chosen", "core7": "leader_passes"} {
-		one := bundled(t, dir, `export { `+game+` } from "cardverse-rules/plain"`)
+		one := bundleProgram(t, dir, `export { `+game+` } from "cardverse-rules/plain"`)
 		require.Contains(t, both, otherGameReason)
 		require.NotContains(t, one, otherGameReason)
 		t.Logf("gzipped: %d bytes with %s, %d with both games", gzippedSize(t, []byte(one)), game, gzippedSize(t, []byte(both)))
@@ -67,7 +67,7 @@ func testRuntimes(t *testing.T, dir string) {
 	wasm, err := os.ReadFile(filepath.Join(dir, "node_modules/cardverse-rules/engine.wasm"))
 	require.NoError(t, err)
 	write(t, dir, "engine.wasm", string(wasm))
-	write(t, dir, "workerd.js", bundled(t, dir, engine+plain+`import wasm from "./engine.wasm";
+	write(t, dir, "workerd.js", bundleProgram(t, dir, engine+plain+`import wasm from "./engine.wasm";
 		const kept = {};
 		async function test() {
 			kept.president ??= await reducer("president", { wasm });
@@ -80,5 +80,5 @@ func testRuntimes(t *testing.T, dir string) {
 		const config :Workerd.Config = (services = [(name = "main", worker = (compatibilityDate = "2026-01-01", modules = [
 			(name = "workerd.js", esModule = embed "workerd.js"), (name = "engine.wasm", wasm = embed "engine.wasm")]))]);`)
 	got := run(t, dir, "", filepath.Join(dir, "node_modules/.bin/workerd"), "test", "workerd.capnp")
-	require.Equal(t, 4, bytes.Count([]byte(got), []byte(want)), "%.2000s", got)
+	require.Equal(t, 4, bytes.Count([]byte(got), []byte(want)), "%.2000s", got) // two requests, each with both kinds of reducer
 }

@@ -71,8 +71,8 @@ func (r *rankCounts) put(row *[16]byte) {
 
 // put writes the set as a row of zeros and ones. It has a fast path for President, where usually only the low bits are set.
 func (s actionSet) put(row []byte) {
-	if len(row) == 105 && s.high|s.low>>56 == 0 {
-		row := (*[105]byte)(row)
+	if len(row) == presidentActions && s.high|s.low>>56 == 0 {
+		row := (*[presidentActions]byte)(row)
 		put((*[8]byte)(row[48:]), bitsToBytes[uint8(s.low>>48)])
 		put((*[8]byte)(row[40:]), bitsToBytes[uint8(s.low>>40)])
 		put((*[8]byte)(row[32:]), bitsToBytes[uint8(s.low>>32)])

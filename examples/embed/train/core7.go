@@ -105,7 +105,7 @@ func (t *core7Table) apply(a core7.Action) cards.Seat {
 			t.recordRound(r)
 		}
 	case core7.KindDiscard:
-		t.revealed--
+		t.revealed-- // the discard belongs to the last revealed round, so recordRound must update that round
 		t.recordRound(core7.Round{Winner: cards.Nobody, Discarded: a.Color()})
 	}
 	if t.replayed != nil {
@@ -125,10 +125,10 @@ func (t *core7Table) recordRound(r core7.Round) {
 		}
 		switch r.Winner {
 		case cards.Seat(seat):
-			row[12] = 1
+			row[12] = 1 // the viewer won
 			t.wins[seat]++
 		case cards.Seat(1 - seat):
-			row[13] = 1
+			row[13] = 1 // the opponent won
 		}
 	}
 	t.revealed++
@@ -156,7 +156,7 @@ func (t *core7Table) legal() actionSet {
 	return actionSet{0, colors << (locking - 64)}
 }
 
-// observe writes the fields in the order of core7Fields, from whose sizes the offsets follow.
+// observe writes the fields in the order of core7Fields. Each offset is the total size of the preceding fields.
 func (t *core7Table) observe(seat cards.Seat, row []byte) {
 	clear(row[:19])
 	hand, lock := t.state.Hand(seat), t.state.Lock(seat)
@@ -191,7 +191,7 @@ func (t *core7Table) rewards(row []float32) {
 }
 
 func (t *core7Table) playBot(ctx context.Context, level ai.Level) cards.Seat {
-	bot, err := core7bot.New(level, t.random.deal) // CORE7 has no deals; using pick would change released seeds' matches
+	bot, err := core7bot.New(level, t.random.deal) // CORE7's bots draw from the otherwise unused deal source; pick would change the matches of released seeds
 	if err != nil {
 		panic(err) // levels have been checked
 	}

@@ -122,7 +122,7 @@ func TestCore7_Draw(t *testing.T) {
 	m, err := NewCore7(core7.Default(), Options{Rows: 1})
 	require.NoError(t, err)
 	a := arraysOf(m)
-	for n := 1; n <= 16; n++ {
+	for n := 1; n <= 16; n++ { // each seat chooses a hand and locks seven cards
 		action := int64(locking)
 		if n <= 2 {
 			action = choosing

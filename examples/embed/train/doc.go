@@ -48,6 +48,6 @@
 //
 // The same seed, rules, seats and actions produce the same arrays on every machine and with any number of threads. A row
 // does not depend on the batch size, and its sequence of deals does not depend on the actions or the bots. Each round
-// takes the next deal, so resetting matches in different rounds shifts the later ones.
+// takes the next deal of that sequence, so the deals of later matches depend on the round in which a match is reset.
 // [Matches.Record] and [Matches.Position] export a match; [Matches.Set] loads one.
 package train

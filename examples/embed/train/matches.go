@@ -16,7 +16,8 @@ import (
 // which bounds the wait for a step that cannot be canceled.
 const MaxRows = 1 << 17
 
-// Skip is the action that leaves its row unchanged in a step. (MinInt64 itself is what a NaN often converts to.)
+// Skip is the action that leaves its row unchanged in a step. It is not MinInt64, because a NaN often converts to that
+// value and must be rejected.
 const Skip int64 = math.MinInt64 + 1
 
 var (
@@ -78,8 +79,8 @@ type Shape struct {
 type Field struct {
 	Name  string
 	Size  int
-	High  uint8 // the largest value
-	About string
+	High  uint8  // the largest value
+	About string // a description of the values
 }
 
 func sizeOf(fields []Field) (size int) {
@@ -104,7 +105,7 @@ type Matches struct {
 
 	mutex   sync.Mutex
 	pending []pendingDecision
-	sampled uint64 // calls of Sample
+	sampled uint64 // the number of calls of Sample, and of Step without actions
 
 	// The step in progress:
 	ctx     context.Context

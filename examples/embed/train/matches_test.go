@@ -296,11 +296,11 @@ func TestBots(t *testing.T) {
 	require.Greater(t, points[3], points[0])
 	require.Greater(t, points[0], points[2])
 
-	_, err := NewPresident(president.Default(4), Options{Rows: 1, Seats: []ai.Level{1, 1, 1, 1}})
+	_, err := NewPresident(president.Default(4), Options{Rows: 1, Seats: []ai.Level{ai.Random, ai.Random, ai.Random, ai.Random}})
 	require.ErrorIs(t, err, ErrSeats)
 	allEnders := president.Default(4)
 	allEnders.Enders = 1<<cards.NumRanks - 1 // the leader always goes out, so seat 3 never acts
-	_, err = NewPresident(allEnders, Options{Rows: 1, Seats: []ai.Level{2, 2, 2, 0}})
+	_, err = NewPresident(allEnders, Options{Rows: 1, Seats: []ai.Level{ai.Easy, ai.Easy, ai.Easy, 0}})
 	require.ErrorIs(t, err, ErrSeats)
 }
 

@@ -26,7 +26,7 @@ func firstPick(int) int { return 0 }
 type decision struct {
 	table
 	seat      cards.Seat
-	actions   int
+	actions   int // the size of the action space
 	fields    []Field
 	completed func() match.Document // returns the completed action, or nil
 }
@@ -54,7 +54,7 @@ func core7Decision(view []byte) (decision, error) {
 	return decision{table: t, seat: t.seat, actions: core7Actions, fields: core7Fields, completed: firstOf(t.replayed)}, nil
 }
 
-// presidentDecision skips the pass history if past is nil.
+// presidentDecision returns the decision for a JSON view. If past is nil, it omits the pass history.
 func presidentDecision(view []byte, past []president.Observation) (d decision, err error) {
 	var v president.View
 	if err := v.UnmarshalJSON(view); err != nil {
@@ -78,7 +78,7 @@ func presidentDecision(view []byte, past []president.Observation) (d decision, e
 	}, err
 }
 
-// rebuildPasses rebuilds the one part of an observation that a view lacks.
+// rebuildPasses rebuilds the pass history, the only part of an observation that a view lacks.
 func (t *presidentTable) rebuildPasses(past []president.Observation) error {
 	start := slices.IndexFunc(past, func(o president.Observation) bool { return o.Kind == president.Began && o.Number == t.state.Round() })
 	if start < 0 {

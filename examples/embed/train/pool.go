@@ -12,8 +12,8 @@ type workerPool struct {
 	rows, workers, chunk int
 	worker               func()
 	task                 func(from, to int)
-	claimed              atomic.Int64 // chunks claimed so far
-	busy                 sync.WaitGroup
+	claimedChunks        atomic.Int64 // chunks claimed so far
+	runningWorkers       sync.WaitGroup
 }
 
 // minRowsPerWorker is the minimum number of rows per goroutine that outweighs the cost of waking a thread. It applies unless
@@ -26,32 +26,32 @@ func (p *workerPool) init(rows, minRows, threads int) {
 		threads = runtime.GOMAXPROCS(0)
 	}
 	p.rows, p.workers = rows, max(1, min(threads, rows/minRows))
-	p.chunk = (rows + 8*p.workers - 1) / (8 * p.workers) // several per goroutine, to balance the load
+	p.chunk = (rows + 8*p.workers - 1) / (8 * p.workers) // several chunks per goroutine, to balance the load
 	if p.workers == 1 {
 		p.chunk = rows
 	}
 	p.worker = func() {
 		p.runChunks()
-		p.busy.Done()
+		p.runningWorkers.Done()
 	}
 }
 
 // run runs task over all rows and waits for it to finish.
 func (p *workerPool) run(task func(from, to int)) {
 	p.task = task
-	p.claimed.Store(0)
-	p.busy.Add(p.workers - 1)
+	p.claimedChunks.Store(0)
+	p.runningWorkers.Add(p.workers - 1)
 	for range p.workers - 1 {
 		go p.worker()
 	}
 	p.runChunks()
-	p.busy.Wait()
+	p.runningWorkers.Wait()
 }
 
 // runChunks claims and runs chunks until none are left.
 func (p *workerPool) runChunks() {
 	for {
-		from := int(p.claimed.Add(1)-1) * p.chunk
+		from := int(p.claimedChunks.Add(1)-1) * p.chunk
 		if from >= p.rows {
 			return
 		}

@@ -90,8 +90,8 @@ type presidentTable struct {
 	seat         cards.Seat // the acting seat
 	owner        cards.Seat // the seat that played the set to beat
 	size         uint8      // size of the set to beat, or 0 if there is none
-	rank         uint8      // its zero-based rank
-	reversed     uint8
+	rank         uint8      // zero-based rank of the set to beat
+	reversed     uint8      // 1 while the rank order is reversed, otherwise 0
 	players      uint8
 	skips        bool // an equal set skips a seat (H3)
 	isLaterRound bool // this is not the first round
@@ -104,7 +104,7 @@ type presidentTable struct {
 
 // presidentColdData is the rarely used part of a presidentTable.
 type presidentColdData struct {
-	given, taken [president.MaxPlayers]cards.Set // these observation fields at the end of the exchange
+	given, taken [president.MaxPlayers]cards.Set // the cards of the observation fields given and taken, as of the end of the exchange
 	histories    histories
 	initial      *president.State
 	random       *randomSources
@@ -152,7 +152,7 @@ func (t *presidentTable) act(n int) cards.Seat {
 	default:
 		t.chosen |= 1 << (n - returning + 4)
 		t.apply(president.Return(t.seat, t.chosen))
-		if t.chosen != 0 { // refused, because one more card is due
+		if t.chosen != 0 { // apply rejected the return, because a second card is due
 			t.handBits = unaryCounts(t.hand())
 			return t.seat
 		}
@@ -209,6 +209,7 @@ func (t *presidentTable) apply(a president.Action) {
 
 // recordPass records that the acting seat passed on the set to beat.
 func (t *presidentTable) recordPass() {
+	// The declined field follows the 16 values of the seats field: four for the normal order, then four for the reversed.
 	at, ranks := 16+t.size-1, cards.NumRanks-t.rank
 	if t.reversed != 0 {
 		at, ranks = at+4, t.rank+1
@@ -307,7 +308,7 @@ func (t *presidentTable) legal() actionSet {
 		hand := uint64(t.hand()) >> 4
 		return actionSet{hand << returning, hand >> (64 - returning)}
 	}
-	playableRanks := (uint64(t.state.Beats()) >> 4 & rankLowBits) * 0b1111 // all four bits of each such rank
+	playableRanks := (uint64(t.state.Beats()) >> 4 & rankLowBits) * 0b1111 // all four bits of each playable rank
 	playable := t.handBits & playableRanks
 	if t.size == 0 {
 		return actionSet{playable << playing, 0}
@@ -316,7 +317,7 @@ func (t *presidentTable) legal() actionSet {
 	return actionSet{sameSize<<playing | 1<<passing, 0}
 }
 
-// observe writes the fields in the order of presidentFields, from whose sizes the offsets follow.
+// observe writes the fields in the order of presidentFields. Each offset is the total size of the preceding fields.
 func (t *presidentTable) observe(seat cards.Seat, row []byte) {
 	handBits, chosen := t.handBits, t.chosen
 	if seat != t.seat {

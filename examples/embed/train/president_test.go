@@ -192,7 +192,7 @@ func TestPresident_Arrays(t *testing.T) {
 			}
 		}
 	}
-	require.Len(t, covered, 4+2+3+3+3+4, "every value of every option must be covered")
+	require.Len(t, covered, 4+2+3+3+3+4, "every value of every option must be covered") // players, opener, equal, leader, exchange, four switches
 }
 
 // replayRow returns the state of a row and what each seat has observed, from the record of the match.

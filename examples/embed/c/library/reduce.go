@@ -12,6 +12,7 @@ import (
 var fastGames = [...]fast.Game{fast.Core7(), fast.President()}
 
 // cardverse_internal_reduce serves python/cardverse/_fast.py. It is not part of the C API, and trusts its arguments.
+// The low byte of request is the operation, and the rest is an index into fastGames.
 //
 //export cardverse_internal_reduce
 func cardverse_internal_reduce(request, arg C.int32_t, state, buffer unsafe.Pointer) C.int32_t {

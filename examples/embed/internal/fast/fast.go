@@ -22,10 +22,10 @@ type State [12]uint64
 
 // Buffer carries the text of a request, and then its result.
 type Buffer struct {
-	State    State  // set by Load, Apply and Deal, as is Pending
+	State    State  // State and Pending are set by Load, Apply and Deal
 	Pending  uint32 // a bit for each seat that may act, or Chance
 	Position uint32 // after Apply and Deal: the length of the notation, at the start of Text
-	Action   uint32 // after Apply with a text: its code, or 0 if it has none
+	Action   uint32 // after ApplyText: the action's code, or 0 if it has none
 	JSON     uint32 // the length of the document that follows the notation
 	Count    uint32 // the number of valid entries in Codes
 	_        uint32
@@ -40,7 +40,7 @@ const Chance = 1 << 8
 const (
 	Load      = iota // the text is a position
 	Legal            // arg is a seat
-	Distinct         // likewise
+	Distinct         // arg is a seat
 	Apply            // arg is the code of an action
 	ApplyText        // the text is an action; the document is the list of events
 	Deal             // the text is a seed; the document has the events and the actions
@@ -84,7 +84,7 @@ type game[S state[S, A, E], A document, E any] struct {
 	actionCode  func(A) uint32            // for a legal action; the low three bits are the seat; 0 for a deal
 	eventCode   func(*E) uint32
 
-	scratch sync.Pool // of *lists; slices passed to the functions above escape to the heap
+	scratch sync.Pool // holds *lists, which are pooled because slices passed to the functions above escape to the heap
 }
 
 type lists[A, E any] struct {

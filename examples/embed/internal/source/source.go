@@ -16,7 +16,7 @@ import (
 // program installed at a module version uses its sources in the module cache, downloading them again if needed. Any
 // other program uses the current directory, so a clone builds its working tree.
 func Go(env []string, args ...string) (string, error) {
-	dir, err := installed()
+	dir, err := installedModuleDir()
 	if err != nil {
 		return "", err
 	}
@@ -61,8 +61,8 @@ func missingSourcesError() error {
 		"working tree looks for them: " + remedy)
 }
 
-// installed returns the directory of the module from which the running program was installed, or "" if there is none.
-var installed = sync.OnceValues(func() (string, error) {
+// installedModuleDir returns the directory of the module from which the running program was installed, or "" if there is none.
+var installedModuleDir = sync.OnceValues(func() (string, error) {
 	if _, err := exec.LookPath("go"); err != nil {
 		return "", fmt.Errorf("the engine is built with the go command: install Go from https://go.dev/dl/ (%w)", err)
 	}

@@ -11,7 +11,7 @@ import (
 )
 
 // runMain is the environment variable that makes the test binary run its arguments with [Go] and print the error. The
-// result of installed is cached, so each case needs its own process.
+// result of installedModuleDir is cached, so each case needs its own process.
 const runMain = "CARDVERSE_TEST_MAIN"
 
 func TestMain(m *testing.M) {

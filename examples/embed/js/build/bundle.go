@@ -22,7 +22,7 @@ func bundle(src, wasmExec, out, id string) error {
 	commonJS.EntryPoints = modules.EntryPoints[:1]
 	commonJS.OutExtension = map[string]string{".js": ".cjs"}
 	commonJS.Format, commonJS.Splitting = api.FormatCommonJS, false
-	commonJS.Supported = map[string]bool{"dynamic-import": false} // Jest does not support it
+	commonJS.Supported = map[string]bool{"dynamic-import": false} // Jest does not support dynamic imports
 	commonJS.Define = map[string]string{"import.meta.url": "address", "BUILD": strconv.Quote(id)}
 	commonJS.Banner = map[string]string{"js": `const address = require("node:url").pathToFileURL(__filename).href;`}
 	return errors.Join(buildErrors(api.Build(modules)), buildErrors(api.Build(commonJS)))

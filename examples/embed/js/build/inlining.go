@@ -7,7 +7,7 @@ import "encoding/binary"
 //
 // If any call does not have the known layout, it changes nothing and reports false.
 func (t *symbolTable) dropInlining() bool {
-	isNeeded := map[funcdataOffset]bool{} // for every call; functions can share a tree
+	isNeeded := map[funcdataOffset]bool{} // has an entry for every inlined call; functions can share a tree
 	for _, fn := range t.functions {
 		for _, at := range t.inlinedCalls(fn) {
 			isNeeded[at] = isNeeded[at] || fn.isSpecial()

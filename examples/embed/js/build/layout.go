@@ -45,7 +45,7 @@ var wasmSignature = pcSignature{Magic: 0xfffffff1, MinLC: 1, PtrSize: 8}
 // functab is functab in runtime/symtab.go. The pclntable starts with one for each function.
 type functab struct {
 	Entryoff uint32
-	Funcoff  uint32 // of the funcRecord, in the pclntable
+	Funcoff  uint32 // the offset of the funcRecord in the pclntable
 }
 
 // funcRecord is _func in runtime/runtime2.go. It is followed by Npcdata pctabOffsets, then Nfuncdata funcdataOffsets.

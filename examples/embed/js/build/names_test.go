@@ -25,7 +25,7 @@ func TestShrinkModule_Unwinding(t *testing.T) {
 	require.Equal(t, "true false true", runForWasm(t, "node", runner, path))
 }
 
-// One record that does not fit layout.go leaves all records of its kind as they are.
+// If one record does not match layout.go, no record of its kind is edited.
 func TestShrinkModule_UnknownLayout(t *testing.T) {
 	kinds, sections := sectionsOf(buildUnwind(t))
 	// memoryWith returns the program's memory after an edit of the last function that has an inline tree.

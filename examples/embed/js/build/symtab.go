@@ -48,7 +48,7 @@ func findSymbolTable(memory []byte) (*symbolTable, bool) {
 	return t, len(t.functions) > 0
 }
 
-// readFunction decodes the function with an index. It reports false if that does not have the known layout.
+// readFunction decodes the function at an index. It reports false if the function's record does not have the known layout.
 func (t *symbolTable) readFunction(index int) (*function, bool) {
 	var entry functab
 	if !decode(t.pclntable, index*binary.Size(entry), &entry) {
@@ -138,11 +138,11 @@ func (t funcnametab) all() iter.Seq2[nameOffset, []byte] {
 // pctab contains tables that map a function's instructions to values, such as line numbers. Functions share equal tables.
 type pctab []byte
 
-// pcTable describes one of them.
+// pcTable describes one table in the pctab.
 type pcTable struct {
 	memory       []byte
-	instructions int // how many it covers
-	maxValue     int // -1 if it has no value
+	instructions int // the number of instructions that the table covers
+	maxValue     int // -1 if the table is empty
 }
 
 // read decodes a table as step in runtime/symtab.go does. It is a sequence of varint pairs: a signed delta of the value,

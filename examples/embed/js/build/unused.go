@@ -5,8 +5,8 @@ import (
 	"regexp"
 )
 
-// unused matches functions that the linker keeps although the engine never runs them.
-var unused = regexp.MustCompile(`^(` +
+// unusedFunctions matches functions that the linker keeps although the engine never runs them.
+var unusedFunctions = regexp.MustCompile(`^(` +
 	// Time formatting and parsing: context.Context refers to time.Time, whose methods share names with ones the engine calls.
 	`time\.(parse|Parse|append|nextStdChunk|quote|atoi|getnum|skip|tz|Date|FixedZone|initLocal|\(\*(Location|ParseError)\)|` +
 	`(Time|\(\*Time\))\.(String|Format|[aA]ppend|Marshal|Unmarshal)|Duration\.format)` +
@@ -27,7 +27,7 @@ func dropUnused(code []byte, names []string) []byte {
 	for _, name := range names {
 		size, n := binary.Uvarint(code[at:])
 		body := code[at : at+n+int(size)]
-		if unused.MatchString(name) {
+		if unusedFunctions.MatchString(name) {
 			smaller = append(smaller, trap...)
 		} else {
 			smaller = append(smaller, body...)

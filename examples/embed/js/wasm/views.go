@@ -23,13 +23,13 @@ type look interface {
 
 type recentView struct {
 	look
-	json []byte // canonical
+	json []byte // the view's canonical JSON, or nil if it has not been encoded
 }
 
 var (
 	views [16]recentView
-	// served lists the games in the same order as fastGames.
-	served = [2]match.Game{games()[0], games()[len(games())-1]}
+	// servedGames lists the games in the same order as fastGames.
+	servedGames = [2]match.Game{games()[0], games()[len(games())-1]}
 )
 
 // The operations of useView. The first three store a view in views[to].
@@ -38,7 +38,7 @@ const (
 	stateView        // from is a shared state, and arg a seat
 	advance          // the text is an object with the list "observations"
 	sample           // the text is a seed
-	choose           // likewise, and to is the level
+	choose           // the text is a seed, and to is an index into ai.Levels
 )
 
 // useView performs an operation on views[from]. If the operation takes text, arg is its length. useView replaces the text
@@ -53,7 +53,7 @@ func useView(game, op uint32, arg int32, from, to uint32) uint32 {
 	text, v := shared.Text[:arg], views[from]
 	switch op {
 	case parseView:
-		if l, err := served[game].Look(text); err == nil {
+		if l, err := servedGames[game].Look(text); err == nil {
 			views[to] = recentView{look: l.(look)}
 			return 1
 		}
@@ -87,6 +87,6 @@ func storeView(game uint32, view any, to uint32) uint32 {
 		return 0
 	}
 	text, _ := v.MarshalJSON()
-	views[to] = recentView{served[game].(interface{ LookOf(match.View) match.Look }).LookOf(v).(look), text}
+	views[to] = recentView{servedGames[game].(interface{ LookOf(match.View) match.Look }).LookOf(v).(look), text}
 	return uint32(copy(shared.Text[:], text))
 }
