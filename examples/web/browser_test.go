@@ -85,7 +85,7 @@ type profile struct {
 	*testing.T
 	display     display
 	seed        uint64
-	clockOffset time.Duration // from the real time to the browser's
+	clockOffset time.Duration // the browser's time minus the real time
 	server      *httptest.Server
 	routes      atomic.Pointer[map[string]http.HandlerFunc] // replacements for the client's files, by path
 	tabs        []*browser

@@ -42,7 +42,7 @@ func (b *browser) checkEnd() {
 	require.Equal(b, before, positions(), "a longer analysis would move the buttons")
 	eval[any](b, `document.querySelector(".turning").lastChild.remove()`)
 	b.checkScreen("end")
-	b.click(".result .buttons button:nth-child(3)")
+	b.click(shareResultButton)
 	_, text, found := strings.Cut(eval[string](b, `shared`), "/#record=2.")
 	require.True(b, found)
 	if len(text)%4 == 1 {
@@ -94,7 +94,7 @@ func TestAnalysis_Core7Hints(t *testing.T) {
 			b := open(t, phone)
 			b.awaitEngine()
 			b.click("input[value=core7]")
-			if level == "hard" { // one level also covers the option
+			if level == "hard" { // one level is also tested with FewerGrays
 				b.selectFewerGrays()
 			}
 			b.click("input[value=" + level + "]")
@@ -113,7 +113,7 @@ func TestAnalysis_Core7Hints(t *testing.T) {
 			require.Empty(t, b.texts(".decision b"))
 			b.screenshot("analysis-" + level)
 
-			// The bot's opponent was a person.
+			// From the bot's seat, the opponent is a person of unknown level, so the analysis assumes a Beginner.
 			eval[any](b, `{ const seat = document.querySelector(".controls select"); seat.value = 1; seat.dispatchEvent(new Event("change")); }`)
 			b.settle()
 			require.Contains(t, b.text(".analysis"), "assumes a Beginner")
@@ -136,7 +136,7 @@ func TestAnalysis_PresidentHints(t *testing.T) {
 		b.followHint()
 	}
 	require.Equal(t, "You made no big mistakes.", b.verdict())
-	live := takeEstimates() // of Hint and the final screen
+	live := takeEstimates() // the estimates made for Hint and for the final screen
 	require.NotEmpty(t, live)
 	b.reload()
 	require.Equal(t, "You made no big mistakes.", b.verdict())
@@ -166,7 +166,7 @@ func TestAnalysis_Opponent(t *testing.T) {
 	b.openResult("easy", record)
 	require.Contains(t, b.verdict(), "Your biggest mistake: 7")
 	b.screenshot("analysis-blunder")
-	b.click("#bar button")
+	b.click(backButton)
 	b.text(".start")
 
 	// With the gray kept until round 6, Ann still has a choice after more reds than Normal ever chooses.
@@ -249,7 +249,7 @@ func TestAnalysis_ShowMe(t *testing.T) {
 			b.verdict()
 			named := moves.FindStringSubmatch(b.text(".turning span"))
 			hints := eval[int](b, `probe.sent.hint`)
-			b.click(".turning button")
+			b.click(showMistakeButton)
 			b.text(".dock")
 			b.settle()
 			require.Equal(b, []string{named[1]}, b.texts(current+" span"))
@@ -258,7 +258,7 @@ func TestAnalysis_ShowMe(t *testing.T) {
 			b.requireVisible(current)
 			edges := eval[[2]float64](b, `(({ left, right }) => [left, innerWidth - right])(document.querySelector("`+current+`").getBoundingClientRect())`)
 			require.GreaterOrEqual(b, min(edges[0], edges[1]), 0.0, "the decision is cut off at the side")
-			b.screenshot("show-me-" + game + "-" + name) // before resizing scrolls the list
+			b.screenshot("show-me-" + game + "-" + name) // taken first, because resizing scrolls the list
 			b.resize(160)
 			require.LessOrEqual(b, eval[int](b, `document.querySelector("`+current+`").offsetWidth`), 160, "the decision does not wrap")
 			b.requireFits("show-me-" + game)
@@ -272,7 +272,7 @@ func TestAnalysis_ShowMe(t *testing.T) {
 		require.Empty(b, b.texts(".decision"))
 
 		// The record's random moves include a mistake, in a list that is wider than the screen.
-		b.click("#bar button")
+		b.click(backButton)
 		b.resumeAsSeat0(findRecordWithRules(b.T, president.Default(4), func(s president.State) bool { return s.Turn() == 0 && s.Hand(0).Len() <= 3 }))
 		b.finish()
 		showMe("president")
@@ -289,7 +289,7 @@ func TestAnalysis_Labels(t *testing.T) {
 		b.click(reviewButton)
 		eval[any](b, `void (workerMessages.length = 0)`)
 		b.analyze()
-		// Each hint as the value of each color. The first decision, which is the hand, is left out.
+		// Collect each hint as a map from color to expected value. Omit the first decision, which chooses the hand.
 		hints := eval[[]map[string]float64](b, `workerMessages.filter(({ answer }) => answer?.type === "hint" && answer.choices.length > 1).slice(1)
 			.map(({ answer }) => Object.fromEntries(answer.choices.map(({ action, worth }) => [action.color, worth])))`)
 		shown, want := b.texts(".decision small")[1:], labels[b.display.language]
@@ -360,7 +360,7 @@ func TestLastRound(t *testing.T) {
 	})
 }
 
-// CORE7's review calls a discard a discard, shows the hand in full color, and has a spectator's cards below their names.
+// CORE7's review labels discards as such, shows the hand in full color, and has a spectator's cards below their names.
 func TestReview_Core7(t *testing.T) {
 	texts := map[string]struct{ verdict, seatState string }{
 		"en": {"Your biggest mistake: discarding red. A better move: discarding gray.", "to discard"},
@@ -371,7 +371,7 @@ func TestReview_Core7(t *testing.T) {
 		b.openResult("easy", core7Match(b.T, core7.Rules{}, "XXRGBRX", "XXGRGGR"))
 		require.Contains(b, b.verdict(), want.verdict)
 		b.checkScreen("discard-end-" + name)
-		b.click(".turning button")
+		b.click(showMistakeButton)
 		b.text(".dock")
 		b.settle()
 		require.Equal(b, want.seatState, strings.TrimSpace(b.text("#seat-0 .state")))
@@ -387,7 +387,7 @@ func TestReview_Core7(t *testing.T) {
 	})
 }
 
-// In a last round, the best move for the match can have fewer points. The list still starts with it.
+// In the last round, the best move for the match can earn fewer points than another. The hint still lists it first.
 func TestHint_ListStartsWithSelection(t *testing.T) {
 	t.Parallel()
 	const lowerFirstHint = `globalThis.Worker = class extends Worker {

@@ -10,6 +10,22 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
+// Selectors for parts of the page.
+const (
+	backButton        = "#bar button"
+	settingsButton    = "#bar button:last-child"
+	closeDialogButton = "dialog header button"
+	removeMatchButton = ".kept button:last-child" // in the list of unfinished matches
+	resumeMatchButton = ".kept .main"
+	saveRecordButton  = ".controls label + button"  // in a replay
+	shareRecordButton = ".controls button + button" // in a replay
+	shareResultButton = ".result .buttons button:nth-child(3)"
+	showMistakeButton = ".turning button" // "Show me" on the final screen
+	puzzleOffer       = ".offer"          // the daily puzzle on the home page
+	matchLog          = ".story"
+	lastLogLine       = ".story p:last-child"
+)
+
 // probe tracks the page's timeouts and worker requests, so that tests can wait until it is idle instead of sleeping.
 // probe.hold(type) delays the requests of one type until probe.release() is called.
 const probe = `(() => {
@@ -160,7 +176,7 @@ func (b *browser) press(selector string) {
 		}
 		b.key(key)
 	}
-	if selector != "input[value=core7]" { // the arrow key has already selected it
+	if selector != "input[value=core7]" { // the arrow key has already selected this radio button
 		b.key(kb.Enter)
 	}
 }

@@ -56,7 +56,7 @@ func TestLayout(t *testing.T) {
 				b.screenshot(name + "-" + screen)
 				require.Empty(t, eval[[]string](b, underHand), screen)
 				if d.width > 960 {
-					b.requireVisible(append(selectors, ".story p:last-child")...)
+					b.requireVisible(append(selectors, lastLogLine)...)
 				}
 			}
 			opener, leader := "3♣", map[string]string{"en": "the President leads", "th": "ประธานเปิดรอบ"}[d.language]
@@ -69,7 +69,7 @@ func TestLayout(t *testing.T) {
 			require.Contains(t, b.text(".middle"), leader)
 			require.Regexp(t, `^Maximiliana .*[♣♦♥♠] .*[♣♦♥♠]`, strings.Join(b.texts(".gave"), ""))
 			b.screenshot(name + "-given-tip")
-			b.requireVisible(".gave", ".guide", ".story p:last-child")
+			b.requireVisible(".gave", ".guide", lastLogLine)
 			if d.width < 960 {
 				b.requireVisible(".pile .set:last-of-type")
 			}
@@ -153,8 +153,8 @@ func TestCore7Hand(t *testing.T) {
 		}
 		b.click(".at-play")
 		b.until(`probe.sent.act === 1 && !probe.awaits("act")`)
-		b.click("#bar button")
-		b.click(".kept .main") // resume the saved match
+		b.click(backButton)
+		b.click(resumeMatchButton)
 		b.text(".hand.choosing > .card")
 		b.checkScreen("ready-" + name)
 		assert.Contains(b, b.text(".at-play"), "7/7")
@@ -182,10 +182,10 @@ func TestCore7Hand(t *testing.T) {
 		}`), "lines of the counter")
 		b.checkScreen("history-" + name)
 
-		b.click("#bar button")
+		b.click(backButton)
 		b.text(".scores")
 		b.openResult("easy", core7Match(b.T, core7.Rules{}, "XXRGBRX", "XXGRGGR"))
-		b.click(".result .buttons button:not(.main)")
+		b.click(".result .buttons button:not(.main)") // opens the replay
 		b.text(".dock")
 		b.key(kb.ArrowRight)
 		b.text(".hand.choosing > .card")
@@ -217,7 +217,7 @@ func (b *browser) visibleInWindows(screen, selector string) {
 		name := fmt.Sprintf("%dx%d-%s", size[0], size[1], screen)
 		b.display.width, b.display.height = size[0], size[1]
 		b.resize(b.display.width)
-		assert.Empty(b, b.hidden(selector), "%s: hidden elements", name)
+		assert.Empty(b, b.hiddenTexts(selector), "%s: hidden elements", name)
 		assert.Zero(b, eval[int](b, overflow), "%s: overflow in pixels", name)
 		b.screenshot(name)
 	}

@@ -50,13 +50,13 @@ func TestBinaryLink(t *testing.T) {
 	b.key(kb.End)
 	b.until(`document.querySelector(".record-notes")?.textContent === "Ben resigned."`)
 
-	b.click(".controls label + button") // saves the record
+	b.click(saveRecordButton)
 	require.Equal(t, record.Notation(), eval[string](b, `saved.text()`))
 	eval[any](b, `void (globalThis.shared = new Promise((done) => (navigator.share = async ({ url }) => done(new URL(url).hash))))`)
-	b.click(".controls button + button")
+	b.click(shareRecordButton)
 	require.Equal(t, link, eval[string](b, `shared`))
 
-	// A space is a line break within the link, or precedes other text.
+	// A space may come from a line break within the link, or separate the link from text that follows it.
 	for _, damaged := range []string{
 		link[:40] + " " + link[40:], link[:4] + " " + link[4:10] + "%09" + link[10:60] + "%0D%0A  " + link[60:],
 		link + " look at this", link[:40] + "%C2%A0" + link[40:] + " a b, c",
@@ -76,7 +76,7 @@ func TestBinaryLink(t *testing.T) {
 		t.Helper()
 		b.click(".start")
 		b.awaitTurn()
-		b.click("#bar button")
+		b.click(backButton)
 		b.text(".start")
 		b.settle()
 		require.Empty(t, b.text("#notice"))

@@ -40,12 +40,12 @@ func TestMatches(t *testing.T) {
 				}
 				currentTip = tip
 				if !reloaded && eval[int](b, `probe.sent.act`) == 3 {
-					hand, log := b.hand(), b.text(".story")
+					hand, log := b.hand(), b.text(matchLog)
 					b.savedMatch()
 					b.reload()
 					b.awaitTurn()
 					require.Equal(t, hand, b.hand())
-					require.Equal(t, log, b.text(".story"))
+					require.Equal(t, log, b.text(matchLog))
 					eval[any](b, `probe.hold("hint")`) // delays the analysis for checkEnd
 					reloaded, currentTip = true, ""
 					continue
@@ -60,7 +60,7 @@ func TestMatches(t *testing.T) {
 			// After a reload, a finished match shows its result again. The home page does not offer to resume it.
 			b.reload()
 			b.until(`document.querySelector(".result.over")`)
-			b.click("#bar button")
+			b.click(backButton)
 			b.until(`document.querySelector(".start")`)
 			b.settle()
 			require.Empty(t, b.texts(".kept li"))

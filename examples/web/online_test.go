@@ -198,7 +198,7 @@ func TestOnline(t *testing.T) {
 		table.act("play")
 		table.sendEvent(31)
 		table.until(`document.querySelector(".me .turn .clock")`)
-		b.requireVisible(".me .clock", ".prompt", ".story p:last-child", ".seats .seat", ".pile .set:last-of-type", ".mine button")
+		b.requireVisible(".me .clock", ".prompt", lastLogLine, ".seats .seat", ".pile .set:last-of-type", ".mine button")
 		b.checkScreen(fmt.Sprintf("phone-en-light-o-clock-%v", firstRelease))
 		previous := 31
 		for _, secondsLeft := range []int{30, 29, 11, 10, 9, 5, 4, 0} {
@@ -312,7 +312,7 @@ func TestOnline_LateEvent(t *testing.T) {
 	table.sendEvent(30)
 	require.Equal(t, "0:10", table.text(".me .clock"))
 
-	// The device's clock may have jumped instead, so the client asks again.
+	// An event also looks late if the device's clock has jumped, so the client asks the server for the deadline again.
 	*table.elapsed = 0
 	table.sendEvent(28)
 	eval[any](table.browser, `void (reachable = true)`)
@@ -335,7 +335,7 @@ func TestOnline_LeaveUnsent(t *testing.T) {
 	eval[any](table.browser, `void (reachable = false)`)
 	table.click(".at-play")
 	table.text(".prompt.why")
-	table.click("#bar button")
+	table.click(backButton)
 	table.click("dialog .buttons .main")
 	table.text(".start")
 	eval[any](table.browser, `void (reachable = true)`)

@@ -37,7 +37,7 @@ func TestEveryOptionHasAControl(t *testing.T) {
 	}
 }
 
-// selectFewerGrays selects CORE7 with that option in the setup form.
+// selectFewerGrays selects CORE7 with the option FewerGrays in the setup form.
 func (b *browser) selectFewerGrays() {
 	b.awaitEngine()
 	b.click("input[value=core7]")
@@ -46,7 +46,7 @@ func (b *browser) selectFewerGrays() {
 	b.click("label:has([value=hard])") // the choice survives a redraw
 }
 
-// A local match explains the option, and keeps it in a reload, its stored result and a rematch.
+// A local match explains FewerGrays, and keeps the option after a reload, in its stored result and in a rematch.
 func TestFewerGrays_Local(t *testing.T) {
 	t.Parallel()
 	b := open(t, shortPhone)
@@ -57,7 +57,7 @@ func TestFewerGrays_Local(t *testing.T) {
 	b.checkScreen("fewergrays-tip")
 	b.act()
 	b.act()
-	b.requireVisible(".duel", ".rounds", ".story p:last-child")
+	b.requireVisible(".duel", ".rounds", lastLogLine)
 	b.reload()
 	b.finish()
 	require.Contains(t, eval[[]storedMatch](b, storedRows("results"))[0].Record, "RGB,fewergrays")
@@ -66,7 +66,7 @@ func TestFewerGrays_Local(t *testing.T) {
 	require.Contains(t, b.text(".middle"), "fewer grays")
 }
 
-// An online table is opened with the option, and tells those who join about it.
+// An online table is opened with FewerGrays, and shows the option to players who join.
 func TestFewerGrays_Online(t *testing.T) {
 	t.Parallel()
 	const rules = `{"cycle":"red-green-blue","fewergrays":true}`

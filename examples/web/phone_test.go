@@ -23,12 +23,12 @@ func (b *browser) requireVisible(selectors ...string) {
 	b.Helper()
 	for _, selector := range selectors {
 		require.NotEmpty(b, b.texts(selector), selector)
-		require.Empty(b, b.hidden(selector), "%s is hidden", selector)
+		require.Empty(b, b.hiddenTexts(selector), "%s is hidden", selector)
 	}
 }
 
-// hidden returns the text of each matching element that is off screen or covered, with the page scrolled to the top.
-func (b *browser) hidden(selector string) []string {
+// hiddenTexts returns the text of each matching element that is off screen or covered, with the page scrolled to the top.
+func (b *browser) hiddenTexts(selector string) []string {
 	b.Helper()
 	return eval[[]string](b, fmt.Sprintf(`scrollTo(0, 0), [...document.querySelectorAll(%q)].filter((element) => {
 		const { left, right, top, bottom } = element.getBoundingClientRect();
@@ -42,7 +42,7 @@ func (b *browser) checkTip(rules []narrate.RuleText, topic, tableSelector string
 	b.awaitTurn()
 	i := slices.IndexFunc(rules, func(r narrate.RuleText) bool { return r.Topic == topic })
 	require.Equal(b, rules[i].Text, b.text(".guide p"))
-	b.requireVisible(".guide", ".seats .seat", tableSelector, ".story p:last-child", ".prompt", ".hand .card", ".mine .buttons button")
+	b.requireVisible(".guide", ".seats .seat", tableSelector, lastLogLine, ".prompt", ".hand .card", ".mine .buttons button")
 	b.screenshot("short-" + b.display.language + "-tip-" + topic)
 }
 
@@ -93,8 +93,8 @@ func TestShortPhone(t *testing.T) {
 
 			// The B and ? keys of a Thai keyboard.
 			call(b, input.DispatchKeyEvent, input.DispatchKeyEventParams{Type: "keyDown", Key: "\u0e34", Code: "KeyB"})
-			b.text(".looking, .prompt.why") // wait for History to open, or for the prompt if it cannot
-			call(b, input.DispatchKeyEvent, input.DispatchKeyEventParams{Type: "keyDown", Key: "ฦ", Code: "Slash", Modifiers: 8})
+			b.text(".looking, .prompt.why")                                                                                       // wait for History to open, or for the prompt if it cannot
+			call(b, input.DispatchKeyEvent, input.DispatchKeyEventParams{Type: "keyDown", Key: "ฦ", Code: "Slash", Modifiers: 8}) // 8 is Shift
 			dialog := b.text("dialog .rules")
 			for _, rule := range texts {
 				if code == "en" {
@@ -114,11 +114,11 @@ func TestShortPhone(t *testing.T) {
 			}
 			require.Equal(t, map[string][]string{"en": {"Last round", "Total points"}, "th": {"รอบสุดท้าย", "คะแนนรวม"}}[code], b.texts(".standing thead th")[2:])
 			require.Regexp(t, `^Maximiliana.*(drop|ตก)`, b.text(".penalty:last-of-type"))
-			require.NotContains(t, b.text(".story"), "(P21)")
+			require.NotContains(t, b.text(matchLog), "(P21)")
 			b.requireVisible(".headline", ".standing", ".result .buttons button")
 			b.checkScreen("short-" + code + "-end-president")
 
-			b.click("#bar button")
+			b.click(backButton)
 			b.click("input[value=core7]")
 			b.click(".start")
 			texts = language.Core7Rules(core7.Rules{})
@@ -127,7 +127,7 @@ func TestShortPhone(t *testing.T) {
 			b.act()
 			b.checkTip(texts, "gray", ".duel")
 			b.act()
-			b.requireVisible(".duel", ".rounds", ".story p:last-child")
+			b.requireVisible(".duel", ".rounds", lastLogLine)
 			b.screenshot("short-" + code + "-duel")
 			b.finish()
 			b.requireVisible(".headline", ".result .buttons button")

@@ -36,7 +36,7 @@ func TestPuzzle(t *testing.T) {
 	t.Parallel()
 	lines, err := os.ReadFile("page/src/puzzles.txt")
 	require.NoError(t, err)
-	choices := strings.Fields(strings.Split(string(lines), "\n")[14])[1:]
+	choices := strings.Fields(strings.Split(string(lines), "\n")[14])[1:] // the continuations of puzzle 15, for December 14
 	toLabel := strings.NewReplacer("-", "Pass", "T", "10", "V", "J", "D", "Q", "R", "K")
 	label := func(line string) string {
 		set, _, _ := strings.Cut(line, ".")
@@ -45,7 +45,7 @@ func TestPuzzle(t *testing.T) {
 	b := open(t, phone, fakeClockScript, `navigator.share = async (shared) => { globalThis.shared = shared; }`)
 	b.awaitEngine()
 	b.checkScreen("puzzle-offer")
-	b.click(".offer")
+	b.click(puzzleOffer)
 	choose := func(line string) {
 		b.Helper()
 		eval[any](b, fmt.Sprintf(`[...document.querySelectorAll(".choices button")].find((button) => button.textContent === %q).click()`, label(line)))
@@ -67,7 +67,7 @@ func TestPuzzle(t *testing.T) {
 	b.until(`document.querySelector(".me .turn")`)
 	b.do(chromedp.NavigateBack())
 	b.until(`document.querySelector(".puzzle")`)
-	b.click("#bar button")
+	b.click(backButton)
 	b.until(`document.querySelector(".offer .go")`)
 	require.Contains(t, eval[string](b, `document.querySelector(".offer").textContent`), "December 15 · 1 day in a row")
 
@@ -98,7 +98,7 @@ func TestPuzzle(t *testing.T) {
 	}
 	visit("puzzle=3", `document.querySelector(".puzzle header")`)
 	visit(link[:40]+" "+link[40:]+" have a look", `document.querySelector(".controls")`)
-	// They also drop a final "_", which this link has for one of every three name lengths.
+	// Chat programs also drop a final "_". This link ends in one for one of every three name lengths.
 	for range 3 {
 		if !strings.HasSuffix(link, "_") {
 			record.Tags.Players[1] += "e"
@@ -121,10 +121,10 @@ func TestPuzzle_Home(t *testing.T) {
 	onPhones(t, func(b *browser, name string) {
 		want := texts[b.display.language]
 		require.Empty(b, b.texts(".scores button"))
-		b.click(".offer")
+		b.click(puzzleOffer)
 		b.click(".choices button:last-child")
 		b.click(".verdict p button") // shows the solution
-		b.click("#bar button")
+		b.click(backButton)
 		assert.Equal(b, want.revealed, b.text(".offer .go"))
 		b.click(".scores summary")
 		b.checkScreen("puzzle-revealed-" + name)
@@ -192,7 +192,7 @@ func TestSamePuzzle(t *testing.T) {
 			if (numberOf(dayOf(number)) !== number) throw new Error("the day of " + number);
 			console.log(dayOf(number).toDateString(), JSON.stringify([mine, anns, top, lines[0][0]]));
 		}`)) {
-		day, puzzle := line[:15], line[16:]
+		day, puzzle := line[:15], line[16:] // a date such as "Mon Dec 14 2026" has 15 characters
 		fmt.Fprintf(&current, "%s %.6x\n", day, sha256.Sum256([]byte(puzzle)))
 	}
 	const name = "testdata/puzzles.txt"

@@ -43,7 +43,7 @@ func TestLeavingReplayStopsPlayback(t *testing.T) {
 	b.click(".start")
 	b.until(`document.querySelector(".stock")`)
 	b.finish()
-	b.click(".result button:not(.main)")
+	b.click(".result button:not(.main)") // opens the replay
 	b.until(`document.querySelector(".controls")`)
 	require.Contains(t, b.texts(".controls option"), "You")
 	// Starting, stopping and restarting playback leaves only one timer.
@@ -67,7 +67,7 @@ func TestLeavingWhileRecordLoads(t *testing.T) {
 	b.click(".open summary")
 	b.do(chromedp.SetValue("textarea", findRecord(t, 3, func(s president.State) bool { return s.Turn() == 0 }).Notation()))
 	b.click(".open [type=submit]")
-	b.click(".offer")
+	b.click(puzzleOffer)
 	eval[any](b, `probe.release()`)
 	b.settle()
 	require.NotEmpty(t, b.texts(".puzzle"))
@@ -138,7 +138,7 @@ func TestLanguageChangeTranslatesLog(t *testing.T) {
 	b.awaitEngine()
 	b.click(".start")
 	b.until(`document.querySelector(".me .turn")`)
-	b.click("#bar button:last-child")
+	b.click(settingsButton)
 	eval[any](b, `(() => {
 		const language = document.querySelector("dialog select");
 		language.value = "th";

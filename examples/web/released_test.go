@@ -44,7 +44,7 @@ func TestReleased(t *testing.T) {
 			b.awaitEngine()
 			require.Equal(t, want.Names[len(want.Names)-1], eval[string](b, `document.querySelector("[autocomplete=nickname]").value`))
 			b.until(`document.querySelector(".kept")`)
-			b.click(".kept .main")
+			b.click(resumeMatchButton)
 			b.until(`document.querySelector(".me .turn")`)
 			require.Equal(t, want.Names, eval[[]string](b, `[...document.querySelectorAll(".name")].map((name) => name.textContent)`))
 			require.Equal(t, want.Hand, eval[[]string](b, `[...document.querySelectorAll(".hand [data-card]")].map((card) => card.dataset.card)`))
@@ -77,8 +77,8 @@ type release struct {
 	Scores []string
 }
 
-// reworded maps the labels of v1.1 to the current ones. Names and numbers must not change.
-var reworded = strings.NewReplacer("share the first place", "tie for first place", "What you have done", "Your results",
+// currentLabels maps the labels of v1.1 to the current ones. Names and numbers must not change.
+var currentLabels = strings.NewReplacer("share the first place", "tie for first place", "What you have done", "Your results",
 	"Won in a row", "Win streak", "Your best", "Longest streak")
 
 // correctedReferences replaces the expected points that releases up to v1.7 showed. Those were averages over all seats, and were
@@ -88,7 +88,7 @@ var correctedReferences = strings.NewReplacer("expected 2.8", "expected 3.1", "e
 func readRelease(t *testing.T, version string) release {
 	r := release{version: version}
 	require.NoError(t, json.Unmarshal([]byte(sample(t, version, "browser.json")), &r))
-	require.NoError(t, json.Unmarshal([]byte(reworded.Replace(sample(t, version, "shown.json"))), &r))
+	require.NoError(t, json.Unmarshal([]byte(currentLabels.Replace(sample(t, version, "shown.json"))), &r))
 	require.Len(t, r.Matches, 6)
 	for i, line := range r.Scores {
 		r.Scores[i] = correctedReferences.Replace(line)
@@ -114,7 +114,7 @@ func (r release) checkResults(b *browser) {
 	b.Helper()
 	b.until(`document.querySelector(".scores section")`)
 	require.Equal(b, r.Scores, b.texts(".scores summary, .scores section p, .scores li"))
-	require.Contains(b, b.text(".offer"), "2 days in a row")
+	require.Contains(b, b.text(puzzleOffer), "2 days in a row")
 	b.click(".scores summary")
 	b.click(".scores .buttons button")
 	require.JSONEq(b, sample(b.T, r.version, "results.json"), eval[string](b, `saved.text()`))
@@ -168,9 +168,9 @@ func testStorage(t *testing.T, r release) {
 	r.checkResults(b)
 	require.Equal(t, []string{"President", "CORE7", "President"}, b.texts(".kept li b"))
 
-	b.click("#bar button:last-child")
+	b.click(settingsButton)
 	require.Equal(t, "en dark fast play VDR none", eval[string](b, `[...document.querySelectorAll("dialog select")].map(({ value }) => value).join(" ")`))
-	b.click("dialog header button")
+	b.click(closeDialogButton)
 
 	for _, game := range releasedGames {
 		r.checkMatch(b, game+" finished")
@@ -190,7 +190,7 @@ func testStorage(t *testing.T, r release) {
 	require.NotContains(t, b.text(".analysis"), "assumes")
 
 	// A new match uses the stored name, opponents and house rules.
-	b.click("#bar button")
+	b.click(backButton)
 	b.click(".start")
 	got := b.savedMatch()
 	want := r.row(t, "playing", "house rules unfinished")
@@ -226,7 +226,7 @@ func TestReleasedLinks(t *testing.T) {
 	for _, game := range releasedGames {
 		name := game + " finished"
 		b.visit(links[name])
-		b.click(".controls label + button") // saves the record
+		b.click(saveRecordButton)
 		require.Equal(t, r.row(t, "results", name).Record, eval[string](b, `saved.text()`))
 		b.key(kb.End)
 		b.until(`document.querySelector(".result")`)
@@ -248,7 +248,7 @@ func TestReleasedBinaryLinks(t *testing.T) {
 	for name, want := range links {
 		t.Run(name, func(t *testing.T) {
 			b := newProfile(t, phone, *seed).tab("/"+want.Link, captureDownloads)
-			b.click(".controls label + button") // saves the record
+			b.click(saveRecordButton)
 			require.Equal(t, want.Record, eval[string](b, `saved.text()`))
 			b.key(kb.End)
 			require.Equal(t, want.Names, b.texts(".name"))

@@ -34,9 +34,9 @@ func TestSecrecy(t *testing.T) {
 	b.awaitEngine()
 	b.click(".start")
 	b.until(`document.querySelector(".me .turn")`)
-	b.click("#bar button") // leaves the match, to cover resuming it too
+	b.click(backButton) // leaves the match, to cover resuming it too
 	b.until(`document.querySelector(".kept")`)
-	b.click(".kept .main")
+	b.click(resumeMatchButton)
 	b.until(`document.querySelector(".me .turn")`)
 	// A hint lists a seat's cards, so the worker refuses one for a bot.
 	eval[bool](b, `(worker.postMessage({ number: -1, request: { v: 1, type: "hint", seat: 1,
@@ -60,7 +60,7 @@ func TestSecrecy(t *testing.T) {
 	require.NotContains(t, snapshots[len(snapshots)-1].Messages, "seed", "the seed would reveal all cards")
 
 	// The replay fetches the full record, which determines the cards that the player knew at each snapshot.
-	b.click(".result button:not(.main)")
+	b.click(".result button:not(.main)") // opens the replay
 	b.until(`document.querySelector(".controls")`)
 	var record president.Record
 	require.NoError(t, json.Unmarshal([]byte(eval[string](b, `JSON.stringify(workerMessages.map(({ answer }) => answer?.record).find((record) => record))`)), &record))

@@ -13,9 +13,9 @@ var seed = flag.Uint64("seed", 1, "seed for deals, bots and the tests' own choic
 // today is the time in the browser when a test starts. The browser's time zone is UTC.
 var today = time.Date(2026, time.December, 14, 12, 0, 0, 0, time.UTC)
 
-// deterministic is a JavaScript function that seeds the random numbers of a page or worker and shifts its clock.
+// seedRandomAndClock is a JavaScript function that seeds the random numbers of a page or worker and shifts its clock.
 // Each request size has its own sequence, because the engine's startup races with the start of the first match.
-const deterministic = `(({ seed, shift }) => {
+const seedRandomAndClock = `(({ seed, shift }) => {
 	const states = new Map();
 	const random = (stream) => {
 		let x = states.get(stream) ?? [...seed + "/" + stream].reduce((hash, c) => Math.imul(hash ^ c.charCodeAt(0), 16777619), 2166136261);
@@ -35,11 +35,11 @@ const deterministic = `(({ seed, shift }) => {
 	};
 })`
 
-// seedPage applies deterministic to a page and passes its argument on as the name of each worker.
+// seedPage applies seedRandomAndClock to a page and passes its argument on as the name of each worker.
 // Every page load and worker gets its own sequence, so that match IDs stay unique.
 const seedPage = `(({ seed, shift }) => {
 	seed += "/" + (sessionStorage.loads = Number(sessionStorage.loads ?? 0) + 1);
-	` + deterministic + `({ seed, shift });
+	` + seedRandomAndClock + `({ seed, shift });
 	let workers = 0;
 	globalThis.Worker = class extends Worker {
 		constructor(url, options) { super(url, { ...options, name: JSON.stringify({ seed: seed + "/" + ++workers, shift }) }); }
@@ -47,7 +47,7 @@ const seedPage = `(({ seed, shift }) => {
 })`
 
 // seedWorker is served at the start of worker.js.
-const seedWorker = deterministic + `(JSON.parse(self.name));`
+const seedWorker = seedRandomAndClock + `(JSON.parse(self.name));`
 
 // TestSeed checks that the seed determines every action of a match, and that the date is fixed in both threads.
 func TestSeed(t *testing.T) {
@@ -59,14 +59,14 @@ func TestSeed(t *testing.T) {
 			b.click("input[value=normal]")
 			b.click(".start")
 			b.finish()
-			b.click("#bar button")
+			b.click(backButton)
 			b.until(`document.querySelector(".start")`)
 			b.settle()
 			result := eval[storedMatch](b, storedRows("results")+`.then((all) => all.find(({ game }) => game === "`+game+`"))`)
 			require.WithinRange(t, time.UnixMilli(result.Changed), today, today.Add(time.Hour))
 			records = append(records, result.Record)
 		}
-		require.Contains(t, b.text(".offer"), "December 14")
+		require.Contains(t, b.text(puzzleOffer), "December 14")
 		return records
 	}
 	first := play(*seed)

@@ -36,7 +36,7 @@ func TestUnfinishedMatches_ResumeInOneTab(t *testing.T) {
 	}
 	b.until(`document.querySelectorAll(".kept li").length === 2`)
 	require.Equal(t, []string{"CORE7", "President"}, eval[[]string](b, listedGames))
-	b.click(".kept button:last-child")
+	b.click(removeMatchButton)
 	b.until(`document.querySelectorAll(".kept li").length === 1`)
 	b.click("#notice button")
 	b.until(`document.querySelectorAll(".kept li").length === 2`)
@@ -65,7 +65,7 @@ func TestFirstReleaseOpenInAnotherTab(t *testing.T) {
 	text, err := os.ReadFile("testdata/released/v1/president.json")
 	require.NoError(t, err)
 	b := open(t, phone)
-	old := b.tab("/icon.svg") // of the same origin, and without scripts of its own
+	old := b.tab("/icon.svg") // a page of the same origin that has no scripts of its own
 	saveOldMatch := `new Promise((done) => {
 		const request = indexedDB.open("cardverse", 1);
 		request.onupgradeneeded = () => request.result.createObjectStore("playing");
@@ -78,7 +78,7 @@ func TestFirstReleaseOpenInAnotherTab(t *testing.T) {
 	eval[any](old, saveOldMatch)
 	b.reload()
 	b.until(`document.querySelector(".kept")`)
-	b.click(".kept .main")
+	b.click(resumeMatchButton)
 	b.until(`document.querySelector(".me .turn")`)
 	eval[any](old, saveOldMatch) // the old tab saves its match again
 	b.do(chromedp.NavigateBack())
@@ -109,14 +109,14 @@ func TestResults(t *testing.T) {
 	start("president")
 	goHome("1 match,")
 	b.until(`document.querySelector(".kept")`)
-	b.click(".kept button:last-child") // removing a match before the first play records no result
+	b.click(removeMatchButton) // removing a match before the first play records no result
 	b.until(`!document.querySelector(".kept")`)
 	require.Contains(t, eval[string](b, scores), "1 match,")
 	start("president")
 	b.playCard()
 	goHome("1 match,")
 	b.until(`document.querySelector(".kept")`)
-	b.click(".kept button:last-child")
+	b.click(removeMatchButton)
 	b.until(scores + `.includes("2 matches, ")`)
 
 	const puzzles = `localStorage.getItem("cardverse puzzles")`
@@ -184,10 +184,10 @@ func TestRemoveAfterGoingOut(t *testing.T) {
 			b.click(".hand .can")
 			b.click(".at-play")
 			b.until(`probe.awaits("run")`)
-			b.click("#bar button")
+			b.click(backButton)
 			b.text(".kept")
 			label := eval[string](b, `document.querySelector(".kept button:last-child").ariaLabel`)
-			b.click(".kept button:last-child")
+			b.click(removeMatchButton)
 			require.Contains(t, b.text("#notice p"), c.notice)
 			require.Contains(t, b.text(".scores summary"), c.score)
 			require.Equal(t, c.label, label)

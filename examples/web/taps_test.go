@@ -142,7 +142,7 @@ func TestTaps(t *testing.T) {
 	b.settle()
 	require.Equal(t, 1, eval[int](b, actionCount))
 
-	// The second tap of a double tap is ignored, even if it is the player's turn response. The client compares the events'
+	// The second tap of a double tap is ignored, even if it is the player's turn again. The client compares the events'
 	// timestamps.
 	now := b.timestamp()
 	for _, c := range []struct {
@@ -265,13 +265,13 @@ func TestScreenReaderAnnouncementsAndSound(t *testing.T) {
 
 	b.playCard()
 	require.Zero(t, eval[int](b, `audioContexts`), "sound is off")
-	b.click("#bar button:last-child")
+	b.click(settingsButton)
 	eval[any](b, `(() => {
 		const select = document.querySelector("dialog option[value=sound]").parentElement;
 		select.value = "sound";
 		select.dispatchEvent(new Event("change"));
 	})()`)
-	b.click("dialog header button")
+	b.click(closeDialogButton)
 	other := b.tab("/icon.svg")
 	eval[any](other, `new Promise((done) => navigator.locks.request("cardverse sound", () => new Promise((release) => { globalThis.releaseLock = release; done(); })))`)
 	b.playCard()

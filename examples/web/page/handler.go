@@ -51,7 +51,7 @@ func serveFile(w http.ResponseWriter, r *http.Request, dir http.Dir) {
 		}
 		file.Close()
 		w.Header().Set("Cache-Control", "max-age=31536000, immutable")
-	case path.Base(name) != "index.html": // which FileServer redirects to its directory
+	case path.Base(name) != "index.html": // index.html is left to FileServer, which redirects it to its directory
 		if serveUndated(w, r, dir, name) {
 			return
 		}
@@ -100,7 +100,7 @@ func prefersGzip(header http.Header) bool {
 // gzipResponseWriter is a ResponseWriter that gzips responses with status 200.
 type gzipResponseWriter struct {
 	http.ResponseWriter
-	head bool
+	head bool // the request's method is HEAD
 	zip  *gzip.Writer
 }
 

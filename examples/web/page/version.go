@@ -14,7 +14,7 @@ import (
 // in main.0123456789ab.js. A server with another version then responds with 404, whereas it would ignore a query.
 var versionedFiles = []string{"main.js", "worker.js", "offline.js", "style.css", "engine.bin"}
 
-// versionedName matches the end of such a name.
+// versionedName matches the end of a file name that contains a version.
 var versionedName = regexp.MustCompile(`\.[0-9a-f]{12}\.(js|css|bin)$`)
 
 // versionPlaceholder stands for the version in the sources. It has the same length, which keeps the source maps valid.

@@ -157,7 +157,7 @@ func (s solver) choices(st president.State) ([]president.Action, []outcome) {
 func (s solver) after(st president.State, a president.Action) outcome {
 	next, err := st.Next(a)
 	if err != nil {
-		panic(err) // it was listed as legal
+		panic(err) // a comes from the list of legal actions
 	}
 	if next.Phase() == president.Over {
 		return outcome{wins: next.Hand(st.Turn()) == 0, moves: 1, effort: 1}

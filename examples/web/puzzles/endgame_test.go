@@ -38,7 +38,7 @@ func TestPuzzles(t *testing.T) {
 		require.Len(t, lines, len(choices), line)
 		for i, choice := range choices {
 			require.True(t, choice.Exact)
-			require.Equal(t, i == 0, choice.Points == 2, line)
+			require.Equal(t, i == 0, choice.Points == 2, line) // the winner takes second place of three, for 2 points
 			at := slices.IndexFunc(lines, func(line string) bool { return strings.HasPrefix(line+".", formatMove(choice.Action)+".") })
 			require.Equal(t, i == 0, at == 0, line)
 			require.Equal(t, i == 0, playerWins(t, st, lines[at]), "%s: %s", e, lines[at])

@@ -55,7 +55,7 @@ func appendPuzzles(name string, weeks int) error {
 		known[e.shape()] = true
 	}
 	var days [7][]string
-	var kinds [7]map[string]int
+	var kinds [7]map[string]int // by weekday, the number of puzzles with each kind of solution
 	var numObvious [7]int
 	random := rand.New(rand.NewPCG(uint64(len(known)), 0))
 	for missing := 7 * weeks; missing > 0; {
