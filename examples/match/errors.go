@@ -17,8 +17,10 @@ type gameError struct{ text string }
 func (e *gameError) Error() string { return e.text }
 func (e *gameError) Unwrap() error { return ErrGame }
 
-// lacks returns the error for an operation that needs an optional function or method.
-func lacks(name string) error { return &gameError{"match: this game does not supply " + name} }
+// missingCapabilityError returns the error for an operation that needs an optional function or method.
+func missingCapabilityError(name string) error {
+	return &gameError{"match: this game does not supply " + name}
+}
 
 // causedError is an error from another package, with a message that names its cause in a Definition.
 type causedError struct{ cause, err error }
@@ -31,9 +33,9 @@ func (e *causedError) Unwrap() []error { return []error{e.cause, e.err} }
 func (g *typedGame[S, V, A, E, O]) withCause(err error) error {
 	switch {
 	case g.Deal == nil && errors.Is(err, ai.ErrSeats):
-		return &causedError{lacks("Definition.Deal"), err}
+		return &causedError{missingCapabilityError("Definition.Deal"), err}
 	case g.Score == nil && errors.Is(err, arena.ErrScore):
-		return &causedError{lacks("Definition.Score"), err}
+		return &causedError{missingCapabilityError("Definition.Score"), err}
 	}
 	return err
 }

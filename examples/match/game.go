@@ -19,7 +19,7 @@ type Game interface {
 	// Name returns the game's name in records and documents, as in core7.
 	Name() string
 	// Revision returns the revision of the default rules. An option may need a later one, which the match's record names.
-	// For a game with revisions of its own, it is the last of them.
+	// For a custom game with its own revisions, Revision returns the newest one.
 	Revision() string
 	// Revisions returns all supported revisions of the rules, oldest first.
 	Revisions() []string
@@ -131,7 +131,7 @@ type typedGame[S game.State[S, V, A, E], V view[A], A action, E game.Event[O], O
 
 	// These are fields so that one built-in game does not link the other.
 	readAll  func(record []byte) (history[S, A], error) // Read, with the comments
-	lostPart func(Record, history[S, A], bool) string   // nil if Write is known to store everything
+	lostPart func(Record, history[S, A], bool) string   // names the part of a history that a record lacks; nil if Write is known to store everything
 }
 
 func (g *typedGame[S, V, A, E, O]) Name() string { return g.Definition.Name }
@@ -155,7 +155,7 @@ func (g *typedGame[S, V, A, E, O]) New(players int, rules []byte) (Match, error)
 // requireBasics returns an error unless the game can create matches.
 func (g *typedGame[S, V, A, E, O]) requireBasics() error {
 	if g.Start == nil || g.Players == nil {
-		return lacks("both Definition.Start and Definition.Players")
+		return missingCapabilityError("both Definition.Start and Definition.Players")
 	}
 	return nil
 }
@@ -165,7 +165,7 @@ func (g *typedGame[S, V, A, E, O]) require(name string, supplied bool) error {
 	if err := g.requireBasics(); err != nil || supplied {
 		return err
 	}
-	return lacks(name)
+	return missingCapabilityError(name)
 }
 
 // from returns a match that begins at start, or nil and err if err is not nil.
@@ -206,7 +206,7 @@ func (g *typedGame[S, V, A, E, O]) readPrefix(record []byte, err error) (Match, 
 	if prefixErr != nil {
 		return nil, err
 	}
-	h.tags.Termination = cards.Termination{} // it follows the unreadable part
+	h.tags.Termination = cards.Termination{} // the termination comes after the unparsable action
 	m, prefixErr := g.load(h)
 	if prefixErr != nil {
 		return nil, err
@@ -239,7 +239,7 @@ func (g *typedGame[S, V, A, E, O]) Action(document []byte) (Action, error) {
 		return a, nil
 	case !hasNotation && isNotation(document) && len(bytes.Trim(document, "0123456789.")) > 0: // not a JSON number
 		err = &causedError{&cards.ParseError{Code: cards.CodeSyntax, Msg: "this game does not supply Action.UnmarshalText; send JSON"}, err}
-	case hasNotation && !isNotation(document) && !isJSON(document) && text.UnmarshalText(document) == nil: // it has no seat number
+	case hasNotation && !isNotation(document) && !isJSON(document) && text.UnmarshalText(document) == nil: // notation without a leading seat number
 		return a, nil
 	}
 	return nil, err
@@ -253,14 +253,14 @@ func (g *typedGame[S, V, A, E, O]) Look(document []byte) (Look, error) {
 	return &look[S, V, A, E, O]{game: g, view: v}, nil
 }
 
-// unmarshaler is json.Unmarshaler, whose package this one does not link.
+// unmarshaler is a copy of json.Unmarshaler, which avoids linking encoding/json.
 type unmarshaler interface{ UnmarshalJSON([]byte) error }
 
 // unmarshal calls T's UnmarshalJSON and converts other errors, such as those of encoding/json, to a ParseError.
 func unmarshal[T any](document []byte, typeName string) (value T, err error) {
 	reader, ok := any(&value).(unmarshaler)
 	if !ok {
-		return value, lacks(typeName + ".UnmarshalJSON")
+		return value, missingCapabilityError(typeName + ".UnmarshalJSON")
 	}
 	var parseErr *cards.ParseError
 	if err = reader.UnmarshalJSON(document); err != nil && !errors.As(err, &parseErr) {

@@ -36,10 +36,10 @@ type match[S game.State[S, V, A, E], V view[A], A action, E game.Event[O], O Doc
 	prelude []O  // see preludeOf
 	undone  bool // Undo has raised the counters, so a record must keep them
 
-	loaded func() history[S, A]             // a function, so that fmt cannot print the hidden cards
-	last   *game.Host[S, V, A, E, O]        // the final position and tags of loaded, without the history
-	host   func() *game.Host[S, V, A, E, O] // returns the Host with the whole history, which the first call builds
-	built  func() *game.Host[S, V, A, E, O] // returns that Host, which supersedes loaded and last, or nil before then
+	loaded      func() history[S, A]             // a function, so that fmt cannot print the hidden cards
+	last        *game.Host[S, V, A, E, O]        // the final position and tags of loaded, without the history
+	host        func() *game.Host[S, V, A, E, O] // returns the Host with the whole history, which the first call builds
+	hostIfBuilt func() *game.Host[S, V, A, E, O] // returns the same Host if it has been built, or nil; once built, it supersedes loaded and last
 }
 
 // load returns the match after the valid prefix of h, and the error that ends the prefix, if any.
@@ -51,13 +51,13 @@ func (g *typedGame[S, V, A, E, O]) load(h history[S, A]) (*match[S, V, A, E, O],
 	if err == nil {
 		err = terminationErr
 	}
-	var built atomic.Pointer[game.Host[S, V, A, E, O]]
+	var hostIfBuilt atomic.Pointer[game.Host[S, V, A, E, O]]
 	return &match[S, V, A, E, O]{
 		game: g, prelude: preludeOf[O](h.start.View(cards.Spectator)), loaded: func() history[S, A] { return h }, last: last,
-		built: built.Load,
+		hostIfBuilt: hostIfBuilt.Load,
 		host: sync.OnceValue(func() *game.Host[S, V, A, E, O] {
 			host, _ := game.Load(h.start, last.Players(), h.actions, h.tags, h.comments) // checked above
-			built.Store(host)
+			hostIfBuilt.Store(host)
 			return host
 		}),
 	}, err
@@ -65,7 +65,7 @@ func (g *typedGame[S, V, A, E, O]) load(h history[S, A]) (*match[S, V, A, E, O],
 
 // current returns a Host for reading the position and the tags only.
 func (m *match[S, V, A, E, O]) current() *game.Host[S, V, A, E, O] {
-	if host := m.built(); host != nil {
+	if host := m.hostIfBuilt(); host != nil {
 		return host
 	}
 	return m.last
@@ -73,7 +73,7 @@ func (m *match[S, V, A, E, O]) current() *game.Host[S, V, A, E, O] {
 
 // history returns the match so far. The caller must not modify its slices.
 func (m *match[S, V, A, E, O]) history() history[S, A] {
-	if host := m.built(); host != nil {
+	if host := m.hostIfBuilt(); host != nil {
 		return history[S, A]{host.Start(), host.Tags(), host.Actions(), host.Comments()}
 	}
 	return m.loaded()

@@ -65,12 +65,12 @@ type View interface {
 type look[S game.State[S, V, A, E], V view[A], A action, E game.Event[O], O Document] struct {
 	game       *typedGame[S, V, A, E, O]
 	view       V
-	prelude    []O // see preludeOf
-	past       []O // the most recent observations
-	observed   int // the total number of observations
-	made       int
-	acted      int
-	terminated bool // the view may still list legal actions
+	prelude    []O  // see preludeOf
+	past       []O  // the most recent observations
+	observed   int  // the total number of observations
+	made       int  // the seat's sequence number
+	acted      int  // the number of actions by all seats
+	terminated bool // the match is terminated, although the view may still list legal actions
 }
 
 // view is a View that also satisfies the constraints of the generic packages.

@@ -158,25 +158,25 @@ func (m *match[S, V, A, E, O]) Check(seat cards.Seat, made int, a Action) (game.
 }
 
 func (m *match[S, V, A, E, O]) Apply(actions ...Action) error {
-	list, state, err := m.try(actions)
+	list, state, err := m.dryRun(actions)
 	if err == nil {
 		_, err = m.host().Apply(list...)
 	} else if len(list) > 0 {
-		_, _, err = state.Apply(list[len(list)-1]) // for its more detailed error
+		_, _, err = state.Apply(list[len(list)-1]) // Apply gives a more detailed error than Next, which try uses
 	}
 	return err
 }
 
 func (m *match[S, V, A, E, O]) After(actions ...Action) (position string, err error) {
-	_, state, err := m.try(actions)
+	_, state, err := m.dryRun(actions)
 	if err != nil || m.game.Positions == nil {
 		return "", err
 	}
 	return m.game.Positions.Notation(state), nil
 }
 
-// try converts actions to A, up to and including the first illegal one, and returns the last state reached.
-func (m *match[S, V, A, E, O]) try(actions []Action) (list []A, state S, err error) {
+// dryRun converts actions to A, up to and including the first illegal one, and returns the last state reached.
+func (m *match[S, V, A, E, O]) dryRun(actions []Action) (list []A, state S, err error) {
 	state = m.current().State()
 	if len(actions) > 0 && m.terminated() {
 		return nil, state, game.ErrEnded

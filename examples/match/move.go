@@ -20,7 +20,7 @@ func ParseMove(l Look, text string) (Action, error) {
 
 func (m *match[S, V, A, E, O]) SubmitText(seat cards.Seat, made int, text string) (game.Receipt, error) {
 	if _, ok := any(m.current().View(seat)).(game.MoveParser[A]); !ok {
-		return game.Receipt{}, lacks("View.ParseMove")
+		return game.Receipt{}, missingCapabilityError("View.ParseMove")
 	}
 	return m.host().SubmitText(seat, made, text)
 }
@@ -28,7 +28,7 @@ func (m *match[S, V, A, E, O]) SubmitText(seat cards.Seat, made int, text string
 func (l *look[S, V, A, E, O]) parseMove(text string) (Action, error) {
 	view, ok := any(l.view).(game.MoveParser[A])
 	if !ok {
-		return nil, lacks("View.ParseMove")
+		return nil, missingCapabilityError("View.ParseMove")
 	}
 	a, err := view.ParseMove(text)
 	if err == nil {

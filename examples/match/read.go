@@ -79,7 +79,7 @@ func explainWrapping(document []byte, err error) error {
 // firstRecord returns the offset of the first Game tag or JSON object with a game field, or 0 if there is none. Package
 // archive would be more exact, but would add 20 KB to the WebAssembly engine.
 func firstRecord(text []byte) int {
-	var objects []int // the offsets of the open ones
+	var objects []int // the offsets of the JSON objects that are still open
 	for i := range text {
 		switch rest := text[i:]; {
 		case bytes.HasPrefix(rest, []byte(`[Game "`)):
@@ -139,7 +139,7 @@ func parse[R any, P interface {
 // Fault is the error for a record that can be replayed only in part.
 type Fault struct {
 	Action       int    // 1-based index of the bad action, or of the last action of a truncated record
-	Refused      Action // nil if no action is illegal
+	Refused      Action // the illegal action, or nil if there is none
 	Offset       int    // byte offset of the action in the record; 0 in the binary form
 	Line, Column int    // 1-based position of the action; 0 in the binary form
 	Err          error  // a rule violation, an impossible termination, a *cards.ParseError, or ErrCut

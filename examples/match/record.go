@@ -48,19 +48,19 @@ func cannotStore(part string) error {
 	return &gameError{"match: this game's records cannot store " + part}
 }
 
-// partLostInRoundTrip reads a record back and names the part of h that it lacks, if any. The counters matter only after
-// an undo: without them, a late move could be confirmed falsely. A restored match is the same match without them.
+// partLostInRoundTrip reads a record back and names the part of h that it lacks, if any. Missing sequence numbers count
+// only after an undo, when a delayed move could be confirmed falsely. A match that was only restored does not need them.
 func (g *typedGame[S, V, A, E, O]) partLostInRoundTrip(r Record, h history[S, A], undone bool) string {
 	if r == nil || g.Read == nil {
 		return ""
 	}
 	text, err := r.MarshalText()
 	if err != nil {
-		return "" // the caller gets the same error
+		return "" // the caller gets this error when it marshals the record
 	}
 	switch start, tags, _, err := g.Read(text); {
 	case err != nil:
-		return "" // such a record does not load as a different match
+		return "" // an unreadable record cannot be mistaken for a different match
 	case g.Positions != nil && g.Positions.Notation(start) != g.Positions.Notation(h.start):
 		return "a start position"
 	case tags.Termination != h.tags.Termination:

@@ -93,7 +93,7 @@ func TestRestoredMatchEqualsOriginal(t *testing.T) {
 				made[seat] = original.Look(cards.Seat(seat)).Made()
 			}
 			m, err := g.Restore(original.Position(), observed, made...)
-			if name == "goofspiel" { // which has neither positions nor records
+			if name == "goofspiel" { // Goofspiel has neither positions nor records
 				require.ErrorContains(t, err, "Definition.Positions")
 				m = whole.At(0)
 				first = 0
@@ -142,7 +142,7 @@ func TestRestoredMatchEqualsOriginal(t *testing.T) {
 			_, err = me.Choose(t.Context(), ai.Easy, pick)
 			require.ErrorIs(t, err, ai.ErrNothing)
 			_, err = me.Hint(t.Context(), match.Question{})
-			if name == "goofspiel" { // which has no hints
+			if name == "goofspiel" { // Goofspiel has no hints
 				require.ErrorIs(t, err, match.ErrUnknown)
 			} else {
 				require.ErrorIs(t, err, ai.ErrNothing)
