@@ -130,7 +130,7 @@ func TestLayout_Core7(t *testing.T) {
 				check("last-round", table)
 
 				b.finish()
-				b.until(`!document.querySelector(".turning").textContent.endsWith("…")`) // the note on the costliest move
+				b.until(`!document.querySelector(".turning").textContent.endsWith("…")`) // wait for the analysis, which can make the result taller
 				require.Len(t, b.texts(".rounds td"), core7.NumSeats*core7.HandSize)
 				check("end", ".result, .rounds td")
 			})

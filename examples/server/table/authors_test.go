@@ -9,6 +9,7 @@ import (
 )
 
 // exportWith plays the same CORE7 match twice and exports the second, in which before[i] is inserted before action i.
+// Ann has seat 0.
 func exportWith(t *testing.T, before map[int]Entry) string {
 	log, _ := botMatchLog(t, Options{Game: "core7", Rules: json.RawMessage(`{"cycle":"red-green-blue"}`)})
 	log = append(log, Entry{Type: "start"})
