@@ -15,7 +15,6 @@ import (
 	"path/filepath"
 	"runtime"
 	"slices"
-	"strings"
 	"sync"
 	"sync/atomic"
 	"syscall"
@@ -164,20 +163,6 @@ func (s *nodes) killAndTear(i int, restart func()) {
 }
 
 const tornWriteWarning = "dropping a partial entry"
-
-// backUpOver backs up node 0 over an earlier backup, and reports whether that was kept under another name.
-func (s *nodes) backUpOver(file string) (kept bool) {
-	earlier := readFile(s.T, file)
-	output := s.mustRun("backup", "-data", s.data(0), file)
-	require.NotEqual(s, earlier, readFile(s.T, file))
-	_, name, kept := strings.Cut(output, "; it is now ")
-	require.Equal(s, kept, strings.Contains(output, "server: warning:"), output)
-	if kept {
-		name, _, _ = strings.Cut(name, "\n")
-		require.Equal(s, earlier, readFile(s.T, name))
-	}
-	return kept
-}
 
 // After a torn write, a single node restarts healthy. An incomplete copy looks the same, so no backup from before is
 // replaced, but later ones are.

@@ -226,3 +226,17 @@ func (s *nodes) requireCommandFails(message string, args ...string) {
 	require.Error(s, err, "%s", text)
 	require.Contains(s, string(text), message)
 }
+
+// backUpOver backs up node 0 over an earlier backup, and reports whether that was kept under another name.
+func (s *nodes) backUpOver(file string) (kept bool) {
+	earlier := readFile(s.T, file)
+	output := s.mustRun("backup", "-data", s.data(0), file)
+	require.NotEqual(s, earlier, readFile(s.T, file))
+	_, name, kept := strings.Cut(output, "; it is now ")
+	require.Equal(s, kept, strings.Contains(output, "server: warning:"), output)
+	if kept {
+		name, _, _ = strings.Cut(name, "\n")
+		require.Equal(s, earlier, readFile(s.T, name))
+	}
+	return kept
+}
