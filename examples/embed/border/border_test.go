@@ -165,7 +165,7 @@ func TestMatch_DeterministicAndResumable(t *testing.T) {
 		}
 		require.Equal(t, matchSnapshot(t, b, match, seats), matchSnapshot(t, b, resumed, seats))
 		if open["game"] != "goofspiel" {
-			checkReplayViews(t, b, match, seats)
+			checkReplayViews(t, b, match, seats, len(open["seats"].([]string)))
 		}
 	})
 }
@@ -210,15 +210,15 @@ func TestHouseRules(t *testing.T) {
 }
 
 // checkReplayViews checks that a replay of the match's record shows the same views as the live match, at random points.
-func checkReplayViews(t *rapid.T, b *border.Border, match any, seats []int) {
+func checkReplayViews(t *rapid.T, b *border.Border, match any, seats []int, players int) {
 	record := send(t, b, object{"type": "record", "match": match})
 	replay := send(t, b, object{"type": "replay", "record": record["record"]})["match"]
 	actions := len(record["record"].(object)["actions"].([]any))
 	require.Equal(t, matchSnapshot(t, b, match, seats), matchSnapshot(t, b, replay, seats))
 	for range 5 {
 		at := rapid.IntRange(0, actions).Draw(t, "at")
-		for seat := range append(seats, -1) {
-			view := object{"type": "view", "match": match, "seat": seat - 1, "at": at}
+		for seat := -1; seat < players; seat++ { // -1 is a spectator
+			view := object{"type": "view", "match": match, "seat": seat, "at": at}
 			live := send(t, b, view)
 			view["match"] = replay
 			if live["type"] == "view" {
