@@ -269,7 +269,7 @@ func (p borderParts) responses() *Definition {
 			required("waits", Enum{{"person", "A human player must act."}, {"bots", "A deal or bot action is due; send run again."},
 				{"nobody", "The match is over or was terminated."}}, "Who must act next.")),
 		response("Hint", "hint", "The expected value of each action.",
-			required("choices", List{Of: choice, Max: -1}, "The actions, best first."),
+			required("choices", List{Of: choice, Max: -1}, "The actions. The best is first, but worth need not descend."),
 			optional("against", p.level, "CORE7: the opponent level that was assumed.")),
 		response("Legal", "legal", "The action is legal."),
 		response("Written", "record", "The record of a match. It includes every hidden card, so keep it in trusted code.",

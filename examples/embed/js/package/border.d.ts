@@ -677,7 +677,7 @@ export interface Hint {
   readonly v: 1;
   /** The response type. */
   readonly type: "hint";
-  /** The actions, best first. */
+  /** The actions. The best is first, but worth need not descend. */
   readonly choices: readonly Choice[];
   /** CORE7: the opponent level that was assumed. */
   readonly against?: Level;
