@@ -133,11 +133,16 @@ func (s pageSuite) seatTaken(t *testing.T) {
 	table := s.openTable(t, "core7")
 	ann := table.visit(table.host, noEngine)
 	table.drop(ann, table.host)
-	table.seatGuest("Bob")
+	guest := table.seatGuest("Bob")
 	table.seatGuest("Eve")
 	ann.eval(`reconnect(), document.querySelector(".waiting > .main").click(), ""`)
 	ann.shows("#notice", "Another player took your seat")
 	require.Empty(t, ann.text(".waiting .main"))
+
+	ann.tap("Close")
+	table.ok("POST", table.path+"/matches", guest, nil)
+	ann.shows(".seats", "Bob")
+	require.Empty(t, ann.text("#notice"), "the closed notice returned")
 }
 
 // A guest who missed the start is offered the seat on every screen, and only a tap reclaims it.
@@ -194,6 +199,13 @@ func (s pageSuite) review(t *testing.T) {
 	table.startMatch()
 	table.finishMatch(table.host, guest)
 	bob, spectator := table.visit(guest), table.visit("")
+	spectator.eval(`disconnect(), ""`)
+	spectator.shows("#notice", "Reconnecting")
+	spectator.tap("Review")
+	spectator.shows("#notice", "The server could not be reached.")
+	spectator.eval(`reconnect(), ""`)
+	spectator.wait(`!document.querySelector("#notice").textContent`)
+
 	for _, goBack := range []string{`document.querySelector("#bar button").click()`, `history.back()`} {
 		bob.tap("Review")
 		bob.wait(viewpoint + ` === "1"`)

@@ -83,7 +83,7 @@ func TestInvite_Retry(t *testing.T) {
 	rejected := press(".join button", `respond({ message: "seat taken" }, 409)`)
 	b.until(`document.body.textContent.includes("seat taken")`)
 	joined := press(".join button", lost, lost, lost, lost, lost)
-	b.until(`document.body.textContent.includes("no network")`)
+	b.until(`document.body.textContent.includes("The server could not be reached.")`)
 	eval[any](b, `document.querySelector(".join input").value = "Eve"`) // the same key must keep its first body
 	require.Equal(t, joined, press(".join button", lost, replySeated), "the first request may have taken a seat")
 	require.Equal(t, map[string]any{"name": "Player 2"}, eval[map[string]any](b, posts+`.at(-1).body`), "the server chooses the seat")

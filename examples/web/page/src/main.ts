@@ -17,7 +17,7 @@ import { PuzzlePage, eachDay } from "./puzzle.js";
 import { Replay } from "./replay.js";
 import { type Done, type Result, nextLevel, readDone, writeDone } from "./results.js";
 import { ownTables } from "./seats.js";
-import type { Look } from "./server.js";
+import { type Look, NetworkError } from "./server.js";
 import { type Settings, apply, keep, pause, read } from "./settings.js";
 import { LinkError, addressOfRecord, cleanFragment, readingsOf, recordIn, share } from "./share.js";
 import { LocalMatch, type View } from "./source.js";
@@ -208,7 +208,13 @@ function say(text: string, button = words.close, press = () => {}): void {
   show(notice, h("p", { role: "alert" }, text, " ", h("button", { type: "button", onclick: () => (show(notice), press()) }, button)));
 }
 
-const fail = (error: unknown) => say(typeof error === "string" ? error : error instanceof EngineError ? error.message : `${words.broken} ${error}`);
+/** Shows an error, or a text that describes one. */
+function fail(error: unknown): void {
+  if (typeof error === "string") say(error);
+  else if (error instanceof EngineError) say(error.message);
+  else if (error instanceof NetworkError) say(words.unreachable);
+  else say(`${words.broken} ${error}`);
+}
 
 // What nobody else handles.
 addEventListener("unhandledrejection", ({ reason }) => fail(reason));
@@ -386,7 +392,8 @@ async function invite(opening: Opening, listed: boolean): Promise<void> {
 function join(table: string): void {
   enter(() => {
     const online = new Online(page, table, engine, () => words, {
-      name: () => settings.name, rememberName: (name) => set({ name }), notice: (text) => show(notice, text), share: shareMatch, draw,
+      name: () => settings.name, rememberName: (name) => set({ name }), share: shareMatch, draw,
+      notice: (text, onClose) => (onClose ? say(text, words.close, onClose) : show(notice, text)),
     });
     void online.follow();
     return online;

@@ -13,7 +13,7 @@ import { Play } from "./play.js";
 import { clockTime, runClocks, secondsTo } from "./presence.js";
 import { Review } from "./review.js";
 import { type Activity, type Offers, type Trigger, decideSeating, isAway } from "./seating.js";
-import { type Look, Server, ServerError } from "./server.js";
+import { type Look, NetworkError, Server, ServerError } from "./server.js";
 import { keepSeat, tokenOf } from "./seats.js";
 import { presets } from "./settings.js";
 import { Told, rest } from "./told.js";
@@ -52,8 +52,8 @@ export interface Shell {
   /** Returns the person's name, or "" if it is unknown. */
   name(): string;
   rememberName(name: string): void;
-  /** Shows a text above the table; "" removes it. */
-  notice(text: string): void;
+  /** Shows a text above the table; "" removes it. With onClose, the text has a button that closes it. */
+  notice(text: string, onClose?: () => void): void;
   share(match: Match): void;
   /** Redraws the whole page, including the table. */
   draw(): void;
@@ -76,6 +76,8 @@ export class Online {
   private joining = false;
   /** The token with which the current look was requested. */
   private lookToken = "";
+  /** The token of a seat that another person has taken, once the notice about it is closed. */
+  private dismissedToken = "";
 
   private readonly gone = new AbortController();
   private stream = new AbortController();
@@ -343,7 +345,9 @@ export class Online {
 
   /** Says what there is to know beside the table. */
   private say(): void {
-    this.shell.notice(this.noticeText());
+    const text = this.noticeText();
+    const closable = text === this.words().seatTaken; // it would otherwise stay for as long as the person watches
+    this.shell.notice(text, closable ? () => (this.dismissedToken = this.lookToken) : undefined);
   }
 
   private noticeText(): string {
@@ -352,7 +356,7 @@ export class Online {
     if (!this.look) return "";
     if (this.look.frozen) return this.look.frozen;
     if (this.review.verdict) return words[this.review.verdict];
-    if (this.offers.seatTaken) return words.seatTaken;
+    if (this.offers.seatTaken && this.lookToken !== this.dismissedToken) return words.seatTaken;
     const standIn = this.look.state === "playing" && this.told === this.shown?.told && this.told?.standIn;
     return standIn ? words.standIn[standIn] : "";
   }
@@ -381,6 +385,7 @@ export class Online {
       if (this.gone.signal.aborted) return;
       // The next event shows that another person has taken the seat.
       if (error instanceof ServerError && error.code === "no_seat") this.stream.abort();
+      else if (error instanceof NetworkError) this.shell.notice(this.words().unreachable);
       else this.shell.notice(`${this.words().broken} ${error.message}`);
     });
   }

@@ -114,6 +114,21 @@ export class ServerError extends Error {
   }
 }
 
+/** A request got no complete response. */
+export class NetworkError extends Error {
+  /** The request timed out or was canceled, so it may still be on its way. */
+  readonly aborted: boolean;
+
+  constructor(cause: unknown) {
+    super("no response from the server", { cause });
+    this.aborted = cause instanceof DOMException;
+  }
+}
+
+function throwNetworkError(cause: unknown): never {
+  throw new NetworkError(cause);
+}
+
 /** How long an answer may take, in milliseconds. */
 const patience = 10_000;
 /** How long a stream may be silent. A server gives a sign of life every 15 seconds. */
@@ -140,8 +155,8 @@ export class Server {
       method, ...(body !== undefined && { body: JSON.stringify(body) }),
       headers: { ...(token && { Authorization: `Bearer ${token}` }), ...(key && { "Idempotency-Key": `"${key}"` }) },
       signal: signal ? AbortSignal.any([signal, late]) : late, keepalive: method === "DELETE", // also when the page closes
-    });
-    const text = await response.text();
+    }).catch(throwNetworkError);
+    const text = await response.text().catch(throwNetworkError);
     let answer: { type?: string; code?: string; message?: string } = {};
     try {
       answer = JSON.parse(text) as typeof answer;

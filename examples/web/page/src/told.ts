@@ -4,7 +4,7 @@ import type { Game, Player, border } from "cardverse-rules";
 import type { PageEngine } from "./engine.js";
 import type { Presence } from "./presence.js";
 import { isAway } from "./seating.js";
-import { type Guest, type Look, type Server, ServerError } from "./server.js";
+import { type Guest, type Look, NetworkError, type Server, ServerError } from "./server.js";
 import { type Action, type Moment, type Source, type Step, type View, sentenceOf } from "./source.js";
 import type { Words } from "./words.js";
 
@@ -152,7 +152,7 @@ export class Told implements Source {
         if (signal.aborted) return undefined;
         if (error instanceof ServerError && error.status < 500 && error.status !== 429) throw error;
         if (wait === 250) this.around.doubt();
-        arrived ||= error instanceof DOMException; // the time was up, and nobody knows how far it has come
+        arrived ||= error instanceof NetworkError && error.aborted;
         waits?.(arrived ? undefined : () => this.close());
         await rest(wait, signal); // and send it again: it counts once
       }
