@@ -240,7 +240,7 @@ export type Seen<G extends Game> = border.Seen & { readonly view: Games[G]["view
 /** The message for a remote client. */
 export type Updated<G extends Game> = border.Updated & { readonly update: Games[G]["update"] };
 
-/** What the actions of a seat are worth, the best first. */
+/** The expected value of each of a seat's actions. The best is first, but worth need not descend. */
 export type Hint<G extends Game> = Omit<border.Hint, "choices"> & {
   readonly choices: readonly (border.Choice & { readonly action: Games[G]["action"] })[];
 };

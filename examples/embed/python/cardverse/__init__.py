@@ -227,8 +227,9 @@ class Match:
         return _done(type="observations", match=self.number, seat=seat, language=language, **{"from": start})["sentences"]
 
     def hint(self, seat: int, against: str | None = None) -> list[Document]:
-        """Return what each action of a seat is worth, the best first, against bots of a level.
+        """Return the expected value of each of a seat's actions against bots of a level.
 
+        The best action is first, but worth need not descend.
         Only CORE7 uses against. It defaults to the opposing bot's level; against a person the values assume Easy.
         """
         return _done(type="hint", match=self.number, seat=seat, against=against)["choices"]
