@@ -16,8 +16,8 @@ import (
 	"github.com/cardverse/rules/president/presidenttest"
 )
 
-// announcer returns the Apply and Events functions of an engine that edits the JSON of its events.
-func announcer[S, A any, E event[K, O], K eventKind, O json.Marshaler](
+// newEditingEngine returns the Apply and Events functions of an engine that edits the JSON of its events.
+func newEditingEngine[S, A any, E event[K, O], K eventKind, O json.Marshaler](
 	s S, apply func(S, A) (S, []E, error), newObservation func(K, cards.Seat) O, edit func(fields),
 ) (func(A) bool, func() []O) {
 	var queue []json.RawMessage
@@ -45,13 +45,13 @@ func TestEvents_EachFieldIsCompared(t *testing.T) {
 	games := map[string]func(edit func(fields)) error{
 		"president": func(edit func(fields)) error {
 			return presidenttest.Comparison{Start: func(s president.State) (e presidenttest.Engine) {
-				e.Apply, e.Events = announcer(s, president.State.Apply, presidentObservation, edit)
+				e.Apply, e.Events = newEditingEngine(s, president.State.Apply, presidentObservation, edit)
 				return e
 			}}.Run(10, rand.New(rand.NewPCG(1, 2)).IntN)
 		},
 		"core7": func(edit func(fields)) error {
 			return core7test.Comparison{Start: func(s core7.State) (e core7test.Engine) {
-				e.Apply, e.Events = announcer(s, core7.State.Apply, core7Observation, edit)
+				e.Apply, e.Events = newEditingEngine(s, core7.State.Apply, core7Observation, edit)
 				return e
 			}}.Run(10, rand.New(rand.NewPCG(1, 2)).IntN)
 		},

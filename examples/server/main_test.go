@@ -49,7 +49,7 @@ func TestMissingPath(t *testing.T) {
 	}
 }
 
-// A deployment script must learn that it has no new client, but may rely on the exit status 0.
+// When "server page" builds nothing, it prints a warning but exits with status 0, on which deployment scripts rely.
 func TestPageCommand_BuildsNothing(t *testing.T) {
 	t.Setenv("GORACE", "atexit_sleep_ms=0")
 	dir := t.TempDir()

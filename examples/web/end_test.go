@@ -45,7 +45,7 @@ func (b *browser) checkEnd() {
 	b.click(shareResultButton)
 	_, text, found := strings.Cut(eval[string](b, `shared`), "/#record=2.")
 	require.True(b, found)
-	if len(text)%4 == 1 {
+	if len(text)%4 == 1 { // the client appends "A" to a final - or _, which chat programs would drop
 		text = strings.TrimSuffix(text, "A")
 	}
 	packed, err := base64.RawURLEncoding.DecodeString(text)
@@ -121,7 +121,8 @@ func TestAnalysis_Core7Hints(t *testing.T) {
 	}
 }
 
-// President's values are sampled. Every screen must repeat Hint's sample, even after an undo has changed the match's seed.
+// In President, expected values are estimated by sampling. Every screen must show the same estimates as Hint, even after
+// an undo has changed the match's seed.
 func TestAnalysis_PresidentHints(t *testing.T) {
 	t.Parallel()
 	b := open(t, phone, recordWorkerMessages)
@@ -157,7 +158,7 @@ func (b *browser) openResult(level string, record core7.Record) {
 	b.visit("match=" + level)
 }
 
-// A blunder is named, and the replay states when it assumes Easy.
+// The result names the biggest mistake, and the replay states when its analysis assumes an Easy opponent.
 func TestAnalysis_Opponent(t *testing.T) {
 	t.Parallel()
 	record := sevenTies(core7.Red)

@@ -144,7 +144,7 @@ func (b *browser) timestamp() input.TimeSinceEpoch {
 func (b *browser) click(selector string) {
 	b.Helper()
 	at := eval[[2]float64](b, fmt.Sprintf(`(async () => {
-		// The home page is complete when the stored matches and results have arrived.
+		// The home page is complete when the worker has responded to "rest", with the stored matches, and to "results".
 		const found = await probe.until(() => !probe.awaits("rest", "results") && document.querySelector(%q));
 		const element = found.closest("label") ?? found;
 		element.scrollIntoView({ block: "center" });
@@ -171,6 +171,7 @@ func (b *browser) press(selector string) {
 	for presses := 0; !eval[bool](b, focused); presses++ {
 		require.Less(b, presses, 100, "cannot reach %s", selector)
 		key := kb.Tab
+		// Arrow keys move among cards or radio buttons. A class selector names a control outside those groups.
 		if eval[bool](b, `document.activeElement.matches(".hand button, [type=radio]")`) && selector[0] != '.' {
 			key = kb.ArrowRight
 		}

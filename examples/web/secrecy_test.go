@@ -38,7 +38,8 @@ func TestSecrecy(t *testing.T) {
 	b.until(`document.querySelector(".kept")`)
 	b.click(resumeMatchButton)
 	b.until(`document.querySelector(".me .turn")`)
-	// A hint lists a seat's cards, so the worker refuses one for a bot.
+	// A hint lists a seat's cards, so the worker refuses one for a bot. The last "taken" response
+	// contains the handle of the resumed match.
 	eval[bool](b, `(worker.postMessage({ number: -1, request: { v: 1, type: "hint", seat: 1,
 		match: workerMessages.findLast(({ answer }) => answer?.type === "taken").answer.match } }), true)`)
 	const response = `workerMessages.find(({ number, answer }) => number === -1 && answer)`
@@ -51,6 +52,7 @@ func TestSecrecy(t *testing.T) {
 	}
 	var snapshots []snapshot
 	for b.awaitTurn() != "over" {
+		// The d attributes are omitted, because SVG path data such as "4h" looks like a card.
 		snapshots = append(snapshots, eval[snapshot](b, `({
 			Page: document.documentElement.outerHTML.replaceAll(/ d="[^"]*"/g, ""), Storage: JSON.stringify([{ ...localStorage }, { ...sessionStorage }, document.cookie]),
 			Messages: JSON.stringify(workerMessages), Actions: workerMessages.flatMap(({ answer }) => answer?.actions && answer.view ? [answer.actions] : []).at(-1) })`))

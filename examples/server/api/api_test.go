@@ -123,7 +123,7 @@ func (s *testServer) decode(response *http.Response, schema string) (reply objec
 	return reply
 }
 
-var duel = object{"game": "core7", "rules": object{"cycle": "red-green-blue"}, "publish": true, "public": true, "level": "hard"}
+var core7Options = object{"game": "core7", "rules": object{"cycle": "red-green-blue"}, "publish": true, "public": true, "level": "hard"}
 
 func with(o object, name string, value any) object {
 	next := object{name: value}
@@ -157,7 +157,7 @@ func (s *testServer) play(table string, match int, tokens []string) {
 // Every specified operation exists, and its responses match the specification.
 func TestAPI(t *testing.T) {
 	s := newTestServer(t)
-	_, ann := s.call("POST", "/api/tables", "", with(duel, "name", "Ann"))
+	_, ann := s.call("POST", "/api/tables", "", with(core7Options, "name", "Ann"))
 	table := ann["table"].(string)
 	_, lobby := s.call("GET", "/api/tables", "", nil)
 	require.Len(t, lobby["tables"], 1)
@@ -193,7 +193,7 @@ func TestAPI(t *testing.T) {
 // A table played under unknown rules is reported as frozen to players and to the operator. Other tables are unaffected.
 func TestFrozen(t *testing.T) {
 	s := newTestServer(t)
-	_, ann := s.call("POST", "/api/tables", "", with(duel, "name", "Ann"))
+	_, ann := s.call("POST", "/api/tables", "", with(core7Options, "name", "Ann"))
 	table, token := "/api/tables/"+ann["table"].(string), ann["token"].(string)
 	_, health := s.call("GET", "/healthz", "", nil)
 	replicas := object{}
@@ -226,7 +226,7 @@ func TestFrozen(t *testing.T) {
 	text, err := io.ReadAll(response.Body)
 	require.NoError(t, err)
 	require.Contains(t, string(text), "\ncardverse_frozen_tables 1\n")
-	_, other := s.call("POST", "/api/tables", "", duel)
+	_, other := s.call("POST", "/api/tables", "", core7Options)
 	s.play(other["table"].(string), 1, nil)
 }
 
@@ -283,7 +283,7 @@ func TestOpen_FewerGrays(t *testing.T) {
 // A stream delivers changes and resumes from Last-Event-ID.
 func TestEvents(t *testing.T) {
 	s := newTestServer(t)
-	_, ann := s.call("POST", "/api/tables", "", with(duel, "name", "Ann"))
+	_, ann := s.call("POST", "/api/tables", "", with(core7Options, "name", "Ann"))
 	table, token := ann["table"].(string), ann["token"].(string)
 	next, stop := s.listen(table, token, "")
 	_, l := next()
@@ -310,10 +310,10 @@ func TestEvents(t *testing.T) {
 // Unauthorized, out-of-turn, stale and malformed requests are rejected and leave the match unchanged.
 func TestInvalidRequests(t *testing.T) {
 	s := newTestServer(t)
-	_, ann := s.call("POST", "/api/tables", "", with(duel, "name", "Ann"))
+	_, ann := s.call("POST", "/api/tables", "", with(core7Options, "name", "Ann"))
 	table := "/api/tables/" + ann["table"].(string)
 	_, ben := s.call("POST", table+"/seats", "", object{"name": "Ben", "seat": 1})
-	_, eve := s.call("POST", "/api/tables", "", with(duel, "name", "Eve"))
+	_, eve := s.call("POST", "/api/tables", "", with(core7Options, "name", "Eve"))
 	annToken, benToken := ann["token"].(string), ben["token"].(string)
 	s.call("POST", table+"/matches", annToken, nil)
 	hand := []string{"red", "red", "green", "green", "blue", "blue", "gray"}

@@ -11,7 +11,7 @@ import (
 // An error names all invalid fields at once, without Go terminology.
 func TestBody_Errors(t *testing.T) {
 	s := newTestServer(t)
-	_, ann := s.call("POST", "/api/tables", "", with(duel, "name", "Ann"))
+	_, ann := s.call("POST", "/api/tables", "", with(core7Options, "name", "Ann"))
 	table := "/api/tables/" + ann["table"].(string)
 	s.call("POST", table+"/matches", ann["token"].(string), nil)
 	for _, c := range []struct {

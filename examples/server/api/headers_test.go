@@ -51,7 +51,7 @@ func TestIdempotencyKey(t *testing.T) {
 		}
 		return first
 	}
-	ann := post("/api/tables", "", with(duel, "name", "Ann"))
+	ann := post("/api/tables", "", with(core7Options, "name", "Ann"))
 	table := "/api/tables/" + ann["table"].(string)
 	ben := post(table+"/seats", "", object{"name": "Ben"})
 	require.NotEqual(t, ann["token"], ben["token"])
@@ -59,7 +59,7 @@ func TestIdempotencyKey(t *testing.T) {
 	_, reply := s.call("POST", table+"/matches", ben["token"].(string), nil, house.NewToken())
 	require.Equal(t, "started", reply["code"])
 
-	for path, body := range map[string]object{"/api/tables": with(duel, "name", "Eve"), table + "/seats": {"name": "Eve"}} {
+	for path, body := range map[string]object{"/api/tables": with(core7Options, "name", "Eve"), table + "/seats": {"name": "Eve"}} {
 		status, reply := s.call("POST", path, "", body, `0123456789abcde\`)
 		require.Equal(t, 422, status, path)
 		require.Equal(t, "key_reused", reply["code"])
@@ -76,7 +76,7 @@ func TestIdempotencyKey_Syntax(t *testing.T) {
 		``: 400, `""`: 400, `$`: 400, `"$"`: 400, longest + "x": 400, `"$f`: 400, `"$f"x`: 400, `"$\n"`: 400, `"$é"`: 400,
 		`$ f`: 400, `$f,$f`: 400, `"$f", "$f"`: 400, "$f\n$f": 400,
 	} {
-		status, reply := s.call("POST", "/api/tables", "", with(duel, "name", "Ann"), strings.Split(strings.ReplaceAll(fields, "$", short), "\n")...)
+		status, reply := s.call("POST", "/api/tables", "", with(core7Options, "name", "Ann"), strings.Split(strings.ReplaceAll(fields, "$", short), "\n")...)
 		require.Equal(t, want, status, fields)
 		if want == 400 {
 			require.Contains(t, reply["message"], "16 to 255")

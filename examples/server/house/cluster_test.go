@@ -133,8 +133,8 @@ func (c *cluster) startMatch(o table.Options, names ...string) (players []*Opene
 	return players
 }
 
-// types returns the types of a table's entries from an index on.
-func (c *cluster) types(id string, from int) (types []string) {
+// entryTypes returns the types of a table's entries from an index on.
+func (c *cluster) entryTypes(id string, from int) (types []string) {
 	c.mutex.Lock()
 	defer c.mutex.Unlock()
 	for _, e := range c.entries[id][from:] {
@@ -177,4 +177,4 @@ func president(rounds int) table.Options {
 	}
 }
 
-var duel = table.Options{Game: "core7", Rules: json.RawMessage(`{"cycle":"red-green-blue"}`), Level: "hard", Publish: true}
+var core7Options = table.Options{Game: "core7", Rules: json.RawMessage(`{"cycle":"red-green-blue"}`), Level: "hard", Publish: true}

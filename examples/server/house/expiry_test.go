@@ -16,7 +16,7 @@ func TestIdle(t *testing.T) {
 		h := c.houses[1]
 		bots, err := h.Open(c.Context(), president(2), "")
 		require.NoError(c, err)
-		players := c.startMatch(duel, "Ann", "Ben")
+		players := c.startMatch(core7Options, "Ann", "Ben")
 		c.advance(time.Minute)
 		before := c.look(h, bots.Table)
 		require.Equal(c, "over", before.State)
@@ -41,18 +41,18 @@ func TestIdle(t *testing.T) {
 func TestExpiry_Lagging(t *testing.T) {
 	withCluster(t, 2, func(c *cluster) {
 		one, two := c.houses[0], c.houses[1]
-		players := c.startMatch(duel, "Ann", "Ben")
+		players := c.startMatch(core7Options, "Ann", "Ben")
 		id := players[0].Table
 		c.arrive(two, players[1], false)
 		c.conns[1].dropsEntries.Store(true)
 		c.advance(time.Hour)
 		require.NoError(c, c.act(one, players[0]))
 		c.advance(90 * time.Minute)
-		require.Contains(c, c.types(id, 0), "act")
+		require.Contains(c, c.entryTypes(id, 0), "act")
 		_, changed, err := two.Look(c.Context(), id, Place{})
 		require.NoError(c, err)
 		c.advance(time.Hour)
-		require.Empty(c, c.types(id, 0))
+		require.Empty(c, c.entryTypes(id, 0))
 		require.Equal(c, 1, two.node.Len())
 		_, err = two.Act(c.Context(), id, "wrong", 1, 0, nil)
 		require.ErrorIs(c, err, ErrNoTable)
@@ -66,14 +66,14 @@ func TestExpiry_Lagging(t *testing.T) {
 func TestExpiry_StoreFull(t *testing.T) {
 	withCluster(t, 1, func(c *cluster) {
 		c.full.Store(true)
-		o, err := c.houses[0].Open(c.Context(), duel, "")
+		o, err := c.houses[0].Open(c.Context(), core7Options, "")
 		require.NoError(c, err)
 		c.advance(expiry)
 		want, err := c.houses[0].Export(c.Context(), o.Table, 1)
 		require.NoError(c, err)
 		c.full.Store(false)
 		c.advance(20 * time.Minute)
-		require.Empty(c, c.types(o.Table, 0))
+		require.Empty(c, c.entryTypes(o.Table, 0))
 		got, err := c.houses[0].Export(c.Context(), o.Table, 1)
 		require.NoError(c, err)
 		require.Equal(c, want, got)
@@ -84,7 +84,7 @@ func TestExpiry_StoreFull(t *testing.T) {
 func TestFrozen(t *testing.T) {
 	for _, upgraded := range []bool{false, true} {
 		withCluster(t, 1, func(c *cluster) {
-			o := duel
+			o := core7Options
 			o.Limit, o.Public = 1, true
 			ann := c.startMatch(o, "Ann")[0]
 			ctx, id := c.Context(), ann.Table
@@ -94,7 +94,7 @@ func TestFrozen(t *testing.T) {
 				c.locked(func() { c.entries[id][0].Text = bytes.Replace(c.entries[id][0].Text, []byte(from), []byte(to), 1) })
 			}
 			changeRule("red-green-blue", "red-blue-green")
-			before := c.types(id, 0)
+			before := c.entryTypes(id, 0)
 
 			h, warnings := c.startLogged()
 			for _, language := range narrate.Languages() {
@@ -115,7 +115,7 @@ func TestFrozen(t *testing.T) {
 			require.ErrorIs(c, err, ErrNoRecord)
 			c.advance(expiry)
 			require.Equal(c, 1, h.Frozen())
-			require.Equal(c, before, c.types(id, 0))
+			require.Equal(c, before, c.entryTypes(id, 0))
 			require.Regexp(c, "^.*frozen.* table="+id+" seq=3 type=act error=.*\n$", warnings())
 			h.Close()
 
@@ -128,7 +128,7 @@ func TestFrozen(t *testing.T) {
 			c.conn(h).pause(30 * 24 * time.Hour)
 			c.advance(30*24*time.Hour + time.Minute)
 			require.Zero(c, h.Frozen())
-			require.Empty(c, c.types(id, 0))
+			require.Empty(c, c.entryTypes(id, 0))
 		})
 	}
 }

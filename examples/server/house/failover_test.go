@@ -57,11 +57,11 @@ func TestLease(t *testing.T) {
 				}
 				entriesBefore := map[string]int{}
 				for _, id := range tables {
-					entriesBefore[id] = len(c.types(id, 0))
+					entriesBefore[id] = len(c.entryTypes(id, 0))
 				}
 				c.advance(test.within)
 				for _, id := range tables {
-					require.Greater(c, len(c.types(id, 0)), entriesBefore[id])
+					require.Greater(c, len(c.entryTypes(id, 0)), entriesBefore[id])
 				}
 				c.advance(5 * time.Minute)
 				cached := 0
@@ -89,18 +89,18 @@ func TestPause(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			withCluster(t, 2, func(c *cluster) {
-				players := c.startMatch(duel, "Ann", "Ben")
+				players := c.startMatch(core7Options, "Ann", "Ben")
 				id := players[0].Table
 				for _, p := range players {
 					defer c.arrive(c.houses[1], p, true)()
 				}
 				c.advance(time.Minute)
-				n := len(c.types(id, 0))
+				n := len(c.entryTypes(id, 0))
 				c.conns[0].isolated.Store(true)
 				pause(c)
 				c.conns[0].isolated.Store(false)
 				c.advance(time.Hour)
-				require.Empty(c, c.types(id, n))
+				require.Empty(c, c.entryTypes(id, n))
 				require.True(c, c.look(c.houses[0], id).Seats[0].Connected)
 			})
 		})
@@ -110,7 +110,7 @@ func TestPause(t *testing.T) {
 // When a machine wakes, only its wall clock shows that it slept. The node then reads each table before using it.
 func TestSuspend(t *testing.T) {
 	withCluster(t, 2, func(c *cluster) {
-		ann := c.startMatch(duel, "Ann", "Ben")[0]
+		ann := c.startMatch(core7Options, "Ann", "Ben")[0]
 		c.conns[0].dropsEntries.Store(true)
 		require.NoError(c, c.houses[1].Leave(c.Context(), ann.Table, ann.Token))
 		require.True(c, c.look(c.houses[0], ann.Table).Seats[0].Here)
@@ -128,12 +128,12 @@ func TestSuspend_Bots(t *testing.T) {
 		bots, err := c.houses[0].Open(c.Context(), o, "")
 		require.NoError(c, err)
 		c.advance(5 * time.Second)
-		n := len(c.types(bots.Table, 0))
+		n := len(c.entryTypes(bots.Table, 0))
 		c.conns[0].skew.Store(int64(time.Hour))
 		c.conns[0].reads.Store(0)
 		c.advance(10 * time.Second)
 		require.EqualValues(c, 1, c.conns[0].reads.Load())
-		require.Equal(c, []string{"act"}, c.types(bots.Table, n))
+		require.Equal(c, []string{"act"}, c.entryTypes(bots.Table, n))
 		c.advance(time.Hour)
 		require.Equal(c, "over", c.look(c.houses[0], bots.Table).State)
 	})
@@ -142,10 +142,10 @@ func TestSuspend_Bots(t *testing.T) {
 // A node that is cut off without noticing does not evict a player who has reconnected to the node that took over.
 func TestLease_Fenced(t *testing.T) {
 	withCluster(t, 2, func(c *cluster) {
-		ann := c.startMatch(duel, "Ann", "Ben")[0]
+		ann := c.startMatch(core7Options, "Ann", "Ben")[0]
 		leave := c.arrive(c.houses[0], ann, false)
 		c.advance(time.Minute)
-		n := len(c.types(ann.Table, 0))
+		n := len(c.entryTypes(ann.Table, 0))
 		c.conns[0].isolated.Store(true)
 		c.conns[0].dropsEntries.Store(true)
 		c.arrive(c.houses[1], ann, true)
@@ -154,7 +154,7 @@ func TestLease_Fenced(t *testing.T) {
 		c.advance(12 * time.Second)
 		c.conns[0].isolated.Store(false)
 		c.advance(time.Hour)
-		require.Equal(c, []string{"back"}, c.types(ann.Table, n), "only the takeover")
+		require.Equal(c, []string{"back"}, c.entryTypes(ann.Table, n), "only the takeover")
 		require.True(c, c.look(c.houses[1], ann.Table).Seats[0].Connected)
 	})
 }
@@ -169,8 +169,8 @@ func TestLease_Overdue(t *testing.T) {
 			require.NoError(c, c.conns[1].Tell([]byte(c.houses[0].node.Name)))
 			c.look(c.houses[1], o.Table)
 			c.advance(time.Second)
-			require.False(c, second < 29 && slices.Contains(c.types(o.Table, 0), "act"), "the lease was ignored")
+			require.False(c, second < 29 && slices.Contains(c.entryTypes(o.Table, 0), "act"), "the lease was ignored")
 		}
-		require.Contains(c, c.types(o.Table, 0), "act")
+		require.Contains(c, c.entryTypes(o.Table, 0), "act")
 	})
 }

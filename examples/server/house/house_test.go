@@ -18,7 +18,7 @@ import (
 // An action that the bot has preempted is stale.
 func TestAct_PreemptedByBotIsStale(t *testing.T) {
 	h := newHouse(t, newJournal(t, journal.Options{Most: -1}))
-	o, err := h.Open(t.Context(), duel, "Ann")
+	o, err := h.Open(t.Context(), core7Options, "Ann")
 	require.NoError(t, err)
 	ben, err := h.Sit(t.Context(), o.Table, "Ben", 1)
 	require.NoError(t, err)
@@ -42,10 +42,10 @@ func TestAct_PreemptedByBotIsStale(t *testing.T) {
 // The lobby does not wait for a locked table.
 func TestLobby(t *testing.T) {
 	h := newHouse(t, newJournal(t, journal.Options{Most: -1}))
-	public := duel
+	public := core7Options
 	public.Public = true
 	var tables []*Opened
-	for _, o := range []table.Options{public, duel, public} {
+	for _, o := range []table.Options{public, core7Options, public} {
 		opened, err := h.Open(t.Context(), o, "Ann")
 		require.NoError(t, err)
 		tables = append(tables, opened)
@@ -85,9 +85,9 @@ func TestBounds(t *testing.T) {
 		h.Pace(10)
 		ann := c.startMatch(president(1000), "Ann")[0]
 		require.NoError(c, h.Leave(c.Context(), ann.Table, ann.Token))
-		n := len(c.types(ann.Table, 0))
+		n := len(c.entryTypes(ann.Table, 0))
 		c.advance(time.Minute)
-		require.InDelta(c, 600, len(c.types(ann.Table, n)), 20)
+		require.InDelta(c, 600, len(c.entryTypes(ann.Table, n)), 20)
 		ben := c.startMatch(president(1), "Ben")[0]
 		c.advance(10 * time.Millisecond)
 		require.NoError(c, c.act(h, ben), "the bots have acted")
@@ -108,7 +108,7 @@ func TestBounds(t *testing.T) {
 // Expert releases the table while it chooses.
 func TestExpert(t *testing.T) {
 	withCluster(t, 1, func(c *cluster) {
-		o := duel
+		o := core7Options
 		o.Level = "expert"
 		h, ann := c.houses[0], c.startMatch(o, "Ann")[0]
 		for range 20 {

@@ -210,7 +210,7 @@ func TestExport_Long(t *testing.T) {
 func TestNoTable(t *testing.T) {
 	j := newJournal(t, journal.Options{Most: -1})
 	h := newHouse(t, j)
-	_, err := h.Open(t.Context(), duel, "Ann")
+	_, err := h.Open(t.Context(), core7Options, "Ann")
 	require.NoError(t, err)
 	unknownFormat := NewToken()
 	_, err = j.Append(t.Context(), unknownFormat, 0, []byte(`{"type":"begin"}`))
@@ -251,7 +251,7 @@ func TestSit_AtOnce(t *testing.T) {
 // Simultaneous CORE7 actions are accepted in either order, and a retry a round later changes nothing.
 func TestAct(t *testing.T) {
 	h := newHouse(t, newJournal(t, journal.Options{Most: -1}))
-	o, err := h.Open(t.Context(), duel, "Ann")
+	o, err := h.Open(t.Context(), core7Options, "Ann")
 	require.NoError(t, err)
 	other, err := h.Sit(t.Context(), o.Table, "Ben", 1)
 	require.NoError(t, err)

@@ -33,7 +33,7 @@ func TestOutage(t *testing.T) {
 	require.NoError(t, err)
 	h := newHouse(t, j)
 
-	ann, err := h.Open(t.Context(), duel, "Ann")
+	ann, err := h.Open(t.Context(), core7Options, "Ann")
 	require.NoError(t, err)
 	slow := president(3)
 	slow.Pause = 10
@@ -44,7 +44,7 @@ func TestOutage(t *testing.T) {
 	require.Eventually(t, func() bool { return !nc.IsConnected() }, 5*time.Second, time.Millisecond)
 	for range 100 {
 		require.ErrorIs(t, h.Start(t.Context(), ann.Table, ann.Token), journal.ErrAway)
-		_, err := h.Open(t.Context(), duel, "Ben")
+		_, err := h.Open(t.Context(), core7Options, "Ben")
 		require.ErrorIs(t, err, journal.ErrAway)
 	}
 	l, _, err := h.Look(t.Context(), ann.Table, Place{})
@@ -148,7 +148,7 @@ func TestReconnect(t *testing.T) {
 	one, two := houses[0], houses[1]
 	var tables []*Opened
 	for range 2 {
-		ann, err := one.Open(t.Context(), duel, "Ann")
+		ann, err := one.Open(t.Context(), core7Options, "Ann")
 		require.NoError(t, err)
 		tables = append(tables, ann)
 	}
@@ -187,7 +187,7 @@ func TestFull(t *testing.T) {
 	var err error
 	for err == nil {
 		var ann, ben *Opened
-		if ann, err = h.Open(t.Context(), duel, "Ann"); err != nil {
+		if ann, err = h.Open(t.Context(), core7Options, "Ann"); err != nil {
 			break
 		}
 		acknowledged[ann.Table] = 1
@@ -218,7 +218,7 @@ func TestFull(t *testing.T) {
 		require.Zero(c, h.node.Len())
 		require.NoError(c, h.Healthy(t.Context()))
 	}, 2*time.Minute, 10*time.Millisecond)
-	_, err = h.Open(t.Context(), duel, "Ann")
+	_, err = h.Open(t.Context(), core7Options, "Ann")
 	require.NoError(t, err)
 }
 

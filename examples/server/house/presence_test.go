@@ -13,23 +13,24 @@ import (
 	"github.com/cardverse/rules/examples/server/table"
 )
 
-// A player whose stream closes has left within seconds, on all nodes. A page reload does not count.
+// When a player's stream closes, all nodes mark the player as away within seconds, unless it reopens, as in a page
+// reload.
 func TestLeave_Closed(t *testing.T) {
 	withCluster(t, 2, func(c *cluster) {
 		one, two := c.houses[0], c.houses[1]
-		players := c.startMatch(duel, "Ann", "Ben") // Ben never opens a stream, so he cannot disconnect
+		players := c.startMatch(core7Options, "Ann", "Ben") // Ben never opens a stream, so he cannot disconnect
 		id := players[0].Table
 		leave := c.arrive(one, players[0], false)
 		for _, h := range c.houses {
 			require.Equal(c, []bool{true, false}, []bool{c.look(h, id).Seats[0].Connected, c.look(h, id).Seats[1].Connected})
 		}
-		n := len(c.types(id, 0))
+		n := len(c.entryTypes(id, 0))
 		c.advance(time.Hour)
 		leave()
 		c.advance(5 * time.Second)
 		leave = c.arrive(two, players[0], true)
 		c.advance(30 * time.Minute)
-		require.Empty(c, c.types(id, n), "a reconnection must write no entry")
+		require.Empty(c, c.entryTypes(id, n), "a reconnection must write no entry")
 		require.True(c, c.look(one, id).Seats[0].Connected)
 
 		_, changed, err := one.Look(c.Context(), id, Place{})
@@ -45,7 +46,7 @@ func TestLeave_Closed(t *testing.T) {
 			require.Equal(c, Player{Name: "Ann", Person: true, Bot: true, Counts: table.AsNothing}, c.look(h, id).Seats[0])
 			require.True(c, c.look(h, id).Seats[1].Here)
 		}
-		require.Equal(c, []string{"away", "act"}, c.types(id, n), "a bot plays")
+		require.Equal(c, []string{"away", "act"}, c.entryTypes(id, n), "a bot plays")
 	})
 }
 
@@ -53,7 +54,7 @@ func TestLeave_Closed(t *testing.T) {
 func TestLeave_BeforeStart(t *testing.T) {
 	withCluster(t, 2, func(c *cluster) {
 		one, two := c.houses[0], c.houses[1]
-		o := duel
+		o := core7Options
 		o.Public = true
 		ann, err := one.Open(c.Context(), o, "Ann")
 		require.NoError(c, err)
@@ -101,7 +102,7 @@ func TestArrive_Watch(t *testing.T) {
 				leave()
 				leave = c.arrive(h, ann, watch)
 			}
-			for _, entryType := range c.types(id, 0) {
+			for _, entryType := range c.entryTypes(id, 0) {
 				if entryType == "away" {
 					away++
 				}
@@ -137,27 +138,27 @@ func TestOpen_Abandoned(t *testing.T) {
 					c.arrive(c.houses[0], p, false)
 				}
 			}
-			n := len(c.types(id, 0))
+			n := len(c.entryTypes(id, 0))
 			c.kill(c.houses[0])
 			c.advance(time.Second)
 			h := c.start()
 			c.advance(40 * time.Second)
-			require.Contains(c, c.types(id, n), "away")
+			require.Contains(c, c.entryTypes(id, n), "away")
 			c.advance(time.Hour)
 			require.Equal(c, "over", c.look(h, id).State)
 		})
 	}
 }
 
-// When a node dies, its players have left unless they reconnect to another.
+// When a node dies, its players are marked as away unless they reconnect to another.
 func TestPresence_DeadServer(t *testing.T) {
 	for _, reconnects := range []bool{true, false} {
 		withCluster(t, 3, func(c *cluster) {
-			players := c.startMatch(duel, "Ann", "Ben")
+			players := c.startMatch(core7Options, "Ann", "Ben")
 			ann, id := players[0], players[0].Table
 			c.arrive(c.houses[1], ann, false)
 			c.advance(time.Minute)
-			n := len(c.types(id, 0))
+			n := len(c.entryTypes(id, 0))
 			c.kill(c.houses[1])
 			if reconnects {
 				c.advance(3 * time.Second)
@@ -168,7 +169,7 @@ func TestPresence_DeadServer(t *testing.T) {
 				require.Equal(c, reconnects, c.look(h, id).Seats[0].Connected)
 				require.Equal(c, reconnects, c.look(h, id).Seats[0].Here)
 			}
-			types := slices.DeleteFunc(c.types(id, n), func(entryType string) bool { return entryType == "back" }) // ignore the entry that the takeover writes
+			types := slices.DeleteFunc(c.entryTypes(id, n), func(entryType string) bool { return entryType == "back" }) // ignore the entry that the takeover writes
 			if reconnects {
 				require.Empty(c, types)
 			} else {
@@ -182,10 +183,10 @@ func TestPresence_DeadServer(t *testing.T) {
 func TestPresence_Outage(t *testing.T) {
 	for extraSeconds := range 12 {
 		withCluster(t, 2, func(c *cluster) {
-			players := c.startMatch(duel, "Ann", "Ben")
+			players := c.startMatch(core7Options, "Ann", "Ben")
 			id := players[0].Table
 			c.arrive(c.houses[1], players[0], false)
-			n := len(c.types(id, 0))
+			n := len(c.entryTypes(id, 0))
 			for i := range c.conns {
 				c.conns[i].down.Store(true)
 			}
@@ -194,12 +195,13 @@ func TestPresence_Outage(t *testing.T) {
 				c.conns[i].down.Store(false)
 			}
 			c.advance(time.Minute)
-			require.Empty(c, c.types(id, n))
+			require.Empty(c, c.entryTypes(id, n))
 		})
 	}
 }
 
-// Leaving loses a match. It does not count if a player left before acting, nor for a player who never acted.
+// Leaving a match counts as a loss. If a player leaves before acting, the match counts for nobody. It never counts for a
+// player who made no action.
 func TestCounts(t *testing.T) {
 	for name, test := range map[string]struct {
 		plays bool
@@ -274,7 +276,7 @@ func TestCounts_Replacement(t *testing.T) {
 // A player who is behind cannot void the match by taking a bot's seat under another name and leaving it.
 func TestCounts_Latecomer(t *testing.T) {
 	withCluster(t, 1, func(c *cluster) {
-		h, o := c.houses[0], duel
+		h, o := c.houses[0], core7Options
 		o.Pause = 1000
 		ann := c.startMatch(o, "Ann")[0]
 		require.NoError(c, c.act(h, ann))

@@ -32,7 +32,7 @@ func (c *simConn) storeLate(meanwhile func()) {
 }
 
 func (c *cluster) seatTwoPlayers() (ann, ben *Opened) {
-	ann, err := c.houses[0].Open(c.Context(), duel, "Ann")
+	ann, err := c.houses[0].Open(c.Context(), core7Options, "Ann")
 	require.NoError(c, err)
 	ben, err = c.houses[0].Sit(c.Context(), ann.Table, "Ben", 1)
 	require.NoError(c, err)
@@ -118,7 +118,7 @@ func TestRetry(t *testing.T) {
 		})
 	}
 	run("join of the last free seat stored late", func(c *cluster, one, two *House, log *simConn) {
-		ann, _ := one.Open(c.Context(), duel, "Ann")
+		ann, _ := one.Open(c.Context(), core7Options, "Ann")
 		log.storeLate(nothing)
 		_, err := two.Sit(c.Context(), ann.Table, "Ben", -1)
 		require.NoError(c, err)
@@ -128,7 +128,7 @@ func TestRetry(t *testing.T) {
 		log.storeLate(nothing)
 		_, err := two.Sit(c.Context(), ann.Table, "Ben", -1)
 		require.NoError(c, err)
-		require.Equal(c, []string{"open", "sit"}, c.types(ann.Table, 0))
+		require.Equal(c, []string{"open", "sit"}, c.entryTypes(ann.Table, 0))
 	})
 	run("start stored late", func(c *cluster, _, two *House, log *simConn) {
 		ann, _ := c.seatTwoPlayers()
@@ -142,7 +142,7 @@ func TestRetry(t *testing.T) {
 	})
 	run("open and join without an acknowledgement", func(c *cluster, _, two *House, log *simConn) {
 		log.loseAck(nothing)
-		ann, err := two.Open(c.Context(), duel, "Ann")
+		ann, err := two.Open(c.Context(), core7Options, "Ann")
 		require.NoError(c, err)
 		log.loseAck(nothing)
 		_, err = two.Sit(c.Context(), ann.Table, "Ben", -1)
@@ -153,10 +153,10 @@ func TestRetry(t *testing.T) {
 		c.look(two, ann.Table)
 		require.NoError(c, one.Leave(c.Context(), ann.Table, ann.Token))
 		require.NoError(c, two.Return(c.Context(), ann.Table, ann.Token))
-		require.Equal(c, []string{"away", "back"}, c.types(ann.Table, 2))
+		require.Equal(c, []string{"away", "back"}, c.entryTypes(ann.Table, 2))
 	})
 	run("reads at a server that is behind", func(c *cluster, one, two *House, _ *simConn) {
-		ann, _ := one.Open(c.Context(), duel, "Ann")
+		ann, _ := one.Open(c.Context(), core7Options, "Ann")
 		c.look(two, ann.Table)
 		ben, _ := one.Sit(c.Context(), ann.Table, "Ben", 1)
 		l, changed, err := two.Look(c.Context(), ann.Table, Place{Token: ben.Token})
@@ -170,7 +170,7 @@ func TestRetry(t *testing.T) {
 		require.False(c, c.look(two, ann.Table).Seats[0].Here)
 	})
 	run("a later join does not change the record", func(c *cluster, one, _ *House, _ *simConn) {
-		o, _ := one.Open(c.Context(), duel, "")
+		o, _ := one.Open(c.Context(), core7Options, "")
 		c.advance(time.Second)
 		_, err := one.Sit(c.Context(), o.Table, "Newcomer", -1)
 		require.NoError(c, err)
@@ -205,11 +205,11 @@ func TestRetry_Snapshot(t *testing.T) {
 			return ann, ben, acted
 		}
 		ann, ben, acted := requests(c.houses[0])
-		n, h := len(c.types(ann.Table, 0)), c.start()
+		n, h := len(c.entryTypes(ann.Table, 0)), c.start()
 		ann2, ben2, acted2 := requests(h)
 		acted.Repeated = true
 		require.Equal(c, []any{ann, ben, acted}, []any{ann2, ben2, acted2})
-		require.Equal(c, []string{"back", "away"}, c.types(ann.Table, n))
+		require.Equal(c, []string{"back", "away"}, c.entryTypes(ann.Table, n))
 		c.locked(func() {
 			stored := slices.Clone(c.documents["snapshot."+ann.Table])
 			require.NotEmpty(c, stored)
@@ -218,7 +218,7 @@ func TestRetry_Snapshot(t *testing.T) {
 			}
 			require.NotRegexp(c, key+"|"+ann.Token[:12]+"|"+ben.Token[:12], string(stored))
 		})
-		_, err := h.Open(ctx, duel, "Ann")
+		_, err := h.Open(ctx, core7Options, "Ann")
 		require.ErrorIs(c, err, idempotency.ErrReused)
 		c.advance(expiry)
 		_, err = h.Open(ctx, president(15), "Ann")
@@ -243,7 +243,7 @@ func TestRetry_BotsOnly(t *testing.T) {
 		require.NoError(c, err)
 		require.Equal(c, first, again)
 		synctest.Wait()
-		require.Equal(c, []string{"open", "start", "deal"}, c.types(first.Table, 0))
+		require.Equal(c, []string{"open", "start", "deal"}, c.entryTypes(first.Table, 0))
 	})
 }
 
@@ -253,10 +253,10 @@ func TestRetry_Expired(t *testing.T) {
 		one := c.houses[0]
 		two := c.houses[1]
 		ctx := idempotency.NewContext(c.Context(), "key")
-		ann, err := one.Open(ctx, duel, "Ann")
+		ann, err := one.Open(ctx, core7Options, "Ann")
 		require.NoError(c, err)
 		c.advance(time.Hour)
-		for len(c.types(ann.Table, 0)) > 0 {
+		for len(c.entryTypes(ann.Table, 0)) > 0 {
 			c.look(two, ann.Table)
 			c.advance(30 * time.Second)
 		}

@@ -91,7 +91,7 @@ func simulate(t *testing.T, seed int) *simulation {
 		for i := range s.live {
 			s.restart(r, i)
 		}
-		o := table.Options{Game: "core7", Rules: duel.Rules, Level: "easy", Publish: true, Public: true}
+		o := table.Options{Game: "core7", Rules: core7Options.Rules, Level: "easy", Publish: true, Public: true}
 		o.Limit, o.Pause = 3*r.IntN(2), 100*r.IntN(2)
 		if r.IntN(3) == 0 {
 			o.Game, o.Rules = "president", []byte(`{"players":3,"rounds":1,"revolution":true,"leader":"last"}`)
@@ -123,7 +123,7 @@ func simulate(t *testing.T, seed int) *simulation {
 		for _, h := range s.live {
 			s.query(h, request{kind: "look", table: id, token: "forces a barrier"})
 		}
-		for i := 0; len(c.types(id, 0)) > 0; i++ {
+		for i := 0; len(c.entryTypes(id, 0)) > 0; i++ {
 			require.Less(c, i, 20, "the table does not expire")
 			for _, h := range s.live {
 				c.conn(h).pause(3 * time.Hour)

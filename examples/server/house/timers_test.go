@@ -21,9 +21,9 @@ func (c *cluster) secondsLeft(h *House, id string) (left []int) {
 	return left
 }
 
-// turnLimitOptions is a duel with 10 seconds per turn, and bots so slow that a player can return first.
+// turnLimitOptions is CORE7 with 10 seconds per turn, and bots so slow that a player can return first.
 func turnLimitOptions() table.Options {
-	o := duel
+	o := core7Options
 	o.Limit, o.Pause = 10, 10_000
 	return o
 }
@@ -84,9 +84,9 @@ func TestTurn_Outage(t *testing.T) {
 					require.InDelta(c, 11, c.look(h, id).Left, 1)
 					require.InDelta(c, c.look(h, id).Left, c.look(c.start(), id).Left, 1)
 					c.advance(10 * time.Second)
-					require.NotContains(c, c.types(id, 0), "away")
+					require.NotContains(c, c.entryTypes(id, 0), "away")
 					c.advance(5 * time.Second)
-					require.Contains(c, c.types(id, 0), "away")
+					require.Contains(c, c.entryTypes(id, 0), "away")
 				})
 			})
 		}
@@ -127,9 +127,9 @@ func TestTurn_WrongClock(t *testing.T) {
 			c.inject(id, table.Entry{Type: "back", At: time.Now().Add(offset).UnixMilli()})
 			c.conns[0].skew.Store(int64(-offset))
 			c.advance(10 * time.Second)
-			require.NotContains(c, c.types(id, 0), "away")
+			require.NotContains(c, c.entryTypes(id, 0), "away")
 			c.advance(3 * time.Second)
-			require.Contains(c, c.types(id, 0), "away")
+			require.Contains(c, c.entryTypes(id, 0), "away")
 		})
 	}
 }
@@ -190,7 +190,7 @@ func TestAct_Late(t *testing.T) {
 					c.inject(id, table.Entry{Type: "away", At: time.Now().UnixMilli()})
 				}
 				require.ErrorIs(c, c.act(h, ann), test.err)
-				types := c.types(id, 4)
+				types := c.entryTypes(id, 4)
 				require.Equal(c, test.err != nil, slices.Contains(types, "away"), "%v", types)
 				require.Equal(c, test.err == nil, slices.Contains(types, "act"), "%v", types)
 				if test.err == nil {

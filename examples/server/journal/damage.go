@@ -28,8 +28,8 @@ var ErrDamaged = errors.New("event log storage is damaged; see the server's log"
 
 var damagedGauge = promauto.NewGauge(prometheus.GaugeOpts{Name: "cardverse_log_damaged", Help: "1 if stored data may have been lost."})
 
-// checkFiles refuses a stream that lacks a part. It records streams that are missing, and block files that have shrunk or
-// appeared since a clean shutdown or that contain a partial or corrupt message.
+// checkFiles returns an error if a stream lacks a file. It records streams that are missing, and block files that have
+// shrunk or appeared since a clean shutdown or that contain a partial or corrupt message.
 func (e *embeddedNode) checkFiles() error {
 	dir := os.DirFS(e.Dir)
 	before, now := readManifest(dir), scanFiles(dir)

@@ -62,7 +62,7 @@ func exists(dir fs.FS, name string) bool {
 	return err == nil
 }
 
-// scanBlocks returns the number of a stream's newest block, or 0, and reports whether anything was written to it.
+// scanBlocks returns the number of a stream's newest block, or 0, and reports whether any of its blocks contains data.
 func scanBlocks(dir fs.FS, stream string) (newest int, used bool) {
 	blocks, _ := fs.Glob(dir, streamsDir+stream+"/msgs/*.blk")
 	for _, name := range blocks {
@@ -77,20 +77,20 @@ func scanBlocks(dir fs.FS, stream string) (newest int, used bool) {
 	return newest, used
 }
 
-// checkStreams returns an error if a stream lacks a part, because NATS would delete or overwrite the others. It describes
-// the streams of which nothing is left in finding.
+// checkStreams returns an error if one of a stream's files is missing or unreadable, because NATS would delete or
+// overwrite the others. For a stream whose whole directory is gone, it adds a line to finding instead.
 func (e *embeddedNode) checkStreams(dir fs.FS, before manifest) (finding string, err error) {
 	c := streamCheck{dir: dir, before: before, member: e.dir.Cluster != ""}
 	receivingReplicas := c.member && (e.isJoining() || before.lostGroup(dir))
 	restoring := exists(dir, streamsDir+restoreMarker+"/meta.inf")
 	if receivingReplicas || restoring {
-		return "", nil // NATS was creating or deleting streams, and the log is elsewhere
+		return "", nil // NATS was creating or deleting streams; other nodes or the backup still have the data
 	}
 	for _, stream := range streams() {
 		at := streamsDir + stream
 		if exists(dir, at) {
-			if part := c.missingPart(stream); part != "" {
-				return "", e.missingFileError(at + "/" + part)
+			if file := c.missingFile(stream); file != "" {
+				return "", e.missingFileError(at + "/" + file)
 			}
 		} else if c.existedBefore(stream) {
 			finding += at + " is missing\n"
@@ -106,13 +106,14 @@ type streamCheck struct {
 	member bool // the directory belongs to a cluster
 }
 
-// existedBefore reports whether a stream is known to have been complete. The manifest may list it. Also, a single node
-// writes only once it has all streams, except that a log of v1 has no shards.
+// existedBefore reports whether a stream is known to have been complete. Either the manifest lists it, or the node is
+// standalone and some stream has entries: such a node creates all streams before its first write. For a shard, only
+// entries in a shard count, because a v1 log has no shards.
 func (c streamCheck) existedBefore(stream string) bool {
 	if _, listed := c.before.Newest[stream]; listed {
 		return true
 	}
-	if c.before.isUnfinishedStart() { // that start listed all streams, and may have been creating the others
+	if c.before.isUnfinishedStart() { // the manifest lists every stream that existed at startup, so this one is new
 		return false
 	}
 	return !c.member && slices.ContainsFunc(streams(), func(other string) bool {
@@ -127,8 +128,8 @@ func (c streamCheck) hasEntries(stream string) bool {
 	return used
 }
 
-// missingPart returns the name of a missing or unreadable file in a stream's directory, or "".
-func (c streamCheck) missingPart(stream string) string {
+// missingFile returns the name of a missing or unreadable file in a stream's directory, or "".
+func (c streamCheck) missingFile(stream string) string {
 	meta := badMeta(c.dir, stream, c.isCrashedReplica())
 	switch {
 	case meta == "":
@@ -162,15 +163,15 @@ func (c streamCheck) missingBlock(stream string) string {
 	return ""
 }
 
-// wasReplacingLastBlock reports whether a killed start explains why a stream has no block. NATS deletes the blocks that are
-// empty or have expired, and only then creates a new one. Only documents expire.
+// wasReplacingLastBlock reports whether a stream may have no block because the node was killed during startup. NATS
+// deletes the blocks that are empty or have expired, and only then creates a new one. Only documents expire.
 func (c streamCheck) wasReplacingLastBlock(stream string) bool {
 	mayDeleteAll := stream == documentStream || slices.Contains(c.before.Empty, stream)
 	return c.before.isUnfinishedStart() && mayDeleteAll && exists(c.dir, streamsDir+stream+"/msgs")
 }
 
-// finishMetaWrites writes the checksum of each configuration that a killed start has created or changed. NATS replaces
-// the two files atomically, but one after the other.
+// finishMetaWrites writes the checksum of each stream configuration that NATS created or changed just before the node
+// was killed during startup. NATS replaces meta.inf and then meta.sum, each atomically.
 func (n Node) finishMetaWrites(dir fs.FS) error {
 	for _, stream := range streams() {
 		var config struct{ Name string }

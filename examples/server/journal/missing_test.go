@@ -75,8 +75,8 @@ func startOn(t *testing.T, dir string) (entries int, err error) {
 	return entries, j.checkDamage()
 }
 
-// Whichever parts of a stream are missing, nothing is lost silently, and the other parts stay as they are.
-func TestMissingParts(t *testing.T) {
+// Whichever files of a stream are missing, nothing is lost silently, and its other files stay as they are.
+func TestMissingStreamFiles(t *testing.T) {
 	for ending, source := range storedLogs(t) {
 		messages := []string{"", "msgs", "msgs/index.db", "msgs/1.blk msgs/2.blk msgs/3.blk", "."}
 		if ending != "crash of an earlier release" {
@@ -126,7 +126,7 @@ func TestUnreadableParts(t *testing.T) {
 }
 
 // The remedies that OPERATIONS.md gives for a refused start work.
-func TestMissingParts_Remedies(t *testing.T) {
+func TestMissingStreamFiles_Remedies(t *testing.T) {
 	source, empty := storedLogs(t)["shutdown"], t.TempDir()
 	_, err := startOn(t, empty)
 	require.NoError(t, err)

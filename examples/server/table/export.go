@@ -34,8 +34,8 @@ func (t *Table) Export(id string) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	// Seats comes last, so that the text before it is what earlier releases write. In a rolling upgrade both may store
-	// a match at once, and the parts of a large record must still fit together.
+	// Seats comes last, so that the text before it is what earlier releases write. In a rolling upgrade, an old and a new
+	// node may store the same match at once. A large export is stored in parts, and theirs must fit together.
 	return json.Marshal(struct {
 		Export
 		Seats []credit `json:"seats"`

@@ -2,7 +2,7 @@ package backupfile
 
 import "fmt"
 
-// LossError reports that a backup lacks messages that its log can no longer read. The backup has everything else, and
+// LossError reports that a backup omits messages that could not be read from the event log. The backup has everything else, and
 // can be restored.
 type LossError struct {
 	Lost []string // for each affected table or document, its stream and subject, as in "KEPT record.ID.1"

@@ -80,7 +80,8 @@ func (r *Record) Encode() []byte {
 	return text
 }
 
-// Merge adds the uptime in a document. A missing or damaged one only gives players more time.
+// Merge adds the uptime in a document from [Record.Encode]. It ignores an empty or damaged document: unrecorded time
+// counts as an outage, which only gives players more time for their turns.
 func (r *Record) Merge(text []byte) {
 	var shards map[string][]span
 	if json.Unmarshal(text, &shards) != nil {
