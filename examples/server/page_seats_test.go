@@ -139,6 +139,8 @@ func (s pageSuite) seatTaken(t *testing.T) {
 	ann.shows("#notice", "Another player took your seat")
 	require.Empty(t, ann.text(".waiting .main"))
 
+	ann.shows(".waiting", "The table is full")
+	ann.shows(".waiting", "You can watch")
 	ann.tap("Close")
 	table.ok("POST", table.path+"/matches", guest, nil)
 	ann.shows(".seats", "Bob")
@@ -158,6 +160,7 @@ func (s pageSuite) guestDropsInLobby(t *testing.T) {
 	bob.shows(".mine .return", "The computer is playing for you.")
 	table.finishMatch(table.host)
 	bob.shows(".result .return", "The computer will play the next match for you.")
+	bob.shows("#notice", "The computer played for you.")
 	table.startMatch()
 	bob.shows(".result .return", "The next match has started. The computer is playing for you.")
 	require.Equal(t, "0", bob.eval(`String(reclaims)`))
@@ -189,6 +192,45 @@ func (s pageSuite) guestDropsAtResult(t *testing.T) {
 	bob.tap("Play again")
 	bob.shows(".me", "your turn")
 	require.EqualValues(t, 0, table.ok("GET", table.path, guest, nil)["made"], "a bot has chosen the hand")
+}
+
+// During an outage, no screen pretends to be connected, and "I'm back" takes effect afterward.
+func (s pageSuite) tapsDuringOutage(t *testing.T) {
+	table := s.openTable(t, "core7")
+	guest := table.seatGuest("Bob")
+	table.startMatch()
+	bob := table.visit(guest, noEngine)
+	bob.tap("⚙")
+	bob.eval(`disconnect(), ""`)
+	bob.shows("dialog", "Connection lost")
+	bob.tap("Go to the match")
+	bob.wait(`(document.querySelector(".stock .card").click(), document.querySelector(".at-play.main"))`) // picks seven cards
+	bob.tap("Ready")
+	bob.shows(".prompt", "Not sent yet")
+	bob.wait(`((cards) => cards.length === 7 && cards[0].offsetTop === cards[6].offsetTop)(document.querySelectorAll(".hand .card"))`)
+	bob.tap("Undo")
+
+	table.drop(bob, guest)
+	bob.eval(`reconnect(), ""`)
+	bob.shows(".return", "I'm back")
+	bob.eval(`disconnect(), ""`)
+	bob.shows("#notice", "Connection lost")
+	bob.tap("I'm back")
+	bob.eval(`reconnect(), ""`)
+	table.waitHere(1, true)
+}
+
+// A result shows who would miss the next match.
+func (s pageSuite) friendAwayAtResult(t *testing.T) {
+	table := s.openTable(t, "president")
+	guest := table.seatGuest("Bob")
+	table.startMatch()
+	table.finishMatch(table.host, guest)
+	ann := table.visit(table.host, noEngine)
+	table.ok("DELETE", table.path+"/seats", guest, nil)
+	ann.shows(".result", "The computer will play the next match for Bob.")
+	table.ok("PUT", table.path+"/seats", guest, nil)
+	ann.wait(`!document.querySelector(".result").textContent.includes("The computer")`)
 }
 
 // The review opens from the viewer's seat, follows the table, and leads back to the result.

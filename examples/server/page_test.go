@@ -68,6 +68,8 @@ func TestPage(t *testing.T) {
 	t.Run("seat taken", s.seatTaken)
 	t.Run("guest drops in the lobby", s.guestDropsInLobby)
 	t.Run("guest drops at the result", s.guestDropsAtResult)
+	t.Run("taps during an outage", s.tapsDuringOutage)
+	t.Run("friend away at the result", s.friendAwayAtResult)
 	t.Run("review", s.review)
 	t.Run("history", s.history)
 	t.Run("join between matches", s.joinBetweenMatches)

@@ -296,6 +296,19 @@ func watchTable(t *testing.T) *fakeTable {
 	return table
 }
 
+// The notice after an outage covers all of the bot's actions, not only the last one.
+func TestOnline_BotPlayedThenPassed(t *testing.T) {
+	t.Parallel()
+	table := watchTable(t)
+	table.sendEvent(30)
+	table.here = false
+	for _, kind := range []string{"play", "play", "play", "pass"} {
+		table.act(kind)
+	}
+	table.sendEvent(0)
+	table.awaitNotice("The computer played for you.")
+}
+
 // The clock shows the server's deadline, however late an event arrives.
 func TestOnline_LateEvent(t *testing.T) {
 	t.Parallel()

@@ -25,6 +25,7 @@ function cycle(rules: core7.Rules): [Color, Color][] {
 /** Tells the cards of a color apart. */
 const nameOf = (color: Color, n: number) => `${color} ${n}`;
 const colorOf = (name: string) => name.split(" ")[0] as Color;
+const sorted = (hand: readonly Color[]): Color[] => hand.toSorted((a, b) => colors.indexOf(a) - colors.indexOf(b));
 
 /** How many cards of each color, in words. */
 function spoken(words: Words, cards: readonly Color[]): string {
@@ -144,7 +145,7 @@ export const core7Board: Board<View> = {
             colorCard(color), h("span", { class: "badge" }, n));
         })),
         h("div", { key: "slots", class: "slots" }, Array.from({ length: size }, (_, i) => {
-          const color = [...picked as readonly Color[]].sort((a, b) => colors.indexOf(a) - colors.indexOf(b))[i];
+          const color = sorted(picked as readonly Color[])[i];
           return color
             ? h("button", { key: `slot ${i}`, type: "button", class: "slot", "aria-label": words.drop(words.colors[color]!),
                 onclick: () => hands.pick(picked.toSpliced(picked.lastIndexOf(color), 1)) }, colorCard(color))
@@ -153,9 +154,11 @@ export const core7Board: Board<View> = {
       ];
     }
     const can = (color: Color) => hands !== undefined && view.legal.some((a) => a.type !== "choose" && a.color === color);
-    const names = view.hand.map((color, i) => nameOf(color, view.hand.slice(0, i).filter((c) => c === color).length));
+    // The view contains a chosen hand only once the server has accepted it.
+    const hand = view.phase === "choosing" && view.hand.length === 0 ? sorted(picked as readonly Color[]) : view.hand;
+    const names = hand.map((color, i) => nameOf(color, hand.slice(0, i).filter((c) => c === color).length));
     const locked = "lock" in view && view.lock ? nameOf(view.lock, 0) : undefined;
-    return view.hand.map((color, i) => {
+    return hand.map((color, i) => {
       const name = names[i]!;
       return h("button", { key: name, type: "button", "data-card": color, class: `card${can(color) ? " can" : ""}${name === locked ? " up" : ""}`,
         "aria-pressed": picked.includes(name), "aria-disabled": !can(color), tabindex: i === 0 ? 0 : -1,

@@ -163,7 +163,7 @@ export class Online {
 
   /** Reconnects before deciding anything, because the stream of a hidden tab may have died unnoticed. */
   private becameVisible(): void {
-    if (this.trigger !== "opened") this.trigger = "shown";
+    if (this.trigger !== "opened" && this.trigger !== "back") this.trigger = "shown";
     this.stream.abort();
   }
 
@@ -208,6 +208,7 @@ export class Online {
       this.missing ??= setTimeout(() => {
         this.lost = true;
         this.say();
+        if (this.look) this.drawAlertBars();
       }, 2000);
       this.stream = new AbortController();
       this.language = this.engine.language;
@@ -302,7 +303,7 @@ export class Online {
     const play = new Play(this.page, told, this.words, {
       get again() { return again(); }, // the person can gain or lose a seat at the result
       ...(this.look!.options.publish && { replay: () => this.ask(() => this.openReview(told)) }),
-      more: () => [this.joinForm(), this.drawNewcomers(), this.alert(this.offers, true)],
+      more: () => [this.joinForm(), this.drawSeatChanges(), this.alert(this.offers, true)],
     }, { covered: () => this.screen === "review", alert: () => this.alert(this.offers), drawn: () => this.drawAlertBars() });
     this.shown = { told, play, closed: new AbortController() };
     void play.follow(AbortSignal.any([this.shown.closed.signal, this.gone.signal]));
@@ -319,7 +320,11 @@ export class Online {
   /** Draws the alert in dialogs, and above all screens but the table and the result, which draw it themselves: see open. */
   private drawAlertBars(): void {
     show(this.alertBar, this.screen !== "table" && this.screen !== "result" && this.alert(this.offers));
-    setDialogAlert(() => this.alert(decideSeating(this.look!, { ...this.activity, live: false }).offers));
+    this.alertBar.classList.toggle("disconnected", this.lost);
+    setDialogAlert(() => [
+      this.lost && h("p", { key: "lost", role: "status" }, this.words().reconnecting), // a dialog covers the notice
+      this.alert(decideSeating(this.look!, { ...this.activity, live: false }).offers),
+    ]);
   }
 
   private joinForm(): Child {
@@ -333,13 +338,16 @@ export class Online {
     });
   }
 
-  /** Names the people who have taken a seat since the newest match ended. */
-  private drawNewcomers(): Child {
-    const { seats, seat: mine } = this.look!;
+  /** Names the people who have taken a seat since the newest match ended, and those who would miss the next one. */
+  private drawSeatChanges(): Child {
+    const look = this.look!;
     const words = this.words();
-    const isNew = (seat: number) => seats[seat]?.person && this.told!.seats[seat] !== "person";
-    const others = seats.filter((_, seat) => seat !== mine && isNew(seat)).map(({ name }) => name).join(", ");
-    const text = [isNew(mine) && words.youJoined, others && words.joined(others)].filter(Boolean).join(" ");
+    const isNew = (seat: number) => look.seats[seat]?.person === true && this.told!.seats[seat] !== "person";
+    const namesOfOthers = (include: (seat: number) => boolean): string =>
+      look.seats.filter((_, seat) => seat !== look.seat && include(seat)).map(({ name }) => name).join(", ");
+    const joined = namesOfOthers(isNew);
+    const away = look.state === "over" && namesOfOthers((seat) => isAway(look, seat));
+    const text = [isNew(look.seat) && words.youJoined, joined && words.joined(joined), away && words.othersAwayNext(away)].filter(Boolean).join(" ");
     return text !== "" && h("p", { key: "joined", class: "joined", role: "status" }, text);
   }
 
@@ -357,7 +365,7 @@ export class Online {
     if (this.look.frozen) return this.look.frozen;
     if (this.review.verdict) return words[this.review.verdict];
     if (this.offers.seatTaken && this.lookToken !== this.dismissedToken) return words.seatTaken;
-    const standIn = this.look.state === "playing" && this.told === this.shown?.told && this.told?.standIn;
+    const standIn = this.told === this.shown?.told && this.told?.standIn;
     return standIn ? words.standIn[standIn] : "";
   }
 
@@ -396,8 +404,14 @@ export class Online {
       try {
         await server!.back(this.table, this.token);
       } catch (error) {
-        if (!(error instanceof ServerError && error.status === 405)) throw error;
-        this.stream.abort(); // a server of the first release: whoever opens a stream is back
+        const reconnecting = this.trigger !== "update";
+        if (error instanceof NetworkError && reconnecting) {
+          this.trigger = "back"; // the next stream's first event retries the request
+        } else if (error instanceof ServerError && error.status === 405) {
+          this.stream.abort(); // on a server of the first release, opening a stream reclaims the seat
+        } else {
+          throw error;
+        }
       }
     });
   }
@@ -455,8 +469,10 @@ export class Online {
     if (look.frozen) return show(this.page, h("section", { class: "result waiting" }, h("h2", null, words.frozenTable), h("p", null, words.comeBackLater)));
     const { options: { game, rules, limit }, seats, seat: mine } = look;
     const { play } = this.offers;
+    const full = seats.every(({ person }) => person);
     show(this.page, h("section", { class: "result waiting" },
-      h("h2", null, words.waitPeople),
+      h("h2", null, full ? words.fullTable : words.waitPeople),
+      full && !play && h("p", null, words.watchOnly),
       h("p", null, words.games[game], "rounds" in rules && ` · ${words.rounds}: ${rules.rounds}`),
       h("ul", { class: "rules" }, houseRules(words, rules).map(([, sentence]) => h("li", null, sentence)),
         limit > 0 && h("li", null, words.limit(clockTime(limit)))),
@@ -470,6 +486,6 @@ export class Online {
         }) }, words.copy))),
       h("p", { class: "visibility" }, look.options.public ? words.listed : words.unlisted),
       play && h("button", { type: "button", class: "main", onclick: () => this.takePart("play") }, words.begin),
-      play && seats.some(({ person }) => !person) && h("p", null, words.bots)));
+      play && !full && h("p", null, words.bots)));
   }
 }

@@ -42,11 +42,12 @@ export function drawHand(sight: Sight, above?: Child): Child {
   // The size of the cards follows from the rules, so that it stays the same while they become fewer.
   const most = board.most(view);
   const row = Math.max(Math.ceil(most / 2), 7);
+  const count = view.hand.length || sight.sent?.length || 1; // a CORE7 hand is drawn while it is being sent
   return [
     view.seat >= 0 && h("ol", { class: "me", "aria-label": words.you }, board.seats(sight)[0]),
     above && h("div", { class: "above" }, above),
     h("div", { class: `hand ${view.game} ${view.phase}${most === 9 ? " few" : ""}`, role: "group", "aria-label": words.hand, onkeydown: along, ...finger,
-      vars: { "--row": row, "--columns": view.hand.length > row ? Math.ceil(most / 2) : Math.max(view.hand.length, 1), "--most": Math.max(most, 11), "--all": Math.max(view.hand.length, 1) } },
+      vars: { "--row": row, "--columns": count > row ? Math.ceil(most / 2) : count, "--most": Math.max(most, 11), "--all": count } },
     board.hand(sight)),
   ];
 }

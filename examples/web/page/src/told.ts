@@ -115,8 +115,9 @@ export class Told implements Source {
     const own = seats[this.seat];
     if (!own || made <= this.made) return;
     const byPerson = own.acted === undefined ? own.here : own.acted - this.acted === made - this.made;
-    const last = observations.findLast((o) => "seat" in o && o.seat === this.seat && deeds.includes(o.type));
-    this.standIn = byPerson ? undefined : !this.standIn && last?.type === "passed" ? "passed" : "played"; // said once or twice, not each time
+    const actions = observations.filter((o) => "seat" in o && o.seat === this.seat && deeds.includes(o.type));
+    const onlyPassed = actions.length > 0 && actions.every(({ type }) => type === "passed");
+    this.standIn = byPerson ? undefined : !this.standIn && onlyPassed ? "passed" : "played"; // said once or twice, not each time
   }
 
   /** Stops sending what the player has done: the match has gone on. */

@@ -2,6 +2,7 @@
 
 export const english = {
   people: "Play online", tables: "Open tables", join: "Join", waitPeople: "Waiting for players", free: "Empty seat",
+  fullTable: "The table is full", watchOnly: "You can watch when the match starts.",
   frozenTable: "This table is frozen", comeBackLater: "If you have a seat here, come back later in this browser.",
   invite: "Send this link to your friends", copy: "Copy", copied: "Copied", begin: "Start", bots: "Computer players fill the empty seats.", noTable: "Table not found. It may have expired.",
   listTable: "List my online table so anyone can join", listHelp: "Otherwise, only people with your link can join.",
@@ -14,6 +15,7 @@ export const english = {
   othersAway: (names: string) => `The computer is playing for ${names}.`, hurry: (seconds: number) => (seconds === 1 ? "1 second left" : `${seconds} seconds left`),
   seatOf: (name: string) => `${name}'s seat`, assisted: (name: string) => `${name} + computer`, takesOver: (name: string) => `${name} takes over from the computer.`,
   awayNext: "The computer will play the next match for you.", seatTaken: "Another player took your seat while you were away.",
+  othersAwayNext: (names: string) => `The computer will play the next match for ${names}.`,
   youJoined: "You have a seat in the next match.", joined: (names: string) => `${names} joined for the next match.`,
   newer: { started: "The next match has started.", ended: "A later match has ended." }, yourTurn: "It's your turn.",
   toMatch: "Go to the match", seeResult: "See its result", toResult: "Back to the result", watchNext: "Watch the next match", backToTable: "Back to your table",
@@ -24,6 +26,7 @@ export const english = {
 
 export const thai: typeof english = {
   people: "เล่นออนไลน์", tables: "โต๊ะที่รอผู้เล่น", join: "เข้าร่วม", waitPeople: "กำลังรอผู้เล่น", free: "ว่าง",
+  fullTable: "โต๊ะเต็มแล้ว", watchOnly: "คุณดูได้เมื่อเกมเริ่ม",
   frozenTable: "โต๊ะนี้หยุดชั่วคราว", comeBackLater: "ถ้าคุณมีที่นั่งที่โต๊ะนี้ ให้กลับมาภายหลังด้วยเบราว์เซอร์นี้",
   invite: "ส่งลิงก์นี้ให้เพื่อน", copy: "คัดลอก", copied: "คัดลอกแล้ว", begin: "เริ่ม", bots: "คอมพิวเตอร์จะเล่นแทนที่นั่งว่าง", noTable: "ไม่พบโต๊ะนี้ อาจหมดอายุแล้ว",
   listTable: "แสดงโต๊ะออนไลน์ของฉันให้ทุกคนเข้าร่วมได้", listHelp: "หากไม่เลือก เฉพาะคนที่มีลิงก์เท่านั้นที่เข้าร่วมได้",
@@ -36,6 +39,7 @@ export const thai: typeof english = {
   othersAway: (names) => `คอมพิวเตอร์กำลังเล่นแทน ${names}`, hurry: (seconds) => `เหลือ ${seconds} วินาที`,
   seatOf: (name) => `ที่นั่งของ ${name}`, assisted: (name) => `${name} + คอมพิวเตอร์`, takesOver: (name) => `${name} รับช่วงเล่นต่อจากคอมพิวเตอร์`,
   awayNext: "คอมพิวเตอร์จะเล่นเกมถัดไปแทนคุณ", seatTaken: "มีผู้เล่นอื่นนั่งที่ของคุณแล้วระหว่างที่คุณไม่อยู่",
+  othersAwayNext: (names) => `คอมพิวเตอร์จะเล่นเกมถัดไปแทน ${names}`,
   youJoined: "คุณมีที่นั่งในเกมถัดไปแล้ว", joined: (names) => `${names} เข้าร่วมเกมถัดไป`,
   newer: { started: "เกมถัดไปเริ่มแล้ว", ended: "เกมที่เล่นหลังจากนี้จบแล้ว" }, yourTurn: "ถึงคิวคุณแล้ว",
   toMatch: "ไปที่เกม", seeResult: "ดูผลของเกมนั้น", toResult: "กลับไปที่ผลเกม", watchNext: "ดูเกมถัดไป", backToTable: "กลับไปที่โต๊ะของคุณ",
