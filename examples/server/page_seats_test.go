@@ -35,8 +35,12 @@ type pageTable struct {
 }
 
 func (s pageSuite) openTable(t *testing.T, game string) pageTable {
+	return s.openTableWith(t, object{"game": game, "name": "Ann", "pause": 0, "limit": 180, "publish": true})
+}
+
+func (s pageSuite) openTableWith(t *testing.T, request object) pageTable {
 	client := s.client(t)
-	seated := client.ok("POST", "/api/tables", "", object{"game": game, "name": "Ann", "pause": 0, "limit": 180, "publish": true})
+	seated := client.ok("POST", "/api/tables", "", request)
 	id := seated["table"].(string)
 	return pageTable{nodes: client, suite: s, id: id, path: "/api/tables/" + id, host: seated["token"].(string)}
 }
@@ -194,7 +198,7 @@ func (s pageSuite) guestDropsAtResult(t *testing.T) {
 	require.EqualValues(t, 0, table.ok("GET", table.path, guest, nil)["made"], "a bot has chosen the hand")
 }
 
-// During an outage, no screen pretends to be connected, and "I'm back" takes effect afterward.
+// A dialog reports an outage, an unsent hand stays visible, and "I'm back" takes effect afterward.
 func (s pageSuite) tapsDuringOutage(t *testing.T) {
 	table := s.openTable(t, "core7")
 	guest := table.seatGuest("Bob")
@@ -296,6 +300,16 @@ func (s pageSuite) history(t *testing.T) {
 	ann.tap("History")
 	ann.shows(".result.over", "The next match has started.")
 	require.Empty(t, ann.text(".alert-bar"))
+}
+
+// Without a published record, a newcomer looks like a player who never acted, but no bot has played for the newcomer.
+func (s pageSuite) joinAfterUnpublishedMatch(t *testing.T) {
+	table := s.openTableWith(t, object{"game": "core7", "name": "Ann", "pause": 0, "publish": false})
+	table.startMatch()
+	table.finishMatch(table.host)
+	nina := table.visit(table.seatGuest("Nina"), noEngine)
+	nina.shows(".result.over", "Play again")
+	require.Empty(t, nina.text("#notice"))
 }
 
 // A friend takes a bot's seat between matches, but not its result.

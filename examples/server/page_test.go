@@ -73,6 +73,7 @@ func TestPage(t *testing.T) {
 	t.Run("review", s.review)
 	t.Run("history", s.history)
 	t.Run("join between matches", s.joinBetweenMatches)
+	t.Run("join after an unpublished match", s.joinAfterUnpublishedMatch)
 	t.Run("guest of a frozen table", s.guestOfFrozenTable) // runs last, because it replaces the server
 }
 

@@ -339,6 +339,20 @@ func TestOnline_LateEvent(t *testing.T) {
 	table.until(`document.querySelector(".me .clock").textContent === "0:28"`)
 }
 
+// An action whose request has timed out may have arrived, so it cannot be undone.
+func TestOnline_ActionTimeout(t *testing.T) {
+	t.Parallel()
+	table := watchTable(t)
+	table.sendEvent(30)
+	table.click(".hand .can")
+	table.click(".at-play")
+	table.until(posts + `[0]`)
+	eval[any](table.browser, posts+`[0].fail(new DOMException("timed out", "TimeoutError"))`)
+	table.until(posts + `[1]`) // the retry
+	require.Contains(t, table.text(".prompt"), "Waiting for the server")
+	require.Equal(t, "true", eval[string](table.browser, `document.querySelector(".at-undo").ariaDisabled`))
+}
+
 // An action is not retried after the player has left, because it would reclaim the seat.
 func TestOnline_LeaveUnsent(t *testing.T) {
 	t.Parallel()

@@ -108,7 +108,7 @@ func TestMissingStreamFiles(t *testing.T) {
 	}
 }
 
-func TestUnreadableParts(t *testing.T) {
+func TestUnreadableStreamFiles(t *testing.T) {
 	for ending, source := range storedLogs(t) {
 		for _, part := range []string{"meta.inf", "meta.sum", "msgs", "msgs/2.blk"} {
 			dir := copyDir(t, source)

@@ -76,7 +76,7 @@ export class Told implements Source {
     if (this.over || (made === this.made && observations.length === 0)) return; // somebody has come or gone
     this.over = look.state === "over";
     if (this.made >= 0) this.notice(look);
-    else if (made > 0 && look.seats[this.seat]?.acted === 0) this.standIn = "played";
+    else if (!this.over && made > 0 && look.seats[this.seat]?.acted === 0) this.standIn = "played"; // after the end, it could be a newcomer
     if (made !== this.made) this.close();
     this.made = made;
     this.acted = look.seats[this.seat]?.acted ?? 0;
