@@ -80,7 +80,7 @@ func (Game[S, V, A, E, O]) withPlayers(m Match[S, A]) Match[S, A] {
 var nonPlayers = [...]cards.Seat{cards.Chance, cards.Nobody, cards.MaxSeat + 1, 127, -128}
 
 // Play replays a match and asserts at every position that:
-//   - Apply and Next agree
+//   - Apply and Next agree, and do not modify their receiver
 //   - exactly the pending seats have legal actions, each listed once
 //   - every listed action is accepted and produces an event
 //   - any other player action from Tries is rejected, with no events or state
@@ -110,18 +110,29 @@ func (g Game[S, V, A, E, O]) Play(t T, m Match[S, A]) {
 			t.Fatalf("at %s: %v is refused by the State or the model (State error: %v)", g.Notation(s), a, err)
 			return
 		}
+		// position does not try the actions of the chance seat.
+		if fromNext, err := s.Next(a); err != nil || !reflect.DeepEqual(next, fromNext) {
+			t.Fatalf("at %s: Apply and Next disagree on %v (Next error: %v)", g.Notation(s), a, err)
+			return
+		}
 		s = next
 	}
 }
 
 // position describes the first invariant that a position violates, or returns "".
 func (g Game[S, V, A, E, O]) position(s S, players int, model Model[A]) string {
-	if model != nil && model.Notation() != g.Notation(s) {
+	text := g.Notation(s)
+	if model != nil && model.Notation() != text {
 		return "the model is at " + model.Notation()
 	}
 	if g.Parse != nil {
-		if read, err := g.Parse(g.Notation(s)); err != nil || !reflect.DeepEqual(read, s) {
+		if read, err := g.Parse(text); err != nil || !reflect.DeepEqual(read, s) {
 			return fmt.Sprintf("notation does not round-trip: got %s, error %v", g.Notation(read), err)
+		}
+	}
+	for seat := range s.Pending().All() {
+		if seat != cards.Chance && int(seat) >= players {
+			return fmt.Sprintf("seat %v is pending, but the match has %d players", seat, players)
 		}
 	}
 	legal := map[A]bool{}
@@ -160,6 +171,10 @@ func (g Game[S, V, A, E, O]) position(s S, players int, model Model[A]) string {
 				return problem
 			}
 		}
+	}
+	// Copies of a state share its slices and maps, so comparing them cannot detect this.
+	if g.Notation(s) != text {
+		return "a method modified the state in place; it was " + text
 	}
 	return ""
 }

@@ -58,11 +58,13 @@ func (c *Conformance[S, V, A, E, O]) match(t T, from Recorded) matchJSON {
 		Actions []json.RawMessage
 	}
 	if err := json.Unmarshal(m.Record, &record); err != nil {
-		t.Fatalf("%s: %v", m.Name, err)
+		t.Fatalf("%s: decoding the record: %v", m.Name, err)
+		return m
 	}
 	s, players, _, err := c.Start(record.Rules)
 	if err != nil {
-		t.Fatalf("%s: %v", m.Name, err)
+		t.Fatalf("%s: the match does not start: %v", m.Name, err)
+		return m
 	}
 	model := c.Game.Model(s)
 	m.Steps = []stepJSON{c.step(t, s, players, model)}

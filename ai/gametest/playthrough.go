@@ -34,7 +34,7 @@ func (g Game[S, V, A, E, O]) Playthrough(t T, m Match[S, A]) string {
 		}
 		next, events, err := s.Apply(m.Actions[i])
 		if err != nil {
-			t.Fatalf("%v", err)
+			t.Fatalf("action %d is refused: %v", i, err)
 			return ""
 		}
 		fmt.Fprintf(&out, "> %v\n", m.Actions[i])

@@ -8,6 +8,7 @@ import (
 	"log/slog"
 	"reflect"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/cardverse/rules/cards"
@@ -103,9 +104,7 @@ func Records[R interface {
 	c := recordTest[R, P, X, U, S, V, A, E, O]{t: t, whole: whole, makeRecord: makeRecord}
 	c.text, c.actions = whole.Notation(), convert[recordOf[U, A]](whole).Actions
 	c.checkInvalidRules(wrong)
-	for range whole.Replay() { // the caller may stop early
-		break
-	}
+	c.checkEarlyStop()
 	c.checkPrefixes(refused)
 }
 
@@ -162,10 +161,28 @@ func (c *recordTest[R, P, X, U, S, V, A, E, O]) checkInvalidRules(wrong U) {
 			c.t.Fatalf("invalid rules: want a replay error at index -1, got %v", err)
 		}
 	}
+	steps := 0
 	for p, err := range bad.Replay() {
 		if !isReplayError(err, -1, why) || !reflect.DeepEqual(convert[stepOf[S, A, E]](p), stepOf[S, A, E]{Index: -1}) {
-			c.t.Fatalf("invalid rules: want a replay error at index -1, got %v, %v", p, err)
+			c.t.Fatalf("invalid rules: want an empty step and a replay error at index -1, got %v, %v", p, err)
 		}
+		steps++
+	}
+	if steps != 1 {
+		c.t.Fatalf("invalid rules: Replay must yield one step, got %d", steps)
+	}
+}
+
+// checkEarlyStop asserts that a caller can stop Replay. It calls the iterator directly, because a range loop would panic.
+func (c *recordTest[R, P, X, U, S, V, A, E, O]) checkEarlyStop() {
+	c.t.Helper()
+	steps := 0
+	c.whole.Replay()(func(P, error) bool {
+		steps++
+		return false
+	})
+	if steps > 1 {
+		c.t.Fatalf("Replay continues after yield returned false")
 	}
 }
 
@@ -221,13 +238,53 @@ func (c *recordTest[R, P, X, U, S, V, A, E, O]) checkRecord(r R, refused A, why 
 		c.checkTranscript(r, seat, host.Observations(seat, 0), known)
 	}
 	if _, marshalErr := r.MarshalText(); !isReplayError(r.Validate(), n, why) || why == nil && marshalErr != nil {
-		c.t.Fatalf("after %d actions: %v, %v", n, r.Validate(), marshalErr)
+		c.t.Fatalf("after %d actions, Validate returns %v and MarshalText returns %v", n, r.Validate(), marshalErr)
 	}
 	checkPrintsAs(c.t, r, fmt.Sprint(len(convert[recordOf[U, A]](r).Actions), c.state))
-	copied := convert[recordOf[U, A]](r.Clone())
-	overwrite(copied.Actions)
-	overwrite(copied.Tags.Players)
-	overwrite(copied.Tags.Extra)
+	return c.checkCopies(withSampleTags(convert[recordOf[U, A]](r), host.Players()), host.Players())
+}
+
+// withSampleTags adds player names and a custom tag to a record that has none, because sharing an empty slice has no effect.
+func withSampleTags[U, A any](r recordOf[U, A], players int) recordOf[U, A] {
+	if len(r.Tags.Players) == 0 {
+		for seat := range players {
+			r.Tags.Players = append(r.Tags.Players, fmt.Sprint("Player ", seat))
+		}
+	}
+	if len(r.Tags.Extra) == 0 {
+		r.Tags.Extra = []cards.Tag{{Name: "Sample", Value: "text"}}
+	}
+	return r
+}
+
+// checkCopies asserts that the results of Clone and For share no tags or actions with a record, and reports whether the
+// test can continue.
+func (c *recordTest[R, P, X, U, S, V, A, E, O]) checkCopies(fields recordOf[U, A], players int) bool {
+	c.t.Helper()
+	r := convert[R](fields) // shares its slices with fields
+	tags, actions := fields.Tags.Clone(), slices.Clone(fields.Actions)
+	changed := func() bool { return !reflect.DeepEqual(fields.Tags, tags) || !slices.Equal(fields.Actions, actions) }
+
+	clone := r.Clone()
+	if clone.Notation() != r.Notation() {
+		c.t.Fatalf("Clone returns %s, want %s", clone.Notation(), r.Notation())
+		return false
+	}
+	cloned := convert[recordOf[U, A]](clone)
+	overwrite(cloned.Actions)
+	overwriteTags(cloned.Tags)
+	if changed() {
+		c.t.Fatalf("after %d actions, modifying the result of Clone changes the record", len(c.steps))
+		return false
+	}
+	for seat := cards.Spectator; int(seat) < players; seat++ {
+		x, _ := r.For(seat) // checkTranscript checks the error
+		overwriteTags(convert[transcriptOf[U, O, V]](x).Tags)
+		if changed() {
+			c.t.Fatalf("after %d actions, modifying the result of For(%v) changes the record", len(c.steps), seat)
+			return false
+		}
+	}
 	return true
 }
 
@@ -269,14 +326,12 @@ func (c *recordTest[R, P, X, U, S, V, A, E, O]) checkTranscript(r R, seat cards.
 		c.t.Fatalf("after %d actions seat %v has the wrong transcript %v, error %v", n, seat, x, err)
 	}
 	legal := got.View.AppendLegal(nil)
-	again := slices.Clone(legal)
-	overwrite(legal)
-	if !slices.Equal(again, got.View.AppendLegal(nil)) {
+	saved := slices.Clone(legal)
+	overwrite(got.View.AppendLegal(nil))
+	if !slices.Equal(saved, legal) || !slices.Equal(saved, got.View.AppendLegal(nil)) {
 		c.t.Fatalf("after %d actions, AppendLegal for seat %v returns shared memory", n, seat)
 	}
 	overwrite(got.Observations)
-	overwrite(got.Tags.Players)
-	overwrite(got.Tags.Extra)
 }
 
 // isReplayError reports whether err is a replay error with the given index and reason. If why is nil, err must be nil.
@@ -284,8 +339,12 @@ func isReplayError(err error, index int, why error) bool {
 	if err == nil || why == nil {
 		return err == nil && why == nil
 	}
-	at := reflect.Indirect(reflect.ValueOf(err)).FieldByName("Index")
-	return at.IsValid() && at.Int() == int64(index) && reflect.DeepEqual(errors.Unwrap(err), why)
+	value := reflect.Indirect(reflect.ValueOf(err))
+	if value.Kind() != reflect.Struct {
+		return false
+	}
+	at := value.FieldByName("Index")
+	return at.CanInt() && at.Int() == int64(index) && reflect.DeepEqual(errors.Unwrap(err), why)
 }
 
 // overwrite modifies a slice up to its capacity, to expose aliasing.
@@ -293,6 +352,13 @@ func overwrite[X any](list []X) {
 	list = list[:cap(list)]
 	slices.Reverse(list)
 	clear(list)
+}
+
+// overwriteTags overwrites every slice in tags.
+func overwriteTags(tags cards.Tags) {
+	overwrite(tags.Players)
+	overwrite(tags.Extra)
+	overwrite(tags.Prior.Made)
 }
 
 // checkPrintsAs asserts that x prints as text with every verb, inside any container and in logs.
@@ -303,11 +369,12 @@ func checkPrintsAs[X any](t T, x X, text string) {
 			t.Fatalf("%s prints %s and %s, not %s", format, one, other, text)
 		}
 	}
-	var log bytes.Buffer
-	for _, handler := range []slog.Handler{slog.NewTextHandler(&log, nil), slog.NewJSONHandler(&log, nil)} {
-		slog.New(handler).Info("", "value", x)
-	}
-	if held := fmt.Sprint(struct{ List []X }{[]X{x}}); held != "{["+text+"]}" || strings.Count(log.String(), `"`+text+`"`) != 2 {
-		t.Fatalf("when nested, %s prints as %s, and in logs as %s", text, held, log.String())
+	var textLog, jsonLog bytes.Buffer
+	slog.New(slog.NewTextHandler(&textLog, nil)).Info("", "value", x)
+	slog.New(slog.NewJSONHandler(&jsonLog, nil)).Info("", "value", x)
+	jsonText, _ := encode(text) // a string can always be encoded
+	logged := strings.Count(textLog.String(), strconv.Quote(text)) == 1 && strings.Count(jsonLog.String(), jsonText) == 1
+	if held := fmt.Sprint(struct{ List []X }{[]X{x}}); held != "{["+text+"]}" || !logged {
+		t.Fatalf("when nested, %s prints as %s, and in logs as %s%s", text, held, &textLog, &jsonLog)
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"log"
 	"log/slog"
 	"reflect"
+	"slices"
 	"strings"
 	"text/template"
 
@@ -21,10 +22,12 @@ import (
 // Its views, legal actions, error messages, observations, updates and transcript
 // must be identical throughout. The caller supplies matches that differ only in
 // information hidden from seat.
+//
+// Values are also compared as text. Give a view, observation or transcript that
+// contains a pointer a Format method, or fmt prints addresses, which differ.
 func (g Game[S, V, A, E, O]) Alike(t T, seat cards.Seat, a, b Match[S, A]) {
 	t.Helper()
-	if len(a.Actions) != len(b.Actions) {
-		t.Fatalf("the matches must have equal length, got %d and %d actions", len(a.Actions), len(b.Actions))
+	if !checkEqualLength(t, a, b) {
 		return
 	}
 	a, b = g.withPlayers(a), g.withPlayers(b)
@@ -38,12 +41,13 @@ func (g Game[S, V, A, E, O]) Alike(t T, seat cards.Seat, a, b Match[S, A]) {
 			break
 		}
 		nextA, eventsA, errA := stateA.Apply(a.Actions[i])
+		observedA := observationsOf(eventsA, seat) // before a reused buffer can hide a difference
 		nextB, eventsB, errB := stateB.Apply(b.Actions[i])
 		if errA != nil || errB != nil {
 			t.Fatalf("an action is refused: %v at %s, %v at %s", errA, g.Notation(stateA), errB, g.Notation(stateB))
 			return
 		}
-		observedA, observedB := observationsOf(eventsA, seat), observationsOf(eventsB, seat)
+		observedB := observationsOf(eventsB, seat)
 		if !reflect.DeepEqual(observedA, observedB) || textAndJSON(observedA) != textAndJSON(observedB) {
 			t.Fatalf("information leak: seat %v observes %v in one match and %v in the other", seat, observedA, observedB)
 			return
@@ -59,6 +63,16 @@ func (g Game[S, V, A, E, O]) Alike(t T, seat cards.Seat, a, b Match[S, A]) {
 			t.Fatalf("information leak: the transcripts of seat %v differ: %s and %s", seat, transcriptA, transcriptB)
 		}
 	}
+}
+
+// checkEqualLength asserts that two matches have the same number of actions, and reports whether they do.
+func checkEqualLength[S, A any](t T, a, b Match[S, A]) bool {
+	t.Helper()
+	if len(a.Actions) != len(b.Actions) {
+		t.Fatalf("the matches must have equal length, got %d and %d actions", len(a.Actions), len(b.Actions))
+		return false
+	}
+	return true
 }
 
 // updates returns a seat's updates during a match: the first, one after each action, then one for a client that missed most of
@@ -83,7 +97,7 @@ func (g Game[S, V, A, E, O]) difference(stateA, stateB S, seat cards.Seat) strin
 		return fmt.Sprintf("the views are %v and %v", viewA, viewB)
 	case textAndJSON(viewA) != textAndJSON(viewB):
 		return "the views are written differently"
-	case !reflect.DeepEqual(viewA.AppendLegal(nil), viewB.AppendLegal(nil)):
+	case !reflect.DeepEqual(slices.Clone(viewA.AppendLegal(nil)), viewB.AppendLegal(nil)): // the calls may share a buffer
 		return "the legal actions differ"
 	case g.Tries == nil:
 		return ""
@@ -95,9 +109,11 @@ func (g Game[S, V, A, E, O]) difference(stateA, stateB S, seat cards.Seat) strin
 		_, _, errA := stateA.Apply(action)
 		_, _, errB := stateB.Apply(action)
 		// Formatting is slow, and cannot distinguish equal errors.
-		distinct := !reflect.DeepEqual(errA, errB) && textAndJSON(errA) != textAndJSON(errB)
-		if distinct || fmt.Sprint(viewA.Check(action)) != fmt.Sprint(viewB.Check(action)) {
+		if !reflect.DeepEqual(errA, errB) && textAndJSON(errA) != textAndJSON(errB) {
 			return fmt.Sprintf("%v: %v and %v", action, errA, errB)
+		}
+		if textA, textB := fmt.Sprint(viewA.Check(action)), fmt.Sprint(viewB.Check(action)); textA != textB {
+			return fmt.Sprintf("%v: Check returns %s and %s", action, textA, textB)
 		}
 	}
 	return ""
@@ -129,11 +145,24 @@ func textAndJSON(x any) string {
 // that does not print it. Otherwise State.Format recurses forever.
 func (g Game[S, V, A, E, O]) Discreet(t T, a, b Match[S, A]) {
 	t.Helper()
+	if !checkEqualLength(t, a, b) {
+		return
+	}
 	stateA, stateB := a.Start, b.Start
 	var eventsA, eventsB []E
 	for i := range a.Actions {
-		stateA, eventsA, _ = stateA.Apply(a.Actions[i])
-		stateB, eventsB, _ = stateB.Apply(b.Actions[i])
+		var errA, errB error
+		stateA, eventsA, errA = stateA.Apply(a.Actions[i])
+		eventsA = slices.Clone(eventsA) // a reused buffer would hide a difference
+		stateB, eventsB, errB = stateB.Apply(b.Actions[i])
+		if err := errors.Join(errA, errB); err != nil {
+			t.Fatalf("action %d is refused: %v", i, err)
+			return
+		}
+	}
+	if len(eventsA) != len(eventsB) {
+		t.Fatalf("information leak: the last actions produce %d and %d events", len(eventsA), len(eventsB))
+		return
 	}
 	checkPrinting(t, stateA, stateB, fmt.Sprint(stateA.View(cards.Spectator)))
 	for i, e := range eventsA {
@@ -145,7 +174,7 @@ func (g Game[S, V, A, E, O]) Discreet(t T, a, b Match[S, A]) {
 func checkPrinting[X any](t T, x, y X, spectatorText string) {
 	t.Helper()
 	for _, format := range []string{"%v", "%+v", "%#v", "%s", "%q", "%x", "%08b"} {
-		if text := fmt.Sprintf(format, &x); text != spectatorText {
+		if text := fmt.Sprintf(format, asPointer(x)); text != spectatorText {
 			t.Fatalf("%s prints %s, not %s; give %T a Format method that prints what a spectator sees", format, text, spectatorText, x)
 		}
 	}
@@ -154,6 +183,10 @@ func checkPrinting[X any](t T, x, y X, spectatorText string) {
 	}
 	printers := listPrinters()
 	xs, ys := inContainers(x), inContainers(y)
+	if isHashable(x) && isHashable(y) {
+		xs = append(xs, inMapKeys(x)...)
+		ys = append(ys, inMapKeys(y)...)
+	}
 	for i := range xs {
 		for _, print := range printers {
 			if textX, textY := print(xs[i]), print(ys[i]); textX != textY {
@@ -173,10 +206,41 @@ func inContainers[X any](x X) []any {
 		Any     any
 		List    []X
 	}
-	return []any{
-		x, &x, []X{x, x}, []any{x}, [1]X{x}, map[any]int{x: 1}, map[string]X{"x": x}, holder{x}, &holder{x},
-		nested{holder{x}, &x, x, []X{x}}, []*X{&x}, map[string]any{"x": []any{x, &x}}, map[any]holder{holder{x}: {x}},
+	list := []any{
+		x, asPointer(x), []X{x, x}, []any{x}, [1]X{x}, map[string]X{"x": x}, holder{x}, &holder{x},
+		map[string]any{"x": []any{x, asPointer(x)}},
 	}
+	if isPointer[X]() {
+		return append(list, nested{holder{x}, nil, x, []X{x}})
+	}
+	return append(list, nested{holder{x}, &x, x, []X{x}}, []*X{&x})
+}
+
+// inMapKeys returns maps whose keys contain x, which must be hashable.
+func inMapKeys[X any](x X) []any {
+	type holder struct{ Value X }
+	return []any{map[any]int{x: 1}, map[any]holder{holder{x}: {x}}}
+}
+
+// isHashable reports whether x can be a map key. Checking only the type would miss a slice in an interface, and checking
+// only the value would miss a field like [0]func().
+func isHashable[X any](x X) bool {
+	value := reflect.ValueOf(&x).Elem()
+	return value.Type().Comparable() && value.Comparable()
+}
+
+// isPointer reports whether X is a pointer or interface type. If so, *X has no methods and prints as an address.
+func isPointer[X any]() bool {
+	kind := reflect.TypeFor[X]().Kind()
+	return kind == reflect.Pointer || kind == reflect.Interface
+}
+
+// asPointer returns a pointer to x, unless x is one already.
+func asPointer[X any](x X) any {
+	if isPointer[X]() {
+		return x
+	}
+	return &x
 }
 
 // listPrinters returns the ways to print a value. A package-level variable would link text/template, and with it every

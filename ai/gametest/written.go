@@ -1,6 +1,7 @@
 package gametest
 
 import (
+	"bytes"
 	"encoding"
 	"encoding/json"
 	"reflect"
@@ -18,16 +19,22 @@ func RoundTrip[X encoding.TextAppender, P interface {
 	json.Unmarshaler
 }](t T, x X, fit bool) {
 	t.Helper()
-	text, err := x.AppendText([]byte("> "))
+	const prefix = "> "
+	text, err := x.AppendText([]byte(prefix))
 	data, jsonErr := json.Marshal(x)
 	if !fit {
-		if err == nil || jsonErr == nil || string(text) != "> " {
+		if err == nil || jsonErr == nil || string(text) != prefix {
 			t.Fatalf("invalid value %v must not be encoded, got text %s and JSON %s", x, text, data)
 		}
 		return
 	}
+	text, kept := bytes.CutPrefix(text, []byte(prefix))
+	if err == nil && !kept {
+		t.Fatalf("AppendText must keep the %q that it appends to, got %q", prefix, text)
+		return
+	}
 	var fromText, fromJSON X
-	if err != nil || jsonErr != nil || P(&fromText).UnmarshalText(text[2:]) != nil || P(&fromJSON).UnmarshalJSON(data) != nil ||
+	if err != nil || jsonErr != nil || P(&fromText).UnmarshalText(text) != nil || P(&fromJSON).UnmarshalJSON(data) != nil ||
 		!reflect.DeepEqual(x, fromText) || !reflect.DeepEqual(x, fromJSON) {
 		t.Fatalf("%v does not round-trip: text %s (error %v) parses as %v; JSON %s (error %v) parses as %v", x, text, err, fromText, data, jsonErr, fromJSON)
 	}
@@ -40,6 +47,7 @@ func Names[N notation.Named, P interface {
 	encoding.TextUnmarshaler
 }](t T, last N) {
 	t.Helper()
+	isName := map[string]bool{}
 	for n := range 256 {
 		named := map[N]N{N(n): N(n)}
 		data, err := json.Marshal(named)
@@ -49,13 +57,18 @@ func Names[N notation.Named, P interface {
 			}
 			continue
 		}
+		name := N(n).String()
+		isName[name] = name != "" // an empty name is a gap in the table of names
+		want, _ := json.Marshal(map[string]string{name: name}) // strings can always be encoded
 		var read map[N]N
-		if name := N(n).String(); err != nil || string(data) != `{"`+name+`":"`+name+`"}` || json.Unmarshal(data, &read) != nil ||
-			!reflect.DeepEqual(named, read) {
+		if err != nil || !bytes.Equal(data, want) || json.Unmarshal(data, &read) != nil || !reflect.DeepEqual(named, read) {
 			t.Fatalf("%T %d is written as %s, %v, and read as %v", last, n, data, err, read)
 		}
 	}
 	for _, text := range []string{"", "unknown", "1", strings.ToUpper(last.String()) + " ", " " + last.String()} {
+		if isName[text] {
+			continue
+		}
 		target := last
 		parseErr, ok := P(&target).UnmarshalText([]byte(text)).(*cards.ParseError)
 		if !ok || parseErr.Code != cards.CodeUnknown || target != last {
