@@ -58,7 +58,7 @@ func Names[N notation.Named, P interface {
 			continue
 		}
 		name := N(n).String()
-		isName[name] = name != "" // an empty name is a gap in the table of names
+		isName[name] = name != ""                              // an empty name is a gap in the table of names
 		want, _ := json.Marshal(map[string]string{name: name}) // strings can always be encoded
 		var read map[N]N
 		if err != nil || !bytes.Equal(data, want) || json.Unmarshal(data, &read) != nil || !reflect.DeepEqual(named, read) {
