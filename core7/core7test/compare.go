@@ -13,7 +13,8 @@ import (
 )
 
 // Engine is one match on the engine under test. Only Apply is required; a [Comparison] checks the other functions if they
-// are set. Except for Legal and Notation, it calls none of them before both hands are chosen.
+// are set. Except for Legal and Notation, it calls none of them before both hands are chosen. A function may reuse
+// the slice that it returns.
 type Engine struct {
 	// Apply applies an action and reports whether it was legal. An illegal action must change nothing.
 	Apply func(core7.Action) bool
@@ -233,7 +234,8 @@ func (e Engine) eventsOutput(before core7.State, last core7.Action) gametest.Out
 func (c Comparison) legalOutputs(e Engine, s core7.State) (list []gametest.Output) {
 	for seat := range cards.Seat(core7.NumSeats) {
 		if e.Legal != nil && (s.Pending().Has(seat) || c.Thorough) {
-			list = append(list, gametest.Output{Field: "Legal", Arg: seat, Got: e.Legal(seat), Want: s.AppendLegal(nil, seat), Ordered: e.Strict, Unique: c.Thorough})
+			got := slices.Clone(e.Legal(seat)) // the engine may reuse its slice in the next call
+			list = append(list, gametest.Output{Field: "Legal", Arg: seat, Got: got, Want: s.AppendLegal(nil, seat), Ordered: e.Strict, Unique: c.Thorough})
 		}
 	}
 	return list

@@ -105,6 +105,20 @@ func TestComparison_FindsBugs(t *testing.T) {
 	}
 }
 
+// An engine may return the same slice from every call.
+func TestComparison_ReusedSlice(t *testing.T) {
+	c := core7test.Comparison{Thorough: true, Start: func(s core7.State) core7test.Engine {
+		var list []core7.Action
+		e := stateEngine(&s)
+		e.Legal = func(seat cards.Seat) []core7.Action {
+			list = s.AppendLegal(list[:0], seat)
+			return list
+		}
+		return e
+	}}
+	require.NoError(t, c.Check(core7test.Case(rand.New(rand.NewPCG(1, 2)).IntN)))
+}
+
 func TestComparison_Setup(t *testing.T) {
 	other := core7.Rules{Cycle: core7.RedBlueGreen}
 	c := core7test.Comparison{Rules: func(core7.Rules) core7.Rules { return other }, Start: func(s core7.State) core7test.Engine {

@@ -13,7 +13,8 @@ import (
 )
 
 // Engine is one match on the engine under test. Only Apply is required; a [Comparison] checks the other functions if they
-// are set. Except for Notation, it calls none of them while the hands of a round are being dealt.
+// are set. Except for Notation, it calls none of them while the hands of a round are being dealt. A function may reuse
+// the slice that it returns.
 type Engine struct {
 	// Apply applies an action and reports whether it was legal. An illegal action must change nothing. A round starts with
 	// one Deal per seat, in seat order; after the last, the engine moves the best cards itself (P22).

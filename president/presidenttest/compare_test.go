@@ -137,6 +137,27 @@ func TestComparison_FindsBugs(t *testing.T) {
 	}
 }
 
+// An engine may return the same slice from every call.
+func TestComparison_ReusedSlice(t *testing.T) {
+	for _, strict := range []bool{false, true} {
+		c := presidenttest.Comparison{Thorough: true, Start: func(s president.State) presidenttest.Engine {
+			var list []president.Action
+			e := stateEngine(&s)
+			e.Strict = strict
+			e.Legal = func(seat cards.Seat) []president.Action {
+				list = s.AppendLegal(list[:0], seat)
+				return list
+			}
+			e.Distinct = func(seat cards.Seat) []president.Action {
+				list = s.AppendDistinct(list[:0], seat)
+				return list
+			}
+			return e
+		}}
+		require.NoError(t, c.Check(presidenttest.Case(rand.New(rand.NewPCG(1, 2)).IntN)))
+	}
+}
+
 func TestComparison_Setup(t *testing.T) {
 	seen := map[president.Rules]bool{}
 	c := presidenttest.Comparison{

@@ -100,6 +100,7 @@ func (e Engine) eventsOutput(before president.State, last president.Action) game
 // addLegalOutputs adds the legal actions that the engine reports in the state s.
 func (c Comparison) addLegalOutputs(list *outputList, e Engine, s president.State) {
 	add := func(field string, seat cards.Seat, got, want []president.Action) {
+		got = slices.Clone(got) // the engine may reuse its slice in the next call
 		*list = append(*list, gametest.Output{Field: field, Arg: seat, Got: got, Want: want, Ordered: e.Strict, Unique: c.Thorough})
 	}
 	if s.Phase() == president.Dealing && !roundEnded(s) {
@@ -123,7 +124,7 @@ func (c Comparison) addLegalOutputs(list *outputList, e Engine, s president.Stat
 func (e Engine) normalizedDistinct(s *president.State, seat cards.Seat) (list []president.Action) {
 	listed := e.Distinct(seat)
 	if e.Strict {
-		return slices.Clone(listed) // the engine may reuse its slice for the next seat
+		return listed
 	}
 	for i, a := range listed {
 		normalized, repeated := withLowestSuits(s, a), slices.Contains(listed[:i], a)
