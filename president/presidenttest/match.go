@@ -37,8 +37,8 @@ func Match(r president.Rules, pick func(n int) int) president.Record {
 		return Random(r, pick)
 	}
 	if k > 1 {
-		if record, err := Situated(r, Situations()[k-2], pick); err == nil {
-			return record
+		if g, err := playToward(r, Situations()[k-2], pick); err == nil {
+			return g.record()
 		}
 	}
 	g, err := newGame(r, pick)

@@ -26,12 +26,25 @@ var (
 //
 // With a nil pick, every call returns the same match.
 func Situated(r president.Rules, situation Situation, pick func(n int) int) (president.Record, error) {
+	g, err := playToward(r, situation, pick)
+	if err == nil && situation == ReversedExchange && !g.contains(endsReversedBeforeExchange) {
+		err = ErrHouse
+	}
+	if err != nil {
+		return president.Record{Rules: r}, err
+	}
+	return g.record(), nil
+}
+
+// playToward is like Situated, except that a last round that ends reversed counts as a ReversedExchange. The seeded
+// output of Match depends on that.
+func playToward(r president.Rules, situation Situation, pick func(n int) int) (*game, error) {
 	g, err := newGame(r, pick)
 	if err == nil {
 		err = situation.checkPossible(r)
 	}
 	if err != nil {
-		return president.Record{Rules: r}, err
+		return nil, err
 	}
 	round := g.pickRound(situation)
 	for g.inProgress() {
@@ -41,12 +54,17 @@ func Situated(r president.Rules, situation Situation, pick func(n int) int) (pre
 			g.playRound(g.biasedDeal(), g.pickStrategies(), nil)
 		}
 	}
-	// House rules can defeat a plan. The situations within the exchange need no plan, and contains cannot detect them.
+	// House rules can defeat a plan. The situations within the exchange need no plan, and occurs cannot detect them.
 	canFail := hasHouseRules(r) && !situation.isWithinExchange()
-	if canFail && !g.contains(situation) {
-		return president.Record{Rules: r}, ErrHouse
+	if canFail && !g.contains(situation.occurs) {
+		return nil, ErrHouse
 	}
-	return g.record(), nil
+	return g, nil
+}
+
+// endsReversedBeforeExchange detects the end of a round in the reversed order, unless it is the last round.
+func endsReversedBeforeExchange(before, after president.State, a president.Action) bool {
+	return ReversedExchange.occurs(before, after, a) && after.Phase() != president.Over
 }
 
 // checkPossible returns an error if the situation is unknown or the rules exclude it.
@@ -75,12 +93,12 @@ func (g *game) pickRound(situation Situation) int {
 	return g.pickBetween(1, g.rules.Rounds)
 }
 
-// contains reports whether the situation has occurred in the match. It does not detect those confined to the exchange.
-func (g *game) contains(situation Situation) bool {
+// contains reports whether detect matches any action so far.
+func (g *game) contains(detect detector) bool {
 	state, _ := president.New(g.rules)
 	for _, a := range g.actions {
 		next, _ := state.Next(a)
-		if situation.occurs(state, next, a) {
+		if detect(state, next, a) {
 			return true
 		}
 		state = next

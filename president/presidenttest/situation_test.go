@@ -1,6 +1,7 @@
 package presidenttest_test
 
 import (
+	"hash/crc32"
 	"math/rand/v2"
 	"testing"
 
@@ -87,6 +88,16 @@ func TestSituated_HouseRules(t *testing.T) {
 		}
 	}
 	require.Greater(t, found, tried*3/4)
+}
+
+// With these seeds only the last round ends reversed, so no exchange follows. Match keeps its released output.
+func TestSituated_LastRoundReversed(t *testing.T) {
+	var r president.Rules
+	require.NoError(t, r.UnmarshalText([]byte("4x2+last,opener=3c")))
+	record := presidenttest.Match(r, rand.New(rand.NewPCG(65111, 0)).IntN)
+	require.Equal(t, uint32(0x6fef6f47), crc32.ChecksumIEEE([]byte(record.Notation())))
+	_, err := presidenttest.Situated(r, presidenttest.ReversedExchange, rand.New(rand.NewPCG(384, 0)).IntN)
+	require.ErrorIs(t, err, presidenttest.ErrHouse)
 }
 
 // Situated generates a different match on each call.
