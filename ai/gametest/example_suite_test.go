@@ -52,6 +52,8 @@ func TestGoofspiel(t *testing.T) {
 		},
 	}
 	rapid.Check(t, func(t *rapid.T) {
+		// Do not use this pick with rapid.MakeFuzz, which skips an input that is too short for its draws, and passes.
+		// To fuzz, use rand.New(rand.NewChaCha8(sha256.Sum256(data))).IntN.
 		pick := func(n int) int { return rapid.IntRange(0, n-1).Draw(t, "pick") }
 		m := drawMatch(pick)
 		all.Play(t, m)

@@ -46,14 +46,17 @@
 // Every generator takes its choices from a function pick func(n int) int, which returns a number from 0 to n-1. It is
 // called only where there is a choice, so n is 2 or more. All of these work:
 //
-//	rand.New(rand.NewPCG(1, 2)).IntN         math/rand/v2: the same seed gives the same match
-//	rapid.IntRange(0, n-1).Draw(t, "pick")   a property-testing library
-//	the next byte of a fuzzer, modulo n      go test -fuzz
-//	nil                                      always the first choice: the simplest match
+//	rand.New(rand.NewPCG(1, 2)).IntN                      the same seed gives the same match
+//	rand.New(rand.NewChaCha8(sha256.Sum256(data))).IntN   go test -fuzz; copy the example Fuzzing
+//	rapid.IntRange(0, n-1).Draw(t, "pick")                rapid.Check, with the limits below
+//	nil                                                   always the first choice: the simplest match
 //
-// See the example Fuzzing. Numbers out of range are clamped; see cards.Pick.
+// Numbers out of range are clamped; see cards.Pick.
 //
-// Do not give a pick that draws from rapid to the bots or the Deal of an ai.Table. rapid steers with panics, which a Table
+// Do not use a pick that draws from rapid with rapid.MakeFuzz. It skips an input that is too short for its draws, as
+// nearly all are, so the fuzz test passes without checking a match.
+//
+// Do not give such a pick to the bots or the Deal of an ai.Table either. rapid steers with panics, which a Table
 // recovers, so every failure becomes "panic: no text". Draw a seed instead, and pass rand.New(rand.NewPCG(seed, 0)).IntN.
 //
 // # Hidden information

@@ -14,6 +14,9 @@ import (
 
 // Wrap Match in a generator for the rapid library. In a test, rapid.Check(t, property) checks a property on many
 // matches; property takes a *rapid.T and draws a match from this generator.
+//
+// Do not pass that property to rapid.MakeFuzz, which would skip nearly every input as too short, and pass. To fuzz, copy
+// the package's example Fuzzing.
 func ExampleMatch() {
 	matches := rapid.Custom(func(t *rapid.T) president.Record {
 		pick := func(n int) int { return rapid.IntRange(0, n-1).Draw(t, "pick") }

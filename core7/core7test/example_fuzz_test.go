@@ -1,0 +1,51 @@
+package core7test_test
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"math/rand/v2"
+	"testing"
+
+	"github.com/cardverse/rules/core7"
+	"github.com/cardverse/rules/core7/core7test"
+)
+
+// FuzzMatch checks a property on one match for each input, and prints a minimized record if it fails.
+func FuzzMatch(f *testing.F) {
+	f.Add([]byte("seed"))
+	f.Fuzz(func(t *testing.T, data []byte) {
+		pick := rand.New(rand.NewChaCha8(sha256.Sum256(data))).IntN
+		record := core7test.Case(pick) // for fixed rules, use core7test.Match(rules, pick)
+		fails := func(r core7.Record) bool { return checkProperty(r) != nil }
+		if fails(record) {
+			record = core7test.Minimize(record, fails)
+			t.Fatalf("%v\n%s", checkProperty(record), record.Notation())
+		}
+	})
+}
+
+// checkProperty checks that a seat that must act has a legal action. Replace it with your own property.
+func checkProperty(record core7.Record) error {
+	for step, err := range record.Replay() {
+		if err != nil {
+			return err
+		}
+		for seat := range step.State.Pending().All() {
+			if len(step.State.AppendLegal(nil, seat)) == 0 {
+				return fmt.Errorf("seat %v must act, but has no legal action", seat)
+			}
+		}
+	}
+	return nil
+}
+
+// A fuzz target. Copy FuzzMatch and checkProperty into a test file, and run go test -fuzz FuzzMatch.
+//
+// The target seeds its choices with a hash of the input, so that every input gives a new match. The alternatives miss
+// bugs: one byte for each choice soon runs out, the fuzzer barely changes an integer seed, and rapid.MakeFuzz skips
+// an input that is too short for its draws, and then passes.
+func Example_fuzzing() {
+	_ = FuzzMatch // the documentation shows only the functions that an example refers to
+	fmt.Println(checkProperty(core7test.Case(nil)))
+	// Output: <nil>
+}
