@@ -39,8 +39,9 @@ type Search[S game.State[S, V, A, E], V Hidden[S, A], A, E, O any] struct {
 	// Play is the rollout policy for all seats; it may be random. An illegal action
 	// is replaced by the first legal one.
 	Play func(V) A
-	// Value scores the last state of a rollout for a seat; higher is better. Any
-	// scale works, such as points or 1, 0 and -1.
+	// Value scores the last state of a rollout for a seat; higher is better. Use
+	// small numbers, such as points or 1, 0 and -1: the scores of all rollouts are
+	// added in an int, so math.MaxInt for a win overflows.
 	Value func(S, cards.Seat) int
 	// Deal returns the chance seat's next actions, like [president.State.Shuffled].
 	// If it is set, rollouts continue until the match ends or Deal returns nothing,

@@ -43,7 +43,7 @@ type Table[S game.State[S, V, A, E], V game.View[A], A game.Action, E game.Event
 var (
 	// ErrSeats means that a pending seat has no bot, or that the chance seat is
 	// pending and Deal is nil or returns no actions.
-	ErrSeats = errors.New("ai: no bot or deal for the pending seat; set Table.Bots or Table.Deal")
+	ErrSeats = errors.New("ai: no bot or deal for the pending seat; set Table.Bots or Table.Deal, or use Table.Step if a person plays it")
 	// ErrMatch is returned by a Table that is given a nil Host.
 	ErrMatch = errors.New("ai: the match is nil")
 )

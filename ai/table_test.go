@@ -465,7 +465,9 @@ func TestStep_HumanSeat(t *testing.T) {
 			continue
 		}
 		require.Equal(t, cards.SeatsOf(1), match.Pending())
-		require.ErrorIs(t, table.Play(t.Context(), match), ai.ErrSeats)
+		err = table.Play(t.Context(), match)
+		require.ErrorIs(t, err, ai.ErrSeats)
+		require.ErrorContains(t, err, "Table.Step")
 		legal := match.View(1).AppendLegal(nil)
 		_, err = match.Submit(1, submitted, legal[pick(len(legal))])
 		require.NoError(t, err)

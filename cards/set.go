@@ -10,7 +10,8 @@ import (
 )
 
 // Set is a set of cards, bit c for [Card] c. Union, intersection and difference are the operators |, & and &^. Any bit
-// pattern is safe: all methods but [Set.Valid] and [Set.GoString] ignore bits that represent no card.
+// pattern is safe. [Set.Valid] and [Set.GoString] report bits that represent no card, [Set.MarshalText] and
+// [Set.AppendText] return an error for them, and the other methods ignore them.
 type Set uint64
 
 // Deck is the set of all 52 cards (P2).

@@ -324,19 +324,23 @@ func (e *ReplayError) UnmarshalJSON(data []byte) error {
 
 func readReplayError(o *wire.Object) (ReplayError, error) {
 	e := ReplayError{Index: o.Int("Index", -1, 1<<30)}
-	if !o.Has("Err") {
-		return e, o.Err()
-	}
-	switch v := o.Value("Err"); {
-	case string(v.Raw()) == "{}":
-		e.Err = errCauseLost
-	case v.Raw() != nil && v.Raw()[0] == '"':
-		e.Err = readReason(o, "Err")
-	default:
-		illegal := wire.Member(o, "Err", readIllegalError)
-		e.Err = &illegal
+	if o.Has("Err") {
+		e.Err = readCause(o, "Err")
 	}
 	return e, o.Err()
+}
+
+// readCause returns the cause of a ReplayError, and records any parse error in o.
+func readCause(o *wire.Object, name string) error {
+	if raw := o.Value(name).Raw(); len(raw) > 0 && raw[0] == '"' {
+		return readReason(o, name)
+	}
+	// Only an IllegalError has this field. Its "type" is also that of a game.Refusal.
+	if cause := o.Object(name); !cause.Has("pending") {
+		o.Join(cause.Err())
+		return errCauseLost
+	}
+	return new(wire.Member(o, name, readIllegalError))
 }
 
 // MarshalJSON writes the record with every hidden card, for trusted code only. [Record.For] returns what a seat may

@@ -99,10 +99,13 @@ func (a Action) AppendText(dst []byte) ([]byte, error) {
 	return a.Append(dst), nil
 }
 
-// checkEncodable returns the parser's error if the encoded action could not be decoded again.
+// checkEncodable returns a *ParseError if the encoded action could not be decoded again.
 func (a Action) checkEncodable() error {
 	if a.wellFormed() {
 		return nil
+	}
+	if a.IsZero() {
+		return parseError(0, cards.CodeUnknown, "cannot marshal the zero Action")
 	}
 	_, err := ParseAction(a.String())
 	return err

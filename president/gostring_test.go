@@ -27,10 +27,8 @@ func TestObservation_GoString(t *testing.T) {
 // The secrecy tests compare observations under %#v, so they would miss a leak that GoString does not print.
 func TestObservation_GoStringDistinguishes(t *testing.T) {
 	places := rapid.Custom(func(t *rapid.T) (p president.Places) {
-		seats := rapid.Permutation([]byte("012345..............")).Draw(t, "seats")
-		if p.UnmarshalText(seats[:rapid.IntRange(1, len(seats)).Draw(t, "length")]) != nil {
-			return president.Places{}
-		}
+		seats := rapid.Permutation([]byte("012345.....")).Draw(t, "seats")
+		require.NoError(t, p.UnmarshalText(seats[:rapid.IntRange(1, president.MaxPlayers).Draw(t, "length")]))
 		return p
 	})
 	rapid.Check(t, func(t *rapid.T) {

@@ -387,6 +387,9 @@ func parseOrder(s *State, text string) error {
 
 func (s *State) parsePlaces(text string) (Places, error) {
 	_, places, err := s.parseSeats(text, true)
+	if err == nil && len(text) > MaxPlayers {
+		return Places{}, parseError(MaxPlayers, cards.CodeRange, "more than six places")
+	}
 	return places, err
 }
 

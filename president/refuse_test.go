@@ -4,6 +4,7 @@ import (
 	"maps"
 	"math"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -331,5 +332,21 @@ func TestReject_OutOfRangeArguments(t *testing.T) {
 			}
 			require.Equal(t, president.Playing, s.Phase())
 		}
+	}
+}
+
+func TestPlaces_AtMostSix(t *testing.T) {
+	for free := range 40 {
+		var p president.Places
+		err := p.UnmarshalText([]byte(strings.Repeat(".", free) + "0"))
+		if free < president.MaxPlayers {
+			require.NoError(t, err)
+			require.Equal(t, free+1, p.Of(0))
+			continue
+		}
+		var invalid *cards.ParseError
+		require.ErrorAs(t, err, &invalid, "%d free places", free)
+		require.Equal(t, cards.CodeRange, invalid.Code)
+		require.Equal(t, president.MaxPlayers, invalid.Offset)
 	}
 }

@@ -60,7 +60,7 @@ func readRefusal(o *wire.Object) (Refusal, error) {
 
 // MarshalJSON encodes the update, omitting the observations, view and termination if there are none:
 //
-//	{"v":1,"from":"1.4.3fq0x","cursor":"2.5.1k8e2","made":0,"observations":[{"v":1,"type":"passed","seat":1}]}
+//	{"v":1,"from":"1~4.3fQ0x_b0","cursor":"2~5.1k8E2rT0","made":0,"observations":[{"v":1,"type":"passed","seat":1}]}
 //
 // It fails if V or O has no MarshalJSON method.
 func (u Update[V, O]) MarshalJSON() (data []byte, err error) {

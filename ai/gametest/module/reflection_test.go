@@ -176,14 +176,46 @@ func TestReflection(t *testing.T) {
 	}
 	delete(missing, "ai.Race") // it has no exported data
 	require.Empty(t, missing)
+}
 
-	unfinished := core7Record.Validate() // JSON preserves only the index of this error
-	data, err := json.Marshal(unfinished)
+// JSON preserves the index of a ReplayError whatever its cause, and the cause if that is an illegal action.
+func TestReplayErrorJSON(t *testing.T) {
+	for _, cause := range []error{
+		io.EOF, game.ErrEnded, &cards.ParseError{Code: cards.CodeState}, &core7.InvalidError{Clause: core7.C7},
+		&president.InvalidError{Clause: president.P7},
+	} {
+		c := throughJSON(t, core7.ReplayError{Index: 3, Err: cause})
+		p := throughJSON(t, president.ReplayError{Index: 3, Err: cause})
+		require.EqualError(t, &c, "action 3: core7: the cause of the error was not preserved in JSON")
+		require.EqualError(t, &p, "action 3: president: the cause of the error was not preserved in JSON")
+	}
+	c := core7.ReplayError{Index: 3, Err: &core7.IllegalError{Action: core7.Lock(0, core7.Red), Reason: core7.ErrOver}}
+	p := president.ReplayError{Index: 3, Err: &president.IllegalError{Action: president.Pass(0), Reason: president.ErrOver}}
+	require.Equal(t, c, throughJSON(t, c))
+	require.Equal(t, p, throughJSON(t, p))
+	for _, damaged := range []string{`{"Index":3,"Err":7}`, `{"Index":3,"Err":"?"}`, `{"Index":3,"Err":{"pending":[0]}}`} {
+		require.Error(t, json.Unmarshal([]byte(damaged), &c), damaged)
+		require.Error(t, json.Unmarshal([]byte(damaged), &p), damaged)
+	}
+}
+
+// throughJSON marshals and unmarshals a value.
+func throughJSON[T any](t *testing.T, value T) (decoded T) {
+	t.Helper()
+	data, err := json.Marshal(value)
 	require.NoError(t, err)
-	var read core7.ReplayError
-	require.NoError(t, json.Unmarshal(data, &read))
-	require.Equal(t, len(core7Record.Actions), read.Index)
-	require.Error(t, read.Err)
+	require.NoError(t, json.Unmarshal(data, &decoded), "%s", data)
+	return decoded
+}
+
+func TestMarshalZeroAction(t *testing.T) {
+	want := &cards.ParseError{Code: cards.CodeUnknown, Msg: "cannot marshal the zero Action"}
+	for _, marshal := range []func() ([]byte, error){
+		core7.Action{}.MarshalText, core7.Action{}.MarshalJSON, president.Action{}.MarshalText, president.Action{}.MarshalJSON,
+	} {
+		_, err := marshal()
+		require.Equal(t, want, err)
+	}
 }
 
 // exportedTypes returns the names of the packages' exported types, except interfaces, functions, generic types and
