@@ -17,31 +17,41 @@ import (
 	"github.com/cardverse/rules/president"
 )
 
-// TestReadme_Snippets runs each Go block of the README and compares its output with the block that follows.
+// TestReadme_Snippets runs each Go block of two pages. A text block that follows is the output of a program, or of a
+// test that fails on purpose. Any other test must pass.
 func TestReadme_Snippets(t *testing.T) {
-	readme := read(t, "../README.md")
-	snippets := regexp.MustCompile("(?s)```go\n(.*?)```\\s+```text\n(.*?)```").FindAllStringSubmatch(readme, -1)
-	require.NotEmpty(t, snippets)
-	require.Len(t, snippets, strings.Count(readme, "```go\n"), "every snippet shows its output")
-	for _, snippet := range snippets {
-		code, output := snippet[1], snippet[2]
-		write := func(name string) string {
-			path := filepath.Join(t.TempDir(), name)
-			require.NoError(t, os.WriteFile(path, []byte(code), 0o600))
-			return path
-		}
-		if strings.Contains(code, "\nfunc main() {") {
-			require.Equal(t, output, goCommand(t, "", "run", write("main.go")))
-		} else {
-			cmd := exec.Command("go", "test", write("readme_test.go"), "-run=Test", "-rapid.checks=100", "-rapid.seed=1", "-rapid.nofailfile")
-			cmd.Dir = ".."
-			text, err := cmd.CombinedOutput()
-			require.Error(t, err, "the README shows a failure")
-			require.Contains(t, regexp.MustCompile(`(?m)^ +`).ReplaceAllString(string(text), ""), output)
-			require.Contains(t, string(text), "-rapid.seed=")
-			require.LessOrEqual(t, strings.Count(string(text), "\n"), 25, "%s", text)
+	for _, path := range []string{"../README.md", "README.md"} {
+		page := read(t, path)
+		snippets := regexp.MustCompile("(?s)```go\n(.*?)```(?:\\s+```text\n(.*?)```)?").FindAllStringSubmatch(page, -1)
+		require.NotEmpty(t, snippets, path)
+		require.Len(t, snippets, strings.Count(page, "```go\n"), path)
+		for _, snippet := range snippets {
+			code, output := snippet[1], snippet[2]
+			if strings.Contains(code, "\nfunc main() {") {
+				require.Equal(t, output, goCommand(t, "", "run", writeTemp(t, "main.go", code)))
+			} else {
+				checkTestSnippet(t, code, output)
+			}
 		}
 	}
+}
+
+// checkTestSnippet runs a rapid test, which must fail with the given text, or pass if that is empty.
+func checkTestSnippet(t *testing.T, code, failure string) {
+	t.Helper()
+	cmd := exec.Command("go", "test", writeTemp(t, "readme_test.go", code), "-v", "-rapid.checks=100", "-rapid.seed=1", "-rapid.nofailfile")
+	cmd.Dir = ".."
+	output, err := cmd.CombinedOutput()
+	text := regexp.MustCompile(`(?m)^ +`).ReplaceAllString(string(output), "")
+	if failure == "" {
+		require.NoError(t, err, text)
+		require.Contains(t, text, "passed 100 tests")
+		return
+	}
+	require.Error(t, err, "the page shows a failure")
+	require.Contains(t, text, failure)
+	require.Contains(t, text, "-rapid.seed=")
+	require.LessOrEqual(t, strings.Count(text, "\n"), 25, text)
 }
 
 // TestPlay plays both games to the end with the program that the README suggests copying.
@@ -60,9 +70,7 @@ func TestPlay_OtherRules(t *testing.T) {
 	const rules = "president.Rules{Players: 6, Rounds: 2, Opener: president.OpenerThree}"
 	code := strings.Replace(read(t, "play/main.go"), "president.Default(4)", rules, 1)
 	require.Contains(t, code, rules)
-	path := filepath.Join(t.TempDir(), "main.go")
-	require.NoError(t, os.WriteFile(path, []byte(code), 0o600))
-	text := goCommand(t, strings.Repeat("1\n", 300), "run", path)
+	text := goCommand(t, strings.Repeat("1\n", 300), "run", writeTemp(t, "main.go", code))
 	require.Contains(t, text, "Finn plays ")
 	require.Regexp(t, `with \d+ points.*\n$`, text)
 }
@@ -120,6 +128,14 @@ func read(t *testing.T, path string) string {
 	text, err := os.ReadFile(path)
 	require.NoError(t, err)
 	return string(text)
+}
+
+// writeTemp writes a file in a new temporary directory, and returns its path.
+func writeTemp(t *testing.T, name, text string) string {
+	t.Helper()
+	path := filepath.Join(t.TempDir(), name)
+	require.NoError(t, os.WriteFile(path, []byte(text), 0o600))
+	return path
 }
 
 // goCommand runs the go command in the root of the repository and returns its output.
