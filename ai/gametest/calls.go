@@ -2,6 +2,7 @@ package gametest
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/xml"
 	"errors"
 	"fmt"
@@ -12,6 +13,7 @@ import (
 	"math/rand/v2"
 	"path"
 	"reflect"
+	"regexp"
 	"runtime"
 	"slices"
 	"strings"
@@ -62,7 +64,8 @@ func Calls(t T, extra []any, values ...any) {
 	for _, value := range values {
 		v := reflect.ValueOf(value)
 		if v.Kind() == reflect.Func && !v.IsNil() {
-			callWithCombinations(t, pool, nameOfValue(v), func() reflect.Value { return v })
+			pkg, name := declarationOf(v)
+			callWithCombinations(t, pool, assumedPackageName(pkg)+"."+name, func() reflect.Value { return v })
 		}
 		receiver := func() reflect.Value { return v }
 		if v.Kind() != reflect.Pointer {
@@ -202,12 +205,22 @@ func Uncalled(t T, folder string, values ...any) []string {
 		t.Fatalf("%v", err)
 		return nil
 	}
+	if len(files) == 0 && len(values) > 0 {
+		t.Fatalf("no Go package in %s", folder)
+		return nil
+	}
+	importPath := importPathOf(folder)
 	called := map[string]bool{}
 	for _, value := range values {
-		called[nameOfValue(reflect.ValueOf(value))] = true
+		pkg, name := declarationOf(reflect.ValueOf(value))
+		if importPath == "" { // outside a module, only the package name is known
+			pkg = assumedPackageName(pkg)
+		}
+		called[pkg+"."+name] = true
 	}
 	missing := map[string]bool{}
 	for file, syntax := range files {
+		pkg := cmp.Or(importPath, syntax.Name.Name)
 		for _, decl := range syntax.Decls {
 			f, ok := decl.(*ast.FuncDecl)
 			if !ok || strings.HasSuffix(file, "_test.go") || !f.Name.IsExported() {
@@ -215,7 +228,7 @@ func Uncalled(t T, folder string, values ...any) []string {
 			}
 			name, _, _ := strings.Cut(nameOf(f), ".")
 			name, _, _ = strings.Cut(name, "[")
-			if ast.IsExported(name) && !called[syntax.Name.Name+"."+name] {
+			if ast.IsExported(name) && !called[pkg+"."+name] {
 				missing[name] = true
 			}
 		}
@@ -223,16 +236,25 @@ func Uncalled(t T, folder string, values ...any) []string {
 	return slices.Sorted(maps.Keys(missing))
 }
 
-// nameOfValue returns the name of a function, or of the type of a value, with its package and without type parameters.
-func nameOfValue(v reflect.Value) string {
+// declarationOf returns the import path and the name of a function, or of the type of a value, without type arguments.
+func declarationOf(v reflect.Value) (importPath, name string) {
 	kind := v.Type()
+	if kind.Kind() == reflect.Func && kind.Name() == "" {
+		symbol, _, _ := strings.Cut(runtime.FuncForPC(v.Pointer()).Name(), "[")
+		parent, qualified := path.Split(symbol)
+		element, name, _ := strings.Cut(qualified, ".")
+		return parent + strings.ReplaceAll(element, "%2e", "."), name // a symbol escapes the dots in the last element
+	}
 	if kind.Kind() == reflect.Pointer {
 		kind = kind.Elem()
 	}
-	name := kind.String()
-	if kind.Name() == "" && kind.Kind() == reflect.Func {
-		name = path.Base(runtime.FuncForPC(v.Pointer()).Name())
-	}
-	name, _, _ = strings.Cut(name, "[")
-	return name
+	name, _, _ = strings.Cut(kind.Name(), "[")
+	return kind.PkgPath(), name
 }
+
+// assumedPackageName returns the conventional name of a package: the last element of its path, without a major version.
+func assumedPackageName(importPath string) string {
+	return path.Base(majorVersion.ReplaceAllString(importPath, ""))
+}
+
+var majorVersion = regexp.MustCompile(`[/.]v\d+$`)

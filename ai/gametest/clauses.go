@@ -3,7 +3,6 @@ package gametest
 import (
 	"fmt"
 	"go/ast"
-	"go/parser"
 	"go/token"
 	"go/types"
 	"io/fs"
@@ -62,8 +61,11 @@ func Clauses(t T, folder, prefix string, last int, bare ...string) {
 			t.Fatalf("%v", err)
 		}
 	}
-	if next != last+1 {
+	switch {
+	case next <= last:
 		t.Fatalf("the table ends before %s%d", prefix, next)
+	case next > last+1:
+		t.Fatalf("the table continues after %s%d", prefix, last)
 	}
 }
 
@@ -112,7 +114,7 @@ func (s sourceIndex) checkRow(clause, function, test string, exempt bool) error 
 // commentRows returns the cells of the indented lines of a doc comment that start with a clause.
 func commentRows(text, prefix string) (rows [][]string) {
 	separator := regexp.MustCompile(`\s{2,}`)
-	for _, line := range regexp.MustCompile(`(?m)^\t`+prefix+`\d+ .*`).FindAllString(text, -1) {
+	for _, line := range regexp.MustCompile(`(?m)^\t`+prefix+`\d+[ \t].*`).FindAllString(text, -1) {
 		rows = append(rows, separator.Split(strings.TrimSpace(line), -1))
 	}
 	return rows
@@ -125,20 +127,6 @@ func markdownRows(text, prefix string) (rows [][]string) {
 		rows = append(rows, match[1:])
 	}
 	return rows
-}
-
-// parse parses all files of a package.
-func parse(set *token.FileSet, folder string) (map[string]*ast.File, error) {
-	files := map[string]*ast.File{}
-	names, err := fs.Glob(os.DirFS(folder), "[^.]*.go")
-	for _, name := range names {
-		file, err := parser.ParseFile(set, folder+"/"+name, nil, parser.ParseComments|parser.SkipObjectResolution)
-		if err != nil {
-			return nil, err
-		}
-		files[name] = file
-	}
-	return files, err
 }
 
 // nameOf returns the name of a function, with its type if it is a method, as in State.View.
