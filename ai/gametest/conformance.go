@@ -114,6 +114,10 @@ func (c *Conformance[S, V, A, E, O]) Cases(
 	for _, file := range files {
 		var list []json.RawMessage
 		for _, from := range file.Cases {
+			if strings.TrimSpace(from.Clauses) == "" {
+				t.Fatalf("case %s names no clause", from.Name)
+				return nil, ""
+			}
 			vector := c.compute(t, from.document(t), from.Whole)
 			if vector.Refused != nil {
 				refused[vector.Clauses[0]]++
@@ -211,7 +215,7 @@ func (c *Conformance[S, V, A, E, O]) compute(t T, vector caseJSON, whole bool) c
 		err := s.View(*vector.Asked).Check(a)
 		vector.Refused = c.refusal(err)
 		if (err == nil) != (a.By() == *vector.Asked && model.Apply(a)) {
-			t.Fatalf("%s: the model differs", vector.Name)
+			t.Fatalf("%s: the model differs from the View of seat %v, whose Check returns %v", vector.Name, *vector.Asked, err)
 		}
 		return vector
 	}

@@ -2,6 +2,7 @@ package gametest
 
 import (
 	"encoding/json"
+	"math/big"
 	"os"
 	"reflect"
 	"strings"
@@ -46,8 +47,25 @@ func Holds(old, now string) bool {
 	}
 	at, to := strings.IndexByte(old, '{'), strings.IndexByte(now, '{')
 	var was, is any
-	return at >= 0 && to >= 0 && old[:at] == now[:to] && json.Unmarshal([]byte(old[at:]), &was) == nil &&
-		json.Unmarshal([]byte(now[to:]), &is) == nil && contains(is, was)
+	return at >= 0 && to >= 0 && old[:at] == now[:to] && decodeExact(old[at:], &was) && decodeExact(now[to:], &is) && contains(is, was)
+}
+
+// decodeExact decodes a JSON document and reports whether it is valid. It keeps numbers as text, because a float64
+// would hide a change in the low bits of a seed or a set of cards.
+func decodeExact(document string, into *any) bool {
+	dec := json.NewDecoder(strings.NewReader(document))
+	dec.UseNumber()
+	return json.Valid([]byte(document)) && dec.Decode(into) == nil
+}
+
+// sameNumber reports whether two JSON numbers have the same value, as 1 and 1.0 do.
+func sameNumber(a, b json.Number) bool {
+	if a == b {
+		return true
+	}
+	x, okX := new(big.Rat).SetString(string(a))
+	y, okY := new(big.Rat).SetString(string(b))
+	return okX && okY && x.Cmp(y) == 0
 }
 
 // reworded reports whether two values of the named field are both nonempty message texts.
@@ -68,6 +86,9 @@ func contains(now, old any) bool {
 			}
 		}
 		return ok
+	case json.Number:
+		number, ok := now.(json.Number)
+		return ok && sameNumber(number, old)
 	case []any:
 		list, ok := now.([]any)
 		if !ok || len(list) != len(old) {

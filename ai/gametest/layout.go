@@ -32,13 +32,16 @@ func compact(t T, x any) json.RawMessage {
 func compactWithoutNull(t T, x any) json.RawMessage {
 	t.Helper()
 	raw := compact(t, x)
-	if null.Match(raw) {
+	if null.Match(raw) && null.Match(jsonString.ReplaceAll(raw, nil)) {
 		t.Fatalf("there is a null in %s", raw)
 	}
 	return raw
 }
 
-var null = regexp.MustCompile(`[:,\[]null[,\]}]`)
+var (
+	null       = regexp.MustCompile(`[:,\[]null[,\]}]`)
+	jsonString = regexp.MustCompile(`"(?:[^"\\]|\\.)*"`) // its text may look like a null
+)
 
 // decodeStrict decodes JSON and rejects unknown fields.
 func decodeStrict(t T, data []byte, into any) {

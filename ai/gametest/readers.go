@@ -19,11 +19,14 @@ import (
 // as "json action" or "text state".
 type Readers map[string]func(input string) (written string, err error)
 
-// Text adapts a text parser for [Readers].
+// Text adapts a text parser for [Readers]. It calls write only if parse succeeds.
 func Text[X any](parse func(string) (X, error), write func(X) string) func(string) (string, error) {
 	return func(text string) (string, error) {
 		x, err := parse(text)
-		return write(x), checkZeroOnError(err, x)
+		if err != nil {
+			return "", checkZeroOnError(err, x)
+		}
+		return write(x), nil
 	}
 }
 
@@ -41,7 +44,7 @@ func Document[X any, P interface {
 
 // checkZeroOnError wraps err if a parser returned a non-zero value with it.
 func checkZeroOnError(err error, x any) error {
-	if err != nil && !reflect.ValueOf(x).IsZero() {
+	if x != nil && !reflect.ValueOf(x).IsZero() {
 		return fmt.Errorf("parser returned non-zero value %v with error %w", x, err)
 	}
 	return err
@@ -82,7 +85,7 @@ func (r Readers) Same(t T, name string, inputs ...string) {
 func (r Readers) Untidy(t T, name, good string) {
 	t.Helper()
 	trimmed := strings.TrimSpace(good)
-	list := []string{good, trimmed, "\ufeff" + good, " \n" + trimmed + " \n\n"}
+	list := []string{good, trimmed, byteOrderMark + good, " \n" + trimmed + " \n\n"}
 	for _, end := range []string{"\r\n", "\r", " \n", "\n\n", "\n\t"} {
 		list = append(list, strings.ReplaceAll(good, "\n", end))
 	}
@@ -99,9 +102,19 @@ func (r Readers) Untidy(t T, name, good string) {
 func (r Readers) Refused(t T, name, marked string, code cards.Code) {
 	t.Helper()
 	before, after, ok := strings.Cut(marked, "^")
+	if !ok {
+		t.Fatalf("%s %s must contain a ^ at the offset of the error", name, marked)
+		return
+	}
+	r.refusedBetween(t, name, before, after, code)
+}
+
+// refusedBetween asserts that before+after is rejected with code at the start of after. Either part may contain a ^.
+func (r Readers) refusedBetween(t T, name, before, after string, code cards.Code) {
+	t.Helper()
 	var parseErr *cards.ParseError
-	if _, err := r[name](before + after); !ok || !errors.As(err, &parseErr) || parseErr.Code != code || parseErr.Offset != len(before) {
-		t.Fatalf("%s %s: want %s at the mark, got %v", name, marked, code, err)
+	if _, err := r[name](before + after); !errors.As(err, &parseErr) || parseErr.Code != code || parseErr.Offset != len(before) {
+		t.Fatalf("%s %s^%s: want %s at the mark, got %v", name, before, after, code, err)
 	}
 	r.Try(t, name, before+after)
 }
@@ -141,29 +154,52 @@ func (r Readers) BadTexts(t T, file string, words *strings.Replacer) {
 		if line == "" || line[0] == '#' {
 			continue
 		}
-		part := strings.SplitN(line, " ", 3)
-		marked, err := strconv.Unquote(part[2])
-		if err != nil {
-			t.Fatalf("%s: %v", line, err)
+		kind, rest, _ := strings.Cut(line, " ")
+		code, quoted, _ := strings.Cut(rest, " ")
+		marked, err := strconv.Unquote(quoted)
+		switch name := "text " + kind; {
+		case err != nil:
+			t.Fatalf("%s: want a parser's name, a code and a quoted input: %v", line, err)
+		case r[name] == nil:
+			t.Fatalf("%s: no parser is named %q", line, name)
+		default:
+			r.Refused(t, name, words.Replace(marked), cards.Code(code))
 		}
-		r.Refused(t, "text "+part[0], words.Replace(marked), cards.Code(part[1]))
 	}
 }
 
 // Stored asserts that every document in file parses. Each line contains a JSON
-// parser's name and a document. Lines with unknown names are skipped.
+// parser's name and a document of any JSON type. Lines with unknown names are
+// skipped.
 func (r Readers) Stored(t T, file string) {
 	t.Helper()
 	data, err := os.ReadFile(file)
 	if err != nil {
 		t.Fatalf("%v", err)
 	}
-	for line := range strings.Lines(string(data)) {
-		name, document, _ := strings.Cut("json "+line, " {")
-		if r[name] != nil {
-			r.Flaws(t, name, "{"+document, nil)
+	for line := range strings.Lines(strings.TrimPrefix(string(data), byteOrderMark)) {
+		name, document := r.cutStoredLine(line)
+		if r["json "+name] != nil {
+			r.Flaws(t, "json "+name, document, nil)
 		}
 	}
+}
+
+// cutStoredLine splits a line into a name, which may have several words, and a document, which may be malformed. The
+// document starts at the first bracket or quote. If there is none, it is the last word.
+func (r Readers) cutStoredLine(line string) (name, document string) {
+	line = strings.TrimSpace(line)
+	if name, rest, ok := strings.Cut(line, " {"); ok && r["json "+name] != nil { // a known name may contain brackets
+		return name, "{" + rest
+	}
+	at := strings.IndexAny(line, `{["`)
+	if at < 0 {
+		at = strings.LastIndexAny(line, jsonSpace)
+	}
+	if at < 0 {
+		return line, ""
+	}
+	return strings.TrimSpace(line[:at]), strings.TrimSpace(line[at:])
 }
 
 // NearMisses calls [Readers.Try] on every truncation of each valid input, and
@@ -204,6 +240,10 @@ func (r Readers) Linear(t T, name string, inputs ...string) {
 	t.Helper()
 	for _, marked := range inputs {
 		part := strings.Split(marked, "^")
+		if len(part) < 3 || part[1] == "" {
+			t.Fatalf("%s %s must contain text to repeat between two ^ marks", name, marked)
+			return
+		}
 		allocated := func(n int) uint64 {
 			var input strings.Builder
 			input.WriteString(part[0])

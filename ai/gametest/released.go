@@ -33,11 +33,14 @@ func Released[R interface {
 		records, _ := filepath.Glob(strings.TrimSuffix(snapshot, filepath.Ext(snapshot)) + ".*")
 		if err != nil || len(records) < 2 {
 			t.Fatalf("%s is unreadable or has no matching record: %v", snapshot, err)
+			return
 		}
-		position, documents, _ := strings.Cut(strings.TrimSuffix(string(data), "\n"), "\n")
+		text := strings.ReplaceAll(string(data), "\r\n", "\n") // Git may convert line endings on Windows
+		position, documents, _ := strings.Cut(strings.TrimSuffix(text, "\n"), "\n")
 		state, err := parseState(position)
 		if err != nil {
 			t.Fatalf("%s: cannot parse the position: %v", snapshot, err)
+			return
 		}
 		for _, file := range records {
 			if filepath.Base(file) == filepath.Base(snapshot) { // Glob may spell the directory with other separators
@@ -46,12 +49,18 @@ func Released[R interface {
 			record, err := loadRecord(file, parseRecord)
 			if err != nil {
 				t.Fatalf("cannot load %s: %v", file, err)
+				return
 			}
 			host, err := record.Host()
 			if err != nil || !reflect.DeepEqual(host.State(), state) {
 				t.Fatalf("%s does not replay to %s, %v", file, position, err)
+				return
 			}
-			transcript, _ := record.For(0) // cannot fail if Host succeeded
+			transcript, err := record.For(0)
+			if err != nil {
+				t.Fatalf("%s has no transcript for seat 0: %v", file, err)
+				return
+			}
 			now := []any{transcript}
 			for seat := cards.Spectator; int(seat) < host.Players(); seat++ {
 				now = append(now, host.View(seat))
@@ -76,7 +85,7 @@ func loadRecord[R any](file string, parse func(string) (R, error)) (record R, er
 	case err != nil:
 	case hasBinary && strings.HasPrefix(string(data), "\xf8"): // the marker of package compact
 		err = binary.UnmarshalBinary(data)
-	case strings.HasPrefix(string(data), "{"):
+	case strings.HasPrefix(strings.TrimLeft(string(data), jsonSpace), "{"):
 		err = json.Unmarshal(data, &record)
 	default:
 		record, err = parse(string(data))
@@ -89,6 +98,7 @@ func checkDocuments(t T, file string, documents []string, values []any) {
 	t.Helper()
 	if len(documents) != len(values) {
 		t.Fatalf("the snapshot of %s has %d documents, want %d", file, len(documents), len(values))
+		return
 	}
 	for i, document := range documents {
 		read := reflect.New(reflect.TypeOf(values[i]))
@@ -107,10 +117,15 @@ func checkResumable[S game.State[S, V, A, E], V game.View[A], A game.Action, E g
 ) {
 	t.Helper()
 	for seat := range host.Pending().All() {
-		if seat == cards.Chance {
+		if seat == cards.Chance || !host.Pending().Has(seat) { // an earlier seat's action may have ended this seat's turn
 			continue
 		}
-		if _, err := host.Submit(seat, host.Made(seat), host.View(seat).AppendLegal(nil)[0]); err != nil {
+		legal := host.View(seat).AppendLegal(nil)
+		if len(legal) == 0 {
+			t.Fatalf("cannot resume %s: seat %v is pending but has no legal action", file, seat)
+			return
+		}
+		if _, err := host.Submit(seat, host.Made(seat), legal[0]); err != nil {
 			t.Fatalf("cannot resume %s: %v", file, err)
 		}
 	}
