@@ -133,6 +133,8 @@ func TestLongInputs(t *testing.T) {
 // Stored documents stay readable, even after the format gains fields.
 func TestStoredDocuments(t *testing.T) {
 	readers.Stored(t, "testdata/compat/documents.txt")
+	parts := gametest.Readers{"json hand": gametest.Document[core7.Hand], "json round": gametest.Document[core7.Round]}
+	parts.Stored(t, "testdata/compat/documents.txt")
 }
 
 // FuzzReaders runs every parser on mutations of valid inputs.

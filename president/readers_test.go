@@ -137,6 +137,8 @@ func TestLongInputs(t *testing.T) {
 // Stored documents stay readable, even after the format gains fields.
 func TestStoredDocuments(t *testing.T) {
 	readers.Stored(t, "testdata/compat/documents.txt")
+	parts := gametest.Readers{"json places": gametest.Document[president.Places]}
+	parts.Stored(t, "testdata/compat/documents.txt")
 }
 
 // FuzzReaders runs every parser on mutations of valid inputs.

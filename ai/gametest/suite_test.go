@@ -67,6 +67,8 @@ func TestSuiteDetectsBugs(t *testing.T) {
 	t.Run("Records", testRecordBugs)
 	t.Run("Matches", testMatchVectorBugs)
 	t.Run("Encoding", testEncodingBugs)
+	t.Run("Formats", testFormatBugs)
+	t.Run("Source", testSourceBugs)
 	t.Run("ParsersAndFiles", testParserAndFileBugs)
 }
 
