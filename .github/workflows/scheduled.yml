@@ -22,13 +22,13 @@ jobs:
         # Together, these must cover every line of ".ci/run fuzz -list".
         directories: [cards/..., core7/..., president/..., ai/... examples/...]
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-go@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-go@v7
         with:
           go-version-file: examples/go.work
           cache: false
       # Each run continues from the inputs that earlier runs generated.
-      - uses: actions/cache@v4
+      - uses: actions/cache@v5
         with:
           path: ~/.cache/go-build/fuzz
           key: fuzz-${{ strategy.job-index }}-${{ github.run_id }}
@@ -37,7 +37,7 @@ jobs:
         env:
           FUZZTIME: ${{ inputs.time || '5m' }}
       - if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: corpus-${{ strategy.job-index }}
           path: "**/testdata/fuzz/"
@@ -46,8 +46,8 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 90
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-go@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-go@v7
         with:
           go-version-file: examples/go.work
           cache-dependency-path: "**/go.sum"
@@ -62,12 +62,12 @@ jobs:
       options: --init --privileged --shm-size 1g # for the browsers' sandboxes and shared memory
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-go@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-go@v7
         with:
           go-version-file: examples/go.work
           cache-dependency-path: "**/go.sum"
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
       - run: git config --global --add safe.directory '*' && .ci/run portability
         env:
           HOME: /root # Firefox refuses to run as root in a home directory that another user owns
