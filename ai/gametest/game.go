@@ -35,7 +35,8 @@ type Model[A any] interface {
 
 // Game describes a game to the suite. Everything but Notation is optional.
 type Game[S game.State[S, V, A, E], V game.View[A], A game.Action, E game.Event[O], O any] struct {
-	// Notation writes a position as text. Different positions have different texts.
+	// Notation writes a position as text. Different positions have different texts. The same position always has the
+	// same text, so sort the keys of a map.
 	Notation func(S) string
 	// Parse parses the output of Notation.
 	Parse func(string) (S, error)
@@ -174,7 +175,7 @@ func (g Game[S, V, A, E, O]) position(s S, players int, model Model[A]) string {
 	}
 	// Copies of a state share its slices and maps, so comparing them cannot detect this.
 	if g.Notation(s) != text {
-		return "a method modified the state in place; it was " + text
+		return "Notation is not deterministic, or a method modified the state in place; it was " + text
 	}
 	return ""
 }

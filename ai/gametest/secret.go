@@ -194,7 +194,32 @@ func checkPrinting[X any](t T, x, y X, spectatorText string) {
 				return
 			}
 		}
+		if gobX, gobY := encodeGob(xs[i]), encodeGob(ys[i]); !sameGob(reflect.TypeOf(xs[i]), gobX, gobY) {
+			t.Fatalf("information leak: gob encodes %T as %q and as %q", xs[i], gobX, gobY)
+			return
+		}
 	}
+}
+
+// encodeGob returns the gob encoding of x, followed by the text of any error.
+func encodeGob(x any) string {
+	var out strings.Builder
+	if err := gob.NewEncoder(&out).Encode(x); err != nil {
+		out.WriteString(err.Error())
+	}
+	return out.String()
+}
+
+// sameGob reports whether two gob encodings of a type contain the same value. Their bytes may differ, because gob writes
+// the entries of a map in random order.
+func sameGob(kind reflect.Type, a, b string) bool {
+	if a == b {
+		return true
+	}
+	x, y := reflect.New(kind).Interface(), reflect.New(kind).Interface()
+	errX := gob.NewDecoder(strings.NewReader(a)).Decode(x)
+	errY := gob.NewDecoder(strings.NewReader(b)).Decode(y)
+	return errX == nil && errY == nil && reflect.DeepEqual(x, y)
 }
 
 // inContainers returns x inside various containers.
@@ -268,11 +293,6 @@ func listPrinters() (list []func(x any) string) {
 		},
 		func(x any) string { return encoded(json.Marshal(map[string]any{"x": x})) },
 		func(x any) string { return encoded(xml.Marshal(x)) },
-		func(x any) string {
-			var out bytes.Buffer
-			err := gob.NewEncoder(&out).Encode(x)
-			return encoded(out.Bytes(), err)
-		},
 	)
 }
 

@@ -75,8 +75,13 @@ func testDiscreetBugs(t *testing.T) {
 			}
 		}}
 	}
+	withPoints := func(n int) stateWith[int] {
+		return stateWith[int]{Points: map[int]int{0: n, 1: 5, 2: 6, 3: 7, 4: 8, 5: 9}}
+	}
 	checkVerdicts(t, []verdictCase{
 		{"a state with a slice", "", discreet(gameHooks{})},
+		{"a state with an exported map", "", discreetAt(withPoints(1), withPoints(1))},
+		{"a leak in an exported map", "gob encodes", discreetAt(withPoints(1), withPoints(2))},
 		{"a state with a slice in an interface", "", discreetWith[any](1, []int{2})},
 		{"a state with an empty array of functions", "", discreetWith([0]func(){}, [0]func(){})},
 		{"a state that is a pointer", "", func(t gametest.T) {
@@ -100,17 +105,21 @@ func testDiscreetBugs(t *testing.T) {
 
 // discreetWith returns a call of Discreet for two states that differ only in a hidden field.
 func discreetWith[X any](a, b X) func(gametest.T) {
-	type match = gametest.Match[stateWith[X], action]
-	var g gametest.Game[stateWith[X], view, action, goofspiel.Event, observation]
-	return func(t gametest.T) {
-		g.Discreet(t, match{Start: stateWith[X]{hidden: a}}, match{Start: stateWith[X]{hidden: b}})
-	}
+	return discreetAt(stateWith[X]{hidden: a}, stateWith[X]{hidden: b})
 }
 
-// stateWith is a game without legal actions that has a hidden field of type X.
+// discreetAt returns a call of Discreet for two states.
+func discreetAt[X any](a, b stateWith[X]) func(gametest.T) {
+	type match = gametest.Match[stateWith[X], action]
+	var g gametest.Game[stateWith[X], view, action, goofspiel.Event, observation]
+	return func(t gametest.T) { g.Discreet(t, match{Start: a}, match{Start: b}) }
+}
+
+// stateWith is a game without legal actions that has a hidden field of type X, and a map that gob encodes.
 type stateWith[X any] struct {
 	state
 	hidden X
+	Points map[int]int
 }
 
 func (s stateWith[X]) Apply(action) (stateWith[X], []goofspiel.Event, error) {
