@@ -1,11 +1,7 @@
 package gametest_test
 
 import (
-	"os"
-	"path/filepath"
 	"testing"
-
-	"github.com/stretchr/testify/require"
 
 	"github.com/cardverse/rules/ai/gametest"
 )
@@ -18,17 +14,13 @@ func TestClauses_Formats(t *testing.T) {
 		"unknown test":     {"", "| G1 | bids | bid | TestG1_Pass |\n", "test TestG1_Pass"},
 		"no index":         {"", "", "ends before G1"},
 	} {
-		dir := t.TempDir()
-		for file, text := range map[string]string{
-			"g.go":      "// Package g is a game.\n//\n" + c.comment + "package g\n\n// bid implements G1.\nfunc bid() {}\n",
-			"g_test.go": "package g\n\nfunc TestG1_Bid() {}\n",
-			"README.md": c.readme,
-		} {
-			require.NoError(t, os.WriteFile(filepath.Join(dir, file), []byte(text), 0o600))
-		}
-		var v recordingT
-		gametest.Clauses(&v, dir, "G", 1)
-		require.Equal(t, c.failure == "", v.failure == "", "%s: %s", name, v.failure)
-		require.Contains(t, v.failure, c.failure, name)
+		t.Run(name, func(t *testing.T) {
+			dir := fileTree{
+				"g.go":      "// Package g is a game.\n//\n" + c.comment + "package g\n\n// bid implements G1.\nfunc bid() {}\n",
+				"g_test.go": "package g\n\nfunc TestG1_Bid() {}\n",
+				"README.md": c.readme,
+			}.write(t)
+			checkVerdict(t, c.failure, func(t gametest.T) { gametest.Clauses(t, dir, "G", 1) })
+		})
 	}
 }

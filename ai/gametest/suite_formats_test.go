@@ -15,27 +15,72 @@ import (
 	"github.com/cardverse/rules/ai/gametest"
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/cards/game"
+	"github.com/cardverse/rules/cards/notation"
 	"github.com/cardverse/rules/cards/wire"
 	"github.com/cardverse/rules/core7"
+	"github.com/cardverse/rules/examples/goofspiel"
 )
 
 // testFormatBugs covers the checks of parsers, stored files and conformance vectors.
 func testFormatBugs(t *testing.T) {
-	t.Run("Readers", testReadersVerdicts)
-	t.Run("Stored", testStoredVerdicts)
-	t.Run("Strict", testStrictVerdicts)
-	t.Run("Frozen", testFrozenVerdicts)
-	t.Run("Released", testReleasedVerdicts)
-	t.Run("Cases", testCasesVerdicts)
-	t.Run("Conformance", testConformanceVerdicts)
+	t.Run("Readers", testReadersBugs)
+	t.Run("Stored", testStoredBugs)
+	t.Run("Strict", testStrictBugs)
+	t.Run("Golden", testGoldenBugs)
+	t.Run("Frozen", testFrozenBugs)
+	t.Run("Released", testReleasedBugs)
+	t.Run("Cases", testCasesBugs)
+	t.Run("Conformance", testConformanceBugs)
 }
+
+// readers contains parsers with planted bugs, and correct ones as controls.
+var readers = gametest.Readers{
+	"text lax":   func(text string) (string, error) { return strings.TrimSpace(text), nil },
+	"text exact": func(text string) (string, error) { return text, nil },
+	"text odd":   func(text string) (string, error) { return text + "x", nil },
+	"text vague": func(string) (string, error) { return "", goofspiel.ErrBid },
+	"text half": gametest.Text(func(string) (int, error) {
+		return 1, &cards.ParseError{Code: cards.CodeEnd, Msg: "early"}
+	}, strconv.Itoa),
+	"text tag": func(text string) (string, error) { _, _, err := notation.CutTag(text); return text, err },
+	"text greedy": func(text string) (string, error) {
+		sink = make([]byte, (len(text)>>7)*(len(text)>>7))
+		return text, nil
+	},
+	"json lax": func(text string) (string, error) { return text, nil },
+	"json wrong": func(text string) (string, error) { // reads null as an empty string
+		return readNote(strings.Replace(text, "null", `""`, 1), false)
+	},
+	"json strict":   func(text string) (string, error) { return readNote(text, true) },
+	"json generous": func(text string) (string, error) { return readNote(text, false) },
+}
+
+// readNote parses a document like {"n":1,"text":"a"} and returns its encoding. If strict is set, it requires both
+// fields and a canonical number.
+func readNote(document string, strict bool) (string, error) {
+	o := wire.Document([]byte(document))
+	n, text := o.Int("n", 0, 9), "-"
+	if strict && o.Err() == nil && strconv.Itoa(n) != string(o.Value("n").Raw()) {
+		o.Fail("n", cards.CodeRange, "a plain number is expected")
+	}
+	if strict || o.Has("text") {
+		text = o.String("text")
+	}
+	if err := o.Close(); err != nil {
+		return "", err
+	}
+	return fmt.Sprintf(`{"n":%d,"text":%q}`, n, text), nil
+}
+
+// sink keeps the allocation of the greedy parser from being optimized away.
+var sink []byte
 
 // fileWith returns the path of a temporary file that contains text.
 func fileWith(t *testing.T, text string) string {
 	return filepath.Join(fileTree{"data.txt": text}.write(t), "data.txt")
 }
 
-func testReadersVerdicts(t *testing.T) {
+func testReadersBugs(t *testing.T) {
 	rejection := &cards.ParseError{Code: cards.CodeSyntax, Msg: "rejected"}
 	r := gametest.Readers{
 		"text pointer":   gametest.Text(func(string) (*cards.Card, error) { return nil, rejection }, (*cards.Card).String),
@@ -48,22 +93,30 @@ func testReadersVerdicts(t *testing.T) {
 		return func(t gametest.T) { r.BadTexts(t, file, strings.NewReplacer()) }
 	}
 	flaws := gametest.Flaws{cards.CodeSyntax: {{"a", "^b"}}}
-	verdictTable{
-		"a nil pointer and an error":   {func(t gametest.T) { r.Try(t, "text pointer", "x") }, ""},
-		"a nil interface and an error": {func(t gametest.T) { r.Try(t, "text interface", "x") }, ""},
-		"no mark":                      {func(t gametest.T) { r.Refused(t, "text none", "", rejection.Code) }, "must contain a ^"},
-		"an ambiguous flaw":            {func(t gametest.T) { r.Flaws(t, "text any", "aa", flaws) }, "a must occur exactly once"},
-		"an accepted flaw":             {func(t gametest.T) { r.Flaws(t, "text any", "a", flaws) }, "at the mark, got <nil>"},
-		"nothing to repeat":            {func(t gametest.T) { r.Linear(t, "text any", "a^b") }, "between two ^ marks"},
-		"a rejected bad text":          {badTexts("# comment\r\n\r\nnone CODE \"^x\"\r\n"), ""},
-		"an accepted bad text":         {badTexts(`any CODE "^x"`), "at the mark, got <nil>"},
-		"an unquoted bad text":         {badTexts(`none CODE ^x`), "want a parser's name, a code and a quoted input"},
-		"a bad text without a code":    {badTexts(`none "^x"`), "want a parser's name, a code and a quoted input"},
-		"a bad text without a parser":  {badTexts(`other CODE "^x"`), `no parser is named "text other"`},
-	}.run(t)
+	checkVerdicts(t, []verdictCase{
+		{"a normalizing parser", "", func(t gametest.T) { readers.Try(t, "text lax", " x") }},
+		{"a failed round trip", "is written as", func(t gametest.T) { readers.Try(t, "text odd", "x") }},
+		{"significant whitespace", "not as", func(t gametest.T) { readers.Untidy(t, "text exact", "a b") }},
+		{"an error of another type", "goofspiel", func(t gametest.T) { readers.Try(t, "text vague", "x") }},
+		{"a value and an error", "non-zero value 1 with error", func(t gametest.T) { readers.Try(t, "text half", "x") }},
+		{"a nil pointer and an error", "", func(t gametest.T) { r.Try(t, "text pointer", "x") }},
+		{"a nil interface and an error", "", func(t gametest.T) { r.Try(t, "text interface", "x") }},
+		{"a wrong code", "want wrong_type", func(t gametest.T) { readers.Refused(t, "text tag", "[A ^x]\n", cards.CodeType) }},
+		{"a wrong offset", "at the mark", func(t gametest.T) { readers.Refused(t, "text tag", "[A ^x]\n", cards.CodeSyntax) }},
+		{"no mark", "must contain a ^", func(t gametest.T) { r.Refused(t, "text none", "", rejection.Code) }},
+		{"an ambiguous flaw", "a must occur exactly once", func(t gametest.T) { r.Flaws(t, "text any", "aa", flaws) }},
+		{"an accepted flaw", "at the mark, got <nil>", func(t gametest.T) { r.Flaws(t, "text any", "a", flaws) }},
+		{"a greedy reader", "of memory", func(t gametest.T) { readers.Linear(t, "text greedy", "^x^") }},
+		{"nothing to repeat", "between two ^ marks", func(t gametest.T) { r.Linear(t, "text any", "a^b") }},
+		{"a rejected bad text", "", badTexts("# comment\r\n\r\nnone CODE \"^x\"\r\n")},
+		{"an accepted bad text", "at the mark, got <nil>", badTexts(`any CODE "^x"`)},
+		{"an unquoted bad text", "want a parser's name, a code and a quoted input", badTexts(`none CODE ^x`)},
+		{"a bad text without a code", "want a parser's name, a code and a quoted input", badTexts(`none "^x"`)},
+		{"a bad text without a parser", `no parser is named "text other"`, badTexts(`other CODE "^x"`)},
+	})
 }
 
-func testStoredVerdicts(t *testing.T) {
+func testStoredBugs(t *testing.T) {
 	readJSON := func(text string) (string, error) {
 		if !json.Valid([]byte(text)) {
 			return "", &cards.ParseError{Code: cards.CodeSyntax, Msg: "invalid JSON"}
@@ -76,20 +129,20 @@ func testStoredVerdicts(t *testing.T) {
 			gametest.Readers{"json hand": readJSON, "json hand size": readJSON, "json Set[Card]": readJSON}.Stored(t, file)
 		}
 	}
-	verdictTable{
-		"valid documents":      {stored("hand {}\r\n\r\nhand [1, {}]\nhand \"a b\"\nhand size 7\nhand null"), ""},
-		"unknown names":        {stored("round {\nhands [\nhand of cards {\nhand count 7\n# hand {\n"), ""},
-		"an object":            {stored(`hand {"a"`), `json hand {"a" is refused`},
-		"an array":             {stored(`hand ["purple"`), `json hand ["purple" is refused`},
-		"an array of objects":  {stored(`hand [1, {}`), `json hand [1, {} is refused`},
-		"a bare word":          {stored("hand purple"), "json hand purple is refused"},
-		"no document":          {stored("hand\r\n"), "json hand  is refused"},
-		"no space":             {stored("hand{"), "json hand { is refused"},
-		"tabs":                 {stored("\thand\t{"), "json hand { is refused"},
-		"a byte order mark":    {stored("\ufeffhand {"), "json hand { is refused"},
-		"a name with brackets": {stored("Set[Card] {"), "json Set[Card] { is refused"},
-		"a name of two words":  {stored("hand size 7x"), "json hand size 7x is refused"},
-	}.run(t)
+	checkVerdicts(t, []verdictCase{
+		{"valid documents", "", stored("hand {}\r\n\r\nhand [1, {}]\nhand \"a b\"\nhand size 7\nhand null")},
+		{"unknown names", "", stored("round {\nhands [\nhand of cards {\nhand count 7\n# hand {\n")},
+		{"an object", `json hand {"a" is refused`, stored(`hand {"a"`)},
+		{"an array", `json hand ["purple" is refused`, stored(`hand ["purple"`)},
+		{"an array of objects", `json hand [1, {} is refused`, stored(`hand [1, {}`)},
+		{"a bare word", "json hand purple is refused", stored("hand purple")},
+		{"no document", "json hand  is refused", stored("hand\r\n")},
+		{"no space", "json hand { is refused", stored("hand{")},
+		{"tabs", "json hand { is refused", stored("\thand\t{")},
+		{"a byte order mark", "json hand { is refused", stored("\ufeffhand {")},
+		{"a name with brackets", "json Set[Card] { is refused", stored("Set[Card] {")},
+		{"a name of two words", "json hand size 7x is refused", stored("hand size 7x")},
+	})
 }
 
 // optionalFieldReader returns a correct parser of objects with one optional string field. The finish function decides
@@ -108,7 +161,7 @@ func optionalFieldReader(field string, finish func(*wire.Object) error) func(str
 	}
 }
 
-func testStrictVerdicts(t *testing.T) {
+func testStrictBugs(t *testing.T) {
 	strict := func(read func(string) (string, error), good string) func(gametest.T) {
 		return func(t gametest.T) { gametest.Readers{"json x": read}.Strict(t, "json x", good) }
 	}
@@ -121,16 +174,19 @@ func testStrictVerdicts(t *testing.T) {
 	open := optionalFieldReader("text", (*wire.Object).Err)
 	readRatio := func(text string) (string, error) { return readNote(strings.Replace(text, "0.5", "1  ", 1), false) }
 	readSemicolon := func(text string) (string, error) { return readNote(strings.Replace(text, "};", "}", 1), false) }
-	verdictTable{
-		"a caret in a string":       {strict(closed("text"), `{"text":"a^b"}`), ""},
-		"a name without letters":    {strict(closed("0"), `{"0":"a"}`), ""},
-		"a name in capitals":        {strict(closed("ID"), `{"ID":"a"}`), ""},
-		"a name with an escape":     {strict(closed("text"), `{"\u0074ext":"a"}`), ""},
-		"a fraction":                {strict(readRatio, `{"n":0.5}`), ""},
-		"a sample that is not JSON": {strict(readSemicolon, `{"n":1};`), "is not valid JSON"},
-		"an empty object":           {sent(open, `{ }`), ""},
-		"a rejected unknown field":  {sent(closed("text"), `{"text":"a"}`), `"Type":[],"text":"a"} is refused`},
-	}.run(t)
+	checkVerdicts(t, []verdictCase{
+		{"a lax document", "empty input was accepted", strict(readers["json lax"], `{"x":0}`)},
+		{"a null misread", "the same as for", strict(readers["json wrong"], `{"n":1,"text":"a"}`)},
+		{"an optional field first", "", strict(readers["json generous"], `{"text":"a","n":1}`)},
+		{"a caret in a string", "", strict(closed("text"), `{"text":"a^b"}`)},
+		{"a name without letters", "", strict(closed("0"), `{"0":"a"}`)},
+		{"a name in capitals", "", strict(closed("ID"), `{"ID":"a"}`)},
+		{"a name with an escape", "", strict(closed("text"), `{"\u0074ext":"a"}`)},
+		{"a fraction", "", strict(readRatio, `{"n":0.5}`)},
+		{"a sample that is not JSON", "is not valid JSON", strict(readSemicolon, `{"n":1};`)},
+		{"an empty object", "", sent(open, `{ }`)},
+		{"a rejected unknown field", `"Type":[],"text":"a"} is refused`, sent(closed("text"), `{"text":"a"}`)},
+	})
 
 	for name, c := range map[string]struct{ prefix, space, suffix string }{
 		"compact":           {},
@@ -151,26 +207,32 @@ func testStrictVerdicts(t *testing.T) {
 			}, note)
 		}
 		want := func(code cards.Code) string { return "want " + string(code) + " at the mark" }
-		t.Run(name, verdictTable{
-			"required fields":      {strict(readers["json strict"], note), ""},
-			"an optional field":    {strict(readers["json generous"], note), ""},
-			"an action":            {strict(gametest.Document[core7.Action], spaced(`{ "type" : "lock" , "seat" : 1 , "color" : "red" }`)), ""},
-			"engine output":        {sent(open, spaced(`{ "text" : "a" }`)), ""},
-			"ignored truncation":   {ignoring(cards.CodeEnd), want(cards.CodeEnd)},
-			"ignored extra data":   {ignoring(cards.CodeTrailing), want(cards.CodeTrailing)},
-			"ignored types":        {ignoring(cards.CodeType), want(cards.CodeType)},
-			"ignored surrogates":   {ignoring(cards.CodeSyntax), want(cards.CodeSyntax)},
-			"ignored duplicates":   {ignoring(cards.CodeRepeated), want(cards.CodeRepeated)},
-			"ignored fractions":    {ignoring(cards.CodeRange), want(cards.CodeRange)},
-			"ignored extra fields": {ignoring(cards.CodeMember), want(cards.CodeMember)},
-			"ignored capitals": {
-				strict(func(text string) (string, error) { return readNote(strings.ToLower(text), true) }, note), `^"N"`,
-			},
-		}.run)
+		t.Run(name, func(t *testing.T) {
+			checkVerdicts(t, []verdictCase{
+				{"required fields", "", strict(readers["json strict"], note)},
+				{"an optional field", "", strict(readers["json generous"], note)},
+				{"an action", "", strict(gametest.Document[core7.Action], spaced(`{ "type" : "lock" , "seat" : 1 , "color" : "red" }`))},
+				{"engine output", "", sent(open, spaced(`{ "text" : "a" }`))},
+				{"ignored truncation", want(cards.CodeEnd), ignoring(cards.CodeEnd)},
+				{"ignored extra data", want(cards.CodeTrailing), ignoring(cards.CodeTrailing)},
+				{"ignored types", want(cards.CodeType), ignoring(cards.CodeType)},
+				{"ignored surrogates", want(cards.CodeSyntax), ignoring(cards.CodeSyntax)},
+				{"ignored duplicates", want(cards.CodeRepeated), ignoring(cards.CodeRepeated)},
+				{"ignored fractions", want(cards.CodeRange), ignoring(cards.CodeRange)},
+				{"ignored extra fields", want(cards.CodeMember), ignoring(cards.CodeMember)},
+				{"ignored capitals", `^"N"`, strict(func(text string) (string, error) { return readNote(strings.ToLower(text), true) }, note)},
+			})
+		})
 	}
 }
 
-func testFrozenVerdicts(t *testing.T) {
+func testGoldenBugs(t *testing.T) {
+	checkVerdicts(t, []verdictCase{
+		{"a changed golden file", "line 1 was:", func(t gametest.T) { gametest.Golden(t, "doc.go", "package gametest\n", false) }},
+	})
+}
+
+func testFrozenBugs(t *testing.T) {
 	const old = `a {"seed":9007199254740992}` + "\n"
 	for name, c := range map[string]struct {
 		text             string
@@ -188,15 +250,12 @@ func testFrozenVerdicts(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			file := fileWith(t, old)
-			var v recordingT
-			gametest.Frozen(&v, file, c.text, c.update, c.breaking)
+			checkVerdict(t, c.failure, func(t gametest.T) { gametest.Frozen(t, file, c.text, c.update, c.breaking) })
 			data, err := os.ReadFile(file)
 			require.NoError(t, err)
 			if c.failure == "" {
-				require.Empty(t, v.failure)
 				require.Equal(t, c.text, string(data))
 			} else {
-				require.Contains(t, v.failure, c.failure)
 				require.Equal(t, old, string(data))
 			}
 		})
@@ -292,7 +351,7 @@ func (m *snapModel) Apply(a snapAction) bool {
 	return true
 }
 
-func testReleasedVerdicts(t *testing.T) {
+func testReleasedBugs(t *testing.T) {
 	parseState := func(text string) (snapState, error) {
 		if text == "?" {
 			return "", errSnap
@@ -314,21 +373,28 @@ func testReleasedVerdicts(t *testing.T) {
 		return released(fileTree{"a.told": snapshot(s), "a.txt": string(s)})
 	}
 	over := snapshot("over")
-	verdictTable{
-		"a seat that stops pending": {at("open"), ""},
-		"CRLF":                      {released(fileTree{"a.told": strings.ReplaceAll(over, "\n", "\r\n"), "a.txt": "over"}), ""},
-		"indented JSON":             {released(fileTree{"a.told": over, "a.json": "\n\t" + `{"State":"over"}`}), ""},
-		"no snapshot":               {released(nil), "no files match"},
-		"no record":                 {released(fileTree{"a.told": over}), "has no matching record"},
-		"a rejected position":       {at("?"), "cannot parse the position"},
-		"a rejected record":         {released(fileTree{"a.told": over, "a.txt": "?"}), "cannot load"},
-		"another position":          {released(fileTree{"a.told": over, "a.txt": "open"}), "does not replay to over"},
-		"a failed replay":           {at("has no host"), "does not replay to has no host, snap refused"},
-		"a failed transcript":       {at("has no transcript"), "has no transcript for seat 0: snap refused"},
-		"a lost seat":               {released(fileTree{"a.told": over + "{}\n", "a.txt": "over"}), "has 5 documents, want 4"},
-		"no legal action":           {at("lists nothing"), "seat 0 is pending but has no legal action"},
-		"a refused legal action":    {at("refuses everything"), "a.txt: snap refused"},
-	}.run(t)
+	checkVerdicts(t, []verdictCase{
+		{"a seat that stops pending", "", at("open")},
+		{"CRLF", "", released(fileTree{"a.told": strings.ReplaceAll(over, "\n", "\r\n"), "a.txt": "over"})},
+		{"indented JSON", "", released(fileTree{"a.told": over, "a.json": "\n\t" + `{"State":"over"}`})},
+		{"no snapshot", "no files match", released(nil)},
+		{"no record", "has no matching record", released(fileTree{"a.told": over})},
+		{"a rejected position", "cannot parse the position", at("?")},
+		{"a rejected record", "cannot load", released(fileTree{"a.told": over, "a.txt": "?"})},
+		{"another position", "does not replay to over", released(fileTree{"a.told": over, "a.txt": "open"})},
+		{"a failed replay", "does not replay to has no host, snap refused", at("has no host")},
+		{"a failed transcript", "has no transcript for seat 0: snap refused", at("has no transcript")},
+		{"a lost seat", "has 5 documents, want 4", released(fileTree{"a.told": over + "{}\n", "a.txt": "over"})},
+		{"no legal action", "seat 0 is pending but has no legal action", at("lists nothing")},
+		{"a refused legal action", "a.txt: snap refused", at("refuses everything")},
+		{"a record that has changed", "draw.txt, document 1", func(t gametest.T) {
+			gametest.Released(t, "../../core7/testdata/released/v1/draw.told", core7.ParseState, func(text string) (core7.Record, error) {
+				record, err := core7.ParseRecord(text)
+				record.Tags.Event = "another"
+				return record, err
+			})
+		}},
+	})
 }
 
 type snapConformance = gametest.Conformance[snapState, snapView, snapAction, snapEvent, string]
@@ -352,7 +418,7 @@ func newSnapConformance() *snapConformance {
 	return c
 }
 
-func testCasesVerdicts(t *testing.T) {
+func testCasesBugs(t *testing.T) {
 	type snapCase = gametest.Case[snapAction]
 	type snapFiles = []gametest.CaseFile[snapAction]
 	correct := newSnapConformance()
@@ -373,20 +439,20 @@ func testCasesVerdicts(t *testing.T) {
 		return calls
 	}
 	open := snapCase{Rules: "open"}
-	verdictTable{
-		"a wrong code":          {single(correct, snapCase{Rules: "over"}), `wrong code: got "late", want ""`},
-		"rejected rules":        {single(correct, snapCase{Rules: 7}), "S1/a: json: "},
-		"an illegal setup":      {single(correct, snapCase{Rules: "over", Setup: []snapAction{1}}), "1 is refused by the State or the model"},
-		"an invalid seat":       {single(correct, snapCase{Rules: "open", Asked: "x"}), "x: invalid character"},
-		"a view that refuses":   {single(correct, snapCase{Rules: "refuses everything", Asked: "0"}), "the model differs from the View of seat 0"},
-		"a state that refuses":  {single(correct, snapCase{Rules: "refuses everything"}), "the model differs from snap refused"},
-		"other legal actions":   {single(correct, snapCase{Rules: "lists nothing"}), "has legal actions [], but the model has [0]"},
-		"another position":      {single(misprinting, open), "the engine is at open, the model at over"},
-		"an unstable result":    {single(unstable, open), "recomputed from its JSON"},
-		"an unencodable result": {single(withResult(1i), open), "complex128"},
-		"a null":                {single(withResult([]any{`\`, nil, "a"}), open), "there is a null in"},
-		"null inside a string":  {single(withResult(`"[null]`), open), ""},
-	}.run(t)
+	checkVerdicts(t, []verdictCase{
+		{"a wrong code", `wrong code: got "late", want ""`, single(correct, snapCase{Rules: "over"})},
+		{"rejected rules", "S1/a: json: ", single(correct, snapCase{Rules: 7})},
+		{"an illegal setup", "1 is refused by the State or the model", single(correct, snapCase{Rules: "over", Setup: []snapAction{1}})},
+		{"an invalid seat", "x: invalid character", single(correct, snapCase{Rules: "open", Asked: "x"})},
+		{"a view that refuses", "the model differs from the View of seat 0", single(correct, snapCase{Rules: "refuses everything", Asked: "0"})},
+		{"a state that refuses", "the model differs from snap refused", single(correct, snapCase{Rules: "refuses everything"})},
+		{"other legal actions", "has legal actions [], but the model has [0]", single(correct, snapCase{Rules: "lists nothing"})},
+		{"another position", "the engine is at open, the model at over", single(misprinting, open)},
+		{"an unstable result", "recomputed from its JSON", single(unstable, open)},
+		{"an unencodable result", "complex128", single(withResult(1i), open)},
+		{"a null", "there is a null in", single(withResult([]any{`\`, nil, "a"}), open)},
+		{"null inside a string", "", single(withResult(`"[null]`), open)},
+	})
 
 	covering := func(list ...snapCase) func(gametest.T) {
 		return func(t gametest.T) {
@@ -397,20 +463,20 @@ func testCasesVerdicts(t *testing.T) {
 	late := func(clause string) snapCase {
 		return snapCase{Name: "late", Clauses: clause, Rules: "over", Action: 0, Code: "late"}
 	}
-	verdictTable{
-		"full coverage":    {covering(legal("a"), legal("b"), late("S1")), ""},
-		"a duplicate name": {covering(legal("a"), legal("a"), late("S1")), "S1/a: duplicate case name"},
-		"no clause":        {covering(late("")), "case late names no clause"},
-		"an unused reason": {covering(legal("a"), legal("b"), legal("c")), "no case is refused with late"},
-		"too few cases":    {covering(legal("a"), late("S1")), "S1 has 2 cases, 1 of them refusals"},
-		"no refusal":       {covering(legal("a"), legal("b"), legal("c"), late("S2")), "S1 has 3 cases, 0 of them refusals"},
-	}.run(t)
+	checkVerdicts(t, []verdictCase{
+		{"full coverage", "", covering(legal("a"), legal("b"), late("S1"))},
+		{"a duplicate name", "S1/a: duplicate case name", covering(legal("a"), legal("a"), late("S1"))},
+		{"no clause", "case late names no clause", covering(late(""))},
+		{"an unused reason", "no case is refused with late", covering(legal("a"), legal("b"), legal("c"))},
+		{"too few cases", "S1 has 2 cases, 1 of them refusals", covering(legal("a"), late("S1"))},
+		{"no refusal", "S1 has 3 cases, 0 of them refusals", covering(legal("a"), legal("b"), legal("c"), late("S2"))},
+	})
 
 	_, err := correct.Generate([]snapCase{legal("a"), legal("a")})
 	require.ErrorContains(t, err, "duplicate case name")
 }
 
-func testConformanceVerdicts(t *testing.T) {
+func testConformanceBugs(t *testing.T) {
 	c := newSnapConformance()
 	readings := func(list ...gametest.Reading) func(gametest.T) {
 		return func(t gametest.T) { c.Readings(t, list, readers, []cards.Code{cards.CodeEnd}) }
@@ -420,13 +486,13 @@ func testConformanceVerdicts(t *testing.T) {
 		return func(t gametest.T) { c.Readme(t, dir+"/", []gametest.Refusal{{Code: "late", Clause: "S1"}}) }
 	}
 	truncated := gametest.Reading{Name: "a", Form: "json", Read: "strict", Input: "{"}
-	verdictTable{
-		"every code":               {readings(truncated), ""},
-		"an unused code":           {readings(), "no input is refused with"},
-		"a duplicate name":         {readings(truncated, truncated), "a: duplicate name"},
-		"an error of another type": {readings(gametest.Reading{Form: "text", Read: "vague"}), "not a ParseError: goofspiel"},
-		"a complete README":        {readme("`README.md` | `late` | S1 |"), ""},
-		"an undocumented file":     {readme("| `late` | S1 |"), "does not mention `README.md"},
-		"a reason's wrong clause":  {readme("`README.md` | `late` | S2 |"), "does not mention `late` | S1 |"},
-	}.run(t)
+	checkVerdicts(t, []verdictCase{
+		{"every code", "", readings(truncated)},
+		{"an unused code", "no input is refused with", readings()},
+		{"a duplicate name", "a: duplicate name", readings(truncated, truncated)},
+		{"an error of another type", "not a ParseError: goofspiel", readings(gametest.Reading{Form: "text", Read: "vague"})},
+		{"a complete README", "", readme("`README.md` | `late` | S1 |")},
+		{"an undocumented file", "does not mention `README.md", readme("| `late` | S1 |")},
+		{"a reason's wrong clause", "does not mention `late` | S1 |", readme("`README.md` | `late` | S2 |")},
+	})
 }

@@ -9,30 +9,10 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/cardverse/rules/ai"
 	"github.com/cardverse/rules/ai/gametest"
 	dotted "github.com/cardverse/rules/ai/gametest/testdata/dotted.v1"
 )
-
-// verdictTable maps the name of a case to a check and a part of its first failure message, which is empty if the check
-// must pass.
-type verdictTable map[string]struct {
-	check   func(gametest.T)
-	failure string
-}
-
-func (table verdictTable) run(t *testing.T) {
-	for name, c := range table {
-		t.Run(name, func(t *testing.T) {
-			var v recordingT
-			require.NotPanics(t, func() { c.check(&v) })
-			if c.failure == "" {
-				require.Empty(t, v.failure)
-			} else {
-				require.Contains(t, v.failure, c.failure)
-			}
-		})
-	}
-}
 
 // fileTree maps slash-separated paths to the contents of files.
 type fileTree map[string]string
@@ -50,13 +30,18 @@ func (files fileTree) write(t *testing.T) string {
 
 // testSourceBugs covers the checks of a package's API and source code.
 func testSourceBugs(t *testing.T) {
-	t.Run("Calls", testCallsVerdicts)
-	t.Run("Uncalled", testUncalledVerdicts)
-	t.Run("Constants", testConstantsVerdicts)
-	t.Run("Clauses", testClausesVerdicts)
+	t.Run("Calls", testCallsBugs)
+	t.Run("Uncalled", testUncalledBugs)
+	t.Run("Constants", testConstantsBugs)
+	t.Run("Clauses", testClausesBugs)
 }
 
-func testCallsVerdicts(t *testing.T) {
+// fragile has a method that panics.
+type fragile struct{ list []int }
+
+func (f fragile) Item(i int) int { return f.list[i] }
+
+func testCallsBugs(t *testing.T) {
 	endless := func() iter.Seq[int] {
 		return func(yield func(int) bool) {
 			for yield(0) {
@@ -69,19 +54,20 @@ func testCallsVerdicts(t *testing.T) {
 			yield(1, 1)
 		}
 	}
-	verdictTable{
-		"a missing argument":      {func(t gametest.T) { gametest.Calls(t, nil, func(float32) {}) }, "add a float32 to extra"},
-		"an endless iterator":     {func(t gametest.T) { gametest.Calls(t, nil, endless) }, "iterator did not stop"},
-		"an unstoppable iterator": {func(t gametest.T) { gametest.Calls(t, nil, unstoppable) }, "continued iteration"},
-	}.run(t)
+	checkVerdicts(t, []verdictCase{
+		{"a panic", "panics with", func(t gametest.T) { gametest.Calls(t, nil, fragile{}) }},
+		{"a missing argument", "add a float32 to extra", func(t gametest.T) { gametest.Calls(t, nil, func(float32) {}) }},
+		{"an endless iterator", "iterator did not stop", func(t gametest.T) { gametest.Calls(t, nil, endless) }},
+		{"an unstoppable iterator", "continued iteration", func(t gametest.T) { gametest.Calls(t, nil, unstoppable) }},
+	})
 }
 
-func testUncalledVerdicts(t *testing.T) {
+func testUncalledBugs(t *testing.T) {
 	empty := t.TempDir()
-	verdictTable{
-		"a missing directory": {func(t gametest.T) { gametest.Uncalled(t, filepath.Join(empty, "absent")) }, "absent"},
-		"no package":          {func(t gametest.T) { gametest.Uncalled(t, empty, rand.New) }, "no Go package in"},
-	}.run(t)
+	checkVerdicts(t, []verdictCase{
+		{"a missing directory", "absent", func(t gametest.T) { gametest.Uncalled(t, filepath.Join(empty, "absent")) }},
+		{"no package", "no Go package in", func(t gametest.T) { gametest.Uncalled(t, empty, rand.New) }},
+	})
 
 	// The sources imitate math/rand/v2, which supplies the values.
 	const declarations = "\nfunc New() {}\nfunc N[T any]() {}\nfunc Perm() {}\ntype PCG int\nfunc (*PCG) Seed() {}\n"
@@ -107,25 +93,32 @@ func testUncalledVerdicts(t *testing.T) {
 			require.Equal(t, c.want, gametest.Uncalled(t, folder, rand.New, rand.N[int], &rand.PCG{}))
 		})
 	}
+	t.Run("generic types and function types", func(t *testing.T) {
+		uncalled := gametest.Uncalled(t, "..", ai.NewRace, &ai.BotError{}, player(search{}), ai.Func[view, observation, action](nil))
+		require.Subset(t, uncalled, []string{"Level", "ParseLevel", "Table"})
+		for _, name := range []string{"NewRace", "BotError", "Search", "Func", "Bot", "ErrSeats"} {
+			require.NotContains(t, uncalled, name)
+		}
+	})
 	t.Run("a dot in the import path", func(t *testing.T) {
 		require.Empty(t, gametest.Uncalled(t, "testdata/dotted.v1", dotted.New))
 	})
 }
 
-func testConstantsVerdicts(t *testing.T) {
+func testConstantsBugs(t *testing.T) {
 	constants := func(files fileTree) func(gametest.T) {
 		dir := files.write(t)
 		return func(t gametest.T) { gametest.Constants(t, dir) }
 	}
 	const missingImport = "package g\nimport \"./absent\"\n"
-	verdictTable{
-		"a missing directory": {func(t gametest.T) { gametest.Constants(t, "testdata/absent") }, "absent"},
-		"no package":          {constants(fileTree{"g_test.go": "package g\n"}), "no Go package in"},
-		"a syntax error":      {constants(fileTree{"g.go": "const A = 1\n"}), "expected 'package'"},
-		"an unknown value":    {constants(fileTree{"g.go": missingImport + "const A int = absent.A\n"}), "cannot evaluate constant A"},
-		"an unknown type":     {constants(fileTree{"g.go": missingImport + "type T absent.T\nconst A T = 1\n"}), "cannot evaluate constant A"},
-		"an unneeded import":  {constants(fileTree{"g.go": missingImport + "const A, b = 1, absent.B\n"}), ""},
-	}.run(t)
+	checkVerdicts(t, []verdictCase{
+		{"a missing directory", "absent", func(t gametest.T) { gametest.Constants(t, "testdata/absent") }},
+		{"no package", "no Go package in", constants(fileTree{"g_test.go": "package g\n"})},
+		{"a syntax error", "expected 'package'", constants(fileTree{"g.go": "const A = 1\n"})},
+		{"an unknown value", "cannot evaluate constant A", constants(fileTree{"g.go": missingImport + "const A int = absent.A\n"})},
+		{"an unknown type", "cannot evaluate constant A", constants(fileTree{"g.go": missingImport + "type T absent.T\nconst A T = 1\n"})},
+		{"an unneeded import", "", constants(fileTree{"g.go": missingImport + "const A, b = 1, absent.B\n"})},
+	})
 
 	for name, c := range map[string]struct {
 		files fileTree
@@ -136,12 +129,15 @@ func testConstantsVerdicts(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) { require.Equal(t, c.want, gametest.Constants(t, c.files.write(t))) })
 	}
+	t.Run("a package of several files", func(t *testing.T) {
+		require.Contains(t, gametest.Constants(t, "../../core7"), "HandSize untyped int = 7\n")
+	})
 	t.Run("a type from the module", func(t *testing.T) {
 		require.Equal(t, "Viewer github.com/cardverse/rules/cards.Seat = -1\n", gametest.Constants(t, "testdata/dotted.v1"))
 	})
 }
 
-func testClausesVerdicts(t *testing.T) {
+func testClausesBugs(t *testing.T) {
 	index := func(rows ...string) func(gametest.T) {
 		doc := "// Package g is a game.\n//\n"
 		for _, row := range rows {
@@ -154,13 +150,14 @@ func testClausesVerdicts(t *testing.T) {
 		return func(t gametest.T) { gametest.Clauses(t, dir, "G", 1) }
 	}
 	const first, second = "G1  bids  bid  TestG1_Bid", "G2  bids  bid  TestG2_Bid"
-	verdictTable{
-		"a missing directory":    {func(t gametest.T) { gametest.Clauses(t, "testdata/absent", "G", 0) }, "absent"},
-		"no index":               {index(), "no clause index"},
-		"a missing column":       {index("G1  bids  bid"), "must have four columns"},
-		"a tab after the clause": {index(first, "G1\tbids  pass  TestG1_Bid"), "must have four columns"},
-		"a skipped clause":       {index(second), "G2 is out of order: expected G1"},
-		"an extra clause":        {index(first, second), "continues after G1"},
-		"no function":            {index("G1  bids  -  TestG1_Bid"), "G1 has no function"},
-	}.run(t)
+	checkVerdicts(t, []verdictCase{
+		{"a missing directory", "absent", func(t gametest.T) { gametest.Clauses(t, "testdata/absent", "G", 0) }},
+		{"no index", "no clause index", index()},
+		{"a missing column", "must have four columns", index("G1  bids  bid")},
+		{"a tab after the clause", "must have four columns", index(first, "G1\tbids  pass  TestG1_Bid")},
+		{"a skipped clause", "G2 is out of order: expected G1", index(second)},
+		{"a short clause index", "ends before C20", func(t gametest.T) { gametest.Clauses(t, "../../core7", "C", 20, "C17", "C19") }},
+		{"an extra clause", "continues after G1", index(first, second)},
+		{"no function", "G1 has no function", index("G1  bids  -  TestG1_Bid")},
+	})
 }
