@@ -189,3 +189,34 @@ func TestEvents_ReclaimSeat(t *testing.T) {
 	}
 	require.Negative(t, s.log.failures.Load())
 }
+
+// A stream that was open when its player freed the seat shows no cards, even once the table is frozen.
+func TestEvents_FreeSeat(t *testing.T) {
+	s := newTestServer(t)
+	table, ann := s.open()
+	path := "/api/tables/" + table
+	_, seated := s.call("POST", path+"/seats", "", object{"name": "Eve"})
+	eve := seated["token"].(string)
+	next, stop := s.listen(table, eve)
+	defer stop()
+	_, l := next()
+	requireHidden := func() {
+		_, public := s.call("GET", path, "", nil)
+		require.Subset(t, l, object{"seat": 1.0, "made": -1.0, "view": public["view"]})
+	}
+	s.call("DELETE", path+"/seats", eve, nil)
+	s.call("POST", path+"/matches", ann, nil)
+	for l["observed"] == 0.0 { // until the bot has chosen its hand
+		_, l = next()
+	}
+	requireHidden()
+
+	newest, err := s.log.Newest(t.Context(), table)
+	require.NoError(t, err)
+	_, err = s.log.Append(t.Context(), table, newest.Seq, []byte(`{"type":"unknown"}`))
+	require.NoError(t, err)
+	for l["frozen"] == nil {
+		_, l = next()
+	}
+	requireHidden()
+}

@@ -153,6 +153,24 @@ func (c *client) send(r request) *attempt {
 
 func (c *client) unique() string { return fmt.Sprintf("#%08x", c.Uint32()) }
 
+// joinAndLeave obtains the token of a free seat. No match may have started.
+func (c *client) joinAndLeave() {
+	join := request{kind: "join", table: c.table, name: c.unique(), key: c.unique(), seat: -1}
+	c.sent = append(c.sent, join)
+	c.token = c.send(join).opened.Token
+	c.send(request{kind: "leave", table: c.table, token: c.token})
+}
+
+// lurk reads the table a number of times without reclaiming the seat, and then plays.
+func (c *client) lurk(reads int) {
+	for range reads {
+		time.Sleep(upTo(c.Rand, 4*time.Second))
+		c.send(request{kind: "look", table: c.table, token: c.token})
+	}
+	c.play(5)
+	c.send(request{kind: "ending", table: c.table, token: c.token, match: 1})
+}
+
 // play sends a number of requests, mostly sensible ones.
 func (c *client) play(requests int) {
 	for range requests {

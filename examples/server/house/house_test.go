@@ -39,6 +39,79 @@ func TestAct_PreemptedByBotIsStale(t *testing.T) {
 	require.True(t, l.Seats[0].Here)
 }
 
+// startWithFreeSeat starts a match after the guest on seat 1 has left. Ann has seat 0.
+func (c *cluster) startWithFreeSeat(o table.Options) (ann, guest *Opened) {
+	h := c.houses[0]
+	ann, err := h.Open(c.Context(), o, "Ann")
+	require.NoError(c, err)
+	guest, err = h.Sit(c.Context(), ann.Table, "Eve", 1)
+	require.NoError(c, err)
+	require.NoError(c, h.Leave(c.Context(), ann.Table, guest.Token))
+	require.NoError(c, h.Start(c.Context(), ann.Table, ann.Token))
+	c.advance(time.Second)
+	return ann, guest
+}
+
+// rematch lets bots finish the match of a table's only player, and starts the next.
+func (c *cluster) rematch(h *House, o *Opened) {
+	require.NoError(c, h.Leave(c.Context(), o.Table, o.Token))
+	c.advance(time.Minute)
+	require.NoError(c, h.Start(c.Context(), o.Table, o.Token))
+	c.advance(time.Second)
+}
+
+// The token of a free seat reads only what a spectator does, until it reclaims the seat.
+func TestLook_FreeSeat(t *testing.T) {
+	for _, o := range []table.Options{core7Options, president(1)} {
+		withCluster(t, 1, func(c *cluster) {
+			ann, guest := c.startWithFreeSeat(o)
+			h, ctx, id := c.houses[0], c.Context(), ann.Table
+			current := func(token string) *Look {
+				l, _, err := h.Look(ctx, id, Place{Token: token})
+				require.NoError(c, err)
+				return l
+			}
+			firstEnding := func(token string) *Look {
+				l, err := h.Ending(ctx, id, Place{Token: token, Match: 1})
+				require.NoError(c, err)
+				return l
+			}
+			requireHidden := func(read func(token string) *Look, when string) {
+				want := read("")
+				want.Seat, want.Made = 1, -1
+				require.Equal(c, want, read(guest.Token), "%s, %s", o.Game, when)
+			}
+			c.arrive(h, guest, true)
+			requireHidden(current, "watching")
+			c.rematch(h, ann)
+			requireHidden(current, "in a rematch")
+			h.Close()
+			h = c.start()
+			requireHidden(current, "after a restart")
+
+			require.NoError(c, h.Return(ctx, id, guest.Token))
+			requireHidden(firstEnding, "in a match that ended before the return")
+			require.NoError(c, h.Leave(ctx, id, guest.Token))
+			require.EqualValues(c, 1, current(guest.Token).View.Seat())
+			require.True(c, current("").Seats[1].Person, "a player who has seen the cards keeps the seat")
+		})
+	}
+}
+
+// A guest cannot confirm a guess at a bot's hidden action by sending it as a retry.
+func TestAct_FreeSeatInEarlierMatchIsStale(t *testing.T) {
+	withCluster(t, 1, func(c *cluster) {
+		ann, guest := c.startWithFreeSeat(core7Options)
+		h := c.houses[0]
+		newest, err := c.conn(h).Newest(c.Context(), ann.Table)
+		require.NoError(c, err)
+		botChoice := table.Read(newest.Text, false).Actions[0]
+		c.rematch(h, ann)
+		_, err = h.Act(c.Context(), ann.Table, guest.Token, 1, 0, botChoice)
+		require.ErrorIs(c, err, game.ErrStale)
+	})
+}
+
 // The lobby does not wait for a locked table.
 func TestLobby(t *testing.T) {
 	h := newHouse(t, newJournal(t, journal.Options{Most: -1}))

@@ -7,19 +7,22 @@ import (
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/examples/match"
 	"github.com/cardverse/rules/examples/narrate"
+	"github.com/cardverse/rules/examples/server/internal/command"
 	"github.com/cardverse/rules/examples/server/internal/gossip"
 	"github.com/cardverse/rules/examples/server/internal/node"
 	"github.com/cardverse/rules/examples/server/table"
 )
 
 // Look is a table from one seat's viewpoint: the response to a read, and each message of an event stream.
+// A player who left before the first match keeps Seat, but has a spectator's viewpoint and a Made of -1 in every match
+// until reclaiming the seat.
 type Look struct {
 	V       int           `json:"v"`
 	Type    string        `json:"type"` // "table"
 	Table   string        `json:"table"`
 	Options table.Options `json:"options"`
 	Seats   []Player      `json:"seats"`
-	Seat    cards.Seat    `json:"seat"`             // the viewpoint; -1 for a spectator
+	Seat    cards.Seat    `json:"seat"`             // the token's seat; -1 for a spectator
 	State   string        `json:"state"`            // "waiting", "playing" or "over"
 	Match   int           `json:"match"`            // the match number, from 1
 	At      int64         `json:"at"`               // the time of the newest entry, in Unix milliseconds
@@ -60,6 +63,10 @@ var frozenText = map[narrate.Language]string{
 	narrate.Thai:    "โต๊ะนี้หยุดไว้ก่อน เพราะสิ่งที่เล่นไปแล้วไม่ตรงกับกติกาที่เซิร์ฟเวอร์นี้รู้จัก เมื่อเซิร์ฟเวอร์รู้จักกติกานั้นแล้ว โต๊ะจะเล่นต่อเอง",
 }
 
+// madeWhileFree is Look.Made for the token of a free seat. It differs from every sequence number, because reclaiming the
+// seat adds no observation, and released clients then redraw the view only if Made has changed.
+const madeWhileFree = -1
+
 // render returns a table from a viewpoint, without the turn timers.
 func render(n *node.Node, id string, t *table.Table, p Place) *Look {
 	l := &Look{
@@ -89,8 +96,12 @@ func render(n *node.Node, id string, t *table.Table, p Place) *Look {
 		p.From = 0
 	}
 	t.Recall(p.From)
-	seen := t.Match.Look(l.Seat)
+	viewpoint := command.Viewpoint(t, p.Token)
+	seen := t.Match.Look(viewpoint)
 	l.Made = seen.Made()
+	if viewpoint != l.Seat {
+		l.Made = madeWhileFree
+	}
 	l.Observed = seen.Observed()
 	l.View = seen.View()
 	from := min(max(p.From, 0), l.Observed)

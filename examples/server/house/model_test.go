@@ -92,14 +92,14 @@ func (m *model) run(a *attempt) (response string, writes bool) {
 	case "join":
 		return m.join(a.seat, a.name, entry.Key)
 	case "look":
-		return m.look(len(m.matches), m.seats, a.token), false
+		return m.look(len(m.matches), m.seats, a.request), false
 	case "export", "ending":
 		if a.match < 1 || a.match > len(m.matches) || m.matches[a.match-1].Pending() != 0 {
 			return "no record", false
 		}
 		past := m.matches[a.match-1]
 		if a.kind == "ending" {
-			return m.look(a.match, past.seats, a.token), false
+			return m.look(a.match, past.seats, a.request), false
 		}
 		return fmt.Sprint(past.Actions(), names(past.seats)), false
 	case "server":
@@ -147,6 +147,14 @@ func seatOf(seats []modelSeat, token string) cards.Seat {
 	return cards.Seat(slices.IndexFunc(seats, func(s modelSeat) bool { return s.key == key }))
 }
 
+// viewpointOf returns the seat whose cards a token may read: the one at which its player is shown.
+func viewpointOf(seats []modelSeat, token string) cards.Seat {
+	if seat := seatOf(seats, token); seat >= 0 && names(seats)[seat] != "" {
+		return seat
+	}
+	return cards.Spectator
+}
+
 // names returns the name of each seat's player, and "" for bots.
 func names(seats []modelSeat) []string {
 	list := make([]string, len(seats))
@@ -189,7 +197,7 @@ func (m *model) act(seat cards.Seat, a *attempt) (string, bool) {
 	for i, past := range played.Actions() {
 		if past.By() == seat {
 			made++
-			if made-1 == a.made && past == action && (!old || seatOf(played.seats, a.token) == seat) {
+			if made-1 == a.made && past == action && (!old || viewpointOf(played.seats, a.token) == seat) {
 				return fmt.Sprint("repeated ", played.At(i+1).Look(seat).Observed()), false
 			}
 		}
@@ -233,16 +241,24 @@ func (m *model) applyAutomatic(e *table.Entry, streamed bool) bool {
 	return len(m.matches) > 0 && (e.Type == "deal" || e.Type == "act" && (!present || s.late)) && m.apply(actions...)
 }
 
-func (m *model) look(number int, seats []modelSeat, token string) string {
-	l := &Look{Match: number, Seat: seatOf(seats, token)}
+func (m *model) look(number int, seats []modelSeat, r request) string {
+	l := &Look{Match: number, Seat: seatOf(seats, r.token)}
 	for i, name := range names(seats) {
 		l.Seats = append(l.Seats, Player{Name: name, Person: name != "", Here: name != "" && !seats[i].away})
 	}
 	if number > 0 {
-		seen := m.matches[number-1].Look(l.Seat)
+		viewpoint := viewpointOf(seats, r.token)
+		seen := m.matches[number-1].Look(viewpoint)
 		l.Made = seen.Made()
+		if viewpoint != l.Seat {
+			l.Made = -1
+		}
 		l.Observed = seen.Observed()
 		l.View = seen.View()
+		if r.match == number {
+			l.From = min(r.from, l.Observed)
+		}
+		l.Observations = seen.Observations(l.From)
 	}
 	return describeLook(l)
 }
@@ -255,8 +271,12 @@ func describeLook(l *Look) string {
 		}
 	}
 	if l.View != nil {
-		view, _ := l.View.MarshalJSON()
-		text += fmt.Sprintf(" view %08x", crc32.ChecksumIEEE(view))
+		data, _ := l.View.MarshalJSON()
+		for _, o := range l.Observations {
+			observation, _ := o.MarshalJSON()
+			data = append(data, observation...)
+		}
+		text += fmt.Sprintf(" view and observations %08x", crc32.ChecksumIEEE(data))
 	}
 	return text
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/anishathalye/porcupine"
 	"github.com/stretchr/testify/require"
 
+	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/examples/server/internal/node"
 	"github.com/cardverse/rules/examples/server/table"
 )
@@ -35,6 +36,7 @@ func TestSimulation(t *testing.T) {
 				}
 			}()
 			s := simulate(t, seed)
+			requireViewersShown(t, s.attempts)
 			if porcupine.CheckOperationsTimeout(specification, s.history, 30*time.Second) != porcupine.Ok {
 				t.Fatalf("the history is not linearizable:\n%s", explain(s.history))
 			}
@@ -50,6 +52,9 @@ func TestSimulation(t *testing.T) {
 			for _, a := range s.attempts {
 				word, _, _ := strings.Cut(a.response, " ")
 				covered[a.kind+" "+strings.Split(word, "[")[0]]++
+				if l := a.look; l != nil && l.View != nil && l.Seat >= 0 && !l.Seats[l.Seat].Person {
+					covered[a.kind+" of a free seat"]++
+				}
 			}
 		})
 	}
@@ -59,10 +64,24 @@ func TestSimulation(t *testing.T) {
 			dropped, unacknowledged, storedLate, resent, staleRead, lost, delayed, "open seat", "open unknown", "join seat",
 			"join taken", "join reused", "start ok", "start started", "leave ok", "return ok", "arrive ok", "act applied",
 			"act repeated", "act stale", "act ahead", "act illegal", "act unknown", "export ", "export no", "ending seat",
+			"look of a free seat", "ending of a free seat",
 		} {
 			require.True(t, covered["seeds"] < 100 || covered[string(want)] > 0, "%q never happened", want)
 		}
 	})
+}
+
+// requireViewersShown checks that a client who reads a seat's cards is shown as that seat's person. The model checks that
+// all clients are shown the same people, and that the observations have the same viewpoint as the view.
+func requireViewersShown(t *testing.T, attempts []*attempt) {
+	for _, a := range attempts {
+		l := a.look
+		if l == nil || l.View == nil || l.View.Seat() == cards.Spectator {
+			continue
+		}
+		require.Equal(t, l.Seat, l.View.Seat(), "%s reveals another seat's cards: %s", a.kind, a.response)
+		require.True(t, l.Seats[l.Seat].Person, "%s reveals a bot's cards: %s", a.kind, a.response)
+	}
 }
 
 const maxSkew = 200 * time.Millisecond
@@ -106,6 +125,11 @@ func simulate(t *testing.T, seed int) *simulation {
 		require.NotNil(c, opened)
 		id := opened.Table
 		owner.table, owner.token = id, opened.Token
+		if seed%4 == 0 {
+			lurker := &client{simulation: s, Rand: c.rand("lurker"), table: id}
+			lurker.joinAndLeave()
+			s.running.Go(func() { lurker.lurk(25) })
+		}
 		s.running.Go(func() { owner.play(50) })
 		for i := range 2 {
 			guest := &client{simulation: s, Rand: c.rand("guest", i), table: id}

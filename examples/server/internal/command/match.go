@@ -9,6 +9,15 @@ import (
 	"github.com/cardverse/rules/examples/server/table"
 )
 
+// Viewpoint returns the seat whose cards a token may read, or [cards.Spectator]. A free seat is shown to everyone as a
+// bot's, so its token must reclaim it first.
+func Viewpoint(t *table.Table, token string) cards.Seat {
+	if seat := t.Person(token); seat >= 0 && t.Seats[seat].Person() {
+		return seat
+	}
+	return cards.Spectator
+}
+
 // checkPresent reports whether a token's player controls the seat. If not, d rejects the token or reclaims the seat first.
 func checkPresent(t *table.Table, token string) (d Decision, ok bool) {
 	d = Return{Token: token}.decide(t)
@@ -53,8 +62,8 @@ func (c Act) decide(t *table.Table) Decision {
 
 // Check decides the action against t, whose current match is c.Match.
 func (c Act) Check(t *table.Table) Decision {
-	seat := t.Person(c.Token)
-	if seat < 0 { // the player joined after this match
+	seat := Viewpoint(t, c.Token)
+	if seat < 0 { // the player joined, or reclaimed a free seat, after this match
 		return Decision{Err: game.ErrStale}
 	}
 	if 0 <= c.Made && c.Made < t.Match.Look(seat).Made() {
