@@ -2,6 +2,7 @@ package table
 
 import (
 	"encoding/json"
+	"slices"
 	"strings"
 	"testing"
 
@@ -9,8 +10,8 @@ import (
 )
 
 // exportWith plays the same CORE7 match twice and exports the second, in which before[i] is inserted before action i.
-// Ann has seat 0.
-func exportWith(t *testing.T, before map[int]Entry) string {
+// Ann has seat 0. The entries of lobby precede the first match.
+func exportWith(t *testing.T, before map[int]Entry, lobby ...Entry) string {
 	log, _ := botMatchLog(t, Options{Game: "core7", Rules: json.RawMessage(`{"cycle":"red-green-blue"}`)})
 	log = append(log, Entry{Type: "start"})
 	for i, e := range log[2 : len(log)-1] { // the first match's actions, without the open and start entries
@@ -19,6 +20,7 @@ func exportWith(t *testing.T, before map[int]Entry) string {
 		}
 		log = append(log, e)
 	}
+	log = slices.Insert(log, 1, lobby...)
 	played, n := replayLog(t, log, nil)
 	require.Len(t, log, n)
 	text, err := played.Export("id")
@@ -85,6 +87,19 @@ func TestExport_Seats(t *testing.T) {
 			require.NotContains(t, result, "bot")
 		})
 	}
+}
+
+// A guest who reclaims a free seat is published like a newcomer. A later return does not change "joined".
+func TestExport_ReclaimedFreeSeat(t *testing.T) {
+	sit := Entry{Type: "sit", Seat: 1, Name: "Joe", Key: "j"}
+	away, back := Entry{Type: "away", Seat: 1}, Entry{Type: "back", Seat: 1}
+	text := exportWith(t, map[int]Entry{4: back, 6: away, 9: back}, sit, away)
+	require.Contains(t, text, `"joined":4`)
+	require.Equal(t, exportWith(t, map[int]Entry{4: sit, 6: away, 9: back}), text)
+	_, _, err := Verify([]byte(text))
+	require.NoError(t, err)
+	_, _, err = Verify([]byte(strings.Replace(text, `"joined":4`, `"joined":0`, 1)))
+	require.NoError(t, err, "as v1.10 published it")
 }
 
 func TestVerify_InvalidSeats(t *testing.T) {

@@ -44,7 +44,7 @@ const (
 // Person reports whether the seat belongs to a player.
 func (s Seat) Person() bool { return s.Key != "" && !s.Free }
 
-// Person returns a token's seat, or [cards.Spectator]. It compares in constant time.
+// Person returns a token's seat, even if it is free, or [cards.Spectator]. It compares in constant time.
 func (t *Table) Person(token string) cards.Seat {
 	found, key := cards.Spectator, []byte(Key(token))
 	for seat, s := range t.Seats {
@@ -122,6 +122,9 @@ func (t *Table) reclaim(e Entry, now int64) error {
 	seat.Stream = e.Stream
 	if !seat.Away {
 		return nil
+	}
+	if seat.Free && t.Match != nil { // the seat was a bot's until now
+		t.authors.join(e.Seat)
 	}
 	seat.Away, seat.Free = false, false
 	if t.Match != nil && !t.Over() {
