@@ -20,6 +20,7 @@
 // # Randomness
 //
 // The caller supplies all randomness as a function pick(n int) int that returns
-// a number in [0, n). It can be IntN from math/rand/v2, a draw from a
-// property-testing library, or a reader of fuzz input. See [Pick].
+// a number in [0, n). It is usually IntN from math/rand/v2; see [Pick]. In a fuzz
+// test, seed that generator with a hash of the input. Choices that are read from
+// the input, directly or through rapid.MakeFuzz, run out before a match ends.
 package cards

@@ -11,7 +11,7 @@ import (
 
 // Set is a set of cards, bit c for [Card] c. Union, intersection and difference are the operators |, & and &^. Any bit
 // pattern is safe. [Set.Valid] and [Set.GoString] report bits that represent no card, [Set.MarshalText] and
-// [Set.AppendText] return an error for them, and the other methods ignore them.
+// [Set.AppendText] return an error for them, and the other methods, including [Set.MarshalJSON], ignore them.
 type Set uint64
 
 // Deck is the set of all 52 cards (P2).

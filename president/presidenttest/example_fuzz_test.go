@@ -15,7 +15,7 @@ func FuzzMatch(f *testing.F) {
 	f.Add([]byte("seed"))
 	f.Fuzz(func(t *testing.T, data []byte) {
 		pick := rand.New(rand.NewChaCha8(sha256.Sum256(data))).IntN
-		record := presidenttest.Case(pick) // for fixed rules, use presidenttest.Match(rules, pick)
+		record := presidenttest.Case(pick)
 		fails := func(r president.Record) bool { return checkProperty(r) != nil }
 		if fails(record) {
 			record = presidenttest.Minimize(record, fails)
@@ -39,7 +39,8 @@ func checkProperty(record president.Record) error {
 	return nil
 }
 
-// A fuzz target. Copy FuzzMatch and checkProperty into a test file, and run go test -fuzz FuzzMatch.
+// A fuzz target. Copy FuzzMatch and checkProperty into a test file, and run go test -fuzz FuzzMatch. For fixed
+// rules, replace Case(pick) with Match(rules, pick).
 //
 // The target seeds its choices with a hash of the input, so that every input gives a new match. The alternatives miss
 // bugs: one byte for each choice soon runs out, the fuzzer barely changes an integer seed, and rapid.MakeFuzz skips
