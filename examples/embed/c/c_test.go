@@ -46,6 +46,7 @@ func TestLibrary(t *testing.T) {
 	}
 	dir := t.TempDir()
 	require.NoError(t, build(dir))
+	require.NoError(t, build(dir), "a rebuild replaces its own files")
 	tests, err := filepath.Abs("test")
 	require.NoError(t, err)
 	programs := func(page, language string, count int) (list []string) {
@@ -143,4 +144,24 @@ func TestBuild_MissingCompiler(t *testing.T) {
 	}
 	t.Setenv("CC", "no-such-compiler")
 	require.ErrorContains(t, build(t.TempDir()), "no C compiler found")
+}
+
+func TestBuild_KeepsOtherProject(t *testing.T) {
+	for _, file := range []struct{ name, text string }{
+		{"README.md", "# Mine\n"},
+		{"backend.py", "import cardverse\n"},
+		{"pyproject.toml", "[project]\nname = \"cardverse-bot\"\ndependencies = [\"cardverse\"]\n"},
+		{"pyproject.toml", "[project]\nname = \"mine\"\n\n[[tool.uv.index]]\nname = \"cardverse\"\n"},
+	} {
+		dir := t.TempDir()
+		path := filepath.Join(dir, file.name)
+		require.NoError(t, os.WriteFile(path, []byte(file.text), 0o644))
+		require.ErrorContains(t, build(dir), path+" belongs to another project")
+		text, err := os.ReadFile(path)
+		require.NoError(t, err)
+		require.Equal(t, file.text, string(text))
+		entries, err := os.ReadDir(dir)
+		require.NoError(t, err)
+		require.Len(t, entries, 1)
+	}
 }

@@ -32,11 +32,11 @@ func main() {
 	libdir := flag.String("libdir", "lib", "library `directory` for -prefix, absolute or relative to it")
 	flag.Parse()
 	err := errors.New("no destination: use -prefix DIR to install, or -out DIR to build into one directory")
-	if *prefix != "" {
-		err = install(*prefix, *libdir)
-	}
-	if *out != "" && (err == nil || *prefix == "") {
+	if *out != "" { // first, so that nothing is installed if the directory is refused
 		err = build(*out)
+	}
+	if *prefix != "" && (err == nil || *out == "") {
+		err = install(*prefix, *libdir)
 	}
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "c:", err)
@@ -46,10 +46,30 @@ func main() {
 
 // build writes the library, its header and the Python package to the directory out.
 func build(out string) error {
+	if err := checkNoOverwrite(out); err != nil {
+		return err
+	}
 	if err := compile(out); err != nil {
 		return err
 	}
 	return errors.Join(os.WriteFile(filepath.Join(out, "cardverse.h"), header, 0o644), write(python.Files, out))
+}
+
+// ownProject matches the pyproject.toml of every release.
+var ownProject = regexp.MustCompile(`(?m)^\[project\]\s+name = "cardverse"`)
+
+// checkNoOverwrite returns an error if the Python package would replace the files of another project.
+func checkNoOverwrite(out string) error {
+	if manifest, err := os.ReadFile(filepath.Join(out, "pyproject.toml")); err == nil && ownProject.Match(manifest) {
+		return nil
+	}
+	for _, name := range []string{"pyproject.toml", "README.md", "backend.py"} {
+		path := filepath.Join(out, name)
+		if _, err := os.Lstat(path); err == nil {
+			return fmt.Errorf("%s belongs to another project: choose an empty output directory", path)
+		}
+	}
+	return nil
 }
 
 // write copies files to the directory out, overwriting those of an earlier build.

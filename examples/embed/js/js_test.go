@@ -261,7 +261,7 @@ func TestPackage_Crash(t *testing.T) {
 // TestPackage_OneGame checks that builds are reproducible and that omitting a game makes the engine smaller.
 func TestPackage_OneGame(t *testing.T) {
 	require.ErrorContains(t, build.Package(t.TempDir(), "chess"), "unknown game")
-	for _, name := range []string{"package.json", "README.md"} {
+	for _, name := range []string{"package.json", "README.md", "LICENSE", "index.js", "index.d.ts", "worker.js"} {
 		userFile := filepath.Join(t.TempDir(), name)
 		require.NoError(t, os.WriteFile(userFile, []byte(`{"name": "mine", "dependencies": {"cardverse-rules": "file:cardverse"}}`), 0o644))
 		require.ErrorContains(t, build.Package(filepath.Dir(userFile), ""), userFile+" belongs to another project")

@@ -75,7 +75,7 @@ func checkNoOverwrite(out string) error {
 	if strings.Contains(string(manifest), `"name": "cardverse-rules"`) {
 		return nil
 	}
-	for _, name := range []string{"package.json", "README.md"} {
+	for _, name := range []string{"package.json", "README.md", "LICENSE", "index.js", "index.d.ts", "worker.js"} {
 		path := filepath.Join(out, name)
 		if _, err := os.Stat(path); err == nil {
 			return fmt.Errorf("%s belongs to another project: choose an empty output directory", path)
