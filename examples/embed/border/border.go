@@ -302,8 +302,12 @@ func (b *Border) check(r *request) ([]byte, error) {
 }
 
 func (b *Border) stop(r *request) ([]byte, error) {
-	requests := b.cancelRequests(r.String("task"))
-	return encodeResponse("stopped", func(w *wire.Writer) { w.Name("requests").Int(requests) }), r.Close()
+	task := r.String("task")
+	if err := r.Close(); err != nil {
+		return nil, err
+	}
+	requests := b.cancelRequests(task)
+	return encodeResponse("stopped", func(w *wire.Writer) { w.Name("requests").Int(requests) }), nil
 }
 
 func (b *Border) close(r *request) ([]byte, error) {

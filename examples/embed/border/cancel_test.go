@@ -68,6 +68,24 @@ func TestStop_Hint(t *testing.T) {
 	require.Equal(t, "hint", send(t, b, hint)["type"])
 }
 
+func TestInvalidRequestCancelsNothing(t *testing.T) {
+	b := newBorder()
+	open := longMatchRequest()
+	open["seats"] = []string{"person", "expert", "expert"}
+	match := send(t, b, open)["match"]
+	send(t, b, object{"type": "run", "match": match})
+	for task, invalid := range map[string]object{
+		"stop":  {"type": "stop", "task": "stop", "unknown": 1},
+		"close": {"type": "close", "match": match, "unknown": 1},
+		"":      {"type": "stop"},
+	} {
+		var response object
+		b.Pause = sync.OnceFunc(func() { response = send(t, b, invalid) })
+		require.Equal(t, "hint", send(t, b, object{"type": "hint", "match": match, "seat": 0, "task": task})["type"], invalid)
+		require.Equal(t, "unreadable", response["type"], invalid)
+	}
+}
+
 // onDoneContext calls onDone from Done, that is, while a request is being registered for cancellation.
 type onDoneContext struct {
 	context.Context
