@@ -88,7 +88,7 @@ class RemoteMatch<G extends Game> implements Match<G> {
       try {
         const ran = await this.stoppable(request, "ran", signal, silence.aborted ? undefined : silence);
         actions += ran.actions;
-        if (ran.waits !== "bots" || actions === most || signal?.aborted || this.ended || !silence.aborted) {
+        if (ran.waits !== "bots" || actions >= (most ?? Infinity) || signal?.aborted || this.ended || !silence.aborted) {
           return { ...ran, actions };
         }
       } finally {

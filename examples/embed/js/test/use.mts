@@ -129,6 +129,20 @@ async function mistakes(engine: Engine): Promise<void> {
   must((await match.seat(0).view()).made === 0, "something has happened");
 }
 
+/** A deal is completed even if it exceeds the limit, with or without a listener. */
+async function dealExceedsLimit(engine: Engine): Promise<void> {
+  for (const most of [1, 3, 4, 5]) {
+    for (const listening of [false, true]) {
+      const match = await engine.open({ game: "president", seats: ["easy", "easy", "easy", "easy"], seed: "deal" });
+      const first = listening ? match.seat(-1).observations().next() : undefined;
+      must((await match.run({ most })).actions === Math.max(most, 4), `wrong number of actions with most ${most}`);
+      must((await match.run({ most: 1 })).actions === 1, "the next run did not apply one action");
+      await first;
+      await match.close();
+    }
+  }
+}
+
 /** Whoever listens to a match hears its end, however it ends. */
 async function ends(engine: Engine): Promise<void> {
   const listen = async (match: Match) => {
@@ -208,6 +222,7 @@ for (const worker of [false, true]) {
   await hosts(engine);
   await mistakes(engine);
   await shares(engine);
+  await dealExceedsLimit(engine);
   await ends(engine);
 }
 const bytes = await readFile(new URL(import.meta.resolve("cardverse-rules/engine.wasm")));
