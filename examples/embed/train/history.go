@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"github.com/cardverse/rules/cards"
+	"github.com/cardverse/rules/cards/notation"
 )
 
 // history is the compact form of a match, from which the record is rebuilt on demand.
@@ -67,4 +68,4 @@ func (h *histories) complete(last bool) (*history, error) {
 }
 
 // isRecord reports whether text is a record rather than a one-line position.
-func isRecord(text string) bool { return strings.HasPrefix(strings.TrimSpace(text), "[") }
+func isRecord(text string) bool { return strings.HasPrefix(text[notation.Skip(text, 0):], "[") }

@@ -269,6 +269,7 @@ func (m *Matches) Step(ctx context.Context, actions []int64, into Arrays) error 
 	if m.setOutputs(into) != nil || actions != nil && len(actions) != len(m.pending) {
 		return ErrArrays
 	}
+	sampledBefore := m.sampled
 	if actions == nil {
 		m.sampled++
 	}
@@ -291,6 +292,7 @@ func (m *Matches) Step(ctx context.Context, actions []int64, into Arrays) error 
 	m.pool.run(m.stepTask)
 	err := ctx.Err()
 	if err != nil {
+		m.sampled = sampledBefore
 		copy(m.pending, before)
 		for _, f := range restore {
 			f()

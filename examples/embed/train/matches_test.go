@@ -6,6 +6,7 @@ import (
 	"encoding/binary"
 	"encoding/hex"
 	"math"
+	"math/rand/v2"
 	"slices"
 	"strings"
 	"testing"
@@ -18,6 +19,7 @@ import (
 	"github.com/cardverse/rules/core7"
 	"github.com/cardverse/rules/examples/match"
 	"github.com/cardverse/rules/president"
+	"github.com/cardverse/rules/president/presidenttest"
 )
 
 // arraysOf allocates the output arrays for a batch.
@@ -403,4 +405,74 @@ func TestStep_Allocations(t *testing.T) {
 		}
 	})
 	require.LessOrEqual(t, perStep, 2.0, "64 matches average less than one deal per step")
+}
+
+// must returns a function that unwraps the result of a call that returns text.
+func must(t *testing.T) func(string, error) string {
+	return func(text string, err error) string {
+		t.Helper()
+		require.NoError(t, err)
+		return text
+	}
+}
+
+func TestStep_CanceledKeepsRandomState(t *testing.T) {
+	options := Options{Rows: 1, Seed: 2, Seats: []ai.Level{0, ai.Expert, ai.Easy, ai.Easy}}
+	m, a := fourPlayers(t, options)
+	untouched, b := fourPlayers(t, options)
+	ctx, cancel := context.WithCancel(t.Context())
+	cancel()
+	require.ErrorIs(t, m.Step(ctx, nil, a), context.Canceled)
+	require.Equal(t, must(t)(untouched.save(0)), must(t)(m.save(0)))
+	require.NoError(t, m.Step(t.Context(), nil, a))
+	require.NoError(t, untouched.Step(t.Context(), nil, b))
+	require.Equal(t, b, a)
+}
+
+// A row loaded during a deal completes it. Its records and copies must agree with it, in later rounds too.
+func TestSet_DuringDeal(t *testing.T) {
+	rules := president.Default(4)
+	rules.Rounds = 2
+	actions := presidenttest.Random(rules, rand.New(rand.NewPCG(1, 2)).IntN).Actions
+	for n, next := range actions {
+		if next.Kind() != president.KindDeal {
+			continue
+		}
+		record := president.Record{Rules: rules, Actions: actions[:n]}
+		state, err := record.State()
+		require.NoError(t, err)
+		for _, text := range []string{record.Notation(), state.Notation()} {
+			m, err := NewPresident(rules, Options{Rows: 1})
+			require.NoError(t, err)
+			copied, err := NewPresident(rules, Options{Rows: 1})
+			require.NoError(t, err)
+			require.NoError(t, m.Set(0, text))
+			for a := arraysOf(m); a.Over[0] == 0; {
+				position := must(t)(m.Position(0))
+				require.NoError(t, copied.restore(0, must(t)(m.save(0))), text)
+				require.Equal(t, position, must(t)(copied.Position(0)))
+				if isRecord(text) {
+					replayed, _ := replayRow(t, m, 0)
+					require.Equal(t, position, replayed.Notation())
+				}
+				require.NoError(t, m.Step(t.Context(), nil, a))
+			}
+		}
+	}
+}
+
+func TestSet_LeadingWhitespace(t *testing.T) {
+	core7Batch, err := NewCore7(core7.Default(), Options{Rows: 1})
+	require.NoError(t, err)
+	presidentBatch, _ := fourPlayers(t, Options{Rows: 1})
+	for _, m := range []*Matches{core7Batch, presidentBatch} {
+		require.NoError(t, m.Step(t.Context(), nil, Arrays{}))
+		position, record := must(t)(m.Position(0)), must(t)(m.Record(0, false))
+		for _, space := range []string{"\ufeff", "\ufeff\r\n", "\u200b"} {
+			require.NoError(t, m.Set(0, space+position))
+			require.NoError(t, m.Set(0, space+record))
+			require.NoError(t, m.restore(0, must(t)(m.save(0))))
+			require.Equal(t, record, must(t)(m.Record(0, false)))
+		}
+	}
 }

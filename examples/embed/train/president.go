@@ -234,9 +234,10 @@ func (t *presidentTable) deal() []president.Action {
 	if !t.replaying {
 		return t.state.Shuffled(t.random.deal)
 	}
+	due := t.state.Shuffled(nil) // only for its seats: a loaded match may be partly dealt
 	var list []president.Action
-	for seat := range cards.Seat(min(int(t.players), len(t.recordedDeals))) {
-		list = append(list, president.Deal(seat, t.recordedDeals[seat]))
+	for i := range min(len(due), len(t.recordedDeals)) {
+		list = append(list, president.Deal(due[i].Seat(), t.recordedDeals[i]))
 	}
 	t.recordedDeals = t.recordedDeals[len(list):]
 	return list
