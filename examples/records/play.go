@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"strconv"
+	"sync"
 
 	"github.com/cardverse/rules/examples/match"
 )
@@ -26,7 +27,7 @@ func Open(path string) (*Play, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &Play{path, unlock}, nil
+	return &Play{path, sync.OnceFunc(unlock)}, nil
 }
 
 // OpenFree is like [Open], but selects a file that is unlocked and does not exist yet: path itself, or the first free
@@ -65,5 +66,5 @@ func (p *Play) Save(r match.Record) error {
 	return replace(p.path, data)
 }
 
-// Close releases the lock.
+// Close releases the lock. Later calls do nothing.
 func (p *Play) Close() { p.unlock() }

@@ -218,3 +218,16 @@ func TestWrite(t *testing.T) {
 		require.Less(t, len(before.Actions()), len(now.Actions()))
 	}
 }
+
+func TestSecondCloseKeepsNextLock(t *testing.T) {
+	path := filepath.Join(t.TempDir(), "match.txt")
+	first, err := records.Open(path)
+	require.NoError(t, err)
+	first.Close()
+	next, err := records.Open(path)
+	require.NoError(t, err)
+	defer next.Close()
+	first.Close()
+	_, err = records.Open(path)
+	require.ErrorIs(t, err, records.ErrTaken)
+}
