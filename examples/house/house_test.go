@@ -130,3 +130,20 @@ func TestRuleThatForbidsASuit(t *testing.T) {
 	_, err = match.ParseMove(me, "5c")
 	require.ErrorAs(t, err, new(*house.Refusal))
 }
+
+// noPairs is a rule whose reason has no clause.
+type noPairs struct{ house.Sheet }
+
+func (noPairs) Forbid(_ president.View, a president.Action) *house.Reason {
+	if a.Kind() == president.KindPlay && a.Cards().Len() == 2 {
+		return &house.Reason{Code: "pair", Sentence: "Pairs are not allowed."}
+	}
+	return nil
+}
+
+func TestFaultWithoutClause(t *testing.T) {
+	record := presidenttest.Random(president.Default(3), rand.New(rand.NewPCG(1, 2)).IntN)
+	_, err := match.Read([]byte(record.Notation()), house.Game[noPairs]())
+	require.ErrorAs(t, err, new(*match.Fault))
+	require.Regexp(t, `: Pairs are not allowed\.$`, err.Error())
+}

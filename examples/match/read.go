@@ -171,7 +171,10 @@ func (f *Fault) Say(lang narrate.Language) string {
 		return cause
 	}
 	if refusal, ok := f.game.Explain(f.Err, lang); ok {
-		cause = refusal.Sentence + " (" + refusal.Clause + ")"
+		cause = refusal.Sentence
+		if refusal.Clause != "" {
+			cause += " (" + refusal.Clause + ")"
+		}
 	}
 	cause = "action " + strconv.Itoa(f.Action) + ", " + f.Refused.String() + ": " + cause
 	if f.Line == 0 {
