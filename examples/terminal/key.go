@@ -38,3 +38,11 @@ func latin(line string, lang narrate.Language) string {
 	}
 	return line
 }
+
+// asciiDigit converts a Thai numeral to its ASCII digit, and returns any other character unchanged.
+func asciiDigit(r rune) rune {
+	if '๐' <= r && r <= '๙' {
+		return '0' + (r - '๐')
+	}
+	return r
+}

@@ -73,8 +73,8 @@ func readChoice(ctx context.Context, c *console, p *player) (a match.Action, ok 
 		if !ok {
 			return nil, false
 		}
-		text = latin(text, p.style.Lang)
-		switch strings.ToLower(text) {
+		keys := latin(text, p.style.Lang)
+		switch strings.ToLower(keys) {
 		case "":
 			continue
 		case "q":
@@ -88,7 +88,7 @@ func readChoice(ctx context.Context, c *console, p *player) (a match.Action, ok 
 			plainHint(ctx, c, p)
 			continue
 		}
-		n, err := strconv.Atoi(text)
+		n, err := strconv.Atoi(keys)
 		switch {
 		case err == nil && unlistedPrompt != "":
 			c.print(pen, unlistedPrompt)
@@ -99,7 +99,7 @@ func readChoice(ctx context.Context, c *console, p *player) (a match.Action, ok 
 			c.print(pen, w.PlainHelp)
 			continue
 		}
-		a, err := p.game.Parse(view, text)
+		a, err := parseMove(p, text)
 		if err == nil {
 			err = p.me.Check(a)
 		}
@@ -109,6 +109,20 @@ func readChoice(ctx context.Context, c *console, p *player) (a match.Action, ok 
 		sentence, clause := p.style.Refusal(err)
 		c.print(pen, strings.TrimSuffix(fmt.Sprintf(w.Refused, sentence, clause), " ()"))
 	}
+}
+
+// parseMove reads a move as typed, since it may contain Thai words, or else as Latin keys pressed on a Thai layout.
+// The error describes the first reading.
+func parseMove(p *player, text string) (match.Action, error) {
+	view := p.me.View()
+	a, typedErr := p.game.Parse(view, strings.Map(asciiDigit, text))
+	if typedErr == nil {
+		return a, nil
+	}
+	if a, err := p.game.Parse(view, latin(text, p.style.Lang)); err == nil {
+		return a, nil
+	}
+	return nil, typedErr
 }
 
 func plainHint(ctx context.Context, c *console, p *player) {

@@ -221,3 +221,23 @@ func TestKedmanee(t *testing.T) {
 	require.Contains(t, transcript("ื\nพพเเิิป\nฦ\n้\n-\n/\nๆ\n"), want)
 	require.Equal(t, "-", latin("-", narrate.English), "a typo must not play choice 3")
 }
+
+func TestPlain_ThaiMoves(t *testing.T) {
+	for _, lang := range []string{"en", "th"} {
+		transcript := func(game, input string) string {
+			dir := t.TempDir()
+			out, errs, code := pipe(t, dir, input+"\n", "play", "-game", game, "-lang", lang, "-seed", "1")
+			require.Zero(t, code, errs)
+			return strings.ReplaceAll(out, dir, "")
+		}
+		for _, moves := range []struct{ game, english, thai string }{
+			{core7Game, "rrggbbx\nred\ngreen\nblue", "2 แดง 2 เขียว 2 น้ำเงิน 1 เงิน\nแดง\nสีเขียว\nฟ้าครับ"},
+			{core7Game, "rrrrxxx\nred", "๔ แดง และ ๓ เทา\nพ"},
+			{presidentGame, "pass\nreturn 3\nplay 5\npass", "ผ่าน\nคืน 3\nลง ๕\nผ่านค่ะ"},
+			{presidentGame, "2 2", "๒ /"},
+		} {
+			require.Equal(t, transcript(moves.game, moves.english), transcript(moves.game, moves.thai))
+		}
+		require.Contains(t, transcript(core7Game, "เหลือง"), `"เหลือง"`, "an error quotes the word as typed")
+	}
+}
