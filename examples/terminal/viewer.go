@@ -21,6 +21,7 @@ type viewer struct {
 	pace        time.Duration
 	paused      bool
 	timerID     int    // the ID of the current timer; ticks of older ones are ignored
+	awaiting    bool   // a step has been requested and has not arrived yet
 	tableClosed bool   // the table has no more steps
 	jumpTo      string // the round number being typed, if jumping is set
 	recordErr   string // error that follows the record's last valid step
@@ -75,7 +76,10 @@ func (v *viewer) forward() tea.Cmd {
 	case v.steps == nil || v.tableClosed:
 		v.paused = true
 		return nil
+	case v.awaiting: // commands run concurrently, so a second request could overtake the first
+		return nil
 	}
+	v.awaiting = true
 	return v.awaitStep
 }
 
@@ -86,6 +90,7 @@ func (v *viewer) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	}
 	switch msg := msg.(type) {
 	case stepMsg:
+		v.awaiting = false
 		if !msg.ok {
 			v.tableClosed, v.paused = true, true
 			return v, nil

@@ -140,3 +140,33 @@ func TestResume(t *testing.T) {
 		require.Equal(t, key, q.answer)
 	}
 }
+
+// Commands run concurrently, so two requests could deliver their steps in either order.
+func TestWatch_RequestsOneStepAtATime(t *testing.T) {
+	o := parseOptions(t, narrate.English)
+	require.NoError(t, o.check(false))
+	m, err := o.start(cards.Nobody)
+	require.NoError(t, err)
+	style := o.style(m, false)
+	game := board.New(m.Game(), style)
+	tape := table.NewTape(m, game.Round, allViewpoints(m.Players())...)
+	served := table.Serve(t.Context(), m, levelsOf(style.Kinds), o.source(m).IntN, func() {})
+	v := newViewer(served.Context(), style, game, tape, o.seat, false, o.pace)
+	v.steps = served.Steps()
+	v.width, v.height = 80, 24
+
+	request := v.Init()
+	v.key("space")
+	for !v.tableClosed {
+		require.NotNil(t, request)
+		require.Nil(t, v.key("right"), "stepping while a request is pending")
+		timer := v.key("space")
+		_, second := v.Update(timer())
+		require.Nil(t, second, "resuming while a request is pending")
+		v.key("space")
+		v.Update(request())
+		request = v.key("right")
+	}
+	require.NoError(t, served.Stop())
+	require.Equal(t, m.Look(cards.Spectator).View(), v.view())
+}

@@ -139,3 +139,14 @@ func TestTape_MemoryPerStep(t *testing.T) {
 	runtime.KeepAlive(m)
 	runtime.KeepAlive(tape)
 }
+
+func TestTape_RejectsRepeatedStep(t *testing.T) {
+	m, err := match.NewCore7(core7.Default())
+	require.NoError(t, err)
+	served, tape := serve(t, m, func() {})
+	step := <-served.Steps()
+	require.ErrorIs(t, served.Stop(), context.Canceled)
+	tape.Add(step, true)
+	require.Panics(t, func() { tape.Add(step, true) })
+	require.Equal(t, 1, tape.End())
+}

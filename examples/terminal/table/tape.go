@@ -1,6 +1,8 @@
 package table
 
 import (
+	"fmt"
+
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/examples/match"
 )
@@ -50,7 +52,8 @@ func NewTape(m match.Match, round func(match.View) int, viewpoints ...cards.Seat
 	return t
 }
 
-// Add appends a step. If follow is set, it also seeks to it.
+// Add appends a step. If follow is set, it also seeks to it. Steps must be added in the order in which the table sent
+// them: Add panics if the step is illegal at the end of the tape.
 func (t *Tape) Add(s Step, follow bool) {
 	t.add(s.action)
 	if follow {
@@ -59,7 +62,9 @@ func (t *Tape) Add(s Step, follow bool) {
 }
 
 func (t *Tape) add(a match.Action) {
-	_ = t.last.Apply(a) // already applied once, so it is legal
+	if err := t.last.Apply(a); err != nil {
+		panic(fmt.Errorf("table: step %d is out of order: %w", len(t.steps), err))
+	}
 	t.recordStep(a)
 }
 
