@@ -37,6 +37,9 @@ func main() {
 }
 
 func appendPuzzles(name string, weeks int) error {
+	if weeks < 0 {
+		return fmt.Errorf("-weeks %d: want 0 or more", weeks)
+	}
 	file, err := os.OpenFile(name, os.O_RDWR|os.O_CREATE|os.O_APPEND, 0o644)
 	if err != nil {
 		return err
@@ -83,6 +86,11 @@ func appendPuzzles(name string, weeks int) error {
 	}
 	for _, puzzles := range days {
 		random.Shuffle(weeks, func(i, j int) { puzzles[i], puzzles[j] = puzzles[j], puzzles[i] })
+	}
+	if len(old) > 0 && old[len(old)-1] != '\n' {
+		if _, err := file.WriteString("\n"); err != nil {
+			return err
+		}
 	}
 	for week := range weeks {
 		for _, puzzles := range days {
