@@ -356,7 +356,7 @@ func TestInvalidRequests(t *testing.T) {
 			require.Equal(t, 404, status, pattern+route)
 		}
 	}
-	for _, name := range []string{"", " ", "\u202eBen", "Be\nn", "Be\u0085n", strings.Repeat("n", 21)} {
+	for _, name := range []string{"", " ", "\u202eBen", "Be\nn", "Be\u0085n", "Be\u2028n", "Be\u2029n", strings.Repeat("n", 21)} {
 		status, _ := s.call("POST", table+"/seats", "", object{"name": name})
 		require.Equal(t, 400, status, "%q", name)
 	}

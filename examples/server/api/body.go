@@ -114,7 +114,7 @@ func (b *body) integer(name string, value json.RawMessage, low, high int) int {
 func (b *body) name(text string) string {
 	text = strings.TrimSpace(text)
 	if utf8.RuneCountInString(text) > table.LongestName || table.Alike(text) == "" || strings.ContainsFunc(text, func(c rune) bool {
-		return unicode.IsControl(c) || unicode.Is(unicode.Bidi_Control, c) || c == utf8.RuneError
+		return unicode.IsControl(c) || unicode.In(c, unicode.Bidi_Control, unicode.Zl, unicode.Zp) || c == utf8.RuneError
 	}) {
 		b.reject("name", fmt.Sprintf("expected 1 to %d visible characters", table.LongestName))
 	}

@@ -102,6 +102,14 @@ func TestExport_ReclaimedFreeSeat(t *testing.T) {
 	require.NoError(t, err, "as v1.10 published it")
 }
 
+// A stored name keeps the separators that the API rejects in a new one.
+func TestExport_KeepsStoredName(t *testing.T) {
+	text := exportWith(t, nil, Entry{Type: "sit", Seat: 1, Name: "J\u2028o\u2029e", Key: "j"})
+	require.Contains(t, text, `"J\u2028o\u2029e"`)
+	_, _, err := Verify([]byte(text))
+	require.NoError(t, err)
+}
+
 func TestVerify_InvalidSeats(t *testing.T) {
 	text := exportWith(t, map[int]Entry{1: {Type: "away"}})
 	for _, c := range [][3]string{
