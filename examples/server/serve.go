@@ -108,7 +108,12 @@ func serve(ctx context.Context, o options, ready func(addr string)) error {
 	log.Info("shutting down")
 	shutdownCtx, cancel := context.WithTimeout(context.Background(), 10*time.Second)
 	defer cancel()
-	return server.Shutdown(shutdownCtx)
+	err = server.Shutdown(shutdownCtx)
+	if errors.Is(err, context.DeadlineExceeded) { // any client can cause this by stalling, so it is not a failure
+		log.Warn("closing connections with unfinished requests")
+		return server.Close()
+	}
+	return err
 }
 
 // canListen returns the error, if any, that listening on an address would cause.

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"bufio"
 	"bytes"
 	"context"
 	"errors"
@@ -90,6 +91,25 @@ func TestServe_Metrics(t *testing.T) {
 	}
 	stop()
 	require.NoError(t, <-ended)
+}
+
+// A client that never finishes its request does not make the shutdown fail.
+func TestServe_StopsDespiteStalledRequest(t *testing.T) {
+	t.Parallel()
+	ctx, stop := context.WithCancel(t.Context())
+	defer stop()
+	stallAndStop := func(addr string) {
+		conn, err := net.Dial("tcp", addr)
+		require.NoError(t, err)
+		t.Cleanup(func() { conn.Close() })
+		_, err = io.WriteString(conn, "POST /api/tables HTTP/1.1\r\nHost: x\r\nContent-Length: 100\r\nExpect: 100-continue\r\n\r\n")
+		require.NoError(t, err)
+		status, err := bufio.NewReader(conn).ReadString('\n')
+		require.NoError(t, err)
+		require.Contains(t, status, "100 Continue", "the handler must be reading the body")
+		stop()
+	}
+	require.NoError(t, serve(ctx, options{addr: "127.0.0.1:0", data: t.TempDir(), page: "none"}, stallAndStop))
 }
 
 // The unit file passes systemd-analyze.
