@@ -42,10 +42,13 @@ func bench(ctx context.Context, args []string) error {
 	fmt.Printf("%d tables, %d spectators\n", l.tables, l.spectators)
 	out := tabwriter.NewWriter(os.Stdout, 0, 0, 2, ' ', 0)
 	fmt.Fprintln(out, "servers\tentries/s\tlog only\tlatency p50\tp99\tp99.9\tKB/table\tbytes/entry")
-	for n := 1; n <= *servers && ctx.Err() == nil; n++ {
+	for n := 1; n <= *servers; n++ {
 		m, err := l.measure(ctx, filepath.Join(dir, fmt.Sprint(n)), n)
+		if ctx.Err() != nil { // the interrupt kills the servers, so any other error is only a symptom
+			err = errors.New("bench: interrupted")
+		}
 		if err != nil {
-			return err
+			return errors.Join(err, out.Flush()) // the earlier measurements are valid
 		}
 		fmt.Fprintf(out, "%d\t%.0f\t%.0f\t%v\t%v\t%v\t%.0f\t%.0f\n", n, m.entryRate, m.logOnlyRate, m.latency(0.5), m.latency(0.99), m.latency(0.999), m.memory, m.size)
 		if m.limitErr != nil {

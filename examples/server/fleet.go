@@ -48,7 +48,7 @@ func (f *fleet) start(ctx context.Context, name, logURL string, share float64) e
 			}
 			err = errors.New(r.Status)
 		}
-		if time.Now().After(end) {
+		if ctx.Err() != nil || time.Now().After(end) {
 			_ = cmd.Process.Kill()
 			_ = cmd.Wait()
 			return fmt.Errorf("start %s: %w\n%s", name, err, stderr)
@@ -101,13 +101,14 @@ func (f *fleet) stop() {
 func (f *fleet) tablesURL(i int) string { return "http://" + f.addrs[i%len(f.addrs)] + "/api/tables" }
 
 // entries returns the total number of entries that the servers have applied.
-func (f *fleet) entries() (n float64) {
+func (f *fleet) entries() (n float64, err error) {
 	for _, addr := range f.addrs {
 		r, err := http.Get("http://" + addr + "/metrics")
 		if err != nil {
-			continue
+			return 0, fmt.Errorf("count entries: %w", err)
 		}
-		for lines := bufio.NewScanner(r.Body); lines.Scan(); {
+		lines := bufio.NewScanner(r.Body)
+		for lines.Scan() {
 			var x float64
 			if i := strings.LastIndexByte(lines.Text(), ' '); strings.HasPrefix(lines.Text(), "cardverse_entries_total") {
 				_, _ = fmt.Sscan(lines.Text()[i:], &x)
@@ -115,8 +116,11 @@ func (f *fleet) entries() (n float64) {
 			}
 		}
 		r.Body.Close()
+		if err := lines.Err(); err != nil {
+			return 0, fmt.Errorf("count entries of %s: %w", addr, err)
+		}
 	}
-	return n
+	return n, nil
 }
 
 // memory returns the servers' total resident memory in kilobytes, or 0 except on Linux.

@@ -2,6 +2,7 @@ package main
 
 import (
 	"bufio"
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -56,14 +57,14 @@ func (l load) run(ctx context.Context, servers fleet, dir string) (m measurement
 	if err := errors.Join(errs...); err != nil {
 		return m, err
 	}
-	ctx, cancel := context.WithTimeout(ctx, l.duration)
+	measuring, cancel := context.WithTimeout(ctx, l.duration)
 	defer cancel()
 	var watching sync.WaitGroup
 	var mutex sync.Mutex
 	for i := range l.spectators {
 		watching.Go(func() {
 			first := true
-			watch(ctx, servers.tablesURL(i%len(ids))+"/"+ids[i%len(ids)]+"/events", func(latency time.Duration) {
+			watch(measuring, servers.tablesURL(i%len(ids))+"/"+ids[i%len(ids)]+"/events", func(latency time.Duration) {
 				mutex.Lock()
 				defer mutex.Unlock()
 				if !first { // the first event is the initial state
@@ -73,11 +74,15 @@ func (l load) run(ctx context.Context, servers fleet, dir string) (m measurement
 			})
 		})
 	}
-	start, entriesBefore := time.Now(), servers.entries()
-	<-ctx.Done()
-	entriesAfter := servers.entries()
+	start := time.Now()
+	entriesBefore, beforeErr := servers.entries()
+	<-measuring.Done()
+	entriesAfter, afterErr := servers.entries()
 	m.entryRate = (entriesAfter - entriesBefore) / time.Since(start).Seconds()
 	watching.Wait()
+	if err := cmp.Or(ctx.Err(), beforeErr, afterErr); err != nil {
+		return measurement{}, err
+	}
 	slices.Sort(m.latencies)
 	m.memory = float64(servers.memory()-memoryBefore) / float64(l.tables)
 	err = filepath.WalkDir(dir, func(_ string, file fs.DirEntry, err error) error {
