@@ -232,6 +232,7 @@ func testReplaceWithTwoReplicas(t *testing.T) {
 	s.start(3, "-peers", s.list(3, 1, 2))
 	s.until("the node is removed", func() error {
 		text, err := command(t, "remove", "-data", s.data(1), "node0").CombinedOutput()
+		t.Logf("server remove: error %v, output %q", err, text)
 		return errorUnless(err == nil, err, string(text))
 	})
 	s.awaitReplicas(3, 2, 2)

@@ -23,8 +23,6 @@ func remove(ctx context.Context, args []string) error {
 	if err != nil {
 		return err
 	}
-	ctx, cancel := context.WithTimeout(ctx, 20*time.Second)
-	defer cancel()
 	if err := removeNode(ctx, *data, name); err != nil {
 		return fmt.Errorf("remove %s: %w", name, err)
 	}
@@ -56,7 +54,7 @@ func removeNode(ctx context.Context, data, name string) error {
 		return err
 	}
 	if lost := membership.Stopped(members, name); len(lost) > 0 {
-		return membership.Remove(ctx, nc, system, members, lost[0].ID)
+		return membership.Remove(ctx, nc, system, members, lost[0].ID, 20*time.Second)
 	}
 	var names []string
 	for _, m := range members {

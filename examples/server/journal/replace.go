@@ -37,9 +37,7 @@ func (e *embeddedNode) replacePredecessors(ctx context.Context, nc *nats.Conn) {
 			} else if len(predecessors) == 0 {
 				break
 			}
-			removeCtx, cancel := context.WithTimeout(ctx, timeout)
-			err = membership.Remove(removeCtx, nc, e.system, members, predecessors[0].ID)
-			cancel()
+			err = membership.Remove(ctx, nc, e.system, members, predecessors[0].ID, timeout)
 			if err == nil {
 				e.Log.Warn("taking over from an earlier data directory of this node", "member", predecessors[0].ID)
 			} else if time.Now().After(logAt) {

@@ -64,14 +64,24 @@ func Running(members []Member) int {
 
 // Remove removes one of the members from the cluster, after which NATS copies its replicas to others. It refuses unless
 // each stream has a complete replica to copy from and enough running members to copy to: NATS would replace a stream's
-// last replica with an empty one.
-func Remove(ctx context.Context, nc, system *nats.Conn, members []Member, id string) error {
+// last replica with an empty one. The timeout applies to that check, and again to the removal's response.
+func Remove(ctx context.Context, nc, system *nats.Conn, members []Member, id string, timeout time.Duration) error {
 	// The leader places replicas only on servers whose statistics it has, and may have missed those of a new one. A ping
 	// without a reply subject makes every server broadcast them.
 	if err := system.Publish("$SYS.REQ.SERVER.PING.STATSZ", nil); err != nil {
 		return err
 	}
 	time.Sleep(500 * time.Millisecond)
+	checkCtx, cancel := context.WithTimeout(ctx, timeout)
+	defer cancel()
+	if err := checkStreams(checkCtx, nc, members, id); err != nil {
+		return err
+	}
+	return removePeer(ctx, system, id, timeout)
+}
+
+// checkStreams returns an error if a stream could not regain its replicas without the member id.
+func checkStreams(ctx context.Context, nc *nats.Conn, members []Member, id string) error {
 	js, _ := jetstream.New(nc) // fails only for invalid options
 	names := js.StreamNames(ctx)
 	for name := range names.Name() {
@@ -86,19 +96,44 @@ func Remove(ctx context.Context, nc, system *nats.Conn, members []Member, id str
 			return fmt.Errorf("%d running nodes cannot hold %d replicas: start the replacement first", running, info.Config.Replicas)
 		}
 	}
-	if err := names.Err(); err != nil {
-		return err
-	}
+	return names.Err()
+}
+
+// removePeer asks the cluster's leader to remove a member, and waits up to timeout for the response.
+func removePeer(ctx context.Context, system *nats.Conn, id string, timeout time.Duration) error {
+	requestCtx, cancel := context.WithTimeout(ctx, timeout)
+	defer cancel()
 	request, _ := json.Marshal(server.JSApiMetaServerRemoveRequest{Peer: id})
-	msg, err := system.RequestWithContext(ctx, server.JSApiRemoveServer, request)
+	msg, err := system.RequestWithContext(requestCtx, server.JSApiRemoveServer, request)
 	if err != nil {
-		return err
+		// A leader that steps down drops its pending responses, but its successor may still commit the removal.
+		if confirmRemoval(ctx, system, id) {
+			return nil
+		}
+		return fmt.Errorf("the cluster has not confirmed the removal, which may still take effect; try again: %w", err)
 	}
 	var response server.JSApiMetaServerRemoveResponse
 	if err := json.Unmarshal(msg.Data, &response); err != nil || response.Error == nil {
 		return err
 	}
 	return response.Error
+}
+
+// confirmTimeout allows for two elections.
+const confirmTimeout = 20 * time.Second
+
+// confirmRemoval reports whether the cluster no longer has the member id. It waits for a leader that reaches a majority,
+// because a leader omits a member even before the removal is committed.
+func confirmRemoval(ctx context.Context, system *nats.Conn, id string) bool {
+	ctx, cancel := context.WithTimeout(ctx, confirmTimeout)
+	defer cancel()
+	for ctx.Err() == nil {
+		if members, err := Members(ctx, system); err == nil && Running(members) > len(members)/2 {
+			return !slices.ContainsFunc(members, func(m Member) bool { return m.ID == id })
+		}
+		time.Sleep(100 * time.Millisecond)
+	}
+	return false
 }
 
 // survives reports whether a member other than id has every acknowledged write of a stream. A leader does. So does either
