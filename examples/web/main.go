@@ -6,6 +6,7 @@
 package main
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"flag"
@@ -14,6 +15,7 @@ import (
 	"net/http"
 	"os"
 	"os/signal"
+	"path/filepath"
 	"syscall"
 	"time"
 
@@ -37,7 +39,7 @@ func main() {
 
 func run(addr, export string) error {
 	if export != "" {
-		return page.Build(export, "")
+		return exportClient(export)
 	}
 	dir, err := os.MkdirTemp("", "cardverse-web-")
 	if err != nil {
@@ -61,4 +63,14 @@ func run(addr, export string) error {
 		return err
 	}
 	return nil
+}
+
+// exportClient writes the client to dir, unless that would replace another site's index.html.
+func exportClient(dir string) error {
+	const marker = `<main id="page">` // every release's page contains it
+	index := filepath.Join(dir, "index.html")
+	if text, err := os.ReadFile(index); err == nil && !bytes.Contains(text, []byte(marker)) {
+		return fmt.Errorf("%s belongs to another site: remove it, or choose another directory", index)
+	}
+	return page.Build(dir, "")
 }
