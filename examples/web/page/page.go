@@ -49,17 +49,23 @@ func Build(dir, api string) error {
 
 // bundle compiles and minifies the scripts and the style sheet with esbuild.
 func bundle(from, engine, dir string) error {
-	result := api.Build(api.BuildOptions{
+	client := api.BuildOptions{
 		EntryPoints: []string{
 			filepath.Join(from, "src/main.ts"), filepath.Join(from, "src/worker.ts"), filepath.Join(from, "src/offline.ts"),
-			filepath.Join(from, "src/reload.ts"), filepath.Join(from, "style/style.css"),
+			filepath.Join(from, "style/style.css"),
 		},
 		EntryNames: "[name]", Outdir: dir, Bundle: true, Write: true, Format: api.FormatESModule, Target: api.ES2022, Charset: api.CharsetUTF8,
 		MinifySyntax: true, MinifyWhitespace: true, MinifyIdentifiers: true, Sourcemap: api.SourceMapLinked,
 		Alias: map[string]string{"cardverse-rules": engine}, External: []string{"node:*"},
-	})
+	}
+	// reload.js reports an unsupported browser, so such a browser must be able to parse it.
+	reload := client
+	reload.EntryPoints = []string{filepath.Join(from, "src/reload.ts")}
+	reload.Format = api.FormatIIFE
+	reload.Target = api.ES2015
+	messages := append(api.Build(client).Errors, api.Build(reload).Errors...)
 	var errs []error
-	for _, text := range api.FormatMessages(result.Errors, api.FormatMessagesOptions{}) {
+	for _, text := range api.FormatMessages(messages, api.FormatMessagesOptions{}) {
 		errs = append(errs, errors.New(text))
 	}
 	return errors.Join(errs...)

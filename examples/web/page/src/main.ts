@@ -428,5 +428,6 @@ if (incomplete) Object.assign(incomplete.style, { position: "sticky", top: "0", 
 
 apply(settings);
 go();
+incomplete?.classList.add("started"); // older browsers do not restyle when an :empty inside :has() changes
 setInterval(() => void look(), 5000);
 drawProgress();
